@@ -140,7 +140,7 @@ func (be Backend) planNextMeeting(b *Beginning, after string, local *time.Locati
 	if b.Bodies, err = meeting.AfterIn(last, local, be.NewID); err != nil {
 		return err
 	}
-	b.LeftBehind = last.LeftBehind()
+	b.LeftBehind = last.ConfidentialBusinessNotCarriedOver()
 	b.SameYear, err = be.findMeetingInSameYear(b.Bodies[0].(meeting.Created).Info)
 	return err
 }

@@ -18,7 +18,7 @@ type CardNumber int
 // Cards also exist if each member has one vote.
 type Card struct {
 	Number   CardNumber
-	Holder   Party     // zero if nobody is named; see [Meeting.CardName]
+	Holder   Party     // zero if nobody is named; see [Meeting.CardHolderName]
 	Votes    Votes     // Own, and the votes of Holdings
 	Own      Votes     // 0 if the holder is not a member, or has no vote on the item
 	Holdings []Holding // in the order entered
@@ -32,10 +32,10 @@ type Card struct {
 // absent owner, so that the holder may cast them as they choose.
 func (c Card) UninstructedVotes() Votes { return c.Votes - c.Instructed.Sum() }
 
-// CardName returns the name of the person who holds the voting card c, or else
+// CardHolderName returns the name of the person who holds the voting card c, or else
 // of the first absent member whose votes it carries. It returns "" if the card
 // names nobody.
-func (m *Meeting) CardName(c Card) string {
+func (m *Meeting) CardHolderName(c Card) string {
 	if c.Holder == (Party{}) && len(c.Holdings) > 0 {
 		return m.PartyName(c.Holdings[0].Principal)
 	}
@@ -50,17 +50,17 @@ func (m *Meeting) Cards() []Card {
 	inRoom := filter(m.Units, func(u *Unit) bool {
 		return u.Status == Present && m.HasVote(u) && !slices.Contains(interested, u.ID)
 	})
-	return m.buildVotingCards(inRoom, m.holdingsForAgendaItem(item, endOfTime, m.VotingTurnout()))
+	return m.buildVotingCards(inRoom, m.proxiesAndPostalVotesForItem(item, endOfTime, m.VotingTurnout()))
 }
 
-// PlannedCards returns the voting cards to have ready at the door, sorted by
+// VotingCardsToPrepare returns the voting cards to have ready at the door, sorted by
 // number. There is one for each member who has not given their votes away, and
 // one for each proxy holder, whether or not they have arrived.
-func (m *Meeting) PlannedCards() []Card {
+func (m *Meeting) VotingCardsToPrepare() []Card {
 	var held []Holding
 	gave := map[ID]bool{}
 	for _, h := range filter(m.Holdings, m.IsHoldingUsable) {
-		held, gave[m.principalID(h.Holding)] = append(held, h.Holding), true
+		held, gave[m.absentMemberID(h.Holding)] = append(held, h.Holding), true
 	}
 	expected := filter(m.Units, func(u *Unit) bool { return u.Resigned == nil && m.HasVote(u) && !gave[u.ID] })
 	return m.buildVotingCards(expected, held)
@@ -76,7 +76,7 @@ func (m *Meeting) buildVotingCards(membersInRoom []*Unit, holdings []Holding) []
 	}
 	extra := map[CardNumber]int{} // the indexes of the cards that have no votes of their own
 	for _, h := range holdings {
-		number, holder := m.cardForHolding(h)
+		number, holder := m.cardForProxyOrPostalVote(h)
 		i, found := findCardByNumber(cards[:len(membersInRoom)], number)
 		if !found {
 			i, found = extra[number]
@@ -99,23 +99,23 @@ func findCardByNumber(cards []Card, number CardNumber) (i int, found bool) {
 	return slices.BinarySearchFunc(cards, number, func(c Card, n CardNumber) int { return cmp.Compare(c.Number, n) })
 }
 
-// cardForHolding returns the number and the holder of the voting card that carries the
+// cardForProxyOrPostalVote returns the number and the holder of the voting card that carries the
 // proxy or vote by post h. The number is 0 if h needs a card of its own and has
 // not been given one.
-func (m *Meeting) cardForHolding(h Holding) (CardNumber, Party) {
+func (m *Meeting) cardForProxyOrPostalVote(h Holding) (CardNumber, Party) {
 	if u := m.memberForParty(h.Holder); u != nil {
 		return u.Card, Party{Unit: u.ID}
 	}
 	if u := m.memberForParty(h.Principal); u != nil && h.Holder.Name == "" {
 		return u.Card, Party{}
 	}
-	return m.unlistedCards[unlistedCardKey(h)], h.Holder
+	return m.unlistedCards[cardKeyForUnlistedHolder(h)], h.Holder
 }
 
-// unlistedCardKey returns the map key for the voting card of a proxy or vote by
+// cardKeyForUnlistedHolder returns the map key for the voting card of a proxy or vote by
 // post that is not on a listed member's card. The key contains the holder's
 // name, or else the ID of h.
-func unlistedCardKey(h Holding) string {
+func cardKeyForUnlistedHolder(h Holding) string {
 	if h.Holder.Name != "" {
 		return "name " + name.Recorded(h.Holder.Name)
 	}
@@ -125,14 +125,14 @@ func unlistedCardKey(h Holding) string {
 // assignCardNumber gives the next free number to the voting card that carries the
 // proxy or vote by post h, unless the card has a number already.
 func (m *Meeting) assignCardNumber(h Holding) {
-	if number, _ := m.cardForHolding(h); number != 0 {
+	if number, _ := m.cardForProxyOrPostalVote(h); number != 0 {
 		return
 	}
 	if m.unlistedCards == nil {
 		m.unlistedCards = map[string]CardNumber{}
 	}
 	m.lastCard++
-	m.unlistedCards[unlistedCardKey(h)] = m.lastCard
+	m.unlistedCards[cardKeyForUnlistedHolder(h)] = m.lastCard
 }
 
 // VoteTotals holds the attendance at one vote, measured in votes instead of

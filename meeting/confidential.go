@@ -77,11 +77,11 @@ func (m *Meeting) HasClosedSession() bool {
 	})
 }
 
-// ConfidentialItem returns the agenda item that makes the item with the given
+// OutermostConfidentialItem returns the agenda item that makes the item with the given
 // ID confidential: the item itself or one that contains it. If several do, it
 // returns the outermost. It returns nil if the item is public or does not
 // exist.
-func (m *Meeting) ConfidentialItem(id ID) (outermost *Item) {
+func (m *Meeting) OutermostConfidentialItem(id ID) (outermost *Item) {
 	if len(m.closedSessions) == 0 {
 		return nil
 	}
@@ -97,17 +97,17 @@ func (m *Meeting) ConfidentialItem(id ID) (outermost *Item) {
 // confidential item. That stays so after the item ends, until the next one
 // begins or the meeting closes.
 func (m *Meeting) InClosedSession() bool {
-	return len(m.closedSessions) > 0 && m.Phase() == Running && m.ConfidentialItem(m.currentItemID()) != nil
+	return len(m.closedSessions) > 0 && m.Phase() == Running && m.OutermostConfidentialItem(m.currentItemID()) != nil
 }
 
 // checkRemovalKeepsSecrets returns ErrConfidential if removing the agenda item
 // would move confidential text or sub-items to a public part of the minutes. It
 // accepts a nil item.
 func (m *Meeting) checkRemovalKeepsSecrets(it *Item) error {
-	if it == nil || m.ConfidentialItem(it.ID) == nil {
+	if it == nil || m.OutermostConfidentialItem(it.ID) == nil {
 		return nil
 	}
-	return refuseIf(m.hasMinutesContent(it) || len(m.Branch(it)) > 1, ErrConfidential)
+	return refuseIf(m.hasMinutesContent(it) || len(m.ItemWithSubItems(it)) > 1, ErrConfidential)
 }
 
 // checkUndoKeepsSecrets returns ErrUndoPublishes if an undo would make
@@ -130,13 +130,13 @@ func (m *Meeting) checkUndoKeepsSecrets(seq uint64) error {
 		}
 	}
 	typedLater = filter(typedLater, func(key EntryKey) bool {
-		return key.IsText() && len(m.Wording(key).Lines) > 0 && secrets.HasEntry(key)
+		return key.IsTypedText() && len(m.Wording(key).Lines) > 0 && secrets.HasMinutesEntry(key)
 	})
 	if len(typedLater) == 0 {
 		return nil
 	}
 	left := m.Without(&Step{Event: Event{Seq: seq}}).Secrets()
-	isPublished := func(key EntryKey) bool { return !left.HasEntry(key) }
+	isPublished := func(key EntryKey) bool { return !left.HasMinutesEntry(key) }
 	return refuseIf(slices.ContainsFunc(typedLater, isPublished), ErrUndoPublishes)
 }
 
@@ -147,9 +147,9 @@ type LeftBehind struct {
 	Matters int // postponed and unreached motions, deferred sub-items, and elections
 }
 
-// LeftBehind counts the unfinished actions and other matters of m that are not
+// ConfidentialBusinessNotCarriedOver counts the unfinished actions and other matters of m that are not
 // carried over to the next meeting because they are confidential.
-func (m *Meeting) LeftBehind() LeftBehind {
+func (m *Meeting) ConfidentialBusinessNotCarriedOver() LeftBehind {
 	if !m.HasClosedSession() {
 		return LeftBehind{}
 	}
@@ -162,7 +162,7 @@ func (m *Meeting) LeftBehind() LeftBehind {
 func (m *Meeting) countUnfinishedBusiness() LeftBehind {
 	b := nextMeetingBuilder{last: m, newID: func() ID { return "" }}
 	elections, _ := b.nextElections()
-	matters := len(b.postponedMotionItems()) + len(m.Deferred()) + len(elections)
+	matters := len(b.postponedMotionItems()) + len(m.DeferredAgendaItems()) + len(elections)
 	for _, it := range m.Items {
 		if len(it.Spans) == 0 {
 			matters += len(m.Waiting(it))
@@ -171,10 +171,10 @@ func (m *Meeting) countUnfinishedBusiness() LeftBehind {
 	return LeftBehind{countFunc(m.Directives, func(d *Directive) bool { return !d.Done }), matters}
 }
 
-// confidentialityEvents returns the events that keep an agenda item
+// eventsToKeepItemsConfidential returns the events that keep an agenda item
 // confidential at the next meeting, if it recurs or was deferred. newIDByOldID
 // gives the new ID of each recurring item.
-func (b nextMeetingBuilder) confidentialityEvents(agenda []NewItem, newIDByOldID map[ID]ID) (bodies []Body) {
+func (b nextMeetingBuilder) eventsToKeepItemsConfidential(agenda []NewItem, newIDByOldID map[ID]ID) (bodies []Body) {
 	for _, n := range agenda {
 		for _, old := range b.last.Items {
 			session, confidential := b.last.ClosedSession(old.ID)

@@ -57,11 +57,11 @@ func (s Secrets) Has(id ID) bool { return s.ids[id] }
 // HasItem reports whether the content of an agenda item is confidential.
 func (s Secrets) HasItem(item ID) bool { return s.items[item] != "" }
 
-// HasEntry reports whether the passage of the minutes with the given key is
+// HasMinutesEntry reports whether the passage of the minutes with the given key is
 // confidential. It is if the secretary placed it under a confidential agenda
 // item, or if it is about something confidential. The heading of an outermost
 // confidential item is public.
-func (s Secrets) HasEntry(key EntryKey) bool {
+func (s Secrets) HasMinutesEntry(key EntryKey) bool {
 	if s.m == nil {
 		return false
 	}
@@ -69,7 +69,7 @@ func (s Secrets) HasEntry(key EntryKey) bool {
 	if parts[0] == "heading" {
 		return s.ids[ID(parts[len(parts)-1])]
 	}
-	if placed := s.m.SectionOf(key).Item(); s.HasItem(placed) || (placed != "" && key.IsText()) {
+	if placed := s.m.SectionOf(key).Item(); s.HasItem(placed) || (placed != "" && key.IsTypedText()) {
 		return s.HasItem(placed)
 	}
 	return slices.ContainsFunc(parts[1:], func(id string) bool { return s.ids[ID(id)] || s.HasItem(ID(id)) })
@@ -94,7 +94,7 @@ func (s Secrets) isEntryInConfidentialItem(key EntryKey, recordedUnderItems ...I
 
 func (s Secrets) collectConfidentialItems() {
 	for _, it := range s.m.Items {
-		outermost := s.m.ConfidentialItem(it.ID)
+		outermost := s.m.OutermostConfidentialItem(it.ID)
 		if outermost == nil {
 			continue
 		}

@@ -280,7 +280,7 @@ func TestLeftBehind_CountsOnlyConfidentialBusiness(t *testing.T) {
 		DirectiveGiven{NewDirective: NewDirective{ID: "a2", Text: secretMarker}},
 		openMotion("r1", ShowOfHands), MotionLeft{Round: "r1", State: PutOff},
 		ConfidentialitySet{Item: "i2", Confidential: true})
-	if got := r.m.LeftBehind(); got != (LeftBehind{Actions: 1, Matters: 1}) {
+	if got := r.m.ConfidentialBusinessNotCarriedOver(); got != (LeftBehind{Actions: 1, Matters: 1}) {
 		t.Errorf("got %+v, want one action and one motion", got)
 	}
 }

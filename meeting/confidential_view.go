@@ -40,8 +40,8 @@ func (m *Meeting) WasTakenInPrivate(item ID) bool {
 	if !confidential || it == nil {
 		return false
 	}
-	written := m.Phase() != Planned && slices.ContainsFunc(m.Branch(it), m.hasMinutesContent)
-	return written || session.Outcome != "" || !m.BranchBegan(it).IsZero()
+	written := m.Phase() != Planned && slices.ContainsFunc(m.ItemWithSubItems(it), m.hasMinutesContent)
+	return written || session.Outcome != "" || !m.EarliestStartOfItemOrSubItems(it).IsZero()
 }
 
 // withheldText replaces a confidential text that cannot be left empty.
@@ -62,10 +62,10 @@ func (s Secrets) redactedCopyOf(m *Meeting) *Meeting {
 	}
 	v.closedSessions = maps.Clone(s.m.closedSessions)
 	maps.DeleteFunc(v.closedSessions, func(id ID, _ ClosedSession) bool { return s.items[id] != id })
-	v.history.withheld, v.history.edits = &s, s.publicEdits()
+	v.history.withheld, v.history.edits = &s, s.publicMinutesEdits()
 	v.history.done = filter(m.history.done, s.isPublicEvent)
 	s.reassignFactsMovedToPublicItems(&v)
-	s.redactReasons(&v)
+	s.redactClosedSessionReasons(&v)
 	s.redactCorrections(&v)
 	return &v
 }
@@ -97,7 +97,7 @@ func (s Secrets) publicItems(m *Meeting) (items []*Item) {
 			NewItem: NewItem{ID: it.ID, Name: it.Name, Part: it.Part}, Number: it.Number, Level: it.Level,
 			Label: it.Label, outlineNumber: it.outlineNumber, Inserted: it.Inserted, Skipped: it.Skipped,
 		}
-		for _, part := range m.Branch(it) {
+		for _, part := range m.ItemWithSubItems(it) {
 			public.Minutes += part.Minutes
 			public.plannedMinutes += part.plannedMinutes
 			public.Spans = append(public.Spans, part.Spans...)
@@ -149,13 +149,13 @@ func (s Secrets) isPublicEvent(step Step) bool {
 	return true
 }
 
-// publicEdits returns the secretary's edits of the public part of the minutes. A
+// publicMinutesEdits returns the secretary's edits of the public part of the minutes. A
 // confidential item keeps only the first line of a reworded heading.
-func (s Secrets) publicEdits() minutesEdits {
+func (s Secrets) publicMinutesEdits() minutesEdits {
 	all := s.m.history.edits
 	public := minutesEdits{map[EntryKey]EntryWording{}, map[SectionID][]EntryKey{}, map[EntryKey]SectionID{}}
 	for key, wording := range all.wordings {
-		if !s.HasEntry(key) {
+		if !s.HasMinutesEntry(key) {
 			public.wordings[key] = wording
 		}
 	}
@@ -168,7 +168,7 @@ func (s Secrets) publicEdits() minutesEdits {
 	}
 	for section, keys := range all.orders {
 		if !s.HasItem(section.Item()) {
-			public.orders[section] = slices.DeleteFunc(slices.Clone(keys), s.HasEntry)
+			public.orders[section] = slices.DeleteFunc(slices.Clone(keys), s.HasMinutesEntry)
 		}
 	}
 	maps.Copy(public.sections, all.sections)
@@ -260,10 +260,10 @@ func (s Secrets) wonOnlyConfidentialElections(t *Title, n *Nominee) bool {
 	return len(withoutSecrets(s, held)) == 0
 }
 
-// redactReasons removes from publicView the reasons given in closed session for
+// redactClosedSessionReasons removes from publicView the reasons given in closed session for
 // conflicts of interest and for changes to the quorum or membership. The facts
 // themselves stay public, because the attendance and quorum depend on them.
-func (s Secrets) redactReasons(publicView *Meeting) {
+func (s Secrets) redactClosedSessionReasons(publicView *Meeting) {
 	redact := func(item *ID, reason *string) {
 		if s.HasItem(*item) {
 			*item, *reason = s.items[*item], ""

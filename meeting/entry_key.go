@@ -50,13 +50,13 @@ func DecisionKey(decision ID) EntryKey { return EntryKey("decision/" + decision)
 // assigned to someone).
 func ActionKey(action ID) EntryKey { return EntryKey("action/" + action) }
 
-// IsText reports whether k identifies text that the secretary typed, such as an
+// IsTypedText reports whether k identifies text that the secretary typed, such as an
 // agenda item's note, rather than a generated passage of the minutes.
-func (k EntryKey) IsText() bool { return strings.HasPrefix(string(k), textPrefix) || k.NoteOf() != "" }
+func (k EntryKey) IsTypedText() bool { return strings.HasPrefix(string(k), textPrefix) || k.ItemIDOfNote() != "" }
 
-// NoteOf returns the ID of an agenda item if k is the key of that item's note.
+// ItemIDOfNote returns the ID of an agenda item if k is the key of that item's note.
 // It returns "" for any other key.
-func (k EntryKey) NoteOf() ID { return idAfterPrefix(string(k), notePrefix) }
+func (k EntryKey) ItemIDOfNote() ID { return idAfterPrefix(string(k), notePrefix) }
 
 func (k EntryKey) check() error {
 	kind, rest, _ := strings.Cut(string(k), "/")

@@ -41,9 +41,9 @@ type HeadCount struct {
 // instead of a mark for each member.
 func (h HeadCount) ReplacesRollCall() bool { return h.Present > 0 || h.Sheet }
 
-// Unknown returns which of two numbers the head count leaves unknown: the total
+// UnknownTotals returns which of two numbers the head count leaves unknown: the total
 // membership, and the number present.
-func (h HeadCount) Unknown() UnknownFigures {
+func (h HeadCount) UnknownTotals() UnknownFigures {
 	return UnknownFigures{Members: h.ReplacesRollCall() && h.Members == 0, Present: h.Sheet && h.Present == 0}
 }
 
@@ -183,7 +183,7 @@ func (m *Meeting) turnoutWithHeadCount(h TimedHeadCount, attendanceOf attendance
 		})
 		present = max(present, h.Present-left)
 	}
-	return Turnout{max(members, present), present, h.Unknown()}
+	return Turnout{max(members, present), present, h.UnknownTotals()}
 }
 
 // calculateQuorumOfMembers returns the quorum under a rule and the head count h, without the
@@ -226,10 +226,10 @@ func (m *Meeting) calculateQuorumOfMembers(
 // opened then.
 func (q Quorum) Lacking() bool { return !q.Met && !q.Undecided }
 
-// IsPlain reports whether q simply compares the members present with the total
+// IsSimpleCountOfMembers reports whether q simply compares the members present with the total
 // membership. It is false if the chair stated the quorum, a number is unknown,
 // or the quorum counts a group, proxies or weighted votes.
-func (q Quorum) IsPlain() bool {
+func (q Quorum) IsSimpleCountOfMembers() bool {
 	countsHeads := q.Basis == InPerson && !q.InVotes
 	followsRule := !q.Stated && !q.Undecided
 	return countsHeads && followsRule && q.Group == "" && !q.Unknown.Any()
@@ -241,9 +241,9 @@ func (q Quorum) Err() error {
 	switch {
 	case !q.Lacking():
 		return nil
-	case q.IsPlain() && q.Members == 0:
+	case q.IsSimpleCountOfMembers() && q.Members == 0:
 		return refuse(ErrNoAttendance)
-	case q.IsPlain():
+	case q.IsSimpleCountOfMembers():
 		return refuse(ErrNoQuorum, q.Needed, q.Members, q.Present)
 	case q.Stated:
 		return refuse(ErrFoundNoQuorum)
@@ -269,7 +269,7 @@ func (AttendanceCounted) Kind() string { return "attendance-counted/1" }
 
 func (b AttendanceCounted) check(m *Meeting, at time.Time) error {
 	listed, marked := m.countListedVoters(currentAttendanceOf, anyMember)
-	was, now := m.HeadCount().Unknown(), b.Unknown()
+	was, now := m.HeadCount().UnknownTotals(), b.UnknownTotals()
 	forgetsMembers, forgetsPresent := now.Members && !was.Members, now.Present && !was.Present
 	forgets := forgetsMembers || forgetsPresent
 	exceeds := func(part, whole int) error { return refuseIf(whole > 0 && part > whole, ErrCountTooLow, whole, part) }
@@ -320,12 +320,12 @@ func checkPeopleCount(numbers ...int) error {
 	return nil
 }
 
-// HasPartialList reports whether some members are missing from the member list.
+// HasPartialMemberList reports whether some members are missing from the member list.
 // Adding one of them during the meeting only names an existing member, and does
 // not increase the membership.
-func (m *Meeting) HasPartialList() bool {
+func (m *Meeting) HasPartialMemberList() bool {
 	listed, _ := m.countListedVoters(currentAttendanceOf, anyMember)
-	return m.HeadCount().Unknown().Members || m.Turnout().Members > listed
+	return m.HeadCount().UnknownTotals().Members || m.Turnout().Members > listed
 }
 
 // MayListOnlyAttendees reports whether the member list may omit absent members,
@@ -380,9 +380,9 @@ func (m *Meeting) checkAttendanceKnownForRule(rule *Rule) error {
 	)
 }
 
-// CountsOnlyHands reports whether r is a show of hands at which nobody counted
+// IsShowOfHandsWithUnknownTurnout reports whether r is a show of hands at which nobody counted
 // the members present. Its result then cannot say how many did not vote.
-func (r *Round) CountsOnlyHands() bool { return r.Method == ShowOfHands && r.Unknown.Present }
+func (r *Round) IsShowOfHandsWithUnknownTurnout() bool { return r.Method == ShowOfHands && r.Unknown.Present }
 
 // countHandsWithUnknownTurnout returns the result of a show of hands among an unknown number
 // of members. It gives no percentage if the most votes win, because that would
@@ -400,10 +400,10 @@ func (r *Round) countHandsWithUnknownTurnout(t tally.Totals) (tally.Verdict, err
 	return v, err
 }
 
-// withoutUnknownHeadCounts returns the attendance totals h with the total
+// clearUnknownAttendanceTotals returns the attendance totals h with the total
 // membership set to nil if it was unknown at the vote r. It does the same for
 // the numbers of members present and voters, except in a roll call.
-func (r *Round) withoutUnknownHeadCounts(h tally.Heads) tally.Heads {
+func (r *Round) clearUnknownAttendanceTotals(h tally.Heads) tally.Heads {
 	if r.Unknown.Members {
 		h.Members = nil
 	}

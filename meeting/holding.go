@@ -119,11 +119,11 @@ func (m *Meeting) WasHoldingInForce(h *TimedHolding, at time.Time) bool {
 	return (h.fromStart || !h.Given.After(at)) && m.holdingStateAt(h, at) == HoldingInForce
 }
 
-// PrincipalArrivalTime returns the time at which the proxy or vote by post h lapsed
+// ProxyGiverArrivalTime returns the time at which the proxy or vote by post h lapsed
 // because the member who gave it arrived. It returns the zero time if they have
 // not arrived, or if h had been withdrawn by then.
-func (m *Meeting) PrincipalArrivalTime(h *TimedHolding) time.Time {
-	u := m.PrincipalOf(h.Holding)
+func (m *Meeting) ProxyGiverArrivalTime(h *TimedHolding) time.Time {
+	u := m.AbsentMemberOf(h.Holding)
 	if u == nil {
 		return time.Time{}
 	}
@@ -134,9 +134,9 @@ func (m *Meeting) PrincipalArrivalTime(h *TimedHolding) time.Time {
 	return at
 }
 
-// PrincipalOf returns the member who gave the proxy or vote by post h, or nil
+// AbsentMemberOf returns the member who gave the proxy or vote by post h, or nil
 // if the member list does not name them.
-func (m *Meeting) PrincipalOf(h Holding) *Unit { return m.memberForParty(h.Principal) }
+func (m *Meeting) AbsentMemberOf(h Holding) *Unit { return m.memberForParty(h.Principal) }
 
 func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
 	if !h.Withdrawn.IsZero() && !h.Withdrawn.After(at) {
@@ -157,33 +157,33 @@ func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
 		if !isPresent && !inHeadCount {
 			return HolderAbsent
 		}
-	} else if !m.wasHolderPresent(h.Holder.Name, at) {
+	} else if !m.wasProxyHolderPresent(h.Holder.Name, at) {
 		return HolderAbsent
 	}
 	return HoldingInForce
 }
 
-// holdingsInForce returns the proxies and votes by post that were in force at
+// proxiesAndPostalVotesInForce returns the proxies and votes by post that were in force at
 // the given time and that match accepts. It limits them to the number of
 // members absent according to t, because an unnamed member who gave a proxy may
 // have arrived since.
-func (m *Meeting) holdingsInForce(at time.Time, t Turnout, match func(Holding) bool) []Holding {
+func (m *Meeting) proxiesAndPostalVotesInForce(at time.Time, t Turnout, match func(Holding) bool) []Holding {
 	var held []Holding
 	given := map[Party]Votes{} // correcting the attendance can revive a holding that a later one replaced
 	for _, h := range slices.Backward(m.Holdings) {
 		applies := (h.fromStart || !h.Given.After(at)) && match(h.Holding)
-		if applies && m.principalHasVotesLeftFor(h.Holding, given[h.Principal]) &&
+		if applies && m.giverHasVotesLeftFor(h.Holding, given[h.Principal]) &&
 			m.holdingStateAt(h, at) == HoldingInForce {
 			held = append(held, h.Holding)
 			given[h.Principal] += h.Votes
 		}
 	}
 	slices.Reverse(held)
-	countPrincipalsOnce(held)
+	countEachProxyGiverOnce(held)
 	if t.Unknown.Members {
 		return held
 	}
-	excess := countPrincipals(held, ByPost, ByProxy) - People(t.Members-t.Present)
+	excess := countAbsentMembersVotingBy(held, ByPost, ByProxy) - People(t.Members-t.Present)
 	for _, named := range []bool{false, true} {
 		for i := len(held) - 1; i >= 0 && excess > 0; i-- {
 			if h := &held[i]; (h.Principal != Party{}) == named && h.People > 0 {
@@ -195,10 +195,10 @@ func (m *Meeting) holdingsInForce(at time.Time, t Turnout, match func(Holding) b
 	return slices.DeleteFunc(held, func(h Holding) bool { return h.Votes == 0 })
 }
 
-// countPrincipals returns how many absent members vote through the given
+// countAbsentMembersVotingBy returns how many absent members vote through the given
 // proxies and votes by post. routes selects which to count: proxies, votes by
 // post or both.
-func countPrincipals(holdings []Holding, routes ...Route) (n People) {
+func countAbsentMembersVotingBy(holdings []Holding, routes ...Route) (n People) {
 	for _, h := range holdings {
 		if slices.Contains(routes, h.Route) {
 			n += h.People
@@ -207,88 +207,88 @@ func countPrincipals(holdings []Holding, routes ...Route) (n People) {
 	return n
 }
 
-// Principals returns how many absent members would vote by proxy, or by post,
+// CountAbsentMembersVotingBy returns how many absent members would vote by proxy, or by post,
 // in a vote opened now. route selects which of the two to count.
-func (m *Meeting) Principals(route Route) People {
-	return countPrincipals(m.holdingsForAgendaItem(m.currentItemID(), endOfTime, m.VotingTurnout()), route)
+func (m *Meeting) CountAbsentMembersVotingBy(route Route) People {
+	return countAbsentMembersVotingBy(m.proxiesAndPostalVotesForItem(m.currentItemID(), endOfTime, m.VotingTurnout()), route)
 }
 
-// Principals returns the number of absent members who vote by the given route,
+// CountAbsentMembersVotingBy returns the number of absent members who vote by the given route,
 // proxy or post, in the vote that b opens. It needs the state of the meeting
 // before the event.
-func (b RoundOpened) Principals(before *Meeting, route Route) People {
+func (b RoundOpened) CountAbsentMembersVotingBy(before *Meeting, route Route) People {
 	if rule := b.InFull(before).Rule; rule == nil || rule.Method == Consensus {
 		return 0
 	}
-	return countPrincipals(b.applicableHoldings(before), route)
+	return countAbsentMembersVotingBy(b.applicableProxiesAndPostalVotes(before), route)
 }
 
-// applicableHoldings returns the proxies and votes by post that apply to the vote that b
+// applicableProxiesAndPostalVotes returns the proxies and votes by post that apply to the vote that b
 // opens.
-func (b RoundOpened) applicableHoldings(m *Meeting) []Holding {
+func (b RoundOpened) applicableProxiesAndPostalVotes(m *Meeting) []Holding {
 	r := &Round{ID: b.ID, Item: m.currentItemID(), Motion: b.Motion}
-	return filter(m.holdingsForAgendaItem(r.Item, endOfTime, m.VotingTurnout()), r.isCoveredByHolding)
+	return filter(m.proxiesAndPostalVotesForItem(r.Item, endOfTime, m.VotingTurnout()), r.acceptsProxyOrPostalVote)
 }
 
-// holdingsForAgendaItem returns the proxies and votes by post that apply to every vote
+// proxiesAndPostalVotesForItem returns the proxies and votes by post that apply to every vote
 // under an agenda item at the given time. It omits those of members who have
 // declared an interest in the item.
-func (m *Meeting) holdingsForAgendaItem(item ID, at time.Time, t Turnout) []Holding {
-	return m.holdingsInForce(at, t, func(h Holding) bool {
-		interest := m.Interest(item, m.principalID(h))
+func (m *Meeting) proxiesAndPostalVotesForItem(item ID, at time.Time, t Turnout) []Holding {
+	return m.proxiesAndPostalVotesInForce(at, t, func(h Holding) bool {
+		interest := m.Interest(item, m.absentMemberID(h))
 		return h.Round == "" && cmp.Or(h.Item, item) == item && (interest == nil || interest.At.After(at))
 	})
 }
 
-// principalID returns the ID of the member who gave the proxy or vote by post
+// absentMemberID returns the ID of the member who gave the proxy or vote by post
 // h, or "" if the member list does not name them.
-func (m *Meeting) principalID(h Holding) ID {
+func (m *Meeting) absentMemberID(h Holding) ID {
 	if u := m.memberForParty(h.Principal); u != nil {
 		return u.ID
 	}
 	return ""
 }
 
-// isCoveredByHolding reports whether the proxy or vote by post h applies to the vote
+// acceptsProxyOrPostalVote reports whether the proxy or vote by post h applies to the vote
 // r. A vote by post was sent before any amendment was moved, and so does not
 // apply to an amendment.
-func (r *Round) isCoveredByHolding(h Holding) bool {
+func (r *Round) acceptsProxyOrPostalVote(h Holding) bool {
 	if h.Round != "" {
 		return h.Round == r.ID || h.Round == r.Sheet
 	}
 	return cmp.Or(h.Item, r.Item) == r.Item && (h.Route != ByPost || r.Amends == "")
 }
 
-// checkRuleCanCountHolding returns an error unless a vote under the given rule can count
+// checkRuleCanCountAbsentVote returns an error unless a vote under the given rule can count
 // the proxy or vote by post h.
-func (m *Meeting) checkRuleCanCountHolding(rule Rule, h Holding) error {
+func (m *Meeting) checkRuleCanCountAbsentVote(rule Rule, h Holding) error {
 	if rule.OpensPoll() {
 		return nil
 	}
 	return firstError(
 		refuseIf(rule.Method == Consensus, ErrWrongMethod),
 		refuseIf(rule.Recuse, ErrHoldingsWithRecusal),
-		refuseIf(rule.Method == RollCallVote && m.principalID(h) == "", ErrHoldingsLeftOut),
+		refuseIf(rule.Method == RollCallVote && m.absentMemberID(h) == "", ErrHoldingsLeftOut),
 		refuseIf(rule.Method == RollCallVote && h.Part > 0, ErrPartInRollCall),
 	)
 }
 
-// updateHoldings sets the proxies and votes by post that count in the vote r,
+// updateProxiesAndPostalVotes sets the proxies and votes by post that count in the vote r,
 // whose voters in the room must be up to date. Those in answered have been used
 // in a roll call, and count even if they are no longer in force.
-func (r *Round) updateHoldings(m *Meeting, answered ...Holding) {
+func (r *Round) updateProxiesAndPostalVotes(m *Meeting, answered ...Holding) {
 	r.Holdings, r.departedPrincipals = nil, nil
 	if len(m.Holdings) > 0 {
 		t, inRoom := Turnout{r.Members, r.Present + r.writtenAtOpening, r.Unknown}, r.electorateSet()
-		r.Holdings = m.holdingsInForce(endOfTime, t, func(h Holding) bool {
-			principal := m.principalID(h)
+		r.Holdings = m.proxiesAndPostalVotesInForce(endOfTime, t, func(h Holding) bool {
+			principal := m.absentMemberID(h)
 			hasVoteToGive := !inRoom[principal] && !slices.Contains(r.Interested, principal)
-			countable := m.checkRuleCanCountHolding(Rule{Method: r.Method, Recuse: r.Recuse}, h) == nil
-			return hasVoteToGive && r.isCoveredByHolding(h) && countable
+			countable := m.checkRuleCanCountAbsentVote(Rule{Method: r.Method, Recuse: r.Recuse}, h) == nil
+			return hasVoteToGive && r.acceptsProxyOrPostalVote(h) && countable
 		})
 	}
 	if r.Method == RollCallVote {
-		r.updateRollCallHoldings(m, answered)
+		r.updateAbsentVotesInRollCall(m, answered)
 	}
 	r.countAbsentVoters()
 	r.updateCardsAndVoteTotals(m)
@@ -299,30 +299,30 @@ func (r *Round) updateHoldings(m *Meeting, answered ...Holding) {
 // to the number of members who have been absent throughout.
 func (r *Round) countAbsentVoters() {
 	r.Written = min(r.writtenAtOpening, len(r.possibleAbsenteeVoters())+r.unlisted-r.unnamedVoters)
-	r.Written += int(countPrincipals(r.Holdings, ByPost))
-	r.Proxies = int(countPrincipals(r.Holdings, ByProxy))
+	r.Written += int(countAbsentMembersVotingBy(r.Holdings, ByPost))
+	r.Proxies = int(countAbsentMembersVotingBy(r.Holdings, ByProxy))
 	r.Members = max(r.Members, r.Voters()) // an unknown total is a lower bound
-	r.adjustMajorityBaseForHoldings()
+	r.includeAbsentVotersInMajority()
 }
 
-// checkHoldingsCanCount returns an error if the vote that b opens under the
+// checkRuleCountsAbsentVotes returns an error if the vote that b opens under the
 // given rule would count the votes in the room but leave out a valid proxy or
 // vote by post.
-func (b RoundOpened) checkHoldingsCanCount(m *Meeting, rule Rule) error {
+func (b RoundOpened) checkRuleCountsAbsentVotes(m *Meeting, rule Rule) error {
 	if rule.Method == Consensus || len(m.Holdings) == 0 {
 		return nil
 	}
-	for _, h := range b.applicableHoldings(m) {
-		if err := m.checkRuleCanCountHolding(rule, h); err != nil {
+	for _, h := range b.applicableProxiesAndPostalVotes(m) {
+		if err := m.checkRuleCanCountAbsentVote(rule, h); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// isPartyToHolding reports whether a member has given or holds a proxy, or has
+// isInvolvedInProxyOrPostalVote reports whether a member has given or holds a proxy, or has
 // voted by post.
-func (m *Meeting) isPartyToHolding(unit ID) bool {
+func (m *Meeting) isInvolvedInProxyOrPostalVote(unit ID) bool {
 	return slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool {
 		return h.Principal.Unit == unit || h.Holder.Unit == unit
 	})
@@ -362,31 +362,31 @@ func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
 	}
 	rivals := filter(m.Holdings, func(h *TimedHolding) bool {
 		state := m.HoldingStateOf(h)
-		return state != HoldingRevoked && state != HoldingLapsed && m.holdingsOverlap(h.Holding, b.Holding)
+		return state != HoldingRevoked && state != HoldingLapsed && m.canCountInSameVote(h.Holding, b.Holding)
 	})
 	return firstError(
-		b.checkPrincipal(m, rivals),
+		b.checkGiverHasVoteToGive(m, rivals),
 		b.checkEnoughMembersAbsent(m, rivals),
-		b.checkOpenVotesCanCount(m),
+		b.checkCountableInOpenVotes(m),
 	)
 }
 
-// checkOpenVotesCanCount returns an error if the new proxy or vote by post
+// checkCountableInOpenVotes returns an error if the new proxy or vote by post
 // applies to an open vote whose rule cannot count it.
-func (b HoldingGiven) checkOpenVotesCanCount(m *Meeting) error {
+func (b HoldingGiven) checkCountableInOpenVotes(m *Meeting) error {
 	for _, r := range m.OpenRounds() {
 		takesVotes := !r.isVoterListFixed() && (r.Method != Consensus || r.ID == b.Round)
-		err := m.checkRuleCanCountHolding(Rule{Method: r.Method, Recuse: r.Recuse}, b.Holding)
-		if err != nil && takesVotes && r.isCoveredByHolding(b.Holding) {
+		err := m.checkRuleCanCountAbsentVote(Rule{Method: r.Method, Recuse: r.Recuse}, b.Holding)
+		if err != nil && takesVotes && r.acceptsProxyOrPostalVote(b.Holding) {
 			return err
 		}
 	}
 	return nil
 }
 
-// holdingsOverlap reports whether two proxies or votes by post could count in the same
+// canCountInSameVote reports whether two proxies or votes by post could count in the same
 // vote.
-func (m *Meeting) holdingsOverlap(a, b Holding) bool {
+func (m *Meeting) canCountInSameVote(a, b Holding) bool {
 	if a.Round != "" && b.Round != "" {
 		return a.Round == b.Round
 	}
@@ -400,20 +400,20 @@ func (m *Meeting) holdingsOverlap(a, b Holding) bool {
 	return !m.isHoldingForFinishedVote(a) && !m.isHoldingForFinishedVote(b) && cmp.Or(x, y) == cmp.Or(y, x)
 }
 
-// checkPrincipal returns an error if the member named as giving the proxy or
+// checkGiverHasVoteToGive returns an error if the member named as giving the proxy or
 // vote by post has no vote to give. overlapping lists the other proxies and
 // votes by post that could count in the same vote.
-func (b HoldingGiven) checkPrincipal(m *Meeting, overlapping []*TimedHolding) error {
+func (b HoldingGiven) checkGiverHasVoteToGive(m *Meeting, overlapping []*TimedHolding) error {
 	who := m.PartyName(b.Principal)
 	if who == "" {
 		return nil
 	}
 	isPrincipal := func(p Party) bool { return name.Equal(m.PartyName(p), who) }
 	others := filter(overlapping, func(h *TimedHolding) bool { return isPrincipal(h.Principal) })
-	err := firstError(b.checkPrincipalHasVotesLeft(m, others), refuseIf(isPrincipal(b.Holder), ErrOwnProxy, who))
+	err := firstError(b.checkGiverHasVotesLeft(m, others), refuseIf(isPrincipal(b.Holder), ErrOwnProxy, who))
 	u := m.memberForParty(b.Principal)
 	if u == nil {
-		return firstError(err, refuseIf(len(m.Units) > 0 && !m.HasPartialList(), ErrPrincipalUnknown, who))
+		return firstError(err, refuseIf(len(m.Units) > 0 && !m.HasPartialMemberList(), ErrPrincipalUnknown, who))
 	}
 	return firstError(err,
 		refuseIf(u.Resigned != nil, ErrResigned, who),
@@ -457,7 +457,7 @@ func (b HoldingGiven) checkReplay(m *Meeting) error {
 		refuseIf(b.People < 1 || (b.People > 1 && b.Principal != Party{}), ErrRange, b.People),
 		refuseIf(b.Votes < 1 || b.Votes > Votes(MaxStake), ErrRange, b.Votes),
 		refuseIf(b.Part < 0 || (b.Part > 0 && b.Principal.Unit == ""), ErrRange, b.Part),
-		m.checkInstructions(b.Holding),
+		m.checkProxyInstructions(b.Holding),
 		refuseIf(b.Route == ByPost && b.Holder != Party{}, ErrRange, b.Route),
 		refuseIf(b.Item != "" && (b.Round != "" || m.Item(b.Item) == nil), ErrUnknown, b.Item),
 		refuseIf(b.Round != "" && m.Round(b.Round) == nil, ErrUnknown, b.Round),

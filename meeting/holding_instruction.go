@@ -35,10 +35,10 @@ type InstructionSubject struct {
 	Text string // the wording of the motion, or the name of the item
 }
 
-// InstructionSubjects returns the business that is still to be decided, in order:
+// BusinessOpenToProxyInstructions returns the business that is still to be decided, in order:
 // the motions that were submitted for each agenda item or, if there are none, the
 // item itself. It omits items that rarely have motions, such as the roll call.
-func (m *Meeting) InstructionSubjects() (subjects []InstructionSubject) {
+func (m *Meeting) BusinessOpenToProxyInstructions() (subjects []InstructionSubject) {
 	for _, it := range filter(m.Items, m.Ahead) {
 		for _, s := range m.Waiting(it) {
 			subjects = append(subjects, InstructionSubject{s.ID, s.Question})
@@ -94,7 +94,7 @@ func (b RoundOpened) checkInstructionsAgree(m *Meeting) error {
 		return nil
 	}
 	together := m.submittedMotionsByID(b.Together)
-	for _, h := range b.applicableHoldings(m) {
+	for _, h := range b.applicableProxiesAndPostalVotes(m) {
 		if len(h.instructionsOnVote(together, []ID{m.currentItemID()})) > 1 {
 			return refuse(ErrInstructionsDiffer, m.PartyName(h.Principal))
 		}
@@ -124,9 +124,9 @@ func (m *Meeting) instructionTargetIDs(r *Round) (ids []ID) {
 	return append(ids, r.Item)
 }
 
-// checkInstructions returns an error unless each instruction of h is for, against
+// checkProxyInstructions returns an error unless each instruction of h is for, against
 // or withheld, and concerns a different agenda item or submitted motion.
-func (m *Meeting) checkInstructions(h Holding) error {
+func (m *Meeting) checkProxyInstructions(h Holding) error {
 	seen := map[ID]bool{}
 	for _, in := range h.Instructed {
 		isKnown := m.Item(in.On) != nil || len(m.submittedMotionsByID([]ID{in.On})) > 0

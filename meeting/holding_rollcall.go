@@ -17,9 +17,9 @@ func (r *Round) RollCallVoters() []ID {
 	return voters
 }
 
-// RouteOf returns whether a listed member votes in r by proxy or by post. It
+// AbsentVotingRouteOf returns whether a listed member votes in r by proxy or by post. It
 // returns "" if they do neither.
-func (r *Round) RouteOf(unit ID) Route {
+func (r *Round) AbsentVotingRouteOf(unit ID) Route {
 	if i := slices.IndexFunc(r.Holdings, func(h Holding) bool { return h.Principal.Unit == unit }); i >= 0 {
 		return r.Holdings[i].Route
 	}
@@ -29,21 +29,21 @@ func (r *Round) RouteOf(unit ID) Route {
 // canAnswerForAbsentMember reports whether someone can now answer for an absent member in the
 // roll call r.
 func (r *Round) canAnswerForAbsentMember(unit ID) bool {
-	return r.RouteOf(unit) != "" && !slices.Contains(r.departedPrincipals, unit)
+	return r.AbsentVotingRouteOf(unit) != "" && !slices.Contains(r.departedPrincipals, unit)
 }
 
-// answeredHoldings returns the proxies and votes by post for which an answer
+// absentVotesAnsweredInRollCall returns the proxies and votes by post for which an answer
 // has been recorded in the roll call r.
-func (r *Round) answeredHoldings() []Holding {
+func (r *Round) absentVotesAnsweredInRollCall() []Holding {
 	return filter(r.Holdings, func(h Holding) bool { return r.Vote(h.Principal.Unit) != nil })
 }
 
-// updateRollCallHoldings makes each proxy or vote by post in the roll call r
+// updateAbsentVotesInRollCall makes each proxy or vote by post in the roll call r
 // refer to its absent member by ID. It also adds those in answered that are no
 // longer in force, so that their answers still count.
-func (r *Round) updateRollCallHoldings(m *Meeting, answered []Holding) {
+func (r *Round) updateAbsentVotesInRollCall(m *Meeting, answered []Holding) {
 	for i, h := range r.Holdings {
-		r.Holdings[i].Principal = Party{Unit: m.principalID(h)}
+		r.Holdings[i].Principal = Party{Unit: m.absentMemberID(h)}
 	}
 	for _, h := range answered {
 		i := slices.IndexFunc(r.Holdings, func(x Holding) bool { return x.Principal == h.Principal })

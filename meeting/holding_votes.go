@@ -11,10 +11,10 @@ import (
 // This file has the rules for the votes that a holding carries, which may be part
 // of its principal's, and for a holder who is not on the member list.
 
-// votesInHolding returns how many votes the proxy or vote by post h carries.
+// countVotesInProxyOrPostalVote returns how many votes the proxy or vote by post h carries.
 // This is one for each absent member, unless votes depend on shares or the
 // like.
-func (m *Meeting) votesInHolding(h Holding) Votes {
+func (m *Meeting) countVotesInProxyOrPostalVote(h Holding) Votes {
 	u := m.memberForParty(h.Principal)
 	switch {
 	case !m.IsWeighted():
@@ -29,14 +29,14 @@ func (m *Meeting) votesInHolding(h Holding) Votes {
 
 func (b HoldingGiven) withDerivedFields(m *Meeting) Body {
 	if m.IsWeighted() {
-		b.Votes = m.votesInHolding(b.Holding)
+		b.Votes = m.countVotesInProxyOrPostalVote(b.Holding)
 	}
 	return b
 }
 
-// principalHasVotesLeftFor reports whether the member who gave the proxy or vote by post h
+// giverHasVotesLeftFor reports whether the member who gave the proxy or vote by post h
 // owns enough votes for it, after the votes that they have already given away.
-func (m *Meeting) principalHasVotesLeftFor(h Holding, alreadyGiven Votes) bool {
+func (m *Meeting) giverHasVotesLeftFor(h Holding, alreadyGiven Votes) bool {
 	if alreadyGiven == 0 || h.Principal == (Party{}) {
 		return true
 	}
@@ -58,10 +58,10 @@ func (m *Meeting) isHoldingForFinishedVote(h Holding) bool {
 	return r != nil && r.State != Open
 }
 
-// checkPrincipalHasVotesLeft returns an error unless the absent member still has the votes
+// checkGiverHasVotesLeft returns an error unless the absent member still has the votes
 // that b gives away. The parameter "others" lists that member's other proxies
 // and votes by post.
-func (b HoldingGiven) checkPrincipalHasVotesLeft(m *Meeting, others []*TimedHolding) error {
+func (b HoldingGiven) checkGiverHasVotesLeft(m *Meeting, others []*TimedHolding) error {
 	who, u := m.PartyName(b.Principal), m.memberForParty(b.Principal)
 	if b.Part == 0 || u == nil {
 		return refuseIf(len(others) > 0, ErrVoteGivenTwice, who)
@@ -97,10 +97,10 @@ func (b HoldingGiven) checkVoteCountKnown(m *Meeting) error {
 	)
 }
 
-// countPrincipalsOnce ensures that a member who split their votes between
+// countEachProxyGiverOnce ensures that a member who split their votes between
 // several proxies counts as one person. It sets the People field to 0 in all
 // but the first of those proxies.
-func countPrincipalsOnce(held []Holding) {
+func countEachProxyGiverOnce(held []Holding) {
 	seen := map[Party]bool{}
 	for i, h := range held {
 		if h.Part == 0 {
@@ -113,9 +113,9 @@ func countPrincipalsOnce(held []Holding) {
 	}
 }
 
-// countVotesHeld returns the total number of votes in the given proxies and
+// sumAbsentVotesCastBy returns the total number of votes in the given proxies and
 // votes by post. routes selects which to count: proxies, votes by post or both.
-func countVotesHeld(holdings []Holding, routes ...Route) (n Votes) {
+func sumAbsentVotesCastBy(holdings []Holding, routes ...Route) (n Votes) {
 	for _, h := range holdings {
 		if slices.Contains(routes, h.Route) {
 			n += h.Votes
@@ -144,7 +144,7 @@ func (b HolderMarked) check(m *Meeting, _ time.Time) error {
 	return firstError(
 		b.checkReplay(m),
 		refuseIf(!holds || m.memberForParty(Party{Name: b.Name}) != nil, ErrUnknown, b.Name),
-		refuseIf(m.IsHolderPresent(b.Name) == b.Present, ErrNoChange),
+		refuseIf(m.IsProxyHolderPresent(b.Name) == b.Present, ErrNoChange),
 	)
 }
 
@@ -162,11 +162,11 @@ func (b HolderMarked) apply(m *Meeting, e Event) {
 	m.updateVoters()
 }
 
-// IsHolderPresent reports whether the proxy holder with the given name, who is not
+// IsProxyHolderPresent reports whether the proxy holder with the given name, who is not
 // on the member list, is in the room.
-func (m *Meeting) IsHolderPresent(holder string) bool { return m.wasHolderPresent(holder, endOfTime) }
+func (m *Meeting) IsProxyHolderPresent(holder string) bool { return m.wasProxyHolderPresent(holder, endOfTime) }
 
-func (m *Meeting) wasHolderPresent(holder string, at time.Time) bool {
+func (m *Meeting) wasProxyHolderPresent(holder string, at time.Time) bool {
 	if len(m.holderMoves) == 0 || holder == "" {
 		return true
 	}

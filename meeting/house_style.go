@@ -165,10 +165,10 @@ func (s HouseStyle) check() error {
 	)
 }
 
-// partyHouseStyle returns the usual document preferences of a Communist Party
+// communistPartyHouseStyle returns the usual document preferences of a Communist Party
 // organisation. People are addressed as comrades, and the chair also signs the
 // tellers' report.
-func partyHouseStyle() HouseStyle {
+func communistPartyHouseStyle() HouseStyle {
 	return HouseStyle{Masthead: PartyMasthead, Address: Comrades}.WithSigners("count", HeadTellerAndChairSign)
 }
 

@@ -54,7 +54,7 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 		}
 	}
 	isRepresented := slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool {
-		return m.principalID(h.Holding) == u.ID && m.HoldingStateOf(h) == HoldingInForce
+		return m.absentMemberID(h.Holding) == u.ID && m.HoldingStateOf(h) == HoldingInForce
 	})
 	return firstError(refuseIf(u.Status != Present && !isRepresented, ErrUnitAway, u.Name),
 		refuseIf(!m.Ahead(it), ErrItemDone))
@@ -102,7 +102,7 @@ func (r *Round) withdrawBallotPaper(m *Meeting, unit ID) {
 	r.Interested = append(r.Interested, unit)
 	// By heads, stored records keep the holding of a principal who has since arrived.
 	if r.Rule.Weighted || m.Unit(unit).Status != Present {
-		r.Holdings = filter(r.Holdings, func(h Holding) bool { return m.principalID(h) != unit })
+		r.Holdings = filter(r.Holdings, func(h Holding) bool { return m.absentMemberID(h) != unit })
 	}
 	var papers tally.Papers
 	if hadPaper {

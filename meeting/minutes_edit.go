@@ -74,7 +74,7 @@ func (o SectionOrder) WithMissingEntriesFrom(earlier []EntryKey) SectionOrder {
 //
 // The event is outside the undo stack, because it is recorded automatically as
 // the secretary types. An undo passes over it, and it neither prevents a redo
-// nor is lost by one. To return to earlier wording, use [Meeting.Versions].
+// nor is lost by one. To return to earlier wording, use [Meeting.WordingHistory].
 type MinutesEdited struct {
 	Entries []EntryEdit    `json:"entries,omitempty"`
 	Orders  []SectionOrder `json:"orders,omitempty"`
@@ -108,7 +108,7 @@ func (b MinutesEdited) check(m *Meeting, _ time.Time) error {
 			e.Key.check(),
 			refuseIf(edited[e.Key], ErrTaken, e.Key),
 			refuseIf(slices.ContainsFunc(e.Lines, hasLineBreak), ErrText),
-			refuseIf(e.Key.IsText() && len(e.Lines) > 0 && !isPlaced, ErrUnknown, e.Key),
+			refuseIf(e.Key.IsTypedText() && len(e.Lines) > 0 && !isPlaced, ErrUnknown, e.Key),
 		)
 		if err != nil {
 			return err
@@ -213,7 +213,7 @@ func (m *Meeting) SectionOf(key EntryKey) SectionID {
 	switch {
 	case !m.isSectionOfRemovedItem(section):
 		return section
-	case key.IsText():
+	case key.IsTypedText():
 		return OtherSection
 	}
 	return ""
@@ -223,10 +223,10 @@ func (m *Meeting) isSectionOfRemovedItem(s SectionID) bool {
 	return s.Item() != "" && m.Item(s.Item()) == nil
 }
 
-// Order returns the keys of the entries that the secretary placed in a section
+// EntryOrderInSection returns the keys of the entries that the secretary placed in a section
 // of the minutes. It includes entries that have since been deleted or undone.
 // The caller must not modify the slice.
-func (m *Meeting) Order(section SectionID) []EntryKey {
+func (m *Meeting) EntryOrderInSection(section SectionID) []EntryKey {
 	orders := m.history.edits.orders
 	if m.isSectionOfRemovedItem(section) {
 		return nil
@@ -234,16 +234,16 @@ func (m *Meeting) Order(section SectionID) []EntryKey {
 	keys := slices.Clip(orders[section])
 	if section == OtherSection {
 		for _, removed := range filter(slices.Sorted(maps.Keys(orders)), m.isSectionOfRemovedItem) {
-			keys = append(keys, filter(orders[removed], EntryKey.IsText)...)
+			keys = append(keys, filter(orders[removed], EntryKey.IsTypedText)...)
 		}
 	}
 	return keys
 }
 
-// IsOrdered reports whether a section of the minutes has a saved order for its
+// HasSavedEntryOrder reports whether a section of the minutes has a saved order for its
 // passages. It gets one when the secretary first types in the section or moves
 // a passage.
-func (m *Meeting) IsOrdered(section SectionID) bool {
+func (m *Meeting) HasSavedEntryOrder(section SectionID) bool {
 	_, ordered := m.history.edits.orders[section]
 	return ordered
 }
@@ -254,9 +254,9 @@ type Version struct {
 	EntryEdit
 }
 
-// Versions returns every wording that an entry of the minutes has had, oldest
+// WordingHistory returns every wording that an entry of the minutes has had, oldest
 // first. The last is the current wording.
-func (m *Meeting) Versions(key EntryKey) (versions []Version) {
+func (m *Meeting) WordingHistory(key EntryKey) (versions []Version) {
 	for _, s := range m.history.trail {
 		b, _ := s.Body.(MinutesEdited)
 		if at := b.indexOfEntry(key); at >= 0 {

@@ -35,7 +35,7 @@ func (r *harness) wantReportText(want string) {
 
 func (r *harness) wantOrder(section SectionID, want ...EntryKey) {
 	r.t.Helper()
-	if got := r.m.Order(section); !slices.Equal(got, want) {
+	if got := r.m.EntryOrderInSection(section); !slices.Equal(got, want) {
 		r.t.Fatalf("the order of %s is %s, want %s", section, got, want)
 	}
 }
@@ -160,7 +160,7 @@ func TestVersions_RestoreDeletedText(t *testing.T) {
 	r.do(writeText("t1", report, "một"), writeText("t2", report, "ba"), writeText("t1", report, "hai"),
 		reword("text/t1", EntryWording{}))
 	r.wantReportText("ba")
-	versions := r.m.Versions("text/t1")
+	versions := r.m.WordingHistory("text/t1")
 	if len(versions) != 3 || versions[2].Event.Seq != r.m.Head().Seq {
 		t.Fatalf("the versions are %v", versions)
 	}
@@ -217,9 +217,9 @@ func TestFind_FindsTextNotesAndItems(t *testing.T) {
 func TestDeferred_OmitsItemThatIsWrittenUp(t *testing.T) {
 	r := newHarnessAt(t, "finishing")
 	r.do(ItemInserted{NewItem: NewItem{ID: "i9", Name: "Việc khác", Part: Other}})
-	before := len(r.m.Deferred())
+	before := len(r.m.DeferredAgendaItems())
 	r.do(writeText("t1", ItemSection("i9"), "Đã bàn"))
-	if after := len(r.m.Deferred()); before != 1 || after != 0 {
+	if after := len(r.m.DeferredAgendaItems()); before != 1 || after != 0 {
 		t.Errorf("%d items are deferred without text and %d with it, want 1 and 0", before, after)
 	}
 }

@@ -21,7 +21,7 @@ type Text struct {
 func (m *Meeting) Text(key EntryKey) (Text, bool) {
 	wording := m.Wording(key)
 	if len(wording.Lines) > 0 {
-		return Text{Key: key, Lines: wording.Lines}, key.IsText()
+		return Text{Key: key, Lines: wording.Lines}, key.IsTypedText()
 	}
 	note := m.NoteLines(key)
 	deleted := wording.Omit && slices.Equal(wording.Was, note) // a newer note appears again
@@ -32,7 +32,7 @@ func (m *Meeting) Text(key EntryKey) (Text, bool) {
 // identifies, ignoring later edits of the minutes. It returns nil if there is
 // no such note.
 func (m *Meeting) NoteLines(key EntryKey) []string {
-	it := m.Item(key.NoteOf())
+	it := m.Item(key.ItemIDOfNote())
 	if it == nil || it.Note == "" {
 		return nil
 	}
@@ -42,11 +42,11 @@ func (m *Meeting) NoteLines(key EntryKey) []string {
 // Texts returns, in order, the texts that the secretary typed in a section of
 // the minutes. It skips those that are marked as omitted.
 func (m *Meeting) Texts(section SectionID) (texts []Text) {
-	keys := m.Order(section)
+	keys := m.EntryOrderInSection(section)
 	if note := NoteKey(section.Item()); section.Item() != "" && m.SectionOf(note) == "" {
 		keys = append(keys, note)
 	}
-	for _, key := range filter(keys, EntryKey.IsText) {
+	for _, key := range filter(keys, EntryKey.IsTypedText) {
 		if text, exists := m.Text(key); exists && (text.Plain || !m.Wording(key).Omit) {
 			texts = append(texts, text)
 		}
@@ -65,18 +65,18 @@ func (m *Meeting) ItemText(it *Item) string {
 	return strings.Join(lines, "\n")
 }
 
-// HasText reports whether the minutes contain text that the secretary typed
+// HasTypedText reports whether the minutes contain text that the secretary typed
 // under the agenda item.
-func (m *Meeting) HasText(it *Item) bool { return len(m.Texts(ItemSection(it.ID))) > 0 }
+func (m *Meeting) HasTypedText(it *Item) bool { return len(m.Texts(ItemSection(it.ID))) > 0 }
 
-// IsLeftOut reports whether the secretary omitted an agenda item's heading from
+// IsOmittedFromMinutes reports whether the secretary omitted an agenda item's heading from
 // the minutes. That is the way to remove an item once the meeting has begun.
-func (m *Meeting) IsLeftOut(it *Item) bool { return m.Wording(HeadingKey(ItemSection(it.ID))).Omit }
+func (m *Meeting) IsOmittedFromMinutes(it *Item) bool { return m.Wording(HeadingKey(ItemSection(it.ID))).Omit }
 
 // hasMinutesContent reports whether the secretary typed, moved or added
 // anything under an agenda item.
 func (m *Meeting) hasMinutesContent(it *Item) bool {
-	return m.hasSpeech(it) || slices.ContainsFunc(m.Order(ItemSection(it.ID)), func(key EntryKey) bool {
-		return !key.IsText() || len(m.Wording(key).Lines) > 0
+	return m.hasSpeech(it) || slices.ContainsFunc(m.EntryOrderInSection(ItemSection(it.ID)), func(key EntryKey) bool {
+		return !key.IsTypedText() || len(m.Wording(key).Lines) > 0
 	})
 }

@@ -55,14 +55,14 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	agenda, renewed := builder.nextAgenda(len(followUps) > 0)
 	titles, verbs := builder.nextElections()
 	setup.Items, setup.Titles = agenda, titles
-	bodies := append(builder.setupEvents(setup), builder.outlineEvents(agenda, renewed)...)
-	bodies = append(bodies, builder.attendanceEvents(setup)...)
-	bodies = append(bodies, builder.weightingEvents(setup)...)
+	bodies := append(builder.setupEvents(setup), builder.eventsToCopyAgendaNesting(agenda, renewed)...)
+	bodies = append(bodies, builder.eventsToCopyAttendanceSettings(setup)...)
+	bodies = append(bodies, builder.eventsToCopyVoteWeights(setup)...)
 	if last.MotionRule != nil {
 		bodies = append(bodies, MotionRuleSet{*last.MotionRule})
 	}
 	bodies = append(bodies, verbs...)
-	if heads := builder.nextHeads(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
+	if heads := builder.nextLeaderAndDeputies(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
 		bodies = append(bodies, ClusterHeadsNamed{heads})
 	}
 	if criteria := builder.nextCriteria(); len(criteria) > 0 {
@@ -74,7 +74,7 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	if !last.HouseStyle.Equal(HouseStyle{}) {
 		bodies = append(bodies, HouseStyleSet{last.HouseStyle})
 	}
-	bodies = append(bodies, builder.confidentialityEvents(agenda, renewed)...)
+	bodies = append(bodies, builder.eventsToKeepItemsConfidential(agenda, renewed)...)
 	bodies = append(bodies, builder.eventsForUnreachedNotesAndMotions(setup.Items)...)
 	if len(followUps) > 0 {
 		bodies = append(bodies, FollowUpsCarried{followUps})
@@ -138,7 +138,7 @@ func (b nextMeetingBuilder) nextInfo() Info {
 	i := b.last.Info.withTermsForOrganisationType()
 	i.Title, i.Cluster, i.Pledge = b.advanceDates(i.Title), b.advanceDates(i.Cluster), b.advanceDates(i.Pledge)
 	i.Attached = ""
-	i.Letterhead = i.forNextMeeting(b.advanceDates, !b.nextHeads().Head.IsZero())
+	i.Letterhead = i.forNextMeeting(b.advanceDates, !b.nextLeaderAndDeputies().Head.IsZero())
 	i.Notice = "" // it was a remark on the last meeting's figures
 	i.Conclusions = Dated{}
 	i.Year += b.yearsLater()

@@ -55,11 +55,11 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, new
 	return slices.Insert(agenda, at, append(b.postponedMotionItems(), b.deferredItems()...)...), newIDByOldID
 }
 
-// outlineEvents returns the event that gives recurring agenda items the same
+// eventsToCopyAgendaNesting returns the event that gives recurring agenda items the same
 // nesting and labels, such as "a)", as at the last meeting. A sub-item moves up
 // a level if its parent does not recur. The result is nil if the agenda is a
 // plain numbered list.
-func (b nextMeetingBuilder) outlineEvents(agenda []NewItem, newIDByOldID map[ID]ID) []Body {
+func (b nextMeetingBuilder) eventsToCopyAgendaNesting(agenda []NewItem, newIDByOldID map[ID]ID) []Body {
 	outline := OutlineSet{Unnumbered: b.prepared.Unnumbered}
 	for _, n := range agenda {
 		outline.Items = append(outline.Items, OutlineItem{Item: n.ID, Level: 1})
@@ -96,15 +96,15 @@ func (it *Item) isCarriedOver() bool {
 	})
 }
 
-// Deferred returns the one-off agenda items that were skipped or not reached. A
+// DeferredAgendaItems returns the one-off agenda items that were skipped or not reached. A
 // one-off item was added during this meeting or carried over from an earlier
 // meeting. [After] puts these items on the next agenda, along with the
 // recurring items. An item that has text in the minutes counts as reached, even
 // if it never began.
-func (m *Meeting) Deferred() []*Item {
+func (m *Meeting) DeferredAgendaItems() []*Item {
 	return filter(m.Items, func(it *Item) bool {
 		oneOff := it.Inserted || it.isCarriedOver()
-		unreached := m.IsWaiting(it) && !m.hasMinutesContent(it) && m.BranchBegan(it).IsZero()
+		unreached := m.IsWaiting(it) && !m.hasMinutesContent(it) && m.EarliestStartOfItemOrSubItems(it).IsZero()
 		unreached = unreached && !m.WasTakenInPrivate(it.ID)
 		return oneOff && (it.Skipped || unreached) && it.Motion() == ""
 	})
@@ -114,7 +114,7 @@ func (m *Meeting) Deferred() []*Item {
 // that the last meeting skipped or did not reach.
 func (b nextMeetingBuilder) deferredItems() []NewItem {
 	var items []NewItem
-	for _, it := range b.last.Deferred() {
+	for _, it := range b.last.DeferredAgendaItems() {
 		items = append(items, NewItem{b.newID(), b.deferredItemName(it), it.Part, it.Who, it.Minutes})
 	}
 	return items

@@ -35,7 +35,7 @@ func (b nextMeetingBuilder) nextOfficers() []Officer {
 			chairs = nil
 		}
 		chairs = slices.DeleteFunc(chairs, func(o Officer) bool {
-			return o.Person.sameAs(head) || b.isOutgoingHead(o.Person)
+			return o.Person.sameAs(head) || b.isOutgoingLeader(o.Person)
 		})
 		chairs = slices.Insert(chairs, 0, Officer{Role: Chair, Person: head})
 	}
@@ -60,7 +60,7 @@ func (b nextMeetingBuilder) hasResigned(p Person) bool {
 // representative. If the members are individuals and no leader is recorded, it
 // is the member whose office is that of leader.
 func (b nextMeetingBuilder) nextChair() Person {
-	head := b.nextHeads().Head
+	head := b.nextLeaderAndDeputies().Head
 	for _, u := range b.last.Units {
 		next := b.nextAttendee(u, b.electedOffices())
 		if head.IsZero() && u.isPerson && name.Equal(next.Office, b.last.Info.Head) {
@@ -73,10 +73,10 @@ func (b nextMeetingBuilder) nextChair() Person {
 	return head
 }
 
-// isOutgoingHead reports whether p led the organisation until now. Either the
+// isOutgoingLeader reports whether p led the organisation until now. Either the
 // record says so, or p's job title contains the organisation's word for its
 // leader, such as "chair".
-func (b nextMeetingBuilder) isOutgoingHead(p Person) bool {
+func (b nextMeetingBuilder) isOutgoingLeader(p Person) bool {
 	if now := b.last.ClusterHeads; now != nil && !now.Head.IsZero() && p.sameAs(now.Head) {
 		return true
 	}
@@ -93,11 +93,11 @@ func (p Person) sameAs(other Person) bool {
 	return name.Equal(p.Name, other.Name)
 }
 
-// nextHeads returns the organisation's leader and deputy leaders for the next
+// nextLeaderAndDeputies returns the organisation's leader and deputy leaders for the next
 // meeting: those who were announced or elected at the last meeting. If there
 // are none and the year is unchanged, it returns the current ones. It omits
 // anyone who resigned.
-func (b nextMeetingBuilder) nextHeads() (heads ClusterHeads) {
+func (b nextMeetingBuilder) nextLeaderAndDeputies() (heads ClusterHeads) {
 	next, now := b.last.NextHeads(), b.last.ClusterHeads
 	switch {
 	case next != nil:

@@ -28,21 +28,21 @@ func (WinnersDropped) Kind() string { return "winners-dropped/1" }
 // wonElection as candidates from every election still to be held. The payload
 // is empty if there is nobody to withdraw.
 func (m *Meeting) DropWinnersOf(wonElection *Title) WinnersDropped {
-	return m.dropOfficeHolders(func(_ *Title, held []*Title) bool { return slices.Contains(held, wonElection) })
+	return m.eventToWithdrawOfficeHolders(func(_ *Title, held []*Title) bool { return slices.Contains(held, wonElection) })
 }
 
 // DropWinnersFrom returns the event payload that withdraws from the given
 // election every candidate who has already won another. The payload is empty if
 // there is nobody to withdraw.
 func (m *Meeting) DropWinnersFrom(election *Title) WinnersDropped {
-	return m.dropOfficeHolders(func(t *Title, _ []*Title) bool { return t == election })
+	return m.eventToWithdrawOfficeHolders(func(t *Title, _ []*Title) bool { return t == election })
 }
 
-// dropOfficeHolders returns the event payload that withdraws candidates who
+// eventToWithdrawOfficeHolders returns the event payload that withdraws candidates who
 // have already won another office. It calls accept with each such candidate's
 // election and the offices that they hold, and includes them if it returns
 // true.
-func (m *Meeting) dropOfficeHolders(accept func(list *Title, held []*Title) bool) (b WinnersDropped) {
+func (m *Meeting) eventToWithdrawOfficeHolders(accept func(list *Title, held []*Title) bool) (b WinnersDropped) {
 	for _, t := range m.Titles {
 		if t.Office == Award || m.checkNomineesNotFrozen(t) != nil {
 			continue
@@ -57,7 +57,7 @@ func (m *Meeting) dropOfficeHolders(accept func(list *Title, held []*Title) bool
 }
 
 func (b WinnersDropped) check(m *Meeting, at time.Time) error {
-	allowed := m.dropOfficeHolders(func(*Title, []*Title) bool { return true }).Nominees
+	allowed := m.eventToWithdrawOfficeHolders(func(*Title, []*Title) bool { return true }).Nominees
 	for _, n := range b.Nominees {
 		if !slices.Contains(allowed, n) {
 			return refuse(ErrUnknown, n.Nominee)

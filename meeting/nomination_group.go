@@ -99,10 +99,10 @@ func (t *Title) GroupsOf(candidates []Candidate) []NomineeGroup {
 	return groups
 }
 
-// withProposedLevels returns result, the table of candidates' grades from the
+// labelGradesAwaitingApproval returns result, the table of candidates' grades from the
 // vote r, with "proposed" added to each grade that another organisation must
 // approve. counted holds the grade that the votes gave each candidate, or 0.
-func (r *Round) withProposedLevels(w ballot.Wording, result ballot.Result, counted []int) ballot.Result {
+func (r *Round) labelGradesAwaitingApproval(w ballot.Wording, result ballot.Result, counted []int) ballot.Result {
 	decided := r.levelsDecidedByMeeting()
 	for i, g := range r.Groups {
 		if !g.Proposes || r.LevelNames() == nil {

@@ -56,12 +56,12 @@ func (b OutlineSet) check(m *Meeting, _ time.Time) error {
 		listed[o.Item], previousLevel = true, o.Level
 	}
 	return firstError(refuseIf(len(b.Items) != len(m.Items), ErrAgendaChanged),
-		refuseIf(m.hasSameOutline(b), ErrNoChange))
+		refuseIf(m.hasSameAgendaStructure(b), ErrNoChange))
 }
 
-// hasSameOutline reports whether the agenda items already have the order,
+// hasSameAgendaStructure reports whether the agenda items already have the order,
 // levels and labels that b would set.
-func (m *Meeting) hasSameOutline(b OutlineSet) bool {
+func (m *Meeting) hasSameAgendaStructure(b OutlineSet) bool {
 	return b.Unnumbered == m.Unnumbered && slices.Equal(b.Items, m.Outline().Items)
 }
 
@@ -92,9 +92,9 @@ func (m *Meeting) Outline() OutlineSet {
 	return b
 }
 
-// HasOutline reports whether the agenda has sub-items, typed labels or
+// HasNestedOrLabelledAgenda reports whether the agenda has sub-items, typed labels or
 // unnumbered items, as opposed to a flat list numbered from 1.
-func (m *Meeting) HasOutline() bool {
+func (m *Meeting) HasNestedOrLabelledAgenda() bool {
 	return m.Unnumbered || slices.ContainsFunc(m.Items, func(it *Item) bool { return it.Level > 1 || it.Label != "" })
 }
 
@@ -108,9 +108,9 @@ func (m *Meeting) itemAndSubItemsRange(id ID) (from, to int) {
 	return from, to
 }
 
-// Branch returns an item followed by its sub-items on every level. The caller
+// ItemWithSubItems returns an item followed by its sub-items on every level. The caller
 // must not modify the slice.
-func (m *Meeting) Branch(it *Item) []*Item {
+func (m *Meeting) ItemWithSubItems(it *Item) []*Item {
 	from, to := m.itemAndSubItemsRange(it.ID)
 	return m.Items[from:to:to]
 }
@@ -121,7 +121,7 @@ func (m *Meeting) SubItems(parent *Item) []*Item {
 	if parent == nil {
 		return filter(m.Items, func(it *Item) bool { return it.Level == 1 })
 	}
-	return filter(m.Branch(parent), func(it *Item) bool { return it.Level == parent.Level+1 })
+	return filter(m.ItemWithSubItems(parent), func(it *Item) bool { return it.Level == parent.Level+1 })
 }
 
 // Parent returns the item directly above a sub-item, or nil for an item on
@@ -135,23 +135,23 @@ func (m *Meeting) Parent(it *Item) *Item {
 	return nil
 }
 
-// BranchBegan returns when an item or any of its sub-items first began, or zero
+// EarliestStartOfItemOrSubItems returns when an item or any of its sub-items first began, or zero
 // if none has.
-func (m *Meeting) BranchBegan(it *Item) time.Time { return earliestStartTime(m.Branch(it)) }
+func (m *Meeting) EarliestStartOfItemOrSubItems(it *Item) time.Time { return earliestStartTime(m.ItemWithSubItems(it)) }
 
 // IsOnlyHeadingForSubItems reports whether an agenda item is merely a heading for its
 // sub-items, so that the meeting need not spend time on the item itself. It is
 // false if motions were submitted for the item. It is also false if the item's
 // type involves business, such as an election, and no sub-item has that type.
 func (m *Meeting) IsOnlyHeadingForSubItems(it *Item) bool {
-	below := m.Branch(it)[1:]
+	below := m.ItemWithSubItems(it)[1:]
 	delegated := slices.ContainsFunc(below, func(sub *Item) bool { return sub.Part == it.Part })
 	return len(below) > 0 && len(it.Submissions) == 0 && (delegated || !it.Part.info().hasSteps)
 }
 
-// shiftLevels changes the nesting of agenda items by the given number of
+// shiftNestingLevels changes the nesting of agenda items by the given number of
 // levels, but no deeper than MaxItemLevel.
-func shiftLevels(items []*Item, by int) {
+func shiftNestingLevels(items []*Item, by int) {
 	for _, it := range items {
 		it.Level = min(it.Level+by, MaxItemLevel)
 	}
@@ -198,11 +198,11 @@ func (m *Meeting) ItemReference(it *Item) string {
 // trimLabelPunctuation returns label without the punctuation around it.
 func trimLabelPunctuation(label string) string { return strings.Trim(label, "().:/") }
 
-// assignOutlineNumbers gives numbers such as 1, 1.1 and 1.1.1 to the agenda
+// numberAgendaItems gives numbers such as 1, 1.1 and 1.1.1 to the agenda
 // items that have no typed label. Once the meeting has begun, an item is
 // renumbered only if its parent's number changes.
-func (m *Meeting) assignOutlineNumbers() {
-	flat, planned := !m.HasOutline(), m.hasNotBegun()
+func (m *Meeting) numberAgendaItems() {
+	flat, planned := !m.HasNestedOrLabelledAgenda(), m.hasNotBegun()
 	for _, it := range m.Items {
 		switch {
 		case flat:

@@ -12,14 +12,14 @@ import (
 
 // IndentItem returns the event payload that nests an agenda item under the item
 // above it. Its own sub-items move with it.
-func (m *Meeting) IndentItem(it *Item) OutlineSet { return m.outlineWithLevelShifted(it, +1) }
+func (m *Meeting) IndentItem(it *Item) OutlineSet { return m.eventToShiftItemNesting(it, +1) }
 
 // OutdentItem returns the payload that raises an item and its sub-items by one
 // level. The order stays, so the items that followed it on its level become its
 // sub-items, as in a word processor.
-func (m *Meeting) OutdentItem(it *Item) OutlineSet { return m.outlineWithLevelShifted(it, -1) }
+func (m *Meeting) OutdentItem(it *Item) OutlineSet { return m.eventToShiftItemNesting(it, -1) }
 
-func (m *Meeting) outlineWithLevelShifted(it *Item, by int) OutlineSet {
+func (m *Meeting) eventToShiftItemNesting(it *Item, by int) OutlineSet {
 	b := m.Outline()
 	from, to := m.itemAndSubItemsRange(it.ID)
 	for i := from; i < to; i++ {
@@ -90,7 +90,7 @@ func (m *Meeting) PlanAgenda(items []NewItem, lines []AgendaLine) (bodies []Body
 	for i, line := range lines {
 		outline.Items = append(outline.Items, OutlineItem{items[i].ID, line.Level, line.Label})
 	}
-	if !after.hasSameOutline(outline) {
+	if !after.hasSameAgendaStructure(outline) {
 		bodies = append(bodies, outline)
 	}
 	return bodies

@@ -12,7 +12,7 @@ import (
 )
 
 // Participant is a person at a meeting, with their honorific, name and job
-// title, and the member organisation that they represent. [Meeting.Addressed]
+// title, and the member organisation that they represent. [Meeting.PersonAsNamedInDocuments]
 // returns the form in which documents name them.
 type Participant struct {
 	Person
@@ -88,11 +88,11 @@ func (m *Meeting) findParticipant(match func(Person) bool) (Participant, bool) {
 	return cmp.Or(found...), len(found) == 1
 }
 
-// Addressed returns p as the meeting's documents name them: with the
+// PersonAsNamedInDocuments returns p as the meeting's documents name them: with the
 // organisation's preferred honorific, and with the member organisation that
 // they represent after their job title. The result's String method gives the
 // full form, and Called the short one.
-func (m *Meeting) Addressed(p Participant) Person {
+func (m *Meeting) PersonAsNamedInDocuments(p Participant) Person {
 	person := m.WithOrganisationInJobTitle(p)
 	address := m.HouseStyle.Address
 	isOutsider := address == Teachers && p.Guest

@@ -52,7 +52,7 @@ func TestIdentify_CompletesOnlyAnUnambiguousPerson(t *testing.T) {
 		{Name: "Lê Văn Tư"}:                         "ông Lê Văn Tư, Thứ trưởng",
 		{Office: "Vụ trưởng"}:                       "Vụ trưởng",
 	} {
-		if got := m.Addressed(m.LookUpParticipant(typed)).String(); got != want {
+		if got := m.PersonAsNamedInDocuments(m.LookUpParticipant(typed)).String(); got != want {
 			t.Errorf("%+v is %q, want %q", typed, got, want)
 		}
 	}
@@ -69,7 +69,7 @@ func TestAddressed_FollowsFormOfAddress(t *testing.T) {
 		r := meetingWithNamesakes(t)
 		r.do(HouseStyleSet{HouseStyle{Address: address}})
 		for i, p := range people {
-			if got := r.m.Addressed(r.m.LookUpParticipant(p)).Called(); got != want[i] {
+			if got := r.m.PersonAsNamedInDocuments(r.m.LookUpParticipant(p)).Called(); got != want[i] {
 				t.Errorf("%s: %q, want %q", address, got, want[i])
 			}
 		}

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/name"
 )
 
-// Channel is how a person attends a meeting, such as in the room or online.
+// Channel is how a person attends a meeting, such as in the room or by video.
 type Channel string
 
 // The ways of attending. The zero value is attendance in the room.
@@ -170,11 +170,11 @@ func (b GroupsSet) check(m *Meeting, _ time.Time) error {
 
 func (b GroupsSet) apply(m *Meeting, _ Event) { m.Groups = b.Groups }
 
-// attendanceEvents returns the event payloads that copy the lasting attendance
+// eventsToCopyAttendanceSettings returns the event payloads that copy the lasting attendance
 // settings to the next meeting: who has no vote, headings such as "Staff", the
 // total membership and who counts towards the quorum. It copies nothing that
 // was counted on the day.
-func (b nextMeetingBuilder) attendanceEvents(setup Setup) (bodies []Body) {
+func (b nextMeetingBuilder) eventsToCopyAttendanceSettings(setup Setup) (bodies []Body) {
 	var people []PersonParticipation
 	carry := func(from, to ID) {
 		p := b.last.participation[from]

@@ -114,7 +114,7 @@ func TestAttendanceEvents_KeepOnlyLastingFacts(t *testing.T) {
 		AttendanceCounted{HeadCount{Members: 48, Present: 40, Finding: FoundQuorum}}, Closed{})
 	next := newHarness(t)
 	next.do(Created{defaultSetup()})
-	next.do(nextMeetingBuilder{last: r.m}.attendanceEvents(defaultSetup())...)
+	next.do(nextMeetingBuilder{last: r.m}.eventsToCopyAttendanceSettings(defaultSetup())...)
 	p, groups, count := next.m.Participation("u2"), next.m.Groups, next.m.HeadCount()
 	if p != (Participation{InRoom, "Associates", true}) || groups[0].Unnamed != 0 || count != (HeadCount{Members: 48}) {
 		t.Errorf("the next meeting has %+v, %+v and %+v", p, groups, count)

@@ -90,7 +90,7 @@ func (r *Round) TotalsContradictInstructions() (instructed Split, disobey bool) 
 	if r.Poll[0].Totals == nil || instructed.Sum() == 0 {
 		return instructed, false
 	}
-	cast, rest := r.PollVotes(0)
+	cast, rest := r.KnownAndRemainingPollVotes(0)
 	all := Card{Votes: max(r.InVotes.Voters, cast.Sum()), Instructed: instructed}
 	return instructed, !all.FollowsInstructions(cast.With(r.Poll[0].Rest, rest))
 }
@@ -125,10 +125,10 @@ func (r Rule) OpensPoll() bool {
 	return r.Weighted && (r.Method == ShowOfHands || r.Method == RollCallVote)
 }
 
-// RuleMethod returns the voting method to put in a [Rule] in order to hold
+// MethodForRepeatVote returns the voting method to put in a [Rule] in order to hold
 // another vote like r. This is r.Method, except for a poll (a vote by voting
 // card), which a rule cannot name directly.
-func (r *Round) RuleMethod() Method {
+func (r *Round) MethodForRepeatVote() Method {
 	switch {
 	case r.ByName:
 		return RollCallVote
@@ -155,10 +155,10 @@ func (r *Round) CardVotes(candidate int, c Card) (s Split, entered bool) {
 	return c.Instructed, false
 }
 
-// PollVotes returns the votes that are known in the poll r on the candidate at
+// KnownAndRemainingPollVotes returns the votes that are known in the poll r on the candidate at
 // the given index: those entered, and those that absent members gave
 // instructions for. It also returns the number of remaining votes.
-func (r *Round) PollVotes(candidate int) (known Split, rest Votes) {
+func (r *Round) KnownAndRemainingPollVotes(candidate int) (known Split, rest Votes) {
 	line, rest := r.Poll[candidate], r.InVotes.Voters
 	if line.Totals != nil {
 		return *line.Totals, max(0, rest-line.Totals.Sum())
@@ -206,7 +206,7 @@ func (r *Round) countPoll() (tally.Verdict, error) {
 	splits, cast := make([]Split, len(r.Poll)), Votes(0)
 	t := tally.Totals{Returned: len(r.Cards), Valid: len(r.Cards), Names: make([]tally.Votes, len(r.Poll))}
 	for i, line := range r.Poll {
-		known, rest := r.PollVotes(i)
+		known, rest := r.KnownAndRemainingPollVotes(i)
 		if line.Rest != tally.None && rest > 0 {
 			known, t.Names[i].Computed = known.With(line.Rest, rest), line.Rest
 		}

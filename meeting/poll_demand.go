@@ -26,9 +26,9 @@ type PollDemand struct {
 	Hands *Round
 }
 
-// HandsResult returns the result of the show of hands that the poll replaced. It
+// ShowOfHandsResult returns the result of the show of hands that the poll replaced. It
 // reports false if there was none.
-func (d PollDemand) HandsResult() (tally.Verdict, bool) {
+func (d PollDemand) ShowOfHandsResult() (tally.Verdict, bool) {
 	if d.Hands == nil {
 		return tally.Verdict{}, false
 	}
@@ -52,12 +52,12 @@ func (b PollDemanded) check(m *Meeting, at time.Time) error {
 	if r.State == Open {
 		return firstError(errorOf(m.requireActiveRound(r.ID)), checkNotBefore(at, r.Opened))
 	}
-	return firstError(refuseIf(m.hasMovedOnFrom(r), ErrPollTooLate), m.checkQuorum(), checkNotBefore(at, r.Ended))
+	return firstError(refuseIf(m.hasTakenBusinessSince(r), ErrPollTooLate), m.checkQuorum(), checkNotBefore(at, r.Ended))
 }
 
-// hasMovedOnFrom reports whether the meeting has taken other business since the
+// hasTakenBusinessSince reports whether the meeting has taken other business since the
 // result of the motion r was declared.
-func (m *Meeting) hasMovedOnFrom(r *Round) bool {
+func (m *Meeting) hasTakenBusinessSince(r *Round) bool {
 	later := m.Rounds[slices.Index(m.Rounds, r)+1:]
 	if r.Item != m.currentItemID() || slices.ContainsFunc(later, func(x *Round) bool { return x.Amends != r.ID }) {
 		return true

@@ -185,7 +185,7 @@ func TestPollDemanded_ReplacesDeclaredHands(t *testing.T) {
 	r.wantFigures("1 3 0 of 4, false")
 	r.do(PollDemanded{Round: "r1"}, cardVoted(1, Split{For: 100}))
 	r.declare("r1")
-	hands, _ := r.m.Round("r1").Demand.HandsResult()
+	hands, _ := r.m.Round("r1").Demand.ShowOfHandsResult()
 	if got := formatFigures(hands.Names[0]); got != "1 3 0 of 4, false" || !r.m.Round("r1").Carried() {
 		t.Errorf("the hands are %q, and the poll is %+v", got, r.m.Round("r1").Verdict)
 	}

@@ -27,11 +27,11 @@ const (
 // default first.
 func QuorumBases() []QuorumBasis { return []QuorumBasis{InPerson, WithProxies, WithPost, VotesCast} }
 
-// applyQuorumBasis returns q, which counts only those present at the given time
+// adjustQuorumForWhoCounts returns q, which counts only those present at the given time
 // and agenda item, adjusted to the meeting's way of counting a quorum. It adds
 // proxies and votes by post if they count, and leaves q undecided if only votes
 // cast count.
-func (m *Meeting) applyQuorumBasis(q Quorum, at time.Time, item ID) Quorum {
+func (m *Meeting) adjustQuorumForWhoCounts(q Quorum, at time.Time, item ID) Quorum {
 	q.Basis = m.QuorumBasis
 	switch {
 	case q.Basis == InPerson, q.Stated:
@@ -40,7 +40,7 @@ func (m *Meeting) applyQuorumBasis(q Quorum, at time.Time, item ID) Quorum {
 		q.Met, q.Needed, q.Votes.Needed, q.Undecided = false, 0, 0, true
 		return q
 	}
-	held := m.holdingsForAgendaItem(item, at, m.TurnoutAt(at))
+	held := m.proxiesAndPostalVotesForItem(item, at, m.TurnoutAt(at))
 	if q.Group != "" {
 		held = filter(held, func(h Holding) bool {
 			u := m.memberForParty(h.Principal)
@@ -51,9 +51,9 @@ func (m *Meeting) applyQuorumBasis(q Quorum, at time.Time, item ID) Quorum {
 	if q.Basis == WithPost {
 		routes = append(routes, ByPost)
 	}
-	q.Represented = countPrincipals(held, routes...)
+	q.Represented = countAbsentMembersVotingBy(held, routes...)
 	if m.IsWeighted() {
-		q.Votes.Represented = countVotesHeld(held, routes...)
+		q.Votes.Represented = sumAbsentVotesCastBy(held, routes...)
 	}
 	q.Met = !q.Undecided && q.MetBy(q.Present+int(q.Represented))
 	return q
@@ -68,12 +68,12 @@ type CastQuorum struct {
 	Needed  Votes
 }
 
-// CastQuorumOf compares the votes cast in the vote r, whose result is v, with
+// QuorumOfVotesCast compares the votes cast in the vote r, whose result is v, with
 // the number needed for a quorum. The votes cast are the ballot papers
 // returned, or the votes for and against. It reports false if the meeting's
 // quorum does not count votes cast, the chair stated the quorum, or a total
 // that it needs is unknown.
-func (m *Meeting) CastQuorumOf(r *Round, v tally.Verdict) (q CastQuorum, ok bool) {
+func (m *Meeting) QuorumOfVotesCast(r *Round, v tally.Verdict) (q CastQuorum, ok bool) {
 	if m.QuorumBasis != VotesCast || r.Uncounted() || len(v.Names) == 0 {
 		return q, false
 	}
@@ -109,7 +109,7 @@ func (m *Meeting) CastQuorumOf(r *Round, v tally.Verdict) (q CastQuorum, ok bool
 // checkEnoughVotesCast returns an error if the result v of the vote r lacks a
 // quorum of votes cast.
 func (m *Meeting) checkEnoughVotesCast(r *Round, v tally.Verdict) error {
-	q, ok := m.CastQuorumOf(r, v)
+	q, ok := m.QuorumOfVotesCast(r, v)
 	if r.Rule.Weighted {
 		return refuseIf(ok && q.Cast < q.Needed, ErrTooFewVotes,
 			r.Weighting.formatVotesInAllLanguages(q.Needed), r.Weighting.formatVotesInAllLanguages(q.Cast))
@@ -117,10 +117,10 @@ func (m *Meeting) checkEnoughVotesCast(r *Round, v tally.Verdict) error {
 	return refuseIf(ok && q.Cast < q.Needed, ErrTooFewVotes, q.Needed, q.Cast)
 }
 
-// adjustMajorityBaseForHoldings turns a majority of those present into a majority of all voters
+// includeAbsentVotersInMajority turns a majority of those present into a majority of all voters
 // while proxies or votes by post count in r. Otherwise a few votes in the room
 // could carry a motion that most voters opposed.
-func (r *Round) adjustMajorityBaseForHoldings() {
+func (r *Round) includeAbsentVotersInMajority() {
 	switch {
 	case len(r.Holdings) > 0 && r.Rule.Base == tally.Present:
 		r.Rule.Base, r.baseWidened = tally.Voters, true

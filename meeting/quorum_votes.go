@@ -34,7 +34,7 @@ func (m *Meeting) quorumAt(at time.Time, item ID, conflictedMembers []ID) Quorum
 	if m.IsWeighted() {
 		q = m.applyVoteWeightsToQuorum(q, rule, standing, conflictedMembers)
 	}
-	return m.applyQuorumBasis(q, at, item)
+	return m.adjustQuorumForWhoCounts(q, at, item)
 }
 
 // applyVoteWeightsToQuorum returns q, a quorum of those present, with the members' weighted

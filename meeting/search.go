@@ -145,7 +145,7 @@ func (m *Meeting) addMinutesFindings(fs *findingList) {
 	}
 	addLines := func(key EntryKey, lines []string) {
 		f := Finding{Kind: FoundText, Entry: key}
-		if it := m.Item(cmp.Or(m.SectionOf(key), ItemSection(key.NoteOf())).Item()); it != nil {
+		if it := m.Item(cmp.Or(m.SectionOf(key), ItemSection(key.ItemIDOfNote())).Item()); it != nil {
 			f.ID, f.About = it.ID, it.Name
 		}
 		for _, f.Name = range lines {
@@ -199,7 +199,7 @@ func (m *Meeting) decisionFinding(d *Decision) Finding {
 		if s := r.Settlement; d.Settles && s != nil { // a voided round has no Settlement
 			won = s.Names
 		}
-		if r.Rates() {
+		if r.RatesEveryCandidate() {
 			won = nil
 		}
 		f.Name, f.About = r.Subject, strings.Join(won, "; ")

@@ -77,7 +77,7 @@ func (t Template) InitialEvents() (bodies []Body) {
 		bodies = append(bodies, MotionRuleSet{rule})
 	}
 	if t.Masthead == PartyMasthead {
-		bodies = append(bodies, HouseStyleSet{partyHouseStyle()})
+		bodies = append(bodies, HouseStyleSet{communistPartyHouseStyle()})
 	}
 	return bodies
 }

@@ -350,12 +350,12 @@ func (m *Meeting) AboveCeiling(t *Title, pending int) (winners, base int, above 
 // elections.
 func (m *Meeting) Awards() bool {
 	return m.Info.conventions().expectsAwards ||
-		slices.ContainsFunc(m.Titles, func(t *Title) bool { return t.Office == Award && !t.Rates() })
+		slices.ContainsFunc(m.Titles, func(t *Title) bool { return t.Office == Award && !t.RatesEveryCandidate() })
 }
 
 // OnlyProposes reports whether t is an award that the meeting recommends to
 // another body, rather than an office or a prize that the meeting gives itself.
 func (m *Meeting) OnlyProposes(t *Title) bool {
 	ownPrize := m.Info.conventions().givesOwnAwards && m.Info.Addressee == ""
-	return t.Office == Award && !ownPrize && !t.Rates()
+	return t.Office == Award && !ownPrize && !t.RatesEveryCandidate()
 }

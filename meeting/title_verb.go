@@ -40,12 +40,12 @@ func (t *Title) Verb() string {
 	return t.verb
 }
 
-// NeedsProposal reports whether the winners of the award t must be proposed to
+// WinnersNeedOutsideApproval reports whether the winners of the award t must be proposed to
 // another organisation for approval. It is false for an election. It is also
 // false if the verb that reports the winners is final, such as "xếp loại" or
 // "chooses".
-func (t *Title) NeedsProposal() bool {
-	return t.Office == Award && !t.Rates() && (t.verb == "" || requestVerbPattern().MatchString(t.verb))
+func (t *Title) WinnersNeedOutsideApproval() bool {
+	return t.Office == Award && !t.RatesEveryCandidate() && (t.verb == "" || requestVerbPattern().MatchString(t.verb))
 }
 
 // requestVerbPattern matches a verb that asks another body to decide.

@@ -116,7 +116,7 @@ func (m *Meeting) requireMember(id ID) (*Unit, error) {
 }
 
 // UnitAdded adds a member before the meeting begins, or later if the list is
-// partial (see [Meeting.HasPartialList]).
+// partial (see [Meeting.HasPartialMemberList]).
 type UnitAdded struct {
 	NewUnit
 }
@@ -141,7 +141,7 @@ var (
 func (UnitAdded) Kind() string { return "unit-added/1" }
 
 func (b UnitAdded) check(m *Meeting, _ time.Time) error {
-	fixed := m.Phase() != Planned && !m.HasPartialList()
+	fixed := m.Phase() != Planned && !m.HasPartialMemberList()
 	return firstError(refuseIf(fixed, ErrUnitsFixed), m.checkNewID(b.ID), m.checkMemberName(b.NewUnit))
 }
 
@@ -261,7 +261,7 @@ func (b UnitRemoved) check(m *Meeting, _ time.Time) error {
 	}
 	return firstError(
 		refuseIf(m.Phase() != Planned, ErrUnitsFixed),
-		refuseIf(m.isPartyToHolding(b.Unit), ErrHasHolding, m.Unit(b.Unit).Name),
+		refuseIf(m.isInvolvedInProxyOrPostalVote(b.Unit), ErrHasHolding, m.Unit(b.Unit).Name),
 	)
 }
 
@@ -353,7 +353,7 @@ func (b RosterTaken) check(m *Meeting, _ time.Time) error {
 		}
 	}
 	return firstError(
-		refuseIf(len(added) > 0 && m.Phase() != Planned && !m.HasPartialList(), ErrUnitsFixed),
+		refuseIf(len(added) > 0 && m.Phase() != Planned && !m.HasPartialMemberList(), ErrUnitsFixed),
 		m.checkNewIDs(added),
 		refuseIf(len(added) == 0 && !changes, ErrNoChange),
 	)

@@ -20,18 +20,18 @@ func (r *Round) BallotType() ballot.Type { return ballot.Of(r.Rule) }
 // Choices returns the marks that a line of the vote's ballot paper can have.
 func (r *Round) Choices() []ballot.Choice { return r.BallotType().Choices(len(r.Candidates)) }
 
-// Rates reports whether the vote rates every candidate instead of choosing
+// RatesEveryCandidate reports whether the vote rates every candidate instead of choosing
 // winners; see [ballot.Grader].
-func (r *Round) Rates() bool { return ballot.RatesEveryLine(r.Rule) }
+func (r *Round) RatesEveryCandidate() bool { return ballot.RatesEveryLine(r.Rule) }
 
-// Rates reports whether the vote on n rates every candidate instead of choosing
+// RatesEveryCandidate reports whether the vote on n rates every candidate instead of choosing
 // winners; see [ballot.Grader].
-func (n NewTitle) Rates() bool { return ballot.RatesEveryLine(n.Rule.Rule) }
+func (n NewTitle) RatesEveryCandidate() bool { return ballot.RatesEveryLine(n.Rule.Rule) }
 
 // FittedToBallotType returns n without the settings that its type of ballot paper
 // has no use for. For example, a vote that rates its candidates fills no office.
 func (n NewTitle) FittedToBallotType() NewTitle {
-	if n.Rates() {
+	if n.RatesEveryCandidate() {
 		n.Office, n.Ceiling = Award, Ceiling{}
 	}
 	if !ballot.DefinitionOf(n.Rule.Rule).Asks(ballot.AskTies) {
@@ -63,18 +63,18 @@ func (r *Round) ResultTable(w ballot.Wording, v tally.Verdict) ballot.Result {
 		w.Number = func(n int) string { return r.FormatVotes(w.Speaks(), n) }
 	}
 	if !r.Method.Secret() {
-		return ballot.OpenVoteResult(w, v, !r.CountsOnlyHands())
+		return ballot.OpenVoteResult(w, v, !r.IsShowOfHandsWithUnknownTurnout())
 	}
 	if grader, ok := ballot.GraderOf(r.Rule); ok && len(v.Names) == len(r.Candidates) {
-		return r.withProposedLevels(w, grader.Regraded(w, v, r.levelsDecidedByMeeting()), grader.Grades(v))
+		return r.labelGradesAwaitingApproval(w, grader.Regraded(w, v, r.levelsDecidedByMeeting()), grader.Grades(v))
 	}
 	return r.BallotType().Result(w, r.withSettledTie(v))
 }
 
-// HasStages reports whether the vote is counted in stages, as when ranked
+// IsCountedInStages reports whether the vote is counted in stages, as when ranked
 // choices are transferred between candidates. The result then shows only each
 // candidate's first choices, which need not explain who won.
-func (r *Round) HasStages() bool { return ballot.DefinitionOf(r.Rule).HasStages && !r.Uncounted() }
+func (r *Round) IsCountedInStages() bool { return ballot.DefinitionOf(r.Rule).HasStages && !r.Uncounted() }
 
 // withSettledTie returns the result v with the candidates who won a tie-break
 // added to those elected. It returns v unchanged if no tie has been settled.
@@ -122,7 +122,7 @@ func (r *Round) countPapers() (tally.Verdict, error) {
 }
 
 func (r *Round) countTotals(t tally.Totals) (tally.Verdict, error) {
-	if r.CountsOnlyHands() {
+	if r.IsShowOfHandsWithUnknownTurnout() {
 		return r.countHandsWithUnknownTurnout(r.withAbsentNominees(t))
 	}
 	return r.BallotType().CountTotals(r.countingInput(), r.withAbsentNominees(t))

@@ -102,10 +102,10 @@ func (r *Round) Levels() []int {
 	return levels
 }
 
-// LevelsByName returns the name of each candidate's grade, or "" for a
+// GradeNameOfEachCandidate returns the name of each candidate's grade, or "" for a
 // candidate who has none yet. It returns nil unless the vote gives grades and
 // is declared.
-func (r *Round) LevelsByName() (names []string) {
+func (r *Round) GradeNameOfEachCandidate() (names []string) {
 	all := append([]string{""}, r.LevelNames()...)
 	for _, level := range r.Levels() {
 		if level < 0 || level >= len(all) { // the stored verdict does not fit its rule

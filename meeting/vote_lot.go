@@ -68,10 +68,10 @@ func (r *Round) PendingDraw(v tally.Verdict) *ballot.Draw {
 	return pending
 }
 
-// UsedLot reports whether the declared result depends on the given drawing of
+// ResultDependsOnLot reports whether the declared result depends on the given drawing of
 // lots. It does not if a correction to a ballot paper removed the tie that the
 // draw broke.
-func (r *Round) UsedLot(lot TimedLot) bool {
+func (r *Round) ResultDependsOnLot(lot TimedLot) bool {
 	used, _ := r.usedAndPendingLots(r.Verdict)
 	return slices.ContainsFunc(used, func(l ballot.Lot) bool { return l.Equal(lot.Draw) })
 }

@@ -50,7 +50,7 @@ func TestLotDrawn_ComesBeforeDeclaration(t *testing.T) {
 	r.wantRefusal(exclusionLot("e1", "C", "B", "C"), ErrNoTie) // a lot is drawn once
 	r.declare("e1")
 	r.wantWinners(r.m.Title("office"), "k1")
-	if round := r.m.Round("e1"); !round.UsedLot(round.Lots[0]) {
+	if round := r.m.Round("e1"); !round.ResultDependsOnLot(round.Lots[0]) {
 		t.Error("the result does not use the lot")
 	}
 	r.checkConsistent()
@@ -61,7 +61,7 @@ func TestLotDrawn_IsIgnoredAfterCorrectionRemovesTie(t *testing.T) {
 	r.do(exclusionLot("e1", "B", "B", "C"))
 	r.do(PaperMended{Round: "e1", Paper: 4, Marks: parseMarks(t, "[1].."), Reason: "đọc nhầm"})
 	r.declare("e1")
-	if round := r.m.Round("e1"); round.UsedLot(round.Lots[0]) {
+	if round := r.m.Round("e1"); round.ResultDependsOnLot(round.Lots[0]) {
 		t.Error("the result uses a lot for a tie that no longer exists")
 	}
 }

@@ -119,9 +119,9 @@ func (b MotionCorrected) apply(m *Meeting, _ Event) {
 	for i, other := range m.Rounds {
 		switch {
 		case other == r:
-			m.correctMotion(r, b.correctExactMatch)
-		case other.Title == "" && other.Amends == "" && m.Rounds[min(i, at)].canBePutAgain():
-			m.correctMotion(other, b.correctLooseMatch)
+			m.correctMotion(r, b.correctedWordingIfIdentical)
+		case other.Title == "" && other.Amends == "" && m.Rounds[min(i, at)].leftMotionUndecided():
+			m.correctMotion(other, b.correctedWordingIfEquivalent)
 		}
 	}
 	for _, it := range m.Items {
@@ -129,26 +129,26 @@ func (b MotionCorrected) apply(m *Meeting, _ Event) {
 	}
 }
 
-// canBePutAgain reports whether the vote r left its motion undecided, so that a
+// leftMotionUndecided reports whether the vote r left its motion undecided, so that a
 // later vote with the same wording is on the same motion.
-func (r *Round) canBePutAgain() bool {
+func (r *Round) leftMotionUndecided() bool {
 	return r.State == PutOff || r.State == Void || r.State == Divided
 }
 
-// correctExactMatch returns the corrected wording of a motion if b corrects
+// correctedWordingIfIdentical returns the corrected wording of a motion if b corrects
 // exactly the given text. Otherwise it returns text unchanged.
-func (b MotionCorrected) correctExactMatch(text string) string {
+func (b MotionCorrected) correctedWordingIfIdentical(text string) string {
 	if i := slices.IndexFunc(b.Texts, func(c TextCorrection) bool { return c.Was == text }); i >= 0 {
 		return b.Texts[i].Now
 	}
 	return text
 }
 
-// correctLooseMatch returns the corrected wording of a motion if b corrects a
+// correctedWordingIfEquivalent returns the corrected wording of a motion if b corrects a
 // text that equals the given one according to [name.Equal]. Otherwise it
 // returns text unchanged. The comparison is loose because a vote is matched
 // with a submitted or postponed motion in the same way.
-func (b MotionCorrected) correctLooseMatch(text string) string {
+func (b MotionCorrected) correctedWordingIfEquivalent(text string) string {
 	if i := slices.IndexFunc(b.Texts, func(c TextCorrection) bool { return name.Equal(c.Was, text) }); i >= 0 {
 		return b.Texts[i].Now
 	}
@@ -165,7 +165,7 @@ func (b MotionCorrected) correctMotionCopiesInItem(m *Meeting, it *Item, r *Roun
 	beganEarlier := len(it.Spans) > 0 && r.Opened.After(it.Spans[0].From)
 	for i, s := range it.Submissions {
 		if it.ID == r.Item || (beganEarlier && !m.wasPutSinceItemBegan(it, s.Question)) {
-			it.Submissions[i] = s.withCorrectedText(b.correctLooseMatch)
+			it.Submissions[i] = s.withCorrectedText(b.correctedWordingIfEquivalent)
 		}
 	}
 }
@@ -173,7 +173,7 @@ func (b MotionCorrected) correctMotionCopiesInItem(m *Meeting, it *Item, r *Roun
 // correctItemName corrects the wording of a postponed motion where the name of
 // the agenda item quotes it.
 func (b MotionCorrected) correctItemName(it *Item) {
-	it.Name = strings.Replace(it.Name, "“"+it.Motion(), "“"+b.correctLooseMatch(it.Motion()), 1)
+	it.Name = strings.Replace(it.Name, "“"+it.Motion(), "“"+b.correctedWordingIfEquivalent(it.Motion()), 1)
 }
 
 // correctPreparedAgenda corrects the motions on the agenda of prepared, an earlier
@@ -190,7 +190,7 @@ func (b MotionCorrected) correctPreparedAgenda(prepared, m *Meeting) {
 		}
 		for i, s := range it.Submissions {
 			if now := findByID(current.Submissions, s.ID); now != nil && now.Question != s.Question {
-				it.Submissions[i] = s.withCorrectedText(b.correctLooseMatch)
+				it.Submissions[i] = s.withCorrectedText(b.correctedWordingIfEquivalent)
 			}
 		}
 	}

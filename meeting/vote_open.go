@@ -51,7 +51,7 @@ func (m *Meeting) planNextRound(t *Title) (Next, error) {
 		return next, refuseIf(len(next.Candidates) == 0, ErrNoCandidates, t.Name)
 	}
 	v := last.Verdict
-	if !last.Unsettled() || last.Rates() {
+	if !last.Unsettled() || last.RatesEveryCandidate() {
 		return Next{}, refuse(ErrNoSeats, t.Name)
 	}
 	next := Next{Seats: last.Vacant()}
@@ -194,7 +194,7 @@ func (b RoundOpened) checkMotion(m *Meeting) error {
 		b.Rule.check(),
 		b.Motion.check(m),
 		m.checkAttendanceKnownForRule(b.Rule),
-		b.checkHoldingsCanCount(m, *b.Rule),
+		b.checkRuleCountsAbsentVotes(m, *b.Rule),
 		b.checkInstructionsAgree(m),
 		refuseIf(b.Written > 0 && !b.Rule.allowsWrittenVotes(), ErrWrongMethod),
 		refuseIf(b.Rule.Quota != 0, ErrRange, b.Rule.Quota),
@@ -219,7 +219,7 @@ func (b RoundOpened) checkElection(m *Meeting, at time.Time) error {
 			ErrBallot),
 		m.checkTellers(t.Rule.Method),
 		m.checkAttendanceKnownForRule(&t.Rule),
-		b.checkHoldingsCanCount(m, t.Rule),
+		b.checkRuleCountsAbsentVotes(m, t.Rule),
 		checkUniqueNames(next.Candidates),
 		checkNotBefore(at, m.lastVoteTime(t)),
 		refuseIf(next.RunOff && last != nil && !last.Offers(RunOff), ErrWay, RunOff),
@@ -424,6 +424,6 @@ func (b UnopposedDeclared) apply(m *Meeting, e Event) {
 	b.toRoundOpened().apply(m, e)
 	r, agreed := m.Round(b.ID), true
 	r.Method, r.Rule.Marks, r.Recuse, r.Sealed, r.Consensus = Consensus, 0, false, false, &agreed
-	r.updateHoldings(m)
+	r.updateProxiesAndPostalVotes(m)
 	RoundDeclared{Round: r.ID, Verdict: r.consensusVerdict(), Decision: m.decisionIDFor(r)}.apply(m, e)
 }

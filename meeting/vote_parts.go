@@ -64,7 +64,7 @@ func (m *Meeting) Waiting(it *Item) []*Submission {
 func (m *Meeting) wasPutSinceItemBegan(it *Item, words string) bool {
 	return len(it.Spans) > 0 && slices.ContainsFunc(m.Rounds, func(r *Round) bool {
 		isLater := r.Item == it.ID || r.Opened.After(it.Spans[0].From)
-		return r.Title == "" && isLater && !r.IsCancelledQuestion() && name.Equal(r.AsMoved, words)
+		return r.Title == "" && isLater && !r.IsMotionOnCancelledPaper() && name.Equal(r.AsMoved, words)
 	})
 }
 
@@ -187,7 +187,7 @@ func (b MotionDivided) withDerivedFields(m *Meeting) Body {
 	for i, c := range clauses {
 		b.Clauses = append(b.Clauses, Submission{
 			ID: r.ID + ID("-"+strconv.Itoa(i+1)), Question: clauseAsMotion(lead, c), Motion: r.Motion,
-			Rule: Rule{Method: r.RuleMethod(), Rule: r.Rule, Ties: r.Ties, Source: r.Source},
+			Rule: Rule{Method: r.MethodForRepeatVote(), Rule: r.Rule, Ties: r.Ties, Source: r.Source},
 		})
 	}
 	return b
@@ -200,7 +200,7 @@ func (b MotionDivided) check(m *Meeting, at time.Time) error {
 	}
 	return firstError(
 		refuseIf(r.Title != "" || r.Amends != "", ErrWrongMethod),
-		refuseIf(r.IsQuestion(), ErrOnPrintedPaper),
+		refuseIf(r.IsMotionOnCombinedPaper(), ErrOnPrintedPaper),
 		refuseIf(r.Counted(), ErrVotedOn, r.Subject),
 		refuseIf(len(b.Clauses) == 0 && findByID(r.Together, b.Out) == nil, ErrUndivided),
 		checkMovers(b.By, ""),

@@ -24,9 +24,9 @@ func PutOnOnePaper(newID func() ID, motions ...*Submission) RoundOpened {
 	return votes[0]
 }
 
-// AwaitingVote returns the submitted motions that still await a vote under the
+// MotionsAwaitingVote returns the submitted motions that still await a vote under the
 // agenda items that have begun, in agenda order.
-func (m *Meeting) AwaitingVote() (motions []*Submission) {
+func (m *Meeting) MotionsAwaitingVote() (motions []*Submission) {
 	for _, it := range m.Items {
 		if len(it.Spans) > 0 {
 			motions = append(motions, m.Waiting(it)...)
@@ -35,14 +35,14 @@ func (m *Meeting) AwaitingVote() (motions []*Submission) {
 	return motions
 }
 
-// IsQuestion reports whether r is a motion that shares its ballot paper with other
+// IsMotionOnCombinedPaper reports whether r is a motion that shares its ballot paper with other
 // motions, or represents that whole paper.
-func (r *Round) IsQuestion() bool { return r.Title == "" && r.Sheet != "" }
+func (r *Round) IsMotionOnCombinedPaper() bool { return r.Title == "" && r.Sheet != "" }
 
-// IsCancelledQuestion reports whether r shared a ballot paper that was cancelled
+// IsMotionOnCancelledPaper reports whether r shared a ballot paper that was cancelled
 // before r had a result. A submitted motion then awaits a vote again.
-func (r *Round) IsCancelledQuestion() bool {
-	return r.IsQuestion() && r.State == Void && len(r.Verdict.Names) == 0
+func (r *Round) IsMotionOnCancelledPaper() bool {
+	return r.IsMotionOnCombinedPaper() && r.State == Void && len(r.Verdict.Names) == 0
 }
 
 // opensCombinedMotions reports whether b opens several motions on one ballot paper.

@@ -220,7 +220,7 @@ func (b PaperRecounted) check(m *Meeting, _ time.Time) error {
 	if err != nil {
 		return err
 	}
-	return r.CheckCards(0, pileOrSinglePaper(b.PaperVotes, b.Pile)...)
+	return r.CheckCardsCanBeEntered(0, pileOrSinglePaper(b.PaperVotes, b.Pile)...)
 }
 
 func (b PaperRecounted) checkReplay(m *Meeting) error {

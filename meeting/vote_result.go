@@ -20,7 +20,7 @@ type Win struct {
 // winners of a settled tie, then runners-up who replaced someone who declined.
 // It returns nil if the vote only rates its candidates.
 func (r *Round) Winners() []string {
-	if r.Rates() {
+	if r.RatesEveryCandidate() {
 		return nil
 	}
 	names := slices.Clone(r.Verdict.Elected)
@@ -74,7 +74,7 @@ func Names(candidates []Candidate) []string {
 // Vacant returns the number of seats that were not filled by the declared
 // result of this round, including seats for which there was no candidate.
 func (r *Round) Vacant() int {
-	if r.Rates() {
+	if r.RatesEveryCandidate() {
 		return 0
 	}
 	return r.Verdict.Unfilled(r.Rule.Quota)
@@ -84,7 +84,7 @@ func (r *Round) Vacant() int {
 // there were candidates, as in a tie, and no decision on those seats has been
 // recorded. For a graded vote, it reports whether a candidate still has no level.
 func (r *Round) Unsettled() bool {
-	if r.Rates() {
+	if r.RatesEveryCandidate() {
 		return slices.Contains(r.Levels(), 0)
 	}
 	return r.Verdict.Open > 0 && r.Settlement == nil

@@ -137,7 +137,7 @@ func (m *Meeting) Pile(r *Round) *Round {
 	for _, part := range parts {
 		subjects, pile.Sealed = append(subjects, part.Subject), pile.Sealed || part.Sealed
 		lines := part.Candidates
-		if !part.IsQuestion() {
+		if !part.IsMotionOnCombinedPaper() {
 			lines = Lines(part.Subject, lines)
 		}
 		pile.Candidates = append(pile.Candidates, lines...)

@@ -156,7 +156,7 @@ func (b ResultStated) checkElection(m *Meeting, at time.Time) error {
 	}
 	next, err := m.planNextRound(t)
 	return firstError(
-		refuseIf(t.Rates(), ErrRatesOnly),
+		refuseIf(t.RatesEveryCandidate(), ErrRatesOnly),
 		err,
 		refuseIf(b.Seats != next.Seats || !slices.Equal(b.Candidates, next.Candidates), ErrBallot),
 		refuseIf(b.Seats > 0 && len(b.Winners) > b.Seats, ErrTooManyWinners, len(b.Winners), b.Seats),
@@ -223,13 +223,13 @@ func (b ResultStated) apply(m *Meeting, e Event) {
 	if r.Title == "" && b.Word != WordLost {
 		r.statedWinners = []ID{r.ID}
 	}
-	RoundDeclared{Round: r.ID, Verdict: r.statedVerdict(), Decision: m.decisionIDFor(r)}.apply(m, e)
+	RoundDeclared{Round: r.ID, Verdict: r.verdictWithoutVoteCounts(), Decision: m.decisionIDFor(r)}.apply(m, e)
 }
 
-// statedVerdict returns the result of r, a vote whose outcome was reported
+// verdictWithoutVoteCounts returns the result of r, a vote whose outcome was reported
 // without the numbers of votes. Its winners are in the order of the candidates,
 // and all its counts are zero.
-func (r *Round) statedVerdict() tally.Verdict {
+func (r *Round) verdictWithoutVoteCounts() tally.Verdict {
 	return r.uncountedVerdict(func(c Candidate) bool { return slices.Contains(r.statedWinners, c.ID) })
 }
 
@@ -247,9 +247,9 @@ var _ = registerEvent[SecondingNoted]()
 // Kind returns the name and version of the event in the record.
 func (SecondingNoted) Kind() string { return "seconding-noted/1" }
 
-// secondedField returns a pointer to the Seconded flag of the motion or nominee
+// findSecondedFlagToSet returns a pointer to the Seconded flag of the motion or nominee
 // that b names, or nil if there is no such motion or nominee.
-func (b SecondingNoted) secondedField(m *Meeting) *bool {
+func (b SecondingNoted) findSecondedFlagToSet(m *Meeting) *bool {
 	if r := m.Round(b.Round); r != nil && r.Title == "" && b.Title+b.Nominee == "" {
 		return &r.Seconded
 	}
@@ -262,14 +262,14 @@ func (b SecondingNoted) secondedField(m *Meeting) *bool {
 }
 
 func (b SecondingNoted) check(m *Meeting, _ time.Time) error {
-	seconded := b.secondedField(m)
+	seconded := b.findSecondedFlagToSet(m)
 	if seconded == nil {
 		return refuse(ErrUnknown, cmp.Or(b.Nominee, b.Round))
 	}
 	return refuseIf(*seconded == b.Seconded, ErrNoChange)
 }
 
-func (b SecondingNoted) apply(m *Meeting, _ Event) { *b.secondedField(m) = b.Seconded }
+func (b SecondingNoted) apply(m *Meeting, _ Event) { *b.findSecondedFlagToSet(m) = b.Seconded }
 
 // NextRoundForStatedResult returns the candidates and seats to offer when the
 // secretary enters the winners of the election t without the numbers of votes.

@@ -52,7 +52,7 @@ func (d generator) statedResult() Body {
 }
 
 func (d generator) droppedWinners() Body {
-	return d.r.m.dropOfficeHolders(func(*Title, []*Title) bool { return true })
+	return d.r.m.eventToWithdrawOfficeHolders(func(*Title, []*Title) bool { return true })
 }
 
 func TestResultStated_RefusesImpossibleResults(t *testing.T) {

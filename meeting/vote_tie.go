@@ -103,7 +103,7 @@ func (b RoundSettled) check(m *Meeting, at time.Time) error {
 	switch {
 	case t == nil:
 		return refuse(ErrWrongMethod)
-	case r.Rates():
+	case r.RatesEveryCandidate():
 		return refuse(ErrRatesOnly)
 	case m.openRoundOn(t) != nil:
 		return refuse(ErrRoundOpen, t.Name)

@@ -80,14 +80,14 @@ func (r *Round) setVotersFromAttendance(m *Meeting) {
 	for _, v := range r.Votes {
 		voters[v.Unit] = true
 	}
-	answered := r.answeredHoldings()
+	answered := r.absentVotesAnsweredInRollCall()
 	for _, h := range answered {
 		delete(voters, h.Principal.Unit)
 	}
 	r.addUnlistedMembers(m)
 	r.Holdings = nil
 	r.setElectorate(m, voters)
-	r.updateHoldings(m, answered...)
+	r.updateProxiesAndPostalVotes(m, answered...)
 }
 
 // setVoters sets the voters in the room to the given members, and keeps the
@@ -185,7 +185,7 @@ func (m *Meeting) Unserved(r *Round) []*Unit {
 func (r *Round) ballotPaperHolders(m *Meeting) map[ID]bool {
 	holders := r.electorateSet()
 	for _, h := range r.Holdings {
-		holders[m.principalID(h)] = true
+		holders[m.absentMemberID(h)] = true
 	}
 	if away := r.possibleAbsenteeVoters(); len(away) == r.Written+r.Proxies {
 		for _, id := range away {
@@ -240,7 +240,7 @@ func (b PaperHanded) apply(m *Meeting, _ Event) {
 		voters := r.electorateSet()
 		voters[b.Unit] = true
 		if r.Rule.Weighted {
-			r.addHoldingsOfLateArrival(m, b.Unit)
+			r.addProxiesHeldByLateArrival(m, b.Unit)
 		}
 		r.changeVotersAfterPapersIssued(m, voters, 1)
 	}

@@ -80,11 +80,11 @@ func (r *Round) checkPaperVotesFitRule(v PaperVotes, spoiledReason string) error
 	)
 }
 
-// CheckCards returns an error unless ballot papers with the given votes can
+// CheckCardsCanBeEntered returns an error unless ballot papers with the given votes can
 // join the current count of r. Each voting card must be in the vote and may be
 // entered once. correctedPaperNumber is the number of the paper that is being
 // corrected, or 0 if there is none.
-func (r *Round) CheckCards(correctedPaperNumber int, papers ...PaperVotes) error {
+func (r *Round) CheckCardsCanBeEntered(correctedPaperNumber int, papers ...PaperVotes) error {
 	if !r.Rule.Weighted {
 		return nil
 	}
@@ -130,11 +130,11 @@ func (r *Round) paperNumbersByCard() map[CardNumber]int {
 	return entered
 }
 
-// RemainingCards returns a ballot paper for each voting card of r that has not
+// PapersForCardsNotYetEntered returns a ballot paper for each voting card of r that has not
 // been entered in the current count, apart from the cards in except. It returns
 // an error if the remaining cards cannot be known, if there are none, or if a
 // card in except is not in the vote.
-func (r *Round) RemainingCards(except ...CardNumber) (pile []PaperVotes, err error) {
+func (r *Round) PapersForCardsNotYetEntered(except ...CardNumber) (pile []PaperVotes, err error) {
 	if slices.ContainsFunc(r.papersInCurrentCount(), func(p Paper) bool { return p.Card == 0 }) {
 		return nil, refuse(ErrPaperWithoutCard)
 	}
@@ -204,25 +204,25 @@ func (r *Round) changeVotersAfterPapersIssued(m *Meeting, voters map[ID]bool, ex
 	r.Issued = new(max(0, *r.Issued+int(extraPapers)))
 }
 
-// addHoldingsOfLateArrival adds to the secret vote r the proxies held by a member who
+// addProxiesHeldByLateArrival adds to the secret vote r the proxies held by a member who
 // arrived after its ballot papers were issued. It omits any whose votes are on
 // another ballot paper.
-func (r *Round) addHoldingsOfLateArrival(m *Meeting, holder ID) {
+func (r *Round) addProxiesHeldByLateArrival(m *Meeting, holder ID) {
 	inRoom, issued := r.electorateSet(), map[Party]Votes{}
 	for _, h := range r.Holdings {
 		issued[h.Principal] += h.Votes
 	}
 	r.Holdings = slices.Clone(r.Holdings)
-	for _, h := range m.holdingsForAgendaItem(r.Item, endOfTime, m.VotingTurnout()) {
+	for _, h := range m.proxiesAndPostalVotesForItem(r.Item, endOfTime, m.VotingTurnout()) {
 		u := m.memberForParty(h.Holder)
-		if u == nil || u.ID != holder || !r.isCoveredByHolding(h) || indexByID(r.Holdings, h.ID) >= 0 {
+		if u == nil || u.ID != holder || !r.acceptsProxyOrPostalVote(h) || indexByID(r.Holdings, h.ID) >= 0 {
 			continue
 		}
-		if !inRoom[m.principalID(h)] && m.principalHasVotesLeftFor(h, issued[h.Principal]) {
+		if !inRoom[m.absentMemberID(h)] && m.giverHasVotesLeftFor(h, issued[h.Principal]) {
 			r.Holdings = append(r.Holdings, h)
 		}
 	}
-	countPrincipalsOnce(r.Holdings)
+	countEachProxyGiverOnce(r.Holdings)
 }
 
 // These errors reject a ballot paper whose card or votes do not fit the vote.

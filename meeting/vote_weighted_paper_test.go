@@ -109,13 +109,13 @@ func TestPaperSealed_RefusesWrongCardsAndVotes(t *testing.T) {
 	r.wantRefusal(paper(PaperVotes{Votes: 951}), ErrMoreThanIssued)
 	r.wantRefusal(paper(r.card("r1", 2, 300)), ErrRange)
 
-	pile, err := r.m.Round("r1").RemainingCards(3)
+	pile, err := r.m.Round("r1").PapersForCardsNotYetEntered(3)
 	want := []PaperVotes{r.card("r1", 2), r.card("r1", 4)}
 	if err != nil || !slices.EqualFunc(pile, want, PaperVotes.Equal) {
 		t.Errorf("the remaining cards are %v, %v", pile, err)
 	}
 	r.do(paper(PaperVotes{}, pile...), paper(PaperVotes{Votes: 10}))
-	if _, err := r.m.Round("r1").RemainingCards(); !errors.Is(err, ErrPaperWithoutCard) {
+	if _, err := r.m.Round("r1").PapersForCardsNotYetEntered(); !errors.Is(err, ErrPaperWithoutCard) {
 		t.Errorf("remaining cards after a paper without a card: %v", err)
 	}
 	declared, _ := r.m.Declare(r.m.Round("r1"), "")
@@ -148,12 +148,12 @@ func TestPutOnOnePaper_QuestionsStayTogether(t *testing.T) {
 	for _, id := range []ID{"s1", "s2"} {
 		r.do(MotionSubmitted{"i1", Submission{ID: id, Question: "Thông qua " + string(id), Rule: MotionRule()}})
 	}
-	open := PutOnOnePaper(r.newID, r.m.AwaitingVote()...)
+	open := PutOnOnePaper(r.newID, r.m.MotionsAwaitingVote()...)
 	r.do(open)
 	r.wantRefusal(MotionLeft{Round: open.ID, State: Dropped}, ErrOnPrintedPaper)
-	waiting := len(r.m.AwaitingVote())
+	waiting := len(r.m.MotionsAwaitingVote())
 	r.do(RoundVoided{open.ID, "in sai"})
-	if again := r.m.AwaitingVote(); waiting != 0 || len(again) != 2 || again[0].Rule.Method != ShowOfHands {
+	if again := r.m.MotionsAwaitingVote(); waiting != 0 || len(again) != 2 || again[0].Rule.Method != ShowOfHands {
 		t.Errorf("%d motions waited during the ballot, and %+v after it was cancelled", waiting, again)
 	}
 }

@@ -216,7 +216,7 @@ func (b VotesWeighted) withDerivedFields(m *Meeting) Body {
 	if b.Measure == OneVoteEach || b.Rounding != Unrounded {
 		return b
 	}
-	if slices.ContainsFunc(m.Rounds, (*Round).hasCountedVotes) {
+	if slices.ContainsFunc(m.Rounds, (*Round).hasCountBasedOnVoteWeights) {
 		b.Decimals = m.Weighting.Decimals
 	}
 	for _, s := range b.stakesAfter(m) {
@@ -228,10 +228,10 @@ func (b VotesWeighted) withDerivedFields(m *Meeting) Body {
 	return b
 }
 
-// hasCountedVotes reports whether changing members' shares or the like would
+// hasCountBasedOnVoteWeights reports whether changing members' shares or the like would
 // invalidate the vote r. It would if r goes by those amounts, is open or
 // declared, and has had votes counted or ballot papers issued.
-func (r *Round) hasCountedVotes() bool {
+func (r *Round) hasCountBasedOnVoteWeights() bool {
 	hasFigures := (r.Counted() && !r.Uncounted()) || r.Issued != nil
 	return r.Rule.Weighted && hasFigures && (r.State == Open || r.State == Declared)
 }
@@ -243,19 +243,19 @@ func (b VotesWeighted) check(m *Meeting, _ time.Time) error {
 	was := m.Weighting
 	changesAll := b.Measure != was.Measure || b.Rounding != was.Rounding || b.Decimals != was.Decimals
 	changed := filter(b.Stakes, func(s MemberStake) bool { return m.Unit(s.Unit).Stake != s.Stake })
-	for _, r := range filter(m.Rounds, (*Round).hasCountedVotes) {
+	for _, r := range filter(m.Rounds, (*Round).hasCountBasedOnVoteWeights) {
 		voters := r.ballotPaperHolders(m)
 		if changesAll || slices.ContainsFunc(changed, func(s MemberStake) bool { return voters[s.Unit] }) {
 			return refuse(ErrVotesInUse, r.Subject)
 		}
 	}
-	return firstError(refuseIf(b.Weighting == was && len(changed) == 0, ErrNoChange), b.checkHoldingsFit(m))
+	return firstError(refuseIf(b.Weighting == was && len(changed) == 0, ErrNoChange), b.checkProxiesStayValid(m))
 }
 
-// checkHoldingsFit returns an error if an existing proxy or vote by post would
+// checkProxiesStayValid returns an error if an existing proxy or vote by post would
 // be invalid once b changes the members' numbers of votes. For example, it
 // might give away more shares than its absent member then owns.
-func (b VotesWeighted) checkHoldingsFit(m *Meeting) error {
+func (b VotesWeighted) checkProxiesStayValid(m *Meeting) error {
 	stakes, given := b.stakesAfter(m), map[ID]Stake{}
 	for _, h := range filter(m.Holdings, m.IsHoldingUsable) {
 		u := m.memberForParty(h.Principal)
@@ -300,15 +300,15 @@ func (b VotesWeighted) apply(m *Meeting, _ Event) {
 		m.Unit(s.Unit).Stake = s.Stake
 	}
 	for _, h := range m.Holdings {
-		h.Votes = m.votesInHolding(h.Holding)
+		h.Votes = m.countVotesInProxyOrPostalVote(h.Holding)
 	}
 	m.updateVoters()
 }
 
-// weightingEvents returns the event payloads that copy the members' shares or
+// eventsToCopyVoteWeights returns the event payloads that copy the members' shares or
 // similar amounts to the next meeting, with the rule that converts them to
 // votes.
-func (b nextMeetingBuilder) weightingEvents(setup Setup) (bodies []Body) {
+func (b nextMeetingBuilder) eventsToCopyVoteWeights(setup Setup) (bodies []Body) {
 	const maxPerEvent = 20_000 // keeps each event well below MaxEventSize
 	if !b.last.IsWeighted() {
 		return nil

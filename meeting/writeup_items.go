@@ -2,13 +2,13 @@ package meeting
 
 import "time"
 
-// TakenAt returns when an agenda item or any of its sub-items first began, for
+// TimeItemWasFirstTaken returns when an agenda item or any of its sub-items first began, for
 // sorting items in the order in which they were taken. It ignores items that
 // were merely ticked off when closing a meeting entered afterwards, because
 // nobody said when those were taken. It returns the zero time if no other item
 // began.
-func (m *Meeting) TakenAt(it *Item) (first time.Time) {
-	for _, part := range m.Branch(it) {
+func (m *Meeting) TimeItemWasFirstTaken(it *Item) (first time.Time) {
+	for _, part := range m.ItemWithSubItems(it) {
 		if len(part.Spans) > 0 && !part.unordered && (first.IsZero() || part.Spans[0].From.Before(first)) {
 			first = part.Spans[0].From
 		}
@@ -16,10 +16,10 @@ func (m *Meeting) TakenAt(it *Item) (first time.Time) {
 	return first
 }
 
-// markUnorderedItems flags the agenda items whose real order is unknown in a
+// markItemsTickedOffAtClose flags the agenda items whose real order is unknown in a
 // meeting that is entered afterwards. These items were merely ticked off just
 // before the closing event, with nothing entered under them.
-func (m *Meeting) markUnorderedItems(closing Event) {
+func (m *Meeting) markItemsTickedOffAtClose(closing Event) {
 	for seq := closing.Seq - 1; seq > 0; seq-- {
 		it := findFunc(m.Items, func(it *Item) bool { return it.begunBy == seq })
 		if it == nil {

@@ -219,7 +219,7 @@ func TestClosedSession_CarriedOverOmitsSubItems(t *testing.T) {
 	public := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "p", Name: "Parking", Part: meeting.Other}}
 	secret := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "s", Name: "zqx", Part: meeting.Other}, Before: "sub"}
 	s := story.OpenIn(t, lang.English, append(afterClosedSession(), public, secret, meeting.Closed{}))
-	s.Assert(len(s.M().Deferred()) == 2, "%d items are deferred", len(s.M().Deferred()))
+	s.Assert(len(s.M().DeferredAgendaItems()) == 2, "%d items are deferred", len(s.M().DeferredAgendaItems()))
 	s.Find("next meeting")
 	s.Press("ctrl+s")
 	s.Resize(160, 40)

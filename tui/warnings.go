@@ -20,7 +20,7 @@ func (a *App) meetingWarnings(c *ui.Context) string {
 	counted := c.Meeting.Phase() == meeting.Running && !c.Meeting.RollCalled().IsZero()
 	if counted && !c.Form.Concludes() && a.screenIndex != ui.AttendanceScreen {
 		switch q := c.Meeting.Quorum(); {
-		case q.Lacking() && q.IsPlain():
+		case q.Lacking() && q.IsSimpleCountOfMembers():
 			warnings = append(warnings, a.t(text.StatusQuorum, q.Present, q.Members))
 		case q.Lacking():
 			warnings = append(warnings, a.t(text.QuorumLacking))

@@ -51,7 +51,7 @@ func TestWriteUp_ClosingAsksWhichItemsTookPlace(t *testing.T) {
 	m := s.M()
 	s.Assert(m.Phase() == meeting.Ended, "the meeting is not closed")
 	ticked := slices.IndexFunc(m.Items, func(it *meeting.Item) bool {
-		return it.State() == meeting.ItemDone && m.TakenAt(it).IsZero()
+		return it.State() == meeting.ItemDone && m.TimeItemWasFirstTaken(it).IsZero()
 	})
 	s.Assert(ticked > 0 && m.NextItem() != nil, "the ticked item is %d", ticked)
 	items, keys := sectionsOfMinutes(m)

@@ -250,7 +250,7 @@ func toRoundData(r *meeting.Round) RoundData {
 		Seconded:   r.Seconded,
 		Source:     r.Source,
 		Poll:       toPollData(r),
-		Levels:     r.LevelsByName(),
+		Levels:     r.GradeNameOfEachCandidate(),
 		LevelDecisions: mapSlice(r.LevelDecisions, func(x meeting.LevelDecision) LevelDecisionData {
 			return LevelDecisionData{x.Levels, x.Reason, x.At.UTC()}
 		}),

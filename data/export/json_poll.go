@@ -65,7 +65,7 @@ func toPollData(r *meeting.Round) *PollData {
 
 func toPollDemandData(demand *meeting.PollDemand) *PollDemandData {
 	d := &PollDemandData{By: demand.By}
-	if v, ok := demand.HandsResult(); ok {
+	if v, ok := demand.ShowOfHandsResult(); ok {
 		d.Hands, d.Declared = &v, demand.Hands.State == meeting.Declared
 	}
 	return d

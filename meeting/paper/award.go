@@ -281,7 +281,7 @@ func (w *writer) writePercentageDenominators(titles []*meeting.Title) {
 // elections and whatever else the meeting decides itself, which need no proposal.
 func proposedAwards(m *meeting.Meeting) []*meeting.Title {
 	return slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool {
-		return !t.NeedsProposal() || len(m.Winners(t)) == 0
+		return !t.WinnersNeedOutsideApproval() || len(m.Winners(t)) == 0
 	})
 }
 
@@ -303,7 +303,7 @@ func (s style) formatWinnerVotes(x meeting.Win) string {
 // "" for any other first-round win.
 func (s style) howWonRemark(x meeting.Win) string {
 	switch {
-	case x.Round.HasStages():
+	case x.Round.IsCountedInStages():
 		return s.localise(lang.Text{"Số phiếu là số phiếu ưu tiên 1", "The votes are first choices"})
 	case x.Settled:
 		return s.localise(lang.Text{"%s, %s", "%s; %s"}, upperFirst(s.localise(tiedAdjective(x.Round.Method))),

@@ -25,7 +25,7 @@ var (
 // other votes, with the numbers of voters and of ballot papers. It does so once
 // per document. For motions, writeSharedPaperMotionsTable does so instead.
 func (w *writer) writeCombinedPaperNote(r *meeting.Round) {
-	if r.Sheet == "" || r.IsQuestion() || w.hasDescribedCombinedPaper(r) {
+	if r.Sheet == "" || r.IsMotionOnCombinedPaper() || w.hasDescribedCombinedPaper(r) {
 		return
 	}
 	var titles []string

@@ -16,9 +16,9 @@ import (
 // vote r, and a spare page with blanks. A voting card is the numbered card that
 // shows how many votes its holder may cast. A page has the card's number and
 // votes, the given content, and a line for the voter to sign. If r is nil, the
-// vote has not opened, and the pages are for [meeting.Meeting.PlannedCards].
+// vote has not opened, and the pages are for [meeting.Meeting.VotingCardsToPrepare].
 func ballotPagesForVotingCards(m *meeting.Meeting, r *meeting.Round, rule tally.Rule, content []Block) (body []Block) {
-	cards := m.PlannedCards()
+	cards := m.VotingCardsToPrepare()
 	if r != nil {
 		cards = r.Cards
 	}
@@ -40,7 +40,7 @@ func ballotPagesForVotingCards(m *meeting.Meeting, r *meeting.Round, rule tally.
 func (w *writer) votingCardBallotHeading(c *meeting.Card, rule tally.Rule) []Block {
 	number, holder, votes, total := blankField, blankField+blankField, blankField, blankField
 	if c != nil {
-		number, holder = strconv.Itoa(int(c.Number)), textOrBlankField(w.m.CardName(*c))
+		number, holder = strconv.Itoa(int(c.Number)), textOrBlankField(w.m.CardHolderName(*c))
 		votes = w.m.Weighting.FormatVotes(w.Lang(), c.Votes)
 		total = w.m.Weighting.FormatVotes(w.Lang(), rule.CumulativeVotesAllowed(tally.Paper{Votes: c.Votes}))
 	}

@@ -139,7 +139,7 @@ func (w *writer) placeClause() string {
 // are not left out of the minutes.
 func (w *writer) heldItemsOfType(part meeting.Part) []*meeting.Item {
 	return slices.DeleteFunc(slices.Clone(w.m.Items), func(it *meeting.Item) bool {
-		return it.Part != part || w.m.BranchBegan(it).IsZero() || w.m.IsLeftOut(it)
+		return it.Part != part || w.m.EarliestStartOfItemOrSubItems(it).IsZero() || w.m.IsOmittedFromMinutes(it)
 	})
 }
 
@@ -151,7 +151,7 @@ func (w *writer) hadDiscussion() bool {
 		return it.State() == meeting.ItemRunning || sectionByID(sections, meeting.ItemSection(it.ID)).needsHeading()
 	}
 	return slices.ContainsFunc(w.heldItemsOfType(meeting.Discussion), func(it *meeting.Item) bool {
-		return slices.ContainsFunc(w.m.Branch(it), hasContent)
+		return slices.ContainsFunc(w.m.ItemWithSubItems(it), hasContent)
 	})
 }
 

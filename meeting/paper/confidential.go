@@ -98,7 +98,7 @@ func (w *writer) confidentialEntries(all []Section, s Section, secrets meeting.S
 	entries := slices.DeleteFunc(slices.Clone(s.entriesAfterHeading()), func(e Entry) bool {
 		parent, _ := FindEntry(all, e.annexOf)
 		annexed := e.annexOf != "" && parent != nil && secrets.HasItem(parent.ID.Item())
-		return e.Printed == nil || (!annexed && !secrets.HasEntry(e.Key))
+		return e.Printed == nil || (!annexed && !secrets.HasMinutesEntry(e.Key))
 	})
 	hasHeading := len(s.entriesAfterHeading()) < len(s.Entries) && s.ID != meeting.HeadSection
 	if len(entries) == 0 || !hasHeading {

@@ -34,8 +34,8 @@ func Resolution(m *meeting.Meeting) []Document {
 		if r != nil {
 			subject = r.Subject
 		}
-		failed := r != nil && !r.Carried() && !r.Rates()
-		onCandidates := r != nil && r.Title != "" && !r.Rates() // the winners are listed below
+		failed := r != nil && !r.Carried() && !r.RatesEveryCandidate()
+		onCandidates := r != nil && r.Title != "" && !r.RatesEveryCandidate() // the winners are listed below
 		switch {
 		case d.Struck != "" || onCandidates:
 		case adoptResolutionPattern().MatchString(name.Search(subject)):

@@ -123,7 +123,7 @@ func (w *writer) writeRoundInTellersReport(r *meeting.Round, several bool) {
 			attendance+w.proxyTurnoutAndQuorumSentences(r)+w.lateMembersSentence(r)+
 				w.missedVoteSentences(r)+w.recusedMembersSentence(r)+w.nonVotersSentence(r))
 	}
-	if !r.Rates() {
+	if !r.RatesEveryCandidate() {
 		w.writeSeatCount(w.isElection(r), w.formatSeatCount(r.Rule))
 	}
 	w.writeField("count.list", w.joinNames(w.candidateNames(r))+".")

@@ -177,7 +177,7 @@ func (w *writer) listFigures(titles []lang.Text, figures []string) string {
 // writeUnfilledSeatsOutcome writes what became of the seats that the vote r did
 // not fill, which its ballot papers cannot show.
 func (w *writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
-	if r.State != meeting.Declared || r.Verdict.Open == 0 || r.Rates() {
+	if r.State != meeting.Declared || r.Verdict.Open == 0 || r.RatesEveryCandidate() {
 		return
 	}
 	label := w.rewordSeatsForAward(w.isElection(r), w.localise(lang.Text{"Giải quyết số còn lại", "Unfilled seats"}))

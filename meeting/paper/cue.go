@@ -49,7 +49,7 @@ func (w *writer) chairScriptForItem(it *meeting.Item) string {
 		motion = w.phrase("chair.motion", "nội dung", lowerFirst(asks))
 	}
 	present, total := "", ""
-	if q := w.m.Quorum(); q.Met && q.IsPlain() {
+	if q := w.m.Quorum(); q.Met && q.IsSimpleCountOfMembers() {
 		present, total = strconv.Itoa(q.Present), strconv.Itoa(q.Members)
 	}
 	var tellers []string

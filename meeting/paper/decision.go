@@ -37,7 +37,7 @@ func (w *writer) decisionText(d *meeting.Decision) string {
 		return w.motionDecisionText(r)
 	}
 	switch t := m.Title(r.Title); {
-	case r.Rates():
+	case r.RatesEveryCandidate():
 		return w.purposeAndOutcomeText(r)
 	case d.Whole && d.Struck == "" && len(m.DeclaredOn(t)) > 0:
 		return w.votePurposePrefix(r) + w.overallResultText(t)

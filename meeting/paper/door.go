@@ -95,7 +95,7 @@ type heldOnCard struct {
 // that carries it.
 func (w *writer) votingCardsByMember() map[meeting.ID][]heldOnCard {
 	byMember := map[meeting.ID][]heldOnCard{}
-	for _, c := range w.m.PlannedCards() {
+	for _, c := range w.m.VotingCardsToPrepare() {
 		for _, h := range c.Holdings {
 			byMember[h.Principal.Unit] = append(byMember[h.Principal.Unit], heldOnCard{h, c.Number})
 		}
@@ -132,7 +132,7 @@ func VotingCards(m *meeting.Meeting) []Document {
 		return nil
 	}
 	w := newWriter(m)
-	for _, c := range m.PlannedCards() {
+	for _, c := range m.VotingCardsToPrepare() {
 		if c.Votes > 0 && c.Holder != (meeting.Party{}) {
 			w.writeVotingCard(c)
 		}
@@ -250,7 +250,7 @@ func (w *writer) writeProxyInstructions() {
 		{Title: w.localise(lang.Text{"Không tán thành", "Against"}), Width: 3},
 		{Title: w.localise(lang.Text{"Không có ý kiến", "Withheld"}), Width: 3},
 	}}
-	for _, subject := range w.m.InstructionSubjects() {
+	for _, subject := range w.m.BusinessOpenToProxyInstructions() {
 		t.Rows = append(t.Rows, []string{name.Normalize(subject.Text), "", "", ""})
 	}
 	if len(t.Rows) == 0 {

@@ -59,7 +59,7 @@ func (w *writer) applySecretaryOrderAndWording(generated []Section) []Section {
 // she has not placed.
 func (w *writer) entryKeysInPrintedOrder(s Section, byKey map[meeting.EntryKey]Entry) []meeting.EntryKey {
 	isHeading := func(key meeting.EntryKey) bool { return byKey[key].Kind == HeadingEntry }
-	order := meeting.SectionOrder{Keys: slices.DeleteFunc(slices.Clone(w.m.Order(s.ID)), isHeading)}
+	order := meeting.SectionOrder{Keys: slices.DeleteFunc(slices.Clone(w.m.EntryOrderInSection(s.ID)), isHeading)}
 	var fixed, later []meeting.EntryKey
 	for _, e := range s.entriesAfterHeading() {
 		placed := w.m.SectionOf(e.Key)
@@ -85,7 +85,7 @@ func (w *writer) entryWithSecretaryWording(key meeting.EntryKey, e Entry) (_ Ent
 	generated := e.Key != ""
 	e.Key, e.wording = key, w.m.Wording(key)
 	e.Locked = e.round != nil && e.round.State == meeting.Open
-	if !key.IsText() {
+	if !key.IsTypedText() {
 		if !e.Locked && e.placement != placeAsSummary {
 			e.Lines, e.Omit = e.wording.Lines, e.wording.Omit
 		}

@@ -18,7 +18,7 @@ func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meetin
 	if r == nil || r.Title != "" || section == "" || m.SectionOf(meeting.MotionKey(round)) != "" {
 		return meeting.MinutesEdited{}, false
 	}
-	keys := slices.Clone(m.Order(section))
+	keys := slices.Clone(m.EntryOrderInSection(section))
 	at, debateEnd := slices.Index(keys, vote), 0
 	for i := at + 1; i < len(keys); i++ {
 		if _, exists := m.Text(keys[i]); exists {

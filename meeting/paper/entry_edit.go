@@ -121,7 +121,7 @@ func (e *Entry) hasWordsAfterEdit(wording meeting.EntryWording) bool {
 // the stand-in is an empty text. Otherwise it is locked, so it can be moved but
 // not reworded.
 func placeholderEntry(key meeting.EntryKey) *Entry {
-	if key.IsText() {
+	if key.IsTypedText() {
 		return &Entry{EntryState: EntryState{Key: key}, Kind: TextEntry}
 	}
 	return &Entry{EntryState: EntryState{Key: key}, Locked: true}

@@ -86,11 +86,11 @@ func (s *randomSession) changeStates(read []Section) (want []SectionState) {
 		case action <= 2:
 			from.Entries = slices.Delete(from.Entries, at, at+1)
 			insert(e)
-		case action == 3 && e.Key.IsText():
+		case action == 3 && e.Key.IsTypedText():
 			from.Entries[at].Lines = append(slices.Clip(e.Lines), "typed "+string(id))
 		case action == 3:
 			from.Entries[at].Lines = []string{"reworded " + string(id)}
-		case e.Key.IsText():
+		case e.Key.IsTypedText():
 			from.Entries = slices.Delete(from.Entries, at, at+1)
 		default:
 			from.Entries[at].Omit = !e.Omit
@@ -115,7 +115,7 @@ func (s *randomSession) edit() {
 		s.texts[state.ID] = nil
 		for _, e := range state.Entries {
 			keys = append(keys, e.Key)
-			if e.Key.IsText() {
+			if e.Key.IsTypedText() {
 				s.texts[state.ID] = append(s.texts[state.ID], e.Lines...)
 			}
 		}
@@ -168,7 +168,7 @@ func (s *randomSession) checkKeysStayed(before []Section) {
 	now := Entries(s.m)
 	for _, section := range before {
 		var placed []meeting.EntryKey
-		for _, key := range commonKeys(section.keysAfterHeading(), s.m.Order(section.ID)) {
+		for _, key := range commonKeys(section.keysAfterHeading(), s.m.EntryOrderInSection(section.ID)) {
 			if _, e := FindEntry(now, key); e != nil {
 				placed = append(placed, key)
 			}

@@ -99,7 +99,7 @@ func candidateJobTitles(m *meeting.Meeting, r tally.Rule, candidates []meeting.C
 // each candidate a grade.
 func (w *writer) nonVotersSentence(r *meeting.Round) string {
 	without := len(w.m.Units) - len(w.m.WithVotersOnly().Units)
-	if without == 0 || !r.Rates() {
+	if without == 0 || !r.RatesEveryCandidate() {
 		return ""
 	}
 	return " " + w.localise(lang.Text{

@@ -41,7 +41,7 @@ func (w *writer) countsTowardsQuorum(h *meeting.TimedHolding, at time.Time) bool
 func (w *writer) proxyGiversWithStatus(status meeting.Status) map[meeting.ID]bool {
 	principals := map[meeting.ID]bool{}
 	for _, h := range w.proxiesInForceOrCounted() {
-		if u := w.m.PrincipalOf(h.Holding); u != nil && u.Status == status {
+		if u := w.m.AbsentMemberOf(h.Holding); u != nil && u.Status == status {
 			principals[u.ID] = true
 		}
 	}
@@ -74,7 +74,7 @@ func (w *writer) proxyGiversWithoutAttendance() map[meeting.ID]bool {
 // It returns "" unless the member who gave the proxy arrived in person or
 // withdrew it.
 func (w *writer) proxyEndRemark(h *meeting.TimedHolding) string {
-	if at := w.m.PrincipalArrivalTime(h); !at.IsZero() {
+	if at := w.m.ProxyGiverArrivalTime(h); !at.IsZero() {
 		return w.formatTextWithTimeIfKnown(timedText{
 			lang.Text{
 				" (ủy quyền chấm dứt lúc %[2]s, khi %[1]s đến dự trực tiếp)",
@@ -97,7 +97,7 @@ func (w *writer) proxyEndRemark(h *meeting.TimedHolding) string {
 func (w *writer) proxyGiversArrivedLateSentence() string {
 	arrived, rollCall := map[meeting.Party]bool{}, w.rollCallTime()
 	for _, h := range w.proxiesInForceOrCounted() {
-		if w.countsTowardsQuorum(h, rollCall) && !w.m.PrincipalArrivalTime(h).IsZero() {
+		if w.countsTowardsQuorum(h, rollCall) && !w.m.ProxyGiverArrivalTime(h).IsZero() {
 			arrived[h.Principal] = true
 		}
 	}
@@ -161,7 +161,7 @@ func (w *writer) formatStringForVotingRoute(route meeting.Route) lang.Text {
 // nameInRollCall returns the name of a member in the roll call r. It adds the route if
 // the member voted by post or proxy.
 func (w *writer) nameInRollCall(r *meeting.Round, member meeting.ID) string {
-	route := r.RouteOf(member)
+	route := r.AbsentVotingRouteOf(member)
 	if route == "" {
 		return w.memberNameByID(member)
 	}
@@ -173,7 +173,7 @@ func (w *writer) nameInRollCall(r *meeting.Round, member meeting.ID) string {
 // needed for a quorum: 30." for the vote r, with a leading space. It returns ""
 // unless the quorum is measured by the votes cast.
 func (w *writer) votesCastAgainstQuorumSentence(r *meeting.Round) string {
-	q, ok := w.m.CastQuorumOf(r, r.Verdict)
+	q, ok := w.m.QuorumOfVotesCast(r, r.Verdict)
 	if !ok {
 		return ""
 	}

@@ -70,7 +70,7 @@ func (w *writer) hidesNamesOfMembersWithStatus(s meeting.Status) bool {
 func (w *writer) usesShortMinutes() bool {
 	needsLongMinutes := func(t *meeting.Title) bool {
 		last := w.m.LastRound(t)
-		return last == nil || last.Stated == nil || !w.m.HasOutline()
+		return last == nil || last.Stated == nil || !w.m.HasNestedOrLabelledAgenda()
 	}
 	if !w.settings.Persons || !w.isVietnamese() || slices.ContainsFunc(w.m.Titles, needsLongMinutes) {
 		return false
@@ -82,7 +82,7 @@ func (w *writer) usesShortMinutes() bool {
 // the end of the minutes, instead of appearing under their agenda items. That
 // applies to short minutes, unless the secretary gave the agenda her own
 // outline.
-func (w *writer) listsDecisionsAtEnd() bool { return w.usesShortMinutes() && !w.m.HasOutline() }
+func (w *writer) listsDecisionsAtEnd() bool { return w.usesShortMinutes() && !w.m.HasNestedOrLabelledAgenda() }
 
 // attendanceTotals returns the phrase with the numbers of members invited,
 // present and absent.
@@ -183,7 +183,7 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 	// other concise minutes, a vote mentions an arrival or departure that mattered.
 	// An arrival that ended a proxy always matters.
 	endedProxy := func(h *meeting.TimedHolding) bool {
-		return h.Principal.Unit == u.ID && !w.m.PrincipalArrivalTime(h).IsZero()
+		return h.Principal.Unit == u.ID && !w.m.ProxyGiverArrivalTime(h).IsZero()
 	}
 	omitsTimes := w.concise && (w.isVietnamese() || !w.settings.Persons)
 	if omitsTimes && !slices.ContainsFunc(w.m.Holdings, endedProxy) {

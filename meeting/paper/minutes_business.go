@@ -145,9 +145,9 @@ func (w *writer) minutesEntryForVote(r *meeting.Round, place placement) Entry {
 // consecutive actions from the same person stay together, even if a vote came
 // between them.
 func (w *writer) minutesEntriesForActions(item meeting.ID) (entries []Entry) {
-	ordered := w.m.IsOrdered(meeting.ItemSection(item))
+	ordered := w.m.HasSavedEntryOrder(meeting.ItemSection(item))
 	if item == "" {
-		ordered = w.m.IsOrdered(meeting.OtherSection)
+		ordered = w.m.HasSavedEntryOrder(meeting.OtherSection)
 	}
 	for _, group := range w.actionsByAssigner(func(d *meeting.Directive) bool { return d.Item == item }) {
 		for _, d := range group {

@@ -215,7 +215,7 @@ func (w *writer) isMajorDecision(d *meeting.Decision) bool {
 	case w.awardVotesReportedInSameTable(r) != nil && w.m.Task(d.ID) == nil: // the table is the council's conclusion
 		return false
 	default:
-		return len(w.m.Winners(w.m.Title(r.Title))) > 0 || r.Settlement != nil || r.Rates()
+		return len(w.m.Winners(w.m.Title(r.Title))) > 0 || r.Settlement != nil || r.RatesEveryCandidate()
 	}
 }
 
@@ -269,7 +269,7 @@ func (w *writer) isPrintedBeforeFirstAgendaItem(r *meeting.Round) bool {
 		return false
 	}
 	opensWithBusiness := (it.Part == meeting.Report || it.Part == meeting.Discussion) &&
-		w.m.BranchBegan(it).Equal(w.m.Began())
+		w.m.EarliestStartOfItemOrSubItems(it).Equal(w.m.Began())
 	// The category also covers the table of scores.
 	return opensWithBusiness && r == w.m.Rounds[0] && strings.Contains(name.Fold(r.Subject), "chương trình")
 }

@@ -210,5 +210,5 @@ func (w *writer) numberPresentAtVoteSentence(r *meeting.Round) string {
 // lackedQuorumAt reports whether there was no quorum when the vote r was taken.
 func (w *writer) lackedQuorumAt(r *meeting.Round) bool {
 	q := w.m.QuorumAt(voteTime(r), r.Item)
-	return q.IsPlain() && !r.Unknown.Any() && !q.MetBy(r.Present) && !w.m.IsWrittenUpWithoutAttendance()
+	return q.IsSimpleCountOfMembers() && !r.Unknown.Any() && !q.MetBy(r.Present) && !w.m.IsWrittenUpWithoutAttendance()
 }

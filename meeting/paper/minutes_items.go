@@ -24,7 +24,7 @@ func (w *writer) agendaItemSections() (sections []Section) {
 		s.Entries = []Entry{headingEntry(s.ID, Heading{Level: w.headingLevel(s), Text: w.normaliseProse(title)})}
 		parent := w.m.Parent(it)
 		s.Entries = append(s.Entries, w.minutesEntriesForItemTiming(it, highestTaken[parent])...)
-		if !w.m.TakenAt(it).IsZero() {
+		if !w.m.TimeItemWasFirstTaken(it).IsZero() {
 			highestTaken[parent] = max(highestTaken[parent], agendaNumber(it))
 		}
 		s.Entries = append(s.Entries, w.minutesEntriesForItem(it)...)
@@ -41,7 +41,7 @@ func itemsInOrderBegun(m *meeting.Meeting, parent *meeting.Item) (items []*meeti
 	siblings, begun := m.SubItems(parent), map[*meeting.Item]time.Time{}
 	var last time.Time
 	for _, it := range siblings {
-		if began := m.TakenAt(it); !began.IsZero() {
+		if began := m.TimeItemWasFirstTaken(it); !began.IsZero() {
 			last = began
 		}
 		begun[it] = last
@@ -71,7 +71,7 @@ func (w *writer) minutesEntriesForItemTiming(it *meeting.Item, highestTaken int)
 			add(itemTimesEntryKey(it), func() { w.writeItalic(s) })
 		}
 	}
-	if !w.m.TakenAt(it).IsZero() {
+	if !w.m.TimeItemWasFirstTaken(it).IsZero() {
 		add(meeting.EntryKey("order/"+it.ID), func() { w.writeAgendaOrderChange(it, highestTaken) })
 	}
 	return entries
@@ -108,11 +108,11 @@ func (w *writer) hideUnreachedItems(sections []Section) {
 		if it == nil {
 			continue
 		}
-		printed := slices.ContainsFunc(w.m.Branch(it), func(part *meeting.Item) bool {
+		printed := slices.ContainsFunc(w.m.ItemWithSubItems(it), func(part *meeting.Item) bool {
 			return w.isPrintedRegardlessOfSubItems(sectionByID(sections, meeting.ItemSection(part.ID)))
 		})
 		w.hideItemEntries(s, printed)
-		if !printed && w.m.IsWaiting(it) && w.m.BranchBegan(it).IsZero() && !w.wasDoneUnderAnotherItem(it.Part) {
+		if !printed && w.m.IsWaiting(it) && w.m.EarliestStartOfItemOrSubItems(it).IsZero() && !w.wasDoneUnderAnotherItem(it.Part) {
 			notReached = append(notReached, it.Name)
 		}
 	}
@@ -148,7 +148,7 @@ func (s Section) hasSecretaryEdits() bool {
 // printed.
 func (w *writer) hideItemEntries(s Section, printed bool) {
 	it, heading := s.Item, &s.Entries[0]
-	noteIsPrepared := w.m.BranchBegan(it).IsZero() && !s.hasSecretaryEdits()
+	noteIsPrepared := w.m.EarliestStartOfItemOrSubItems(it).IsZero() && !s.hasSecretaryEdits()
 	endedEmpty := it.State() == meeting.ItemDone && !s.needsHeading()
 	heading.hidden = !printed
 	for i := range s.entriesAfterHeading() {
@@ -171,11 +171,11 @@ func (w *writer) hideItemEntries(s Section, printed bool) {
 // minutes with items taken out of order, which refer to them by number.
 func (w *writer) omitsItemNumbers() bool {
 	fullConferenceMinutes := !w.settings.Persons && !w.forReading
-	if !w.isVietnamese() || fullConferenceMinutes || w.m.HasOutline() {
+	if !w.isVietnamese() || fullConferenceMinutes || w.m.HasNestedOrLabelledAgenda() {
 		return false
 	}
 	isOmitted := func(it *meeting.Item) bool {
-		unwritten := len(w.m.Order(meeting.ItemSection(it.ID))) == 0
+		unwritten := len(w.m.EntryOrderInSection(meeting.ItemSection(it.ID))) == 0
 		notRead := w.forReading && len(it.Spans) > 0 && w.hasNothingRecorded(it)
 		return unwritten && (notRead || w.m.IsWaiting(it))
 	}
@@ -206,7 +206,7 @@ func (w *writer) writeAgendaOrderChange(it *meeting.Item, highestTaken int) {
 	var later []string
 	for _, x := range w.m.SubItems(w.m.Parent(it)) {
 		overtaken := agendaNumber(x) > highestTaken && agendaNumber(x) < agendaNumber(it)
-		if overtaken && w.m.TakenAt(x).After(w.m.TakenAt(it)) && !w.m.IsLeftOut(x) {
+		if overtaken && w.m.TimeItemWasFirstTaken(x).After(w.m.TimeItemWasFirstTaken(it)) && !w.m.IsOmittedFromMinutes(x) {
 			later = append(later, w.m.ItemReference(x))
 		}
 	}

@@ -48,7 +48,7 @@ func (w *writer) quorumAtRollCall() meeting.Quorum {
 		q := w.m.QuorumAt(at, "")
 		// A share may be met only because the list lacks the members who stayed away.
 		mayBeTooFew := q.Met && w.m.QuorumRuleAt(at).Share.Num > 0
-		unknown := q.IsPlain() && w.isMembershipSizeUnknown() && (mayBeTooFew || q.Members == 0)
+		unknown := q.IsSimpleCountOfMembers() && w.isMembershipSizeUnknown() && (mayBeTooFew || q.Members == 0)
 		if unknown || w.m.IsWrittenUpWithoutAttendance() {
 			q.Met, q.Needed, q.Undecided = false, 0, true
 		}
@@ -153,7 +153,7 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 	addEntry := func(key meeting.EntryKey, c meeting.Membership, change string) {
 		text, q := w.sentenceWithReason(change, c.Reason), w.m.QuorumAt(c.At, "")
 		// A quorum that is a fixed number does not depend on the membership.
-		if !w.meetingType.isStaffMeeting && q.IsPlain() && w.m.QuorumRuleAt(c.At).Share.Num > 0 {
+		if !w.meetingType.isStaffMeeting && q.IsSimpleCountOfMembers() && w.m.QuorumRuleAt(c.At).Share.Num > 0 {
 			format := lang.Text{
 				" Từ đó có %s đơn vị, cần có mặt %s để tiến hành.", " With %s member(s), the quorum was then %s.",
 			}
@@ -263,13 +263,13 @@ func leftBeforePoll(r *meeting.Round, i *meeting.Interest) bool {
 	if r.Item != i.Item || r.Demand == nil || r.Demand.Hands == nil || !slices.Contains(r.Interested, i.Unit) {
 		return false
 	}
-	return slices.Contains(r.Demand.Hands.Electorate, i.Unit) || r.Demand.Hands.RouteOf(i.Unit) != ""
+	return slices.Contains(r.Demand.Hands.Electorate, i.Unit) || r.Demand.Hands.AbsentVotingRouteOf(i.Unit) != ""
 }
 
 // remainingQuorumSentence returns a sentence stating whether a quorum remained
 // without the members who declared an interest.
 func (w *writer) remainingQuorumSentence(q meeting.Quorum) string {
-	if !q.IsPlain() {
+	if !q.IsSimpleCountOfMembers() {
 		return w.quorumSentences(q)
 	}
 	format := lang.Text{

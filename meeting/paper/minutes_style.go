@@ -70,8 +70,8 @@ func UnusedPhrases(m *meeting.Meeting) []string {
 // one of these two versions. If she reworded a passage that the current version
 // lacks, it is added to the returned sections.
 func (w *writer) keepRewordingAcrossMinutesStyles(sections []Section) []Section {
-	isReworded := func(key meeting.EntryKey) bool { return !key.IsText() && len(w.m.Wording(key).Lines) > 0 }
-	if !slices.ContainsFunc(w.m.EditedEntryKeys(), isReworded) || (!w.forDisputes && !w.m.HasSwitchedStyle()) {
+	isReworded := func(key meeting.EntryKey) bool { return !key.IsTypedText() && len(w.m.Wording(key).Lines) > 0 }
+	if !slices.ContainsFunc(w.m.EditedEntryKeys(), isReworded) || (!w.forDisputes && !w.m.HasSwitchedMinutesStyle()) {
 		return sections
 	}
 	other := newMinutesWriter(w.m, meeting.FullRecord)

@@ -28,7 +28,7 @@ func (w *writer) weightedAttendanceSentences(q meeting.Quorum) string {
 			"Tham dự trực tiếp và theo ủy quyền: %s, trong đó %s đơn vị ủy quyền. ",
 			"Attending in person or by proxy: %s, %s of them by proxy. ",
 		}
-		if q.Basis == meeting.WithPost && w.m.Principals(meeting.ByPost) > 0 {
+		if q.Basis == meeting.WithPost && w.m.CountAbsentMembersVotingBy(meeting.ByPost) > 0 {
 			format = lang.Text{
 				"Tham dự: %s, trong đó %s đơn vị ủy quyền hoặc gửi phiếu. ",
 				"Taking part: %s, %s of them by post or proxy. ",

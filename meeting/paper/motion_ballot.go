@@ -22,7 +22,7 @@ func motionBallots(m *meeting.Meeting, used fileNamer) (out []Document) {
 		})
 		switch {
 		case r.Title != "" || !r.Method.Secret() || !stands || r != onPaper[0]:
-		case r.Rule.Weighted || r.IsQuestion():
+		case r.Rule.Weighted || r.IsMotionOnCombinedPaper():
 			out = append(out, newWriter(m).buildMultiMotionBallot(r, r.Rule, meeting.Names(m.Pile(r).Candidates), used))
 		default:
 			out = append(out, newWriter(m).buildMotionBallot(r.Subject, used))
@@ -109,7 +109,7 @@ func (w *writer) motionLabelForSecretBallot(r *meeting.Round) string {
 func (w *writer) buildMotionTellersReport(r *meeting.Round, used fileNamer) Document {
 	w.writeTellersReportHead(r)
 	purpose, ended := w.motionLabelForSecretBallot(r), r.Ended
-	if r.IsQuestion() {
+	if r.IsMotionOnCombinedPaper() {
 		w.writeSharedPaperMotionsInTellersReport(r)
 		questions := decidedMotionsOnSamePaper(w.m, r)
 		ended = slices.MaxFunc(questions, func(a, b *meeting.Round) int { return a.Ended.Compare(b.Ended) }).Ended

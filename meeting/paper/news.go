@@ -39,7 +39,7 @@ func News(m *meeting.Meeting) []Document {
 	}
 	for _, d := range m.Decisions {
 		r := m.Round(d.Round)
-		isNews := r == nil || r.Rates() || (r.Title == "" && r.Carried())
+		isNews := r == nil || r.RatesEveryCandidate() || (r.Title == "" && r.Carried())
 		if d.Struck == "" && !w.isProcedural(d) && isNews {
 			if w.hasTypedWording(d) {
 				w.writeUnnumberedDecisionText(w.decisionText(d), w.isTypedOnSeveralLines(d))

@@ -17,7 +17,7 @@ import (
 // has begun.
 func (w *writer) itemForNominations(t *meeting.Title) meeting.ID {
 	item := w.m.ItemAbout(meeting.Nomination)
-	if item != "" && t.ClosedIn != "" && !w.m.TakenAt(w.m.Item(item)).IsZero() {
+	if item != "" && t.ClosedIn != "" && !w.m.TimeItemWasFirstTaken(w.m.Item(item)).IsZero() {
 		return t.ClosedIn
 	}
 	return item

@@ -165,7 +165,7 @@ func (w *writer) candidateWithOffice(c meeting.Candidate) meeting.Person {
 		return w.personWithoutOrganisation(u.Sent())
 	}
 	if listed, ok := w.m.ParticipantCalled(c.Name); ok && c.Unit == "" {
-		return w.m.Addressed(listed)
+		return w.m.PersonAsNamedInDocuments(listed)
 	}
 	p := meeting.Person{Name: c.Name}
 	for _, r := range w.m.Register {

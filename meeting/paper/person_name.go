@@ -16,26 +16,26 @@ import (
 // meeting's lists of people, and applies the organisation's preferred
 // honorific.
 func (w *writer) personForDocument(p meeting.Person) meeting.Person {
-	return w.m.Addressed(w.m.LookUpParticipant(p))
+	return w.m.PersonAsNamedInDocuments(w.m.LookUpParticipant(p))
 }
 
 // guestForDocument returns the guest g as documents name them, with the organisation's
 // preferred honorific.
 func (w *writer) guestForDocument(g meeting.Guest) meeting.Person {
-	return w.m.Addressed(meeting.Participant{Person: g.Person, Guest: true})
+	return w.m.PersonAsNamedInDocuments(meeting.Participant{Person: g.Person, Guest: true})
 }
 
 // attendeeForDocument returns the person who attends for the member u, with the
 // organisation's preferred honorific.
 func (w *writer) attendeeForDocument(u *meeting.Unit) meeting.Person {
-	return w.m.Addressed(u.Participant())
+	return w.m.PersonAsNamedInDocuments(u.Participant())
 }
 
 // personWithoutOrganisation returns p with the organisation's preferred honorific, but
 // without the member organisation that p represents. Use it where the document
 // has already named that organisation.
 func (w *writer) personWithoutOrganisation(p meeting.Person) meeting.Person {
-	return w.m.Addressed(meeting.Participant{Person: p})
+	return w.m.PersonAsNamedInDocuments(meeting.Participant{Person: p})
 }
 
 // nameForSentence converts a name that the user typed to the form in which a sentence
@@ -47,7 +47,7 @@ func (w *writer) nameForSentence(typed string) string {
 	if !ok {
 		return typed
 	}
-	person := w.m.Addressed(p)
+	person := w.m.PersonAsNamedInDocuments(p)
 	if w.isVietnamese() || strings.Contains(typed, ",") {
 		return lowerHonorific(person.String())
 	}
@@ -59,7 +59,7 @@ func (w *writer) nameForSentence(typed string) string {
 // position, Vietnamese uses the full form instead.
 func (w *writer) shortNameForSentence(typed string) string {
 	if p, ok := w.m.ParticipantCalled(typed); ok && !strings.Contains(typed, ",") {
-		return lowerHonorific(w.m.Addressed(p).Called())
+		return lowerHonorific(w.m.PersonAsNamedInDocuments(p).Called())
 	}
 	return w.nameForSentence(typed)
 }

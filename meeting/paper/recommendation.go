@@ -18,7 +18,7 @@ import (
 // award's name is enough. A vote that rates its candidates always gets a purpose,
 // in either language, so that it is never worded as an award.
 func (w *writer) vietnameseAwardVotePurpose(t *meeting.Title) string {
-	if t != nil && t.Rates() {
+	if t != nil && t.RatesEveryCandidate() {
 		return w.purposeOfRatingVote(t)
 	}
 	if t.Verb() == "" || !w.isVietnamese() {

@@ -61,7 +61,7 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 		rank, last, round := 0, -1, (*meeting.Round)(nil)
 		for i, x := range m.Wins(t) {
 			n, rule := x.Result, x.Round.Rule
-			if n.Agree != last || x.Settled || x.Round != round || x.Round.HasStages() {
+			if n.Agree != last || x.Settled || x.Round != round || x.Round.IsCountedInStages() {
 				rank, last, round = i+1, n.Agree, x.Round
 			}
 			remark := w.howWonRemark(x)

@@ -35,7 +35,7 @@ func (w *writer) writeVoteAsPlainText(r *meeting.Round) {
 		}
 		return
 	}
-	if r.IsQuestion() && r.State == meeting.Declared {
+	if r.IsMotionOnCombinedPaper() && r.State == meeting.Declared {
 		w.writeSharedPaperMotionOutcome(r)
 		return
 	}
@@ -83,7 +83,7 @@ func (w *writer) writeCandidatesBeforeVote(r *meeting.Round) {
 	if t == nil || w.firstRound(t) != r {
 		return
 	}
-	if r.Rates() && len(t.Nominees) == len(r.Candidates) { // nobody was nominated, and the table names them all
+	if r.RatesEveryCandidate() && len(t.Nominees) == len(r.Candidates) { // nobody was nominated, and the table names them all
 		return
 	}
 	hasNominationItem := w.m.ItemAbout(meeting.Nomination) != ""

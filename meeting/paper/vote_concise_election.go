@@ -169,7 +169,7 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 // referenceToResultAnnexSentence returns the sentence that stands for the result table of r
 // in the body of the minutes. The parameter "reference" points to the annex.
 func (w *writer) referenceToResultAnnexSentence(r *meeting.Round, reference string) string {
-	if r.Rates() {
+	if r.RatesEveryCandidate() {
 		return w.localise(lang.Text{"Số phiếu của từng người: %s.", "For the votes on each name, %s."}, reference)
 	}
 	return w.localise(lang.Text{"Hội nghị chọn được %s %s (%s).", "The meeting chose %s %s (%s)."},
@@ -186,7 +186,7 @@ func (w *writer) writeElectionHeading(r *meeting.Round) {
 		}
 		return
 	}
-	if !w.isElection(r) && !r.Rates() && !w.hasCustomPhrase("votes.purpose") {
+	if !w.isElection(r) && !r.RatesEveryCandidate() && !w.hasCustomPhrase("votes.purpose") {
 		title = upperFirst(w.officeOrAwardName(r))
 	}
 	origin := "được giới thiệu"
@@ -196,7 +196,7 @@ func (w *writer) writeElectionHeading(r *meeting.Round) {
 			origin = "đã được chọn tại điểm " + strings.TrimSuffix(letter, ")")
 		}
 	}
-	if standing := len(r.Standing()); r.Rule.Quota > 0 && r.Rule.Quota < standing && !r.Rates() {
+	if standing := len(r.Standing()); r.Rule.Quota > 0 && r.Rule.Quota < standing && !r.RatesEveryCandidate() {
 		title += " (chọn " + w.formatCount(r.Rule.Quota) + " trong " + w.formatCount(standing) + " " +
 			w.localise(w.candidateNounForVote(r)) + " " + origin + ")"
 	}
@@ -232,7 +232,7 @@ func (w *writer) furtherRoundSentence(r, previous *meeting.Round) string {
 			", Hội nghị %[1]s lần %[2]d cho %[3]s còn lại."
 	}
 	text := s.localise(format, method, r.Number, w.formatSeats(r, r.Rule.Quota))
-	if r.Rule.Quota == 0 || r.Rates() {
+	if r.Rule.Quota == 0 || r.RatesEveryCandidate() {
 		text = s.localise(lang.Text{"Hội nghị %s lần %d.", "A further %s (round %d) was held."}, method, r.Number)
 	}
 	if reason := reasonClause(r.Again); reason != "" && !defaultRunOffReasonPattern().MatchString(reason) {

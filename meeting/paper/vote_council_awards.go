@@ -17,7 +17,7 @@ import (
 // tie would. Otherwise it returns nil.
 func (w *writer) awardVotesReportedInSameTable(r *meeting.Round) []*meeting.Round {
 	usesTable := w.concise && w.meetingType.isCouncil && !w.forReading
-	if !usesTable || r.Sheet == "" || r.IsQuestion() || r.Rule.Weighted {
+	if !usesTable || r.Sheet == "" || r.IsMotionOnCombinedPaper() || r.Rule.Weighted {
 		return nil
 	}
 	parts := w.m.OnSheet(r)

@@ -49,7 +49,7 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 // whose introduction already gives it.
 func (w *writer) englishMethodAndSeats(r *meeting.Round) string {
 	method := upperFirst(w.localise(methodName(r.Method)))
-	if previous, _ := w.previousRounds(r); previous == nil && r.Rule.Quota > 0 && !r.Rates() {
+	if previous, _ := w.previousRounds(r); previous == nil && r.Rule.Quota > 0 && !r.RatesEveryCandidate() {
 		method += " for " + w.formatSeats(r, r.Rule.Quota)
 	}
 	return method

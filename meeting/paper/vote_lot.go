@@ -34,7 +34,7 @@ func (w *writer) writeDrawingsOfLots(r *meeting.Round) {
 		if len(lot.Among) == 2 {
 			format = lotBetweenTwoSentences
 		}
-		if drawer, ok := r.BallotType().(ballot.LotDrawer); ok && r.UsedLot(lot) {
+		if drawer, ok := r.BallotType().(ballot.LotDrawer); ok && r.ResultDependsOnLot(lot) {
 			outcome = w.localise(drawer.Outcome(lot.Draw), lot.Drawn)
 		}
 		witnesses := strings.TrimSuffix(lot.Witnesses, ".")

@@ -132,7 +132,7 @@ func (w *writer) votesNotInFavourClause(r *meeting.Round, n tally.NameResult) st
 	if n.Uncounted > 0 {
 		return "không đếm: " + w.formatCount(n.Uncounted)
 	}
-	if r.CountsOnlyHands() && n.None == 0 {
+	if r.IsShowOfHandsWithUnknownTurnout() && n.None == 0 {
 		return "không đồng ý: " + w.formatCount(n.Disagree)
 	}
 	return "không đồng ý: " + w.formatCount(n.Disagree) + "; " + lowerFirst(w.localise(abstentionLabel(r.Method))) +

@@ -20,7 +20,7 @@ func (w *writer) numberFormatsForSentences() ballot.Wording {
 // outcomeText returns the sentences that give the outcome of the vote r on
 // candidates: the winners and the seats left open, or each candidate's rating.
 func (w *writer) outcomeText(r *meeting.Round) string {
-	if r.Rates() {
+	if r.RatesEveryCandidate() {
 		onlyFigures := lang.Text{"Số phiếu như trong bảng kết quả.", "The votes are as in the table."}
 		return cmp.Or(w.explainSpecialBallotResult(r, true), w.localise(onlyFigures)) + w.gradeDecisionSentences(r)
 	}
@@ -35,7 +35,7 @@ func (w *writer) outcomeText(r *meeting.Round) string {
 // outcome of the vote r on candidates. It is for a passage that does not
 // otherwise say what the vote was about.
 func (w *writer) purposeAndOutcomeText(r *meeting.Round) string {
-	if r.Rates() {
+	if r.RatesEveryCandidate() {
 		return upperFirst(w.votePurpose(r)) + ". " + w.explainSpecialBallotResult(r, false)
 	}
 	return w.votePurposePrefix(r) + w.outcomeText(r)

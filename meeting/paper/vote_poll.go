@@ -30,7 +30,7 @@ func (w *writer) describeDemandForPoll(r *meeting.Round) string {
 // "" if there was no show of hands. It omits abstentions, because a raised hand
 // does not represent the proxies that the voter holds.
 func ReplacedShowOfHandsSentence(l lang.Speaker, demand meeting.PollDemand, format Figures) string {
-	v, ok := demand.HandsResult()
+	v, ok := demand.ShowOfHandsResult()
 	if !ok {
 		return ""
 	}
@@ -86,7 +86,7 @@ func IgnoredProxyInstructionSentences(l lang.Speaker, m *meeting.Meeting, r *mee
 			sentences = append(sentences, l.T(lang.Text{
 				"Thẻ số %d (%s) không theo lời dặn của người ủy quyền (%s). Thẻ này được ghi là: %s.",
 				"Card %d (%s) departed from its proxy instructions (%s). It was recorded as: %s.",
-			}, card.Number, m.CardName(card), DescribeVoteSplit(l, r.Weighting, card.Instructed),
+			}, card.Number, m.CardHolderName(card), DescribeVoteSplit(l, r.Weighting, card.Instructed),
 				DescribeVoteSplit(l, r.Weighting, s)))
 		}
 	}
@@ -141,7 +141,7 @@ func (w *writer) describePollVotersWhoChose(r *meeting.Round, candidate int, sid
 		if s.On(side) == 0 {
 			continue
 		}
-		holder := w.m.CardName(card)
+		holder := w.m.CardHolderName(card)
 		if holder == "" {
 			holder = w.localise(lang.Text{"thẻ số %d", "card %d"}, card.Number)
 		}

@@ -40,7 +40,7 @@ func (w *writer) writeResultTable(r *meeting.Round) {
 	for _, c := range columns {
 		t.Columns = append(t.Columns, c.column)
 	}
-	if r.Rates() { // the rule names the columns, so each format fits them to their text
+	if r.RatesEveryCandidate() { // the rule names the columns, so each format fits them to their text
 		for i := range t.Columns {
 			t.Columns[i].Width = 0
 		}
@@ -171,7 +171,7 @@ func (w *writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 	}
 	outcome := func(i int) string { return cmp.Or(result.Rows[i].Outcome, w.candidateResultLabel(r, results[i])) }
 	if !ballot.UsesMajority(r.Rule) { // the type's own figures explain the outcome
-		if !r.Rates() {
+		if !r.RatesEveryCandidate() {
 			add(resultColumn, 6, outcome)
 		} else if slices.ContainsFunc(result.Rows, func(row ballot.Row) bool { return row.Outcome != "" }) {
 			add(resultColumn, 6, func(i int) string { return result.Rows[i].Outcome })

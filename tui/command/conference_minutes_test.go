@@ -74,7 +74,7 @@ func TestConference_ConciseMinutesNeedNoRewording(t *testing.T) {
 
 	m := s.savedMeeting()
 	for _, key := range m.EditedEntryKeys() {
-		if wording := m.Wording(key); !key.IsText() && (len(wording.Lines) > 0 || wording.Omit) {
+		if wording := m.Wording(key); !key.IsTypedText() && (len(wording.Lines) > 0 || wording.Omit) {
 			t.Errorf("%s is reworded or omitted", key)
 		}
 	}

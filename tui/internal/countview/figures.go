@@ -164,7 +164,7 @@ func alignCells(rows [][]string) []string {
 // r, to be shown below the result table. If voters graded the candidates, it
 // omits sentences that only repeat the table.
 func RemarksBelowResultTable(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []widget.Span {
-	if !r.Rates() {
+	if !r.RatesEveryCandidate() {
 		return OutcomeSentences(f, m, r, v)
 	}
 	repeatsTable := func(x ballot.ResultSentence) bool { return x.InTable || x.Tone == ballot.Favourable }

@@ -47,7 +47,7 @@ func OutcomeSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v ta
 		return []widget.Span{outcome}
 	}
 	own := styleResultRemarks(remarksForBallotType(f, r, v))
-	if r.Rates() {
+	if r.RatesEveryCandidate() {
 		return own
 	}
 	return append(winnerSentences(f, m, r, v), own...)

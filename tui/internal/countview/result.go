@@ -102,7 +102,7 @@ func abstentionLabel(r *meeting.Round) lang.Text {
 // elected or tied. It is empty otherwise.
 func outcomeSymbol(r *meeting.Round, v tally.Verdict, x tally.NameResult) widget.Span {
 	switch {
-	case r.Rates(): // the outcome is in words
+	case r.RatesEveryCandidate(): // the outcome is in words
 	case roomview.IsSuccessful(r, x):
 		return widget.Good.Span("✓")
 	case inUnsettledTie(r, v, x.Name):
@@ -149,7 +149,7 @@ func otherVotesText(f widget.Frame, r *meeting.Round, v tally.Verdict, n tally.N
 	if n.Uncounted > 0 {
 		return f.T(text.OthersUncounted, n.Uncounted)
 	}
-	if r.CountsOnlyHands() && n.None == 0 {
+	if r.IsShowOfHandsWithUnknownTurnout() && n.None == 0 {
 		return f.T(text.HandsAgainstOnly, n.Disagree)
 	}
 	remark := roomview.NewVoteResultTable(f, r, v).Row(n).Remark

@@ -72,7 +72,7 @@ func entriesByKey(sections []paper.Section) map[meeting.EntryKey]*paper.Entry {
 func entryRows(section meeting.SectionID, state paper.EntryState, loaded *paper.Entry) []row {
 	e := &entry{key: state.Key, section: section, omit: state.Omit, read: loaded}
 	switch {
-	case state.Key.IsText() && !state.Omit:
+	case state.Key.IsTypedText() && !state.Omit:
 		return rowsFromLines(e, state.Lines)
 	case len(state.Lines) > 0:
 		e.origin = reworded

@@ -104,7 +104,7 @@ func (b *Buffer) HasOutdatedGeneratedText() bool {
 		delete(missing, r.key)
 	}
 	for key, e := range missing {
-		if !key.IsText() && len(e.GeneratedLines) > 0 {
+		if !key.IsTypedText() && len(e.GeneratedLines) > 0 {
 			return true
 		}
 	}

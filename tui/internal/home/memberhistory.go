@@ -121,7 +121,7 @@ func describeAttendance(f widget.Frame, y *meeting.UnitYear) string {
 func describeCandidacy(f widget.Frame, c meeting.Candidacy) string {
 	parts := []string{cmp.Or(c.Level, outcomeLabel(f, c.Outcome, c.Title.Verb()))}
 	switch {
-	case c.Round == nil, c.Round.Stated != nil, c.Round.Rates(), c.Round.HasStages():
+	case c.Round == nil, c.Round.Stated != nil, c.Round.RatesEveryCandidate(), c.Round.IsCountedInStages():
 	case c.Round.Method == meeting.Consensus:
 		parts = append(parts, f.T(text.YearAgreed))
 	default:

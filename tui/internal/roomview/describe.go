@@ -145,8 +145,8 @@ func (n pictureBuilder) titleSlidePicture() Picture {
 // call has ended.
 func (n pictureBuilder) rollCallPicture() Picture {
 	q, it := n.M.Quorum(), n.M.RunningItem()
-	isCounted := n.M.HeadCount().ReplacesRollCall() || n.M.HasPartialList()
-	if !q.IsPlain() || isCounted || n.M.IsWeighted() {
+	isCounted := n.M.HeadCount().ReplacesRollCall() || n.M.HasPartialMemberList()
+	if !q.IsSimpleCountOfMembers() || isCounted || n.M.IsWeighted() {
 		return n.headCountPicture(q)
 	}
 	calling := n.M.Counted(meeting.Unmarked) > 0 && (it == nil || it.Part == meeting.RollCall)

@@ -19,7 +19,7 @@ import (
 // higher authority, the heading adds that it is proposed, unless the subject
 // already says so.
 func (n pictureBuilder) titleHeading(t *meeting.Title, subject string) string {
-	if verb := t.Verb(); verb != "" && !t.Rates() {
+	if verb := t.Verb(); verb != "" && !t.RatesEveryCandidate() {
 		return n.T(text.VerbAndSubject, text.Capitalise(verb), subject)
 	}
 	if t == nil || !n.M.OnlyProposes(t) {
@@ -85,7 +85,7 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	v, err := r.Count()
 	waiting := err != nil || !r.Counted()
 	switch {
-	case waiting && r.Method.Secret() && r.Title == "" && !r.IsQuestion():
+	case waiting && r.Method.Secret() && r.Title == "" && !r.IsMotionOnCombinedPaper():
 		return Picture{State: "ballot", Heading: heading, Sentence: n.T(text.RoomVoting)}
 	case waiting && r.Method.Secret():
 		return n.ballotPicture(r)
@@ -99,7 +99,7 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	case r.Title == "" && (waiting || r.Uncounted()):
 		// The chair's estimate of the hands is shown only once it is declared.
 		return n.motionPicture(heading, n.T(text.RoomHands))
-	case r.Title == "" && !r.IsQuestion():
+	case r.Title == "" && !r.IsMotionOnCombinedPaper():
 		return n.motionPicture(heading, n.provisionalMotionLines(r, v)...)
 	case waiting, r.Uncounted():
 		p := n.candidatesPicture(heading, r.Candidates, r.Rule.Quota)
@@ -132,7 +132,7 @@ func (n pictureBuilder) ballotPicture(r *meeting.Round) Picture {
 	for _, part := range parts {
 		for _, x := range part.Candidates {
 			row := Row{Mark: strconv.Itoa(len(p.Rows) + 1), Name: x.Name}
-			if len(parts) > 1 && !part.IsQuestion() {
+			if len(parts) > 1 && !part.IsMotionOnCombinedPaper() {
 				row.Name = part.Subject + ": " + x.Name
 			}
 			p.Rows = append(p.Rows, row)
@@ -161,7 +161,7 @@ func (n pictureBuilder) countRows(r *meeting.Round, combined bool, before int) [
 		if r.Number > 1 && !r.Rule.Weighted { // a run-off has few names and small totals, which look like their numbers
 			rows[i].Mark, rows[i].Value = rows[i].Mark+".", n.T(text.RoomVotes, v.Names[i].Agree)
 		}
-		if combined && !r.IsQuestion() {
+		if combined && !r.IsMotionOnCombinedPaper() {
 			rows[i].Name = r.Subject + ": " + rows[i].Name
 		}
 	}
@@ -278,7 +278,7 @@ func (n pictureBuilder) candidateRows(r *meeting.Round, v tally.Verdict, names [
 		switch declared := r.State == meeting.Declared; {
 		case !declared && x.Passes:
 			row.Tone = Good
-		case !declared, r.Rates():
+		case !declared, r.RatesEveryCandidate():
 		case IsSuccessful(r, x):
 			row.Mark, row.Tone = "✓", Good
 		case slices.Contains(v.Tied, x.Name):
@@ -393,7 +393,7 @@ func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	v := DisplayVerdict(r, r.Verdict, true)
 	p := Picture{State: "result", Heading: n.voteHeading(r), Rows: n.candidateRows(r, v, ResultOrder(r, v))}
 	papers := ""
-	if len(DeclaredWinners(r)) == 0 && v.Status != tally.Tied && !r.Rates() {
+	if len(DeclaredWinners(r)) == 0 && v.Status != tally.Tied && !r.RatesEveryCandidate() {
 		p.Details = []string{strings.TrimSuffix(n.T(text.ElectedNone), ".")}
 	}
 	if len(r.Declined) > 0 {

@@ -84,7 +84,7 @@ func (n pictureBuilder) addDetailedVoteCountsToSlide(
 	for i, x := range names {
 		row := figures.Row(x)
 		p.Rows[i].Value = strings.Join(row.Figures, figureSeparator)
-		if r.Rates() { // a bar would show only the top level
+		if r.RatesEveryCandidate() { // a bar would show only the top level
 			p.Rows[i].Bar = widget.Bar{}
 		}
 		if r.Groups != nil {

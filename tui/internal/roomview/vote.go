@@ -64,14 +64,14 @@ func DeclaredWinners(r *meeting.Round) []string {
 
 // HasUnsettledTie reports whether r ended in a tie that has not been settled.
 func HasUnsettledTie(r *meeting.Round) bool {
-	return r.Verdict.Status == tally.Tied && r.Settlement == nil && !r.Rates()
+	return r.Verdict.Status == tally.Tied && r.Settlement == nil && !r.RatesEveryCandidate()
 }
 
 // IsSuccessful reports whether the candidate n was elected in r, by the vote or
 // by the settlement of a tie. For a motion it reports whether the motion was
 // carried.
 func IsSuccessful(r *meeting.Round, n tally.NameResult) bool {
-	electedByVote := n.Elected && len(r.Declined) == 0 && !r.Rates()
+	electedByVote := n.Elected && len(r.Declined) == 0 && !r.RatesEveryCandidate()
 	motionCarried := r.Title == "" && n.Passes
 	return electedByVote || slices.Contains(r.Winners(), n.Name) || motionCarried
 }
@@ -98,7 +98,7 @@ func SortByVotes(v tally.Verdict) []tally.NameResult {
 // ResultOrder returns the results in v in the order in which screens list the
 // outcome of r. That is by votes, unless the vote only rates its candidates.
 func ResultOrder(r *meeting.Round, v tally.Verdict) []tally.NameResult {
-	if r.Rates() {
+	if r.RatesEveryCandidate() {
 		return v.Names
 	}
 	return SortByVotes(v)

@@ -84,7 +84,7 @@ func ItemPositionLabel(s lang.Speaker, withTotal lang.Text, m *meeting.Meeting, 
 // which is the 7 in "Item 3 / 7". It returns 0 if that is not also the count of
 // those items, as when the numbering does not start at 1.
 func lastItemNumber(m *meeting.Meeting) int {
-	if !m.HasOutline() {
+	if !m.HasNestedOrLabelledAgenda() {
 		return m.LastNumber()
 	}
 	count, last := 0, ""

@@ -11,7 +11,7 @@ import (
 // item with the given ID confidential, or public again. For a sub-item of a
 // confidential item, they act on that item. It returns nil for an unknown ID.
 func ConfidentialActions(c *ui.Context, item meeting.ID) []ui.Action {
-	it, name := c.Meeting.ConfidentialItem(item), text.ConfidentialEdit
+	it, name := c.Meeting.OutermostConfidentialItem(item), text.ConfidentialEdit
 	confidential := it != nil
 	if !confidential {
 		it, name = c.Meeting.Item(item), text.ConfidentialName
@@ -60,7 +60,7 @@ func exposesConfidentialSubItem(m *meeting.Meeting, outline []meeting.OutlineIte
 		closedLevel = 0
 		if _, confidential := m.ClosedSession(o.Item); confidential {
 			closedLevel = o.Level
-		} else if m.ConfidentialItem(o.Item) != nil {
+		} else if m.OutermostConfidentialItem(o.Item) != nil {
 			return true
 		}
 	}

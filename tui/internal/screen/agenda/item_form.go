@@ -147,7 +147,7 @@ func itemInsertionPayloads(m *meeting.Meeting, x itemInput, previous *meeting.It
 	at, givenLevel := len(m.Items), 1
 	if previous != nil {
 		bodies = m.InsertItemAfter(previous, x.NewItem)
-		at, givenLevel = slices.Index(m.Items, previous)+len(m.Branch(previous)), previous.Level
+		at, givenLevel = slices.Index(m.Items, previous)+len(m.ItemWithSubItems(previous)), previous.Level
 	}
 	if level == givenLevel && x.label == "" {
 		return bodies

@@ -76,7 +76,7 @@ func removeOrOmitItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 	toggled.Omit = !toggled.Omit
 	edit := meeting.MinutesEdited{Entries: []meeting.EntryEdit{toggled}}
 	switch {
-	case c.Meeting.IsLeftOut(it):
+	case c.Meeting.IsOmittedFromMinutes(it):
 		return c.RecordAction(keys, text.ItemPutBack, edit)
 	case c.Meeting.Phase() != meeting.Planned: // ask, because Ctrl+Z does not undo an edit of the minutes
 		action := ui.DialogAction(keys, text.ItemLeaveOut, c.CheckFunc(edit), func() dialog.Dialog {

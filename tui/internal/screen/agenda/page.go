@@ -41,10 +41,10 @@ func itemTable(c *ui.Context, cursor int) widget.Table {
 	rows := make([]widget.Row, len(m.Items))
 	for i, it := range m.Items {
 		start := ""
-		switch began := m.BranchBegan(it); {
+		switch began := m.EarliestStartOfItemOrSubItems(it); {
 		case !began.IsZero():
 			start = c.FormatTime(began)
-		case !it.Skipped && !m.IsLeftOut(it) && m.Phase() != meeting.Ended:
+		case !it.Skipped && !m.IsOmittedFromMinutes(it) && m.Phase() != meeting.Ended:
 			start = c.FormatTime(next)
 			next = next.Add(time.Duration(it.Minutes) * time.Minute)
 		}
@@ -95,11 +95,11 @@ func stateMark(m *meeting.Meeting, it *meeting.Item) string {
 	switch state := it.State(); {
 	case state == meeting.ItemRunning:
 		return "▶"
-	case m.IsLeftOut(it):
+	case m.IsOmittedFromMinutes(it):
 		return "✗"
 	case state == meeting.ItemSkippedOver:
 		return "–"
-	case state == meeting.ItemDone, !m.BranchBegan(it).IsZero() && !slices.ContainsFunc(m.Branch(it), isUnfinished):
+	case state == meeting.ItemDone, !m.EarliestStartOfItemOrSubItems(it).IsZero() && !slices.ContainsFunc(m.ItemWithSubItems(it), isUnfinished):
 		return "✓"
 	}
 	return ""
@@ -178,7 +178,7 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	if it.Skipped {
 		remarks = append(remarks, c.T(text.SkippedBecause, it.Reason))
 	}
-	if c.Meeting.IsLeftOut(it) {
+	if c.Meeting.IsOmittedFromMinutes(it) {
 		remarks = append(remarks, c.T(text.ItemLeftOut))
 	}
 	if n := len(c.Meeting.Carried()); n > 0 && it.Part == meeting.FollowUp && it.State() == meeting.ItemRunning {

@@ -147,7 +147,7 @@ func ReplacementPayloads(
 	assignItemIDsAndTypes(items, outline, m.Items, newID)
 	bodies = m.PlanAgenda(items, outline)
 	for i, it := range agenda.Items {
-		if old := m.Item(items[i].ID); len(it.Text) > 0 && (old == nil || !m.HasText(old)) {
+		if old := m.Item(items[i].ID); len(it.Text) > 0 && (old == nil || !m.HasTypedText(old)) {
 			bodies = append(bodies, meeting.ItemNoted{Item: items[i].ID, Note: strings.Join(it.Text, "\n")})
 		}
 	}

@@ -171,7 +171,7 @@ func withTodaysOffset(c *ui.Context, opening ui.Record) ui.Record {
 // text yet, the action proposes the standard sentence of approval instead.
 func (a *Screen) writeAction(c *ui.Context, it *meeting.Item) ui.Action {
 	write := func() request.Request {
-		if it.Part == meeting.LastTime && !c.Meeting.HasText(it) {
+		if it.Part == meeting.LastTime && !c.Meeting.HasTypedText(it) {
 			return ui.OpenDialog{Dialog: ApprovalForm(c, it)}
 		}
 		return a.EditTarget(c)
@@ -205,7 +205,7 @@ func (a *Screen) EditTarget(c *ui.Context) ui.EditMinutes {
 func (a *Screen) skipItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	selectNextPending := func() tea.Cmd {
 		next := slices.IndexFunc(c.Meeting.Items[a.cursor.Index:], func(x *meeting.Item) bool {
-			return c.Meeting.IsWaiting(x) && !slices.Contains(c.Meeting.Branch(it), x)
+			return c.Meeting.IsWaiting(x) && !slices.Contains(c.Meeting.ItemWithSubItems(it), x)
 		})
 		a.cursor.Index += max(0, next)
 		return nil

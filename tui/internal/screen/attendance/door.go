@@ -43,7 +43,7 @@ func doorRegistrationPicker(c *ui.Context, remark string) *dialog.Pick {
 			options = append(options, memberArrivalOption(c, u, given[u.ID]))
 		}
 	}
-	for _, card := range c.Meeting.PlannedCards() {
+	for _, card := range c.Meeting.VotingCardsToPrepare() {
 		if card.Holder.Name != "" {
 			options = append(options, proxyHolderArrivalOption(c, card))
 		}
@@ -97,7 +97,7 @@ func proxyHolderArrivalOption(c *ui.Context, card meeting.Card) dialog.Option {
 			Then: reopenDoorRegistration(card.Holder),
 		},
 	}
-	if c.Meeting.IsHolderPresent(holder) {
+	if c.Meeting.IsProxyHolderPresent(holder) {
 		o.Note, state = c.T(text.DoorAgain), c.T(text.Statuses[meeting.Present])
 		o.Result = ui.BuildDialog(func() dialog.Dialog {
 			return addProxyOrLeavePicker(c, card.Holder, meeting.HolderMarked{Name: holder})
@@ -172,7 +172,7 @@ func reopenDoorRegistration(holder meeting.Party) request.Request {
 		cards, remark := c.Meeting.Cards(), ""
 		i := slices.IndexFunc(cards, func(card meeting.Card) bool { return card.Holder == holder })
 		if i >= 0 && holder != (meeting.Party{}) {
-			remark = c.T(text.DoorRegistered, c.Meeting.CardName(cards[i]), int(cards[i].Number),
+			remark = c.T(text.DoorRegistered, c.Meeting.CardHolderName(cards[i]), int(cards[i].Number),
 				text.DescribeVotes(c, c.Meeting.Weighting, cards[i].Votes))
 		}
 		return ui.OpenDialog{Dialog: doorRegistrationPicker(c, remark).Reopened()}

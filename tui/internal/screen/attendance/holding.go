@@ -85,7 +85,7 @@ func postalAndProxyCountsLabel(c *ui.Context) string {
 	}
 	var parts []string
 	for _, route := range []meeting.Route{meeting.ByPost, meeting.ByProxy} {
-		if n := c.Meeting.Principals(route); n > 0 {
+		if n := c.Meeting.CountAbsentMembersVotingBy(route); n > 0 {
 			parts = append(parts, c.T(text.HoldingOfSeveral, int(n), c.T(text.Routes[route])))
 		}
 	}

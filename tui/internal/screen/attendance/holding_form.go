@@ -82,7 +82,7 @@ func (e proxyOrPostalAnswers) eventPayloads(c *ui.Context) (bodies []meeting.Bod
 		h.ID, h.Principal = c.NewID(), principal
 		bodies = append(bodies, meeting.HoldingGiven{Holding: h, With: i > 0})
 	}
-	if isNewOutsideProxyHolder(c.Meeting, h.Holder) && c.Meeting.IsHolderPresent(h.Holder.Name) == e.holderExpected {
+	if isNewOutsideProxyHolder(c.Meeting, h.Holder) && c.Meeting.IsProxyHolderPresent(h.Holder.Name) == e.holderExpected {
 		bodies = append(bodies, meeting.HolderMarked{Name: h.Holder.Name, Present: !e.holderExpected, With: true})
 	}
 	return bodies
@@ -159,7 +159,7 @@ func absentVoterNamesQuestion(c *ui.Context, start meeting.Party) holdingQuestio
 	q := ui.ParsedQuestion(text.PrincipalLabel, c.Meeting.PartyName(start), hint,
 		func(h *proxyOrPostalAnswers, s string) error {
 			h.Principal = memberOrOutsiderNamed(c.Meeting, s)
-			if h.Principal.Unit != "" || c.Meeting.HasPartialList() {
+			if h.Principal.Unit != "" || c.Meeting.HasPartialMemberList() {
 				return nil
 			}
 			var parties []meeting.Party
@@ -174,7 +174,7 @@ func absentVoterNamesQuestion(c *ui.Context, start meeting.Party) holdingQuestio
 			return nil
 		})
 	q.Field = people.KnownNameField(c, q.Field)
-	q.MultipleNames = !c.Meeting.HasPartialList()
+	q.MultipleNames = !c.Meeting.HasPartialMemberList()
 	return q
 }
 
@@ -262,7 +262,7 @@ func votingInstructionQuestions(c *ui.Context, firstFieldIndex int) []holdingQue
 		text.InstructedFor: tally.Agree, text.InstructedAgainst: tally.Disagree, text.InstructedNeither: tally.None,
 	}
 	choices := []lang.Text{text.HolderChooses, text.InstructedFor, text.InstructedAgainst, text.InstructedNeither}
-	for _, subject := range c.Meeting.InstructionSubjects() {
+	for _, subject := range c.Meeting.BusinessOpenToProxyInstructions() {
 		label := lang.Same(widget.Truncate(text.PlainTextOnOneLine(subject.Text), maxLabelWidth))
 		q := ui.ChoiceQuestion(label, text.PlainTextOnOneLine(subject.Text), choices, text.HolderChooses,
 			func(choice lang.Text) string { return c.T(choice) },

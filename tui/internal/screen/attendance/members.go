@@ -21,7 +21,7 @@ var joinProbe = meeting.MembershipChanged{Unit: "probe", How: meeting.CoOpted, N
 // addsByJoining reports whether a person who is added to the list now joins the
 // organisation, instead of being a member whom the list did not name yet.
 func addsByJoining(m *meeting.Meeting) bool {
-	return m.Phase() == meeting.Running && !m.HasPartialList()
+	return m.Phase() == meeting.Running && !m.HasPartialMemberList()
 }
 
 // InterestAction returns the action that records a member's conflict of

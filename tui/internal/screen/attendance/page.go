@@ -66,7 +66,7 @@ func quorumSummary(c *ui.Context) widget.Summary {
 	if c.Meeting.IsWeighted() && !q.Unknown.Any() {
 		return weightedQuorumSummary(c, q)
 	}
-	if !q.IsPlain() || len(c.Meeting.Holdings) > 0 {
+	if !q.IsSimpleCountOfMembers() || len(c.Meeting.Holdings) > 0 {
 		return headCountSummary(c, q)
 	}
 	summary := widget.Summary{Text: c.T(text.QuorumLine, q.Present, q.Members)}
@@ -153,7 +153,7 @@ func quorumScript(c *ui.Context) widget.Passage {
 		return widget.Passage{}
 	}
 	q := c.Meeting.Quorum()
-	if !q.Met || !q.IsPlain() || c.Form.Concludes() {
+	if !q.Met || !q.IsSimpleCountOfMembers() || c.Form.Concludes() {
 		return widget.Passage{}
 	}
 	script := c.ChairScript(c.InMeetingLanguage(text.CueQuorum, q.Present, q.Members))

@@ -146,8 +146,8 @@ func (d describer) roundOpenedDetails(b meeting.RoundOpened, before func() *meet
 		q := before().VotingTurnout()
 		voters := &meeting.Round{
 			Unknown: q.Unknown, Members: q.Members, Present: q.Present, Method: b.Rule.Method,
-			Written: b.Written + int(b.Principals(before(), meeting.ByPost)),
-			Proxies: int(b.Principals(before(), meeting.ByProxy)),
+			Written: b.Written + int(b.CountAbsentMembersVotingBy(before(), meeting.ByPost)),
+			Proxies: int(b.CountAbsentMembersVotingBy(before(), meeting.ByProxy)),
 		}
 		rule := d.formatAppliedRule(b.ID, *b.Rule)
 		for _, part := range b.With {

@@ -50,11 +50,11 @@ func (d describer) minutesEditDetails(b meeting.MinutesEdited) eventDetails {
 // minutes, such as deleting, omitting or rewording it.
 func editEffectLabel(e meeting.EntryEdit) lang.Text {
 	switch hasWords := len(e.Lines) > 0; {
-	case e.Key.IsText() && !hasWords:
+	case e.Key.IsTypedText() && !hasWords:
 		return text.EditDeleted
 	case e.Omit:
 		return text.EditOmitted
-	case e.Key.IsText():
+	case e.Key.IsTypedText():
 		return text.EditTyped
 	case hasWords:
 		return text.EditReworded
@@ -107,7 +107,7 @@ func (d describer) describeLocationInMinutes(key meeting.EntryKey, orders []meet
 	ordered := findOrZero(orders, func(o meeting.SectionOrder) bool { return slices.Contains(o.Keys, key) })
 	return cmp.Or(
 		d.sectionName(cmp.Or(ordered.Section, d.m.SectionOf(key))),
-		ui.OrZero(d.m.Item(key.NoteOf())).Name,
+		ui.OrZero(d.m.Item(key.ItemIDOfNote())).Name,
 		d.sectionName(meeting.SectionID(first)), // as in "head/attendance"
 	)
 }

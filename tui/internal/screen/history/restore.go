@@ -31,7 +31,7 @@ func restorableVersions(c *ui.Context, s meeting.Step) (versions []meeting.Versi
 // deleted the passage, the result is the deleted text. If there is no such
 // version, it returns the unedited one.
 func lastNonEmptyVersion(m *meeting.Meeting, key meeting.EntryKey, seq uint64) meeting.Version {
-	for _, v := range slices.Backward(m.Versions(key)) {
+	for _, v := range slices.Backward(m.WordingHistory(key)) {
 		if v.Event.Seq <= seq && len(v.Lines) > 0 {
 			v.Omit = false // restored words are meant to be printed
 			return v

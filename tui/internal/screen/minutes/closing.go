@@ -100,8 +100,8 @@ func unfinishedBusiness(c *ui.Context) (l bulletList) {
 		l.addIf(unvoted && t.Closed, c.T(text.MissingVote, t.Name))
 		l.addIf(unvoted && !t.Closed, c.T(text.MissingDecision, t.Name))
 		if r != nil && r.Unsettled() {
-			l.addIf(r.Rates(), c.T(text.MissingLevels, t.Name))
-			l.addIf(!r.Rates(), c.T(text.MissingSeats, r.Verdict.Unfilled(r.Rule.Quota), t.Name))
+			l.addIf(r.RatesEveryCandidate(), c.T(text.MissingLevels, t.Name))
+			l.addIf(!r.RatesEveryCandidate(), c.T(text.MissingSeats, r.Verdict.Unfilled(r.Rule.Quota), t.Name))
 		}
 	}
 	for _, due := range c.Meeting.Dues() {
@@ -172,7 +172,7 @@ func Omissions(c *ui.Context) []Omission {
 				return c.Meeting.DecidedUnder(d) == it.ID
 			})
 			approvalForm := func() dialog.Dialog { return agenda.ApprovalForm(c, it) }
-			addIf(!c.Meeting.HasText(it) && !decided, approvalForm, text.MissingApproval, it.Name)
+			addIf(!c.Meeting.HasTypedText(it) && !decided, approvalForm, text.MissingApproval, it.Name)
 		}
 	}
 	pledgeForm := func() dialog.Dialog { return setup.PledgeForm(c) }

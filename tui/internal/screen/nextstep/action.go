@@ -170,14 +170,14 @@ func stepForDue(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen)
 	case meeting.OpenVote, meeting.SettleSeats:
 		if due.Round == nil {
 			label, open := openVoteStep(c, due.Title)
-			if c.Meeting.IsWrittenUp() && !due.Title.Rates() {
+			if c.Meeting.IsWrittenUp() && !due.Title.RatesEveryCandidate() {
 				method := c.T(text.Methods[due.Title.Rule.Method])
 				return writtenUpResultStep(c, due.Title, c.T(text.DecideByVote, method), open)
 			}
 			return label, open
 		}
 		label := text.DueSeats
-		if due.Round.Rates() {
+		if due.Round.RatesEveryCandidate() {
 			label = text.DueLevels
 		}
 		return c.Literal(label, due.Title.Name), func() request.Request {

@@ -86,7 +86,7 @@ func WinnersWithoutFiguresAction(c *ui.Context, t *meeting.Title) ui.Action {
 		return action
 	}
 	disabledReason := func() error {
-		if t.Rates() {
+		if t.RatesEveryCandidate() {
 			return &meeting.Refusal{Why: meeting.ErrRatesOnly}
 		}
 		if !t.Closed {

@@ -270,7 +270,7 @@ func candidateSourceQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 		if t.ID == n.ID {
 			break
 		}
-		if !t.Rates() {
+		if !t.RatesEveryCandidate() {
 			sources = append(sources, t.ID)
 		}
 	}

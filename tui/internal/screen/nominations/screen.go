@@ -286,7 +286,7 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	}
 	p, candidates := n.tabs.Page(c, titleNames(c.Meeting), counts...), counts[n.tabs.Index]
 	p.Summary = widget.Summary{Text: c.T(text.Standing, candidates), Outcome: widget.Plain.Span(c.T(text.ListOpen))}
-	if t.Rule.Quota > 0 && !t.Rates() {
+	if t.Rule.Quota > 0 && !t.RatesEveryCandidate() {
 		p.Summary.Text = c.T(text.StandingFor, candidates, t.Rule.Quota)
 	}
 	// During nominations, the chair's script takes priority over the voting

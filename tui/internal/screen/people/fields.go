@@ -112,7 +112,7 @@ func KnownNameField(c *ui.Context, fd dialog.Field) dialog.Field {
 
 // listsEveryMember reports whether m has a full member list. If not, an unknown
 // name is no sign of a mistake.
-func listsEveryMember(m *meeting.Meeting) bool { return len(m.Units) > 0 && !m.HasPartialList() }
+func listsEveryMember(m *meeting.Meeting) bool { return len(m.Units) > 0 && !m.HasPartialMemberList() }
 
 // PresentMemberField is like [KnownNameField]. If the members are individuals,
 // the field also asks for confirmation when the named member is not present.

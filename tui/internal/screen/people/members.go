@@ -92,7 +92,7 @@ func ExpectedMembers(c *ui.Context) []*meeting.Unit {
 	represented := map[*meeting.Unit]bool{}
 	for _, h := range c.Meeting.Holdings {
 		if h.Withdrawn.IsZero() {
-			represented[c.Meeting.PrincipalOf(h.Holding)] = true
+			represented[c.Meeting.AbsentMemberOf(h.Holding)] = true
 		}
 	}
 	return slices.DeleteFunc(UnmarkedMembers(c), func(u *meeting.Unit) bool { return represented[u] })

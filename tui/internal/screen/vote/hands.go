@@ -26,7 +26,7 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		if r.Title == "" {
 			fields[i].Hint = c.T(text.HandsHint)
 		}
-		if r.CountsOnlyHands() {
+		if r.IsShowOfHandsWithUnknownTurnout() {
 			fields[i].Hint = c.T(text.HandsOnlyHint)
 		}
 		if r.Title == "" && c.Meeting.IsWeighted() { // it may have been submitted before the votes were weighted
@@ -99,7 +99,7 @@ func demandPollAfterTyping(c *ui.Context, r *meeting.Round, typed string) reques
 // handTotals returns the event payload that records the hand counts as the totals of r.
 func handTotals(r *meeting.Round, votes []tally.Votes) meeting.TotalsEntered {
 	voters := r.Voters()
-	if r.CountsOnlyHands() {
+	if r.IsShowOfHandsWithUnknownTurnout() {
 		voters = largestHandCount(votes)
 	}
 	return meeting.TotalsEntered{Round: r.ID, Totals: tally.Totals{Returned: voters, Valid: voters, Names: votes}}
@@ -176,7 +176,7 @@ func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 	v, err := parseHandCount(r, i, s)
 	typed := ballot.SplitNumbers(s)
 	switch {
-	case err != nil, r.CountsOnlyHands():
+	case err != nil, r.IsShowOfHandsWithUnknownTurnout():
 	case v.Computed == tally.Agree:
 		return c.T(text.HeardAgree, v.Agree)
 	case v.Computed == tally.Disagree:
@@ -198,7 +198,7 @@ func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 // Voters whom three numbers omit did not vote, if r allows that. Otherwise it
 // returns an error if the figures do not add up to the number of voters.
 func parseHandCount(r *meeting.Round, i int, s string) (tally.Votes, error) {
-	if r.CountsOnlyHands() {
+	if r.IsShowOfHandsWithUnknownTurnout() {
 		return parseHandsWithoutAttendance(r, i, s)
 	}
 	v, err := ballot.ParseVotes(s, r.Voters(), r.Recusals(r.Candidates[i]))

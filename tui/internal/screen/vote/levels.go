@@ -50,7 +50,7 @@ func (v *Screen) assignGradeActions(c *ui.Context, r *meeting.Round) (actions []
 // warns as soon as the choices exceed the limit on how many names get the
 // highest grade.
 func assignGradesForm(c *ui.Context, r *meeting.Round, title lang.Text, candidateIndexes []int) dialog.Dialog {
-	names, current := r.LevelNames(), r.LevelsByName()
+	names, current := r.LevelNames(), r.GradeNameOfEachCandidate()
 	var fields []dialog.Field
 	for _, i := range candidateIndexes {
 		field := dialog.Field{

@@ -164,7 +164,7 @@ func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 	if r.Stated != nil {
 		return reopenUncountedResultForm(c, x)
 	}
-	x.rule.Method, x.rule.Rule, x.rule.Source = r.RuleMethod(), r.Rule, r.Source
+	x.rule.Method, x.rule.Rule, x.rule.Source = r.MethodForRepeatVote(), r.Rule, r.Source
 	return openMotionVote(x.openedEvent())
 }
 
@@ -325,7 +325,7 @@ func votingRuleLabel(c *ui.Context, p meeting.Profile) string {
 // The user edits the motion's text, and the change is put to the vote.
 func amendAction(c *ui.Context, r *meeting.Round) ui.Action {
 	x := defaultMotion(c)
-	x.rule.Method, x.rule.Weighted, x.Amends, x.Reads = r.RuleMethod(), r.Rule.Weighted, r.ID, "?"
+	x.rule.Method, x.rule.Weighted, x.Amends, x.Reads = r.MethodForRepeatVote(), r.Rule.Weighted, r.ID, "?"
 	action := ui.DialogAction([]string{"ctrl+e"}, text.AmendmentOpen, c.CheckFunc(x.openedEvent()),
 		func() dialog.Dialog {
 			parse := func(x *motionInput, s string) error {
@@ -371,7 +371,7 @@ func editMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // isAmendable reports whether r is an open main motion for which no votes have
 // been entered and no poll has been demanded. r may be nil.
 func isAmendable(r *meeting.Round) bool {
-	isMainMotion := r != nil && r.Title == "" && r.Amends == "" && !r.IsQuestion()
+	isMainMotion := r != nil && r.Title == "" && r.Amends == "" && !r.IsMotionOnCombinedPaper()
 	return isMainMotion && r.State == meeting.Open && !r.Counted() && r.Demand == nil
 }
 
@@ -450,7 +450,7 @@ func officerNamesSuffix(c *ui.Context, words string) string {
 			continue
 		}
 		for _, o := range c.Meeting.With(e.roles...) {
-			officer := c.Meeting.Addressed(c.Meeting.LookUpParticipant(o.Person)).String()
+			officer := c.Meeting.PersonAsNamedInDocuments(c.Meeting.LookUpParticipant(o.Person)).String()
 			if o.Role == meeting.HeadTeller {
 				officer = c.InMeetingLanguage(text.AsHeadTeller, officer)
 			}

@@ -27,7 +27,7 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 	if next.Seats == 0 {
 		hint = c.T(text.RoundOpenAll, q.Members, q.Present, candidateCount(t, next))
 	}
-	if q.Unknown.Any() || t.Rates() {
+	if q.Unknown.Any() || t.RatesEveryCandidate() {
 		hint = c.T(text.DescribeTurnout(q))
 	}
 	combined, rule := c.Meeting.SheetOf(t), t.Rule
@@ -39,12 +39,12 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 		}
 	}
 	// Holdings that are already in force count without being asked for again.
-	askWritten = askWritten && c.Meeting.Principals(meeting.ByPost)+c.Meeting.Principals(meeting.ByProxy) == 0
+	askWritten = askWritten && c.Meeting.CountAbsentMembersVotingBy(meeting.ByPost)+c.Meeting.CountAbsentMembersVotingBy(meeting.ByProxy) == 0
 	askWritten = askWritten && !c.Meeting.IsWeighted() // weighted votes need the names of their owners
 	visibilities, visibilityField := countVisibilityField(c, rule)
 	visibilityField.SkipInitialFocus = askWritten
 	reason := text.ReasonSeatsOpen
-	if further && !last.HasStages() && paper.Tie(last.Verdict) { // equal first choices are not a tie
+	if further && !last.IsCountedInStages() && paper.Tie(last.Verdict) { // equal first choices are not a tie
 		reason = text.ReasonTied
 	}
 	fields := []dialog.Field{

@@ -112,7 +112,7 @@ func describeNextRound(c *ui.Context, t *meeting.Title) (state widget.Span, deta
 	}
 	state = widget.Plain.Span("› " + c.T(text.RoundReady, candidateCount(t, next), next.Seats))
 	switch {
-	case t.Rates():
+	case t.RatesEveryCandidate():
 		state.Text = "› " + c.T(text.RoundReadyToRate, candidateCount(t, next))
 	case next.Seats == 0:
 		state.Text = "› " + c.T(text.RoundReadyAll, candidateCount(t, next))
@@ -189,7 +189,7 @@ func voteInputPage(c *ui.Context, r *meeting.Round, typed dialog.InlineState) wi
 	}
 	boxes, focus, boxWidth := typed.Values, typed.Focus, 12
 	switch {
-	case r.Method.Secret() && r.Title == "" && !r.IsQuestion():
+	case r.Method.Secret() && r.Title == "" && !r.IsMotionOnCombinedPaper():
 		return p
 	case r.Method.Secret():
 		boxWidth = 1
@@ -278,7 +278,7 @@ func verdictBadge(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Span 
 		return widget.Good.Span("✓ " + strings.ToUpper(c.T(text.Carried)))
 	case r.Title == "":
 		return widget.Strong.Span("✗ " + strings.ToUpper(c.T(text.Lost)))
-	case r.Rates() && r.State == meeting.Declared && !r.Unsettled():
+	case r.RatesEveryCandidate() && r.State == meeting.Declared && !r.Unsettled():
 	case v.Status == tally.Tied && r.Settlement == nil:
 		tied := c.T(text.AdaptToVotingMethod(r.Method, text.TiedBadge))
 		return widget.Warning.Span("= " + strings.ToUpper(tied))

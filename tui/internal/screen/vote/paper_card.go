@@ -86,7 +86,7 @@ func (v *Screen) acceptTypedCard(c *ui.Context, r *meeting.Round, p meeting.Pape
 	votes, err := parseCardNumberOrVoteCount(c, r, v.entry.typedCard, "")
 	v.entry.typedCard = ""
 	if err == nil {
-		err = r.CheckCards(0, votes)
+		err = r.CheckCardsCanBeEntered(0, votes)
 	}
 	switch {
 	case err == nil:
@@ -133,7 +133,7 @@ func (v *Screen) editPaperCardOrVoteCountAction(c *ui.Context, r *meeting.Round,
 				if err != nil {
 					return nil, err
 				}
-				return v.setPaperCardAndVotes(c, r, p, typed), r.CheckCards(replaced, typed)
+				return v.setPaperCardAndVotes(c, r, p, typed), r.CheckCardsCanBeEntered(replaced, typed)
 			})
 	})
 }
@@ -171,7 +171,7 @@ func (v *Screen) typedCardLine(c *ui.Context, r *meeting.Round) string {
 	line := c.T(text.CardBeingTyped, v.entry.typedCard)
 	number, _ := strconv.Atoi(v.entry.typedCard) // it has only a few digits
 	if card := r.Card(meeting.CardNumber(number)); card != nil {
-		line = ui.JoinParts(line, c.T(text.PaperCarries, formatVotes(c, r, card.Votes)), c.Meeting.CardName(*card))
+		line = ui.JoinParts(line, c.T(text.PaperCarries, formatVotes(c, r, card.Votes)), c.Meeting.CardHolderName(*card))
 	}
 	return c.Theme.Strong.Render(line)
 }

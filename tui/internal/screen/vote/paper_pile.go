@@ -21,7 +21,7 @@ func enterRemainingPapersActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r.BallotType().Entry().ByNumber == nil {
 		return nil
 	}
-	check := func() error { _, err := r.RemainingCards(); return err }
+	check := func() error { _, err := r.PapersForCardsNotYetEntered(); return err }
 	return []ui.Action{
 		ui.DialogAction([]string{"ctrl+a"}, text.PileEnter, check, func() dialog.Dialog {
 			return identicalPapersForm(c, r)
@@ -84,7 +84,7 @@ func remainingCardsExcept(r *meeting.Round, typed string) ([]meeting.PaperVotes,
 		}
 		except = append(except, meeting.CardNumber(number))
 	}
-	return r.RemainingCards(except...)
+	return r.PapersForCardsNotYetEntered(except...)
 }
 
 // splitNumberList splits typed numbers at spaces, commas and semicolons. It does not split at

@@ -183,7 +183,7 @@ func (p *pollCursor) selectCardActions(c *ui.Context, r *meeting.Round) []ui.Act
 		return nil
 	}}
 	others := append(p.MoveActions(c, len(r.Cards)),
-		ui.FindRowAction(c, &p.Cursor, r.Cards, c.Meeting.CardName),
+		ui.FindRowAction(c, &p.Cursor, r.Cards, c.Meeting.CardHolderName),
 		ui.Action{
 			Keys: []string{"backspace"}, Name: text.PollCardClear, HideFromHelp: true,
 			Do: func() request.Request { return nil },

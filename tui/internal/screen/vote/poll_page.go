@@ -45,7 +45,7 @@ func (v *Screen) pollPage(c *ui.Context, r *meeting.Round) widget.Page {
 // runningTotalsSummary returns the votes for, against and abstaining so far in
 // the poll r, and how many are still to come.
 func (p *pollCursor) runningTotalsSummary(c *ui.Context, r *meeting.Round) widget.Summary {
-	known, rest := r.PollVotes(p.candidate)
+	known, rest := r.KnownAndRemainingPollVotes(p.candidate)
 	if side := r.Poll[p.candidate].Rest; side != tally.None {
 		known = known.With(side, rest)
 	}
@@ -93,7 +93,7 @@ func (p *pollCursor) cardTable(c *ui.Context, r *meeting.Round) widget.Table {
 			card := r.Cards[i]
 			answer := cardVoteLabel(c, r, p.candidate, card)
 			return widget.Row{Cells: []string{
-				strconv.Itoa(int(card.Number)), c.Meeting.CardName(card), r.Weighting.FormatVotes(c.Lang, card.Votes),
+				strconv.Itoa(int(card.Number)), c.Meeting.CardHolderName(card), r.Weighting.FormatVotes(c.Lang, card.Votes),
 				c.RenderTone(answer.Tone, answer.Text),
 			}}
 		},

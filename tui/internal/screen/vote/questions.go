@@ -25,7 +25,7 @@ func combinedBallotPaperAction(c *ui.Context) ui.Action {
 // under the meeting's usual rule.
 func combinedBallotPaperForm(c *ui.Context) dialog.Dialog {
 	const typedLines = 5
-	waiting, usual := c.Meeting.AwaitingVote(), defaultMotion(c).rule
+	waiting, usual := c.Meeting.MotionsAwaitingVote(), defaultMotion(c).rule
 	choices := []string{c.T(text.QuestionOnCard), c.T(text.QuestionNotNow)}
 	var fields []dialog.Field
 	for _, s := range waiting {

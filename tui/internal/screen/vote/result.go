@@ -240,7 +240,7 @@ func withOfficeHolderWarning(c *ui.Context, r *meeting.Round, names []string, li
 // undeclared winners of r unless its totals are hidden.
 func tooManyWinnersWarning(c *ui.Context, r *meeting.Round) string {
 	t := c.Meeting.Title(r.Title)
-	if t == nil || r.State == meeting.Void || r.Rates() {
+	if t == nil || r.State == meeting.Void || r.RatesEveryCandidate() {
 		return ""
 	}
 	pending := 0

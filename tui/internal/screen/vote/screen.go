@@ -187,7 +187,7 @@ func (v *Screen) listItems(c *ui.Context) []listItem {
 			}
 		}
 		last := c.Meeting.LastRound(t)
-		unsettled := last != nil && last.State == meeting.Declared && last.Unsettled() && !last.Rates()
+		unsettled := last != nil && last.State == meeting.Declared && last.Unsettled() && !last.RatesEveryCandidate()
 		if last == nil || unsettled || last.Renominates() {
 			out = append(out, listItem{title: t})
 		}
@@ -399,7 +399,7 @@ func (v *Screen) voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 	name := text.AdaptToVotingMethod(r.Method, text.RoundVoid)
 	switch { // an open vote is stopped rather than voided
 	case r.State == meeting.Declared, r.State == meeting.Void:
-	case r.Title == "" && !r.Counted() && !r.IsQuestion():
+	case r.Title == "" && !r.Counted() && !r.IsMotionOnCombinedPaper():
 		name = text.MotionLeave
 	case r.Method.Secret():
 		name = text.RoundStop
@@ -408,7 +408,7 @@ func (v *Screen) voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 	}
 	return ui.DialogAction([]string{"delete"}, name, c.CheckFunc(meeting.RoundVoided{Round: r.ID, Reason: "?"}),
 		func() dialog.Dialog {
-			isOpenMotion := r.Title == "" && r.State == meeting.Open && !r.IsQuestion()
+			isOpenMotion := r.Title == "" && r.State == meeting.Open && !r.IsMotionOnCombinedPaper()
 			if isOpenMotion && !r.Counted() {
 				return abandonMotionForm(c, r)
 			}
@@ -457,9 +457,9 @@ func outcomeSummary(c *ui.Context, r *meeting.Round) string {
 		return c.T(text.Carried)
 	case r.Title == "":
 		return c.T(text.Lost)
-	case r.Rates() && r.Unsettled():
+	case r.RatesEveryCandidate() && r.Unsettled():
 		return c.T(text.RatedInPart)
-	case r.Rates():
+	case r.RatesEveryCandidate():
 		return c.T(text.Rated, len(v.Names))
 	case r.Settlement != nil:
 		return format(text.SettledShort, len(r.Winners()))

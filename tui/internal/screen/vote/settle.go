@@ -22,7 +22,7 @@ import (
 // none, or if r is not the latest round of its election. After a graded vote it
 // returns the actions that give levels instead.
 func (v *Screen) settleSeatsActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	if r.Rates() {
+	if r.RatesEveryCandidate() {
 		return v.assignGradeActions(c, r)
 	}
 	t := c.Meeting.Title(r.Title)

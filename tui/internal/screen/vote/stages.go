@@ -17,7 +17,7 @@ import (
 // paper is not counted in stages, or if the count is incomplete or must stay
 // hidden.
 func visibleCountStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
-	if !r.HasStages() || roomview.TotalsHidden(r) {
+	if !r.IsCountedInStages() || roomview.TotalsHidden(r) {
 		return nil
 	}
 	verdict := r.Verdict

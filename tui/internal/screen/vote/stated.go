@@ -225,9 +225,9 @@ func (x motionInput) withLastMotionRule(c *ui.Context) motionInput {
 		switch {
 		case x.resultOnly:
 		case c.Meeting.MotionRule != nil:
-			x.rule.Method = r.RuleMethod()
+			x.rule.Method = r.MethodForRepeatVote()
 		default:
-			x.rule.Method, x.rule.Rule, x.rule.Ties = r.RuleMethod(), r.RuleAsOpened(), r.Ties
+			x.rule.Method, x.rule.Rule, x.rule.Ties = r.MethodForRepeatVote(), r.RuleAsOpened(), r.Ties
 			x.rule.Weighted = x.rule.Weighted && r.Demand == nil // a poll is demanded for one motion only
 			x.customRule = !slices.ContainsFunc(motionRules(c), x.hasSameMajorityRule)
 		}

@@ -131,7 +131,7 @@ func (e *Editor) moveExposesConfidentialText(c *ui.Context, by int) bool {
 // isMoveFromConfidentialToPublic reports whether the section from is
 // confidential and the section to is public.
 func isMoveFromConfidentialToPublic(m *meeting.Meeting, from, to meeting.SectionID) bool {
-	return m.ConfidentialItem(from.Item()) != nil && m.ConfidentialItem(to.Item()) == nil
+	return m.OutermostConfidentialItem(from.Item()) != nil && m.OutermostConfidentialItem(to.Item()) == nil
 }
 
 // actionsThatNeedNoSave returns the editor's commands that can run without saving the

@@ -126,7 +126,7 @@ func (e *Editor) isEditFromElsewhere(s meeting.Step) bool {
 	case meeting.MinutesEdited:
 		movesText := slices.ContainsFunc(b.Orders, func(o meeting.SectionOrder) bool {
 			return slices.ContainsFunc(o.Keys, func(key meeting.EntryKey) bool {
-				return key.IsText() && e.buffer.SectionOf(key) != o.Section
+				return key.IsTypedText() && e.buffer.SectionOf(key) != o.Section
 			})
 		})
 		return s.Event.Seq != e.ownSeq && (len(b.Entries) > 0 || movesText)

@@ -52,7 +52,9 @@ func ActionKey(action ID) EntryKey { return EntryKey("action/" + action) }
 
 // IsTypedText reports whether k identifies text that the secretary typed, such as an
 // agenda item's note, rather than a generated passage of the minutes.
-func (k EntryKey) IsTypedText() bool { return strings.HasPrefix(string(k), textPrefix) || k.ItemIDOfNote() != "" }
+func (k EntryKey) IsTypedText() bool {
+	return strings.HasPrefix(string(k), textPrefix) || k.ItemIDOfNote() != ""
+}
 
 // ItemIDOfNote returns the ID of an agenda item if k is the key of that item's note.
 // It returns "" for any other key.

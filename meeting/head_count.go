@@ -382,7 +382,9 @@ func (m *Meeting) checkAttendanceKnownForRule(rule *Rule) error {
 
 // IsShowOfHandsWithUnknownTurnout reports whether r is a show of hands at which nobody counted
 // the members present. Its result then cannot say how many did not vote.
-func (r *Round) IsShowOfHandsWithUnknownTurnout() bool { return r.Method == ShowOfHands && r.Unknown.Present }
+func (r *Round) IsShowOfHandsWithUnknownTurnout() bool {
+	return r.Method == ShowOfHands && r.Unknown.Present
+}
 
 // countHandsWithUnknownTurnout returns the result of a show of hands among an unknown number
 // of members. It gives no percentage if the most votes win, because that would

@@ -210,7 +210,8 @@ func countAbsentMembersVotingBy(holdings []Holding, routes ...Route) (n People) 
 // CountAbsentMembersVotingBy returns how many absent members would vote by proxy, or by post,
 // in a vote opened now. route selects which of the two to count.
 func (m *Meeting) CountAbsentMembersVotingBy(route Route) People {
-	return countAbsentMembersVotingBy(m.proxiesAndPostalVotesForItem(m.currentItemID(), endOfTime, m.VotingTurnout()), route)
+	return countAbsentMembersVotingBy(m.proxiesAndPostalVotesForItem(m.currentItemID(), endOfTime, m.VotingTurnout()),
+		route)
 }
 
 // CountAbsentMembersVotingBy returns the number of absent members who vote by the given route,

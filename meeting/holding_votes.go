@@ -164,7 +164,9 @@ func (b HolderMarked) apply(m *Meeting, e Event) {
 
 // IsProxyHolderPresent reports whether the proxy holder with the given name, who is not
 // on the member list, is in the room.
-func (m *Meeting) IsProxyHolderPresent(holder string) bool { return m.wasProxyHolderPresent(holder, endOfTime) }
+func (m *Meeting) IsProxyHolderPresent(holder string) bool {
+	return m.wasProxyHolderPresent(holder, endOfTime)
+}
 
 func (m *Meeting) wasProxyHolderPresent(holder string, at time.Time) bool {
 	if len(m.holderMoves) == 0 || holder == "" {

@@ -71,7 +71,9 @@ func (m *Meeting) HasTypedText(it *Item) bool { return len(m.Texts(ItemSection(i
 
 // IsOmittedFromMinutes reports whether the secretary omitted an agenda item's heading from
 // the minutes. That is the way to remove an item once the meeting has begun.
-func (m *Meeting) IsOmittedFromMinutes(it *Item) bool { return m.Wording(HeadingKey(ItemSection(it.ID))).Omit }
+func (m *Meeting) IsOmittedFromMinutes(it *Item) bool {
+	return m.Wording(HeadingKey(ItemSection(it.ID))).Omit
+}
 
 // hasMinutesContent reports whether the secretary typed, moved or added
 // anything under an agenda item.

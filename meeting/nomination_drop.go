@@ -28,7 +28,9 @@ func (WinnersDropped) Kind() string { return "winners-dropped/1" }
 // wonElection as candidates from every election still to be held. The payload
 // is empty if there is nobody to withdraw.
 func (m *Meeting) DropWinnersOf(wonElection *Title) WinnersDropped {
-	return m.eventToWithdrawOfficeHolders(func(_ *Title, held []*Title) bool { return slices.Contains(held, wonElection) })
+	return m.eventToWithdrawOfficeHolders(func(_ *Title, held []*Title) bool {
+		return slices.Contains(held, wonElection)
+	})
 }
 
 // DropWinnersFrom returns the event payload that withdraws from the given

@@ -137,7 +137,9 @@ func (m *Meeting) Parent(it *Item) *Item {
 
 // EarliestStartOfItemOrSubItems returns when an item or any of its sub-items first began, or zero
 // if none has.
-func (m *Meeting) EarliestStartOfItemOrSubItems(it *Item) time.Time { return earliestStartTime(m.ItemWithSubItems(it)) }
+func (m *Meeting) EarliestStartOfItemOrSubItems(it *Item) time.Time {
+	return earliestStartTime(m.ItemWithSubItems(it))
+}
 
 // IsOnlyHeadingForSubItems reports whether an agenda item is merely a heading for its
 // sub-items, so that the meeting need not spend time on the item itself. It is

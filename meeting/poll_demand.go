@@ -52,7 +52,8 @@ func (b PollDemanded) check(m *Meeting, at time.Time) error {
 	if r.State == Open {
 		return firstError(errorOf(m.requireActiveRound(r.ID)), checkNotBefore(at, r.Opened))
 	}
-	return firstError(refuseIf(m.hasTakenBusinessSince(r), ErrPollTooLate), m.checkQuorum(), checkNotBefore(at, r.Ended))
+	return firstError(refuseIf(m.hasTakenBusinessSince(r), ErrPollTooLate), m.checkQuorum(),
+		checkNotBefore(at, r.Ended))
 }
 
 // hasTakenBusinessSince reports whether the meeting has taken other business since the

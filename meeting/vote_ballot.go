@@ -74,7 +74,9 @@ func (r *Round) ResultTable(w ballot.Wording, v tally.Verdict) ballot.Result {
 // IsCountedInStages reports whether the vote is counted in stages, as when ranked
 // choices are transferred between candidates. The result then shows only each
 // candidate's first choices, which need not explain who won.
-func (r *Round) IsCountedInStages() bool { return ballot.DefinitionOf(r.Rule).HasStages && !r.Uncounted() }
+func (r *Round) IsCountedInStages() bool {
+	return ballot.DefinitionOf(r.Rule).HasStages && !r.Uncounted()
+}
 
 // withSettledTie returns the result v with the candidates who won a tie-break
 // added to those elected. It returns v unchanged if no tie has been settled.

@@ -264,7 +264,8 @@ func (m *Meeting) requireRollCallVoter(round, unit ID) (*Round, *Unit, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	called := (r.Follows && u.Status == Present) || slices.Contains(r.Electorate, unit) || r.AbsentVotingRouteOf(unit) != ""
+	called := (r.Follows && u.Status == Present) || slices.Contains(r.Electorate, unit) ||
+		r.AbsentVotingRouteOf(unit) != ""
 	return r, u, firstError(
 		refuseIf(r.Method != RollCallVote, ErrWrongMethod),
 		refuseIf(slices.Contains(r.Interested, unit), ErrInterested, u.Name),

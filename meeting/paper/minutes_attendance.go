@@ -82,7 +82,9 @@ func (w *writer) usesShortMinutes() bool {
 // the end of the minutes, instead of appearing under their agenda items. That
 // applies to short minutes, unless the secretary gave the agenda her own
 // outline.
-func (w *writer) listsDecisionsAtEnd() bool { return w.usesShortMinutes() && !w.m.HasNestedOrLabelledAgenda() }
+func (w *writer) listsDecisionsAtEnd() bool {
+	return w.usesShortMinutes() && !w.m.HasNestedOrLabelledAgenda()
+}
 
 // attendanceTotals returns the phrase with the numbers of members invited,
 // present and absent.

@@ -112,7 +112,8 @@ func (w *writer) hideUnreachedItems(sections []Section) {
 			return w.isPrintedRegardlessOfSubItems(sectionByID(sections, meeting.ItemSection(part.ID)))
 		})
 		w.hideItemEntries(s, printed)
-		if !printed && w.m.IsWaiting(it) && w.m.EarliestStartOfItemOrSubItems(it).IsZero() && !w.wasDoneUnderAnotherItem(it.Part) {
+		if !printed && w.m.IsWaiting(it) && w.m.EarliestStartOfItemOrSubItems(it).IsZero() &&
+			!w.wasDoneUnderAnotherItem(it.Part) {
 			notReached = append(notReached, it.Name)
 		}
 	}
@@ -206,7 +207,8 @@ func (w *writer) writeAgendaOrderChange(it *meeting.Item, highestTaken int) {
 	var later []string
 	for _, x := range w.m.SubItems(w.m.Parent(it)) {
 		overtaken := agendaNumber(x) > highestTaken && agendaNumber(x) < agendaNumber(it)
-		if overtaken && w.m.TimeItemWasFirstTaken(x).After(w.m.TimeItemWasFirstTaken(it)) && !w.m.IsOmittedFromMinutes(x) {
+		if overtaken && w.m.TimeItemWasFirstTaken(x).After(w.m.TimeItemWasFirstTaken(it)) &&
+			!w.m.IsOmittedFromMinutes(x) {
 			later = append(later, w.m.ItemReference(x))
 		}
 	}

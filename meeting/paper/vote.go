@@ -83,7 +83,8 @@ func (w *writer) writeCandidatesBeforeVote(r *meeting.Round) {
 	if t == nil || w.firstRound(t) != r {
 		return
 	}
-	if r.RatesEveryCandidate() && len(t.Nominees) == len(r.Candidates) { // nobody was nominated, and the table names them all
+	if r.RatesEveryCandidate() && len(t.Nominees) == len(r.Candidates) {
+		// nobody was nominated, and the table names them all
 		return
 	}
 	hasNominationItem := w.m.ItemAbout(meeting.Nomination) != ""

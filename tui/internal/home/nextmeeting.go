@@ -52,7 +52,8 @@ func (l *List) StartNextMeeting(id string, newID func() meeting.ID) tea.Cmd {
 			carriedOver := describeCarriedOver(c.Frame, bodies)
 			summary := strings.TrimSpace(carriedOver + " " + text.DeferredItems(c, last.Public().DeferredAgendaItems()))
 			var then request.Request = ui.Notify{Text: summary}
-			if left := text.ConfidentialNotCarriedOverWarning(c, last.ConfidentialBusinessNotCarriedOver()); left != "" {
+			left := text.ConfidentialNotCarriedOverWarning(c, last.ConfidentialBusinessNotCarriedOver())
+			if left != "" {
 				then = request.Batch{then, ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.Attention), left)}}
 			}
 			return ui.OpenDialog{Dialog: l.NewMeetingForm(c, newmeeting.Plan{

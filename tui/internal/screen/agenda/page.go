@@ -99,7 +99,8 @@ func stateMark(m *meeting.Meeting, it *meeting.Item) string {
 		return "✗"
 	case state == meeting.ItemSkippedOver:
 		return "–"
-	case state == meeting.ItemDone, !m.EarliestStartOfItemOrSubItems(it).IsZero() && !slices.ContainsFunc(m.ItemWithSubItems(it), isUnfinished):
+	case state == meeting.ItemDone,
+		!m.EarliestStartOfItemOrSubItems(it).IsZero() && !slices.ContainsFunc(m.ItemWithSubItems(it), isUnfinished):
 		return "✓"
 	}
 	return ""

@@ -82,7 +82,8 @@ func (e proxyOrPostalAnswers) eventPayloads(c *ui.Context) (bodies []meeting.Bod
 		h.ID, h.Principal = c.NewID(), principal
 		bodies = append(bodies, meeting.HoldingGiven{Holding: h, With: i > 0})
 	}
-	if isNewOutsideProxyHolder(c.Meeting, h.Holder) && c.Meeting.IsProxyHolderPresent(h.Holder.Name) == e.holderExpected {
+	if isNewOutsideProxyHolder(c.Meeting, h.Holder) &&
+		c.Meeting.IsProxyHolderPresent(h.Holder.Name) == e.holderExpected {
 		bodies = append(bodies, meeting.HolderMarked{Name: h.Holder.Name, Present: !e.holderExpected, With: true})
 	}
 	return bodies

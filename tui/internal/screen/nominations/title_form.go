@@ -120,7 +120,9 @@ func withRecipientsAfterRenaming(old, edited meeting.NewTitle) meeting.NewTitle 
 // followsAward reports whether n is an award that is listed after another award,
 // or is about to be.
 func followsAward(m *meeting.Meeting, n meeting.NewTitle) bool {
-	first := slices.IndexFunc(m.Titles, func(t *meeting.Title) bool { return t.Office == meeting.Award && !t.RatesEveryCandidate() })
+	first := slices.IndexFunc(m.Titles, func(t *meeting.Title) bool {
+		return t.Office == meeting.Award && !t.RatesEveryCandidate()
+	})
 	isNewOrAward := n.Name == "" || n.Office == meeting.Award
 	return isNewOrAward && first >= 0 && m.Titles[first].ID != n.ID
 }

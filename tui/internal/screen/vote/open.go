@@ -39,7 +39,8 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 		}
 	}
 	// Holdings that are already in force count without being asked for again.
-	askWritten = askWritten && c.Meeting.CountAbsentMembersVotingBy(meeting.ByPost)+c.Meeting.CountAbsentMembersVotingBy(meeting.ByProxy) == 0
+	askWritten = askWritten && c.Meeting.CountAbsentMembersVotingBy(meeting.ByPost)+
+		c.Meeting.CountAbsentMembersVotingBy(meeting.ByProxy) == 0
 	askWritten = askWritten && !c.Meeting.IsWeighted() // weighted votes need the names of their owners
 	visibilities, visibilityField := countVisibilityField(c, rule)
 	visibilityField.SkipInitialFocus = askWritten

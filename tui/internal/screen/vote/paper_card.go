@@ -171,7 +171,8 @@ func (v *Screen) typedCardLine(c *ui.Context, r *meeting.Round) string {
 	line := c.T(text.CardBeingTyped, v.entry.typedCard)
 	number, _ := strconv.Atoi(v.entry.typedCard) // it has only a few digits
 	if card := r.Card(meeting.CardNumber(number)); card != nil {
-		line = ui.JoinParts(line, c.T(text.PaperCarries, formatVotes(c, r, card.Votes)), c.Meeting.CardHolderName(*card))
+		line = ui.JoinParts(line, c.T(text.PaperCarries, formatVotes(c, r, card.Votes)),
+			c.Meeting.CardHolderName(*card))
 	}
 	return c.Theme.Strong.Render(line)
 }

@@ -98,7 +98,8 @@ func (p *pollCursor) splitCardVotesForm(c *ui.Context, r *meeting.Round, card me
 	if s, entered := r.CardVotes(p.candidate, card); entered {
 		field.Value = formatSplitForTyping(c, r, s, tally.None)
 	}
-	title := c.T(text.SplitOfCard, card.Number, c.Meeting.CardHolderName(card), r.Weighting.FormatVotes(c.Lang, card.Votes))
+	title := c.T(text.SplitOfCard, card.Number, c.Meeting.CardHolderName(card),
+		r.Weighting.FormatVotes(c.Lang, card.Votes))
 	body := meeting.CardVoted{Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Card: card.Number}
 	return c.NewForm(title, []dialog.Field{field}, func(values []string) (meeting.Body, error) {
 		s, rest, err := parseVoteSplit(c, r, values[0])

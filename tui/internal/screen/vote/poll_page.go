@@ -93,7 +93,8 @@ func (p *pollCursor) cardTable(c *ui.Context, r *meeting.Round) widget.Table {
 			card := r.Cards[i]
 			answer := cardVoteLabel(c, r, p.candidate, card)
 			return widget.Row{Cells: []string{
-				strconv.Itoa(int(card.Number)), c.Meeting.CardHolderName(card), r.Weighting.FormatVotes(c.Lang, card.Votes),
+				strconv.Itoa(int(card.Number)), c.Meeting.CardHolderName(card),
+				r.Weighting.FormatVotes(c.Lang, card.Votes),
 				c.RenderTone(answer.Tone, answer.Text),
 			}}
 		},

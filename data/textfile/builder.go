@@ -110,7 +110,7 @@ func (b *builder) addTable(rows [][]string, header bool) {
 		return
 	}
 	t := &markup.Table{Rows: rows}
-	if header || markup.HasHeader(rows) {
+	if header || markup.FirstRowLooksLikeHeader(rows) {
 		t.Header, t.Rows = rows[0], rows[1:]
 	}
 	block := markup.Block{Kind: markup.TableBlock, Table: t}

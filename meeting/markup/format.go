@@ -42,9 +42,10 @@ func Format(blocks []Block) []string {
 	return lines
 }
 
-// escapeUnlessParsedAsParagraph makes sure that a line of markup is read as a paragraph
-// with the text of the given spans. It returns the line unchanged if [Parse]
-// reads it so. Otherwise it returns the plain text of the spans, escaped.
+// escapeUnlessParsedAsParagraph returns line, the markup for spans, if [Parse]
+// reads it as a paragraph with the same text. Otherwise it returns the plain
+// text of spans, escaped. For example, the sentence "1. May is a holiday" gets
+// a leading backslash, so that it does not become a list item.
 func escapeUnlessParsedAsParagraph(line string, spans []Span) string {
 	blocks := Parse([]string{line})
 	if len(blocks) == 1 && blocks[0].Kind == Paragraph && Text(blocks[0].Spans) == Text(spans) {
@@ -61,7 +62,7 @@ func (t *Table) markupLines() []string {
 		}
 		cells := make([]string, len(row))
 		for i, cell := range row {
-			cells[i] = escapeInline(cell)
+			cells[i] = escapeEmphasis(cell)
 		}
 		rows = append(rows, cells)
 	}
@@ -141,7 +142,7 @@ func FormatInline(spans []Span) string {
 	}
 	line.WriteString(string(text[done:]))
 	if Text(ParseInline(line.String())) != Text(spans) {
-		return escapeInline(Text(spans))
+		return escapeEmphasis(Text(spans))
 	}
 	return line.String()
 }
@@ -177,7 +178,7 @@ func mergeSpansWithSameEmphasis(spans []Span) (merged []Span) {
 
 // trimToWordBoundaries narrows the range from:to of text until it starts and
 // ends at word boundaries, where asterisks can open and close emphasis.
-func trimToWordBoundaries(text []rune, from, to int) (int, int) {
+func trimToWordBoundaries(text []rune, from, to int) (newFrom, newTo int) {
 	inWord := func(i int) bool { return i >= 0 && i < len(text) && isWordRune(text[i]) }
 	for from < to && (inWord(from-1) || unicode.IsSpace(text[from])) {
 		from++
@@ -188,8 +189,9 @@ func trimToWordBoundaries(text []rune, from, to int) (int, int) {
 	return from, to
 }
 
-// escapeInline escapes a text so that ParseInline reads it literally.
-func escapeInline(text string) string {
+// escapeEmphasis puts a backslash before text if [ParseInline] would otherwise
+// read its asterisks as bold or italics.
+func escapeEmphasis(text string) string {
 	if len(findEmphasisAsterisks(text)) > 0 {
 		return `\` + text
 	}

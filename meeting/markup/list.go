@@ -40,7 +40,8 @@ func CutMarker(line string) (marker Marker, text string) {
 	return Marker(word), strings.TrimLeft(text, " ")
 }
 
-// IsBullet reports whether m has no number or letter.
+// IsBullet reports whether m is a bullet, such as "-", and not a number or
+// letter.
 func (m Marker) IsBullet() bool { return slices.Contains(bullets, m) }
 
 // label returns the number or letter of the list marker m, such as "iv" for "(iv)".
@@ -63,16 +64,17 @@ type openList struct {
 // first.
 type openLists []openList
 
-// indexOfListWithMarkerStyle returns the index of the list level whose series of
-// markers starts with the given marker, such as "1." or "a)". It returns -1 if
-// there is none.
+// indexOfListWithMarkerStyle returns the index of the list level that uses the
+// given style of marker, or -1 if none does. A style is named by its first
+// marker: "a)" stands for a), b), c) and so on.
 func (open openLists) indexOfListWithMarkerStyle(style Marker) int {
 	return slices.IndexFunc(open, func(l openList) bool { return l.style == style })
 }
 
 // addItem adds an item with the given marker to the nested list, and returns
-// the item's level. The parameter "following" holds the lines after the item.
-func (open *openLists) addItem(marker Marker, following []string) int {
+// its level of nesting, from 1. following holds the lines after the item, which
+// show whether "i)" is a letter or a Roman numeral.
+func (open *openLists) addItem(marker Marker, following []string) (level int) {
 	style := open.firstMarkerOfSeries(marker, following)
 	depth := open.indexOfListWithMarkerStyle(style)
 	if depth < 0 {
@@ -121,8 +123,9 @@ func (open openLists) firstMarkerOfSeries(marker Marker, following []string) Mar
 
 var romanNumerals = strings.Fields("i ii iii iv v vi vii viii ix x xi xii xiii xiv xv xvi xvii xviii xix xx")
 
-// nextMarker returns the marker that follows the latest one in the list. It
-// repeats a marker whose successor it does not know.
+// nextMarker returns the marker for the next item of the list, such as "c)"
+// after "b)". It repeats a bullet, or any other marker whose successor it does
+// not know.
 func (l openList) nextMarker() Marker {
 	label := l.last.label()
 	prefix, digits := "", label
@@ -160,10 +163,10 @@ func unfinishedListsAtEndOf(lines []string) (open openLists) {
 	return open
 }
 
-// Indent returns a line with its list marker changed to nest it one level
-// deeper. The parameter "precedingLines" holds the preceding lines. A paragraph becomes
-// a list item. An item can be at most one level below the previous item; if it
-// cannot go deeper, Indent returns it unchanged.
+// Indent returns line with its list marker changed to nest it one level deeper
+// in the list that ends precedingLines. A paragraph becomes a list item. An
+// item can be at most one level below the previous item. If it cannot go
+// deeper, Indent returns it unchanged.
 func Indent(precedingLines []string, line string) string {
 	open := unfinishedListsAtEndOf(precedingLines)
 	marker, text := CutMarker(line)
@@ -181,9 +184,9 @@ func Indent(precedingLines []string, line string) string {
 	return string(bullets[unused]) + " " + text
 }
 
-// Outdent returns a line with its list marker changed to move it one level out.
-// The parameter "precedingLines" holds the preceding lines. An item on the first level
-// becomes a paragraph.
+// Outdent returns line with its list marker changed to move it one level out in
+// the list that ends precedingLines. An item on the first level becomes a
+// paragraph.
 func Outdent(precedingLines []string, line string) string {
 	open := unfinishedListsAtEndOf(precedingLines)
 	marker, text := CutMarker(line)

@@ -51,8 +51,9 @@ func Parse(lines []string) []Block { return new(Parser).Parse(lines) }
 // from one text into the next. The zero value has no list in progress.
 type Parser struct{ open openLists }
 
-// Parse is like the function [Parse], but continues the list with which the
-// previous text ended.
+// Parse converts lines of markup to blocks, such as paragraphs and list items.
+// If the text of the previous call ended in a list, these lines can continue
+// that list.
 func (p *Parser) Parse(lines []string) []Block {
 	var blocks []Block
 	for i := 0; i < len(lines); i++ {

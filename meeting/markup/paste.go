@@ -15,7 +15,8 @@ import (
 // middle of a sentence.
 func ConvertPastedText(text string) string {
 	if rows := parseQuotedSpreadsheetRows(text); rows != nil {
-		return strings.Join(FormatTable(rows, HasHeader(rows)), "\n") + text[len(strings.TrimRight(text, "\n")):]
+		return strings.Join(FormatTable(rows, FirstRowLooksLikeHeader(rows)), "\n") +
+			text[len(strings.TrimRight(text, "\n")):]
 	}
 	var (
 		lines     = strings.Split(text, "\n")
@@ -24,7 +25,7 @@ func ConvertPastedText(text string) string {
 	)
 	for i := 0; i < len(lines); i++ {
 		if rows := parseTabbedRows(lines[i:]); rows != nil {
-			converted = append(converted, FormatTable(rows, HasHeader(rows))...)
+			converted = append(converted, FormatTable(rows, FirstRowLooksLikeHeader(rows))...)
 			i += len(rows) - 1
 			continue
 		}

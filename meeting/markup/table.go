@@ -13,7 +13,8 @@ type Table struct {
 	Numeric []bool     // by column: its cells below the header are numbers or empty
 }
 
-// IsTableRow reports whether line belongs to a table.
+// IsTableRow reports whether line starts with "|", apart from any spaces, and
+// so belongs to a table.
 func IsTableRow(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), "|") }
 
 // headerRule matches the row below a header, such as |---|:-:|.
@@ -33,7 +34,7 @@ func parseTable(lines []string) *Table {
 			}
 			continue
 		}
-		row := splitRow(line)
+		row := splitTableRow(line)
 		table.Rows, columns = append(table.Rows, row), max(columns, len(row))
 	}
 	if columns == 0 {
@@ -52,8 +53,8 @@ func parseTable(lines []string) *Table {
 	return &table
 }
 
-// splitRow returns the cells of a table row. "\|" is a bar within a cell.
-func splitRow(line string) []string {
+// splitTableRow returns the cells of a table row. "\|" is a bar within a cell.
+func splitTableRow(line string) []string {
 	const bar = "\x00" // stands for an escaped bar; stored text has no control characters
 	line = strings.ReplaceAll(strings.TrimSpace(line)[1:], `\|`, bar)
 	cells := strings.Split(strings.TrimSuffix(line, "|"), "|")
@@ -96,9 +97,9 @@ func FormatTable(rows [][]string, header bool) []string {
 	return lines
 }
 
-// HasHeader reports whether the first row of a table looks like a header. It
+// FirstRowLooksLikeHeader reports whether the first row of a table looks like a header. It
 // must contain no number, and at least one column below it must be numeric.
-func HasHeader(rows [][]string) bool {
+func FirstRowLooksLikeHeader(rows [][]string) bool {
 	aboveNumbers := false
 	for column, cell := range rows[0] {
 		if number().MatchString(cell) {

@@ -5,8 +5,9 @@ import (
 	"unicode"
 )
 
-// IsJoiner reports whether r is the zero-width joiner or non-joiner. [Normalize]
-// keeps one after a letter or an emoji whose shape it can change.
+// IsJoiner reports whether r is the zero-width joiner or non-joiner. These
+// invisible characters control whether letters or emoji are drawn connected.
+// [Normalize] keeps one only where it can change a shape.
 func IsJoiner(r rune) bool { return r == '\u200c' || r == '\u200d' }
 
 // joiningScripts are the writing systems whose spelling uses joiners.
@@ -16,16 +17,17 @@ var joiningScripts = []*unicode.RangeTable{
 	unicode.Malayalam, unicode.Sinhala, unicode.Tibetan, unicode.Myanmar, unicode.Khmer,
 }
 
-// AllowsJoinerAfter reports whether a joiner has a meaning after the character r and
-// its marks. The next character does not matter, because a word may end with a
-// joiner, as in Malayalam.
+// AllowsJoinerAfter reports whether an invisible zero-width joiner or
+// non-joiner has a meaning after the character r and its accents. It does after
+// emoji and in scripts such as Arabic. The next character does not matter,
+// because a word may end with a joiner, as in Malayalam.
 func AllowsJoinerAfter(r rune) bool {
 	dingbat, pictograph := r >= 0x2600 && r <= 0x27bf, r >= 0x1f300 && r <= 0x1faff // emoji
 	return dingbat || pictograph || unicode.In(r, joiningScripts...)
 }
 
-// withoutJoiners removes the joiners from s. Names that differ only in these
-// invisible characters are the same name.
+// withoutJoiners removes the zero-width joiners and non-joiners from s. Names
+// that differ only in these invisible characters are the same name.
 func withoutJoiners(s string) string {
 	if !strings.ContainsFunc(s, IsJoiner) {
 		return s

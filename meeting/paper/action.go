@@ -42,7 +42,7 @@ func FollowUps(m *meeting.Meeting) []Document {
 	if name.Equal(usual[0].Name, usual[1].Name) && usual[0].Name != "" { // nobody signs twice
 		usual = usual[1:]
 	}
-	d.Signatures = w.signatures("follow-ups", usual...)
+	d.Signatures = w.signatureBlocksForDocument("follow-ups", usual...)
 	d.Landscape = true
 	return []Document{d}
 }

@@ -11,10 +11,10 @@ import (
 // a noncharacter, which Unicode reserves for internal use.
 const asteriskStandIn = "\uFDD0"
 
-// writeActionKeepingAsterisksInNames calls write to print the action (assigned
-// task) d, and makes sure that an asterisk in its owner, helpers or deadline is
-// printed as an asterisk. Those fields are plain text, but they share a sentence
-// with the task's description, in which asterisks mark bold or italics.
+// writeActionKeepingAsterisksInNames calls write to print the assigned task d.
+// An asterisk in the task's owner, helpers or deadline is printed as typed.
+// Those fields are plain text, but they share a sentence with the description,
+// in which asterisks mark bold or italics.
 func (w *writer) writeActionKeepingAsterisksInNames(d *meeting.Directive, write func(*meeting.Directive)) {
 	protected := *w.actionWithHonorificsAddedToNames(d)
 	for _, field := range []*string{&protected.Owner, &protected.With, &protected.Due} {
@@ -36,8 +36,8 @@ func (w *writer) writeRestoringAsterisks(write func()) {
 	replaceRuns(w.body[start:], withAsterisksRestored)
 }
 
-// withAsterisksRestored returns a copy of runs with an asterisk for each
-// asteriskStandIn.
+// withAsterisksRestored returns a copy of runs (pieces of styled text) in which
+// each placeholder character asteriskStandIn is an asterisk again.
 func withAsterisksRestored(runs []Run) []Run {
 	runs = slices.Clone(runs)
 	for i := range runs {

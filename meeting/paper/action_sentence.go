@@ -65,8 +65,8 @@ var (
 		`(?:$| (?:[^o]|o[^f]|of\S))`) // "Review of fees" is a noun
 )
 
-// actionOwnersPhrase names who carries out the action d, and who assists. It returns ""
-// if d names nobody.
+// actionOwnersPhrase names who carries out the assigned task d and who assists,
+// as in "Ann, with Ben". It returns "" if d names nobody.
 func (s style) actionOwnersPhrase(d *meeting.Directive) string {
 	owner, with := asClause(name.Normalize(d.Owner)), asClause(name.Normalize(d.With))
 	switch {
@@ -79,9 +79,9 @@ func (s style) actionOwnersPhrase(d *meeting.Directive) string {
 		s.chooseByLanguage(withCommaAfterOffice(owner), owner), s.lowerCaseLeadingCommonWord(with))
 }
 
-// lowerCaseLeadingCommonWord prepares the name of a person or group for use inside a
-// sentence. It converts a leading honorific, or a common word such as "Các"
-// (all the), to lower case.
+// lowerCaseLeadingCommonWord prepares the name of a person or group for use
+// inside a sentence. It converts a leading honorific, or the Vietnamese word
+// "Các" (all the), to lower case.
 func (s style) lowerCaseLeadingCommonWord(who string) string {
 	if s.isVietnamese() && strings.HasPrefix(who, "Các ") {
 		return lowerFirst(who)
@@ -89,8 +89,8 @@ func (s style) lowerCaseLeadingCommonWord(who string) string {
 	return lowerHonorific(who)
 }
 
-// deadlineClause returns the words that end a sentence with the deadline of the
-// action d. It returns "" if d has none.
+// deadlineClause returns the deadline of the assigned task d as the end of a
+// sentence, such as " by 3 April 2026". It returns "" if d has no deadline.
 func (s style) deadlineClause(d *meeting.Directive) string {
 	if due, err := time.ParseInLocation(time.DateOnly, d.Due, s.Zone()); err == nil {
 		return s.localise(lang.Text{", chậm nhất %s", " by %s"}, s.formatDate(due))
@@ -115,9 +115,10 @@ var (
 	deadlineEventPattern = lazy.Regexp(`^(?i:the|next|end of) `)
 )
 
-// ownerAndDeadlineSentence returns a sentence that states the owner and deadline of
-// the action d, or "" if d has neither. object is the sentence's grammatical
-// object, such as "these actions".
+// ownerAndDeadlineSentence returns a sentence such as "Ann to carry out these
+// actions by 3 April 2026." The person and deadline come from the assigned task
+// d, and object supplies the words "these actions". It returns "" if d names no
+// person and no deadline.
 func (s style) ownerAndDeadlineSentence(d *meeting.Directive, object lang.Text) string {
 	doer, deadline := s.actionOwnersPhrase(d), s.deadlineClause(d)
 	switch {

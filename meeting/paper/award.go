@@ -26,13 +26,13 @@ func Proposal(m *meeting.Meeting) []Document {
 	w, signer := newProposalWriter(m)
 	w.writeCentred(w.phrase("proposal.to",
 		"nơi nhận", cmp.Or(asClause(name.Normalize(m.Info.Addressee)), strings.Repeat(blankField, 10))))
-	w.writeProposalBody(titles)
+	w.writeAwardProposalBody(titles)
 	d := w.newDocument(w.localise(lang.Text{"to-trinh-de-nghi-khen-thuong", "proposal"}), w.phrase("names.proposal"))
 	d.Draft = m.Phase() != meeting.Ended
 	d.Letterhead.Number = w.referenceLine(m.Info.ProposalNumber, proposalReferenceSuffix(w.m.Info))
 	d.Letterhead.PlaceDate = w.placeDateLine(w.proposalDate())
 	d.Subject = []string{keepNamesTogether(m, w.proposalSubject(titles))}
-	d.Signatures = w.signatures("proposal", signer)
+	d.Signatures = w.signatureBlocksForDocument("proposal", signer)
 	d.Receivers = w.proposalRecipients()
 	return []Document{d}
 }
@@ -120,7 +120,7 @@ func (w *writer) writeSeatsReferredToCouncil() {
 	for _, r := range w.m.Rounds {
 		referred := r.Settlement != nil && r.Settlement.Way == meeting.Council
 		if r.State == meeting.Declared && referred && !w.isElection(r) {
-			w.writeParagraphf("%s%s", w.votePurposePrefix(r), w.tieSettlementSentence(r, *r.Settlement))
+			w.writeParagraphf("%s%s", w.votePurposePrefix(r), w.unfilledSeatsSettlementSentence(r, *r.Settlement))
 		}
 	}
 }
@@ -164,7 +164,7 @@ func AwardList(m *meeting.Meeting) []Document {
 		w.phrase("names.list"))
 	d.Draft = m.Phase() != meeting.Ended
 	d.Subject = []string{w.formatYear(m.Info.Year)}
-	d.Signatures = w.signatures("proposal", signer)
+	d.Signatures = w.signatureBlocksForDocument("proposal", signer)
 	d.Landscape = true
 	return []Document{d}
 }

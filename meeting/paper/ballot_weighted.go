@@ -34,9 +34,9 @@ func ballotPagesForVotingCards(m *meeting.Meeting, r *meeting.Round, rule tally.
 	return slices.Concat(body, w.votingCardBallotHeading(nil, rule), content)
 }
 
-// votingCardBallotHeading returns the lines at the top of a ballot paper that say whose
-// voting card it belongs to and how many votes it has. They have blanks if c is
-// nil.
+// votingCardBallotHeading returns the lines at the top of the ballot paper for
+// the voting card c: the card's number, its holder and how many votes they may
+// cast. If c is nil, the lines have blanks to fill in by hand.
 func (w *writer) votingCardBallotHeading(c *meeting.Card, rule tally.Rule) []Block {
 	number, holder, votes, total := blankField, blankField+blankField, blankField, blankField
 	if c != nil {
@@ -63,8 +63,9 @@ var notSecretNotice = lang.Text{
 	"Người kiểm phiếu biết được phiếu này là của ai.", "The tellers can see whose ballot paper this is.",
 }
 
-// buildMultiMotionBallot returns the ballot papers for one or more motions, with a line
-// for each. The vote r is the first of them, or nil if it has not opened.
+// buildMultiMotionBallot returns ballot papers that list one or more motions,
+// each with boxes for For, Against and Abstain. r is the vote on the first
+// motion, or nil if voting has not opened.
 func (w *writer) buildMultiMotionBallot(r *meeting.Round, rule tally.Rule, motions []string, used fileNamer) Document {
 	const boxLines = 2
 	heading := w.localise(lang.Text{"PHIẾU BIỂU QUYẾT", "BALLOT PAPER"})

@@ -29,10 +29,10 @@ func (s style) nomineeNoun(t *meeting.Title) lang.Text {
 	return s.chooseCandidateNoun(t, candidates...)
 }
 
-// chooseCandidateNoun returns the noun, such as "individuals" or "collectives",
-// for the given candidates for the election or award t. Even if the award is
-// meant for organisations, a candidate is called a collective only if the meeting
-// record shows that it is one.
+// chooseCandidateNoun returns the noun that describes the given candidates for
+// the election or award t, such as "cá nhân" (individuals) or "tập thể"
+// (organisations). It calls them organisations only if the meeting record shows
+// that they are, even if t is meant for organisations.
 func (s style) chooseCandidateNoun(t *meeting.Title, candidates ...meeting.Candidate) lang.Text {
 	noun := s.expectedCandidateNoun(t, candidates)
 	if noun != collectivesNoun && noun != mixedNoun {
@@ -83,9 +83,9 @@ func (s style) isKnownPerson(c meeting.Candidate) bool {
 	return formOfAddressPattern().MatchString(c.Name)
 }
 
-// isKnownOrganisation reports whether the candidate c is a member of the meeting,
-// or has a name that includes a type of organisation. The caller must already
-// have ruled out that c is a person.
+// isKnownOrganisation reports whether the candidate c is a member of the
+// meeting, or has a name that starts with a type of organisation, such as "Công
+// ty" (company). The caller must already have ruled out that c is a person.
 func isKnownOrganisation(c meeting.Candidate) bool {
 	return c.Unit != "" || organisationNamePattern().MatchString(c.Name)
 }

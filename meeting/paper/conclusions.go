@@ -34,7 +34,7 @@ func Conclusions(m *meeting.Meeting) []Document {
 	}
 	d := w.newDocument(w.localise(lang.Text{"thong-bao-ket-luan", "resolutions"}), w.phrase("names.conclusions"))
 	d.Draft = m.Phase() != meeting.Ended
-	d.Signatures = w.signatures("conclusions", w.headSignature())
+	d.Signatures = w.signatureBlocksForDocument("conclusions", w.headSignature())
 	if w.isVietnamese() {
 		w.applyVietnameseNoticeLayout(&d)
 	} else {

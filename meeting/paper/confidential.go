@@ -39,8 +39,9 @@ func ConfidentialDocuments(m *meeting.Meeting) []Document {
 	return documents
 }
 
-// confidentialVoteDocuments returns the tellers' reports on the confidential votes.
-// Until the meeting closes, the ballot papers precede them.
+// confidentialVoteDocuments returns the tellers' (vote counters') reports on
+// the confidential votes. If the meeting has not closed, the result starts with
+// the ballot papers for those votes.
 func confidentialVoteDocuments(m *meeting.Meeting, secrets meeting.Secrets) []Document {
 	only := *m
 	only.Titles = slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool { return !secrets.Has(t.ID) })
@@ -79,7 +80,7 @@ func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) Document {
 	}
 	d.Draft = w.m.Phase() != meeting.Ended
 	d.Letterhead.PlaceDate = w.minutesPlaceDateLine()
-	d.Signatures = w.signatures("minutes", w.minutesSignatures()...)
+	d.Signatures = w.signatureBlocksForDocument("minutes", w.minutesSignatures()...)
 	d.Annexes = groupEntriesIntoAnnexes(sections[last])
 	return d
 }
@@ -118,8 +119,9 @@ func (w *writer) omitsConfidentialItem(it *meeting.Item) bool {
 	return confidential && w.m.IsRedacted()
 }
 
-// minutesEntriesForClosedSession returns a slice with the only entry that the
-// public minutes have for a confidential item.
+// minutesEntriesForClosedSession returns what the public minutes say about a
+// confidential agenda item: one passage stating that it was discussed in
+// private. The result is empty if the item was not discussed.
 func (w *writer) minutesEntriesForClosedSession(it *meeting.Item) []Entry {
 	return withoutEmptyEntries([]Entry{
 		w.newEntry(meeting.EntryKey("closed/"+it.ID), entrySource{}, func() { w.writeClosedSession(it) }),
@@ -149,10 +151,11 @@ func (w *writer) writeClosedSession(it *meeting.Item) {
 	}
 }
 
-// closedSessionSentence returns the sentence that an item was taken in closed
-// session during s. It includes the start and the end only if they are known.
+// closedSessionSentence returns a sentence such as "Taken in closed session
+// from 7.30 pm to 8.00 pm." for the period s. It leaves out any time that is
+// unknown.
 func (w *writer) closedSessionSentence(s meeting.Span) string {
-	knowsStart, knowsEnd := !s.From.IsZero() && w.knowsTime(s.From), !s.To.IsZero() && w.knowsTime(s.To)
+	knowsStart, knowsEnd := !s.From.IsZero() && w.isTimeOfDayKnown(s.From), !s.To.IsZero() && w.isTimeOfDayKnown(s.To)
 	from, to := w.formatTime(s.From), w.formatTime(s.To)
 	switch {
 	case knowsStart && knowsEnd && from == to:

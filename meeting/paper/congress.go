@@ -86,7 +86,7 @@ func Resolution(m *meeting.Meeting) []Document {
 	d.Letterhead.PlaceDate = w.placeDateLine(w.formatDate(meetingDay(m)))
 	d.Letterhead.Agency = cmp.Or(w.congressLetterheadName(), d.Letterhead.Agency)
 	d.Subject, d.Receivers = w.subjectLines(), w.recipientLines()
-	d.Signatures = w.signatures("resolution", w.chairSignatures()...)
+	d.Signatures = w.signatureBlocksForDocument("resolution", w.chairSignatures()...)
 	d.Draft = m.Phase() != meeting.Ended || lost
 	return []Document{d}
 }
@@ -247,7 +247,7 @@ func Delegates(m *meeting.Meeting) []Document {
 	}
 	d := w.newDocument("danh-sach-dai-bieu", normaliseUpper(heading))
 	d.Subject, d.Draft = w.subjectLines(), m.Phase() != meeting.Ended
-	d.Signatures = w.signatures("delegates", w.secretarySignature())
+	d.Signatures = w.signatureBlocksForDocument("delegates", w.secretarySignature())
 	return []Document{d}
 }
 

@@ -33,7 +33,7 @@ func Counts(m *meeting.Meeting) []Document {
 		d.Draft = len(ended) < len(rounds)
 		out = append(out, d)
 	}
-	for _, r := range motionsCountedInSecret(m) {
+	for _, r := range motionsDecidedBySecretBallot(m) {
 		out = append(out, newWriter(m).buildMotionTellersReport(r, used))
 	}
 	return out
@@ -87,7 +87,7 @@ func (w *writer) newTellersDocument(file, headingKey, subject string) Document {
 	d := w.newDocument(file, w.phrase(headingKey))
 	d.Letterhead.Number, d.Letterhead.PlaceDate = w.referenceLine("", w.m.Info.Symbol), w.minutesPlaceDateLine()
 	d.Subject = append([]string{keepNamesTogether(w.m, subject)}, w.briefSubjectLines()...)
-	d.Signatures = w.signatures("count", w.tellersSignatures()...)
+	d.Signatures = w.signatureBlocksForDocument("count", w.tellersSignatures()...)
 	return d
 }
 

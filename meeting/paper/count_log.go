@@ -55,7 +55,7 @@ func (w *writer) buildBallotLog(r *meeting.Round, file string) Document {
 	w.writeFingerprint()
 	d := w.newDocument(file, w.phrase("names.log"))
 	d.Subject = append([]string{keepNamesTogether(w.m, upperFirst(w.voteName(r)))}, w.briefSubjectLines()...)
-	d.Signatures = w.signatures("count", w.tellersSignatures()...)
+	d.Signatures = w.signatureBlocksForDocument("count", w.tellersSignatures()...)
 	return d
 }
 
@@ -117,7 +117,7 @@ func (w *writer) writeBallotLogResult(r *meeting.Round) {
 		return
 	}
 	w.writeParagraph(w.paperAndVoteCountSentences(r))
-	w.writeDiscrepancies(r)
+	w.writeVoteCountDiscrepancies(r)
 	if w.hasDetailedResult(r) {
 		w.writeResultTable(r)
 	} else {
@@ -129,7 +129,7 @@ func (w *writer) writeBallotLogResult(r *meeting.Round) {
 	case r.Title == "":
 		w.writeLabelled(w.localise(logResultLabel), w.outcomeUnlessVoid(r))
 	default:
-		w.writeLabelled(w.localise(logResultLabel), w.outcomeText(r))
+		w.writeLabelled(w.localise(logResultLabel), w.candidateVoteOutcomeText(r))
 	}
 	w.writeUnfilledSeatsOutcome(r)
 	w.writeParagraph(w.declinedSeatsText(r))
@@ -185,7 +185,7 @@ func (w *writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
 		label = w.localise(lang.Text{"Giải quyết trường hợp bằng phiếu", "The tie"})
 	}
 	if r.Settlement != nil {
-		w.writeLabelled(label, w.tieSettlementSentence(r, *r.Settlement))
+		w.writeLabelled(label, w.unfilledSeatsSettlementSentence(r, *r.Settlement))
 		return
 	}
 	for _, x := range w.m.Rounds {

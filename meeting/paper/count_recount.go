@@ -64,7 +64,7 @@ func (w *writer) writeRecount(r *meeting.Round) {
 	var lines []string
 	for _, a := range r.Agreed {
 		agreement := w.describeRecountAgreement(a, w.candidateNames(r), r.Choices())
-		agreement = joinClauses(agreement, w.describeVotesThatCountsDisagreeOn(r, a))
+		agreement = joinClauses(agreement, w.describeRecountDisagreement(r, a))
 		lines = append(lines, w.localise(paperChangeFormat, a.Paper, agreement, asClause(a.Reason)))
 	}
 	w.writeList(lines)

@@ -19,9 +19,10 @@ var votesOnPapersFormat = lang.Text{
 	"Votes on them: issued %s, returned %s, valid %s, invalid %s.",
 }
 
-// votesCarriedByBallotPapersSentences states how many votes the issued, returned, valid and
-// invalid ballot papers of the vote r carry. The result starts with a space, or
-// is empty if each paper is one vote.
+// votesCarriedByBallotPapersSentences returns text such as " Votes on them:
+// issued 900, returned 800, valid 750, invalid 50." for the ballot papers of
+// the vote r. If voters could divide their votes among candidates, it adds how
+// many they used. The result is empty if each paper is one vote.
 func (w *writer) votesCarriedByBallotPapersSentences(r *meeting.Round) string {
 	v, format := r.Verdict.Votes, func(n meeting.Votes) string { return r.FormatVotes(w.Lang(), int(n)) }
 	text := ""
@@ -38,9 +39,9 @@ func (w *writer) votesCarriedByBallotPapersSentences(r *meeting.Round) string {
 	return text + w.cumulativeVoteTotalsSentence(r)
 }
 
-// cumulativeVoteTotalsSentence returns a sentence with the votes that the valid
-// ballot papers of r could give, and the votes that they gave. The result starts
-// with a space, or is empty unless voting was cumulative.
+// cumulativeVoteTotalsSentence says how many votes the valid ballot papers of r
+// used and left unused, after a space. It returns "" unless voting was
+// cumulative, which lets each voter divide their votes among the candidates.
 func (w *writer) cumulativeVoteTotalsSentence(r *meeting.Round) string {
 	if r.Rule.Paper != tally.Cumulative {
 		return ""
@@ -56,8 +57,9 @@ func (w *writer) cumulativeVoteTotalsSentence(r *meeting.Round) string {
 }
 
 // describePapersIssuedAndReturned says how many ballot papers were issued and
-// returned in the vote r. If members have different numbers of votes, it adds how
-// many votes those papers carry. It returns "" until r has a result.
+// returned in the vote r. If members have different numbers of votes, it adds
+// how many votes those papers carry. It returns "" if the result of r does not
+// say how many were issued.
 func (w *writer) describePapersIssuedAndReturned(r *meeting.Round) string {
 	v := r.Verdict
 	if v.Issued == nil {
@@ -89,9 +91,9 @@ func (w *writer) ballotLogCells(r *meeting.Round, p meeting.Paper) []string {
 	return cells
 }
 
-// describeVotesOnBallotPaper formats the votes that a ballot paper of r carries, and the
-// votes that it gives to each candidate. It omits the card number, which would
-// identify the voter.
+// describeVotesOnBallotPaper lists how many votes one ballot paper of r is
+// worth, and how many it gives to each candidate: "300 votes; (1) 200; (3)
+// 100". It omits the number of the voting card, which would identify the voter.
 func (w *writer) describeVotesOnBallotPaper(r *meeting.Round, v meeting.PaperVotes) string {
 	var parts []string
 	if v.Votes > 0 {
@@ -120,11 +122,11 @@ func (w *writer) describeChangeToBallotPaperVotes(r *meeting.Round, from, to mee
 	return w.localise(lang.Text{"trước ghi “%s”, sửa thành “%s”", "from “%s” to “%s”"}, before, after)
 }
 
-// describeVotesThatCountsDisagreeOn describes a ballot paper that was read
+// describeRecountDisagreement describes a ballot paper that was read
 // differently when the vote r was counted twice. It gives the votes in the first
 // count, in the second, and as the tellers (vote counters) finally agreed. It
 // returns "" if both counts had the same votes.
-func (w *writer) describeVotesThatCountsDisagreeOn(r *meeting.Round, a meeting.Agreement) string {
+func (w *writer) describeRecountDisagreement(r *meeting.Round, a meeting.Agreement) string {
 	inAllThree := a.First != nil && a.Second != nil && a.Final != nil
 	if !inAllThree || a.First.Equal(a.Second.PaperVotes) {
 		return ""

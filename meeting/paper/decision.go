@@ -42,7 +42,7 @@ func (w *writer) decisionText(d *meeting.Decision) string {
 	case d.Whole && d.Struck == "" && len(m.DeclaredOn(t)) > 0:
 		return w.votePurposePrefix(r) + w.overallResultText(t)
 	case d.Settles:
-		return w.votePurposePrefix(r) + w.tieSettlementSentence(r, *cmp.Or(r.Settlement, d.Settlement))
+		return w.votePurposePrefix(r) + w.unfilledSeatsSettlementSentence(r, *cmp.Or(r.Settlement, d.Settlement))
 	}
 	return w.purposeAndOutcomeText(r)
 }
@@ -63,7 +63,7 @@ func (w *writer) overallResultText(t *meeting.Title) string {
 	case s == nil:
 		return text + w.unfilledSeatsSentence(last)
 	case len(s.Names) == 0:
-		return text + " " + w.tieSettlementSentence(last, *s)
+		return text + " " + w.unfilledSeatsSettlementSentence(last, *s)
 	}
 	return text
 }

@@ -13,9 +13,10 @@ import (
 // registration list, the proxy form and the voting cards. No regulation prescribes
 // their layout.
 
-// RegistrationList returns the list that members and proxy holders sign on arrival
-// (Danh sách đăng ký dự họp), with each member's votes and card. It returns nil
-// unless votes are weighted and there are members.
+// RegistrationList returns the list that members and proxy holders sign on
+// arrival (Danh sách đăng ký dự họp). It shows each member's number of votes
+// and voting card. It returns nil if there are no members, or if every member
+// has one vote.
 func RegistrationList(m *meeting.Meeting) []Document {
 	if !m.IsWeighted() || len(m.Units) == 0 {
 		return nil
@@ -33,11 +34,12 @@ func RegistrationList(m *meeting.Meeting) []Document {
 	d := w.newDocument(w.localise(lang.Text{"danh-sach-dang-ky-du-hop", "registration-list"}),
 		w.localise(lang.Text{"DANH SÁCH ĐĂNG KÝ DỰ HỌP", "Registration List"}))
 	d.Subject = w.subjectLines()
-	d.Signatures = w.signatures("signin", w.secretarySignature())
+	d.Signatures = w.signatureBlocksForDocument("signin", w.secretarySignature())
 	return []Document{d}
 }
 
-// stakeColumns holds the title of the column of stakes for each measure.
+// stakeColumns holds the title of the column that shows how much each member
+// owns, for each unit, such as shares or floor area.
 var stakeColumns = map[meeting.Measure]lang.Text{
 	meeting.Shares:      {"Số cổ phần", "Shares"},
 	meeting.FloorArea:   {"Diện tích (m²)", "Area (m²)"},
@@ -83,9 +85,9 @@ func (w *writer) registrationTable() Table {
 	return t
 }
 
-// heldOnCard pairs the votes that a member casts by proxy or post with the number
+// absentVotesOnCard pairs the votes that a member casts by proxy or post with the number
 // of the voting card that carries those votes.
-type heldOnCard struct {
+type absentVotesOnCard struct {
 	meeting.Holding
 	card meeting.CardNumber
 }
@@ -93,11 +95,11 @@ type heldOnCard struct {
 // votingCardsByMember maps each member to the proxies and postal votes that they
 // have given and that are still in force, each with the number of the voting card
 // that carries it.
-func (w *writer) votingCardsByMember() map[meeting.ID][]heldOnCard {
-	byMember := map[meeting.ID][]heldOnCard{}
+func (w *writer) votingCardsByMember() map[meeting.ID][]absentVotesOnCard {
+	byMember := map[meeting.ID][]absentVotesOnCard{}
 	for _, c := range w.m.VotingCardsToPrepare() {
 		for _, h := range c.Holdings {
-			byMember[h.Principal.Unit] = append(byMember[h.Principal.Unit], heldOnCard{h, c.Number})
+			byMember[h.Principal.Unit] = append(byMember[h.Principal.Unit], absentVotesOnCard{h, c.Number})
 		}
 	}
 	return byMember
@@ -106,7 +108,7 @@ func (w *writer) votingCardsByMember() map[meeting.ID][]heldOnCard {
 // attendanceAndVotingCardCells returns two cells for the registration list: how the
 // member u takes part, such as by proxy, and which voting cards carry their
 // votes.
-func (w *writer) attendanceAndVotingCardCells(u *meeting.Unit, held []heldOnCard) (attendance, cards string) {
+func (w *writer) attendanceAndVotingCardCells(u *meeting.Unit, held []absentVotesOnCard) (attendance, cards string) {
 	var ways, numbers []string
 	if !u.Arrived().IsZero() {
 		ways = append(ways, w.localise(lang.Text{"Trực tiếp", "In person"}))
@@ -115,7 +117,7 @@ func (w *writer) attendanceAndVotingCardCells(u *meeting.Unit, held []heldOnCard
 		numbers = append(numbers, strconv.Itoa(int(u.Card)))
 	}
 	for _, h := range held {
-		way := upperFirst(strings.TrimSpace(w.localise(w.formatStringForVotingRoute(h.Route), "")))
+		way := upperFirst(strings.TrimSpace(w.localise(w.byPostOrProxyFormat(h.Route), "")))
 		if holder := w.m.PartyName(h.Holder); holder != "" {
 			way = w.localise(lang.Text{"Ủy quyền cho %s", "Proxy: %s"}, holder)
 		}
@@ -125,8 +127,9 @@ func (w *writer) attendanceAndVotingCardCells(u *meeting.Unit, held []heldOnCard
 	return strings.Join(ways, "; "), strings.Join(numbers, ", ")
 }
 
-// VotingCards returns a card for each member and proxy holder, with its number and
-// votes in large type. It returns nil unless votes are weighted and someone has any.
+// VotingCards returns the cards that members and proxy holders raise to vote.
+// Each shows the card's number and its holder's votes in large type. It returns
+// nil if the meeting gives every member one vote, or if nobody has any.
 func VotingCards(m *meeting.Meeting) []Document {
 	if !m.IsWeighted() {
 		return nil
@@ -146,8 +149,9 @@ func VotingCards(m *meeting.Meeting) []Document {
 	return []Document{d}
 }
 
-// writeVotingCard writes c as a page that is folded, so that both the tellers and
-// the holder can read it when it is raised.
+// writeVotingCard writes the card c, which a voter raises to vote. The page is
+// meant to be folded, so that both the voter and the tellers (vote counters)
+// can read it.
 func (w *writer) writeVotingCard(c meeting.Card) {
 	const maxNamed = 2 // more would not fit
 	holder := w.memberLabel(c.Holder)
@@ -181,9 +185,11 @@ func (w *writer) memberLabel(p meeting.Party) string {
 	return p.Name
 }
 
-// ProxyForm returns a blank form by which a member appoints a proxy (Giấy ủy
-// quyền), with a line for instructions on each motion. It returns nil unless votes
-// are weighted, the quorum counts proxies or there is a proxy already.
+// ProxyForm returns a blank form on which a member appoints someone to vote for
+// them (Giấy ủy quyền). It has a line for instructions on each motion. The form
+// is offered if members have different numbers of votes, if proxies count
+// towards the quorum, or if a proxy or postal vote is already recorded.
+// Otherwise ProxyForm returns nil.
 func ProxyForm(m *meeting.Meeting) []Document {
 	countsProxies := m.QuorumBasis == meeting.WithProxies || m.QuorumBasis == meeting.WithPost
 	if !m.IsWeighted() && !countsProxies && len(m.Holdings) == 0 {

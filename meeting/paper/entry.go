@@ -79,9 +79,10 @@ type entrySource struct {
 	annexOf   meeting.EntryKey   // for a generated annex, the entry that refers to it
 }
 
-// A placement says where a generated passage goes in its section of the minutes,
-// if the secretary rearranged the section before the passage existed. It also
-// says whether the passage needs the section's heading above it.
+// A placement says where a generated passage goes in its section of the
+// minutes. It matters if the passage is new, for example a vote held after the
+// secretary rearranged the section. It also says whether the passage needs the
+// section's heading above it.
 type placement int
 
 const (
@@ -176,8 +177,8 @@ func FindEntry(sections []Section, key meeting.EntryKey) (*Section, *Entry) {
 	return nil, nil
 }
 
-// generatedLines returns the generated text of e as lines in the plain-text
-// format of package markup.
+// generatedLines returns the text that the program generated for the passage e,
+// as the lines of markup that the secretary would edit.
 func (e *Entry) generatedLines() []string {
 	blocks := e.Generated
 	if e.Kind == HeadingEntry && len(blocks) > 0 {
@@ -187,8 +188,8 @@ func (e *Entry) generatedLines() []string {
 	return blocksToMarkup(blocks)
 }
 
-// isReworded reports whether the secretary's words replace the generated text
-// of e.
+// isReworded reports whether the secretary has replaced the generated text of
+// the passage e with her own words.
 func (e *Entry) isReworded() bool { return e.Kind != TextEntry && len(e.Lines) > 0 }
 
 // isUneditedNote reports whether e is an agenda item's plain-text note that the
@@ -203,5 +204,5 @@ func (e *Entry) isRewordingOfRemovedFact() bool {
 	return e.Kind != TextEntry && e.Generated == nil && !kept
 }
 
-// isPrinted reports whether the minutes contain e.
+// isPrinted reports whether the passage e appears in the printed minutes.
 func (e *Entry) isPrinted() bool { return !e.Omit && !e.hidden && !e.isRewordingOfRemovedFact() }

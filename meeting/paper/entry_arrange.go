@@ -12,14 +12,15 @@ func (w *writer) newEntry(key meeting.EntryKey, from entrySource, write func()) 
 	return Entry{EntryState: EntryState{Key: key}, Generated: w.captureBlocks(write), entrySource: from}
 }
 
-// newFixedPlaceEntry returns an entry of the minutes whose text is the output
-// of the given function. The entry has a fixed place in its section, and is not
-// sorted by time.
+// newFixedPlaceEntry returns a passage of the minutes whose text is whatever
+// the function write writes. The passage keeps its place in its section, and is
+// not sorted by time.
 func (w *writer) newFixedPlaceEntry(key meeting.EntryKey, write func()) Entry {
 	return w.newEntry(key, entrySource{placement: placeFixed}, write)
 }
 
-// headingEntry returns the entry for the heading of a section.
+// headingEntry returns the heading of a section of the minutes as an [Entry]
+// that prints the given blocks.
 func headingEntry(section meeting.SectionID, blocks ...Block) Entry {
 	return Entry{EntryState: EntryState{Key: meeting.HeadingKey(section)}, Kind: HeadingEntry, Generated: blocks}
 }

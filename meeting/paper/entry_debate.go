@@ -33,8 +33,10 @@ func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meetin
 	return meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}, true
 }
 
-// minutesEntriesForDebatedMotion returns a slice with the entry that states a motion
-// above its debate, if [MoveMotionResultBelowDebate] has made one.
+// minutesEntriesForDebatedMotion returns the passage of the minutes that quotes
+// the motion r above the notes of its debate. It returns nil unless the
+// motion's result has been moved below those notes; see
+// [MoveMotionResultBelowDebate].
 func (w *writer) minutesEntriesForDebatedMotion(r *meeting.Round) []Entry {
 	key := meeting.MotionKey(r.ID)
 	if w.m.SectionOf(key) == "" {

@@ -85,7 +85,7 @@ func (d *editBuilder) addSectionChanges(before Section, after SectionState) {
 	for _, state := range after.Entries {
 		e := d.read[state.Key]
 		if e == nil {
-			e = placeholderEntry(state.Key)
+			e = placeholderForUnknownEntry(state.Key)
 		}
 		wording := d.addWordingChange(e, state)
 		if e.Kind == RecordedEntry || (e.Kind == TextEntry && e.hasWordsAfterEdit(wording)) {
@@ -109,18 +109,18 @@ func (d *editBuilder) addSectionChanges(before Section, after SectionState) {
 	}
 }
 
-// hasWordsAfterEdit reports whether e, an entry that the secretary typed, would
-// contain any words if it had the given wording.
+// hasWordsAfterEdit reports whether e, a passage that the secretary typed,
+// still has any text once the given wording is saved for it.
 func (e *Entry) hasWordsAfterEdit(wording meeting.EntryWording) bool {
 	unchanged := wording.Equal(e.wording)
 	return len(wording.Lines) > 0 || (unchanged && len(e.Lines) > 0)
 }
 
-// placeholderEntry returns a stand-in for a passage that did not exist when the
+// placeholderForUnknownEntry returns a stand-in for a passage that did not exist when the
 // editor read the minutes. If the key belongs to text that the secretary added,
 // the stand-in is an empty text. Otherwise it is locked, so it can be moved but
 // not reworded.
-func placeholderEntry(key meeting.EntryKey) *Entry {
+func placeholderForUnknownEntry(key meeting.EntryKey) *Entry {
 	if key.IsTypedText() {
 		return &Entry{EntryState: EntryState{Key: key}, Kind: TextEntry}
 	}

@@ -10,9 +10,10 @@ import (
 // endMark replaces the last full stop of a Vietnamese document.
 const endMark = "./."
 
-// removeEndMarkIfTextFollows replaces "./.", which ends a Vietnamese document, with a
-// full stop if the secretary has put anything but an annex after the generated
-// closing sentence. It does not add the mark to her own words.
+// removeEndMarkIfTextFollows keeps "./.", the mark that ends a Vietnamese
+// document, out of the middle of the minutes. If the secretary put anything but
+// an annex after the closing sentence, the mark becomes a full stop. The mark
+// is not added to her own words.
 func removeEndMarkIfTextFollows(sections []Section) {
 	var closing *Entry
 	for _, s := range sections {
@@ -32,7 +33,7 @@ func removeEndMarkIfTextFollows(sections []Section) {
 }
 
 // withoutEndMark returns a copy of blocks whose paragraphs have a full stop in
-// place of [endMark].
+// place of "./.", the mark that ends a Vietnamese document.
 func withoutEndMark(blocks []Block) []Block {
 	blocks = slices.Clone(blocks)
 	for i, b := range blocks {

@@ -10,8 +10,9 @@ import (
 // at the same time. The entry keeps the other device's version.
 type Conflict struct {
 	Key meeting.EntryKey
-	// Copy is the new text below the entry that has this machine's version. It is
-	// empty if this machine only deleted, restored or omitted the entry.
+	// Copy is the key of a new passage below the entry, which holds this
+	// device's version. It is empty if this device only deleted, restored or
+	// omitted the entry.
 	Copy meeting.EntryKey
 }
 
@@ -48,10 +49,11 @@ func MergeEdit(
 	return merged, conflicts
 }
 
-// withoutEntriesMovedOnOtherDevices returns a copy of the section orders without the
-// entries that another device has moved to a different section, unless this
-// edit moves them too. base is the minutes before both edits, and current is the
-// current minutes.
+// withoutEntriesMovedOnOtherDevices stops an edit of the minutes from undoing a
+// move made on another device. orders lists the passages that the edit wants in
+// each section. The result is a copy without the passages that only the other
+// device moved to a different section. base is the minutes before both edits,
+// and current is the minutes now.
 func withoutEntriesMovedOnOtherDevices(orders []meeting.SectionOrder, base, current []Section) []meeting.SectionOrder {
 	orders = slices.Clone(orders)
 	for i, o := range orders {
@@ -64,9 +66,10 @@ func withoutEntriesMovedOnOtherDevices(orders []meeting.SectionOrder, base, curr
 	return orders
 }
 
-// insertConflictCopy returns the section orders with this device's version of a
-// conflicting entry (c.Copy) inserted below the entry itself (c.Key). The
-// current sections of the minutes must contain that entry.
+// insertConflictCopy places this device's version (c.Copy) of a passage that
+// two devices edited directly below the other version (c.Key). orders lists the
+// passages of each section, and is returned updated. current is the minutes,
+// which must contain c.Key.
 func insertConflictCopy(orders []meeting.SectionOrder, current []Section, c Conflict) []meeting.SectionOrder {
 	naming := func(key meeting.EntryKey) int {
 		return slices.IndexFunc(orders, func(o meeting.SectionOrder) bool { return slices.Contains(o.Keys, key) })

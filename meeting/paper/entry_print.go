@@ -99,10 +99,10 @@ func (w *writer) setPrintedTextOfActions(entries []Entry) {
 	w.setPrintedTextOfActionList(list)
 }
 
-// setPrintedTextOfActionList sets the printed text of entries that form one list of
-// actions (assigned tasks). If all have the same owner and deadline, these are
-// printed once, unless the secretary reworded an action. The Generated text of
-// each entry always names its owner and deadline.
+// setPrintedTextOfActionList sets the printed text of the passages in list,
+// which form one list of assigned tasks. An owner and deadline that all tasks
+// share are printed once, unless the secretary reworded a task. The Generated
+// field of each passage always names both.
 func (w *writer) setPrintedTextOfActionList(list []*Entry) {
 	actions := make([]*meeting.Directive, len(list))
 	for i, e := range list {
@@ -115,16 +115,16 @@ func (w *writer) setPrintedTextOfActionList(list []*Entry) {
 	}
 }
 
-// needsHeading reports whether s prints any entry that needs the section's
-// heading above it.
+// needsHeading reports whether the section s of the minutes has printed content
+// that needs the section's heading above it.
 func (s Section) needsHeading() bool {
 	return slices.ContainsFunc(s.entriesAfterHeading(), func(e Entry) bool {
 		return e.isPrinted() && e.placement != placeAsPostscript && (e.placement != placeWithHeading || e.isReworded())
 	})
 }
 
-// hideEmptyHeadings hides the generated headings, other than those of agenda
-// items, that have nothing below them.
+// hideEmptyHeadings hides each generated heading of the minutes that has
+// nothing below it. The headings of agenda items stay.
 func (w *writer) hideEmptyHeadings(sections []Section) {
 	index := func(id meeting.SectionID) int {
 		return slices.IndexFunc(sections, func(s Section) bool { return s.ID == id })
@@ -161,7 +161,8 @@ func endsWithConcludingRemarks(sections []Section) bool {
 	return false
 }
 
-// printedBlocks returns the Printed blocks of all entries of sections.
+// printedBlocks returns everything that the given sections of the minutes
+// print, in order.
 func printedBlocks(sections ...Section) (blocks []Block) {
 	for _, s := range sections {
 		for _, e := range s.Entries {

@@ -37,7 +37,8 @@ const (
 	StyleChanged
 )
 
-// EntriesWithWarnings returns the entries of sections that have a warning, in order.
+// EntriesWithWarnings returns, in order, the passages of the minutes that have
+// a [Warning] that they may disagree with the meeting record.
 func EntriesWithWarnings(sections []Section) (warned []Entry) {
 	for _, s := range sections {
 		for _, e := range s.Entries {
@@ -68,9 +69,9 @@ func newWordingEdit(key meeting.EntryKey, wording meeting.EntryWording) meeting.
 	return meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: key, EntryWording: wording}}}
 }
 
-// linesBeforeRewording returns the text that the secretary's wording replaces: the
-// generated text of e, or the agenda item's note. It is stored in
-// EntryWording.Was.
+// linesBeforeRewording returns the text that the passage e would have without
+// the secretary's edits: its generated text, or the agenda item's note. The
+// caller stores it in EntryWording.Was.
 func (e *Entry) linesBeforeRewording() []string {
 	if e.Kind == TextEntry {
 		return e.note
@@ -78,10 +79,11 @@ func (e *Entry) linesBeforeRewording() []string {
 	return e.GeneratedLines
 }
 
-// findWarning returns the [Warning] that applies to the entry e, if any.
-// e.GeneratedLines must be set. details lists words with digits, such as the
-// meeting's date, that any entry may contain without a warning.
-func (e *Entry) findWarning(details []string) Warning {
+// findWarning checks whether the secretary's edits make the passage e disagree
+// with the meeting record, and returns NoWarning if they do not.
+// e.GeneratedLines must be set. allowedWords lists words with digits, such as the
+// meeting's date, that any passage may contain without a warning.
+func (e *Entry) findWarning(allowedWords []string) Warning {
 	was := e.wording.Was
 	switch {
 	case e.Omit && e.round != nil && !e.repeats:
@@ -97,7 +99,7 @@ func (e *Entry) findWarning(details []string) Warning {
 		return StyleChanged
 	case e.wordsWithoutMarkup(was) != e.wordsWithoutMarkup(e.GeneratedLines):
 		return RecordChanged
-	case !e.wording.Confirmed && e.hasNumberNotInRecord(details):
+	case !e.wording.Confirmed && e.hasNumberNotInRecord(allowedWords):
 		return FiguresDiffer
 	}
 	return NoWarning
@@ -119,35 +121,40 @@ var figurePattern = lazy.Regexp(`\d+(?:[.,]\d+)*`)
 
 var separatorRemover = strings.NewReplacer(".", "", ",", "")
 
-// digitsOf returns a written number without its separators and leading zeros.
-func digitsOf(figure string) string { return strings.TrimLeft(separatorRemover.Replace(figure), "0") }
+// withoutSeparatorsOrLeadingZeros returns a written number without its separators and leading zeros.
+func withoutSeparatorsOrLeadingZeros(figure string) string {
+	return strings.TrimLeft(separatorRemover.Replace(figure), "0")
+}
 
 // hasNumberNotInRecord reports whether the secretary's wording of the entry e
 // contains a number that the meeting record does not have for it. The numbers
-// of her list items are ignored, and so are the words in details.
-func (e *Entry) hasNumberNotInRecord(details []string) bool {
+// of her list items are ignored, and so are the words in allowedWords.
+func (e *Entry) hasNumberNotInRecord(allowedWords []string) bool {
 	known := map[string]bool{}
 	record := strings.Join(slices.Concat(e.GeneratedLines, voteCountsAsText(e.round)), " ")
 	for _, figure := range figurePattern().FindAllString(record, -1) {
-		known[digitsOf(figure)] = true
+		known[withoutSeparatorsOrLeadingZeros(figure)] = true
 		for part := range strings.FieldsFuncSeq(figure, func(r rune) bool { return r == '.' || r == ',' }) {
-			known[digitsOf(part)] = true // the secretary may write 7.30 as 7:30
+			known[withoutSeparatorsOrLeadingZeros(part)] = true // the secretary may write 7.30 as 7:30
 		}
 	}
-	for _, figure := range timesIn24Hours(record) {
-		known[digitsOf(figure)] = true
+	for _, figure := range afternoonTimesIn24HourForm(record) {
+		known[withoutSeparatorsOrLeadingZeros(figure)] = true
 	}
 	words := slices.DeleteFunc(lowerCaseWords(markup.PlainLines(e.Lines)...), func(word string) bool {
-		return slices.Contains(details, word)
+		return slices.Contains(allowedWords, word)
 	})
 	hers := figurePattern().FindAllString(strings.Join(words, " "), -1)
-	return slices.ContainsFunc(hers, func(figure string) bool { return !known[digitsOf(figure)] })
+	return slices.ContainsFunc(hers, func(figure string) bool {
+		return !known[withoutSeparatorsOrLeadingZeros(figure)]
+	})
 }
 
-// wordsWithDigitsInMeetingDetails returns the words with digits in a meeting's details: its
-// date, and names such as "6h". The secretary may use them in any entry without
-// a warning about unknown numbers. The result has no plain numbers, because
-// those could hide a wrong count.
+// wordsWithDigitsInMeetingDetails returns the meeting's date in several
+// formats, and any words such as "6h" in its title, venue and organisations'
+// names. The secretary may type these anywhere in the minutes without a warning
+// about an unknown number. Plain numbers are left out, because they could hide
+// a wrong count.
 func wordsWithDigitsInMeetingDetails(info meeting.Info) []string {
 	words := lowerCaseWords(info.Title, info.Cluster, info.Place, info.Agency, info.Superior)
 	words = slices.DeleteFunc(words, func(word string) bool {
@@ -174,10 +181,10 @@ func lowerCaseWords(texts ...string) []string {
 // afternoonPattern matches the hour and minutes of "7.12 pm" or "7:12 p.m.".
 var afternoonPattern = lazy.Regexp(`\b(\d\d?)[.:](\d\d) (?:pm\b|p\.m\.)`)
 
-// timesIn24Hours converts the afternoon times in a text to the 24-hour forms
+// afternoonTimesIn24HourForm converts the afternoon times in a text to the 24-hour forms
 // that the secretary might write instead. For "7.12 pm", it returns "19" and
 // "19.12".
-func timesIn24Hours(text string) (figures []string) {
+func afternoonTimesIn24HourForm(text string) (figures []string) {
 	for _, match := range afternoonPattern().FindAllStringSubmatch(text, -1) {
 		hour, _ := strconv.Atoi(match[1]) // the pattern matches only digits
 		hours := strconv.Itoa(hour%12 + 12)

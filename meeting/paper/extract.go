@@ -52,9 +52,9 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) Document {
 		d.setTitleFromBlocks(blocksWithFirstLineAsHeading(title, 1))
 	}
 	d.Draft = m.Signing.IsZero() // only signed minutes can be certified
-	d.Signatures = w.signatures("extract", w.secretarySignature())
+	d.Signatures = w.signatureBlocksForDocument("extract", w.secretarySignature())
 	if w.isVietnamese() {
-		d.Signatures = w.signatures("extract", w.headSignature())
+		d.Signatures = w.signatureBlocksForDocument("extract", w.headSignature())
 	}
 	return d
 }

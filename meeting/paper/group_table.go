@@ -11,7 +11,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// A GroupLabel identifies the group of one name on a graded ballot.
+// A GroupLabel holds the heading, such as "II" and "Managers", under which a
+// candidate is listed on a ballot paper that groups its candidates.
 type GroupLabel struct {
 	Numeral string // the group's position, such as "II"
 	Name    string
@@ -34,9 +35,10 @@ func GroupLabels(l lang.Speaker, groups []meeting.NomineeGroup) (labels []GroupL
 	return labels
 }
 
-// withGroupHeadings returns t with a heading row before each group. t must have a
-// number and a name in its first two columns, and one row for each element of
-// groups. It is returned unchanged if there are no groups.
+// withGroupHeadings returns the table of candidates t with a heading row before
+// each group of candidates. groups holds the group of each row; if it is empty,
+// t is returned unchanged. The first two columns of t must be the number and
+// the name.
 //
 // The rows keep their numbers, by which the tellers read out a ballot paper.
 func (s style) withGroupHeadings(t Table, groups []meeting.NomineeGroup) Table {
@@ -74,9 +76,9 @@ func (s ballotPaper) candidateGroups() []meeting.NomineeGroup {
 	return s.title.GroupsOf(s.names)
 }
 
-// candidateJobTitles returns the job title of each candidate in a vote under the rule r, with
-// "" for a candidate who has none. It returns nil unless the vote grades its
-// candidates and at least one has a job title.
+// candidateJobTitles returns the job title of each candidate, with "" for one
+// who has none. It returns nil unless the voting rule r grades every candidate,
+// the members are people, and at least one candidate has a job title.
 func candidateJobTitles(m *meeting.Meeting, r tally.Rule, candidates []meeting.Candidate) []string {
 	if !ballot.RatesEveryLine(r) || !m.Info.Form.Persons {
 		return nil

@@ -8,10 +8,12 @@ import (
 	"thuky/meeting/lang"
 )
 
-// This file words the votes by post or proxy. See meeting.Holding.
+// This file has the sentences about votes by post or proxy. See
+// meeting.Holding.
 
-// proxiesInForceOrCounted returns the proxies that are in force, or that counted at the roll
-// call or in a vote.
+// proxiesInForceOrCounted returns the proxies (authorisations to vote for a
+// member) that the minutes report. These are still valid, or were counted at
+// the roll call or in a vote.
 func (w *writer) proxiesInForceOrCounted() (proxies []*meeting.TimedHolding) {
 	if len(w.m.Holdings) == 0 {
 		return nil
@@ -110,8 +112,8 @@ func (w *writer) proxyGiversArrivedLateSentence() string {
 	}, w.formatCount(len(arrived)))
 }
 
-// describeProxy says which person votes on behalf of which member under the proxy
-// h. It returns "" if h names neither.
+// describeProxy says who votes for whom under the proxy h, as in "Ann for Ben".
+// It returns "" if h names neither person.
 func (w *writer) describeProxy(h meeting.Holding) string {
 	principal, holder := w.m.PartyName(h.Principal), w.m.PartyName(h.Holder)
 	switch {
@@ -137,8 +139,8 @@ func (w *writer) inPersonPostalAndProxyCountsSentence(r *meeting.Round) string {
 	if !r.Unknown.Present {
 		add(r.Present, lang.Text{"%s trực tiếp", "%s in person"})
 	}
-	add(r.Written, w.formatStringForVotingRoute(meeting.ByPost))
-	add(r.Proxies, w.formatStringForVotingRoute(meeting.ByProxy))
+	add(r.Written, w.byPostOrProxyFormat(meeting.ByPost))
+	add(r.Proxies, w.byPostOrProxyFormat(meeting.ByProxy))
 	format := lang.Text{" Tham gia biểu quyết: %s.", " Taking part: %s."}
 	if r.Unknown.Present {
 		format = lang.Text{" Ngoài số có mặt, tham gia biểu quyết: %s.", " Taking part besides those present: %s."}
@@ -146,9 +148,10 @@ func (w *writer) inPersonPostalAndProxyCountsSentence(r *meeting.Round) string {
 	return w.localise(format, strings.Join(ways, ", "))
 }
 
-// formatStringForVotingRoute returns the format string that says that some members, or a named
-// one, voted by the given route, such as by post or by proxy.
-func (w *writer) formatStringForVotingRoute(route meeting.Route) lang.Text {
+// byPostOrProxyFormat returns a format such as "%s by proxy" or "%s by
+// post" for an absent member's way of voting. The argument is a number of
+// members or a name.
+func (w *writer) byPostOrProxyFormat(route meeting.Route) lang.Text {
 	switch {
 	case route == meeting.ByProxy:
 		return lang.Text{"%s qua ủy quyền", "%s by proxy"}
@@ -158,21 +161,21 @@ func (w *writer) formatStringForVotingRoute(route meeting.Route) lang.Text {
 	return lang.Text{"%s gửi văn bản", "%s by post"}
 }
 
-// nameInRollCall returns the name of a member in the roll call r. It adds the route if
-// the member voted by post or proxy.
+// nameInRollCall returns a member's name for the list of answers in the vote r.
+// It adds "(by post)" or "(by proxy)" if they voted in that way.
 func (w *writer) nameInRollCall(r *meeting.Round, member meeting.ID) string {
 	route := r.AbsentVotingRouteOf(member)
 	if route == "" {
 		return w.memberNameByID(member)
 	}
-	return w.memberNameByID(member) + " (" + strings.TrimSpace(w.localise(w.formatStringForVotingRoute(route), "")) +
+	return w.memberNameByID(member) + " (" + strings.TrimSpace(w.localise(w.byPostOrProxyFormat(route), "")) +
 		")"
 }
 
-// votesCastAgainstQuorumSentence returns a sentence such as " Votes cast: 40;
+// votesCastAndQuorumNeededSentence returns a sentence such as " Votes cast: 40;
 // needed for a quorum: 30." for the vote r, with a leading space. It returns ""
 // unless the quorum is measured by the votes cast.
-func (w *writer) votesCastAgainstQuorumSentence(r *meeting.Round) string {
+func (w *writer) votesCastAndQuorumNeededSentence(r *meeting.Round) string {
 	q, ok := w.m.QuorumOfVotesCast(r, r.Verdict)
 	if !ok {
 		return ""
@@ -192,9 +195,9 @@ func (w *writer) votesCastAgainstQuorumSentence(r *meeting.Round) string {
 // starts with a space.
 func (w *writer) proxyTurnoutAndQuorumSentences(r *meeting.Round) string {
 	if r.Proxies > 0 || (r.Written > 0 && r.Unknown.Any()) {
-		return w.inPersonPostalAndProxyCountsSentence(r) + w.votesCastAgainstQuorumSentence(r)
+		return w.inPersonPostalAndProxyCountsSentence(r) + w.votesCastAndQuorumNeededSentence(r)
 	}
-	return w.votesCastAgainstQuorumSentence(r)
+	return w.votesCastAndQuorumNeededSentence(r)
 }
 
 // absenteesCountedInQuorumSentence says how many absent members count towards the quorum q,

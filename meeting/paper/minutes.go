@@ -31,7 +31,7 @@ func (w *writer) buildMinutes() Document {
 	d.Draft = m.Phase() != meeting.Ended
 	d.Letterhead.Number = w.referenceLine(m.Info.Number, m.Info.Symbol)
 	d.Letterhead.PlaceDate = w.minutesPlaceDateLine()
-	d.Signatures = w.signatures("minutes", w.minutesSignatures()...)
+	d.Signatures = w.signatureBlocksForDocument("minutes", w.minutesSignatures()...)
 	// Minutes need not be sent to anybody. Before the meeting, they are a form with blanks.
 	if len(m.Info.Receiver) > 0 || m.Phase() == meeting.Planned {
 		d.Receivers = w.recipientLines()
@@ -280,7 +280,7 @@ func (w *writer) writeClosingTime() {
 	ended := w.chooseByLanguage(w.blankDateTime(), w.blankTime())
 	if t := w.m.Adjourned; !t.IsZero() {
 		ended = w.chooseByLanguage(w.formatDateTime(t), w.formatTime(t))
-		if w.concise && w.isVietnamese() && w.knowsTime(t) && w.formatTime(t) == w.formatClock(t) {
+		if w.concise && w.isVietnamese() && w.isTimeOfDayKnown(t) && w.formatTime(t) == w.formatClock(t) {
 			ended = w.formatClock(t) + " cùng ngày"
 		}
 	}
@@ -431,7 +431,7 @@ func (w *writer) writeAttachments() {
 				w.localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}, w.purposeOfVotes(titles)))
 		}
 	}
-	for _, r := range motionsCountedInSecret(w.m) {
+	for _, r := range motionsDecidedBySecretBallot(w.m) {
 		reports = append(reports,
 			w.localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}, w.motionLabelForSecretBallot(r)))
 	}

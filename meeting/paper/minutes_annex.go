@@ -28,8 +28,9 @@ func (w *writer) addAnnex(parent meeting.EntryKey, part, title string, write fun
 }
 
 // writeListOrAnnex writes lines as a list. If there are too many, it puts them
-// in an annex and writes a reference to it instead. See addAnnex for the
-// parameters parent, part and title.
+// in an annex with the given title, and writes a reference to it instead.
+// parent is the key of the passage being written, and part distinguishes that
+// passage's annexes.
 func (w *writer) writeListOrAnnex(parent meeting.EntryKey, part, title string, lines []string) {
 	if !w.listNeedsAnnex(len(lines)) {
 		w.writeList(lines)

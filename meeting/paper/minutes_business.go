@@ -21,14 +21,15 @@ func (w *writer) minutesEntriesForItem(it *meeting.Item) []Entry {
 	return append(w.minutesEntriesForNote(it, nil), w.minutesEntriesForSpeeches(it.ID)...)
 }
 
-// minutesEntriesInTimeOrder returns the entries for everything that happened
-// during an agenda item, in time order, followed by the signing of the pledge.
-// An empty item selects what happened outside any item.
+// minutesEntriesInTimeOrder returns the passages of the minutes for everything
+// that happened during an agenda item, in time order. Any signing of the
+// members' pledge comes last. If item is "", it returns what happened outside
+// all agenda items.
 func (w *writer) minutesEntriesInTimeOrder(item meeting.ID) []Entry {
 	it, outcomes := w.m.Item(item), w.minutesEntriesForOutcomes(item)
 	entries := slices.Concat(w.minutesEntriesForNote(it, outcomes), w.minutesEntriesForSpeeches(item), outcomes)
 	slices.SortStableFunc(entries, func(a, b Entry) int { return a.at.Compare(b.at) })
-	entries = w.withTellersBeforeFirstElection(item, entries)
+	entries = w.withTellerNamesBeforeFirstElection(item, entries)
 	if it != nil {
 		entries = slices.Concat(entries, w.minutesEntriesForUnfilledOffices(item, placeAtEnd),
 			w.minutesEntriesForUnvotedMotions(it, placeAtEnd))
@@ -47,9 +48,10 @@ func withoutEmptyEntries(entries []Entry) []Entry {
 	return slices.DeleteFunc(entries, func(e Entry) bool { return e.Generated == nil })
 }
 
-// minutesEntriesForNote returns a slice with the entry for an agenda item's
-// note, if it has one. outcomes holds the entries for the item's votes and
-// decisions. The note is sorted before them, although it is often typed later.
+// minutesEntriesForNote returns the passage of the minutes that holds an agenda
+// item's note, or nil if there is no note. outcomes holds the passages for the
+// item's votes and decisions. The note is given a time that sorts it before
+// them, although it is often typed later.
 func (w *writer) minutesEntriesForNote(it *meeting.Item, outcomes []Entry) []Entry {
 	if it == nil || asClause(it.Note) == "" {
 		return nil
@@ -63,23 +65,23 @@ func (w *writer) minutesEntriesForNote(it *meeting.Item, outcomes []Entry) []Ent
 	return []Entry{w.newEntry(meeting.NoteKey(it.ID), entrySource{at: at}, func() { w.writeNote(it.Note) })}
 }
 
-// minutesEntriesForUnfilledOffices returns a slice with the entry that lists
-// the offices on which no vote was held, if that list belongs under the given
-// agenda item.
+// minutesEntriesForUnfilledOffices returns the passage of the minutes that
+// lists the offices for which no election was held. The result is empty unless
+// that list belongs under the given agenda item.
 func (w *writer) minutesEntriesForUnfilledOffices(item meeting.ID, place placement) []Entry {
 	return withoutEmptyEntries([]Entry{
 		w.newEntry("offices/unfilled", entrySource{placement: place}, func() { w.writeUnfilledOffices(item) }),
 	})
 }
 
-// sentenceEntry returns an entry of one paragraph, for something that happened at
-// the given time.
-func (w *writer) sentenceEntry(key meeting.EntryKey, at time.Time, text string) Entry {
+// newParagraphEntry returns a passage of the minutes that has text as its only
+// paragraph. The passage is sorted by the time at.
+func (w *writer) newParagraphEntry(key meeting.EntryKey, at time.Time, text string) Entry {
 	return w.newEntry(key, entrySource{at: at}, func() { w.writeParagraph(text) })
 }
 
-// entryKeyWithIndex returns the entry key "list/index". It identifies a fact
-// without an ID, such as the second change of chair.
+// entryKeyWithIndex returns "list/index" as the key of a passage of the
+// minutes. It is for a fact that has no ID, such as the second change of chair.
 func entryKeyWithIndex(list meeting.EntryKey, index int) meeting.EntryKey {
 	return list + meeting.EntryKey("/"+strconv.Itoa(index))
 }
@@ -121,8 +123,9 @@ func (w *writer) minutesEntriesBeforeVotes(item meeting.ID) []Entry {
 	return withoutEmptyEntries(entries)
 }
 
-// minutesEntriesForVotes returns an entry for each vote under an agenda item.
-// An amendment is part of the entry of its motion.
+// minutesEntriesForVotes returns the passages of the minutes that report the
+// votes under an agenda item. An amendment is reported in the passage of its
+// motion.
 func (w *writer) minutesEntriesForVotes(item meeting.ID) (entries []Entry) {
 	for _, r := range w.m.Rounds {
 		isElsewhere := w.isListedInConclusions(r) || w.isPrintedBeforeFirstAgendaItem(r) || w.isPrintedAtEndOfMinutes(r)
@@ -163,9 +166,9 @@ func (w *writer) minutesEntriesForActions(item meeting.ID) (entries []Entry) {
 
 // ToldUnder returns the ID of the agenda item under which the minutes print the
 // decision d. A decision that the secretary typed stays under the item during
-// which she typed it. One that results from a vote or from choosing leaders may
-// move to an item that is meant for such business.
-func ToldUnder(m *meeting.Meeting, d *meeting.Decision) meeting.ID {
+// which she typed it. The result of a vote or of a choice of leaders may move
+// to the item meant for it, such as "Elections".
+func ToldUnder(m *meeting.Meeting, d *meeting.Decision) (agendaItem meeting.ID) {
 	if d.Round == "" && !d.Heads {
 		return d.Item
 	}

@@ -32,9 +32,9 @@ var partNumbers = map[string]string{
 	"minutes.secretaries": "5. ",
 }
 
-// headingWithPartNumber returns the heading phrase with the given key. It prefixes the
-// phrase's number from partNumbers, if any, when the minutes are divided into
-// numbered parts.
+// headingWithPartNumber returns the customisable heading with the given key. If
+// the minutes are divided into numbered parts, it starts with its number, such
+// as "II. ".
 func (w *writer) headingWithPartNumber(key string) string {
 	if w.dividesMinutesIntoNumberedParts() {
 		return partNumbers[key] + w.phrase(key)
@@ -84,9 +84,10 @@ func (w *writer) writeMembersPresent(names []string) {
 	}
 }
 
-// writeConciseQuorum writes whether a Vietnamese meeting had a quorum, unless a
-// roll-call item says so. A later loss or gain of the quorum is always
-// reported.
+// writeConciseQuorum writes, for concise Vietnamese minutes, whether enough
+// members attended for a quorum. It leaves that to the agenda item for the roll
+// call if there is one, but still reports any later loss or gain of the quorum.
+// It writes nothing in short minutes, or before the meeting begins.
 func (w *writer) writeConciseQuorum() {
 	if w.m.Phase() == meeting.Planned || w.usesShortMinutes() {
 		return
@@ -98,9 +99,9 @@ func (w *writer) writeConciseQuorum() {
 	w.writeParagraph(text + w.quorumChangeSentences(false))
 }
 
-// firstElection returns the first vote on candidates that was counted, or nil if
-// there is none.
-func (w *writer) firstElection() *meeting.Round {
+// firstCountedVoteOnCandidates returns the meeting's first counted vote on an election or
+// award, or nil if there is none.
+func (w *writer) firstCountedVoteOnCandidates() *meeting.Round {
 	for _, r := range w.m.Rounds {
 		if isCountedVoteOnCandidates(r) {
 			return r
@@ -113,18 +114,18 @@ func (w *writer) firstElection() *meeting.Round {
 // (vote counters) under the agenda item in which they began their work, instead
 // of at the top.
 func (w *writer) namesTellersUnderAgendaItem() bool {
-	hasPlace := w.m.ItemAbout(meeting.Tellers) != "" || w.firstElection() != nil
+	hasPlace := w.m.ItemAbout(meeting.Tellers) != "" || w.firstCountedVoteOnCandidates() != nil
 	return w.concise && w.isVietnamese() && !w.forReading && hasPlace
 }
 
-// withTellersBeforeFirstElection adds an entry that names the tellers (vote
+// withTellerNamesBeforeFirstElection adds an entry that names the tellers (vote
 // counters) to the entries of an agenda item. It does so only if this item has
 // the meeting's first election, and no other item appoints the tellers.
-func (w *writer) withTellersBeforeFirstElection(item meeting.ID, entries []Entry) []Entry {
+func (w *writer) withTellerNamesBeforeFirstElection(item meeting.ID, entries []Entry) []Entry {
 	if !w.namesTellersUnderAgendaItem() || w.m.ItemAbout(meeting.Tellers) != "" {
 		return entries
 	}
-	first := w.firstElection()
+	first := w.firstCountedVoteOnCandidates()
 	at := slices.IndexFunc(entries, func(e Entry) bool {
 		return e.Key == votingRuleEntryKey(first) || e.Key == meeting.VoteKey(first.ID)
 	})
@@ -135,9 +136,10 @@ func (w *writer) withTellersBeforeFirstElection(item meeting.ID, entries []Entry
 	return slices.Insert(entries, at, withoutEmptyEntries([]Entry{tellers})...)
 }
 
-// withDefaultTextForEmptyOpeningItem returns the entries of an agenda item. If the item is the
-// customary opening of a Vietnamese conference and ended with nothing recorded,
-// it returns a sentence that says so, to avoid an empty heading.
+// withDefaultTextForEmptyOpeningItem avoids an empty heading for the customary
+// opening of a Vietnamese conference. If the agenda item is that opening and
+// ended with nothing recorded, it returns one passage: "The meeting was opened
+// and the guests introduced." Otherwise it returns entries unchanged.
 func (w *writer) withDefaultTextForEmptyOpeningItem(it *meeting.Item, entries []Entry) []Entry {
 	isOpening := it.State() == meeting.ItemDone && name.Equal(it.Name, "Tuyên bố lý do, giới thiệu đại biểu")
 	if !isOpening || !w.concise || !w.isVietnamese() || w.forReading {
@@ -178,9 +180,9 @@ func (w *writer) isListedAsGuestGivingDirections(g meeting.Guest) bool {
 	return slices.ContainsFunc(w.m.Directives, assigned) || slices.ContainsFunc(w.m.Speeches, spoke)
 }
 
-// writeFinalNominees writes the candidates for the election or award t in one
+// writeRemainingCandidates writes the candidates for the election or award t in one
 // sentence, without those who withdrew or were ruled out.
-func (w *writer) writeFinalNominees(t *meeting.Title, subject string) {
+func (w *writer) writeRemainingCandidates(t *meeting.Title, subject string) {
 	var names []string
 	for _, n := range t.Nominees {
 		if n.Standing == meeting.Eligible || n.TookOtherPost {
@@ -244,10 +246,10 @@ func (w *writer) decisionNumberInMinutes(d *meeting.Decision) int {
 	return w.decisionNumbers[d.ID]
 }
 
-// isPrintedOnlyInConclusions reports whether concise minutes print the decision d
-// only in their closing list of conclusions, and under no agenda item. That
-// applies to a decision that the secretary typed between two agenda items, unless
-// she has reworded its passage under the earlier item.
+// isPrintedOnlyInConclusions reports whether concise Vietnamese minutes print
+// the decision d only in their closing list of conclusions. They do if the
+// secretary typed d between two agenda items. If she has already reworded d
+// under the earlier item, it stays there too.
 func (w *writer) isPrintedOnlyInConclusions(d *meeting.Decision) bool {
 	isListed := w.listsOnlyMajorDecisions() && w.isVietnamese() && !w.forReading && w.isMajorDecision(d)
 	duringMeeting := d.At.After(w.m.Began()) && (w.m.Adjourned.IsZero() || !d.At.After(w.m.Adjourned))
@@ -258,10 +260,10 @@ func (w *writer) isPrintedOnlyInConclusions(d *meeting.Decision) bool {
 	return isListed && duringMeeting && !duringItem && len(w.m.Wording(meeting.DecisionKey(d.ID)).Lines) == 0
 }
 
-// isPrintedBeforeFirstAgendaItem reports whether the vote r is printed above the first agenda
-// item. That applies to the adoption of the agenda (chương trình) if the meeting
-// opens with a report or a discussion: the record has no earlier item to hold
-// the vote.
+// isPrintedBeforeFirstAgendaItem reports whether concise Vietnamese minutes
+// print the vote r above the first agenda item. They do if r adopts the agenda
+// (chương trình) and the first item is a report or a discussion. The vote was
+// recorded under that item only because there was no earlier one.
 func (w *writer) isPrintedBeforeFirstAgendaItem(r *meeting.Round) bool {
 	it := w.m.Item(r.Item)
 	adoptsAgenda := r.About == meeting.OwnAgenda && r.Amends == ""

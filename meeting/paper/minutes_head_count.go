@@ -25,15 +25,17 @@ func (w *writer) statesAttendanceAsNumbers() bool {
 	return counted || unstated || w.m.QuorumBasis != meeting.InPerson || w.m.IsWeighted()
 }
 
-// isMembershipSizeUnknown reports whether nobody gave the size of the membership, either by
-// a full list or by a head count.
+// isMembershipSizeUnknown reports whether the total number of members is
+// unknown, because the secretary gave neither that number nor a full member
+// list.
 func (w *writer) isMembershipSizeUnknown() bool {
 	noList := len(w.m.Units) == 0 && !w.hasUnlistedMembers()
 	return noList || w.m.MayListOnlyAttendees()
 }
 
-// hasUnlistedMembers reports whether the secretary's count of the members
-// includes people who are not on the member list.
+// hasUnlistedMembers reports whether there may be members who are not on the
+// member list. That is so if the secretary typed the total number of members,
+// or typed the attendance instead of marking each name.
 func (w *writer) hasUnlistedMembers() bool {
 	return w.m.HeadCount().ReplacesRollCall() || w.m.HeadCount().Members > 0
 }
@@ -55,8 +57,9 @@ func (w *writer) overallTurnout() meeting.Turnout {
 	return t
 }
 
-// describeTurnout returns a phrase such as "35 of 48 members". It leaves out
-// either number if it is unknown.
+// describeTurnout returns a phrase such as "35 of 48 members", or "35 members"
+// if the total is unknown. If the number present is unknown, it refers to the
+// sign-in sheet instead.
 func (w *writer) describeTurnout(t meeting.Turnout) string {
 	switch {
 	case t.Unknown.Present:
@@ -68,8 +71,9 @@ func (w *writer) describeTurnout(t meeting.Turnout) string {
 		w.formatCount(t.Present), w.formatCount(t.Members))
 }
 
-// turnoutSentence returns a sentence that says how many members attended, and out
-// of how many. It leaves out either number if it is unknown.
+// turnoutSentence returns a sentence such as "35 of 48 members attended." It
+// leaves out the total if that is unknown. If the number present is unknown, it
+// refers to the sign-in sheet instead.
 func (w *writer) turnoutSentence(t meeting.Turnout) string {
 	if t.Unknown.Present {
 		return w.localise(lang.Text{"Số có mặt theo danh sách ký tên.", "Attendance was as on the sign-in sheet."})
@@ -114,9 +118,9 @@ var (
 	}
 )
 
-// headCountQuorumSentences says whether there was a quorum at the first head
-// count, and reports each later count that differs. It says nothing of a quorum
-// that nobody counted or stated.
+// headCountQuorumSentences says whether there was a quorum when those present
+// were first counted. It then reports each later count that differs. It does
+// not mention a quorum that nobody counted or stated.
 func (w *writer) headCountQuorumSentences() string {
 	if w.m.Phase() == meeting.Planned {
 		return ""
@@ -154,8 +158,8 @@ func (w *writer) headCountQuorumSentences() string {
 	return strings.TrimSpace(strings.Join(sentences, " "))
 }
 
-// statesAttendanceOrQuorum reports whether c says how many were present, or whether they
-// were enough.
+// statesAttendanceOrQuorum reports whether the secretary's count c says how
+// many members were present, or whether they made a quorum.
 func statesAttendanceOrQuorum(c meeting.TimedHeadCount) bool {
 	return c.ReplacesRollCall() || c.GroupPresent > 0 || c.Finding != meeting.NoFinding
 }
@@ -207,7 +211,9 @@ func (w *writer) numberPresentAtVoteSentence(r *meeting.Round) string {
 		w.formatCount(r.Present))
 }
 
-// lackedQuorumAt reports whether there was no quorum when the vote r was taken.
+// lackedQuorumAt reports whether too few members were present at the vote r for
+// a quorum. It returns false if the attendance is not fully known, or if the
+// quorum is not a simple count of members.
 func (w *writer) lackedQuorumAt(r *meeting.Round) bool {
 	q := w.m.QuorumAt(voteTime(r), r.Item)
 	return q.IsSimpleCountOfMembers() && !r.Unknown.Any() && !q.MetBy(r.Present) && !w.m.IsWrittenUpWithoutAttendance()

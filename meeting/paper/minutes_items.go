@@ -272,10 +272,10 @@ func (w *writer) itemTimesSentence(it *meeting.Item) string {
 // "" if neither is.
 func (w *writer) formatTimeSpan(s meeting.Span) string {
 	from, to := w.formatTime(s.From), w.formatTime(s.To)
-	switch knowsEnd := !s.To.IsZero() && w.knowsTime(s.To); {
-	case !w.knowsTime(s.From) && !knowsEnd:
+	switch knowsEnd := !s.To.IsZero() && w.isTimeOfDayKnown(s.To); {
+	case !w.isTimeOfDayKnown(s.From) && !knowsEnd:
 		return ""
-	case !w.knowsTime(s.From):
+	case !w.isTimeOfDayKnown(s.From):
 		return w.localise(lang.Same("kết thúc lúc %s"), to)
 	case !knowsEnd:
 		return w.localise(lang.Same("từ %s"), from)

@@ -159,7 +159,7 @@ func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []
 			}
 			text += w.localise(format, w.formatCount(q.Members), w.formatCount(q.Needed))
 		}
-		entries = append(entries, w.sentenceEntry(key, c.At, text))
+		entries = append(entries, w.newParagraphEntry(key, c.At, text))
 	}
 	for _, u := range w.m.Units {
 		for _, c := range []*meeting.Membership{u.Joined, u.Resigned} {
@@ -212,13 +212,13 @@ func (w *writer) minutesEntriesForDeclaredInterests(item meeting.ID) (entries []
 			text += " " + w.remainingQuorumSentence(w.m.QuorumAt(quorumTime, item))
 		}
 		key := entryKeyWithIndex("interest", slices.Index(w.m.Interests, i))
-		entries = append(entries, w.sentenceEntry(key, entryTime, text))
+		entries = append(entries, w.newParagraphEntry(key, entryTime, text))
 		if !i.Until.IsZero() {
 			again := w.formatTextWithTimeIfKnown(timedText{
 				lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
 				lang.Text{"%s tham gia biểu quyết trở lại.", "%s took part again."},
 			}, i.Until, w.memberName(w.m.Unit(i.Unit)))
-			entries = append(entries, w.sentenceEntry(key+"/end", i.Until, again))
+			entries = append(entries, w.newParagraphEntry(key+"/end", i.Until, again))
 		}
 	}
 	return entries

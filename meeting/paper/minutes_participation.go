@@ -54,9 +54,9 @@ func commonAttendanceChannel(m *meeting.Meeting) meeting.Channel {
 	return channels[0]
 }
 
-// remoteAttendanceRemark returns a one-element slice with the way in which the person with
-// the given ID attended, such as "by video". It returns nil if they were in the
-// room, or if everyone attended in the same way.
+// remoteAttendanceRemark returns a remark such as "by video" for the attendee
+// with the given ID, as a slice of one string. It returns nil if they were in
+// the room, or if everyone attended in the same way.
 func (w *writer) remoteAttendanceRemark(id meeting.ID) []string {
 	channel := w.m.Participation(id).Channel
 	remark, ok := channelRemarks[channel]
@@ -113,7 +113,9 @@ func (l *nameLists) add(label string, names ...string) {
 
 func (l *nameLists) namesWithLabel(label string) []string { return l.names[name.Recorded(label)] }
 
-// writeMembersWithoutVote lists the members who have no vote, by group.
+// writeMembersWithoutVote lists the members who have no vote, by group. If
+// everyone attended remotely in the same way, it then writes a sentence such as
+// "All took part by video."
 func (w *writer) writeMembersWithoutVote() {
 	var lists nameLists
 	for _, u := range w.m.Units {
@@ -181,8 +183,9 @@ func (w *writer) writeGuests() {
 	}
 }
 
-// writeOtherAttendeeGroups lists the other groups, such as the staff and the public, and then
-// the guests who sent apologies.
+// writeOtherAttendeeGroups lists the attendees who belong to a named group,
+// such as the staff or the public. It then lists the guests who sent apologies
+// for absence.
 func (w *writer) writeOtherAttendeeGroups() {
 	lists := w.guestLists()
 	for _, label := range lists.labels {

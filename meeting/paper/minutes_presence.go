@@ -70,7 +70,7 @@ func (w *writer) minutesEntriesForChairHandovers(item meeting.ID) (entries []Ent
 		if len(nominated) > 0 && !slices.ContainsFunc(nominated, h.At.After) {
 			at = time.Time{}
 		}
-		entries = append(entries, w.sentenceEntry(entryKeyWithIndex("chair", i), at, text))
+		entries = append(entries, w.newParagraphEntry(entryKeyWithIndex("chair", i), at, text))
 	}
 	return entries
 }
@@ -103,7 +103,7 @@ func (w *writer) presentAtVoteSentence(r *meeting.Round) string {
 	if w.forReading {
 		return ""
 	}
-	if w.concise || r.Stated != nil || !w.knowsTime(voteTime(r)) {
+	if w.concise || r.Stated != nil || !w.isTimeOfDayKnown(voteTime(r)) {
 		return w.attendanceAtVoteSentences(r)
 	}
 	at := w.formatTime(voteTime(r))

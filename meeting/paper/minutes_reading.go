@@ -48,7 +48,7 @@ func (w *writer) writeBriefResult(r *meeting.Round) {
 		w.writeParagraphf("%s%s%s", w.votePurposePrefix(r), w.winnersSentence(r, w.winnersWithVotes(r)),
 			w.unfilledSeatsSentence(r))
 	}
-	w.writeTieSettlement(r)
+	w.writeSettlementOfUnfilledSeats(r)
 	w.writeOverallResult(r)
 	if !w.isListedInConclusions(r) { // otherwise the conclusions list the actions
 		w.writeActionsAssignedByVote(r)
@@ -61,6 +61,6 @@ func (w *writer) speechCountEntry(speeches []*meeting.Speech) Entry {
 	text := w.localise(lang.Text{"Có %s ý kiến phát biểu.", "There were %s contributions."},
 		w.formatCount(len(speeches)))
 	first := speeches[0]
-	return w.newEntry(meeting.SpeechKey(first.ID), entrySource{placement: placeAsSummary, at: speechTime(first)},
+	return w.newEntry(meeting.SpeechKey(first.ID), entrySource{placement: placeAsSummary, at: speechStartTime(first)},
 		func() { w.writeParagraph(text) })
 }

@@ -10,9 +10,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// minutesEntriesForSpeeches returns an entry for each speech that was made
-// during an agenda item. Minutes for reading aloud keep a single speech, but
-// replace several with their number.
+// minutesEntriesForSpeeches returns a passage of the minutes for each speech
+// made during an agenda item. If the minutes are for reading aloud and there
+// were several speeches, one passage only says how many.
 func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
 	speeches := slices.DeleteFunc(w.speechesDuringItem(item), w.speechOnlyRepeatsAssignedTasks)
 	if w.forReading && len(speeches) > 1 {
@@ -20,17 +20,17 @@ func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
 	}
 	for _, s := range speeches {
 		entries = append(entries,
-			w.newEntry(meeting.SpeechKey(s.ID), entrySource{at: speechTime(s)}, func() {
+			w.newEntry(meeting.SpeechKey(s.ID), entrySource{at: speechStartTime(s)}, func() {
 				w.writeSpeech(s, len(speeches) > 1)
 			}))
 	}
 	return entries
 }
 
-// speechOnlyRepeatsAssignedTasks reports whether concise minutes omit the speech s as
-// redundant. They do if it has no note, no topic other than the giving of
-// directions, and its speaker is already named as having assigned a task under
-// the same agenda item.
+// speechOnlyRepeatsAssignedTasks reports whether concise minutes omit the
+// speech s because they already list the tasks that its speaker assigned under
+// the same agenda item. The speech must have no note. Its topic must be empty
+// or "Phát biểu chỉ đạo" (giving directions).
 func (w *writer) speechOnlyRepeatsAssignedTasks(s *meeting.Speech) bool {
 	topic := asClause(s.Topic)
 	addsNothing := asClause(s.Note) == "" && (topic == "" || name.Equal(topic, "Phát biểu chỉ đạo"))
@@ -40,16 +40,17 @@ func (w *writer) speechOnlyRepeatsAssignedTasks(s *meeting.Speech) bool {
 		})
 }
 
-// speechTime returns the time that decides the position of the speech s in the
-// minutes.
-func speechTime(s *meeting.Speech) time.Time {
+// speechStartTime returns when the speech s began, or when it was added if it was
+// never timed. The minutes sort speeches by this time.
+func speechStartTime(s *meeting.Speech) time.Time {
 	if len(s.Spans) == 0 {
 		return s.Added
 	}
 	return s.Spans[0].From
 }
 
-// speechesDuringItem returns the speeches that were made during an agenda item.
+// speechesDuringItem returns the speeches that were made during an agenda item,
+// except those started by a stray key press.
 func (w *writer) speechesDuringItem(item meeting.ID) []*meeting.Speech {
 	var out []*meeting.Speech
 	for _, s := range w.m.Speeches {
@@ -64,7 +65,8 @@ func (w *writer) speechesDuringItem(item meeting.ID) []*meeting.Speech {
 // one is the result of a stray key press.
 const minSpeechDuration = time.Second
 
-// isAccidentalSpeech reports whether s ended at once and has no note.
+// isAccidentalSpeech reports whether the speech s lasted under a second and has
+// no note, which suggests a stray key press.
 func isAccidentalSpeech(s *meeting.Speech) bool {
 	// Elapsed does not need the current time once the speech is over.
 	timed := s.State() == meeting.SpeechOver && len(s.Spans) > 0
@@ -101,9 +103,10 @@ func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 	}
 }
 
-// speechIntroduction returns the clause that says who spoke and on which topic.
-// The full record of a Vietnamese conference adds the duration, if that is
-// at least a minute; a timer that ran for seconds did not time the speech.
+// speechIntroduction returns a clause such as "Ann spoke on the budget". The
+// unabridged minutes of a Vietnamese conference add the duration if it is at
+// least a minute. A timer that ran for only seconds cannot have timed the whole
+// speech.
 func (w *writer) speechIntroduction(s *meeting.Speech) string {
 	lead := w.speakerName(s)
 	if strings.Contains(lead, ", ") && !strings.HasSuffix(lead, ")") { // the speaker's office needs a closing comma

@@ -47,10 +47,10 @@ func (w *writer) generatedAndRewordedBlocks(e *Entry) []Block {
 	return slices.Concat(e.Generated, label, blocksFromMarkup(e.Lines))
 }
 
-// UnusedPhrases returns the sorted keys of the organisation's custom phrases
-// that have no effect on the concise minutes of m, although [FullRecord] prints
-// them. It returns nil if m does not use concise minutes.
-func UnusedPhrases(m *meeting.Meeting) []string {
+// UnusedPhrases returns the sorted keys of the sentences that the organisation
+// has customised, but that appear only in the full minutes of m and not in the
+// concise ones. It returns nil if m does not use concise minutes.
+func UnusedPhrases(m *meeting.Meeting) (phraseKeys []string) {
 	if len(m.Phrases) == 0 || m.MinutesStyle() != meeting.ConciseMinutes {
 		return nil
 	}
@@ -97,14 +97,15 @@ func (w *writer) keepRewordingAcrossMinutesStyles(sections []Section) []Section 
 	return sections
 }
 
-// rememberTextFromOtherMinutesStyle saves in e the generated text of theirs. The
-// two are the same passage of the minutes, one from the concise version and one
-// from the full version. If e has no generated text of its own, it also adopts
-// the text of theirs.
-func (e *Entry) rememberTextFromOtherMinutesStyle(theirs Entry) {
-	e.linesInOtherStyle = theirs.generatedLines()
+// rememberTextFromOtherMinutesStyle lets the passage e survive a switch between
+// concise and full minutes. other is the same passage in the version that is
+// not being printed. Its generated text is saved in e.linesInOtherStyle, so
+// that the switch can be detected later. If only that version has the passage,
+// its text also becomes e.Generated.
+func (e *Entry) rememberTextFromOtherMinutesStyle(other Entry) {
+	e.linesInOtherStyle = other.generatedLines()
 	if e.Generated == nil {
-		e.Generated, e.entrySource, e.onlyInOtherStyle = theirs.Generated, theirs.entrySource, true
+		e.Generated, e.entrySource, e.onlyInOtherStyle = other.Generated, other.entrySource, true
 	}
 }
 

@@ -5,7 +5,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// This file words the attendance of a meeting with weighted votes.
+// This file has the sentences on attendance for a meeting whose members have
+// different numbers of votes.
 
 // formatVotes formats a number of votes for a meeting whose members have
 // different numbers of votes, such as one for each share.
@@ -60,8 +61,9 @@ func (w *writer) roundingOfSharesToVotesSentence() string {
 	return " " + w.localise(w.m.Weighting.RoundingSentence())
 }
 
-// weightedQuorumSentence says how many votes or members the quorum q needs. The
-// result ends with a space. It is empty in concise minutes, and if no rule decided.
+// weightedQuorumSentence returns a sentence such as "The quorum was 500
+// votes.", followed by a space. It returns "" in concise minutes, and if the
+// quorum q was not decided by a rule.
 func (w *writer) weightedQuorumSentence(q meeting.Quorum) string {
 	switch {
 	case w.concise || q.Stated || q.Undecided:
@@ -72,9 +74,8 @@ func (w *writer) weightedQuorumSentence(q meeting.Quorum) string {
 	return w.localise(lang.Text{"Túc số: %s đơn vị. ", "The quorum was %s member(s). "}, w.formatCount(q.Needed))
 }
 
-// votesGivenToProxyRemark returns how many of a member's votes the proxy h carries, in
-// brackets after a space. It returns "" if h carries all of that member's
-// votes.
+// votesGivenToProxyRemark returns a remark such as " (40 of 100 votes)" if a
+// member gave the proxy h only some of their votes. Otherwise it returns "".
 func (w *writer) votesGivenToProxyRemark(h meeting.Holding) string {
 	principal := w.m.Unit(h.Principal.Unit)
 	if h.Part == 0 || principal == nil {

@@ -34,8 +34,9 @@ func motionBallots(m *meeting.Meeting, used fileNamer) (out []Document) {
 	return append(out, ballotPapersForPendingMotions(m, used)...)
 }
 
-// ballotPapersForPendingMotions returns the ballot papers for the motions that await a secret
-// ballot. Those under a weighted rule share one paper, as they do at a company's meeting.
+// ballotPapersForPendingMotions returns the ballot papers for the motions that
+// await a secret ballot. Motions on which members have different numbers of
+// votes share one paper, as they do at a shareholders' meeting.
 func ballotPapersForPendingMotions(m *meeting.Meeting, used fileNamer) (out []Document) {
 	var weighted []string
 	for _, it := range m.Items {
@@ -55,8 +56,9 @@ func ballotPapersForPendingMotions(m *meeting.Meeting, used fileNamer) (out []Do
 	return append(out, newWriter(m).buildMultiMotionBallot(nil, tally.Rule{Weighted: true}, weighted, used))
 }
 
-// buildMotionBallot returns a ballot paper on a motion for every member, and one
-// spare page. A short motion has four to a page.
+// buildMotionBallot returns a document with a copy of the ballot paper on a
+// motion for every member, and one spare page. If the motion is short, four
+// copies share a page.
 func (w *writer) buildMotionBallot(motion string, used fileNamer) Document {
 	const maxShortMotion, boxLines = 300, 2
 	instructions := w.localise(lang.Text{"Đánh dấu X vào một trong hai ô.", "Put a cross in one of the two boxes."})
@@ -89,10 +91,10 @@ func (w *writer) buildMotionBallot(motion string, used fileNamer) Document {
 	return d
 }
 
-// motionsCountedInSecret returns the motions that have a result from a secret
-// ballot, even if it was declared void. It returns only the first of those that shared
-// a ballot paper.
-func motionsCountedInSecret(m *meeting.Meeting) []*meeting.Round {
+// motionsDecidedBySecretBallot returns the motions that have a result from a secret
+// ballot, even a void result. If several motions shared a ballot paper, only
+// the first is included.
+func motionsDecidedBySecretBallot(m *meeting.Meeting) []*meeting.Round {
 	return slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool {
 		return r.Title != "" || !r.Method.Secret() || len(r.Verdict.Names) == 0 ||
 			r != decidedMotionsOnSamePaper(m, r)[0]

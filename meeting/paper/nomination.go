@@ -77,7 +77,7 @@ func (w *writer) writeNominees(t *meeting.Title) {
 	subject := w.chooseByLanguage(t.OnPaper(), trimElectionVerb(t.Office != meeting.Award, t.OnPaper()))
 	subject = w.typedAwardNameForPhrase("minutes.nominated", subject)
 	if w.concise {
-		w.writeFinalNominees(t, subject)
+		w.writeRemainingCandidates(t, subject)
 		return
 	}
 	list, closed := replayNominations(t, t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)])

@@ -38,10 +38,11 @@ func (w *writer) personWithoutOrganisation(p meeting.Person) meeting.Person {
 	return w.m.PersonAsNamedInDocuments(meeting.Participant{Person: p})
 }
 
-// nameForSentence converts a name that the user typed to the form in which a sentence
-// refers to that person. Vietnamese uses the full form, and English the short
-// one. The name is returned unchanged unless it matches exactly one person
-// listed for the meeting.
+// nameForSentence expands a typed name to the form in which the minutes refer
+// to that person. Vietnamese uses the honorific, name and position. English
+// leaves out the position, unless the user typed one after a comma. The name is
+// returned unchanged unless it matches exactly one person listed for the
+// meeting.
 func (w *writer) nameForSentence(typed string) string {
 	p, ok := w.m.ParticipantCalled(typed)
 	if !ok {
@@ -54,9 +55,9 @@ func (w *writer) nameForSentence(typed string) string {
 	return person.Called()
 }
 
-// shortNameForSentence converts a name that the user typed to the short form in which a
-// sentence refers to that person, in any language. If the user also typed a
-// position, Vietnamese uses the full form instead.
+// shortNameForSentence expands a typed name to the person's honorific and name,
+// such as "Mrs Reed". If the user typed a position after a comma, the position
+// is included. A name that matches no listed person is returned unchanged.
 func (w *writer) shortNameForSentence(typed string) string {
 	if p, ok := w.m.ParticipantCalled(typed); ok && !strings.Contains(typed, ",") {
 		return lowerHonorific(w.m.PersonAsNamedInDocuments(p).Called())
@@ -64,8 +65,9 @@ func (w *writer) shortNameForSentence(typed string) string {
 	return w.nameForSentence(typed)
 }
 
-// namesForSentence converts each name that the user typed to the form in which a
-// sentence refers to that person: full in Vietnamese, and short in English.
+// namesForSentence expands each typed name to the form in which the minutes
+// refer to that person. Vietnamese adds their honorific and position, and
+// English normally only the honorific.
 func (w *writer) namesForSentence(names []string) []string {
 	out := make([]string, len(names))
 	for i, s := range names {
@@ -74,8 +76,9 @@ func (w *writer) namesForSentence(names []string) []string {
 	return out
 }
 
-// speakerName returns the speaker of s for the start of a sentence. A member
-// organisation is named through its attendee, if their name is known.
+// speakerName returns the name of whoever made the speech s, for the start of a
+// sentence. If the speaker is an organisation, it names the person who attends
+// for it, if known.
 func (w *writer) speakerName(s *meeting.Speech) string {
 	speaker, u := asClause(s.Speaker), w.m.Unit(s.Unit)
 	if u == nil {
@@ -97,9 +100,9 @@ func (w *writer) speakerName(s *meeting.Speech) string {
 	return upperFirst(speaker)
 }
 
-// joinPeople joins names with semicolons, and writes "đồng chí" (comrade) in
-// lower case after each. It leaves other honorifics alone, because they can also
-// start the name of a place, such as Bà Rịa.
+// joinPeople joins names with semicolons. The honorific "Đồng chí" (comrade)
+// loses its capital in all names but the first. Other honorifics keep theirs,
+// because they can also start the name of a place, such as Bà Rịa.
 func joinPeople(names []string) string {
 	names = slices.Clone(names)
 	for i := 1; i < len(names); i++ {
@@ -110,9 +113,10 @@ func joinPeople(names []string) string {
 	return joinSemicolons(names)
 }
 
-// actionWithHonorificsAddedToNames returns a copy of the action d in which a listed person who
-// owns it or assists has their honorific. It returns d itself in English, or if
-// the text of d already starts with its owner.
+// actionWithHonorificsAddedToNames returns a copy of the assigned task d with
+// honorifics before its owner and helper, such as "Bà Lan" for "Lan". Only
+// people listed for the meeting get one. It returns d itself in English, or if
+// d has no helper and its text already starts with its owner.
 func (w *writer) actionWithHonorificsAddedToNames(d *meeting.Directive) *meeting.Directive {
 	if !w.isVietnamese() || (d.With == "" && w.taskAlreadyNamesOwner(d.Text, d.Owner)) {
 		return d

@@ -21,7 +21,7 @@ func Pledge(m *meeting.Meeting) []Document {
 	d := w.newDocument(w.localise(lang.Text{"ban-giao-uoc-thi-dua", "pledge"}), w.phrase("names.pledge"))
 	d.Letterhead.PlaceDate = w.placeDateLine(w.formatDate(meetingDay(m)))
 	d.Subject = w.subjectLinesForYear(m.Info.Year + 1)
-	d.Signatures = w.signatures("pledge", append(w.witnessSignature(), w.chairSignatures()...)...)
+	d.Signatures = w.signatureBlocksForDocument("pledge", append(w.witnessSignature(), w.chairSignatures()...)...)
 	return []Document{d}
 }
 

@@ -110,11 +110,11 @@ func Invitation(m *meeting.Meeting) []Document {
 	if w.isVietnamese() {
 		d.Letterhead.Number = w.referenceLine("", referenceSuffix("GM", m.Info))
 		d.Letterhead.PlaceDate = w.placeDateLine(w.blankDate())
-		d.Signatures = w.signatures("invitation", w.headSignature())
+		d.Signatures = w.signatureBlocksForDocument("invitation", w.headSignature())
 		d.Receivers, d.Subject = w.recipientLines(), w.subjectLines()[:1] // the first line already names the host
 	} else {
 		d.Heading, d.Subject = w.englishNoticeHeading(d.Heading)
-		d.Signatures = w.signatures("invitation", w.secretarySignature())
+		d.Signatures = w.signatureBlocksForDocument("invitation", w.secretarySignature())
 	}
 	return []Document{d}
 }
@@ -237,7 +237,7 @@ func (w *writer) formatTimeSlot(s timeSlot) string {
 		return w.formatClock(t)
 	}
 	switch {
-	case s.from.IsZero() || !w.knowsTime(s.from):
+	case s.from.IsZero() || !w.isTimeOfDayKnown(s.from):
 		return ""
 	case s.from.Equal(s.to):
 		return clock(s.from)

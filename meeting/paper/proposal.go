@@ -11,13 +11,14 @@ import (
 	"thuky/meeting/name"
 )
 
-// writeProposalBody writes the text of the award proposal: its legal basis, the
-// meeting, the request for each award, any seats referred to a higher council,
-// and the attachments.
-func (w *writer) writeProposalBody(titles []*meeting.Title) {
+// writeAwardProposalBody writes the text of the award proposal, the letter that asks
+// a higher authority to grant the awards in titles. It covers the legal basis,
+// the meeting, each award's winners, any choices left to a higher council, and
+// the attachments.
+func (w *writer) writeAwardProposalBody(titles []*meeting.Title) {
 	w.writeLegalBasis()
 	w.writeProposalMeetingSummary(titles)
-	w.writeProposalRequest()
+	w.writeAwardProposalRequest()
 	for i, t := range titles {
 		var names []string
 		for _, c := range w.m.Winners(t) {
@@ -27,7 +28,7 @@ func (w *writer) writeProposalBody(titles []*meeting.Title) {
 		w.writeList(names)
 	}
 	w.writeSeatsReferredToCouncil()
-	w.writePhrase("proposal.attached", "danh sách", w.joinNames(w.proposalAttachments()))
+	w.writePhrase("proposal.attached", "danh sách", w.joinNames(w.awardProposalAttachmentNames()))
 	w.writePhrase(w.proposalClosingPhraseKey(), "cụm", w.proposalSubmitter(), "cấp trên", w.proposalAddressee())
 }
 
@@ -79,9 +80,10 @@ func (w *writer) writeProposalMeetingSummary(titles []*meeting.Title) {
 		"tổng số", w.formatCount(t.Members))
 }
 
-// writeProposalRequest writes the sentence that introduces the awards. An awards
-// council only advises, so it is asked to pass them on to whoever decides.
-func (w *writer) writeProposalRequest() {
+// writeAwardProposalRequest writes the sentence of the award proposal that asks the
+// addressee to grant the awards. If the addressee only advises, as an awards
+// council does, it is asked to pass the request on instead.
+func (w *writer) writeAwardProposalRequest() {
 	key, submitter, decider := "proposal.grounds", w.proposalSubmitter(), w.finalAwardDecisionMaker()
 	switch {
 	case w.m.Phrases[key] != "":
@@ -103,7 +105,7 @@ func (w *writer) awardRequestLine(t *meeting.Title) string {
 	introHasVerb := strings.HasSuffix(asClause(w.m.Phrases["proposal.grounds"]), " tặng")
 	switch {
 	case t.Verb() != "" && w.isVietnamese():
-		request := w.vietnameseRecommendation(w.m.LastRound(t), winners)
+		request := w.vietnameseAwardRecommendationPhrase(w.m.LastRound(t), winners)
 		return repeatedRequestPattern().ReplaceAllString(request, "$1") + ":"
 	case t.Verb() != "":
 		return w.localise(lang.Text{"%s: %s", "For %s, the meeting %s:"}, award, t.Verb())
@@ -146,9 +148,9 @@ func (w *writer) higherAwardingAuthority(t *meeting.Title) string {
 	return ""
 }
 
-// proposalAttachments returns the names of the meeting's documents that go with
+// awardProposalAttachmentNames returns the names of the meeting's documents that go with
 // the award proposal.
-func (w *writer) proposalAttachments() []string {
+func (w *writer) awardProposalAttachmentNames() []string {
 	attachments := []string{
 		w.localise(lang.Text{"Danh sách đề nghị khen thưởng", "the list of proposed awards"}),
 		w.localise(lang.Text{"Biên bản Hội nghị", "the minutes"}),
@@ -176,7 +178,8 @@ func (w *writer) proposalSubmitter() string {
 	return w.shortOrganisationName()
 }
 
-// proposalAddressee returns the addressee of the award proposal, or a blank.
+// proposalAddressee returns to whom the award proposal is addressed, or a blank
+// to fill in by hand if that is not set.
 func (w *writer) proposalAddressee() string {
 	return cmp.Or(asClause(name.Normalize(w.m.Info.Addressee)), blankField+blankField)
 }

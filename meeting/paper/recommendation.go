@@ -12,11 +12,13 @@ import (
 // This file has the wording for a recommendation whose verb the secretary chose.
 // Her verb takes precedence over the standard and the custom phrases for awards.
 
-// vietnameseAwardVotePurpose returns the purpose of a vote on the award t in
-// Vietnamese, such as "đề nghị công nhận …" (to propose recognising …). It
-// returns "" if the secretary chose no verb for t, and in English, where the
-// award's name is enough. A vote that rates its candidates always gets a purpose,
-// in either language, so that it is never worded as an award.
+// vietnameseAwardVotePurpose returns the secretary's own verb for the award t,
+// followed by the award's name: "đề nghị công nhận …" (to propose recognising
+// …). It returns "" if she chose no verb, and in English, where the name is
+// enough.
+//
+// If t grades every candidate, it returns a purpose in either language, so that
+// the vote is never worded as an award.
 func (w *writer) vietnameseAwardVotePurpose(t *meeting.Title) string {
 	if t != nil && t.RatesEveryCandidate() {
 		return w.purposeOfRatingVote(t)
@@ -27,11 +29,12 @@ func (w *writer) vietnameseAwardVotePurpose(t *meeting.Title) string {
 	return t.Verb() + " " + asClause(t.OnPaper())
 }
 
-// vietnameseRecommendation returns the words that say what is recommended for
-// the given winners of the vote r, without their names. It returns "" in
-// English, and for an award for which the secretary chose no verb, unless the
-// vote rates its candidates.
-func (w *writer) vietnameseRecommendation(r *meeting.Round, winners []string) string {
+// vietnameseAwardRecommendationPhrase returns a Vietnamese phrase that says what the vote
+// r recommends and for how many winners. An example is "đề nghị công nhận … đối
+// với 02 cá nhân" (propose recognising … for 2 individuals). It returns "" if
+// the standard wording applies: r does not grade its candidates, and either the
+// document is English or the secretary chose no verb for the award.
+func (w *writer) vietnameseAwardRecommendationPhrase(r *meeting.Round, winners []string) string {
 	t := w.m.Title(r.Title)
 	purpose := w.vietnameseAwardVotePurpose(t)
 	if purpose == "" {
@@ -46,10 +49,11 @@ func (w *writer) vietnameseRecommendation(r *meeting.Round, winners []string) st
 	}, " ")
 }
 
-// englishRecommendation returns a sentence such as "The meeting recommends Member A
-// for Life membership." manner is added before the full stop. It returns "" in
-// Vietnamese, or if r has no verb of its own.
-func (w *writer) englishRecommendation(r *meeting.Round, winners []string, manner string) string {
+// englishAwardRecommendationSentence returns a sentence such as "The meeting recommends
+// Member A for Life membership." The verb is the one that the secretary chose
+// for the award in the vote r. manner, such as " unanimously", goes before the
+// full stop. It returns "" in Vietnamese, or if she chose no verb.
+func (w *writer) englishAwardRecommendationSentence(r *meeting.Round, winners []string, manner string) string {
 	t := w.m.Title(r.Title)
 	if t.Verb() == "" || w.isVietnamese() {
 		return ""
@@ -58,10 +62,11 @@ func (w *writer) englishRecommendation(r *meeting.Round, winners []string, manne
 		t.Verb(), w.joinNames(w.namesForSentence(winners)), asClause(t.OnPaper()), manner)
 }
 
-// awardProposalSubjectLine returns the subject line of a Vietnamese award
-// proposal, which lists what is requested for each award in titles. It returns ""
-// unless one of them rates its candidates, or has a verb that the secretary
-// chose, such as "công nhận" (recognise).
+// awardProposalSubjectLine returns a Vietnamese subject line, "Về việc …"
+// (Regarding …), that lists what is requested for each award in titles. It
+// returns "" if the standard subject line will do. That is so unless an award
+// grades its candidates or has the secretary's own verb, such as "công nhận"
+// (recognise).
 func (w *writer) awardProposalSubjectLine(titles []*meeting.Title) string {
 	if !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return w.vietnameseAwardVotePurpose(t) != "" }) {
 		return ""

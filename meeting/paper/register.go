@@ -42,7 +42,7 @@ func Register(m *meeting.Meeting) []Document {
 	w.writeOverallRegistrationTotals()
 	d := w.newDocument(w.localise(lang.Text{"danh-sach-dang-ky-thi-dua", "register"}), w.phrase("names.register"))
 	d.Subject = w.subjectLinesForYear(m.Info.Year)
-	d.Signatures = w.signatures("register", w.secretarySignature(), w.headSignature())
+	d.Signatures = w.signatureBlocksForDocument("register", w.secretarySignature(), w.headSignature())
 	d.Landscape = true
 	return []Document{d}
 }

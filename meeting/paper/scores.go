@@ -38,7 +38,7 @@ func Scores(m *meeting.Meeting) []Document {
 	}
 	d := w.newDocument(w.localise(lang.Text{"bang-diem", "scores"}), w.phrase("names.scores"))
 	d.Subject = w.subjectLinesForYear(m.Info.Year)
-	d.Signatures = w.signatures("scores",
+	d.Signatures = w.signatureBlocksForDocument("scores",
 		w.newSignature(w.localise(lang.Text{"Người lập bảng", "Prepared by"}), ""), w.headSignature())
 	d.Landscape = true
 	return []Document{d}

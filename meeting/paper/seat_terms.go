@@ -13,8 +13,10 @@ var awardTerms = strings.NewReplacer(
 	"filled in order", "given in order", "unfilled", "unallocated", "Unfilled", "Unallocated", "vacant", "unallocated",
 )
 
-// rewordSeatsForAward returns a built-in text about seats unchanged for an election,
-// and reworded for an award. The text must not contain the user's words.
+// rewordSeatsForAward adapts built-in English text to a vote on an award, so
+// that "2 seats unfilled" becomes "2 awards unallocated". It returns text
+// unchanged for an election, and in Vietnamese. text must not contain the
+// user's words.
 func (s style) rewordSeatsForAward(isElection bool, text string) string {
 	if isElection || s.Lang() != lang.English {
 		return text
@@ -32,10 +34,10 @@ func (w *writer) seatOrAwardPhrase(isElection bool, key string, pairs ...any) st
 	return w.fillTemplate(w.rewordSeatsForAward(isElection, w.standardTemplate(key)), pairs...)
 }
 
-// seatOrAwardLabel adapts a label that mentions seats, so that it also suits a
-// vote on an award. It returns label unchanged for an election, or if the
-// organisation has customised the phrase with the given key, from which label was
-// made.
+// seatOrAwardLabel returns label with "seat" changed to "award", and similar
+// changes, unless the vote is an election. key identifies the customisable
+// phrase that label came from. If the organisation has customised it, label is
+// returned unchanged.
 func (w *writer) seatOrAwardLabel(isElection bool, key, label string) string {
 	if w.hasCustomPhrase(key) {
 		return label

@@ -9,10 +9,10 @@ import (
 	"thuky/meeting/name"
 )
 
-// signatures returns the signature blocks that the organisation chose for the
+// signatureBlocksForDocument returns the signature blocks that the organisation chose for the
 // named type of document. If it chose none, it returns the given default
 // blocks.
-func (w *writer) signatures(kind string, usual ...Signature) []Signature {
+func (w *writer) signatureBlocksForDocument(kind string, usual ...Signature) []Signature {
 	switch w.m.HouseStyle.Signers[kind] {
 	case meeting.ChairSigns:
 		return w.chairSignatures()
@@ -42,9 +42,9 @@ func (w *writer) signatures(kind string, usual ...Signature) []Signature {
 	return usual
 }
 
-// ProposedSigners returns the signature blocks with which the secretary's own
-// list starts: those of the secretary and the chair, if m has them. The title is
-// the officer's position, such as "Clerk", or else the usual one.
+// ProposedSigners returns the initial values for a custom list of who signs a
+// document: the secretary and the chair, if m has them. Each signs under their
+// own position, such as "Clerk", or else under the standard title.
 func ProposedSigners(m *meeting.Meeting) (signers []meeting.Signer) {
 	w := newWriter(m)
 	propose := func(role meeting.Role, titleKey string) {

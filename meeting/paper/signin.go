@@ -30,7 +30,7 @@ func SignIn(m *meeting.Meeting) []Document {
 	w.writeBlocks(w.memberSignInTable(), w.guestSignInTable())
 	d := w.newDocument(w.localise(lang.Text{"danh-sach-diem-danh", "attendance-sheet"}), w.phrase("names.signin"))
 	d.Subject = w.subjectLines()
-	d.Signatures = w.signatures("signin", w.secretarySignature())
+	d.Signatures = w.signatureBlocksForDocument("signin", w.secretarySignature())
 	return []Document{d}
 }
 

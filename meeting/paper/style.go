@@ -125,7 +125,7 @@ func (s style) formatDate(t time.Time) string {
 // formats only the date if the time is unknown.
 func (s style) formatDateTime(t time.Time) string {
 	switch {
-	case !s.knowsTime(t):
+	case !s.isTimeOfDayKnown(t):
 		return s.formatDay(t)
 	case s.isVietnamese():
 		return s.formatClock(t) + ", " + s.formatDay(t)

@@ -247,8 +247,8 @@ func TestStyle_DescribesInvalidPapersAndDiscrepancies(t *testing.T) {
 		"paper 7 twice":   "phiếu số 7 được nhập hai lần",
 		"a>b":             "a>b", "paper": "paper",
 	} {
-		if got := (style{}).describeDiscrepancy(problem, false); got != want {
-			t.Errorf("describeDiscrepancy(%q) = %q, want %q", problem, got, want)
+		if got := (style{}).describeVoteCountDiscrepancy(problem, false); got != want {
+			t.Errorf("describeVoteCountDiscrepancy(%q) = %q, want %q", problem, got, want)
 		}
 	}
 }

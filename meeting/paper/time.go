@@ -10,8 +10,10 @@ import (
 // gave. formatClock therefore prints a blank for any other time, and a sentence
 // that mentions a time also has a wording without it.
 
-// knowsTime reports whether the time of day of t is known.
-func (s style) knowsTime(t time.Time) bool { return s.times.When(t).TimeKnown }
+// isTimeOfDayKnown reports whether documents may print the time of day of t. If a
+// meeting is written up afterwards, only the times that the secretary typed are
+// known.
+func (s style) isTimeOfDayKnown(t time.Time) bool { return s.times.When(t).TimeKnown }
 
 // withAllTimesTreatedAsKnown returns a copy of the formatting settings s that
 // treats every time of day as known. Use it for times that the secretary typed,
@@ -21,17 +23,20 @@ func (s style) withAllTimesTreatedAsKnown() style {
 	return s
 }
 
-// formatDay formats the day on which something happened at the time t.
+// formatDay formats the date of the event that was recorded at t. If the
+// meeting was written up afterwards, that is the date on which the event
+// happened, not the date of typing.
 func (s style) formatDay(t time.Time) string { return s.formatDate(s.times.When(t).Time) }
 
-// sameMinute reports whether two things are known to have happened in the same
-// minute.
+// sameMinute reports whether the events at a and b are known to have happened
+// in the same minute.
 func (s style) sameMinute(a, b time.Time) bool {
-	return a.Equal(b) || (s.knowsTime(a) && s.knowsTime(b) && s.formatDateTime(a) == s.formatDateTime(b))
+	return a.Equal(b) || (s.isTimeOfDayKnown(a) && s.isTimeOfDayKnown(b) && s.formatDateTime(a) == s.formatDateTime(b))
 }
 
-// A timedText has one wording that says when something happened, and one for an
-// unknown time. The first takes the time as its last argument.
+// A timedText holds two formats for one sentence: "A count was taken at %s."
+// and, for an unknown time, "A count was taken." The first takes the time as
+// its last argument.
 type timedText struct{ timed, untimed lang.Text }
 
 // formatTextWithTimeIfKnown fills in text with args. text has two variants: one
@@ -44,7 +49,7 @@ func (w *writer) formatTextWithTimeIfKnown(text timedText, t time.Time, args ...
 // vocabulary of s. text has two variants: one that mentions the time t, and one
 // that is used if t is unknown.
 func (w *writer) formatStyledTextWithTimeIfKnown(s style, text timedText, t time.Time, args ...any) string {
-	if !w.knowsTime(t) {
+	if !w.isTimeOfDayKnown(t) {
 		return s.localise(text.untimed, args...)
 	}
 	return s.localise(text.timed, append(args, w.formatTime(t))...)
@@ -67,8 +72,9 @@ var untimedPhrases = map[string]lang.Text{
 	"votes.settling-tie": {"Giải quyết trường hợp {bằng phiếu}", "Decision on the tie"},
 }
 
-// phraseWithTimeFilledIn returns the customisable phrase with the given key, with t in its
-// time placeholder. If t is unknown, a standard phrase omits the time.
+// phraseWithTimeFilledIn returns the customisable phrase with the given key,
+// filled in with the time t and with pairs of placeholder names and values. If
+// t is unknown, the standard wording leaves the time out.
 func (w *writer) phraseWithTimeFilledIn(key string, t time.Time, pairs ...any) string {
 	return w.phraseOrVariantWithoutTime(key, t, append(pairs, "giờ", w.formatTime(t))...)
 }
@@ -78,14 +84,15 @@ func (w *writer) phraseWithTimeFilledIn(key string, t time.Time, pairs ...any) s
 // the standard wording that mentions no time. The organisation's own wording is
 // always kept.
 func (w *writer) phraseOrVariantWithoutTime(key string, t time.Time, pairs ...any) string {
-	if w.knowsTime(t) {
+	if w.isTimeOfDayKnown(t) {
 		return w.phrase(key, pairs...)
 	}
 	return w.phraseForUnknownTime(key, pairs...)
 }
 
-// phraseForUnknownTime returns the customisable phrase with the given key, for
-// something that happened at an unknown time.
+// phraseForUnknownTime returns the customisable phrase with the given key, in a
+// wording that mentions no time. pairs holds placeholder names and values. If
+// the organisation has its own wording, that is used instead.
 func (w *writer) phraseForUnknownTime(key string, pairs ...any) string {
 	if w.hasCustomPhrase(key) {
 		return w.phrase(key, pairs...)
@@ -97,7 +104,7 @@ func (w *writer) phraseForUnknownTime(key string, pairs ...any) string {
 // Tuesday 3 March 2026 at 7.30 pm". It omits a time that is unknown.
 func (w *writer) englishDateAndTimePhrase(t time.Time) string {
 	day := "on " + w.m.When(t).Time.Format("Monday ") + w.formatDay(t)
-	if !w.knowsTime(t) {
+	if !w.isTimeOfDayKnown(t) {
 		return day
 	}
 	return day + " at " + w.formatClock(t)

@@ -110,10 +110,10 @@ func (w *blockWriter) writeMarkup(lead, text string) {
 	w.writeBlocks(blocks...)
 }
 
-// writeWithAsterisksAsBoldOrItalic calls a function that writes a passage containing text
-// that the user typed. It then converts the asterisks in that passage to bold
-// and italics. It converts nothing if the typed text has several lines, because
-// the function parses such text itself.
+// writeWithAsterisksAsBoldOrItalic calls write, and then turns **bold** and
+// *italic* in its output into real formatting. typed is the user's text within
+// that output. If typed has several lines, nothing is converted, because write
+// parses such text itself.
 func (w *blockWriter) writeWithAsterisksAsBoldOrItalic(typed string, write func()) {
 	start := len(w.body)
 	write()
@@ -123,8 +123,8 @@ func (w *blockWriter) writeWithAsterisksAsBoldOrItalic(typed string, write func(
 	replaceRuns(w.body[start:], withAsterisksAsBoldOrItalic)
 }
 
-// replaceRuns replaces the runs of each paragraph and list item in blocks with the
-// result of convert.
+// replaceRuns applies convert to the runs (pieces of styled text) of each
+// paragraph and list item in blocks, in place.
 func replaceRuns(blocks []Block, convert func([]Run) []Run) {
 	for i, b := range blocks {
 		switch b := b.(type) {
@@ -138,8 +138,9 @@ func replaceRuns(blocks []Block, convert func([]Run) []Run) {
 	}
 }
 
-// withAsterisksAsBoldOrItalic converts the asterisks that mark bold or italics in the runs
-// to real styles. It splits a run where the style changes.
+// withAsterisksAsBoldOrItalic returns runs (pieces of styled text) with
+// **bold** and *italic* turned into real formatting. It splits a run where the
+// formatting changes.
 func withAsterisksAsBoldOrItalic(runs []Run) (styled []Run) {
 	for _, run := range runs {
 		parsed := runsFromSpans(markup.ParseInline(run.Text))
@@ -173,7 +174,8 @@ func startsWithParagraph(blocks []Block) bool {
 	return ok && !p.Quote
 }
 
-// runsOfBlock returns the runs of a paragraph or list item, and nil for other blocks.
+// runsOfBlock returns the pieces of styled text in a paragraph or list item,
+// and nil for other blocks.
 func runsOfBlock(b Block) []Run {
 	switch b := b.(type) {
 	case Paragraph:
@@ -225,8 +227,9 @@ func paragraphToMarkup(p Paragraph) string {
 }
 
 // markerForListLevel returns the bullet or number that keeps a list item at its
-// nesting level when package markup parses the line. A typed dash is not kept,
-// because it would return to the level of the generated list around it.
+// nesting level when package markup parses the line. A nested "-" becomes "–".
+// Generated lists use "-", so the item would otherwise be read as part of the
+// outer list.
 func markerForListLevel(item Item) string {
 	switch {
 	case item.Marker == "":
@@ -237,7 +240,8 @@ func markerForListLevel(item Item) string {
 	return item.Marker
 }
 
-// runsToMarkup returns runs as one line, with asterisks for their styles.
+// runsToMarkup joins pieces of styled text into one line, with asterisks around
+// **bold** and *italic* text.
 func runsToMarkup(runs []Run) string {
 	var line strings.Builder
 	for _, run := range runs {

@@ -101,7 +101,7 @@ func (w *writer) writeCandidatesBeforeVote(r *meeting.Round) {
 
 // writeCountAndResult writes the figures of the vote r and its outcome.
 func (w *writer) writeCountAndResult(r *meeting.Round) {
-	w.writeDiscrepancies(r)
+	w.writeVoteCountDiscrepancies(r)
 	w.writeCorrectionsAndRecount(r)
 	if r.Method == meeting.Consensus {
 		w.writeConsensusQuestion(r)
@@ -110,7 +110,7 @@ func (w *writer) writeCountAndResult(r *meeting.Round) {
 		w.writeResultTable(r)
 	}
 	w.writeDeclaredResult(r)
-	w.writeTieSettlement(r)
+	w.writeSettlementOfUnfilledSeats(r)
 	w.writeOverallResult(r)
 }
 
@@ -267,7 +267,7 @@ func (w *writer) handsCountedBeforeCancellationSentence(r *meeting.Round) string
 // or after its result was declared.
 func (w *writer) voidedVoteSentence(r *meeting.Round) string {
 	when := w.localise(lang.Text{" (lúc %s)", " at %s"}, w.formatTime(r.Voided))
-	if w.concise || !w.knowsTime(r.Voided) {
+	if w.concise || !w.isTimeOfDayKnown(r.Voided) {
 		when = ""
 	}
 	return w.sentenceWithReason(w.cancellationClause(r)+when, r.VoidReason)
@@ -375,7 +375,7 @@ func (w *writer) writeOverallResult(r *meeting.Round) {
 	changed := len(winners) > 1 && len(r.Declined) > 0 && (w.isVietnamese() || len(w.m.DeclaredOn(t)) > 1)
 	inConclusions := w.concise && w.isVietnamese() && !w.forReading && !w.hasCustomPhrase("votes.total")
 	if (len(winners) > len(alreadyNamed) && !inConclusions) || changed {
-		w.writeParagraph(cmp.Or(w.englishRecommendation(r, winners, ""),
+		w.writeParagraph(cmp.Or(w.englishAwardRecommendationSentence(r, winners, ""),
 			w.phrase("votes.total", "kết quả", w.electedOrProposedPhrase(r, winners), "tên", w.joinNames(winners))))
 	}
 	w.writeNextYearsHeads(r)

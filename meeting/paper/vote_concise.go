@@ -56,7 +56,7 @@ func (w *writer) writeConciseMotionVote(r *meeting.Round, object, movers string)
 	w.writeParagraphf("%s %s %s %s %s %s", demand, sentence, w.paperAndVoteCountSentences(r), w.explainUnusualResult(r),
 		movers,
 		w.attendanceAtVoteSentences(r))
-	w.writeDiscrepancies(r)
+	w.writeVoteCountDiscrepancies(r)
 	w.writeCorrectionsAndRecount(r)
 	w.writeAnswersByName(r)
 	if r.State == meeting.Void {
@@ -98,7 +98,7 @@ var motionPhraseKeys = []string{
 func (w *writer) voteCountAndOutcomeSentences(r *meeting.Round) string {
 	switch {
 	case r.Method == meeting.Consensus:
-		return w.consensusAnswer(r)
+		return w.consensusOutcomeSentence(r)
 	case r.Consensus != nil:
 		return w.outcomeUnlessVoid(r)
 	}
@@ -136,9 +136,9 @@ func (w *writer) conciseMotionVoteCounts(r *meeting.Round) string {
 }
 
 // explainUnusualResult returns a Vietnamese explanation of the result of the
-// motion r, if the vote counts alone are not enough. It mentions a casting
-// vote, a figure that was not counted, or a rule other than a simple majority.
-// It returns "" for a routine vote, such as one with no dissent or abstention.
+// motion r, if the vote counts alone are not enough. It mentions a casting vote
+// by the chair, a number found by subtraction, or a rule other than a simple
+// majority. It returns "" for a routine vote, such as a unanimous one.
 func (w *writer) explainUnusualResult(r *meeting.Round) string {
 	if r.Uncounted() {
 		return ""
@@ -162,9 +162,10 @@ func (w *writer) explainUnusualResult(r *meeting.Round) string {
 	return text + " " + w.neededAndReachedSentences(r, n)
 }
 
-// attendanceAffectingResultSentences returns text about the attendance at the vote r, if
-// it bears on the result: there was no quorum, members voted in writing or had
-// an interest, or those who missed the vote could have changed it.
+// attendanceAffectingResultSentences returns the facts about attendance that
+// bear on the result of the vote r, or "" if there are none. Examples are a
+// missing quorum, postal votes, conflicts of interest, and absentees who could
+// have changed the result.
 func (w *writer) attendanceAffectingResultSentences(r *meeting.Round) (text string) {
 	if !w.meetingType.isStaffMeeting && w.lackedQuorumAt(r) {
 		text = w.localise(lang.Text{
@@ -180,7 +181,7 @@ func (w *writer) attendanceAffectingResultSentences(r *meeting.Round) (text stri
 			" Có %s đơn vị vắng mặt gửi ý kiến bằng văn bản.", " %s absent member(s) voted in writing.",
 		}, w.formatCount(r.Written))
 	}
-	text += w.votesCastAgainstQuorumSentence(r)
+	text += w.votesCastAndQuorumNeededSentence(r)
 	if missed := w.m.WithVotersOnly().Came() - r.Present - len(r.Interested); extraVotersCouldChangeResult(r, missed) {
 		text += w.missedVoteSentences(r)
 	} else if w.isVietnamese() {
@@ -212,8 +213,9 @@ func (w *writer) lateArrivalSentence(r *meeting.Round) string {
 		lang.Text{" Tại thời điểm biểu quyết, %s chưa có mặt.", " %s arrived after this vote."})
 }
 
-// extraVotersCouldChangeResult reports whether the given number of further voters could have
-// changed the result of r. It is false for a vote without a count.
+// extraVotersCouldChangeResult reports whether the result of the vote r could
+// have been different if the given number of additional members had voted. It
+// returns false if the votes were not counted.
 func extraVotersCouldChangeResult(r *meeting.Round, voters int) bool {
 	if voters <= 0 || r.Uncounted() {
 		return false

@@ -17,8 +17,9 @@ import (
 // This file has the passages with which concise minutes report a vote on
 // candidates.
 
-// votingRuleEntryKey returns the key of the entry of the minutes that states the
-// meeting's usual voting rule, given its first vote on candidates.
+// votingRuleEntryKey returns the key of the passage of the minutes that says
+// what a candidate needs to win. r is the meeting's first counted vote on
+// candidates, which that passage precedes.
 func votingRuleEntryKey(r *meeting.Round) meeting.EntryKey { return meeting.EntryKey("rule/" + r.ID) }
 
 // isCountedVoteOnCandidates reports whether r is a vote on candidates in which votes are counted.
@@ -26,11 +27,11 @@ func isCountedVoteOnCandidates(r *meeting.Round) bool {
 	return r.Title != "" && r.Method != meeting.Consensus && r.Stated == nil
 }
 
-// minutesEntriesForVotingRule returns a slice with the entry that states the usual voting
-// rule, if r is the meeting's first vote on candidates. A later vote with another
-// rule states that itself; see writeVotingRuleIfChanged.
+// minutesEntriesForVotingRule returns the passage of concise minutes that says
+// what a candidate needs to win. It returns nil unless r is the meeting's first
+// counted vote on candidates. A later vote states its rule only if it differs.
 func (w *writer) minutesEntriesForVotingRule(r *meeting.Round) []Entry {
-	if !w.concise || w.forReading || r != w.firstElection() {
+	if !w.concise || w.forReading || r != w.firstCountedVoteOnCandidates() {
 		return nil
 	}
 	var results []tally.NameResult
@@ -51,7 +52,7 @@ func (w *writer) minutesEntriesForVotingRule(r *meeting.Round) []Entry {
 // of the previous round, or that of the meeting's first election if previous is
 // nil.
 func (w *writer) writeVotingRuleIfChanged(r, previous *meeting.Round) {
-	assumed := w.firstElection()
+	assumed := w.firstCountedVoteOnCandidates()
 	if previous != nil && previous.Stated == nil {
 		assumed = previous
 	}
@@ -63,10 +64,11 @@ func (w *writer) writeVotingRuleIfChanged(r, previous *meeting.Round) {
 	w.writePhrase("votes.rule", "thể lệ", cmp.Or(w.conciseWinningRuleText(r, r.Verdict.Names), plurality))
 }
 
-// conciseWinningRuleText describes what a candidate needs to win the vote r, without
-// mentioning the number of seats. It gives the votes needed and the total that
-// percentages are calculated from, if these are the same for all candidates. In
-// English, it returns "" if the most votes simply win.
+// conciseWinningRuleText describes what a candidate needs to win the vote r,
+// such as more than half of the valid papers. It does not mention the number of
+// seats. If every candidate in results needed the same number of votes, it
+// gives that number, and in Vietnamese also the total behind the percentages.
+// In English, it returns "" if the most votes simply win.
 func (w *writer) conciseWinningRuleText(r *meeting.Round, results []tally.NameResult) string {
 	var common tally.NameResult
 	if haveSameThreshold(results) {
@@ -152,7 +154,7 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 		w.writeResultTableSortedByVotes(r)
 		w.writeParagraph(w.conciseElectionOutcomeText(r, true))
 	}
-	w.writeDiscrepancies(r)
+	w.writeVoteCountDiscrepancies(r)
 	w.writeCorrectionsAndRecount(r)
 	if r.Method == meeting.RollCallVote {
 		title := w.localise(lang.Text{"ý kiến của từng đơn vị, %s", "answers, %s"}, w.voteName(r))
@@ -161,13 +163,14 @@ func (w *writer) writeConciseElection(r *meeting.Round) {
 			reference))
 	}
 	if s := r.Settlement; s != nil {
-		w.writeParagraph(w.tieSettlementSentence(r, *s))
+		w.writeParagraph(w.unfilledSeatsSettlementSentence(r, *s))
 	}
 	w.writeOverallResult(r)
 }
 
-// referenceToResultAnnexSentence returns the sentence that stands for the result table of r
-// in the body of the minutes. The parameter "reference" points to the annex.
+// referenceToResultAnnexSentence returns the sentence that replaces the result
+// table of the vote r when that table is in an annex: "The meeting chose 25
+// candidates (see the annex)." reference supplies the words in brackets.
 func (w *writer) referenceToResultAnnexSentence(r *meeting.Round, reference string) string {
 	if r.RatesEveryCandidate() {
 		return w.localise(lang.Text{"Số phiếu của từng người: %s.", "For the votes on each name, %s."}, reference)
@@ -203,17 +206,18 @@ func (w *writer) writeElectionHeading(r *meeting.Round) {
 	w.writeHeading(3, w.electionListLetter(r.Title, r.Item)+" "+title)
 }
 
-// electionListLetter returns the label, such as "b)", of an election or award among
-// those that were voted on under an agenda item. It returns "" if it is the only
-// one, or was not voted on there.
-func (w *writer) electionListLetter(title, item meeting.ID) string {
+// electionListLetter returns the letter, such as "b)", that labels one of
+// several elections or awards voted on under an agenda item. electionID is the ID of
+// the election or award. It returns "" if that is the only one, or was not
+// voted on under the item.
+func (w *writer) electionListLetter(electionID, agendaItemID meeting.ID) string {
 	var titles []meeting.ID
 	for _, r := range w.m.Rounds {
-		if r.Title != "" && r.Item == item && !slices.Contains(titles, r.Title) {
+		if r.Title != "" && r.Item == agendaItemID && !slices.Contains(titles, r.Title) {
 			titles = append(titles, r.Title)
 		}
 	}
-	if at := slices.Index(titles, title); at >= 0 {
+	if at := slices.Index(titles, electionID); at >= 0 {
 		return vietnameseListLetter(at, len(titles))
 	}
 	return ""
@@ -266,7 +270,7 @@ func (w *writer) conciseElectionOutcomeText(r *meeting.Round, hasTable bool) str
 	case r.State == meeting.Void:
 		return w.voidedVoteSentence(r)
 	case !ballot.UsesMajority(r.Rule):
-		return w.outcomeText(r)
+		return w.candidateVoteOutcomeText(r)
 	case len(v.Elected) == 0 && r.Method == meeting.Consensus:
 		return w.consensusQuestionSentence(r) + " " + upperFirst(w.noWinnerSentence(r)) + unfilled
 	case len(v.Elected) == 0 && (isRunOffNext || r.Settlement != nil):

@@ -13,11 +13,12 @@ func (w *writer) writeConsensusQuestion(r *meeting.Round) {
 
 func (w *writer) consensusQuestionSentence(r *meeting.Round) string {
 	return w.localise(lang.Text{"Chủ trì hỏi: %s %s", "The Chair asked: “%s” %s"}, Question(w.m, r),
-		w.consensusAnswer(r))
+		w.consensusOutcomeSentence(r))
 }
 
-// Question returns the question that the chair asks when r is decided by
-// general consent (nhất trí). For a motion, it is the motion's text.
+// Question returns the question that the chair asks when the vote r is decided
+// by general consent (nhất trí), without a count. For a motion, it is the
+// motion's text.
 func Question(m *meeting.Meeting, r *meeting.Round) string {
 	if r.Title == "" {
 		return r.Subject
@@ -27,9 +28,9 @@ func Question(m *meeting.Meeting, r *meeting.Round) string {
 		"kết quả", w.electedOrProposedPhrase(r, w.candidateNames(r)), "tên", w.joinNames(w.candidateNames(r)))
 }
 
-// consensusAnswer returns the sentence that says whether the meeting agreed to
+// consensusOutcomeSentence returns the sentence that says whether the meeting agreed to
 // r by general consent.
-func (w *writer) consensusAnswer(r *meeting.Round) string {
+func (w *writer) consensusOutcomeSentence(r *meeting.Round) string {
 	if hasPassed(r) {
 		return w.phrase("votes.unanimous")
 	}

@@ -11,10 +11,10 @@ import (
 // A council decides many awards on one combined ballot paper. Its concise
 // minutes report them in one table, with the award beside each name.
 
-// awardVotesReportedInSameTable returns the votes that share a combined ballot paper with
-// the vote r, if the minutes report them in one table. They must all be
-// declared votes on awards under the same rule, and need no explanation, as a
-// tie would. Otherwise it returns nil.
+// awardVotesReportedInSameTable returns the votes on awards that a council's
+// concise minutes report in one table, including r. These votes share a ballot
+// paper and a voting rule. It returns nil if there is no such table, for
+// example because one vote was tied and needs its own explanation.
 func (w *writer) awardVotesReportedInSameTable(r *meeting.Round) []*meeting.Round {
 	usesTable := w.concise && w.meetingType.isCouncil && !w.forReading
 	if !usesTable || r.Sheet == "" || r.IsMotionOnCombinedPaper() || r.Rule.Weighted {

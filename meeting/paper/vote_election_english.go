@@ -33,14 +33,14 @@ func (w *writer) writeEnglishElection(r *meeting.Round) {
 		taken := timedText{lang.Same("%s at %s."), lang.Same("%s.")}
 		w.writeParagraphf("%s %s %s", w.formatTextWithTimeIfKnown(taken, voteTime(r), w.englishMethodAndSeats(r)),
 			w.attendanceAtVoteSentences(r), w.paperAndVoteCountSentences(r))
-		w.writeDiscrepancies(r)
+		w.writeVoteCountDiscrepancies(r)
 		w.writeRollCallTable(r)
 		w.writeEnglishVotesPerCandidate(r)
 	case !hasPassed(r):
 		w.writeConsensusQuestion(r)
 	}
 	w.writeEnglishWinners(r)
-	w.writeTieSettlement(r)
+	w.writeSettlementOfUnfilledSeats(r)
 	w.writeOverallResult(r)
 }
 
@@ -59,7 +59,7 @@ func (w *writer) englishMethodAndSeats(r *meeting.Round) string {
 // general consent without a count. The result may start in lower case.
 func (w *writer) winnersByConsentSentence(r *meeting.Round) string {
 	elected := r.Verdict.Elected
-	if s := w.englishRecommendation(r, elected, ", without objection"); s != "" {
+	if s := w.englishAwardRecommendationSentence(r, elected, ", without objection"); s != "" {
 		return s
 	}
 	return w.phrase("votes.concluded-unanimous",
@@ -75,12 +75,12 @@ func (w *writer) writeEnglishWinners(r *meeting.Round) {
 		unopposed := w.winnersByConsentSentence(r)
 		w.writeParagraphf("%s%s %s", upperFirst(unopposed), w.unfilledSeatsSentence(r), w.presentAtVoteSentence(r))
 	default:
-		w.writeParagraph(w.outcomeText(r))
+		w.writeParagraph(w.candidateVoteOutcomeText(r))
 	}
 }
 
-// writeEnglishVotesPerCandidate writes the votes for each candidate in r, and the number
-// needed.
+// writeEnglishVotesPerCandidate writes how many votes each candidate got in the
+// vote r, and how many were needed to win.
 func (w *writer) writeEnglishVotesPerCandidate(r *meeting.Round) {
 	if w.hasDetailedResult(r) {
 		w.writeResultTable(r)

@@ -87,7 +87,7 @@ func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
 	n := r.Verdict.Names[0]
 	switch {
 	case r.Method == meeting.Consensus:
-		w.writeParagraphf("%s %s %s", opening, w.attendanceAtVoteSentences(r), w.consensusAnswer(r))
+		w.writeParagraphf("%s %s %s", opening, w.attendanceAtVoteSentences(r), w.consensusOutcomeSentence(r))
 	case r.Consensus != nil:
 		w.writeParagraphf("%s %s Chủ tọa kết luận, không đếm số. %s", opening,
 			w.attendanceAtVoteSentences(r),
@@ -102,7 +102,7 @@ func (w *writer) writeVietnameseMotionVote(r *meeting.Round, opening string) {
 			w.formatCount(n.Agree), w.votesNotInFavourClause(r, n),
 			w.votesBySubtractionSentence(n.Computed), w.explainVietnameseMotionResult(r), w.outcomeUnlessVoid(r))
 	}
-	w.writeDiscrepancies(r)
+	w.writeVoteCountDiscrepancies(r)
 	w.writeCorrectionsAndRecount(r)
 	w.writeRollCallTable(r)
 	if r.State == meeting.Void {

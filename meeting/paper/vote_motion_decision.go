@@ -10,7 +10,8 @@ import (
 
 // This file formats the decision that results from a motion.
 
-// motionDecisionText returns the motion r worded as a decision.
+// motionDecisionText returns the text of the motion r with its outcome and no
+// vote counts, as in "RESOLVED: That the accounts be approved."
 func (w *writer) motionDecisionText(r *meeting.Round) string {
 	switch listed := w.multipartDecisionText(r); {
 	case listed != "":
@@ -54,9 +55,9 @@ var (
 
 const approvalVerbs = `thông qua|nhất trí|thống nhất|đồng ý|tán thành|chấp thuận|phê duyệt`
 
-// motionLine returns the motion r as English minutes show it: "RESOLVED: That
+// englishMotionOrResolutionLine returns the motion r as English minutes show it: "RESOLVED: That
 // the accounts be approved." if it was carried, or else "MOTION: That …".
-func (w *writer) motionLine(r *meeting.Round) string {
+func (w *writer) englishMotionOrResolutionLine(r *meeting.Round) string {
 	text := w.motionAsSentence(r.Subject)
 	if isResolution(r) {
 		return w.carriedMotionLine(text)
@@ -64,9 +65,10 @@ func (w *writer) motionLine(r *meeting.Round) string {
 	return w.questionSentence(r, text)
 }
 
-// carriedMotionLine returns the English line that records a carried motion. An empty
-// motion yields the line that introduces a list of clauses. A news item uses a
-// full sentence where the motion's wording allows it.
+// carriedMotionLine returns "RESOLVED: " and the text of a carried motion. If
+// motion is empty, the line ends at the colon, to introduce a list. In a news
+// article about the meeting, it uses "The meeting resolved that …" if the
+// motion's wording allows.
 func (w *writer) carriedMotionLine(motion string) string {
 	proposal, isThatClause := strings.CutPrefix(motion, "That ")
 	switch {
@@ -99,7 +101,7 @@ func (w *writer) englishMotionDecision(r *meeting.Round) string {
 	case isUncountedMotionNotWordedAsResolution(r):
 		return w.englishUncountedMotionDecision(r)
 	case isResolution(r):
-		return w.motionLine(r)
+		return w.englishMotionOrResolutionLine(r)
 	}
-	return w.motionLine(r) + " " + w.motionOutcome(r)
+	return w.englishMotionOrResolutionLine(r) + " " + w.motionOutcome(r)
 }

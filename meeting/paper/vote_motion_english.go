@@ -26,12 +26,12 @@ func (w *writer) writeEnglishMotion(r *meeting.Round) {
 		return
 	}
 	if len(amendments) == 0 {
-		w.writeEnglishMotionVote(r, w.motionLine(r)+" "+w.moverSentence(r), "")
+		w.writeEnglishMotionVote(r, w.englishMotionOrResolutionLine(r)+" "+w.moverSentence(r), "")
 		return
 	}
 	w.writeParagraphf("%s %s", w.questionSentence(r, w.motionAsSentence(r.AsMoved)), w.moverSentence(r))
 	w.writeAmendments(amendments)
-	w.writeEnglishMotionVote(r, w.motionLine(r), "")
+	w.writeEnglishMotionVote(r, w.englishMotionOrResolutionLine(r), "")
 }
 
 // writesMotionsAsFullSentences reports whether motions are written in full sentences,
@@ -104,18 +104,18 @@ func (w *writer) writeEnglishMotionVote(r *meeting.Round, motion, outcomeLead st
 		motion += " " + upperFirst(w.localise(methodName(r.Method))) + ". " + w.paperAndVoteCountSentences(r)
 	}
 	w.writeParagraphf("%s %s %s", motion, w.englishOutcomeWithVotes(r, outcomeLead), w.presentAtVoteSentence(r))
-	w.writeDiscrepancies(r)
+	w.writeVoteCountDiscrepancies(r)
 	w.writeAnswersByName(r)
 	if r.State == meeting.Void {
 		w.writeParagraph(w.voidedVoteSentence(r))
 	}
 }
 
-// englishOutcomeWithVotes returns the outcome of the motion r with its figures:
-// "Carried, 9 for, 2 against." or "The motion was adopted, 9-2." It adds the
-// number needed if the votes alone do not explain the result. outcomeLead is
-// the start of the sentence in American minutes, such as "The motion was", and
-// is otherwise empty.
+// englishOutcomeWithVotes returns the outcome of the motion r with its vote
+// counts: "Carried, 9 for, 2 against." or "The motion was adopted, 9-2." It
+// adds the number needed if the counts alone do not explain the result.
+// outcomeLead is the start of the sentence in American minutes, such as "The
+// motion was", and is otherwise empty.
 func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) string {
 	if r.Stated != nil {
 		return upperFirst(strings.TrimSpace(outcomeLead+" "+DescribeUncountedOutcome(lang.English, *r.Stated))) + "."
@@ -133,7 +133,7 @@ func (w *writer) englishOutcomeWithVotes(r *meeting.Round, outcomeLead string) s
 	casting := r.Cast != nil && r.Casting()
 	switch {
 	case r.Method == meeting.Consensus && outcomeLead == "":
-		return w.consensusAnswer(r)
+		return w.consensusOutcomeSentence(r)
 	case r.Method == meeting.Consensus && n.Passes:
 		return outcome + " without objection."
 	case r.Method == meeting.Consensus:

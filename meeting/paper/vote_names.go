@@ -34,8 +34,9 @@ func (w *writer) officeOrAwardName(r *meeting.Round) string {
 	return w.electionOrAwardNameForSentence(w.isElection(r), w.officialElectionOrAwardName(r))
 }
 
-// officialElectionOrAwardName returns the official name of r's election or award. If that
-// has been renamed since r opened, or r is a motion, it returns r.Subject.
+// officialElectionOrAwardName returns the name that documents use for the
+// election or award in the vote r. If it has been renamed since r opened, the
+// result is the earlier name. For a motion, it returns the motion's text.
 func (w *writer) officialElectionOrAwardName(r *meeting.Round) string {
 	if t := w.m.Title(r.Title); t != nil && t.Name == r.Subject {
 		return t.OnPaper()
@@ -103,7 +104,7 @@ func (w *writer) formatVotePurpose(isElection bool, title string) string {
 // electedOrProposedPhrase returns the words that say what the named winners of r
 // have won, without their names, such as "was elected".
 func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) string {
-	if text := w.vietnameseRecommendation(r, winners); text != "" {
+	if text := w.vietnameseAwardRecommendationPhrase(r, winners); text != "" {
 		return text
 	}
 	n, noun := len(winners), w.winnersNoun(r, winners)
@@ -127,8 +128,9 @@ func (w *writer) electedOrProposedPhrase(r *meeting.Round, winners []string) str
 }
 
 // saysElectedIntoCommittee reports whether the minutes say that winners are
-// elected "into" the given office ("bầu vào"). Vietnamese minutes say so for a
-// committee, except at a congress.
+// elected "into" ("bầu vào") the given office, instead of elected as its
+// members. Vietnamese minutes say so if the office is a committee and the
+// meeting is not a congress.
 func (s style) saysElectedIntoCommittee(office string) bool {
 	return s.isVietnamese() && !s.meetingType.isCongress && committeePattern().MatchString(office)
 }
@@ -154,9 +156,9 @@ func officeInSentence(office string) string {
 
 var committeePattern = lazy.Regexp(`^(?:Ban|[UỦ][yỷ] ban|Hội đồng|Đoàn|Tổ) `)
 
-// votePurposePrefix returns the purpose of r and a colon, to start an English
-// decision. It returns "" in Vietnamese, because the decision itself states the
-// purpose.
+// votePurposePrefix returns the purpose of the vote r and a colon, such as
+// "Election of Chair: ", to start an English decision. It returns "" in
+// Vietnamese, where the decision itself states the purpose.
 func (w *writer) votePurposePrefix(r *meeting.Round) string {
 	if w.isVietnamese() {
 		return ""
@@ -167,14 +169,14 @@ func (w *writer) votePurposePrefix(r *meeting.Round) string {
 // winnersSentence returns the sentence that names the winners of the vote r,
 // such as "Member A was elected."
 func (w *writer) winnersSentence(r *meeting.Round, names []string) string {
-	if s := w.englishRecommendation(r, names, ""); s != "" {
+	if s := w.englishAwardRecommendationSentence(r, names, ""); s != "" {
 		return s
 	}
 	return w.sentenceFromResultAndWinners(w.electedOrProposedPhrase(r, names), names)
 }
 
-// sentenceFromResultAndWinners returns a sentence that gives the named winners a result, such
-// as "was elected".
+// sentenceFromResultAndWinners joins the winners' names and a result, such as
+// "was elected", into a sentence: "Ann was elected."
 func (w *writer) sentenceFromResultAndWinners(result string, names []string) string {
 	winners := w.joinNames(w.namesForSentence(names))
 	if w.isVietnamese() {
@@ -195,8 +197,8 @@ func (w *writer) noWinnerSentence(r *meeting.Round) string {
 	return w.phrase("votes.nobody", "loại", w.candidateNounForVote(r), "mục đích", w.votePurpose(r))
 }
 
-// formatSeats formats n with the noun for what the vote r fills: a seat in an
-// election, and otherwise an award.
+// formatSeats returns a phrase such as "3 seats" for the number n. It says "3
+// awards" unless the vote r is an election.
 func (w *writer) formatSeats(r *meeting.Round, n int) string {
 	if w.isElection(r) {
 		return w.localise(lang.Text{"%s vị trí", "%s seat(s)"}, w.formatCount(n))
@@ -224,7 +226,8 @@ func (w *writer) winnersNoun(r *meeting.Round, winners []string) lang.Text {
 	return w.nomineeNoun(&won)
 }
 
-// candidateNounForVote returns the noun for the candidates in r.
+// candidateNounForVote returns the noun, such as "individuals" or "members",
+// that describes the candidates in the vote r.
 func (w *writer) candidateNounForVote(r *meeting.Round) lang.Text {
 	if t := w.m.Title(r.Title); t != nil {
 		return w.nomineeNoun(t)

@@ -17,9 +17,9 @@ func (w *writer) numberFormatsForSentences() ballot.Wording {
 	return ballot.Wording{Speaker: w, Number: w.formatCount}
 }
 
-// outcomeText returns the sentences that give the outcome of the vote r on
-// candidates: the winners and the seats left open, or each candidate's rating.
-func (w *writer) outcomeText(r *meeting.Round) string {
+// candidateVoteOutcomeText returns the sentences that give the outcome of the vote r on
+// candidates: the winners and the seats left open, or each candidate's grade.
+func (w *writer) candidateVoteOutcomeText(r *meeting.Round) string {
 	if r.RatesEveryCandidate() {
 		onlyFigures := lang.Text{"Số phiếu như trong bảng kết quả.", "The votes are as in the table."}
 		return cmp.Or(w.explainSpecialBallotResult(r, true), w.localise(onlyFigures)) + w.gradeDecisionSentences(r)
@@ -38,7 +38,7 @@ func (w *writer) purposeAndOutcomeText(r *meeting.Round) string {
 	if r.RatesEveryCandidate() {
 		return upperFirst(w.votePurpose(r)) + ". " + w.explainSpecialBallotResult(r, false)
 	}
-	return w.votePurposePrefix(r) + w.outcomeText(r)
+	return w.votePurposePrefix(r) + w.candidateVoteOutcomeText(r)
 }
 
 // explainSpecialBallotResult returns the sentences that explain the result of the

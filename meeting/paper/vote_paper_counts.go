@@ -11,9 +11,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// paperAndVoteCountSentences returns the sentences with the numbers of ballot papers
-// issued, returned, valid and invalid in r, and the votes on them. It returns "" if
-// the vote is not secret.
+// paperAndVoteCountSentences says how many ballot papers were issued, returned,
+// valid and invalid in the vote r. If a paper can be worth several votes, it
+// adds the numbers of votes. It returns "" unless the vote is secret.
 func (w *writer) paperAndVoteCountSentences(r *meeting.Round) string {
 	if !r.Method.Secret() {
 		return ""
@@ -62,22 +62,23 @@ func (w *writer) paperCountSentences(r *meeting.Round) string {
 	return text
 }
 
-// writeDiscrepancies writes which counts of ballot papers or votes in r do not
+// writeVoteCountDiscrepancies writes which counts of ballot papers or votes in r do not
 // add up, if any, and why the result was declared anyway.
-func (w *writer) writeDiscrepancies(r *meeting.Round) {
+func (w *writer) writeVoteCountDiscrepancies(r *meeting.Round) {
 	v := r.Verdict
 	if v.Balanced {
 		return
 	}
 	var problems []string
 	for _, p := range v.Problems {
-		problems = append(problems, w.describeDiscrepancy(p, !r.Method.Secret()))
+		problems = append(problems, w.describeVoteCountDiscrepancy(p, !r.Method.Secret()))
 	}
 	w.writePhrase("votes.unbalanced", "sai lệch", joinSemicolons(problems), "lý do", asClause(r.Reason))
 }
 
-// describeInvalidReason translates a reason why a ballot paper is invalid. A
-// reason that the tellers typed is returned unchanged.
+// describeInvalidReason converts the code for why a ballot paper is invalid to
+// words in the document's language. A reason that the tellers (vote counters)
+// typed is returned unchanged.
 func (s style) describeInvalidReason(reason string) string {
 	if description, known := ballot.DescribeReason(reason); known {
 		return s.localise(description.Full)
@@ -108,17 +109,17 @@ var discrepancyNouns = map[string]lang.Text{
 	string(tally.Returned): {"số phiếu thu về", "papers returned"},
 }
 
-// describeDiscrepancy puts an inconsistency in a vote count into words. For
+// describeVoteCountDiscrepancy puts an inconsistency in a vote count into words. For
 // example, "returned>issued" from a tally.Verdict becomes "more papers returned
 // than papers issued". For a vote that is not secret, it refers to votes
 // counted instead of papers returned. An unknown code is returned unchanged.
-func (s style) describeDiscrepancy(problem string, open bool) string {
+func (s style) describeVoteCountDiscrepancy(problem string, isOpenVote bool) string {
 	if words, inVotes := ballot.DescribeVoteImbalance(problem); inVotes {
 		return s.localise(words)
 	}
 	more, than, _ := strings.Cut(problem, ">")
 	a, b := discrepancyNouns[more], discrepancyNouns[than]
-	if open && more == string(tally.Returned) {
+	if isOpenVote && more == string(tally.Returned) {
 		a = lang.Text{"số ý kiến ghi nhận", "votes counted"}
 		if than == string(tally.Voters) {
 			b = lang.Text{"số đơn vị tham gia biểu quyết", "members voting"}

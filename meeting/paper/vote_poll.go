@@ -67,10 +67,11 @@ func ReplacedShowOfHandsSentence(l lang.Speaker, demand meeting.PollDemand, form
 	return l.T(sentence, figures)
 }
 
-// IgnoredProxyInstructionSentences returns a sentence for each voting card in the poll r
-// whose holder did not vote as the members who gave the proxies instructed. If
-// tellers' totals contradict the instructions, it returns one sentence about
-// those. It returns nil if r is not a poll.
+// IgnoredProxyInstructionSentences returns a sentence for each proxy holder who
+// did not vote on the motion r as instructed. If the tellers (vote counters)
+// entered only totals, and these contradict the instructions, it returns one
+// sentence. It returns nil unless r is a motion decided by a poll (a count of
+// each member's votes).
 func IgnoredProxyInstructionSentences(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) (sentences []string) {
 	if r.Method != meeting.Poll || r.Title != "" {
 		return nil
@@ -111,8 +112,10 @@ func DescribeVoteSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) str
 	return strings.Join(sides, ", ")
 }
 
-// writePollVotesByName lists who voted which way, with their votes, if the poll r is a
-// roll call. A card that split its votes appears on each of its sides.
+// writePollVotesByName lists who voted for, against or abstained in the vote r,
+// each with their number of votes. A voter who split their votes appears in
+// several lists. It writes nothing unless r is a poll (a count of each member's
+// votes) that records names.
 func (w *writer) writePollVotesByName(r *meeting.Round) {
 	if !r.ByName {
 		return
@@ -131,10 +134,9 @@ func (w *writer) writePollVotesByName(r *meeting.Round) {
 	}
 }
 
-// describePollVotersWhoChose lists the voters who made the given choice (side),
-// such as for or against, in the vote r. Each string has the holder of a voting
-// card and their number of votes. candidate is the index of the candidate who was
-// voted on.
+// describePollVotersWhoChose lists the voters who chose side (for, against or
+// abstain) in the vote r, each with their number of votes: "Ann (70)".
+// candidate is the index in r.Candidates of the candidate or motion.
 func (w *writer) describePollVotersWhoChose(r *meeting.Round, candidate int, side tally.Mark) (voters []string) {
 	for _, card := range r.Cards {
 		s, _ := r.CardVotes(candidate, card)

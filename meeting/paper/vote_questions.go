@@ -9,8 +9,8 @@ import (
 	"thuky/meeting/tally"
 )
 
-// This file reports several motions that shared one ballot paper. One table has the
-// figures of them all, and each motion then needs only its outcome.
+// This file reports several motions that shared one ballot paper. One table has
+// the vote counts of them all, and each motion then needs only its outcome.
 
 // decidedMotionsOnSamePaper returns the motions that share a ballot paper with r and have
 // a result, even a void one. The code calls such motions questions.
@@ -18,12 +18,13 @@ func decidedMotionsOnSamePaper(m *meeting.Meeting, r *meeting.Round) []*meeting.
 	return slices.DeleteFunc(m.OnSheet(r), func(x *meeting.Round) bool { return len(x.Verdict.Names) == 0 })
 }
 
-// writeSharedPaperMotionOutcome writes the outcome of r, a declared motion that shared its ballot
-// paper. The first such motion in a document also writes the table.
+// writeSharedPaperMotionOutcome writes the outcome of the motion r, which
+// shared a ballot paper with other motions. The table of all their vote counts
+// comes first, unless the document already has it.
 func (w *writer) writeSharedPaperMotionOutcome(r *meeting.Round) {
 	w.writeSharedPaperMotionsTable(r)
 	w.writeParagraphf("%s %s %s", w.motionDecisionText(r), w.moverSentence(r), w.explainSharedPaperMotionResult(r))
-	w.writeDiscrepancies(r)
+	w.writeVoteCountDiscrepancies(r)
 	if w.isVietnamese() {
 		w.writeActionsOfUnlistedVote(r)
 	} else {
@@ -31,8 +32,10 @@ func (w *writer) writeSharedPaperMotionOutcome(r *meeting.Round) {
 	}
 }
 
-// explainSharedPaperMotionResult returns the sentences that explain the result of the motion r, if
-// the table does not: a casting vote, or a majority that differs from the first motion's.
+// explainSharedPaperMotionResult explains the result of the motion r, which
+// shared a ballot paper with others. It mentions the chair's casting vote, or
+// the votes needed if they differ from those for the first motion on the paper.
+// Otherwise it returns "", because the table of vote counts is enough.
 func (w *writer) explainSharedPaperMotionResult(r *meeting.Round) string {
 	if r.Cast != nil && r.Casting() {
 		return w.localise(castingVoteDecided)
@@ -48,9 +51,10 @@ func (w *writer) describeVotesNeededForMotion(r *meeting.Round) string {
 	return Needed(w, r.Method, r.Rule, r.Verdict.Names[0], w.voteCountFormatter(r))
 }
 
-// writeSharedPaperMotionsTable writes the ballot papers and the results of all the motions that
-// share a ballot paper with r. It does so once per document, and only if one of them
-// has a result.
+// writeSharedPaperMotionsTable writes a table of the vote counts of all motions
+// that share a ballot paper with r. A paragraph before it says how many papers
+// were issued and returned. It writes nothing if the document already has the
+// table, or if no motion has a result.
 func (w *writer) writeSharedPaperMotionsTable(r *meeting.Round) {
 	questions := decidedMotionsOnSamePaper(w.m, r)
 	if len(questions) == 0 || w.hasDescribedCombinedPaper(r) {
@@ -82,8 +86,9 @@ func (w *writer) writeSharedPaperMotionsTable(r *meeting.Round) {
 	w.describedSheets = append(w.describedSheets, r.Sheet)
 }
 
-// motionTableRows returns the table row for the motion r. If r was also counted with the
-// votes of interested members, a row for that count comes first.
+// motionTableRows returns the row of vote counts for the motion r in a table of
+// results. It returns two rows if r was counted both with and without the votes
+// of members who have a conflict of interest, in that order.
 func (w *writer) motionTableRows(r *meeting.Round) [][]string {
 	v, subject := r.Verdict, upperFirst(asClause(strings.Join(strings.Fields(r.Subject), " ")))
 	invalid := v.Invalid
@@ -130,13 +135,14 @@ func (w *writer) motionTableRow(r *meeting.Round, label string, n tally.NameResu
 	return append(row, result)
 }
 
-// writeSharedPaperMotionsInTellersReport writes the count of the ballot paper that the motion r
-// shared with others.
+// writeSharedPaperMotionsInTellersReport writes the vote counts and outcome of
+// every motion on the same ballot paper as r, for the report of the tellers
+// (vote counters).
 func (w *writer) writeSharedPaperMotionsInTellersReport(r *meeting.Round) {
 	w.writeSharedPaperMotionsTable(r)
 	for _, question := range decidedMotionsOnSamePaper(w.m, r) {
 		w.writeParagraphf("%s %s", w.motionDecisionText(question), w.explainSharedPaperMotionResult(question))
-		w.writeDiscrepancies(question)
+		w.writeVoteCountDiscrepancies(question)
 		w.writeCorrectionsAndRecount(question)
 		if question.State == meeting.Void {
 			w.writeParagraph(w.voidedVoteSentence(question))

@@ -241,7 +241,7 @@ func (w *writer) writeDeclaredResult(r *meeting.Round) {
 		w.writeParagraph(w.voidedVoteSentence(r))
 		return
 	}
-	text := w.outcomeText(r)
+	text := w.candidateVoteOutcomeText(r)
 	if ballot.UsesMajority(r.Rule) {
 		text = w.declaredWinnersSentence(r) + w.unfilledSeatsSentence(r)
 	}

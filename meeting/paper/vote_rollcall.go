@@ -21,8 +21,10 @@ var (
 	absentLabels   = map[bool]lang.Text{false: {"Vắng", "Absent"}, true: {"V", "X"}}
 )
 
-// writeRollCallTable writes each member's answers, if r was decided by roll call.
-// Those in the room come first, in the order of the member list.
+// writeRollCallTable writes how each member voted, if the vote r recorded their
+// names. A roll call gets a table, which starts with those in the room, in the
+// order of the member list. A poll (a count of each member's votes) gets lists
+// instead.
 func (w *writer) writeRollCallTable(r *meeting.Round) {
 	w.writePollVotesByName(r)
 	if r.Method != meeting.RollCallVote {

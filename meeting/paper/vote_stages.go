@@ -8,7 +8,8 @@ import (
 	"thuky/meeting/lang"
 )
 
-// stagesPerTable is the number of stages whose figures fit across a page.
+// stagesPerTable is the number of stages of a count whose columns fit across a
+// page.
 const stagesPerTable = 5
 
 // writeCountStages writes the results of a count that has several stages, as in a
@@ -16,22 +17,23 @@ const stagesPerTable = 5
 // each stage. It writes nothing if there are no stages.
 func (w *writer) writeCountStages(stages []ballot.Stage) {
 	for first := 0; first < len(stages); first += stagesPerTable {
-		w.writeBlocks(w.stageTable(stages[first:min(len(stages), first+stagesPerTable)], first+1))
+		w.writeBlocks(w.votesPerCountStageTable(stages[first:min(len(stages), first+stagesPerTable)], first+1))
 	}
 	for i, stage := range stages {
 		w.writeLabelled(w.localise(ballot.StageLabel, i+1), stage.Text)
 	}
 }
 
-// stageTable returns a table of the candidates' votes, with a column for each of
-// the given stages of a count. The columns are numbered starting from number.
-func (w *writer) stageTable(stages []ballot.Stage, number int) Table {
+// votesPerCountStageTable returns a table of the candidates' votes, with a column for each
+// given stage of a count, as in a ranked vote. firstStageNumber is the number of the
+// first of those stages.
+func (w *writer) votesPerCountStageTable(stages []ballot.Stage, firstStageNumber int) Table {
 	t := Table{Columns: []Column{{Title: w.localise(candidateColumn), Width: 9}}}
 	for _, row := range stages[0].Rows {
 		t.Rows = append(t.Rows, []string{row.Name})
 	}
 	for i, stage := range stages {
-		title := w.localise(lang.Same("%s: %s"), w.localise(ballot.StageLabel, number+i), stage.Title)
+		title := w.localise(lang.Same("%s: %s"), w.localise(ballot.StageLabel, firstStageNumber+i), stage.Title)
 		t.Columns = append(t.Columns, Column{Title: title, Width: 5, Align: Center})
 		for j, row := range stage.Rows {
 			t.Rows[j] = append(t.Rows[j], formatVotesAtCountStage(row))

@@ -9,8 +9,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// This file has the sentences for a result without figures. They give no count,
-// and name the method and say how wide the support was only if the secretary did.
+// This file has the sentences for a vote that was not counted. They name the
+// method and say how wide the support was only if the secretary did.
 
 // statedMethods holds the words that go before a Vietnamese verb, or after an
 // English one, to say how the vote was taken.
@@ -47,8 +47,8 @@ func vietnameseVerbForUncountedOutcome(s meeting.Statement) string {
 	return "nhất trí " + verb
 }
 
-// nobodyAgainstClause returns the Vietnamese clause that ends a sentence if nobody
-// was against, and otherwise "".
+// nobodyAgainstClause returns ", không có ý kiến phản đối" (with nobody
+// against) if the outcome s says so, and otherwise "".
 func nobodyAgainstClause(s meeting.Statement) string {
 	if s.Assent == meeting.NobodyAgainst {
 		return ", không có ý kiến phản đối"
@@ -102,9 +102,9 @@ func (w *writer) vietnameseUncountedMotionSentence(r *meeting.Round, object stri
 	return sentence
 }
 
-// isUncountedMotionNotWordedAsResolution reports whether the votes on the motion
-// r were not counted, and its English text is not worded as a resolution. "The
-// Treasurer's report" is an example of such a text.
+// isUncountedMotionNotWordedAsResolution reports whether the votes on the
+// motion r were not counted, and its text does not start with "That ", as an
+// English resolution does. "The Treasurer's report" is an example.
 func isUncountedMotionNotWordedAsResolution(r *meeting.Round) bool {
 	return r.Stated != nil && !strings.HasPrefix(upperFirst(name.Normalize(r.Subject)), "That ")
 }
@@ -119,7 +119,7 @@ func (w *writer) englishUncountedMotionDecision(r *meeting.Round) string {
 // motion that has no amendments and whose votes were not counted.
 func (w *writer) writeEnglishUncountedMotion(r *meeting.Round) {
 	if !isUncountedMotionNotWordedAsResolution(r) {
-		w.writeEnglishMotionVote(r, w.motionLine(r)+" "+w.moverSentence(r), "")
+		w.writeEnglishMotionVote(r, w.englishMotionOrResolutionLine(r)+" "+w.moverSentence(r), "")
 		return
 	}
 	w.writeParagraphf("%s %s %s", w.englishUncountedMotionDecision(r), w.moverSentence(r), w.recusedMembersSentence(r))
@@ -146,7 +146,7 @@ func (w *writer) writeUncountedElection(r *meeting.Round) {
 	if r.State == meeting.Void {
 		w.writeParagraph(w.voidedVoteSentence(r))
 	}
-	w.writeTieSettlement(r)
+	w.writeSettlementOfUnfilledSeats(r)
 	w.writeOverallResult(r)
 }
 
@@ -164,7 +164,7 @@ func (w *writer) uncountedElectionWinnersSentence(r *meeting.Round) string {
 	if s.Word == meeting.WordAgreed {
 		manner = cmp.Or(manner, " by agreement")
 	}
-	return cmp.Or(w.englishRecommendation(r, winners, manner),
+	return cmp.Or(w.englishAwardRecommendationSentence(r, winners, manner),
 		w.sentenceFromResultAndWinners(result+w.electedOfficeClause(r)+manner, winners))
 }
 
@@ -208,8 +208,9 @@ func (w *writer) secondedAndRemovedNomineesSentences(r *meeting.Round) string {
 	return strings.TrimSpace(remarks + " " + w.singularOrPluralSentenceAboutNames(droppedInVain, lapsed, lapsed))
 }
 
-// singularOrPluralSentenceAboutNames formats the sentence for one name or for several. It returns
-// "" if there are no names.
+// singularOrPluralSentenceAboutNames puts names into the format one if there is
+// a single name, and into the format several otherwise. It returns "" if there
+// are no names.
 func (w *writer) singularOrPluralSentenceAboutNames(names []string, one, several lang.Text) string {
 	switch len(names) {
 	case 0:

@@ -21,9 +21,9 @@ func (w *writer) tieSentence(r *meeting.Round, names []string) string {
 		"số chỗ", w.formatSeats(r, r.Vacant()), "tên", w.joinNames(names))
 }
 
-// candidatesTiedWithTooFewVotes returns the candidates who tied without getting enough
-// votes to win. They are the unelected candidates with the most votes, if they
-// outnumber the open seats. It returns nil if there is no such tie.
+// candidatesTiedWithTooFewVotes returns the unelected candidates who share the
+// highest number of votes in the result v. It returns nil unless they outnumber
+// the seats that are still open.
 func candidatesTiedWithTooFewVotes(v tally.Verdict) []string {
 	topVotes := 1
 	var names []string
@@ -44,17 +44,17 @@ func candidatesTiedWithTooFewVotes(v tally.Verdict) []string {
 
 // Tie reports whether the result v left seats unfilled because candidates had
 // equal votes.
-func Tie(v tally.Verdict) bool {
+func Tie(v tally.Verdict) (leftSeatsUnfilled bool) {
 	if v.Status == tally.Short {
 		return len(candidatesTiedWithTooFewVotes(v)) > 0
 	}
 	return v.Status == tally.Tied
 }
 
-// writeTieSettlement writes how the seats that the vote r did not fill were
+// writeSettlementOfUnfilledSeats writes how the seats that the vote r did not fill were
 // dealt with, for example by drawing lots. It writes nothing unless they were
 // settled without a further round.
-func (w *writer) writeTieSettlement(r *meeting.Round) {
+func (w *writer) writeSettlementOfUnfilledSeats(r *meeting.Round) {
 	s := r.Settlement
 	if s == nil {
 		return
@@ -63,13 +63,13 @@ func (w *writer) writeTieSettlement(r *meeting.Round) {
 	if r.Verdict.Status == tally.Tied {
 		label = w.phraseWithTimeFilledIn("votes.settling-tie", s.At, "bằng phiếu", tiedAdjective(r.Method))
 	}
-	w.writeLabelled(label, w.tieSettlementSentence(r, *s))
+	w.writeLabelled(label, w.unfilledSeatsSettlementSentence(r, *s))
 }
 
-// tieSettlementSentence describes how the seats that the vote r did not fill
+// unfilledSeatsSettlementSentence describes how the seats that the vote r did not fill
 // were dealt with: the method, the winners, the reason, and the witnesses if
 // lots were drawn.
-func (w *writer) tieSettlementSentence(r *meeting.Round, s meeting.Settlement) string {
+func (w *writer) unfilledSeatsSettlementSentence(r *meeting.Round, s meeting.Settlement) string {
 	purpose := w.votePurpose(r)
 	if w.isElection(r) {
 		purpose = w.officeOrAwardName(r)

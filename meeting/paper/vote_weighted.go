@@ -9,11 +9,11 @@ import (
 	"thuky/meeting/tally"
 )
 
-// This file words the result of a motion that is decided by votes instead of heads,
-// whether in a poll or in a secret ballot.
+// This file has the sentences for a motion on which members have different
+// numbers of votes, whether they voted openly or by secret ballot.
 
-// weightedBaseNouns names each total that a majority can be calculated from under a
-// weighted rule.
+// weightedBaseNouns names each total that a majority can be calculated from, if
+// members have different numbers of votes.
 var weightedBaseNouns = map[tally.Base]lang.Text{
 	tally.Members:  {"phiếu biểu quyết hiện có", "total vote(s)"},
 	tally.Present:  {"phiếu biểu quyết có mặt", "vote(s) present"},
@@ -44,10 +44,11 @@ func (w *writer) voteCountFormatter(r *meeting.Round) Figures {
 	return func(n int) string { return r.FormatVotes(w.Speaks(), n) }
 }
 
-// DescribeWeightedVotesPerSide returns phrases with the votes for, against and
-// abstaining on the motion r, on which members had different numbers of votes. A
-// phrase includes a percentage if its votes count towards the total from which
-// the majority is calculated. Abstentions are omitted if there are none.
+// DescribeWeightedVotesPerSide returns phrases such as "600 votes for (60%)"
+// and "400 against (40%)" for the motion r, on which members had different
+// numbers of votes. Abstentions are included if there are any. They get a
+// percentage only if they count in the total from which the majority is
+// calculated.
 func DescribeWeightedVotesPerSide(l lang.Speaker, r *meeting.Round, n tally.NameResult) []string {
 	side := func(format lang.Text, votes int, isInBase bool) string {
 		phrase := l.T(format, r.FormatVotes(l.Speaks(), votes))
@@ -66,16 +67,17 @@ func DescribeWeightedVotesPerSide(l lang.Speaker, r *meeting.Round, n tally.Name
 	return sides
 }
 
-// weightedForAgainstAbstainText returns one phrase with the weighted votes for, against and
-// abstaining on the motion r.
+// weightedForAgainstAbstainText returns a phrase such as "600 votes for (60%),
+// 400 against (40%)" for the motion r, on which members had different numbers
+// of votes.
 func weightedForAgainstAbstainText(l lang.Speaker, r *meeting.Round, n tally.NameResult) string {
 	return strings.Join(DescribeWeightedVotesPerSide(l, r, n), ", ")
 }
 
 // WeightedResultNotes returns sentences that explain the result v of the motion
-// r, on which members must have had different numbers of votes. They report votes
-// that were calculated instead of counted, votes that were not cast, and votes of
-// members with a conflict of interest.
+// r. They report votes found by subtraction, votes not cast, and votes of
+// members with a conflict of interest. Call it only if members had different
+// numbers of votes on r.
 func WeightedResultNotes(l lang.Speaker, r *meeting.Round, v tally.Verdict) (notes []string) {
 	format := func(votes meeting.Votes) string { return r.Weighting.FormatVotes(l.Speaks(), votes) }
 	if sentence, ok := calculatedRestSentences[v.Names[0].Computed]; ok {
@@ -136,8 +138,9 @@ func (w *writer) explainWeightedResult(r *meeting.Round) string {
 		" ")
 }
 
-// votingRuleCitationSentence cites the source of the rule for the motion r. It returns "" if
-// there is none, and in concise minutes.
+// votingRuleCitationSentence returns a sentence such as "Source: Article 12."
+// that says where the voting rule for the motion r comes from. It returns "" if
+// no source was given, and in concise minutes.
 func (w *writer) votingRuleCitationSentence(r *meeting.Round) string {
 	source := asClause(r.Source)
 	if source == "" || w.concise {

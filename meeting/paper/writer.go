@@ -230,7 +230,7 @@ func (w *writer) writeSection(heading string, write func()) {
 // formatTime formats the time of day of t. It adds the date if t is not on the
 // day when the meeting began.
 func (w *writer) formatTime(t time.Time) string {
-	if w.knowsTime(t) && w.formatDay(t) != w.formatDay(w.m.Began()) {
+	if w.isTimeOfDayKnown(t) && w.formatDay(t) != w.formatDay(w.m.Began()) {
 		return w.formatDateTime(t)
 	}
 	return w.formatClock(t)

@@ -25,9 +25,9 @@ const (
 	contentCount
 )
 
-// classifyCell returns what cell appears to contain. The second result reports
-// whether it has a common personal name, which sets "Ann Hill" apart from
-// "Castle Hill".
+// classifyCell guesses what a cell of an imported table contains, such as a
+// name or a telephone number. hasCommonName is true if it includes a common
+// personal name, which sets "Ann Hill" apart from "Castle Hill".
 func classifyCell(cell string) (c cellContent, hasCommonName bool) {
 	const maxBytes = 200 // a longer cell is prose
 	oneWord := !strings.Contains(cell, " ")
@@ -58,7 +58,7 @@ func classifyWords(text string) (c cellContent, hasCommonName bool) {
 	}
 	const maxNameWords = 6
 	words := splitPhrase(text)
-	common := honorific != "" || words.hasCommonName()
+	common := honorific != "" || words.hasCommonPersonalName()
 	shaped := len(words) <= maxNameWords && words.isCapitalised()
 	switch {
 	case words.startsWith(organisationStart) && !words.mentionsJobTitle():
@@ -85,8 +85,9 @@ type columnEvidence struct {
 	counting      bool // the cells count up from 1, like row numbers
 }
 
-// sampleLines returns the lines that are examined to guess the meaning of each
-// column, given all the lines below a header.
+// sampleLines returns the lines that are examined to guess what each column
+// means. They are the first 40 of lines, less any that are hidden or only
+// number the columns.
 func sampleLines(lines []Line) []Line {
 	const maxSample = 40
 	sample := slices.Clone(lines[:min(len(lines), maxSample)])
@@ -95,7 +96,7 @@ func sampleLines(lines []Line) []Line {
 
 // examineColumn summarises what the cells in one column of the sample lines
 // appear to contain.
-func examineColumn(sample []Line, at int) columnEvidence {
+func examineColumn(sample []Line, columnIndex int) columnEvidence {
 	var (
 		e             columnEvidence
 		counts        [contentCount]int
@@ -104,7 +105,7 @@ func examineColumn(sample []Line, at int) columnEvidence {
 	)
 	seen := map[string]bool{}
 	for _, l := range sample {
-		cell := l.cell(at)
+		cell := l.cell(columnIndex)
 		c, hasCommonName := classifyCell(cell)
 		if c == noContent {
 			continue
@@ -136,21 +137,22 @@ func examineColumn(sample []Line, at int) columnEvidence {
 	return e
 }
 
-// mayHoldRestOfPreviousColumnsNames reports whether a column of sample may hold the rest of the
-// names in the column before it. It ignores lines that have no such name, such
-// as the signatures below a short list.
-func mayHoldRestOfPreviousColumnsNames(sample []Line, at int) bool {
-	named := slices.DeleteFunc(slices.Clone(sample), func(l Line) bool { return l.cell(at-1) == "" })
-	return examineColumn(named, at).mayHoldNamesOrNameParts()
+// mayHoldRestOfPreviousColumnsNames reports whether the column at columnIndex may
+// continue the names in the column to its left, as "Reed" continues "Alma". It
+// ignores lines of sample whose left cell is empty, such as the signatures
+// below a short list.
+func mayHoldRestOfPreviousColumnsNames(sample []Line, columnIndex int) bool {
+	named := slices.DeleteFunc(slices.Clone(sample), func(l Line) bool { return l.cell(columnIndex-1) == "" })
+	return examineColumn(named, columnIndex).mayHoldNamesOrNameParts()
 }
 
-// hasNames reports whether the cells look like the names of different people.
-func (e columnEvidence) hasNames() bool {
+// hasFullNames reports whether the cells look like the names of different people.
+func (e columnEvidence) hasFullNames() bool {
 	return e.content == fullName && (e.distinct || e.commonNames)
 }
 
-// hasCommonNames reports whether the cells are almost certainly people's names.
-func (e columnEvidence) hasCommonNames() bool { return e.hasNames() && e.commonNames }
+// hasCommonPersonalNames reports whether the cells are almost certainly people's names.
+func (e columnEvidence) hasCommonPersonalNames() bool { return e.hasFullNames() && e.commonNames }
 
 // mayHoldNamesOrNameParts reports whether the cells may be names or parts of names.
 func (e columnEvidence) mayHoldNamesOrNameParts() bool {
@@ -182,8 +184,10 @@ func (e columnEvidence) holdsNumbersOrAddresses() bool {
 var unmistakablePhonePattern = lazy.Regexp(
 	`^\(?\+(?:[ .()-]*\d){8,15}$|^\(?0(?:[ .()-]*\d){9,10}$|` + northAmericanPhone)
 
-// inferFieldsFromCells gives a meaning to the columns whose cells say more than their
-// headings. It never overrides the user, and leaves names to chooseMemberColumn.
+// inferFieldsFromCells guesses from the cells what each column holds, such as
+// telephone numbers or honorifics, if the heading is unknown or misleading. It
+// never overrides the user's choice. It does not look for the members' names;
+// chooseMemberColumn does that.
 func inferFieldsFromCells(columns []Column) {
 	has := func(f Field) bool {
 		return slices.ContainsFunc(columns, func(c Column) bool { return c.Field == f && c.cells.filled > 0 })

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/name"
 )
 
-// A series holds one number for each imported row.
+// A series is a column of numbers, with one for each row of an imported table.
 type series []meeting.Points
 
 // scoreColumnsAndTotals returns the numbers from which another column of the
@@ -35,26 +35,28 @@ func (r *Roster) scoreColumnsAndTotals(rows []Row) []series {
 
 // unsignedColumnNumbers returns the numbers in a column without their signs, or nil if a
 // cell holds anything else. An empty cell counts as zero.
-func unsignedColumnNumbers(lines []Line, at int) series {
+func unsignedColumnNumbers(lines []Line, columnIndex int) series {
 	values := make(series, len(lines))
 	for i, l := range lines {
-		cell := strings.TrimLeft(l.cell(at), "+-–−")
+		cell := strings.TrimLeft(l.cell(columnIndex), "+-–−")
 		if cell == "" {
 			continue
 		}
 		var err error
-		if values[i], _, err = parsePoints(cell, slices.Contains(l.Numbers, at)); err != nil {
+		if values[i], _, err = parsePoints(cell, slices.Contains(l.Numbers, columnIndex)); err != nil {
 			return nil
 		}
 	}
 	return values
 }
 
-// isRankSumOrDifferenceOf reports whether the column of numbers s was calculated
-// from the columns in sources: it ranks the rows by one of them, or is the sum or
-// difference of two. It requires enough rows and different values to make a
-// coincidence unlikely. A few small scores easily resemble ranks, so ranks need
-// more different values unless the column's heading says that it holds ranks.
+// isRankSumOrDifferenceOf reports whether the column s appears to be calculated
+// from the columns in sources. It may rank the rows by one of them, or be the
+// sum or difference of two.
+//
+// To rule out coincidence, s needs three rows and two different values. Small
+// scores easily resemble ranks, so a ranked column needs six different values,
+// unless the heading of s has a word such as "rank".
 func (s series) isRankSumOrDifferenceOf(sources []series, heading string) bool {
 	const minRows, minPlaces = 3, 6
 	if len(s) < minRows || slices.Min(s) == slices.Max(s) {
@@ -82,7 +84,8 @@ var rankHeading = lazy.Regexp(`\b(?:rank\w*|place|placing|position|pos|order|han
 // countDistinct returns the number of different values in s.
 func (s series) countDistinct() int { return len(slices.Compact(slices.Sorted(slices.Values(s)))) }
 
-// matchesFormula reports whether formula yields s in every row.
+// matchesFormula reports whether each number in the column s equals the result
+// of formula for its row.
 func (s series) matchesFormula(formula func(row int) meeting.Points) bool {
 	for row, value := range s {
 		if formula(row) != value {
@@ -92,9 +95,10 @@ func (s series) matchesFormula(formula func(row int) meeting.Points) bool {
 	return true
 }
 
-// rowsInRankOrder returns the rows from first place to last, or nil if the numbers in
-// s are not places. Tied rows may share a place.
-func (s series) rowsInRankOrder() []int {
+// rowsInRankOrder reads the numbers in s as ranks, and returns the row indexes
+// from rank 1 downwards. For the ranks 2, 3, 1 it returns 2, 0, 1. Tied rows
+// may share a rank. It returns nil if the numbers cannot be ranks.
+func (s series) rowsInRankOrder() (rowIndexes []int) {
 	const one = meeting.Points(1_00)
 	order := make([]int, len(s))
 	for i := range order {
@@ -109,15 +113,17 @@ func (s series) rowsInRankOrder() []int {
 	return order
 }
 
-// isRankingOf reports whether the places in s rank scores from highest to lowest.
-// order lists the row indexes from first place to last.
-func (s series) isRankingOf(scores series, order []int) bool {
-	for i, row := range order[1:] {
-		above := order[i]
+// isRankingOf reports whether s holds the rank of each score, with rank 1 for
+// the highest. For example, 2, 1, 3 ranks the scores 80, 95, 60. It returns
+// false if all scores are equal. rowsByRank must list the row indexes from the best
+// rank to the worst.
+func (s series) isRankingOf(scores series, rowsByRank []int) bool {
+	for i, row := range rowsByRank[1:] {
+		above := rowsByRank[i]
 		isFalseTie := s[row] == s[above] && scores[row] != scores[above]
 		if scores[row] > scores[above] || isFalseTie {
 			return false
 		}
 	}
-	return scores[order[0]] > scores[order[len(order)-1]]
+	return scores[rowsByRank[0]] > scores[rowsByRank[len(rowsByRank)-1]]
 }

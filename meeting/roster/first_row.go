@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// A rowFinder finds the first data row of a table while each line of a worksheet,
-// from the top down, is tried as the table's header. Having names below it does
-// not make a line the header, because a title and every data row have names below
-// them too.
+// A rowFinder finds the first data row of a table in a worksheet. The caller
+// tries each line as the header, from the top down, and the rowFinder rejects
+// titles and data rows. This is needed because they have names below them, just
+// as a header does.
 type rowFinder struct {
 	lines   []Line
 	found   bool
@@ -34,8 +34,9 @@ func (f *rowFinder) isTitleOrDataRow(h, best header) bool {
 	return isRow
 }
 
-// hasHeadingsAboveFirstDataRow reports whether the line above the first row has several texts
-// and spans the table. It is then a header, even if no heading is understood.
+// hasHeadingsAboveFirstDataRow reports whether the line above the first data
+// row has several different texts and is about as wide as the table. It is then
+// the header, even if none of its headings is recognised.
 func (f *rowFinder) hasHeadingsAboveFirstDataRow() bool {
 	if f.at == 0 {
 		return false
@@ -55,8 +56,9 @@ func (h header) hasMemberNameIn(l Line) bool {
 		own == member.cells.content && !headingSuggestsNames(cell)
 }
 
-// looksLikeDataRow reports whether l is more like the rows below it than like a
-// header above them. Only the positions and cells of columns matter.
+// looksLikeDataRow reports whether the line l resembles the data rows below it
+// more than a header. columns summarises the cells of those rows; their
+// headings are ignored.
 func looksLikeDataRow(l Line, columns []Column) bool {
 	balance := 0
 	for _, c := range columns {
@@ -107,8 +109,9 @@ func (h header) couldBeEitherHeaderOrMemberRow(l Line) bool {
 	return len(words) > 1 && words.isCapitalised() && !hasCommonName && !headingSuggestsNames(cell)
 }
 
-// isAsWideAsTable reports whether l is about as wide as the lines of sample. A title
-// or a section heading is not.
+// isAsWideAsTable reports whether l fills enough cells to be a row of the
+// table, and not a title. It returns false if at least half the lines of sample
+// fill twice as many cells or more.
 func isAsWideAsTable(l Line, sample []Line) bool {
 	width := func(l Line) int {
 		cells := slices.DeleteFunc(slices.Clone(l.Cells), func(cell string) bool { return cell == "" })

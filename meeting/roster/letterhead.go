@@ -11,8 +11,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// Letterhead is what the lines above a list say about its meeting. The texts are
-// as written, and any field may be empty.
+// Letterhead holds the details of a meeting that were found in the lines above
+// an imported member list. The texts are as written, and any field may be
+// empty.
 type Letterhead struct {
 	Organisation string
 	Superior     string // the parent organisation, named above Organisation
@@ -21,7 +22,8 @@ type Letterhead struct {
 	Year         int    // from the list's title, or else from the date line
 }
 
-// Letterhead interprets the lines above the header of r.
+// Letterhead extracts the organisation, venue, city and year from the lines
+// above the column headings of the imported list r.
 func (r Roster) Letterhead() Letterhead {
 	var (
 		h             Letterhead
@@ -83,7 +85,8 @@ func cutListTitle(text string) (before, title string) {
 	return strings.Trim(text[:at[0]], " ,-–—("), text[at[0]:]
 }
 
-// firstYear returns the first year in text that a meeting could be about, or 0.
+// firstYear returns the first year from 2000 to 2099 in text, or 0 if there is
+// none.
 func firstYear(text string) int {
 	year, _ := strconv.Atoi(recentYearPattern().FindString(text)) // 0 if there is none
 	return year

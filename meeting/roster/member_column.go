@@ -17,7 +17,7 @@ const (
 // findPersonNameTermInHeading looks for a term for a person's name within a
 // longer column heading, such as "last name" in "Student last name". It returns
 // what the term means, and reports whether it found one.
-func findPersonNameTermInHeading(title string) (meaning, bool) {
+func findPersonNameTermInHeading(title string) (_ meaning, found bool) {
 	const maxHeadingWords, maxPhraseWords = 8, 3
 	words := strings.Fields(name.Search(stripHeading(truncate(title))))
 	words = words[:min(len(words), maxHeadingWords)]
@@ -98,11 +98,12 @@ func markGivenAndFamilyNameColumns(columns []Column) {
 	}
 }
 
-// reconcileNameColumns settles how a column headed as whole names relates to
-// the other columns of names. Beside "Surname" it may hold only given names.
-// Columns that are empty or only repeat a part of it are ignored: an online
-// form adds its own "Name" column even if one of its questions asks for a name.
-func reconcileNameColumns(columns []Column, sample []Line) {
+// resolveOverlappingNameColumns resolves overlaps between columns of people's names. For
+// example, "Name" beside "Surname" is taken as given names, unless it includes
+// the surnames. A name column is ignored if it is empty or repeats part of the
+// full name. That happens because an online form adds its own "Name" column,
+// even if a question also asks for the name.
+func resolveOverlappingNameColumns(columns []Column, sample []Line) {
 	whole, last := indexOfColumnWithNamePart(columns, wholeName), indexOfColumnWithNamePart(columns, lastPart)
 	if whole >= 0 && last >= 0 && indexOfColumnWithNamePart(columns, firstPart) < 0 &&
 		!repeatsPartOfFullName(sample, columns[last], columns[whole]) {
@@ -120,8 +121,9 @@ func reconcileNameColumns(columns []Column, sample []Line) {
 	}
 }
 
-// repeatsPartOfFullName reports whether, in most lines of sample, the cell in column c
-// begins with a word of the name in the column whole.
+// repeatsPartOfFullName reports whether the column c repeats part of the full
+// names in the column whole, as "Reed" does for "Alma Reed". At least half of
+// its filled cells in sample must start with a word of the full name.
 func repeatsPartOfFullName(sample []Line, c, whole Column) bool {
 	repeats := 0
 	for _, l := range sample {
@@ -156,7 +158,7 @@ const (
 // known to be individuals.
 func (c Column) likelihoodOfListingMembers(membersArePeople bool) memberColumnLikelihood {
 	isHeaded := c.Field == Unit || c.isGroup || c.isPersonName
-	mayBeNames := c.isPersonName || c.cells.hasNames()
+	mayBeNames := c.isPersonName || c.cells.hasFullNames()
 	namesMembers := membersArePeople && c.isPersonName
 	switch {
 	case c.explicit && c.Field == Unit && (!membersArePeople || mayBeNames):
@@ -173,7 +175,7 @@ func (c Column) likelihoodOfListingMembers(membersArePeople bool) memberColumnLi
 	case membersArePeople && c.isMember && c.cells.filled > 0, !membersArePeople && c.isPersonName,
 		!membersArePeople && c.isGroup && (c.cells.distinct || c.cells.filled == 0):
 		return secondaryHeading
-	case isHeaded && c.cells.hasCommonNames():
+	case isHeaded && c.cells.hasCommonPersonalNames():
 		return misplacedNames
 	case isHeaded:
 		return contradictedClaim
@@ -184,7 +186,7 @@ func (c Column) likelihoodOfListingMembers(membersArePeople bool) memberColumnLi
 // memberLikelihoodFromCells rates, from its cells, how likely it is that the column c lists
 // the members. It is for a column whose heading does not say so.
 func (c Column) memberLikelihoodFromCells() memberColumnLikelihood {
-	if !c.cells.hasNames() || c.hasScoreHeading() {
+	if !c.cells.hasFullNames() || c.hasScoreHeading() {
 		return noClaim
 	}
 	hinted, common := c.Field == Representative || headingSuggestsNames(c.Title), c.cells.commonNames
@@ -262,19 +264,20 @@ func (c Column) isAlternativeMemberColumn(member Column, best memberColumnLikeli
 		return false
 	case !membersArePeople && isGuess:
 		return true
-	case c.cells.hasCommonNames():
+	case c.cells.hasCommonPersonalNames():
 		return isGuess || !member.cells.mayHoldNamesOrNameParts()
 	case best <= misplacedNames:
 		return c.cells.mayHoldNamesOrNameParts()
 	case best == commonNames: // rarer names are still names
-		return c.cells.hasNames() && (c.At < member.At || headingSuggestsNames(c.Title))
+		return c.cells.hasFullNames() && (c.At < member.At || headingSuggestsNames(c.Title))
 	}
 	return isGuess && c.likelihoodOfListingMembers(membersArePeople) == best
 }
 
-// CheckMemberColumn returns an error that wraps [ErrNoHeader] if the members are
-// organisations, and an unknown column before the proposed member column may
-// list them instead. Call it on [Plan.Roster] if the user cannot reassign
+// CheckMemberColumn returns an error that wraps [ErrNoHeader] if it is unclear
+// which column lists the member organisations. That is so if an unrecognised
+// column to the left of the chosen one might list them. It returns nil if the
+// members are people. Call it on [Plan.Roster] if the user cannot reassign
 // columns before the import.
 func (r Roster) CheckMemberColumn() error {
 	mayListMembers := func(c LeftColumn) bool { return c.Why == Ambiguous && c.At < r.columnOf(Unit) }

@@ -45,12 +45,12 @@ func OfficerAppointmentsFromImport(
 		offices := a.offices
 		if a.role == meeting.Chair {
 			offices = append([]string{m.Info.Head}, offices...)
-			if len(m.Units) == 0 && hasOffice(persons[0], headOffices) {
+			if len(m.Units) == 0 && hasAnyJobTitle(persons[0], headOffices) {
 				offices = append(offices, persons[0].Office)
 			}
 		}
 		holders := slices.DeleteFunc(slices.Clone(persons), func(p meeting.Person) bool {
-			return !hasOffice(p, offices)
+			return !hasAnyJobTitle(p, offices)
 		})
 		if len(holders) == 1 && len(m.With(a.role)) == 0 {
 			officer := meeting.Officer{ID: newID(), Role: a.role, Person: holders[0]}
@@ -60,8 +60,8 @@ func OfficerAppointmentsFromImport(
 	return appointments
 }
 
-// importedPersons returns the members that the event payloads add or change,
-// each as a person with an office.
+// importedPersons returns the members that the event payloads import, each as a
+// person with their name and any job title.
 func importedPersons(imported []meeting.Body) (persons []meeting.Person) {
 	add := func(memberName string, p meeting.Person) {
 		p.Name = memberName
@@ -80,7 +80,8 @@ func importedPersons(imported []meeting.Body) (persons []meeting.Person) {
 	return persons
 }
 
-// hasOffice reports whether p has one of the offices.
-func hasOffice(p meeting.Person, offices []string) bool {
+// hasAnyJobTitle reports whether the job title of p, such as "Secretary", is one of
+// offices.
+func hasAnyJobTitle(p meeting.Person, offices []string) bool {
 	return p.Office != "" && slices.ContainsFunc(offices, func(s string) bool { return name.Equal(s, p.Office) })
 }

@@ -56,7 +56,7 @@ func (r Roster) OfPersons() bool {
 // skipped column of names were the member column.
 func (r Roster) MayBeOfPersons() bool {
 	return r.OfPersons() || slices.ContainsFunc(r.LeftOut, func(c LeftColumn) bool {
-		return c.Why == Unknown && c.cells.hasNames()
+		return c.Why == Unknown && c.cells.hasFullNames()
 	})
 }
 

@@ -72,7 +72,7 @@ type outline struct {
 
 // buildOutline analyses the lines below the header. It also sets r.numbered and
 // reads any row of maximum scores into r.Columns.
-func (r *Roster) buildOutline(lines []Line, readStake stakeReader) outline {
+func (r *Roster) buildOutline(lines []Line, readStake votingWeightParser) outline {
 	n := len(lines)
 	o := outline{
 		rows: make([]Row, n), kindByText: make([]LeftKind, n),

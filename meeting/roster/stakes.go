@@ -45,9 +45,9 @@ var (
 	OwnerWords = lang.Text{"chủ sở hữu", "owner"}
 )
 
-// votingWeightUnitInHeading returns the unit by which a column with the given
-// heading weights members' votes, such as shares or floor area. It returns
-// OneVoteEach if the heading suggests no such unit.
+// votingWeightUnitInHeading returns the unit of ownership that a column heading
+// names, such as shares or floor area. Such a column can decide each member's
+// number of votes. It returns OneVoteEach if the heading names no such unit.
 func votingWeightUnitInHeading(title string) meeting.Measure {
 	if strings.Contains(title, "%") {
 		return meeting.Percentage
@@ -126,10 +126,10 @@ func (rh readHints) chooseVotingWeightColumn(columns []Column) {
 	}
 }
 
-// StakeMeasure returns the unit by which the imported list weights members'
-// votes, such as shares or floor area. It returns OneVoteEach if the list has no
-// such column.
-func (r Roster) StakeMeasure() meeting.Measure {
+// VotingWeightUnit returns the unit, such as shares or floor area, of the column
+// that decides each member's number of votes. It returns OneVoteEach if the
+// imported list has no such column.
+func (r Roster) VotingWeightUnit() meeting.Measure {
 	i := slices.IndexFunc(r.Columns, func(c Column) bool { return c.Field == Stake })
 	if i < 0 {
 		return meeting.OneVoteEach
@@ -141,16 +141,16 @@ func (r Roster) StakeMeasure() meeting.Measure {
 // decimal mark, because it is not followed by exactly three digits.
 var clearDecimalPattern = lazy.Regexp(`([.,])(?:\d{1,2}|\d{4,})(?:\D*|\s*m2)$`)
 
-// A stakeReader parses how much a member owns, such as their number of shares,
+// A votingWeightParser parses how much a member owns, such as their number of shares,
 // from a line of the imported table. It returns 0 for an empty cell.
-type stakeReader func(Line) (meeting.Stake, error)
+type votingWeightParser func(Line) (meeting.Stake, error)
 
-// newStakeReader returns a function that parses how much a member owns, such as
+// newVotingWeightParser returns a function that parses how much a member owns, such as
 // shares or floor area, from one of lines. It returns nil if the table has no
 // such column. If a number such as "1,250" could be read in two ways, the other
 // lines decide which character is the decimal mark.
-func (r *Roster) newStakeReader(lines []Line) stakeReader {
-	at, measure, numbers := r.columnOf(Stake), r.StakeMeasure(), r.hints.numbers
+func (r *Roster) newVotingWeightParser(lines []Line) votingWeightParser {
+	at, measure, numbers := r.columnOf(Stake), r.VotingWeightUnit(), r.hints.numbers
 	if at < 0 {
 		return nil
 	}
@@ -175,8 +175,9 @@ func (r *Roster) newStakeReader(lines []Line) stakeReader {
 	}
 }
 
-// apartmentLabel returns the cell under a heading such as "Flat", as a label that makes
-// sense beside the owner's name: "Flat 305". It returns other cells unchanged.
+// apartmentLabel adds the column's heading to the number of an owner's flat, so
+// that "305" under "Flat" becomes "Flat 305". The label then makes sense beside
+// the owner's name. Other cells are returned unchanged.
 func (r *Roster) apartmentLabel(c Column, cell string) string {
 	if r.hints.measure == meeting.OneVoteEach || !c.isGroup || strings.Contains(cell, " ") {
 		return cell
@@ -205,27 +206,29 @@ func (e *Entry) appendVotingWeightChange(current *meeting.Unit, changes []Change
 	return append(changes, change)
 }
 
-// planWeightedVotingSettings works out how votes will be weighted after the
-// import (p.Weighting), and how much the listed members will own in total
-// (p.ListedStake). m is the meeting before the import. The imported list sets the
-// unit, such as shares, only if no member has an amount yet. It sets the total
-// for the whole organisation only if m has none.
+// planWeightedVotingSettings prepares the import of a list in which members own
+// different amounts, such as shares. It sets p.Weighting to the voting settings
+// after the import, and p.ListedStake to the sum that the members will own. m
+// is the meeting before the import.
+//
+// The list decides the unit if m gives each member one vote or has no amounts
+// yet. It supplies the organisation's total only if m has none.
 func (p *Plan) planWeightedVotingSettings(m *meeting.Meeting) {
 	p.Weighting = m.Weighting
-	if p.Roster.StakeMeasure() == meeting.OneVoteEach {
+	if p.Roster.VotingWeightUnit() == meeting.OneVoteEach {
 		return
 	}
 	for _, u := range m.Units {
 		p.ListedStake += u.Stake
 	}
 	if p.ListedStake == 0 || !m.IsWeighted() {
-		p.Weighting.Measure = p.Roster.StakeMeasure()
+		p.Weighting.Measure = p.Roster.VotingWeightUnit()
 	}
 	if p.Weighting.Measure == meeting.Percentage && m.Weighting.Measure != meeting.Percentage {
 		p.Weighting.Rounding = meeting.Unrounded // most would have no vote
 	}
 	p.Weighting.Total = cmp.Or(p.Weighting.Total, p.Roster.statedStake)
-	for _, s := range p.changedStakes() {
+	for _, s := range p.changedVotingWeights() {
 		if u := m.Unit(s.Unit); u != nil {
 			p.ListedStake -= u.Stake
 		}
@@ -233,9 +236,9 @@ func (p *Plan) planWeightedVotingSettings(m *meeting.Meeting) {
 	}
 }
 
-// changedStakes returns the new voting weight, such as a number of shares, of
+// changedVotingWeights returns the new voting weight, such as a number of shares, of
 // each member for whom the import changes it.
-func (p Plan) changedStakes() (stakes []meeting.MemberStake) {
+func (p Plan) changedVotingWeights() (stakes []meeting.MemberStake) {
 	for _, e := range p.Entries {
 		if e.changesStake && e.State != Refused {
 			stakes = append(stakes, meeting.MemberStake{Unit: e.member.ID, Stake: e.Stake})

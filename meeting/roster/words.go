@@ -91,15 +91,16 @@ func (p phrase) mentionsOrganisationOrPlace() bool {
 	return p.hasWordOfClass(organisationWord) || p.startsWith(organisationStart)
 }
 
-// hasCommonName reports whether p has a common given name, or begins with a
+// hasCommonPersonalName reports whether p has a common given name, or begins with a
 // common Vietnamese family name.
-func (p phrase) hasCommonName() bool {
+func (p phrase) hasCommonPersonalName() bool {
 	isVietnamese := len(p) > 1 && familyWord.includes(p[0])
 	return isVietnamese || p.hasWordOfClass(givenWord)
 }
 
-// isCapitalised reports whether p has words and all are written like those of a
-// name. Scripts without capitals pass.
+// isCapitalised reports whether p has words and each has a capital, like the
+// words of a name. It also accepts particles such as "van", and scripts that
+// have no capitals.
 func (p phrase) isCapitalised() bool {
 	for _, word := range p {
 		first, _ := utf8.DecodeRuneInString(word)

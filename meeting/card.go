@@ -23,8 +23,8 @@ type Card struct {
 	Own      Votes     // 0 if the holder is not a member, or has no vote on the item
 	Holdings []Holding // in the order entered
 
-	// Instructed holds the votes whose principals said how to cast them on one
-	// motion. It is set only in the cards of a Round.
+	// Instructed holds the votes that absent members told the holder how to
+	// cast on one motion. It is set only in the cards of a Round.
 	Instructed Split
 }
 
@@ -59,7 +59,7 @@ func (m *Meeting) Cards() []Card {
 func (m *Meeting) VotingCardsToPrepare() []Card {
 	var held []Holding
 	gave := map[ID]bool{}
-	for _, h := range filter(m.Holdings, m.IsHoldingUsable) {
+	for _, h := range filter(m.Holdings, m.IsProxyOrPostalVoteUsable) {
 		held, gave[m.absentMemberID(h.Holding)] = append(held, h.Holding), true
 	}
 	expected := filter(m.Units, func(u *Unit) bool { return u.Resigned == nil && m.HasVote(u) && !gave[u.ID] })
@@ -102,7 +102,7 @@ func findCardByNumber(cards []Card, number CardNumber) (i int, found bool) {
 // cardForProxyOrPostalVote returns the number and the holder of the voting card that carries the
 // proxy or vote by post h. The number is 0 if h needs a card of its own and has
 // not been given one.
-func (m *Meeting) cardForProxyOrPostalVote(h Holding) (CardNumber, Party) {
+func (m *Meeting) cardForProxyOrPostalVote(h Holding) (number CardNumber, holder Party) {
 	if u := m.memberForParty(h.Holder); u != nil {
 		return u.Card, Party{Unit: u.ID}
 	}
@@ -112,9 +112,9 @@ func (m *Meeting) cardForProxyOrPostalVote(h Holding) (CardNumber, Party) {
 	return m.unlistedCards[cardKeyForUnlistedHolder(h)], h.Holder
 }
 
-// cardKeyForUnlistedHolder returns the map key for the voting card of a proxy or vote by
-// post that is not on a listed member's card. The key contains the holder's
-// name, or else the ID of h.
+// cardKeyForUnlistedHolder returns the key in Meeting.unlistedCards for the
+// proxy or vote by post h. Proxies with the same named holder get the same key,
+// and so share a voting card. If h names no holder, its key is unique.
 func cardKeyForUnlistedHolder(h Holding) string {
 	if h.Holder.Name != "" {
 		return "name " + name.Recorded(h.Holder.Name)

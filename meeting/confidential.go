@@ -64,8 +64,8 @@ func (b ConfidentialitySet) apply(m *Meeting, _ Event) {
 
 // ClosedSession returns the public facts about an agenda item, and reports
 // whether the item itself was made confidential.
-func (m *Meeting) ClosedSession(item ID) (ClosedSession, bool) {
-	session, confidential := m.closedSessions[item]
+func (m *Meeting) ClosedSession(item ID) (session ClosedSession, confidential bool) {
+	session, confidential = m.closedSessions[item]
 	return session, confidential
 }
 
@@ -93,9 +93,9 @@ func (m *Meeting) OutermostConfidentialItem(id ID) (outermost *Item) {
 	return outermost
 }
 
-// InClosedSession reports whether whatever happens now is recorded under a
-// confidential item. That stays so after the item ends, until the next one
-// begins or the meeting closes.
+// InClosedSession reports whether the running meeting is at a confidential
+// agenda item. It remains true after the item ends, until the next item begins
+// or the meeting closes.
 func (m *Meeting) InClosedSession() bool {
 	return len(m.closedSessions) > 0 && m.Phase() == Running && m.OutermostConfidentialItem(m.currentItemID()) != nil
 }
@@ -140,8 +140,8 @@ func (m *Meeting) checkUndoKeepsSecrets(seq uint64) error {
 	return refuseIf(slices.ContainsFunc(typedLater, isPublished), ErrUndoPublishes)
 }
 
-// LeftBehind counts the unfinished business that [After] omits from the next
-// meeting because it is confidential.
+// LeftBehind counts unfinished business, such as the confidential business that
+// [After] does not carry over to the next meeting.
 type LeftBehind struct {
 	Actions int
 	Matters int // postponed and unreached motions, deferred sub-items, and elections

@@ -57,10 +57,10 @@ func (s Secrets) Has(id ID) bool { return s.ids[id] }
 // HasItem reports whether the content of an agenda item is confidential.
 func (s Secrets) HasItem(item ID) bool { return s.items[item] != "" }
 
-// HasMinutesEntry reports whether the passage of the minutes with the given key is
-// confidential. It is if the secretary placed it under a confidential agenda
-// item, or if it is about something confidential. The heading of an outermost
-// confidential item is public.
+// HasMinutesEntry reports whether the passage of the minutes with the given key
+// is confidential. A passage is confidential if it was placed under a
+// confidential agenda item, or reports something secret, such as a vote. The
+// heading of a confidential item is public, but those of its sub-items are not.
 func (s Secrets) HasMinutesEntry(key EntryKey) bool {
 	if s.m == nil {
 		return false
@@ -145,14 +145,14 @@ func (s Secrets) collectConfidentialVotes() {
 	}
 	for known := -1; known != len(s.ids); {
 		known = len(s.ids)
-		s.addRelatedVotes()
+		s.markRelatedVotesConfidential()
 	}
 }
 
-// addRelatedVotes marks as confidential the votes and elections that would
+// markRelatedVotesConfidential marks as confidential the votes and elections that would
 // reveal a confidential vote, such as its amendments and other votes on the
 // same ballot paper.
-func (s Secrets) addRelatedVotes() {
+func (s Secrets) markRelatedVotesConfidential() {
 	for _, r := range s.m.Rounds {
 		related := slices.DeleteFunc([]ID{r.ID, r.Title, r.Amends, r.Sheet}, func(id ID) bool { return id == "" })
 		if slices.ContainsFunc(related, s.Has) {
@@ -197,9 +197,9 @@ func visitStrings(v reflect.Value, stringType reflect.Type, visit func(string)) 
 	}
 }
 
-// ConfidentialTexts returns, in no particular order, each line of text that m has
-// and [Meeting.Public] lacks. A screen that others can see uses them to check
-// what it is about to show.
+// ConfidentialTexts returns the lines of text that occur only in the
+// confidential parts of m, in no particular order. A screen that others can see
+// uses them to check what it is about to show.
 func (m *Meeting) ConfidentialTexts() (texts []string) {
 	public := m.Public()
 	if public == m {

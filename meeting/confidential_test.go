@@ -259,7 +259,7 @@ func TestPublic_HidesWhyConfidentialWinnerWasDropped(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present}, ItemBegun{"i2"})
 	r.electNomineeForTwoOffices()
-	r.do(ItemBegun{"i3"}, r.m.DropWinnersFrom(r.m.Title("deputy")))
+	r.do(ItemBegun{"i3"}, r.m.EventToWithdrawOfficeHoldersFrom(r.m.Title("deputy")))
 	r.do(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n6"}})
 	isDropped := func(n *Nominee) bool { return n.TookOtherPost }
 	if !slices.ContainsFunc(r.m.Public().Title("deputy").Nominees, isDropped) {

@@ -85,8 +85,9 @@ func copyAndModifyEach[T any](list []*T, change func(*T)) (copies []*T) {
 	return copies
 }
 
-// publicItems returns the agenda of m with each confidential item reduced to its
-// heading and times. Those include the times of its sub-items.
+// publicItems returns the agenda of m as the public may see it. A confidential
+// item keeps only its heading and times. Its sub-items are removed, and their
+// times are added to its own.
 func (s Secrets) publicItems(m *Meeting) (items []*Item) {
 	for _, it := range withoutSecrets(s, m.Items) {
 		if !s.HasItem(it.ID) {
@@ -134,8 +135,9 @@ func (s Secrets) publicItemBeganBetween(from, to time.Time) bool {
 	})
 }
 
-// isPublicEvent reports whether the event is about nothing confidential, or only
-// gives the times of a closed session.
+// isPublicEvent reports whether the public may see an event. The start and end
+// of an agenda item are always public. Any other event is public unless one of
+// its ID fields names something confidential, such as a vote.
 func (s Secrets) isPublicEvent(step Step) bool {
 	switch step.Body.(type) {
 	case ItemBegun, ItemFinished:
@@ -222,13 +224,14 @@ func (s Secrets) redactNominations(t *Title) {
 	}
 }
 
-// redactNomineeListChange returns a change to the list of nominees for the election t,
-// without its confidential details. The nominees of t must be redacted already.
-// withheldNominees is the set of nominees whose names are hidden.
+// redactNomineeListChange returns c, a change to the list of nominees for the
+// election t, without its confidential details. The nominees of t must be
+// redacted already. withheldNominees is the set of nominees whose names are
+// hidden.
 //
-// The keys of the minutes depend on the position of each change. A confidential
-// one therefore becomes a closing of nominations under a confidential item, which
-// the public minutes do not report.
+// A confidential change cannot be deleted, because the minutes identify each
+// change by its position. It is replaced by one that the public minutes do not
+// report: a closing of nominations under a confidential item.
 func (s Secrets) redactNomineeListChange(t *Title, c ListChange, withheldNominees map[ID]bool) ListChange {
 	var nominee ID
 	switch b := c.Body.(type) {
@@ -252,9 +255,9 @@ func (s Secrets) redactNomineeListChange(t *Title, c ListChange, withheldNominee
 	return ListChange{NominationsClosed{t.ID}, c.At, cmp.Or(s.items[c.Item], anyClosed.ID)}
 }
 
-// wonOnlyConfidentialElections reports whether the nominee n won all their
-// offices, other than t, in confidential elections. If so, the public minutes
-// cannot say why n was taken off the list for the election t.
+// wonOnlyConfidentialElections reports whether n, a nominee in the election t,
+// has won no other office in public. If so, the public minutes cannot say that
+// n left the list because they won another office.
 func (s Secrets) wonOnlyConfidentialElections(t *Title, n *Nominee) bool {
 	held := s.m.Holds(s.m.Title(t.ID), Candidate{Unit: n.Unit, Name: s.m.NomineeName(n)})
 	return len(withoutSecrets(s, held)) == 0
@@ -294,9 +297,9 @@ func (s Secrets) redactClosedSessionReasons(publicView *Meeting) {
 	}
 }
 
-// HasCorrection reports whether the formal correction a was made in closed
-// session.
-func (s Secrets) HasCorrection(a Amendment) bool {
+// IsCorrectionConfidential reports whether a, a formal correction to the meeting record,
+// was made in closed session.
+func (s Secrets) IsCorrectionConfidential(a Amendment) bool {
 	if s.m == nil || a.After {
 		return false
 	}
@@ -319,7 +322,7 @@ func (s Secrets) HasCorrection(a Amendment) bool {
 func (s Secrets) redactCorrections(publicView *Meeting) {
 	publicView.Amendments = slices.Clone(publicView.Amendments)
 	for i, a := range publicView.Amendments {
-		if s.HasCorrection(a) {
+		if s.IsCorrectionConfidential(a) {
 			publicView.Amendments[i] = Amendment{Text: withheldText, Reason: withheldText, By: withheldText, At: a.At}
 			delete(publicView.history.edits.wordings, EntryKey("correction/"+strconv.Itoa(i)))
 		}

@@ -26,7 +26,8 @@ const (
 	detailedFeature  feature = "detailed"  // totals or a verdict have figures of their ballot type
 )
 
-// The features for details that the secretary may leave out or word herself.
+// The features for details that the secretary may leave out or describe in free
+// text.
 const (
 	listedFeature    feature = "listed"     // the secretary lists the signers of a document
 	plainFeature     feature = "plain"      // documents have no masthead
@@ -36,7 +37,8 @@ const (
 	lateFeature      feature = "late"       // the groups are changed after the close
 )
 
-// isKnown reports whether this version of the program supports f.
+// isKnown reports whether f is a suffix on an event type's name, such as
+// "weighted", that this version of the program supports.
 func (f feature) isKnown() bool {
 	switch f {
 	case weightedFeature, numberedFeature, questionsFeature, detailedFeature,
@@ -75,9 +77,10 @@ func ListedKind(kind string) string {
 	return kind
 }
 
-// eventFeaturesForAgendaItems returns the suffixes that the name of an event type needs if the
-// event holds the given agenda items. There is one for each item whose type
-// older programs do not know.
+// eventFeaturesForAgendaItems returns the newer types of agenda item among
+// items, such as "lunch". They are appended to an event type's name, as in
+// "item-inserted/1/lunch", so that older programs reject the event instead of
+// misreading it.
 func eventFeaturesForAgendaItems(items ...NewItem) (features []feature) {
 	for _, it := range items {
 		features = append(features, feature(it.Part).listIfUsed(it.Part.info().addedLater)...)
@@ -85,9 +88,10 @@ func eventFeaturesForAgendaItems(items ...NewItem) (features []feature) {
 	return features
 }
 
-// eventFeaturesForRule returns the suffixes that the name of an event type needs if the
-// event holds the voting rule r. They name its type of ballot paper, and say
-// whether votes are weighted. The rule may be nil.
+// eventFeaturesForRule returns the newer features that the voting rule r uses:
+// a special type of ballot paper, and "weighted" for voting by shares or the
+// like. They are appended to an event type's name, so that older programs
+// reject the event instead of misreading it. It returns nil if r is nil.
 func eventFeaturesForRule(r *Rule) []feature {
 	if r == nil {
 		return nil
@@ -95,8 +99,10 @@ func eventFeaturesForRule(r *Rule) []feature {
 	return append(feature(r.Paper).listIfUsed(r.Paper != ""), weightedFeature.listIfUsed(r.Weighted)...)
 }
 
-// eventFeaturesForElections returns the suffixes that the name of an event type needs for
-// the voting rules of the given elections, such as "weighted".
+// eventFeaturesForElections returns the newer voting features that the given
+// elections use, such as "weighted" for voting by shares. They are appended to
+// an event type's name, so that older programs reject the event instead of
+// misreading it.
 func eventFeaturesForElections(titles ...NewTitle) (features []feature) {
 	for _, t := range titles {
 		features = append(features, eventFeaturesForRule(&t.Rule)...)
@@ -104,8 +110,10 @@ func eventFeaturesForElections(titles ...NewTitle) (features []feature) {
 	return features
 }
 
-// eventFeaturesForMarks returns the suffix "numbered" for the name of an event type if
-// any mark on a ballot paper is a level or rank. Otherwise it returns nil.
+// eventFeaturesForMarks returns the feature "numbered" if a ballot paper has a
+// grade or rank among its marks, and otherwise nil. The feature is appended to
+// an event type's name, so that older programs reject the event instead of
+// misreading it.
 func eventFeaturesForMarks(marks tally.Marks) []feature {
 	return numberedFeature.listIfUsed(slices.ContainsFunc(marks, func(m tally.Mark) bool { return m.Number() > 0 }))
 }

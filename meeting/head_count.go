@@ -37,8 +37,9 @@ type HeadCount struct {
 	Finding QuorumFinding `json:"finding,omitempty"` // overrides the quorum rule
 }
 
-// ReplacesRollCall reports whether the attendance is a number or a sign-in sheet,
-// instead of a mark for each member.
+// ReplacesRollCall reports whether h gives the attendance as a total or by
+// reference to a sign-in sheet. Members then need not be marked present one by
+// one.
 func (h HeadCount) ReplacesRollCall() bool { return h.Present > 0 || h.Sheet }
 
 // UnknownTotals returns which of two numbers the head count leaves unknown: the total
@@ -58,9 +59,9 @@ type UnknownFigures struct {
 // Any reports whether the total membership or the number present is unknown.
 func (u UnknownFigures) Any() bool { return u.Members || u.Present }
 
-// Includes reports whether a majority cannot be calculated because the total
-// that it needs is unknown. base says which total that is, such as the members
-// present.
+// Includes reports whether the total that base names, such as the number of
+// members present, is unknown. A majority of that total cannot then be
+// calculated.
 func (u UnknownFigures) Includes(base tally.Base) bool {
 	if base == tally.Members {
 		return u.Members
@@ -165,10 +166,11 @@ func (m *Meeting) countListedVoters(attendanceOf attendanceFunc, match func(*Uni
 
 func anyMember(*Unit) bool { return true }
 
-// turnoutWithHeadCount returns the numbers of members and of those present,
-// from both the member list and the totals in h. It adjusts the totals for
-// members who joined, resigned or left after h was counted. A member who is
-// named or marked present afterwards is assumed to be in the totals already.
+// turnoutWithHeadCount returns how many members have a vote and how many are
+// present. It combines the member list with the totals in h, such as "40 of 55
+// present". It adjusts those totals for members who joined, resigned or left
+// after the count. A member who is listed or marked present later is assumed to
+// have been counted already.
 func (m *Meeting) turnoutWithHeadCount(h TimedHeadCount, attendanceOf attendanceFunc) Turnout {
 	members, present := m.countListedVoters(attendanceOf, anyMember)
 	if h.Members > 0 {
@@ -186,8 +188,10 @@ func (m *Meeting) turnoutWithHeadCount(h TimedHeadCount, attendanceOf attendance
 	return Turnout{max(members, present), present, h.UnknownTotals()}
 }
 
-// calculateQuorumOfMembers returns the quorum under a rule and the head count h, without the
-// given members, who have declared a conflict of interest.
+// calculateQuorumOfMembers returns how many members are needed and present for
+// a quorum, counting people rather than votes. It uses both the member list and
+// the totals in h. It leaves out conflictedMembers, who have declared a
+// conflict of interest.
 func (m *Meeting) calculateQuorumOfMembers(
 	rule QuorumRule, h TimedHeadCount, attendanceOf attendanceFunc, conflictedMembers []ID,
 ) Quorum {
@@ -222,9 +226,9 @@ func (m *Meeting) calculateQuorumOfMembers(
 	return q
 }
 
-// Lacking reports whether the quorum is known not to be met. No vote can be
+// IsKnownNotMet reports whether the quorum is known not to be met. No vote can be
 // opened then.
-func (q Quorum) Lacking() bool { return !q.Met && !q.Undecided }
+func (q Quorum) IsKnownNotMet() bool { return !q.Met && !q.Undecided }
 
 // IsSimpleCountOfMembers reports whether q simply compares the members present with the total
 // membership. It is false if the chair stated the quorum, a number is unknown,
@@ -239,7 +243,7 @@ func (q Quorum) IsSimpleCountOfMembers() bool {
 // known not to be met. Otherwise it returns nil.
 func (q Quorum) Err() error {
 	switch {
-	case !q.Lacking():
+	case !q.IsKnownNotMet():
 		return nil
 	case q.IsSimpleCountOfMembers() && q.Members == 0:
 		return refuse(ErrNoAttendance)
@@ -292,8 +296,10 @@ func (b AttendanceCounted) checkReplay(*Meeting) error {
 	)
 }
 
-// apply adds the count. It replaces the previous count if the meeting has not
-// begun, or if that count gave no attendance and no vote was held under it.
+// apply records the new attendance totals. It discards the earlier totals if
+// the meeting has not begun. It also discards them if they did not say who was
+// present, unless a vote has been opened or the quorum is found lacking after
+// the roll call.
 func (b AttendanceCounted) apply(m *Meeting, e Event) {
 	foundLate := b.Finding == FoundNoQuorum && m.Came() > 0 && !m.RollCalled().IsZero()
 	last := m.HeadCount()
@@ -328,12 +334,12 @@ func (m *Meeting) HasPartialMemberList() bool {
 	return m.HeadCount().UnknownTotals().Members || m.Turnout().Members > listed
 }
 
-// MayListOnlyAttendees reports whether the member list may omit absent members,
-// so that its length need not be the total membership. This applies to a
-// meeting that is entered afterwards, if nobody gave the total and everyone
-// listed is an individual who came or sent apologies. A secretary's notes
-// usually name only those people.
-func (m *Meeting) MayListOnlyAttendees() bool {
+// MemberListMayOmitAbsentees reports whether the member list may be missing absent
+// members, so that its length cannot be trusted as the total membership. Notes
+// that are typed up after a meeting usually name only those who came or sent
+// apologies. It is therefore true if the meeting is entered afterwards, lists
+// only such individuals and gives no total.
+func (m *Meeting) MemberListMayOmitAbsentees() bool {
 	inNotes := m.Came() + m.Counted(Excused)
 	onlyAttendeesAndApologies := m.Info.conventions().membersArePersons && inNotes == len(m.Units)
 	return m.IsWrittenUp() && onlyAttendeesAndApologies && m.HeadCount().Members == 0
@@ -353,9 +359,10 @@ func (m *Meeting) IsWrittenUpWithoutAttendance() bool {
 	return m.IsWrittenUp() && m.Counted(Unmarked) == len(m.Units) && m.HeadCount() == HeadCount{}
 }
 
-// addUnlistedMembers sets the numbers of members and voters in r whom the member
-// list does not name. A roll call can ask only those who have a name.
-func (r *Round) addUnlistedMembers(m *Meeting) {
+// updateUnlistedMemberCounts stores in the vote r how many members, and how many voters
+// present, were counted but are not named as such on the member list. A roll
+// call leaves out those voters, because it can ask only people with a name.
+func (r *Round) updateUnlistedMemberCounts(m *Meeting) {
 	t := m.Turnout()
 	listed, marked := m.countListedVoters(currentAttendanceOf, anyMember)
 	r.unlisted, r.unnamedVoters, r.Unknown = t.Members-listed, t.Present-marked, t.Unknown
@@ -372,7 +379,7 @@ func (m *Meeting) checkAttendanceKnownForRule(rule *Rule) error {
 		return nil
 	}
 	trial := Round{Method: rule.Method}
-	trial.addUnlistedMembers(m)
+	trial.updateUnlistedMemberCounts(m)
 	_, marked := m.countListedVoters(currentAttendanceOf, anyMember)
 	return firstError(
 		refuseIf(rule.Method == RollCallVote && marked == 0, ErrNoNamesToCall),
@@ -386,9 +393,9 @@ func (r *Round) IsShowOfHandsWithUnknownTurnout() bool {
 	return r.Method == ShowOfHands && r.Unknown.Present
 }
 
-// countHandsWithUnknownTurnout returns the result of a show of hands among an unknown number
-// of members. It gives no percentage if the most votes win, because that would
-// be a share of the unknown number.
+// countHandsWithUnknownTurnout returns the result of a show of hands at which
+// nobody counted the members present. If the rule is simply that the most votes
+// win, it omits the percentages, which would be shares of the unknown number.
 func (r *Round) countHandsWithUnknownTurnout(t tally.Totals) (tally.Verdict, error) {
 	for i, n := range t.Names {
 		t.Names[i].Gone = max(0, t.Valid-n.Agree-n.Disagree-n.None-n.Recused)
@@ -402,9 +409,9 @@ func (r *Round) countHandsWithUnknownTurnout(t tally.Totals) (tally.Verdict, err
 	return v, err
 }
 
-// clearUnknownAttendanceTotals returns the attendance totals h with the total
-// membership set to nil if it was unknown at the vote r. It does the same for
-// the numbers of members present and voters, except in a roll call.
+// clearUnknownAttendanceTotals returns h, the attendance at the vote r, with
+// nil for each total that nobody counted. A roll call keeps its numbers of
+// members present and voters.
 func (r *Round) clearUnknownAttendanceTotals(h tally.Heads) tally.Heads {
 	if r.Unknown.Members {
 		h.Members = nil

@@ -21,7 +21,7 @@ type Votes = tally.Weight
 // Route is how an absent member votes: by proxy or by post.
 type Route string
 
-// The routes of a holding.
+// The ways in which an absent member can vote.
 const (
 	ByProxy Route = "proxy" // someone at the meeting casts the votes
 	ByPost  Route = "post"  // the member sent the votes in writing
@@ -39,8 +39,9 @@ type Holding struct {
 	People    People `json:"people"` // the number of principals; 1 if Principal is set
 	Votes     Votes  `json:"votes"`  // the votes of all the principals together; derived if votes are weighted
 
-	// Part is the part of the principal's stake that is given, or 0 for all of it.
-	// Among the holdings of a Round or Card, only a principal's first part has People.
+	// Part is how many of the absent member's shares, or the like, are given.
+	// It is 0 for all of them. In a Round or Card, only a member's first part
+	// has a non-zero People, so that the member is counted once.
 	Part Stake `json:"part,omitempty"`
 
 	// Holder casts the votes of a proxy. It is zero if nobody gave the name.
@@ -97,7 +98,7 @@ type TimedHolding struct {
 // cannot.
 type HoldingState string
 
-// The states of a holding.
+// The states of a proxy or vote by post.
 const (
 	HoldingInForce HoldingState = "in-force"
 	HolderAbsent   HoldingState = "holder-absent" // it is in force again when the holder is present
@@ -108,15 +109,17 @@ const (
 // endOfTime is later than any event. The state at that time is the current one.
 var endOfTime = time.Date(9999, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-// HoldingStateOf returns whether the proxy or vote by post h is now in force, lapsed,
+// ProxyOrPostalVoteState returns whether the proxy or vote by post h is now in force, lapsed,
 // withdrawn or waiting for its holder.
-func (m *Meeting) HoldingStateOf(h *TimedHolding) HoldingState { return m.holdingStateAt(h, endOfTime) }
+func (m *Meeting) ProxyOrPostalVoteState(h *TimedHolding) HoldingState {
+	return m.proxyOrPostalVoteStateAt(h, endOfTime)
+}
 
-// WasHoldingInForce reports whether the proxy or vote by post h was in force at the
+// WasProxyOrPostalVoteInForce reports whether the proxy or vote by post h was in force at the
 // given time. If h was entered before any vote ended, it counts from the start
 // of the meeting.
-func (m *Meeting) WasHoldingInForce(h *TimedHolding, at time.Time) bool {
-	return (h.fromStart || !h.Given.After(at)) && m.holdingStateAt(h, at) == HoldingInForce
+func (m *Meeting) WasProxyOrPostalVoteInForce(h *TimedHolding, at time.Time) bool {
+	return (h.fromStart || !h.Given.After(at)) && m.proxyOrPostalVoteStateAt(h, at) == HoldingInForce
 }
 
 // ProxyGiverArrivalTime returns the time at which the proxy or vote by post h lapsed
@@ -128,7 +131,7 @@ func (m *Meeting) ProxyGiverArrivalTime(h *TimedHolding) time.Time {
 		return time.Time{}
 	}
 	at := findFunc(u.Stay(), func(mv Move) bool { return mv.Status == Present && !mv.At.Before(h.Given) }).At
-	if m.holdingStateAt(h, at) != HoldingLapsed {
+	if m.proxyOrPostalVoteStateAt(h, at) != HoldingLapsed {
 		return time.Time{}
 	}
 	return at
@@ -138,7 +141,7 @@ func (m *Meeting) ProxyGiverArrivalTime(h *TimedHolding) time.Time {
 // if the member list does not name them.
 func (m *Meeting) AbsentMemberOf(h Holding) *Unit { return m.memberForParty(h.Principal) }
 
-func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
+func (m *Meeting) proxyOrPostalVoteStateAt(h *TimedHolding, at time.Time) HoldingState {
 	if !h.Withdrawn.IsZero() && !h.Withdrawn.After(at) {
 		return HoldingRevoked
 	}
@@ -163,17 +166,17 @@ func (m *Meeting) holdingStateAt(h *TimedHolding, at time.Time) HoldingState {
 	return HoldingInForce
 }
 
-// proxiesAndPostalVotesInForce returns the proxies and votes by post that were in force at
-// the given time and that match accepts. It limits them to the number of
-// members absent according to t, because an unnamed member who gave a proxy may
-// have arrived since.
+// proxiesAndPostalVotesInForce returns the proxies and votes by post that were
+// in force at the given time and satisfy match. The result represents no more
+// members than t shows to be absent, because an unnamed member who gave a proxy
+// may have arrived since.
 func (m *Meeting) proxiesAndPostalVotesInForce(at time.Time, t Turnout, match func(Holding) bool) []Holding {
 	var held []Holding
 	given := map[Party]Votes{} // correcting the attendance can revive a holding that a later one replaced
 	for _, h := range slices.Backward(m.Holdings) {
 		applies := (h.fromStart || !h.Given.After(at)) && match(h.Holding)
 		if applies && m.giverHasVotesLeftFor(h.Holding, given[h.Principal]) &&
-			m.holdingStateAt(h, at) == HoldingInForce {
+			m.proxyOrPostalVoteStateAt(h, at) == HoldingInForce {
 			held = append(held, h.Holding)
 			given[h.Principal] += h.Votes
 		}
@@ -231,9 +234,9 @@ func (b RoundOpened) applicableProxiesAndPostalVotes(m *Meeting) []Holding {
 	return filter(m.proxiesAndPostalVotesForItem(r.Item, endOfTime, m.VotingTurnout()), r.acceptsProxyOrPostalVote)
 }
 
-// proxiesAndPostalVotesForItem returns the proxies and votes by post that apply to every vote
-// under an agenda item at the given time. It omits those of members who have
-// declared an interest in the item.
+// proxiesAndPostalVotesForItem returns the proxies and votes by post that were
+// in force for an agenda item at the given time. It omits those given for a
+// single vote, and those of members who have declared an interest in the item.
 func (m *Meeting) proxiesAndPostalVotesForItem(item ID, at time.Time, t Turnout) []Holding {
 	return m.proxiesAndPostalVotesInForce(at, t, func(h Holding) bool {
 		interest := m.Interest(item, m.absentMemberID(h))
@@ -274,9 +277,10 @@ func (m *Meeting) checkRuleCanCountAbsentVote(rule Rule, h Holding) error {
 	)
 }
 
-// updateProxiesAndPostalVotes sets the proxies and votes by post that count in the vote r,
-// whose voters in the room must be up to date. Those in answered have been used
-// in a roll call, and count even if they are no longer in force.
+// updateProxiesAndPostalVotes recalculates which proxies and votes by post
+// count in the vote r. The list of voters in the room must be up to date.
+// answered lists any that were already cast in a roll call, which count even if
+// they are no longer in force.
 func (r *Round) updateProxiesAndPostalVotes(m *Meeting, answered ...Holding) {
 	r.Holdings, r.departedPrincipals = nil, nil
 	if len(m.Holdings) > 0 {
@@ -291,14 +295,14 @@ func (r *Round) updateProxiesAndPostalVotes(m *Meeting, answered ...Holding) {
 	if r.Method == RollCallVote {
 		r.updateAbsentVotesInRollCall(m, answered)
 	}
-	r.countAbsentVoters()
+	r.updateAbsentVoterCounts()
 	r.updateCardsAndVoteTotals(m)
 }
 
-// countAbsentVoters stores in r how many members vote by post and how many by
+// updateAbsentVoterCounts stores in r how many members vote by post and how many by
 // proxy. If a number of written votes was entered when r opened, it is limited
 // to the number of members who have been absent throughout.
-func (r *Round) countAbsentVoters() {
+func (r *Round) updateAbsentVoterCounts() {
 	r.Written = min(r.writtenAtOpening, len(r.possibleAbsenteeVoters())+r.unlisted-r.unnamedVoters)
 	r.Written += int(countAbsentMembersVotingBy(r.Holdings, ByPost))
 	r.Proxies = int(countAbsentMembersVotingBy(r.Holdings, ByProxy))
@@ -362,7 +366,7 @@ func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
 		return refuse(ErrVotedOn, r.Subject)
 	}
 	rivals := filter(m.Holdings, func(h *TimedHolding) bool {
-		state := m.HoldingStateOf(h)
+		state := m.ProxyOrPostalVoteState(h)
 		return state != HoldingRevoked && state != HoldingLapsed && m.canCountInSameVote(h.Holding, b.Holding)
 	})
 	return firstError(
@@ -398,7 +402,7 @@ func (m *Meeting) canCountInSameVote(a, b Holding) bool {
 		return h.Item
 	}
 	x, y := itemOf(a), itemOf(b)
-	return !m.isHoldingForFinishedVote(a) && !m.isHoldingForFinishedVote(b) && cmp.Or(x, y) == cmp.Or(y, x)
+	return !m.isProxyOrPostalVoteExpired(a) && !m.isProxyOrPostalVoteExpired(b) && cmp.Or(x, y) == cmp.Or(y, x)
 }
 
 // checkGiverHasVoteToGive returns an error if the member named as giving the proxy or

@@ -35,9 +35,10 @@ type InstructionSubject struct {
 	Text string // the wording of the motion, or the name of the item
 }
 
-// BusinessOpenToProxyInstructions returns the business that is still to be decided, in order:
-// the motions that were submitted for each agenda item or, if there are none, the
-// item itself. It omits items that rarely have motions, such as the roll call.
+// BusinessOpenToProxyInstructions returns the remaining motions on which an
+// absent member can tell their proxy how to vote, in agenda order. An agenda
+// item with no submitted motions is listed itself, unless it rarely has any, as
+// with the roll call.
 func (m *Meeting) BusinessOpenToProxyInstructions() (subjects []InstructionSubject) {
 	for _, it := range filter(m.Items, m.Ahead) {
 		for _, s := range m.Waiting(it) {
@@ -57,7 +58,7 @@ func (r *Round) setInstructedVotesOnCards(m *Meeting) {
 	if r.Title != "" || r.Amends != "" || len(r.Holdings) == 0 {
 		return
 	}
-	subjects := m.instructionTargetIDs(r)
+	subjects := m.proxyInstructionIDsForMotion(r)
 	for i := range r.Cards {
 		c := &r.Cards[i]
 		for _, h := range c.Holdings {
@@ -68,10 +69,11 @@ func (r *Round) setInstructedVotesOnCards(m *Meeting) {
 	}
 }
 
-// instructionsOnVote returns the distinct ways in which the absent member told
-// their proxy to vote in one vote. jointMotions is empty unless the vote
-// decides several motions at once. An instruction on one of fallbackIDs, such
-// as the agenda item, applies if a motion has none of its own.
+// instructionsOnVote returns the distinct instructions, such as "for" and
+// "against", that the absent member gave their proxy for one vote. jointMotions
+// lists the vote's motions if it decides several at once. fallbackIDs, such as
+// the ID of the agenda item, are tried if jointMotions is empty or a motion has
+// no instruction of its own.
 func (h Holding) instructionsOnVote(jointMotions []*Submission, fallbackIDs []ID) (marks []tally.Mark) {
 	add := func(keys ...ID) {
 		if mark, ok := h.InstructionOn(keys...); ok && !slices.Contains(marks, mark) {
@@ -87,9 +89,9 @@ func (h Holding) instructionsOnVote(jointMotions []*Submission, fallbackIDs []ID
 	return marks
 }
 
-// checkInstructionsAgree returns an error if b opens one vote on several
+// checkProxyInstructionsAgree returns an error if b opens one vote on several
 // motions, and an absent member told their proxy to vote differently on them.
-func (b RoundOpened) checkInstructionsAgree(m *Meeting) error {
+func (b RoundOpened) checkProxyInstructionsAgree(m *Meeting) error {
 	if len(b.Together) == 0 || b.Rule.Method == Consensus {
 		return nil
 	}
@@ -102,10 +104,11 @@ func (b RoundOpened) checkInstructionsAgree(m *Meeting) error {
 	return nil
 }
 
-// instructionTargetIDs returns the IDs by which an instruction to a proxy can refer
-// to the motion r. They are the ID of the submitted motion with the same
-// wording, if there is one, and then the ID of the agenda item.
-func (m *Meeting) instructionTargetIDs(r *Round) (ids []ID) {
+// proxyInstructionIDsForMotion returns the IDs under which to look for an absent
+// member's voting instruction on the motion r. The ID of the submitted motion
+// with the same wording comes first, if there is one. The ID of the agenda item
+// comes last.
+func (m *Meeting) proxyInstructionIDsForMotion(r *Round) (ids []ID) {
 	var elsewhere []ID // one ballot paper may carry the motions of several items
 	for _, it := range m.Items {
 		for _, s := range it.Submissions {
@@ -143,8 +146,8 @@ func (m *Meeting) checkProxyInstructions(h Holding) error {
 	return nil
 }
 
-// ErrInstructionsDiffer is returned for a joint vote on motions that a principal
-// wants decided in different ways.
+// ErrInstructionsDiffer is returned for a joint vote on several motions if an
+// absent member told their proxy to vote differently on them.
 var ErrInstructionsDiffer = newUserError("the motions have different instructions", lang.Text{
 	"%v dặn biểu quyết khác nhau về các nội dung này. Hãy biểu quyết từng nội dung.",
 	"%v gave different instructions on these motions. Put them to the vote one by one.",

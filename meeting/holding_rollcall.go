@@ -2,10 +2,10 @@ package meeting
 
 import "slices"
 
-// A roll call asks the principals of holdings by name, like the voters in the
-// room. The holder gives the answer, or the secretary reads it from the vote that
-// came by post. A holding that has answered stays in the vote, whatever happens to
-// its principal or holder.
+// In a roll call, absent members who vote by proxy or post are called by name,
+// like the voters in the room. The proxy holder answers, or the secretary reads
+// out the vote that came by post. Once given, an answer counts whatever later
+// happens to the member or the holder.
 
 // RollCallVoters returns the members whom the roll call r asks: the voters in the
 // room, and then those who vote by post or proxy.

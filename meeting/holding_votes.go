@@ -8,8 +8,8 @@ import (
 	"thuky/meeting/name"
 )
 
-// This file has the rules for the votes that a holding carries, which may be part
-// of its principal's, and for a holder who is not on the member list.
+// This file has the rules for how many votes a proxy or vote by post carries,
+// and for proxy holders who are not on the member list.
 
 // countVotesInProxyOrPostalVote returns how many votes the proxy or vote by post h carries.
 // This is one for each absent member, unless votes depend on shares or the
@@ -44,16 +44,16 @@ func (m *Meeting) giverHasVotesLeftFor(h Holding, alreadyGiven Votes) bool {
 	return h.Part > 0 && u != nil && alreadyGiven+h.Votes <= m.VotesOf(u)
 }
 
-// IsHoldingUsable reports whether the proxy or vote by post h counts in later votes,
+// IsProxyOrPostalVoteUsable reports whether the proxy or vote by post h counts in later votes,
 // provided that its holder is present.
-func (m *Meeting) IsHoldingUsable(h *TimedHolding) bool {
-	state := m.HoldingStateOf(h)
-	return (state == HoldingInForce || state == HolderAbsent) && !m.isHoldingForFinishedVote(h.Holding)
+func (m *Meeting) IsProxyOrPostalVoteUsable(h *TimedHolding) bool {
+	state := m.ProxyOrPostalVoteState(h)
+	return (state == HoldingInForce || state == HolderAbsent) && !m.isProxyOrPostalVoteExpired(h.Holding)
 }
 
-// isHoldingForFinishedVote reports whether the proxy or vote by post h was given for a single
+// isProxyOrPostalVoteExpired reports whether the proxy or vote by post h was given for a single
 // vote that has ended.
-func (m *Meeting) isHoldingForFinishedVote(h Holding) bool {
+func (m *Meeting) isProxyOrPostalVoteExpired(h Holding) bool {
 	r := m.Round(h.Round)
 	return r != nil && r.State != Open
 }
@@ -180,7 +180,8 @@ func (m *Meeting) wasProxyHolderPresent(holder string, at time.Time) bool {
 	return true
 }
 
-// These errors reject a holding whose votes do not fit those of its principal.
+// These errors reject a proxy or vote by post that does not match the votes
+// that the absent member owns.
 var (
 	ErrMoreThanOwned = newUserError("more votes given than owned", lang.Text{
 		"%v chỉ còn %v phiếu chưa ủy quyền. Hãy ghi số nhỏ hơn, hoặc rút một ủy quyền trước đó.",

@@ -74,8 +74,9 @@ func (s Signer) check() error {
 	return firstError(checkNotBlank(s.Title), checkOneOf(s.Role, "", Chair, Secretary))
 }
 
-// NewSigner returns the signature block with the given title for the named
-// person. It refers to the chair and the secretary by their roles.
+// NewSigner returns a signature block with the given title and person's name.
+// If that person is the chair or secretary, the block stores their role instead
+// of their name.
 func (m *Meeting) NewSigner(title, person string) Signer {
 	for _, role := range []Role{Secretary, Chair} {
 		if s := (Signer{Title: title, Role: role}); person != "" && m.SignerName(s) == person {

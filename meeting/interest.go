@@ -54,7 +54,7 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 		}
 	}
 	isRepresented := slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool {
-		return m.absentMemberID(h.Holding) == u.ID && m.HoldingStateOf(h) == HoldingInForce
+		return m.absentMemberID(h.Holding) == u.ID && m.ProxyOrPostalVoteState(h) == HoldingInForce
 	})
 	return firstError(refuseIf(u.Status != Present && !isRepresented, ErrUnitAway, u.Name),
 		refuseIf(!m.Ahead(it), ErrItemDone))

@@ -17,14 +17,15 @@ type InterestedVotes struct {
 	Invalid Votes `json:"invalid,omitempty"`
 }
 
-// InterestedCounted records the votes of the interested members on a counted motion
-// under a weighted rule, whatever its method. A later event replaces it, and one
-// whose Held is 0 removes it.
+// InterestedCounted records how members with a conflict of interest voted on a
+// motion that is counted by shares or the like, by any method. A later event
+// replaces it, and one whose Held is 0 removes it.
 //
-// If members have declared an interest in the item (see [InterestDeclared]), the
-// count already leaves them out, and the event gives their votes in addition.
-// Otherwise the votes are among those counted, as on a ballot paper with several
-// questions, and are taken out of the result and of its base.
+// If the members declared their interest (see [InterestDeclared]), the count
+// already excludes them, and these votes are extra information. Otherwise their
+// votes were counted with the rest, as on a ballot paper with several
+// questions. They are then subtracted from the result, and from the total of
+// which a majority is needed.
 type InterestedCounted struct {
 	Round ID `json:"round"`
 	InterestedVotes
@@ -76,9 +77,10 @@ func (b InterestedCounted) apply(m *Meeting, _ Event) {
 	m.Round(b.Round).InterestedVotes = b.InterestedVotes
 }
 
-// subtractInterestedVotes returns v, the count of all the votes entered for r, without
-// those of interested members. The totals of the ballot papers stay as counted,
-// and so does the running count of a combined ballot paper.
+// subtractInterestedVotes returns v, the result of the motion r, without the
+// votes of members who have a conflict of interest. The totals of the ballot
+// papers stay as counted. It returns v unchanged if v excludes those votes
+// already, or is the running count of a combined ballot paper.
 func (r *Round) subtractInterestedVotes(v tally.Verdict) (tally.Verdict, error) {
 	areInCount := r.InterestedVotes.Held > 0 && len(r.Interested) == 0
 	if !areInCount || v.Votes == nil || r.parts != nil {
@@ -100,7 +102,7 @@ func (r *Round) subtractInterestedVotes(v tally.Verdict) (tally.Verdict, error) 
 // ResultWithInterestedVotes returns the result that the motion r would have if the votes of
 // the interested members counted, given its actual result v. It reports false
 // unless those votes were recorded; see [InterestedCounted].
-func (r *Round) ResultWithInterestedVotes(v tally.Verdict) (tally.NameResult, bool) {
+func (r *Round) ResultWithInterestedVotes(v tally.Verdict) (result tally.NameResult, ok bool) {
 	if r.InterestedVotes.Held == 0 || len(v.Names) == 0 {
 		return tally.NameResult{}, false
 	}

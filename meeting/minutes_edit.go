@@ -40,10 +40,10 @@ type SectionOrder struct {
 	Keys    []EntryKey `json:"keys"`
 }
 
-// WithMissingEntriesFrom returns o plus the passages of the minutes that it
-// lacks and that earlier, a previous order of the same section, contains. Each
-// is inserted after the passage that it used to follow, or at the start if it
-// came first.
+// WithMissingEntriesFrom returns o, an order of passages in the minutes, with
+// the passages that only the earlier order has put back. Each follows the
+// passage that it used to follow. For example, [C A] with the earlier order [A
+// B C] gives [C A B].
 func (o SectionOrder) WithMissingEntriesFrom(earlier []EntryKey) SectionOrder {
 	named := make(map[EntryKey]bool, len(o.Keys))
 	for _, key := range o.Keys {
@@ -194,7 +194,7 @@ func (b MinutesEdited) indexOfEntry(key EntryKey) int {
 	return slices.IndexFunc(b.Entries, func(e EntryEdit) bool { return e.Key == key })
 }
 
-// Wording returns what the secretary wrote for an entry of the minutes, or the
+// Wording returns what the secretary wrote for a passage of the minutes, or the
 // zero EntryWording if there is nothing. The caller must not modify its slices.
 func (m *Meeting) Wording(key EntryKey) EntryWording { return m.history.edits.wordings[key] }
 
@@ -204,10 +204,10 @@ func (m *Meeting) EditedEntryKeys() []EntryKey {
 	return slices.Sorted(maps.Keys(m.history.edits.wordings))
 }
 
-// SectionOf returns the section of the minutes in which the secretary placed an
-// entry, or "" if the entry was never placed. If the section's agenda item no
-// longer exists, it returns [OtherSection] for typed text and "" for any other
-// entry.
+// SectionOf returns the section of the minutes in which the secretary placed a
+// passage, or "" if it was never placed. If the section's agenda item was
+// removed, typed text moves to [OtherSection], and a generated passage counts
+// as never placed.
 func (m *Meeting) SectionOf(key EntryKey) SectionID {
 	section := m.history.edits.sections[key]
 	switch {

@@ -18,7 +18,7 @@ type Text struct {
 
 // Text returns the typed text with the given key, and reports whether it exists.
 // A text exists even if it is omitted from the minutes.
-func (m *Meeting) Text(key EntryKey) (Text, bool) {
+func (m *Meeting) Text(key EntryKey) (text Text, exists bool) {
 	wording := m.Wording(key)
 	if len(wording.Lines) > 0 {
 		return Text{Key: key, Lines: wording.Lines}, key.IsTypedText()

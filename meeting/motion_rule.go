@@ -7,9 +7,9 @@ import (
 	"thuky/meeting/lang"
 )
 
-// MotionRuleSet sets the rule that the meeting proposes for its motions, such as the
-// majority that a law prescribes. It does not change a motion that has already been
-// submitted or put to the vote.
+// MotionRuleSet sets the default voting rule for the meeting's motions, such as
+// the majority that a law prescribes. It does not change a motion that has
+// already been submitted or put to the vote.
 type MotionRuleSet struct {
 	Rule Rule `json:"rule"`
 }
@@ -53,10 +53,10 @@ func (p Profile) RuleForMotions() Rule {
 }
 
 // MotionRules returns the ready-made voting rules for a motion, in the language
-// l. If members' votes depend on shares or the like, it includes the standard
-// rules for such votes. Each of those cites its law only if the meeting's own
-// rule cites the same law, so that a company never cites the regulation for
-// blocks of flats.
+// l. It includes rules for voting by shares or the like if the meeting votes
+// that way. Such a rule cites its law only if the meeting's default rule cites
+// the same law. This stops a company from citing the regulation for blocks of
+// flats.
 func (m *Meeting) MotionRules(l lang.Lang) []Profile {
 	rules := MotionRules(l)
 	for _, p := range standardRules()[l] {

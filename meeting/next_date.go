@@ -17,7 +17,7 @@ const NextDateTimeLayout = "15:04"
 // Start returns the date and time of the next meeting, and reports whether d
 // has a valid date. usualStart supplies the time zone, and also the time of day
 // if d has none.
-func (d NextDate) Start(usualStart time.Time) (time.Time, bool) {
+func (d NextDate) Start(usualStart time.Time) (start time.Time, ok bool) {
 	clock := d.Time
 	if clock == "" {
 		clock = usualStart.Format(NextDateTimeLayout)

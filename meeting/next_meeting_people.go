@@ -57,8 +57,8 @@ func (b nextMeetingBuilder) hasResigned(p Person) bool {
 
 // nextChair returns the person who will lead the organisation at the next
 // meeting. If a member organisation was elected to lead, this is its
-// representative. If the members are individuals and no leader is recorded, it
-// is the member whose office is that of leader.
+// representative. If no leader is recorded, it is the individual member with
+// the leader's job title, such as "Chair".
 func (b nextMeetingBuilder) nextChair() Person {
 	head := b.nextLeaderAndDeputies().Head
 	for _, u := range b.last.Units {
@@ -145,9 +145,10 @@ func (b nextMeetingBuilder) electedOffices() []electedOffice {
 	return out
 }
 
-// nextRepresentative returns the name and office to list for the member u at
-// the next meeting. A member who is an individual gains an office to which they
-// were elected, and loses an office that someone else won.
+// nextRepresentative returns the name and job title to list for the member u at
+// the next meeting. A member who was just elected to one of offices gets it as
+// their job title. A member whose office was won by someone else loses the
+// title.
 func (b nextMeetingBuilder) nextRepresentative(u *Unit, offices []electedOffice) Person {
 	p := u.Representative
 	for _, o := range offices {
@@ -162,9 +163,9 @@ func (b nextMeetingBuilder) nextRepresentative(u *Unit, offices []electedOffice)
 	return p
 }
 
-// officerSuccessor returns the person who takes the role of the officer p at
-// the next meeting. This is whoever was elected to p's office. If nobody was,
-// it is the same person, with their office brought up to date.
+// officerSuccessor returns who replaces p as a chair or secretary at the next
+// meeting: the member who was just elected to p's office. If nobody was, it
+// returns p with an up-to-date job title.
 func (b nextMeetingBuilder) officerSuccessor(p Person, offices []electedOffice) Person {
 	for _, o := range offices {
 		if !name.Equal(o.name, p.Office) {
@@ -185,7 +186,8 @@ func (b nextMeetingBuilder) officerSuccessor(p Person, offices []electedOffice) 
 	return p
 }
 
-// nextAttendee returns the person who will attend the next meeting for u.
+// nextAttendee returns the person who will attend the next meeting for the
+// member u, with their job title updated after the elections to offices.
 func (b nextMeetingBuilder) nextAttendee(u *Unit, offices []electedOffice) Person {
 	next := *u
 	next.Representative = b.nextRepresentative(u, offices)

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// WinnersDropped takes people who have been elected to one office off the lists
-// for other offices, whether or not those lists are closed. They count as
-// withdrawn, and [NomineeRuled] can restore them. Voiding their election restores
-// them to each list that has not been voted on.
+// WinnersDropped withdraws people who have won one office from the elections
+// for other offices, even if nominations have closed. [NomineeRuled] can
+// restore them. If their win is voided, they return to each election that has
+// not yet had a vote.
 type WinnersDropped struct {
 	Nominees []ListedNominee `json:"nominees"`
 }
@@ -24,26 +24,26 @@ var _ = registerEvent[WinnersDropped]()
 // Kind returns the name and version of the event in the record.
 func (WinnersDropped) Kind() string { return "winners-dropped/1" }
 
-// DropWinnersOf returns the event payload that withdraws the winners of
+// EventToWithdrawWinnersOf returns the event payload that withdraws the winners of
 // wonElection as candidates from every election still to be held. The payload
 // is empty if there is nobody to withdraw.
-func (m *Meeting) DropWinnersOf(wonElection *Title) WinnersDropped {
+func (m *Meeting) EventToWithdrawWinnersOf(wonElection *Title) WinnersDropped {
 	return m.eventToWithdrawOfficeHolders(func(_ *Title, held []*Title) bool {
 		return slices.Contains(held, wonElection)
 	})
 }
 
-// DropWinnersFrom returns the event payload that withdraws from the given
+// EventToWithdrawOfficeHoldersFrom returns the event payload that withdraws from the given
 // election every candidate who has already won another. The payload is empty if
 // there is nobody to withdraw.
-func (m *Meeting) DropWinnersFrom(election *Title) WinnersDropped {
+func (m *Meeting) EventToWithdrawOfficeHoldersFrom(election *Title) WinnersDropped {
 	return m.eventToWithdrawOfficeHolders(func(t *Title, _ []*Title) bool { return t == election })
 }
 
-// eventToWithdrawOfficeHolders returns the event payload that withdraws candidates who
-// have already won another office. It calls accept with each such candidate's
-// election and the offices that they hold, and includes them if it returns
-// true.
+// eventToWithdrawOfficeHolders returns the event payload that withdraws
+// candidates who have already won another office. accept selects whom to
+// withdraw. It receives the election in which a candidate stands, and the
+// elections that they have won.
 func (m *Meeting) eventToWithdrawOfficeHolders(accept func(list *Title, held []*Title) bool) (b WinnersDropped) {
 	for _, t := range m.Titles {
 		if t.Office == Award || m.checkNomineesNotFrozen(t) != nil {
@@ -89,9 +89,9 @@ func (b WinnersDropped) apply(m *Meeting, e Event) {
 	}
 }
 
-// HoldsOtherPost reports whether the nominee n for the election t holds another
+// NomineeHoldsOtherOffice reports whether the nominee n for the election t holds another
 // office now. It is false once that election is voided or the seat is declined.
-func (m *Meeting) HoldsOtherPost(t *Title, n *Nominee) bool {
+func (m *Meeting) NomineeHoldsOtherOffice(t *Title, n *Nominee) bool {
 	return len(m.Holds(t, Candidate{n.ID, m.NomineeName(n), n.Unit})) > 0
 }
 
@@ -101,7 +101,7 @@ func (m *Meeting) HoldsOtherPost(t *Title, n *Nominee) bool {
 func (m *Meeting) restoreDroppedNominees() {
 	for _, t := range m.Titles {
 		for _, n := range t.Nominees {
-			if !n.TookOtherPost || m.LastRound(t) != nil || m.HoldsOtherPost(t, n) {
+			if !n.TookOtherPost || m.LastRound(t) != nil || m.NomineeHoldsOtherOffice(t, n) {
 				continue
 			}
 			n.Standing, n.Reason, n.TookOtherPost = Eligible, "", false

@@ -19,12 +19,12 @@ type NomineeGroup struct {
 	Proposes bool   `json:"proposes,omitempty"` // the vote only proposes their levels, which another body decides
 }
 
-// NomineesGrouped sets who is in one group of the nominees for an election or
-// award. They leave any other group, and nominees who are not listed leave this
-// one. A group without nominees ceases to exist.
+// NomineesGrouped sets exactly which nominees for an election or award are
+// under one heading, such as "Managers". A nominee is in at most one group, and
+// an empty group ceases to exist.
 //
-// The list of nominees is then reordered: each group stays together, and those in
-// no group come last.
+// The list of nominees is then reordered: each group stays together, and those
+// in no group come last.
 type NomineesGrouped struct {
 	Title    ID           `json:"title"`
 	Group    NomineeGroup `json:"group"`
@@ -80,8 +80,9 @@ func (b NomineesGrouped) apply(m *Meeting, _ Event) {
 	})
 }
 
-// GroupsOf returns the group of each of the given candidates for t. It returns nil
-// if none is in a group, or if the vote on t does not grade its candidates.
+// GroupsOf returns the heading, such as "Managers", under which each candidate
+// appears on the ballot paper for t. It returns nil if no candidate has one, or
+// unless t is a secret vote that grades its candidates.
 func (t *Title) GroupsOf(candidates []Candidate) []NomineeGroup {
 	inGroup := func(n *Nominee) bool { return n.Group != NomineeGroup{} }
 	if !slices.ContainsFunc(t.Nominees, inGroup) || !t.Rule.Method.Secret() || !ballot.RatesEveryLine(t.Rule.Rule) {
@@ -103,7 +104,7 @@ func (t *Title) GroupsOf(candidates []Candidate) []NomineeGroup {
 // vote r, with "proposed" added to each grade that another organisation must
 // approve. counted holds the grade that the votes gave each candidate, or 0.
 func (r *Round) labelGradesAwaitingApproval(w ballot.Wording, result ballot.Result, counted []int) ballot.Result {
-	decided := r.levelsDecidedByMeeting()
+	decided := r.gradesDecidedByMeeting()
 	for i, g := range r.Groups {
 		if !g.Proposes || r.LevelNames() == nil {
 			continue

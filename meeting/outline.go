@@ -141,10 +141,10 @@ func (m *Meeting) EarliestStartOfItemOrSubItems(it *Item) time.Time {
 	return earliestStartTime(m.ItemWithSubItems(it))
 }
 
-// IsOnlyHeadingForSubItems reports whether an agenda item is merely a heading for its
-// sub-items, so that the meeting need not spend time on the item itself. It is
-// false if motions were submitted for the item. It is also false if the item's
-// type involves business, such as an election, and no sub-item has that type.
+// IsOnlyHeadingForSubItems reports whether an agenda item only groups its
+// sub-items, as "3. Reports" does for "3.1 Treasurer". It is false if the item
+// has business of its own: submitted motions, or a procedure such as an
+// election that no sub-item takes over.
 func (m *Meeting) IsOnlyHeadingForSubItems(it *Item) bool {
 	below := m.ItemWithSubItems(it)[1:]
 	delegated := slices.ContainsFunc(below, func(sub *Item) bool { return sub.Part == it.Part })
@@ -153,9 +153,9 @@ func (m *Meeting) IsOnlyHeadingForSubItems(it *Item) bool {
 
 // shiftNestingLevels changes the nesting of agenda items by the given number of
 // levels, but no deeper than MaxItemLevel.
-func shiftNestingLevels(items []*Item, by int) {
+func shiftNestingLevels(items []*Item, levels int) {
 	for _, it := range items {
-		it.Level = min(it.Level+by, MaxItemLevel)
+		it.Level = min(it.Level+levels, MaxItemLevel)
 	}
 }
 

@@ -6,9 +6,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// The methods in this file build the events that change the outline. They do not
-// validate: Check reports why a change is impossible. Their items must be those
-// of m.
+// The methods in this file build the events that reorder, nest and label agenda
+// items. They do not validate: Check reports why a change is impossible. Their
+// items must be those of m.
 
 // IndentItem returns the event payload that nests an agenda item under the item
 // above it. Its own sub-items move with it.
@@ -19,11 +19,11 @@ func (m *Meeting) IndentItem(it *Item) OutlineSet { return m.eventToShiftItemNes
 // sub-items, as in a word processor.
 func (m *Meeting) OutdentItem(it *Item) OutlineSet { return m.eventToShiftItemNesting(it, -1) }
 
-func (m *Meeting) eventToShiftItemNesting(it *Item, by int) OutlineSet {
+func (m *Meeting) eventToShiftItemNesting(it *Item, levels int) OutlineSet {
 	b := m.Outline()
 	from, to := m.itemAndSubItemsRange(it.ID)
 	for i := from; i < to; i++ {
-		b.Items[i].Level += by
+		b.Items[i].Level += levels
 	}
 	return b
 }

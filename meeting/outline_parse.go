@@ -111,10 +111,10 @@ func markersAsListLines(markers []markup.Marker, indents []string) []string {
 	return strings.Split(markup.ConvertPastedText(strings.Join(list, "\n")), "\n")
 }
 
-// topLevelMarker returns the list marker to assume for agenda lines that have
-// none, so that they are on level 1. If the agenda starts with such lines,
-// later lines marked "1." or "I." are on the same level. Later lines marked
-// "a)", "1.1" or "-" are nested below them.
+// topLevelMarker returns the list marker, such as "1.", to assume for the
+// unmarked lines of a pasted agenda, so that they become top-level items. If
+// the agenda starts with unmarked lines, later lines marked "1." or "I." are
+// top-level too. Those marked "a)", "1.1" or "-" become sub-items.
 func topLevelMarker(markers []markup.Marker, indents []string) markup.Marker {
 	for i, marker := range markers {
 		if marker == "" {

@@ -23,9 +23,9 @@ type Participant struct {
 // Participant returns the person who attends for the member.
 func (u *Unit) Participant() Participant { return u.participantFor(u.Attendee()) }
 
-// participantFor returns p as a Participant who attends for the member u. Its Unit
-// field is the member's name, or is empty if the member is a person or has the
-// same name as p.
+// participantFor returns p as a Participant who represents the member u. It
+// leaves the Unit field empty if the member is an individual or has the same
+// name as p.
 func (u *Unit) participantFor(p Person) Participant {
 	if u.isPerson || strings.EqualFold(p.Name, u.Name) {
 		return Participant{Person: p}
@@ -48,10 +48,10 @@ func (m *Meeting) LookUpParticipant(p Person) Participant {
 	return listed
 }
 
-// ParticipantCalled returns the attendee, guest or officer with the given name,
+// FindParticipantByName returns the attendee, guest or officer with the given name,
 // and reports whether exactly one matches. The name may include the person's
 // honorific, or both their honorific and job title.
-func (m *Meeting) ParticipantCalled(text string) (Participant, bool) {
+func (m *Meeting) FindParticipantByName(text string) (p Participant, unique bool) {
 	return m.findParticipant(func(p Person) bool {
 		if !strings.Contains(text, p.Name) {
 			return false
@@ -64,7 +64,7 @@ func (m *Meeting) ParticipantCalled(text string) (Participant, bool) {
 // reports whether there is exactly one. It ignores people without a name. It
 // searches the members' representatives and substitutes, then the guests, then
 // the officers, and stops at the first group with a match.
-func (m *Meeting) findParticipant(match func(Person) bool) (Participant, bool) {
+func (m *Meeting) findParticipant(match func(Person) bool) (first Participant, unique bool) {
 	var found []Participant
 	add := func(p Participant) {
 		if p.Name != "" && match(p.Person) && !slices.Contains(found, p) {

@@ -22,8 +22,8 @@ const (
 )
 
 // Participation holds how a member or guest attends, whether a member has a
-// vote, and the heading under which a guest is listed. The zero value means in
-// the room, with a vote for a member and no heading for a guest.
+// vote, and the group, such as "Staff", to which they belong. The zero value
+// means in the room and in no group, with a vote if they are a member.
 type Participation struct {
 	Channel Channel `json:"channel,omitempty"`
 	Group   string  `json:"group,omitempty"`   // such as "Staff" or "Committee"

@@ -62,7 +62,7 @@ func TestQuorum_FollowsHeadCount(t *testing.T) {
 		{Sheet: true, Group: "Committee", GroupSize: 5, GroupPresent: 4}: {5, 4, 4, true, false},
 	} {
 		q := newHarnessWithoutList(t, h).m.Quorum()
-		if got := (outcome{q.Members, q.Present, q.Needed, q.Met, q.Lacking()}); got != want {
+		if got := (outcome{q.Members, q.Present, q.Needed, q.Met, q.IsKnownNotMet()}); got != want {
 			t.Errorf("%+v: got %+v, want %+v", h, got, want)
 		}
 	}

@@ -8,9 +8,10 @@ import (
 
 // This file counts a poll. Its events are in poll_entry.go and poll_demand.go.
 
-// Poll is the method of a [Round] that is an open vote by weight (biểu quyết bằng
-// thẻ). No [Rule] has this method: a weighted rule for a show of hands or a roll
-// call opens a poll, and so does [PollDemanded].
+// Poll is the method of an open vote that counts the votes on each voting card
+// instead of one per hand (biểu quyết bằng thẻ). Only a [Round] has this
+// method, never a [Rule]. A show of hands or roll call becomes a poll if its
+// rule counts shares or the like. See also [PollDemanded].
 const Poll Method = "poll"
 
 // Split holds the numbers of votes for, against and abstaining. Votes that were
@@ -83,7 +84,7 @@ func (c Card) FollowsInstructions(s Split) bool {
 // TotalsContradictInstructions reports whether the tellers' totals for the motion in the poll
 // r contradict how absent members told their proxies to vote. It also returns
 // the sum of those instructed votes.
-func (r *Round) TotalsContradictInstructions() (instructed Split, disobey bool) {
+func (r *Round) TotalsContradictInstructions() (instructed Split, contradicts bool) {
 	for i := range r.Cards {
 		instructed = instructed.plus(r.Cards[i].Instructed)
 	}
@@ -125,9 +126,9 @@ func (r Rule) OpensPoll() bool {
 	return r.Weighted && (r.Method == ShowOfHands || r.Method == RollCallVote)
 }
 
-// MethodForRepeatVote returns the voting method to put in a [Rule] in order to hold
-// another vote like r. This is r.Method, except for a poll (a vote by voting
-// card), which a rule cannot name directly.
+// MethodForRepeatVote returns the voting method for a [Rule] that repeats the
+// vote r. For a vote by voting card it returns RollCallVote or ShowOfHands,
+// because a rule cannot have the method [Poll]. Otherwise it returns r.Method.
 func (r *Round) MethodForRepeatVote() Method {
 	switch {
 	case r.ByName:
@@ -138,11 +139,11 @@ func (r *Round) MethodForRepeatVote() Method {
 	return r.Method
 }
 
-// CardVotes returns how the voting card c voted in the poll r on the candidate
-// at the given index, and reports whether the tellers entered that card. For a
-// card that was not entered, votes with an absent owner's instruction follow
-// it. Its other votes go to the side, if any, that was chosen for all remaining
-// votes.
+// CardVotes returns the votes of the voting card c on the candidate at the
+// given index, and reports whether the tellers entered that card. If they did
+// not, it infers the votes from absent members' instructions and from any
+// choice such as "all the others are in favour". It returns no votes if the
+// tellers entered only totals.
 func (r *Round) CardVotes(candidate int, c Card) (s Split, entered bool) {
 	line := r.Poll[candidate]
 	s, entered = line.Cards[c.Number]
@@ -236,5 +237,6 @@ func (r *Round) VotesNotCast(v tally.Verdict) Votes {
 	return max(0, r.InVotes.Voters-v.Votes.Returned)
 }
 
-// hasPollEntries reports whether r is a poll in which anything has been entered.
+// hasPollEntries reports whether r is a vote by voting card for which any votes
+// have been entered.
 func (r *Round) hasPollEntries() bool { return slices.ContainsFunc(r.Poll, PollLine.hasEntries) }

@@ -17,7 +17,8 @@ type PollDemanded struct {
 	By    string `json:"by,omitempty"` // who demanded it, in the secretary's words
 }
 
-// PollDemand describes how a poll came to replace a show of hands.
+// PollDemand describes a demand to replace a show of hands with a vote by
+// voting card: who made it, and how the hands had been counted.
 type PollDemand struct {
 	By string
 
@@ -28,7 +29,7 @@ type PollDemand struct {
 
 // ShowOfHandsResult returns the result of the show of hands that the poll replaced. It
 // reports false if there was none.
-func (d PollDemand) ShowOfHandsResult() (tally.Verdict, bool) {
+func (d PollDemand) ShowOfHandsResult() (result tally.Verdict, ok bool) {
 	if d.Hands == nil {
 		return tally.Verdict{}, false
 	}

@@ -9,8 +9,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// CardVoted records how one card voted in a poll. A later event for the same card
-// and candidate replaces it. An empty Split means that the card did not vote.
+// CardVoted records the votes cast with one voting card in an open vote. A
+// later event for the same card and candidate replaces it. An empty Split means
+// that the card did not vote.
 type CardVoted struct {
 	Round     ID         `json:"round"`
 	Candidate ID         `json:"candidate"` // for a motion, the same as Round
@@ -27,8 +28,9 @@ type RestCalculated struct {
 	Side      tally.Mark `json:"side"` // tally.None ends the calculation
 }
 
-// PollTotalled records the tellers' totals of a poll. It replaces everything that
-// was entered for the candidate or motion.
+// PollTotalled records the tellers' totals for one candidate or motion in a
+// vote by voting card. It replaces all votes entered earlier for that candidate
+// or motion.
 type PollTotalled struct {
 	Round     ID `json:"round"`
 	Candidate ID `json:"candidate"`
@@ -51,7 +53,8 @@ var (
 	_ = registerEvent[PollCardsUpdated]()
 )
 
-// requirePoll returns the open poll with the given ID, or an error if there is none.
+// requirePoll returns the vote with the given ID. It returns an error unless
+// the vote is still open and is counted by voting card.
 func (m *Meeting) requirePoll(id ID) (*Round, error) {
 	r, err := m.requireOpenRound(id)
 	if err != nil {
@@ -60,7 +63,8 @@ func (m *Meeting) requirePoll(id ID) (*Round, error) {
 	return r, refuseIf(r.Method != Poll, ErrNotPoll)
 }
 
-// checkPollHasCandidate returns an error unless an open poll has the given candidate.
+// checkPollHasCandidate returns an error unless round is an unfinished vote by
+// voting card in which the candidate stands.
 func (m *Meeting) checkPollHasCandidate(round, candidate ID) error {
 	r, err := m.requirePoll(round)
 	if err != nil {
@@ -172,9 +176,9 @@ func (b PollTotalled) apply(m *Meeting, _ Event) {
 	*m.Round(b.Round).pollEntriesFor(b.Candidate) = PollLine{Totals: &b.Split, Rest: b.Rest}
 }
 
-// PollCardChanges compares the cards of the open poll r with the attendance now. It
-// returns the cards that r lacks, and those of its cards that have gone or carry
-// other votes.
+// PollCardChanges compares the voting cards in the vote r with the current
+// attendance. added lists the cards that r lacks. changed lists the cards in r
+// that have since left, or whose votes or instructions now differ.
 func (m *Meeting) PollCardChanges(r *Round) (added, changed []CardNumber) {
 	now := m.Asked(r)
 	for _, c := range now.Cards {

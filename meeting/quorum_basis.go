@@ -12,10 +12,10 @@ import (
 // QuorumBasis says who counts towards the quorum.
 type QuorumBasis string
 
-// The bases of a quorum.
+// The choices of who counts towards the quorum.
 const (
 	InPerson    QuorumBasis = ""           // the members present
-	WithProxies QuorumBasis = "proxy"      // those present, and the principals of proxies
+	WithProxies QuorumBasis = "proxy"      // those present, and those represented by a proxy
 	WithPost    QuorumBasis = "proxy-post" // also those who vote by post
 
 	// VotesCast judges the quorum separately for each counted vote, by the
@@ -27,10 +27,10 @@ const (
 // default first.
 func QuorumBases() []QuorumBasis { return []QuorumBasis{InPerson, WithProxies, WithPost, VotesCast} }
 
-// adjustQuorumForWhoCounts returns q, which counts only those present at the given time
-// and agenda item, adjusted to the meeting's way of counting a quorum. It adds
-// proxies and votes by post if they count, and leaves q undecided if only votes
-// cast count.
+// adjustQuorumForWhoCounts takes q, a quorum of the members in the room, and
+// applies the meeting's choice of who else counts. For example, it may add the
+// proxies in force at the given time and agenda item. If only votes cast count,
+// it marks the quorum as undecided.
 func (m *Meeting) adjustQuorumForWhoCounts(q Quorum, at time.Time, item ID) Quorum {
 	q.Basis = m.QuorumBasis
 	switch {

@@ -23,8 +23,9 @@ type QuorumVotes struct {
 // Counted returns the votes that count towards the quorum.
 func (v QuorumVotes) Counted() Votes { return v.Present + v.Represented }
 
-// quorumAt returns the quorum at the given time and under the given agenda item,
-// without the members who have an interest. The time may be endOfTime.
+// quorumAt returns the state of the quorum at the given time and agenda item.
+// It leaves out conflictedMembers, who have a conflict of interest. Pass
+// endOfTime for the current state.
 func (m *Meeting) quorumAt(at time.Time, item ID, conflictedMembers []ID) Quorum {
 	rule, standing := m.QuorumRuleAt(at), attendanceFuncAt(at)
 	if at.Equal(endOfTime) {
@@ -37,9 +38,10 @@ func (m *Meeting) quorumAt(at time.Time, item ID, conflictedMembers []ID) Quorum
 	return m.adjustQuorumForWhoCounts(q, at, item)
 }
 
-// applyVoteWeightsToQuorum returns q, a quorum of those present, with the members' weighted
-// votes filled in. If the quorum counts votes, it is met only if enough votes
-// and the rule's minimum number of members are present.
+// applyVoteWeightsToQuorum returns the quorum q with the totals of members'
+// votes filled in, for a meeting that votes by shares or the like. If the
+// quorum is a share of those votes, it also decides whether q is met. That
+// needs both enough votes and the rule's minimum number of members.
 func (m *Meeting) applyVoteWeightsToQuorum(
 	q Quorum, rule QuorumRule, attendanceOf attendanceFunc, conflictedMembers []ID,
 ) Quorum {

@@ -29,9 +29,10 @@ func (s Stake) String() string { return formatDecimal(int64(s), stakeDecimals, "
 // Format formats s as it is written in the language l: "3.950,7" or "3,950.7".
 func (s Stake) Format(l lang.Lang) string { return formatDecimalIn(l, int64(s), stakeDecimals) }
 
-// FormatForInput formats s for a form field in the language l. It does not group
-// the digits, and never writes exactly three decimals, so that
-// [Measure.ParseStake] reads it back in any language and for any measure.
+// FormatForInput formats s for a form field in the language l, so that
+// [Measure.ParseStake] can always read it back. It does not group digits. It
+// writes 1.125 as "1.1250", because three decimals could be mistaken for
+// thousands.
 func (s Stake) FormatForInput(l lang.Lang) string {
 	_, point := l.NumberMarks()
 	if s.decimals() == 3 {

@@ -40,10 +40,10 @@ func (t *Title) Verb() string {
 	return t.verb
 }
 
-// WinnersNeedOutsideApproval reports whether the winners of the award t must be proposed to
-// another organisation for approval. It is false for an election. It is also
-// false if the verb that reports the winners is final, such as "xếp loại" or
-// "chooses".
+// WinnersNeedOutsideApproval reports whether the vote on the award t only
+// recommends its winners to another organisation. It is false for an election,
+// and for a vote that grades every candidate. It is also false if the secretary
+// reports the winners with a final verb, such as "chooses".
 func (t *Title) WinnersNeedOutsideApproval() bool {
 	return t.Office == Award && !t.RatesEveryCandidate() && (t.verb == "" || requestVerbPattern().MatchString(t.verb))
 }

@@ -24,12 +24,13 @@ func (r *Round) Choices() []ballot.Choice { return r.BallotType().Choices(len(r.
 // winners; see [ballot.Grader].
 func (r *Round) RatesEveryCandidate() bool { return ballot.RatesEveryLine(r.Rule) }
 
-// RatesEveryCandidate reports whether the vote on n rates every candidate instead of choosing
-// winners; see [ballot.Grader].
+// RatesEveryCandidate reports whether the vote on the new election or award n
+// grades every candidate instead of choosing winners; see [ballot.Grader].
 func (n NewTitle) RatesEveryCandidate() bool { return ballot.RatesEveryLine(n.Rule.Rule) }
 
-// FittedToBallotType returns n without the settings that its type of ballot paper
-// has no use for. For example, a vote that rates its candidates fills no office.
+// FittedToBallotType returns the new election or award n without the settings
+// that do not apply to its type of ballot paper. For example, a vote that
+// grades its candidates becomes an award, because it fills no office.
 func (n NewTitle) FittedToBallotType() NewTitle {
 	if n.RatesEveryCandidate() {
 		n.Office, n.Ceiling = Award, Ceiling{}
@@ -66,7 +67,7 @@ func (r *Round) ResultTable(w ballot.Wording, v tally.Verdict) ballot.Result {
 		return ballot.OpenVoteResult(w, v, !r.IsShowOfHandsWithUnknownTurnout())
 	}
 	if grader, ok := ballot.GraderOf(r.Rule); ok && len(v.Names) == len(r.Candidates) {
-		return r.labelGradesAwaitingApproval(w, grader.Regraded(w, v, r.levelsDecidedByMeeting()), grader.Grades(v))
+		return r.labelGradesAwaitingApproval(w, grader.Regraded(w, v, r.gradesDecidedByMeeting()), grader.Grades(v))
 	}
 	return r.BallotType().Result(w, r.withSettledTie(v))
 }
@@ -111,7 +112,7 @@ func (r *Round) Whole(p Paper) Paper {
 // Invalid returns the reason why the ballot paper p is invalid, or "" if it is
 // valid. The reason comes from the tellers who rejected it, or else from the
 // voting rule.
-func (r *Round) Invalid(p Paper) string { return r.BallotType().Judge(p.ForCounting()) }
+func (r *Round) Invalid(p Paper) (reason string) { return r.BallotType().Judge(p.ForCounting()) }
 
 func (r *Round) countPapers() (tally.Verdict, error) {
 	return r.BallotType().Count(r.countingInput(), func(yield func(tally.Paper) bool) {

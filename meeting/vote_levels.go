@@ -8,10 +8,10 @@ import (
 	"thuky/meeting/ballot"
 )
 
-// LevelsDecided records the levels (grades) that the meeting gave to some
-// candidates after a graded vote was declared. It settles a tie if too many
-// names qualify for the highest grade, gives a grade where the votes gave none,
-// or changes a grade. The verdict stays as declared.
+// LevelsDecided records the grades that the meeting chose for some candidates
+// after a vote that grades people. For example, it settles a tie if too many
+// qualify for the highest grade. It can also supply a missing grade or change
+// one. The declared result of the count stays the same.
 type LevelsDecided struct {
 	Round  ID               `json:"round"`
 	Levels []CandidateLevel `json:"levels"`
@@ -96,7 +96,7 @@ func (r *Round) Levels() []int {
 		return nil
 	}
 	levels := grader.Grades(r.Verdict)
-	for i, decided := range r.levelsDecidedByMeeting() {
+	for i, decided := range r.gradesDecidedByMeeting() {
 		levels[i] = cmp.Or(decided, levels[i])
 	}
 	return levels
@@ -116,18 +116,18 @@ func (r *Round) GradeNameOfEachCandidate() (names []string) {
 	return names
 }
 
-// WithLevels returns a copy of the vote r in which the candidates have the
+// WithDecidedGrades returns a copy of the vote r in which the candidates have the
 // grades that b gives them. b must name only candidates of r.
-func (r *Round) WithLevels(b LevelsDecided) *Round {
+func (r *Round) WithDecidedGrades(b LevelsDecided) *Round {
 	after := *r
 	after.LevelDecisions = append(slices.Clip(r.LevelDecisions), LevelDecision{LevelsDecided: b})
 	return &after
 }
 
-// levelsDecidedByMeeting returns the grade that the meeting last chose for each
+// gradesDecidedByMeeting returns the grade that the meeting last chose for each
 // candidate after the vote, or 0 if it chose none. It returns nil if the
 // meeting chose no grade for anyone.
-func (r *Round) levelsDecidedByMeeting() []int {
+func (r *Round) gradesDecidedByMeeting() []int {
 	if len(r.LevelDecisions) == 0 {
 		return nil
 	}
@@ -140,9 +140,9 @@ func (r *Round) levelsDecidedByMeeting() []int {
 	return levels
 }
 
-// hasUndecidedLevels reports whether the last vote on t left a candidate without a
+// hasUngradedCandidates reports whether the last vote on t left a candidate without a
 // grade, which the meeting must now decide.
-func (m *Meeting) hasUndecidedLevels(t *Title) bool {
+func (m *Meeting) hasUngradedCandidates(t *Title) bool {
 	r := m.LastRound(t)
 	return r != nil && slices.Contains(r.Levels(), 0)
 }

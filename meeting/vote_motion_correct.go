@@ -25,10 +25,11 @@ const (
 	AmendedText                         // the motion as that amendment would leave it
 )
 
-// MotionTexts returns the texts that [MotionCorrected] can correct for the vote
-// r, without repeats. Most motions have one. There are more if the motion had
-// amendments, was divided or shared its vote. It returns nil for an election or
-// an amendment, whose texts belong to the motion that it amends.
+// MotionTexts returns the distinct texts of the motion r that the secretary can
+// correct. Most motions have one. There are more if the motion was amended,
+// divided into clauses or decided jointly with others. It returns nil for an
+// election. It also returns nil for an amendment, which is corrected through
+// its motion.
 func (m *Meeting) MotionTexts(r *Round) (texts []MotionText) {
 	if r.Title != "" || r.Amends != "" {
 		return nil
@@ -129,8 +130,9 @@ func (b MotionCorrected) apply(m *Meeting, _ Event) {
 	}
 }
 
-// leftMotionUndecided reports whether the vote r left its motion undecided, so that a
-// later vote with the same wording is on the same motion.
+// leftMotionUndecided reports whether the vote r was postponed, voided or
+// divided into clauses. A later vote with the same wording is then on the same
+// motion.
 func (r *Round) leftMotionUndecided() bool {
 	return r.State == PutOff || r.State == Void || r.State == Divided
 }
@@ -144,10 +146,10 @@ func (b MotionCorrected) correctedWordingIfIdentical(text string) string {
 	return text
 }
 
-// correctedWordingIfEquivalent returns the corrected wording of a motion if b corrects a
-// text that equals the given one according to [name.Equal]. Otherwise it
-// returns text unchanged. The comparison is loose because a vote is matched
-// with a submitted or postponed motion in the same way.
+// correctedWordingIfEquivalent returns the corrected version of a motion's
+// text, or text itself if b does not correct it. It compares texts loosely,
+// with [name.Equal], because votes are matched with submitted and postponed
+// motions in the same way.
 func (b MotionCorrected) correctedWordingIfEquivalent(text string) string {
 	if i := slices.IndexFunc(b.Texts, func(c TextCorrection) bool { return name.Equal(c.Was, text) }); i >= 0 {
 		return b.Texts[i].Now
@@ -155,9 +157,10 @@ func (b MotionCorrected) correctedWordingIfEquivalent(text string) string {
 	return text
 }
 
-// correctMotionCopiesInItem corrects the agenda item's copies of the motion r, which has been
-// corrected already. Otherwise they would appear never to have been put to the
-// vote. A copy that belongs to another vote with the same wording is left alone.
+// correctMotionCopiesInItem applies the correction b to an agenda item's own
+// copies of the motion r, which must have been corrected already. Copies with
+// the old wording would seem never to have been put to the vote. It skips a
+// copy that belongs to another vote with the same wording.
 func (b MotionCorrected) correctMotionCopiesInItem(m *Meeting, it *Item, r *Round) {
 	if postponed := it.Motion(); postponed != "" && (it.ID == r.Item || !wasMotionPut(m.Rounds, postponed)) {
 		b.correctItemName(it)
@@ -176,9 +179,9 @@ func (b MotionCorrected) correctItemName(it *Item) {
 	it.Name = strings.Replace(it.Name, "“"+it.Motion(), "“"+b.correctedWordingIfEquivalent(it.Motion()), 1)
 }
 
-// correctPreparedAgenda corrects the motions on the agenda of prepared, an earlier
-// state of m. It skips a motion whose words are still the same in m, because b
-// corrected a different motion.
+// correctPreparedAgenda applies the correction b to the motions in prepared, an
+// earlier state of the meeting m. It skips a motion that has the same wording
+// in both states, because b did not correct that motion.
 func (b MotionCorrected) correctPreparedAgenda(prepared, m *Meeting) {
 	for _, it := range prepared.Items {
 		current := m.Item(it.ID)

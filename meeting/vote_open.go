@@ -195,7 +195,7 @@ func (b RoundOpened) checkMotion(m *Meeting) error {
 		b.Motion.check(m),
 		m.checkAttendanceKnownForRule(b.Rule),
 		b.checkRuleCountsAbsentVotes(m, *b.Rule),
-		b.checkInstructionsAgree(m),
+		b.checkProxyInstructionsAgree(m),
 		refuseIf(b.Written > 0 && !b.Rule.allowsWrittenVotes(), ErrWrongMethod),
 		refuseIf(b.Rule.Quota != 0, ErrRange, b.Rule.Quota),
 		refuseIf(len(b.Candidates) > 0 || b.Rule.hasElectionOnlyOptions(), ErrBallot),
@@ -236,7 +236,8 @@ func (m *Meeting) checkTellers(method Method) error {
 	return refuseIf(needed && len(m.With(HeadTeller, Teller)) == 0, ErrNoTellers)
 }
 
-// checkQuorum returns ErrNoQuorum if too few members are present to vote.
+// checkQuorum returns an error if the meeting is known to lack the quorum for a
+// vote.
 func (m *Meeting) checkQuorum() error {
 	return m.Voting().Err()
 }

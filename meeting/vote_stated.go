@@ -103,7 +103,7 @@ func (b ResultStated) Kind() string {
 	return eventKindWithFeatures("result-stated/1", methodFeature.listIfUsed(b.By != ""))
 }
 
-// Vote returns the ID of the [Round] that has the result.
+// Vote returns the ID of the vote in which b records its result.
 func (b ResultStated) Vote() ID { return cmp.Or(b.Round, b.ID) }
 
 func (b ResultStated) withDerivedFields(m *Meeting) Body {

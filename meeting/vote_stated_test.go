@@ -32,7 +32,8 @@ func recordStatedResults(r *harness) {
 	r.do(RoundOpened{ID: "r2", Question: "Mua máy", Rule: new(MotionRule())},
 		SecondingNoted{Round: "r2", Seconded: true}, ResultStated{Round: "r2", Statement: Statement{Word: WordLost}})
 	r.electNomineeForTwoOffices()
-	r.do(r.m.DropWinnersOf(r.m.Title("head")), SecondingNoted{Title: "deputy", Nominee: "n6", Seconded: true})
+	r.do(r.m.EventToWithdrawWinnersOf(r.m.Title("head")),
+		SecondingNoted{Title: "deputy", Nominee: "n6", Seconded: true})
 	r.do(ResultStated{ID: "r3", Title: "deputy", Winners: []ID{"n6"}}, Closed{})
 }
 
@@ -68,7 +69,7 @@ func TestResultStated_RefusesImpossibleResults(t *testing.T) {
 	r.do(RoundOpened{ID: "r2", Question: "Mua máy", Rule: new(MotionRule())}, TotalsEntered{"r2", handTotals(4, 0)})
 	r.wantRefusal(ResultStated{Round: "r2", Statement: Statement{Word: WordLost}}, ErrVotedOn)
 
-	r.do(r.m.DropWinnersFrom(r.m.Title("deputy")))
+	r.do(r.m.EventToWithdrawOfficeHoldersFrom(r.m.Title("deputy")))
 	r.wantRefusal(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n8"}}, ErrUnknown)
 	r.do(ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n6"}})
 	if winners := r.m.Winners(r.m.Title("deputy")); !slices.Equal(Names(winners), []string{r.m.Unit("u2").Name}) {
@@ -81,7 +82,7 @@ func TestRoundVoided_RestoresDroppedWinner(t *testing.T) {
 		r := newHarness(t)
 		r.do(Created{defaultSetup()}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
 		r.electNomineeForTwoOffices()
-		r.do(r.m.DropWinnersOf(r.m.Title("head")))
+		r.do(r.m.EventToWithdrawWinnersOf(r.m.Title("head")))
 		elect := ResultStated{ID: "r1", Title: "deputy", Winners: []ID{"n6"}}
 		if votedOn {
 			r.do(elect, RoundVoided{Round: "r8", Reason: "Nhầm"})

@@ -84,7 +84,7 @@ func (r *Round) setVotersFromAttendance(m *Meeting) {
 	for _, h := range answered {
 		delete(voters, h.Principal.Unit)
 	}
-	r.addUnlistedMembers(m)
+	r.updateUnlistedMemberCounts(m)
 	r.Holdings = nil
 	r.setElectorate(m, voters)
 	r.updateProxiesAndPostalVotes(m, answered...)
@@ -113,7 +113,7 @@ func (r *Round) setElectorate(m *Meeting, voters map[ID]bool) {
 		r.voterSet = r.electorateSet()
 	}
 	r.Present = len(r.Electorate) + r.unnamedVoters
-	r.countAbsentVoters()
+	r.updateAbsentVoterCounts()
 	r.updateDepartedVoters(m)
 }
 

@@ -30,9 +30,10 @@ func (v PaperVotes) Equal(other PaperVotes) bool {
 // IsZero reports whether v has no card, votes or amounts.
 func (v PaperVotes) IsZero() bool { return v.Equal(PaperVotes{}) }
 
-// eventFeaturesForBallotPapers returns the suffixes that the name of an event type needs if
-// the event holds ballot papers with the given marks and votes: "numbered",
-// "weighted" or that of a cumulative vote.
+// eventFeaturesForBallotPapers returns the newer voting features that the given
+// ballot papers use, such as "numbered" for ranks or "weighted" for voting by
+// shares. They are appended to an event type's name, so that older programs
+// reject the event instead of misreading it.
 func eventFeaturesForBallotPapers(marks tally.Marks, papers ...PaperVotes) []feature {
 	carries := slices.ContainsFunc(papers, func(v PaperVotes) bool { return v.Card != 0 || v.Votes != 0 })
 	divides := slices.ContainsFunc(papers, func(v PaperVotes) bool { return len(v.Amounts) > 0 })
@@ -40,9 +41,8 @@ func eventFeaturesForBallotPapers(marks tally.Marks, papers ...PaperVotes) []fea
 		feature(tally.Cumulative).listIfUsed(divides))
 }
 
-// pileOrSinglePaper returns the votes on each ballot paper that an event enters. An
-// event enters either a pile of several papers or, if pile is empty, a single
-// paper.
+// pileOrSinglePaper returns pile, or a list of just the single ballot paper if
+// pile is empty. An event can enter ballot papers in either form.
 func pileOrSinglePaper(single PaperVotes, pile []PaperVotes) []PaperVotes {
 	if len(pile) > 0 {
 		return pile
@@ -80,10 +80,11 @@ func (r *Round) checkPaperVotesFitRule(v PaperVotes, spoiledReason string) error
 	)
 }
 
-// CheckCardsCanBeEntered returns an error unless ballot papers with the given votes can
-// join the current count of r. Each voting card must be in the vote and may be
-// entered once. correctedPaperNumber is the number of the paper that is being
-// corrected, or 0 if there is none.
+// CheckCardsCanBeEntered returns an error unless the ballot papers can be added
+// to the count of r, a secret vote by shares or the like. Each paper's voting
+// card must take part in the vote, have the same number of votes and not have
+// been entered before. correctedPaperNumber is the number of the paper that is
+// being corrected, or 0 if there is none.
 func (r *Round) CheckCardsCanBeEntered(correctedPaperNumber int, papers ...PaperVotes) error {
 	if !r.Rule.Weighted {
 		return nil
@@ -190,10 +191,10 @@ func (r *Round) totalsBeforeWeightedCount() tally.Heads {
 	}}
 }
 
-// changeVotersAfterPapersIssued replaces the voters in the room of a secret vote whose ballot
-// papers have been issued, and adds extraPapers, which may be negative, to the
-// number issued. Under a weighted rule it instead derives the change in papers
-// and votes issued from the voting cards.
+// changeVotersAfterPapersIssued replaces the list of voters in the secret vote
+// r, and adds extraPapers to the number of ballot papers issued. extraPapers
+// may be negative. A vote by shares or the like ignores it, and works out the
+// papers and votes issued from the voting cards.
 func (r *Round) changeVotersAfterPapersIssued(m *Meeting, voters map[ID]bool, extraPapers tally.Papers) {
 	cards, votes := r.CountCardsWithVotes(), r.InVotes.Voters
 	r.setVoters(m, voters)

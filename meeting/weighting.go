@@ -59,7 +59,8 @@ type Weighting struct {
 // IsWeighted reports whether members may have different numbers of votes.
 func (m *Meeting) IsWeighted() bool { return m.Weighting.Measure != OneVoteEach }
 
-// stakeSteps holds the stake that gives a Votes value of 1, by Weighting.Decimals.
+// stakeSteps maps Weighting.Decimals to the Stake that equals Votes(1). For
+// example, with two decimals this is a hundredth of a share.
 var stakeSteps = [stakeDecimals + 1]Stake{1_000_000, 100_000, 10_000, 1000, 100, 10, 1}
 
 // VotesFor returns the number of votes that a member gets for s, an amount of
@@ -144,10 +145,10 @@ func (w *Weighting) votesForMemberStake(s Stake) Votes {
 	return w.VotesFor(s)
 }
 
-// ListedStake returns the total shares, floor area or similar amount of the
+// SumStakesOfListedMembers returns the total shares, floor area or similar amount of the
 // members on the list. missing counts the members with a vote for whom the
 // amount is needed but was not entered.
-func (m *Meeting) ListedStake() (sum Stake, missing People) {
+func (m *Meeting) SumStakesOfListedMembers() (sum Stake, missing People) {
 	for _, u := range m.Units {
 		sum += u.Stake
 		switch {
@@ -168,7 +169,7 @@ func (m *Meeting) unlistedVotes() Votes {
 	if m.Weighting.Total == 0 {
 		return 0
 	}
-	listed, _ := m.ListedStake()
+	listed, _ := m.SumStakesOfListedMembers()
 	return m.Weighting.VotesFor(max(0, m.Weighting.Total-listed))
 }
 
@@ -195,9 +196,9 @@ func (VotesWeighted) Kind() string { return "votes-weighted/1" }
 
 func (b VotesWeighted) joinsPrevious() bool { return b.With }
 
-// stakesAfter returns the shares, floor area or similar amount that each member
+// resultingStakeByMember returns the shares, floor area or similar amount that each member
 // will own once b is applied.
-func (b VotesWeighted) stakesAfter(m *Meeting) map[ID]Stake {
+func (b VotesWeighted) resultingStakeByMember(m *Meeting) map[ID]Stake {
 	stakes := make(map[ID]Stake, len(m.Units))
 	for _, u := range m.Units {
 		stakes[u.ID] = u.Stake
@@ -216,10 +217,10 @@ func (b VotesWeighted) withDerivedFields(m *Meeting) Body {
 	if b.Measure == OneVoteEach || b.Rounding != Unrounded {
 		return b
 	}
-	if slices.ContainsFunc(m.Rounds, (*Round).hasCountBasedOnVoteWeights) {
+	if slices.ContainsFunc(m.Rounds, (*Round).countDependsOnVoteWeights) {
 		b.Decimals = m.Weighting.Decimals
 	}
-	for _, s := range b.stakesAfter(m) {
+	for _, s := range b.resultingStakeByMember(m) {
 		b.Decimals = max(b.Decimals, s.decimals())
 	}
 	for _, h := range m.Holdings {
@@ -228,10 +229,10 @@ func (b VotesWeighted) withDerivedFields(m *Meeting) Body {
 	return b
 }
 
-// hasCountBasedOnVoteWeights reports whether changing members' shares or the like would
-// invalidate the vote r. It would if r goes by those amounts, is open or
-// declared, and has had votes counted or ballot papers issued.
-func (r *Round) hasCountBasedOnVoteWeights() bool {
+// countDependsOnVoteWeights reports whether changing members' shares or the
+// like would invalidate the vote r. This is so once a vote by shares has
+// counted votes or issued ballot papers, as long as it is open or declared.
+func (r *Round) countDependsOnVoteWeights() bool {
 	hasFigures := (r.Counted() && !r.Uncounted()) || r.Issued != nil
 	return r.Rule.Weighted && hasFigures && (r.State == Open || r.State == Declared)
 }
@@ -243,7 +244,7 @@ func (b VotesWeighted) check(m *Meeting, _ time.Time) error {
 	was := m.Weighting
 	changesAll := b.Measure != was.Measure || b.Rounding != was.Rounding || b.Decimals != was.Decimals
 	changed := filter(b.Stakes, func(s MemberStake) bool { return m.Unit(s.Unit).Stake != s.Stake })
-	for _, r := range filter(m.Rounds, (*Round).hasCountBasedOnVoteWeights) {
+	for _, r := range filter(m.Rounds, (*Round).countDependsOnVoteWeights) {
 		voters := r.ballotPaperHolders(m)
 		if changesAll || slices.ContainsFunc(changed, func(s MemberStake) bool { return voters[s.Unit] }) {
 			return refuse(ErrVotesInUse, r.Subject)
@@ -256,8 +257,8 @@ func (b VotesWeighted) check(m *Meeting, _ time.Time) error {
 // be invalid once b changes the members' numbers of votes. For example, it
 // might give away more shares than its absent member then owns.
 func (b VotesWeighted) checkProxiesStayValid(m *Meeting) error {
-	stakes, given := b.stakesAfter(m), map[ID]Stake{}
-	for _, h := range filter(m.Holdings, m.IsHoldingUsable) {
+	stakes, given := b.resultingStakeByMember(m), map[ID]Stake{}
+	for _, h := range filter(m.Holdings, m.IsProxyOrPostalVoteUsable) {
 		u := m.memberForParty(h.Principal)
 		if u == nil && b.Measure != OneVoteEach {
 			return refuse(ErrPrincipalNeeded)
@@ -279,7 +280,7 @@ func (b VotesWeighted) checkReplay(m *Meeting) error {
 		}
 	}
 	var sum Stake
-	for _, s := range b.stakesAfter(m) {
+	for _, s := range b.resultingStakeByMember(m) {
 		if s < 0 || s > MaxStake-sum {
 			return refuse(ErrStakesTooLarge)
 		}

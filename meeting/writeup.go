@@ -15,15 +15,15 @@ type Moment struct {
 	TimeKnown bool      // the time of day is known
 }
 
-// When returns what is known about the time t, which is a time in the state of
-// m, such as [Meeting.Began] or [Round.Opened]. Every time that is shown to
-// anyone must go through When.
+// When returns the day and, if known, the time of day to show for t, a stored
+// time such as [Round.Opened]. Every time that is shown to anyone must go
+// through When.
 //
-// In a meeting that was recorded as it happened, every time is known. In a
-// meeting that is written up, the times in the state only put the events in
-// order, and a time is known only if the secretary gave it with [TimeGiven].
-// Any other time falls on the day of the last time given before it, or else on
-// the day of the meeting. When treats a nil meeting as not written up.
+// If m was recorded live, or is nil, every time is known. If m was entered
+// afterwards, its stored times only put the events in order. A time of day is
+// then known only if the secretary gave it with [TimeGiven]. Any other event
+// falls on the day of the last time given before it, or else on the day of the
+// meeting.
 func (m *Meeting) When(t time.Time) Moment {
 	switch {
 	case m == nil:
@@ -44,10 +44,10 @@ func (m *Meeting) When(t time.Time) Moment {
 	return moment
 }
 
-// WhenCorrected returns what is known about the time of the formal correction
+// TimeOfCorrection returns what is known about the time of the formal correction
 // a. If a meeting was entered afterwards and corrected after its close, the
 // correction is dated when it was typed, unless the secretary gave it a time.
-func (m *Meeting) WhenCorrected(a Amendment) Moment {
+func (m *Meeting) TimeOfCorrection(a Amendment) Moment {
 	moment := m.When(a.At)
 	if moment.TimeKnown || a.entered.IsZero() {
 		return moment
@@ -77,13 +77,13 @@ type writeUp struct {
 	given []TimeGiven // sorted by Seq
 }
 
-// WrittenUp records that the meeting has taken place and is entered afterwards.
-// It must come before the meeting begins.
+// WrittenUp records that the meeting is being entered after it took place. It
+// must be recorded before the meeting is opened.
 //
 // Event.At remains the time at which an event was entered. Event.Occurred
-// becomes From plus one millisecond for each event of the record, which says
-// only in which order things happened. Events that precede WrittenUp take such
-// a time when they are applied. See [Meeting.When].
+// becomes a placeholder that only orders the events: From plus one millisecond
+// for each event. Events before WrittenUp get such a time too when they are
+// applied. See [Meeting.When].
 type WrittenUp struct {
 	From time.Time `json:"from"` // the start of the meeting's day, in UTC
 }
@@ -170,7 +170,7 @@ func (b TimeGiven) check(m *Meeting, _ time.Time) error {
 	clock, err := time.Parse(givenTimeLayout, b.Time)
 	clears := b == TimeGiven{Seq: b.Seq}
 	valid := clears || (err == nil && clock.Format(givenTimeLayout) == b.Time)
-	given, day := m.writeUp.givenTimesAfter(b), m.Info.startOfMeetingDay()
+	given, day := m.writeUp.givenTimesUpdatedBy(b), m.Info.startOfMeetingDay()
 	inOrder := slices.IsSortedFunc(given, func(x, y TimeGiven) int {
 		return x.absoluteTime(day).Compare(y.absoluteTime(day))
 	})
@@ -183,7 +183,7 @@ func (b TimeGiven) check(m *Meeting, _ time.Time) error {
 	)
 }
 
-func (b TimeGiven) apply(m *Meeting, _ Event) { m.writeUp.given = m.writeUp.givenTimesAfter(b) }
+func (b TimeGiven) apply(m *Meeting, _ Event) { m.writeUp.given = m.writeUp.givenTimesUpdatedBy(b) }
 
 // absoluteTime returns the date and time that b records, given the start of the meeting's
 // day.
@@ -193,9 +193,10 @@ func (b TimeGiven) absoluteTime(meetingDay time.Time) time.Time {
 		meetingDay.Location())
 }
 
-// givenTimesAfter returns the times that the secretary has given to events, updated by b
-// and sorted by event number. It does not change w.
-func (w writeUp) givenTimesAfter(b TimeGiven) []TimeGiven {
+// givenTimesUpdatedBy returns the times that the secretary has given to events,
+// with b added, replaced or removed. They are sorted by event number. It does
+// not change w.
+func (w writeUp) givenTimesUpdatedBy(b TimeGiven) []TimeGiven {
 	given := filter(w.given, func(other TimeGiven) bool { return other.Seq != b.Seq })
 	if b.Time != "" {
 		given = append(given, b)

@@ -2,10 +2,10 @@ package meeting
 
 import "time"
 
-// TimeItemWasFirstTaken returns when an agenda item or any of its sub-items first began, for
-// sorting items in the order in which they were taken. It ignores items that
-// were merely ticked off when closing a meeting entered afterwards, because
-// nobody said when those were taken. It returns the zero time if no other item
+// TimeItemWasFirstTaken returns when an agenda item or any of its sub-items
+// first began, for sorting items in the order in which they were taken. In a
+// meeting entered afterwards, it ignores items that were only ticked off at the
+// close, because their order is unknown. It returns the zero time if none
 // began.
 func (m *Meeting) TimeItemWasFirstTaken(it *Item) (first time.Time) {
 	for _, part := range m.ItemWithSubItems(it) {
@@ -29,12 +29,11 @@ func (m *Meeting) markItemsTickedOffAtClose(closing Event) {
 	}
 }
 
-// votingItemBegunAtClose returns the agenda item for voting if the election or
-// award r belongs there but was entered elsewhere, and otherwise nil. This
-// happens in a meeting that is entered afterwards: r was entered under a
-// preliminary item, such as the roll call, and the item for voting was merely
-// ticked off at the close.
-func (m *Meeting) votingItemBegunAtClose(r *Round) *Item {
+// itemForMisplacedElection returns the agenda item to which the election or award
+// r should be moved, or nil if it should stay. It is for a meeting entered
+// afterwards. The secretary may have entered r under an opening item, such as
+// the roll call, and only ticked off the item for voting at the close.
+func (m *Meeting) itemForMisplacedElection(r *Round) *Item {
 	if r.Title == "" || !m.IsWrittenUp() {
 		return nil
 	}

@@ -20,9 +20,9 @@ func (a *App) meetingWarnings(c *ui.Context) string {
 	counted := c.Meeting.Phase() == meeting.Running && !c.Meeting.RollCalled().IsZero()
 	if counted && !c.Form.Concludes() && a.screenIndex != ui.AttendanceScreen {
 		switch q := c.Meeting.Quorum(); {
-		case q.Lacking() && q.IsSimpleCountOfMembers():
+		case q.IsKnownNotMet() && q.IsSimpleCountOfMembers():
 			warnings = append(warnings, a.t(text.StatusQuorum, q.Present, q.Members))
-		case q.Lacking():
+		case q.IsKnownNotMet():
 			warnings = append(warnings, a.t(text.QuorumLacking))
 		}
 	}

@@ -47,7 +47,7 @@ func (d *Data) addAttendanceAndProxies(m *meeting.Meeting) {
 	for _, h := range m.Holdings {
 		d.Holdings = append(d.Holdings, HoldingData{
 			ID: h.ID, Route: h.Route, Principal: h.Principal, People: h.People, Votes: h.Votes, Holder: h.Holder,
-			Part: h.Part, Item: h.Item, Round: h.Round, State: m.HoldingStateOf(h),
+			Part: h.Part, Item: h.Item, Round: h.Round, State: m.ProxyOrPostalVoteState(h),
 		})
 	}
 	d.Groups = m.Groups

@@ -29,7 +29,7 @@ func clearUnrecordedTimes(d Data, m *meeting.Meeting) Data {
 		return time.Time{}
 	})
 	for i, a := range m.Amendments {
-		if made := m.WhenCorrected(a); made.TimeKnown {
+		if made := m.TimeOfCorrection(a); made.TimeKnown {
 			d.Amendments[i].At = made.Time.UTC()
 		}
 	}

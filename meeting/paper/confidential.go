@@ -68,7 +68,7 @@ func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) Document {
 	}))
 	w.writeBlocks(printedBlocks(sections[:last]...)...)
 	for _, a := range w.m.Amendments {
-		if secrets.HasCorrection(a) {
+		if secrets.IsCorrectionConfidential(a) {
 			w.writeCorrection(a)
 		}
 	}

@@ -25,7 +25,7 @@ func (w *writer) proxiesInForceOrCounted() (proxies []*meeting.TimedHolding) {
 		}
 	}
 	for _, h := range w.m.Holdings {
-		counted := used[h.ID] || w.m.HoldingStateOf(h) == meeting.HoldingInForce || w.countsTowardsQuorum(h, rollCall)
+		counted := used[h.ID] || w.m.ProxyOrPostalVoteState(h) == meeting.HoldingInForce || w.countsTowardsQuorum(h, rollCall)
 		if h.Route == meeting.ByProxy && counted {
 			proxies = append(proxies, h)
 		}
@@ -35,7 +35,8 @@ func (w *writer) proxiesInForceOrCounted() (proxies []*meeting.TimedHolding) {
 
 // countsTowardsQuorum reports whether the proxy h was part of the quorum at the given time.
 func (w *writer) countsTowardsQuorum(h *meeting.TimedHolding, at time.Time) bool {
-	return w.m.QuorumBasis != meeting.InPerson && h.Item == "" && h.Round == "" && w.m.WasHoldingInForce(h, at)
+	return w.m.QuorumBasis != meeting.InPerson && h.Item == "" && h.Round == "" && w.m.WasProxyOrPostalVoteInForce(h,
+		at)
 }
 
 // proxyGiversWithStatus returns the set of members who have the given attendance

@@ -168,7 +168,7 @@ func (w *writer) isListedAsGuestGivingDirections(g meeting.Guest) bool {
 		return false
 	}
 	isGuest := func(typed string) bool {
-		p, ok := w.m.ParticipantCalled(typed)
+		p, ok := w.m.FindParticipantByName(typed)
 		return ok && p.Person == g.Person
 	}
 	assigned := func(d *meeting.Directive) bool { return d.Own() && isGuest(d.By) }

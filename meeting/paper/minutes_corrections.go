@@ -31,7 +31,7 @@ func (w *writer) minutesEntriesForCorrections() (entries []Entry) {
 }
 
 func (w *writer) writeCorrection(a meeting.Amendment) {
-	made, when, phrase := w.m.WhenCorrected(a), w.blankDateTime(), w.phraseForUnknownTime
+	made, when, phrase := w.m.TimeOfCorrection(a), w.blankDateTime(), w.phraseForUnknownTime
 	if made.TimeKnown {
 		when, phrase = w.withAllTimesTreatedAsKnown().formatDateTime(made.Time), w.phrase
 	}

@@ -30,7 +30,7 @@ func (w *writer) statesAttendanceAsNumbers() bool {
 // list.
 func (w *writer) isMembershipSizeUnknown() bool {
 	noList := len(w.m.Units) == 0 && !w.hasUnlistedMembers()
-	return noList || w.m.MayListOnlyAttendees()
+	return noList || w.m.MemberListMayOmitAbsentees()
 }
 
 // hasUnlistedMembers reports whether there may be members who are not on the

@@ -164,7 +164,7 @@ func (w *writer) candidateWithOffice(c meeting.Candidate) meeting.Person {
 	if u := w.m.Unit(c.Unit); u != nil && w.settings.Persons {
 		return w.personWithoutOrganisation(u.Sent())
 	}
-	if listed, ok := w.m.ParticipantCalled(c.Name); ok && c.Unit == "" {
+	if listed, ok := w.m.FindParticipantByName(c.Name); ok && c.Unit == "" {
 		return w.m.PersonAsNamedInDocuments(listed)
 	}
 	p := meeting.Person{Name: c.Name}

@@ -44,7 +44,7 @@ func (w *writer) personWithoutOrganisation(p meeting.Person) meeting.Person {
 // returned unchanged unless it matches exactly one person listed for the
 // meeting.
 func (w *writer) nameForSentence(typed string) string {
-	p, ok := w.m.ParticipantCalled(typed)
+	p, ok := w.m.FindParticipantByName(typed)
 	if !ok {
 		return typed
 	}
@@ -59,7 +59,7 @@ func (w *writer) nameForSentence(typed string) string {
 // such as "Mrs Reed". If the user typed a position after a comma, the position
 // is included. A name that matches no listed person is returned unchanged.
 func (w *writer) shortNameForSentence(typed string) string {
-	if p, ok := w.m.ParticipantCalled(typed); ok && !strings.Contains(typed, ",") {
+	if p, ok := w.m.FindParticipantByName(typed); ok && !strings.Contains(typed, ",") {
 		return lowerHonorific(w.m.PersonAsNamedInDocuments(p).Called())
 	}
 	return w.nameForSentence(typed)

@@ -182,7 +182,7 @@ func (w *writer) secondedAndRemovedNomineesSentences(r *meeting.Round) string {
 			seconded = append(seconded, w.shortNameForSentence(w.m.NomineeName(n)))
 		}
 		switch {
-		case n.TookOtherPost && w.m.HoldsOtherPost(t, n):
+		case n.TookOtherPost && w.m.NomineeHoldsOtherOffice(t, n):
 			dropped = append(dropped, w.m.NomineeName(n))
 		case n.TookOtherPost:
 			droppedInVain = append(droppedInVain, w.m.NomineeName(n))

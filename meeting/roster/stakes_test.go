@@ -103,7 +103,7 @@ func TestNewPlan_ImportsStakes(t *testing.T) {
 				members = append(members, u.Label()+" "+u.Stake.String())
 			}
 			got := fmt.Sprintf("%s of %s: %s", m.Weighting.Measure, m.Weighting.Total, strings.Join(members, "; "))
-			if sum, _ := m.ListedStake(); got != c.want || plan.Left() != nil || sum != plan.ListedStake {
+			if sum, _ := m.SumStakesOfListedMembers(); got != c.want || plan.Left() != nil || sum != plan.ListedStake {
 				t.Errorf("got  %s\nwant %s\nsum %v, planned %v, left out: %v", got, c.want, sum, plan.ListedStake,
 					plan.Left())
 			}

@@ -39,7 +39,7 @@ func TestDetails_OrganisationMayBeEmpty(t *testing.T) {
 func TestDetails_QuorumMayBeEmpty(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, asWriteUp(story.Committee(1)))
-	s.Assert(s.M().Quorum().Lacking(), "one member is a quorum")
+	s.Assert(s.M().Quorum().IsKnownNotMet(), "one member is a quorum")
 	s.Find(text.InfoName[0])
 	focusField(s, text.NewQuorum[0])
 	s.Press("ctrl+u", "ctrl+s", "f5", "That we adjourn", "ctrl+s")

@@ -34,7 +34,7 @@ func doorRegistrationPicker(c *ui.Context, remark string) *dialog.Pick {
 	}}
 	given := map[meeting.ID]meeting.Votes{}
 	for _, h := range c.Meeting.Holdings {
-		if c.Meeting.IsHoldingUsable(h) {
+		if c.Meeting.IsProxyOrPostalVoteUsable(h) {
 			given[h.Principal.Unit] += h.Votes
 		}
 	}
@@ -136,7 +136,7 @@ func addProxyOrLeavePicker(c *ui.Context, who meeting.Party, leave meeting.Body)
 func proxyGiverPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
 	given := map[meeting.ID]string{}
 	for _, h := range c.Meeting.Holdings {
-		if !c.Meeting.IsHoldingUsable(h) {
+		if !c.Meeting.IsProxyOrPostalVoteUsable(h) {
 			continue
 		}
 		state := c.T(text.Routes[h.Route])

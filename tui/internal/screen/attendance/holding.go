@@ -34,7 +34,7 @@ func proxyAndPostalVotesDialog(c *ui.Context) dialog.Dialog {
 		}
 		options = append(options, dialog.Option{
 			Label:  DescribeProxyOrPostalVote(c.Frame, c.Meeting, h.Holding),
-			Detail: c.T(text.HoldingStates[c.Meeting.HoldingStateOf(h)]), PrivateDetail: h.Instructions,
+			Detail: c.T(text.HoldingStates[c.Meeting.ProxyOrPostalVoteState(h)]), PrivateDetail: h.Instructions,
 			Note: c.T(text.HoldingPickHint), Result: ui.Record{Body: meeting.HoldingWithdrawn{Holding: h.ID}},
 		})
 	}
@@ -96,7 +96,7 @@ func postalAndProxyCountsLabel(c *ui.Context) string {
 // by proxy or by post. It returns "" if u does neither.
 func proxyOrPostLabel(c *ui.Context, u *meeting.Unit) string {
 	i := slices.IndexFunc(c.Meeting.Holdings, func(h *meeting.TimedHolding) bool {
-		return h.Principal.Unit == u.ID && c.Meeting.HoldingStateOf(h) == meeting.HoldingInForce
+		return h.Principal.Unit == u.ID && c.Meeting.ProxyOrPostalVoteState(h) == meeting.HoldingInForce
 	})
 	if i < 0 {
 		return ""

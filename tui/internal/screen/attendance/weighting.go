@@ -141,7 +141,7 @@ func weightedQuorumSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 func addVotesColumnAndTotals(c *ui.Context, p *widget.Page) {
 	const at = 2
 	w, plainRow := c.Meeting.Weighting, p.List.Row
-	sum, missing := c.Meeting.ListedStake()
+	sum, missing := c.Meeting.SumStakesOfListedMembers()
 	lines := []widget.Span{widget.Plain.Span(ui.JoinParts(text.Capitalise(p.Summary.Extra), c.T(text.DoorKeyTip)))}
 	line := text.DescribeListedStakesAgainstTotal(c, w, sum)
 	switch {
@@ -175,7 +175,7 @@ func votingCardLabel(c *ui.Context, u *meeting.Unit) string {
 	}
 	var held meeting.Votes
 	for _, h := range c.Meeting.Holdings {
-		if h.Holder.Unit == u.ID && c.Meeting.IsHoldingUsable(h) {
+		if h.Holder.Unit == u.ID && c.Meeting.IsProxyOrPostalVoteUsable(h) {
 			held += h.Votes
 		}
 	}

@@ -22,7 +22,7 @@ const StatedKey = "="
 // seconded, and set the verb with which the minutes report an award. t is an
 // election or award.
 func (n *Screen) nomineeAndResultDetailActions(c *ui.Context, t *meeting.Title) []ui.Action {
-	actions := DropWinnersActions(c, text.DropWinnersHere, c.Meeting.DropWinnersFrom(t))
+	actions := DropWinnersActions(c, text.DropWinnersHere, c.Meeting.EventToWithdrawOfficeHoldersFrom(t))
 	if t.Office == meeting.Award {
 		actions = append(actions, setAwardVerbAction(c, t))
 	}

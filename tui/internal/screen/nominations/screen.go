@@ -345,7 +345,7 @@ func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
 	}
 	for _, x := range t.Nominees {
 		status, score := c.RenderTone(widget.Good, "✓ "+c.T(text.Standings[x.Standing])), ""
-		if x.TookOtherPost && c.Meeting.HoldsOtherPost(t, x) {
+		if x.TookOtherPost && c.Meeting.NomineeHoldsOtherOffice(t, x) {
 			status = "✗ " + c.T(text.TookOtherPost)
 		} else if x.Standing != meeting.Eligible {
 			status = "✗ " + c.T(text.Standings[x.Standing])

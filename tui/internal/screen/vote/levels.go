@@ -74,7 +74,7 @@ func assignGradesForm(c *ui.Context, r *meeting.Round, title lang.Text, candidat
 	}
 	body := func(values []string) (meeting.Body, error) { return decision(values), nil }
 	return c.NewForm(text.Capitalise(c.T(title)), fields, body).WithWarningFunc(func(values []string) string {
-		return gradeLimitWarning(c, r.WithLevels(decision(values)))
+		return gradeLimitWarning(c, r.WithDecidedGrades(decision(values)))
 	})
 }
 

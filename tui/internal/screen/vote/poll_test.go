@@ -312,7 +312,7 @@ func TestAttendance_MarkingRestPresentKeepsProxies(t *testing.T) {
 		meeting.ItemBegun{Item: story.ItemID(2)},
 	})
 	m := s.Press("2", "ctrl+a").M()
-	if m.Present() != 3 || m.HoldingStateOf(m.Holdings[0]) != meeting.HoldingInForce {
-		t.Errorf("%d members are present, and the proxy is %s", m.Present(), m.HoldingStateOf(m.Holdings[0]))
+	if m.Present() != 3 || m.ProxyOrPostalVoteState(m.Holdings[0]) != meeting.HoldingInForce {
+		t.Errorf("%d members are present, and the proxy is %s", m.Present(), m.ProxyOrPostalVoteState(m.Holdings[0]))
 	}
 }

@@ -177,7 +177,8 @@ func resultDetailActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	case r.State != meeting.Declared:
 		return nil
 	}
-	return nominations.DropWinnersActions(c, text.DropWinners, c.Meeting.DropWinnersOf(c.Meeting.Title(r.Title)))
+	return nominations.DropWinnersActions(c, text.DropWinners,
+		c.Meeting.EventToWithdrawWinnersOf(c.Meeting.Title(r.Title)))
 }
 
 // motionFormAction returns an action with the given name that opens the form for a

@@ -356,7 +356,7 @@ func (b HoldingGiven) Kind() string {
 	return versionedKind("holding-given", b.Part != 0 || len(b.Instructed) > 0)
 }
 
-func (b HoldingGiven) joinsPrevious() bool { return b.With }
+func (b HoldingGiven) isUndoneWithPreviousEvent() bool { return b.With }
 
 func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
 	if err := firstError(b.checkVoteCountKnown(m), b.checkReplay(m)); err != nil {

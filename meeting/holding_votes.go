@@ -137,7 +137,7 @@ var _ = registerEvent[HolderMarked]()
 // Kind returns the name and version of the event in the record.
 func (HolderMarked) Kind() string { return "holder-marked/1" }
 
-func (b HolderMarked) joinsPrevious() bool { return b.With }
+func (b HolderMarked) isUndoneWithPreviousEvent() bool { return b.With }
 
 func (b HolderMarked) check(m *Meeting, _ time.Time) error {
 	holds := slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool { return name.Equal(h.Holder.Name, b.Name) })

@@ -39,7 +39,7 @@ var _ = registerEvent[OutlineSet]()
 // Kind returns the name and version of the event in the record.
 func (OutlineSet) Kind() string { return "outline-set/1" }
 
-func (b OutlineSet) joinsPrevious() bool { return b.With }
+func (b OutlineSet) isUndoneWithPreviousEvent() bool { return b.With }
 
 func (b OutlineSet) check(m *Meeting, _ time.Time) error {
 	listed, previousLevel := map[ID]bool{}, 0

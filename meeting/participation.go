@@ -68,7 +68,7 @@ var _ = registerEvent[ParticipationSet]()
 // Kind returns the name and version of the event in the record.
 func (ParticipationSet) Kind() string { return "participation-set/1" }
 
-func (b ParticipationSet) joinsPrevious() bool { return b.With }
+func (b ParticipationSet) isUndoneWithPreviousEvent() bool { return b.With }
 
 func (b ParticipationSet) check(m *Meeting, _ time.Time) error {
 	if err := firstError(refuseIf(len(b.People) == 0, ErrEmpty), b.checkReplay(m)); err != nil {

@@ -32,7 +32,7 @@ type Registered struct {
 	With          bool              `json:"with,omitempty"` // undone together with the previous event
 }
 
-func (b Registered) joinsPrevious() bool { return b.With }
+func (b Registered) isUndoneWithPreviousEvent() bool { return b.With }
 
 // RegistrationRuled disqualifies a registration for an award, with a reason, or
 // restores it.

@@ -68,8 +68,8 @@ type ScoresEntered struct {
 	With   bool    `json:"with,omitempty"` // undone together with the previous event
 }
 
-func (b CriteriaSet) joinsPrevious() bool   { return b.With }
-func (b ScoresEntered) joinsPrevious() bool { return b.With }
+func (b CriteriaSet) isUndoneWithPreviousEvent() bool   { return b.With }
+func (b ScoresEntered) isUndoneWithPreviousEvent() bool { return b.With }
 
 var (
 	_ = registerEvent[CriteriaSet]()

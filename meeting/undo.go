@@ -10,11 +10,11 @@ import (
 // joiner is an event payload that can be joined to the previous event. Joined
 // events form one user action, and are undone and redone together. For example,
 // importing a file's members, criteria and scores is one user action.
-type joiner interface{ joinsPrevious() bool }
+type joiner interface{ isUndoneWithPreviousEvent() bool }
 
-func (s Step) joinsPrevious() bool {
+func (s Step) isUndoneWithPreviousEvent() bool {
 	b, ok := s.Body.(joiner)
-	return ok && b.joinsPrevious()
+	return ok && b.isUndoneWithPreviousEvent()
 }
 
 // Undone undoes the last user action (Ctrl+Z).
@@ -118,7 +118,9 @@ func (m *Meeting) lastActionStart(match func(Event) bool) int {
 
 // startsUserAction reports whether the step at index i in history.done is the first
 // of a user action.
-func (m *Meeting) startsUserAction(i int) bool { return i <= 1 || !m.history.done[i].joinsPrevious() }
+func (m *Meeting) startsUserAction(i int) bool {
+	return i <= 1 || !m.history.done[i].isUndoneWithPreviousEvent()
+}
 
 // userActionRange returns the range in history.done of the user action that
 // begins with the event numbered seq. It returns 0, 0 if there is no such
@@ -212,7 +214,7 @@ func (b Redone) apply(m *Meeting, _ Event) {
 		return
 	}
 	m.reapply(next)
-	for n--; n >= 0 && m.history.undone[n].joinsPrevious(); n-- {
+	for n--; n >= 0 && m.history.undone[n].isUndoneWithPreviousEvent(); n-- {
 		next, m.history.undone = m.history.undone[n], m.history.undone[:n]
 		m.reapply(next)
 	}

@@ -313,7 +313,7 @@ type RosterTaken struct {
 	With  bool         `json:"with,omitempty"` // undone with the previous event; a long list takes several
 }
 
-func (b RosterTaken) joinsPrevious() bool { return b.With }
+func (b RosterTaken) isUndoneWithPreviousEvent() bool { return b.With }
 
 var _ = registerEvent[RosterTaken]("roster-taken/2")
 

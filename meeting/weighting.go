@@ -194,7 +194,7 @@ var _ = registerEvent[VotesWeighted]()
 // Kind returns the name and version of the event in the record.
 func (VotesWeighted) Kind() string { return "votes-weighted/1" }
 
-func (b VotesWeighted) joinsPrevious() bool { return b.With }
+func (b VotesWeighted) isUndoneWithPreviousEvent() bool { return b.With }
 
 // resultingStakeByMember returns the shares, floor area or similar amount that each member
 // will own once b is applied.

@@ -25,7 +25,8 @@ func (w *writer) proxiesInForceOrCounted() (proxies []*meeting.TimedHolding) {
 		}
 	}
 	for _, h := range w.m.Holdings {
-		counted := used[h.ID] || w.m.ProxyOrPostalVoteState(h) == meeting.HoldingInForce || w.countsTowardsQuorum(h, rollCall)
+		counted := used[h.ID] || w.m.ProxyOrPostalVoteState(h) == meeting.HoldingInForce ||
+			w.countsTowardsQuorum(h, rollCall)
 		if h.Route == meeting.ByProxy && counted {
 			proxies = append(proxies, h)
 		}

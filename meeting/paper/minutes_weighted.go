@@ -20,7 +20,8 @@ func (w *writer) weightedAttendanceSentences(q meeting.Quorum) string {
 	members := w.localise(lang.Text{"%s/%s đơn vị (%s)", "%s of %s member(s) (%s)"},
 		w.formatCount(attending), w.formatCount(q.Members),
 		meeting.FormatShare(w.Lang(), meeting.Votes(attending), meeting.Votes(q.Members)))
-	if listed, _ := w.m.SumStakesOfListedMembers(); listed < w.m.Weighting.Total || q.Unknown.Members || q.Members == 0 {
+	listed, _ := w.m.SumStakesOfListedMembers()
+	if listed < w.m.Weighting.Total || q.Unknown.Members || q.Members == 0 {
 		members = w.localise(lang.Text{"%s đơn vị", "%s member(s)"}, w.formatCount(attending)) // the list is partial
 	}
 	text := w.localise(lang.Text{"Tham dự: %s. ", "Attending: %s. "}, members)

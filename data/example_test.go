@@ -46,7 +46,7 @@ func TestManual_ExampleFilesWork(t *testing.T) {
 	}
 	v, err = ballots.CountFiles(filepath.Join(dir, "grades.csv"), filepath.Join(dir, "grades.json"))
 	must(t, err)
-	grades, err := graded.DetailOf(v.Verdict)
+	grades, err := graded.DecodeDetail(v.Verdict)
 	must(t, err)
 	if l := grades.Lines; l[0].Level != graded.Top || !l[1].IsDemotedByLimit() || l[2].Level != 3 {
 		t.Errorf("grades.csv: %+v", grades)

@@ -85,7 +85,8 @@ func (b NomineesGrouped) apply(m *Meeting, _ Event) {
 // unless t is a secret vote that grades its candidates.
 func (t *Title) GroupsOf(candidates []Candidate) []NomineeGroup {
 	inGroup := func(n *Nominee) bool { return n.Group != NomineeGroup{} }
-	if !slices.ContainsFunc(t.Nominees, inGroup) || !t.Rule.Method.Secret() || !ballot.RatesEveryLine(t.Rule.Rule) {
+	if !slices.ContainsFunc(t.Nominees, inGroup) || !t.Rule.Method.Secret() ||
+		!ballot.GradesEveryCandidate(t.Rule.Rule) {
 		return nil
 	}
 	groups := make([]NomineeGroup, len(candidates))

@@ -22,11 +22,11 @@ func (r *Round) Choices() []ballot.Choice { return r.BallotType().Choices(len(r.
 
 // RatesEveryCandidate reports whether the vote rates every candidate instead of choosing
 // winners; see [ballot.Grader].
-func (r *Round) RatesEveryCandidate() bool { return ballot.RatesEveryLine(r.Rule) }
+func (r *Round) RatesEveryCandidate() bool { return ballot.GradesEveryCandidate(r.Rule) }
 
 // RatesEveryCandidate reports whether the vote on the new election or award n
 // grades every candidate instead of choosing winners; see [ballot.Grader].
-func (n NewTitle) RatesEveryCandidate() bool { return ballot.RatesEveryLine(n.Rule.Rule) }
+func (n NewTitle) RatesEveryCandidate() bool { return ballot.GradesEveryCandidate(n.Rule.Rule) }
 
 // FittedToBallotType returns the new election or award n without the settings
 // that do not apply to its type of ballot paper. For example, a vote that
@@ -67,7 +67,8 @@ func (r *Round) ResultTable(w ballot.Wording, v tally.Verdict) ballot.Result {
 		return ballot.OpenVoteResult(w, v, !r.IsShowOfHandsWithUnknownTurnout())
 	}
 	if grader, ok := ballot.GraderOf(r.Rule); ok && len(v.Names) == len(r.Candidates) {
-		return r.labelGradesAwaitingApproval(w, grader.Regraded(w, v, r.gradesDecidedByMeeting()), grader.Grades(v))
+		result := grader.ResultWithDecidedGrades(w, v, r.gradesDecidedByMeeting())
+		return r.labelGradesAwaitingApproval(w, result, grader.Grades(v))
 	}
 	return r.BallotType().Result(w, r.withSettledTie(v))
 }
@@ -105,14 +106,16 @@ func (p Paper) ForCounting() tally.Paper {
 // Whole returns a copy of the ballot paper with its implied marks filled in. For
 // example, if voters strike out names, every other name gets a vote in favour.
 func (r *Round) Whole(p Paper) Paper {
-	p.Marks = r.BallotType().Complete(p.ForCounting())
+	p.Marks = r.BallotType().FillImpliedMarks(p.ForCounting())
 	return p
 }
 
 // Invalid returns the reason why the ballot paper p is invalid, or "" if it is
 // valid. The reason comes from the tellers who rejected it, or else from the
 // voting rule.
-func (r *Round) Invalid(p Paper) (reason string) { return r.BallotType().Judge(p.ForCounting()) }
+func (r *Round) Invalid(p Paper) (reason string) {
+	return r.BallotType().InvalidReason(p.ForCounting())
+}
 
 func (r *Round) countPapers() (tally.Verdict, error) {
 	return r.BallotType().Count(r.countingInput(), func(yield func(tally.Paper) bool) {

@@ -80,7 +80,7 @@ func (r *Round) ResultDependsOnLot(lot TimedLot) bool {
 // "The name drawn is excluded." It is empty if the vote never draws lots.
 func (r *Round) LotEffectSentence(d ballot.Draw) lang.Text {
 	if drawer, ok := r.BallotType().(ballot.LotDrawer); ok {
-		return drawer.Effect(d)
+		return drawer.DescribeDrawEffect(d)
 	}
 	return lang.Text{}
 }

@@ -49,7 +49,7 @@ func (r *ballotReader) countOnlineFormAnswers() error {
 		}
 		return nil
 	}
-	names, chosen, err := r.readChoices(r.vote.rule.Quota)
+	names, chosen, err := r.readChosenCandidates(r.vote.rule.Quota)
 	if err != nil {
 		return err
 	}
@@ -72,9 +72,9 @@ func (r *ballotReader) countOnlineFormAnswers() error {
 	return nil
 }
 
-// readChoices returns the names in the answers, and for each answer the indexes
+// readChosenCandidates returns the names in the answers, and for each answer the indexes
 // of the names that it chooses. "Abstain" chooses nobody.
-func (r *ballotReader) readChoices(seats int) (names []string, chosen [][]int, err error) {
+func (r *ballotReader) readChosenCandidates(seats int) (names []string, chosen [][]int, err error) {
 	separator, err := r.detectNameSeparator(seats)
 	if err != nil {
 		return nil, nil, err
@@ -109,11 +109,14 @@ func (r *ballotReader) readChoices(seats int) (names []string, chosen [][]int, e
 	return names, chosen, nil
 }
 
-// detectNameSeparator returns the text between the names in an answer. Downloads use
-// a semicolon, but Google Sheets uses a comma, which may also be part of a name.
-// A comma separates names if one of them is also a whole answer. For one seat, all
-// of them must be, because "Approve, with changes" may be offered beside "Approve".
-// If the answers only suggest a separator, it returns an error.
+// detectNameSeparator returns the text that separates the names in an online
+// form's answers, as in "Ann;Ben" or "Ann, Ben". It returns an error if it
+// cannot tell.
+//
+// Downloads use a semicolon. Google Sheets uses a comma, which may also be part
+// of a name. So a comma separates names only if one of the parts is also
+// somebody's whole answer. For one seat, every part must be, because "Approve,
+// with changes" may be offered beside "Approve".
 func (r *ballotReader) detectNameSeparator(seats int) (string, error) {
 	const semicolon, comma = ";", ", "
 	if slices.ContainsFunc(r.answers, func(a answer) bool { return strings.Contains(a.text, semicolon) }) {
@@ -146,9 +149,9 @@ func (r *ballotReader) detectNameSeparator(seats int) (string, error) {
 	return separator, nil
 }
 
-// eachPartIsAlsoAnAnswer reports whether each of the parts was also somebody's
-// entire answer in the online form. The map seenIn maps such an answer to
-// itself.
+// eachPartIsAlsoAnAnswer reports whether each part of an online form's answer,
+// such as "Ann" and "Ben" in "Ann, Ben", was also somebody's whole answer. The
+// map seenIn must map each whole answer to itself.
 func eachPartIsAlsoAnAnswer(parts []string, seenIn map[string]string) bool {
 	return !slices.ContainsFunc(parts, func(part string) bool { return seenIn[part] != part })
 }

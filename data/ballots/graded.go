@@ -111,6 +111,6 @@ func (c *gradedCounter) formatLevelKeysAndNames() string {
 
 func (c *gradedCounter) result() (Result, error) {
 	verdict := c.count.Verdict()
-	detail, err := graded.DetailOf(verdict)
+	detail, err := graded.DecodeDetail(verdict)
 	return Result{Verdict: verdict, Places: c.seats, report: gradedReport{verdict, detail, c.options}}, err
 }

@@ -46,8 +46,8 @@ type gradedNameJSON struct {
 	Alert    *string       `json:"alert"`
 }
 
-// undecided is the status of a graded ballot without a tie, in which the votes
-// gave some name no level.
+// undecided is the status of a graded vote that has no tie, but in which some
+// candidate lacks the votes for any grade.
 const undecided tally.Status = "undecided"
 
 func (r gradedReport) json() any {
@@ -114,8 +114,9 @@ type gradedColumn struct {
 	isText  bool
 }
 
-// tableColumns returns the columns of the table, leaving out those that do not apply
-// under the rule.
+// tableColumns returns the columns of a graded vote's result table. It leaves
+// out those that the voting rule does not need, such as "Mean" if the grades
+// are not points.
 func (r gradedReport) tableColumns() []gradedColumn {
 	o, names, lines := r.options, r.verdict.Names, r.detail.Lines
 	var columns []gradedColumn
@@ -136,7 +137,7 @@ func (r gradedReport) tableColumns() []gradedColumn {
 	}
 	addFigure(lang.Text{"Không ghi mức", "No level"}, func(i int) lang.Text { return number(names[i].None) })
 	addFigure(lang.Text{"Tính trên", "Out of"}, func(i int) lang.Text { return number(names[i].Base) })
-	if o.GivesLevels() {
+	if o.AssignsGrades() {
 		addFigure(lang.Text{"Cần", "Needed"}, func(i int) lang.Text { return number(names[i].Needed) })
 	}
 	if o.HasPoints() {
@@ -149,7 +150,7 @@ func (r gradedReport) tableColumns() []gradedColumn {
 			return formatDecimal(mean)
 		})
 	}
-	if o.GivesLevels() {
+	if o.AssignsGrades() {
 		addText(lang.Text{"Kết quả", "Result"}, r.describeCandidateGrade)
 	}
 	if len(o.Alerts) > 0 {

@@ -32,7 +32,7 @@ func configureRankedRuleParsing(f *ruleFile) (finish func() fieldProblem) {
 	f.rule.Base = tally.Valid
 	return func() fieldProblem {
 		system := ranked.System(f.system)
-		f.rule.Options = tally.NewObject(ranked.Options{System: system})
+		f.rule.Options = tally.MustEncodeObject(ranked.Options{System: system})
 		if system == ranked.InstantRunOff && !f.has("quota") {
 			f.rule.Quota = 1
 		}
@@ -140,8 +140,9 @@ func (c *rankedCounter) result() (Result, error) {
 	return rankedReport{rule: c.rule, recount: recount}.countUsingDrawnLots()
 }
 
-// countBLT counts a file in the BLT format. The rule file v, if there is one, can
-// change the title, the counting method and the number of seats.
+// countBLT counts a file of ranked ballot papers in the BLT format (see package
+// blt). v holds the settings from a rule file, or is nil. They can override the
+// title, the counting method and the number of seats.
 func countBLT(path string, in io.Reader, v *vote) (Result, error) {
 	if v != nil && (v.rule.Paper != ranked.Paper || v.rule.Weighted) {
 		return Result{}, lang.Errorf(ErrInput, lang.Text{
@@ -169,10 +170,10 @@ func countBLT(path string, in io.Reader, v *vote) (Result, error) {
 	return rankedReport{rule: v.rule, recount: recount, withdrawn: file.Withdrawn}.countUsingDrawnLots()
 }
 
-// WithLot continues a ranked count that stopped at a tie, once lots have been
+// ContinueAfterLot continues a ranked count that stopped at a tie, once lots have been
 // drawn. drawnCandidate is the name of the candidate who was drawn, or their
 // number in the result table. An error wraps ErrInput.
-func (r Result) WithLot(drawnCandidate string) (Result, error) {
+func (r Result) ContinueAfterLot(drawnCandidate string) (Result, error) {
 	report, _ := r.report.(rankedReport)
 	tie := report.stages.Pending
 	if tie == nil {

@@ -71,8 +71,9 @@ func (r rankedReport) write(w *textWriter) {
 	})
 }
 
-// writeStages writes a table with the votes at the given stages, and a line that
-// explains each. The parameter "firstStageNumber" is the number of the first.
+// writeStages writes a table of the candidates' votes in some consecutive
+// stages (rounds) of a ranked count. It then explains each stage in one line.
+// The stages are numbered from firstStageNumber.
 func writeStages(w *textWriter, stages []ballot.Stage, firstStageNumber int) {
 	headings, rows := []lang.Text{{"STT", "No."}, {"Tên", "Name"}}, [][]string{}
 	for i, row := range stages[0].Rows {

@@ -48,7 +48,7 @@ func (f *ruleFile) has(name string) bool { return hasField(f.fields, name) }
 
 // read sets f.vote from the JSON object in data, and returns the first problem.
 func (f *ruleFile) read(data []byte) fieldProblem {
-	fields, p := parseObject(data)
+	fields, p := parseJSONObject(data)
 	if p.found() {
 		return p
 	}
@@ -60,7 +60,7 @@ func (f *ruleFile) read(data []byte) fieldProblem {
 	f.rule.Paper, f.setters = s.paper, f.commonSetters()
 	f.acceptWeightedVoteFields()
 	finish := s.prepareRule(f)
-	if p := setFields(f.fields, f.setters); p.found() {
+	if p := applyFieldSetters(f.fields, f.setters); p.found() {
 		return p
 	}
 	if p := f.checkWeightedVoteSettings(s); p.found() {

@@ -20,7 +20,7 @@ const byteOrderMark = "\ufeff"
 // field is one field of a JSON object.
 type field struct {
 	name  string
-	value any // see decodeValue
+	value any // see decodeJSONValue
 }
 
 func hasField(fields []field, name string) bool {
@@ -48,10 +48,10 @@ func invalidFieldProblem(name string, remedy lang.Text) fieldProblem {
 // found reports whether there is a problem.
 func (p fieldProblem) found() bool { return p.text != noProblem }
 
-// parseObject returns the fields of the JSON object in data, including any that
+// parseJSONObject returns the fields of the JSON object in data, including any that
 // are repeated.
-func parseObject(data []byte) (fields []field, p fieldProblem) {
-	if problem := checkEncoding(data); problem != noProblem {
+func parseJSONObject(data []byte) (fields []field, p fieldProblem) {
+	if problem := checkRuleFileSizeAndEncoding(data); problem != noProblem {
 		return nil, fieldProblem{text: problem}
 	}
 	data = bytes.TrimPrefix(data, []byte(byteOrderMark))
@@ -70,7 +70,7 @@ func parseObject(data []byte) (fields []field, p fieldProblem) {
 		if err != nil || !ok || dec.Decode(&raw) != nil {
 			return nil, fieldProblem{name, syntaxErrorText.With(line(), exampleRule)}
 		}
-		fields = append(fields, field{name, decodeValue(raw)})
+		fields = append(fields, field{name, decodeJSONValue(raw)})
 	}
 	if _, err := dec.Token(); err != nil {
 		return nil, fieldProblem{text: syntaxErrorText.With(line(), exampleRule)}
@@ -89,9 +89,9 @@ var syntaxErrorText = lang.Text{
 	"has a syntax error on line %d. Check the commas, colons and quotes; %s",
 }
 
-// checkEncoding returns a problem if data is too large for a rule file, or is not
+// checkRuleFileSizeAndEncoding returns a problem if data is too large for a rule file, or is not
 // UTF-8.
-func checkEncoding(data []byte) (problem lang.Text) {
+func checkRuleFileSizeAndEncoding(data []byte) (problem lang.Text) {
 	switch {
 	case len(data) > maxRuleBytes:
 		return lang.Text{
@@ -104,9 +104,9 @@ func checkEncoding(data []byte) (problem lang.Text) {
 	return noProblem
 }
 
-// decodeValue returns the valid JSON value raw as a string, json.Number, bool or
+// decodeJSONValue returns the valid JSON value raw as a string, json.Number, bool or
 // nil. It returns a list or an object undecoded, as a json.RawMessage.
-func decodeValue(raw json.RawMessage) any {
+func decodeJSONValue(raw json.RawMessage) any {
 	dec := json.NewDecoder(bytes.NewReader(raw))
 	dec.UseNumber()
 	t, err := dec.Token()
@@ -116,9 +116,9 @@ func decodeValue(raw json.RawMessage) any {
 	return t
 }
 
-// setFields passes each field to its setter, and returns the first problem.
+// applyFieldSetters passes each field to its setter, and returns the first problem.
 // Unlike json.Unmarshal, it rejects repeated fields and names in the wrong case.
-func setFields(fields []field, setters map[string]setter) fieldProblem {
+func applyFieldSetters(fields []field, setters map[string]setter) fieldProblem {
 	for i, f := range fields {
 		set := setters[f.name]
 		switch {
@@ -140,8 +140,8 @@ func setFields(fields []field, setters map[string]setter) fieldProblem {
 // It returns noProblem, or a message that says why the value is invalid.
 type setter func(value any) (problem lang.Text)
 
-// listSetter returns a setter that accepts a list and passes each of its items to
-// setItem.
+// listSetter returns a function that reads a JSON list in a rule file. It
+// passes each item to setItem, and stops at the first problem.
 func listSetter(setItem setter) setter {
 	return func(v any) lang.Text {
 		raw, _ := v.(json.RawMessage)
@@ -150,7 +150,7 @@ func listSetter(setItem setter) setter {
 			return lang.Text{"phải là danh sách trong dấu [ ]", "must be a list in square brackets"}
 		}
 		for i, item := range items {
-			if problem := setItem(decodeValue(item)); problem != noProblem {
+			if problem := setItem(decodeJSONValue(item)); problem != noProblem {
 				return lang.Text{"sai ở phần tử thứ %d: %s", "has an error in item %d: %s"}.With(i+1, problem)
 			}
 		}
@@ -158,23 +158,25 @@ func listSetter(setItem setter) setter {
 	}
 }
 
-// objectSetter returns a setter that accepts an object and passes each of its
-// fields to the setter for that name.
+// objectSetter returns a function that reads a nested JSON object in a rule
+// file. It passes each field to the setter with the same name, and stops at the
+// first problem.
 func objectSetter(setters map[string]setter) setter {
 	return func(v any) lang.Text {
 		raw, _ := v.(json.RawMessage)
-		fields, p := parseObject(raw)
+		fields, p := parseJSONObject(raw)
 		if p.found() {
 			return lang.Text{"phải nằm trong dấu { }", "must be an object in curly brackets"}
 		}
-		if p := setFields(fields, setters); p.found() {
+		if p := applyFieldSetters(fields, setters); p.found() {
 			return lang.Same("%q %s").With(p.field, p.text)
 		}
 		return noProblem
 	}
 }
 
-// textSetter returns a setter that stores any string in *to.
+// textSetter returns a function that stores a JSON string from a rule file in
+// *to. It rejects other JSON values.
 func textSetter[T ~string](to *T) setter {
 	return stringSetter(func(s string) lang.Text {
 		*to = T(s)
@@ -203,7 +205,8 @@ func boolSetter(to *bool) setter {
 	}
 }
 
-// intSetter returns a setter that accepts a non-negative integer.
+// intSetter returns a function that passes a non-negative JSON integer from a
+// rule file to set. It rejects other values.
 func intSetter(set func(int)) setter {
 	return func(v any) lang.Text {
 		s, ok := v.(json.Number)
@@ -227,7 +230,8 @@ func intSetter(set func(int)) setter {
 	}
 }
 
-// fractionSetter returns a setter that parses a string such as "1/2" into *to.
+// fractionSetter returns a function that parses a JSON string from a rule file,
+// such as "1/2", into *to.
 func fractionSetter(to *tally.Fraction) setter {
 	return stringSetter(func(s string) lang.Text {
 		f, err := tally.ParseFraction(s)

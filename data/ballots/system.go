@@ -10,8 +10,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// A system reads and reports one type of ballot paper. To add one, define it in a
-// file of its own, as graded.go does, and list it in systems.
+// A system reads, counts and reports one type of ballot paper, such as ranked
+// or graded. To add a system, define it in a file of its own, as graded.go
+// does, and list it in systems.
 type system struct {
 	paper tally.PaperType // the type in the rules that the system counts
 
@@ -105,8 +106,9 @@ func newBallotTotalsJSON(v tally.Verdict) papersJSON {
 type report interface {
 	// json returns the value to encode for the machine-readable result.
 	json() any
-	// write writes the figures and the outcome. [Table] writes the title and the
-	// numbers of ballot papers before them, and any problems after them.
+	// write writes the candidates' votes and the outcome. [Table] writes the
+	// title and the numbers of ballot papers before them, and any problems
+	// after them.
 	write(w *textWriter)
 }
 

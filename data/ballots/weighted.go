@@ -60,8 +60,9 @@ func (r *ballotReader) readWeightColumnHeading(line int, cells []string) error {
 	return nil
 }
 
-// readBallotWeight returns the votes that the ballot paper in line carries. They may be
-// omitted if the tellers rejected the paper.
+// readBallotWeight returns the number in the "votes" column of a row, which
+// says how many votes that ballot paper carries. An empty cell or 0 is an
+// error, unless the tellers rejected the paper.
 func (r *ballotReader) readBallotWeight(line roster.Line, rejected bool) (tally.Weight, error) {
 	column := r.namesStart - 1
 	votes, problem := parseWeight(line.Cells[column])

@@ -104,8 +104,9 @@ func conferenceReport(start time.Time, l lang.Lang) report {
 	}
 }
 
-// addMinutesTextEvent returns the event payload that adds lines to the minutes of an agenda
-// item. An item can have only one such text.
+// addMinutesTextEvent returns the event payload that adds lines of free text to
+// the minutes of an agenda item. Use it at most once for each item, because the
+// text's key is derived from the item's ID.
 func addMinutesTextEvent(item meeting.ID, lines ...string) meeting.MinutesEdited {
 	key := meeting.TextKey(item)
 	return meeting.MinutesEdited{

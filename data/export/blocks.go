@@ -6,9 +6,9 @@ import (
 	"thuky/meeting/paper"
 )
 
-// allBlocks returns the blocks of the body and the annexes of d, in reading
-// order. The title of an annex becomes a heading, and a paper.Sheet is replaced
-// by one of its ballot papers.
+// allBlocks returns the paragraphs, tables and other blocks of d, including
+// those of its annexes, in reading order. An annex's title becomes a heading. A
+// page of ballot papers to cut up (paper.Sheet) becomes one ballot paper.
 func allBlocks(d paper.Document) []paper.Block {
 	blocks := withOneBallotPerSheet(d.Body)
 	for _, annex := range d.Annexes {
@@ -29,8 +29,9 @@ func textRunsOf(b paper.Block) []paper.Run {
 	return nil
 }
 
-// paragraphStyle returns the style identifier for p.
-func paragraphStyle(p paper.Paragraph) string {
+// paragraphStyleID returns the ID of the named style in which p is exported:
+// quotation, centred or body text.
+func paragraphStyleID(p paper.Paragraph) string {
 	switch {
 	case p.Quote:
 		return styleQuote
@@ -61,5 +62,5 @@ func needsOptionalDocumentStyles(d paper.Document) bool {
 	return len(d.Annexes) > 0 || slices.ContainsFunc(allBlocks(d), isExtra) || len(documentLinks(d)) > 0
 }
 
-// hasRows reports whether t prints a header or any other row.
-func hasRows(t paper.Table) bool { return !t.NoHeader || len(t.Rows) > 0 }
+// hasHeaderOrRows reports whether t prints a header or any other row.
+func hasHeaderOrRows(t paper.Table) bool { return !t.NoHeader || len(t.Rows) > 0 }

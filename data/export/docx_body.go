@@ -47,7 +47,7 @@ func (x *docxWriter) canHoldSignaturesInLastRow(t paper.Table, rest []paper.Bloc
 	isTall := func(b paper.Block) bool {
 		return x.page.isTallText(plainText(textRunsOf(b)), x.page.typography.bodySize, mmToTwips(x.page.textWidth()))
 	}
-	return hasRows(t) && !slices.ContainsFunc(rest, isTall)
+	return hasHeaderOrRows(t) && !slices.ContainsFunc(rest, isTall)
 }
 
 // writeAnnex writes an annex on a new page.
@@ -66,7 +66,7 @@ func (x *docxWriter) writeBlock(b paper.Block, keepNext bool) {
 	case paper.Heading:
 		x.writePlainParagraph(paragraphProps{style: headingStyle(b)}, b.Text) // the style sets keepNext
 	case paper.Paragraph:
-		x.writeParagraph(paragraphProps{style: paragraphStyle(b), keepNext: keepNext}, b.Runs...)
+		x.writeParagraph(paragraphProps{style: paragraphStyleID(b), keepNext: keepNext}, b.Runs...)
 	case paper.Item:
 		l := x.page.typography.layOutListItem(b)
 		ownIndents := !x.page.typography.hasDefaultListIndents(l)

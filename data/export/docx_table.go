@@ -13,7 +13,7 @@ func (x *docxWriter) writeTable(t paper.Table, withClosing bool, rest ...paper.B
 	if t.Caption != "" {
 		x.writePlainParagraph(paragraphProps{style: styleCaption}, t.Caption)
 	}
-	if !hasRows(t) { // Word rejects an empty table
+	if !hasHeaderOrRows(t) { // Word rejects an empty table
 		return
 	}
 	widths := columnWidths(t.Columns, mmToTwips(x.page.textWidth()))

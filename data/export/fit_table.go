@@ -8,8 +8,9 @@ import (
 	"thuky/meeting/paper"
 )
 
-// fitTablesToPage returns d with every table made to fit the width of the page. See
-// pageLayout.fitTable.
+// fitTablesToPage returns d with the column widths of its tables adjusted to
+// the page. A table that is too wide is split into several. A table whose rows
+// have missing or extra cells is left unchanged.
 func fitTablesToPage(d paper.Document) paper.Document {
 	page := pageLayoutOf(d)
 	fit := func(blocks []paper.Block) (fitted []paper.Block) {
@@ -64,17 +65,19 @@ func (p pageLayout) widenNarrowColumns(t paper.Table) paper.Table {
 	return t
 }
 
-// needsColumnFitting reports whether the well-formed table t has no column
-// widths, or has a column that is too narrow for one letter.
+// needsColumnFitting reports whether the column widths of t must be calculated
+// from its text. That is so if it has no widths, or a column is too narrow for
+// one letter. Every row must have one cell per column.
 func (p pageLayout) needsColumnFitting(t paper.Table) bool {
 	const narrowest = 2*cellPaddingX + minFontSize
 	hasWidths := slices.ContainsFunc(t.Columns, func(c paper.Column) bool { return c.Width > 0 })
 	return !hasWidths || slices.Min(columnWidths(t.Columns, mmToTwips(p.textWidth()))) < narrowest*twipsPerPoint
 }
 
-// fitTable returns t with column widths that suit its text. If the words of all
-// columns do not fit side by side, it returns several tables, each of which
-// repeats the first column. Spreadsheets still get one table if they can.
+// fitTable returns t with column widths that suit its text. If the columns do
+// not fit side by side, it splits t into several tables, each of which repeats
+// the first column. A spreadsheet export still gets the unsplit table, unless
+// it has more than maxColumns columns.
 func (p pageLayout) fitTable(t paper.Table) (parts []paper.Block) {
 	extents := measureColumns(t)
 	for next := 1; next < len(t.Columns) || parts == nil; {

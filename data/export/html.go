@@ -213,7 +213,7 @@ func (h htmlWriter) writeBlock(b paper.Block) {
 
 func (h htmlWriter) writeParagraph(p paper.Paragraph) {
 	tag, class := "p", ""
-	switch paragraphStyle(p) {
+	switch paragraphStyleID(p) {
 	case styleQuote:
 		tag = "blockquote"
 	case styleCentred:

@@ -64,7 +64,7 @@ func toQuorumData(q meeting.Quorum) QuorumData {
 	}
 }
 
-// zeroIfUnknown returns n, or 0 if n is unknown.
+// zeroIfUnknown returns 0 if unknown is true, and otherwise n.
 func zeroIfUnknown(unknown bool, n int) int {
 	if unknown {
 		return 0

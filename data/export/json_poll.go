@@ -5,9 +5,11 @@ import (
 	"thuky/meeting/tally"
 )
 
-// PollData is the JSON form of a poll, a vote in which each member casts all
-// the votes on their voting card. Numbers of votes are integers scaled by
-// [meeting.Weighting.Decimals]: with 2 decimals, 6835 means 68.35 votes.
+// PollData is the JSON form of a poll: a vote that counts each member's votes,
+// such as one per share, instead of one per person.
+//
+// Numbers of votes are integers scaled by [meeting.Weighting.Decimals]. With 2
+// decimals, 6835 means 68.35 votes.
 type PollData struct {
 	ByName bool            `json:"by_name,omitempty"` // the poll was a roll call
 	Demand *PollDemandData `json:"demand,omitempty"`  // set if it replaced a show of hands
@@ -22,7 +24,8 @@ type PollDemandData struct {
 	Declared bool           `json:"declared"` // the result of the hands had been declared
 }
 
-// PollLineData holds the votes of a poll on one motion or candidate.
+// PollLineData holds the votes cast on one motion or candidate in a poll, a
+// vote in which members can have unequal numbers of votes.
 type PollLineData struct {
 	Cards  []PollCardData `json:"cards"`            // empty if Totals is set
 	Totals *meeting.Split `json:"totals,omitempty"` // the tellers' totals, without the rest
@@ -37,8 +40,9 @@ type PollCardData struct {
 	Entered bool `json:"entered"` // false if the votes follow from instructions or from the rest
 }
 
-// toPollData returns the JSON form of the vote r, or nil if its method is not
-// [meeting.Poll]. It omits the votes cast until the result is declared.
+// toPollData returns the JSON form of a poll, a vote that counts each member's
+// votes instead of people. It returns nil if r is not a poll. It omits the
+// votes cast until the result is declared.
 func toPollData(r *meeting.Round) *PollData {
 	if r.Method != meeting.Poll {
 		return nil

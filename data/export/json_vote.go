@@ -52,8 +52,9 @@ type RoundData struct {
 
 	Unknown meeting.UnknownFigures `json:"unknown,omitzero"` // the numbers that are 0 because nobody gave them
 
-	// Stated is set for a result without figures. Method is then empty, all votes in
-	// Count are 0, and only the quota of Rule has a meaning.
+	// Stated is set if only the outcome was recorded, without numbers of votes.
+	// Method is then empty, all votes in Count are 0, and only the quota of
+	// Rule has a meaning.
 	Stated   *meeting.Statement `json:"stated,omitempty"`
 	Seconded bool               `json:"seconded,omitempty"` // the motion was proposed and seconded
 

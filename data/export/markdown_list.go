@@ -29,9 +29,10 @@ func countBlocksInList(blocks []paper.Block) (n int) {
 	return n
 }
 
-// startsUserListAfterGenerated reports whether b starts a list that the secretary typed,
-// directly after a generated list such as that of the actions. The parameter
-// "first" is the first block of the earlier list.
+// startsUserListAfterGenerated reports whether b starts a "-" list that the
+// secretary typed, and first starts a list that thuky generated, such as the
+// list of assigned actions. Such lists are kept apart even if they are
+// adjacent.
 func startsUserListAfterGenerated(first, b paper.Block) bool {
 	generated, inList := first.(paper.Item)
 	it, isItem := b.(paper.Item)
@@ -55,7 +56,8 @@ func isQuote(b paper.Block) bool {
 	return ok && p.Quote
 }
 
-// A listNode is an item, with the deeper items and other blocks below it.
+// A listNode is a list item together with the sub-items, tables and quotations
+// nested under it.
 type listNode struct {
 	item   paper.Item
 	nested []paper.Block
@@ -97,14 +99,14 @@ func consecutiveNumberRange(nodes []listNode) (first, last int, ok bool) {
 	return first, last, true
 }
 
-// writeList writes a list without the blank line that ends it. Markdown
-// renumbers lists and has no letters, so unless the numbers are consecutive,
-// each number becomes the first word of a bulleted item.
+// writeList writes a Markdown list, without the blank line that ends it.
+// Markdown can only number items consecutively. So any other numbers or letters
+// become the first word of a bulleted item, as in "- a) text".
 //
-// The parameter "previousNumber" is the list number of the preceding paragraph, from
-// which Markdown would continue, or 0. writeList returns the number from which
-// Markdown would continue after this list.
-func (m markdownWriter) writeList(blocks []paper.Block, previousNumber int) int {
+// previousNumber is the list number of the preceding paragraph, or 0 if it has
+// none. Markdown would continue counting from it. The result is the last number
+// of this list, or 0 if it was written with bullets.
+func (m markdownWriter) writeList(blocks []paper.Block, previousNumber int) (lastNumber int) {
 	nodes := groupByTopLevelItem(blocks)
 	first, last, numbered := consecutiveNumberRange(nodes)
 	if previousNumber != 0 && first != previousNumber+1 {

@@ -164,7 +164,7 @@ func (p *pdfRenderer) addBlock(b paper.Block, keepNext bool) {
 		}
 		p.addHeading(headingStyle(b), b.Text, depth)
 	case paper.Paragraph:
-		p.addParagraph(p.styledParagraph(paragraphStyle(b), b.Runs...).withKeepNext(keepNext))
+		p.addParagraph(p.styledParagraph(paragraphStyleID(b), b.Runs...).withKeepNext(keepNext))
 	case paper.Item:
 		p.addParagraph(p.itemParagraph(b).withKeepNext(keepNext))
 	case paper.Table:

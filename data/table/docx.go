@@ -11,10 +11,13 @@ import (
 	"thuky/meeting/roster"
 )
 
-// readDocument returns the tables of a DOCX file as one worksheet, below the
-// letterhead. An empty row follows each table, and later paragraphs are left out.
-// There are no merged cells, because package docx splits them as a CSV file does.
-func (b *book) readDocument(raw []byte) ([]roster.Sheet, [][]cellRange, error) {
+// readDOCXTables returns the tables of a DOCX file as one worksheet, with an
+// empty row after each table. The first rows hold up to 20 paragraphs from
+// above the first table, such as a letterhead. Other paragraphs are left out.
+//
+// The list of merged cells is empty, because package docx splits them as a CSV
+// file does.
+func (b *book) readDOCXTables(raw []byte) ([]roster.Sheet, [][]cellRange, error) {
 	document, err := docx.Read(bytes.NewReader(raw), int64(len(raw)))
 	switch {
 	case errors.Is(err, docx.ErrTooLarge):
@@ -55,21 +58,25 @@ func longestTable(blocks []docx.Block) (longest docx.Table) {
 }
 
 // unwrapLayoutTables replaces the tables that only position a letterhead or
-// signatures with their contents. The parameter "list" is the document's main
-// (longest) table.
+// signatures with their contents. mainTable is the document's longest table.
 //
-// A table counts as layout if it has one row, or has two and comes before the
-// main table. A row with the main table's columns and one paragraph per cell is
-// kept, because a page break may have cut it off from the main table.
-func unwrapLayoutTables(blocks []docx.Block, list docx.Table) (unwrapped []docx.Block) {
+// A table with one row is unwrapped, unless a page break seems to have cut it
+// off from the main table. Such a row has the same number of columns, and at
+// most one paragraph per cell.
+//
+// A table with two rows is unwrapped if it looks like a letterhead. It must
+// precede the main table, have at most three columns, and have several
+// paragraphs in a top cell.
+func unwrapLayoutTables(blocks []docx.Block, mainTable docx.Table) (unwrapped []docx.Block) {
 	const maxLayoutColumns = 3
 	listSeen := false
 	for _, block := range blocks {
 		t, isTable := block.(docx.Table)
-		isList := isTable && len(t.Rows) == len(list.Rows)
+		isList := isTable && len(t.Rows) == len(mainTable.Rows)
 		listSeen = listSeen || isList
 		isLetterhead := len(t.Rows) == 2 && !listSeen && len(t.Rows[0]) <= maxLayoutColumns && hasMultilineTopCell(t)
-		isPartOfList := len(t.Rows) == 1 && len(list.Rows) > 1 && len(t.Rows[0]) == len(list.Rows[len(list.Rows)-1]) &&
+		isPartOfList := len(t.Rows) == 1 && len(mainTable.Rows) > 1 &&
+			len(t.Rows[0]) == len(mainTable.Rows[len(mainTable.Rows)-1]) &&
 			!hasMultilineTopCell(t)
 		isLayout := len(t.Rows) == 1 || isLetterhead
 		if isPartOfList || !isLayout {

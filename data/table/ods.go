@@ -167,7 +167,9 @@ func (r *odsReader) endElement(element string) error {
 // currentSheet returns the current worksheet.
 func (r *odsReader) currentSheet() *roster.Sheet { return &r.sheets[len(r.sheets)-1] }
 
-// appendCurrentCell stores the current cell in the current row, as often as it repeats.
+// appendCurrentCell adds the cell just read to the current row. An ODS file
+// stores identical adjacent cells once, with a count, so it may add several
+// copies.
 func (r *odsReader) appendCurrentCell() error {
 	first, repeats := r.column, odsRepeatOrSpanCount(r.cell, "number-columns-repeated")
 	r.column += repeats
@@ -217,8 +219,9 @@ func (r *odsReader) cellValue() (text string, isNumber bool) {
 	return value, true
 }
 
-// appendCurrentRow stores the current row, as often as it repeats. An empty row may
-// repeat a million times at no cost.
+// appendCurrentRow adds the row just read to the current worksheet. An ODS file
+// stores identical adjacent rows once, with a count, so it may add several
+// copies. Empty rows are not stored, so a million of them cost nothing.
 func (r *odsReader) appendCurrentRow() error {
 	line, sheet := r.line, r.currentSheet()
 	r.line.Cells, r.line.Numbers, r.line.Computed, r.line.Uncomputed, r.column = nil, nil, nil, nil, 0

@@ -78,7 +78,7 @@ func readArchive(raw []byte, encoding Encoding) (sheets []roster.Sheet, err erro
 	var merged [][]cellRange
 	switch {
 	case b.files["word/document.xml"] != nil:
-		sheets, merged, err = b.readDocument(raw)
+		sheets, merged, err = b.readDOCXTables(raw)
 	case b.files["mimetype"] != nil:
 		sheets, merged, err = b.readOpenDocument()
 	default:

@@ -75,9 +75,10 @@ func (b *builder) addItemWithMarker(marker string, level int, spans []markup.Spa
 	b.addBlock(markup.Block{Kind: markup.ListItem, Marker: marker, Level: level, Spans: spans})
 }
 
-// addHandTypedListItem appends a list item whose number or bullet the author typed by
-// hand. If the line may be ordinary text, such as "- 5 degrees", it marks the
-// item for convertLoneDoubtfulListItems to decide.
+// addHandTypedListItem appends a list item whose number or bullet the author
+// typed by hand. If the line may be ordinary text, such as "- 5 degrees", it
+// records the item in b.ambiguousItems. The item later becomes a paragraph if
+// no other item is next to it.
 func (b *builder) addHandTypedListItem(marker markup.Marker, level int, spans []markup.Span) {
 	if mayNotBeListItem(marker, spans) {
 		b.ambiguousItems = append(b.ambiguousItems, len(b.blocks))

@@ -61,7 +61,7 @@ func (c markdownConverter) addNode(n ast.Node) {
 		if n.HasClosure() {
 			raw = append(raw, n.ClosureLine.Value(c.source)...)
 		}
-		c.addLines(unstyledSpans(c.htmlText(string(raw))))
+		c.addLines(unstyledSpans(c.stripHTMLTags(string(raw))))
 	case *ast.Blockquote:
 		c.quoted = true
 		c.addChildren(n)
@@ -70,11 +70,11 @@ func (c markdownConverter) addNode(n ast.Node) {
 		c.addListItem(n)
 	case *east.Table:
 		c.addMarkdownTable(n)
-	case *east.FootnoteList: // counted at the references
+	case *east.FootnoteList: // footnotes are counted as dropped where they are referred to
 	default:
 		c.addChildren(n)
 	}
-} // footnotes are counted as dropped where they are referred to
+}
 
 // addLines appends each line of spans as a paragraph or a quotation. A line that
 // starts with a marker such as "a)", which Markdown lacks, is a list item.
@@ -152,23 +152,25 @@ func (c markdownConverter) inlineSpans(block ast.Node) []markup.Span {
 	return c.appendInline(nil, block, markup.Span{})
 }
 
-// appendInline appends the text of the children of parent, in the given style.
-func (c markdownConverter) appendInline(spans []markup.Span, parent ast.Node, style markup.Span) []markup.Span {
+// appendInline appends the text inside the Markdown node parent to spans. The
+// new spans inherit bold and italic from emphasis. Images, footnotes and
+// struck-out text are counted as dropped instead.
+func (c markdownConverter) appendInline(spans []markup.Span, parent ast.Node, emphasis markup.Span) []markup.Span {
 	for n := parent.FirstChild(); n != nil; n = n.NextSibling() {
-		span := style
+		span := emphasis
 		switch n := n.(type) {
 		case *ast.Text:
-			span.Text = c.textOf(n)
+			span.Text = c.textWithLineBreak(n)
 		case *ast.AutoLink:
 			span.Text = string(n.Label(c.source))
 		case *ast.RawHTML:
-			span.Text = c.htmlText(string(n.Segments.Value(c.source)))
+			span.Text = c.stripHTMLTags(string(n.Segments.Value(c.source)))
 		case *ast.Emphasis:
 			span.Bold, span.Italic = span.Bold || n.Level == 2, span.Italic || n.Level == 1
 			spans = c.appendInline(spans, n, span)
 		case *ast.Link:
 			label := len(spans)
-			spans = c.appendLinkAddress(c.appendInline(spans, n, style), label, unescape(n.Destination))
+			spans = c.appendLinkAddress(c.appendInline(spans, n, emphasis), label, unescapeMarkdown(n.Destination))
 		case *ast.Image:
 			c.dropped.Pictures++
 		case *east.FootnoteLink:
@@ -176,19 +178,20 @@ func (c markdownConverter) appendInline(spans []markup.Span, parent ast.Node, st
 		case *east.Strikethrough:
 			c.dropped.Deletions++
 		default:
-			spans = c.appendInline(spans, n, style)
+			spans = c.appendInline(spans, n, emphasis)
 		}
 		spans = append(spans, span)
 	}
 	return spans
 }
 
-// textOf returns the text of n with the break that follows it. A wrapped line is
-// rejoined, unless the next line starts with a marker such as "a)".
-func (c markdownConverter) textOf(n *ast.Text) string {
+// textWithLineBreak returns the text of a Markdown node. A forced line break after it
+// becomes "\n". An ordinary line break becomes a space, unless the next line
+// starts with a list marker such as "a)".
+func (c markdownConverter) textWithLineBreak(n *ast.Text) string {
 	value := string(n.Value(c.source))
 	if !n.IsRaw() {
-		value = unescape(n.Value(c.source))
+		value = unescapeMarkdown(n.Value(c.source))
 	}
 	switch {
 	case n.HardLineBreak():
@@ -205,8 +208,8 @@ func (c markdownConverter) textOf(n *ast.Text) string {
 // "iv.".
 var letteredLine = lazy.Regexp(`\A *\n[ \t]*\(?(?:\p{Ll}|[ivx]+)[.)] `)
 
-// unescape resolves the backslashes and character references in Markdown text.
-func unescape(source []byte) string {
+// unescapeMarkdown resolves the backslashes and character references in Markdown text.
+func unescapeMarkdown(source []byte) string {
 	if !bytes.ContainsAny(source, `\&`) {
 		return string(source)
 	}
@@ -223,8 +226,8 @@ var htmlMarkup = lazy.Regexp(`(?is)<!--.*?-->|<style\b.*?</style>|<script\b.*?</
 	`</?(a|b|blockquote|br|center|code|details|div|em|font|h[1-6]|hr|i|img|li|ol|p|pre|span|strong|sub|summary|sup|` +
 	`table|tbody|td|th|thead|tr|u|ul)(?:\s[^<>]*)?/?>`)
 
-// htmlText returns the text in a piece of HTML.
-func (c markdownConverter) htmlText(raw string) string {
+// stripHTMLTags returns the text in a piece of HTML.
+func (c markdownConverter) stripHTMLTags(raw string) string {
 	return html.UnescapeString(htmlMarkup().ReplaceAllStringFunc(raw, func(match string) string {
 		switch strings.ToLower(htmlMarkup().FindStringSubmatch(match)[1]) {
 		case "":

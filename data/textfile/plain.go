@@ -10,8 +10,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// addPlainText appends the content of a text file. Lists, lines with tabs or bars
-// and "> " quotations keep their meaning. Everything else is literal.
+// addPlainText appends the content of a .txt file. It recognises lists, "> "
+// quotations, and tables whose columns are separated by tabs or "|". All other
+// text is taken literally.
 func (b *builder) addPlainText(text string) {
 	lines := strings.Split(markup.ConvertPastedText(strings.Join(joinWrappedLines(strings.Split(text, "\n")), "\n")),
 		"\n")
@@ -35,9 +36,9 @@ func (b *builder) addPlainText(text string) {
 	}
 }
 
-// joinWrappedLines rejoins the lines of each paragraph if the text was clearly
-// wrapped at a fixed width. It assumes so if most of the full lines end in the
-// middle of a sentence.
+// joinWrappedLines rejoins the lines of each paragraph if the text was wrapped
+// at a fixed width, as in an email. It assumes so if at least half of the lines
+// that reach that width end in the middle of a sentence.
 func joinWrappedLines(lines []string) []string {
 	const narrowest, widest = 40, 120
 	width := 0

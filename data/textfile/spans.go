@@ -15,8 +15,9 @@ func unstyledSpans(text string) []markup.Span { return []markup.Span{{Text: text
 // plainText returns the normalised text of spans.
 func plainText(spans []markup.Span) string { return name.Normalize(markup.Text(spans)) }
 
-// normalizeSpans applies name.Normalize to the text of spans as a whole. It returns
-// nil if no text remains.
+// normalizeSpans cleans up the characters and spaces in spans with
+// name.Normalize, as if they were one string. So a space between two spans is
+// kept. It returns nil if no text remains.
 func normalizeSpans(spans []markup.Span) (normal []markup.Span) {
 	needsSpace := false
 	for _, span := range spans {

@@ -17,40 +17,47 @@ type Type interface {
 	// and when it is invalid.
 	Rules(w Wording) []string
 
-	// Choices returns every mark that a line can have on a paper with the given
-	// number of lines, in the order in which documents list them.
+	// Choices returns every mark that a voter can give a candidate, in the
+	// order in which documents list them. lines is the number of candidates.
 	Choices(lines int) []Choice
 	// Legend explains the abbreviations of the choices, without a full stop.
 	Legend(l lang.Lang) lang.Text
-	// Entry returns the keys and prompts for entering a paper.
+	// Entry returns the keys and prompts with which the user types in a ballot
+	// paper.
 	Entry() Entry
-	// Complete returns the marks of p with any implied marks filled in. The
-	// result is what is recorded.
-	Complete(p tally.Paper) tally.Marks
-	// Judge returns the reason why the completed paper p is invalid, or "" if
-	// it is valid. The reason is p.Invalid or a key of [Definition.Reasons].
-	Judge(p tally.Paper) string
+	// FillImpliedMarks returns the marks of p as they are recorded, with implied marks
+	// filled in. For example, a name that is not struck out gets a vote in
+	// favour.
+	FillImpliedMarks(p tally.Paper) tally.Marks
+	// InvalidReason returns why the ballot paper p is invalid, or "" if it is
+	// valid. Its implied marks must be filled in already. The reason is
+	// p.Invalid or a key of [Definition.Reasons].
+	InvalidReason(p tally.Paper) (reason string)
 
 	// Format returns the marks of p as the tellers read them out, such as
 	// "1 2 5". It returns "" if there are none.
 	Format(p tally.Paper) string
-	// Summary describes the valid, completed paper p: "valid, 3 marked".
+	// Summary describes the valid ballot paper p in a few words, such as
+	// "valid, 3 marked". Its implied marks must be filled in already.
 	Summary(l lang.Speaker, p tally.Paper) string
-	// Contrast describes the marks of p for comparison with another reading of
-	// the same paper. The other reading has no marks if a count lacks the paper.
-	Contrast(l lang.Speaker, p, other tally.Paper) string
+	// DescribeForComparison describes the marks of p for comparison with other, the same
+	// ballot paper as a second count read it. If that count lacks the paper,
+	// other has no marks.
+	DescribeForComparison(l lang.Speaker, p, other tally.Paper) string
 
-	// Totals returns the way in which the tellers' totals are typed.
+	// Totals returns the prompts and parsers for typing in totals that the
+	// tellers counted by hand.
 	Totals() TotalsEntry
-	// Count returns the verdict for the given papers. In the verdict,
-	// [tally.NameResult.Agree] is the figure that ranks a line and sizes its bar.
+	// Count counts the ballot papers and returns the outcome. In it,
+	// [tally.NameResult.Agree] is the number by which screens sort the
+	// candidates and size their bars.
 	Count(v Vote, papers iter.Seq[tally.Paper]) (tally.Verdict, error)
 	// CountTotals returns the verdict for the tellers' totals, or an error if
 	// they do not add up.
 	CountTotals(v Vote, t tally.Totals) (tally.Verdict, error)
-	// Result returns the figures of v as a table. For a verdict without names it
-	// returns the columns of a report that is filled in by hand. If the meeting
-	// has settled a tie, its winners are among the elected in v.
+	// Result returns the votes in v as a table. If v has no names, it returns
+	// only the columns, for a report that is filled in by hand. If the meeting
+	// has settled a tie, v must list the winners as elected.
 	Result(w Wording, v tally.Verdict) Result
 }
 

@@ -47,7 +47,7 @@ func TestType_MethodsAreConsistent(t *testing.T) {
 			papers, invalid := allPapers(paperType.Choices(3)), 0
 			for i, p := range papers {
 				papers[i] = checkComplete(t, paperType, p)
-				if reason := paperType.Judge(papers[i]); reason != "" {
+				if reason := paperType.InvalidReason(papers[i]); reason != "" {
 					invalid++
 					if _, known := ballot.DescribeReason(reason); !known {
 						t.Errorf("the reason %q has no description", reason)
@@ -74,8 +74,8 @@ func TestType_MethodsAreConsistent(t *testing.T) {
 func checkComplete(t *testing.T, paperType ballot.Type, p tally.Paper) tally.Paper {
 	t.Helper()
 	before, whole := slices.Clone(p.Marks), p
-	whole.Marks = paperType.Complete(p)
-	if !slices.Equal(p.Marks, before) || !slices.Equal(paperType.Complete(whole), whole.Marks) {
+	whole.Marks = paperType.FillImpliedMarks(p)
+	if !slices.Equal(p.Marks, before) || !slices.Equal(paperType.FillImpliedMarks(whole), whole.Marks) {
 		t.Errorf("completing %v leaves %v and gives %v", before, p.Marks, whole.Marks)
 	}
 	return whole

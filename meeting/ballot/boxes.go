@@ -34,10 +34,10 @@ var boxesDefinition = Definition{
 	New:     func(r tally.Rule) Type { return boxes{forAgainst{r}} },
 }
 
-// omitsAgainstBox reports whether the paper has no box for voting against a line.
-// English ballot papers omit that box if a mark in it would count the same as no
-// mark. That is so if the most votes win, or if a majority of the ballot papers
-// is needed.
+// omitsAgainstBox reports whether the ballot paper has only a "for" box beside
+// each name. English papers omit the "against" box if ticking it would count
+// the same as ticking nothing. That is so if the most votes win, or if a
+// majority of the ballot papers is needed.
 func (t boxes) omitsAgainstBox(l lang.Lang) bool {
 	againstHasNoEffect := t.rule.Threshold.Num == 0 || t.rule.Base == tally.Valid || t.rule.Base == tally.Marked
 	return l == lang.English && againstHasNoEffect
@@ -192,9 +192,10 @@ func (boxes) Entry() Entry {
 	}
 }
 
-// toggleMarkInFavour is the [Edit] that ticks or unticks "for" on one line of a ballot
-// paper. If all other lines without a "for" share a mark, such as "against", an
-// unticked line gets that mark too.
+// toggleMarkInFavour ticks or unticks "for" on one line of a ballot paper. An
+// unticked line gets the mark that all other lines without a "for" share, such
+// as "against". If they share none, the line is left unmarked, and the marks
+// that the user may have meant are returned.
 func toggleMarkInFavour(marks tally.Marks, line int) []Alternative {
 	if marks[line] != tally.Agree {
 		marks[line] = tally.Agree
@@ -224,7 +225,7 @@ func sharedMarkOfUnchosenLines(marks tally.Marks) (common tally.Mark, ok bool) {
 	return common, ok
 }
 
-func (boxes) Complete(p tally.Paper) tally.Marks { return slices.Clone(p.Marks) }
+func (boxes) FillImpliedMarks(p tally.Paper) tally.Marks { return slices.Clone(p.Marks) }
 
 // Format lists the lines with a vote in favour. Votes against follow after "–",
 // and lines with both boxes ticked after "✱".
@@ -246,10 +247,10 @@ func (t boxes) Summary(l lang.Speaker, p tally.Paper) string {
 	return l.T(lang.Text{"hợp lệ, đã chọn %d", "valid, %d marked"}, marked)
 }
 
-// Contrast formats the marks of p for comparison with other, a second reading
+// DescribeForComparison formats the marks of p for comparison with other, a second reading
 // of the same ballot paper. It lists only the votes in favour if all remaining
 // lines have the same mark in both readings.
-func (t boxes) Contrast(l lang.Speaker, p, other tally.Paper) string {
+func (t boxes) DescribeForComparison(l lang.Speaker, p, other tally.Paper) string {
 	marks := t.Format(p)
 	rest, uniform := sharedMarkOfUnchosenLines(p.Marks)
 	otherRest, otherUniform := sharedMarkOfUnchosenLines(other.Marks)

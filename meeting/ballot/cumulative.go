@@ -103,7 +103,7 @@ func (cumulative) Entry() Entry {
 	}
 }
 
-func (cumulative) Complete(p tally.Paper) tally.Marks { return make(tally.Marks, len(p.Marks)) }
+func (cumulative) FillImpliedMarks(p tally.Paper) tally.Marks { return make(tally.Marks, len(p.Marks)) }
 
 // Format lists the line numbers of the candidates to whom p gives votes. It
 // omits how many each gets, because formatting those numbers needs the
@@ -122,7 +122,7 @@ func (cumulative) Summary(l lang.Speaker, _ tally.Paper) string {
 	return l.T(lang.Text{"hợp lệ", "valid"})
 }
 
-func (t cumulative) Contrast(l lang.Speaker, p, _ tally.Paper) string {
+func (t cumulative) DescribeForComparison(l lang.Speaker, p, _ tally.Paper) string {
 	return cmp.Or(t.Format(p), l.T(lang.Text{"không bầu cho ai", "no votes given"}))
 }
 

@@ -39,7 +39,7 @@ type Definition struct {
 	// half of the members". A quota of 0 may mean that the seats are not known.
 	Describe func(w Wording, r tally.Rule, majority string) string
 
-	// Reasons describes each reason that [Type.Judge] can give.
+	// Reasons describes each reason that [Type.InvalidReason] can give.
 	Reasons map[string]Reason
 
 	AllowsNobody bool // the paper can have a "none of these" line
@@ -109,7 +109,8 @@ const (
 	AskTies                      // the way of settling a tie
 )
 
-// Asks reports whether the form for a rule of this type has the question q.
+// Asks reports whether the form that edits a voting rule shows the question q,
+// such as the number of seats, for this type of ballot paper.
 func (d *Definition) Asks(q Question) bool { return !slices.Contains(d.Omits, q) }
 
 // definitions lists the registered types. The first is the plain type, which
@@ -137,8 +138,8 @@ func Register(d Definition) *Definition {
 	return &d
 }
 
-// DefinitionNamed returns the definition with the given stored name, or nil if there is
-// none.
+// DefinitionNamed returns the type of ballot paper that voting rules store
+// under the given name, such as "ranked". It returns nil if there is none.
 func DefinitionNamed(paper tally.PaperType) *Definition {
 	for _, d := range definitions {
 		if d.Paper == paper && paper != "" {
@@ -170,7 +171,8 @@ func DefinitionOf(r tally.Rule) *Definition {
 	return PlainDefinition()
 }
 
-// Of returns the type of ballot paper that the rule r asks for.
+// Of returns the [Type] that prints, reads and counts ballot papers under the
+// voting rule r.
 func Of(r tally.Rule) Type { return DefinitionOf(r).New(r) }
 
 // Check returns an error if the voting rule r has settings that its type of
@@ -193,7 +195,8 @@ func Check(r tally.Rule) error {
 // type of ballot paper has its own description; see [Definition.Describe].
 func UsesMajority(r tally.Rule) bool { return DefinitionOf(r).Describe == nil }
 
-// Presets returns the ready-made rules of all types for a meeting in the language l.
+// Presets returns the ready-made voting rules, such as "Instant run-off", for
+// every type of ballot paper. Their names are in the language l.
 func Presets(l lang.Lang) (presets []Preset) {
 	for _, d := range definitions {
 		if d.Presets != nil {
@@ -203,7 +206,8 @@ func Presets(l lang.Lang) (presets []Preset) {
 	return presets
 }
 
-// AllPresets returns the ready-made rules of all types, in every language.
+// AllPresets returns the ready-made voting rules for every type of ballot
+// paper, in every language.
 func AllPresets() []Preset { return append(Presets(lang.Vietnamese), Presets(lang.English)...) }
 
 // IsUnofficialPreset reports whether the voting rule r has the options of a
@@ -256,7 +260,7 @@ func (d *Definition) ConvertRule(l lang.Lang, r tally.Rule) tally.Rule {
 }
 
 // DescribeReason returns the description of a built-in reason why a ballot
-// paper is invalid, as returned by [Type.Judge]. It returns false for a reason
+// paper is invalid, as returned by [Type.InvalidReason]. It returns false for a reason
 // that the tellers typed.
 func DescribeReason(reason string) (Reason, bool) {
 	for _, d := range definitions {

@@ -30,8 +30,8 @@ const (
 	Doubtful
 )
 
-// FindChoice returns the choice for the mark m. If there is none, it returns a
-// choice that shows a question mark.
+// FindChoice returns the name and symbol that choices gives to the ballot mark
+// m. If m is not listed, both are "?".
 func FindChoice(choices []Choice, m tally.Mark) Choice {
 	if i := slices.IndexFunc(choices, func(c Choice) bool { return c.Mark == m }); i >= 0 {
 		return choices[i]
@@ -39,8 +39,9 @@ func FindChoice(choices []Choice, m tally.Mark) Choice {
 	return Choice{Mark: m, Name: lang.Same("?"), Abbreviation: lang.Same("?"), Symbol: "?", Tone: Doubtful}
 }
 
-// Entry describes how the marks of a ballot paper are typed. A type can offer
-// keys that mark the selected line, the numbers of the lines, or both.
+// Entry describes how the user types in the marks of a ballot paper. The user
+// may press a key to mark the selected candidate, type a candidate's number, or
+// have both options.
 type Entry struct {
 	Keys []Key // they mark the selected line
 	// InOrder means that one key is typed for each line in turn. Backspace then
@@ -94,8 +95,8 @@ type Alternative struct {
 	Name lang.Text
 }
 
-// ToggleMarkEdit returns an Edit that gives a line the mark m, or removes m if the line
-// has it already.
+// ToggleMarkEdit returns a key handler that gives the selected line of a ballot
+// paper the mark m. If the line has that mark already, the handler clears it.
 func ToggleMarkEdit(m tally.Mark) Edit {
 	return func(marks tally.Marks, line int) []Alternative {
 		if marks[line] == m {
@@ -107,7 +108,8 @@ func ToggleMarkEdit(m tally.Mark) Edit {
 	}
 }
 
-// SetMarkEdit returns an Edit that gives a line the mark m.
+// SetMarkEdit returns a key handler that gives the selected line of a ballot
+// paper the mark m.
 func SetMarkEdit(m tally.Mark) Edit {
 	return func(marks tally.Marks, line int) []Alternative {
 		marks[line] = m

@@ -20,8 +20,8 @@ var forAgainstChoices = []Choice{
 
 func (forAgainst) Choices(int) []Choice { return forAgainstChoices }
 
-func (t forAgainst) Judge(p tally.Paper) string {
-	reason, _ := t.rule.Judge(p)
+func (t forAgainst) InvalidReason(p tally.Paper) (reason string) {
+	reason, _ = t.rule.Judge(p)
 	return reason
 }
 

@@ -158,9 +158,11 @@ func (t gradedPaper) keyForMark(m tally.Mark) string {
 	return m.String()
 }
 
-func (gradedPaper) Complete(p tally.Paper) tally.Marks { return slices.Clone(p.Marks) }
+func (gradedPaper) FillImpliedMarks(p tally.Paper) tally.Marks { return slices.Clone(p.Marks) }
 
-func (t gradedPaper) Judge(p tally.Paper) string { return graded.Judge(t.rule, p) }
+func (t gradedPaper) InvalidReason(p tally.Paper) (reason string) {
+	return graded.InvalidReason(t.rule, p)
+}
 
 // Format returns the key typed for each candidate's grade, with a dot for no
 // grade, such as "112.3".
@@ -180,7 +182,7 @@ func (gradedPaper) Summary(l lang.Speaker, p tally.Paper) string {
 	return l.T(lang.Text{"hợp lệ, %d trên %d tên có mức", "valid, %d of %d rated"}, rated, len(p.Marks))
 }
 
-func (t gradedPaper) Contrast(l lang.Speaker, p, _ tally.Paper) string {
+func (t gradedPaper) DescribeForComparison(l lang.Speaker, p, _ tally.Paper) string {
 	if marks := t.Format(p); marks != "" {
 		return marks
 	}

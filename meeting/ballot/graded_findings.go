@@ -11,36 +11,37 @@ import (
 // resultSentences returns the sentences that report a graded result: who got which
 // level in each group, any limit on how many get the highest level, and then
 // any consequences of many votes for the lowest level.
-func (g gradedResult) resultSentences() (findings []ResultSentence) {
+func (g gradedResult) resultSentences() (sentences []ResultSentence) {
 	for _, group := range g.counted.Groups {
-		for i, finding := range g.groupResultSentences(group) {
+		for i, sentence := range g.groupResultSentences(group) {
 			// A finding that the table does not repeat may be shown without the others.
-			if group.Name != "" && (i == 0 || finding.Tone != Favourable) {
-				finding.Text = group.Name + ". " + finding.Text
+			if group.Name != "" && (i == 0 || sentence.Tone != Favourable) {
+				sentence.Text = group.Name + ". " + sentence.Text
 			}
-			findings = append(findings, finding)
+			sentences = append(sentences, sentence)
 		}
 	}
 	for i, line := range g.counted.Lines {
 		if g.options.AlertText(line) != "" {
-			findings = append(findings, ResultSentence{Text: g.describeLowGradeConsequence(i), Tone: Doubtful})
+			sentences = append(sentences, ResultSentence{Text: g.describeLowGradeConsequence(i), Tone: Doubtful})
 		}
 	}
-	return findings
+	return sentences
 }
 
-// groupResultSentences returns the sentences about one group of names.
-func (g gradedResult) groupResultSentences(group graded.Group) (findings []ResultSentence) {
-	if !g.options.GivesLevels() {
+// groupResultSentences returns the sentences that report a graded vote for one
+// group of candidates, such as "Excellent: Ann; Ben."
+func (g gradedResult) groupResultSentences(group graded.Group) (sentences []ResultSentence) {
+	if !g.options.AssignsGrades() {
 		for _, i := range group.Lines {
-			findings = append(findings,
+			sentences = append(sentences,
 				ResultSentence{Text: g.names[i].Name + ": " + g.describePointsOrVotes(i), InTable: true})
 		}
-		return findings
+		return sentences
 	}
 	add := func(tone Tone, text string) {
 		if text != "" {
-			findings = append(findings, ResultSentence{Text: text, Tone: tone})
+			sentences = append(sentences, ResultSentence{Text: text, Tone: tone})
 		}
 	}
 	for _, l := range g.levels() {
@@ -51,7 +52,7 @@ func (g gradedResult) groupResultSentences(group graded.Group) (findings []Resul
 	add(Neutral, g.describeTopGradeLimitEffect(group))
 	add(g.tieSentence(group))
 	if excess := g.describeTooManyTopGrades(group); excess != "" {
-		findings = append(findings, ResultSentence{Text: excess, Tone: Doubtful, BreaksRule: true})
+		sentences = append(sentences, ResultSentence{Text: excess, Tone: Doubtful, BreaksRule: true})
 	}
 	hasNoLevel := func(i int) bool { return g.finalLevel(i) == graded.NoLevel && !slices.Contains(group.Tied, i) }
 	if names := g.joinMatchingNames(group, hasNoLevel); names != "" {
@@ -60,7 +61,7 @@ func (g gradedResult) groupResultSentences(group graded.Group) (findings []Resul
 			"No level had enough votes, and the meeting has not decided, for: %s.",
 		}, names))
 	}
-	return findings
+	return sentences
 }
 
 // joinMatchingNames lists the names in the group whose indexes meet the condition. It
@@ -92,7 +93,7 @@ func (g gradedResult) describeTopGradeLimitEffect(group graded.Group) string {
 // tieSentence names the candidates in the group who tied for the last seats at
 // the highest level, and says whether the meeting has yet to decide. It returns
 // "" if the group has no tie.
-func (g gradedResult) tieSentence(group graded.Group) (Tone, string) {
+func (g gradedResult) tieSentence(group graded.Group) (tone Tone, sentence string) {
 	if len(group.Tied) == 0 {
 		return Neutral, ""
 	}
@@ -108,7 +109,7 @@ func (g gradedResult) tieSentence(group graded.Group) (Tone, string) {
 		others, last := strings.ReplaceAll(names[:at], "; ", ", "), names[at+len("; "):]
 		names = g.w.T(lang.Text{"%s và %s", "%s and %s"}, others, last)
 	}
-	sentence := g.w.T(format,
+	sentence = g.w.T(format,
 		g.w.Number(g.names[group.Tied[0]].Agree), g.options.LevelName(graded.Top), g.w.Number(group.Open), names)
 	if slices.ContainsFunc(group.Tied, func(i int) bool { return g.finalLevel(i) == graded.NoLevel }) {
 		return Doubtful, sentence + " " + g.w.T(lang.Text{"Hội nghị chưa quyết định.", "The meeting has not decided."})
@@ -128,7 +129,7 @@ func (g gradedResult) describeTooManyTopGrades(group graded.Group) string {
 			top++
 		}
 	}
-	allowed := g.options.AllowedSeats(g.rule.Quota, group, lines)
+	allowed := g.options.TopGradeLimit(g.rule.Quota, group, lines)
 	if allowed == nil || top <= *allowed {
 		return ""
 	}
@@ -146,5 +147,5 @@ func (g gradedResult) describeLowGradeConsequence(i int) string {
 	return g.w.T(lang.Text{"%s có %s/%s phiếu mức %s (%s), %s: %s.", "%s had %s of %s votes for %s (%s), %s: %s."},
 		g.names[i].Name, g.w.Number(votes), g.w.Number(g.names[i].Base), g.options.LevelName(lowest),
 		g.formatVotePercentage(i, votes),
-		describeThreshold(alert), alert.Text)
+		describeAlertThreshold(alert), alert.Text)
 }

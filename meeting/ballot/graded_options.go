@@ -33,8 +33,9 @@ func splitAt(s, separator string) (parts []string) {
 	return parts
 }
 
-// gradedOptionSetter returns an [Option.Set] function that lets edit change a rule and its
-// decoded options.
+// gradedOptionSetter returns a function that stores the user's answer in a
+// graded voting rule. The function decodes the rule's options, calls edit, and
+// encodes them again. It is meant for [Option.Set].
 func gradedOptionSetter(
 	edit func(r *tally.Rule, o *graded.Options, answer string) error,
 ) func(*tally.Rule, string) error {
@@ -43,14 +44,14 @@ func gradedOptionSetter(
 		if err := edit(r, &o, answer); err != nil {
 			return err
 		}
-		r.Options = tally.NewObject(o)
+		r.Options = tally.MustEncodeObject(o)
 		return nil
 	}
 }
 
-func ruleAssignsGrades(r tally.Rule) bool { return gradedOptionsOf(r).GivesLevels() }
+func ruleAssignsGrades(r tally.Rule) bool { return gradedOptionsOf(r).AssignsGrades() }
 
-func limitsShareOfTopGrades(r tally.Rule) bool { return gradedOptionsOf(r).HasCap() }
+func limitsShareOfTopGrades(r tally.Rule) bool { return gradedOptionsOf(r).LimitsTopGradeShare() }
 
 var gradedOptions = []Option{
 	{
@@ -79,7 +80,7 @@ var gradedOptions = []Option{
 		Get: func(r tally.Rule) string { return string(gradedOptionsOf(r).Method()) },
 		Set: gradedOptionSetter(func(r *tally.Rule, o *graded.Options, answer string) error {
 			o.Decide = graded.Method(answer)
-			if !o.GivesLevels() {
+			if !o.AssignsGrades() {
 				return setTopGradeLimit(r, o, "")
 			}
 			return nil
@@ -151,7 +152,7 @@ var alertsHint = lang.Text{
 // is no limit.
 func formatTopGradeLimit(r tally.Rule) string {
 	switch o := gradedOptionsOf(r); {
-	case o.HasCap():
+	case o.LimitsTopGradeShare():
 		return formatShare(o.Cap)
 	case r.Quota > 0:
 		return strconv.Itoa(r.Quota)
@@ -171,7 +172,8 @@ func setTopGradeLimit(r *tally.Rule, o *graded.Options, answer string) (err erro
 	return err
 }
 
-// formatShare formats f as a percentage if that is a whole number.
+// formatShare formats f as a whole percentage, such as "20%". If that would not
+// be exact, it uses a fraction, such as "2/3".
 func formatShare(f tally.Fraction) string {
 	if f.Den > 0 && 100*f.Num%f.Den == 0 {
 		return strconv.FormatInt(100*f.Num/f.Den, 10) + "%"

@@ -11,7 +11,7 @@ import (
 )
 
 func (t gradedPaper) Levels() []string {
-	if !t.options.GivesLevels() {
+	if !t.options.AssignsGrades() {
 		return nil
 	}
 	return t.options.Levels
@@ -28,7 +28,7 @@ func (t gradedPaper) Grades(v tally.Verdict) []int {
 // gradingDetail returns each candidate's votes per grade, and the groups of
 // candidates, stored in v. If v lacks them, every candidate has zero votes.
 func (t gradedPaper) gradingDetail(v tally.Verdict) graded.Detail {
-	d, err := graded.DetailOf(v)
+	d, err := graded.DecodeDetail(v)
 	hasOtherLevels := func(l graded.Line) bool { return len(l.Counts) != len(t.options.Levels) }
 	if err != nil || slices.ContainsFunc(d.Lines, hasOtherLevels) {
 		empty := graded.Line{Counts: make([]int, len(t.options.Levels))}
@@ -37,9 +37,11 @@ func (t gradedPaper) gradingDetail(v tally.Verdict) graded.Detail {
 	return d
 }
 
-func (t gradedPaper) Result(w Wording, v tally.Verdict) Result { return t.Regraded(w, v, nil) }
+func (t gradedPaper) Result(w Wording, v tally.Verdict) Result {
+	return t.ResultWithDecidedGrades(w, v, nil)
+}
 
-func (t gradedPaper) Regraded(w Wording, v tally.Verdict, decided []int) Result {
+func (t gradedPaper) ResultWithDecidedGrades(w Wording, v tally.Verdict, decided []int) Result {
 	g := gradedResult{t, w, v.Names, t.gradingDetail(v), make([]graded.Level, len(v.Names))}
 	for i, level := range decided {
 		g.decided[i] = graded.Level(level)
@@ -145,7 +147,7 @@ func (g gradedResult) outcomeLabel(i int) (string, Tone) {
 	switch {
 	case g.options.Method() == graded.Sum && line.GradedPaperCount() > 0:
 		return g.w.T(lang.Text{"Hạng %d", "Rank %d"}, g.rankByPoints(i)), Neutral
-	case !g.options.GivesLevels():
+	case !g.options.AssignsGrades():
 		return "", Neutral
 	case g.decided[i] != graded.NoLevel:
 		return g.w.T(lang.Text{"%s (theo quyết định)", "%s (by decision)"}, level), Neutral
@@ -192,9 +194,12 @@ func (g gradedResult) describePointsOrVotes(i int) string {
 	return strings.Join(parts, "; ") + "."
 }
 
-// describeVotesNeededOrTotal returns a sentence that says how many votes a
-// candidate needs to get a grade, or else the total of which percentages are
-// taken. It returns "" if the number differs between candidates.
+// describeVotesNeededOrTotal returns a sentence such as "A level needs 5 of 9
+// votes." If the rule assigns no grades, the sentence gives only the total on
+// which percentages are based.
+//
+// It returns "" if that total is 0 or differs between candidates, or if the
+// rule adds up points.
 func (g gradedResult) describeVotesNeededOrTotal() string {
 	first := g.names[0]
 	differs := slices.ContainsFunc(g.names, func(n tally.NameResult) bool { return n.Base != first.Base })

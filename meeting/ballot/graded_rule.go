@@ -10,8 +10,9 @@ import (
 	"thuky/meeting/tally/graded"
 )
 
-// gradedOptionsOf returns the options of r without checking them, because a rule
-// that is being edited may be incomplete. Options that cannot be decoded are empty.
+// gradedOptionsOf returns the grades and other settings of the graded voting
+// rule r. It does not check them, because a rule that is being edited may be
+// incomplete. It returns the zero value if they cannot be decoded.
 func gradedOptionsOf(r tally.Rule) (o graded.Options) {
 	if r.Options.Decode(&o) != nil {
 		return graded.Options{}
@@ -52,7 +53,7 @@ func gradedPresets(l lang.Lang) []Preset {
 	levels := func(list lang.Text) []string { return splitList(list.In(l)) }
 	rule := func(base tally.Base, o graded.Options) tally.Rule {
 		r := tally.Default(base)
-		r.Paper, r.Options, r.Both = graded.Paper, tally.NewObject(o), tally.BothName
+		r.Paper, r.Options, r.Both = graded.Paper, tally.MustEncodeObject(o), tally.BothName
 		return r
 	}
 	grading := Preset{
@@ -118,14 +119,14 @@ func describeGradedRule(w Wording, r tally.Rule, majority string) string {
 	}
 	for _, a := range o.Alerts {
 		add(lang.Text{"số phiếu mức %s %s: %s", "%s from %s: %s"},
-			o.LevelName(graded.Level(len(o.Levels))), describeThreshold(a), a.Text)
+			o.LevelName(graded.Level(len(o.Levels))), describeAlertThreshold(a), a.Text)
 	}
 	return strings.Join(clauses, "; ")
 }
 
-// describeThreshold describes the share of votes for the lowest grade that
+// describeAlertThreshold describes the share of votes for the lowest grade that
 // triggers the consequence a.
-func describeThreshold(a graded.Alert) lang.Text {
+func describeAlertThreshold(a graded.Alert) lang.Text {
 	if a.Strict {
 		return lang.Text{"trên %v", "more than %v"}.With(a.Threshold)
 	}
@@ -136,8 +137,8 @@ func describeThreshold(a graded.Alert) lang.Text {
 // or returns "" if there is none.
 func describeTopGradeLimit(w Wording, r tally.Rule, o graded.Options) string {
 	top := o.LevelName(graded.Top)
-	if !o.HasCap() {
-		if r.Quota == 0 || !o.GivesLevels() {
+	if !o.LimitsTopGradeShare() {
+		if r.Quota == 0 || !o.AssignsGrades() {
 			return ""
 		}
 		return w.T(lang.Text{"mức %s không quá %s tên", "%s is limited to %s name(s)"}, top, w.Number(r.Quota))

@@ -16,7 +16,7 @@ func gradingRule() tally.Rule {
 
 func TestPresets_AreValidRules(t *testing.T) {
 	for _, p := range ballot.AllPresets() {
-		if !ballot.RatesEveryLine(p.Rule) {
+		if !ballot.GradesEveryCandidate(p.Rule) {
 			p.Rule.Quota = max(1, p.Rule.Quota) // an election brings its own seats
 		}
 		if p.Rule.Check() != nil || ballot.Check(p.Rule) != nil {

@@ -2,21 +2,24 @@ package ballot
 
 import "thuky/meeting/tally"
 
-// Grader is a [Type] that rates every line instead of choosing winners. Such a
-// vote has one round, no seats and no run-off. Screens and documents report
-// [Result.Findings], and never call anybody elected or proposed for an award.
+// Grader is a type of ballot paper that gives every candidate a grade, such as
+// Good or Poor, instead of choosing winners. Such a vote has one round, no
+// seats and no run-off. Screens and documents report [Result.Findings], and
+// never call anybody elected or proposed for an award.
 type Grader interface {
 	Type
 
-	// Levels returns the names of the levels that a line can end at, best first.
-	// It returns nil if the vote gives only figures.
+	// Levels returns the names of the grades that a candidate can get, best
+	// first. It returns nil if the vote only reports numbers of votes or
+	// points.
 	Levels() []string
-	// Grades returns the level of each line of v, counting from 1. It is 0 for a
-	// line that the votes leave to the meeting, as in a tie.
+	// Grades returns the grade of each candidate in v, where 1 is the best. It
+	// is 0 if the votes leave the grade for the meeting to decide, as in a tie.
 	Grades(v tally.Verdict) []int
-	// Regraded is like [Type.Result], after the meeting has given each line the
-	// level in "decided". A line whose entry is 0 keeps the level of its votes.
-	Regraded(w Wording, v tally.Verdict, decided []int) Result
+	// ResultWithDecidedGrades returns the result table after the meeting has
+	// decided some grades itself. decided has a grade for each candidate, or 0
+	// to keep the grade that the votes gave.
+	ResultWithDecidedGrades(w Wording, v tally.Verdict, decided []int) Result
 }
 
 // GraderOf returns the type of ballot paper that the rule r uses, if that type
@@ -30,9 +33,9 @@ func GraderOf(r tally.Rule) (Grader, bool) {
 	return grader, ok
 }
 
-// RatesEveryLine reports whether a vote under the rule r rates every line instead of
-// choosing winners.
-func RatesEveryLine(r tally.Rule) bool {
+// GradesEveryCandidate reports whether a vote under the rule r gives every
+// candidate a grade or score, instead of choosing winners.
+func GradesEveryCandidate(r tally.Rule) bool {
 	_, ok := GraderOf(r)
 	return ok
 }

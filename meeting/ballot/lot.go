@@ -13,14 +13,16 @@ import (
 type LotDrawer interface {
 	Type
 
-	// Draws returns the lots that the count v has used, in order, and the draw
-	// that it waits for. The latter is nil if the count is complete.
+	// Draws returns the lots that have broken ties in the count v, in order. It
+	// also returns the tie that still needs a lot, or nil if the count is
+	// complete.
 	Draws(v tally.Verdict) (used []Lot, pending *Draw)
-	// Effect returns a sentence that says what happens to the line that is drawn.
-	Effect(d Draw) lang.Text
-	// Outcome returns the format of a sentence that says what happened to the line
-	// that was drawn. Its argument is the name of that line.
-	Outcome(d Draw) lang.Text
+	// DescribeDrawEffect returns a sentence that says what will happen to the
+	// candidate who is drawn, such as "The name drawn is excluded."
+	DescribeDrawEffect(d Draw) lang.Text
+	// DrawOutcomeFormat returns a format string that says what happened to the
+	// candidate who was drawn, such as "%s was excluded." It takes their name.
+	DrawOutcomeFormat(d Draw) lang.Text
 }
 
 // Draw describes a tie between candidates that must be broken by drawing a lot

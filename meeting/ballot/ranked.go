@@ -46,7 +46,7 @@ func rankedPresets(l lang.Lang) []Preset {
 	runOff := tally.Default(tally.Valid)
 	runOff.Paper = ranked.Paper
 	stv := runOff
-	runOff.Quota, stv.Options = 1, tally.NewObject(ranked.Options{System: ranked.ScottishSTV})
+	runOff.Quota, stv.Options = 1, tally.MustEncodeObject(ranked.Options{System: ranked.ScottishSTV})
 	return []Preset{
 		{Name: l.T(lang.Text{"Xếp thứ tự, loại dần", "Instant run-off"}), Rule: runOff},
 		{Name: l.T(lang.Text{"Xếp thứ tự, chuyển phiếu (STV)", "Scottish STV"}), Rule: stv},
@@ -160,8 +160,9 @@ func (ranking) Entry() Entry {
 	}
 }
 
-// assignOrClearRank is the [Edit] that gives a line the next rank. If the line has a
-// rank already, it loses it, and the later choices move up.
+// assignOrClearRank gives a candidate on a ranked ballot paper the next unused
+// rank. If the candidate has a rank already, it clears it and moves the later
+// choices up. It always returns nil.
 func assignOrClearRank(marks tally.Marks, line int) []Alternative {
 	removed := marks[line]
 	if removed == tally.None {
@@ -177,15 +178,16 @@ func assignOrClearRank(marks tally.Marks, line int) []Alternative {
 	return nil
 }
 
-// removeLastRank is the [Edit] that removes the last choice, whichever line is selected.
+// removeLastRank clears the voter's last choice on a ranked ballot paper,
+// whichever line is selected. It always returns nil.
 func removeLastRank(marks tally.Marks, _ int) []Alternative {
 	marks[slices.Index(marks, slices.Max(marks))] = tally.None
 	return nil
 }
 
-func (ranking) Complete(p tally.Paper) tally.Marks { return slices.Clone(p.Marks) }
+func (ranking) FillImpliedMarks(p tally.Paper) tally.Marks { return slices.Clone(p.Marks) }
 
-func (ranking) Judge(p tally.Paper) string { return ranked.Judge(p) }
+func (ranking) InvalidReason(p tally.Paper) (reason string) { return ranked.InvalidReason(p) }
 
 // Format lists the lines in order of preference, as they are typed.
 func (ranking) Format(p tally.Paper) string {
@@ -200,7 +202,7 @@ func (t ranking) Summary(l lang.Speaker, p tally.Paper) string {
 	return l.T(lang.Text{"hợp lệ, thứ tự %s", "valid, in the order %s"}, t.Format(p))
 }
 
-func (t ranking) Contrast(l lang.Speaker, p, _ tally.Paper) string {
+func (t ranking) DescribeForComparison(l lang.Speaker, p, _ tally.Paper) string {
 	return cmp.Or(t.Format(p), l.T(noFirstReason))
 }
 
@@ -248,9 +250,11 @@ func (ranking) Draws(v tally.Verdict) (used []Lot, pending *Draw) {
 	return used, pending
 }
 
-func (ranking) Effect(d Draw) lang.Text { return describeEffectOfBeingDrawn(ranked.Action(d.Purpose)) }
+func (ranking) DescribeDrawEffect(d Draw) lang.Text {
+	return describeEffectOfBeingDrawn(ranked.Action(d.Purpose))
+}
 
-func (ranking) Outcome(d Draw) lang.Text {
+func (ranking) DrawOutcomeFormat(d Draw) lang.Text {
 	if ranked.Action(d.Purpose) == ranked.Surplus {
 		return lang.Text{"Phiếu dư của %s được chuyển trước.", "The surplus of %s was transferred first."}
 	}

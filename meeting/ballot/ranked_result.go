@@ -56,12 +56,14 @@ func (w rankedWords) joinNames(names []string) string {
 	return w.T(lang.Text{"%s và %s", "%s and %s"}, strings.Join(names[:last], ", "), names[last])
 }
 
-// isElectedPerson reports whether a winner is a person, and not "Re-open nominations".
-func (w rankedWords) isElectedPerson(winner string) bool {
+// winnerFillsSeat reports whether the winner of a seat is a real candidate. It
+// is false for the option "Re-open nominations", which leaves the seat vacant.
+func (w rankedWords) winnerFillsSeat(winner string) bool {
 	return slices.Contains(w.verdict.Elected, winner)
 }
 
-// winningRuleSentence returns the sentence that names the rule and says what a winner needs.
+// winningRuleSentence returns a sentence that names the counting method and the
+// votes needed to win, such as "Under Scottish STV, the quota is 12 vote(s)."
 func (w rankedWords) winningRuleSentence() string {
 	if w.System == ranked.InstantRunOff {
 		return w.T(lang.Text{
@@ -99,7 +101,7 @@ func (w rankedWords) countOutcomeSentence() ResultSentence {
 func (w rankedWords) candidateOutcomeLabel(candidate string) (string, Tone) {
 	won, excluded := w.StageOfElection(candidate), w.StageOfExclusion(candidate)
 	switch {
-	case won >= 0 && w.isElectedPerson(candidate):
+	case won >= 0 && w.winnerFillsSeat(candidate):
 		return w.T(lang.Text{"Được chọn ở vòng %d", "Elected at stage %d"}, won+1), Favourable
 	case won >= 0:
 		return w.T(lang.Text{"Thắng ở vòng %d", "Won at stage %d"}, won+1), Neutral
@@ -113,7 +115,9 @@ func (w rankedWords) candidateOutcomeLabel(candidate string) (string, Tone) {
 	return w.T(lang.Text{"Còn trong cuộc", "Still in the count"}), Neutral
 }
 
-// votesByStageSentence returns a sentence with the votes of a line at each stage until its exclusion.
+// votesByStageSentence lists a candidate's votes in each round of a ranked
+// count, as in "Votes at each stage: 4; 6; 9." It stops when the candidate is
+// excluded. line is their index on the ballot paper.
 func (w rankedWords) votesByStageSentence(line int) string {
 	var votes []string
 	for i, s := range w.Stages {
@@ -125,7 +129,8 @@ func (w rankedWords) votesByStageSentence(line int) string {
 	return w.T(lang.Text{"Số phiếu qua các vòng: %s.", "Votes at each stage: %s."}, strings.Join(votes, "; "))
 }
 
-// stageTitle returns a few words that say which ballot papers moved at a stage.
+// stageTitle returns a short heading for one round of a ranked count, such as
+// "first choices" or "Ben excluded".
 func (w rankedWords) stageTitle(stage int) string {
 	switch s := w.Stages[stage]; {
 	case s.Action == ranked.Surplus && s.Lot != nil:
@@ -202,7 +207,7 @@ func (w rankedWords) transferSentence(stage int) string {
 func (w rankedWords) winnerSentence(s ranked.Stage, winner string) string {
 	i := slices.Index(w.Candidates, winner)
 	switch {
-	case i < 0 || !w.isElectedPerson(winner):
+	case i < 0 || !w.winnerFillsSeat(winner):
 		return w.T(lang.Text{"“%s” thắng nên một chỉ tiêu để trống.", "“%s” won a seat, which stays vacant."}, winner)
 	case w.System == ranked.InstantRunOff:
 		return w.T(lang.Text{
@@ -228,7 +233,7 @@ func (w rankedWords) stageRows(stage int) (rows []StageRow) {
 		}
 		won, excluded := w.StageOfElection(candidate), w.StageOfExclusion(candidate)
 		switch {
-		case won >= 0 && won <= stage && w.isElectedPerson(candidate):
+		case won >= 0 && won <= stage && w.winnerFillsSeat(candidate):
 			row.Tone = Favourable
 			if won == stage {
 				row.Outcome = w.T(lang.Text{"được chọn", "elected"})

@@ -104,9 +104,9 @@ func (strike) Entry() Entry {
 	}
 }
 
-// Complete makes every name that is not struck out a vote in favour, unless the
+// FillImpliedMarks makes every name that is not struck out a vote in favour, unless the
 // tellers rejected the paper.
-func (strike) Complete(p tally.Paper) tally.Marks {
+func (strike) FillImpliedMarks(p tally.Paper) tally.Marks {
 	left := tally.Agree
 	if p.Invalid != "" {
 		left = tally.None
@@ -127,7 +127,7 @@ func (strike) Summary(l lang.Speaker, p tally.Paper) string {
 	return l.T(lang.Text{"hợp lệ, gạch %d, để lại %d", "valid, %d struck out, %d left"}, len(p.Marks)-left, left)
 }
 
-func (strike) Contrast(l lang.Speaker, p, _ tally.Paper) string {
+func (strike) DescribeForComparison(l lang.Speaker, p, _ tally.Paper) string {
 	struck := formatLinesWithMark(l.T(lang.Text{"gạch ", "struck out: "}), p.Marks, tally.Disagree)
 	return cmp.Or(struck, l.T(lang.Text{"không gạch tên nào", "no name struck out"}))
 }

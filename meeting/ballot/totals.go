@@ -43,8 +43,9 @@ type FiguresEntry struct {
 	Query func(l lang.Speaker, figures []int, valid int) string
 }
 
-// ParseAndAppendLine parses the typed totals of the next line and appends them to t, whose number
-// of valid papers must be set. Its errors are sentences for the user.
+// ParseAndAppendLine parses the totals typed for the next candidate or motion,
+// such as "9 3 1", and appends them to t. t.Valid must be set. An error is a
+// sentence for the user.
 func (e TotalsEntry) ParseAndAppendLine(t *tally.Totals, typed string) error {
 	if e.Figures == nil {
 		votes, err := e.Parse(typed, t.Valid)
@@ -56,7 +57,8 @@ func (e TotalsEntry) ParseAndAppendLine(t *tally.Totals, typed string) error {
 	return err
 }
 
-// FormatLine returns the totals of the given line of t as they are typed.
+// FormatLine returns one candidate's totals as the user types them, such as "9
+// 3 1". line is the candidate's index in t.
 func (e TotalsEntry) FormatLine(t tally.Totals, line int) string {
 	if e.Figures == nil {
 		return e.Format(t.Names[line])
@@ -64,7 +66,8 @@ func (e TotalsEntry) FormatLine(t tally.Totals, line int) string {
 	return strings.Trim(fmt.Sprint(typedNumbersForLine(t, line)), "[]")
 }
 
-// DescribeLine returns the totals of the given line of t in words.
+// DescribeLine returns one candidate's totals in words, such as "9 in favour, 3
+// against, 1 abstained". line is the candidate's index in t.
 func (e TotalsEntry) DescribeLine(l lang.Speaker, t tally.Totals, line int) string {
 	if e.Figures == nil {
 		return e.Describe(l, t.Names[line])

@@ -280,7 +280,7 @@ func (s ballotPaper) heading() string {
 		key, year = "ballot.name-office", year+1
 	}
 	purpose := s.newWriter().purposeOfVotes(s.electionsAndAwards())
-	if ballot.RatesEveryLine(s.rule) { // the heading already has the word for a ballot paper
+	if ballot.GradesEveryCandidate(s.rule) { // the heading already has the word for a ballot paper
 		key, purpose = "ballot.name-office", strings.TrimPrefix(purpose, "lấy phiếu ")
 	}
 	heading := s.newWriter().phrase(key, "mục đích", purpose)
@@ -307,7 +307,7 @@ func (s ballotPaper) instructions() string {
 	}
 	form := s.form()
 	invalid := s.joinAlternatives(append([]string{s.newWriter().phrase("ballot.foreign")}, form.Invalid...))
-	if ballot.RatesEveryLine(s.rule) { // there are no seats to mention
+	if ballot.GradesEveryCandidate(s.rule) { // there are no seats to mention
 		return s.newWriter().phrase("ballot.guide-rating", "cụm", asClause(organisationName(s.m.Info)),
 			"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
 	}

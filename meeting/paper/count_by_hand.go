@@ -66,7 +66,7 @@ func (s ballotPaper) writeBlankReport(w *writer) {
 // writeBlankResult writes the rule of one vote, and blanks for its figures and
 // result.
 func (s ballotPaper) writeBlankResult(w *writer) {
-	if !ballot.RatesEveryLine(s.rule) {
+	if !ballot.GradesEveryCandidate(s.rule) {
 		w.writeSeatCount(s.isElection(), s.formatSeatCount())
 	}
 	rule := w.rewordSeatsForAward(s.isElection(), RuleWords(w, meeting.SecretPapers, s.rule, w.formatCount))
@@ -116,7 +116,7 @@ func (s ballotPaper) winnerLineCount() int {
 // the winners.
 func (s ballotPaper) winnersIntroduction() string {
 	switch {
-	case ballot.RatesEveryLine(s.rule):
+	case ballot.GradesEveryCandidate(s.rule):
 		return ""
 	case !s.newWriter().isVietnamese():
 		return "in order of votes"

@@ -80,7 +80,7 @@ func (s ballotPaper) candidateGroups() []meeting.NomineeGroup {
 // who has none. It returns nil unless the voting rule r grades every candidate,
 // the members are people, and at least one candidate has a job title.
 func candidateJobTitles(m *meeting.Meeting, r tally.Rule, candidates []meeting.Candidate) []string {
-	if !ballot.RatesEveryLine(r) || !m.Info.Form.Persons {
+	if !ballot.GradesEveryCandidate(r) || !m.Info.Form.Persons {
 		return nil
 	}
 	posts := make([]string, len(candidates))

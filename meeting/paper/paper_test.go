@@ -61,7 +61,7 @@ func runMeetingOfType(t *testing.T, k meeting.Template) *testMeeting {
 				round := id()
 				issued := meeting.PapersIssued{Round: round, Issued: 4}
 				paper := meeting.PaperSealed{Round: round, Marks: tally.Marks{tally.Agree, tally.None}}
-				if ballot.RatesEveryLine(title.Rule.Rule) {
+				if ballot.GradesEveryCandidate(title.Rule.Rule) {
 					paper.Marks[0] = tally.NumberedMark(1)
 				}
 				if title.Rule.Weighted {

@@ -50,9 +50,9 @@ func (p Paper) TotalVotesGiven() (sum Weight) {
 	return sum
 }
 
-// validateCumulativePaper returns the reason why the cumulative ballot paper p is invalid,
+// cumulativeInvalidReason returns the reason why the cumulative ballot paper p is invalid,
 // or "" if it is valid. It also reports whether p is blank.
-func (r Rule) validateCumulativePaper(p Paper) (reason string, blank bool) {
+func (r Rule) cumulativeInvalidReason(p Paper) (reason string, blank bool) {
 	chosen := 0
 	for _, amount := range p.Amounts {
 		if amount > 0 {

@@ -15,16 +15,17 @@ type Object string
 // errNotObject is returned for a JSON value that is not an object.
 var errNotObject = errors.New("not a JSON object")
 
-// NewObject encodes the struct v. It returns the empty Object if v encodes
-// without fields. It panics if v cannot be encoded as a JSON object, which is a
-// mistake in the definition of its type.
-func NewObject[T any](v T) Object {
+// MustEncodeObject encodes the struct v as compact JSON, for storing in
+// [Rule.Options] or [Verdict.Detail]. It returns "" instead of "{}". It panics
+// if v cannot be encoded as a JSON object, which is a mistake in the definition
+// of its type.
+func MustEncodeObject[T any](v T) Object {
 	var buf bytes.Buffer
 	enc := json.NewEncoder(&buf)
 	enc.SetEscapeHTML(false)
 	var o Object
 	if err := errors.Join(enc.Encode(v), o.UnmarshalJSON(buf.Bytes())); err != nil {
-		panic("tally: NewObject: " + err.Error())
+		panic("tally: MustEncodeObject: " + err.Error())
 	}
 	return o
 }

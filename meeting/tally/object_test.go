@@ -14,9 +14,9 @@ func TestObject_RoundTripsInsideRule(t *testing.T) {
 		Levels []string `json:"levels,omitempty"`
 	}
 	rule := tally.Default(tally.Valid)
-	rule.Paper, rule.Options = "graded", tally.NewObject(options{[]string{"R&D", "Tốt"}})
+	rule.Paper, rule.Options = "graded", tally.MustEncodeObject(options{[]string{"R&D", "Tốt"}})
 	if want := tally.Object(`{"levels":["R&D","Tốt"]}`); rule.Options != want {
-		t.Errorf("NewObject = %s, want %s", rule.Options, want)
+		t.Errorf("MustEncodeObject = %s, want %s", rule.Options, want)
 	}
 	data, err := json.MarshalIndent(rule, "", " ")
 	var read tally.Rule
@@ -27,7 +27,7 @@ func TestObject_RoundTripsInsideRule(t *testing.T) {
 	if !slices.Equal(got.Levels, []string{"R&D", "Tốt"}) {
 		t.Errorf("levels = %q", got.Levels)
 	}
-	if empty := tally.NewObject(options{}); empty != "" {
+	if empty := tally.MustEncodeObject(options{}); empty != "" {
 		t.Errorf("an object without fields is %q", empty)
 	}
 	if tally.Object(`{"level":1}`).Decode(&got) == nil {

@@ -39,7 +39,7 @@ const (
 // number of marks.
 func (r Rule) Judge(p Paper) (reason string, blank bool) {
 	if r.Paper == Cumulative {
-		return r.validateCumulativePaper(p)
+		return r.cumulativeInvalidReason(p)
 	}
 	var marked [BothBoxes + 1]int
 	for _, m := range p.Marks {

@@ -10,9 +10,9 @@ import (
 // are also exact in JSON readers and spreadsheets.
 const MaxWeight Weight = 999_999_999_999_999
 
-// VotesSuffix follows the name of a number of people or ballot papers to name
-// their votes, as in "present_votes". Such names appear in [RuleError.Field] and
-// [Verdict.Problems].
+// VotesSuffix turns the name of a count of people or ballot papers into the
+// name of their votes, as in "present" and "present_votes". Such names appear
+// in [RuleError.Field] and [Verdict.Problems].
 const VotesSuffix = "_votes"
 
 // HeadWeights holds how many votes belong to all members, those present, the
@@ -71,10 +71,10 @@ func (n NameResult) Sides() Sides {
 	return Sides{Weight(n.Agree), Weight(n.Disagree), Weight(n.None), Weight(n.Recused)}
 }
 
-// FillWeightedMajority calculates the votes of the majority side when only the
-// other sides were counted, by subtracting those from asked. It returns the
-// totals of all sides. asked is the votes of everybody asked to vote, up to
-// MaxWeight.
+// FillWeightedMajority calculates the votes of the majority when only the other
+// sides were counted. For example, if 100 votes were asked for and 7 are
+// against, 93 are in favour. It returns the totals of all sides. asked must not
+// exceed MaxWeight.
 func FillWeightedMajority(asked Weight, counted Sides, majority Mark) (Votes, error) {
 	return fillMajority(asked.clampToInt(), counted.Votes(), majority, maxSummableWeight(1))
 }
@@ -165,9 +165,9 @@ func (t Totals) withOnePaperPerVote() Totals {
 	return t
 }
 
-// maxAllowedTotal returns the upper limit for any total in the vote. It is a
-// number of votes if voters have unequal numbers of votes, and otherwise of
-// people.
+// maxAllowedTotal returns the upper limit for any total in the vote. It is
+// MaxCount if each person has one vote. In weighted or cumulative voting, it is
+// the most votes that can be added up without overflow.
 func (b voteSetup) maxAllowedTotal() int {
 	if b.rule.Weighted || b.rule.Paper == Cumulative {
 		return maxSummableWeight(len(b.names))
@@ -220,10 +220,10 @@ func checkWeightedPaperCounts(t Totals) error {
 	return checkPaperSums(t)
 }
 
-// contradictoryVoteTotals returns the numbers of votes that contradict each other, each
-// in a form such as "returned_votes>issued_votes". If every ballot paper was
-// returned, every vote must have been returned too.
-func (h Heads) contradictoryVoteTotals(t Totals) []string {
+// contradictoryVoteTotals returns a code for each pair of vote totals that
+// contradict each other, such as "returned_votes>issued_votes". It also reports
+// votes that are missing although every ballot paper was returned.
+func (h Heads) contradictoryVoteTotals(t Totals) (problemCodes []string) {
 	problems := h.Votes.toPeopleCounts().inconsistencies(t.Votes.Returned.clampToInt(), VotesSuffix)
 	allReturned := h.Issued != nil && *h.Issued == t.Returned
 	if allReturned && h.Votes.Issued != nil && *h.Votes.Issued > t.Votes.Returned {

@@ -114,8 +114,8 @@ func splitLines(data []byte, atEOF bool) (advance int, line []byte, err error) {
 	return advance, line, err
 }
 
-// nextLine returns the next line that has more than separators and a comment. It
-// returns nil at the end of the file.
+// nextLine returns the next line of the file without its "#" comment. It skips
+// lines that have no words, and returns nil at the end of the file.
 func (r *reader) nextLine() []byte {
 	for r.lines.Scan() {
 		r.line++

@@ -68,7 +68,7 @@ func (r *reader) readNameLines(limit int) (lines []nameLine, err error) {
 		if paperPattern().MatchString(text) {
 			return nil, r.errorAtCurrentLine(earlyEndText)
 		}
-		fields := splitFields(text)
+		fields := splitNameLine(text)
 		if fields == nil {
 			return nil, r.errorAtCurrentLine(unclosedQuoteText)
 		}
@@ -82,9 +82,9 @@ func (r *reader) readNameLines(limit int) (lines []nameLine, err error) {
 
 func trimSeparators(s string) string { return strings.TrimFunc(s, isSeparatorRune) }
 
-// splitFields returns the quoted strings in text, or text itself if it does not
+// splitNameLine returns the quoted strings in text, or text itself if it does not
 // begin with a quote. It returns nil if that quote is not closed.
-func splitFields(text string) []string {
+func splitNameLine(text string) []string {
 	if text[0] != '"' {
 		bare, _, _ := strings.Cut(text, " # ")
 		return []string{bare}
@@ -119,8 +119,9 @@ func quotedStrings(text string) (fields []string) {
 	return fields
 }
 
-// splitIntoOneFieldPerLine returns a line for each field, if there are exactly as many
-// fields as wanted. Otherwise it returns the lines unchanged.
+// splitIntoOneFieldPerLine gives each quoted name its own line, for files that
+// put several on one line, as in "Ann" "Ben" "Title". It returns the lines
+// unchanged unless the result has exactly want lines.
 func splitIntoOneFieldPerLine(lines []nameLine, want int) []nameLine {
 	var split []nameLine
 	for _, line := range lines {

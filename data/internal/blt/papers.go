@@ -64,9 +64,13 @@ func (r *reader) readSettings() (line []byte, err error) {
 	return line, nil
 }
 
-// readSetting reads "-2 -5", "[withdrawn 2 5]" or "[nick a b c]". It ignores the
-// options that tell another program how to count, including "[tie 3 2 1]",
-// because a lot is drawn when it is needed.
+// readSetting reads one line of settings from a BLT file. "-2 -5" and
+// "[withdrawn 2 5]" withdraw candidates 2 and 5. "[nick a b c]" gives the
+// candidates short names.
+//
+// It ignores options that tell another program how to count. These include the
+// tie-breaking order "[tie 3 2 1]", because thuky has a lot drawn when one is
+// needed.
 func (r *reader) readSetting(line []byte) error {
 	words := bytes.FieldsFunc(line, func(c rune) bool { return c == ']' || isSeparatorRune(c) })
 	prefix := []byte("-")
@@ -108,7 +112,7 @@ func (r *reader) readPreferences(line []byte, papers int) error {
 		case len(word) == 0:
 			return r.errorAtCurrentLine(noZeroText)
 		case err != nil:
-			why, err := r.explainInvalidFirstRank(word)
+			why, err := r.invalidReasonForFirstRank(word)
 			if err != nil {
 				return err
 			}
@@ -136,10 +140,10 @@ func (r *reader) readPreferences(line []byte, papers int) error {
 	return nil
 }
 
-// explainInvalidFirstRank returns the reason why a ballot paper is
+// invalidReasonForFirstRank returns the reason why a ballot paper is
 // invalid if its first rank, word, is skipped ("-") or shared ("2=3"). It
 // returns an error for any other word.
-func (r *reader) explainInvalidFirstRank(word []byte) (reason string, err error) {
+func (r *reader) invalidReasonForFirstRank(word []byte) (reason string, err error) {
 	if string(word) == "-" {
 		return ranked.ReasonNoFirst, nil
 	}

@@ -41,7 +41,7 @@ func normaliseArchivePath(name string) string {
 // readXMLFile opens an XML file in the DOCX archive, and calls visit with the scanner
 // just inside its root element. It returns the name of that element, or "" if
 // there is no such file.
-func (a *archive) readXMLFile(part string, visit func()) (root string) {
+func (a *archive) readXMLFile(part string, visit func()) (rootElementName string) {
 	f := a.files[part]
 	if f == nil || a.err != nil {
 		return ""
@@ -54,10 +54,10 @@ func (a *archive) readXMLFile(part string, visit func()) (root string) {
 	defer func() { a.fail(in.Close()) }()
 	a.start(&limitedReader{in: in, unpacked: &a.unpacked})
 	for e := range a.children() { // reads to the end, which verifies the checksum
-		root = e.name
+		rootElementName = e.name
 		visit()
 	}
-	return root
+	return rootElementName
 }
 
 // maxTagBytes is the size limit for one XML tag and the text after it. The

@@ -29,11 +29,11 @@ func (r *bodyReader) readBlocks() (blocks []Block, cellProperties *element) {
 		switch e.name {
 		case "p":
 			p.read()
-			if !p.joinsNext {
+			if !p.continuesInNextElement {
 				flush()
 			}
 		case "tbl":
-			if p.joinsNext {
+			if p.continuesInNextElement {
 				flush()
 			}
 			if t := r.readTable(); len(t.Rows) > 0 {
@@ -50,7 +50,7 @@ func (r *bodyReader) readBlocks() (blocks []Block, cellProperties *element) {
 		}
 		return false
 	})
-	if p.joinsNext {
+	if p.continuesInNextElement {
 		flush()
 	}
 	return blocks, cellProperties
@@ -61,10 +61,10 @@ func (r *bodyReader) readBlocks() (blocks []Block, cellProperties *element) {
 type paragraphReader struct {
 	*bodyReader
 
-	properties *element
-	style      style
-	styleID    string
-	joinsNext  bool // it is a drop capital, or its end is a tracked deletion
+	properties             *element
+	style                  style
+	styleID                string
+	continuesInNextElement bool // it is a drop capital, or its end is a tracked deletion
 
 	runs    []Run
 	pending strings.Builder // the text of the last of runs
@@ -72,8 +72,9 @@ type paragraphReader struct {
 	gap     *int            // the count of omissions that the latest text went to, if any
 }
 
-// read reads the current paragraph element (w:p). If p.joinsNext is then true,
-// the text continues in the next such element, and read may be called again.
+// read reads the current paragraph element (w:p). Word sometimes shows two such
+// elements as one paragraph, as with a drop capital. In that case read sets
+// p.continuesInNextElement, and can be called again for the next element.
 func (p *paragraphReader) read() {
 	p.setProperties(nil)
 	p.readTextRuns("")
@@ -84,7 +85,8 @@ func (p *paragraphReader) setProperties(properties *element) {
 	p.style = p.styles.styleWithInheritance(p.styleID)
 	mark := properties.child("rPr")
 	dropCap := properties.child("framePr").attr("dropCap")
-	p.joinsNext = mark.child("del") != nil || mark.child("moveFrom") != nil || dropCap == "drop" || dropCap == "margin"
+	isDropCap := dropCap == "drop" || dropCap == "margin"
+	p.continuesInNextElement = mark.child("del") != nil || mark.child("moveFrom") != nil || isDropCap
 }
 
 // finish returns the paragraph that was read, followed by the content of its
@@ -94,7 +96,7 @@ func (p *paragraphReader) finish() []Block {
 	p.flushTextRun()
 	paragraph := Paragraph{Runs: p.runs, Quote: p.style.role == quoteRole}
 	isBlank := strings.TrimSpace(paragraph.Text()) == ""
-	if isBlank && p.joinsNext {
+	if isBlank && p.continuesInNextElement {
 		return p.boxes
 	}
 	own := paragraphFormatOf(p.properties)

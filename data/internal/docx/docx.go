@@ -62,7 +62,8 @@ type Paragraph struct {
 	Quote   bool
 }
 
-// A Run is a stretch of text in one style. A line break is "\n".
+// A Run is a stretch of text with the same formatting throughout. A line break
+// is "\n".
 type Run struct {
 	Text         string
 	Bold, Italic bool

@@ -51,10 +51,10 @@ func (r *bodyReader) appendFieldInstruction(text string) {
 	}
 }
 
-// fieldState describes the Word fields that enclose the current position. It
+// enclosingFieldState describes the Word fields that enclose the current position. It
 // returns their hyperlink address, if any, and reports whether the position is
 // in a field's instruction rather than its visible text.
-func (r *bodyReader) fieldState() (link string, inInstruction bool) {
+func (r *bodyReader) enclosingFieldState() (link string, inInstruction bool) {
 	for _, f := range r.fields {
 		link, inInstruction = cmp.Or(f.link, link), inInstruction || !f.hasResult
 	}

@@ -45,8 +45,9 @@ func parseListLevel(e *element) *level {
 
 func parseListLevelIndex(s string) int { return parseClampedInt(s, 0, listLevels-1) }
 
-// A series is a numbering definition in Word (w:abstractNum) with its current
-// counters. Lists that share a series continue each other's numbers.
+// A series is a numbering definition in Word (w:abstractNum), with the number
+// reached at each nesting level. Lists that share a series continue each
+// other's numbers.
 type series struct {
 	levels    [listLevels]*level
 	styleLink string // ID of the style whose list has the real series
@@ -121,38 +122,38 @@ func parseList(e *element) *list {
 // style. It returns the paragraph's number or bullet, its nesting level, and
 // the definition of that level. The definition is nil if the paragraph is not
 // in a list.
-func (n numbering) nextListMarker(f paragraphFormat, styleID string) (marker string, at int, l *level) {
+func (n numbering) nextListMarker(f paragraphFormat, styleID string) (marker string, depth int, l *level) {
 	list := n.lists[f.list]
 	if list == nil || n.series[list.series] == nil {
 		return "", 0, nil
 	}
-	s, at := n.series[list.series], parseListLevelIndex(f.level)
+	s, depth := n.series[list.series], parseListLevelIndex(f.level)
 	var levels [listLevels]*level
 	for i := range levels {
 		levels[i] = cmp.Or(list.overrides[i], s.levels[i], &level{})
 		if f.level == "" && styleID != "" && levels[i].style == styleID {
-			at = i
+			depth = i
 		}
 	}
-	s.advanceCounters(levels, at)
-	if start, ok := list.restarts[at]; ok {
-		s.numbers[at] = start
-		delete(list.restarts, at)
+	s.advanceCounters(levels, depth)
+	if start, ok := list.restarts[depth]; ok {
+		s.numbers[depth] = start
+		delete(list.restarts, depth)
 	}
-	return s.currentMarker(levels, at), at, levels[at]
+	return s.currentMarker(levels, depth), depth, levels[depth]
 }
 
 // advanceCounters updates the list counters for a new item at the given nesting level.
 // Outer levels that have no item yet take their starting number, and deeper
 // levels start again.
-func (s *series) advanceCounters(levels [listLevels]*level, at int) {
+func (s *series) advanceCounters(levels [listLevels]*level, depth int) {
 	for i, l := range levels {
 		switch {
-		case i > at:
-			s.begun[i] = s.begun[i] && at >= l.restart
+		case i > depth:
+			s.begun[i] = s.begun[i] && depth >= l.restart
 		case !s.begun[i]:
 			s.numbers[i], s.begun[i] = l.start, true
-		case i == at:
+		case i == depth:
 			s.numbers[i]++
 		}
 	}
@@ -160,11 +161,11 @@ func (s *series) advanceCounters(levels [listLevels]*level, at int) {
 
 // currentMarker returns the number or bullet, such as "2.1", of the latest list item
 // at the given nesting level.
-func (s *series) currentMarker(levels [listLevels]*level, at int) string {
-	marker := levels[at].text
+func (s *series) currentMarker(levels [listLevels]*level, depth int) string {
+	marker := levels[depth].text
 	for i, l := range levels {
 		format := l.format
-		if levels[at].legal {
+		if levels[depth].legal {
 			format = "decimal"
 		}
 		if placeholder := "%" + strconv.Itoa(i+1); strings.Contains(marker, placeholder) {

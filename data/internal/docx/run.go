@@ -81,7 +81,7 @@ func (p *paragraphReader) readRun(link string) {
 
 // addText appends text to the paragraph, unless it does not print or is struck out.
 func (p *paragraphReader) addText(text string, format runFormat, link string) {
-	fieldLink, inInstruction := p.fieldState()
+	fieldLink, inInstruction := p.enclosingFieldState()
 	switch {
 	case text == "" || inInstruction:
 		return

@@ -44,8 +44,9 @@ func (f runFormat) withDefaultsFrom(base runFormat) runFormat {
 	}
 }
 
-// paragraphFormat holds the properties of a paragraph, as written. An empty field
-// is inherited.
+// paragraphFormat holds the list numbering, heading level and indents of a Word
+// paragraph, as written in the XML. An empty field is inherited from the
+// paragraph's named style.
 type paragraphFormat struct {
 	list, level     string // of its automatic number
 	outline         string // "0" to "8" for a heading
@@ -107,7 +108,8 @@ func roleOfBuiltInStyle(name string) role {
 	return noRole
 }
 
-// A style is a paragraph, character or table style.
+// A style is a named set of formatting in Word, such as "Heading 1". It applies
+// to paragraphs, characters or tables.
 type style struct {
 	base        string // ID of the style that it inherits from
 	role        role
@@ -116,7 +118,8 @@ type style struct {
 	marksHeader bool // a table style with a format for the first row
 }
 
-// styles holds the styles of a document.
+// styles holds the named sets of formatting, such as "Heading 1", that a Word
+// document defines, and its default formatting.
 type styles struct {
 	byID     map[string]style
 	normal   string    // ID of the default paragraph style

@@ -131,7 +131,7 @@ func (s *scanner) readDescendants(e *element) *element {
 type element struct {
 	name     string
 	attrs    []xml.Attr
-	children []*element // set by scanner.load
+	children []*element // set by scanner.readDescendants
 }
 
 // child returns the first child with the given name, or nil.
@@ -168,8 +168,8 @@ func (e *element) isPropertyEnabled() bool { return e != nil && !isFalseValue(e.
 
 func isFalseValue(value string) bool { return value == "0" || value == "false" || value == "off" }
 
-// parseClampedInt returns the number in s, limited to the range from low to high. Any other
-// text counts as 0.
+// parseClampedInt parses the integer s and limits it to the range from low to
+// high. Text that is not an integer is treated as 0.
 func parseClampedInt(s string, low, high int) int {
 	n, _ := strconv.Atoi(s)
 	return min(max(n, low), high)

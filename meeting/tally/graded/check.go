@@ -80,13 +80,13 @@ func (o Options) checkTopGradeLimit(r tally.Rule) error {
 		return &OptionError{"cap_of", lang.Text{"Hãy ghi second, top-two hoặc names.", "Use second, top-two or names."}}
 	case !slices.Contains(Roundings(), cmp.Or(o.CapRound, HalfUp)):
 		return &OptionError{"cap_round", lang.Text{"Hãy ghi half-up hoặc down.", "Use half-up or down."}}
-	case !o.HasCap():
+	case !o.LimitsTopGradeShare():
 		return nil
-	case !isFraction(o.Cap):
+	case !isValidFraction(o.Cap):
 		return &OptionError{"cap", fractionText}
 	case r.Quota > 0:
 		return &OptionError{"cap", capAndQuotaText}
-	case !o.GivesLevels():
+	case !o.AssignsGrades():
 		return &OptionError{"cap", capNeedsLevelsText}
 	}
 	return nil
@@ -97,7 +97,7 @@ func (o Options) checkAlerts() error {
 		switch {
 		case name.Fold(a.Text) == "":
 			return &OptionError{"alerts", alertTextText.With(i + 1)}
-		case !isFraction(a.Threshold):
+		case !isValidFraction(a.Threshold):
 			return &OptionError{"alerts", alertThresholdText.With(i + 1)}
 		case a.Strict && a.Threshold.Num == a.Threshold.Den:
 			return &OptionError{"alerts", alertUnreachableText.With(i + 1)}
@@ -106,8 +106,8 @@ func (o Options) checkAlerts() error {
 	return nil
 }
 
-// isFraction reports whether f is a value that [tally.ParseFraction] can return.
-func isFraction(f tally.Fraction) bool {
+// isValidFraction reports whether f is a value that [tally.ParseFraction] can return.
+func isValidFraction(f tally.Fraction) bool {
 	_, err := f.MarshalText()
 	return err == nil
 }

@@ -28,10 +28,12 @@ func (v Vote) options() (Options, error) {
 	return OptionsOf(v.Rule)
 }
 
-// equivalentForAgainstRule returns a for/against rule in which the highest
-// grade is a vote for a candidate, and any other grade is a vote against. It
-// lets package tally validate graded ballot papers, check that their numbers
-// add up, and find the total for each candidate's percentages.
+// equivalentForAgainstRule returns the graded rule r as an ordinary for/against
+// rule without a limit on seats. The highest grade then counts as "for", and
+// any other as "against".
+//
+// This lets package tally validate graded ballot papers, check that their
+// numbers add up, and find the total for each candidate's percentages.
 func equivalentForAgainstRule(r tally.Rule) tally.Rule {
 	r.Paper, r.Options, r.Quota = "", "", 0
 	return r
@@ -52,10 +54,10 @@ func appendAsForAgainstMarks(plain, marks tally.Marks) tally.Marks {
 	return plain
 }
 
-// Judge returns the first reason why the graded paper p is invalid under the rule
+// InvalidReason returns the first reason why the graded paper p is invalid under the rule
 // r, or "" if it is valid. The reason is p.Invalid, [tally.ReasonBoth],
 // [tally.ReasonOverMarked] or [tally.ReasonBlank].
-func Judge(r tally.Rule, p tally.Paper) (reason string) {
+func InvalidReason(r tally.Rule, p tally.Paper) (reason string) {
 	p.Marks = appendAsForAgainstMarks(nil, p.Marks)
 	reason, _ = equivalentForAgainstRule(r).Judge(p)
 	return reason

@@ -74,7 +74,7 @@ func countPapers(t failer, v graded.Vote, papers []string) *graded.Count {
 
 func mustDetail(t failer, v tally.Verdict) graded.Detail {
 	t.Helper()
-	d, err := graded.DetailOf(v)
+	d, err := graded.DecodeDetail(v)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,7 +145,7 @@ func TestJudge_ReturnsFirstReason(t *testing.T) {
 	for marks, want := range map[string]string{
 		"!11*": "torn", "11*": tally.ReasonBoth, "11.": tally.ReasonOverMarked, "...": tally.ReasonBlank, "122": "",
 	} {
-		if got := graded.Judge(rule, parsePaper(1, marks)); got != want {
+		if got := graded.InvalidReason(rule, parsePaper(1, marks)); got != want {
 			t.Errorf("%s: reason %q, want %q", marks, got, want)
 		}
 	}

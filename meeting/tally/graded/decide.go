@@ -17,12 +17,12 @@ func (o Options) gradedVerdict(v Vote, verdict tally.Verdict, counts [][]int) ta
 	}
 	for i := range d.Groups {
 		g := &d.Groups[i]
-		g.Allowed = o.AllowedSeats(v.Rule.Quota, *g, d.Lines)
+		g.Allowed = o.TopGradeLimit(v.Rule.Quota, *g, d.Lines)
 		o.chooseTopGradeWinners(g, d.Lines)
 		demoteBeyondTopGradeLimit(*g, d.Lines)
 	}
 	o.reportTopGradesAsElected(&verdict, d)
-	verdict.Detail = tally.NewObject(d)
+	verdict.Detail = tally.MustEncodeObject(d)
 	return verdict
 }
 
@@ -43,9 +43,12 @@ func groupCandidates(groupOf []string, names int) (groups []Group) {
 	return groups
 }
 
-// gradeCandidate returns the result for one name, given its votes for each level. It
-// ignores the limit on how many names get the highest level. n supplies the
-// votes needed and the total that they are calculated from.
+// gradeCandidate returns the grade that one candidate's votes earn, and any
+// consequence of too many votes for the lowest grade. counts holds their votes
+// for each grade. n supplies the votes needed, and the total that these are
+// calculated from.
+//
+// It ignores the limit on how many candidates get the highest grade.
 func (o Options) gradeCandidate(counts []int, n tally.NameResult) Line {
 	line := Line{Counts: counts}
 	if n.Base == 0 {
@@ -81,14 +84,15 @@ func (o Options) gradeEarnedByVotes(line Line, needed int) Level {
 	return NoLevel
 }
 
-// AllowedSeats returns how many candidates in the group g may get the highest
+// TopGradeLimit returns how many candidates in the group g may get the highest
 // grade, or nil if there is no limit. A positive quota is that limit. Otherwise
-// it may depend on the grades that the votes gave, which lines holds.
-func (o Options) AllowedSeats(quota int, g Group, lines []Line) *int {
+// the limit is a share of the candidates, such as 20% of those whom lines shows
+// with the top two grades.
+func (o Options) TopGradeLimit(quota int, g Group, lines []Line) *int {
 	if quota > 0 {
 		return &quota
 	}
-	if !o.HasCap() {
+	if !o.LimitsTopGradeShare() {
 		return nil
 	}
 	topTwo := 0
@@ -166,9 +170,9 @@ func (o Options) chooseTopGradeWinners(g *Group, lines []Line) {
 	}
 }
 
-// demoteBeyondTopGradeLimit takes the highest grade away from the candidates in g who
-// had enough votes for it, but did not fit within the limit on how many may get
-// it.
+// demoteBeyondTopGradeLimit enforces the limit on how many candidates in g get
+// the highest grade. Those who earned it but did not fit get the second grade.
+// Those who are tied for it get no grade, and the meeting must decide.
 func demoteBeyondTopGradeLimit(g Group, lines []Line) {
 	for _, i := range g.Lines {
 		switch {

@@ -9,8 +9,9 @@ import (
 	"thuky/meeting/tally"
 )
 
-// Detail is the part of a verdict that only graded ballots have. It is stored in
-// meeting records, so its JSON form must not change.
+// Detail holds each candidate's votes per grade, the resulting grades, and who
+// gets the highest grade in each group. It is stored in [tally.Verdict.Detail]
+// in meeting records, so its JSON form must not change.
 type Detail struct {
 	Lines  []Line  `json:"lines"`  // in ballot order
 	Groups []Group `json:"groups"` // in order of first appearance; one without a name if there are no groups
@@ -35,8 +36,11 @@ type Group struct {
 	Open    int    `json:"open,omitempty"`    // seats for which the tied names compete
 }
 
-// DetailOf returns the levels and groups in the verdict of a graded vote.
-func DetailOf(v tally.Verdict) (Detail, error) {
+// DecodeDetail returns each candidate's votes and grade, and the groups of
+// candidates, from the result of a graded vote. It decodes them from the JSON
+// in v.Detail. It returns an error if that is invalid or has the wrong number
+// of candidates.
+func DecodeDetail(v tally.Verdict) (Detail, error) {
 	var d Detail
 	if err := v.Detail.Decode(&d); err != nil {
 		return Detail{}, err
@@ -52,7 +56,7 @@ func DetailOf(v tally.Verdict) (Detail, error) {
 // grade is provisional. It returns nil if the options o never assign grades.
 func (d Detail) LinesWithoutLevel(o Options) (lines []int) {
 	for i, l := range d.Lines {
-		if o.GivesLevels() && l.Voted == NoLevel {
+		if o.AssignsGrades() && l.Voted == NoLevel {
 			lines = append(lines, i)
 		}
 	}

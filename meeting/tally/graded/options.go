@@ -44,7 +44,8 @@ const (
 	None       Method = "none"       // no levels; only the figures and alerts are reported
 )
 
-// Methods returns every way in which votes can become a result, the default first.
+// Methods returns every way to turn a candidate's votes for each grade into a
+// result, such as taking the grade with most votes. The default is first.
 func Methods() []Method { return []Method{Cumulative, Most, Sum, None} }
 
 // CapBase selects the whole in a limit such as "at most 20% may get the highest
@@ -59,7 +60,8 @@ const (
 	OfNames  CapBase = "names"   // all of them
 )
 
-// CapBases returns every value of CapBase, the default first.
+// CapBases returns every set of candidates to which a limit such as "at most
+// 20% may get the highest grade" can refer. The default is first.
 func CapBases() []CapBase { return []CapBase{OfSecond, OfTopTwo, OfNames} }
 
 // Rounding specifies how the limit on the number of names at the highest level
@@ -95,7 +97,8 @@ const (
 	Second // receives the names that exceed the limit on the top level
 )
 
-// Mark returns the mark that gives a name the level l, or [tally.None] for NoLevel.
+// Mark returns the ballot mark that gives a candidate the grade l, or
+// [tally.None] for NoLevel.
 func (l Level) Mark() tally.Mark {
 	if l == NoLevel {
 		return tally.None
@@ -103,7 +106,8 @@ func (l Level) Mark() tally.Mark {
 	return tally.NumberedMark(int(l))
 }
 
-// LevelOf returns the level that the mark m gives, or NoLevel if it gives none.
+// LevelOf returns the grade that the ballot mark m gives a candidate, or
+// NoLevel if it gives none.
 func LevelOf(m tally.Mark) Level { return Level(m.Number()) }
 
 // OptionsOf returns the options of the graded rule r. It returns an
@@ -122,7 +126,7 @@ func (o Options) ApplyToRule(r tally.Rule) (tally.Rule, error) {
 	if err := o.Check(r); err != nil {
 		return r, err
 	}
-	r.Paper, r.Options, r.Strike = Paper, tally.NewObject(o), false
+	r.Paper, r.Options, r.Strike = Paper, tally.MustEncodeObject(o), false
 	return r, nil
 }
 
@@ -130,11 +134,13 @@ func (o Options) ApplyToRule(r tally.Rule) (tally.Rule, error) {
 // o.Decide, or the default if that field is empty.
 func (o Options) Method() Method { return cmp.Or(o.Decide, Cumulative) }
 
-// GivesLevels reports whether the count gives each name a level.
-func (o Options) GivesLevels() bool { return o.Method() == Cumulative || o.Method() == Most }
+// AssignsGrades reports whether the count gives each candidate a grade, such as
+// Good. It is false if the count only adds up points or reports votes.
+func (o Options) AssignsGrades() bool { return o.Method() == Cumulative || o.Method() == Most }
 
-// HasCap reports whether the top level is limited to a share of the names.
-func (o Options) HasCap() bool { return o.Cap != tally.Fraction{} }
+// LimitsTopGradeShare reports whether only a share of the candidates, such as
+// 20%, may get the highest grade.
+func (o Options) LimitsTopGradeShare() bool { return o.Cap != tally.Fraction{} }
 
 // HasPoints reports whether the levels are points, which means that each is a
 // single digit.

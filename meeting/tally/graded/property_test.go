@@ -36,7 +36,7 @@ func drawPapers(t *rapid.T, names int, marks string) []string {
 func drawVote(t *rapid.T) (graded.Vote, []string) {
 	rule, names := drawRule(t), rapid.IntRange(1, 9).Draw(t, "names")
 	o := graded.Options{Levels: scores, Decide: rapid.SampledFrom(graded.Methods()).Draw(t, "decide")}
-	if rule.Quota == 0 && o.GivesLevels() {
+	if rule.Quota == 0 && o.AssignsGrades() {
 		o.Cap = rapid.SampledFrom([]tally.Fraction{{}, fifth, half}).Draw(t, "cap")
 		o.CapOf = rapid.SampledFrom(graded.CapBases()).Draw(t, "cap of")
 		o.CapRound = rapid.SampledFrom(graded.Roundings()).Draw(t, "rounding")
@@ -53,7 +53,7 @@ func TestCount_NoVoteAppearsOrVanishes(t *testing.T) {
 		for i, line := range mustDetail(t, verdict).Lines {
 			want := make([]int, 1+len(scores)) // indexed by level, including NoLevel
 			for _, marks := range papers {
-				if p := parsePaper(1, marks); graded.Judge(vote.Rule, p) == "" {
+				if p := parsePaper(1, marks); graded.InvalidReason(vote.Rule, p) == "" {
 					want[graded.LevelOf(p.Marks[i])]++
 				}
 			}

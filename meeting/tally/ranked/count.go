@@ -14,8 +14,9 @@ const (
 	ReasonSeveralFirst = "several-first" // more than one candidate has the rank 1
 )
 
-// Preferences returns the indexes of the lines that have the ranks 1, 2 and so
-// on. It stops at the first rank that is missing or repeated.
+// Preferences returns the indexes of the candidates whom a ballot paper ranks
+// 1, 2 and so on. It stops at the first rank that is missing or repeated. For
+// example, the ranks 2, 1, 4 give the indexes 1, 0.
 func Preferences(marks tally.Marks) []int {
 	return preferencesUsingBuffer(make([]int, len(marks)+1), marks)
 }
@@ -45,9 +46,9 @@ func preferencesUsingBuffer(buffer []int, marks tally.Marks) []int {
 	return order
 }
 
-// Judge returns the reason why the ranked ballot paper p is invalid, or "" if it
+// InvalidReason returns the reason why the ranked ballot paper p is invalid, or "" if it
 // is valid. A valid paper gives the rank 1 to exactly one candidate.
-func Judge(p tally.Paper) (reason string) {
+func InvalidReason(p tally.Paper) (reason string) {
 	first := slices.Index(p.Marks, tally.NumberedMark(1))
 	switch {
 	case p.Invalid != "":
@@ -128,7 +129,7 @@ func (c *Count) Add(p tally.Paper) (reason string, err error) {
 	order := preferencesUsingBuffer(c.order, p.Marks)
 	clear(c.marks)
 	if len(order) == 0 {
-		p.Invalid = Judge(p)
+		p.Invalid = InvalidReason(p)
 	} else {
 		c.marks[order[0]] = tally.Agree
 	}
@@ -193,7 +194,7 @@ func (v Vote) completeVerdict(verdict tally.Verdict, system System, pile *Pile, 
 		result.fillCandidateResult(&verdict.Names[i], i)
 		verdict.Names[i].Elected = slices.Contains(verdict.Elected, e.Names[i])
 	}
-	verdict.Open, verdict.Detail = min(e.Seats, len(people))-len(verdict.Elected), tally.NewObject(result)
+	verdict.Open, verdict.Detail = min(e.Seats, len(people))-len(verdict.Elected), tally.MustEncodeObject(result)
 	if reopen := slices.Index(e.Names, e.Reopen); reopen >= 0 && result.reachedQuota(reopen) {
 		verdict.Open = max(verdict.Open, 1) // even if every candidate won one of the other seats
 	}
@@ -225,13 +226,14 @@ func (r Result) fillCandidateResult(n *tally.NameResult, line int) {
 	}
 }
 
-// ResultOf returns the stages that a ranked verdict stores. It returns false if
-// v has none, or if they do not fit its names.
+// ResultOf decodes the stages (rounds) of a ranked count from v.Detail. It
+// returns false if there are none, or if they do not match the candidates in v.
 //
-// In the verdict itself, Elected is in order of election, and a name's Agree is
-// its first preferences. Needed is the number that elects at the first stage.
-// "Re-open nominations" passes if it won a seat, but is never elected. The status
-// is [tally.Tied] only while the count waits for a lot.
+// The other fields of v have these meanings in a ranked count. Elected is in
+// order of election. A candidate's Agree is their first preferences, and Needed
+// is the number of votes that elects at the first stage. "Re-open nominations"
+// passes if it won a seat, but is never elected. The status is [tally.Tied]
+// only while the count waits for a lot.
 func ResultOf(v tally.Verdict) (Result, bool) {
 	var r Result
 	if v.Detail.Decode(&r) != nil || len(r.Stages) == 0 || len(r.Candidates) < len(v.Names) {

@@ -104,7 +104,7 @@ type paperTrace struct {
 func newPaperTrace(e election, result ranked.Result) *paperTrace {
 	trace := &paperTrace{Result: result, votes: make([]ranked.Value, len(e.Names))}
 	for _, p := range e.papers {
-		if ranked.Judge(p) == "" {
+		if ranked.InvalidReason(p) == "" {
 			order := ranked.Preferences(p.Marks)
 			trace.orders, trace.values = append(trace.orders, order), append(trace.values, ranked.One)
 			trace.votes[order[0]] += ranked.One

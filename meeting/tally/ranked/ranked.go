@@ -122,9 +122,10 @@ func grow[T any](s []T, n int) []T {
 	return append(make([]T, 0, 2*len(s)+n), s...)
 }
 
-// Count counts the pile, which it leaves unchanged. If there are no votes,
-// nobody is elected. It panics if e has more than MaxCandidates names, or if a
-// preference is not an index of e.Names.
+// Count runs the election e on the ballot papers in p, and returns the votes at
+// each stage. It leaves p unchanged. If there are no votes, nobody is elected.
+// It panics if e has more than MaxCandidates names, or if a preference is not
+// an index of e.Names.
 func (p *Pile) Count(e Election) Result {
 	if len(e.Names) > MaxCandidates {
 		panic("ranked: too many candidates")

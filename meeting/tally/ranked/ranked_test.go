@@ -163,7 +163,8 @@ func TestJudge_ReadsUntilRankIsMissingOrRepeated(t *testing.T) {
 		if err := marks.UnmarshalText([]byte(text)); err != nil {
 			t.Fatal(err)
 		}
-		if got := fmt.Sprint(ranked.Preferences(marks), " ", ranked.Judge(tally.Paper{Marks: marks})); got != want {
+		got := fmt.Sprint(ranked.Preferences(marks), " ", ranked.InvalidReason(tally.Paper{Marks: marks}))
+		if got != want {
 			t.Errorf("%s gives %q, want %q", text, got, want)
 		}
 	}

@@ -38,8 +38,9 @@ type counter struct {
 	total      Value
 }
 
-// runStages counts the bundles until the seats are filled, no candidate is left, or a
-// lot is needed.
+// runStages carries out a ranked count of the ballot papers in bundles, one
+// stage (round) at a time. It stops when the seats are filled, no candidate is
+// left, or a tie needs a lot.
 func (c *counter) runStages(bundles []bundle) {
 	c.distributeToNextPreferences(bundles, One, One)
 	c.endStage(Stage{Action: First})
@@ -59,7 +60,9 @@ func (c *counter) runStages(bundles []bundle) {
 	}
 }
 
-// transferPapers moves the ballot papers of an elected or excluded candidate.
+// transferPapers passes the ballot papers of an elected or excluded candidate
+// to their next preferences. A winner keeps the votes needed to win, so their
+// papers move at a reduced value.
 func (c *counter) transferPapers(from *candidate, action Action) {
 	pile, votes := from.pile, from.votes
 	from.pile, from.continuing = nil, false
@@ -77,7 +80,7 @@ func (c *counter) transferPapers(from *candidate, action Action) {
 func (c *counter) distributeToNextPreferences(bundles []bundle, part, whole Value) {
 	for _, b := range bundles {
 		if part != whole {
-			b.value = uint32(Value(b.value).scaled(part, whole))
+			b.value = uint32(Value(b.value).timesFraction(part, whole))
 		}
 		for ; c.preferences[b.next] != endOfPaper; b.next++ {
 			if to := &c.candidates[c.holder[c.preferences[b.next]]]; to.continuing {

@@ -46,9 +46,9 @@ func (v *Value) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// scaled returns v × part ÷ whole, truncated to five decimals. The part must not
+// timesFraction returns v × part ÷ whole, truncated to five decimals. The part must not
 // exceed the whole, which must be positive.
-func (v Value) scaled(part, whole Value) Value {
+func (v Value) timesFraction(part, whole Value) Value {
 	hi, lo := bits.Mul64(uint64(v), uint64(part))
 	quotient, _ := bits.Div64(hi, lo, uint64(whole))
 	return Value(quotient)

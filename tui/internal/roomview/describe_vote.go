@@ -70,7 +70,7 @@ func (n pictureBuilder) candidatesPicture(title string, candidates []meeting.Can
 // seatsOf returns the number of winners under the rule r. It is 0 if there is no
 // limit, or if the vote only rates its candidates.
 func seatsOf(r tally.Rule) int {
-	if ballot.RatesEveryLine(r) {
+	if ballot.GradesEveryCandidate(r) {
 		return 0
 	}
 	return r.Quota

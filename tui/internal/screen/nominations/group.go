@@ -17,7 +17,7 @@ import (
 // election or award t in a named group. It returns nil unless t has nominees
 // and its vote gives each of them a grade.
 func (n *Screen) groupActions(c *ui.Context, t *meeting.Title) []ui.Action {
-	if len(t.Nominees) == 0 || !ballot.RatesEveryLine(t.Rule.Rule) {
+	if len(t.Nominees) == 0 || !ballot.GradesEveryCandidate(t.Rule.Rule) {
 		return nil
 	}
 	selected := t.Nominees[n.cursor.Index]
@@ -83,7 +83,7 @@ func groupMembersDialog(
 func addGroupColumn(t *meeting.Title, columns []widget.Column, rows []widget.Row) []widget.Column {
 	const afterName, share = 2, 3 // the column takes a third of the table
 	inGroup := func(x *meeting.Nominee) bool { return x.Group.Name != "" }
-	if !slices.ContainsFunc(t.Nominees, inGroup) || !ballot.RatesEveryLine(t.Rule.Rule) {
+	if !slices.ContainsFunc(t.Nominees, inGroup) || !ballot.GradesEveryCandidate(t.Rule.Rule) {
 		return columns
 	}
 	for i, x := range t.Nominees {

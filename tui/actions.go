@@ -38,7 +38,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 		appAction(text.PaletteName, a.openPalette, "f2", "ctrl+p"),
 		a.undoAction(c), history.RedoAction(c, a.vote, onVoteScreen), history.RetimeAction(c),
 		history.OpenAction(c),
-		vote.MotionAction(c), vote.ResultWithoutFiguresAction(c, a.vote, onVoteScreen), setup.AmendAction(c),
+		vote.MotionAction(c), vote.RecordResultWithoutCountAction(c, a.vote, onVoteScreen), setup.AmendAction(c),
 		a.disableInRehearsal(a.exporter.Action(c)),
 		minutes.CloseAction(c),
 	}
@@ -68,7 +68,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	out = append(out, setup.DetailsAction(c))
 	out = append(out, attendance.PaletteActions(c)...)
 	if c.Meeting.Phase() == meeting.Planned && !c.Meeting.IsWrittenUp() {
-		out = append(out, writeup.StartAction(c))
+		out = append(out, writeup.StartWriteUpAction(c))
 	}
 	out = append(out, minutes.DetailActions(c)...)
 	out = append(out, a.confidentialActions(c)...)

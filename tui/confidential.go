@@ -24,10 +24,10 @@ import (
 // running item, the selected row or the next step. Dialogs and messages may quote
 // other rows, so they are also searched for confidential text.
 
-// secrecy caches the public and the confidential parts of the open meeting, so
+// confidentialityCache caches the public and the confidential parts of the open meeting, so
 // that App can hide confidential agenda items from the audience and from
 // assistants.
-type secrecy struct {
+type confidentialityCache struct {
 	head     meeting.Hash     // the last event from which the next three fields were derived
 	public   *meeting.Meeting // the public view of the open meeting
 	secrets  meeting.Secrets  // the confidential parts of the open meeting
@@ -37,7 +37,7 @@ type secrecy struct {
 
 // currentConfidentialityCache returns the cache of the open meeting's public and
 // confidential parts. It rebuilds the cache if the meeting record has changed.
-func (a *App) currentConfidentialityCache() *secrecy {
+func (a *App) currentConfidentialityCache() *confidentialityCache {
 	const openingLength = 20 // bytes; short enough to survive the truncation of a row
 	s, m := &a.secrecy, a.ledger.M
 	if s.public == nil || s.head != m.Head().Hash {
@@ -60,13 +60,13 @@ func (a *App) currentConfidentialityCache() *secrecy {
 // between spaces.
 func normaliseWordsForSearch(s string) string { return " " + name.Search(ansi.Strip(s)) + " " }
 
-// hasClosedSession reports whether the open meeting has a confidential item.
-func (a *App) hasClosedSession() bool { return a.inMeeting() && a.ledger.M.HasClosedSession() }
+// hasConfidentialItem reports whether the open meeting has a confidential item.
+func (a *App) hasConfidentialItem() bool { return a.inMeeting() && a.ledger.M.HasClosedSession() }
 
-// meetingVisibleOnThisDevice returns the meeting that the screens work on. An assistant's
-// device gets only the public view.
+// meetingVisibleOnThisDevice returns the open meeting as this device may show
+// it. On an assistant's device, the confidential parts are removed.
 func (a *App) meetingVisibleOnThisDevice() *meeting.Meeting {
-	if a.opts.Station != nil && a.hasClosedSession() {
+	if a.opts.Station != nil && a.hasConfidentialItem() {
 		return a.currentConfidentialityCache().public
 	}
 	return a.ledger.M
@@ -74,7 +74,7 @@ func (a *App) meetingVisibleOnThisDevice() *meeting.Meeting {
 
 // quotesConfidentialText reports whether s contains the start of a confidential text.
 func (a *App) quotesConfidentialText(s string) bool {
-	if !a.hasClosedSession() {
+	if !a.hasConfidentialItem() {
 		return false
 	}
 	key := normaliseWordsForSearch(s)
@@ -84,12 +84,12 @@ func (a *App) quotesConfidentialText(s string) bool {
 }
 
 // selectedAgendaItemID returns the ID of the agenda item under the cursor of
-// the agenda screen or the minutes editor. Otherwise it returns the ID of the
-// item that the meeting is now discussing.
+// the agenda screen or the minutes editor. On other screens it returns the item
+// under discussion, if there is one.
 func (a *App) selectedAgendaItemID(c *ui.Context) meeting.ID {
 	switch {
 	case a.isEditingMinutes():
-		return ui.OrZero(a.minutes.CursorItem(c.Meeting)).ID
+		return ui.OrZero(a.minutes.AgendaItemAtCursor(c.Meeting)).ID
 	case a.screenIndex != ui.AgendaScreen && c.Meeting.RunningItem() != nil:
 		return c.Meeting.RunningItem().ID
 	}
@@ -103,11 +103,11 @@ func (a *App) confidentialActions(c *ui.Context) []ui.Action {
 	return agenda.ConfidentialActions(c, a.selectedAgendaItemID(c))
 }
 
-// isOnConfidentialItem reports whether the secretary is working on something
+// isWorkingOnConfidentialItem reports whether the secretary is working on something
 // confidential: the agenda item under discussion, the selected agenda item, or
 // the selected row of the current screen.
-func (a *App) isOnConfidentialItem(c *ui.Context) bool {
-	if !a.hasClosedSession() {
+func (a *App) isWorkingOnConfidentialItem(c *ui.Context) bool {
+	if !a.hasConfidentialItem() {
 		return false
 	}
 	secrets := a.currentConfidentialityCache().secrets
@@ -121,14 +121,15 @@ func (a *App) isOnConfidentialItem(c *ui.Context) bool {
 // screen that the audience sees. That is so if s quotes a confidential text, or
 // if the secretary is working on a confidential agenda item.
 func (a *App) mustHideFromAudience(c *ui.Context, s string) bool {
-	return s != "" && (a.isOnConfidentialItem(c) || a.quotesConfidentialText(s))
+	return s != "" && (a.isWorkingOnConfidentialItem(c) || a.quotesConfidentialText(s))
 }
 
-// redactControlStrip returns s, the secretary's controls below the slide, as
-// the audience may read them. If any part is confidential, only the label of
-// the input and the keys remain.
+// redactControlStrip removes confidential text from s, the secretary's controls
+// below the audience's slide. If s quotes such text, or she is working on a
+// confidential item, its title and content are replaced by neutral ones. The
+// keys remain.
 func (a *App) redactControlStrip(c *ui.Context, s widget.Strip) widget.Strip {
-	if !a.hasClosedSession() {
+	if !a.hasConfidentialItem() {
 		return s
 	}
 	parts := []string{s.Title, s.Line}
@@ -138,7 +139,7 @@ func (a *App) redactControlStrip(c *ui.Context, s widget.Strip) widget.Strip {
 	if s.Input != nil {
 		parts = append(parts, s.Input.Label, s.Input.Text)
 	}
-	if !a.isOnConfidentialItem(c) && !slices.ContainsFunc(parts, a.quotesConfidentialText) {
+	if !a.isWorkingOnConfidentialItem(c) && !slices.ContainsFunc(parts, a.quotesConfidentialText) {
 		return s
 	}
 	hidden := widget.Strip{Title: a.t(text.ClosedSessionName), Position: s.Position, Keys: s.Keys}
@@ -157,10 +158,10 @@ func (a *App) redactControlStrip(c *ui.Context, s widget.Strip) widget.Strip {
 	return hidden
 }
 
-// nextStepLabelForAudience returns the label of the meeting's next step, or a neutral one
-// if that step is confidential.
+// nextStepLabelForAudience returns the given label of the meeting's next step.
+// If that step is confidential, it returns just "Next step".
 func (a *App) nextStepLabelForAudience(c *ui.Context, label lang.Text) lang.Text {
-	if !a.hasClosedSession() {
+	if !a.hasConfidentialItem() {
 		return label
 	}
 	due := a.nextDue(c)
@@ -175,8 +176,9 @@ func (a *App) nextStepLabelForAudience(c *ui.Context, label lang.Text) lang.Text
 	return label
 }
 
-// dialogSubmitLabelForAudience returns the label of the key that completes a dialog, or a
-// neutral one if it is confidential.
+// dialogSubmitLabelForAudience returns the given label of the key that submits
+// a dialog. If the audience must not read the label, it returns just "Next
+// step".
 func (a *App) dialogSubmitLabelForAudience(c *ui.Context, label lang.Text) lang.Text {
 	if a.mustHideFromAudience(c, a.t(label)) {
 		return text.ConfidentialNext
@@ -185,13 +187,14 @@ func (a *App) dialogSubmitLabelForAudience(c *ui.Context, label lang.Text) lang.
 }
 
 // privacyNotice returns the notice that covers the whole screen to hide
-// confidential text, and reports whether it is shown. An assistant's device
-// shows it during a closed session. If the projector mirrors the secretary's
-// terminal, that terminal shows it once the meeting has anything confidential,
-// until she presses Ctrl+R.
+// confidential text, and whether it is shown now.
+//
+// An assistant's device shows it while a confidential item is discussed. A
+// terminal that the projector mirrors shows it once the meeting has anything
+// confidential, until the secretary presses Ctrl+R.
 func (a *App) privacyNotice() (notice lang.Text, shown bool) {
 	switch {
-	case !a.hasClosedSession() || a.isConsoleCovered():
+	case !a.hasConfidentialItem() || a.isConsoleCovered():
 		return notice, false
 	case a.opts.Station != nil:
 		return text.ConfidentialStation, a.ledger.M.InClosedSession()
@@ -210,11 +213,11 @@ func (a *App) drawPrivacyNotice(notice lang.Text) string {
 	return widget.FitBlock(widget.Indent(lines, 2), a.W, a.H)
 }
 
-// handlePrivacyNoticeInput discards input while a notice about confidential
-// text covers the console, and reports whether it did. The secretary can press
-// Ctrl+R to remove the notice until the room view returns, and an assistant can
-// still quit.
-func (a *App) handlePrivacyNoticeInput(msg tea.Msg) bool {
+// handlePrivacyNoticeInput discards input while a full-screen notice hides
+// confidential text, and reports whether it did. Two keys still work. Ctrl+R
+// removes the secretary's notice until the slides are shown again. Ctrl+Q lets
+// an assistant quit.
+func (a *App) handlePrivacyNoticeInput(msg tea.Msg) (discarded bool) {
 	if _, drawn := a.privacyNotice(); !drawn {
 		return false
 	}

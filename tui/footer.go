@@ -185,7 +185,7 @@ func (a *App) undoHint(c *ui.Context) string {
 	if a.dialogs.Top() != nil || !a.inMeeting() {
 		return ""
 	}
-	if a.isEditingMinutes() && a.minutes.UndoesTyping(c) {
+	if a.isEditingMinutes() && a.minutes.WouldUndoTyping(c) {
 		return keyName("ctrl+z") + " " + a.t(text.UndoTyping)
 	}
 	if act := a.undoAction(c); act.Err() == nil {

@@ -55,9 +55,11 @@ func (a *App) dialogKeyHints(d dialog.Dialog) (hints []keyHint) {
 }
 
 // actionKeyHints returns the footer's key hints for the enabled actions, most
-// important first. It omits any action that does the same as the suggested next
-// step. The hints keep the screen's order, with two exceptions that move up
-// behind the first hint: the first key that acts on the selected row, and Esc.
+// important first. It omits rare actions, and any that does the same as next,
+// the suggested next step.
+//
+// The hints keep their order, except that Esc and the first key that acts on
+// the selected row move up behind the first hint.
 func (a *App) actionKeyHints(actions []ui.Action, next ui.Action) (hints []keyHint) {
 	for _, act := range actions {
 		listed := !act.HideFromHelp && len(act.Keys) > 0 && act.Keys[0] != helpKey && act.Keys[0] != nextstep.Keys[0]
@@ -109,9 +111,10 @@ func (a *App) keyHintLine(c *ui.Context, hints []keyHint) string {
 		a.W)
 }
 
-// labelAndFitKeyHints returns the key hints that fit in the given width, labelled and in
-// display order. If one of leadingKeys, such as Enter, would be left out, it
-// switches to short labels for all hints.
+// labelAndFitKeyHints returns the footer's key hints that fit in the given
+// width, with translated labels and in display order. It uses short labels in
+// the minutes editor, or if an important key such as Enter would not fit
+// otherwise.
 func (a *App) labelAndFitKeyHints(hints []keyHint, width int) []keyHint {
 	var distinct []keyHint
 	for _, h := range hints {

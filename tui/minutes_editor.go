@@ -17,7 +17,7 @@ import (
 type minutesState struct {
 	*writing.Editor
 	home            int             // the screen on which the editor was last shown
-	detour          detour          // why another screen is shown while the editor is in edit mode
+	interruption    interruption    // why another screen is shown while the editor is in edit mode
 	hadDialog       bool            // a dialog was open at the last call of returnToEditorAfterInterruption
 	refusedRevision editor.Revision // the revision that a key last tried to save; it is not retried
 	opener          *int            // the screen to return to after edit mode; nil to stay
@@ -27,14 +27,14 @@ type minutesState struct {
 	entriesHead meeting.Hash    // the last event that entries reflects
 }
 
-// A detour is the reason why the program took the user from the minutes editor
-// to another screen, such as to hold a vote on a motion.
-type detour int
+// interruption is the reason why the program took the user from the minutes editor to
+// another screen, such as to hold a vote on a motion.
+type interruption int
 
 const (
-	noDetour      detour = iota
-	stepDetour           // a step, such as a motion, continues on another screen
-	commandDetour        // a command of another screen was chosen in the palette
+	notInterrupted       interruption = iota
+	interruptedByStep                 // a step, such as a motion, continues on another screen
+	interruptedByCommand              // a command of another screen was chosen in the palette
 )
 
 // newMinutesEditor returns the editor for a meeting that is being opened.
@@ -107,9 +107,10 @@ func (a *App) startEditingMinutes(to ui.EditMinutes) {
 	a.minutes.Open(c, to)
 }
 
-// sendToMinutesEditor passes a key or a paste to the minutes editor, and reports
-// whether it was used. Repeats of a held key always count as used. Holding the
-// undo key therefore undoes only typing, and never events of the meeting.
+// sendToMinutesEditor passes a key or a paste to the minutes editor, and
+// reports whether it was used. While the user is editing, repeats of a held key
+// always count as used. Holding the undo key therefore undoes only typing, and
+// never events of the meeting.
 func (a *App) sendToMinutesEditor(msg tea.Msg) (_ tea.Cmd, used bool) {
 	screen := a.currentEditorScreen()
 	if screen == nil || a.dialogs.Top() != nil || a.isPlanningAgenda() {
@@ -134,8 +135,8 @@ func (a *App) trySavingMinutesThen(do func() tea.Cmd) tea.Cmd {
 	return a.wrapToSaveMinutesFirst(do)()
 }
 
-// wrapToSaveMinutesFirst wraps a function that must not run while the minutes have
-// unsaved text. The result records that text first, and stops if it cannot.
+// wrapToSaveMinutesFirst returns a function that saves any unsaved text of the
+// minutes, and then calls do. It does not call do if saving fails.
 func (a *App) wrapToSaveMinutesFirst(do func() tea.Cmd) func() tea.Cmd {
 	return func() tea.Cmd { return a.handle(a.minutes.Save(a.screenContext(), request.Run(do))) }
 }
@@ -170,25 +171,25 @@ func (a *App) autosaveMinutes() (cmd tea.Cmd) {
 // to hold a vote. If that takes the user out of the minutes editor, it stores
 // the reason, so that the App can return to the editor once the reason has
 // passed.
-func (a *App) leaveEditorTemporarily(reason detour, switchScreen func()) {
-	onDetour := a.minutes.detour != noDetour || (a.currentEditorScreen() != nil && a.minutes.IsEditing())
+func (a *App) leaveEditorTemporarily(reason interruption, switchScreen func()) {
+	wasEditing := a.minutes.interruption != notInterrupted || (a.currentEditorScreen() != nil && a.minutes.IsEditing())
 	switchScreen()
-	if onDetour && a.currentEditorScreen() == nil {
-		a.minutes.detour = reason
+	if wasEditing && a.currentEditorScreen() == nil {
+		a.minutes.interruption = reason
 	}
 }
 
 // refreshMinutesEditor keeps the editor up to date while its screen is shown.
 func (a *App) refreshMinutesEditor(c *ui.Context) {
 	if a.currentEditorScreen() != nil {
-		a.minutes.home, a.minutes.detour = a.screenIndex, noDetour
+		a.minutes.home, a.minutes.interruption = a.screenIndex, notInterrupted
 		a.minutes.Refresh(c)
 	}
 }
 
-// returnFromEditor goes back to the screen from which the editor was opened, once
+// returnToScreenBeforeEditor goes back to the screen from which the editor was opened, once
 // edit mode has ended.
-func (a *App) returnFromEditor() {
+func (a *App) returnToScreenBeforeEditor() {
 	opener := a.minutes.opener
 	if opener == nil || a.minutes.IsEditing() {
 		return
@@ -204,7 +205,7 @@ func (a *App) returnFromEditor() {
 // also switches back if the user cancels the form for counting a show of hands,
 // so that she can write up the discussion.
 func (a *App) returnToEditorAfterInterruption() {
-	if !a.inMeeting() || a.minutes.detour == noDetour || a.saving != nil {
+	if !a.inMeeting() || a.minutes.interruption == notInterrupted || a.saving != nil {
 		return
 	}
 	hadDialog := a.minutes.hadDialog
@@ -212,7 +213,7 @@ func (a *App) returnToEditorAfterInterruption() {
 	if a.minutes.hadDialog {
 		return
 	}
-	over := a.minutes.detour == commandDetour
+	over := a.minutes.interruption == interruptedByCommand
 	if a.screenIndex == ui.VoteScreen {
 		r := a.ledger.M.Round(a.vote.CurrentRound())
 		isMotion := r != nil && r.Title == ""

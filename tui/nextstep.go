@@ -187,14 +187,14 @@ func (a *App) openStepDialog(req ui.OpenStepDialog) {
 // introduced, or the user has skipped the introductions.
 func (a *App) introduceGuestAction(c *ui.Context, due meeting.Due) (act ui.Action, ok bool) {
 	const step = "introductions"
-	next := nextstep.GuestToIntroduce(c.Meeting, due, a.nextStep.introduced)
+	next := nextstep.NextGuestToIntroduce(c.Meeting, due, a.nextStep.introduced)
 	if next < 0 || a.nextStep.skips[step] > 0 || !a.hasProjector() {
 		return act, false
 	}
 	note := func(guest meeting.ID) { a.nextStep.introduced = append(a.nextStep.introduced, guest) }
 	name := c.Literal(text.GuestIntroduce, c.Meeting.Guests[next].Person.Called())
 	return ui.Action{Keys: nextstep.Keys, Name: name, Do: func() request.Request {
-		picker := nextstep.IntroductionPicker(c, next, note)
+		picker := nextstep.GuestIntroductionPicker(c, next, note)
 		a.nextStep.dialog, a.nextStep.step, a.nextStep.mandatory, a.nextStep.topic = picker, step, false, ""
 		return ui.OpenDialog{Dialog: picker}
 	}}, true

@@ -124,8 +124,9 @@ func (a *App) enterMeeting(id string, m *meeting.Meeting, drafts map[string]stri
 	speakers := &speakers.Screen{}
 	a.minutes = minutesState{Editor: a.newMinutesEditor()}
 	a.screens = []ui.Screen{
-		a.minutes.Wrap(a.agenda, ui.AgendaScreen), &attendance.Screen{}, speakers, a.nominations, a.vote, a.decisions,
-		a.minutes.Wrap(&minutes.Screen{}, ui.MinutesScreen), &scores.Screen{},
+		a.minutes.WrapScreen(a.agenda, ui.AgendaScreen), &attendance.Screen{}, speakers, a.nominations, a.vote,
+		a.decisions,
+		a.minutes.WrapScreen(&minutes.Screen{}, ui.MinutesScreen), &scores.Screen{},
 	}
 	a.screenIndex = 0
 	a.dialogs.Clear()

@@ -78,7 +78,7 @@ func actsImmediately(act ui.Action) bool {
 // if index is negative or a ballot paper is being marked.
 func (a *App) runOnScreen(index int, act ui.Action) tea.Cmd {
 	if index >= 0 && !a.isMarkingPaper(a.screenContext()) {
-		a.leaveEditorTemporarily(commandDetour, func() { a.screenIndex = index })
+		a.leaveEditorTemporarily(interruptedByCommand, func() { a.screenIndex = index })
 	}
 	return a.handle(act.Do())
 }

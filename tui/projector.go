@@ -13,17 +13,17 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// A projector says how the audience sees the slides: on a second screen, on a
+// projectorSetup says how the audience sees the slides: on a second screen, on a
 // mirror of this terminal, or not at all. The secretary is asked once in each
 // meeting, and the latest answer applies to all meetings.
-type projector string
+type projectorSetup string
 
 // The projector setups, as stored under projectorSetting. Older versions wrote
 // only "on" and "off", and read any other value as "off".
 const (
-	noProjector       projector = "off"
-	secondScreen      projector = "second"
-	mirroredProjector projector = "on" // the audience sees this terminal
+	noProjector       projectorSetup = "off"
+	secondScreen      projectorSetup = "second"
+	mirroredProjector projectorSetup = "on" // the audience sees this terminal
 )
 
 // projectorSetting is the key of the setting that stores how a projector is
@@ -39,28 +39,29 @@ const projectorIntro = "projector"
 func (a *App) loadProjectorSetting() error {
 	saved, err := a.backend.Setting(projectorSetting)
 	a.setProjector(noProjector)
-	if p := projector(saved); p == secondScreen || p == mirroredProjector {
+	if p := projectorSetup(saved); p == secondScreen || p == mirroredProjector {
 		a.setProjector(p)
 	}
 	return err
 }
 
 // setProjector switches to the projector setup p, without saving it.
-func (a *App) setProjector(p projector) {
+func (a *App) setProjector(p projectorSetup) {
 	a.projector = p
 	a.privacy.SetSingleScreen(p == mirroredProjector)
 }
 
-// hasProjector reports whether an audience sees the room view: the secretary
-// has said so, or the room view has its own window.
+// hasProjector reports whether an audience sees the slides. It does if the
+// secretary has said that there is a projector, or if another window shows
+// them.
 func (a *App) hasProjector() bool {
-	return a.projectorInUse() != noProjector || a.isRoomViewShownElsewhere()
+	return a.projectorSetupInUse() != noProjector || a.isRoomViewShownElsewhere()
 }
 
-// projectorInUse returns the projector setup of the open meeting. A meeting
+// projectorSetupInUse returns the projector setup of the open meeting. A meeting
 // that is being entered after it took place has no audience, so it ignores a
 // setup that was chosen in another meeting.
-func (a *App) projectorInUse() projector {
+func (a *App) projectorSetupInUse() projectorSetup {
 	if a.ledger.M != nil && a.ledger.M.IsWrittenUp() && !slices.Contains(a.intro.seen, projectorIntro) {
 		return noProjector
 	}
@@ -70,7 +71,7 @@ func (a *App) projectorInUse() projector {
 // updateMirroringFromProjectorSetup turns mirrored mode, in which the audience sees this
 // terminal, on or off to match the open meeting's projector setup.
 func (a *App) updateMirroringFromProjectorSetup() {
-	if mirrored := a.projectorInUse() == mirroredProjector; mirrored != a.privacy.SingleScreen {
+	if mirrored := a.projectorSetupInUse() == mirroredProjector; mirrored != a.privacy.SingleScreen {
 		a.privacy.SetSingleScreen(mirrored)
 	}
 }
@@ -86,15 +87,15 @@ func (a *App) isRoomViewShownElsewhere() bool {
 // The command for a second screen is offered even if that setup is in use,
 // because its browser may have been closed.
 func (a *App) projectorActions() []ui.Action {
-	choose := func(name lang.Text, p projector) ui.Action {
+	choose := func(name lang.Text, p projectorSetup) ui.Action {
 		return appAction(name, func() tea.Cmd { return a.setAndSaveProjectorSetup(p) })
 	}
 	var actions []ui.Action
-	if a.projectorInUse() != mirroredProjector {
+	if a.projectorSetupInUse() != mirroredProjector {
 		actions = append(actions, choose(text.ProjectorUseMirror, mirroredProjector))
 	}
 	actions = append(actions, choose(text.ProjectorUseSecond, secondScreen))
-	if a.projectorInUse() != noProjector {
+	if a.projectorSetupInUse() != noProjector {
 		actions = append(actions, choose(text.ProjectorUseNone, noProjector))
 	}
 	return actions
@@ -102,7 +103,7 @@ func (a *App) projectorActions() []ui.Action {
 
 // setAndSaveProjectorSetup switches to the projector setup p and saves it. For a second
 // screen, it also opens the room view in the browser.
-func (a *App) setAndSaveProjectorSetup(p projector) tea.Cmd {
+func (a *App) setAndSaveProjectorSetup(p projectorSetup) tea.Cmd {
 	a.setProjector(p)
 	if a.rehearsal == nil && !slices.Contains(a.intro.seen, projectorIntro) {
 		a.intro.seen = append(a.intro.seen, projectorIntro)
@@ -122,7 +123,7 @@ func (a *App) setAndSaveProjectorSetup(p projector) tea.Cmd {
 // askAboutProjectorIfMeetingStarts asks the secretary whether there is a projector, if the
 // request r begins the meeting and they have not been asked in this meeting. It
 // reports whether it asked. If it did, r is recorded after they answer.
-func (a *App) askAboutProjectorIfMeetingStarts(r ui.Record) bool {
+func (a *App) askAboutProjectorIfMeetingStarts(r ui.Record) (asked bool) {
 	_, begins := r.Body.(meeting.ItemBegun)
 	practice := a.rehearsal != nil || a.opts.Demo
 	beginsMeeting := begins && !practice && a.ledger.M.Phase() == meeting.Planned && !a.ledger.M.IsWrittenUp()
@@ -134,7 +135,7 @@ func (a *App) askAboutProjectorIfMeetingStarts(r ui.Record) bool {
 	}
 	var options []dialog.Option
 	last := 0
-	add := func(p projector, label, note lang.Text) {
+	add := func(p projectorSetup, label, note lang.Text) {
 		if p == a.projector {
 			last = len(options)
 		}

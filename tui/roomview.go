@@ -205,6 +205,6 @@ func (a *App) countSnapshot() countview.Snapshot {
 // restoreRoomView restores the room view's state from its draft.
 func (a *App) restoreRoomView() {
 	a.privacy.Restore(a.ledger.Drafts[roomChoiceDraftKey])
-	a.secrecy = secrecy{}
+	a.secrecy = confidentialityCache{}
 	a.sentViewState, a.pageTimer = roomview.ViewState{}, roomview.PageTimer{}
 }

@@ -53,7 +53,7 @@ func (a *App) openRoomViewInBrowser() tea.Cmd {
 // such browser.
 func (a *App) resumeServingRoomView() tea.Cmd {
 	running := a.inMeeting() && a.ledger.M.Phase() == meeting.Running
-	if !running || a.projectorInUse() != secondScreen || a.opts.RoomPage == nil {
+	if !running || a.projectorSetupInUse() != secondScreen || a.opts.RoomPage == nil {
 		return nil
 	}
 	page, backend := a.opts.RoomPage, a.backend

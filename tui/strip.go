@@ -59,7 +59,7 @@ func (a *App) unredactedControlStrip(c *ui.Context) widget.Strip {
 // handleControlStripKey handles the two keys of the control strip below the slide:
 // Ctrl+R reveals private text, and PgDn turns the page of a long message. It
 // reports whether it consumed the key.
-func (a *App) handleControlStripKey(key string) bool {
+func (a *App) handleControlStripKey(key string) (used bool) {
 	if !a.isConsoleCovered() {
 		return false
 	}
@@ -155,10 +155,10 @@ func (a *App) controlStripKeyRow(c *ui.Context, s widget.Strip) (row string, ove
 	return widget.JoinLeftRight(left, step, c.W), overflow
 }
 
-// controlStripNextStepAndHints returns the F4 label and the key hints for the control strip
-// below the slide. The label is "" if F4 does nothing in the top dialog. The
-// hints use short labels and omit the name of the selected row, which appears
-// just above them.
+// controlStripNextStepAndHints returns the label of the next-step key, F4, and
+// the other key hints for the control strip below the slide. step is "" if F4
+// does nothing in the top dialog. The hints have short labels. They omit the
+// selected row's name, which appears just above them.
 func (a *App) controlStripNextStepAndHints(c *ui.Context) (step string, hints []keyHint) {
 	top := a.dialogs.Top()
 	if top == nil {

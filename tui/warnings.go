@@ -51,7 +51,7 @@ func (a *App) meetingWarnings(c *ui.Context) string {
 
 // systemWarning returns a sentence about the most urgent lasting problem with
 // the storage or the clock, and its style. The sentence is "" if there is none.
-func (a *App) systemWarning() (theme.Style, string) {
+func (a *App) systemWarning() (_ theme.Style, sentence string) {
 	f := a.consoleFrame().WithRealTimes()
 	if a.peers.unreachable != nil && !a.isOffline() {
 		return a.Theme.Bad, "! " + a.explainError(a.peers.unreachable)

@@ -46,8 +46,8 @@ var documentFileNames = map[string]lang.Text{
 	paper.ConfidentialKind: {"bien-ban-hop-kin", "confidential-minutes"},
 }
 
-// allDocumentFileNames returns the file name of every type of document in l. These are
-// the values that the help of --paper lists.
+// allDocumentFileNames returns the file name of every type of document, in the
+// language l. The help lists these as the values of the --paper flag.
 func allDocumentFileNames(l lang.Lang) (names []string) {
 	for _, kind := range export.Papers() {
 		names = append(names, documentFileNames[kind][l])
@@ -55,18 +55,20 @@ func allDocumentFileNames(l lang.Lang) (names []string) {
 	return names
 }
 
-// documentNameCompletions returns the file names of documents in the language of
-// the command line, followed by the other names that [export.Papers] returns.
+// documentNameCompletions returns the shell completions for the --paper flag,
+// which selects documents to export. The documents' file names come first,
+// followed by their internal type names.
 func (p *program) documentNameCompletions() []string {
 	names := allDocumentFileNames(p.lang)
 	others := slices.DeleteFunc(export.Papers(), func(kind string) bool { return slices.Contains(names, kind) })
 	return append(names, others...)
 }
 
-// parseDocumentNames converts the values of the --paper flag, which selects the
-// documents to export, to the document types that [export.Papers] lists. A type
-// may have several files. If the values select only some of them, files maps
-// the type to those file names. An unknown value is a usage error.
+// parseDocumentNames converts the values of the --paper flag to the types of
+// document to export. An unknown value is a usage error.
+//
+// A type may have several files, such as one ballot paper for each vote. If the
+// values name only some of them, files maps the type to those file names.
 func (p *program) parseDocumentNames(
 	m *meeting.Meeting, values []string,
 ) (kinds []string, files map[string][]string, err error) {

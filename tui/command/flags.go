@@ -77,9 +77,9 @@ func (p *program) flagDescription(f *pflag.Flag) string {
 	return p.translate(lang.Text{"%s (mặc định: %s)", "%s (default: %s)"}, description, f.DefValue)
 }
 
-// checkFlagChoices returns a usage error if a flag has a value that
-// setFlagChoices did not declare. It also rejects an unknown language in
-// THUKY_LANG, unless --lang overrides it.
+// checkFlagChoices returns a usage error if a flag with a fixed set of choices
+// has any other value. Flags that take a list are not checked. It also rejects
+// an unknown language in THUKY_LANG, unless --lang overrides it.
 func checkFlagChoices(c *cobra.Command, _ []string) (err error) {
 	if code := os.Getenv(langEnvVar); code != "" && !c.Flags().Changed("lang") && !slices.Contains(lang.Codes(), code) {
 		return unknownValueError(langEnvVar, code, lang.Codes())

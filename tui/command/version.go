@@ -36,9 +36,9 @@ func (p *program) versionString() string {
 	return p.translate(describeBuild(info))
 }
 
-// describeBuild returns the module version, which for an untagged build ends
-// with the commit. Without a module version, it says that the program was built
-// from source, and names the commit if the go command recorded it.
+// describeBuild returns a version text for a build that is not a release. It is
+// the Go module version, if there is one. Otherwise it is "(built from
+// source)", with the commit if that is known.
 func describeBuild(info *debug.BuildInfo) lang.Text {
 	if v := info.Main.Version; v != "" && v != "(devel)" {
 		return lang.Same(strings.TrimPrefix(v, "v"))

@@ -49,7 +49,8 @@ type Item struct {
 	Text    []string // the paragraphs below the item
 }
 
-// Parse reads the agenda in text.
+// Parse finds the agenda items in text, such as a pasted list or table. It
+// returns ErrNoItems, ErrTooLong or ErrDuration if the text cannot be used.
 func Parse(text string) (Agenda, error) {
 	if utf8.RuneCountInString(text) > MaxCharacters {
 		return Agenda{}, ErrTooLong
@@ -99,10 +100,12 @@ func assignNestingLevels(rows []row) []meeting.AgendaLine {
 	return lines
 }
 
-// assignLevelsToHeadings returns an agenda line for each of rows, which are headings. A
-// line's nesting level follows from the heading's depth ("##" is below "#") and
-// its number. An unnumbered first heading that outranks all the others is the
-// document's title, so they are not nested below it.
+// assignLevelsToHeadings returns the nesting level, label and name of each row.
+// The rows must all be headings. The level follows from the heading's depth
+// ("##" is below "#") and its number.
+//
+// An unnumbered first heading that outranks all the others is the document's
+// title, so they are not nested below it.
 func assignLevelsToHeadings(rows []row) []meeting.AgendaLine {
 	lines, previous := assignLevelsByListMarker(rows), 0
 	var open []int // the depths of the enclosing headings

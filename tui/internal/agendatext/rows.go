@@ -59,7 +59,8 @@ var (
 	bareNumber    = lazy.Regexp(`^\d{1,4}$`)
 )
 
-// parseRows returns a row for each line of text that is not blank.
+// parseRows splits each line of an agenda text into parts such as its number,
+// time and title. It skips blank lines and rules such as "-----".
 func parseRows(text string) (rows []row) {
 	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
 	if strings.Contains(text, "\t\"") { // a spreadsheet quotes cells that have line breaks
@@ -144,9 +145,9 @@ func firstColumnHasRowNumbers(lines []string) bool {
 	return len(numbers) > 1 && numbers[0] <= 1 && numbers[1] == numbers[0]+1
 }
 
-// parseLine fills r from a line that is not part of a table with a header. The
-// line must have no indentation. If numbered is true, a bare number in its
-// first cell is the item's number rather than its duration.
+// parseLine fills r from an unindented line of an agenda that is not under a
+// table header. In "5 | Welcome", the 5 is the item's number if numbered is
+// true or another cell has a time. Otherwise it is the duration.
 func (r *row) parseLine(line string, numbered bool) {
 	line = strings.TrimPrefix(line, `\`)
 	if mark := headingMark().FindStringSubmatch(line); mark != nil {
@@ -160,7 +161,7 @@ func (r *row) parseLine(line string, numbered bool) {
 }
 
 // extractListMarker moves a bullet or label from the start of s to r, and returns the rest.
-func (r *row) extractListMarker(s string) string {
+func (r *row) extractListMarker(s string) (remainder string) {
 	marker, rest := markup.CutPastedMarker(s)
 	if marker == "" || r.label != "" {
 		return s
@@ -210,9 +211,9 @@ func (r *row) parseCells(cells []string, columns []column, numbered bool) {
 	}
 }
 
-// storeCellAsTitlePresenterOrText stores the text of a table cell in the agenda row r. The text
-// becomes the title, the presenter or a paragraph of the description: the first
-// of these that is still missing and that suits the cell's column.
+// storeCellAsTitlePresenterOrText stores the text of a table cell in the agenda
+// row r. It becomes the title or else the presenter, if r lacks one and the
+// cell's column allows it. Otherwise it becomes a paragraph of the description.
 func (r *row) storeCellAsTitlePresenterOrText(cell string, kind column, hasLeadColumn bool) {
 	switch {
 	case r.title == "" && kind != leadColumn && kind != timeColumn && kind != numberColumn:
@@ -236,7 +237,9 @@ func timeIsPartOfTitle(match []string, s string) bool {
 	return wholeLength().MatchString(time) || minutesSinceMidnight(time) >= 2*halfDay || looksLikeParagraph(rest)
 }
 
-// parseTitle sets the title of r to s, without any label or times at its ends.
+// parseTitle sets the title of the agenda row r from s. It also stores any
+// label or time at either end of s. For example, "2. Budget (15 min)" gives the
+// title "Budget".
 func (r *row) parseTitle(s string) {
 	s = r.extractListMarker(s)
 	if match := r.findTime(leadingTime(), s); match != nil && !timeIsPartOfTitle(match, s) {
@@ -252,9 +255,10 @@ func (r *row) parseTitle(s string) {
 	r.title = name.Normalize(s)
 }
 
-// findTime returns the submatches in s of a pattern for times. It returns nil if
-// there is no match, or if the match is a sum of money.
-func (r *row) findTime(pattern *regexp.Regexp, s string) []string {
+// findTime matches s against a regular expression for times, and returns the
+// submatches. It returns nil if there is no match, or if the match is a sum of
+// money, such as "50p".
+func (r *row) findTime(pattern *regexp.Regexp, s string) (submatches []string) {
 	match := pattern.FindStringSubmatch(s)
 	if r.hasPence && slices.ContainsFunc(match, pence().MatchString) {
 		return nil

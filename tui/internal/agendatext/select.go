@@ -84,10 +84,10 @@ func hasLabelTimeOrColumns(r row) bool {
 	return r.label != "" || r.hasStartOrDuration() || r.hasColumns
 }
 
-// canSkipLinesAsLetterhead reports whether the letterheadLines lines above rows can
-// be skipped as a letterhead, rather than read as the first agenda items. They
-// can if rows are at least as many, or if any row has an item number, a time or
-// table columns.
+// canSkipLinesAsLetterhead reports whether the first lines of a text can be a
+// letterhead, rather than agenda items. letterheadLines is their number, and
+// rows is the rest of the text. They can if the rest is at least as long, or
+// has an item number, a time or table columns.
 func canSkipLinesAsLetterhead(rows []row, letterheadLines int) bool {
 	return letterheadLines == 0 || len(rows) >= letterheadLines || slices.ContainsFunc(rows, hasLabelTimeOrColumns)
 }
@@ -100,12 +100,11 @@ func firstItemFollowsTitle(rows []row) bool {
 	return i > 0 && rows[i].label != "" && rows[i-1].isDocumentTitle()
 }
 
-// isListOfBareTitles reports whether rows are an agenda whose items are mostly bare
-// titles, without bullets or numbers. firstMarked is the first row that has a
-// bullet, number, time or other item formatting. The result is false unless
-// that row is a simple bullet point, which is then a detail of the title above
-// it.
-func isListOfBareTitles(rows []row, firstMarked row) bool {
+// isListOfBareTitles reports whether most agenda items in rows are plain
+// titles, with bullet points only for their details. firstFormatted is the
+// first row with a bullet, number, time or similar. It must be a simple bullet
+// point for the result to be true.
+func isListOfBareTitles(rows []row, firstFormatted row) bool {
 	titles, marked := 0, 0
 	for _, r := range rows {
 		if r.hasItemFormatting() {
@@ -114,7 +113,7 @@ func isListOfBareTitles(rows []row, firstMarked row) bool {
 			titles++
 		}
 	}
-	return firstMarked.marker.IsBullet() && !hasLabelTimeOrColumns(firstMarked) && titles > marked
+	return firstFormatted.marker.IsBullet() && !hasLabelTimeOrColumns(firstFormatted) && titles > marked
 }
 
 // signatureRowIndex returns the index of the row at which the author's signature
@@ -135,8 +134,8 @@ func signatureRowIndex(rows []row) int {
 	return len(rows)
 }
 
-// indexAfterLastItem returns the index of the heading at which a numbered agenda ends
-// and other material begins. start is the index of the first item. It returns
+// indexAfterLastItem returns the index of the heading that ends a numbered
+// agenda, such as "Appendix". start is the index of the first item. It returns
 // len(rows) if there is no such heading, or if no title precedes the agenda.
 func indexAfterLastItem(rows []row, start int) int {
 	end := len(rows)
@@ -199,10 +198,10 @@ func separateItemsFromOtherLines(rows []row) (items []row, skipped []string) {
 	return items, skipped
 }
 
-// isBodyTextOf reports whether the row is a paragraph of item, the agenda item
-// above it, rather than a new item. amongItems is true if a later row is laid
+// isBodyTextOf reports whether the row is a paragraph of the agenda item above
+// it, rather than a new item. moreItemsFollow is true if a later row is laid
 // out like an item.
-func (r *row) isBodyTextOf(item *row, amongItems bool) bool {
+func (r *row) isBodyTextOf(item *row, moreItemsFollow bool) bool {
 	switch {
 	case r.isData && r.label == "" && item.label != "" && !item.hasColumns:
 		return true
@@ -214,5 +213,5 @@ func (r *row) isBodyTextOf(item *row, amongItems bool) bool {
 	case looksLikeParagraph(r.title) && (item.hasItemFormatting() || !looksLikeParagraph(item.title)):
 		return true
 	}
-	return item.label != "" && amongItems && !isAllCapitals(r.title) && len(r.indent) <= len(item.indent)
+	return item.label != "" && moreItemsFollow && !isAllCapitals(r.title) && len(r.indent) <= len(item.indent)
 }

@@ -152,9 +152,10 @@ func convertMinuteRangesToDurations(rows []row) {
 }
 
 // setItemDurations gives each agenda item the duration that its row states, or
-// else the time until the next start time. To avoid counting minutes twice, an
-// item gets no duration if it is only a heading for its sub-items, or if an
-// earlier item's duration includes it.
+// else the time until the next start time, or else DefaultMinutes.
+//
+// No minute is counted twice. An item gets no duration if it only groups its
+// sub-items, or if an earlier item's duration includes it.
 func setItemDurations(items []Item, rows []row) {
 	resolveAmbiguousTimes(rows)
 	convertMinuteRangesToDurations(rows)

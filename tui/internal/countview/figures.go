@@ -21,20 +21,20 @@ const maxTitlesWidth = 28
 // resultColumnTitles returns the column titles for the table of a vote's result. If
 // they are too wide, it returns abbreviations instead, and a legend that
 // explains them.
-func resultColumnTitles(f widget.Frame, figures roomview.VoteResultTable) (titles []string, legend string) {
-	for _, title := range figures.Columns {
+func resultColumnTitles(f widget.Frame, table roomview.VoteResultTable) (titles []string, legend string) {
+	for _, title := range table.Columns {
 		titles = append(titles, f.T(title))
 	}
-	if figures.Abbreviations == nil || widget.Width(strings.Join(titles, "")) <= maxTitlesWidth {
+	if table.Abbreviations == nil || widget.Width(strings.Join(titles, "")) <= maxTitlesWidth {
 		return titles, ""
 	}
 	var explained []string
-	for i, short := range figures.Abbreviations {
+	for i, short := range table.Abbreviations {
 		if short != titles[i] {
 			explained = append(explained, short+" "+titles[i])
 		}
 	}
-	return figures.Abbreviations, strings.Join(explained, " · ")
+	return table.Abbreviations, strings.Join(explained, " · ")
 }
 
 // ColumnLegend returns the legend for the table that shows the result v of the
@@ -52,24 +52,25 @@ func ColumnLegend(f widget.Frame, r *meeting.Round, v tally.Verdict) string {
 	return legend
 }
 
-// detailedResultTable returns the columns and rows for a vote result that has
-// several numbers for each candidate, such as one count for each grade. It
-// modifies rows: each keeps its symbol and name, followed by that candidate's
-// numbers. Each candidate's outcome is shown only if final is true.
+// detailedResultTable returns the table for a vote result with several numbers
+// for each candidate, such as one count for each grade.
+//
+// rows has one row for each of names. It is overwritten, apart from each row's
+// leading symbol. The outcomes are shown only if final is true.
 func detailedResultTable(
-	f widget.Frame, figures roomview.VoteResultTable, names []tally.NameResult, final bool, rows []widget.Row,
+	f widget.Frame, table roomview.VoteResultTable, names []tally.NameResult, final bool, rows []widget.Row,
 ) ([]widget.Column, []widget.Row) {
 	columns := []widget.Column{{Width: 1}, {}}
-	titles, _ := resultColumnTitles(f, figures)
+	titles, _ := resultColumnTitles(f, table)
 	for _, title := range titles {
 		columns = append(columns, widget.Column{Header: title, AlignRight: true})
 	}
 	for i, x := range names {
-		row, outcome := figures.Row(x), ""
+		row, outcome := table.Row(x), ""
 		if final {
 			outcome = f.RenderTone(widgetToneFor(row.Tone), row.Outcome)
 		}
-		start := []string{rows[i].Cells[0], figures.NameWithGroupNumeral(x)}
+		start := []string{rows[i].Cells[0], table.NameWithGroupNumeral(x)}
 		rows[i] = widget.Row{Cells: slices.Concat(start, row.Figures, []string{outcome})}
 	}
 	return fitColumnsToContent(f, append(columns, widget.Column{}), rows), rows
@@ -110,10 +111,10 @@ func CountStageTable(f widget.Frame, stage ballot.Stage, cursor int) widget.Tabl
 // DrawCandidateVoteCounts draws a line for each candidate, in ballot paper order,
 // with the votes counted so far. A legend follows. entry is the ballot paper
 // that is being typed in, or nil if there is none.
-func DrawCandidateVoteCounts(f widget.Frame, figures roomview.VoteResultTable, entry *PaperEntry) []string {
-	titles, legend := resultColumnTitles(f, figures)
+func DrawCandidateVoteCounts(f widget.Frame, table roomview.VoteResultTable, entry *PaperEntry) []string {
+	titles, legend := resultColumnTitles(f, table)
 	cells := [][]string{titles}
-	for _, row := range figures.Rows {
+	for _, row := range table.Rows {
 		cells = append(cells, row.Figures)
 	}
 	right, prefixWidth, cursor := alignCells(cells), numberWidth, 0
@@ -122,7 +123,7 @@ func DrawCandidateVoteCounts(f widget.Frame, figures roomview.VoteResultTable, e
 	}
 	nameWidth := max(1, f.W-prefixWidth-widget.Width(right[0]))
 	var rows []string
-	for i, name := range widget.TruncateDistinct(figures.Names(), nameWidth) {
+	for i, name := range widget.TruncateDistinct(table.Names(), nameWidth) {
 		prefix, style := f.Theme.Text.Render(widget.FitRight(strconv.Itoa(i+1)+". ", numberWidth)), f.Theme.Text
 		if entry != nil {
 			prefix, style = entry.RowPrefix(f, i, style)
@@ -160,9 +161,9 @@ func alignCells(rows [][]string) []string {
 	return lines
 }
 
-// RemarksBelowResultTable returns the sentences that explain the result v of the vote
-// r, to be shown below the result table. If voters graded the candidates, it
-// omits sentences that only repeat the table.
+// RemarksBelowResultTable returns the sentences that explain the result v of
+// the vote r, to be shown below its table. If voters graded the candidates, it
+// omits sentences that only repeat the table or report a success.
 func RemarksBelowResultTable(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tally.Verdict) []widget.Span {
 	if !r.RatesEveryCandidate() {
 		return OutcomeSentences(f, m, r, v)

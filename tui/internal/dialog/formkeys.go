@@ -22,9 +22,9 @@ func (fm *Form) onLastField() bool {
 }
 
 // enterLeavesTextArea reports whether Enter moves from a multi-line field to
-// the next field, instead of adding a line. It does so on an empty line of a
-// field that holds a table, and in a field for formatted text that has only one
-// line so far.
+// the next field, instead of adding a line. It does on an empty line of a
+// table, and in formatted text that has only one line so far. It never does in
+// the last field.
 func (fm *Form) enterLeavesTextArea() bool {
 	fd, state := fm.fields[fm.focus], fm.inputs[fm.focus].state()
 	endsTable := fd.Tabular && state.cursorLine() == ""
@@ -34,7 +34,7 @@ func (fm *Form) enterLeavesTextArea() bool {
 
 // Update implements [Dialog]. Cancelling a changed form takes two presses of
 // Esc.
-func (fm *Form) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Request) {
 	if attach := fm.attachment.attachRequestForKeyOrPaste(msg); attach != nil {
 		return false, attach
 	}
@@ -168,8 +168,8 @@ func (fm *Form) applyInputToFocusedField(msg tea.Msg) {
 // focused field.
 func (fm *Form) typingReplacesValue() bool { return fm.selected || fm.rejected }
 
-// replacesSelection reports whether msg overwrites a selected value, as a
-// letter, a paste or a deletion does.
+// replacesSelection reports whether msg is an input that overwrites selected
+// text: a typed character, a paste, Backspace or Delete.
 func replacesSelection(msg tea.Msg) bool {
 	key, _ := msg.(tea.KeyPressMsg)
 	return insertsText(msg) || key.Code == tea.KeyBackspace || key.Code == tea.KeyDelete

@@ -59,9 +59,8 @@ type entry struct {
 	read    *paper.Entry // nil for a text that was not recorded when it was loaded
 }
 
-// An origin says who wrote a passage of the minutes: the secretary typed it,
-// the program generated it, or the program generated it and she then reworded
-// it.
+// origin says who wrote a passage of the minutes: the secretary, the program,
+// or the program with her rewording.
 type origin int
 
 const (
@@ -96,19 +95,19 @@ func (b *Buffer) newTypedEntry(section meeting.SectionID) *entry {
 // minutes.
 func (e *entry) isHeading() bool { return e.read != nil && e.read.Kind == paper.HeadingEntry }
 
-// canContinueListWith reports whether one bulleted or numbered list can span the
-// passages e and other. It can if they are the same passage. Otherwise they
-// must be in the same section, outside the annexes, and both be printed body
-// text that the secretary typed or reworded.
+// canContinueListWith reports whether a bulleted or numbered list can continue
+// from the passage e into other. It always can within one passage. Two passages
+// must be in the same section, outside the annexes. Both must also be printed
+// paragraphs in the secretary's own words.
 func (e *entry) canContinueListWith(other *entry) bool {
 	isHers := func(e *entry) bool { return e.origin != generated && !e.omit && !e.isHeading() }
 	sameItem := e.section == other.section && e.section != meeting.AnnexSection
 	return e == other || (sameItem && isHers(e) && isHers(other))
 }
 
-// earliestRowOfListAtCursor returns the index of the first row of the unbroken run of the
-// secretary's own text that contains the cursor. A bulleted or numbered list at
-// the cursor cannot have begun above that row.
+// earliestRowOfListAtCursor returns the index of the highest row at which a
+// list around the cursor could begin. That is the first row of the unbroken run
+// of the secretary's own text.
 func (b *Buffer) earliestRowOfListAtCursor() int {
 	from := b.cursor.row
 	for from > 0 && b.rows[from-1].canContinueListWith(b.cursorRow().entry) {
@@ -120,8 +119,9 @@ func (b *Buffer) earliestRowOfListAtCursor() int {
 // isBlankText reports whether r is an empty line of typed text.
 func (r row) isBlankText() bool { return r.origin == typed && r.text == "" }
 
-// canJoinWith reports whether the row r can be merged with the following row into one
-// line. Rows that are read-only or in different sections cannot.
+// canJoinWith reports whether the row r and the next row can be merged into one
+// line. They can if the secretary typed both in the same section, or if both
+// are in one passage that she has reworded.
 func (r row) canJoinWith(next row) bool {
 	bothTyped := r.origin == typed && next.origin == typed && r.section == next.section
 	return bothTyped || (r.entry == next.entry && r.origin != generated)
@@ -202,8 +202,9 @@ func (b *Buffer) isInSection(index int, section meeting.SectionID) bool {
 	return index >= 0 && index < len(b.rows) && b.rows[index].section == section
 }
 
-// reassignRowsToEntry splits a passage of the minutes at the row at index: that
-// row and the passage's later rows become part of the passage e.
+// reassignRowsToEntry moves the row at index, and the later rows of its
+// passage, into the passage e. This splits a passage of the minutes, or merges
+// two.
 func (b *Buffer) reassignRowsToEntry(index int, e *entry) {
 	_, to := b.rowRangeOfEntry(index)
 	for i := index; i < to; i++ {

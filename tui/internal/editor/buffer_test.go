@@ -77,7 +77,7 @@ func (s *session) record(bodies ...meeting.Body) {
 func (s *session) save() {
 	s.t.Helper()
 	s.ids++
-	edit, _ := s.Change().Payload(s.m, meeting.ID(fmt.Sprint("c", s.ids)))
+	edit, _ := s.Change().EventPayload(s.m, meeting.ID(fmt.Sprint("c", s.ids)))
 	if err := s.m.Check(edit, testTime); !errors.Is(err, meeting.ErrNoChange) {
 		s.record(edit)
 	}
@@ -289,7 +289,7 @@ func FuzzDecodeChange(f *testing.F) {
 		}
 		b := New("r")
 		b.RestoreUnsavedChange(change)
-		b.Change().Payload(s.m, "id")
+		b.Change().EventPayload(s.m, "id")
 		if lines := b.Draw(testFrame(40, 12), true); widget.ExtractCursorMark(lines) == nil {
 			t.Error("the cursor is not visible")
 		}

@@ -66,16 +66,16 @@ func (b *Buffer) sectionState(from, to int) paper.SectionState {
 	return state
 }
 
-// Payload returns the event payload that applies the edits in c to the meeting
-// m. If another device has edited the same passage of the minutes, both
-// versions are kept: the one from c goes below, and is reported as a conflict.
+// EventPayload returns the event payload that applies the edits in c to the minutes
+// of m. If another device has edited the same passage, both versions are kept.
+// The one from c goes below, and is listed in conflicts.
 //
-// The ID must be unique. The optional payloads are earlier attempts to save the
-// same text, which seemed to fail but may have succeeded.
+// id must be unique. attempts are earlier payloads for the same text, which
+// seemed to fail but may have been saved.
 //
 // If m already has all the edits, recording the payload fails with
 // meeting.ErrNoChange.
-func (c Change) Payload(
+func (c Change) EventPayload(
 	m *meeting.Meeting, id meeting.ID, attempts ...meeting.MinutesEdited,
 ) (_ meeting.MinutesEdited, conflicts []paper.Conflict) {
 	edit, changed := paper.Edit(c.read, c.want)
@@ -83,19 +83,19 @@ func (c Change) Payload(
 		return edit, nil
 	}
 	count := 0
-	return paper.MergeEdit(m, edit, c.lastEventSeqIncluded(m, attempts), func() meeting.ID {
+	return paper.MergeEdit(m, edit, c.baseEventSeq(m, attempts), func() meeting.ID {
 		count++
 		return id + meeting.ID("-"+strconv.Itoa(count))
 	})
 }
 
-// lastEventSeqIncluded returns the sequence number of the last event of m that the
-// change c already takes into account. Any later edit to the minutes may
-// conflict with c. This is normally the last event before the editor loaded the
-// text. However, earlier attempts to save c may have been recorded although
-// they seemed to fail. The result is then the last such attempt that no one
-// else's edit precedes, because c continues it.
-func (c Change) lastEventSeqIncluded(m *meeting.Meeting, attempts []meeting.MinutesEdited) uint64 {
+// baseEventSeq returns the sequence number of the event on which the
+// edits in c are based. Any later edit to the minutes may conflict with c.
+//
+// It is normally the last event before the editor loaded the text. But attempts
+// to save c may have been recorded although they seemed to fail. c continues
+// those, so they count too, up to the first edit by someone else.
+func (c Change) baseEventSeq(m *meeting.Meeting, attempts []meeting.MinutesEdited) uint64 {
 	seq := c.seq
 	for _, s := range m.Trail()[min(c.seq, m.Head().Seq):] {
 		edit, isEdit := s.Body.(meeting.MinutesEdited)
@@ -226,9 +226,9 @@ func DecodeChange(m *meeting.Meeting, encoded string) (Change, error) {
 	return c, nil
 }
 
-// KeepCursorInOwnTextAfterConflicts keeps the cursor in the secretary's own text after
-// another device has edited the same passage. Saving keeps both versions, and
-// moves hers to a new passage. Call it after saving and before [Buffer.Load].
+// KeepCursorInOwnTextAfterConflicts makes the cursor follow the secretary's
+// text if saving has moved it to a new passage. That happens if another device
+// edited the same passage. Call it after saving and before [Buffer.Load].
 func (b *Buffer) KeepCursorInOwnTextAfterConflicts(conflicts []paper.Conflict) {
 	from, _ := b.rowRangeOfEntry(b.cursor.row)
 	for _, c := range conflicts {
@@ -238,8 +238,9 @@ func (b *Buffer) KeepCursorInOwnTextAfterConflicts(conflicts []paper.Conflict) {
 	}
 }
 
-// RestoreUnsavedChange restores unsaved edits: it replaces the text with the minutes after
-// applying c. The Buffer then counts as modified.
+// RestoreUnsavedChange replaces the Buffer's text with the minutes as edited by
+// c, such as a draft recovered after a crash. The Buffer then counts as
+// modified.
 func (b *Buffer) RestoreUnsavedChange(c Change) {
 	b.read, b.readSeq = c.read, c.seq
 	b.rows, b.top = b.buildRows(c.want), screenLine{}

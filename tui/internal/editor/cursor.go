@@ -8,16 +8,18 @@ import (
 	"thuky/meeting"
 )
 
-// noGoal is the value of Buffer.goalX when the Up and Down keys have no
-// remembered column to aim for. Any other cursor movement sets it.
+// noGoal is the value of Buffer.goalX if the Up and Down keys have no
+// remembered column to aim for. Moving the cursor in any other way resets goalX
+// to noGoal.
 const noGoal = -1
 
-// A motion returns the position to which a key moves the cursor.
-type motion func(*Buffer) position
+// cursorMovement is a function that returns the position to which a key moves the
+// cursor.
+type cursorMovement func(*Buffer) position
 
 // moveCursor moves the cursor to the position that m returns. If
 // extendSelection is true, it extends the selection to that position.
-func (b *Buffer) moveCursor(m motion, extendSelection bool) {
+func (b *Buffer) moveCursor(m cursorMovement, extendSelection bool) {
 	anchor := b.cursor
 	if b.selecting {
 		anchor = b.anchor

@@ -118,7 +118,8 @@ func (v view) linesAboveEntry(index int) (lines []string) {
 	return lines
 }
 
-// sectionLabel returns the name of a section that has no heading.
+// sectionLabel returns the label to draw above a section of the minutes that
+// has no heading of its own, such as "[Conclusions]".
 func (v view) sectionLabel(id meeting.SectionID) string {
 	for _, s := range v.read {
 		if s.ID == id && s.Item != nil {
@@ -171,7 +172,7 @@ func (v view) drawLine(at screenLine, showCursor bool) string {
 	cursorPending := showCursor && cursorLine == at
 
 	var out, run strings.Builder
-	out.WriteString(v.gutter(at) + strings.Repeat(" ", line.indent))
+	out.WriteString(v.leftMargin(at) + strings.Repeat(" ", line.indent))
 	runSelected := false
 	flush := func() {
 		switch {
@@ -218,11 +219,11 @@ func (v view) rowStyle(index int) theme.Style {
 	return v.f.Theme.Text
 }
 
-// gutter returns the left margin of a screen line. The margin of a passage that
+// leftMargin returns the left margin of a screen line. The margin of a passage that
 // the program generated has a vertical bar. The bar is followed by "!" for a
 // warning, "-" if the passage will not be printed, or "*" if the secretary has
 // reworded it.
-func (v view) gutter(at screenLine) string {
+func (v view) leftMargin(at screenLine) string {
 	r, mark, style := v.rows[at.row], " ", v.f.Theme.Key
 	switch {
 	case r.warning() != paper.NoWarning:

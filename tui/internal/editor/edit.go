@@ -90,9 +90,8 @@ func (b *Buffer) moveToBlankLineBelowEntry() {
 }
 
 // breakLine splits the line at the cursor, without continuing a list. In
-// read-only text that the program generated, it starts a paragraph below that
-// passage instead. It does the same at the end of a generated passage that the
-// secretary has reworded.
+// read-only text, it starts a new paragraph below the passage instead. It does
+// the same at the end of a generated passage that the secretary has reworded.
 func (b *Buffer) breakLine() {
 	b.editWithUndo(typing, func() {
 		b.deleteSelection()
@@ -107,10 +106,10 @@ func (b *Buffer) breakLine() {
 	b.history.endGroup()
 }
 
-// deleteTo deletes the selection if there is one. Otherwise it deletes the text
+// deleteSelectionOrUpTo deletes the selection if there is one. Otherwise it deletes the text
 // between the cursor and the given position, or returns an error if the cursor
 // is in read-only text.
-func (b *Buffer) deleteTo(target position) error {
+func (b *Buffer) deleteSelectionOrUpTo(target position) error {
 	switch r := b.cursorRow(); {
 	case b.HasSelection():
 		b.editWithUndo(separate, b.deleteSelection)
@@ -192,10 +191,9 @@ func (b *Buffer) SelectedText() string {
 	return strings.Join(lines, "\n")
 }
 
-// handleTabKey handles the Tab key if its argument is 1, and Shift+Tab if it is -1. In a
-// table row, it moves the cursor to the next or previous cell. In any other
-// line, it indents or outdents the list item. It returns an error on read-only
-// text.
+// handleTabKey handles Tab (direction 1) or Shift+Tab (-1). In a table row, it
+// moves the cursor to the next or previous cell. In any other line, it indents
+// or outdents the list item. It returns an error on read-only text.
 func (b *Buffer) handleTabKey(direction int) error {
 	switch r := b.cursorRow(); {
 	case r.origin == generated:

@@ -109,8 +109,9 @@ func (b *Buffer) MakeCursorEntryEditable() {
 	}
 }
 
-// SetCursorEntryOmitted sets whether the passage under the cursor is left out of the
-// printed minutes. It applies only to passages that the program generated.
+// SetCursorEntryOmitted sets whether the passage under the cursor is left out
+// of the printed minutes. Call it only for a passage that the program
+// generated.
 func (b *Buffer) SetCursorEntryOmitted(omit bool) {
 	e := *b.cursorRow().entry
 	e.omit = omit

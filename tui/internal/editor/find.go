@@ -50,11 +50,11 @@ func (b *Buffer) Find(query string, direction int) (index, count int) {
 	return index, len(found)
 }
 
-// Replace replaces the occurrence that Find has selected, and puts the cursor
-// after it. If the occurrence is in text that the program generated, that
-// passage then counts as reworded by the secretary. It reports false if nothing
-// was replaced, as in the passage about a vote that is still open.
-func (b *Buffer) Replace(query, replacement string) bool {
+// Replace replaces the selected match of query, and puts the cursor after it. A
+// passage that the program generated then counts as reworded by the secretary.
+// ok is false if no match is selected, or it cannot be edited, as in the
+// passage about an open vote.
+func (b *Buffer) Replace(query, replacement string) (ok bool) {
 	from, to := b.selection()
 	r := b.cursorRow()
 	if !slices.Contains(b.findAllMatches(query), match{from, to}) || (r.origin == generated && !r.canReword()) {
@@ -79,10 +79,9 @@ func (b *Buffer) Replace(query, replacement string) bool {
 	return replaced
 }
 
-// ReplaceAll replaces every occurrence of the query, except in passages about
-// votes that are still open. It returns the number of replacements. It also
-// returns how many passages that the program generated now count as reworded by
-// the secretary.
+// ReplaceAll replaces every match of query, except in passages about votes that
+// are still open. count is the number of replacements. rewordedEntries is the
+// number of read-only, generated passages that it had to make editable.
 func (b *Buffer) ReplaceAll(query, replacement string) (count, rewordedEntries int) {
 	if len(b.findAllMatches(query)) == 0 {
 		return 0, 0
@@ -106,7 +105,7 @@ func (b *Buffer) ReplaceAll(query, replacement string) (count, rewordedEntries i
 // makeEntryEditableAtRow unlocks the read-only, generated passage that contains the row
 // at index, and reports whether it did. A passage about a vote that is still
 // open stays read-only.
-func (b *Buffer) makeEntryEditableAtRow(index int) bool {
+func (b *Buffer) makeEntryEditableAtRow(index int) (changed bool) {
 	e := b.rows[index].entry
 	if !e.canReword() {
 		return false

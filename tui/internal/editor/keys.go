@@ -18,8 +18,8 @@ import (
 // MaxPaste is the length, in characters, of the longest paste into the minutes.
 const MaxPaste = 500_000
 
-// motions maps keys to the way they move the cursor. With Shift they select.
-var motions = map[string]motion{
+// cursorMovements maps keys to the way they move the cursor. With Shift they select.
+var cursorMovements = map[string]cursorMovement{
 	"left": (*Buffer).previousCharPosition, "right": (*Buffer).nextCharPosition,
 	"ctrl+left": (*Buffer).previousWordStart, "ctrl+right": (*Buffer).nextWordStart,
 	"alt+left": (*Buffer).previousWordStart, "alt+right": (*Buffer).nextWordStart,
@@ -29,7 +29,7 @@ var motions = map[string]motion{
 
 // deletions maps each deleting key, such as Backspace, to a cursor movement.
 // The key deletes the text that this movement would pass over.
-var deletions = map[string]motion{
+var deletions = map[string]cursorMovement{
 	"backspace":       (*Buffer).previousCharPosition,
 	"shift+backspace": (*Buffer).previousCharPosition,
 	"ctrl+h":          (*Buffer).previousCharPosition,
@@ -69,15 +69,16 @@ func (b *Buffer) handlePaste(f widget.Frame, content string) request.Request {
 	return nil
 }
 
-// handleTypedText types the text of a key, without any invisible characters.
+// handleTypedText inserts the text of a key press, without any invisible
+// characters.
 func (b *Buffer) handleTypedText(f widget.Frame, typed string) {
 	if clean := repairVietnameseLetters(f, dialog.CleanTypedText(typed)); clean != "" {
 		b.InsertTypedText(clean)
 	}
 }
 
-// repairVietnameseLetters replaces letters in s that only look Vietnamese with the
-// correct ones, if the meeting is held in Vietnamese. Doing so during typing
+// repairVietnameseLetters replaces lookalike letters in s with the proper
+// Vietnamese ones, if the meeting is held in Vietnamese. Doing so during typing
 // lets the user see the correction before it is saved.
 func repairVietnameseLetters(f widget.Frame, s string) string {
 	if f.Locale.Lang() == lang.Vietnamese {
@@ -88,7 +89,7 @@ func repairVietnameseLetters(f widget.Frame, s string) string {
 
 func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
 	if target, ok := deletions[key]; ok {
-		return errorRequest(b.deleteTo(target(b))), true
+		return errorRequest(b.deleteSelectionOrUpTo(target(b))), true
 	}
 	if b.handleMovementKey(key) {
 		return nil, true
@@ -124,7 +125,7 @@ func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
 
 // handleMovementKey moves the cursor if the key is a movement key, such as an arrow,
 // and reports whether it is.
-func (b *Buffer) handleMovementKey(key string) bool {
+func (b *Buffer) handleMovementKey(key string) (used bool) {
 	plain := strings.Replace(key, "shift+", "", 1)
 	extend := plain != key
 	page := max(1, b.height-scrollMargin)
@@ -132,7 +133,7 @@ func (b *Buffer) handleMovementKey(key string) bool {
 		b.moveVertically(lines, extend)
 		return true
 	}
-	m, ok := motions[plain]
+	m, ok := cursorMovements[plain]
 	if ok {
 		b.moveCursor(m, extend)
 	}

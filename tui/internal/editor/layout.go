@@ -34,7 +34,8 @@ func firstCharacter(s string) cell {
 	return cell{text: cluster, width: width}
 }
 
-// splitCharacters returns the characters of s.
+// splitCharacters splits s into the characters that the user sees, each with
+// its byte offset and width. A letter and its accents are one character.
 func splitCharacters(s string) []cell {
 	cells := make([]cell, 0, len(s)+1)
 	for offset := 0; offset < len(s); {
@@ -123,9 +124,9 @@ func wrapCharacters(cells []cell, width, indent, laterIndent int) (lines []wrapp
 	return lines
 }
 
-// nearbyMatchingRowRange returns the range of consecutive rows around the row at index.
-// The range ends where the given function rejects a row. It includes at most
-// contextRows rows on each side.
+// nearbyMatchingRowRange returns the half-open range of consecutive rows,
+// around the row at index, for which belongs returns true. It looks at most
+// contextRows rows up and down, to keep typing fast.
 func (l *layout) nearbyMatchingRowRange(index int, belongs func(row) bool) (from, to int) {
 	fits := func(i int) bool {
 		near := i >= max(0, index-contextRows) && i < min(len(l.rows), index+contextRows)
@@ -140,7 +141,8 @@ func (l *layout) nearbyMatchingRowRange(index int, belongs func(row) bool) (from
 	return from, to
 }
 
-// listLevel returns the level of the list item in the row at index.
+// listLevel returns the nesting level, counted from 1, of the list item in the
+// row at index.
 func (l *layout) listLevel(index int) int {
 	if level, known := l.levels[index]; known {
 		return level

@@ -109,8 +109,10 @@ func (b *Buffer) dropRedundantListMarker() {
 	}
 }
 
-// overridesListMarker reports whether line starts with markup that takes the place of
-// the given list marker: another marker, a heading, a quotation or a table row.
+// overridesListMarker reports whether the typed text line should replace added,
+// the bullet or number that the editor inserted before it. It should if line
+// starts with its own bullet, number, heading, quotation or table row. Text
+// such as "A. Smith" or "1.5 million" counts only if added is a similar marker.
 func overridesListMarker(line string, added markup.Marker) bool {
 	marker, _ := markup.CutMarker(line)
 	switch {

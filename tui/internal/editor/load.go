@@ -101,11 +101,12 @@ func withoutEmphasis(line string) string {
 	return markup.Text(markup.ParseInline(line))
 }
 
-// findCursorEntryAfterReload returns the new row index of the passage that contained
-// the cursor before the minutes were reloaded. oldRows are the passage's rows
-// before the reload, and oldRowsAbove are the rows that preceded them. If the
-// passage still has the same words, it restores the old rows, with their
-// spacing, and reports true.
+// findCursorEntryAfterReload returns the first row of the cursor's passage
+// after the minutes are reloaded, or a nearby row if the passage is gone.
+// oldRows were its rows before the reload, and oldRowsAbove preceded them.
+//
+// intact is true if its words are unchanged. The old rows are then put back, so
+// that unsaved spaces and blank lines survive.
 func (b *Buffer) findCursorEntryAfterReload(oldRowsAbove, oldRows []row) (at int, intact bool) {
 	words := name.NormalizeText(strings.Join(linesToSave(oldRows), "\n"))
 	at = b.firstRowOfEntry(oldRows[0].key)
@@ -138,11 +139,10 @@ func (b *Buffer) findCursorEntryAfterReload(oldRowsAbove, oldRows []row) (at int
 	return at, true
 }
 
-// rowIndexWhereRemovedEntryWas returns the row index at which a passage would be if
-// reloading the minutes had not removed it. above holds the rows that used to
-// precede it. The result is just below the nearest of those passages that is
-// still in the section, or else the start of the section. The section must
-// exist.
+// rowIndexWhereRemovedEntryWas returns the row index at which a passage was
+// before reloading the minutes removed it. above holds the rows that preceded
+// it. The result is just below the last of those that is still in the section,
+// or else the section's start. The section must exist.
 func (b *Buffer) rowIndexWhereRemovedEntryWas(above []row, section meeting.SectionID) int {
 	for _, r := range slices.Backward(above) {
 		if r.section != section {
@@ -159,7 +159,7 @@ func (b *Buffer) rowIndexWhereRemovedEntryWas(above []row, section meeting.Secti
 // insertBlankRows inserts blank rows at the given index, but never above a
 // heading. They replace a blank row that is already there. It returns the index
 // of the first inserted row.
-func (b *Buffer) insertBlankRows(index int, blank []row) int {
+func (b *Buffer) insertBlankRows(index int, blank []row) (firstIndex int) {
 	section := blank[0].section
 	if b.isInSection(index, section) && b.rows[index].isHeading() {
 		_, index = b.rowRangeOfEntry(index)

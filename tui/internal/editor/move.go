@@ -96,10 +96,9 @@ func (b *Buffer) rowRangeThatMovesTogether(index int) (from, to int) {
 	return b.rowRangeOfEntry(index)
 }
 
-// rowRangeToSwapWith returns the range of rows that movingRow swaps places with
-// when the user moves it one step up or down, towards neighbourRow. If
-// neighbourRow is in a table, the range is the whole table, unless movingRow is
-// a table row too.
+// rowRangeToSwapWith returns the rows that movingRow jumps over when the user
+// moves it one step towards neighbourRow. A generated passage is jumped as a
+// whole. So is a table, unless movingRow is a table row too.
 func (b *Buffer) rowRangeToSwapWith(neighbourRow, movingRow int) (from, to int) {
 	isTypedTableRow := func(r row) bool { return r.origin == typed && markup.IsTableRow(r.text) }
 	if r := b.rows[neighbourRow]; isTypedTableRow(r) && !isTypedTableRow(b.rows[movingRow]) {
@@ -154,10 +153,10 @@ func (b *Buffer) removeRows(from, to int) {
 	}
 }
 
-// insertRows inserts the rows of one passage into a section of the minutes, in
-// front of the row at index. If the secretary wrote the passage, it merges with
-// any of her text beside it. If the program generated it, it splits any text of
-// hers that it lands in.
+// insertRows inserts the rows of one passage into a section of the minutes,
+// before the row at index. Rows that the secretary typed merge with any of her
+// text beside them. A generated passage splits any text of hers that it lands
+// in.
 func (b *Buffer) insertRows(index int, section meeting.SectionID, rows []row) {
 	e := new(*rows[0].entry)
 	e.section = section

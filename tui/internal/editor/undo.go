@@ -52,15 +52,18 @@ func (b *Buffer) editWithUndo(g grouping, edit func()) {
 	h.inGroup, h.groupEnd = g == typing, b.cursor
 }
 
-// NextUndoEventSeq reports whether there is typing to undo. It also returns the
-// sequence number of the last meeting event that was recorded before that
-// typing.
-func (b *Buffer) NextUndoEventSeq() (seq uint64, ok bool) { return newestSnapshotSeq(b.history.undo) }
+// EventSeqBeforeUndoableEdit returns the sequence number of the last meeting event before
+// the typing that Undo would reverse. The caller can then tell whether that
+// typing or an event is newer. ok is false if there is nothing to undo.
+func (b *Buffer) EventSeqBeforeUndoableEdit() (seq uint64, ok bool) {
+	return newestSnapshotSeq(b.history.undo)
+}
 
-// NextRedoEventSeq reports whether there is undone typing to redo. It also returns the
-// sequence number of the last meeting event that was recorded before that
-// typing.
-func (b *Buffer) NextRedoEventSeq() (seq uint64, ok bool) { return newestSnapshotSeq(b.history.redo) }
+// EventSeqBeforeRedoableEdit returns the sequence number of the last meeting event before
+// the typing that Redo would repeat. ok is false if there is nothing to redo.
+func (b *Buffer) EventSeqBeforeRedoableEdit() (seq uint64, ok bool) {
+	return newestSnapshotSeq(b.history.redo)
+}
 
 // newestSnapshotSeq returns the meeting event number stored in the last
 // snapshot of stack. It reports false if stack is empty.
@@ -95,9 +98,9 @@ func (b *Buffer) restoreSnapshot(from, to *[]snapshot) {
 // text of the minutes, because undo would reverse that change too.
 func (b *Buffer) ClearUndoHistory() { b.history = history{} }
 
-// HasOutdatedGeneratedText reports whether undo or redo has brought back generated text that
-// no longer matches the meeting record. Saving and loading the Buffer corrects
-// that.
+// HasOutdatedGeneratedText reports whether the Buffer lacks a passage that the
+// program generated, or still has one that is no longer in the meeting record.
+// Undo and redo can cause this. Saving and reloading the Buffer corrects it.
 func (b *Buffer) HasOutdatedGeneratedText() bool {
 	missing := entriesByKey(b.read)
 	for _, r := range b.rows {

@@ -151,10 +151,10 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 			Result: ui.WithContext(func(c *ui.Context) request.Request { return x.attachSignedMinutes(c) }),
 		})
 	}
-	for _, unused := range minutes.UnusedPhrases(c) {
+	for _, unused := range minutes.UnusedPhraseReminders(c) {
 		options = append(options, dialog.Option{Label: unused.Description, Result: unused.Fix})
 	}
-	for _, w := range minutes.Warnings(c) {
+	for _, w := range minutes.EditedPassageWarnings(c) {
 		options = append(options, dialog.Option{Label: c.T(text.WarningCheck, w.Description), Result: w.Show})
 	}
 	for _, l := range append(omissions, minutes.ProposalOmissions(c)...) {

@@ -70,10 +70,10 @@ func (t VoteResultTable) GroupLegend() string {
 // figureSeparator separates the figures of one row on a slide, and their titles.
 const figureSeparator = " · "
 
-// addDetailedVoteCountsToSlide adds each candidate's numbers to the result slide p, if
-// the result has several for each candidate, such as one count for each grade.
-// It also adds a line that says what the numbers are. The rows of p must match
-// names. For any other result, it returns p unchanged.
+// addDetailedVoteCountsToSlide returns the result slide p with several numbers
+// for each candidate, such as one count for each grade, and a legend for them.
+// The rows of p must match names. It returns p unchanged if the result has only
+// one number for each candidate.
 func (n pictureBuilder) addDetailedVoteCountsToSlide(
 	p Picture, r *meeting.Round, v tally.Verdict, names []tally.NameResult,
 ) Picture {
@@ -106,8 +106,10 @@ func (n pictureBuilder) addDetailedVoteCountsToSlide(
 	return p
 }
 
-// countStageOrResultSlide returns the slide for one stage in the count of the declared
-// vote r, numbered from 1. If there is no such stage, it returns the result table.
+// countStageOrResultSlide returns the slide for one stage of a count, such as
+// an elimination in a ranked vote. The vote r must be declared, and number
+// counts from 1. If there is no such stage, it returns the slide with the whole
+// result.
 func (n pictureBuilder) countStageOrResultSlide(r *meeting.Round, number int) Picture {
 	stages := NewVoteResultTable(n.Frame, r, r.Verdict).Stages
 	if number < 1 || number > len(stages) {

@@ -18,8 +18,8 @@ type SlideCache struct {
 }
 
 // Draw returns the lines of the slide p without its footer, and its page number
-// if it has several pages. It reuses the last result if the slide has not
-// changed. The caller must not modify the returned lines.
+// if it has several pages. It reuses the last result for an unchanged slide of
+// one page. The caller must not modify the returned lines.
 func (c *SlideCache) Draw(f widget.Frame, p Picture, timeOnScreen time.Duration) (lines []string, pageLabel string) {
 	turnsPages := c.pageLabel != ""
 	if turnsPages || f != c.frame || !reflect.DeepEqual(p, c.picture) {

@@ -30,7 +30,7 @@ func EditExternally(text string, done func(edited string, err error) tea.Msg) te
 
 // writeTemporaryFile writes text to a new file that only the user can read, and
 // returns its path.
-func writeTemporaryFile(text string) (string, error) {
+func writeTemporaryFile(text string) (path string, _ error) {
 	f, err := os.CreateTemp("", "thuky-*.txt")
 	if err != nil {
 		return "", err

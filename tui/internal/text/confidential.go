@@ -58,9 +58,9 @@ var (
 	}
 )
 
-// ConfidentialNotCarriedOverWarning returns a warning that confidential unfinished business was not
-// copied to the next meeting, with the counts from left. It returns "" if all
-// counts are zero.
+// ConfidentialNotCarriedOverWarning returns a warning that unfinished
+// confidential business was not copied to the next meeting. left counts those
+// actions and other matters. It returns "" if there are none.
 func ConfidentialNotCarriedOverWarning(speaker lang.Speaker, left meeting.LeftBehind) string {
 	if left == (meeting.LeftBehind{}) {
 		return ""

@@ -36,21 +36,21 @@ var (
 	QuorumByVotes    = lang.Text{"Túc số tính theo số phiếu", "Quorum by votes cast"}
 )
 
-// Routes names the ways in which the votes of an absent member arrive.
+// Routes holds the labels for how an absent member votes: by proxy or by post.
 var Routes = map[meeting.Route]lang.Text{
 	meeting.ByProxy: {"qua ủy quyền", "by proxy"},
 	meeting.ByPost:  {"gửi phiếu về", "by post"},
 }
 
-// HoldingStates explains why a holding does not count. It has no text for a
-// holding that is in force.
+// HoldingStates gives the reason why a proxy or postal vote does not count,
+// such as "holder absent". It has no text for one that counts.
 var HoldingStates = map[meeting.HoldingState]lang.Text{
 	meeting.HolderAbsent:   {"người nhận vắng", "holder absent"},
 	meeting.HoldingLapsed:  {"hết hiệu lực", "lapsed"},
 	meeting.HoldingRevoked: {"đã rút", "withdrawn"},
 }
 
-// QuorumBases names the answers to who counts towards the quorum.
+// QuorumBases holds the label for each choice of who counts towards the quorum.
 var QuorumBases = map[meeting.QuorumBasis]lang.Text{
 	meeting.InPerson:    {"Số có mặt", "Those present"},
 	meeting.WithProxies: {"Số có mặt và ủy quyền", "Those present, and proxies"},

@@ -60,7 +60,7 @@ var FormsOfAddress = map[meeting.FormOfAddress]lang.Text{
 	meeting.NoHonorific: {"chỉ họ tên", "names only"},
 }
 
-// Mastheads holds the name of each masthead.
+// Mastheads holds the name of each official header that a document can have.
 var Mastheads = map[meeting.Masthead]lang.Text{
 	meeting.StateMasthead: {"Nhà nước", "State"},
 	meeting.PartyMasthead: {"Đảng", "Party"},

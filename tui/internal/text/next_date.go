@@ -25,10 +25,11 @@ var (
 )
 
 // ParseNextDate parses s as the date of the next meeting, with an optional time
-// of day. It also takes the start time of the current meeting. The date must be
-// on a later day, or the result is an error. A date without a year means its
-// next occurrence. Other text that has a word, such as "in 2 months", is kept as
-// typed. Empty input gives the zero NextDate.
+// of day. The date must be on a later day than start, when the current meeting
+// starts. A date without a year means its next occurrence.
+//
+// Words such as "in 2 months" are kept as typed. Empty input gives the zero
+// NextDate.
 func ParseNextDate(locale meeting.Locale, s string, start time.Time) (meeting.NextDate, error) {
 	near := start.AddDate(0, 0, recentDays) // ParseDate looks back by this many days
 	day, err := ParseDate(locale, s, near)

@@ -55,8 +55,8 @@ var (
 	}
 )
 
-// ItemNumber returns the number or label of an item as it is spoken: "3", "3.1"
-// or "2(a)". It returns "" if the item has none.
+// ItemNumber returns the number or label of an agenda item as it is spoken:
+// "3", "3.1" or "2(a)". It returns "" if the item has none.
 func ItemNumber(m *meeting.Meeting, it *meeting.Item) string {
 	if reference := m.ItemReference(it); !strings.HasPrefix(reference, "“") {
 		return reference

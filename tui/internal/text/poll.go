@@ -128,21 +128,23 @@ var (
 	}
 )
 
-// ErrSplit is the error for numbers of votes that cannot be read as the sides of a
-// question.
+// ErrSplit is the error for typed text that is not the votes for, against and
+// abstaining.
 var ErrSplit = lang.Errorf(tally.ErrTotals, lang.Text{
 	"Hãy gõ số phiếu tán thành, không tán thành rồi không có ý kiến, cách nhau bằng dấu cách.",
 	"Type the votes for, against and abstaining, with spaces between them.",
 })
 
-// PollRests names the side that gets the votes that are not entered in a poll.
+// PollRests holds the labels for counting all voting cards that were not
+// entered as for or as against, and for cancelling that.
 var PollRests = map[tally.Mark]lang.Text{
 	tally.Agree:    {"còn lại tán thành", "the rest are for"},
 	tally.Disagree: {"còn lại không tán thành", "the rest are against"},
 	tally.None:     {"thôi tính số còn lại", "stop calculating the rest"},
 }
 
-// PollSides names the sides of a question in a poll.
+// PollSides holds the labels for the three answers in a vote by voting cards:
+// for, against and abstaining.
 var PollSides = map[tally.Mark]lang.Text{
 	tally.Agree:    {"tán thành", "for"},
 	tally.Disagree: {"không tán thành", "against"},

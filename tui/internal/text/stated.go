@@ -45,14 +45,16 @@ var (
 	SecondedRemove = lang.Text{"bỏ ghi “có người đề xuất và tán thành”", "remove “proposed and seconded”"}
 )
 
-// Assents names the degrees of support for a result without figures.
+// Assents holds the labels for how much support a motion had if its votes were
+// not counted, such as "unanimously".
 var Assents = map[meeting.Assent]lang.Text{
 	"":                    NotStated,
 	meeting.NobodyAgainst: {"không ai phản đối", "with nobody against"},
 	meeting.Unanimous:     {"nhất trí", "unanimously"},
 }
 
-// StatedMethods names the ways in which a result without figures was reached.
+// StatedMethods holds the labels for how a motion was decided if its votes were
+// not counted, such as "a show of hands".
 var StatedMethods = map[meeting.StatedMethod]lang.Text{
 	"":              NotStated,
 	meeting.ByHands: {"giơ tay", "a show of hands"},

@@ -91,7 +91,8 @@ var Methods = map[meeting.Method]lang.Text{
 	meeting.Consensus:    {"hỏi ý kiến, nhất trí chung", "general consent"},
 }
 
-// Bases names the totals that a share of the votes can be measured against.
+// Bases holds the label for each total of which a majority can be required,
+// such as "members present".
 var Bases = map[tally.Base]lang.Text{
 	tally.Members:  {"đơn vị thành viên", "members"},
 	tally.Present:  {"đơn vị có mặt", "members present"},

@@ -106,7 +106,8 @@ var (
 	InstructedNeither = lang.Text{"không có ý kiến", "withheld"}
 )
 
-// Measures names what the members' votes can follow.
+// Measures holds the label for each thing that can decide a member's number of
+// votes, such as shares or floor area.
 var Measures = map[meeting.Measure]lang.Text{
 	meeting.OneVoteEach: {"mỗi đơn vị một phiếu", "one vote each"},
 	meeting.Shares:      {"số cổ phần", "shares"},
@@ -115,7 +116,7 @@ var Measures = map[meeting.Measure]lang.Text{
 	meeting.StatedVotes: {"số phiếu", "number of votes"},
 }
 
-// Roundings names what becomes of a fraction of a vote.
+// Roundings holds the label for each way of rounding a fraction of a vote.
 var Roundings = map[meeting.Rounding]lang.Text{
 	meeting.Unrounded:    {"tính nguyên, không làm tròn", "count exactly"},
 	meeting.RoundDown:    {"bỏ đi (làm tròn xuống)", "round down"},
@@ -143,10 +144,9 @@ func DescribeVotes(l lang.Speaker, w meeting.Weighting, v meeting.Votes) string 
 	return l.T(NumberOfVotes, w.FormatVotes(l.Speaks(), v))
 }
 
-// DescribeMembersAndVotesAttending returns two phrases about attendance at a meeting whose
-// members have different numbers of votes: how many members attend, and how
-// many votes they have. deciding is the phrase for whichever of the two the
-// quorum q is measured in.
+// DescribeMembersAndVotesAttending returns two phrases, such as "12 of 40
+// members" and "600 of 1,000 votes (60%)". It is for members with unequal
+// votes. deciding is the phrase that the quorum q depends on.
 func DescribeMembersAndVotesAttending(l lang.Speaker, w meeting.Weighting, q meeting.Quorum) (deciding, other string) {
 	members, votes := l.T(MembersAttending, q.Present+int(q.Represented), q.Members), ""
 	if v, in := q.Votes, l.Speaks(); v.All > 0 {

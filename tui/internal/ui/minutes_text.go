@@ -19,10 +19,10 @@ func (c *Context) CheckMinutesEditable() error {
 	return nil
 }
 
-// AutosavedNoteDraft returns the autosaved draft of the note on an agenda item or
-// speech, or "" if there is none. It also takes the note as it is now in the
-// meeting record. If another device may have changed that note in the meantime,
-// the result contains both texts.
+// AutosavedNoteDraft returns the autosaved draft of the note on an agenda item
+// or speech, or "" if there is none. recorded is the note as the meeting record
+// has it now. If another device may have changed that note, the result contains
+// both texts.
 func (c *Context) AutosavedNoteDraft(id meeting.ID, recorded string) string {
 	draft := c.Draft(NoteDraftKey(id))
 	shared := c.Machine != "" || c.Helpers[meeting.NotesSeat] != ""
@@ -69,11 +69,12 @@ func (c *Context) EventReplacingFirstTypedMinutesText(it *meeting.Item, content 
 	return edit
 }
 
-// NewMinutesSentenceForm returns a form in which the secretary confirms or completes a
-// sentence that the program proposes for the minutes of an agenda item. The
-// given field supplies that sentence. The result replaces the first passage
-// that she wrote for the item. The given function, which may be nil, validates
-// it. The input is autosaved as a draft.
+// NewMinutesSentenceForm returns a form in which the secretary confirms or
+// completes a proposed sentence for the minutes of an agenda item. field holds
+// that sentence. check, which may be nil, validates her answer.
+//
+// The answer replaces the first passage that she wrote for the item. It is
+// autosaved as a draft while she types.
 func (c *Context) NewMinutesSentenceForm(it *meeting.Item, field dialog.Field, check func(string) error) *dialog.Form {
 	field.Label, field.Lines, field.Hint, field.Private = text.Note, 8, c.T(text.NoteHint), true
 	form := c.NewForm(it.Name, []dialog.Field{field}, func(v []string) (meeting.Body, error) {

@@ -13,9 +13,10 @@ import (
 	"thuky/tui/internal/roomview"
 )
 
-// A LocalPage implements [tui.RoomPage]. It serves the web page and the logo to
-// browsers on this computer. It listens only on 127.0.0.1, for which no firewall
-// asks permission, and is independent of [Server] and its SSH listener.
+// LocalPage serves the room view (the audience's display) as a web page to
+// browsers on this computer. It implements [tui.RoomPage]. It listens only on
+// 127.0.0.1, for which no firewall asks permission. It is independent of
+// [Server] and its SSH listener.
 type LocalPage struct {
 	feed func(context.Context) roomview.Feed
 	opts PageOptions
@@ -67,8 +68,9 @@ func (l *LocalPage) startServer(previousURL string) error {
 
 var secretPathPattern = lazy.Regexp(`^/[0-9A-F]{10}$`)
 
-// parsePageAddress returns the port and secret path of an address that Serve
-// returned. It returns zero values for any other text.
+// parsePageAddress returns the port and secret path in a URL of the room view,
+// such as "http://127.0.0.1:8080/0123456789". It returns zero values if either
+// is missing or malformed.
 func parsePageAddress(address string) (port uint16, secret string) {
 	u, err := url.Parse(address)
 	if err != nil || !secretPathPattern().MatchString(u.Path) {

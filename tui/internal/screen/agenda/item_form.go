@@ -21,9 +21,8 @@ type itemInput struct {
 }
 
 // itemForm returns a form for the name, presenter, duration, label and type of
-// an agenda item, filled in from x. toPayloads converts the answers to
-// the event payloads that the form records. The request then, which may be nil,
-// is handled after they are saved.
+// an agenda item. toPayloads converts the answers to the event payloads that
+// the form records. The optional request is handled after they are saved.
 func itemForm(
 	c *ui.Context, title lang.Text, x itemInput, then request.Request, toPayloads func(itemInput) []meeting.Body,
 ) dialog.Dialog {
@@ -51,7 +50,7 @@ func itemForm(
 		if err != nil {
 			return nil, err
 		}
-		return checkedRecordRequest(c, toPayloads(answered), "", then)
+		return recordRequestIfValid(c, toPayloads(answered), "", then)
 	})
 }
 
@@ -71,13 +70,14 @@ func editItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	})
 }
 
-// insertAction returns the action that adds an agenda item on the same level as
-// the given one, after that item and its sub-items. The given item is nil if
-// the agenda is empty.
+// insertAction returns the action that adds an agenda item after the selected
+// one and its sub-items, on the same level. The selected item is nil if the
+// agenda is empty.
 //
 // The new item is then selected, so that the next one follows it. While an item
-// is running the selection stays, because it decides where typed text goes.
-func (a *Screen) insertAction(c *ui.Context, it *meeting.Item) ui.Action {
+// is being discussed, the selection does not move, because it decides where
+// typed text goes.
+func (a *Screen) insertAction(c *ui.Context, selected *meeting.Item) ui.Action {
 	return ui.DialogAction([]string{"+"}, text.ItemInsert, canInsertItemFunc(c), func() dialog.Dialog {
 		id := c.NewID()
 		selectNew := ui.WithContext(func(c *ui.Context) request.Request {
@@ -86,10 +86,11 @@ func (a *Screen) insertAction(c *ui.Context, it *meeting.Item) ui.Action {
 			}
 			return nil
 		})
-		if it == nil {
+		if selected == nil {
 			return insertItemForm(c, text.ItemInsert, id, "", 1, selectNew)
 		}
-		return insertItemForm(c, text.ItemInsert, id, itemToInsertAfter(c.Meeting, it).ID, it.Level, selectNew)
+		return insertItemForm(c, text.ItemInsert, id, itemToInsertAfter(c.Meeting, selected).ID, selected.Level,
+			selectNew)
 	}).AsStep(meeting.Due{Duty: meeting.PlanItem})
 }
 
@@ -105,8 +106,8 @@ func addSubItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 	})
 }
 
-// canInsertItemFunc returns a function that returns an error if no agenda item
-// can be added now.
+// canInsertItemFunc returns a check of whether an agenda item can be added now.
+// The check returns nil if it can, and otherwise the reason.
 func canInsertItemFunc(c *ui.Context) func() error {
 	return c.CheckFunc(meeting.ItemInserted{NewItem: meeting.NewItem{ID: "probe", Name: "?", Part: meeting.Other}})
 }
@@ -115,27 +116,27 @@ func canInsertItemFunc(c *ui.Context) func() error {
 // the user inserts it after the given one. It skips over items that were
 // inserted there during the meeting and have not begun. For example, a second
 // insertion after item 4 follows 4a and becomes 4b.
-func itemToInsertAfter(m *meeting.Meeting, it *meeting.Item) *meeting.Item {
-	siblings := m.SubItems(m.Parent(it))
-	for _, next := range siblings[slices.Index(siblings, it)+1:] {
+func itemToInsertAfter(m *meeting.Meeting, selected *meeting.Item) *meeting.Item {
+	siblings := m.SubItems(m.Parent(selected))
+	for _, next := range siblings[slices.Index(siblings, selected)+1:] {
 		if !next.Inserted || !m.IsWaiting(next) {
 			break
 		}
-		it = next
+		selected = next
 	}
-	return it
+	return selected
 }
 
 // insertItemForm returns a form that adds an agenda item with the given ID and
-// nesting level. The new item is placed behind the item that "after" identifies
-// and its sub-items, or last if there is no such item. The given request, which
-// may be nil, is handled once the new item is saved.
+// nesting level. The new item follows the item previousID and its sub-items. It
+// comes last if there is no such item. The optional request is handled once the
+// new item is saved.
 func insertItemForm(
-	c *ui.Context, title lang.Text, id, after meeting.ID, level int, then request.Request,
+	c *ui.Context, title lang.Text, id, previousID meeting.ID, level int, then request.Request,
 ) dialog.Dialog {
 	n := meeting.NewItem{ID: id, Part: meeting.Other, Minutes: agendatext.DefaultMinutes}
 	return itemForm(c, title, itemInput{NewItem: n}, then, func(x itemInput) []meeting.Body {
-		return itemInsertionPayloads(c.Meeting, x, c.Meeting.Item(after), level)
+		return itemInsertionPayloads(c.Meeting, x, c.Meeting.Item(previousID), level)
 	})
 }
 

@@ -35,8 +35,8 @@ func (l itemLine) isMalformed() bool {
 	return l.entry == "" || badDuration
 }
 
-// itemLineOf returns the duration, name and presenter of an agenda item as an
-// editable line of text.
+// itemLineOf converts an agenda item to the parts of its one-line text form:
+// "minutes | name | presenter".
 func itemLineOf(it *meeting.Item) itemLine {
 	return itemLine{minutes: it.Minutes, entry: it.AgendaLine().String(), who: it.Who, timed: true}
 }
@@ -72,11 +72,11 @@ func parseLevelsAndLabels(lines []itemLine) []meeting.AgendaLine {
 	return meeting.ParseAgenda(ui.Labels(lines, func(l itemLine) string { return l.entry }))
 }
 
-// Parse parses an agenda that an earlier version of thuky saved as a draft,
+// ParseLegacyDraft parses an agenda that an earlier version of thuky saved as a draft,
 // with one item per line. It returns the items and, in a second slice, the
 // nesting level and label of each. A line that repeats or rewords an existing
 // item keeps that item's ID, so the item keeps its text and motions.
-func Parse(
+func ParseLegacyDraft(
 	typed []string, known []*meeting.Item, newID func() meeting.ID,
 ) ([]meeting.NewItem, []meeting.AgendaLine, error) {
 	lines, repeated := make([]itemLine, len(typed)), make([]*meeting.Item, len(typed))
@@ -104,8 +104,10 @@ func Parse(
 
 // assignItemIDsAndTypes sets the ID and type of each item of an edited agenda.
 // An item whose name repeats or rewords that of a known item takes over its ID.
-// Any other item gets a new ID. outline[i] holds the level, label and name of
-// items[i].
+// Any other item gets a new ID.
+//
+// outline[i] holds the nesting level, label and name of items[i], and may be
+// modified.
 func assignItemIDsAndTypes(
 	items []meeting.NewItem, outline []meeting.AgendaLine, known []*meeting.Item, newID func() meeting.ID,
 ) {
@@ -117,12 +119,12 @@ func assignItemIDsAndTypes(
 	}
 }
 
-// restoreLabelsAndLevels restores the labels and levels that are lost when
-// agenda items are edited as lines of text. Examples are the label "Part A" and
-// the level of a sub-item labelled "2.".
+// restoreLabelsAndLevels gives edited agenda lines the labels and nesting
+// levels of their original items, if plain text could not express them. For
+// example, the label "Part A" would otherwise become part of the name.
 //
-// matches[i] is the existing item that outline[i] corresponds to, or nil if the
-// line is new.
+// It modifies outline. matches[i] is the original of outline[i], or nil if the
+// line is new. known is the whole agenda before the edit.
 func restoreLabelsAndLevels(outline []meeting.AgendaLine, matches, known []*meeting.Item) {
 	asWritten := meeting.ParseAgenda(ui.Labels(known, func(it *meeting.Item) string { return itemLineOf(it).entry }))
 	previousLevel := 0
@@ -142,9 +144,10 @@ func restoreLabelsAndLevels(outline []meeting.AgendaLine, matches, known []*meet
 	}
 }
 
-// itemIDAndType returns the ID and type of an agenda item with the given name. If
-// the item existed before the edit, old is its previous version and supplies
-// the ID. For a new item, old is nil.
+// itemIDAndType returns the ID and type (such as opening or voting) of an
+// edited agenda item. old is the item before the edit. If old is nil, the item
+// gets a new ID. The type is guessed from the name, unless the user had chosen
+// another.
 func itemIDAndType(itemName string, old *meeting.Item, newID func() meeting.ID) (meeting.ID, meeting.Part) {
 	switch {
 	case old == nil:
@@ -174,7 +177,7 @@ func matchToExistingItems(edited []meeting.NewItem, known []*meeting.Item) []*me
 		oldWords := strings.Fields(name.Search(old.Name))
 		best, bestShared := -1, 0
 		for i := range edited {
-			if shared := wordsSharedByRewordedName(oldWords, words[i]); matches[i] == nil && shared > bestShared {
+			if shared := countSharedWordsIfReworded(oldWords, words[i]); matches[i] == nil && shared > bestShared {
 				best, bestShared = i, shared
 			}
 		}
@@ -185,12 +188,13 @@ func matchToExistingItems(edited []meeting.NewItem, known []*meeting.Item) []*me
 	return matches
 }
 
-// wordsSharedByRewordedName measures whether one name rewords another. a and b
-// are the words of the two names. If every word of the shorter name is in the
-// longer, allowing a typing error in each, it returns the number of those
-// words. Otherwise it returns 0, as for "Report of the youth committee" and
-// "Report of the finance committee".
-func wordsSharedByRewordedName(a, b []string) int {
+// countSharedWordsIfReworded returns how many words two agenda item names share,
+// if one rewords the other, and otherwise 0. a and b are the names' words.
+//
+// Every word of the shorter name must be in the longer, apart from typing
+// errors. So "Finance report" rewords "Annual finance report", but not "Youth
+// report".
+func countSharedWordsIfReworded(a, b []string) int {
 	if len(b) < len(a) {
 		a, b = b, a
 	}

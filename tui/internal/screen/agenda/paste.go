@@ -33,16 +33,17 @@ var _ dialog.TextDialog = (*pastePreview)(nil)
 // An AcceptFunc returns the request to carry out when the user accepts an agenda.
 type AcceptFunc func(agendatext.Agenda) (request.Request, error)
 
-// PastePreview returns a dialog that offers to replace the agenda with pasted
-// text. It returns an error if the text is too large or has no items.
-func PastePreview(c *ui.Context, pasted string) (dialog.Dialog, error) {
+// PreviewPastedAgenda returns a dialog that lists the agenda items in pasted text, and
+// offers to replace the agenda with them. It returns an error if the text is
+// too large, has no items, or has an item that lasts more than a day.
+func PreviewPastedAgenda(c *ui.Context, pasted string) (dialog.Dialog, error) {
 	p := &pastePreview{accept: replaceAgendaFunc(c)}
 	return p, p.appendPastedItems(pasted)
 }
 
-// PreviewOpener returns a function that parses a text as an agenda and opens a
-// dialog that previews its items. accept is called if the user accepts them.
-func PreviewOpener(accept AcceptFunc) ui.ReadTextFile {
+// OpenAgendaPreviewFunc returns a function that previews a text as an agenda, in a
+// dialog. accept is called if the user accepts that agenda.
+func OpenAgendaPreviewFunc(accept AcceptFunc) ui.ReadTextFile {
 	return func(content string, dropped lang.Text) (request.Request, error) {
 		p := &pastePreview{accept: accept, dropped: dropped}
 		return ui.OpenDialog{Dialog: p}, p.appendPastedItems(content)
@@ -65,7 +66,7 @@ func (p *pastePreview) appendPastedItems(pasted string) error {
 func (p *pastePreview) Text() string { return p.source }
 
 // Update implements [dialog.Dialog].
-func (p *pastePreview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+func (p *pastePreview) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Request) {
 	p.err = nil
 	switch msg := msg.(type) {
 	case tea.PasteMsg:
@@ -89,16 +90,16 @@ func (p *pastePreview) Update(f widget.Frame, msg tea.Msg) (bool, request.Reques
 	return false, nil
 }
 
-// replaceAgendaFunc returns a function that records an agenda in the open meeting.
-// It asks before it drops an item that has text or motions, or publishes a
-// confidential sub-item.
+// replaceAgendaFunc returns a function that replaces the agenda of the open
+// meeting. The user must confirm if that removes an item with text or motions,
+// or makes a confidential sub-item public.
 func replaceAgendaFunc(c *ui.Context) AcceptFunc {
 	return func(agenda agendatext.Agenda) (request.Request, error) {
-		bodies, dropped := ReplacementPayloads(c.Meeting, agenda, c.NewID)
+		bodies, dropped := PayloadsToReplaceAgenda(c.Meeting, agenda, c.NewID)
 		if len(bodies) == 0 { // the agenda is already as pasted
 			return ui.SaveDraft{Key: ui.AgendaDraftKey}, nil
 		}
-		record, err := checkedRecordRequest(c, bodies, ui.AgendaDraftKey, nil)
+		record, err := recordRequestIfValid(c, bodies, ui.AgendaDraftKey, nil)
 		if err != nil {
 			return nil, err
 		}
@@ -111,9 +112,9 @@ func replaceAgendaFunc(c *ui.Context) AcceptFunc {
 }
 
 // itemOrderAndLevelsAfterReplacement returns the order and nesting levels that
-// the agenda items will have after the meeting's agenda is replaced with the
-// given one. bodies are the event payloads that make the replacement. It
-// returns nil if they change only text.
+// the agenda items will have once bodies are recorded. bodies are the event
+// payloads that replace the meeting's agenda with the given one. It returns nil
+// if they set neither order nor levels.
 func itemOrderAndLevelsAfterReplacement(
 	bodies []meeting.Body, agenda agendatext.Agenda,
 ) (outline []meeting.OutlineItem) {
@@ -130,10 +131,11 @@ func itemOrderAndLevelsAfterReplacement(
 	return outline
 }
 
-// ReplacementPayloads returns the event payloads that replace the agenda of m
-// with the given one, and the existing items that would be removed. An item
-// that already has text in the minutes keeps it.
-func ReplacementPayloads(
+// PayloadsToReplaceAgenda returns the event payloads that replace the agenda of m
+// with the given one. dropped lists the existing items that they remove.
+// Paragraphs below an item go into the minutes, unless that item already has
+// text there.
+func PayloadsToReplaceAgenda(
 	m *meeting.Meeting, agenda agendatext.Agenda, newID func() meeting.ID,
 ) (bodies []meeting.Body, dropped []*meeting.Item) {
 	items, outline := make([]meeting.NewItem, len(agenda.Items)), make([]meeting.AgendaLine, len(agenda.Items))
@@ -175,8 +177,9 @@ func (p *pastePreview) View(f widget.Frame) (string, *tea.Cursor) {
 	return widget.Box(f.WithSize(w, len(lines)+borderHeight), f.T(text.AgendaPasteTitle), lines), nil
 }
 
-// describeSkippedContent returns the sentences below the previewed items, which
-// say what parts of the pasted text or file were left out.
+// describeSkippedContent returns the sentences below the previewed agenda
+// items. They say which parts of the pasted text or file were left out, and how
+// to add more.
 func (p *pastePreview) describeSkippedContent(f widget.Frame) string {
 	remark := p.dropped[f.Lang] + " " + f.T(text.AgendaPasteHint)
 	if n := len(p.agenda.Skipped); n > 0 {

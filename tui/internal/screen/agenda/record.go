@@ -10,12 +10,14 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// checkedRecordRequest returns a request that records the event payloads together and
-// deletes the draft under draftKey, if any. It returns an error if there are no
-// payloads or the meeting rejects the first. Later payloads depend on the
-// first, so they are checked only when they are saved. The given request, which
-// may be nil, is handled afterwards.
-func checkedRecordRequest(
+// recordRequestIfValid returns a request that records the event payloads
+// together, and deletes any draft saved under draftKey. The optional request is
+// handled afterwards.
+//
+// It returns an error if there are no payloads, or the meeting rejects the
+// first. Later payloads depend on the first, so they are checked only when they
+// are saved.
+func recordRequestIfValid(
 	c *ui.Context, bodies []meeting.Body, draftKey string, then request.Request,
 ) (request.Request, error) {
 	if len(bodies) == 0 {
@@ -30,10 +32,9 @@ func checkedRecordRequest(
 	return ui.RecordAll{Bodies: bodies, DraftKey: draftKey, Then: then}, nil
 }
 
-// confirmItemRemoval adds a confirmation to a request that removes agenda
-// items, if any of them has text or motions. The confirmation says what will
-// happen to that content. If there is no such content, it returns the request
-// unchanged.
+// confirmItemRemoval makes the user confirm record, a request that removes the
+// given agenda items. The dialog says what will happen to their text and
+// motions. If they have neither, it returns record unchanged.
 func confirmItemRemoval(c *ui.Context, items []*meeting.Item, record request.Request) request.Request {
 	var effects []string
 	for _, it := range items {

@@ -60,7 +60,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	moves := a.cursor.MoveActions(c, len(c.Meeting.Items))
 	planned := c.Meeting.Phase() == meeting.Planned
 	if planned {
-		choose := func() request.Request { return PreviewOpener(replaceAgendaFunc(c)) }
+		choose := func() request.Request { return OpenAgendaPreviewFunc(replaceAgendaFunc(c)) }
 		moves = append(moves, ui.Action{Name: text.AgendaImport, Do: choose})
 	}
 	if len(c.Meeting.Items) == 0 {
@@ -88,7 +88,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 // unsaved agenda is waiting, the request also offers that.
 func Review(c *ui.Context) request.Request {
 	show := ui.GoTo{Screen: ui.AgendaScreen}
-	if draft, err := PastePreview(c, c.Draft(ui.AgendaDraftKey)); err == nil {
+	if draft, err := PreviewPastedAgenda(c, c.Draft(ui.AgendaDraftKey)); err == nil {
 		return request.Batch{show, ui.OpenDialog{Dialog: draft}}
 	}
 	return show
@@ -145,7 +145,7 @@ func Begin(c *ui.Context, begin ui.Record) request.Request {
 	switch {
 	case c.Meeting.IsWrittenUp():
 		return begin
-	case writeup.ShouldOffer(c):
+	case writeup.ShouldOfferWriteUp(c):
 		return ui.BuildDialog(func() dialog.Dialog {
 			return writeup.WriteUpOrHoldNowDialog(c, begin, withTodaysOffset(c, begin))
 		})

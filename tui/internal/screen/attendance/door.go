@@ -79,7 +79,7 @@ func memberArrivalOption(c *ui.Context, u *meeting.Unit, votesGivenAway meeting.
 	o.Detail = ui.JoinParts(state, votes, c.T(text.DoorCard, int(u.Card)))
 	o.Result = ui.WithContext(func(c *ui.Context) request.Request {
 		if u.Status == meeting.Present {
-			return ui.OpenDialog{Dialog: addProxyOrLeavePicker(c, meeting.Party{Unit: u.ID}, mark(meeting.Left))}
+			return ui.OpenDialog{Dialog: addProxyOrDeparturePicker(c, meeting.Party{Unit: u.ID}, mark(meeting.Left))}
 		}
 		return ui.Record{Body: mark(meeting.Present), Then: reopenDoorRegistration(meeting.Party{Unit: u.ID})}
 	})
@@ -100,7 +100,7 @@ func proxyHolderArrivalOption(c *ui.Context, card meeting.Card) dialog.Option {
 	if c.Meeting.IsProxyHolderPresent(holder) {
 		o.Note, state = c.T(text.DoorAgain), c.T(text.Statuses[meeting.Present])
 		o.Result = ui.BuildDialog(func() dialog.Dialog {
-			return addProxyOrLeavePicker(c, card.Holder, meeting.HolderMarked{Name: holder})
+			return addProxyOrDeparturePicker(c, card.Holder, meeting.HolderMarked{Name: holder})
 		})
 	}
 	o.Detail = ui.JoinParts(state, voteCountLabelIfWeighted(c, card.Votes), c.T(text.DoorCard, int(card.Number)))
@@ -116,10 +116,10 @@ func voteCountLabelIfWeighted(c *ui.Context, v meeting.Votes) string {
 	return text.DescribeVotes(c, c.Meeting.Weighting, v)
 }
 
-// addProxyOrLeavePicker returns a dialog for a person who is already registered
+// addProxyOrDeparturePicker returns a dialog for a person who is already registered
 // as present. It offers to add a proxy that they hold, or to record their
 // departure with the event payload leave.
-func addProxyOrLeavePicker(c *ui.Context, who meeting.Party, leave meeting.Body) dialog.Dialog {
+func addProxyOrDeparturePicker(c *ui.Context, who meeting.Party, leave meeting.Body) dialog.Dialog {
 	return dialog.NewPick(c.Meeting.PartyName(who), []dialog.Option{
 		{Label: c.T(text.DoorHolds), Result: ui.BuildDialog(func() dialog.Dialog { return proxyGiverPicker(c, who) })},
 		{
@@ -129,10 +129,12 @@ func addProxyOrLeavePicker(c *ui.Context, who meeting.Party, leave meeting.Body)
 	}, nil)
 }
 
-// proxyGiverPicker returns a dialog that asks which member has appointed holder
-// as their proxy, and then opens the form that records the proxy. holder may be
-// the zero value. Members who already have a proxy are marked but still listed,
-// because that proxy may cover only some of their votes or some agenda items.
+// proxyGiverPicker returns a dialog that asks which absent member has appointed
+// holder to vote for them, and then opens the form that records this proxy.
+// holder is the zero value if it is not known yet.
+//
+// Members who already have a proxy are still listed, because it may cover only
+// some of their votes or some agenda items.
 func proxyGiverPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
 	given := map[meeting.ID]string{}
 	for _, h := range c.Meeting.Holdings {
@@ -164,9 +166,9 @@ func proxyGiverPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
 	return dialog.NewPick(c.T(text.DoorWhose), options, nil)
 }
 
-// reopenDoorRegistration returns the request that opens the dialog for
-// registering arrivals again. If the person who has just registered, holder,
-// now has a voting card, the dialog shows its number and votes.
+// reopenDoorRegistration returns the request that reopens the dialog for
+// registering arrivals. holder is the person who has just arrived. If they now
+// have a voting card, the dialog shows its number and votes.
 func reopenDoorRegistration(holder meeting.Party) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		cards, remark := c.Meeting.Cards(), ""

@@ -86,9 +86,10 @@ func headCountAction(c *ui.Context, keys ...string) ui.Action {
 	})
 }
 
-// enterTotalMembersHint returns a hint on how to enter the total number of members.
-// The hint appears only if the members are individuals and all of those listed
-// are present, because the list may then name only those who came.
+// enterTotalMembersHint returns a hint on how to enter the total number of
+// members. It is for a list of individuals who are all present, because such a
+// list may name only those who came. Otherwise, or once attendance has been
+// entered as numbers, the result is empty.
 func enterTotalMembersHint(c *ui.Context) widget.Passage {
 	m := c.Meeting
 	isAway := func(u *meeting.Unit) bool { return u.Status != meeting.Present }
@@ -99,9 +100,9 @@ func enterTotalMembersHint(c *ui.Context) widget.Passage {
 	return widget.NewPassage(widget.Faint.Span(c.T(text.TotalMembersTip)))
 }
 
-// editHeadCountOnEnterActions returns the action, bound to Enter, that edits
-// attendance that was entered as numbers instead of names. It is for an empty
-// member list, and returns nil if no numbers were entered.
+// editHeadCountOnEnterActions returns the action for Enter on an empty member
+// list. It edits the attendance numbers, such as "25 present", that were
+// entered instead of names. The result is nil if there are no such numbers.
 func editHeadCountOnEnterActions(c *ui.Context) []ui.Action {
 	if len(c.Meeting.HeadCounts) == 0 {
 		return nil
@@ -111,10 +112,11 @@ func editHeadCountOnEnterActions(c *ui.Context) []ui.Action {
 	}
 }
 
-// headCountSummary returns a summary of how many members attend and whether the
-// quorum q is met. It is used in four cases: the secretary simply stated
-// whether there is a quorum, only one group counts towards the quorum, an
-// attendance number is unknown, or some members vote by post or proxy.
+// headCountSummary returns a summary such as "Present: 25 of 40", with whether
+// the quorum q is met. It is used if the quorum is not a simple count of the
+// members present. Examples are a quorum that the secretary merely stated, or
+// that counts only one group, has an unknown number, or includes votes by post
+// or proxy.
 func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	summary := widget.Summary{Text: c.T(text.DescribeTurnout(c.Meeting.Turnout()))}
 	switch {
@@ -129,8 +131,8 @@ func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	return summary
 }
 
-// quorumStatusLabel returns a label for whether the quorum q is met. It is empty for
-// a staff meeting.
+// quorumStatusLabel returns a label for whether the quorum q is met, such as
+// "No quorum". It is empty for a staff meeting.
 func quorumStatusLabel(c *ui.Context, q meeting.Quorum) widget.Span {
 	switch {
 	case c.Form.Concludes():

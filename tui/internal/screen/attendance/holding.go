@@ -10,8 +10,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// proxyAndPostalVotesDialog returns a list of the votes by post or proxy, in which they are
-// added and withdrawn. If there are none, it returns the form that adds one.
+// proxyAndPostalVotesDialog returns a dialog that lists the proxies and postal
+// votes of absent members. The user can add or withdraw one. If there are none,
+// it returns the form that adds one.
 func proxyAndPostalVotesDialog(c *ui.Context) dialog.Dialog {
 	// Owners and shareholders often send their forms in days ahead.
 	start := proxyOrPostalAnswers{holderExpected: c.Meeting.IsWeighted() && c.Meeting.Phase() == meeting.Planned}
@@ -77,8 +78,8 @@ func whoCountsForQuorumPicker(c *ui.Context) dialog.Dialog {
 	return dialog.NewPick(c.T(text.QuorumBasisTitle), options, nil).StartAtEnabled()
 }
 
-// postalAndProxyCountsLabel counts the members who vote by post and by proxy,
-// or returns "" if there are none.
+// postalAndProxyCountsLabel returns a label such as "2 by post · 3 by proxy",
+// which counts the absent members who vote. It returns "" if there are none.
 func postalAndProxyCountsLabel(c *ui.Context) string {
 	if len(c.Meeting.Holdings) == 0 {
 		return ""
@@ -92,9 +93,9 @@ func postalAndProxyCountsLabel(c *ui.Context) string {
 	return ui.JoinParts(parts...)
 }
 
-// proxyOrPostLabel returns a label that says whether the absent member u votes
+// proxyOrPostalVoteLabel returns a label that says whether the absent member u votes
 // by proxy or by post. It returns "" if u does neither.
-func proxyOrPostLabel(c *ui.Context, u *meeting.Unit) string {
+func proxyOrPostalVoteLabel(c *ui.Context, u *meeting.Unit) string {
 	i := slices.IndexFunc(c.Meeting.Holdings, func(h *meeting.TimedHolding) bool {
 		return h.Principal.Unit == u.ID && c.Meeting.ProxyOrPostalVoteState(h) == meeting.HoldingInForce
 	})

@@ -51,7 +51,7 @@ func proxyOrPostalVoteForm(
 		if then != nil {
 			next = then(entry.Holder)
 		}
-		record, err := checkedRecordRequest(c, entry.eventPayloads(c), next)
+		record, err := recordRequestIfValid(c, entry.eventPayloads(c), next)
 		if errors.Is(err, meeting.ErrMoreThanOwned) || errors.Is(err, meeting.ErrVoteFraction) {
 			err = &dialog.FieldError{Field: partIndex, Err: err}
 		}
@@ -60,10 +60,10 @@ func proxyOrPostalVoteForm(
 	return dialog.NewForm(c.T(text.HoldingAdd), ui.Fields(questions), c.Explain, submit)
 }
 
-// checkedRecordRequest returns a request that records the event payloads
+// recordRequestIfValid returns a request that records the event payloads
 // together and then handles next, which may be nil. It returns an error if the
 // meeting rejects a payload.
-func checkedRecordRequest(c *ui.Context, bodies []meeting.Body, next request.Request) (request.Request, error) {
+func recordRequestIfValid(c *ui.Context, bodies []meeting.Body, next request.Request) (request.Request, error) {
 	if len(bodies) == 1 {
 		return c.CheckedRecord(bodies[0], next)
 	}
@@ -89,8 +89,8 @@ func (e proxyOrPostalAnswers) eventPayloads(c *ui.Context) (bodies []meeting.Bod
 	return bodies
 }
 
-// isNewOutsideProxyHolder reports whether p is not a member, and holds no proxy
-// yet.
+// isNewOutsideProxyHolder reports whether p is a non-member whom nobody has
+// appointed as their proxy yet.
 func isNewOutsideProxyHolder(m *meeting.Meeting, p meeting.Party) bool {
 	holds := func(h *meeting.TimedHolding) bool { return name.Equal(h.Holder.Name, p.Name) }
 	return p.Name != "" && !slices.ContainsFunc(m.Holdings, holds)
@@ -179,9 +179,10 @@ func absentVoterNamesQuestion(c *ui.Context, start meeting.Party) holdingQuestio
 	return q
 }
 
-// absentVoterCountQuestion returns the question that asks how many unnamed
-// people gave the proxy or voted by post. It is hidden if members have unequal
-// votes, as with shares, because their names are then needed.
+// absentVoterCountQuestion returns the question that asks how many people gave
+// a proxy or voted by post. It is shown only if no name was entered. It is
+// hidden if members have unequal votes, as with shares, because their names are
+// then needed.
 func absentVoterCountQuestion(c *ui.Context) holdingQuestion {
 	q := ui.ParsedQuestion(text.PrincipalsLabel, "", "", func(h *proxyOrPostalAnswers, s string) error {
 		if h.Principal != (meeting.Party{}) {
@@ -279,8 +280,9 @@ func votingInstructionQuestions(c *ui.Context, firstFieldIndex int) []holdingQue
 	return questions
 }
 
-// memberOrOutsiderNamed returns the listed member with the typed name, or else
-// a party that has only that name.
+// memberOrOutsiderNamed returns a reference to the member with the typed name.
+// If no member has that name, the result holds only the name, and stands for a
+// non-member.
 func memberOrOutsiderNamed(m *meeting.Meeting, typed string) meeting.Party {
 	if typed == "" {
 		return meeting.Party{}

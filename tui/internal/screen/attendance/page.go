@@ -115,7 +115,7 @@ func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 	case counted && slices.Contains(c.Meeting.Interested(), u.ID):
 		label, symbol, counted = text.InterestStatus, widget.Plain.Span("–"), false
 	}
-	who := ui.JoinParts(u.Label(), participationLabel(c, u.ID), proxyOrPostLabel(c, u))
+	who := ui.JoinParts(u.Label(), participationLabel(c, u.ID), proxyOrPostalVoteLabel(c, u))
 	cells := []string{strconv.Itoa(i + 1), who, times, c.RenderTone(symbol.Tone, symbol.Text+" "+c.T(label))}
 	return widget.Row{Cells: cells, SecondLine: attendeeLabel(c, u), Dim: counted}
 }

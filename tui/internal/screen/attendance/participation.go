@@ -17,8 +17,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// PaletteActions returns the actions on attendance that F2 offers on every
-// screen. They have no keys, because most meetings do not need them.
+// PaletteActions returns the attendance commands that the command palette (F2)
+// offers on every screen. They have no keys, because most meetings do not need
+// them.
 func PaletteActions(c *ui.Context) []ui.Action {
 	isOpen := canChangeAttendanceFunc(c)
 	// The form cannot make this group, so the probe always differs from the record.
@@ -38,8 +39,8 @@ func PaletteActions(c *ui.Context) []ui.Action {
 	}
 }
 
-// canChangeAttendanceFunc returns a function that returns an error if the attendance
-// can no longer be changed.
+// canChangeAttendanceFunc returns a check of whether attendance can still be
+// changed. The check returns nil if it can, and otherwise the reason.
 func canChangeAttendanceFunc(c *ui.Context) func() error {
 	return c.CheckFunc(meeting.GuestAdded{Guest: meeting.Guest{ID: "probe", Person: probePerson}})
 }
@@ -105,7 +106,8 @@ func participationForm(c *ui.Context, id meeting.ID, title string) dialog.Dialog
 	})
 }
 
-// allMembersParticipationForm returns a form that sets the way in which all members attend.
+// allMembersParticipationForm returns a form that sets whether all members
+// attend in the room, by telephone or by video. The meeting must have members.
 func allMembersParticipationForm(c *ui.Context) dialog.Dialog {
 	questions := participationQuestions(c, c.Meeting.Participation(c.Meeting.Units[0].ID), true)[:1]
 	return c.NewForm(c.T(text.EveryMember), ui.Fields(questions), func(v []string) (meeting.Body, error) {
@@ -145,9 +147,9 @@ func participationLabel(c *ui.Context, id meeting.ID) string {
 	return DescribeParticipation(c.Frame, c.Meeting.Participation(id))
 }
 
-// DescribeParticipation lists how p differs from attending in the room with a
-// vote: having no vote, attending remotely or apologising, and belonging to a
-// group. It returns "" if none applies.
+// DescribeParticipation returns a note on how a person attends, such as "no
+// vote · by video · Staff". It returns "" for someone who is in the room, has a
+// vote and is in no group.
 func DescribeParticipation(f widget.Frame, p meeting.Participation) string {
 	noVote, channel := "", ""
 	if p.NoVote {
@@ -163,18 +165,19 @@ func DescribeParticipation(f widget.Frame, p meeting.Participation) string {
 // "Public", that the minutes always list.
 func attendeeGroupsForm(c *ui.Context) dialog.Dialog {
 	fields := []dialog.Field{{
-		Label: text.GroupsLabel, Value: strings.Join(FormatGroups(c.Meeting.Groups), "\n"), Lines: 5,
+		Label: text.GroupsLabel, Value: strings.Join(FormatAttendeeGroups(c.Meeting.Groups), "\n"), Lines: 5,
 		Hint: c.T(text.GroupsHint),
 	}}
 	return c.NewForm(text.Capitalise(c.T(text.GroupsName)), fields, func(v []string) (meeting.Body, error) {
-		b, err := parseGroups(v[0])
+		b, err := parseAttendeeGroups(v[0])
 		b.Late = c.Meeting.Finishing()
 		return b, err
 	})
 }
 
-// FormatGroups returns a line for each group, such as "Public: 12".
-func FormatGroups(groups []meeting.Group) []string {
+// FormatAttendeeGroups returns a line for each group of attendees, such as "Public:
+// 12".
+func FormatAttendeeGroups(groups []meeting.Group) []string {
 	return ui.Labels(groups, func(g meeting.Group) string {
 		if g.Unnamed == 0 {
 			return groupNameAndDescription(g)
@@ -183,7 +186,8 @@ func FormatGroups(groups []meeting.Group) []string {
 	})
 }
 
-// groupNameAndDescription returns the name of g, followed by its description if it has one.
+// groupNameAndDescription returns the name of a group of attendees and any
+// description, as in "Present: the whole class".
 func groupNameAndDescription(g meeting.Group) string {
 	if g.Words == "" {
 		return g.Name
@@ -191,9 +195,9 @@ func groupNameAndDescription(g meeting.Group) string {
 	return g.Name + ": " + g.Words
 }
 
-// parseGroups parses one group of attendees per line: a name, and optionally a
+// parseAttendeeGroups parses one group of attendees per line: a name, and optionally a
 // colon and a number or description, as in "Public: 12". It skips blank lines.
-func parseGroups(s string) (b meeting.GroupsSet, err error) {
+func parseAttendeeGroups(s string) (b meeting.GroupsSet, err error) {
 	for line := range strings.Lines(s) {
 		label, value, _ := strings.Cut(line, ":")
 		g := meeting.Group{Name: name.Normalize(label)}

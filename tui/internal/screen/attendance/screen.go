@@ -244,7 +244,7 @@ func (a *Screen) memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		case err != nil:
 			return nil, &dialog.FieldError{Field: stakeIndex, Err: err}
 		case stake != nil:
-			return recordMemberWithStake(c, b, renamed, *stake)
+			return saveMemberAndStakeRequest(c, b, renamed, *stake)
 		case u == nil && renamed == nil:
 			return recordNewMember(c, b)
 		}

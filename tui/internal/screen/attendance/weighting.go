@@ -17,7 +17,7 @@ import (
 // number of votes, such as their shares. It also asks for the total, such as
 // all shares issued, and whether the quorum counts votes or members.
 func voteWeightSettingsForm(c *ui.Context) dialog.Dialog {
-	questions := WeightingQuestions(c.Frame, c.Meeting.Weighting, c.Meeting.Info.QuorumRule())
+	questions := VoteWeightQuestions(c.Frame, c.Meeting.Weighting, c.Meeting.Info.QuorumRule())
 	return c.NewForm(text.Capitalise(c.T(text.WeightingName)), ui.Fields(questions),
 		func(v []string) (meeting.Body, error) {
 			w, err := ui.ParseAnswers(questions, v, meeting.Weighting{})
@@ -25,9 +25,11 @@ func voteWeightSettingsForm(c *ui.Context) dialog.Dialog {
 		})
 }
 
-// WeightingQuestions returns the form questions on what decides each member's
+// VoteWeightQuestions returns the form questions on what decides each member's
 // number of votes, such as their shares. w holds the initial answers.
-func WeightingQuestions(f widget.Frame, w meeting.Weighting, rule meeting.QuorumRule) []ui.Question[meeting.Weighting] {
+func VoteWeightQuestions(
+	f widget.Frame, w meeting.Weighting, rule meeting.QuorumRule,
+) []ui.Question[meeting.Weighting] {
 	type weighting = meeting.Weighting
 	measureName := func(m meeting.Measure) string { return f.T(text.Measures[m]) }
 	quorumUnits := map[bool]lang.Text{false: text.QuorumOfMembers, true: text.QuorumOfVotes}
@@ -52,8 +54,8 @@ func WeightingQuestions(f widget.Frame, w meeting.Weighting, rule meeting.Quorum
 	return questions
 }
 
-// formatStake formats s, the amount (such as shares) that decides a member's
-// number of votes, for a form field. It returns "" if s is 0.
+// formatStake formats a member's shares, floor area or other source of votes
+// for a form field. It returns "" if s is 0.
 func formatStake(f widget.Frame, s meeting.Stake) string {
 	if s == 0 {
 		return ""
@@ -61,9 +63,9 @@ func formatStake(f widget.Frame, s meeting.Stake) string {
 	return s.FormatForInput(f.Lang)
 }
 
-// parseStake parses the typed amount, such as shares, that decides a member's
-// number of votes. It returns 0 if the text is empty or every member has one
-// vote.
+// parseStake parses a member's shares, floor area or other source of votes.
+// measure says which of these was typed. It returns 0 if the text is empty or
+// every member has one vote.
 func parseStake(f widget.Frame, measure meeting.Measure, typed string) (meeting.Stake, error) {
 	if typed == "" || measure == meeting.OneVoteEach {
 		return 0, nil
@@ -93,11 +95,11 @@ func stakeChangePayload(c *ui.Context, member meeting.ID, typed string) (*meetin
 	return &meeting.VotesWeighted{Weighting: w, Stakes: []meeting.MemberStake{{Unit: member, Stake: stake}}}, nil
 }
 
-// recordMemberWithStake returns the request that records three changes as one
-// user action: a member's details, the new names of other members who had the
-// same name, and the amount (such as shares) that decides the member's number
-// of votes. It leaves out the details if they are unchanged.
-func recordMemberWithStake(
+// saveMemberAndStakeRequest returns the request that saves a member's details
+// together with their shares or other source of votes. Unchanged details are
+// left out. renamedNamesakes, which may be nil, gives new names to other
+// members who had the same name. One undo reverses it all.
+func saveMemberAndStakeRequest(
 	c *ui.Context, details meeting.Body, renamedNamesakes []meeting.RosterUnit, stake meeting.VotesWeighted,
 ) (request.Request, error) {
 	var bodies []meeting.Body
@@ -108,7 +110,7 @@ func recordMemberWithStake(
 		bodies = append(bodies, meeting.RosterTaken{Units: renamedNamesakes, With: true})
 	}
 	stake.With = len(bodies) > 0
-	return checkedRecordRequest(c, append(bodies, stake), nil)
+	return recordRequestIfValid(c, append(bodies, stake), nil)
 }
 
 // weightedQuorumSummary returns a summary and progress bar for the quorum q of
@@ -134,10 +136,9 @@ func weightedQuorumSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 }
 
 // addVotesColumnAndTotals adds a column with each member's votes to the member
-// list on the page p. It moves the details of the quorum above the list,
-// because a narrow window has no space for them beside the tabs. It also
-// compares the sum of the members' shares, or other source of votes, with the
-// known total.
+// list on the page p. Above the list, it adds a line that compares the sum of
+// their shares (or floor areas) with the known total. The details of the quorum
+// move there too, because a narrow window has no space beside the tabs.
 func addVotesColumnAndTotals(c *ui.Context, p *widget.Page) {
 	const at = 2
 	w, plainRow := c.Meeting.Weighting, p.List.Row

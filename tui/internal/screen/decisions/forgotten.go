@@ -15,10 +15,10 @@ import (
 // (assigned work) to the minutes. body converts the answers to the event
 // payload, and key identifies the new passage in the minutes.
 //
-// The form also asks under which agenda item to print the passage if the
-// meeting has closed, or if the passage may belong to an earlier confidential
-// item. In the latter case the first field, which must hold the text, is hidden
-// from the audience.
+// If the meeting has closed, the form also asks under which agenda item to
+// print the passage. It asks too if an earlier item was confidential, because
+// the passage may belong there. The first field, which must hold the text, is
+// then hidden from the audience. An assistant's device never asks.
 func newDecisionOrActionForm(
 	c *ui.Context, title string, key meeting.EntryKey, fields []dialog.Field, body func([]string) (meeting.Body, error),
 ) *dialog.Form {

@@ -67,7 +67,9 @@ func (d describer) electionEventDetails(s meeting.Step) *eventDetails {
 		n := ui.OrZero(findOrZero(title.Nominees, func(n *meeting.Nominee) bool { return n.ID == b.Nominee }))
 		return &eventDetails{subject: d.before().NomineeName(&n), extra: func() string { return title.Name }}
 	case meeting.NomineesGrouped:
-		return &eventDetails{subject: b.Group.Name, extra: func() string { return d.formatGroupMembers(d.before(), b) }}
+		return &eventDetails{
+			subject: b.Group.Name, extra: func() string { return d.describeNomineeGroup(d.before(), b) },
+		}
 	case meeting.NominationsClosed:
 		return &eventDetails{
 			subject: ui.OrZero(d.m.Title(b.Title)).Name,

@@ -77,7 +77,7 @@ func (d describer) meetingEventDetails(s meeting.Step) *eventDetails {
 			return ui.JoinParts(b.Ground, b.Outcome)
 		}}
 	case meeting.GroupsSet:
-		return &eventDetails{subject: cmp.Or(ui.JoinParts(attendance.FormatGroups(b.Groups)...), "–")}
+		return &eventDetails{subject: cmp.Or(ui.JoinParts(attendance.FormatAttendeeGroups(b.Groups)...), "–")}
 	case meeting.NextDateSet:
 		date := strings.TrimSpace(b.Time + " " + text.FormatISODate(d.Locale, b.Date))
 		return &eventDetails{subject: cmp.Or(b.Words, date, "–")}

@@ -94,7 +94,7 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 		}
 	case meeting.CardVoted, meeting.RestCalculated, meeting.PollTotalled, meeting.PollDemanded,
 		meeting.InterestedCounted:
-		return new(d.pollDetails(b))
+		return new(d.pollEventDetails(b))
 	case meeting.VoteCast:
 		return &eventDetails{
 			subject: people.MemberName(d.m, b.Unit),
@@ -146,7 +146,7 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 	case meeting.ResultStated:
 		return new(d.uncountedResultDetails(b))
 	case meeting.SecondingNoted:
-		return new(d.secondingDetails(b))
+		return new(d.secondingEventDetails(b))
 	case meeting.WinnersDropped:
 		return &eventDetails{subject: ui.JoinNames(b.Nominees, d.listedNomineeName)}
 	case meeting.VerbChosen:

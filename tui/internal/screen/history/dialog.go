@@ -188,7 +188,7 @@ func (h *Dialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 // text instead.
 func (h *Dialog) open(f widget.Frame, r eventRow) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
-		if versions := restorableVersions(c, r.Step); len(versions) > 0 {
+		if versions := restorableMinutesVersions(c, r.Step); len(versions) > 0 {
 			return ui.OpenDialog{Dialog: restoreMinutesTextDialog(c, versions, ui.CloseDialog{Dialog: h})}
 		}
 		return ui.OpenDialog{Dialog: fullEventDialog(f, r)}

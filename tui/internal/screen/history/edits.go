@@ -12,8 +12,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// isMinutesEdit reports whether b edits the text of the minutes. Undo and redo do not
-// apply to such an event.
+// isMinutesEdit reports whether the event payload b edits the text of the
+// minutes. The meeting's undo and redo commands skip such events.
 func isMinutesEdit(b meeting.Body) bool {
 	_, ok := b.(meeting.MinutesEdited)
 	return ok
@@ -30,7 +30,7 @@ func (d describer) minutesEditDetails(b meeting.MinutesEdited) eventDetails {
 		}
 	}
 	for _, e := range b.Entries {
-		add(&effects, d.T(editEffectLabel(e)))
+		add(&effects, d.T(minutesEditTypeLabel(e)))
 		add(&places, d.describeLocationInMinutes(e.Key, b.Orders))
 	}
 	if len(b.Entries) == 0 {
@@ -46,9 +46,9 @@ func (d describer) minutesEditDetails(b meeting.MinutesEdited) eventDetails {
 	}
 }
 
-// editEffectLabel returns a label for what the edit e did to a passage of the
+// minutesEditTypeLabel returns a label for what the edit e did to a passage of the
 // minutes, such as deleting, omitting or rewording it.
-func editEffectLabel(e meeting.EntryEdit) lang.Text {
+func minutesEditTypeLabel(e meeting.EntryEdit) lang.Text {
 	switch hasWords := len(e.Lines) > 0; {
 	case e.Key.IsTypedText() && !hasWords:
 		return text.EditDeleted
@@ -62,9 +62,9 @@ func editEffectLabel(e meeting.EntryEdit) lang.Text {
 	return text.EditReverted
 }
 
-// formatChangedLines returns the lines that the edit e added to the minutes. If
-// it added none, it returns the lines that it removed. It returns "" if anyone
-// but the secretary may read the result.
+// formatChangedLines returns the lines that the edit e added to the minutes, or
+// else those that it removed. It returns "" unless only the secretary can see
+// the description.
 func (d describer) formatChangedLines(e meeting.EntryEdit) string {
 	if !d.private {
 		return ""
@@ -76,20 +76,22 @@ func (d describer) formatChangedLines(e meeting.EntryEdit) string {
 	return d.formatLabelled(text.EditRemoved, joinLinesNotIn(earlier.Lines, e.Lines))
 }
 
-// joinLinesNotIn joins the lines of the first list that are not in the second.
-func joinLinesNotIn(lines, others []string) string {
-	known := make(map[string]bool, len(others))
-	for _, line := range others {
+// joinLinesNotIn joins lines with spaces, leaving out any that are in excluded.
+func joinLinesNotIn(lines, excluded []string) string {
+	known := make(map[string]bool, len(excluded))
+	for _, line := range excluded {
 		known[line] = true
 	}
 	return strings.Join(slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return known[line] }), " ")
 }
 
-// describeLocationInMinutes returns a name by which the user can find the passage of
-// the minutes with the given key. A vote is named by its subject, a speech by
-// its speaker, and a decision or action by its text. Any other passage is named
-// by its section. orders, which comes from the event that edited the passage,
-// lists the passages in each section and helps to find that section.
+// describeLocationInMinutes returns a name by which the user can find the
+// passage of the minutes with the given key. A vote is named by its subject, a
+// speech by its speaker, and a decision or action by its text. Any other
+// passage is named by its section.
+//
+// orders, which may be nil, says in which section an edit has placed each
+// passage.
 func (d describer) describeLocationInMinutes(key meeting.EntryKey, orders []meeting.SectionOrder) string {
 	first, rest, _ := strings.Cut(string(key), "/")
 	switch id := meeting.ID(rest); key {

@@ -8,10 +8,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// formatGroupMembers describes the group of nominees that the event b sets in
-// the meeting m: its election or award, its members, and whether the meeting
-// decides their grades or only proposes them.
-func (d describer) formatGroupMembers(m *meeting.Meeting, b meeting.NomineesGrouped) string {
+// describeNomineeGroup describes an event that puts nominees in a named group. It
+// gives the election or award and the nominees' names. It also says whether the
+// meeting decides their grades or only proposes them.
+func (d describer) describeNomineeGroup(m *meeting.Meeting, b meeting.NomineesGrouped) string {
 	title := ui.OrZero(m.Title(b.Title))
 	if len(b.Nominees) == 0 {
 		return ui.JoinParts(title.Name, d.T(text.NomineeGroupRemoved))

@@ -20,7 +20,8 @@ func (d describer) formatHeadCountChanges(b meeting.AttendanceCounted) string {
 }
 
 // describeProxyOrPostalVoteBeforeEvent describes the proxy or postal vote with
-// the given ID, as it was before the event that d is describing.
+// the given ID. It uses the meeting as it was just before the history event
+// that is being described.
 func (d describer) describeProxyOrPostalVoteBeforeEvent(id meeting.ID) string {
 	m := d.before()
 	h := findOrZero(m.Holdings, func(h *meeting.TimedHolding) bool { return h.ID == id })
@@ -56,7 +57,7 @@ func (d describer) participationDetails(b meeting.ParticipationSet) eventDetails
 func (d describer) voteWeightChangeDetails(b meeting.VotesWeighted) eventDetails {
 	details := eventDetails{extra: func() string {
 		fields := func(w meeting.Weighting) []dialog.Field {
-			return ui.Fields(attendance.WeightingQuestions(d.Frame, w, d.m.Info.QuorumRule()))
+			return ui.Fields(attendance.VoteWeightQuestions(d.Frame, w, d.m.Info.QuorumRule()))
 		}
 		return d.formatFormChanges(fields(d.before().Weighting), fields(b.Weighting))
 	}}

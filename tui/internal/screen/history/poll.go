@@ -9,10 +9,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// pollDetails describes an event of a poll, which is a vote counted by voting
-// cards. It also describes an event that records the votes of members who have
-// declared an interest.
-func (d describer) pollDetails(body meeting.Body) eventDetails {
+// pollEventDetails returns the history's description of an event in a poll, which is
+// a vote counted by voting cards. It also handles the event that records how
+// members with a conflict of interest voted.
+func (d describer) pollEventDetails(body meeting.Body) eventDetails {
 	r := ui.OrZero(d.m.RoundOf(body))
 	details := eventDetails{subject: d.roundName(r.ID)}
 	describe := func(candidate meeting.ID, s meeting.Split) func() string {

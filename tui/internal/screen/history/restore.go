@@ -12,24 +12,25 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// restorableVersions returns the texts that the user can restore from s, an
-// edit of the minutes. It omits a text that the minutes already contain or that
-// can no longer be restored. It returns nil if s is any other type of event.
-func restorableVersions(c *ui.Context, s meeting.Step) (versions []meeting.Version) {
+// restorableMinutesVersions returns the texts that the user can put back into the
+// minutes from the event s. There is at most one for each passage that s
+// edited. Texts that are already in the minutes, or can no longer be restored,
+// are left out. It returns nil if s did not edit the minutes.
+func restorableMinutesVersions(c *ui.Context, s meeting.Step) (versions []meeting.Version) {
 	edit, _ := s.Body.(meeting.MinutesEdited)
 	for _, e := range edit.Entries {
 		v := lastNonEmptyVersion(c.Meeting, e.Key, s.Event.Seq)
-		if len(versionLines(c.Meeting, v)) > 0 && c.CheckFunc(v.Restore())() == nil {
+		if len(minutesVersionLines(c.Meeting, v)) > 0 && c.CheckFunc(v.Restore())() == nil {
 			versions = append(versions, v)
 		}
 	}
 	return versions
 }
 
-// lastNonEmptyVersion returns the latest non-empty version of the passage of
-// the minutes with the given key, as of the event numbered seq. If that event
-// deleted the passage, the result is the deleted text. If there is no such
-// version, it returns the unedited one.
+// lastNonEmptyVersion returns the text that a passage of the minutes had after
+// the event numbered seq. If the passage was deleted by then, it returns the
+// text before the deletion. If the secretary had written none, it returns a
+// Version with only the key.
 func lastNonEmptyVersion(m *meeting.Meeting, key meeting.EntryKey, seq uint64) meeting.Version {
 	for _, v := range slices.Backward(m.WordingHistory(key)) {
 		if v.Event.Seq <= seq && len(v.Lines) > 0 {
@@ -40,10 +41,10 @@ func lastNonEmptyVersion(m *meeting.Meeting, key meeting.EntryKey, seq uint64) m
 	return meeting.Version{EntryEdit: meeting.EntryEdit{Key: key}}
 }
 
-// versionLines returns the text of v, a saved version of a passage of the
-// minutes. If v has no text and the passage is an agenda item's note, it
-// returns the unedited note.
-func versionLines(m *meeting.Meeting, v meeting.Version) []string {
+// minutesVersionLines returns the text of v, a saved version of a passage of the
+// minutes. If v has no lines, it returns the agenda item's original note,
+// provided that the passage is such a note.
+func minutesVersionLines(m *meeting.Meeting, v meeting.Version) []string {
 	if len(v.Lines) == 0 {
 		return m.NoteLines(v.Key)
 	}
@@ -54,7 +55,9 @@ func versionLines(m *meeting.Meeting, v meeting.Version) []string {
 // minutes and offers to restore it. If there are several versions, it first
 // asks which. The given request is handled once the text is restored.
 func restoreMinutesTextDialog(c *ui.Context, versions []meeting.Version, then request.Request) dialog.Dialog {
-	words := func(v meeting.Version) string { return c.PrivateNote(strings.Join(versionLines(c.Meeting, v), "\n")) }
+	words := func(v meeting.Version) string {
+		return c.PrivateNote(strings.Join(minutesVersionLines(c.Meeting, v), "\n"))
+	}
 	confirm := func(v meeting.Version) dialog.Dialog {
 		restore := ui.Record{Body: v.Restore(), Then: request.Batch{then, ui.Notify{Text: c.T(text.Restored)}}}
 		lines := []string{c.T(text.RestoreEffect), "", words(v)}
@@ -78,7 +81,7 @@ func restoreMinutesTextDialog(c *ui.Context, versions []meeting.Version, then re
 // the screen, it gives only the version's number, its place in the minutes and
 // its length.
 func versionLabel(c *ui.Context, number int, v meeting.Version) string {
-	words := strings.Join(versionLines(c.Meeting, v), "\n")
+	words := strings.Join(minutesVersionLines(c.Meeting, v), "\n")
 	if !c.VisibleToRoom {
 		return text.PlainTextOnOneLine(words)
 	}

@@ -31,9 +31,9 @@ func (d describer) uncountedResultDetails(b meeting.ResultStated) eventDetails {
 	}}
 }
 
-// secondingDetails describes an event that marks a motion or nomination as
-// seconded, or that removes this mark.
-func (d describer) secondingDetails(b meeting.SecondingNoted) eventDetails {
+// secondingEventDetails returns the history's description of an event that records
+// whether a motion or nomination was seconded (supported by a second person).
+func (d describer) secondingEventDetails(b meeting.SecondingNoted) eventDetails {
 	var details eventDetails
 	if !b.Seconded {
 		details.qualifier = d.T(text.NotStated)

@@ -56,8 +56,9 @@ func describeNextDate(c *ui.Context, next meeting.NextDate) string {
 	return text.FormatDateWithWeekday(c.Lang, c.Locale, start) + ", " + text.FormatTime(c.Locale, start)
 }
 
-// nextMeetingDateLine returns the line of the closing dialog that asks for the
-// date of the next meeting, or shows the date that is set.
+// nextMeetingDateLine returns a sentence for the dialog that closes the
+// meeting. It gives the date of the next meeting, or asks for it if none is
+// set.
 func nextMeetingDateLine(c *ui.Context) string {
 	if words := c.Meeting.NextDate.Words; words != "" {
 		return c.T(text.NextDateInWords, words)
@@ -68,8 +69,9 @@ func nextMeetingDateLine(c *ui.Context) string {
 	return c.T(text.NextDateAsk, text.FormatDate(c.Locale, defaultNextMeetingStart(c)))
 }
 
-// defaultNextMeetingStart returns when the next meeting would start after the usual
-// interval.
+// defaultNextMeetingStart returns the suggested start of the next meeting. It
+// is this meeting's start plus the usual interval for its type, such as a
+// month.
 func defaultNextMeetingStart(c *ui.Context) time.Time {
 	return c.Form.Every.After(c.Meeting.Info.Start.In(c.Locale.Zone()))
 }

@@ -11,8 +11,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// minutesStyleAction returns the action that chooses the style of the minutes: concise
-// or fully detailed.
+// minutesStyleAction returns the action that chooses between concise and fully
+// detailed minutes.
 func minutesStyleAction(c *ui.Context) ui.Action {
 	other := meeting.MinutesStyleSet{Style: meeting.FullRecord}
 	if c.Meeting.MinutesStyle() == other.Style {
@@ -33,17 +33,17 @@ func minutesStyleForm(c *ui.Context) dialog.Dialog {
 		func(v []string) (meeting.Body, error) {
 			return ui.ParseAnswers(questions, v, meeting.MinutesStyleSet{})
 		},
-		ui.WithContext(notifyStyleChosen))
+		ui.WithContext(notifyMinutesStyleChosen))
 }
 
-// notifyStyleChosen returns a request that tells the user whether the minutes
+// notifyMinutesStyleChosen returns a request that tells the user whether the minutes
 // are now concise or fully detailed. The request opens a dialog if any reworded
 // passages need checking, or if some of the organisation's custom phrases will
 // no longer be printed.
-func notifyStyleChosen(c *ui.Context) request.Request {
+func notifyMinutesStyleChosen(c *ui.Context) request.Request {
 	chosen := c.T(text.MinutesStyleChosen, c.T(text.MinutesStyles[c.Meeting.MinutesStyle()]))
 	var notes []string
-	if n := len(Warnings(c)); n > 0 {
+	if n := len(EditedPassageWarnings(c)); n > 0 {
 		notes = append(notes, c.T(text.MinutesStyleCheck, n))
 	}
 	if unused := paper.UnusedPhrases(c.Meeting); len(unused) > 0 {
@@ -55,10 +55,11 @@ func notifyStyleChosen(c *ui.Context) request.Request {
 	return ui.OpenDialog{Dialog: dialog.NewMessage(strings.TrimSuffix(chosen, "."), strings.Join(notes, "\n\n"))}
 }
 
-// UnusedPhrases returns a reminder if the organisation has custom phrases that
-// the concise style of minutes does not print. The reminder's Fix opens the
-// form that changes the style. It returns nil once the minutes are signed.
-func UnusedPhrases(c *ui.Context) []Omission {
+// UnusedPhraseReminders returns a reminder that concise minutes do not print some of
+// the organisation's custom phrases. The reminder can open the form that
+// switches to detailed minutes. It returns nil if all phrases are used, or the
+// minutes are signed.
+func UnusedPhraseReminders(c *ui.Context) []Omission {
 	unused := paper.UnusedPhrases(c.Meeting)
 	if len(unused) == 0 || !c.Meeting.Signing.IsZero() {
 		return nil

@@ -15,10 +15,10 @@ type Warning struct {
 	Show ui.EditMinutes
 }
 
-// Warnings returns a warning for each passage that may disagree with the
+// EditedPassageWarnings returns a warning for each passage that may disagree with the
 // meeting record because the secretary reworded it or left it out. They are in
 // the order of the minutes.
-func Warnings(c *ui.Context) (warnings []Warning) {
+func EditedPassageWarnings(c *ui.Context) (warnings []Warning) {
 	if len(c.Meeting.EditedEntryKeys()) == 0 { // avoid building the minutes
 		return nil
 	}
@@ -41,10 +41,10 @@ func Warnings(c *ui.Context) (warnings []Warning) {
 // edited passages that may disagree with the meeting record, and the custom
 // phrases that the minutes do not print.
 func warningList(c *ui.Context) (l bulletList) {
-	for _, w := range Warnings(c) {
+	for _, w := range EditedPassageWarnings(c) {
 		l.addIf(true, w.Description)
 	}
-	for _, unused := range UnusedPhrases(c) {
+	for _, unused := range UnusedPhraseReminders(c) {
 		l.addIf(true, unused.Description)
 	}
 	return l

@@ -178,7 +178,7 @@ func (e wizardAnswers) applyAgenda(c *ui.Context, s *meeting.Setup) {
 	for i, item := range s.Items {
 		known[i] = &meeting.Item{NewItem: item}
 	}
-	items, outline, err := agenda.Parse(ui.NonBlankLines(e.answer(agendaStep, 0)), known, c.NewID)
+	items, outline, err := agenda.ParseLegacyDraft(ui.NonBlankLines(e.answer(agendaStep, 0)), known, c.NewID)
 	for i, line := range outline { // the wizard had no outline, so a label is part of the name
 		items[i].Name = strings.TrimSpace(line.Label + " " + line.Name)
 	}

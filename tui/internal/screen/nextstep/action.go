@@ -210,7 +210,7 @@ func beginItemStep(c *ui.Context, item *meeting.Item) (lang.Text, handler) {
 	if number := text.ItemNumber(c.Meeting, item); number != "" {
 		label = c.Literal(text.DueItem, number, item.Name)
 	}
-	if writeup.ShouldOffer(c) {
+	if writeup.ShouldOfferWriteUp(c) {
 		label = text.WriteUpStep
 	}
 	show := screenForPart[item.Part]
@@ -343,7 +343,7 @@ func writtenUpResultStep(c *ui.Context, t *meeting.Title, label string, live han
 			{
 				Label:  text.Capitalise(c.T(text.StateWinners)),
 				Note:   c.T(text.StatedHint),
-				Result: nominations.WinnersWithoutFiguresAction(c, t).Do(),
+				Result: nominations.RecordWinnersWithoutCountAction(c, t).Do(),
 			},
 			{Label: label, Result: live()},
 		}, nil)

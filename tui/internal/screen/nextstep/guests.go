@@ -13,15 +13,16 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// GuestToIntroduce returns the index in m.Guests of the first guest who has not
-// been introduced yet. Guests are in order of precedence.
+// NextGuestToIntroduce returns the index in m.Guests of the next guest to introduce
+// to the audience. Guests are in order of precedence. It skips those who were
+// introduced or sent apologies, and returns -1 if none remain.
 //
-// It returns -1 if there is no such guest or if now is not the time: the agenda
-// item for introductions is not running, attendance must be taken first,
-// someone is speaking, or a vote is open.
-func GuestToIntroduce(m *meeting.Meeting, due meeting.Due, introduced []meeting.ID) int {
+// It also returns -1 if now is not the time: the agenda item for introductions
+// is not running, attendance must be taken first, someone is speaking, or a
+// vote is open.
+func NextGuestToIntroduce(m *meeting.Meeting, due meeting.Due, introduced []meeting.ID) (index int) {
 	running := m.RunningItem()
-	if running == nil || running.Part != meeting.Opening || running != introductionItem(m) {
+	if running == nil || running.Part != meeting.Opening || running != guestIntroductionItem(m) {
 		return -1
 	}
 	if due.Duty == meeting.MarkAttendance || m.Speaking() != nil || len(m.OpenRounds()) > 0 {
@@ -32,10 +33,10 @@ func GuestToIntroduce(m *meeting.Meeting, due meeting.Due, introduced []meeting.
 	})
 }
 
-// introductionItem returns the agenda item during which guests are introduced.
+// guestIntroductionItem returns the agenda item during which guests are introduced.
 // That is the first item of type Opening whose name mentions guests, or else
 // the first of that type. It returns nil if there is no such item.
-func introductionItem(m *meeting.Meeting) (first *meeting.Item) {
+func guestIntroductionItem(m *meeting.Meeting) (first *meeting.Item) {
 	for _, it := range m.Items {
 		if it.Part != meeting.Opening || it.Skipped {
 			continue
@@ -51,16 +52,16 @@ func introductionItem(m *meeting.Meeting) (first *meeting.Item) {
 	return first
 }
 
-// IntroductionPicker returns a dialog for choosing the guest to introduce, with
-// the cursor at the given index. Choosing a guest displays their name to the
-// audience and passes their ID to the callback. It records no event.
-func IntroductionPicker(c *ui.Context, next int, shown func(guest meeting.ID)) dialog.Dialog {
+// GuestIntroductionPicker returns a dialog for choosing the guest to introduce.
+// Choosing a guest displays their name to the audience, and calls onShown. It
+// records no event.
+func GuestIntroductionPicker(c *ui.Context, selectedIndex int, onShown func(guest meeting.ID)) dialog.Dialog {
 	var options []dialog.Option
 	for _, g := range c.Meeting.Guests {
 		show := ui.ShowScene{
-			Scene: roomview.Scene{Kind: roomview.Guest, ID: g.ID}, Then: request.Call(func() { shown(g.ID) }),
+			Scene: roomview.Scene{Kind: roomview.Guest, ID: g.ID}, Then: request.Call(func() { onShown(g.ID) }),
 		}
 		options = append(options, dialog.Option{Label: text.Capitalise(g.Person.String()), Result: show})
 	}
-	return dialog.NewPick(c.T(text.GuestIntroduceWho), options, nil).StartAt(next)
+	return dialog.NewPick(c.T(text.GuestIntroduceWho), options, nil).StartAt(selectedIndex)
 }

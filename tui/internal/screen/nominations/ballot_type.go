@@ -29,10 +29,12 @@ func ballotTypeNamed(c *ui.Context, answer string) *ballot.Definition {
 	return definitions[ui.ChoiceIndex(names, answer)]
 }
 
-// ballotOptionQuestions returns the questions about the options of every type
-// of ballot paper, filled in from the rule r. Each is shown only while its type
-// is chosen. In the form they must directly follow the question that chooses
-// the type, whose position is typeFieldIndex.
+// ballotOptionQuestions returns the form questions for the options of every
+// type of ballot paper, filled in from the voting rule r. Each is shown only
+// while its type is chosen.
+//
+// typeFieldIndex is the position of the field that chooses the type. The
+// questions must directly follow that field.
 func ballotOptionQuestions(c *ui.Context, r tally.Rule, typeFieldIndex int) (questions []TitleQuestion) {
 	for _, d := range ballot.Definitions() {
 		start, first := d.ConvertRule(c.Locale.Lang(), r), len(questions)
@@ -110,8 +112,8 @@ func parseChangedAnswers(
 	return n, nil
 }
 
-// setBallotTypeAction returns the palette command that sets the type of ballot paper of t
-// and its options.
+// setBallotTypeAction returns the palette command that sets the type of ballot
+// paper, and its options, for the election or award t.
 func setBallotTypeAction(c *ui.Context, t *meeting.Title) ui.Action {
 	changed := t.NewTitle
 	changed.Name += "."

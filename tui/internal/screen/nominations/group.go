@@ -13,10 +13,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// groupActions returns the command palette action that puts nominees for the
+// groupNomineesActions returns the command palette action that puts nominees for the
 // election or award t in a named group. It returns nil unless t has nominees
 // and its vote gives each of them a grade.
-func (n *Screen) groupActions(c *ui.Context, t *meeting.Title) []ui.Action {
+func (n *Screen) groupNomineesActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	if len(t.Nominees) == 0 || !ballot.GradesEveryCandidate(t.Rule.Rule) {
 		return nil
 	}
@@ -31,8 +31,9 @@ func (n *Screen) groupActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	}
 }
 
-// nomineeGroupForm returns a form that asks for the name of a group, and then who is in
-// it. The form starts with the group of the selected nominee.
+// nomineeGroupForm returns a form that puts nominees for the election or award
+// t in a named group. It asks for the group's name, and then for its members.
+// It suggests the selected nominee's current group.
 func nomineeGroupForm(c *ui.Context, t *meeting.Title, selected *meeting.Nominee) dialog.Dialog {
 	decides, proposes := c.T(text.NomineeGroupDecides), c.T(text.NomineeGroupProposes)
 	role := dialog.Field{Label: text.NomineeGroupRole, Choices: []string{decides, proposes}, Value: decides}
@@ -78,8 +79,9 @@ func groupMembersDialog(
 	})
 }
 
-// addGroupColumn inserts each nominee's group after their name in rows, and returns
-// the columns with one for the groups. It changes nothing if t has no groups.
+// addGroupColumn adds a column with each nominee's group to the table of
+// nominees for the election or award t. It modifies rows, and returns the new
+// columns. It changes nothing unless the nominees are graded and in groups.
 func addGroupColumn(t *meeting.Title, columns []widget.Column, rows []widget.Row) []widget.Column {
 	const afterName, share = 2, 3 // the column takes a third of the table
 	inGroup := func(x *meeting.Nominee) bool { return x.Group.Name != "" }

@@ -13,54 +13,55 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// StatedKey is the keyboard key that records the result of a vote without a
+// ResultWithoutCountKey is the keyboard key that records the result of a vote without a
 // count.
-const StatedKey = "="
+const ResultWithoutCountKey = "="
 
-// nomineeAndResultDetailActions returns the actions that remove winners of
-// other votes from the nominees for t, mark the selected nomination as
-// seconded, and set the verb with which the minutes report an award. t is an
-// election or award.
+// nomineeAndResultDetailActions returns up to three actions for the election or
+// award t. One removes nominees who have won another vote. One sets the verb
+// with which the minutes report an award. One marks the selected nomination as
+// seconded.
 func (n *Screen) nomineeAndResultDetailActions(c *ui.Context, t *meeting.Title) []ui.Action {
-	actions := DropWinnersActions(c, text.DropWinnersHere, c.Meeting.EventToWithdrawOfficeHoldersFrom(t))
+	actions := DropWinnersFromNomineesActions(c, text.DropWinnersHere, c.Meeting.EventToWithdrawOfficeHoldersFrom(t))
 	if t.Office == meeting.Award {
 		actions = append(actions, setAwardVerbAction(c, t))
 	}
 	if len(t.Nominees) > 0 && t.From == "" {
 		x := t.Nominees[n.cursor.Index]
 		actions = append(actions,
-			SecondingAction(c, meeting.SecondingNoted{Title: t.ID, Nominee: x.ID, Seconded: !x.Seconded}))
+			MarkAsSecondedAction(c, meeting.SecondingNoted{Title: t.ID, Nominee: x.ID, Seconded: !x.Seconded}))
 	}
 	return actions
 }
 
-// DropWinnersActions returns an action with the given label that records b,
-// which removes the winners of one election or award from other lists of
-// nominees. It returns nil if b removes nobody.
-func DropWinnersActions(c *ui.Context, label lang.Text, b meeting.WinnersDropped) []ui.Action {
+// DropWinnersFromNomineesActions returns an action that removes the winners of one election
+// or award from other lists of nominees. b names the nominees to remove. The
+// result is nil if it names none.
+func DropWinnersFromNomineesActions(c *ui.Context, label lang.Text, b meeting.WinnersDropped) []ui.Action {
 	if len(b.Nominees) == 0 {
 		return nil
 	}
 	return []ui.Action{c.RecordAction([]string{"ctrl+d"}, label, b)}
 }
 
-// SecondingAction returns the palette command that marks a motion or nomination
-// as seconded, or removes this mark, as b specifies.
-func SecondingAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
+// MarkAsSecondedAction returns the palette command that marks a motion or nomination
+// as seconded (supported by a second person). If b.Seconded is false, the
+// command removes that mark.
+func MarkAsSecondedAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
 	if b.Seconded {
 		return c.RecordAction(nil, text.SecondedNote, b)
 	}
 	return c.RecordAction(nil, text.SecondedRemove, b)
 }
 
-// awardVerbInMinutesField returns the form field for the verb with which the minutes
-// report the award t. t may be nil.
+// awardVerbInMinutesField returns the form field for the verb with which the
+// minutes report the award t, such as "recommends" or "chooses". t may be nil.
 func awardVerbInMinutesField(c *ui.Context, t *meeting.Title) dialog.Field {
 	return dialog.Field{Label: text.VerbLabel, Value: t.Verb(), Hint: c.T(text.VerbHint)}
 }
 
 // setAwardVerbAction returns the palette command that sets the verb with which
-// the minutes report the award t.
+// the minutes report the award t, such as "recommends" or "chooses".
 func setAwardVerbAction(c *ui.Context, t *meeting.Title) ui.Action {
 	probe := meeting.VerbChosen{Title: t.ID, Verb: t.Verb() + "?"}
 	return ui.DialogAction(nil, text.VerbChoose, c.CheckFunc(probe), func() dialog.Dialog {
@@ -70,17 +71,18 @@ func setAwardVerbAction(c *ui.Context, t *meeting.Title) ui.Action {
 	})
 }
 
-// WinnersWithoutFiguresAction returns the action that records who won the
+// RecordWinnersWithoutCountAction returns the action that records who won the
 // election or award t, without any vote counts. It closes the list of nominees
 // if the list is still open. If nobody has been nominated, it asks for the
 // winners' names.
-func WinnersWithoutFiguresAction(c *ui.Context, t *meeting.Title) ui.Action {
+func RecordWinnersWithoutCountAction(c *ui.Context, t *meeting.Title) ui.Action {
 	if len(t.Nominees) == 0 && t.From == "" {
 		probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
 		isRunning := c.CheckFunc(meeting.ResultStated{
 			ID: "probe", Question: "?", Statement: meeting.Statement{Word: meeting.WordAgreed},
 		})
-		action := ui.DialogAction([]string{StatedKey}, text.StateWinners, ui.FirstReason(c.CheckFunc(probe), isRunning),
+		action := ui.DialogAction([]string{ResultWithoutCountKey}, text.StateWinners,
+			ui.FirstReason(c.CheckFunc(probe), isRunning),
 			func() dialog.Dialog { return winnerNamesForm(c, t) })
 		action.TakesText = true
 		return action
@@ -100,12 +102,13 @@ func WinnersWithoutFiguresAction(c *ui.Context, t *meeting.Title) ui.Action {
 		probe := meeting.ResultStated{ID: "probe", Title: t.ID, Winners: []meeting.ID{next.Candidates[0].ID}}
 		return c.CheckFunc(probe)()
 	}
-	return ui.DialogAction([]string{StatedKey}, text.StateWinners, disabledReason,
+	return ui.DialogAction([]string{ResultWithoutCountKey}, text.StateWinners, disabledReason,
 		func() dialog.Dialog { return chooseWinnersDialog(c, t) })
 }
 
 // chooseWinnersDialog returns a dialog in which the user ticks the winners of
-// t. All the candidates are ticked at first, unless they outnumber the seats.
+// the election or award t. All candidates start ticked, unless there are more
+// of them than seats to fill.
 func chooseWinnersDialog(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	next := c.Meeting.NextRoundForStatedResult(t)
 	group := dialog.Group{Name: text.StatedWinners, Items: meeting.Names(next.Candidates)}
@@ -125,8 +128,9 @@ func chooseWinnersDialog(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	})
 }
 
-// winnerNamesForm returns a form for the names of the winners of t, which has no
-// nominees. The winners are nominated together with the result.
+// winnerNamesForm returns a form for typing the winners of the election or
+// award t, which has no nominees. The names are recorded as nominees together
+// with the result.
 func winnerNamesForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	field := people.KnownNameField(c, dialog.Field{Label: text.StatedWinners})
 	if t.Rule.Quota != 1 {

@@ -101,7 +101,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		remove := c.RecordAction([]string{"delete"}, text.NomineeRemove, removed).OnRow(c.Meeting.NomineeName(selected))
 		actions = slices.Concat(actions, []ui.Action{remove}, n.eligibilityActions(c, t, selected))
 	}
-	actions = append(actions, WinnersWithoutFiguresAction(c, t))
+	actions = append(actions, RecordWinnersWithoutCountAction(c, t))
 	bulk := append(n.bulkNominationActions(c, t), nominateAllAction(c, t))
 	titleActions := []ui.Action{newTitle, n.editAction(c, t)}
 	if c.Meeting.Phase() == meeting.Planned { // before the meeting, defining elections comes first
@@ -120,7 +120,8 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		setBallotTypeAction(c, t),
 		singleQuestionAction(c, t, text.MethodSet, methodQuestion),
 	}
-	return slices.Concat(actions, n.groupActions(c, t), n.nomineeAndResultDetailActions(c, t), CombinedPaperActions(c),
+	return slices.Concat(actions, n.groupNomineesActions(c, t), n.nomineeAndResultDetailActions(c, t),
+		CombinedPaperActions(c),
 		ruleActions,
 		moves)
 }
@@ -303,7 +304,7 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 		cue = c.ChairScript(paper.Cue(c.Meeting,
 			meeting.Due{Item: &meeting.Item{NewItem: meeting.NewItem{Part: meeting.Nomination}}}))
 	}
-	if WinnersWithoutFiguresAction(c, t).Err() == nil && c.Meeting.LastRound(t) == nil {
+	if RecordWinnersWithoutCountAction(c, t).Err() == nil && c.Meeting.LastRound(t) == nil {
 		rule.Lines = append(rule.Lines, widget.Faint.Span(c.T(text.StateWinnersTip)))
 	}
 	rule.WideOnly = cue.ReadAloud != "" && len(t.Nominees)+9 > c.H

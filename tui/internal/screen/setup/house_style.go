@@ -15,9 +15,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// documentSettings holds the settings that affect a meeting's documents: the
-// meeting's details and the organisation's house style. A form can edit both,
-// but each is saved by its own event.
+// documentSettings holds the settings that affect a meeting's documents. Info
+// has the meeting's own details. Style has the organisation's choices, such as
+// the letterhead. A form can edit both, but each is saved by its own event.
 type documentSettings struct {
 	Info  meeting.Info
 	Style meeting.HouseStyle
@@ -74,9 +74,10 @@ func houseStyleForm(c *ui.Context) dialog.Dialog {
 	return documentSettingsForm(c, text.HouseStyleName, questions).WithSubject(c.T(text.HouseStyleKept))
 }
 
-// appearanceQuestions returns the form questions about how documents look: how
-// they address people, which masthead they have, and whether the minutes have a
-// line with the place and date. Only the given forms of address are offered.
+// appearanceQuestions returns three form questions about how documents look.
+// They ask how to address people (such as Mr and Ms), which official header to
+// print, and whether the minutes have a line with the place and date. Only the
+// given forms of address are offered.
 func appearanceQuestions(f widget.Frame, s meeting.HouseStyle, addresses []meeting.FormOfAddress) []documentQuestion {
 	address := ui.ChoiceQuestion(text.FormOfAddress, "", addresses, s.Address,
 		func(a meeting.FormOfAddress) string { return f.T(text.FormsOfAddress[a]) },
@@ -113,8 +114,9 @@ func awardAuthorityAndLawQuestions(f widget.Frame, s meeting.HouseStyle) []docum
 }
 
 // documentSettingsForm returns a form with the given questions about the
-// meeting's documents. Submitting it saves the meeting's details and the house
-// style, each as a separate event and only if it has changed.
+// meeting's documents. Submitting it saves the meeting's details and the
+// organisation's document settings. Each is a separate event, recorded only if
+// something in it has changed.
 func documentSettingsForm(c *ui.Context, title lang.Text, questions []documentQuestion) *dialog.Form {
 	return dialog.NewForm(c.T(title), ui.Fields(questions), c.Explain, func(v []string) (request.Request, error) {
 		s, err := ui.ParseAnswers(questions, v, documentSettings{c.Meeting.Info, c.Meeting.HouseStyle})

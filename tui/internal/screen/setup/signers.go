@@ -59,8 +59,9 @@ func signerQuestions(
 	return questions
 }
 
-// signerListQuestion returns the question for the signature blocks of one type
-// of document. Its answer applies only if the signers are [meeting.ListedSign].
+// signerListQuestion returns the form question in which the user types who
+// signs one type of document, with one "title | name" on each line. The answer
+// is ignored unless the user has chosen a custom list for that document.
 func signerListQuestion(f widget.Frame, m *meeting.Meeting, s meeting.HouseStyle, document string) documentQuestion {
 	q := ui.ParsedQuestion(text.SignerList, formatSigners(m, s.SignerLists[document]), f.T(text.SignerListHint),
 		func(s *documentSettings, lines string) error {

@@ -11,8 +11,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// NotePayload returns the event payload that sets the note of a speech. The
-// minutes print the note as the secretary typed it, with its markup.
+// NotePayload returns the event payload that saves the secretary's note of what
+// was said in a speech. The minutes print the note as typed, with its
+// formatting.
 func NotePayload(speech meeting.ID, note string) meeting.SpeechNoted {
 	return meeting.SpeechNoted{Speech: speech, Note: note, Markup: note != ""}
 }
@@ -41,8 +42,8 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) dialog.Dialog {
 	})
 }
 
-// mergeNotes merges two concurrent edits of the same original note. It returns
-// theirs, followed by the lines that only mine adds.
+// mergeNotes combines two versions of a note that were edited at the same time
+// from original. It returns theirs, followed by the text that only mine adds.
 func mergeNotes(original, theirs, mine string) string {
 	if added, extends := strings.CutPrefix(mine, original); extends && strings.IndexAny(added, " \n") == 0 {
 		mine = strings.TrimSpace(added)

@@ -100,7 +100,7 @@ func demandPollAfterTyping(c *ui.Context, r *meeting.Round, typed string) reques
 func handTotals(r *meeting.Round, votes []tally.Votes) meeting.TotalsEntered {
 	voters := r.Voters()
 	if r.IsShowOfHandsWithUnknownTurnout() {
-		voters = largestHandCount(votes)
+		voters = maxVotersOnAnyCandidate(votes)
 	}
 	return meeting.TotalsEntered{Round: r.ID, Totals: tally.Totals{Returned: voters, Valid: voters, Names: votes}}
 }
@@ -199,7 +199,7 @@ func handCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 // returns an error if the figures do not add up to the number of voters.
 func parseHandCount(r *meeting.Round, i int, s string) (tally.Votes, error) {
 	if r.IsShowOfHandsWithUnknownTurnout() {
-		return parseHandsWithoutAttendance(r, i, s)
+		return parseHandCountsIfAttendanceUnknown(r, i, s)
 	}
 	v, err := ballot.ParseVotes(s, r.Voters(), r.Recusals(r.Candidates[i]))
 	if err != nil {

@@ -8,12 +8,13 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// parseHandsWithoutAttendance parses the typed numbers of hands for, against
-// and abstaining on one candidate of the vote r, when the number of members
-// present is unknown. A missing number cannot then be worked out by
-// subtraction, so the hands against are required unless the candidate with the
-// most votes simply wins.
-func parseHandsWithoutAttendance(r *meeting.Round, candidateIndex int, s string) (v tally.Votes, err error) {
+// parseHandCountsIfAttendanceUnknown parses a show of hands on one candidate or
+// motion, such as "12 3 1" (for, against, abstaining). It is for a vote r in
+// which the number of members present is unknown.
+//
+// A missing number cannot then be found by subtraction. The hands against are
+// therefore required, unless the candidate with the most votes simply wins.
+func parseHandCountsIfAttendanceUnknown(r *meeting.Round, candidateIndex int, s string) (v tally.Votes, err error) {
 	fields, required := ballot.SplitNumbers(s), 2
 	if r.Rule.Threshold.Num == 0 && r.Title != "" {
 		required = 1
@@ -31,9 +32,10 @@ func parseHandsWithoutAttendance(r *meeting.Round, candidateIndex int, s string)
 	return v, nil
 }
 
-// largestHandCount adds up the members for, against, abstaining and recused on
-// each candidate, and returns the largest of these sums.
-func largestHandCount(votes []tally.Votes) (most int) {
+// maxVotersOnAnyCandidate returns the most members who were counted on any one
+// candidate in a show of hands. It includes those for, against, abstaining, and
+// barred from voting on that candidate.
+func maxVotersOnAnyCandidate(votes []tally.Votes) (most int) {
 	for _, v := range votes {
 		most = max(most, v.Agree+v.Disagree+v.None+v.Recused)
 	}

@@ -10,11 +10,12 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// conflictOfInterestVotesActions returns the action that records how the
-// members with a conflict of interest voted on r, so that the result is shown
-// with and without their votes. It returns nil unless r is an open motion on
-// which members have unequal votes, as with shares, and those votes have been
-// counted.
+// conflictOfInterestVotesActions returns the action that records how members
+// with a conflict of interest voted. The result is then shown with and without
+// their votes.
+//
+// It returns nil unless r is an open motion that has been counted, and members
+// have unequal votes, as with shares.
 func conflictOfInterestVotesActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r == nil || r.Title != "" || !r.Rule.Weighted || len(r.Parts()) > 1 {
 		return nil

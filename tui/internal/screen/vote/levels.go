@@ -12,10 +12,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// assignGradeActions returns the actions that record a grade which the meeting
-// decides after the vote r, in which nominees are graded. They apply to the
-// candidates whom the vote left without a grade, or to the selected candidate.
-// It returns nil if r gives no grades.
+// assignGradeActions returns the actions that set candidates' grades by a
+// decision of the meeting, after the vote r has graded them. One action changes
+// the selected candidate's grade. Another grades any candidates whom the vote
+// left without one. It returns nil if r gives no grades.
 func (v *Screen) assignGradeActions(c *ui.Context, r *meeting.Round) (actions []ui.Action) {
 	levels := r.Levels()
 	if levels == nil {

@@ -286,7 +286,7 @@ func votingRuleQuestions(c *ui.Context, x motionInput, offset int) []ui.Question
 	}
 	bases := majorityBasesForMotion(c)
 	return append([]ui.Question[motionInput]{
-		ui.ChoiceQuestion(text.MethodLabel, "", methods, x.rule.Method, methodLabelFunc(c),
+		ui.ChoiceQuestion(text.MethodLabel, "", methods, x.rule.Method, votingMethodLabelFunc(c),
 			func(x *motionInput, m meeting.Method) { x.rule.Method = m }),
 		rule,
 		ifCustom(ui.ChoiceQuestion(text.BaseLabel, "", bases, x.rule.Base, majorityBaseLabelFunc(c),

@@ -14,9 +14,9 @@ import (
 // This file has the extra choices in a motion's voting rule that apply if votes
 // are weighted.
 
-// countMembersOrVotesQuestions returns the form question that asks whether each
-// member counts once on the motion x, or with all their votes, such as one per
-// share. It returns nil if every member has one vote.
+// countMembersOrVotesQuestions returns the form question on how to count the
+// motion x: one vote for each member, or all of each member's votes (such as
+// one per share). It returns nil if every member has only one vote.
 func countMembersOrVotesQuestions(c *ui.Context, x motionInput) []ui.Question[motionInput] {
 	if !c.Meeting.IsWeighted() {
 		return nil
@@ -28,11 +28,11 @@ func countMembersOrVotesQuestions(c *ui.Context, x motionInput) []ui.Question[mo
 	}
 }
 
-// methodLabelFunc returns a function that gives the label of a voting method
-// for a motion. If members have unequal votes, as with shares, the label for a
-// show of hands adds that counting those votes turns it into a poll (a count of
-// voting cards).
-func methodLabelFunc(c *ui.Context) func(meeting.Method) string {
+// votingMethodLabelFunc returns a function that labels the voting methods for a
+// motion. If members have unequal votes, as with shares, a show of hands is
+// labelled "poll (by votes) or show of hands (by heads)", because it can be
+// counted either way.
+func votingMethodLabelFunc(c *ui.Context) func(meeting.Method) string {
 	return func(m meeting.Method) string {
 		if m == meeting.ShowOfHands && c.Meeting.IsWeighted() {
 			return c.T(text.PollOrHands)
@@ -53,9 +53,9 @@ func majorityBasesForMotion(c *ui.Context) []tally.Base {
 	return bases
 }
 
-// majorityBaseLabelFunc returns a function that labels the total against which a
-// majority is measured, such as members present. If members have unequal votes,
-// as with shares, the labels speak of votes instead of members.
+// majorityBaseLabelFunc returns a function that names the total of which a
+// majority is needed, such as "members present". If members have unequal votes,
+// as with shares, the names refer to votes instead of members.
 func majorityBaseLabelFunc(c *ui.Context) func(tally.Base) string {
 	if !c.Meeting.IsWeighted() {
 		return ui.LabelFunc(c, text.Bases)

@@ -44,14 +44,14 @@ func (v *Screen) votesPerCandidateForm(c *ui.Context, r *meeting.Round, p meetin
 	})
 }
 
-// parseVotesPerCandidate parses the typed votes for each candidate of r.
-// entitlement is the number of votes that the ballot paper may give. One text
-// may be "*", for all the votes that the others leave over. It returns nil if
-// no votes are given.
+// parseVotesPerCandidate parses how many votes one ballot paper gives to each
+// candidate of r. votesAllowed is the total that it may give. One text may be
+// "*", meaning all votes that the other candidates do not get. It returns nil
+// if no votes are given.
 func parseVotesPerCandidate(
-	c *ui.Context, r *meeting.Round, typed []string, entitlement meeting.Votes,
+	c *ui.Context, r *meeting.Round, typed []string, votesAllowed meeting.Votes,
 ) ([]meeting.Votes, error) {
-	amounts, star, rest := make([]meeting.Votes, len(typed)), slices.Index(typed, "*"), entitlement
+	amounts, star, rest := make([]meeting.Votes, len(typed)), slices.Index(typed, "*"), votesAllowed
 	for i, s := range typed {
 		if i == star {
 			continue
@@ -95,9 +95,9 @@ func summariseVotesPerCandidate(c *ui.Context, r *meeting.Round, p meeting.Paper
 	return strings.Join(parts, "; ")
 }
 
-// describeVotesUsed says how many votes the ballot paper p gives out, and how
-// many it may give, in a vote where voters divide their votes among the
-// candidates. It returns "" if p gives none.
+// describeVotesUsed returns a label such as "gives 800 of 1,000" for the ballot
+// paper p, on which the voter divides their votes among the candidates. It
+// returns "" if p gives no votes.
 func describeVotesUsed(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
 	if len(p.Amounts) == 0 {
 		return ""

@@ -25,10 +25,10 @@ func needsCardNumberOrVoteCount(r *meeting.Round, p meeting.Paper) bool {
 	return r.Rule.Weighted && p.Votes == 0 && p.Spoiled == ""
 }
 
-// hidesMarksFromAudience reports whether the audience must not see how the
-// ballot papers of r are marked. That is so if the count is sealed, or if
-// voters have unequal votes, because a ballot paper's number of votes could
-// then identify its voter.
+// hidesMarksFromAudience reports whether the audience must not see how each
+// ballot paper of the vote r is marked. That is so if the totals are secret
+// until the result is declared. It is also so if voters have unequal votes,
+// because a paper's number of votes could identify its voter.
 func hidesMarksFromAudience(r *meeting.Round) bool { return r.Sealed || r.Rule.Weighted }
 
 // formatVotes formats a number of votes in r for the screen.
@@ -66,7 +66,7 @@ func (v *Screen) cardNumberEntryActions(
 	}}
 	byVotes := v.editPaperCardOrVoteCountAction(c, r, p)
 	enter := ui.Action{Keys: []string{"enter"}, Name: text.CardAccept, Do: func() request.Request {
-		return v.acceptTypedCard(c, r, p)
+		return v.assignTypedCardToPaper(c, r, p)
 	}}
 	switch {
 	case v.entry.typedCard != "":
@@ -78,11 +78,11 @@ func (v *Screen) cardNumberEntryActions(
 	return slices.Concat([]ui.Action{enter}, enterRemainingPapersActions(c, r), []ui.Action{byVotes, typeDigit, erase})
 }
 
-// acceptTypedCard returns a request that links the ballot paper p to the voting
+// assignTypedCardToPaper returns a request that links the ballot paper p to the voting
 // card whose number was typed. Any error appears in a dialog, so that keys
 // typed ahead do not mark the ballot paper. If the first count already has a
 // ballot paper for that card, the dialog offers to correct it.
-func (v *Screen) acceptTypedCard(c *ui.Context, r *meeting.Round, p meeting.Paper) request.Request {
+func (v *Screen) assignTypedCardToPaper(c *ui.Context, r *meeting.Round, p meeting.Paper) request.Request {
 	votes, err := parseCardNumberOrVoteCount(c, r, v.entry.typedCard, "")
 	v.entry.typedCard = ""
 	if err == nil {
@@ -139,9 +139,9 @@ func (v *Screen) editPaperCardOrVoteCountAction(c *ui.Context, r *meeting.Round,
 }
 
 // parseCardNumberOrVoteCount parses the voting card number and the number of
-// votes that were typed for a ballot paper of r. Either may be empty. If only
-// the card is given, the votes are those of the card. It does not check that
-// the card or the votes are allowed in r.
+// votes that were typed for a ballot paper of r. At least one is required. If
+// only the card is given, the paper gets that card's votes. It does not check
+// that the card or the votes are allowed in r.
 func parseCardNumberOrVoteCount(c *ui.Context, r *meeting.Round, card, votes string) (v meeting.PaperVotes, err error) {
 	if v.Votes, err = parseVotes(c, r, votes); err != nil {
 		return v, err
@@ -162,9 +162,10 @@ func parseCardNumberOrVoteCount(c *ui.Context, r *meeting.Round, card, votes str
 	return v, nil
 }
 
-// typedCardLine returns the voting card number that is being typed. If that
-// card takes part in the vote r, its votes and its holder follow.
-func (v *Screen) typedCardLine(c *ui.Context, r *meeting.Round) string {
+// typedCardNumberLine returns a line with the voting card number that is being typed.
+// If that card takes part in the vote r, its votes and its holder follow. Until
+// a digit is typed, the line is a hint.
+func (v *Screen) typedCardNumberLine(c *ui.Context, r *meeting.Round) string {
 	if v.entry.typedCard == "" {
 		return c.Theme.Warn.Render(c.T(text.CardHint))
 	}
@@ -190,8 +191,9 @@ func describeCardAndVotes(c *ui.Context, r *meeting.Round, v meeting.PaperVotes)
 	return ui.JoinParts(card, votes)
 }
 
-// issuedPapersAndVotesForm returns the form for the numbers of ballot papers and votes that
-// were issued in the weighted vote r.
+// issuedPapersAndVotesForm returns a form for how many ballot papers were
+// handed out in the vote r, and how many votes they carry. It is for voters
+// with unequal votes, as with shares.
 func issuedPapersAndVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	papers, votes := r.CountCardsWithVotes(), r.InVotes.Voters
 	hint := strings.TrimSpace(c.T(text.IssuedCardsHint, papers, formatVotes(c, r, votes)) + " " +

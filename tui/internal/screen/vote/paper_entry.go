@@ -58,7 +58,7 @@ func (v *Screen) refreshPaper(c *ui.Context, r *meeting.Round) {
 	if identity := currentDraftKey(r) + " " + draftStamp(c, r); identity != v.entry.identity {
 		v.entry = paperEntry{earlier: v.entry.earlier, original: v.entry.original, identity: identity}
 		if earlier == nil && r.BallotType().Entry().InOrder {
-			v.resumeAfterLastMark(nextPaper(c, r))
+			v.selectLineAfterLastMark(nextPaper(c, r))
 		}
 	}
 }
@@ -79,7 +79,7 @@ func (v *Screen) firstCountActions(c *ui.Context, r *meeting.Round, back ui.Acti
 	if v.entry.earlier != nil {
 		back.Name, back.Do = text.PaperReturn, v.leaveEarlierPaper
 	}
-	actions := v.markingActions(c, r, p, v.submitPaperAction(c, r, p))
+	actions := v.markBallotPaperActions(c, r, p, v.submitPaperAction(c, r, p))
 	// List the way to the previous ballot paper before the rarely used marks.
 	spoil := slices.IndexFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "ctrl+x") })
 	actions = slices.Insert(actions, min(max(3, spoil), len(actions)),

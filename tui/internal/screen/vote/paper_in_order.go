@@ -27,9 +27,9 @@ func (v *Screen) eraseLastMarkAction(c *ui.Context, r *meeting.Round, p meeting.
 	}}
 }
 
-// resumeAfterLastMark selects the line after the last mark on p, so that typing
-// continues where a draft left off.
-func (v *Screen) resumeAfterLastMark(p meeting.Paper) {
+// selectLineAfterLastMark selects the line after the last marked one on the ballot
+// paper p. The user can then continue a half-entered paper, as after a restart.
+func (v *Screen) selectLineAfterLastMark(p meeting.Paper) {
 	for i, mark := range p.Marks {
 		if mark != tally.None {
 			v.entry.Index, v.entry.pastLastLine = min(i+1, len(p.Marks)-1), i == len(p.Marks)-1
@@ -44,9 +44,9 @@ func (v *Screen) awaitsLastBallotPaperLine(r *meeting.Round, p meeting.Paper) bo
 	return r.BallotType().Entry().InOrder && p.Spoiled == "" && isLastBlank && !v.entry.pastLastLine
 }
 
-// allowMarkingAfterMove returns copies of the given cursor actions that also
-// re-enable marking. Marking stops once the user has entered the last line of a
-// ballot paper, and moving the cursor lets them mark the selected line again.
+// allowMarkingAfterMove returns copies of the given cursor movements that also
+// unlock the ballot paper. A paper accepts no more marks once its last line is
+// entered, until the user moves the cursor.
 func (v *Screen) allowMarkingAfterMove(moves []ui.Action) []ui.Action {
 	moves = slices.Clone(moves)
 	for i, move := range moves {

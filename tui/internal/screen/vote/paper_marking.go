@@ -12,11 +12,11 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// markingActions returns the actions for entering what the voter marked on the
+// markBallotPaperActions returns the actions for entering what the voter marked on the
 // ballot paper p. The keys depend on the type of ballot paper, but are the same
 // in the first and second count and on every device. The caller supplies the
 // action for the Enter key.
-func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper, enter ui.Action) []ui.Action {
+func (v *Screen) markBallotPaperActions(c *ui.Context, r *meeting.Round, p meeting.Paper, enter ui.Action) []ui.Action {
 	if needsCardNumberOrVoteCount(r, p) && v.entry.earlier == nil {
 		return v.cardNumberEntryActions(c, r, p, enter)
 	}
@@ -30,9 +30,9 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 	}
 	for _, key := range entry.Keys {
 		if key.Rare {
-			rare = append(rare, v.markSelectedAction(c, r, p, key))
+			rare = append(rare, v.markSelectedCandidateAction(c, r, p, key))
 		} else {
-			common = append(common, v.markSelectedAction(c, r, p, key))
+			common = append(common, v.markSelectedCandidateAction(c, r, p, key))
 		}
 	}
 	if entry.Rest != tally.None {
@@ -50,7 +50,7 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 		}
 	}
 	if v.entry.afterNumber || v.isResumingTypedCandidateNumbers(p, entry) || entry.Spaced || entry.InOrder {
-		actions = v.withSpaceAsSeparator(actions)
+		actions = v.withSpaceAsNumberSeparator(actions)
 	}
 	if entry.ByNumber != nil {
 		actions = append(actions, v.markByNumberAction(c, r, p, entry))
@@ -58,18 +58,19 @@ func (v *Screen) markingActions(c *ui.Context, r *meeting.Round, p meeting.Paper
 	return actions
 }
 
-// isResumingTypedCandidateNumbers reports whether the user may be continuing to type
-// candidate numbers for the ballot paper p after it was restored from a draft,
-// as after a restart. Space must then separate numbers instead of clearing the
-// selected candidate's mark.
+// isResumingTypedCandidateNumbers reports whether the user may be continuing a
+// list of candidate numbers, such as "1 2 5", on a ballot paper that was
+// restored after a restart. Space must then separate numbers instead of
+// clearing the selected candidate's mark.
 func (v *Screen) isResumingTypedCandidateNumbers(p meeting.Paper, entry ballot.Entry) bool {
 	hasMarks := slices.ContainsFunc(p.Marks, func(m tally.Mark) bool { return m != tally.None })
 	return hasMarks && entry.ByNumber != nil && v.entry.earlier == nil && !v.entry.usedOtherKey
 }
 
-// withSpaceAsSeparator returns the actions with Space bound to an action that
-// only ends the number that is being typed.
-func (v *Screen) withSpaceAsSeparator(actions []ui.Action) []ui.Action {
+// withSpaceAsNumberSeparator rebinds the Space key in actions, so that it only ends
+// the candidate number that is being typed, as in "1 12". It modifies and
+// returns actions.
+func (v *Screen) withSpaceAsNumberSeparator(actions []ui.Action) []ui.Action {
 	i := slices.IndexFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "space") })
 	if i < 0 {
 		i, actions = len(actions), append(actions, ui.Action{Keys: []string{"space"}, HideFromHelp: true})
@@ -78,9 +79,11 @@ func (v *Screen) withSpaceAsSeparator(actions []ui.Action) []ui.Action {
 	return actions
 }
 
-// markSelectedAction returns the action for a key that marks the selected
+// markSelectedCandidateAction returns the action for a key that marks the selected
 // candidate on the ballot paper p.
-func (v *Screen) markSelectedAction(c *ui.Context, r *meeting.Round, p meeting.Paper, key ballot.Key) ui.Action {
+func (v *Screen) markSelectedCandidateAction(
+	c *ui.Context, r *meeting.Round, p meeting.Paper, key ballot.Key,
+) ui.Action {
 	return ui.Action{Keys: key.Keys, Name: key.Name, Do: func() request.Request {
 		if v.entry.pastLastLine {
 			return ui.Report{Line: c.T(text.MarksComplete), IsError: true}
@@ -101,11 +104,13 @@ type lineEdit struct {
 	next  int // the index of the line that is selected afterwards
 }
 
-// editBallotPaperLine returns a request that applies the edit to the ballot
-// paper p. If p is one more ballot paper than were issued, it asks for
-// confirmation before the first mark. If the edit is ambiguous and p is an
-// earlier ballot paper that is being corrected, it asks which mark is meant. It
-// does not ask for a new ballot paper, which is still being marked.
+// editBallotPaperLine returns a request that changes the mark on one line of
+// the ballot paper p.
+//
+// If all issued papers are already entered, the user must first confirm the
+// extra one. If p is being corrected and the key could mean several marks, the
+// user chooses one. A new paper needs no such question, because it is still
+// being marked.
 func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit lineEdit) request.Request {
 	isExtra := allPapersEntered(r, p) && !v.entry.extraConfirmed
 	p.Marks = slices.Clone(p.Marks)
@@ -139,11 +144,10 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 	return ui.OpenDialog{Dialog: picker}
 }
 
-// markByNumberAction returns the action that marks a candidate when the user
-// types their number on the ballot paper. With up to ten candidates, each has
-// one digit key. With more, digits are joined while they still match a
-// candidate, so 1 then 2 means 12. Digits are also joined for exactly ten
-// candidates if spaces separate the numbers.
+// markByNumberAction returns the action that marks a candidate on the ballot
+// paper p when the user types their number. With more than ten candidates,
+// digits are joined while they match a candidate, so 1 then 2 means 12. With
+// exactly ten, the last is typed as 0, or as 10 if spaces separate the numbers.
 func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry) ui.Action {
 	n := len(r.Candidates)
 	mark := func(line int) request.Request {

@@ -85,7 +85,7 @@ func (v *Screen) paperPageHeader(
 	case v.entry.typedCard == "" && (allPapersEntered(r, p) || allPapersRecounted(r, p)):
 		left[1] = ""
 	case needsCardNumberOrVoteCount(r, p):
-		left[1] = v.typedCardLine(c, r)
+		left[1] = v.typedCardNumberLine(c, r)
 	case isUnmarked(p) && (isFirst || entry.Remind):
 		left[1] = c.Theme.Warn.Render(c.T(entry.Hint))
 	}

@@ -13,10 +13,10 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// enterRemainingPapersActions returns the action that enters the ballot papers
-// of all remaining voting cards in the weighted vote r at once, with the same
-// marks. It returns nil if this type of ballot paper cannot be marked by typing
-// line numbers.
+// enterRemainingPapersActions returns the action that enters many identically
+// marked ballot papers at once: one for each voting card that has none yet in
+// the vote r. It returns nil if this type of ballot paper cannot be marked by
+// typing line numbers.
 func enterRemainingPapersActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r.BallotType().Entry().ByNumber == nil {
 		return nil
@@ -93,9 +93,9 @@ func splitNumberList(typed string) []string {
 	return strings.FieldsFunc(typed, func(c rune) bool { return strings.ContainsRune(" ,;", c) })
 }
 
-// parseMarksOfIdenticalPapers returns the marks of a ballot paper of r on which
-// the lines with the typed numbers are marked. It returns an error if such a
-// paper is invalid.
+// parseMarksOfIdenticalPapers converts typed line numbers, such as "1 3", to
+// the marks on a ballot paper of the vote r. It returns an error if a paper
+// with those marks would be wholly or partly invalid.
 func parseMarksOfIdenticalPapers(c *ui.Context, r *meeting.Round, typed string) (tally.Marks, error) {
 	p := meeting.Paper{Marks: make(tally.Marks, len(r.Candidates))}
 	for _, field := range splitNumberList(typed) {

@@ -22,9 +22,9 @@ type pollCursor struct {
 	typed     string // the digits of a card's number, until an answer is entered for it
 }
 
-// sync keeps the same voting card selected when the list of cards in the poll r
+// keepSameCardSelected keeps the same voting card selected when the list of cards in the poll r
 // changes.
-func (p *pollCursor) sync(r *meeting.Round) {
+func (p *pollCursor) keepSameCardSelected(r *meeting.Round) {
 	p.Sync(len(r.Cards), func(i int) meeting.ID { return meeting.ID(strconv.Itoa(int(r.Cards[i].Number))) })
 }
 
@@ -44,9 +44,9 @@ func (p *pollCursor) checkTypedCardExists(r *meeting.Round) error {
 	return &meeting.Refusal{Why: meeting.ErrCardNotInPoll, Details: []any{p.typed}}
 }
 
-// selectNextWaitingCard selects the next voting card whose vote has not been
+// selectNextCardYetToVote selects the next voting card whose vote has not been
 // entered, if there is one.
-func (p *pollCursor) selectNextWaitingCard(r *meeting.Round) {
+func (p *pollCursor) selectNextCardYetToVote(r *meeting.Round) {
 	for step := 1; step < len(r.Cards); step++ {
 		i := (p.Index + step) % len(r.Cards)
 		if _, entered := r.CardVotes(p.candidate, r.Cards[i]); !entered && r.Cards[i].UninstructedVotes() > 0 {
@@ -81,12 +81,11 @@ func (v *Screen) pollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	return actions
 }
 
-// nextCandidateOrResultAction returns the action for Enter once every voting card's
-// vote on the current candidate has been entered. The action moves to the next
-// candidate or shows the result, so that pressing Enter once too often changes
-// no vote. The bool is false while cards remain or a card number is being
-// typed.
-func (v *Screen) nextCandidateOrResultAction(r *meeting.Round) (ui.Action, bool) {
+// nextCandidateOrResultAction returns the action for Enter once all voting
+// cards have voted on the current candidate. It moves to the next candidate or
+// shows the result, so that pressing Enter once too often changes no vote. ok
+// is false while cards remain or a card number is being typed.
+func (v *Screen) nextCandidateOrResultAction(r *meeting.Round) (_ ui.Action, ok bool) {
 	if v.poll.typed != "" || !r.Counted() || r.CountCardsYetToVote(v.poll.candidate) > 0 {
 		return ui.Action{}, false
 	}
@@ -98,9 +97,9 @@ func (v *Screen) nextCandidateOrResultAction(r *meeting.Round) (ui.Action, bool)
 	return show, true
 }
 
-func (p *pollCursor) changeCandidateAction(r *meeting.Round, key string, name lang.Text, by int) ui.Action {
+func (p *pollCursor) changeCandidateAction(r *meeting.Round, key string, name lang.Text, offset int) ui.Action {
 	return ui.Action{Keys: []string{key}, Name: name, Rare: key != "enter", Do: func() request.Request {
-		*p = pollCursor{candidate: (p.candidate + by + len(r.Candidates)) % len(r.Candidates)}
+		*p = pollCursor{candidate: (p.candidate + offset + len(r.Candidates)) % len(r.Candidates)}
 		return nil
 	}}
 }
@@ -132,7 +131,7 @@ func (p *pollCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui.Actio
 			Name:          text.PollSides[side],
 			RecordsAtOnce: true,
 			Do: onCard(func() request.Request {
-				p.selectNextWaitingCard(r)
+				p.selectNextCardYetToVote(r)
 				return ui.Record{Body: body}
 			}),
 		}
@@ -150,8 +149,10 @@ func (p *pollCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui.Actio
 	}
 }
 
-// setVoteOfRemainingCardsActions returns the actions that count all voting cards that
-// were not entered as for or as against, or that stop doing so.
+// setVoteOfRemainingCardsActions returns the actions that count every voting
+// card without an entered vote as for, or as against. Once one has been used,
+// it returns the action that cancels it. It returns nil if the poll r must
+// record each card's vote by name.
 func (p *pollCursor) setVoteOfRemainingCardsActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	rest := func(key string, side tally.Mark) ui.Action {
 		body := meeting.RestCalculated{Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Side: side}

@@ -13,11 +13,13 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// parseVoteCountsInto parses up to len(into) typed numbers of votes for r, and
-// stores them in into. Only spaces, semicolons and slashes separate them,
-// because a comma or a full stop belongs to a number. One of the first two may
-// be "*", meaning all remaining votes. The result rest is tally.Agree if "*" is
-// first, tally.Disagree if it is second, and otherwise tally.None.
+// parseVoteCountsInto parses typed numbers of votes, such as "70 30", and
+// stores them in order through the given pointers. Only spaces, semicolons and
+// slashes separate them, because a comma or a full stop belongs to a number.
+//
+// The first number (for) or the second (against) may be "*", meaning all
+// remaining votes. rest is then tally.Agree or tally.Disagree, and otherwise
+// tally.None.
 func parseVoteCountsInto(
 	c *ui.Context, r *meeting.Round, s string, into ...*meeting.Votes,
 ) (rest tally.Mark, err error) {
@@ -44,8 +46,9 @@ func parseVoteSplit(c *ui.Context, r *meeting.Round, s string) (split meeting.Sp
 	return split, rest, err
 }
 
-// addRemainingVotesToSide tops up one side of s, for or against, so that the
-// votes in s add up to total. It returns s unchanged if side is tally.None.
+// addRemainingVotesToSide returns s with all uncounted votes given to one side,
+// for or against. For example, 30 against out of a total of 100 becomes 70 for
+// and 30 against. It returns s unchanged if side is tally.None.
 func addRemainingVotesToSide(s meeting.Split, side tally.Mark, total meeting.Votes) meeting.Split {
 	if side == tally.None {
 		return s
@@ -105,7 +108,7 @@ func (p *pollCursor) splitCardVotesForm(c *ui.Context, r *meeting.Round, card me
 		s, rest, err := parseVoteSplit(c, r, values[0])
 		body.Split = addRemainingVotesToSide(s, rest, card.Votes)
 		return body, err
-	}, request.Call(func() { p.selectNextWaitingCard(r) }))
+	}, request.Call(func() { p.selectNextCardYetToVote(r) }))
 }
 
 // pollTotalsForm returns the form for the total votes that the tellers (vote
@@ -150,9 +153,11 @@ func updatePollCardsAction(c *ui.Context, r *meeting.Round) ui.Action {
 }
 
 // demandPollActions returns the action that replaces the show of hands r with a
-// poll, which counts all the votes on each voting card. It returns nil if r is
-// not a show of hands on a motion. It also does if everyone casts only one
-// vote, because a poll would give the same result.
+// poll, which counts all the votes on each voting card.
+//
+// It returns nil unless r is an open or declared show of hands on a motion. It
+// also returns nil if everyone casts one vote, because a poll would give the
+// same result.
 func demandPollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	if r == nil || r.Title != "" || r.Method != meeting.ShowOfHands {
 		return nil
@@ -167,7 +172,9 @@ func demandPollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	})}
 }
 
-// demandPollForm returns the form that replaces a show of hands with a poll.
+// demandPollForm returns the form that replaces a show of hands with a poll,
+// which counts all the votes on each voting card. It asks who demanded the
+// poll.
 func demandPollForm(c *ui.Context, round meeting.ID, hint string) dialog.Dialog {
 	fields := []dialog.Field{{Label: text.PollDemandedBy, Hint: hint, KnownNames: people.KnownNames(c)}}
 	return c.NewForm(text.Capitalise(c.T(text.PollDemand)), fields, func(values []string) (meeting.Body, error) {

@@ -16,15 +16,15 @@ import (
 // for, against and abstaining.
 var pollSides = []tally.Mark{tally.Agree, tally.Disagree, tally.None}
 
-// pollPage returns the page that lists the voting cards of the poll r under its
-// running totals.
+// pollPage returns the page for the poll r, a vote counted by voting cards. It
+// lists the cards below the running totals.
 func (v *Screen) pollPage(c *ui.Context, r *meeting.Round) widget.Page {
 	p := &v.poll
 	page := widget.Page{
 		Summary: p.runningTotalsSummary(c, r),
 		Intro:   []widget.Passage{subjectPassage(c, r)},
 		Detail:  []widget.Passage{p.selectedCardPassage(c, r), rulePassage(c, r)},
-		Remarks: []widget.Span{p.typedCardOrHint(c, r)},
+		Remarks: []widget.Span{p.typedCardNumberOrHint(c, r)},
 
 		DetailHeight: 3,
 	}
@@ -59,9 +59,9 @@ func (p *pollCursor) runningTotalsSummary(c *ui.Context, r *meeting.Round) widge
 	return s
 }
 
-// typedCardOrHint returns the voting card number that is being typed, or else a
+// typedCardNumberOrHint returns the voting card number that is being typed, or else a
 // hint about the keys.
-func (p *pollCursor) typedCardOrHint(c *ui.Context, r *meeting.Round) widget.Span {
+func (p *pollCursor) typedCardNumberOrHint(c *ui.Context, r *meeting.Round) widget.Span {
 	switch {
 	case r.Poll[p.candidate].Totals != nil:
 		return widget.Plain.Span(c.T(text.PollTotalledHint))
@@ -101,10 +101,10 @@ func (p *pollCursor) cardTable(c *ui.Context, r *meeting.Round) widget.Table {
 	}
 }
 
-// cardVoteLabel describes how a voting card votes in the poll r on the
-// candidate at the given index. It also shows if the vote was not entered, but
-// follows from a proxy's instructions or from counting all remaining cards on
-// one side.
+// cardVoteLabel returns a label such as "✓ for" for a voting card's vote on the
+// candidate at the given index. If no vote was entered, the label says why: the
+// card follows a proxy's instructions, is counted with all remaining cards, or
+// has yet to vote.
 func cardVoteLabel(c *ui.Context, r *meeting.Round, candidate int, card meeting.Card) widget.Span {
 	s, entered := r.CardVotes(candidate, card)
 	answer := widget.Plain.Span("/ " + text.DescribeVotesPerAnswer(c, r.Weighting, s))
@@ -166,7 +166,7 @@ func (v *Screen) pollControlStrip(c *ui.Context, r *meeting.Round, title string)
 		title = "◂ " + c.T(text.RollFor, r.Candidates[p.candidate].Name) + " ▸"
 	}
 	if r.Poll[p.candidate].Totals != nil || p.checkTypedCardExists(r) != nil {
-		prompt := p.typedCardOrHint(c, r)
+		prompt := p.typedCardNumberOrHint(c, r)
 		return widget.Strip{Title: title, Line: c.RenderTone(prompt.Tone, prompt.Text)}
 	}
 	return widget.Page{List: p.cardTable(c, r)}.Strip(c.Frame, title)

@@ -20,9 +20,10 @@ func combinedBallotPaperAction(c *ui.Context) ui.Action {
 	return action
 }
 
-// combinedBallotPaperForm returns the form that chooses the motions for one ballot paper. It
-// offers those that were submitted, each with its own rule, and accepts further ones
-// under the meeting's usual rule.
+// combinedBallotPaperForm returns a form that puts several motions on one
+// secret ballot paper. The user chooses among the submitted motions, which keep
+// their own voting rules. Further motions can be typed, and get the meeting's
+// usual rule.
 func combinedBallotPaperForm(c *ui.Context) dialog.Dialog {
 	const typedLines = 5
 	waiting, usual := c.Meeting.MotionsAwaitingVote(), defaultMotion(c).rule

@@ -76,7 +76,7 @@ func (v *Screen) recountActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		enter = end
 		enter.Keys = []string{"enter"}
 	}
-	return append(v.markingActions(c, r, p, enter), end, v.voidAction(c, r))
+	return append(v.markBallotPaperActions(c, r, p, enter), end, v.voidAction(c, r))
 }
 
 // allPapersRecounted reports whether the running second count of r has as many

@@ -215,7 +215,7 @@ func (v *Screen) Refresh(c *ui.Context) {
 	case len(r.Differences()) > 0:
 		v.cursor.Clamp(len(r.Differences()))
 	case r.Method == meeting.Poll:
-		v.poll.sync(r)
+		v.poll.keepSameCardSelected(r)
 	case r.Method == meeting.RollCallVote:
 		v.rollCall.candidate = min(v.rollCall.candidate, len(r.Candidates)-1)
 		v.rollCall.syncSelection(r, v.rollCallMembers(c, r), c.Meeting.Head().Seq)
@@ -389,7 +389,7 @@ func (v *Screen) listActions(c *ui.Context) []ui.Action {
 	}).AsStep(meeting.Due{Duty: meeting.OpenVote, Title: item.title})
 	remove := nominations.RemoveTitleAction(c, item.title, "delete").OnRow(item.title.Name)
 	return slices.Concat([]ui.Action{begin}, UnopposedActions(c, item.title),
-		[]ui.Action{motion, nominations.WinnersWithoutFiguresAction(c, item.title), remove}, moves)
+		[]ui.Action{motion, nominations.RecordWinnersWithoutCountAction(c, item.title), remove}, moves)
 }
 
 // voidAction returns the action that cancels the vote r or voids its declared

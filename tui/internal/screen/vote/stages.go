@@ -30,10 +30,13 @@ func visibleCountStages(c *ui.Context, r *meeting.Round) []ballot.Stage {
 	return roomview.NewVoteResultTable(c.Frame, r, verdict).Stages
 }
 
-// browseCountStagesActions returns the actions that step through the stages in the count of
-// r. Stepping past the first or last stage shows the whole result. Once r is
-// declared, the room view shows the same stage. Until then, a screen that the
-// audience can see shows no stages, so there are no actions.
+// browseCountStagesActions returns the actions that step through the stages of
+// a count, such as the eliminations in a ranked vote. Stepping past either end
+// shows the whole result.
+//
+// Once the result of r is declared, the audience sees the same stage. Until
+// then the stages are secret, so it returns nil if the audience can see this
+// screen.
 func (v *Screen) browseCountStagesActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	stages := len(visibleCountStages(c, r))
 	if stages == 0 || (c.VisibleToRoom && r.State != meeting.Declared) {
@@ -51,7 +54,8 @@ func (v *Screen) browseCountStagesActions(c *ui.Context, r *meeting.Round) []ui.
 	return []ui.Action{step("right", text.StageNext, 1), step("left", text.StagePrevious, -1)}
 }
 
-// countStagePage returns the page with the selected stage in the count of r.
+// countStagePage returns the page for the selected stage of a count that has
+// several, such as one elimination in a ranked vote.
 func (v *Screen) countStagePage(c *ui.Context, r *meeting.Round, stages []ballot.Stage) widget.Page {
 	stage := stages[v.stage-1]
 	return widget.Page{

@@ -21,11 +21,12 @@ func (x motionInput) uncountedResultPayload() meeting.ResultStated {
 	}
 }
 
-// ResultWithoutFiguresAction returns the action that records a motion's
-// outcome, such as "agreed", without counting votes. It applies to the motion
-// that v shows if no votes have been counted for it, and otherwise to a new
-// motion. onVoteScreen is true if v is the current screen.
-func ResultWithoutFiguresAction(c *ui.Context, v *Screen, onVoteScreen bool) ui.Action {
+// RecordResultWithoutCountAction returns the palette command that records a
+// motion's outcome, such as "agreed", without counting votes. If the vote
+// screen v is showing an open motion, the command applies to that motion.
+// Otherwise it asks for a new one. onVoteScreen is true if v is the current
+// screen.
+func RecordResultWithoutCountAction(c *ui.Context, v *Screen, onVoteScreen bool) ui.Action {
 	r := c.Meeting.Round(v.CurrentOpenRound(c.Meeting))
 	if !onVoteScreen || r == nil || r.Title != "" {
 		action := motionFormAction(c, text.StateResult, true)
@@ -41,7 +42,7 @@ func ResultWithoutFiguresAction(c *ui.Context, v *Screen, onVoteScreen bool) ui.
 // by recording its outcome, such as "agreed", without counting votes.
 func endMotionWithoutCountAction(c *ui.Context, r *meeting.Round) ui.Action {
 	probe := meeting.ResultStated{Round: r.ID, Statement: meeting.Statement{Word: meeting.WordAgreed}}
-	keys := []string{nominations.StatedKey}
+	keys := []string{nominations.ResultWithoutCountKey}
 	return ui.DialogAction(keys, text.StateResult, c.CheckFunc(probe), func() dialog.Dialog {
 		questions := uncountedResultQuestions(c)
 		submit := func(v []string) (request.Request, error) {
@@ -121,8 +122,8 @@ func (x motionInput) postponeOrWithdrawPayloads(round meeting.ID) (bodies []meet
 }
 
 // newMotionForm returns the full form for a new motion, with x as the initial
-// answers. One of its voting methods, which F5 selects, is "result only". With
-// that method, the form asks for the outcome, such as "agreed", instead of the
+// answers. Besides the voting methods it offers "result only", which F5
+// selects. The form then asks for the outcome, such as "agreed", instead of the
 // majority needed.
 func newMotionForm(c *ui.Context, x motionInput, hint string) dialog.Dialog {
 	questions := motionQuestions(c, x, hint, moverQuestionsIfUsed(c, x.Motion))
@@ -169,7 +170,7 @@ func resultDetailActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	case r == nil:
 		return nil
 	case r.Title == "":
-		seconding := nominations.SecondingAction(c, meeting.SecondingNoted{Round: r.ID, Seconded: !r.Seconded})
+		seconding := nominations.MarkAsSecondedAction(c, meeting.SecondingNoted{Round: r.ID, Seconded: !r.Seconded})
 		if r.State == meeting.Open && !r.Counted() {
 			return []ui.Action{endMotionWithoutCountAction(c, r), seconding}
 		}
@@ -177,13 +178,14 @@ func resultDetailActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	case r.State != meeting.Declared:
 		return nil
 	}
-	return nominations.DropWinnersActions(c, text.DropWinners,
+	return nominations.DropWinnersFromNomineesActions(c, text.DropWinners,
 		c.Meeting.EventToWithdrawWinnersOf(c.Meeting.Title(r.Title)))
 }
 
-// motionFormAction returns an action with the given name that opens the form for a
-// new motion. The form proposes the method and majority of the last motion, unless
-// resultOnly is true.
+// motionFormAction returns an action with the given name that opens the form
+// for a new motion. The form suggests the voting method and majority of the
+// last motion. If resultOnly is true, it asks for an outcome, such as "agreed",
+// instead.
 func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action {
 	x := defaultMotion(c)
 	var probe meeting.Body = x.openedEvent()
@@ -211,10 +213,11 @@ func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action 
 }
 
 // withLastMotionRule returns x with the voting method of the meeting's last
-// motion, ignoring amendments. It also copies the required majority from the
-// last motion that had one, unless the meeting has a default rule for motions.
-// In a meeting that is entered after it took place, the first motion has no
-// method until the secretary chooses one.
+// motion, ignoring amendments. It also copies the last majority that was
+// required, unless the meeting has a default rule for motions.
+//
+// In a meeting that is entered after it took place, the first motion defaults
+// to an outcome without a count, such as "agreed".
 func (x motionInput) withLastMotionRule(c *ui.Context) motionInput {
 	x.resultOnly = c.Meeting.IsWrittenUp()
 	for _, r := range c.Meeting.Rounds {

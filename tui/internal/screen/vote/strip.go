@@ -28,9 +28,9 @@ func (v *Screen) Strip(c *ui.Context) widget.Strip {
 		// number goes with its own outcome, not in the title.
 		s.Title = ui.JoinParts(roundStateLabel(c, r), r.Subject)
 		round := text.Capitalise(c.T(text.RoundNumber, r.Number))
-		s.Line = c.RenderTone(widget.Plain, ui.JoinParts(round, endedVoteLine(c, r)))
+		s.Line = c.RenderTone(widget.Plain, ui.JoinParts(round, endedVoteStatusLine(c, r)))
 	case r.State != meeting.Open:
-		s.Line = c.RenderTone(widget.Plain, endedVoteLine(c, r))
+		s.Line = c.RenderTone(widget.Plain, endedVoteStatusLine(c, r))
 	case len(r.Differences()) > 0:
 		return widget.ControlStripForHiddenContent(c.Frame, c.T(text.DueCompare, roomview.VoteHeading(c.Frame, r)))
 	case v.showingResult:
@@ -57,11 +57,11 @@ func (v *Screen) Strip(c *ui.Context) widget.Strip {
 	return s
 }
 
-// endedVoteLine returns a status line for the finished vote r. While the chair
+// endedVoteStatusLine returns a status line for the finished vote r. While the chair
 // reads out the winners, it says how many have been announced. Otherwise it
 // gives the outcome without naming anyone. It returns "" if r has no declared
 // result.
-func endedVoteLine(c *ui.Context, r *meeting.Round) string {
+func endedVoteStatusLine(c *ui.Context, r *meeting.Round) string {
 	shown, winners := WinnersShown(c, r), len(roomview.DeclaredWinners(r))
 	switch {
 	case r.State != meeting.Declared:
@@ -72,10 +72,10 @@ func endedVoteLine(c *ui.Context, r *meeting.Round) string {
 	return text.Capitalise(outcomeSummary(c, r))
 }
 
-// addUndeclaredResultStatus adds a line to the control strip s, the status area
-// below the audience's display. The line says whether the result of the open
-// vote r is ready to be declared. It does not reveal the outcome, unless the
-// chair must give a casting vote.
+// addUndeclaredResultStatus writes the status of the counted vote r, such as
+// "not declared yet", into s, the control strip below the audience's slide. It
+// also adds any error in the count. It does not reveal the outcome, except for
+// a tie that the chair or a drawing of lots must break.
 func addUndeclaredResultStatus(c *ui.Context, r *meeting.Round, s *widget.Strip) {
 	verdict, err := r.Count()
 	state := c.T(text.NotDeclared)
@@ -151,8 +151,8 @@ func (v *Screen) selectedCandidateLabel(c *ui.Context, r *meeting.Round) string 
 	return c.RenderTone(widget.Faint, "▸ "+r.Candidates[v.entry.Index].Name)
 }
 
-// formatMarks formats the ballot paper p as the tellers read it out, such as
-// "1 2 5".
+// formatMarks formats the marks on the ballot paper p as the vote counters read
+// them out, such as "1 2 5".
 func formatMarks(r *meeting.Round, p meeting.Paper) string {
 	return r.BallotType().Format(p.ForCounting())
 }
@@ -167,7 +167,8 @@ func previousPaperLine(c *ui.Context, r *meeting.Round, p meeting.Paper) string 
 	return c.T(text.StripLastPaper, p.Number, cmp.Or(formatMarks(r, p), "–")+sign)
 }
 
-// Selection implements [ui.Selector].
+// Selection implements [ui.Selector]. It returns the ID of the vote, election
+// or award that is shown or selected, or "" if there is none.
 func (v *Screen) Selection(c *ui.Context) meeting.ID {
 	if r := v.shownRound(c); r != nil {
 		return r.ID

@@ -50,9 +50,9 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	return form
 }
 
-// ballotPaperAndVoteTotalsQuestions returns the questions about the returned,
-// invalid and blank ballot papers of r and their votes, filled in from the
-// previous totals.
+// ballotPaperAndVoteTotalsQuestions returns the form questions on how many
+// ballot papers of the vote r were returned, invalid and blank, and how many
+// votes each group carries. old holds the initial answers.
 func ballotPaperAndVoteTotalsQuestions(c *ui.Context, r *meeting.Round, old tally.Totals) []totalsQuestion {
 	papers := func(label lang.Text, field func(*tally.Totals) *int) totalsQuestion {
 		return ui.ParsedQuestion(label, strconv.Itoa(*field(&old)), "", func(t *tally.Totals, s string) (err error) {
@@ -89,10 +89,12 @@ func ballotPaperAndVoteTotalsQuestions(c *ui.Context, r *meeting.Round, old tall
 	}, blank...)
 }
 
-// parseWeightedCandidateTotals parses the typed totals of one candidate of r, given the valid
-// votes. Only spaces separate the numbers, because a comma may be part of one.
+// parseWeightedCandidateTotals parses one candidate's typed vote totals, such
+// as "1,200 300", in a vote r where voters have unequal votes. validVotes is
+// the number of votes on all valid ballot papers. Only spaces separate the
+// numbers, because a comma may be part of one.
 func parseWeightedCandidateTotals(
-	c *ui.Context, r *meeting.Round, typed string, valid meeting.Votes,
+	c *ui.Context, r *meeting.Round, typed string, validVotes meeting.Votes,
 ) (tally.Votes, error) {
 	numbers := strings.Fields(typed)
 	for i, number := range numbers {
@@ -105,9 +107,9 @@ func parseWeightedCandidateTotals(
 		}
 		numbers[i] = strconv.FormatInt(int64(n), 10)
 	}
-	votes, err := r.BallotType().Totals().Parse(strings.Join(numbers, " "), int(valid))
+	votes, err := r.BallotType().Totals().Parse(strings.Join(numbers, " "), int(validVotes))
 	if err != nil && len(numbers) > 0 { // the type's message would give the numbers unscaled
-		err = lang.Errorf(tally.ErrTotals, text.VotesDoNotAddUp, formatVotes(c, r, valid))
+		err = lang.Errorf(tally.ErrTotals, text.VotesDoNotAddUp, formatVotes(c, r, validVotes))
 	}
 	return votes, err
 }

@@ -10,11 +10,12 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// AskWhichItemsTookPlace returns a request that lists the agenda items that
-// were never begun, and asks which of them did take place. The callback
-// receives the event payloads that begin the chosen items, and returns the next
-// request. The question is asked only if there are such items and the meeting
-// is being entered after it took place.
+// AskWhichItemsTookPlace returns a request that asks which of the agenda items
+// that were never begun did take place. The callback receives the event
+// payloads that begin the chosen items, and returns the next request.
+//
+// It asks only in a meeting that is being entered after it took place. If there
+// is nothing to ask, it calls the callback at once, with nil.
 func AskWhichItemsTookPlace(c *ui.Context, then func(begun []meeting.Body) request.Request) request.Request {
 	m := c.Meeting
 	items := slices.DeleteFunc(slices.Clone(m.Items), func(it *meeting.Item) bool { return !m.IsWaiting(it) })
@@ -43,12 +44,12 @@ func AskWhichItemsTookPlace(c *ui.Context, then func(begun []meeting.Body) reque
 	return ui.OpenDialog{Dialog: dialog.NewChecks(c.T(text.WriteUpItemsAsk), []dialog.Group{group}, submit)}
 }
 
-// NeedsMembershipReminder reports whether to remind the secretary to give the
+// NeedsTotalMembersReminder reports whether to remind the secretary to give the
 // total number of members. When a meeting is entered after it took place, its
 // member list may name only those who came. The reminder is needed if the
 // members are individuals, everyone listed is present, and attendance was not
 // also entered as numbers.
-func NeedsMembershipReminder(m *meeting.Meeting, present int) bool {
+func NeedsTotalMembersReminder(m *meeting.Meeting, present int) bool {
 	everyonePresent := present > 0 && present == len(m.Units)
 	return m.IsWrittenUp() && m.Info.Form.Persons && len(m.HeadCounts) == 0 && everyonePresent
 }

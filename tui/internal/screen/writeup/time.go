@@ -54,10 +54,10 @@ func eventTimeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 	})
 }
 
-// referenceTimeForEvent returns the moment that supplies the date when the user
-// types only a time of day for the event numbered seq. It is the last time
-// given before that event, so that a meeting can run past midnight, or else
-// noon on the meeting's day.
+// referenceTimeForEvent returns a time whose date is used if the user types
+// only a time of day, such as "00:15", for the event numbered seq. It is the
+// last known time before that event, so that a meeting can run past midnight.
+// If there is none, it is noon on the meeting's day.
 func referenceTimeForEvent(m *meeting.Meeting, seq uint64) time.Time {
 	for _, s := range slices.Backward(m.EventsThatAcceptTime()) {
 		if moment := m.When(s.Event.Occurred); moment.TimeKnown && s.Event.Seq < seq {

@@ -107,25 +107,30 @@ func helpOnlyAction(name lang.Text, keys ...string) ui.Action {
 	return ui.Action{Keys: keys, Name: name, HideFromHelp: true, Do: asActionFunc(func() {})}
 }
 
-func (e *Editor) moveParagraphAction(c *ui.Context, key string, name lang.Text, by int) ui.Action {
-	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request { return e.moveParagraph(c, by) }}
+func (e *Editor) moveParagraphAction(c *ui.Context, key string, name lang.Text, direction int) ui.Action {
+	return ui.Action{
+		Keys: []string{key}, Name: name, Do: func() request.Request { return e.moveParagraph(c, direction) },
+	}
 }
 
-// moveParagraph moves the paragraph under the cursor down if by is 1, and up if
-// it is -1. It asks first if the paragraph would leave a confidential item for
-// a public section.
-func (e *Editor) moveParagraph(c *ui.Context, by int) request.Request {
-	if !e.moveExposesConfidentialText(c, by) {
-		return request.Error{Err: e.buffer.MoveParagraph(by)}
+// moveParagraph moves the paragraph under the cursor down (direction 1) or up
+// (-1). The user must confirm a move from a confidential agenda item to a
+// public section.
+func (e *Editor) moveParagraph(c *ui.Context, direction int) request.Request {
+	if !e.moveExposesConfidentialText(c, direction) {
+		return request.Error{Err: e.buffer.MoveParagraph(direction)}
 	}
-	move := ui.WithContext(func(*ui.Context) request.Request { return request.Error{Err: e.buffer.MoveParagraph(by)} })
+	move := ui.WithContext(func(*ui.Context) request.Request {
+		return request.Error{Err: e.buffer.MoveParagraph(direction)}
+	})
 	return c.ConfirmMoveOutOfConfidentialItem(request.Batch{move, e.deferredSaveRequest(nil)})
 }
 
 // moveExposesConfidentialText reports whether moving the paragraph under the cursor would take it
 // from a confidential item to a public section.
-func (e *Editor) moveExposesConfidentialText(c *ui.Context, by int) bool {
-	return isMoveFromConfidentialToPublic(c.Meeting, e.buffer.CursorEntry().Section, e.buffer.SectionAfterMove(by))
+func (e *Editor) moveExposesConfidentialText(c *ui.Context, direction int) bool {
+	return isMoveFromConfidentialToPublic(c.Meeting, e.buffer.CursorEntry().Section,
+		e.buffer.SectionAfterMove(direction))
 }
 
 // isMoveFromConfidentialToPublic reports whether the section from is
@@ -143,20 +148,20 @@ func (e *Editor) actionsThatNeedNoSave(c *ui.Context) []ui.Action {
 		// The user is already editing, so this key does nothing.
 		{Keys: []string{"ctrl+n"}, Name: text.ItemNote, HideFromHelp: true, Do: asActionFunc(func() {})},
 	}
-	if e.UndoesTyping(c) {
+	if e.WouldUndoTyping(c) {
 		actions = append(actions, e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo))
 	}
-	if e.redoesTyping(c) {
+	if e.wouldRedoTyping(c) {
 		actions = append(actions, e.undoOrRedoTypingAction(c, "ctrl+y", text.RedoTyping, e.buffer.Redo))
 	}
 	return actions
 }
 
-// UndoSavedTypingAction returns the action that resumes editing and undoes the
-// typing that was saved last. It reports false if the user is still editing, or if
-// that typing is not the latest change to the meeting.
-func (e *Editor) UndoSavedTypingAction(c *ui.Context) (ui.Action, bool) {
-	if e.editing || e.buffer == nil || e.ownSeq != c.Meeting.Head().Seq || !e.UndoesTyping(c) {
+// UndoSavedTypingAction returns the action that reopens the minutes editor and
+// undoes the last typing, which has already been saved. ok is false if the user
+// is still editing, or if that typing is not the latest change to the meeting.
+func (e *Editor) UndoSavedTypingAction(c *ui.Context) (_ ui.Action, ok bool) {
+	if e.editing || e.buffer == nil || e.ownSeq != c.Meeting.Head().Seq || !e.WouldUndoTyping(c) {
 		return ui.Action{}, false
 	}
 	return e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, func() {
@@ -166,10 +171,10 @@ func (e *Editor) UndoSavedTypingAction(c *ui.Context) (ui.Action, bool) {
 	}), true
 }
 
-// UndoesTyping reports whether the undo key would undo typing, as opposed to an
+// WouldUndoTyping reports whether the undo key would undo typing, as opposed to an
 // event of the meeting. It does if the typing is the more recent of the two.
-func (e *Editor) UndoesTyping(c *ui.Context) bool {
-	typedAfter, ok := e.buffer.NextUndoEventSeq()
+func (e *Editor) WouldUndoTyping(c *ui.Context) bool {
+	typedAfter, ok := e.buffer.EventSeqBeforeUndoableEdit()
 	if !ok {
 		return false
 	}
@@ -177,11 +182,11 @@ func (e *Editor) UndoesTyping(c *ui.Context) bool {
 	return err != nil || typedAfter >= action.Event.Seq
 }
 
-// redoesTyping reports whether the redo key would redo typing, as opposed to an
+// wouldRedoTyping reports whether the redo key would redo typing, as opposed to an
 // event of the meeting. If both were undone, the one that originally happened
 // first is redone first.
-func (e *Editor) redoesTyping(c *ui.Context) bool {
-	typedAfter, ok := e.buffer.NextRedoEventSeq()
+func (e *Editor) wouldRedoTyping(c *ui.Context) bool {
+	typedAfter, ok := e.buffer.EventSeqBeforeRedoableEdit()
 	if !ok {
 		return false
 	}
@@ -230,8 +235,9 @@ func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
 	return act
 }
 
-// deferredSaveRequest returns a request that saves the text of the minutes and then runs
-// the given request. It saves the text as it is when the request is handled.
+// deferredSaveRequest returns a request that saves the minutes, and then
+// handles the given request. It reads the text only when it is handled, so it
+// includes any edits made in between.
 func (e *Editor) deferredSaveRequest(then request.Request) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request { return e.Save(c, then) })
 }

@@ -118,9 +118,9 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 }
 
 // isEditFromElsewhere reports whether the event s changed the minutes from
-// outside this editor, for example on another device. An event counts only if
-// it changes the wording, or moves text that the secretary typed to another
-// section.
+// outside this editor, for example on another device. Changing the wording
+// counts, and so does moving the secretary's typed text to another section.
+// Other reordering does not.
 func (e *Editor) isEditFromElsewhere(s meeting.Step) bool {
 	switch b := s.Body.(type) {
 	case meeting.MinutesEdited:
@@ -162,11 +162,11 @@ func (e *Editor) moveCursorAfterEvent(before loadedState) {
 	}
 }
 
-// MoveResultBelowDebate returns a request to run after the result of a vote is declared.
-// If the secretary has written up a debate below the motion, the request moves
-// the result below the debate. The given request, which may be nil, runs
+// MoveVoteResultBelowDebate returns a request to handle once the result of a motion
+// is declared. If the secretary has typed the debate below the motion in the
+// minutes, it moves the result below that text. The optional request is handled
 // afterwards.
-func (e *Editor) MoveResultBelowDebate(round meeting.ID, then request.Request) request.Request {
+func (e *Editor) MoveVoteResultBelowDebate(round meeting.ID, then request.Request) request.Request {
 	follow := func(c *ui.Context) request.Request {
 		if e.editing {
 			e.reloadMinutes(c)
@@ -183,8 +183,8 @@ func (e *Editor) MoveResultBelowDebate(round meeting.ID, then request.Request) r
 	})
 }
 
-// CursorItem returns the agenda item whose section of the minutes contains the
+// AgendaItemAtCursor returns the agenda item whose section of the minutes contains the
 // cursor, or nil if the cursor is in another section.
-func (e *Editor) CursorItem(m *meeting.Meeting) *meeting.Item {
+func (e *Editor) AgendaItemAtCursor(m *meeting.Meeting) *meeting.Item {
 	return m.Item(e.buffer.CursorEntry().Section.Item())
 }

@@ -31,15 +31,17 @@ func (e *Editor) openFindBar() request.Request {
 	return nil
 }
 
-// closeFindBar leaves the cursor after the occurrence that was found. It ends the
-// selection, so that the next letter does not replace a word by surprise.
+// closeFindBar closes the find bar, and leaves the cursor after the last match.
+// It deselects that match, so that the next letter does not replace it by
+// surprise.
 func (e *Editor) closeFindBar() {
 	e.find = nil
 	e.buffer.Deselect()
 }
 
-// handleFindBarInput handles a key or a paste in the find bar, and reports whether it used
-// msg. Function keys and Ctrl+Q close the bar and keep their global meaning.
+// handleFindBarInput handles a key or a paste in the find bar, and reports
+// whether it used msg. Function keys and Ctrl+Q keep their global meaning. All
+// of them but F1 also close the bar.
 func (e *Editor) handleFindBarInput(c *ui.Context, msg tea.Msg) (_ request.Request, used bool) {
 	bar := e.find
 	key, _ := msg.(tea.KeyPressMsg)
@@ -54,10 +56,10 @@ func (e *Editor) handleFindBarInput(c *ui.Context, msg tea.Msg) (_ request.Reque
 	case name == "tab", name == "shift+tab", name == "ctrl+r" && !bar.replacing:
 		bar.replacing = !bar.replacing
 	case name == "ctrl+r", name == "enter" && bar.replacing:
-		return e.replaceOne(), true
+		return e.replaceSelectedMatch(), true
 	case name == "ctrl+a" && bar.replacing:
 		return e.replaceAll(c), true
-	case name == "ctrl+z" && e.UndoesTyping(c):
+	case name == "ctrl+z" && e.WouldUndoTyping(c):
 		e.find = nil
 		return e.handleInput(c, msg)
 	case name == "enter", name == "down", name == "ctrl+f":
@@ -75,13 +77,14 @@ func (e *Editor) handleFindBarInput(c *ui.Context, msg tea.Msg) (_ request.Reque
 
 // findNext selects an occurrence of the search text: the next (1), the previous
 // (-1), or the first from the start of the selection (0).
-func (e *Editor) findNext(by int) {
-	e.find.index, e.find.count = e.buffer.Find(e.find.query.Value(), by)
+func (e *Editor) findNext(direction int) {
+	e.find.index, e.find.count = e.buffer.Find(e.find.query.Value(), direction)
 	e.find.replaced = false
 }
 
-// replaceOne replaces the selected occurrence, and selects the next.
-func (e *Editor) replaceOne() request.Request {
+// replaceSelectedMatch replaces the selected match of the search text, and selects the
+// next. It returns a request that shows an error if the match cannot be edited.
+func (e *Editor) replaceSelectedMatch() request.Request {
 	if e.find.count == 0 {
 		return nil
 	}

@@ -15,8 +15,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// A report is the content of a file that is being included in the minutes.
-type report struct {
+// insertedFile holds the content of a file that the user is inserting into the
+// minutes.
+type insertedFile struct {
 	fileName string
 	lines    []string
 	dropped  lang.Text // a sentence about what the lines lack; may be empty
@@ -42,7 +43,7 @@ func (e *Editor) readFileToInsert(meetingID, path string) request.Request {
 	files := e.files
 	return request.Background(func() tea.Msg {
 		lines, dropped, err := files.ReadText(path)
-		r := report{name.Normalize(filepath.Base(strings.Trim(path, `'" `))), lines, dropped}
+		r := insertedFile{name.Normalize(filepath.Base(strings.Trim(path, `'" `))), lines, dropped}
 		return ui.Reply{MeetingID: meetingID, Do: func(c *ui.Context) request.Request {
 			if err != nil {
 				return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.IncludeFailed), c.Explain(err))}
@@ -52,9 +53,9 @@ func (e *Editor) readFileToInsert(meetingID, path string) request.Request {
 	})
 }
 
-// insertionPointPicker returns a dialog that asks whether to insert the report r into
-// the minutes at the cursor or as an annex.
-func (e *Editor) insertionPointPicker(c *ui.Context, r report) dialog.Dialog {
+// insertionPointPicker returns a dialog that asks whether to insert a file's
+// text into the minutes at the cursor or as an annex.
+func (e *Editor) insertionPointPicker(c *ui.Context, r insertedFile) dialog.Dialog {
 	words := len(strings.Fields(strings.Join(markup.PlainLines(r.lines), " ")))
 	summary := strings.TrimSpace(c.T(text.Included, r.fileName, words) + " " + r.dropped[c.Lang])
 	option := func(label, note lang.Text, include func()) dialog.Option {
@@ -69,10 +70,10 @@ func (e *Editor) insertionPointPicker(c *ui.Context, r report) dialog.Dialog {
 	}, nil)
 }
 
-// annexLines returns the lines of the report r for an annex to the minutes,
-// starting with a title. The report's first line becomes the title if it is a
-// heading or a short paragraph. Otherwise the file name is used.
-func (r report) annexLines() []string {
+// annexLines returns the file's text as an annex to the minutes, starting with
+// a title. The first line becomes the title if it is a heading or a short
+// paragraph. Otherwise the file name is used.
+func (r insertedFile) annexLines() []string {
 	const maxTitleWords = 25
 	if blocks := markup.Parse(r.lines[:1]); len(blocks) > 0 {
 		title, kind := markup.Text(blocks[0].Spans), blocks[0].Kind

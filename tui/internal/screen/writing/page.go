@@ -42,7 +42,7 @@ func (e *Editor) page(c *ui.Context) widget.Page {
 		return append(append(lines, make([]string, f.H-len(lines))...), e.find.draw(body)...)
 	}
 	p.Detail = append(p.Detail, e.agendaSidePanel(c, c.W-p.BodyWidth(c.W)))
-	if it := c.Meeting.RunningItem(); it != nil && it == e.CursorItem(c.Meeting) {
+	if it := c.Meeting.RunningItem(); it != nil && it == e.AgendaItemAtCursor(c.Meeting) {
 		script := c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Item: it}))
 		script.WideOnly = true
 		p.Detail = append(p.Detail, script)
@@ -54,7 +54,7 @@ func (e *Editor) page(c *ui.Context) widget.Page {
 // panel of the given width.
 func (e *Editor) agendaSidePanel(c *ui.Context, width int) widget.Passage {
 	const panelMargin = 4
-	items, current, shown := c.Meeting.Items, e.CursorItem(c.Meeting), max(3, c.H/3)
+	items, current, shown := c.Meeting.Items, e.AgendaItemAtCursor(c.Meeting), max(3, c.H/3)
 	first := min(max(0, slices.Index(items, current)-shown/2), max(0, len(items)-shown))
 	p := widget.Passage{Title: c.T(text.AgendaName), WideOnly: true}
 	for _, it := range items[first:min(len(items), first+shown)] {

@@ -51,8 +51,8 @@ func (e *Editor) Draft(now time.Time) string {
 
 // SaveIsDue reports whether unsaved text should now be saved in the meeting
 // record. That is so once the text is a minute old, the cursor has left the
-// edited passage, or the editor has lost the keyboard focus. A failed save is
-// retried only after a minute.
+// edited passage, or the editor has lost the keyboard focus. After a failed
+// save, it waits a minute unless the text changes.
 func (e *Editor) SaveIsDue(now time.Time, focused bool) bool {
 	if !e.HasUnsavedText() {
 		return false
@@ -71,7 +71,7 @@ func (e *Editor) Save(c *ui.Context, then request.Request) request.Request {
 	change, revision, id := e.buffer.Change(), e.buffer.Revision(), c.NewID()
 	e.attempted, e.modifiedAt = revision, c.Now
 	earlier := e.attempts
-	edit, conflicts := change.Payload(c.Meeting, id, earlier...)
+	edit, conflicts := change.EventPayload(c.Meeting, id, earlier...)
 	err := c.Meeting.Check(edit, c.Now)
 	if len(edit.Entries)+len(edit.Orders) == 0 || errors.Is(err, meeting.ErrNoChange) {
 		e.markSaved(c, revision)
@@ -91,7 +91,7 @@ func (e *Editor) Save(c *ui.Context, then request.Request) request.Request {
 		return request.Batch{then, reportConflicts(c, conflicts)}
 	}
 	rebuild := func(m *meeting.Meeting) (meeting.Body, error) {
-		edit, conflicts = change.Payload(m, id, earlier...)
+		edit, conflicts = change.EventPayload(m, id, earlier...)
 		return edit, nil
 	}
 	return ui.Record{Body: edit, DraftKey: ui.MinutesDraftKey, Rebuild: rebuild, Then: ui.WithContext(saved)}

@@ -36,10 +36,10 @@ var _ interface {
 	ui.Seeker
 } = (*Screen)(nil)
 
-// Wrap returns a Screen that adds the minutes editor to the given screen. The
+// WrapScreen returns a Screen that adds the minutes editor to the given screen. The
 // number identifies that screen, such as ui.AgendaScreen.
-func (e *Editor) Wrap(browse BrowseScreen, number int) *Screen {
-	return &Screen{browse: browse, number: number, editor: e}
+func (e *Editor) WrapScreen(browse BrowseScreen, screenNumber int) *Screen {
+	return &Screen{browse: browse, number: screenNumber, editor: e}
 }
 
 // Refresh implements [ui.Screen]. While the user is editing, it makes the
@@ -56,7 +56,8 @@ func (s *Screen) Refresh(c *ui.Context) {
 	s.browse.Refresh(c)
 }
 
-// Seek implements [ui.Seeker].
+// Seek implements [ui.Seeker]. It makes the wrapped screen select the search
+// result f.
 func (s *Screen) Seek(m *meeting.Meeting, f meeting.Finding) { ui.Seek(s.browse, m, f) }
 
 // Actions implements [ui.Screen].
@@ -140,7 +141,7 @@ func (s *Screen) Strip(c *ui.Context) widget.Strip {
 	case e.find != nil:
 		return e.find.controlStrip(c.Frame)
 	default:
-		if it := e.CursorItem(c.Meeting); it != nil {
+		if it := e.AgendaItemAtCursor(c.Meeting); it != nil {
 			title = it.Heading()
 		}
 		return widget.Strip{

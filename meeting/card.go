@@ -165,10 +165,10 @@ func (r *Round) VotesOf(member ID) Votes {
 	return r.votesByMember[member]
 }
 
-// updateCardsAndVoteTotals rebuilds the voting cards of the vote r, and the
-// totals in r.InVotes. Its voters, proxies and votes by post must be up to
-// date. If votes depend on shares or the like, voters who were counted but not
-// named get no votes, because their shares are unknown.
+// updateCardsAndVoteTotals rebuilds the voting cards of the vote r, and adds up
+// the votes of all members and of those present. Call it after the list of voters
+// in r has changed. In a vote by shares, people who are known only from a head
+// count get no votes, because their shares are unknown.
 func (r *Round) updateCardsAndVoteTotals(m *Meeting) {
 	inRoom := make([]*Unit, len(r.Electorate))
 	for i, id := range r.Electorate {

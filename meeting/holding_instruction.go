@@ -62,19 +62,19 @@ func (r *Round) setInstructedVotesOnCards(m *Meeting) {
 	for i := range r.Cards {
 		c := &r.Cards[i]
 		for _, h := range c.Holdings {
-			if marks := h.instructionsOnVote(r.Together, subjects); len(marks) == 1 {
+			if marks := h.proxyInstructionsForVote(r.Together, subjects); len(marks) == 1 {
 				c.Instructed = c.Instructed.With(marks[0], h.Votes)
 			}
 		}
 	}
 }
 
-// instructionsOnVote returns the distinct instructions, such as "for" and
+// proxyInstructionsForVote returns the distinct instructions, such as "for" and
 // "against", that the absent member gave their proxy for one vote. jointMotions
 // lists the vote's motions if it decides several at once. fallbackIDs, such as
 // the ID of the agenda item, are tried if jointMotions is empty or a motion has
 // no instruction of its own.
-func (h Holding) instructionsOnVote(jointMotions []*Submission, fallbackIDs []ID) (marks []tally.Mark) {
+func (h Holding) proxyInstructionsForVote(jointMotions []*Submission, fallbackIDs []ID) (marks []tally.Mark) {
 	add := func(keys ...ID) {
 		if mark, ok := h.InstructionOn(keys...); ok && !slices.Contains(marks, mark) {
 			marks = append(marks, mark)
@@ -97,7 +97,7 @@ func (b RoundOpened) checkProxyInstructionsAgree(m *Meeting) error {
 	}
 	together := m.submittedMotionsByID(b.Together)
 	for _, h := range b.applicableProxiesAndPostalVotes(m) {
-		if len(h.instructionsOnVote(together, []ID{m.currentItemID()})) > 1 {
+		if len(h.proxyInstructionsForVote(together, []ID{m.currentItemID()})) > 1 {
 			return refuse(ErrInstructionsDiffer, m.PartyName(h.Principal))
 		}
 	}

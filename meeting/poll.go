@@ -126,9 +126,10 @@ func (r Rule) OpensPoll() bool {
 	return r.Weighted && (r.Method == ShowOfHands || r.Method == RollCallVote)
 }
 
-// MethodForRepeatVote returns the voting method for a [Rule] that repeats the
-// vote r. For a vote by voting card it returns RollCallVote or ShowOfHands,
-// because a rule cannot have the method [Poll]. Otherwise it returns r.Method.
+// MethodForRepeatVote returns the method to put in a [Rule] in order to repeat
+// the vote r. That is r.Method, unless r is a [Poll] (an open vote by voting
+// card), which no rule can name. A poll becomes RollCallVote if it called the
+// voters by name, and ShowOfHands otherwise.
 func (r *Round) MethodForRepeatVote() Method {
 	switch {
 	case r.ByName:

@@ -58,9 +58,9 @@ func (a *App) hasProjector() bool {
 	return a.projectorSetupInUse() != noProjector || a.isRoomViewShownElsewhere()
 }
 
-// projectorSetupInUse returns the projector setup of the open meeting. A meeting
-// that is being entered after it took place has no audience, so it ignores a
-// setup that was chosen in another meeting.
+// projectorSetupInUse returns the projector setup of the open meeting. If the user
+// is writing up a past meeting there is no audience, so it returns noProjector,
+// unless a setup was chosen for that very meeting.
 func (a *App) projectorSetupInUse() projectorSetup {
 	if a.ledger.M != nil && a.ledger.M.IsWrittenUp() && !slices.Contains(a.intro.seen, projectorIntro) {
 		return noProjector

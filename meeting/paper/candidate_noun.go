@@ -50,9 +50,9 @@ func (s style) chooseCandidateNoun(t *meeting.Title, candidates ...meeting.Candi
 }
 
 // expectedCandidateNoun guesses the noun, such as "individuals" or "members", for
-// the candidates for the election or award t. It judges by whom t is meant for
-// and by which candidates are members of the meeting. Even if all members are
-// people, an outside candidate for an award may be an organisation.
+// the candidates in the election or award t. It returns a neutral noun if they
+// could be either people or organisations, such as non-members who are nominated
+// for an award.
 func (s style) expectedCandidateNoun(t *meeting.Title, candidates []meeting.Candidate) lang.Text {
 	allMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit == "" })
 	noMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit != "" })

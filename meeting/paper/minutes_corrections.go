@@ -33,7 +33,7 @@ func (w *writer) minutesEntriesForCorrections() (entries []Entry) {
 func (w *writer) writeCorrection(a meeting.Amendment) {
 	made, when, phrase := w.m.TimeOfCorrection(a), w.blankDateTime(), w.phraseForUnknownTime
 	if made.TimeKnown {
-		when, phrase = w.withAllTimesTreatedAsKnown().formatDateTime(made.Time), w.phrase
+		when, phrase = w.withTimesAlwaysPrinted().formatDateTime(made.Time), w.phrase
 	}
 	if a.After {
 		when += w.localise(lang.Text{" (sau khi Hội nghị kết thúc)", " (after the meeting)"})

@@ -28,11 +28,11 @@ func (w *writer) writeNextMeetingDate() {
 	switch {
 	case next.Time == "":
 	case w.isVietnamese():
-		when = w.withAllTimesTreatedAsKnown().formatDateTime(start)
+		when = w.withTimesAlwaysPrinted().formatDateTime(start)
 	case w.American():
-		when += ", at " + w.withAllTimesTreatedAsKnown().formatClock(start)
+		when += ", at " + w.withTimesAlwaysPrinted().formatClock(start)
 	default:
-		when += " at " + w.withAllTimesTreatedAsKnown().formatClock(start)
+		when += " at " + w.withTimesAlwaysPrinted().formatClock(start)
 	}
 	w.writePhrase("minutes.next-meeting", "thời gian", when)
 }

@@ -15,10 +15,10 @@ import (
 // known.
 func (s style) isTimeOfDayKnown(t time.Time) bool { return s.times.When(t).TimeKnown }
 
-// withAllTimesTreatedAsKnown returns a copy of the formatting settings s that
-// treats every time of day as known. Use it for times that the secretary typed,
-// such as the start of the next meeting.
-func (s style) withAllTimesTreatedAsKnown() style {
+// withTimesAlwaysPrinted returns a copy of s that prints every time of day. In a
+// meeting that was written up afterwards, s omits the times that nobody gave. Use
+// the copy for times that the secretary typed, such as the start of the next meeting.
+func (s style) withTimesAlwaysPrinted() style {
 	s.times = nil
 	return s
 }

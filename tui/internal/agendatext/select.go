@@ -100,10 +100,9 @@ func firstItemFollowsTitle(rows []row) bool {
 	return i > 0 && rows[i].label != "" && rows[i-1].isDocumentTitle()
 }
 
-// isListOfBareTitles reports whether most agenda items in rows are plain
-// titles, with bullet points only for their details. firstFormatted is the
-// first row with a bullet, number, time or similar. It must be a simple bullet
-// point for the result to be true.
+// isListOfBareTitles reports whether a pasted agenda gives its items as lines
+// without numbers or bullets, and uses bullets only for the details under them.
+// firstFormatted is the first row that has a bullet, number or time.
 func isListOfBareTitles(rows []row, firstFormatted row) bool {
 	titles, marked := 0, 0
 	for _, r := range rows {

@@ -42,9 +42,9 @@ func (b *Buffer) CursorEntryLines() []string {
 	return rowTexts(b.rows[from:to])
 }
 
-// SetCursorEntryLines replaces the text of the passage that contains the cursor,
+// ReplacePassageAtCursor replaces the text of the passage that contains the cursor,
 // unless that passage is read-only. lines must not be empty.
-func (b *Buffer) SetCursorEntryLines(lines []string) {
+func (b *Buffer) ReplacePassageAtCursor(lines []string) {
 	if e := b.cursorRow().entry; e.origin != generated {
 		b.replaceCursorEntryRows(rowsFromLines(e, lines))
 	}

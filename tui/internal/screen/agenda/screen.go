@@ -147,7 +147,7 @@ func Begin(c *ui.Context, begin ui.Record) request.Request {
 		return begin
 	case writeup.ShouldOfferWriteUp(c):
 		return ui.BuildDialog(func() dialog.Dialog {
-			return writeup.WriteUpOrHoldNowDialog(c, begin, withTodaysOffset(c, begin))
+			return writeup.AskIfAlreadyHeld(c, begin, withTodaysOffset(c, begin))
 		})
 	}
 	return withTodaysOffset(c, begin)

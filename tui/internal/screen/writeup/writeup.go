@@ -35,10 +35,10 @@ func ShouldOfferWriteUp(c *ui.Context) bool {
 	return m.Phase() == meeting.Planned && !m.IsWrittenUp() && m.Info.IsPast(c.Now)
 }
 
-// WriteUpOrHoldNowDialog returns a dialog that asks whether a meeting with a
+// AskIfAlreadyHeld returns a dialog that asks whether a meeting with a
 // past date has already taken place and is to be written up, or is being held
 // now. It opens the meeting with openAsWriteUp or openLive accordingly.
-func WriteUpOrHoldNowDialog(c *ui.Context, openAsWriteUp, openLive ui.Record) dialog.Dialog {
+func AskIfAlreadyHeld(c *ui.Context, openAsWriteUp, openLive ui.Record) dialog.Dialog {
 	return offerWriteUpPicker(c, openAsWriteUp, text.WriteUpNo, openLive)
 }
 

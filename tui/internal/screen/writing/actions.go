@@ -225,7 +225,7 @@ func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
 			lines := strings.Split(strings.Trim(dialog.ConvertPasteToMarkup(edited), "\n"), "\n")
 			// Another machine may have changed the entry meanwhile.
 			if e.buffer.CursorEntry().Key == entry.Key && strings.Join(e.buffer.CursorEntryLines(), "\n") == original {
-				e.buffer.SetCursorEntryLines(lines)
+				e.buffer.ReplacePassageAtCursor(lines)
 			} else {
 				e.buffer.InsertLines(lines)
 			}

@@ -32,6 +32,7 @@ type conventions struct {
 	reportBeforeActions bool // a yearly meeting hears its report before reviewing actions
 
 	// Officers.
+	usesHonorifics         bool // documents put an honorific, such as "đồng chí", before a name
 	unitContinuesPosition  bool // a unit follows a position without a comma: "Vụ trưởng Vụ Pháp chế"
 	needsTellers           bool // a secret vote cannot open without tellers
 	tellersMayNotStand     bool // a teller who is a candidate should be replaced
@@ -98,6 +99,7 @@ func conventionsOf(language Language, form Form) conventions {
 		expectsPledge:       vietnamese && !persons,
 		reportBeforeActions: defaultTerms && form.Every == Yearly,
 
+		usesHonorifics:         vietnamese,
 		unitContinuesPosition:  vietnamese,
 		needsTellers:           !persons, // a few people in a room can do without
 		tellersMayNotStand:     congress,

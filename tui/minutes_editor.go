@@ -7,6 +7,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/writing"
 	"thuky/tui/internal/terminal"
 	"thuky/tui/internal/text"
@@ -26,6 +27,9 @@ type minutesState struct {
 
 	entries     []paper.Section // the cached result of App.cachedMinutesSections
 	entriesHead meeting.Hash    // the last event that entries reflects
+
+	untidyLines int          // the cached result of App.cachedUntidyLineCount
+	untidyHead  meeting.Hash // the last event that untidyLines reflects
 }
 
 // interruption is the reason why the program took the user from the minutes editor to
@@ -57,6 +61,15 @@ func (a *App) cachedMinutesSections() []paper.Section {
 		a.minutes.entries, a.minutes.entriesHead = paper.MinutesSections(a.meetingVisibleOnThisDevice()), head
 	}
 	return a.minutes.entries
+}
+
+// cachedUntidyLineCount returns the number of lines of the minutes that tidying
+// would change. The result is cached until the meeting record changes.
+func (a *App) cachedUntidyLineCount(c *ui.Context) int {
+	if head := a.ledger.M.Head().Hash; a.minutes.untidyHead != head {
+		a.minutes.untidyLines, a.minutes.untidyHead = minutes.CountUntidyLines(c), head
+	}
+	return a.minutes.untidyLines
 }
 
 // currentEditorScreen returns the current screen if it has the minutes editor, and

@@ -76,11 +76,12 @@ func TestTidy_ShowsChangesAndUndoesThemAtOnce(t *testing.T) {
 			s.WantNoEvents(func() { s.Press("esc") })
 
 			s.Press("f2", "soat chu hoa", "enter", "enter")
-			wantWords(s, "Có 24 sáng kiến.", "giữa các đơn vị.", "đề nghị bình xét cùng đợt cuối năm.",
+			wantWords(s, "Có 24 sáng kiến.", "giữa các đơn vị.", "phát biểu: Đề nghị bình xét cùng đợt cuối năm.",
 				"nhận thức về thi đua.", "Đổi mới nội dung thi đua.")
 			s.Assert(strings.Contains(s.ItemText(1), "\nTồn tại:\n- Phong"), "no lead-in in %q", s.ItemText(1))
 			entries := paper.MinutesSections(s.M())
-			s.Assert(paper.ProposeTidying(entries) == nil, "something is left to tidy")
+			left := paper.ProposeTidying(s.M(), entries)
+			s.Assert(left == nil, "this is left to tidy: %q", left)
 			s.Assert(paper.EntriesWithWarnings(entries) == nil, "tidying caused a warning")
 
 			s.Press("ctrl+z", "esc")
@@ -92,8 +93,9 @@ func TestTidy_ShowsChangesAndUndoesThemAtOnce(t *testing.T) {
 func TestTidy_IsMentionedOnlyIfNeeded(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, untidyConference())
-	s.Press("f8").Want("Có 3 dòng nên soát")
-	s.Press("enter", "f7", "soat chu hoa", "enter", "enter")
+	s.Press("f8").WantNot("soát") // the room may read this question
+	s.Press("enter", "f8").Want("Có 3 dòng nên soát")
+	s.Press("esc", "f7", "soat chu hoa", "enter", "enter")
 	wantWords(s, "Đổi mới nội dung thi đua.")
 	s.Press("f7").WantNot("Soát chữ hoa")
 	s.Press("esc", "f8").WantNot("nên soát")

@@ -144,12 +144,11 @@ func (a *App) stepKey(d meeting.Due) string {
 }
 
 // suggestedAction returns the action that performs the meeting's next pending
-// step. If a guest should be introduced to the audience first, it returns the
-// action for that instead.
+// step, or the [optionalStep] that precedes it.
 func (a *App) suggestedAction(c *ui.Context) ui.Action {
 	due := a.nextDue(c)
-	if act, ok := a.introduceGuestAction(c, due); ok {
-		return act
+	if step := a.optionalStepBefore(c, due); step != nil {
+		return a.optionalStepAction(step)
 	}
 	act := nextstep.Action(c, due, a.screenIndex, a.vote)
 	if a.nextStep.skips[a.stepKey(due)] == 1 && a.needsReminder(due) {
@@ -189,24 +188,6 @@ func (a *App) openStepDialog(req ui.OpenStepDialog) {
 	if due := a.nextDue(a.screenContext()); ui.MatchesStep(req.Step, due) {
 		a.trackStepDialog(req.Dialog, due)
 	}
-}
-
-// introduceGuestAction returns the step that shows the next guest in the room
-// view. ok is false if there is no projector, no guest is waiting to be
-// introduced, or the user has skipped the introductions.
-func (a *App) introduceGuestAction(c *ui.Context, due meeting.Due) (act ui.Action, ok bool) {
-	const step = "introductions"
-	next := nextstep.NextGuestToIntroduce(c.Meeting, due, a.nextStep.introduced)
-	if next < 0 || a.nextStep.skips[step] > 0 || !a.hasProjector() {
-		return act, false
-	}
-	note := func(guest meeting.ID) { a.nextStep.introduced = append(a.nextStep.introduced, guest) }
-	name := c.Literal(text.GuestIntroduce, c.Meeting.Guests[next].Person.Called())
-	return ui.Action{Keys: nextstep.Keys, Name: name, Do: func() request.Request {
-		picker := nextstep.GuestIntroductionPicker(c, next, note)
-		a.nextStep.opened = stepDialog{dialog: picker, step: step}
-		return ui.OpenDialog{Dialog: picker}
-	}}, true
 }
 
 // nextStepAction returns the action of F4. It offers to admit a waiting guest,

@@ -67,7 +67,9 @@ func TestProposal_AsksForAddresseeBeforePrinting(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	secretary := meeting.Officer{ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Hồ Chi"}}
+	secretary := meeting.Officer{
+		ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Honorific: "bà", Name: "Hồ Chi"},
+	}
 	s := story.Open(t, append(counted, declared, meeting.OfficerAdded{Officer: secretary}, meeting.Closed{Draft: true}))
 	s.WantText(text.DueAddressee)
 	s.Press("f4", "Hội đồng tỉnh", "ctrl+s")

@@ -146,18 +146,14 @@ func servesAsHeading(blocks []Block, i, itemsInList int) bool {
 }
 
 // tidyCapitalAndFullStop capitalises the first letter of line, a paragraph or
-// list item. It leaves a first word with a special spelling, such as "iPad",
-// unchanged. If addFullStop is true, it also appends a full stop.
+// list item. If addFullStop is true, it also appends a full stop.
 func tidyCapitalAndFullStop(line string, addFullStop bool) string {
 	trimmed := strings.TrimSpace(line)
 	_, text := CutMarker(trimmed)
 	if strings.HasPrefix(text, `\`) {
 		return line
 	}
-	marker, tidied := strings.TrimSuffix(trimmed, text), text
-	if at := plainFirstWordPattern().FindStringSubmatchIndex(text); at != nil {
-		tidied = text[:at[2]] + strings.ToUpper(text[at[2]:at[3]]) + text[at[3]:]
-	}
+	marker, tidied := strings.TrimSuffix(trimmed, text), CapitaliseFirstWord(text)
 	if addFullStop {
 		tidied += "."
 	}
@@ -165,4 +161,15 @@ func tidyCapitalAndFullStop(line string, addFullStop bool) string {
 		return line
 	}
 	return marker + tidied
+}
+
+// CapitaliseFirstWord returns text, which may start with emphasis, with a
+// capital as its first letter. It leaves a first word with a special spelling,
+// such as "iPad", unchanged.
+func CapitaliseFirstWord(text string) string {
+	at := plainFirstWordPattern().FindStringSubmatchIndex(text)
+	if at == nil {
+		return text
+	}
+	return text[:at[2]] + strings.ToUpper(text[at[2]:at[3]]) + text[at[3]:]
 }

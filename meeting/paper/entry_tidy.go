@@ -5,42 +5,63 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 )
 
-// A Tidying is a proposed change to the capitals and full stops of one entry of
-// the minutes. Before and After have the same number of lines.
+// A Tidying is a proposed change to the capitals, full stops and honorifics of
+// one entry of the minutes. Before and After have the same number of lines.
 type Tidying struct {
 	Key           meeting.EntryKey
 	Before, After []string // in the grammar of package markup
 }
 
-// ProposeTidying returns the changes that [markup.TidyCapitalsAndFullStops]
-// would make to the minutes, in printed order, without applying them. It
-// returns nil if there is nothing to tidy. sections is the result of
-// [MinutesSections].
+// ProposeTidying returns the changes that would tidy the minutes of m, in
+// printed order, without applying them. It returns nil if there is nothing to
+// tidy. sections is the result of [MinutesSections].
 //
-// It looks only at what the secretary wrote: typed text, reworded passages,
-// speeches and actions. It skips annexes.
-func ProposeTidying(sections []Section) (proposals []Tidying) {
+// It proposes the changes of [markup.TidyCapitalsAndFullStops] for the text that
+// the secretary wrote: typed text, reworded passages, speeches and actions. In
+// that text and in motions, it also proposes the honorific that the rest of the
+// minutes give to a person. It skips annexes.
+func ProposeTidying(m *meeting.Meeting, sections []Section) (proposals []Tidying) {
+	honorifics := honorificsInDocuments(m)
 	for _, s := range sections {
 		if s.ID == meeting.AnnexSection {
 			continue
 		}
-		var run []Tidying // adjacent entries, across which a list can continue
-		for _, e := range s.Entries {
-			if len(e.Printed) == 0 {
-				continue
+		for _, t := range s.withTidyPunctuation() {
+			for i, line := range t.After {
+				t.After[i] = honorifics.applyToLine(line)
 			}
-			if lines := e.linesIfPartlyTypedByUser(); lines != nil {
-				run = append(run, Tidying{Key: e.Key, Before: lines})
-			} else {
-				proposals, run = append(proposals, tidyEntriesAsOneText(run)...), nil
+			if !slices.Equal(t.Before, t.After) {
+				proposals = append(proposals, t)
 			}
 		}
-		proposals = append(proposals, tidyEntriesAsOneText(run)...)
 	}
 	return proposals
+}
+
+// withTidyPunctuation returns a Tidying for each entry of s that has words of
+// the secretary's, even if it changes nothing. The wording of a motion keeps
+// its punctuation.
+func (s Section) withTidyPunctuation() (all []Tidying) {
+	var run []Tidying // adjacent entries, across which a list can continue
+	endRun := func() { all, run = append(all, tidyEntriesAsOneText(run)...), nil }
+	for _, e := range s.Entries {
+		switch lines := e.linesIfPartlyTypedByUser(); {
+		case len(e.Printed) == 0:
+		case lines != nil:
+			run = append(run, Tidying{Key: e.Key, Before: lines})
+		case e.reportsMotion():
+			endRun()
+			all = append(all, Tidying{Key: e.Key, Before: e.GeneratedLines, After: slices.Clone(e.GeneratedLines)})
+		default:
+			endRun()
+		}
+	}
+	endRun()
+	return all
 }
 
 // linesIfPartlyTypedByUser returns the lines of e, a passage of the minutes, if
@@ -52,27 +73,50 @@ func (e *Entry) linesIfPartlyTypedByUser() []string {
 		return nil
 	case len(e.Lines) > 0:
 		return e.Lines
-	case e.action != nil || strings.HasPrefix(string(e.Key), string(meeting.SpeechKey(""))):
+	case e.action != nil || isSpeechKey(e.Key):
 		return e.GeneratedLines
 	}
 	return nil
 }
 
+// reportsMotion reports whether e is the passage about a motion whose vote has
+// ended.
+func (e *Entry) reportsMotion() bool { return e.round != nil && e.round.Title == "" && !e.Locked }
+
+func isSpeechKey(key meeting.EntryKey) bool {
+	return strings.HasPrefix(string(key), string(meeting.SpeechKey("")))
+}
+
 // tidyEntriesAsOneText proposes capital letters and full stops for several
 // entries of the minutes, treating them as one continuous text. It reads each
-// entry's text from the Before field. It returns only the entries that would
-// change, with the new text in the After field.
-func tidyEntriesAsOneText(entries []Tidying) (changed []Tidying) {
+// entry's text from the Before field, and returns the entries with the new text
+// in the After field.
+func tidyEntriesAsOneText(entries []Tidying) []Tidying {
 	var lines []string
 	for _, t := range entries {
 		lines = append(lines, t.Before...)
 	}
 	lines = markup.TidyCapitalsAndFullStops(lines)
-	for _, t := range entries {
+	for i := range entries {
+		t := &entries[i]
 		t.After, lines = slices.Clip(lines[:len(t.Before)]), lines[len(t.Before):]
-		if !slices.Equal(t.Before, t.After) {
-			changed = append(changed, t)
+		if isSpeechKey(t.Key) && len(t.After) > 0 {
+			t.After[0] = capitaliseSpeechNote(t.After[0])
 		}
 	}
-	return changed
+	return entries
+}
+
+// speechIntroductionPattern matches the words that introduce the note on a
+// speech, up to the start of the note.
+var speechIntroductionPattern = lazy.Regexp(` phát biểu[^:]*: | spoke[^.:]*\. `)
+
+// capitaliseSpeechNote returns line, the first line about a speech, with a
+// capital at the start of the secretary's note.
+func capitaliseSpeechNote(line string) string {
+	at := speechIntroductionPattern().FindStringIndex(line)
+	if at == nil {
+		return line
+	}
+	return line[:at[1]] + markup.CapitaliseFirstWord(line[at[1]:])
 }

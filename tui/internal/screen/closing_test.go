@@ -147,21 +147,3 @@ func TestClosing_WarnsOfPlaceholderForOrganisation(t *testing.T) {
 	story.Open(t, bodies).Press("f8", "enter", "f8").WantText(text.MissingOrganisation)
 	story.Open(t, story.Begun(5, 5)).Press("f8", "enter", "f8").WantNot(text.MissingOrganisation[lang.Vietnamese])
 }
-
-func TestMissingDetails_AsksForHonorificThatOnlyOneOfficerLacks(t *testing.T) {
-	open := func(chairHonorific string) *story.Story {
-		chair := meeting.Person{Honorific: chairHonorific, Name: "Lê Văn Giáp"}
-		return story.Open(t, story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
-			s.Officers = []meeting.Officer{
-				{ID: "o1", Role: meeting.Chair, Person: chair},
-				{ID: "o2", Role: meeting.Secretary, Person: meeting.Person{Name: "Trần Thị Ất"}},
-			}
-		})).Press("f7")
-	}
-	open("").WantNot("chưa có xưng hô")
-
-	s := open("Ông")
-	s.Want("Trần Thị Ất chưa có xưng hô")
-	s.Press("chưa có xưng hô", "enter", "tab", "Bà", "ctrl+s")
-	s.WantMinutes("Bà Trần Thị Ất")
-}

@@ -247,7 +247,7 @@ func (c *randomTeller) takeDetour() {
 		}
 	case 5: // the minutes, whose text is outside the undo stack
 		c.Find("ghi dien bien")
-		c.Press("Kiểm phiếu.", "esc", "5")
+		c.Press("Kiểm phiếu.", "esc") // Esc returns to the paper
 	}
 }
 

@@ -73,7 +73,6 @@ var (
 		"%s vắng mặt nhưng có tên ký biên bản", "%s is absent but is due to sign the minutes",
 	}
 	MissingSecretary    = lang.Text{"chưa có thư ký", "no secretary"}
-	MissingHonorific    = lang.Text{"%s chưa có xưng hô (ông, bà)", "%s has no honorific"}
 	MissingNumber       = lang.Text{"biên bản chưa có số", "the minutes have no number"}
 	MissingPlace        = lang.Text{"chưa ghi địa điểm", "no venue"}
 	MissingOrganisation = lang.Text{"chưa ghi tên cơ quan, tổ chức", "no organisation name"}

@@ -156,9 +156,6 @@ var SpeechStates = map[meeting.SpeechState]lang.Text{
 	meeting.SpeechDropped:  {"✗ thôi", "✗ withdrawn"},
 }
 
-// Comrade is the honorific for a guest in Vietnamese minutes.
-const Comrade = "đồng chí"
-
 // attendanceEventNames names the event types of members, guests and officers.
 var attendanceEventNames = map[string]lang.Text{
 	"guest-added":         {"thêm khách mời", "guest added"},

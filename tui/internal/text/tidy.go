@@ -9,15 +9,15 @@ var (
 	TidyBefore  = lang.Text{"Trước: %s", "Before: %s"}
 	TidyAfter   = lang.Text{"Sau: %s", "After: %s"}
 	TidyAccept  = lang.Text{"sửa các dòng này", "change these lines"}
-	TidyNothing = lang.Text{"Không có chữ hoa, dấu chấm nào cần sửa.", "There is nothing to tidy."}
-	TidyDone    = lang.Text{"Đã sửa chữ hoa, dấu chấm. Ctrl+Z để hoàn tác.", "Tidied. Press Ctrl+Z to undo."}
-	TidyOption  = lang.Text{"Soát chữ hoa, dấu chấm (%d dòng)", "Tidy capitals and full stops (%d line(s))"}
+	TidyNothing = lang.Text{"Không có dòng nào cần sửa.", "There is nothing to tidy."}
+	TidyDone    = lang.Text{"Đã sửa các dòng ấy. Ctrl+Z để hoàn tác.", "Tidied. Press Ctrl+Z to undo."}
+	TidyOption  = lang.Text{"Soát chữ hoa, dấu chấm, xưng hô (%d dòng)", "Tidy capitals and full stops (%d line(s))"}
 	TidyNeedsF9 = lang.Text{
 		"Nhấn F9 để xem từng dòng; khi ấy máy chiếu cũng hiện.",
 		"Press F9 to see them; the projector then shows them too.",
 	}
 	TidyReminder = lang.Text{
-		"Có %d dòng nên soát chữ hoa, dấu chấm. Trước khi ký, hãy nhấn F7 rồi chọn việc này.",
+		"Có %d dòng nên soát chữ hoa, dấu chấm, xưng hô. Trước khi ký, hãy nhấn F7 rồi chọn việc này.",
 		"Capitals or full stops can be tidied in %d line(s). To do so before signing, press F7.",
 	}
 )

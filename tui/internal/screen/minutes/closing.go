@@ -41,7 +41,6 @@ func confirmClosingRequest(begun []meeting.Body) request.Request {
 			unfinishedBusiness(c).withHeading(c.T(text.Missing)),
 			warningList(c).withHeading(c.T(text.WarningsHeading)),
 			omissionList(c).withHeading(c.T(text.MissingLater)),
-			untidyTextReminderLines(c),
 			[]string{"", nextMeetingDateLine(c)})
 		name, record := c.T(text.CloseMeetingName), recordAfter(c, begun, meeting.Closed{Draft: true})
 		confirm := dialog.NewConfirm(c.Clock, text.Capitalise(name)+"?", lines, name, record)

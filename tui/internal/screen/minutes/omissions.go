@@ -72,10 +72,9 @@ func MissingDetails(c *ui.Context) []Omission {
 	}
 	addIf(len(c.Meeting.With(meeting.Chair)) == 0, officer(meeting.Chair), text.MissingChair)
 	addIf(len(c.Meeting.With(meeting.Secretary)) == 0, officer(meeting.Secretary), text.MissingSecretary)
-	for _, o := range officersLackingHonorific(c) {
-		addIf(true, func() dialog.Dialog { return attendance.EditOfficerForm(c, o) }, text.MissingHonorific,
-			o.Person.Name)
-	}
+	lacking := c.Meeting.PeopleLackingHonorific()
+	honorificsPicker := func() dialog.Dialog { return setup.HonorificsPicker(c, lacking) }
+	addIf(len(lacking) > 0, honorificsPicker, text.MissingHonorifics, len(lacking))
 	for _, u := range c.Meeting.Units {
 		if o := people.AbsentOfficer(c.Meeting, u); o != nil {
 			addIf(true, func() dialog.Dialog { return attendance.ReplaceOfficerForm(c, o) }, text.MissingPresence,
@@ -86,24 +85,6 @@ func MissingDetails(c *ui.Context) []Omission {
 	organisationForm := func() dialog.Dialog { return setup.OrganisationForm(c) }
 	addIf(c.Meeting.Info.LacksOrganisation() && hasOfficialLetterhead(c), organisationForm, text.MissingOrganisation)
 	return omissions
-}
-
-// officersLackingHonorific returns the chairs and secretaries whom Vietnamese
-// minutes would print without an honorific, such as "Ông" or "Bà". It returns
-// nil if none of them has one, because the secretary may prefer bare names.
-func officersLackingHonorific(c *ui.Context) []meeting.Officer {
-	address := c.Meeting.HouseStyle.Address
-	if c.Locale.Lang() != lang.Vietnamese || address == meeting.Comrades || address == meeting.NoHonorific {
-		return nil
-	}
-	officers := slices.Concat(c.Meeting.With(meeting.Chair), c.Meeting.With(meeting.Secretary))
-	// An officer who is known only by their office needs no honorific.
-	officers = slices.DeleteFunc(officers, func(o meeting.Officer) bool { return o.Person.Name == "" })
-	hasHonorific := func(o meeting.Officer) bool { return o.Person.Honorific != "" }
-	if !slices.ContainsFunc(officers, hasHonorific) {
-		return nil
-	}
-	return slices.DeleteFunc(officers, hasHonorific)
 }
 
 // screenForLack maps the reason why a document is empty, such as having no

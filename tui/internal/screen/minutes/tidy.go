@@ -39,7 +39,7 @@ func CountUntidyLines(c *ui.Context) int {
 	if c.CheckMinutesEditable() != nil {
 		return 0
 	}
-	return len(LinesChangedByTidying(paper.ProposeTidying(c.Entries())))
+	return len(LinesChangedByTidying(paper.ProposeTidying(c.Meeting, c.Entries())))
 }
 
 // untidyTextReminderLines returns extra lines for a confirmation dialog. They

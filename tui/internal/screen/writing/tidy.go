@@ -20,7 +20,7 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, showEditor request.Reques
 	if err := c.CheckMinutesEditable(); err != nil {
 		return request.Error{Err: err}
 	}
-	proposals := paper.ProposeTidying(c.Entries())
+	proposals := paper.ProposeTidying(c.Meeting, c.Entries())
 	changes := minutes.LinesChangedByTidying(proposals)
 	if len(changes) == 0 {
 		return ui.Notify{Text: c.T(text.TidyNothing)}

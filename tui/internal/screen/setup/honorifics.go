@@ -1,0 +1,64 @@
+package setup
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// HonorificsPicker returns a dialog that asks how documents are to name the
+// given people, who have no honorific. The user can set a form of address for
+// everyone, or choose an honorific for each person. lacking must not be empty.
+func HonorificsPicker(c *ui.Context, lacking []meeting.Person) dialog.Dialog {
+	example := func(honorific string) string {
+		p := lacking[0]
+		p.Honorific = honorific
+		return c.T(text.HonorificExample, text.Capitalise(p.String()))
+	}
+	addressEveryone := func(address meeting.FormOfAddress) request.Request {
+		style := c.Meeting.HouseStyle
+		style.Address = address
+		return ui.Record{Body: meeting.HouseStyleSet{HouseStyle: style}}
+	}
+	return dialog.NewPick(c.T(text.HonorificsTitle, len(lacking)), []dialog.Option{
+		{Label: c.T(text.HonorificsComrades), Note: example(text.Comrade), Result: addressEveryone(meeting.Comrades)},
+		{
+			Label: c.T(text.HonorificsEach), Note: ui.JoinNames(lacking, meeting.Person.Called), Harmless: true,
+			Result: ui.BuildDialog(func() dialog.Dialog { return honorificsForm(c, lacking) }),
+		},
+		{Label: c.T(text.HonorificsNone), Note: example(""), Result: addressEveryone(meeting.NoHonorific)},
+		{Label: c.T(text.HonorificsAsEntered), Result: ui.SkipStep{}},
+	}, nil)
+}
+
+// maxHonorificFields is the number of people about whom one form asks. The next
+// step offers the form again for the rest.
+const maxHonorificFields = 30
+
+// honorificsForm returns a form with a choice of honorific for each of the given
+// people. A person for whom the user chooses nothing stays unchanged.
+func honorificsForm(c *ui.Context, people []meeting.Person) dialog.Dialog {
+	people = people[:min(len(people), maxHonorificFields)]
+	unchosen := c.T(text.HonorificUnchosen)
+	choices := []string{unchosen, text.Mr, text.Ms, text.Comrade}
+	fields := make([]dialog.Field, len(people))
+	for i, p := range people {
+		fields[i] = dialog.Field{Label: c.Literal(lang.Same("%s"), p.Name), Choices: choices, Value: unchosen, Hint: p.Office}
+	}
+	return dialog.NewForm(c.T(text.Honorific), fields, c.Explain, func(v []string) (request.Request, error) {
+		byName := map[string]string{}
+		for i, p := range people {
+			if v[i] != unchosen {
+				byName[p.Name] = v[i]
+			}
+		}
+		changes := c.Meeting.EventsAddingHonorifics(byName)
+		if len(changes) == 0 {
+			return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
+		}
+		return ui.RecordAll{Bodies: changes}, nil
+	})
+}

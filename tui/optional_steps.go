@@ -1,0 +1,98 @@
+package tui
+
+import (
+	"fmt"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/nextstep"
+	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// An optionalStep is a step that F4 offers ahead of the meeting's next step. It
+// is no part of the procedure, so [meeting.Meeting.Dues] does not list it.
+// Leaving its dialog skips it.
+type optionalStep struct {
+	key  string // identifies the step among the skipped ones
+	name lang.Text
+	open request.Request // opens the step's dialog
+}
+
+// optionalStepBefore returns the first optional step that should precede due and
+// that the user has not skipped, or nil if there is none.
+func (a *App) optionalStepBefore(c *ui.Context, due meeting.Due) *optionalStep {
+	for _, find := range []func(*ui.Context, meeting.Due) *optionalStep{
+		a.introduceGuestStep, chooseHonorificsStep, a.tidyMinutesStep,
+	} {
+		if step := find(c, due); step != nil && a.nextStep.skips[step.key] == 0 {
+			return step
+		}
+	}
+	return nil
+}
+
+// introduceGuestStep returns the step that shows the next guest in the room
+// view. It returns nil if there is no projector, or no guest is waiting to be
+// introduced.
+func (a *App) introduceGuestStep(c *ui.Context, due meeting.Due) *optionalStep {
+	next := nextstep.NextGuestToIntroduce(c.Meeting, due, a.nextStep.introduced)
+	if next < 0 || !a.hasProjector() {
+		return nil
+	}
+	note := func(guest meeting.ID) { a.nextStep.introduced = append(a.nextStep.introduced, guest) }
+	return &optionalStep{
+		key:  "introductions",
+		name: c.Literal(text.GuestIntroduce, c.Meeting.Guests[next].Person.Called()),
+		open: ui.BuildDialog(func() dialog.Dialog { return nextstep.GuestIntroductionPicker(c, next, note) }),
+	}
+}
+
+// chooseHonorificsStep returns the step that asks how to address the people who
+// have no honorific. It comes before the documents are set up or printed, once
+// before the meeting and once after it. It returns nil at any other time.
+func chooseHonorificsStep(c *ui.Context, due meeting.Due) *optionalStep {
+	beforeDocuments := due.Topic == meeting.AskPapers || due.Duty == meeting.PrintPapers || printsOutcome(due)
+	if !beforeDocuments {
+		return nil
+	}
+	lacking := c.Meeting.PeopleLackingHonorific()
+	if len(lacking) == 0 {
+		return nil
+	}
+	return &optionalStep{
+		key:  fmt.Sprint("honorifics ", c.Meeting.Phase()),
+		name: text.DueHonorifics,
+		open: ui.BuildDialog(func() dialog.Dialog { return setup.HonorificsPicker(c, lacking) }),
+	}
+}
+
+// tidyMinutesStep returns the step that proposes to tidy the minutes before they
+// are printed. It returns nil at any other time, or if there is nothing to tidy.
+func (a *App) tidyMinutesStep(c *ui.Context, due meeting.Due) *optionalStep {
+	if due.Duty != meeting.PrintMinutes {
+		return nil
+	}
+	n := a.cachedUntidyLineCount(c)
+	if n == 0 {
+		return nil
+	}
+	return &optionalStep{key: "tidy", name: text.TidyOption.With(n), open: ui.TidyMinutes{}}
+}
+
+// printsOutcome reports whether due prints a document about a meeting that has
+// closed.
+func printsOutcome(due meeting.Due) bool {
+	return due.Duty == meeting.PrintNotice || due.Duty == meeting.PrintMinutes
+}
+
+// optionalStepAction returns the action of F4 that performs step.
+func (a *App) optionalStepAction(step *optionalStep) ui.Action {
+	return ui.Action{Keys: nextstep.Keys, Name: step.name, Do: func() request.Request {
+		track := func() { a.nextStep.opened = stepDialog{dialog: a.dialogs.Top(), step: step.key} }
+		return request.Batch{step.open, request.Call(track)}
+	}}
+}

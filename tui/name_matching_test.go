@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -216,5 +217,24 @@ func TestStation_UndoesOnlyOwnEvents(t *testing.T) {
 	}
 	if slices.Contains(stored[:2], tui.Station{Name: "Анна"}.Machine()) {
 		t.Error("Анна has no distinct machine name")
+	}
+}
+
+func TestNameField_PreviewsAmbiguityThatEnterReports(t *testing.T) {
+	t.Parallel()
+	for _, open := range []func(testing.TB, []meeting.Body, ...func(*tui.Options)) *story.Story{
+		story.Open, story.OpenMirrored,
+	} {
+		s := open(t, story.Begun(13, 13)).Press("4", "thanh tra", "enter", "quoc te")
+		s.Want("Có 2 tên khớp", "→ Vụ Hợp tác quốc tế", "Vụ Pháp")
+		s.WantRefused("enter", text.ErrSeveral, "quoc te", 2)
+		s.Press("hop tac").Want("Enter Vụ Hợp tác quốc tế")
+		s.WantNot("tên khớp")
+		s.Press("enter", "esc")
+		by := s.M().Titles[0].Nominees[0].By
+		s.Assert(by == "Vụ Hợp tác quốc tế", "the proposer is %q", by)
+
+		s.Press("6", "left", "+", "Nộp báo cáo", "tab", "thanh tra, quoc te").Want("Có 2 tên khớp")
+		s.WantNot("Enter Thanh tra Bộ")
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 // minQueryLength is the number of letters that must be typed before a name is
@@ -41,6 +42,7 @@ type nameMatch struct {
 	completed string   // the text with its best match filled in; empty if nothing matches
 	certain   bool     // completed is the only possible reading
 	ambiguity error    // set if several members match; asks the user which is meant
+	rivals    []string // the names between which ambiguity asks the user to choose
 	unknown   []string // the typed names that match no known name
 }
 
@@ -106,6 +108,9 @@ func (nm *nameMatcher) matchOne(typed string) nameMatch {
 		m.certain = len(matches) == 1 && (wholeName || partOfName)
 	case len(matches) > 1:
 		m.ambiguity = &meeting.Refusal{Why: text.ErrSeveral, Details: []any{typed, len(matches)}}
+		for _, i := range matches {
+			m.rivals = append(m.rivals, nm.known[i])
+		}
 	default:
 		m.certain = nm.membersArePersons || !isMember(matches[0]) || !looksLikeGivenName(typed)
 	}
@@ -168,7 +173,7 @@ func (nm *nameMatcher) matchList(typed string) (result nameMatch) {
 			m = nm.matchList(separated)
 		}
 		if result.ambiguity == nil {
-			result.ambiguity = m.ambiguity
+			result.ambiguity, result.rivals = m.ambiguity, m.rivals
 		}
 		result.unknown = append(result.unknown, m.unknown...)
 		if m.certain {
@@ -204,6 +209,27 @@ func (fm *Form) suggestion() string {
 		return full
 	}
 	return ""
+}
+
+// ambiguityPreview returns a line of at most f.W cells that lists the names
+// between which the focused field cannot decide. It returns "" unless Enter
+// would refuse the text as ambiguous. An arrow marks the name that Right accepts.
+func (fm *Form) ambiguityPreview(f widget.Frame) string {
+	in, matcher := fm.inputs[fm.focus], fm.matchers[fm.focus]
+	if in == nil || matcher == nil || fm.values()[fm.focus] == fm.fields[fm.focus].Value {
+		return ""
+	}
+	typed := name.Normalize(in.state().cursorLine())
+	rivals := matcher.match(typed).rivals
+	if len(rivals) == 0 || typed == matcher.accepted {
+		return ""
+	}
+	const maxListed = 10 // more than a line can hold
+	list := strings.Join(rivals[:min(len(rivals), maxListed)], " · ")
+	if fm.suggestion() == rivals[0] {
+		list = "→ " + list
+	}
+	return widget.Truncate(f.T(text.FormSeveralNames, len(rivals), list), f.W)
 }
 
 // suggestionIsAutomatic reports whether leaving the focused field would accept

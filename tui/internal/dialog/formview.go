@@ -97,9 +97,13 @@ func (fm *Form) drawFields(f widget.Frame) scrollBox {
 	return p
 }
 
-// hintLines returns the lines under the focused field fd: a suggested name, the
-// full text of a value that does not fit, or else the field's hint.
+// hintLines returns the lines under the focused field fd: the names that match,
+// the full text of a value that does not fit, or else the field's hint.
 func (fm *Form) hintLines(f widget.Frame, fd Field) []string {
+	const maxPreviewLines = 2
+	if preview := fm.ambiguityPreview(f.WithSize(maxPreviewLines*f.W, f.H)); preview != "" {
+		return widget.StyleLines(f.Theme.Warn, widget.FirstLines(preview, f.W, maxPreviewLines))
+	}
 	if full := fm.suggestion(); full != "" {
 		key, how := "→", f.T(text.OfferKey)
 		if fm.suggestionIsAutomatic() {

@@ -116,12 +116,14 @@ func (fm *Form) focusPositionLabel() string {
 // addFieldHintToControlStrip adds help for the focused field to s, the
 // secretary's three rows below the audience's slide.
 //
-// It prefers to show a suggested name, or how the typed value is understood. It
+// It prefers to show the matching names, or how the typed value is understood. It
 // shows neither for a private field. Otherwise it shows the field's fixed hint,
 // until the user starts to type.
 func (fm *Form) addFieldHintToControlStrip(f widget.Frame, s *widget.ControlStrip) {
 	field := fm.fields[fm.focus]
-	switch {
+	switch ambiguity := fm.ambiguityPreview(f); {
+	case !field.Private && ambiguity != "":
+		addRemarkToControlStrip(f, s, widget.Warning.Span(ambiguity))
 	case !field.Private && fm.suggestionIsAutomatic():
 		addRemarkToControlStrip(f, s, widget.Plain.Span("Enter "+fm.suggestion()))
 	case !field.Private && fm.suggestion() != "":

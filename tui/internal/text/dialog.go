@@ -18,6 +18,7 @@ var (
 		"You cannot type here. Press ← or → to choose, or ↑ for the field above.",
 	}
 	FormKeepName     = lang.Text{"Nhấn Enter lần nữa để giữ tên này.", "Press Enter again to keep this name."}
+	FormSeveralNames = lang.Text{"Có %d tên khớp, hãy gõ thêm: %s", "%d names match, so type more: %s"}
 	FormCorrectFirst = lang.Text{"Nhấn Backspace để sửa.", "Press Backspace to correct it."}
 	PickType         = lang.Text{"gõ để tìm, không cần dấu", "type to filter"}
 	PickFirst        = lang.Text{"Hãy chọn một dòng, rồi Enter", "Choose a row, then press Enter"}

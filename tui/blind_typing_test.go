@@ -43,7 +43,7 @@ func TestMinutesEditor_EscOnSpeakersDoesNotReopenNotes(t *testing.T) {
 
 func TestNominate_EnterAlwaysAsksForProposer(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "+", "thanh tra", "enter")
-	s.WantText(text.ProposerLabel)
+	s.WantText(text.ProposerLabel, "Thanh tra Bộ")
 	s.Press("enter", "to chuc", "enter", "cong nghe", "enter")
 	nominees := s.M().Titles[0].Nominees
 	s.Assert(len(nominees) == 2 && nominees[0].By == "" && nominees[1].By != "", "there are %d nominees", len(nominees))

@@ -150,7 +150,11 @@ func TestStrip_NamesRoleOfNewOfficer(t *testing.T) {
 
 func TestStrip_AsksWhoNominatedCandidate(t *testing.T) {
 	s := story.OpenMirrored(t, openNominations(1)).Press("4", "to chuc", "enter")
-	s.WantStrip("Ai đề cử Vụ Tổ chức cán bộ?", "Do ai đề cử", "Chưa phải tên tiếp theo")
+	question := []string{"Ai đề cử Vụ Tổ chức cán bộ? Enter để bỏ qua", "Người đề cử Vụ Tổ chức cán bộ", "Chưa phải tên"}
+	s.WantStrip(question...)
+	s.Press("f9").Want(question...)
+	s.Press("f9", "thanh tra").WantStrip("Ai đề cử Vụ Tổ chức cán bộ?", "Người đề cử Vụ Tổ chức cán bộ › thanh tra")
+	s.WantNot("bỏ qua")
 }
 
 func TestStrip_DoesNotCallUnlistedPersonUnknown(t *testing.T) {

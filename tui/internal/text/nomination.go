@@ -21,10 +21,11 @@ var (
 		"Optional. For a self-nomination, enter the candidate's name.",
 	}
 	ProposerAsk   = lang.Text{"Ai đề cử %s?", "Who nominated %s?"}
-	ProposerLabel = lang.Text{"Do ai đề cử", "Nominated by"}
+	ProposerAskOrSkip = lang.Text{"Ai đề cử %s? Enter để bỏ qua", "Who nominated %s? Press Enter to skip"}
+	ProposerLabel = lang.Text{"Người đề cử %s", "Proposer of %s"}
 	ProposerHint  = lang.Text{
-		"Chưa phải tên tiếp theo. Không rõ thì để trống; tự đăng ký thì ghi chính tên ấy.",
-		"Optional. Not the next candidate. For a self-nomination, enter their own name.",
+		"Enter để bỏ qua. Chưa phải tên tiếp theo. Tự đăng ký thì ghi chính tên ấy.",
+		"Press Enter to skip. Not the next candidate. For a self-nomination, enter their own name.",
 	}
 	NomineeEdit     = lang.Text{"sửa đề cử", "correct the nomination"}
 	NominationsEdit = lang.Text{"sửa đề cử, danh hiệu", "edit the nomination or the rule"}

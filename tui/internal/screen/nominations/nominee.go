@@ -158,17 +158,22 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 
 // proposerForm returns a form that asks who proposes a nominee for the election
 // or award t, and records the nomination. The label is the nominee's name. The
-// form warns if the nominee has already won another office.
+// field repeats it, because users who watch only the cursor would otherwise type
+// the next nominee. The form warns if the nominee has already won another office.
 func proposerForm(c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label string) dialog.Dialog {
 	warning := OfficeHolderWarning(c, t, meeting.Candidate{Name: label, Unit: nom.Unit})
-	fields := []dialog.Field{
-		people.PresentMemberField(c,
-			dialog.Field{Label: text.ProposerLabel, Hint: cmp.Or(warning, c.T(text.ProposerHint))}),
+	field := dialog.Field{Label: c.Literal(text.ProposerLabel, label), Hint: cmp.Or(warning, c.T(text.ProposerHint))}
+	fields := []dialog.Field{people.PresentMemberField(c, field)}
+	title := func(v []string) string {
+		if v[0] == "" {
+			return c.T(text.ProposerAskOrSkip, label)
+		}
+		return c.T(text.ProposerAsk, label)
 	}
 	return c.NewForm(c.T(text.ProposerAsk, label), fields, func(v []string) (meeting.Body, error) {
 		nom.By = v[0]
 		return meeting.Nominated{Title: t.ID, NewNominee: nom}, nil
-	}, nominateAnother(t.ID))
+	}, nominateAnother(t.ID)).WithTitleFunc(title)
 }
 
 // nominateAnother returns the request that asks for a further nominee for the

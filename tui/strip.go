@@ -15,8 +15,9 @@ import (
 )
 
 // revealKey is the key that shows or hides private text, such as a note, while
-// it is typed below the audience's slide. It reveals only the current line. If
-// no private text has the focus, the key keeps its usual meaning.
+// it is typed below the audience's slide. It reveals the cursor's line until the
+// focus leaves that field or agenda item. If no private text has the focus, the
+// key keeps its usual meaning.
 const revealKey = "ctrl+r"
 
 // maxMessageRows is the maximum number of rows of the slide that a message from
@@ -26,8 +27,34 @@ const maxMessageRows = 8
 // stripState is the state of the control strip, the secretary's three rows
 // below the audience's slide.
 type stripState struct {
-	revealed    bool // the current line of private text is shown
+	revealed    privateInput // the input whose text is shown; zero if there is none
 	messagePage int  // how many times PgDn has paged a long message
+}
+
+// isRevealing reports whether the strip shows private text.
+func (s stripState) isRevealing() bool { return s.revealed != privateInput{} }
+
+// A privateInput identifies a place in which the user types private text.
+type privateInput struct {
+	owner any    // the dialog, or the index of the screen
+	label string // see [widget.StripInput]
+	part  string
+}
+
+// focusedPrivateInput returns the private input that has the focus below the
+// slide, or the zero value if there is none.
+func (a *App) focusedPrivateInput() privateInput {
+	if !a.isConsoleCovered() {
+		return privateInput{}
+	}
+	s := a.secretaryControlsBelowSlide(a.screenContext())
+	switch top := a.dialogs.Top(); {
+	case !s.HasPrivateInput():
+		return privateInput{}
+	case top != nil:
+		return privateInput{top, s.Input.Label, s.Input.Part}
+	}
+	return privateInput{a.screenIndex, s.Input.Label, s.Input.Part}
 }
 
 // A drawnStrip is the rendered form of the control strip, the secretary's three
@@ -72,19 +99,24 @@ func (a *App) handleShowTextAndPageDownKeys(key string) (used bool) {
 		return true
 	}
 	a.strip.messagePage = 0
-	if key == revealKey && a.secretaryControlsBelowSlide(a.screenContext()).HasPrivateInput() {
-		a.strip.revealed = !a.strip.revealed
-		return true
+	if key != revealKey {
+		return false
 	}
-	return false
+	focused := a.focusedPrivateInput()
+	if focused == a.strip.revealed {
+		a.strip.revealed = privateInput{}
+	} else {
+		a.strip.revealed = focused
+	}
+	return focused != privateInput{}
 }
 
 // hidePrivateTextIfUnfocused hides the private text that the user revealed,
-// once the focus moves off private text. Otherwise the next private note or
-// telephone number would appear without the user asking to see it.
+// once the focus leaves its field or agenda item. Otherwise the next private
+// note or telephone number would appear without the user asking to see it.
 func (a *App) hidePrivateTextIfUnfocused() {
-	if a.strip.revealed {
-		a.strip.revealed = a.isConsoleCovered() && a.secretaryControlsBelowSlide(a.screenContext()).HasPrivateInput()
+	if a.strip.isRevealing() && a.strip.revealed != a.focusedPrivateInput() {
+		a.strip.revealed = privateInput{}
 	}
 }
 
@@ -98,7 +130,7 @@ func (a *App) drawControlStrip(footer roomview.Footer, pageLabel string) drawnSt
 	if s.TitleIsQuestion && !complete {
 		s.Message = append(s.Message, widget.Strong.Span(text.Capitalise(s.Title)))
 	}
-	input, column := s.InputRow(c.Frame, a.strip.revealed)
+	input, column := s.InputRow(c.Frame, a.strip.isRevealing())
 	keys, overflow := a.controlStripKeyRow(c, s)
 	s.Message = append(s.Message, overflow)
 	messageFrame := c.WithSize(c.W, min(maxMessageRows, a.H-widget.StripHeight))
@@ -117,7 +149,7 @@ func (a *App) drawControlStrip(footer roomview.Footer, pageLabel string) drawnSt
 // right of the secretary's controls, below the audience's slide.
 func (a *App) controlStripStatus(footer roomview.Footer, pageLabel string) string {
 	var badges []string
-	if a.strip.revealed {
+	if a.strip.isRevealing() {
 		badges = append(badges, a.Theme.Warn.Reverse(true).Render(" "+a.t(text.StripRevealed)+" "))
 	}
 	if a.saveFailure != "" {
@@ -201,7 +233,7 @@ func (a *App) formatControlStripKeyHints(s widget.ControlStrip, hints []keyHint,
 	}
 	if s.HasPrivateInput() {
 		reveal := keyHint{key: revealKey, name: text.StripReveal}
-		if a.strip.revealed {
+		if a.strip.isRevealing() {
 			reveal.name = text.StripConceal
 		}
 		hints = slices.Insert(hints, 0, reveal)

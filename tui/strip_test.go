@@ -70,6 +70,24 @@ func TestStrip_HidesNextPrivateTextAgain(t *testing.T) {
 	s.WantNot("riêng tư")
 }
 
+func TestStrip_RevealEndsOutsideItsItemOrField(t *testing.T) {
+	t.Parallel()
+	revealed := text.StripRevealed[lang.Vietnamese]
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("space", "công khai")
+	s.WantStrip("Ctrl+R hiện chữ khi gõ")
+	s.Press("ctrl+r", "enter", "dòng sau").WantStrip(revealed, "dòng sau")
+	s.Press("f4", "riêng tư").WantStrip("2 chữ, đang ẩn")
+	s.WantNot(revealed, "riêng tư")
+
+	s.Press("ctrl+r").WantStrip("riêng tư")
+	s.Press("up", "up", "up").WantNot(revealed, "công khai", "dòng sau")
+
+	s = story.OpenMirrored(t, append(story.Begun(5, 5), meeting.Closed{})).Press("f6", "công khai", "ctrl+r")
+	s.WantStrip(revealed, "công khai")
+	s.Press("tab", "riêng tư").WantStrip("2 chữ, đang ẩn")
+	s.WantNot(revealed)
+}
+
 func TestStrip_CtrlRKeepsItsMeaningOutsidePrivateText(t *testing.T) {
 	s := story.OpenMirrored(t, story.Counting(5, 5, 3, "aa-")).Press("5", "enter", "ctrl+r")
 	s.WantStrip(text.Provisional.In(lang.Vietnamese, 1, 5))

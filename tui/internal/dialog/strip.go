@@ -3,6 +3,7 @@ package dialog
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"thuky/meeting/lazy"
@@ -65,6 +66,7 @@ func (fm *Form) ToControlStrip(f widget.Frame) widget.ControlStrip {
 	if in := fm.inputs[fm.focus]; in != nil {
 		s.Input = newControlStripInput(f.T(field.Label), in)
 		s.Input.Selected, s.Input.Private = fm.typingReplacesValue(), field.Private
+		s.Input.Part = strconv.Itoa(fm.focus)
 		if field.Private && field.ValueIsDefault && s.Input.Text == field.Value {
 			s.Input.Private = false // the program's own proposal, which the user must read to accept it
 			if s.AvailableLineWidth(f) < 0 {
@@ -295,6 +297,7 @@ func (g *Grid) ToControlStrip(f widget.Frame) widget.ControlStrip {
 	if g.editor != nil {
 		s.Input = newControlStripInput(column, g.editor)
 	}
+	s.Input.Part = strconv.Itoa(g.row)
 	if g.spec.Sum != nil {
 		s.Line = f.RenderTone(widget.Plain, f.T(g.spec.SumHeading)+" "+cmp.Or(g.spec.Sum(g.row, g.cells[g.row]), "·"))
 	}

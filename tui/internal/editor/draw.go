@@ -248,7 +248,7 @@ func (v view) leftMargin(at screenLine) string {
 // audience's slide, so it is marked private. For a read-only passage the field
 // is empty, because anything that the user types goes into a new paragraph.
 func (b *Buffer) InputFieldForControlStrip(label string) *widget.StripInput {
-	in := &widget.StripInput{Label: label, Private: true}
+	in := &widget.StripInput{Label: label, Private: true, Part: string(b.cursorRow().section)}
 	if r := b.cursorRow(); r.origin != generated {
 		from, to := b.rowRangeOfEntry(b.cursor.row)
 		in.Text = strings.Join(rowTexts(b.rows[from:to]), "\n")

@@ -8,7 +8,7 @@ var (
 	StripNeedsF9  = lang.Text{"Nhấn F9 để xem.", "Press F9 to see this."}
 	StripHidden   = lang.Text{"%d chữ, đang ẩn", "%d word(s), hidden"}
 	StripLine     = lang.Text{"dòng %d/%d", "line %d/%d"}
-	StripReveal   = lang.Text{"hiện dòng này", "show this line"}
+	StripReveal   = lang.Text{"hiện chữ khi gõ", "show my typing"}
 	StripConceal  = lang.Text{"ẩn lại", "hide it again"}
 	StripRevealed = lang.Text{"CẢ PHÒNG ĐANG THẤY", "THE ROOM CAN READ THIS"}
 	StripLeave    = lang.Text{"màn hình làm việc", "working view"}

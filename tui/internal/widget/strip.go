@@ -49,6 +49,10 @@ type StripInput struct {
 	// Private is true if the audience must not read Text. The strip then shows
 	// the number of words, unless the user has chosen to reveal the line.
 	Private bool
+	// Part tells apart the inputs of one dialog or screen that have the same
+	// Label, such as the minutes of two agenda items. It is not drawn. Revealed
+	// text is hidden again when either changes.
+	Part string
 	// ListMarker is the bullet or number of the cursor's line. It appears even
 	// while the text is hidden, so that the user knows that she is in a list.
 	ListMarker string

@@ -231,6 +231,9 @@ func (a *App) formatControlStripKeyHints(s widget.ControlStrip, hints []keyHint,
 		rank := func(h keyHint) int { return slices.Index(s.Keys, h.key) }
 		slices.SortFunc(hints, func(x, y keyHint) int { return cmp.Compare(rank(x), rank(y)) })
 	}
+	if i := slices.IndexFunc(hints, isMoveHint); i >= 0 && s.HasRowOfOptions {
+		hints[i] = keyHint{key: "←→", name: text.StripMove}
+	}
 	if s.HasPrivateInput() {
 		reveal := keyHint{key: revealKey, name: text.StripReveal}
 		if a.strip.isRevealing() {
@@ -243,3 +246,6 @@ func (a *App) formatControlStripKeyHints(s widget.ControlStrip, hints []keyHint,
 	}
 	return row
 }
+
+// isMoveHint reports whether h is the hint for moving through a dialog's list.
+func isMoveHint(h keyHint) bool { return h.key == dialog.MoveKey.Name }

@@ -109,9 +109,26 @@ func TestStrip_NamesNobodyUntilSecretaryTypes(t *testing.T) {
 	s.Assert(!strings.Contains(s.Strip(), "Văn phòng"), "the strip suggests a member")
 	s.Press("quoc te").WantStrip("1/2", "[Vụ Hợp tác quốc tế]", "Vụ Pháp luật quốc tế")
 	wantCursorAfter(s, "› quoc te")
-	s.Press("down").WantStrip("2/2", "[Vụ Pháp luật quốc tế]", "↑ Vụ Hợp tác quốc tế")
+	s.Press("down").WantStrip("2/2", "Vụ Hợp tác quốc tế · [Vụ Pháp luật quốc tế]")
 	s.Press("enter", "thanh tra").WantStrip("› thanh tra", "Thanh tra Bộ")
 	s.Press("enter").WantRoomOnTop("nominees", "1 Vụ Pháp luật quốc tế")
+}
+
+func TestStrip_ArrowsMoveAlongRowOfOptions(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Begun(5, 4)).Press("2", "end", "enter")
+	s.WantStrip("[Có mặt] · Vắng có lý do", "←→ di chuyển")
+	s.Press("right", "down").WantStrip("Có mặt · Vắng có lý do · [Vắng]")
+	s.Press("up", "left").WantStrip("[Có mặt]")
+	s.Press("pgdown").WantStrip("… ", "["+text.ExcuseGive[lang.Vietnamese]+"]")
+	s.Press("pgup", "right", "enter")
+	s.Assert(s.M().Units[4].Status == meeting.Excused, "the member is %s", s.M().Units[4].Status)
+
+	// Left of the first option, the keys edit the filter.
+	s.Press("4", "vn phong", "right", "left", "home", "right", "a")
+	s.WantStrip("› van phong", "[Văn phòng Bộ]")
+	s.Press("end", "left", "left")
+	wantCursorAfter(s, "› van pho")
 }
 
 func TestStrip_HidesTelephoneNumbers(t *testing.T) {

@@ -269,6 +269,8 @@ func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		p.moveCursor(-1)
 	case "down":
 		p.moveCursor(1)
+	case "left", "right":
+		p.moveSideways(key)
 	case "pgup":
 		p.moveCursor(-page)
 	case "pgdown":
@@ -286,6 +288,23 @@ func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 		p.editFilter(msg)
 	}
 	return false, nil
+}
+
+// moveSideways handles Left and Right. The control strip draws the options in a
+// row after the filter text, so the keys move along that text and then along the
+// options. They do the same in the dialog's box, so that a key never depends on
+// the view.
+func (p *Pick) moveSideways(key tea.KeyPressMsg) {
+	state := p.filter.state()
+	atEnd := state.col == len([]rune(state.value))
+	switch {
+	case atEnd && key.Code == tea.KeyRight && p.cursor+1 < len(p.shown):
+		p.moveCursor(1)
+	case atEnd && key.Code == tea.KeyLeft && p.cursor > 0:
+		p.moveCursor(-1)
+	default:
+		p.editFilter(key)
+	}
 }
 
 // editFilter passes a key press or paste to the filter. The selection stays

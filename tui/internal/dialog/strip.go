@@ -204,6 +204,7 @@ func (p *Pick) ToControlStrip(f widget.Frame) widget.ControlStrip {
 	}
 	s := widget.ControlStrip{
 		Title: p.title, TitleIsQuestion: p.freeText == nil, Input: newControlStripInput("", p.filter),
+		HasRowOfOptions: true,
 	}
 	s.Input.Private = p.privateText
 	untouched := p.filter.value() == "" && !p.moved
@@ -222,9 +223,9 @@ func (p *Pick) ToControlStrip(f widget.Frame) widget.ControlStrip {
 // addMatchingOptionsToControlStrip writes the options that match the picker's
 // filter to s, the secretary's bar below the audience's slide.
 //
-// The selected option comes first, followed by those below it. Those above it
-// come last, marked with ↑. If the selected option is too long to fit, it also
-// appears in full in s.Message.
+// The options keep their order from left to right, and the row scrolls to keep
+// the selected one in view. If that option is too long to fit, it also appears
+// in full in s.Message.
 func (p *Pick) addMatchingOptionsToControlStrip(f widget.Frame, s *widget.ControlStrip) {
 	if len(p.shown) == 0 {
 		return
@@ -243,11 +244,18 @@ func (p *Pick) addMatchingOptionsToControlStrip(f widget.Frame, s *widget.Contro
 	if detail := p.options[selected].Detail; detail != "" {
 		s.Line += " " + f.RenderTone(widget.Plain, detail)
 	}
+	const peek = 12 // cells kept for the start of the next option
+	earlier, first := "", p.cursor
+	for first > 0 && widget.Width(label(p.shown[first-1])+" · "+earlier+s.Line)+peek <= width {
+		first--
+		earlier = label(p.shown[first]) + " · " + earlier
+	}
+	if first > 0 && widget.Width("… "+earlier+s.Line) <= width {
+		earlier = "… " + earlier
+	}
+	s.Line = f.RenderTone(widget.Faint, earlier) + s.Line
 	for at := p.cursor + 1; at < len(p.shown) && widget.Width(s.Line) < width; at++ {
 		s.Line += f.Theme.Dim.Render(" · " + label(p.shown[at]))
-	}
-	for at := p.cursor - 1; at >= 0 && widget.Width(s.Line) < width; at-- {
-		s.Line += f.Theme.Dim.Render("  ↑ " + label(p.shown[at]))
 	}
 }
 

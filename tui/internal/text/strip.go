@@ -11,6 +11,7 @@ var (
 	StripReveal   = lang.Text{"hiện chữ khi gõ", "show my typing"}
 	StripConceal  = lang.Text{"ẩn lại", "hide it again"}
 	StripRevealed = lang.Text{"CẢ PHÒNG ĐANG THẤY", "THE ROOM CAN READ THIS"}
+	StripMove = lang.Text{"di chuyển", "move"}
 	StripLeave    = lang.Text{"màn hình làm việc", "working view"}
 	StripGoOn     = lang.Text{"Nhấn Enter để làm tiếp.", "Press Enter to continue."}
 	StripLeftOut  = lang.Text{"Có %d dòng không lấy.", "Left out: %d line(s)."}

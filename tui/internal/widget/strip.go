@@ -29,6 +29,9 @@ type ControlStrip struct {
 
 	Input *StripInput // the text being edited; nil if there is none
 	Line  string      // follows Input and is truncated to fit; may be styled
+	// HasRowOfOptions is true if Line lists options from left to right. The hint
+	// for moving then names Left and Right instead of Up and Down.
+	HasRowOfOptions bool
 
 	// Keys names the only keys to list, the most important first. If it is nil,
 	// the application lists all the keys of the dialog or screen that fit.

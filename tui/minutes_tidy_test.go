@@ -94,11 +94,11 @@ func TestTidy_IsMentionedOnlyIfNeeded(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, untidyConference())
 	s.Press("f8").WantNot("soát") // the room may read this question
-	s.Press("enter", "f8").Want("Có 3 dòng nên soát")
+	s.Press("enter", "f8").Want("có thể nhấn F7 để soát chữ hoa", "(3")
 	s.Press("esc", "f7", "soat chu hoa", "enter", "enter")
 	wantWords(s, "Đổi mới nội dung thi đua.")
 	s.Press("f7").WantNot("Soát chữ hoa")
-	s.Press("esc", "f8").WantNot("nên soát")
+	s.Press("esc", "f8").WantNot("soát chữ hoa")
 	s.Press("esc", "f2", "soat chu hoa", "enter")
 	s.WantText(text.TidyNothing)
 }
@@ -176,8 +176,10 @@ func TestYearEnd_AdoptsReportAndMentionsMissingScores(t *testing.T) {
 	s = story.Open(t, story.WithScores(slices.Clone(bodies)))
 	s.Press("f4").WantNot("Chưa nhập điểm")
 
+	story.Open(t, bodies).Press("f4").Want("Chưa nhập điểm")
+
 	s = story.OpenMirrored(t, bodies)
-	s.Press("f4").Want("Chưa nhập điểm")
+	s.Press("f4").WantNot("Chưa nhập điểm")
 	s.Press("f4")
 	s.CountHands("5")
 	wantWords(s, "1. Thông qua báo cáo tổng kết và bảng điểm năm")

@@ -248,6 +248,31 @@ func TestStrip_OmitsOvertimeUndoHintAndScript(t *testing.T) {
 	s.Press("f9").WantNot(secretaryOnly...)
 }
 
+func TestStrip_OmitsRemindersForSecretary(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		bodies   []meeting.Body
+		keys     []string
+		reminder string
+	}{
+		{story.Created(5), []string{"2"}, "! thiếu"},
+		{story.WithScores(story.Begun(13, 13)), []string{"8"}, "! thiếu"},
+		{story.Begun(5, 5), []string{"7"}, "! chưa có thư ký"},
+		{story.Begun(5, 5), []string{"6", "left"}, "Chưa có ý kiến"},
+		{story.Begun(5, 5), []string{"6", "left", "+"}, "không viết"},
+		{story.Begun(5, 5), []string{"f5", "Thông qua", "ctrl+s"}, "9 3 1"},
+	} {
+		s := story.Open(t, c.bodies).Press(c.keys...)
+		s.Want(c.reminder)
+		s.Press("f9").WantNot(c.reminder)
+	}
+}
+
+func TestStrip_ReportsMissingQuorumOnceMeetingRuns(t *testing.T) {
+	t.Parallel()
+	story.OpenMirrored(t, story.Begun(5, 1)).Press("2").WantStrip("1 / 5 có mặt", "! thiếu")
+}
+
 func TestStrip_NamesNoWinnerBeforeSlide(t *testing.T) {
 	s := story.OpenMirrored(t, threeWinners()).Press("5", "enter")
 	for _, step := range []struct{ key, want string }{

@@ -127,7 +127,7 @@ func TestOfficers_AbsentChairIsReplaced(t *testing.T) {
 	s := story.Open(t, story.StaffMeeting(t)).Press("1", "enter", "2", "home", "enter", "down", "enter")
 	s.WantMessage(text.OfficerAway.In(lang.Vietnamese, "Trần Văn An", "Chủ trì", "Ctrl+K"))
 	s.Press("f8")
-	s.Want("Biên bản còn thiếu, bổ sung được cả sau khi kết thúc:")
+	s.Want("Sau khi kết thúc vẫn bổ sung được vào biên bản:")
 	s.WantText(text.MissingPresence, "Trần Văn An")
 	s.WantText(text.MissingSecretary)
 	s.Press("esc", "ctrl+k", "hanh", "ctrl+s")

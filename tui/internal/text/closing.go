@@ -56,8 +56,8 @@ var (
 		"Finish these first. They cannot be added after closing:",
 	}
 	MissingLater = lang.Text{
-		"Biên bản còn thiếu, bổ sung được cả sau khi bế mạc:",
-		"Missing from the minutes (you can add these after closing):",
+		"Sau khi bế mạc vẫn bổ sung được vào biên bản:",
+		"You can still add these to the minutes after closing:",
 	}
 	AddMissingHint = lang.Text{
 		"Muốn bổ sung ngay, hãy nhấn Esc, F7 rồi chọn dòng còn thiếu.",

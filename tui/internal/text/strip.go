@@ -14,6 +14,8 @@ var (
 	StripMove = lang.Text{"di chuyển", "move"}
 	StripLeave    = lang.Text{"màn hình làm việc", "working view"}
 	StripGoOn     = lang.Text{"Nhấn Enter để làm tiếp.", "Press Enter to continue."}
+	StripAddDirective = lang.Text{"Nhấn + để ghi ý kiến chỉ đạo, cam kết.", "Press + to add an action."}
+	StripDirectiveHint = lang.Text{"Việc cần làm.", "What needs to be done."}
 	StripLeftOut  = lang.Text{"Có %d dòng không lấy.", "Left out: %d line(s)."}
 )
 

@@ -17,7 +17,7 @@ var (
 		"Press F9 to see them; the projector then shows them too.",
 	}
 	TidyReminder = lang.Text{
-		"Có %d dòng nên soát chữ hoa, dấu chấm, xưng hô. Trước khi ký, hãy nhấn F7 rồi chọn việc này.",
-		"Capitals or full stops can be tidied in %d line(s). To do so before signing, press F7.",
+		"Trước khi ký, có thể nhấn F7 để soát chữ hoa, dấu chấm, xưng hô (%d dòng).",
+		"Before signing, you can press F7 to tidy capitals and full stops (%d line(s)).",
 	}
 )

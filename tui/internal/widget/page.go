@@ -42,6 +42,9 @@ type Summary struct {
 	Extra   string // secondary text, which may move to the next line
 	Bar     Bar
 	Outcome Span // shown last; reports whether a count is sufficient
+	// WarningIsPublic is true if the control strip shows Outcome even if it is a
+	// warning. Most warnings are reminders that only the secretary should read.
+	WarningIsPublic bool
 }
 
 // A Passage is a block of text on a Page, with an optional title.

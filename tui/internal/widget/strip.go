@@ -198,11 +198,15 @@ func (p Page) ToControlStrip(f Frame, screenName string) ControlStrip {
 
 // controlStripTitle returns a one-line title made of the screen's name, the selected
 // tab and the main text of the summary. It omits the screen's name if the tab
-// repeats it, or if there is a tab and space is short.
+// repeats it, or if there is a tab and space is short. It omits a warning
+// unless that is public.
 func (p Page) controlStripTitle(f Frame, screenName string) string {
 	const statusWidth = 26 // cells for the position, a badge and the time
 	join := func(parts ...string) string { return strings.Join(slices.DeleteFunc(parts, isEmpty), " · ") }
-	summary := join(p.Summary.Text, p.Summary.Outcome.Text)
+	summary := p.Summary.Text
+	if p.Summary.Outcome.Tone != Warning || p.Summary.WarningIsPublic {
+		summary = join(summary, p.Summary.Outcome.Text)
+	}
 	if len(p.Tabs) == 0 {
 		return join(screenName, summary)
 	}

@@ -159,9 +159,10 @@ func Begin(c *ui.Context, begin ui.Record) request.Request {
 
 // reportMissingScores returns a request that tells the secretary if the running
 // item approves scores and none were entered. They may be on paper, so it asks
-// nothing.
+// nothing, and says nothing if the audience would read it.
 func reportMissingScores(c *ui.Context) request.Request {
-	if it := c.Meeting.RunningItem(); it != nil && it.Part == meeting.Scores && len(c.Meeting.Ranking()) == 0 {
+	approvesScores := ui.OrZero(c.Meeting.RunningItem()).Part == meeting.Scores
+	if approvesScores && len(c.Meeting.Ranking()) == 0 && !c.VisibleToRoom {
 		return ui.Notify{Text: c.T(text.NoScoresYet)}
 	}
 	return nil

@@ -29,6 +29,7 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	if len(c.Meeting.Units) == 0 && len(c.Meeting.HeadCounts) > 0 {
 		p.Summary = quorumSummary(c)
+		p.Summary.WarningIsPublic = true
 		return c.EmptyPage(p, text.HeadCountEmpty)
 	}
 	if len(c.Meeting.Units) == 0 {
@@ -46,6 +47,8 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	}
 	row := func(i int) widget.Row { return memberRow(c, i, c.Meeting.Units[i], isLate(c.Meeting.Units[i])) }
 	p.Summary = quorumSummary(c)
+	// While members are still arriving, a missing quorum is no problem yet.
+	p.Summary.WarningIsPublic = c.Meeting.Phase() != meeting.Planned || len(c.Meeting.UnaccountedMembers()) == 0
 	p.List = widget.Table{Columns: columns, Len: len(c.Meeting.Units), Row: row, Cursor: a.members.Index}
 	if c.Meeting.IsWeighted() {
 		addVotesColumnAndTotals(c, &p)

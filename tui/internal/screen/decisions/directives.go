@@ -178,7 +178,7 @@ func directiveFields(c *ui.Context, n meeting.NewDirective, helpers string) []di
 	return []dialog.Field{
 		{
 			Label: text.DirectiveText, Value: n.Text, Lines: 4, Markup: true, Private: true,
-			Hint: c.T(text.DirectiveTextHint),
+			Hint: c.T(text.DirectiveTextHint), ShortHint: c.T(text.StripDirectiveHint),
 		},
 		people.OwnersField(c,
 			dialog.Field{Label: text.DirectiveOwner, Value: n.Owner, Hint: c.T(text.DirectiveOwnerHint)}),
@@ -255,14 +255,14 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 
 // ToControlStrip implements [ui.StripScreen]. The text of a directive (assigned
 // work) is the secretary's paraphrase, so the strip hides it like a note. It
-// also omits the warnings about missing owners and dates. During a speech, it
-// offers only the key that adds another directive, because F4 ends the speech
-// and its label leaves little room.
+// also omits how many directives are open, and does not tell the speaker that
+// there are none. During a speech, it offers only the key that adds another
+// directive, because F4 ends the speech and its label leaves little room.
 func (d *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 	p := d.Page(c)
 	if d.tabs.Index == directivesTab && len(c.Meeting.Directives) > 0 {
 		fullRow := p.List.Row
-		p.Summary.Outcome = widget.Span{}
+		p.Summary = widget.Summary{}
 		p.List.Row = func(i int) widget.Row {
 			x, markAndNumber := c.Meeting.Directives[i], fullRow(i).Cells[:2:2]
 			hidden := c.T(text.StripHidden, len(strings.Fields(x.Text)))
@@ -270,6 +270,9 @@ func (d *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 		}
 	}
 	s := p.ToControlStrip(c.Frame, c.T(ui.ScreenNames[ui.DecisionsScreen]))
+	if d.tabs.Index == directivesTab && len(c.Meeting.Directives) == 0 {
+		s.Line = c.RenderTone(widget.Faint, c.T(text.StripAddDirective))
+	}
 	if d.tabs.Index == directivesTab && c.Meeting.Speaking() != nil {
 		s.Keys = []string{"+"}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -79,6 +80,38 @@ func TestSealedCount_AsksBeforeSavingInvalidPaper(t *testing.T) {
 	r := s.M().Round("r1")
 	s.Assert(len(r.Papers) == 2 && r.Invalid(r.Papers[0]) == "" && r.Invalid(r.Papers[1]) != "",
 		"the ballot papers are %v", r.Papers)
+}
+
+func TestCount_SaysThatPaperIsInvalidBeforeAndAfterEnter(t *testing.T) {
+	t.Parallel()
+	for _, open := range []func(testing.TB, []meeting.Body, ...func(*tui.Options)) *story.Story{
+		story.Open, story.OpenMirrored,
+	} {
+		s := open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).Press("5", "enter", "12")
+		s.WantNot("Gõ nhầm")
+		s.Press("3").Want("Phiếu 4 không hợp lệ. Gõ nhầm thì nhấn Ctrl+Z.", "Enter ghi là không hợp lệ")
+		s.Press("ctrl+z").WantNot("Gõ nhầm")
+		s.Press("123", "enter").WantText(text.AlertRecordedInvalid, 4, "Ctrl+Z")
+		s.Press("1").WantText(text.AlertRecordedInvalid, 4, "PgUp")
+		s.Press("pgup").WantText(text.AlertEarlierInvalid, 4)
+		s.Press("3", "enter", "gõ nhầm số", "enter").WantNot("Gõ nhầm")
+
+		s.Press("23", "enter").WantText(text.AlertRecordedInvalid, 5, "Ctrl+Z") // the last ballot paper
+		s.Press("ctrl+z", "12", "enter").WantNot("Gõ nhầm")
+		verdict, err := s.M().Round("r1").Count()
+		s.Assert(err == nil && verdict.Valid == 5, "the count is %+v, %v", verdict, err)
+	}
+}
+
+func TestSealedCount_ShowsNoAlertForInvalidPaper(t *testing.T) {
+	t.Parallel()
+	bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed, r.Marks = true, 1 }),
+		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
+	s := story.OpenMirrored(t, bodies).Press("5", "enter", "12")
+	valid := story.OpenMirrored(t, bodies).Press("5", "enter", "1")
+	s.Assert(s.Screen() == valid.Screen(), "a valid ballot paper looks different:\n%s", valid.Screen())
+	s.Press("enter", "enter").WantNot("không hợp lệ")
+	s.WantStrip("phiếu 2/5")
 }
 
 func TestStrip_HidesActionAndItsWarning(t *testing.T) {

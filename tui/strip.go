@@ -127,7 +127,11 @@ func (a *App) drawControlStrip(footer roomview.Footer, pageLabel string) drawnSt
 	c := a.screenContext()
 	s := a.secretaryControlsBelowSlide(c)
 	title, complete := s.TitleRow(c.Frame, a.controlStripStatus(footer, pageLabel))
-	if s.TitleIsQuestion && !complete {
+	switch {
+	case complete:
+	case s.Alert != "":
+		s.Message = append(s.Message, widget.Bad.Span(s.Alert))
+	case s.TitleIsQuestion:
 		s.Message = append(s.Message, widget.Strong.Span(text.Capitalise(s.Title)))
 	}
 	input, column := s.InputRow(c.Frame, a.strip.isRevealing())

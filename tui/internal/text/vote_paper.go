@@ -15,6 +15,7 @@ var (
 	IssuedLabel      = lang.Text{"Số phiếu phát ra", "Ballot papers issued"}
 	IssuedHint       = lang.Text{"%d đơn vị tham gia bỏ phiếu.", "Members voting: %d."}
 	PaperSeal        = lang.Text{"ghi phiếu", "record ballot paper"}
+	PaperSealInvalid = lang.Text{"ghi là không hợp lệ", "record as invalid"}
 	PaperCorrect     = lang.Text{"sửa phiếu", "correct ballot paper"}
 	PaperCorrectHint = lang.Text{"Bản ghi cũ của phiếu vẫn được lưu.", "The original entry stays in the history."}
 	MarkAgree        = lang.Text{"đồng ý", "in favour"}
@@ -48,6 +49,21 @@ var (
 	PaperAll = lang.Text{
 		"Đã nhập đủ %d phiếu. Nhấn Enter để xem kết quả.",
 		"Entered all %d ballot paper(s). Press Enter for the result.",
+	}
+)
+
+// Alerts about a ballot paper whose marks make it invalid.
+var (
+	AlertInvalid = lang.Text{
+		"Phiếu %d không hợp lệ. Gõ nhầm thì nhấn Ctrl+Z.", "Ballot paper %d is invalid. Mistyped? Press Ctrl+Z.",
+	}
+	AlertRecordedInvalid = lang.Text{
+		"Đã ghi phiếu %d không hợp lệ. Gõ nhầm thì nhấn %s.",
+		"Ballot paper %d was recorded as invalid. Mistyped? Press %s.",
+	}
+	AlertEarlierInvalid = lang.Text{
+		"Phiếu %d không hợp lệ. Gõ nhầm thì sửa dấu, rồi Enter.",
+		"Ballot paper %d is invalid. Mistyped? Correct its marks, then press Enter.",
 	}
 )
 

@@ -26,6 +26,9 @@ type ControlStrip struct {
 	// TitleIsQuestion is true if Title must be read in full. A title that does
 	// not fit is then repeated at the end of Message.
 	TitleIsQuestion bool
+	// Alert, if set, replaces Title with a highlighted sentence. If it does not
+	// fit, it is repeated like a question.
+	Alert string
 
 	Input *StripInput // the text being edited; nil if there is none
 	Line  string      // follows Input and is truncated to fit; may be styled
@@ -90,8 +93,21 @@ func (s ControlStrip) TitleRow(f Frame, status string) (row string, titleFits bo
 		line = f.T(text.StripLine, in.Row+1, strings.Count(in.Text, "\n")+1)
 	}
 	right := JoinCells(f.RenderTone(Plain, line), f.RenderTone(Plain, s.Position), status)
+	if s.Alert != "" {
+		width := f.W - Width(right) - 1
+		return JoinLeftRight(RenderAlert(f, s.Alert, width), right, f.W), Width(s.Alert)+alertPadding <= width
+	}
 	title := text.Capitalise(oneLine(s.Title))
 	return JoinLeftRight(f.RenderTone(Strong, title), right, f.W), Width(title)+1+Width(right) <= f.W
+}
+
+// alertPadding is the number of cells that [RenderAlert] adds to a sentence.
+const alertPadding = 2
+
+// RenderAlert draws a sentence that the user must not overlook as a highlighted
+// bar of at most width cells.
+func RenderAlert(f Frame, sentence string, width int) string {
+	return f.Theme.Bad.Reverse(true).Render(" " + Truncate(sentence, width-alertPadding) + " ")
 }
 
 // InputRow draws the second of the three rows below the audience's slide. This

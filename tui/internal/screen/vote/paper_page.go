@@ -99,6 +99,9 @@ func (v *Screen) paperPageHeader(
 	if votes := issuedAndReturnedVotesLine(c, r, verdict); votes != "" && !roomview.TotalsHidden(r) {
 		lines = append(lines, "  "+c.Theme.Text.Render(widget.Fit(votes, f.W-2)))
 	}
+	if alert := v.invalidPaperAlert(c, r, p); alert != "" { // in place of the divider, so that no row moves
+		return append(lines, " "+widget.RenderAlert(f, alert, f.W-1))
+	}
 	if len(r.Candidates) > f.H-len(lines)-1 { // drop the divider to fit more candidates
 		return lines
 	}

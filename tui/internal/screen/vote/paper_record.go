@@ -52,6 +52,9 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 	a := ui.Action{
 		Keys: []string{"enter"}, Name: text.PaperSeal, DisabledReason: c.CheckFunc(record.Body), RecordsAtOnce: true,
 	}
+	if !isUnmarked(p) && isVisiblyInvalid(c, r, p) {
+		a.Name = text.PaperSealInvalid
+	}
 	_, firstCount := record.Body.(meeting.PaperSealed)
 	if firstCount && isUntouched(p) && p.Number > issued {
 		return ui.Action{
@@ -101,19 +104,6 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 		return guarded
 	}
 	return a
-}
-
-// isInvalidUnseen reports whether the ballot paper p is wholly or partly
-// invalid because of marks that the user may not see. That happens in a sealed
-// count, in which the secretary's controls hide the marks from the audience. It
-// returns false on a teller's device, which always shows the marks.
-func isInvalidUnseen(c *ui.Context, r *meeting.Round, p meeting.Paper) bool {
-	hidden := r.Sealed || (hidesMarksFromAudience(r) && c.VisibleToRoom)
-	if !hidden || p.Spoiled != "" || c.Station != "" {
-		return false
-	}
-	p = r.Whole(p)
-	return r.Invalid(p) != "" || describeInvalidPart(c, r, p) != ""
 }
 
 // unmarkedPaperQuestion returns the lines that ask whether the ballot paper p

@@ -100,6 +100,7 @@ func addUndeclaredResultStatus(c *ui.Context, r *meeting.Round, s *widget.Contro
 // entering. s is the status area below the audience's display.
 func (v *Screen) addBallotPaperToControlStrip(c *ui.Context, r *meeting.Round, s *widget.ControlStrip) {
 	p := v.currentPaper(c, r)
+	s.Alert = v.invalidPaperAlert(c, r, p)
 	if remoteTellerName(c, r) != "" || v.isCountComplete(r, p) {
 		s.Line = widget.StyleNested(c.Theme.Text, v.paperHeading(c, r, p))
 		return

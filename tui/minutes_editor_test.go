@@ -285,7 +285,7 @@ func TestEditor_PastesTablesAndLists(t *testing.T) {
 	s.Press("enter", "Ý một", "tab", "enter", "Ý nhỏ", "tab")
 	s.Want("| Đèn   | -120 |")
 	s.Press("esc")
-	wantEntries(s, reportItem, "Số liệu:", "| Khoản | Tiền |", "|---|", "| Đèn | -120 |", "| Quạt | 30",
+	wantEntries(s, reportItem, "Số liệu:", "| Khoản | Tiền |", "|---|---|", "| Đèn | -120 |", "| Quạt | 30",
 		"Một câu bị ngắt dòng", "- Ý một", "+ Ý nhỏ")
 }
 

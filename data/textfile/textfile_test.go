@@ -65,7 +65,7 @@ var plainTests = map[string]string{
 	statements:             statements,
 	"beans\npeas\nlentils": "beans\npeas\nlentils",
 	"1.\tRepairs\r\n  - roof\r\n    - slates\r\n": "1. Repairs\n- roof\n+ slates",
-	"Item\tCost\nLamp\t£31\n\nA\tB":               "| Item | Cost |\n|---|\n| Lamp | £31 |\n\n| A | B |",
+	"Item\tCost\nLamp\t£31\n\nA\tB":               "| Item | Cost |\n|---|---|\n| Lamp | £31 |\n\n| A | B |",
 	"# of beds: 2\n\\\\host\n*a*\n- *b*\n> c\n>":  "\\# of beds: 2\n\\\\\\host\n\\*a*\n- \\*b*\n> c",
 	"Low:\n- 5 degrees\nEnd\n* estimated":         "Low:\n\\- 5 degrees\nEnd\n\\* estimated",
 	"- 5 beans\n- 6 peas":                         "- 5 beans\n- 6 peas",
@@ -105,7 +105,7 @@ var markdownTests = map[string]string{
 	"[a][r] [b](#top)\n\n[r]: mailto:c@example.org":   "a (c@example.org) b",
 	"\\*a\\* &amp; `*b*`\n\n\\- c\n\n```\n# d\n```":   "\\*a* & *b*\n\\- c\n\\# d",
 	"Dear <name>,<br><b>all</b>\n\n<div>x&lt;y</div>": "Dear <name>,\nall\nx<y",
-	"A | B\n--|--\n**1** | a\\|b | surplus":           "| A | B |\n|---|\n| 1 | a\\|b | surplus |",
+	"A | B\n--|--\n**1** | a\\|b | surplus":           "| A | B |\n|---|---|---|\n| 1 | a\\|b | surplus |",
 	"| | |\n|-|-|\n| a | b |":                         "| a | b |",
 }
 
@@ -150,7 +150,7 @@ var documentTests = map[string]string{
 	`<p><r><rPr><rFonts hAnsi=".VnTime"/></rPr><t>B¸o c¸o</t></r></p>`: "Báo cáo",
 	"<tbl><tr><tc><p>{Framed}</p><p>#2{text}</p></tc></tr></tbl>":      "Framed\n- text",
 	"<tbl><tr><tc><p>{b:No.}</p></tc><tc><p>{b:Name}</p></tc></tr>" +
-		"<tr><tc><p>#1</p></tc><tc><p>{*a*}</p><p>{b|c}</p></tc></tr></tbl>": "| No. | Name |\n|---|\n| 1. | \\*a* b\\|c |",
+		"<tr><tc><p>#1</p></tc><tc><p>{*a*}</p><p>{b|c}</p></tc></tr></tbl>": "| No. | Name |\n|---|---|\n| 1. | \\*a* b\\|c |",
 }
 
 func TestRead_Document(t *testing.T) {
@@ -221,7 +221,7 @@ func TestRead_ExplainsErrors(t *testing.T) {
 var sampleLines = []string{
 	"# Orchards", "We grafted **60 pear trees**, and mapped the *north* orchard: https://example.org/map?a=1&b=2",
 	"1. Pears", "a) Grafts", "- Early", "+ Very early", "b) Losses", "3. Quinces", "> To keep every tree alive.",
-	"| Kind | Trees |", "|---|", "| Pear | 60 |", "", "| Quince | 4 |", `\# of *all* trees`,
+	"| Kind | Trees |", "|---|---|", "| Pear | 60 |", "", "| Quince | 4 |", `\# of *all* trees`,
 }
 
 // sampleDocument returns sampleLines as a document in the given language.
@@ -274,7 +274,7 @@ func TestRead_DocumentFromLibreOffice(t *testing.T) {
 	fixture.Must(t, soffice.Run())
 	dropped := checkLines(t, "report.docx", fixture.Read(t, filepath.Join(dir, "report.docx")),
 		"# Báo cáo\n**Xem** trang (https://example.org/a)\n> Trích\nIV. Một\na. Hai\n- Ba\n+ Bốn\nV. Năm\n"+
-			"| Tên | Lớp |\n|---|\n| Mai | |")
+			"| Tên | Lớp |\n|---|---|\n| Mai | |")
 	if dropped != (Dropped{Merges: 1}) {
 		t.Errorf("dropped %+v", dropped)
 	}

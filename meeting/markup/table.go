@@ -1,6 +1,7 @@
 package markup
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting/lazy"
@@ -96,7 +97,7 @@ func isNumericColumn(rows [][]string, column int) bool {
 }
 
 // FormatTable returns the lines of a table with the given cells. If header is
-// true, the first row is the header.
+// true, the first row is the header, and the rule below it spans every column.
 func FormatTable(rows [][]string, header bool) []string {
 	var lines []string
 	for i, row := range rows {
@@ -106,7 +107,8 @@ func FormatTable(rows [][]string, header bool) []string {
 		}
 		lines = append(lines, line.String()+"|")
 		if i == 0 && header {
-			lines = append(lines, "|---|")
+			widest := slices.MaxFunc(rows, func(a, b []string) int { return len(a) - len(b) })
+			lines = append(lines, "|"+strings.Repeat("---|", max(1, len(widest))))
 		}
 	}
 	return lines

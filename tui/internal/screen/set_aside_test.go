@@ -45,6 +45,20 @@ func TestElection_PostponedWithReason(t *testing.T) {
 	s.WantNot("Convenor: chưa")
 }
 
+func TestElection_PostponementLeavesCursorInRunningItem(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(withElections(), func(s *meeting.Setup) { s.Items[2].Part = meeting.Balloting })
+	bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(3)}, meeting.ItemBegun{Item: story.ItemID(4)})
+	for _, keys := range [][]string{{"4"}, {"1", "space"}} {
+		s := story.Open(t, bodies).Press(keys...)
+		s.Find("postpone")
+		s.Press("ctrl+s").WantText(text.PostponementRecorded, s.M().Items[2].Heading())
+		s.Press("Next topic", "esc")
+		s.Assert(s.ItemText(2) == "The election (Convenor) was postponed.", "the election reads %q", s.ItemText(2))
+		s.Assert(s.ItemText(3) == "Next topic", "after %v, the running item reads %q", keys, s.ItemText(3))
+	}
+}
+
 func TestElection_UndoCancelsPostponement(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, withElections())

@@ -30,8 +30,7 @@ func actionsToPostponeElection(c *ui.Context, selected *meeting.Title) []ui.Acti
 
 // postponeForm returns a form that asks which of the pending elections is
 // postponed, and why. pendingElections[defaultIndex] is selected at first.
-// Submitting the form adds a sentence to the minutes and shows that sentence in
-// the editor.
+// Submitting the form adds a sentence to the minutes and opens the editor.
 func postponeForm(c *ui.Context, pendingElections []*meeting.Title, defaultIndex int) dialog.Dialog {
 	labels := ui.Labels(pendingElections, func(t *meeting.Title) string { return t.Name })
 	if len(pendingElections) > 1 {
@@ -56,6 +55,20 @@ func postponeForm(c *ui.Context, pendingElections []*meeting.Title, defaultIndex
 		}
 		section := c.Meeting.SectionForPostponement(t)
 		edit := paper.AppendText(c.Entries(), section, key, sentence)
-		return c.RequestToSaveMinutesEdit(section, edit, ui.EditMinutes{Section: section, Entry: key})
+		return c.RequestToSaveMinutesEdit(section, edit, editAfterPostponement(c, section, key))
 	})
+}
+
+// editAfterPostponement returns the request that opens the editor once the
+// sentence with the given key is in section. The cursor goes to that sentence,
+// unless another agenda item is running: the next notes belong to that item.
+func editAfterPostponement(c *ui.Context, section meeting.SectionID, key meeting.EntryKey) request.Request {
+	running, item := c.Meeting.RunningItem(), c.Meeting.Item(section.AgendaItemID())
+	if running == nil || item == nil || item == running {
+		return ui.EditMinutes{Section: section, Entry: key}
+	}
+	return request.Batch{
+		ui.EditMinutes{Section: meeting.ItemSection(running.ID)},
+		ui.Notify{Text: c.T(text.PostponementRecorded, item.Heading())},
+	}
 }

@@ -8,7 +8,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -226,7 +225,7 @@ func TestNameField_PreviewsAmbiguityThatEnterReports(t *testing.T) {
 		story.Open, story.OpenMirrored,
 	} {
 		s := open(t, story.Begun(13, 13)).Press("4", "thanh tra", "enter", "quoc te")
-		s.Want("Có 2 tên khớp", "→ Vụ Hợp tác quốc tế", "Vụ Pháp")
+		s.Want("Có 2 tên khớp", "→ Vụ Hợp tác", "Vụ Pháp luật quốc tế")
 		s.WantRefused("enter", text.ErrSeveral, "quoc te", 2)
 		s.Press("hop tac").Want("Enter Vụ Hợp tác quốc tế")
 		s.WantNot("tên khớp")

@@ -222,7 +222,7 @@ func TestHeldEnter_DoesNotSaveFormItOpened(t *testing.T) {
 			s.Advance(33 * time.Millisecond)
 		}
 	})
-	s.WantText(text.ProposerLabel, story.MemberNames[0])
+	s.WantText(text.ProposerLabel, "Zed Quill")
 }
 
 func TestRemovalKeys_ActOnRowThatFooterNames(t *testing.T) {

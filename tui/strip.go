@@ -28,7 +28,7 @@ const maxMessageRows = 8
 // below the audience's slide.
 type stripState struct {
 	revealed    privateInput // the input whose text is shown; zero if there is none
-	messagePage int  // how many times PgDn has paged a long message
+	messagePage int          // how many times PgDn has paged a long message
 }
 
 // isRevealing reports whether the strip shows private text.

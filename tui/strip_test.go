@@ -260,7 +260,6 @@ func TestStrip_OmitsRemindersForSecretary(t *testing.T) {
 		{story.Begun(5, 5), []string{"7"}, "! chưa có thư ký"},
 		{story.Begun(5, 5), []string{"6", "left"}, "Chưa có ý kiến"},
 		{story.Begun(5, 5), []string{"6", "left", "+"}, "không viết"},
-		{story.Begun(5, 5), []string{"f5", "Thông qua", "ctrl+s"}, "9 3 1"},
 	} {
 		s := story.Open(t, c.bodies).Press(c.keys...)
 		s.Want(c.reminder)

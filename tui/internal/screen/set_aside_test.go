@@ -47,7 +47,9 @@ func TestElection_PostponedWithReason(t *testing.T) {
 
 func TestElection_PostponementLeavesCursorInRunningItem(t *testing.T) {
 	t.Parallel()
-	bodies := story.WithSetup(withElections(), func(s *meeting.Setup) { s.Items[2].Part = meeting.Balloting })
+	bodies := story.WithSetup(withElections(), func(s *meeting.Setup) {
+		s.Items[2].Part, s.Items[3].Part = meeting.Balloting, s.Items[1].Part
+	})
 	bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(3)}, meeting.ItemBegun{Item: story.ItemID(4)})
 	for _, keys := range [][]string{{"4"}, {"1", "space"}} {
 		s := story.Open(t, bodies).Press(keys...)
@@ -57,6 +59,17 @@ func TestElection_PostponementLeavesCursorInRunningItem(t *testing.T) {
 		s.Assert(s.ItemText(2) == "The election (Convenor) was postponed.", "the election reads %q", s.ItemText(2))
 		s.Assert(s.ItemText(3) == "Next topic", "after %v, the running item reads %q", keys, s.ItemText(3))
 	}
+}
+
+func TestElection_CursorFollowsMeetingAfterPostponement(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(withElections(), meeting.ItemBegun{Item: story.ItemID(4)})).Press("4")
+	s.Find("postpone")
+	choose(s, text.PostponedElection[lang.Vietnamese], "tất cả")
+	s.Press("ctrl+s", "f4", "Thanks", "esc")
+	m := s.M()
+	next := m.RunningItem()
+	s.Assert(next.ID != story.ItemID(4) && m.ItemText(next) == "Thanks", "%s reads %q", next.Name, m.ItemText(next))
 }
 
 func TestElection_UndoCancelsPostponement(t *testing.T) {

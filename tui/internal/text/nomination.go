@@ -20,10 +20,10 @@ var (
 		"Tự đăng ký thì ghi chính tên ấy. Không rõ thì để trống.",
 		"Optional. For a self-nomination, enter the candidate's name.",
 	}
-	ProposerAsk   = lang.Text{"Ai đề cử %s?", "Who nominated %s?"}
+	ProposerAsk       = lang.Text{"Ai đề cử %s?", "Who nominated %s?"}
 	ProposerAskOrSkip = lang.Text{"Ai đề cử %s? Enter để bỏ qua", "Who nominated %s? Press Enter to skip"}
-	ProposerLabel = lang.Text{"Người đề cử %s", "Proposer of %s"}
-	ProposerHint  = lang.Text{
+	ProposerLabel     = lang.Text{"Người đề cử %s", "Proposer of %s"}
+	ProposerHint      = lang.Text{
 		"Enter để bỏ qua. Chưa phải tên tiếp theo. Tự đăng ký thì ghi chính tên ấy.",
 		"Press Enter to skip. Not the next candidate. For a self-nomination, enter their own name.",
 	}

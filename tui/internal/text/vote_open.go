@@ -10,9 +10,9 @@ var (
 		"Type the votes for, against and abstaining, such as 9 3 1; * is everyone else. Hands not counted? Press + (carried) or - (lost). Simply agreed, with no show of hands? Press =. Esc to amend or withdraw.",
 	}
 	HandsShortHint = lang.Text{
-"Gõ số đồng ý, không đồng ý, không ý kiến. Không đếm: + - =",
-"Type the votes for, against and abstaining. No count: + - =",
-}
+		"Đồng ý, không đồng ý, không ý kiến, như 9 3 1. Không đếm: + - =",
+		"For, against, abstaining, as in 9 3 1. Not counted: + - =",
+	}
 	HeardAgree     = lang.Text{"Đồng ý: %d, là tất cả còn lại.", "In favour: %d (everyone else)."}
 	HeardDisagree  = lang.Text{"Không đồng ý: %d, là tất cả còn lại.", "Against: %d (everyone else)."}
 	HeardNone      = lang.Text{"Không ý kiến: %d? Nhấn Enter để xác nhận.", "Abstained: %d? Press Enter to confirm."}

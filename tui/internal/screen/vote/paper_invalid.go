@@ -50,8 +50,8 @@ func hasJustRecordedInvalidPaper(c *ui.Context, r *meeting.Round) bool {
 		return false
 	}
 	recorded, _ := last.Body.(meeting.PaperSealed)
-	seat, machine := last.Event.EnteredBy()
-	isOwn := seat == c.Station && machine == c.Machine
+	own, err := c.Meeting.LastActionAt(c.Machine)
+	isOwn := err == nil && own.Event.Seq == last.Event.Seq
 	return recorded.Round == r.ID && isOwn && isVisiblyInvalid(c, r, r.Papers[len(r.Papers)-1])
 }
 

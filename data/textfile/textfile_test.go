@@ -150,7 +150,8 @@ var documentTests = map[string]string{
 	`<p><r><rPr><rFonts hAnsi=".VnTime"/></rPr><t>B¸o c¸o</t></r></p>`: "Báo cáo",
 	"<tbl><tr><tc><p>{Framed}</p><p>#2{text}</p></tc></tr></tbl>":      "Framed\n- text",
 	"<tbl><tr><tc><p>{b:No.}</p></tc><tc><p>{b:Name}</p></tc></tr>" +
-		"<tr><tc><p>#1</p></tc><tc><p>{*a*}</p><p>{b|c}</p></tc></tr></tbl>": "| No. | Name |\n|---|---|\n| 1. | \\*a* b\\|c |",
+		"<tr><tc><p>#1</p></tc><tc><p>{*a*}</p><p>{b|c}</p></tc></tr></tbl>": "| No. | Name |\n" +
+		"|---|---|\n| 1. | \\*a* b\\|c |",
 }
 
 func TestRead_Document(t *testing.T) {

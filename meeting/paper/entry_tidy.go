@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 )
 
@@ -25,13 +24,19 @@ type Tidying struct {
 // that text and in motions, it also proposes the honorific that the rest of the
 // minutes give to a person. It skips annexes.
 func ProposeTidying(m *meeting.Meeting, sections []Section) (proposals []Tidying) {
-	honorifics := honorificsInDocuments(m)
+	honorifics, notes := honorificsInDocuments(m), map[meeting.EntryKey]string{}
+	for _, speech := range m.Speeches {
+		notes[meeting.SpeechKey(speech.ID)] = speech.Note
+	}
 	for _, s := range sections {
 		if s.ID == meeting.AnnexSection {
 			continue
 		}
 		for _, t := range s.withTidyPunctuation() {
 			for i, line := range t.After {
+				if i == 0 {
+					line = capitaliseSpeechNote(line, notes[t.Key])
+				}
 				t.After[i] = honorifics.applyToLine(line)
 			}
 			if !slices.Equal(t.Before, t.After) {
@@ -100,23 +105,21 @@ func tidyEntriesAsOneText(entries []Tidying) []Tidying {
 	for i := range entries {
 		t := &entries[i]
 		t.After, lines = slices.Clip(lines[:len(t.Before)]), lines[len(t.Before):]
-		if isSpeechKey(t.Key) && len(t.After) > 0 {
-			t.After[0] = capitaliseSpeechNote(t.After[0])
-		}
 	}
 	return entries
 }
 
-// speechIntroductionPattern matches the words that introduce the note on a
-// speech, up to the start of the note.
-var speechIntroductionPattern = lazy.Regexp(` phát biểu[^:]*: | spoke[^.:]*\. `)
-
 // capitaliseSpeechNote returns line, the first line about a speech, with a
-// capital at the start of the secretary's note.
-func capitaliseSpeechNote(line string) string {
-	at := speechIntroductionPattern().FindStringIndex(line)
-	if at == nil {
-		return line
+// capital at the start of note, the secretary's note on that speech. It returns
+// line unchanged if note is empty or does not follow the speech's introduction.
+func capitaliseSpeechNote(line, note string) string {
+	opening, _, _ := strings.Cut(strings.TrimSpace(note), "\n")
+	opening = asClause(opening)
+	for _, endOfIntroduction := range []string{": ", ". "} {
+		if at := strings.LastIndex(line, endOfIntroduction+opening); at >= 0 && opening != "" {
+			at += len(endOfIntroduction)
+			return line[:at] + markup.CapitaliseFirstWord(line[at:])
+		}
 	}
-	return line[:at[1]] + markup.CapitaliseFirstWord(line[at[1]:])
+	return line
 }

@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"maps"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -8,12 +9,17 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
 )
+
+// vietnameseHonorifics is a regular expression for the honorifics of the house
+// styles.
+const vietnameseHonorifics = `ông|bà|thầy|cô|đồng chí`
 
 // nameStartPattern matches the text before a place where a Vietnamese sentence
 // names someone in full: at the start of a paragraph, or in a list of names such
 // as "gồm ông An; bà Bình". Its group is the honorific that is there, if any.
-var nameStartPattern = lazy.Regexp(`(?:^\\?|gồm |; )((?i:ông|bà|thầy|cô|đồng chí) )?`)
+var nameStartPattern = lazy.Regexp(`(?:^\\?|gồm |; )((?i:` + vietnameseHonorifics + `) )?`)
 
 // printedHonorifics holds the honorifics that documents give to the officers,
 // guests and representatives of a meeting.
@@ -36,21 +42,23 @@ func honorificsInDocuments(m *meeting.Meeting) printedHonorifics {
 		if known, ok := honorifics[p.Name]; ok && known != p.Honorific {
 			ambiguous[p.Name] = true
 		}
-		isUnknown := p.Honorific == "" && m.HouseStyle.Address != meeting.NoHonorific
-		if strings.Contains(p.Name, " ") && !isUnknown {
-			honorifics[p.Name] = p.Honorific
-		}
+		honorifics[p.Name] = p.Honorific
 	}
-	for fullName := range ambiguous {
-		delete(honorifics, fullName)
-	}
+	maps.DeleteFunc(honorifics, func(fullName, honorific string) bool {
+		isUnknown := honorific == "" && m.HouseStyle.Address != meeting.NoHonorific
+		return isUnknown || ambiguous[fullName] || !strings.Contains(fullName, " ")
+	})
 	return printedHonorifics{byName: honorifics, replacesTyped: m.HouseStyle.Address != meeting.AsEntered}
 }
 
 // applyToLine returns line with the honorific that documents print before each
 // full name. Stored text, such as the motion that elects the tellers, otherwise
-// keeps the honorifics that were known when it was written.
+// keeps the honorifics that were known when it was written. A heading, a
+// quotation or a table row stays as it is.
 func (h printedHonorifics) applyToLine(line string) string {
+	if !isParagraphOrListItem(line) {
+		return line
+	}
 	var out strings.Builder
 	copied := 0
 	for _, at := range nameStartPattern().FindAllStringSubmatchIndex(line, -1) {
@@ -89,4 +97,11 @@ func (h printedHonorifics) forNameAtStartOf(text string) (honorific string, know
 	}
 	honorific, known = h.byName[strings.Join(words, " ")]
 	return honorific, known
+}
+
+// isParagraphOrListItem reports whether a line of markup is a paragraph or an item
+// of a list.
+func isParagraphOrListItem(line string) bool {
+	blocks := markup.Parse([]string{line})
+	return len(blocks) == 1 && (blocks[0].Kind == markup.Paragraph || blocks[0].Kind == markup.ListItem)
 }

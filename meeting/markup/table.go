@@ -21,12 +21,16 @@ func IsTableRow(line string) bool { return strings.HasPrefix(strings.TrimSpace(l
 // headerRule matches the row below a header, such as |---|:-:|.
 var headerRule = lazy.Regexp(`^\|[-|: ]*---[-|: ]*$`)
 
+// IsHeaderRule reports whether line is the rule below the header of a table, such
+// as |---|:-:|.
+func IsHeaderRule(line string) bool { return headerRule().MatchString(strings.TrimSpace(line)) }
+
 // ContinuedTableRows counts the table rows at the start of lines that continue
 // an earlier table. The parameter above holds the text just before lines. The
 // result is 0 if that text does not end with a table row, or if lines starts a
 // new table with its own header.
 func ContinuedTableRows(above, lines []string) (n int) {
-	hasHeader := len(lines) > 1 && headerRule().MatchString(strings.TrimSpace(lines[1]))
+	hasHeader := len(lines) > 1 && IsHeaderRule(lines[1])
 	if len(above) == 0 || !IsTableRow(above[len(above)-1]) || hasHeader {
 		return 0
 	}
@@ -44,7 +48,7 @@ func parseTable(lines []string) *Table {
 	var table Table
 	columns := 0
 	for i, line := range lines {
-		if headerRule().MatchString(strings.TrimSpace(line)) {
+		if IsHeaderRule(line) {
 			if i == 1 && len(table.Rows) == 1 {
 				table.Header, table.Rows = table.Rows[0], nil
 			}

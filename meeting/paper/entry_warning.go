@@ -113,13 +113,39 @@ func (e *Entry) warnIfEditsDisagreeWithRecord(ignoredPhrases *regexp.Regexp) War
 }
 
 // generatedWordsMatch reports whether lines match the text that the program now
-// generates for e, a passage of the minutes. It ignores markup.
+// generates for e, a passage of the minutes. It ignores markup, and honorifics
+// that the program has learnt since, because those change no fact.
 //
 // The wording of an assigned action can depend on the other actions listed with
 // it, so those alternative wordings match too.
 func (e *Entry) generatedWordsMatch(lines []string) bool {
-	same := func(other []string) bool { return e.wordsWithoutMarkup(other) == e.wordsWithoutMarkup(lines) }
+	was := e.wordsWithoutMarkup(lines)
+	same := func(now []string) bool { return isSameButForAddedHonorifics(was, e.wordsWithoutMarkup(now)) }
 	return same(e.GeneratedLines) || slices.ContainsFunc(e.linesInOtherLists, same)
+}
+
+// honorificBeforeNamePattern matches a Vietnamese honorific and the capital letter that
+// starts the name after it. Its group is the honorific, with its space.
+var honorificBeforeNamePattern = lazy.Regexp(`(?:^|\PL)((?i:` + vietnameseHonorifics + `) )\p{Lu}`)
+
+// isSameButForAddedHonorifics reports whether the text now equals was, apart from
+// honorifics before names that have none in was.
+func isSameButForAddedHonorifics(was, now string) bool {
+	compared := 0
+	for _, at := range honorificBeforeNamePattern().FindAllStringSubmatchIndex(now, -1) {
+		rest, same := strings.CutPrefix(was, now[compared:at[2]])
+		if !same {
+			return false
+		}
+		was, compared = strings.TrimPrefix(rest, now[at[2]:at[3]]), at[3]
+	}
+	return was == now[compared:]
+}
+
+// withoutHeaderRules returns lines of markup without the rules below the headers
+// of tables. Stored lines may have a rule of one cell, whatever the table's width.
+func withoutHeaderRules(lines []string) []string {
+	return slices.DeleteFunc(slices.Clone(lines), markup.IsHeaderRule)
 }
 
 // wordsWithoutMarkup returns only the words of the given lines, so that two
@@ -130,7 +156,8 @@ func (e *Entry) wordsWithoutMarkup(lines []string) string {
 	if e.Kind != HeadingEntry && !strings.HasPrefix(string(e.Key), string(meeting.DecisionListEntryKey(""))) {
 		lines = markup.PlainLines(lines)
 	}
-	return strings.ReplaceAll(strings.Join(lines, " "), endMark, ".") // the mark depends on what follows e
+	words := strings.Join(withoutHeaderRules(lines), " ")
+	return strings.ReplaceAll(words, endMark, ".") // the mark depends on what follows e
 }
 
 // figurePattern matches a number with its separators: "7", "1,500.20", "7.30".

@@ -1,6 +1,8 @@
 package paper
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -39,5 +41,49 @@ func TestWarnings_AcceptDetailsOfMeeting(t *testing.T) {
 		if got := h.reword("head/chairs", line).entry("head/chairs").Warning; got != want {
 			t.Errorf("%q has warning %d, want %d", line, got, want)
 		}
+	}
+}
+
+// rewordedFrom records a rewording of the entry with the given key, as a version
+// of the program would have stored it whose generated lines differed by change.
+func (h *testMeeting) rewordedFrom(key meeting.EntryKey, change func(line string) string) *testMeeting {
+	h.t.Helper()
+	now := h.entry(key).GeneratedLines
+	was := make([]string, len(now))
+	for i, line := range now {
+		was[i] = change(line)
+	}
+	if slices.Equal(was, now) {
+		h.t.Fatalf("nothing to change in %q", now)
+	}
+	return h.now(newWordingEdit(key, meeting.EntryWording{Lines: []string{"Lời của thư ký."}, Was: was}))
+}
+
+func TestWarnings_IgnoreWidthOfStoredHeaderRule(t *testing.T) {
+	narrowRule := func(line string) string {
+		if strings.HasPrefix(line, "|---|") {
+			return "|---|"
+		}
+		return line
+	}
+	h := newTestMeeting(t).callRoll().concise()
+	h.now(meeting.DecisionMade{ID: "costs", Text: "Chi:\n| Khoản | Tiền |\n|---|\n| Đèn | 30 |"})
+	listed := meeting.DecisionListEntryKey("costs")
+	h.rewordedFrom(listed, narrowRule).wantWarning(listed, NoWarning)
+
+	h = newTestMeeting(t).callRoll().nominateFour().at(8, 30, meeting.ItemBegun{Item: "vote"})
+	h.enterBallots(9, "r", "1100", "1100", "1100", "1100", "1010").declare(9, 30, "r", "")
+	vote := meeting.VoteKey(h.m.Rounds[0].ID)
+	h.rewordedFrom(vote, narrowRule).wantWarning(vote, NoWarning).concise().wantWarning(vote, StyleChanged)
+}
+
+func TestWarnings_IgnoreAddedHonorific(t *testing.T) {
+	heads := meeting.Heads{ID: "h", Year: 2025, Head: meeting.Person{Name: "Lê A", Office: "Giám đốc Sở A"}}
+	key := meeting.DecisionKey(heads.ID)
+	for stored, want := range map[string]Warning{"Lê A": NoWarning, "ông Lê A": RecordChanged, "Lê B": RecordChanged} {
+		h := newTestMeeting(t, func(s *meeting.Setup) { s.Units[0].Representative.Office = "Giám đốc" }).callRoll()
+		h.now(meeting.HeadsAnnounced{Heads: heads})
+		h.rewordedFrom(key, func(line string) string { return strings.Replace(line, "bà Lê A", stored, 1) })
+		h.wantWarning(key, want)
 	}
 }

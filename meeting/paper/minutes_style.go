@@ -119,13 +119,14 @@ func (e *Entry) rememberTextFromOtherMinutesStyle(inOtherStyle Entry) {
 // full style, or the reverse. It returns false once the secretary has confirmed
 // that the rewording should stay.
 func (e *Entry) wasRewordedBeforeMinutesStyleChanged() bool {
-	if e.linesInOtherStyle == nil || !slices.Equal(e.wording.Was, e.linesInOtherStyle) {
+	was := withoutHeaderRules(e.wording.Was)
+	if e.linesInOtherStyle == nil || !slices.Equal(was, withoutHeaderRules(e.linesInOtherStyle)) {
 		return false
 	}
 	if e.onlyInOtherStyle {
 		return !e.wording.Confirmed
 	}
-	return !slices.Equal(e.wording.Was, e.GeneratedLines)
+	return !slices.Equal(was, withoutHeaderRules(e.GeneratedLines))
 }
 
 // usesShortMinutes reports whether the meeting gets short minutes, which focus

@@ -183,7 +183,9 @@ func TestStrip_NamesRoleOfNewOfficer(t *testing.T) {
 
 func TestStrip_AsksWhoNominatedCandidate(t *testing.T) {
 	s := story.OpenMirrored(t, openNominations(1)).Press("4", "to chuc", "enter")
-	question := []string{"Ai đề cử Vụ Tổ chức cán bộ? Enter để bỏ qua", "Người đề cử Vụ Tổ chức cán bộ", "Chưa phải tên"}
+	question := []string{
+		"Ai đề cử Vụ Tổ chức cán bộ? Enter để bỏ qua", "Người đề cử Vụ Tổ chức cán bộ", "Chưa phải tên",
+	}
 	s.WantStrip(question...)
 	s.Press("f9").Want(question...)
 	s.Press("f9", "thanh tra").WantStrip("Ai đề cử Vụ Tổ chức cán bộ?", "Người đề cử Vụ Tổ chức cán bộ › thanh tra")
@@ -200,4 +202,13 @@ func TestStrip_DoesNotCallUnlistedPersonUnknown(t *testing.T) {
 	s.Press("f9", "f4")
 	named := s.M().With(meeting.Secretary)
 	s.Assert(len(named) > 0 && named[len(named)-1].Person.Name == "Quách Thị Mơ", "the secretaries are %+v", named)
+}
+
+func TestConfidentialCount_KeysDoNotTellThatPaperIsInvalid(t *testing.T) {
+	t.Parallel()
+	bodies := append(story.Counting(5, 5, 3, "aa-"),
+		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+	s := story.OpenMirrored(t, bodies).Press("5", "enter", "123")
+	s.WantStrip("Enter ghi phiếu")
+	s.WantNot("không hợp lệ")
 }

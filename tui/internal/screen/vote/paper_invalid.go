@@ -61,6 +61,13 @@ func isVisiblyInvalid(c *ui.Context, r *meeting.Round, p meeting.Paper) bool {
 	return !areMarksUnseen(c, r) && p.Spoiled == "" && r.Invalid(r.Whole(p)) != ""
 }
 
+// mayLabelsDescribeMarks reports whether the labels of keys may depend on the
+// marks of a ballot paper in r. The audience can read those labels even if the
+// vote is confidential.
+func mayLabelsDescribeMarks(c *ui.Context, r *meeting.Round) bool {
+	return !c.VisibleToRoom || !c.Meeting.Secrets().IsConfidential(r.ID)
+}
+
 // areMarksUnseen reports whether the user may not see the marks that she types
 // for r. That happens in a sealed count, in which the secretary's controls hide
 // the marks from the audience. It returns false on a teller's device, which

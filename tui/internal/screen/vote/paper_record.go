@@ -52,7 +52,7 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 	a := ui.Action{
 		Keys: []string{"enter"}, Name: text.PaperSeal, DisabledReason: c.CheckFunc(record.Body), RecordsAtOnce: true,
 	}
-	if !isUnmarked(p) && isVisiblyInvalid(c, r, p) {
+	if !isUnmarked(p) && isVisiblyInvalid(c, r, p) && mayLabelsDescribeMarks(c, r) {
 		a.Name = text.PaperSealInvalid
 	}
 	_, firstCount := record.Body.(meeting.PaperSealed)

@@ -7,7 +7,8 @@ import (
 
 // PeopleLackingHonorific returns the officers, guests and representatives whom
 // documents would name without an honorific, although readers expect one. Each
-// name appears once, and a representative's job title includes their unit.
+// person appears once. A representative's job title includes their unit, which
+// tells namesakes apart.
 //
 // Vietnamese documents give an honorific to everyone or to nobody, and those of
 // a conference of organisations give one to everyone. The result is nil for
@@ -17,14 +18,14 @@ func (m *Meeting) PeopleLackingHonorific() (lacking []Person) {
 	if !rules.usesHonorifics || address == Comrades || address == NoHonorific {
 		return nil
 	}
-	expected, seen := !rules.membersArePersons, map[string]bool{}
-	for _, p := range m.PeopleNamedInFull() {
-		switch {
-		case p.Name == "" || seen[p.Name] || m.isMemberOrganisation(p.Name):
+	expected, seen := !rules.membersArePersons, map[Person]bool{}
+	for _, participant := range m.PeopleNamedInFull() {
+		switch p := m.WithOrganisationInJobTitle(participant); {
+		case p.Name == "" || seen[p] || m.isMemberOrganisation(p.Name):
 		case p.Honorific != "" || typedHonorificPattern().MatchString(p.Name):
 			expected = true
 		default:
-			lacking, seen[p.Name] = append(lacking, m.WithOrganisationInJobTitle(p)), true
+			lacking, seen[p] = append(lacking, p), true
 		}
 	}
 	if !expected {
@@ -51,30 +52,30 @@ func (m *Meeting) PeopleNamedInFull() (people []Participant) {
 	return people
 }
 
-// EventsAddingHonorifics returns the event payloads that give each person the
-// honorific that byName has for their name. They change every entry for that
-// person in the lists of officers, guests and representatives, but never replace
-// an honorific.
-func (m *Meeting) EventsAddingHonorifics(byName map[string]string) (changes []Body) {
-	add := func(p *Person) (changed bool) {
-		if p.Honorific != "" {
+// EventsAddingHonorifics returns the event payloads that give people the chosen
+// honorifics. The keys of chosen come from [Meeting.PeopleLackingHonorific]. The
+// events change every entry for such a person in the lists of officers, guests
+// and representatives, but never replace an honorific.
+func (m *Meeting) EventsAddingHonorifics(chosen map[Person]string) (changes []Body) {
+	add := func(entry *Person, who Participant) (changed bool) {
+		if entry.Honorific != "" {
 			return false
 		}
-		p.Honorific = byName[p.Name]
-		return p.Honorific != ""
+		entry.Honorific = chosen[m.WithOrganisationInJobTitle(who)]
+		return entry.Honorific != ""
 	}
 	for _, o := range m.With(roles...) {
-		if add(&o.Person) {
+		if add(&o.Person, m.LookUpParticipant(o.Person)) {
 			changes = append(changes, OfficerChanged{Officer: o})
 		}
 	}
 	for _, g := range m.Guests {
-		if add(&g.Person) {
+		if add(&g.Person, Participant{Person: g.Person}) {
 			changes = append(changes, GuestChanged{Guest: g})
 		}
 	}
 	for _, u := range m.Units {
-		if member := u.NewUnit; add(&member.Representative) {
+		if member := u.NewUnit; add(&member.Representative, u.asRepresentedBy(u.Representative)) {
 			changes = append(changes, UnitChanged{NewUnit: member})
 		}
 	}
@@ -83,13 +84,17 @@ func (m *Meeting) EventsAddingHonorifics(byName map[string]string) (changes []Bo
 
 // honorificOfRepresentative returns the honorific of the representative who has
 // the name of p, and whose job title and unit together make up the job title of
-// p. It returns "" if there is no such representative.
+// p. It returns "" if there is no such representative, or if documents need no
+// honorifics.
 func (m *Meeting) honorificOfRepresentative(p Person) string {
+	if p.Name == "" || !m.Info.conventions().usesHonorifics {
+		return ""
+	}
 	at := slices.IndexFunc(m.Units, func(u *Unit) bool {
 		return u.Representative.Name == p.Name &&
 			strings.EqualFold(m.WithOrganisationInJobTitle(u.asRepresentedBy(u.Representative)).Office, p.Office)
 	})
-	if at < 0 || p.Name == "" {
+	if at < 0 {
 		return ""
 	}
 	return m.Units[at].Representative.Honorific

@@ -34,3 +34,14 @@ func TestPeopleLackingHonorific_FollowsLanguageTypeAndHouseStyle(t *testing.T) {
 		}
 	}
 }
+
+func TestLookUpParticipant_AddsNoHonorificToEnglishJobTitleWithUnit(t *testing.T) {
+	m := &Meeting{Units: []*Unit{{NewUnit: NewUnit{
+		Name: "Acme", Representative: Person{Honorific: "Ms", Name: "Eve Eggcup", Office: "Director"},
+	}}}}
+	m.Info.Locale.Language = Britain
+	typed := Person{Name: "Eve Eggcup", Office: "Director, Acme"}
+	if got := m.LookUpParticipant(typed).Person; got != typed {
+		t.Errorf("got %v, want %v", got, typed)
+	}
+}

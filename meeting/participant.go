@@ -38,8 +38,9 @@ func (u *Unit) asRepresentedBy(p Person) Participant {
 // LookUpParticipant looks p up by name among the meeting's attendees, guests and
 // officers, and fills in missing details such as the job title. It returns p
 // unchanged unless exactly one person matches. If p has a job title, that must
-// match too, because p may be a namesake. A job title that includes the unit
-// matches a representative too, but only their honorific is filled in.
+// match too, because p may be a namesake. In Vietnamese, a job title that
+// includes the unit matches a representative too, but only their honorific is
+// filled in.
 func (m *Meeting) LookUpParticipant(p Person) Participant {
 	listed, ok := m.findParticipant(func(x Person) bool {
 		return strings.EqualFold(x.Name, p.Name) && (p.Office == "" || strings.EqualFold(x.Office, p.Office))

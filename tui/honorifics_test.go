@@ -71,3 +71,23 @@ func TestHonorifics_DecliningRecordsNothing(t *testing.T) {
 		s.Press("f7").Want("5 người chưa có xưng hô")
 	}
 }
+
+func TestHonorifics_NamesakesAreAskedSeparately(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(story.WithSetup(story.Begun(2, 2), func(s *meeting.Setup) {
+		s.Units, s.Guests, s.Officers = slices.Clone(s.Units), nil, nil
+		for i := range s.Units {
+			s.Units[i].Representative = meeting.Person{Name: "Lê Thanh Mẫu"}
+		}
+	}), meeting.Closed{Draft: true}))
+	s.Press("f7", "chua co xung ho", "enter", "down", "enter", "right", "enter", "right", "right", "enter")
+	first, second := s.M().Units[0].Representative, s.M().Units[1].Representative
+	s.Assert(first.Honorific == text.Mr && second.Honorific == text.Ms, "they are %v and %v", first, second)
+}
+
+func TestHonorifics_DecliningAmongDocumentsSkipsNoOtherStep(t *testing.T) {
+	t.Parallel()
+	s := closedWithoutHonorifics(t)
+	s.Press("f4", "esc").WantText(text.DueMinutes)
+	s.Press("f4", "chua co xung ho", "enter", "nhu da nhap", "enter").WantText(text.DueMinutes)
+}

@@ -30,6 +30,9 @@ type minutesState struct {
 
 	untidyLines int          // the cached result of App.cachedUntidyLineCount
 	untidyHead  meeting.Hash // the last event that untidyLines reflects
+
+	lackingHonorific []meeting.Person // the cached result of App.cachedPeopleLackingHonorific
+	lackingHead      meeting.Hash     // the last event that lackingHonorific reflects
 }
 
 // interruption is the reason why the program took the user from the minutes editor to
@@ -70,6 +73,16 @@ func (a *App) cachedUntidyLineCount(c *ui.Context) int {
 		a.minutes.untidyLines, a.minutes.untidyHead = minutes.CountUntidyLines(c), head
 	}
 	return a.minutes.untidyLines
+}
+
+// cachedPeopleLackingHonorific returns the people whom the minutes would name
+// without an honorific. The result is cached until the meeting record changes,
+// because every frame needs it and a meeting may have thousands of members.
+func (a *App) cachedPeopleLackingHonorific() []meeting.Person {
+	if head := a.ledger.M.Head().Hash; a.minutes.lackingHead != head {
+		a.minutes.lackingHonorific, a.minutes.lackingHead = a.meetingVisibleOnThisDevice().PeopleLackingHonorific(), head
+	}
+	return a.minutes.lackingHonorific
 }
 
 // currentEditorScreen returns the current screen if it has the minutes editor, and

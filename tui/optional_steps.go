@@ -59,7 +59,7 @@ func chooseHonorificsStep(c *ui.Context, due meeting.Due) *optionalStep {
 	if !beforeDocuments {
 		return nil
 	}
-	lacking := c.Meeting.PeopleLackingHonorific()
+	lacking := c.LackingHonorific()
 	if len(lacking) == 0 {
 		return nil
 	}

@@ -72,7 +72,7 @@ func MissingDetails(c *ui.Context) []Omission {
 	}
 	addIf(len(c.Meeting.With(meeting.Chair)) == 0, officer(meeting.Chair), text.MissingChair)
 	addIf(len(c.Meeting.With(meeting.Secretary)) == 0, officer(meeting.Secretary), text.MissingSecretary)
-	lacking := c.Meeting.PeopleLackingHonorific()
+	lacking := c.LackingHonorific()
 	honorificsPicker := func() dialog.Dialog { return setup.HonorificsPicker(c, lacking) }
 	addIf(len(lacking) > 0, honorificsPicker, text.MissingHonorifics, len(lacking))
 	for _, u := range c.Meeting.Units {

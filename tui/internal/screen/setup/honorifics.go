@@ -30,7 +30,7 @@ func HonorificsPicker(c *ui.Context, lacking []meeting.Person) dialog.Dialog {
 			Result: ui.BuildDialog(func() dialog.Dialog { return honorificsForm(c, lacking) }),
 		},
 		{Label: c.T(text.HonorificsNone), Note: example(""), Result: addressEveryone(meeting.NoHonorific)},
-		{Label: c.T(text.HonorificsAsEntered), Result: ui.SkipStep{}},
+		{Label: c.T(text.HonorificsAsEntered)}, // without a result, it does the same as Esc
 	}, nil)
 }
 
@@ -46,16 +46,18 @@ func honorificsForm(c *ui.Context, people []meeting.Person) dialog.Dialog {
 	choices := []string{unchosen, text.Mr, text.Ms, text.Comrade}
 	fields := make([]dialog.Field, len(people))
 	for i, p := range people {
-		fields[i] = dialog.Field{Label: c.Literal(lang.Same("%s"), p.Name), Choices: choices, Value: unchosen, Hint: p.Office}
+		fields[i] = dialog.Field{
+			Label: c.Literal(lang.Same("%s"), p.Name), Choices: choices, Value: unchosen, Hint: p.Office,
+		}
 	}
 	return dialog.NewForm(c.T(text.Honorific), fields, c.Explain, func(v []string) (request.Request, error) {
-		byName := map[string]string{}
+		chosen := map[meeting.Person]string{}
 		for i, p := range people {
 			if v[i] != unchosen {
-				byName[p.Name] = v[i]
+				chosen[p] = v[i]
 			}
 		}
-		changes := c.Meeting.EventsAddingHonorifics(byName)
+		changes := c.Meeting.EventsAddingHonorifics(chosen)
 		if len(changes) == 0 {
 			return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
 		}

@@ -283,7 +283,7 @@ func (t Template) Setup(year int, day time.Time, id func() ID) Setup {
 // documents: the letterhead in Vietnamese, and the locale otherwise.
 func (t Template) localise(info *Info, start time.Time) {
 	if t.Language.Lang() == lang.Vietnamese {
-		info.City, info.Receiver = PlaceIn(t.organisationName()), []string{"Như thành phần dự", "Lưu: VT"}
+		info.City, info.Receiver = PlaceIn(t.organisationName()), DefaultRecipients()
 	} else {
 		info.Locale = LocaleAt(t.Language, start)
 	}

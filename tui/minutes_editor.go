@@ -80,7 +80,8 @@ func (a *App) cachedUntidyLineCount(c *ui.Context) int {
 // because every frame needs it and a meeting may have thousands of members.
 func (a *App) cachedPeopleLackingHonorific() []meeting.Person {
 	if head := a.ledger.M.Head().Hash; a.minutes.lackingHead != head {
-		a.minutes.lackingHonorific, a.minutes.lackingHead = a.meetingVisibleOnThisDevice().PeopleLackingHonorific(), head
+		a.minutes.lackingHonorific = a.meetingVisibleOnThisDevice().PeopleLackingHonorific()
+		a.minutes.lackingHead = head
 	}
 	return a.minutes.lackingHonorific
 }

@@ -103,6 +103,14 @@ func TestTidy_IsMentionedOnlyIfNeeded(t *testing.T) {
 	s.WantText(text.TidyNothing)
 }
 
+func TestTidy_ReachesVietnameseListInLowerCase(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(atReport(), conciseStyle)).Press("1", "space")
+	s.Press("Tồn tại:", "enter", "- phong trào chưa đều", "enter", "thiếu điển hình", "esc")
+	s.Press("f2", "soat chu hoa", "enter", "enter")
+	wantWords(s, "- Phong trào chưa đều.\n- Thiếu điển hình.")
+}
+
 func TestTidy_MirroredShowsMarkerButNoWords(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, untidyConference())

@@ -6,7 +6,9 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
 )
 
 var conciseStyle = meeting.MinutesStyleSet{Style: meeting.ConciseMinutes}
@@ -103,5 +105,33 @@ func TestConciseMinutes_UncountedMotionClaimsNoFigures(t *testing.T) {
 		s := story.Open(t, append(story.Begun(5, 5), conciseStyle))
 		s.Press("f5", "Bầu Tổ kiểm phiếu", "ctrl+s").CountHands(sign)
 		s.WantMinutes(want)
+	}
+}
+
+func TestClosingItem_OffersDraftMinutesBeforeTheirAdoption(t *testing.T) {
+	t.Parallel()
+	bodies := atItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc")
+	s := story.OpenMirrored(t, bodies).Press("f4")
+	s.WantText(text.DueReadMinutes)
+	s.WantNoEvents(func() { s.Press("f4").WantText(text.ReadMinutesNeedsF9) })
+	s.Press("f9").Want("BIÊN BẢN", "Biểu quyết: Thông qua biên bản")
+
+	story.Open(t, atItemOfType(meeting.Closing, "Thông qua nghị quyết; bế mạc")).Press("f4").Want("F4  Biểu quyết")
+}
+
+func TestConciseMinutes_GoToGuestWhoGaveDirections(t *testing.T) {
+	t.Parallel()
+	guest := meeting.Person{Honorific: "đồng chí", Name: "Đặng Văn Mẫu", Office: "Thứ trưởng"}
+	bodies := append(story.Begun(5, 5), conciseStyle, meeting.GuestAdded{Guest: meeting.Guest{ID: "g9", Person: guest}},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", By: guest.Name, Text: "Đổi mới thi đua"}})
+	want := append([]string{"Đồng chí Đặng Văn Mẫu, Thứ trưởng (để báo cáo)"}, meeting.DefaultRecipients()...)
+	if got := paper.Minutes(story.Open(t, bodies).M()).Receivers; !slices.Equal(got, want) {
+		t.Errorf("the default list became %q, want %q", got, want)
+	}
+
+	own := []string{"Như thành phần dự", "Lưu: hồ sơ Cụm"}
+	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Info.Receiver = own })
+	if got := paper.Minutes(story.Open(t, bodies).M()).Receivers; !slices.Equal(got, own) {
+		t.Errorf("the secretary's list became %q", got)
 	}
 }

@@ -122,7 +122,9 @@ func TestStrip_HidesActionAndItsWarning(t *testing.T) {
 		s.Press(key).WantNot("mái kho", "chưa rõ ai")
 	}
 	s.Press("down").WantStrip("3 chữ, đang ẩn")
-	s.Press("f9").Want("Sửa mái kho", "chưa rõ ai")
+	s.Press("f9").Want("Sửa mái kho")
+	s.WantNot("chưa rõ ai", "?")
+	story.Open(t, story.Begun(5, 5)).Press("6", "left", "+", "Sửa mái kho", "f4").Want("chưa rõ ai")
 }
 
 func TestSlide_NumbersCandidatesOfRunOff(t *testing.T) {

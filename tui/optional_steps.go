@@ -15,18 +15,18 @@ import (
 
 // An optionalStep is a step that F4 offers ahead of the meeting's next step. It
 // is no part of the procedure, so [meeting.Meeting.Dues] does not list it.
-// Leaving its dialog skips it.
+// Leaving its dialog skips it, and a step without a dialog is offered only once.
 type optionalStep struct {
 	key  string // identifies the step among the skipped ones
 	name lang.Text
-	open request.Request // opens the step's dialog
+	open request.Request // opens the step's dialog or screen
 }
 
 // optionalStepBefore returns the first optional step that should precede due and
 // that the user has not skipped, or nil if there is none.
 func (a *App) optionalStepBefore(c *ui.Context, due meeting.Due) *optionalStep {
 	for _, find := range []func(*ui.Context, meeting.Due) *optionalStep{
-		a.introduceGuestStep, chooseHonorificsStep, a.tidyMinutesStep,
+		a.introduceGuestStep, readMinutesStep, chooseHonorificsStep, a.tidyMinutesStep,
 	} {
 		if step := find(c, due); step != nil && a.nextStep.skips[step.key] == 0 {
 			return step
@@ -48,6 +48,26 @@ func (a *App) introduceGuestStep(c *ui.Context, due meeting.Due) *optionalStep {
 		key:  "introductions",
 		name: c.Literal(text.GuestIntroduce, c.Meeting.Guests[next].Person.Called()),
 		open: ui.BuildDialog(func() dialog.Dialog { return nextstep.GuestIntroductionPicker(c, next, note) }),
+	}
+}
+
+// readMinutesStep returns the step that shows the draft minutes before the vote
+// that adopts them. It returns nil at any other time, and in a write-up.
+func readMinutesStep(c *ui.Context, due meeting.Due) *optionalStep {
+	isItemMotion := due.Duty == meeting.PutMotion && due.Round == nil && due.Motion == nil
+	if !isItemMotion || due.Item.Part != meeting.Closing || c.Meeting.IsEnteredAfterMeeting() {
+		return nil
+	}
+	if meeting.MatterOf(c.Meeting.Proposed(due.Item)) != meeting.OwnMinutes {
+		return nil
+	}
+	hint := text.ReadMinutesHint
+	if c.VisibleToRoom {
+		hint = text.ReadMinutesNeedsF9
+	}
+	return &optionalStep{
+		key: "reading", name: text.DueReadMinutes,
+		open: request.Batch{ui.GoTo{Screen: ui.MinutesScreen}, ui.Notify{Text: c.T(hint)}},
 	}
 }
 
@@ -92,7 +112,13 @@ func printsOutcome(due meeting.Due) bool {
 // optionalStepAction returns the action of F4 that performs step.
 func (a *App) optionalStepAction(step *optionalStep) ui.Action {
 	return ui.Action{Keys: nextstep.Keys, Name: step.name, Do: func() request.Request {
-		track := func() { a.nextStep.opened = stepDialog{dialog: a.dialogs.Top(), step: step.key} }
+		track := func() {
+			if top := a.dialogs.Top(); top != nil {
+				a.nextStep.opened = stepDialog{dialog: top, step: step.key}
+			} else {
+				a.nextStep.skip(step.key)
+			}
+		}
 		return request.Batch{step.open, request.Call(track)}
 	}}
 }

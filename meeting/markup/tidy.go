@@ -28,6 +28,20 @@ var (
 	clauseEndPattern = lazy.Regexp(`[;,](?: (?:and|or|và|hoặc))?$`)
 )
 
+// A TidyScope says which paragraphs and list items [TidyCapitalsAndFullStops]
+// may change.
+type TidyScope int
+
+const (
+	// SentencesOnly leaves short fragments alone, and lists made only of them. It
+	// also leaves lists that use semicolons throughout, or start every item in
+	// lower case. English minutes often have such lists.
+	SentencesOnly TidyScope = iota
+	// EveryLine makes no such exceptions. In Vietnamese official documents, every
+	// paragraph and list item starts with a capital and ends with punctuation.
+	EveryLine
+)
+
 // TidyCapitalsAndFullStops returns a copy of lines in which paragraphs and list
 // items start with a capital and end with a full stop. The number of lines does
 // not change.
@@ -36,17 +50,15 @@ var (
 // the list. This happens if it ends in a colon and another top-level bullet
 // follows.
 //
-// Headings, quotations, tables and literal lines are left alone. So are short
-// fragments and lists made only of them. So are lists that use semicolons
-// throughout, or start every item in lower case. A first word such as "iPhone"
-// is unchanged, as are web and email addresses. A line that serves as a heading
-// gets no full stop.
-func TidyCapitalsAndFullStops(lines []string) []string {
+// Headings, quotations, tables and literal lines are left alone. A first word
+// such as "iPhone" is unchanged, as are web and email addresses. A line that
+// serves as a heading gets no full stop.
+func TidyCapitalsAndFullStops(lines []string, scope TidyScope) []string {
 	lines = slices.Clone(lines)
 	turnIntroBulletsIntoParagraphs(lines)
 	blocks := Parse(lines)
 	for _, group := range groupIndexesByList(blocks) {
-		if isNotWrittenAsSentences(blocks, group) {
+		if scope == SentencesOnly && isNotWrittenAsSentences(blocks, group) {
 			continue
 		}
 		for _, i := range group {

@@ -44,6 +44,24 @@ var tidyCases = []struct{ name, text, want string }{
 		"Repairs that were made during the year⏎- Gate", ""},
 }
 
+// tidy tidies a text that has "⏎" between its lines.
+func tidy(text string, scope markup.TidyScope) string {
+	return strings.Join(markup.TidyCapitalsAndFullStops(strings.Split(text, "⏎"), scope), "⏎")
+}
+
+func TestTidy_EveryLineMakesNoExceptionForLists(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"Tồn tại:⏎- phong trào chưa đều⏎- thiếu điển hình": "Tồn tại:⏎- Phong trào chưa đều.⏎- Thiếu điển hình.",
+		"- đăng ký thi đua;⏎- sơ kết sáu tháng":            "- Đăng ký thi đua;⏎- Sơ kết sáu tháng.",
+		"kết quả⏎- Tốt⏎| số | 3 |":                         "Kết quả⏎- Tốt⏎| số | 3 |",
+	} {
+		if got := tidy(text, markup.EveryLine); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
 func TestTidy_Cases(t *testing.T) {
 	t.Parallel()
 	for _, c := range tidyCases {
@@ -51,7 +69,7 @@ func TestTidy_Cases(t *testing.T) {
 		if want == "" {
 			want = c.text
 		}
-		if got := strings.Join(markup.TidyCapitalsAndFullStops(strings.Split(c.text, "⏎")), "⏎"); got != want {
+		if got := tidy(c.text, markup.SentencesOnly); got != want {
 			t.Errorf("%s:\n got %s\nwant %s", c.name, got, want)
 		}
 	}
@@ -66,9 +84,11 @@ func FuzzTidy_KeepsWords(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		lines := strings.Split(text, "\n")
-		tidied := markup.TidyCapitalsAndFullStops(lines)
-		if !slices.EqualFunc(lines, tidied, func(a, b string) bool { return words(a) == words(b) }) {
-			t.Errorf("Tidy(%q) = %q", lines, tidied)
+		for _, scope := range []markup.TidyScope{markup.SentencesOnly, markup.EveryLine} {
+			tidied := markup.TidyCapitalsAndFullStops(lines, scope)
+			if !slices.EqualFunc(lines, tidied, func(a, b string) bool { return words(a) == words(b) }) {
+				t.Errorf("Tidy(%q, %d) = %q", lines, scope, tidied)
+			}
 		}
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 )
 
@@ -25,6 +26,10 @@ type Tidying struct {
 // minutes give to a person. It skips annexes.
 func ProposeTidying(m *meeting.Meeting, sections []Section) (proposals []Tidying) {
 	honorifics, notes := honorificsInDocuments(m), map[meeting.EntryKey]string{}
+	scope := markup.SentencesOnly
+	if m.Info.Locale.Lang() == lang.Vietnamese {
+		scope = markup.EveryLine
+	}
 	for _, speech := range m.Speeches {
 		notes[meeting.SpeechKey(speech.ID)] = speech.Note
 	}
@@ -32,7 +37,7 @@ func ProposeTidying(m *meeting.Meeting, sections []Section) (proposals []Tidying
 		if s.ID == meeting.AnnexSection {
 			continue
 		}
-		for _, t := range s.withTidyPunctuation() {
+		for _, t := range s.withTidyPunctuation(scope) {
 			for i, line := range t.After {
 				if i == 0 {
 					line = capitaliseSpeechNote(line, notes[t.Key])
@@ -50,9 +55,9 @@ func ProposeTidying(m *meeting.Meeting, sections []Section) (proposals []Tidying
 // withTidyPunctuation returns a Tidying for each entry of s that has words of
 // the secretary's, even if it changes nothing. The wording of a motion keeps
 // its punctuation.
-func (s Section) withTidyPunctuation() (all []Tidying) {
+func (s Section) withTidyPunctuation(scope markup.TidyScope) (all []Tidying) {
 	var run []Tidying // adjacent entries, across which a list can continue
-	endRun := func() { all, run = append(all, tidyEntriesAsOneText(run)...), nil }
+	endRun := func() { all, run = append(all, tidyEntriesAsOneText(run, scope)...), nil }
 	for _, e := range s.Entries {
 		switch lines := e.linesIfPartlyTypedByUser(); {
 		case len(e.Printed) == 0:
@@ -96,12 +101,12 @@ func isSpeechKey(key meeting.EntryKey) bool {
 // entries of the minutes, treating them as one continuous text. It reads each
 // entry's text from the Before field, and returns the entries with the new text
 // in the After field.
-func tidyEntriesAsOneText(entries []Tidying) []Tidying {
+func tidyEntriesAsOneText(entries []Tidying, scope markup.TidyScope) []Tidying {
 	var lines []string
 	for _, t := range entries {
 		lines = append(lines, t.Before...)
 	}
-	lines = markup.TidyCapitalsAndFullStops(lines)
+	lines = markup.TidyCapitalsAndFullStops(lines, scope)
 	for i := range entries {
 		t := &entries[i]
 		t.After, lines = slices.Clip(lines[:len(t.Before)]), lines[len(t.Before):]

@@ -34,7 +34,7 @@ func (w *writer) buildMinutes() Document {
 	d.Signatures = w.signatureBlocksForDocument("minutes", w.minutesSignatures()...)
 	// Minutes need not be sent to anybody. Before the meeting, they are a form with blanks.
 	if len(m.Info.Receiver) > 0 || m.Phase() == meeting.Planned {
-		d.Receivers = w.recipientLines()
+		d.Receivers = w.minutesRecipients()
 	}
 	d.Annexes = groupEntriesIntoAnnexes(annexes)
 	return d

@@ -169,6 +169,23 @@ func (w *writer) isListedAsGuestGivingDirections(g meeting.Guest) bool {
 	return slices.ContainsFunc(w.m.Directives, assigned) || slices.ContainsFunc(w.m.Speeches, spoke)
 }
 
+// minutesRecipients returns the recipients of the minutes. The guests who gave
+// directions come first, as superiors to whom the meeting reports. They are not
+// added if the secretary has changed the default list.
+func (w *writer) minutesRecipients() []string {
+	lines := w.recipientLines()
+	if !slices.Equal(lines, meeting.DefaultRecipients()) {
+		return lines
+	}
+	var superiors []string
+	for _, g := range w.m.GuestsAttending() {
+		if w.isListedAsGuestGivingDirections(g) {
+			superiors = append(superiors, w.guestListLine(g)+" (để báo cáo)")
+		}
+	}
+	return append(superiors, lines...)
+}
+
 // writeRemainingCandidates writes one sentence that lists the candidates for
 // the election or award t. It leaves out candidates who withdrew or were ruled
 // out.

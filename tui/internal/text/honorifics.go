@@ -11,9 +11,11 @@ const (
 
 // Texts for choosing the honorifics of people who have none.
 var (
-	DueHonorifics       = lang.Text{"Chọn cách xưng hô trong biên bản", "Choose how the minutes address people"}
-	MissingHonorifics   = lang.Text{"%d người chưa có xưng hô", "%d name(s) without an honorific"}
-	HonorificsTitle     = lang.Text{"%d người chưa có xưng hô. Biên bản ghi thế nào?", "%d name(s) without an honorific"}
+	DueHonorifics     = lang.Text{"Chọn cách xưng hô trong biên bản", "Choose how the minutes address people"}
+	MissingHonorifics = lang.Text{"%d người chưa có xưng hô", "%d name(s) without an honorific"}
+	HonorificsTitle   = lang.Text{
+		"%d người chưa có xưng hô. Biên bản ghi thế nào?", "%d name(s) without an honorific. What should the minutes say?",
+	}
 	HonorificsComrades  = lang.Text{"Gọi mọi người là đồng chí", "Address everyone as comrade"}
 	HonorificsEach      = lang.Text{"Chọn ông, bà cho từng người", "Choose an honorific for each person"}
 	HonorificsNone      = lang.Text{"Chỉ ghi họ tên của mọi người", "Use names only, for everyone"}

@@ -34,6 +34,10 @@ var (
 		"Chưa có tiêu chí. Nhấn + để thêm, hoặc dán danh sách, mỗi dòng một tiêu chí.",
 		"No criteria yet. Press + to add one, or paste a list with one per line.",
 	}
+	CriteriaHint = lang.Text{
+		"Mỗi dòng một tiêu chí, có thể kèm điểm tối đa, như “Sáng kiến | 20”.",
+		"One per line, with its maximum if you wish, such as “New ideas | 20”.",
+	}
 	CriterionAdd    = lang.Text{"thêm tiêu chí", "add criterion"}
 	CriterionEdit   = lang.Text{"sửa tiêu chí", "edit criterion"}
 	CriterionRemove = lang.Text{"xóa tiêu chí", "remove criterion"}

@@ -212,7 +212,8 @@ func parseDirective(c *ui.Context, n meeting.NewDirective, v []string) (meeting.
 }
 
 // directivePage returns p with the list of directives (assigned work). It flags
-// unfinished ones that have no owner or no due date.
+// unfinished ones that have no owner or no due date, unless the audience can see
+// the screen and would take that for criticism of the speaker.
 func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 	if len(c.Meeting.Directives) == 0 {
 		return c.EmptyPage(p, text.DirectivesNone)
@@ -224,10 +225,11 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 		mark, owner, due := "✓", x.Owner, text.FormatISODate(c.Locale, x.Due)
 		if !x.Done {
 			open++
-			if owner == "" || due == "" {
+			mark = ""
+			if (owner == "" || due == "") && !c.VisibleToRoom {
 				incomplete++
+				owner, due = cmp.Or(owner, placeholder), cmp.Or(due, placeholder)
 			}
-			mark, owner, due = "", cmp.Or(owner, placeholder), cmp.Or(due, placeholder)
 		}
 		rows = append(rows, widget.Row{
 			Cells: []string{mark, strconv.Itoa(i + 1), text.PlainTextOnOneLine(x.Text), owner, due}, Dim: x.Done,

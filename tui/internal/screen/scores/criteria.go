@@ -66,12 +66,12 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 		title, old = text.CriterionEdit, c.Meeting.Criteria[at]
 	}
 	kinds := ui.Labels(criterionKinds, func(k meeting.CriterionKind) string { return c.T(text.CriterionKinds[k]) })
-	lines := 1
+	lines, hint := 1, ""
 	if adding {
-		lines = 4
+		lines, hint = 4, c.T(text.CriteriaHint)
 	}
 	return c.NewForm(c.T(title), []dialog.Field{
-		{Label: text.CriterionName, Value: old.Name, Lines: lines, Tabular: true, Private: adding},
+		{Label: text.CriterionName, Value: old.Name, Hint: hint, Lines: lines, Tabular: true, Private: adding},
 		{Label: text.CriterionKind, Choices: kinds, Value: c.T(text.CriterionKinds[old.Kind])},
 		{Label: text.CriterionMax, Value: text.FormatPoints(c.Lang, old.Max), Hint: c.T(text.CriterionMaxTip)},
 	}, func(v []string) (meeting.Body, error) {

@@ -172,23 +172,3 @@ func TestPresenter_EscSkipsForGood(t *testing.T) {
 	s.Press("f4")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(3) && s.ItemText(1) == "", "the step was not skipped")
 }
-
-func TestYearEnd_AdoptsReportAndMentionsMissingScores(t *testing.T) {
-	t.Parallel()
-	s := story.Open(t, nil)
-	items := createMeeting(s, "Cụm thi đua số 2").Items
-	adoption := items[slices.IndexFunc(items, func(it *meeting.Item) bool { return it.Part == meeting.Scores })].NewItem
-	bodies := story.WithSetup(atReport(), func(s *meeting.Setup) { s.Items[2] = adoption })
-	bodies = append(bodies, meeting.MinutesStyleSet{Style: meeting.ConciseMinutes})
-
-	s = story.Open(t, story.WithScores(slices.Clone(bodies)))
-	s.Press("f4").WantNot("Chưa nhập điểm")
-
-	story.Open(t, bodies).Press("f4").Want("Chưa nhập điểm")
-
-	s = story.OpenMirrored(t, bodies)
-	s.Press("f4").WantNot("Chưa nhập điểm")
-	s.Press("f4")
-	s.CountHands("5")
-	wantWords(s, "1. Thông qua báo cáo tổng kết và bảng điểm năm")
-}

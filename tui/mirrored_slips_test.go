@@ -214,3 +214,9 @@ func TestConfidentialCount_KeysDoNotTellThatPaperIsInvalid(t *testing.T) {
 	s.WantStrip("Enter ghi phiếu")
 	s.WantNot("không hợp lệ")
 }
+
+func TestStrip_ErrorQuotesPublicValueBesidePrivateField(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s.Press("Sửa mái kho", "tab", "31/3/2027", "f4").Want("“31/3/2027”")
+	s.WantNot("mái kho")
+}

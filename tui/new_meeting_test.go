@@ -70,6 +70,8 @@ func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
 	s.Press("f4", "esc") // leave the pledge for later again
 	s.Press("f4")
 	s.WantTab("Cờ thi đua")
+	s.WantText(text.DueScores)
+	s.Press("f4", "esc")
 	s.WantText(text.DueHonorifics)
 	s.Press("f4", "esc")
 	s.Want("F4  " + text.DueSetUp[meeting.AskPapers][lang.Vietnamese])

@@ -2,6 +2,7 @@ package tui
 
 import (
 	"fmt"
+	"slices"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -26,9 +27,15 @@ type optionalStep struct {
 // that the user has not skipped, or nil if there is none.
 func (a *App) optionalStepBefore(c *ui.Context, due meeting.Due) *optionalStep {
 	for _, find := range []func(*ui.Context, meeting.Due) *optionalStep{
-		a.introduceGuestStep, readMinutesStep, chooseHonorificsStep, a.tidyMinutesStep,
+		a.introduceGuestStep, missingScoresStep, chooseHonorificsStep, a.tidyMinutesStep, readMinutesStep,
 	} {
-		if step := find(c, due); step != nil && a.nextStep.skips[step.key] == 0 {
+		step := find(c, due)
+		if step == nil {
+			continue
+		}
+		// A step that was skipped is offered again once the meeting opens or closes.
+		step.key = fmt.Sprint(step.key, " ", c.Meeting.Phase())
+		if a.nextStep.skips[step.key] == 0 {
 			return step
 		}
 	}
@@ -54,11 +61,7 @@ func (a *App) introduceGuestStep(c *ui.Context, due meeting.Due) *optionalStep {
 // readMinutesStep returns the step that shows the draft minutes before the vote
 // that adopts them. It returns nil at any other time, and in a write-up.
 func readMinutesStep(c *ui.Context, due meeting.Due) *optionalStep {
-	isItemMotion := due.Duty == meeting.PutMotion && due.Round == nil && due.Motion == nil
-	if !isItemMotion || due.Item.Part != meeting.Closing || c.Meeting.IsEnteredAfterMeeting() {
-		return nil
-	}
-	if meeting.MatterOf(c.Meeting.Proposed(due.Item)) != meeting.OwnMinutes {
+	if !adoptsOwnMinutes(c.Meeting, due) {
 		return nil
 	}
 	hint := text.ReadMinutesHint
@@ -71,12 +74,38 @@ func readMinutesStep(c *ui.Context, due meeting.Due) *optionalStep {
 	}
 }
 
+// adoptsOwnMinutes reports whether due puts the motion with which a live meeting
+// adopts its own minutes as it closes.
+func adoptsOwnMinutes(m *meeting.Meeting, due meeting.Due) bool {
+	isItemMotion := due.Duty == meeting.PutMotion && due.Round == nil && due.Motion == nil
+	if !isItemMotion || due.Item.Part != meeting.Closing || m.IsEnteredAfterMeeting() {
+		return false
+	}
+	return meeting.MatterOf(m.Proposed(due.Item)) == meeting.OwnMinutes
+}
+
+// missingScoresStep returns the step that asks about a table of scores that the
+// agenda adopts and the meeting lacks. It returns nil if no table is missing, or
+// unless due [preparesDocuments].
+func missingScoresStep(c *ui.Context, due meeting.Due) *optionalStep {
+	if !preparesDocuments(due) {
+		return nil
+	}
+	it := c.Meeting.ItemAdoptingMissingScores()
+	if it == nil {
+		return nil
+	}
+	return &optionalStep{
+		key: "scores", name: text.DueScores,
+		open: ui.BuildDialog(func() dialog.Dialog { return setup.MissingScoresPicker(c, it) }),
+	}
+}
+
 // chooseHonorificsStep returns the step that asks how to address the people who
-// have no honorific. It comes before the documents are set up or printed, once
-// before the meeting and once after it. It returns nil at any other time.
+// have no honorific. It returns nil if there are none, or unless due
+// [preparesDocuments].
 func chooseHonorificsStep(c *ui.Context, due meeting.Due) *optionalStep {
-	beforeDocuments := due.Topic == meeting.AskPapers || due.Duty == meeting.PrintPapers || printsOutcome(due)
-	if !beforeDocuments {
+	if !preparesDocuments(due) {
 		return nil
 	}
 	lacking := c.LackingHonorific()
@@ -84,16 +113,16 @@ func chooseHonorificsStep(c *ui.Context, due meeting.Due) *optionalStep {
 		return nil
 	}
 	return &optionalStep{
-		key:  fmt.Sprint("honorifics ", c.Meeting.Phase()),
+		key:  "honorifics",
 		name: text.DueHonorifics,
 		open: ui.BuildDialog(func() dialog.Dialog { return setup.HonorificsPicker(c, lacking) }),
 	}
 }
 
 // tidyMinutesStep returns the step that proposes to tidy the minutes before they
-// are printed. It returns nil at any other time, or if there is nothing to tidy.
+// are read out or printed. It returns nil at any other time, or if there is nothing to tidy.
 func (a *App) tidyMinutesStep(c *ui.Context, due meeting.Due) *optionalStep {
-	if due.Duty != meeting.PrintMinutes {
+	if due.Duty != meeting.PrintMinutes && !adoptsOwnMinutes(c.Meeting, due) {
 		return nil
 	}
 	n := a.cachedUntidyLineCount(c)
@@ -103,10 +132,11 @@ func (a *App) tidyMinutesStep(c *ui.Context, due meeting.Due) *optionalStep {
 	return &optionalStep{key: "tidy", name: text.TidyOption.With(n), open: ui.TidyMinutes{}}
 }
 
-// printsOutcome reports whether due prints a document about a meeting that has
-// closed.
-func printsOutcome(due meeting.Due) bool {
-	return due.Duty == meeting.PrintNotice || due.Duty == meeting.PrintMinutes
+// preparesDocuments reports whether due sets up or prints documents, before or after
+// the meeting. That is the time to ask for what they lack.
+func preparesDocuments(due meeting.Due) bool {
+	printing := []meeting.Duty{meeting.PrintPapers, meeting.PrintNotice, meeting.PrintMinutes}
+	return due.Topic == meeting.AskPapers || slices.Contains(printing, due.Duty)
 }
 
 // optionalStepAction returns the action of F4 that performs step.

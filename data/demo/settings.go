@@ -23,6 +23,9 @@ func (r Record) settingsEvents(m *meeting.Meeting) []meeting.Body {
 type documentSettings struct {
 	style  meeting.HouseStyle
 	notice string // replaces Info.Notice, to say that the signers are invented
+	// attached names the table of scores, which the conference adopts although the
+	// record has no scores.
+	attached string
 }
 
 // conferenceSettings holds the settings for each language. The laws are those in
@@ -38,6 +41,7 @@ var conferenceSettings = map[lang.Lang]documentSettings{
 		},
 		notice: "Số liệu minh họa: phiếu, điểm, điểm danh, đề cử, báo cáo, phát biểu, giao việc, giờ, nơi họp, " +
 			"tên chủ trì và thư ký là giả định.",
+		attached: "bảng điểm",
 	},
 	lang.English: {
 		style: meeting.HouseStyle{
@@ -48,6 +52,7 @@ var conferenceSettings = map[lang.Lang]documentSettings{
 		},
 		notice: "Illustrative figures: votes, scores, attendance, nominations, reports, speeches, actions, times, " +
 			"place and the names of the chair and the secretary are made up.",
+		attached: "the table of scores",
 	},
 }
 
@@ -57,7 +62,7 @@ var signerNames = map[meeting.Role]string{meeting.Chair: "Nguyễn Văn Mẫu", 
 // eventPayloads returns the event payloads that apply s to the new meeting m.
 func (s documentSettings) eventPayloads(m *meeting.Meeting) []meeting.Body {
 	info := m.Info
-	info.Notice, info.Signer = s.notice, signerNames[meeting.Chair]
+	info.Notice, info.Signer, info.Attached = s.notice, signerNames[meeting.Chair], s.attached
 	bodies := []meeting.Body{m.ChangeInfo(info), meeting.HouseStyleSet{HouseStyle: s.style}}
 	for _, o := range m.With(meeting.Chair, meeting.Secretary) {
 		o.Person.Name = signerNames[o.Role]

@@ -173,7 +173,7 @@ func breakLines(words []pdfWord, maxWidth, indent, size float64) []pdfLine {
 		first, width, remaining, gap = after, 0, maxWidth, 0
 	}
 	for i := 0; i < len(words); i++ {
-		if gap+words[i].width > remaining && i > first {
+		if gap+unbrokenWidth(words[i:]) > remaining && i > first {
 			flush(i, false)
 		}
 		if words[i].width > remaining {
@@ -194,6 +194,20 @@ func breakLines(words []pdfWord, maxWidth, indent, size float64) []pdfLine {
 	}
 	lines[len(lines)-1].hardBreak = true
 	return lines
+}
+
+// unbrokenWidth returns the width of the first of the words. If a dash follows that
+// word, as in "Kế hoạch - Tài chính", it includes the dash, which would look like
+// a bullet at the start of a line.
+func unbrokenWidth(words []pdfWord) float64 {
+	if w := words[0]; len(words) > 1 && !w.endsLine && words[1].isDash() {
+		return w.width + w.gap + words[1].width
+	}
+	return words[0].width
+}
+
+func (w pdfWord) isDash() bool {
+	return len(w.pieces) == 1 && (w.pieces[0].text == "-" || w.pieces[0].text == "–")
 }
 
 // split divides the word w after as many characters as fit in maxWidth, and at

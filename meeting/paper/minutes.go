@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
 	"thuky/meeting/name"
 )
 
@@ -186,7 +187,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 		}),
 		w.newEntryWithFixedPosition("head/time", w.writeOpeningTime),
 		w.newEntryWithFixedPosition("head/place", func() {
-			w.writeField("minutes.place", asSentence(textOrBlankField(w.m.Info.Place)))
+			w.writeField("minutes.place", asSentence(markup.CapitaliseFirstWord(textOrBlankField(w.m.Info.Place))))
 		}),
 		w.newEntryWithFixedPosition("head/participants", func() {
 			if w.dividesMinutesIntoNumberedParts() {

@@ -315,7 +315,7 @@ func (w *writer) writeNextYearsLeaders(h *meeting.Heads) {
 // that the minutes omit. tellersReportCount is the number of vote-counting
 // reports.
 func (w *writer) attachmentNamesForConciseMinutes(tellersReportCount int) (names []string) {
-	if hasScoresToReport(w.m) {
+	if hasScoresToReport(w.m) && !w.m.Info.ListsScoresAsAttachment() {
 		names = append(names, w.localise(lang.Text{"bảng điểm", "the table of scores"}))
 	}
 	switch {

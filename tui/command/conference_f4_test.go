@@ -176,6 +176,8 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.pressF4(1)
 	h.press("enter")
 	h.pressF4(1)
+	h.press("enter") // this record has no scores; leave that for later
+	h.pressF4(1)
 	h.press("enter") // export the documents to sign
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 

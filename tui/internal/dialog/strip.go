@@ -94,10 +94,11 @@ func (fm *Form) ToControlStrip(f widget.Frame) widget.ControlStrip {
 }
 
 // redactPrivateValues makes an error or warning message safe for the audience
-// to see. It hides quoted text if the form has a private field. It replaces
-// numbers with "…" if the form's numbers are private.
+// to see. If the form has a private field, it hides quoted text, unless only
+// the values of public fields are quoted. It replaces numbers with "…" if the
+// form's numbers are private.
 func (fm *Form) redactPrivateValues(message string) string {
-	if fm.hasPrivateField() {
+	if fm.hasPrivateField() && !fm.quotesOnlyPublicValues(message) {
 		message = redactQuotedText(message)
 	}
 	if fm.privateNumbers {
@@ -160,6 +161,17 @@ func (fm *Form) showFocusedChoiceInStrip(f widget.Frame, stripBelowSlide *widget
 // must not see. An error message of such a form could quote that text.
 func (fm *Form) hasPrivateField() bool {
 	return slices.ContainsFunc(fm.fields, func(fd Field) bool { return fd.Private && !fd.Hidden })
+}
+
+// quotesOnlyPublicValues reports whether every quotation in message is the whole
+// value of a field that the audience can read.
+func (fm *Form) quotesOnlyPublicValues(message string) bool {
+	for i, value := range fm.values() {
+		if field := fm.fields[i]; !field.Private && !field.Hidden {
+			message = strings.ReplaceAll(message, "“"+value+"”", "")
+		}
+	}
+	return !strings.ContainsAny(message, "“”")
 }
 
 var numberPattern = lazy.Regexp(`-?\d+`)

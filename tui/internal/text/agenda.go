@@ -163,8 +163,4 @@ var (
 var (
 	Presenter     = lang.Text{"Người trình bày", "Presented by"}
 	PresenterHint = lang.Text{"Esc nếu không cần ghi", "Press Esc to skip"}
-	NoScoresYet   = lang.Text{
-		"Chưa nhập điểm (màn hình 8). Nếu dùng bảng điểm giấy thì cứ tiếp tục.",
-		"No scores have been entered (screen 8). If you have a printed table, carry on.",
-	}
 )

@@ -33,12 +33,11 @@ var (
 	TermOffice        = lang.Text{"%s: chức vụ", "%s: position"}
 	LetterNumber      = lang.Text{"Số Quyết định", "Appointment letter no."}
 	LetterNumberHint  = lang.Text{
-		"Để trống thì biên bản chừa chỗ điền tay.", "Leave it empty to fill in by hand.",
+		"Không có Quyết định thì để trống cả số, ngày và người ký.",
+		"If there is no letter, leave its number, date and signer empty.",
 	}
-	LetterDate     = lang.Text{"Ngày Quyết định", "Letter date"}
-	LetterDateHint = lang.Text{
-		"Ví dụ %s. Để trống thì biên bản chừa chỗ điền tay.", "Such as %s. Leave it empty to fill in by hand.",
-	}
+	LetterDate         = lang.Text{"Ngày Quyết định", "Letter date"}
+	LetterDateHint     = lang.Text{"Ví dụ %s.", "Such as %s."}
 	LetterSigner       = lang.Text{"Người ký", "Signed by"}
 	PledgeWrite        = lang.Text{"giao ước: nhập nội dung", "enter the pledge text"}
 	PledgeSign         = lang.Text{"ký giao ước", "mark the pledge as signed"}

@@ -145,7 +145,6 @@ func openMeetingAction(c *ui.Context) ui.Action {
 // If that opens a meeting whose date has passed, it first asks whether the
 // meeting is written up or held now.
 func Begin(c *ui.Context, begin ui.Record) request.Request {
-	begin.Then = request.Batch{begin.Then, ui.WithContext(reportMissingScores)}
 	switch {
 	case c.Meeting.IsEnteredAfterMeeting():
 		return begin
@@ -155,17 +154,6 @@ func Begin(c *ui.Context, begin ui.Record) request.Request {
 		})
 	}
 	return withTodaysOffset(c, begin)
-}
-
-// reportMissingScores returns a request that tells the secretary if the running
-// item approves scores and none were entered. They may be on paper, so it asks
-// nothing, and says nothing if the audience would read it.
-func reportMissingScores(c *ui.Context) request.Request {
-	approvesScores := ui.OrZero(c.Meeting.RunningItem()).Part == meeting.Scores
-	if approvesScores && len(c.Meeting.Ranking()) == 0 && !c.VisibleToRoom {
-		return ui.Notify{Text: c.T(text.NoScoresYet)}
-	}
-	return nil
 }
 
 // withTodaysOffset adjusts the request that opens the meeting for a change of

@@ -75,6 +75,8 @@ func MissingDetails(c *ui.Context) []Omission {
 	lacking := c.LackingHonorific()
 	honorificsPicker := func() dialog.Dialog { return setup.HonorificsPicker(c, lacking) }
 	addIf(len(lacking) > 0, honorificsPicker, text.MissingHonorifics, len(lacking))
+	scores := c.Meeting.ItemAdoptingMissingScores()
+	addIf(scores != nil, func() dialog.Dialog { return setup.MissingScoresPicker(c, scores) }, text.MissingScores)
 	for _, u := range c.Meeting.Units {
 		if o := people.AbsentOfficer(c.Meeting, u); o != nil {
 			addIf(true, func() dialog.Dialog { return attendance.ReplaceOfficerForm(c, o) }, text.MissingPresence,

@@ -1,0 +1,66 @@
+package tui_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// beforeScores returns a conference whose next item is the standard one that
+// adopts the report and the scores.
+func beforeScores(t *testing.T) []meeting.Body {
+	t.Helper()
+	items := createMeeting(story.Open(t, nil), "Cụm thi đua số 2").Items
+	adoption := items[slices.IndexFunc(items, func(it *meeting.Item) bool { return it.Part == meeting.Scores })].NewItem
+	return append(story.WithSetup(atReport(), func(s *meeting.Setup) {
+		s.Items[2] = adoption
+		s.Officers = append(slices.Clone(s.Officers),
+			meeting.Officer{ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Office: "Chuyên viên"}})
+	}), conciseStyle)
+}
+
+// adoptAndClose carries the motion of the next item, and closes the meeting.
+func adoptAndClose(s *story.Story) *story.Story {
+	s.Press("f4", "f4").CountHands("5")
+	return s.Press("f8", "enter")
+}
+
+func TestMissingScores_AreNotAskedForOnceEntered(t *testing.T) {
+	t.Parallel()
+	s := adoptAndClose(story.Open(t, story.WithScores(beforeScores(t))))
+	s.WantText(text.DueMinutes)
+	s.WantMinutes("Thông qua báo cáo tổng kết và bảng điểm năm")
+}
+
+func TestMissingScores_PrintedTableBecomesAttachment(t *testing.T) {
+	t.Parallel()
+	s := adoptAndClose(story.Open(t, beforeScores(t)))
+	s.Press("f7").WantText(text.MissingScores)
+	s.Press("esc", "f4").WantNot("Nhập điểm") // the meeting has closed
+	s.Press("ban in", "enter").WantText(text.DueMinutes)
+	s.WantMinutes("Danh sách đại biểu; bảng điểm.")
+}
+
+func TestMissingScores_DroppedFromItemAndMotion(t *testing.T) {
+	t.Parallel()
+	s := adoptAndClose(story.Open(t, beforeScores(t)))
+	s.Press("f4", "khong xet", "enter").WantText(text.DueMinutes)
+	s.WantMinutes("thông qua báo cáo tổng kết năm")
+	s.Assert(!strings.Contains(s.MinutesText(), "bảng điểm"), "the minutes read:\n%s", s.MinutesText())
+}
+
+func TestMissingScores_EnterAloneRecordsNothing(t *testing.T) {
+	t.Parallel()
+	s := adoptAndClose(story.Open(t, beforeScores(t)))
+	s.WantNoEvents(func() { s.Press("f4", "enter").WantText(text.DueMinutes) })
+}
+
+func TestMissingScores_TableIsListedOnce(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(beforeScores(t), func(s *meeting.Setup) { s.Info.Attached = "bảng điểm" })
+	adoptAndClose(story.Open(t, story.WithScores(bodies))).WantMinutes("Danh sách đại biểu; bảng điểm.")
+}

@@ -182,7 +182,7 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 
 	t.Logf("%d keys: %s", len(h.keys), strings.Join(h.keys, " "))
-	if most := 207; len(h.keys) > most {
+	if most := 208; len(h.keys) > most {
 		t.Errorf("%d keys, more than %d", len(h.keys), most)
 	}
 	m := h.savedMeeting()

@@ -135,3 +135,11 @@ func TestConciseMinutes_GoToGuestWhoGaveDirections(t *testing.T) {
 		t.Errorf("the secretary's list became %q", got)
 	}
 }
+
+func TestCount_CommaSeparatesNumbers(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Counting(13, 13, 12)).Press("5", "enter", "1,2", "enter")
+	papers := s.M().Round("r1").Papers
+	want := story.Marks("aa----------")
+	s.Assert(len(papers) == 1 && slices.Equal(papers[0].Marks, want), "the papers are %v", papers)
+}

@@ -156,7 +156,7 @@ func TestSlide_StaysClearOfHint(t *testing.T) {
 func TestStrip_NumbersNomineeLikeSlide(t *testing.T) {
 	s := story.OpenMirrored(t, openNominations(3)).Press("4", "home", "-", "enter", "end")
 	s.WantRoomOnTop("nominees", "2 "+story.MemberNames[2])
-	s.WantStrip("2  "+story.MemberNames[2], "Enter loại")
+	s.WantStrip("2  "+story.MemberNames[2], "Enter loại", "Del xóa")
 	s.WantNot("3/3")
 	s.Press("ctrl+l").WantStrip("Enter not eligible")
 }
@@ -186,7 +186,7 @@ func TestStrip_NamesRoleOfNewOfficer(t *testing.T) {
 func TestStrip_AsksWhoNominatedCandidate(t *testing.T) {
 	s := story.OpenMirrored(t, openNominations(1)).Press("4", "to chuc", "enter")
 	question := []string{
-		"Ai đề cử Vụ Tổ chức cán bộ? Enter để bỏ qua", "Người đề cử Vụ Tổ chức cán bộ", "Chưa phải tên",
+		"Ai đề cử Vụ Tổ chức cán bộ? Enter để bỏ qua", "Người đề cử Vụ Tổ chức cán bộ", "Đừng gõ tên tiếp",
 	}
 	s.WantStrip(question...)
 	s.Press("f9").Want(question...)

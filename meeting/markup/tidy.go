@@ -19,6 +19,9 @@ var (
 	// small letters, unlike "iPhone", "x86" or an address. Its group is the first
 	// letter.
 	plainFirstWordPattern = lazy.Regexp(`^\**(\p{Ll})[\p{Ll}\p{M}'’-]*[*,;:.!?]*(?: |$)`)
+	// spaceBeforePunctuationPattern matches stray spaces between a word and the
+	// punctuation after it. Its groups are the text on either side.
+	spaceBeforePunctuationPattern = lazy.Regexp(`([\pL\pM]) +([,;.](?: |$))`)
 	// openEndPattern matches the end of a text that lacks final punctuation.
 	openEndPattern = lazy.Regexp(`[\pL\pM\pN%][)”’"]*$`)
 	// addressEndPattern matches a last word that a full stop could spoil.
@@ -43,8 +46,8 @@ const (
 )
 
 // TidyCapitalsAndFullStops returns a copy of lines in which paragraphs and list
-// items start with a capital and end with a full stop. The number of lines does
-// not change.
+// items start with a capital and end with a full stop. It also removes a space
+// before a comma, semicolon or full stop. The number of lines does not change.
 //
 // A top-level bullet such as "- We agreed:" becomes a paragraph that introduces
 // the list. This happens if it ends in a colon and another top-level bullet
@@ -158,7 +161,7 @@ func servesAsHeading(blocks []Block, i, itemsInList int) bool {
 }
 
 // tidyCapitalAndFullStop capitalises the first letter of line, a paragraph or
-// list item. If addFullStop is true, it also appends a full stop.
+// list item, and removes spaces before its punctuation. If addFullStop is true, it also appends a full stop.
 func tidyCapitalAndFullStop(line string, addFullStop bool) string {
 	trimmed := strings.TrimSpace(line)
 	_, text := CutMarker(trimmed)
@@ -166,6 +169,7 @@ func tidyCapitalAndFullStop(line string, addFullStop bool) string {
 		return line
 	}
 	marker, tidied := strings.TrimSuffix(trimmed, text), CapitaliseFirstWord(text)
+	tidied = spaceBeforePunctuationPattern().ReplaceAllString(tidied, "$1$2")
 	if addFullStop {
 		tidied += "."
 	}

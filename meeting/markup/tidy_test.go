@@ -12,6 +12,7 @@ import (
 // nothing changes.
 var tidyCases = []struct{ name, text, want string }{
 	{"paragraph", "đề nghị các đơn vị gửi hồ sơ trước hạn", "Đề nghị các đơn vị gửi hồ sơ trước hạn."},
+	{"stray spaces", "It ran late , so we use .NET ; or 3 , 4 .", "It ran late, so we use .NET; or 3 , 4 ."},
 	{"short sentence", "noted.", "Noted."},
 	{
 		"mixed list", "a) The hedges were cut back in the spring⏎b) gates (two)⏎c) Was it 50%?",

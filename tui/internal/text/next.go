@@ -39,7 +39,7 @@ var (
 	DueAll            = lang.Text{"Cả %d đơn vị có mặt", "Mark all %d present"}
 	DueMotion         = lang.Text{"Biểu quyết: %s", "Put the motion: %s"}
 	DueSpeechNote     = lang.Text{"Ghi ý kiến của %s", "Note what %s says"}
-	DueSpeechEnd      = lang.Text{"%s nói xong", "End the speech by %s"}
+	DueSpeechEnd      = lang.Text{"Kết thúc phát biểu: %s", "End the speech by %s"}
 	DueSpeech         = lang.Text{"Mời %s phát biểu", "Invite %s to speak"}
 	DueNominate       = lang.Text{"Đề cử %s", "Nominate for %s"}
 	DueList           = lang.Text{"Chốt danh sách %s: %d đề cử", "Close nominations for %s: %d candidate(s)"}

@@ -24,8 +24,8 @@ var (
 	ProposerAskOrSkip = lang.Text{"Ai đề cử %s? Enter để bỏ qua", "Who nominated %s? Press Enter to skip"}
 	ProposerLabel     = lang.Text{"Người đề cử %s", "Proposer of %s"}
 	ProposerHint      = lang.Text{
-		"Enter để bỏ qua. Chưa phải tên tiếp theo. Tự đăng ký thì ghi chính tên ấy.",
-		"Press Enter to skip. Not the next candidate. For a self-nomination, enter their own name.",
+		"Đừng gõ tên tiếp theo ở đây. Tự đăng ký thì ghi chính tên ấy.",
+		"Not the next candidate. For a self-nomination, enter their own name.",
 	}
 	NomineeEdit     = lang.Text{"sửa đề cử", "correct the nomination"}
 	NominationsEdit = lang.Text{"sửa đề cử, danh hiệu", "edit the nomination or the rule"}

@@ -186,14 +186,14 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	return p
 }
 
-// ToControlStrip implements [ui.StripScreen]. It lists Enter before the other keys,
-// because its effect on a nominee is hard to guess. It omits the row's position,
-// which is not the candidate's number once somebody has withdrawn.
+// ToControlStrip implements [ui.StripScreen]. It prefers Enter and Del to the other
+// keys, because their effect on a nominee is hard to guess. It omits the row's
+// position, which is not the candidate's number once somebody has withdrawn.
 func (n *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 	p := n.Page(c)
 	s := p.ToControlStrip(c.Frame, c.T(ui.ScreenNames[ui.NominationsScreen]))
 	if p.List.Len > 0 {
-		s.Position, s.Keys = "", []string{"enter", "+", "-", "delete", "space", "f2"}
+		s.Position, s.Keys = "", []string{"enter", "delete", "+", "-", "space", "f2"}
 	}
 	return s
 }

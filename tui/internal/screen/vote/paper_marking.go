@@ -75,7 +75,8 @@ func (v *Screen) mayBeTypingCandidateNumbers(p meeting.Paper, entry ballot.Entry
 
 // withSpaceAsNumberSeparator makes the Space key separate typed candidate
 // numbers, as in "1 12". Space then finishes the current number instead of
-// doing its usual action. The method modifies and returns actions.
+// doing its usual action. A comma does the same. The method modifies and returns
+// actions.
 func (v *Screen) withSpaceAsNumberSeparator(actions []ui.Action) []ui.Action {
 	i := slices.IndexFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "space") })
 	if i >= 0 && v.entry.earlier != nil { // let the footer name a key that does mark
@@ -86,7 +87,7 @@ func (v *Screen) withSpaceAsNumberSeparator(actions []ui.Action) []ui.Action {
 		i, actions = len(actions), append(actions, ui.Action{Keys: []string{"space"}, HideFromHelp: true})
 	}
 	actions[i].Do = func() request.Request { v.finishTypingCandidateNumber(); return nil }
-	return actions
+	return append(actions, ui.Action{Keys: []string{","}, HideFromHelp: true, Do: actions[i].Do})
 }
 
 // markSelectedCandidateAction returns the action for a key that marks the selected

@@ -57,6 +57,9 @@ func (v *Screen) actionsForEnteringBallotMarks(
 	}
 	if v.entry.afterNumber || v.mayBeTypingCandidateNumbers(p, entry) || entry.Spaced || entry.InOrder {
 		actions = v.withSpaceAsNumberSeparator(actions)
+		if !entry.InOrder { // there, a comma is more likely a slip for the full stop that skips a row
+			actions = append(actions, v.numberSeparatorAction(","))
+		}
 	}
 	if entry.ByNumber != nil {
 		actions = append(actions, v.markByNumberAction(c, r, p, entry))
@@ -75,19 +78,28 @@ func (v *Screen) mayBeTypingCandidateNumbers(p meeting.Paper, entry ballot.Entry
 
 // withSpaceAsNumberSeparator makes the Space key separate typed candidate
 // numbers, as in "1 12". Space then finishes the current number instead of
-// doing its usual action. A comma does the same. The method modifies and returns
-// actions.
+// doing its usual action. The method modifies and returns actions.
 func (v *Screen) withSpaceAsNumberSeparator(actions []ui.Action) []ui.Action {
 	i := slices.IndexFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "space") })
 	if i >= 0 && v.entry.earlier != nil { // let the footer name a key that does mark
 		actions[i].Keys = slices.DeleteFunc(slices.Clone(actions[i].Keys), func(k string) bool { return k == "space" })
 		i = -1
 	}
+	separator := v.numberSeparatorAction("space")
 	if i < 0 {
-		i, actions = len(actions), append(actions, ui.Action{Keys: []string{"space"}, HideFromHelp: true})
+		return append(actions, separator)
 	}
-	actions[i].Do = func() request.Request { v.finishTypingCandidateNumber(); return nil }
-	return append(actions, ui.Action{Keys: []string{","}, HideFromHelp: true, Do: actions[i].Do})
+	actions[i].Do = separator.Do
+	return actions
+}
+
+// numberSeparatorAction returns the action of a key that only finishes the
+// candidate number that is being typed.
+func (v *Screen) numberSeparatorAction(key string) ui.Action {
+	return ui.Action{Keys: []string{key}, HideFromHelp: true, Do: func() request.Request {
+		v.finishTypingCandidateNumber()
+		return nil
+	}}
 }
 
 // markSelectedCandidateAction returns the action for a key that marks the selected

@@ -24,6 +24,7 @@ func TestPaperEntry_AsksAfterRefusedKey(t *testing.T) {
 		"long list":      {story.Counting(13, 13, 12), []string{"1 20"}},
 		"ranked":         {append(story.WithRule(useRanks), issued(5)...), []string{"2 7 1"}},
 		"graded":         {graded, []string{"2912"}},
+		"comma for dot":  {graded, []string{"2,1"}}, // a full stop would leave the second row blank
 		"extra level":    {graded, []string{"2112"}},
 		"weighted": {
 			flatsBallot(meeting.SecretPapers, meeting.RoundDown), []string{"enter", "ctrl+s", "19", "enter", "1 7"},

@@ -19,9 +19,9 @@ var (
 	// small letters, unlike "iPhone", "x86" or an address. Its group is the first
 	// letter.
 	plainFirstWordPattern = lazy.Regexp(`^\**(\p{Ll})[\p{Ll}\p{M}'’-]*[*,;:.!?]*(?: |$)`)
-	// spaceBeforePunctuationPattern matches stray spaces between a word and the
-	// punctuation after it. Its groups are the text on either side.
-	spaceBeforePunctuationPattern = lazy.Regexp(`([\pL\pM]) +([,;.](?: |$))`)
+	// spaceBeforePunctuationPattern matches a word, the stray spaces after it, and
+	// a punctuation mark or a row of dots. Its groups are the word and the punctuation.
+	spaceBeforePunctuationPattern = lazy.Regexp(`(\S*[\pL\pM]) +([,;.](?: \.)*(?: |$))`)
 	// openEndPattern matches the end of a text that lacks final punctuation.
 	openEndPattern = lazy.Regexp(`[\pL\pM\pN%][)”’"]*$`)
 	// addressEndPattern matches a last word that a full stop could spoil.
@@ -161,15 +161,15 @@ func servesAsHeading(blocks []Block, i, itemsInList int) bool {
 }
 
 // tidyCapitalAndFullStop capitalises the first letter of line, a paragraph or
-// list item, and removes spaces before its punctuation. If addFullStop is true, it also appends a full stop.
+// list item, and removes spaces before its punctuation. If addFullStop is true, it
+// also appends a full stop.
 func tidyCapitalAndFullStop(line string, addFullStop bool) string {
 	trimmed := strings.TrimSpace(line)
 	_, text := CutMarker(trimmed)
 	if strings.HasPrefix(text, `\`) {
 		return line
 	}
-	marker, tidied := strings.TrimSuffix(trimmed, text), CapitaliseFirstWord(text)
-	tidied = spaceBeforePunctuationPattern().ReplaceAllString(tidied, "$1$2")
+	marker, tidied := strings.TrimSuffix(trimmed, text), removeSpacesBeforePunctuation(CapitaliseFirstWord(text))
 	if addFullStop {
 		tidied += "."
 	}
@@ -177,6 +177,20 @@ func tidyCapitalAndFullStop(line string, addFullStop bool) string {
 		return line
 	}
 	return marker + tidied
+}
+
+// removeSpacesBeforePunctuation returns text without the spaces between a word and
+// a comma, semicolon or full stop. It keeps them after a web or email address, and
+// before a row of dots that is to be filled in by hand.
+func removeSpacesBeforePunctuation(text string) string {
+	return spaceBeforePunctuationPattern().ReplaceAllStringFunc(text, func(match string) string {
+		groups := spaceBeforePunctuationPattern().FindStringSubmatch(match)
+		word, punctuation := groups[1], groups[2]
+		if addressEndPattern().MatchString(word) || strings.Contains(punctuation, " .") {
+			return match
+		}
+		return word + punctuation
+	})
 }
 
 // CapitaliseFirstWord returns text, which may start with emphasis, with a

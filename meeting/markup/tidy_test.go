@@ -13,6 +13,8 @@ import (
 var tidyCases = []struct{ name, text, want string }{
 	{"paragraph", "đề nghị các đơn vị gửi hồ sơ trước hạn", "Đề nghị các đơn vị gửi hồ sơ trước hạn."},
 	{"stray spaces", "It ran late , so we use .NET ; or 3 , 4 .", "It ran late, so we use .NET; or 3 , 4 ."},
+	{"space after address", "See www.example.org/a , or write to clerk@example.org .", ""},
+	{"dotted blank", "The pledge was signed by . . . . .", ""},
 	{"short sentence", "noted.", "Noted."},
 	{
 		"mixed list", "a) The hedges were cut back in the spring⏎b) gates (two)⏎c) Was it 50%?",

@@ -64,3 +64,32 @@ func TestMissingScores_TableIsListedOnce(t *testing.T) {
 	bodies := story.WithSetup(beforeScores(t), func(s *meeting.Setup) { s.Info.Attached = "bảng điểm" })
 	adoptAndClose(story.Open(t, story.WithScores(bodies))).WantMinutes("Danh sách đại biểu; bảng điểm.")
 }
+
+func TestMissingScores_OtherAttachmentsDoNotReplaceTable(t *testing.T) {
+	t.Parallel()
+	for _, attached := range []string{"Bảng điểm danh", "Quy chế chấm điểm"} {
+		bodies := story.WithSetup(beforeScores(t), func(s *meeting.Setup) { s.Info.Attached = attached })
+		adoptAndClose(story.Open(t, story.WithScores(slices.Clone(bodies)))).WantMinutes("bảng điểm; " + attached)
+		adoptAndClose(story.Open(t, bodies)).WantText(text.DueScores)
+	}
+}
+
+func TestMissingScores_NotDroppedIfWordsDescribeTable(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(beforeScores(t), func(s *meeting.Setup) {
+		s.Items[2].Name = "Thông qua báo cáo và bảng điểm của các đơn vị"
+	})
+	s := adoptAndClose(story.Open(t, bodies)).Press("f4")
+	s.WantText(text.ScoresOnPaper)
+	s.WantNot("Không xét") // that would adopt the members' reports instead
+}
+
+func TestMissingScores_DroppedFromRepeatedMotion(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, beforeScores(t)).Press("f4", "f4")
+	s.CountHands("1 4")
+	s.Press("f5", s.M().Rounds[0].AsMoved, "ctrl+s").CountHands("5")
+	s.Press("f8", "enter", "f4", "khong xet", "enter")
+	s.Assert(len(s.M().Rounds) == 2, "%d votes were held", len(s.M().Rounds))
+	s.Assert(!strings.Contains(s.MinutesText(), "bảng điểm"), "the minutes read:\n%s", s.MinutesText())
+}

@@ -119,6 +119,13 @@ func TestClosingItem_OffersDraftMinutesBeforeTheirAdoption(t *testing.T) {
 	story.Open(t, atItemOfType(meeting.Closing, "Thông qua nghị quyết; bế mạc")).Press("f4").Want("F4  Biểu quyết")
 }
 
+func TestClosingItem_AsksForF9OnlyIfSlideHidesDraft(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, atItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc"))
+	s.Press("f4", "f9", "f4").Want("BIÊN BẢN")
+	s.WantText(text.ReadMinutesHint)
+}
+
 func TestConciseMinutes_GoToGuestWhoGaveDirections(t *testing.T) {
 	t.Parallel()
 	guest := meeting.Person{Honorific: "đồng chí", Name: "Đặng Văn Mẫu", Office: "Thứ trưởng"}

@@ -27,7 +27,7 @@ type optionalStep struct {
 // that the user has not skipped, or nil if there is none.
 func (a *App) optionalStepBefore(c *ui.Context, due meeting.Due) *optionalStep {
 	for _, find := range []func(*ui.Context, meeting.Due) *optionalStep{
-		a.introduceGuestStep, missingScoresStep, chooseHonorificsStep, a.tidyMinutesStep, readMinutesStep,
+		a.introduceGuestStep, missingScoresStep, chooseHonorificsStep, a.tidyMinutesStep, a.readMinutesStep,
 	} {
 		step := find(c, due)
 		if step == nil {
@@ -60,12 +60,12 @@ func (a *App) introduceGuestStep(c *ui.Context, due meeting.Due) *optionalStep {
 
 // readMinutesStep returns the step that shows the draft minutes before the vote
 // that adopts them. It returns nil at any other time, and in a write-up.
-func readMinutesStep(c *ui.Context, due meeting.Due) *optionalStep {
+func (a *App) readMinutesStep(c *ui.Context, due meeting.Due) *optionalStep {
 	if !adoptsOwnMinutes(c.Meeting, due) {
 		return nil
 	}
 	hint := text.ReadMinutesHint
-	if c.VisibleToRoom {
+	if a.isConsoleCovered() {
 		hint = text.ReadMinutesNeedsF9
 	}
 	return &optionalStep{

@@ -58,8 +58,8 @@ Hide
 Escape Sleep 750ms
 Ctrl+B Wait+Screen /F4  Nominate for Chair/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Done/ Sleep 750ms
-Type "dan" Sleep 300ms Enter Wait+Screen /Nominated by/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 400ms
-Type "eve" Sleep 300ms Enter Wait+Screen /Nominated by/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 400ms
+Type "dan" Sleep 300ms Enter Wait+Screen /Who nominated/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 400ms
+Type "eve" Sleep 300ms Enter Wait+Screen /Who nominated/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 400ms
 Ctrl+B Wait+Screen /F4  Close nominations for Chair:/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Nominate for Committee/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Done/ Sleep 750ms
@@ -68,10 +68,10 @@ Ctrl+G Wait+Screen /F9 working view/ Sleep 500ms
 # The room sees each nomination for the committee as it is made.
 Show
 Sleep 600ms
-Type "ada" Sleep 300ms Enter Wait+Screen /Nominated by/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 700ms
-Type "ben" Sleep 300ms Enter Wait+Screen /Nominated by/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 700ms
-Type "fay" Sleep 300ms Enter Wait+Screen /Nominated by/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 700ms
-Type "gus" Sleep 300ms Enter Wait+Screen /Nominated by/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 1500ms
+Type "ada" Sleep 300ms Enter Wait+Screen /Who nominated/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 700ms
+Type "ben" Sleep 300ms Enter Wait+Screen /Who nominated/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 700ms
+Type "fay" Sleep 300ms Enter Wait+Screen /Who nominated/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 700ms
+Type "gus" Sleep 300ms Enter Wait+Screen /Who nominated/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 1500ms
 Screenshot nomination.png Sleep 500ms
 
 # The Chair is elected, and the first ballot papers for the committee are counted.

@@ -146,7 +146,7 @@ Ctrl+B Wait+Screen /F4  Giới thiệu người phát biểu:/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Hãy chọn một dòng, rồi Enter/ Sleep 750ms
 Enter Sleep 750ms
 Ctrl+B Wait+Screen /F4  Để sau, làm tiếp/ Sleep 750ms
-Ctrl+B Wait+Screen /F4  Đồng chí Phan Chí Hiếu, Thứ/ Sleep 750ms
+Ctrl+B Wait+Screen /F4  Kết thúc phát biểu:/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Bắt đầu mục 13:/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Biểu quyết: Thông qua biên/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Ghi/ Sleep 750ms

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 )
 
 // MotionRuleSet sets the default voting rule for the meeting's motions, such as
@@ -53,6 +54,41 @@ func (p Profile) AsShowOfHandsRule() Rule {
 	r := p.Rule
 	r.Method, r.Sealed, r.Ties = ShowOfHands, false, slices.Clone(r.Ties)
 	return r
+}
+
+// isForMotions reports whether the standard rule p is meant for motions. A file
+// of standard rules marks such a rule by giving it the method "hands".
+func (p Profile) isForMotions() bool { return p.Rule.Method == ShowOfHands }
+
+// MotionRules returns the rules for deciding a motion by show of hands: the
+// default, the default with a casting vote for the chair, and then others. Only
+// the English rules have names.
+func MotionRules(l lang.Lang) []Profile { return motionRulesAmong(standardRules()[l], l) }
+
+// motionRulesAmong returns the result of [MotionRules] for the given standard
+// rules of language l. By-laws in English name the same majorities for motions
+// and elections, so there every rule that needs no ballot papers is included.
+func motionRulesAmong(standard []Profile, l lang.Lang) []Profile {
+	named := languageConventions(l).namedMajorities
+	if named {
+		standard = slices.Concat(standard, otherMajorities())
+	}
+	var rules []Profile
+	for _, p := range standard {
+		needsBallotPapers := p.Rule.Base == tally.Valid || p.Rule.Base == tally.Marked
+		suitable := named || p.isForMotions()
+		if !suitable || needsBallotPapers || p.Rule.Weighted {
+			continue
+		}
+		if !named {
+			p.Name = ""
+		}
+		p.Rule.Method = ShowOfHands
+		rules = append(rules, p)
+	}
+	casting := rules[0]
+	casting.Rule.Ties = []Way{ChairWay}
+	return slices.Insert(rules, 1, casting)
 }
 
 // MotionRules returns the ready-made voting rules for a motion, in the language

@@ -2,8 +2,11 @@ package meeting
 
 import (
 	"fmt"
+	"reflect"
+	"slices"
 	"testing"
 
+	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
 
@@ -38,4 +41,28 @@ func TestMotionRuleSet_ReachesNextMeeting(t *testing.T) {
 		}
 	}
 	t.Errorf("the next meeting lacks the rule: %+v", bodies)
+}
+
+func TestMotionRules_ComeFromStandardFile(t *testing.T) {
+	byHands := func(num, den int64, strict bool, base tally.Base, ties ...Way) Profile {
+		r := secretBallotRule(num, den, strict, base)
+		r.Method, r.Ties = ShowOfHands, ties
+		return Profile{Rule: r}
+	}
+	want := []Profile{
+		byHands(1, 2, true, tally.Present), byHands(1, 2, true, tally.Present, ChairWay),
+		byHands(1, 2, true, tally.Cast), byHands(1, 2, true, tally.Members),
+		byHands(2, 3, false, tally.Present), byHands(2, 3, false, tally.Members),
+	}
+	if got := MotionRules(lang.Vietnamese); len(got) < len(want) || !reflect.DeepEqual(got[:len(want)], want) {
+		t.Errorf("the Vietnamese rules are %+v", got)
+	}
+	added := byHands(3, 4, false, tally.Present)
+	got := motionRulesAmong(append(Profiles(), added), lang.Vietnamese)
+	if !reflect.DeepEqual(got[len(got)-1], added) {
+		t.Errorf("a rule that is added to the file is missing from %+v", got)
+	}
+	if slices.ContainsFunc(new(Meeting).Offered(Profiles()), Profile.isForMotions) {
+		t.Error("a rule for motions is offered for elections")
+	}
 }

@@ -31,7 +31,7 @@ func TestProfiles_MatchTheirSources(t *testing.T) {
 		"Hội đồng Thi đua - Khen thưởng, cờ và cấp cơ sở":       "members ≥ 4/5, 2023",
 		"Hội đồng Thi đua - Khen thưởng, cấp tỉnh và toàn quốc": "members ≥ 9/10, 2023",
 	}
-	for _, p := range Profiles() {
+	for _, p := range slices.DeleteFunc(Profiles(), Profile.isForMotions) {
 		sign := map[bool]string{true: ">", false: "≥"}[p.Rule.Strict]
 		got := fmt.Sprintf("%s %s %d/%d, %d", p.Rule.Base, sign, p.Rule.Threshold.Num, p.Rule.Threshold.Den, p.Year)
 		if got != want[p.Name] {

@@ -81,58 +81,43 @@ func ListedKind(kind string) string {
 	return kind
 }
 
-// compatibilityTagsForItems returns a tag, such as "lunch", for each item
-// whose type older versions of the program do not know. The tags are appended
-// to an event's type name, as in "item-inserted/1/lunch". An older version then
-// rejects the event instead of misreading it.
-func compatibilityTagsForItems(items ...NewItem) (features []feature) {
+// itemFeatures returns a feature, such as "lunch", for each item whose type
+// earlier releases do not know.
+func itemFeatures(items ...NewItem) (features []feature) {
 	for _, it := range items {
 		features = append(features, feature(it.Part).asSliceIf(it.Part.info().addedLater)...)
 	}
 	return features
 }
 
-// compatibilityTagsForRule returns tags for the newer features that the voting rule
-// r uses. One tag names a special type of ballot paper. Another, "weighted",
-// means that members have different numbers of votes. It returns nil if r is
-// nil.
-//
-// The tags are appended to an event type's name, so that older versions of the
-// program reject the event instead of misreading it.
-func compatibilityTagsForRule(r *Rule) []feature {
+// ruleFeatures returns the features that the voting rule r uses: its type of
+// ballot paper, and "weighted". It returns nil if r is nil.
+func ruleFeatures(r *Rule) []feature {
 	if r == nil {
 		return nil
 	}
 	return append(feature(r.Paper).asSliceIf(r.Paper != ""), weightedFeature.asSliceIf(r.Weighted)...)
 }
 
-// compatibilityTagsForElections returns a tag for each newer voting feature that
-// the given elections use, such as "weighted" for voting by shares. The tags
-// are added to the type name of the event that stores the elections. Older
-// versions of thuky do not know that name, so they reject the event instead of
-// misreading it.
-func compatibilityTagsForElections(titles ...NewTitle) (features []feature) {
+// electionFeatures returns the features that the rules of the elections use.
+func electionFeatures(titles ...NewTitle) (features []feature) {
 	for _, t := range titles {
-		features = append(features, compatibilityTagsForRule(&t.Rule)...)
+		features = append(features, ruleFeatures(&t.Rule)...)
 	}
 	return features
 }
 
-// compatibilityTagsForMarks returns the tag "numbered" if any of a ballot paper's
-// marks is a grade or rank, and otherwise nil. The tag is appended to the
-// event's type name, so that older versions of thuky reject the event instead
-// of misreading it.
-func compatibilityTagsForMarks(marks tally.Marks) []feature {
+// markFeatures returns the feature "numbered" if any of a ballot paper's marks
+// is a level or rank, and otherwise nil.
+func markFeatures(marks tally.Marks) []feature {
 	return numberedFeature.asSliceIf(slices.ContainsFunc(marks, func(m tally.Mark) bool { return m.LevelOrRank() > 0 }))
 }
 
-// compatibilityTagsForBallotPapers returns a tag for each newer voting feature that
-// the given ballot papers use. Examples are "numbered" for ranks and "weighted"
-// for voting by shares. The tags are appended to the event's type name, so that
-// older versions of thuky reject the event instead of misreading it.
-func compatibilityTagsForBallotPapers(marks tally.Marks, papers ...PaperVotes) []feature {
+// paperFeatures returns the features that the ballot papers use, such as
+// "numbered" for ranks and "weighted" for voting by shares.
+func paperFeatures(marks tally.Marks, papers ...PaperVotes) []feature {
 	carries := slices.ContainsFunc(papers, func(v PaperVotes) bool { return v.Card != 0 || v.Votes != 0 })
 	divides := slices.ContainsFunc(papers, func(v PaperVotes) bool { return len(v.Amounts) > 0 })
-	return slices.Concat(compatibilityTagsForMarks(marks), weightedFeature.asSliceIf(carries),
+	return slices.Concat(markFeatures(marks), weightedFeature.asSliceIf(carries),
 		feature(tally.Cumulative).asSliceIf(divides))
 }

@@ -33,7 +33,7 @@ var (
 
 // Kind returns the name and version of the event in the record.
 func (b RoundOpenedFirst) Kind() string {
-	return eventKindWithFeatures("round-opened/1", compatibilityTagsForRule(b.Rule))
+	return eventKindWithFeatures("round-opened/1", ruleFeatures(b.Rule))
 }
 
 // toSecondVersion converts b to the next version of the event.
@@ -56,7 +56,7 @@ func (b RoundOpenedFirst) apply(m *Meeting, e Event) {
 
 // Kind returns the name and version of the event in the record.
 func (b RoundOpenedSecond) Kind() string {
-	return eventKindWithFeatures("round-opened/2", compatibilityTagsForRule(b.Rule))
+	return eventKindWithFeatures("round-opened/2", ruleFeatures(b.Rule))
 }
 
 func (b RoundOpenedSecond) check(m *Meeting, at time.Time) error {

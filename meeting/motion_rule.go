@@ -19,7 +19,7 @@ var _ = registerEvent[MotionRuleSet]()
 
 // Kind returns the name and version of the event in the record.
 func (b MotionRuleSet) Kind() string {
-	return eventKindWithFeatures("motion-rule-set/1", compatibilityTagsForRule(&b.Rule))
+	return eventKindWithFeatures("motion-rule-set/1", ruleFeatures(&b.Rule))
 }
 
 func (b MotionRuleSet) check(m *Meeting, _ time.Time) error {

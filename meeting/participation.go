@@ -90,7 +90,7 @@ type ParticipationSet struct {
 var _ = registerEvent[ParticipationSet]()
 
 // Kind returns the type name and version under which this event is stored,
-// "participation-set/1". It appends a tag if anyone in b has an excuse.
+// "participation-set/1". It appends a feature if anyone in b has an excuse.
 func (b ParticipationSet) Kind() string {
 	hasExcuse := slices.ContainsFunc(b.People, func(p PersonParticipation) bool { return p.Excuse != "" })
 	return eventKindWithFeatures("participation-set/1", wordsFeature.asSliceIf(hasExcuse))

@@ -120,7 +120,7 @@ var (
 // Kind returns the name and version of the event in the record.
 func (b TitleAdded) Kind() string {
 	return eventKindWithFeatures("title-added/"+strconv.Itoa(b.eventVersion()),
-		compatibilityTagsForElections(b.NewTitle))
+		electionFeatures(b.NewTitle))
 }
 
 func (b TitleAdded) check(m *Meeting, _ time.Time) error {
@@ -169,7 +169,7 @@ func (b TitleAdded) apply(m *Meeting, _ Event) {
 // Kind returns the name and version of the event in the record.
 func (b TitleChanged) Kind() string {
 	return eventKindWithFeatures("title-changed/"+strconv.Itoa(b.eventVersion()),
-		compatibilityTagsForElections(b.NewTitle))
+		electionFeatures(b.NewTitle))
 }
 
 func (b TitleChanged) check(m *Meeting, _ time.Time) error {

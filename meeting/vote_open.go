@@ -123,9 +123,9 @@ func (b RoundOpened) Kind() string {
 	case b.Motion != (Motion{}), b.Rule != nil && b.Rule.countsShareOfMarkedPapers():
 		kind = "round-opened/4"
 	}
-	features := compatibilityTagsForRule(b.Rule)
+	features := ruleFeatures(b.Rule)
 	for _, part := range b.With {
-		features = append(features, compatibilityTagsForRule(part.Rule)...)
+		features = append(features, ruleFeatures(part.Rule)...)
 	}
 	return eventKindWithFeatures(kind, features, questionsFeature.asSliceIf(b.opensCombinedMotions()))
 }

@@ -211,8 +211,8 @@ func (m *Meeting) requireSecondCount(id ID) (*Round, error) {
 
 // Kind returns the name and version of the event in the record.
 func (b PaperRecounted) Kind() string {
-	return eventKindWithFeatures("paper-recounted/1", compatibilityTagsForBallotPapers(b.Marks, b.PaperVotes),
-		compatibilityTagsForBallotPapers(nil, b.Pile...))
+	return eventKindWithFeatures("paper-recounted/1", paperFeatures(b.Marks, b.PaperVotes),
+		paperFeatures(nil, b.Pile...))
 }
 
 func (b PaperRecounted) check(m *Meeting, _ time.Time) error {
@@ -314,7 +314,7 @@ func reorderRecountToMatch(first, second []Paper) []Paper {
 
 // Kind returns the name and version of the event in the record.
 func (b DifferenceSettled) Kind() string {
-	return eventKindWithFeatures("difference-settled/1", compatibilityTagsForBallotPapers(b.Marks, b.PaperVotes))
+	return eventKindWithFeatures("difference-settled/1", paperFeatures(b.Marks, b.PaperVotes))
 }
 
 func (b DifferenceSettled) check(m *Meeting, _ time.Time) error {

@@ -22,7 +22,9 @@ var exampleBlock = regexp.MustCompile("(?ms)^```\\w+ (\\S+)\n(.*?)^```$")
 // The example files in the manual must behave as it describes.
 func TestManual_ExampleFilesWork(t *testing.T) {
 	var page []byte
-	for _, name := range []string{"importing.md", "templates.md", "file-formats.md", "graded-ballots.md"} {
+	for _, name := range []string{
+		"meetings/importing.md", "reference/templates.md", "reference/file-formats.md", "voting/count-from-a-file.md",
+	} {
 		content, err := os.ReadFile(filepath.Join("../tui/docs", name))
 		must(t, err)
 		page = append(page, content...)

@@ -94,7 +94,7 @@ func TestProcedure_ClassifiesDecisionText(t *testing.T) {
 // in data/templates checks that the template files mention it.
 func TestPartTable_IsComplete(t *testing.T) {
 	ranks := map[int]Part{}
-	page, _ := os.ReadFile("../tui/docs/json-export.md")
+	page, _ := os.ReadFile("../tui/docs/reference/json-export.md")
 	_, listed, _ := strings.Cut(string(page), "| `part` |")
 	listed, _, _ = strings.Cut(listed, "\n")
 	for _, word := range stringConstantsByType(t, "agenda*.go")["meeting.Part"] {
@@ -106,7 +106,7 @@ func TestPartTable_IsComplete(t *testing.T) {
 			t.Errorf("%s needs the phrase chair.%s in phrase/cues.go", p, p)
 		}
 		if !strings.Contains(listed, " "+word) {
-			t.Errorf("%s is not among the parts in tui/docs/json-export.md", p)
+			t.Errorf("%s is not among the parts in tui/docs/reference/json-export.md", p)
 		}
 		for rank := range p.info().keywords {
 			if other, taken := ranks[rank]; taken {

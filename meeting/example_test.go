@@ -59,7 +59,7 @@ func Example() {
 
 // TestExamples_MatchManual checks that the manual quotes the examples exactly.
 func TestExamples_MatchManual(t *testing.T) {
-	page, err := os.ReadFile("../tui/docs/library.md")
+	page, err := os.ReadFile("../tui/docs/developing/library.md")
 	if err != nil {
 		t.Fatal(err)
 	}

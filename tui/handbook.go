@@ -15,17 +15,24 @@ import (
 // [widget.RenderMarkdown] draws: no code blocks, and no tables with a third
 // column.
 //
-//go:embed docs/huong-dan.md docs/handbook.md docs/preparing.md docs/attendance.md docs/proxies.md docs/motions.md
-//go:embed docs/elections.md docs/minutes.md docs/confidential.md docs/after-the-meeting.md docs/keys.md
-//go:embed docs/projector.md docs/backups.md docs/troubleshooting.md
+//go:embed docs/vi/*.md docs/getting-started/handbook.md docs/meetings/*.md docs/reference/keys.md
+//go:embed docs/voting/motions.md docs/voting/elections.md
 var manual embed.FS
 
-// englishTopics lists the pages that follow the English handbook in F1.
-// Troubleshooting comes last, because the left arrow in the help dialog wraps
-// round to it.
-var englishTopics = []string{
-	"preparing", "attendance", "proxies", "motions", "elections", "minutes", "confidential", "after-the-meeting",
-	"keys", "projector", "backups", "troubleshooting",
+// handbookFiles lists the pages that F1 shows in each language, starting with
+// the ten steps. Troubleshooting comes last, because the left arrow in the help
+// dialog wraps round to it.
+var handbookFiles = [...][]string{
+	lang.Vietnamese: {
+		"vi/huong-dan", "vi/xem-thu", "vi/chuan-bi", "vi/diem-danh", "vi/bieu-quyet", "vi/bo-phieu", "vi/xep-loai",
+		"vi/co-phan", "vi/bien-ban", "vi/sau-hoi-nghi", "vi/may-chieu", "vi/may-khac", "vi/cai-dat", "vi/sao-luu",
+		"vi/cac-phim", "vi/su-co",
+	},
+	lang.English: {
+		"getting-started/handbook", "meetings/preparing", "meetings/attendance", "meetings/proxies", "voting/motions",
+		"voting/elections", "meetings/minutes", "meetings/confidential", "meetings/after-the-meeting",
+		"reference/keys", "meetings/projector", "meetings/backups", "meetings/troubleshooting",
+	},
 }
 
 // manualPage returns the text of an embedded page, or "" if there is none.
@@ -39,12 +46,10 @@ var handbookPicture = lazy.Regexp(`(?m)^!\[.*\s*`)
 // handbookChapters returns the chapters of the handbook in language l. The
 // first line of each is its heading.
 func handbookChapters(l lang.Lang) []string {
-	if l == lang.Vietnamese {
-		return strings.Split(manualPage("huong-dan"), "\n## ")
-	}
-	chapters := strings.Split(manualPage("handbook"), "\n## ")
-	for _, topic := range englishTopics {
-		chapters = append(chapters, manualPage(topic))
+	files := handbookFiles[l]
+	chapters := strings.Split(manualPage(files[0]), "\n## ")
+	for _, file := range files[1:] {
+		chapters = append(chapters, manualPage(file))
 	}
 	return chapters
 }

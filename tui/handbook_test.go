@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -20,7 +21,7 @@ func TestHandbook_EndsWithTroubleshooting(t *testing.T) {
 }
 
 func TestHandbook_EmbedsEveryTopic(t *testing.T) {
-	for _, topic := range englishTopics {
+	for _, topic := range slices.Concat(handbookFiles[:]...) {
 		if manualPage(topic) == "" {
 			t.Errorf("the page %s is not embedded", topic)
 		}

@@ -39,7 +39,7 @@ func TestParseAddress_AcceptsOnlyServers(t *testing.T) {
 func TestReadAuthConfig_PrefersEnvironment(t *testing.T) {
 	t.Setenv("XDG_DATA_HOME", t.TempDir())
 	t.Setenv("LocalAppData", t.TempDir())
-	page := fixture.Read(t, "../../tui/docs/etcd.md")
+	page := fixture.Read(t, "../../tui/docs/reference/etcd.md")
 	manual := regexp.MustCompile("(?s)```toml etcd.toml\n(.*?)```").FindSubmatch(page)
 	path, err := ConfigPath()
 	fixture.Must(t, err)

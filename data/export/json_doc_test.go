@@ -86,7 +86,7 @@ func TestData_EveryFieldIsDocumented(t *testing.T) {
 	t.Parallel()
 	want := map[string]bool{}
 	collectFieldPaths(reflect.TypeFor[Data](), "", want)
-	raw, err := os.ReadFile("../../tui/docs/json-export.md")
+	raw, err := os.ReadFile("../../tui/docs/reference/json-export.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	commandsPagePath = "../docs/commands.md"
+	commandsPagePath = "../docs/reference/commands.md"
 	// generatedMarker ends the handwritten part of the commands page.
 	generatedMarker = "<!-- The rest is generated from the help texts. " +
 		"To update it, run: go test ./tui/command -update -->\n"

@@ -37,7 +37,7 @@ func TestEtcdManual_SetsUpCluster(t *testing.T) {
 	}
 	runtime.LockOSThread() // the servers are killed when the thread that started them exits
 	s := newTestNetwork(t)
-	manual := string(readFile(t, "../docs/etcd.md"))
+	manual := string(readFile(t, "../docs/reference/etcd.md"))
 	var address, config, makeRoom string
 	for _, block := range regexp.MustCompile("(?ms)^```(.*?)\n(.*?)^```$").FindAllStringSubmatch(manual, -1) {
 		switch label, text := block[1], block[2]; {

@@ -12,7 +12,10 @@ import (
 	"thuky/meeting/seeded"
 )
 
-var handbooks = map[string]string{"en": "../docs/handbook.md", "vi": "../docs/huong-dan.md"}
+var handbooks = map[string]string{
+	"en": "../docs/getting-started/handbook.md",
+	"vi": "../docs/vi/huong-dan.md",
+}
 
 // About 900 words fit on two pages. TestHandbook_TenStepsFitTwoPages checks the
 // actual layout, but runs only with -long.

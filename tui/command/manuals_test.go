@@ -68,8 +68,8 @@ func TestManuals_ThukyCommandsWork(t *testing.T) {
 	t.Chdir(t.TempDir())
 	examples := regexp.MustCompile("(?ms)^```\\w+ (\\S+)\n(.*?)^```$")
 	docs := filepath.Join(root, "tui", "docs")
-	withExamples := pages[filepath.Join(docs, "importing.md")] + pages[filepath.Join(docs, "file-formats.md")] +
-		pages[filepath.Join(docs, "weighted-ballots.md")]
+	withExamples := pages[filepath.Join(docs, "meetings", "importing.md")] +
+		pages[filepath.Join(docs, "voting", "count-from-a-file.md")]
 	for _, file := range examples.FindAllStringSubmatch(withExamples, -1) {
 		fixture.Must(t, os.WriteFile(file[1], []byte(file[2]), 0o600))
 	}
@@ -217,6 +217,20 @@ func TestManuals_ReadmeIsShortAndLinksResolve(t *testing.T) {
 			if _, err := os.Stat(target); err != nil || missingAnchor {
 				t.Errorf("%s: broken link %s", path, l[0])
 			}
+		}
+	}
+}
+
+func TestManuals_IndexListsEveryPage(t *testing.T) {
+	t.Parallel()
+	pages, root := readManuals(t)
+	docs := filepath.Join(root, "tui", "docs")
+	index := pages[filepath.Join(docs, "README.md")] +
+		strings.ReplaceAll(pages[filepath.Join(docs, "vi", "huong-dan.md")], "](", "](vi/")
+	for path := range pages {
+		page, inManual := strings.CutPrefix(path, docs+string(filepath.Separator))
+		if inManual && page != "README.md" && !strings.Contains(index, "]("+filepath.ToSlash(page)+")") {
+			t.Errorf("no index lists %s", page)
 		}
 	}
 }

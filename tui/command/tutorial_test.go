@@ -26,7 +26,7 @@ func TestTutorial_LeadsToQuotedMinutes(t *testing.T) {
 	fixture.Must(t, err)
 	s.term = teatest.Start(t, app, 80, 24)
 
-	page := string(fixture.Read(t, "../docs/tutorial.md"))
+	page := string(fixture.Read(t, "../docs/getting-started/tutorial.md"))
 	for _, row := range keyCells(page) {
 		s.followTableRow(row)
 	}

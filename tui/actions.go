@@ -13,6 +13,7 @@ import (
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/history"
 	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/screen/writeup"
@@ -38,7 +39,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 		appAction(text.PaletteName, a.openPalette, "f2", "ctrl+p"),
 		a.undoAction(c), history.RedoAction(c, a.vote, onVoteScreen), history.RetimeAction(c),
 		history.OpenAction(c),
-		vote.MotionAction(c), vote.RecordResultWithoutCountAction(c, a.vote, onVoteScreen), setup.AmendAction(c),
+		motions.OpenAction(c), vote.RecordResultWithoutCountAction(c, a.vote, onVoteScreen), setup.AmendAction(c),
 		a.disableInRehearsal(a.exporter.Action(c)),
 		minutes.CloseAction(c),
 	}

@@ -10,7 +10,8 @@
 //   - setup: meeting details
 //   - scores: scores, criteria and the register of awards
 //   - nominations: candidates and voting rules
-//   - vote: motions, counting and results
+//   - motions: the forms that put, amend and submit motions
+//   - vote: counting and results
 //   - decisions: resolutions, the pledge and actions
 //   - agenda: agenda items
 //   - speakers: the queue of speakers

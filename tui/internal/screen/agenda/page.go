@@ -8,8 +8,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/setup"
-	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -193,7 +193,7 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 		widget.NewPassage(widget.Faint.Span(ui.JoinParts(facts...))),
 		widget.NewPassage(widget.Plain.Span(ui.JoinParts(remarks...))),
 		cue,
-		vote.SubmissionsPassage(c, it),
+		motions.SubmissionsPassage(c, it),
 		textPassage(c, it),
 	}
 }

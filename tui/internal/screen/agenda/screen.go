@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
-	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -70,7 +70,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 		moves = append(moves, ui.Action{Name: text.AgendaResume, Do: func() request.Request { return Review(c) }})
 	}
 	it := c.Meeting.Items[a.cursor.Index]
-	moves = append(moves, vote.SubmissionActions(c, it)...)
+	moves = append(moves, motions.SubmissionActions(c, it)...)
 	canEdit := c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."})
 	write := a.writeAction(c, it)
 	skip := ui.DialogAction([]string{"-"}, text.ItemSkip, c.CheckFunc(meeting.ItemSkipped{Item: it.ID}),

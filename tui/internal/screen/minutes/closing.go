@@ -6,7 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
-	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -117,7 +117,7 @@ func unfinishedBusiness(c *ui.Context) (l bulletList) {
 	}
 	for _, due := range c.Meeting.Dues() {
 		if due.Duty == meeting.PutMotion {
-			l.addIf(true, c.T(text.MissingMotion, vote.MotionTextForNextStep(c, due)))
+			l.addIf(true, c.T(text.MissingMotion, motions.MotionTextForNextStep(c, due)))
 		}
 	}
 	l.addIf(pending > 0 && !c.Meeting.IsEnteredAfterMeeting(), c.T(text.MissingItems, pending))

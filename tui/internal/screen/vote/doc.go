@@ -1,10 +1,10 @@
-// Package vote implements the [Screen] for voting: putting motions, opening
-// votes, counting ballot papers, hands and roll calls, and declaring results.
+// Package vote implements the [Screen] for voting: opening votes, counting
+// ballot papers, hands and roll calls, and declaring results.
 // [TellerScreen] offers only the count, for a teller on another device.
 //
 // The package uses these terms:
 //
-//   - A motion is a proposal. A submission is a motion that was entered in advance.
+//   - A motion is a proposal. Its forms are in [thuky/tui/internal/screen/motions].
 //   - A round is one vote on a motion, an election or an award.
 //   - A teller is a person who counts ballot papers. A recount is an independent
 //     second count.

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -58,10 +59,10 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		KeepRefused(r.Title == "").
 		WithAlternative("f2", ui.OpenPalette{})
 	if r.Title == "" && !r.Counted() {
-		state := endMotionWithoutCountAction(c, r)
+		state := motions.EndWithoutCountAction(c, r)
 		form.WithAlternative(state.Keys[0], state.Do()).WithAlternative("f5", state.Do())
 	}
-	for _, other := range divideMotionActions(c, r) {
+	for _, other := range motions.DivideActions(c, r) {
 		form.WithAlternative(other.Keys[0], other.Do())
 	}
 	for _, demand := range demandPollActions(c, r) {

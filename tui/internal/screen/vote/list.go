@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"thuky/tui/internal/countview"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/widget"
 
 	"thuky/meeting"
@@ -59,7 +60,7 @@ func voteListRows(c *ui.Context) []listItem {
 func (v *Screen) refreshList(c *ui.Context) {
 	list := voteListRows(c)
 	previous := c.Meeting.Round(v.previousID)
-	if previous != nil && previous.State != meeting.Open && isAmendable(c.Meeting.Round(previous.Amends)) {
+	if previous != nil && previous.State != meeting.Open && motions.IsAmendable(c.Meeting.Round(previous.Amends)) {
 		v.previousID = previous.Amends // the main motion is voted on next
 	}
 	for i, s := range list {
@@ -75,7 +76,7 @@ func (v *Screen) refreshList(c *ui.Context) {
 func (v *Screen) voteListActions(c *ui.Context) []ui.Action {
 	list := voteListRows(c)
 	moves := append(nominations.CombinedPaperActions(c), v.cursor.MoveActions(c, len(list))...)
-	motion := MotionAction(c)
+	motion := motions.OpenAction(c)
 	if len(list) == 0 {
 		return append([]ui.Action{motion}, moves...)
 	}
@@ -87,7 +88,7 @@ func (v *Screen) voteListActions(c *ui.Context) []ui.Action {
 			Do:   func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: item.round.ID} },
 		}
 		actions := []ui.Action{show, motion, voidAction(c, item.round).OnRow(item.round.Subject)}
-		return slices.Concat(actions, resultDetailActions(c, item.round), editMotionActions(c, item.round),
+		return slices.Concat(actions, resultDetailActions(c, item.round), motions.EditActions(c, item.round),
 			demandPollActions(c, item.round), moves)
 	}
 	id := c.NewID()

@@ -6,11 +6,11 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/countview"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -56,12 +56,12 @@ func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
 	}
 	p := widget.Passage{
 		ReadAloud: roomview.MultilineVoteHeading(c.Frame, r),
-		Lines:     []widget.Span{widget.Faint.Span(formatMovers(c, r.Motion))},
+		Lines:     []widget.Span{widget.Faint.Span(motions.FormatMovers(c, r.Motion))},
 	}
 	if r.Seconded {
 		p.Lines = append(p.Lines, widget.Faint.Span(text.Capitalise(c.T(text.SecondedNote))))
 	}
-	for _, divide := range divideMotionActions(c, r) {
+	for _, divide := range motions.DivideActions(c, r) {
 		p.Lines = append(p.Lines, widget.Faint.Span("Ctrl+D "+c.T(divide.Name)))
 	}
 	for _, demand := range demandPollActions(c, r) {
@@ -70,18 +70,6 @@ func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
 		}
 	}
 	return p
-}
-
-// formatMovers returns a line that names the mover and seconder of m, or "" if
-// neither is known.
-func formatMovers(c *ui.Context, m meeting.Motion) string {
-	var movers []string
-	for i, person := range []string{m.Mover, m.Seconder} {
-		if person != "" {
-			movers = append(movers, c.T([]lang.Text{text.MovedBy, text.SecondedBy}[i])+": "+person)
-		}
-	}
-	return ui.JoinParts(movers...)
 }
 
 // rulePassage returns a passage with the voting method, the rule and the number

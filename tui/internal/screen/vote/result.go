@@ -12,6 +12,7 @@ import (
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -254,7 +255,7 @@ func resultDetailActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	case r.Title == "":
 		seconding := nominations.MarkAsSecondedAction(c, meeting.SecondingNoted{Round: r.ID, Seconded: !r.Seconded})
 		if r.State == meeting.Open && !r.Counted() {
-			return []ui.Action{endMotionWithoutCountAction(c, r), seconding}
+			return []ui.Action{motions.EndWithoutCountAction(c, r), seconding}
 		}
 		return []ui.Action{seconding}
 	case r.State != meeting.Declared:

@@ -9,6 +9,7 @@ import (
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -148,7 +149,7 @@ func (v *Screen) Refresh(c *ui.Context) {
 // Actions returns the actions for the list or vote that is shown.
 func (v *Screen) Actions(c *ui.Context) []ui.Action {
 	r := v.shownRound(c)
-	actions := slices.Concat(v.viewActions(c, r), resultDetailActions(c, r), editMotionActions(c, r),
+	actions := slices.Concat(v.viewActions(c, r), resultDetailActions(c, r), motions.EditActions(c, r),
 		demandPollActions(c, r), actionsToRecordConflictedVotes(c, r), declineSeatActions(c))
 	if r != nil && v.CapturesDigits(c) && awaitsEntry(r) && !v.IsMarkingPaper(c) {
 		actions = append(actions, startEntryAction(r))
@@ -156,8 +157,8 @@ func (v *Screen) Actions(c *ui.Context) []ui.Action {
 	if r == nil || r.State != meeting.Open { // a stray letter must not interrupt a count
 		actions = append(actions,
 			ui.TypeToSearchAction(text.FindRow, func() *dialog.Pick { return v.voteSearchDialog(c) }),
-			combinedBallotPaperAction(c))
-		actions = append(actions, motionRuleActions(c)...)
+			motions.CombinedPaperAction(c))
+		actions = append(actions, motions.RuleActions(c)...)
 	}
 	return actions
 }
@@ -243,7 +244,7 @@ func (v *Screen) backAction(c *ui.Context, r *meeting.Round) ui.Action {
 		back.Name = text.PaperReturn
 		back.Do = func() request.Request { return ui.GoTo{Screen: ui.VoteScreen, Round: count.ID} }
 	}
-	if motion := c.Meeting.Round(r.Amends); isAmendable(motion) {
+	if motion := c.Meeting.Round(r.Amends); motions.IsAmendable(motion) {
 		back.Name = text.MotionReturn
 		back.Do = func() request.Request {
 			return ui.ShowScene{ // show the room the motion as amended
@@ -273,7 +274,7 @@ func voidAction(c *ui.Context, r *meeting.Round) ui.Action {
 		func() dialog.Dialog {
 			isOpenMotion := r.Title == "" && r.State == meeting.Open && !r.IsMotionOnCombinedPaper()
 			if isOpenMotion && !r.Counted() {
-				return abandonMotionForm(c, r)
+				return motions.AbandonForm(c, r)
 			}
 			hint := text.AdaptToVotingMethod(r.Method, text.VoidHint)
 			if isOpenMotion {

@@ -11,8 +11,8 @@ import (
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/speakers"
-	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -57,7 +57,7 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 		join.DisabledReason = ui.FixedReason(text.ErrNothingToJoin)
 	}
 	return slices.Concat([]ui.Action{
-		stop, e.paragraphToDecisionAction(c), vote.MotionAction(c), e.minutesEntryMenuAction(c), e.assignWorkAction(c),
+		stop, e.paragraphToDecisionAction(c), motions.OpenAction(c), e.minutesEntryMenuAction(c), e.assignWorkAction(c),
 		{Keys: []string{"ctrl+o"}, Name: text.IncludeFile, Do: func() request.Request {
 			return e.chooseFileToInsert(c)
 		}},

@@ -1,4 +1,4 @@
-package vote
+package motions
 
 import (
 	"slices"
@@ -133,7 +133,7 @@ func SubmissionsPassage(c *ui.Context, item *meeting.Item) widget.Passage {
 	p := widget.Passage{Title: c.T(text.MotionsWaiting)}
 	for _, s := range c.Meeting.Waiting(item) {
 		p.Lines = append(p.Lines, widget.Plain.Span(text.WithoutMarkup(s.Question)),
-			widget.Faint.Span(formatMovers(c, s.Motion)))
+			widget.Faint.Span(FormatMovers(c, s.Motion)))
 	}
 	return p
 }

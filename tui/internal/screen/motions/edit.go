@@ -1,4 +1,4 @@
-package vote
+package motions
 
 import (
 	"slices"
@@ -12,17 +12,17 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// editMotionActions returns the actions that change the motion r. Before the
+// EditActions returns the actions that change the motion r. Before the
 // vote, they amend or divide it. Afterwards, they correct the mover and
 // seconder for the minutes. It returns nil if r is nil or an election.
-func editMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
+func EditActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	switch {
 	case r == nil || r.Title != "" || len(r.Parts()) > 1:
 		return nil
-	case isAmendable(r) && len(r.Together) > 0: // a motion must leave a joint vote before it is amended
-		return divideMotionActions(c, r)
-	case isAmendable(r):
-		return append(divideMotionActions(c, r), amendAction(c, r))
+	case IsAmendable(r) && len(r.Together) > 0: // a motion must leave a joint vote before it is amended
+		return DivideActions(c, r)
+	case IsAmendable(r):
+		return append(DivideActions(c, r), amendAction(c, r))
 	}
 	probe := meeting.MoversCorrected{Round: r.ID, Mover: r.Mover + "x", Seconder: r.Seconder}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+e"}, text.MoversEdit, c.CheckFunc(probe), func() dialog.Dialog {
@@ -36,9 +36,9 @@ func editMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	})}
 }
 
-// isAmendable reports whether r is an open main motion for which no votes have
+// IsAmendable reports whether r is an open main motion for which no votes have
 // been entered and no poll has been demanded. r may be nil.
-func isAmendable(r *meeting.Round) bool {
+func IsAmendable(r *meeting.Round) bool {
 	isMainMotion := r != nil && r.Title == "" && r.Amends == "" && !r.IsMotionOnCombinedPaper()
 	return isMainMotion && r.State == meeting.Open && !r.Counted() && r.Demand == nil
 }
@@ -66,12 +66,12 @@ func amendAction(c *ui.Context, r *meeting.Round) ui.Action {
 	return action
 }
 
-// divideMotionActions returns the action that splits the motion r into clauses,
+// DivideActions returns the action that splits the motion r into clauses,
 // each with its own vote. If r is a joint vote on several motions, the action
 // takes one of them out instead. Either way, it then opens the next vote. The
 // result is nil if r cannot be divided.
-func divideMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	if _, parts := r.Lines(); len(parts) == 0 || !isAmendable(r) {
+func DivideActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	if _, parts := r.Lines(); len(parts) == 0 || !IsAmendable(r) {
 		return nil
 	}
 	b, label := meeting.MotionDivided{Round: r.ID}, text.MotionDivide
@@ -102,9 +102,9 @@ func divideMotionActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	})}
 }
 
-// abandonMotionForm returns a form that ends the motion r without a vote: it is
+// AbandonForm returns a form that ends the motion r without a vote: it is
 // withdrawn, postponed, or cancelled for a given reason.
-func abandonMotionForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
+func AbandonForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	states := []meeting.RoundState{meeting.Dropped, meeting.PutOff, meeting.Void}
 	names := ui.Labels(states, func(s meeting.RoundState) string { return c.T(text.MotionEnds[s]) })
 	ifChosen := func(s int) func([]string) bool { return func(v []string) bool { return v[0] == names[s] } }

@@ -1,4 +1,4 @@
-package vote
+package motions
 
 import (
 	"thuky/meeting"
@@ -9,9 +9,9 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// combinedBallotPaperAction returns the palette command that puts several
+// CombinedPaperAction returns the palette command that puts several
 // motions to a secret vote on one ballot paper.
-func combinedBallotPaperAction(c *ui.Context) ui.Action {
+func CombinedPaperAction(c *ui.Context) ui.Action {
 	probe := defaultMotion(c)
 	probe.rule.Method = meeting.SecretPapers
 	action := ui.DialogAction(nil, text.QuestionsOpen, c.CheckFunc(probe.openedEvent()),

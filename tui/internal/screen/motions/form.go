@@ -1,4 +1,4 @@
-package vote
+package motions
 
 import (
 	"cmp"
@@ -37,7 +37,7 @@ func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action 
 		if !x.resultOnly {
 			hint += " " + c.T(text.StatedWordingTip)
 		}
-		if slices.ContainsFunc(c.Meeting.Rounds, isAmendable) { // the user may mean to move an amendment
+		if slices.ContainsFunc(c.Meeting.Rounds, IsAmendable) { // the user may mean to move an amendment
 			hint = c.T(text.AmendmentKey)
 		}
 		return newMotionForm(c, x, hint)

@@ -1,10 +1,11 @@
-package vote
+package motions
 
 import (
 	"cmp"
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -70,4 +71,16 @@ func listOfficersElectedByMotion(c *ui.Context, motionText string) string {
 		return ""
 	}
 	return " gồm " + strings.Join(names, "; ")
+}
+
+// FormatMovers returns a line that names the mover and seconder of m, or "" if
+// neither is known.
+func FormatMovers(c *ui.Context, m meeting.Motion) string {
+	var movers []string
+	for i, person := range []string{m.Mover, m.Seconder} {
+		if person != "" {
+			movers = append(movers, c.T([]lang.Text{text.MovedBy, text.SecondedBy}[i])+": "+person)
+		}
+	}
+	return ui.JoinParts(movers...)
 }

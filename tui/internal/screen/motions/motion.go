@@ -1,4 +1,4 @@
-package vote
+package motions
 
 import (
 	"cmp"
@@ -48,9 +48,9 @@ func defaultMotion(c *ui.Context) motionInput {
 	return x
 }
 
-// MotionAction returns the action that puts a motion to the vote. It is
+// OpenAction returns the action that puts a motion to the vote. It is
 // available on every screen.
-func MotionAction(c *ui.Context) ui.Action { return motionFormAction(c, text.MotionOpen, false) }
+func OpenAction(c *ui.Context) ui.Action { return motionFormAction(c, text.MotionOpen, false) }
 
 // PutItemMotion returns a request that puts the motion proposed by an agenda
 // item to the vote. In a write-up, it first asks how the motion was decided.

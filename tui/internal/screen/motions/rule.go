@@ -1,4 +1,4 @@
-package vote
+package motions
 
 import (
 	"cmp"
@@ -223,10 +223,10 @@ func majorityTotalLabelFunc(c *ui.Context) func(tally.Base) string {
 	return func(base tally.Base) string { return paper.NameOfTotalForMajority(c, base) }
 }
 
-// motionRuleActions returns the palette command that sets the meeting's default
+// RuleActions returns the palette command that sets the meeting's default
 // voting rule for new motions. It returns nil if each member has one vote and
 // the meeting has no such rule.
-func motionRuleActions(c *ui.Context) []ui.Action {
+func RuleActions(c *ui.Context) []ui.Action {
 	if !c.Meeting.IsWeighted() && c.Meeting.MotionRule == nil {
 		return nil
 	}

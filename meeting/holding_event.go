@@ -58,7 +58,7 @@ func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
 // by post applies to an open vote whose rule cannot count it.
 func (b HoldingGiven) checkOpenVotesAcceptProxyOrPostal(m *Meeting) error {
 	for _, r := range m.OpenRounds() {
-		takesVotes := !r.isVoterListFixed() && (r.Method != Consensus || r.ID == b.Round)
+		takesVotes := !r.isVoterListFixed() && (r.counter().takesHoldings() || r.ID == b.Round)
 		err := m.checkRuleAllowsProxyOrPostalVote(Rule{Method: r.Method, Recuse: r.Recuse}, b.Holding)
 		if err != nil && takesVotes && r.acceptsProxyOrPostalVote(b.Holding) {
 			return err

@@ -97,11 +97,11 @@ func (h Holding) proxyInstructionsForVote(jointMotions []*Submission, fallbackSu
 // checkProxyVotesSameOnAllMotions returns an error if b opens one vote on several
 // motions, and an absent member told their proxy to vote differently on them.
 func (b RoundOpened) checkProxyVotesSameOnAllMotions(m *Meeting) error {
-	if len(b.Together) == 0 || b.Rule.Method == Consensus {
+	if len(b.Together) == 0 {
 		return nil
 	}
 	together := m.submittedMotionsByID(b.Together)
-	for _, h := range b.applicableProxiesAndPostalVotes(m) {
+	for _, h := range b.applicableProxiesAndPostalVotes(m, *b.Rule) {
 		if len(h.proxyInstructionsForVote(together, []ID{m.currentItemID()})) > 1 {
 			return refuse(ErrInstructionsDiffer, m.ProxyGiverOrHolderName(h.Principal))
 		}

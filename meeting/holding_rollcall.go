@@ -39,22 +39,24 @@ func (r *Round) proxyAndPostalVotesInRollCall() []Holding {
 	return filter(r.Holdings, func(h Holding) bool { return r.Vote(h.Principal.Unit) != nil })
 }
 
-// updateAbsentVotesInRollCall updates the proxies and postal votes of the roll
-// call r, so that each identifies its absent member by ID.
+// holdingsInRollCall returns the proxies and postal votes that count in a roll
+// call, each with the ID of its absent member. It may modify inForce.
 //
-// alreadyUsed lists the proxies and postal votes that have already been counted
-// in r. They stay in r even if they are no longer valid, so that those votes
-// still count.
-func (r *Round) updateAbsentVotesInRollCall(m *Meeting, alreadyUsed []Holding) {
-	for i, h := range r.Holdings {
-		r.Holdings[i].Principal = Party{Unit: m.proxyOrPostalVoterID(h)}
+// answered lists the proxies and postal votes that have already been counted.
+// They still count if they are no longer in force. Their members are then
+// returned in departed.
+func (m *Meeting) holdingsInRollCall(inForce, answered []Holding) (holdings []Holding, departed []ID) {
+	holdings = inForce
+	for i, h := range holdings {
+		holdings[i].Principal = Party{Unit: m.proxyOrPostalVoterID(h)}
 	}
-	for _, h := range alreadyUsed {
-		i := slices.IndexFunc(r.Holdings, func(x Holding) bool { return x.Principal == h.Principal })
+	for _, h := range answered {
+		i := slices.IndexFunc(holdings, func(x Holding) bool { return x.Principal == h.Principal })
 		if i >= 0 {
-			r.Holdings[i] = h // a later holding of the same principal did not give the answer
+			holdings[i] = h // a later holding of the same principal did not give the answer
 			continue
 		}
-		r.Holdings, r.departedPrincipals = append(r.Holdings, h), append(r.departedPrincipals, h.Principal.Unit)
+		holdings, departed = append(holdings, h), append(departed, h.Principal.Unit)
 	}
+	return holdings, departed
 }

@@ -21,25 +21,31 @@ func (r *Round) acceptsProxyOrPostalVote(h Holding) bool {
 	return cmp.Or(h.Item, r.Item) == r.Item && (h.Route != ByPost || r.Amends == "")
 }
 
-// updateProxiesAndPostalVotes recalculates which proxies and votes by post
-// count in the vote r. Update r's list of voters in the room before calling it.
-//
-// alreadyCast lists the proxies and votes by post that have been cast in a roll
-// call. They still count, even if they have since ceased to be valid.
-func (r *Round) updateProxiesAndPostalVotes(m *Meeting, alreadyCast ...Holding) {
-	r.Holdings, r.departedPrincipals = nil, nil
-	if len(m.Holdings) > 0 {
-		t, inRoom := Turnout{r.Members, r.Present + r.writtenAtOpening, r.Unknown}, r.electorateSet()
-		r.Holdings = m.proxiesAndPostalVotesInForce(endOfTime, t, func(h Holding) bool {
-			principal := m.proxyOrPostalVoterID(h)
-			hasVoteToGive := !inRoom[principal] && !slices.Contains(r.Interested, principal)
-			countable := m.checkRuleAllowsProxyOrPostalVote(Rule{Method: r.Method, Recuse: r.Recuse}, h) == nil
-			return hasVoteToGive && r.acceptsProxyOrPostalVote(h) && countable
-		})
+// countableHoldings returns the proxies and votes by post that count in the vote
+// r. Update r's list of voters in the room before calling it.
+func (r *Round) countableHoldings(m *Meeting) []Holding {
+	rule := Rule{Method: r.Method, Recuse: r.Recuse}
+	return r.holdingsInForce(m, func(h Holding) bool { return m.checkRuleAllowsProxyOrPostalVote(rule, h) == nil })
+}
+
+// holdingsInForce returns the proxies and votes by post that apply to the vote r
+// and for which match returns true.
+func (r *Round) holdingsInForce(m *Meeting, match func(Holding) bool) []Holding {
+	if len(m.Holdings) == 0 {
+		return nil
 	}
-	if r.Method == RollCallVote {
-		r.updateAbsentVotesInRollCall(m, alreadyCast)
-	}
+	t, inRoom := Turnout{r.Members, r.Present + r.writtenAtOpening, r.Unknown}, r.electorateSet()
+	return m.proxiesAndPostalVotesInForce(endOfTime, t, func(h Holding) bool {
+		principal := m.proxyOrPostalVoterID(h)
+		hasVoteToGive := !inRoom[principal] && !slices.Contains(r.Interested, principal)
+		return hasVoteToGive && r.acceptsProxyOrPostalVote(h) && match(h)
+	})
+}
+
+// setHoldings sets the proxies and votes by post that count in the vote r, and
+// updates its totals and cards.
+func (r *Round) setHoldings(m *Meeting, holdings []Holding) {
+	r.Holdings = holdings
 	r.updateAbsentVoterCounts()
 	r.updateCardsAndVoteTotals(m)
 }
@@ -85,8 +91,11 @@ func (r *Round) RuleAsOpened() tally.Rule {
 }
 
 // applicableProxiesAndPostalVotes returns the proxies and postal votes that
-// count in a new vote. b is the event that opens the vote.
-func (b RoundOpened) applicableProxiesAndPostalVotes(m *Meeting) []Holding {
+// count in the vote that b opens under the given rule.
+func (b RoundOpened) applicableProxiesAndPostalVotes(m *Meeting, rule Rule) []Holding {
+	if len(m.Holdings) == 0 || !rule.counter().takesHoldings() {
+		return nil
+	}
 	r := &Round{ID: b.ID, Item: m.currentItemID(), Motion: b.Motion}
 	return filter(m.currentProxiesAndPostalVotes(r.Item), r.acceptsProxyOrPostalVote)
 }
@@ -95,10 +104,11 @@ func (b RoundOpened) applicableProxiesAndPostalVotes(m *Meeting) []Holding {
 // proxy, or by post, in the vote that the event b opens. proxyOrPost selects
 // which of the two to count. beforeVote must be the meeting as it was before b.
 func (b RoundOpened) CountAbsentMembersVotingBy(beforeVote *Meeting, proxyOrPost Route) People {
-	if rule := b.WithRuleAndCandidates(beforeVote).Rule; rule == nil || rule.Method == Consensus {
+	rule := b.WithRuleAndCandidates(beforeVote).Rule
+	if rule == nil {
 		return 0
 	}
-	return countAbsentMembersVotingBy(b.applicableProxiesAndPostalVotes(beforeVote), proxyOrPost)
+	return countAbsentMembersVotingBy(b.applicableProxiesAndPostalVotes(beforeVote, *rule), proxyOrPost)
 }
 
 // checkRuleCountsAbsentVotes checks that the new vote b can include absent
@@ -106,10 +116,7 @@ func (b RoundOpened) CountAbsentMembersVotingBy(beforeVote *Meeting, proxyOrPost
 // allow one of their votes. It returns nil for a decision by consensus, because
 // no votes are counted.
 func (b RoundOpened) checkRuleCountsAbsentVotes(m *Meeting, rule Rule) error {
-	if rule.Method == Consensus || len(m.Holdings) == 0 {
-		return nil
-	}
-	for _, h := range b.applicableProxiesAndPostalVotes(m) {
+	for _, h := range b.applicableProxiesAndPostalVotes(m, rule) {
 		if err := m.checkRuleAllowsProxyOrPostalVote(rule, h); err != nil {
 			return err
 		}
@@ -120,15 +127,7 @@ func (b RoundOpened) checkRuleCountsAbsentVotes(m *Meeting, rule Rule) error {
 // checkRuleAllowsProxyOrPostalVote returns an error unless a vote under the given
 // rule can count the proxy or vote by post h.
 func (m *Meeting) checkRuleAllowsProxyOrPostalVote(rule Rule, h Holding) error {
-	if rule.IsWeightedNonSecretVote() {
-		return nil
-	}
-	return firstError(
-		refuseIf(rule.Method == Consensus, ErrWrongMethod),
-		refuseIf(rule.Recuse, ErrHoldingsWithRecusal),
-		refuseIf(rule.Method == RollCallVote && m.proxyOrPostalVoterID(h) == "", ErrHoldingsLeftOut),
-		refuseIf(rule.Method == RollCallVote && h.Part > 0, ErrPartInRollCall),
-	)
+	return firstError(refuseIf(rule.Recuse, ErrHoldingsWithRecusal), rule.counter().checkHolding(m, h))
 }
 
 // These errors reject a vote whose rule cannot count a proxy or vote by post.

@@ -3,8 +3,6 @@ package meeting
 import (
 	"slices"
 	"time"
-
-	"thuky/meeting/tally"
 )
 
 // InterestDeclared records that a member has a conflict of interest in an
@@ -44,10 +42,8 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 		return refuseIf(existing == nil || existing.InterestDeclared == b, ErrNoChange)
 	}
 	for _, r := range m.OpenRounds() {
-		voted := r.Vote(b.Unit) != nil || (r.Method != RollCallVote && r.Counted())
 		err := firstError(
-			refuseIf(voted && r.ballotPaperHolders(m)[b.Unit], ErrHasVoted, u.Name),
-			refuseIf(r.keepsAbsentVoteOf(m, u), ErrHasVoted, u.Name),
+			refuseIf(r.counter().hasVoted(m, r, u), ErrHasVoted, u.Name),
 			errorOf(m.requireEditableBallotCount(r.ID)),
 		)
 		if r.Item == b.Item && err != nil {
@@ -86,41 +82,11 @@ func (b InterestDeclared) apply(m *Meeting, e Event) {
 	}
 	m.Interests = append(m.Interests, &Interest{InterestDeclared: b, At: e.Occurred})
 	for _, r := range m.OpenRounds() {
-		if r.Item == b.Item && r.Follows && r.Method.Secret() && r.isVoterListFixed() {
-			r.withdrawBallotPaper(m, b.Unit)
+		if r.Item == b.Item && r.Follows && r.isVoterListFixed() {
+			r.counter().removeFixedVoter(m, r, b.Unit)
 		}
 	}
 	m.updateVoters()
-}
-
-// withdrawBallotPaper removes a member from a secret vote whose ballot papers
-// have been issued. It reduces the number issued by one if the member had a
-// paper. If the member votes by post or proxy, their holdings leave the vote too.
-func (r *Round) withdrawBallotPaper(m *Meeting, unit ID) {
-	voters := r.electorateSet()
-	hadPaper := r.ballotPaperHolders(m)[unit] && *r.Issued >= r.Voters()
-	delete(voters, unit)
-	r.Interested = append(r.Interested, unit)
-	// If each member has one vote and this member has arrived since voting by
-	// post or proxy, the holding stays. Stored records were counted in that
-	// way.
-	if r.Rule.Weighted || m.Unit(unit).Status != Present {
-		r.Holdings = filter(r.Holdings, func(h Holding) bool { return m.proxyOrPostalVoterID(h) != unit })
-	}
-	var papers tally.Papers
-	if hadPaper {
-		papers = -1
-	}
-	r.changeVotersAfterPapersIssued(m, voters, papers)
-}
-
-// keepsAbsentVoteOf reports whether the member u has a proxy or vote by post in the
-// secret vote r that withdrawBallotPaper would leave in the count.
-func (r *Round) keepsAbsentVoteOf(m *Meeting, u *Unit) bool {
-	if !r.Method.Secret() || r.Rule.Weighted || u.Status != Present {
-		return false
-	}
-	return slices.ContainsFunc(r.Holdings, func(h Holding) bool { return m.proxyOrPostalVoterID(h) == u.ID })
 }
 
 // Ahead reports whether a vote can still be held under the agenda item. That is

@@ -5,89 +5,49 @@ import (
 	"time"
 )
 
-// The voters of an open vote follow the attendance, in record order, until they
-// are fixed:
-//
-//   - In a show of hands or a consensus, the voters are those present when the
-//     result is entered. Entering it again uses those present then.
-//   - In a roll call, they are those present when it opened. A member who leaves
-//     before being called is absent. A latecomer counts for each candidate on
-//     which they answer, and anyone who has answered remains a voter.
-//   - In a poll, they are those present at its first entry; see [PollCardsUpdated].
-//   - In a secret vote, they are those who got a ballot paper: members present
-//     when the papers were issued, and latecomers who were handed one. A voter
-//     who is later marked absent is treated as never having been there.
-//
-// The holdings that count in a vote are fixed at the same time as its voters. For
-// a roll call, see holding_rollcall.go.
-//
-// Members who have no vote, have an interest in the item or have resigned are not
-// voters, and do not count towards the number of members either.
+// This file has the rules about voters that hold for every method of voting. What
+// differs between methods is in vote_voter_list.go.
 
 // updateVoters updates the voters of every open vote from the attendance.
 func (m *Meeting) updateVoters() {
 	for _, r := range m.Rounds {
 		switch {
 		case !r.Follows || r.State != Open:
-		case r.isVoterListFixed() && r.Method.Secret():
-			r.setVoters(m, r.votersWhoAttended(m))
 		case r.isVoterListFixed():
-			r.updateDepartedVoters(m)
+			r.counter().updateFixedVoters(m, r)
 		default:
 			r.setVotersFromAttendance(m)
 		}
 	}
 }
 
-// votersWhoAttended reports, for each current voter, whether they are marked as
-// present or as having left. A voter who has since been marked absent was
-// listed by mistake, and cannot have got a ballot paper.
-func (r *Round) votersWhoAttended(m *Meeting) map[ID]bool {
-	voters := map[ID]bool{}
-	for _, id := range r.Electorate {
-		voters[id] = slices.Contains([]Status{Present, Left}, m.Unit(id).Status)
-	}
-	return voters
-}
-
 // isVoterListFixed reports whether arrivals and departures no longer change who
 // votes.
-func (r *Round) isVoterListFixed() bool {
-	if r.Method.Secret() {
-		return r.Issued != nil
-	}
-	return r.Method != RollCallVote && r.Counted()
-}
+func (r *Round) isVoterListFixed() bool { return r.counter().areVotersFixed(r) }
 
-// setVotersFromAttendance sets the voters to the members who are present. In a
-// roll call, the voters are instead those who were present when the vote
-// opened, and anyone who has answered.
-func (r *Round) setVotersFromAttendance(m *Meeting) {
-	voters, joined := map[ID]bool{}, r.nonMembers
+// setVotersFromAttendance sets the voters and holdings of r from the attendance.
+func (r *Round) setVotersFromAttendance(m *Meeting) { r.counter().chooseVoters(m, r) }
+
+// updateNonVoters notes the members who have an interest in the item, have no
+// vote, have resigned or are listed in tooLate. They are not voters, and do not
+// count towards the number of members either.
+func (r *Round) updateNonVoters(m *Meeting, tooLate []ID) {
 	r.Interested, r.nonMembers = m.membersWithDeclaredInterest(r.Item), nil
 	for _, u := range m.Units {
-		joinedDuringRollCall := r.Method == RollCallVote && slices.Contains(joined, u.ID)
-		if u.Resigned != nil || joinedDuringRollCall || !m.HasVote(u) {
+		if u.Resigned != nil || !m.HasVote(u) || slices.Contains(tooLate, u.ID) {
 			r.nonMembers = append(r.nonMembers, u.ID)
 		}
-		voters[u.ID] = u.Status == Present && r.countsAsMember(u.ID)
 	}
-	if r.Method == RollCallVote {
-		for _, late := range r.absentAtOpening {
-			delete(voters, late)
-		}
+}
+
+// membersPresent reports, for each member, whether they are present and may vote
+// in r.
+func (r *Round) membersPresent(m *Meeting) map[ID]bool {
+	present := map[ID]bool{}
+	for _, u := range m.Units {
+		present[u.ID] = u.Status == Present && r.countsAsMember(u.ID)
 	}
-	for _, v := range r.Votes {
-		voters[v.Unit] = true
-	}
-	answered := r.proxyAndPostalVotesInRollCall()
-	for _, h := range answered {
-		delete(voters, h.Principal.Unit)
-	}
-	r.updateUnlistedMemberCounts(m)
-	r.Holdings = nil
-	r.setElectorate(m, voters)
-	r.updateProxiesAndPostalVotes(m, answered...)
+	return present
 }
 
 // setVoters sets the voters in the room to the given members, and keeps the
@@ -108,9 +68,6 @@ func (r *Round) setElectorate(m *Meeting, voters map[ID]bool) {
 		if voters[u.ID] {
 			r.Electorate = append(r.Electorate, u.ID)
 		}
-	}
-	if r.Method == RollCallVote {
-		r.voterSet = r.electorateSet()
 	}
 	r.Present = len(r.Electorate) + r.unnamedVoters
 	r.updateAbsentVoterCounts()

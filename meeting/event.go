@@ -130,19 +130,17 @@ func (e Event) Follows(prev Event) error {
 // computeHash hashes every field except Hash. Each field is prefixed with its
 // length, so that no two events produce the same input.
 func (e Event) computeHash() Hash {
-	var buf bytes.Buffer
-	field := func(b []byte) {
-		buf.Write(binary.BigEndian.AppendUint64(nil, uint64(len(b))))
-		buf.Write(b)
-	}
-	field(binary.BigEndian.AppendUint64(nil, e.Seq))
-	field([]byte(e.At.UTC().Format(timeLayout)))
-	field([]byte(e.Occurred.UTC().Format(timeLayout)))
+	input := make([]byte, 0, 1024) // most events fit, and then nothing is allocated
+	field := func(b []byte) { input = append(binary.BigEndian.AppendUint64(input, uint64(len(b))), b...) }
+	scratch := make([]byte, 0, 64)
+	field(binary.BigEndian.AppendUint64(scratch, e.Seq))
+	field(e.At.UTC().AppendFormat(scratch, timeLayout))
+	field(e.Occurred.UTC().AppendFormat(scratch, timeLayout))
 	field([]byte(e.Seat))
 	field([]byte(e.Kind))
 	field(e.Body)
 	field(e.Prev[:])
-	return sha256.Sum256(buf.Bytes())
+	return sha256.Sum256(input)
 }
 
 // Encode returns e as one line of JSON without a line break. This is the only
@@ -315,13 +313,8 @@ func registerEvent[B Body](laterKinds ...string) struct{} {
 	var zero B
 	decode := func(raw []byte) (Body, error) {
 		var b B
-		dec := json.NewDecoder(bytes.NewReader(raw))
-		dec.DisallowUnknownFields()
-		if err := dec.Decode(&b); err != nil {
+		if err := decodeStrictly(raw, &b); err != nil {
 			return nil, err
-		}
-		if _, err := dec.Token(); err != io.EOF {
-			return nil, fmt.Errorf("something stands after the body")
 		}
 		return b, nil
 	}
@@ -329,6 +322,23 @@ func registerEvent[B Body](laterKinds ...string) struct{} {
 		decoders[kind] = decode
 	}
 	return struct{}{}
+}
+
+// decodeStrictly decodes the JSON value raw into the payload that body points
+// to. It rejects unknown fields, and anything after the value.
+func decodeStrictly(raw []byte, body any) error {
+	dec := json.NewDecoder(bytes.NewReader(raw))
+	dec.DisallowUnknownFields()
+	if err := dec.Decode(body); err != nil {
+		return err
+	}
+	if dec.InputOffset() == int64(len(raw)) { // reading on would make the decoder grow its buffer
+		return nil
+	}
+	if _, err := dec.Token(); err != io.EOF {
+		return errors.New("something stands after the body")
+	}
+	return nil
 }
 
 // versionedKind appends a version to the name of an event type: "/2" if the

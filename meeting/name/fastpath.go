@@ -10,7 +10,7 @@ import (
 // combining characters, so it can be processed one rune at a time.
 func isSimpleText(s string) bool {
 	for _, r := range s {
-		if !isSimpleRune(r) {
+		if isPrintableASCII := r >= ' ' && r <= '~'; !isPrintableASCII && !isSimpleRune(r) {
 			return false
 		}
 	}

@@ -3,6 +3,7 @@ package name
 import (
 	"strings"
 	"testing"
+	"unicode"
 
 	"pgregory.net/rapid"
 )
@@ -22,6 +23,18 @@ func TestFastPath_MatchesSlowPath(t *testing.T) {
 			t.Fatalf("%q: %q and %q, %q and %q", s, Clean(s), cleanSlow(s), Search(s), searchSlow(s))
 		}
 	})
+}
+
+func TestFoldRune_MatchesUnicodeTables(t *testing.T) {
+	for r := range rune(0x3100) {
+		want := unicode.ToLower(r)
+		if unicode.Is(unicode.Pd, r) || r == '\u2212' || r == '\u2043' {
+			want = '-'
+		}
+		if got := foldRune(r); got != want {
+			t.Errorf("%U is folded to %U, want %U", r, got, want)
+		}
+	}
 }
 
 func BenchmarkSearch(b *testing.B) {

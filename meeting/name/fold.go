@@ -38,12 +38,7 @@ func Recorded(s string) string { return foldNormalized(Normalize(s)) }
 // foldNormalized folds the case, dashes and tone placement of s, which must
 // already be normalised. It also removes joiners.
 func foldNormalized(s string) string {
-	s = strings.Map(func(r rune) rune {
-		if isDash(r) {
-			return '-'
-		}
-		return unicode.ToLower(r)
-	}, s)
+	s = strings.Map(foldRune, s)
 	if !isSimpleText(s) {
 		s = norm.NFC.String(withoutJoiners(s))
 	}
@@ -60,13 +55,27 @@ func foldNormalized(s string) string {
 	return s
 }
 
+// foldRune returns r in lower case, or "-" if r is a dash.
+func foldRune(r rune) rune {
+	switch {
+	case r >= 'Ạ' && r <= 'ỹ': // each capital with a tone mark precedes its small letter
+		return r | 1
+	case r >= 'ß' && r <= 'ÿ': // already small
+		return r
+	case isDash(r):
+		return '-'
+	}
+	return unicode.ToLower(r)
+}
+
 // Equal reports whether a and b are the same name after [Fold].
-func Equal(a, b string) bool { return Fold(a) == Fold(b) }
+func Equal(a, b string) bool { return a == b || Fold(a) == Fold(b) }
 
 // isDash reports whether r is commonly used as a dash: a Unicode dash, the
 // minus sign or the hyphen bullet.
 func isDash(r rune) bool {
-	if r <= unicode.MaxASCII {
+	const firstNonLatinDash = '\u058a'
+	if r < firstNonLatinDash {
 		return r == '-'
 	}
 	return unicode.Is(unicode.Pd, r) || r == '\u2212' || r == '\u2043'

@@ -1,7 +1,6 @@
 package name
 
 import (
-	"slices"
 	"strings"
 	"sync"
 	"unicode"
@@ -20,8 +19,9 @@ func Search(s string) string {
 	}
 	var w wordBuilder
 	w.Grow(len(s))
+	table := searchRunes()
 	for _, r := range s {
-		r = searchRunes()[r]
+		r = table[r]
 		switch r {
 		case dropRune:
 		case ' ':
@@ -124,15 +124,14 @@ func RankSearched(text, query string) int {
 	case strings.Contains(text, " "+query):
 		return 2
 	}
-	words, rank := strings.Fields(text), 3
+	rank := 3
 	for w := range strings.FieldsSeq(query) {
-		if slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, w) }) {
-			continue
-		}
 		if !strings.Contains(text, w) {
 			return -1
 		}
-		rank = Scattered
+		if !strings.HasPrefix(text, w) && !strings.Contains(text, " "+w) {
+			rank = Scattered
+		}
 	}
 	return rank
 }

@@ -1,4 +1,4 @@
-package attendance_test
+package screen_test
 
 import (
 	"testing"

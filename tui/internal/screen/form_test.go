@@ -1,4 +1,4 @@
-package dialog_test
+package screen_test
 
 import (
 	"strings"

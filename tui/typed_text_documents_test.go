@@ -20,10 +20,25 @@ import (
 )
 
 var (
-	blockEnd       = regexp.MustCompile(`</(w:p|p|td|th|li|h\d)>|<w:(br|tab)/>|<br>`)
-	markupTag      = regexp.MustCompile(`<[^>]*>`)
+	blockEnd       = regexp.MustCompile(`^(/(w:p|p|td|th|li|h\d)|w:(br|tab)/|br)$`)
 	markdownEscape = regexp.MustCompile(`\\([[:punct:]])`)
 )
+
+// withoutTags returns the text of an XML or HTML file, with a space at the end
+// of each block.
+func withoutTags(markup []byte) string {
+	var plain strings.Builder
+	for rest := string(markup); rest != ""; {
+		var text, tag string
+		text, rest, _ = strings.Cut(rest, "<")
+		tag, rest, _ = strings.Cut(rest, ">")
+		plain.WriteString(text)
+		if blockEnd.MatchString(tag) {
+			plain.WriteByte(' ')
+		}
+	}
+	return html.UnescapeString(plain.String())
+}
 
 // renderedText returns the text of d in each format that keeps every character.
 func renderedText(t *testing.T, d paper.Document) map[string]string {
@@ -34,9 +49,6 @@ func renderedText(t *testing.T, d paper.Document) map[string]string {
 			t.Fatal(err)
 		}
 		return file.Bytes()
-	}
-	plain := func(markup []byte) string {
-		return html.UnescapeString(string(markupTag.ReplaceAll(blockEnd.ReplaceAll(markup, []byte(" ")), nil)))
 	}
 	docx := render(export.DOCX)
 	archive, err := zip.NewReader(bytes.NewReader(docx), int64(len(docx)))
@@ -54,7 +66,9 @@ func renderedText(t *testing.T, d paper.Document) map[string]string {
 	markdown := strings.ReplaceAll(string(render(export.Markdown)), "\\\n", " ")
 	markdown = strings.NewReplacer(`\*`, `\*`, `\\`, `\\`, "*", "", "<br>", " ").Replace(markdown)
 	return map[string]string{
-		"docx": plain(body), "html": plain(render(export.HTML)), "md": markdownEscape.ReplaceAllString(markdown, "$1"),
+		"docx": withoutTags(body),
+		"html": withoutTags(render(export.HTML)),
+		"md":   markdownEscape.ReplaceAllString(markdown, "$1"),
 	}
 }
 
@@ -176,19 +190,27 @@ func checkDocuments(t *testing.T, m *meeting.Meeting, field, want string, random
 // of want. The function spell converts want for the file's format.
 func checkPrinted(t *testing.T, file, text, want string, spell func(string) string) {
 	t.Helper()
-	mentions := anyMarker.FindAllStringIndex(text, -1)
-	if len(mentions) == 0 {
+	if markerIndex(text) < 0 {
 		t.Errorf("%s omits %q", file, want)
 		return
 	}
 	rest := printedPattern(want, spell).ReplaceAllString(text, "")
 	rest = printedPattern(strings.ToUpper(want), spell).ReplaceAllString(rest, "")
-	if at := anyMarker.FindStringIndex(rest); at != nil {
-		t.Errorf("%s changes %q: %q", file, want, rest[max(0, at[0]-40):min(len(rest), at[0]+120)])
+	if at := markerIndex(rest); at >= 0 {
+		t.Errorf("%s changes %q: %q", file, want, rest[max(0, at-40):min(len(rest), at+120)])
 	}
 	if doubled := doubledFullStop.FindString(text); doubled != "" {
 		t.Errorf("%s doubles the full stop of %q: %q", file, want, doubled)
 	}
 }
 
-var anyMarker = regexp.MustCompile("(?i)" + marker)
+// markerIndex returns the index of the first marker in text, in any case, or -1
+// if there is none.
+func markerIndex(text string) int {
+	for i := range len(text) - len(marker) + 1 {
+		if strings.EqualFold(text[i:i+len(marker)], marker) {
+			return i
+		}
+	}
+	return -1
+}

@@ -72,11 +72,21 @@ type fieldPath struct {
 	column int  // the cell of the line, from 0, if the field is a table
 }
 
+// paletteLength opens the command palette and returns the number of its rows.
+func paletteLength(s *story.Story) (rows int) {
+	s.Press("f2")
+	for previous, shown := "", s.Screen(); shown != previous; previous, shown = shown, s.Screen() {
+		rows++
+		s.Program.Press("down")
+	}
+	return rows
+}
+
 // findFields returns the text fields that the palette leads to in the meeting
 // that start opens. It skips those in seen, and adds the others to it.
 func findFields(start func() *story.Story, seen map[string]bool) (paths []fieldPath) {
-	const commands, rows, columns = 100, 3, 5 // the palette has fewer commands
-	for command := range commands {
+	const rows, columns = 3, 5
+	for command := range paletteLength(start()) {
 		for row, picker := 0, true; picker && row < rows; row++ {
 			var form *dialog.Form
 			path, s := formPath{command, row}, start()

@@ -105,12 +105,12 @@ func (w *writeUp) outputs(t *testing.T) map[string]string {
 	fixture.Must(t, JSON(&data, w.m))
 	fixture.Must(t, Calendar(&calendar, w.m))
 	out := map[string]string{
-		"json":     hashPattern.ReplaceAllString(data.String(), ""),
-		"calendar": calendarStampPattern.ReplaceAllString(hashPattern.ReplaceAllString(calendar.String(), ""), ""),
+		"json":     data.String(),
+		"calendar": calendarStampPattern.ReplaceAllString(calendar.String(), ""),
 	}
 	for _, kind := range paper.Kinds() {
 		for _, d := range kind.Build(w.m) {
-			out[kind.Name] += hashPattern.ReplaceAllString(Text(d), "")
+			out[kind.Name] += Text(d)
 		}
 	}
 	return out
@@ -123,6 +123,33 @@ var (
 	calendarStampPattern = regexp.MustCompile(`DTSTAMP:\w+`) // the format requires the time of the last change
 	blankTimePattern     = regexp.MustCompile(`(?i)(lúc|từ|vào|đến|at|from) ……+ giờ|(closed|adjourned|order) at ……|%!`)
 )
+
+// A scannedLine holds the signs of a time in one line of an output. Hashes are
+// ignored.
+type scannedLine struct {
+	clocks         []string
+	hasYearOfEntry bool
+	hasBlankTime   bool
+}
+
+// A lineScanner searches lines for times. It remembers its results, because
+// most lines occur in many outputs.
+type lineScanner map[string]scannedLine
+
+// scan returns the signs of a time in line.
+func (known lineScanner) scan(line string) scannedLine {
+	found, ok := known[line]
+	if !ok {
+		text := hashPattern.ReplaceAllString(line, "")
+		found = scannedLine{
+			clocks:         clockPattern.FindAllString(text, -1),
+			hasYearOfEntry: strings.Contains(text, "2077"),
+			hasBlankTime:   blankTimePattern.MatchString(text),
+		}
+		known[line] = found
+	}
+	return found
+}
 
 // allows reports whether the printed time was given, or is part of typed text.
 func (w *writeUp) allows(printed string) bool {
@@ -171,7 +198,7 @@ func TestWriteUp_PrintsOnlyGivenTimes(t *testing.T) {
 	if *seeded.Long {
 		percents = []int{0, 10, 20, 40, 60, 80, 100}
 	}
-	printed := 0
+	printed, scanner := 0, lineScanner{}
 	for name, original := range storedMeetings(t) {
 		for i, language := range meeting.Languages() {
 			for _, percent := range percents {
@@ -180,7 +207,7 @@ func TestWriteUp_PrintsOnlyGivenTimes(t *testing.T) {
 					now: firstEntryDay, given: map[uint64]time.Time{},
 				}
 				w.enter(t, original, language, percent)
-				printed += w.check(t, fmt.Sprintf("%s in %s, %d%% timed", name, language, percent))
+				printed += w.check(t, scanner, fmt.Sprintf("%s in %s, %d%% timed", name, language, percent))
 			}
 		}
 	}
@@ -191,15 +218,15 @@ func TestWriteUp_PrintsOnlyGivenTimes(t *testing.T) {
 
 // check reports any time in the outputs that was not given, and any mention of
 // the year of entry. It returns the number of times in the outputs.
-func (w *writeUp) check(t *testing.T, label string) (times int) {
+func (w *writeUp) check(t *testing.T, scanner lineScanner, label string) (times int) {
 	t.Helper()
 	for name, output := range w.outputs(t) {
 		for line := range strings.Lines(output) {
-			clocks := clockPattern.FindAllString(line, -1)
-			times += len(clocks)
-			invented := slices.ContainsFunc(clocks, func(s string) bool { return !w.allows(s) })
+			found := scanner.scan(line)
+			times += len(found.clocks)
+			invented := slices.ContainsFunc(found.clocks, func(s string) bool { return !w.allows(s) })
 			finished := name == "minutes" && w.m.Phase() == meeting.Ended && len(w.m.Phrases) == 0
-			if invented || strings.Contains(line, "2077") || (finished && blankTimePattern.MatchString(line)) {
+			if invented || found.hasYearOfEntry || (finished && found.hasBlankTime) {
 				t.Errorf("%s: the %s has %q", label, name, line)
 			}
 		}

@@ -180,7 +180,7 @@ func (r *Round) updateCardsAndVoteTotals(m *Meeting) {
 		inRoom[i] = m.Unit(id)
 	}
 	r.Weighting, r.Cards = m.Weighting, m.buildVotingCards(inRoom, r.Holdings)
-	r.setInstructedVotesOnCards(m)
+	r.updateInstructions(m)
 	if !m.IsWeighted() {
 		r.votesByMember = nil
 		r.InVotes = VoteTotals{Votes(r.Members), Votes(r.Present), Votes(r.Voters()), Votes(len(r.Interested))}

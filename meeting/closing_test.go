@@ -106,9 +106,10 @@ func headAndYear(h *Heads) any {
 }
 
 // TestFinishing_CannotChangeWhatHappened checks that no event between closing
-// and signing changes attendance, votes or declared results.
+// and signing changes attendance, votes or declared results, unless a count is
+// reopened, which the minutes disclose.
 func TestFinishing_CannotChangeWhatHappened(t *testing.T) {
-	kinds := slices.DeleteFunc(Kinds(), isCreated)
+	kinds := slices.DeleteFunc(Kinds(), func(kind string) bool { return isCreated(kind) || kind == reopen("").Kind() })
 	happened := func(m *Meeting) any {
 		var late []bool
 		for _, u := range m.Units {

@@ -38,7 +38,7 @@ func (m *Meeting) Secrets() Secrets {
 		s.markSecretIf(speech.ID, waiting || s.isEntryInConfidentialItem(SpeechKey(speech.ID), speech.Item))
 	}
 	s.collectConfidentialVotes()
-	for _, d := range m.Decisions {
+	for _, d := range m.allDecisions() {
 		ownEntry := d.Round == "" && s.isEntryInConfidentialItem(DecisionKey(d.ID), d.Item, m.DecidedUnder(d))
 		s.markSecretIf(d.ID, ownEntry || s.ids[d.Round] || s.isPlacedInConfidentialItem(DecisionListEntryKey(d.ID)))
 	}
@@ -163,7 +163,7 @@ func (s Secrets) collectConfidentialVotes() {
 		}
 		s.markSecretIf(r.ID, s.isPlacedInConfidentialItem(MotionKey(r.ID)))
 	}
-	for _, d := range s.m.Decisions { // short minutes report a vote only in the list of decisions
+	for _, d := range s.m.allDecisions() { // short minutes report a vote only in the list of decisions
 		s.markSecretIf(d.Round, d.Round != "" && s.isPlacedInConfidentialItem(DecisionListEntryKey(d.ID)))
 	}
 	planned := s.areItemsOfTypeConfidential(Nomination) || s.areItemsOfTypeConfidential(Balloting)

@@ -57,7 +57,7 @@ func (b HoldingGiven) check(m *Meeting, _ time.Time) error {
 // checkOpenVotesAcceptProxyOrPostal returns an error if the new proxy or vote
 // by post applies to an open vote whose rule cannot count it.
 func (b HoldingGiven) checkOpenVotesAcceptProxyOrPostal(m *Meeting) error {
-	for _, r := range m.OpenRounds() {
+	for _, r := range m.votesInProgress() {
 		takesVotes := !r.isVoterListFixed() && (r.counter().takesHoldings() || r.ID == b.Round)
 		err := m.checkRuleAllowsProxyOrPostalVote(Rule{Method: r.Method, Recuse: r.Recuse}, b.Holding)
 		if err != nil && takesVotes && r.acceptsProxyOrPostalVote(b.Holding) {
@@ -149,7 +149,7 @@ func (b HoldingGiven) checkCanApplyOnLoad(m *Meeting) error {
 }
 
 func (b HoldingGiven) apply(m *Meeting, e Event) {
-	fromStart := len(m.OpenRounds()) == len(m.Rounds)
+	fromStart := len(m.votesInProgress()) == len(m.Rounds)
 	m.Holdings = append(m.Holdings, &TimedHolding{Holding: b.Holding, Given: e.Occurred, fromStart: fromStart})
 	m.assignCardNumber(b.Holding)
 	m.updateVoters()

@@ -54,22 +54,36 @@ func (m *Meeting) BusinessOpenToProxyInstructions() (subjects []InstructionSubje
 	return subjects
 }
 
-// setInstructedVotesOnCards adds up the voting instructions that absent members
-// gave for the motion r. Each voting card gets the totals of the members it
-// represents: how many votes must be for, against or abstain.
-func (r *Round) setInstructedVotesOnCards(m *Meeting) {
-	if r.Title != "" || r.Amends != "" || len(r.Holdings) == 0 {
+// updateInstructions notes the voting instructions that absent members gave for
+// the motion r. Each voting card gets the totals of the members it represents:
+// how many votes must be for, against or abstain.
+func (r *Round) updateInstructions(m *Meeting) {
+	r.instructed = nil
+	if r.Title != "" || r.Amends != "" || len(m.Holdings) == 0 {
 		return
 	}
-	subjects := m.proxyInstructionIDsForMotion(r)
+	holdings, subjects := r.Holdings, m.proxyInstructionIDsForMotion(r)
+	if !r.counter().takesHoldings() { // their instructions can still go against the result
+		holdings = r.holdingsInForce(m, func(Holding) bool { return true })
+	}
+	r.instructed = instructionsOf(holdings, r.Together, subjects)
 	for i := range r.Cards {
 		c := &r.Cards[i]
-		for _, h := range c.Holdings {
-			if marks := h.proxyInstructionsForVote(r.Together, subjects); len(marks) == 1 {
-				c.Instructed = c.Instructed.WithVotesAdded(marks[0], h.Votes)
-			}
+		for _, h := range instructionsOf(c.Holdings, r.Together, subjects) {
+			c.Instructed = c.Instructed.WithVotesAdded(h.side, h.Votes)
 		}
 	}
+}
+
+// instructionsOf returns the holdings that have one instruction for a vote. For
+// the other arguments, see [Holding.proxyInstructionsForVote].
+func instructionsOf(holdings []Holding, jointMotions []*Submission, subjects []ID) (instructed []instructedHolding) {
+	for _, h := range holdings {
+		if marks := h.proxyInstructionsForVote(jointMotions, subjects); len(marks) == 1 {
+			instructed = append(instructed, instructedHolding{h, marks[0]})
+		}
+	}
+	return instructed
 }
 
 // proxyInstructionsForVote returns how the absent member told their proxy to

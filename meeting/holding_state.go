@@ -106,7 +106,7 @@ func (m *Meeting) IsProxyOrPostalVoteUsable(h *TimedHolding) bool {
 // given for a single vote that has ended.
 func (m *Meeting) isProxyOrPostalVoteExpired(h Holding) bool {
 	r := m.Round(h.Round)
-	return r != nil && r.State != Open
+	return r != nil && !r.isInProgress()
 }
 
 // proxiesAndPostalVotesForItem returns the proxies and votes by post that were

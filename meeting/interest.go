@@ -41,7 +41,7 @@ func (b InterestDeclared) check(m *Meeting, at time.Time) error {
 	if existing := m.Interest(b.Item, b.Unit); existing != nil || b.Over {
 		return refuseIf(existing == nil || existing.InterestDeclared == b, ErrNoChange)
 	}
-	for _, r := range m.OpenRounds() {
+	for _, r := range m.votesInProgress() {
 		err := firstError(
 			refuseIf(r.counter().hasVoted(m, r, u), ErrHasVoted, u.Name),
 			errorOf(m.requireEditableBallotCount(r.ID)),
@@ -81,7 +81,7 @@ func (b InterestDeclared) apply(m *Meeting, e Event) {
 		return
 	}
 	m.Interests = append(m.Interests, &Interest{InterestDeclared: b, At: e.Occurred})
-	for _, r := range m.OpenRounds() {
+	for _, r := range m.votesInProgress() {
 		if r.Item == b.Item && r.Follows && r.isVoterListFixed() {
 			r.counter().removeFixedVoter(m, r, b.Unit)
 		}

@@ -93,7 +93,7 @@ func (b MembershipChanged) apply(m *Meeting, e Event) {
 	u.Joined, u.Phone = change, b.Phone
 	// The new member is not part of an open vote until asked, or handed a
 	// ballot paper.
-	for _, r := range m.OpenRounds() {
+	for _, r := range m.votesInProgress() {
 		r.nonMembers = append(r.nonMembers, b.Unit)
 		if r.Method == RollCallVote {
 			r.absentAtOpening = append(r.absentAtOpening, b.Unit)

@@ -88,17 +88,13 @@ func (c Card) FollowsInstructions(votesCast Split) bool {
 
 // TotalsContradictProxyInstructions reports whether the tellers' totals for the
 // motion in the poll r contradict how absent members told their proxies to
-// vote. It also returns the sum of those instructed votes.
+// vote. It also returns the sum of those instructed votes. For a vote of any
+// method, use [Meeting.CheckInstructions].
 func (r *Round) TotalsContradictProxyInstructions() (instructed Split, contradicts bool) {
 	for i := range r.Cards {
 		instructed = instructed.plusVoteCounts(r.Cards[i].Instructed)
 	}
-	if r.Poll[0].Totals == nil || instructed.Sum() == 0 {
-		return instructed, false
-	}
-	cast, rest := r.KnownAndRemainingPollVotes(0)
-	all := Card{Votes: max(r.InVotes.Voters, cast.Sum()), Instructed: instructed}
-	return instructed, !all.FollowsInstructions(cast.WithVotesAdded(r.Poll[0].Rest, rest))
+	return instructed, r.Poll[0].Totals != nil && r.failsInstructions(instructed)
 }
 
 // PollLine holds the votes entered so far for one motion or candidate in a

@@ -99,7 +99,7 @@ func (m *Meeting) addMember(n NewUnit) *Unit {
 // who joins during the meeting, and returns the new entry. An open vote has
 // counted them as a member without a name, so its totals stay the same.
 func (m *Meeting) addToMemberList(n NewUnit) *Unit {
-	for _, r := range m.OpenRounds() {
+	for _, r := range m.votesInProgress() {
 		r.unlisted, r.absentAtOpening = max(0, r.unlisted-1), append(r.absentAtOpening, n.ID)
 	}
 	return m.addMember(n)

@@ -13,17 +13,33 @@ type counter interface {
 	count(r *Round) (tally.Verdict, error)
 	// awaitsEntries reports whether some votes in r have yet to be entered.
 	awaitsEntries(r *Round) bool
+	// departures returns the entries on the motion r that can be traced to a
+	// card or a name, and that go against a proxy's instructions.
+	departures(r *Round) []Departure
 }
 
 // The counters. Each embeds the voterList that says who takes part.
 type (
-	paperCounter     struct{ votersWithPapers } // secret, with each ballot paper entered
-	totalsCounter    struct{ votersWithPapers } // secret, with only the tellers' totals
-	handsCounter     struct{ votersInRoom }
-	pollCounter      struct{ votersInRoom }
-	rollCallCounter  struct{ votersCalled }
-	consensusCounter struct{ votersAsked }
-	statedCounter    struct{ votersInRoom } // a result without figures
+	paperCounter    struct{ votersWithPapers } // secret, with each ballot paper entered
+	pollCounter     struct{ votersInRoom }
+	rollCallCounter struct{ votersCalled }
+
+	totalsCounter struct { // secret, with only the tellers' totals
+		votersWithPapers
+		untraceable
+	}
+	handsCounter struct {
+		votersInRoom
+		untraceable
+	}
+	consensusCounter struct {
+		votersAsked
+		untraceable
+	}
+	statedCounter struct { // a result without figures
+		votersInRoom
+		untraceable
+	}
 )
 
 // counterFor returns the counter for a method of voting.

@@ -246,10 +246,18 @@ func (m *Meeting) correctMotion(r *Round, correct func(string) string) {
 // stored result, if it has one. It clones the result's slices first, because
 // the event that declared the result shares them.
 func (r *Round) updateMotionTextInVerdict() {
+	updateCopy := func(earlier *Round) {
+		earlier.Subject, earlier.Candidates = r.Subject, r.Candidates
+		earlier.updateMotionTextInVerdict()
+	}
 	if r.Demand != nil && r.Demand.Hands != nil {
-		hands := r.Demand.Hands
-		hands.Subject, hands.Candidates = r.Subject, r.Candidates
-		hands.updateMotionTextInVerdict()
+		updateCopy(r.Demand.Hands)
+	}
+	for _, c := range r.CountCorrections {
+		updateCopy(c.Before)
+	}
+	if r.Reopened != nil {
+		updateCopy(r.Reopened.Before)
 	}
 	v := &r.Verdict
 	if len(v.Names) == 0 {

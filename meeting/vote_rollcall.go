@@ -125,8 +125,12 @@ func (r *Round) Missed(unit ID, candidate int) bool {
 
 // MayAnswer reports whether, in a roll call, a member may vote on the candidate
 // at the given index. They must be present, however late they arrived, be
-// represented by a holding, or be correcting an earlier answer.
+// represented by a holding, or be correcting an earlier answer. In a reopened
+// count, only the answers of those who took part can be corrected.
 func (m *Meeting) MayAnswer(r *Round, unit ID, candidate int) bool {
+	if r.Reopened != nil {
+		return slices.Contains(r.Electorate, unit) || r.ProxyOrPostalMethodOf(unit) != ""
+	}
 	if !r.Follows {
 		return slices.Contains(r.Electorate, unit)
 	}

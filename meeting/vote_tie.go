@@ -201,15 +201,20 @@ func (b RoundSettled) apply(m *Meeting, e Event) {
 	}
 	r.Settlement = s
 	if t := m.Title(r.Title); t != nil && !r.Renominates() {
-		// Nominations close. If they were reopened and nobody was added, drop
-		// the reopening from the list's history.
-		if n := len(t.Course) - 1; !t.Closed && n >= 0 && t.Course[n].Body == (NominationsReopened{t.ID}) {
-			t.Course = t.Course[:n]
-		}
-		t.Closed = true
+		t.closeAfterLastRound()
 	}
 	if d := m.Decision(m.decisionIDFor(r)); d == nil || !d.Whole {
 		m.addDecision(Decision{ID: b.ID, Round: r.ID, Settles: true, Settlement: s, Item: r.Item, At: e.Occurred})
 	}
 	m.refreshNomineesFromWinners()
+}
+
+// closeAfterLastRound closes the nominations for t, which needs no new election.
+// If they were reopened and nobody was added, it drops the reopening from the
+// list's history.
+func (t *Title) closeAfterLastRound() {
+	if n := len(t.Course) - 1; !t.Closed && n >= 0 && t.Course[n].Body == (NominationsReopened{t.ID}) {
+		t.Course = t.Course[:n]
+	}
+	t.Closed = true
 }

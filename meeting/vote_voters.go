@@ -12,7 +12,7 @@ import (
 func (m *Meeting) updateVoters() {
 	for _, r := range m.Rounds {
 		switch {
-		case !r.Follows || r.State != Open:
+		case !r.Follows || !r.isInProgress():
 		case r.isVoterListFixed():
 			r.counter().updateFixedVoters(m, r)
 		default:
@@ -111,7 +111,7 @@ func (r *Round) updateDepartedVoters(m *Meeting) {
 // counted now. The result differs from r if members have arrived or left since
 // the show of hands or the call for consensus. It does not change r.
 func (m *Meeting) Asked(r *Round) *Round {
-	if !r.Follows || r.Method.Secret() {
+	if !r.Follows || r.Method.Secret() || r.Reopened != nil {
 		return r
 	}
 	now := *r
@@ -122,7 +122,7 @@ func (m *Meeting) Asked(r *Round) *Round {
 // Unserved returns the members who arrived after the ballot papers of the open
 // vote r were issued, and have not been handed one.
 func (m *Meeting) Unserved(r *Round) []*Unit {
-	if !r.Follows || r.State != Open || !r.Method.Secret() || r.Issued == nil {
+	if !r.Follows || !r.isInProgress() || !r.Method.Secret() || r.Issued == nil {
 		return nil
 	}
 	// In the usual case, avoid filtering thousands of members on each key

@@ -87,3 +87,32 @@ func TestSameOutcome_ComparesDetailOfBallotType(t *testing.T) {
 		t.Error("verdicts must agree in their levels")
 	}
 }
+
+func TestVerify_RecountsBothDeclarationsOfCorrectedCount(t *testing.T) {
+	// corrected appends a correction of the count, whose result change may alter.
+	corrected := func(events []meeting.Event, change func(*meeting.RoundDeclared)) []meeting.Event {
+		events = appendUnchecked(t, events, meeting.CountReopened{Round: "r1", Reason: "Misread"})
+		events = appendUnchecked(t, events, meeting.TotalsEntered{
+			Round: "r1", Totals: tally.Totals{Returned: 2, Valid: 2, Names: []tally.Votes{{Disagree: 2}}},
+		})
+		m, err := meeting.Fold(events)
+		must(t, err)
+		b, err := m.Declare(m.Round("r1"), "")
+		must(t, err)
+		change(&b)
+		return appendUnchecked(t, events, b)
+	}
+	keep, forge := func(*meeting.RoundDeclared) {}, func(b *meeting.RoundDeclared) { b.Verdict.Names[0].Agree++ }
+	v, err := Verify("m", corrected(recordWithVote(t, keep), keep))
+	if err != nil || v.Results != 1 || v.Doubts != nil {
+		t.Errorf("a true correction: %+v, %v", v, err)
+	}
+	for seq, events := range map[uint64][]meeting.Event{
+		6: corrected(recordWithVote(t, forge), keep), 9: corrected(recordWithVote(t, keep), forge),
+	} {
+		_, err := Verify("m", events)
+		if verifyErr, ok := errors.AsType[*fault.VerifyError](err); !ok || verifyErr.Seq != seq {
+			t.Errorf("a wrong result in event %d: %v", seq, err)
+		}
+	}
+}

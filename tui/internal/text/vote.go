@@ -122,6 +122,7 @@ var voteEventNames = map[string]lang.Text{
 	"answer-given":       {"đơn vị biểu quyết", "member voted"},
 	"vote-cast":          {"đơn vị biểu quyết", "member voted"},
 	"poll-demanded":      {"yêu cầu biểu quyết bằng thẻ", "poll demanded"},
+	"count-reopened":     {"mở lại để sửa số liệu", "count reopened"},
 	"card-voted":         {"thẻ biểu quyết", "card voted"},
 	"rest-calculated":    {"tính số phiếu còn lại", "rest of the votes calculated"},
 	"poll-totalled":      {"số tổng theo thẻ", "totals of a poll"},

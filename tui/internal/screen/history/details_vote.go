@@ -143,6 +143,10 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 			return ui.JoinParts(countview.OutcomeText(d.Frame, d.before(), d.before().Round(b.Round), b.Verdict),
 				d.formatLabelled(text.ChairReason, b.Reason))
 		}}
+	case meeting.CountReopened:
+		return &eventDetails{
+			subject: d.roundName(b.Round), extra: func() string { return d.formatLabelled(text.Reason, b.Reason) },
+		}
 	case meeting.ResultStated:
 		return new(d.uncountedResultDetails(b))
 	case meeting.SecondingNoted:

@@ -1,0 +1,303 @@
+package meeting
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+)
+
+// CountReopened reopens the count of a declared vote, so that a wrong entry can
+// be corrected. Nobody votes again: the voters stay as they were. The entries are
+// corrected with the usual events, such as [PaperMended], and a further
+// [RoundDeclared] stores the corrected verdict.
+//
+// It is allowed until the minutes are signed, unless a later vote depends on the
+// result.
+type CountReopened struct {
+	Round  ID     `json:"round"`
+	Reason string `json:"reason"`
+}
+
+// CountCorrection is a correction of a count after its result was declared.
+type CountCorrection struct {
+	Reason string
+	Before *Round // the vote as it had been declared
+
+	// These fields are set when the correction ends.
+	At             time.Time
+	AfterClose     bool // the meeting had closed
+	ChangedOutcome bool // the result had to be declared again; see [Round.ChangesOutcome]
+
+	decisions []suspendedDecision
+}
+
+// suspendedDecision is a decision that is left out of Meeting.Decisions while the
+// count behind it is corrected.
+type suspendedDecision struct {
+	*Decision
+	earlier []ID // the decisions that preceded it
+}
+
+var _ = registerEvent[CountReopened]()
+
+// Kind returns the name and version of the event in the record.
+func (CountReopened) Kind() string { return "count-reopened/1" }
+
+func (b CountReopened) check(m *Meeting, at time.Time) error {
+	if err := b.checkCanApplyOnLoad(m); err != nil {
+		return err
+	}
+	r := m.Round(b.Round)
+	return firstError(m.checkNoLaterVoteReliesOn(r), checkReason(b.Reason), checkNotBefore(at, r.Ended))
+}
+
+func (b CountReopened) checkCanApplyOnLoad(m *Meeting) error {
+	r, err := requireByID(m.Rounds, b.Round)
+	if err != nil {
+		return err
+	}
+	return firstError(refuseIf(r.State != Declared, errNotDeclared), refuseIf(r.Stated != nil, errNothingCounted))
+}
+
+func (b CountReopened) apply(m *Meeting, _ Event) {
+	r := m.Round(b.Round)
+	r.Reopened = &CountCorrection{Reason: b.Reason, Before: r.snapshot(), decisions: m.suspendDecisionsOn(r)}
+	r.State, r.Ended, r.Verdict, r.Reason = Open, time.Time{}, tally.Verdict{}, ""
+	r.Settlement, r.Declined, r.LevelDecisions = nil, nil, nil
+	if motion := m.Round(r.Amends); motion != nil {
+		m.applyAmendments(motion)
+	}
+}
+
+// snapshot returns a copy of r that corrections to the entries of r do not change.
+func (r *Round) snapshot() *Round {
+	c := *r
+	c.Papers, c.Votes, c.Poll = slices.Clone(r.Papers), slices.Clone(r.Votes), slices.Clone(r.Poll)
+	c.voteIndex = maps.Clone(r.voteIndex)
+	for i := range c.Poll {
+		c.Poll[i].Cards = maps.Clone(c.Poll[i].Cards)
+	}
+	if r.Second != nil {
+		c.Second = new(*r.Second)
+		c.Second.Papers = slices.Clone(r.Second.Papers)
+	}
+	return &c
+}
+
+// checkNoLaterVoteReliesOn returns an error that names a vote which was held on
+// the strength of the result of r, if there is one.
+func (m *Meeting) checkNoLaterVoteReliesOn(r *Round) error {
+	relies := func(x *Round) bool { return x.State != Void && m.reliesOn(x, r) }
+	later := findFunc(m.Rounds, relies)
+	switch {
+	case later == nil:
+		return nil
+	case later.Title != "" && later.Number > 1:
+		return refuse(errLaterVoteRelies, lang.Text{"%s (lần %d)", "%s (round %d)"}.With(later.Subject, later.Number))
+	}
+	return refuse(errLaterVoteRelies, later.Subject)
+}
+
+// reliesOn reports whether the result of r determined the wording or the
+// candidates of the vote x.
+func (m *Meeting) reliesOn(x, r *Round) bool {
+	switch {
+	case x.ID == r.Amends:
+		return x.State != Open || x.Counted() || x.Issued != nil
+	case x.Title == r.Title:
+		isSameSeries := r.Title != "" || (r.Amends != "" && x.Amends == r.Amends && x.State != Dropped)
+		return isSameSeries && x.Number > r.Number
+	case x.Title == "" || r.Title == "":
+		return false
+	}
+	won := r.Winners()
+	if r.Reopened != nil {
+		won = r.Reopened.Before.Winners()
+	}
+	t := m.Title(x.Title)
+	return t.From == r.Title || slices.ContainsFunc(t.Nominees, func(n *Nominee) bool {
+		return n.TookOtherPost && slices.Contains(won, m.NomineeName(n))
+	})
+}
+
+// correctsCount reports whether b is one of the events with which a reopened
+// count is corrected and completed.
+func correctsCount(b Body) bool {
+	switch b.(type) {
+	case CountReopened, PapersIssued, PaperSealed, PaperMended, TotalsEntered, VoteCast, AnswerGiven, ConsensusAsked,
+		CardVoted, RemainingVotesAssigned, PollTotalled, ConflictedVotesCounted, CastingVoteGiven, LotDrawn,
+		RoundDeclared:
+		return true
+	}
+	return false
+}
+
+// checkNoCorrectionPending returns an error if b must wait until a reopened count
+// has been corrected: it closes the meeting, signs the minutes, or does anything
+// else to that vote or its ballot paper.
+func (m *Meeting) checkNoCorrectionPending(b Body) error {
+	for _, r := range m.Rounds {
+		if r.Reopened == nil || correctsCount(b) {
+			continue
+		}
+		_, closes := b.(Closed)
+		_, signs := b.(MinutesSigned)
+		if closes || signs || slices.Contains(m.OnSheet(r), m.RoundOf(b)) {
+			return refuse(errCorrectionPending, r.Subject)
+		}
+	}
+	return nil
+}
+
+// ChangesOutcome reports whether v, a corrected count of the reopened vote r,
+// changes what was carried, who won or tied, or anyone's grade. It reports false
+// if only figures differ, or if r has not been reopened.
+func (r *Round) ChangesOutcome(v tally.Verdict) bool {
+	if r.Reopened == nil {
+		return false
+	}
+	before := r.Reopened.Before
+	was := before.Verdict
+	if grader, ok := ballot.GradedBallotTypeOf(r.Rule); ok {
+		return !slices.Equal(grader.Grades(was), grader.Grades(v))
+	}
+	sameWinners := slices.Equal(slices.Sorted(slices.Values(was.Elected)), slices.Sorted(slices.Values(v.Elected)))
+	sameOpenSeats := slices.Equal(was.Tied, v.Tied) && r.Rejects(was) == r.Rejects(v)
+	return !sameWinners || !sameOpenSeats || !before.keepsRunnersUp(v)
+}
+
+// keepsRunnersUp reports whether each candidate who took a declined seat after r
+// would also have been next in line under the result v.
+func (r *Round) keepsRunnersUp(v tally.Verdict) bool {
+	seated := slices.Clone(r.withTieBreakWinners(v).Elected)
+	for _, d := range r.Declined {
+		i := indexByID(r.Candidates, d.Next.ID)
+		if i < 0 {
+			continue
+		}
+		seated = append(seated, d.Next.Name)
+		isRival := func(n tally.NameResult) bool {
+			return n.Passes && n.Agree >= v.Names[i].Agree && !slices.Contains(seated, n.Name)
+		}
+		if !v.Names[i].Passes || slices.ContainsFunc(v.Names, isRival) {
+			return false
+		}
+	}
+	return true
+}
+
+// finishCorrection ends the correction of r, which has just been given its
+// corrected verdict. The vote keeps the time and number of its first declaration.
+// What the meeting decided on that result lapses if the outcome has changed.
+func (m *Meeting) finishCorrection(r *Round, e Event) {
+	c := *r.Reopened
+	c.At, c.AfterClose, c.ChangedOutcome = e.Occurred, m.Phase() == Ended, r.ChangesOutcome(r.Verdict)
+	m.restoreDecisions(c.decisions)
+	r.Reopened, r.Ended, c.decisions = nil, c.Before.Ended, nil
+	if c.ChangedOutcome || !r.hasSameEntries(c.Before) {
+		r.CountCorrections = append(slices.Clip(r.CountCorrections), c)
+	}
+	if c.ChangedOutcome {
+		m.dropConsequences(r, c, e)
+		return
+	}
+	r.Settlement, r.Declined, r.LevelDecisions = c.Before.Settlement, c.Before.Declined, c.Before.LevelDecisions
+}
+
+// hasSameEntries reports whether nothing in the count of r differs from before.
+func (r *Round) hasSameEntries(before *Round) bool {
+	sameVerdict, _ := samePayload(RoundDeclared{Verdict: r.Verdict}, RoundDeclared{Verdict: before.Verdict})
+	samePapers := slices.EqualFunc(r.Papers, before.Papers, haveSameContent)
+	sameAnswers := slices.EqualFunc(r.Votes, before.Votes, func(a, b UnitVote) bool {
+		return slices.Equal(a.Marks, b.Marks)
+	})
+	sameCards := slices.EqualFunc(r.Poll, before.Poll, func(a, b PollLine) bool { return maps.Equal(a.Cards, b.Cards) })
+	sameVotes := samePapers && sameAnswers && sameCards
+	return sameVerdict && sameVotes && r.InterestedVotes == before.InterestedVotes
+}
+
+// dropConsequences undoes what followed from the outcome that the correction c
+// of the vote r has replaced.
+func (m *Meeting) dropConsequences(r *Round, c CountCorrection, e Event) {
+	r.Declined = filter(c.Before.Declined, func(d Decline) bool { // a seat from an earlier round stays declined
+		return indexByID(r.Candidates, d.By.ID) < 0 && d.Next.ID == ""
+	})
+	for _, d := range m.Decisions {
+		if d.Round == r.ID && d.Settles {
+			d.Struck = c.Reason
+		}
+	}
+	if task := m.Task(r.ID); task != nil && !r.Carried() {
+		m.Directives = removeByID(m.Directives, task.ID)
+	}
+	t := m.Title(r.Title)
+	if t == nil {
+		return
+	}
+	m.restoreDroppedNominees()
+	if r.Renominates() {
+		m.reopenNominations(t, e)
+	} else {
+		t.closeAfterLastRound()
+	}
+}
+
+// suspendDecisionsOn removes and returns the decisions that hold the result of r.
+func (m *Meeting) suspendDecisionsOn(r *Round) (suspended []suspendedDecision) {
+	var earlier []ID
+	for _, d := range m.Decisions {
+		if d.Round == r.ID {
+			suspended = append(suspended, suspendedDecision{d, slices.Clone(earlier)})
+		}
+		earlier = append(earlier, d.ID)
+	}
+	m.Decisions = filter(m.Decisions, func(d *Decision) bool { return d.Round != r.ID })
+	return suspended
+}
+
+// restoreDecisions puts suspended decisions back in their places.
+func (m *Meeting) restoreDecisions(suspended []suspendedDecision) {
+	for _, s := range suspended {
+		at := countFunc(m.Decisions, func(d *Decision) bool {
+			return slices.Contains(s.earlier, d.ID) || (d.Number > 0 && d.Number < s.Number)
+		})
+		m.Decisions = slices.Insert(m.Decisions, at, s.Decision)
+	}
+}
+
+// allDecisions returns the meeting's decisions, followed by any that are suspended.
+func (m *Meeting) allDecisions() []*Decision {
+	all := slices.Clip(m.Decisions)
+	for _, r := range m.Rounds {
+		if r.Reopened == nil {
+			continue
+		}
+		for _, s := range r.Reopened.decisions {
+			all = append(all, s.Decision)
+		}
+	}
+	return all
+}
+
+// These errors reject the correction of a count, or an event that must wait for it.
+var (
+	errNotDeclared = newUserError("the vote has no declared result", lang.Text{
+		"Lần biểu quyết này không có kết quả đã công bố.", "This vote has no declared result.",
+	})
+	errNothingCounted = newUserError("a stated result has no count", lang.Text{
+		"Kết quả này được ghi mà không đếm phiếu. Hãy hoàn tác hoặc hủy kết quả rồi ghi lại.",
+		"This result was recorded without a count. Undo it or declare it void, then record it again.",
+	})
+	errLaterVoteRelies = newUserError("a later vote depends on the result", lang.Text{
+		"Lần biểu quyết sau về “%v” dựa vào kết quả này. Hãy hủy lần đó trước.",
+		"The later vote on “%v” depends on this result. Declare that vote void first.",
+	})
+	errCorrectionPending = newUserError("a count is being corrected", lang.Text{
+		"Đang sửa số liệu kiểm phiếu của “%v”. Hãy sửa xong hoặc hoàn tác trước.",
+		"The count of “%v” is being corrected. Finish or undo the correction first.",
+	})
+)

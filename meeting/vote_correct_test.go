@@ -1,0 +1,333 @@
+package meeting
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"thuky/meeting/tally"
+)
+
+func reopen(round ID) CountReopened { return CountReopened{round, "Gõ nhầm"} }
+
+func (r *harness) mend(round ID, paper int, marks string) {
+	r.t.Helper()
+	r.do(PaperMended{Round: round, Paper: paper, Marks: parseMarks(r.t, marks), Reason: "Gõ nhầm"})
+}
+
+// recordCorrectedCounts corrects the figures of an election during the meeting,
+// and the outcome of a motion after the close.
+func recordCorrectedCounts(r *harness) {
+	r.beginWithFourPresent().holdElection(1, "", "1.. 1.. 1.. .1.")
+	r.do(openMotion("r1", ShowOfHands))
+	r.voteByHands("r1", 3, 1)
+	r.do(reopen("e1"))
+	r.mend("e1", 4, "..1")
+	r.declare("e1")
+	r.do(Closed{Draft: true}, reopen("r1"))
+	r.voteByHands("r1", 1, 3)
+	r.do(MinutesSigned{})
+}
+
+func init() {
+	goldenRecords["every-corrected-count"] = recordCorrectedCounts
+	sampleBodies = append(sampleBodies, func(*harness) Body { return reopen("r1") })
+	sentinels["NotDeclared"] = errNotDeclared
+	outcomeTable = append(outcomeTable, "count-reopened/1 Unknown   + decided tied short settled finishing"+
+		"   NotDeclared opened issued entered unbalanced recounting differing voided hands handed called asked")
+	randomBodies["count-reopened/1"] = func(d generator) Body { return CountReopened{d.round(), d.text()} }
+}
+
+func TestCountReopened_CorrectsEveryMethodWithTheSameVoters(t *testing.T) {
+	issue := PapersIssued{Round: "r1", Issued: 4}
+	yes, no := tally.Marks{tally.Agree}, tally.Marks{tally.Disagree}
+	paper := func(marks tally.Marks) Body { return PaperSealed{Round: "r1", Marks: marks} }
+	for name, c := range map[string]struct {
+		count      []Body
+		correction Body
+	}{
+		"papers": {
+			[]Body{openMotion("r1", SecretPapers), issue, paper(yes), paper(yes), paper(yes), paper(no)},
+			PaperMended{Round: "r1", Paper: 2, Marks: no, Reason: "Gõ nhầm"},
+		},
+		"totals": {
+			[]Body{openMotion("r1", SecretTotals), issue, TotalsEntered{"r1", handTotals(3, 1)}},
+			TotalsEntered{"r1", handTotals(1, 3)},
+		},
+		"hands": {
+			[]Body{openMotion("r1", ShowOfHands), TotalsEntered{"r1", handTotals(3, 1)}},
+			TotalsEntered{"r1", handTotals(1, 3)},
+		},
+		"roll call": {
+			[]Body{
+				openMotion("r1", RollCallVote),
+				VoteCast{"r1", "u1", yes},
+				VoteCast{"r1", "u2", yes},
+				VoteCast{"r1", "u3", no},
+				VoteCast{"r1", "u4", yes},
+			},
+			AnswerGiven{"r1", "u4", "r1", tally.Disagree},
+		},
+		"poll": {
+			[]Body{
+				openWeighted("r1", ShowOfHands, tally.Present), cardVoted(3, Split{Against: 1}),
+				RemainingVotesAssigned{"r1", "r1", tally.Agree},
+			},
+			cardVoted(4, Split{Against: 1}),
+		},
+		"consensus": {[]Body{openMotion("r1", Consensus), ConsensusAsked{"r1", true}}, ConsensusAsked{"r1", false}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := newHarnessWithPresent(t, "u1", "u2", "u3", "u4")
+			r.do(c.count...)
+			first := r.declare("r1")
+			was := *r.m.Round("r1")
+			r.do(UnitsMarked{[]ID{"u4"}, Left}, reopen("r1"), UnitsMarked{[]ID{"u5"}, Present},
+				InterestDeclared{Unit: "u1", Item: "i1"}, c.correction)
+			r.declare("r1")
+			now := r.m.Round("r1")
+			if !was.Carried() || now.Carried() || !now.Ended.Equal(was.Ended) || len(r.m.Rounds) != 1 {
+				t.Fatalf("after the correction: %+v", now)
+			}
+			if !slices.Equal(now.Electorate, was.Electorate) || now.Members != was.Members {
+				t.Errorf("the voters are %v of %d, want %v", now.Electorate, now.Members, was.Electorate)
+			}
+			correction := now.CountCorrections[0]
+			recount, _ := correction.Before.Count()
+			if !correction.ChangedOutcome || !slices.Equal(recount.Names, first.Names) {
+				t.Errorf("the first count is now %+v, want %+v", recount, first)
+			}
+			r.checkConsistent()
+		})
+	}
+}
+
+func TestCountReopened_RefusesAnswerOfLatecomer(t *testing.T) {
+	r := newHarnessAt(t, "called")
+	r.declare("r1")
+	r.do(UnitsMarked{[]ID{"u5"}, Present}, reopen("r1"))
+	r.wantRefusal(AnswerGiven{"r1", "u5", "r1", tally.Agree}, ErrUnitAway)
+}
+
+func TestCountReopened_AllowedUntilSigning(t *testing.T) {
+	r := newHarnessAt(t, "finishing")
+	r.do(reopen("r1"))
+	r.wantRefusal(MinutesSigned{}, errCorrectionPending)
+	r.mend("r1", 4, "1.1.")
+	r.declare("r1")
+	if c := r.m.Round("r1").CountCorrections[0]; !c.AfterClose || c.ChangedOutcome {
+		t.Errorf("%+v", c)
+	}
+	r.wantRefusal(PaperMended{Round: "r1", Paper: 4, Marks: parseMarks(t, "1..1"), Reason: "Nhầm"}, ErrAdjourned)
+	r.do(MinutesSigned{})
+	r.wantRefusal(reopen("r1"), ErrAdjourned)
+}
+
+func TestCountReopened_AllowsNothingElseOnTheVote(t *testing.T) {
+	r := newHarnessAt(t, "decided")
+	r.do(UnitsMarked{[]ID{"u5"}, Present}, reopen("r1"))
+	for _, b := range []Body{RoundVoided{"r1", "Nhầm"}, PaperHanded{"r1", "u5"}, Closed{}} {
+		r.wantRefusal(b, errCorrectionPending)
+	}
+}
+
+func TestCountReopened_LeavesNoTraceIfNothingChanges(t *testing.T) {
+	r := newHarnessAt(t, "settled")
+	r.do(DecisionMade{"d9", "Họp hằng quý"})
+	before := r.snapshot()
+	r.do(reopen("r1"))
+	r.undo()
+	wantSameState(t, r.m, before)
+	r.redo()
+	r.declare("r1")
+	wantSameState(t, r.m, before)
+}
+
+func TestCountReopened_NamesTheVoteThatDependsOnIt(t *testing.T) {
+	for want, hold := range map[string]func(r *harness) ID{
+		"Phó Trưởng Cụm (round 2)": func(r *harness) ID {
+			r.holdElection(1, "", "1.. 1.. .1. .1.")
+			r.do(RoundOpened{ID: "later", Title: "office"})
+			return "e1"
+		},
+		"Cờ thi đua Chính phủ": func(r *harness) ID {
+			r.do(Nominated{"flag", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"flag"},
+				RoundOpened{ID: "e1", Title: "flag"}, PapersIssued{Round: "e1", Issued: 4})
+			r.enterPapers("e1", "1 1 1 1")
+			r.declare("e1")
+			r.do(NominationsClosed{"state"}, RoundOpened{ID: "later", Title: "state"})
+			return "e1"
+		},
+		"Thủ quỹ": func(r *harness) ID {
+			office := r.holdElection(1, "", "1.. 1.. 1.. .1.")
+			r.do(TitleAdded{NewTitle{ID: "next", Name: "Thủ quỹ", Rule: office.Rule, Office: DeputyOffice}},
+				Nominated{"next", NewNominee{ID: "n1", Unit: "u1"}},
+				Nominated{"next", NewNominee{ID: "n2", Unit: "u2"}})
+			r.do(r.m.EventToWithdrawWinnersOf(office), NominationsClosed{"next"},
+				RoundOpened{ID: "later", Title: "next"})
+			return "e1"
+		},
+		"thêm later": func(r *harness) ID {
+			r.do(openMotion("r1", ShowOfHands))
+			r.openAmendment("a1", "Mua hai máy")
+			r.voteByHands("a1", 1, 3)
+			r.openAmendment("later", "Mua ba máy")
+			return "a1"
+		},
+	} {
+		r := newHarness(t).beginWithFourPresent()
+		first := hold(r)
+		refusal, _ := errors.AsType[*Refusal](r.m.Check(reopen(first), r.now))
+		if refusal == nil || refusal.Why != errLaterVoteRelies || !strings.Contains(fmt.Sprint(refusal.Details), want) {
+			t.Fatalf("the refusal is %v, want one that names %q", refusal, want)
+		}
+		r.do(RoundVoided{"later", "Sửa lần trước"}, reopen(first))
+	}
+}
+
+func TestCountReopened_CorrectsAmendmentUntilMotionIsCounted(t *testing.T) {
+	r := newAmendedMotion(t)
+	r.voteByHands("a1", 3, 1)
+	r.do(reopen("a1"))
+	r.voteByHands("a1", 1, 3)
+	if motion := r.m.Round("r1"); motion.Subject != motion.AsMoved {
+		t.Errorf("the motion reads %q", motion.Subject)
+	}
+	r.do(TotalsEntered{"r1", handTotals(3, 1)})
+	r.wantRefusal(reopen("a1"), errLaterVoteRelies)
+}
+
+func TestCountReopened_RefusesStatedResult(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	r.do(ResultStated{ID: "r1", Question: "Mua máy", Statement: Statement{Word: WordCarried}})
+	r.wantRefusal(reopen("r1"), errNothingCounted)
+}
+
+func TestCountCorrection_KeepsDecisionNumberAndDropsActionOfLostMotion(t *testing.T) {
+	r := newHarnessAt(t, "hands")
+	r.voteByHands("r1", 3, 1)
+	number := r.m.Decision("r1").Number
+	r.do(TaskGiven{ID: "task", Decision: "r1", Owner: "Văn phòng Bộ"}, reopen("r1"), DecisionMade{"d9", "Họp lại"})
+	r.voteByHands("r1", 4, 0)
+	if got := idsOf(r.m.Decisions); !slices.Equal(got, []ID{"d1", "r1", "d9"}) || r.m.Task("r1") == nil {
+		t.Fatalf("the decisions are %v, and the action is %v", got, r.m.Task("r1"))
+	}
+	r.do(reopen("r1"))
+	r.voteByHands("r1", 1, 3)
+	if r.m.Decision("r1").Number != number || r.m.Decision("d9").Number != number+1 || r.m.Task("r1") != nil {
+		t.Errorf("%s", summarizeState(r.m))
+	}
+}
+
+func TestCountCorrection_KeepsSettlementOnlyWhileTheTieRemains(t *testing.T) {
+	r := newHarnessAt(t, "settled")
+	flag := r.m.Title("flag")
+	r.do(reopen("r1"))
+	r.mend("r1", 1, ".1..")
+	r.declare("r1")
+	r.wantWinners(flag, "n1", "n3")
+	r.do(reopen("r1"))
+	r.mend("r1", 4, "11..")
+	r.declare("r1")
+	r.wantWinners(flag, "n1", "n2")
+	if got := idsOf(r.m.Title("state").Nominees); r.m.Round("r1").Settlement != nil || !slices.Contains(got, "n2") {
+		t.Errorf("the next award has the nominees %v after %+v", got, r.m.Round("r1").Settlement)
+	}
+}
+
+func TestCountCorrection_ChangesOutcomeIfAnotherRunnerUpIsNext(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	office := r.holdElection(1, "", "1.. 1.. 1.. .1.")
+	r.do(SeatDeclined{Round: "e1", Nominee: "k1", Then: NextInVotes}, reopen("e1"))
+	r.mend("e1", 4, "..1")
+	r.declare("e1")
+	r.wantWinners(office, "k1")
+	r.do(SeatDeclined{Round: "e1", Nominee: "k1", Then: NextInVotes})
+	r.wantWinners(office, "k3")
+}
+
+func TestCountCorrection_CorrectsBothCounts(t *testing.T) {
+	r := newHarnessAt(t, "recounting")
+	r.recountPapers("1..1")
+	r.do(RecountEnded{"r1"})
+	r.declare("r1")
+	r.do(reopen("r1"))
+	r.mend("r1", 4, "1.1.")
+	if v := r.declare("r1"); v.Names[2].Agree != 1 {
+		t.Errorf("%+v", v)
+	}
+}
+
+func TestCountCorrection_ChangesOnlyReopenedPartsOfCombinedPaper(t *testing.T) {
+	r := newHarness(t)
+	countCombinedPaper(r)
+	r.declare("r1")
+	r.declare("r2")
+	both := PaperMended{Round: "r2", Paper: 1, Marks: marksFromLetters("dad"), Reason: "Gõ nhầm"}
+	r.do(reopen("r2"))
+	r.wantRefusal(both, ErrPartDeclared)
+	r.do(reopen("r1"), both)
+	r.declare("r2")
+	r.declare("r1")
+	if got := idsOf(r.m.Decisions); !slices.Equal(got, []ID{"r1", "r2"}) {
+		t.Errorf("the decisions are %v", got)
+	}
+	for _, part := range r.m.Rounds {
+		if len(part.CountCorrections) != 1 {
+			t.Errorf("%s has the corrections %+v", part.ID, part.CountCorrections)
+		}
+	}
+}
+
+func TestPublic_HidesCorrectionOfConfidentialVote(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	r.do(ConfidentialitySet{Item: "i2", Confidential: true}, ItemBegun{"i2"}, openMotion("r1", ShowOfHands))
+	r.voteByHands("r1", 3, 1)
+	r.do(ItemBegun{"i3"})
+	wantHidden := func() {
+		t.Helper()
+		public := r.m.Public()
+		namesVote := func(s Step) bool { return r.m.RoundOf(s.Body) != nil }
+		if strings.Contains(dumpJSON(public), reopen("").Reason) || slices.ContainsFunc(public.InForce(), namesVote) {
+			t.Fatalf("the public view is\n%s", dumpJSON(public))
+		}
+	}
+	r.do(reopen("r1"))
+	wantHidden()
+	r.voteByHands("r1", 1, 3)
+	wantHidden()
+}
+
+// TestCountCorrection_InvariantsUnderRandomEvents mixes corrections with the events that
+// follow from a result, and with changes of attendance.
+func TestCountCorrection_InvariantsUnderRandomEvents(t *testing.T) {
+	kinds := []string{
+		"count-reopened/1", "count-reopened/1", "paper-mended/1", "paper-mended/1", "round-declared/2",
+		"round-declared/2", "totals-entered/1", "answer-given/1", "round-settled/1", "round-voided/1", "round-opened/5",
+		"seat-declined/1", "units-marked/1", "decision-made/1", "undone/1", "redone/1",
+	}
+	rapid.Check(t, func(t *rapid.T) {
+		d := newGeneratorAt(t, []string{"decided", "tied", "short", "settled", "handed", "called", "finishing"})
+		for range 30 {
+			_, _ = d.tryRandomEvent(kinds)
+			for _, r := range d.r.m.Rounds {
+				d.checkRoundInvariants(r)
+				if c := r.Reopened; c != nil && (r.State != Open || !slices.Equal(r.Electorate, c.Before.Electorate)) {
+					t.Fatalf("the reopened vote is %+v", r)
+				}
+			}
+		}
+		numbers := map[int]bool{}
+		for _, decision := range d.r.m.allDecisions() {
+			if decision.Number > 0 && numbers[decision.Number] {
+				t.Fatalf("two decisions have the number %d", decision.Number)
+			}
+			numbers[decision.Number] = true
+		}
+		d.r.checkConsistent()
+	})
+}

@@ -1,0 +1,106 @@
+package meeting
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/name"
+)
+
+// openVoteDues returns the next step of each open vote. The latest vote comes
+// first, because it interrupts the others.
+func (m *Meeting) openVoteDues() (dues dueList) {
+	for _, r := range slices.Backward(m.Piles()) {
+		dues = append(dues, Due{Duty: r.nextRequiredStep(), Round: m.Round(r.ID)})
+	}
+	return dues
+}
+
+// nextRequiredStep returns what the secretary must do next in the open vote r.
+func (r *Round) nextRequiredStep() Duty {
+	switch {
+	case r.Method.Secret() && (r.Issued == nil || *r.Issued == 0):
+		return IssuePapers
+	case len(r.Differences()) > 0:
+		return CompareCounts
+	case slices.ContainsFunc(r.parts, func(part *Round) bool { return part.State != Open }):
+		return DeclareResult // no more ballot papers can be entered, even if some are missing
+	case r.Recounting(), !r.Counted(), r.Method == SecretPapers && r.Second == nil && len(r.Papers) < *r.Issued,
+		r.Method == RollCallVote && r.Unanswered() > 0, r.MaxCardsYetToVote() > 0:
+		return CountVotes
+	}
+	return DeclareResult
+}
+
+// votingDues returns the steps that put motions and elections to the vote.
+// Without a quorum, a single step that deals with the quorum replaces them.
+func (m *Meeting) votingDues() (dues dueList) {
+	running := m.RunningItem()
+	votes := slices.Concat(m.voidedMotionDues(), m.motionDues(running), m.electionDues())
+	dues.addIf(m.lacksCredentialsPanel(running), Due{Duty: NameCredentials})
+	if !m.Quorum().IsKnownNotMet() {
+		return append(dues, votes...)
+	}
+	attendanceStarted := m.Counted(Unmarked) < len(m.Units) || len(m.HeadCounts) > 0 // unmarked members may be absent
+	dues.addIf(len(votes) > 0 && attendanceStarted, Due{Duty: MeetQuorum, Item: running})
+	return dues
+}
+
+// voidedMotionDues returns the steps that put a motion again after its result
+// was declared void.
+func (m *Meeting) voidedMotionDues() (dues dueList) {
+	for i, r := range m.Rounds {
+		// Motions that were voted on together, or on one ballot paper, return to
+		// their item's queue instead.
+		single := r.Title == "" && r.Amends == "" && len(r.Together) == 0 && !r.IsMotionOnCancelledPaper()
+		if single && r.State == Void && !r.Ended.IsZero() && !wasMotionPut(m.Rounds[i+1:], r.Subject) {
+			dues = append(dues, Due{Duty: PutMotion, Item: m.Item(r.Item), Round: r})
+		}
+	}
+	return dues
+}
+
+// motionDues returns the steps that put the submitted motions whose turn has
+// come, and then the motion that the running item calls for. running may be nil.
+func (m *Meeting) motionDues(running *Item) (dues dueList) {
+	for _, it := range m.Items {
+		if len(it.Spans) > 0 && m.Phase() == Running && (it.ID == m.currentItemID() || m.atEndOfAgenda()) {
+			for _, s := range m.Waiting(it) {
+				dues = append(dues, Due{Duty: PutMotion, Item: it, Motion: s})
+			}
+		}
+	}
+	if m.needsMotion(running) {
+		another := m.Proposed(running) == "" && m.hasMotion(running)
+		dues = append(dues, Due{Duty: PutMotion, Item: running, Another: another})
+	}
+	return dues
+}
+
+// needsMotion reports whether the name of an agenda item calls for a motion
+// that has not been put to the vote yet. An item whose name begins with
+// "Motions", or is "Resolutions", always needs another, until the user moves on.
+// An item that holds elections needs none. Nor does an item that appoints a
+// single teller, which takes no vote.
+func (m *Meeting) needsMotion(it *Item) bool {
+	if it == nil {
+		return false
+	}
+	holdsElections := it.Part == Balloting && len(m.Titles) > 0
+	singleTeller := it.Part == Tellers && len(m.With(HeadTeller, Teller)) == 1
+	namedForElection := func(t *Title) bool { return m.itemNamedFor(t) == it }
+	if holdsElections || singleTeller || slices.ContainsFunc(m.Titles, namedForElection) {
+		return false
+	}
+	itemName := name.Search(it.Name) + " "
+	announcesOne := strings.HasPrefix(itemName, "motion ") || strings.HasPrefix(itemName, "bieu quyet ")
+	awaitsWording := announcesOne && !m.hasMotion(it) && len(it.Submissions) == 0
+	announcesSeveral := strings.HasPrefix(itemName, "motions ") || itemName == "resolutions "
+	return m.Proposed(it) != "" || awaitsWording || announcesSeveral
+}
+
+// hasMotion reports whether a motion was put to the vote during the agenda
+// item.
+func (m *Meeting) hasMotion(it *Item) bool {
+	return slices.ContainsFunc(m.Rounds, func(r *Round) bool { return r.Title == "" && r.Item == it.ID })
+}

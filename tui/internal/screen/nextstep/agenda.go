@@ -1,0 +1,61 @@
+package nextstep
+
+import (
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/writeup"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// earlyOpeningMargin is how long before its planned start a meeting can be
+// opened without confirmation. Opening it earlier is probably a mistake.
+const earlyOpeningMargin = 6 * time.Hour
+
+// beginItemStep returns the step that begins the agenda item. It asks for
+// confirmation if that would open the meeting long before its planned start.
+func beginItemStep(s situation) (lang.Text, handler) {
+	c, item := s.c, s.due.Item
+	label := c.Literal(text.DueUnnumbered, item.Name)
+	if number := text.ItemNumber(c.Meeting, item); number != "" {
+		label = c.Literal(text.DueItem, number, item.Name)
+	}
+	if writeup.ShouldAskIfAlreadyTookPlace(c) {
+		label = text.WriteUpStep
+	}
+	show := screenForPart[item.Part]
+	if item.Part == meeting.Discussion && !c.Meeting.ExpectsSpeakers() {
+		show = ui.GoTo{Screen: ui.AgendaScreen} // where a letter starts the minutes, not a speaker's name
+	}
+	show.UnlessEditing = true
+	begin := agenda.Begin(c, ui.Record{
+		Body: meeting.ItemBegun{Item: item.ID},
+		Then: request.Batch{ui.FollowAgenda{}, show},
+	})
+	start := c.Meeting.Info.Start
+	if c.Meeting.Phase() != meeting.Planned || start.Sub(c.Now) <= earlyOpeningMargin {
+		return label, requestHandler(begin)
+	}
+	return label, func() request.Request {
+		title := text.Capitalise(c.T(text.MeetingOpen)) + "?"
+		line := c.T(text.OpenEarly, text.FormatLongDate(c.Lang, c.Locale, start), c.FormatTime(start))
+		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, title, []string{line}, c.T(text.MeetingOpen), begin)}
+	}
+}
+
+// screenForPart maps a type of agenda item to the screen where its business is
+// recorded. Other types yield the zero value, which is the agenda screen.
+var screenForPart = map[meeting.Part]ui.GoTo{
+	meeting.RollCall:   {Screen: ui.AttendanceScreen, Tab: 1},
+	meeting.Discussion: {Screen: ui.SpeakersScreen},
+	meeting.Nomination: {Screen: ui.NominationsScreen},
+	meeting.Balloting:  {Screen: ui.VoteScreen},
+	meeting.NewHeads:   {Screen: ui.DecisionsScreen, Tab: 1},
+	meeting.Pledging:   {Screen: ui.DecisionsScreen, Tab: 2},
+	meeting.Directing:  {Screen: ui.DecisionsScreen, Tab: 3},
+}

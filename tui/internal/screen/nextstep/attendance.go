@@ -1,0 +1,112 @@
+package nextstep
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// attendanceStep returns the next step of the roll call. From another screen,
+// it only switches to the attendance screen. There it marks everyone present,
+// or asks about the remaining members if some are marked already. Owners and
+// shareholders are hardly ever all present, so they are registered one by one.
+func attendanceStep(s situation) (lang.Text, handler) {
+	c := s.c
+	if s.screen != ui.AttendanceScreen {
+		return text.DueAttendance, requestHandler(screenForPart[meeting.RollCall])
+	}
+	rest := c.Meeting.ExpectedMembers()
+	if c.Meeting.Counted(meeting.Unmarked) < len(c.Meeting.Units) {
+		return text.DueMarkRest.With(len(rest)), dialogHandler(func() dialog.Dialog { return markRestPicker(c, rest) })
+	}
+	if c.Meeting.IsWeighted() {
+		return text.DoorStep, attendance.DoorRegistrationAction(c).Do
+	}
+	allPresent := meeting.UnitsMarked{Units: people.MemberIDs(rest), Status: meeting.Present}
+	return text.DueAll.With(len(allPresent.Units)), recordHandler(allPresent, screenForPart[meeting.RollCall])
+}
+
+// markRestPicker asks how to mark the members who are still expected.
+// If others were marked present one by one, the rest may not have come, so the
+// cursor starts on the option that records nothing.
+func markRestPicker(c *ui.Context, rest []*meeting.Unit) dialog.Dialog {
+	names := ui.JoinNames(rest, func(u *meeting.Unit) string { return u.Name })
+	mark := func(label lang.Text, status meeting.Status) dialog.Option {
+		marked := ui.Record{Body: meeting.UnitsMarked{Units: people.MemberIDs(rest), Status: status}}
+		return dialog.Option{Label: c.T(label, len(rest)), Note: names, Result: marked}
+	}
+	options := []dialog.Option{
+		mark(text.MarkRestPresent, meeting.Present),
+		mark(text.MarkRestAbsent, meeting.Absent),
+		{Label: c.T(text.MarkRestLater), Note: names, Result: ui.SkipStep{}},
+	}
+	picker := dialog.NewPick(c.T(text.MarkRestTitle, len(rest)), options, nil)
+	if c.Meeting.Came() > 0 {
+		picker.StartAt(len(options) - 1)
+	}
+	return picker
+}
+
+// noQuorumStep returns the step for a meeting without a quorum. It offers to
+// take attendance again or to close the meeting.
+func noQuorumStep(s situation) (lang.Text, handler) {
+	c := s.c
+	title := text.Explain(c, c.Meeting.Quorum().Err())
+	return text.DueQuorum, dialogHandler(func() dialog.Dialog {
+		var rollCall request.Request = ui.ShowScene{
+			Scene: roomview.Scene{Kind: roomview.RollCall}, Then: screenForPart[meeting.RollCall],
+		}
+		if h := c.Meeting.HeadCount(); h.ReplacesRollCall() || h.Finding != meeting.NoFinding {
+			rollCall = ui.BuildDialog(func() dialog.Dialog { return attendance.HeadCountForm(c) })
+		}
+		return dialog.NewPick(title, []dialog.Option{
+			{Label: c.T(text.CountAgain), Result: rollCall},
+			{Label: text.Capitalise(c.T(text.CloseMeetingName)), Result: minutes.CloseAction(c).Do()},
+		}, nil)
+	})
+}
+
+// signPledgeStep returns the step that records the missing signatures on the
+// pledge. Outside the pledge's agenda item, it asks for confirmation.
+func signPledgeStep(s situation) (lang.Text, handler) {
+	c := s.c
+	members := c.Meeting.Unsigned()
+	sign := ui.Record{
+		Body: meeting.PledgeSigned{Units: people.MemberIDs(members)},
+		Then: screenForPart[meeting.Pledging],
+	}
+	if it := c.Meeting.RunningItem(); it != nil && it.Part == meeting.Pledging {
+		return text.DuePledge.With(len(members)), requestHandler(sign)
+	}
+	return confirmBulkStep(c, text.DueUnsigned, text.PledgeRest, members, sign)
+}
+
+// markAbsentStep returns the step that marks the members who are unaccounted for as
+// absent, after confirmation.
+func markAbsentStep(s situation) (lang.Text, handler) {
+	c := s.c
+	members := c.Meeting.UnaccountedMembers()
+	mark := ui.Record{Body: meeting.UnitsMarked{Units: people.MemberIDs(members), Status: meeting.Absent}}
+	return confirmBulkStep(c, text.DueAbsent, text.Statuses[meeting.Absent], members, mark)
+}
+
+// confirmBulkStep returns a label and a handler that record one event about
+// several members. The handler first lists the members and asks for
+// confirmation, because the step is overdue and may have been omitted on
+// purpose. The label is formatted with the number of members.
+func confirmBulkStep(
+	c *ui.Context, label, confirmLabel lang.Text, members []*meeting.Unit, record ui.Record,
+) (lang.Text, handler) {
+	label = label.With(len(members))
+	return label, func() request.Request {
+		names := ui.Labels(members, func(u *meeting.Unit) string { return u.Name })
+		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, c.T(label), names, c.T(confirmLabel), record)}
+	}
+}

@@ -1,0 +1,42 @@
+package nextstep
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// queueSpeakerStep returns the step that adds somebody to the list of speakers.
+func queueSpeakerStep(s situation) (lang.Text, handler) {
+	pick := ui.BuildDialog(func() dialog.Dialog { return speakers.Picker(s.c) })
+	return text.DueSpeaker, requestHandler(request.Batch{ui.GoTo{Screen: ui.SpeakersScreen}, pick})
+}
+
+// honourGuestStep returns the step that offers the floor to a guest.
+func honourGuestStep(s situation) (lang.Text, handler) {
+	guests := s.c.Meeting.GuestsFor(s.due.Item)
+	return s.c.Literal(text.DueGuest, guests[0].Person.Called()),
+		dialogHandler(func() dialog.Dialog { return speakers.GuestPicker(s.c, s.due.Item, guests) })
+}
+
+// inviteSpeakerStep returns the step that begins the next speech.
+func inviteSpeakerStep(s situation) (lang.Text, handler) {
+	return s.c.Literal(text.DueSpeech, s.due.Speech.Speaker),
+		recordHandler(meeting.SpeechBegun{Speech: s.due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
+}
+
+// noteSpeechStep returns the step that notes what the speaker says.
+func noteSpeechStep(s situation) (lang.Text, handler) {
+	return s.c.Literal(text.DueSpeechNote, s.due.Speech.Speaker),
+		dialogHandler(func() dialog.Dialog { return speakers.NoteDialog(s.c, s.due.Speech) })
+}
+
+// endSpeechStep returns the step that ends the speech in progress.
+func endSpeechStep(s situation) (lang.Text, handler) {
+	return s.c.Literal(text.DueSpeechEnd, s.due.Speech.Speaker),
+		recordHandler(meeting.SpeechEnded{Speech: s.due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
+}

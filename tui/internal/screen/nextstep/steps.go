@@ -1,0 +1,103 @@
+package nextstep
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// A situation is everything from which a step is built.
+type situation struct {
+	c      *ui.Context
+	due    meeting.Due
+	screen int // the number of the current screen
+	voting *vote.Screen
+}
+
+// A step returns the label and the handler for a suggested next step. If the
+// step belongs to a screen, the handler also switches to that screen.
+type step func(situation) (lang.Text, handler)
+
+// stepForDue holds the step for every duty.
+var stepForDue = map[meeting.Duty]step{
+	meeting.SetUp:           reviewTopicStep,
+	meeting.NamePlace:       formStep(text.DuePlace, setup.PlaceForm),
+	meeting.NameChair:       appointStep(text.DueChair, meeting.Chair),
+	meeting.NameSecretary:   appointStep(text.DueSecretary, meeting.Secretary),
+	meeting.NameTellers:     nameTellersStep,
+	meeting.NameCredentials: appointStep(text.DueCredentials, meeting.Credentials),
+	meeting.ReplaceTeller:   replaceTellerStep,
+	meeting.WritePledge:     formStep(text.DuePledgeText, setup.PledgeForm),
+	meeting.PlanItem:        requestStep(text.DuePlan, ui.GoTo{Screen: ui.AgendaScreen, PressKey: "+"}),
+	meeting.PrintPapers:     requestStep(text.DuePrintDocuments, ui.ExportDocuments{}),
+	meeting.BeginItem:       beginItemStep,
+	meeting.MarkAttendance:  attendanceStep,
+	meeting.CountHeads:      formStep(text.DueHeadCount, attendance.HeadCountForm),
+	meeting.MeetQuorum:      noQuorumStep,
+	meeting.PutMotion:       putMotionStep,
+	meeting.NoteSpeech:      noteSpeechStep,
+	meeting.EndSpeech:       endSpeechStep,
+	meeting.InviteSpeaker:   inviteSpeakerStep,
+	meeting.HonourGuest:     honourGuestStep,
+	meeting.QueueSpeaker:    queueSpeakerStep,
+	meeting.NoteItem:        itemFormStep(text.DueNote, agenda.ApprovalForm),
+	meeting.NamePresenter:   itemFormStep(text.DuePresenter, agenda.PresenterForm),
+	meeting.NoteDirective:   formStep(text.DueDirective, decisions.NewDirectiveForm),
+	meeting.Nominate:        nominateStep,
+	meeting.CloseList:       closeNominationsStep,
+	meeting.OpenVote:        decideElectionStep,
+	meeting.DeclareElected:  declareUnopposedStep,
+	meeting.IssuePapers:     countingStep,
+	meeting.CountVotes:      countingStep,
+	meeting.CompareCounts:   countingStep,
+	meeting.DeclareResult:   countingStep,
+	meeting.SettleSeats:     settleSeatsStep,
+	meeting.NameHeads:       formStep(text.DueHeads, decisions.NextHeadsForm),
+	meeting.SignPledge:      signPledgeStep,
+	meeting.MarkAbsent:      markAbsentStep,
+	meeting.CloseMeeting:    closingStep(text.DueClose),
+	meeting.NameAddressee:   formStep(text.DueAddressee, setup.AwardProposalForm),
+	meeting.PrintNotice:     formStep(text.DueNotice, setup.NoticeForm),
+	meeting.PrintMinutes:    requestStep(text.DueMinutes, ui.ExportDocuments{}),
+	meeting.SignMinutes:     closingStep(text.DueSign),
+	meeting.HandOver:        closingStep(text.DueHandOver),
+}
+
+// requestStep returns a step that always makes the request r.
+func requestStep(label lang.Text, r request.Request) step {
+	return func(situation) (lang.Text, handler) { return label, requestHandler(r) }
+}
+
+// formStep returns a step that opens a form about the meeting.
+func formStep[D dialog.Dialog](label lang.Text, form func(*ui.Context) D) step {
+	return func(s situation) (lang.Text, handler) {
+		return label, dialogHandler(func() dialog.Dialog { return form(s.c) })
+	}
+}
+
+// itemFormStep returns a step that opens a form about the agenda item that is due.
+func itemFormStep[D dialog.Dialog](label lang.Text, form func(*ui.Context, *meeting.Item) D) step {
+	return func(s situation) (lang.Text, handler) {
+		return label, dialogHandler(func() dialog.Dialog { return form(s.c, s.due.Item) })
+	}
+}
+
+// appointStep returns a step that names an officer with the given role.
+func appointStep(label lang.Text, role meeting.Role) step {
+	return formStep(label, func(c *ui.Context) dialog.Dialog { return attendance.NewOfficerForm(c, role) })
+}
+
+// closingStep returns a step that does the same as F8: it closes the meeting,
+// marks the minutes as signed or hands the meeting over, whichever comes next.
+func closingStep(label lang.Text) step {
+	return func(s situation) (lang.Text, handler) { return label, minutes.CloseAction(s.c).Do }
+}

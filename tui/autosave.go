@@ -17,6 +17,7 @@ const positionDraftKey = "place"
 // order in which they are saved.
 var viewDraftKeys = []string{
 	roomChoiceDraftKey, introsDraftKey, pendingTopicsDraftKey, HostDraftKey, GuestsDraftKey, positionDraftKey,
+	printedBallotsDraftKey,
 }
 
 // autosave saves one draft that has changed, so that it can be restored when
@@ -40,10 +41,11 @@ func (a *App) autosave() tea.Cmd {
 		}
 	}
 	current := map[string]string{
-		roomChoiceDraftKey:    a.privacy.Encode(),
-		introsDraftKey:        a.intro.encode(),
-		pendingTopicsDraftKey: a.nextStep.encodePendingTopics(),
-		positionDraftKey:      strconv.Itoa(a.screenIndex) + " " + a.vote.Position(),
+		roomChoiceDraftKey:     a.privacy.Encode(),
+		introsDraftKey:         a.intro.encode(),
+		pendingTopicsDraftKey:  a.nextStep.encodePendingTopics(),
+		printedBallotsDraftKey: a.printedBallots.Encode(),
+		positionDraftKey:       strconv.Itoa(a.screenIndex) + " " + a.vote.Position(),
 	}
 	maps.Copy(current, a.opts.Devices.Drafts())
 	for _, key := range viewDraftKeys {

@@ -12,6 +12,7 @@ import (
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/home"
 	"thuky/tui/internal/ledger"
+	"thuky/tui/internal/reprint"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
@@ -135,6 +136,7 @@ func (a *App) enterMeeting(id string, m *meeting.Meeting, drafts map[string]stri
 	a.intro = introState{seen: strings.Fields(a.ledger.Drafts[introsDraftKey])}
 	a.showIntroOnce()
 	a.nextStep.restorePendingTopics(a.ledger.Drafts[pendingTopicsDraftKey])
+	a.printedBallots = reprint.Restore(a.ledger.Drafts[printedBallotsDraftKey])
 	a.agenda.SelectCurrent(m)
 	speakers.SelectCurrent(m)
 	a.restoreRoomView()

@@ -12,9 +12,9 @@ import (
 )
 
 // meetingWarnings returns short warnings about the meeting, to be shown on
-// every screen. They cover a lost quorum, working offline, open votes, a
-// speaker's time, unsigned minutes and running late. It returns "" if there are
-// none.
+// every screen. They cover a lost quorum, working offline, outdated ballot papers,
+// open votes, a speaker's time, unsigned minutes and running late. It returns "" if
+// there are none.
 func (a *App) meetingWarnings(c *ui.Context) string {
 	var warnings []string
 	counted := c.Meeting.Phase() == meeting.Running && !c.Meeting.RollCalled().IsZero()
@@ -28,6 +28,9 @@ func (a *App) meetingWarnings(c *ui.Context) string {
 	}
 	if a.isOffline() {
 		warnings = append(warnings, a.t(text.StatusAlone))
+	}
+	if a.printedBallots.HasOutdatedPapers() {
+		warnings = append(warnings, a.t(text.StatusReprint))
 	}
 	openVotes := len(c.Meeting.Piles())
 	offScreen := openVotes > 0 && a.screenIndex != ui.VoteScreen

@@ -51,6 +51,12 @@ type selection struct {
 	Formats   []string `json:"formats"`
 }
 
+// printsBallotPapers reports whether s has the ballot papers, in a format that can be
+// printed.
+func (s selection) printsBallotPapers() bool {
+	return slices.Contains(s.Documents, "ballot") && !slices.Equal(s.Formats, []string{"json"})
+}
+
 // Setting keys for the last selection. There are two because different
 // documents are needed before and after a meeting closes.
 const keyBeforeClose, keyAfterClose = "papers", "papers-after"
@@ -211,7 +217,11 @@ func (x *Exporter) writeDocuments(m *meeting.Meeting, sel selection) request.Req
 		}
 		return ui.WithContext(func(c *ui.Context) request.Request {
 			x.busy = false
-			return x.reportResult(c, copies, paths, err)
+			report := x.reportResult(c, copies, paths, err)
+			if sel.printsBallotPapers() && (err == nil || isWarning(err)) {
+				return request.Batch{report, ui.BallotPapersExported{Meeting: m}}
+			}
+			return report
 		})
 	}
 	return request.Batch{

@@ -181,6 +181,10 @@ type ExportDocuments struct{ Notice bool }
 // contains only the notice of conclusions.
 type DocumentsExported struct{ Notice bool }
 
+// BallotPapersExported reports that an export has written the ballot papers. Meeting
+// is the state from which they were made.
+type BallotPapersExported struct{ Meeting *meeting.Meeting }
+
 // HandOver is a request to write the handover file for the next secretary.
 type HandOver struct{}
 
@@ -261,6 +265,9 @@ func (ExportDocuments) IsRequest() {}
 
 // IsRequest implements [request.Request].
 func (DocumentsExported) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (BallotPapersExported) IsRequest() {}
 
 // IsRequest implements [request.Request].
 func (HandOver) IsRequest() {}

@@ -1,0 +1,49 @@
+package tui
+
+import (
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// printedBallotsDraftKey is the key of the draft that stores what the printed ballot
+// papers show.
+const printedBallotsDraftKey = "printed"
+
+// warnOfChangedBallotPapers tells the secretary to print ballot papers again if
+// their numbers or names have just changed. The audience is not told which votes
+// these are, because they may be confidential.
+func (a *App) warnOfChangedBallotPapers() {
+	if !a.inMeeting() || a.opts.Station != nil || a.ledger.M.IsEnteredAfterMeeting() {
+		return
+	}
+	subjects := a.printedBallots.Check(a.ledger.M)
+	if subjects == nil {
+		return
+	}
+	a.handle(ui.Warn{
+		Text:        a.t(text.ReprintNotice),
+		PrivateText: a.t(text.ReprintNoticeFor, text.PlainTextOnOneLine(strings.Join(subjects, "; "))),
+	})
+	if a.isConsoleCovered() { // the control strip shortens a notice, but not a status message
+		a.status = statusMessage{text: a.t(text.ReprintNotice)}
+	}
+}
+
+// markBallotPapersPrinted notes that the ballot papers of m have been exported, and
+// withdraws any notice to print them again. It does nothing if m is not a state of
+// the open meeting, because the user may have left during the export.
+func (a *App) markBallotPapersPrinted(m *meeting.Meeting) tea.Cmd {
+	if !a.inMeeting() || a.ledger.M.Trail()[0].Event.Hash != m.Trail()[0].Event.Hash {
+		return nil
+	}
+	if a.notice.Text == a.t(text.ReprintNotice) {
+		a.notice = lastingNotice{}
+	}
+	a.printedBallots.MarkPrinted(m)
+	return a.autosave()
+}

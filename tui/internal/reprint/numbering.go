@@ -1,0 +1,124 @@
+package reprint
+
+import (
+	"fmt"
+	"slices"
+
+	"thuky/meeting"
+)
+
+// A numbering is the lines that one vote has on its ballot paper.
+type numbering struct {
+	Offset int      `json:"offset,omitempty"` // the number of lines above them on a combined ballot paper
+	Names  []string `json:"names"`
+}
+
+// equal reports whether n and other give the same numbers to the same names.
+func (n numbering) equal(other numbering) bool {
+	return n.Offset == other.Offset && slices.Equal(n.Names, other.Names)
+}
+
+// A voteKey identifies a vote both before and after it opens.
+type voteKey string
+
+// An uncountedVote is a secret vote of which nothing has been counted yet.
+type uncountedVote struct {
+	numbering
+	key     voteKey
+	subject string
+	final   bool // the ballot paper is no longer a draft
+	open    bool
+}
+
+// uncountedVotes returns the secret votes of m that have numbered lines, and whose
+// ballot papers may still be handed out.
+func uncountedVotes(m *meeting.Meeting) []uncountedVote {
+	if m.Phase() == meeting.Ended {
+		return nil
+	}
+	return slices.Concat(openVotes(m), comingElections(m), comingMotions(m))
+}
+
+// openVotes returns the open secret votes of which nothing has been counted.
+func openVotes(m *meeting.Meeting) (votes []uncountedVote) {
+	for _, r := range m.OpenRounds() {
+		if !r.Method.Secret() || r.Counted() {
+			continue
+		}
+		v := uncountedVote{subject: r.Subject, final: true, open: true}
+		sheet := m.OnSheet(r)
+		for _, above := range sheet[:slices.Index(sheet, r)] {
+			v.Offset += len(above.Candidates)
+		}
+		switch t := m.Title(r.Title); {
+		case t != nil:
+			v.key, v.Names = electionKey(m, t), meeting.Names(r.Candidates)
+		case r.IsMotionOnCombinedPaper():
+			v.key, v.Names = motionKey(r.AsMoved), []string{r.Subject}
+		default: // a motion on its own ballot paper has no number
+			continue
+		}
+		votes = append(votes, v)
+	}
+	return votes
+}
+
+// comingElections returns the next round of each election or award that is decided
+// by secret ballot and has candidates.
+func comingElections(m *meeting.Meeting) (votes []uncountedVote) {
+	for _, t := range m.Titles {
+		lines, final := nextLines(m, t)
+		if !t.Rule.Method.Secret() || len(lines) == 0 {
+			continue
+		}
+		v := uncountedVote{key: electionKey(m, t), subject: t.Name, final: final}
+		v.Names = meeting.Names(lines)
+		sheet := m.SheetOf(t)
+		for i, other := range sheet {
+			otherLines, otherFinal := nextLines(m, other)
+			v.final = v.final && otherFinal
+			if i < slices.Index(sheet, t) {
+				v.Offset += len(otherLines)
+			}
+		}
+		votes = append(votes, v)
+	}
+	return votes
+}
+
+// nextLines returns the lines of the ballot paper for the next round of t, or nil
+// if no round is in prospect. final is false while nominations are open.
+func nextLines(m *meeting.Meeting, t *meeting.Title) (lines []meeting.Candidate, final bool) {
+	if next, err := m.NextRound(t); err == nil {
+		return next.Candidates, true
+	}
+	if m.LastRound(t) != nil {
+		return nil, false
+	}
+	return m.Ballot(t, m.Candidates(t)), false
+}
+
+// comingMotions returns the submitted motions that are printed on one numbered
+// ballot paper, which are those with secret, weighted votes. Their list is never
+// closed, so it is not final until the vote opens.
+func comingMotions(m *meeting.Meeting) (votes []uncountedVote) {
+	for _, it := range m.Items {
+		for _, s := range m.Waiting(it) {
+			if s.Rule.Method.Secret() && s.Rule.Weighted {
+				line := numbering{Offset: len(votes), Names: []string{s.Question}}
+				votes = append(votes, uncountedVote{numbering: line, key: motionKey(s.Question), subject: s.Question})
+			}
+		}
+	}
+	return votes
+}
+
+// electionKey returns the key of the open or next round of t. A round that repeats
+// a cancelled one has the same key, because it may use the same ballot papers.
+func electionKey(m *meeting.Meeting, t *meeting.Title) voteKey {
+	return voteKey(fmt.Sprint("election/", t.ID, "/", len(m.DeclaredOn(t))))
+}
+
+// motionKey returns the key of the vote on the motion that was submitted with the
+// given text.
+func motionKey(question string) voteKey { return voteKey("motion/" + question) }

@@ -11,32 +11,57 @@ import (
 // election or award whose turn has come.
 func (m *Meeting) nominationDues() (dues dueList) {
 	for _, t := range m.Titles {
-		if t.Closed || t.From != "" || !m.isElectionDue(t, Nomination, Balloting) {
+		if t.Closed || t.From != "" || !m.areNominationsDue(t) {
 			continue
 		}
 		named := len(m.remainingCandidates(t)) > 0
-		dues.addIf(m.isItemTypeRunning(Nomination, Balloting, NewHeads), Due{Duty: Nominate, Title: t, Another: named})
+		asksForNames := m.isItemTypeRunning(Nomination, Balloting, NewHeads) || t.wasReopened()
+		dues.addIf(asksForNames, Due{Duty: Nominate, Title: t, Another: named})
 		dues.addIf(named, Due{Duty: CloseList, Title: t})
 	}
 	return dues
 }
 
+// areNominationsDue reports whether the nominations for t should be taken now. That is
+// so under an agenda item for them, and whenever the vote is due.
+func (m *Meeting) areNominationsDue(t *Title) bool {
+	return m.isElectionDue(t) || (m.isNominationsItemRunningFor(t) && !m.IsPostponedOrSkipped(t))
+}
+
+// isNominationsItemRunningFor reports whether the running agenda item takes the
+// nominations for t. An item for nominations covers every election, unless it names
+// only others and t has an item of its own for voting.
+func (m *Meeting) isNominationsItemRunningFor(t *Title) bool {
+	if !m.isItemTypeRunning(Nomination) {
+		return false
+	}
+	isNamed := func(t *Title) bool { return m.itemMentions(m.RunningItem(), t) }
+	return isNamed(t) || !slices.ContainsFunc(m.Titles, isNamed) || m.itemNamedFor(t) == nil
+}
+
+// wasReopened reports whether the nominations for t have ever been reopened.
+func (t *Title) wasReopened() bool {
+	return slices.ContainsFunc(t.Course, func(change ListChange) bool {
+		_, reopened := change.Body.(NominationsReopened)
+		return reopened
+	})
+}
+
 // electionDues returns a step for each election or award that is ready to be
-// decided and whose turn has come.
+// decided and whose turn has come. A vote that cannot open without tellers is
+// preceded by the step that names them.
 func (m *Meeting) electionDues() (dues dueList) {
 	for _, t := range m.Titles {
 		last := m.LastRound(t)
-		needsSettling := last != nil && !last.Renominates()
-		// A vote that was held out of turn is settled under the same agenda item.
-		justHeld := needsSettling && m.Phase() == Running && last.Item == m.currentItemID()
-		isTurn := justHeld || m.isElectionDue(t, Balloting)
 		switch {
-		case !isTurn || !m.isReadyToDecide(t):
-		case needsSettling:
+		case !m.isElectionDue(t) || !m.isReadyToDecide(t):
+		case last != nil && !last.Renominates():
 			dues = append(dues, Due{Duty: SettleSeats, Title: t, Round: last})
 		case m.canDeclareUnopposed(t) && m.SheetOf(t) == nil:
 			dues = append(dues, Due{Duty: DeclareElected, Title: t})
 		default:
+			lacksTellers := m.checkTellersAppointed(t.Rule.Method) != nil && !m.IsEnteredAfterMeeting()
+			dues.addIf(lacksTellers, Due{Duty: NameTellers, Title: t})
 			dues = append(dues, Due{Duty: OpenVote, Title: t})
 		}
 	}
@@ -69,19 +94,24 @@ func (m *Meeting) canDeclareUnopposed(t *Title) bool {
 	return m.Check(UnopposedDeclared{ID: "due", Title: t.ID}, m.history.last.Occurred) == nil
 }
 
-// isElectionDue reports whether the election or award t should be dealt with
-// now. If an agenda item mentions t by name, that time comes when the item
-// begins. Otherwise it comes while an item of one of the given types is in
-// progress. It comes again at the end of the agenda, unless t was set aside.
-func (m *Meeting) isElectionDue(t *Title, parts ...Part) bool {
-	if m.IsPostponedOrSkipped(t) {
+// isElectionDue reports whether the election or award t should be decided now.
+//
+// If an agenda item for voting mentions t by name, that time comes when the item
+// begins. Otherwise it comes while any item for voting is in progress. It comes again
+// at the end of the agenda; if the agenda has no item for voting, t must then have a
+// candidate. An election that was voted on out of turn is finished under the same
+// item. One that was set aside is never due.
+func (m *Meeting) isElectionDue(t *Title) bool {
+	if m.Phase() != Running || m.IsPostponedOrSkipped(t) {
 		return false
 	}
-	if own := m.itemNamedFor(t); own != nil {
-		reached := m.Phase() == Running && own.State() != ItemPending
-		return reached || m.atEndOfAgenda()
+	if last := m.LastRound(t); last != nil && last.Item == m.currentItemID() {
+		return true
 	}
-	return m.isItemTypeDue(parts...)
+	if own := m.itemNamedFor(t); own != nil {
+		return own.State() != ItemPending || m.atEndOfAgenda()
+	}
+	return m.isItemTypeDue(Balloting) || (m.atEndOfAgenda() && len(m.Candidates(t)) > 0)
 }
 
 // itemNamedFor returns the first agenda item for the election t that was not
@@ -91,13 +121,15 @@ func (m *Meeting) itemNamedFor(t *Title) *Item {
 }
 
 // isItemNamedFor reports whether it is an agenda item for voting whose name
-// mentions the election t. It is false if the item also matches the longer name
-// of another election. For example, "Election of the Vice-Chair" is not the
-// item for the election "Chair".
+// mentions the election t.
 func (m *Meeting) isItemNamedFor(it *Item, t *Title) bool {
-	if it.Part != Balloting && it.Part != NewHeads {
-		return false
-	}
+	return (it.Part == Balloting || it.Part == NewHeads) && m.itemMentions(it, t)
+}
+
+// itemMentions reports whether the name of an agenda item mentions the election t.
+// It is false if the item also matches the longer name of another election. For
+// example, "Election of the Vice-Chair" does not mention the election "Chair".
+func (m *Meeting) itemMentions(it *Item, t *Title) bool {
 	words, titleName := " "+name.Search(it.Name)+" ", " "+name.Search(t.Name)+" "
 	return strings.Contains(words, titleName) && !slices.ContainsFunc(m.Titles, func(o *Title) bool {
 		longer := " " + name.Search(o.Name) + " "

@@ -49,7 +49,7 @@ func (m *Meeting) waitsForCombinedPaper(t *Title) bool {
 		return true
 	}
 	return m.usesCombinedPaper(t) && slices.ContainsFunc(m.Titles, func(o *Title) bool {
-		return m.usesCombinedPaper(o) && !o.Closed && (len(m.Candidates(o)) > 0 || !m.isElectionDue(o, Balloting))
+		return m.usesCombinedPaper(o) && !o.Closed && (len(m.Candidates(o)) > 0 || !m.isElectionDue(o))
 	})
 }
 

@@ -23,10 +23,11 @@ import (
 // nextStepState tracks which suggested steps the user has skipped, and which
 // one is in progress. A step is identified by [App.stepKey].
 type nextStepState struct {
-	skips         map[string]int  // how often each step's dialog was left unanswered
-	opened        stepDialog      // the dialog that F4 opened last
-	pendingTopics []meeting.Topic // setup topics that the user has not yet reviewed
-	introduced    []meeting.ID    // the guests whom the room view has introduced
+	skips         map[string]int    // how often each step's dialog was left unanswered
+	refused       map[string]uint64 // the last event at the time that each step was refused
+	opened        stepDialog        // the dialog that F4 opened last
+	pendingTopics []meeting.Topic   // setup topics that the user has not yet reviewed
+	introduced    []meeting.ID      // the guests whom the room view has introduced
 }
 
 // A stepDialog is a dialog in which the user performs a suggested step.
@@ -86,6 +87,7 @@ func (a *App) nextDue(c *ui.Context) meeting.Due {
 		skips := a.nextStep.skips[a.stepKey(d)]
 		switch {
 		case vote.WaitsForRemoteTeller(c, d),
+			a.nextStep.refused[a.stepKey(d)] == a.ledger.M.Head().Seq,
 			d.Duty == meeting.QueueSpeaker && a.hasUnsavedDiscussionText(),
 			d.Duty == meeting.PrintPapers && !a.clock.now().Before(a.ledger.M.Info.Start.Add(-printCutoff)):
 		case skips == 1 && a.needsReminder(d):
@@ -126,7 +128,7 @@ func (a *App) stepKey(d meeting.Due) string {
 	case d.Duty == meeting.PrintMinutes: // a new step after every change
 		return fmt.Sprint(d.Duty, " ", a.ledger.M.Head().Seq)
 	case d.Another && d.Title != nil:
-		return fmt.Sprint(d.Duty, " another ", d.Title.ID)
+		return fmt.Sprint(d.Duty, " another ", electionStage(a.ledger.M, d.Title))
 	case d.Motion != nil:
 		return fmt.Sprint(d.Duty, " ", d.Motion.ID)
 	case d.Item != nil:
@@ -136,17 +138,33 @@ func (a *App) stepKey(d meeting.Due) string {
 	case d.Officer != nil:
 		return fmt.Sprint(d.Duty, " ", d.Officer.ID)
 	case d.Title != nil:
-		return fmt.Sprint(d.Duty, " ", d.Title.ID)
+		return fmt.Sprint(d.Duty, " ", electionStage(a.ledger.M, d.Title))
 	case d.Speech != nil:
 		return fmt.Sprint(d.Duty, " ", d.Speech.ID)
 	}
 	return string(d.Duty)
 }
 
+// electionStage identifies the election t and how far it has come. The result changes
+// with each vote and each reopening of nominations, so that a step which was skipped
+// at one stage is offered again at the next.
+func electionStage(m *meeting.Meeting, t *meeting.Title) string {
+	reopenings := 0
+	for _, change := range t.Course {
+		if _, reopened := change.Body.(meeting.NominationsReopened); reopened {
+			reopenings++
+		}
+	}
+	return fmt.Sprint(t.ID, " ", len(m.RoundsOn(t)), " ", reopenings)
+}
+
 // suggestedAction returns the action that performs the meeting's next pending
 // step, or the [optionalStep] that precedes it.
 func (a *App) suggestedAction(c *ui.Context) ui.Action {
 	due := a.nextDue(c)
+	if reveal, ok := nextstep.RevealWinnerAction(c, due, a.voteOnScreen()); ok {
+		return reveal
+	}
 	if step := a.optionalStepBefore(c, due); step != nil {
 		return a.optionalStepAction(step)
 	}
@@ -158,25 +176,46 @@ func (a *App) suggestedAction(c *ui.Context) ui.Action {
 	act.Do = func() request.Request {
 		return request.Run(func() tea.Cmd {
 			cmd := a.handle(do())
-			if top := a.dialogs.Top(); top != nil {
-				a.trackStepDialog(top, due)
-			} else {
-				a.nextStep.markReviewed(due.Topic) // showing a topic counts as reviewing it
-			}
+			a.trackStep(due)
 			return cmd
 		})
 	}
 	return act
 }
 
+// voteOnScreen returns the ID of the vote that the current screen shows, or "" if it
+// shows none.
+func (a *App) voteOnScreen() meeting.ID {
+	if a.screenIndex != ui.VoteScreen {
+		return ""
+	}
+	return a.vote.CurrentRound()
+}
+
+// trackStep notes what came of starting the suggested step due. If the step was
+// refused, F4 moves past it until the next event, which may be the remedy.
+func (a *App) trackStep(due meeting.Due) {
+	switch top := a.dialogs.Top(); {
+	case top != nil:
+		a.trackStepDialog(top, due)
+	case a.status.isError && !isMandatory(due):
+		a.nextStep.markRefused(a.stepKey(due), a.ledger.M.Head().Seq)
+	default:
+		a.nextStep.markReviewed(due.Topic) // showing a topic counts as reviewing it
+	}
+}
+
+// isMandatory reports whether due cannot be skipped. An open vote and the attendance
+// must be finished.
+func isMandatory(due meeting.Due) bool {
+	return (due.Round != nil && due.Title == nil) || due.Duty == meeting.MarkAttendance
+}
+
 // trackStepDialog notes that the dialog d was opened for a suggested step, so
 // that answering or cancelling d can complete or skip that step.
 func (a *App) trackStepDialog(d dialog.Dialog, due meeting.Due) {
-	// A vote on a motion and the attendance must be finished.
-	votingOnMotion := due.Round != nil && due.Title == nil
-	mandatory := votingOnMotion || due.Duty == meeting.MarkAttendance
 	a.nextStep.opened = stepDialog{
-		dialog: d, step: a.stepKey(due), mandatory: mandatory, topic: due.Topic,
+		dialog: d, step: a.stepKey(due), mandatory: isMandatory(due), topic: due.Topic,
 		repeats: due.Duty == meeting.NameTellers,
 	}
 }
@@ -233,6 +272,15 @@ func (p *nextStepState) skip(key string) {
 		p.skips = map[string]int{}
 	}
 	p.skips[key]++
+}
+
+// markRefused notes that a suggested step was refused after the event numbered seq.
+// key is a result of [App.stepKey].
+func (p *nextStepState) markRefused(key string, seq uint64) {
+	if p.refused == nil {
+		p.refused = map[string]uint64{}
+	}
+	p.refused[key] = seq
 }
 
 // skipPrintStep moves past a printing step once its documents are being

@@ -36,26 +36,26 @@ type Option struct {
 // Pick is a dialog for choosing one option from a list. Typing filters the
 // list, and diacritics may be omitted.
 type Pick struct {
-	title           string
-	options         []Option
-	optionCount     int                          // len(options) without the one that offerTypedText adds
-	labelKeys       func() []string              // returns name.Search of each label
-	keywordKeys     func() []string              // returns name.Search of each label with its keywords
-	freeText        func(string) request.Request // may be nil; see NewPick
-	filter          *lineInput
-	shown           []int       // indexes of the matching options, in display order
-	ranks           map[int]int // how well each option in shown matches; lower is better
-	cursor          int         // an index into shown
-	errText         string
-	noMatchRemark   string // see WithNoMatchRemark
-	warnIfNotMember bool   // see WarnIfNotMember
-	warnedAbout     string // the filter text that the user was last warned about
-	unread          bool   // see MarkUnread
-	dropped         string // the refused name that the filter text has replaced
-	private         bool   // see Private
-	privateText     bool   // see PrivateText
-	reopened        bool   // see Reopened
-	moved           bool   // the user has moved the cursor
+	title         string
+	options       []Option
+	optionCount   int                          // len(options) without the one that offerTypedText adds
+	labelKeys     func() []string              // returns name.Search of each label
+	keywordKeys   func() []string              // returns name.Search of each label with its keywords
+	freeText      func(string) request.Request // may be nil; see NewPick
+	filter        *lineInput
+	shown         []int       // indexes of the matching options, in display order
+	ranks         map[int]int // how well each option in shown matches; lower is better
+	cursor        int         // an index into shown
+	errText       string
+	noMatchRemark string // see WithNoMatchRemark
+	listsMembers  bool   // see WarnIfNotMember
+	warnedAbout   string // the filter text that the user was last warned about
+	unread        bool   // see MarkUnread
+	dropped       string // the refused name that the filter text has replaced
+	private       bool   // see Private
+	privateText   bool   // see PrivateText
+	reopened      bool   // see Reopened
+	moved         bool   // the user has moved the cursor
 }
 
 // NewPick returns a dialog that lists options. If freeText is not nil, the user
@@ -77,9 +77,13 @@ func NewPick(title string, options []Option, freeText func(string) request.Reque
 // warns once before it accepts any other name, or text that matches several
 // members equally well. It returns p.
 func (p *Pick) WarnIfNotMember() *Pick {
-	p.warnIfNotMember = p.optionCount > 0
+	p.listsMembers = true
 	return p
 }
+
+// checksMembers reports whether a typed name can be compared with the members. That is
+// not so in a meeting without a member list.
+func (p *Pick) checksMembers() bool { return p.listsMembers && p.optionCount > 0 }
 
 // WithQuery sets the initial filter text, such as a letter that was typed
 // before the dialog opened. It returns p.
@@ -321,7 +325,7 @@ func (p *Pick) editFilter(msg tea.Msg) {
 // DoubtsName reports whether p is a picker of members that is showing a warning
 // or an error about the name that the user typed.
 func (p *Pick) DoubtsName() bool {
-	return p.warnIfNotMember && p.errText != "" && p.filter.value() != ""
+	return p.checksMembers() && p.errText != "" && p.filter.value() != ""
 }
 
 // MarkUnread records that the user pressed a key too quickly to have read the
@@ -355,9 +359,9 @@ func (p *Pick) warning(f widget.Frame) string {
 	switch typed := p.filter.value(); {
 	case len(p.options) > p.optionCount && p.cursor == 0:
 		return f.T(text.PickNearly, p.options[p.shown[1]].Label)
-	case p.warnIfNotMember && len(p.shown) == 0 && typed != "":
+	case p.checksMembers() && len(p.shown) == 0 && typed != "":
 		return f.T(text.PickStranger)
-	case p.warnIfNotMember && p.isAmbiguous():
+	case p.checksMembers() && p.isAmbiguous():
 		return f.T(text.PickAmbiguous)
 	case typed != "" && len(p.shown) > 0 && p.cursor == 0:
 		if o := p.options[p.shown[0]]; o.Demoted && o.DisabledReason == "" && !o.isNamedBy(name.Search(typed)) {
@@ -425,7 +429,7 @@ func (p *Pick) Keys() (next Key, all []Key) {
 	switch interacted := p.filter.value() != "" || p.moved; {
 	case interacted && p.warning(widget.Frame{}) == "":
 		next = choose
-	case p.warnIfNotMember && !interacted:
+	case p.listsMembers && !interacted:
 		next = Key{"esc", text.KeyNobody}
 	default:
 		next = Key{Description: text.PickFirst}

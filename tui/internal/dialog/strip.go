@@ -221,7 +221,7 @@ func (p *Pick) ToControlStrip(f widget.Frame) widget.ControlStrip {
 	s.Input.Private = p.privateText
 	untouched := p.filter.value() == "" && !p.moved
 	switch {
-	case p.warnIfNotMember && untouched && p.errText == "":
+	case p.checksMembers() && untouched && p.errText == "":
 		s.Line = f.RenderTone(widget.Faint, f.T(text.PickType))
 	case len(p.shown) == 0 && p.errText == "":
 		addRemarkToControlStrip(f, &s, p.remark(f))

@@ -50,6 +50,8 @@ var (
 	DueVotes          = lang.Text{"Ghi biểu quyết: %s", "Enter the votes: %s"}
 	DueCompare        = lang.Text{"So hai lần kiểm: %s", "Compare the two counts: %s"}
 	DueResult         = lang.Text{"Công bố kết quả: %s", "Declare the result: %s"}
+	DueResultShort    = lang.Text{"Công bố dù còn thiếu phiếu: %s", "Declare with votes missing: %s"}
+	DueEndRecount     = lang.Text{"Kết thúc kiểm lần hai: %s", "End the second count: %s"}
 	DueHeads          = lang.Text{"Ghi Trưởng, Phó năm sau", "Name next year's leaders"}
 	DuePledge         = lang.Text{"%d đơn vị ký giao ước", "Mark the pledge as signed by %d member(s)"}
 	DueUnsigned       = lang.Text{"Giao ước: %d đơn vị chưa ký", "Pledge: %d member(s) yet to sign"}

@@ -1,8 +1,6 @@
 package nextstep
 
 import (
-	"slices"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
@@ -18,34 +16,28 @@ import (
 var Keys = []string{"f4", "ctrl+b"}
 
 // Action returns the action for F4. It performs the suggested next step as far
-// as it can without the user's input, and is named after that step. While the
-// chair is reading out winners, it reveals the next winner instead. The screen
+// as it can without the user's input, and is named after that step. The screen
 // parameter is the number of the current screen.
 func Action(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen) ui.Action {
-	if reveal := revealWinnerAction(c); reveal != nil {
-		return ui.Action{Keys: Keys, Name: capitalise(reveal.Name), Do: reveal.Do}
-	}
 	label, do := stepForDue[due.Duty](situation{c: c, due: due, screen: screen, voting: voting})
 	return ui.Action{Keys: Keys, Name: label, Step: due, Do: do}
 }
 
-// revealWinnerAction returns the action that reveals the next winner in the
-// room view, or nil if no winners are being read out or nobody would see them.
-func revealWinnerAction(c *ui.Context) *ui.Action {
-	if !c.HasProjector && !c.VisibleToRoom {
-		return nil
-	}
+// RevealWinnerAction returns the action for F4 that reveals the next winner in the
+// room view. It reports false if no winners are being read out. If nobody would see
+// them, it also reports false, unless the user is looking at a result whose seats are
+// due to be settled: its winners and its tie are announced first. shown is the vote
+// on the user's screen, if any.
+func RevealWinnerAction(c *ui.Context, due meeting.Due, shown meeting.ID) (ui.Action, bool) {
 	r := c.Meeting.Round(c.RoomChoice.Scene.ID)
 	if r == nil || vote.WinnersShown(c, r) == 0 {
-		return nil
+		return ui.Action{}, false
 	}
-	if c.RoomChoice.VisibleScene(c.Meeting) != (roomview.Scene{Kind: roomview.Result, ID: r.ID}) {
-		return nil
-	}
-	if next := vote.ReadOutActions(c, r)[0]; slices.Contains(next.Keys, "enter") {
-		return &next
-	}
-	return nil
+	onSlide := c.RoomChoice.VisibleScene(c.Meeting) == roomview.Scene{Kind: roomview.Result, ID: r.ID}
+	watched := onSlide && (c.HasProjector || c.VisibleToRoom)
+	settlesNext := due.Duty == meeting.SettleSeats && due.Round.ID == r.ID && shown == r.ID
+	next, found := ui.FindAction(vote.ReadOutActions(c, r), "enter")
+	return ui.Action{Keys: Keys, Name: capitalise(next.Name), Do: next.Do}, found && (watched || settlesNext)
 }
 
 // capitalise returns t with an upper-case first letter in every language.

@@ -1,12 +1,14 @@
 package nextstep
 
 import (
+	"errors"
 	"slices"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
@@ -59,12 +61,17 @@ func closeNominationsStep(s situation) (lang.Text, handler) {
 }
 
 // decideElectionStep returns the step that opens the vote on an election or
-// award. In a write-up, it first asks whether there was a vote.
+// award. In a write-up, it first asks whether there was a vote. If the vote lacks a
+// total, it asks for a head count instead.
 func decideElectionStep(s situation) (lang.Text, handler) {
 	c, t := s.c, s.due.Title
 	label, open := openVoteStep(c, t)
 	if c.Meeting.IsEnteredAfterMeeting() && !t.GivesEveryCandidateAGrade() {
 		return writtenUpResultStep(c, t, c.T(text.DecideByVote, c.T(text.Methods[t.Rule.Method])), open)
+	}
+	err := c.Meeting.Check(meeting.RoundOpened{ID: "probe", Title: t.ID}, c.Now)
+	if errors.Is(err, meeting.ErrBaseUnknown) || errors.Is(err, meeting.ErrNoAttendance) { // offer the remedy
+		return formStep(text.DueHeadCount, attendance.HeadCountForm)(s)
 	}
 	return label, open
 }
@@ -133,6 +140,6 @@ func settleSeatsStep(s situation) (lang.Text, handler) {
 		label = text.DueLevels
 	}
 	return s.c.Literal(label, s.due.Title.Name), func() request.Request {
-		return s.voting.ContinueRound(s.screen, s.due.Round)
+		return s.voting.SettleSeats(s.c, s.screen, s.due.Round)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
@@ -17,6 +18,9 @@ import (
 // currentScreen is the number of the screen that is shown.
 func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) (lang.Text, func() request.Request) {
 	duty, pile := due.Duty, c.Meeting.Pile(due.Round)
+	if finish, ok := v.finishShortCountAction(c, due, currentScreen); ok {
+		return c.Literal(finish.Name, roomview.VoteHeading(c.Frame, pile)), finish.Do
+	}
 	if duty == meeting.DeclareResult && v.CheckNoPartialPaper(c, due.Round) != nil {
 		duty = meeting.CountVotes
 	}
@@ -47,21 +51,72 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 		if action.Do != nil && action.Err() == nil {
 			return request.Batch{ui.GoTo{Screen: ui.VoteScreen, Round: due.Round.ID}, action.Do()}
 		}
-		return v.ContinueRound(currentScreen, pile)
+		return v.continueRound(currentScreen, pile)
 	}
 }
 
-// ContinueRound returns a request that shows the vote r. If r is already shown,
+// finishShortCountAction returns the action that ends the count of due.Round although
+// ballot papers or answers are missing, which may never come. Its name has a
+// placeholder for the vote.
+//
+// It reports false unless the user seems to have nothing more to enter: either she
+// has turned to the result, or F4 has asked for the next entry and none has followed.
+func (v *Screen) finishShortCountAction(c *ui.Context, due meeting.Due, currentScreen int) (ui.Action, bool) {
+	r, pile := due.Round, c.Meeting.Pile(due.Round)
+	shown := due.Duty == meeting.CountVotes && currentScreen == ui.VoteScreen && v.isShowing(pile)
+	stalled := v.showingResult || v.promptedAt == c.Meeting.Head().Hash
+	if !shown || !stalled || !r.Counted() || v.entry.typedCard != "" {
+		return ui.Action{}, false
+	}
+	if r.Recounting() {
+		end, _ := ui.FindAction(v.recountActions(c, r), "ctrl+k")
+		ask := func() request.Request { return yieldingToNextEntry(end.Do()) }
+		return ui.Action{Name: text.DueEndRecount, Do: ask}, len(r.Second.Papers) > 0 && end.Err() == nil
+	}
+	declare, label := v.declareAction(c, r), text.DueResultShort
+	if awaitsDrawingOfLots(r) {
+		label = text.LotDue
+	}
+	ask := func() request.Request { return yieldingToNextEntry(declare.Do()) }
+	return ui.Action{Name: label, Do: ask}, declare.Err() == nil
+}
+
+// yieldingToNextEntry returns req. If req opens a question, the keys for a further
+// ballot paper or answer dismiss that question and go to the count.
+func yieldingToNextEntry(req request.Request) request.Request {
+	open, _ := req.(ui.OpenDialog)
+	if question, ok := open.Dialog.(*dialog.Confirm); ok {
+		question.ForwardOtherKeys()
+	}
+	return req
+}
+
+// SettleSeats returns a request that shows the declared vote r. If r is already shown,
+// the request asks how to decide the seats or levels that r left open. currentScreen
+// is the number of the screen that is shown.
+func (v *Screen) SettleSeats(c *ui.Context, currentScreen int, r *meeting.Round) request.Request {
+	settle, found := ui.FindAction(v.settleSeatsActions(c, r), "enter")
+	if !found || currentScreen != ui.VoteScreen || !v.isShowing(r) {
+		return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}
+	}
+	if err := settle.Err(); err != nil {
+		return request.Error{Err: err}
+	}
+	return settle.Do()
+}
+
+// continueRound returns a request that shows the vote r. If r is already shown,
 // the request acts like the Enter key instead. But if the next step is to enter
 // a ballot paper or a member's answer, it only explains how to do that.
 // currentScreen is the number of the screen that is shown.
-func (v *Screen) ContinueRound(currentScreen int, r *meeting.Round) request.Request {
+func (v *Screen) continueRound(currentScreen int, r *meeting.Round) request.Request {
 	show := ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}
 	if currentScreen != ui.VoteScreen || !v.isShowing(r) {
 		return show
 	}
 	pressEnter := func(c *ui.Context) request.Request {
 		if hint := v.entryHint(c, r); hint != "" {
+			v.promptedAt = c.Meeting.Head().Hash
 			return ui.Notify{Text: hint}
 		}
 		actions := v.Actions(c)

@@ -33,6 +33,7 @@ type Screen struct {
 	entry         paperEntry
 	rollCall      rollCallCursor
 	poll          votingCardCursor
+	promptedAt    meeting.Hash // the last event at the time that F4 asked for the next entry
 }
 
 // ShowRound shows the vote with the given ID, or the list of votes if the ID is

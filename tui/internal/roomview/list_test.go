@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -12,16 +13,46 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/story"
 	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
 )
+
+var startTime = time.Date(2020, 12, 18, 14, 0, 0, 0, meeting.Zone)
+
+// votingOnAward returns the events of a meeting of five members who are about to
+// nominate candidates for two seats of the award "t1".
+func votingOnAward(l lang.Lang) []meeting.Body {
+	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
+	rule.Quota, rule.Marks, rule.Threshold = 2, 2, tally.Fraction{Den: 1}
+	setup := meeting.Setup{
+		Info: meeting.Info{
+			Title:   lang.Text{"Hội nghị tổng kết thi đua năm 2020", "Annual Conference 2020"}[l],
+			Cluster: lang.Text{"Cụm thi đua số 1", "Riverside Federation"}[l],
+			Head:    "President", Deputy: "Vice-President",
+			Year: 2020, Start: startTime, Quorum: tally.Fraction{Num: 2, Den: 3},
+		},
+		Officers: []meeting.Officer{{ID: "o1", Role: meeting.HeadTeller, Person: meeting.Person{Name: "An"}}},
+		Items:    []meeting.NewItem{{ID: "i1", Name: lang.Text{"Bỏ phiếu", "Elections"}[l], Part: meeting.Balloting}},
+		Titles: []meeting.NewTitle{
+			{ID: "t1", Name: lang.Text{"Cờ thi đua Ngành", "Committee"}[l], Office: meeting.Award, Rule: rule},
+		},
+	}
+	if l == lang.English {
+		setup.Info.Locale = meeting.Locale{Language: meeting.Britain, Offset: 7 * 60}
+	}
+	present := meeting.UnitsMarked{Status: meeting.Present}
+	for i := range 5 {
+		member := meeting.NewUnit{ID: meeting.ID(fmt.Sprint("u", i)), Name: fmt.Sprint("Member ", i)}
+		setup.Units, present.Units = append(setup.Units, member), append(present.Units, member.ID)
+	}
+	return []meeting.Body{meeting.Created{Setup: setup}, meeting.ItemBegun{Item: "i1"}, present}
+}
 
 // record applies bodies to m.
 func record(t rapid.TB, m *meeting.Meeting, bodies ...meeting.Body) {
 	t.Helper()
 	for _, body := range bodies {
-		e, err := m.Decide(body, story.StartTime, story.StartTime, "secretary")
+		e, err := m.Decide(body, startTime, startTime, "secretary")
 		if err == nil {
 			err = m.Apply(e)
 		}
@@ -38,9 +69,6 @@ func candidateTag(i int) string { return fmt.Sprintf("Q%02dz", i) }
 // belongs on it, and says that the award is only proposed. Up to 30 short names
 // need only one page, even above the control strip of an 80×24 terminal.
 func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
-	starts := map[lang.Lang][]meeting.Body{
-		lang.Vietnamese: story.Begun(5, 5), lang.English: story.InEnglish(t, story.Begun(5, 5)),
-	}
 	words := rapid.SampledFrom([]string{"Vụ", "Pháp", "luật", "Nguyễn", "-", "Müller", "International", "中村"})
 	rapid.Check(t, func(t *rapid.T) {
 		l := rapid.SampledFrom([]lang.Lang{lang.Vietnamese, lang.English}).Draw(t, "language")
@@ -49,10 +77,8 @@ func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
 			Theme: theme.New(theme.Dark, true, theme.TrueColour), NoQuadrants: rapid.Bool().Draw(t, "windows console"),
 		}
 		m := &meeting.Meeting{}
-		record(t, m, starts[l]...)
-		award := m.Title(story.MinistryAward).NewTitle
-		award.Office, award.Rule.Threshold = meeting.Award, tally.Fraction{Den: 1}
-		record(t, m, meeting.TitleChanged{NewTitle: award}, meeting.ItemBegun{Item: story.ItemID(4)})
+		record(t, m, votingOnAward(l)...)
+		award := m.Title("t1")
 
 		count, maxWords := rapid.IntRange(2, 45).Draw(t, "candidates"), rapid.IntRange(1, 7).Draw(t, "words")
 		var names []string
@@ -82,7 +108,7 @@ func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
 		record(t, m, meeting.NominationsClosed{Title: award.ID}, meeting.RoundOpened{ID: "r1", Title: award.ID},
 			meeting.PapersIssued{Round: "r1", Issued: 5})
 		for range 5 {
-			marks := story.Marks(strings.Repeat("-", count))
+			marks := slices.Repeat(tally.Marks{tally.None}, count)
 			for _, i := range rapid.SliceOfN(rapid.IntRange(0, count-1), 1, 2).Draw(t, "marked") {
 				marks[i] = tally.Agree
 			}

@@ -1,4 +1,4 @@
-package roomview_test
+package tui_test
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package roomview_test
+package tui_test
 
 import (
 	"slices"
@@ -70,11 +70,10 @@ func TestHeading_SaysProposedUnlessMeetingDecides(t *testing.T) {
 		{meeting.Britain, true, "The League", meeting.Award, "Silver Cup", "Proposed for: Silver Cup"},
 		{meeting.Britain, true, "", meeting.Award, "Silver Cup", "Silver Cup"},
 	} {
-		m := &meeting.Meeting{}
-		record(t, m, story.WithSetup(story.Nominated(5, 5, 3), func(s *meeting.Setup) {
+		m := buildMeeting(t, story.WithSetup(story.Nominated(5, 5, 3), func(s *meeting.Setup) {
 			s.Info.Locale.Language, s.Info.Form.Persons, s.Info.Addressee = c.language, c.persons, c.addressee
 			s.Titles[0].Name, s.Titles[0].Office = c.title, c.office
-		})...)
+		}))
 		p := roomview.Describe(c.language.Lang(), roomview.State{M: m})
 		if !strings.HasPrefix(p.String(), c.want+"\n") {
 			t.Errorf("%+v shows\n%s", c, p)

@@ -1,4 +1,4 @@
-package roomview_test
+package tui_test
 
 import (
 	"fmt"
@@ -55,8 +55,8 @@ func TestDraw_TurnsPages(t *testing.T) {
 		"the second page is never seen")
 }
 
-// BenchmarkDraw draws the pictures of all states in turn.
-func BenchmarkDraw(b *testing.B) {
+// BenchmarkRoomView draws the pictures of all states in turn.
+func BenchmarkRoomView(b *testing.B) {
 	var pictures []roomview.Picture
 	for _, v := range story.RoomScenarios(b) {
 		p, _ := v.Open(b, lang.Vietnamese).App.RoomPicture()

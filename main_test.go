@@ -316,11 +316,11 @@ func importList(tb testing.TB, list string) (peakMB float64) {
 }
 
 func TestImport_LargestListsFitInOneGigabyte(t *testing.T) {
-	if !*fixture.Long {
-		t.Skip("imports millions of scores; use -long")
-	}
-	for _, format := range []string{"csv", "xlsx"} {
-		for _, rows := range []int{roster.MaxImportedCells / roster.MaxColumns, roster.MaxLines - 1} {
+	fixture.Slow(t, "it imports a million scores")
+	formats := []string{"xlsx", "csv"}
+	lengths := []int{roster.MaxImportedCells / roster.MaxColumns, roster.MaxLines - 1}
+	for _, format := range formats[:fixture.Times(1, 2)] {
+		for _, rows := range lengths[:fixture.Times(1, 2)] {
 			columns := roster.MaxImportedCells / rows
 			peak := importList(t, writeWideList(t, format, rows, columns))
 			t.Logf("%s, %d rows, %d columns: %.0f MB", format, rows, columns, peak)

@@ -35,20 +35,19 @@ func TestScreens_FitEverySize(t *testing.T) {
 	}
 }
 
+// Without -long, the scenarios share the sizes between them.
 func TestScreens_FitEveryWidthAndHeight(t *testing.T) {
-	if !*story.Long {
-		t.Skip("twenty thousand frames")
-	}
-	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+	stride := int(story.Repeats(63, 1))
+	for i, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
 		t.Run(v.Name, func(t *testing.T) {
 			t.Parallel()
 			s := v.Open(t, lang.Vietnamese)
-			for w := 20; w <= 240; w++ {
+			for w := 20 + i%stride; w <= 240; w += stride {
 				if err := teatest.CheckFrame(s.LinesAtSize(w, 24), w, 24); err != nil {
 					t.Fatalf("%d×24: %v", w, err)
 				}
 			}
-			for h := 8; h <= 70; h++ {
+			for h := 8 + i%stride; h <= 70; h += stride {
 				if err := teatest.CheckFrame(s.LinesAtSize(80, h), 80, h); err != nil {
 					t.Fatalf("80×%d: %v", h, err)
 				}

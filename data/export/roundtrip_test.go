@@ -19,13 +19,11 @@ import (
 )
 
 // printWithLibreOffice renders documents as DOCX, converts them to PDF with
-// LibreOffice, and returns the folder with the PDFs. It skips the test without
-// -long, or if a program is missing.
+// LibreOffice, and returns the folder with the PDFs. It marks the test as slow,
+// and skips it if a program is missing.
 func printWithLibreOffice(t *testing.T, documents []paper.Document) string {
 	t.Helper()
-	if !*fixture.Long {
-		t.Skip("not tried without -long: LibreOffice takes seconds")
-	}
+	fixture.Slow(t, "it starts LibreOffice")
 	for _, program := range []string{"soffice", "pdftotext"} {
 		if _, err := exec.LookPath(program); err != nil {
 			t.Skipf("not tried: %s is not on the PATH (Debian: libreoffice-writer, poppler-utils, fonts-liberation2)",

@@ -204,12 +204,10 @@ func TestXLSX_OpensInLibreOffice(t *testing.T) {
 }
 
 // convertWithLibreOffice converts a file to another format and returns the
-// result. It skips the test without -long, or if LibreOffice is missing.
+// result. It marks the test as slow, and skips it if LibreOffice is missing.
 func convertWithLibreOffice(t *testing.T, name string, file []byte, to string) string {
 	t.Helper()
-	if !*fixture.Long {
-		t.Skip("not tried without -long: LibreOffice takes seconds")
-	}
+	fixture.Slow(t, "it starts LibreOffice")
 	if _, err := exec.LookPath("soffice"); err != nil {
 		t.Skip("not tried: soffice is not on the PATH (Debian: libreoffice-calc, libreoffice-writer)")
 	}

@@ -13,17 +13,15 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	data "thuky/data/table"
 	"thuky/meeting/roster"
-	"thuky/meeting/seeded"
 )
 
 // Zip bombs and huge files must finish, usually with an error, within 20
 // seconds and 1 GiB.
 func TestRead_BoundsTimeAndMemory(t *testing.T) {
-	if !*seeded.Long {
-		t.Skip("it unpacks a hundred megabytes")
-	}
+	fixture.Slow(t, "it unpacks a hundred megabytes")
 	one := newWorkbook(t, [][]any{{"Đơn vị"}, {"Vụ A"}})
 	const part = "xl/worksheets/sheet1.xml"
 	withRows := func(rows string) func(string) string {

@@ -260,8 +260,9 @@ func TestRead_RoundTripsExportedDocument(t *testing.T) {
 }
 
 func TestRead_DocumentFromLibreOffice(t *testing.T) {
-	if _, err := exec.LookPath("soffice"); err != nil || !*fixture.Long {
-		t.Skip("not tried without LibreOffice and -long")
+	fixture.Slow(t, "it starts LibreOffice")
+	if _, err := exec.LookPath("soffice"); err != nil {
+		t.Skip("not tried: soffice is not on the PATH (Debian: libreoffice-writer)")
 	}
 	dir := t.TempDir()
 	fixture.Write(t, filepath.Join(dir, "report.html"), []byte(`<meta charset="utf-8"><h2>Báo cáo</h2>

@@ -21,9 +21,9 @@ import (
 	"thuky/data"
 	"thuky/data/backup"
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/data/live"
 	"thuky/meeting/lang"
-	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/command/extras/devices"
 	"thuky/tui/internal/roomview"
@@ -154,9 +154,7 @@ func (s *secretary) restartWithSavedAddress(l net.Listener) *devices.Server {
 // while the server shares another meeting and answers it with an error. It
 // reconnects by itself when the program returns.
 func TestRoomPage_ReconnectsAfterRestart(t *testing.T) {
-	if !*seeded.Long {
-		t.Skip("it waits for the browser to try again: -long")
-	}
+	fixture.Slow(t, "it waits for the browser to try again")
 	t.Parallel()
 	s, w, port := newSecretary(t, 14, 0), viewports[1], listenOnFreePort(t, 17880)
 	s.hostKeyFile = filepath.Join(t.TempDir(), "key")

@@ -25,16 +25,13 @@ import (
 	"thuky/data/demo"
 	"thuky/data/etcd"
 	"thuky/data/fixture"
-	"thuky/meeting/seeded"
 )
 
 // TestEtcdManual_SetsUpCluster runs the commands of the etcd manual on four
 // simulated machines, each with its own folder and loopback address. The
 // servers are Debian's, started with the settings and user of its systemd unit.
 func TestEtcdManual_SetsUpCluster(t *testing.T) {
-	if !*seeded.Long {
-		t.Skip("with -long")
-	}
+	fixture.Slow(t, "it sets up three servers")
 	runtime.LockOSThread() // the servers are killed when the thread that started them exits
 	s := newTestNetwork(t)
 	manual := string(readFile(t, "../docs/reference/etcd.md"))

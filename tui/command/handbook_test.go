@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/meeting/seeded"
+	"thuky/data/fixture"
 )
 
 var handbooks = map[string]string{
@@ -30,9 +30,7 @@ func TestHandbook_BeginsWithTenShortSteps(t *testing.T) {
 }
 
 func TestHandbook_TenStepsFitTwoPages(t *testing.T) {
-	if !*seeded.Long {
-		t.Skip("with -long")
-	}
+	fixture.Slow(t, "it prints with Chromium")
 	for _, tool := range []string{"bash", "perl", "cmark-gfm", "chromium", "pdftotext"} {
 		if _, err := exec.LookPath(tool); err != nil {
 			t.Skip(err)

@@ -54,11 +54,9 @@ func TestCluster_AnotherMachineResumesSamePaper(t *testing.T) {
 // the etcd leader is killed and its successor is paused. The record must be
 // valid and contain each paper once.
 func TestCluster_TwoMachinesCountWhileServersFail(t *testing.T) {
-	if !*fixture.Long {
-		t.Skip("waits for leader elections; use -long")
-	}
+	fixture.Slow(t, "it waits for leader elections")
 	t.Parallel()
-	for range 4 {
+	for range times(1, 4) {
 		c, cluster := newClusterCount(t)
 		tellers := []*terminal{c.startOnNewMachine(), c.startOnNewMachine()}
 		for _, x := range tellers {

@@ -39,9 +39,7 @@ func buildDoubleClickProgram(t *testing.T) string {
 // An error stays visible until the user presses Enter. From a shell, a second
 // start fails without waiting.
 func TestDoubleClick_OpensProgramThenRoomView(t *testing.T) {
-	if !*fixture.Long {
-		t.Skip("it builds a program of its own: with -long")
-	}
+	fixture.Slow(t, "it builds a program of its own")
 	t.Parallel()
 	program, db := buildDoubleClickProgram(t), filepath.Join(t.TempDir(), "thuky.db")
 	console := startOnTerminal(t, program, "--db", db, "demo", "--kind", conferenceKind)

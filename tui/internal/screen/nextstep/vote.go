@@ -9,6 +9,7 @@ import (
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
@@ -23,19 +24,19 @@ func putMotionStep(s situation) (lang.Text, handler) {
 	c, due := s.c, s.due
 	if due.Round != nil {
 		return c.Literal(text.DueAgain, text.PlainTextOnOneLine(due.Round.Subject)), func() request.Request {
-			return vote.PutAgain(c, due.Round)
+			return motions.PutAgain(c, due.Round)
 		}
 	}
 	if due.Motion != nil {
 		return c.Literal(text.DueMotion, text.PlainTextOnOneLine(due.Motion.Question)), func() request.Request {
-			return vote.PutSubmission(c, due.Item, due.Motion)
+			return motions.PutSubmission(c, due.Item, due.Motion)
 		}
 	}
-	question := vote.ItemMotionText(c, due.Item)
+	question := motions.ItemMotionText(c, due.Item)
 	if question == "" {
-		return capitalise(text.MotionOpen), vote.MotionAction(c).Do
+		return capitalise(text.MotionOpen), motions.OpenAction(c).Do
 	}
-	return c.Literal(text.DueMotion, question), func() request.Request { return vote.PutItemMotion(c, due.Item) }
+	return c.Literal(text.DueMotion, question), func() request.Request { return motions.PutItemMotion(c, due.Item) }
 }
 
 // nominateStep returns the label and handler that nominate candidates for an

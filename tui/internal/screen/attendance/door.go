@@ -1,7 +1,6 @@
 package attendance
 
 import (
-	"slices"
 	"strconv"
 
 	"thuky/meeting"
@@ -60,7 +59,6 @@ func memberArrivalOption(c *ui.Context, u *meeting.Unit, proxiesAndPostalVotes [
 	for _, h := range proxiesAndPostalVotes {
 		votesGivenAway += h.Votes
 	}
-	mark := func(s meeting.Status) meeting.Body { return meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: s} }
 	o := dialog.Option{Label: u.Label(), Keywords: u.Attendee().Name + " " + strconv.Itoa(int(u.Card))}
 	owned := c.Meeting.VotesOf(u)
 	state, votes := "", voteCountLabelIfWeighted(c, owned)
@@ -79,9 +77,10 @@ func memberArrivalOption(c *ui.Context, u *meeting.Unit, proxiesAndPostalVotes [
 	o.Detail = ui.JoinParts(state, votes, c.T(text.DoorCard, int(u.Card)))
 	o.Result = ui.WithContext(func(c *ui.Context) request.Request {
 		if u.Status == meeting.Present {
-			return ui.OpenDialog{Dialog: alreadyPresentAttendeePicker(c, meeting.Party{Unit: u.ID}, mark(meeting.Left))}
+			departure := doorMove{status: meeting.Left}.record(u.ID)
+			return ui.OpenDialog{Dialog: alreadyPresentAttendeePicker(c, meeting.Party{Unit: u.ID}, departure)}
 		}
-		return ui.Record{Body: mark(meeting.Present), Then: reopenArrivalsDialog(meeting.Party{Unit: u.ID})}
+		return doorMove{status: meeting.Present}.record(u.ID)
 	})
 	return o
 }
@@ -100,7 +99,9 @@ func markProxyHolderPresentOption(c *ui.Context, card meeting.Card) dialog.Optio
 	if c.Meeting.IsProxyHolderPresent(holder) {
 		o.Note, state = c.T(text.DoorAgain), c.T(text.Statuses[meeting.Present])
 		o.Result = ui.BuildDialog(func() dialog.Dialog {
-			return alreadyPresentAttendeePicker(c, card.Holder, meeting.ProxyHolderPresenceMarked{Name: holder})
+			return alreadyPresentAttendeePicker(c, card.Holder, ui.Record{
+				Body: meeting.ProxyHolderPresenceMarked{Name: holder}, Then: reopenArrivalsDialog(meeting.Party{}),
+			})
 		})
 	}
 	o.Detail = ui.JoinParts(state, voteCountLabelIfWeighted(c, card.Votes), c.T(text.DoorCard, int(card.Number)))
@@ -118,16 +119,16 @@ func voteCountLabelIfWeighted(c *ui.Context, v meeting.Votes) string {
 
 // alreadyPresentAttendeePicker returns a dialog for an attendee who is already
 // registered as present. The user can add a proxy that the attendee holds, or
-// report that the attendee has left. The second choice records departureEvent.
-func alreadyPresentAttendeePicker(c *ui.Context, attendee meeting.Party, departureEvent meeting.Body) dialog.Dialog {
+// report that the attendee has left. The second choice results in departure.
+func alreadyPresentAttendeePicker(c *ui.Context, attendee meeting.Party, departure ui.Record) dialog.Dialog {
 	return dialog.NewPick(c.Meeting.ProxyGiverOrHolderName(attendee), []dialog.Option{
 		{
 			Label:  c.T(text.DoorHolds),
 			Result: ui.BuildDialog(func() dialog.Dialog { return proxyGiverPicker(c, attendee) }),
 		},
 		{
-			Label: text.Capitalise(c.T(text.Statuses[meeting.Left])), DisabledReason: c.RefusalText(departureEvent),
-			Result: ui.Record{Body: departureEvent, Then: reopenArrivalsDialog(meeting.Party{})},
+			Label: text.Capitalise(c.T(text.Statuses[meeting.Left])), DisabledReason: c.RefusalText(departure.Body),
+			Result: departure,
 		},
 	}, nil)
 }
@@ -170,12 +171,9 @@ func proxyGiverPicker(c *ui.Context, holder meeting.Party) dialog.Dialog {
 // the card's number and how many votes it carries.
 func reopenArrivalsDialog(justArrived meeting.Party) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
-		cards, remark := c.Meeting.Cards(), ""
-		i := slices.IndexFunc(cards, func(card meeting.Card) bool { return card.Holder == justArrived })
-		if i >= 0 && justArrived != (meeting.Party{}) {
-			remark = c.T(text.DoorRegistered, c.Meeting.CardHolderName(cards[i]), int(cards[i].Number),
-				text.DescribeVotes(c, c.Meeting.Weighting, cards[i].Votes))
-		}
+		remark := describeRegistration(c, func(holder meeting.Party) bool {
+			return holder == justArrived && holder != meeting.Party{}
+		})
 		return ui.OpenDialog{Dialog: doorRegistrationPicker(c, remark).Reopened()}
 	})
 }

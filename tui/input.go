@@ -125,7 +125,7 @@ func (a *App) runActionForKey(key string, actions []ui.Action) tea.Cmd {
 func (a *App) refuseKey(key string) {
 	a.status = statusMessage{a.t(text.NoSuchKey, keyName(key)), true}
 	if a.isMarkingPaper(a.screenContext()) {
-		a.vote.RememberKeyWasRejected()
+		a.vote.RememberKeyWasRejected(key)
 	}
 }
 

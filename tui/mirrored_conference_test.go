@@ -77,7 +77,7 @@ func TestPaperQuestion_BackspaceReturnsToPaper(t *testing.T) {
 	s := story.OpenMirrored(t, story.Counting(5, 5, 5)).Press("5", "enter")
 	s.Press("127", "enter", "backspace", "4", "enter")
 	papers := s.M().Round("r1").Papers
-	s.Assert(len(papers) == 1 && slices.Equal(papers[0].Marks, story.Marks("aa-a-")), "the papers are %v", papers)
+	s.Assert(len(papers) == 1 && slices.Equal(papers[0].Marks, story.Marks("aadad")), "the papers are %v", papers)
 }
 
 func TestConfirmation_FooterAsksForTwoEntersAfterStrayKey(t *testing.T) {
@@ -147,6 +147,6 @@ func TestCount_CommaSeparatesNumbers(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Counting(13, 13, 12)).Press("5", "enter", "1,2", "enter")
 	papers := s.M().Round("r1").Papers
-	want := story.Marks("aa----------")
+	want := story.Marks("aadddddddddd")
 	s.Assert(len(papers) == 1 && slices.Equal(papers[0].Marks, want), "the papers are %v", papers)
 }

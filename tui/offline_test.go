@@ -65,7 +65,7 @@ func TestLocalCopy_KeepsHalfMarkedBallotPaper(t *testing.T) {
 
 // The secretary keeps typing while the first mark waits for the servers.
 func TestLocalCopy_CountsPapersTypedDuringOutage(t *testing.T) {
-	for answer, counted := range map[string]string{"enter": ".1. 1.. .1. ", "esc": ""} {
+	for answer, counted := range map[string]string{"enter": "010 100 010 ", "esc": ""} {
 		d, clock := story.NewBackend(), &story.Clock{}
 		d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
 		a := startWithLocalCopy(t, d, clock)

@@ -66,7 +66,7 @@ func TestPeers_TwoTellersShareOneCount(t *testing.T) {
 		marked, _ := p.Marks.MarshalText()
 		read = append(read, string(marked))
 	}
-	b.Assert(slices.Equal(read, encodeMarks(t, "a--", "-a-", "aa-", "--a")), "the papers are %q", read)
+	b.Assert(slices.Equal(read, encodeMarks(t, "add", "dad", "aad", "dda")), "the papers are %q", read)
 }
 
 // encodeMarks converts ballot papers from the notation of story.Marks to their

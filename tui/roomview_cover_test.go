@@ -162,7 +162,7 @@ func TestRoomView_HidesFirstCountDuringSecond(t *testing.T) {
 		s := story.Open(t, story.SixMembers())
 		s.IssuePapers("6")
 		s.EnterPapers(slices.Repeat([]string{"12"}, papers)...)
-		last := text.StripLastPaper.In(lang.Vietnamese, 5, "1 2 ✓")
+		last := text.StripLastPaper.In(lang.Vietnamese, 5, "1 2 · – 3 ✓")
 		if papers == 6 {
 			last = text.PaperAll.In(lang.Vietnamese, 6)
 		}

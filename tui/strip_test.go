@@ -230,7 +230,7 @@ func TestStrip_ShowsMarksOfOpenCount(t *testing.T) {
 	s.WantStrip("phiếu 1/5", "hợp lệ, đã chọn 2 trên tối đa 2")
 	wantCursorAfter(s, "› 1 3")
 	s.Press("2").WantStrip("1 2 3", "✗")
-	s.Press("2", "enter").WantStrip("phiếu 2/5", "1 3 ✓", "Ctrl+X")
+	s.Press("2", "enter").WantStrip("phiếu 2/5", "1 3 · – 2 ✓", "Ctrl+X")
 }
 
 // The question covers the bottom of the slide, where the votes may be.

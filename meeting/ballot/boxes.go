@@ -171,7 +171,10 @@ func (t tickBoxPaper) Legend(l lang.Lang) lang.Text {
 // AgainstLabel labels the key that marks a vote against.
 var AgainstLabel = lang.Text{"không đồng ý", "against"}
 
-var inFavourLabel = lang.Text{"đồng ý", "in favour"}
+var (
+	inFavourLabel  = lang.Text{"đồng ý", "in favour"}
+	bothBoxesLabel = lang.Text{"đánh cả hai ô", "both boxes"}
+)
 
 // KeysForTypingPaper returns the keys and prompts for typing in a ballot paper
 // on which voters tick boxes.
@@ -180,12 +183,7 @@ func (tickBoxPaper) KeysForTypingPaper() Entry {
 		Keys: []Key{
 			{Keys: []string{"space", "+"}, Name: inFavourLabel, Edit: toggleForOrSuggestMarks},
 			{Keys: []string{"-"}, Name: AgainstLabel, Edit: ToggleMarkHandler(tally.Disagree)},
-			{
-				Keys: []string{"*"},
-				Name: lang.Text{"đánh cả hai ô", "both boxes"},
-				Edit: ToggleMarkHandler(tally.BothBoxes),
-				Rare: true,
-			},
+			{Keys: []string{"*"}, Name: bothBoxesLabel, Edit: ToggleMarkHandler(tally.BothBoxes), Rare: true},
 		},
 		ByNumber: toggleForOrSuggestMarks,
 		// Voters often tick "against" for everyone whom they did not choose.
@@ -259,11 +257,15 @@ func (tickBoxPaper) Format(p tally.Paper) string {
 
 func (t tickBoxPaper) Summary(l lang.Speaker, p tally.Paper) string {
 	marked := countMarks(p.Marks, tally.Agree)
+	summary := l.T(lang.Text{"hợp lệ, đã chọn %d", "valid, %d marked"}, marked)
 	if t.rule.Marks > 0 {
 		format := lang.Text{"hợp lệ, đã chọn %d trên tối đa %d", "valid, %d marked (limit %d)"}
-		return l.T(format, marked, t.rule.Marks)
+		summary = l.T(format, marked, t.rule.Marks)
 	}
-	return l.T(lang.Text{"hợp lệ, đã chọn %d", "valid, %d marked"}, marked)
+	if against := countMarks(p.Marks, tally.Disagree); against > 0 {
+		summary += l.T(lang.Text{", không đồng ý %d", ", %d against"}, against)
+	}
+	return summary
 }
 
 // DescribeMarksForComparison formats the marks on the ballot paper p, so that the

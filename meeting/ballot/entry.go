@@ -61,6 +61,9 @@ type Entry struct {
 	// labels that key. There is no such key if Rest is tally.None.
 	Rest     tally.Mark
 	RestName lang.Text
+	// Untyped is the mark that all lines get with the first key on a paper without
+	// marks, so that only the other lines need be typed. It is usually tally.None.
+	Untyped tally.Mark
 
 	// Amounts means that a number of votes is typed for each line, instead of a
 	// mark; see [tally.Paper.Amounts].

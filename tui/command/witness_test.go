@@ -448,7 +448,8 @@ func (w *witness) checkDocuments() {
 			want = "Đạt, ngoài số lượng"
 		}
 		votes := w.votesFor(name)
-		table = append(table, fmt.Sprintf("%s|%d|0|%d|%s", name, votes, len(w.papers)-votes, want))
+		marked := len(slices.DeleteFunc(slices.Clone(w.papers), func(p []string) bool { return len(p) == 0 }))
+		table = append(table, fmt.Sprintf("%s|%d|%d|%d|%s", name, votes, marked-votes, len(w.papers)-marked, want))
 		numbers = append(numbers, fmt.Sprintf("%s|%d", name, votes))
 	}
 	for _, text := range []string{minutes, report} {

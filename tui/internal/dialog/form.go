@@ -49,6 +49,8 @@ type Form struct {
 	locale          *meeting.Locale                              // see InLocale
 	attachment      *Attachment                                  // see AcceptPastedOrLoadedText
 	draftKey        string                                       // see WithDraft
+	encodeDraft     func(values []string) string                 // see WithEncodedDraft
+	onCancel        request.Request                              // see WithEncodedDraft
 }
 
 // NewForm returns a form with the given fields. The submit function converts
@@ -188,6 +190,15 @@ func (fm *Form) WithDraft(key, saved string) *Form {
 	return fm
 }
 
+// WithEncodedDraft makes the application autosave all fields under the given key
+// while the user types, in the form that encode gives them. The draft may hold
+// more than the form's input, so cancelling the form does not delete it. The
+// form's result is then onCancel. WithEncodedDraft returns fm.
+func (fm *Form) WithEncodedDraft(key string, encode func(values []string) string, onCancel request.Request) *Form {
+	fm.draftKey, fm.encodeDraft, fm.onCancel = key, encode, onCancel
+	return fm
+}
+
 // AsksForAnother marks the form as one that asks for a further name, so that the
 // next-step hint of the empty form says that there are no more. It returns fm.
 func (fm *Form) AsksForAnother() *Form {
@@ -315,8 +326,11 @@ func (fm *Form) pressChoiceKey() {
 
 // InputToAutosave implements [Drafter]. It returns the key given to
 // [Form.WithDraft] and the text of the first field, which is empty if that
-// field is unchanged.
+// field is unchanged. See also [Form.WithEncodedDraft].
 func (fm *Form) InputToAutosave() (key, text string) {
+	if fm.encodeDraft != nil {
+		return fm.draftKey, fm.encodeDraft(fm.values())
+	}
 	text = fm.values()[0]
 	if text == fm.fields[0].Value {
 		text = ""

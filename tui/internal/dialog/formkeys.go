@@ -67,7 +67,7 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 	case fm.handovers[k] != nil:
 		return true, fm.handovers[k](fm.values())
 	case k == "esc" && (cancelPending || !fm.isChanged()):
-		return true, nil
+		return true, fm.onCancel
 	case k == "esc":
 		fm.cancelPending = true
 	case k == "enter" && fm.warnAboutName(fm.focus, k):

@@ -207,7 +207,7 @@ func (c *countFixture) showsBallotPaper(screen string) bool {
 func (c *countFixture) readPosition(screen string) position {
 	p := position{papers: c.readPaperCount(screen)}
 	for i, name := range c.candidates {
-		if markFor(screen, name) != " " {
+		if markFor(screen, name) == "✓" {
 			p.marks += strconv.Itoa(i + 1)
 		}
 	}

@@ -239,7 +239,7 @@ func TestStrikeOutBallot_RecountComparesStruckNames(t *testing.T) {
 
 func TestUnion_CanUseBallotWithBoxes(t *testing.T) {
 	s := openUnionElection(t).Press("f2", "cach ghi phieu", "enter", "left", "ctrl+s")
-	s.Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s").Want("Space đồng ý", "- không")
+	s.Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s").Want("Space đồng ý", "tên khác là không đồng ý")
 	wantUnionDocuments(s, paper.Ballots(s.M())[:1], "{Đồng ý ", "{Không đồng ý ")
 }
 

@@ -166,7 +166,7 @@ func TestCombinedPaper_DeviceCountsButCannotRecount(t *testing.T) {
 	s.Press("enter") // the other awards need no separate count
 	m := s.M()
 	papers := m.Pile(m.Round("r1")).Papers
-	s.Assert(len(papers) == 2 && slices.Equal(papers[1].Marks, story.Marks("-a--a-")), "the pile is %v", papers)
+	s.Assert(len(papers) == 2 && slices.Equal(papers[1].Marks, story.Marks("daddad")), "the pile is %v", papers)
 	s.Restart(asDevice(meeting.TellerSeat))
 	s.WantError(meeting.ErrSheetOnce)
 }

@@ -59,7 +59,7 @@ func TestVote_EarlyDigitDoesNotSwitchScreen(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("1", "3") })
 	s.WantText(text.RollProgress, 0, 5)
 	s.Press("esc", "2", "5", "home", "enter", "1", "2", "enter") // in the list of votes, a digit does switch screens
-	s.Assert(slices.Equal(s.M().Rounds[0].Papers[0].Marks, story.Marks("aa-")),
+	s.Assert(slices.Equal(s.M().Rounds[0].Papers[0].Marks, story.Marks("aad")),
 		"the paper is %+v", s.M().Rounds[0].Papers)
 	s.Assert(s.M().RunningItem().ID == story.ItemID(4) && s.M().Present() == 5,
 		"the digits changed the agenda or the attendance")
@@ -78,14 +78,14 @@ func TestPaperEntry_FastTypingAnswersNoQuestion(t *testing.T) {
 	s.EnterPapers("1", "", "2", "", "13")
 	p := s.M().Rounds[0].Papers
 	s.Assert(len(p) == 3, "the papers are %+v", p)
-	s.Assert(slices.Equal(p[1].Marks, story.Marks("-a-")) && slices.Equal(p[2].Marks, story.Marks("a-a")),
+	s.Assert(slices.Equal(p[1].Marks, story.Marks("dad")) && slices.Equal(p[2].Marks, story.Marks("ada")),
 		"the papers are %+v", p)
 	s.Press("1") // one more than were issued
 	s.WantText(text.AskExtra, 3, 4)
 	s.WantNoEvents(func() { s.EnterPapers("2", "3") })
 	s.WantText(text.AskExtra, 3, 4)
 	s.Press("enter", "enter")
-	s.Assert(len(s.M().Rounds[0].Papers) == 4 && slices.Equal(s.M().Rounds[0].Papers[3].Marks, story.Marks("a--")),
+	s.Assert(len(s.M().Rounds[0].Papers) == 4 && slices.Equal(s.M().Rounds[0].Papers[3].Marks, story.Marks("add")),
 		"the papers are %+v", s.M().Rounds[0].Papers)
 }
 
@@ -154,7 +154,7 @@ func TestPaperEntry_ResumesAfterOtherCommands(t *testing.T) {
 	s.Press("enter")
 	s.WantText(text.Exported)
 	s.Press("enter")
-	s.Assert(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("-a-")),
+	s.Assert(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("dad")),
 		"the papers are %+v", s.M().Rounds[0].Papers)
 }
 
@@ -181,16 +181,23 @@ const papersIssued = 9
 func (c *randomTeller) toggleRandomMark(p *typedPaper) {
 	i := c.rand.IntN(len(p.marks))
 	c.Press(strconv.Itoa(i + 1))
+	allAgainst := [3]tally.Mark{tally.Disagree, tally.Disagree, tally.Disagree}
+	if p.marks == [3]tally.Mark{} {
+		p.marks = allAgainst
+	}
 	if p.marks[i] != tally.Agree {
 		p.marks[i] = tally.Agree
 		return
 	}
 	allAgreed := p.marks == [3]tally.Mark{tally.Agree, tally.Agree, tally.Agree}
-	p.marks[i] = tally.None
+	p.marks[i] = tally.Disagree
+	if p == &c.current && p.marks == allAgainst { // nothing typed is left
+		clear(p.marks[:])
+	}
 	// On an earlier paper with every name marked, the program cannot infer the
 	// new mark from the other names, so it asks.
 	if allAgreed && p != &c.current {
-		c.Press("down", "enter")
+		c.Press("enter")
 	}
 }
 
@@ -310,10 +317,7 @@ func (c *randomTeller) wantModelState(seed uint64) {
 		c.WantText(text.PaperNext, len(c.pile)+1)
 	}
 	for i, m := range c.current.marks {
-		box := "[ ]"
-		if m == tally.Agree {
-			box = "[✓]"
-		}
-		c.WantRow(story.MemberNames[i], box)
+		boxes := map[tally.Mark]string{tally.None: "[ ]", tally.Agree: "[✓]", tally.Disagree: "[–]"}
+		c.WantRow(story.MemberNames[i], boxes[m])
 	}
 }

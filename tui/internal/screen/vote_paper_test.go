@@ -45,13 +45,11 @@ func TestPaperEntry_MarksAllOthersAgainst(t *testing.T) {
 func TestPaperEntry_DigitOnResultMarksNextPaper(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "a--")).Press("5", "enter", "ctrl+r", "2", "3", "enter")
 	papers := s.M().Rounds[0].Papers
-	s.Assert(len(papers) == 2 && slices.Equal(papers[1].Marks, story.Marks("-aa")), "the pile is %v", papers)
+	s.Assert(len(papers) == 2 && slices.Equal(papers[1].Marks, story.Marks("daa")), "the pile is %v", papers)
 }
 
-// Pressing "-" on a mark against clears it. Only a cleared vote in favour takes
-// on the mark that the other names have.
 func TestPaperEntry_ClearsMarkAgainst(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3)).Press("5", "enter", "1", "ctrl+a", "down", "-", "enter")
+	s := story.Open(t, story.Counting(5, 5, 3)).Press("5", "enter", "1", "ctrl+a", "down", ".", "enter")
 	papers := s.M().Rounds[0].Papers
 	s.Assert(len(papers) == 1 && slices.Equal(papers[0].Marks, story.Marks("a-d")), "the pile is %v", papers)
 }

@@ -27,10 +27,10 @@ func TestRecount_UsesSameKeysAsFirstCount(t *testing.T) {
 
 func TestPaperEntry_SpaceSeparatesNumbers(t *testing.T) {
 	for keys, marks := range map[string]string{
-		"1 space 2 space 3":       "aaa-",
-		"1 space space 3 space":   "a-a-",
-		"1 down space":            "aa--",
-		"1 space down down space": "a-a-",
+		"1 space 2 space 3":       "aaad",
+		"1 space space 3 space":   "adad",
+		"1 down space":            "aadd",
+		"1 space down down space": "adad",
 	} {
 		s := story.Open(t, story.Counting(5, 5, 4, "a---")).Press("5", "enter")
 		s.Press(strings.Fields(keys)...).Press("enter")
@@ -44,7 +44,7 @@ func TestPaperEntry_SpaceKeepsMarksAfterRestart(t *testing.T) {
 	s.Restart()
 	s.Press("space", "3", "enter")
 	got := s.M().Round("r1").Papers[1].Marks
-	s.Assert(slices.Equal(got, story.Marks("aaa-")), "the marks are %v", got)
+	s.Assert(slices.Equal(got, story.Marks("aaad")), "the marks are %v", got)
 }
 
 // With more than ten candidates, a number may have two digits. Space ends the
@@ -54,27 +54,27 @@ func TestPaperEntry_TwoDigitNumbers(t *testing.T) {
 		keys  string
 		marks string
 	}{
-		{"13", "------------a"},
-		{"11", "----------a--"},
+		{"13", "dddddddddddda"},
+		{"11", "ddddddddddadd"},
 		{"1 1 ", "-------------"},
-		{"1 3 ", "a-a----------"},
-		{"73", "--a---a------"},
-		{"113", "--a-------a--"},
-		{"13 2", "-a----------a"},
-		{"10", "---------a---"},
-		{"05", "----a--------"},
-		{"13-", "------------x"},
-		{"2+", "-a-----------"},
+		{"1 3 ", "adadddddddddd"},
+		{"73", "ddadddadddddd"},
+		{"113", "ddadddddddadd"},
+		{"13 2", "dadddddddddda"},
+		{"10", "dddddddddaddd"},
+		{"05", "ddddadddddddd"},
+		{"13-", "ddddddddddddd"},
+		{"2+", "daddddddddddd"},
 	} {
 		s := story.Open(t, story.Counting(13, 12, 13, "a------------")).Press("5", "enter")
 		s.Type(c.keys)
 		s.Press("enter")
 		if c.marks == strings.Repeat("-", 13) {
-			s.WantText(s.M().Round("r1").BallotType().KeysForTypingPaper().AskUnmarked, 2)
+			s.Want("Phiếu số 2 không đánh dấu tên nào.")
 			continue
 		}
 		got := s.M().Round("r1").Papers[1].Marks
-		s.Assert(slices.Equal(got, story.Marks(strings.ReplaceAll(c.marks, "x", "d"))), "%q marks %v", c.keys, got)
+		s.Assert(slices.Equal(got, story.Marks(c.marks)), "%q marks %v", c.keys, got)
 	}
 	s := story.Open(t, story.Counting(13, 12, 13, "a------------")).Press("5", "enter", "1")
 	s.Want("▸  1_ [✓] ")
@@ -129,7 +129,7 @@ func TestRecount_IgnoresOrderUnlessNumbered(t *testing.T) {
 		}
 		s.Press("enter")
 	}
-	pile := []string{"aa--", "-aa-", "a---", "a--a"}
+	pile := []string{"aadd", "daad", "addd", "adda"}
 	s := story.Open(t, story.Counting(5, 4, 4, pile...)).Press("5", "enter", "ctrl+k", "ctrl+s")
 	recount(s, "14", "1", "23", "12")
 	s.Press("ctrl+r")
@@ -143,7 +143,7 @@ func TestRecount_IgnoresOrderUnlessNumbered(t *testing.T) {
 	s.Press("ctrl+r")
 	s.WantText(text.RecountAgreed, 4)
 	s.Press("enter", "enter")
-	wantOnceInDocument(t, paper.Logs(s.M()), "lần thứ nhất đồng ý, lần thứ hai không đánh dấu, thống nhất là đồng ý")
+	wantOnceInDocument(t, paper.Logs(s.M()), "lần thứ nhất đồng ý, lần thứ hai không đồng ý, thống nhất là đồng ý")
 
 	s = story.Open(t, story.Counting(5, 4, 4, pile...))
 	s.Press("5", "enter", "ctrl+k", "tab", "right", "ctrl+s") // the papers are numbered

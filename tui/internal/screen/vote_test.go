@@ -135,7 +135,7 @@ func TestPaperEntry_MarksAndCountsPapers(t *testing.T) {
 	s.WantRow("Vụ Tổ chức cán bộ", "[–]")
 	s.WantText(text.PaperInvalid, text.InvalidPaperReason(lang.Vietnamese, tally.ReasonBoth))
 	s.Press("*", "space", "enter")
-	s.Assert(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("ad--")),
+	s.Assert(slices.Equal(s.M().Rounds[0].Papers[1].Marks, story.Marks("addd")),
 		"the second paper is %v", s.M().Rounds[0].Papers[1].Marks)
 
 	s.Press("1", "2", "3") // more than the two the rule allows

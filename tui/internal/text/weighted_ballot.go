@@ -12,10 +12,11 @@ var (
 		"Dùng khi tờ phiếu chỉ ghi số phiếu biểu quyết, không ghi số thẻ.",
 		"Use this if the ballot paper shows its votes but no card number.",
 	}
-	CardHint = lang.Text{
-		"gõ số thẻ, Enter · Ctrl+A cả xấp · = số phiếu", "card number, Enter · Ctrl+A pile · = votes",
-	}
-	CardPrompt = lang.Text{
+	CardHint          = lang.Text{"gõ số thẻ, Enter", "card number, Enter"}
+	CardPileHint      = lang.Text{"Ctrl+A cả xấp", "Ctrl+A pile"}
+	CardVotesKeyHint  = lang.Text{"= số phiếu", "= votes"}
+	CardEnteredBefore = lang.Text{"Thẻ này đã nhập rồi.", "This card has already been entered."}
+	CardPrompt        = lang.Text{
 		"Phiếu số %d: gõ số thẻ, rồi nhấn Enter.", "Ballot paper %d: type its card number, then press Enter.",
 	}
 	CardBeingTyped = lang.Text{"Thẻ số %s_", "Card %s_"}
@@ -76,7 +77,8 @@ var (
 		"Để trống nếu không bầu. Dấu * là tất cả số phiếu còn lại. Ctrl+S khi xong.",
 		"Leave it empty for no votes. Type * for all the remaining votes. Press Ctrl+S when done.",
 	}
-	AmountsGiven = lang.Text{"đã bầu %s trên %s", "gives %s of %s"}
+	AmountsUnfinished = lang.Text{"chưa nhập xong: nhấn Enter để nhập tiếp", "unfinished: press Enter to continue"}
+	AmountsGiven      = lang.Text{"đã bầu %s trên %s", "gives %s of %s"}
 )
 
 // Texts for the tellers' totals of a weighted ballot.

@@ -62,7 +62,9 @@ func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
 		p.Lines = append(p.Lines, widget.Faint.Span(text.Capitalise(c.T(text.SecondedNote))))
 	}
 	for _, divide := range motions.DivideActions(c, r) {
-		p.Lines = append(p.Lines, widget.Faint.Span("Ctrl+D "+c.T(divide.Name)))
+		if divide.Err() == nil {
+			p.Lines = append(p.Lines, widget.Faint.Span("Ctrl+D "+c.T(divide.Name)))
+		}
 	}
 	for _, demand := range demandPollActions(c, r) {
 		if demand.Err() == nil {
@@ -173,7 +175,9 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 	p.Remarks = append(remarks, widget.Good.Span(countview.SettlementSentence(c.Frame, r)),
 		widget.Warning.Span(tooManyWinnersWarning(c, r)))
 	for _, interested := range actionsToRecordConflictedVotes(c, r) {
-		p.Remarks = append(p.Remarks, widget.Faint.Span("Ctrl+U "+c.T(interested.Name)))
+		if interested.Err() == nil {
+			p.Remarks = append(p.Remarks, widget.Faint.Span("Ctrl+U "+c.T(interested.Name)))
+		}
 	}
 	p.Intro = append(p.Intro, resultBasisPassage(c, r, verdict))
 	return p

@@ -26,22 +26,43 @@ func (v *Screen) votesPerCandidateAction(c *ui.Context, r *meeting.Round, p meet
 // votesPerCandidateForm returns the form for how many votes the ballot paper p
 // gives to each candidate. It accepts more votes than the voter has, because
 // the voter may have written too many. The screen then shows that the ballot
-// paper is invalid before the user records it.
+// paper is invalid before the user records it. What is typed for a new paper is
+// autosaved.
 func (v *Screen) votesPerCandidateForm(c *ui.Context, r *meeting.Round, p meeting.Paper) dialog.Dialog {
 	entitlement := r.Rule.CumulativeVotesAllowed(p.ForCounting())
 	fields := make([]dialog.Field, len(r.Candidates))
-	for i, amount := range formatVotesPerCandidate(c, r, p) {
+	for i, amount := range v.shownAmounts(c, r, p) {
 		fields[i] = dialog.Field{
 			Label: lang.Same(strconv.Itoa(i+1) + ". " + r.Candidates[i].Name), Value: amount,
 			Hint: c.T(text.AmountsHint), Private: hidesMarksFromAudience(r),
 		}
 	}
 	title := c.T(text.AmountsTitle, p.Number, formatVotes(c, r, entitlement))
-	return dialog.NewForm(title, fields, c.Explain, func(values []string) (_ request.Request, err error) {
+	form := dialog.NewForm(title, fields, c.Explain, func(values []string) (_ request.Request, err error) {
 		filled := p
 		filled.Amounts, err = parseVotesPerCandidate(c, r, values, entitlement)
-		return ui.WithContext(func(c *ui.Context) request.Request { return v.saveMarks(c, r, filled) }), err
+		return ui.WithContext(func(c *ui.Context) request.Request { return v.saveDraft(c, r, filled, nil) }), err
 	})
+	if v.entry.earlier != nil {
+		return form
+	}
+	before := v.newDraft(c, r, p, v.unfinishedAmounts(c, r))
+	encode := func(values []string) string {
+		typing := before
+		typing.progress.Amounts = values
+		return typing.encode()
+	}
+	key := currentDraftKey(r)
+	return form.WithEncodedDraft(key, encode, ui.SaveDraft{Key: key, Value: before.encode()})
+}
+
+// shownAmounts returns the votes for each candidate on p, the ballot paper on
+// screen, including any whose form has not been saved.
+func (v *Screen) shownAmounts(c *ui.Context, r *meeting.Round, p meeting.Paper) []string {
+	if typed := v.unfinishedAmounts(c, r); typed != nil {
+		return typed
+	}
+	return formatVotesPerCandidate(c, r, p)
 }
 
 // parseVotesPerCandidate parses the votes on one ballot paper. typed holds one

@@ -55,6 +55,9 @@ func (v *Screen) actionsForTypingCardNumber(
 	c *ui.Context, r *meeting.Round, p meeting.Paper, whenDone ui.Action,
 ) []ui.Action {
 	typeDigit := ui.Action{Keys: digitKeys, HideFromHelp: true, DoKey: func(key string) request.Request {
+		if v.entry.typedCard == "" { // a key that was refused before the paper began is no slip in it
+			v.entry.refusedKey = false
+		}
 		if len(v.entry.typedCard) < maxCardDigits {
 			v.entry.typedCard += key
 		}
@@ -96,7 +99,7 @@ func (v *Screen) assignTypedCardToPaper(c *ui.Context, r *meeting.Round, p meeti
 		earlier := 1 + slices.IndexFunc(r.Papers, func(x meeting.Paper) bool { return x.Card == votes.Card })
 		correct := request.Call(func() { v.openEarlierPaper(r, earlier) })
 		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, c.T(text.CardNumberLabel), []string{c.Explain(err)},
-			c.T(text.PaperCorrect), correct)}
+			c.T(text.PaperCorrect), correct).WithPublicLines(c.T(text.CardEnteredBefore))}
 	}
 	return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.CardNumberLabel), c.Explain(err))}
 }
@@ -120,9 +123,11 @@ func (v *Screen) setPaperCardAndVotes(
 // on the voter's voting card or the number of votes.
 func (v *Screen) editCardNumberOrVotesAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
 	return ui.DialogAction([]string{"="}, text.CardOrVotes, nil, func() dialog.Dialog {
-		v.entry.typedCard = ""
-		card := dialog.Field{Label: text.CardNumberLabel, SkipInitialFocus: p.Card == 0}
-		votes := dialog.Field{Label: text.CardVotesLabel, Hint: c.T(text.CardVotesHint), SkipInitialFocus: p.Card != 0}
+		v.entry.typedCard, v.entry.refusedKey = "", v.entry.refusedKey && !isUntouched(p)
+		card := dialog.Field{Label: text.CardNumberLabel, SkipInitialFocus: p.Card == 0, Private: true}
+		votes := dialog.Field{
+			Label: text.CardVotesLabel, Hint: c.T(text.CardVotesHint), SkipInitialFocus: p.Card != 0, Private: true,
+		}
 		if p.Card != 0 {
 			card.Value = strconv.Itoa(int(p.Card))
 		} else if p.Votes != 0 {
@@ -164,12 +169,25 @@ func parseCardNumberOrVoteCount(c *ui.Context, r *meeting.Round, card, votes str
 	return v, nil
 }
 
+// cardKeysHint returns the keys with which the user can now give a ballot paper of r
+// its votes.
+func (v *Screen) cardKeysHint(c *ui.Context, r *meeting.Round) string {
+	if v.entry.earlier != nil { // digits mark an earlier paper
+		return c.T(text.CardVotesKeyHint)
+	}
+	pileHint := ""
+	if pile, found := ui.FindAction(enterRemainingPapersActions(c, r), "ctrl+a"); found && pile.Err() == nil {
+		pileHint = c.T(text.CardPileHint)
+	}
+	return ui.JoinParts(c.T(text.CardHint), pileHint, c.T(text.CardVotesKeyHint))
+}
+
 // typedCardNumberLine returns a line with the voting card number that is being typed.
 // If that card takes part in the vote r, its votes and its holder follow. Until
 // a digit is typed, the line is a hint.
 func (v *Screen) typedCardNumberLine(c *ui.Context, r *meeting.Round) string {
 	if v.entry.typedCard == "" {
-		return c.Theme.Warn.Render(c.T(text.CardHint))
+		return c.Theme.Warn.Render(v.cardKeysHint(c, r))
 	}
 	line := c.T(text.CardBeingTyped, v.entry.typedCard)
 	number, _ := strconv.Atoi(v.entry.typedCard) // it has only a few digits

@@ -34,53 +34,113 @@ func currentDraftKey(r *meeting.Round) string {
 // vote r is autosaved. There is one for each of the two counts.
 func DraftKeys(r *meeting.Round) []string { return []string{firstCountDraftKey(r), recountDraftKey(r)} }
 
-// nextPaper returns the next ballot paper in the running count of r, with any
-// marks from its draft.
-func nextPaper(c *ui.Context, r *meeting.Round) meeting.Paper {
-	p := meeting.Paper{Number: len(r.Papers) + 1, Marks: make(tally.Marks, len(r.Candidates))}
+// A paperDraft is a ballot paper that has not been recorded yet, as it is autosaved.
+type paperDraft struct {
+	stamp    string // see draftStamp
+	paper    meeting.Paper
+	progress draftProgress
+}
+
+// draftProgress says how far the user has got with a ballot paper.
+type draftProgress struct {
+	// Line is the index of the selected line, or the number of lines if all have
+	// been typed in order.
+	Line int `json:"line,omitempty"`
+	// SpaceMarks is false after a typed number, when Space only separates numbers.
+	SpaceMarks bool `json:"space,omitempty"`
+	// Amounts holds the votes for each candidate exactly as typed, until the user
+	// saves their form.
+	Amounts []string `json:"amounts,omitempty"`
+}
+
+// encode returns the stamp, marks, votes and progress of d, separated by spaces.
+func (d paperDraft) encode() string {
+	marks, _ := d.paper.Marks.MarshalText()      // cannot fail: every mark is valid
+	votes, _ := json.Marshal(d.paper.PaperVotes) // cannot fail: it has only numbers
+	progress, _ := json.Marshal(d.progress)      // cannot fail: it has only plain values
+	return strings.Join([]string{d.stamp, string(marks), string(votes), string(progress)}, " ")
+}
+
+// loadDraft returns the next ballot paper in the running count of r, with
+// whatever its draft holds. It ignores any part of the draft that does not fit r.
+func loadDraft(c *ui.Context, r *meeting.Round) paperDraft {
+	lines := len(r.Candidates)
+	d := paperDraft{paper: meeting.Paper{Number: len(r.Papers) + 1, Marks: make(tally.Marks, lines)}}
 	if r.Recounting() {
-		p.Number = len(r.Second.Papers) + 1
+		d.paper.Number = len(r.Second.Papers) + 1
 	}
-	draft := strings.Fields(c.Draft(currentDraftKey(r)))
-	if len(draft) < 2 {
-		return p
-	}
+	var words [4]string // a draft from an older version has fewer
+	copy(words[:], strings.SplitN(c.Draft(currentDraftKey(r)), " ", len(words)))
 	// Ignore the draft of a ballot paper that has been recorded. Older versions
 	// stamped a draft with the number of its ballot paper.
-	if stamp := draft[0]; isDraftStampCurrent(c, r, stamp) || stamp == strconv.Itoa(p.Number) {
-		var marks tally.Marks
-		if marks.UnmarshalText([]byte(draft[1])) == nil && len(marks) == len(r.Candidates) {
-			p.Marks, p.PaperVotes = marks, decodeDraftVotes(r, draft[2:])
-		}
+	if !isDraftStampCurrent(c, r, words[0]) && words[0] != strconv.Itoa(d.paper.Number) {
+		return d
 	}
-	return p
+	var marks tally.Marks
+	if marks.UnmarshalText([]byte(words[1])) != nil || len(marks) != lines {
+		return d
+	}
+	d.stamp, d.paper.Marks = words[0], marks
+	if json.Unmarshal([]byte(words[2]), &d.paper.PaperVotes) != nil || len(d.paper.Amounts) > lines {
+		d.paper.PaperVotes = meeting.PaperVotes{}
+	}
+	err := json.Unmarshal([]byte(words[3]), &d.progress)
+	if typed := d.progress.Amounts; err != nil || (typed != nil && len(typed) != lines) {
+		d.progress = draftProgress{}
+	}
+	return d
 }
 
-// decodeDraftVotes returns the votes of a ballot paper of r from the words that follow
-// the marks in its draft. It returns zero if there are none, or they do not fit r.
-func decodeDraftVotes(r *meeting.Round, words []string) (v meeting.PaperVotes) {
-	if len(words) == 0 || json.Unmarshal([]byte(words[0]), &v) != nil || len(v.Amounts) > len(r.Candidates) {
-		return meeting.PaperVotes{}
+// nextPaper returns the next ballot paper in the running count of r, with any
+// marks from its draft.
+func nextPaper(c *ui.Context, r *meeting.Round) meeting.Paper { return loadDraft(c, r).paper }
+
+// unfinishedAmounts returns the votes for each candidate as they were typed for the
+// ballot paper on screen, if their form has not been saved. Otherwise it returns nil.
+func (v *Screen) unfinishedAmounts(c *ui.Context, r *meeting.Round) []string {
+	if v.entry.earlier != nil {
+		return nil
 	}
-	return v
+	return loadDraft(c, r).progress.Amounts
 }
 
-// saveMarks returns a request that autosaves the marks on the ballot paper p as
-// a draft. It returns nil if p is a recorded ballot paper that the user is
-// correcting, because those changes stay in memory until the correction is
-// recorded.
+// newDraft returns the draft of the new ballot paper p, with the selected line and
+// the given unfinished amounts.
+func (v *Screen) newDraft(c *ui.Context, r *meeting.Round, p meeting.Paper, amounts []string) paperDraft {
+	d := paperDraft{draftStamp(c, r), p, draftProgress{v.entry.Index, !v.entry.afterNumber, amounts}}
+	if v.entry.pastLastLine {
+		d.progress.Line = len(p.Marks)
+	}
+	return d
+}
+
+// saveMarks is like saveDraft, but keeps any unfinished amounts.
 func (v *Screen) saveMarks(c *ui.Context, r *meeting.Round, p meeting.Paper) request.Request {
+	return v.saveDraft(c, r, p, v.unfinishedAmounts(c, r))
+}
+
+// saveDraft returns a request that autosaves the ballot paper p, with the given
+// unfinished amounts. It returns nil if p is a recorded ballot paper that the user
+// is correcting, because those changes stay in memory until the correction is
+// recorded.
+func (v *Screen) saveDraft(c *ui.Context, r *meeting.Round, p meeting.Paper, amounts []string) request.Request {
 	if v.entry.earlier != nil {
 		v.entry.earlier = &p
 		return nil
 	}
-	marks, _ := p.Marks.MarshalText() // cannot fail: every mark is valid
-	draft := draftStamp(c, r) + " " + string(marks)
-	if !p.IsZero() {
-		votes, _ := json.Marshal(p.PaperVotes) // cannot fail: it has only numbers
-		draft += " " + string(votes)
+	return ui.SaveDraft{Key: currentDraftKey(r), Value: v.newDraft(c, r, p, amounts).encode()}
+}
+
+// restoreCursor selects the line at which the user left the next ballot paper of r,
+// for example before the program restarted. Space keeps the meaning that it had.
+func (v *Screen) restoreCursor(c *ui.Context, r *meeting.Round) {
+	d := loadDraft(c, r)
+	line, lines := max(0, d.progress.Line), len(d.paper.Marks)
+	if line == 0 && paperKeys(c, r).InOrder { // an older version did not save the line
+		line = lineAfterLastMark(d.paper)
 	}
-	return ui.SaveDraft{Key: currentDraftKey(r), Value: draft}
+	v.entry.Index, v.entry.pastLastLine = min(line, lines-1), line >= lines
+	v.entry.afterNumber = !isUnmarked(d.paper) && paperKeys(c, r).ByNumber != nil && !d.progress.SpaceMarks
 }
 
 // draftStamp returns a string that identifies the ballot paper being entered

@@ -31,15 +31,16 @@ type paperEntry struct {
 	extraConfirmed bool
 	// pastLastLine is true if the lines are typed in order, and the last one has been typed.
 	pastLastLine bool
+	// keptBlank is true once the user has said that the untyped lines of an unmarked
+	// paper are blank, so that they do not get the mark for untyped lines.
+	keptBlank bool
 
 	typedCard string // the card number typed so far, on a weighted ballot paper
 
 	typedNumber  int         // the candidate number typed so far; 0 if none
 	beforeNumber tally.Marks // the marks before that number, restored if a digit follows
-	// afterNumber is true from a typed number until a key other than a digit, Space or Enter.
+	// afterNumber is true from a typed number until the user moves the cursor.
 	afterNumber bool
-	// usedOtherKey is true once a key other than a digit or Enter has been pressed for this paper.
-	usedOtherKey bool
 	// refusedKey is true from a key that did nothing until the user is asked about it.
 	refusedKey bool
 	// refusedNumber is true if the number typed so far is 0 or a repeat. A further
@@ -61,8 +62,8 @@ func (v *Screen) refreshPaper(c *ui.Context, r *meeting.Round) {
 	}
 	if identity := currentDraftKey(r) + " " + draftStamp(c, r); identity != v.entry.identity {
 		v.entry = paperEntry{earlier: v.entry.earlier, original: v.entry.original, identity: identity}
-		if earlier == nil && r.BallotType().KeysForTypingPaper().InOrder {
-			v.selectLineAfterLastMark(nextPaper(c, r))
+		if earlier == nil {
+			v.restoreCursor(c, r)
 		}
 	}
 }
@@ -153,10 +154,9 @@ func (v *Screen) browsePapersAction(r *meeting.Round, key string, name lang.Text
 // openEarlierPaper shows the recorded ballot paper with the given number, so
 // that the user can review or correct it. The user edits a copy.
 func (v *Screen) openEarlierPaper(r *meeting.Round, number int) {
-	v.entry.original = r.Papers[number-1]
-	p := v.entry.original
+	p := r.Papers[number-1]
 	p.Marks = slices.Clone(p.Marks)
-	v.entry.earlier, v.entry.typedNumber, v.entry.afterNumber = &p, 0, false
+	v.entry = paperEntry{Cursor: v.entry.Cursor, earlier: &p, original: r.Papers[number-1], identity: v.entry.identity}
 }
 
 // allPapersEntered reports whether every ballot paper issued for the vote r has

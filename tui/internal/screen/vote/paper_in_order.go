@@ -1,8 +1,6 @@
 package vote
 
 import (
-	"slices"
-
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
@@ -28,15 +26,15 @@ func (v *Screen) eraseLastMarkAction(c *ui.Context, r *meeting.Round, p meeting.
 	}}
 }
 
-// selectLineAfterLastMark moves the cursor to just below the last mark on the
-// ballot paper p. This lets the user finish a half-entered paper, for example
-// after the program restarts.
-func (v *Screen) selectLineAfterLastMark(p meeting.Paper) {
+// lineAfterLastMark returns the index of the line below the last mark on the ballot
+// paper p, or 0 if it has no marks.
+func lineAfterLastMark(p meeting.Paper) (line int) {
 	for i, mark := range p.Marks {
 		if mark != tally.None {
-			v.entry.Index, v.entry.pastLastLine = min(i+1, len(p.Marks)-1), i == len(p.Marks)-1
+			line = i + 1
 		}
 	}
+	return line
 }
 
 // isBallotPaperUnfinished reports whether the user, who is entering the ballot
@@ -44,16 +42,4 @@ func (v *Screen) selectLineAfterLastMark(p meeting.Paper) {
 func (v *Screen) isBallotPaperUnfinished(r *meeting.Round, p meeting.Paper) bool {
 	isLastBlank := p.Marks[len(p.Marks)-1] == tally.None
 	return r.BallotType().KeysForTypingPaper().InOrder && p.Spoiled == "" && isLastBlank && !v.entry.pastLastLine
-}
-
-// allowMoreMarksAfterCursorMoves returns copies of the given commands for moving
-// the cursor. Each copy also unlocks the ballot paper being entered. A paper
-// locks once its last line is entered, and accepts no more marks until the user
-// moves the cursor.
-func (v *Screen) allowMoreMarksAfterCursorMoves(cursorMoves []ui.Action) []ui.Action {
-	cursorMoves = slices.Clone(cursorMoves)
-	for i, move := range cursorMoves {
-		cursorMoves[i].Do = func() request.Request { v.entry.pastLastLine = false; return move.Do() }
-	}
-	return cursorMoves
 }

@@ -22,10 +22,14 @@ func (v *Screen) actionsForEnteringBallotMarks(
 	if needsCardNumberOrVoteCount(r, p) && v.entry.earlier == nil {
 		return v.actionsForTypingCardNumber(c, r, p, enter)
 	}
-	entry := r.BallotType().KeysForTypingPaper()
+	entry := paperKeys(c, r)
 	common, rare := []ui.Action{v.confirmSubmitIfKeyWasRejected(c, r, p, enter)}, []ui.Action{v.spoilAction(c, r, p)}
 	if entry.Amounts {
 		common = append(common, v.votesPerCandidateAction(c, r, p))
+	}
+	if v.unfinishedAmounts(c, r) != nil { // Enter must not record the paper without them
+		common = common[1:]
+		common[0].Keys = []string{"enter", "space"}
 	}
 	if r.Rule.Weighted {
 		rare = append(rare, v.editCardNumberOrVotesAction(c, r, p))
@@ -44,18 +48,14 @@ func (v *Screen) actionsForEnteringBallotMarks(
 		rare[0].Keys = append(rare[0].Keys, "!")
 		rare = append(rare, v.eraseLastMarkAction(c, r, p))
 	}
-	actions := slices.Concat(common, rare,
-		v.allowMoreMarksAfterCursorMoves(v.entry.MoveActions(c, len(r.Candidates))[:2]))
+	actions := slices.Concat(common, rare, v.moveOnPaperActions(c, r, p))
 	for i, a := range actions {
 		actions[i].Do = func() request.Request {
 			v.finishTypingCandidateNumber()
-			if !slices.Contains(a.Keys, "enter") { // more numbers may follow a question that Enter asked
-				v.entry.afterNumber, v.entry.usedOtherKey = false, true
-			}
 			return a.Do()
 		}
 	}
-	if v.entry.afterNumber || v.mayBeTypingCandidateNumbers(p, entry) || entry.Spaced || entry.InOrder {
+	if v.entry.afterNumber || entry.Spaced || entry.InOrder {
 		actions = v.withSpaceAsNumberSeparator(actions)
 		if !entry.InOrder { // there, a comma is more likely a slip for the full stop that skips a row
 			actions = append(actions, v.numberSeparatorAction(","))
@@ -67,30 +67,35 @@ func (v *Screen) actionsForEnteringBallotMarks(
 	return actions
 }
 
-// mayBeTypingCandidateNumbers reports whether the user may be partway
-// through typing candidate numbers, such as "1 2 5", for the ballot paper p.
-// This can happen if p was restored after a restart. The
-// Space key must then separate numbers instead of changing the selected
-// candidate's mark.
-func (v *Screen) mayBeTypingCandidateNumbers(p meeting.Paper, entry ballot.Entry) bool {
-	return !isUnmarked(p) && entry.ByNumber != nil && v.entry.earlier == nil && !v.entry.usedOtherKey
+// moveOnPaperActions returns the actions that select the previous and the next line
+// of the ballot paper p. After either, Space marks the selected line, and a paper
+// whose last line was typed accepts marks again.
+func (v *Screen) moveOnPaperActions(c *ui.Context, r *meeting.Round, p meeting.Paper) []ui.Action {
+	moves := v.entry.MoveActions(c, len(r.Candidates))[:2]
+	for i, move := range moves {
+		moves[i].Do = func() request.Request {
+			v.entry.pastLastLine, v.entry.afterNumber = false, false
+			return request.Batch{move.Do(), v.saveMarks(c, r, p)}
+		}
+	}
+	return moves
 }
 
 // withSpaceAsNumberSeparator makes the Space key separate typed candidate
 // numbers, as in "1 12". Space then finishes the current number instead of
-// doing its usual action. The method modifies and returns actions.
+// doing its usual action. On a new paper, so does the other key of that action,
+// as in "1+12". The method modifies and returns actions.
 func (v *Screen) withSpaceAsNumberSeparator(actions []ui.Action) []ui.Action {
-	i := slices.IndexFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "space") })
-	if i >= 0 && v.entry.earlier != nil { // let the footer name a key that does mark
-		actions[i].Keys = slices.DeleteFunc(slices.Clone(actions[i].Keys), func(k string) bool { return k == "space" })
-		i = -1
-	}
 	separator := v.numberSeparatorAction("space")
-	if i < 0 {
-		return append(actions, separator)
+	switch i := slices.IndexFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "space") }); {
+	case i < 0:
+	case v.entry.earlier != nil: // let the footer name a key that does mark
+		actions[i].Keys = slices.DeleteFunc(slices.Clone(actions[i].Keys), func(k string) bool { return k == "space" })
+	default:
+		separator.Keys = actions[i].Keys
+		actions = slices.Delete(actions, i, i+1)
 	}
-	actions[i].Do = separator.Do
-	return actions
+	return append(actions, separator)
 }
 
 // numberSeparatorAction returns the action of a key that only finishes the
@@ -109,12 +114,12 @@ func (v *Screen) markSelectedCandidateAction(
 ) ui.Action {
 	return ui.Action{Keys: key.Keys, Name: key.Name, Do: func() request.Request {
 		if v.entry.pastLastLine {
-			v.RememberKeyWasRejected()
+			v.entry.refusedKey = true
 			return ui.Report{Line: c.T(text.MarksComplete), IsError: true}
 		}
 		next := v.entry.Index
 		if key.Advance {
-			v.entry.pastLastLine = next == len(p.Marks)-1 && r.BallotType().KeysForTypingPaper().InOrder
+			v.entry.pastLastLine = next == len(p.Marks)-1 && paperKeys(c, r).InOrder
 			next = min(next+1, len(p.Marks)-1)
 		}
 		return v.editBallotPaperLine(c, r, p, lineEdit{key.Edit, v.entry.Index, next})
@@ -137,10 +142,17 @@ type lineEdit struct {
 // not asked, because it is still being marked.
 func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit lineEdit) request.Request {
 	isExtra := allPapersEntered(r, p) && !v.entry.extraConfirmed
+	isFirstMark := hasOnlyMark(p.Marks, tally.None) && !v.entry.keptBlank
 	p.Marks = slices.Clone(p.Marks)
+	if isFirstMark {
+		p.Marks = untypedMarks(c, r)
+	}
 	alternatives := edit.apply(p.Marks, edit.line)
 	save := func() request.Request {
 		v.entry.Index = edit.next
+		if isFirstMark {
+			v.entry.keptBlank = hasOnlyMark(p.Marks, tally.None)
+		}
 		return v.saveMarks(c, r, p)
 	}
 	if isExtra {
@@ -176,14 +188,17 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 // entry.Spaced is set: the user then separates numbers with spaces, and types
 // 10 for the tenth.
 func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry) ui.Action {
-	n := len(r.Candidates)
+	n, edit := len(r.Candidates), entry.ByNumber
+	if v.entry.earlier == nil {
+		edit = undoingToUnmarked(entry)
+	}
 	mark := func(line int) request.Request {
 		v.entry.afterNumber = true
 		if entry.NoRepeats && v.entry.earlier == nil && p.Marks[line] != tally.None {
 			v.entry.refusedNumber = true
 			return v.saveMarks(c, r, p) // a second digit has undone the first digit's mark
 		}
-		return v.editBallotPaperLine(c, r, p, lineEdit{entry.ByNumber, line, line})
+		return v.editBallotPaperLine(c, r, p, lineEdit{edit, line, line})
 	}
 	a := ui.Action{Keys: digitKeys[:min(len(digitKeys), n)], Name: entry.Label, HideFromHelp: true}
 	a.DoKey = func(key string) request.Request {
@@ -218,6 +233,7 @@ func (v *Screen) markRemainingCandidatesAction(
 	c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry,
 ) ui.Action {
 	a := ui.Action{Keys: []string{"ctrl+a"}, Name: entry.RestName, Do: func() request.Request {
+		p.Marks = slices.Clone(p.Marks)
 		for i, m := range p.Marks {
 			if m == tally.None {
 				p.Marks[i] = entry.Rest
@@ -225,8 +241,6 @@ func (v *Screen) markRemainingCandidatesAction(
 		}
 		return v.saveMarks(c, r, p)
 	}}
-	if !slices.Contains(p.Marks, tally.None) {
-		a.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: meeting.ErrNoChange})
-	}
+	a.Rare = !slices.Contains(p.Marks, tally.None) // the key is then harmless, but not worth offering
 	return a
 }

@@ -24,7 +24,7 @@ func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 		Marks: p.Marks, Choices: r.Choices(), Cursor: v.entry.Index, Typing: v.entry.typedNumber > 0,
 	}
 	if r.BallotType().KeysForTypingPaper().Amounts {
-		entry.Amounts = formatVotesPerCandidate(c, r, p)
+		entry.Amounts = v.shownAmounts(c, r, p)
 	}
 	if !isUnmarked(p) {
 		entry.Marks = r.Whole(p).Marks
@@ -72,7 +72,7 @@ func (v *Screen) paperPageHeader(
 		entered = len(r.Second.Papers)
 	}
 	progress := widget.BigDigits(strconv.Itoa(entered)+"/"+strconv.Itoa(*r.Issued), 1)
-	heading, entry := v.paperHeading(c, r, p), r.BallotType().KeysForTypingPaper()
+	heading, entry := v.paperHeading(c, r, p), paperKeys(c, r)
 	isFirst := p.Number == 1 && entered == 0
 	left := []string{c.Theme.Strong.Render(heading), paperValidityLine(c, r, p), countStatusLine(c, r, verdict)}
 	switch {
@@ -82,6 +82,8 @@ func (v *Screen) paperPageHeader(
 		for i, line := range widget.FirstLines(heading, f.W-widget.Width(progress[0])-4, 2) {
 			left[i] = c.Theme.Strong.Render(line)
 		}
+	case v.unfinishedAmounts(c, r) != nil:
+		left[1] = c.Theme.Warn.Render(c.T(text.AmountsUnfinished))
 	case v.isCountComplete(r, p):
 		left[1] = ""
 	case needsCardNumberOrVoteCount(r, p):
@@ -89,7 +91,7 @@ func (v *Screen) paperPageHeader(
 	case isUnmarked(p) && (isFirst || entry.Remind):
 		left[1] = c.Theme.Warn.Render(c.T(entry.Hint))
 	}
-	if sum := describeVotesUsed(c, r, p); sum != "" {
+	if sum := describeVotesUsed(c, r, p); sum != "" && v.unfinishedAmounts(c, r) == nil {
 		left[2] = c.Theme.Strong.Render(sum)
 	}
 	var lines []string

@@ -1,10 +1,12 @@
 package vote
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/dialog"
@@ -35,13 +37,19 @@ func enterRemainingPapersActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // can list cards to leave out. If there are several candidates, the user can
 // also change the marks.
 func enterIdenticalPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
-	label := r.BallotType().KeysForTypingPaper().Label
+	entry, hint := paperKeys(c, r), c.T(text.PileMarksHint)
+	switch {
+	case entry.Untyped != tally.None:
+		hint = c.T(text.PileUntypedHint)
+	case r.Title == "":
+		hint = c.T(text.PileMotionsHint)
+	}
 	fields := []dialog.Field{
 		{Label: text.PileExcept, Hint: c.T(text.PileExceptHint), Private: true},
 		{
-			Label:            lang.Same(text.Capitalise(c.T(label))),
+			Label:            lang.Same(text.Capitalise(c.T(entry.Label))),
 			Value:            typedInputForApprovingEveryone(r),
-			Hint:             c.T(text.PileMarksHint),
+			Hint:             hint,
 			SkipInitialFocus: true,
 			Hidden:           len(r.Candidates) == 1,
 			Private:          true,
@@ -96,17 +104,26 @@ func splitNumberList(typed string) []string {
 }
 
 // parseMarksOfIdenticalPapers converts typed line numbers, such as "1 3", to
-// the marks on a ballot paper of the vote r. It returns an error if a paper
+// the marks on a ballot paper of the vote r. As on a single paper, a key after a
+// number gives that line another mark, as in "3-". It returns an error if a paper
 // with those marks would be wholly or partly invalid.
 func parseMarksOfIdenticalPapers(c *ui.Context, r *meeting.Round, typed string) (tally.Marks, error) {
-	p := meeting.Paper{Marks: make(tally.Marks, len(r.Candidates))}
+	p, entry := meeting.Paper{Marks: untypedMarks(c, r)}, paperKeys(c, r)
+	marked := map[int]bool{} // a number that is typed twice does not take its mark back
 	for _, field := range splitNumberList(typed) {
-		line, err := strconv.Atoi(field)
-		if err != nil || line < 1 || line > len(p.Marks) {
+		key := strings.TrimLeft(field, "0123456789")
+		line, err := strconv.Atoi(strings.TrimSuffix(field, key))
+		at := slices.IndexFunc(entry.Keys, func(k ballot.Key) bool { return slices.Contains(k.Keys, key) })
+		isLine := err == nil && line >= 1 && line <= len(p.Marks)
+		if !isLine || (key != "" && at < 0) {
 			return nil, &meeting.Refusal{Why: meeting.ErrRange, Details: []any{field}}
 		}
-		if p.Marks[line-1] == tally.None {
-			r.BallotType().KeysForTypingPaper().ByNumber(p.Marks, line-1)
+		if !marked[line] {
+			entry.ByNumber(p.Marks, line-1)
+		}
+		marked[line] = true
+		if at >= 0 {
+			entry.Keys[at].Edit(p.Marks, line-1)
 		}
 	}
 	p = r.Whole(p)
@@ -130,7 +147,8 @@ func confirmIdenticalPapers(
 		record.Body, record.Station = meeting.PaperRecounted{Round: r.ID, Marks: marks, Pile: pile}, meeting.TellerSeat
 	}
 	return ui.BuildDialog(func() dialog.Dialog {
-		lines := []string{DescribeIdenticalPaperCount(c, r, pile) + ".", c.T(text.PileCheck)}
+		validity := paperValidityLine(c, r, meeting.Paper{Marks: marks})
+		lines := []string{DescribeIdenticalPaperCount(c, r, pile) + ".", validity, c.T(text.PileCheck)}
 		return dialog.NewConfirm(c.Clock, c.T(text.PileQuestion), lines, c.T(text.PileRecord), record).
 			WithPublicLines(c.T(text.PileCheck))
 	})

@@ -2,7 +2,6 @@ package vote
 
 import (
 	"reflect"
-	"slices"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -15,8 +14,7 @@ import (
 
 // isUnmarked reports whether p has no marks and has not been declared invalid.
 func isUnmarked(p meeting.Paper) bool {
-	hasMark := slices.ContainsFunc(p.Marks, func(m tally.Mark) bool { return m != tally.None })
-	return p.Spoiled == "" && !hasMark && len(p.Amounts) == 0
+	return p.Spoiled == "" && hasOnlyMark(p.Marks, tally.None) && len(p.Amounts) == 0
 }
 
 // isUntouched reports whether nothing has been entered for p, not even its card.
@@ -110,7 +108,7 @@ func (v *Screen) recordPaperAction(c *ui.Context, r *meeting.Round, record ui.Re
 // really has no marks. If that implies votes, the lines also say whether p is
 // valid, because they may be too many.
 func unmarkedPaperQuestion(c *ui.Context, r *meeting.Round, p meeting.Paper) []string {
-	lines := []string{c.T(r.BallotType().KeysForTypingPaper().AskUnmarked, p.Number)}
+	lines := []string{c.T(paperKeys(c, r).AskUnmarked, p.Number)}
 	if !isUnmarked(r.Whole(p)) {
 		lines = append(lines, paperValidityLine(c, r, p))
 	}
@@ -159,7 +157,7 @@ func (v *Screen) CheckNoPartialPaper(c *ui.Context, r *meeting.Round) error {
 	p := nextPaper(c, r)
 	if v.hasUnsavedCorrection(r) {
 		p = *v.entry.earlier
-	} else if isUntouched(p) {
+	} else if isUntouched(p) && loadDraft(c, r).progress.Amounts == nil {
 		return nil
 	}
 	return &meeting.Refusal{Why: text.ErrHalfMarked, Details: []any{p.Number}}

@@ -2,6 +2,7 @@ package vote
 
 import (
 	"cmp"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
@@ -14,10 +15,13 @@ import (
 // probably a mistyped vote, and the next key erases its error message before a
 // user who is reading the ballot paper can see it.
 
-// RememberKeyWasRejected remembers that a key press had no effect while the
-// user was entering a ballot paper. Pressing Enter then asks for confirmation
-// before the ballot paper is recorded.
-func (v *Screen) RememberKeyWasRejected() { v.entry.refusedKey = true }
+// RememberKeyWasRejected remembers that the given key had no effect while the user
+// was entering a ballot paper. Pressing Enter then asks for confirmation before the
+// ballot paper is recorded. A key with Ctrl is ignored, because it was meant as a
+// command and not as a vote.
+func (v *Screen) RememberKeyWasRejected(key string) {
+	v.entry.refusedKey = v.entry.refusedKey || !strings.HasPrefix(key, "ctrl+")
+}
 
 // finishTypingCandidateNumber finishes the entry of a candidate's number, so
 // that the next digit starts a new number. If the number was 0, or a repeat

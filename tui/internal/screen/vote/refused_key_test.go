@@ -43,7 +43,7 @@ func TestPaperEntry_ContinuesAfterRefusedKey(t *testing.T) {
 	s.Press("1 2 7", "enter", "esc", " 4", "enter", "1 7", "enter", "enter", "7 3", "ctrl+z", "2", "enter")
 	papers := s.M().Round("r1").Papers
 	s.Assert(len(papers) == 3, "%d ballot papers were recorded", len(papers))
-	for i, want := range []string{"aa-a-", "a----", "-a---"} {
+	for i, want := range []string{"aadad", "adddd", "daddd"} {
 		s.Assert(slices.Equal(papers[i].Marks, story.Marks(want)), "ballot paper %d is %v", i+1, papers[i].Marks)
 	}
 }

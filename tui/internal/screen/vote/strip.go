@@ -2,6 +2,7 @@ package vote
 
 import (
 	"cmp"
+	"strings"
 	"unicode/utf8"
 
 	"thuky/meeting"
@@ -100,6 +101,10 @@ func addUndeclaredResultStatus(c *ui.Context, r *meeting.Round, s *widget.Contro
 // entering. s is the status area below the audience's display.
 func (v *Screen) addBallotPaperToControlStrip(c *ui.Context, r *meeting.Round, s *widget.ControlStrip) {
 	p := v.currentPaper(c, r)
+	// A card that is entered apart from the pile is known to differ from it, so the
+	// audience must see neither its number nor its votes.
+	anonymous := p
+	anonymous.Card, anonymous.Votes = 0, 0
 	s.Alert = v.invalidPaperAlert(c, r, p)
 	if remoteTellerName(c, r) != "" || v.isCountComplete(r, p) {
 		s.Line = widget.StyleNested(c.Theme.Text, v.paperHeading(c, r, p))
@@ -110,16 +115,18 @@ func (v *Screen) addBallotPaperToControlStrip(c *ui.Context, r *meeting.Round, s
 	if !isCountProgressHidden(c, r) {
 		s.Position = c.T(text.StripPaper, p.Number, *r.Issued)
 		if r.Recounting() || v.entry.earlier != nil {
-			s.Title = v.paperHeading(c, r, p)
+			s.Title = v.paperHeading(c, r, anonymous)
 		}
 	}
-	entry, marks := r.BallotType().KeysForTypingPaper(), ""
+	entry, marks := paperKeys(c, r), ""
 	s.Line = c.RenderTone(widget.Faint, c.T(entry.Hint))
 	switch {
 	case needsCardNumberOrVoteCount(r, p):
 		entry.Label, marks = text.CardNumberLabel, v.entry.typedCard
-		s.Line = c.RenderTone(widget.Faint, c.T(text.CardHint))
+		s.Line = c.RenderTone(widget.Faint, v.cardKeysHint(c, r))
 		s.Keys = []string{"enter", "ctrl+a", "=", "pgup"}
+	case v.unfinishedAmounts(c, r) != nil:
+		s.Line = c.RenderTone(widget.Warning, c.T(text.AmountsUnfinished))
 	case hidesMarksFromAudience(r) && !isUnmarked(p):
 		marks, s.Line = c.T(text.StripMarking), ""
 	case hidesMarksFromAudience(r):
@@ -134,8 +141,10 @@ func (v *Screen) addBallotPaperToControlStrip(c *ui.Context, r *meeting.Round, s
 	case p.Number > 1 && !r.Recounting():
 		s.Line = c.RenderTone(widget.Faint, summarisePreviousBallotPaper(c, r, r.Papers[p.Number-2]))
 	}
+	typed, _, _ := strings.Cut(marks, " · ") // the cursor keeps the typed numbers in view
 	s.Input = &widget.StripInput{
-		Label: text.Capitalise(c.T(entry.Label)), Text: marks, Col: utf8.RuneCountInString(marks),
+		Label: text.Capitalise(c.T(entry.Label)), Text: marks, Col: utf8.RuneCountInString(typed),
+		Private: v.entry.typedCard != "",
 	}
 }
 

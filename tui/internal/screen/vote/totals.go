@@ -63,7 +63,7 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 				return nil, err
 			}
 			for i, s := range val[headerFields:] {
-				if err := entry.ParseAndAppendTotals(&t, s); err != nil {
+				if err := totalsEntry(c, r, t.Blank).ParseAndAppendTotals(&t, s); err != nil {
 					return nil, &dialog.FieldError{Field: headerFields + i, Err: err}
 				}
 			}
@@ -111,7 +111,7 @@ func visibleTotals(r *meeting.Round) tally.Totals {
 // candidateVoteFields returns a form field for the votes of each candidate of
 // r, filled in from the previous totals.
 func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []dialog.Field {
-	entry := r.BallotType().ParserForTypedTotals()
+	entry := totalsEntry(c, r, old.Blank)
 	fields := make([]dialog.Field, len(r.Candidates))
 	for i, cand := range r.Candidates {
 		fields[i] = dialog.Field{

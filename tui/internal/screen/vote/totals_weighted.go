@@ -1,6 +1,7 @@
 package vote
 
 import (
+	"errors"
 	"strconv"
 	"strings"
 
@@ -30,7 +31,7 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		field.Value = reformatNumbers(field.Value, func(n int) string { return r.FormatVotes(c.Lang, n) })
 		questions = append(questions,
 			totalsQuestion{Field: field, Parse: func(typed string, t *tally.Totals) (err error) {
-				t.Names[i], err = parseWeightedCandidateTotals(c, r, typed, t.Votes.Returned-t.Votes.Invalid)
+				t.Names[i], err = parseWeightedCandidateTotals(c, r, typed, *t.Votes)
 				return err
 			}})
 	}
@@ -90,13 +91,13 @@ func ballotPaperAndVoteTotalsQuestions(c *ui.Context, r *meeting.Round, old tall
 }
 
 // parseWeightedCandidateTotals parses one candidate's typed vote totals, such
-// as "1,200 300", in a vote r where voters have unequal votes. validVotes is
-// the number of votes on all valid ballot papers. Only spaces separate the
-// numbers, because a comma may be part of one.
+// as "1,200 300", in a vote r where voters have unequal votes. votes holds the
+// votes on the returned, invalid and blank ballot papers. Only spaces separate
+// the numbers, because a comma may be part of one.
 func parseWeightedCandidateTotals(
-	c *ui.Context, r *meeting.Round, typed string, validVotes meeting.Votes,
+	c *ui.Context, r *meeting.Round, typed string, votes tally.WeightTotals,
 ) (tally.Votes, error) {
-	numbers := strings.Fields(typed)
+	numbers, valid := strings.Fields(typed), votes.Returned-votes.Invalid
 	for i, number := range numbers {
 		if number == "*" {
 			continue
@@ -107,11 +108,12 @@ func parseWeightedCandidateTotals(
 		}
 		numbers[i] = strconv.FormatInt(int64(n), 10)
 	}
-	votes, err := r.BallotType().ParserForTypedTotals().Parse(strings.Join(numbers, " "), int(validVotes))
-	if err != nil && len(numbers) > 0 { // the type's message would give the numbers unscaled
-		err = lang.Errorf(tally.ErrTotals, text.VotesDoNotAddUp, formatVotes(c, r, validVotes))
+	line, err := totalsEntry(c, r, int(votes.Blank)).Parse(strings.Join(numbers, " "), int(valid))
+	// The type's message would give the numbers unscaled.
+	if err != nil && len(numbers) > 0 && !errors.Is(err, errAgainstNeeded) {
+		err = lang.Errorf(tally.ErrTotals, text.VotesDoNotAddUp, formatVotes(c, r, valid))
 	}
-	return votes, err
+	return line, err
 }
 
 // reformatNumbers returns s with each whole number replaced by the result of

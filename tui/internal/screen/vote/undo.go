@@ -29,7 +29,8 @@ func (v *Screen) LocalUndoAction(c *ui.Context) (ui.Action, bool) {
 		v.entry = paperEntry{identity: v.entry.identity}
 		return ui.SaveDraft{Key: currentDraftKey(r)}
 	}
-	begun := !isUntouched(p) || v.entry.typedCard != ""
+	hasInput := v.entry.keptBlank || v.entry.typedCard != "" || v.unfinishedAmounts(c, r) != nil
+	begun := !isUntouched(p) || hasInput
 	return ui.Action{Name: text.UndoOf.With(text.PaperUnmark.With(p.Number)), Do: startAgain}, begun
 }
 

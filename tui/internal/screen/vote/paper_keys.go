@@ -1,0 +1,53 @@
+package vote
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// This file makes the keys for a ballot paper match the boxes that are printed on it.
+
+// paperKeys returns the keys and prompts for typing in a ballot paper of r.
+//
+// A line of a motion gets only the mark that is typed for it. Several motions on
+// one paper each have a box for abstaining, so "against" cannot be presumed.
+func paperKeys(c *ui.Context, r *meeting.Round) ballot.Entry {
+	if r.Title == "" {
+		entry := r.BallotType().KeysForTypingPaper()
+		entry.Hint, entry.Remind, entry.AskUnmarked = text.MotionPaperHint, true, text.MotionPaperUnmarked
+		return entry
+	}
+	var rules []tally.Rule
+	for _, part := range r.Parts() {
+		rules = append(rules, part.Rule)
+	}
+	return ballot.KeysForElectionPaper(c.Meeting.Info.Locale.Lang(), rules...)
+}
+
+// hasOnlyMark reports whether every line of a ballot paper has the given mark.
+func hasOnlyMark(marks tally.Marks, mark tally.Mark) bool {
+	return !slices.ContainsFunc(marks, func(m tally.Mark) bool { return m != mark })
+}
+
+// untypedMarks returns the marks of a ballot paper of r before any line is typed.
+func untypedMarks(c *ui.Context, r *meeting.Round) tally.Marks {
+	return slices.Repeat(tally.Marks{paperKeys(c, r).Untyped}, len(r.Candidates))
+}
+
+// undoingToUnmarked returns the edit for a typed number on a new ballot paper. If
+// the number takes back the only typed mark, the paper has no marks again, so that
+// Enter asks before it records a number that was pressed twice.
+func undoingToUnmarked(entry ballot.Entry) ballot.Edit {
+	return func(marks tally.Marks, line int) []ballot.Alternative {
+		alternatives := entry.ByNumber(marks, line)
+		if hasOnlyMark(marks, entry.Untyped) {
+			clear(marks)
+		}
+		return alternatives
+	}
+}

@@ -39,7 +39,7 @@ func unredactedDataOf(m *meeting.Meeting) Data {
 		Items:      mapSlice(m.Items, func(it *meeting.Item) ItemData { return toItemData(m, it) }),
 		Speeches:   mapSlice(m.Speeches, toSpeechData),
 		Titles:     mapSlice(m.Titles, func(t *meeting.Title) TitleData { return toTitleData(m, t) }),
-		Rounds:     mapSlice(m.Rounds, toRoundData),
+		Rounds:     mapSlice(m.Rounds, func(r *meeting.Round) RoundData { return toRoundData(m, r) }),
 		Decisions:  mapSlice(m.Decisions, toDecisionData),
 		Heads:      toHeadsData(m.Heads),
 		Pledge:     toPledgeData(m),
@@ -220,7 +220,7 @@ func toPledgeData(m *meeting.Meeting) PledgeData {
 	return d
 }
 
-func toRoundData(r *meeting.Round) RoundData {
+func toRoundData(m *meeting.Meeting, r *meeting.Round) RoundData {
 	d := RoundData{
 		ID:      r.ID,
 		Title:   r.Title,
@@ -271,7 +271,7 @@ func toRoundData(r *meeting.Round) RoundData {
 		}
 	}
 	if r.State == meeting.Declared {
-		d.Count = toCountData(r)
+		d.Count = toCountData(m, r)
 		d.Lots = mapSlice(r.Lots, func(l meeting.TimedLot) LotData {
 			return LotData{l.Lot, l.By, l.Witnesses, l.At.UTC()}
 		})
@@ -282,10 +282,11 @@ func toRoundData(r *meeting.Round) RoundData {
 	return d
 }
 
-func toCountData(r *meeting.Round) *CountData {
+func toCountData(m *meeting.Meeting, r *meeting.Round) *CountData {
+	published := m.PapersToPublish(r)
 	d := &CountData{
 		Verdict:   r.Verdict,
-		Papers:    mapSlice(r.Papers, toBallotPaperData),
+		Papers:    mapSlice(published.Papers, toBallotPaperData),
 		Recount:   []PaperData{},
 		Consensus: r.Consensus,
 		Casting:   r.Cast,
@@ -297,7 +298,7 @@ func toCountData(r *meeting.Round) *CountData {
 		d.Interested, d.WithInterested = r.InterestedVotes, &all
 	}
 	if r.Second != nil {
-		d.Teller, d.Recount = r.Second.Teller, mapSlice(r.Second.Papers, toBallotPaperData)
+		d.Teller, d.Recount = r.Second.Teller, mapSlice(published.Recount, toBallotPaperData)
 	}
 	return d
 }

@@ -19,14 +19,15 @@ func (m *Meeting) openVoteDues() (dues dueList) {
 // nextRequiredStep returns what the secretary must do next in the open vote r.
 func (r *Round) nextRequiredStep() Duty {
 	switch {
+	case r.Reopened != nil: // it had been declared, even if some entries are missing
+		return DeclareResult
 	case r.Method.Secret() && (r.Issued == nil || *r.Issued == 0):
 		return IssuePapers
 	case len(r.Differences()) > 0:
 		return CompareCounts
 	case slices.ContainsFunc(r.parts, func(part *Round) bool { return part.State != Open }):
 		return DeclareResult // no more ballot papers can be entered, even if some are missing
-	case r.Recounting(), !r.Counted(), r.Method == SecretPapers && r.Second == nil && len(r.Papers) < *r.Issued,
-		r.Method == RollCallVote && r.Unanswered() > 0, r.MaxCardsYetToVote() > 0:
+	case r.counter().awaitsEntries(r):
 		return CountVotes
 	}
 	return DeclareResult

@@ -58,6 +58,17 @@ type RoundData struct {
 
 	Source string    `json:"source,omitempty"` // the text that prescribes the rule of a motion
 	Poll   *PollData `json:"poll,omitempty"`   // set if Method is meeting.Poll
+
+	Corrections []CountCorrectionData `json:"corrections,omitempty"` // since the first declaration, oldest first
+}
+
+// CountCorrectionData records that the count of a vote was corrected after its
+// result had been declared.
+type CountCorrectionData struct {
+	Reason         string        `json:"reason"`
+	Before         tally.Verdict `json:"before"`          // the result that the correction replaced
+	ChangedOutcome bool          `json:"changed_outcome"` // the result was declared again
+	At             time.Time     `json:"at,omitzero"`
 }
 
 // LevelDecisionData records the grades that the meeting itself decided to give

@@ -36,7 +36,7 @@ type pictureBuilder struct {
 func Describe(l lang.Lang, s State) Picture {
 	s.M = s.M.Public()
 	n, scene := pictureBuilder{widget.Frame{Lang: l}.ForMeeting(s.M), s}, s.Choice.VisibleScene(s.M)
-	p := n.scenePicture(scene)
+	p := n.withCorrectionNote(n.scenePicture(scene), n.M.Round(scene.ID))
 	p.Heading, p.Sentence, p.Details = preventBadBreaks(p.Heading), preventBadBreaks(p.Sentence), nonBlank(p.Details...)
 	for i, line := range p.Details {
 		p.Details[i] = preventBadBreaks(line)
@@ -104,6 +104,19 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 		return n.breakPicture()
 	}
 	return n.titleSlidePicture()
+}
+
+// withCorrectionNote adds a line to p if the count of the vote r, which may be
+// nil, is being or has been corrected.
+func (n pictureBuilder) withCorrectionNote(p Picture, r *meeting.Round) Picture {
+	switch {
+	case r == nil:
+	case r.Reopened != nil:
+		p.Details = append(p.Details, n.T(text.RoomCorrecting))
+	case len(r.CountCorrections) > 0:
+		p.Details = append(p.Details, n.T(text.RoomCorrected))
+	}
+	return p
 }
 
 // withInterestedMembers adds a line to p that names the members who take no

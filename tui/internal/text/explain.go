@@ -303,8 +303,8 @@ var errorSentences = map[error]lang.Text{
 		"The meeting is closed. To record a correction, press F6.",
 	},
 	meeting.ErrDeclaredFinal: {
-		"Kết quả đã công bố: chỉ có thể đính chính (F6) hoặc hủy, có lý do.",
-		"A declared result can only be corrected (F6) or voided, with a reason.",
+		"Kết quả đã công bố: chỉ có thể sửa số liệu (Ctrl+K), đính chính (F6) hoặc hủy.",
+		"A declared result can only be corrected (its count: Ctrl+K; otherwise F6) or voided.",
 	},
 	meeting.ErrNoDuty: {
 		"Không giao việc từ kết quả bình xét được. Nhấn + để thêm quyết định riêng.",

@@ -105,7 +105,7 @@ func formToOpenVoteOnMotion(
 		case answered.setAside != "":
 			return recordPostponedOrWithdrawnMotion(c, answered)
 		default:
-			return c.CheckedRecord(answered.uncountedResultPayload(), show)
+			return recordStatedResult(c, answered.uncountedResultPayload(), show)
 		}
 	})
 }

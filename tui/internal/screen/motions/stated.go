@@ -42,7 +42,8 @@ func EndWithoutCountAction(c *ui.Context, r *meeting.Round) ui.Action {
 				x.seconded = x.seconded && !r.Seconded
 				return ui.RecordAll{Bodies: x.postponeOrWithdrawPayloads(r.ID)}, nil
 			}
-			return c.CheckedRecord(meeting.ResultStated{Round: r.ID, Statement: x.statement, Seconded: x.seconded})
+			result := meeting.ResultStated{Round: r.ID, Statement: x.statement, Seconded: x.seconded}
+			return recordStatedResult(c, result)
 		}
 		return dialog.NewForm(text.PlainTextOnOneLine(r.Subject), ui.Fields(questions), c.Explain, submit)
 	})

@@ -89,7 +89,7 @@ func (v *Screen) voteListActions(c *ui.Context) []ui.Action {
 		}
 		actions := []ui.Action{show, motion, voidAction(c, item.round).OnRow(item.round.Subject)}
 		return slices.Concat(actions, resultDetailActions(c, item.round), motions.EditActions(c, item.round),
-			demandPollActions(c, item.round), moves)
+			demandPollActions(c, item.round), v.correctCountActions(c, item.round), moves)
 	}
 	id := c.NewID()
 	body := meeting.RoundOpened{ID: id, Title: item.title.ID}
@@ -192,9 +192,13 @@ func describeNextRound(c *ui.Context, t *meeting.Title) (state widget.Span, deta
 // roundStateLabel returns the label for the state of the vote r. There are two
 // special labels for a vote that is still open. If the vote is not secret, the
 // label says that voting is under way. If it is secret and counting has begun,
-// the label says that counting is under way.
+// the label says that counting is under way. A correction has its own labels.
 func roundStateLabel(c *ui.Context, r *meeting.Round) string {
 	switch {
+	case r.Reopened != nil:
+		return c.T(text.StateCorrecting)
+	case r.State == meeting.Declared && len(r.CountCorrections) > 0:
+		return c.T(text.StateCorrected)
 	case r.State != meeting.Open:
 	case !r.Method.Secret():
 		return c.T(text.StateVoting)

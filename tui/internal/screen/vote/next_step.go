@@ -28,7 +28,7 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 		meeting.IssuePapers:   text.DueIssue,
 		meeting.CountVotes:    text.DueCount,
 		meeting.CompareCounts: text.DueCompare,
-		meeting.DeclareResult: text.DueResult,
+		meeting.DeclareResult: wordingOfDeclaration(due.Round).step,
 	}[duty]
 	if duty == meeting.CountVotes && !due.Round.Method.Secret() {
 		label = text.DueVotes

@@ -21,7 +21,8 @@ func declareResultRequest(r *meeting.Round, body meeting.RoundDeclared) request.
 	record := ui.Record{Body: body}
 	winners := len(body.Verdict.Elected)
 	soleWinner := winners == 1 && body.Verdict.Status != tally.Tied
-	if r.Title == "" || r.RatesEveryCandidate() || winners == 0 || soleWinner {
+	nothingToRead := winners == 0 || (r.Reopened != nil && !r.ChangesOutcome(body.Verdict))
+	if r.Title == "" || r.RatesEveryCandidate() || nothingToRead || soleWinner {
 		return record
 	}
 	return ui.ShowScene{Scene: roomview.Scene{Kind: roomview.Result, ID: r.ID}, WinnersShown: 1, Then: record}

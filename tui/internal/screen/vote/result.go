@@ -24,7 +24,8 @@ import (
 func (v *Screen) resultActions(c *ui.Context, r *meeting.Round, back ui.Action) []ui.Action {
 	if r.State != meeting.Open {
 		return slices.Concat(ReadOutActions(c, r), v.settleSeatsActions(c, r), v.browseCountStagesActions(c, r),
-			[]ui.Action{voidAction(c, r), back}, v.cursor.MoveActions(c, len(r.Candidates)))
+			[]ui.Action{voidAction(c, r), back}, v.correctCountActions(c, r),
+			v.cursor.MoveActions(c, len(r.Candidates)))
 	}
 	declare, void := v.declareAction(c, r), voidAction(c, r)
 	if verdict, err := r.Count(); err == nil && isProvisional(r, verdict) {
@@ -52,15 +53,15 @@ func (v *Screen) declareAction(c *ui.Context, r *meeting.Round) ui.Action {
 	if r.PendingDraw(body.Verdict) != nil {
 		return recordDrawnLotAction(c, r, body.Verdict)
 	}
-	step := meeting.Due{Duty: meeting.DeclareResult, Round: r}
+	step, name := meeting.Due{Duty: meeting.DeclareResult, Round: r}, wordingOfDeclaration(r).action
 	if !body.Verdict.Balanced {
 		probe := body
 		probe.Reason = "?"
-		return ui.DialogAction([]string{"enter"}, text.Declare, c.CheckFunc(probe), func() dialog.Dialog {
+		return ui.DialogAction([]string{"enter"}, name, c.CheckFunc(probe), func() dialog.Dialog {
 			return declareUnbalancedForm(c, r, body)
 		}).AsStep(step)
 	}
-	return ui.DialogAction([]string{"enter"}, text.Declare, c.CheckFunc(body), func() dialog.Dialog {
+	return ui.DialogAction([]string{"enter"}, name, c.CheckFunc(body), func() dialog.Dialog {
 		return confirmDeclarationDialog(c, r, body)
 	}).AsStep(step)
 }
@@ -70,16 +71,20 @@ func (v *Screen) declareAction(c *ui.Context, r *meeting.Round) ui.Action {
 func declareUnbalancedForm(c *ui.Context, r *meeting.Round, body meeting.RoundDeclared) dialog.Dialog {
 	hint := c.T(text.UnbalancedHint, text.FormatImbalances(c.Lang, body.Verdict.Problems))
 	fields := []dialog.Field{{Label: text.ChairReason, Private: true, Hint: hint}}
-	title := c.T(text.Declare) + ": " + text.PlainTextOnOneLine(r.Subject)
+	if r.Reopened != nil {
+		fields[0].Value = r.Reopened.Before.Reason
+	}
+	wording := wordingOfDeclaration(r)
+	title := c.T(wording.action) + ": " + text.PlainTextOnOneLine(r.Subject)
 	return dialog.NewForm(title, fields, c.Explain, func(val []string) (request.Request, error) {
 		body.Reason = val[0]
 		if body.Reason == "" {
 			return nil, &meeting.Refusal{Why: meeting.ErrReason}
 		}
 		lines := []string{roomview.VoteHeading(c.Frame, r), "", c.T(text.ChairReason) + ": " + body.Reason, ""}
-		warnings := withOfficeHolderWarning(c, r, possibleWinners(r, body.Verdict), c.T(text.DeclareWarning))
-		confirm := dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), append(lines, warnings...),
-			c.T(text.Declare), declareResultRequest(r, body)).
+		lines = append(lines, privateDeclarationWarnings(c, r, body.Verdict)...)
+		confirm := dialog.NewConfirm(c.Clock, c.T(wording.question), lines,
+			c.T(wording.action), declareResultRequest(r, body)).
 			WithPublicLines(publicDeclarationLines(c, r, body.Verdict)...)
 		return ui.OpenDialog{Dialog: confirm}, nil
 	})
@@ -89,7 +94,7 @@ func declareUnbalancedForm(c *ui.Context, r *meeting.Round, body meeting.RoundDe
 // result of r. Because it covers the result page, it repeats the outcome and
 // the figures, unless they must stay hidden.
 func confirmDeclarationDialog(c *ui.Context, r *meeting.Round, body meeting.RoundDeclared) dialog.Dialog {
-	lines := declareWarnings(c, r, body.Verdict, possibleWinners(r, body.Verdict))
+	lines := privateDeclarationWarnings(c, r, body.Verdict)
 	if !roomview.TotalsHidden(r) {
 		lines = append([]string{countview.OutcomeText(c.Frame, c.Meeting, r, body.Verdict), ""}, lines...)
 	}
@@ -103,9 +108,15 @@ func confirmDeclarationDialog(c *ui.Context, r *meeting.Round, body meeting.Roun
 		}
 		return summary
 	}
-	declare := declareResultRequest(r, body)
-	return dialog.NewConfirm(c.Clock, c.T(text.DeclareQuestion), lines, c.T(text.Declare), declare).
+	declare, wording := declareResultRequest(r, body), wordingOfDeclaration(r)
+	return dialog.NewConfirm(c.Clock, c.T(wording.question), lines, c.T(wording.action), declare).
 		WithPreamble(drawSummary).WithPublicLines(publicDeclarationLines(c, r, body.Verdict)...)
+}
+
+// privateDeclarationWarnings returns the warnings about declaring the result v of
+// r when only the secretary can see the screen.
+func privateDeclarationWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict) []string {
+	return append(secretDepartureWarnings(c, r), declareWarnings(c, r, v, possibleWinners(r, v))...)
 }
 
 // publicDeclarationLines returns the text that confirms declaring the result v
@@ -144,7 +155,7 @@ func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict, winners [
 	if teller := remoteTellerName(c, r); teller != "" {
 		lines = append(lines, c.T(text.DeclareTeller, teller), "")
 	}
-	return append(lines, c.T(text.DeclareWarning))
+	return append(lines, finalWarnings(c, r, v)...)
 }
 
 // possibleWinners returns the names of the candidates who are elected according
@@ -174,9 +185,11 @@ func resultFigureLines(c *ui.Context, r *meeting.Round, v tally.Verdict, maxLine
 }
 
 // isProvisional reports whether some ballot papers issued for the open vote r
-// have not been entered, so that v must not be shown as an outcome.
+// have not been entered, so that v must not be shown as an outcome. A reopened
+// count had already been declared without them.
 func isProvisional(r *meeting.Round, v tally.Verdict) bool {
-	return r.State == meeting.Open && r.Method == meeting.SecretPapers && r.Issued != nil && v.Returned < *r.Issued
+	isCounting := r.State == meeting.Open && r.Reopened == nil
+	return isCounting && r.Method == meeting.SecretPapers && r.Issued != nil && v.Returned < *r.Issued
 }
 
 // withOfficeHolderWarning prepends a warning to the lines of a confirmation if

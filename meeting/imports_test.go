@@ -24,7 +24,8 @@ var importRules = []struct {
 	reason  string
 }{
 	{
-		in: "meeting",
+		in:    "meeting",
+		notIn: "meeting/paper/internal/papertest", // only tests import it
 		imports: []string{
 			"os", "net", "syscall", "io/ioutil", "path/filepath", "log", "math/rand", "crypto/rand", "thuky/data",
 			"thuky/tui",

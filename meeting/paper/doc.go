@@ -35,12 +35,24 @@
 // The package decides no facts: it asks the meeting who won, which seats are
 // vacant and which agenda item an event belongs to.
 //
-// Inside the package, a writer builds one document. Its methods that start with
-// "write" append to the body, and the others return text. Sentences that an
+// This package holds the table of documents, and forwards to the packages that
+// do the work. Each of them imports only those below it:
+//
+//   - internal/minutes: minutes, entries and their edits, conclusions, extracts
+//   - internal/notices: notice, agenda, attendance sheet, name plates
+//   - internal/awards: proposal, register, scores, pledge
+//   - internal/polling: ballot papers, tellers' reports, registration
+//   - internal/votes: the report of one vote
+//   - internal/attendance: turnout, proxies, presence at a vote
+//   - internal/terms: the names of a vote, its candidates and its rule
+//   - internal/prose: names, times, lists, letterheads, signatures
+//   - document: the format-independent document
+//
+// In them, a writer builds one document. Its methods that start with "write"
+// append to the body, and the others return text. Sentences that an
 // organisation may reword come from package phrase. Calls name their
 // placeholders in Vietnamese, and these names also match their English
-// equivalents. style.go formats numbers, times and Vietnamese dates, and
-// [meeting.Locale.Date] formats English dates. time.go handles unknown times.
+// equivalents.
 //
 // The package does no I/O and reads no clock. Of this module, it may import only
 // meeting and the packages below it.

@@ -1,4 +1,4 @@
-package paper
+package paper_test
 
 import (
 	"io/fs"
@@ -7,10 +7,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
-	"thuky/meeting/seeded"
+	"thuky/meeting/paper/internal/prose"
 )
 
 var (
@@ -106,7 +105,8 @@ func TestGoldens_HaveNoForbiddenPhrases(t *testing.T) {
 			if !strings.Contains(path, pathPart) {
 				continue
 			}
-			if found := phrases.FindAllString(strings.ReplaceAll(string(text), noBreakSpace, " "), -1); found != nil {
+			found := phrases.FindAllString(strings.ReplaceAll(string(text), prose.NoBreakSpace, " "), -1)
+			if found != nil {
 				t.Errorf("%s: %q", path, found)
 			}
 		}
@@ -127,32 +127,5 @@ func TestFindProseFlaws(t *testing.T) {
 		if got := findProseFlaws(text); len(got) != want {
 			t.Errorf("%q: %q", text, got)
 		}
-	}
-}
-
-// PageFaults returns the layout flaws of a document. pages_test.go sets it.
-var PageFaults func(Document) []string
-
-// testsWithGolden is the set of tests that have compared a golden file.
-var testsWithGolden sync.Map
-
-// checkAllLayouts checks the page layout of every document of the meeting. It
-// runs at the end of each test that has a golden file, or of every test with
-// -long.
-func (h *testMeeting) checkAllLayouts() {
-	if _, has := testsWithGolden.Load(h.t); !has && !*seeded.Long {
-		return
-	}
-	for _, k := range Kinds() {
-		for _, d := range k.Build(h.m) {
-			checkLayout(h.t, d)
-		}
-	}
-}
-
-func checkLayout(t *testing.T, d Document) {
-	t.Helper()
-	for _, fault := range PageFaults(d) {
-		t.Errorf("%s: %s", d.File, fault)
 	}
 }

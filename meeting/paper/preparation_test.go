@@ -1,4 +1,4 @@
-package paper
+package paper_test
 
 import (
 	"fmt"
@@ -6,13 +6,15 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/meeting/paper/internal/papertest"
 )
 
 func pointsPtr(p meeting.Points) *meeting.Points { return &p }
 
 // meetingWithScores returns a meeting with criteria and scores. Sở B and Sở C
 // are tied, and Sở E has no score.
-func meetingWithScores(t *testing.T, more ...meeting.Criterion) *testMeeting {
+func meetingWithScores(t *testing.T, more ...meeting.Criterion) *papertest.Meeting {
 	t.Helper()
 	criteria := append([]meeting.Criterion{
 		{ID: "c1", Name: "Nhiệm vụ chính trị", Max: 70_00},
@@ -31,24 +33,24 @@ func meetingWithScores(t *testing.T, more ...meeting.Criterion) *testMeeting {
 	}
 	add("a", "c3", meeting.SelfScored, 2_00)
 	add("d", "c4", meeting.CrossChecked, 1_50)
-	return meetingWithAllDetails(t).at(7, 1, meeting.CriteriaSet{Criteria: criteria}, b)
+	return meetingWithAllDetails(t).At(7, 1, meeting.CriteriaSet{Criteria: criteria}, b)
 }
 
 func TestScores_FilledIn(t *testing.T) {
-	checkGolden(t, "scores-filled", onlyDocument(t, Scores(meetingWithScores(t).m)))
+	papertest.CheckGolden(t, "scores-filled", papertest.OnlyDocument(t, paper.Scores(meetingWithScores(t).M)))
 
 	// With one self-assessed criterion, there is no second table and no mention
 	// of checked scores.
-	h := meetingWithAllDetails(t).at(7, 1,
+	h := meetingWithAllDetails(t).At(7, 1,
 		meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Điểm chung"}}})
-	if text := dumpDocument(onlyDocument(t, Scores(h.m))); !strings.Contains(text, "]^^") {
+	if text := papertest.DumpDocument(papertest.OnlyDocument(t, paper.Scores(h.M))); !strings.Contains(text, "]^^") {
 		t.Errorf("the blank table has no space for handwriting:\n%s", text)
 	}
-	h.at(7, 2, meeting.ScoresEntered{
+	h.At(7, 2, meeting.ScoresEntered{
 		Scores: []meeting.Score{{Unit: "b", Criterion: "c1", Stage: meeting.SelfScored, Points: pointsPtr(95_25)}},
 	})
-	d := onlyDocument(t, Scores(h.m))
-	wantInOrder(t, d, "1 | Sở A |  |  | ", "2 | Sở B | 95,25 | 95,25 | 1")
+	d := papertest.OnlyDocument(t, paper.Scores(h.M))
+	papertest.WantInOrder(t, d, "1 | Sở A |  |  | ", "2 | Sở B | 95,25 | 95,25 | 1")
 	if len(d.Body) != 1 {
 		t.Errorf("%d blocks", len(d.Body))
 	}
@@ -62,15 +64,16 @@ func TestScores_ManyCriteria(t *testing.T) {
 		})
 	}
 	h := meetingWithScores(t, more...)
-	if text := dumpDocument(onlyDocument(t, Scores(h.m))); strings.Contains(text, "Tiêu chí thêm") {
+	text := papertest.DumpDocument(papertest.OnlyDocument(t, paper.Scores(h.M)))
+	if strings.Contains(text, "Tiêu chí thêm") {
 		t.Errorf("a column for a criterion by which nobody has a score:\n%s", text)
 	}
-	for _, c := range h.m.Criteria {
-		h.at(7, 2, meeting.ScoresEntered{
+	for _, c := range h.M.Criteria {
+		h.At(7, 2, meeting.ScoresEntered{
 			Scores: []meeting.Score{{Unit: "a", Criterion: c.ID, Stage: meeting.SelfScored, Points: pointsPtr(1_00)}},
 		})
 	}
-	text := dumpDocument(onlyDocument(t, Scores(h.m)))
+	text = papertest.DumpDocument(papertest.OnlyDocument(t, paper.Scores(h.M)))
 	for _, want := range []string{
 		"Điểm tự chấm theo từng tiêu chí, các cột theo số thứ tự của tiêu chí: (1) Nhiệm vụ chính trị (tối đa 70); (2) ",
 		"(13) Tiêu chí thêm 8 (thưởng).",
@@ -85,8 +88,9 @@ func TestScores_ManyCriteria(t *testing.T) {
 
 func TestAwardList_ShowsScores(t *testing.T) {
 	h := meetingWithScores(t)
-	h.voteAndClose("1010", "1010", "1010", "1010", "....")
-	wantInOrder(t, onlyDocument(t, AwardList(h.m)), "1 | Sở A | Cờ thi đua | 4 | 80% | 100,75",
+	h.VoteAndClose("1010", "1010", "1010", "1010", "....")
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.AwardList(h.M)),
+		"1 | Sở A | Cờ thi đua | 4 | 80% | 100,75",
 		"2 | Sở C | Cờ thi đua | 4 | 80% | 97,5")
 }
 
@@ -96,13 +100,13 @@ func TestMinutes_RanksScoresUnderTheirItem(t *testing.T) {
 		{Unit: "b", Criterion: "c1", Stage: meeting.SelfScored, Points: pointsPtr(97_00)},
 		{Unit: "c", Criterion: "c1", Stage: meeting.SelfScored, Points: pointsPtr(95_25)},
 	}}
-	h := newTestMeeting(t, func(s *meeting.Setup) {
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
 		s.Items[1].Part, s.Items[1].Name = meeting.Scores, "Thông qua bảng điểm"
 	}).
-		at(7, 1, meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Điểm chung"}}}, points).callRoll().
-		wantNotInMinutes("chấm điểm")
-	h.at(8, 10, meeting.ItemBegun{Item: "talk"}).
-		wantMinutes("## 2. Thông qua bảng điểm", "Kết quả chấm điểm của 03 đơn vị, từ cao xuống thấp:",
+		At(7, 1, meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Điểm chung"}}}, points).CallRoll().
+		WantNotInMinutes("chấm điểm")
+	h.At(8, 10, meeting.ItemBegun{Item: "talk"}).
+		WantMinutes("## 2. Thông qua bảng điểm", "Kết quả chấm điểm của 03 đơn vị, từ cao xuống thấp:",
 			"- Hạng 1: Sở B, 97 điểm", "- Hạng 2 (đồng hạng): Sở A, 95,25 điểm",
 			"- Hạng 2 (đồng hạng): Sở C, 95,25 điểm",
 			"Chưa có điểm: Sở D")
@@ -110,14 +114,14 @@ func TestMinutes_RanksScoresUnderTheirItem(t *testing.T) {
 
 // meetingWithEarlierActions returns a meeting with actions carried over from
 // earlier meetings.
-func meetingWithEarlierActions(t *testing.T) *testMeeting {
+func meetingWithEarlierActions(t *testing.T) *papertest.Meeting {
 	t.Helper()
 	give := func(id, by, text, owner, due string) meeting.NewDirective {
 		return meeting.NewDirective{ID: meeting.ID(id), By: by, Text: text, Owner: owner, Due: due}
 	}
 	return meetingWithAllDetails(t, func(s *meeting.Setup) {
 		s.Items[1].Part, s.Items[1].Name, s.Items[3].Part = meeting.FollowUp, "Việc năm trước", meeting.Pledging
-	}).at(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
+	}).At(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 		{
 			NewDirective: give("f1", "đồng chí Đỗ M", "đổi mới nội dung.", "các đơn vị", "2024-03-31"),
 			Origin:       "Hội nghị tổng kết năm 2023",
@@ -134,13 +138,13 @@ func meetingWithEarlierActions(t *testing.T) *testMeeting {
 }
 
 func TestMinutes_ReviewsEarlierActions(t *testing.T) {
-	h := meetingWithEarlierActions(t).callRoll()
-	checkGolden(t, "follow-ups", onlyDocument(t, FollowUps(h.m)))
-	h.wantNotInMinutes("Việc thực hiện", "Tiết kiệm").at(8, 10, meeting.ItemBegun{Item: "talk"}).
-		at(8, 20, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "Giữ kỷ luật"}},
+	h := meetingWithEarlierActions(t).CallRoll()
+	papertest.CheckGolden(t, "follow-ups", papertest.OnlyDocument(t, paper.FollowUps(h.M)))
+	h.WantNotInMinutes("Việc thực hiện", "Tiết kiệm").At(8, 10, meeting.ItemBegun{Item: "talk"}).
+		At(8, 20, meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "Giữ kỷ luật"}},
 			meeting.ItemBegun{Item: "rest"}).
-		at(8, 30, meeting.PledgeSigned{Units: []meeting.ID{"a"}}, meeting.Closed{}).
-		wantMinutes("## 2. Việc năm trước",
+		At(8, 30, meeting.PledgeSigned{Units: []meeting.ID{"a"}}, meeting.Closed{}).
+		WantMinutes("## 2. Việc năm trước",
 			"Việc thực hiện 02 ý kiến chỉ đạo, nội dung giao ước của Hội nghị tổng kết năm 2023: đã thực hiện 02, chưa hoàn thành 0.",
 			"- Các đơn vị đổi mới nội dung, chậm nhất ngày 31 tháng 3 năm 2024: đã thực hiện;",
 			"- Sở A xây 02 nhà tình nghĩa (thời hạn: Quý II năm 2024): đã thực hiện.",
@@ -149,30 +153,31 @@ func TestMinutes_ReviewsEarlierActions(t *testing.T) {
 			"Ý kiến chỉ đạo:", "- Giữ kỷ luật.",
 			"## 4. Việc khác", "Nội dung giao ước thi đua năm 2025:",
 			"- Các đơn vị tiết kiệm 10%, chậm nhất ngày 05 tháng 11 năm 2025.", "Đại diện 01 trên 05")
-	wantInOrder(t, onlyDocument(t, FollowUps(h.m)), "3 | Giữ kỷ luật |  |  |  | Chưa hoàn thành")
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.FollowUps(h.M)),
+		"3 | Giữ kỷ luật |  |  |  | Chưa hoàn thành")
 }
 
 // TestMinutes_EarlierActionsAndPledgeWithoutItems checks that earlier actions
 // are omitted if no item reviews them, and that a signed pledge still lists its
 // commitments.
 func TestMinutes_EarlierActionsAndPledgeWithoutItems(t *testing.T) {
-	newTestMeeting(t).at(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
+	papertest.NewMeeting(t).At(7, 1, meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
 		{NewDirective: meeting.NewDirective{ID: "f1", Text: "Mở lớp"}, Origin: "Hội nghị năm 2023"},
-	}}, meeting.PledgeGiven{NewDirective: meeting.NewDirective{ID: "f2", Text: "Xây nhà"}}).callRoll().
-		wantNotInMinutes("Mở lớp", "Xây nhà").
-		at(8, 10, meeting.PledgeSigned{Units: []meeting.ID{"a"}}).
-		wantMinutes("Nội dung khác", "Nội dung giao ước thi đua năm 2025:", "- Xây nhà.", "Đại diện 01 trên 05").
-		wantNotInMinutes("Mở lớp")
+	}}, meeting.PledgeGiven{NewDirective: meeting.NewDirective{ID: "f2", Text: "Xây nhà"}}).CallRoll().
+		WantNotInMinutes("Mở lớp", "Xây nhà").
+		At(8, 10, meeting.PledgeSigned{Units: []meeting.ID{"a"}}).
+		WantMinutes("Nội dung khác", "Nội dung giao ước thi đua năm 2025:", "- Xây nhà.", "Đại diện 01 trên 05").
+		WantNotInMinutes("Mở lớp")
 }
 
 func TestMinutes_RegistrationTotals(t *testing.T) {
-	register := func(h *testMeeting, title meeting.ID, names ...string) {
+	register := func(h *papertest.Meeting, title meeting.ID, names ...string) {
 		var b meeting.Registered
 		for i, s := range names {
 			b.Registrations = append(b.Registrations,
 				meeting.NewRegistration{ID: meeting.ID(fmt.Sprintf("%s-%d", title, i)), Title: title, Name: s})
 		}
-		h.at(7, 1, b)
+		h.At(7, 1, b)
 	}
 	many := make([]string, 72)
 	for i := range many {
@@ -183,9 +188,9 @@ func TestMinutes_RegistrationTotals(t *testing.T) {
 		s.Titles = append(s.Titles, s.Titles[0])
 		s.Titles[1].ID, s.Titles[1].Name, s.Titles[1].From = "state", "Cờ Chính phủ", "flag"
 	}
-	h := newTestMeeting(t, withItem)
+	h := papertest.NewMeeting(t, withItem)
 	register(h, "flag", many...)
-	h.at(7, 2, meeting.Registered{
+	h.At(7, 2, meeting.Registered{
 		Registrations: []meeting.NewRegistration{
 			{ID: "u1", Title: "state", Unit: "a"}, {ID: "u2", Title: "state", Unit: "b"},
 		},
@@ -195,12 +200,12 @@ func TestMinutes_RegistrationTotals(t *testing.T) {
 		if i%4 == 0 {
 			reason = "chậm báo cáo"
 		}
-		h.at(7, 3, meeting.RegistrationRuled{
+		h.At(7, 3, meeting.RegistrationRuled{
 			Registration: meeting.ID(fmt.Sprint("flag-", i)), Struck: true, Reason: reason,
 		})
 	}
-	h.callRoll().wantNotInMinutes("đăng ký").at(8, 10, meeting.ItemBegun{Item: "talk"}).nominateFour().
-		wantMinutes("## 2. Đề cử",
+	h.CallRoll().WantNotInMinutes("đăng ký").At(8, 10, meeting.ItemBegun{Item: "talk"}).NominateFour().
+		WantMinutes("## 2. Đề cử",
 			"Cờ thi đua: có 72 tập thể đăng ký; 22 tập thể không đủ điều kiện (lý do: chưa đủ hồ sơ: 16; chậm báo cáo: 06); còn 50 tập thể.",
 			"- Chưa đủ hồ sơ: Tập thể 1; Tập thể 2; Tập thể 3; Tập thể 5;",
 			"- Chậm báo cáo: Tập thể 0; Tập thể 4; Tập thể 8; Tập thể 12; Tập thể 16; Tập thể 20.",
@@ -209,28 +214,30 @@ func TestMinutes_RegistrationTotals(t *testing.T) {
 			"Tính chung 02 danh hiệu: có 74 lượt đăng ký; 22 lượt không đủ điều kiện; còn 52 lượt.")
 
 	// Without a nominations item, the totals appear before the vote.
-	h = newTestMeeting(t)
+	h = papertest.NewMeeting(t)
 	register(h, "flag", "Lê A", "Lê B")
-	h.at(7, 1, meeting.Registered{
+	h.At(7, 1, meeting.Registered{
 		Registrations: []meeting.NewRegistration{{ID: "u1", Title: "flag", Unit: "a", Name: "Phòng Tổ chức"}},
 	})
-	h.at(7, 2, meeting.RegistrationRuled{Registration: "flag-0", Struck: true, Reason: "Chưa đủ hồ sơ"})
-	checkGolden(t, "register", onlyDocument(t, Register(h.m)))
-	h.callRoll().wantNotInMinutes("đăng ký; ").nominateFour().
-		at(8, 30, meeting.ItemBegun{Item: "vote"}).enterBallots(9, "r", "1100").
-		wantMinutes("## 3. Bỏ phiếu",
+	h.At(7, 2, meeting.RegistrationRuled{Registration: "flag-0", Struck: true, Reason: "Chưa đủ hồ sơ"})
+	papertest.CheckGolden(t, "register", papertest.OnlyDocument(t, paper.Register(h.M)))
+	h.CallRoll().WantNotInMinutes("đăng ký; ").NominateFour().
+		At(8, 30, meeting.ItemBegun{Item: "vote"}).EnterBallots(9, "r", "1100").
+		WantMinutes("## 3. Bỏ phiếu",
 			"Cờ thi đua: có 03 trường hợp đăng ký; 01 trường hợp không đủ điều kiện (lý do: chưa đủ hồ sơ); "+
 				"còn 02 trường hợp.",
 			"- Chưa đủ hồ sơ: Lê A.", "được giới thiệu:")
 }
 
 func TestScores_PrintsCurrentHeadsName(t *testing.T) {
-	head := func(h *testMeeting) Signature { return onlyDocument(t, Scores(h.m)).Signatures[1] }
-	h := newTestMeeting(t)
+	head := func(h *papertest.Meeting) paper.Signature {
+		return papertest.OnlyDocument(t, paper.Scores(h.M)).Signatures[1]
+	}
+	h := papertest.NewMeeting(t)
 	if s := head(h); s.Office != "TRƯỞNG CỤM" || s.Name != "" {
 		t.Errorf("%+v", s)
 	}
-	h.at(8, 0, meeting.ClusterHeadsNamed{
+	h.At(8, 0, meeting.ClusterHeadsNamed{
 		ClusterHeads: meeting.ClusterHeads{
 			Head: meeting.Person{Honorific: "bà", Name: "Lê A", Office: "Giám đốc Sở A"},
 		},

@@ -1,0 +1,192 @@
+package document
+
+import (
+	"slices"
+
+	"thuky/meeting/lang"
+)
+
+// Document is the content of one document, from its letterhead to its list of
+// recipients, independent of any file format. All text is in NFC and has no
+// control characters.
+type Document struct {
+	File       string      // file name in lower-case ASCII, without extension: "bien-ban-hoi-nghi", "minutes"
+	Draft      bool        // print paper.DraftMark at the top; ballot papers on a Sheet carry their own mark
+	Letterhead Letterhead  // the zero value omits it
+	Heading    string      // "BIÊN BẢN", "Minutes of the Annual General Meeting"
+	Name       string      // describes a document that has no Heading
+	Subject    []string    // centred lines below the heading
+	Notice     string      // optional remark below the subject, such as that the figures are examples
+	Body       []Block     // in reading order
+	Signatures []Signature // from left to right; see SignatureRows
+	Receivers  []string    // recipients ("Nơi nhận"), one per line, without dashes; may be empty
+	Annexes    []Annex     // each starts a new page, after the signatures and recipients
+	Landscape  bool        // for wide tables
+	Blank      bool        // printed before the candidates are known, with space for their names
+	Unpaged    bool        // omit page numbers, which would identify secret ballot papers
+	Lang       lang.Lang   // language of all the text
+	Letter     bool        // use US Letter instead of A4
+	Party      bool        // use the Party's masthead and layout instead of the State's
+	Plain      bool        // give a Vietnamese document no masthead, and a letterhead of one column
+
+	// The caller sets these options before printing.
+	Logo    []byte // PNG image above the letterhead, or nil
+	Compact bool   // use smaller type to save a page
+}
+
+// An Annex is an attachment to a document, printed in full after it.
+type Annex struct {
+	Title string
+	Body  []Block // must not contain a Sheet or a Plate
+}
+
+// Letterhead is the top of an official document (Thể thức văn bản, NĐ
+// 30/2020/NĐ-CP, Phụ lục I). An English letterhead has the organisation's name
+// and only those other fields that the user filled in.
+type Letterhead struct {
+	Superior  string // parent organisation (cơ quan chủ quản), in capitals
+	Agency    string // issuing organisation (cơ quan ban hành), in capitals
+	Number    string // "Số: 05/BB-CTĐ1", or "Số: ……/BB-CTĐ1" to be filled in by hand; "No. 5"
+	PlaceDate string // "Hà Nội, ngày 18 tháng 12 năm 2020"; may be empty
+}
+
+// The text at the top right of a Vietnamese document. The State's masthead has
+// its name and motto, and the Party's has only its name.
+const (
+	StateName  = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
+	StateMotto = "Độc lập - Tự do - Hạnh phúc"
+	PartyName  = "ĐẢNG CỘNG SẢN VIỆT NAM"
+)
+
+// Block is a part of a Document's body: Heading, Paragraph, Item, Table, Sheet,
+// Plate or Break.
+type Block interface{ block() }
+
+// Heading is the title of a section. Level is from 1 to [MaxHeadingLevel]. In
+// Vietnamese, level 1 is usually numbered "I." and level 2 "1."
+type Heading struct {
+	Level int
+	Text  string
+}
+
+// MaxHeadingLevel is the deepest level of a [Heading]. Minutes use level 1 for
+// their parts, 2 to 4 for the agenda, and one more for a typed sub-heading.
+const MaxHeadingLevel = 5
+
+// Paragraph is justified text with an indented first line. If Center is set, it
+// is a centred line, such as "Kính gửi".
+type Paragraph struct {
+	Runs   []Run
+	Center bool
+	Quote  bool // a quotation, indented as a whole
+}
+
+// Item is a list item.
+type Item struct {
+	Runs []Run
+	// Marker is printed as typed, such as "3." or "a)". English documents print
+	// bullets as • on odd levels and – on even ones. An empty Marker is the
+	// usual bullet of the language.
+	Marker string
+	Level  int // from 1 to 4; 0 is the same as 1
+}
+
+// Run is a stretch of text in one style.
+type Run struct {
+	Text         string
+	Bold, Italic bool
+	Link         string // web address that the text leads to, in formats that have links
+}
+
+// Table is a grid whose header row repeats on every page. Every row has one
+// cell per column.
+type Table struct {
+	Caption  string // centred above the table; may be empty
+	Name     string // describes a table without a caption if it is exported alone; may be empty
+	Columns  []Column
+	Rows     [][]string
+	NoHeader bool    // do not print the titles of the columns
+	Tall     float64 // row height in lines, to leave space for handwriting; 0 fits the text
+	Data     *Table  // if not nil, exported to spreadsheets instead, so that their columns stay fixed
+
+	// Headings lists the indexes of the rows that introduce a group of rows. Such
+	// a row is bold, and its second cell spans the columns after it.
+	Headings []int
+}
+
+// IsHeading reports whether the row with the given index introduces a group of
+// rows. It is false in a table that has too few columns for that.
+func (t Table) IsHeading(row int) bool { return len(t.Columns) > 1 && slices.Contains(t.Headings, row) }
+
+// Column is one column of a Table.
+type Column struct {
+	Title string
+	Width int   // relative to the other columns; if all are 0, an export fits them to their text
+	Align Align // applies to the cells; the header is always centred
+}
+
+// Sheet is a printed page that is cut into identical pieces, such as ballot
+// papers. The pieces divide the page evenly, so that a stack of pages can be
+// cut at once, and the cutting lines are printed. A Document that contains a
+// Sheet has margins of SheetEdge.
+type Sheet struct {
+	Across, Down int     // columns and rows of pieces, each from 1 to MostPapers
+	Paper        []Block // content of each piece; must not contain a Sheet or a Break
+}
+
+const (
+	// SheetEdge is the margin of each piece of a Sheet, in millimetres.
+	SheetEdge = 10
+	// MostPapers is the maximum value of Sheet.Across and Sheet.Down.
+	MostPapers = 8
+)
+
+// Plate is a name plate: a page that is folded lengthwise like a tent and shows
+// a name on both sides. A Document that contains a Plate contains only Plates.
+type Plate struct {
+	Name  string // printed large enough to read across a room
+	Below string // smaller second line; may be empty
+}
+
+// Break begins a new page.
+type Break struct{}
+
+// Align is the horizontal alignment of the text in a table cell.
+type Align int
+
+// The alignments of a cell.
+const (
+	Left Align = iota
+	Center
+	Right
+)
+
+// Signature is the space for one signature at the end of a Document.
+type Signature struct {
+	Authority string // optional line above the office, naming on whose behalf the person signs
+	Office    string // "THƯ KÝ", "Secretary"
+	Hint      string // instruction to the signer: "(Ký, ghi rõ họ tên)", "(Signature and date)"
+	Post      string // optional line above the name: the signer's post outside this organisation
+	Name      string // printed below the signature; empty if it is to be written by hand
+	StartsRow bool   // begins a new row of signatures
+}
+
+func (Heading) block() {}
+
+func (Paragraph) block() {}
+
+func (Item) block() {}
+
+func (Table) block() {}
+
+func (Sheet) block() {}
+
+func (Plate) block() {}
+
+func (Break) block() {}
+
+// Text returns a Paragraph of plain text.
+func Text(s string) Paragraph { return Paragraph{Runs: []Run{{Text: s}}} }
+
+// Dash returns a list Item of plain text.
+func Dash(s string) Item { return Item{Runs: []Run{{Text: s}}} }

@@ -1,0 +1,195 @@
+package attendance
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// TotalMembers returns the number of members at the vote r. It includes those
+// who declared an interest, whom the vote's own figures exclude.
+func TotalMembers(r *meeting.Round) int { return r.Members + len(r.Interested) }
+
+// VoteTime returns when the ballot papers of r were issued, or when its hands
+// had been counted.
+func VoteTime(r *meeting.Round) time.Time {
+	if r.Method.Secret() || r.Ended.IsZero() {
+		return r.Opened
+	}
+	return r.Ended
+}
+
+// MissedVoteSentences names the members who attended the meeting but missed the
+// vote r. Members who never came are named only in the attendance section. Each
+// sentence starts with a space.
+func (w *Writer) MissedVoteSentences(r *meeting.Round) string {
+	var gone, late, uncalled, uncounted []string
+	accountedFor := map[meeting.ID]bool{}
+	for _, id := range slices.Concat(r.Electorate, r.Interested) {
+		accountedFor[id] = true
+	}
+	for _, u := range w.M.Units {
+		moves := u.Stay()
+		joinedLater := u.Joined != nil && u.Joined.At.After(r.Opened)
+		presentAtVote := isPresentAt(moves, VoteTime(r))
+		switch {
+		case accountedFor[u.ID] || len(moves) == 0 || joinedLater || !w.M.HasVote(u):
+		case r.ProxyOrPostalMethodOf(u.ID) != "":
+		case r.Unknown.Present || r.Present > len(r.Electorate): // u may have voted without being named
+		case u.Resigned != nil && !u.Resigned.At.After(VoteTime(r)):
+		case r.Method == meeting.RollCallVote && presentAtVote && !isPresentJustBefore(moves, r.Opened):
+			uncalled = append(uncalled, u.Name)
+		case presentAtVote && isPresentJustBefore(moves, VoteTime(r)):
+			// The member's arrival time was corrected after the vote.
+			uncounted = append(uncounted, u.Name)
+		case moves[0].At.Before(VoteTime(r)):
+			gone = append(gone, u.Name)
+		default:
+			late = append(late, u.Name)
+		}
+	}
+	return w.FormatWithNamesOrCount(gone, lang.Text{" Đã rời phòng họp: %s.", " %s had left."}) +
+		w.FormatWithNamesOrCount(late, lang.Text{" Chưa đến: %s.", " %s had not yet arrived."}) +
+		w.FormatWithNamesOrCount(uncalled,
+			lang.Text{" Không được gọi tên: %s.", " %s came in during the roll call and did not vote."}) +
+		w.FormatWithNamesOrCount(uncounted,
+			lang.Text{" Có mặt nhưng không được tính: %s.", " Present but not counted: %s."})
+}
+
+func isPresentAt(moves []meeting.Move, at time.Time) (present bool) {
+	for _, mv := range moves {
+		if !mv.At.After(at) {
+			present = mv.Status == meeting.Present
+		}
+	}
+	return present
+}
+
+// isPresentJustBefore reports whether a member with the given arrivals and
+// departures was present just before the given time. It ignores a change at
+// exactly that time, which may have been entered after the vote.
+func isPresentJustBefore(moves []meeting.Move, at time.Time) bool {
+	return isPresentAt(moves, at.Add(-time.Nanosecond))
+}
+
+// NonVotersSentence returns a sentence explaining that the attendance given for
+// the vote r excludes members who have no vote, such as probationers. The result
+// starts with a space. It is empty if every member has a vote, or unless r gives
+// each candidate a grade.
+func (w *Writer) NonVotersSentence(r *meeting.Round) string {
+	without := len(w.M.Units) - len(w.M.WithVotersOnly().Units)
+	if without == 0 || !r.RatesEveryCandidate() {
+		return ""
+	}
+	return " " + w.Localise(lang.Text{
+		"Các số này không kể %s đơn vị không có quyền biểu quyết.",
+		"These figures leave out %s member(s) without a vote.",
+	}, w.FormatCount(without))
+}
+
+// NumberPresentAtVoteSentence returns a sentence such as "Present: 12 members."
+// for the vote r. It is used when the attendance is only partly known, and
+// returns "" if even the number present is unknown.
+func (w *Writer) NumberPresentAtVoteSentence(r *meeting.Round) string {
+	if r.Unknown.Present {
+		return ""
+	}
+	return w.Localise(lang.Text{"Có mặt khi biểu quyết: %s đơn vị.", "Present: %s member(s)."},
+		w.FormatCount(r.Present))
+}
+
+// LackedQuorumAt reports whether too few members were present at the vote r for
+// a quorum. It returns false if the attendance is not fully known, or if the
+// quorum is not a simple count of members.
+func (w *Writer) LackedQuorumAt(r *meeting.Round) bool {
+	q := w.M.QuorumAt(VoteTime(r), r.Item)
+	return q.IsSimpleCountOfMembers() && !r.Unknown.Any() && !q.MetBy(r.Present) &&
+		!w.M.IsEnteredLaterWithoutAttendance()
+}
+
+// RecusedMembersSentence names the members whom the figures of r exclude
+// because they declared an interest. The result starts with a space, or is
+// empty if there are none.
+func (w *Writer) RecusedMembersSentence(r *meeting.Round) string {
+	var names []string
+	for _, id := range r.Interested {
+		names = append(names, w.MemberNameByID(id))
+	}
+	if names == nil {
+		return ""
+	}
+	if w.IsVietnamese() && r.Unknown.Members {
+		return " Không tính " + strings.Join(names, ", ") + " do có lợi ích liên quan."
+	}
+	if !w.IsVietnamese() { // the agenda item already gives the details
+		return " Not counted: " + w.JoinNames(names) + " (interest declared)."
+	}
+	return w.Localise(lang.Same(" Không tính %s do có lợi ích liên quan."), strings.Join(names, ", ")) +
+		w.Localise(lang.Text{" Còn %s đơn vị có quyền biểu quyết.", " %s member(s) could vote."},
+			w.FormatCount(r.Members))
+}
+
+// VotesCastAndQuorumNeededSentence returns a sentence such as " Votes cast: 40;
+// needed for a quorum: 30." for the vote r, with a leading space. It returns ""
+// unless the quorum is measured by the votes cast.
+func (w *Writer) VotesCastAndQuorumNeededSentence(r *meeting.Round) string {
+	q, ok := w.M.QuorumOfVotesCast(r, r.Verdict)
+	if !ok {
+		return ""
+	}
+	if q.Needed == 0 { // the quorum counts members only
+		return w.Localise(lang.Text{
+			" Túc số đòi hỏi ít nhất %d đơn vị biểu quyết.", " The quorum needs at least %d member(s) to vote.",
+		}, int(q.MembersNeeded))
+	}
+	format := lang.Text{" Số phiếu đã biểu quyết: %s; túc số: %s.", " Votes cast: %s; needed for a quorum: %s."}
+	if q.AtLeast {
+		format = lang.Text{
+			" Số phiếu đã biểu quyết: ít nhất %s; túc số: %s.", " Votes cast: at least %s; needed for a quorum: %s.",
+		}
+	}
+	text := w.Localise(format, w.terms.VoteCountFormatter(r)(int(q.Cast)), w.terms.VoteCountFormatter(r)(int(q.Needed)))
+	if q.MembersNeeded > 0 {
+		text += w.Localise(lang.Text{
+			" Túc số còn đòi hỏi ít nhất %d đơn vị biểu quyết.",
+			" The quorum also needs at least %d member(s) to vote.",
+		}, int(q.MembersNeeded))
+	}
+	return text
+}
+
+// DescribeProxyTurnoutAndQuorum returns extra sentences on the turnout at the
+// vote r for the unabridged minutes: how many voted by proxy or post, and whether
+// enough votes were cast for a quorum. Each is included only if it applies, and
+// starts with a space.
+func (w *Writer) DescribeProxyTurnoutAndQuorum(r *meeting.Round) string {
+	if r.Proxies > 0 || (r.Written > 0 && r.Unknown.Any()) {
+		return w.InPersonPostalAndProxyCountsSentence(r) + w.VotesCastAndQuorumNeededSentence(r)
+	}
+	return w.VotesCastAndQuorumNeededSentence(r)
+}
+
+// InPersonPostalAndProxyCountsSentence returns a sentence that says how many
+// members took part in the vote r in each of three ways: in person, by post and
+// by proxy. The sentence starts with a space.
+func (w *Writer) InPersonPostalAndProxyCountsSentence(r *meeting.Round) string {
+	var ways []string
+	add := func(n int, way lang.Text) {
+		if n > 0 {
+			ways = append(ways, w.Localise(way, w.FormatCount(n)))
+		}
+	}
+	if !r.Unknown.Present {
+		add(r.Present, lang.Text{"%s trực tiếp", "%s in person"})
+	}
+	add(r.Written, w.ByProxyOrByPostFormat(meeting.ByPost))
+	add(r.Proxies, w.ByProxyOrByPostFormat(meeting.ByProxy))
+	format := lang.Text{" Tham gia biểu quyết: %s.", " Taking part: %s."}
+	if r.Unknown.Present {
+		format = lang.Text{" Ngoài số có mặt, tham gia biểu quyết: %s.", " Taking part besides those present: %s."}
+	}
+	return w.Localise(format, strings.Join(ways, ", "))
+}

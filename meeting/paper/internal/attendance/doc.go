@@ -1,0 +1,9 @@
+// Package attendance words the facts of attendance that several documents
+// report. The minutes' own lists of names are in package minutes.
+//
+//   - turnout.go: how many members attended
+//   - roll_call.go: the members at the roll call, and who joined or left
+//   - at_vote.go: who was present at a vote, missed it or stood aside
+//   - proxies.go: votes by proxy or by post
+//   - weighted.go: attendance if members have different numbers of votes
+package attendance

@@ -1,0 +1,84 @@
+package attendance
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// IsMembershipSizeUnknown reports whether the total number of members is
+// unknown, because the secretary gave neither that number nor a full member
+// list.
+func (w *Writer) IsMembershipSizeUnknown() bool {
+	noList := len(w.M.Units) == 0 && !w.HasUnlistedMembers()
+	return noList || w.M.MemberListMayOmitAbsentees()
+}
+
+// HasUnlistedMembers reports whether there may be members who are not on the
+// member list. It returns true if the secretary entered the total number of
+// members, or entered the attendance as a number instead of marking each name.
+func (w *Writer) HasUnlistedMembers() bool {
+	return w.M.HeadCount().ReplacesRollCall() || w.M.HeadCount().Members > 0
+}
+
+// OverallTurnout returns the number of members with a vote who attended at any time,
+// and the size of the membership.
+func (w *Writer) OverallTurnout() meeting.Turnout {
+	voters := w.M.WithVotersOnly()
+	if !w.HasUnlistedMembers() {
+		unknown := meeting.UnknownFigures{Members: w.IsMembershipSizeUnknown()}
+		return meeting.Turnout{Members: len(voters.Units), Present: voters.Came(), Unknown: unknown}
+	}
+	t := w.M.Turnout()
+	t.Present = max(t.Present, voters.Came())
+	for _, c := range w.M.HeadCounts { // some may have left since
+		t.Present = max(t.Present, c.Present)
+	}
+	t.Members = max(t.Members, t.Present)
+	return t
+}
+
+// DescribeTurnout returns a phrase such as "35 of 48 members", or "35 members"
+// if the total is unknown. If the number present is unknown, it refers to the
+// sign-in sheet instead.
+func (w *Writer) DescribeTurnout(t meeting.Turnout) string {
+	switch {
+	case t.Unknown.Present:
+		return w.Localise(lang.Text{"theo danh sách ký tên", "as on the sign-in sheet"})
+	case t.Unknown.Members:
+		return w.FormatMemberCount(t.Present)
+	}
+	return w.Localise(lang.Text{"%s trên %s đơn vị", "%s of %s member(s)"},
+		w.FormatCount(t.Present), w.FormatCount(t.Members))
+}
+
+// TurnoutSentence returns a sentence such as "35 of 48 members attended." It
+// leaves out the total if that is unknown. If the number present is unknown, it
+// refers to the sign-in sheet instead.
+func (w *Writer) TurnoutSentence(t meeting.Turnout) string {
+	if t.Unknown.Present {
+		return w.Localise(lang.Text{"Số có mặt theo danh sách ký tên.", "Attendance was as on the sign-in sheet."})
+	}
+	return w.Localise(lang.Text{"Có mặt %s.", "%s attended."}, w.DescribeTurnout(t))
+}
+
+// LateMembersSentence names the members who joined after the roll call and are
+// counted in the vote r. That explains why the vote's total is higher. The
+// result starts with a space, or is empty if there are none.
+func (w *Writer) LateMembersSentence(r *meeting.Round) string {
+	var names []string
+	joinedLater := w.JoinedAfterRollCall()
+	for _, u := range w.M.Units {
+		if joinedLater(u) && (!u.Joined.At.After(r.Opened) || slices.Contains(r.Electorate, u.ID)) {
+			names = append(names, w.NameWithRemarks(u, u.Name, w.MembershipRemark(u.Joined)))
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	format := lang.Text{
+		" Đã tính %s đơn vị bổ sung sau khi điểm danh: %s.", " This includes %s who joined after the roll call: %s.",
+	}
+	return w.Localise(format, w.FormatCount(len(names)), w.JoinNames(names))
+}

@@ -1,0 +1,71 @@
+package attendance
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// This file has the sentences on attendance for a meeting whose members have
+// different numbers of votes.
+
+// VotesGivenToProxyRemark returns a remark such as " (40 of 100 votes)" if a
+// member gave the proxy h only some of their votes. Otherwise it returns "".
+func (w *Writer) VotesGivenToProxyRemark(h meeting.Holding) string {
+	principal := w.M.Unit(h.Principal.Unit)
+	if h.Part == 0 || principal == nil {
+		return ""
+	}
+	return w.Localise(lang.Text{" (%s trong %s phiếu)", " (%s of %s votes)"},
+		w.FormatVotes(w.M.Weighting.VotesFor(h.Part)), w.FormatVotes(w.M.VotesOf(principal)))
+}
+
+// WeightedAttendanceSentences returns the sentences that report attendance for
+// the quorum q when members have unequal votes. The first gives the number of
+// members attending. The second gives their votes, as in "They held 600 of the
+// 1,000 votes (60%)." The result ends with a space.
+func (w *Writer) WeightedAttendanceSentences(q meeting.Quorum) string {
+	attending := q.Present + int(q.Represented)
+	members := w.Localise(lang.Text{"%s/%s đơn vị (%s)", "%s of %s member(s) (%s)"},
+		w.FormatCount(attending), w.FormatCount(q.Members),
+		meeting.FormatPercentage(w.Lang(), meeting.Votes(attending), meeting.Votes(q.Members)))
+	listed, _ := w.M.SumStakesOfListedMembers()
+	if listed < w.M.Weighting.Total || q.Unknown.Members || q.Members == 0 {
+		members = w.FormatMemberCount(attending) // the list is partial
+	}
+	text := w.Localise(lang.Text{"Tham dự: %s. ", "Attending: %s. "}, members)
+	if q.Represented > 0 {
+		format := lang.Text{
+			"Tham dự trực tiếp và theo ủy quyền: %s, trong đó %s đơn vị ủy quyền. ",
+			"Attending in person or by proxy: %s, %s of them by proxy. ",
+		}
+		if q.Basis == meeting.WithPost && w.M.CountAbsentMembersVotingBy(meeting.ByPost) > 0 {
+			format = lang.Text{
+				"Tham dự: %s, trong đó %s đơn vị ủy quyền hoặc gửi phiếu. ",
+				"Taking part: %s, %s of them by post or proxy. ",
+			}
+		}
+		text = w.Localise(format, members, w.FormatCount(int(q.Represented)))
+	}
+	if q.Votes.All == 0 {
+		return text
+	}
+	format := lang.Text{"Số phiếu biểu quyết dự họp: %s trên %s (%s). ", "They held %s of the %s votes (%s). "}
+	if w.M.Weighting.Measure == meeting.Shares {
+		format = lang.Text{
+			"Số cổ phần dự họp: %s trên %s cổ phần có quyền biểu quyết (%s). ",
+			"They held %s of the %s voting shares (%s). ",
+		}
+	}
+	return text + w.Localise(format, w.FormatVotes(q.Votes.CountedTowardsQuorum()), w.FormatVotes(q.Votes.All),
+		meeting.FormatPercentage(w.Lang(), q.Votes.CountedTowardsQuorum(), q.Votes.All))
+}
+
+// RoundingOfSharesToVotesSentence returns a sentence that says how members'
+// shares or floor areas are rounded to give their votes. The sentence starts
+// with a space. The result is "" if nothing is rounded.
+func (w *Writer) RoundingOfSharesToVotesSentence() string {
+	if w.M.Weighting.Rounding == meeting.Unrounded {
+		return ""
+	}
+	return " " + w.Localise(w.M.Weighting.RoundingSentence())
+}

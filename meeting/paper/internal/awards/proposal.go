@@ -1,0 +1,176 @@
+package awards
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// Proposal returns the document that submits the winners for their awards (Tờ
+// trình, NĐ 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.4), or nil if nobody is proposed.
+// It is a draft until the meeting closes, and its place and date are filled in
+// when it is signed. The addressee, subject and signer come from the meeting's
+// details. They default to a blank, the usual subject and the organisation's
+// head.
+func Proposal(m *meeting.Meeting) []document.Document {
+	titles := proposedAwards(m)
+	if len(titles) == 0 {
+		return nil
+	}
+	w, signer := newProposalWriter(m)
+	w.WriteCentred(w.Phrase("proposal.to",
+		"nơi nhận", cmp.Or(prose.AsClause(name.Normalize(m.Info.Addressee)), strings.Repeat(prose.BlankField, 10))))
+	w.writeAwardProposalBody(titles)
+	d := w.NewDocument(w.Localise(lang.Text{"to-trinh-de-nghi-khen-thuong", "proposal"}), w.Phrase("names.proposal"))
+	d.Draft = m.Phase() != meeting.Ended
+	d.Letterhead.Number = w.ReferenceLine(m.Info.ProposalNumber, proposalReferenceSuffix(w.M.Info))
+	d.Letterhead.PlaceDate = w.PlaceDateLine(w.proposalDate())
+	d.Subject = []string{prose.KeepNamesTogether(m, w.proposalSubject(titles))}
+	d.Signatures = w.SignatureBlocksForDocument("proposal", signer)
+	d.Receivers = w.proposalRecipients()
+	return []document.Document{d}
+}
+
+// newProposalWriter returns a writer and a signature block for the award
+// proposal or its attached list of winners. A council only advises, so the
+// proposal of a council is submitted by its parent organisation, unless the
+// user named a signer.
+func newProposalWriter(m *meeting.Meeting) (*Writer, document.Signature) {
+	w, submitter, parent := newWriter(m), *m, prose.AwardsCouncilPattern().
+		ReplaceAllString(prose.IssuerName(m.Info), "$1")
+	hasParent := parent != "" && !strings.HasPrefix(name.Fold(parent), "hội đồng")
+	if !w.MeetingType.IsCouncil || !hasParent || m.Info.Authority+m.Info.Signatory+m.Info.Signer != "" {
+		return w, w.HeadSignature()
+	}
+	w.M, submitter.Info.Agency = &submitter, parent
+	if name.Equal(m.Info.Superior, parent) {
+		submitter.Info.Superior = ""
+	}
+	if strings.Contains(m.Info.Symbol, "-HĐ") { // only the minutes use the council's own symbol
+		submitter.Info.Number, submitter.Info.Symbol = w.ReferenceNumber(m.Info.Number, m.Info.Symbol), ""
+	}
+	// Consider only the chairs. Other members may head subordinate
+	// organisations.
+	for _, chair := range m.With(meeting.Chair) {
+		office := prose.OfficeWithoutOrganisation(w.OfficeOutsideCouncilByName(chair.Person.Name), submitter.Info)
+		if head := prose.LeaderOfficePattern().FindStringSubmatch(office); head != nil && head[3] == "" {
+			return w, w.NewSignature(head[2], w.OfficeHolderName(head[2]))
+		}
+	}
+	return w, w.NewSignature("Thủ trưởng cơ quan", "")
+}
+
+// proposalDate returns the date of the proposal, or a blank date if it is not
+// set.
+func (w *Writer) proposalDate() string {
+	if day, err := time.ParseInLocation(time.DateOnly, w.M.Info.ProposalDate, w.Zone()); err == nil {
+		return w.FormatDate(day)
+	}
+	return w.BlankDate()
+}
+
+// proposalSubject returns the subject that the user set for the proposal, or
+// else one that names the awards.
+func (w *Writer) proposalSubject(titles []*meeting.Title) string {
+	if custom := prose.AsClause(name.Normalize(w.M.Info.Proposal)); custom != "" {
+		return custom
+	}
+	if subject := w.awardProposalSubjectLine(titles); subject != "" {
+		return subject
+	}
+	awards := w.joinAwardNames(titles, w.PhraseHasAwardNoun("proposal.subject"))
+	return w.Phrase("proposal.subject", "danh hiệu", awards, "năm", strconv.Itoa(w.M.Info.Year))
+}
+
+// proposalRecipients returns the recipients of the proposal: the addressee as
+// "Như trên" (as above), followed by the meeting's other recipients.
+func (w *Writer) proposalRecipients() []string {
+	addressee := name.Fold(prose.AsClause(name.Normalize(w.M.Info.Addressee)))
+	others := slices.DeleteFunc(w.RecipientLines(), func(s string) bool {
+		namesAddressee := addressee != "" && strings.Contains(name.Fold(s), addressee)
+		return s == prose.AttendeesRecipient || namesAddressee
+	})
+	if !w.IsVietnamese() {
+		return others
+	}
+	return append([]string{"Như trên"}, others...)
+}
+
+// proposalReferenceSuffix returns the letters that follow the number in the
+// award proposal's reference, such as "TTr-CTĐ1". It returns "" in English.
+func proposalReferenceSuffix(info meeting.Info) string {
+	if info.Locale.Lang() != lang.Vietnamese {
+		return ""
+	}
+	return prose.ReferenceSuffix("TTr", info)
+}
+
+// writeSeatsReferredToCouncil writes the award seats that the meeting could not
+// fill and referred to the awards council.
+func (w *Writer) writeSeatsReferredToCouncil() {
+	for _, r := range w.M.Rounds {
+		referred := r.Settlement != nil && r.Settlement.Way == meeting.Council
+		if r.State == meeting.Declared && referred && !w.terms.IsElection(r) {
+			w.WriteParagraphf("%s%s", w.terms.VotePurposePrefix(r),
+				w.votes.DescribeDecisionOnUnfilledSeats(r, *r.Settlement))
+		}
+	}
+}
+
+// joinAwardNames joins the official names of awards for use in a sentence.
+// afterNoun is true if the sentence already has the noun "danh hiệu" (honorary
+// title) before the first name.
+func (w *Writer) joinAwardNames(titles []*meeting.Title, afterNoun bool) string {
+	names := make([]string, len(titles))
+	for i, t := range titles {
+		award := name.Normalize(t.OnPaper())
+		if i == 0 && afterNoun {
+			names[i] = strings.TrimPrefix(award, "danh hiệu ")
+		} else {
+			names[i] = w.AwardName(award)
+		}
+	}
+	if n := len(names); n > 1 {
+		return strings.Join(names[:n-1], ", ") + w.Localise(lang.Text{" và ", " and "}) + names[n-1]
+	}
+	return strings.Join(names, "")
+}
+
+// proposedAwards returns the awards that have at least one winner. It excludes
+// elections and whatever else the meeting decides itself, which need no proposal.
+func proposedAwards(m *meeting.Meeting) []*meeting.Title {
+	return slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool {
+		return !t.WinnersNeedOutsideApproval() || len(m.Winners(t)) == 0
+	})
+}
+
+// awardProposalSubjectLine returns the subject line of the letter that asks a
+// higher authority to grant the awards in titles. The line is in Vietnamese,
+// "Về việc …" (Regarding …), and lists each request.
+//
+// It returns "" if the standard subject line will do. A special line is needed
+// only if an award grades its candidates or uses a custom verb, such as "công
+// nhận" (recognise).
+func (w *Writer) awardProposalSubjectLine(titles []*meeting.Title) string {
+	if !slices.ContainsFunc(titles, func(
+		t *meeting.Title,
+	) bool {
+		return w.terms.PurposeOfGradedOrRewordedAward(t) != ""
+	}) {
+		return ""
+	}
+	var purposes []string
+	for _, t := range titles {
+		purposes = append(purposes, w.terms.ElectionOrAwardPurpose(t))
+	}
+	subject, year := "Về việc "+prose.JoinSemicolons(purposes), " năm "+strconv.Itoa(w.M.Info.Year)
+	return strings.TrimSuffix(subject, year) + year
+}

@@ -1,0 +1,215 @@
+package awards
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/internal/polling"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// writeAwardProposalBody writes the text of the award proposal, the letter that asks
+// a higher authority to grant the awards in titles. It covers the legal basis,
+// the meeting, each award's winners, any choices left to a higher council, and
+// the attachments.
+func (w *Writer) writeAwardProposalBody(titles []*meeting.Title) {
+	w.writeLegalBasis()
+	w.writeMeetingDateAndAttendance(titles)
+	w.writeSentenceAskingForAwards()
+	for i, t := range titles {
+		var names []string
+		for _, c := range w.M.Winners(t) {
+			names = append(names, w.CandidateWithOffice(c).String())
+		}
+		w.WriteParagraphf("%d. %s", i+1, prose.UpperFirst(w.awardRequestLine(t)))
+		w.WriteList(names)
+	}
+	w.writeSeatsReferredToCouncil()
+	w.WritePhrase("proposal.attached", "danh sách", w.JoinNames(w.awardProposalAttachmentNames()))
+	w.WritePhrase(w.proposalClosingPhraseKey(), "cụm", w.proposalSubmitter(), "cấp trên", w.proposalAddressee())
+}
+
+// writeLegalBasis cites the laws and regulations in the organisation's house
+// style. It writes nothing if there are none.
+func (w *Writer) writeLegalBasis() {
+	var laws []string
+	for _, law := range w.M.HouseStyle.LegalBasis {
+		laws = append(laws, prose.AsClause(legalBasisPrefixPattern().ReplaceAllString(law, "")))
+	}
+	switch {
+	case len(laws) == 0:
+	case w.IsVietnamese():
+		for i, law := range laws {
+			end := ";"
+			if i == len(laws)-1 {
+				end = "."
+			}
+			w.WriteParagraph("Căn cứ " + law + end)
+		}
+	default:
+		w.WriteParagraphf("This proposal is made under %s.", w.JoinNames(laws))
+	}
+}
+
+// legalBasisPrefixPattern matches a bullet and the words "pursuant to", which the
+// user may have copied with the name of a law.
+var legalBasisPrefixPattern = lazy.Regexp(`^(?:[-•] )?(?i:căn cứ:? )?`)
+
+// writeMeetingDateAndAttendance writes when the meeting was held and how many
+// members attended.
+func (w *Writer) writeMeetingDateAndAttendance(awards []*meeting.Title) {
+	info, t := w.M.Info, w.attendance.TurnoutAtRollCall()
+	key := "proposal.held-planned"
+	if t.Present > 0 && !t.Unknown.Any() {
+		key = "proposal.held"
+	}
+	meetingName := w.ChooseByLanguage(prose.MeetingNameInSentence(info.Title), prose.AsClause(info.Title))
+	if w.MeetingType.IsCouncil {
+		purpose := "xét tặng "
+		if w.awardProposalSubjectLine(awards) != "" {
+			purpose = "xét "
+		}
+		meetingName = "phiên họp " + purpose + w.joinAwardNames(awards, false) + " năm " + strconv.Itoa(info.Year)
+	}
+	w.WritePhrase(key,
+		"ngày", prose.UpperFirst(w.FormatDate(prose.MeetingDay(w.M))), "cụm", prose.AsClause(prose.OrganisationName(info)),
+		"hội nghị", meetingName, "số", w.FormatCount(t.Present),
+		"tổng số", w.FormatCount(t.Members))
+}
+
+// writeSentenceAskingForAwards writes the sentence of the award proposal that
+// asks the addressee to grant the awards. If the addressee only advises, as an
+// awards council does, it is asked to pass the request on instead.
+func (w *Writer) writeSentenceAskingForAwards() {
+	key, submitter, decider := "proposal.grounds", w.proposalSubmitter(), w.finalAwardDecisionMaker()
+	switch {
+	case w.HasCustomPhrase(key):
+		submitter = prose.AsClause(prose.OrganisationName(w.M.Info))
+	case decider != "":
+		key = "proposal.grounds-onward"
+	}
+	w.WritePhrase(key, "số biên bản", w.ReferenceNumber(w.M.Info.Number, w.M.Info.Symbol), "cụm", submitter,
+		"cấp trên", w.proposalAddressee(), "người", decider)
+}
+
+// awardRequestLine returns the line in which the award proposal document
+// requests the award t. The line normally asks the document's recipient to
+// grant the award. For a State award, it asks them to forward the request to a
+// higher authority.
+func (w *Writer) awardRequestLine(t *meeting.Title) string {
+	grantor, award := w.higherAwardingAuthority(t), w.AwardName(t.OnPaper())
+	winners := meeting.Names(w.M.Winners(t))
+	count, noun := w.FormatCount(len(winners)), w.terms.WinnersNoun(w.M.LastRound(t), winners)
+	introHasVerb := strings.HasSuffix(prose.AsClause(w.M.Phrases["proposal.grounds"]), " tặng")
+	switch {
+	case t.VerbForAwardResult() != "" && w.IsVietnamese():
+		request := w.terms.VietnameseAwardRecommendationPhrase(w.M.LastRound(t), winners)
+		return repeatedRequestPattern().ReplaceAllString(request, "$1") + ":"
+	case t.VerbForAwardResult() != "":
+		return w.Localise(lang.Text{"%s: %s", "For %s, the meeting %s:"}, award, t.VerbForAwardResult())
+	case introHasVerb && !w.HasCustomPhrase("proposal.title"): // the organisation's own introduction ends "to award:"
+		return w.FillTemplate("{danh hiệu} cho {số} {loại}:", "danh hiệu", award, "số", count, "loại", noun)
+	case grantor != "" && !introHasVerb:
+		return w.Phrase("proposal.title-higher", "cấp trên", grantor, "danh hiệu", award, "số", count, "loại", noun)
+	}
+	return w.Phrase("proposal.title", "danh hiệu", award, "số", count, "loại", noun)
+}
+
+// repeatedRequestPattern matches "đề nghị" (requests) before a verb, and captures
+// the verb's first letter. The introduction of a proposal already has those words.
+var repeatedRequestPattern = lazy.Regexp(`^[Đđ]ề nghị (\p{Ll})`)
+
+// The names of the awards that no ministry or province can grant (Luật Thi đua,
+// khen thưởng).
+var (
+	primeMinistersAwardPattern = lazy.Regexp(`(?i)(?:cờ|bằng khen)(?: thi đua)?(?: của)? (?:chính phủ|thủ tướng)|` +
+		`chiến s[ĩỹ] thi đua toàn quốc|government emulation flag`)
+	presidentsAwardPattern = lazy.Regexp(`(?i)huân chương|anh hùng lao động`)
+)
+
+// higherAwardingAuthority returns the higher authority that must grant the
+// award t, such as the Prime Minister. The meeting sends its award proposal to
+// an addressee, who forwards it to this authority. The result is "" if the
+// addressee can grant the award. Requests for the President's awards go through
+// the Prime Minister.
+func (w *Writer) higherAwardingAuthority(t *meeting.Title) string {
+	primeMinister := w.ChooseByLanguage("Thủ tướng Chính phủ", "the Prime Minister")
+	goesToPrimeMinister := strings.Contains(w.M.Info.Addressee+" "+w.M.HouseStyle.Decider, primeMinister)
+	isPresidents := w.IsVietnamese() && presidentsAwardPattern().MatchString(t.OnPaper())
+	switch {
+	case isPresidents && goesToPrimeMinister:
+		return "Chủ tịch nước"
+	case isPresidents:
+		return primeMinister + " đề nghị Chủ tịch nước"
+	case primeMinistersAwardPattern().MatchString(t.OnPaper()) && !goesToPrimeMinister:
+		return primeMinister
+	}
+	return ""
+}
+
+// awardProposalAttachmentNames returns the names of the meeting's documents that go with
+// the award proposal.
+func (w *Writer) awardProposalAttachmentNames() []string {
+	attachments := []string{
+		w.Localise(lang.Text{"Danh sách đề nghị khen thưởng", "the list of proposed awards"}),
+		w.Localise(lang.Text{"Biên bản Hội nghị", "the minutes"}),
+	}
+	switch reports := len(polling.Counts(w.M)); {
+	case reports == 1:
+		attachments = append(attachments, w.Localise(lang.Text{"Biên bản kiểm phiếu", "the tellers' report"}))
+	case reports > 1:
+		attachments = append(attachments,
+			w.Localise(lang.Text{"%s Biên bản kiểm phiếu", "%s tellers' reports"}, w.FormatCount(reports)))
+	}
+	if name.Normalize(w.M.Info.Pledge) != "" {
+		attachments = append(attachments,
+			w.Localise(lang.Text{"Bản giao ước thi đua năm %d", "the pledge for %d"}, w.M.Info.Year+1))
+	}
+	return attachments
+}
+
+// proposalSubmitter returns the name of the organisation that submits the award
+// proposal. If the group that meets is a council (Hội đồng), it returns the
+// name in the letterhead. Otherwise it returns the organisation's short name.
+func (w *Writer) proposalSubmitter() string {
+	if w.MeetingType.IsCouncil {
+		return prose.AsClause(prose.IssuerName(w.M.Info))
+	}
+	return w.ShortOrganisationName()
+}
+
+// proposalAddressee returns to whom the award proposal is addressed, or a blank
+// to fill in by hand if that is not set.
+func (w *Writer) proposalAddressee() string {
+	return cmp.Or(prose.AsClause(name.Normalize(w.M.Info.Addressee)), prose.BlankField+prose.BlankField)
+}
+
+// finalAwardDecisionMaker returns the authority that has the last word on
+// awards. A proposal for awards may be addressed to a council that only
+// forwards it to this authority. The result is "" if the addressee makes the
+// decision itself.
+func (w *Writer) finalAwardDecisionMaker() string {
+	decider := prose.AsClause(w.M.HouseStyle.Decider)
+	if decider == "" && prose.AwardsCouncilPattern().MatchString(w.proposalAddressee()) {
+		return "cấp có thẩm quyền"
+	}
+	return decider
+}
+
+// proposalClosingPhraseKey returns the lookup key for the last sentence of a
+// document that proposes awards. The usual sentence asks the recipient to
+// decide on the awards. If the decision belongs to another authority, a
+// different sentence asks the recipient only to consider the proposal. However,
+// if the organisation has reworded the usual sentence, its wording is always
+// used.
+func (w *Writer) proposalClosingPhraseKey() string {
+	if w.finalAwardDecisionMaker() == "" || w.HasCustomPhrase("proposal.asks") {
+		return "proposal.asks"
+	}
+	return "proposal.asks-onward"
+}

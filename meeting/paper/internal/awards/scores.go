@@ -1,0 +1,216 @@
+package awards
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// Scores returns the score table (Bảng điểm), with a row for every member and
+// the columns that most organisations use. If there are no scores yet, it is a
+// form to fill in by hand. If there are scores for several criteria, tables by
+// criterion follow. It returns nil if the meeting has no members or does not
+// deal with scores.
+func Scores(m *meeting.Meeting) []document.Document {
+	if len(m.Units) == 0 || !m.About(meeting.Scores) {
+		return nil
+	}
+	w := newWriter(m)
+	ranking := m.Ranking()
+	sums, several := w.scoreTotalsTable(ranking), len(ranking) > 0 && len(m.Criteria) > 1
+	if several {
+		sums.Caption = w.Localise(lang.Text{"Tổng hợp", "Totals"})
+	}
+	w.WriteBlocks(sums)
+	if len(ranking) > 0 {
+		w.writeScoringNote()
+		if several {
+			w.writeScoresByCriterion(meeting.SelfScored,
+				w.Localise(lang.Text{"Điểm tự chấm theo từng tiêu chí", "Members' own scores by criterion"}))
+			w.writeScoresByCriterion(meeting.CrossChecked,
+				w.Localise(lang.Text{"Điểm thẩm định, chấm chéo theo từng tiêu chí", "Checked scores by criterion"}))
+		}
+	}
+	d := w.NewDocument(w.Localise(lang.Text{"bang-diem", "scores"}), w.Phrase("names.scores"))
+	d.Subject = w.SubjectLinesForYear(m.Info.Year)
+	d.Signatures = w.SignatureBlocksForDocument("scores",
+		w.NewSignature(w.Localise(lang.Text{"Người lập bảng", "Prepared by"}), ""), w.HeadSignature())
+	d.Landscape = true
+	return []document.Document{d}
+}
+
+// scoreTotalsTable returns each member's totals and rank, in the order of the
+// member list.
+func (w *Writer) scoreTotalsTable(ranking []meeting.Ranked) document.Table {
+	t := document.Table{
+		Columns: []document.Column{
+			{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
+			{Title: w.Localise(prose.MemberColumn), Width: 17},
+		},
+	}
+	for _, head := range []lang.Text{
+		{"Điểm chuẩn", "Maximum"},
+		{"Điểm tự chấm", "Own score"},
+		{"Điểm thẩm định, chấm chéo", "Checked score"},
+		{"Điểm thưởng", "Bonus"},
+		{"Điểm trừ", "Penalty"},
+		{"Tổng điểm", "Total"},
+	} {
+		t.Columns = append(t.Columns, document.Column{Title: w.Localise(head), Width: 7, Align: document.Center})
+	}
+	t.Columns = append(t.Columns, document.Column{
+		Title: w.Localise(lang.Text{"Xếp hạng", "Rank"}), Width: 9, Align: document.Center,
+	})
+	ranks := map[meeting.ID]meeting.Ranked{}
+	for _, r := range ranking {
+		ranks[r.Unit.ID] = r
+	}
+	maxPoints := w.formatMaxPoints()
+	for i, u := range w.M.Units {
+		sum := func(kind meeting.CriterionKind, stages ...meeting.Stage) string {
+			p, ok := w.M.Subtotal(u.ID, kind, stages...)
+			return w.FormatPoints(p, ok)
+		}
+		r, ranked := ranks[u.ID]
+		t.Rows = append(t.Rows, []string{
+			strconv.Itoa(i + 1), u.Name, maxPoints, sum(meeting.Basic, meeting.SelfScored),
+			sum(meeting.Basic, meeting.CrossChecked), sum(meeting.Bonus, meeting.CrossChecked, meeting.SelfScored),
+			sum(meeting.Penalty, meeting.CrossChecked, meeting.SelfScored), w.FormatPoints(r.Total, ranked),
+			w.FormatRank(r),
+		})
+	}
+	if len(ranking) == 0 { // to be filled in by hand
+		t.Tall = prose.SignatureRowHeight
+		return t
+	}
+	return prose.WithoutEmptyColumns(t)
+}
+
+// formatMaxPoints formats the sum of the basic criteria's maximum scores. It
+// returns "" if one of them has no maximum.
+func (w *Writer) formatMaxPoints() string {
+	sum := meeting.Points(0)
+	for _, c := range w.M.Criteria {
+		if c.Kind != meeting.Basic {
+			continue
+		}
+		if c.Max == 0 {
+			return ""
+		}
+		sum += c.Max
+	}
+	return w.FormatPoints(sum, sum > 0)
+}
+
+// FormatPoints formats the score p. It returns "" unless known is set.
+func (w *Writer) FormatPoints(p meeting.Points, known bool) string {
+	if !known {
+		return ""
+	}
+	return lang.Decimal(p.String())[w.Lang()]
+}
+
+// FormatRank formats a member's rank, and says if it is tied. It returns "" for
+// an unranked member.
+func (w *Writer) FormatRank(r meeting.Ranked) string {
+	switch {
+	case r.Rank == 0:
+		return ""
+	case r.Tied:
+		return w.Localise(lang.Text{"%d (đồng hạng)", "%d (tied)"}, r.Rank)
+	}
+	return strconv.Itoa(r.Rank)
+}
+
+// writeScoringNote explains which scores the totals use, if there are both
+// self-assessed and checked scores.
+func (w *Writer) writeScoringNote() {
+	if w.hasScoresIn(meeting.SelfScored) && w.hasScoresIn(meeting.CrossChecked) {
+		w.WriteParagraph(w.Localise(lang.Text{
+			"Tổng điểm tính theo điểm thẩm định, chấm chéo; tiêu chí nào chưa thẩm định thì tính theo điểm tự chấm.",
+			"Totals are of the checked scores and, where a criterion has not been checked, of the members' own.",
+		}))
+	}
+}
+
+func (w *Writer) hasScoresIn(stage meeting.Stage) bool { return len(w.criteriaScoredIn(stage)) > 0 }
+
+// criteriaScoredIn returns the criteria that have at least one score in the
+// given stage of scoring, such as self-assessment.
+func (w *Writer) criteriaScoredIn(stage meeting.Stage) []meeting.Criterion {
+	return slices.DeleteFunc(slices.Clone(w.M.Criteria), func(c meeting.Criterion) bool {
+		return !slices.ContainsFunc(w.M.Units, func(u *meeting.Unit) bool {
+			_, ok := w.M.Score(u.ID, c.ID, stage)
+			return ok
+		})
+	})
+}
+
+// writeScoresByCriterion writes a table of the scores from one stage of
+// scoring, such as self-assessment. It has a column for each criterion that was
+// scored. If there are many, they are split over several tables and headed by
+// numbers.
+func (w *Writer) writeScoresByCriterion(stage meeting.Stage, caption string) {
+	criteria := w.criteriaScoredIn(stage)
+	numbered := len(criteria) > prose.MaxNamedColumns
+	if numbered {
+		var key []string
+		for i, c := range criteria {
+			key = append(key, fmt.Sprintf("(%d) %s", i+1, w.criterionLabel(c)))
+		}
+		w.WriteParagraph(
+			w.Localise(lang.Text{"%s, các cột theo số thứ tự của tiêu chí: %s.", "%s; the columns are numbered: %s."},
+				caption, prose.JoinSemicolons(key)))
+	}
+	for from := 0; from < len(criteria); from += prose.MaxColumnsPerTable {
+		to := min(from+prose.MaxColumnsPerTable, len(criteria))
+		t := document.Table{Caption: caption, Columns: []document.Column{
+			{Title: w.Localise(prose.NumberColumn), Width: 3, Align: document.Center},
+			{Title: w.Localise(prose.MemberColumn), Width: 15},
+		}}
+		if to-from < len(criteria) {
+			t.Caption += fmt.Sprintf(" (%d - %d)", from+1, to)
+		}
+		for i, c := range criteria[from:to] {
+			head := document.Column{Title: w.criterionLabel(c), Width: 7, Align: document.Center}
+			if numbered {
+				head.Title, head.Width = fmt.Sprintf("(%d)", from+i+1), 3
+			}
+			t.Columns = append(t.Columns, head)
+		}
+		for i, u := range w.M.Units {
+			row := []string{strconv.Itoa(i + 1), u.Name}
+			for _, c := range criteria[from:to] {
+				row = append(row, w.FormatPoints(w.M.Score(u.ID, c.ID, stage)))
+			}
+			t.Rows = append(t.Rows, row)
+		}
+		w.WriteBlocks(t)
+	}
+}
+
+// criterionLabel returns the name of the scoring criterion c with its type and
+// maximum, in the form "Initiatives (bonus, at most 5)".
+func (w *Writer) criterionLabel(c meeting.Criterion) string {
+	var details []string
+	switch c.Kind {
+	case meeting.Bonus:
+		details = append(details, w.Localise(lang.Text{"thưởng", "bonus"}))
+	case meeting.Penalty:
+		details = append(details, w.Localise(lang.Text{"trừ", "penalty"}))
+	}
+	if c.Max > 0 {
+		details = append(details, w.Localise(lang.Text{"tối đa %s", "at most %s"}, w.FormatPoints(c.Max, true)))
+	}
+	if len(details) == 0 {
+		return name.Normalize(c.Name)
+	}
+	return fmt.Sprintf("%s (%s)", name.Normalize(c.Name), strings.Join(details, ", "))
+}

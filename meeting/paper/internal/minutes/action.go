@@ -1,0 +1,197 @@
+package minutes
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// FollowUps returns the list of the organisation's actions and pledged
+// commitments, with the open ones first (Danh mục theo dõi thực hiện ý kiến chỉ
+// đạo, giao ước). It returns nil if there are none. No regulation prescribes
+// this form.
+func FollowUps(m *meeting.Meeting) []document.Document {
+	actions := m.FollowUps()
+	if len(actions) == 0 {
+		return nil
+	}
+	w := newWriter(m)
+	t := document.Table{Columns: []document.Column{
+		{Title: w.Localise(prose.NumberColumn), Width: 3, Align: document.Center},
+		{Title: w.Localise(lang.Text{"Nội dung", "Action"}), Width: 20},
+		{Title: w.Localise(lang.Text{"Người giao, nguồn", "Source"}), Width: 14},
+		{Title: w.Localise(prose.ResponsibleColumn), Width: 9},
+		{Title: w.Localise(lang.Text{"Thời hạn", "Due"}), Width: 6, Align: document.Center},
+		{Title: w.Localise(lang.Text{"Trạng thái", "State"}), Width: 6, Align: document.Center},
+	}}
+	for i, d := range actions {
+		t.Rows = append(t.Rows, []string{
+			strconv.Itoa(i + 1), w.actionTextForTable(d), w.describeWhoAssignedAction(d),
+			w.actionOwnerAndAssistant(d), w.formatDeadline(d.Due), prose.UpperFirst(w.Localise(actionStatus(d))),
+		})
+	}
+	w.WriteBlocks(prose.WithoutEmptyColumns(t))
+	d := w.NewDocument(w.Localise(lang.Text{"theo-doi-y-kien-chi-dao", "action-list"}), w.Phrase("names.follow-ups"))
+	d.Subject = w.SubjectLines()
+	usual := []document.Signature{w.SecretarySignature(), w.HeadSignature()}
+	if name.Equal(usual[0].Name, usual[1].Name) && usual[0].Name != "" { // nobody signs twice
+		usual = usual[1:]
+	}
+	d.Signatures = w.SignatureBlocksForDocument("follow-ups", usual...)
+	d.Landscape = true
+	return []document.Document{d}
+}
+
+// actionTextForTable returns the text of the action d for a table cell.
+func (w *writer) actionTextForTable(d *meeting.Directive) string {
+	return w.UpperFirstUnlessName(prose.AsClause(name.NormalizeText(d.Text)), d.Owner, d.With)
+}
+
+// actionOwnerAndAssistant names who is responsible for the action d, and who
+// assists, for a table cell.
+func (w *writer) actionOwnerAndAssistant(d *meeting.Directive) string {
+	who, with := prose.AsClause(name.Normalize(d.Owner)), prose.AsClause(name.Normalize(d.With))
+	if with != "" {
+		who = strings.Trim(w.Localise(lang.Text{"%s; phối hợp: %s", "%s, with %s"}, who, with), "; ,")
+	}
+	return w.UpperFirstUnlessName(who, d.Owner)
+}
+
+// describeWhoAssignedAction names who assigned the action d and, if it is from an earlier
+// meeting, that meeting.
+func (w *writer) describeWhoAssignedAction(d *meeting.Directive) string {
+	var parts []string
+	if by := prose.AsClause(name.Normalize(d.By)); by != "" {
+		parts = append(parts, by)
+	}
+	switch {
+	case d.Pledge && d.Origin == "":
+		parts = append(parts, w.Localise(lang.Text{"giao ước thi đua năm %d", "pledge for %d"}, w.M.Info.Year+1))
+	case d.Pledge:
+		parts = append(parts, w.Localise(lang.Text{"giao ước thi đua", "pledge"}))
+	}
+	if origin := prose.AsClause(name.Normalize(d.Origin)); origin != "" {
+		parts = append(parts, origin)
+	}
+	return w.UpperFirstUnlessName(prose.JoinSemicolons(parts), d.By)
+}
+
+// formatDeadline formats a YYYY-MM-DD deadline for a table cell. A deadline in
+// words is returned as typed.
+func (w *writer) formatDeadline(due string) string {
+	t, err := time.ParseInLocation(time.DateOnly, due, w.Zone())
+	switch {
+	case err != nil:
+		return prose.AsClause(name.Normalize(due))
+	case w.IsVietnamese():
+		return t.Format("02/01/2006")
+	}
+	return w.FormatDate(t)
+}
+
+func actionStatus(d *meeting.Directive) lang.Text {
+	if d.Done {
+		return lang.Text{"đã thực hiện", "done"}
+	}
+	return lang.Text{"chưa hoàn thành", "open"}
+}
+
+// earlierActionsKey identifies the review of the actions of earlier meetings.
+const earlierActionsKey = "actions/earlier"
+
+// writeEarlierActions writes the actions (assigned tasks) of earlier meetings
+// with their owners and status, grouped by meeting. It writes nothing unless
+// the given agenda item is the one that reviews those actions.
+func (w *writer) writeEarlierActions(item meeting.ID) {
+	if item == "" || w.M.ItemAbout(meeting.FollowUp) != item {
+		return
+	}
+	var origins []string
+	byOrigin := map[string][]*meeting.Directive{}
+	for _, d := range w.M.Directives {
+		if d.Origin == "" {
+			continue
+		}
+		if byOrigin[d.Origin] == nil {
+			origins = append(origins, d.Origin)
+		}
+		byOrigin[d.Origin] = append(byOrigin[d.Origin], d)
+	}
+	for i, origin := range origins {
+		lines, done := w.actionSentences(byOrigin[origin]), 0
+		for j, d := range byOrigin[origin] {
+			if d.Done {
+				done++
+			}
+			lines[j] = name.Normalize(lines[j]) + ": " + w.Localise(actionStatus(d))
+		}
+		from := prose.AsClause(name.Normalize(origin))
+		w.WritePhrase("minutes.followed-up",
+			"số", w.FormatCount(len(lines)),
+			"hội nghị", w.ChooseByLanguage(prose.MeetingNameInSentence(from), prose.WithDefiniteArticle(from)),
+			"số xong", w.FormatCount(done), "số chưa xong", w.FormatCount(len(lines)-done))
+		title := w.Localise(lang.Text{"việc đã giao tại %s", "actions from %s"}, from)
+		w.writeListOrAnnex(earlierActionsKey, strconv.Itoa(i), title, lines)
+	}
+}
+
+// writePledgeCommitments lists the commitments that members make in this
+// meeting's pledge (giao ước), if the given agenda item is the one for signing
+// it. They appear nowhere until that item begins, unless members sign the
+// pledge without such an item.
+func (w *writer) writePledgeCommitments(item meeting.ID) {
+	noPledgeYet := item == "" && w.M.Signed() == 0
+	if w.M.ItemAbout(meeting.Pledging) != item || noPledgeYet {
+		return
+	}
+	lines := w.actionSentences(slices.DeleteFunc(slices.Clone(w.M.Directives), func(d *meeting.Directive) bool {
+		return !d.Pledge || d.Origin != ""
+	}))
+	if len(lines) > 0 {
+		w.WritePhrase("minutes.committed", "năm", strconv.Itoa(w.M.Info.Year+1))
+		w.WriteListWithoutCapitals(lines)
+	}
+}
+
+// writeActions writes the actions (tasks) that were assigned at this meeting
+// and that the given filter accepts.
+func (w *writer) writeActions(include func(*meeting.Directive) bool) {
+	for _, group := range w.actionsByAssigner(include) {
+		w.writeActionGroup(group)
+	}
+}
+
+// actionsByAssigner returns the actions (tasks) that were assigned at this
+// meeting and that the given filter accepts. Consecutive actions from the same
+// person form a group.
+func (w *writer) actionsByAssigner(include func(*meeting.Directive) bool) [][]*meeting.Directive {
+	var groups [][]*meeting.Directive
+	for _, d := range w.M.Directives {
+		if !d.Own() || !include(d) {
+			continue
+		}
+		if last := len(groups) - 1; last >= 0 && groups[last][0].By == d.By {
+			groups[last] = append(groups[last], d)
+		} else {
+			groups = append(groups, []*meeting.Directive{d})
+		}
+	}
+	return groups
+}
+
+// minutesEntryForAction returns the entry of the minutes for the action
+// (assigned task) d. The given time decides the entry's position. Adjacent
+// actions form one list, so setPrintedTextOfActions replaces the entry's blocks once
+// the order is known.
+func (w *writer) minutesEntryForAction(d *meeting.Directive, at time.Time) Entry {
+	return w.newMinutesEntry(meeting.ActionKey(d.ID), entrySource{at: at, action: d}, func() {
+		w.writeActionGroup([]*meeting.Directive{d})
+	})
+}

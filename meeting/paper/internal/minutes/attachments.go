@@ -1,0 +1,95 @@
+package minutes
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/polling"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// writeAttachments lists the documents attached to the minutes: the list of
+// delegates or of registered shareholders, the tellers' reports, and any that the
+// secretary named.
+func (w *writer) writeAttachments() {
+	var attachments []string
+	switch {
+	case w.M.Weighting.Measure == meeting.Shares && w.M.Came() > 0:
+		attachments = append(attachments, w.Localise(lang.Text{"Danh sách đăng ký dự họp", "Registration list"}))
+	case w.hasDelegateList():
+		attachments = append(attachments, "Danh sách đại biểu")
+	}
+	isEndedBallot := func(r *meeting.Round) bool { return r.Method.Secret() && r.State != meeting.Open }
+	var reports []string
+	for _, titles := range polling.GroupByBallotPaper(w.M) {
+		if slices.ContainsFunc(w.M.RoundsOn(titles[0]), isEndedBallot) {
+			reports = append(reports,
+				w.Localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"}, w.terms.PurposeOfVotes(titles)))
+		}
+	}
+	for _, r := range polling.MotionsDecidedBySecretBallot(w.M) {
+		reports = append(reports,
+			w.Localise(lang.Text{"Biên bản kiểm phiếu %s", "Tellers' report (%s)"},
+				w.terms.MotionLabelForSecretBallot(r)))
+	}
+	if w.concise {
+		reports = w.attachmentNamesForConciseMinutes(len(reports))
+	}
+	attachments = append(attachments, reports...)
+	if typed := joinLines(w.M.Info.Attached); prose.AsClause(typed) != "" {
+		attachments = append(attachments, typed)
+	}
+	if len(attachments) > 0 && !w.forReading {
+		w.WriteLabelled(w.Localise(lang.Text{"Tài liệu kèm theo", "Attached"}),
+			prose.AsSentence(prose.UpperFirst(prose.JoinSemicolons(attachments))))
+	}
+}
+
+// attachmentNamesForConciseMinutes returns the names of the documents attached
+// to concise minutes, such as the table of scores. The attachments hold details
+// that the minutes omit. tellersReportCount is the number of vote-counting
+// reports.
+func (w *writer) attachmentNamesForConciseMinutes(tellersReportCount int) (names []string) {
+	if hasScoresToReport(w.M) && !w.M.Info.ListsScoresAsAttachment() {
+		names = append(names, w.Localise(lang.Text{"bảng điểm", "the table of scores"}))
+	}
+	switch {
+	case tellersReportCount == 1:
+		names = append(names, w.Localise(lang.Text{"biên bản kiểm phiếu", "the tellers' report"}))
+	case tellersReportCount > 1:
+		names = append(names, w.Localise(lang.Text{"các biên bản kiểm phiếu", "the tellers' reports"}))
+	}
+	if w.M.Signed() > 0 && strings.TrimSpace(w.M.Info.Pledge) != "" {
+		year := strconv.Itoa(w.M.Info.Year + 1)
+		names = append(names, w.Localise(lang.Text{"bản giao ước thi đua năm %s", "the pledge for %s"}, year))
+	}
+	return names
+}
+
+// hasScoresToReport reports whether the members of m have been given scores,
+// and an agenda item about those scores has been started.
+func hasScoresToReport(m *meeting.Meeting) bool {
+	return m.ItemAbout(meeting.Scores) != "" && len(m.Ranking()) > 0
+}
+
+// MinutesNeedScoreTableAttached reports whether the minutes of m refer to the
+// table of scores as an attachment, so that it must be printed with them.
+func MinutesNeedScoreTableAttached(m *meeting.Meeting) bool {
+	return m.MinutesStyle() == meeting.ConciseMinutes && hasScoresToReport(m.Public())
+}
+
+// IsDelegateListAttachedToMinutes reports whether the minutes of m refer to the
+// list of delegates as an attachment, so that it must be printed with them.
+func IsDelegateListAttachedToMinutes(m *meeting.Meeting) bool {
+	return newMinutesWriter(m, m.MinutesStyle()).hasDelegateList()
+}
+
+// hasDelegateList reports whether the attendees are listed in a separate
+// document that is attached to the minutes. See [Delegates].
+func (w *writer) hasDelegateList() bool {
+	conciseConference := w.concise && w.IsVietnamese() && !w.Settings.Persons
+	return (w.MeetingType.IsCongress || conciseConference) && w.M.Came() > 0 && !w.attendance.HasUnlistedMembers()
+}

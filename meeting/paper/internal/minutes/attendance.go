@@ -1,0 +1,427 @@
+package minutes
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/attendance"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// writeVietnameseAttendance writes the members' attendance in Vietnamese
+// minutes, as a table or as running text.
+func (w *writer) writeVietnameseAttendance() {
+	w.writeTotalsWithNonVoters()
+	suitsTable := len(w.M.Units) <= maxAttendanceRows && !w.attendance.HasUnlistedMembers() &&
+		!w.attendance.IsMembershipSizeUnknown()
+	if w.Settings.Persons || w.forReading || w.concise || !suitsTable {
+		w.writeMembers()
+		return
+	}
+	w.writeNumberedField("minutes.members", w.fork(w.attendance.MeetingAtRollCall()).attendanceTotals())
+	w.WriteBlocks(w.attendanceTable())
+	w.writeMembersWithoutVote()
+}
+
+// writeTotalsWithNonVoters writes how many members were summoned, present and
+// absent, including those without a vote, whom the other figures leave out. It
+// writes nothing if every member has a vote, if anyone joined or resigned, or if
+// the roll call is incomplete.
+func (w *writer) writeTotalsWithNonVoters() {
+	all, voters := w.M, w.M.WithVotersOnly()
+	without := len(all.Units) - len(voters.Units)
+	changed := slices.ContainsFunc(all.Units, func(u *meeting.Unit) bool {
+		return u.Joined != nil || u.Resigned != nil
+	})
+	incomplete := all.Counted(meeting.Unmarked) > 0 || w.attendance.HasUnlistedMembers() ||
+		w.attendance.IsMembershipSizeUnknown()
+	if without == 0 || changed || incomplete {
+		return
+	}
+	format := lang.Text{
+		"Triệu tập %s đơn vị (%s có quyền biểu quyết, %s không biểu quyết); " +
+			"có mặt %s (%s có quyền biểu quyết, %s không biểu quyết); vắng %s.",
+		"Summoned: %s member(s) (%s with a vote, %s without); present: %s (%s with a vote, %s without); absent: %s.",
+	}
+	w.WriteParagraph(w.Localise(format,
+		w.FormatCount(len(all.Units)), w.FormatCount(len(voters.Units)), w.FormatCount(without),
+		w.FormatCount(all.Came()), w.FormatCount(voters.Came()), w.FormatCount(all.Came()-voters.Came()),
+		w.FormatCount(len(all.Units)-all.Came())))
+}
+
+// maxAttendanceRows is the largest number of members that are shown in a table.
+// More are listed as running text.
+const maxAttendanceRows = 20
+
+// hidesNamesOfMembersWithStatus reports whether members with status s are counted but not named.
+// An organisation can choose this for its absentees.
+func (w *writer) hidesNamesOfMembersWithStatus(s meeting.Status) bool {
+	return w.Settings.AbsentUnnamed && (s == meeting.Excused || s == meeting.Absent)
+}
+
+// attendanceTotals returns the phrase with the numbers of members invited,
+// present and absent.
+func (w *writer) attendanceTotals() string {
+	total, came := w.FormatCount(len(w.M.Units)), w.FormatCount(w.M.Came())
+	withReason := len(w.attendance.ProxyGiversWithStatus(meeting.Absent)) // a proxy is a reason
+	excused := w.FormatCount(w.M.Counted(meeting.Excused) + withReason)
+	absent := w.FormatCount(w.M.Counted(meeting.Absent) - withReason)
+	if w.M.Counted(meeting.Unmarked) == len(w.M.Units) {
+		return w.Phrase("minutes.sums-planned", "tổng số", total)
+	}
+	byProxy := len(w.attendance.ProxyGiversWithoutAttendance())
+	totals := w.Phrase("minutes.sums", "tổng số", total, "có mặt", came, "có lý do", excused, "không lý do", absent)
+	if unmarked := w.M.Counted(meeting.Unmarked) - byProxy; unmarked > 0 {
+		totals = w.Phrase("minutes.sums-unmarked",
+			"tổng số", total, "chưa điểm danh", w.FormatCount(unmarked), "có mặt", came, "có lý do", excused,
+			"không lý do", absent)
+	}
+	if byProxy == 0 {
+		return totals
+	}
+	return w.Localise(lang.Text{"%s; ủy quyền %s.", "%s, %s more by proxy"}, prose.AsClause(totals),
+		w.FormatCount(byProxy))
+}
+
+// attendanceTable returns the Vietnamese table of members, with their attendees
+// and status.
+func (w *writer) attendanceTable() document.Table {
+	t := document.Table{Columns: []document.Column{
+		{Title: "STT", Width: 3, Align: document.Center},
+		{Title: w.Localise(prose.MemberColumn), Width: 10},
+		{Title: "Người dự họp", Width: 11},
+		{Title: "Điểm danh", Width: 6},
+		{Title: "Ghi chú", Width: 7},
+	}}
+	byHand := w.M.Counted(meeting.Unmarked) == len(w.M.Units)
+	byProxy, represented := w.attendance.ProxyGiversWithoutAttendance(),
+		w.attendance.ProxyGiversWithStatus(meeting.Absent)
+	for _, u := range w.M.Units {
+		status := attendanceLabels[u.Status]
+		switch {
+		case byProxy[u.ID]:
+			status = "Ủy quyền"
+		case represented[u.ID]:
+			status = w.Localise(attendance.RepresentedLabel)
+		case u.Status == meeting.Unmarked && !byHand:
+			status = "Chưa điểm danh"
+		}
+		if !w.hidesNamesOfMembersWithStatus(u.Status) && w.M.HasVote(u) {
+			t.Rows = append(t.Rows, []string{
+				strconv.Itoa(len(t.Rows) + 1), u.Name, w.attendeeName(u), status,
+				prose.UpperFirst(strings.Join(w.attendanceRemarks(u), "; ")),
+			})
+		}
+	}
+	if byHand {
+		return t
+	}
+	return prose.WithoutEmptyColumns(t)
+}
+
+var attendanceLabels = map[meeting.Status]string{
+	meeting.Unmarked: "",
+	meeting.Present:  "Có mặt",
+	meeting.Left:     "Có mặt",
+	meeting.Excused:  "Vắng có lý do",
+	meeting.Absent:   "Vắng không lý do",
+}
+
+// attendeeName returns the person who attends for the member u, or "" if u is
+// absent.
+func (w *writer) attendeeName(u *meeting.Unit) string {
+	if u.Status == meeting.Excused || u.Status == meeting.Absent {
+		return ""
+	}
+	return prose.UpperFirst(w.PersonWithoutOrganisation(u.Attendee()).String())
+}
+
+// attendanceRemarks returns notes on anything unusual about u's attendance:
+// joining or resigning, a substitute, and late arrivals, departures and
+// returns.
+func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
+	moves, remarks := arrivalsAndDepartures(w.M, u), append(w.groupAndRemoteAttendanceRemarks(u),
+		w.attendance.MembershipRemark(u.Joined)...)
+	if len(moves) > 0 && !u.Substitute.IsZero() {
+		s := w.Localise(lang.Text{"được ủy quyền", "substitute"})
+		sent := prose.LowerHonorific(w.PersonWithoutOrganisation(u.Sent()).Called())
+		switch {
+		case w.Settings.Persons:
+			s = w.ChooseByLanguage("dự thay "+sent, s)
+		case u.Representative.Name != "":
+			s = w.Localise(lang.Text{"dự thay %s, được ủy quyền", "for %s"}, sent)
+		}
+		if u.Authority != "" {
+			s += w.Localise(lang.Text{" theo %s", ", by %s"}, w.describeAuthorisation(u.Authority))
+		}
+		remarks = append(remarks, s)
+	}
+	// English minutes of a meeting of people customarily give these times. In
+	// other concise minutes, a vote mentions an arrival or departure that mattered.
+	// An arrival that ended a proxy always matters.
+	endedProxy := func(h *meeting.TimedHolding) bool {
+		return h.Principal.Unit == u.ID && !w.M.ProxyGiverArrivalTime(h).IsZero()
+	}
+	omitsTimes := w.concise && (w.IsVietnamese() || !w.Settings.Persons)
+	if omitsTimes && !slices.ContainsFunc(w.M.Holdings, endedProxy) {
+		moves = nil
+	}
+	rollCall, previous := w.attendance.RollCallTime(), meeting.Unmarked
+	for _, mv := range moves {
+		switch {
+		case u.Joined != nil && mv.At.Equal(u.Joined.At), u.Resigned != nil && mv.At.Equal(u.Resigned.At):
+			// The remark on joining or resigning covers this change of status.
+		case mv.Status == meeting.Left:
+			remarks = append(remarks, w.FormatTextWithTimeIfKnown(leftRemark, mv.At))
+		case mv.Status == meeting.Present && previous == meeting.Left:
+			remarks = append(remarks, w.FormatTextWithTimeIfKnown(returnedRemark, mv.At))
+		case mv.Status == meeting.Present && mv.At.After(rollCall):
+			remarks = append(remarks, w.FormatTextWithTimeIfKnown(lateRemark, mv.At))
+		}
+		previous = mv.Status
+	}
+	return append(remarks, w.attendance.MembershipRemark(u.Resigned)...)
+}
+
+// The remarks on a member who was not present throughout.
+var (
+	leftRemark = prose.TimedText{
+		Timed:   lang.Text{"ra về lúc %s", "left at %s"},
+		Untimed: lang.Text{"ra về giữa buổi", "left before the end"},
+	}
+	returnedRemark = prose.TimedText{
+		Timed:   lang.Text{"trở lại lúc %s", "returned at %s"},
+		Untimed: lang.Text{"sau đó trở lại", "returned later"},
+	}
+	lateRemark = prose.TimedText{
+		Timed:   lang.Text{"đến lúc %s", "joined at %s"},
+		Untimed: lang.Text{"đến sau khi khai mạc", "joined after the start"},
+	}
+)
+
+// arrivalsAndDepartures returns the times at which the member u came and left,
+// for the minutes. It drops a departure that is followed by a return within a
+// minute, which is taken as a mistaken entry unless the meeting m is written up.
+func arrivalsAndDepartures(m *meeting.Meeting, u *meeting.Unit) []meeting.Move {
+	var out []meeting.Move
+	for _, mv := range u.Stay() {
+		last := len(out) - 1
+		returned := last > 0 && mv.Status == meeting.Present && out[last].Status == meeting.Left
+		if returned && !m.IsEnteredAfterMeeting() && mv.At.Sub(out[last].At) < time.Minute {
+			out = out[:last]
+			continue
+		}
+		out = append(out, mv)
+	}
+	return out
+}
+
+// describeAuthorisation describes the letter that authorises a substitute. If
+// the user typed only its number and date, as the field asks, it adds the
+// letter's name and formats the date. Other text is returned as typed.
+func (w *writer) describeAuthorisation(typed string) string {
+	typed = prose.AsClause(typed)
+	number := letterNumberPattern().FindStringSubmatch(typed)
+	switch {
+	case number == nil:
+		return typed
+	case !w.IsVietnamese():
+		return "letter of authority " + typed
+	}
+	text := "Giấy ủy quyền số " + number[1]
+	if day, err := time.ParseInLocation("2/1/2006", number[2], w.Zone()); err == nil {
+		text += " " + w.FormatDate(day)
+	} else if number[2] != "" {
+		text += " ngày " + number[2]
+	}
+	return text
+}
+
+// letterNumberPattern matches a reference number, which contains a digit, and
+// an optional date.
+var letterNumberPattern = lazy.Regexp(`^(?:(?i:số)[\s:]*)?([^\s,]*\d[^\s,]*)(?:,?\s+(?i:ngày)\s+(\S.*))?$`)
+
+// writeMembersByStatus lists the members who were present, represented, excused,
+// absent or not marked. It leaves unmarked members with a proxy to the list of proxies.
+func (w *writer) writeMembersByStatus() {
+	namesByStatus, byProxy := map[meeting.Status][]string{}, w.attendance.ProxyGiversWithoutAttendance()
+	isRepresented, represented := w.attendance.ProxyGiversWithStatus(meeting.Absent), []string(nil)
+	for _, u := range w.membersChairsFirst() {
+		if isRepresented[u.ID] {
+			represented = append(represented, w.attendanceListLine(u))
+		}
+		if isRepresented[u.ID] || byProxy[u.ID] {
+			continue
+		}
+		status := u.Status
+		if status == meeting.Left {
+			status = meeting.Present
+		}
+		namesByStatus[status] = append(namesByStatus[status], w.attendanceListLine(u))
+	}
+	counted := w.attendance.HasUnlistedMembers() || len(w.M.Units) == 0
+	if len(namesByStatus[meeting.Present]) == 0 && w.M.Counted(meeting.Unmarked) == 0 && !counted {
+		namesByStatus[meeting.Present] = []string{w.Localise(lang.Text{"không có ai", "none"})}
+	}
+	present := namesByStatus[meeting.Present]
+	switch {
+	case counted:
+		w.writeNumberPresentAndNames(present)
+	case w.forReading:
+		w.WriteParagraph(w.presentCountSentence())
+	default:
+		w.writeMembersPresent(present)
+	}
+	w.writeAbsentees(w.Localise(attendance.RepresentedLabel), meeting.Excused, represented)
+	for _, status := range []meeting.Status{meeting.Excused, meeting.Absent, meeting.Unmarked} {
+		if status != meeting.Unmarked || (!counted && w.M.Counted(status) < len(w.M.Units)) {
+			w.writeAbsentees(w.absenceLabel(status), status, namesByStatus[status])
+		}
+	}
+}
+
+// writeAbsentees lists the named members under a label, or gives only their number if
+// that is the rule for their status. It writes nothing if there are none.
+func (w *writer) writeAbsentees(label string, status meeting.Status, names []string) {
+	switch {
+	case len(names) == 0:
+	case w.hidesNamesOfMembersWithStatus(status), w.forReading && len(names) > prose.MaxNameLines,
+		status == meeting.Unmarked && len(names) > maxListedAttendees:
+		w.WriteLabelled(label, w.Localise(lang.Text{"%s đơn vị.", "%s member(s)."}, w.FormatCount(len(names))))
+	default:
+		w.writeNameList(label, names)
+	}
+}
+
+var notMarkedLabel = lang.Text{"Chưa điểm danh", "Not marked"}
+
+// maxListedAttendees is the largest number of people that the minutes name. For
+// a larger meeting, they refer to the signed attendance sheet.
+const maxListedAttendees = 50
+
+// membersPresentLabel returns the label of the list of members present, which includes
+// their number and the total, if it is known.
+func (w *writer) membersPresentLabel() string {
+	if w.attendance.IsMembershipSizeUnknown() && w.IsVietnamese() {
+		return "Có mặt " + w.attendance.DescribeTurnout(w.attendance.OverallTurnout())
+	}
+	if w.IsVietnamese() {
+		came := w.FormatCount(w.M.Came())
+		if w.M.Counted(meeting.Unmarked) == len(w.M.Units) { // nobody is marked, so leave a blank
+			came = prose.BlankField
+		}
+		format := lang.Text{"Có mặt %s trên %s đơn vị", "Present, %s of %s member(s)"}
+		if w.concise {
+			format[lang.Vietnamese] = "Có mặt %s/%s đơn vị"
+		}
+		return w.Localise(format, came, w.FormatCount(len(w.M.Units)))
+	}
+	return w.Phrase("minutes.members") + " (" + w.englishAttendanceFigures() + ")"
+}
+
+// presentCountSentence returns a sentence stating how many members are present,
+// for minutes that do not list them.
+func (w *writer) presentCountSentence() string {
+	if w.IsVietnamese() {
+		return w.membersPresentLabel() + "."
+	}
+	return w.Phrase("minutes.members") + ": " + w.englishAttendanceFigures() + "."
+}
+
+// englishAttendanceFigures returns the attendance totals. For a British meeting
+// of people, it adds the quorum.
+func (w *writer) englishAttendanceFigures() string {
+	if w.attendance.IsMembershipSizeUnknown() {
+		return w.FormatCount(w.M.Came())
+	}
+	if w.Settings.Persons && !w.American() && !w.showsAttendanceAsTotals() {
+		return fmt.Sprintf("%s; quorum %d", w.attendanceTotals(), w.quorumAtRollCall().Needed)
+	}
+	return w.attendanceTotals()
+}
+
+// membersChairsFirst returns the members in their usual order. If they are
+// people, the chairs come first.
+func (w *writer) membersChairsFirst() []*meeting.Unit {
+	if !w.Settings.Persons {
+		return w.M.Units
+	}
+	chairs := w.M.With(meeting.Chair)
+	var first, others []*meeting.Unit
+	for _, u := range w.M.Units {
+		attendee := u.Attendee().Name
+		isAttendee := func(o meeting.Officer) bool { return o.Person.Name != "" && name.Equal(o.Person.Name, attendee) }
+		if slices.ContainsFunc(chairs, isAttendee) {
+			first = append(first, u)
+		} else {
+			others = append(others, u)
+		}
+	}
+	return append(first, others...)
+}
+
+// attendanceListLine returns the line for u in an attendance list: the member's
+// name, with its attendee or office and any remarks.
+func (w *writer) attendanceListLine(u *meeting.Unit) string {
+	away := !prose.HasAttended(u)
+	if w.IsVietnamese() && w.Settings.Persons {
+		if away {
+			return w.NameWithRemarks(u, prose.UpperFirst(w.PersonWithoutOrganisation(u.Sent()).String()),
+				w.attendanceRemarks(u))
+		}
+		return w.NameWithRemarks(u, prose.UpperFirst(w.attendeeForDocument(u).String()), w.attendanceRemarks(u))
+	}
+	if w.hasDelegateList() && w.concise {
+		return w.NameWithRemarks(u, u.Name, w.groupAndRemoteAttendanceRemarks(u))
+	}
+	if away {
+		return w.NameWithRemarks(u, w.memberName(u), w.attendanceRemarks(u))
+	}
+	var remarks []string
+	attendee := w.PersonWithoutOrganisation(u.Attendee())
+	attendee.Office = prose.OfficeWithoutMemberName(attendee, u.Name)
+	if name.Tells(u.Name, attendee.Office) {
+		attendee.Office = ""
+	}
+	if name.Equal(attendee.Name, u.Name) {
+		attendee.Name = ""
+	}
+	if !attendee.IsZero() {
+		remarks = append(remarks, attendee.String())
+	}
+	return w.NameWithRemarks(u, w.memberName(u), append(remarks, w.attendanceRemarks(u)...))
+}
+
+// writeOfficersInRole writes a line with the meeting's officers in the given
+// role, such as the chairs. key identifies the phrase that labels the line.
+//
+// If the members are people, it omits a line that would repeat the attendance
+// list, or the first sentence of American minutes, which names the chair.
+func (w *writer) writeOfficersInRole(key string, role meeting.Role) {
+	label, officers := w.Phrase(key), w.M.With(role)
+	unlisted := slices.DeleteFunc(slices.Clone(officers), func(o meeting.Officer) bool {
+		return slices.ContainsFunc(w.M.Units, func(u *meeting.Unit) bool {
+			attendee := u.Attendee()
+			showsRole := name.Equal(attendee.Office, label) || name.Equal(attendee.Name, label)
+			return showsRole && name.Equal(attendee.Name, o.Person.Name)
+		})
+	})
+	inCallToOrder := role == meeting.Chair && w.American() && !w.M.Began().IsZero()
+	// Minutes for reading aloud have no attendance list, only a count.
+	inAttendanceList := len(officers) > 0 && len(unlisted) == 0 && !w.forReading
+	alreadyNamed := inCallToOrder || inAttendanceList
+	if w.concise && len(officers) == 0 {
+		return
+	}
+	if !w.Settings.Persons || !alreadyNamed {
+		w.writeNameList(label, w.OfficerNames(role))
+	}
+}

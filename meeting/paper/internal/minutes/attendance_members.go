@@ -1,0 +1,215 @@
+package minutes
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/attendance"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// writeAttendanceCount writes how many of the members at the roll call
+// attended.
+func (w *writer) writeAttendanceCount() {
+	w.WriteParagraph(w.attendance.TurnoutSentence(w.attendance.TurnoutAtRollCall()))
+}
+
+// writeMembers lists the members at the roll call, followed by those who joined
+// after it.
+func (w *writer) writeMembers() {
+	atRollCall, joinedLater := w.fork(w.attendance.MeetingAtRollCall()), w.attendance.JoinedAfterRollCall()
+	atRollCall.writeMembersByStatus()
+	w.WriteBlocks(atRollCall.Body...)
+	w.annexes = atRollCall.annexes
+	var joined []string
+	for _, u := range w.M.Units {
+		if joinedLater(u) && w.M.HasVote(u) {
+			joined = append(joined, w.attendanceListLine(u))
+		}
+	}
+	if len(joined) > 0 {
+		w.writeNameList(w.Localise(lang.Text{"Bổ sung tại Hội nghị", "Joined during the meeting"}), joined)
+		if w.MeetingType.IsCongress { // match the totals in the congress's other documents
+			format := lang.Text{
+				"Tính cả số bổ sung, có mặt %s trên %s đơn vị.", "With them, %s of %s member(s) attended.",
+			}
+			t := w.attendance.OverallTurnout()
+			w.WriteParagraph(w.Localise(format, w.FormatCount(t.Present), w.FormatCount(t.Members)))
+		}
+	}
+	w.writeMembersWithoutVote()
+}
+
+// memberName returns the name of u for the start of a sentence.
+func (w *writer) memberName(u *meeting.Unit) string {
+	if w.Settings.Persons {
+		return prose.UpperFirst(w.PersonWithoutOrganisation(u.Sent()).Called())
+	}
+	return u.Name
+}
+
+// minutesEntriesForMembershipChanges returns the entries for the members who
+// joined or resigned during an agenda item, and for changes to the quorum rule.
+func (w *writer) minutesEntriesForMembershipChanges(item meeting.ID) (entries []Entry) {
+	addEntry := func(key meeting.EntryKey, c meeting.Membership, change string) {
+		text, q := w.SentenceWithReason(change, c.Reason), w.M.QuorumAt(c.At, "")
+		// A quorum that is a fixed number does not depend on the membership.
+		if !w.MeetingType.IsStaffMeeting && q.IsSimpleCountOfMembers() && w.M.QuorumRuleAt(c.At).Share.Num > 0 {
+			format := lang.Text{
+				" Từ đó có %s đơn vị, cần có mặt %s để tiến hành.", " With %s member(s), the quorum was then %s.",
+			}
+			text += w.Localise(format, w.FormatCount(q.Members), w.FormatCount(q.Needed))
+		}
+		entries = append(entries, w.newParagraphEntry(key, c.At, text))
+	}
+	for _, u := range w.M.Units {
+		for _, c := range []*meeting.Membership{u.Joined, u.Resigned} {
+			if c != nil && c.Item == item {
+				addEntry(meeting.EntryKey(string(c.How)+"/"+string(u.ID)), *c,
+					w.FormatTextWithTimeIfKnown(attendance.MembershipTexts[c.How].Sentence, c.At, w.memberName(u)))
+			}
+		}
+	}
+	for i, c := range w.M.QuorumChanges {
+		if c.Item == item {
+			format := prose.TimedText{
+				Timed: lang.Text{
+					"Lúc %[3]s, điều kiện tiến hành được đổi từ “%[1]s” thành “%[2]s”",
+					"At %[3]s the quorum was changed from “%[1]s” to “%[2]s”",
+				},
+				Untimed: lang.Text{
+					"Điều kiện tiến hành được đổi từ “%s” thành “%s”", "The quorum was changed from “%s” to “%s”",
+				},
+			}
+			addEntry(entryKeyWithIndex("quorum", i), meeting.Membership{At: c.At, Reason: c.Reason},
+				w.FormatTextWithTimeIfKnown(format, c.At, w.describeQuorumRule(c.Was), w.describeQuorumRule(c.Now)))
+		}
+	}
+	return entries
+}
+
+// minutesEntriesForDeclaredInterests returns an entry for each conflict of
+// interest that a member declared in an agenda item. Each sorts before the
+// votes that it affects, and the last one states the remaining quorum.
+func (w *writer) minutesEntriesForDeclaredInterests(item meeting.ID) (entries []Entry) {
+	declared := slices.DeleteFunc(slices.Clone(w.M.Interests), func(i *meeting.Interest) bool { return i.Item != item })
+	slices.SortStableFunc(declared, func(a, b *meeting.Interest) int { return a.At.Compare(b.At) })
+	for n, i := range declared {
+		entryTime, quorumTime, hasVoted := i.At, i.At, false
+		if spans := w.M.Item(item).Spans; len(spans) > 0 && spans[0].From.After(quorumTime) {
+			quorumTime = spans[0].From
+		}
+		for _, r := range slices.Backward(w.M.Rounds) {
+			overlaps := r.Opened.Before(entryTime) && (r.Ended.IsZero() || !r.Ended.Before(i.At))
+			if r.Item == item && overlaps && slices.Contains(r.Interested, i.Unit) {
+				entryTime = r.Opened
+			}
+			if r.Item == item && r.State == meeting.Declared && slices.Contains(r.Electorate, i.Unit) {
+				hasVoted = true
+			}
+		}
+		text := w.declaredInterestSentence(i, hasVoted)
+		if (n == len(declared)-1 || !i.Until.IsZero()) && !w.MeetingType.IsStaffMeeting {
+			text += " " + w.remainingQuorumSentence(w.M.QuorumAt(quorumTime, item))
+		}
+		key := entryKeyWithIndex("interest", slices.Index(w.M.Interests, i))
+		entries = append(entries, w.newParagraphEntry(key, entryTime, text))
+		if !i.Until.IsZero() {
+			again := w.FormatTextWithTimeIfKnown(prose.TimedText{
+				Timed:   lang.Text{"%s tham gia biểu quyết trở lại từ %s.", "%s took part again from %s."},
+				Untimed: lang.Text{"%s tham gia biểu quyết trở lại.", "%s took part again."},
+			}, i.Until, w.memberName(w.M.Unit(i.Unit)))
+			entries = append(entries, w.newParagraphEntry(key+"/end", i.Until, again))
+		}
+	}
+	return entries
+}
+
+// declaredInterestSentence returns the sentence that records a member's
+// conflict of interest. hasVoted is true if the member had already voted under
+// that agenda item.
+func (w *writer) declaredInterestSentence(i *meeting.Interest, hasVoted bool) string {
+	text := w.Localise(lang.Text{"%s báo cáo có lợi ích liên quan", "%s declared an interest"},
+		w.memberName(w.M.Unit(i.Unit)))
+	if nature := prose.AsClause(i.Nature); nature != "" {
+		text += " (" + nature + ")"
+	}
+	if i.Leaves {
+		text += w.Localise(lang.Text{", rời phòng họp", ", left the room"})
+	}
+	if slices.ContainsFunc(w.M.Rounds, func(r *meeting.Round) bool { return leftBeforePoll(r, i) }) {
+		return text + w.Localise(lang.Text{
+			" và không tham gia biểu quyết bằng thẻ, nhưng đã được tính trong lần giơ tay trước đó.",
+			" and took no part in the poll, but had been counted in the show of hands before it.",
+		})
+	}
+	if !i.Until.IsZero() {
+		return text + w.Localise(lang.Text{
+			" và không tham gia biểu quyết việc sau đây.", " and did not vote on the following business.",
+		})
+	}
+	if hasVoted {
+		return text + w.Localise(lang.Text{
+			" và không tham gia biểu quyết tiếp về nội dung này.", " and took no further part in this item.",
+		})
+	}
+	return text + w.Localise(lang.Text{
+		" và không tham gia biểu quyết nội dung này.", " and took no part in this item.",
+	})
+}
+
+// leftBeforePoll reports whether the member with the interest i was a voter in the
+// show of hands that the poll r replaced, and was then left out of the poll.
+func leftBeforePoll(r *meeting.Round, i *meeting.Interest) bool {
+	if r.Item != i.Item || r.Demand == nil || r.Demand.Hands == nil || !slices.Contains(r.Interested, i.Unit) {
+		return false
+	}
+	return slices.Contains(r.Demand.Hands.Electorate, i.Unit) || r.Demand.Hands.ProxyOrPostalMethodOf(i.Unit) != ""
+}
+
+// remainingQuorumSentence returns a sentence stating whether a quorum remained
+// without the members who declared an interest.
+func (w *writer) remainingQuorumSentence(q meeting.Quorum) string {
+	if !q.IsSimpleCountOfMembers() {
+		return w.quorumSentences(q)
+	}
+	format := lang.Text{
+		"Có mặt %s trên %s đơn vị còn lại, đủ điều kiện tiến hành.", "A quorum remained: %s of the other %s member(s).",
+	}
+	if !q.Met {
+		format = lang.Text{
+			"Có mặt %s trên %s đơn vị còn lại, chưa đủ điều kiện tiến hành.",
+			"No quorum remained: %s of the other %s member(s).",
+		}
+	}
+	return w.Localise(format, w.FormatCount(q.Present), w.FormatCount(q.Members))
+}
+
+// writeMembersPresent writes the names of the members who attended, or refers
+// the reader to an attached list of them.
+func (w *writer) writeMembersPresent(names []string) {
+	label, isLong := w.membersPresentLabel(), w.ListNeedsAnnex(len(names))
+	switch {
+	case w.hasDelegateList() && (w.MeetingType.IsCongress || isLong):
+		w.WriteLabelled(label, "có danh sách kèm theo.")
+	case w.hasDelegateList():
+		w.WriteLabelled(label+" (có danh sách kèm theo)", prose.AsSentence(w.JoinNames(names)))
+	case w.Settings.Persons && len(names) > maxListedAttendees:
+		w.WriteLabelled(label, w.Localise(lang.Text{"có danh sách ký tên kèm theo.", "see the attendance sheet."}))
+	case isLong:
+		title := w.Localise(lang.Text{"danh sách đơn vị có mặt", "members present"})
+		w.WriteLabelled(label, w.AddAnnex(attendanceKey, "names", title, func() { w.WriteList(names) })+".")
+	case w.concise && w.MeetingType.IsAwardsCouncil && w.M.Came() > 0:
+		w.WriteLabelled(label, "")
+		w.WriteNumberedList(names)
+	default:
+		w.writeNameList(label, names)
+	}
+}
+
+// attendeeForDocument returns the person who attends for the member u, with the
+// organisation's preferred honorific.
+func (w *writer) attendeeForDocument(u *meeting.Unit) meeting.Person {
+	return w.M.PersonAsNamedInDocuments(u.Participant())
+}

@@ -1,0 +1,359 @@
+package minutes
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// Conclusions returns the notice of decisions and actions for those who did not
+// attend (Thông báo kết luận, NĐ 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.4), or nil
+// if there are none. The organisation's head or an authorised person signs it,
+// and often that is not the chair.
+func Conclusions(m *meeting.Meeting) []document.Document {
+	w := newWriter(m)
+	decisions := slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool {
+		return d.Struck != "" || w.isProcedural(d)
+	})
+	if w.IsVietnamese() {
+		w.writeConclusionsAndActions(decisions)
+	} else {
+		for i, d := range decisions {
+			w.writeDecision(strconv.Itoa(i+1)+". ", d)
+		}
+		w.writeActions(func(*meeting.Directive) bool { return true })
+	}
+	if len(w.Body) == 0 {
+		return nil
+	}
+	d := w.NewDocument(w.Localise(lang.Text{"thong-bao-ket-luan", "resolutions"}), w.Phrase("names.conclusions"))
+	d.Draft = m.Phase() != meeting.Ended
+	d.Signatures = w.SignatureBlocksForDocument("conclusions", w.HeadSignature())
+	if w.IsVietnamese() {
+		w.applyVietnameseNoticeLayout(&d)
+	} else {
+		w.Body = nil
+		w.writeAttendanceCount()
+		d.Body = append(w.Body, d.Body...)
+		d.Heading, d.Subject = w.englishHeading(d.Heading)
+	}
+	return []document.Document{d}
+}
+
+// applyVietnameseNoticeLayout turns d into a Vietnamese notice of a meeting's
+// conclusions, by adding the letterhead, subject, opening and closing. The
+// notice attributes the conclusions to the chair if the meeting is a staff
+// meeting, and to the meeting itself otherwise.
+func (w *writer) applyVietnameseNoticeLayout(d *document.Document) {
+	info, day := w.M.Info, prose.MeetingDay(w.M)
+	var chairs []string
+	for _, o := range w.M.With(meeting.Chair) {
+		chairs = append(chairs, w.nameInNotice(w.PersonForDocument(o.Person)))
+	}
+	meetingName, chairNames := prose.MeetingNameInSentence(info.Title),
+		prose.TextOrBlankField(prose.JoinSemicolons(chairs))
+	opening := prose.UpperFirst(w.FormatDate(day)) + "," + w.placeClause() + " " +
+		prose.WithCommaAfterOffice(chairNames) + " chủ trì " + meetingName + "."
+	attendees := prose.JoinSemicolons(w.attendeesForConclusionsNotice())
+	if attendees != "" && w.M.Came() > 0 { // otherwise the roll was never called
+		opening += " Tham dự có " + attendees + "."
+	}
+	if !strings.ContainsAny(meetingName, "0123456789") { // distinguish it from last week's meeting
+		meetingName += " ngày " + w.Date(day)
+	}
+	subject := "Kết luận của " + meetingName
+	concludes := w.StyleForDecisions().Localise(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
+	if w.MeetingType.IsStaffMeeting {
+		reports := ""
+		if len(w.heldItemsOfType(meeting.Report)) > 0 {
+			reports = "báo cáo"
+		}
+		subject = "Kết luận của " + prose.WithCommaAfterOffice(chairNames) + " tại " + meetingName
+		concludes = w.appendWhoConcluded(w.afterHearingReportsClause(reports)) + " kết luận như sau:"
+		day = w.M.DayAndTimeToDisplay(cmp.Or(w.M.Adjourned, prose.StartTime(w.M))).Time
+	}
+	signed := w.BlankDate()
+	if given, err := time.ParseInLocation(time.DateOnly, info.Conclusions.Date, w.Zone()); err == nil {
+		signed = w.FormatDate(given)
+	} else if w.MeetingType.IsStaffMeeting {
+		signed = w.FormatDate(day)
+	}
+	closing := w.ShortOrganisationName() + " thông báo để biết, thực hiện./."
+	d.Body = slices.Concat([]document.Block{document.Text(opening), document.Text(concludes)}, d.Body,
+		[]document.Block{document.Text(closing)})
+	d.Letterhead.Number = w.ReferenceLine(info.Conclusions.Number, prose.ReferenceSuffix("TB", info))
+	d.Letterhead.PlaceDate = w.PlaceDateLine(signed)
+	d.Subject, d.Receivers = []string{prose.KeepNamesTogether(w.M, subject)}, w.RecipientLines()
+	hasActions := slices.ContainsFunc(d.Body, func(b document.Block) bool { _, ok := b.(document.Table); return ok })
+	// Some of those who have an action may not have attended.
+	if i := slices.Index(d.Receivers, prose.AttendeesRecipient); i >= 0 && hasActions {
+		d.Receivers = slices.Insert(d.Receivers, i+1, "Các tập thể, cá nhân được giao nhiệm vụ")
+	}
+}
+
+// attendeesForConclusionsNotice returns the attendees other than the chair, as
+// the notice of conclusions lists them. If the members would take more than a
+// few lines, it gives their number instead.
+func (w *writer) attendeesForConclusionsNotice() (attendees []string) {
+	const maxNamed = 15
+	for _, u := range w.M.Units {
+		isChair := slices.ContainsFunc(w.M.With(meeting.Chair), func(o meeting.Officer) bool {
+			return name.Equal(o.Person.Name, u.Name)
+		})
+		if prose.HasAttended(u) && !w.Settings.Persons {
+			attendees = append(attendees, u.Name)
+		} else if prose.HasAttended(u) && !isChair {
+			attendees = append(attendees, w.nameInNotice(w.attendeeForDocument(u)))
+		}
+	}
+	switch {
+	case len(attendees) > maxNamed || w.M.HeadCount().ReplacesRollCall():
+		attendees = []string{w.attendance.DescribeTurnout(w.attendance.OverallTurnout())}
+	case len(attendees) > 0 && !w.Settings.Persons:
+		attendees[0] = w.Localise(lang.Same("đại diện các đơn vị: %s"), attendees[0])
+	}
+	var guests []string
+	for _, g := range w.M.GuestsAttending() {
+		guests = append(guests, w.nameInNotice(w.GuestForDocument(g)))
+	}
+	if w.MeetingType.IsStaffMeeting { // guests at a staff meeting are not superiors, so they come last
+		return append(attendees, guests...)
+	}
+	return append(guests, attendees...)
+}
+
+// placeClause returns the Vietnamese clause " tại PLACE," (at PLACE), or "" if
+// the meeting's place is not set.
+func (w *writer) placeClause() string {
+	if place := prose.AsClause(name.Normalize(w.M.Info.Place)); place != "" {
+		return " tại " + place + ","
+	}
+	return ""
+}
+
+// heldItemsOfType returns the agenda items of the given type that were held and
+// are not left out of the minutes.
+func (w *writer) heldItemsOfType(part meeting.Part) []*meeting.Item {
+	return slices.DeleteFunc(slices.Clone(w.M.Items), func(it *meeting.Item) bool {
+		return it.Part != part || w.M.EarliestStartOfItemOrSubItems(it).IsZero() || w.M.IsOmittedFromMinutes(it)
+	})
+}
+
+// hadDiscussion reports whether an agenda item for discussion is in progress,
+// or the minutes report anything under such an item.
+func (w *writer) hadDiscussion() bool {
+	sections := newWriter(w.M).buildSections()
+	hasContent := func(it *meeting.Item) bool {
+		return it.State() == meeting.ItemRunning || sectionByID(sections, meeting.ItemSection(it.ID)).needsHeading()
+	}
+	return slices.ContainsFunc(w.heldItemsOfType(meeting.Discussion), func(it *meeting.Item) bool {
+		return slices.ContainsFunc(w.M.ItemWithSubItems(it), hasContent)
+	})
+}
+
+// afterHearingReportsClause returns the Vietnamese clause "After hearing …, " for the
+// given reports and any discussion. It returns "" if there was neither.
+func (w *writer) afterHearingReportsClause(reports string) string {
+	switch discussed := w.hadDiscussion(); {
+	case reports != "" && discussed:
+		return "Sau khi nghe " + reports + " và ý kiến thảo luận, "
+	case reports != "":
+		return "Sau khi nghe " + reports + ", "
+	case discussed:
+		return "Sau khi nghe ý kiến thảo luận, "
+	}
+	return ""
+}
+
+// appendWhoConcluded appends the subject of the verb "concluded" to the opening
+// words of a sentence. The subject is the chair's job title if there is one
+// chair and they have a title, or else a generic term.
+func (w *writer) appendWhoConcluded(lead string) string {
+	if chairs := w.M.With(meeting.Chair); len(chairs) == 1 && prose.AsClause(chairs[0].Person.Office) != "" {
+		return lead + prose.UpperFirst(prose.OfficeWithoutUnit(prose.AsClause(chairs[0].Person.Office)))
+	}
+	return prose.UpperFirst(lead + "chủ trì cuộc họp")
+}
+
+// writeConclusionsAndActions writes the two parts of a Vietnamese notice of
+// conclusions: what was concluded, and which tasks were assigned. An
+// instruction from the chair that has no owner or deadline counts as a
+// conclusion.
+func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
+	type point struct {
+		text    string
+		asTyped bool
+		isPlain bool // has no markup
+	}
+	var conclusions []point
+	var actions []meeting.Directive
+	for i, d := range decisions {
+		conclusions = append(conclusions,
+			point{w.votes.DecisionText(d), w.isTypedOnSeveralLines(d), !w.hasTypedWording(d)})
+		if t := w.M.Task(d.ID); t != nil {
+			actions = append(actions, *t)
+			actions[len(actions)-1].Text = "Thực hiện kết luận số " + strconv.Itoa(i+1)
+		}
+	}
+	for _, d := range w.M.Directives {
+		switch {
+		case !d.Own():
+		case d.Owner+d.With+d.Due+w.assignerRemark(*d) == "":
+			conclusions = append(conclusions,
+				point{w.votes.TypedDecisionText(d.Text), prose.IsMultiline(d.Text), false})
+		default:
+			actions = append(actions, *d)
+		}
+	}
+	if w.MeetingType.IsStaffMeeting {
+		w.writeChairsRemarks()
+	}
+	for i, p := range conclusions {
+		number := strconv.Itoa(i+1) + ". "
+		if p.isPlain {
+			w.WriteParagraph(number + p.text)
+		} else {
+			w.writeNumberedDecisionText(number, p.text, p.asTyped)
+		}
+	}
+	heading := "Nhiệm vụ cụ thể:"
+	if assigner := w.commonAssignerRemark(actions); assigner != "" { // name them once instead of in every row
+		heading = "Nhiệm vụ do " + prose.LowerHonorific(assigner) + ":"
+		for i := range actions {
+			actions[i].By = ""
+		}
+	}
+	w.WriteSection(heading, func() { w.writeActionTable(actions) })
+}
+
+// writeChairsRemarks writes the chair's concluding remarks. They are the text
+// that the secretary typed under the agenda items for those remarks, and under
+// their sub-items.
+func (w *writer) writeChairsRemarks() {
+	for _, it := range w.M.Items {
+		concluding := it
+		for concluding != nil && concluding.Part != meeting.Directing {
+			concluding = w.M.Parent(concluding)
+		}
+		if concluding == nil {
+			continue
+		}
+		for _, text := range w.M.TypedTextsInSection(meeting.ItemSection(it.ID)) {
+			w.WriteTypedText(strings.Join(text.Lines, "\n"), !text.Plain)
+		}
+	}
+}
+
+// commonAssignerRemark returns the remark "assigned by …" if it is the same for
+// all actions. It returns "" if there are fewer than two actions, if their
+// remarks differ, or if the table of actions also has rows from earlier
+// meetings.
+func (w *writer) commonAssignerRemark(actions []meeting.Directive) string {
+	differs := func(t meeting.Directive) bool { return t.By != actions[0].By }
+	if len(actions) < 2 || len(w.M.Carried()) > 0 || slices.ContainsFunc(actions, differs) {
+		return ""
+	}
+	return w.assignerRemark(actions[0])
+}
+
+// writeActionTable writes a table of actions with their owners and deadlines.
+// After those, it lists the open actions of earlier meetings: all of them at a
+// staff meeting, and otherwise those with a new deadline.
+func (w *writer) writeActionTable(actions []meeting.Directive) {
+	t := document.Table{Columns: []document.Column{
+		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
+		{Title: "Nội dung", Width: 18},
+		{Title: "Chủ trì", Width: 10},
+		{Title: "Phối hợp", Width: 8},
+		{Title: "Thời hạn", Width: 8, Align: document.Center},
+		{Title: "Ghi chú", Width: 9},
+	}}
+	addRow := func(d meeting.Directive, remark string) {
+		// An action from an earlier meeting is stored with its assistants in
+		// Owner.
+		owner, with, _ := strings.Cut(name.Normalize(d.Owner), "phối hợp: ")
+		if assistants := prose.AsClause(d.With); assistants != "" {
+			with = prose.JoinClauses(prose.AsClause(with), assistants)
+		}
+		task := w.actionTextForTable(&d)
+		t.Rows = append(t.Rows, []string{
+			strconv.Itoa(len(t.Rows) + 1), task, w.expandInformalNames(owner), w.expandInformalNames(with),
+			w.formatDeadline(d.Due), remark,
+		})
+	}
+	for _, d := range actions {
+		addRow(d, w.assignerRemark(d))
+	}
+	if carried := w.M.Carried(); len(carried) > 0 {
+		previousDue := map[meeting.ID]string{}
+		for _, d := range w.M.Prepared().Carried() {
+			previousDue[d.ID] = d.Due
+		}
+		for _, d := range carried {
+			switch due, known := previousDue[d.ID]; {
+			case d.Done:
+			case known && due != d.Due:
+				addRow(*d, "Thời hạn mới; hạn cũ: "+cmp.Or(w.formatDeadline(due), "chưa có"))
+			case w.MeetingType.IsStaffMeeting:
+				addRow(*d, "Đã giao tại "+prose.MeetingNameInSentence(d.Origin))
+			}
+		}
+	}
+	if len(t.Rows) > 0 {
+		w.WriteBlocks(prose.WithoutEmptyColumns(t))
+	}
+}
+
+// assignerRemark returns the Vietnamese remark "assigned by …" for d. It
+// returns "" if the chair or nobody assigned it.
+func (w *writer) assignerRemark(d meeting.Directive) string {
+	by := w.expandInformalNames(d.By)
+	isAssigner := func(o meeting.Officer) bool {
+		named := o.Person.Name != "" && strings.Contains(by, o.Person.Name)
+		return named || name.Equal(by, o.Person.Office)
+	}
+	if by == "" || slices.ContainsFunc(w.M.With(meeting.Chair), isAssigner) {
+		return ""
+	}
+	return prose.WithCommaAfterOffice(by) + " giao"
+}
+
+// expandInformalNames replaces each informal name in a text, such as "chị Hạnh,
+// Văn phòng", with the person's full name and office. It replaces a name only
+// if exactly one person at the meeting matches it.
+func (w *writer) expandInformalNames(noted string) string {
+	var text string
+	var last meeting.Person
+	for s := range strings.SplitSeq(prose.AsClause(name.Normalize(noted)), ", ") {
+		suffix := " " + name.Fold(prose.FormOfAddressPattern().ReplaceAllString(s, ""))
+		matches := func(p meeting.Person) bool { return s != "" && strings.HasSuffix(" "+name.Fold(p.Name), suffix) }
+		switch p, ok := w.FindUniquePerson(matches); {
+		case ok:
+			text, last = text+"; "+w.nameInNotice(w.PersonForDocument(p)), p
+		case last.IsZero(): // an organisation's name may contain commas
+			text += ", " + s
+		case !name.Equal(s, last.Office):
+			text, last = text+"; "+s, meeting.Person{}
+		}
+	}
+	text = strings.TrimLeft(text, ";, ")
+	return w.UpperFirstUnlessName(text, text)
+}
+
+// nameInNotice returns p's name and office for an official notice. The honorific
+// is "đồng chí", unless the organisation has chosen a form of address or
+// the name starts with an academic title.
+func (w *writer) nameInNotice(p meeting.Person) string {
+	if w.M.HouseStyle.Address == meeting.AsEntered && name.LeadingAcademicTitles(p.Name) == "" {
+		p.Honorific = "đồng chí"
+	}
+	return p.String()
+}

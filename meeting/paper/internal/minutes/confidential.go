@@ -1,0 +1,178 @@
+package minutes
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// Confidential returns the minutes of the confidential agenda items of m.
+func Confidential(m *meeting.Meeting) document.Document {
+	return newMinutesWriter(m, m.MinutesStyle()).buildConfidentialMinutes(m.Secrets())
+}
+
+func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) document.Document {
+	sections := w.buildSections()
+	for i := range sections {
+		sections[i].Entries = w.confidentialEntries(sections, sections[i], secrets)
+	}
+	last := len(sections) - 1
+	w.Body = nil
+	w.WriteItalic(w.Localise(lang.Text{
+		"Phần họp kín, lưu riêng. Không gửi kèm biên bản công khai.",
+		"Confidential. Keep this document apart from the public minutes.",
+	}))
+	w.WriteBlocks(printedBlocks(sections[:last]...)...)
+	for _, a := range w.M.Amendments {
+		if secrets.IsCorrectionConfidential(a) {
+			w.writeCorrection(a)
+		}
+	}
+	d := w.NewDocument(w.Localise(lang.Text{"bien-ban-hop-kin", "confidential-minutes"}),
+		w.Localise(lang.Text{"BIÊN BẢN HỌP KÍN", "Confidential minutes"}))
+	d.Subject = w.SubjectLines()
+	if !w.IsVietnamese() {
+		d.Heading, d.Subject = w.englishHeading(d.Heading)
+	}
+	d.Draft = w.M.Phase() != meeting.Ended
+	d.Letterhead.PlaceDate = w.MinutesPlaceDateLine()
+	d.Signatures = w.SignatureBlocksForDocument("minutes", w.minutesSignatures()...)
+	d.Annexes = groupEntriesIntoAnnexes(sections[last])
+	return d
+}
+
+// confidentialEntries returns the passages of the section s that are left out
+// of the public minutes. The section's heading comes first. allSections holds
+// every section of the minutes.
+func (w *writer) confidentialEntries(allSections []Section, s Section, secrets meeting.Secrets) []Entry {
+	if s.Item != nil && secrets.HasItem(s.Item.ID) {
+		if secrets.IsConfidential(s.Item.ID) || len(s.Entries) == 0 {
+			return s.Entries
+		}
+		session := Entry{Printed: w.CaptureBlocks(func() { w.writeClosedSession(s.Item) })}
+		return slices.Insert(slices.Clone(s.Entries), 1, session)
+	}
+	entries := slices.DeleteFunc(slices.Clone(s.entriesAfterHeading()), func(e Entry) bool {
+		parent, _ := FindEntry(allSections, e.annexOf)
+		annexed := e.annexOf != "" && parent != nil && secrets.HasItem(parent.ID.AgendaItemID())
+		return e.Printed == nil || (!annexed && !secrets.IsEntryConfidential(e.Key))
+	})
+	hasHeading := len(s.entriesAfterHeading()) < len(s.Entries) && s.ID != meeting.HeadSection
+	if len(entries) == 0 || !hasHeading {
+		return entries
+	}
+	heading := s.Entries[0]
+	if s.ID == meeting.DecisionsSection && heading.Printed == nil { // short minutes list them as conclusions
+		heading.Printed = heading.Generated
+	}
+	return slices.Insert(entries, 0, heading)
+}
+
+// discardRewordingThatQuotesSecrets removes confidential words from the
+// summaries in the public minutes. The secretary edits the full minutes, and so
+// may name a confidential sub-item or election in a summary. Any such summary
+// is reset to the text that the program generated.
+func (w *writer) discardRewordingThatQuotesSecrets(sections []Section) {
+	if !w.M.IsRedacted() {
+		return
+	}
+	for _, s := range sections {
+		for i := range s.Entries {
+			if e := &s.Entries[i]; e.isReworded() && e.isAboutWholeMeeting() && e.rewordingLeaksConfidentialWord(w.M) {
+				e.Lines, e.wording = nil, meeting.EntryWording{Omit: e.Omit}
+			}
+		}
+	}
+}
+
+// isAboutWholeMeeting reports whether the passage e of the minutes can cover
+// several agenda items. The list of attachments is an example.
+func (e *Entry) isAboutWholeMeeting() bool {
+	kind, _, _ := strings.Cut(string(e.Key), "/")
+	return slices.Contains([]string{"head", "end", "other", "offices", "actions"}, kind)
+}
+
+// rewordingLeaksConfidentialWord reports whether the secretary's rewording of
+// the passage e would reveal a word from the confidential parts of m.
+//
+// A confidential word is revealed if the rewording keeps it from the original
+// text, although the public version of the passage omits it.
+//
+// The caller must have generated e from the public view of m, which has no
+// confidential content.
+func (e *Entry) rewordingLeaksConfidentialWord(m *meeting.Meeting) bool {
+	words := func(lines []string) []string { return strings.Fields(name.Search(strings.Join(lines, " "))) }
+	public, was := words(slices.Concat(e.generatedLines(), e.linesInOtherStyle)), words(e.wording.Was)
+	kept := slices.DeleteFunc(words(e.Lines), func(word string) bool {
+		return !slices.Contains(was, word) || slices.Contains(public, word)
+	})
+	return len(kept) > 0 && slices.ContainsFunc(words(m.ConfidentialTexts()), func(word string) bool {
+		return slices.Contains(kept, word)
+	})
+}
+
+// omitsConfidentialItem reports whether the agenda item is confidential and the document is
+// public, so that it must omit the content of the item.
+func (w *writer) omitsConfidentialItem(it *meeting.Item) bool {
+	_, confidential := w.M.ClosedSession(it.ID)
+	return confidential && w.M.IsRedacted()
+}
+
+// minutesEntriesForClosedSession returns what the public minutes say about a
+// confidential agenda item: one passage stating that it was discussed in
+// private. The result is empty if the item was not discussed.
+func (w *writer) minutesEntriesForClosedSession(it *meeting.Item) []Entry {
+	return withoutEmptyEntries([]Entry{
+		w.newMinutesEntry(meeting.EntryKey("closed/"+it.ID), entrySource{}, func() { w.writeClosedSession(it) }),
+	})
+}
+
+// writeClosedSession writes when a confidential agenda item was discussed in
+// private, why, and the outcome that was made public. It writes nothing if the
+// item was not discussed.
+func (w *writer) writeClosedSession(it *meeting.Item) {
+	if !w.M.WasDiscussedInPrivate(it.ID) {
+		return
+	}
+	spans := w.M.Public().Item(it.ID).Spans
+	if len(spans) == 0 {
+		spans = []meeting.Span{{}}
+	}
+	for _, span := range spans {
+		w.WriteParagraph(w.closedSessionSentence(span))
+	}
+	session, _ := w.M.ClosedSession(it.ID)
+	if session.Ground != "" {
+		w.WriteLabelled(w.Localise(lang.Text{"Lý do họp kín", "Reason"}), prose.AsSentence(session.Ground))
+	}
+	if session.Outcome != "" {
+		w.WriteLabelled(w.Localise(lang.Text{"Kết quả được công bố", "Reported outcome"}),
+			prose.AsSentence(session.Outcome))
+	}
+}
+
+// closedSessionSentence returns a sentence such as "Taken in closed session
+// from 7.30 pm to 8.00 pm." for the period s. It leaves out any time that is
+// unknown.
+func (w *writer) closedSessionSentence(s meeting.Span) string {
+	knowsStart, knowsEnd := !s.From.IsZero() && w.IsTimeOfDayKnown(s.From), !s.To.IsZero() && w.IsTimeOfDayKnown(s.To)
+	from, to := w.FormatTime(s.From), w.FormatTime(s.To)
+	switch {
+	case knowsStart && knowsEnd && from == to:
+		return w.Localise(lang.Text{"Nội dung này được họp kín lúc %s.", "Taken in closed session at %s."}, from)
+	case knowsStart && knowsEnd:
+		return w.Localise(lang.Text{
+			"Nội dung này được họp kín từ %s đến %s.", "Taken in closed session from %s to %s.",
+		}, from, to)
+	case knowsStart:
+		return w.Localise(lang.Text{"Nội dung này được họp kín từ %s.", "Taken in closed session from %s."}, from)
+	case knowsEnd:
+		return w.Localise(lang.Text{"Nội dung này được họp kín đến %s.", "Taken in closed session until %s."}, to)
+	}
+	return w.Localise(lang.Text{"Nội dung này được họp kín.", "Taken in closed session."})
+}

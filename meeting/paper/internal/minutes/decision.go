@@ -1,0 +1,167 @@
+package minutes
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// writeDecisionWithoutVote writes a decision that was made without a vote, under
+// its agenda item. Vietnamese minutes show a void decision only in their list
+// of decisions, and concise minutes omit it.
+func (w *writer) writeDecisionWithoutVote(d *meeting.Decision) {
+	switch h := w.M.Heads; {
+	case d.Struck != "" && (w.IsVietnamese() || w.concise):
+	case d.Heads && w.concise && w.IsVietnamese() && prose.AsClause(h.Number+h.Date+h.Signer) == "":
+		w.writeNextYearsLeaders(h)
+	default:
+		w.writeDecision("", d)
+	}
+}
+
+// writeDecision writes the decision d after its number. It adds the reason if
+// the decision is void, and any task that the decision assigns.
+func (w *writer) writeDecision(number string, d *meeting.Decision) {
+	text, void, action := w.votes.DecisionText(d), w.voidDecisionNote(d), w.decisionActionSentence(d)
+	if r := w.M.Round(d.Round); r != nil && !w.forReading { // the room is not shown the reasons
+		text += w.votes.DescribeGradeDecisions(r)
+	}
+	switch {
+	case w.isTypedOnSeveralLines(d):
+		w.writeNumberedDecisionText(number, text, true)
+		w.WriteParagraph(void)
+		w.WriteParagraph(action)
+	case !w.hasTypedWording(d):
+		w.WriteParagraph(number + text + void + action)
+	case prose.IsMultiline(text):
+		w.writeNumberedDecisionText(number, text+void, false)
+		w.WriteParagraph(action)
+	default:
+		w.writeThenUnescapeAsterisks(func() {
+			w.writeNumberedDecisionText(number, text+void+hideAsterisksFromMarkup(action), false)
+		})
+	}
+}
+
+// hasTypedWording reports whether the secretary worded d, as a motion or as free
+// text. Other decisions consist of names, in which an asterisk is not markup.
+func (w *writer) hasTypedWording(d *meeting.Decision) bool {
+	r := w.M.Round(d.Round)
+	return !d.Heads && (r == nil || r.Title == "")
+}
+
+// isTypedOnSeveralLines reports whether the secretary typed the text of d on
+// several lines. It is false for a single line that is split into clauses for
+// printing.
+func (w *writer) isTypedOnSeveralLines(d *meeting.Decision) bool {
+	r := w.M.Round(d.Round)
+	return prose.IsMultiline(d.Text) || (r != nil && prose.IsMultiline(r.Subject) &&
+		prose.IsMultiline(w.votes.DecisionText(d)))
+}
+
+// writeNumberedDecisionText writes a decision's number and text. If asTyped is
+// set, the text is parsed by package markup.
+//
+// In Vietnamese, numbered clauses are prefixed with the decision's number, as
+// in "7.1.", so that they are not mistaken for the next decisions. In English,
+// "RESOLVED" already marks each decision.
+func (w *writer) writeNumberedDecisionText(number, text string, asTyped bool) {
+	if w.IsVietnamese() && prose.IsMultiline(text) {
+		text = numberedClausePattern().ReplaceAllString(text, strings.TrimSpace(number)+"$1")
+	}
+	if asTyped {
+		w.WriteMarkup(number, text)
+		return
+	}
+	first, list, _ := strings.Cut(text, "\n")
+	w.WriteAndFormatEmphasis(first+list, func() {
+		w.WriteParagraphf("%s%s", number, first)
+		w.WriteNote(list)
+	})
+}
+
+var numberedClausePattern = lazy.Regexp(`(?m)^(\d+\. )`)
+
+// decisionActionSentence returns a sentence stating who carries out the
+// decision d. The result starts with a space, or is empty if nobody was
+// assigned.
+func (w *writer) decisionActionSentence(d *meeting.Decision) string {
+	t := w.M.Task(d.ID)
+	if t == nil {
+		return ""
+	}
+	assignment := w.ownerAndDeadlineSentence(w.DirectiveWithHonorifics(t),
+		lang.Text{"nội dung này", "this decision"})
+	if assignment == "" {
+		return ""
+	}
+	if t.Done {
+		assignment = prose.AsSentence(w.withDoneRemark(assignment, t))
+	}
+	return w.ChooseByLanguage(" ", " Action: ") + assignment
+}
+
+// WriteActionsUnderMotion writes who carries out the decision that the motion r
+// made. Vietnamese minutes leave that to their list of decisions, if the
+// decision is listed there.
+func (w *writer) WriteActionsUnderMotion(r *meeting.Round) {
+	d := w.M.Decision(r.ID)
+	isUnlisted := d != nil && w.listsOnlyMajorDecisions() && !w.isMajorDecision(d)
+	if isUnlisted || !w.IsVietnamese() {
+		w.writeActionsAssignedByVote(r)
+	}
+}
+
+// WriteActionsAfterBriefResult writes who carries out the decisions that the
+// vote r made, unless the conclusions list them.
+func (w *writer) WriteActionsAfterBriefResult(r *meeting.Round) {
+	if !w.isListedInConclusions(r) {
+		w.writeActionsAssignedByVote(r)
+	}
+}
+
+// writeActionsAssignedByVote writes who carries out the decisions that the vote r made.
+func (w *writer) writeActionsAssignedByVote(r *meeting.Round) {
+	for _, d := range w.M.Decisions {
+		if d.Round == r.ID {
+			w.WriteParagraph(strings.TrimSpace(w.decisionActionSentence(d)))
+		}
+	}
+}
+
+// voidDecisionNote returns a note in brackets on why d is void. The result
+// starts with a space, or is empty if d is in force.
+func (w *writer) voidDecisionNote(d *meeting.Decision) string {
+	number, replaced := strings.CutPrefix(d.Struck, meeting.Superseded+" ")
+	switch {
+	case d.Struck == "":
+		return ""
+	case d.Struck == meeting.Superseded:
+		return w.Localise(lang.Text{
+			" (Không còn hiệu lực, đã được công bố lại.)", " (Superseded by a later announcement.)",
+		})
+	case replaced:
+		return w.Localise(lang.Text{
+			" (Không còn hiệu lực, được thay bằng mục %s.)", " (Void: replaced by decision %s.)",
+		}, number)
+	case prose.ReasonClause(d.Struck) == "":
+		return w.Localise(lang.Text{" (Không còn hiệu lực.)", " (Void.)"})
+	}
+	return w.Localise(lang.Text{" (Không còn hiệu lực. Lý do: %s.)", " (Void: %s.)"}, prose.ReasonClause(d.Struck))
+}
+
+// writeNextYearsLeaders writes who will lead the organisation next year, in
+// Vietnamese, with a line for each head or deputy.
+func (w *writer) writeNextYearsLeaders(h *meeting.Heads) {
+	posts, lines := w.M.Info.Head, []string{w.AppointeeClause(w.PersonForDocument(h.Head), w.M.Info.Head)}
+	for _, p := range h.Deputies {
+		posts, lines = w.M.Info.Head+", "+w.M.Info.Deputy, append(lines,
+			w.AppointeeClause(w.PersonForDocument(p), w.M.Info.Deputy))
+	}
+	w.WriteParagraph(w.Localise(lang.Text{"Hội nghị nghe công bố %s năm %d:", "Announced as %s for %d:"}, posts,
+		h.Year))
+	w.WriteList(lines)
+}

@@ -1,0 +1,147 @@
+package minutes
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/votes"
+)
+
+// minutesEntriesForDecisionList returns the entries that form the numbered list
+// of the meeting's decisions, which excludes announcements. A void decision
+// keeps its number and shows the reason.
+//
+// Short minutes (see usesShortMinutes) report each vote in full in this list,
+// instead of under its agenda item. In other concise minutes, the list has only
+// substantive decisions.
+func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
+	for _, d := range w.M.Decisions {
+		r, number := w.M.Round(d.Round), w.decisionNumberPrefix(d)
+		write := func() { w.writeDecision(number, d) }
+		switch {
+		case w.onlyApprovesMinutes(d), r != nil && w.isPrintedAtEndOfMinutes(r):
+			continue
+		case w.listsDecisionsAtEnd() && r != nil && d.Struck == "":
+			write = func() { w.writeNumberedVote(number, r, d) }
+		case w.decisionNumberInMinutes(d) == 0:
+			continue
+		}
+		from := entrySource{round: r, repeats: !w.listsDecisionsAtEnd()}
+		entries = append(entries, w.newMinutesEntry(meeting.DecisionListEntryKey(d.ID), from, write))
+	}
+	return entries
+}
+
+// writeNumberedVote writes the vote r as a numbered item in the list of
+// decisions. It adds any task that the resulting decision d assigns.
+func (w *writer) writeNumberedVote(number string, r *meeting.Round, d *meeting.Decision) {
+	blocks := w.CaptureBlocks(func() { w.votes.WriteVote(r) })
+	if prose.StartsWithParagraph(blocks) {
+		first := &prose.RunsOfBlock(blocks[0])[0]
+		first.Text = number + first.Text
+	}
+	w.WriteBlocks(blocks...)
+	w.WriteParagraph(w.decisionActionSentence(d))
+}
+
+// decisionNumberPrefix returns the number of d as a prefix, such as "3. ". It
+// returns "" if d has none, and in English minutes, which number only their
+// items.
+func (w *writer) decisionNumberPrefix(d *meeting.Decision) string {
+	if number := w.decisionNumberInMinutes(d); number > 0 && w.IsVietnamese() {
+		return strconv.Itoa(number) + ". "
+	}
+	return ""
+}
+
+// onlyApprovesMinutes reports whether the decision d merely approves the
+// minutes of this meeting or the previous one. Such a decision appears under
+// its agenda item, but not in the list of decisions.
+func (w *writer) onlyApprovesMinutes(d *meeting.Decision) bool {
+	part := w.M.Procedure(d)
+	return (part == meeting.Closing || part == meeting.LastTime) && d.Struck == "" && w.M.Task(d.ID) == nil
+}
+
+// isMajorDecision reports whether the decision d is important enough to be listed
+// among the conclusions of concise minutes. It must be in force, decide
+// something, and concern more than the running of the meeting.
+func (w *writer) isMajorDecision(d *meeting.Decision) bool {
+	if d.Number == 0 || d.Struck != "" || w.isProcedural(d) {
+		return false
+	}
+	switch r := w.M.Round(d.Round); {
+	case r == nil:
+		return true
+	case r.Title == "":
+		return votes.HasPassed(r)
+	case w.votes.AwardVotesReportedInSameTable(r) != nil &&
+		w.M.Task(d.ID) == nil: // the table is the council's conclusion
+		return false
+	default:
+		return len(w.M.Winners(w.M.Title(r.Title))) > 0 || r.Settlement != nil || r.RatesEveryCandidate()
+	}
+}
+
+// listsOnlyMajorDecisions reports whether the minutes' list of decisions omits
+// minor ones, such as procedural or void decisions. Concise minutes omit them,
+// unless that list is the only place where decisions appear.
+func (w *writer) listsOnlyMajorDecisions() bool { return w.concise && !w.listsDecisionsAtEnd() }
+
+// decisionNumberInMinutes returns the number of d in the list of decisions, or 0 if it is
+// not listed.
+func (w *writer) decisionNumberInMinutes(d *meeting.Decision) int {
+	switch {
+	case !w.listsOnlyMajorDecisions():
+		return d.Number
+	case w.M.HasClosedSession() && w.isMajorDecision(d): // two documents share the numbers
+		return d.Number
+	}
+	if w.decisionNumbers == nil {
+		w.decisionNumbers = map[meeting.ID]int{}
+		for _, x := range w.M.Decisions {
+			if w.isMajorDecision(x) {
+				w.decisionNumbers[x.ID] = len(w.decisionNumbers) + 1
+			}
+		}
+	}
+	return w.decisionNumbers[d.ID]
+}
+
+// isPrintedOnlyInConclusions reports whether the decision d appears only in the
+// list of conclusions at the end of the minutes. Concise Vietnamese minutes do
+// this for a major decision that was recorded between two agenda items.
+// However, if the secretary has reworded the decision, it also stays under the
+// first of those items, and the result is false.
+func (w *writer) isPrintedOnlyInConclusions(d *meeting.Decision) bool {
+	isListed := w.listsOnlyMajorDecisions() && w.IsVietnamese() && !w.forReading && w.isMajorDecision(d)
+	duringMeeting := d.At.After(w.M.Began()) && (w.M.Adjourned.IsZero() || !d.At.After(w.M.Adjourned))
+	covers := func(s meeting.Span) bool { return !d.At.Before(s.From) && (s.To.IsZero() || !d.At.After(s.To)) }
+	duringItem := slices.ContainsFunc(w.M.Items, func(it *meeting.Item) bool {
+		return slices.ContainsFunc(it.Spans, covers)
+	})
+	return isListed && duringMeeting && !duringItem && len(w.M.Wording(meeting.DecisionKey(d.ID)).Lines) == 0
+}
+
+// isListedInConclusions reports whether the vote r appears among the
+// conclusions of short minutes instead of under its agenda item.
+func (w *writer) isListedInConclusions(r *meeting.Round) bool {
+	return w.listsDecisionsAtEnd() && slices.ContainsFunc(w.M.Decisions, func(d *meeting.Decision) bool {
+		return d.Round == r.ID && d.Number > 0 && d.Struck == "" && !w.onlyApprovesMinutes(d)
+	})
+}
+
+// isProcedural reports whether the decision d concerns only how the meeting
+// ran. At a congress, that includes electing the panels that run the congress.
+func (w *writer) isProcedural(d *meeting.Decision) bool {
+	subject := d.Text
+	if r := w.M.Round(d.Round); r != nil {
+		subject = r.Subject
+	}
+	if w.M.Procedural(d) {
+		return true
+	}
+	return w.MeetingType.IsCongress && congressProcedurePattern().MatchString(name.Search(subject))
+}

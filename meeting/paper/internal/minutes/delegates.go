@@ -1,0 +1,50 @@
+package minutes
+
+import (
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// Delegates returns the list of delegates that is attached to the minutes of a
+// congress, and to the concise minutes of a Vietnamese conference of
+// organisations. It has remarks on those who attended only part of the meeting.
+// It returns nil for other meetings, and if nobody came.
+func Delegates(m *meeting.Meeting) []document.Document {
+	if !newMinutesWriter(m, m.MinutesStyle()).hasDelegateList() {
+		return nil
+	}
+	w := newWriter(m)
+	t := document.Table{Columns: []document.Column{
+		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
+		{Title: "Đơn vị", Width: 11},
+		{Title: w.Localise(prose.NameColumn), Width: 11},
+		{Title: w.Localise(prose.OfficeColumn), Width: 12},
+		{Title: w.Localise(prose.RemarkColumn), Width: 10},
+	}}
+	for _, u := range m.Units {
+		if u.Status == meeting.Present || u.Status == meeting.Left {
+			p := u.Attendee()
+			member := u.Name
+			if w.Settings.Persons {
+				member = ""
+			}
+			remarks := prose.UpperFirst(prose.JoinSemicolons(w.attendanceRemarks(u)))
+			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), member, p.Name, p.Office, remarks})
+		}
+	}
+	w.WriteCentredItalic("(Kèm theo Biên bản số " + w.ReferenceNumber(m.Info.Number, m.Info.Symbol) + " " +
+		w.FormatDate(prose.MeetingDay(m)) + ")")
+	w.WriteBlocks(prose.WithoutEmptyColumns(t))
+	heading := "Danh sách đại biểu"
+	if w.MeetingType.IsCongress {
+		heading = w.Localise(lang.Text{"Danh sách đơn vị có mặt", "Members present"})
+	}
+	d := w.NewDocument("danh-sach-dai-bieu", prose.NormaliseUpper(heading))
+	d.Subject, d.Draft = w.SubjectLines(), m.Phase() != meeting.Ended
+	d.Signatures = w.SignatureBlocksForDocument("delegates", w.SecretarySignature())
+	return []document.Document{d}
+}

@@ -1,0 +1,317 @@
+package minutes
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// agendaItemSections returns a section of the minutes for each agenda item, in
+// the order in which they were taken. hideUnreachedItems later decides which of
+// them are printed.
+func (w *writer) agendaItemSections() (sections []Section) {
+	unnumbered := w.omitsItemNumbers()
+	highestTaken := map[*meeting.Item]int{} // by parent: the highest agenda number so far
+	for _, it := range itemsInOrderBegun(w.M, nil) {
+		s, title := Section{ID: meeting.ItemSection(it.ID), Item: it}, it.Heading()
+		if unnumbered {
+			title = it.Name
+		}
+		s.Entries = []Entry{
+			headingEntry(s.ID, document.Heading{Level: w.headingLevel(s), Text: w.NormaliseProse(title)}),
+		}
+		parent := w.M.Parent(it)
+		s.Entries = append(s.Entries, w.minutesEntriesForItemTiming(it, highestTaken[parent])...)
+		if !w.M.ItemFirstStartTime(it).IsZero() {
+			highestTaken[parent] = max(highestTaken[parent], agendaNumber(it))
+		}
+		s.Entries = append(s.Entries, w.minutesEntriesForItem(it)...)
+		sections = append(sections, s)
+	}
+	return sections
+}
+
+// itemsInOrderBegun returns the agenda items below the given parent, or all
+// items if the parent is nil. Each item precedes its sub-items, and siblings
+// are sorted by when they began. An item that never began, or whose turn is
+// unknown, stays after its predecessor on the agenda.
+func itemsInOrderBegun(m *meeting.Meeting, parent *meeting.Item) (items []*meeting.Item) {
+	siblings, begun := m.SubItems(parent), map[*meeting.Item]time.Time{}
+	var last time.Time
+	for _, it := range siblings {
+		if began := m.ItemFirstStartTime(it); !began.IsZero() {
+			last = began
+		}
+		begun[it] = last
+	}
+	slices.SortStableFunc(siblings, func(a, b *meeting.Item) int { return begun[a].Compare(begun[b]) })
+	for _, it := range siblings {
+		items = append(append(items, it), itemsInOrderBegun(m, it)...)
+	}
+	return items
+}
+
+func skippedItemEntryKey(it *meeting.Item) meeting.EntryKey {
+	return meeting.EntryKey("skipped/" + it.ID)
+}
+
+func itemTimesEntryKey(it *meeting.Item) meeting.EntryKey { return meeting.EntryKey("times/" + it.ID) }
+
+// minutesEntriesForItemTiming returns the entries that say whether, when and in
+// which order an agenda item was taken. highestTaken is the highest agenda
+// number among its siblings that were taken before it.
+func (w *writer) minutesEntriesForItemTiming(it *meeting.Item, highestTaken int) (entries []Entry) {
+	add := func(key meeting.EntryKey, write func()) {
+		entries = append(entries, w.newMinutesEntry(key, entrySource{placement: placeWithHeading}, write))
+	}
+	if parent := w.M.Parent(it); it.Skipped && (parent == nil || !parent.Skipped) {
+		add(skippedItemEntryKey(it), func() {
+			if w.M.IsOmittedFromMinutes(it) { // otherwise it would seem to be about the previous item
+				w.WriteLabelled(prose.AsClause(it.Name), w.SkippedItemSentence(it))
+			} else {
+				w.WriteParagraph(w.SkippedItemSentence(it))
+			}
+		})
+	}
+	hasTimes := w.IsVietnamese() && !w.usesShortMinutes() && !w.forReading && !w.concise
+	if _, confidential := w.M.ClosedSession(it.ID); len(it.Spans) > 0 && hasTimes && !confidential {
+		if s := w.itemTimesSentence(it); s != "" {
+			add(itemTimesEntryKey(it), func() { w.WriteItalic(s) })
+		}
+	}
+	if !w.M.ItemFirstStartTime(it).IsZero() {
+		add(meeting.EntryKey("order/"+it.ID), func() { w.writeAgendaOrderChange(it, highestTaken) })
+	}
+	return entries
+}
+
+// notReachedKey identifies the list of the items that were not reached.
+const notReachedKey = "other/not-reached"
+
+// otherBusinessSection returns the section of the minutes for business outside
+// any agenda item, followed by the business that was left undone.
+// hideUnreachedItems fills in the items that were not reached.
+func (w *writer) otherBusinessSection() Section {
+	entries := []Entry{headingEntry(meeting.OtherSection, document.Heading{Level: 2, Text: w.Phrase("minutes.other")})}
+	if w.M.Phase() != meeting.Planned {
+		entries = append(entries, w.minutesEntriesInTimeOrder("")...)
+	}
+	entries = append(entries, w.newMinutesEntry(notReachedKey, entrySource{placement: placeAsPostscript}, func() {}))
+	for _, it := range w.M.Items {
+		if len(it.Spans) == 0 {
+			entries = append(entries, w.minutesEntriesForUnvotedMotions(it, placeAsPostscript)...)
+		}
+	}
+	entries = append(entries, w.minutesEntriesForUnfilledOffices("", placeAsPostscript)...)
+	return Section{ID: meeting.OtherSection, Entries: entries}
+}
+
+// hideUnreachedItems hides the entries of the agenda items that the minutes do
+// not print, and lists the items that were not reached. An item is printed,
+// with its parents, if it began, was skipped or has content.
+func (w *writer) hideUnreachedItems(sections []Section) {
+	var notReached []string
+	for _, s := range sections {
+		it := s.Item
+		if it == nil {
+			continue
+		}
+		printed := slices.ContainsFunc(w.M.ItemWithSubItems(it), func(part *meeting.Item) bool {
+			return w.isPrintedRegardlessOfSubItems(sectionByID(sections, meeting.ItemSection(part.ID)))
+		})
+		w.hideItemEntries(s, printed)
+		if !printed && w.M.IsWaiting(it) && w.M.EarliestStartOfItemOrSubItems(it).IsZero() &&
+			!w.wasDoneUnderAnotherItem(it.Part) {
+			notReached = append(notReached, it.Name)
+		}
+	}
+	// In a write-up, an item that was not entered may still have taken place.
+	if len(notReached) > 0 && w.M.Phase() == meeting.Ended && !w.M.IsEnteredAfterMeeting() {
+		_, e := FindEntry(sections, notReachedKey)
+		e.Generated = w.CaptureBlocks(func() {
+			w.WritePhrase("minutes.left", "nội dung", prose.JoinSemicolons(notReached))
+		})
+	}
+}
+
+// isPrintedRegardlessOfSubItems reports whether the agenda item of s would be
+// printed even if none of its sub-items were. Minutes for reading aloud leave
+// out an empty item.
+func (w *writer) isPrintedRegardlessOfSubItems(s Section) bool {
+	if len(s.Item.Spans) > 0 {
+		return !w.forReading || s.needsHeading()
+	}
+	return s.Item.Skipped || s.hasSecretaryEdits()
+}
+
+// hasSecretaryEdits reports whether the secretary has typed or moved anything
+// into s, the section of an agenda item. An unedited note does not count,
+// because it may have been prepared for an item that was then not reached.
+func (s Section) hasSecretaryEdits() bool {
+	return slices.ContainsFunc(s.Entries, func(e Entry) bool {
+		isGeneratedFrame := (e.Kind == HeadingEntry || e.placement == placeWithHeading) && !e.isReworded()
+		return e.isPrinted() && !e.isUneditedNote() && !isGeneratedFrame
+	})
+}
+
+// hideItemEntries marks the entries of an agenda item's section that the
+// minutes must not print. The printed flag says whether the item itself is
+// printed.
+func (w *writer) hideItemEntries(s Section, printed bool) {
+	it, heading := s.Item, &s.Entries[0]
+	hasContent := s.hasSecretaryEdits()
+	noteIsPrepared := w.M.EarliestStartOfItemOrSubItems(it).IsZero() && !hasContent
+	endedEmpty := it.State() == meeting.ItemDone && !s.needsHeading()
+	heading.hidden = !printed
+	for i := range s.entriesAfterHeading() {
+		switch e := &s.entriesAfterHeading()[i]; {
+		case e.Key == itemTimesEntryKey(it) && endedEmpty && !e.Omit:
+			e.Generated = nil
+		case e.Key == skippedItemEntryKey(it) && hasContent:
+		case e.placement == placeWithHeading && !e.isReworded() && heading.Omit && !e.Omit:
+			e.Generated = nil // so that the editor does not show it either
+		case e.placement == placeWithHeading && !e.isReworded():
+			e.hidden = !heading.isPrinted()
+		case e.Key == meeting.NoteKey(it.ID) && e.isUneditedNote():
+			e.hidden = noteIsPrepared
+		}
+	}
+}
+
+// omitsItemNumbers reports whether Vietnamese minutes print the agenda items
+// without numbers. They do so for a plain agenda, because a gap in the numbers
+// would suggest a missing section.
+//
+// The full minutes of a conference of organisations keep their numbers. So do
+// minutes with items taken out of order, which refer to them by number.
+func (w *writer) omitsItemNumbers() bool {
+	fullConferenceMinutes := !w.Settings.Persons && !w.forReading
+	if !w.IsVietnamese() || fullConferenceMinutes || w.M.HasCustomAgendaNumbering() {
+		return false
+	}
+	isOmitted := func(it *meeting.Item) bool {
+		unwritten := len(w.M.EntryOrderInSection(meeting.ItemSection(it.ID))) == 0
+		notRead := w.forReading && len(it.Spans) > 0 && w.hasNothingRecorded(it)
+		return unwritten && (notRead || w.M.IsWaiting(it))
+	}
+	first := slices.IndexFunc(w.M.Items, isOmitted)
+	hasGap := first >= 0 && slices.ContainsFunc(w.M.Items[first:], func(it *meeting.Item) bool {
+		return !isOmitted(it)
+	})
+	return hasGap && slices.Equal(itemsInOrderBegun(w.M, nil), w.M.Items)
+}
+
+// hasNothingRecorded reports whether the meeting record has nothing to print
+// under an agenda item.
+func (w *writer) hasNothingRecorded(it *meeting.Item) bool {
+	scratch := w.fork(w.M) // a combined ballot paper must still be described later
+	return len(withoutEmptyEntries(scratch.minutesEntriesForItem(it))) == 0
+}
+
+// writeAgendaOrderChange writes that an item was added to the agenda, or was
+// taken before earlier items with the same parent. It does not name items
+// numbered up to highestTaken, because an earlier remark covers them.
+func (w *writer) writeAgendaOrderChange(it *meeting.Item, highestTaken int) {
+	if it.Inserted {
+		w.WriteItalic(w.Localise(lang.Text{
+			"Nội dung được bổ sung tại Hội nghị.", "Added to the agenda at the meeting.",
+		}))
+		return
+	}
+	var later []string
+	for _, x := range w.M.SubItems(w.M.Parent(it)) {
+		overtaken := agendaNumber(x) > highestTaken && agendaNumber(x) < agendaNumber(it)
+		if overtaken && w.M.ItemFirstStartTime(x).After(w.M.ItemFirstStartTime(it)) &&
+			!w.M.IsOmittedFromMinutes(x) {
+			later = append(later, w.M.ItemNumberOrQuotedName(x))
+		}
+	}
+	if len(later) > 0 {
+		w.WriteItalic(w.Localise(lang.Text{"Được đưa lên trước nội dung %s.", "Taken before item %s."},
+			prose.JoinSemicolons(later)))
+	}
+}
+
+// agendaNumber returns the item's position in the adopted agenda, or 0 if it was
+// added later.
+func agendaNumber(it *meeting.Item) int {
+	n, _ := strconv.Atoi(it.Number)
+	return n
+}
+
+// wasDoneUnderAnotherItem reports whether business of the given type was
+// recorded, although the agenda item for it never began. Listing that item as
+// not reached would contradict the minutes.
+func (w *writer) wasDoneUnderAnotherItem(part meeting.Part) bool {
+	switch part {
+	case meeting.Directing:
+		if w.listsDecisionsAtEnd() && len(w.M.Decisions) > 0 {
+			return true
+		}
+		return slices.ContainsFunc(w.M.Directives, func(d *meeting.Directive) bool { return d.Own() })
+	case meeting.Pledging:
+		return w.M.Signed() > 0
+	case meeting.NewHeads:
+		return w.M.Heads != nil
+	}
+	return slices.ContainsFunc(w.M.Decisions, func(d *meeting.Decision) bool { return w.M.Procedure(d) == part })
+}
+
+// itemTimesSentence returns the Vietnamese sentence that says when the item ran
+// and who led it. It returns "" if neither is known.
+func (w *writer) itemTimesSentence(it *meeting.Item) string {
+	var parts []string
+	for _, s := range it.Spans {
+		if span := w.formatTimeSpan(s); span != "" {
+			parts = append(parts, span)
+		}
+	}
+	s := strings.Join(parts, "; tiếp tục ")
+	if who := prose.AsClause(it.Who); who != "" {
+		s = strings.TrimPrefix(s+"; phụ trách: "+who, "; ")
+	}
+	return prose.AsSentence(prose.UpperFirst(s))
+}
+
+// formatTimeSpan formats the ends of s that are known, in Vietnamese. It returns
+// "" if neither is.
+func (w *writer) formatTimeSpan(s meeting.Span) string {
+	from, to := w.FormatTime(s.From), w.FormatTime(s.To)
+	switch knowsEnd := !s.To.IsZero() && w.IsTimeOfDayKnown(s.To); {
+	case !w.IsTimeOfDayKnown(s.From) && !knowsEnd:
+		return ""
+	case !w.IsTimeOfDayKnown(s.From):
+		return w.Localise(lang.Same("kết thúc lúc %s"), to)
+	case !knowsEnd:
+		return w.Localise(lang.Same("từ %s"), from)
+	case from == to:
+		return w.Localise(lang.Same("lúc %s"), from)
+	}
+	return w.Localise(lang.Same("từ %s đến %s"), from, to)
+}
+
+// fillEmptyOpeningItem avoids an empty heading for the customary
+// opening of a Vietnamese conference. If the agenda item is that opening and
+// ended with nothing recorded, it returns one passage: "The meeting was opened
+// and the guests introduced." Otherwise it returns entries unchanged.
+func (w *writer) fillEmptyOpeningItem(it *meeting.Item, entries []Entry) []Entry {
+	isOpening := it.State() == meeting.ItemDone && name.Equal(it.Name, "Tuyên bố lý do, giới thiệu đại biểu")
+	if !isOpening || !w.concise || !w.IsVietnamese() || w.forReading {
+		return entries
+	}
+	if len(entries) > 0 || len(w.M.TypedTextsInSection(meeting.ItemSection(it.ID))) > 0 || len(w.M.SubItems(it)) > 0 {
+		return entries
+	}
+	return []Entry{w.newMinutesEntry(meeting.EntryKey("opening/"+it.ID), entrySource{}, func() {
+		w.WriteParagraph(w.Localise(lang.Text{
+			"Hội nghị nghe tuyên bố lý do và giới thiệu đại biểu.", "The meeting was opened and the guests introduced.",
+		}))
+	})}
+}

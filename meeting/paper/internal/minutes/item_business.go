@@ -1,0 +1,173 @@
+package minutes
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// minutesEntriesForItem returns the entries of the minutes for what happened
+// under an agenda item. If the item never began, the entries cover only its
+// note and any speeches that the secretary entered afterwards.
+func (w *writer) minutesEntriesForItem(it *meeting.Item) []Entry {
+	if w.omitsConfidentialItem(it) {
+		return w.minutesEntriesForClosedSession(it)
+	}
+	if len(it.Spans) > 0 {
+		return w.fillEmptyOpeningItem(it, w.minutesEntriesInTimeOrder(it.ID))
+	}
+	return append(w.minutesEntriesForAgendaItemNote(it, nil), w.minutesEntriesForSpeeches(it.ID)...)
+}
+
+// minutesEntriesInTimeOrder returns the passages of the minutes for everything
+// that happened during an agenda item, in time order. Any signing of the
+// members' pledge comes last. If item is "", it returns what happened outside
+// all agenda items.
+func (w *writer) minutesEntriesInTimeOrder(item meeting.ID) []Entry {
+	it, outcomes := w.M.Item(item), w.entriesForItemExceptSpeechesAndNote(item)
+	entries := slices.Concat(w.minutesEntriesForAgendaItemNote(it, outcomes), w.minutesEntriesForSpeeches(item),
+		outcomes)
+	slices.SortStableFunc(entries, func(a, b Entry) int { return a.at.Compare(b.at) })
+	entries = w.withTellerNamesBeforeFirstElection(item, entries)
+	if it != nil {
+		entries = slices.Concat(entries, w.minutesEntriesForUnfilledOffices(item, placeAtEnd),
+			w.minutesEntriesForUnvotedMotions(it, placeAtEnd))
+	}
+	return append(entries, withoutEmptyEntries([]Entry{
+		w.newMinutesEntry(tellersKey, entrySource{}, func() { w.writeTellersIfUnnamed(item, entries) }),
+		w.newMinutesEntry("pledge/commitments", entrySource{}, func() { w.writePledgeCommitments(item) }),
+		w.newMinutesEntry("pledge/signers", entrySource{}, func() { w.writePledgeSigners(item) }),
+	})...)
+}
+
+// minutesEntriesForAgendaItemNote returns the passage of the minutes for an
+// agenda item's note, or nil if there is no note.
+//
+// The note should appear before the passages in votesAndDecisions, but the
+// secretary often types it last. The note's passage therefore gets the earliest
+// time among the note and those passages.
+func (w *writer) minutesEntriesForAgendaItemNote(item *meeting.Item, votesAndDecisions []Entry) []Entry {
+	if item == nil || prose.AsClause(item.Note) == "" {
+		return nil
+	}
+	at := item.Noted
+	for _, e := range votesAndDecisions {
+		if e.at.Before(at) {
+			at = e.at
+		}
+	}
+	return []Entry{w.newMinutesEntry(meeting.NoteKey(item.ID), entrySource{at: at}, func() { w.WriteNote(item.Note) })}
+}
+
+// minutesEntriesForUnfilledOffices returns the passage of the minutes that
+// lists the positions, such as treasurer, for which no election was held. The
+// list belongs under the agenda item for elections, so the result is empty for
+// any other item.
+func (w *writer) minutesEntriesForUnfilledOffices(item meeting.ID, place placement) []Entry {
+	return withoutEmptyEntries([]Entry{
+		w.newMinutesEntry("offices/unfilled", entrySource{placement: place}, func() { w.writeUnfilledOffices(item) }),
+	})
+}
+
+// newParagraphEntry returns a passage of the minutes with a single paragraph,
+// which contains the given text. The given time decides where the passage is
+// sorted among the others.
+func (w *writer) newParagraphEntry(key meeting.EntryKey, at time.Time, text string) Entry {
+	return w.newMinutesEntry(key, entrySource{at: at}, func() { w.WriteParagraph(text) })
+}
+
+// entriesForItemExceptSpeechesAndNote returns the passages of the minutes that
+// report an agenda item's votes, decisions, assigned tasks and other facts. It
+// leaves out the speeches and the secretary's note on the item.
+func (w *writer) entriesForItemExceptSpeechesAndNote(item meeting.ID) []Entry {
+	entries := slices.Concat(w.minutesEntriesForChairHandovers(item), w.minutesEntriesBeforeVotes(item),
+		w.minutesEntriesForMembershipChanges(item),
+		w.minutesEntriesForDeclaredInterests(item), w.minutesEntriesForNomineeChanges(item),
+		w.minutesEntriesForVotes(item))
+	gathered := w.listsDecisionsAtEnd()
+	for _, d := range w.M.Decisions {
+		isInPlace := (!gathered || w.onlyApprovesMinutes(d)) && !w.isPrintedOnlyInConclusions(d)
+		if d.Round == "" && ToldUnder(w.M, d) == item && isInPlace {
+			entries = append(entries,
+				w.newMinutesEntry(meeting.DecisionKey(d.ID), entrySource{at: d.At}, func() {
+					w.writeDecisionWithoutVote(d)
+				}))
+		}
+	}
+	if gathered {
+		return entries
+	}
+	return append(entries, w.minutesEntriesForActions(item)...)
+}
+
+// minutesEntriesBeforeVotes returns the passages that come first under an
+// agenda item in the minutes. They cover the roll call, actions assigned at
+// earlier meetings, scores and nominations. These passages have no time, so
+// they sort before the item's votes, decisions and new actions.
+func (w *writer) minutesEntriesBeforeVotes(item meeting.ID) []Entry {
+	entries := []Entry{
+		w.newMinutesEntry("roll-call/result", entrySource{}, func() { w.writeRollCallResult(item) }),
+		w.newMinutesEntry(earlierActionsKey, entrySource{}, func() { w.writeEarlierActions(item) }),
+	}
+	if !w.forReading {
+		entries = append(entries,
+			w.newMinutesEntry("scores/ranking", entrySource{}, func() { w.writeScoreRanking(item) }))
+		entries = append(entries, w.minutesEntriesForNominations(item)...)
+	}
+	return withoutEmptyEntries(entries)
+}
+
+// minutesEntriesForVotes returns the passages of the minutes that report the
+// votes under an agenda item. An amendment is reported in the passage of its
+// motion.
+func (w *writer) minutesEntriesForVotes(item meeting.ID) (entries []Entry) {
+	for _, r := range w.M.Rounds {
+		isElsewhere := w.isListedInConclusions(r) || w.isPrintedBeforeFirstAgendaItem(r) || w.isPrintedAtEndOfMinutes(r)
+		if r.Amends == "" && w.M.VotedUnder(r) == item && !isElsewhere {
+			entries = append(entries, w.minutesEntriesForDebatedMotion(r)...)
+			entries = append(append(entries, w.minutesEntriesForVotingRule(r)...), w.minutesEntryForVote(r, placeAtEnd))
+		}
+	}
+	return entries
+}
+
+func (w *writer) minutesEntryForVote(r *meeting.Round, place placement) Entry {
+	return w.newMinutesEntry(meeting.VoteKey(r.ID), entrySource{placement: place, at: r.Opened, round: r}, func() {
+		w.votes.WriteVote(r)
+	})
+}
+
+// minutesEntriesForActions returns a passage of the minutes for each task
+// assigned under an agenda item. If one person assigned several tasks in a row,
+// their passages stay together, even if a vote came in between. Once the
+// secretary types in the item's minutes or reorders its passages, each task is
+// placed by its own time instead.
+func (w *writer) minutesEntriesForActions(item meeting.ID) (entries []Entry) {
+	ordered := w.M.HasSavedEntryOrder(meeting.ItemSection(item))
+	if item == "" {
+		ordered = w.M.HasSavedEntryOrder(meeting.OtherSection)
+	}
+	for _, group := range w.actionsByAssigner(func(d *meeting.Directive) bool { return d.Item == item }) {
+		for _, d := range group {
+			timed := group[0]
+			if ordered {
+				timed = d
+			}
+			entries = append(entries, w.minutesEntryForAction(d, timed.At))
+		}
+	}
+	return entries
+}
+
+// ToldUnder returns the ID of the agenda item under which the minutes print the
+// decision d. For a decision that the secretary typed, this is the item during
+// which she typed it. The result of a vote, or a choice of leaders, may be
+// printed under a more suitable item, such as "Elections".
+func ToldUnder(m *meeting.Meeting, d *meeting.Decision) (agendaItem meeting.ID) {
+	if d.Round == "" && !d.Heads {
+		return d.Item
+	}
+	return m.DecidedUnder(d)
+}

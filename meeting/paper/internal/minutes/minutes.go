@@ -1,0 +1,363 @@
+package minutes
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// Minutes returns the minutes for the current state of m (Biên bản hội nghị, NĐ
+// 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.9). They are a draft until the meeting
+// closes. Form fields with no value get a blank to fill in by hand, and
+// sections other than agenda items are omitted if they have no content. See
+// [Sections] for the secretary's own text and wording, and
+// [meeting.Meeting.MinutesStyle] for how much detail they have. They lack the
+// content of confidential items; see [ConfidentialDocuments].
+func Minutes(m *meeting.Meeting) document.Document {
+	return newMinutesWriter(m.Public(), m.MinutesStyle()).buildMinutes()
+}
+
+func (w *writer) buildMinutes() document.Document {
+	m, sections := w.M, w.buildSections()
+	title, annexes := sections[0].Entries[0], sections[len(sections)-1]
+	sections[0].Entries = sections[0].entriesAfterHeading()
+	w.Body = printedBlocks(sections[:len(sections)-1]...)
+	d := w.NewDocument(prose.Slug(w.Localise(lang.Text{"biên bản Hội nghị", "minutes"})), w.Phrase("names.minutes"))
+	setTitleFromBlocks(&d, title.Printed)
+	d.Draft = m.Phase() != meeting.Ended
+	d.Letterhead.Number = w.ReferenceLine(m.Info.Number, m.Info.Symbol)
+	d.Letterhead.PlaceDate = w.MinutesPlaceDateLine()
+	d.Signatures = w.SignatureBlocksForDocument("minutes", w.minutesSignatures()...)
+	// Minutes need not be sent to anybody. Before the meeting, they are a form with blanks.
+	if len(m.Info.Receiver) > 0 || m.Phase() == meeting.Planned {
+		d.Receivers = w.minutesRecipients()
+	}
+	d.Annexes = groupEntriesIntoAnnexes(annexes)
+	return d
+}
+
+// generateSections returns all sections of the minutes in printed order, with
+// the entries that are generated from the meeting record. An entry may have no
+// text.
+//
+// The agenda items always keep their order. Short minutes gather the decisions
+// and actions after them, but before any items that close the meeting.
+func (w *writer) generateSections() []Section {
+	head := Section{ID: meeting.HeadSection, Entries: w.minutesEntriesBeforeAgenda()}
+	items := w.agendaItemSections()
+	closing := len(items)
+	for w.listsDecisionsAtEnd() && closing > 0 && items[closing-1].Item.Part == meeting.Closing {
+		closing--
+	}
+	title := w.Localise(lang.Text{"Kết luận, giao nhiệm vụ:", "Conclusions"})
+	conclusions := headingEntry(meeting.ConclusionsSection, document.Heading{Level: 1, Text: title})
+	sections := slices.Concat([]Section{head}, items[:closing],
+		[]Section{w.otherBusinessSection(), {ID: meeting.ConclusionsSection, Entries: []Entry{conclusions}}},
+		[]Section{w.decisionsSection()}, items[closing:],
+		[]Section{
+			{ID: meeting.EndSection, Entries: append(w.minutesEntriesAfterAgenda(), w.insertedActionRecaps()...)},
+		})
+	return append(sections, Section{ID: meeting.AnnexSection, Entries: w.annexes})
+}
+
+// Keys of entries that other entries refer to.
+const (
+	attendanceKey = "head/attendance"
+	tellersKey    = "tellers/names"
+)
+
+// proceedingsHeadingKey identifies the heading above the agenda items of
+// Vietnamese minutes.
+const proceedingsHeadingKey = "head/course"
+
+// minutesEntriesBeforeAgenda returns the entries at the top of the minutes: the
+// title, and details such as the attendance and officers.
+func (w *writer) minutesEntriesBeforeAgenda() []Entry {
+	heading, subject := w.Phrase("names.minutes"), w.SubjectLines()
+	entries := w.vietnameseOpeningEntries
+	switch {
+	case !w.IsVietnamese():
+		heading, subject = w.englishHeading(heading)
+		entries = w.englishOpeningEntries
+	case w.usesShortMinutes():
+		subject = w.BriefSubjectLines()
+	}
+	title := []document.Block{document.Heading{Level: 1, Text: heading}}
+	for _, line := range subject {
+		title = append(title, document.Paragraph{Runs: []document.Run{{Text: line}}, Center: true})
+	}
+	return append([]Entry{headingEntry(meeting.HeadSection, title...)}, entries()...)
+}
+
+// decisionsSection returns the list of decisions in Vietnamese minutes. In short
+// minutes, the actions follow.
+func (w *writer) decisionsSection() Section {
+	heading := w.CaptureBlocks(func() {
+		w.writeSectionHeading("minutes.decisions")
+		if w.listsOnlyMajorDecisions() && w.IsVietnamese() && slices.ContainsFunc(w.M.Decisions, w.isMajorDecision) {
+			w.WriteParagraph(w.StyleForDecisions().
+				Localise(lang.Text{"Hội nghị đã quyết định:", "The meeting decided:"}))
+		}
+	})
+	entries := []Entry{headingEntry(meeting.DecisionsSection, heading...)}
+	gathered := w.listsDecisionsAtEnd()
+	repeated := w.IsVietnamese() && !w.usesShortMinutes() && !w.forReading // listeners have heard each under its item
+	if gathered || (repeated && !w.conclusionsAddNothing()) {
+		entries = append(entries, w.minutesEntriesForDecisionList()...)
+	}
+	for _, d := range w.M.Directives {
+		if gathered && d.Own() {
+			entries = append(entries, w.minutesEntryForAction(d, d.At))
+		}
+	}
+	return Section{ID: meeting.DecisionsSection, Entries: entries}
+}
+
+// conclusionsAddNothing reports whether the list of decisions in concise minutes
+// would only repeat the sentences under the agenda items. It would if every decision
+// of substance is a result without figures, and assigns no action.
+func (w *writer) conclusionsAddNothing() bool {
+	listed := slices.DeleteFunc(slices.Clone(w.M.Decisions), func(d *meeting.Decision) bool {
+		return !w.isMajorDecision(d)
+	})
+	needsSummary := func(d *meeting.Decision) bool {
+		r := w.M.Round(d.Round)
+		return r == nil || r.Stated == nil || w.M.Task(d.ID) != nil
+	}
+	return w.listsOnlyMajorDecisions() && len(listed) > 0 && !slices.ContainsFunc(listed, needsSummary)
+}
+
+// minutesEntriesAfterAgenda returns the entries at the end of the minutes: the
+// closing time, the list of attachments and the formal corrections.
+func (w *writer) minutesEntriesAfterAgenda() []Entry {
+	closing := w.newEntryWithFixedPosition("end/time", w.writeClosingTime)
+	nextDate := w.newEntryWithFixedPosition("end/next-date", w.writeNextMeetingDate)
+	attachments := w.newEntryWithFixedPosition("end/attachments", w.writeAttachments)
+	if w.IsVietnamese() {
+		var approvals []Entry
+		for _, r := range w.M.Rounds {
+			if w.isPrintedAtEndOfMinutes(r) {
+				approvals = append(approvals, w.minutesEntryForVote(r, placeFixed))
+			}
+		}
+		return slices.Concat(approvals, w.minutesEntriesForCorrections(), []Entry{nextDate, attachments, closing})
+	}
+	return append([]Entry{nextDate, closing, attachments}, w.minutesEntriesForCorrections()...)
+}
+
+// Draft returns a copy of the minutes for review, marked as a draft and with
+// its own file name. It returns nil before the meeting begins and after the
+// minutes are signed.
+func Draft(m *meeting.Meeting) []document.Document {
+	if m.Began().IsZero() || !m.Signing.IsZero() {
+		return nil
+	}
+	d := Minutes(m)
+	d.File += prose.NewFormatter(m).Localise(lang.Text{"-du-thao", "-draft"})
+	d.Draft = true
+	return []document.Document{d}
+}
+
+// vietnameseOpeningEntries returns the entries at the top of Vietnamese
+// minutes: the time, place, attendance and officers.
+func (w *writer) vietnameseOpeningEntries() []Entry {
+	officers := func(key string, role meeting.Role) func() {
+		return func() {
+			w.writeNumberedField(key, prose.AsSentence(prose.TextOrBlankField(prose.JoinPeople(w.OfficerNames(role)))))
+		}
+	}
+	quorum := w.newEntryWithFixedPosition("head/quorum", func() {
+		switch {
+		case w.showsAttendanceAsTotals():
+			w.writeHeadCountQuorum()
+		case w.concise:
+			w.writeConciseQuorum()
+		case !w.usesShortMinutes():
+			w.writeQuorum()
+		}
+	})
+	attendance := []Entry{
+		w.newEntryWithFixedPosition("head/opening", func() {
+			if w.dividesMinutesIntoNumberedParts() {
+				w.WriteHeading(1, "I. THỜI GIAN, ĐỊA ĐIỂM, THÀNH PHẦN")
+			}
+		}),
+		w.newEntryWithFixedPosition("head/time", w.writeOpeningTime),
+		w.newEntryWithFixedPosition("head/place", func() {
+			w.writeNumberedField("minutes.place",
+				prose.AsSentence(markup.CapitaliseFirstWord(prose.TextOrBlankField(w.M.Info.Place))))
+		}),
+		w.newEntryWithFixedPosition("head/participants", func() {
+			if w.dividesMinutesIntoNumberedParts() {
+				w.writeNumberedField("minutes.attendance", "")
+			} else {
+				w.writeSectionHeading("minutes.attendance")
+			}
+		}),
+		w.newEntryWithFixedPosition("head/guests", w.writeGuests),
+		w.newEntryWithFixedPosition(attendanceKey, w.writeVietnameseAttendance),
+		w.newEntryWithFixedPosition("head/groups", w.writeOtherAttendeeGroups),
+		w.newEntryWithFixedPosition("head/proxies", w.attendance.WriteProxyList),
+	}
+	panels := []Entry{
+		w.newEntryWithFixedPosition("head/chairs", officers("minutes.chairs", meeting.Chair)),
+		w.newEntryWithFixedPosition("head/handovers", w.writeChairsByItem),
+		w.newEntryWithFixedPosition("head/secretaries", officers("minutes.secretaries", meeting.Secretary)),
+		w.newEntryWithFixedPosition("head/credentials", func() {
+			w.writePanelMembers("Ban thẩm tra tư cách đại biểu", w.OfficerNames(meeting.Credentials))
+		}),
+		w.newEntryWithFixedPosition("head/tellers", func() {
+			if !w.putsTellersUnderAgendaItem() {
+				w.writePanelMembers(w.Phrase("minutes.tellers"), w.TellerNames())
+			}
+		}),
+		w.newEntryWithFixedPosition(proceedingsHeadingKey, func() { w.writeSectionHeading("minutes.course") }),
+	}
+	if w.concise { // the quorum opens the business
+		return slices.Concat(attendance, panels, []Entry{quorum}, w.minutesEntriesForAgendaAdoption())
+	}
+	return slices.Concat(attendance, []Entry{quorum}, panels)
+}
+
+// minutesEntriesForAgendaAdoption returns a slice with the entry for the vote
+// that adopted the agenda, if it is printed above the first agenda item.
+func (w *writer) minutesEntriesForAgendaAdoption() []Entry {
+	at := slices.IndexFunc(w.M.Rounds, w.isPrintedBeforeFirstAgendaItem)
+	if at < 0 || w.isListedInConclusions(w.M.Rounds[at]) {
+		return nil
+	}
+	return []Entry{w.minutesEntryForVote(w.M.Rounds[at], placeFixed)}
+}
+
+func (w *writer) writeOpeningTime() {
+	begun := w.BlankTime() + ", " + w.FormatDate(w.M.Info.Start)
+	if t := w.M.Began(); !t.IsZero() {
+		begun = w.FormatDateTime(t)
+	}
+	w.writeNumberedField("minutes.begun", prose.AsSentence(begun))
+}
+
+// writePanelMembers writes the names of a panel, such as the tellers, after a
+// bold label. It writes nothing if there are no names.
+func (w *writer) writePanelMembers(label string, names []string) {
+	if len(names) > 0 {
+		w.WriteLabelled(label, prose.AsSentence(prose.JoinPeople(names)))
+	}
+}
+
+// writeClosingTime writes the sentence that says when the meeting closed.
+func (w *writer) writeClosingTime() {
+	ended := w.ChooseByLanguage(w.BlankDateTime(), w.BlankTime())
+	if t := w.M.Adjourned; !t.IsZero() {
+		ended = w.ChooseByLanguage(w.FormatDateTime(t), w.FormatTime(t))
+		if w.concise && w.IsVietnamese() && w.IsTimeOfDayKnown(t) && w.FormatTime(t) == w.FormatClock(t) {
+			ended = w.FormatClock(t) + " cùng ngày"
+		}
+	}
+	w.WriteParagraph(w.PhraseOrVariantWithoutTime("minutes.ended", w.M.Adjourned, "thời gian", ended))
+}
+
+// englishHeading returns the heading and subject of an English document about a
+// past meeting: "Minutes of the Annual General Meeting" and "held at the
+// Village Hall on Tuesday 3 March 2026 at 7.30 pm". The American subject omits
+// the time, which is in the first sentence of the minutes.
+func (w *writer) englishHeading(documentName string) (heading string, subject []string) {
+	lines := w.SubjectLines()
+	place := name.Normalize(w.M.Info.Place)
+	if place != "" && !prose.PlacePrepositionPattern().MatchString(place) {
+		place = "at " + place
+	}
+	if strings.Contains(place, ", ") {
+		place += ","
+	}
+	start := prose.StartTime(w.M)
+	when := w.EnglishDateAndTimePhrase(start)
+	if w.American() {
+		when = "on " + w.FormatDay(start)
+	}
+	return documentName + " of " + prose.WithDefiniteArticle(lines[0]),
+		append(lines[1:], name.Normalize("held "+place+" "+when))
+}
+
+// englishOpeningEntries returns the entries at the top of English minutes: the
+// officers, attendance, apologies and quorum. Unlike in Vietnamese minutes,
+// they are short sentences and not fields of a form.
+func (w *writer) englishOpeningEntries() []Entry {
+	writeQuorum := w.writeQuorum
+	switch {
+	case w.showsAttendanceAsTotals():
+		writeQuorum = w.writeHeadCountQuorum
+	case w.Settings.Persons || w.concise:
+		writeQuorum = w.writeBriefQuorum
+	}
+	return []Entry{
+		w.newEntryWithFixedPosition("head/time", w.writeCallToOrder),
+		w.newEntryWithFixedPosition("head/chairs", func() { w.writeOfficersInRole("minutes.chairs", meeting.Chair) }),
+		w.newEntryWithFixedPosition("head/handovers", w.writeChairsByItem),
+		w.newEntryWithFixedPosition("head/secretaries", func() {
+			w.writeOfficersInRole("minutes.secretaries", meeting.Secretary)
+		}),
+		w.newEntryWithFixedPosition(attendanceKey, w.writeMembers),
+		w.newEntryWithFixedPosition("head/guests", w.writeGuests),
+		w.newEntryWithFixedPosition("head/groups", w.writeOtherAttendeeGroups),
+		w.newEntryWithFixedPosition("head/proxies", w.attendance.WriteProxyList),
+		w.newEntryWithFixedPosition("head/tellers", w.writeEnglishTellers),
+		w.newEntryWithFixedPosition("head/quorum", writeQuorum),
+	}
+}
+
+// writeCallToOrder writes the first sentence of American minutes, once the
+// meeting has begun.
+func (w *writer) writeCallToOrder() {
+	if !w.American() || w.M.Began().IsZero() {
+		return
+	}
+	presiding := ""
+	if chairs := w.M.With(meeting.Chair); len(chairs) > 0 {
+		chair := w.PersonForDocument(chairs[0].Person).Called()
+		if chairs[0].Person.Name == "" || officeAsNamePattern().MatchString(chair) {
+			chair = prose.WithDefiniteArticle(chair)
+		}
+		presiding = ", " + chair + " presiding"
+	}
+	w.WriteParagraph(w.FormatTextWithTimeIfKnown(prose.TimedText{
+		Timed:   lang.Same("The meeting was called to order at %[2]s%[1]s."),
+		Untimed: lang.Same("The meeting was called to order%s."),
+	}, w.M.Began(), presiding))
+}
+
+// officeAsNamePattern matches an office that the user typed in place of a
+// person's name.
+var officeAsNamePattern = lazy.Regexp(
+	`^(?i:(?:vice[- ]?)?(?:president|chair(?:man|woman|person)?)|secretary|treasurer|convenor|moderator)$`)
+
+// writeNameList writes names after a bold label. A short list is one paragraph.
+// A longer one has a line per name, unless that would fill the page.
+func (w *writer) writeNameList(label string, names []string) {
+	const maxVietnameseInline = 3 // each Vietnamese name comes with an office
+	joined := prose.AsSentence(prose.TextOrBlankField(w.JoinNames(names)))
+	inlineAllowed := len(names) <= maxVietnameseInline || !w.IsVietnamese() || w.usesShortMinutes()
+	fitsInline := inlineAllowed && len(joined) <= prose.MaxInlineListBytes
+	if fitsInline || len(names) > prose.MaxNameLines || w.concise {
+		w.WriteLabelled(label, joined)
+		return
+	}
+	w.WriteLabelled(label, "")
+	w.WriteList(names)
+}
+
+// joinLines joins the lines of s with semicolons.
+func joinLines(s string) string {
+	lines := strings.Split(s, "\n")
+	for i, line := range lines {
+		lines[i] = strings.TrimRight(name.Normalize(line), ";, ")
+	}
+	return prose.JoinSemicolons(lines)
+}

@@ -1,0 +1,68 @@
+package minutes
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// News returns a short report of the meeting, to paste into a website or a
+// letter. It names no losing candidates. It returns nil before the meeting
+// begins.
+func News(m *meeting.Meeting) []document.Document {
+	if m.Began().IsZero() {
+		return nil
+	}
+	w := newWriterInMode(m, mode{isNews: true})
+	day, title, organisation := w.FormatDate(prose.MeetingDay(m)), name.Normalize(m.Info.Title),
+		prose.OrganisationName(m.Info)
+	if w.IsVietnamese() {
+		w.WriteParagraphf("%s,%s %s tổ chức %s.", prose.UpperFirst(day), w.placeClause(), organisation,
+			prose.MeetingNameInSentence(title))
+	} else {
+		w.WriteParagraphf("%s held %s on %s.", organisation, prose.WithDefiniteArticle(title), day)
+	}
+	w.writeAttendanceCount()
+	if len(m.GuestsAttending()) > 0 {
+		var guests []string
+		for _, g := range m.GuestsAttending() {
+			guests = append(guests, prose.LowerHonorific(w.GuestForDocument(g).String()))
+		}
+		w.WriteParagraph(
+			w.Localise(lang.Text{"Tới dự Hội nghị có %s", "Also present: %s"}, prose.AsSentence(w.JoinNames(guests))))
+	}
+	for _, t := range m.Titles {
+		names := meeting.Names(m.Winners(t))
+		if len(names) > 0 {
+			w.WriteParagraph(w.newsWinnersSentence(m.LastRound(t), names))
+		}
+	}
+	for _, d := range m.Decisions {
+		r := m.Round(d.Round)
+		isNews := r == nil || r.RatesEveryCandidate() || (r.Title == "" && r.Carried())
+		if d.Struck == "" && !w.isProcedural(d) && isNews {
+			if w.hasTypedWording(d) {
+				w.WriteTypedText(w.votes.DecisionText(d), w.isTypedOnSeveralLines(d))
+			} else {
+				w.WriteParagraph(w.votes.DecisionText(d))
+			}
+		}
+	}
+	d := w.NewDocument(w.Localise(lang.Text{"tin-ngan", "news"}), name.Normalize(m.Info.Title))
+	d.Letterhead = document.Letterhead{}
+	d.Name = w.Localise(lang.Text{"Tin ngắn", "News item"})
+	return []document.Document{d}
+}
+
+// newsWinnersSentence returns the sentence of a news item that names the winners
+// of the vote r. In Vietnamese its subject is the meeting.
+func (w *writer) newsWinnersSentence(r *meeting.Round, names []string) string {
+	if !w.IsVietnamese() {
+		return w.terms.VotePurposePrefix(r) + w.terms.WinnersSentence(r, names)
+	}
+	result := prose.LowerFirst(w.terms.WinnersResultPhrase(r, names))
+	return w.StyleForDecisions().Localise(lang.Text{"Hội nghị %s: %s.", "The meeting %s: %s."}, result,
+		w.JoinNames(w.NamesForSentence(names)))
+}

@@ -1,0 +1,376 @@
+package minutes
+
+import (
+	"cmp"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
+)
+
+// itemForNominations returns the agenda item under which the minutes list the
+// nominees for the election or award t. That is normally the item for
+// nominations. If nominations closed before that item began, it is the item
+// that was running when they closed. It returns "" if no item for nominations
+// has begun.
+func (w *writer) itemForNominations(t *meeting.Title) meeting.ID {
+	item := w.M.ItemAbout(meeting.Nomination)
+	if item != "" && t.ClosedIn != "" && !w.M.ItemFirstStartTime(w.M.Item(item)).IsZero() {
+		return t.ClosedIn
+	}
+	return item
+}
+
+// minutesEntriesForNominations returns the entries for the registrations and
+// nominees that belong under an agenda item. If the agenda has no item for
+// nominations, they appear before the first round of each vote instead.
+func (w *writer) minutesEntriesForNominations(item meeting.ID) (entries []Entry) {
+	for _, t := range w.M.Titles {
+		listedAtVote := item == "" && w.votes.FirstRound(t) != nil
+		if w.itemForNominations(t) != item || listedAtVote {
+			continue
+		}
+		entries = append(entries, w.newMinutesEntry(nominationsEntryKey(t), entrySource{}, func() {
+			if item != "" || len(t.Nominees) > 0 || w.M.Phase() == meeting.Ended {
+				w.writeRegistrations(t)
+			}
+			if t.From == "" {
+				w.writeNominees(t)
+			}
+		}))
+	}
+	if item != "" && w.M.ItemAbout(meeting.Nomination) == item {
+		entries = append(entries, w.newMinutesEntry("register/totals", entrySource{},
+			w.awards.WriteOverallRegistrationTotals))
+	}
+	return entries
+}
+
+func nominationsEntryKey(t *meeting.Title) meeting.EntryKey {
+	return meeting.EntryKey("nominations/" + t.ID)
+}
+
+// writeNominees writes the list of nominees for t, with their nominators and
+// any withdrawals or disqualifications. Changes during later items appear under
+// those items.
+func (w *writer) writeNominees(t *meeting.Title) {
+	subject := w.ChooseByLanguage(t.OnPaper(), prose.TrimElectionVerb(t.Office != meeting.Award, t.OnPaper()))
+	subject = w.TypedAwardNameForPhrase("minutes.nominated", subject)
+	if w.concise {
+		w.writeRemainingCandidates(t, subject)
+		return
+	}
+	list, closed := replayNominations(t, t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)])
+	removedEarlier := map[meeting.ID]bool{} // an earlier item reports the removal
+	for i, c := range t.Course {
+		if b, ok := c.Body.(meeting.NomineeRuled); ok && i < w.countChangesBeforeNomineeListIsPrinted(t) {
+			removedEarlier[b.Nominee] = b.Standing != meeting.Eligible && w.isNomineeChangeReportedSeparately(t, i)
+		}
+	}
+	list = slices.DeleteFunc(list, func(n *meeting.Nominee) bool { return removedEarlier[n.ID] })
+	if len(list) == 0 {
+		return
+	}
+	lead := w.Phrase("minutes.nominated",
+		"danh hiệu", subject, "số", w.FormatCount(len(list)), "loại", w.terms.NomineeNoun(t))
+	var lines []string
+	for _, n := range list {
+		lines = append(lines, w.nomineeListLine(n, w.nominatorClause(t, n)))
+	}
+	w.WriteListWithIntroduction(lead, lines)
+	if closed && w.IsVietnamese() {
+		w.WritePhrase("minutes.list-closed", "số", w.FormatCount(countEligible(list)), "loại", w.terms.NomineeNoun(t))
+	}
+}
+
+// writeUnfilledOffices lists the offices on which a closed meeting never voted.
+// They appear under the elections item or, if there is none, outside any item.
+// It omits an office for which nothing was entered, because that may only have
+// come with the meeting type.
+func (w *writer) writeUnfilledOffices(item meeting.ID) {
+	announced := w.M.Heads != nil // announced heads are not elected
+	if w.M.Phase() != meeting.Ended || announced || item != w.M.ItemAbout(meeting.Balloting) {
+		return
+	}
+	var offices []string
+	for _, t := range w.M.Titles {
+		untouched := len(t.Course) == 0 && len(w.M.Candidates(t)) == 0
+		if t.Office == meeting.Award || w.M.LastRound(t) != nil || untouched {
+			continue
+		}
+		format := lang.Text{"%s (chưa bầu xong)", "%s (no election was completed)"}
+		switch {
+		case len(w.M.Candidates(t)) > 0:
+		case slices.ContainsFunc(t.Nominees, func(n *meeting.Nominee) bool { return n.TookOtherPost }):
+			format = lang.Text{"%s (người được đề cử đã nhận chức danh khác)", "%s (those nominated took other posts)"}
+		default:
+			format = lang.Text{"%s (không có ứng cử viên)", "%s (nobody stood)"}
+		}
+		offices = append(offices, w.Localise(format, prose.TrimElectionVerb(true, t.OnPaper())))
+	}
+	if len(offices) > 0 {
+		w.WriteParagraph(w.Localise(lang.Text{"Chức danh còn khuyết: %s.", "Not filled: %s."}, w.JoinNames(offices)))
+	}
+}
+
+// nominatorClause returns a clause stating who nominated the nominee n, or ""
+// if that is not known.
+func (w *writer) nominatorClause(t *meeting.Title, n *meeting.Nominee) string {
+	switch nominator := prose.AsClause(n.By); {
+	case nominator == "":
+		return ""
+	case name.Equal(nominator, w.M.NomineeName(n)) && t.Office != meeting.Award:
+		return w.Localise(lang.Text{"tự ứng cử", "self-nominated"})
+	case name.Equal(nominator, w.M.NomineeName(n)):
+		return w.Localise(lang.Text{"tự đăng ký", "self-nominated"})
+	case selfNominationPattern().MatchString(nominator):
+		return prose.LowerFirst(nominator)
+	default:
+		return w.Localise(lang.Text{"%s đề cử", "nominated by %s"}, nominator)
+	}
+}
+
+// selfNominationPattern matches text that already describes a self-nomination:
+// "tự ứng cử", "self-nominated".
+var selfNominationPattern = lazy.Regexp(`^(?i:tự |self\b)`)
+
+// writeCandidatesFromWinners explains that the candidates for the election or
+// award t are the winners of another vote. It lists any of those winners who
+// are not candidates.
+func (w *writer) writeCandidatesFromWinners(t *meeting.Title, method meeting.Method) {
+	source := w.M.Title(t.From)
+	if source == nil {
+		return
+	}
+	w.WritePhrase("minutes.drawn",
+		"cách biểu quyết", terms.NounForVotingMethod(method), "loại", w.terms.NomineeNoun(t),
+		"mục đích", cmp.Or(w.terms.PurposeOfGradedOrRewordedAward(source),
+			w.terms.FormatVotePurpose(source.Office != meeting.Award, source.OnPaper())))
+	var lines []string
+	for _, n := range t.Nominees {
+		if w.nomineeStatus(n) != "" {
+			lines = append(lines, w.nomineeListLine(n, ""))
+		}
+	}
+	w.WriteList(lines)
+}
+
+// nomineeListLine formats one line of a list of nominees. The line has the
+// nominee's name, who nominated them and, if they are no longer a candidate,
+// the reason.
+//
+// The parameter "nominator" is a finished phrase from nominatorClause, or
+// empty.
+func (w *writer) nomineeListLine(n *meeting.Nominee, nominator string) string {
+	s, status := w.M.NomineeName(n), w.nomineeStatus(n)
+	if !w.IsVietnamese() && nominator != "" && status != "" {
+		nominator, status = nominator+"; "+status, ""
+	}
+	if nominator != "" {
+		s += " (" + nominator + ")"
+	}
+	if status != "" {
+		s += w.Localise(lang.Text{", %s", " (%s)"}, status)
+	}
+	return s
+}
+
+// nomineeStatus returns text stating that n withdrew or is ineligible, and why.
+// It returns "" if n is a candidate.
+func (w *writer) nomineeStatus(n *meeting.Nominee) string {
+	status := lang.Text{"xin rút", "withdrawn"}
+	switch {
+	case n.TookOtherPost: // describeNomineeHistory reports this with the election
+		return ""
+	case n.Standing == meeting.Withdrawn:
+	case n.Standing == meeting.Ineligible:
+		status = lang.Text{"không đủ điều kiện", "not eligible"}
+	default:
+		return ""
+	}
+	if reason := prose.ReasonClause(n.Reason); reason != "" {
+		return w.Localise(lang.Text{"%s (lý do: %s)", "%s: %s"}, status, reason)
+	}
+	return w.Localise(status)
+}
+
+// countChangesBeforeNomineeListIsPrinted returns how many nominations,
+// withdrawals and other changes from the start of t.Course are reflected in the
+// list of nominees that the minutes print. The minutes report later changes one
+// by one.
+//
+// The count stops where nominations reopened, or at the first change during a
+// later agenda item. If the agenda has no item for nominations, it stops when
+// the first vote opened.
+func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Title) int {
+	listedIn, vote := w.M.Item(w.itemForNominations(t)), w.votes.FirstRound(t)
+	later := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {
+		if afterVote := vote != nil && c.At.After(vote.Opened); afterVote || listedIn == nil {
+			return afterVote
+		}
+		_, reopened := c.Body.(meeting.NominationsReopened)
+		it := w.M.Item(c.Item)
+		inLaterItem := it != nil && it.Spans[0].From.After(listedIn.Spans[0].From)
+		return reopened || inLaterItem
+	})
+	if later < 0 {
+		return len(t.Course)
+	}
+	return later
+}
+
+// isNomineeChangeReportedSeparately reports whether the minutes give the change
+// t.Course[index], such as a withdrawal, its own sentence under the agenda item
+// in which it happened. Otherwise the list of nominees reflects it. If that
+// list is printed at the vote, a ruling on a nominee during an earlier item
+// also gets its own sentence.
+func (w *writer) isNomineeChangeReportedSeparately(t *meeting.Title, index int) bool {
+	if index >= w.countChangesBeforeNomineeListIsPrinted(t) {
+		return true
+	}
+	c, vote := t.Course[index], w.votes.FirstRound(t)
+	_, ruled := c.Body.(meeting.NomineeRuled)
+	outsideVoteItem := c.Item != "" && (vote == nil || vote.Item != c.Item)
+	return ruled && w.itemForNominations(t) == "" && outsideVoteItem
+}
+
+// replayNominations applies the given changes, such as nominations and
+// withdrawals, to an empty list of nominees for t. It returns the list, with
+// any later corrections to the nominees' details, and reports whether
+// nominations were then closed.
+func replayNominations(t *meeting.Title, changes []meeting.ListChange) (list []*meeting.Nominee, closed bool) {
+	find := func(list []*meeting.Nominee, id meeting.ID) *meeting.Nominee {
+		return list[slices.IndexFunc(list, func(n *meeting.Nominee) bool { return n.ID == id })]
+	}
+	for _, c := range changes {
+		switch b := c.Body.(type) {
+		case meeting.Nominated:
+			n := *find(t.Nominees, b.ID)
+			n.Standing, n.TookOtherPost = meeting.Eligible, false
+			list = append(list, &n)
+		case meeting.NomineeRuled:
+			n := find(list, b.Nominee)
+			n.Standing, n.Reason, n.TookOtherPost = b.Standing, b.Reason, false
+		case meeting.WinnersDropped:
+			n := find(list, b.Nominees[0].Nominee)
+			n.Standing, n.TookOtherPost = meeting.Withdrawn, true
+		case meeting.NominationsClosed:
+			closed = true
+		case meeting.NominationsReopened:
+			closed = false
+		}
+	}
+	return list, closed
+}
+
+// countEligible returns how many of the nominees are still candidates.
+func countEligible(list []*meeting.Nominee) int {
+	n := 0
+	for _, x := range list {
+		if x.Standing == meeting.Eligible {
+			n++
+		}
+	}
+	return n
+}
+
+// minutesEntriesForNomineeChanges returns an entry for each nomination,
+// withdrawal or other change to a list of nominees that happened during an
+// agenda item. It skips changes that the printed list of nominees already
+// reflects.
+func (w *writer) minutesEntriesForNomineeChanges(item meeting.ID) (entries []Entry) {
+	for _, t := range w.M.Titles {
+		if t.From != "" || w.concise {
+			continue
+		}
+		for i := range t.Course {
+			_, dropped := t.Course[i].Body.(meeting.WinnersDropped) // see describeNomineeHistory
+			if t.Course[i].Item == item && !dropped && w.isNomineeChangeReportedSeparately(t, i) {
+				entries = append(entries,
+					w.newMinutesEntry(entryKeyWithIndex(nominationsEntryKey(t), i), entrySource{at: t.Course[i].At},
+						func() { w.writeNominationChange(t, i) }))
+			}
+		}
+	}
+	return entries
+}
+
+// writeNominationChange writes a sentence about t.Course[index], which is a
+// nomination, a ruling on a nominee, or the closing or reopening of
+// nominations.
+func (w *writer) writeNominationChange(t *meeting.Title, index int) {
+	list, _ := replayNominations(t, t.Course[:index+1])
+	text := ""
+	switch b := t.Course[index].Body.(type) {
+	case meeting.Nominated:
+		n := list[len(list)-1]
+		text = w.Localise(lang.Text{"giới thiệu thêm %s", "%s was also nominated"},
+			w.nomineeListLine(n, w.nominatorClause(t, n)))
+	case meeting.NomineeRuled:
+		n := list[slices.IndexFunc(list, func(n *meeting.Nominee) bool { return n.ID == b.Nominee })]
+		text = w.nomineeListLine(n, "")
+		if n.Standing == meeting.Eligible {
+			text = w.Localise(lang.Text{"%s ở lại danh sách", "%s was restored to the list"}, text)
+		}
+	case meeting.NominationsClosed:
+		if declared := w.M.DeclaredOn(t); len(declared) > 0 && declared[0].Opened.Before(t.Course[index].At) {
+			// The new election lists its own candidates. This list would
+			// include those already elected.
+			return
+		}
+		text = w.Phrase("minutes.list-closed", "số", w.FormatCount(countEligible(list)), "loại", w.terms.NomineeNoun(t))
+	case meeting.NominationsReopened:
+		text = w.Localise(lang.Text{"mở lại danh sách", "nominations were reopened"})
+	}
+	w.WriteLabelled(t.OnPaper(), prose.AsSentence(prose.UpperFirst(text)))
+}
+
+// writeRemainingCandidates writes one sentence that lists the candidates for
+// the election or award t. It leaves out candidates who withdrew or were ruled
+// out.
+func (w *writer) writeRemainingCandidates(t *meeting.Title, subject string) {
+	var names []string
+	for _, n := range t.Nominees {
+		if n.Standing == meeting.Eligible || n.TookOtherPost {
+			names = append(names, w.nomineeListLine(n, w.ChooseByLanguage("", w.nominatorClause(t, n))))
+		}
+	}
+	if len(names) == 0 {
+		return
+	}
+	lead := w.Phrase("minutes.nominated", "danh hiệu", subject, "mục đích", w.terms.ElectionOrAwardPurpose(t),
+		"số", w.FormatCount(len(names)), "loại", w.terms.NomineeNoun(t))
+	list := w.JoinNames(names)
+	if w.ListNeedsAnnex(len(names)) {
+		title := w.Localise(lang.Text{"danh sách giới thiệu, %s", "nominations, %s"}, subject)
+		list = w.AddAnnex(nominationsEntryKey(t), "names", title, func() { w.WriteList(names) })
+	}
+	w.WriteParagraphf("%s %s", lead, prose.AsSentence(list))
+}
+
+// WriteCandidatesBeforeVote lists the candidates before the first round of an
+// election or award, unless a nominations item does.
+func (w *writer) WriteCandidatesBeforeVote(r *meeting.Round) {
+	t := w.M.Title(r.Title)
+	if t == nil || w.votes.FirstRound(t) != r {
+		return
+	}
+	if r.RatesEveryCandidate() && len(t.Nominees) == len(r.Candidates) {
+		// nobody was nominated, and the table names them all
+		return
+	}
+	hasNominationItem := w.M.ItemAbout(meeting.Nomination) != ""
+	if !hasNominationItem {
+		w.writeRegistrations(t)
+	}
+	switch {
+	case t.From != "":
+		w.writeCandidatesFromWinners(t, r.Method)
+	case !hasNominationItem:
+		w.writeNominees(t)
+	}
+}

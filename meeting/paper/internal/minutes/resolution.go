@@ -1,0 +1,151 @@
+package minutes
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// Resolution returns the resolution of a congress (Nghị quyết đại hội): its
+// decisions and the people it elected, without procedural matters. It is a
+// draft until the congress closes, and stays one if the last vote on it was
+// lost. It returns nil for other meetings, and if nothing was decided.
+func Resolution(m *meeting.Meeting) []document.Document {
+	w := newWriter(m)
+	if !w.MeetingType.IsCongress {
+		return nil
+	}
+	w.writeResolutionPreamble()
+	var adoption *meeting.Round // the vote on the resolution itself
+	n, lost := 0, false
+	// Anything recorded after the adoption was not part of the adopted text.
+	afterAdoption := func(at time.Time) bool { return adoption != nil && !lost && at.After(adoption.Ended) }
+	nextNumber := func() string { n++; return strconv.Itoa(n) + ". " }
+	for _, d := range m.Decisions {
+		r, subject := m.Round(d.Round), d.Text
+		if r != nil {
+			subject = r.Subject
+		}
+		failed := r != nil && !r.Carried() && !r.RatesEveryCandidate()
+		onCandidates := r != nil && r.Title != "" && !r.RatesEveryCandidate() // the winners are listed below
+		switch {
+		case d.Struck != "" || onCandidates:
+		case adoptResolutionPattern().MatchString(name.Search(subject)):
+			lost, adoption = failed, r
+		case !failed && !afterAdoption(d.At) && !w.isProcedural(d):
+			w.writeDecision(nextNumber(), d)
+		}
+	}
+	for _, t := range m.Titles {
+		var names []string
+		for _, c := range m.Winners(t) {
+			names = append(names, w.CandidateWithOffice(c).String())
+		}
+		if len(names) > 0 {
+			w.WriteParagraphf("%s%s:", nextNumber(),
+				prose.UpperFirst(w.terms.WinnersResultPhrase(m.LastRound(t), names)))
+			w.WriteList(names)
+			if left := t.Rule.Quota - len(names); left > 0 {
+				w.WritePhrase("votes.seats-left", "số chỗ", w.terms.FormatSeats(m.LastRound(t), left))
+			}
+		}
+	}
+	actions := slices.DeleteFunc(slices.Clone(m.Directives), func(d *meeting.Directive) bool {
+		return !w.isAssignedByCongress(d) || afterAdoption(d.At)
+	})
+	labelled := slices.ContainsFunc(actions, w.needsOwnerLabel)
+	for _, d := range actions {
+		w.writeActionKeepingAsterisksInNames(d, func(d *meeting.Directive) {
+			text := w.actionSentence(d, labelled)
+			if prose.IsMultiline(text) {
+				text = prose.ReplacePastedBullets(text)
+			} else {
+				text = prose.PunctuateTypedListItem(w.UpperFirstUnlessName(text, d.Owner, d.With))
+			}
+			w.writeNumberedDecisionText(nextNumber(), text, prose.IsMultiline(text))
+		})
+	}
+	if n == 0 {
+		return nil
+	}
+	if adoption != nil && !lost {
+		w.WriteParagraph(w.FormatTextWithTimeIfKnown(prose.TimedText{
+			Timed:   lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./."),
+			Untimed: lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua./."),
+		}, adoption.Opened))
+	} else {
+		w.writeEndOfDocumentMark()
+	}
+	d := w.NewDocument("nghi-quyet-dai-hoi", "NGHỊ QUYẾT")
+	d.Letterhead.Number = w.ReferenceLine("", "NQ-ĐH")
+	d.Letterhead.PlaceDate = w.PlaceDateLine(w.FormatDate(prose.MeetingDay(m)))
+	d.Letterhead.Agency = cmp.Or(w.congressLetterheadName(), d.Letterhead.Agency)
+	d.Subject, d.Receivers = w.SubjectLines(), w.RecipientLines()
+	d.Signatures = w.SignatureBlocksForDocument("resolution", w.ChairSignatures()...)
+	d.Draft = m.Phase() != meeting.Ended || lost
+	return []document.Document{d}
+}
+
+// writeResolutionPreamble writes when the congress met, how many attended, and
+// which reports it heard.
+func (w *writer) writeResolutionPreamble() {
+	attendance := prose.LowerFirst(prose.AsClause(w.attendance.TurnoutSentence(w.attendance.OverallTurnout())))
+	w.WriteParagraphf("%s họp %s,%s %s.",
+		prose.WithCommaAfterOffice(prose.AsClause(w.M.Info.Title)), w.FormatDate(prose.MeetingDay(w.M)),
+		w.placeClause(), attendance)
+	var reports []string
+	for _, it := range w.heldItemsOfType(meeting.Report) {
+		if strings.HasPrefix(it.Name, "Báo cáo ") { // other names describe a step, not a report
+			reports = append(reports, prose.AsClause(it.Name))
+		}
+	}
+	if after := w.afterHearingReportsClause(prose.JoinSemicolons(reports)); after != "" {
+		w.WriteParagraphf("%sĐại hội", after)
+		w.WriteBlocks(document.Paragraph{Runs: []document.Run{{Text: "QUYẾT NGHỊ:", Bold: true}}, Center: true})
+	} else {
+		w.WriteBlocks(document.Paragraph{Runs: []document.Run{{Text: "ĐẠI HỘI QUYẾT NGHỊ:", Bold: true}}, Center: true})
+	}
+}
+
+// congressLetterheadName returns the name of a congress for the letterhead of
+// its resolution: the organisation, then the congress's number and term of
+// office. It returns "" unless the meeting's title has both the organisation
+// and the number.
+func (w *writer) congressLetterheadName() string {
+	part := prose.CongressNumberPattern().FindStringSubmatch(name.Normalize(w.M.Info.Title))
+	if part == nil || !strings.Contains(name.Fold(part[1]), name.Fold(w.M.Info.Cluster)) {
+		return ""
+	}
+	unbreakable := func(s string) string { return strings.ReplaceAll(prose.NormaliseUpper(s), " ", prose.NoBreakSpace) }
+	return strings.TrimSpace(w.LetterheadName(part[1]) + " " + unbreakable(part[2]) + " " + unbreakable(part[3]))
+}
+
+// isAssignedByCongress reports whether the congress itself assigned the action
+// d. It is false for an action from a senior guest, who speaks under a separate
+// agenda item.
+func (w *writer) isAssignedByCongress(d *meeting.Directive) bool {
+	it := w.M.Item(d.Item)
+	fromSuperior := it != nil && it.Part == meeting.Directing
+	if !w.MeetingType.IsCongress || !d.Own() || fromSuperior {
+		return false
+	}
+	return w.assignerRemark(*d) == "" || name.Equal(d.By, "Đại hội") || name.Equal(d.By, "Đoàn Chủ tịch")
+}
+
+// These patterns match, in name.Search form, the motion that adopts the
+// resolution itself and the motions that set up a congress's panels and rules.
+var (
+	adoptResolutionPattern = lazy.Regexp(
+		`^(?:dai hoi |nhat tri )*thong qua (?:du thao |toan van )?nghi quyet(?: (?:cua )?dai hoi.*)?$`)
+	congressProcedurePattern = lazy.Regexp(`^(?:dai hoi |nhat tri )*(?:bau|thong qua) (?:danh sach )?` +
+		`(?:doan chu tich|(?:doan )?thu ky|(?:ban|bao cao) tham tra tu cach|quy che (?:dai hoi|lam viec cua dai hoi|bau cu))`)
+)

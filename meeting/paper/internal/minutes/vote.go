@@ -1,0 +1,93 @@
+package minutes
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/votes"
+	"thuky/meeting/tally"
+)
+
+// votingRuleEntryKey returns the key of the passage in the minutes that
+// explains what a candidate needs to win. The passage is printed before the
+// vote r. Of the meeting's votes on candidates, r must be the first that was
+// counted.
+func votingRuleEntryKey(r *meeting.Round) meeting.EntryKey { return meeting.EntryKey("rule/" + r.ID) }
+
+// minutesEntriesForVotingRule returns the passage of the minutes that says what
+// a candidate needs to win.
+//
+// Only concise minutes have this passage, and only once. The result is
+// therefore nil unless r is the first election or award whose votes were
+// counted. If a later vote has a different rule, the report of that vote states
+// the rule.
+func (w *writer) minutesEntriesForVotingRule(r *meeting.Round) []Entry {
+	if !w.concise || w.forReading || r != w.votes.FirstCountedVoteOnCandidates() {
+		return nil
+	}
+	var results []tally.NameResult
+	for _, x := range w.M.Rounds {
+		if votes.IsElectionOrAwardWithTally(x) &&
+			w.votes.ConciseWinningRuleText(x, nil) == w.votes.ConciseWinningRuleText(r, nil) {
+			results = append(results, x.Verdict.Names...)
+		}
+	}
+	return withoutEmptyEntries([]Entry{w.newMinutesEntry(votingRuleEntryKey(r), entrySource{at: r.Opened}, func() {
+		if rule := w.votes.ConciseWinningRuleText(r, results); rule != "" {
+			w.WritePhrase("votes.rule", "thể lệ", rule)
+		}
+	})})
+}
+
+// minutesEntriesForUnvotedMotions returns an entry for each motion that was
+// submitted for an agenda item but never put to the vote. There are none until
+// the meeting has closed.
+func (w *writer) minutesEntriesForUnvotedMotions(it *meeting.Item, place placement) (entries []Entry) {
+	if w.M.Phase() != meeting.Ended {
+		return nil
+	}
+	for _, s := range w.M.Waiting(it) {
+		entries = append(entries,
+			w.newMinutesEntry(meeting.EntryKey("unvoted/"+s.ID), entrySource{placement: place}, func() {
+				w.WriteAndFormatEmphasis(s.Question, func() {
+					w.WriteParagraph(w.Localise(lang.Text{
+						"Chưa đưa ra biểu quyết: “%s”.", "Not put to the vote: “%s”.",
+					},
+						prose.AsClause(s.Question)))
+				})
+			}))
+	}
+	return entries
+}
+
+// isPrintedBeforeFirstAgendaItem reports whether the minutes print the vote r
+// above the first agenda item. Only concise Vietnamese minutes do so, and only
+// for the vote that adopts the agenda.
+//
+// Such a vote has to be recorded under the first item, because there is no
+// earlier item. If the first item is a report or a discussion, the vote does
+// not belong there, so it is printed above.
+func (w *writer) isPrintedBeforeFirstAgendaItem(r *meeting.Round) bool {
+	it := w.M.Item(r.Item)
+	adoptsAgenda := r.About == meeting.OwnAgenda && r.Amends == ""
+	if !w.concise || !w.IsVietnamese() || it == nil || !adoptsAgenda {
+		return false
+	}
+	opensWithBusiness := (it.Part == meeting.Report || it.Part == meeting.Discussion) &&
+		w.M.EarliestStartOfItemOrSubItems(it).Equal(w.M.Began())
+	// The category also covers the table of scores.
+	return opensWithBusiness && r == w.M.Rounds[0] && strings.Contains(name.Fold(r.Subject), "chương trình")
+}
+
+// isPrintedAtEndOfMinutes reports whether the vote r is printed at the end of the
+// minutes, after the conclusions. That applies to a vote that approves the
+// minutes themselves and has no agenda item of its own.
+func (w *writer) isPrintedAtEndOfMinutes(r *meeting.Round) bool {
+	it := w.M.Item(w.M.VotedUnder(r))
+	hasOwnItem := it != nil && it.Part == meeting.Closing
+	approvesMinutes := r.About == meeting.OwnMinutes && r.Amends == ""
+	return w.concise && w.IsVietnamese() && approvesMinutes && !hasOwnItem
+}

@@ -1,0 +1,8 @@
+// Package notices builds what is prepared before a meeting.
+//
+//   - invitation.go: the notice of the meeting
+//   - programme.go: the agenda
+//   - run_sheet.go, cue.go: the running order, and the chair's words
+//   - signin.go: the attendance sheet
+//   - name_plates.go: name plates
+package notices

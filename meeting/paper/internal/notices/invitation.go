@@ -1,0 +1,90 @@
+package notices
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
+)
+
+// writeSubmittedMotions writes the motions that were submitted in advance. They
+// follow the agenda, so that members can read them before the meeting.
+func (w *writer) writeSubmittedMotions() {
+	for _, it := range w.M.Items {
+		for _, s := range it.Submissions {
+			label := w.Localise(lang.Text{"Biểu quyết ở nội dung %s", "Motion under item %s"},
+				w.M.ItemNumberOrQuotedName(it))
+			switch text := terms.SplitMotion(s.Question); {
+			case text.AsTyped:
+				w.WriteLabelled(label, "")
+				w.WriteMarkup("", prose.ReplacePastedBullets(s.Question))
+			case len(text.Parts) == 0:
+				w.WriteAndFormatEmphasis(s.Question, func() {
+					w.WriteLabelled(label, prose.UpperFirst(prose.AsSentence(text.Lead)))
+				})
+			default:
+				w.WriteAndFormatEmphasis(s.Question, func() {
+					w.WriteLabelled(label, prose.UpperFirst(text.Lead))
+					w.WriteNote(strings.Join(text.Parts, "\n"))
+				})
+			}
+			w.WriteParagraph(w.terms.MoverSentence(&meeting.Round{Motion: s.Motion}))
+		}
+	}
+}
+
+// Invitation returns the invitation with the agenda (Giấy mời, NĐ
+// 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.7), which in English is the notice of the
+// meeting. The invitee's name is written by hand, so that one document serves
+// everyone. It returns nil if there are no items.
+func Invitation(m *meeting.Meeting) []document.Document {
+	m = m.Prepared()
+	w := newWriter(m)
+	t, _ := w.agendaTable(w.IsVietnamese()) // a Vietnamese invitation must fit on one page
+	if len(t.Rows) == 0 {
+		return nil
+	}
+	if w.IsVietnamese() {
+		w.WriteParagraphf("%s trân trọng kính mời:", prose.IssuerName(m.Info))
+		w.WriteBlankLine()
+		w.WriteParagraphf("Tới dự %s.", prose.MeetingNameInSentence(m.Info.Title))
+		if !w.MeetingType.IsCongress { // a congress has yet to elect its chairs
+			w.WriteField("minutes.chairs",
+				prose.AsSentence(prose.TextOrBlankField(prose.JoinPeople(w.OfficerNames(meeting.Chair)))))
+		}
+		w.WriteLabelled(w.Localise(prose.TimeColumn), prose.AsSentence(w.FormatDateTime(m.Info.Start)))
+		w.WriteField("minutes.place", prose.AsSentence(prose.TextOrBlankField(m.Info.Place)))
+	}
+	w.WriteBlocks(prose.WithoutEmptyColumns(t))
+	w.writeSubmittedMotions()
+	if w.IsVietnamese() {
+		w.WriteParagraph("Rất mong được đón tiếp./.")
+	}
+	d := w.NewDocument(w.Localise(lang.Text{"giay-moi", "notice"}), w.Phrase("names.invitation"))
+	if w.IsVietnamese() {
+		d.Letterhead.Number = w.ReferenceLine("", prose.ReferenceSuffix("GM", m.Info))
+		d.Letterhead.PlaceDate = w.PlaceDateLine(w.BlankDate())
+		d.Signatures = w.SignatureBlocksForDocument("invitation", w.HeadSignature())
+		d.Receivers, d.Subject = w.RecipientLines(), w.SubjectLines()[:1] // the first line already names the host
+	} else {
+		d.Heading, d.Subject = w.englishNoticeHeading(d.Heading)
+		d.Signatures = w.SignatureBlocksForDocument("invitation", w.SecretarySignature())
+	}
+	return []document.Document{d}
+}
+
+// englishNoticeHeading returns the heading and subject of an English notice,
+// which say where and when the meeting will be held. An unknown place becomes a
+// blank.
+func (w *writer) englishNoticeHeading(documentName string) (heading string, subject []string) {
+	info := w.M.Info
+	lines, place := w.SubjectLines(), prose.TextOrBlankField(info.Place)
+	if !prose.PlacePrepositionPattern().MatchString(place) {
+		place = "at " + place
+	}
+	return documentName + " of " + prose.WithDefiniteArticle(lines[0]),
+		append(lines[1:], "to be held "+place+" "+w.EnglishDateAndTimePhrase(info.Start))
+}

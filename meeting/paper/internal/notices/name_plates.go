@@ -1,0 +1,53 @@
+package notices
+
+import (
+	"cmp"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// NamePlates returns a name plate for every guest, every member's attendee, and
+// every other officer. The second line is the member's name or the person's
+// office. It returns nil if there is nobody.
+func NamePlates(m *meeting.Meeting) []document.Document {
+	w := newWriter(m)
+	seated := map[string]bool{}
+	addPlate := func(p meeting.Person, member string) {
+		below := prose.UpperFirst(name.Normalize(cmp.Or(member, p.Office)))
+		plate := document.Plate{Name: prose.UpperFirst(name.Normalize(p.Called())), Below: below}
+		if p.Name == "" {
+			plate = document.Plate{
+				Name: prose.UpperFirst(prose.RepresentativePrefixPattern().ReplaceAllString(below, "")),
+			}
+		}
+		key := name.Fold(cmp.Or(p.Name, plate.Name))
+		if !seated[key] {
+			w.WriteBlocks(plate)
+		}
+		seated[key], seated[name.Fold(member)] = true, true
+	}
+	for _, g := range m.GuestsAttending() {
+		addPlate(w.GuestForDocument(g), "")
+	}
+	for _, u := range m.Units {
+		member := u.Name
+		if m.Info.Form.Persons || name.Equal(member, u.Attendee().Name) { // show the person's office instead
+			member = ""
+		}
+		addPlate(w.PersonWithoutOrganisation(u.Attendee()), member)
+	}
+	for _, o := range m.Officers {
+		addPlate(w.PersonForDocument(o.Person), "")
+	}
+	if len(w.Body) == 0 {
+		return nil
+	}
+	d := w.NewDocument(w.Localise(lang.Text{"bien-ten", "name-plates"}), "")
+	d.Letterhead, d.Notice = document.Letterhead{}, ""
+	d.Name, d.Unpaged = w.Localise(lang.Text{"Biển tên để bàn", "Name plates"}), true
+	return []document.Document{d}
+}

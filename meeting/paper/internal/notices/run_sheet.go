@@ -1,0 +1,77 @@
+package notices
+
+import (
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// laptopFailureAdvice explains how to continue if the computer fails. It is
+// printed, because the screen is then unavailable.
+var laptopFailureAdvice = lang.Text{
+	"Máy tính hỏng: cắm USB của máy ấy vào máy khác, mở thuky.exe hoặc tệp hội nghị trên đó, nhấn Enter. Hội nghị tiếp tục từ sau việc ghi cuối cùng.",
+	"If the laptop fails: plug its USB stick into another one, open thuky.exe or the meeting's file there, and press Enter. " +
+		"The meeting goes on after the last thing recorded.",
+}
+
+// RunSheet returns the secretary's own agenda (Chương trình điều hành). It has
+// each item's planned times and duration, the chair's cue, and space for
+// remarks. It returns nil if there are no items. No regulation prescribes this
+// form.
+func RunSheet(m *meeting.Meeting) []document.Document {
+	if len(m.Items) == 0 {
+		return nil
+	}
+	w := newWriter(m)
+	t := document.Table{Columns: []document.Column{
+		{Title: w.Localise(prose.NumberColumn), Width: 7, Align: document.Center},
+		{Title: w.Localise(lang.Text{"Dự kiến", "Planned"}), Width: 25},
+		{Title: w.Localise(prose.ItemColumn), Width: 27},
+		{Title: w.Localise(prose.ResponsibleColumn), Width: 17},
+		{Title: w.Localise(lang.Text{"Phút", "Min."}), Width: 7, Align: document.Center},
+		{Title: w.Localise(lang.Text{"Lời dẫn của chủ trì", "The chair says"}), Width: 42},
+		{Title: w.Localise(prose.RemarkColumn), Width: 11},
+	}}
+	slots, end := scheduleItems(m)
+	total, hasTimes := 0, hasItemDurations(m)
+	for i, s := range slots {
+		row := []string{
+			s.item.ShownNumber(), w.formatTimeSlot(s), itemNameForAgendaTable(s.item), name.Normalize(s.item.Who), "",
+			w.chairScriptForItem(s.item), "",
+		}
+		if m.IsOnlyHeadingForSubItems(s.item) {
+			row[5] = ""
+		}
+		switch {
+		case s.from.IsZero():
+			row[5], row[6] = "", w.SkippedItemSentence(s.item)
+		case hasTimes:
+			total += s.item.Minutes
+			row[4] = strconv.Itoa(s.item.Minutes)
+		case i > 0:
+			row[1] = "" // only the start of the meeting is known
+		}
+		t.Rows = append(t.Rows, row)
+	}
+	when := w.FormatClock(m.Info.Start)
+	if hasTimes {
+		when = w.Localise(lang.Text{"%s (%d phút)", "%s (%d minute(s))"},
+			w.formatTimeSlot(timeSlot{from: m.Info.Start, to: end}), total)
+	}
+	w.WriteCentred(when + ", " + w.FormatDate(m.Info.Start) + ", " + prose.TextOrBlankField(m.Info.Place))
+	w.WriteBlocks(prose.WithoutEmptyColumns(t, w.Localise(prose.RemarkColumn)))
+	w.WriteParagraph(w.Localise(laptopFailureAdvice))
+	d := w.NewDocument(w.Localise(lang.Text{"chuong-trinh-dieu-hanh", "running-order"}), w.Phrase("names.runsheet"))
+	// A private document needs no official letterhead. The English one has only
+	// the organisation's name, so it stays.
+	if w.IsVietnamese() {
+		d.Letterhead = document.Letterhead{}
+	}
+	d.Subject = w.SubjectLines()
+	d.Landscape = true
+	return []document.Document{d}
+}

@@ -1,0 +1,62 @@
+package papertest
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/meeting/paper/internal/minutes"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// UseStyle switches the minutes to the given style.
+func (h *Meeting) UseStyle(style meeting.MinutesStyle) *Meeting {
+	h.T.Helper()
+	return h.Now(meeting.MinutesStyleSet{Style: style})
+}
+
+// Concise switches to concise minutes.
+func (h *Meeting) Concise() *Meeting { return h.UseStyle(meeting.ConciseMinutes) }
+
+// checkConciseMinutes checks the concise minutes of any test meeting against its
+// full record. They must keep every vote, action, item heading and typed text,
+// and print no empty label or column.
+func (h *Meeting) checkConciseMinutes() {
+	full, concise := minutes.Sections(h.M, meeting.FullRecord), minutes.Sections(h.M, meeting.ConciseMinutes)
+	isVoteOrAction := map[meeting.EntryKey]bool{}
+	for _, r := range h.M.Rounds {
+		isVoteOrAction[meeting.VoteKey(r.ID)] = true
+	}
+	for _, d := range h.M.Directives {
+		isVoteOrAction[meeting.ActionKey(d.ID)] = true
+	}
+	for _, s := range full {
+		for _, e := range s.Entries {
+			isItemHeading := e.Kind == paper.HeadingEntry && s.Item != nil
+			mustStay := isVoteOrAction[e.Key] || isItemHeading || e.Kind == paper.TextEntry
+			_, kept := paper.FindEntry(concise, e.Key)
+			isLost := e.Printed != nil && (kept == nil || kept.Printed == nil)
+			if mustStay && isLost {
+				h.T.Errorf("the concise minutes lack %s", e.Key)
+			}
+		}
+	}
+	var generated []paper.Block
+	for _, s := range concise {
+		for _, e := range s.Entries {
+			if e.Kind != paper.TextEntry && len(e.Lines) == 0 {
+				generated = append(generated, e.Printed...)
+			}
+		}
+	}
+	for _, b := range generated {
+		if t, ok := b.(paper.Table); ok && len(prose.WithoutEmptyColumns(t).Columns) < len(t.Columns) {
+			h.T.Errorf("the concise minutes have an empty column in %v", t)
+		}
+		for _, flaw := range []string{"%!", "{", ": .", ": ;", "()", " ,", " ."} {
+			if text := prose.RunsText(prose.RunsOfBlock(b)); strings.Contains(text, flaw) {
+				h.T.Errorf("the concise minutes have %q in %q", flaw, text)
+			}
+		}
+	}
+}

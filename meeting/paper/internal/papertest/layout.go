@@ -1,0 +1,87 @@
+package papertest
+
+import (
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"thuky/data/export"
+	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
+)
+
+// testsWithGolden is the set of tests that have compared a golden file.
+var testsWithGolden sync.Map
+
+// checkAllLayouts checks the page layout of every document of the meeting. It
+// runs at the end of each test that has a golden file, or of every test with
+// -long.
+func (h *Meeting) checkAllLayouts() {
+	if _, has := testsWithGolden.Load(h.T); !has && !*seeded.Long {
+		return
+	}
+	for _, k := range paper.Kinds() {
+		for _, d := range k.Build(h.M) {
+			checkLayout(h.T, d)
+		}
+	}
+}
+
+func checkLayout(t *testing.T, d paper.Document) {
+	t.Helper()
+	for _, flaw := range findLayoutFlaws(d) {
+		t.Errorf("%s: %s", d.File, flaw)
+	}
+}
+
+// findLayoutFlaws lays out d and returns the flaws of its pages. It skips
+// ballot papers and name plates.
+func findLayoutFlaws(d paper.Document) []string {
+	if slices.ContainsFunc(d.Body, isSheetOrPlate) {
+		return nil
+	}
+	return findPageFlaws(d, export.Pages(d))
+}
+
+func isSheetOrPlate(b paper.Block) bool {
+	switch b.(type) {
+	case paper.Sheet, paper.Plate:
+		return true
+	}
+	return false
+}
+
+// findPageFlaws reports each page that ends with a heading, and a last page
+// that has only the signatures.
+func findPageFlaws(d paper.Document, pages []string) (found []string) {
+	unsigned := d
+	unsigned.Signatures, unsigned.Receivers = nil, nil
+	last := pages[len(pages)-1]
+	signatureLength := len(removeSpaces(export.Text(d))) - len(removeSpaces(export.Text(unsigned)))
+	endsWithSignatures := len(d.Annexes) == 0
+	if endsWithSignatures && len(removeSpaces(last)) <= signatureLength {
+		found = append(found, "the last page has only: "+last)
+	}
+	for _, page := range pages {
+		page = removeSpaces(page)
+		for _, b := range d.Body {
+			if h := headingOrCaption(b); h != "" && strings.HasSuffix(page, removeSpaces(h)) {
+				found = append(found, "a page ends in: "+h)
+			}
+		}
+	}
+	return found
+}
+
+func headingOrCaption(b paper.Block) string {
+	switch b := b.(type) {
+	case paper.Heading:
+		return b.Text
+	case paper.Table:
+		return b.Caption
+	}
+	return ""
+}
+
+func removeSpaces(s string) string { return strings.Join(strings.Fields(s), "") }

@@ -1,0 +1,370 @@
+package polling
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
+	"thuky/meeting/tally"
+)
+
+// ballotPaper holds the data for printing the ballot paper of one secret vote
+// and the forms for counting it by hand.
+type ballotPaper struct {
+	m           *meeting.Meeting
+	title       *meeting.Title
+	names       []meeting.Candidate // in ballot order; empty until someone is nominated
+	rule        tally.Rule
+	roundNumber int
+	final       bool           // the list of candidates can no longer change
+	round       *meeting.Round // nil if the round has not opened
+	parts       []ballotPaper  // the votes on a combined ballot paper; otherwise nil
+	isPart      bool           // this is one of the parts of a combined ballot paper
+	lineOffset  int            // number of lines above this part on a combined ballot paper
+	draftMark   lang.Text      // printed on a small paper if it is a draft
+}
+
+// ballotPapersOf returns a ballot paper for each election or award that is
+// decided by secret ballot. After the meeting has closed, it returns one for
+// each round that was held.
+func ballotPapersOf(m *meeting.Meeting) []ballotPaper {
+	var out []ballotPaper
+	for _, t := range m.Titles {
+		if m.Phase() == meeting.Ended {
+			out = append(out, ballotPapersOfPastRounds(m, t)...)
+		} else if s, secret := currentBallotPaper(m, t); secret {
+			out = append(out, s)
+		}
+	}
+	return mergeCombinedPapers(out)
+}
+
+// ballotPapersOfPastRounds returns a ballot paper for each secret round of
+// voting on the election or award t. It skips rounds that were declared void.
+func ballotPapersOfPastRounds(m *meeting.Meeting, t *meeting.Title) []ballotPaper {
+	var out []ballotPaper
+	for _, r := range m.RoundsOn(t) {
+		if r.State != meeting.Void && r.Method.Secret() {
+			out = append(out, ballotPaperForRound(m, r))
+		}
+	}
+	return out
+}
+
+// currentBallotPaper returns the ballot paper for the election or award t, and
+// reports whether the vote is secret. The paper is for the open round of
+// voting, or else the next round, or else the last one.
+func currentBallotPaper(m *meeting.Meeting, t *meeting.Title) (s ballotPaper, secret bool) {
+	last := m.LastRound(t)
+	next, err := m.NextRound(t)
+	coming := err == nil && (!next.RunOff || last.Offers(meeting.RunOff))
+	s = ballotPaper{
+		m: m, title: t, names: m.Ballot(t, m.Candidates(t)), rule: t.Rule.Rule, roundNumber: len(m.RoundsOn(t)) + 1,
+	}
+	switch {
+	case coming:
+		s.names, s.rule, s.final = next.Candidates, t.Rule.WithQuota(next.Seats), true
+	case last != nil:
+		return ballotPaperForRound(m, last), last.Method.Secret()
+	}
+	return s, t.Rule.Method.Secret()
+}
+
+func ballotPaperForRound(m *meeting.Meeting, r *meeting.Round) ballotPaper {
+	return ballotPaper{
+		m: m, title: m.Title(r.Title), names: r.Candidates, rule: r.Rule, roundNumber: r.Number, final: true, round: r,
+	}
+}
+
+// votePurpose returns the purpose and round of the ballot paper as a phrase,
+// such as "bầu Trưởng Cụm, lần 2" (to elect the head, round 2).
+func (s ballotPaper) votePurpose() string {
+	return s.newWriter().terms.PurposeOfVotes(s.electionsAndAwards()) + s.roundSuffix()
+}
+
+// newWriter returns an empty writer for the ballot paper's meeting.
+func (s ballotPaper) newWriter() *writer { return newWriter(s.m) }
+
+func (s ballotPaper) localise(t lang.Text, args ...any) string {
+	return s.newWriter().Localise(t, args...)
+}
+
+func (s ballotPaper) formatCount(n int) string { return s.newWriter().FormatCount(n) }
+
+// roundSuffix returns a suffix such as ", round 2", or "" for the first round.
+func (s ballotPaper) roundSuffix() string {
+	if s.roundNumber > 1 {
+		return ", " + s.newWriter().terms.RoundLabel(s.roundNumber)
+	}
+	return ""
+}
+
+// fileName returns an unused file name that has the given prefix and identifies
+// the vote.
+func (s ballotPaper) fileName(used prose.FileNamer, prefix lang.Text) string {
+	subject := s.newWriter().fileNameSubject(s.electionsAndAwards())
+	if s.roundNumber > 1 {
+		subject += " " + s.newWriter().terms.RoundLabel(s.roundNumber)
+	}
+	return used.UniqueName(s.localise(prefix), subject)
+}
+
+// candidateNoun returns the noun for the candidates. If there are none yet, it
+// returns the usual noun for the election or award.
+func (s ballotPaper) candidateNoun() lang.Text {
+	return s.newWriter().terms.ChooseCandidateNoun(s.title, s.names...)
+}
+
+// namesColumnTitle returns the title of the column of candidates.
+func (s ballotPaper) namesColumnTitle() string {
+	if s.parts != nil {
+		return s.localise(prose.CandidateColumn)
+	}
+	if noun := s.candidateNoun(); noun != prose.IndividualsNoun && noun != prose.ComradesNoun {
+		return s.newWriter().NamesColumnTitle(noun)
+	}
+	return s.localise(prose.NameColumn)
+}
+
+// formatSeatCount formats the number of seats to fill.
+func (s ballotPaper) formatSeatCount() string { return s.newWriter().terms.FormatSeatCount(s.rule) }
+
+// isDraft reports whether the list of candidates on the ballot paper may still
+// change. A ballot paper without candidates is never a draft.
+func (s ballotPaper) isDraft() bool { return !s.final && !s.hasNoCandidates() }
+
+func (s ballotPaper) hasNoCandidates() bool { return len(s.names) == 0 }
+
+// candidateRows returns a numbered table row for each candidate, or blank rows
+// if there are none yet. Each row ends with the given number of empty cells.
+func (s ballotPaper) candidateRows(emptyCells int) [][]string {
+	return numberedRows(s.candidateLines(), s.lineOffset, emptyCells)
+}
+
+// candidateLines returns the candidates' names or, if there are none yet,
+// enough empty lines to write them on. A person who is graded also has their job
+// title.
+func (s ballotPaper) candidateLines() []string {
+	const usualCandidates = 8
+	if s.hasNoCandidates() {
+		return make([]string, max(s.rule.Quota, min(usualCandidates, max(1, len(s.m.Units)))))
+	}
+	lines := meeting.Names(s.names)
+	for i, post := range terms.CandidateJobTitles(s.m, s.rule, s.names) {
+		if post != "" {
+			lines[i] += ", " + post
+		}
+	}
+	return lines
+}
+
+// numberedRows returns a table row for each name. A row has its number, the
+// name, and the given number of empty cells. The first number is offset+1.
+func numberedRows(names []string, offset, emptyCells int) [][]string {
+	out := make([][]string, len(names))
+	for i, n := range names {
+		out[i] = append([]string{strconv.Itoa(offset + i + 1), n}, make([]string, emptyCells)...)
+	}
+	return out
+}
+
+// Ballots returns the ballot papers (phiếu bình xét, phiếu bầu), as one
+// Document for each secret vote. It has a ballot paper for every member and one
+// spare page, with several to a page if they fit.
+//
+// No regulation prescribes their form, so it follows the points that the
+// sectors' guidelines share. A ballot paper has no voter's name or serial
+// number; the tellers' stamp shows that they issued it. It is a draft while the
+// list of candidates can change. If nobody has been nominated, it has blank
+// lines, so that it can be printed before the meeting.
+//
+// draftMark is printed on each small ballot paper whose list may still change.
+func Ballots(m *meeting.Meeting, draftMark lang.Text) []document.Document {
+	var out []document.Document
+	used := prose.FileNamer{}
+	for _, s := range ballotPapersOf(m) {
+		s.draftMark = draftMark
+		prefix := lang.Text{"phieu-binh-xet", "ballot-paper"}
+		if s.isElection() {
+			prefix[lang.Vietnamese] = "phieu-bau"
+		}
+		name := s.heading()
+		if s.hasNoCandidates() {
+			prefix = lang.Text{prefix[lang.Vietnamese] + "-de-trong", "blank-ballot-paper"}
+			name += s.localise(lang.Text{" (danh sách để trống)", " (without names)"})
+		}
+		d := s.newWriter().NewDocument(s.fileName(used, prefix), "")
+		d.Letterhead, d.Notice = document.Letterhead{}, "" // each ballot paper has its own heading
+		d.Name, d.Body = name, s.printedPages()
+		d.Draft, d.Blank, d.Unpaged = s.isDraft(), s.hasNoCandidates(), true
+		out = append(out, d)
+	}
+	return append(out, motionBallotPapers(m, used)...)
+}
+
+// printedPages returns enough full pages of ballot papers for all members, and
+// one more page to replace spoiled ones. A weighted paper has a page of its own.
+func (s ballotPaper) printedPages() []document.Block {
+	if s.rule.Weighted {
+		const rowHeight = 1.5 // leaves space for the lines about the card
+		return ballotPagesForVotingCards(s.m, s.round, s.rule, s.contentBlocks(pageGrid{1, 1, rowHeight}))
+	}
+	g := s.choosePageGrid()
+	perSheet := g.across * g.down
+	sheets := (s.m.Turnout().Members+perSheet-1)/perSheet + 1
+	content := s.contentBlocks(g)
+	var body []document.Block
+	for n := range sheets {
+		switch {
+		case perSheet > 1:
+			body = append(body, document.Sheet{Across: g.across, Down: g.down, Paper: content})
+			continue
+		case n > 0:
+			body = append(body, document.Break{})
+		}
+		body = append(body, content...)
+	}
+	return body
+}
+
+// contentBlocks returns the content of one ballot paper: a space for the stamp
+// beside the heading and instructions, and the candidates below.
+func (s ballotPaper) contentBlocks(g pageGrid) []document.Block {
+	boxes := s.form().Boxes
+	marks := document.Table{Rows: s.candidateRows(len(boxes)), Tall: g.rowHeight}
+	marks.Columns = []document.Column{
+		{Title: s.localise(prose.NumberColumn), Align: document.Center}, {Title: s.namesColumnTitle()},
+	}
+	for _, box := range boxes {
+		marks.Columns = append(marks.Columns, document.Column{Title: s.localise(box), Align: document.Center})
+	}
+	widths := s.columnWidths(g)
+	for i := range marks.Columns {
+		marks.Columns[i].Width = widths[i]
+	}
+	var out []document.Block
+	if s.isDraft() && g.across*g.down > 1 { // a full page gets the Document's own draft mark
+		out = append(out, document.Paragraph{
+			Runs: []document.Run{{Text: s.localise(s.draftMark), Bold: true}}, Center: true,
+		})
+	}
+	return append(out, s.newWriter().ballotPaperHead(s.heading(), s.instructions()),
+		s.newWriter().terms.WithGroupHeadings(marks, s.candidateGroups()))
+}
+
+// ballotPaperHead returns the top of a ballot paper: a space for the stamp, beside
+// the heading and the instructions.
+func (w *writer) ballotPaperHead(heading, instructions string) document.Table {
+	return document.Table{
+		Columns: []document.Column{
+			{Title: w.Phrase("ballot.stamp"), Width: stampWidth, Align: document.Center},
+			{Title: heading, Width: instructionsWidth},
+		},
+		Rows: [][]string{{"", instructions}}, Tall: stampLines,
+	}
+}
+
+// form returns the content that the type of ballot paper prescribes. A combined
+// ballot paper takes the form of the vote that needs the most boxes.
+func (s ballotPaper) form() ballot.Form {
+	var forms []ballot.Form
+	w := s.newWriter()
+	for _, part := range s.partsOrSelf() {
+		forms = append(forms, ballot.TypeForRule(part.rule).PrintedPaperLayout(ballot.PrintedPaperWording{
+			Wording: w.terms.NumberFormatsForSentences(),
+			Phrase:  w.Phrase,
+			Noun:    part.singularCandidateNoun(),
+			Lines:   len(part.candidateLines()),
+		}))
+	}
+	return slices.MaxFunc(forms, func(a, b ballot.Form) int { return len(a.Boxes) - len(b.Boxes) })
+}
+
+func (s ballotPaper) isElection() bool { return s.title.Office != meeting.Award }
+
+// heading returns the heading of the ballot paper, such as "PHIẾU BÌNH XÉT ĐỀ
+// NGHỊ TẶNG CỜ THI ĐUA CỦA CHÍNH PHỦ NĂM 2020".
+func (s ballotPaper) heading() string {
+	key, year := "ballot.name", s.m.Info.Year
+	if s.isElection() { // the head is elected for next year
+		key, year = "ballot.name-office", year+1
+	}
+	purpose := s.newWriter().terms.PurposeOfVotes(s.electionsAndAwards())
+	if ballot.GradesEveryCandidate(s.rule) { // the heading already has the word for a ballot paper
+		key, purpose = "ballot.name-office", strings.TrimPrefix(purpose, "lấy phiếu ")
+	}
+	heading := s.newWriter().Phrase(key, "mục đích", purpose)
+	if !s.newWriter().IsVietnamese() {
+		return prose.UpperFirst(heading + s.roundSuffix())
+	}
+	// If the members are people, their own rules say when a term starts.
+	omitYear := s.isElection() && s.m.Info.Form.Persons
+	if !omitYear && !yearPattern().MatchString(heading) {
+		heading += fmt.Sprintf(" năm %d", year)
+	}
+	return prose.NormaliseUpper(heading + s.roundSuffix())
+}
+
+// yearPattern matches a name that includes its year, such as "Trưởng Cụm năm
+// 2021".
+var yearPattern = lazy.Regexp(`năm \d{4}`)
+
+// instructions returns the text that names the organisation, explains how to
+// mark the ballot paper, and lists the conditions that make it invalid.
+func (s ballotPaper) instructions() string {
+	if s.parts != nil {
+		return s.combinedInstructions()
+	}
+	form := s.form()
+	invalid := s.joinAlternatives(append([]string{s.newWriter().Phrase("ballot.foreign")}, form.Invalid...))
+	if ballot.GradesEveryCandidate(s.rule) { // there are no seats to mention
+		return s.newWriter().Phrase("ballot.guide-rating", "cụm", prose.AsClause(prose.OrganisationName(s.m.Info)),
+			"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
+	}
+	if s.hasNoCandidates() {
+		return s.newWriter().terms.PhraseForElectionOrAward(s.isElection(), "ballot.guide-blank",
+			"cụm", prose.AsClause(prose.OrganisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
+			"loại", s.localise(s.candidateNoun()), "cách đánh dấu", form.Instruction, "lý do", invalid,
+			"ghi chú", s.m.Info.Notice)
+	}
+	return s.newWriter().terms.PhraseForElectionOrAward(s.isElection(), "ballot.guide",
+		"cụm", prose.AsClause(prose.OrganisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
+		"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
+}
+
+// joinAlternatives joins conditions into a phrase that means "any one of
+// these".
+func (s ballotPaper) joinAlternatives(conditions []string) string {
+	if s.newWriter().IsVietnamese() {
+		return prose.JoinSemicolons(conditions)
+	}
+	return strings.Join(conditions, ", or ")
+}
+
+// singularCandidateNoun returns the noun for one candidate.
+func (s ballotPaper) singularCandidateNoun() string {
+	if noun := s.candidateNoun(); noun != prose.MixedNoun && noun != prose.NeutralNoun {
+		return s.localise(lang.Text{noun[lang.Vietnamese], "name"})
+	}
+	return s.localise(lang.Text{"tên", "name"})
+}
+
+// candidateGroups returns the group of each name on the ballot paper, or nil if there are
+// no groups.
+func (s ballotPaper) candidateGroups() []meeting.NomineeGroup {
+	switch {
+	case s.round != nil:
+		return s.round.Groups
+	case s.title == nil:
+		return nil
+	}
+	return s.title.GroupsOf(s.names)
+}

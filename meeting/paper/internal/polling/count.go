@@ -1,0 +1,120 @@
+package polling
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/votes"
+)
+
+// Counts returns the tellers' reports (Biên bản kiểm phiếu), one for each
+// motion, election or award that was decided by secret ballot, with all of its finished
+// rounds. Votes on a combined ballot paper share a report. A report is a draft
+// while a further round is open.
+func Counts(m *meeting.Meeting) []document.Document {
+	var out []document.Document
+	used := prose.FileNamer{}
+	for _, titles := range GroupByBallotPaper(m) {
+		var rounds []*meeting.Round
+		for _, t := range titles {
+			rounds = append(rounds, m.RoundsOn(t)...)
+		}
+		ended := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.State == meeting.Open })
+		if !slices.ContainsFunc(ended, func(r *meeting.Round) bool { return r.Method.Secret() }) {
+			continue
+		}
+		w := newWriter(m)
+		d := w.buildTellersReport(titles, ended,
+			used.UniqueName(w.Localise(tellersReportFile), w.fileNameSubject(titles)))
+		d.Draft = len(ended) < len(rounds)
+		out = append(out, d)
+	}
+	for _, r := range MotionsDecidedBySecretBallot(m) {
+		out = append(out, newWriter(m).buildMotionTellersReport(r, used))
+	}
+	return out
+}
+
+// tellersReportFile starts the file name of a tellers' report.
+var tellersReportFile = lang.Text{"bien-ban-kiem-phieu", "tellers-report"}
+
+// writeTellersReportHead writes when and where the first vote in a tellers' report
+// opened, and who counted it.
+func (w *writer) writeTellersReportHead(first *meeting.Round) {
+	w.WriteField("minutes.begun", prose.AsSentence(w.FormatDateTime(first.Opened)))
+	w.WriteField("minutes.place", prose.AsSentence(prose.TextOrBlankField(w.M.Info.Place)))
+	w.WriteField("minutes.tellers", prose.AsSentence(prose.TextOrBlankField(w.JoinNames(w.TellerNames()))))
+}
+
+func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.Round, file string) document.Document {
+	w.writeTellersReportHead(rounds[0])
+	for _, t := range titles {
+		titleRounds := slices.DeleteFunc(slices.Clone(rounds), func(r *meeting.Round) bool { return r.Title != t.ID })
+		for _, r := range titleRounds {
+			w.votes.WriteCombinedPaperNote(r)
+			if len(titles) > 1 && r == titleRounds[0] {
+				w.WriteHeading(1, prose.UpperFirst(w.terms.ElectionOrAwardPurpose(t)))
+			}
+			w.votes.WriteRoundInTellersReport(r, len(titleRounds) > 1)
+		}
+	}
+	last := rounds[0]
+	for _, r := range rounds {
+		if r.Title == last.Title || !r.Ended.Before(last.Ended) {
+			last = r
+		}
+	}
+	ended := last.Ended
+	if ended.IsZero() {
+		ended = last.Voided
+	}
+	end := w.FormatDateTime(ended)
+	if last.Settlement != nil { // the settlement appears above with a later time
+		end += w.terms.UseAwardTermsUnlessElection(w.terms.IsElection(last),
+			w.Localise(lang.Text{", trước khi giải quyết số còn lại", ", before the unfilled seats were settled"}))
+	}
+	w.WriteParagraph(w.PhraseOrVariantWithoutTime("count.ended", ended, "thời gian", end))
+	return w.newTellersDocument(file, "names.count", prose.UpperFirst(w.terms.PurposeOfVotes(titles)))
+}
+
+// newTellersDocument returns a document that the tellers sign. In Vietnamese it
+// has a blank for its reference number.
+func (w *writer) newTellersDocument(file, headingKey, subject string) document.Document {
+	d := w.NewDocument(file, w.Phrase(headingKey))
+	d.Letterhead.Number, d.Letterhead.PlaceDate = w.ReferenceLine("", w.M.Info.Symbol), w.MinutesPlaceDateLine()
+	d.Subject = append([]string{prose.KeepNamesTogether(w.M, subject)}, w.BriefSubjectLines()...)
+	d.Signatures = w.SignatureBlocksForDocument("count", w.TellersSignatures()...)
+	return d
+}
+
+// MotionsDecidedBySecretBallot returns the motions that have a result from a secret
+// ballot, even a void result. If several motions shared a ballot paper, only
+// the first is included.
+func MotionsDecidedBySecretBallot(m *meeting.Meeting) []*meeting.Round {
+	return slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool {
+		return r.Title != "" || !r.Method.Secret() || len(r.Verdict.Names) == 0 ||
+			r != votes.DecidedMotionsOnSamePaper(m, r)[0]
+	})
+}
+
+// buildMotionTellersReport returns the report of the tellers (vote counters) on
+// a motion.
+func (w *writer) buildMotionTellersReport(motion *meeting.Round, usedFileNames prose.FileNamer) document.Document {
+	w.writeTellersReportHead(motion)
+	purpose, ended := w.terms.MotionLabelForSecretBallot(motion), motion.Ended
+	if motion.IsMotionOnCombinedPaper() {
+		w.votes.WriteSharedPaperMotionsInTellersReport(motion)
+		questions := votes.DecidedMotionsOnSamePaper(w.M, motion)
+		ended = slices.MaxFunc(questions, func(a, b *meeting.Round) int { return a.Ended.Compare(b.Ended) }).Ended
+		purpose = w.Localise(lang.Text{"các nội dung biểu quyết số %d đến %d", "motions %d to %d"},
+			motion.Number, questions[len(questions)-1].Number)
+	} else {
+		w.votes.WriteMotionInTellersReport(motion)
+	}
+	w.WriteParagraph(w.PhraseOrVariantWithoutTime("count.ended", ended, "thời gian", w.FormatDateTime(ended)))
+	file := usedFileNames.UniqueName(w.Localise(tellersReportFile), purpose)
+	return w.newTellersDocument(file, "names.count", prose.UpperFirst(purpose))
+}

@@ -1,0 +1,281 @@
+package polling
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
+	"thuky/meeting/paper/internal/votes"
+	"thuky/meeting/tally"
+)
+
+// BlankCounts returns tellers' reports to fill in by hand if no computer is
+// available (Biên bản kiểm phiếu), one for each secret vote. They follow the
+// layout of Counts, with blanks for the results.
+func BlankCounts(m *meeting.Meeting) []document.Document {
+	var out []document.Document
+	used := prose.FileNamer{}
+	for _, s := range ballotPapersOf(m) {
+		w := s.newWriter()
+		s.writeBlankReport(w)
+		out = append(out,
+			w.newTellersDocument(s.fileName(used, lang.Text{"bien-ban-kiem-phieu-de-trong", "blank-tellers-report"}),
+				"names.count", prose.UpperFirst(s.votePurpose())))
+	}
+	return out
+}
+
+// blankPaperCountsFormat formats the numbers of ballot papers in a count by
+// hand.
+var blankPaperCountsFormat = lang.Text{
+	"Số phiếu phát ra: %s; thu về: %s; hợp lệ: %s; không hợp lệ: %s (lý do: %s).",
+	"Papers issued: %s; returned: %s; valid: %s; invalid: %s (reasons: %s).",
+}
+
+// writeBlankPaperCounts writes blanks for the numbers of ballot papers.
+// reasonBlank is the blank for the reasons why some are invalid.
+func (s ballotPaper) writeBlankPaperCounts(w *writer, reasonBlank string) {
+	if s.isPart {
+		w.WriteParagraph(w.Localise(votes.PartPaperCountsFormat, prose.BlankField, prose.BlankField+" ("+reasonBlank+
+			")"))
+		return
+	}
+	valid := prose.BlankField
+	if ballot.TypeForRule(s.rule).ParserForTypedTotals().Blank {
+		valid = w.Localise(lang.Text{"%s (trong đó không đánh dấu: %s)", "%s (blank: %s)"}, prose.BlankField,
+			prose.BlankField)
+	}
+	w.WriteParagraph(w.Localise(blankPaperCountsFormat, prose.BlankField, prose.BlankField, valid, prose.BlankField,
+		reasonBlank))
+	if s.rule.Weighted {
+		w.WriteParagraph(w.Localise(votes.VotesOnPapersFormat, prose.BlankField, prose.BlankField, prose.BlankField,
+			prose.BlankField))
+	}
+}
+
+func (s ballotPaper) writeBlankReport(w *writer) {
+	w.WriteField("minutes.begun", w.BlankDateTime())
+	w.WriteField("minutes.place", prose.AsSentence(prose.TextOrBlankField(s.m.Info.Place)))
+	w.WriteField("minutes.tellers", prose.AsSentence(w.JoinNames(w.TellerNames())))
+	if len(w.TellerNames()) == 0 {
+		w.WriteBlankLine()
+	}
+	attendance := w.Phrase("count.called",
+		"triệu tập", w.FormatCount(s.memberCount()), "có mặt", prose.BlankField, "vắng mặt", prose.BlankField)
+	w.WriteField("count.units", attendance)
+	s.writeEachVote(w, ballotPaper.writeBlankResult)
+	w.WritePhrase("count.ended", "thời gian", w.BlankDateTime())
+}
+
+// writeBlankResult writes the rule of one vote, and blanks for its figures and
+// result.
+func (s ballotPaper) writeBlankResult(w *writer) {
+	if !ballot.GradesEveryCandidate(s.rule) {
+		w.votes.WriteSeatCount(s.isElection(), s.formatSeatCount())
+	}
+	rule := w.terms.UseAwardTermsUnlessElection(s.isElection(),
+		terms.RuleWords(w, meeting.SecretPapers, s.rule, w.FormatCount))
+	w.WritePhrase("votes.rule", "thể lệ", rule+"; "+terms.MarkWords(w, s.rule, w.FormatCount))
+	s.writeBlankPaperCounts(w, prose.BlankField+prose.BlankField+prose.BlankField)
+	w.WriteParagraph(s.votesNeededSentence())
+	t := document.Table{Tall: handwrittenFigureHeight, Columns: []document.Column{
+		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
+		{Title: w.Localise(prose.CandidateColumn), Width: 15},
+	}}
+	for _, title := range ballot.TypeForRule(s.rule).Result(w.terms.PlainFigures(), tally.Verdict{}).Columns {
+		t.Columns = append(t.Columns, document.Column{Title: w.Localise(title), Width: 5, Align: document.Center})
+	}
+	if ballot.UsesMajority(s.rule) {
+		t.Columns = append(t.Columns, document.Column{
+			Title: w.Localise(prose.ShareColumn), Width: 5, Align: document.Center,
+		})
+	}
+	t.Columns = append(t.Columns, document.Column{
+		Title: w.Localise(prose.ResultColumn), Width: 6, Align: document.Center,
+	})
+	t.Rows = s.candidateRows(len(t.Columns) - 2)
+	w.WriteBlocks(t)
+	w.WriteLabelled(w.Localise(votes.DeclaredResultLabel.Timed, w.BlankTime()), s.winnersIntroduction())
+	for range s.winnerLineCount() {
+		w.WriteBlankLine()
+	}
+	tieLabel := lang.Text{
+		"Bằng phiếu, cách giải quyết và lý do (nếu có)", "A tie, how it was settled, and why (if any)",
+	}
+	w.WriteLabelled(w.Localise(tieLabel), "")
+	w.WriteBlankLine()
+}
+
+// handwrittenFigureHeight is the height, in lines, of a row for handwritten
+// figures.
+const handwrittenFigureHeight = 2
+
+// winnerLineCount returns the number of blank lines for the winners: one per
+// seat or candidate, within limits.
+func (s ballotPaper) winnerLineCount() int {
+	const minLines, maxLines = 2, 6
+	n := len(s.names)
+	if s.rule.Quota > 0 {
+		n = s.rule.Quota
+	}
+	return min(max(n, minLines), maxLines)
+}
+
+// winnersIntroduction returns the words that introduce the handwritten names of
+// the winners.
+func (s ballotPaper) winnersIntroduction() string {
+	inStages := ballot.DefinitionOf(s.rule).HasStages // the report's figures are then only first choices
+	switch {
+	case ballot.GradesEveryCandidate(s.rule):
+		return ""
+	case !s.newWriter().IsVietnamese() && inStages:
+		return "in order of election"
+	case !s.newWriter().IsVietnamese():
+		return "in order of votes"
+	case s.isElection():
+		w, office := s.newWriter(), prose.TrimElectionVerb(true, s.title.OnPaper())
+		if w.terms.ShouldSayElectedToCommittee(office) {
+			return s.localise(lang.Text{"Hội nghị bầu vào %s:", "elected to %s:"}, office)
+		}
+		return s.localise(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"}, w.terms.ElectedRoleName(office))
+	}
+	format := lang.Text{"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:"}
+	if inStages {
+		format = lang.Text{"Hội nghị %s cho %s %s, theo thứ tự được chọn:", "%s, %s %s, in order of election:"}
+	}
+	return s.newWriter().StyleForDecisions().
+		Localise(format, s.newWriter().terms.ElectionOrAwardPurpose(s.title), prose.BlankField,
+			s.localise(s.candidateNoun()))
+}
+
+// memberCount returns the number of members in the round or, if it has not
+// opened, the current number.
+func (s ballotPaper) memberCount() int {
+	if s.round != nil {
+		return s.round.Members
+	}
+	return s.m.Turnout().Members - len(s.m.Interested())
+}
+
+// votesNeededSentence returns a sentence stating how many votes a candidate
+// needs. It gives the number if that is known before the count, as it is for a
+// share of all members. Otherwise it has blanks.
+func (s ballotPaper) votesNeededSentence() string {
+	w, members := s.newWriter(), s.memberCount()
+	baseIsKnown := s.rule.Base == tally.Members && !s.rule.Weighted && !s.m.Turnout().Unknown.Members
+	switch {
+	case !ballot.UsesMajority(s.rule): // the rule above has said how it decides
+		return ""
+	case s.rule.Threshold.Num == 0 || baseIsKnown:
+		return terms.Needed(w, meeting.SecretPapers, s.rule,
+			tally.NameResult{Base: members, Needed: s.rule.Needed(members)},
+			s.formatCount)
+	default:
+		base := lang.Same("%s (" + prose.BlankField + ")").With(terms.MajorityBaseNoun(meeting.SecretPapers, s.rule))
+		return s.localise(lang.Text{"Cần %s: %s phiếu.", "Needed, %s: %s votes."},
+			terms.DescribeRequiredShare(w, s.rule.Threshold, s.rule.Strict, base, s.formatCount), prose.BlankField)
+	}
+}
+
+// TallySheets returns the sheets on which tellers count by hand if no computer
+// is available (Phiếu kiểm), one for each secret vote. Each candidate has a box
+// per ballot paper, in groups of five, for each mark. If there are no
+// candidates yet, the rows are blank. No regulation prescribes this form.
+func TallySheets(m *meeting.Meeting) []document.Document {
+	var out []document.Document
+	used := prose.FileNamer{}
+	for _, s := range ballotPapersOf(m) {
+		w := s.newWriter()
+		s.writeEachVote(w, func(part ballotPaper, w *writer) {
+			part.writeBlankPaperCounts(w, prose.BlankField+prose.BlankField)
+			w.WriteBlocks(part.tallyTable())
+		})
+		stroke := lang.Text{"gạch một ô vuông", "strike one square"}
+		switch {
+		case s.rule.Weighted || s.rule.Paper == tally.Cumulative:
+			stroke = lang.Text{"chép số phiếu của tờ đó", "copy its votes"}
+		case s.tallyBoxes() == "":
+			stroke = lang.Text{"ghi một vạch", "make one stroke"}
+		}
+		w.WriteItalic(w.Localise(s.form().TallyInstruction, stroke))
+		d := w.newTellersDocument(s.fileName(used, lang.Text{"phieu-kiem", "tally-sheet"}), "names.tally",
+			prose.UpperFirst(s.votePurpose()))
+		d.Letterhead.Number = ""
+		out = append(out, d)
+	}
+	return out
+}
+
+// tallyTable returns the table of a tally sheet, with boxes and a total for
+// each candidate and mark.
+func (s ballotPaper) tallyTable() document.Table {
+	const maxMarksAcross = 2
+	boxes := s.tallyBoxes()
+	if len(s.form().Tallied) > maxMarksAcross {
+		return s.tallyTableByMark(boxes)
+	}
+	t := document.Table{Tall: prose.SignatureRowHeight, Columns: []document.Column{
+		{Title: s.localise(prose.NumberColumn), Width: 6, Align: document.Center},
+		{Title: s.namesColumnTitle(), Width: 15},
+	}}
+	for _, title := range s.form().Tallied {
+		t.Columns = append(t.Columns,
+			document.Column{Title: s.localise(title), Width: 19},
+			document.Column{Title: s.localise(prose.TotalColumn), Width: 7})
+	}
+	for _, row := range s.candidateRows(len(t.Columns) - 2) {
+		for i := 2; i < len(row); i += 2 {
+			row[i] = boxes
+		}
+		t.Rows = append(t.Rows, row)
+	}
+	return t
+}
+
+// tallyTableByMark returns the table of a tally sheet whose marks do not fit across
+// the page. Each candidate has a row for each mark, with the given boxes.
+func (s ballotPaper) tallyTableByMark(boxes string) document.Table {
+	t := document.Table{Columns: []document.Column{
+		{Title: s.localise(prose.NumberColumn), Width: 6, Align: document.Center},
+		{Title: s.namesColumnTitle(), Width: 19},
+		{Title: s.localise(lang.Text{"Ô được chọn", "Box marked"}), Width: 15},
+		{Title: s.localise(lang.Text{"Kiểm", "Tally"}), Width: 26},
+		{Title: s.localise(prose.TotalColumn), Width: 7},
+	}}
+	marks := s.form().Tallied
+	for _, candidate := range s.candidateRows(0) {
+		for _, mark := range marks {
+			t.Rows = append(t.Rows, []string{candidate[0], candidate[1], s.localise(mark), boxes, ""})
+			candidate = []string{"", ""}
+		}
+	}
+	return t
+}
+
+// tallyBoxes returns the tick boxes for one candidate and mark, or "" if the tellers
+// write strokes or numbers of votes instead.
+func (s ballotPaper) tallyBoxes() string {
+	if s.rule.Weighted || s.rule.Paper == tally.Cumulative {
+		return ""
+	}
+	return tickBoxes(s.m.Turnout().Members)
+}
+
+// tickBoxes returns a string of tick boxes for counting votes by hand: one per
+// ballot paper, in groups of five. If the boxes would fill the page it returns
+// "", and the tellers make strokes instead.
+func tickBoxes(papers int) string {
+	const box, maxBoxes = "□", 100
+	if papers > maxBoxes {
+		return ""
+	}
+	var groups []string
+	for left := papers; left > 0; left -= 5 {
+		groups = append(groups, strings.Repeat(box, min(left, 5)))
+	}
+	return strings.Join(groups, "  ")
+}

@@ -1,0 +1,67 @@
+package polling
+
+import (
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// Logs returns the ballot logs (Nhật ký nhập phiếu), one for each round whose
+// ballot papers were entered one by one. A log shows every ballot paper, the
+// corrections, and the arithmetic of the result.
+//
+// It has no times, because with few voters the time of entry could identify a
+// voter. An open round has no log, which would reveal the result early and show
+// the first count to the second teller.
+func Logs(m *meeting.Meeting) []document.Document {
+	var out []document.Document
+	used := prose.FileNamer{}
+	for _, r := range m.Rounds {
+		if r.State == meeting.Open || len(r.Papers) == 0 {
+			continue
+		}
+		w := newWriter(m)
+		subject := prose.TrimElectionVerb(w.terms.IsElection(r), w.terms.OfficialElectionOrAwardName(r))
+		if r.Title != "" && r.Number > 1 {
+			subject += " " + w.terms.RoundLabel(r.Number)
+		}
+		out = append(out,
+			w.buildBallotLog(r, used.UniqueName(w.Localise(lang.Text{"nhat-ky-nhap-phieu", "ballot-record"}), subject)))
+	}
+	return out
+}
+
+func (w *writer) buildBallotLog(r *meeting.Round, file string) document.Document {
+	w.WriteLabelled(w.Localise(lang.Text{"Thời gian bỏ phiếu", "Date of the ballot"}),
+		prose.AsSentence(w.FormatDay(r.Opened)))
+	w.WriteField("minutes.tellers", prose.AsSentence(prose.TextOrBlankField(w.JoinNames(w.TellerNames()))))
+	w.WriteParagraph(w.votes.RuleSentence(r))
+	w.WriteHeading(1, w.Localise(lang.Text{"Các phiếu đã nhập:", "Papers as entered"}))
+	w.votes.WriteBallotPaperTable(r)
+	if len(r.Corrected) > 0 {
+		w.WriteHeading(1, w.Localise(lang.Text{"Phiếu nhập sai đã sửa:", "Entries corrected"}))
+		w.votes.WritePaperCorrections(r)
+	}
+	if r.Second != nil {
+		w.WriteHeading(1, w.Localise(lang.Text{"Kiểm lần thứ hai:", "Second count"}))
+		w.votes.WriteRecount(r)
+	}
+	w.WriteHeading(1, w.Localise(lang.Text{"Kết quả:", "Result"}))
+	w.votes.WriteBallotLogResult(r)
+	w.writeFingerprint()
+	d := w.NewDocument(file, w.Phrase("names.log"))
+	d.Subject = append([]string{prose.KeepNamesTogether(w.M, prose.UpperFirst(w.terms.VoteName(r)))},
+		w.BriefSubjectLines()...)
+	d.Signatures = w.SignatureBlocksForDocument("count", w.TellersSignatures()...)
+	return d
+}
+
+// writeFingerprint writes the fingerprint of the meeting record from which the
+// document was made.
+func (w *writer) writeFingerprint() {
+	head := w.M.Head()
+	w.WritePhrase("log.record", "số", strconv.FormatUint(head.Seq, 10), "mã", head.Hash.Fingerprint())
+}

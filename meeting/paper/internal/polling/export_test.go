@@ -1,0 +1,4 @@
+package polling
+
+// HandwrittenNameHeight is exported for the external tests.
+const HandwrittenNameHeight = handwrittenNameHeight

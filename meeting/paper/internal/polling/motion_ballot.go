@@ -1,0 +1,132 @@
+package polling
+
+import (
+	"slices"
+	"unicode/utf8"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/tally"
+)
+
+// This file has the ballot paper for a motion that is decided by secret ballot.
+
+// motionBallotPapers returns printable ballot papers for the motions that are
+// decided by secret vote. Until the meeting ends, this includes submitted
+// motions that are still waiting for their vote.
+func motionBallotPapers(m *meeting.Meeting, fileNames prose.FileNamer) (out []document.Document) {
+	for _, r := range m.Rounds {
+		onPaper := m.OnSheet(r)
+		stands := slices.ContainsFunc(onPaper, func(x *meeting.Round) bool {
+			return x.State == meeting.Open || x.State == meeting.Declared
+		})
+		switch {
+		case r.Title != "" || !r.Method.Secret() || !stands || r != onPaper[0]:
+		case r.Rule.Weighted || r.IsMotionOnCombinedPaper():
+			out = append(out,
+				newWriter(m).buildMultiMotionBallot(r, r.Rule, meeting.Names(m.Pile(r).Candidates), fileNames))
+		default:
+			out = append(out, newWriter(m).buildMotionBallot(r.Subject, fileNames))
+		}
+	}
+	if m.Phase() == meeting.Ended {
+		return out
+	}
+	return append(out, ballotPapersForPendingMotions(m, fileNames)...)
+}
+
+// ballotPapersForPendingMotions returns the ballot papers for the motions that
+// await a secret ballot. Motions on which members have different numbers of
+// votes share one paper, as they do at a shareholders' meeting.
+func ballotPapersForPendingMotions(m *meeting.Meeting, fileNames prose.FileNamer) (out []document.Document) {
+	var weighted []string
+	for _, it := range m.Items {
+		for _, s := range m.Waiting(it) {
+			switch {
+			case !s.Rule.Method.Secret():
+			case s.Rule.Weighted:
+				weighted = append(weighted, s.Question)
+			default:
+				out = append(out, newWriter(m).buildMotionBallot(s.Question, fileNames))
+			}
+		}
+	}
+	if weighted == nil {
+		return out
+	}
+	return append(out, newWriter(m).buildMultiMotionBallot(nil, tally.Rule{Weighted: true}, weighted, fileNames))
+}
+
+// buildMotionBallot returns a printable document of ballot papers for voting on
+// a motion. It has a ballot paper for every member, plus one spare page. If the
+// motion is short, each page holds four ballot papers.
+func (w *writer) buildMotionBallot(motion string, fileNames prose.FileNamer) document.Document {
+	const maxShortMotion, boxLines = 300, 2
+	instructions := w.Localise(lang.Text{"Đánh dấu X vào một trong hai ô.", "Put a cross in one of the two boxes."})
+	w.WriteBlocks(w.ballotPaperHead(w.Localise(motionBallotHeading), instructions))
+	w.WriteMarkup("", prose.ReplacePastedBullets(motion))
+	w.WriteBlocks(document.Table{
+		Columns: []document.Column{
+			{Title: w.Localise(prose.AgreeColumn), Width: 1, Align: document.Center},
+			{Title: w.Localise(prose.AgainstColumn), Width: 1, Align: document.Center},
+		},
+		Rows: [][]string{make([]string, 2)}, Tall: boxLines,
+	})
+	if prose.IsMultiline(motion) || utf8.RuneCountInString(motion) > maxShortMotion {
+		return w.ballotPapersAsDocument(motion, fileNames, w.pageForEachMember(w.Body))
+	}
+	const across, down = 2, 2
+	pages := (w.M.Turnout().Members+across*down-1)/(across*down) + 1
+	return w.ballotPapersAsDocument(motion, fileNames,
+		slices.Repeat([]document.Block{document.Sheet{Across: across, Down: down, Paper: w.Body}}, pages))
+}
+
+// buildMultiMotionBallot returns ballot papers that list one or more motions,
+// each with boxes for For, Against and Abstain. r is the vote on the first
+// motion, or nil if voting has not opened.
+func (w *writer) buildMultiMotionBallot(
+	r *meeting.Round, rule tally.Rule, motions []string, fileNames prose.FileNamer,
+) document.Document {
+	const boxLines = 2
+	instructions := w.Localise(lang.Text{
+		"Mỗi dòng đánh dấu X vào một ô. Dòng đánh dấu nhiều ô là không hợp lệ; các dòng khác vẫn được tính.",
+		"Put a cross in one box on each line. A line with several crosses is invalid, but the other lines still count.",
+	})
+	lines := document.Table{Tall: boxLines, Columns: []document.Column{
+		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
+		{Title: w.Localise(lang.Text{"Nội dung", "Motion"}), Width: 24},
+		{Title: w.Localise(lang.Text{"Tán thành", "For"}), Width: 7, Align: document.Center},
+		{Title: w.Localise(lang.Text{"Không tán thành", "Against"}), Width: 7, Align: document.Center},
+		{Title: w.Localise(lang.Text{"Không ý kiến", "Abstain"}), Width: 7, Align: document.Center},
+	}}
+	lines.Rows = numberedRows(motions, 0, len(lines.Columns)-2)
+	head := w.ballotPaperHead(w.Localise(motionBallotHeading),
+		prose.AsSentence(prose.AsClause(prose.OrganisationName(w.M.Info)))+" "+instructions)
+	one := []document.Block{head, lines}
+	if rule.Weighted {
+		return w.ballotPapersAsDocument(motions[0], fileNames, ballotPagesForVotingCards(w.M, r, rule, one))
+	}
+	return w.ballotPapersAsDocument(motions[0], fileNames, w.pageForEachMember(one))
+}
+
+var motionBallotHeading = lang.Text{"PHIẾU BIỂU QUYẾT", "BALLOT PAPER"}
+
+// pageForEachMember returns the content of a ballot paper repeated on a page for
+// each member, and on one spare page.
+func (w *writer) pageForEachMember(content []document.Block) []document.Block {
+	return slices.Concat(content, slices.Repeat(append([]document.Block{document.Break{}}, content...), w.M.Turnout().
+		Members))
+}
+
+// ballotPapersAsDocument wraps pages of ballot papers in a document. The
+// document's file name is based on the motion, and FileNames makes it unique.
+func (w *writer) ballotPapersAsDocument(
+	motion string, fileNames prose.FileNamer, pages []document.Block,
+) document.Document {
+	d := w.NewDocument(fileNames.UniqueName(w.Localise(lang.Text{"phieu-bieu-quyet", "ballot-paper"}), motion), "")
+	d.Name, d.Body = w.Localise(motionBallotHeading), pages
+	d.Letterhead, d.Notice, d.Unpaged = document.Letterhead{}, "", true
+	return d
+}

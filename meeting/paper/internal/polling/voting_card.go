@@ -1,0 +1,68 @@
+package polling
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/document"
+)
+
+// VotingCards returns the cards that members and proxy holders raise to vote.
+// Each shows the card's number and its holder's votes in large type. It returns
+// nil if the meeting gives every member one vote, or if nobody has any.
+func VotingCards(m *meeting.Meeting) []document.Document {
+	if !m.IsWeighted() {
+		return nil
+	}
+	w := newWriter(m)
+	for _, c := range m.VotingCardsToPrepare() {
+		if c.Votes > 0 && c.Holder != (meeting.Party{}) {
+			w.writeVotingCard(c)
+		}
+	}
+	if len(w.Body) == 0 {
+		return nil
+	}
+	d := w.NewDocument(w.Localise(lang.Text{"the-bieu-quyet", "voting-cards"}), "")
+	d.Letterhead, d.Notice = document.Letterhead{}, ""
+	d.Name, d.Unpaged = w.Localise(lang.Text{"Thẻ biểu quyết", "Voting cards"}), true
+	return []document.Document{d}
+}
+
+// writeVotingCard writes the card c, which a voter raises to vote. The page is
+// meant to be folded, so that both the voter and the tellers (vote counters)
+// can read it.
+func (w *writer) writeVotingCard(c meeting.Card) {
+	const maxNamed = 2 // more would not fit
+	holder := w.memberLabel(c.Holder)
+	var principals []string
+	for _, h := range c.Holdings {
+		principals = append(principals, w.memberLabel(h.Principal))
+	}
+	if len(principals) > maxNamed {
+		principals = []string{w.FormatMemberCount(len(principals))}
+	}
+	if len(principals) > 0 {
+		holder = w.Localise(lang.Text{"%s, biểu quyết thay %s", "%s, proxy for %s"}, holder,
+			strings.Join(principals, "; "))
+	}
+	below := []string{holder, w.M.Info.Cluster, w.Date(w.M.Info.Start)}
+	if w.M.Info.LacksOrganisation() {
+		below = []string{holder, w.Date(w.M.Info.Start)}
+	}
+	w.WriteBlocks(document.Plate{
+		Name:  w.Localise(lang.Text{"Số %d: %s phiếu", "No. %d: %s vote(s)"}, int(c.Number), w.FormatVotes(c.Votes)),
+		Below: strings.Join(below, " – "),
+	})
+}
+
+// memberLabel returns the name of the person or organisation p. If p is a
+// person on the member list, their job title or apartment (in a residents'
+// meeting) follows the name.
+func (w *writer) memberLabel(p meeting.Party) string {
+	if u := w.M.Unit(p.Unit); u != nil {
+		return u.Label()
+	}
+	return p.Name
+}

@@ -1,0 +1,22 @@
+package polling
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/paper/internal/attendance"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
+	"thuky/meeting/paper/internal/votes"
+)
+
+// A writer builds one document for a poll or a count.
+type writer struct {
+	*prose.Writer
+	terms      *terms.Writer
+	attendance *attendance.Writer
+	votes      *votes.Writer
+}
+
+func newWriter(m *meeting.Meeting) *writer {
+	p := prose.NewWriter(m)
+	return &writer{p, terms.NewWriter(p), attendance.NewWriter(p), votes.NewWriter(p, votes.Options{})}
+}

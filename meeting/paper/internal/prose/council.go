@@ -1,0 +1,54 @@
+package prose
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+var (
+	// LeaderOfficePattern matches the office of an organisation's leader. Its
+	// groups are the word for deputy, the office, and the organisation's name.
+	LeaderOfficePattern = lazy.Regexp(
+		`^(?i)(phó )?((?:tổng )?giám đốc|chủ tịch|(?:bộ|(?:chi |tổng )?cục|vụ|viện|hiệu) trưởng)(?: (.+))?$`)
+	// AwardsCouncilPattern matches the name of an awards council. Its group is
+	// the organisation that the council advises, if the name includes it.
+	AwardsCouncilPattern = lazy.Regexp(`^(?i:hội đồng .*khen thưởng)(?: (\p{Lu}.+)|.*)`)
+	// councilOfficePattern matches an empty office or a position on a council.
+	councilOfficePattern = lazy.Regexp(
+		`^(?i)(?:$|(?:phó )?chủ tịch(?: thường trực)?(?:$| hội đồng| hđ)|ủy viên|thư ký)`)
+	// FormOfAddressPattern matches a leading word by which colleagues address
+	// each other.
+	FormOfAddressPattern = lazy.Regexp(`^(?i:ông|bà|anh|chị|đồng chí|đ/c\.?|đc\.?) `)
+)
+
+// officeOutsideCouncil returns the first of p's offices that is not a position
+// on a council, or "" if there is none.
+func officeOutsideCouncil(p meeting.Person) string {
+	offices := strings.Split(name.Normalize(p.Office), ", ")
+	return cmp.Or(slices.DeleteFunc(offices, councilOfficePattern().MatchString)...)
+}
+
+// OfficeOutsideCouncilByName returns the office that the person called fullName
+// holds apart from any position on a council, or "" if the record shows none.
+func (w *Writer) OfficeOutsideCouncilByName(fullName string) string {
+	p, _ := w.FindUniquePerson(func(p meeting.Person) bool {
+		return name.Equal(p.Name, fullName) && officeOutsideCouncil(p) != ""
+	})
+	return officeOutsideCouncil(p)
+}
+
+// StyleForDecisions returns the style for sentences in which the meeting votes
+// or decides. If the meeting is a council, their subject is "the council" and
+// not "the session".
+func (w *Writer) StyleForDecisions() Formatter {
+	s := w.Formatter
+	if w.MeetingType.IsCouncil {
+		s.Settings.Called = "Hội đồng"
+	}
+	return s
+}

@@ -1,0 +1,55 @@
+package prose
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+)
+
+func TestKeepNamesTogether(t *testing.T) {
+	m := &meeting.Meeting{Titles: []*meeting.Title{
+		{NewTitle: meeting.NewTitle{ID: "a", Name: "Cờ thi đua"}},
+		{NewTitle: meeting.NewTitle{ID: "b", Name: "Cờ", Official: "Cờ thi đua  của Chính phủ"}},
+		{NewTitle: meeting.NewTitle{ID: "c", Name: strings.Repeat("Danh hiệu rất dài ", 4)}},
+		{NewTitle: meeting.NewTitle{ID: "d", Name: "Bầu Trưởng Cụm", Office: meeting.HeadOffice}},
+	}}
+	for in, want := range map[string]string{
+		"Tặng Cờ thi đua của Chính phủ và Cờ thi đua": "Tặng Cờ~thi~đua~của~Chính~phủ và Cờ~thi~đua",
+		"Bầu Trưởng Cụm, lần 2":                       "Bầu Trưởng~Cụm, lần 2",
+		m.Titles[2].Name:                              m.Titles[2].Name,
+	} {
+		if got := strings.ReplaceAll(KeepNamesTogether(m, in), NoBreakSpace, "~"); got != want {
+			t.Errorf("%q is %q", in, got)
+		}
+	}
+}
+
+func TestLetterheadName_BreaksOnlyBetweenParts(t *testing.T) {
+	for in, want := range map[string]string{
+		"Sở Tài chính":                          "SỞ TÀI CHÍNH",
+		"Sở Tài chính tỉnh An Bình":             "SỞ~TÀI~CHÍNH TỈNH~AN~BÌNH",
+		"Sở Tài Chính Tỉnh An Bình":             "SỞ~TÀI~CHÍNH TỈNH~AN~BÌNH",
+		"Sở Giáo dục và Đào tạo An Bình":        "SỞ~GIÁO~DỤC VÀ~ĐÀO~TẠO AN~BÌNH",
+		"Ủy ban nhân dân thành phố Hồ Chí Minh": "ỦY~BAN~NHÂN~DÂN THÀNH~PHỐ~HỒ~CHÍ~MINH",
+		"Hội đồng Thi đua - Khen thưởng":        "HỘI~ĐỒNG THI~ĐUA~-~KHEN~THƯỞNG",
+		"Công đoàn Công ty Cổ phần In Sông Hậu": "CÔNG~ĐOÀN CÔNG~TY CỔ~PHẦN IN~SÔNG~HẬU",
+	} {
+		if got := strings.ReplaceAll(Formatter{}.LetterheadName(in), NoBreakSpace, "~"); got != want {
+			t.Errorf("%q is %q", in, got)
+		}
+	}
+}
+
+func TestKeepDashedWordsTogether(t *testing.T) {
+	for in, want := range map[string]string{
+		"HỘI ĐỒNG THI ĐUA - KHEN THƯỞNG":                 "HỘI ĐỒNG THI~ĐUA~-~KHEN~THƯỞNG",
+		"VỤ KẾ HOẠCH – TÀI CHÍNH BỘ":                     "VỤ KẾ~HOẠCH~–~TÀI~CHÍNH BỘ",
+		"HIGHLANDS ASSOCIATION - CONSERVATION COMMITTEE": "HIGHLANDS ASSOCIATION~- CONSERVATION COMMITTEE",
+		"SỞ TƯ PHÁP": "SỞ TƯ PHÁP",
+	} {
+		if got := strings.ReplaceAll(keepDashedWordsTogether(in), NoBreakSpace, "~"); got != want {
+			t.Errorf("%q is %q", in, got)
+		}
+	}
+}

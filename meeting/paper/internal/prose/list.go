@@ -1,0 +1,111 @@
+package prose
+
+import (
+	"fmt"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
+	"thuky/meeting/paper/document"
+)
+
+// FormatWithNamesOrCount inserts the members' names into a format string, or
+// their number if there are many. It returns "" if there are no names.
+func (w *Writer) FormatWithNamesOrCount(names []string, format lang.Text) string {
+	switch {
+	case len(names) == 0:
+		return ""
+	case len(names) > MaxNameLines:
+		return w.Localise(format, w.FormatMemberCount(len(names)))
+	}
+	return w.Localise(format, w.JoinNames(names))
+}
+
+// letterMarkers are the letters that label the points of a Vietnamese document.
+var letterMarkers = []rune("abcdđeghiklmnopqrstuvxy")
+
+// VietnameseListLetter returns the letter, such as "đ)", that labels the item with the
+// given index in a Vietnamese list. It returns "" if the list has only one
+// item, or more items than the alphabet has letters.
+func VietnameseListLetter(index, itemCount int) string {
+	if itemCount < 2 || itemCount > len(letterMarkers) {
+		return ""
+	}
+	return string(letterMarkers[index]) + ")"
+}
+
+// MaxNameLines is the largest number of names that get a line each.
+const MaxNameLines = 10
+
+// MaxInlineListBytes is the length of the longest list that is written as one
+// paragraph.
+const MaxInlineListBytes = 240
+
+// WriteListWithIntroduction writes an introduction, followed by a list of the
+// given lines. A short English list shares one paragraph with its introduction.
+func (w *Writer) WriteListWithIntroduction(lead string, lines []string) {
+	if s := w.JoinNames(lines); !w.IsVietnamese() && len(s) <= MaxInlineListBytes {
+		w.WriteParagraphf("%s %s", lead, AsSentence(s))
+		return
+	}
+	w.WriteParagraph(lead)
+	w.WriteList(lines)
+}
+
+// WriteList writes a list whose items end with semicolons, except for the last,
+// which ends with a full stop.
+func (w *BlockWriter) WriteList(lines []string) {
+	for i, s := range lines {
+		w.writeListItem(s, i == len(lines)-1)
+	}
+}
+
+// WriteNumberedList is like WriteList, but numbers the items from 1.
+func (w *BlockWriter) WriteNumberedList(lines []string) {
+	for i, b := range w.CaptureBlocks(func() { w.WriteList(lines) }) {
+		if item, ok := b.(document.Item); ok {
+			item.Marker = fmt.Sprintf("%d.", i+1)
+			b = item
+		}
+		w.WriteBlocks(b)
+	}
+}
+
+// writeListItem writes s as a list item that ends with a semicolon, or with a
+// full stop if isLast is set. If s has several lines, those after the first are
+// nested below it, as typed.
+func (w *BlockWriter) writeListItem(s string, isLast bool) {
+	first, _, _ := strings.Cut(s, "\n")
+	w.WriteMarkedListItem("", UpperFirst(w.NormaliseProse(first))+s[len(first):], isLast)
+}
+
+// WriteListWithoutCapitals is like WriteList, but leaves the first letter of
+// each item unchanged.
+func (w *BlockWriter) WriteListWithoutCapitals(lines []string) {
+	for i, s := range lines {
+		w.WriteMarkedListItem("", s, i == len(lines)-1)
+	}
+}
+
+// WriteMarkedListItem is like writeListItem, but labels the item with the given
+// marker, such as "a)", unless that is empty. It adds no capital.
+func (w *BlockWriter) WriteMarkedListItem(marker, s string, isLast bool) {
+	s, more, _ := strings.Cut(s, "\n")
+	s = AsClause(w.NormaliseProse(s))
+	switch {
+	case more != "":
+		w.WriteBlocks(document.Item{Runs: runsFromSpans(markup.ParseInline(s + ":")), Marker: marker})
+		w.WriteMarkupUnderListItem(ReplacePastedBullets(more))
+		return
+	case !isLast && !endsWithAddressPattern().MatchString(s):
+		s += ";"
+	}
+	w.WriteBlocks(document.Item{Runs: []document.Run{{Text: AsSentence(s)}}, Marker: marker})
+}
+
+// BulletPattern matches the marker at the start of a list line. A dash or a
+// plus is a marker only if a space follows, so that -£120 keeps its sign.
+// Word's bullets are code points of its symbol fonts, U+F020 to U+F0FF, and "o"
+// on the second level.
+var BulletPattern = lazy.Regexp(`^(?:[•·▪◦\x{f020}-\x{f0ff}]+ ?|[-–—+]+(?: |$)|o )`)

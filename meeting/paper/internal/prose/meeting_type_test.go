@@ -1,0 +1,35 @@
+package prose
+
+import (
+	"testing"
+
+	"thuky/meeting"
+)
+
+func TestMeetingTypeOf(t *testing.T) {
+	people := meeting.Form{Persons: true}
+	staff := meeting.Form{Persons: true, Called: "cuộc họp"}
+	congress := meeting.Form{Called: "đại hội"}
+	for name, c := range map[string]struct {
+		info meeting.Info
+		want MeetingType
+	}{
+		"conference":               {meeting.Info{Cluster: "Cụm thi đua số 5"}, MeetingType{}},
+		"council of organisations": {meeting.Info{Cluster: "Hội đồng Khoa học"}, MeetingType{}},
+		"council":                  {meeting.Info{Cluster: "Hội đồng Khoa học", Form: people}, MeetingType{IsCouncil: true}},
+		"awards council": {
+			meeting.Info{Cluster: "Hội đồng Thi đua - Khen thưởng", Form: people},
+			MeetingType{IsCouncil: true, IsAwardsCouncil: true},
+		},
+		"staff meeting of a council": {
+			meeting.Info{Cluster: "Hội đồng Khoa học", Form: staff},
+			MeetingType{IsCouncil: true, IsStaffMeeting: true},
+		},
+		"congress":         {meeting.Info{Form: congress}, MeetingType{IsCongress: true}},
+		"English congress": {meeting.Info{Form: congress, Locale: meeting.Locale{Language: meeting.Britain}}, MeetingType{}},
+	} {
+		if got := meetingTypeOf(c.info); got != c.want {
+			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,59 @@
+package prose
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// MemberNameByID returns the name of the member with the given ID, or the ID
+// itself if there is no such member.
+func (w *Writer) MemberNameByID(id meeting.ID) string {
+	if u := w.M.Unit(id); u != nil {
+		return u.Name
+	}
+	return string(id)
+}
+
+// NameWithRemarks appends remarks in brackets to the displayed name of the
+// member u. If the name already ends with brackets that distinguish two members
+// of the same name, the remarks go inside those brackets.
+func (w *Writer) NameWithRemarks(u *meeting.Unit, label string, remarks []string) string {
+	if len(remarks) == 0 {
+		return label
+	}
+	hasQualifier := name.Tells(u.Name, u.Representative.Office) || namesakeNumberPattern().MatchString(u.Name)
+	if hasQualifier && w.Settings.Persons && strings.HasSuffix(label, u.Name) {
+		return strings.TrimSuffix(label, ")") + "; " + strings.Join(remarks, "; ") + ")"
+	}
+	return label + " (" + strings.Join(remarks, "; ") + ")"
+}
+
+var namesakeNumberPattern = lazy.Regexp(` \(\d\d?\)$`)
+
+// RepresentativePrefixPattern matches the words "Representative of" before an
+// organisation's name.
+var RepresentativePrefixPattern = lazy.Regexp(`^(?i:đại diện|representative of(?: the)?) `)
+
+// OfficeWithoutMemberName returns p's office without the name of the member
+// organisation, which has its own column in the attendance sheet. It returns ""
+// for a generic "Representative of …" in either language, so that the person
+// can write the office in.
+func OfficeWithoutMemberName(p meeting.Person, member string) string {
+	office := name.Normalize(p.Office)
+	for _, generic := range []string{"Đại diện", "Representative of"} {
+		if strings.HasPrefix(name.Fold(office), name.Fold(generic)) {
+			return ""
+		}
+	}
+	short, named := strings.CutSuffix(office, " "+member)
+	if !named || short == "" {
+		return office
+	}
+	for _, link := range []string{" of the", " of", ","} {
+		short = strings.TrimSuffix(short, link)
+	}
+	return short
+}

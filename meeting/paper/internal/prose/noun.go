@@ -1,0 +1,14 @@
+package prose
+
+import "thuky/meeting/lang"
+
+// The nouns for candidates. Vietnamese distinguishes organisations from people,
+// but English does not.
+var (
+	MembersNoun     = lang.Text{"đơn vị", "candidate(s)"}
+	IndividualsNoun = lang.Text{"cá nhân", "candidate(s)"}
+	ComradesNoun    = lang.Text{"đồng chí", "candidate(s)"}
+	CollectivesNoun = lang.Text{"tập thể", "candidate(s)"}
+	MixedNoun       = lang.Text{"tập thể, cá nhân", "candidate(s)"}
+	NeutralNoun     = lang.Text{"trường hợp", "candidate(s)"} // the record does not say which they are
+)

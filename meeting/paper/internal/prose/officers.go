@@ -1,0 +1,52 @@
+package prose
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+)
+
+// TellerNames returns the names of the tellers, with the head teller first and
+// labelled.
+func (w *Writer) TellerNames() []string {
+	names := w.OfficerNames(meeting.HeadTeller)
+	for i := range names {
+		names[i] += w.Localise(lang.Text{" (Tổ trưởng)", " (head teller)"})
+	}
+	return append(names, w.OfficerNames(meeting.Teller)...)
+}
+
+// OfficerNames returns the names and job titles of the meeting's officers in
+// the given role, such as chair or secretary.
+func (w *Writer) OfficerNames(role meeting.Role) []string {
+	lacksHonorific := func(o meeting.Officer) bool {
+		return o.Person.Name != "" && w.PersonForDocument(o.Person).Honorific == ""
+	}
+	omitHonorifics := w.Settings.Persons && w.IsVietnamese() &&
+		slices.ContainsFunc(w.M.With(meeting.Chair, meeting.Secretary), lacksHonorific)
+	var names []string
+	for _, o := range w.M.With(role) {
+		p := w.PersonForDocument(o.Person)
+		// The list of those present gives the office.
+		if !w.IsVietnamese() && w.M.LookUpParticipant(o.Person).Unit == "" {
+			p.Office = o.Person.Office
+		}
+		if role == meeting.Chair {
+			p = w.withLeadershipPostInJobTitle(p)
+		}
+		if omitHonorifics { // either all officers have an honorific or none does
+			p.Honorific = ""
+		}
+		names = append(names, UpperFirst(p.String()))
+	}
+	return names
+}
+
+// WithDefiniteArticle returns name with exactly one leading "the".
+func WithDefiniteArticle(name string) string {
+	return "the " + leadingArticlePattern().ReplaceAllString(name, "")
+}
+
+var leadingArticlePattern = lazy.Regexp(`^(?i:the) `)

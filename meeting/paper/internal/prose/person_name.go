@@ -1,0 +1,132 @@
+package prose
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+)
+
+// Every person in a document is named through the functions in this file. They
+// return a meeting.Person, whose String method gives the honorific, name,
+// position and unit, and whose Called method gives the honorific and name.
+
+// PersonForDocument returns the person p in the form to print in a document. It
+// fills in missing details from the meeting's lists of people, and applies the
+// organisation's preferred honorific.
+func (w *Writer) PersonForDocument(p meeting.Person) meeting.Person {
+	return w.M.PersonAsNamedInDocuments(w.M.LookUpParticipant(p))
+}
+
+// GuestForDocument returns the guest g as documents name them, with the organisation's
+// preferred honorific.
+func (w *Writer) GuestForDocument(g meeting.Guest) meeting.Person {
+	return w.M.PersonAsNamedInDocuments(meeting.Participant{Person: g.Person, Guest: true})
+}
+
+// PersonWithoutOrganisation returns p as a document should name them, without
+// adding the organisation that p represents. The honorific, such as Mr or
+// Comrade, follows the meeting's preferences for documents. Use it where the
+// document has already named p's organisation.
+func (w *Writer) PersonWithoutOrganisation(p meeting.Person) meeting.Person {
+	return w.M.PersonAsNamedInDocuments(meeting.Participant{Person: p})
+}
+
+// NameForSentence expands a typed name to the form in which the minutes refer
+// to that person. Vietnamese uses the honorific, name and position. English
+// leaves out the position, unless the user typed one after a comma. The name is
+// returned unchanged unless it matches exactly one person listed for the
+// meeting.
+func (w *Writer) NameForSentence(typed string) string {
+	p, ok := w.M.FindParticipantByName(typed)
+	if !ok {
+		return typed
+	}
+	person := w.M.PersonAsNamedInDocuments(p)
+	if w.IsVietnamese() || strings.Contains(typed, ",") {
+		return LowerHonorific(person.String())
+	}
+	return person.Called()
+}
+
+// ShortNameForSentence expands a typed name to the person's honorific and name,
+// such as "Mrs Reed". If the user typed a position after a comma, the position
+// is included. A name that matches no listed person is returned unchanged.
+func (w *Writer) ShortNameForSentence(typed string) string {
+	if p, ok := w.M.FindParticipantByName(typed); ok && !strings.Contains(typed, ",") {
+		return LowerHonorific(w.M.PersonAsNamedInDocuments(p).Called())
+	}
+	return w.NameForSentence(typed)
+}
+
+// NamesForSentence expands each typed name to the form in which the minutes
+// refer to that person. Vietnamese adds their honorific and position, and
+// English normally only the honorific.
+func (w *Writer) NamesForSentence(names []string) []string {
+	out := make([]string, len(names))
+	for i, s := range names {
+		out[i] = w.NameForSentence(s)
+	}
+	return out
+}
+
+// JoinPeople joins names with semicolons. The honorific "Đồng chí" (comrade)
+// loses its capital in all names but the first. Other honorifics keep theirs,
+// because they can also start the name of a place, such as Bà Rịa.
+func JoinPeople(names []string) string {
+	names = slices.Clone(names)
+	for i := 1; i < len(names); i++ {
+		if rest, found := strings.CutPrefix(names[i], "Đồng chí "); found {
+			names[i] = "đồng chí " + rest
+		}
+	}
+	return JoinSemicolons(names)
+}
+
+// UpperFirstUnlessName capitalises the first letter of s, unless its first word
+// is a name written in lower case, such as "jdoe".
+//
+// The word counts as a name if a participant in the meeting has that name, or
+// if it is the first word of an entry in typedNames. Entries that are
+// descriptions, such as "the clerk", are ignored.
+func (w *Writer) UpperFirstUnlessName(s string, typedNames ...string) string {
+	capitalised := UpperFirst(s)
+	if capitalised == s {
+		return s
+	}
+	word := AsClause(strings.Fields(s)[0])
+	if _, listed := w.M.FindParticipantByName(word); listed {
+		return s
+	}
+	description := englishDescriptionPattern
+	if w.IsVietnamese() {
+		description = vietnameseDescriptionPattern
+	}
+	for _, typed := range typedNames {
+		first, _, _ := strings.Cut(typed, " ")
+		if AsClause(first) == word && !description().MatchString(typed) {
+			return s
+		}
+	}
+	return capitalised
+}
+
+// These patterns match a reference to people that starts with a common word, and
+// not with a name. In Vietnamese that is any phrase of several words.
+var (
+	englishDescriptionPattern = lazy.Regexp(
+		`^(?:the|our|all|each|every(?:one|body)?|some(?:one|body)|mrs?|ms|dr|cllr)(?:[ .,]|$)`)
+	vietnameseDescriptionPattern = lazy.Regexp(`^[^ ,;]+ `)
+)
+
+// AppointeeClause returns a clause stating that p is appointed to the given
+// post, such as "ông Nguyễn Văn A làm Trưởng Cụm" (Mr Nguyễn Văn A as head).
+func (s Formatter) AppointeeClause(p meeting.Person, post string) string {
+	person := LowerHonorific(p.String())
+	if p.Name != "" && p.Office != "" {
+		return s.Localise(lang.Text{"%s, làm %s", "%s, as %s"}, person, post)
+	}
+	return s.Localise(lang.Text{"%s làm %s", "%s as %s"}, person, post)
+}

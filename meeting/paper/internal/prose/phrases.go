@@ -1,0 +1,133 @@
+package prose
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+	"thuky/meeting/phrase"
+)
+
+// americanPhrases replaces the standard English phrases that differ in the
+// United States.
+var americanPhrases = phrase.Set{
+	"minutes.ended":             "The meeting was adjourned at {moment}.",
+	"votes.passed":              "Adopted.",
+	"votes.concluded-unanimous": "{names} {result} by acclamation.",
+}
+
+// councilPhrases replaces the standard Vietnamese phrases that announce a
+// result if the meeting is a council, which is said to "agree on" (thống nhất)
+// a result.
+var councilPhrases = phrase.Set{
+	"votes.concluded":            "Hội đồng thống nhất {kết quả}: {tên}.",
+	"votes.concluded-order":      "Hội đồng thống nhất {kết quả}, theo số phiếu từ cao xuống thấp: {tên}.",
+	"votes.concluded-order-open": "Hội đồng thống nhất {kết quả}, theo số tán thành từ cao xuống thấp: {tên}.",
+	"votes.total":                "Kết quả chung: Hội đồng thống nhất {kết quả}: {tên}.",
+}
+
+// partyPhrases replaces the standard Vietnamese phrases that differ in the
+// Party's documents.
+var partyPhrases = phrase.Set{
+	"signatures.secretary": "NGƯỜI GHI BIÊN BẢN",
+	"signatures.chair":     "CHỦ TRÌ HỘI NGHỊ",
+}
+
+// Phrase returns the phrase with the given key, with its placeholders filled
+// from pairs of names and values. The organisation's custom wording takes
+// precedence over the standard text.
+func (w *Writer) Phrase(key string, pairs ...any) string {
+	template := w.CustomTemplate(key)
+	if template == "" {
+		template = w.StandardTemplate(key)
+	}
+	return w.FillTemplate(template, pairs...)
+}
+
+// CustomTemplate returns the organisation's custom text for the phrase with the
+// given key, or "" if it has none. It also records that the document uses that
+// text.
+func (w *Writer) CustomTemplate(key string) string {
+	template := w.M.Phrases[key]
+	if template != "" && w.UsedPhrases != nil {
+		w.UsedPhrases[key] = true
+	}
+	return template
+}
+
+// HasCustomPhrase reports whether the organisation has its own text for any of
+// the phrases with the given keys.
+func (w *Writer) HasCustomPhrase(keys ...string) bool {
+	return slices.ContainsFunc(keys, func(key string) bool { return w.M.Phrases[key] != "" })
+}
+
+// StandardTemplate returns the built-in text of the phrase with the given key,
+// for the meeting's dialect and type. Its placeholders are not filled in.
+func (w *Writer) StandardTemplate(key string) string {
+	text := phrase.Text(key)
+	if american, ok := americanPhrases[key]; ok && w.American() {
+		text[lang.English] = american
+	}
+	if council, ok := councilPhrases[key]; ok && w.MeetingType.IsCouncil {
+		text[lang.Vietnamese] = council
+	}
+	if party, ok := partyPhrases[key]; ok && w.IsParty && !w.MeetingType.IsCongress {
+		text[lang.Vietnamese] = party
+	}
+	if own, ok := w.OwnPhrases[key]; ok {
+		text[w.Lang()] = own
+	}
+	return w.localisePhrase(key, text)
+}
+
+// localisePhrase returns a built-in text of the phrase with the given key in
+// the meeting's language and terms.
+func (w *Writer) localisePhrase(key string, text lang.Text) string {
+	if strings.HasPrefix(key, "votes.") || key == "minutes.list-closed" || key == "minutes.decisions" {
+		return w.StyleForDecisions().Localise(text)
+	}
+	return w.Localise(text)
+}
+
+// FillTemplate fills the placeholders of template from pairs of names and
+// values.
+func (s Formatter) FillTemplate(template string, pairs ...any) string {
+	return phrase.Fill(s.Lang(), template, s.Settings.Worded(s.Lang(), pairs)...)
+}
+
+// awardNounPattern matches the noun "danh hiệu" (honorary title) before a
+// placeholder. Its group is the placeholder's name.
+var awardNounPattern = lazy.Regexp(`[Dd]anh hiệu \{([^}]*)\}`)
+
+// PhraseHasAwardNoun reports whether the organisation's custom text for a
+// phrase has the noun "danh hiệu" (honorary title) just before the name of the
+// award.
+func (w *Writer) PhraseHasAwardNoun(key string) bool {
+	isAwardName := func(match []string) bool {
+		placeholder := name.Search(match[1])
+		return placeholder == "danh hieu" || placeholder == "title"
+	}
+	return slices.ContainsFunc(awardNounPattern().FindAllStringSubmatch(w.M.Phrases[key], -1), isAwardName)
+}
+
+// TypedAwardNameForPhrase returns the name of an award, as the user typed it,
+// for insertion into the phrase with the given key. It drops a leading "danh
+// hiệu" (honorary title) if the phrase has that noun itself.
+func (w *Writer) TypedAwardNameForPhrase(key, award string) string {
+	if w.PhraseHasAwardNoun(key) {
+		return strings.TrimPrefix(award, "danh hiệu ")
+	}
+	return award
+}
+
+// AwardNameForPhrase returns the name of an award for insertion into the phrase
+// with the given key. An honorary title gets the noun "danh hiệu" before it,
+// unless the phrase has that noun itself.
+func (w *Writer) AwardNameForPhrase(key, award string) string {
+	if w.PhraseHasAwardNoun(key) {
+		return w.TypedAwardNameForPhrase(key, award)
+	}
+	return w.AwardName(award)
+}

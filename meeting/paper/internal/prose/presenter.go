@@ -1,0 +1,42 @@
+package prose
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+)
+
+// PresenterSentence returns the Vietnamese sentence that says who presented the
+// report of an agenda item, as a line of markup. It adds the honorific and the
+// offices to the typed name if the meeting knows that person.
+func PresenterSentence(m *meeting.Meeting, it *meeting.Item, typedName string) string {
+	w, who := NewWriter(m), AsClause(name.Normalize(typedName))
+	if p, known := m.ExpectedPresenter(it); known && name.Equal(p.Name, who) {
+		who = w.withLeadershipPostInJobTitle(w.PersonForDocument(p)).String()
+	} else if p, known := m.FindParticipantByName(who); known {
+		who = w.withLeadershipPostInJobTitle(m.PersonAsNamedInDocuments(p)).String()
+	}
+	subject, found := strings.CutPrefix(LowerFirst(AsClause(it.Name)), meeting.PresentsVerb+" ")
+	if !found {
+		subject = "báo cáo"
+	}
+	return markup.Escape(UpperFirst(WithCommaAfterOffice(who)) + " " + meeting.PresentsVerb + " " + subject + ".")
+}
+
+// withLeadershipPostInJobTitle returns p with their leadership post appended to
+// their job title (p.Office). A leadership post is that of head or deputy head
+// of the organisation in the meeting's year. It returns p unchanged if p has no
+// such post, if the job title already mentions the post, or if the document is
+// not in Vietnamese.
+func (w *Writer) withLeadershipPostInJobTitle(p meeting.Person) meeting.Person {
+	for _, h := range w.M.Headships() {
+		holdsPost := h.Year == w.M.Info.Year && p.Name != "" && name.Equal(h.Person.Name, p.Name)
+		if holdsPost && w.IsVietnamese() && !strings.Contains(name.Fold(p.Office), name.Fold(h.Post)) {
+			p.Office = strings.TrimPrefix(p.Office+", "+h.Post, ", ")
+			break
+		}
+	}
+	return p
+}

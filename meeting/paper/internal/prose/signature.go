@@ -1,0 +1,221 @@
+package prose
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+)
+
+// OfficerSignature returns the signature block for an officer of the meeting.
+// officeKey identifies the phrase that heads the block.
+func (w *Writer) OfficerSignature(officeKey string, o meeting.Officer) document.Signature {
+	return w.NewSignature(w.Phrase(officeKey), o.Person.Name)
+}
+
+// NewSignature returns a signature block with the given office and name. It
+// includes a hint on how to sign if the name must be written by hand. An
+// English block always has a hint, because the signer adds the date.
+func (w *Writer) NewSignature(office, signer string) document.Signature {
+	s := document.Signature{Office: name.Normalize(office), Name: name.Normalize(signer)}
+	if name.Equal(s.Name, s.Office) { // the signer is known only by the office
+		s.Name = ""
+	}
+	if w.IsVietnamese() {
+		s.Office = w.withMastheadAbbreviation(NormaliseUpper(office))
+	} else {
+		s.Hint = "(Signature and date)"
+	}
+	if s.Name == "" {
+		s.Hint = w.Phrase("signatures.hint")
+	} else if w.MeetingType.IsCouncil && strings.HasSuffix(s.Office, "CHỦ TỊCH HỘI ĐỒNG") {
+		// A council's chair signs with their post outside the council.
+		s.Post = w.OfficeOutsideCouncilByName(signer)
+	}
+	return s
+}
+
+// SecretarySignature returns the signature block of the first secretary. If
+// there is none, the block has no name.
+func (w *Writer) SecretarySignature() document.Signature {
+	var secretary meeting.Officer
+	if secretaries := w.M.With(meeting.Secretary); len(secretaries) > 0 {
+		secretary = secretaries[0]
+	}
+	return w.OfficerSignature("signatures.secretary", secretary)
+}
+
+// ChairSignatures returns the signature blocks of one or two chairs. If there
+// are more, the first signs on behalf of all (TM., NĐ 30/2020/NĐ-CP, Phụ lục
+// I).
+func (w *Writer) ChairSignatures() []document.Signature {
+	chairs := w.M.With(meeting.Chair)
+	if w.MeetingType.IsCongress { // one chair signs for the presidium (Đoàn Chủ tịch)
+		chairs = chairs[:min(1, len(chairs))]
+	}
+	switch len(chairs) {
+	case 0:
+		return []document.Signature{w.OfficerSignature("signatures.chair", meeting.Officer{})}
+	case 1:
+		if w.isCouncilHead(chairs[0].Person) && w.M.Phrases["signatures.chair"] == "" {
+			return []document.Signature{w.NewSignature(w.M.Info.Head, chairs[0].Person.Name)}
+		}
+		return []document.Signature{w.OfficerSignature("signatures.chair", chairs[0])}
+	case 2:
+		return []document.Signature{
+			w.OfficerSignature("signatures.chair", chairs[0]), w.OfficerSignature("signatures.chair", chairs[1]),
+		}
+	default:
+		return []document.Signature{w.OfficerSignature("signatures.chairs", chairs[0])}
+	}
+}
+
+// HeadSignature returns the signature block of the organisation's head, or of
+// the person authorised to sign instead. It has a name if the user gave one or
+// the record identifies the signer. If the members are people and no head is
+// defined, the chair signs under their own office.
+func (w *Writer) HeadSignature() document.Signature {
+	info := w.M.Info
+	chairs := w.M.With(meeting.Chair)
+	noHeadTerm := w.Settings.Persons && name.Equal(info.Head, meeting.WordsOf("", w.Lang()).Head)
+	if head := w.inferHeadOffice(); noHeadTerm && head != "" {
+		info.Head, info.Deputy = head, "Phó "+head
+	}
+	if noHeadTerm && name.Normalize(info.Authority+info.Signatory+info.Signer) == "" {
+		if len(chairs) == 0 || AsClause(chairs[0].Person.Office) == "" {
+			return w.ChairSignatures()[0]
+		}
+		info.Signatory, info.Signer = OfficeWithoutUnit(chairs[0].Person.Office), chairs[0].Person.Name
+	}
+	deputySigns := name.Equal(OfficeWithoutOrganisation(info.Signatory, info), "Phó "+info.Head)
+	if w.IsVietnamese() && info.Authority == "" && deputySigns {
+		info.Authority = "KT." // a deputy always signs in place of the head
+	}
+	info.Head = OfficeWithoutOrganisation(info.Head, info)
+	info.Authority = OfficeWithoutOrganisation(info.Authority, info)
+	above, prefix, usual := parseSigningAuthority(info)
+	office := TextOrBlankField(OfficeWithoutOrganisation(cmp.Or(name.Normalize(info.Signatory), usual), info))
+	signer := name.Normalize(info.Signer)
+	if signer == "" && name.Equal(office, info.Head) {
+		signer = w.headName()
+	}
+	if signer == "" && w.Settings.Persons {
+		signer = w.OfficeHolderName(office)
+	}
+	s := w.NewSignature(prefix+office, signer)
+	s.Authority = w.withMastheadAbbreviation(above)
+	return s
+}
+
+// isCouncilHead reports whether the meeting is a council's and p is its head
+// (Chủ tịch), who signs under that title.
+func (w *Writer) isCouncilHead(p meeting.Person) bool {
+	if !w.MeetingType.IsCouncil || p.Name == "" {
+		return false
+	}
+	return name.Equal(p.Name, cmp.Or(w.headName(), w.OfficeHolderName(w.M.Info.Head)))
+}
+
+// headName returns the name of the organisation's head, or "" if the record
+// does not show it. A council is headed by the leader of its parent
+// organisation, if that person chaired the meeting.
+func (w *Writer) headName() string {
+	if heads := w.M.ClusterHeads; heads != nil {
+		// If the head is a member organisation, its representative signs.
+		for _, u := range w.M.Units {
+			if name.Equal(u.Name, heads.Head.Name) && !w.Settings.Persons {
+				return u.Sent().Name
+			}
+		}
+		return heads.Head.Name
+	}
+	for _, o := range w.M.With(meeting.Chair) {
+		part := LeaderOfficePattern().FindStringSubmatch(name.Normalize(o.Person.Office))
+		if w.MeetingType.IsCouncil && part != nil && part[1] == "" && w.OfficeHolderName(w.M.Info.Head) == "" {
+			return o.Person.Name
+		}
+	}
+	if p, ok := w.FindUniquePerson(w.isHeadByOffice); ok && !w.Settings.Persons {
+		return p.Name
+	}
+	return ""
+}
+
+// isHeadByOffice reports whether one of p's offices begins with the
+// organisation's term for its head, as in "Vụ trưởng, Trưởng Cụm năm 2020".
+func (w *Writer) isHeadByOffice(p meeting.Person) bool {
+	return slices.ContainsFunc(strings.Split(p.Office, ","), func(office string) bool {
+		rest, isHead := strings.CutPrefix(name.Fold(office)+" ", name.Fold(w.M.Info.Head)+" ")
+		return isHead && (rest == "" || strings.HasPrefix(rest, "năm ") || strings.HasPrefix(rest, "thi đua "))
+	})
+}
+
+// authorityAbbreviations are the ways to sign for others (NĐ 30/2020/NĐ-CP, Phụ
+// lục I): on behalf of an organisation, in place of the head, by order of the
+// head, and as authorised by the head.
+var authorityAbbreviations = []string{"TM.", "KT.", "TL.", "TUQ."}
+
+// partyAbbreviations holds the Party's spelling of the authorityAbbreviations.
+var partyAbbreviations = map[string]string{"TM.": "T/M", "KT.": "K/T", "TL.": "T/L"}
+
+// withMastheadAbbreviation respells the abbreviation that starts a line of a
+// signature block, such as "TM." (on behalf of). The spelling depends on
+// whether the organisation uses the State's letterhead or the Communist
+// Party's.
+func (s Formatter) withMastheadAbbreviation(line string) string {
+	first, rest, _ := strings.Cut(line, " ")
+	if spelled, ok := partyAbbreviations[first]; ok && s.IsParty {
+		return spelled + " " + rest
+	}
+	return line
+}
+
+// parseSigningAuthority interprets info.Authority, which says on whose behalf a
+// person signs, for a signature block.
+//
+// It returns the line above the signer's office, a prefix for the office itself
+// (only "Q. ", for an acting head), and the office that usually signs with this
+// authority. The usual office is empty for signing by order or as authorised,
+// which anyone may do. If the user typed only an abbreviation, the line also
+// names the issuing organisation or its head.
+func parseSigningAuthority(info meeting.Info) (above, prefix, usualOffice string) {
+	typed := NormaliseUpper(info.Authority)
+	abbreviation, principal, _ := strings.Cut(typed, " ")
+	abbreviation = strings.TrimSuffix(strings.ReplaceAll(abbreviation, "/", ""), ".") + "."
+	forHead := principal == "" || name.Equal(principal, info.Head)
+	switch {
+	case typed == "":
+		return "", "", info.Head
+	case info.Locale.Lang() != lang.Vietnamese: // printed as typed
+		return name.Normalize(info.Authority), "", info.Head
+	case abbreviation == "Q." && forHead:
+		return "", "Q. ", info.Head
+	case !slices.Contains(authorityAbbreviations, abbreviation):
+		return typed, "", ""
+	case abbreviation == "TM.":
+		return abbreviation + " " + cmp.Or(principal, NormaliseUpper(IssuerName(info))), "", info.Head
+	case abbreviation == "KT." && forHead:
+		usualOffice = info.Deputy
+	}
+	return abbreviation + " " + cmp.Or(principal, NormaliseUpper(info.Head)), "", usualOffice
+}
+
+// TellersSignatures returns a signature block for every teller, with the head
+// teller first.
+func (w *Writer) TellersSignatures() []document.Signature {
+	var out []document.Signature
+	for _, o := range w.M.With(meeting.HeadTeller) {
+		out = append(out, w.OfficerSignature("signatures.head-teller", o))
+	}
+	for _, o := range w.M.With(meeting.Teller) {
+		out = append(out, w.OfficerSignature("signatures.teller", o))
+	}
+	if len(out) == 0 {
+		out = []document.Signature{w.OfficerSignature("signatures.tellers", meeting.Officer{})}
+	}
+	return out
+}

@@ -1,0 +1,97 @@
+package prose
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/document"
+)
+
+// WithoutEmptyColumns returns t without the columns whose cells are all empty.
+// byHand lists the titles of columns to keep anyway, because they are filled in
+// by hand. A table without rows is returned unchanged.
+func WithoutEmptyColumns(t document.Table, byHand ...string) document.Table {
+	if len(t.Rows) == 0 {
+		return t
+	}
+	keep := make([]bool, len(t.Columns))
+	for i, c := range t.Columns {
+		hasText := func(row []string) bool { return row[i] != "" }
+		keep[i] = slices.Contains(byHand, c.Title) || slices.ContainsFunc(t.Rows, hasText)
+	}
+	t.Columns = FilterByMask(t.Columns, keep)
+	rows := make([][]string, len(t.Rows))
+	for i, row := range t.Rows {
+		rows[i] = FilterByMask(row, keep)
+	}
+	t.Rows = rows
+	return t
+}
+
+// FilterByMask returns each values[i] for which keep[i] is true.
+func FilterByMask[T any](values []T, keep []bool) []T {
+	var out []T
+	for i, x := range values {
+		if keep[i] {
+			out = append(out, x)
+		}
+	}
+	return out
+}
+
+// Column titles that several documents share.
+var (
+	NumberColumn      = lang.Text{"STT", "No."}
+	MemberColumn      = lang.Text{"Đơn vị", "Member"}
+	NameColumn        = lang.Text{"Họ và tên", "Name"}
+	OfficeColumn      = lang.Text{"Chức vụ", "Office"}
+	CandidateColumn   = lang.Text{"Danh sách", "Candidate"}
+	AgreeColumn       = lang.Text{"Đồng ý", "For"}
+	AgainstColumn     = lang.Text{"Không đồng ý", "Against"}
+	NoMarkColumn      = lang.Text{"Không đánh dấu", "No mark"}
+	TotalColumn       = lang.Text{"Cộng", "Total"}
+	ShareColumn       = lang.Text{"Tỷ lệ", "Share"}
+	RecusedColumn     = lang.Text{"Không biểu quyết", "Did not vote"}
+	ResultColumn      = lang.Text{"Kết quả", "Result"}
+	RemarkColumn      = lang.Text{"Ghi chú", "Remarks"}
+	TimeColumn        = lang.Text{"Thời gian", "Time"}
+	ItemColumn        = lang.Text{"Nội dung", "Item"}
+	SignatureColumn   = lang.Text{"Ký tên", "Signature"}
+	ResponsibleColumn = lang.Text{"Thực hiện", "Who"}
+)
+
+// NamesColumnTitle returns the title of a table column of names. A Vietnamese
+// title is the given noun, which describes those who are listed.
+func (s Formatter) NamesColumnTitle(noun lang.Text) string {
+	if noun == NeutralNoun {
+		noun = MixedNoun
+	}
+	return UpperFirst(s.Localise(lang.Text{noun[lang.Vietnamese], "Name"}))
+}
+
+// SignatureRowHeight is the height, in lines, of a table row that people sign
+// in.
+const SignatureRowHeight = 2
+
+// dwellingColumns holds the title of a column of flats, by the word that precedes
+// their numbers.
+var dwellingColumns = map[string]string{
+	"flat": "Flat", "apartment": "Apartment", "apt": "Apartment", "unit": "Unit", "lot": "Lot", "căn": "Căn hộ",
+}
+
+// OfficeColumnTitle returns the title of a column with the members' offices. A list of
+// owners has their flats in that place. If most members have one, the title says so.
+func (w *Writer) OfficeColumnTitle() string {
+	counts := map[string]int{}
+	for _, u := range w.M.Units {
+		word, _, _ := strings.Cut(strings.ToLower(u.Representative.Office), " ")
+		if title, isDwelling := dwellingColumns[word]; isDwelling && w.M.IsWeighted() {
+			counts[title]++
+			if 2*counts[title] > len(w.M.Units) {
+				return title
+			}
+		}
+	}
+	return w.Localise(OfficeColumn)
+}

@@ -1,0 +1,220 @@
+package prose
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// BlankField marks a value to fill in by hand.
+const BlankField = "……"
+
+// blankLine is a dotted line, nearly as wide as the page, to write on by hand.
+var blankLine = strings.Repeat(BlankField, 14)
+
+// JoinSemicolons joins clauses or Vietnamese names with semicolons. Commas
+// would be ambiguous, because the names of organisations contain them.
+func JoinSemicolons(parts []string) string { return strings.Join(parts, "; ") }
+
+// AsSentence returns s with a final full stop, which replaces any trailing
+// comma. It adds none if s already ends with punctuation, or with a web or
+// email address, which a full stop would change.
+func AsSentence(s string) string {
+	s = strings.TrimRight(strings.TrimSpace(s), ", ")
+	if s == "" {
+		return s
+	}
+	punctuated := strings.ContainsAny(s[len(s)-1:], ".!?:;") || strings.HasSuffix(s, "…")
+	if punctuated || endsWithAddressPattern().MatchString(s) {
+		return s
+	}
+	return s + "."
+}
+
+// endsWithAddressPattern matches text that ends with a web or email address.
+var endsWithAddressPattern = lazy.Regexp(`(?:^|\s)(?:\S*(?:://|@)\S+|(?:[\w-]+\.)+[a-z]{2,}(?:/\S*)?)$`)
+
+// finishedTextPattern matches text whose last sentence has ended, possibly
+// inside brackets or quotation marks, or that continues on the next line after
+// "and" or "or".
+var finishedTextPattern = lazy.Regexp(`[.!?…][)”"]?$|[;,] (?:and|or|và|hoặc)$`)
+
+// PunctuateTypedSentence returns the user's text s with a capital and a full stop. Text
+// that is already punctuated is returned unchanged.
+func PunctuateTypedSentence(s string) string {
+	if finishedTextPattern().MatchString(s) {
+		return s
+	}
+	return AsSentence(UpperFirst(s))
+}
+
+// PunctuateTypedListItem returns the user's list item s with a full stop, unless it is
+// already punctuated. It leaves the first letter as typed.
+func PunctuateTypedListItem(s string) string {
+	if finishedTextPattern().MatchString(s) {
+		return s
+	}
+	return AsSentence(s)
+}
+
+// AsClause removes surrounding spaces and trailing punctuation from s, so that
+// it fits inside a sentence. It keeps three dots, which mean "and so on".
+func AsClause(s string) string {
+	s = strings.TrimSpace(s)
+	clause := strings.TrimRight(s, ".;,: ")
+	if dots := strings.Index(s[len(clause):], "..."); dots >= 0 && clause != "" {
+		return s[:len(clause)+dots+len("...")]
+	}
+	return clause
+}
+
+// ReasonClause returns the reason s as a clause. It returns "" if s ends with a
+// colon, because the user then left a prompt unfinished.
+func ReasonClause(s string) string {
+	if strings.HasSuffix(strings.TrimRight(s, " .;,"), ":") {
+		return ""
+	}
+	return AsClause(s)
+}
+
+// ListLetterPattern matches a line that starts with a list label: "a) …", "đ.
+// …", "ii) …".
+var ListLetterPattern = lazy.Regexp(`^(?:\pL|[ivx]+)[.)/] `)
+
+// lowerCaseWordPattern matches text that starts with an ordinary lower-case
+// word or a pair such as "move/copy", unlike "iPhone", "e-Office", "km/h" or an
+// address.
+var lowerCaseWordPattern = lazy.Regexp(`^[\p{Ll}\p{M}]+(?:/[\p{Ll}\p{M}]{2,})*[.,:;!?…]*(?:\s|$)`)
+
+// UpperFirst capitalises the first letter of s, unless s starts with a list
+// label or a word with its own capitalisation, such as "iPhone".
+func UpperFirst(s string) string {
+	if !lowerCaseWordPattern().MatchString(s) || ListLetterPattern().MatchString(s) {
+		return s
+	}
+	r, n := utf8.DecodeRuneInString(s)
+	return string(unicode.ToUpper(r)) + s[n:]
+}
+
+// LowerFirst converts the first letter of s to lower case.
+func LowerFirst(s string) string {
+	r, n := utf8.DecodeRuneInString(s)
+	if n == 0 {
+		return s
+	}
+	return string(unicode.ToLower(r)) + s[n:]
+}
+
+// LowerFirstUnlessName prepares the user's text for use inside a sentence by
+// lowering its first letter, unless it starts with a name. Text counts as a
+// name if it is one word, if its second word is capitalised too, or if it
+// starts like the name of an organisation, law or award.
+func (s Formatter) LowerFirstUnlessName(text string) string {
+	if commonPhrasePatterns[s.Lang()].MatchString(text) && !officialNamePattern().MatchString(text) {
+		return LowerFirst(text)
+	}
+	return text
+}
+
+var (
+	commonPhrasePatterns = map[lang.Lang]*regexp.Regexp{
+		lang.Vietnamese: regexp.MustCompile(`^\p{Lu}\p{Ll}* \p{Ll}`),
+		lang.English:    regexp.MustCompile(`^(?:A|An|The|Our|How|Why|What|Whether) `), // other words may be names
+	}
+	officialNamePattern = lazy.Regexp(
+		`^(?:Ban (?:Chấp hành|Chỉ đạo|Giám đốc|Thi đua|Tổ chức)|Bằng khen|Bệnh viện|Bộ|Chi cục|Chi nhánh|` +
+			`Chiến sĩ thi đua|Chỉ thị|Chính phủ|Cờ|Công an|Công đoàn|Công ty|Cục|Cụm|Đảng|Điều \d+|Đoàn|` +
+			`Giấy khen|Hội đồng|Huân chương|Khối (?:thi đua|các)|Luật|Mặt trận|Nghị định|Nghị quyết|Quốc hội|` +
+			`Quyết định|Sở|Tập đoàn|Tết|Thanh tra|Thông tư|Tòa án|Tổng cục|Trung tâm|Trường|Ủy ban|Văn phòng|Viện|Vụ) `)
+)
+
+// LowerHonorific lowers a leading Vietnamese honorific, such as "Ông", so that
+// the person can be named inside a sentence.
+func LowerHonorific(person string) string {
+	if honorificPattern().MatchString(person) {
+		return LowerFirst(person)
+	}
+	return person
+}
+
+var honorificPattern = lazy.Regexp(`^(?:Ông|Bà|Thầy|Cô|Đồng chí) `)
+
+// TextOrBlankField returns s as one line, or BlankField if s is empty.
+func TextOrBlankField(s string) string {
+	s = name.Normalize(s)
+	if s == "" {
+		return BlankField
+	}
+	return s
+}
+
+// MeetingNameInSentence returns a meeting's Vietnamese title in the form that
+// fits inside a sentence. For example, the title "Họp giao ban" (staff meeting)
+// becomes the noun phrase "cuộc họp giao ban".
+func MeetingNameInSentence(title string) string {
+	title = AsClause(name.Normalize(title))
+	switch {
+	case strings.HasPrefix(title, "Họp "):
+		return "cuộc " + LowerFirst(title)
+	case strings.HasPrefix(title, "Giao ban"):
+		return "cuộc họp " + LowerFirst(title)
+	case sessionNounPattern().MatchString(title):
+		return LowerFirst(title)
+	}
+	return title
+}
+
+// AwardName returns the name of an award for use inside a sentence. The name of
+// an honorary title gets the noun "danh hiệu" before it. That of a flag or a
+// certificate does not.
+func (s Formatter) AwardName(title string) string {
+	if s.IsVietnamese() && honoraryTitlePattern().MatchString(title) {
+		return "danh hiệu " + title
+	}
+	return title
+}
+
+// WithCommaAfterOffice appends a comma to a name that is followed by a job
+// title, as in "Ann Lee, Treasurer,", so that the sentence can continue. It
+// returns a name without a title unchanged.
+func WithCommaAfterOffice(person string) string {
+	if strings.Contains(person, ",") {
+		return person + ","
+	}
+	return person
+}
+
+var (
+	// sessionNounPattern matches a title that starts with a common noun for a
+	// meeting.
+	sessionNounPattern = lazy.Regexp(`^(?:Cuộc|Phiên|Buổi|Kỳ) `)
+	// honoraryTitlePattern matches an award that is an honorary title (danh
+	// hiệu).
+	honoraryTitlePattern = lazy.Regexp(
+		`^(?i:chiến s[ĩỹ] |lao động tiên tiến|tập thể lao động|anh hùng|đơn vị (?:quyết thắng|tiên tiến))`)
+)
+
+// JoinClauses joins those of the clauses that are not empty, with semicolons.
+func JoinClauses(clauses ...string) string {
+	return JoinSemicolons(slices.DeleteFunc(clauses, func(clause string) bool { return clause == "" }))
+}
+
+// PlacePrepositionPattern matches a place that needs no "at" before it, such as
+// "in the Village Hall" or "online".
+var PlacePrepositionPattern = lazy.Regexp(`^((?i:at|in|on|by|via) |online\b|Online$)`)
+
+// SentenceWithReason returns statement as a sentence, followed by the reason if
+// there is one.
+func (s Formatter) SentenceWithReason(statement, reason string) string {
+	reason = ReasonClause(reason)
+	if reason == "" {
+		return statement + "."
+	}
+	return s.Localise(lang.Text{"%s. Lý do: %s.", "%s. Reason: %s."}, statement, reason)
+}

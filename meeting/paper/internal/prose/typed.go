@@ -1,0 +1,218 @@
+package prose
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"thuky/meeting/markup"
+	"thuky/meeting/paper/document"
+)
+
+// This file converts lines in the grammar of package markup into blocks.
+
+// typedHeadingLevel is the initial level of a typed sub-heading. The section of
+// the minutes that contains the heading may change the level.
+const typedHeadingLevel = 3
+
+// BlocksFromMarkup parses lines with package markup and returns them as the
+// blocks of a document, with their words unchanged.
+func BlocksFromMarkup(lines []string) []document.Block {
+	return BlocksFromParsedMarkup(markup.Parse(lines))
+}
+
+// BlocksFromParsedMarkup converts blocks of package markup to those of a document.
+func BlocksFromParsedMarkup(parsed []markup.Block) (blocks []document.Block) {
+	for _, b := range parsed {
+		switch b.Kind {
+		case markup.Heading:
+			blocks = append(blocks, document.Heading{Level: typedHeadingLevel, Text: markup.Text(b.Spans)})
+		case markup.ListItem:
+			blocks = append(blocks, document.Item{Runs: runsFromSpans(b.Spans), Marker: b.Marker, Level: b.Level})
+		case markup.TableBlock:
+			blocks = append(blocks, tableFromMarkup(b.Table))
+		case markup.Paragraph, markup.Quotation:
+			blocks = append(blocks, document.Paragraph{Runs: runsFromSpans(b.Spans), Quote: b.Kind == markup.Quotation})
+		}
+	}
+	return blocks
+}
+
+func runsFromSpans(spans []markup.Span) []document.Run {
+	runs := make([]document.Run, len(spans))
+	for i, span := range spans {
+		runs[i] = document.Run(span)
+	}
+	return runs
+}
+
+// tableFromMarkup converts a typed table to a document's Table. Each column is
+// as wide as its longest cell, within limits.
+func tableFromMarkup(t *markup.Table) document.Table {
+	// The narrowest column fits a bold title of three capitals, such as "STT".
+	const narrowest, widest, padding = 5, 40, 2
+	table := document.Table{Columns: make([]document.Column, len(t.Numeric)), Rows: t.Rows, NoHeader: t.Header == nil}
+	for i := range table.Columns {
+		column := &table.Columns[i]
+		if t.Header != nil {
+			column.Title = t.Header[i]
+		}
+		if t.Numeric[i] {
+			column.Align = document.Right
+		}
+		longest := utf8.RuneCountInString(column.Title)
+		for _, row := range t.Rows {
+			longest = max(longest, utf8.RuneCountInString(row[i]))
+		}
+		column.Width = min(max(longest, narrowest), widest) + padding
+	}
+	return table
+}
+
+// IsMultiline reports whether text has several lines. A motion, decision or
+// action with several lines is parsed by package markup, instead of being
+// printed as one sentence.
+func IsMultiline(text string) bool { return strings.Contains(text, "\n") }
+
+// SplitLines splits text at each newline.
+func SplitLines(text string) []string { return strings.Split(text, "\n") }
+
+// ReplacePastedBullets converts bullets pasted from other programs, such as
+// Word, into list markers that package markup understands. This is needed
+// because motions, decisions and actions are stored as they were pasted, with
+// the original bullets.
+func ReplacePastedBullets(text string) string {
+	lines := SplitLines(text)
+	for i, line := range lines {
+		bullet := BulletPattern().FindString(line)
+		if known, _ := markup.CutMarker(line); known != "" || bullet == "" {
+			continue
+		}
+		marker, _ := markup.CutPastedMarker(strings.TrimSpace(bullet) + "\titem")
+		lines[i] = ""
+		if item := line[len(bullet):]; item != "" {
+			lines[i] = string(cmp.Or(marker, "-")) + " " + item
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// WriteMarkup writes text, which may contain markup such as lists and tables.
+// If openingWords is not empty, it is put at the start of the first paragraph.
+// If text does not start with a paragraph, openingWords gets a paragraph of its
+// own.
+func (w *BlockWriter) WriteMarkup(openingWords, text string) {
+	blocks := BlocksFromMarkup(SplitLines(text))
+	openingWords = w.NormaliseProse(openingWords)
+	if openingWords != "" && StartsWithParagraph(blocks) {
+		blocks[0] = document.Paragraph{
+			Runs: slices.Insert(RunsOfBlock(blocks[0]), 0, document.Run{Text: openingWords + " "}),
+		}
+	} else {
+		w.WriteParagraph(openingWords)
+	}
+	w.WriteBlocks(blocks...)
+}
+
+// WriteAndFormatEmphasis calls writeText, and then turns **bold** and *italic*
+// in the output into real formatting.
+//
+// userText is the part of the output that the user typed. The conversion is
+// skipped if userText has no asterisk. It is also skipped if userText has
+// several lines. Any formatting of such text is left to writeText.
+func (w *BlockWriter) WriteAndFormatEmphasis(userText string, writeText func()) {
+	start := len(w.Body)
+	writeText()
+	if IsMultiline(userText) || !strings.Contains(userText, "*") {
+		return
+	}
+	ReplaceRuns(w.Body[start:], withAsterisksAsBoldOrItalic)
+}
+
+// ReplaceRuns applies convert to the runs (pieces of styled text) of each
+// paragraph and list item in blocks, in place.
+func ReplaceRuns(blocks []document.Block, convert func([]document.Run) []document.Run) {
+	for i, b := range blocks {
+		switch b := b.(type) {
+		case document.Paragraph:
+			b.Runs = convert(b.Runs)
+			blocks[i] = b
+		case document.Item:
+			b.Runs = convert(b.Runs)
+			blocks[i] = b
+		}
+	}
+}
+
+// withAsterisksAsBoldOrItalic returns runs (pieces of styled text) with
+// **bold** and *italic* turned into real formatting. It splits a run where the
+// formatting changes.
+func withAsterisksAsBoldOrItalic(runs []document.Run) (styled []document.Run) {
+	for _, run := range runs {
+		parsed := runsFromSpans(markup.ParseInline(run.Text))
+		if !slices.ContainsFunc(parsed, func(r document.Run) bool { return r.Bold || r.Italic }) {
+			parsed = []document.Run{run}
+		}
+		styled = append(styled, parsed...)
+	}
+	return styled
+}
+
+// WriteMarkupUnderListItem parses text as markup and writes the resulting
+// paragraphs and other blocks. It indents each list item in text by one more
+// level, so that the item is nested under the list item written just before
+// this call.
+func (w *BlockWriter) WriteMarkupUnderListItem(text string) {
+	for _, b := range BlocksFromMarkup(SplitLines(text)) {
+		if item, ok := b.(document.Item); ok {
+			item.Level = min(item.Level+1, markup.MaxLevel)
+			b = item
+		}
+		w.WriteBlocks(b)
+	}
+}
+
+// StartsWithParagraph reports whether the first of blocks is a paragraph other
+// than a quotation.
+func StartsWithParagraph(blocks []document.Block) bool {
+	if len(blocks) == 0 {
+		return false
+	}
+	p, ok := blocks[0].(document.Paragraph)
+	return ok && !p.Quote
+}
+
+// RunsOfBlock returns the pieces of styled text in a paragraph or list item,
+// and nil for other blocks.
+func RunsOfBlock(b document.Block) []document.Run {
+	switch b := b.(type) {
+	case document.Paragraph:
+		return b.Runs
+	case document.Item:
+		return b.Runs
+	}
+	return nil
+}
+
+// RunsText returns the text of runs without its formatting.
+func RunsText(runs []document.Run) string {
+	var text strings.Builder
+	for _, run := range runs {
+		text.WriteString(run.Text)
+	}
+	return text.String()
+}
+
+// WriteTypedText writes text that the secretary typed, such as a decision or
+// the note on a speech. If isMarkup is true, the text is parsed for formatting,
+// such as lists and tables. Otherwise each line becomes a sentence, or a list
+// item if it starts with a bullet. Bold and italics are then recognised only if
+// text is a single line.
+func (w *Writer) WriteTypedText(text string, isMarkup bool) {
+	if isMarkup {
+		w.WriteMarkup("", text)
+	} else {
+		w.WriteAndFormatEmphasis(text, func() { w.WriteNote(text) })
+	}
+}

@@ -1,0 +1,53 @@
+package prose
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/phrase"
+)
+
+// A Writer builds one document, of any type, from a meeting. Its methods that
+// start with "Write" append to the body, and the others return text.
+type Writer struct {
+	BlockWriter
+	M *meeting.Meeting
+
+	// OwnPhrases replaces standard phrases in this document, in the meeting's
+	// language. The organisation's custom wording still takes precedence.
+	OwnPhrases phrase.Set
+	// UsedPhrases collects the keys of the custom phrases that the document
+	// uses, unless it is nil.
+	UsedPhrases map[string]bool
+}
+
+// NewWriter returns a Writer for a document of m, with an empty body.
+func NewWriter(m *meeting.Meeting) *Writer {
+	return &Writer{BlockWriter: BlockWriter{Formatter: NewFormatter(m)}, M: m}
+}
+
+// Fork returns a Writer with the same wording as w and an empty body. It reads
+// m, which is the meeting of w or a filtered copy.
+func (w *Writer) Fork(m *meeting.Meeting) *Writer {
+	fork := *w
+	fork.M, fork.Body = m, nil
+	return &fork
+}
+
+// WritePhrase writes the phrase with the given key as a paragraph.
+func (w *Writer) WritePhrase(key string, pairs ...any) { w.WriteParagraph(w.Phrase(key, pairs...)) }
+
+// WriteField writes s after a bold label, which is the phrase with the given
+// key.
+func (w *Writer) WriteField(key, s string) { w.WriteLabelled(w.Phrase(key), s) }
+
+// WriteSection calls the given function and inserts a heading above its output.
+// If the function writes nothing, the heading is omitted.
+func (w *Writer) WriteSection(heading string, write func()) {
+	start := len(w.Body)
+	write()
+	if len(w.Body) > start {
+		w.Body = slices.Insert(w.Body, start, document.Block(document.Heading{Level: 1, Text: heading}))
+	}
+}

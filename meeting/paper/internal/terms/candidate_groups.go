@@ -1,0 +1,85 @@
+package terms
+
+import (
+	"cmp"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/tally"
+)
+
+// A GroupLabel holds the heading, such as "II" and "Managers", under which a
+// candidate is listed on a ballot paper that groups its candidates.
+type GroupLabel struct {
+	Numeral string // the group's position, such as "II"
+	Name    string
+	IsFirst bool // the name is the first of its group
+}
+
+// GroupLabels returns a group label for each candidate on a ballot paper that
+// lists its candidates in groups. groups holds the group of each candidate, in
+// ballot order.
+func GroupLabels(l lang.Speaker, groups []meeting.NomineeGroup) (labels []GroupLabel) {
+	position := 0
+	for i, g := range groups {
+		isFirst := i == 0 || g != groups[i-1]
+		if isFirst {
+			position++
+		}
+		heading := cmp.Or(name.Normalize(g.Name), l.T(lang.Text{"Các trường hợp khác", "Others"}))
+		labels = append(labels, GroupLabel{romanNumeral(position), heading, isFirst})
+	}
+	return labels
+}
+
+// WithGroupHeadings returns the table of candidates t with a heading row before
+// each group of candidates. groups holds the group of each row; if it is empty,
+// t is returned unchanged. The first two columns of t must be the number and
+// the name.
+//
+// The rows keep their numbers, by which the tellers read out a ballot paper.
+func (w *Writer) WithGroupHeadings(t document.Table, groups []meeting.NomineeGroup) document.Table {
+	if len(groups) == 0 {
+		return t
+	}
+	rows := t.Rows
+	t.Rows = nil
+	for i, label := range GroupLabels(w, groups) {
+		if label.IsFirst {
+			heading := make([]string, len(t.Columns))
+			heading[0], heading[1] = label.Numeral, label.Name
+			t.Headings, t.Rows = append(t.Headings, len(t.Rows)), append(t.Rows, heading)
+		}
+		t.Rows = append(t.Rows, rows[i])
+	}
+	return t
+}
+
+// romanNumeral formats n, which must be positive, as a Roman numeral. It uses no
+// letter above X, since a list has few groups.
+func romanNumeral(n int) string {
+	return strings.Repeat("X", n/10) + [...]string{"", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"}[n%10]
+}
+
+// CandidateJobTitles returns the job title of each candidate, with "" for one
+// who has none. It returns nil unless the voting rule r grades every candidate,
+// the members are people, and at least one candidate has a job title.
+func CandidateJobTitles(m *meeting.Meeting, r tally.Rule, candidates []meeting.Candidate) []string {
+	if !ballot.GradesEveryCandidate(r) || !m.Info.Form.Persons {
+		return nil
+	}
+	posts := make([]string, len(candidates))
+	for i, c := range candidates {
+		if u := m.Unit(c.Unit); u != nil && !name.Tells(c.Name, u.Sent().Office) {
+			posts[i] = name.Normalize(u.Sent().Office)
+		}
+	}
+	if cmp.Or(posts...) == "" {
+		return nil
+	}
+	return posts
+}

@@ -1,0 +1,143 @@
+package terms
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// VoteName returns a phrase that names the vote r by its method, purpose and
+// round, such as "bỏ phiếu kín bầu Trưởng Cụm, lần 2" (secret ballot to elect
+// the head, round 2).
+func (w *Writer) VoteName(r *meeting.Round) string {
+	if r.Title == "" {
+		return w.Localise(MethodNameOf(r)) + ": " + prose.AsClause(r.Subject)
+	}
+	s := w.Localise(lang.Text{"%[1]s %[2]s", "%[2]s, %[1]s"}, MethodName(r.Method), w.VotePurpose(r))
+	if r.Number > 1 {
+		s += ", " + w.RoundLabel(r.Number)
+	}
+	return s
+}
+
+// RoundLabel returns a label such as "round 2".
+func (w *Writer) RoundLabel(round int) string {
+	return w.Localise(lang.Text{"lần %d", "round %d"}, round)
+}
+
+// OfficeOrAwardName returns the name of the office or award that r decides, as
+// it was when r opened, for use in a sentence.
+func (w *Writer) OfficeOrAwardName(r *meeting.Round) string {
+	return w.electionOrAwardNameForSentence(w.IsElection(r), w.OfficialElectionOrAwardName(r))
+}
+
+// OfficialElectionOrAwardName returns the name that documents use for the
+// election or award that the vote r decides. If the election or award was
+// renamed after the vote opened, it returns the old name. For a motion, it
+// returns the motion's text.
+func (w *Writer) OfficialElectionOrAwardName(r *meeting.Round) string {
+	if t := w.M.Title(r.Title); t != nil && t.Name == r.Subject {
+		return t.OnPaper()
+	}
+	return r.Subject
+}
+
+// electionOrAwardNameForSentence adapts the name of an election for use inside
+// a sentence. It removes a leading "Election of" or similar, and adds the term
+// of office. If IsElection is false, name belongs to an award and is returned
+// unchanged.
+func (w *Writer) electionOrAwardNameForSentence(isElection bool, name string) string {
+	if isElection {
+		return w.withTermOfOffice(prose.TrimElectionVerb(isElection, name))
+	}
+	return name
+}
+
+// ElectionOrAwardPurpose returns the purpose of a vote on t as a phrase, such
+// as "bầu Trưởng Cụm" (to elect the head). Unlike VotePurpose, it works before
+// any vote is held.
+func (w *Writer) ElectionOrAwardPurpose(t *meeting.Title) string {
+	if purpose := w.PurposeOfGradedOrRewordedAward(t); purpose != "" {
+		return purpose
+	}
+	isElection := t.Office != meeting.Award
+	return w.FormatVotePurpose(isElection, w.electionOrAwardNameForSentence(isElection, t.OnPaper()))
+}
+
+// IsElection reports whether r elects someone to an office, as opposed to
+// deciding an award or a motion.
+func (w *Writer) IsElection(r *meeting.Round) bool {
+	t := w.M.Title(r.Title)
+	return t != nil && t.Office != meeting.Award
+}
+
+// VotePurpose returns a phrase that says what the election or award vote r is
+// for. An example in Vietnamese is "bầu Trưởng Cụm năm 2021" (to elect the head
+// for 2021).
+func (w *Writer) VotePurpose(r *meeting.Round) string {
+	if purpose := w.PurposeOfGradedOrRewordedAward(w.M.Title(r.Title)); purpose != "" {
+		return purpose
+	}
+	return w.FormatVotePurpose(w.IsElection(r), w.OfficeOrAwardName(r))
+}
+
+// FormatVotePurpose returns the purpose of a vote on the named office or award.
+func (w *Writer) FormatVotePurpose(isElection bool, title string) string {
+	if isElection {
+		return w.Phrase("votes.purpose-office", "chức vụ", title)
+	}
+	return w.Phrase("votes.purpose", "danh hiệu", w.AwardNameForPhrase("votes.purpose", title))
+}
+
+// VotePurposePrefix returns the purpose of the vote r and a colon, such as
+// "Election of Chair: ", to start an English decision. It returns "" in
+// Vietnamese, where the decision itself states the purpose.
+func (w *Writer) VotePurposePrefix(r *meeting.Round) string {
+	if w.IsVietnamese() {
+		return ""
+	}
+	return prose.UpperFirst(w.VotePurpose(r)) + ": "
+}
+
+// PurposeOfVotes returns the purpose of a ballot paper for the given elections
+// or awards, as a phrase. If there are several, the phrase is a general one,
+// because their names are printed below it.
+func (w *Writer) PurposeOfVotes(titles []*meeting.Title) string {
+	switch {
+	case len(titles) == 1:
+		return w.ElectionOrAwardPurpose(titles[0])
+	case !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return t.Office != meeting.Award }):
+		return w.Localise(lang.Text{"thi đua, khen thưởng", "awards"})
+	case !slices.ContainsFunc(titles, func(t *meeting.Title) bool { return t.Office == meeting.Award }):
+		return w.Localise(lang.Text{"bầu cử", "elections"})
+	}
+	return w.Localise(lang.Text{"bầu cử và khen thưởng", "elections and awards"})
+}
+
+// withTermOfOffice appends a term, such as 2025 - 2030, to the name of an
+// office. It takes the term from the congress's title. It ignores a term that
+// ends this year, which is the one under review.
+func (w *Writer) withTermOfOffice(office string) string {
+	terms := prose.TermOfOfficePattern().FindAllStringSubmatch(name.Normalize(w.M.Info.Title), -1)
+	isFutureTerm := len(terms) == 1 && terms[0][2] > strconv.Itoa(prose.MeetingDay(w.M).In(w.Zone()).Year())
+	if !w.MeetingType.IsCongress || !isFutureTerm || takesNoTermPattern().MatchString(name.Search(office)) {
+		return office
+	}
+	return office + " nhiệm kỳ " + terms[0][1] + " - " + terms[0][2]
+}
+
+// takesNoTermPattern matches an office to which no term of office is appended:
+// one that already names a term, a delegate to a higher congress, or one of
+// this congress's panels. Its input is a result of name.Search.
+var takesNoTermPattern = lazy.Regexp(`nhiem ky|dai bieu|doan chu tich|^(?:doan )?thu ky|kiem phieu|bau cu`)
+
+// MotionLabelForSecretBallot returns a label such as "motion 2" for the motion
+// r. Documents use the label to say which motion a secret ballot is about.
+func (w *Writer) MotionLabelForSecretBallot(r *meeting.Round) string {
+	return w.Localise(lang.Text{"nội dung biểu quyết số %d", "motion %d"}, r.Number)
+}

@@ -1,0 +1,85 @@
+package votes
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
+	"thuky/meeting/tally"
+)
+
+// A council decides many awards on one combined ballot paper. Its concise
+// minutes report them in one table, with the award beside each name.
+
+// AwardVotesReportedInSameTable returns r and the other award votes that share
+// its table in the minutes. Only a council's concise minutes combine votes in
+// this way. The votes must have the same ballot paper and voting rule.
+//
+// It returns nil if r is in no such table, for example because one vote was
+// tied and needs its own explanation.
+func (w *Writer) AwardVotesReportedInSameTable(r *meeting.Round) []*meeting.Round {
+	usesTable := w.Concise && w.MeetingType.IsCouncil && !w.ForReading
+	if !usesTable || r.Sheet == "" || r.IsMotionOnCombinedPaper() || r.Rule.Weighted {
+		return nil
+	}
+	parts := w.M.OnSheet(r)
+	needsOwnPassage := func(x *meeting.Round) bool {
+		v, first := x.Verdict, parts[0].Verdict
+		isRoutine := x.State == meeting.Declared && v.Status == tally.Decided && v.Balanced && x.Second == nil
+		samePapers := v.Valid == first.Valid && v.Invalid == first.Invalid
+		sameRule := w.ConciseWinningRuleText(x, nil) == w.ConciseWinningRuleText(parts[0], nil)
+		isSingleAwardVote := !w.terms.IsElection(x) && len(w.M.RoundsOn(w.M.Title(x.Title))) == 1
+		return !isRoutine || !samePapers || !sameRule || !isSingleAwardVote
+	}
+	if slices.ContainsFunc(parts, needsOwnPassage) {
+		return nil
+	}
+	return parts
+}
+
+// writeAwardsInOneTable writes the results of several votes on awards as one
+// table. If every candidate won with the same number of votes, one sentence
+// gives that number, and the table has only the names and awards.
+func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
+	t := document.Table{Columns: []document.Column{
+		{Title: w.Localise(prose.NumberColumn), Width: 3, Align: document.Center},
+		{Title: w.NamesColumnTitle(prose.MixedNoun), Width: 14},
+		{Title: "Danh hiệu, hình thức khen thưởng", Width: 11},
+		{Title: "Số phiếu", Width: 4, Align: document.Center},
+		{Title: w.Localise(prose.ShareColumn), Width: 4, Align: document.Center},
+		{Title: w.Localise(prose.ResultColumn), Width: 6, Align: document.Center},
+	}}
+	first, allAlike := awardVotes[0].Verdict.Names[0], true
+	for _, r := range awardVotes {
+		for _, n := range resultsByDescendingVotes(r) {
+			allAlike = allAlike && n.Elected && n.Agree == first.Agree && n.Base == first.Base
+			t.Rows = append(t.Rows, []string{
+				strconv.Itoa(len(t.Rows) + 1), prose.UpperFirst(w.NameForSentence(n.Name)), w.M.Title(r.Title).
+					OnPaper(),
+				w.FormatCount(n.Agree) + "/" + w.FormatCount(n.Base), terms.FormatPercent(w.Lang(), n),
+				w.conciseResultLabel(r, n),
+			})
+		}
+	}
+	outcome := "Kết quả như sau:"
+	if allAlike {
+		const namesAndAwards = 3
+		outcome = w.FillTemplate(
+			"Cả {số} trường hợp đều được {số phiếu} phiếu đồng ý ({tỷ lệ}). "+
+				"Hội đồng đề nghị khen thưởng theo danh sách sau:",
+			"số", w.FormatCount(len(t.Rows)), "số phiếu", t.Rows[0][namesAndAwards], "tỷ lệ",
+			terms.FormatPercent(w.Lang(), first))
+		t.Columns = t.Columns[:namesAndAwards]
+		for i := range t.Rows {
+			t.Rows[i] = t.Rows[i][:namesAndAwards]
+		}
+	}
+	wholePaper := *awardVotes[0]
+	wholePaper.Verdict.Blank = 0 // it counts the papers without a mark for this award only
+	w.WriteParagraphf("%s %s %s", w.paperAndVoteCountSentences(&wholePaper), w.attendanceAtVoteSentences(awardVotes[0]),
+		outcome)
+	w.WriteBlocks(t)
+}

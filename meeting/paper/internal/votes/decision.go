@@ -1,0 +1,143 @@
+package votes
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// DecisionText returns the decision d as one or more sentences, for the minutes
+// and the screen. The result of a vote only proposes an award ("đề nghị tặng"),
+// because another organisation grants it.
+func DecisionText(m *meeting.Meeting, d *meeting.Decision) string {
+	return newWriter(m).DecisionText(d)
+}
+
+// DecisionText is like [DecisionText], but adapts the wording to the document
+// that is being built.
+func (w *Writer) DecisionText(d *meeting.Decision) string {
+	m := w.M
+	switch {
+	case d.Heads:
+		return w.appointmentText(d)
+	case d.Round == "":
+		return w.TypedDecisionText(d.Text)
+	}
+	r := m.Round(d.Round)
+	if r == nil {
+		return ""
+	}
+	if r.Title == "" {
+		return w.motionDecisionText(r)
+	}
+	switch t := m.Title(r.Title); {
+	case r.RatesEveryCandidate():
+		return w.describeVotePurposeAndOutcome(r)
+	case d.Whole && d.Struck == "" && len(m.DeclaredOn(t)) > 0:
+		return w.terms.VotePurposePrefix(r) + w.overallResultText(t)
+	case d.Settles:
+		return w.terms.VotePurposePrefix(r) + w.DescribeDecisionOnUnfilledSeats(r, *cmp.Or(r.Settlement, d.Settlement))
+	}
+	return w.describeVotePurposeAndOutcome(r)
+}
+
+// overallResultText summarises all rounds of voting on the election or award t.
+// It names every winner, whether of the first round, a later one or a
+// tie-break, and says how many seats remain open.
+func (w *Writer) overallResultText(t *meeting.Title) string {
+	declared := w.M.DeclaredOn(t)
+	last := declared[len(declared)-1]
+	names := meeting.Names(w.M.Winners(t))
+	text := w.declinedSeatsText(declared...)
+	if len(names) > 0 {
+		text = strings.TrimSpace(w.terms.WinnersSentence(last, names) + " " + text)
+	}
+	text = cmp.Or(text, prose.UpperFirst(w.terms.NoWinnerSentence(last)))
+	switch s := last.Settlement; {
+	case s == nil:
+		return text + w.unfilledSeatsSentence(last)
+	case len(s.Names) == 0:
+		return text + " " + w.DescribeDecisionOnUnfilledSeats(last, *s)
+	}
+	return text
+}
+
+// TypedDecisionText returns a decision that the secretary typed. One line becomes
+// a sentence, and several lines stay as typed.
+func (w *Writer) TypedDecisionText(text string) string {
+	text, list, more := strings.Cut(name.NormalizeText(text), "\n")
+	if !more {
+		text = prose.PunctuateTypedSentence(text)
+	}
+	// The secretary may or may not have typed the label.
+	motion := strings.TrimPrefix(text, "RESOLVED: ")
+	switch {
+	case w.IsVietnamese():
+	case strings.HasPrefix(motion, "That "):
+		text = w.carriedMotionLine(motion)
+	case text == "RESOLVED:" && more:
+		text = w.carriedMotionLine("")
+	}
+	if more {
+		text = prose.ReplacePastedBullets(text + "\n" + list)
+	}
+	return text
+}
+
+// appointmentText returns the sentence that announces the organisation's next
+// head and deputies, and cites the decision that appoints them. In Vietnamese,
+// missing details of that decision become blanks, and it is not cited if all
+// are missing. In English, missing details are omitted.
+func (w *Writer) appointmentText(d *meeting.Decision) string {
+	h, info := w.M.Heads, w.M.Info
+	if h == nil || h.ID != d.ID { // d is superseded; the meeting keeps only the last announcement
+		return w.Localise(lang.Text{
+			"Hội nghị nghe công bố Quyết định cử %s, %s.", "The appointment of %s and %s was announced.",
+		}, info.Head, info.Deputy)
+	}
+	date := strings.TrimPrefix(h.Date, "ngày ")
+	if w.IsVietnamese() && prose.AsClause(h.Number+date+h.Signer) == "" {
+		return w.appointmentTextWithoutCitation(h)
+	}
+	heads := []string{w.AppointeeClause(w.PersonForDocument(h.Head), info.Head)}
+	for _, p := range h.Deputies {
+		heads = append(heads, w.AppointeeClause(w.PersonForDocument(p), info.Deputy))
+	}
+	text := w.Phrase("minutes.heads",
+		"số", prose.TextOrBlankField(h.Number), "ngày", prose.TextOrBlankField(date), "cơ quan", prose.TextOrBlankField(h.Signer),
+		"danh sách", prose.JoinSemicolons(heads), "năm", strconv.Itoa(h.Year))
+	if w.IsVietnamese() {
+		return text
+	}
+	var known []string
+	for _, s := range [][2]string{{"", h.Signer}, {"decision ", h.Number}, {"", date}} {
+		if detail := name.Normalize(s[1]); detail != "" {
+			known = append(known, s[0]+detail)
+		}
+	}
+	if len(known) > 0 {
+		text = prose.AsClause(text) + " (" + strings.Join(known, ", ") + ")."
+	}
+	return text
+}
+
+// appointmentTextWithoutCitation announces the next heads in Vietnamese, without citing
+// an appointing decision.
+func (w *Writer) appointmentTextWithoutCitation(h *meeting.Heads) string {
+	text := w.Localise(lang.Same("Hội nghị nghe công bố %s năm %d: %s"), w.M.Info.Head, h.Year,
+		prose.LowerHonorific(w.PersonForDocument(h.Head).String()))
+	if len(h.Deputies) > 0 {
+		deputies := make([]string, len(h.Deputies))
+		for i, p := range h.Deputies {
+			deputies[i] = prose.LowerHonorific(w.PersonForDocument(p).String())
+		}
+		text += fmt.Sprintf("; %s năm %d: %s", w.M.Info.Deputy, h.Year, prose.JoinSemicolons(deputies))
+	}
+	return prose.AsSentence(text)
+}

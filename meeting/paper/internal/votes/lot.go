@@ -1,0 +1,46 @@
+package votes
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/prose"
+)
+
+var (
+	lotLabel = prose.TimedText{
+		Timed:   lang.Text{"Bốc thăm lúc %s", "Lot drawn at %s"},
+		Untimed: lang.Text{"Bốc thăm", "Lot"},
+	}
+	lotSentences = lang.Text{
+		"%s bốc thăm giữa %s, bốc được %s. Người chứng kiến: %s.",
+		"%s drew lots among %s, and drew %s. The draw was witnessed by %s.",
+	}
+	lotBetweenTwoSentences = lang.Text{
+		"%s bốc thăm giữa %s, bốc được %s. Người chứng kiến: %s.",
+		"%s drew lots between %s, and drew %s. The draw was witnessed by %s.",
+	}
+	unusedLotSentence = lang.Text{
+		"Sau khi sửa hoặc nhập thêm phiếu, kết quả không cần đến lần bốc thăm này.",
+		"After ballot papers were corrected or added, the result did not need this lot.",
+	}
+)
+
+// writeDrawingsOfLots writes a line for each time that lots were drawn to break a
+// tie while the vote r was counted.
+func (w *Writer) writeDrawingsOfLots(r *meeting.Round) {
+	for _, lot := range r.Lots {
+		format, outcome := lotSentences, w.Localise(unusedLotSentence)
+		if len(lot.Among) == 2 {
+			format = lotBetweenTwoSentences
+		}
+		if drawer, ok := r.BallotType().(ballot.LotDrawer); ok && r.ResultDependsOnLot(lot) {
+			outcome = drawer.DescribeLotOutcome(w, lot.Lot)
+		}
+		witnesses := strings.TrimSuffix(lot.Witnesses, ".")
+		w.WriteLabelled(w.FormatTextWithTimeIfKnown(lotLabel, lot.At),
+			w.Localise(format, lot.By, w.JoinNames(lot.Among), lot.Drawn, witnesses)+" "+outcome)
+	}
+}

@@ -1,0 +1,197 @@
+package votes
+
+import (
+	"fmt"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
+	"thuky/meeting/tally"
+)
+
+// This file writes a motion and its vote in English minutes.
+
+// writeEnglishMotion writes the motion r in English minutes: its mover, its
+// amendments, and the outcome with the votes.
+func (w *Writer) writeEnglishMotion(r *meeting.Round) {
+	amendments := w.M.AmendmentsTo(r)
+	// The narrative says that somebody moved the motion, which may not be so.
+	wasMoved := w.terms.MoverSentence(r) != ""
+	if r.Stated != nil && len(amendments) == 0 && (!wasMoved || !w.writesMotionsAsFullSentences()) {
+		w.writeEnglishUncountedMotion(r)
+		return
+	}
+	if w.writesMotionsAsFullSentences() {
+		w.writeAmericanMotion(r, amendments)
+		return
+	}
+	if len(amendments) == 0 {
+		w.writeEnglishMotionVote(r, w.englishMotionOrResolutionLine(r)+" "+w.terms.MoverSentence(r), "")
+		return
+	}
+	w.WriteParagraphf("%s %s", w.questionSentence(r, w.motionAsSentence(r.AsMoved)), w.terms.MoverSentence(r))
+	w.writeAmendments(amendments)
+	w.writeEnglishMotionVote(r, w.englishMotionOrResolutionLine(r), "")
+}
+
+// writesMotionsAsFullSentences reports whether the minutes describe motions in
+// full sentences, which is the American style. It is false if the organisation
+// has its own wording for a motion that passed or failed.
+func (w *Writer) writesMotionsAsFullSentences() bool {
+	return w.American() && !w.HasCustomPhrase("votes.passed", "votes.failed")
+}
+
+// writeAmericanMotion writes the motion r and its amendments in the style of
+// American minutes, which use full sentences. It writes nothing for a withdrawn
+// motion.
+//
+// Example: Ann moved “That the budget be approved.” The motion was adopted,
+// 5-1.
+func (w *Writer) writeAmericanMotion(r *meeting.Round, amendments []*meeting.Round) {
+	if r.State == meeting.Dropped {
+		return
+	}
+	opening, outcomeLead := w.americanMoverSentence(r, "“"+w.motionAsSentence(r.AsMoved)+"”"), "The motion was"
+	if w.terms.IsClauseOfDividedMotion(r) {
+		opening, outcomeLead = "The question was put on “"+w.motionAsSentence(r.AsMoved)+"”", "The clause was"
+	}
+	if w.resumesPostponedMotion(r) {
+		motion := "The postponed motion"
+		if mover := w.ShortNameForSentence(prose.AsClause(r.Mover)); mover != "" {
+			motion += " of " + mover
+		}
+		opening, outcomeLead = motion+" was taken up.", motion+" was taken up and"
+		if len(amendments) == 0 {
+			opening = ""
+		}
+	}
+	if len(amendments) == 0 {
+		w.writeEnglishMotionVote(r, opening, outcomeLead)
+		return
+	}
+	w.WriteParagraph(opening)
+	w.writeAmendments(amendments)
+	if r.Subject == r.AsMoved {
+		w.writeEnglishMotionVote(r, "", "The motion was")
+	} else {
+		w.writeEnglishMotionVote(r, "", "The motion as amended, “"+prose.AsClause(r.Subject)+"”, was")
+	}
+}
+
+// americanMoverSentence returns a sentence stating that the given motion was
+// moved. It names the mover and seconder from the vote r, if they are known.
+func (w *Writer) americanMoverSentence(r *meeting.Round, motion string) string {
+	mover := w.ShortNameForSentence(prose.AsClause(r.Mover))
+	seconder := w.ShortNameForSentence(prose.AsClause(r.Seconder))
+	switch {
+	case mover != "" && seconder != "":
+		return mover + ", seconded by " + seconder + ", moved " + motion
+	case mover != "" && r.Seconded:
+		return "It was moved by " + mover + ", and seconded, " + motion
+	case seconder == "" && r.Seconded:
+		return "It was moved and seconded " + motion
+	case mover != "":
+		return mover + " moved " + motion
+	case seconder != "":
+		return "It was moved, and seconded by " + seconder + ", " + motion
+	}
+	return "It was moved " + motion
+}
+
+// writeEnglishMotionVote writes the text of a motion, followed by the result of
+// the vote r on it. In American minutes, resultPrefix starts the result
+// sentence, as in "The motion was". In other minutes it is empty.
+func (w *Writer) writeEnglishMotionVote(r *meeting.Round, motion, resultPrefix string) {
+	motion += " " + w.describeDemandForPoll(r)
+	if s := w.noResultSentence(r); s != "" {
+		w.WriteParagraphf("%s %s", motion, s)
+		return
+	}
+	if r.Method.Secret() {
+		motion += " " + prose.UpperFirst(w.Localise(terms.MethodName(r.Method))) + ". " +
+			w.paperAndVoteCountSentences(r)
+	}
+	w.WriteParagraphf("%s %s %s", motion, w.englishOutcomeWithVotes(r, resultPrefix), w.presentAtVoteSentence(r))
+	w.writeVoteCountDiscrepancies(r)
+	w.writeAnswersByName(r)
+	if r.State == meeting.Void {
+		w.WriteParagraph(w.voidedVoteSentence(r))
+	}
+}
+
+// englishOutcomeWithVotes returns the outcome of the motion r with its vote
+// counts: "Carried, 9 for, 2 against." or "The motion was adopted, 9-2." It
+// adds the number of votes needed if the counts alone do not explain the
+// result.
+//
+// For American minutes, pass a sentenceStart such as "The motion was".
+// Otherwise pass "".
+func (w *Writer) englishOutcomeWithVotes(r *meeting.Round, sentenceStart string) string {
+	if r.Stated != nil {
+		return prose.UpperFirst(strings.TrimSpace(sentenceStart+" "+
+			DescribeUncountedOutcome(lang.English, *r.Stated))) + "."
+	}
+	n := r.Verdict.Names[0]
+	var outcome string
+	switch {
+	case sentenceStart == "":
+		outcome = prose.AsClause(w.motionOutcome(r))
+	case n.Passes:
+		outcome = sentenceStart + " adopted"
+	default:
+		outcome = sentenceStart + " lost"
+	}
+	casting := isDecidedByCastingVote(r)
+	switch {
+	case r.Method == meeting.Consensus && sentenceStart == "":
+		return w.consensusOutcomeSentence(r)
+	case r.Method == meeting.Consensus && n.Passes:
+		return outcome + " without objection."
+	case r.Method == meeting.Consensus:
+		return outcome + "."
+	case r.Consensus != nil:
+		return outcome + " without a count."
+	case r.Rule.Weighted:
+		return w.englishWeightedMotionResult(r, outcome)
+	case r.Unknown.Present && !casting: // others may have abstained, so give only the figures
+	case n.NotVoting > 0 && !casting:
+	case n.Passes && n.Disagree+n.None+n.Recused+n.Uncounted == 0 && (n.Computed == tally.None || w.Concise):
+		return w.Localise(lang.Same("%s unanimously (%d vote(s))."), outcome, n.Agree)
+	case n.Passes && n.Disagree+n.Uncounted == 0 && r.Rule.Base == tally.Cast && sentenceStart == "":
+		// Abstentions are not votes cast, so nobody opposed the motion.
+		return fmt.Sprintf("%s nem. con. (%d for, %d abstaining). %s", outcome, n.Agree, n.None,
+			w.votesBySubtractionSentence(n.Computed))
+	case casting:
+		outcome += " on the Chair's casting vote"
+	}
+	text := outcome + ", " + w.formatForAndAgainst(n, sentenceStart == "")
+	switch {
+	case n.None == 0:
+	case r.Method.Secret():
+		text += fmt.Sprintf(", %d blank", n.None)
+	case !w.American(): // American minutes omit abstentions
+		text += fmt.Sprintf(", %d abstaining", n.None)
+	}
+	text += w.nonVotersClause(r, n, ", ") + ". " + w.votesBySubtractionSentence(n.Computed)
+	simpleMajority := r.Rule.Threshold == tally.Fraction{Num: 1, Den: 2} && n.Passes == (n.Agree > n.Disagree)
+	if !casting && !simpleMajority && n.Needed > 0 {
+		text += " " + w.terms.NeededAndReachedSentences(r, n)
+	}
+	return text
+}
+
+// formatForAndAgainst formats the votes on a motion as "9 for, 2 against" if
+// inWords is set, or else as "9-2".
+func (w *Writer) formatForAndAgainst(n tally.NameResult, inWords bool) string {
+	switch {
+	case n.Uncounted > 0:
+		return fmt.Sprintf("%d for, the others not counted", n.Agree)
+	case !inWords:
+		return fmt.Sprintf("%d-%d", n.Agree, n.Disagree)
+	case n.Disagree == 0:
+		return fmt.Sprintf("%d for, none against", n.Agree)
+	}
+	return fmt.Sprintf("%d for, %d against", n.Agree, n.Disagree)
+}

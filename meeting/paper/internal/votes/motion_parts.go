@@ -1,0 +1,163 @@
+package votes
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
+)
+
+// motionPartsOf returns the text that the vote r decides, split into clauses for
+// printing. An election, an amendment and a motion of one sentence are not
+// split.
+func motionPartsOf(r *meeting.Round) terms.MotionParts {
+	if r.Title == "" && r.Amends == "" && len(r.Together) == 0 {
+		return terms.SplitMotion(r.Subject)
+	}
+	lead, parts := r.Lines()
+	return terms.MotionParts{Lead: lead, Parts: parts, AsTyped: prose.IsMultiline(r.Subject)}
+}
+
+// writeMultipartMotion writes a motion that has clauses, or several motions
+// taken in one vote, with a line for each part and then the vote. It reports
+// whether it handled r. If not, it has written nothing.
+func (w *Writer) writeMultipartMotion(r *meeting.Round) bool {
+	text := motionPartsOf(r)
+	switch {
+	case len(text.Parts) == 0, w.writesMotionsAsFullSentences() && r.State == meeting.Dropped:
+		return false
+	case r.Division.Out != "": // the remaining motions appear with their own vote
+		w.WriteParagraph(w.motionSetAsideSentence(r))
+		return true
+	}
+	movers := w.terms.MoverSentence(r)
+	if w.writesMotionsAsFullSentences() {
+		movers = ""
+	}
+	for i, s := range r.Together {
+		if by := w.moverClause(&meeting.Round{Motion: s.Motion}); by != "" {
+			text.Parts[i] = prose.AsClause(text.Parts[i]) + " (" + by + ")"
+		}
+	}
+	opening := w.multipartMotionIntroduction(r, isResolution(r))
+	if amendments := w.M.AmendmentsTo(r); len(amendments) > 0 {
+		w.writeMotionParts(w.multipartMotionIntroduction(r, false), terms.SplitMotion(r.AsMoved))
+		w.WriteParagraph(movers)
+		w.writeAmendments(amendments)
+		movers = ""
+		if w.IsVietnamese() || w.writesMotionsAsFullSentences() {
+			opening = w.Localise(lang.Text{"Nội dung đưa ra biểu quyết:", "The motion then read:"})
+		}
+	}
+	w.writeMotionParts(opening, text)
+	switch {
+	case isMotionSetAside(r):
+		w.WriteParagraphf("%s %s", movers, w.motionSetAsideSentence(r))
+	case w.IsVietnamese() && (w.Concise || r.Stated != nil):
+		w.writeConciseMotionVote(r, "nội dung trên", movers)
+	case w.IsVietnamese():
+		format := prose.TimedText{
+			Timed:   lang.Text{"Lúc %[2]s, Hội nghị %[1]s về nội dung trên.", "At %[2]s, %[1]s."},
+			Untimed: lang.Text{"Hội nghị %s về nội dung trên.", "%s."},
+		}
+		voteSentence := w.FormatMessageWithOptionalTime(w.StyleForDecisions(), format, w.putToVoteAt(r),
+			terms.MethodNameOf(r))
+		w.writeVietnameseMotionVote(r, movers+" "+voteSentence)
+	case w.writesMotionsAsFullSentences() && len(r.Together) > 0:
+		w.writeEnglishMotionVote(r, "", "The consent agenda was")
+	case w.writesMotionsAsFullSentences():
+		w.writeEnglishMotionVote(r, "", "The motion was")
+	default:
+		w.writeEnglishMotionVote(r, movers, "")
+	}
+	return true
+}
+
+// multipartMotionIntroduction returns the words that introduce the parts of the
+// motion r.
+func (w *Writer) multipartMotionIntroduction(r *meeting.Round, resolved bool) string {
+	together, word := len(r.Together) > 0, "MOTION"
+	if resolved {
+		word = "RESOLVED"
+	}
+	switch {
+	case w.writesMotionsAsFullSentences() && together:
+		return "The following were taken up as a consent agenda:"
+	case w.writesMotionsAsFullSentences():
+		return w.americanMoverSentence(r, "the following:")
+	case together:
+		return w.Localise(lang.Text{
+			"Các nội dung đưa ra Hội nghị để biểu quyết chung một lần:", word + ", in one vote:",
+		})
+	}
+	return w.Localise(lang.Text{"Nội dung đưa ra Hội nghị:", word + ":"})
+}
+
+// writeMotionParts writes a motion that has several clauses. The first
+// paragraph has the given introduction, followed by the motion's own opening
+// words. Each clause then gets its own line.
+func (w *Writer) writeMotionParts(opening string, text terms.MotionParts) {
+	if text.AsTyped {
+		w.WriteMarkup(opening, text.Lead)
+	} else {
+		w.WriteParagraphf("%s %s", opening, prose.UpperFirst(text.Lead))
+	}
+	w.WriteTypedText(strings.Join(text.Parts, "\n"), text.AsTyped)
+}
+
+// multipartDecisionText formats a carried motion of several clauses as a
+// decision, with a line for each clause. It does the same for several
+// Vietnamese motions that were lost in one vote, because in a single sentence
+// all but the first would read as carried. It returns "" for any other motion.
+func (w *Writer) multipartDecisionText(r *meeting.Round) string {
+	text := motionPartsOf(r)
+	lead, parts := text.Lead, text.Parts
+	if len(r.Together) > 0 && w.IsVietnamese() && !HasPassed(r) {
+		return "Không thông qua các nội dung biểu quyết chung sau:\n" + strings.Join(parts, "\n")
+	}
+	if len(parts) == 0 || !isResolution(r) {
+		return ""
+	}
+	opening := w.carriedMotionLine(strings.TrimSpace(prose.UpperFirst(lead)))
+	switch {
+	case r.Stated != nil:
+		opening = strings.TrimSpace(prose.UpperFirst(DescribeUncountedOutcome(w.Lang(), *r.Stated)) + ": " +
+			prose.UpperFirst(lead))
+	case w.IsVietnamese() && lead == "":
+		// The opening has the verb, so the lines do not repeat it.
+		withoutVerb := func(line string) string {
+			part := approvalLinePattern().FindStringSubmatch(line)
+			return part[1] + prose.UpperFirst(part[2])
+		}
+		lines := approvalLinePattern().ReplaceAllStringFunc(strings.Join(parts, "\n"), withoutVerb)
+		return "Thông qua các nội dung sau:\n" + lines
+	case w.IsVietnamese():
+		opening = vietnameseMotionDecision(true, lead)
+	}
+	return opening + "\n" + strings.Join(parts, "\n")
+}
+
+var approvalLinePattern = lazy.Regexp(`(?m)^(\S{1,2} )?[Tt]hông qua (.+)`)
+
+// dividedMotionSentence returns a sentence stating that the motion r was
+// divided for separate votes, and at whose request.
+func (w *Writer) dividedMotionSentence(r *meeting.Round) string {
+	text := w.StyleForDecisions().Localise(lang.Text{
+		"Hội nghị biểu quyết riêng từng khoản", "The clauses were voted on separately",
+	})
+	if at := slices.IndexFunc(r.Together, func(s *meeting.Submission) bool { return s.ID == r.Division.Out }); at >= 0 {
+		format := lang.Text{"Nội dung “%s” được tách ra để biểu quyết riêng", "“%s” was taken out for a separate vote"}
+		if w.writesMotionsAsFullSentences() {
+			format[lang.English] = "“%s” was removed from the consent agenda"
+		}
+		text = w.Localise(format, prose.AsClause(r.Together[at].Question))
+	}
+	if by := prose.AsClause(r.Division.By); by != "" {
+		text += w.Localise(lang.Text{" theo đề nghị của %s", " at the request of %s"}, by)
+	}
+	return text + "."
+}

@@ -1,0 +1,141 @@
+package votes
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/tally"
+)
+
+// paperAndVoteCountSentences returns text stating how many ballot papers were
+// issued, returned, valid and invalid in the vote r. If a paper can be worth
+// several votes, it adds the numbers of votes. It returns "" unless the vote is
+// secret.
+func (w *Writer) paperAndVoteCountSentences(r *meeting.Round) string {
+	if !r.Method.Secret() {
+		return ""
+	}
+	return w.paperCountSentences(r) + w.describeWeightedVoteTotals(r)
+}
+
+// paperCountSentences returns the sentences with the numbers of ballot papers
+// that were issued, returned, valid and invalid in the vote r.
+func (w *Writer) paperCountSentences(r *meeting.Round) string {
+	v := r.Verdict
+	valid, invalid := w.FormatCount(v.Valid), w.FormatCount(v.Invalid)
+	if v.Blank > 0 {
+		valid = w.Phrase("votes.papers-blank", "số", valid, "số trắng", w.FormatCount(v.Blank))
+	}
+	if reasons := w.describeInvalidPapers(v.InvalidReasons); reasons != "" {
+		invalid = w.Phrase("votes.papers-why", "số", invalid, "lý do", reasons)
+	}
+	if w.hasDescribedCombinedPaper(r) {
+		return w.Localise(PartPaperCountsFormat, valid, invalid)
+	}
+	allValid := v.Invalid+v.Blank == 0 && v.Issued != nil && *v.Issued == v.Returned
+	if w.Concise && allValid && !w.HasCustomPhrase("votes.papers") {
+		return w.Localise(lang.Text{
+			"Số phiếu phát ra và thu về: %s, đều hợp lệ.", "All %s paper(s) issued were returned and valid.",
+		}, valid)
+	}
+	if v.Issued == nil {
+		return w.Phrase("votes.papers-returned",
+			"thu về", w.FormatCount(v.Returned), "hợp lệ", valid, "không hợp lệ", invalid)
+	}
+	text := w.Phrase("votes.papers",
+		"phát ra", w.FormatCount(*v.Issued), "thu về", w.FormatCount(v.Returned), "hợp lệ", valid,
+		"không hợp lệ", invalid)
+	// Nobody knows whose ballot papers are missing, so only say who had left.
+	if *v.Issued > v.Returned && len(r.Left) > 0 {
+		left := make([]string, len(r.Left))
+		for i, id := range r.Left {
+			left[i] = w.MemberNameByID(id)
+		}
+		format := lang.Text{
+			"Theo điểm danh, ra về trước khi có kết quả: %s.", "Recorded as leaving before the result: %s.",
+		}
+		text += " " + w.Localise(format, w.JoinNames(left))
+	}
+	return text
+}
+
+// writeVoteCountDiscrepancies writes a note if the totals of ballot papers or
+// votes in r do not add up. The note lists each mismatch, and gives the reason
+// for declaring the result anyway.
+func (w *Writer) writeVoteCountDiscrepancies(r *meeting.Round) {
+	v := r.Verdict
+	if v.Balanced {
+		return
+	}
+	var problems []string
+	for _, p := range v.Problems {
+		problems = append(problems, w.describeVoteCountDiscrepancy(p, !r.Method.Secret()))
+	}
+	w.WritePhrase("votes.unbalanced", "sai lệch", prose.JoinSemicolons(problems), "lý do", prose.AsClause(r.Reason))
+}
+
+// describeInvalidReason converts the code for why a ballot paper is invalid to
+// words in the document's language. A reason that the tellers (vote counters)
+// typed is returned unchanged.
+func (w *Writer) describeInvalidReason(reason string) string {
+	if description, known := ballot.LookUpInvalidPaperReason(reason); known {
+		return w.Localise(description.Full)
+	}
+	return reason
+}
+
+// describeInvalidPapers lists the reasons why ballot papers were invalid, each
+// with its number of papers. If there is only one reason, English minutes and
+// concise minutes leave out the number.
+func (w *Writer) describeInvalidPapers(reasons map[string]int) string {
+	var parts []string
+	for _, r := range slices.Sorted(maps.Keys(reasons)) {
+		if len(reasons) == 1 && (!w.IsVietnamese() || w.Concise) {
+			return prose.AsClause(w.describeInvalidReason(r))
+		}
+		parts = append(parts, prose.AsClause(w.describeInvalidReason(r))+": "+w.FormatCount(reasons[r]))
+	}
+	return prose.JoinSemicolons(parts)
+}
+
+// discrepancyNouns holds the display name of each figure that can disagree with
+// another in a count, such as the ballot papers issued and returned.
+var discrepancyNouns = map[string]lang.Text{
+	string(tally.Members):  {"số đơn vị thành viên", "members"},
+	string(tally.Present):  {"số đơn vị có mặt", "members present"},
+	string(tally.Voters):   {"số đơn vị tham gia bỏ phiếu", "members voting"},
+	string(tally.Issued):   {"số phiếu phát ra", "papers issued"},
+	string(tally.Returned): {"số phiếu thu về", "papers returned"},
+}
+
+// describeVoteCountDiscrepancy puts an inconsistency in a vote count into words. For
+// example, "returned>issued" from a tally.Verdict becomes "more papers returned
+// than papers issued". For a vote that is not secret, it refers to votes
+// counted instead of papers returned. An unknown code is returned unchanged.
+func (w *Writer) describeVoteCountDiscrepancy(problem string, isOpenVote bool) string {
+	if words, inVotes := ballot.DescribeVoteImbalance(problem); inVotes {
+		return w.Localise(words)
+	}
+	more, than, _ := strings.Cut(problem, ">")
+	a, b := discrepancyNouns[more], discrepancyNouns[than]
+	if isOpenVote && more == string(tally.Returned) {
+		a = lang.Text{"số ý kiến ghi nhận", "votes counted"}
+		if than == string(tally.Voters) {
+			b = lang.Text{"số đơn vị tham gia biểu quyết", "members voting"}
+		}
+	}
+	if a != (lang.Text{}) && b != (lang.Text{}) {
+		return w.Localise(lang.Text{"%s nhiều hơn %s", "more %s than %s"}, a, b)
+	}
+	if serial, ok := strings.CutPrefix(problem, "paper "); ok {
+		if serial, ok = strings.CutSuffix(serial, " twice"); ok {
+			return w.Localise(lang.Text{"phiếu số %s được nhập hai lần", "paper %s entered twice"}, serial)
+		}
+	}
+	return problem
+}

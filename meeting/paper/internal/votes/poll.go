@@ -1,0 +1,158 @@
+package votes
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
+	"thuky/meeting/tally"
+)
+
+// This file words what only a poll has: the show of hands that it replaced, and the
+// votes on each card of a roll call.
+
+// describeDemandForPoll describes the demand that r be decided by a poll (a count
+// of each member's votes instead of raised hands), and the result of any show of
+// hands before it. It returns "" if r is not a poll.
+func (w *Writer) describeDemandForPoll(r *meeting.Round) string {
+	if r.Demand == nil {
+		return ""
+	}
+	demand := w.Localise(lang.Text{"Có yêu cầu biểu quyết bằng thẻ.", "A poll was demanded."})
+	if by := w.ShortNameForSentence(prose.AsClause(r.Demand.By)); by != "" {
+		demand = w.Localise(lang.Text{"%s yêu cầu biểu quyết bằng thẻ.", "%s demanded a poll."}, prose.UpperFirst(by))
+	}
+	return strings.TrimSpace(ReplacedShowOfHandsSentence(w, *r.Demand, w.FormatCount) + " " + demand)
+}
+
+// ReplacedShowOfHandsSentence returns a sentence with the result of a show of
+// hands that was then replaced by a poll. It returns "" if there was no show of
+// hands. In a poll, each member's votes are counted instead of hands.
+//
+// The sentence omits abstentions. Their number cannot be worked out, because a
+// raised hand does not show how many absent members that person votes for.
+func ReplacedShowOfHandsSentence(l lang.Speaker, demand meeting.PollDemand, format terms.Figures) string {
+	v, ok := demand.ShowOfHandsResult()
+	if !ok {
+		return ""
+	}
+	hands := demand.Hands
+	var figures string
+	switch n := v.Names[0]; {
+	case hands.Uncounted() && n.Passes:
+		figures = l.T(lang.Text{"đa số tán thành, không đếm", "most hands for, not counted"})
+	case hands.Uncounted():
+		figures = l.T(lang.Text{"đa số không tán thành, không đếm", "most hands against, not counted"})
+	case n.Uncounted > 0:
+		figures = l.T(lang.Text{"%s tán thành, số còn lại không đếm", "%s for, the others not counted"},
+			format(n.Agree))
+	default:
+		figures = l.T(lang.Text{"%s tán thành, %s không tán thành", "%s for, %s against"},
+			format(n.Agree), format(n.Disagree))
+	}
+	sentence := lang.Text{
+		"Khi biểu quyết giơ tay, nội dung này được công bố là không thông qua (%s).",
+		"On a show of hands the motion was declared lost (%s).",
+	}
+	switch {
+	case hands.State != meeting.Declared:
+		sentence = lang.Text{
+			"Đã biểu quyết giơ tay (%s) nhưng chưa công bố kết quả.",
+			"A show of hands was taken (%s), but not declared.",
+		}
+	case hands.Carried():
+		sentence = lang.Text{
+			"Khi biểu quyết giơ tay, nội dung này được công bố là thông qua (%s).",
+			"On a show of hands the motion was declared carried (%s).",
+		}
+	}
+	return l.T(sentence, figures)
+}
+
+// IgnoredProxyInstructionSentences returns a sentence for each proxy holder who
+// did not vote on the motion r as instructed. If only totals were entered and
+// they contradict the instructions, it returns a single sentence that says so.
+//
+// It returns nil unless r is a motion decided by a poll, which counts each
+// member's votes.
+func IgnoredProxyInstructionSentences(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) (sentences []string) {
+	if r.Method != meeting.Poll || r.Title != "" {
+		return nil
+	}
+	if instructed, disobey := r.TotalsContradictProxyInstructions(); disobey {
+		return []string{l.T(lang.Text{
+			"Số tổng của tổ kiểm phiếu không khớp với lời dặn của những người ủy quyền (%s).",
+			"The tellers' totals departed from the proxy instructions (%s).",
+		}, DescribeVoteSplit(l, r.Weighting, instructed))}
+	}
+	for _, card := range r.Cards {
+		if s, entered := r.CardVotes(0, card); entered && !card.FollowsInstructions(s) {
+			sentences = append(sentences, l.T(lang.Text{
+				"Thẻ số %d (%s) không theo lời dặn của người ủy quyền (%s). Thẻ này được ghi là: %s.",
+				"Card %d (%s) departed from its proxy instructions (%s). It was recorded as: %s.",
+			}, card.Number, m.CardHolderName(card), DescribeVoteSplit(l, r.Weighting, card.Instructed),
+				DescribeVoteSplit(l, r.Weighting, s)))
+		}
+	}
+	return sentences
+}
+
+// DescribeVoteSplit returns text stating how the votes in s are divided, as in
+// "70 for, 30 against". It leaves out any choice that has no votes.
+func DescribeVoteSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) string {
+	var sides []string
+	add := func(votes meeting.Votes, format lang.Text) {
+		if votes > 0 {
+			sides = append(sides, l.T(format, w.FormatVotes(l.Speaks(), votes)))
+		}
+	}
+	add(s.For, lang.Text{"%s tán thành", "%s for"})
+	add(s.Against, lang.Text{"%s không tán thành", "%s against"})
+	add(s.Abstain, lang.Text{"%s không có ý kiến", "%s abstaining"})
+	if sides == nil {
+		return l.T(lang.Text{"không biểu quyết", "did not vote"})
+	}
+	return strings.Join(sides, ", ")
+}
+
+// writePollVotesByName lists who voted for, against or abstained in the vote r,
+// each with their number of votes. A voter who split their votes appears in
+// several lists. It writes nothing unless r is a poll (a count of each member's
+// votes) that records names.
+func (w *Writer) writePollVotesByName(r *meeting.Round) {
+	if !r.ByName {
+		return
+	}
+	for i, candidate := range r.Candidates {
+		var sentences []string
+		if r.Title != "" {
+			sentences = append(sentences, prose.AsSentence(candidate.Name))
+		}
+		for _, side := range []tally.Mark{tally.Agree, tally.Disagree, tally.None} {
+			if voters := w.namesAndVotesForPollChoice(r, i, side); len(voters) > 0 {
+				sentences = append(sentences, w.Localise(answerLabels[side])+": "+prose.JoinSemicolons(voters)+".")
+			}
+		}
+		w.WriteParagraph(strings.Join(sentences, " "))
+	}
+}
+
+// namesAndVotesForPollChoice lists the voters who chose side (for, against or
+// abstain) in the vote r, each with their number of votes: "Ann (70)".
+// candidate is the index in r.Candidates of the candidate or motion.
+func (w *Writer) namesAndVotesForPollChoice(r *meeting.Round, candidate int, side tally.Mark) (voters []string) {
+	for _, card := range r.Cards {
+		s, _ := r.CardVotes(candidate, card)
+		if s.ForAgainstOrAbstainCount(side) == 0 {
+			continue
+		}
+		holder := w.M.CardHolderName(card)
+		if holder == "" {
+			holder = w.Localise(lang.Text{"thẻ số %d", "card %d"}, card.Number)
+		}
+		voters = append(voters, holder+" ("+r.Weighting.FormatVotes(w.Speaks(), s.ForAgainstOrAbstainCount(side))+")")
+	}
+	return voters
+}

@@ -1,0 +1,120 @@
+package votes
+
+import (
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/tally"
+)
+
+// answerLabels names each answer that a member can give on a motion or candidate.
+var answerLabels = map[tally.Mark]lang.Text{
+	tally.Agree: prose.AgreeColumn, tally.Disagree: prose.AgainstColumn, tally.None: {"Không ý kiến", "Abstained"},
+}
+
+// rollCallLabels holds the texts for the cells of the table of a roll call.
+type rollCallLabels struct {
+	answers                   map[tally.Mark]lang.Text
+	noAnswer, absent, recused lang.Text
+}
+
+// The table of a roll call has words in its cells, or signs if its columns are
+// narrow.
+var (
+	rollCallWords = rollCallLabels{
+		answers:  answerLabels,
+		noAnswer: lang.Text{"Không trả lời", "No answer"}, absent: lang.Text{"Vắng", "Absent"}, recused: prose.RecusedColumn,
+	}
+	rollCallSigns = rollCallLabels{
+		answers: map[tally.Mark]lang.Text{
+			tally.Agree: {"Đ", "F"}, tally.Disagree: {"K", "A"}, tally.None: lang.Same("–"),
+		},
+		noAnswer: lang.Same("0"), absent: lang.Text{"V", "X"}, recused: lang.Text{"KBQ", "R"},
+	}
+)
+
+// writeRollCallTable writes how each member voted in r, if their names were
+// recorded.
+//
+// For a roll call, it writes a table. Members in the room come first, in the
+// order of the member list. For a poll (a vote counted by voting cards), it
+// writes lists of names instead.
+func (w *Writer) writeRollCallTable(r *meeting.Round) {
+	w.writePollVotesByName(r)
+	if r.Method != meeting.RollCallVote {
+		return
+	}
+	names, labels := w.terms.CandidateNames(r), rollCallWords
+	motion := ""
+	if r.Title == "" { // a motion has no heading, so name it here
+		motion = prose.UpperFirst(prose.AsClause(r.Subject))
+		w.WriteParagraph(
+			w.Localise(lang.Text{"Ý kiến của từng đơn vị về “%s” khi được gọi tên:", "The members answered on “%s”:"},
+				motion))
+	} else {
+		w.WriteParagraph(w.Localise(lang.Text{"Ý kiến của từng đơn vị khi được gọi tên:", "The members answered:"}))
+	}
+	if len(names) > prose.MaxNamedColumns {
+		labels = rollCallSigns
+		w.WriteItalic(w.Localise(lang.Text{
+			"Ký hiệu: Đ là đồng ý; K là không đồng ý; – là không ý kiến; 0 là không trả lời, tính là không ý kiến; V là vắng khi gọi, không tính; KBQ là không biểu quyết về chính đơn vị mình.",
+			"F: for; A: against; –: abstained; 0: no answer, counted as abstaining; X: absent when called, not counted; " +
+				"R: no vote on own candidacy.",
+		}))
+	}
+	s := prose.MarkGrid{Name: motion, Names: names, LeadColumns: []document.Column{
+		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
+		{Title: w.Localise(prose.MemberColumn), Width: 9},
+	}}
+	for i, id := range r.RollCallVoters() {
+		row := prose.MarkRow{
+			Lead: []string{strconv.Itoa(i + 1), w.attendance.NameInRollCall(r, id)}, Note: w.rollCallRemark(r, id),
+		}
+		marks := make(tally.Marks, len(r.Candidates))
+		if v := r.Vote(id); v != nil {
+			marks = v.Marks
+		}
+		for j, c := range r.Candidates {
+			switch {
+			case r.Recused(id, c):
+				row.Marks = append(row.Marks, w.Localise(labels.recused))
+			case r.Missed(id, j):
+				row.Marks = append(row.Marks, w.Localise(labels.absent))
+			case !r.Answered(id, j):
+				row.Marks = append(row.Marks, w.Localise(labels.noAnswer))
+			default:
+				row.Marks = append(row.Marks, w.Localise(labels.answers[marks[j]]))
+			}
+		}
+		s.Rows = append(s.Rows, row)
+	}
+	w.WriteVoteMarkTables(s)
+}
+
+// rollCallRemark returns the remark on a member who missed part of the roll
+// call r, gave no answer, or changed an answer before the result. It returns ""
+// for other members.
+func (w *Writer) rollCallRemark(r *meeting.Round, member meeting.ID) string {
+	missed, silent := false, false
+	for i, c := range r.Candidates {
+		missed = missed || r.Missed(member, i)
+		if !r.Answered(member, i) && !r.Missed(member, i) && !r.Recused(member, c) {
+			silent = true
+		}
+	}
+	switch {
+	case missed:
+		return w.Localise(lang.Text{"Chỉ có mặt khi gọi một số tên", "Present for some of the names only"})
+	case silent:
+		return w.Localise(lang.Text{"Không trả lời thì tính là không ý kiến", "No answer counts as abstaining"})
+	}
+	if v := r.Vote(member); v != nil && v.Changes > 0 {
+		return w.Localise(lang.Text{
+			"Đổi ý kiến %s lần; ghi ý kiến cuối cùng", "%s change(s) of answer; the last one counts",
+		}, w.FormatCount(v.Changes))
+	}
+	return ""
+}

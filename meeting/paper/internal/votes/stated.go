@@ -1,0 +1,234 @@
+package votes
+
+import (
+	"cmp"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// This file has the sentences for a vote that was not counted. They name the
+// method and say how wide the support was only if the secretary did.
+
+// statedMethods holds the words that go before a Vietnamese verb, or after an
+// English one, to say how the vote was taken.
+var statedMethods = map[meeting.StatedMethod]lang.Text{
+	meeting.ByVote:  {"biểu quyết ", " by a vote"},
+	meeting.ByHands: {"giơ tay biểu quyết ", " by a show of hands"},
+}
+
+// DescribeUncountedOutcome returns the outcome of a motion whose votes were not
+// counted, as a clause such as "carried, with nobody against". Documents, screens
+// and the audience display all use it.
+func DescribeUncountedOutcome(l lang.Lang, s meeting.Statement) string {
+	method := statedMethods[s.By][l]
+	switch {
+	case l == lang.Vietnamese:
+		return method + vietnameseVerbForUncountedOutcome(s) + nobodyAgainstClause(s)
+	case s.Assent == meeting.Unanimous:
+		return s.Word.Name().In(l) + englishLevelOfSupportClause(s) + method
+	}
+	return s.Word.Name().In(l) + method + englishLevelOfSupportClause(s)
+}
+
+// vietnameseVerbForUncountedOutcome returns the Vietnamese verb for s, the
+// outcome of a vote that was decided without counting. It includes "nhất trí"
+// (unanimously) if everyone agreed. It may return "" for an election, whose
+// outcome need not have a verb.
+func vietnameseVerbForUncountedOutcome(s meeting.Statement) string {
+	verb := s.Word.Name().In(lang.Vietnamese)
+	switch {
+	case s.Assent != meeting.Unanimous:
+		return verb
+	case s.Word == "" || s.Word == meeting.WordAgreed:
+		return "nhất trí"
+	}
+	return "nhất trí " + verb
+}
+
+// nobodyAgainstClause returns the Vietnamese for ", with nobody against" if the
+// outcome s records that nobody objected. Otherwise it returns "".
+func nobodyAgainstClause(s meeting.Statement) string {
+	if s.Assent == meeting.NobodyAgainst {
+		return ", không có ý kiến phản đối"
+	}
+	return ""
+}
+
+// englishLevelOfSupportClause returns the words that follow an English outcome to say how
+// wide the support was, such as "with nobody against". It returns "" if the
+// secretary did not say.
+func englishLevelOfSupportClause(s meeting.Statement) string {
+	switch s.Assent {
+	case meeting.Unanimous:
+		return " unanimously"
+	case meeting.NobodyAgainst:
+		return ", with nobody against"
+	}
+	return ""
+}
+
+// vietnameseUncountedMotionDecision returns a Vietnamese clause for the outcome
+// of the motion r, whose votes were not counted. The clause is a verb followed
+// by the motion's text, such as "ghi nhận: Báo cáo quý I" (noted: first-quarter
+// report). If the text already starts with that verb, the verb appears only
+// once.
+//
+// If motionTextOverride is not empty, it replaces the motion's text.
+func vietnameseUncountedMotionDecision(r *meeting.Round, motionTextOverride string) string {
+	s := *r.Stated
+	verb, subject := vietnameseVerbForUncountedOutcome(s), prose.BulletPattern().
+		ReplaceAllString(prose.AsClause(r.Subject), "")
+	rest, repeatsWord := strings.CutPrefix(prose.LowerFirst(subject), s.Word.Name().In(lang.Vietnamese)+" ")
+	hasVerb := decisionVerbPattern().MatchString(subject)
+	switch {
+	case motionTextOverride != "":
+		return verb + " " + motionTextOverride
+	case s.Word == meeting.WordLost:
+		return prose.LowerFirst(vietnameseMotionDecision(false, subject))
+	case repeatsWord:
+		return verb + " " + rest
+	case hasVerb && s.Word == meeting.WordAgreed && !agreementVerbPattern().MatchString(prose.LowerFirst(subject)):
+		return verb + " " + prose.LowerFirst(subject)
+	}
+	return verb + ": " + subject
+}
+
+// vietnameseUncountedMotionSentence returns the Vietnamese sentence that
+// reports the motion r, which was decided without counting votes. If
+// motionTextOverride is not empty, the sentence uses it instead of the motion's
+// text.
+func (w *Writer) vietnameseUncountedMotionSentence(r *meeting.Round, motionTextOverride string) string {
+	sentence := prose.AsSentence(w.StyleForDecisions().Localise(lang.Text{"Hội nghị %s", "The meeting %s"},
+		statedMethods[r.Stated.By][lang.Vietnamese]+vietnameseUncountedMotionDecision(r, motionTextOverride)))
+	if r.Stated.Assent == meeting.NobodyAgainst {
+		sentence += " Không có ý kiến phản đối."
+	}
+	return sentence
+}
+
+// isUncountedAndNotFormallyWorded reports whether two things are true of the
+// motion r. Its result was recorded without vote counts, and its text does not
+// start with "That ". For example, the text may be "The Treasurer's report",
+// but not "That the report be accepted".
+func isUncountedAndNotFormallyWorded(r *meeting.Round) bool {
+	return r.Stated != nil && !strings.HasPrefix(prose.UpperFirst(name.Normalize(r.Subject)), "That ")
+}
+
+// englishUncountedMotionDecision returns the outcome and text of the motion r,
+// which was decided without counting votes. For example, if the outcome is
+// "received", it returns "Received: The Treasurer's report."
+func (w *Writer) englishUncountedMotionDecision(r *meeting.Round) string {
+	return prose.UpperFirst(DescribeUncountedOutcome(lang.English, *r.Stated)) + ": " + w.motionAsSentence(r.Subject)
+}
+
+// writeEnglishUncountedMotion writes the motion r in English. Use it for a
+// motion that has no amendments and was decided without counting the votes.
+func (w *Writer) writeEnglishUncountedMotion(r *meeting.Round) {
+	if !isUncountedAndNotFormallyWorded(r) {
+		w.writeEnglishMotionVote(r, w.englishMotionOrResolutionLine(r)+" "+w.terms.MoverSentence(r), "")
+		return
+	}
+	w.WriteParagraphf("%s %s %s", w.englishUncountedMotionDecision(r), w.terms.MoverSentence(r),
+		w.attendance.RecusedMembersSentence(r))
+	if r.State == meeting.Void {
+		w.WriteParagraph(w.voidedVoteSentence(r))
+	}
+}
+
+// writeUncountedElection writes the winners of the election or award r, whose
+// votes were not counted. Concise minutes list the candidates only if some of
+// them lost.
+func (w *Writer) writeUncountedElection(r *meeting.Round) {
+	// A Vietnamese result names its own subject, so a single one needs no heading.
+	needsHeading := !w.IsVietnamese() || w.electionHeadingLetter(r.Title, r.Item) != ""
+	if first := w.FirstRound(w.M.Title(r.Title)); needsHeading && (first == r || first.Item != r.Item) {
+		w.writeElectionHeading(r)
+	}
+	if !w.Concise || len(r.Verdict.Elected) < len(r.Candidates) {
+		w.Minutes.WriteCandidatesBeforeVote(r)
+	}
+	w.WriteParagraphf("%s %s%s %s", w.describeNomineeHistory(r), w.uncountedElectionWinnersSentence(r),
+		w.unfilledSeatsSentence(r),
+		w.attendance.RecusedMembersSentence(r))
+	if r.State == meeting.Void {
+		w.WriteParagraph(w.voidedVoteSentence(r))
+	}
+	w.writeHowUnfilledSeatsWereDecided(r)
+	w.writeOverallResult(r)
+}
+
+// uncountedElectionWinnersSentence returns a sentence that names the winners of
+// the election or award r, whose votes were not counted.
+func (w *Writer) uncountedElectionWinnersSentence(r *meeting.Round) string {
+	s, winners := *r.Stated, r.Verdict.Elected
+	result := w.terms.WinnersResultPhrase(r, winners)
+	if w.IsVietnamese() {
+		return w.StyleForDecisions().Localise(lang.Text{"Hội nghị %s: %s%s.", "The meeting %s: %s%s."},
+			strings.TrimSpace(vietnameseVerbForUncountedOutcome(s)+" "+result), w.JoinNames(winners),
+			nobodyAgainstClause(s))
+	}
+	manner := englishLevelOfSupportClause(s)
+	if s.Word == meeting.WordAgreed {
+		manner = cmp.Or(manner, " by agreement")
+	}
+	return cmp.Or(w.terms.EnglishAwardRecommendationSentence(r, winners, manner),
+		w.terms.WinnersAnnouncementSentence(result+w.phraseNamingOfficeWon(r)+manner, winners))
+}
+
+// describeNomineeHistory returns sentences about the nominees in the vote r.
+// They say who was proposed and seconded, and who left the list after taking
+// another post. It returns "" unless r is the first round of an election or
+// award.
+func (w *Writer) describeNomineeHistory(r *meeting.Round) string {
+	t := w.M.Title(r.Title)
+	if t == nil || w.FirstRound(t) != r {
+		return ""
+	}
+	var seconded, dropped, droppedInVain []string
+	for _, n := range t.Nominees {
+		if n.Seconded {
+			seconded = append(seconded, w.ShortNameForSentence(w.M.NomineeName(n)))
+		}
+		switch {
+		case n.TookOtherPost && w.M.NomineeHoldsOtherOffice(t, n):
+			dropped = append(dropped, w.M.NomineeName(n))
+		case n.TookOtherPost:
+			droppedInVain = append(droppedInVain, w.M.NomineeName(n))
+		}
+	}
+	lapsed := lang.Text{
+		"%s được đưa ra khỏi danh sách do một kết quả bầu trước đó; kết quả ấy nay không còn hiệu lực.",
+		"%s had left the list because of an earlier election result, which no longer stands.",
+	}
+	remarks := strings.TrimSpace(w.singularOrPluralSentenceAboutNames(seconded,
+		lang.Text{"Việc đề cử %s đã có người đề xuất và người tán thành.", "%s was proposed and seconded."},
+		lang.Text{"Việc đề cử %s đã có người đề xuất và người tán thành.", "%s were proposed and seconded."},
+	) + " " + w.singularOrPluralSentenceAboutNames(dropped,
+		lang.Text{
+			"%s đã được bầu vào chức danh khác nên không còn trong danh sách.",
+			"%s had taken another post and left the list.",
+		},
+		lang.Text{
+			"%s đã được bầu vào chức danh khác nên không còn trong danh sách.",
+			"%s had taken other posts and left the list.",
+		},
+	))
+	return strings.TrimSpace(remarks + " " + w.singularOrPluralSentenceAboutNames(droppedInVain, lapsed, lapsed))
+}
+
+// singularOrPluralSentenceAboutNames formats a sentence about names. It uses
+// singularFormat for one name and pluralFormat for more. It returns "" if there
+// are no names.
+func (w *Writer) singularOrPluralSentenceAboutNames(names []string, singularFormat, pluralFormat lang.Text) string {
+	switch len(names) {
+	case 0:
+		return ""
+	case 1:
+		return w.Localise(singularFormat, names[0])
+	}
+	return w.Localise(pluralFormat, w.JoinNames(names))
+}

@@ -1,0 +1,115 @@
+package votes
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
+	"thuky/meeting/tally"
+)
+
+// tieSentence returns a sentence stating that the named candidates tied for the
+// open seats. The result starts with a space.
+func (w *Writer) tieSentence(r *meeting.Round, names []string) string {
+	votes := 0
+	for _, n := range r.Verdict.Names {
+		if n.Name == names[0] {
+			votes = n.Agree
+		}
+	}
+	return " " + w.Phrase("votes.tied",
+		"số", w.FormatCount(len(names)), "loại", w.terms.CandidateNounForVote(r), "bằng phiếu", terms.TiedAdjective(r.Method),
+		"số phiếu", w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(votes), terms.NounAfterVoteCount(r.Method)),
+		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "tên", w.JoinNames(names))
+}
+
+// candidatesTiedWithTooFewVotes looks at the candidates who were not elected in
+// the result v, and returns those tied for the most votes. It returns nil if
+// there are enough unfilled seats for all of them.
+func candidatesTiedWithTooFewVotes(v tally.Verdict) []string {
+	topVotes := 1
+	var names []string
+	for _, n := range v.Names {
+		switch {
+		case n.Elected || n.Agree < topVotes:
+		case n.Agree > topVotes:
+			topVotes, names = n.Agree, []string{n.Name}
+		default:
+			names = append(names, n.Name)
+		}
+	}
+	if len(names) <= v.Open {
+		return nil
+	}
+	return names
+}
+
+// Tie reports whether the result v left seats unfilled because candidates had
+// equal votes.
+func Tie(v tally.Verdict) (leftSeatsUnfilled bool) {
+	if v.Status == tally.Short {
+		return len(candidatesTiedWithTooFewVotes(v)) > 0
+	}
+	return v.Status == tally.Tied
+}
+
+// writeHowUnfilledSeatsWereDecided writes what the meeting did about any seats
+// left empty by the vote r, such as drawing lots for them. It writes nothing
+// unless the meeting settled them without another round of voting.
+func (w *Writer) writeHowUnfilledSeatsWereDecided(r *meeting.Round) {
+	s := r.Settlement
+	if s == nil {
+		return
+	}
+	label := w.terms.AdaptSeatLabelForAward(w.terms.IsElection(r), "votes.settling",
+		w.PhraseWithTimeFilledIn("votes.settling", s.At))
+	if r.Verdict.Status == tally.Tied {
+		label = w.PhraseWithTimeFilledIn("votes.settling-tie", s.At, "bằng phiếu", terms.TiedAdjective(r.Method))
+	}
+	w.WriteLabelled(label, w.DescribeDecisionOnUnfilledSeats(r, *s))
+}
+
+// DescribeDecisionOnUnfilledSeats describes how the seats that the vote r did
+// not fill were dealt with: the method, the winners, the reason, and the
+// witnesses if lots were drawn.
+func (w *Writer) DescribeDecisionOnUnfilledSeats(r *meeting.Round, s meeting.Settlement) string {
+	purpose := w.terms.VotePurpose(r)
+	if w.terms.IsElection(r) {
+		purpose = w.terms.OfficeOrAwardName(r)
+	}
+	seats, chosen := w.terms.FormatSeats(r, r.Vacant()), w.terms.WinnersResultPhrase(r, s.Names)
+	reason := prose.ReasonClause(s.Reason)
+	noun, tied, names := w.terms.CandidateNounForVote(r), w.Localise(terms.TiedAdjective(r.Method)),
+		w.JoinNames(s.Names)
+	text := ""
+	switch s.Way {
+	case meeting.Council:
+		text = w.Phrase("votes.settled-council",
+			"số chỗ", seats, "mục đích", purpose, "loại", noun, "bằng phiếu", tied, "tên", w.JoinNames(r.Verdict.Tied),
+			"lý do", reason)
+	case meeting.HigherScore:
+		text = w.Phrase("votes.settled-score",
+			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names, "lý do", reason)
+	case meeting.Lot:
+		text = w.Phrase("votes.settled-lot",
+			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names,
+			"người chứng kiến", prose.AsClause(s.Witnesses), "lý do", reason)
+	case meeting.ChairWay:
+		text = w.Phrase("votes.settled-chair",
+			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names, "lý do", reason)
+	case meeting.HeadsWay:
+		head, deputy := w.M.Info.Head, w.M.Info.Deputy
+		text = w.Phrase("votes.settled-heads",
+			"kết quả", chosen, "trưởng", head, "phó", deputy, "loại", noun, "bằng phiếu", tied, "tên", names,
+			"lý do", reason)
+	case meeting.ChairVote:
+		text = w.Phrase("votes.settled-vote",
+			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names, "lý do", reason)
+	default:
+		text = w.terms.PhraseForElectionOrAward(w.terms.IsElection(r), "votes.settled-open", "số chỗ", seats,
+			"mục đích", purpose,
+			"lý do",
+			reason)
+	}
+	return prose.UpperFirst(text)
+}

@@ -1,0 +1,65 @@
+package votes
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/paper/internal/attendance"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
+)
+
+// A Writer reports votes in one document.
+type Writer struct {
+	*prose.Writer
+	Options
+	terms           *terms.Writer
+	attendance      *attendance.Writer
+	describedSheets []meeting.ID // combined ballot papers that this document has already described
+}
+
+// Options says how a document reports its votes. The zero value gives every
+// step and figure, as the tellers' documents do.
+type Options struct {
+	Concise          bool // give outcomes, not steps
+	ForReading       bool // give only what is read aloud
+	OmitsCorrections bool // leave out the tellers' entry mistakes
+	IsNews           bool // report resolutions in prose
+
+	// Minutes holds the reports. Only WriteVote needs it.
+	Minutes Minutes
+}
+
+// Minutes writes the passages that surround the report of a vote, and holds its
+// annexes.
+type Minutes interface {
+	// WriteCandidatesBeforeVote lists the candidates of r, unless the minutes
+	// list them elsewhere.
+	WriteCandidatesBeforeVote(r *meeting.Round)
+	// WriteActionsUnderMotion writes who carries out the motion r, unless the
+	// minutes say so elsewhere.
+	WriteActionsUnderMotion(r *meeting.Round)
+	// WriteActionsAfterBriefResult does the same for any vote r, in minutes that
+	// are read aloud.
+	WriteActionsAfterBriefResult(r *meeting.Round)
+	// ListNeedsAnnex reports whether a list of the given length belongs in an
+	// annex.
+	ListNeedsAnnex(rows int) bool
+	// AddAnnex adds an annex to the passage with the given key, and calls write
+	// for its content. It returns a reference such as "see the annex".
+	AddAnnex(key meeting.EntryKey, keySuffix, title string, write func()) (reference string)
+}
+
+// NewWriter returns a Writer for the document that p builds.
+func NewWriter(p *prose.Writer, o Options) *Writer {
+	return &Writer{Writer: p, Options: o, terms: terms.NewWriter(p), attendance: attendance.NewWriter(p)}
+}
+
+// newWriter returns a Writer for a sentence that belongs to no document.
+func newWriter(m *meeting.Meeting) *Writer { return NewWriter(prose.NewWriter(m), Options{}) }
+
+// ContinueFrom makes w leave out what earlier has already described. Whatever w
+// then describes has no effect on earlier.
+func (w *Writer) ContinueFrom(earlier *Writer) {
+	w.describedSheets = slices.Clip(earlier.describedSheets)
+}

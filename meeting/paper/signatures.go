@@ -1,0 +1,20 @@
+package paper
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// ProposedSigners returns the initial values for a custom list of who signs a
+// document: the secretary and the chair, if m has them. Each signs under their
+// own position, such as "Clerk", or else under the standard title.
+func ProposedSigners(m *meeting.Meeting) (signers []meeting.Signer) {
+	return prose.ProposedSigners(m)
+}
+
+// SignatureRows divides signatures into rows of at most three. A signature with
+// StartsRow set begins a new group. Each group is spread evenly over its rows,
+// with longer rows first.
+func SignatureRows(signatures []Signature) (rows [][]Signature) {
+	return prose.SignatureRows(signatures)
+}

@@ -260,6 +260,9 @@ func toRoundData(m *meeting.Meeting, r *meeting.Round) RoundData {
 		LevelDecisions: mapSlice(r.LevelDecisions, func(x meeting.LevelDecision) LevelDecisionData {
 			return LevelDecisionData{x.Levels, x.Reason, x.At.UTC()}
 		}),
+		Corrections: mapSlice(r.CountCorrections, func(c meeting.CountCorrection) CountCorrectionData {
+			return CountCorrectionData{c.Reason, c.Before.Verdict, c.ChangedOutcome, c.At.UTC()}
+		}),
 		Declined: mapSlice(r.Declined, func(x meeting.Decline) DeclineData {
 			return DeclineData{x.By.Name, x.Then, x.Next.Name, x.At.UTC()}
 		}),

@@ -85,6 +85,14 @@ func reopeningReason(r *meeting.Round) string {
 	return ""
 }
 
+// undeclaredResultLabel returns the label for the result of the open vote r.
+func undeclaredResultLabel(c *ui.Context, r *meeting.Round) string {
+	if r.Reopened != nil {
+		return text.Capitalise(c.T(text.StateCorrecting))
+	}
+	return c.T(text.NotDeclared)
+}
+
 // declarationWording holds the texts for the step that ends a count.
 type declarationWording struct {
 	step, action, question lang.Text

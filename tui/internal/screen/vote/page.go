@@ -157,7 +157,7 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 		remarks = countview.RemarksBelowResultTable(c.Frame, c.Meeting, r, verdict)
 		p.Summary.Badge = verdictBadge(c, r, verdict)
 		if r.State == meeting.Open {
-			p.Summary.Text = c.T(text.NotDeclared)
+			p.Summary.Text = undeclaredResultLabel(c, r)
 		}
 	}
 	if len(verdict.Names) == 0 { // the vote ended without a result

@@ -148,9 +148,11 @@ func confirmIdenticalPapers(
 	}
 	return ui.BuildDialog(func() dialog.Dialog {
 		validity := paperValidityLine(c, r, meeting.Paper{Marks: marks})
-		lines := []string{DescribeIdenticalPaperCount(c, r, pile) + ".", validity, c.T(text.PileCheck)}
+		departures, advice := pileDepartureWarnings(c, r, marks, pile)
+		checks := append([]string{c.T(text.PileCheck)}, advice...)
+		lines := slices.Concat([]string{DescribeIdenticalPaperCount(c, r, pile) + ".", validity}, checks, departures)
 		return dialog.NewConfirm(c.Clock, c.T(text.PileQuestion), lines, c.T(text.PileRecord), record).
-			WithPublicLines(c.T(text.PileCheck))
+			WithPublicLines(checks...)
 	})
 }
 

@@ -129,7 +129,8 @@ func (v *Screen) correctPaperAction(c *ui.Context, r *meeting.Round, p meeting.P
 		if isInvalidUnseen(c, r, p) {
 			hint = text.SealedInvalid
 		}
-		return c.NewForm(c.T(name), []dialog.Field{{Label: text.Reason, Private: true, Hint: c.T(hint)}},
+		reason := dialog.Field{Label: text.Reason, Private: true, Hint: c.T(hint), Value: reopeningReason(r)}
+		return c.NewForm(c.T(name), []dialog.Field{reason},
 			func(val []string) (meeting.Body, error) {
 				body.Reason = val[0]
 				if !ui.LooksLikeReason(body.Reason) {

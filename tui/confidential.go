@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -129,7 +130,7 @@ func (a *App) mustHideFromAudience(c *ui.Context, s string) bool {
 // text if s quotes anything confidential, or if the secretary is working on a
 // confidential item. The key hints remain.
 func (a *App) redactControlStrip(c *ui.Context, s widget.ControlStrip) widget.ControlStrip {
-	if !a.hasConfidentialItem() {
+	if !a.hasConfidentialItem() || dialog.IsNeverRedacted(a.dialogs.Top()) {
 		return s
 	}
 	parts := []string{s.Title, s.Line}

@@ -121,5 +121,5 @@ func TestClosedSession_AsksBeforeMovingActionOutOfConclusions(t *testing.T) {
 	s := story.OpenIn(t, lang.English,
 		append(afterClosedSession(), meeting.MinutesEdited{Orders: []meeting.SectionOrder{general}}))
 	s.Press("space", "ctrl+f", "zqx gửi", "esc", "ctrl+e", "Move to", "enter", "Thảo luận", "enter")
-	s.Want(text.MoveOutAsk[lang.English])
+	s.Want(text.PublishAsk[lang.English])
 }

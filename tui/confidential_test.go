@@ -208,7 +208,7 @@ func TestClosedSession_AsksBeforeMovingOut(t *testing.T) {
 			for answer, published := range map[string]bool{"esc": false, "enter": true} {
 				s := story.OpenIn(t, lang.English, afterClosedSession())
 				move(s)
-				s.Want(text.MoveOutAsk[lang.English])
+				s.Want(text.PublishAsk[lang.English])
 				s.Press(answer, "esc")
 				s.Assert(hasMarker(fmt.Sprint(paper.Minutes(s.M()))) == published, "wrong minutes after %s", answer)
 			}
@@ -239,13 +239,13 @@ func TestClosedSession_AsksBeforePastedAgendaPublishesSubItem(t *testing.T) {
 			meeting.ConfidentialitySet{Item: "a", Confidential: true})).Press("1")
 		s.Paste(agenda)
 		s.Press("enter")
-		asked := strings.Contains(s.View().Content, text.MoveOutAsk[lang.English])
+		asked := strings.Contains(s.View().Content, text.PublishAsk[lang.English])
 		s.Assert(asked == asks && (len(s.M().Items) == 2) == asks, "asked about %q: %t", agenda, asked)
 	}
 }
 
-func TestClosedSession_WarnsAfterPasteIntoPublicItem(t *testing.T) {
-	const warning = "pasted confidential text"
+func TestClosedSession_AsksBeforePasteIntoPublicItem(t *testing.T) {
+	question := text.PublishAsk[lang.English]
 	cut := func(t *testing.T) *story.Story {
 		s := story.OpenIn(t, lang.English, afterClosedSession())
 		return s.Press("space", "Chung", "ctrl+f", "zqx ghi", "esc", "shift+home", "ctrl+x")
@@ -257,16 +257,16 @@ func TestClosedSession_WarnsAfterPasteIntoPublicItem(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := cut(t)
 			paste(s)
-			s.Want(warning, "zqx ghi")
-			s.Press("ctrl+z", "esc")
-			s.Assert(!hasMarker(fmt.Sprint(paper.Minutes(s.M()))), "Ctrl+Z did not undo the paste")
+			s.Want(question, "zqx ghi")
+			s.Press("esc", "esc")
+			s.Assert(!hasMarker(fmt.Sprint(paper.Minutes(s.M()))), "the text was pasted")
 		})
 	}
 	t.Run("nothing is published", func(t *testing.T) {
 		s := cut(t).Press("ctrl+v", "ctrl+f", "Chung", "esc")
 		s.Paste(" khác")
 		s.Press("shift+home", "ctrl+x", "ctrl+v").Want("Chung khác")
-		s.WantNot(warning)
+		s.WantNot(question)
 	})
 }
 

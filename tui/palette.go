@@ -35,7 +35,7 @@ func (a *App) openPalette() tea.Cmd {
 				continue
 			}
 			seen[label] = true
-			o := dialog.Option{Label: label, Demoted: actsImmediately(act)}
+			o := dialog.Option{Label: label, Demoted: actsImmediately(act), Verb: a.undoOrRedoVerb(act)}
 			if !o.Demoted {
 				synonyms := text.Synonyms[act.Name]
 				o.Keywords, o.Translations = strings.Join(synonyms[:], ", "), strings.Join(act.Name[:], ", ")
@@ -73,6 +73,18 @@ func actsImmediately(act ui.Action) bool {
 	return act.RecordsAtOnce || slices.ContainsFunc(act.Keys, func(k string) bool {
 		return slices.Contains([]string{nextstep.Keys[0], "ctrl+z", "ctrl+y", "ctrl+w", "delete", "-"}, k)
 	})
+}
+
+// undoOrRedoVerb returns the word "undo" or "redo" if act does either, and
+// otherwise "". The rest of such an action's name quotes another command.
+func (a *App) undoOrRedoVerb(act ui.Action) string {
+	switch {
+	case slices.Contains(act.Keys, "ctrl+z"):
+		return a.t(text.UndoName)
+	case slices.Contains(act.Keys, "ctrl+y"):
+		return a.t(text.RedoName)
+	}
+	return ""
 }
 
 // runOnScreen switches to the screen at index and runs act. It does not switch

@@ -31,6 +31,7 @@ type Confirm struct {
 	pageIndex      int  // the page shown if the text is long
 	forwardKeys    bool // see ForwardOtherKeys
 	backspace      bool // see CancelOnBackspace
+	neverRedacted  bool // see NeverRedacted
 	nextKeyPressed bool // the next-step key was pressed while the dialog was open
 	strayKey       bool // an unrelated key was pressed, so the next Enter is probably unrelated too
 	tooSoon        bool // the last Enter was ignored because of GracePeriod
@@ -137,6 +138,20 @@ func (c *Confirm) WithPreamble(preamble func(lines int) []string) *Confirm {
 func (c *Confirm) WithPublicLines(lines ...string) *Confirm {
 	c.publicLines = lines
 	return c
+}
+
+// NeverRedacted declares that the title and the public lines are not confidential,
+// so that the control strip shows them even in a closed session. It returns c.
+func (c *Confirm) NeverRedacted() *Confirm {
+	c.neverRedacted = true
+	return c
+}
+
+// IsNeverRedacted reports whether d is a question that was marked with
+// [Confirm.NeverRedacted]. d may be nil.
+func IsNeverRedacted(d Dialog) bool {
+	c, ok := d.(*Confirm)
+	return ok && c.neverRedacted
 }
 
 // Keys implements [Dialog]. The next-step key does not confirm, because it may

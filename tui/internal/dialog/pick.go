@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -24,6 +25,10 @@ type Option struct {
 	// Demoted sorts the option after the other matches and warns before choosing
 	// it, unless the filter text is its name.
 	Demoted bool
+	// Verb is set if the rest of Label quotes another command, as in "Undo “closed
+	// session”". The option then follows every other match, unless the filter text
+	// starts with Verb. Even then, it precedes only the weakest matches.
+	Verb string
 	// Harmless is true if the option only opens another dialog. Enter then chooses
 	// it even in a picker that has just reopened.
 	Harmless bool
@@ -204,31 +209,54 @@ func (p *Pick) offerTypedText(typed, query string) {
 	}
 }
 
-// sortMatches sorts the listed options into four groups, keeping the order
-// within each: exact matches, ordinary matches, matches whose diacritics differ
-// from those typed, and options that are marked to be listed last.
+// sortMatches sorts the listed options into groups, keeping the order within
+// each.
 func (p *Pick) sortMatches() {
 	typed := p.filter.value()
-	query, matchesDiacritics, groups := name.Search(typed), name.Marked(typed), make(map[int]int, len(p.shown))
+	query, matchesDiacritics := name.Search(typed), name.Marked(typed)
+	groups := make(map[int]matchGroup, len(p.shown))
 	for _, i := range p.shown {
 		switch o := p.options[i]; {
 		case i >= p.optionCount, name.Equal(o.Label, typed):
-			groups[i] = 0
+			groups[i] = exactMatch
+		case o.Verb != "" && o.isNamedBy(query):
+			groups[i] = verbMatch
+		case o.Verb != "":
+			groups[i] = quotationMatch
 		case !matchesDiacritics(o.searchText()):
-			groups[i] = 2
+			groups[i] = otherDiacriticsMatch
 		case o.Demoted && !o.isNamedBy(query):
-			groups[i] = 3
+			groups[i] = demotedMatch
+		case p.ranks[i] == scatteredRank:
+			groups[i] = scatteredMatch
 		default:
-			groups[i] = 1
+			groups[i] = ordinaryMatch
 		}
 	}
-	slices.SortStableFunc(p.shown, func(a, b int) int { return groups[a] - groups[b] })
+	slices.SortStableFunc(p.shown, func(a, b int) int { return cmp.Compare(groups[a], groups[b]) })
 }
 
+// A matchGroup is a part of the list of a [Pick].
+type matchGroup int
+
+// The groups of matches, in the order in which they are listed.
+const (
+	exactMatch matchGroup = iota
+	ordinaryMatch
+	verbMatch            // the filter text starts with Option.Verb
+	scatteredMatch       // see scatteredRank
+	otherDiacriticsMatch // the diacritics differ from those typed
+	demotedMatch         // see Option.Demoted
+	quotationMatch       // an option with a Verb that the filter text lacks
+)
+
 // isNamedBy reports whether the search text matches at least half of the
-// option's name. The name is the part of the label before any colon. query must
-// be a result of [name.Search].
+// option's name. The name is the part of the label before any colon. An option
+// with a verb is named only by that verb. query must be a result of [name.Search].
 func (o Option) isNamedBy(query string) bool {
+	if o.Verb != "" {
+		return strings.HasPrefix(query, name.Search(o.Verb))
+	}
 	label, _, _ := strings.Cut(o.Label, ": ")
 	label = name.Search(label)
 	return strings.Contains(" "+label, " "+query) && 2*len(query) >= len(label)

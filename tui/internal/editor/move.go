@@ -31,18 +31,6 @@ func (b *Buffer) MoveParagraph(direction int) error {
 	return nil
 }
 
-// SectionAfterMove returns the section that the paragraph under the cursor
-// would be in after moving one step down (1) or up (-1).
-func (b *Buffer) SectionAfterMove(direction int) meeting.SectionID {
-	from, to := b.rowRangeThatMovesTogether(b.cursor.row)
-	first, last := b.sectionBodyRange(from)
-	staysInside := (direction < 0 && from > first) || (direction > 0 && to < last)
-	if section, _, ok := b.adjacentSection(from, direction); ok && !staysInside && !b.rows[from].isHeading() {
-		return section
-	}
-	return b.rows[from].section
-}
-
 // adjacentSection returns the previous or next section of the minutes, starting
 // from the row at index. direction is -1 for the previous section and 1 for the
 // next. neighbour is the index of the nearest row in that section.

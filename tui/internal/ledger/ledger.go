@@ -5,7 +5,7 @@
 // [Write.Run] saves it in the background. [Ledger.Apply] then updates the
 // meeting in memory.
 //
-// The package may import meeting, but no UI or storage package.
+// The package may import meeting and disclosure, but no UI or storage package.
 package ledger
 
 import (
@@ -59,6 +59,9 @@ type Request struct {
 	KnownSeq uint64
 	Drafts   []string // keys of the drafts to delete when the events are saved
 	Failed   []*Write // earlier writes that appeared to fail; see ErrRepeated
+	// MayPublish is true if the user has agreed to whatever the events make
+	// public. Otherwise such events are refused with a [DisclosureError].
+	MayPublish bool
 }
 
 // Prepare validates r against the current meeting and returns the Write that

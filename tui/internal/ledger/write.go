@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/tui/internal/disclosure"
 )
 
 // A Draft is unfinished input that is saved separately from the meeting record.
@@ -56,6 +57,12 @@ type OverwriteError struct{ By meeting.Event }
 func (e *OverwriteError) Error() string {
 	return "event " + e.By.Kind + " of " + e.By.Seat + " has set it meanwhile"
 }
+
+// A DisclosureError reports that a request would make confidential content
+// public. To record it anyway, send it again with MayPublish.
+type DisclosureError struct{ disclosure.Disclosure }
+
+func (e *DisclosureError) Error() string { return "it would make confidential content public" }
 
 // Run saves w. It does not touch the Ledger, so it can run in another
 // goroutine. If another machine wrote first, Run validates the request against
@@ -156,7 +163,28 @@ func (w *Write) buildEvents(m *meeting.Meeting, knownSeq uint64) error {
 	if err != nil {
 		return err
 	}
+	if !r.MayPublish {
+		if err := checkNothingIsDisclosed(m, steps); err != nil {
+			return err
+		}
+	}
 	w.Steps, w.trail = steps, m.Trail()
+	return nil
+}
+
+// checkNothingIsDisclosed returns a DisclosureError if steps would make
+// confidential content of m public.
+func checkNothingIsDisclosed(m *meeting.Meeting, steps []meeting.Step) error {
+	if !disclosure.IsPossible(m) {
+		return nil
+	}
+	after, err := disclosure.Preview(m, steps...)
+	if err != nil {
+		return err
+	}
+	if found := disclosure.Between(m, after); found != nil {
+		return &DisclosureError{*found}
+	}
 	return nil
 }
 

@@ -42,7 +42,7 @@ func checkImports(t *testing.T, dir string, allowed []string) {
 
 func TestImports_FollowDocumentedOrder(t *testing.T) {
 	t.Parallel()
-	allowed := []string{"countview", "dialog", "request", "roomview", "text", "theme", "widget"}
+	allowed := []string{"countview", "dialog", "disclosure", "request", "roomview", "text", "theme", "widget"}
 	checkImports(t, "../ui", allowed)
 	allowed = append(allowed, "ui", "editor", "agendatext")
 	for _, name := range documentedOrder(t) {

@@ -16,14 +16,15 @@ var (
 		"Mọi điều ghi trong nội dung này sẽ có trong biên bản, các văn bản khác và màn hình phòng họp.",
 		"Everything under this item will appear in the minutes, the other documents and the room view.",
 	}
-	MoveOutAsk  = lang.Text{"Đưa ra khỏi nội dung họp kín?", "Move out of the confidential item?"}
-	MoveOutLine = lang.Text{
-		"Phần được chuyển ra sẽ có trong biên bản công khai, các văn bản khác và màn hình phòng họp.",
-		"Whatever leaves the item will appear in the public minutes, the other documents and the room view.",
+	PublishAsk  = lang.Text{"Công khai phần họp kín?", "Make confidential text public?"}
+	PublishLine = lang.Text{
+		"Sau thay đổi này, phần họp kín ấy sẽ có trong biên bản công khai, các văn bản khác và màn hình phòng họp.",
+		"After this change, it will appear in the public minutes, the other documents and the room view.",
 	}
-	ConfidentialPasted = lang.Text{
-		"Đã dán phần họp kín vào biên bản công khai. Nhấn Ctrl+Z để hoàn tác.",
-		"You pasted confidential text into the public minutes. To undo, press Ctrl+Z.",
+	PublishUnasked = lang.Text{
+		"Chưa ghi: máy khác vừa sửa hồ sơ, nên việc này sẽ công khai phần họp kín. Nếu vẫn muốn, hãy làm lại.",
+		"Not recorded: after a change on another computer, this would make confidential text public. " +
+			"To do so, try again.",
 	}
 	ConfidentialEndYes = lang.Text{"công khai", "make public"}
 	GroundLabel        = lang.Text{"Lý do họp kín", "Reason"}

@@ -2,14 +2,24 @@ package ui
 
 import (
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/disclosure"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
-// ConfirmMoveOutOfConfidentialItem returns a request that asks the user to
-// confirm, and then runs move. Use it if move takes text or sub-items out of a
-// confidential agenda item, which makes them public.
-func (c *Context) ConfirmMoveOutOfConfidentialItem(move request.Request) request.Request {
-	lines := []string{c.T(text.MoveOutLine)}
-	return OpenDialog{dialog.NewConfirm(c.Clock, c.T(text.MoveOutAsk), lines, c.T(text.ConfidentialEndYes), move)}
+// AskToPublish returns a request that asks whether to make the confidential
+// content d public. If the user agrees, publish is handled.
+func (c *Context) AskToPublish(d disclosure.Disclosure, publish request.Request) request.Request {
+	const excerptWidth = 140 // two lines of the dialog
+	title, effect := c.T(text.PublishAsk), c.T(text.PublishLine)
+	if d.Item != nil {
+		title, effect = c.T(text.ConfidentialEndAsk, d.Item.Name), c.T(text.ConfidentialEndLine)
+	}
+	lines := []string{effect}
+	if d.Excerpt != "" && c.Station == "" && !c.VisibleToRoom {
+		lines = append(lines, "", "“"+widget.Truncate(text.PlainTextOnOneLine(d.Excerpt), excerptWidth)+"”")
+	}
+	question := dialog.NewConfirm(c.Clock, title, lines, c.T(text.ConfidentialEndYes), publish)
+	return OpenDialog{question.WithPublicLines(effect).NeverRedacted()}
 }

@@ -21,6 +21,9 @@ type Record struct {
 	// TypedIn is set if Body is text that a form adds to this section of the minutes.
 	// The editor then undoes it like typing.
 	TypedIn meeting.SectionID
+	// MayPublish is set if the user has already been asked about any confidential
+	// text that Body makes public. Otherwise the application asks.
+	MayPublish bool
 
 	// Rebuild returns the payload to record if another machine has changed the
 	// meeting first. If Rebuild is nil, Body is used again.

@@ -3,6 +3,7 @@ package agenda
 import (
 	"thuky/meeting"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -26,11 +27,9 @@ func ConfidentialActions(c *ui.Context, item meeting.ID) []ui.Action {
 	if !confidential {
 		return actions
 	}
-	return append(actions, ui.DialogAction(nil, text.ConfidentialEnd, allowed, func() dialog.Dialog {
-		return dialog.NewConfirm(c.Clock, c.T(text.ConfidentialEndAsk, it.Name),
-			[]string{c.T(text.ConfidentialEndLine)},
-			c.T(text.ConfidentialEndYes), ui.Record{Body: meeting.ConfidentialitySet{Item: it.ID}})
-	}))
+	// The application asks first, as it does before anything becomes public.
+	end := func() request.Request { return ui.Record{Body: meeting.ConfidentialitySet{Item: it.ID}} }
+	return append(actions, ui.Action{Name: text.ConfidentialEnd, DisabledReason: allowed, Do: end})
 }
 
 // confidentialItemForm returns a form that makes an item confidential, and asks
@@ -46,24 +45,4 @@ func confidentialItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		typed := meeting.ClosedSession{Ground: v[0], Outcome: v[1]}
 		return meeting.ConfidentialitySet{Item: it.ID, Confidential: true, ClosedSession: typed}, nil
 	}, ui.Notify{Text: c.T(text.ConfidentialSaved)})
-}
-
-// wouldMakeConfidentialItemPublic reports whether rearranging the agenda of m would
-// take a sub-item out from under its confidential parent, and so make it
-// public. newOrder lists all items in their new order, with their new nesting
-// levels.
-func wouldMakeConfidentialItemPublic(m *meeting.Meeting, newOrder []meeting.OutlineItem) bool {
-	closedLevel := 0 // the level of the confidential item that is being passed; 0 if none
-	for _, o := range newOrder {
-		if closedLevel > 0 && o.Level > closedLevel {
-			continue
-		}
-		closedLevel = 0
-		if _, confidential := m.ClosedSession(o.Item); confidential {
-			closedLevel = o.Level
-		} else if m.OutermostConfidentialItem(o.Item) != nil {
-			return true
-		}
-	}
-	return false
 }

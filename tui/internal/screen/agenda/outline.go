@@ -31,17 +31,11 @@ func actionsToRearrangeAgenda(c *ui.Context, it *meeting.Item) []ui.Action {
 		}
 		return action
 	}
-	outdented := m.OutdentItem(it)
-	outdent := arrow("left", text.ItemOutdent, outdented)
-	if wouldMakeConfidentialItemPublic(m, outdented.Items) {
-		outdent.RecordsAtOnce = false
-		outdent.Do = func() request.Request { return c.ConfirmMoveOutOfConfidentialItem(ui.Record{Body: outdented}) }
-	}
 	return append([]ui.Action{
 		move("up", text.MoveUp, m.EventToMoveItemUp(it), siblings[0]),
 		move("down", text.MoveDown, m.EventToMoveItemDown(it), siblings[len(siblings)-1]),
 		arrow("right", text.ItemIndent, m.IndentItem(it)),
-		outdent,
+		arrow("left", text.ItemOutdent, m.OutdentItem(it)),
 		addSubItemAction(c, it),
 	}, numberingActions(c)...)
 }

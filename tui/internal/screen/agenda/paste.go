@@ -94,8 +94,7 @@ func (p *pastePreview) Update(f widget.Frame, msg tea.Msg) (done bool, _ request
 }
 
 // replaceAgendaFunc returns a function that replaces the agenda of the open
-// meeting. The user must confirm if that removes an item with text or motions,
-// or makes a confidential sub-item public.
+// meeting. The user must confirm if that removes an item with text or motions.
 func replaceAgendaFunc(c *ui.Context) AcceptFunc {
 	return func(agenda agendatext.Agenda) (request.Request, error) {
 		bodies, dropped := PayloadsToReplaceAgenda(c.Meeting, agenda, c.NewID)
@@ -106,32 +105,8 @@ func replaceAgendaFunc(c *ui.Context) AcceptFunc {
 		if err != nil {
 			return nil, err
 		}
-		replace := confirmItemRemoval(c, dropped, record)
-		if wouldMakeConfidentialItemPublic(c.Meeting, itemOrderAndLevelsAfterReplacement(bodies, agenda)) {
-			return c.ConfirmMoveOutOfConfidentialItem(replace), nil
-		}
-		return replace, nil
+		return confirmItemRemoval(c, dropped, record), nil
 	}
-}
-
-// itemOrderAndLevelsAfterReplacement returns the order and nesting levels that
-// the agenda items will have after a replacement. agenda is the new agenda, and
-// eventPayloads are the changes that will put it in place of the old one. The
-// result is nil if no payload sets the order or levels.
-func itemOrderAndLevelsAfterReplacement(
-	eventPayloads []meeting.Body, agenda agendatext.Agenda,
-) (outline []meeting.OutlineItem) {
-	for _, body := range eventPayloads {
-		switch b := body.(type) {
-		case meeting.OutlineSet:
-			return b.Items
-		case meeting.AgendaPlanned:
-			for i, it := range b.Items {
-				outline = append(outline, meeting.OutlineItem{Item: it.ID, Level: agenda.Items[i].Level})
-			}
-		}
-	}
-	return outline
 }
 
 // PayloadsToReplaceAgenda returns the event payloads that replace the agenda of

@@ -25,14 +25,10 @@ func (e *Editor) handleInput(c *ui.Context, msg tea.Msg) (_ request.Request, use
 	if e.find != nil {
 		return e.handleFindBarInput(c, msg)
 	}
-	key, _ := msg.(tea.KeyPressMsg)
-	by := map[string]int{"ctrl+up": -1, "ctrl+down": 1}[key.String()]
-	if by != 0 && e.moveExposesConfidentialText(c, by) {
-		return e.moveParagraph(c, by), true
-	}
 	if result, used := e.forwardInputToTextBuffer(c, msg); used {
 		return result, true
 	}
+	key, _ := msg.(tea.KeyPressMsg)
 	if key.String() == "ctrl+b" { // users of Word expect bold
 		return ui.Warn{Text: c.T(text.NextStepNotBold)}, false
 	}
@@ -52,7 +48,9 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 		e.editing = false
 		return e.Save(c, nil) // there is unsaved text only if a save has failed
 	}}
-	join := ui.Action{Name: text.EditorJoin, Do: asActionFunc(e.buffer.JoinLines)}
+	join := ui.Action{Name: text.EditorJoin, Do: func() request.Request {
+		return e.editAskingToPublish(c, asActionFunc(e.buffer.JoinLines))
+	}}
 	if !e.buffer.CanJoinLines() {
 		join.DisabledReason = ui.FixedReason(text.ErrNothingToJoin)
 	}
@@ -128,23 +126,13 @@ func helpOnlyAction(name lang.Text, keys ...string) ui.Action {
 	return ui.Action{Keys: keys, Name: name, HideFromHelp: true, Do: asActionFunc(func() {})}
 }
 
+// moveParagraphAction returns the command that moves the paragraph under the
+// cursor down (direction 1) or up (-1).
 func (e *Editor) moveParagraphAction(c *ui.Context, key string, name lang.Text, direction int) ui.Action {
-	return ui.Action{
-		Keys: []string{key}, Name: name, Do: func() request.Request { return e.moveParagraph(c, direction) },
-	}
-}
-
-// moveParagraph moves the paragraph under the cursor down (direction 1) or up
-// (-1). The user must confirm a move from a confidential agenda item to a
-// public section.
-func (e *Editor) moveParagraph(c *ui.Context, direction int) request.Request {
-	if !e.moveExposesConfidentialText(c, direction) {
-		return request.Error{Err: e.buffer.MoveParagraph(direction)}
-	}
-	move := ui.WithContext(func(*ui.Context) request.Request {
-		return request.Error{Err: e.buffer.MoveParagraph(direction)}
-	})
-	return c.ConfirmMoveOutOfConfidentialItem(request.Batch{move, e.saveLatestTextRequest(nil)})
+	move := func() request.Request { return request.Error{Err: e.buffer.MoveParagraph(direction)} }
+	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
+		return e.editAskingToPublish(c, move)
+	}}
 }
 
 // actionsThatNeedNoSave returns the editor's commands that can run without

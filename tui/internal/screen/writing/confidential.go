@@ -7,47 +7,71 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/tui/internal/disclosure"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/request"
-	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
 
-// moveExposesConfidentialText reports whether moving the paragraph under the
-// cursor would take it from a confidential item to a public section.
-func (e *Editor) moveExposesConfidentialText(c *ui.Context, direction int) bool {
-	return isMoveFromConfidentialToPublic(c.Meeting, e.buffer.MinutesEntryAtCursor(),
-		e.buffer.SectionAfterMove(direction))
+// editAskingToPublish calls edit, which may change only the buffer, and returns its
+// request. If the edit makes confidential text public, it is taken back at once,
+// and is repeated only if the user agrees. The question cannot wait until the text
+// is saved, because that happens unattended.
+func (e *Editor) editAskingToPublish(c *ui.Context, edit func() request.Request) request.Request {
+	if !disclosure.IsPossible(c.Meeting) {
+		return edit()
+	}
+	rollBack, revision, earlier := e.buffer.Checkpoint(), e.buffer.Revision(), e.buffer.EditsSinceLoad()
+	result := edit()
+	if e.buffer.Revision() == revision {
+		return result
+	}
+	found := disclosure.Between(e.previewChange(c, earlier), e.previewChange(c, e.buffer.EditsSinceLoad()))
+	if found == nil {
+		return result
+	}
+	rollBack()
+	return e.askToPublish(c, *found, edit)
 }
 
-// isMoveFromConfidentialToPublic reports whether moving a passage of the
-// minutes would reveal confidential text. entry is the passage, and "to" is the
-// section that it would move to.
-//
-// Some confidential passages belong to no agenda item's section, such as an
-// action in the list of conclusions. Moving one of them reveals it only if the
-// destination is a public agenda item.
-func isMoveFromConfidentialToPublic(m *meeting.Meeting, entry editor.EntryInfo, to meeting.SectionID) bool {
-	if to == entry.Section || m.OutermostConfidentialItem(to.AgendaItemID()) != nil {
-		return false
+// askToPublish returns a request that asks whether to make the content d public.
+// If the user agrees, it calls edit.
+func (e *Editor) askToPublish(c *ui.Context, d disclosure.Disclosure, edit func() request.Request) request.Request {
+	return c.AskToPublish(d, ui.WithContext(func(*ui.Context) request.Request { return edit() }))
+}
+
+// previewChange returns the meeting as it would be if change were saved. It
+// returns the open meeting if change is empty or would be refused.
+func (e *Editor) previewChange(c *ui.Context, change editor.MinutesChange) *meeting.Meeting {
+	edit, _ := change.ToMinutesEditedEvent(c.Meeting, "preview", e.attempts...)
+	step, err := c.Meeting.NextStep(edit, c.Now, c.Now, meeting.SecretarySeat)
+	if err != nil {
+		return c.Meeting
 	}
-	return m.OutermostConfidentialItem(entry.Section.AgendaItemID()) != nil ||
-		(to.AgendaItemID() != "" && hasConfidentialEntry(m, []editor.EntryInfo{entry}))
+	preview, _ := disclosure.Preview(c.Meeting, step) // the step was made for this meeting
+	return preview
 }
 
 // forwardInputToTextBuffer passes a key press or a paste to
-// [editor.Buffer.Update]. It warns if the user copies or cuts confidential text
-// in this editor and pastes it into a public section. The paste goes ahead
-// without confirmation, because the secretary may mean to publish those words.
+// [editor.Buffer.Update]. It asks first if that would make confidential text
+// public, including any part of a line that was copied or cut in this editor.
 func (e *Editor) forwardInputToTextBuffer(c *ui.Context, msg tea.Msg) (_ request.Request, handled bool) {
-	selected, revision := e.buffer.SelectedEntries(), e.buffer.Revision() // before a cut deletes them
-	result, handled := e.buffer.Update(c.Frame, msg)
-	if copied, ok := result.(request.Copy); ok && hasConfidentialEntry(c.Meeting, selected) {
-		e.confidentialCopy = collapseSpace(copied.Text)
+	update := func() (result request.Request) {
+		selected := e.buffer.SelectedEntries() // before a cut deletes them
+		result, handled = e.buffer.Update(c.Frame, msg)
+		if copied, ok := result.(request.Copy); ok && hasConfidentialEntry(c.Meeting, selected) {
+			e.confidentialCopy = collapseSpace(copied.Text)
+		}
+		return result
 	}
-	paste, isPaste := msg.(tea.PasteMsg)
-	if isPaste && e.buffer.Revision() != revision && e.pasteExposesConfidentialText(c, paste.Content) {
-		return ui.Warn{Text: c.T(text.ConfidentialPasted)}, handled
+	if paste, ok := msg.(tea.PasteMsg); ok && e.pasteExposesConfidentialText(c, paste.Content) {
+		return e.askToPublish(c, disclosure.Disclosure{Excerpt: e.confidentialCopy}, update), true
+	}
+	var result request.Request
+	if e.buffer.IsPlainTyping(msg) {
+		result = update()
+	} else {
+		result = e.editAskingToPublish(c, update)
 	}
 	return result, handled
 }

@@ -29,7 +29,13 @@ func (e *Editor) minutesEntryMenuAction(c *ui.Context) ui.Action {
 // editAndSaveOption returns a menu option that calls the given function to edit the
 // minutes, and then saves them.
 func (e *Editor) editAndSaveOption(label string, change func()) dialog.Option {
-	return dialog.Option{Label: label, Result: request.Batch{request.Call(change), e.saveLatestTextRequest(nil)}}
+	edit := func(c *ui.Context) request.Request {
+		return e.editAskingToPublish(c, func() request.Request {
+			change()
+			return e.saveLatestTextRequest(nil)
+		})
+	}
+	return dialog.Option{Label: label, Result: ui.WithContext(edit)}
 }
 
 // rewordOrOmitOptions returns the menu options that change how a passage is printed
@@ -102,14 +108,7 @@ func (e *Editor) moveToSectionPicker(c *ui.Context, entry editor.EntryInfo) dial
 		if s.Item != nil {
 			label = s.Item.Heading()
 		}
-		option := e.editAndSaveOption(label, func() { e.buffer.MoveEntryTo(s.ID) })
-		if isMoveFromConfidentialToPublic(c.Meeting, entry, s.ID) {
-			move := option.Result
-			option.Result = ui.WithContext(func(c *ui.Context) request.Request {
-				return c.ConfirmMoveOutOfConfidentialItem(move)
-			})
-		}
-		options = append(options, option)
+		options = append(options, e.editAndSaveOption(label, func() { e.buffer.MoveEntryTo(s.ID) }))
 	}
 	return dialog.NewPick(c.T(text.EntryMove), options, nil)
 }

@@ -101,7 +101,10 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 		edit, conflicts = change.ToMinutesEditedEvent(m, id, earlier...)
 		return edit, nil
 	}
-	return ui.Record{Body: edit, DraftKey: ui.MinutesDraftKey, Rebuild: rebuild, Then: ui.WithContext(saved)}
+	return ui.Record{
+		Body: edit, DraftKey: ui.MinutesDraftKey, Rebuild: rebuild, Then: ui.WithContext(saved),
+		MayPublish: true, // see editAskingToPublish
+	}
 }
 
 // Autosave returns a request that stores any unsaved text in the meeting

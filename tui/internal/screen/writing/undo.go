@@ -18,11 +18,14 @@ func (e *Editor) UndoSavedTypingAction(c *ui.Context) (_ ui.Action, ok bool) {
 	if e.editing || e.buffer == nil || e.ownSeq != c.Meeting.Head().Seq || !e.WouldUndoTyping(c) {
 		return ui.Action{}, false
 	}
-	return e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, func() {
+	act := e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo)
+	undo := act.Do
+	act.Do = func() request.Request {
 		e.reloadMinutes(c)
 		e.editing, e.find = true, nil
-		e.buffer.Undo()
-	}), true
+		return undo()
+	}
+	return act, true
 }
 
 // WithEditUndoableLikeTyping lets the user undo text that a form adds to the
@@ -96,11 +99,13 @@ func (e *Editor) wouldRedoTyping(c *ui.Context) bool {
 // undoOrRedo. The undo or redo may leave the text that the program generated
 // out of date. In that case, the action also saves the minutes.
 func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Text, undoOrRedo func()) ui.Action {
-	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
-		undoOrRedo()
+	saveIfOutdated := ui.WithContext(func(c *ui.Context) request.Request {
 		if e.buffer.HasOutdatedGeneratedText() {
 			return e.Save(c, nil)
 		}
 		return nil
+	})
+	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
+		return request.Batch{e.editAskingToPublish(c, asActionFunc(undoOrRedo)), saveIfOutdated}
 	}}
 }

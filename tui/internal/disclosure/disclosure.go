@@ -1,0 +1,67 @@
+// Package disclosure finds the confidential content that a change to a meeting
+// would make public. It compares the meeting before and after the change, so it
+// needs to know nothing about the types of event.
+//
+// The package may import meeting, but no UI or storage package.
+package disclosure
+
+import (
+	"slices"
+
+	"thuky/meeting"
+)
+
+// A Disclosure describes confidential content that becomes public.
+type Disclosure struct {
+	// Item is the agenda item that ceases to be confidential as a whole, or nil.
+	// Its heading is public already.
+	Item *meeting.Item
+	// Excerpt is one of the texts that become public. It may be empty.
+	Excerpt string
+}
+
+// IsPossible reports whether m has ever had a confidential agenda item. If not,
+// no change can disclose anything.
+func IsPossible(m *meeting.Meeting) bool {
+	return slices.ContainsFunc(m.Trail(), func(s meeting.Step) bool {
+		_, found := s.Body.(meeting.ConfidentialitySet)
+		return found
+	})
+}
+
+// Preview returns a copy of m with the given events applied.
+func Preview(m *meeting.Meeting, steps ...meeting.Step) (*meeting.Meeting, error) {
+	preview := m.AsOf(m.Head().Seq)
+	for _, s := range steps {
+		if err := preview.Take(s); err != nil {
+			return nil, err
+		}
+	}
+	return preview, nil
+}
+
+// Between returns what is confidential in before and public in after, or nil if
+// there is nothing. Content that is deleted is not disclosed.
+func Between(before, after *meeting.Meeting) *Disclosure {
+	was, is := before.Secrets(), after.Secrets()
+	for _, it := range after.Items {
+		_, wasClosed := before.ClosedSession(it.ID)
+		if wasClosed && !was.IsConfidential(it.ID) && !is.HasItem(it.ID) {
+			return &Disclosure{Item: it}
+		}
+	}
+	for id, label := range facts(after) {
+		if was.IsConfidential(id) && !is.IsConfidential(id) {
+			return &Disclosure{Excerpt: label}
+		}
+	}
+	for text := range typedTexts(after) {
+		if was.IsEntryConfidential(text.Key) && !is.IsEntryConfidential(text.Key) {
+			return &Disclosure{Excerpt: text.Lines[0]}
+		}
+	}
+	if line := findRepeatedSecret(before, after); line != "" {
+		return &Disclosure{Excerpt: line}
+	}
+	return nil
+}

@@ -69,6 +69,8 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 		return nil
 	case a.dialogs.Top() != nil:
 		return a.sendToDialog(msg)
+	case a.startsNote(msg):
+		return a.takeNote(msg)
 	case !pressed:
 		return a.pasteOnScreen(msg)
 	}

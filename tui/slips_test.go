@@ -56,7 +56,6 @@ func TestLetter_OpensPickerAndRecordsNothing(t *testing.T) {
 		"closed nominations": {story.Nominated(5, 5, 2), "4"},
 		"no elections":       {noTitles, "4"},
 		"votes":              {story.Nominated(5, 5, 2), "5"},
-		"a declared result":  {story.Tied(t), "5 enter ctrl+r enter enter"},
 		"decisions":          {full, "6"},
 		"pledge":             {full, "6 right"},
 		"actions":            {full, "6 left"},
@@ -70,7 +69,7 @@ func TestLetter_OpensPickerAndRecordsNothing(t *testing.T) {
 			s.WantNoEvents(func() { s.Type(slip) })
 			s.Assert(isPicking(s), "no picker is open")
 			s.Want("› " + slip)
-			s.Press("esc")
+			s.Press("esc", "esc")
 			s.Assert(s.App.TopDialog() == nil && s.App.NextStepText() == step, "the slip has changed the next step")
 		})
 	}

@@ -220,7 +220,10 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	before := len(s.M().Trail())
 	s.Press(slices.Repeat([]string{"tab"}, path.tabs)...)
 	target, field := form.Focused()
-	if field.Lines <= 1 && !field.Markup {
+	if dialog.TakesNames(form) {
+		pasteTwoNames(s, form, path.label)
+		e.paste = e.paste && !strings.Contains(e.text, ";") // that would be a list too
+	} else if field.Lines <= 1 && !field.Markup {
 		pasteTwoLines(s, form, path.label)
 	}
 	s.Press("ctrl+u")
@@ -266,6 +269,24 @@ var unrecordedFields = []string{
 	"Folder (1 of 1)", "Rule name (1 of 1)", // settings
 	"Title (1 of 3)", "Venue (3 of 3)", // the next meeting
 	"Tên hội nghị (1 of 4)", "Địa điểm (3 of 4)", "Địa danh trên văn bản (4 of 4)",
+}
+
+// pasteTwoNames pastes two lines into the focused name field of form. The field must
+// keep them apart, or they must be offered as a list.
+func pasteTwoNames(s *story.Story, form *dialog.Form, field string) {
+	s.T.Helper()
+	before := form.AllText()
+	s.Paste("One\nTwo")
+	if s.App.TopDialog() == form {
+		s.Assert(strings.Contains(form.AllText(), "One, Two"), "%s: the names run together", field)
+		return
+	}
+	s.Want("One", "Two")
+	for presses := 0; s.App.TopDialog() != form; presses++ {
+		s.Assert(presses < 2, "%s: Esc does not return to the form", field)
+		s.Press("esc")
+	}
+	s.Assert(form.AllText() == before, "%s: a declined list changed the form", field)
 }
 
 // pasteTwoLines pastes two lines into the focused one-line field of form. The

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/request"
 )
 
 // A Field describes one input of a [Form].
@@ -64,6 +65,10 @@ type Field struct {
 	// NameWarning, if set, returns a warning about a known name, or nil. Setting
 	// it also makes the form warn about a name that is not in KnownNames.
 	NameWarning func(name string) error
+	// OnList, if set, returns the form's result if a list is pasted into this field
+	// for a name. Each row has its cells separated by " | ". By default, the user
+	// chooses one of the names.
+	OnList func(values, rows []string) request.Request
 	// ExtractName, if set, returns the name within a text that may also have an
 	// honorific and an office. By default the whole text is the name.
 	ExtractName func(typed string) string

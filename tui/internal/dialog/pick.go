@@ -41,26 +41,29 @@ type Option struct {
 // Pick is a dialog for choosing one option from a list. Typing filters the
 // list, and diacritics may be omitted.
 type Pick struct {
-	title         string
-	options       []Option
-	optionCount   int                          // len(options) without the one that offerTypedText adds
-	labelKeys     func() []string              // returns name.Search of each label
-	keywordKeys   func() []string              // returns name.Search of each label with its keywords
-	freeText      func(string) request.Request // may be nil; see NewPick
-	filter        *lineInput
-	shown         []int       // indexes of the matching options, in display order
-	ranks         map[int]int // how well each option in shown matches; lower is better
-	cursor        int         // an index into shown
-	errText       string
-	noMatchRemark string // see WithNoMatchRemark
-	listsMembers  bool   // see WarnIfNotMember
-	warnedAbout   string // the filter text that the user was last warned about
-	unread        bool   // see MarkUnread
-	dropped       string // the refused name that the filter text has replaced
-	private       bool   // see Private
-	privateText   bool   // see PrivateText
-	reopened      bool   // see Reopened
-	moved         bool   // the user has moved the cursor
+	title          string
+	options        []Option
+	optionCount    int                          // len(options) without the one that offerTypedText adds
+	labelKeys      func() []string              // returns name.Search of each label
+	keywordKeys    func() []string              // returns name.Search of each label with its keywords
+	freeText       func(string) request.Request // may be nil; see NewPick
+	filter         *lineInput
+	shown          []int       // indexes of the matching options, in display order
+	ranks          map[int]int // how well each option in shown matches; lower is better
+	cursor         int         // an index into shown
+	errText        string
+	noMatchRemark  string                              // see WithNoMatchRemark
+	listsMembers   bool                                // see WarnIfNotMember
+	warnedAbout    string                              // the filter text that the user was last warned about
+	unread         bool                                // see MarkUnread
+	dropped        string                              // the refused name that the filter text has replaced
+	private        bool                                // see Private
+	privateText    bool                                // see PrivateText
+	reopened       bool                                // see Reopened
+	openedByLetter bool                                // see WithQuery
+	onList         func(rows []string) request.Request // may be nil; see OnList
+	cancelPending  bool                                // Esc has warned that it would discard the filter text
+	moved          bool                                // the user has moved the cursor
 }
 
 // NewPick returns a dialog that lists options. If freeText is not nil, the user
@@ -90,9 +93,10 @@ func (p *Pick) WarnIfNotMember() *Pick {
 // not so in a meeting without a member list.
 func (p *Pick) checksMembers() bool { return p.listsMembers && p.optionCount > 0 }
 
-// WithQuery sets the initial filter text, such as a letter that was typed
-// before the dialog opened. It returns p.
+// WithQuery sets the initial filter text, which is the letter that opened the
+// dialog, or empty. It returns p.
 func (p *Pick) WithQuery(query string) *Pick {
+	p.openedByLetter = query != ""
 	p.filter.setValue(query)
 	p.applyFilter()
 	return p
@@ -285,18 +289,25 @@ func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	if key.String() == "ctrl+z" && p.reopened && p.filter.value() == "" {
 		return true, request.ForwardKey{Key: key}
 	}
-	if p.unread && insertsText(msg) {
+	if p.unread && insertsText(msg) && !endsSentence(p.filter.value()) {
 		p.dropped, p.warnedAbout = p.filter.value(), ""
 		p.filter.setValue("")
 	}
-	p.errText, p.unread = "", false
+	cancelPending := p.cancelPending
+	p.errText, p.unread, p.cancelPending = "", false, false
 	if p.filterStrayKey(f, key.String()) {
 		return false, nil
 	}
 	page := max(1, f.H-7)
 	switch key.String() {
 	case "esc":
-		return true, nil
+		p.errText = p.discardWarning(f)
+		p.cancelPending = p.errText != ""
+		return cancelPending || !p.cancelPending, nil
+	case keepTextKey:
+		if p.canKeepText() {
+			return true, KeepText{p.filter.value()}
+		}
 	case "up":
 		p.moveCursor(-1)
 	case "down":
@@ -462,7 +473,11 @@ func (p *Pick) Keys() (next Key, all []Key) {
 	default:
 		next = Key{Description: text.PickFirst}
 	}
-	return next, []Key{choose, CancelKey, MoveKey}
+	all = []Key{choose, CancelKey, MoveKey}
+	if p.canKeepText() {
+		all = slices.Insert(all, 2, Key{keepTextKey, text.PickKeep})
+	}
+	return next, all
 }
 
 // View implements [Dialog]. It draws the filter, the matching options and a

@@ -88,12 +88,7 @@ func (s *Stack) Dispatch(
 	f widget.Frame, msg tea.Msg, handle func(answer request.Request, cancelled bool) tea.Cmd,
 ) tea.Cmd {
 	top := s.Top()
-	if paste, ok := msg.(tea.PasteMsg); ok {
-		if err := checkPaste(top, paste.Content); err != nil {
-			return handle(PasteRejected{err}, false)
-		}
-	}
-	done, answer := top.Update(f, repairInput(f, top, translateNextKey(top, msg)))
+	done, answer := update(f, top, repairInput(f, top, translateNextKey(top, msg)))
 	if !done {
 		return handle(answer, false)
 	}
@@ -110,6 +105,20 @@ func (s *Stack) Dispatch(
 		}
 	}
 	return s.WithAnswered(top, func() tea.Cmd { return handle(answer, cancelled) })
+}
+
+// update passes msg to d, unless it is a paste that d cannot take as it is. It
+// returns whether d should close and the request to carry out.
+func update(f widget.Frame, d Dialog, msg tea.Msg) (done bool, _ request.Request) {
+	if rows := pastedList(d, msg); rows != nil {
+		return offerList(d, rows)
+	}
+	if paste, ok := msg.(tea.PasteMsg); ok {
+		if err := checkPaste(d, paste.Content); err != nil {
+			return false, PasteRejected{err}
+		}
+	}
+	return d.Update(f, msg)
 }
 
 // WithAnswered runs the callback and returns its result. While the callback

@@ -218,16 +218,20 @@ func (p *Pick) ToControlStrip(f widget.Frame) widget.ControlStrip {
 		Title: p.title, TitleIsQuestion: p.freeText == nil, Input: newControlStripInput("", p.filter),
 		HasRowOfOptions: true,
 	}
-	s.Input.Private = p.privateText
+	s.Input.Private = p.hidesText()
+	remark := p.remark(f)
+	if p.openedByLetter && p.dropped != "" {
+		remark.Text = redactQuotedText(remark.Text)
+	}
 	untouched := p.filter.value() == "" && !p.moved
 	switch {
 	case p.checksMembers() && untouched && p.errText == "":
 		s.Line = f.RenderTone(widget.Faint, f.T(text.PickType))
 	case len(p.shown) == 0 && p.errText == "":
-		addRemarkToControlStrip(f, &s, p.remark(f))
+		addRemarkToControlStrip(f, &s, remark)
 	default:
 		p.addMatchingOptionsToControlStrip(f, &s)
-		s.Message = append(s.Message, p.remark(f))
+		s.Message = append(s.Message, remark)
 	}
 	return s
 }
@@ -243,7 +247,7 @@ func (p *Pick) addMatchingOptionsToControlStrip(f widget.Frame, s *widget.Contro
 		return
 	}
 	label := func(i int) string {
-		if p.privateText && i >= p.optionCount { // the typed text, offered as an option
+		if p.hidesText() && i >= p.optionCount { // the typed text, offered as an option
 			return redactQuotedText(p.options[i].Label)
 		}
 		return p.options[i].Label

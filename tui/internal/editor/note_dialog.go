@@ -49,6 +49,15 @@ func NewNoteDialog(n Note) *NoteDialog {
 	return &NoteDialog{note: n, buffer: b}
 }
 
+// StartParagraph moves the cursor to a new line, unless the note is empty. It
+// returns d.
+func (d *NoteDialog) StartParagraph() *NoteDialog {
+	if d.Text() != "" {
+		d.buffer.breakLine()
+	}
+	return d
+}
+
 // Text returns the text as it is being typed.
 func (d *NoteDialog) Text() string { return strings.Join(linesToSave(d.buffer.rows), "\n") }
 

@@ -13,10 +13,11 @@ type Burst struct {
 	keys  []tea.KeyPressMsg
 	count int // keys ever added; identifies the pause after each
 
-	text        strings.Builder // typed by keys
-	hasLetter   bool            // text has a character other than a separator
-	hasBreak    bool            // a tab or line break follows that character
-	pastingRows bool            // another character follows that separator
+	text         strings.Builder // typed by keys
+	hasLetter    bool            // text has a character other than a separator
+	hasBreak     bool            // a tab or line break follows that character
+	hasLineBreak bool            // one such separator is a line break
+	pastingRows  bool            // another character follows that separator
 }
 
 const (
@@ -31,6 +32,9 @@ const (
 
 // Pending reports whether the burst is holding back any keys.
 func (b *Burst) Pending() bool { return len(b.keys) > 0 }
+
+// HasLineBreak reports whether a line break follows a character of the burst.
+func (b *Burst) HasLineBreak() bool { return b.hasLineBreak }
 
 // Accepts reports whether key can be the next key of a paste. A tab or a line
 // break can begin one only if takesRows is true.
@@ -58,6 +62,7 @@ func (b *Burst) Add(key tea.KeyPressMsg, takesRows bool) (wait time.Duration, nu
 	} else {
 		b.text.WriteByte(separators[key.String()])
 		b.hasBreak = b.hasLetter
+		b.hasLineBreak = b.hasLineBreak || (b.hasLetter && key.String() != "tab")
 	}
 	if b.isPaste() {
 		return pauseInPaste, b.count

@@ -16,11 +16,14 @@ var (
 	QuorumNeeds     = lang.Text{"cần %d (%v)", "quorum %d (%v)"}
 	QuorumMet       = lang.Text{"✓ đủ để họp", "✓ quorum met"}
 	QuorumMissing   = lang.Text{"! thiếu %d", "! %d more needed"}
-	UnitsNone       = lang.Text{"Chưa có đơn vị nào. Nhấn + để thêm.", "No members yet. Press + to add one."}
-	FindName        = lang.Text{"tìm tên", "find a name"}
-	NotMarkedYet    = lang.Text{"Chưa điểm danh", "Not marked yet"}
-	StillMissing    = lang.Text{"Còn thiếu", "Still missing"}
-	CueQuorum       = lang.Text{
+	UnitsNone       = lang.Text{
+		"Chưa có đơn vị nào. Nhấn Enter để gõ hoặc dán danh sách, hoặc + để thêm từng tên.",
+		"No members yet. Press Enter to type or paste a list, or + to add one.",
+	}
+	FindName     = lang.Text{"tìm tên", "find a name"}
+	NotMarkedYet = lang.Text{"Chưa điểm danh", "Not marked yet"}
+	StillMissing = lang.Text{"Còn thiếu", "Still missing"}
+	CueQuorum    = lang.Text{
 		"Có mặt %d trên %d đơn vị, đủ điều kiện tiến hành Hội nghị.",
 		"%d of %d members are present: we have a quorum.",
 	}

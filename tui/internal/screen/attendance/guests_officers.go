@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
@@ -50,8 +51,21 @@ func GuestForm(c *ui.Context) dialog.Dialog {
 	if c.Locale.Lang() == lang.Vietnamese {
 		guest.Honorific = text.Comrade
 	}
-	return c.NewForm(c.T(text.GuestAdd), people.PersonFields(c, 0, guest), func(v []string) (meeting.Body, error) {
+	fields := people.PersonFields(c, 0, guest)
+	fields[1].OnList = func(_, rows []string) request.Request { return ui.OpenDialog{Dialog: guestListForm(c, rows)} }
+	return c.NewForm(c.T(text.GuestAdd), fields, func(v []string) (meeting.Body, error) {
 		return meeting.GuestAdded{Guest: meeting.Guest{ID: id, Person: people.ParsePerson(guest, v)}}, nil
+	})
+}
+
+// guestListForm returns a form that adds the rows of a pasted list as guests.
+func guestListForm(c *ui.Context, rows []string) dialog.Dialog {
+	return people.NameListForm(c, c.T(text.GuestAdd), rows, func(lines []string) (bodies []meeting.Body) {
+		for _, line := range lines {
+			guest := meeting.Guest{ID: c.NewID(), Person: people.PersonOfLine(c, line)}
+			bodies = append(bodies, meeting.GuestAdded{Guest: guest})
+		}
+		return bodies
 	})
 }
 
@@ -198,6 +212,11 @@ func officerForm(
 	fields := append([]dialog.Field{role}, people.PersonFields(c, 1, o.Person)...)
 	const nameIndex = 2
 	fields[nameIndex] = people.OfficerField(c, fields[nameIndex])
+	if title == text.OfficerAdd {
+		fields[nameIndex].OnList = func(v, rows []string) request.Request {
+			return ui.OpenDialog{Dialog: officerListForm(c, roles[ui.ChoiceIndex(names, v[0])], rows)}
+		}
+	}
 	// The strip shows one field at a time, so the title names the role.
 	titleFor := func(v []string) string {
 		if title == text.OfficerAdd {
@@ -210,4 +229,23 @@ func officerForm(
 			ID: o.ID, Role: roles[ui.ChoiceIndex(names, v[0])], Person: people.ParsePerson(o.Person, v[1:]),
 		}), nil
 	}).WithTitleFunc(titleFor)
+}
+
+// officerListForm returns a form that appoints the rows of a pasted list to a role.
+// If that is the head teller's, everyone after the first becomes a teller.
+func officerListForm(c *ui.Context, role meeting.Role, rows []string) dialog.Dialog {
+	title := c.T(text.OfficerName, c.T(text.Roles[role]))
+	if role == meeting.HeadTeller {
+		title += ", " + c.T(text.Roles[meeting.Teller])
+	}
+	return people.NameListForm(c, title, rows, func(lines []string) (bodies []meeting.Body) {
+		for i, line := range lines {
+			o := meeting.Officer{ID: c.NewID(), Role: role, Person: people.PersonOfLine(c, line)}
+			if i > 0 && role == meeting.HeadTeller {
+				o.Role = meeting.Teller
+			}
+			bodies = append(bodies, meeting.OfficerAdded{Officer: o})
+		}
+		return bodies
+	})
 }

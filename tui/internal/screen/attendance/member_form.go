@@ -2,6 +2,7 @@ package attendance
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"thuky/meeting/name"
@@ -25,6 +26,12 @@ func memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	fields, parse := organisationMemberFields(c, n)
 	if c.Form.Persons {
 		fields, parse = fieldsForIndividualMember(c, n)
+	}
+	if u == nil && !addsByJoining(c.Meeting) {
+		nameIndex := slices.IndexFunc(fields, func(f dialog.Field) bool { return f.IsName })
+		fields[nameIndex].OnList = func(_, rows []string) request.Request {
+			return ui.OpenDialog{Dialog: memberListFormWith(c, rows)}
+		}
 	}
 	stakeIndex, phoneIndex := len(fields), len(fields)+1
 	fields = append(fields, stakeField(c, u), dialog.Field{Label: text.Phone, Value: phone, Private: true})
@@ -84,7 +91,7 @@ func memberForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 func organisationMemberFields(
 	c *ui.Context, n meeting.NewUnit,
 ) (fields []dialog.Field, parse func([]string) (string, meeting.Person)) {
-	fields = append([]dialog.Field{{Label: text.UnitNameLabel, Value: n.Name}},
+	fields = append([]dialog.Field{{Label: text.UnitNameLabel, Value: n.Name, IsName: true}},
 		people.PersonFields(c, 1, n.Representative)...)
 	return fields, func(v []string) (string, meeting.Person) {
 		return v[0], people.ParsePerson(n.Representative, v[1:])

@@ -20,7 +20,12 @@ import (
 
 // MemberListForm returns a form that adds members from typed lines or rows
 // pasted from a spreadsheet.
-func MemberListForm(c *ui.Context) dialog.Dialog {
+func MemberListForm(c *ui.Context) dialog.Dialog { return memberListFormWith(c, nil) }
+
+// memberListFormWith is like [MemberListForm], but starts with the given rows,
+// after any that were autosaved.
+func memberListFormWith(c *ui.Context, rows []string) dialog.Dialog {
+	initial := strings.TrimPrefix(strings.Join(append([]string{c.Draft(ui.MembersDraftKey)}, rows...), "\n"), "\n")
 	hint := text.UnitsTip
 	if c.Form.Persons {
 		hint = text.MembersTip
@@ -54,7 +59,7 @@ func MemberListForm(c *ui.Context) dialog.Dialog {
 				return ui.Notify{Text: strings.Join(append([]string{importSummary(c, plan, r.Left)}, messages...), " ")}
 			}
 			return ui.RecordAll{Bodies: append(bodies, appointments...), Then: ui.WithContext(report)}, nil
-		}).WithDraft(ui.MembersDraftKey, c.Draft(ui.MembersDraftKey)).WithAlternative("ctrl+o", ui.ImportRoster{})
+		}).WithDraft(ui.MembersDraftKey, initial).WithAlternative("ctrl+o", ui.ImportRoster{})
 }
 
 // importSummary returns a message that says how many members an import added

@@ -79,6 +79,9 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	typeList := ui.DialogAction(nil, text.MembersList, canAdd, func() dialog.Dialog { return MemberListForm(c) })
 	find := ui.TypeToSearchAction(text.FindName, func() *dialog.Pick { return a.findMemberPicker(c) })
 	if len(c.Meeting.Units) == 0 {
+		if len(c.Meeting.HeadCounts) == 0 {
+			typeList.Keys, typeList.Rare = []string{"enter"}, true // the empty page names the key
+		}
 		return slices.Concat(editHeadCountOnEnterActions(c),
 			[]ui.Action{add, importFile, typeList, find, headCountAction(c, "ctrl+k")}, moves)
 	}

@@ -153,7 +153,25 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 	}
 	return dialog.NewPick(title, opts, func(typed string) request.Request {
 		return ui.OpenDialog{Dialog: proposerForm(c, t, meeting.NewNominee{ID: c.NewID(), Name: typed}, typed)}
-	}).WarnIfNotMember().StartAtEnabled()
+	}).WarnIfNotMember().StartAtEnabled().OnList(func(rows []string) request.Request {
+		return ui.OpenDialog{Dialog: nomineeListForm(c, t, rows)}
+	})
+}
+
+// nomineeListForm returns a form that nominates everyone in the rows of a pasted
+// list for t.
+func nomineeListForm(c *ui.Context, t *meeting.Title, rows []string) dialog.Dialog {
+	return people.NameListForm(c, c.T(text.Nominate)+": "+t.Name, rows, func(lines []string) []meeting.Body {
+		b := meeting.NominatedAll{Title: t.ID}
+		for _, line := range lines {
+			nominee := meeting.NewNominee{ID: c.NewID(), Name: line}
+			if u := people.MemberOfLine(c.Meeting, line); u != nil {
+				nominee.Unit, nominee.Name = u.ID, ""
+			}
+			b.Nominees = append(b.Nominees, nominee)
+		}
+		return []meeting.Body{b}
+	}).WithWarningFunc(people.MemberListWarning(c))
 }
 
 // proposerForm returns a form that asks who proposes a nominee for the election

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/ui"
@@ -18,9 +17,23 @@ func NotePayload(speech meeting.ID, note string) meeting.SpeechNoted {
 	return meeting.SpeechNoted{Speech: speech, Note: note, Markup: note != ""}
 }
 
+// SpeechToNote returns the speech that is running or paused, if this device may take
+// a note on it. Otherwise it returns nil.
+func SpeechToNote(c *ui.Context) *meeting.Speech {
+	if sp := c.Meeting.Speaking(); sp != nil && canEditFunc(c, sp)() == nil {
+		return sp
+	}
+	return nil
+}
+
+// canEditFunc returns a function that checks whether this device may change sp.
+func canEditFunc(c *ui.Context, sp *meeting.Speech) func() error {
+	return c.CheckFunc(meeting.SpeechNoted{Speech: sp.ID, Note: sp.Note + "."})
+}
+
 // NoteDialog returns a dialog that edits the note of the speech sp. If someone else
 // edits the note meanwhile, both texts are kept.
-func NoteDialog(c *ui.Context, sp *meeting.Speech) dialog.Dialog {
+func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
 	id, original := sp.ID, sp.Note
 	submit := func(typed string) (request.Request, error) {
 		payload := func(m *meeting.Meeting) (meeting.Body, error) {

@@ -49,7 +49,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		return append([]ui.Action{add, otherAdd}, moves...)
 	}
 	sp := c.Meeting.Speeches[s.cursor.Index]
-	canEdit := c.CheckFunc(meeting.SpeechNoted{Speech: sp.ID, Note: sp.Note + "."})
+	canEdit := canEditFunc(c, sp)
 	actions := []ui.Action{
 		s.beginOrEndAction(c, sp),
 		s.pauseOrResumeAction(c, sp),
@@ -138,14 +138,39 @@ func (s *Screen) pauseOrResumeAction(c *ui.Context, sp *meeting.Speech) ui.Actio
 func Picker(c *ui.Context) *dialog.Pick {
 	return speakerPicker(c, c.T(text.SpeechAdd), func(n meeting.NewSpeech) dialog.Dialog {
 		return speechForm(c, n, false)
-	})
+	}).OnList(func(rows []string) request.Request { return ui.OpenDialog{Dialog: speakerListForm(c, rows)} })
+}
+
+// speakerListForm returns a form that adds the rows of a pasted list to the queue.
+func speakerListForm(c *ui.Context, rows []string) dialog.Dialog {
+	return people.NameListForm(c, c.T(text.SpeechAdd), rows, func(lines []string) (bodies []meeting.Body) {
+		for _, line := range lines {
+			n := speechByName(c, line)
+			if u := people.MemberOfLine(c.Meeting, line); u != nil {
+				n.Unit = u.ID
+			}
+			bodies = append(bodies, meeting.SpeechQueued{NewSpeech: n})
+		}
+		return bodies
+	}).WithWarningFunc(people.MemberListWarning(c))
+}
+
+// defaultSeconds is the usual limit of a speech, five minutes.
+const defaultSeconds = 300
+
+// speechByName returns a new speech by the named speaker. A guest has no time limit.
+func speechByName(c *ui.Context, speaker string) meeting.NewSpeech {
+	n := meeting.NewSpeech{ID: c.NewID(), Speaker: speaker, Seconds: defaultSeconds}
+	if c.Meeting.GuestCalled(speaker) != nil {
+		n.Seconds = 0
+	}
+	return n
 }
 
 // speakerPicker returns a dialog that asks for a speaker and then opens a form
 // for their speech. It offers the members, or their substitutes, and the
 // guests. It also accepts any typed name.
 func speakerPicker(c *ui.Context, title string, form func(meeting.NewSpeech) dialog.Dialog) *dialog.Pick {
-	const defaultSeconds = 300 // five minutes, the usual limit of a speech
 	var opts []dialog.Option
 	addOption := func(label, detail, phone string, n meeting.NewSpeech) {
 		out := ui.BuildDialog(func() dialog.Dialog { return form(n) })
@@ -170,11 +195,7 @@ func speakerPicker(c *ui.Context, title string, form func(meeting.NewSpeech) dia
 		addOption(g.Person.Called(), g.Person.Office, "", meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()})
 	}
 	return dialog.NewPick(title, opts, func(typed string) request.Request {
-		n := meeting.NewSpeech{ID: c.NewID(), Speaker: typed, Seconds: defaultSeconds}
-		if c.Meeting.GuestCalled(typed) != nil { // guests have no time limit
-			n.Seconds = 0
-		}
-		return ui.OpenDialog{Dialog: form(n)}
+		return ui.OpenDialog{Dialog: form(speechByName(c, typed))}
 	}).WarnIfNotMember()
 }
 
@@ -272,6 +293,9 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {Width: 12}, {Width: 7, AlignRight: true}}
 	p := widget.Page{List: widget.NewTable(columns, rows, s.cursor.Index), RowName: sp.Speaker, DetailHeight: 2}
 	p.List.ExpandCursorRow, p.Detail = true, []widget.Passage{c.NotePassage(sp.Note)}
+	if sp.Note == "" && sp == c.Meeting.Speaking() && c.Station == "" {
+		p.Detail = append(p.Detail, widget.NewPassage(widget.Faint.Span(c.T(text.SpeechNoteHint))))
+	}
 	if it := c.Meeting.Item(sp.Item); it != nil && !sp.Added.IsZero() {
 		under := c.T(text.About, c.T(text.UnderItem), text.ItemHeadingWithParents(c.Meeting, it))
 		p.Detail = append(p.Detail, widget.NewPassage(widget.Faint.Span(under)))

@@ -107,8 +107,15 @@ func (*Screen) SelectTab(int) {}
 // character or pasted text that msg carries.
 func (s *Screen) startEditingWithInput(c *ui.Context, msg tea.Msg) request.Request {
 	s.editor.StartEditing(c, s.browse.EditTarget(c))
-	s.editor.buffer.StartParagraph()
-	result, _ := s.editor.forwardInputToTextBuffer(c, msg)
+	return s.editor.WriteParagraph(c, msg)
+}
+
+// WriteParagraph starts a new paragraph at the cursor with the typed character or
+// pasted text that msg carries. The editor must be in edit mode.
+func (e *Editor) WriteParagraph(c *ui.Context, msg tea.Msg) request.Request {
+	e.find = nil
+	e.buffer.StartParagraph()
+	result, _ := e.forwardInputToTextBuffer(c, msg)
 	return result
 }
 

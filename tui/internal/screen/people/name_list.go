@@ -1,0 +1,87 @@
+package people
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/roster"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// linesOfList converts the rows of a pasted list to lines such as "Amy Ash,
+// Treasurer", without their numbers or bullets.
+func linesOfList(rows []string) []string {
+	return ui.Labels(rows, func(row string) string {
+		row = ui.ListPrefix().ReplaceAllString(strings.TrimLeft(row, " |"), "")
+		return strings.Join(ui.NonBlankLines(strings.ReplaceAll(row, "|", "\n")), ", ")
+	})
+}
+
+// NameListPicker returns a dialog that asks which name of a pasted list is meant.
+func NameListPicker(c *ui.Context, list dialog.ListPasted) dialog.Dialog {
+	var options []dialog.Option
+	for _, line := range linesOfList(list.Rows) {
+		options = append(options, dialog.Option{Label: line, Result: request.Call(func() { list.Choose(line) })})
+	}
+	picker := dialog.NewPick(c.T(text.NameListChoose), options, nil)
+	if slices.ContainsFunc(list.Rows, func(row string) bool { return strings.Contains(row, "|") }) {
+		return picker.Private() // a column may hold telephone numbers
+	}
+	return picker
+}
+
+// NameListForm returns a form that shows the rows of a pasted list for checking, one
+// name on each line. Saving it records the events that add returns for those lines.
+func NameListForm(c *ui.Context, title string, rows []string, add func(lines []string) []meeting.Body) *dialog.Form {
+	field := dialog.Field{
+		Label: text.NameListLabel, Value: strings.Join(linesOfList(rows), "\n"), Hint: c.T(text.NameListHint),
+		Lines: 10, Private: true,
+	}
+	countedTitle := func(v []string) string { return c.T(text.NameListTitle, title, len(ui.NonBlankLines(v[0]))) }
+	return dialog.NewForm(title, []dialog.Field{field}, c.Explain, func(v []string) (request.Request, error) {
+		lines := ui.NonBlankLines(v[0])
+		if len(lines) == 0 {
+			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
+		}
+		bodies := add(lines)
+		_, err := c.Meeting.NextSteps(bodies, c.Clock(), meeting.SecretarySeat)
+		return ui.RecordAll{Bodies: bodies}, err
+	}).WithTitleFunc(countedTitle)
+}
+
+// MemberListWarning returns a function for [dialog.Form.WithWarningFunc] that names
+// the lines of a [NameListForm] that are not members.
+func MemberListWarning(c *ui.Context) func(values []string) string {
+	return func(v []string) string {
+		isMember := func(line string) bool { return MemberOfLine(c.Meeting, line) != nil }
+		strangers := slices.DeleteFunc(ui.NonBlankLines(v[0]), isMember)
+		if len(strangers) == 0 || !listsEveryMember(c.Meeting) {
+			return ""
+		}
+		return c.T(text.NameListStrangers, strings.Join(strangers, "; "))
+	}
+}
+
+// MemberOfLine returns the member whom a line of a [NameListForm] names, as a whole
+// or before its first comma. It returns nil if there is none.
+func MemberOfLine(m *meeting.Meeting, line string) *meeting.Unit {
+	first, _, _ := strings.Cut(line, ",")
+	return cmp.Or(MemberByName(m, line), MemberByName(m, first))
+}
+
+// PersonOfLine returns the person whom a line of a [NameListForm] names. The
+// honorific and office of a known person are filled in unless the line gives them.
+func PersonOfLine(c *ui.Context, line string) meeting.Person {
+	p := roster.Person(line)
+	if p.Name == "" {
+		p = meeting.Person{Name: line}
+	}
+	known := resolvePerson(c, meeting.Person{}, p.Name)
+	p.Honorific, p.Office = cmp.Or(p.Honorific, known.Honorific), cmp.Or(p.Office, known.Office)
+	return p
+}

@@ -1,0 +1,106 @@
+package tui
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/ui"
+)
+
+// The program takes the secretary to the speakers, vote and decisions screens in
+// the course of an item, and she goes on typing what is said. This file sends that
+// text to her notes, instead of to the search of the screen's list.
+
+// startsNote reports whether msg, which arrives while no dialog or editor is open,
+// is the start of a note.
+func (a *App) startsNote(msg tea.Msg) bool {
+	key, _ := msg.(tea.KeyPressMsg)
+	paste, _ := msg.(tea.PasteMsg)
+	isText := ui.IsLetter(key.String()) || strings.TrimSpace(paste.Content) != ""
+	if !isText || !a.inMeeting() {
+		return false
+	}
+	c := a.screenContext()
+	speaking := speakers.SpeechToNote(c) != nil
+	switch r := a.shownVote(); {
+	case r != nil && isBeingCounted(r): // a stray letter must not interrupt a count
+		return false
+	case r != nil:
+		return speaking || a.checkMinutesWritable(c) == nil
+	}
+	return speaking && slices.Contains([]int{ui.SpeakersScreen, ui.VoteScreen, ui.DecisionsScreen}, a.screenIndex)
+}
+
+// shownVote returns the vote that the current screen shows, or nil if it shows a
+// list or anything else.
+func (a *App) shownVote() *meeting.Round {
+	if a.screenIndex != ui.VoteScreen {
+		return nil
+	}
+	return a.ledger.M.Round(a.vote.CurrentRound())
+}
+
+// isBeingCounted reports whether r is open and is counted on the vote screen itself.
+// A motion that is decided by hands or by consensus is still being debated instead.
+func isBeingCounted(r *meeting.Round) bool {
+	debated := r.Title == "" && (r.Method == meeting.ShowOfHands || r.Method == meeting.Consensus)
+	return r.State == meeting.Open && !debated
+}
+
+// checkMinutesWritable returns the reason why this device cannot write in the
+// minutes, or nil if it can.
+func (a *App) checkMinutesWritable(c *ui.Context) error {
+	if a.opts.Station != nil {
+		return meeting.ErrSeat
+	}
+	return c.CheckMinutesEditable()
+}
+
+// takeNote starts a new paragraph with the letter or paste msg. It does so in the
+// note on the current speech or, if nobody is speaking, in the minutes. If neither
+// can be written, it reopens the dialog from which the text came.
+func (a *App) takeNote(msg tea.Msg) tea.Cmd {
+	c := a.screenContext()
+	if speech := speakers.SpeechToNote(c); speech != nil {
+		a.dialogs.Open(speakers.NoteDialog(c, speech).StartParagraph())
+		a.keyboard.receiver = a.dialogs.Top()
+		return a.sendToDialog(msg)
+	}
+	if err := a.checkMinutesWritable(c); err != nil {
+		a.showError(err)
+		a.dialogs.ReopenAnswered()
+		return nil
+	}
+	if a.minutes.IsEditing() {
+		a.switchScreen(a.minutes.home, "")
+	} else {
+		a.startEditingMinutes(ui.EditMinutes{Section: a.sectionForNotes()})
+	}
+	a.keyboard.edited = true
+	return a.handle(a.minutes.WriteParagraph(a.screenContext(), msg))
+}
+
+// sectionForNotes returns the section of the minutes for what is being said. That
+// is the running agenda item, or else the item of the vote on screen, or else the
+// item that began last.
+func (a *App) sectionForNotes() meeting.SectionID {
+	m := a.ledger.M
+	var voted, last meeting.ID
+	if r := a.shownVote(); r != nil {
+		voted = m.VotedUnder(r)
+	}
+	for _, s := range m.InForce() {
+		if begun, ok := s.Body.(meeting.ItemBegun); ok {
+			last = begun.Item
+		}
+	}
+	if item := cmp.Or(ui.OrZero(m.RunningItem()).ID, voted, last); item != "" {
+		return meeting.ItemSection(item)
+	}
+	return meeting.OtherSection
+}

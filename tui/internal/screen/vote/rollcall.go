@@ -25,6 +25,7 @@ type rollCallCursor struct {
 	memberIDs       []meeting.ID // the rows at the last refresh; empty after a reset
 	lastAnswered    meeting.ID   // the member whose answer was entered last
 	seqBeforeAnswer uint64       // the sequence number of the event before that answer
+	undone          bool         // that answer has been undone
 	alphabetical    bool         // call members in alphabetical order
 }
 
@@ -49,12 +50,13 @@ func (ro *rollCallCursor) resetForCandidate(candidate int) rollCallCursor {
 // syncSelection updates the selection for the current list of members. After a
 // reset, it selects the first member who has not answered. From then on it
 // follows the selected member as others arrive or leave, and returns to the
-// last one called if their answer is undone. headSeq is the sequence number of
-// the latest event.
+// last one called if their answer is undone. If that answer is redone, it moves
+// on again. headSeq is the sequence number of the latest event.
 func (ro *rollCallCursor) syncSelection(r *meeting.Round, members []*meeting.Unit, headSeq uint64) {
 	isTarget := func(u *meeting.Unit) bool { return ro.Index < len(ro.memberIDs) && u.ID == ro.memberIDs[ro.Index] }
-	if last := ro.lastAnswered; last != "" && headSeq > ro.seqBeforeAnswer && !r.Answered(last, ro.candidate) {
-		ro.lastAnswered = ""
+	last, wasUndone := ro.lastAnswered, ro.undone
+	ro.undone = last != "" && headSeq > ro.seqBeforeAnswer && !r.Answered(last, ro.candidate)
+	if ro.undone != wasUndone {
 		isTarget = func(u *meeting.Unit) bool { return u.ID == last }
 	}
 	if len(ro.memberIDs) == 0 {
@@ -63,6 +65,9 @@ func (ro *rollCallCursor) syncSelection(r *meeting.Round, members []*meeting.Uni
 	}
 	if at := slices.IndexFunc(members, isTarget); at >= 0 {
 		ro.Index = at
+		if wasUndone && !ro.undone {
+			ro.advanceToUnanswered(r, members, ro.seqBeforeAnswer)
+		}
 	}
 	ro.memberIDs = ro.memberIDs[:0]
 	for _, u := range members {
@@ -74,7 +79,7 @@ func (ro *rollCallCursor) syncSelection(r *meeting.Round, members []*meeting.Uni
 // around to reach those who were skipped or arrived late, and stays put if
 // there are none. headSeq is the sequence number of the latest event.
 func (ro *rollCallCursor) advanceToUnanswered(r *meeting.Round, members []*meeting.Unit, headSeq uint64) {
-	ro.lastAnswered, ro.seqBeforeAnswer = members[ro.Index].ID, headSeq
+	ro.lastAnswered, ro.seqBeforeAnswer, ro.undone = members[ro.Index].ID, headSeq, false
 	for i := 1; i < len(members); i++ {
 		if at := (ro.Index + i) % len(members); ro.awaitsAnswerFunc(r)(members[at]) {
 			ro.Index = at

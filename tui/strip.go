@@ -69,7 +69,14 @@ type drawnStrip struct {
 // secretary's three rows below the slide. It comes from the top dialog, or else
 // the current screen, and has no confidential text.
 func (a *App) secretaryControlsBelowSlide(c *ui.Context) widget.ControlStrip {
-	return a.redactControlStrip(c, a.unredactedControlStrip(c))
+	s := a.redactControlStrip(c, a.unredactedControlStrip(c))
+	// An unmarked ballot paper has nothing to reveal, and the count needs the same
+	// key for its result.
+	isEmpty := s.Input != nil && s.Input.Text == "" && !a.strip.isRevealing()
+	if isEmpty && a.dialogs.Top() == nil && a.isMarkingPaper(c) {
+		s.Input.Private = false
+	}
+	return s
 }
 
 // unredactedControlStrip returns the content of the secretary's three rows

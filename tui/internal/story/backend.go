@@ -63,6 +63,19 @@ func NewBackend() *Backend {
 	}
 }
 
+// Clone returns a copy of b with its own records, drafts, settings and logs of
+// calls, so that a second program can run on it.
+func (b *Backend) Clone() *Backend {
+	c := *b
+	c.Order, c.Drafts, c.Settings = slices.Clone(b.Order), maps.Clone(b.Drafts), maps.Clone(b.Settings)
+	c.Exported, c.Opened, c.Backups = slices.Clone(b.Exported), slices.Clone(b.Opened), slices.Clone(b.Backups)
+	c.Handovers, c.Records = maps.Clone(b.Handovers), map[string][]meeting.Event{}
+	for id, events := range b.Records {
+		c.Records[id] = slices.Clone(events)
+	}
+	return &c
+}
+
 // IDs returns the IDs of all meetings, oldest first. It never fails.
 func (b *Backend) IDs() ([]string, error) {
 	return slices.Clone(b.Order), nil

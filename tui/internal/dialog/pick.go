@@ -41,29 +41,30 @@ type Option struct {
 // Pick is a dialog for choosing one option from a list. Typing filters the
 // list, and diacritics may be omitted.
 type Pick struct {
-	title          string
-	options        []Option
-	optionCount    int                          // len(options) without the one that offerTypedText adds
-	labelKeys      func() []string              // returns name.Search of each label
-	keywordKeys    func() []string              // returns name.Search of each label with its keywords
-	freeText       func(string) request.Request // may be nil; see NewPick
-	filter         *lineInput
-	shown          []int       // indexes of the matching options, in display order
-	ranks          map[int]int // how well each option in shown matches; lower is better
-	cursor         int         // an index into shown
-	errText        string
-	noMatchRemark  string                              // see WithNoMatchRemark
-	listsMembers   bool                                // see WarnIfNotMember
-	warnedAbout    string                              // the filter text that the user was last warned about
-	unread         bool                                // see MarkUnread
-	dropped        string                              // the refused name that the filter text has replaced
-	private        bool                                // see Private
-	privateText    bool                                // see PrivateText
-	reopened       bool                                // see Reopened
-	openedByLetter bool                                // see WithQuery
-	onList         func(rows []string) request.Request // may be nil; see OnList
-	cancelPending  bool                                // Esc has warned that it would discard the filter text
-	moved          bool                                // the user has moved the cursor
+	title           string
+	options         []Option
+	optionCount     int                          // len(options) without the one that offerTypedText adds
+	labelKeys       func() []string              // returns name.Search of each label
+	keywordKeys     func() []string              // returns name.Search of each label with its keywords
+	translationKeys func() []string              // returns name.Search of each option's translations
+	freeText        func(string) request.Request // may be nil; see NewPick
+	filter          *lineInput
+	shown           []int       // indexes of the matching options, in display order
+	ranks           map[int]int // how well each option in shown matches; lower is better
+	cursor          int         // an index into shown
+	errText         string
+	noMatchRemark   string                              // see WithNoMatchRemark
+	listsMembers    bool                                // see WarnIfNotMember
+	warnedAbout     string                              // the filter text that the user was last warned about
+	unread          bool                                // see MarkUnread
+	dropped         string                              // the refused name that the filter text has replaced
+	private         bool                                // see Private
+	privateText     bool                                // see PrivateText
+	reopened        bool                                // see Reopened
+	openedByLetter  bool                                // see WithQuery
+	onList          func(rows []string) request.Request // may be nil; see OnList
+	cancelPending   bool                                // Esc has warned that it would discard the filter text
+	moved           bool                                // the user has moved the cursor
 }
 
 // NewPick returns a dialog that lists options. If freeText is not nil, the user
@@ -76,6 +77,7 @@ func NewPick(title string, options []Option, freeText func(string) request.Reque
 	}
 	p.labelKeys = lazySearchKeys(len(options), func(i int) string { return options[i].Label })
 	p.keywordKeys = lazySearchKeys(len(options), func(i int) string { return options[i].searchText() })
+	p.translationKeys = lazySearchKeys(len(options), func(i int) string { return options[i].Translations })
 	p.filter.setFocus(true)
 	p.applyFilter()
 	return p
@@ -183,7 +185,7 @@ func (p *Pick) matchRank(i int, query string) int {
 		return rank
 	case isStrong(name.RankSearched(p.keywordKeys()[i], query)):
 		return keywordRank
-	case isStrong(name.RankSearched(name.Search(p.options[i].Translations), query)):
+	case isStrong(name.RankSearched(p.translationKeys()[i], query)):
 		return translationRank
 	case rank == name.Scattered:
 		return scatteredRank

@@ -42,6 +42,9 @@ func (m *Meeting) Secrets() Secrets {
 		ownEntry := d.Round == "" && s.isEntryInConfidentialItem(DecisionKey(d.ID), d.Item, m.DecidedUnder(d))
 		s.markSecretIf(d.ID, ownEntry || s.ids[d.Round] || s.isPlacedInConfidentialItem(DecisionListEntryKey(d.ID)))
 	}
+	for _, p := range m.postponements() {
+		s.markSecretIf(p.ID, s.isEntryInConfidentialItem(p.Key(), m.PostponedUnder(p)))
+	}
 	for _, d := range m.Directives {
 		if d.Pledge && d.Origin == "" && s.mentioned[d.ID] { // a commitment has no item or entry of its own
 			s.ids[d.ID], s.ids[commitmentsID] = true, true

@@ -58,6 +58,7 @@ func (s Secrets) redactedCopyOf(m *Meeting) *Meeting {
 	v.Speeches, v.Rounds = withoutSecrets(s, m.Speeches), withoutSecrets(s, m.Rounds)
 	v.Decisions, v.Directives = withoutSecrets(s, m.Decisions), withoutSecrets(s, m.Directives)
 	v.Titles = copyAndModifyEach(withoutSecrets(s, m.Titles), s.redactNominations)
+	v.Titles = copyAndModifyEach(v.Titles, s.redactPostponement)
 	v.Register = filter(m.Register, func(r *Registration) bool { return !s.ids[r.Title] })
 	v.Holdings = filter(m.Holdings, func(h *TimedHolding) bool { return !s.HasItem(h.Item) && !s.ids[h.Round] })
 	if m.Heads != nil && s.ids[m.Heads.ID] {
@@ -210,6 +211,20 @@ func (s Secrets) pointMovedEntriesAtPublicItems(publicView *Meeting) {
 			reassign(&x.Item, VoteKey(x.Round))
 		}
 	})
+}
+
+// redactPostponement removes a confidential postponement from the election t. If the
+// secretary moved it from a confidential agenda item to a public one, it is pointed at
+// that item instead.
+func (s Secrets) redactPostponement(t *Title) {
+	switch p := t.Postponement; {
+	case p == nil:
+	case s.ids[p.ID]:
+		t.Postponement = nil
+	case s.HasItem(s.m.PostponedUnder(p)):
+		movedTo := s.m.SectionOf(p.Key()).AgendaItemID()
+		t.Postponement = &Postponement{ID: p.ID, Reason: p.Reason, At: p.At, item: movedTo}
+	}
 }
 
 // redactNominations hides confidential details about the nominees of the

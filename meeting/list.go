@@ -10,6 +10,7 @@ import (
 type identified interface{ id() ID }
 
 func (u *Unit) id() ID         { return u.ID }
+func (p *Postponement) id() ID { return p.ID }
 func (g Guest) id() ID         { return g.ID }
 func (o Officer) id() ID       { return o.ID }
 func (it *Item) id() ID        { return it.ID }
@@ -185,6 +186,7 @@ func (m *Meeting) nonMemberIDs() iter.Seq[ID] {
 		more = more && yieldIDs(yield, m.Directives)
 		more = more && yieldIDs(yield, m.Criteria)
 		more = more && yieldIDs(yield, m.Register)
+		more = more && yieldIDs(yield, m.postponements())
 		for _, t := range m.Titles {
 			more = more && yieldIDs(yield, t.Nominees)
 		}

@@ -14,8 +14,8 @@ import (
 // The agenda has an item for reviewing previously assigned work only if
 // hasFollowUps is true. If the old agenda had no such item, a new one goes
 // before the reports (in a yearly conference of organisations, after the
-// report). Postponed motions and deferred items are inserted at the same point,
-// after any new review item.
+// report). Postponed motions and elections, and deferred items, are inserted at the
+// same point, after any new review item.
 func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, newIDByOldID map[ID]ID) {
 	newIDByOldID = map[ID]ID{}
 	conventions, elected := b.last.Info.conventions(), b.allSeatsFilled()
@@ -52,7 +52,9 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, new
 		agenda = slices.Insert(agenda, at, item)
 		at++
 	}
-	return slices.Insert(agenda, at, append(b.postponedMotionItems(), b.deferredItems()...)...), newIDByOldID
+	carried := append(b.postponedMotionItems(), b.deferredItems()...)
+	carried = append(carried, b.postponedElectionItems(slices.Concat(agenda, carried))...)
+	return slices.Insert(agenda, at, carried...), newIDByOldID
 }
 
 // eventsToCopyAgendaNesting returns an event that copies the last agenda's
@@ -179,6 +181,23 @@ func (b nextMeetingBuilder) postponedMotionItems() []NewItem {
 		}
 	}
 	return out
+}
+
+// postponedElectionItems returns an item for the next agenda for each election that
+// the last meeting postponed. It returns nil if that agenda already has an item for
+// voting, under which they will be held.
+func (b nextMeetingBuilder) postponedElectionItems(agenda []NewItem) (items []NewItem) {
+	const minutes = 15
+	if slices.ContainsFunc(agenda, func(it NewItem) bool { return it.Part == Balloting }) {
+		return nil
+	}
+	for _, t := range b.last.Titles {
+		if t.Postponement != nil && b.last.IsPostponed(t) {
+			name := b.format(lang.Text{"Bầu cử: %s", "Election: %s"}, b.advanceDates(t.Name))
+			items = append(items, NewItem{b.newID(), name + b.format(carriedOverSuffix), Balloting, "", minutes})
+		}
+	}
+	return items
 }
 
 // minutesApprovalItemName returns the name of the item in which the next meeting

@@ -137,8 +137,8 @@ func (m *Meeting) Findings() []Finding {
 }
 
 // addMinutesFindings adds search results for the agenda items, and then for
-// each line that the secretary wrote in the minutes: notes, typed texts and
-// reworded passages.
+// each line that the secretary wrote in the minutes: notes, reasons for postponing
+// elections, typed texts and reworded passages.
 func (m *Meeting) addMinutesFindings(fs *findingList) {
 	for _, it := range m.Items {
 		fs.add(Finding{Kind: FoundItem, ID: it.ID, Name: it.Name})
@@ -157,6 +157,11 @@ func (m *Meeting) addMinutesFindings(fs *findingList) {
 	for _, it := range m.Items {
 		if note, exists := m.Text(NoteKey(it.ID)); exists && note.Plain {
 			addLines(note.Key, note.Lines)
+		}
+	}
+	for _, p := range m.postponements() {
+		if len(m.Wording(p.Key()).Lines) == 0 {
+			addLines(p.Key(), []string{p.Reason})
 		}
 	}
 	for _, key := range m.EditedEntryKeys() {

@@ -52,6 +52,8 @@ type Title struct {
 	ClosedIn ID           // the item under which nominations are minuted; set when they first close
 	Course   []ListChange // the history of the list of nominees
 
+	Postponement *Postponement // nil unless it was postponed; see [Meeting.IsPostponed]
+
 	verb string // see Verb
 }
 

@@ -3,28 +3,141 @@ package meeting
 import (
 	"cmp"
 	"slices"
+	"time"
+
+	"thuky/meeting/lang"
 )
 
-// PostponementKey returns the key that identifies an election's postponement
-// note in the minutes. The election stays postponed until that note is deleted
-// or a vote on the election is opened. If election is "", the key is for a note
-// that postpones every election not yet voted on.
+// A Postponement is the meeting's decision to put off an election. Elections that
+// were postponed together have the same ID.
+type Postponement struct {
+	ID     ID
+	Reason string // may be empty
+	At     time.Time
+
+	item          ID // see ElectionsPostponed.Item
+	recordedUnder ID // the agenda item that was current
+}
+
+// Key returns the key of the passage in the minutes that reports p.
+func (p *Postponement) Key() EntryKey { return EntryKey("postponed/" + p.ID) }
+
+// PostponedUnder returns the agenda item under which the minutes report p, or "" if
+// they report it outside any item. A postponement that was decided in closed session
+// stays under that confidential item.
+func (m *Meeting) PostponedUnder(p *Postponement) ID {
+	if m.OutermostConfidentialItem(p.recordedUnder) != nil {
+		return p.recordedUnder
+	}
+	if m.Item(p.item) == nil {
+		return ""
+	}
+	return p.item
+}
+
+// ElectionsPostponed puts off one or more elections that have not been voted on.
+type ElectionsPostponed struct {
+	ID     ID     `json:"id"`
+	Titles []ID   `json:"titles"`
+	Item   ID     `json:"item"` // the agenda item that reports it; empty for none
+	Reason string `json:"reason"`
+}
+
+// PostponementRemoved cancels the postponement of an election. It leaves no trace in
+// the minutes.
+type PostponementRemoved struct {
+	Title ID `json:"title"`
+}
+
+var (
+	_ = registerEvent[ElectionsPostponed]()
+	_ = registerEvent[PostponementRemoved]()
+)
+
+// errNotPostponable rejects the postponement of an award, or of an election that has
+// been voted on or postponed.
+var errNotPostponable = newUserError("not an election that is still to be held", lang.Text{
+	"Không hoãn được %v. Hãy chọn một cuộc bầu cử chưa tiến hành và chưa hoãn.",
+	"%v cannot be postponed. Choose an election that has been neither held nor postponed.",
+})
+
+// Kind returns the name and version of the event in the record.
+func (ElectionsPostponed) Kind() string { return "elections-postponed/1" }
+
+func (b ElectionsPostponed) check(m *Meeting, _ time.Time) error {
+	if m.hasNotBegun() {
+		return refuse(ErrNotRunning)
+	}
+	for i, id := range b.Titles {
+		t, err := requireByID(m.Titles, id)
+		if err != nil {
+			return err
+		}
+		postponed := t.Postponement != nil || slices.Contains(b.Titles[:i], id)
+		if postponed || t.Office == Award || m.LastRound(t) != nil {
+			return refuse(errNotPostponable, t.Name)
+		}
+	}
+	return firstError(
+		refuseIf(len(b.Titles) == 0, ErrEmpty),
+		refuseIf(b.Item != "" && m.Item(b.Item) == nil, ErrUnknown, b.Item),
+		m.checkNewID(b.ID),
+	)
+}
+
+func (b ElectionsPostponed) apply(m *Meeting, e Event) {
+	for _, id := range b.Titles {
+		m.Title(id).Postponement = &Postponement{b.ID, b.Reason, e.Occurred, b.Item, m.currentItemID()}
+	}
+}
+
+// Kind returns the name and version of the event in the record.
+func (PostponementRemoved) Kind() string { return "postponement-removed/1" }
+
+func (b PostponementRemoved) check(m *Meeting, _ time.Time) error {
+	t, err := requireByID(m.Titles, b.Title)
+	if err != nil {
+		return err
+	}
+	return refuseIf(t.Postponement == nil, ErrNoChange)
+}
+
+func (b PostponementRemoved) apply(m *Meeting, _ Event) { m.Title(b.Title).Postponement = nil }
+
+// postponements returns the postponements of m, each once.
+func (m *Meeting) postponements() (list []*Postponement) {
+	for _, t := range m.Titles {
+		if t.Postponement != nil && indexByID(list, t.Postponement.ID) < 0 {
+			list = append(list, t.Postponement)
+		}
+	}
+	return list
+}
+
+// PostponementKey returns the key of the sentence with which older records postpone
+// an election. The election stays postponed until that sentence is deleted or a vote
+// on the election is opened. If election is "", the key is for a sentence that
+// postpones every election not yet voted on. New records use [ElectionsPostponed].
 func PostponementKey(election ID) EntryKey {
 	return TypedTextKey("postponed-" + cmp.Or(election, "all"))
 }
 
-// IsPostponed reports whether the minutes say that the election t was
-// postponed. It returns false once a round of voting has been opened for t,
-// unless that round was declared void.
+// IsPostponed reports whether the election t was postponed. It returns false once a
+// round of voting has been opened for t, unless that round was declared void.
 func (m *Meeting) IsPostponed(t *Title) bool {
+	return (t.Postponement != nil || m.isPostponedBySentence(t)) && m.LastRound(t) == nil
+}
+
+// isPostponedBySentence reports whether the minutes have a sentence that postpones t.
+// See [PostponementKey].
+func (m *Meeting) isPostponedBySentence(t *Title) bool {
 	_, postponed := m.Text(PostponementKey(t.ID))
 	_, allPostponed := m.Text(PostponementKey(""))
-	postponed = postponed || (allPostponed && t.Office != Award)
-	return postponed && m.LastRound(t) == nil
+	return postponed || (allPostponed && t.Office != Award)
 }
 
 // IsPostponedOrSkipped reports whether the meeting has chosen not to vote on
-// the election or award t. It is true if the minutes say that t was postponed,
+// the election or award t. It is true if t was postponed,
 // or if all its agenda items were skipped. It is false once a vote on t has
 // been opened, unless that vote was declared void.
 func (m *Meeting) IsPostponedOrSkipped(t *Title) bool {

@@ -79,6 +79,8 @@ var nominationEventNames = map[string]lang.Text{
 	"nominee-changed":      {"sửa đề cử", "nomination corrected"},
 	"nominations-closed":   {"chốt danh sách", "nominations closed"},
 	"nominations-reopened": {"mở lại danh sách", "nominations reopened"},
+	"elections-postponed":  {"hoãn bầu cử", "election postponed"},
+	"postponement-removed": {"thôi hoãn bầu cử", "postponement cancelled"},
 	"nominated-all":        {"đề cử nhiều tên", "nominations"},
 	"registered":           {"đăng ký thi đua", "entry added"},
 	"registration-ruled":   {"tư cách đăng ký thi đua", "entry's status changed"},

@@ -61,6 +61,13 @@ func (d describer) electionEventDetails(s meeting.Step) *eventDetails {
 	case meeting.NomineeRemoved:
 		title, n := ui.OrZero(d.before().Title(b.Title)), nomineeByID(d.before(), b.Title, b.Nominee)
 		return &eventDetails{subject: d.before().NomineeName(n), extra: func() string { return title.Name }}
+	case meeting.ElectionsPostponed:
+		names := formatNameList(d, text.DetailNames, b.Titles, func(id meeting.ID) string {
+			return ui.OrZero(d.before().Title(id)).Name
+		})
+		return &eventDetails{subject: names, extra: func() string { return d.formatLabelled(text.Reason, b.Reason) }}
+	case meeting.PostponementRemoved:
+		return &eventDetails{subject: ui.OrZero(d.before().Title(b.Title)).Name}
 	case meeting.NomineesGrouped:
 		return &eventDetails{
 			subject: b.Group.Name, extra: func() string { return d.describeNomineeGroup(b) },

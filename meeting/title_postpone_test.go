@@ -1,0 +1,110 @@
+package meeting
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// officeElection returns an election to an office with one seat.
+func officeElection(id ID, name string) NewTitle {
+	return NewTitle{ID: id, Name: name, Rule: newRule(SecretPapers, 1), Office: DeputyOffice}
+}
+
+// beginWithOffices begins a meeting that is to fill the offices "head" and "deputy",
+// although its agenda has no item for them.
+func (r *harness) beginWithOffices() {
+	s := defaultSetup()
+	s.Titles = append(s.Titles, officeElection("head", "Trưởng Cụm"), officeElection("deputy", "Thủ quỹ"))
+	r.do(Created{s}, ItemBegun{"i1"}, UnitsMarked{[]ID{"u1", "u2", "u3", "u4"}, Present})
+}
+
+// recordPostponements postpones two elections together, cancels that for one, and
+// postpones it again after the close.
+func recordPostponements(r *harness) {
+	r.beginWithOffices()
+	r.do(ElectionsPostponed{"p1", []ID{"head", "deputy"}, "i1", "thiếu ứng cử viên"}, PostponementRemoved{"deputy"},
+		Closed{Draft: true}, ElectionsPostponed{ID: "p2", Titles: []ID{"deputy"}})
+}
+
+func TestElectionsPostponed_RejectsWhatIsNotStillToBeHeld(t *testing.T) {
+	r := newHarness(t)
+	r.beginWithOffices()
+	r.wantRefusal(ElectionsPostponed{ID: "p1"}, ErrEmpty)
+	r.wantRefusal(ElectionsPostponed{ID: "p1", Titles: []ID{"flag"}}, errNotPostponable) // an award
+	r.wantRefusal(ElectionsPostponed{ID: "p1", Titles: []ID{"head", "head"}}, errNotPostponable)
+	r.wantRefusal(ElectionsPostponed{ID: "p1", Titles: []ID{"head"}, Item: "none"}, ErrUnknown)
+	r.do(ElectionsPostponed{ID: "p1", Titles: []ID{"head"}})
+	r.wantRefusal(ElectionsPostponed{ID: "p2", Titles: []ID{"head"}}, errNotPostponable)
+	r.wantRefusal(ElectionsPostponed{ID: "p1", Titles: []ID{"deputy"}}, ErrTaken)
+	r.do(Nominated{"deputy", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"deputy"},
+		RoundOpened{ID: "r1", Title: "deputy"})
+	r.wantRefusal(ElectionsPostponed{ID: "p2", Titles: []ID{"deputy"}}, errNotPostponable)
+}
+
+func TestIsPostponed_LastsUntilVoteOpens(t *testing.T) {
+	sentence := func(key EntryKey) Body {
+		return MinutesEdited{
+			Entries: []EntryEdit{{key, EntryWording{Lines: []string{"Hoãn."}}}},
+			Orders:  []SectionOrder{{OtherSection, []EntryKey{key}}},
+		}
+	}
+	for name, postpone := range map[string]Body{
+		"event":            ElectionsPostponed{ID: "p1", Titles: []ID{"head"}},
+		"sentence":         sentence(PostponementKey("head")),
+		"sentence for all": sentence(PostponementKey("")),
+	} {
+		r := newHarness(t)
+		r.beginWithOffices()
+		r.do(Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"head"}, postpone, ItemBegun{"i2"},
+			ItemBegun{"i3"}, ItemBegun{"i4"})
+		isDue := slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Title != nil })
+		if isDue || !r.m.IsPostponed(r.m.Title("head")) || r.m.IsPostponed(r.m.Title("flag")) {
+			t.Errorf("%s: the election alone is not postponed", name)
+		}
+		r.do(RoundOpened{ID: "r1", Title: "head"})
+		if r.m.IsPostponed(r.m.Title("head")) {
+			t.Errorf("%s: the election is postponed during its vote", name)
+		}
+	}
+}
+
+func TestPublic_HidesPostponementInClosedSession(t *testing.T) {
+	r := newHarness(t)
+	r.beginWithOffices()
+	r.do(Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"head"},
+		ItemBegun{"i2"}, ElectionsPostponed{"p1", []ID{"head"}, "i1", secretMarker},
+		ItemBegun{"i3"}, RoundOpened{ID: "r1", Title: "head"}, ConfidentialitySet{Item: "i2", Confidential: true})
+	if r.m.Public().Title("head").Postponement != nil || len(r.m.Public().Find(secretMarker)) > 0 {
+		t.Error("the postponement is public")
+	}
+	if len(r.m.Find(secretMarker)) != 1 {
+		t.Error("the secretary cannot find the reason")
+	}
+	// PAPERS
+}
+
+func TestAfter_PutsPostponedElectionOnAgenda(t *testing.T) {
+	for part, want := range map[Part]string{
+		Other: "[Bầu cử: Trưởng Cụm (chuyển từ lần họp trước)]", Balloting: "[Bầu]",
+	} {
+		r, s := newHarness(t), defaultSetup()
+		s.Titles = []NewTitle{officeElection("head", "Trưởng Cụm")}
+		s.Items[2].Name, s.Items[2].Part = "Bầu", part
+		r.do(Created{s}, ItemBegun{"i1"}, ElectionsPostponed{ID: "p1", Titles: []ID{"head"}}, Closed{})
+		bodies, err := After(r.m, r.newID)
+		if err != nil {
+			t.Fatal(err)
+		}
+		next := newHarness(t)
+		next.do(bodies...)
+		var voting []string
+		for _, it := range next.m.votingItemsFor(next.m.Titles[0]) {
+			voting = append(voting, it.Name)
+		}
+		if fmt.Sprint(voting) != want || next.m.IsPostponed(next.m.Titles[0]) {
+			t.Errorf("the next meeting votes under %s, want %s", strings.Join(voting, "; "), want)
+		}
+	}
+}

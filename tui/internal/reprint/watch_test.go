@@ -1,11 +1,14 @@
 package reprint_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/reprint"
 	"thuky/tui/internal/story"
 )
@@ -153,6 +156,30 @@ func TestRestore_IgnoresUnreadableDraft(t *testing.T) {
 		s.watch = reprint.Restore(draft)
 		if got := s.watch.Check(s.m); got != nil {
 			t.Errorf("%s: reported %v", draft, got)
+		}
+	}
+}
+
+func TestWatch_NumbersLinesAsBallotPaperDoes(t *testing.T) {
+	s := withClosedLists(t, true)
+	withNobody := election("a", true)
+	withNobody.Rule.Nobody = meeting.NoneOfThese
+	s.record(meeting.TitleChanged{NewTitle: withNobody})
+	s.watch.MarkPrinted(s.m)
+	var printed map[string]struct {
+		Offset int
+		Names  []string
+	}
+	if err := json.Unmarshal([]byte(s.watch.Encode()), &printed); err != nil || len(printed) != 2 {
+		t.Fatalf("the watch has %v, %v", printed, err)
+	}
+	document := fmt.Sprint(paper.Ballots(s.m))
+	for _, title := range []string{"a", "b"} {
+		lines := printed["election/"+title+"/0"]
+		for i, name := range lines.Names {
+			if row := fmt.Sprintf("[%d %s: %s ", lines.Offset+i+1, title, name); !strings.Contains(document, row) {
+				t.Errorf("the ballot paper has no row %q", row)
+			}
 		}
 	}
 }

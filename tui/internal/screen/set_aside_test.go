@@ -1,10 +1,13 @@
 package screen_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -56,7 +59,8 @@ func TestElection_PostponementLeavesCursorInRunningItem(t *testing.T) {
 		s.Find("postpone")
 		s.Press("ctrl+s").WantText(text.PostponementRecorded, s.M().Items[2].Heading())
 		s.Press("Next topic", "esc")
-		s.Assert(s.ItemText(2) == "The election (Convenor) was postponed.", "the election reads %q", s.ItemText(2))
+		under := s.M().PostponedUnder(s.M().Titles[0].Postponement)
+		s.Assert(under == story.ItemID(3), "the postponement is reported under %q", under)
 		s.Assert(s.ItemText(3) == "Next topic", "after %v, the running item reads %q", keys, s.ItemText(3))
 	}
 }
@@ -80,6 +84,42 @@ func TestElection_UndoCancelsPostponement(t *testing.T) {
 	s.Press("ctrl+z", "esc")
 	wantNotInMinutes(s, "postponed")
 	s.Press("f8").Want("Convenor: chưa")
+}
+
+func TestElection_PostponementIsCancelledByCommand(t *testing.T) {
+	t.Parallel()
+	both := meeting.ElectionsPostponed{ID: "p1", Titles: []meeting.ID{"chair", "treasurer"}, Item: story.ItemID(4)}
+	s := story.Open(t, append(withElections(), both)).Press("4")
+	s.Find("thoi hoan")
+	s.WantMinutes("The election (Treasurer) was postponed.")
+	s.Press("f8").Want("Convenor: chưa")
+	s.Press("esc", "ctrl+z").WantMinutes("The elections were postponed.")
+}
+
+func TestElection_StaysPostponedIfItsSentenceIsReworded(t *testing.T) {
+	t.Parallel()
+	postponed := meeting.ElectionsPostponed{ID: "p1", Titles: []meeting.ID{"chair"}, Item: story.ItemID(4)}
+	reworded := meeting.MinutesEdited{Entries: []meeting.EntryEdit{
+		{Key: "postponed/p1", EntryWording: meeting.EntryWording{Lines: []string{"Left until May."}}},
+	}}
+	s := story.Open(t, append(withElections(), postponed, reworded))
+	s.WantMinutes("Left until May.")
+	wantNotInMinutes(s, "postponed")
+	s.Press("f8").WantNot("Convenor: chưa")
+}
+
+func TestElection_PostponedInClosedSessionStaysConfidential(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(withElections(),
+		meeting.ConfidentialitySet{Item: story.ItemID(2), Confidential: true}, meeting.ItemBegun{Item: story.ItemID(2)}))
+	s.Press("4").Find("postpone")
+	s.Fill(story.Keep, "a complaint")
+	s.Press("Noted", "esc")
+	for _, kind := range paper.Kinds() {
+		confidential := kind.Name == paper.ConfidentialKind
+		s.Assert(strings.Contains(fmt.Sprint(kind.Build(s.M())), "a complaint") == confidential,
+			"the reason is wrongly present in or absent from %s", kind.Name)
+	}
 }
 
 func TestElection_AllPostponedAtOnce(t *testing.T) {

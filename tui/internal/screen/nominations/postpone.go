@@ -2,73 +2,86 @@ package nominations
 
 import (
 	"slices"
-	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
 
-// actionsToPostponeElection returns the "postpone an election" command for the
-// command palette, or nil if no election can be postponed. The command opens a
-// form in which the selected election is the default choice, if it can be
-// postponed.
-func actionsToPostponeElection(c *ui.Context, selected *meeting.Title) []ui.Action {
+// postponementActions returns the palette commands that postpone an election, and that
+// cancel the postponement of the selected one. It omits a command that has no election
+// to act on.
+func postponementActions(c *ui.Context, selected *meeting.Title) (actions []ui.Action) {
+	if c.Meeting.Phase() == meeting.Planned || !c.Meeting.Signing.IsZero() {
+		return nil
+	}
 	pending := slices.DeleteFunc(slices.Clone(c.Meeting.Titles), func(t *meeting.Title) bool {
 		return t.Office == meeting.Award || c.Meeting.LastRound(t) != nil || c.Meeting.IsPostponedOrSkipped(t)
 	})
-	if len(pending) == 0 || c.Meeting.Phase() == meeting.Planned || !c.Meeting.Signing.IsZero() {
-		return nil
+	if len(pending) > 0 {
+		actions = append(actions, ui.DialogAction(nil, text.ElectionPostpone, nil, func() dialog.Dialog {
+			return postponeForm(c, pending, max(0, slices.Index(pending, selected)))
+		}))
 	}
-	return []ui.Action{ui.DialogAction(nil, text.ElectionPostpone, nil, func() dialog.Dialog {
-		return postponeForm(c, pending, max(0, slices.Index(pending, selected)))
-	})}
+	if selected.Postponement != nil {
+		label := c.Literal(text.ElectionResume, selected.Name)
+		actions = append(actions, c.RecordAction(nil, label, meeting.PostponementRemoved{Title: selected.ID}))
+	}
+	return actions
 }
 
 // postponeForm returns a form that asks which of the pending elections is
-// postponed, and why. pendingElections[defaultIndex] is selected at first.
-// Submitting the form adds a sentence to the minutes and opens the editor.
-func postponeForm(c *ui.Context, pendingElections []*meeting.Title, defaultIndex int) dialog.Dialog {
-	labels := ui.Labels(pendingElections, func(t *meeting.Title) string { return t.Name })
-	if len(pendingElections) > 1 {
+// postponed, and why. pending[defaultIndex] is selected at first. Submitting the form
+// records the postponement and opens the editor.
+func postponeForm(c *ui.Context, pending []*meeting.Title, defaultIndex int) dialog.Dialog {
+	labels := ui.Labels(pending, func(t *meeting.Title) string { return t.Name })
+	if len(pending) > 1 {
 		labels = append(labels, c.T(text.AllRemainingElections))
 	}
 	fields := []dialog.Field{
 		{Label: text.PostponedElection, Choices: labels, Value: labels[defaultIndex]},
 		{Label: text.Reason, Hint: c.T(text.PostponementHint), Private: true},
 	}
-	title := text.Capitalise(c.T(text.ElectionPostpone))
-	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
-		language := c.Locale.Lang()
-		t, key, sentence := pendingElections[0], meeting.PostponementKey(""), text.AllElectionsPostponed.In(language)
-		if at := ui.ChoiceIndex(labels, v[0]); at < len(pendingElections) {
-			t = pendingElections[at]
-			key, sentence = meeting.PostponementKey(t.ID), text.OneElectionPostponed.In(language, t.OnPaper())
-		} else if len(pendingElections) < len(c.Meeting.Titles) {
-			sentence = text.RemainingPostponed.In(language)
+	id := c.NewID()
+	return c.NewForm(text.Capitalise(c.T(text.ElectionPostpone)), fields, func(v []string) (meeting.Body, error) {
+		chosen := pending
+		if at := ui.ChoiceIndex(labels, v[0]); at < len(pending) {
+			chosen = pending[at : at+1]
 		}
-		if reason := strings.TrimSuffix(v[1], "."); reason != "" {
-			sentence += " " + text.PostponementReason.In(language, reason)
+		b := meeting.ElectionsPostponed{
+			ID: id, Item: c.Meeting.SectionForPostponement(chosen[0]).AgendaItemID(), Reason: v[1],
 		}
-		section := c.Meeting.SectionForPostponement(t)
-		edit := paper.AppendText(c.Entries(), section, key, sentence)
-		return c.RequestToSaveMinutesEdit(section, edit, editAfterPostponement(c, section, key))
-	})
+		for _, t := range chosen {
+			b.Titles = append(b.Titles, t.ID)
+		}
+		return b, nil
+	}, editAfterPostponement(id))
 }
 
 // editAfterPostponement returns the request that opens the editor once the
-// sentence with the given key is in section. The cursor goes to that sentence,
-// unless another agenda item is running: the next notes belong to that item.
-func editAfterPostponement(c *ui.Context, section meeting.SectionID, key meeting.EntryKey) request.Request {
-	running, item := c.Meeting.RunningItem(), c.Meeting.Item(section.AgendaItemID())
-	if running == nil || item == nil || item == running {
-		return ui.EditMinutes{Section: section, Entry: key}
-	}
-	return request.Batch{
-		ui.EditMinutes{Section: meeting.ItemSection(running.ID)},
-		ui.Notify{Text: c.T(text.PostponementRecorded, item.Heading())},
+// postponement with the given ID is recorded. The cursor goes to the item that reports
+// it, unless another agenda item is running: the next notes belong to that item.
+func editAfterPostponement(id meeting.ID) ui.WithContext {
+	return func(c *ui.Context) request.Request {
+		at := slices.IndexFunc(c.Meeting.Titles, func(t *meeting.Title) bool {
+			return ui.OrZero(t.Postponement).ID == id
+		})
+		if at < 0 { // another computer has cancelled it
+			return nil
+		}
+		running := c.Meeting.RunningItem()
+		switch item := c.Meeting.Item(c.Meeting.PostponedUnder(c.Meeting.Titles[at].Postponement)); {
+		case item == nil:
+			return ui.EditMinutes{Section: meeting.OtherSection}
+		case running == nil || item == running:
+			return ui.EditMinutes{Section: meeting.ItemSection(item.ID)}
+		default:
+			return request.Batch{
+				ui.EditMinutes{Section: meeting.ItemSection(running.ID)},
+				ui.Notify{Text: c.T(text.PostponementRecorded, item.Heading())},
+			}
+		}
 	}
 }

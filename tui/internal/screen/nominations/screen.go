@@ -118,7 +118,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	}
 	return slices.Concat(actions, n.groupNomineesActions(c, t), n.extraElectionActions(c, t),
 		CombinedPaperActions(c),
-		ruleActions, actionsToPostponeElection(c, t),
+		ruleActions, postponementActions(c, t),
 		moves)
 }
 

@@ -111,7 +111,8 @@ func TestElection_StaysPostponedIfItsSentenceIsReworded(t *testing.T) {
 func TestElection_PostponedInClosedSessionStaysConfidential(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(withElections(),
-		meeting.ConfidentialitySet{Item: story.ItemID(2), Confidential: true}, meeting.ItemBegun{Item: story.ItemID(2)}))
+		meeting.ConfidentialitySet{Item: story.ItemID(2), Confidential: true},
+		meeting.ItemBegun{Item: story.ItemID(2)}))
 	s.Press("4").Find("postpone")
 	s.Fill(story.Keep, "a complaint")
 	s.Press("Noted", "esc")
@@ -119,6 +120,20 @@ func TestElection_PostponedInClosedSessionStaysConfidential(t *testing.T) {
 		confidential := kind.Name == paper.ConfidentialKind
 		s.Assert(strings.Contains(fmt.Sprint(kind.Build(s.M())), "a complaint") == confidential,
 			"the reason is wrongly present in or absent from %s", kind.Name)
+	}
+}
+
+func TestElection_SomePostponedTogetherAreNamed(t *testing.T) {
+	t.Parallel()
+	third := meeting.NewTitle{ID: "clerk", Name: "Clerk", Office: meeting.DeputyOffice, Rule: meeting.MotionRule()}
+	two := meeting.ElectionsPostponed{ID: "p1", Titles: []meeting.ID{"chair", "treasurer"}}
+	for _, style := range meeting.MinutesStyles() {
+		s := story.Open(t, append(withElections(), meeting.TitleAdded{NewTitle: third}, two))
+		if s.M().MinutesStyle() != style {
+			s.Backend.Record(t, story.MeetingID, s.Clock, meeting.MinutesStyleSet{Style: style})
+			s.Restart()
+		}
+		s.WantMinutes("The elections (Convenor and Treasurer) were postponed.")
 	}
 }
 

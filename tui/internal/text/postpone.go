@@ -5,7 +5,7 @@ import "thuky/meeting/lang"
 // Texts of the commands that postpone an election and cancel that.
 var (
 	ElectionPostpone      = lang.Text{"hoãn bầu cử", "postpone an election"}
-	ElectionResume = lang.Text{"thôi hoãn: %s", "cancel the postponement: %s"}
+	ElectionResume        = lang.Text{"thôi hoãn: %s", "cancel the postponement: %s"}
 	PostponementRecorded  = lang.Text{"Đã ghi việc hoãn ở mục “%s”.", "The postponement is minuted under “%s”."}
 	PostponedElection     = lang.Text{"Cuộc bầu cử", "Election"}
 	AllRemainingElections = lang.Text{"tất cả các cuộc còn lại", "all that remain"}

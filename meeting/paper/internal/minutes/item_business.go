@@ -10,7 +10,8 @@ import (
 
 // minutesEntriesForItem returns the entries of the minutes for what happened
 // under an agenda item. If the item never began, the entries cover only its
-// note and any speeches that the secretary entered afterwards.
+// note, any speeches that the secretary entered afterwards, and the postponement of
+// its elections.
 func (w *writer) minutesEntriesForItem(it *meeting.Item) []Entry {
 	if w.omitsConfidentialItem(it) {
 		return w.minutesEntriesForClosedSession(it)
@@ -18,7 +19,8 @@ func (w *writer) minutesEntriesForItem(it *meeting.Item) []Entry {
 	if len(it.Spans) > 0 {
 		return w.fillEmptyOpeningItem(it, w.minutesEntriesInTimeOrder(it.ID))
 	}
-	return append(w.minutesEntriesForAgendaItemNote(it, nil), w.minutesEntriesForSpeeches(it.ID)...)
+	return slices.Concat(w.minutesEntriesForAgendaItemNote(it, nil), w.minutesEntriesForSpeeches(it.ID),
+		w.minutesEntriesForPostponements(it.ID))
 }
 
 // minutesEntriesInTimeOrder returns the passages of the minutes for everything
@@ -85,7 +87,7 @@ func (w *writer) entriesForItemExceptSpeechesAndNote(item meeting.ID) []Entry {
 	entries := slices.Concat(w.minutesEntriesForChairHandovers(item), w.minutesEntriesBeforeVotes(item),
 		w.minutesEntriesForMembershipChanges(item),
 		w.minutesEntriesForDeclaredInterests(item), w.minutesEntriesForNomineeChanges(item),
-		w.minutesEntriesForVotes(item))
+		w.minutesEntriesForPostponements(item), w.minutesEntriesForVotes(item))
 	gathered := w.listsDecisionsAtEnd()
 	for _, d := range w.M.Decisions {
 		isInPlace := (!gathered || w.onlyApprovesMinutes(d)) && !w.isPrintedOnlyInConclusions(d)

@@ -240,6 +240,14 @@ type TitleData struct {
 	Winners  []string         `json:"winners"` // names, from results declared and settled so far
 
 	Verb string `json:"verb,omitempty"` // the secretary's verb for a recommendation
+
+	Postponement *PostponementData `json:"postponement,omitempty"` // nil unless the election was postponed
+}
+
+// PostponementData describes the postponement of an election.
+type PostponementData struct {
+	Item   meeting.ID `json:"item"` // the agenda item that reports it; empty for none
+	Reason string     `json:"reason"`
 }
 
 // DeclineData describes a seat that an elected candidate declined.

@@ -160,6 +160,9 @@ func toTitleData(m *meeting.Meeting, t *meeting.Title) TitleData {
 	if t.Ceiling != (meeting.Ceiling{}) {
 		d.Ceiling = &t.Ceiling
 	}
+	if p := t.Postponement; p != nil {
+		d.Postponement = &PostponementData{Item: m.PostponedUnder(p), Reason: p.Reason}
+	}
 	return d
 }
 

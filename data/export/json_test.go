@@ -211,3 +211,15 @@ func TestDataOf_KeepsFactsApartFromWording(t *testing.T) {
 		t.Errorf("the entries are %+v", got)
 	}
 }
+
+func TestJSON_ReportsPostponedElection(t *testing.T) {
+	t.Parallel()
+	var d Data
+	if err := json.Unmarshal(renderJSON(t, loadRecord(t, "every-postponement.jsonl")), &d); err != nil {
+		t.Fatal(err)
+	}
+	award, head := d.Titles[0].Postponement, d.Titles[2].Postponement
+	if award != nil || head == nil || *head != (PostponementData{Item: "i1", Reason: "thiếu ứng cử viên"}) {
+		t.Errorf("the award has the postponement %+v, and the election %+v", award, head)
+	}
+}

@@ -14,6 +14,7 @@ var (
 	IssueEdit        = lang.Text{"nhập số phiếu phát ra", "enter ballot papers issued"}
 	IssuedLabel      = lang.Text{"Số phiếu phát ra", "Ballot papers issued"}
 	IssuedHint       = lang.Text{"%d đơn vị tham gia bỏ phiếu.", "Members voting: %d."}
+	ShuffleHint      = lang.Text{"Hãy xáo phiếu trước khi nhập.", "Shuffle the ballot papers before you enter them."}
 	PaperSeal        = lang.Text{"ghi phiếu", "record ballot paper"}
 	PaperSealInvalid = lang.Text{"ghi là không hợp lệ", "record as invalid"}
 	PaperCorrect     = lang.Text{"sửa phiếu", "correct ballot paper"}

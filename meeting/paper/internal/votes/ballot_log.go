@@ -20,7 +20,14 @@ func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 		"Ký hiệu: %s. Số phiếu là thứ tự trong xấp phiếu; nhật ký không ghi giờ nhập phiếu.",
 		"%s. Papers are numbered by their position in the pile, and no time is recorded with them.",
 	}
-	if r.Apart {
+	published := w.M.PapersToPublish(r)
+	switch {
+	case published.Sorted:
+		legend = lang.Text{
+			"Ký hiệu: %s. Phiếu được xếp và đánh số theo nội dung, để thứ tự nhập không làm lộ người bỏ phiếu.",
+			"%s. Papers are sorted and numbered by their content, so that the order of entry identifies no voter.",
+		}
+	case r.Apart:
 		legend = lang.Text{
 			"Ký hiệu: %s. Phiếu được nhập ở nhiều máy và đánh số theo thứ tự nhập; nhật ký không ghi giờ nhập phiếu.",
 			"%s. Papers were entered at several machines and are numbered as they came in, and no time is recorded with them.",
@@ -40,7 +47,7 @@ func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 		}
 		s.LeadColumns = append(s.LeadColumns, votes)
 	}
-	for i, p := range r.Papers {
+	for i, p := range published.Papers {
 		row := prose.MarkRow{Lead: []string{strconv.Itoa(i + 1)}, Marks: w.ballotLogCells(r, p)}
 		if r.Rule.Weighted {
 			row.Lead = append(row.Lead, r.FormatVotes(w.Lang(), int(p.Votes)))
@@ -56,7 +63,7 @@ func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 // WritePaperCorrections lists each correction to the ballot papers of r.
 func (w *Writer) WritePaperCorrections(r *meeting.Round) {
 	var lines []string
-	for _, c := range r.Corrected {
+	for _, c := range w.M.PapersToPublish(r).Corrected {
 		change := w.describePaperCorrection(c, w.terms.CandidateNames(r), r.Choices())
 		change = prose.JoinClauses(change, w.describeBallotVotesCorrection(r, c.Before.PaperVotes, c.After.PaperVotes))
 		lines = append(lines, w.Localise(paperChangeFormat, c.Paper, change, prose.AsClause(c.Reason)))

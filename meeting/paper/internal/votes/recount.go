@@ -16,7 +16,7 @@ import (
 // differs from the first.
 func (w *Writer) writeCorrectionsAndRecount(r *meeting.Round) {
 	if len(r.Corrected) > 0 && !w.OmitsCorrections {
-		w.writeCorrectionSummary(r.Corrected)
+		w.writeCorrectionSummary(w.M.PapersToPublish(r).Corrected)
 	}
 	if !w.Concise || (r.Second != nil && len(r.Differences()) > 0) {
 		w.WriteRecount(r)
@@ -63,7 +63,7 @@ func (w *Writer) WriteRecount(r *meeting.Round) {
 		w.WriteParagraphf("%s %s", s, w.Phrase("votes.second-agreed", "số", w.FormatCount(n)))
 	}
 	var lines []string
-	for _, a := range r.Agreed {
+	for _, a := range w.M.PapersToPublish(r).Agreed {
 		agreement := w.describeRecountAgreement(a, w.terms.CandidateNames(r), r.Choices())
 		agreement = prose.JoinClauses(agreement, w.describeRecountDisagreement(r, a))
 		lines = append(lines, w.Localise(paperChangeFormat, a.Paper, agreement, prose.AsClause(a.Reason)))

@@ -40,6 +40,9 @@ func enterBallotPapersIssuedAction(c *ui.Context, r *meeting.Round) ui.Action {
 				fields[0].Value = ""
 			}
 		}
+		if r.Method == meeting.SecretPapers { // documents list the papers in the order of entry
+			fields[0].Hint = strings.TrimSpace(fields[0].Hint + " " + c.T(text.ShuffleHint))
+		}
 		return c.NewForm(c.T(text.IssueEdit), fields, func(val []string) (meeting.Body, error) {
 			n, err := ui.ParseInt(val[0])
 			return meeting.PapersIssued{Round: r.ID, Issued: n}, err

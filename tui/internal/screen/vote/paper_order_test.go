@@ -1,33 +1,35 @@
 package vote_test
 
 import (
-	"reflect"
+	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	"thuky/data/export"
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
 )
 
-// published returns everything that the exports of a meeting say about its single ballot
-// papers.
-func published(s *story.Story) (counts []export.CountData) {
+// published returns everything that the JSON export and the documents say about the single
+// ballot papers of a meeting's only vote. It omits the fingerprint of the record.
+func published(s *story.Story) string {
 	s.T.Helper()
-	for _, r := range export.DataOf(s.M()).Rounds {
-		s.Assert(r.Count != nil && len(r.Count.Papers) > 0, "the vote %s has no declared ballot papers", r.ID)
-		counts = append(counts, *r.Count)
-	}
-	return counts
+	m := s.M()
+	count := export.DataOf(m).Rounds[0].Count
+	s.Assert(count != nil && len(count.Papers) > 0, "no ballot papers have been declared")
+	all := fmt.Sprint(count.Papers, count.Recount) + export.Text(paper.Logs(m)[0]) + export.Text(paper.Counts(m)[0])
+	return strings.ReplaceAll(strings.Join(strings.Fields(all), " "), m.Head().Hash.Fingerprint(), "")
 }
 
 // wantSamePublished fails the test unless the exports of the stories cannot be told apart.
 func wantSamePublished(t *testing.T, stories ...*story.Story) {
 	t.Helper()
 	for _, s := range stories[1:] {
-		if got, want := published(s), published(stories[0]); !reflect.DeepEqual(got, want) {
-			t.Errorf("the ballot papers are published as\n%+v\nand as\n%+v", got, want)
+		if got, want := published(s), published(stories[0]); got != want {
+			t.Errorf("the ballot papers are published as\n%s\nand as\n%s", got, want)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 )
 
 // QuorumVotes holds the totals of a [Quorum] as numbers of votes instead of
@@ -15,12 +16,25 @@ type QuorumVotes struct {
 	Represented Votes // the votes of absent members that count on the quorum's basis
 	Needed      Votes // 0 unless the quorum counts votes
 
-	decimals int // the scale of these numbers; see Weighting.Decimals
+	decimals int        // the scale of these numbers; see Weighting.Decimals
+	rule     QuorumRule // the rule that applied
 }
 
 // CountedTowardsQuorum returns the number of votes that count towards the
 // quorum: v.Present plus v.Represented.
 func (v QuorumVotes) CountedTowardsQuorum() Votes { return v.Present + v.Represented }
+
+// Shares returns the percentages of the members and of the votes that count towards
+// the quorum, in a meeting with weighted votes. The one that decides the quorum is
+// never rounded onto or across its threshold.
+func (q Quorum) Shares() (members, votes tally.Share) {
+	forMembers, forVotes := q.Votes.rule.tallyRule(), tally.Rule{}
+	if q.InVotes {
+		forMembers, forVotes = forVotes, forMembers
+	}
+	return tally.ShareOf(Votes(q.Present)+Votes(q.Represented), Votes(q.Members), forMembers),
+		tally.ShareOf(q.Votes.CountedTowardsQuorum(), q.Votes.All, forVotes)
+}
 
 // applyVoteWeightsToQuorum returns q with two totals filled in: the votes of
 // all members, and the votes of those present. It is for meetings in which
@@ -31,7 +45,7 @@ func (v QuorumVotes) CountedTowardsQuorum() Votes { return v.Present + v.Represe
 func (m *Meeting) applyVoteWeightsToQuorum(
 	q Quorum, rule QuorumRule, attendanceOf attendanceFunc, conflictedMembers []ID,
 ) Quorum {
-	q.Votes.decimals = m.Weighting.Decimals
+	q.Votes.decimals, q.Votes.rule = m.Weighting.Decimals, rule
 	if q.Group == "" {
 		q.Votes.All = m.votesOfUnlistedMembers()
 	}

@@ -3,12 +3,12 @@ package meeting
 import (
 	"cmp"
 	"fmt"
-	"math/big"
 	"strconv"
 	"strings"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
+	"thuky/meeting/tally"
 )
 
 // Stake is the amount that gives a member their votes, such as 68.35 m² or 30,000
@@ -100,18 +100,10 @@ func formatDecimal(n int64, decimals int, groupSeparator, decimalMark string) st
 
 // FormatPercentage formats part as a percentage of whole in the language l, rounded
 // to two decimals: "56,67%" or "80%". It never rounds down to 0% or up to 100%.
-// It returns "" if whole is not positive.
+// It returns "" if whole is not positive. For a share that has a threshold, use
+// [tally.ShareOf].
 func FormatPercentage(l lang.Lang, part, whole Votes) string {
-	const all = 100 * 100 // in hundredths of a per cent
-	if whole <= 0 {
-		return ""
-	}
-	n := new(big.Int).Mul(big.NewInt(int64(part)), big.NewInt(all))
-	share := n.Add(n, big.NewInt(int64(whole/2))).Quo(n, big.NewInt(int64(whole))).Int64()
-	if part > 0 && part < whole {
-		share = min(max(share, 1), all-1)
-	}
-	return formatDecimalForLanguage(l, share, 2) + "%"
+	return tally.ShareOf(part, whole).Format(l)
 }
 
 var (

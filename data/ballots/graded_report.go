@@ -97,7 +97,7 @@ func nilIfEmpty(s string) *string {
 }
 
 func (r gradedReport) write(w *textWriter) {
-	columns := r.tableColumns()
+	columns := r.tableColumns(w.rule)
 	headings, rows := make([]lang.Text, len(columns)), make([][]string, len(r.detail.Lines))
 	var leftAligned []int
 	for c, column := range columns {
@@ -123,7 +123,7 @@ type gradedColumn struct {
 // tableColumns returns the columns of a graded vote's result table. It leaves
 // out those that the voting rule does not need, such as "Mean" if the grades
 // are not points.
-func (r gradedReport) tableColumns() []gradedColumn {
+func (r gradedReport) tableColumns(rule tally.Rule) []gradedColumn {
 	o, names, lines := r.options, r.verdict.Names, r.detail.Lines
 	var columns []gradedColumn
 	addText := func(heading lang.Text, cell func(int) lang.Text) {
@@ -138,7 +138,8 @@ func (r gradedReport) tableColumns() []gradedColumn {
 	addText(lang.Text{"Tên", "Name"}, func(i int) lang.Text { return userTextOnOneLine(names[i].Name) })
 	for l, level := range o.Levels {
 		addFigure(userTextOnOneLine(level), func(i int) lang.Text {
-			return formatVotesWithPercentage(lines[i].Counts[l], names[i].Base)
+			votes := lines[i].Counts[l]
+			return formatVotesWithPercentage(votes, o.ShareAtLevel(rule, graded.Level(l+1), votes, names[i].Base))
 		})
 	}
 	addFigure(lang.Text{"Không ghi mức", "No level"}, func(i int) lang.Text { return number(names[i].None) })
@@ -170,14 +171,13 @@ func (r gradedReport) tableColumns() []gradedColumn {
 // userTextOnOneLine returns text from the user's files in a form that fits on one line.
 func userTextOnOneLine(s string) lang.Text { return lang.Same(name.Normalize(s)) }
 
-// formatVotesWithPercentage returns a number of votes with its percentage of the total base,
-// such as "3 (25%)". It omits the percentage if either number is 0.
-func formatVotesWithPercentage(votes, base int) lang.Text {
-	percent, ok := tally.Percent(votes, base)
-	if !ok || votes == 0 {
+// formatVotesWithPercentage returns a number of votes with its share, such as
+// "3 (25%)". It omits the share if it is empty or there are no votes.
+func formatVotesWithPercentage(votes int, share tally.Share) lang.Text {
+	if share == "" || votes == 0 {
 		return lang.Same(strconv.Itoa(votes))
 	}
-	return lang.Same("%d (%s%%)").With(votes, lang.Decimal(percent))
+	return lang.Same("%d (%s%%)").With(votes, lang.Decimal(string(share)))
 }
 
 // describeCandidateGrade returns the grade that the candidate at candidateIndex

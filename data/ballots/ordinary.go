@@ -140,7 +140,8 @@ func (w *textWriter) writeCandidateTable(
 		for _, number := range append(votesOf(n), n.Base, n.Needed) {
 			row = append(row, strconv.Itoa(number))
 		}
-		rows = append(rows, append(row, decimalOrDash(string(n.Percent))[w.lang], describeOutcome(v, n)[w.lang]))
+		share := decimalOrDash(string(n.ShareUnder(w.rule)))
+		rows = append(rows, append(row, share[w.lang], describeOutcome(v, n)[w.lang]))
 	}
 	w.writeTable(headings, rows, 1, len(headings)-1)
 }

@@ -21,7 +21,7 @@ import (
 // aligns columns by display width and uses no colour. It returns any error from
 // w.
 func Table(w io.Writer, v Result, l lang.Lang) error {
-	out := &textWriter{lang: l}
+	out := &textWriter{lang: l, rule: v.rule}
 	if title := name.Normalize(v.Title); title != "" {
 		out.WriteString(title + "\n\n")
 	}
@@ -41,6 +41,7 @@ func Table(w io.Writer, v Result, l lang.Lang) error {
 type textWriter struct {
 	strings.Builder
 	lang lang.Lang
+	rule tally.Rule // the rule of the vote
 }
 
 // writeLine formats text with args, and writes it as one line.

@@ -7,6 +7,7 @@ import (
 
 	"thuky/data/ballots"
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 )
 
 func TestCountFiles_CumulativeBoardElection(t *testing.T) {
@@ -132,5 +133,20 @@ func TestCount_TellsNamesFromTotals(t *testing.T) {
 		if err != nil || len(got.Names) != 3 || counted == isTotal || reported != isTotal {
 			t.Errorf("%s: counted %t, reported %t, %v", label, counted, reported, err)
 		}
+	}
+}
+
+func TestTable_DoesNotRoundShareToThreshold(t *testing.T) {
+	rule := tally.Default(tally.Valid)
+	rule.Weighted, rule.Threshold, rule.Strict = true, tally.Fraction{Num: 3, Den: 4}, false
+	papers := strings.NewReader("paper,invalid,votes,A\n1,,7199,1\n2,,2400,0\n")
+	r, err := ballots.Count("motion.csv", papers, "", rule, tally.Heads{})
+	var table strings.Builder
+	if err = errors.Join(err, ballots.Table(&table, r, lang.English)); err != nil {
+		t.Fatal(err)
+	}
+	data := string(mustJSON(t, r.JSON()))
+	if !strings.Contains(table.String(), " 74.99 ") || !strings.Contains(data, `"percent":"75"`) {
+		t.Errorf("the table is\n%s\nand the JSON is %s", &table, data)
 	}
 }

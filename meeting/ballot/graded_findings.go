@@ -156,6 +156,6 @@ func (g gradedResult) describeLowGradeConsequence(candidateIndex int) string {
 	return g.w.T(lang.Text{"%s có %s/%s phiếu mức %s (%s), %s: %s.", "%s had %s of %s votes for %s (%s), %s: %s."},
 		g.names[candidateIndex].Name, g.w.Number(votes), g.w.Number(g.names[candidateIndex].Base),
 		g.options.LevelName(lowest),
-		g.formatVotePercentage(candidateIndex, votes),
+		g.formatVotePercentage(candidateIndex, lowest),
 		describeAlertThreshold(alert), alert.Text)
 }

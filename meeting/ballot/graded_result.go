@@ -96,10 +96,10 @@ func (g gradedResult) columnTitles() (titles []lang.Text, short []string) {
 func (g gradedResult) resultRow(i int) Row {
 	line := g.counted.Lines[i]
 	row := Row{Remark: g.describePointsOrVotes(i)}
-	for _, n := range line.Counts {
+	for at, n := range line.Counts {
 		row.Figures = append(row.Figures, g.w.Number(n))
 		if !g.options.HasPoints() {
-			row.Shares = append(row.Shares, g.formatVotePercentage(i, n))
+			row.Shares = append(row.Shares, g.formatVotePercentage(i, graded.Level(at+1)))
 		}
 	}
 	row.Figures = append(row.Figures, g.w.Number(g.names[i].None))
@@ -118,15 +118,15 @@ func (g gradedResult) resultRow(i int) Row {
 	return row
 }
 
-// formatVotePercentage formats votes as a percentage of a total, such as "75%".
-// Each candidate has their own total, for example the number of valid ballot
-// papers. It returns "" if votes or the total is 0.
-func (g gradedResult) formatVotePercentage(candidateIndex, votes int) string {
-	percent, ok := tally.Percent(votes, g.names[candidateIndex].Base)
-	if !ok || votes == 0 {
+// formatVotePercentage formats a candidate's votes at the level l as a percentage,
+// such as "75%". Each candidate has their own total, for example the number of
+// valid ballot papers. It returns "" if the votes or the total are 0.
+func (g gradedResult) formatVotePercentage(candidateIndex int, l graded.Level) string {
+	votes := g.counted.Lines[candidateIndex].Counts[l-1]
+	if votes == 0 {
 		return ""
 	}
-	return lang.Decimal(tally.Share(percent).Trimmed())[g.w.Speaks()] + "%"
+	return g.options.ShareAtLevel(g.rule, l, votes, g.names[candidateIndex].Base).Format(g.w.Speaks())
 }
 
 // formatMeanPoints returns the average points of the given candidate, or a dash
@@ -184,7 +184,7 @@ func (g gradedResult) describePointsOrVotes(candidateIndex int) string {
 	for _, l := range g.gradesBestFirst() {
 		votes := line.Counts[l-1]
 		part := g.options.LevelName(l) + " " + g.w.Number(votes)
-		if share := g.formatVotePercentage(candidateIndex, votes); share != "" {
+		if share := g.formatVotePercentage(candidateIndex, l); share != "" {
 			part += " (" + share + ")"
 		}
 		parts = append(parts, part)

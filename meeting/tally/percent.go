@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"math/big"
 	"strings"
+
+	"thuky/meeting/lang"
 )
 
 // Share is a percentage formatted for display, such as "69,23". It is empty,
@@ -21,6 +23,15 @@ func (s Share) Trimmed() string {
 	return strings.TrimSuffix(string(s), "0")
 }
 
+// Format returns s as screens and documents show it in the language l, such as
+// "69,23%" or "87.5%". It returns "" if s is empty.
+func (s Share) Format(l lang.Lang) string {
+	if s == "" {
+		return ""
+	}
+	return lang.Decimal(s.Trimmed())[l] + "%"
+}
+
 // MarshalJSON encodes s as a JSON string, or as null if s is empty.
 func (s Share) MarshalJSON() ([]byte, error) {
 	if s == "" {
@@ -34,25 +45,65 @@ func (s Share) MarshalJSON() ([]byte, error) {
 // number. It never rounds to "0" or "100". It reports false if base <= 0 or
 // part < 0. The result may exceed 100, as happens if the numbers of ballot
 // papers are inconsistent.
+//
+// This is the rounding of stored and machine-read results. For a figure that
+// people compare with a threshold, use [ShareOf].
 func Percent(part, base int) (string, bool) {
+	share := ShareOf(Weight(part), Weight(base))
+	return string(share), share != ""
+}
+
+// ShareOf returns part as a percentage of base, or "" if base <= 0 or part < 0. It
+// rounds as [Percent] does, except that it never rounds onto or across the
+// threshold of any of the given rules. So 74.997% is "74,99" under a rule of three
+// quarters, and 50.001% is "50,01" under a rule of one half. Only the Threshold and
+// Strict fields of the rules matter.
+func ShareOf(part, base Weight, rules ...Rule) Share {
 	if base <= 0 || part < 0 {
-		return "", false
+		return ""
 	}
-	percent := big.NewRat(int64(part), 1)
-	percent.Mul(percent, big.NewRat(100, int64(base)))
-	if percent.IsInt() {
-		return percent.Num().String(), true
+	exact := big.NewRat(int64(part), int64(base))
+	shown, _ := new(big.Rat).SetString(exact.FloatString(shareDecimals)) // cannot fail: it is a decimal
+	for _, r := range rules {
+		r.keepOnSameSide(shown, exact)
 	}
-	// The value is not a whole number, so "0.00" or "100.00" can only be the
-	// result of rounding.
-	shown := percent.FloatString(2)
-	switch {
-	case shown == "0.00":
-		shown = "0.01"
-	case shown == "100.00" && part < base:
-		shown = "99.99"
-	case shown == "100.00":
-		shown = "100.01"
+	for _, bound := range []int64{0, 1} { // nobody and everybody
+		Rule{Threshold: Fraction{Num: bound, Den: 1}}.keepOnSameSide(shown, exact)
 	}
-	return strings.TrimSuffix(strings.Replace(shown, ".", ",", 1), ",00"), true
+	percent := shown.Mul(shown, big.NewRat(100, 1)).FloatString(2)
+	return Share(strings.TrimSuffix(strings.Replace(percent, ".", ",", 1), ",00"))
+}
+
+// A share has two decimals as a percentage, and so four as a fraction of one.
+const (
+	shareDecimals = 4
+	shareSteps    = 10_000
+)
+
+// keepOnSameSide moves shown, the rounded value of exact, by one step if it does not
+// compare with the threshold of r as exact does.
+func (r Rule) keepOnSameSide(shown, exact *big.Rat) {
+	if r.Threshold.Den <= 0 {
+		return
+	}
+	threshold := big.NewRat(r.Threshold.Num, r.Threshold.Den)
+	want, got := exact.Cmp(threshold), shown.Cmp(threshold)
+	if want == 0 && got != 0 { // two decimals cannot show a share such as 2/3, so show whether it suffices
+		want = 1
+		if r.Strict {
+			want = -1
+		}
+	}
+	if got != want {
+		shown.Add(shown, big.NewRat(int64(want), shareSteps))
+	}
+}
+
+// ShareUnder returns n.Percent as it is shown to people: never rounded onto or across
+// the threshold of the vote's rule r. It is empty if n.Percent is.
+func (n NameResult) ShareUnder(r Rule) Share {
+	if n.Percent == "" {
+		return ""
+	}
+	return ShareOf(Weight(n.Agree), Weight(n.Base), r)
 }

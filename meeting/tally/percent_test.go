@@ -3,8 +3,12 @@ package tally_test
 import (
 	"encoding/json"
 	"math"
+	"math/rand/v2"
+	"strconv"
+	"strings"
 	"testing"
 
+	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 )
 
@@ -49,5 +53,59 @@ func TestShare_EmptyIsJSONNull(t *testing.T) {
 	var back []tally.Share
 	if err := json.Unmarshal(data, &back); err != nil || back[0] != "69,23" || back[1] != "" {
 		t.Errorf("came back as %q, %v", back, err)
+	}
+}
+
+func TestShareOf_StaysOnItsSideOfThreshold(t *testing.T) {
+	rule := func(num, den int64, strict bool) tally.Rule {
+		return tally.Rule{Threshold: tally.Fraction{Num: num, Den: den}, Strict: strict}
+	}
+	for _, c := range []struct {
+		part, base tally.Weight
+		rule       tally.Rule
+		want       string
+	}{
+		{7199, 9599, rule(3, 4, false), "74.99%"},
+		{7199, 9599, rule(1, 2, true), "75%"},
+		{75, 100, rule(3, 4, false), "75%"},
+		{500_001, 1_000_000, rule(1, 2, true), "50.01%"},
+		{1, 2, rule(1, 2, true), "50%"},
+		{666_660, 1_000_000, rule(2, 3, false), "66.66%"},
+		{333_340, 1_000_000, rule(1, 3, true), "33.34%"},
+		{2, 3, rule(2, 3, false), "66.67%"},
+		{2, 3, rule(2, 3, true), "66.66%"},
+		{1, 0, rule(1, 2, true), ""},
+	} {
+		if got := tally.ShareOf(c.part, c.base, c.rule).Format(lang.English); got != c.want {
+			t.Errorf("%d of %d under %v is %q, want %q", c.part, c.base, c.rule.Threshold, got, c.want)
+		}
+	}
+}
+
+func TestShareOf_AgreesWithVerdict(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 2000 {
+		den := 2 + random.Int64N(99)
+		rule := tally.Rule{Threshold: tally.Fraction{Num: 1 + random.Int64N(den-1), Den: den}}
+		rule.Strict = random.IntN(2) == 0
+		base := 100 + random.IntN(100_000)
+		needed := rule.Needed(base)
+		for _, part := range []int{needed - 1, needed} {
+			share := tally.ShareOf(tally.Weight(part), tally.Weight(base), rule)
+			percent, err := strconv.ParseFloat(strings.Replace(string(share), ",", ".", 1), 64)
+			passes := int(math.Round(100*percent)) >= rule.Needed(10_000)
+			isNear := math.Abs(percent-100*float64(part)/float64(base)) < 0.0101
+			if err != nil || passes != (part == needed) || !isNear {
+				t.Fatalf("%d of %d is shown as %q under %+v", part, base, share, rule)
+			}
+		}
+	}
+}
+
+func TestShare_FormatHasNoTrailingZero(t *testing.T) {
+	for share, want := range map[tally.Share]string{"87,50": "87,5%", "70": "70%", "0,01": "0,01%", "": ""} {
+		if got := share.Format(lang.Vietnamese); got != want {
+			t.Errorf("%q is formatted as %q, want %q", share, got, want)
+		}
 	}
 }

@@ -62,12 +62,9 @@ func ResultTable(
 	}
 	var rows []widget.Row
 	for _, x := range names {
-		mark, share := widget.Span{}, ""
+		mark, share := widget.Span{}, x.ShareUnder(r.Rule).Format(f.Lang)
 		if final {
 			mark = outcomeSymbol(r, v, x)
-		}
-		if x.Percent != "" {
-			share = text.FormatPercent(f.Lang, x)
 		}
 		rows = append(rows, widget.Row{
 			Cells: []string{

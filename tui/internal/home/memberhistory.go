@@ -128,7 +128,7 @@ func describeCandidacy(f widget.Frame, c meeting.Candidacy) string {
 	default:
 		votes := f.T(text.NumberOfVotes, c.Round.FormatVotes(f.Lang, c.Result.Agree))
 		if c.Result.Percent != "" {
-			votes += " (" + text.FormatPercent(f.Lang, c.Result) + ")"
+			votes += " (" + c.Result.ShareUnder(c.Round.Rule).Format(f.Lang) + ")"
 		}
 		parts = append(parts, votes)
 	}

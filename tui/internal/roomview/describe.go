@@ -198,8 +198,9 @@ func (n pictureBuilder) headCountPicture(q meeting.Quorum) Picture {
 	}
 	met := text.RoomQuorum
 	if q.InVotes && q.Votes.All > 0 { // billions of shares do not fit in large letters
-		share := meeting.FormatPercentage(n.Speaks(), q.Votes.CountedTowardsQuorum(), q.Votes.All)
-		p.Names, p.Details, met = []string{share}, append(p.Names, p.Details...), text.RoomEnoughVotes
+		_, share := q.Shares()
+		p.Names, p.Details = []string{share.Format(n.Speaks())}, append(p.Names, p.Details...)
+		met = text.RoomEnoughVotes
 	}
 	if q.Met && !n.Form.Concludes() {
 		p.Tone, p.Details = Good, append(p.Details, n.T(met))

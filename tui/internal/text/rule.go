@@ -50,15 +50,9 @@ func OutcomeSentence(l lang.Speaker, r *meeting.Round, n tally.NameResult) strin
 func FormatVotes(l lang.Lang, r *meeting.Round, n tally.NameResult) string {
 	s := HasVotes.In(l, r.FormatVotes(l, n.Agree))
 	if n.Percent != "" {
-		s += " (" + FormatPercent(l, n) + ")"
+		s += " (" + n.ShareUnder(r.Rule).Format(l) + ")"
 	}
 	return s
-}
-
-// FormatPercent returns the share of n with the language's decimal separator:
-// "69,23%" or "69.23%".
-func FormatPercent(l lang.Lang, n tally.NameResult) string {
-	return lang.Decimal(n.Percent.Trimmed())[l] + "%"
 }
 
 // FormatPoints returns p with the language's decimal separator: "97,5" or "97.5".

@@ -156,8 +156,9 @@ func DescribeMembersAndVotesAttending(
 ) (usedForQuorum, other string) {
 	members, votes := l.T(MembersAttending, q.Present+int(q.Represented), q.Members), ""
 	if v, in := q.Votes, l.Speaks(); v.All > 0 {
+		_, share := q.Shares()
 		votes = l.T(VotesAttending, w.FormatVotes(in, v.CountedTowardsQuorum()), w.FormatVotes(in, v.All),
-			meeting.FormatPercentage(in, v.CountedTowardsQuorum(), v.All))
+			share.Format(in))
 	}
 	if q.InVotes && votes != "" {
 		return votes, members

@@ -25,9 +25,9 @@ func (w *Writer) VotesGivenToProxyRemark(h meeting.Holding) string {
 // 1,000 votes (60%)." The result ends with a space.
 func (w *Writer) WeightedAttendanceSentences(q meeting.Quorum) string {
 	attending := q.Present + int(q.Represented)
+	shareOfMembers, shareOfVotes := q.Shares()
 	members := w.Localise(lang.Text{"%s/%s đơn vị (%s)", "%s of %s member(s) (%s)"},
-		w.FormatCount(attending), w.FormatCount(q.Members),
-		meeting.FormatPercentage(w.Lang(), meeting.Votes(attending), meeting.Votes(q.Members)))
+		w.FormatCount(attending), w.FormatCount(q.Members), shareOfMembers.Format(w.Lang()))
 	listed, _ := w.M.SumStakesOfListedMembers()
 	if listed < w.M.Weighting.Total || q.Unknown.Members || q.Members == 0 {
 		members = w.FormatMemberCount(attending) // the list is partial
@@ -57,7 +57,7 @@ func (w *Writer) WeightedAttendanceSentences(q meeting.Quorum) string {
 		}
 	}
 	return text + w.Localise(format, w.FormatVotes(q.Votes.CountedTowardsQuorum()), w.FormatVotes(q.Votes.All),
-		meeting.FormatPercentage(w.Lang(), q.Votes.CountedTowardsQuorum(), q.Votes.All))
+		shareOfVotes.Format(w.Lang()))
 }
 
 // RoundingOfSharesToVotesSentence returns a sentence that says how members'

@@ -61,7 +61,8 @@ func (w *Writer) awardTable(titles []*meeting.Title) document.Table {
 			nouns = append(nouns, w.terms.ChooseCandidateNoun(title, x.Candidate))
 			t.Rows = append(t.Rows, []string{
 				strconv.Itoa(len(t.Rows) + 1), x.Name, w.CandidateWithOffice(x.Candidate).Office, title.OnPaper(),
-				w.formatWinnerVotes(x), terms.FormatPercent(w.Lang(), x.Result), w.FormatPoints(w.M.Total(x.Unit)),
+				w.formatWinnerVotes(x), x.Result.ShareUnder(x.Round.Rule).Format(w.Lang()),
+				w.FormatPoints(w.M.Total(x.Unit)),
 				w.howWonRemark(x),
 			})
 		}

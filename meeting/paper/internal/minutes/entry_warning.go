@@ -228,7 +228,8 @@ func voteCountsAsText(r *meeting.Round) (figures []string) {
 		for _, votes := range []int{n.Agree, n.Disagree, n.None, n.Base, n.Needed} {
 			figures = append(figures, r.FormatVotes(lang.English, votes)) // the comparison ignores separators
 		}
-		figures = append(figures, string(n.Percent), n.Percent.Trimmed())
+		share := n.ShareUnder(r.Rule)
+		figures = append(figures, string(share), share.Trimmed())
 	}
 	for _, count := range counts {
 		figures = append(figures, strconv.Itoa(count))

@@ -37,15 +37,6 @@ func (w *Writer) NumberFormatsForSentences() ballot.Wording {
 	return ballot.Wording{Speaker: w, Number: w.FormatCount}
 }
 
-// FormatPercent formats the candidate's share of the votes: "69,23%" or
-// "69.23%". It returns "" if the share is unknown.
-func FormatPercent(l lang.Lang, n tally.NameResult) string {
-	if n.Percent == "" {
-		return ""
-	}
-	return lang.Decimal(n.Percent.Trimmed())[l] + "%"
-}
-
 // formatFraction formats f as voting rules do: hundredths as a percentage, the
 // whole as "100%" or "all", and common fractions in English words. Other
 // fractions stay as figures.

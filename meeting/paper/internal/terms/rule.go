@@ -101,7 +101,7 @@ func Got(l lang.Speaker, r tally.Rule, n tally.NameResult, format Figures) strin
 	if r.Threshold.Num == 0 && l.Speaks() == lang.English {
 		return l.T(lang.Text{"Được %s.", "Received %s."}, format(n.Agree))
 	}
-	received := VotesReceivedClause(l, n, format)
+	received := VotesReceivedClause(l, r, n, format)
 	switch {
 	case n.Passes && n.Agree < n.Needed: // passed on the chair's casting vote
 		return received + "."
@@ -113,10 +113,10 @@ func Got(l lang.Speaker, r tally.Rule, n tally.NameResult, format Figures) strin
 
 // VotesReceivedClause returns a clause stating how many votes the candidate n
 // received, with their percentage if it is known.
-func VotesReceivedClause(l lang.Speaker, n tally.NameResult, format Figures) string {
+func VotesReceivedClause(l lang.Speaker, r tally.Rule, n tally.NameResult, format Figures) string {
 	s := l.T(lang.Text{"Được %s", "Received %s"}, format(n.Agree))
 	if n.Percent != "" {
-		s += " (" + FormatPercent(l.Speaks(), n) + ")"
+		s += " (" + n.ShareUnder(r).Format(l.Speaks()) + ")"
 	}
 	return s
 }
@@ -135,7 +135,7 @@ func (w *Writer) NeededAndReachedSentences(r *meeting.Round, n tally.NameResult)
 	if n.Percent == "" || share.Num == 0 || 2*share.Num == share.Den {
 		return needed
 	}
-	return needed + w.Localise(lang.Text{" Đạt %s.", " Reached: %s."}, FormatPercent(w.Speaks(), n))
+	return needed + w.Localise(lang.Text{" Đạt %s.", " Reached: %s."}, n.ShareUnder(r.Rule).Format(w.Speaks()))
 }
 
 // VotesNeededClause returns a clause stating how many votes the candidate n

@@ -131,7 +131,7 @@ func (w *Writer) motionTableRow(r *meeting.Round, label string, n tally.NameResu
 	}
 	result := w.Localise(outcome)
 	if n.Percent != "" {
-		result += " (" + terms.FormatPercent(w.Lang(), n) + ")"
+		result += " (" + n.ShareUnder(r.Rule).Format(w.Lang()) + ")"
 	}
 	row := []string{label}
 	for _, votes := range []int{n.Agree + n.Disagree + n.None, invalid, n.Agree, n.Disagree, n.None} {

@@ -306,7 +306,7 @@ func (w *Writer) votesPerCandidateSentence(r *meeting.Round) string {
 		clause := n.Name + " được " + w.terms.VoteCountFormatter(r)(n.Agree) + " " +
 			w.Localise(terms.NounAfterVoteCount(r.Method))
 		if n.Percent != "" {
-			clause += " (" + terms.FormatPercent(w.Lang(), n) + ")"
+			clause += " (" + n.ShareUnder(r.Rule).Format(w.Lang()) + ")"
 		}
 		clauses = append(clauses, clause)
 	}
@@ -353,7 +353,7 @@ func (w *Writer) writeResultTableSortedByVotes(r *meeting.Round) {
 			base = w.terms.VoteCountFormatter(r)(n.Base)
 		}
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), n.Name, agree, against, base, terms.FormatPercent(w.Lang(), n),
+			strconv.Itoa(i + 1), n.Name, agree, against, base, n.ShareUnder(r.Rule).Format(w.Lang()),
 			w.conciseResultLabel(r, n),
 		})
 	}

@@ -7,7 +7,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
-	"thuky/meeting/paper/internal/terms"
 	"thuky/meeting/tally"
 )
 
@@ -59,7 +58,7 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 			t.Rows = append(t.Rows, []string{
 				strconv.Itoa(len(t.Rows) + 1), prose.UpperFirst(w.NameForSentence(n.Name)), w.M.Title(r.Title).
 					OnPaper(),
-				w.FormatCount(n.Agree) + "/" + w.FormatCount(n.Base), terms.FormatPercent(w.Lang(), n),
+				w.FormatCount(n.Agree) + "/" + w.FormatCount(n.Base), n.ShareUnder(r.Rule).Format(w.Lang()),
 				w.conciseResultLabel(r, n),
 			})
 		}
@@ -71,7 +70,7 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 			"Cả {số} trường hợp đều được {số phiếu} phiếu đồng ý ({tỷ lệ}). "+
 				"Hội đồng đề nghị khen thưởng theo danh sách sau:",
 			"số", w.FormatCount(len(t.Rows)), "số phiếu", t.Rows[0][namesAndAwards], "tỷ lệ",
-			terms.FormatPercent(w.Lang(), first))
+			first.ShareUnder(awardVotes[0].Rule).Format(w.Lang()))
 		t.Columns = t.Columns[:namesAndAwards]
 		for i := range t.Rows {
 			t.Rows[i] = t.Rows[i][:namesAndAwards]

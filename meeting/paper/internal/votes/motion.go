@@ -121,7 +121,7 @@ func (w *Writer) explainVietnameseMotionResult(r *meeting.Round) string {
 			prose.LowerFirst(w.Localise(answerLabels[castingVoteMark(*r.Cast)])) + "."
 	}
 	n := r.Verdict.Names[0]
-	received := terms.VotesReceivedClause(w, n, w.FormatCount) + "."
+	received := terms.VotesReceivedClause(w, r.Rule, n, w.FormatCount) + "."
 	if n.Needed == 0 { // the total is unknown
 		return received
 	}

@@ -194,7 +194,7 @@ func (w *Writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 		addNumber(lang.Text{"Tính trên", "Out of"}, func(n tally.NameResult) int { return n.Base })
 		addNumber(lang.Text{"Số cần", "Needed"}, func(n tally.NameResult) int { return n.Needed })
 	}
-	add(prose.ShareColumn, 4, func(i int) string { return terms.FormatPercent(w.Lang(), results[i]) })
+	add(prose.ShareColumn, 4, func(i int) string { return results[i].ShareUnder(r.Rule).Format(w.Lang()) })
 	add(prose.ResultColumn, 6, outcome)
 	return columns
 }
@@ -298,7 +298,7 @@ func (w *Writer) winnersWithVotes(r *meeting.Round) []string {
 				}
 				s := w.Localise(lang.Same("%s %s"), votes, terms.NounAfterVoteCount(r.Method))
 				if n.Percent != "" {
-					s += ", " + terms.FormatPercent(w.Lang(), n)
+					s += ", " + n.ShareUnder(r.Rule).Format(w.Lang())
 				}
 				out = append(out, n.Name+" ("+s+")")
 			}

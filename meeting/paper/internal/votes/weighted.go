@@ -23,16 +23,21 @@ func hasWeightedVoteCounts(r *meeting.Round) bool { return r.Rule.Weighted && !r
 // percentage only if they count in the total from which the majority is
 // calculated.
 func DescribeWeightedVotesForAndAgainst(l lang.Speaker, r *meeting.Round, n tally.NameResult) []string {
-	side := func(format lang.Text, votes int, isInBase bool) string {
+	side := func(format lang.Text, votes int, isInBase bool, thresholds ...tally.Rule) string {
 		phrase := l.T(format, r.FormatVotes(l.Speaks(), votes))
 		if !isInBase || votes == 0 || n.Base == 0 {
 			return phrase
 		}
-		return phrase + " (" + meeting.FormatPercentage(l.Speaks(), meeting.Votes(votes), meeting.Votes(n.Base)) + ")"
+		share := tally.ShareOf(meeting.Votes(votes), meeting.Votes(n.Base), thresholds...)
+		return phrase + " (" + share.Format(l.Speaks()) + ")"
+	}
+	majority := r.Rule.Threshold
+	blocking := tally.Rule{ // the share that defeats the motion
+		Threshold: tally.Fraction{Num: majority.Den - majority.Num, Den: majority.Den}, Strict: !r.Rule.Strict,
 	}
 	sides := []string{
-		side(lang.Text{"%s phiếu tán thành", "%s vote(s) for"}, n.Agree, true),
-		side(lang.Text{"%s không tán thành", "%s against"}, n.Disagree, true),
+		side(lang.Text{"%s phiếu tán thành", "%s vote(s) for"}, n.Agree, true, r.Rule),
+		side(lang.Text{"%s không tán thành", "%s against"}, n.Disagree, true, blocking),
 	}
 	if n.None > 0 {
 		sides = append(sides, side(lang.Text{"%s không có ý kiến", "%s abstaining"}, n.None, r.Rule.Base != tally.Cast))

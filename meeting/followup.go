@@ -1,6 +1,9 @@
 package meeting
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // NewDirective holds the details of an action (ý kiến chỉ đạo): work that is
 // assigned at a meeting and tracked until it is done.
@@ -204,10 +207,14 @@ type CarriedFollowUp struct {
 	Origin string `json:"origin"` // the meeting it comes from: "Hội nghị tổng kết công tác thi đua năm 2020"
 	Done   bool   `json:"done"`
 	Pledge bool   `json:"pledge,omitempty"` // it is a commitment in the pledge
+	With   string `json:"with,omitempty"`   // the owner's assistant
 }
 
 // FollowUpsCarried copies actions (assigned work) from earlier meetings to this
 // meeting. It is one event, so one undo removes them all.
+//
+// Version 1 of the event lacks the With field. Its Owner may name the assistant
+// too, as in "Ann, with Ben".
 type FollowUpsCarried struct {
 	FollowUps []CarriedFollowUp `json:"follow_ups"`
 }
@@ -219,7 +226,7 @@ type PledgeGiven struct {
 }
 
 var (
-	_ = registerEvent[FollowUpsCarried]()
+	_ = registerEvent[FollowUpsCarried]("follow-ups-carried/2")
 	_ = registerEvent[PledgeGiven]()
 )
 
@@ -246,7 +253,10 @@ func (f CarriedFollowUp) check() error {
 }
 
 // Kind returns the name and version of the event in the record.
-func (FollowUpsCarried) Kind() string { return "follow-ups-carried/1" }
+func (b FollowUpsCarried) Kind() string {
+	hasAssistant := func(f CarriedFollowUp) bool { return f.With != "" }
+	return versionedKind("follow-ups-carried", slices.ContainsFunc(b.FollowUps, hasAssistant))
+}
 
 func (b FollowUpsCarried) check(m *Meeting, _ time.Time) error {
 	if len(b.FollowUps) == 0 {
@@ -267,7 +277,7 @@ func (b FollowUpsCarried) check(m *Meeting, _ time.Time) error {
 func (b FollowUpsCarried) apply(m *Meeting, _ Event) {
 	for _, f := range b.FollowUps {
 		m.Directives = append(m.Directives,
-			&Directive{NewDirective: f.NewDirective, Origin: f.Origin, Pledge: f.Pledge, Done: f.Done})
+			&Directive{NewDirective: f.NewDirective, With: f.With, Origin: f.Origin, Pledge: f.Pledge, Done: f.Done})
 	}
 }
 

@@ -219,10 +219,7 @@ func (b nextMeetingBuilder) actionsToCarryOver() []CarriedFollowUp {
 	origin, yearly := b.lastMeetingName(), b.last.Info.Form.Every == Yearly
 	var out []CarriedFollowUp
 	for _, d := range b.last.FollowUps() {
-		f := CarriedFollowUp{d.NewDirective, d.Origin, d.Done, d.Pledge}
-		if d.With != "" {
-			f.Owner = b.ownerWithAssistant(d)
-		}
+		f := CarriedFollowUp{d.NewDirective, d.Origin, d.Done, d.Pledge, d.With}
 		if d.Done && (f.Origin != "" || !yearly) {
 			continue
 		}
@@ -231,21 +228,6 @@ func (b nextMeetingBuilder) actionsToCarryOver() []CarriedFollowUp {
 		out = append(out, f)
 	}
 	return out
-}
-
-// ownerWithAssistant returns one text that names both the person responsible
-// for the action d and their assistant. An action that is carried over to the
-// next meeting has no field for the assistant.
-func (b nextMeetingBuilder) ownerWithAssistant(d *Directive) string {
-	const separators = "; ,"
-	owner, assistant := strings.TrimLeft(d.Owner, separators), strings.TrimRight(d.With, separators)
-	switch {
-	case assistant == "":
-		return owner
-	case owner == "":
-		return b.format(lang.Text{"phối hợp: %s", "with %s"}, assistant)
-	}
-	return b.format(lang.Text{"%s; phối hợp: %s", "%s, with %s"}, owner, assistant)
 }
 
 // ruleForRemainingSeats returns the voting rule for the election t at the next

@@ -59,21 +59,20 @@ func TestAfter_DropsDeferredItemOnceItIsTaken(t *testing.T) {
 	}
 }
 
-func TestOwnerWithAssistant(t *testing.T) {
-	for _, c := range []struct {
-		language          Language
-		owner, with, want string
-	}{
-		{Vietnam, "An", "Bình", "An; phối hợp: Bình"},
-		{Vietnam, "", "Bình;", "phối hợp: Bình"},
-		{Britain, "Ann", "Ben", "Ann, with Ben"},
-		{Britain, "", "Ben", "with Ben"},
-		{Britain, "Ann", ",", "Ann"},
-	} {
-		builder := nextMeetingBuilder{last: &Meeting{Info: Info{Locale: Locale{Language: c.language}}}}
-		action := &Directive{NewDirective: NewDirective{Owner: c.owner}, With: c.with}
-		if got := builder.ownerWithAssistant(action); got != c.want {
-			t.Errorf("owner %q with %q: got %q, want %q", c.owner, c.with, got, c.want)
+func TestAfter_CarriesAssistantInItsOwnField(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, ItemBegun{"i1"},
+		DirectiveGiven{NewDirective{ID: "v1", Text: "Lập dự toán", Owner: "An"}, "Bình"}, Closed{})
+	for range 2 { // it stays open for two more meetings
+		bodies, err := After(r.m, r.newID)
+		if err != nil {
+			t.Fatal(err)
 		}
+		r = newHarness(t)
+		r.do(bodies...)
+		if d := r.m.Carried()[0]; d.Owner != "An" || d.With != "Bình" {
+			t.Fatalf("the owner is %q, with %q", d.Owner, d.With)
+		}
+		r.do(ItemBegun{r.m.Items[0].ID}, Closed{})
 	}
 }

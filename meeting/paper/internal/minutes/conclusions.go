@@ -277,15 +277,9 @@ func (w *writer) writeActionTable(actions []meeting.Directive) {
 		{Title: "Ghi chú", Width: 9},
 	}}
 	addRow := func(d meeting.Directive, remark string) {
-		// An action from an earlier meeting is stored with its assistants in
-		// Owner.
-		owner, with, _ := strings.Cut(name.Normalize(d.Owner), "phối hợp: ")
-		if assistants := prose.AsClause(d.With); assistants != "" {
-			with = prose.JoinClauses(prose.AsClause(with), assistants)
-		}
 		task := w.actionTextForTable(&d)
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(len(t.Rows) + 1), task, w.expandInformalNames(owner), w.expandInformalNames(with),
+			strconv.Itoa(len(t.Rows) + 1), task, w.expandInformalNames(d.Owner), w.expandInformalNames(d.With),
 			w.formatDeadline(d.Due), remark,
 		})
 	}

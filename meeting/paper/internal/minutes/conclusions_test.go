@@ -45,6 +45,20 @@ func TestConclusions_ShowsNewDeadline(t *testing.T) {
 		"Sở A | 31/12/2024 | Thời hạn mới; hạn cũ: 01/12/2024")
 }
 
+func TestConclusions_NameAssistantOfEarlierAction(t *testing.T) {
+	for _, c := range []struct{ owner, with, want string }{
+		{"Sở A", "Sở B", "Nộp báo cáo | Sở A | Sở B | "},
+		// Version 1 of the event has both in Owner, which is printed as it is.
+		{"Sở A; phối hợp: Sở B", "", "Nộp báo cáo | Sở A; phối hợp: Sở B | "},
+	} {
+		task := meeting.NewDirective{ID: "late", Text: "Nộp báo cáo", Owner: c.owner}
+		h := papertest.NewStaffMeeting(t).Now(meeting.FollowUpsCarried{
+			FollowUps: []meeting.CarriedFollowUp{{NewDirective: task, With: c.with, Origin: "Giao ban tháng trước"}},
+		})
+		papertest.WantInDocument(t, paper.Conclusions(h.M)[0], c.want)
+	}
+}
+
 func TestConclusions_StaffMeetingSigner(t *testing.T) {
 	for _, c := range []struct{ chair, authority, signatory, want string }{
 		{"Giám đốc Sở", "", "", "/GIÁM ĐỐC/Trần Văn An"},

@@ -93,13 +93,15 @@ func TestOfficeMeeting_RejectsUnknownNames(t *testing.T) {
 			t.Errorf("%q, %v", paths, err)
 		}
 	}
-	if got := Papers(); !slices.Equal(got, []string{
+	released := []string{
 		"minutes", "resolution", "delegates",
 		"log", "count", "ballot", "proposal", "list", "pledge", "follow-ups", "signin", "registration", "cards",
 		"register", "scores", "programme", "runsheet", "tally", "blank-count",
 		"draft", "invitation", "proxy", "name-plates", "conclusions", "extract", "news", "full-record", "reading",
 		"confidential",
-	}) {
+	}
+	got := slices.DeleteFunc(Papers(), func(name string) bool { return !slices.Contains(released, name) })
+	if !slices.Equal(got, released) {
 		t.Errorf("%q", got)
 	}
 }

@@ -1,9 +1,13 @@
 package paper
 
 import (
+	"slices"
+	"strconv"
+
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/minutes"
-	"thuky/meeting/paper/internal/polling"
+	"thuky/meeting/paper/internal/prose"
 )
 
 // ConfidentialKind is the name of the only type of document that has the content
@@ -14,8 +18,47 @@ const ConfidentialKind = "confidential"
 // the ballot papers and tellers' reports for their votes. The file names do not
 // reveal the subjects. It returns nil if no item is confidential.
 func ConfidentialDocuments(m *meeting.Meeting) []Document {
+	return rowNamed(ConfidentialKind).documents(m)
+}
+
+func confidentialDocuments(m *meeting.Meeting) []Document {
 	if !m.HasClosedSession() || m.IsRedacted() {
 		return nil
 	}
-	return append([]Document{minutes.Confidential(m)}, polling.ConfidentialVotes(m, DraftMark)...)
+	closed := minutes.Confidential(m)
+	closed.Signatures = rowNamed("minutes").signatures(m, closed.Signatures)
+	return append([]Document{closed}, confidentialVoteDocuments(m)...)
+}
+
+// confidentialVoteDocuments returns the tellers' reports on the confidential
+// votes. If the meeting has not closed, the result starts with the ballot papers
+// for those votes.
+func confidentialVoteDocuments(m *meeting.Meeting) (documents []Document) {
+	only := onlyConfidentialVotes(m)
+	if m.Phase() != meeting.Ended {
+		documents = Ballots(only)
+	}
+	documents = append(documents, Counts(only)...)
+	prefix := prose.NewFormatter(m).Localise(lang.Text{"bieu-quyet-hop-kin-", "confidential-vote-"})
+	for i := range documents {
+		documents[i].File = prefix + strconv.Itoa(i+1)
+	}
+	return documents
+}
+
+// onlyConfidentialVotes returns a copy of m without its public elections,
+// awards, votes and decisions.
+func onlyConfidentialVotes(m *meeting.Meeting) *meeting.Meeting {
+	secrets := m.Secrets()
+	only := *m
+	only.Titles = slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool {
+		return !secrets.IsConfidential(t.ID)
+	})
+	only.Rounds = slices.DeleteFunc(slices.Clone(m.Rounds), func(r *meeting.Round) bool {
+		return !secrets.IsConfidential(r.ID)
+	})
+	only.Decisions = slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool {
+		return !secrets.IsConfidential(d.ID)
+	})
+	return &only
 }

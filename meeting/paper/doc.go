@@ -35,8 +35,8 @@
 // The package decides no facts: it asks the meeting who won, which seats are
 // vacant and which agenda item an event belongs to.
 //
-// This package holds the table of documents, and forwards to the packages that
-// do the work. Each of them imports only those below it:
+// A type of document is one row in table.go and one builder. The builders are in
+// these packages, each of which imports only those below it:
 //
 //   - internal/minutes: minutes, entries and their edits, conclusions, extracts
 //   - internal/notices: notice, agenda, attendance sheet, name plates

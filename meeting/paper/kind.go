@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 )
 
 // Kind describes one type of document, such as the minutes or a ballot paper. A
@@ -13,9 +14,6 @@ type Kind struct {
 	Build func(*meeting.Meeting) []Document // returns the meeting's documents of this type
 	Lack  Lack                              // the reason why Build may return nothing
 	Asked bool                              // written only if it is requested by name
-
-	byHand    bool // filled in by hand; see ByHand
-	handedOut bool // printed for everyone invited; see Copies
 }
 
 // Lack is the reason why a type of document, such as the minutes or ballot
@@ -47,38 +45,11 @@ const (
 // meeting come first. All but [ConfidentialKind] are built from
 // [meeting.Meeting.Public].
 func Kinds() []Kind {
-	public := makeDocumentsOmitConfidential([]Kind{
-		{Name: "minutes", Build: func(m *meeting.Meeting) []Document { return []Document{Minutes(m)} }},
-		{Name: "resolution", Build: Resolution, Lack: NoCongress},
-		{Name: "delegates", Build: Delegates, Lack: NoCongress},
-		{Name: "log", Build: Logs, Lack: NoPile},
-		{Name: "count", Build: Counts, Lack: NoBallot},
-		{Name: "ballot", Build: Ballots, Lack: NoTitle, byHand: true},
-		{Name: "proposal", Build: Proposal, Lack: NoProposed},
-		{Name: "list", Build: AwardList, Lack: NoProposed},
-		{Name: "pledge", Build: Pledge, Lack: NoPledge},
-		{Name: "follow-ups", Build: FollowUps, Lack: NoDirective},
-		{Name: "signin", Build: SignIn, Lack: NoUnits, byHand: true},
-		{Name: "registration", Build: RegistrationList, Lack: NoWeights},
-		{Name: "cards", Build: VotingCards, Lack: NoWeights, byHand: true},
-		{Name: "register", Build: Register, Lack: NoRegister},
-		{Name: "scores", Build: Scores, Lack: NoScores},
-		{Name: "programme", Build: Programme, Lack: NoItems, handedOut: true},
-		{Name: "runsheet", Build: RunSheet, Lack: NoItems},
-		{Name: "tally", Build: TallySheets, Lack: NoTitle, byHand: true},
-		{Name: "blank-count", Build: BlankCounts, Lack: NoTitle, byHand: true},
-		{Name: "draft", Build: Draft, Lack: NoDraft, Asked: true},
-		{Name: "invitation", Build: Invitation, Lack: NoItems, Asked: true, handedOut: true},
-		{Name: "proxy", Build: ProxyForm, Lack: NoWeights, Asked: true, byHand: true, handedOut: true},
-		{Name: "name-plates", Build: NamePlates, Lack: NoUnits, Asked: true},
-		{Name: "conclusions", Build: Conclusions, Lack: NoDecision, Asked: true},
-		{Name: "extract", Build: Extracts, Lack: NoDecision, Asked: true},
-		{Name: "news", Build: News, Lack: NotHeld, Asked: true},
-		{Name: "full-record", Build: UnabridgedMinutes, Lack: NotHeld, Asked: true},
-		{Name: "reading", Build: Reading, Lack: NotHeld, Asked: true},
-	})
-	return append(public,
-		Kind{Name: ConfidentialKind, Build: ConfidentialDocuments, Lack: NoClosedSession, Asked: true})
+	var kinds []Kind
+	for _, r := range table() {
+		kinds = append(kinds, r.kind())
+	}
+	return kinds
 }
 
 // AppliesTo reports whether documents of type k are relevant to m, which means
@@ -122,17 +93,8 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 // counting by hand are needed only if the tellers report totals instead of
 // entering each ballot paper.
 func (k Kind) IsNeededBy(m *meeting.Meeting) bool {
-	switch k.Name {
-	case "log", "name-plates", "extract", "news", "reading":
-		return false
-	case "signin": // the registration list replaces it
-		return !m.IsWeighted() && k.AppliesTo(m)
-	case "tally", "blank-count":
-		return slices.ContainsFunc(m.Titles, func(t *meeting.Title) bool {
-			return t.Rule.Method == meeting.SecretTotals
-		})
-	}
-	return k.AppliesTo(m)
+	neededIf := rowNamed(k.Name).neededIf
+	return (neededIf == nil || neededIf(m)) && k.AppliesTo(m)
 }
 
 // SignerChoices returns the options for who signs documents of type k, with the
@@ -140,47 +102,30 @@ func (k Kind) IsNeededBy(m *meeting.Meeting) bool {
 // the signers of another document. For example, the list of proposed awards has
 // those of the award proposal.
 func (k Kind) SignerChoices() []meeting.Signers {
-	switch k.Name {
-	case "count":
-		return []meeting.Signers{
-			meeting.UsualSigners, meeting.ListedSign, meeting.HeadTellerSigns, meeting.HeadTellerAndChairSign,
-		}
-	case "minutes": // a meeting that only holds a ballot may have no separate tellers' report
-		return slices.DeleteFunc(meeting.SignerChoices(), func(s meeting.Signers) bool {
-			return s == meeting.HeadTellerSigns
-		})
-	case "resolution", "delegates", "proposal", "pledge", "follow-ups", "signin", "register", "scores",
-		"invitation", "conclusions", "extract":
-		return []meeting.Signers{
-			meeting.UsualSigners, meeting.ListedSign, meeting.ChairSigns, meeting.SecretarySigns, meeting.HeadSigns,
-			meeting.SecretaryAndChairSign, meeting.AllMembersSign,
-		}
-	}
-	return nil
+	return slices.Clone(rowNamed(k.Name).signers)
 }
 
 // ByHand reports whether the named type of document is a form to fill in by
 // hand during the meeting. A blank form is useless once the meeting has closed.
 func ByHand(kind string) bool {
-	return slices.ContainsFunc(Kinds(), func(k Kind) bool { return k.Name == kind && k.byHand })
+	return rowNamed(kind).byHand
 }
 
 // Copies returns how many copies to print of the named type of document: one
 // for each member and guest if it is a handout, and otherwise one. A file of
 // ballot papers already contains as many as are needed.
 func Copies(m *meeting.Meeting, kind string) int {
-	if slices.ContainsFunc(Kinds(), func(k Kind) bool { return k.Name == kind && k.handedOut }) {
+	if rowNamed(kind).handedOut {
 		return max(1, len(m.Units)+len(m.Guests))
 	}
 	return 1
 }
 
-// makeDocumentsOmitConfidential changes each of documentTypes, in place, so that
-// its documents omit the content of confidential agenda items. See
-// [meeting.Meeting.Public].
-func makeDocumentsOmitConfidential(documentTypes []Kind) []Kind {
-	for i, k := range documentTypes {
-		documentTypes[i].Build = func(m *meeting.Meeting) []Document { return k.Build(m.Public()) }
-	}
-	return documentTypes
-}
+// Title returns the name under which screens list the named type of document.
+// It returns the zero Text if there is no such type.
+func Title(kind string) lang.Text { return rowNamed(kind).title }
+
+// FileName returns the file name of the named type of document, without an
+// extension, or its usual start if a meeting has several such files. It returns
+// the zero Text if there is no such type.
+func FileName(kind string) lang.Text { return lang.Text(rowNamed(kind).file) }

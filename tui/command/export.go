@@ -105,7 +105,7 @@ func suggestPaperFlag(err error, args []string) error {
 // --paper asks for them.
 func lastDefaultDocument() lang.Text {
 	kinds := paper.Kinds()
-	return documentFileNames[kinds[slices.IndexFunc(kinds, func(k paper.Kind) bool { return k.Asked })-1].Name]
+	return paper.FileName(kinds[slices.IndexFunc(kinds, func(k paper.Kind) bool { return k.Asked })-1].Name)
 }
 
 // exportMeeting writes the documents of m to a subfolder of the output folder
@@ -116,7 +116,7 @@ func (p *program) exportMeeting(
 ) error {
 	progress := startProgress(p.errOut)
 	paths, lacking, err := office.Meeting(m, out, documents, formats, func(document string, done, total int) {
-		name, remaining := p.translate(text.DocumentNames[document]), total-done-1
+		name, remaining := p.translate(paper.Title(document)), total-done-1
 		if remaining == 0 {
 			progress.update(p.translate(text.ExportingLast, name))
 		} else {

@@ -8,49 +8,13 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/text"
 )
-
-// documentFileNames maps each type of document, as [export.Papers] names it, to
-// the name of its file, or to the start of the name if there are several files.
-var documentFileNames = map[string]lang.Text{
-	"minutes":      {"bien-ban-hoi-nghi", "minutes"},
-	"resolution":   {"nghi-quyet-dai-hoi", "resolution"},
-	"delegates":    {"danh-sach-dai-bieu", "delegates"},
-	"log":          {"nhat-ky-nhap-phieu", "ballot-record"},
-	"count":        {"bien-ban-kiem-phieu", "tellers-report"},
-	"ballot":       {"phieu-binh-xet", "ballot-paper"},
-	"proposal":     {"to-trinh-de-nghi-khen-thuong", "proposal"},
-	"list":         {"danh-sach-de-nghi-khen-thuong", "proposed-awards"},
-	"pledge":       {"ban-giao-uoc-thi-dua", "pledge"},
-	"follow-ups":   {"theo-doi-y-kien-chi-dao", "action-list"},
-	"registration": {"danh-sach-dang-ky-du-hop", "registration-list"},
-	"cards":        {"the-bieu-quyet", "voting-cards"},
-	"proxy":        {"giay-uy-quyen", "proxy-form"},
-	"signin":       {"danh-sach-diem-danh", "attendance-sheet"},
-	"register":     {"danh-sach-dang-ky-thi-dua", "register"},
-	"scores":       {"bang-diem", "scores"},
-	"programme":    {"chuong-trinh", "agenda"},
-	"runsheet":     {"chuong-trinh-dieu-hanh", "running-order"},
-	"tally":        {"phieu-kiem", "tally-sheet"},
-	"blank-count":  {"bien-ban-kiem-phieu-de-trong", "blank-tellers-report"},
-	"draft":        {"bien-ban-hoi-nghi-du-thao", "minutes-draft"},
-	"invitation":   {"giay-moi", "notice"},
-	"name-plates":  {"bien-ten", "name-plates"},
-	"conclusions":  {"thong-bao-ket-luan", "resolutions"},
-	"extract":      {"trich-bien-ban", "extract"},
-	"news":         {"tin-ngan", "news"},
-	"full-record":  {"bien-ban-hoi-nghi-day-du", "minutes-full-record"},
-	"reading":      {"bien-ban-hoi-nghi-ban-doc", "minutes-to-read"},
-
-	paper.ConfidentialKind: {"bien-ban-hop-kin", "confidential-minutes"},
-}
 
 // allDocumentFileNames returns the file name of every type of document, in the
 // language l. The help lists these as the values of the --paper flag.
 func allDocumentFileNames(l lang.Lang) (names []string) {
 	for _, kind := range export.Papers() {
-		names = append(names, documentFileNames[kind][l])
+		names = append(names, paper.FileName(kind)[l])
 	}
 	return names
 }
@@ -97,9 +61,9 @@ func findDocumentKind(value string) (kind string, ok bool) {
 	if i := slices.IndexFunc(export.Papers(), matches); i >= 0 {
 		return export.Papers()[i], true
 	}
-	for _, names := range []map[string]lang.Text{documentFileNames, text.DocumentNames} {
+	for _, nameOf := range []func(string) lang.Text{paper.FileName, paper.Title} {
 		for _, kind := range export.Papers() {
-			translations := names[kind]
+			translations := nameOf(kind)
 			if slices.ContainsFunc(translations[:], matches) {
 				return kind, true
 			}

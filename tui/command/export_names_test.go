@@ -12,13 +12,12 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/text"
 )
 
 func TestFindDocumentKind_AcceptsFileAndScreenNames(t *testing.T) {
 	t.Parallel()
 	for _, kind := range export.Papers() {
-		file, screen := documentFileNames[kind], text.DocumentNames[kind]
+		file, screen := paper.FileName(kind), paper.Title(kind)
 		for _, name := range slices.Concat(file[:], screen[:]) {
 			if got, _ := findDocumentKind(name); got != kind {
 				t.Errorf("%q selects %q, want %q", name, got, kind)
@@ -41,7 +40,7 @@ func TestDocumentFileNames_MatchExportedFiles(t *testing.T) {
 		fixture.Must(t, err)
 		for _, kind := range paper.Kinds() {
 			for _, d := range kind.Build(m) {
-				if want := documentFileNames[kind.Name][l]; !strings.HasPrefix(d.File, want) {
+				if want := paper.FileName(kind.Name)[l]; !strings.HasPrefix(d.File, want) {
 					t.Errorf("the file %s is listed as %s", d.File, want)
 				}
 			}

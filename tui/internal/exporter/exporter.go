@@ -111,7 +111,7 @@ func (x *Exporter) availableDocuments(m *meeting.Meeting) []string {
 func (x *Exporter) previousSelection(m *meeting.Meeting, documents []string) selection {
 	last := selection{nil, []string{"docx", "pdf"}}
 	for _, k := range paper.Kinds() {
-		obsolete := m.Phase() == meeting.Ended && slices.Contains(preparationSet.documents, k.Name)
+		obsolete := m.Phase() == meeting.Ended && paper.SetToPrepare.Has(k.Name)
 		if slices.Contains(documents, k.Name) && !k.Asked && !obsolete && k.IsNeededBy(m) {
 			last.Documents = append(last.Documents, k.Name)
 		}
@@ -129,9 +129,10 @@ func (x *Exporter) openDocumentChecklist(c *ui.Context) request.Request {
 	_, formats := x.files.Papers()
 	documents := x.availableDocuments(c.Meeting)
 	last := x.previousSelection(c.Meeting, documents)
+	formatName := func(format string) lang.Text { return text.FormatNames[format] }
 	groups := []dialog.Group{
-		checkboxGroup(c.Frame, text.DocumentsGroup, documents, last.Documents, text.DocumentNames),
-		checkboxGroup(c.Frame, text.FormatsGroup, formats, last.Formats, text.FormatNames),
+		checkboxGroup(c.Frame, text.DocumentsGroup, documents, last.Documents, paper.Title),
+		checkboxGroup(c.Frame, text.FormatsGroup, formats, last.Formats, formatName),
 	}
 	markEmptyDocuments(c, &groups[0], documents)
 	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capitalise(c.T(text.ExportName)), groups,
@@ -144,11 +145,13 @@ func (x *Exporter) openDocumentChecklist(c *ui.Context) request.Request {
 // checkboxGroup returns a group with one checkbox for each name. The names
 // listed in checked start ticked. If there are no such names, all start ticked.
 // The labels map gives the text to display for each name.
-func checkboxGroup(f widget.Frame, title lang.Text, names, checked []string, labels map[string]lang.Text) dialog.Group {
+func checkboxGroup(f widget.Frame, title lang.Text, names, checked []string,
+	labelOf func(string) lang.Text,
+) dialog.Group {
 	g := dialog.Group{Name: title}
 	for _, n := range names {
 		label := n
-		if w, ok := labels[n]; ok {
+		if w := labelOf(n); w != (lang.Text{}) {
 			label = f.T(w)
 		}
 		g.Items, g.Checked = append(g.Items, label), append(g.Checked, slices.Contains(checked, n))
@@ -226,7 +229,7 @@ func (x *Exporter) writeDocuments(m *meeting.Meeting, sel selection) request.Req
 	}
 	return request.Batch{
 		request.Background(write), request.Background(x.scheduleRedraw()),
-		ui.DocumentsExported{Notice: slices.Equal(sel.Documents, conclusionsSet.documents)},
+		ui.DocumentsExported{Notice: slices.Equal(sel.Documents, []string{conclusionsKind})},
 	}
 }
 

@@ -71,7 +71,7 @@ func TestExport_BlankFormsUntickedAfterClose(t *testing.T) {
 	openDocumentChecklist(s, "f7")
 	s.Want("[✓] Phiếu bầu") // The explicit choice is remembered.
 	for _, k := range []string{"ballot", "signin", "tally", "blank-count"} {
-		if _, ok := text.DocumentNames[k]; !ok || !paper.ByHand(k) {
+		if !paper.ByHand(k) {
 			t.Errorf("%s is not a document that is filled in by hand", k)
 		}
 	}

@@ -15,62 +15,28 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// A documentSet is a group of documents that are exported together.
-type documentSet struct {
-	name      lang.Text
-	documents []string
-}
+// conclusionsKind is the type of the notice of conclusions.
+const conclusionsKind = "conclusions"
 
-var (
-	preparationSet = documentSet{
-		text.SetBefore,
-		[]string{
-			"invitation", "programme", "proxy", "signin", "registration", "cards", "register", "scores", "ballot",
-			"tally", "blank-count", "runsheet",
-		},
-	}
-	signingSet = documentSet{
-		text.SetSign,
-		[]string{"minutes", "resolution", "delegates", "registration", "scores", "count", "pledge", "proposal", "list"},
-	}
-	sendingSet = documentSet{
-		text.SetSend, []string{"draft", "minutes", "resolution", "conclusions", "follow-ups"},
-	}
-	conclusionsSet = documentSet{text.DocumentNames["conclusions"], []string{"conclusions"}}
-)
+// setNames holds the name of each set of documents in the export menu.
+var setNames = map[paper.Set]lang.Text{
+	paper.SetToPrepare: text.SetBefore, paper.SetToSign: text.SetSign, paper.SetToSend: text.SetSend,
+}
 
 // documentSetsInMenuOrder returns the document sets in the order of the export
 // menu. The sets that are printed before a meeting come first until m opens,
 // and last afterwards.
-func documentSetsInMenuOrder(m *meeting.Meeting) []documentSet {
+func documentSetsInMenuOrder(m *meeting.Meeting) []paper.Set {
 	if m.Phase() == meeting.Planned {
-		return []documentSet{preparationSet, signingSet, sendingSet}
+		return []paper.Set{paper.SetToPrepare, paper.SetToSign, paper.SetToSend}
 	}
-	return []documentSet{signingSet, sendingSet, preparationSet}
+	return []paper.Set{paper.SetToSign, paper.SetToSend, paper.SetToPrepare}
 }
 
-// nonEmptyDocuments returns the names of the documents in the set s that are
-// available, have content and are needed by the meeting. If the set has both
-// draft and final minutes, it returns the draft before signing and the final
-// minutes afterwards.
-func (s documentSet) nonEmptyDocuments(m *meeting.Meeting, available []string) []string {
-	return slices.DeleteFunc(slices.Clone(s.documents), func(name string) bool {
-		if !slices.Contains(available, name) {
-			return true
-		}
-		switch name {
-		case "minutes":
-			return slices.Contains(s.documents, "draft") && m.Signing.IsZero()
-		case "scores":
-			if slices.Contains(s.documents, "minutes") {
-				return !paper.MinutesNeedScoreTableAttached(m)
-			}
-		case "draft":
-			return m.Phase() == meeting.Planned || !m.Signing.IsZero()
-		}
-		at := slices.IndexFunc(paper.Kinds(), func(k paper.Kind) bool { return k.Name == name })
-		return !paper.Kinds()[at].IsNeededBy(m) || len(paper.Kinds()[at].Build(m)) == 0
-	})
+// availableInSet returns the names of the documents that s has for m, and that
+// are among available.
+func availableInSet(s paper.Set, m *meeting.Meeting, available []string) []string {
+	return slices.DeleteFunc(s.Documents(m), func(name string) bool { return !slices.Contains(available, name) })
 }
 
 // documentFormats returns the last selected formats, or DOCX and PDF if none of
@@ -91,7 +57,7 @@ func (x *Exporter) ExportConclusions(c *ui.Context) request.Request {
 	if x.busy {
 		return nil
 	}
-	return x.writeDocuments(c.Meeting, selection{conclusionsSet.documents, x.documentFormats(c.Meeting)})
+	return x.writeDocuments(c.Meeting, selection{[]string{conclusionsKind}, x.documentFormats(c.Meeting)})
 }
 
 // OpenMenu returns a request that opens the export menu. The menu offers the
@@ -105,18 +71,20 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	var options []dialog.Option
 	// After a meeting with conclusions, staff are waiting for the notice.
 	concluded := c.Form.Concludes() && c.Meeting.Phase() == meeting.Ended
-	if concluded && len(conclusionsSet.nonEmptyDocuments(c.Meeting, available)) > 0 {
+	if concluded && slices.Contains(availableInSet(paper.SetToSend, c.Meeting, available), conclusionsKind) {
 		options = append(options, dialog.Option{
-			Label:  c.T(conclusionsSet.name),
+			Label:  c.T(paper.Title(conclusionsKind)),
 			Result: ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
 		})
 	}
 	for _, s := range documentSetsInMenuOrder(c.Meeting) {
-		documents, names := s.nonEmptyDocuments(c.Meeting, available), []string(nil)
+		documents, names := availableInSet(s, c.Meeting, available), []string(nil)
 		for _, name := range documents {
-			names = append(names, c.T(text.DocumentNames[name]))
+			names = append(names, c.T(paper.Title(name)))
 		}
-		o := dialog.Option{Label: c.T(s.name), Detail: c.T(text.SetCount, len(names)), Note: strings.Join(names, ", ")}
+		o := dialog.Option{
+			Label: c.T(setNames[s]), Detail: c.T(text.SetCount, len(names)), Note: strings.Join(names, ", "),
+		}
 		o.Result = ui.WithContext(func(c *ui.Context) request.Request {
 			return x.writeDocuments(c.Meeting, selection{documents, formats})
 		})
@@ -165,7 +133,7 @@ func (x *Exporter) documentOption(c *ui.Context, document string, formats []stri
 	write := func(c *ui.Context) request.Request {
 		return x.writeDocuments(c.Meeting, selection{[]string{document}, formats})
 	}
-	return dialog.Option{Label: c.T(text.DocumentNames[document]), Result: ui.WithContext(write)}
+	return dialog.Option{Label: c.T(paper.Title(document)), Result: ui.WithContext(write)}
 }
 
 // copiesToPrint returns the number of copies to print of each document, keyed by

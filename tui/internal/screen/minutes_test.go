@@ -35,7 +35,8 @@ func TestPreview_ShowsEveryDocument(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Press("7")
 	seen := map[string]bool{}
 	for range 40 {
-		for _, w := range text.DocumentNames {
+		for _, k := range paper.Kinds() {
+			w := paper.Title(k.Name)
 			if strings.Contains(s.LineWith("←→"), " "+w[lang.Vietnamese]) {
 				seen[w[lang.Vietnamese]] = true
 			}
@@ -45,18 +46,13 @@ func TestPreview_ShowsEveryDocument(t *testing.T) {
 	for _, k := range []string{
 		"minutes", "ballot", "pledge", "signin", "name-plates", "programme", "runsheet", "tally", "scores",
 	} {
-		if !seen[text.DocumentNames[k][lang.Vietnamese]] {
+		if !seen[paper.Title(k)[lang.Vietnamese]] {
 			t.Errorf("%s is never shown; saw %v", k, seen)
 		}
 	}
-	for _, k := range paper.Kinds() {
-		if _, ok := text.DocumentNames[k.Name]; !ok {
-			t.Errorf("%s has no name on the screen", k.Name)
-		}
-	}
 	s.Press("home")
-	programme := text.DocumentNames["programme"][lang.Vietnamese]
-	runSheet := text.DocumentNames["runsheet"][lang.Vietnamese]
+	programme := paper.Title("programme")[lang.Vietnamese]
+	runSheet := paper.Title("runsheet")[lang.Vietnamese]
 	for {
 		s.Press("left")
 		if tabs := s.LineWith("←→"); strings.Contains(tabs, programme) && !strings.Contains(tabs, runSheet) {
@@ -70,7 +66,7 @@ func TestPreview_ShowsEveryDocument(t *testing.T) {
 func TestPreview_SkipsEmptyScoreTable(t *testing.T) {
 	s := story.Open(t, story.InEnglish(t, story.Begun(5, 5)), func(o *tui.Options) { o.Lang = lang.English }).Press("7")
 	for range paper.Kinds() {
-		s.WantNot(text.DocumentNames["scores"][lang.English])
+		s.WantNot(paper.Title("scores")[lang.English])
 		s.Press("right")
 	}
 }

@@ -91,7 +91,7 @@ func TestSigners_OfferNoTellerWithoutTellers(t *testing.T) {
 	s := story.Open(t, withClerk())
 	s.Find(text.SignersName[0])
 	for range meeting.SignerChoices() {
-		line := focusField(s, text.DocumentNames["minutes"][0])
+		line := focusField(s, paper.Title("minutes")[0])
 		s.Assert(!strings.Contains(line, text.SignerChoices[meeting.HeadTellerAndChairSign][0]), "it offers %q", line)
 		s.Press("right")
 	}

@@ -50,40 +50,6 @@ var (
 	ShowFiles           = lang.Text{"xem các tệp", "show the files"}
 )
 
-// DocumentNames maps the command-line name of each document type to its display
-// name.
-var DocumentNames = map[string]lang.Text{
-	"minutes":      {"Biên bản Hội nghị", "Minutes"},
-	"count":        {"Biên bản kiểm phiếu", "Tellers' report"},
-	"log":          {"Nhật ký nhập phiếu", "Record of ballot papers"},
-	"ballot":       {"Phiếu bầu", "Ballot papers"},
-	"proposal":     {"Tờ trình", "Proposal"},
-	"list":         {"Danh sách đề nghị khen thưởng", "Proposed awards"},
-	"pledge":       {"Bản giao ước thi đua", "Pledge"},
-	"follow-ups":   {"Danh mục theo dõi", "Action list"},
-	"signin":       {"Danh sách điểm danh, ký tên", "Attendance sheet"},
-	"registration": {"Danh sách đăng ký dự họp", "Registration list"},
-	"cards":        {"Thẻ biểu quyết", "Voting cards"},
-	"proxy":        {"Mẫu giấy ủy quyền", "Proxy form"},
-	"register":     {"Danh sách đăng ký thi đua", "Register of entries"},
-	"scores":       {"Bảng điểm", "Table of scores"},
-	"programme":    {"Chương trình", "Agenda"},
-	"runsheet":     {"Chương trình điều hành", "Running order"},
-	"tally":        {"Phiếu kiểm", "Tally sheet"},
-	"blank-count":  {"Biên bản kiểm phiếu để trống", "Tellers' report to fill in"},
-	"draft":        {"Dự thảo biên bản", "Draft minutes"},
-	"full-record":  {"Biên bản đầy đủ diễn biến", "Full record"},
-	"reading":      {"Biên bản rút gọn để đọc", "Minutes to read aloud"},
-	"confidential": {"Biên bản họp kín", "Confidential minutes"},
-	"invitation":   {"Giấy mời, tệp lịch", "Notice, calendar file"},
-	"resolution":   {"Nghị quyết đại hội", "Resolution of the congress"},
-	"delegates":    {"Danh sách đại biểu", "List of delegates"},
-	"name-plates":  {"Biển tên để bàn", "Name plates"},
-	"conclusions":  {"Thông báo kết luận", "Resolutions and actions"},
-	"extract":      {"Trích biên bản từng quyết định", "Certified extracts"},
-	"news":         {"Tin ngắn", "News item"},
-}
-
 // emptyDocumentTexts explains why a type of document has no content, and what
 // to do about it.
 var emptyDocumentTexts = map[paper.Lack]struct{ reason, remedy lang.Text }{
@@ -184,7 +150,7 @@ func EmptyDocumentReasons(l lang.Speaker, kinds []paper.Kind, closed bool) strin
 
 // documentName returns the display name of a type of document, or kind itself if
 // it has none.
-func documentName(l lang.Speaker, kind string) string { return cmp.Or(l.T(DocumentNames[kind]), kind) }
+func documentName(l lang.Speaker, kind string) string { return cmp.Or(l.T(paper.Title(kind)), kind) }
 
 // An EmptyExportError reports that an export wrote no files.
 type EmptyExportError struct {

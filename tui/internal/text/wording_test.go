@@ -35,7 +35,7 @@ type namedText struct {
 // screens, errors and help.
 var textSources = []string{
 	"tui/internal/text/*.go", "tui/command/*.go", "meeting/*.go", "meeting/ballot/*.go", "meeting/roster/*.go",
-	"meeting/phrase/cues.go", "data/*.go", "data/fault/*.go",
+	"meeting/phrase/cues.go", "meeting/paper/table.go", "data/*.go", "data/fault/*.go",
 }
 
 // screenTexts returns the texts in textSources.
@@ -122,8 +122,8 @@ var allowedPhrases = regexp.MustCompile(
 	`(?i)\{\w+\}|--\w+|“unit”|the cluster %s|ballot papers?|(attendance|sign-in|tally) sheet`)
 
 // exemptTexts names the declarations that keep old terms on purpose: words that
-// users may type, stored keys, file names, and rows that scripts read.
-var exemptTexts = []string{"Synonyms", "kindsByDevice", "documentFileNames", "fingerprintRow", "rowStates"}
+// users may type, stored keys, and rows that scripts read.
+var exemptTexts = []string{"Synonyms", "kindsByDevice", "fingerprintRow", "rowStates"}
 
 func TestTexts_UseGlossaryTerms(t *testing.T) {
 	texts := slices.DeleteFunc(screenTexts(t), func(n namedText) bool { return slices.Contains(exemptTexts, n.name) })

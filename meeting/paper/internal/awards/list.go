@@ -29,11 +29,10 @@ func AwardList(m *meeting.Meeting) []document.Document {
 		"cơ quan", prose.IssuerName(w.M.Info)))
 	w.WriteBlocks(w.awardTable(titles))
 	w.writePercentageDenominators(titles)
-	d := w.NewDocument(w.Localise(lang.Text{"danh-sach-de-nghi-khen-thuong", "proposed-awards"}),
-		w.Phrase("names.list"))
+	d := w.NewDocument(w.Phrase("names.list"))
 	d.Draft = m.Phase() != meeting.Ended
 	d.Subject = []string{w.FormatYear(m.Info.Year)}
-	d.Signatures = w.SignatureBlocksForDocument("proposal", signer)
+	d.Signatures = []document.Signature{signer}
 	d.Landscape = true
 	return []document.Document{d}
 }

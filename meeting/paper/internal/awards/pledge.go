@@ -2,7 +2,6 @@ package awards
 
 import (
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
@@ -18,10 +17,10 @@ func Pledge(m *meeting.Meeting) []document.Document {
 	w := newWriter(m)
 	w.WriteNote(m.Info.Pledge)
 	w.writeMemberSignatureBoxes()
-	d := w.NewDocument(w.Localise(lang.Text{"ban-giao-uoc-thi-dua", "pledge"}), w.Phrase("names.pledge"))
+	d := w.NewDocument(w.Phrase("names.pledge"))
 	d.Letterhead.PlaceDate = w.PlaceDateLine(w.FormatDate(prose.MeetingDay(m)))
 	d.Subject = w.SubjectLinesForYear(m.Info.Year + 1)
-	d.Signatures = w.SignatureBlocksForDocument("pledge", append(w.witnessSignature(), w.ChairSignatures()...)...)
+	d.Signatures = append(w.witnessSignature(), w.ChairSignatures()...)
 	return []document.Document{d}
 }
 

@@ -29,33 +29,45 @@ func Proposal(m *meeting.Meeting) []document.Document {
 	w.WriteCentred(w.Phrase("proposal.to",
 		"nơi nhận", cmp.Or(prose.AsClause(name.Normalize(m.Info.Addressee)), strings.Repeat(prose.BlankField, 10))))
 	w.writeAwardProposalBody(titles)
-	d := w.NewDocument(w.Localise(lang.Text{"to-trinh-de-nghi-khen-thuong", "proposal"}), w.Phrase("names.proposal"))
+	d := w.NewDocument(w.Phrase("names.proposal"))
 	d.Draft = m.Phase() != meeting.Ended
 	d.Letterhead.Number = w.ReferenceLine(m.Info.ProposalNumber, proposalReferenceSuffix(w.M.Info))
 	d.Letterhead.PlaceDate = w.PlaceDateLine(w.proposalDate())
 	d.Subject = []string{prose.KeepNamesTogether(m, w.proposalSubject(titles))}
-	d.Signatures = w.SignatureBlocksForDocument("proposal", signer)
+	d.Signatures = []document.Signature{signer}
 	d.Receivers = w.proposalRecipients()
 	return []document.Document{d}
 }
 
-// newProposalWriter returns a writer and a signature block for the award
-// proposal or its attached list of winners. A council only advises, so the
-// proposal of a council is submitted by its parent organisation, unless the
-// user named a signer.
-func newProposalWriter(m *meeting.Meeting) (*Writer, document.Signature) {
-	w, submitter, parent := newWriter(m), *m, prose.AwardsCouncilPattern().
-		ReplaceAllString(prose.IssuerName(m.Info), "$1")
+// Submitter returns the meeting under whose letterhead the award proposal and
+// its list are issued. That is m itself, unless m is a council. A council only
+// advises, so its parent organisation submits the proposal, unless the user
+// named a signer. The result is then a copy of m with the parent's details.
+func Submitter(m *meeting.Meeting) *meeting.Meeting {
+	f := prose.NewFormatter(m)
+	parent := prose.AwardsCouncilPattern().ReplaceAllString(prose.IssuerName(m.Info), "$1")
 	hasParent := parent != "" && !strings.HasPrefix(name.Fold(parent), "hội đồng")
-	if !w.MeetingType.IsCouncil || !hasParent || m.Info.Authority+m.Info.Signatory+m.Info.Signer != "" {
-		return w, w.HeadSignature()
+	if !f.MeetingType.IsCouncil || !hasParent || m.Info.Authority+m.Info.Signatory+m.Info.Signer != "" {
+		return m
 	}
-	w.M, submitter.Info.Agency = &submitter, parent
+	submitter := *m
+	submitter.Info.Agency = parent
 	if name.Equal(m.Info.Superior, parent) {
 		submitter.Info.Superior = ""
 	}
 	if strings.Contains(m.Info.Symbol, "-HĐ") { // only the minutes use the council's own symbol
-		submitter.Info.Number, submitter.Info.Symbol = w.ReferenceNumber(m.Info.Number, m.Info.Symbol), ""
+		submitter.Info.Number, submitter.Info.Symbol = f.ReferenceNumber(m.Info.Number, m.Info.Symbol), ""
+	}
+	return &submitter
+}
+
+// newProposalWriter returns a writer and the usual signature block for the award
+// proposal or its attached list of winners. Both are those of the [Submitter].
+func newProposalWriter(m *meeting.Meeting) (*Writer, document.Signature) {
+	submitter := Submitter(m)
+	w := NewWriter(prose.NewWriter(m).Fork(submitter))
+	if submitter == m {
+		return w, w.HeadSignature()
 	}
 	// Consider only the chairs. Other members may head subordinate
 	// organisations.

@@ -42,9 +42,9 @@ func Register(m *meeting.Meeting) []document.Document {
 		w.WriteRegistrationTotals(title)
 	}
 	w.WriteOverallRegistrationTotals()
-	d := w.NewDocument(w.Localise(lang.Text{"danh-sach-dang-ky-thi-dua", "register"}), w.Phrase("names.register"))
+	d := w.NewDocument(w.Phrase("names.register"))
 	d.Subject = w.SubjectLinesForYear(m.Info.Year)
-	d.Signatures = w.SignatureBlocksForDocument("register", w.SecretarySignature(), w.HeadSignature())
+	d.Signatures = []document.Signature{w.SecretarySignature(), w.HeadSignature()}
 	d.Landscape = true
 	return []document.Document{d}
 }

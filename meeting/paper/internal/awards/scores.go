@@ -38,10 +38,11 @@ func Scores(m *meeting.Meeting) []document.Document {
 				w.Localise(lang.Text{"Điểm thẩm định, chấm chéo theo từng tiêu chí", "Checked scores by criterion"}))
 		}
 	}
-	d := w.NewDocument(w.Localise(lang.Text{"bang-diem", "scores"}), w.Phrase("names.scores"))
+	d := w.NewDocument(w.Phrase("names.scores"))
 	d.Subject = w.SubjectLinesForYear(m.Info.Year)
-	d.Signatures = w.SignatureBlocksForDocument("scores",
-		w.NewSignature(w.Localise(lang.Text{"Người lập bảng", "Prepared by"}), ""), w.HeadSignature())
+	d.Signatures = []document.Signature{
+		w.NewSignature(w.Localise(lang.Text{"Người lập bảng", "Prepared by"}), ""), w.HeadSignature(),
+	}
 	d.Landscape = true
 	return []document.Document{d}
 }

@@ -38,13 +38,13 @@ func FollowUps(m *meeting.Meeting) []document.Document {
 		})
 	}
 	w.WriteBlocks(prose.WithoutEmptyColumns(t))
-	d := w.NewDocument(w.Localise(lang.Text{"theo-doi-y-kien-chi-dao", "action-list"}), w.Phrase("names.follow-ups"))
+	d := w.NewDocument(w.Phrase("names.follow-ups"))
 	d.Subject = w.SubjectLines()
 	usual := []document.Signature{w.SecretarySignature(), w.HeadSignature()}
 	if name.Equal(usual[0].Name, usual[1].Name) && usual[0].Name != "" { // nobody signs twice
 		usual = usual[1:]
 	}
-	d.Signatures = w.SignatureBlocksForDocument("follow-ups", usual...)
+	d.Signatures = usual
 	d.Landscape = true
 	return []document.Document{d}
 }

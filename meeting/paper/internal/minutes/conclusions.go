@@ -34,9 +34,9 @@ func Conclusions(m *meeting.Meeting) []document.Document {
 	if len(w.Body) == 0 {
 		return nil
 	}
-	d := w.NewDocument(w.Localise(lang.Text{"thong-bao-ket-luan", "resolutions"}), w.Phrase("names.conclusions"))
+	d := w.NewDocument(w.Phrase("names.conclusions"))
 	d.Draft = m.Phase() != meeting.Ended
-	d.Signatures = w.SignatureBlocksForDocument("conclusions", w.HeadSignature())
+	d.Signatures = []document.Signature{w.HeadSignature()}
 	if w.IsVietnamese() {
 		w.applyVietnameseNoticeLayout(&d)
 	} else {

@@ -33,15 +33,14 @@ func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) document.Docu
 			w.writeCorrection(a)
 		}
 	}
-	d := w.NewDocument(w.Localise(lang.Text{"bien-ban-hop-kin", "confidential-minutes"}),
-		w.Localise(lang.Text{"BIÊN BẢN HỌP KÍN", "Confidential minutes"}))
+	d := w.NewDocument(w.Localise(lang.Text{"BIÊN BẢN HỌP KÍN", "Confidential minutes"}))
 	d.Subject = w.SubjectLines()
 	if !w.IsVietnamese() {
 		d.Heading, d.Subject = w.englishHeading(d.Heading)
 	}
 	d.Draft = w.M.Phase() != meeting.Ended
 	d.Letterhead.PlaceDate = w.MinutesPlaceDateLine()
-	d.Signatures = w.SignatureBlocksForDocument("minutes", w.minutesSignatures()...)
+	d.Signatures = w.minutesSignatures()
 	d.Annexes = groupEntriesIntoAnnexes(sections[last])
 	return d
 }

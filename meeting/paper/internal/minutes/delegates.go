@@ -43,8 +43,8 @@ func Delegates(m *meeting.Meeting) []document.Document {
 	if w.MeetingType.IsCongress {
 		heading = w.Localise(lang.Text{"Danh sách đơn vị có mặt", "Members present"})
 	}
-	d := w.NewDocument("danh-sach-dai-bieu", prose.NormaliseUpper(heading))
+	d := w.NewDocument(prose.NormaliseUpper(heading))
 	d.Subject, d.Draft = w.SubjectLines(), m.Phase() != meeting.Ended
-	d.Signatures = w.SignatureBlocksForDocument("delegates", w.SecretarySignature())
+	d.Signatures = []document.Signature{w.SecretarySignature()}
 	return []document.Document{d}
 }

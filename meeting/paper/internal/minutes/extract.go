@@ -44,8 +44,8 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) document.Docum
 	} else {
 		w.WriteParagraph("Certified as a true extract from the minutes.")
 	}
-	d := w.NewDocument(w.Localise(lang.Text{"trich-bien-ban", "extract"})+"-"+strconv.Itoa(decision.Number),
-		w.Phrase("names.minutes"))
+	d := w.NewDocument(w.Phrase("names.minutes"))
+	d.File = w.Localise(lang.Text{"trich-bien-ban", "extract"}) + "-" + strconv.Itoa(decision.Number)
 	d.Letterhead.Number = w.ReferenceLine(m.Info.Number, m.Info.Symbol)
 	d.Letterhead.PlaceDate = w.MinutesPlaceDateLine()
 	d.Subject = w.SubjectLines()
@@ -56,9 +56,9 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) document.Docum
 		setTitleFromBlocks(&d, blocksWithFirstLineAsHeading(title, 1))
 	}
 	d.Draft = m.Signing.IsZero() // only signed minutes can be certified
-	d.Signatures = w.SignatureBlocksForDocument("extract", w.SecretarySignature())
+	d.Signatures = []document.Signature{w.SecretarySignature()}
 	if w.IsVietnamese() {
-		d.Signatures = w.SignatureBlocksForDocument("extract", w.HeadSignature())
+		d.Signatures = []document.Signature{w.HeadSignature()}
 	}
 	return d
 }

@@ -29,12 +29,13 @@ func (w *writer) buildMinutes() document.Document {
 	title, annexes := sections[0].Entries[0], sections[len(sections)-1]
 	sections[0].Entries = sections[0].entriesAfterHeading()
 	w.Body = printedBlocks(sections[:len(sections)-1]...)
-	d := w.NewDocument(prose.Slug(w.Localise(lang.Text{"biên bản Hội nghị", "minutes"})), w.Phrase("names.minutes"))
+	d := w.NewDocument(w.Phrase("names.minutes"))
+	d.File = prose.Slug(w.Localise(lang.Text{"biên bản Hội nghị", "minutes"}))
 	setTitleFromBlocks(&d, title.Printed)
 	d.Draft = m.Phase() != meeting.Ended
 	d.Letterhead.Number = w.ReferenceLine(m.Info.Number, m.Info.Symbol)
 	d.Letterhead.PlaceDate = w.MinutesPlaceDateLine()
-	d.Signatures = w.SignatureBlocksForDocument("minutes", w.minutesSignatures()...)
+	d.Signatures = w.minutesSignatures()
 	// Minutes need not be sent to anybody. Before the meeting, they are a form with blanks.
 	if len(m.Info.Receiver) > 0 || m.Phase() == meeting.Planned {
 		d.Receivers = w.minutesRecipients()

@@ -50,7 +50,7 @@ func News(m *meeting.Meeting) []document.Document {
 			}
 		}
 	}
-	d := w.NewDocument(w.Localise(lang.Text{"tin-ngan", "news"}), name.Normalize(m.Info.Title))
+	d := w.NewDocument(name.Normalize(m.Info.Title))
 	d.Letterhead = document.Letterhead{}
 	d.Name = w.Localise(lang.Text{"Tin ngắn", "News item"})
 	return []document.Document{d}

@@ -85,12 +85,12 @@ func Resolution(m *meeting.Meeting) []document.Document {
 	} else {
 		w.writeEndOfDocumentMark()
 	}
-	d := w.NewDocument("nghi-quyet-dai-hoi", "NGHỊ QUYẾT")
+	d := w.NewDocument("NGHỊ QUYẾT")
 	d.Letterhead.Number = w.ReferenceLine("", "NQ-ĐH")
 	d.Letterhead.PlaceDate = w.PlaceDateLine(w.FormatDate(prose.MeetingDay(m)))
 	d.Letterhead.Agency = cmp.Or(w.congressLetterheadName(), d.Letterhead.Agency)
 	d.Subject, d.Receivers = w.SubjectLines(), w.RecipientLines()
-	d.Signatures = w.SignatureBlocksForDocument("resolution", w.ChairSignatures()...)
+	d.Signatures = w.ChairSignatures()
 	d.Draft = m.Phase() != meeting.Ended || lost
 	return []document.Document{d}
 }

@@ -63,15 +63,15 @@ func Invitation(m *meeting.Meeting) []document.Document {
 	if w.IsVietnamese() {
 		w.WriteParagraph("Rất mong được đón tiếp./.")
 	}
-	d := w.NewDocument(w.Localise(lang.Text{"giay-moi", "notice"}), w.Phrase("names.invitation"))
+	d := w.NewDocument(w.Phrase("names.invitation"))
 	if w.IsVietnamese() {
 		d.Letterhead.Number = w.ReferenceLine("", prose.ReferenceSuffix("GM", m.Info))
 		d.Letterhead.PlaceDate = w.PlaceDateLine(w.BlankDate())
-		d.Signatures = w.SignatureBlocksForDocument("invitation", w.HeadSignature())
+		d.Signatures = []document.Signature{w.HeadSignature()}
 		d.Receivers, d.Subject = w.RecipientLines(), w.SubjectLines()[:1] // the first line already names the host
 	} else {
 		d.Heading, d.Subject = w.englishNoticeHeading(d.Heading)
-		d.Signatures = w.SignatureBlocksForDocument("invitation", w.SecretarySignature())
+		d.Signatures = []document.Signature{w.SecretarySignature()}
 	}
 	return []document.Document{d}
 }

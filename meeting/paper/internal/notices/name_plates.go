@@ -46,7 +46,7 @@ func NamePlates(m *meeting.Meeting) []document.Document {
 	if len(w.Body) == 0 {
 		return nil
 	}
-	d := w.NewDocument(w.Localise(lang.Text{"bien-ten", "name-plates"}), "")
+	d := w.NewDocument("")
 	d.Letterhead, d.Notice = document.Letterhead{}, ""
 	d.Name, d.Unpaged = w.Localise(lang.Text{"Biển tên để bàn", "Name plates"}), true
 	return []document.Document{d}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
@@ -29,7 +28,7 @@ func Programme(m *meeting.Meeting) []document.Document {
 		w.WritePhrase("programme.ends", "giờ", w.formatTimeSlot(timeSlot{from: end, to: end}))
 	}
 	w.writeSubmittedMotions()
-	d := w.NewDocument(w.Localise(lang.Text{"chuong-trinh", "agenda"}), w.Phrase("names.programme"))
+	d := w.NewDocument(w.Phrase("names.programme"))
 	d.Subject = w.SubjectLines()
 	return []document.Document{d}
 }

@@ -65,7 +65,7 @@ func RunSheet(m *meeting.Meeting) []document.Document {
 	w.WriteCentred(when + ", " + w.FormatDate(m.Info.Start) + ", " + prose.TextOrBlankField(m.Info.Place))
 	w.WriteBlocks(prose.WithoutEmptyColumns(t, w.Localise(prose.RemarkColumn)))
 	w.WriteParagraph(w.Localise(laptopFailureAdvice))
-	d := w.NewDocument(w.Localise(lang.Text{"chuong-trinh-dieu-hanh", "running-order"}), w.Phrase("names.runsheet"))
+	d := w.NewDocument(w.Phrase("names.runsheet"))
 	// A private document needs no official letterhead. The English one has only
 	// the organisation's name, so it stays.
 	if w.IsVietnamese() {

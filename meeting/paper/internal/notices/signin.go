@@ -26,9 +26,9 @@ func SignIn(m *meeting.Meeting) []document.Document {
 	w.WriteCentred(w.FormatDateTime(m.Info.Start) + ", " + prose.TextOrBlankField(m.Info.Place))
 	w.WriteCentred(w.Phrase("signin.sums", "tổng số", w.FormatCount(len(m.Units)), "gạch", prose.BlankField))
 	w.WriteBlocks(w.memberSignInTable(), w.guestSignInTable())
-	d := w.NewDocument(w.Localise(lang.Text{"danh-sach-diem-danh", "attendance-sheet"}), w.Phrase("names.signin"))
+	d := w.NewDocument(w.Phrase("names.signin"))
 	d.Subject = w.SubjectLines()
-	d.Signatures = w.SignatureBlocksForDocument("signin", w.SecretarySignature())
+	d.Signatures = []document.Signature{w.SecretarySignature()}
 	return []document.Document{d}
 }
 

@@ -201,7 +201,8 @@ func Ballots(m *meeting.Meeting, draftMark lang.Text) []document.Document {
 			prefix = lang.Text{prefix[lang.Vietnamese] + "-de-trong", "blank-ballot-paper"}
 			name += s.localise(lang.Text{" (danh sách để trống)", " (without names)"})
 		}
-		d := s.newWriter().NewDocument(s.fileName(used, prefix), "")
+		d := s.newWriter().NewDocument("")
+		d.File = s.fileName(used, prefix)
 		d.Letterhead, d.Notice = document.Letterhead{}, "" // each ballot paper has its own heading
 		d.Name, d.Body = name, s.printedPages()
 		d.Draft, d.Blank, d.Unpaged = s.isDraft(), s.hasNoCandidates(), true

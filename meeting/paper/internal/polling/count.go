@@ -83,10 +83,11 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 // newTellersDocument returns a document that the tellers sign. In Vietnamese it
 // has a blank for its reference number.
 func (w *writer) newTellersDocument(file, headingKey, subject string) document.Document {
-	d := w.NewDocument(file, w.Phrase(headingKey))
+	d := w.NewDocument(w.Phrase(headingKey))
+	d.File = file
 	d.Letterhead.Number, d.Letterhead.PlaceDate = w.ReferenceLine("", w.M.Info.Symbol), w.MinutesPlaceDateLine()
 	d.Subject = append([]string{prose.KeepNamesTogether(w.M, subject)}, w.BriefSubjectLines()...)
-	d.Signatures = w.SignatureBlocksForDocument("count", w.TellersSignatures()...)
+	d.Signatures = w.TellersSignatures()
 	return d
 }
 

@@ -52,10 +52,11 @@ func (w *writer) buildBallotLog(r *meeting.Round, file string) document.Document
 	w.WriteHeading(1, w.Localise(lang.Text{"Kết quả:", "Result"}))
 	w.votes.WriteBallotLogResult(r)
 	w.writeFingerprint()
-	d := w.NewDocument(file, w.Phrase("names.log"))
+	d := w.NewDocument(w.Phrase("names.log"))
+	d.File = file
 	d.Subject = append([]string{prose.KeepNamesTogether(w.M, prose.UpperFirst(w.terms.VoteName(r)))},
 		w.BriefSubjectLines()...)
-	d.Signatures = w.SignatureBlocksForDocument("count", w.TellersSignatures()...)
+	d.Signatures = w.TellersSignatures()
 	return d
 }
 

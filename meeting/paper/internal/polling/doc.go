@@ -6,5 +6,4 @@
 //   - count_log.go: the ballot logs
 //   - registration.go, voting_card.go, proxy_form.go: the documents for weighted
 //     votes
-//   - confidential.go: the papers and reports of confidential votes
 package polling

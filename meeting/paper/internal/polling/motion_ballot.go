@@ -125,7 +125,8 @@ func (w *writer) pageForEachMember(content []document.Block) []document.Block {
 func (w *writer) ballotPapersAsDocument(
 	motion string, fileNames prose.FileNamer, pages []document.Block,
 ) document.Document {
-	d := w.NewDocument(fileNames.UniqueName(w.Localise(lang.Text{"phieu-bieu-quyet", "ballot-paper"}), motion), "")
+	d := w.NewDocument("")
+	d.File = fileNames.UniqueName(w.Localise(lang.Text{"phieu-bieu-quyet", "ballot-paper"}), motion)
 	d.Name, d.Body = w.Localise(motionBallotHeading), pages
 	d.Letterhead, d.Notice, d.Unpaged = document.Letterhead{}, "", true
 	return d

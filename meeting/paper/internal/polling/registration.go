@@ -32,10 +32,9 @@ func RegistrationList(m *meeting.Meeting) []document.Document {
 		w.WriteParagraph(strings.TrimSpace(w.attendance.WeightedAttendanceSentences(m.Quorum()) +
 			strings.TrimSpace(w.attendance.DescribeProxyGiversWhoCameLate())))
 	}
-	d := w.NewDocument(w.Localise(lang.Text{"danh-sach-dang-ky-du-hop", "registration-list"}),
-		w.Localise(lang.Text{"DANH SÁCH ĐĂNG KÝ DỰ HỌP", "Registration List"}))
+	d := w.NewDocument(w.Localise(lang.Text{"DANH SÁCH ĐĂNG KÝ DỰ HỌP", "Registration List"}))
 	d.Subject = w.SubjectLines()
-	d.Signatures = w.SignatureBlocksForDocument("signin", w.SecretarySignature())
+	d.Signatures = []document.Signature{w.SecretarySignature()}
 	return []document.Document{d}
 }
 

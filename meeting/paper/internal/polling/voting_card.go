@@ -24,7 +24,7 @@ func VotingCards(m *meeting.Meeting) []document.Document {
 	if len(w.Body) == 0 {
 		return nil
 	}
-	d := w.NewDocument(w.Localise(lang.Text{"the-bieu-quyet", "voting-cards"}), "")
+	d := w.NewDocument("")
 	d.Letterhead, d.Notice = document.Letterhead{}, ""
 	d.Name, d.Unpaged = w.Localise(lang.Text{"Thẻ biểu quyết", "Voting cards"}), true
 	return []document.Document{d}

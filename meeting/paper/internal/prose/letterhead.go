@@ -18,14 +18,13 @@ import (
 
 // NewDocument returns a Document with the body written so far and the fields
 // that all of the meeting's documents share. It has no reference number; see
-// ReferenceLine.
-func (w *Writer) NewDocument(file, heading string) document.Document {
+// ReferenceLine. Unless the caller sets File, the table of documents does.
+func (w *Writer) NewDocument(heading string) document.Document {
 	issuer := IssuerName(w.M.Info)
 	if issuer == BlankField && !w.followsOfficialForm() {
 		issuer = ""
 	}
 	return document.Document{
-		File: file,
 		Letterhead: document.Letterhead{
 			Superior: w.LetterheadName(w.M.Info.Superior), Agency: w.LetterheadName(issuer),
 		},

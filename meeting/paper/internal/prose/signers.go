@@ -10,10 +10,9 @@ import (
 	"thuky/meeting/paper/document"
 )
 
-// SignatureBlocksForDocument returns the signature blocks that the organisation chose for the
-// named type of document. If it chose none, it returns the given default
-// blocks.
-func (w *Writer) SignatureBlocksForDocument(documentKind string, defaults ...document.Signature) []document.Signature {
+// ChosenSignatures returns the signature blocks that the organisation chose for
+// the named type of document. If it chose none, it returns defaults.
+func (w *Writer) ChosenSignatures(documentKind string, defaults []document.Signature) []document.Signature {
 	switch w.M.HouseStyle.Signers[documentKind] {
 	case meeting.ChairSigns:
 		return w.ChairSignatures()

@@ -219,7 +219,7 @@ func (s *Screen) firstVisibleLine() int {
 func (s *Screen) Page(c *ui.Context) widget.Page {
 	s.updateCache(c)
 	d := &s.cache
-	label := c.T(text.DocumentNames[paper.Kinds()[d.kind].Name])
+	label := c.T(paper.Title(paper.Kinds()[d.kind].Name))
 	switch doc := d.docs[d.doc]; {
 	case doc.Blank:
 		label += " · " + c.T(text.DocumentNamesBlank)

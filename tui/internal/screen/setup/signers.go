@@ -49,7 +49,7 @@ func signerQuestions(
 			})
 		}
 		choiceIndex := len(questions)
-		choice := ui.ChoiceQuestion(text.DocumentNames[k.Name], f.T(text.SignersHint), choices, s.Signers[k.Name],
+		choice := ui.ChoiceQuestion(paper.Title(k.Name), f.T(text.SignersHint), choices, s.Signers[k.Name],
 			func(who meeting.Signers) string { return f.T(text.SignerChoices[who]) },
 			func(s *documentSettings, who meeting.Signers) { s.Style = s.Style.WithSigners(k.Name, who) })
 		list := questionOnWhoSignsDocument(f, m, s, k.Name)

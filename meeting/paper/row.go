@@ -1,0 +1,130 @@
+package paper
+
+import (
+	"cmp"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/minutes"
+	"thuky/meeting/paper/internal/polling"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// A row of the table describes one type of document.
+type row struct {
+	name  string    // see Kind.Name; it is stored, so it never changes
+	title lang.Text // the name on the screen
+
+	// file names a document that build has left without a file name. If build
+	// chooses names, such as one for each vote, file is how they usually start.
+	file fileNames
+
+	// build returns the documents with their usual signatures, or nil if the
+	// meeting has no content for them.
+	build func(*meeting.Meeting) []Document
+
+	lack         Lack // the reason why build may return nothing
+	asked        bool // written only if it is requested by name
+	byHand       bool // filled in by hand; see ByHand
+	handedOut    bool // printed for everyone invited; see Copies
+	confidential bool // build receives the confidential agenda items too
+
+	neededIf condition // see Kind.IsNeededBy; nil is always
+
+	signers   []meeting.Signers                       // see Kind.SignerChoices
+	signedAs  string                                  // the type whose signers it shares, if it has no choice
+	signedFor func(*meeting.Meeting) *meeting.Meeting // the version of the meeting that build reads, if any
+
+	sets []membership
+}
+
+// fileNames holds a file name in each language, without an extension.
+type fileNames lang.Text
+
+// rowNamed returns the row of the named type of document, or the zero row if
+// there is none.
+func rowNamed(name string) row {
+	for _, r := range table() {
+		if r.name == name {
+			return r
+		}
+	}
+	return row{}
+}
+
+// kind returns the part of r that callers see.
+func (r row) kind() Kind {
+	k := Kind{Name: r.name, Build: r.documents, Lack: r.lack, Asked: r.asked}
+	if !r.confidential {
+		k.Build = func(m *meeting.Meeting) []Document { return r.documents(m.Public()) }
+	}
+	return k
+}
+
+// documents builds the documents of m, and gives them their file names and the
+// signers that the organisation chose.
+func (r row) documents(m *meeting.Meeting) []Document {
+	documents := r.build(m)
+	for i, d := range documents {
+		if d.File == "" {
+			documents[i].File = prose.NewFormatter(m).Localise(lang.Text(r.file))
+		}
+		documents[i].Signatures = r.signatures(m, d.Signatures)
+	}
+	return documents
+}
+
+// signatures returns the signature blocks that the organisation of m chose for
+// r. It returns usual if there is no such choice.
+func (r row) signatures(m *meeting.Meeting, usual []Signature) []Signature {
+	if r.signers == nil && r.signedAs == "" {
+		return usual
+	}
+	if r.signedFor != nil {
+		m = r.signedFor(m)
+	}
+	return prose.NewWriter(m).ChosenSignatures(cmp.Or(r.signedAs, r.name), usual)
+}
+
+func buildMinutes(m *meeting.Meeting) []Document { return []Document{minutes.Minutes(m)} }
+
+// buildBallots reads DraftMark on each call, because a caller may assign it.
+func buildBallots(m *meeting.Meeting) []Document { return polling.Ballots(m, DraftMark) }
+
+// The choices of who signs a type of document. The default comes first.
+var (
+	officersSign = []meeting.Signers{
+		meeting.UsualSigners, meeting.ListedSign, meeting.ChairSigns, meeting.SecretarySigns, meeting.HeadSigns,
+		meeting.SecretaryAndChairSign, meeting.AllMembersSign,
+	}
+	tellersSign = []meeting.Signers{
+		meeting.UsualSigners, meeting.ListedSign, meeting.HeadTellerSigns, meeting.HeadTellerAndChairSign,
+	}
+	// A meeting that only holds a ballot may have no separate tellers' report.
+	minutesSigners = slices.DeleteFunc(meeting.SignerChoices(), func(s meeting.Signers) bool {
+		return s == meeting.HeadTellerSigns
+	})
+)
+
+// A condition is a test of a meeting that a row refers to.
+type condition func(*meeting.Meeting) bool
+
+func always(*meeting.Meeting) bool { return true }
+
+// never marks an extra that few meetings use.
+func never(*meeting.Meeting) bool { return false }
+
+func isSigned(m *meeting.Meeting) bool { return !m.Signing.IsZero() }
+
+func awaitsSigning(m *meeting.Meeting) bool { return m.Phase() != meeting.Planned && !isSigned(m) }
+
+// hasEqualVotes reports whether every member has one vote. Otherwise the
+// registration list replaces the attendance sheet.
+func hasEqualVotes(m *meeting.Meeting) bool { return !m.IsWeighted() }
+
+// countsByHand reports whether the tellers report the totals of some election
+// or award, instead of entering each ballot paper.
+func countsByHand(m *meeting.Meeting) bool {
+	return slices.ContainsFunc(m.Titles, func(t *meeting.Title) bool { return t.Rule.Method == meeting.SecretTotals })
+}

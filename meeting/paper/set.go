@@ -1,0 +1,54 @@
+package paper
+
+import (
+	"cmp"
+	"slices"
+
+	"thuky/meeting"
+)
+
+// A Set is a group of documents that are exported together.
+type Set int
+
+// The sets of documents.
+const (
+	SetToPrepare Set = iota // printed before the meeting
+	SetToSign               // signed at its end
+	SetToSend               // sent out afterwards
+)
+
+// A membership puts a type of document in a set.
+type membership struct {
+	set  Set
+	rank int       // orders the set, from low to high
+	when condition // if nil, the meeting must need the document and have content for it
+}
+
+// Has reports whether the named type of document can be part of s.
+func (s Set) Has(kind string) bool {
+	return slices.ContainsFunc(rowNamed(kind).sets, func(in membership) bool { return in.set == s })
+}
+
+// Documents returns the names of the types of document that s has for m, in the
+// order of the set. It leaves out those that m does not need, or has no content
+// for.
+func (s Set) Documents(m *meeting.Meeting) (kinds []string) {
+	ranks := map[string]int{}
+	for _, r := range table() {
+		for _, in := range r.sets {
+			if in.set == s && in.includes(r.kind(), m) {
+				kinds, ranks[r.name] = append(kinds, r.name), in.rank
+			}
+		}
+	}
+	slices.SortStableFunc(kinds, func(a, b string) int { return cmp.Compare(ranks[a], ranks[b]) })
+	return kinds
+}
+
+// includes reports whether the set has documents of type k for m.
+func (in membership) includes(k Kind, m *meeting.Meeting) bool {
+	if in.when != nil {
+		return in.when(m)
+	}
+	return k.IsNeededBy(m) && len(k.Build(m)) > 0
+}

@@ -112,7 +112,8 @@ func (v *Screen) numberSeparatorAction(key string) ui.Action {
 func (v *Screen) markSelectedCandidateAction(
 	c *ui.Context, r *meeting.Round, p meeting.Paper, key ballot.Key,
 ) ui.Action {
-	return ui.Action{Keys: key.Keys, Name: key.Name, Do: func() request.Request {
+	erasesNothing := isUnmarked(p) && slices.Contains(key.Keys, "backspace")
+	return ui.Action{Keys: key.Keys, Name: key.Name, Rare: erasesNothing, Do: func() request.Request {
 		if v.entry.pastLastLine {
 			v.entry.refusedKey = true
 			return ui.Report{Line: c.T(text.MarksComplete), IsError: true}

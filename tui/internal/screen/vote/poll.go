@@ -130,10 +130,12 @@ func (p *votingCardCursor) cardVoteActions(c *ui.Context, r *meeting.Round) []ui
 			Card:      card.Number,
 			Split:     card.VotesIfHolderChooses(side),
 		}
+		votes, entered := r.CardVotes(p.candidate, card)
 		return ui.Action{
 			Keys:          keys,
 			Name:          text.PollSides[side],
 			RecordsAtOnce: true,
+			Rare:          entered && votes == body.Split, // it would change nothing
 			Do: onCard(func() request.Request {
 				p.selectNextCardYetToVote(r)
 				return ui.Record{Body: body}

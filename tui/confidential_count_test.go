@@ -1,6 +1,7 @@
 package tui_test
 
 import (
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -14,4 +15,14 @@ func TestClosedSession_MirroredCountEndsWithPaperMissing(t *testing.T) {
 	s.Press("5", "enter").Declare()
 	r := s.M().Rounds[0]
 	s.Assert(r.State == meeting.Declared && len(r.Papers) == 4, "the vote is %s with %d papers", r.State, len(r.Papers))
+}
+
+func TestClosedSession_F4RevealsNoWinners(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "aa-"),
+		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true}))
+	s.Press("f4", "enter")
+	s.Assert(s.M().Rounds[0].State == meeting.Declared, "nothing was declared")
+	step := s.App.Controls().NextStep()
+	s.Assert(strings.Contains(step, "Cờ thi đua Chính phủ"), "F4 offers %q instead of the next vote", step)
 }

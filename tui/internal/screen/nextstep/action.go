@@ -24,13 +24,13 @@ func Action(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen) ui.
 }
 
 // RevealWinnerAction returns the action for F4 that reveals the next winner in the
-// room view. It reports false if no winners are being read out. If nobody would see
-// them, it also reports false, unless the user is looking at a result whose seats are
-// due to be settled: its winners and its tie are announced first. shown is the vote
-// on the user's screen, if any.
+// room view. It reports false if no winners are being read out, or if they are
+// confidential. If nobody would see them, it also reports false, unless the user is
+// looking at a result whose seats are due to be settled: its winners and its tie are
+// announced first. shown is the vote on the user's screen, if any.
 func RevealWinnerAction(c *ui.Context, due meeting.Due, shown meeting.ID) (ui.Action, bool) {
 	r := c.Meeting.Round(c.RoomChoice.Scene.ID)
-	if r == nil || vote.WinnersShown(c, r) == 0 {
+	if r == nil || vote.WinnersShown(c, r) == 0 || c.Meeting.Secrets().IsConfidential(r.ID) {
 		return ui.Action{}, false
 	}
 	onSlide := c.RoomChoice.VisibleScene(c.Meeting) == roomview.Scene{Kind: roomview.Result, ID: r.ID}

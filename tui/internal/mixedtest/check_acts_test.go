@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 )
 
 // An attribution is a wording that says something about people.
@@ -43,6 +44,8 @@ func wasDoneBy(d deed) func(*session, statement) bool {
 	return func(s *session, st statement) bool { return slices.Contains(s.acts, act{d, st.other, st.who}) }
 }
 
+var winnerWording = newWording(`(?:Bầu # |bầu # |Đề nghị tặng |[Tt]rúng cử )[^:.]*: (@@)`, `(@@) (?:was|were) elected`)
+
 var attributions = []attribution{
 	{"mover", newWording(`Người đề xuất: (@)`, `Proposed by (@)`), did(moved)},
 	{"seconder", newWording(`người tán thành: (@)`, `[Ss]econded by (@)`), did(seconded)},
@@ -77,11 +80,7 @@ var attributions = []attribution{
 	{"vote for", newWording(`Đồng ý: (@@)|\t(@)\tĐồng ý`, `For: (@@)`), did(votedFor)},
 	{"vote against", newWording(`Không đồng ý: (@@)|\t(@)\tKhông đồng ý`, `Against: (@@)`), did(votedNo)},
 	{"abstention", newWording(`Không ý kiến: (@@)|\t(@)\tKhông ý kiến`, `Abstained: (@@)`), did(abstained)},
-	{
-		"winner",
-		newWording(`(?:Bầu # |bầu # |Đề nghị tặng |[Tt]rúng cử )[^:.]*: (@@)`, `(@@) (?:was|were) elected`),
-		did(won),
-	},
+	{"winner", winnerWording, did(won)},
 	{
 		"level", newWording(`Mức (?P<level>Gold|Silver|Bronze): (@@)`, `(?P<level>Gold|Silver|Bronze): (@@)`),
 		(*session).hasLevel,
@@ -210,4 +209,39 @@ func (s *session) checkNominationLists(d document) {
 			}
 		}
 	}
+}
+
+// checkConclusions checks that the list of decisions has each motion that stands
+// carried and the final winners of each election, and no others.
+func (s *session) checkConclusions() {
+	var passages []string
+	for _, d := range filter(s.documents, func(d document) bool { return d.kind == "conclusions" }) {
+		passages = append(passages, strings.Split(d.text, "\n")...)
+	}
+	for _, v := range filter(s.votes, func(v *vote) bool { return !v.void && !s.isConfidential(v) }) {
+		about := strings.Join(filter(passages, func(p string) bool { return mentions(p, v) }), " ")
+		switch {
+		case markerPattern.MatchString(v.subject):
+			carried := about != "" && !strings.Contains(about, lang.Text{"Không thông qua", "Lost."}[s.plan.lang])
+			s.expect(carried == v.result.lines[0].passes, trueActs,
+				"the conclusions are wrong about the motion %q: %q", v.subject, about)
+		case v.election != nil && v.levels == nil:
+			s.checkWinnersNamed(v.election, about)
+		}
+	}
+}
+
+// checkWinnersNamed checks that a decision on e names its winners, and calls nobody
+// else a winner.
+func (s *session) checkWinnersNamed(e *election, decision string) {
+	var named []string
+	for _, groups := range winnerWording.findAll(s.plan.lang, s.abbreviate(decision)) {
+		named = append(named, s.namesIn(groups[0])...)
+	}
+	s.expect(haveSameNames(named, e.winners), trueActs,
+		"the conclusions do not give %q as the winners of %s: %s", e.winners, e.name, decision)
+}
+
+func haveSameNames(a, b []string) bool {
+	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }

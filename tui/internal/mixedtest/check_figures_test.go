@@ -117,6 +117,16 @@ var figures = []figure{
 		isOneOf(func(v *vote, _ line) []int { return []int{v.present} }),
 	},
 	{
+		"voters by proxy",
+		newWording(`(#) qua ủy quyền`, `(#) by proxy`), nil,
+		isOneOf(func(v *vote, _ line) []int { return []int{v.proxies} }),
+	},
+	{
+		"voters by post",
+		newWording(`(#) gửi văn bản`, `(#) by post`), nil,
+		isOneOf(func(v *vote, _ line) []int { return []int{v.byPost} }),
+	},
+	{
 		"percentage", shareWording, shareColumns,
 		func(_ *vote, l line, n float64) bool {
 			return math.Abs(n-100*float64(l.inFavour)/float64(l.base)) <= 0.01
@@ -255,7 +265,7 @@ func (s *session) checkShownFigures() {
 func (s *session) checkPrintedFigures() {
 	seen := map[string]bool{}
 	for _, d := range s.documents {
-		among := s.votes
+		among := slices.Concat(s.votes, s.superseded)
 		if d.isAboutOneVote() {
 			among = filter(among, func(v *vote) bool { return mentions(d.text, v) })
 		}

@@ -205,3 +205,18 @@ func (s *session) tryStrayKey(twin *story.Story, key string) bool {
 	}
 	return refused != "" && twin.App.Controls().Dialog() == nil
 }
+
+// tryPastingNames pastes a list where the open dialog asks for one name, on a copy of
+// the program, and accepts whatever follows. The list must not become one name.
+func (s *session) tryPastingNames() {
+	twin := s.copyProgram()
+	twin.Paste("Pasted One\nPasted Two")
+	for presses := 0; presses < 4 && twin.App.Controls().Dialog() != nil; presses++ {
+		twin.Press("enter")
+	}
+	for _, e := range twin.Backend.Records[story.MeetingID] {
+		s.expect(!joinedNamesPattern.Match(e.Body), trueActs, "a pasted list is saved as one name: %s", e.Body)
+	}
+}
+
+var joinedNamesPattern = regexp.MustCompile(`Pasted One[^"]*Pasted Two`)

@@ -103,15 +103,16 @@ func (s *session) checkExportedResults() {
 			continue
 		}
 		s.compareVerdict("the JSON", v, r.Count.Verdict)
-		s.expect(v.cards == nil || r.Present == v.present, sameFigures,
-			"the JSON has %d present for %s, want %d", r.Present, v.subject, v.present)
+		got, want := []int{r.Present, r.Proxies, r.Written}, []int{v.present, v.proxies, v.byPost}
+		s.expect(v.cards == nil || slices.Equal(got, want), sameFigures,
+			"the JSON has %v voters in person, by proxy and by post for %s, want %v", got, v.subject, want)
 		for i, level := range v.levels {
 			s.expect(r.Levels[i] == levelNames[level-1], sameFigures, "the JSON has the levels %q", r.Levels)
 		}
 	}
 	for _, e := range s.elections {
 		got := meeting.Names(s.record.Winners(s.record.Title(e.id)))
-		s.expect(slices.Equal(slices.Sorted(slices.Values(got)), slices.Sorted(slices.Values(e.winners))), rightResults,
+		s.expect(haveSameNames(got, e.winners), rightResults,
 			"the winners of %s are %q, want %q", e.name, got, e.winners)
 	}
 	for i, u := range data.Units {
@@ -121,7 +122,7 @@ func (s *session) checkExportedResults() {
 	}
 }
 
-var instructionPattern = regexp.MustCompile(`(?i)instruct|chỉ dẫn`)
+var instructionPattern = regexp.MustCompile(`(?i)instruct|lời dặn`)
 
 // checkInstructionsObeyed checks that the open question warns of any ballot paper
 // in v that departs from the instructions to a proxy.

@@ -32,6 +32,9 @@ func (s *session) takeNominations(args []string) {
 	e := s.electionNamed(args[0])
 	s.expect(!e.closed, honestF4, "F4 asks for nominations for %s, which are closed", e.name)
 	openWithF4[*dialog.Pick](s)
+	if s.keyTrials.chance(10) {
+		s.tryPastingNames()
+	}
 	if !e.invited {
 		wanted := max(2, e.rule.seats+1+s.IntN(3))
 		if s.chance(6) && !e.shared && !e.rule.reopen {
@@ -228,6 +231,7 @@ func (s *session) stateWinners(v *vote) {
 		s.press("down")
 	}
 	s.press("enter", "enter")
+	s.confirmIfAsked() // nominations in closed session become public
 	s.open(v)
 	v.uncounted = true
 	s.conclude(v)
@@ -238,6 +242,10 @@ func (s *session) settleSeats(args []string) {
 	e := s.electionNamed(args[0])
 	s.require(len(e.rounds) > 0 && !e.settled, honestF4, "F4 settles the seats of %s, which has none open", e.name)
 	last := e.rounds[len(e.rounds)-1]
+	if s.shownResult == last { // F4 has no screen to show first
+		s.pressF4()
+		s.expect(s.dialog() != nil, honestF4, "F4 does something else than settle the seats")
+	}
 	openWithF4[*dialog.Pick](s)
 	way := meeting.LeaveOpen
 	switch {

@@ -10,15 +10,7 @@ import (
 var knownFaults = []string{
 	"does not add up",
 	"the registration list has the totals",
-	"for the side of the threshold",
 	"too early",
-	"departs from an instruction",
-	"the screen offers backspace",
-	"log lists secret papers",
-	"a typed sentence is thrown away",
-	"a held Enter acts again",
-	"the room reads the private text",
-	"records undone/1 without a question",
 }
 
 func isKnownFault(message string) bool {

@@ -40,6 +40,7 @@ func checks() []check {
 		{betweenMoves: (*session).checkShownFigures, atEnd: (*session).checkPrintedFigures},
 		{atEnd: (*session).checkAttributions},
 		{atEnd: (*session).checkOrderOfActs},
+		{atEnd: (*session).checkConclusions},
 		{afterKey: (*session).checkNotRefused, betweenMoves: (*session).tryKeys},
 		{atEnd: (*session).checkElectionsFinished},
 		{afterKey: (*session).checkRoomSecrets, atEnd: (*session).checkPublicFiles},

@@ -9,17 +9,20 @@ import (
 
 // A model has what the test typed. The program's record never changes it.
 type model struct {
-	members   []*member
-	elections []*election
-	submitted []*vote   // the motions that were submitted in advance, and not yet put
-	votes     []*vote   // all votes, in the order in which they opened
-	piles     [][]*vote // the open votes, latest last; those on one ballot paper share a pile
-	markers   []*marker
-	acts      []act
+	members    []*member
+	elections  []*election
+	submitted  []*vote   // the motions that were submitted in advance, and not yet put
+	votes      []*vote   // all votes, in the order in which they opened
+	piles      [][]*vote // the open votes, latest last; those on one ballot paper share a pile
+	superseded []*vote   // copies of declared votes from before a correction
+	markers    []*marker
+	acts       []act
 
 	item         int // the index of the running agenda item; -1 before the first
 	confidential map[int]bool
 	speaker      string
+	absentCount  bool // proxies and votes by post count towards the quorum
+	papersInARow int  // how many ballot papers the last actions have recorded
 	rollCalled   bool
 	shownResult  *vote // the result that the last keys put on screen; nil if there is none
 	closed       bool
@@ -31,19 +34,22 @@ type member struct {
 	card, votes  int
 	status       meeting.Status
 	came         bool
-	interested   bool           // in the running item
+	interested   bool // in the running item
+	byPost       bool
 	holder       *member        // holds the member's proxy; nil if nobody does
 	instructions map[string]int // to the holder, by the text of the motion
 }
 
 func (m *member) isPresent() bool { return m.status == meeting.Present }
 
+func (m *member) isUnrepresented() bool { return m.holder == nil && !m.byPost }
+
 // voter returns the person who casts the votes of m, or nil if nobody does.
 func (m *member) voter() *member {
 	switch {
 	case m.interested:
 		return nil
-	case m.isPresent():
+	case m.isPresent(), m.byPost:
 		return m
 	case m.holder != nil && m.holder.isPresent():
 		return m.holder
@@ -143,13 +149,14 @@ type vote struct {
 	hasAgainstBox bool
 	inCardOrder   bool // the papers are entered in the order of their cards
 
-	cards    []card // the voters, once they are known
-	eligible int    // the votes of all members who have no interest
-	present  int    // the members in the room who have no interest
-	ballots  []ballot
-	missing  int      // how many ballot papers will not be returned
-	lots     []string // the names drawn in a ranked count
-	hasPile  bool     // some ballot papers were entered all at once
+	cards           []card // the voters, once they are known
+	eligible        int    // the votes of all members who have no interest
+	present         int    // the members in the room who have no interest
+	proxies, byPost int    // the absent members who vote
+	ballots         []ballot
+	missing         int      // how many ballot papers will not be returned
+	lots            []string // the names drawn in a ranked count
+	hasPile         bool     // some ballot papers were entered all at once
 
 	uncounted bool // the outcome is known, but has no figures
 	result    result
@@ -183,7 +190,7 @@ const (
 
 // fixElectorate notes who votes in v, from the present attendance.
 func (m *model) fixElectorate(v *vote) {
-	v.cards, v.eligible, v.present = nil, 0, 0
+	v.cards, v.eligible, v.present, v.proxies, v.byPost = nil, 0, 0, 0, 0
 	for _, x := range m.members {
 		votes := 1
 		if v.rule.weighted {
@@ -193,7 +200,13 @@ func (m *model) fixElectorate(v *vote) {
 			v.eligible += votes
 		}
 		holder := x.voter()
-		if holder == x {
+		switch {
+		case holder == nil:
+		case holder != x:
+			v.proxies++
+		case x.byPost:
+			v.byPost++
+		default:
 			v.present++
 		}
 		at := slices.IndexFunc(v.cards, func(c card) bool { return v.rule.weighted && c.holder == holder })
@@ -214,8 +227,8 @@ func (m *model) fixElectorate(v *vote) {
 // the quorum, which is half of the members. It is negative if there is no quorum.
 func (m *model) spareAttendance() int {
 	members := m.membersWho(func(x *member) bool { return !x.interested })
-	present := m.membersWho(func(x *member) bool { return !x.interested && x.isPresent() })
-	return len(present) - (len(members)+1)/2
+	counted := filter(members, func(x *member) bool { return x.isPresent() || (m.absentCount && x.voter() != nil) })
+	return len(counted) - (len(members)+1)/2
 }
 
 func (m *model) membersWho(match func(*member) bool) []*member { return filter(m.members, match) }

@@ -144,25 +144,6 @@ func (s *session) combineMotions() bool {
 	return true
 }
 
-// voidResult declares the result that is on screen void.
-func (s *session) voidResult() bool {
-	v := s.shownResult
-	if v == nil || v.uncounted || v.combined || len(s.piles) > 0 {
-		return false
-	}
-	if v.election != nil && (len(v.election.rounds) > 1 || !v.election.settled) {
-		return false
-	}
-	s.press("delete")
-	s.set(text.Reason, "Wrong "+s.newMarker(private).word)
-	s.save()
-	v.void = true
-	if e := v.election; e != nil {
-		e.rounds, e.winners, e.settled = nil, nil, false
-	}
-	return true
-}
-
 func (s *session) voteAgain(args []string) {
 	if slices.ContainsFunc(s.elections, func(e *election) bool { return e.name == args[0] }) {
 		s.openElection(args)

@@ -24,11 +24,16 @@ func moves() []move {
 		{"arrival", 2, (*session).admitMember},
 		{"departure", 2, (*session).dismissMember},
 		{"proxy", 4, (*session).addProxy},
+		{"vote by post", 1, (*session).addPostalVote},
+		{"second proxy", 2, (*session).repeatProxy},
 		{"interest", 2, (*session).declareInterest},
 		{"motion", 3, (*session).moveMotion},
 		{"combined motions", 2, (*session).combineMotions},
 		{"void result", 2, (*session).voidResult},
 		{"correct paper", 6, (*session).correctPaper},
+		{"undo papers", 4, (*session).undoPapers},
+		{"correct count", 12, (*session).correctCount},
+		{"declined seat", 3, (*session).declineSeat},
 		{"withdrawal", 3, (*session).withdrawNominee},
 		{"reopen nominations", 3, (*session).reopenNominations},
 		{"print ballot papers", 4, (*session).printBallots},
@@ -53,6 +58,7 @@ func (s *session) interrupt() bool {
 	m := oneOf(s.dice, weighted...)
 	made := m.make(s)
 	if made {
+		s.papersInARow = 0
 		s.cover(m.name)
 	}
 	return made
@@ -75,7 +81,7 @@ func (s *session) mark(m *member, status meeting.Status) {
 		s.note(arrived, m.name, "")
 		fallthrough
 	default:
-		m.came, m.holder = true, nil
+		m.came, m.holder, m.byPost = true, nil, false
 	}
 	s.rollCalled = s.rollCalled || len(s.unmarkedMembers()) == 0
 }
@@ -101,27 +107,62 @@ func (s *session) admitMember() bool {
 
 // dismissMember records a departure. It may end the quorum, unless a vote is open.
 func (s *session) dismissMember() bool {
-	spare := s.spareAttendance()
-	if !s.mayChangeVoters() || spare < 0 || (spare == 0 && len(s.piles) > 0) {
+	m := oneOf(s.dice, s.presentMembers()...)
+	m.status = meeting.Left
+	endsQuorum := s.spareAttendance() < 0
+	m.status = meeting.Present
+	endsTooMuch := s.spareAttendance() < 0 || (endsQuorum && len(s.piles) > 0)
+	if !s.mayChangeVoters() || endsTooMuch || len(s.presentMembers()) <= 2 {
 		return false
 	}
-	s.mark(oneOf(s.dice, s.presentMembers()...), meeting.Left)
+	s.mark(m, meeting.Left)
+	return true
+}
+
+// openProxyForm opens the form for a proxy or vote by post from a random member
+// who matches. It returns that member, or nil if the form was not opened.
+func (s *session) openProxyForm(match func(*member) bool) *member {
+	away := s.membersWho(func(m *member) bool { return !m.isPresent() && !m.interested && match(m) })
+	if len(away) == 0 || len(s.piles) > 0 {
+		return nil
+	}
+	principal := oneOf(s.dice, away...)
+	s.command(text.HoldingsName)
+	if isOpen[*dialog.Pick](s) {
+		s.pick(s.say(text.HoldingAdd))
+	}
+	s.set(text.PrincipalLabel, principal.name)
+	return principal
+}
+
+func (s *session) addPostalVote() bool {
+	m := s.openProxyForm((*member).isUnrepresented)
+	if m == nil {
+		return false
+	}
+	s.set(text.RouteLabel, s.say(text.Routes[meeting.ByPost]))
+	s.save()
+	m.byPost = s.keeps()
+	return true
+}
+
+// repeatProxy tries to record a proxy for a member who has given one already.
+func (s *session) repeatProxy() bool {
+	if s.plan.weighted || s.openProxyForm(func(m *member) bool { return !m.isUnrepresented() }) == nil {
+		return false
+	}
+	s.set(text.HolderLabel, oneOf(s.dice, s.presentMembers()...).name)
+	s.wantRefused(meeting.ErrVoteGivenTwice, func() { s.press("ctrl+s") })
 	return true
 }
 
 // addProxy records a proxy. In a weighted meeting, the proxy may have
 // instructions on the motions that were submitted.
 func (s *session) addProxy() bool {
-	away := s.membersWho(func(m *member) bool { return !m.isPresent() && m.holder == nil && !m.interested })
-	if len(away) == 0 || len(s.piles) > 0 {
+	principal, holder := s.openProxyForm((*member).isUnrepresented), oneOf(s.dice, s.presentMembers()...)
+	if principal == nil {
 		return false
 	}
-	principal, holder := oneOf(s.dice, away...), oneOf(s.dice, s.presentMembers()...)
-	s.command(text.HoldingsName)
-	if isOpen[*dialog.Pick](s) {
-		s.pick(s.say(text.HoldingAdd))
-	}
-	s.set(text.PrincipalLabel, principal.name)
 	s.set(text.HolderLabel, holder.name)
 	s.set(text.InstructionsLabel, s.newMarker(unprinted).word)
 	instructions := map[string]int{}

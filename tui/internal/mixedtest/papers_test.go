@@ -163,11 +163,20 @@ func (s *session) markBoxes(v *vote, _ card) []int {
 	return s.approve(v, noMark)
 }
 
+// lineNumber returns the keys for the line of a ballot paper with the given index.
+// If there are exactly ten lines, 0 is the key for the last.
+func lineNumber(marks []int, line int) string {
+	if len(marks) == 10 {
+		return strconv.Itoa((line + 1) % 10)
+	}
+	return strconv.Itoa(line + 1)
+}
+
 // typeNumbersOf types the numbers of the lines that have the given mark.
 func (s *session) typeNumbersOf(marks []int, mark int) {
 	for i, m := range marks {
 		if m == mark {
-			s.write("%d ", i+1)
+			s.write("%s ", lineNumber(marks, i))
 		}
 	}
 }
@@ -185,7 +194,7 @@ func (s *session) enterBoxes(pile []*vote, marks []int) {
 	s.typeNumbersOf(marks, inFavour)
 	for i, mark := range marks {
 		if mark == exception {
-			s.write("%d%s", i+1, key)
+			s.write("%s%s", lineNumber(marks, i), key)
 		}
 	}
 }
@@ -287,13 +296,16 @@ func (s *session) enterPaper(pile []*vote) {
 			ballots[i].spoiled = true
 		}
 	} else {
+		s.makeSlip(v, c)
 		v.rule.paper.enter(s, pile, marks)
-		s.takeDetour()
+		s.takeDetour(v)
+		s.checkPaperOnScreen(v, marks)
 		s.press("enter")
 		s.confirmIfAsked()
 	}
 	s.require(s.hasRecorded(events, meeting.PaperSealed{}), workingKeys, "Enter does not record the ballot paper")
 	if s.keeps() {
+		s.papersInARow++
 		for i, v := range pile {
 			v.ballots = append(v.ballots, ballots[i])
 		}
@@ -324,18 +336,51 @@ func (s *session) enterCardNumber(v *vote, c card) {
 	s.press("enter")
 }
 
-// takeDetour may leave a half-marked ballot paper and return to it. The paper
+// makeSlip may mark the first line by mistake, and then clear the ballot paper.
+func (s *session) makeSlip(v *vote, c card) {
+	if v.rule.paper.name == cumulativePaper().name || !s.chance(8) {
+		return
+	}
+	s.press("1", "ctrl+z")
+	s.enterCardNumber(v, c)
+}
+
+// takeDetour may leave a half-marked ballot paper of v and return to it. The paper
 // keeps its marks.
-func (s *session) takeDetour() {
+func (s *session) takeDetour(v *vote) {
+	detours := [][]string{{"tab", "5"}, {"shift+tab", "5"}, {"f3", "esc"}, {"f2", "esc"}, {"f1", "right", "esc"}}
+	if len(v.ballots) > 0 {
+		detours = append(detours, []string{"pgup", "esc"})
+	}
+	if len(v.ballots) > 0 && !s.confidential[s.item] { // there, Ctrl+R may reveal the marks
+		detours = append(detours, []string{"ctrl+r", "esc"})
+	}
 	switch s.IntN(25) {
 	case 0:
 		s.restartInCount()
 	case 1:
-		s.press("tab", "5")
-	case 2:
-		s.press("f3", "esc")
-	case 3:
-		s.press("f2", "esc")
+		s.command(text.ItemNote)
+		note := s.newMarker(private)
+		s.write("%s.", note.word)
+		s.press("esc")
+		s.wantSaved(note)
+	case 2, 3, 4, 5:
+		s.press(oneOf(s.dice, detours...)...)
+	}
+}
+
+// checkPaperOnScreen checks that the secretary's own screen shows the number of the
+// ballot paper, and a tick for each approval.
+func (s *session) checkPaperOnScreen(v *vote, marks []int) {
+	if s.plan.projector == mirrored || v.rule.paper.name != boxes().name || v.combined || s.record.Round(v.id).Sealed {
+		return
+	}
+	screen := s.Screen()
+	s.expect(strings.Contains(screen, s.say(text.PaperNext, len(v.ballots)+1)), sameFigures,
+		"the screen does not show ballot paper %d", len(v.ballots)+1)
+	for i, name := range v.names {
+		s.expect(strings.Contains(screen, "[✓] "+name) == (marks[i] == inFavour), sameFigures,
+			"the screen has the wrong mark for %s", name)
 	}
 }
 
@@ -391,32 +436,4 @@ func (s *session) finishShortCount(v *vote) {
 		s.require(!counts, honestF4, "F4 cannot finish a count with a ballot paper missing")
 		s.takeNextStep()
 	}
-}
-
-// correctPaper turns back to an earlier ballot paper, and removes an approval.
-func (s *session) correctPaper() bool {
-	pile := s.currentPile()
-	if len(pile) != 1 || pile[0].rule.method != meeting.SecretPapers || pile[0].rule.paper.name != "boxes" {
-		return false
-	}
-	v := pile[0]
-	if len(v.ballots) == 0 || len(cardsLeft(v)) == 0 || s.speaker != "" {
-		return false
-	}
-	at := s.IntN(len(v.ballots))
-	b, line := v.ballots[at], s.IntN(len(v.names))
-	if b.spoiled || b.marks[line] == inFavour || v.hasPile {
-		return false
-	}
-	s.showCount()
-	s.press(slices.Repeat([]string{"pgup"}, len(v.ballots)-at)...)
-	s.write("%d", line+1)
-	s.press("enter")
-	s.set(text.Reason, "Misread "+s.newMarker(private).word)
-	s.pressToRecord("ctrl+s", meeting.PaperMended{})
-	if s.keeps() {
-		v.ballots[at].marks = slices.Clone(b.marks)
-		v.ballots[at].marks[line] = inFavour
-	}
-	return true
 }

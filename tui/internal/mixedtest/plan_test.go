@@ -71,6 +71,7 @@ type plan struct {
 	meetingType
 	projector     projector
 	width, height int
+	fillsOffices  bool // the elections are not for awards
 	weighted      bool
 	holdsEnter    bool // the secretary sometimes holds Enter down
 	interruptions int  // the percentage of moves among the secretary's actions
@@ -103,6 +104,10 @@ func (s *session) prepare() []meeting.Body {
 	template := templates[slices.IndexFunc(templates, func(t meeting.Template) bool { return t.Key == s.plan.key })]
 	s.plan.weighted = template.Weighting.Measure != meeting.OneVoteEach
 	template.Weighting.QuorumInVotes, template.QuorumBasis = false, meeting.InPerson
+	s.absentCount = !s.plan.unlisted && s.chance(50)
+	if s.absentCount {
+		template.QuorumBasis = meeting.WithPost
+	}
 
 	setup := template.For("Riverside").Setup(2020, story.StartTime, s.newID)
 	setup.Info.Start, setup.Info.Place = story.StartTime, "Riverside Hall"
@@ -157,7 +162,8 @@ func (s *session) planMembers(setup *meeting.Setup) (stakes []meeting.MemberStak
 // agenda has an item for the first election, the election keeps its name.
 func (s *session) planElections(setup *meeting.Setup) {
 	first, shared := setup.Titles[0], s.chance(20)
-	if first.Office != meeting.Award { // a head has only one seat
+	s.plan.fillsOffices = first.Office != meeting.Award
+	if s.plan.fillsOffices { // a head has only one seat
 		first.Office = meeting.DeputyOffice
 	}
 	setup.Titles = nil

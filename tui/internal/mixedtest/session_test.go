@@ -53,6 +53,9 @@ func (in input) sendTo(s *story.Story) {
 	default:
 		s.Paste(in.pasted)
 	}
+	if in.after >= time.Second { // she is in no hurry
+		s.FireTimers()
+	}
 }
 
 func (in input) String() string {
@@ -77,7 +80,13 @@ func newSession(t *testing.T, seed uint64, covered *sync.Map) *session {
 
 // start starts the program of the story on, as the plan says.
 func (s *session) start(on *story.Story) {
-	on.Restart(func(o *tui.Options) { o.Lang = s.plan.lang })
+	on.TakeTimers() // those of the killed program
+	on.Restart(func(o *tui.Options) {
+		o.Lang = s.plan.lang
+		if s.plan.holdsEnter { // the program needs timers to recognise that
+			on.ManualTimers(o)
+		}
+	})
 	on.Resize(s.plan.width, s.plan.height)
 }
 
@@ -274,7 +283,8 @@ func (s *session) confirmIfAsked() {
 // sometimes redoes it. It reports whether the action is in force, in which case
 // the caller adds it to the model.
 func (s *session) keeps() bool {
-	if !s.chance(12) {
+	showsResult := s.controls().Screen() == ui.VoteScreen && len(s.piles) == 0 // Ctrl+Z may hide a winner again
+	if showsResult || !s.chance(12) {
 		return true
 	}
 	s.closeDialogs()

@@ -47,6 +47,8 @@ func steps() []step {
 		{text.LotDue, (*session).drawLot},
 		{text.DueResult, (*session).declareResult},
 		{text.DueResultShort, (*session).declareResult},
+		{text.DueNewResult, (*session).declareResult},
+		{text.DueCorrection, (*session).recordCorrection},
 		{text.DueSeats, (*session).settleSeats},
 		{text.DueLevels, (*session).decideLevels},
 		{text.DueClose, (*session).closeMeeting},

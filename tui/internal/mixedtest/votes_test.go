@@ -47,7 +47,7 @@ func (s *session) open(pile ...*vote) {
 		s.votes = append(s.votes, v)
 	}
 	s.expect(s.spareAttendance() >= 0, rightResults, "a vote opens without a quorum")
-	s.piles = append(s.piles, pile)
+	s.piles, s.papersInARow = append(s.piles, pile), 0
 }
 
 // pileNamed returns the current pile, which the label of F4 must name.
@@ -308,7 +308,7 @@ func (s *session) conclude(v *vote) {
 	if !slices.ContainsFunc(s.currentPile(), func(v *vote) bool { return !v.declared }) {
 		s.piles = s.piles[:len(s.piles)-1]
 	}
-	s.shownResult = v
+	s.shownResult, s.papersInARow = v, 0
 	e := v.election
 	if e == nil {
 		return

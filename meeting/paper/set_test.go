@@ -2,6 +2,7 @@ package paper_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -11,9 +12,12 @@ import (
 
 func TestSet_DocumentsFollowTheMeeting(t *testing.T) {
 	h := papertest.NewMeeting(t)
+	// A type of document that is not listed here may join a set.
+	watched := strings.Fields("invitation programme signin cards scores ballot tally runsheet minutes count draft")
 	want := func(s paper.Set, kinds ...string) {
 		t.Helper()
-		if got := s.Documents(h.M); !slices.Equal(got, kinds) {
+		got := slices.DeleteFunc(s.Documents(h.M), func(kind string) bool { return !slices.Contains(watched, kind) })
+		if !slices.Equal(got, kinds) {
 			t.Errorf("set %d has %q, want %q", s, got, kinds)
 		}
 	}

@@ -102,11 +102,10 @@ func ReplacedShowOfHandsSentence(l lang.Speaker, demand meeting.PollDemand, form
 }
 
 // IgnoredProxyInstructionSentences returns a sentence for each proxy holder who
-// did not vote on the motion r as instructed. If only totals were entered and
-// they contradict the instructions, it returns a single sentence that says so.
-//
-// It returns nil unless r is a motion decided by a poll, which counts each
-// member's votes.
+// did not vote on the motion r as instructed, however r is counted. If the vote is
+// secret, or only its totals or result contradict the instructions, it returns a
+// single sentence that says so. A last sentence says if the motion was amended
+// after the instructions were given.
 func IgnoredProxyInstructionSentences(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) (sentences []string) {
 	return votes.IgnoredProxyInstructionSentences(l, m, r)
 }

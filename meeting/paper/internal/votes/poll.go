@@ -71,34 +71,6 @@ func ReplacedShowOfHandsSentence(l lang.Speaker, demand meeting.PollDemand, form
 	return l.T(sentence, figures)
 }
 
-// IgnoredProxyInstructionSentences returns a sentence for each proxy holder who
-// did not vote on the motion r as instructed. If only totals were entered and
-// they contradict the instructions, it returns a single sentence that says so.
-//
-// It returns nil unless r is a motion decided by a poll, which counts each
-// member's votes.
-func IgnoredProxyInstructionSentences(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) (sentences []string) {
-	if r.Method != meeting.Poll || r.Title != "" {
-		return nil
-	}
-	if instructed, disobey := r.TotalsContradictProxyInstructions(); disobey {
-		return []string{l.T(lang.Text{
-			"Số tổng của tổ kiểm phiếu không khớp với lời dặn của những người ủy quyền (%s).",
-			"The tellers' totals departed from the proxy instructions (%s).",
-		}, DescribeVoteSplit(l, r.Weighting, instructed))}
-	}
-	for _, card := range r.Cards {
-		if s, entered := r.CardVotes(0, card); entered && !card.FollowsInstructions(s) {
-			sentences = append(sentences, l.T(lang.Text{
-				"Thẻ số %d (%s) không theo lời dặn của người ủy quyền (%s). Thẻ này được ghi là: %s.",
-				"Card %d (%s) departed from its proxy instructions (%s). It was recorded as: %s.",
-			}, card.Number, m.CardHolderName(card), DescribeVoteSplit(l, r.Weighting, card.Instructed),
-				DescribeVoteSplit(l, r.Weighting, s)))
-		}
-	}
-	return sentences
-}
-
 // DescribeVoteSplit returns text stating how the votes in s are divided, as in
 // "70 for, 30 against". It leaves out any choice that has no votes.
 func DescribeVoteSplit(l lang.Speaker, w meeting.Weighting, s meeting.Split) string {

@@ -15,8 +15,12 @@ import (
 // corrections. Concise minutes mention the second count only if it still
 // differs from the first.
 func (w *Writer) writeCorrectionsAndRecount(r *meeting.Round) {
-	if len(r.Corrected) > 0 && !w.OmitsCorrections {
-		w.writeCorrectionSummary(w.M.PapersToPublish(r).Corrected)
+	duringEntry := *r
+	if len(r.CountCorrections) > 0 { // writeRemarksOnCount reports the later ones
+		duringEntry.Corrected = r.CountCorrections[0].Before.Corrected
+	}
+	if len(duringEntry.Corrected) > 0 && !w.OmitsCorrections {
+		w.writeCorrectionSummary(w.M.PapersToPublish(&duringEntry).Corrected)
 	}
 	if !w.Concise || (r.Second != nil && len(r.Differences()) > 0) {
 		w.WriteRecount(r)

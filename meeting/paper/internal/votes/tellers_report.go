@@ -47,6 +47,7 @@ func (w *Writer) WriteRoundInTellersReport(r *meeting.Round, several bool) {
 	}
 	w.WriteParagraph(w.paperAndVoteCountSentences(r))
 	w.writeCountAndResult(r)
+	w.writeRemarksOnCount(r)
 }
 
 // WriteSeatCount writes the line of a tellers' report that gives the number of
@@ -61,10 +62,11 @@ func (w *Writer) WriteMotionInTellersReport(r *meeting.Round) {
 	w.WriteMarkup(w.Localise(lang.Text{"Nội dung biểu quyết:", "Motion:"}), prose.ReplacePastedBullets(r.Subject))
 	if w.IsVietnamese() {
 		w.writeVietnameseMotionVote(r, "")
-		return
+	} else {
+		w.writeEnglishMotionVote(r, "", "")
+		w.writeCorrectionsAndRecount(r)
 	}
-	w.writeEnglishMotionVote(r, "", "")
-	w.writeCorrectionsAndRecount(r)
+	w.writeRemarksOnCount(r)
 }
 
 // WriteSharedPaperMotionsInTellersReport writes the vote counts and outcome of
@@ -76,6 +78,7 @@ func (w *Writer) WriteSharedPaperMotionsInTellersReport(r *meeting.Round) {
 		w.WriteParagraphf("%s %s", w.motionDecisionText(question), w.explainMotionResultOnCombinedPaper(question))
 		w.writeVoteCountDiscrepancies(question)
 		w.writeCorrectionsAndRecount(question)
+		w.writeRemarksOnCount(question)
 		if question.State == meeting.Void {
 			w.WriteParagraph(w.voidedVoteSentence(question))
 		}

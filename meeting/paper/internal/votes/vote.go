@@ -20,7 +20,12 @@ func (w *Writer) WriteVote(r *meeting.Round) {
 	for _, amendment := range w.M.AmendmentsTo(r) {
 		typed += amendment.Subject
 	}
-	w.WriteAndFormatEmphasis(typed, func() { w.writeVoteAsPlainText(r) })
+	w.WriteAndFormatEmphasis(typed, func() {
+		w.writeVoteAsPlainText(r)
+		for _, x := range append(w.M.AmendmentsTo(r), r) {
+			w.writeRemarksOnCount(x)
+		}
+	})
 }
 
 // writeVoteAsPlainText writes the vote r in the minutes, as WriteVote does. If

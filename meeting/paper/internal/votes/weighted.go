@@ -100,7 +100,7 @@ var castingVoteDecided = lang.Text{
 // explainWeightedResult returns sentences that explain the result of the motion
 // r, where members had different numbers of votes. The sentences say how many
 // votes were needed, or that the chair broke a tie. Further notes follow, such
-// as any proxy instructions that were ignored. Full minutes also cite the
+// as the votes that were not cast. Full minutes also cite the
 // source of the voting rule.
 func (w *Writer) explainWeightedResult(r *meeting.Round) string {
 	var sentences []string
@@ -114,7 +114,7 @@ func (w *Writer) explainWeightedResult(r *meeting.Round) string {
 		sentences = append(sentences, source)
 	}
 	sentences = append(sentences, WeightedVoteExplanations(w, r, r.Verdict)...)
-	return strings.Join(append(sentences, IgnoredProxyInstructionSentences(w, w.M, r)...), " ")
+	return strings.Join(sentences, " ")
 }
 
 // votingRuleCitationSentence returns a sentence such as "Source: Article 12."

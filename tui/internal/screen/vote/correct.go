@@ -17,11 +17,9 @@ func (v *Screen) correctCountActions(c *ui.Context, r *meeting.Round) []ui.Actio
 		return nil
 	}
 	check := c.CheckFunc(meeting.CountReopened{Round: r.ID, Reason: "?"})
-	action := ui.DialogAction([]string{"ctrl+k"}, text.CountCorrect, check, func() dialog.Dialog {
+	return []ui.Action{ui.DialogAction([]string{"ctrl+k"}, text.CountCorrect, check, func() dialog.Dialog {
 		return v.reopenCountForm(c, r)
-	})
-	action.Rare = true
-	return []ui.Action{action}
+	})}
 }
 
 // reopenCountForm returns the form that asks why the count of r is corrected and,

@@ -1,0 +1,145 @@
+package votes
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/tally"
+)
+
+// writeRemarksOnCount writes what a reader must know about the count of r,
+// whatever its method: any departure from the instructions to proxies, and each
+// correction since its result was declared.
+func (w *Writer) writeRemarksOnCount(r *meeting.Round) {
+	if len(r.Verdict.Names) == 0 {
+		return
+	}
+	w.WriteParagraph(strings.Join(IgnoredProxyInstructionSentences(w, w.M, r), " "))
+	for i, c := range r.CountCorrections {
+		after := r
+		if i+1 < len(r.CountCorrections) {
+			after = r.CountCorrections[i+1].Before
+		}
+		w.WriteParagraphf("%s %s %s", w.correctionSentence(r, c, after), w.replacedFiguresSentence(c.Before, after),
+			w.correctedOutcomeSentences(c))
+	}
+}
+
+// correctionSentence says that the count of r was corrected, when and why. after
+// is the vote as the correction c left it.
+func (w *Writer) correctionSentence(r *meeting.Round, c meeting.CountCorrection, after *meeting.Round) string {
+	count := lang.Text{"số liệu kiểm phiếu", "the count"}
+	switch {
+	case r.Amends != "":
+		count = lang.Text{"số liệu biểu quyết về đề nghị sửa đổi “%s”", "the count on the amendment “%s”"}.
+			With(prose.AsClause(r.Subject))
+	case r.Title != "":
+		count = lang.Text{"số liệu kiểm phiếu về %s", "the count for %s"}.With(r.Subject)
+	}
+	format := lang.Text{"Sau khi công bố kết quả, %s đã được sửa", "After the result was declared, %s was corrected"}
+	if c.AfterClose {
+		format = lang.Text{"Sau khi Hội nghị kết thúc, %s đã được sửa", "After the meeting closed, %s was corrected"}
+	}
+	statement := w.Localise(format, count)
+	isTraceable := w.M.PapersToPublish(r).Sorted // a place in the pile could name the voter
+	if papers := correctedPaperNumbers(c.Before, after); papers != nil && !isTraceable {
+		statement += w.Localise(lang.Text{" (phiếu số %s)", " (ballot paper %s)"}, strings.Join(papers, ", "))
+	}
+	return w.SentenceWithReason(statement, c.Reason)
+}
+
+// correctedPaperNumbers returns the numbers of the ballot papers that were
+// corrected or added between two states of a vote.
+func correctedPaperNumbers(before, after *meeting.Round) (numbers []string) {
+	for i, p := range after.Papers {
+		if i >= len(before.Papers) || len(p.Mends) > len(before.Papers[i].Mends) {
+			numbers = append(numbers, strconv.Itoa(p.Number))
+		}
+	}
+	return numbers
+}
+
+// replacedFiguresSentence gives the figures in the result of before that differ
+// from those of after. It returns "" if there are none.
+func (w *Writer) replacedFiguresSentence(before, after *meeting.Round) string {
+	if before.Uncounted() {
+		return ""
+	}
+	was, now := w.plainFigures(before), w.plainFigures(after)
+	var lines []string
+	for i, row := range was.Rows {
+		if slices.Equal(row.Figures, now.Rows[i].Figures) {
+			continue
+		}
+		figures := prose.LowerFirst(w.listFigures(was.Columns, row.Figures))
+		if before.Title != "" {
+			figures = before.Candidates[i].Name + " (" + figures + ")"
+		}
+		lines = append(lines, figures)
+	}
+	if lines == nil {
+		return ""
+	}
+	return w.Localise(lang.Text{"Số liệu trước khi sửa: %s.", "The earlier figures were: %s."},
+		prose.JoinSemicolons(lines))
+}
+
+// plainFigures returns the result table of r without its marks for footnotes.
+func (w *Writer) plainFigures(r *meeting.Round) ballot.Result {
+	v := r.Verdict
+	v.Names = slices.Clone(v.Names)
+	for i := range v.Names {
+		v.Names[i].Computed = tally.None
+	}
+	return r.ResultTable(w.terms.NumberFormatsForSentences(), v)
+}
+
+// correctedOutcomeSentences says whether the correction c changed the outcome and,
+// if so, what had been declared.
+func (w *Writer) correctedOutcomeSentences(c meeting.CountCorrection) string {
+	if !c.ChangedOutcome {
+		return w.Localise(lang.Text{"Kết quả không thay đổi.", "The outcome did not change."})
+	}
+	sentences := w.Localise(lang.Text{
+		"Kết quả công bố trước đó (%s) được thay bằng kết quả công bố lại.",
+		"The outcome declared earlier (%s) was replaced by a new declaration.",
+	}, w.describeReplacedOutcome(c.Before))
+	if r := c.Before; r.Settlement != nil || len(r.Declined)+len(r.LevelDecisions) > 0 {
+		sentences += " " + w.Localise(lang.Text{
+			"Những việc đã quyết định theo kết quả cũ không còn hiệu lực.",
+			"What had been decided on that outcome lapsed.",
+		})
+	}
+	return sentences
+}
+
+// describeReplacedOutcome returns the outcome of the declared vote r in a few words.
+func (w *Writer) describeReplacedOutcome(r *meeting.Round) string {
+	var parts []string
+	switch {
+	case r.Carried():
+		return w.Localise(lang.Text{"thông qua", "carried"})
+	case r.Title == "":
+		return w.Localise(lang.Text{"không thông qua", "lost"})
+	case r.RatesEveryCandidate():
+		for i, grade := range r.GradeNameOfEachCandidate() {
+			if grade != "" {
+				parts = append(parts, r.Candidates[i].Name+": "+grade)
+			}
+		}
+	case len(r.Verdict.Elected) > 0:
+		parts = append(parts, w.Localise(w.verbForWinningVote(r))+": "+w.JoinNames(r.Verdict.Elected))
+	}
+	if len(r.Verdict.Tied) > 0 {
+		parts = append(parts, w.Localise(lang.Text{"bằng phiếu: %s", "tied: %s"}, w.JoinNames(r.Verdict.Tied)))
+	}
+	if parts == nil {
+		return w.Localise(lang.Text{"không ai đạt", "nobody had enough votes"})
+	}
+	return prose.JoinSemicolons(parts)
+}

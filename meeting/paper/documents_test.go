@@ -21,7 +21,7 @@ import (
 // members, and typical business in every item.
 func runMeetingOfType(t *testing.T, k meeting.Template) *papertest.Meeting {
 	t.Helper()
-	h := &papertest.Meeting{t, &meeting.Meeting{}, time.Date(2026, time.May, 5, 0, 0, 0, 0, time.UTC), nil, nil}
+	h := &papertest.Meeting{T: t, M: &meeting.Meeting{}, Day: time.Date(2026, time.May, 5, 0, 0, 0, 0, time.UTC)}
 	n := 0
 	id := func() meeting.ID { n++; return meeting.ID(fmt.Sprintf("x%d", n)) }
 	s := k.For("Ada").Setup(2026, h.Day, id)

@@ -30,7 +30,7 @@ func (a *App) warnOfChangedBallotPapers() {
 		PrivateText: a.t(text.ReprintNoticeFor, text.PlainTextOnOneLine(strings.Join(subjects, "; "))),
 	})
 	if a.isConsoleCovered() { // the control strip shortens a notice, but not a status message
-		a.status = statusMessage{text: a.t(text.ReprintNotice)}
+		a.status.show(a.t(text.ReprintNotice))
 	}
 }
 
@@ -41,9 +41,7 @@ func (a *App) markBallotPapersPrinted(m *meeting.Meeting) tea.Cmd {
 	if !a.inMeeting() || a.ledger.M.Trail()[0].Event.Hash != m.Trail()[0].Event.Hash {
 		return nil
 	}
-	if a.notice.Text == a.t(text.ReprintNotice) {
-		a.notice = lastingNotice{}
-	}
+	a.status.retractNotice(a.t(text.ReprintNotice))
 	a.printedBallots.MarkPrinted(m)
 	return a.autosave()
 }

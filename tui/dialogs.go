@@ -22,3 +22,8 @@ func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 		return a.handle(a.chainNextStep(top, answer, left, viaNextKey))
 	})
 }
+
+// forwardKey handles a key again after the dialog that received it has closed.
+func (a *App) forwardKey(r request.ForwardKey) tea.Cmd {
+	return a.dialogs.WithAnswered(nil, func() tea.Cmd { return a.routeInput(r.Key) })
+}

@@ -35,7 +35,7 @@ func (a *App) footerLines(c *ui.Context) []string {
 		}
 	case fits:
 		beside = style.Render(message)
-	case a.status.isError, a.status.text == "" && a.hasNotice():
+	case a.status.isError, a.status.text == "" && a.status.hasNotice(a.opts.Now()):
 		above = widget.StyleLines(style, widget.FirstLines(message, a.W-2, a.H/4))
 	default:
 		start, rest := splitMessage(name.Normalize(message), width, a.W-2)
@@ -152,20 +152,17 @@ func (a *App) statusText() (theme.Style, string) {
 		return a.Theme.Bad, "! " + a.status.text
 	case a.status.text != "":
 		return a.Theme.Text, a.status.text
-	case a.hasNotice():
+	case a.status.hasNotice(a.opts.Now()):
 		if a.isVisibleToRoom() {
-			return a.Theme.Warn, a.notice.Text
+			return a.Theme.Warn, a.status.notice.Text
 		}
-		return a.Theme.Warn, cmp.Or(a.notice.PrivateText, a.notice.Text)
+		return a.Theme.Warn, cmp.Or(a.status.notice.PrivateText, a.status.notice.Text)
 	}
 	if progress := a.exporter.Progress(a.consoleFrame()); progress != "" {
 		return a.Theme.Warn, progress
 	}
 	return a.Theme.Dim, ""
 }
-
-// hasNotice reports whether a lasting notice is still to be shown.
-func (a *App) hasNotice() bool { return a.opts.Now().Before(a.notice.until) }
 
 // undoHintIn returns the description of what Ctrl+Z would undo, shortened to
 // the given width and to three fifths of the terminal's width. It returns "" if

@@ -8,8 +8,6 @@ import (
 	"go/types"
 	"io/fs"
 	"path/filepath"
-	"reflect"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -24,7 +22,7 @@ import (
 )
 
 // declaredRequests returns the types under this directory, outside tests, that
-// have an IsRequest method. It names them as code in package tui would.
+// have an IsRequest method. Each name starts with that of its package.
 func declaredRequests(t *testing.T) []string {
 	t.Helper()
 	var names []string
@@ -38,8 +36,7 @@ func declaredRequests(t *testing.T) []string {
 		}
 		for _, decl := range file.Decls {
 			if fn, ok := decl.(*ast.FuncDecl); ok && fn.Recv != nil && fn.Name.Name == "IsRequest" {
-				name := file.Name.Name + "." + types.ExprString(fn.Recv.List[0].Type)
-				names = append(names, strings.TrimPrefix(name, "tui."))
+				names = append(names, file.Name.Name+"."+types.ExprString(fn.Recv.List[0].Type))
 			}
 		}
 		return nil
@@ -50,44 +47,24 @@ func declaredRequests(t *testing.T) []string {
 	return names
 }
 
-// switchCases returns the case expressions in the source of method.
-func switchCases(t *testing.T, method any) []string {
-	t.Helper()
-	compiled := runtime.FuncForPC(reflect.ValueOf(method).Pointer())
-	path, _ := compiled.FileLine(compiled.Entry())
-	file, err := parser.ParseFile(token.NewFileSet(), filepath.Base(path), nil, parser.SkipObjectResolution)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var cases []string
-	ast.Inspect(file, func(node ast.Node) bool {
-		switch node := node.(type) {
-		case *ast.FuncDecl:
-			return strings.HasSuffix(compiled.Name(), "."+node.Name.Name)
-		case *ast.CaseClause:
-			for _, expr := range node.List {
-				cases = append(cases, types.ExprString(expr))
-			}
-		}
-		return true
-	})
-	return cases
-}
-
-func TestHandle_HasCaseForEveryRequest(t *testing.T) {
+func TestHandle_HasHandlerForEveryRequest(t *testing.T) {
 	t.Parallel()
-	declared, handled := declaredRequests(t), switchCases(t, (*App).handle)
+	declared := declaredRequests(t)
+	var handled []string
+	for requestType := range new(App).requestHandlers() {
+		handled = append(handled, requestType.String())
+	}
 	if !slices.Contains(declared, "request.Batch") {
 		t.Fatalf("the request types were not found: got %v", declared)
 	}
 	for _, name := range declared {
 		if !slices.Contains(handled, name) {
-			t.Errorf("App.handle has no case for %s", name)
+			t.Errorf("App.handle has no handler for %s", name)
 		}
 	}
 }
 
-// unknownRequest is a request that App.handle has no case for.
+// unknownRequest is a request that App.handle has no handler for.
 type unknownRequest struct{}
 
 func (unknownRequest) IsRequest() {}

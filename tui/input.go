@@ -32,7 +32,7 @@ func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 // and does not replace a message that the last press produced.
 func (a *App) reportIgnoredKey(key string) {
 	if !a.keyboard.held && a.status.text == "" {
-		a.status = statusMessage{text: a.t(text.PressedTooSoon, keyName(key))}
+		a.status.show(a.t(text.PressedTooSoon, keyName(key)))
 	}
 }
 
@@ -51,7 +51,7 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 	}
 	a.intro.visible = false
 	if key.String() != helpKey || a.status.isError { // the help repeats a message that the footer may have cut
-		a.status = statusMessage{}
+		a.status.clear()
 	}
 	if pressed && a.keyboard.filterDialogOpener(key.String(), top, now) {
 		a.reportIgnoredKey(key.String())
@@ -125,7 +125,7 @@ func (a *App) runActionForKey(key string, actions []ui.Action) tea.Cmd {
 // refuseKey shows a message that the key does nothing here. If a ballot paper
 // is being entered, it also notifies the voting screen.
 func (a *App) refuseKey(key string) {
-	a.status = statusMessage{a.t(text.NoSuchKey, keyName(key)), true}
+	a.status.showError(a.t(text.NoSuchKey, keyName(key)))
 	if a.isMarkingPaper(a.screenContext()) {
 		a.vote.RememberKeyWasRejected(key)
 	}
@@ -140,13 +140,13 @@ func (a *App) runAction(key string, act ui.Action) tea.Cmd {
 		if act.TakesText {
 			a.dialogs.Open(dialog.NewMessage(name, reason))
 		} else {
-			a.status = statusMessage{a.t(text.CannotNow, name, reason), true}
+			a.status.showError(a.t(text.CannotNow, name, reason))
 		}
 		return nil
 	}
 	switch {
 	case a.keyboard.filterRebound(key, act, a.opts.Now()):
-		a.status = statusMessage{a.t(text.KeyTurned, a.peers.lastMessage, keyName(key), a.t(act.Name)), true}
+		a.status.showError(a.t(text.KeyTurned, a.peers.lastMessage, keyName(key), a.t(act.Name)))
 		return nil
 	case a.keyboard.filterDoublePress(act, a.clock.now()):
 		a.reportIgnoredKey(key)

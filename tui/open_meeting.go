@@ -61,14 +61,12 @@ func loadMeeting(backend Backend, id string) loadedMeeting {
 
 // openMeeting loads a meeting in the background and then shows it.
 func (a *App) openMeeting(req home.OpenMeeting) tea.Cmd {
-	backend := a.backend
-	a.openRequests++
-	number := a.openRequests
-	a.status = statusMessage{text: a.t(text.MeetingReading)}
+	backend, isLatest := a.backend, a.home.beginOpening()
+	a.status.show(a.t(text.MeetingReading))
 	return func() tea.Msg {
 		loaded := loadMeeting(backend, req.ID)
 		return request.Run(func() tea.Cmd {
-			if number == a.openRequests { // nothing else was opened meanwhile
+			if isLatest() {
 				a.finishOpening(loaded, req)
 			}
 			return a.autosaveMinutes()
@@ -84,7 +82,7 @@ func (a *App) finishOpening(loaded loadedMeeting, req home.OpenMeeting) {
 	if a.ledger.M != nil || a.dialogs.Top() != over {
 		return
 	}
-	a.status = statusMessage{}
+	a.status.clear()
 	if loaded.err != nil {
 		a.dialogs.Open(dialog.NewMessage(a.t(text.Failed), text.Explain(a.opts.Lang, loaded.err)))
 		return

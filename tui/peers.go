@@ -152,15 +152,20 @@ func (a *App) followPeers() tea.Cmd {
 	return a.awaitRemoteEvents(ctx, a.opts.Peers.Follow(ctx, id, a.ledger.M.Head().Seq))
 }
 
+// shareRecord starts following the other machines in r, unless the record is shared
+// already.
+func (a *App) shareRecord(r ShareRecord) {
+	if a.opts.Peers == nil {
+		a.opts.Peers = r.Peers
+	}
+}
+
 // refreshMeetingList reloads the list of meetings every few seconds while it is
 // on screen, if other machines can change it.
 func (a *App) refreshMeetingList() tea.Cmd {
-	const stale = 5 * time.Second
-	now := a.opts.Now()
-	if a.opts.Peers == nil || a.ledger.M != nil || now.Sub(a.listRefreshedAt) < stale {
+	if a.opts.Peers == nil || a.ledger.M != nil || !a.home.beginRefresh(a.opts.Now()) {
 		return nil
 	}
-	a.listRefreshedAt = now
 	return a.home.Reload()
 }
 
@@ -215,7 +220,7 @@ func (a *App) showRemoteChange(change func() error) tea.Cmd {
 	a.showError(change())
 	if m.Head().Seq > known && (a.status.text == "" || a.status.text == a.peers.lastMessage) { // keep a local message
 		a.peers.lastMessage = history.DescribeLatest(a.screenContext())
-		a.status = statusMessage{text: a.peers.lastMessage}
+		a.status.show(a.peers.lastMessage)
 	}
 	if onCurrentItem {
 		a.agenda.SelectCurrent(m)
@@ -248,12 +253,12 @@ func (a *App) finishLateSave(late *pendingSave) tea.Cmd {
 		return nil
 	}
 	if a.currentInput(late) != late.input {
-		a.status = statusMessage{text: a.t(text.SavedBefore)}
+		a.status.show(a.t(text.SavedBefore))
 		return nil
 	}
 	a.ledger.DropUsedDrafts(late.Write)
 	a.saveFailure = ""
-	a.status = statusMessage{text: a.t(text.SavedAfterAll)}
+	a.status.show(a.t(text.SavedAfterAll))
 	// The failure message may be unread, or may have promised to replay the keys.
 	if len(late.queued) > 0 && a.dialogs.Has(late.failureDialog) {
 		a.dialogs.Open(dialog.NewMessage(a.t(text.Attention), a.t(text.KeysDropped)))

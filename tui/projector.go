@@ -120,9 +120,9 @@ func (a *App) setAndSaveProjectorSetup(p projectorSetup) tea.Cmd {
 	case secondScreen:
 		return tea.Batch(save, a.openRoomViewInBrowser())
 	case mirroredProjector:
-		a.status = statusMessage{text: a.t(text.ProjectorNowMirror)}
+		a.status.show(a.t(text.ProjectorNowMirror))
 	case noProjector:
-		a.status = statusMessage{text: a.t(text.ProjectorNowNone)}
+		a.status.show(a.t(text.ProjectorNowNone))
 	}
 	return save
 }

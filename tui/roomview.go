@@ -67,6 +67,13 @@ func (a *App) saveSetting(key, value string) tea.Cmd {
 	return tea.Cmd(request.Try(func() error { return backend.SaveSetting(key, []byte(value)) }))
 }
 
+// setCountVisibility sets how much of a secret count the room sees, and saves that
+// for later counts.
+func (a *App) setCountVisibility(r ui.SetCountVisibility) tea.Cmd {
+	a.privacy.Visibility = r.Visibility
+	return a.saveSetting(countVisibilitySetting, string(r.Visibility))
+}
+
 // showScene makes the room view show the requested scene instead of following
 // the meeting. A zero scene makes it follow the meeting again. If the secretary
 // has forced the title slide, that slide still hides the scene.

@@ -249,12 +249,12 @@ func (a *App) finishStickResolution(q *stickQuestion, loaded loadedMeeting, useT
 			return nil
 		})
 		message := a.t(text.StickCaughtUp, q.status.There) + " " + a.notRecordedText(q.refused)
-		a.status = statusMessage{text: strings.TrimSpace(message)}
+		a.status.show(strings.TrimSpace(message))
 		return cmd
 	}
 	a.home.UpdateMeeting(loaded.id, loaded.m)
 	if !useTheirs {
-		a.status = statusMessage{text: a.t(text.StickSavedBoth)}
+		a.status.show(a.t(text.StickSavedBoth))
 		return a.retryRefusedSave(q.refused, true)
 	}
 	to := home.OpenMeeting{ID: loaded.id}
@@ -263,7 +263,7 @@ func (a *App) finishStickResolution(q *stickQuestion, loaded loadedMeeting, useT
 	}
 	cmd := a.leaveMeeting()
 	a.finishOpening(loaded, to)
-	a.status = statusMessage{text: a.notRecordedText(q.refused)}
+	a.status.show(a.notRecordedText(q.refused))
 	return cmd
 }
 
@@ -275,7 +275,7 @@ func (a *App) warnOfOverwrite(bodies []meeting.Body) bool {
 	for _, step := range a.stick.imported[form] {
 		if slices.ContainsFunc(bodies, func(b meeting.Body) bool { return meeting.SetsAnew(b, step.Body) }) {
 			delete(a.stick.imported, form)
-			a.status = statusMessage{a.t(text.StickOverwrites), true}
+			a.status.showError(a.t(text.StickOverwrites))
 			a.dialogs.Open(form)
 			return true
 		}
@@ -291,7 +291,7 @@ func (a *App) retryRefusedSave(s *pendingSave, valid bool) tea.Cmd {
 		return nil
 	}
 	if !valid || a.saving != nil {
-		a.status = statusMessage{a.notRecordedText(s), true}
+		a.status.showError(a.notRecordedText(s))
 		return nil
 	}
 	a.keyboard.requeue(s.queued)

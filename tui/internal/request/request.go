@@ -11,8 +11,8 @@ import tea "charm.land/bubbletea/v2"
 // A Request asks the application to do something. A nil Request asks for
 // nothing.
 //
-// The set of requests is closed: each type that implements Request needs a case
-// in the application's type switch, and a test in package tui checks that.
+// The set of requests is closed: each type that implements Request needs a row
+// in the application's table of handlers. A test in package tui checks that.
 type Request interface {
 	// IsRequest marks the type as a request and does nothing. It is exported
 	// because several packages declare requests.

@@ -1,0 +1,46 @@
+package tui
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/request"
+)
+
+// A clipboardState is the system's clipboard, with a fallback for computers on which it
+// cannot be used.
+type clipboardState struct {
+	read   func() (string, error) // may be nil
+	write  func(string) error     // may be nil
+	copied string                 // the text that was last copied here
+}
+
+// copy returns a command that copies content to the system's clipboard. If that
+// fails, the command asks the terminal to set the clipboard.
+func (c *clipboardState) copy(content string) tea.Cmd {
+	write := c.write
+	c.copied = content
+	return func() tea.Msg {
+		if write != nil && write(content) == nil {
+			return nil
+		}
+		return tea.SetClipboard(content)()
+	}
+}
+
+// paste returns a command that reads the clipboard and passes its text to receive,
+// if there is any. If the clipboard cannot be read, it passes the text that was last
+// copied here.
+func (c *clipboardState) paste(receive func(tea.Msg) tea.Cmd) tea.Cmd {
+	read, content := c.read, c.copied
+	return func() tea.Msg {
+		if read != nil {
+			if text, err := read(); err == nil {
+				content = text
+			}
+		}
+		if content == "" {
+			return nil
+		}
+		return request.Run(func() tea.Cmd { return receive(tea.PasteMsg{Content: content}) })
+	}
+}

@@ -32,20 +32,21 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	if a.opts.Station != nil {
 		return a.stationActions(c)
 	}
-	onVoteScreen := a.screenIndex == ui.VoteScreen
+	onVoteScreen := a.screens.shows(ui.VoteScreen)
 	out := []ui.Action{
 		appAction(text.HelpName, a.openHelp, helpKey, "?"),
 		a.nextStepAction(c),
 		appAction(text.PaletteName, a.openPalette, "f2", "ctrl+p"),
-		a.undoAction(c), history.RedoAction(c, a.vote, onVoteScreen), history.RetimeAction(c),
+		a.undoAction(c), history.RedoAction(c, a.screens.vote, onVoteScreen), history.RetimeAction(c),
 		history.OpenAction(c),
-		motions.OpenAction(c), vote.RecordResultWithoutCountAction(c, a.vote, onVoteScreen), setup.AmendAction(c),
+		motions.OpenAction(c), vote.RecordResultWithoutCountAction(c, a.screens.vote, onVoteScreen),
+		setup.AmendAction(c),
 		a.disableInRehearsal(a.exporter.Action(c)),
 		minutes.CloseAction(c),
 	}
 	forward, back := []string{"tab"}, []string{"shift+tab"}
 	// These screens have no tabs for the arrows to select.
-	if a.screenIndex == ui.AgendaScreen || a.screenIndex == ui.SpeakersScreen {
+	if a.screens.shows(ui.AgendaScreen) || a.screens.shows(ui.SpeakersScreen) {
 		forward, back = append(forward, "right"), append(back, "left")
 	}
 	out = append(out, appAction(text.ScreenOn, a.screenStepper(1), forward...),
@@ -53,7 +54,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	voting := a.voteCapturesDigits(c)
 	for i, name := range ui.ScreenNames {
 		show := appAction(text.ScreenGo.With(name), func() tea.Cmd {
-			a.switchScreen(i, a.vote.CurrentOpenRound(a.ledger.M))
+			a.switchScreen(i, a.screens.vote.CurrentOpenRound(a.ledger.M))
 			return nil
 		})
 		if !voting {
@@ -94,11 +95,11 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 // for the next tab, or -1 for the previous one.
 func (a *App) screenStepper(by int) func() tea.Cmd {
 	return func() tea.Cmd {
-		to := (a.screenIndex + by + len(a.screens)) % len(a.screens)
+		to := (a.screens.index + by + len(a.screens.all)) % len(a.screens.all)
 		for !a.showsTab(to) {
-			to = (to + by + len(a.screens)) % len(a.screens)
+			to = (to + by + len(a.screens.all)) % len(a.screens.all)
 		}
-		a.switchScreen(to, a.vote.CurrentRound())
+		a.switchScreen(to, a.screens.vote.CurrentRound())
 		return nil
 	}
 }
@@ -131,13 +132,13 @@ func (a *App) homeActions() []ui.Action {
 // voteCapturesDigits reports whether digit keys enter votes instead of
 // switching screens.
 func (a *App) voteCapturesDigits(c *ui.Context) bool {
-	return a.screenIndex == ui.VoteScreen && a.vote.CapturesDigits(c)
+	return a.screens.shows(ui.VoteScreen) && a.screens.vote.CapturesDigits(c)
 }
 
 // isMarkingPaper reports whether a ballot paper is being entered, so that the
 // next key would mark it.
 func (a *App) isMarkingPaper(c *ui.Context) bool {
-	return a.inMeeting() && a.screenIndex == ui.VoteScreen && a.vote.IsMarkingPaper(c)
+	return a.inMeeting() && a.screens.shows(ui.VoteScreen) && a.screens.vote.IsMarkingPaper(c)
 }
 
 // confirmQuit asks whether to quit, and warns of anything that is not saved or
@@ -158,8 +159,8 @@ func (a *App) confirmQuit() tea.Cmd {
 	}
 	if a.rehearsal != nil {
 		line = a.t(text.QuitRehearsal)
-	} else if a.saveFailure != "" {
-		line = a.t(text.QuitUnsaved, a.saveFailure)
+	} else if a.saves.failure != "" {
+		line = a.t(text.QuitUnsaved, a.saves.failure)
 	}
 	a.dialogs.Open(dialog.NewConfirm(a.clock.now, a.t(text.QuitQuestion), []string{line}, a.t(text.QuitName),
 		request.Background(tea.Quit)))

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/ledger"
 )
 
 // positionDraftKey is the key of the draft that stores where the user is: the
@@ -25,11 +26,11 @@ var viewDraftKeys = []string{
 // the display state, such as the current screen. It is called again after each
 // save, until nothing is left to save.
 func (a *App) autosave() tea.Cmd {
-	if a.saving != nil || a.ledger.M == nil {
+	if a.saves.inProgress() || a.ledger.M == nil {
 		return nil
 	}
 	cmd := a.autosaveMinutes()
-	if a.saving != nil {
+	if a.saves.inProgress() {
 		return cmd
 	}
 	if key := a.dialogs.TakeCancelledDraftKey(); a.ledger.Drafts[key] != "" {
@@ -41,11 +42,11 @@ func (a *App) autosave() tea.Cmd {
 		}
 	}
 	current := map[string]string{
-		roomChoiceDraftKey:     a.privacy.Encode(),
+		roomChoiceDraftKey:     a.room.Encode(),
 		introsDraftKey:         a.intro.encode(),
 		pendingTopicsDraftKey:  a.nextStep.encodePendingTopics(),
 		printedBallotsDraftKey: a.printedBallots.Encode(),
-		positionDraftKey:       strconv.Itoa(a.screenIndex) + " " + a.vote.Position(),
+		positionDraftKey:       strconv.Itoa(a.screens.index) + " " + a.screens.vote.Position(),
 	}
 	maps.Copy(current, a.opts.Devices.Drafts())
 	for _, key := range viewDraftKeys {
@@ -60,7 +61,7 @@ func (a *App) autosave() tea.Cmd {
 // Losing such a draft is tolerable, so a value that has already failed to save
 // is not tried again.
 func (a *App) autosaveDraft(key, value string) tea.Cmd {
-	if failed, ok := a.failedDrafts[key]; ok && failed == value {
+	if a.saves.hasFailed(ledger.Draft{Key: key, Value: value}) {
 		return nil
 	}
 	return a.startSave(pendingSave{Write: a.ledger.PrepareDraft(key, value), automatic: true})

@@ -39,7 +39,7 @@ type confidentialityCache struct {
 // confidential parts. It rebuilds the cache if the meeting record has changed.
 func (a *App) currentConfidentialityCache() *confidentialityCache {
 	const openingLength = 20 // bytes; short enough to survive the truncation of a row
-	s, m := &a.secrecy, a.ledger.M
+	s, m := &a.room.secrecy, a.ledger.M
 	if s.public == nil || s.head != m.Head().Hash {
 		s.head, s.public, s.openings = m.Head().Hash, m.Public(), nil
 		s.secrets = m.Secrets()
@@ -91,10 +91,10 @@ func (a *App) selectedAgendaItemID(c *ui.Context) meeting.ID {
 	switch {
 	case a.isEditingMinutes():
 		return ui.OrZero(a.minutes.AgendaItemAtCursor(c.Meeting)).ID
-	case a.screenIndex != ui.AgendaScreen && c.Meeting.RunningItem() != nil:
+	case !a.screens.shows(ui.AgendaScreen) && c.Meeting.RunningItem() != nil:
 		return c.Meeting.RunningItem().ID
 	}
-	return a.agenda.EditTarget(c).Section.AgendaItemID()
+	return a.screens.agenda.EditTarget(c).Section.AgendaItemID()
 }
 
 // confidentialActions returns the commands that control whether the selected
@@ -112,7 +112,7 @@ func (a *App) isWorkingOnConfidentialItem(c *ui.Context) bool {
 		return false
 	}
 	secrets := a.currentConfidentialityCache().secrets
-	if screen, ok := a.screens[a.screenIndex].(ui.Selector); ok && secrets.IsConfidential(screen.Selection(c)) {
+	if screen, ok := a.screens.current().(ui.Selector); ok && secrets.IsConfidential(screen.Selection(c)) {
 		return true
 	}
 	return c.Meeting.InClosedSession() || secrets.HasItem(a.selectedAgendaItemID(c))
@@ -202,7 +202,7 @@ func (a *App) privacyNotice() (notice lang.Text, shown bool) {
 		return text.ConfidentialStation, a.ledger.M.InClosedSession()
 	}
 	hasSecrets := a.ledger.M.InClosedSession() || len(a.currentConfidentialityCache().openings) > 0
-	return text.ConfidentialCurtain, a.privacy.Mirrored && hasSecrets && !a.privacyNoticeLifted
+	return text.ConfidentialCurtain, a.room.Mirrored && hasSecrets && !a.room.noticeLifted
 }
 
 // drawPrivacyNotice returns a full screen with only the given notice, which is
@@ -229,7 +229,7 @@ func (a *App) handlePrivacyNoticeInput(msg tea.Msg) (discarded bool) {
 	if a.opts.Station != nil {
 		return key.String() != "ctrl+q"
 	}
-	a.privacyNoticeLifted = key.String() == revealKey
+	a.room.noticeLifted = key.String() == revealKey
 	return true
 }
 

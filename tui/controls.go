@@ -20,12 +20,12 @@ func (a *App) Controls() Controls { return Controls{a} }
 func (c Controls) Dialog() dialog.Dialog { return c.app.dialogs.Top() }
 
 // Screen returns the index of the current screen.
-func (c Controls) Screen() int { return c.app.screenIndex }
+func (c Controls) Screen() int { return c.app.screens.index }
 
 // Selection returns the ID of the item, election or vote that is selected on the
 // current screen, or "" if there is none.
 func (c Controls) Selection() meeting.ID {
-	if screen, ok := c.app.screens[c.app.screenIndex].(ui.Selector); ok {
+	if screen, ok := c.app.screens.current().(ui.Selector); ok {
 		return screen.Selection(c.app.screenContext())
 	}
 	return ""

@@ -92,7 +92,7 @@ func (a *App) footerOffers(c *ui.Context) (step string, hints []keyHint) {
 	case a.inMeeting() && a.opts.Station != nil:
 		step, hints = " "+a.Theme.Strong.Render(a.stationLabel()), a.dialogKeyHints(top)
 		if top == nil {
-			hints = a.actionKeyHints(a.screens[a.screenIndex].Actions(c), ui.Action{})
+			hints = a.actionKeyHints(a.screens.current().Actions(c), ui.Action{})
 		}
 		return step, hints
 	case top != nil:
@@ -101,7 +101,7 @@ func (a *App) footerOffers(c *ui.Context) (step string, hints []keyHint) {
 	var actions []ui.Action
 	var next ui.Action
 	if a.inMeeting() {
-		actions, next = a.screens[a.screenIndex].Actions(c), a.nextStepAction(c)
+		actions, next = a.screens.current().Actions(c), a.nextStepAction(c)
 	} else {
 		actions = a.homeActions()
 		next, _ = ui.FindAction(actions, nextstep.Keys[0])
@@ -146,7 +146,7 @@ func (a *App) renderStep(keyStyle, labelStyle theme.Style, label lang.Text) stri
 // message is "" if there is none. Lasting warnings are in the header instead.
 func (a *App) statusText() (theme.Style, string) {
 	switch {
-	case a.saving != nil && a.saving.slow:
+	case a.saves.isSlow():
 		return a.Theme.Warn, a.t(text.Saving)
 	case a.status.text != "" && a.status.isError:
 		return a.Theme.Bad, "! " + a.status.text

@@ -94,7 +94,7 @@ func (a *App) heading(c *ui.Context) (heading, state string) {
 // text gives the code for reconnecting instead. If there is no projector and the
 // secretary has not chosen a slide, it is "" or the key that sets one up.
 func (a *App) audienceLabel() (label string, least int) {
-	choice := a.privacy.Choice
+	choice := a.room.Choice
 	chosen := choice.ForceSlide || (choice.Scene.Kind != "" && !choice.Implied)
 	switch {
 	case a.opts.Station != nil:
@@ -116,12 +116,12 @@ func (a *App) audienceLabel() (label string, least int) {
 func (a *App) saveStatus(c *ui.Context) string {
 	const wide = 110 // columns needed for the long badges
 	saved := a.Theme.Dim.Render(a.t(text.AllSaved))
-	if a.saveFailure != "" {
+	if a.saves.failure != "" {
 		saved = a.Theme.Bad.Reverse(true).Render(" " + a.t(text.SaveFailed) + " ")
-	} else if a.saving != nil && a.saving.slow { // blank it, so that the badges do not move
+	} else if a.saves.isSlow() { // blank it, so that the badges do not move
 		saved = strings.Repeat(" ", widget.Width(saved))
 	}
-	if badge, inStep := a.stickBadge(); !inStep && a.saveFailure == "" {
+	if badge, inStep := a.stickBadge(); !inStep && a.saves.failure == "" {
 		saved = badge
 	} else if badge != "" {
 		saved = badge + "  " + saved
@@ -180,7 +180,7 @@ func (a *App) tabLabels(c *ui.Context, gap string, numbersOnly bool) (labels []s
 		}
 		switch {
 		case !a.showsTab(i):
-		case i == a.screenIndex:
+		case i == a.screens.index:
 			add(a.Theme.Tab.Render(number + name))
 		case numbersOnly:
 			add(a.Theme.Dim.Render(number))
@@ -197,5 +197,5 @@ func (a *App) tabLabels(c *ui.Context, gap string, numbersOnly bool) (labels []s
 // meeting does not use has one only while it is open.
 func (a *App) showsTab(index int) bool {
 	used := a.opts.Station != nil || ui.UsesScreen(a.ledger.M, index)
-	return index == a.screenIndex || (used && a.hasScreen(index))
+	return index == a.screens.index || (used && a.hasScreen(index))
 }

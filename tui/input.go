@@ -20,7 +20,7 @@ func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 		return a.autosave()
 	case a.isWindowTooSmall() && !a.isConsoleCovered(): // the user could not see the effect
 		return nil
-	case a.saving != nil:
+	case a.saves.inProgress():
 		a.keyboard.enqueue(msg)
 		return nil
 	}
@@ -94,19 +94,19 @@ func (a *App) recoverInputPanic(msg tea.Msg, dialogs dialog.Stack) {
 	if key, _ := msg.(tea.KeyPressMsg); key.Code == tea.KeyEscape {
 		dialogs.Close(dialogs.Top())
 	}
-	a.dialogs, a.saving = dialogs, nil
+	a.dialogs, a.saves.pending = dialogs, nil
 	a.dialogs.Open(dialog.NewMessage(a.t(text.Failed), a.t(text.CrashInAction, cause)))
 }
 
 // dispatchKey runs the current screen's action for key. It builds the global
 // actions only if the screen has no such action.
 func (a *App) dispatchKey(key string) tea.Cmd {
-	a.textPage = 0
+	a.screens.textPage = 0
 	if a.ledger.M == nil {
 		return a.runActionForKey(key, a.homeActions())
 	}
 	c := a.screenContext()
-	if act, found := ui.FindAction(a.screens[a.screenIndex].Actions(c), key); found {
+	if act, found := ui.FindAction(a.screens.current().Actions(c), key); found {
 		return a.runAction(key, act)
 	}
 	return a.runActionForKey(key, a.globalActions(c))
@@ -127,7 +127,7 @@ func (a *App) runActionForKey(key string, actions []ui.Action) tea.Cmd {
 func (a *App) refuseKey(key string) {
 	a.status.showError(a.t(text.NoSuchKey, keyName(key)))
 	if a.isMarkingPaper(a.screenContext()) {
-		a.vote.RememberKeyWasRejected(key)
+		a.screens.vote.RememberKeyWasRejected(key)
 	}
 }
 

@@ -92,7 +92,7 @@ func (a *App) currentEditorScreen() *writing.Screen {
 	if !a.inMeeting() {
 		return nil
 	}
-	screen, _ := a.screens[a.screenIndex].(*writing.Screen)
+	screen, _ := a.screens.current().(*writing.Screen)
 	return screen
 }
 
@@ -118,7 +118,7 @@ func (a *App) undoAction(c *ui.Context) ui.Action {
 			return act
 		}
 	}
-	return a.undo.Action(c, a.vote, a.screenIndex == ui.VoteScreen)
+	return a.undo.Action(c, a.screens.vote, a.screens.shows(ui.VoteScreen))
 }
 
 // startEditingMinutes lets the user start typing in the minutes at the given place. If
@@ -134,7 +134,7 @@ func (a *App) startEditingMinutes(startAt ui.EditMinutes) {
 		a.switchScreen(a.minutes.home, "")
 	}
 	if a.currentEditorScreen() == nil {
-		a.minutes.opener = new(a.screenIndex)
+		a.minutes.opener = new(a.screens.index)
 		a.switchScreen(ui.MinutesScreen, "")
 	}
 	a.minutes.StartEditing(c, startAt)
@@ -197,7 +197,7 @@ func (a *App) hasUnsavedMinutes() bool { return a.inMeeting() && a.minutes.HasUn
 // record. It returns nil if there is nothing to do, or if another save is in
 // progress.
 func (a *App) autosaveMinutes() (cmd tea.Cmd) {
-	if !a.inMeeting() || a.saving != nil {
+	if !a.inMeeting() || a.saves.inProgress() {
 		return nil
 	}
 	if recovery := a.minutes.recovery; recovery != nil {
@@ -206,10 +206,11 @@ func (a *App) autosaveMinutes() (cmd tea.Cmd) {
 	}
 	now := a.clock.now()
 	// Saving the draft first loses nothing if recording the text fails.
-	if draft := a.minutes.EncodeUnsavedEdits(now); a.saving == nil && draft != a.ledger.Drafts[ui.MinutesDraftKey] {
+	draft := a.minutes.EncodeUnsavedEdits(now)
+	if !a.saves.inProgress() && draft != a.ledger.Drafts[ui.MinutesDraftKey] {
 		cmd = tea.Batch(cmd, a.autosaveDraft(ui.MinutesDraftKey, draft))
 	}
-	if a.saving == nil && a.minutes.SaveIsDue(now, a.isEditingMinutes()) {
+	if !a.saves.inProgress() && a.minutes.SaveIsDue(now, a.isEditingMinutes()) {
 		cmd = tea.Batch(cmd, a.handle(a.minutes.Autosave(a.screenContext())))
 	}
 	return cmd
@@ -231,7 +232,7 @@ func (a *App) leaveEditorTemporarily(reason interruption, switchScreen func()) {
 func (a *App) refreshMinutesEditor(c *ui.Context) {
 	a.stopEditingOnSpeakerOrNomineeChange(c)
 	if a.currentEditorScreen() != nil {
-		a.minutes.home, a.minutes.interruption = a.screenIndex, notInterrupted
+		a.minutes.home, a.minutes.interruption = a.screens.index, notInterrupted
 		a.minutes.Refresh(c)
 	}
 }
@@ -244,7 +245,7 @@ func (a *App) refreshMinutesEditor(c *ui.Context) {
 // perhaps hidden behind a slide. The next keys would then be typed into the
 // minutes.
 func (a *App) stopEditingOnSpeakerOrNomineeChange(c *ui.Context) {
-	listsNames := a.screenIndex == ui.SpeakersScreen || a.screenIndex == ui.NominationsScreen
+	listsNames := a.screens.shows(ui.SpeakersScreen) || a.screens.shows(ui.NominationsScreen)
 	switch {
 	case !listsNames, a.minutes.interruption == interruptedByCommand:
 		a.minutes.listOpenedAt = 0
@@ -265,7 +266,7 @@ func (a *App) returnToScreenBeforeEditor() {
 	}
 	a.minutes.opener = nil
 	if a.currentEditorScreen() != nil {
-		a.screenIndex = *opener
+		a.screens.index = *opener
 	}
 }
 
@@ -276,7 +277,7 @@ func (a *App) returnToScreenBeforeEditor() {
 // Cancelling the form for counting a show of hands also switches back, so that
 // the user can type up the discussion.
 func (a *App) returnToEditorAfterInterruption() {
-	if !a.inMeeting() || a.minutes.interruption == notInterrupted || a.saving != nil {
+	if !a.inMeeting() || a.minutes.interruption == notInterrupted || a.saves.inProgress() {
 		return
 	}
 	hadDialog := a.minutes.hadDialog
@@ -285,8 +286,8 @@ func (a *App) returnToEditorAfterInterruption() {
 		return
 	}
 	over := a.minutes.interruption == interruptedByCommand
-	if a.screenIndex == ui.VoteScreen {
-		r := a.ledger.M.Round(a.vote.CurrentRound())
+	if a.screens.shows(ui.VoteScreen) {
+		r := a.ledger.M.Round(a.screens.vote.CurrentRound())
 		isMotion := r != nil && r.Title == ""
 		uncounted := isMotion && r.Method == meeting.ShowOfHands && r.Totals == nil && r.Consensus == nil
 		countCancelled := uncounted && hadDialog

@@ -73,8 +73,8 @@ const printCutoff = time.Hour
 // is suggested again before its agenda item ends.
 func (a *App) nextDue(c *ui.Context) meeting.Due {
 	dues := a.ledger.M.Dues(a.nextStep.pendingTopics...)
-	if a.screenIndex == ui.NominationsScreen { // prefer the election on screen
-		shown := a.nominations.SelectedTitle(a.ledger.M)
+	if a.screens.shows(ui.NominationsScreen) { // prefer the election on screen
+		shown := a.screens.nominations.SelectedTitle(a.ledger.M)
 		isNomination := func(d meeting.Due) bool { return d.Duty == meeting.Nominate || d.Duty == meeting.CloseList }
 		if first := slices.IndexFunc(dues, isNomination); first >= 0 {
 			slices.SortStableFunc(dues[first:], func(x, y meeting.Due) int {
@@ -168,7 +168,7 @@ func (a *App) suggestedAction(c *ui.Context) ui.Action {
 	if step := a.optionalStepBefore(c, due); step != nil {
 		return a.optionalStepAction(step)
 	}
-	act := nextstep.Action(c, due, a.screenIndex, a.vote)
+	act := nextstep.Action(c, due, a.screens.index, a.screens.vote)
 	if a.nextStep.skips[a.stepKey(due)] == 1 && a.needsReminder(due) {
 		act.Name = c.Literal(text.DueAgainMark, act.Name)
 	}
@@ -186,10 +186,10 @@ func (a *App) suggestedAction(c *ui.Context) ui.Action {
 // voteOnScreen returns the ID of the vote that the current screen shows, or "" if it
 // shows none.
 func (a *App) voteOnScreen() meeting.ID {
-	if a.screenIndex != ui.VoteScreen {
+	if !a.screens.shows(ui.VoteScreen) {
 		return ""
 	}
-	return a.vote.CurrentRound()
+	return a.screens.vote.CurrentRound()
 }
 
 // trackStep notes what came of starting the suggested step due. If the step was
@@ -260,8 +260,8 @@ func (a *App) selectDueElection() {
 	due := a.nextDue(a.screenContext())
 	nominating := due.Duty == meeting.Nominate || due.Duty == meeting.CloseList
 	inNominationsItem := ui.OrZero(a.ledger.M.RunningItem()).Part == meeting.Nomination
-	if nominating && (a.screenIndex == ui.NominationsScreen || inNominationsItem) {
-		a.nominations.SelectTitle(a.ledger.M, due.Title.ID)
+	if nominating && (a.screens.shows(ui.NominationsScreen) || inNominationsItem) {
+		a.screens.nominations.SelectTitle(a.ledger.M, due.Title.ID)
 	}
 }
 

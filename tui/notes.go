@@ -27,22 +27,13 @@ func (a *App) startsNote(msg tea.Msg) bool {
 	}
 	c := a.screenContext()
 	speaking := speakers.SpeechToNote(c) != nil
-	switch r := a.shownVote(); {
+	switch r := a.screens.shownVote(a.ledger.M); {
 	case r != nil && isBeingCounted(r): // a stray letter must not interrupt a count
 		return false
 	case r != nil:
 		return speaking || a.checkMinutesWritable(c) == nil
 	}
-	return speaking && slices.Contains([]int{ui.SpeakersScreen, ui.VoteScreen, ui.DecisionsScreen}, a.screenIndex)
-}
-
-// shownVote returns the vote that the current screen shows, or nil if it shows a
-// list or anything else.
-func (a *App) shownVote() *meeting.Round {
-	if a.screenIndex != ui.VoteScreen {
-		return nil
-	}
-	return a.ledger.M.Round(a.vote.CurrentRound())
+	return speaking && slices.Contains([]int{ui.SpeakersScreen, ui.VoteScreen, ui.DecisionsScreen}, a.screens.index)
 }
 
 // isBeingCounted reports whether r is open and is counted on the vote screen itself.
@@ -91,7 +82,7 @@ func (a *App) takeNote(msg tea.Msg) tea.Cmd {
 func (a *App) sectionForNotes() meeting.SectionID {
 	m := a.ledger.M
 	var voted, last meeting.ID
-	if r := a.shownVote(); r != nil {
+	if r := a.screens.shownVote(a.ledger.M); r != nil {
 		voted = m.VotedUnder(r)
 	}
 	for _, s := range m.InForce() {

@@ -14,13 +14,7 @@ import (
 	"thuky/tui/internal/ledger"
 	"thuky/tui/internal/reprint"
 	"thuky/tui/internal/request"
-	"thuky/tui/internal/screen/agenda"
-	"thuky/tui/internal/screen/attendance"
-	"thuky/tui/internal/screen/decisions"
-	"thuky/tui/internal/screen/minutes"
-	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/scores"
-	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
@@ -92,8 +86,8 @@ func (a *App) finishOpening(loaded loadedMeeting, req home.OpenMeeting) {
 		a.switchScreen(ui.VoteScreen, req.Round)
 	}
 	if found.Kind != "" {
-		a.switchScreen(ui.ScreenForFinding(found), a.vote.CurrentRound())
-		ui.Seek(a.screens[a.screenIndex], a.ledger.M, found)
+		a.switchScreen(ui.ScreenForFinding(found), a.screens.vote.CurrentRound())
+		ui.Seek(a.screens.current(), a.ledger.M, found)
 	}
 }
 
@@ -104,9 +98,9 @@ func (a *App) resumeMeeting(loaded loadedMeeting) {
 	a.enterMeeting(loaded.id, loaded.m, loaded.drafts)
 	a.showWarnings(loaded.draftErrs)
 	screen, position, _ := strings.Cut(a.ledger.Drafts[positionDraftKey], " ")
-	if n, err := strconv.Atoi(screen); err == nil && n >= 0 && n < len(a.screens) && a.hasScreen(n) {
-		a.screenIndex = n
-		a.vote.RestorePosition(position)
+	if n, err := strconv.Atoi(screen); err == nil && n >= 0 && n < len(a.screens.all) && a.hasScreen(n) {
+		a.screens.index = n
+		a.screens.vote.RestorePosition(position)
 	}
 	a.restoreIntros()
 	a.minutes.recovery = a.minutes.RecoverDrafts(a.screenContext())
@@ -118,26 +112,16 @@ func (a *App) enterMeeting(id string, m *meeting.Meeting, drafts map[string]stri
 	if a.opts.MeetingClock != nil {
 		a.clock.override = a.opts.MeetingClock(id, m)
 	}
-	a.agenda, a.vote = &agenda.Screen{}, &vote.Screen{}
-	a.decisions, a.nominations = &decisions.Screen{}, &nominations.Screen{}
-	speakers := &speakers.Screen{}
 	a.minutes = minutesState{Editor: a.newMinutesEditor()}
-	a.screens = []ui.Screen{
-		a.minutes.WrapScreenWithEditor(a.agenda, ui.AgendaScreen), &attendance.Screen{}, speakers, a.nominations,
-		a.vote,
-		a.decisions,
-		a.minutes.WrapScreenWithEditor(&minutes.Screen{}, ui.MinutesScreen), &scores.Screen{},
-	}
-	a.screenIndex = 0
+	a.screens.reset(a.minutes.Editor)
 	a.dialogs.Clear()
 	a.restrictToStation()
 	a.intro = introState{seen: strings.Fields(a.ledger.Drafts[introsDraftKey])}
 	a.showIntroOnce()
 	a.nextStep.restorePendingTopics(a.ledger.Drafts[pendingTopicsDraftKey])
 	a.printedBallots = reprint.Restore(a.ledger.Drafts[printedBallotsDraftKey])
-	a.agenda.SelectCurrent(m)
-	speakers.SelectCurrent(m)
-	a.restoreRoomView()
+	a.screens.selectCurrent(m)
+	a.room.restore(a.ledger.Drafts[roomChoiceDraftKey])
 	a.applyProjectorMirroringSetting()
 	a.clock.updateLag(m)
 }
@@ -156,7 +140,7 @@ func (a *App) leaveMeeting() tea.Cmd {
 	a.handle(a.opts.Devices.Leave(a.screenContext()))
 	if r := a.rehearsal; r != nil {
 		a.backend, a.rehearsal = r.Backend, nil
-		a.setProjector(r.projector)
+		a.room.setProjector(r.projector)
 	} else {
 		a.home.UpdateMeeting(a.ledger.ID, a.ledger.M)
 	}

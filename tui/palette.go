@@ -43,7 +43,7 @@ func (a *App) openPalette() tea.Cmd {
 			if len(act.Keys) > 0 {
 				o.Detail = keyName(act.Keys[0])
 			}
-			if screen >= 0 && screen != a.screenIndex {
+			if screen >= 0 && screen != a.screens.index {
 				o.Detail = a.t(ui.ScreenNames[screen]) + " · " + o.Detail
 			}
 			if err := act.Err(); err != nil {
@@ -54,11 +54,11 @@ func (a *App) openPalette() tea.Cmd {
 		}
 	}
 	c := a.screenContext()
-	add(a.screenIndex, a.screens[a.screenIndex].Actions(c)) // the current tab comes first
-	add(a.screenIndex, ui.AllActions(a.screens[a.screenIndex], c))
+	add(a.screens.index, a.screens.current().Actions(c)) // the current tab comes first
+	add(a.screens.index, ui.AllActions(a.screens.current(), c))
 	add(-1, a.globalActions(c))
-	for i, s := range a.screens {
-		if i != a.screenIndex && ui.OffersScreen(a.ledger.M, i) {
+	for i, s := range a.screens.all {
+		if i != a.screens.index && ui.OffersScreen(a.ledger.M, i) {
 			add(i, ui.AllActions(s, c))
 		}
 	}
@@ -91,7 +91,7 @@ func (a *App) undoOrRedoVerb(act ui.Action) string {
 // if index is negative or a ballot paper is being marked.
 func (a *App) runOnScreen(index int, act ui.Action) tea.Cmd {
 	if index >= 0 && !a.isMarkingPaper(a.screenContext()) {
-		a.leaveEditorTemporarily(interruptedByCommand, func() { a.screenIndex = index })
+		a.leaveEditorTemporarily(interruptedByCommand, func() { a.screens.index = index })
 	}
 	return a.handle(act.Do())
 }

@@ -215,15 +215,15 @@ func (a *App) applyReloadedMeeting(s *pendingSave, o ledger.Outcome) tea.Cmd {
 // updates the status line, cursors and vote bars to match.
 func (a *App) showRemoteChange(change func() error) tea.Cmd {
 	m, before := a.ledger.M, a.countSnapshot()
-	onCurrentItem, known := a.agenda.IsOnCurrent(m), m.Head().Seq
-	a.keyboard.snapshotBindings(a.screens[a.screenIndex].Actions(a.screenContext()), a.opts.Now())
+	onCurrentItem, known := a.screens.agenda.IsOnCurrent(m), m.Head().Seq
+	a.keyboard.snapshotBindings(a.screens.current().Actions(a.screenContext()), a.opts.Now())
 	a.showError(change())
 	if m.Head().Seq > known && (a.status.text == "" || a.status.text == a.peers.lastMessage) { // keep a local message
 		a.peers.lastMessage = history.DescribeLatest(a.screenContext())
 		a.status.show(a.peers.lastMessage)
 	}
 	if onCurrentItem {
-		a.agenda.SelectCurrent(m)
+		a.screens.agenda.SelectCurrent(m)
 	}
 	a.refreshScreens()
 	return a.animation.Start(before, a.countSnapshot(), a.opts.Now())
@@ -257,7 +257,7 @@ func (a *App) finishLateSave(late *pendingSave) tea.Cmd {
 		return nil
 	}
 	a.ledger.DropUsedDrafts(late.Write)
-	a.saveFailure = ""
+	a.saves.failure = ""
 	a.status.show(a.t(text.SavedAfterAll))
 	// The failure message may be unread, or may have promised to replay the keys.
 	if len(late.queued) > 0 && a.dialogs.Has(late.failureDialog) {
@@ -307,10 +307,10 @@ func (a *App) trackPeerDialogs() {
 
 // dialogBeingSaved returns the dialog whose answer is being saved, or nil.
 func (a *App) dialogBeingSaved() dialog.Dialog {
-	if a.saving == nil {
+	if !a.saves.inProgress() {
 		return nil
 	}
-	return a.saving.source
+	return a.saves.pending.source
 }
 
 // clockOffsetText describes how far this machine's clock differs from the

@@ -41,17 +41,11 @@ const projectorKey = "ctrl+r"
 // cannot be read, App assumes that there is no projector.
 func (a *App) loadProjectorSetting() error {
 	saved, err := a.backend.Setting(projectorSetting)
-	a.setProjector(noProjector)
+	a.room.setProjector(noProjector)
 	if p := projectorSetup(saved); p == secondScreen || p == mirroredProjector {
-		a.setProjector(p)
+		a.room.setProjector(p)
 	}
 	return err
-}
-
-// setProjector switches to the projector setup p, without saving it.
-func (a *App) setProjector(p projectorSetup) {
-	a.projector = p
-	a.privacy.SetMirrored(p == mirroredProjector)
 }
 
 // hasProjector reports whether an audience sees the slides. It does if the
@@ -68,22 +62,21 @@ func (a *App) projectorSetupInUse() projectorSetup {
 	if a.ledger.M != nil && a.ledger.M.IsEnteredAfterMeeting() && !slices.Contains(a.intro.seen, projectorIntro) {
 		return noProjector
 	}
-	return a.projector
+	return a.room.projector
 }
 
 // applyProjectorMirroringSetting turns mirrored mode, in which the audience
 // sees this terminal, on or off to match the open meeting's projector setup.
 func (a *App) applyProjectorMirroringSetting() {
-	if mirrored := a.projectorSetupInUse() == mirroredProjector; mirrored != a.privacy.Mirrored {
-		a.privacy.SetMirrored(mirrored)
+	if mirrored := a.projectorSetupInUse() == mirroredProjector; mirrored != a.room.Mirrored {
+		a.room.SetMirrored(mirrored)
 	}
 }
 
 // isRoomViewShownElsewhere reports whether another terminal, or the browser on
 // the second screen, shows the room view of the open meeting.
 func (a *App) isRoomViewShownElsewhere() bool {
-	inBrowser := a.projector == secondScreen && a.roomPageAddress != ""
-	return inBrowser || (a.opts.RoomPublisher != nil && a.opts.RoomPublisher.Watched(a.ledger.ID))
+	return a.room.isServedToBrowser() || (a.opts.RoomPublisher != nil && a.opts.RoomPublisher.Watched(a.ledger.ID))
 }
 
 // projectorActions returns the commands that switch to another projector setup.
@@ -111,7 +104,7 @@ func (a *App) projectorActions() []ui.Action {
 // setAndSaveProjectorSetup switches to the projector setup p and saves it. For a second
 // screen, it also opens the room view in the browser.
 func (a *App) setAndSaveProjectorSetup(p projectorSetup) tea.Cmd {
-	a.setProjector(p)
+	a.room.setProjector(p)
 	if a.rehearsal == nil && !slices.Contains(a.intro.seen, projectorIntro) {
 		a.intro.seen = append(a.intro.seen, projectorIntro)
 	}
@@ -150,7 +143,7 @@ func (a *App) isProjectorQuestionPending() bool {
 	if practice || !upcoming || slices.Contains(a.intro.seen, projectorIntro) {
 		return false
 	}
-	usesSecondScreen := a.isRoomViewShownElsewhere() && a.projector != mirroredProjector
+	usesSecondScreen := a.isRoomViewShownElsewhere() && a.room.projector != mirroredProjector
 	return !usesSecondScreen
 }
 
@@ -169,7 +162,7 @@ func (a *App) askAboutProjector(afterAnswer request.Request) {
 	var options []dialog.Option
 	last := 0
 	add := func(p projectorSetup, label, note lang.Text) {
-		if p == a.projector {
+		if p == a.room.projector {
 			last = len(options)
 		}
 		choose := func() tea.Cmd { return tea.Batch(a.setAndSaveProjectorSetup(p), a.handle(afterAnswer)) }

@@ -34,8 +34,8 @@ func (a *App) roomActions(c *ui.Context) []ui.Action {
 	act := func(name lang.Text, do func() request.Request, keys ...string) ui.Action {
 		return ui.Action{Keys: keys, Name: name, Do: do}
 	}
-	toggleCover := func() request.Request { a.privacy.ToggleCover(a.isRoomViewShownElsewhere()); return nil }
-	toggleSlide := func() request.Request { a.privacy.ToggleSlide(a.isRoomViewShownElsewhere()); return nil }
+	toggleCover := func() request.Request { a.room.ToggleCover(a.isRoomViewShownElsewhere()); return nil }
+	toggleSlide := func() request.Request { a.room.ToggleSlide(a.isRoomViewShownElsewhere()); return nil }
 	out := []ui.Action{act(text.RoomCover, toggleCover, "f9", "ctrl+g"), act(text.RoomHide, toggleSlide, "f12")}
 	return slices.Concat(out, sceneActions(c), a.projectorActions())
 }
@@ -51,14 +51,14 @@ func (a *App) handleRoomKey(msg tea.Msg) (done bool) {
 	if key, ok := msg.(tea.KeyPressMsg); ok {
 		switch key.String() {
 		case "f9", "ctrl+g":
-			a.privacy.ToggleCover(a.isRoomViewShownElsewhere())
+			a.room.ToggleCover(a.isRoomViewShownElsewhere())
 			return true
 		case "f12":
-			a.privacy.ToggleSlide(a.isRoomViewShownElsewhere())
+			a.room.ToggleSlide(a.isRoomViewShownElsewhere())
 			return true
 		}
 	}
-	return a.privacy.RefuseInput(a.isRoomViewShownElsewhere())
+	return a.room.RefuseInput(a.isRoomViewShownElsewhere())
 }
 
 // saveSetting returns a command that saves a setting and reports any error.
@@ -70,33 +70,20 @@ func (a *App) saveSetting(key, value string) tea.Cmd {
 // setCountVisibility sets how much of a secret count the room sees, and saves that
 // for later counts.
 func (a *App) setCountVisibility(r ui.SetCountVisibility) tea.Cmd {
-	a.privacy.Visibility = r.Visibility
+	a.room.Visibility = r.Visibility
 	return a.saveSetting(countVisibilitySetting, string(r.Visibility))
-}
-
-// showScene makes the room view show the requested scene instead of following
-// the meeting. A zero scene makes it follow the meeting again. If the secretary
-// has forced the title slide, that slide still hides the scene.
-func (a *App) showScene(s ui.ShowScene) {
-	next := roomview.Choice{}
-	if s.Scene != (roomview.Scene{}) {
-		next = roomview.PinScene(a.ledger.M, s.Scene)
-		next.WinnersRead, next.Stage = s.WinnersShown, s.Stage
-	}
-	next.ForceSlide = a.privacy.Choice.ForceSlide
-	a.privacy.Choice = next
 }
 
 // isConsoleCovered reports whether this terminal shows the room view or the
 // title slide instead of the console.
 func (a *App) isConsoleCovered() bool {
-	return a.inMeeting() && a.privacy.CoversConsole(a.isRoomViewShownElsewhere())
+	return a.inMeeting() && a.room.CoversConsole(a.isRoomViewShownElsewhere())
 }
 
 // isVisibleToRoom reports whether the audience is assumed to see this terminal.
 // That is the case if a projector mirrors it, and whenever it shows the room
 // view.
-func (a *App) isVisibleToRoom() bool { return a.privacy.Mirrored || a.isConsoleCovered() }
+func (a *App) isVisibleToRoom() bool { return a.room.Mirrored || a.isConsoleCovered() }
 
 // RoomPicture returns the content of the room view, and reports whether it
 // covers this terminal.
@@ -107,8 +94,8 @@ func (a *App) RoomPicture() (p roomview.Picture, covers bool) {
 	f := a.roomFrame()
 	p = roomview.Describe(f.Lang, roomview.State{
 		M:          a.ledger.M,
-		Choice:     a.privacy.Choice,
-		Visibility: a.privacy.Visibility,
+		Choice:     a.room.Choice,
+		Visibility: a.room.Visibility,
 		Now:        a.clock.now(),
 		Theme:      a.slideTheme(),
 		Rehearsal:  a.rehearsal != nil,
@@ -122,25 +109,25 @@ func (a *App) updateRoomView() {
 	if !a.inMeeting() {
 		return
 	}
-	showsResult := a.screenIndex == ui.VoteScreen && a.vote.CurrentRound() == a.privacy.Choice.Scene.ID
-	if a.privacy.Choice.WinnersRead > 0 && !showsResult {
-		a.showScene(ui.ShowScene{}) // leaving a result ends the reading of its winners
+	showsResult := a.screens.shows(ui.VoteScreen) && a.screens.vote.CurrentRound() == a.room.Choice.Scene.ID
+	if a.room.Choice.WinnersRead > 0 && !showsResult {
+		a.room.showScene(a.ledger.M, ui.ShowScene{}) // leaving a result ends the reading of its winners
 	}
-	if a.screenIndex == ui.NominationsScreen && dialog.TakesName(a.dialogs.Top()) {
-		if t := a.nominations.SelectedTitle(a.ledger.M); t != nil {
-			a.privacy.Choice = a.privacy.Choice.WhileNominating(a.ledger.M, t.ID)
+	if a.screens.shows(ui.NominationsScreen) && dialog.TakesName(a.dialogs.Top()) {
+		if t := a.screens.nominations.SelectedTitle(a.ledger.M); t != nil {
+			a.room.Choice = a.room.Choice.WhileNominating(a.ledger.M, t.ID)
 		}
 	}
-	a.privacy.Follow(a.ledger.M, a.clock.now())
+	a.room.Follow(a.ledger.M, a.clock.now())
 	a.hidePrivateTextIfUnfocused()
-	a.privacyNoticeLifted = a.privacyNoticeLifted && a.privacy.Mirrored && !a.isConsoleCovered()
-	a.pageTimer.Update(a.ledger.M, a.privacy.Choice, a.clock.now())
+	a.room.noticeLifted = a.room.noticeLifted && a.room.Mirrored && !a.isConsoleCovered()
+	a.room.pageTimer.Update(a.ledger.M, a.room.Choice, a.clock.now())
 	if a.opts.RoomPublisher == nil {
 		return
 	}
 	a.publishViewState(roomview.ViewState{
-		Choice:          a.privacy.PublicChoice(),
-		Visibility:      a.privacy.Visibility,
+		Choice:          a.room.PublicChoice(),
+		Visibility:      a.room.Visibility,
 		Theme:           a.slideTheme(),
 		Lang:            a.ledger.M.Info.Locale.Lang().String(),
 		Rehearsal:       a.rehearsal != nil,
@@ -162,7 +149,7 @@ func (a *App) resetRoomWindow() {
 
 // publishViewState sends v to the room window, unless it is unchanged.
 func (a *App) publishViewState(v roomview.ViewState) {
-	if v == a.sentViewState {
+	if v == a.room.sent {
 		return
 	}
 	sent := v
@@ -175,24 +162,24 @@ func (a *App) publishViewState(v roomview.ViewState) {
 		a.showError(err)
 		return
 	}
-	a.sentViewState = v
+	a.room.sent = v
 }
 
 // roomViewLabel returns the header text that says which scene the audience
 // sees. In mirrored mode, it also names the scene that the secretary has
 // chosen and F9 would show.
 func (a *App) roomViewLabel() string {
-	choice, format := a.privacy.PublicChoice(), text.RoomSees
-	if !a.privacy.Mirrored && !a.isRoomViewShownElsewhere() { // no other screen is known
+	choice, format := a.room.PublicChoice(), text.RoomSees
+	if !a.room.Mirrored && !a.isRoomViewShownElsewhere() { // no other screen is known
 		format = text.RoomWouldSee
 	}
 	shown := choice.VisibleScene(a.ledger.M)
 	name := sceneName(a.consoleFrame(), a.ledger.M, shown)
 	pinned := choice.Scene.Kind != "" && choice.Scene == shown && choice.WinnersRead == 0 && !choice.Implied
 	switch {
-	case a.privacy.Mirrored && pinned:
+	case a.room.Mirrored && pinned:
 		return a.t(text.RoomSeesThis) + " · ■ F9 " + name
-	case a.privacy.Mirrored:
+	case a.room.Mirrored:
 		return a.t(text.RoomSeesThis)
 	case choice.ForceSlide || pinned:
 		return "■ " + a.t(format, name)
@@ -206,12 +193,5 @@ func (a *App) countSnapshot() countview.Snapshot {
 	if a.ledger.M == nil {
 		return countview.Snapshot{}
 	}
-	return countview.TakeSnapshot(a.ledger.M, a.vote.CurrentRound())
-}
-
-// restoreRoomView restores the room view's state from its draft.
-func (a *App) restoreRoomView() {
-	a.privacy.Restore(a.ledger.Drafts[roomChoiceDraftKey])
-	a.secrecy, a.privacyNoticeLifted = confidentialityCache{}, false
-	a.sentViewState, a.pageTimer = roomview.ViewState{}, roomview.PageTimer{}
+	return countview.TakeSnapshot(a.ledger.M, a.screens.vote.CurrentRound())
 }

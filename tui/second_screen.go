@@ -41,7 +41,7 @@ func (a *App) openRoomViewInBrowser() tea.Cmd {
 		}
 		opened := backend.Open(address) == nil
 		return ui.WithContext(func(c *ui.Context) request.Request {
-			a.roomPageAddress = address
+			a.room.pageAddress = address
 			return secondScreenInstructions(c, address, opened, err)
 		})
 	}
@@ -62,7 +62,7 @@ func (a *App) resumeServingRoomView() tea.Cmd {
 		if address == "" {
 			return request.Error{Err: err}
 		}
-		return request.Call(func() { a.roomPageAddress = address })
+		return request.Call(func() { a.room.pageAddress = address })
 	}
 }
 

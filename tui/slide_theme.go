@@ -24,8 +24,8 @@ const slideThemeSetting = "slide-theme"
 // is light or high-contrast. Those two themes are kept because they are chosen
 // for a bright room or a weak projector.
 func (a *App) slideTheme() theme.Name {
-	if slices.Contains(theme.SlideNames(), a.slideChoice) {
-		return a.slideChoice
+	if slices.Contains(theme.SlideNames(), a.room.slideChoice) {
+		return a.room.slideChoice
 	}
 	forLegibility := a.ThemeName == theme.Light || a.ThemeName == theme.Contrast
 	if a.ledger.M.Info.Locale.Lang() == lang.Vietnamese && !forLegibility {
@@ -38,10 +38,10 @@ func (a *App) slideTheme() theme.Name {
 func (a *App) chooseSlideTheme() tea.Cmd {
 	option := func(n theme.Name, label, note string) dialog.Option {
 		o := dialog.Option{Label: label, Note: note, Result: request.Run(func() tea.Cmd {
-			a.slideChoice = n
+			a.room.slideChoice = n
 			return a.saveSetting(slideThemeSetting, string(n))
 		})}
-		if n == a.slideChoice {
+		if n == a.room.slideChoice {
 			o.Detail = "✓"
 		}
 		return o

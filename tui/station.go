@@ -75,26 +75,26 @@ func (a *App) restrictToStation() {
 		return
 	}
 	restrict := func(index int, screen ui.Screen, keys ...string) {
-		a.screens[index] = station.Screen{Screen: screen, AllowedKeys: keys}
+		a.screens.all[index] = station.Screen{Screen: screen, AllowedKeys: keys}
 	}
 	if a.opts.Station.Role == meeting.NotesSeat {
-		restrict(ui.SpeakersScreen, a.screens[ui.SpeakersScreen], "ctrl+n")
-		restrict(ui.DecisionsScreen, decisions.DirectivesScreen{Screen: a.decisions}, "+", "enter")
+		restrict(ui.SpeakersScreen, a.screens.all[ui.SpeakersScreen], "ctrl+n")
+		restrict(ui.DecisionsScreen, decisions.DirectivesScreen{Screen: a.screens.decisions}, "+", "enter")
 	} else {
 		count := &vote.TellerScreen{
-			Screen: a.vote, SecondCount: a.opts.Station.Role == meeting.TellerSeat, Teller: a.opts.Station.Name,
+			Screen: a.screens.vote, SecondCount: a.opts.Station.Role == meeting.TellerSeat, Teller: a.opts.Station.Name,
 		}
 		restrict(ui.VoteScreen, count)
 	}
-	a.screenIndex = a.stationScreens()[0]
+	a.screens.index = a.stationScreens()[0]
 }
 
 // stationActions returns the actions that work on every screen of a station.
 func (a *App) stationActions(c *ui.Context) []ui.Action {
-	onVoteScreen := a.screenIndex == ui.VoteScreen
+	onVoteScreen := a.screens.shows(ui.VoteScreen)
 	out := []ui.Action{
-		appAction(text.HelpName, a.openHelp, helpKey, "?"), a.undo.Action(c, a.vote, onVoteScreen),
-		history.RedoAction(c, a.vote, onVoteScreen),
+		appAction(text.HelpName, a.openHelp, helpKey, "?"), a.undo.Action(c, a.screens.vote, onVoteScreen),
+		history.RedoAction(c, a.screens.vote, onVoteScreen),
 	}
 	if screens := a.stationScreens(); len(screens) > 1 {
 		out = append(out, appAction(text.ScreenOn, a.screenStepper(1), "tab"),

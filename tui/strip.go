@@ -54,7 +54,7 @@ func (a *App) focusedPrivateInput() privateInput {
 	case top != nil:
 		return privateInput{top, s.Input.Label, s.Input.Part}
 	}
-	return privateInput{a.screenIndex, s.Input.Label, s.Input.Part}
+	return privateInput{a.screens.index, s.Input.Label, s.Input.Part}
 }
 
 // A drawnStrip is the rendered form of the control strip, the secretary's three
@@ -72,7 +72,7 @@ func (a *App) secretaryControlsBelowSlide(c *ui.Context) widget.ControlStrip {
 	s := a.redactControlStrip(c, a.unredactedControlStrip(c))
 	// An unmarked ballot paper has nothing to reveal, and the count needs the same
 	// key for its result.
-	isEmpty := s.Input != nil && s.Input.Text == "" && !a.strip.isRevealing()
+	isEmpty := s.Input != nil && s.Input.Text == "" && !a.room.strip.isRevealing()
 	if isEmpty && a.dialogs.Top() == nil && a.isMarkingPaper(c) {
 		s.Input.Private = false
 	}
@@ -87,11 +87,11 @@ func (a *App) unredactedControlStrip(c *ui.Context) widget.ControlStrip {
 	if top := a.dialogs.Top(); top != nil {
 		return dialog.ControlStripFor(top, c.Frame)
 	}
-	screen := a.screens[a.screenIndex]
+	screen := a.screens.current()
 	if own, ok := screen.(ui.StripScreen); ok {
 		return own.ToControlStrip(c)
 	}
-	return screen.Page(c).ToControlStrip(c.Frame, a.t(ui.ScreenNames[a.screenIndex]))
+	return screen.Page(c).ToControlStrip(c.Frame, a.t(ui.ScreenNames[a.screens.index]))
 }
 
 // handleShowTextAndPageDownKeys handles the two keys of the control strip below
@@ -102,18 +102,18 @@ func (a *App) handleShowTextAndPageDownKeys(key string) (used bool) {
 		return false
 	}
 	if key == "pgdown" && a.drawControlStrip(roomview.Footer{}, "").messagePages > 1 {
-		a.strip.messagePage++
+		a.room.strip.messagePage++
 		return true
 	}
-	a.strip.messagePage = 0
+	a.room.strip.messagePage = 0
 	if key != revealKey {
 		return false
 	}
 	focused := a.focusedPrivateInput()
-	if focused == a.strip.revealed {
-		a.strip.revealed = privateInput{}
+	if focused == a.room.strip.revealed {
+		a.room.strip.revealed = privateInput{}
 	} else {
-		a.strip.revealed = focused
+		a.room.strip.revealed = focused
 	}
 	return focused != privateInput{}
 }
@@ -122,8 +122,8 @@ func (a *App) handleShowTextAndPageDownKeys(key string) (used bool) {
 // once the focus leaves its field or agenda item. Otherwise the next private
 // note or telephone number would appear without the user asking to see it.
 func (a *App) hidePrivateTextIfUnfocused() {
-	if a.strip.isRevealing() && a.strip.revealed != a.focusedPrivateInput() {
-		a.strip.revealed = privateInput{}
+	if a.room.strip.isRevealing() && a.room.strip.revealed != a.focusedPrivateInput() {
+		a.room.strip.revealed = privateInput{}
 	}
 }
 
@@ -141,11 +141,11 @@ func (a *App) drawControlStrip(footer roomview.Footer, pageLabel string) drawnSt
 	case s.TitleIsQuestion:
 		s.Message = append(s.Message, widget.Strong.Span(text.Capitalise(s.Title)))
 	}
-	input, column := s.InputRow(c.Frame, a.strip.isRevealing())
+	input, column := s.InputRow(c.Frame, a.room.strip.isRevealing())
 	keys, overflow := a.controlStripKeyRow(c, s)
 	s.Message = append(s.Message, overflow)
 	messageFrame := c.WithSize(c.W, min(maxMessageRows, a.H-widget.StripHeight))
-	message, pages := s.MessageRows(messageFrame, a.strip.messagePage)
+	message, pages := s.MessageRows(messageFrame, a.room.strip.messagePage)
 	drawn := drawnStrip{
 		rows: a.withBandStyle(widget.Indent(append(message, title, input, keys), 1)...), messagePages: pages,
 	}
@@ -160,10 +160,10 @@ func (a *App) drawControlStrip(footer roomview.Footer, pageLabel string) drawnSt
 // right of the secretary's controls, below the audience's slide.
 func (a *App) controlStripStatus(footer roomview.Footer, pageLabel string) string {
 	var badges []string
-	if a.strip.isRevealing() {
+	if a.room.strip.isRevealing() {
 		badges = append(badges, a.Theme.Warn.Reverse(true).Render(" "+a.t(text.StripRevealed)+" "))
 	}
-	if a.saveFailure != "" {
+	if a.saves.failure != "" {
 		badges = append(badges, a.Theme.Bad.Reverse(true).Render(" "+a.t(text.SaveFailed)+" "))
 	} else if badge, _ := a.stickBadge(); badge != "" {
 		badges = append(badges, badge)
@@ -214,7 +214,7 @@ func (a *App) controlStripNextStepAndHints(c *ui.Context) (step string, hints []
 	top := a.dialogs.Top()
 	if top == nil {
 		next := a.nextStepAction(c)
-		hints = a.actionKeyHints(a.screens[a.screenIndex].Actions(c), next)
+		hints = a.actionKeyHints(a.screens.current().Actions(c), next)
 		for i, h := range hints {
 			hints[i] = keyHint{key: h.key, name: cmp.Or(text.ShortLabels[h.name], h.name)}
 		}
@@ -247,7 +247,7 @@ func (a *App) formatControlStripKeyHints(s widget.ControlStrip, hints []keyHint,
 	}
 	if s.HasPrivateInput() {
 		reveal := keyHint{key: revealKey, name: text.StripReveal}
-		if a.strip.isRevealing() {
+		if a.room.strip.isRevealing() {
 			reveal.name = text.StripConceal
 		}
 		hints = slices.Insert(hints, 0, reveal)

@@ -107,7 +107,7 @@ func (a *App) checkStick() tea.Cmd {
 		status := stick.Check(id)
 		return request.Run(func() tea.Cmd {
 			a.syncStickWatch()
-			if number <= a.stick.stale || a.stick.resolving || a.saving != nil {
+			if number <= a.stick.stale || a.stick.resolving || a.saves.inProgress() {
 				return nil
 			}
 			a.stick.stale = number
@@ -290,7 +290,7 @@ func (a *App) retryRefusedSave(s *pendingSave, valid bool) tea.Cmd {
 	if s == nil {
 		return nil
 	}
-	if !valid || a.saving != nil {
+	if !valid || a.saves.inProgress() {
 		a.status.showError(a.notRecordedText(s))
 		return nil
 	}

@@ -18,7 +18,7 @@ import (
 func (a *App) meetingWarnings(c *ui.Context) string {
 	var warnings []string
 	counted := c.Meeting.Phase() == meeting.Running && !c.Meeting.RollCalled().IsZero()
-	if counted && !c.Form.Concludes() && a.screenIndex != ui.AttendanceScreen {
+	if counted && !c.Form.Concludes() && !a.screens.shows(ui.AttendanceScreen) {
 		switch q := c.Meeting.Quorum(); {
 		case q.IsKnownNotMet() && q.IsSimpleCountOfMembers():
 			warnings = append(warnings, a.t(text.StatusQuorum, q.Present, q.Members))
@@ -33,11 +33,11 @@ func (a *App) meetingWarnings(c *ui.Context) string {
 		warnings = append(warnings, a.t(text.StatusReprint))
 	}
 	openVotes := len(c.Meeting.Piles())
-	offScreen := openVotes > 0 && a.screenIndex != ui.VoteScreen
+	offScreen := openVotes > 0 && !a.screens.shows(ui.VoteScreen)
 	if openVotes > 1 || offScreen {
 		warnings = append(warnings, a.t(text.StatusRounds, openVotes))
 	}
-	if s := c.Meeting.Speaking(); s != nil && a.screenIndex != ui.SpeakersScreen && speakers.ElapsedText(c, s) != "" {
+	if s := c.Meeting.Speaking(); s != nil && !a.screens.shows(ui.SpeakersScreen) && speakers.ElapsedText(c, s) != "" {
 		warnings = append(warnings, a.t(text.StatusSpeech, speakers.ElapsedText(c, s)))
 	}
 	if c.Meeting.Finishing() {

@@ -1,0 +1,81 @@
+package tui
+
+import (
+	"thuky/meeting"
+	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/scores"
+	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/screen/vote"
+	"thuky/tui/internal/screen/writing"
+	"thuky/tui/internal/ui"
+)
+
+// A screenSet holds the screens of the open meeting, and which of them is shown.
+type screenSet struct {
+	all      []ui.Screen // indexed by screen number
+	index    int         // the number of the current screen
+	textPage int         // how many times PgDn has paged a long text
+
+	// These screens are also in all, where they may be wrapped.
+	agenda      *agenda.Screen
+	speakers    *speakers.Screen
+	nominations *nominations.Screen
+	vote        *vote.Screen
+	decisions   *decisions.Screen
+}
+
+// reset creates new screens, and shows the agenda. The agenda and minutes screens
+// share editor.
+func (s *screenSet) reset(editor *writing.Editor) {
+	s.agenda, s.speakers, s.nominations = &agenda.Screen{}, &speakers.Screen{}, &nominations.Screen{}
+	s.vote, s.decisions = &vote.Screen{}, &decisions.Screen{}
+	s.all = []ui.Screen{
+		ui.AgendaScreen:      editor.WrapScreenWithEditor(s.agenda, ui.AgendaScreen),
+		ui.AttendanceScreen:  &attendance.Screen{},
+		ui.SpeakersScreen:    s.speakers,
+		ui.NominationsScreen: s.nominations,
+		ui.VoteScreen:        s.vote,
+		ui.DecisionsScreen:   s.decisions,
+		ui.MinutesScreen:     editor.WrapScreenWithEditor(&minutes.Screen{}, ui.MinutesScreen),
+		ui.ScoresScreen:      &scores.Screen{},
+	}
+	s.index = ui.AgendaScreen
+}
+
+// current returns the screen that is shown.
+func (s *screenSet) current() ui.Screen { return s.all[s.index] }
+
+// shows reports whether the screen with the given number is the current one.
+func (s *screenSet) shows(number int) bool { return s.index == number }
+
+// refresh moves the cursors of every screen to follow a change to the meeting.
+func (s *screenSet) refresh(c *ui.Context) {
+	for _, screen := range s.all {
+		screen.Refresh(c)
+	}
+}
+
+// selectCurrent selects the agenda item and the speech that m has reached.
+func (s *screenSet) selectCurrent(m *meeting.Meeting) {
+	s.agenda.SelectCurrent(m)
+	s.speakers.SelectCurrent(m)
+}
+
+// followAgenda moves the agenda and decisions screens to the current item of m.
+func (s *screenSet) followAgenda(m *meeting.Meeting) {
+	s.agenda.SelectCurrent(m)
+	s.decisions.FollowAgenda(m)
+}
+
+// shownVote returns the vote of m that the current screen shows, or nil if it shows
+// a list or anything else.
+func (s *screenSet) shownVote(m *meeting.Meeting) *meeting.Round {
+	if !s.shows(ui.VoteScreen) {
+		return nil
+	}
+	return m.Round(s.vote.CurrentRound())
+}

@@ -22,11 +22,12 @@ func VoteTime(r *meeting.Round) time.Time {
 	return r.Ended
 }
 
-// MissedVoteSentences names the members who attended the meeting but missed the
-// vote r. Members who never came are named only in the attendance section. Each
-// sentence starts with a space.
-func (w *Writer) MissedVoteSentences(r *meeting.Round) string {
-	var gone, late, uncalled, uncounted []string
+// missedVote lists, by reason, the members who attended the meeting but missed
+// a vote.
+type missedVote struct{ gone, late, uncalled, uncounted []*meeting.Unit }
+
+// whoMissed returns the members who attended the meeting but missed the vote r.
+func (w *Writer) whoMissed(r *meeting.Round) (missed missedVote) {
 	accountedFor := map[meeting.ID]bool{}
 	for _, id := range slices.Concat(r.Electorate, r.Interested) {
 		accountedFor[id] = true
@@ -41,22 +42,60 @@ func (w *Writer) MissedVoteSentences(r *meeting.Round) string {
 		case r.Unknown.Present || r.Present > len(r.Electorate): // u may have voted without being named
 		case u.Resigned != nil && !u.Resigned.At.After(VoteTime(r)):
 		case r.Method == meeting.RollCallVote && presentAtVote && !isPresentJustBefore(moves, r.Opened):
-			uncalled = append(uncalled, u.Name)
+			missed.uncalled = append(missed.uncalled, u)
 		case presentAtVote && isPresentJustBefore(moves, VoteTime(r)):
 			// The member's arrival time was corrected after the vote.
-			uncounted = append(uncounted, u.Name)
+			missed.uncounted = append(missed.uncounted, u)
 		case moves[0].At.Before(VoteTime(r)):
-			gone = append(gone, u.Name)
+			missed.gone = append(missed.gone, u)
 		default:
-			late = append(late, u.Name)
+			missed.late = append(missed.late, u)
 		}
 	}
-	return w.FormatWithNamesOrCount(gone, lang.Text{" Đã rời phòng họp: %s.", " %s had left."}) +
-		w.FormatWithNamesOrCount(late, lang.Text{" Chưa đến: %s.", " %s had not yet arrived."}) +
-		w.FormatWithNamesOrCount(uncalled,
+	return missed
+}
+
+// MissedVoteSentences names the members who attended the meeting but missed the
+// vote r. Members who never came are named only in the attendance section. Each
+// sentence starts with a space.
+func (w *Writer) MissedVoteSentences(r *meeting.Round) string {
+	sentence := func(members []*meeting.Unit, format lang.Text) string {
+		var names []string
+		for _, u := range members {
+			names = append(names, u.Name)
+		}
+		return w.FormatWithNamesOrCount(names, format)
+	}
+	missed := w.whoMissed(r)
+	return sentence(missed.gone, lang.Text{" Đã rời phòng họp: %s.", " %s had left."}) +
+		sentence(missed.late, lang.Text{" Chưa đến: %s.", " %s had not yet arrived."}) +
+		sentence(missed.uncalled,
 			lang.Text{" Không được gọi tên: %s.", " %s came in during the roll call and did not vote."}) +
-		w.FormatWithNamesOrCount(uncounted,
-			lang.Text{" Có mặt nhưng không được tính: %s.", " Present but not counted: %s."})
+		sentence(missed.uncounted, lang.Text{" Có mặt nhưng không được tính: %s.", " Present but not counted: %s."})
+}
+
+// MissedAnyVoteSentence returns a sentence that says how many of the members who
+// attended were out of the room at a declared vote. It follows a total of
+// everyone who came, which would otherwise pass for the attendance at every
+// vote. The result starts with a space, or is empty if nobody missed a vote.
+func (w *Writer) MissedAnyVoteSentence() string {
+	away := map[meeting.ID]bool{}
+	for _, r := range w.M.Rounds {
+		if r.State != meeting.Declared {
+			continue
+		}
+		missed := w.whoMissed(r)
+		for _, u := range slices.Concat(missed.gone, missed.late) {
+			away[u.ID] = true
+		}
+	}
+	if len(away) == 0 {
+		return ""
+	}
+	return w.Localise(lang.Text{
+		" Có %s đơn vị dự họp nhưng không dự đủ các lần biểu quyết.",
+		" %s member(s) who attended missed at least one vote.",
+	}, w.FormatCount(len(away)))
 }
 
 func isPresentAt(moves []meeting.Move, at time.Time) (present bool) {

@@ -3,6 +3,7 @@
 //
 //   - turnout.go: how many members attended
 //   - roll_call.go: the members at the roll call, and who joined or left
+//   - stay.go: late arrivals, departures and returns
 //   - at_vote.go: who was present at a vote, missed it or stood aside
 //   - proxies.go: votes by proxy or by post
 //   - weighted.go: attendance if members have different numbers of votes

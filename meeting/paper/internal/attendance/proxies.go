@@ -64,7 +64,7 @@ func (w *Writer) WriteProxyList() {
 	var lines []string
 	for _, h := range w.proxiesInForceOrCounted() {
 		if line := w.describeProxy(h.Holding); line != "" {
-			lines = append(lines, line+w.VotesGivenToProxyRemark(h.Holding)+w.proxyEndRemark(h))
+			lines = append(lines, line+w.DescribeProxyLimits(h.Holding)+w.proxyEndRemark(h))
 		}
 	}
 	if len(lines) > 0 {
@@ -80,9 +80,23 @@ func (w *Writer) ProxyGiversWithoutAttendance() map[meeting.ID]bool {
 	return w.ProxyGiversWithStatus(meeting.Unmarked)
 }
 
+// DescribeProxyLimits returns remarks on a proxy or vote by post h that covers
+// only some of a member's votes, one agenda item or one vote. Each is in brackets
+// after a space. The result is "" if h has no such limit.
+func (w *Writer) DescribeProxyLimits(h meeting.Holding) string {
+	text := w.VotesGivenToProxyRemark(h)
+	if it := w.M.Item(h.Item); it != nil {
+		return text + w.Localise(lang.Text{" (chỉ cho mục %s)", " (for item %s only)"}, w.M.ItemNumberOrQuotedName(it))
+	}
+	if h.Round != "" {
+		return text + w.Localise(lang.Text{" (chỉ cho một lần biểu quyết)", " (for one vote only)"})
+	}
+	return text
+}
+
 // proxyEndRemark returns text stating when and why the proxy h ended, in brackets
 // after a space. It returns "" unless the member who gave the proxy arrived in
-// person or withdrew it.
+// person or withdrew it, or its holder has left.
 func (w *Writer) proxyEndRemark(h *meeting.TimedHolding) string {
 	if at := w.M.ProxyGiverArrivalTime(h); !at.IsZero() {
 		return w.FormatTextWithTimeIfKnown(prose.TimedText{
@@ -92,6 +106,9 @@ func (w *Writer) proxyEndRemark(h *meeting.TimedHolding) string {
 			},
 			Untimed: lang.Text{" (ủy quyền chấm dứt khi %s đến dự trực tiếp)", " (the proxy ended when %s arrived)"},
 		}, at, w.M.ProxyGiverOrHolderName(h.Principal))
+	}
+	if w.M.ProxyOrPostalVoteState(h) == meeting.HolderAbsent {
+		return w.Localise(lang.Text{" (sau đó người được ủy quyền ra về)", " (the holder later left)"})
 	}
 	if h.Withdrawn.IsZero() {
 		return ""

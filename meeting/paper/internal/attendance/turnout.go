@@ -2,9 +2,11 @@ package attendance
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/prose"
 )
 
 // IsMembershipSizeUnknown reports whether the total number of members is
@@ -61,6 +63,37 @@ func (w *Writer) TurnoutSentence(t meeting.Turnout) string {
 		return w.Localise(lang.Text{"Số có mặt theo danh sách ký tên.", "Attendance was as on the sign-in sheet."})
 	}
 	return w.Localise(lang.Text{"Có mặt %s.", "%s attended."}, w.DescribeTurnout(t))
+}
+
+// DescribeOtherVoters returns sentences that say how those who voted differ from
+// the total of members who attended: some missed a vote, or absent members were
+// represented. They are for a document that gives only that total. Each
+// sentence starts with a space.
+func (w *Writer) DescribeOtherVoters() string {
+	text := w.MissedAnyVoteSentence()
+	if represented := w.AbsenteesCountedInQuorumSentence(w.M.QuorumAt(w.RollCallTime(), "")); represented != "" {
+		text += w.Localise(lang.Text{" Khi điểm danh: %s", " At the roll call: %s"},
+			prose.LowerFirst(strings.TrimSpace(represented)))
+	}
+	return text
+}
+
+// JoinedLaterSentence returns a sentence that counts the voting members whom
+// TurnoutAtRollCall leaves out because they joined later. The result starts
+// with a space, or is empty if there are none.
+func (w *Writer) JoinedLaterSentence() string {
+	joined, joinedLater := 0, w.JoinedAfterRollCall()
+	for _, u := range w.M.Units {
+		if joinedLater(u) && w.M.HasVote(u) {
+			joined++
+		}
+	}
+	if joined == 0 {
+		return ""
+	}
+	return w.Localise(lang.Text{
+		" Có thêm %s đơn vị được bổ sung sau khi điểm danh.", " %s more member(s) joined after the roll call.",
+	}, w.FormatCount(joined))
 }
 
 // LateMembersSentence names the members who joined after the roll call and are

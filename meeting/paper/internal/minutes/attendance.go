@@ -148,9 +148,8 @@ func (w *writer) attendeeName(u *meeting.Unit) string {
 // joining or resigning, a substitute, and late arrivals, departures and
 // returns.
 func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
-	moves, remarks := arrivalsAndDepartures(w.M, u), append(w.groupAndRemoteAttendanceRemarks(u),
-		w.attendance.MembershipRemark(u.Joined)...)
-	if len(moves) > 0 && !u.Substitute.IsZero() {
+	remarks := append(w.groupAndRemoteAttendanceRemarks(u), w.attendance.MembershipRemark(u.Joined)...)
+	if len(u.Stay()) > 0 && !u.Substitute.IsZero() {
 		s := w.Localise(lang.Text{"được ủy quyền", "substitute"})
 		sent := prose.LowerHonorific(w.PersonWithoutOrganisation(u.Sent()).Called())
 		switch {
@@ -164,64 +163,21 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 		}
 		remarks = append(remarks, s)
 	}
-	// English minutes of a meeting of people customarily give these times. In
-	// other concise minutes, a vote mentions an arrival or departure that mattered.
 	// An arrival that ended a proxy always matters.
 	endedProxy := func(h *meeting.TimedHolding) bool {
 		return h.Principal.Unit == u.ID && !w.M.ProxyGiverArrivalTime(h).IsZero()
 	}
-	omitsTimes := w.concise && (w.IsVietnamese() || !w.Settings.Persons)
-	if omitsTimes && !slices.ContainsFunc(w.M.Holdings, endedProxy) {
-		moves = nil
-	}
-	rollCall, previous := w.attendance.RollCallTime(), meeting.Unmarked
-	for _, mv := range moves {
-		switch {
-		case u.Joined != nil && mv.At.Equal(u.Joined.At), u.Resigned != nil && mv.At.Equal(u.Resigned.At):
-			// The remark on joining or resigning covers this change of status.
-		case mv.Status == meeting.Left:
-			remarks = append(remarks, w.FormatTextWithTimeIfKnown(leftRemark, mv.At))
-		case mv.Status == meeting.Present && previous == meeting.Left:
-			remarks = append(remarks, w.FormatTextWithTimeIfKnown(returnedRemark, mv.At))
-		case mv.Status == meeting.Present && mv.At.After(rollCall):
-			remarks = append(remarks, w.FormatTextWithTimeIfKnown(lateRemark, mv.At))
-		}
-		previous = mv.Status
+	if !w.omitsTimesOfArrival() || slices.ContainsFunc(w.M.Holdings, endedProxy) {
+		remarks = append(remarks, w.attendance.StayRemarks(u)...)
 	}
 	return append(remarks, w.attendance.MembershipRemark(u.Resigned)...)
 }
 
-// The remarks on a member who was not present throughout.
-var (
-	leftRemark = prose.TimedText{
-		Timed:   lang.Text{"ra về lúc %s", "left at %s"},
-		Untimed: lang.Text{"ra về giữa buổi", "left before the end"},
-	}
-	returnedRemark = prose.TimedText{
-		Timed:   lang.Text{"trở lại lúc %s", "returned at %s"},
-		Untimed: lang.Text{"sau đó trở lại", "returned later"},
-	}
-	lateRemark = prose.TimedText{
-		Timed:   lang.Text{"đến lúc %s", "joined at %s"},
-		Untimed: lang.Text{"đến sau khi khai mạc", "joined after the start"},
-	}
-)
-
-// arrivalsAndDepartures returns the times at which the member u came and left,
-// for the minutes. It drops a departure that is followed by a return within a
-// minute, which is taken as a mistaken entry unless the meeting m is written up.
-func arrivalsAndDepartures(m *meeting.Meeting, u *meeting.Unit) []meeting.Move {
-	var out []meeting.Move
-	for _, mv := range u.Stay() {
-		last := len(out) - 1
-		returned := last > 0 && mv.Status == meeting.Present && out[last].Status == meeting.Left
-		if returned && !m.IsEnteredAfterMeeting() && mv.At.Sub(out[last].At) < time.Minute {
-			out = out[:last]
-			continue
-		}
-		out = append(out, mv)
-	}
-	return out
+// omitsTimesOfArrival reports whether the attendance list leaves out when members
+// came and left. English minutes of a meeting of people customarily give these
+// times, even if they are concise.
+func (w *writer) omitsTimesOfArrival() bool {
+	return w.concise && (w.IsVietnamese() || !w.Settings.Persons)
 }
 
 // describeAuthorisation describes the letter that authorises a substitute. If
@@ -279,6 +235,9 @@ func (w *writer) writeMembersByStatus() {
 		w.WriteParagraph(w.presentCountSentence())
 	default:
 		w.writeMembersPresent(present)
+	}
+	if w.forReading || w.omitsTimesOfArrival() {
+		w.WriteParagraph(strings.TrimSpace(w.attendance.MissedAnyVoteSentence()))
 	}
 	w.writeAbsentees(w.Localise(attendance.RepresentedLabel), meeting.Excused, represented)
 	for _, status := range []meeting.Status{meeting.Excused, meeting.Absent, meeting.Unmarked} {

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/meeting/paper/internal/attendance"
 	"thuky/meeting/paper/internal/prose"
 )
 
@@ -79,7 +80,7 @@ func (w *writer) describeQuorumOverTime() string {
 	first := w.quorumAtRollCall()
 	later, met := w.describeQuorumChangesUntilRecount(first, w.firstQuorumCheckTime())
 	sentences := []string{
-		w.quorumSentences(first) + w.attendance.DescribeProxyGiversWhoCameLate() +
+		w.rollCallMomentSentence(first) + w.quorumSentences(first) + w.attendance.DescribeProxyGiversWhoCameLate() +
 			w.attendance.RoundingOfSharesToVotesSentence() + later,
 	}
 	if len(w.M.HeadCounts) <= 1 {
@@ -107,6 +108,19 @@ func (w *writer) describeQuorumOverTime() string {
 		undecided, turnout = q.Undecided, t
 	}
 	return strings.TrimSpace(strings.Join(sentences, " "))
+}
+
+// rollCallMomentSentence returns a sentence saying that the figures of the
+// quorum q are those of the roll call, with a trailing space. It returns "" if q
+// is reported without figures, or if they have not changed since.
+func (w *writer) rollCallMomentSentence(q meeting.Quorum) string {
+	hasFigures := !q.Unknown.Present && (w.M.IsWeighted() || q.Group != "" || q.Represented > 0)
+	now := w.M.QuorumAt(attendance.DistantFuture, "")
+	hasChanged := now.Present != q.Present || now.Represented != q.Represented || now.Votes != q.Votes
+	if !hasFigures || !hasChanged {
+		return ""
+	}
+	return w.Localise(lang.Text{"Số liệu tính tại lúc điểm danh. ", "These figures are as at the roll call. "})
 }
 
 // hasNumberPresentOrQuorumFinding reports whether the secretary's count c says how

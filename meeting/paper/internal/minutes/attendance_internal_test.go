@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/paper/internal/attendance"
 )
 
 func TestDescribeAuthorisation(t *testing.T) {
@@ -42,7 +43,7 @@ func TestArrivalsAndDepartures_IgnoresBriefAbsence(t *testing.T) {
 			{Status: meeting.Left, At: at.Add(time.Hour)},
 			{Status: meeting.Present, At: at.Add(time.Hour + away)},
 		}}
-		if got := arrivalsAndDepartures(&meeting.Meeting{}, u); len(got) != want {
+		if got := attendance.ArrivalsAndDepartures(&meeting.Meeting{}, u); len(got) != want {
 			t.Errorf("away for %v: %+v", away, got)
 		}
 	}

@@ -12,7 +12,8 @@ import (
 // writeAttendanceCount writes how many of the members at the roll call
 // attended.
 func (w *writer) writeAttendanceCount() {
-	w.WriteParagraph(w.attendance.TurnoutSentence(w.attendance.TurnoutAtRollCall()))
+	w.WriteParagraph(w.attendance.TurnoutSentence(w.attendance.TurnoutAtRollCall()) +
+		w.attendance.DescribeOtherVoters() + w.attendance.JoinedLaterSentence())
 }
 
 // writeMembers lists the members at the roll call, followed by those who joined

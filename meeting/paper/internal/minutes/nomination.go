@@ -205,7 +205,7 @@ func (w *writer) nomineeStatus(n *meeting.Nominee) string {
 //
 // The count stops where nominations reopened, or at the first change during a
 // later agenda item. If the agenda has no item for nominations, it stops when
-// the first vote opened.
+// the first vote opened. Concise minutes pass over a reopening, which is a step.
 func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Title) int {
 	listedIn, vote := w.M.Item(w.itemForNominations(t)), w.votes.FirstRound(t)
 	later := slices.IndexFunc(t.Course, func(c meeting.ListChange) bool {
@@ -215,7 +215,7 @@ func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Title) int {
 		_, reopened := c.Body.(meeting.NominationsReopened)
 		it := w.M.Item(c.Item)
 		inLaterItem := it != nil && it.Spans[0].From.After(listedIn.Spans[0].From)
-		return reopened || inLaterItem
+		return (reopened && !w.concise) || inLaterItem
 	})
 	if later < 0 {
 		return len(t.Course)
@@ -227,7 +227,7 @@ func (w *writer) countChangesBeforeNomineeListIsPrinted(t *meeting.Title) int {
 // t.Course[index], such as a withdrawal, its own sentence under the agenda item
 // in which it happened. Otherwise the list of nominees reflects it. If that
 // list is printed at the vote, a ruling on a nominee during an earlier item
-// also gets its own sentence.
+// also gets its own sentence, unless the minutes are concise.
 func (w *writer) isNomineeChangeReportedSeparately(t *meeting.Title, index int) bool {
 	if index >= w.countChangesBeforeNomineeListIsPrinted(t) {
 		return true
@@ -235,7 +235,7 @@ func (w *writer) isNomineeChangeReportedSeparately(t *meeting.Title, index int) 
 	c, vote := t.Course[index], w.votes.FirstRound(t)
 	_, ruled := c.Body.(meeting.NomineeRuled)
 	outsideVoteItem := c.Item != "" && (vote == nil || vote.Item != c.Item)
-	return ruled && w.itemForNominations(t) == "" && outsideVoteItem
+	return ruled && !w.concise && w.itemForNominations(t) == "" && outsideVoteItem
 }
 
 // replayNominations applies the given changes, such as nominations and
@@ -284,19 +284,30 @@ func countEligible(list []*meeting.Nominee) int {
 // reflects.
 func (w *writer) minutesEntriesForNomineeChanges(item meeting.ID) (entries []Entry) {
 	for _, t := range w.M.Titles {
-		if t.From != "" || w.concise {
+		if t.From != "" || (w.concise && w.forReading) { // those have no list of nominees
 			continue
 		}
-		for i := range t.Course {
-			_, dropped := t.Course[i].Body.(meeting.WinnersDropped) // see describeNomineeHistory
-			if t.Course[i].Item == item && !dropped && w.isNomineeChangeReportedSeparately(t, i) {
+		for i, c := range t.Course {
+			if c.Item == item && w.reportsListChange(c) && w.isNomineeChangeReportedSeparately(t, i) {
 				entries = append(entries,
-					w.newMinutesEntry(entryKeyWithIndex(nominationsEntryKey(t), i), entrySource{at: t.Course[i].At},
+					w.newMinutesEntry(entryKeyWithIndex(nominationsEntryKey(t), i), entrySource{at: c.At},
 						func() { w.writeNominationChange(t, i) }))
 			}
 		}
 	}
 	return entries
+}
+
+// reportsListChange reports whether the minutes have a sentence for this type of
+// change to a list of nominees. Concise minutes report only a change of names.
+func (w *writer) reportsListChange(c meeting.ListChange) bool {
+	switch c.Body.(type) {
+	case meeting.Nominated, meeting.NomineeRuled:
+		return true
+	case meeting.WinnersDropped: // the report of the next vote mentions it
+		return false
+	}
+	return !w.concise
 }
 
 // writeNominationChange writes a sentence about t.Course[index], which is a
@@ -330,12 +341,17 @@ func (w *writer) writeNominationChange(t *meeting.Title, index int) {
 }
 
 // writeRemainingCandidates writes one sentence that lists the candidates for
-// the election or award t. It leaves out candidates who withdrew or were ruled
-// out.
+// the election or award t, as they were at this point of the minutes. It leaves
+// out candidates who had withdrawn or been ruled out.
 func (w *writer) writeRemainingCandidates(t *meeting.Title, subject string) {
+	list, _ := replayNominations(t, t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)])
+	listed := map[meeting.ID]*meeting.Nominee{}
+	for _, n := range list {
+		listed[n.ID] = n
+	}
 	var names []string
-	for _, n := range t.Nominees {
-		if n.Standing == meeting.Eligible || n.TookOtherPost {
+	for _, current := range t.Nominees { // in ballot paper order
+		if n := listed[current.ID]; n != nil && (n.Standing == meeting.Eligible || n.TookOtherPost) {
 			names = append(names, w.nomineeListLine(n, w.ChooseByLanguage("", w.nominatorClause(t, n))))
 		}
 	}
@@ -344,12 +360,12 @@ func (w *writer) writeRemainingCandidates(t *meeting.Title, subject string) {
 	}
 	lead := w.Phrase("minutes.nominated", "danh hiệu", subject, "mục đích", w.terms.ElectionOrAwardPurpose(t),
 		"số", w.FormatCount(len(names)), "loại", w.terms.NomineeNoun(t))
-	list := w.JoinNames(names)
+	text := w.JoinNames(names)
 	if w.ListNeedsAnnex(len(names)) {
 		title := w.Localise(lang.Text{"danh sách giới thiệu, %s", "nominations, %s"}, subject)
-		list = w.AddAnnex(nominationsEntryKey(t), "names", title, func() { w.WriteList(names) })
+		text = w.AddAnnex(nominationsEntryKey(t), "names", title, func() { w.WriteList(names) })
 	}
-	w.WriteParagraphf("%s %s", lead, prose.AsSentence(list))
+	w.WriteParagraphf("%s %s", lead, prose.AsSentence(text))
 }
 
 // WriteCandidatesBeforeVote lists the candidates before the first round of an

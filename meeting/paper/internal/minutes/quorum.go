@@ -100,7 +100,7 @@ func (w *writer) attendanceChangesSince(start time.Time) []attendanceStep {
 	var moves []move
 	for _, u := range w.M.WithVotersOnly().Units {
 		wasPresent := 0
-		for i, mv := range arrivalsAndDepartures(w.M, u) {
+		for i, mv := range attendance.ArrivalsAndDepartures(w.M, u) {
 			isPresent := 0
 			if mv.Status == meeting.Present {
 				isPresent = 1

@@ -68,6 +68,15 @@ func (w *Writer) FormatMessageWithOptionalTime(
 	return s.Localise(text.Timed, append(args, w.FormatTime(t))...)
 }
 
+// DepartureRemark returns a remark such as "left at 9.30 am" on someone who left
+// the meeting at t.
+func (w *Writer) DepartureRemark(t time.Time) string {
+	return w.FormatTextWithTimeIfKnown(TimedText{
+		Timed:   lang.Text{"ra về lúc %s", "left at %s"},
+		Untimed: lang.Text{"ra về giữa buổi", "left before the end"},
+	}, t)
+}
+
 // untimedPhrases replaces the standard phrases that mention a time, if that time
 // is unknown. An empty text omits the phrase.
 var untimedPhrases = map[string]lang.Text{

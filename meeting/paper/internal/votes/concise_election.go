@@ -34,7 +34,18 @@ func (w *Writer) writeVotingRuleIfChanged(r, previous *meeting.Round) {
 		return
 	}
 	plurality := w.Localise(lang.Text{"lấy từ cao xuống thấp", "the candidates with the most votes were chosen"})
-	w.WritePhrase("votes.rule", "thể lệ", cmp.Or(w.ConciseWinningRuleText(r, r.Verdict.Names), plurality))
+	w.WritePhrase("votes.rule", "thể lệ", cmp.Or(w.ConciseWinningRuleText(r, w.resultsUnderRuleOf(r)), plurality))
+}
+
+// resultsUnderRuleOf returns the results of r and of the later rounds of its
+// election or award that have the same rule. Those rounds do not repeat the rule,
+// so any figure in it must hold for them too.
+func (w *Writer) resultsUnderRuleOf(r *meeting.Round) (results []tally.NameResult) {
+	rule := w.ConciseWinningRuleText(r, nil)
+	for x := r; x != nil && w.ConciseWinningRuleText(x, nil) == rule; x = w.nextRound(x) {
+		results = append(results, x.Verdict.Names...)
+	}
+	return results
 }
 
 // ConciseWinningRuleText describes what a candidate needs to win the vote r,

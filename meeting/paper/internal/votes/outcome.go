@@ -46,7 +46,30 @@ func (w *Writer) explainGradedOrRankedResult(r *meeting.Round, hasTable bool) st
 			sentences = append(sentences, finding.Text)
 		}
 	}
-	return strings.Join(sentences, " ")
+	return strings.Join(sentences, " ") + w.countedGradesSentence(r)
+}
+
+// countedGradesSentence returns a sentence with the grades that the count of r
+// gave to the candidates whom the meeting then graded differently. The result
+// starts with a space, or is empty if every grade is that of the count.
+func (w *Writer) countedGradesSentence(r *meeting.Round) string {
+	asCounted := *r
+	asCounted.LevelDecisions = nil
+	final := r.GradeNameOfEachCandidate()
+	var replaced []string
+	for i, counted := range asCounted.GradeNameOfEachCandidate() {
+		if counted != final[i] {
+			replaced = append(replaced,
+				r.Candidates[i].Name+": "+cmp.Or(counted, w.Localise(lang.Text{"chưa có mức", "no level"})))
+		}
+	}
+	if replaced == nil {
+		return ""
+	}
+	return w.Localise(lang.Text{
+		" Trước khi Hội nghị quyết định, kết quả kiểm phiếu là %s.",
+		" Before the meeting's decision, the count gave %s.",
+	}, prose.JoinSemicolons(replaced))
 }
 
 // DescribeGradeDecisions reports the grades, such as Excellent, that the meeting

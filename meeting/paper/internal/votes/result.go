@@ -252,7 +252,11 @@ func (w *Writer) writeDeclaredResult(r *meeting.Round) {
 	if ballot.UsesMajority(r.Rule) {
 		text = w.declaredWinnersSentence(r) + w.unfilledSeatsSentence(r)
 	}
-	w.WriteLabelled(w.FormatTextWithTimeIfKnown(DeclaredResultLabel, r.Ended), text)
+	label := w.FormatTextWithTimeIfKnown(DeclaredResultLabel, r.Ended)
+	if len(r.LevelDecisions) > 0 { // text has the final grades, which are not those declared at that time
+		label = w.Localise(DeclaredResultLabel.Untimed)
+	}
+	w.WriteLabelled(label, text)
 }
 
 // declaredWinnersSentence names the winners of r with their votes, or says that

@@ -2,7 +2,9 @@ package votes
 
 import (
 	"cmp"
+	"slices"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -181,22 +183,23 @@ func (w *Writer) uncountedElectionWinnersSentence(r *meeting.Round) string {
 
 // describeNomineeHistory returns sentences about the nominees in the vote r.
 // They say who was proposed and seconded, and who left the list after taking
-// another post. It returns "" unless r is the first round of an election or
-// award.
+// another post. Each fact is reported with the first round that followed it.
 func (w *Writer) describeNomineeHistory(r *meeting.Round) string {
 	t := w.M.Title(r.Title)
-	if t == nil || w.FirstRound(t) != r {
+	if t == nil {
 		return ""
 	}
 	var seconded, dropped, droppedInVain []string
+	nominatedAt, droppedAt := nominationAndDropTimes(t)
 	for _, n := range t.Nominees {
-		if n.Seconded {
+		if n.Seconded && w.isFirstRoundSince(r, nominatedAt[n.ID]) {
 			seconded = append(seconded, w.ShortNameForSentence(w.M.NomineeName(n)))
 		}
 		switch {
-		case n.TookOtherPost && w.M.NomineeHoldsOtherOffice(t, n):
+		case !n.TookOtherPost || !w.isFirstRoundSince(r, droppedAt[n.ID]):
+		case w.M.NomineeHoldsOtherOffice(t, n):
 			dropped = append(dropped, w.M.NomineeName(n))
-		case n.TookOtherPost:
+		default:
 			droppedInVain = append(droppedInVain, w.M.NomineeName(n))
 		}
 	}
@@ -218,6 +221,29 @@ func (w *Writer) describeNomineeHistory(r *meeting.Round) string {
 		},
 	))
 	return strings.TrimSpace(remarks + " " + w.singularOrPluralSentenceAboutNames(droppedInVain, lapsed, lapsed))
+}
+
+// nominationAndDropTimes returns when each nominee for t was nominated, and when
+// they last left the list after taking another post.
+func nominationAndDropTimes(t *meeting.Title) (nominated, dropped map[meeting.ID]time.Time) {
+	nominated, dropped = map[meeting.ID]time.Time{}, map[meeting.ID]time.Time{}
+	for _, c := range t.Course {
+		switch b := c.Body.(type) {
+		case meeting.Nominated:
+			nominated[b.ID] = c.At
+		case meeting.WinnersDropped:
+			dropped[b.Nominees[0].Nominee] = c.At
+		}
+	}
+	return nominated, dropped
+}
+
+// isFirstRoundSince reports whether r is the first round of its election or award
+// that opened at or after the given time.
+func (w *Writer) isFirstRoundSince(r *meeting.Round, at time.Time) bool {
+	rounds := w.M.RoundsOn(w.M.Title(r.Title))
+	first := slices.IndexFunc(rounds, func(x *meeting.Round) bool { return !x.Opened.Before(at) })
+	return first >= 0 && rounds[first] == r
 }
 
 // singularOrPluralSentenceAboutNames formats a sentence about names. It uses

@@ -1,0 +1,60 @@
+package attendance
+
+import (
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// The remarks on a member who came in after the start.
+var (
+	returnedRemark = prose.TimedText{
+		Timed:   lang.Text{"trở lại lúc %s", "returned at %s"},
+		Untimed: lang.Text{"sau đó trở lại", "returned later"},
+	}
+	lateRemark = prose.TimedText{
+		Timed:   lang.Text{"đến lúc %s", "joined at %s"},
+		Untimed: lang.Text{"đến sau khi khai mạc", "joined after the start"},
+	}
+)
+
+// NoVoteRemark marks a listed member whom the totals leave out for having no vote.
+var NoVoteRemark = lang.Text{"không có quyền biểu quyết", "without a vote"}
+
+// StayRemarks returns a remark for each late arrival, departure and return of
+// the member u. It leaves joining and resigning to MembershipRemark.
+func (w *Writer) StayRemarks(u *meeting.Unit) (remarks []string) {
+	previous := meeting.Unmarked
+	for _, mv := range ArrivalsAndDepartures(w.M, u) {
+		switch {
+		case u.Joined != nil && mv.At.Equal(u.Joined.At), u.Resigned != nil && mv.At.Equal(u.Resigned.At):
+		case mv.Status == meeting.Left:
+			remarks = append(remarks, w.DepartureRemark(mv.At))
+		case previous == meeting.Left:
+			remarks = append(remarks, w.FormatTextWithTimeIfKnown(returnedRemark, mv.At))
+		case mv.At.After(w.RollCallTime()):
+			remarks = append(remarks, w.FormatTextWithTimeIfKnown(lateRemark, mv.At))
+		}
+		previous = mv.Status
+	}
+	return remarks
+}
+
+// ArrivalsAndDepartures returns the times at which the member u came and left,
+// for documents. It drops a departure that is followed by a return within a
+// minute, which is taken as a mistaken entry unless the meeting m is written up.
+func ArrivalsAndDepartures(m *meeting.Meeting, u *meeting.Unit) []meeting.Move {
+	var out []meeting.Move
+	for _, mv := range u.Stay() {
+		last := len(out) - 1
+		returned := last > 0 && mv.Status == meeting.Present && out[last].Status == meeting.Left
+		if returned && !m.IsEnteredAfterMeeting() && mv.At.Sub(out[last].At) < time.Minute {
+			out = out[:last]
+			continue
+		}
+		out = append(out, mv)
+	}
+	return out
+}

@@ -124,12 +124,7 @@ func (w *Writer) votesColumnTitle(titles []*meeting.Title) string {
 func (w *Writer) writePercentageDenominators(titles []*meeting.Title) {
 	var bases, perAward []string
 	for _, t := range titles {
-		var awardBases []string
-		for _, x := range w.M.Wins(t) {
-			if s := w.describePercentageDenominator(x); s != "" && !slices.Contains(awardBases, s) {
-				awardBases = append(awardBases, s)
-			}
-		}
+		awardBases := w.percentageDenominators(t)
 		if len(awardBases) > 0 {
 			bases = append(bases, awardBases...)
 			perAward = append(perAward, t.OnPaper()+": "+prose.JoinSemicolons(awardBases))
@@ -146,6 +141,24 @@ func (w *Writer) writePercentageDenominators(titles []*meeting.Title) {
 		}
 		w.WriteParagraph(w.Localise(format, prose.JoinSemicolons(perAward)))
 	}
+}
+
+// percentageDenominators names the totals that the percentages of the winners of
+// t are calculated from. If the totals differ, each names its round.
+func (w *Writer) percentageDenominators(t *meeting.Title) []string {
+	var bases, withRounds []string
+	for _, x := range w.M.Wins(t) {
+		base := w.describePercentageDenominator(x)
+		withRound := base + " (" + w.terms.RoundLabel(x.Round.Number) + ")"
+		if base != "" && !slices.Contains(withRounds, withRound) {
+			bases, withRounds = append(bases, base), append(withRounds, withRound)
+		}
+	}
+	bases = slices.Compact(bases)
+	if len(bases) > 1 && len(w.M.DeclaredOn(t)) > 1 {
+		return withRounds
+	}
+	return bases
 }
 
 // formatWinnerVotes formats the number of votes that a winner received. If the

@@ -64,7 +64,7 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document) {
 		prose.WithCommaAfterOffice(chairNames) + " chủ trì " + meetingName + "."
 	attendees := prose.JoinSemicolons(w.attendeesForConclusionsNotice())
 	if attendees != "" && w.M.Came() > 0 { // otherwise the roll was never called
-		opening += " Tham dự có " + attendees + "."
+		opening += " Tham dự có " + attendees + "." + w.attendance.DescribeOtherVoters()
 	}
 	if !strings.ContainsAny(meetingName, "0123456789") { // distinguish it from last week's meeting
 		meetingName += " ngày " + w.Date(day)

@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/attendance"
 	"thuky/meeting/paper/internal/prose"
 )
 
@@ -32,8 +33,14 @@ func Delegates(m *meeting.Meeting) []document.Document {
 			if w.Settings.Persons {
 				member = ""
 			}
-			remarks := prose.UpperFirst(prose.JoinSemicolons(w.attendanceRemarks(u)))
-			t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), member, p.Name, p.Office, remarks})
+			remarks := w.attendanceRemarks(u)
+			if !m.HasVote(u) { // the total in the minutes leaves them out
+				remarks = append(remarks, w.Localise(attendance.NoVoteRemark))
+			}
+			t.Rows = append(t.Rows, []string{
+				strconv.Itoa(len(t.Rows) + 1), member, p.Name, p.Office,
+				prose.UpperFirst(prose.JoinSemicolons(remarks)),
+			})
 		}
 	}
 	w.WriteCentredItalic("(Kèm theo Biên bản số " + w.ReferenceNumber(m.Info.Number, m.Info.Symbol) + " " +

@@ -122,7 +122,9 @@ func TestShortDocuments_SayThatTheTotalIncludesThoseWhoLeft(t *testing.T) {
 		h.At(8, 6, meeting.ItemBegun{Item: "vote"}).Vote("m", "Abc", 5, 0).
 			Now(meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left}).Concise().WantNotInMinutes(want)
 		h.NominateFour().EnterBallots(9, "r", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "").WantMinutes(want)
-		for _, d := range slices.Concat(paper.Reading(h.M), paper.News(h.M), paper.Proposal(h.M)) {
+		for _, d := range slices.Concat(
+			paper.Reading(h.M), paper.News(h.M), paper.Conclusions(h.M), paper.Proposal(h.M),
+		) {
 			papertest.WantInOrder(t, d, want)
 		}
 	})
@@ -139,4 +141,49 @@ func TestNews_CountsRepresentedMembers(t *testing.T) {
 		"Khi điểm danh: tính thêm 01 đơn vị vắng mặt đã ủy quyền.")
 	h.Now(meeting.UnitsMarked{Units: []meeting.ID{"a"}, Status: meeting.Left}).
 		WantMinutes("thay Sở E (sau đó người được ủy quyền ra về)", "Số liệu tính tại lúc điểm danh. Tính thêm 01")
+}
+
+func TestSignatures_MarkMemberWhoLeft(t *testing.T) {
+	inBothLanguages(t, func(h *papertest.Meeting, l lang.Lang) {
+		h.Now(meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{
+			Signers: map[string]meeting.Signers{"minutes": meeting.AllMembersSign},
+		}}, meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left})
+		for _, s := range paper.Minutes(h.M).Signatures {
+			marked := strings.HasPrefix(s.Post, lang.Text{"(ra về lúc", "(left at"}[l])
+			if marked != (s.Name == "Lê E") {
+				t.Errorf("the signature block is %+v", s)
+			}
+		}
+	})
+}
+
+func TestAwardList_NamesRoundOfEachBase(t *testing.T) {
+	inBothLanguages(t, func(h *papertest.Meeting, l lang.Lang) {
+		h.At(8, 6, meeting.ItemBegun{Item: "vote"}).NominateFour().
+			EnterBallots(9, "r1", "1100", "1010", "1001", "1000", "1000").Declare(9, 30, "r1", "").
+			Now(meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left}).
+			At(10, 0, meeting.RoundOpened{ID: "r2", Title: "flag", Reason: "Abc"},
+				meeting.PapersIssued{Round: "r2", Issued: 4})
+		for range 4 {
+			h.Now(meeting.PaperSealed{Round: "r2", Marks: h.ParseMarks("100")})
+		}
+		papertest.WantInOrder(t, paper.AwardList(h.Declare(10, 30, "r2", "").M)[0],
+			lang.Text{"(lần 1); 04 ", "(round 1); 4 "}[l], lang.Text{"(lần 2)", "(round 2)"}[l])
+	}, func(s *meeting.Setup) { s.Titles[0].Rule.Base = tally.Present })
+}
+
+func TestResolution_MarksWinnersElectedAfterAdoption(t *testing.T) {
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Info.Form.Called = "đại hội" }).CallRoll().
+		At(8, 6, meeting.ItemBegun{Item: "vote"}).Vote("m", "Thông qua Nghị quyết Đại hội", 5, 0).
+		Now(meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left}).NominateFour().
+		EnterBallots(9, "r", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "")
+	papertest.WantInOrder(t, paper.Resolution(h.M)[0], "không dự đủ các lần biểu quyết",
+		"Sở A (có kết quả sau khi thông qua Nghị quyết)")
+}
+
+func TestDelegates_MarksMemberWithoutVote(t *testing.T) {
+	h := papertest.NewMeeting(t).At(7, 30, meeting.ParticipationSet{People: []meeting.PersonParticipation{
+		{ID: "e", Participation: meeting.Participation{NoVote: true}},
+	}}).CallRoll().Concise().WantMinutes("Có mặt 04/04")
+	papertest.WantInOrder(t, paper.Delegates(h.M)[0], "5 | Sở E", "Không có quyền biểu quyết")
 }

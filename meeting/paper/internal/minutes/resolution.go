@@ -47,8 +47,12 @@ func Resolution(m *meeting.Meeting) []document.Document {
 	}
 	for _, t := range m.Titles {
 		var names []string
-		for _, c := range m.Winners(t) {
-			names = append(names, w.CandidateWithOffice(c).String())
+		for _, win := range m.Wins(t) {
+			line := w.CandidateWithOffice(win.Candidate).String()
+			if afterAdoption(timeOfWin(win)) {
+				line += " (có kết quả sau khi thông qua Nghị quyết)"
+			}
+			names = append(names, line)
 		}
 		if len(names) > 0 {
 			w.WriteParagraphf("%s%s:", nextNumber(),
@@ -95,13 +99,21 @@ func Resolution(m *meeting.Meeting) []document.Document {
 	return []document.Document{d}
 }
 
+// timeOfWin returns when win was declared or, after a tie, settled.
+func timeOfWin(win meeting.Win) time.Time {
+	if win.Settled {
+		return win.Round.Settlement.At
+	}
+	return win.Round.Ended
+}
+
 // writeResolutionPreamble writes when the congress met, how many attended, and
 // which reports it heard.
 func (w *writer) writeResolutionPreamble() {
 	attendance := prose.LowerFirst(prose.AsClause(w.attendance.TurnoutSentence(w.attendance.OverallTurnout())))
-	w.WriteParagraphf("%s họp %s,%s %s.",
+	w.WriteParagraphf("%s họp %s,%s %s.%s",
 		prose.WithCommaAfterOffice(prose.AsClause(w.M.Info.Title)), w.FormatDate(prose.MeetingDay(w.M)),
-		w.placeClause(), attendance)
+		w.placeClause(), attendance, w.attendance.DescribeOtherVoters())
 	var reports []string
 	for _, it := range w.heldItemsOfType(meeting.Report) {
 		if strings.HasPrefix(it.Name, "Báo cáo ") { // other names describe a step, not a report

@@ -37,8 +37,11 @@ func (w *writer) writeVotingCard(c meeting.Card) {
 	const maxNamed = 2 // more would not fit
 	holder := w.memberLabel(c.Holder)
 	var principals []string
+	named := map[meeting.Party]bool{} // a member may have given a proxy for each of several items
 	for _, h := range c.Holdings {
-		principals = append(principals, w.memberLabel(h.Principal))
+		if !named[h.Principal] {
+			principals, named[h.Principal] = append(principals, w.memberLabel(h.Principal)), true
+		}
 	}
 	if len(principals) > maxNamed {
 		principals = []string{w.FormatMemberCount(len(principals))}
@@ -51,10 +54,35 @@ func (w *writer) writeVotingCard(c meeting.Card) {
 	if w.M.Info.LacksOrganisation() {
 		below = []string{holder, w.Date(w.M.Info.Start)}
 	}
+	format := lang.Text{"Số %d: %s phiếu", "No. %d: %s vote(s)"}
+	always, most := w.votesOnCard(c)
+	if most > always {
+		format = lang.Text{"Số %d: tối đa %s phiếu", "No. %d: up to %s vote(s)"}
+	}
 	w.WriteBlocks(document.Plate{
-		Name:  w.Localise(lang.Text{"Số %d: %s phiếu", "No. %d: %s vote(s)"}, int(c.Number), w.FormatVotes(c.Votes)),
+		Name:  w.Localise(format, int(c.Number), w.FormatVotes(most)),
 		Below: strings.Join(below, " – "),
 	})
+}
+
+// votesOnCard returns the votes that the card c carries throughout the meeting,
+// and the most that it carries under any agenda item. They differ if a proxy
+// covers only one item or vote.
+func (w *writer) votesOnCard(c meeting.Card) (always, most meeting.Votes) {
+	always = c.Votes
+	byItem, extra := map[meeting.ID]meeting.Votes{}, meeting.Votes(0)
+	for _, h := range c.Holdings {
+		item := h.Item
+		if r := w.M.Round(h.Round); r != nil {
+			item = r.Item
+		} else if item == "" {
+			continue
+		}
+		always -= h.Votes
+		byItem[item] += h.Votes
+		extra = max(extra, byItem[item])
+	}
+	return always, always + extra
 }
 
 // memberLabel returns the name of the person or organisation p. If p is a

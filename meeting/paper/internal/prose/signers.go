@@ -87,16 +87,28 @@ func (w *Writer) memberSignatures() (signatures []document.Signature) {
 		case !HasAttended(u):
 		case at >= 0:
 			officers = slices.Delete(officers, at, at+1) // a namesake still signs
-		case w.Settings.Persons:
-			signatures = append(signatures, w.NewSignature(w.Phrase("signatures.member"), signer))
 		default:
-			signatures = append(signatures, w.NewSignature(u.Name, signer))
+			signatures = append(signatures, w.memberSignature(u))
 		}
 	}
 	if len(signatures) > 0 {
 		signatures[0].StartsRow = true
 	}
 	return signatures
+}
+
+// memberSignature returns the signature block of the member u. If u left early,
+// it says so, because u cannot vouch for the rest of the meeting.
+func (w *Writer) memberSignature(u *meeting.Unit) document.Signature {
+	office := u.Name
+	if w.Settings.Persons {
+		office = w.Phrase("signatures.member")
+	}
+	s := w.NewSignature(office, u.Attendee().Name)
+	if u.Status == meeting.Left {
+		s.Post = "(" + w.DepartureRemark(u.Moves[len(u.Moves)-1].At) + ")"
+	}
+	return s
 }
 
 // SignatureRows divides signatures into rows of at most three. A signature with

@@ -38,9 +38,11 @@ func (a *App) startsNote(msg tea.Msg) bool {
 
 // isBeingCounted reports whether r is open and is counted on the vote screen itself.
 // A motion that is decided by hands or by consensus is still being debated instead.
+// Members speak in a roll call too, where each space of a sentence would otherwise
+// record an abstention.
 func isBeingCounted(r *meeting.Round) bool {
 	debated := r.Title == "" && (r.Method == meeting.ShowOfHands || r.Method == meeting.Consensus)
-	return r.State == meeting.Open && !debated
+	return r.State == meeting.Open && !debated && r.Method != meeting.RollCallVote
 }
 
 // checkMinutesWritable returns the reason why this device cannot write in the

@@ -61,6 +61,18 @@ func TestTyping_AfterMotionGoesIntoMinutes(t *testing.T) {
 	}
 }
 
+func TestTyping_DuringRollCallRecordsNoAnswer(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, openMotionBy(meeting.RollCallVote)).Press("5", "end", "enter", "+")
+	typeUnseen(s)
+	s.Press("esc", "-")
+	r := s.M().Rounds[0]
+	for i, want := range []bool{true, true, false} {
+		s.Assert(r.Answered(story.MemberID(i+1), 0) == want, "member %d has answered: %t", i+1, !want)
+	}
+	s.Assert(len(s.M().Find("Zqx")) > 0, "the sentence is not in the minutes")
+}
+
 func TestTyping_InPickerIsHiddenAndSurvivesEsc(t *testing.T) {
 	t.Parallel()
 	for _, screen := range strings.Fields("2 3 4 5 6 8") {

@@ -1,6 +1,7 @@
 // Package screen groups the screens of an open meeting and their dialogs. It
 // has no code of its own. Its tests drive the whole application with key
-// presses, so they can cover work that spans several screens.
+// presses, so they can cover work that spans several screens. They include the
+// stories of package home.
 //
 // Every sub-package builds on [thuky/tui/internal/ui]. Each may import only the
 // sub-packages above it in this list, which a test enforces:

@@ -1,4 +1,4 @@
-package home_test
+package screen_test
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package vote_test
+package screen_test
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package vote_test
+package screen_test
 
 import (
 	"strings"
@@ -19,7 +19,8 @@ import (
 func flatsBallot(method meeting.Method, rounding meeting.Rounding) []meeting.Body {
 	rule := meeting.MotionRule()
 	rule.Method, rule.Weighted = method, true
-	return append(blockOfFlats(rounding), meeting.RoundOpened{ID: "r1", Question: "Tăng phí dịch vụ", Rule: &rule})
+	return append(meetingOfFlatOwners(rounding),
+		meeting.RoundOpened{ID: "r1", Question: "Tăng phí dịch vụ", Rule: &rule})
 }
 
 // wantInDocument checks that the text of a document contains each of the given texts. Any
@@ -146,7 +147,7 @@ func TestSharedBallotPaper_OneVoteEach(t *testing.T) {
 
 func TestTitleForm_RefusesWeightedGradedBallot(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, blockOfFlats(meeting.RoundDown))
+	s := story.OpenIn(t, lang.English, meetingOfFlatOwners(meeting.RoundDown))
 	graded := ballot.DefinitionNamed("graded").Presets(lang.Vietnamese)[0].Name
 	s.Press("4", "+", "Ban quản trị", "tab", "tab")
 	for i := 0; !strings.Contains(s.Screen(), graded); i++ {

@@ -1,4 +1,4 @@
-package vote_test
+package screen_test
 
 import (
 	"fmt"
@@ -48,9 +48,9 @@ func proxy(principal int, holder meeting.Party, instructed ...meeting.Instructio
 	}}
 }
 
-// blockOfFlats returns a meeting of the owners of 60 flats, of which 34 are represented.
+// meetingOfFlatOwners returns a meeting of the owners of 60 flats, of which 34 are represented.
 // The owner of flat 19 holds four proxies, and a tenant holds three.
-func blockOfFlats(rounding meeting.Rounding) []meeting.Body {
+func meetingOfFlatOwners(rounding meeting.Rounding) []meeting.Body {
 	areas := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.FloorArea, Rounding: rounding}}
 	for _, size := range []struct {
 		flats      int
@@ -102,7 +102,7 @@ func pressOnCards(s *story.Story, key string, cards ...int) {
 	}
 }
 
-// enterServiceCharge enters the poll of [blockOfFlats], counting only the cards that are not
+// enterServiceCharge enters the poll of [meetingOfFlatOwners], counting only the cards that are not
 // in favour. The parameter "split" is the votes of the card that carries five flats.
 func enterServiceCharge(s *story.Story, split string) {
 	s.T.Helper()
@@ -124,7 +124,7 @@ func wantInBothMinutes(s *story.Story, texts ...string) {
 
 func TestPoll_BlockOfFlats(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, blockOfFlats(meeting.RoundDown))
+	s := story.Open(t, meetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ")
 	s.Press("ctrl+s")
 	s.Want("còn 28 thẻ, 2.056 phiếu")
@@ -155,7 +155,7 @@ func TestPoll_BlockOfFlats(t *testing.T) {
 
 func TestPoll_ExactFloorArea(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, blockOfFlats(meeting.Unrounded))
+	s := story.Open(t, meetingOfFlatOwners(meeting.Unrounded))
 	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s")
 	enterServiceCharge(s, "91,2 *")
 	s.Declare()
@@ -196,7 +196,7 @@ func TestPoll_ReplacesShowOfHands(t *testing.T) {
 
 func TestPoll_MistypedCardRecordsNothing(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, blockOfFlats(meeting.RoundDown))
+	s := story.Open(t, meetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s")
 	s.WantNoEvents(func() {
 		s.Press("40", "-") // card 4 is selected on the way, and flat 40 is absent
@@ -211,7 +211,7 @@ func TestPoll_MistypedCardRecordsNothing(t *testing.T) {
 
 func TestPoll_RollCallNamesVoters(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, blockOfFlats(meeting.RoundDown))
+	s := story.Open(t, meetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ", "tab", "right", "ctrl+s", "enter", "-", "19", "/", "90 174", "enter")
 	s.Press("ctrl+r", "enter")
 	s.Want("Còn 25 thẻ chưa ghi")
@@ -222,7 +222,7 @@ func TestPoll_RollCallNamesVoters(t *testing.T) {
 
 func TestPoll_CountsWithAndWithoutInterested(t *testing.T) {
 	t.Parallel()
-	bodies := append(blockOfFlats(meeting.RoundDown), present(54, 55),
+	bodies := append(meetingOfFlatOwners(meeting.RoundDown), present(54, 55),
 		meeting.InterestDeclared{Unit: story.MemberID(50), Item: story.ItemID(2)})
 	s := story.Open(t, bodies)
 	s.Press("f5", "Thuê công ty của chủ căn hộ 50", "ctrl+s", "ctrl+k", "1.048 1.100", "enter", "ctrl+u")
@@ -235,7 +235,7 @@ func TestPoll_CountsWithAndWithoutInterested(t *testing.T) {
 
 func TestPoll_OnMirroredScreen(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, blockOfFlats(meeting.RoundDown))
+	s := story.OpenMirrored(t, meetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s", "9", "-", "19")
 	s.WantStrip("Chủ căn hộ 19", "264")
 	s.WantRoom("motion", "0 phiếu tán thành", "45 không tán thành", "đã ghi 1 trên 28 thẻ")
@@ -248,7 +248,7 @@ func TestPoll_ElectsByVotes(t *testing.T) {
 	t.Parallel()
 	rule := meeting.MotionRule()
 	rule.Quota, rule.Weighted = 1, true
-	bodies := append(blockOfFlats(meeting.Unrounded),
+	bodies := append(meetingOfFlatOwners(meeting.Unrounded),
 		meeting.TitleAdded{
 			NewTitle: meeting.NewTitle{ID: "head", Name: "Trưởng ban", Office: meeting.HeadOffice, Rule: rule},
 		},
@@ -266,7 +266,7 @@ func TestPoll_ElectsByVotes(t *testing.T) {
 
 func TestPoll_TakesInLateCard(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, blockOfFlats(meeting.RoundDown))
+	s := story.Open(t, meetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s", "9", "-", "tab", "2", "end", "space")
 	s.Want("Ctrl+N")
 	s.Press("5", "ctrl+n")

@@ -50,7 +50,7 @@ func (s ballotPaper) columnWidths(g pageGrid) []int {
 func (s ballotPaper) choosePageGrid() pageGrid {
 	minHeight := 1.0
 	if s.hasNoCandidates() {
-		minHeight = handwrittenNameHeight
+		minHeight = HandwrittenNameHeight
 	}
 	for _, g := range []pageGrid{{2, 2, minHeight}, {1, 2, minHeight}, {1, 2, 1}} {
 		if g.across > 1 && len(s.form().Boxes) > 2 { // half a page is too narrow for their titles
@@ -63,10 +63,10 @@ func (s ballotPaper) choosePageGrid() pageGrid {
 	return s.withTallestRows(pageGrid{1, 1, minHeight})
 }
 
-// handwrittenNameHeight is the height, in lines, of a row for a handwritten
+// HandwrittenNameHeight is the height, in lines, of a row for a handwritten
 // name: 8 mm, as on ruled paper. If two ballot papers then do not fit on a
 // page, one line (7 mm) is used.
-const handwrittenNameHeight = 1.25
+const HandwrittenNameHeight = 1.25
 
 // withTallestRows returns the page layout g with the greatest row height at
 // which the ballot paper still fits.

@@ -53,7 +53,7 @@ func (w *Writer) OfficialElectionOrAwardName(r *meeting.Round) string {
 // unchanged.
 func (w *Writer) electionOrAwardNameForSentence(isElection bool, name string) string {
 	if isElection {
-		return w.withTermOfOffice(prose.TrimElectionVerb(isElection, name))
+		return w.WithTermOfOffice(prose.TrimElectionVerb(isElection, name))
 	}
 	return name
 }
@@ -119,10 +119,10 @@ func (w *Writer) PurposeOfVotes(titles []*meeting.Title) string {
 	return w.Localise(lang.Text{"bầu cử và khen thưởng", "elections and awards"})
 }
 
-// withTermOfOffice appends a term, such as 2025 - 2030, to the name of an
+// WithTermOfOffice appends a term, such as 2025 - 2030, to the name of an
 // office. It takes the term from the congress's title. It ignores a term that
 // ends this year, which is the one under review.
-func (w *Writer) withTermOfOffice(office string) string {
+func (w *Writer) WithTermOfOffice(office string) string {
 	terms := prose.TermOfOfficePattern().FindAllStringSubmatch(name.Normalize(w.M.Info.Title), -1)
 	isFutureTerm := len(terms) == 1 && terms[0][2] > strconv.Itoa(prose.MeetingDay(w.M).In(w.Zone()).Year())
 	if !w.MeetingType.IsCongress || !isFutureTerm || takesNoTermPattern().MatchString(name.Search(office)) {

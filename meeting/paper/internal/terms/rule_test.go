@@ -1,4 +1,4 @@
-package terms
+package terms_test
 
 import (
 	"testing"
@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/terms"
 	"thuky/meeting/tally"
 )
 
@@ -36,7 +37,7 @@ func TestRuleWords(t *testing.T) {
 			"đạt ít nhất 01, không tính theo tỷ lệ; lấy không quá 01 chỉ tiêu theo thứ tự số phiếu từ cao xuống thấp",
 		},
 	} {
-		got := RuleWords(lang.Vietnamese, meeting.SecretPapers, c.rule, prose.Formatter{}.FormatCount)
+		got := terms.RuleWords(lang.Vietnamese, meeting.SecretPapers, c.rule, prose.Formatter{}.FormatCount)
 		if got != c.want {
 			t.Errorf("RuleWords: %q, want %q", got, c.want)
 		}
@@ -45,14 +46,14 @@ func TestRuleWords(t *testing.T) {
 
 func TestMarkWords(t *testing.T) {
 	r := tally.Default(tally.Members)
-	got := MarkWords(lang.Vietnamese, r, prose.Formatter{}.FormatCount)
+	got := terms.MarkWords(lang.Vietnamese, r, prose.Formatter{}.FormatCount)
 	want := "phiếu đánh dấu cả hai ô của một tên là không hợp lệ; " +
 		"phiếu không đánh dấu vẫn hợp lệ, không tính là đồng ý"
 	if got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 	r.Marks, r.Blank, r.Both = 3, tally.BlankInvalid, tally.BothName
-	got = MarkWords(lang.Vietnamese, r, prose.Formatter{}.FormatCount)
+	got = terms.MarkWords(lang.Vietnamese, r, prose.Formatter{}.FormatCount)
 	want = "mỗi phiếu đồng ý không quá 03 tên; tên bị đánh dấu cả hai ô coi như không đánh dấu; " +
 		"phiếu không đánh dấu là không hợp lệ"
 	if got != want {
@@ -93,7 +94,8 @@ func TestArithmetic(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := Arithmetic(lang.Vietnamese, meeting.SecretPapers, c.rule, v.Names[0], prose.Formatter{}.FormatCount)
+		got := terms.Arithmetic(lang.Vietnamese, meeting.SecretPapers, c.rule, v.Names[0],
+			prose.Formatter{}.FormatCount)
 		if got != c.want {
 			t.Errorf("Arithmetic: %q, want %q", got, c.want)
 		}
@@ -103,14 +105,14 @@ func TestArithmetic(t *testing.T) {
 		meeting.ShowOfHands:  "Cần trên 1/2 tổng số 06 đơn vị tham gia biểu quyết: 04 ý kiến đồng ý. Được 05 (83,33%). Đạt.",
 		meeting.RollCallVote: "Cần trên 1/2 tổng số 06 đơn vị tham gia biểu quyết: 04 ý kiến đồng ý. Được 05 (83,33%). Đạt.",
 	} {
-		got := Arithmetic(lang.Vietnamese, method, newRule(tally.Voters, 1, 2, true, 0), hands,
+		got := terms.Arithmetic(lang.Vietnamese, method, newRule(tally.Voters, 1, 2, true, 0), hands,
 			prose.Formatter{}.FormatCount)
 		if got != want {
 			t.Errorf("Arithmetic of an open vote: %q, want %q", got, want)
 		}
 	}
 	nobody := tally.NameResult{Needed: 1}
-	got := Arithmetic(lang.Vietnamese, meeting.SecretPapers, newRule(tally.Cast, 1, 2, true, 0), nobody,
+	got := terms.Arithmetic(lang.Vietnamese, meeting.SecretPapers, newRule(tally.Cast, 1, 2, true, 0), nobody,
 		prose.Formatter{}.FormatCount)
 	if want := "Cần trên 1/2 tổng số 0 phiếu bày tỏ ý kiến: 01 phiếu. Được 0. Không đạt."; got != want {
 		t.Errorf("Arithmetic without a base: %q, want %q", got, want)

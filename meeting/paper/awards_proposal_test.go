@@ -1,4 +1,4 @@
-package awards_test
+package paper_test
 
 import (
 	"strings"

@@ -1,4 +1,4 @@
-package prose_test
+package paper_test
 
 import (
 	"slices"

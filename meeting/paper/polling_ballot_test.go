@@ -1,4 +1,4 @@
-package polling_test
+package paper_test
 
 import (
 	"fmt"

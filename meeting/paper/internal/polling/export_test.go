@@ -1,4 +1,0 @@
-package polling
-
-// HandwrittenNameHeight is exported for the external tests.
-const HandwrittenNameHeight = handwrittenNameHeight

@@ -76,15 +76,10 @@ func (w *Writer) writeMeetingDateAndAttendance(awards []*meeting.Title) {
 		}
 		meetingName = "phiên họp " + purpose + w.joinAwardNames(awards, false) + " năm " + strconv.Itoa(info.Year)
 	}
-	held := w.Phrase(key,
-		"ngày", prose.UpperFirst(w.FormatDate(prose.MeetingDay(w.M))),
-		"cụm", prose.AsClause(prose.OrganisationName(info)),
+	w.WritePhrase(key,
+		"ngày", prose.UpperFirst(w.FormatDate(prose.MeetingDay(w.M))), "cụm", prose.AsClause(prose.OrganisationName(info)),
 		"hội nghị", meetingName, "số", w.FormatCount(t.Present),
 		"tổng số", w.FormatCount(t.Members))
-	if key == "proposal.held" {
-		held += w.attendance.DescribeOtherVoters() + w.attendance.JoinedLaterSentence()
-	}
-	w.WriteParagraph(held)
 }
 
 // writeSentenceAskingForAwards writes the sentence of the award proposal that

@@ -123,7 +123,7 @@ func TestShortDocuments_SayThatTheTotalIncludesThoseWhoLeft(t *testing.T) {
 			Now(meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left}).Concise().WantNotInMinutes(want)
 		h.NominateFour().EnterBallots(9, "r", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "").WantMinutes(want)
 		for _, d := range slices.Concat(
-			paper.Reading(h.M), paper.News(h.M), paper.Conclusions(h.M), paper.Proposal(h.M),
+			paper.Reading(h.M), paper.News(h.M), paper.Conclusions(h.M),
 		) {
 			papertest.WantInOrder(t, d, want)
 		}

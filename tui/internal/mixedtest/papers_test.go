@@ -362,7 +362,11 @@ func (s *session) takeDetour(v *vote) {
 		s.command(text.ItemNote)
 		note := s.newMarker(private)
 		s.write("%s.", note.word)
-		s.press("esc")
+		if isOpen[*dialog.Form](s) { // the item approves the last minutes
+			s.press("ctrl+s")
+		} else {
+			s.press("esc")
+		}
 		s.wantSaved(note)
 	case 2, 3, 4, 5:
 		s.press(oneOf(s.dice, detours...)...)

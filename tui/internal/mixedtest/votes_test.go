@@ -88,8 +88,12 @@ func (s *session) enterVotes(args []string) {
 	m.enter(s, pile)
 }
 
-// showCount presses F4, which shows the current count and records nothing.
+// showCount presses F4, which shows the current count and records nothing. If F4
+// has asked for an entry in vain, the count is shown already.
 func (s *session) showCount() {
+	if _, asked := match(s.say(text.DueResultShort), s.controls().NextStep(), true); asked {
+		return
+	}
 	events := s.Backend.EventCount()
 	s.press("f4")
 	s.require(s.Backend.EventCount() == events && s.dialog() == nil, honestF4, "F4 does more than show the count")

@@ -15,8 +15,8 @@ func (w *Writer) WriteRoundInTellersReport(r *meeting.Round, several bool) {
 		w.WriteHeading(1, w.Localise(lang.Text{"Lần %d:", "Round %d"}, r.Number))
 	}
 	w.writeRepeatVoteReason(r)
-	members, present := w.FormatCount(attendance.TotalMembers(r)), w.FormatCount(r.Present)
-	away := w.FormatCount(r.Members - r.Present)
+	total, came := attendance.TotalMembers(r), w.attendance.PresentWithInterested(r)
+	members, present, away := w.FormatCount(total), w.FormatCount(came), w.FormatCount(total-came)
 	attendance := w.Phrase("count.called", "triệu tập", members, "có mặt", present, "vắng mặt", away)
 	if r.Written > 0 {
 		attendance = w.Phrase("count.called-written",

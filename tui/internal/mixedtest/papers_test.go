@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/meeting/tally/graded"
 	"thuky/meeting/tally/ranked"
+	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )

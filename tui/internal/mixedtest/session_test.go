@@ -143,10 +143,6 @@ func (s *session) report(p property, format string, args ...any) {
 	}
 	s.reported[format] = true
 	message := fmt.Sprintf("%s: %s", p, fmt.Sprintf(format, args...))
-	if isKnownFault(message) {
-		s.T.Logf("seed %d, known fault: %s", s.seed, message)
-		return
-	}
 	s.T.Errorf("seed %d, %s\nmeeting: %s\nreplay: go test ./tui/internal/mixedtest -v -seed %d\nkeys: %s\n%s",
 		s.seed, message, s.plan, s.seed, strings.Join(s.trail, " "), s.Screen())
 }
@@ -162,7 +158,7 @@ func (s *session) expect(ok bool, p property, format string, args ...any) {
 func (s *session) require(ok bool, p property, format string, args ...any) {
 	if !ok {
 		s.report(p, format, args...)
-		s.T.SkipNow() // the test still fails, unless the fault is known
+		s.T.FailNow()
 	}
 }
 

@@ -1,6 +1,7 @@
 package tui_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,7 +18,7 @@ func TestClosedSession_MirroredCountEndsWithPaperMissing(t *testing.T) {
 	s.Assert(r.State == meeting.Declared && len(r.Papers) == 4, "the vote is %s with %d papers", r.State, len(r.Papers))
 }
 
-func TestClosedSession_F4RevealsNoWinners(t *testing.T) {
+func TestClosedSession_OffersNoRevealOfWinners(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "aa-"),
 		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true}))
@@ -25,4 +26,5 @@ func TestClosedSession_F4RevealsNoWinners(t *testing.T) {
 	s.Assert(s.M().Rounds[0].State == meeting.Declared, "nothing was declared")
 	step := s.App.Controls().NextStep()
 	s.Assert(strings.Contains(step, "Cờ thi đua Chính phủ"), "F4 offers %q instead of the next vote", step)
+	s.Assert(!slices.Contains(s.App.Controls().Keys(), "space"), "Space offers to show the result to the room")
 }

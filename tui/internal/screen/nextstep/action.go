@@ -30,7 +30,7 @@ func Action(c *ui.Context, due meeting.Due, screen int, voting *vote.Screen) ui.
 // announced first. shown is the vote on the user's screen, if any.
 func RevealWinnerAction(c *ui.Context, due meeting.Due, shown meeting.ID) (ui.Action, bool) {
 	r := c.Meeting.Round(c.RoomChoice.Scene.ID)
-	if r == nil || vote.WinnersShown(c, r) == 0 || c.Meeting.Secrets().IsConfidential(r.ID) {
+	if r == nil || vote.WinnersShown(c, r) == 0 {
 		return ui.Action{}, false
 	}
 	onSlide := c.RoomChoice.VisibleScene(c.Meeting) == roomview.Scene{Kind: roomview.Result, ID: r.ID}

@@ -30,10 +30,11 @@ func declareResultRequest(r *meeting.Round, body meeting.RoundDeclared) request.
 
 // ReadOutActions returns the actions that reveal the declared result of r to
 // the audience. They show each winner as the chair reads out the name, then all
-// winners together, or the table of figures.
+// winners together, or the table of figures. There are none for a confidential
+// vote, of which the audience sees nothing.
 func ReadOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	winners, revealed := len(roomview.DeclaredWinners(r)), WinnersShown(c, r)
-	if winners == 0 {
+	if winners == 0 || c.Meeting.Secrets().IsConfidential(r.ID) {
 		return nil
 	}
 	names := roomview.Scene{Kind: roomview.Result, ID: r.ID}

@@ -221,7 +221,8 @@ var sentenceEnd = regexp.MustCompile(`\. |\n`)
 // checkSentences checks the figures in each sentence of a text.
 func (s *session) checkSentences(source, content string, among []*vote) {
 	for _, sentence := range sentenceEnd.Split(content, -1) {
-		if !strings.ContainsAny(sentence, "0123456789") {
+		// The figures of a proxy's instructions are not those of the count.
+		if !strings.ContainsAny(sentence, "0123456789") || instructionPattern.MatchString(sentence) {
 			continue
 		}
 		var claims []claim

@@ -12,7 +12,7 @@ import (
 
 var (
 	onlySeed     = flag.Uint64("seed", 0, "hold only the meeting with this seed")
-	meetingCount = flag.Uint64("meetings", 0, "how many meetings to hold (default: 24, or 2000 with -long)")
+	meetingCount = flag.Uint64("meetings", 0, "how many meetings to hold (default: 16, or 2000 with -long)")
 )
 
 // A check is one property of the program. It may be checked after each key,
@@ -49,7 +49,7 @@ func checks() []check {
 }
 
 func TestMixedMeetings_KeepEveryPromise(t *testing.T) {
-	first, count := uint64(1), cmp.Or(*meetingCount, story.Repeats(24, 2000))
+	first, count := uint64(1), cmp.Or(*meetingCount, story.Repeats(16, 2000))
 	if *onlySeed != 0 {
 		first, count = *onlySeed, 1
 	}

@@ -18,12 +18,18 @@ import (
 // first. The usual delays are from 250 to 750 ms.
 const maxRepeatDelay = 900 * time.Millisecond
 
+// A timedKey is a key press with the time at which it arrived.
+type timedKey struct {
+	key tea.KeyPressMsg
+	at  time.Time
+}
+
 // A holdDetector keeps back a press that may be the first repeat of a held key.
 // The zero value has seen no key.
 type holdDetector struct {
 	last    string    // the last key to arrive
 	lastAt  time.Time // when it arrived
-	waiting []tea.KeyPressMsg
+	waiting []timedKey
 	held    bool // the last key is known to be held down
 	arrived int  // counts the keys; identifies the pause after each
 }
@@ -32,7 +38,7 @@ type holdDetector struct {
 // include earlier ones that were waiting. If decisive is false, key is never kept
 // back. Otherwise, the caller must call release unless another key arrives within
 // maxRepeatInterval.
-func (h *holdDetector) arrive(key tea.KeyPressMsg, decisive bool, now time.Time) []tea.KeyPressMsg {
+func (h *holdDetector) arrive(key tea.KeyPressMsg, decisive bool, now time.Time) []timedKey {
 	again, pause := key.String() == h.last, now.Sub(h.lastAt).Abs()
 	h.last, h.lastAt = key.String(), now
 	h.arrived++
@@ -40,7 +46,7 @@ func (h *holdDetector) arrive(key tea.KeyPressMsg, decisive bool, now time.Time)
 	follows := again && pause < reactionTime
 	switch {
 	case follows && len(h.waiting) > 0 && pause < minRepeatInterval: // buffered, so still in doubt
-		h.waiting = append(h.waiting, key)
+		h.waiting = append(h.waiting, timedKey{key, now})
 		return nil
 	case follows && (h.held || len(h.waiting) > 0):
 		h.waiting, h.held = nil, true
@@ -49,14 +55,14 @@ func (h *holdDetector) arrive(key tea.KeyPressMsg, decisive bool, now time.Time)
 	ready := h.release()
 	h.held = false
 	if again && decisive && pause >= maxRepeatInterval && pause < maxRepeatDelay {
-		h.waiting = []tea.KeyPressMsg{key}
+		h.waiting = []timedKey{{key, now}}
 		return ready
 	}
-	return append(ready, key)
+	return append(ready, timedKey{key, now})
 }
 
 // release returns the presses that are waiting, and forgets them.
-func (h *holdDetector) release() []tea.KeyPressMsg {
+func (h *holdDetector) release() []timedKey {
 	ready := h.waiting
 	h.waiting = nil
 	return ready
@@ -65,8 +71,8 @@ func (h *holdDetector) release() []tea.KeyPressMsg {
 // receiveKey handles a key press, unless it repeats a held key that could confirm
 // or record something.
 func (a *App) receiveKey(key tea.KeyPressMsg) tea.Cmd {
-	hold := &a.keyboard.hold
-	cmd := a.collectKeys(hold.arrive(key, a.opts.After != nil && a.isDecisive(key), a.clock.system()))
+	hold, now := &a.keyboard.hold, a.clock.system()
+	cmd := a.collectKeys(hold.arrive(key, a.opts.After != nil && a.isDecisive(key), now), now)
 	if len(hold.waiting) == 0 {
 		return cmd
 	}
@@ -82,7 +88,24 @@ func (a *App) receiveKey(key tea.KeyPressMsg) tea.Cmd {
 }
 
 // releaseWaitingKeys handles the presses that were kept back as possible repeats.
-func (a *App) releaseWaitingKeys() tea.Cmd { return a.collectKeys(a.keyboard.hold.release()) }
+func (a *App) releaseWaitingKeys() tea.Cmd {
+	return a.collectKeys(a.keyboard.hold.release(), a.clock.system())
+}
+
+// collectKeys passes key presses to collectKey in order. now is the system time.
+func (a *App) collectKeys(presses []timedKey, now time.Time) tea.Cmd {
+	cmds := make([]tea.Cmd, len(presses))
+	for i, press := range presses {
+		a.keyboard.waited = now.Sub(press.at)
+		cmds[i] = a.collectKey(press.key)
+	}
+	a.keyboard.waited = 0
+	return tea.Batch(cmds...)
+}
+
+// pressedAt returns the time at which the current key was pressed. The filters for
+// accidental keys use it, or a double press that was kept back would seem deliberate.
+func (a *App) pressedAt() time.Time { return a.clock.now().Add(-a.keyboard.waited) }
 
 // isDecisive reports whether a press of key could confirm or record something.
 // Enter can, except where it starts a line of the minutes or a note. Another key

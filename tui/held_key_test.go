@@ -148,6 +148,15 @@ func TestQuickEnter_CountsEveryTap(t *testing.T) {
 	s.Assert(s.M().Phase() == meeting.Ended, "a second press after half a second does not confirm")
 }
 
+func TestQuickEnter_DoublePressNeverConfirms(t *testing.T) {
+	for _, pause := range []int{120, 160, 240} {
+		s := openTimed(t, story.Begun(5, 5))
+		s.Press("f2", "be mac hoi nghi")
+		s.tap("enter", 1000, pause)
+		s.Assert(s.M().Phase() != meeting.Ended, "a second press after %d ms confirms", pause)
+	}
+}
+
 func TestQuickEnter_PrecedesNextKey(t *testing.T) {
 	s := openTimed(t, openMotionBy(meeting.RollCallVote))
 	s.Press("5", "end", "enter", "enter")

@@ -14,7 +14,7 @@ func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 	key, pressed := msg.(tea.KeyPressMsg)
 	takesLines := a.dialogs.Top() != nil || a.isEditingMinutes()
 	switch {
-	case pressed && a.keyboard.filterRepeat(key.String(), takesLines, a.clock.now()):
+	case pressed && a.keyboard.filterRepeat(key.String(), takesLines, a.pressedAt()):
 		return nil
 	case a.handleRoomKey(msg), a.handlePrivacyNoticeInput(msg):
 		return a.autosave()
@@ -41,7 +41,7 @@ func (a *App) reportIgnoredKey(key string) {
 func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 	defer a.recoverInputPanic(msg, a.dialogs.Clone())
 	key, pressed := msg.(tea.KeyPressMsg)
-	top, now := a.dialogs.Top(), a.clock.now()
+	top, now := a.dialogs.Top(), a.pressedAt()
 	if a.keyboard.filterUnreadWarning(key.String(), top, now) || a.keyboard.filterHastyStep(key.String(), top, now) {
 		a.reportIgnoredKey(key.String())
 		return nil
@@ -148,7 +148,7 @@ func (a *App) runAction(key string, act ui.Action) tea.Cmd {
 	case a.keyboard.filterRebound(key, act, a.opts.Now()):
 		a.status.showError(a.t(text.KeyTurned, a.peers.lastMessage, keyName(key), a.t(act.Name)))
 		return nil
-	case a.keyboard.filterDoublePress(act, a.clock.now()):
+	case a.keyboard.filterDoublePress(act, a.pressedAt()):
 		a.reportIgnoredKey(key)
 		return nil
 	}

@@ -92,6 +92,9 @@ func TestTwoBoxPaper_Keys(t *testing.T) {
 		"2 2 enter":    "----",
 		"2 2 1":        "addd",
 		"/ ctrl+z 1":   "addd",
+		"1 / 1 2":      "-a--",
+		"ctrl+a / 2":   "-a--",
+		"/ tab 5 2":    "-a--",
 	} {
 		s := story.Open(t, story.Counting(5, 5, 4)).Press("5", "enter").Press(strings.Fields(keys)...)
 		s.WantNot("! ")
@@ -107,6 +110,14 @@ func TestTwoBoxPaper_InCorrectionAndSecondCount(t *testing.T) {
 	wantPapers(s, s.M().Round("r1").Papers, "aa-", "dda")
 	s.Press("ctrl+k", "ctrl+s", "12/", "enter", "3", "enter")
 	wantPapers(s, s.M().Round("r1").Second.Papers, "aa-", "dda")
+}
+
+func TestTwoBoxPaper_MovingStoredMarkLeavesOthersBlank(t *testing.T) {
+	for _, keys := range []string{"12", "21"} {
+		s := story.Open(t, story.Counting(5, 5, 3, "a--")).Press("5", "enter", "pgup")
+		s.Press(keys, "enter", "đọc nhầm", "enter")
+		wantPapers(s, s.M().Round("r1").Papers, "-a-")
+	}
 }
 
 func TestTwoBoxPaper_OnDeviceAndStrip(t *testing.T) {

@@ -48,6 +48,8 @@ type draftProgress struct {
 	Line int `json:"line,omitempty"`
 	// SpaceMarks is false after a typed number, when Space only separates numbers.
 	SpaceMarks bool `json:"space,omitempty"`
+	// KeptBlank is the value of paperEntry.keptBlank.
+	KeptBlank bool `json:"blank,omitempty"`
 	// Amounts holds the votes for each candidate exactly as typed, until the user
 	// saves their form.
 	Amounts []string `json:"amounts,omitempty"`
@@ -107,7 +109,9 @@ func (v *Screen) unfinishedAmounts(c *ui.Context, r *meeting.Round) []string {
 // newDraft returns the draft of the new ballot paper p, with the selected line and
 // the given unfinished amounts.
 func (v *Screen) newDraft(c *ui.Context, r *meeting.Round, p meeting.Paper, amounts []string) paperDraft {
-	d := paperDraft{draftStamp(c, r), p, draftProgress{v.entry.Index, !v.entry.afterNumber, amounts}}
+	d := paperDraft{stamp: draftStamp(c, r), paper: p, progress: draftProgress{
+		Line: v.entry.Index, SpaceMarks: !v.entry.afterNumber, KeptBlank: v.entry.keptBlank, Amounts: amounts,
+	}}
 	if v.entry.pastLastLine {
 		d.progress.Line = len(p.Marks)
 	}
@@ -132,7 +136,7 @@ func (v *Screen) saveDraft(c *ui.Context, r *meeting.Round, p meeting.Paper, amo
 }
 
 // restoreCursor selects the line at which the user left the next ballot paper of r,
-// for example before the program restarted. Space keeps the meaning that it had.
+// for example before the program restarted. The keys keep their meanings.
 func (v *Screen) restoreCursor(c *ui.Context, r *meeting.Round) {
 	d := loadDraft(c, r)
 	line, lines := max(0, d.progress.Line), len(d.paper.Marks)
@@ -141,6 +145,7 @@ func (v *Screen) restoreCursor(c *ui.Context, r *meeting.Round) {
 	}
 	v.entry.Index, v.entry.pastLastLine = min(line, lines-1), line >= lines
 	v.entry.afterNumber = !isUnmarked(d.paper) && paperKeys(c, r).ByNumber != nil && !d.progress.SpaceMarks
+	v.entry.keptBlank = d.progress.KeptBlank
 }
 
 // draftStamp returns a string that identifies the ballot paper being entered

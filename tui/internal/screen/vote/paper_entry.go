@@ -31,8 +31,8 @@ type paperEntry struct {
 	extraConfirmed bool
 	// pastLastLine is true if the lines are typed in order, and the last one has been typed.
 	pastLastLine bool
-	// keptBlank is true once the user has said that the untyped lines of an unmarked
-	// paper are blank, so that they do not get the mark for untyped lines.
+	// keptBlank is true once the user has made every line blank. The next key then
+	// does not give the other lines the mark for untyped lines.
 	keptBlank bool
 
 	typedCard string // the card number typed so far, on a weighted ballot paper

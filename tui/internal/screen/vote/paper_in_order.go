@@ -22,7 +22,8 @@ func (v *Screen) eraseLastMarkAction(c *ui.Context, r *meeting.Round, p meeting.
 			line = max(0, line-1)
 		}
 		v.entry.pastLastLine, v.entry.refusedKey = false, false // Enter asks anyway if a line is now missing
-		return v.editBallotPaperLine(c, r, p, lineEdit{ballot.HandlerThatSetsMark(tally.None), line, line})
+		erase := lineEdit{apply: ballot.HandlerThatSetsMark(tally.None), line: line, next: line}
+		return v.editBallotPaperLine(c, r, p, erase)
 	}}
 }
 

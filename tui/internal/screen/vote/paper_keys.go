@@ -38,16 +38,3 @@ func hasOnlyMark(marks tally.Marks, mark tally.Mark) bool {
 func untypedMarks(c *ui.Context, r *meeting.Round) tally.Marks {
 	return slices.Repeat(tally.Marks{paperKeys(c, r).Untyped}, len(r.Candidates))
 }
-
-// undoingToUnmarked returns the edit for a typed number on a new ballot paper. If
-// the number takes back the only typed mark, the paper has no marks again, so that
-// Enter asks before it records a number that was pressed twice.
-func undoingToUnmarked(entry ballot.Entry) ballot.Edit {
-	return func(marks tally.Marks, line int) []ballot.Alternative {
-		alternatives := entry.ByNumber(marks, line)
-		if hasOnlyMark(marks, entry.Untyped) {
-			clear(marks)
-		}
-		return alternatives
-	}
-}

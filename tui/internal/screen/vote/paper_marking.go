@@ -123,15 +123,16 @@ func (v *Screen) markSelectedCandidateAction(
 			v.entry.pastLastLine = next == len(p.Marks)-1 && paperKeys(c, r).InOrder
 			next = min(next+1, len(p.Marks)-1)
 		}
-		return v.editBallotPaperLine(c, r, p, lineEdit{key.Edit, v.entry.Index, next})
+		return v.editBallotPaperLine(c, r, p, lineEdit{apply: key.Edit, line: v.entry.Index, next: next})
 	}}
 }
 
 // lineEdit is a change to one line of a ballot paper.
 type lineEdit struct {
-	apply ballot.Edit
-	line  int // the index of the line
-	next  int // the index of the line that is selected afterwards
+	apply    ballot.Edit
+	line     int  // the index of the line
+	next     int  // the index of the line that is selected afterwards
+	byNumber bool // the user typed the line's number
 }
 
 // editBallotPaperLine returns a request that changes the mark on one line of
@@ -143,16 +144,22 @@ type lineEdit struct {
 // not asked, because it is still being marked.
 func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit lineEdit) request.Request {
 	isExtra := allPapersEntered(r, p) && !v.entry.extraConfirmed
-	isFirstMark := hasOnlyMark(p.Marks, tally.None) && !v.entry.keptBlank
+	untyped := paperKeys(c, r).Untyped
 	p.Marks = slices.Clone(p.Marks)
-	if isFirstMark {
+	if hasOnlyMark(p.Marks, tally.None) && !v.entry.keptBlank {
 		p.Marks = untypedMarks(c, r)
 	}
 	alternatives := edit.apply(p.Marks, edit.line)
+	// A number that takes back the only typed mark leaves a new paper unmarked, so
+	// that Enter asks before it records a number that was pressed twice.
+	startsAgain := edit.byNumber && v.entry.earlier == nil && hasOnlyMark(p.Marks, untyped)
+	if startsAgain {
+		clear(p.Marks)
+	}
 	save := func() request.Request {
 		v.entry.Index = edit.next
-		if isFirstMark {
-			v.entry.keptBlank = hasOnlyMark(p.Marks, tally.None)
+		if !startsAgain && hasOnlyMark(p.Marks, tally.None) && untyped != tally.None {
+			v.entry.keptBlank = true
 		}
 		return v.saveMarks(c, r, p)
 	}
@@ -189,17 +196,14 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 // entry.Spaced is set: the user then separates numbers with spaces, and types
 // 10 for the tenth.
 func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry) ui.Action {
-	n, edit := len(r.Candidates), entry.ByNumber
-	if v.entry.earlier == nil {
-		edit = undoingToUnmarked(entry)
-	}
+	n := len(r.Candidates)
 	mark := func(line int) request.Request {
 		v.entry.afterNumber = true
 		if entry.NoRepeats && v.entry.earlier == nil && p.Marks[line] != tally.None {
 			v.entry.refusedNumber = true
 			return v.saveMarks(c, r, p) // a second digit has undone the first digit's mark
 		}
-		return v.editBallotPaperLine(c, r, p, lineEdit{edit, line, line})
+		return v.editBallotPaperLine(c, r, p, lineEdit{apply: entry.ByNumber, line: line, next: line, byNumber: true})
 	}
 	a := ui.Action{Keys: digitKeys[:min(len(digitKeys), n)], Name: entry.Label, HideFromHelp: true}
 	a.DoKey = func(key string) request.Request {

@@ -51,6 +51,13 @@ func TestPublishing_AlwaysAsksFirst(t *testing.T) {
 				s.Press("ctrl+x", "ctrl+f", "Chung", "esc", "ctrl+v")
 			},
 		},
+		"inserting a file": {
+			append(afterClosedSession(), secret),
+			func(s *story.Story) {
+				s.Backend.Reports = map[string]string{"notes.md": "zqx owes money"}
+				s.Press("Report:", "ctrl+o", "enter", "enter")
+			},
+		},
 		"repeating a line in a motion": {
 			append(afterClosedSession(), secret),
 			func(s *story.Story) { s.Press("f5", "To note that zqx owes money", "f5", "f4") },

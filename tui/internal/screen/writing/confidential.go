@@ -34,6 +34,17 @@ func (e *Editor) editAskingToPublish(c *ui.Context, edit func() request.Request)
 	return e.askToPublish(c, *found, edit)
 }
 
+// editAndSave returns a request that calls change, saves the minutes and then handles
+// afterSave, which may be nil. It asks first if change makes confidential text public.
+func (e *Editor) editAndSave(change func(), afterSave request.Request) request.Request {
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		return e.editAskingToPublish(c, func() request.Request {
+			change()
+			return e.saveLatestTextRequest(afterSave)
+		})
+	})
+}
+
 // askToPublish returns a request that asks whether to make the content d public.
 // If the user agrees, it calls edit.
 func (e *Editor) askToPublish(c *ui.Context, d disclosure.Disclosure, edit func() request.Request) request.Request {

@@ -8,7 +8,6 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/text"
@@ -29,13 +28,7 @@ func (e *Editor) minutesEntryMenuAction(c *ui.Context) ui.Action {
 // editAndSaveOption returns a menu option that calls the given function to edit the
 // minutes, and then saves them.
 func (e *Editor) editAndSaveOption(label string, change func()) dialog.Option {
-	edit := func(c *ui.Context) request.Request {
-		return e.editAskingToPublish(c, func() request.Request {
-			change()
-			return e.saveLatestTextRequest(nil)
-		})
-	}
-	return dialog.Option{Label: label, Result: ui.WithContext(edit)}
+	return dialog.Option{Label: label, Result: e.editAndSave(change, nil)}
 }
 
 // rewordOrOmitOptions returns the menu options that change how a passage is printed

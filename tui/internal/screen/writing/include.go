@@ -59,10 +59,8 @@ func (e *Editor) insertionPointPicker(c *ui.Context, r insertedFile) dialog.Dial
 	words := len(strings.Fields(strings.Join(markup.PlainLines(r.lines), " ")))
 	summary := strings.TrimSpace(c.T(text.Included, r.fileName, words) + " " + r.dropped[c.Lang])
 	option := func(label, note lang.Text, include func()) dialog.Option {
-		return dialog.Option{
-			Label: c.T(label), Note: c.T(note),
-			Result: request.Batch{request.Call(include), e.saveLatestTextRequest(ui.Notify{Text: summary})},
-		}
+		result := e.editAndSave(include, ui.Notify{Text: summary})
+		return dialog.Option{Label: c.T(label), Note: c.T(note), Result: result}
 	}
 	return dialog.NewPick(r.fileName, []dialog.Option{
 		option(text.IncludeHere, text.IncludeHereNote, func() { e.buffer.InsertLines(r.lines) }),

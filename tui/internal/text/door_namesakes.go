@@ -5,7 +5,7 @@ import "thuky/meeting/lang"
 // Texts for the other members who have the name of a person at the door.
 var (
 	DoorNamesakesCame = lang.Text{"%s có đứng tên cả những dòng này không?", "Is %s also here for these?"}
-	DoorNamesakesLeft = lang.Text{"%s có ra về với cả những dòng này không?", "Has %s also left for these?"}
+	DoorNamesakesLeft = lang.Text{"%s có ra về với cả những dòng này không?", "%s has left. Mark these as left too?"}
 	DoorNoNamesake    = lang.Text{"Không, để nguyên", "No, leave them as they are"}
 	DoorAllNamesakes  = lang.Text{"Có, cả %d dòng dưới đây", "Yes, all %d below"}
 	DoorNamesakeHint  = lang.Text{

@@ -24,7 +24,7 @@
 //	meeting        the state, and how events are checked and applied
 //	event          encoding, hashes, old versions and features
 //	undo           undoing, redoing and correcting the time of an event
-//	fault          every refusal, with its message
+//	fault          refusals and their messages; some are beside their events
 //	device, copy   who may record what; the state of the copy on a USB stick
 //	list           helpers for lists of things that have an ID
 //	writeup        a meeting that is entered afterwards, and its times
@@ -81,9 +81,12 @@
 //	title          an election or award
 //	nomination     its candidates
 //	registration   entries for awards
-//	score          criteria and scores; missing_scores asks for them
+//	score          criteria and scores
+//	missing_scores an item that adopts scores that were never entered
 //	vote           one vote, from its rule and voters to its result
-//	vote_motion    motions and amendments; motion_rule has their rules
+//	vote_motion    motions and amendments
+//	motion_rule    the default and ready-made rules for motions
+//	ballot_order   the order in which ballot papers are published
 //	poll           open votes by cards
 //
 // Reading a meeting:

@@ -182,7 +182,7 @@ func (m *Meeting) nonMemberIDs() iter.Seq[ID] {
 		more = more && yieldIDs(yield, m.Speeches)
 		more = more && yieldIDs(yield, m.Titles)
 		more = more && yieldIDs(yield, m.Rounds)
-		more = more && yieldIDs(yield, m.Decisions)
+		more = more && yieldIDs(yield, m.allDecisions())
 		more = more && yieldIDs(yield, m.Directives)
 		more = more && yieldIDs(yield, m.Criteria)
 		more = more && yieldIDs(yield, m.Register)

@@ -105,11 +105,16 @@ func (m *Meeting) NomineeHoldsOtherOffice(t *Title, n *Nominee) bool {
 
 // restoreDroppedNominees puts back the candidates who were withdrawn because
 // they had won another office (see [WinnersDropped]), if they no longer hold
-// that office. It does not change an election that has had a vote.
+// that office. It does not change an election that has had a vote. A win
+// lasts while its count is being corrected.
 func (m *Meeting) restoreDroppedNominees() {
 	for _, t := range m.Titles {
 		for _, n := range t.Nominees {
 			if !n.TookOtherPost || m.LastRound(t) != nil || m.NomineeHoldsOtherOffice(t, n) {
+				continue
+			}
+			awaitsCorrection := func(r *Round) bool { return r.Reopened != nil && m.wasDeclaredWinner(r, n) }
+			if slices.ContainsFunc(m.Rounds, awaitsCorrection) {
 				continue
 			}
 			n.Standing, n.Reason, n.TookOtherPost = Eligible, "", false

@@ -31,6 +31,7 @@ type CountCorrection struct {
 	At             time.Time
 	AfterClose     bool // the meeting had closed
 	ChangedOutcome bool // the result had to be declared again; see [Round.ChangesOutcome]
+	Lapsed         bool // a tie-break, a succession or a decision on levels no longer fitted the result
 
 	decisions []suspendedDecision
 }
@@ -114,13 +115,21 @@ func (m *Meeting) reliesOn(x, r *Round) bool {
 	case x.Title == "" || r.Title == "":
 		return false
 	}
-	won := r.Winners()
-	if r.Reopened != nil {
-		won = r.Reopened.Before.Winners()
-	}
 	t := m.Title(x.Title)
 	return t.From == r.Title || slices.ContainsFunc(t.Nominees, func(n *Nominee) bool {
-		return n.TookOtherPost && slices.Contains(won, m.NomineeName(n))
+		return n.TookOtherPost && m.wasDeclaredWinner(r, n)
+	})
+}
+
+// wasDeclaredWinner reports whether the nominee n, who may be on any list, won a
+// seat in r. If the count of r is reopened, the earlier declaration decides.
+func (m *Meeting) wasDeclaredWinner(r *Round, n *Nominee) bool {
+	if r.Reopened != nil {
+		r = r.Reopened.Before
+	}
+	nominee, winners := Candidate{n.ID, m.NomineeName(n), n.Unit}, r.Winners()
+	return slices.ContainsFunc(r.Candidates, func(c Candidate) bool {
+		return slices.Contains(winners, c.Name) && nominee.isSameAs(c)
 	})
 }
 
@@ -155,7 +164,8 @@ func (m *Meeting) checkNoCorrectionPending(b Body) error {
 
 // ChangesOutcome reports whether v, a corrected count of the reopened vote r,
 // changes what was carried, who won or tied, or anyone's grade. It reports false
-// if only figures differ, or if r has not been reopened.
+// if r has not been reopened. Figures are the outcome only of a vote that reports
+// nothing else, such as a vote of confidence.
 func (r *Round) ChangesOutcome(v tally.Verdict) bool {
 	if r.Reopened == nil {
 		return false
@@ -163,11 +173,20 @@ func (r *Round) ChangesOutcome(v tally.Verdict) bool {
 	before := r.Reopened.Before
 	was := before.Verdict
 	if grader, ok := ballot.GradedBallotTypeOf(r.Rule); ok {
+		if grader.Levels() == nil {
+			return was.Detail != v.Detail
+		}
 		return !slices.Equal(grader.Grades(was), grader.Grades(v))
 	}
 	sameWinners := slices.Equal(slices.Sorted(slices.Values(was.Elected)), slices.Sorted(slices.Values(v.Elected)))
-	sameOpenSeats := slices.Equal(was.Tied, v.Tied) && r.Rejects(was) == r.Rejects(v)
-	return !sameWinners || !sameOpenSeats || !before.keepsRunnersUp(v)
+	return !sameWinners || !before.leavesSameSeatsOpen(v) || !before.keepsRunnersUp(v)
+}
+
+// leavesSameSeatsOpen reports whether the result v leaves the same seats to be
+// settled, among the same candidates, as the declared result of r.
+func (r *Round) leavesSameSeatsOpen(v tally.Verdict) bool {
+	was := r.Verdict
+	return was.Open == v.Open && slices.Equal(was.Tied, v.Tied) && r.Rejects(was) == r.Rejects(v)
 }
 
 // keepsRunnersUp reports whether each candidate who took a declined seat after r
@@ -192,20 +211,19 @@ func (r *Round) keepsRunnersUp(v tally.Verdict) bool {
 
 // finishCorrection ends the correction of r, which has just been given its
 // corrected verdict. The vote keeps the time and number of its first declaration.
-// What the meeting decided on that result lapses if the outcome has changed.
 func (m *Meeting) finishCorrection(r *Round, e Event) {
 	c := *r.Reopened
 	c.At, c.AfterClose, c.ChangedOutcome = e.Occurred, m.Phase() == Ended, r.ChangesOutcome(r.Verdict)
 	m.restoreDecisions(c.decisions)
 	r.Reopened, r.Ended, c.decisions = nil, c.Before.Ended, nil
+	r.Settlement, r.Declined, r.LevelDecisions = c.Before.Settlement, c.Before.Declined, c.Before.LevelDecisions
+	if c.ChangedOutcome {
+		c.Lapsed = m.reviseLaterDecisions(r, c)
+		m.followNewOutcome(r, e)
+	}
 	if c.ChangedOutcome || !r.hasSameEntries(c.Before) {
 		r.CountCorrections = append(slices.Clip(r.CountCorrections), c)
 	}
-	if c.ChangedOutcome {
-		m.dropConsequences(r, c, e)
-		return
-	}
-	r.Settlement, r.Declined, r.LevelDecisions = c.Before.Settlement, c.Before.Declined, c.Before.LevelDecisions
 }
 
 // hasSameEntries reports whether nothing in the count of r differs from before.
@@ -220,17 +238,60 @@ func (r *Round) hasSameEntries(before *Round) bool {
 	return sameVerdict && sameVotes && r.InterestedVotes == before.InterestedVotes
 }
 
-// dropConsequences undoes what followed from the outcome that the correction c
-// of the vote r has replaced.
-func (m *Meeting) dropConsequences(r *Round, c CountCorrection, e Event) {
-	r.Declined = filter(c.Before.Declined, func(d Decline) bool { // a seat from an earlier round stays declined
-		return indexByID(r.Candidates, d.By.ID) < 0 && d.Next.ID == ""
-	})
-	for _, d := range m.Decisions {
-		if d.Round == r.ID && d.Settles {
-			d.Struck = c.Reason
+// reviseLaterDecisions keeps those decisions on the result of r that still fit it
+// after the correction c. It reports whether any has lapsed.
+func (m *Meeting) reviseLaterDecisions(r *Round, c CountCorrection) (lapsed bool) {
+	before := c.Before
+	if !before.leavesSameSeatsOpen(r.Verdict) {
+		r.Settlement = nil
+		for _, d := range m.Decisions {
+			if d.Round == r.ID && d.Settles {
+				d.Struck = c.Reason
+			}
 		}
 	}
+	r.LevelDecisions = filter(r.LevelDecisions, func(d LevelDecision) bool {
+		return before.keepsGradesOf(d.Levels, r.Verdict)
+	})
+	m.reapplyDeclines(r)
+	return r.Settlement != before.Settlement || len(r.LevelDecisions) < len(before.LevelDecisions) ||
+		!slices.Equal(r.Declined, before.Declined)
+}
+
+// keepsGradesOf reports whether the result v gives each of the candidates the
+// grade that the graded vote r gave them, or leaves them in the same tie.
+func (r *Round) keepsGradesOf(candidates []CandidateLevel, v tally.Verdict) bool {
+	grader, _ := ballot.GradedBallotTypeOf(r.Rule)
+	was, now := grader.Grades(r.Verdict), grader.Grades(v)
+	return !slices.ContainsFunc(candidates, func(l CandidateLevel) bool {
+		i := indexByID(r.Candidates, l.Candidate)
+		return was[i] != now[i] || (was[i] == 0 && !r.leavesSameSeatsOpen(v))
+	})
+}
+
+// reapplyDeclines applies the declines of r to its corrected result. Whoever still
+// wins has still declined. A seat that was to go to the next in votes goes to
+// whoever is now next, or stays open if nobody is.
+func (m *Meeting) reapplyDeclines(r *Round) {
+	declines := r.Declined
+	r.Declined = nil
+	for _, d := range declines {
+		if indexByID(m.Winners(m.Title(r.Title)), d.By.ID) < 0 {
+			continue
+		}
+		if d.Then == NextInVotes {
+			d.Next = m.RunnerUp(r)
+			if d.Next.ID == "" {
+				d.Then = StaysOpen
+			}
+		}
+		r.Declined = append(r.Declined, d)
+	}
+}
+
+// followNewOutcome updates the action and the lists of nominees that depend on the
+// outcome of r, which a correction has changed.
+func (m *Meeting) followNewOutcome(r *Round, e Event) {
 	if task := m.Task(r.ID); task != nil && !r.Carried() {
 		m.Directives = removeByID(m.Directives, task.ID)
 	}
@@ -239,10 +300,11 @@ func (m *Meeting) dropConsequences(r *Round, c CountCorrection, e Event) {
 		return
 	}
 	m.restoreDroppedNominees()
-	if r.Renominates() {
-		m.reopenNominations(t, e)
-	} else {
+	switch {
+	case !r.Renominates():
 		t.closeAfterLastRound()
+	case r.votedToReopen() || len(m.remainingCandidates(t)) == 0:
+		m.reopenNominations(t, e)
 	}
 }
 

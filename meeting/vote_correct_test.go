@@ -239,15 +239,131 @@ func TestCountCorrection_KeepsSettlementOnlyWhileTheTieRemains(t *testing.T) {
 	}
 }
 
-func TestCountCorrection_ChangesOutcomeIfAnotherRunnerUpIsNext(t *testing.T) {
+func TestCountCorrection_NeverSeatsWinnerWhoDeclined(t *testing.T) {
+	for _, c := range []struct {
+		paper   int
+		marks   string
+		winners []ID
+	}{
+		{4, "..1", []ID{"k3"}}, // another runner-up
+		{3, "..1", nil},        // two runners-up tie
+		{1, ".1.", nil},        // the winner now ties
+	} {
+		r := newHarness(t).beginWithFourPresent()
+		office := r.holdElection(1, "", "1.. 1.. 1.. .1.")
+		r.do(SeatDeclined{Round: "e1", Nominee: "k1", Then: NextInVotes}, Closed{Draft: true}, reopen("e1"))
+		r.mend("e1", c.paper, c.marks)
+		r.declare("e1")
+		r.wantWinners(office, c.winners...)
+		if correction := r.m.Round("e1").CountCorrections[0]; !correction.ChangedOutcome || !correction.Lapsed {
+			t.Errorf("paper %d: %+v", c.paper, correction)
+		}
+	}
+}
+
+func TestCountCorrection_KeepsDeclineWhenAnotherSeatChanges(t *testing.T) {
 	r := newHarness(t).beginWithFourPresent()
-	office := r.holdElection(1, "", "1.. 1.. 1.. .1.")
-	r.do(SeatDeclined{Round: "e1", Nominee: "k1", Then: NextInVotes}, reopen("e1"))
-	r.mend("e1", 4, "..1")
+	office := r.holdElection(2, "", "11. 1.. 1.. 1..")
+	r.do(SeatDeclined{Round: "e1", Nominee: "k1", Then: NewBallot}, reopen("e1"))
+	r.mend("e1", 1, "1.1")
 	r.declare("e1")
-	r.wantWinners(office, "k1")
-	r.do(SeatDeclined{Round: "e1", Nominee: "k1", Then: NextInVotes})
 	r.wantWinners(office, "k3")
+	if next, err := r.m.NextRound(office); err != nil || next.Seats != 1 || r.m.Round("e1").CountCorrections[0].Lapsed {
+		t.Errorf("the next round is %+v, %v", next, err)
+	}
+}
+
+func TestCountCorrection_KeepsSettlementWhenAnotherSeatChanges(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	rule := secretBallotRule(0, 1, false, tally.Valid)
+	rule.Quota, rule.Marks = 2, 2
+	r.do(TitleAdded{NewTitle{ID: "office", Name: "Ủy viên", Rule: rule, Office: DeputyOffice}})
+	r.nominateFour("office")
+	r.holdRound("e1", "1.1. 1..1 .... ....")
+	r.do(RoundSettled{ID: "s", Round: "e1", Way: ChairWay, Chosen: []ID{"office4"}, Reason: "Kết luận"}, reopen("e1"))
+	r.mend("e1", 1, ".11.")
+	r.mend("e1", 2, ".1.1")
+	r.declare("e1")
+	r.wantWinners(r.m.Title("office"), "office2", "office4")
+}
+
+func TestCountCorrection_KeepsLevelDecisionOnOtherCandidates(t *testing.T) {
+	r := newHarness(t)
+	r.gradeWithTie()
+	r.do(LevelsDecided{"g", []CandidateLevel{{"k1", 1}, {"k2", 2}}, "Có sáng kiến"},
+		LevelsDecided{"g", []CandidateLevel{{"k3", 4}}, "Bị kỷ luật"}, reopen("g"))
+	for paper := 1; paper <= 3; paper++ {
+		r.do(PaperMended{Round: "g", Paper: paper, Marks: levelMarks("1123"), Reason: "Gõ nhầm"})
+	}
+	r.declare("g")
+	if got := r.m.Round("g").CandidateGrades(); !slices.Equal(got, []int{2, 2, 4, 3}) {
+		t.Errorf("the levels are %v", got)
+	}
+}
+
+func TestCountCorrection_ChangesOutcomeOfVoteThatOnlyReportsFigures(t *testing.T) {
+	r := newHarness(t)
+	recordGrading(r)
+	figures := [][]int{{1, 0, 3}, {1, 2, 0}, {0, 1, 3}, {0, 2, 2}}
+	r.do(reopen("t"),
+		TotalsEntered{"t", tally.Totals{Returned: 4, Valid: 4, Names: make([]tally.Votes, 4), Figures: figures}})
+	r.declare("t")
+	if !r.m.Round("t").CountCorrections[0].ChangedOutcome {
+		t.Error("a candidate lost the confidence of the meeting, but the outcome is the same")
+	}
+}
+
+func TestCountCorrection_IsNotAChangeOfMindInRollCall(t *testing.T) {
+	yes, no := tally.Marks{tally.Agree}, tally.Marks{tally.Disagree}
+	r := newHarness(t).beginWithFourPresent()
+	r.do(openMotion("r1", RollCallVote), VoteCast{"r1", "u1", yes}, VoteCast{"r1", "u2", yes})
+	r.declare("r1")
+	r.do(reopen("r1"), VoteCast{"r1", "u1", no}, AnswerGiven{"r1", "u2", "r1", tally.Disagree})
+	r.declare("r1")
+	for _, v := range r.m.Round("r1").Votes {
+		if v.Changes != 0 {
+			t.Errorf("%s changed their answer", v.Unit)
+		}
+	}
+}
+
+// dropWinnerFromNextElection elects u1, and withdraws them from the election "next",
+// for which they were nominated under the given name.
+func (r *harness) dropWinnerFromNextElection(typed func(winner string) string) {
+	office := r.holdElection(1, "", "1.. 1.. 1.. .1.")
+	r.do(TitleAdded{NewTitle{ID: "next", Name: "Thủ quỹ", Rule: office.Rule, Office: DeputyOffice}},
+		Nominated{"next", NewNominee{ID: "n1", Name: typed(r.m.Unit("u1").Name)}},
+		Nominated{"next", NewNominee{ID: "n2", Unit: "u2"}})
+	r.do(r.m.EventToWithdrawWinnersOf(office), NominationsClosed{"next"})
+}
+
+func TestCountReopened_RecognisesDroppedWinnerInOtherSpelling(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	r.dropWinnerFromNextElection(strings.ToUpper)
+	r.do(RoundOpened{ID: "later", Title: "next"})
+	r.wantRefusal(reopen("e1"), errLaterVoteRelies)
+}
+
+func TestCountReopened_KeepsWinnerDroppedWhenAnotherVoteIsVoided(t *testing.T) {
+	r := newHarness(t).beginWithFourPresent()
+	r.dropWinnerFromNextElection(strings.Clone)
+	r.do(reopen("e1"), RoundOpened{ID: "later", Title: "next"}, RoundVoided{"later", "Mở nhầm"})
+	r.declare("e1")
+	if got := idsOf(r.m.Candidates(r.m.Title("next"))); !slices.Equal(got, []ID{"n2"}) {
+		t.Errorf("the candidates are %v", got)
+	}
+}
+
+func TestCountCorrection_AddsNoDecisionIfDeclarationNamesNone(t *testing.T) {
+	r := newHarnessAt(t, "decided")
+	want := idsOf(r.m.Decisions)
+	r.do(reopen("r1"))
+	declared, _ := r.m.Declare(r.m.Round("r1"), "")
+	declared.Decision = ""
+	r.do(declared)
+	if got := idsOf(r.m.Decisions); !slices.Equal(got, want) {
+		t.Errorf("the decisions are %v, want %v", got, want)
+	}
 }
 
 func TestCountCorrection_CorrectsBothCounts(t *testing.T) {

@@ -143,14 +143,17 @@ func (m *Meeting) remainingCandidates(t *Title) []Candidate {
 // a candidate in the election t. If the candidates for t are the winners of
 // another election, that election is omitted. It returns nil if t is an award.
 func (m *Meeting) Holds(t *Title, c Candidate) []*Title {
-	isCandidate := func(winner Candidate) bool {
-		if winner.Unit != "" && c.Unit != "" {
-			return winner.Unit == c.Unit
-		}
-		return name.Equal(winner.Name, c.Name)
-	}
 	return filter(m.Titles, func(other *Title) bool {
 		bothOffices := t.Office != Award && other.Office != Award
-		return bothOffices && other != t && other.ID != t.From && slices.ContainsFunc(m.Winners(other), isCandidate)
+		return bothOffices && other != t && other.ID != t.From && slices.ContainsFunc(m.Winners(other), c.isSameAs)
 	})
+}
+
+// isSameAs reports whether c and other, who may be on different lists, are the
+// same person or organisation.
+func (c Candidate) isSameAs(other Candidate) bool {
+	if c.Unit != "" && other.Unit != "" {
+		return c.Unit == other.Unit
+	}
+	return name.Equal(c.Name, other.Name)
 }

@@ -72,11 +72,13 @@ func (r *Round) Rejects(v tally.Verdict) bool {
 // Renominates reports whether the declared round r leaves seats for a new
 // election, in which new candidates may stand.
 func (r *Round) Renominates() bool {
-	if r.State != Declared {
-		return false
-	}
-	votedToReopen := r.Nobody == Reopen && r.Settlement == nil && r.Rejects(r.Verdict)
-	return votedToReopen || r.seatsForNewBallot() > 0
+	return r.State == Declared && (r.votedToReopen() || r.seatsForNewBallot() > 0)
+}
+
+// votedToReopen reports whether the voters chose to reopen nominations, and the
+// meeting has not settled the seats in another way.
+func (r *Round) votedToReopen() bool {
+	return r.Nobody == Reopen && r.Settlement == nil && r.Rejects(r.Verdict)
 }
 
 // reopenNominations reopens the list of nominees for t, unless its candidates

@@ -289,9 +289,10 @@ func (b VoteCast) checkCanApplyOnLoad(m *Meeting) error {
 func (b VoteCast) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
 	if old := r.Vote(b.Unit); old != nil {
-		// A first answer on another candidate does not count as a change.
+		// A first answer on another candidate does not count as a change, and
+		// neither does the correction of a wrong entry.
 		for i, mark := range old.Marks {
-			if mark != tally.None && mark != b.Marks[i] {
+			if mark != tally.None && mark != b.Marks[i] && r.isInProgress() {
 				old.Changes++
 				break
 			}
@@ -346,7 +347,7 @@ func (b AnswerGiven) apply(m *Meeting, _ Event) {
 	if v == nil {
 		v = r.addVote(UnitVote{Unit: b.Unit, Marks: make(tally.Marks, n), Asked: make([]bool, n)})
 	}
-	if v.Asked[at] {
+	if v.Asked[at] && r.isInProgress() {
 		v.Changes++
 	}
 	v.Marks, v.Asked = slices.Clone(v.Marks), slices.Clone(v.Asked)

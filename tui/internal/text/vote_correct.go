@@ -30,8 +30,8 @@ var (
 		"The correction changes the outcome. The chair must declare the new result.",
 	}
 	LaterDecisionsLapse = lang.Text{
-		"Việc giải quyết bằng phiếu, từ chối nhận hoặc xếp loại theo kết quả cũ sẽ không còn hiệu lực.",
-		"Any tie-break, declined seat or decision on levels that followed the earlier result will lapse.",
+		"Việc giải quyết bằng phiếu, thay người hoặc xếp loại nào không khớp kết quả mới sẽ hết hiệu lực.",
+		"Any tie-break, succession or decision on levels that does not fit the new result will lapse.",
 	}
 	TaskLapses = lang.Text{"Việc đã giao cho %s sẽ bị bỏ.", "The action assigned to %s will be removed."}
 

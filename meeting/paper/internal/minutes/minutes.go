@@ -65,6 +65,9 @@ func (w *writer) generateSections() []Section {
 		[]Section{
 			{ID: meeting.EndSection, Entries: append(w.minutesEntriesAfterAgenda(), w.insertedActionRecaps()...)},
 		})
+	for i := range sections {
+		sections[i].Entries = w.withHiddenCountCorrections(sections[i].Entries)
+	}
 	return append(sections, Section{ID: meeting.AnnexSection, Entries: w.annexes})
 }
 

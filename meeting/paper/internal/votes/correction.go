@@ -20,14 +20,40 @@ func (w *Writer) writeRemarksOnCount(r *meeting.Round) {
 		return
 	}
 	w.WriteParagraph(strings.Join(IgnoredProxyInstructionSentences(w, w.M, r), " "))
+	w.writeCorrections(r)
+}
+
+// WriteCountCorrections writes the paragraphs with which [Writer.WriteVote]
+// discloses the corrections to the counts of r and its amendments.
+func (w *Writer) WriteCountCorrections(r *meeting.Round) {
+	for _, x := range append(w.M.AmendmentsTo(r), r) {
+		w.writeCorrections(x)
+	}
+}
+
+// writeCorrections writes a paragraph for each correction to the count of r. It
+// writes nothing while r has no result.
+func (w *Writer) writeCorrections(r *meeting.Round) {
+	if len(r.Verdict.Names) == 0 {
+		return
+	}
 	for i, c := range r.CountCorrections {
-		after := r
-		if i+1 < len(r.CountCorrections) {
-			after = r.CountCorrections[i+1].Before
-		}
+		after := voteAfterCorrection(r, i)
 		w.WriteParagraphf("%s %s %s", w.correctionSentence(r, c, after), w.replacedFiguresSentence(c.Before, after),
 			w.correctedOutcomeSentences(c))
 	}
+}
+
+// voteAfterCorrection returns r as the correction with index i left it.
+func voteAfterCorrection(r *meeting.Round, i int) *meeting.Round {
+	after := r
+	if i+1 < len(r.CountCorrections) {
+		after = r.CountCorrections[i+1].Before
+	}
+	if after.Demand != nil && r.CountCorrections[i].Before.Demand == nil { // a poll then replaced the hands
+		return after.Demand.Hands
+	}
+	return after
 }
 
 // correctionSentence says that the count of r was corrected, when and why. after
@@ -35,6 +61,8 @@ func (w *Writer) writeRemarksOnCount(r *meeting.Round) {
 func (w *Writer) correctionSentence(r *meeting.Round, c meeting.CountCorrection, after *meeting.Round) string {
 	count := lang.Text{"số liệu kiểm phiếu", "the count"}
 	switch {
+	case r.Demand != nil && after.Demand == nil:
+		count = lang.Text{"số liệu biểu quyết giơ tay", "the count of the show of hands"}
 	case r.Amends != "":
 		count = lang.Text{"số liệu biểu quyết về đề nghị sửa đổi “%s”", "the count on the amendment “%s”"}.
 			With(prose.AsClause(r.Subject))
@@ -105,20 +133,24 @@ func (w *Writer) correctedOutcomeSentences(c meeting.CountCorrection) string {
 	if !c.ChangedOutcome {
 		return w.Localise(lang.Text{"Kết quả không thay đổi.", "The outcome did not change."})
 	}
-	sentences := w.Localise(lang.Text{
-		"Kết quả công bố trước đó (%s) được thay bằng kết quả công bố lại.",
-		"The outcome declared earlier (%s) was replaced by a new declaration.",
-	}, w.describeReplacedOutcome(c.Before))
-	if r := c.Before; r.Settlement != nil || len(r.Declined)+len(r.LevelDecisions) > 0 {
+	sentences := w.Localise(lang.Text{"Kết quả đã được công bố lại.", "The result was declared again."})
+	if earlier := w.describeReplacedOutcome(c.Before); earlier != "" {
+		sentences = w.Localise(lang.Text{
+			"Kết quả công bố trước đó (%s) được thay bằng kết quả công bố lại.",
+			"The outcome declared earlier (%s) was replaced by a new declaration.",
+		}, earlier)
+	}
+	if c.Lapsed {
 		sentences += " " + w.Localise(lang.Text{
-			"Những việc đã quyết định theo kết quả cũ không còn hiệu lực.",
-			"What had been decided on that outcome lapsed.",
+			"Những việc đã quyết định theo kết quả cũ mà không phù hợp với kết quả mới thì không còn hiệu lực.",
+			"Any decision on that outcome that did not fit the new result lapsed.",
 		})
 	}
 	return sentences
 }
 
 // describeReplacedOutcome returns the outcome of the declared vote r in a few words.
+// It returns "" if r rated its candidates without giving any a grade.
 func (w *Writer) describeReplacedOutcome(r *meeting.Round) string {
 	var parts []string
 	switch {
@@ -138,7 +170,7 @@ func (w *Writer) describeReplacedOutcome(r *meeting.Round) string {
 	if len(r.Verdict.Tied) > 0 {
 		parts = append(parts, w.Localise(lang.Text{"bằng phiếu: %s", "tied: %s"}, w.JoinNames(r.Verdict.Tied)))
 	}
-	if parts == nil {
+	if parts == nil && !r.RatesEveryCandidate() {
 		return w.Localise(lang.Text{"không ai đạt", "nobody had enough votes"})
 	}
 	return prose.JoinSemicolons(parts)

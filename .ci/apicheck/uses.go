@@ -195,7 +195,10 @@ func hasSpellableType(v *types.Var) bool { return isSpellable(v.Type()) }
 
 // isVisible reports whether another module can refer to the type by name.
 func isVisible(name *types.TypeName) bool {
-	return name.Pkg() == nil || name.Exported() && !strings.Contains(name.Pkg().Path()+"/", "/internal/")
+	if name.Pkg() == nil { // a predeclared type
+		return true
+	}
+	return name.Exported() && !strings.Contains(name.Pkg().Path()+"/", "/internal/")
 }
 
 func all[T any](values iter.Seq[T], ok func(T) bool) bool {

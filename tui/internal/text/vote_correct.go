@@ -7,8 +7,8 @@ var (
 	CountCorrect      = lang.Text{"sửa số liệu kiểm phiếu", "correct the count"}
 	CountCorrectPaper = lang.Text{"Phiếu số", "Ballot paper"}
 	CountPaperHint    = lang.Text{
-		"Số thứ tự của phiếu nhập sai. Để trống nếu muốn tìm bằng PgUp.",
-		"The number of the mistyped ballot paper. Leave it empty to search with PgUp.",
+		"Phiếu nhập sai là phiếu thứ mấy khi nhập. Để trống nếu muốn tìm bằng PgUp.",
+		"The paper's number in the order of entry. Leave it empty to search with PgUp.",
 	}
 	CountReasonHint = lang.Text{
 		"Biên bản sẽ ghi việc sửa và lý do. Không ai biểu quyết lại.",

@@ -46,6 +46,9 @@ type paperEntry struct {
 	// refusedNumber is true if the number typed so far is 0 or a repeat. A further
 	// digit may yet make it valid, as in 05 or 12.
 	refusedNumber bool
+	// typedTen is true if 10 was typed on a paper whose tenth line has the key 0.
+	// That marks lines 1 and 10, but the user may have meant only line 10.
+	typedTen bool
 }
 
 // refreshPaper updates the ballot paper on screen after the meeting has

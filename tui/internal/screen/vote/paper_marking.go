@@ -206,11 +206,15 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 		return v.editBallotPaperLine(c, r, p, lineEdit{apply: entry.ByNumber, line: line, next: line, byNumber: true})
 	}
 	a := ui.Action{Keys: digitKeys[:min(len(digitKeys), n)], Name: entry.Label, HideFromHelp: true}
+	tenthIsZero := n == len(digitKeys) && !entry.Spaced
 	a.DoKey = func(key string) request.Request {
+		v.entry.typedTen = v.entry.typedTen || (v.entry.typedNumber == 1 && key == "0")
 		v.finishTypingCandidateNumber()
+		if tenthIsZero && key == "1" {
+			v.entry.typedNumber = 1
+		}
 		return mark(slices.Index(digitKeys, key))
 	}
-	tenthIsZero := n == len(digitKeys) && !entry.Spaced
 	if n < len(digitKeys) || tenthIsZero {
 		return a
 	}

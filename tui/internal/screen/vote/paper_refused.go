@@ -32,20 +32,24 @@ func (v *Screen) finishTypingCandidateNumber() {
 }
 
 // confirmSubmitIfKeyWasRejected adds a confirmation to submit, the action that
-// records the ballot paper p. It does so only if a key press was rejected while
-// p was being typed. The user is asked only once, so they can go back, correct
-// p and record it as usual.
+// records the ballot paper p. It does so only if a key press was rejected or
+// ambiguous while p was being typed. The user is asked only once, so they can
+// go back, correct p and record it as usual.
 func (v *Screen) confirmSubmitIfKeyWasRejected(
 	c *ui.Context, r *meeting.Round, p meeting.Paper, submit ui.Action,
 ) ui.Action {
-	refused := v.entry.refusedKey || v.entry.refusedNumber
-	if !refused || p.Spoiled != "" || v.isCountComplete(r, p) {
+	doubt := text.PaperKeyRefused
+	if v.entry.typedTen {
+		doubt = text.PaperTypedTen
+	}
+	doubtful := v.entry.refusedKey || v.entry.refusedNumber || v.entry.typedTen
+	if !doubtful || p.Spoiled != "" || v.isCountComplete(r, p) {
 		return submit
 	}
 	do := submit.Do
 	submit.Do = func() request.Request {
-		v.entry.refusedKey = false
-		warning, label := c.T(text.PaperKeyRefused), c.T(submit.Name)
+		v.entry.refusedKey, v.entry.typedTen = false, false
+		warning, label := c.T(doubt), c.T(submit.Name)
 		entered := c.T(text.PaperEntered, cmp.Or(summariseVotesPerCandidate(c, r, p), formatMarks(r, p), "–"))
 		proceed := ui.WithContext(func(*ui.Context) request.Request { return do() })
 		question := dialog.NewConfirm(c.Clock, label+"?", []string{warning, entered}, label, proceed).

@@ -85,12 +85,14 @@ func WinnersShown(c *ui.Context, r *meeting.Round) int {
 
 // undoRevealAction returns the action that reverses the last step in reading
 // out the result of r. It reports false unless more than the first winner has
-// been revealed.
+// been revealed, and the user has recorded nothing since.
 func undoRevealAction(c *ui.Context, r *meeting.Round) (ui.Action, bool) {
 	back := ui.ShowScene{Scene: c.RoomChoice.Scene, WinnersShown: WinnersShown(c, r) - 1}
 	action := ui.Action{
 		Name: text.UndoOf.With(revealStepLabel(r, WinnersShown(c, r))),
 		Do:   func() request.Request { return back },
 	}
-	return action, back.WinnersShown > 0
+	last, err := c.Meeting.LastActionAt(c.Machine)
+	recordedSince := err == nil && last.Event.Seq > c.RoomChoice.ChosenAfter
+	return action, back.WinnersShown > 0 && !recordedSince
 }

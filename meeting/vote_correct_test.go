@@ -182,7 +182,8 @@ func TestCountReopened_NamesTheVoteThatDependsOnIt(t *testing.T) {
 		r := newHarness(t).beginWithFourPresent()
 		first := hold(r)
 		refusal, _ := errors.AsType[*Refusal](r.m.Check(reopen(first), r.now))
-		if refusal == nil || refusal.Why != errLaterVoteRelies || !strings.Contains(fmt.Sprint(refusal.Details), want) {
+		relies := refusal != nil && errors.Is(refusal, errLaterVoteRelies)
+		if !relies || !strings.Contains(fmt.Sprint(refusal.Details), want) {
 			t.Fatalf("the refusal is %v, want one that names %q", refusal, want)
 		}
 		r.do(RoundVoided{"later", "Sửa lần trước"}, reopen(first))

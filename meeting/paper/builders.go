@@ -188,7 +188,7 @@ func SignIn(m *meeting.Meeting) []Document { return rowNamed("signin").documents
 // MinutesNeedScoreTableAttached reports whether the minutes of m refer to the
 // table of scores as an attachment, so that it must be printed with them.
 func MinutesNeedScoreTableAttached(m *meeting.Meeting) bool {
-	return minutes.MinutesNeedScoreTableAttached(m)
+	return minutes.NeedScoreTableAttached(m)
 }
 
 // IsDelegateListAttachedToMinutes reports whether the minutes of m refer to the

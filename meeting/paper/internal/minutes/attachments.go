@@ -75,9 +75,9 @@ func hasScoresToReport(m *meeting.Meeting) bool {
 	return m.ItemAbout(meeting.Scores) != "" && len(m.Ranking()) > 0
 }
 
-// MinutesNeedScoreTableAttached reports whether the minutes of m refer to the
+// NeedScoreTableAttached reports whether the minutes of m refer to the
 // table of scores as an attachment, so that it must be printed with them.
-func MinutesNeedScoreTableAttached(m *meeting.Meeting) bool {
+func NeedScoreTableAttached(m *meeting.Meeting) bool {
 	return m.MinutesStyle() == meeting.ConciseMinutes && hasScoresToReport(m.Public())
 }
 

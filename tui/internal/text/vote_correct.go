@@ -8,7 +8,7 @@ var (
 	CountCorrectPaper = lang.Text{"Phiếu số", "Ballot paper"}
 	CountPaperHint    = lang.Text{
 		"Phiếu nhập sai là phiếu thứ mấy khi nhập. Để trống nếu muốn tìm bằng PgUp.",
-		"The paper's number in the order of entry. Leave it empty to search with PgUp.",
+		"The ballot paper's number in the order of entry. Leave it empty to search with PgUp.",
 	}
 	CountReasonHint = lang.Text{
 		"Biên bản sẽ ghi việc sửa và lý do. Không ai biểu quyết lại.",

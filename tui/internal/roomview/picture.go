@@ -13,14 +13,25 @@ import (
 // to browsers as JSON, so it must contain nothing that the audience may not
 // see.
 type Picture struct {
-	State   string `json:"state"`           // CSS class of the web page, such as "guest" or "winner"
-	Heading string `json:"about,omitempty"` // context, shown above the main content
+	State string `json:"state"` // CSS class of the web page, such as "guest" or "winner"
 
-	// The main content, drawn largest, is Names or Sentence, or Rows if both
-	// are empty. Each name stays on one line as long as that is legible.
+	// Overline is a small line above Heading, such as the parent organisation,
+	// the number of a decision or the report to which a page belongs.
+	Overline string `json:"over,omitempty"`
+	// Heading says what the main content is about, and appears above it. It may
+	// name an award, so it is never smaller than Overline or Details.
+	Heading string `json:"about,omitempty"`
+
+	// The main content, drawn largest, is Names, Sentence or Points, or Rows if
+	// those are empty. Each name stays on one line as long as that is legible.
 	Names    []string `json:"names,omitempty"`
 	Sentence string   `json:"words,omitempty"`
+	Points   []Point  `json:"points,omitempty"` // a page of text, aligned left; Heading is its title
 	Rows     []Row    `json:"rows,omitempty"`
+
+	// Page places Points in a longer text, whose pages the secretary turns. It
+	// is zero if the text has one page.
+	Page PageNumber `json:"page,omitzero"`
 
 	Details []string `json:"then,omitempty"`  // lines below the main content
 	Clock   string   `json:"clock,omitempty"` // the last line, which changes while the rest stays
@@ -37,6 +48,20 @@ type Row struct {
 	Value string     `json:"value,omitempty"` // after the name: votes, points or an office
 	Tone  Tone       `json:"tone,omitempty"`
 	Bar   widget.Bar `json:"bar,omitzero"`
+}
+
+// A Point is a paragraph or list item on a page of text. A page has at most
+// about six lines of 48 characters, and is always drawn whole.
+type Point struct {
+	Mark  string `json:"mark,omitempty"` // hangs before the text: "•", "2." or "a)"; empty for a paragraph
+	Text  string `json:"text"`
+	Level int    `json:"level,omitempty"` // how far the point is indented, from 0 to 2
+}
+
+// A PageNumber is the position of a page in a text, counted from 1.
+type PageNumber struct {
+	Number int `json:"number"`
+	Of     int `json:"of"`
 }
 
 // A Tone selects a colour. It only reinforces what a word or symbol already
@@ -63,7 +88,10 @@ type Footer struct {
 // String returns the text of p from top to bottom, one element per line,
 // without the footer.
 func (p Picture) String() string {
-	lines := append(append([]string{p.Heading}, p.Names...), p.Sentence)
+	lines := append(append([]string{p.Overline, p.Heading}, p.Names...), p.Sentence)
+	for _, point := range p.Points {
+		lines = append(lines, strings.Join(nonBlank(point.Mark, point.Text), " "))
+	}
 	for _, r := range p.Rows {
 		lines = append(lines, strings.Join(nonBlank(r.Mark, r.Name, r.Value), " "))
 	}
@@ -75,7 +103,7 @@ func (p Picture) String() string {
 func (p Picture) ListsNames() bool { return len(p.Rows) > 0 || len(p.Names) > 1 }
 
 // isList reports whether Rows is the main content of p.
-func (p Picture) isList() bool { return len(p.Names) == 0 && p.Sentence == "" }
+func (p Picture) isList() bool { return len(p.Names) == 0 && p.Sentence == "" && len(p.Points) == 0 }
 
 // nonBlank returns lines without those that are empty or only white space. It
 // may modify its argument.

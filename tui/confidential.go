@@ -149,7 +149,7 @@ func (a *App) redactControlStrip(c *ui.Context, s widget.ControlStrip) widget.Co
 		return hidden
 	}
 	hidden.Input = new(*s.Input)
-	hidden.Input.Private = true
+	hidden.Input.Private, hidden.Input.DrawEditor = true, nil
 	if a.quotesConfidentialText(s.Input.Label) {
 		hidden.Input.Label = ""
 	}

@@ -25,8 +25,10 @@ import (
 type twinSession struct {
 	mirrored, plain *story.Story
 	rand            *rand.Rand
+	showsWriting    bool            // the audience may read the editors
 	trail           []string        // the steps so far
 	markers         int             // how many markers have been typed
+	privateNotes    []string        // the words typed after "//"
 	seen            map[string]bool // the markers that any frame has shown
 	savedPrivately  map[string]int  // how many markers were saved under each private key
 }
@@ -63,6 +65,13 @@ func newTwinSession(t *testing.T, random *rand.Rand, bodies []meeting.Body) *twi
 	return w
 }
 
+// showWriting lets the audience of the mirrored program read the editors.
+func (w *twinSession) showWriting() {
+	w.showsWriting = true
+	w.trail = append(w.trail, "show writing")
+	w.mirrored.Find(text.WritingShow[lang.Vietnamese])
+}
+
 // step applies do to both programs and checks them.
 func (w *twinSession) step(name string, do func(*story.Story)) {
 	w.mirrored.T.Helper()
@@ -80,7 +89,8 @@ func (w *twinSession) assert(ok bool, format string, args ...any) {
 }
 
 // checkFrame checks that the frame is the slide above a strip, with the cursor
-// of any input in the strip's second row. It notes the markers in the frame.
+// of any input between the strip's title and keys. It notes the markers in the frame,
+// apart from those in an editor that the audience may read.
 func (w *twinSession) checkFrame() {
 	s := w.mirrored
 	s.T.Helper()
@@ -91,7 +101,7 @@ func (w *twinSession) checkFrame() {
 	err := teatest.CheckFrame(rows, s.App.W, s.App.H)
 	w.assert(err == nil, "%v", err)
 	const maxMessageRows = 8
-	w.assert(len(slide) >= s.App.H-widget.StripHeight-maxMessageRows, "only %d rows of the slide are left", len(slide))
+	w.assert(len(slide) >= s.App.H-s.App.StripHeight()-maxMessageRows, "only %d rows of the slide are left", len(slide))
 	w.assert(slices.Equal(rows[:len(slide)], slide), "the slide differs from\n%s", strings.Join(slide, "\n"))
 	if form, ok := s.App.TopDialog().(*dialog.Form); ok {
 		_, field := form.Focused()
@@ -99,9 +109,18 @@ func (w *twinSession) checkFrame() {
 		w.assert(field.Private || !slices.Contains(privateLabels, field.Label), "the field is not private")
 	}
 	if c := view.Cursor; c != nil {
-		w.assert(c.Y == s.App.H-2 && c.X < s.App.W, "the cursor is at %d, %d", c.X, c.Y)
+		isInInput := c.Y > s.App.H-s.App.StripHeight() && c.Y < s.App.H-1
+		w.assert(isInInput && c.X < s.App.W, "the cursor is at %d, %d", c.X, c.Y)
 	}
-	for _, marker := range markerPattern.FindAllString(s.Screen()+picture.String(), -1) {
+	shown := strings.Split(s.Screen(), "\n")
+	w.assert(!slices.ContainsFunc(w.privateNotes, func(note string) bool {
+		return strings.Contains(s.Screen()+picture.String(), note)
+	}), "the audience reads a private note")
+	if s.App.StripHeight() > widget.StripHeight {
+		w.assert(w.showsWriting, "the strip shows an editor")
+		shown = slices.Delete(shown, s.App.H-s.App.StripHeight()+1, s.App.H-1)
+	}
+	for _, marker := range markerPattern.FindAllString(strings.Join(shown, "\n")+picture.String(), -1) {
 		w.seen[marker] = true
 	}
 }
@@ -166,6 +185,19 @@ func (w *twinSession) enterMarker() {
 	}
 }
 
+// enterPrivateNote types a private note on a line of its own, if an editor has the focus.
+func (w *twinSession) enterPrivateNote() {
+	w.mirrored.T.Helper()
+	if !w.mirrored.App.IsInEditor() {
+		return
+	}
+	note := fmt.Sprintf("riêng%dx", len(w.privateNotes))
+	w.privateNotes = append(w.privateNotes, note)
+	w.press("end", "enter")
+	w.step("// "+note, func(s *story.Story) { s.Type("// " + note) })
+	w.press("enter")
+}
+
 // answerDialog answers the top dialog and those that follow it.
 func (w *twinSession) answerDialog() {
 	w.mirrored.T.Helper()
@@ -174,6 +206,7 @@ func (w *twinSession) answerDialog() {
 		case *dialog.Form:
 			w.fillForm(d)
 		case dialog.TextDialog:
+			w.enterPrivateNote()
 			w.enterMarker()
 			w.press("esc")
 		case *dialog.Pick:
@@ -207,7 +240,7 @@ func (w *twinSession) fillForm(form *dialog.Form) {
 func commandsToTry(s *story.Story) []string {
 	leaving := []lang.Text{
 		text.RoomCover, text.RoomHide, text.ProjectorUseNone, text.ProjectorUseSecond, text.HomeName, text.AfterName,
-		text.QuitName, text.RehearseName,
+		text.QuitName, text.RehearseName, text.WritingShow,
 	}
 	return slices.DeleteFunc(s.App.EnabledCommandNames(), func(name string) bool {
 		return slices.ContainsFunc(leaving, func(t lang.Text) bool {
@@ -235,6 +268,7 @@ func (w *twinSession) randomStep() {
 	}
 	switch n := w.rand.IntN(20); {
 	case n < 2:
+		w.enterPrivateNote()
 		w.enterMarker()
 	case n < 4:
 		w.answerDialog()
@@ -256,7 +290,8 @@ func (w *twinSession) randomStep() {
 }
 
 // Every command is run in mirrored mode and answered with markers, and random
-// keys follow, in either language. See twinSession for what is checked after each.
+// keys follow, in either language, with her writing hidden or shown.
+// See twinSession for what is checked after each.
 func TestMirroredMode_KeepsItsPromises(t *testing.T) {
 	t.Parallel()
 	states := map[string][]meeting.Body{
@@ -276,6 +311,9 @@ func TestMirroredMode_KeepsItsPromises(t *testing.T) {
 			done[command] = true
 			w := newTwinSession(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), states[name])
 			w.trail = append(w.trail, name)
+			if i%4 < 2 {
+				w.showWriting()
+			}
 			w.runCommand(command)
 			w.answerDialog()
 			if i%2 == 0 {

@@ -101,13 +101,14 @@ func (a *App) projectorActions() []ui.Action {
 	if a.projectorSetupInUse() != noProjector {
 		actions = append(actions, choose(text.ProjectorUseNone, noProjector))
 	}
-	return actions
+	return append(actions, a.writingActions()...)
 }
 
 // setAndSaveProjectorSetup switches to the projector setup p and saves it. For a second
 // screen, it also opens the room view in the browser.
 func (a *App) setAndSaveProjectorSetup(p projectorSetup) tea.Cmd {
 	a.room.setProjector(p)
+	a.room.ShowsWriting = false
 	if a.rehearsal == nil {
 		a.intro.projector = p
 		if !slices.Contains(a.intro.seen, projectorIntro) {
@@ -186,5 +187,14 @@ func (a *App) askAboutProjector(afterAnswer request.Request) {
 	add(noProjector, text.ProjectorNone, text.ProjectorNoneNote)
 	add(secondScreen, text.ProjectorSecond, text.ProjectorSecondNote)
 	add(mirroredProjector, text.ProjectorMirror, text.ProjectorMirrorNote)
+	showWriting := func() tea.Cmd {
+		save := a.setAndSaveProjectorSetup(mirroredProjector)
+		a.setShowsWriting(true)
+		return tea.Batch(save, a.handle(afterAnswer))
+	}
+	options = append(options, dialog.Option{
+		Label: a.t(text.ProjectorMirrorWriting), Note: a.t(text.ProjectorMirrorWritingNote),
+		Result: request.Run(showWriting),
+	})
 	a.dialogs.Open(dialog.NewPick(a.t(text.ProjectorAsk), options, nil).StartAt(last))
 }

@@ -60,7 +60,8 @@ func (a *App) focusedPrivateInput() privateInput {
 // A drawnStrip is the rendered form of the control strip, the secretary's three
 // rows below the audience's slide.
 type drawnStrip struct {
-	rows         []string    // the message, followed by the three rows of the strip
+	rows         []string    // the message, followed by the rows of the strip
+	height       int         // the number of rows without the message
 	cursor       *tea.Cursor // in the terminal's coordinates; nil if there is no input
 	messagePages int
 }
@@ -70,6 +71,7 @@ type drawnStrip struct {
 // the current screen, and has no confidential text.
 func (a *App) secretaryControlsBelowSlide(c *ui.Context) widget.ControlStrip {
 	s := a.redactControlStrip(c, a.unredactedControlStrip(c))
+	a.applyWritingChoice(s.Input)
 	// An unmarked ballot paper has nothing to reveal, and the count needs the same
 	// key for its result.
 	isEmpty := s.Input != nil && s.Input.Text == "" && !a.room.strip.isRevealing()
@@ -141,18 +143,17 @@ func (a *App) drawControlStrip(footer roomview.Footer, pageLabel string) drawnSt
 	case s.TitleIsQuestion:
 		s.Message = append(s.Message, widget.Strong.Span(text.Capitalise(s.Title)))
 	}
-	input, column := s.InputRow(c.Frame, a.room.strip.isRevealing())
+	input, cursor := a.drawStripInput(c.Frame, s)
+	height := widget.StripHeight - 1 + len(input)
 	keys, overflow := a.controlStripKeyRow(c, s)
 	s.Message = append(s.Message, overflow)
-	messageFrame := c.WithSize(c.W, min(maxMessageRows, a.H-widget.StripHeight))
+	messageFrame := c.WithSize(c.W, min(maxMessageRows, a.H-height))
 	message, pages := s.MessageRows(messageFrame, a.room.strip.messagePage)
-	drawn := drawnStrip{
-		rows: a.withBandStyle(widget.Indent(append(message, title, input, keys), 1)...), messagePages: pages,
+	if cursor != nil {
+		cursor.X, cursor.Y = cursor.X+1, cursor.Y+a.H-1-len(input)
 	}
-	if column >= 0 { // also in hidden text, because input methods open their window there
-		drawn.cursor = tea.NewCursor(1+column, a.H-2)
-	}
-	return drawn
+	rows := widget.Indent(slices.Concat(message, []string{title}, input, []string{keys}), 1)
+	return drawnStrip{rows: a.withBandStyle(rows...), height: height, cursor: cursor, messagePages: pages}
 }
 
 // controlStripStatus returns the slide's page number, any status badges (such

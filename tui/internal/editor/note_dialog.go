@@ -164,6 +164,9 @@ func (d *NoteDialog) ToControlStrip(f widget.Frame) widget.ControlStrip {
 		}
 	}
 	input.Text, input.Col = strings.Join(lines, "\n"), min(input.Col, len([]rune(lines[input.Row])))
+	input.DrawEditor = func(f widget.Frame) []string {
+		return d.buffer.DrawForRoom(f, func(EntryInfo) bool { return false })
+	}
 	return widget.ControlStrip{
 		Title: d.note.Title, Input: input,
 		Message: []widget.Span{widget.Bad.Span(d.lastSaveErrorMessage(f))},

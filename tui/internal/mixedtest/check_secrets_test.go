@@ -27,6 +27,7 @@ type privacy int
 
 const (
 	public    privacy = iota
+	written           // the room may read it only if the secretary lets it see her writing
 	private           // the room may not read it, but documents may print it
 	unprinted         // only the secretary may read it
 )
@@ -75,7 +76,8 @@ func (s *session) checkRoomSecrets() {
 		shown += s.Screen()
 	}
 	for _, m := range s.markersIn(shown) {
-		s.expect(m.privacy == public, keptSecrets, "the room reads the private text %s", m.word)
+		isAllowed := m.privacy == public || (m.privacy == written && s.plan.showsWriting)
+		s.expect(isAllowed, keptSecrets, "the room reads the private text %s", m.word)
 		s.expect(!s.confidential[m.item], keptSecrets, "the room reads the confidential text %s", m.word)
 	}
 }

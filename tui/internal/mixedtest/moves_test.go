@@ -251,7 +251,7 @@ func (s *session) typeDuringSpeech() bool {
 }
 
 func (s *session) typeSpeechNote() {
-	note := s.newMarker(private)
+	note := s.newMarker(written)
 	s.write("%s.", note.word)
 	s.closeDialogs()
 	s.wantSaved(note)
@@ -270,7 +270,7 @@ func (s *session) typeNote() bool {
 	}
 	s.goTo(ui.AgendaScreen)
 	s.selectRow(s.item)
-	note := s.newMarker(private)
+	note := s.newMarker(written)
 	s.write("%s.", note.word)
 	if s.chance(20) {
 		s.restart()

@@ -376,7 +376,7 @@ func (s *session) takeDetour(v *vote) {
 		s.restartInCount()
 	case 1:
 		s.command(text.ItemNote)
-		note := s.newMarker(private)
+		note := s.newMarker(written)
 		s.write("%s.", note.word)
 		if isOpen[*dialog.Form](s) { // the item approves the last minutes
 			s.press("ctrl+s")

@@ -70,6 +70,7 @@ const (
 type plan struct {
 	meetingType
 	projector     projector
+	showsWriting  bool // a mirrored projector shows what the secretary writes
 	width, height int
 	fillsOffices  bool // the elections are not for awards
 	weighted      bool
@@ -80,7 +81,8 @@ type plan struct {
 }
 
 func (p plan) String() string {
-	return fmt.Sprintf("%s %s, projector %s, %dx%d", p.lang, p.key, p.projector, p.width, p.height)
+	return fmt.Sprintf("%s %s, projector %s, writing shown %t, %dx%d",
+		p.lang, p.key, p.projector, p.showsWriting, p.width, p.height)
 }
 
 // dice makes the random choices of a meeting.
@@ -97,6 +99,7 @@ func (s *session) prepare() []meeting.Body {
 		meetingType: meetingTypes[s.seed%uint64(len(meetingTypes))], width: 80, height: 24,
 		projector: oneOf(s.dice, noProjector, secondScreen, mirrored, mirrored), interruptions: 25 + s.IntN(25),
 	}
+	s.plan.showsWriting = s.plan.projector == mirrored && s.plan.interruptions%2 == 0
 	s.plan.holdsEnter, s.plan.shared = s.chance(20), s.chance(50)
 	if s.chance(30) {
 		s.plan.width, s.plan.height = 120, 33

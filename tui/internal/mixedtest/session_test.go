@@ -16,6 +16,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
 
@@ -82,6 +83,9 @@ func newSession(t *testing.T, seed uint64, covered *sync.Map) *session {
 	s.Backend.AddMeetings(t, s.Clock, s.prepare()...)
 	s.Backend.Settings["one-screen"] = []byte(s.plan.projector)
 	s.restart()
+	if s.plan.showsWriting {
+		s.command(text.WritingShow)
+	}
 	return s
 }
 

@@ -27,6 +27,7 @@ type Privacy struct {
 	Choice       Choice
 	Visibility   CountVisibility // the most recent choice
 	Mirrored     bool            // mirrored mode: the audience sees this terminal
+	ShowsWriting bool            // in mirrored mode, the audience may read what the secretary writes
 	InputRefused bool            // the last input was ignored because the title slide was showing
 	covered      bool            // the room view is over the console
 	slide        bool            // F12 on this terminal has put the title slide over everything
@@ -114,12 +115,13 @@ func (p *Privacy) PublicChoice() Choice {
 // savedPrivacy is the part of Privacy that is stored for the next start.
 type savedPrivacy struct {
 	Choice
-	Cover bool `json:"cover,omitempty"`
+	Cover   bool `json:"cover,omitempty"`
+	Writing bool `json:"writing,omitempty"`
 }
 
 // Encode returns the state to store for the next start, or "" if there is none.
 func (p *Privacy) Encode() string {
-	saved := savedPrivacy{p.Choice, p.covered}
+	saved := savedPrivacy{p.Choice, p.covered, p.ShowsWriting}
 	if saved == (savedPrivacy{}) {
 		return ""
 	}
@@ -139,11 +141,12 @@ func (p *Privacy) Restore(raw string) {
 		saved = savedPrivacy{}
 	}
 	*p = Privacy{
-		Choice:     saved.Choice,
-		Visibility: p.Visibility,
-		Mirrored:   p.Mirrored,
-		covered:    saved.Cover,
-		slide:      saved.ForceSlide,
+		Choice:       saved.Choice,
+		Visibility:   p.Visibility,
+		Mirrored:     p.Mirrored,
+		ShowsWriting: saved.Writing,
+		covered:      saved.Cover,
+		slide:        saved.ForceSlide,
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// StripHeight is the number of rows of a [ControlStrip], without its message.
+// StripHeight is the number of rows of a [ControlStrip] that has no message or editor.
 const StripHeight = 3
 
 // inputGap separates the input of a strip from the rest of its row.
@@ -62,6 +62,9 @@ type StripInput struct {
 	// ListMarker is the bullet or number of the cursor's line. It appears even
 	// while the text is hidden, so that the user knows that she is in a list.
 	ListMarker string
+	// DrawEditor, if set, returns at most f.H lines of an editor, one of them with
+	// [CursorMark]. They replace the input if the audience may read her writing.
+	DrawEditor func(f Frame) []string
 }
 
 // ControlStripForHiddenContent returns the control strip, the three rows below the

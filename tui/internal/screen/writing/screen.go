@@ -194,8 +194,12 @@ func (s *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 		if it := e.AgendaItemAtCursor(c.Meeting); it != nil {
 			title = it.Heading()
 		}
-		return widget.ControlStrip{
-			Title: title, Input: e.buffer.InputFieldForControlStrip(c.T(text.MinutesName)), Keys: []string{"esc", "f5"},
+		input := e.buffer.InputFieldForControlStrip(c.T(text.MinutesName))
+		input.DrawEditor = func(f widget.Frame) []string {
+			return e.buffer.DrawForRoom(f, func(entry editor.EntryInfo) bool {
+				return hasConfidentialEntry(c.Meeting, []editor.EntryInfo{entry})
+			})
 		}
+		return widget.ControlStrip{Title: title, Input: input, Keys: []string{"esc", "f5"}}
 	}
 }

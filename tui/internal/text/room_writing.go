@@ -1,0 +1,20 @@
+package text
+
+import "thuky/meeting/lang"
+
+// Texts for the choice of whether a mirrored projector shows what the secretary writes.
+var (
+	ProjectorMirrorWriting     = lang.Text{"Lặp lại, phòng thấy chữ đang soạn", "Mirrors it and shows my writing"}
+	ProjectorMirrorWritingNote = lang.Text{
+		"Vài dòng biên bản đang soạn hiện dưới hình chiếu, cả phòng đọc được. Ghi riêng và nội dung họp kín vẫn ẩn.",
+		"A few lines of the editor appear below the slide, for all to read. Private notes and confidential items stay hidden.",
+	}
+	WritingShow  = lang.Text{"cho phòng thấy chữ đang soạn", "let the room see my writing"}
+	WritingHide  = lang.Text{"ẩn chữ đang soạn với phòng", "hide my writing from the room"}
+	WritingShown = lang.Text{
+		"Phòng thấy chữ bạn soạn, trừ ghi riêng và nội dung họp kín.",
+		"The room sees your writing, except private notes and confidential items.",
+	}
+	WritingHidden        = lang.Text{"Phòng không thấy chữ bạn soạn.", "The room does not see your writing."}
+	WritingHiddenPassage = lang.Text{"(đoạn này không chiếu)", "(this passage is not shown)"}
+)

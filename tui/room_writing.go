@@ -1,0 +1,67 @@
+package tui
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// The secretary may let the audience of a mirrored projector read what she writes. The
+// control strip then has a few lines of the editor in place of its hidden input.
+
+// maxWritingRows is the number of lines of the editor in the control strip, unless the
+// terminal is very low.
+const maxWritingRows = 5
+
+// writingActions returns the command that shows or hides the secretary's writing. It
+// returns nil unless a projector mirrors this terminal.
+func (a *App) writingActions() []ui.Action {
+	if !a.room.Mirrored {
+		return nil
+	}
+	name := text.WritingShow
+	if a.room.ShowsWriting {
+		name = text.WritingHide
+	}
+	return []ui.Action{appAction(name, func() tea.Cmd { a.setShowsWriting(!a.room.ShowsWriting); return nil })}
+}
+
+// setShowsWriting sets whether the audience may read what the secretary writes, and
+// tells her so.
+func (a *App) setShowsWriting(shown bool) {
+	a.room.ShowsWriting = shown
+	report := text.WritingHidden
+	if shown {
+		report = text.WritingShown
+	}
+	a.status.show(a.t(report))
+}
+
+// applyWritingChoice makes the input in, which may be nil, public if it is an editor
+// and the audience may read her writing. Otherwise it removes the editor's lines.
+func (a *App) applyWritingChoice(in *widget.StripInput) {
+	switch {
+	case in == nil || in.DrawEditor == nil:
+	case a.room.Mirrored && a.room.ShowsWriting:
+		in.Private = false
+	default:
+		in.DrawEditor = nil
+	}
+}
+
+// drawStripInput returns the rows of the control strip s between its title and its keys.
+// It also returns the cursor within those rows, or nil if there is no input.
+func (a *App) drawStripInput(f widget.Frame, s widget.ControlStrip) (rows []string, cursor *tea.Cursor) {
+	if s.Input != nil && s.Input.DrawEditor != nil {
+		height := max(1, min(maxWritingRows, a.H/4))
+		rows = append(s.Input.DrawEditor(f.WithSize(f.W, height)), make([]string, height)...)[:height]
+		return rows, widget.ExtractCursorMark(rows)
+	}
+	row, column := s.InputRow(f, a.room.strip.isRevealing())
+	if column >= 0 { // also in hidden text, because input methods open their window there
+		cursor = tea.NewCursor(column, 0)
+	}
+	return []string{row}, cursor
+}

@@ -1,0 +1,84 @@
+package tui_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// openShowingWriting opens a mirrored meeting whose audience may read the editors.
+func openShowingWriting(t *testing.T, bodies []meeting.Body) *story.Story {
+	t.Helper()
+	s := story.OpenMirrored(t, bodies)
+	s.Find(text.WritingShow[lang.Vietnamese])
+	return s
+}
+
+func TestProjectorQuestion_LetsRoomSeeWritingOnlyIfChosen(t *testing.T) {
+	t.Parallel()
+	s := openUnasked(t, "on").Press("enter", "enter", "Lời khai mạc")
+	s.WantNot("Lời khai mạc")
+	s.WantStrip("đang ẩn")
+
+	s = openUnasked(t, "on").Press("enter", "down", "enter", "Lời khai mạc")
+	s.Want("Lời khai mạc")
+	s.WantRoomOnTop("item")
+	s.Assert(string(s.Backend.Settings["one-screen"]) == "on", "the projector is not saved as mirrored")
+	s.Restart()
+	s.Press("1", "Dòng sau").Want("Lời khai mạc", "Dòng sau")
+	s.Find(text.WritingHide[lang.Vietnamese])
+	s.WantNot("Lời khai mạc", "Dòng sau")
+}
+
+func TestWriting_FollowsCursorBelowSmallerSlide(t *testing.T) {
+	t.Parallel()
+	s := openShowingWriting(t, story.Begun(5, 5))
+	s.Press("1", "Một", "enter", "Hai", "enter", "Ba", "enter", "Bốn", "enter", "Năm", "enter", "Sáu")
+	s.Want("Ba", "Bốn", "Sáu")
+	s.WantNot("Một")
+	s.Assert(len(s.App.Slide()) == s.App.H-7, "the slide has %d rows", len(s.App.Slide()))
+	s.Press("up", "up", "up", "up", "up", "end").Want("Một", "Hai")
+	s.WantNot("Sáu")
+	cursor := s.View().Cursor
+	line := strings.TrimRight(strings.Split(s.Screen(), "\n")[cursor.Y], " ")
+	s.Assert(strings.HasSuffix(line, "Một") && cursor.X == widget.Width(line), "the cursor is at %d of %q", cursor.X, line)
+	s.Press("esc").WantNot("Một")
+}
+
+func TestWriting_NeverShowsPrivateNotes(t *testing.T) {
+	t.Parallel()
+	s := openShowingWriting(t, story.SpeakersQueued()).Press("1", "Công khai", "enter")
+	for _, letter := range "// zqx" {
+		s.Type(string(letter))
+		s.WantNot("zq")
+	}
+	pressWatched(s, "enter up left left enter down")
+	s.Paste("Dán\n- // zqx dán")
+	s.Want("Dán")
+	s.WantNot(secretMarker)
+
+	s.Press("esc", "3", "enter", "Ý kiến", "enter", "// zqx").Want("Ý kiến")
+	s.WantNot(secretMarker)
+	s.Assert(s.App.TopDialog() != nil, "the note of the speech is not open")
+}
+
+func TestWriting_NeverShowsConfidentialItem(t *testing.T) {
+	t.Parallel()
+	s := openShowingWriting(t, afterClosedSession()).Press("1", "Công khai")
+	s.Want("Công khai")
+	pressWatched(s, strings.Repeat("up ", 40)+strings.Repeat("down ", 60))
+
+	closed := append(closedSessionEvents(), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+	openShowingWriting(t, closed).Press("1", "Chuyện kín").WantNot("Chuyện kín")
+}
+
+func TestWriting_HidesGeneratedPassages(t *testing.T) {
+	t.Parallel()
+	s := openShowingWriting(t, story.Begun(5, 5))
+	s.Press("1", "Mở đầu", "ctrl+home", "down", "down", "down").WantText(text.WritingHiddenPassage)
+}

@@ -29,6 +29,11 @@ type HouseStyle struct {
 	Decider string `json:"decider,omitempty"`
 
 	Company Company `json:"company,omitzero"` // printed at the top of the minutes
+
+	// PageHeader and PageFooter hold the lines that are printed at the top and
+	// the foot of every page, such as an address or a charity number.
+	PageHeader []string `json:"page_header,omitempty"`
+	PageFooter []string `json:"page_footer,omitempty"`
 }
 
 // Masthead selects the heading at the top of a Vietnamese document: the
@@ -144,7 +149,8 @@ func (s HouseStyle) givesSameMinutes(other HouseStyle) bool {
 	sameTop := s.Masthead == other.Masthead && s.DatedMinutes == other.DatedMinutes
 	sameSigners := s.Signers["minutes"] == other.Signers["minutes"] &&
 		slices.Equal(s.SignerLists["minutes"], other.SignerLists["minutes"])
-	return sameTop && s.Address == other.Address && s.Company == other.Company && sameSigners
+	samePage := slices.Equal(s.PageHeader, other.PageHeader) && slices.Equal(s.PageFooter, other.PageFooter)
+	return sameTop && samePage && s.Address == other.Address && s.Company == other.Company && sameSigners
 }
 
 func (s HouseStyle) check() error {
@@ -166,6 +172,8 @@ func (s HouseStyle) check() error {
 		checkOneOf(s.Address, FormsOfAddress()...),
 		checkOneOf(s.Masthead, Mastheads()...),
 		checkNotBlank(s.LegalBasis...),
+		checkPageText(s.PageHeader),
+		checkPageText(s.PageFooter),
 	)
 }
 
@@ -183,13 +191,19 @@ type HouseStyleSet struct {
 	HouseStyle
 }
 
-var _ = registerEvent[HouseStyleSet]("house-style-set/2")
+var (
+	_ = registerEvent[HouseStyleSet]("house-style-set/2")
+	_ = registerEvent[HouseStyleSet]("house-style-set/3")
+)
 
 // Kind returns the name and version of the event in the record. Version 2 adds
-// the details of a company.
+// the details of a company, and version 3 the page header and footer.
 func (b HouseStyleSet) Kind() string {
 	kind := "house-style-set/1"
-	if b.Company != (Company{}) {
+	switch {
+	case len(b.PageHeader) > 0 || len(b.PageFooter) > 0:
+		kind = "house-style-set/3"
+	case b.Company != (Company{}):
 		kind = "house-style-set/2"
 	}
 	listsSigners := slices.Contains(slices.Collect(maps.Values(b.Signers)), ListedSign)

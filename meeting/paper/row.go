@@ -62,8 +62,8 @@ func (r row) kind() Kind {
 	return k
 }
 
-// documents builds the documents of m, and gives them their file names and the
-// signers that the organisation chose.
+// documents builds the documents of m, and gives them their file names, their
+// date, and the signers, page header and footer that the organisation chose.
 func (r row) documents(m *meeting.Meeting) []Document {
 	documents := r.build(m)
 	for i, d := range documents {
@@ -71,6 +71,9 @@ func (r row) documents(m *meeting.Meeting) []Document {
 			documents[i].File = prose.NewFormatter(m).Localise(lang.Text(r.file))
 		}
 		documents[i].Signatures = r.signatures(m, d.Signatures)
+		documents[i].PageHeader = slices.Clone(m.HouseStyle.PageHeader)
+		documents[i].PageFooter = slices.Clone(m.HouseStyle.PageFooter)
+		documents[i].Recorded = m.Head().At
 	}
 	return documents
 }

@@ -2,6 +2,7 @@ package document
 
 import (
 	"slices"
+	"time"
 
 	"thuky/meeting/lang"
 )
@@ -28,6 +29,15 @@ type Document struct {
 	Letter     bool        // use US Letter instead of A4
 	Party      bool        // use the Party's masthead and layout instead of the State's
 	Plain      bool        // give a Vietnamese document no masthead, and a letterhead of one column
+
+	// PageHeader and PageFooter hold the lines that are printed at the top and
+	// the foot of every page. They are left out if the document is Unpaged, or
+	// contains a Sheet or a Plate.
+	PageHeader, PageFooter []string
+
+	// Recorded is when the latest event of the meeting was recorded. It is the
+	// date in the properties of a PDF, which has no date if Recorded is zero.
+	Recorded time.Time
 
 	// The caller sets these options before printing.
 	Logo    []byte // PNG image above the letterhead, or nil

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -122,7 +123,13 @@ func TestInvitation_IgnoresChangesDuringMeeting(t *testing.T) {
 		s.Officers = append(s.Officers,
 			meeting.Officer{ID: "chair", Role: meeting.Chair, Person: meeting.Person{Name: "Lê A"}})
 	})
-	sent := func() []paper.Document { return append(paper.Invitation(h.M), paper.Programme(h.M)...) }
+	sent := func() []paper.Document {
+		documents := append(paper.Invitation(h.M), paper.Programme(h.M)...)
+		for i := range documents {
+			documents[i].Recorded = time.Time{} // it is not printed
+		}
+		return documents
+	}
 	before := sent()
 	h.CallRoll()
 	moved := h.M.Info

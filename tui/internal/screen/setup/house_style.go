@@ -38,6 +38,8 @@ func HouseStyleActions(c *ui.Context) []ui.Action {
 			func() dialog.Dialog { return houseStyleForm(c) }),
 		ui.DialogAction(nil, text.SignersName, nil, func() dialog.Dialog { return signersForm(c) }),
 	}
+	actions = append(actions, ui.DialogAction(nil, text.PageTextName, actions[0].DisabledReason,
+		func() dialog.Dialog { return pageTextForm(c) }))
 	if c.Meeting.Info.MayBeCouncil() {
 		actions = append(actions, councilAction(c))
 	}
@@ -59,7 +61,7 @@ func HouseStyleActions(c *ui.Context) []ui.Action {
 func HouseStyleFields(f widget.Frame, m *meeting.Meeting, s meeting.HouseStyle) []dialog.Field {
 	return ui.Fields(slices.Concat(
 		documentAppearanceQuestions(f, s, meeting.FormsOfAddress()), signerQuestions(f, m, s, paper.Kinds()),
-		awardAuthorityAndLawQuestions(f, s), companyQuestions(s.Company)))
+		awardAuthorityAndLawQuestions(f, s), companyQuestions(s.Company), pageTextQuestions(f, s)))
 }
 
 // houseStyleForm returns a dialog that edits the documents' letterhead and

@@ -1,0 +1,33 @@
+package setup
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// pageTextForm returns a form for the text at the top and the foot of every
+// printed page.
+func pageTextForm(c *ui.Context) dialog.Dialog {
+	return documentSettingsForm(c, text.PageTextName, pageTextQuestions(c.Frame, c.Meeting.HouseStyle)).
+		WithSubject(c.T(text.HouseStyleKept))
+}
+
+func pageTextQuestions(f widget.Frame, style meeting.HouseStyle) []documentQuestion {
+	question := func(label lang.Text, field func(*meeting.HouseStyle) *[]string) documentQuestion {
+		return ui.ParsedQuestion(label, strings.Join(*field(&style), "\n"), f.T(text.PageTextHint),
+			func(s *documentSettings, lines string) error {
+				*field(&s.Style) = ui.NonBlankLines(lines)
+				return nil
+			}).WithLines(3)
+	}
+	return []documentQuestion{
+		question(text.PageHeader, func(s *meeting.HouseStyle) *[]string { return &s.PageHeader }),
+		question(text.PageFooter, func(s *meeting.HouseStyle) *[]string { return &s.PageFooter }),
+	}
+}

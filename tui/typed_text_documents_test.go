@@ -143,15 +143,17 @@ func printedPattern(typed string, spell func(string) string) *regexp.Regexp {
 	if !strings.HasSuffix(typed, "..") && strings.ContainsAny(typed[len(typed)-1:], ".,;:") {
 		typed = typed[:len(typed)-1]
 	}
-	pattern := regexp.QuoteMeta(spell(typed))
-	if ordinaryWord.MatchString(typed) {
-		pattern = "(?i:" + pattern[:1] + ")" + pattern[1:]
+	spelt := spell(typed)
+	pattern := regexp.QuoteMeta(spelt)
+	if word := ordinaryWord.FindStringSubmatchIndex(typed); word != nil {
+		at := word[2]
+		pattern = regexp.QuoteMeta(spelt[:at]) + "(?i:" + spelt[at:at+1] + ")" + regexp.QuoteMeta(spelt[at+1:])
 	}
 	return regexp.MustCompile(pattern)
 }
 
 var (
-	ordinaryWord    = regexp.MustCompile(`^[A-Za-z]\p{Ll}* `)
+	ordinaryWord    = regexp.MustCompile(`^[[:punct:]]*([A-Za-z])\p{Ll}*[[:punct:]]* `)
 	doubledFullStop = regexp.MustCompile(`(?:End|END)\.\.(?:[^.]|$)`)
 )
 

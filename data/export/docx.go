@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"thuky/data/internal/origin"
 	"thuky/meeting/paper"
 )
 
@@ -17,13 +18,16 @@ import (
 //
 // If d is malformed, DOCX returns [ErrBlock], [ErrColumns] or [ErrCells] and
 // writes nothing. Any other error comes from w.
-func DOCX(w io.Writer, d paper.Document) (err error) {
+func DOCX(w io.Writer, d paper.Document) error { return writeDOCX(w, d, origin.Origin{}) }
+
+// writeDOCX is like DOCX, but also stores the origin of d, unless that is zero.
+func writeDOCX(w io.Writer, d paper.Document, from origin.Origin) (err error) {
 	defer prefixError("docx", &err)
 	if err := checkDocument(d); err != nil {
 		return err
 	}
 	z := zip.NewWriter(w)
-	x := docxWriter{doc: d, page: pageLayoutOf(d), links: documentLinks(d)}
+	x := docxWriter{doc: d, page: pageLayoutOf(d), links: documentLinks(d), origin: from}
 	x.linkIDs = linkIDs(x.links)
 	for _, p := range x.parts() {
 		// Word rejects archives dated before 1980, so use the first day of that
@@ -55,6 +59,8 @@ type docxWriter struct {
 	doc   paper.Document
 	page  pageLayout
 	links []string // the addresses that doc links to
+
+	origin origin.Origin
 }
 
 // A docxPart is a file in a DOCX archive, with its content type and the
@@ -85,5 +91,5 @@ func (x *docxWriter) parts() []docxPart {
 		writeImage := func(x *docxWriter) { x.writeRaw(string(x.doc.Logo)) }
 		parts = append(parts, docxPart{"word/media/logo.png", "", writeImage})
 	}
-	return parts
+	return append(parts, x.originParts()...)
 }

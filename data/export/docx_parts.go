@@ -52,11 +52,11 @@ func (x *docxWriter) writeRelationships(relationships []relationship) {
 }
 
 func (x *docxWriter) writePackageRelationships() {
-	x.writeRelationships([]relationship{
+	x.writeRelationships(x.withOriginRelationship([]relationship{
 		{"rId1", officeRelations + "/officeDocument", "word/document.xml"},
 		{"rId2", packageRelations + "/metadata/core-properties", "docProps/core.xml"},
 		{"rId3", officeRelations + "/extended-properties", "docProps/app.xml"},
-	})
+	}))
 }
 
 func (x *docxWriter) writeDocumentRelationships() {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/data/internal/origin"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -20,7 +21,7 @@ var formats = []struct {
 	name  string
 	files func(paper.Document, Office) []outputFile
 }{
-	{"docx", singleFileFormat("docx", DOCX)},
+	{"docx", docxFiles},
 	{"md", singleFileFormat("md", Markdown)},
 	{"pdf", pdfFiles},
 	{"html", singleFileFormat("html", HTML)},
@@ -78,7 +79,8 @@ type Office struct {
 	// exported in full.
 	Only map[string][]string
 
-	fonts *fontSet // from FontDirs, shared by the documents of one export
+	fonts  *fontSet      // from FontDirs, shared by the documents of one export
+	origin origin.Origin // of the document that is being written
 }
 
 // Meeting exports m to the subfolder of dir that [MeetingFolder] names. It
@@ -131,6 +133,7 @@ func (o Office) Meeting(
 			lacking = append(lacking, p)
 		}
 		for _, d := range documents {
+			o.origin = origin.Of(m, p.Name, d)
 			if err := o.writeDocument(to, d, wantFormats); err != nil {
 				return to.paths, lacking, err
 			}

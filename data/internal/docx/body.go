@@ -14,6 +14,7 @@ type bodyReader struct {
 	numbering numbering
 	fields    []field // the open fields, outermost first; they may span paragraphs
 	omitted   Omitted
+	review    *Review // the traces that no paragraph has taken yet; nil if they are not wanted
 }
 
 // readBlocks reads the paragraphs and tables in the current XML element,
@@ -116,6 +117,7 @@ func (p *paragraphReader) finish() []Block {
 		p.omitted.Contents++
 		return p.boxes
 	}
+	paragraph.Review = p.takeReview()
 	return append([]Block{paragraph}, p.boxes...)
 }
 
@@ -155,7 +157,7 @@ func (r *bodyReader) readRow() (cells []Cell, properties *element) {
 	r.walk(func(e *element) bool {
 		switch e.name {
 		case "trPr":
-			properties = r.readDescendants(e)
+			properties = r.noteRevisionsIn(r.readDescendants(e))
 			addEmpty(parseClampedInt(properties.childValue("gridBefore"), 0, maxColumns))
 		case "tc":
 			cell, span := r.readCell()

@@ -64,6 +64,7 @@ type Paragraph struct {
 	Heading int    // the depth of a heading, from 1 to 9; 0 for any other paragraph
 	IsTitle bool   // the heading is the title of the document
 	Quote   bool
+	Review  Review // set only by ReadReviewed
 }
 
 // A Run is a stretch of text with the same formatting throughout. A line break
@@ -103,9 +104,15 @@ func Read(in io.ReaderAt, size int64) (Document, error) {
 	if err != nil {
 		return Document{}, err
 	}
+	return (&bodyReader{archive: a}).readDocument()
+}
+
+// readDocument reads the body of the document in r's archive.
+func (r *bodyReader) readDocument() (Document, error) {
+	a := r.archive
 	main := cmp.Or(a.linksFrom("").linkedFileName("officeDocument"), "word/document.xml")
 	links := a.linksFrom(main)
-	r := bodyReader{archive: a, links: links, styles: readStyles(a, links.linkedFileName("styles"))}
+	r.links, r.styles = links, readStyles(a, links.linkedFileName("styles"))
 	r.numbering = readNumbering(a, links.linkedFileName("numbering"), r.styles)
 	var blocks []Block
 	root := a.readXMLFile(main, func() { blocks, _ = r.readBlocks() })

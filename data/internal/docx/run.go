@@ -11,9 +11,10 @@ import (
 // there is none.
 func (p *paragraphReader) readTextRuns(link string) {
 	p.walk(func(e *element) bool {
+		p.noteRevision(e)
 		switch e.name {
 		case "pPr":
-			p.setProperties(p.readDescendants(e))
+			p.setProperties(p.noteRevisionsIn(p.readDescendants(e)))
 		case "r":
 			p.readFormattedTextRun(link)
 		case "hyperlink":
@@ -56,7 +57,7 @@ func (p *paragraphReader) readFormattedTextRun(linkURL string) {
 	p.walk(func(e *element) bool {
 		switch e.name {
 		case "rPr":
-			format = runFormatOf(p.readDescendants(e)).
+			format = runFormatOf(p.noteRevisionsIn(p.readDescendants(e))).
 				withDefaultsFrom(p.styles.styleWithInheritance(e.childValue("rStyle")).run).
 				withDefaultsFrom(inherited)
 		case "t":
@@ -71,6 +72,7 @@ func (p *paragraphReader) readFormattedTextRun(linkURL string) {
 			p.omitted.Footnotes++
 		case "commentReference":
 			p.omitted.Comments++
+			p.noteComment(e)
 		case "drawing", "pict", "object":
 			p.readDrawing()
 		case "rubyBase":

@@ -1,0 +1,70 @@
+// Package origin identifies the meeting and the version from which a Word file
+// of the minutes was exported.
+//
+// An [Origin] is stored in the file as a custom property. It consists of hashes
+// and an event number, so it reveals no text.
+package origin
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+)
+
+// Property is the name of the custom property that holds an Origin.
+const Property = "thuky"
+
+// The types of document that have an origin, as [paper.Kind] names them.
+const (
+	Minutes = "minutes"
+	Draft   = "draft"
+)
+
+// hashBytes is how much of each hash an Origin keeps.
+const hashBytes = 8
+
+// An Origin identifies one version of the minutes of one meeting.
+type Origin struct {
+	Kind    string // Minutes or Draft
+	Meeting string // see MeetingOf
+	Seq     uint64 // the last event that the document reflects
+	Content string // a hash of the body, which differs if a later program words it differently
+}
+
+// Of returns the origin of d, a document of m with the named type. It returns
+// the zero Origin unless d is the minutes or their draft.
+func Of(m *meeting.Meeting, kind string, d paper.Document) Origin {
+	if (kind != Minutes && kind != Draft) || len(m.Trail()) == 0 {
+		return Origin{}
+	}
+	content := sha256.New()
+	encoder := json.NewEncoder(content)
+	if encoder.Encode(d.Body) != nil || encoder.Encode(d.Annexes) != nil {
+		return Origin{}
+	}
+	return Origin{kind, MeetingOf(m), m.Head().Seq, hex.EncodeToString(content.Sum(nil)[:hashBytes])}
+}
+
+// MeetingOf returns the start of the hash of the first event of m, which is the
+// same in every copy of its record. m must have an event.
+func MeetingOf(m *meeting.Meeting) string {
+	return hex.EncodeToString(m.Trail()[0].Event.Hash[:hashBytes])
+}
+
+// String returns the value of the custom property.
+func (o Origin) String() string {
+	return fmt.Sprint(o.Kind, " ", o.Meeting, " ", o.Seq, " ", o.Content)
+}
+
+// Parse is the reverse of [Origin.String]. It returns the zero Origin if value is
+// not valid.
+func Parse(value string) (o Origin) {
+	if _, err := fmt.Sscan(value, &o.Kind, &o.Meeting, &o.Seq, &o.Content); err != nil {
+		return Origin{}
+	}
+	return o
+}

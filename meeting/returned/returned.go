@@ -1,0 +1,44 @@
+// Package returned describes a Word file of the minutes that has come back from
+// a reviewer. Package data reads such a file, and the screens compare it with the
+// version that was sent.
+//
+// All text is in NFC, with single spaces and no control characters.
+package returned
+
+import "thuky/meeting/markup"
+
+// A Copy is a returned file, beside the version of the minutes that it was made from.
+type Copy struct {
+	Seq uint64 // the last event that Sent reflects
+	// Guessed is true if the file does not say exactly which version it was made
+	// from, so that Sent is only the most similar one.
+	Guessed bool
+
+	Sent     []Paragraph
+	Returned []Paragraph // with all tracked changes accepted; not empty
+	SavedBy  string      // who saved the file last; may be empty
+	// HasUnread is true if the reviewer added content that Returned lacks, such as
+	// a picture or a footnote.
+	HasUnread bool
+}
+
+// A Paragraph is a paragraph or a table row of a Word file.
+type Paragraph struct {
+	Spans   []markup.Span // the text of a paragraph, without links
+	Cells   []string      // the text of a row; nil for a paragraph
+	Marker  string        // the automatic list number, or "-" for any automatic bullet
+	Heading bool
+
+	// Revisions and Comments include those of any deleted paragraphs just above.
+	Revisions []Revision
+	Comments  []Comment
+}
+
+// A Revision is a tracked change.
+type Revision struct {
+	Author string
+	Text   string // the text that was deleted; empty for any other change
+}
+
+// A Comment is a remark in the margin.
+type Comment struct{ Author, Text string }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -15,6 +14,7 @@ import (
 	"thuky/meeting/roster"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/sheetview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/theme"
 	"thuky/tui/internal/ui"
@@ -176,11 +176,7 @@ func (v *preview) summaryLines(f widget.Frame) (lines []string) {
 }
 
 func (v *preview) moveCursor(key string) {
-	const page = 10
-	by := map[string]int{
-		"up": -1, "down": 1, "pgup": -page, "pgdown": page, "home": -len(v.lines), "end": len(v.lines),
-	}[key]
-	v.row = max(0, min(v.row+by, len(v.lines)-1))
+	v.row = sheetview.Move(key, v.row, len(v.lines))
 	v.column = max(0, min(v.column+map[string]int{"left": -1, "right": 1}[key], len(v.plan.Roster.Columns)-1))
 }
 
@@ -309,7 +305,7 @@ func (v *preview) visibleColumns(width int) (columns, widths []int) {
 				continue
 			}
 			w := min(max(v.columnWidths[i], minWidth), maxWidth)
-			remaining -= w + len(columnGap)
+			remaining -= w + sheetview.Gap
 			if remaining < 0 {
 				break
 			}
@@ -322,55 +318,39 @@ func (v *preview) visibleColumns(width int) (columns, widths []int) {
 	return columns, widths
 }
 
-const (
-	columnGap        = "  "
-	lineNumberMargin = 5 + len(columnGap) // the width before the first column
-)
-
 // View implements [dialog.Dialog]. It draws the worksheet with a label above
 // each column, and then the effect of importing the selected row.
 func (v *preview) View(f widget.Frame) (string, *tea.Cursor) {
-	const numberWidth = 5
-	f = f.WithSize(f.W-2, f.H)
-	inner := f.WithSize(f.W-4, f.H-2)
-	columns, widths := v.visibleColumns(inner.W - numberWidth - len(columnGap))
-	drawRow := func(line string, cell func(roster.Column) string, style func(int) theme.Style) string {
-		out := inner.Theme.Dim.Render(widget.FitRight(line, numberWidth))
-		for i, w := range widths {
-			out += columnGap + style(columns[i]).Render(widget.Fit(cell(v.plan.Roster.Columns[columns[i]]), w))
-		}
-		return out
-	}
 	const maxNames = 3
-	lines, footer := []string{}, v.footerLines(inner)
-	for _, head := range text.RosterHeader(inner, v.plan, maxNames) {
-		if len(lines)+len(footer)+3 < inner.H { // The meanings, one row and the divider take priority.
-			lines = append(lines, inner.Theme.Dim.Render(widget.Truncate(head, inner.W)))
+	inner := sheetview.Inner(f)
+	columns, widths := v.visibleColumns(inner.W - sheetview.Margin)
+	sheet := sheetview.Sheet{
+		Title: v.title(f), Notes: text.RosterHeader(inner, v.plan, maxNames), Widths: widths,
+		Len: len(v.lines), Cursor: v.row, Footer: v.footerLines(inner),
+	}
+	for _, i := range columns {
+		sheet.Labels = append(sheet.Labels, v.labelCell(f, i))
+	}
+	sheet.Row = func(row int) (number int, cells []sheetview.Cell) {
+		for _, i := range columns {
+			c := v.plan.Roster.Columns[i]
+			cells = append(cells, sheetview.Cell{Text: cellText(v.lines[row], c), Style: v.cellStyle(f, row, c)})
 		}
+		return v.lines[row].Number, cells
 	}
-	role := func(c roster.Column) string { return v.roleLabel(inner, c) }
-	lines = append(lines, drawRow("", role, func(i int) theme.Style {
-		switch {
-		case i == v.column:
-			return inner.Theme.Selected
-		case v.plan.Leaves(v.plan.Roster.Columns[i]):
-			return inner.Theme.Warn
-		}
-		return inner.Theme.Key
-	}))
-	height := max(1, inner.H-len(lines)-len(footer)-1)
-	from := max(0, min(v.row-height/2, len(v.lines)-height))
-	for i := from; i < min(from+height, len(v.lines)); i++ {
-		l := v.lines[i]
-		lines = append(lines, drawRow(strconv.Itoa(l.Number), func(c roster.Column) string { return cellText(l, c) },
-			func(at int) theme.Style { return v.cellStyle(inner, i, v.plan.Roster.Columns[at]) }))
+	return sheet.Draw(f), nil
+}
+
+// labelCell returns the label above the column with the given index.
+func (v *preview) labelCell(f widget.Frame, index int) sheetview.Cell {
+	column, style := v.plan.Roster.Columns[index], f.Theme.Key
+	switch {
+	case index == v.column:
+		style = f.Theme.Selected
+	case v.plan.Leaves(column):
+		style = f.Theme.Warn
 	}
-	position := ""
-	if len(v.lines) > height {
-		position = strconv.Itoa(v.row+1) + "/" + strconv.Itoa(len(v.lines))
-	}
-	lines = append(append(lines, widget.DividerRight(inner, position)), footer...)
-	return widget.Box(f.WithSize(f.W, len(lines)+2), v.title(f), lines), nil
+	return sheetview.Cell{Text: v.roleLabel(f, column), Style: style}
 }
 
 // cellStyle returns the style of a cell. A cell that will not be imported is
@@ -410,7 +390,7 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	if len(v.plan.Entries)+len(v.plan.Roster.Left) > 0 {
 		counts = append(counts, text.RosterCounts(f, v.plan))
 	}
-	if visible, _ := v.visibleColumns(f.W - lineNumberMargin); len(visible) < len(v.columnWidths) {
+	if visible, _ := v.visibleColumns(f.W - sheetview.Margin); len(visible) < len(v.columnWidths) {
 		counts = append(counts, f.T(text.RosterBeyond, len(v.columnWidths)-len(visible)))
 	}
 	if len(counts) > 0 {
@@ -437,7 +417,7 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	}
 	columns := v.plan.Roster.Columns
 	unused := v.column < len(columns) && columns[v.column].Field == roster.Ignored && at < 0
-	return append(footer, v.wrapKeyHints(f, f.T(text.RosterMeans), v.meaningHints(f, unused))...)
+	return append(footer, sheetview.KeyHints(f, f.T(text.RosterMeans), v.meaningHints(f, unused))...)
 }
 
 // meaningHints returns the keys that set what a column contains, each with its label.
@@ -493,18 +473,4 @@ func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 		{Name: "ctrl+e", Description: text.KeyEncoding},
 		{Name: "f1", Description: text.KeyMore},
 	}...)
-}
-
-// wrapKeyHints joins a prefix and a list of key hints into lines that fit the
-// width of f. It never breaks a line inside a hint.
-func (v *preview) wrapKeyHints(f widget.Frame, prefix string, keys []string) []string {
-	const noBreakSpace = "\u00a0"
-	for i, k := range keys {
-		keys[i] = strings.ReplaceAll(k, " ", noBreakSpace)
-	}
-	lines := widget.Wrap(strings.TrimSpace(prefix+" "+strings.Join(keys, noBreakSpace+"· ")), f.W)
-	for i, line := range lines {
-		lines[i] = f.Theme.Dim.Render(strings.ReplaceAll(line, noBreakSpace, " "))
-	}
-	return lines
 }

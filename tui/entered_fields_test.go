@@ -24,13 +24,7 @@ import (
 // -long, it tries only the forms for a motion and a decision.
 func TestForms_PrintEveryFieldOrSayTheyDoNot(t *testing.T) {
 	t.Parallel()
-	states := [][]meeting.Body{
-		append(story.SpeakersQueued(), story.Nominated(5, 5, 3)[3:5]...),
-		story.WithScores(story.Created(5)),
-		story.Counting(5, 5, 3, "aa-", "a-a"),
-		append(story.Begun(5, 5), meeting.DecisionMade{ID: "d1", Text: "Agreed"}, meeting.Closed{Draft: true}),
-		append(story.Begun(5, 5), meeting.Closed{}),
-	}
+	states := statesWithForms()
 	for _, language := range story.Cases([]lang.Lang{lang.Vietnamese}, []lang.Lang{lang.Vietnamese, lang.English}) {
 		t.Run(language.String(), func(t *testing.T) {
 			t.Parallel()
@@ -52,6 +46,38 @@ func TestForms_PrintEveryFieldOrSayTheyDoNot(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// statesWithForms returns meetings that together offer every form.
+func statesWithForms() [][]meeting.Body {
+	motion := func(change func(*meeting.Rule)) meeting.Body {
+		rule := story.HandsRule()
+		change(rule)
+		return meeting.RoundOpened{ID: "m1", Question: "Agreed", Rule: rule}
+	}
+	shares := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	for i := range 5 {
+		shares.Stakes = append(shares.Stakes,
+			meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: meeting.Stake(10+i) * meeting.WholeStake})
+	}
+	// begunAfter returns a running meeting that was prepared with the given events.
+	begunAfter := func(prepared ...meeting.Body) []meeting.Body {
+		return slices.Clip(slices.Insert(story.Begun(5, 4), 1, prepared...))
+	}
+	weighted := begunAfter(shares, meeting.QuorumBasisSet{Basis: meeting.WithProxies})
+	writtenUp := begunAfter(meeting.EventToMarkEnteredAfterMeeting(story.Conference(5).Info))
+	return [][]meeting.Body{
+		append(story.SpeakersQueued(), story.Nominated(5, 5, 3)[3:5]...),
+		story.WithScores(story.Created(5)),
+		story.Counting(5, 5, 3, "aa-", "a-a"),
+		append(story.Begun(5, 5), meeting.DecisionMade{ID: "d1", Text: "Agreed"}, meeting.Closed{Draft: true}),
+		append(story.Begun(5, 5), meeting.Closed{}),
+		append(story.Committee(4), motion(func(*meeting.Rule) {})),
+		weighted,
+		append(weighted, motion(func(r *meeting.Rule) { r.Weighted = true })),
+		writtenUp,
+		append(writtenUp, story.Nominated(5, 5, 3)[3:]...),
 	}
 }
 

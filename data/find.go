@@ -22,6 +22,12 @@ func noUniqueMatchError(query string, matches []meeting.Summary) error {
 		for _, s := range matches {
 			ids = append(ids, s.ID)
 		}
+		if query == "" {
+			return lang.Errorf(fault.ErrSeveral, lang.Text{
+				"Cơ sở dữ liệu có nhiều hội nghị. Hãy thêm một trong các mã sau vào lệnh: %s.",
+				"The database has several meetings. Add one of these IDs to the command: %s.",
+			}, strings.Join(ids, ", "))
+		}
 		return lang.Errorf(fault.ErrSeveral, lang.Text{
 			"Có nhiều hội nghị khớp với %q. Hãy chọn một trong các mã: %s.",
 			"Several meetings match %q. Use one of these IDs: %s.",

@@ -3,6 +3,7 @@ package data
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -42,6 +43,9 @@ func TestFind_MatchesYearNotTitle(t *testing.T) {
 		}
 	}
 	record("2028-b", "Tổng kết năm 2028", 2028)
+	if _, err := Find(s, ""); !errors.Is(err, fault.ErrSeveral) || strings.Contains(err.Error(), `""`) {
+		t.Errorf("several meetings and no name: %v", err)
+	}
 	for query, want := range map[string]string{"2027": "2027-a", "2028": "2028-b"} {
 		if id, err := Find(s, query); id != want || err != nil {
 			t.Errorf("%q: %q, %v", query, id, err)

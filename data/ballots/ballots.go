@@ -16,6 +16,7 @@ import (
 
 	"thuky/data/regular"
 	"thuky/data/table"
+	"thuky/meeting/lang"
 )
 
 // StandardInput is the path that denotes standard input.
@@ -29,8 +30,18 @@ func NeedsRule(path string) bool { return countingSystemForFile(path, false) == 
 // StandardInput, under the rule in the file rulePath. If [NeedsRule] reports
 // false, rulePath may be empty.
 func CountFiles(ballotPath, rulePath string) (r Result, err error) {
+	return Layout{}.CountFiles(ballotPath, rulePath)
+}
+
+// CountFiles is like the function [CountFiles], for a table with the layout l.
+func (l Layout) CountFiles(ballotPath, rulePath string) (r Result, err error) {
 	var v *vote
 	own := countingSystemForFile(ballotPath, rulePath != "")
+	if own != nil && (l.Columns != nil || l.Shape != "") {
+		return Result{}, lang.Errorf(ErrInput, lang.Text{
+			"%s không phải là bảng. Hãy bỏ --columns và --shape.", "%s is not a table. Omit --columns and --shape.",
+		}, table.FileName(ballotPath))
+	}
 	if rulePath != "" || own == nil {
 		v = new(vote)
 		err = withFile(rulePath, func(in io.Reader) (err error) {
@@ -45,7 +56,7 @@ func CountFiles(ballotPath, rulePath string) (r Result, err error) {
 		if own != nil {
 			r, err = own.countFile(ballotPath, in, v)
 		} else {
-			r, err = Count(ballotPath, in, v.title, v.rule, v.heads)
+			r, err = l.countTable(ballotPath, in, *v)
 		}
 		return err
 	}

@@ -6,7 +6,6 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/meeting/roster"
 	"thuky/meeting/tally"
 )
 
@@ -45,15 +44,14 @@ func (r *ballotReader) countOnlineFormAnswers() error {
 	choice := slices.IndexFunc(r.answers, answer.containsCandidateNames)
 	vote := slices.IndexFunc(r.answers, answer.isForOrAgainst)
 	if choice >= 0 && vote >= 0 {
-		return r.errorAt(r.answers[choice].line, r.namesStart, lang.Text{
+		return r.errorAt(r.answers[choice].line, r.columns[0], lang.Text{
 			"%q là một lựa chọn, còn %q ở dòng %d là đồng ý hoặc không đồng ý. Hãy sửa để các câu trả lời cùng một loại",
 			"%q is a choice, but %q on line %d is a vote for or against. Reword the answers so that all are of one type",
 		}, excerpt(r.answers[choice].text), r.answers[vote].text, r.answers[vote].line)
 	}
 	if choice < 0 {
 		for _, a := range r.answers {
-			cells := append(make([]string, r.namesStart), a.text)
-			if err := r.addPaper(roster.Line{Number: a.line, Cells: cells}); err != nil {
+			if err := r.count.add(unnumberedPaper(a.line), []string{a.text}); err != nil {
 				return err
 			}
 		}
@@ -63,8 +61,9 @@ func (r *ballotReader) countOnlineFormAnswers() error {
 	if err != nil {
 		return err
 	}
-	if r.count, err = startOrdinaryCount(r.vote, header{names: names, isForm: true}); err != nil {
-		return r.errorAt(r.answers[0].line, r.namesStart, lang.Text{
+	r.count, err = startOrdinaryCount(r.vote, header{names: names, isForm: true})
+	if _, _, hasTwins := findTwins(names); hasTwins || err != nil {
+		return r.errorAt(r.answers[0].line, r.columns[0], lang.Text{
 			"một tên được viết theo nhiều cách trong cột này. Hãy viết thống nhất",
 			"a name is spelt in more than one way in this column. Use one spelling",
 		})
@@ -75,7 +74,7 @@ func (r *ballotReader) countOnlineFormAnswers() error {
 		for _, candidate := range chosen[i] {
 			cells[candidate] = tally.Agree.String()
 		}
-		if err := r.count.add(formPaper(a.line), cells); err != nil {
+		if err := r.count.add(unnumberedPaper(a.line), cells); err != nil {
 			return err
 		}
 	}
@@ -104,7 +103,7 @@ func (r *ballotReader) readChosenCandidates(seats int) (names []string, chosen [
 				indexes[key], names = len(names), append(names, choice)
 			}
 			if len(names) > maxChoices {
-				return nil, nil, r.errorAt(a.line, r.namesStart, lang.Text{
+				return nil, nil, r.errorAt(a.line, r.columns[0], lang.Text{
 					"câu hỏi có hơn %d câu trả lời khác nhau. Chỉ kiểm được câu hỏi có sẵn lựa chọn",
 					"the question has more than %d different answers. Only a question with fixed choices can be counted",
 				}, maxChoices)
@@ -113,7 +112,7 @@ func (r *ballotReader) readChosenCandidates(seats int) (names []string, chosen [
 		}
 	}
 	if len(names) == 0 {
-		return nil, nil, r.errorAt(r.answers[0].line, r.namesStart, lang.Text{
+		return nil, nil, r.errorAt(r.answers[0].line, r.columns[0], lang.Text{
 			"không câu trả lời nào ghi tên ứng viên. Hãy kiểm tra cột này",
 			"no answer names a candidate. Check this column",
 		})
@@ -147,7 +146,7 @@ func (r *ballotReader) detectNameSeparator(seats int) (string, error) {
 				seenIn[part] = a.text
 			case other == a.text:
 			case other == part && seats == 1 && !eachPartIsAlsoAnAnswer(strings.Split(a.text, comma), seenIn):
-				return "", r.errorAt(a.line, r.namesStart, doubtfulCommaText)
+				return "", r.errorAt(a.line, r.columns[0], doubtfulCommaText)
 			case other == part && seats == 1:
 				separator = comma
 			case other == part:
@@ -158,7 +157,7 @@ func (r *ballotReader) detectNameSeparator(seats int) (string, error) {
 		}
 	}
 	if doubtfulLine > 0 && seats != 1 {
-		return "", r.errorAt(doubtfulLine, r.namesStart, doubtfulCommaText)
+		return "", r.errorAt(doubtfulLine, r.columns[0], doubtfulCommaText)
 	}
 	return separator, nil
 }

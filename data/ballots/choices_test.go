@@ -60,12 +60,12 @@ func TestCount_FormErrorsNameTheCause(t *testing.T) {
 		freeText += fmt.Sprintf("t,reason %d\n", i)
 	}
 	for _, c := range [][2]string{
-		{"Timestamp,Chair,Treasurer\nt,Ann,Ben\n", "delete the other questions"},
+		{"Timestamp,Chair,Treasurer\nt,Ann,Ben\n", "with --columns"},
 		{"Timestamp,Agreed?\nt,Yes\nt,Maybe\n", `line 3, column 2: "Maybe"`},
 		{"Timestamp,Who?\nt,\"Ann, Ben\"\nt,\"Ann, Cara\"\n", "Put a semicolon"},
 		{"Election\npaper,reason,Ann\n1,,x\n", "line 2, column 2"},
 		{"Timestamp,Who?\nt,Ann\nt,No\n", `"No" on line 3 is a vote`},
-		{"Timestamp,Agreed?,Comments\nt,Yes,Thanks\n", "holds comments"},
+		{"Timestamp,Agreed?,Comments\nt,Yes,Thanks\n", "has comments"},
 		{"Election,,,Notes\npaper,invalid,Ann\n1,,,x\n", "this row has 4 cells"},
 		{"1,,x\npaper,invalid,Ann\n2,,x\n", "line 1, column 1"},
 		{"2026/12/20 19:00,Ann\nTimestamp,Who?\n", "line 1, column 1"},

@@ -104,9 +104,9 @@ var unknownMarkText = lang.Text{
 
 var formAnswerText = lang.Text{
 	"%q không phải là đồng ý, không đồng ý hay không có ý kiến. Hãy sửa câu trả lời. " +
-		"Nếu cột này ghi nhận xét, hãy xóa cột. Nếu câu hỏi này chọn theo tên, hãy xóa cột của các câu hỏi khác",
-	"%q is not For, Against or Abstain. Correct the answer. If this column holds comments, delete it. " +
-		"If this question chooses among names, delete the other questions' columns",
+		"Nếu tệp có nhận xét hoặc nhiều câu hỏi, hãy chọn các cột cần đếm bằng --columns",
+	"%q is not For, Against or Abstain. Correct the answer. " +
+		"If the file has comments or several questions, choose the columns to count with --columns",
 }
 
 // ordinaryReport presents the result of a vote for or against each candidate as

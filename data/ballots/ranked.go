@@ -68,8 +68,9 @@ var reopenNames = []string{
 func toRankedVote(v vote, names []string) ranked.Vote {
 	rv := ranked.Vote{Title: v.title, Rule: v.rule, Heads: v.heads, Names: names}
 	for _, n := range names {
-		full, _, _ := strings.Cut(n, " (RON)")
-		if n == "RON" || slices.Contains(reopenNames, name.Search(full)) { // "Ron" is a person
+		_, label := splitQuestion(n)
+		full, _, _ := strings.Cut(label, " (RON)")
+		if label == "RON" || slices.Contains(reopenNames, name.Search(full)) { // "Ron" is a person
 			rv.Reopen = n
 		}
 	}
@@ -96,7 +97,7 @@ func startRankedCount(v vote, h header) (counter, error) {
 		return nil, err
 	}
 	reader := markReader{
-		parseCell:       parseRank,
+		parseCell:       newRankParser(),
 		describeBadCell: func(cell string) lang.Text { return notRankText.With(cell) },
 		countPaper:      count.Add,
 	}
@@ -106,33 +107,6 @@ func startRankedCount(v vote, h header) (counter, error) {
 var notRankText = lang.Text{
 	"%q không phải là thứ tự ưu tiên. Hãy ghi 1 cho lựa chọn thứ nhất, 2 cho lựa chọn thứ hai, v.v., hoặc để trống",
 	"%q is not a rank. Use 1 for the first choice, 2 for the second and so on, or leave the cell empty",
-}
-
-// parseRank parses a cell that holds a voter's rank for a candidate, such as
-// "2" or "2nd". An empty cell, "0" and "-" mean unranked, and give tally.None.
-// ok is false if the cell is invalid.
-func parseRank(cell string) (m tally.Mark, ok bool) {
-	rank, digits := 0, 0
-	for ; digits < len(cell) && cell[digits]-'0' <= 9 && rank <= tally.MaxNumber; digits++ {
-		rank = 10*rank + int(cell[digits]-'0')
-	}
-	rest := cell[digits:]
-	if rest != "" && trimZeroDecimals(cell) == cell[:digits] {
-		rest = ""
-	}
-	switch {
-	case rank > tally.MaxNumber:
-		return tally.None, false
-	case rank == 0:
-		return tally.None, rest == "" || cell == "-"
-	default:
-		return tally.MarkForGradeOrRank(rank), rest == "" || slices.Contains(rankSuffixes, strings.ToLower(rest))
-	}
-}
-
-// rankSuffixes lists what online forms put after a rank.
-var rankSuffixes = []string{
-	"st", "nd", "rd", "th", "st choice", "nd choice", "rd choice", "th choice",
 }
 
 func (c *rankedCounter) result() (Result, error) {
@@ -158,6 +132,12 @@ func countBLT(path string, in io.Reader, v *vote) (Result, error) {
 	}
 	if err != nil {
 		return Result{}, table.Unread(path, err)
+	}
+	if first, second, found := findTwins(file.Names); found {
+		return Result{}, lang.Errorf(ErrInput, lang.Text{
+			"%s: tên của ứng viên %d và %d trông giống nhau (%q). Hãy sửa để phân biệt hai tên.",
+			"%s: the names of candidates %d and %d look the same (%q). Make them distinct.",
+		}, table.FileName(path), first+1, second+1, file.Names[second])
 	}
 	if v == nil {
 		v = &vote{rule: tally.Rule{Paper: ranked.Paper, Quota: file.Seats}}
@@ -196,6 +176,6 @@ func (r Result) ContinueAfterLot(drawnCandidate string) (Result, error) {
 	}
 	report.lots = append(slices.Clip(report.lots), ranked.Lot{Tie: *tie, Drawn: tie.Among[i]})
 	next, err := report.countUsingDrawnLots()
-	next.Total = r.Total
+	next.Total, next.Reading = r.Total, r.Reading
 	return next, err
 }

@@ -2,6 +2,7 @@ package ballots_test
 
 import (
 	"encoding/csv"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -174,6 +175,8 @@ func readFileWithEncodingCSV(b *testing.B, path string, comma rune) {
 // as the user's input.
 func FuzzRankedTable(f *testing.F) {
 	f.Add("paper,invalid,A,B,RON\n1,,1,2,3\n2,,2nd,1,\n3,,,,1\n4,x,252,,\n", uint8(1))
+	f.Add("No,1st,2nd,Why\n1,A,B,\n2,B,A,x\n", uint8(1))
+	f.Add("Timestamp,Order\nt,A;B\nt,B;A=C\n", uint8(2))
 	f.Fuzz(func(t *testing.T, papers string, seats uint8) {
 		r, err := countUnderRule(fmt.Sprintf(`{"system": "stv", "quota": %d}`, seats), papers)
 		if err == nil {
@@ -183,4 +186,34 @@ func FuzzRankedTable(f *testing.F) {
 			t.Fatal(err)
 		}
 	})
+}
+
+// BenchmarkThousandCandidates counts a BLT file with the most candidates that are
+// allowed. It reports the time with text output relative to that with JSON, which
+// must stay below 2.
+func BenchmarkThousandCandidates(b *testing.B) {
+	const n = 1000
+	blt := fmt.Appendf(nil, "%d 3\n", n)
+	for i := range n {
+		blt = fmt.Appendf(blt, "%d %d %d %d 0\n", 7*(i+1), i+1, (i+137)%n+1, (i+274)%n+1)
+	}
+	blt = append(blt, "0\n"...)
+	for i := range n + 1 { // the last is the title
+		blt = fmt.Appendf(blt, "Name%d\n", i+1)
+	}
+	path := writeTemp(b, "a.blt", blt)
+	timeWith := func(write func(ballots.Result) error) time.Duration {
+		start := time.Now()
+		r, err := ballots.CountFiles(path, "")
+		if err = errors.Join(err, write(r)); err != nil {
+			b.Fatal(err)
+		}
+		return time.Since(start)
+	}
+	var asJSON, asText time.Duration
+	for b.Loop() {
+		asJSON += timeWith(func(r ballots.Result) error { return json.NewEncoder(io.Discard).Encode(r.JSON()) })
+		asText += timeWith(func(r ballots.Result) error { return ballots.Table(io.Discard, r, lang.English) })
+	}
+	b.ReportMetric(float64(asText)/float64(asJSON), "×json")
 }

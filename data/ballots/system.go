@@ -29,8 +29,7 @@ type system struct {
 	// is invalid.
 	prepareRule func(f *ruleFile) (finish func() fieldProblem)
 
-	// start begins to count a table of ballot papers. If two names are equal, its
-	// error is a *tally.SameNameError.
+	// start begins to count a table with a column for each candidate.
 	start func(v vote, h header) (counter, error)
 
 	// extension is the suffix, such as ".blt", of a file format that belongs to

@@ -7,7 +7,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/meeting/tally"
 )
@@ -50,27 +49,16 @@ func (v vote) checkWeightedVoteSettings(s *system) fieldProblem {
 	return fieldProblem{}
 }
 
-// readWeightColumnHeading checks the header row of a ballot file in which
-// voters have unequal votes. Such a file needs an extra column, just before the
-// candidates' names, that says how many votes each ballot paper is worth. It
-// returns an error if that column is missing. Otherwise it makes r skip the
-// column when reading the names.
-func (r *ballotReader) readWeightColumnHeading(line int, cells []string) error {
-	if r.namesStart >= len(cells) || name.Fold(cells[r.namesStart]) != votesHeading {
-		return r.errorAt(line, r.namesStart, lang.Text{
-			"thể lệ tính theo số phiếu biểu quyết nên cần cột %q trước các tên. Hãy chèn cột đó vào đây",
-			"the rule is weighted, so a column %q must come before the names. Insert it here",
-		}, votesHeading)
-	}
-	r.namesStart++
-	return nil
-}
+var missingVotesText = lang.Text{
+	"thể lệ tính theo số phiếu biểu quyết nên cần cột %q trước các tên. Hãy chèn cột đó vào đây",
+	"the rule is weighted, so a column %q must come before the names. Insert it here",
+}.With(votesHeading)
 
 // readBallotWeight returns the number in the "votes" column of a row, which
 // says how many votes that ballot paper carries. An empty cell or 0 is an
 // error, unless the tellers rejected the paper.
 func (r *ballotReader) readBallotWeight(line roster.Line, rejected bool) (tally.Weight, error) {
-	column := r.namesStart - 1
+	column := r.votes
 	votes, problem := parseWeight(line.Cells[column])
 	switch {
 	case problem != noProblem:

@@ -213,7 +213,7 @@ func (r *csvReader) readLine() (string, error) {
 		return "", err
 	}
 	r.line++
-	return strings.TrimSuffix(strings.TrimSuffix(string(text), "\n"), "\r"), nil
+	return string(bytes.TrimSuffix(bytes.TrimSuffix(text, []byte("\n")), []byte("\r"))), nil
 }
 
 // separators lists the candidate CSV separators, starting with the least likely

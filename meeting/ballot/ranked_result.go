@@ -14,7 +14,7 @@ import (
 // count.
 func (ranking) Result(w Wording, v tally.Verdict) Result {
 	count, counted := ranked.ResultOf(v)
-	words := rankedResultFormatter{w, count, v}
+	words := newRankedResultFormatter(w, count, v)
 	result := Result{Columns: []lang.Text{firstChoicesTitle}, Detailed: true}
 	for line, n := range v.Names {
 		row := Row{Figures: []string{w.Number(n.Agree)}}
@@ -41,6 +41,19 @@ type rankedResultFormatter struct {
 	Wording
 	ranked.Result
 	verdict tally.Verdict
+
+	// These hold the stage of each candidate's election and exclusion, or -1. A
+	// table of all stages would be slow to build if each cell searched for them.
+	wonAt, excludedAt []int
+}
+
+func newRankedResultFormatter(w Wording, count ranked.Result, v tally.Verdict) rankedResultFormatter {
+	f := rankedResultFormatter{Wording: w, Result: count, verdict: v}
+	for _, candidate := range count.Candidates {
+		f.wonAt = append(f.wonAt, count.StageAtWhichElected(candidate))
+		f.excludedAt = append(f.excludedAt, count.StageOfExclusion(candidate))
+	}
+	return f
 }
 
 // formatVotes formats a number of votes with the language's decimal mark.
@@ -80,7 +93,7 @@ func (w rankedResultFormatter) countOutcomeSentence() ResultSentence {
 	last := len(w.Stages) - 1
 	var held []string
 	for i, v := range w.Stages[last].Votes {
-		if w.StageOfExclusion(w.Candidates[i]) < 0 {
+		if w.excludedAt[i] < 0 {
 			held = append(held, w.Candidates[i]+" "+w.formatVotes(v))
 		}
 	}
@@ -116,7 +129,7 @@ func (w rankedResultFormatter) candidateOutcomeLabel(candidate string) (string, 
 func (w rankedResultFormatter) votesByStageSentence(candidateIndex int) string {
 	var votes []string
 	for i, s := range w.Stages {
-		if i == w.StageOfExclusion(w.Candidates[candidateIndex]) {
+		if i == w.excludedAt[candidateIndex] {
 			break
 		}
 		votes = append(votes, w.formatVotes(s.Votes[candidateIndex]))
@@ -226,11 +239,12 @@ func (w rankedResultFormatter) winnerSentence(s ranked.Stage, winner string) str
 // votes that could not be transferred to anyone.
 func (w rankedResultFormatter) stageRows(stageIndex int) (rows []StageRow) {
 	s, before := w.Stages[stageIndex], w.Stages[max(0, stageIndex-1)]
+	rows = make([]StageRow, 0, len(w.Candidates)+1)
 	for i, candidate := range w.Candidates {
 		row := StageRow{
 			Name: candidate, Figure: w.formatVotes(s.Votes[i]), Change: w.formatVoteChange(before.Votes[i], s.Votes[i]),
 		}
-		won, excluded := w.StageAtWhichElected(candidate), w.StageOfExclusion(candidate)
+		won, excluded := w.wonAt[i], w.excludedAt[i]
 		switch {
 		case won >= 0 && won <= stageIndex && w.isPersonRatherThanReopenOption(candidate):
 			row.Tone = Favourable

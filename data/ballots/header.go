@@ -1,0 +1,151 @@
+package ballots
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/roster"
+)
+
+// The columns that precede the names in a standard header.
+const (
+	paperHeading   = "paper"
+	invalidHeading = "invalid"
+	leadingColumns = 2
+)
+
+// notesHeadings is the set of headings, converted by name.Search, that mark the
+// last column as notes rather than a name.
+var notesHeadings = map[string]bool{"ghi chu": true, "note": true, "notes": true, "remarks": true}
+
+// formHeadings contains the column headings that Google Forms and Microsoft
+// Forms add before the questions. A heading maps to true if it identifies a
+// table as such an export. Every export has at least one of those.
+var formHeadings = map[string]bool{
+	"timestamp":            true,
+	"dau thoi gian":        true,
+	"start time":           true,
+	"thoi gian bat dau":    true,
+	"id":                   false,
+	"completion time":      false,
+	"thoi gian hoan thanh": false,
+	"last modified time":   false,
+	"name":                 false,
+	"ten":                  false,
+	"email":                false,
+	"username":             false,
+	"email address":        false,
+	"dia chi email":        false,
+}
+
+// countOnlineFormColumns returns the number of leading header cells that were added
+// by an online form, or 0 if the table is not a form export.
+func countOnlineFormColumns(cells []string) (n int) {
+	isForm := false
+	for _, cell := range cells {
+		identifiesForm, known := formHeadings[name.Search(cell)]
+		if !known {
+			break
+		}
+		n, isForm = n+1, isForm || identifiesForm
+	}
+	if !isForm {
+		return 0
+	}
+	return n
+}
+
+// findHeader returns the index of the row that has the headings. The rows above
+// it are titles.
+func findHeader(rows []roster.Line) int {
+	const lastHeaderLine = 60
+	rows = rows[:min(len(rows), lastHeaderLine)]
+	widest := 0
+	for _, row := range rows {
+		widest = max(widest, countFilled(row.Cells))
+	}
+	// Sorting a worksheet can move ballot papers above the header.
+	if paper := slices.IndexFunc(rows, mayBePaper); paper >= 0 {
+		rows = rows[:paper+1]
+	}
+	if i := slices.IndexFunc(rows, hasKnownHeadings); i >= 0 {
+		return i
+	}
+	return max(0, slices.IndexFunc(rows, func(row roster.Line) bool { return 2*countFilled(row.Cells) > widest }))
+}
+
+func countFilled(cells []string) (n int) {
+	for _, cell := range cells {
+		if cell != "" {
+			n++
+		}
+	}
+	return n
+}
+
+func isEmptyRow(row roster.Line) bool {
+	return !slices.ContainsFunc(row.Cells, func(cell string) bool { return cell != "" })
+}
+
+// hasKnownHeadings reports whether row has the heading "paper" or "invalid", or
+// begins with the headings of an online form.
+func hasKnownHeadings(row roster.Line) bool {
+	return countOnlineFormColumns(row.Cells) > 0 ||
+		findHeading(row.Cells, paperHeading) != noColumn || findHeading(row.Cells, invalidHeading) != noColumn
+}
+
+// findHeading returns the first column with the given case-folded heading, or noColumn.
+func findHeading(headings []string, folded string) int {
+	return slices.IndexFunc(headings, func(heading string) bool { return name.Fold(heading) == folded })
+}
+
+// mayBePaper reports whether row holds a serial number or timestamp and
+// something more. Such a row must not be skipped as a title.
+func mayBePaper(row roster.Line) bool {
+	return strings.IndexFunc(row.Cells[0], unicode.IsDigit) == 0 && countFilled(row.Cells) > 1
+}
+
+// checkStandardHeader returns an error unless the header begins with the columns
+// "paper" and "invalid".
+func (s sample) checkStandardHeader() error {
+	for i, want := range [leadingColumns]string{paperHeading, invalidHeading} {
+		if findHeading(s.header.Cells, want) != i {
+			return s.headingError(i, lang.Text{
+				"dòng đầu phải bắt đầu bằng %s,%s. Hãy thêm hai cột đó, hoặc chọn cột của các ứng viên bằng --columns",
+				"the first row must begin with %s,%s. Add those columns, or choose the candidates' with --columns",
+			}.With(paperHeading, invalidHeading))
+		}
+	}
+	return nil
+}
+
+// checkCandidateHeadings returns an error if a column of candidates has no name, or
+// holds other figures, which would be counted as votes.
+func (s sample) checkCandidateHeadings(columns []int, system *system, weighted bool) error {
+	for _, column := range columns {
+		heading, problem := s.header.Cells[column], noProblem
+		switch folded := name.Fold(heading); {
+		case heading == "":
+			problem = lang.Text{
+				"cột này chưa có tên. Hãy ghi tên vào dòng đầu", "this column has no name. Enter one in the first row",
+			}
+		case system == &ordinarySystem: // a number above 1 is not a mark, so it is refused later
+		case folded == votesHeading && system.weighs && !weighted:
+			problem = lang.Text{
+				`%q không phải là ứng viên. Hãy xóa cột này, hoặc thêm "weighted": true vào thể lệ`,
+				`%q is not a candidate. Delete this column, or add "weighted": true to the rule`,
+			}.With(heading)
+		case folded == votesHeading, sumHeadingPattern().MatchString(folded):
+			problem = lang.Text{
+				"%q không phải là ứng viên. Hãy xóa cột này", "%q is not a candidate. Delete this column",
+			}.With(excerpt(heading))
+		}
+		if problem != noProblem {
+			return s.headingError(column, problem)
+		}
+	}
+	return nil
+}

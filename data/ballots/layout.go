@@ -1,0 +1,215 @@
+package ballots
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/data/table"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/roster"
+)
+
+// Shape says how the columns of a table hold the choices of a ranked vote.
+type Shape string
+
+// The shapes of a ranked table. Every other type of ballot has a column for each candidate.
+const (
+	ColumnPerCandidate Shape = "candidates" // the headings are names, and the cells are ranks
+	ColumnPerChoice    Shape = "choices"    // the first column names the first choice, and so on
+	OrderInOneCell     Shape = "order"      // one cell lists the names, first choice first
+)
+
+// Layout says where a table has its votes. Whatever it leaves unset is found from
+// the table's content.
+type Layout struct {
+	Columns []int // the columns to count, numbered from 1
+	Shape   Shape
+}
+
+// noColumn is the index of a column that the table does not have.
+const noColumn = -1
+
+// A reading gives each column of a table its role. Columns are numbered from 0.
+type reading struct {
+	election
+	headings               []string
+	serial, invalid, votes int // each may be noColumn; the line then numbers the paper
+	formColumns            int // the number of leading columns that an online form added
+}
+
+// An election is a set of columns that together hold one vote.
+type election struct {
+	shape     Shape
+	columns   []int
+	separator string // what separates the names under OrderInOneCell
+}
+
+// sampleRows is the number of rows that are examined to find the roles of the columns.
+const sampleRows = 5000
+
+// A sample is the beginning of a table.
+type sample struct {
+	path   string
+	header roster.Line   // without trailing empty cells
+	rows   []roster.Line // the rows below the header
+}
+
+// newSample splits the first rows of a table, which must not be empty.
+func newSample(path string, rows []roster.Line) sample {
+	at := findHeader(rows)
+	header := rows[at]
+	for len(header.Cells) > 0 && header.Cells[len(header.Cells)-1] == "" {
+		header.Cells = header.Cells[:len(header.Cells)-1]
+	}
+	return sample{path: path, header: header, rows: rows[at+1:]}
+}
+
+// headingError returns an error about the heading of a column.
+func (s sample) headingError(column int, problem lang.Text) error {
+	return cellError(s.path, s.header.Number, column+1, problem)
+}
+
+// fileError returns an error about the whole table.
+func (s sample) fileError(problem lang.Text, args ...any) error {
+	return lang.Errorf(ErrInput, lang.Same("%s: %s."), table.FileName(s.path), problem.With(args...))
+}
+
+// read finds the role of each column for a vote that system counts.
+func (s sample) read(given Layout, system *system, weighted bool) (r reading, err error) {
+	headings := s.header.Cells
+	r = reading{headings: headings, formColumns: countOnlineFormColumns(headings)}
+	r.serial, r.invalid, r.votes = noColumn, noColumn, noColumn
+	if r.formColumns == 0 {
+		r.serial, r.invalid = findHeading(headings, paperHeading), findHeading(headings, invalidHeading)
+	}
+	isRanked := system == &rankedSystem
+	if err := s.checkLayout(given, isRanked); err != nil {
+		return r, err
+	}
+	if !isRanked && given.Columns == nil && r.formColumns == 0 {
+		if err := s.checkStandardHeader(); err != nil {
+			return r, err
+		}
+	}
+	if weighted {
+		r.votes = findHeading(headings, votesHeading)
+		if r.votes == noColumn {
+			return r, s.headingError(max(r.formColumns, r.invalid+1), missingVotesText)
+		}
+	}
+	r.election = election{shape: given.Shape, columns: r.openColumns(given)}
+	switch {
+	case len(r.columns) == 0:
+		return r, s.headingError(len(headings), lang.Text{
+			"dòng đầu chưa có tên ứng viên nào. Hãy ghi tên vào ô này",
+			"the first row has no candidates. Enter a name in this cell",
+		})
+	case !isRanked:
+		r.shape = ColumnPerCandidate
+	case given.Columns != nil:
+		r.election, err = newSurvey(s).readChosenColumns(r.election)
+	default:
+		r.election, err = newSurvey(s).findRankedElection(r.election, s.checkStandardHeader() == nil)
+	}
+	if err == nil && r.shape == ColumnPerCandidate {
+		err = s.checkCandidateHeadings(r.columns, system, weighted)
+	}
+	return r, err
+}
+
+// checkLayout returns an error if the layout that the user gave cannot apply to the table.
+func (s sample) checkLayout(given Layout, isRanked bool) error {
+	for i, column := range given.Columns {
+		if column < 1 || column > len(s.header.Cells) || slices.Index(given.Columns, column) < i {
+			return s.fileError(lang.Text{
+				"không đếm được cột %d. Trong --columns, hãy ghi các số từ 1 đến %d, mỗi số một lần",
+				"column %d cannot be counted. In --columns, give numbers from 1 to %d, each once",
+			}, column, len(s.header.Cells))
+		}
+	}
+	shapes := []Shape{"", ColumnPerCandidate}
+	if isRanked {
+		shapes = append(shapes, ColumnPerChoice, OrderInOneCell)
+	}
+	if !slices.Contains(shapes, given.Shape) {
+		return s.fileError(lang.Text{
+			"không dùng được “--shape %s”. Phiếu xếp thứ tự có các dạng candidates, choices và order",
+			"“--shape %s” does not apply. A ranked vote has the shapes candidates, choices and order",
+		}, string(given.Shape))
+	}
+	return nil
+}
+
+// openColumns returns the columns that may hold votes: those that the user gave,
+// or else all that have no other role.
+func (r reading) openColumns(given Layout) (columns []int) {
+	if given.Columns != nil {
+		for _, number := range given.Columns {
+			columns = append(columns, number-1)
+		}
+		return columns
+	}
+	for column := r.formColumns; column < len(r.headings); column++ {
+		isLast := column == len(r.headings)-1
+		isNotes := isLast && len(columns) > 0 && notesHeadings[name.Search(r.headings[column])]
+		if !isNotes && !r.describesPaper(column) {
+			columns = append(columns, column)
+		}
+	}
+	return columns
+}
+
+// describesPaper reports whether column has a paper's number, validity or weight.
+func (r reading) describesPaper(column int) bool {
+	return column == r.serial || column == r.invalid || column == r.votes
+}
+
+// describe returns the lines that tell the user how the table was read. names are
+// the candidates.
+func (r reading) describe(names []string) []lang.Text {
+	at := formatColumns(r.columns)
+	where := lang.Text{"Ứng viên (cột %s): %s.", "Candidates (column %s): %s."}
+	switch r.shape {
+	case ColumnPerCandidate:
+	case ColumnPerChoice:
+		where = lang.Text{
+			"Ứng viên (cột %s, mỗi cột một lựa chọn theo thứ tự): %s.",
+			"Candidates (column %s, one choice in each, in order): %s.",
+		}
+	case OrderInOneCell:
+		where = lang.Text{
+			"Ứng viên (cột %s, cả thứ tự trong một ô): %s.", "Candidates (column %s, the whole order in one cell): %s.",
+		}
+	}
+	lines := []lang.Text{where.With(at, joinNames(names))}
+	var ignored []string
+	for column, heading := range r.headings {
+		if !r.describesPaper(column) && !slices.Contains(r.columns, column) {
+			ignored = append(ignored, fmt.Sprintf("%d “%s”", column+1, excerpt(heading)))
+		}
+	}
+	if ignored != nil {
+		lines = append(lines, lang.Text{"Cột bỏ qua: %s.", "Ignored columns: %s."}.With(strings.Join(ignored, ", ")))
+	}
+	return lines
+}
+
+// formatColumns returns columns as the flag --columns takes them, such as "2-4,7".
+func formatColumns(columns []int) string {
+	var spans []string
+	for start := 0; start < len(columns); {
+		end := start
+		for end+1 < len(columns) && columns[end+1] == columns[end]+1 {
+			end++
+		}
+		span := strconv.Itoa(columns[start] + 1)
+		if end > start {
+			span += "-" + strconv.Itoa(columns[end]+1)
+		}
+		spans, start = append(spans, span), end+1
+	}
+	return strings.Join(spans, ",")
+}

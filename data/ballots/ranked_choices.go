@@ -1,0 +1,107 @@
+package ballots
+
+import (
+	"errors"
+	"strings"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/tally"
+	"thuky/meeting/tally/ranked"
+)
+
+// A choiceCounter counts ranked ballot papers whose cells name the candidates. It
+// holds the papers until the end, when all the names are known.
+type choiceCounter struct {
+	vote     vote
+	election election
+	names    []string       // in order of appearance
+	indexes  map[string]int // of each name, by its folded form
+	papers   []tally.Paper
+}
+
+// choices returns the names in the cells of one paper, first choice first. Names
+// that share a rank are joined by "=".
+func (e election) choices(cells []string) []string {
+	if e.shape != OrderInOneCell {
+		return cells
+	}
+	var choices []string
+	for choice := range strings.SplitSeq(cells[0], e.separator) {
+		choices = append(choices, strings.TrimSpace(choice))
+	}
+	return choices
+}
+
+// add stores the paper p. A name that is given twice keeps its better rank.
+func (c *choiceCounter) add(p tally.Paper, cells []string) error {
+	p.Marks = make(tally.Marks, len(c.names))
+	for i, choice := range c.election.choices(cells) {
+		for candidate := range strings.SplitSeq(choice, "=") {
+			candidate = strings.TrimSpace(candidate)
+			if isUnranked(candidate) {
+				continue
+			}
+			index, problem := c.indexOf(candidate)
+			if problem != noProblem {
+				return &badCell{min(i, len(cells)-1), problem}
+			}
+			if index == len(p.Marks) {
+				p.Marks = append(p.Marks, tally.None)
+			}
+			if p.Marks[index] == tally.None {
+				p.Marks[index] = rankMark(i + 1)
+			}
+		}
+	}
+	c.papers = append(c.papers, p)
+	return nil
+}
+
+// indexOf returns the index of a candidate in c.names, which it extends if the name
+// is new.
+func (c *choiceCounter) indexOf(candidate string) (int, lang.Text) {
+	key := name.Fold(candidate)
+	if index, known := c.indexes[key]; known {
+		return index, noProblem
+	}
+	if len(c.names) == tally.MaxNumber {
+		return 0, lang.Text{
+			"có hơn %d tên khác nhau. Hãy dùng tệp BLT", "there are more than %d different names. Use a BLT file",
+		}.With(tally.MaxNumber)
+	}
+	if c.indexes == nil {
+		c.indexes = map[string]int{}
+	}
+	c.indexes[key], c.names = len(c.names), append(c.names, candidate)
+	if first, _, found := findTwins(c.names); found {
+		return 0, lang.Text{
+			"tên %q trông giống %q nhưng khác chữ. Hãy viết thống nhất",
+			"%q looks like %q but has other letters. Use one spelling",
+		}.With(candidate, c.names[first])
+	}
+	return len(c.names) - 1, noProblem
+}
+
+func (c *choiceCounter) result() (Result, error) {
+	if len(c.names) == 0 {
+		return Result{}, lang.Errorf(ErrInput, lang.Text{
+			"Không phiếu nào ghi tên ứng viên ở cột %s. Hãy chọn cột khác bằng --columns.",
+			"No ballot paper names a candidate in column %s. Choose other columns with --columns.",
+		}, formatColumns(c.election.columns))
+	}
+	count, err := ranked.New(toRankedVote(c.vote, c.names))
+	if err != nil {
+		return Result{}, err
+	}
+	for _, p := range c.papers {
+		p.Marks = append(p.Marks, make(tally.Marks, len(c.names)-len(p.Marks))...)
+		if _, err := count.Add(p); errors.Is(err, tally.ErrTooManyVotes) {
+			return Result{}, lang.Errorf(ErrInput, lang.Text{"Phiếu số %s: %s.", "Ballot paper %s: %s."},
+				p.Serial, tooManyVotesText)
+		} else if err != nil {
+			return Result{}, err
+		}
+	}
+	return (&rankedCounter{count: count, rule: c.vote.rule}).result()
+}

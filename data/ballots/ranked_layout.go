@@ -1,0 +1,206 @@
+package ballots
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting/lang"
+)
+
+// This file settles which columns of a table hold a ranked election. It accepts a
+// proposal only if it is the only one, and the content leaves no doubt.
+
+// findRankedElection returns the election in the columns of open, which has a shape
+// if the user gave one. Under a standard header, every column is meant to be counted.
+func (s survey) findRankedElection(open election, isStandard bool) (election, error) {
+	found := s.proposeElections(open.columns)
+	if len(found) == 1 && open.shape == ColumnPerChoice && found[0].shape == ColumnPerCandidate {
+		found[0] = election{shape: ColumnPerChoice, columns: s.sortByRank(found[0].columns)} // numbered candidates
+	}
+	found = slices.DeleteFunc(found, func(e election) bool { return open.shape != "" && e.shape != open.shape })
+	isGrid := len(found) == 1 && found[0].shape == ColumnPerCandidate
+	mayBeGrid := len(found) == 0 && cmp.Or(open.shape, ColumnPerCandidate) == ColumnPerCandidate
+	switch {
+	case isStandard && (isGrid || mayBeGrid), mayBeGrid && len(s.answersIn(open.columns)) == 0:
+		return election{shape: ColumnPerCandidate, columns: open.columns}, nil
+	case len(found) > 1:
+		return election{}, s.ambiguityError(found)
+	case len(found) == 0:
+		return election{}, s.fileError(lang.Text{
+			"không rõ cột nào ghi thứ tự ưu tiên. Hãy chọn các cột bằng --columns, ví dụ --columns %s",
+			"it is not clear which columns hold the ranking. Choose them with --columns, as in --columns %s",
+		}, formatColumns(open.columns))
+	case isGrid && open.shape == "" && s.headingsAreRanks(found[0].columns):
+		return election{}, s.ambiguityError(found)
+	}
+	if column, doubtful := s.findDoubtfulColumn(found[0], open.columns); doubtful {
+		return election{}, s.headingError(column, lang.Text{
+			"không rõ %q có thuộc cuộc bầu này không. Hãy chọn các cột cần đếm bằng --columns, ví dụ --columns %s",
+			"it is not clear whether %q is part of the election. Choose the columns with --columns, as in --columns %s",
+		}.With(excerpt(s.header.Cells[column]),
+			formatColumns(slices.DeleteFunc(found[0].columns, func(c int) bool { return c == column }))))
+	}
+	return found[0], s.checkRanking(found[0], open.shape != "")
+}
+
+// ambiguityError returns the error for a table that has several elections, or
+// columns that can be read in two ways.
+func (s survey) ambiguityError(found []election) error {
+	if len(found) == 1 {
+		return s.fileError(lang.Text{
+			"các số ở cột %s có thể là thứ tự hoặc là số của ứng viên. " +
+				"Hãy thêm “--shape candidates” nếu mỗi cột là một ứng viên, hoặc “--shape choices” nếu là một lựa chọn",
+			"the numbers in columns %s may be ranks or candidates. " +
+				"Add “--shape candidates” if each column is a candidate, or “--shape choices” if it is a choice",
+		}, formatColumns(found[0].columns))
+	}
+	slices.SortFunc(found, func(a, b election) int { return cmp.Compare(a.columns[0], b.columns[0]) })
+	var flags []string
+	for _, e := range found {
+		flags = append(flags, "--columns "+formatColumns(e.columns)+" ("+excerpt(s.header.Cells[e.columns[0]])+")")
+	}
+	return s.fileError(lang.Text{
+		"tệp có %d câu hỏi có thể là xếp thứ tự. Hãy chọn một: %s",
+		"the file has %d questions that may be rankings. Choose one: %s",
+	}, len(found), strings.Join(flags, "; "))
+}
+
+// readChosenColumns completes the election in the columns that the user chose.
+func (s survey) readChosenColumns(e election) (election, error) {
+	holdsRanks := len(s.columnsWithRanks(e.columns)) > 0
+	switch {
+	case e.shape != "":
+	case holdsRanks && s.headingsAreRanks(e.columns):
+		return e, s.ambiguityError([]election{e})
+	case holdsRanks, len(s.answersIn(e.columns)) == 0:
+		e.shape = ColumnPerCandidate
+	case len(e.columns) == 1:
+		e.shape = OrderInOneCell
+	default:
+		e.shape = ColumnPerChoice
+	}
+	if e.shape == OrderInOneCell && len(e.columns) > 1 {
+		return e, s.fileError(lang.Text{
+			"“--shape order” chỉ đọc một cột. Hãy chọn cột đó bằng --columns",
+			"“--shape order” reads one column. Choose it with --columns",
+		})
+	}
+	e.separator = s.findSeparator(e.columns[0])
+	if e.shape == ColumnPerChoice {
+		e.columns = s.sortByRank(e.columns)
+	}
+	return e, s.checkHasHeadings(e)
+}
+
+// sortByRank returns columns in the order of the ranks in their headings. It keeps
+// their order unless those ranks are 1, 2 and so on.
+func (s survey) sortByRank(columns []int) []int {
+	rankOf := func(column int) int { return rankInHeading(s.header.Cells[column]) }
+	sorted := slices.SortedFunc(slices.Values(columns), func(a, b int) int { return rankOf(a) - rankOf(b) })
+	for i, column := range sorted {
+		if rankOf(column) != i+1 {
+			return columns
+		}
+	}
+	return sorted
+}
+
+// headingsAreRanks reports whether the columns are headed like choices rather than
+// candidates, and hold bare numbers, which could then be either.
+func (s survey) headingsAreRanks(columns []int) bool {
+	for cell := range s.answersIn(columns) {
+		if !isNumber(cell) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(columns, func(column int) bool { return !namesChoice(s.header.Cells[column]) })
+}
+
+// findDoubtfulColumn returns a column that the election e may have taken or left
+// by mistake.
+func (s survey) findDoubtfulColumn(e election, open []int) (column int, found bool) {
+	answers := s.answersIn(e.columns)
+	isTooHigh := func(cell string) bool {
+		m, _ := parseRank(cell)
+		return m > rankMark(len(e.columns))
+	}
+	isDoubtful := func(column int) bool {
+		if slices.Contains(e.columns, column) {
+			return e.shape == ColumnPerCandidate && s.mostly(column, isTooHigh)
+		}
+		// Other numbers could be ranks, or say how many papers a row stands for.
+		mayCount := func(cell string) bool { return answers[cell] || isNumber(cell) || isRank(cell) }
+		return s.mostly(column, mayCount) && !s.numbersVoters(column, open)
+	}
+	if i := slices.IndexFunc(open, isDoubtful); i >= 0 {
+		return open[i], true
+	}
+	return 0, false
+}
+
+// checkRanking returns an error if the answers in e do not look like one ranking.
+// isShapeGiven is true if the user said that they have its shape.
+func (s survey) checkRanking(e election, isShapeGiven bool) error {
+	mostlyClashes := func(column int) bool {
+		clashes, all := s.countClashes(column, e.columns)
+		return clashes > 1 && 2*clashes > all
+	}
+	if slices.ContainsFunc(e.columns, mostlyClashes) {
+		return s.fileError(lang.Text{
+			"nhiều dòng lặp lại một thứ tự hoặc một tên ở cột %s, nên có thể có nhiều câu hỏi. " +
+				"Hãy chọn các cột của một cuộc bầu bằng --columns",
+			"many rows repeat a rank or a name in columns %s, so these may be several questions. " +
+				"Choose the columns of one election with --columns",
+		}, formatColumns(e.columns))
+	}
+	if e.shape != ColumnPerCandidate && !isShapeGiven && !s.ordersDiffer(e) {
+		return s.fileError(lang.Text{
+			"các tên ở cột %s không bao giờ đổi thứ tự, nên có thể không phải là phiếu xếp thứ tự. " +
+				"Nếu đúng là xếp thứ tự, hãy thêm “--shape %s”",
+			"the names in column %s never change their order, so they may not be a ranking. " +
+				"If they are, add “--shape %s”",
+		}, formatColumns(e.columns), string(e.shape))
+	}
+	return s.checkHasHeadings(e)
+}
+
+// ordersDiffer reports whether two voters put two names in opposite orders. The
+// answers to a question with check boxes never do.
+func (s survey) ordersDiffer(e election) bool {
+	precedes, cells := map[[2]string]bool{}, make([]string, len(e.columns))
+	for row := range s.cells[0] {
+		for i, column := range e.columns {
+			cells[i] = s.cells[column][row]
+		}
+		choices := slices.DeleteFunc(e.choices(cells), isUnranked)
+		for i, first := range choices[:min(len(choices), maxChoices)] {
+			for _, second := range choices[i+1 : min(len(choices), maxChoices)] {
+				if first != second && precedes[[2]string{second, first}] {
+					return true
+				}
+				precedes[[2]string{first, second}] = true
+			}
+		}
+	}
+	return false
+}
+
+// checkHasHeadings returns an error if the first row is a ballot paper, which would
+// not be counted.
+func (s survey) checkHasHeadings(e election) error {
+	answers := s.answersIn(e.columns)
+	for cell := range s.answers[e.columns[0]] {
+		for _, choice := range e.choices([]string{cell}) {
+			answers[choice] = true
+		}
+	}
+	first := e.choices([]string{s.header.Cells[e.columns[0]]})[0]
+	if e.shape == ColumnPerCandidate || !answers[first] {
+		return nil
+	}
+	return s.headingError(e.columns[0], lang.Text{
+		"dòng này có vẻ là một phiếu. Hãy chèn một dòng tiêu đề cột lên trên",
+		"this row looks like a ballot paper. Insert a row of headings above it",
+	})
+}

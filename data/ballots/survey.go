@@ -1,0 +1,113 @@
+package ballots
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting/name"
+)
+
+// A survey describes the content of each column of a sample.
+type survey struct {
+	sample
+	cells   [][]string       // by column, then by paper
+	answers []map[string]int // how often each cell that makes a choice occurs, by column
+}
+
+func newSurvey(from sample) survey {
+	s := survey{sample: from, cells: make([][]string, len(from.header.Cells))}
+	rows := slices.DeleteFunc(slices.Clone(from.rows), isEmptyRow)
+	if last := len(rows) - 1; last > 0 && isTotalLabel(rows[last].Cells[0]) {
+		rows = rows[:last]
+	}
+	for column := range s.cells {
+		counts := map[string]int{}
+		s.cells[column] = make([]string, len(rows))
+		for i, row := range rows {
+			if column < len(row.Cells) {
+				s.cells[column][i] = row.Cells[column]
+				counts[row.Cells[column]]++
+			}
+		}
+		maps.DeleteFunc(counts, func(cell string, _ int) bool { return isUnranked(cell) })
+		s.answers = append(s.answers, counts)
+	}
+	return s
+}
+
+// answersIn returns the set of answers in the given columns.
+func (s survey) answersIn(columns []int) map[string]bool {
+	answers := map[string]bool{}
+	for _, column := range columns {
+		for cell := range s.answers[column] {
+			answers[cell] = true
+		}
+	}
+	return answers
+}
+
+// countAnswers returns how many answers in a column match, and how many it has.
+func (s survey) countAnswers(column int, matches func(cell string) bool) (matching, all int) {
+	for cell, n := range s.answers[column] {
+		all += n
+		if matches(cell) {
+			matching += n
+		}
+	}
+	return matching, all
+}
+
+// mostly reports whether more than half of the answers in a column match.
+func (s survey) mostly(column int, matches func(cell string) bool) bool {
+	matching, all := s.countAnswers(column, matches)
+	return 2*matching > all
+}
+
+// countClashes returns how many answers in a column are repeated in the same row by
+// one of the other columns, and how many answers it has.
+func (s survey) countClashes(column int, others []int) (clashes, all int) {
+	for row, cell := range s.cells[column] {
+		if s.answers[column][cell] == 0 {
+			continue
+		}
+		all++
+		if slices.ContainsFunc(others, func(other int) bool { return other != column && s.cells[other][row] == cell }) {
+			clashes++
+		}
+	}
+	return clashes, all
+}
+
+// numbersVoters reports whether a column identifies the voters. Its heading says so,
+// or it counts up by one and could not be a candidate's among the other columns.
+func (s survey) numbersVoters(column int, others []int) bool {
+	words := strings.Fields(name.Search(s.header.Cells[column]))
+	if slices.Contains(words, "id") || slices.Contains(words, "stt") {
+		return true
+	}
+	cells := s.cells[column]
+	if question, _ := splitQuestion(s.header.Cells[column]); question != "" || len(cells) < 2 {
+		return false
+	}
+	first, _ := strconv.Atoi(cells[0])
+	for i, cell := range cells {
+		if cell != strconv.Itoa(first+i) {
+			return false
+		}
+	}
+	holdsRanks := slices.ContainsFunc(others, func(c int) bool { return c != column && s.mostly(c, isRank) })
+	clashes, _ := s.countClashes(column, others)
+	return !holdsRanks || first+len(cells)-1 > len(others) || clashes > 0
+}
+
+func isRank(cell string) bool {
+	_, ok := parseRank(cell)
+	return ok
+}
+
+func isNumber(cell string) bool {
+	_, err := strconv.ParseUint(trimZeroDecimals(cell), 10, 64)
+	return err == nil
+}

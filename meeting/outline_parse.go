@@ -140,7 +140,10 @@ func placeholderListLinesForAgenda(markers []markup.Marker, indents []string) []
 		default:
 			marker = topLevel
 		}
-		list[i] = indents[i] + string(marker) + " Item" // before lower case, "7.20" would be a quantity
+		if strings.Contains(trimLabelPunctuation(string(marker)), ".") { // without a stop, "7.20" would be a quantity
+			marker = markup.Marker(trimLabelPunctuation(string(marker)) + ".")
+		}
+		list[i] = indents[i] + string(marker) + " Item"
 	}
 	return strings.Split(markup.ConvertPastedText(strings.Join(list, "\n")), "\n")
 }

@@ -86,20 +86,47 @@ func (open *nestedLists) addItem(marker Marker, followingLines []string) (level 
 }
 
 // isQuantity reports whether marker is the figure that starts a sentence, as in
-// "1.5 million" or "7.30 pm". That is a number with one dot before text in lower
-// case, unless it starts a nested list or is counted on from or by another item.
+// "1.5 million" or "7.30 PM". Only a number with one dot and no closing stop can
+// be one, and not if the items around it make it part of a series.
+//
+// Outside a series, two digits after the dot make a figure, because no list starts
+// at its tenth point. Nothing in the structure tells "8.3 Budget" from "1.5 million",
+// so the number is then a figure only if the sentence goes on in lower case.
 func (open nestedLists) isQuantity(marker Marker, text string, followingLines []string) bool {
-	label := marker.numberOrLetter()
-	first, _ := utf8.DecodeRuneInString(text)
-	if label != string(marker) || strings.Count(label, ".") != 1 || !unicode.IsLower(first) {
+	_, part, hasDot := strings.Cut(string(marker), ".")
+	if !hasDot || part == "" || strings.Contains(part, ".") || open.isInSeries(marker, followingLines) {
 		return false
 	}
-	if listContinuesWith((openList{last: marker}).markerForNextItem(), followingLines) {
-		return false
-	}
-	startsNestedList := len(open) > 0 && strings.HasSuffix(label, ".1")
+	first, _ := utf8.DecodeRuneInString(strings.TrimLeft(text, "*"))
+	return len(part) > 1 || unicode.IsLower(first)
+}
+
+// isInSeries reports whether the dotted number marker starts a nested list, follows
+// on from an earlier item, or is followed by the next number in followingLines.
+func (open nestedLists) isInSeries(marker Marker, followingLines []string) bool {
+	startsNestedList := len(open) > 0 && strings.HasSuffix(string(marker), ".1")
 	isNext := slices.ContainsFunc(open, func(l openList) bool { return l.markerForNextItem() == marker })
-	return !startsNestedList && !isNext
+	return startsNestedList || isNext || listContinuesWith((openList{last: marker}).markerForNextItem(), followingLines)
+}
+
+// continuedBy returns the lists that an item with the given marker can join or nest
+// under, below precedingLines. A number after an empty line does not nest under
+// bullets, unless the text above introduces it with a colon.
+func (open nestedLists) continuedBy(marker Marker, precedingLines []string) nestedLists {
+	isNumbered := func(l openList) bool { return !l.style.IsBullet() }
+	if marker == "" || marker.IsBullet() || slices.ContainsFunc(open, isNumbered) {
+		return open
+	}
+	for i, line := range slices.Backward(precedingLines) {
+		if strings.TrimSpace(line) == "" {
+			continue
+		}
+		if i < len(precedingLines)-1 && !strings.HasSuffix(strings.TrimRight(line, "* "), ":") {
+			return nil
+		}
+		break
+	}
+	return open
 }
 
 // firstMarkerInSameStyle returns the marker that would start a list in the same
@@ -174,16 +201,10 @@ func (l openList) markerForNextItem() Marker {
 // continue, outermost first. For example, after the lines "1. A" and "a) B", it
 // returns both the "1." list and the "a)" list. A paragraph or heading ends all
 // lists.
-func unfinishedListsAtEndOf(lines []string) (open nestedLists) {
-	for _, block := range Parse(lines) {
-		switch block.Kind {
-		case ListItem:
-			open.addItem(Marker(block.Marker), lines[block.Line+1:])
-		case Paragraph, Heading:
-			open = nil
-		}
-	}
-	return open
+func unfinishedListsAtEndOf(lines []string) nestedLists {
+	var p Parser
+	p.Parse(lines)
+	return p.open
 }
 
 // Indent nests the list item on line one level deeper, by changing its bullet
@@ -193,8 +214,8 @@ func unfinishedListsAtEndOf(lines []string) (open nestedLists) {
 // An item can be at most one level below the previous item. If line cannot go
 // deeper, Indent returns it unchanged.
 func Indent(precedingLines []string, line string) string {
-	open := unfinishedListsAtEndOf(precedingLines)
 	marker, text := CutMarker(line)
+	open := unfinishedListsAtEndOf(precedingLines).continuedBy(marker, precedingLines)
 	depth := 0
 	if marker != "" {
 		depth = new(slices.Clone(open)).addItem(marker, nil)
@@ -214,8 +235,8 @@ func Indent(precedingLines []string, line string) string {
 // lines above the item, which determine the new bullet or number. A top-level
 // item becomes a plain paragraph.
 func Outdent(precedingLines []string, line string) string {
-	open := unfinishedListsAtEndOf(precedingLines)
 	marker, text := CutMarker(line)
+	open := unfinishedListsAtEndOf(precedingLines).continuedBy(marker, precedingLines)
 	if marker == "" {
 		return line
 	}

@@ -46,7 +46,8 @@ type Block struct {
 
 // Parse converts lines of markup to blocks, such as paragraphs, list items and
 // tables. It skips empty lines. A list ends at the next paragraph or heading,
-// but continues past a table, a quotation or an empty line.
+// but continues past a table, a quotation or an empty line. An empty line does
+// separate a bulleted list from a numbered one.
 func Parse(lines []string) []Block { return new(Parser).Parse(lines) }
 
 // A Parser parses texts that follow one another, so that a list can continue
@@ -79,6 +80,7 @@ func (p *Parser) Parse(lines []string) []Block {
 			block.Kind, block.Spans = Quotation, ParseInline(line[len("> "):])
 		case marker != "" && !p.open.isQuantity(marker, item, lines[i+1:]):
 			block.Kind, block.Spans, block.Marker = ListItem, ParseInline(item), string(marker)
+			p.open = p.open.continuedBy(marker, lines[:i])
 			block.Level = p.open.addItem(marker, lines[i+1:])
 		case IsHeading(line):
 			_, heading, _ := strings.Cut(line, " ")

@@ -56,10 +56,11 @@ type Revision int
 // adjacent, and share the same pointer.
 type row struct {
 	*entry
-	text    string
-	marker  markup.Marker // the list marker that the editor added to text, if any
-	offered bool          // Enter added the marker
-	fresh   bool          // just typed or pasted, and not yet read for a label; see FinishLines
+	text     string
+	marker   markup.Marker // the list marker that the editor added to text, if any
+	offered  bool          // Enter added the marker
+	endsList bool          // Enter ended a list by clearing the row
+	fresh    bool          // just typed or pasted, and not yet read for a label; see FinishLines
 }
 
 // An entry describes one passage of the minutes, such as the result of a vote

@@ -15,6 +15,7 @@ func (b *Buffer) InsertTypedText(s string) {
 	b.editWithUndo(typing, func() {
 		b.insert(s)
 		b.dropRedundantListMarker()
+		b.separateFromEndedList()
 	})
 	if strings.HasSuffix(s, " ") {
 		b.history.endGroup() // undo reverses one word at a time
@@ -70,7 +71,7 @@ func (b *Buffer) insert(s string) {
 	if b.cursor.col == 0 {
 		start = &b.rows[at+last]
 	}
-	start.marker, start.offered = r.marker, r.offered
+	start.marker, start.offered, start.endsList = r.marker, r.offered, r.endsList
 	*start = start.refreshedFrom(r)
 	b.placeCursor(cursor)
 }

@@ -199,16 +199,33 @@ func (l *layout) listLevel(rowIndex int) int {
 		inList := marker != "" || r.text == "" || markup.IsTableRow(r.text) || strings.HasPrefix(r.text, "> ")
 		return inList && r.canContinueListWith(l.rows[rowIndex].entry)
 	})
-	markers := make([]string, to-from) // the level depends only on these and on the next letter
+	markers := make([]string, to-from)
 	for i := range markers {
-		if marker, words := markup.CutMarker(l.rows[from+i].text); marker != "" {
-			markers[i] = string(marker) + " " + firstCharacter(cmp.Or(words, "…")).text
-		}
+		markers[i] = listOutline(l.rows[from+i].text)
 	}
 	for _, block := range markup.Parse(markers) {
 		l.levels[from+block.Line] = block.Level
 	}
 	return l.levels[rowIndex]
+}
+
+// listOutline returns a short line that nests as line does, so that the words need no
+// parsing. It keeps the marker, the first letter and a closing colon. A table row
+// becomes a quotation, which does not end a list either.
+func listOutline(line string) string {
+	marker, words := markup.CutMarker(line)
+	words = strings.Trim(words, "* ")
+	switch {
+	case line == "":
+		return ""
+	case marker == "":
+		marker = ">"
+	}
+	outline := string(marker) + " " + firstCharacter(cmp.Or(words, "…")).text
+	if strings.HasSuffix(words, ":") {
+		return outline + ":"
+	}
+	return outline
 }
 
 // screenPositionOf returns the screen line and the column at which the text position p is

@@ -65,6 +65,7 @@ func linesToSave(rows []row) []string {
 func (b *Buffer) handleEnterKey() {
 	if r := b.cursorRow(); (r.isEmptyListItem() || r.isEmptyTableRow()) && !b.HasSelection() {
 		b.editWithUndo(separate, b.clearLine)
+		b.rows[b.cursor.row].endsList = true
 		return
 	}
 	next := b.nextListMarker()
@@ -174,6 +175,26 @@ func looksLikeNameInitial(m markup.Marker) bool { return initialPattern().MatchS
 func (b *Buffer) clearLine() {
 	b.rows[b.cursor.row] = row{entry: b.cursorRow().entry}
 	b.placeCursor(position{row: b.cursor.row})
+}
+
+// separateFromEndedList puts an empty line above the cursor's line if the secretary
+// has just typed a number there, after ending a bulleted list with Enter. Only that
+// line tells the minutes that the number starts a list of its own.
+func (b *Buffer) separateFromEndedList() {
+	r := b.cursorRow()
+	if marker, words := markup.CutMarker(r.text); !r.endsList || marker == "" || words != "" {
+		return
+	}
+	b.rows[b.cursor.row].endsList = false
+	above := rowTexts(b.rows[b.rowWhereListCouldStart():b.cursor.row])
+	levelBelow := func(lines ...string) int {
+		blocks := markup.Parse(slices.Concat(above, lines))
+		return blocks[len(blocks)-1].Level
+	}
+	if item := r.text + "…"; levelBelow("", item) < levelBelow(item) {
+		b.rows = slices.Insert(b.rows, b.cursor.row, row{entry: r.entry})
+		b.placeCursor(position{b.cursor.row + 1, b.cursor.col})
+	}
 }
 
 // dropRedundantListMarker removes the bullet or number that the editor added

@@ -16,10 +16,6 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// addedWordsSetting is the key of the setting with the words that the user has
-// added, one on each line.
-const addedWordsSetting = "words"
-
 // spellingState holds the spelling check for the open meeting.
 type spellingState struct {
 	checker  spelling.Checker
@@ -29,7 +25,7 @@ type spellingState struct {
 // restoreAddedWords reads the words that the user has added. If that fails, they
 // are underlined again.
 func (a *App) restoreAddedWords() {
-	saved, _ := a.backend.Setting(addedWordsSetting)
+	saved, _ := a.backend.Setting(spelling.AddedWordsSetting)
 	for word := range strings.FieldsSeq(string(saved)) {
 		a.spelling.checker.Add(word)
 	}
@@ -131,7 +127,7 @@ func (a *App) addWord(r ui.AddWord) tea.Cmd {
 }
 
 func (a *App) saveAddedWords() tea.Cmd {
-	return a.saveSetting(addedWordsSetting, strings.Join(a.spelling.checker.Added(), "\n"))
+	return a.saveSetting(spelling.AddedWordsSetting, strings.Join(a.spelling.checker.Added(), "\n"))
 }
 
 // addedWordsPicker returns a dialog that removes a word that the user has added.

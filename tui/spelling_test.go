@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting"
@@ -133,4 +134,24 @@ func TestSpelling_EnglishNeedsAListAndDoesNotWaitForIt(t *testing.T) {
 	s.Restart(withWords(&words))
 	s.Press("We sentt it.")
 	s.Assert(slices.Contains(underlinedWords(s), "sentt"), "the list is not read at the start")
+}
+
+func TestSpelling_RightClickOffersCorrectionsAndElsewherePastes(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atReport(), func(o *tui.Options) {
+		o.Clipboard = func() (string, error) { return " chung", nil }
+	})
+	rightClick := func(word string) {
+		y := slices.Index(strings.Split(s.Screen(), "\n"), s.LineWith(word))
+		before, _, _ := strings.Cut(s.LineWith(word), word)
+		s.Wait(1)
+		s.Send(tea.MouseClickMsg{X: ansi.StringWidth(before), Y: y, Button: tea.MouseRight})
+	}
+	s.Press("Về ngiệp vụ và hoatj động")
+	rightClick("ngiệp")
+	s.Want("“ngiệp” (1/2)")
+	s.Press("enter", "esc")
+	rightClick("vụ và")
+	s.Press("esc")
+	wantEntries(s, reportItem, "Về nghiệp vụ và hoatj động chung")
 }

@@ -16,6 +16,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
 	"thuky/tui/internal/text"
 )
 
@@ -57,7 +58,11 @@ func (p *program) exportCommand() *cobra.Command {
 					fmt.Fprintln(p.errOut, p.errorMessage(err))
 				}
 				office := export.Office{Logo: logo, FontDirs: export.SystemFontDirs(), Only: files}
-				return p.exportMeeting(office, m, out, kinds, formats)
+				if err := p.exportMeeting(office, m, out, kinds, formats); err != nil {
+					return err
+				}
+				p.warnOfUnknownWords(source, m, kinds)
+				return nil
 			})
 			return suggestPaperFlag(err, args)
 		},
@@ -149,11 +154,28 @@ func (p *program) exportMeeting(
 	return err
 }
 
+// includesMinutes reports whether the minutes are among the documents to export. An
+// empty list means the default set.
+func includesMinutes(documents []string) bool {
+	return len(documents) == 0 || slices.Contains(documents, "minutes")
+}
+
+// warnOfUnknownWords reports the number of words that the spelling check does not know
+// in the minutes of m, if the minutes are among the exported documents.
+func (p *program) warnOfUnknownWords(source data.Source, m *meeting.Meeting, documents []string) {
+	if !includesMinutes(documents) {
+		return
+	}
+	checker := newSpellingChecker(source, m.Info.Locale.Language)
+	if n := editor.CountUnknownWords(paper.MinutesSections(m), checker); n > 0 {
+		fmt.Fprintln(p.errOut, p.translate(text.SpellingExported, n))
+	}
+}
+
 // warnOfUnusedPhrases lists the organisation's own phrases that the minutes of m
-// do not use, if the minutes are among the exported documents. An empty list of
-// documents means the default set.
+// do not use, if the minutes are among the exported documents.
 func (p *program) warnOfUnusedPhrases(m *meeting.Meeting, documents []string) {
-	if len(documents) > 0 && !slices.Contains(documents, "minutes") {
+	if !includesMinutes(documents) {
 		return
 	}
 	if unused := paper.PhrasesOmittedByConciseMinutes(m); len(unused) > 0 {

@@ -3,9 +3,13 @@ package command
 import (
 	"os"
 	"path/filepath"
+	"strings"
 
+	"thuky/data"
 	"thuky/data/place"
 	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/spelling"
 )
 
 // systemWordListFolder is where Linux distributions install word lists.
@@ -44,4 +48,20 @@ func readWordList(folders []string, l meeting.Language) (words, path string) {
 		}
 	}
 	return "", filepath.Join(folders[0], own)
+}
+
+// newSpellingChecker returns a checker for the language l that knows the words that the
+// user has added in source. Without an English word list, it accepts every English word.
+func newSpellingChecker(source data.Source, l meeting.Language) *spelling.Checker {
+	checker := new(spelling.Checker)
+	if l.Lang() == lang.Vietnamese {
+		checker.SetLanguage(spelling.Vietnamese)
+	} else if words, _ := readWordList(wordListFolders(), l); words != "" {
+		checker.SetLanguage(spelling.English(words))
+	}
+	added, _ := source.Setting(spelling.AddedWordsSetting) // without them, the count is only higher
+	for word := range strings.FieldsSeq(string(added)) {
+		checker.Add(word)
+	}
+	return checker
 }

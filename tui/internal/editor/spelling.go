@@ -62,6 +62,25 @@ func (v view) underline(word string) string {
 // follow in the order of the text, wrapping around.
 func (b *Buffer) UnknownWords() []UnknownWord { return b.unknownWordsFrom(b.cursor, 0) }
 
+// UnderlinedWordAt returns the underlined word to which p points, if there is one.
+func (b *Buffer) UnderlinedWordAt(p Pointer) (_ UnknownWord, found bool) {
+	if !p.Inside || p.x < 0 {
+		return UnknownWord{}, false
+	}
+	l := b.newLayout(b.width)
+	at := l.positionAt(l.nearestLine(p.line), p.x)
+	if !b.underlinedInRow(at.row).Contains(at.col) {
+		return UnknownWord{}, false
+	}
+	return b.unknownWordsFrom(at, 0)[0], true
+}
+
+// UnknownWordsFrom returns the unknown words of the minutes, starting at the place
+// where w was found and wrapping around.
+func (b *Buffer) UnknownWordsFrom(w UnknownWord) []UnknownWord {
+	return b.unknownWordsFrom(position{w.row, w.at.From}, 0)
+}
+
 // UnknownWordsAfter returns the unknown words of the minutes, starting after the place
 // where w was found and wrapping around.
 func (b *Buffer) UnknownWordsAfter(w UnknownWord) []UnknownWord {

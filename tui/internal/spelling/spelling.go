@@ -11,6 +11,10 @@ import (
 	"strings"
 )
 
+// AddedWordsSetting is the key of the setting with the words that the user has added,
+// one on each line.
+const AddedWordsSetting = "words"
+
 const (
 	maxCorrections = 6
 	// maxCachedLines is several times the number of lines that fit on a screen.

@@ -21,6 +21,10 @@ var (
 		"Chưa sửa: đoạn này vừa đổi hoặc đang biểu quyết. Hãy thử lại sau.",
 		"Not corrected: the text has changed, or its vote is open. Try again later.",
 	}
+	SpellingExported = lang.Text{
+		"Biên bản còn %d từ lạ. Để soát lại, hãy mở hội nghị và nhấn Shift+F7.",
+		"Unknown words in the minutes: %d. To check them, open the meeting and press Shift+F7.",
+	}
 	SpellingNoList  = lang.Text{"Chưa có danh sách từ tiếng Anh", "No English word list"}
 	SpellingPutList = lang.Text{
 		"Trên Debian hay Ubuntu, hãy cài gói wbritish và wamerican. Hoặc lưu một danh sách, mỗi dòng một từ, vào %s",

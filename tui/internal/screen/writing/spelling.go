@@ -44,6 +44,22 @@ func (e *Editor) OfferCorrections(c *ui.Context, goThere bool) request.Request {
 	return e.pickCorrection(c, words, spellingProgress{})
 }
 
+// CorrectionsAt returns a request that offers corrections for the underlined word to
+// which p points, or nil if there is none. The cursor stays where it is.
+func (e *Editor) CorrectionsAt(p editor.Pointer) request.Request {
+	w, found := e.buffer.UnderlinedWordAt(p)
+	if !found {
+		return nil
+	}
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		e.reloadMinutes(c)
+		if words := e.buffer.UnknownWordsFrom(w); len(words) > 0 {
+			return e.pickCorrection(c, words, spellingProgress{})
+		}
+		return nil
+	})
+}
+
 // spellingProgress counts the words that one spelling check has dealt with.
 type spellingProgress struct{ settled, skipped int }
 

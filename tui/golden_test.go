@@ -27,7 +27,7 @@ func TestPictures(t *testing.T) {
 		for _, th := range theme.Names()[1:] {
 			for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 				s := v.Open(t, lang, func(o *tui.Options) { o.Theme = th })
-				for _, size := range [][2]int{{80, 24}, {100, 30}, {120, 33}, {200, 50}} {
+				for _, size := range [][2]int{{80, 24}, {100, 30}, {120, 33}, {160, 45}, {200, 50}} {
 					s.Resize(size[0], size[1])
 					s.WriteSVG(filepath.Join(*picturesDir, fmt.Sprintf("%s-%s-%s-%d.svg", v.Name, th, lang, size[0])))
 				}

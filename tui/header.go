@@ -151,16 +151,16 @@ func (a *App) saveStatus(c *ui.Context) string {
 	return right
 }
 
-// tabLine returns the row of screen names. If the terminal is narrow, it
-// reduces the spacing, and then shows only the numbers of the other screens.
+// tabLine returns the row of screen names. If the terminal is narrow, it separates
+// them with rules instead of spaces, and then shows only the numbers of the other screens.
 func (a *App) tabLine(c *ui.Context) string {
-	labels := a.tabLabels(c, " ", false)
-	for _, gap := range []string{"   ", "  ", " "} {
+	labels, rule := a.tabLabels(c, " ", false), a.Theme.Rule.Render("│")
+	for _, gap := range []string{"   ", "  ", rule} {
 		if line := " " + strings.Join(labels, gap); widget.Width(line) <= a.W {
 			return line
 		}
 	}
-	if line := " " + strings.Join(a.tabLabels(c, "", false), " "); widget.Width(line) <= a.W {
+	if line := " " + strings.Join(a.tabLabels(c, "", false), rule); widget.Width(line) <= a.W {
 		return line
 	}
 	return " " + strings.Join(a.tabLabels(c, " ", true), "  ")

@@ -86,3 +86,10 @@ func TestTabs_HiddenUnlessUsedOrOpen(t *testing.T) {
 	s.Press("3", "+", "Ann", "enter", "enter", "ctrl+s", "1")
 	wantTabs("1 Agenda 2 People 3 Speakers 5 Vote 6 Decisions 7 Minutes")
 }
+
+func TestTabs_HaveRulesWhenCrowded(t *testing.T) {
+	s := story.Open(t, story.WithScores(story.Begun(5, 5)))
+	s.Want("1Nghị trình│2Điểm danh│3Phát biểu│4Đề cử│5Bỏ phiếu│6Quyết định│7Biên bản│8Điểm")
+	s.Resize(120, 30)
+	s.Want("1 Nghị trình   2 Điểm danh")
+}

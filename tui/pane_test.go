@@ -125,3 +125,10 @@ func TestNextStep_OffersUnreviewedActionsBeforeClosing(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(events, carriedActions("book the hall")))
 	s.Want("Review 1 open action")
 }
+
+func TestPane_WrapsLongRows(t *testing.T) {
+	carried := carriedActions("ask three builders to quote for the pavilion")
+	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
+	s.Resize(120, 33)
+	s.Press("1", "ctrl+n").Want("[ ] Priya Nair: ask three builders", "to quote for the pavilion")
+}

@@ -184,7 +184,7 @@ func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
 	f = dialogFrame(f, 78, f.H)
 	var field scrollBox
 	if c.form != nil {
-		field = c.form.drawFields(f)
+		field = c.form.drawFieldsWrapped(f, 1)
 		field.lines = append(field.lines, c.form.footerLines(f)...)
 	}
 	inner := f.WithSize(f.W-4, max(1, f.H-3-len(field.lines)))

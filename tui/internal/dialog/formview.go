@@ -18,15 +18,18 @@ const formWidth = 92
 // focused field.
 func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
 	f = dialogFrame(f, formWidth, f.H)
-	p := fm.drawFields(f)
-	p.title, p.footer = fm.currentTitle(), fm.footerLines(f)
+	var header []string
+	footer := fm.footerLines(f)
 	if warning := fm.currentWarning(); warning != "" {
-		p.footer = append(widget.StyleLines(f.Theme.Warn, widget.Wrap("! "+warning, f.W-4)), p.footer...)
+		footer = append(widget.StyleLines(f.Theme.Warn, widget.Wrap("! "+warning, f.W-4)), footer...)
 	}
 	if fm.subject != "" {
 		const maxSubjectLines = 4
-		p.header = append(widget.StyleLines(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, maxSubjectLines)), "")
+		header = append(widget.StyleLines(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, maxSubjectLines)), "")
 	}
+	const frameHeight = 3 // the border and the status line
+	p := fm.drawFields(f, f.H-frameHeight-len(header)-len(footer))
+	p.title, p.header, p.footer = fm.currentTitle(), header, footer
 	return p.draw(f)
 }
 
@@ -61,8 +64,20 @@ func (fm *Form) layOutLabels(f widget.Frame) (names []string, labelWidth int, in
 }
 
 // drawFields draws the visible fields for a box f.W cells wide, and notes the
-// lines of the focused field so that they stay in view.
-func (fm *Form) drawFields(f widget.Frame) scrollBox {
+// lines of the focused field so that they stay in view. The other fields wrap their
+// values as far as the given number of lines allows.
+func (fm *Form) drawFields(f widget.Frame, height int) scrollBox {
+	const maxValueLines = 3
+	for valueLines := maxValueLines; ; valueLines-- {
+		if p := fm.drawFieldsWrapped(f, valueLines); len(p.lines) <= height || valueLines == 1 {
+			return p
+		}
+	}
+}
+
+// drawFieldsWrapped is like drawFields, but gives at most valueLines to each value
+// that does not have the focus.
+func (fm *Form) drawFieldsWrapped(f widget.Frame, valueLines int) scrollBox {
 	p := scrollBox{status: fm.selectionNotice(f)}
 	names, labelWidth, inner := fm.layOutLabels(f)
 	for i, fd := range fm.fields {
@@ -73,13 +88,16 @@ func (fm *Form) drawFields(f widget.Frame) scrollBox {
 		if i == fm.focus {
 			mark, style, p.focusStart = "▸", f.Theme.Key, len(p.lines)
 		}
-		value, cur := fm.drawValue(inner, i)
+		value, cur := fm.drawValue(inner, i, valueLines)
 		for j, v := range value {
 			name := ""
 			if j == 0 {
 				name = names[i]
 			}
-			p.lines = append(p.lines, style.Render(mark+" "+widget.Fit(name, labelWidth))+"  "+padWithDots(inner, v))
+			if fm.inputs[i] != nil {
+				v = padWithDots(inner, v)
+			}
+			p.lines = append(p.lines, style.Render(mark+" "+widget.Fit(name, labelWidth))+"  "+v)
 			mark = " "
 		}
 		if i != fm.focus {
@@ -133,7 +151,8 @@ func (fm *Form) hintLines(f widget.Frame, fd Field) []string {
 }
 
 // drawValue draws the text or current choice of the field with index i.
-func (fm *Form) drawValue(f widget.Frame, i int) ([]string, *tea.Cursor) {
+// Without the focus, a one-line value may wrap over maxLines.
+func (fm *Form) drawValue(f widget.Frame, i, maxLines int) ([]string, *tea.Cursor) {
 	if in := fm.inputs[i]; in != nil {
 		if in.height() > 1 && i == fm.focus && fm.selected {
 			highlighted := *f.Theme
@@ -143,6 +162,9 @@ func (fm *Form) drawValue(f widget.Frame, i int) ([]string, *tea.Cursor) {
 		editing := i == fm.focus && !fm.typingReplacesValue()
 		if in.height() > 1 || editing {
 			return lines, cursor
+		}
+		if i != fm.focus && maxLines > 1 && widget.Width(in.value()) >= f.W {
+			return widget.StyleLines(f.Theme.Text, widget.FirstLines(in.value(), f.W-1, maxLines)), nil
 		}
 		// A value that is not being edited is shown from its start.
 		value, style := ansi.Truncate(in.value(), f.W-1, "…"), f.Theme.Text
@@ -156,11 +178,15 @@ func (fm *Form) drawValue(f widget.Frame, i int) ([]string, *tea.Cursor) {
 	}
 	const arrows = " ◂ ▸" // never truncated
 	chosen, width := fm.fields[i].Choices[fm.chosen[i]], f.W-widget.Width(arrows)
-	if i != fm.focus {
-		return []string{f.Theme.Text.Render(truncateMiddle(chosen, width)) + f.Theme.Rule.Render(arrows)}, nil
+	lines, style, arrowStyle := widget.Wrap(chosen, width), f.Theme.Strong, f.Theme.Key
+	if i != fm.focus { // the focused choice is always shown in full
+		style, arrowStyle = f.Theme.Text, f.Theme.Rule
+		if len(lines) > maxLines {
+			lines = []string{truncateMiddle(chosen, width)}
+		}
 	}
-	lines := widget.StyleLines(f.Theme.Strong, widget.Wrap(chosen, width)) // The focused choice is shown in full.
-	lines[0] += f.Theme.Key.Render(arrows)
+	lines = widget.StyleLines(style, lines)
+	lines[0] += arrowStyle.Render(arrows)
 	return lines, nil
 }
 
@@ -176,14 +202,9 @@ func truncateMiddle(s string, w int) string {
 }
 
 // padWithDots fills the rest of a field's line with dots, as on a printed form,
-// to show where the user can type. The line of a multiple-choice field is
-// returned unchanged.
+// to show where the user can type.
 func padWithDots(f widget.Frame, line string) string {
-	text := strings.TrimRight(ansi.Strip(line), " ")
-	if strings.HasSuffix(text, " ▸") {
-		return line
-	}
-	w := widget.Width(text)
+	w := widget.Width(strings.TrimRight(ansi.Strip(line), " "))
 	if w > 0 {
 		w++
 	}

@@ -10,8 +10,9 @@ import (
 
 // Column widths, in terminal cells.
 const (
-	gridLabelWidth  = 26
-	gridColumnWidth = 8
+	gridLabelWidth     = 26
+	gridColumnWidth    = 8
+	minGridColumnWidth = 6
 )
 
 // View implements [Dialog]. It scrolls to keep the cursor's cell visible and
@@ -21,16 +22,18 @@ func (g *Grid) View(f widget.Frame) (string, *tea.Cursor) {
 	if g.spec.Sum != nil {
 		sumWidth = gridColumnWidth + 1
 	}
-	otherWidth := 2 + (gridColumnWidth+1)*len(g.spec.Cols) + sumWidth + 4
+	fixedWidth := 2 + sumWidth + 4 // with the cursor's mark and the border
+	columnWidth := g.columnWidth(f.W - 2 - fixedWidth)
+	otherWidth := fixedWidth + (columnWidth+1)*len(g.spec.Cols)
 	labelWidth := g.labelWidth(f.W, otherWidth)
 	f = dialogFrame(f, labelWidth+otherWidth, f.H)
-	visibleCols := max(1, (f.W-4-labelWidth-2-sumWidth)/(gridColumnWidth+1))
+	visibleCols := max(1, (f.W-4-labelWidth-2-sumWidth)/(columnWidth+1))
 	left := min(max(0, g.col-visibleCols/2), max(0, len(g.spec.Cols)-visibleCols))
 	right := min(left+visibleCols, len(g.spec.Cols))
 
 	header := widget.Fit("", labelWidth+2)
 	for j := left; j < right; j++ {
-		name := widget.FitRight(g.spec.Cols[j].ShortName, gridColumnWidth)
+		name := widget.FitRight(g.spec.Cols[j].ShortName, columnWidth)
 		if j == g.col {
 			header += " " + f.Theme.Strong.Render(name)
 		} else {
@@ -49,9 +52,9 @@ func (g *Grid) View(f widget.Frame) (string, *tea.Cursor) {
 		names = append(names, r.Name)
 	}
 	for i, name := range widget.TruncateDistinct(names, labelWidth) {
-		lines = append(lines, g.drawRow(f, from+i, widget.Fit(name, labelWidth), left, right, sumWidth > 0))
+		lines = append(lines, g.drawRow(f, from+i, widget.Fit(name, labelWidth), left, right, columnWidth))
 	}
-	cursor := g.editorCursor(labelWidth, g.col-left, g.row-from)
+	cursor := g.editorCursor(labelWidth, columnWidth, g.col-left, g.row-from)
 	return widget.Box(f.WithSize(f.W, len(lines)+len(footer)+2), g.title, append(lines, footer...)), cursor
 }
 
@@ -59,16 +62,33 @@ func (g *Grid) View(f widget.Frame) (string, *tea.Cursor) {
 // which the rest of the grid needs otherWidth. Long names take any spare cells.
 func (g *Grid) labelWidth(w, otherWidth int) int {
 	usual := min(gridLabelWidth, max(8, w/3))
-	longest := usual
+	return min(max(usual, g.longestName()), max(usual, w/4, w-2-otherWidth))
+}
+
+// longestName returns the width of the longest name of a row.
+func (g *Grid) longestName() (width int) {
 	for _, r := range g.spec.Rows {
-		longest = max(longest, widget.Width(r.Name))
+		width = max(width, widget.Width(r.Name))
 	}
-	return min(longest, max(usual, w/4, w-2-otherWidth))
+	return width
+}
+
+// columnWidth returns the width of each column, if the columns and the rows' names
+// share w cells. The columns give up the cells that they do not use to long names.
+func (g *Grid) columnWidth(w int) int {
+	needed := minGridColumnWidth
+	for j, column := range g.spec.Cols {
+		needed = max(needed, widget.Width(column.ShortName))
+		for _, row := range g.cells {
+			needed = max(needed, widget.Width(row[j]))
+		}
+	}
+	return min(gridColumnWidth, max(needed, (w-g.longestName())/max(1, len(g.spec.Cols))-1))
 }
 
 // drawRow draws row i of the grid: its name, its visible cells and optionally
 // its sum. The visible columns are the half-open range [left, right).
-func (g *Grid) drawRow(f widget.Frame, i int, name string, left, right int, showSum bool) string {
+func (g *Grid) drawRow(f widget.Frame, i int, name string, left, right, columnWidth int) string {
 	mark, style := "  ", f.Theme.Text
 	if i == g.row {
 		mark, style = "▸ ", f.Theme.Strong
@@ -83,12 +103,12 @@ func (g *Grid) drawRow(f widget.Frame, i int, name string, left, right int, show
 			style = f.Theme.Selected
 			if g.editor != nil {
 				typed := g.editor.value()
-				value = ansi.TruncateLeft(typed, max(0, widget.Width(typed)-gridColumnWidth+1), "") + " "
+				value = ansi.TruncateLeft(typed, max(0, widget.Width(typed)-columnWidth+1), "") + " "
 			}
 		}
-		line += " " + style.Render(widget.FitRight(value, gridColumnWidth))
+		line += " " + style.Render(widget.FitRight(value, columnWidth))
 	}
-	if showSum {
+	if g.spec.Sum != nil {
 		line += " " + f.Theme.Title.Render(widget.FitRight(g.spec.Sum(i, g.cells[i]), gridColumnWidth))
 	}
 	return line
@@ -97,11 +117,11 @@ func (g *Grid) drawRow(f widget.Frame, i int, name string, left, right int, show
 // editorCursor returns the terminal cursor at the end of the value being typed,
 // which is where an input method opens its window. It returns nil if no cell is
 // being edited.
-func (g *Grid) editorCursor(labelWidth, column, line int) *tea.Cursor {
+func (g *Grid) editorCursor(labelWidth, columnWidth, column, line int) *tea.Cursor {
 	if g.editor == nil {
 		return nil
 	}
-	return tea.NewCursor(2+labelWidth+2+(column+1)*(gridColumnWidth+1)-1, line+2)
+	return tea.NewCursor(2+labelWidth+2+(column+1)*(columnWidth+1)-1, line+2)
 }
 
 // footerLines returns the names of the cursor's row and column, followed by any

@@ -30,9 +30,6 @@ func wantNoCutBesideSpace(s *story.Story) {
 func TestScreens_CutNothingWhileThereIsSpace(t *testing.T) {
 	t.Parallel()
 	for _, scenario := range story.ScreenScenarios() {
-		if scenario.Name == "agenda-note" { // the editor's pane keeps one line for each member
-			continue
-		}
 		t.Run(scenario.Name, func(t *testing.T) {
 			t.Parallel()
 			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
@@ -63,4 +60,53 @@ func TestPoll_ShowsWholeNames(t *testing.T) {
 		s.Resize(width, 30)
 		s.WantRow("Chủ căn hộ 03, bà Mẫu Thị Hồng Nhung", "✓")
 	}
+}
+
+func TestDecisions_RepeatsOnlyWordsThatTheRowCuts(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, append(story.Begun(5, 5),
+		meeting.DecisionMade{ID: "d1", Text: "Mend the roof."},
+		meeting.DecisionMade{ID: "d2", Text: "Paint " + strings.Repeat("the hall and ", 150) + "the gate."},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", Text: "Book the hall."}}))
+	wantOnce := func(words string) {
+		t.Helper()
+		for _, size := range [][2]int{{160, 45}, {80, 24}} {
+			s.Resize(size[0], size[1])
+			page, _, _ := strings.Cut(s.Screen(), s.NextStepLine())
+			s.Assert(strings.Count(page, words) == 1, "%q does not appear exactly once at %v", words, size)
+		}
+	}
+	s.Press("6", "home")
+	wantOnce("Mend the roof.")
+	s.Press("down").Want("▌ Paint the hall")
+	s.Press("left")
+	wantOnce("Book the hall.")
+}
+
+func TestAgenda_LeadGivesWayToTitles(t *testing.T) {
+	t.Parallel()
+	const title = "Report of the working group on the village hall"
+	s := story.OpenIn(t, lang.English, story.WithSetup(story.Created(5), func(setup *meeting.Setup) {
+		for _, id := range strings.Fields("a b c d e f") {
+			item := meeting.NewItem{ID: meeting.ID(id), Name: title, Who: "Deputy Treasurer", Minutes: 5}
+			setup.Items = append(setup.Items, item)
+		}
+	}))
+	s.Want(title)
+	s.WantNot("Deputy Treasurer")
+	s.Resize(100, 24)
+	s.WantRow(title, "Deputy Treasurer")
+}
+
+func TestScoresGrid_NarrowsColumnsForNames(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.WithScores(story.Begun(13, 12)))
+	s.Press("8", "enter").Want("│   Climbing and Mountaineering Club")
+}
+
+func TestForm_WrapsValueWithoutFocus(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Begun(5, 5))
+	s.Press("+", "Report of the working group on the roof, the gutters and the drains of the pavilion", "tab")
+	s.Want("Report of the working group", "pavilion")
 }

@@ -54,8 +54,19 @@ type Passage struct {
 	Figure    []string // lines of large digits, drawn beside the text
 	Lines     []Span
 	Links     []Link
-	WideOnly  bool // show only in the side panel of a wide window
+	WideOnly  bool    // show only in the side panel of a wide window
+	Repeats   RowPart // show only if the list does not show this part of the cursor row in full
 }
+
+// A RowPart is a part of a list's row that a [Passage] repeats.
+type RowPart int
+
+// The parts of a row.
+const (
+	NoRowPart RowPart = iota
+	RowNamePart
+	SecondLinePart
+)
 
 // A Link is a part of a Passage's line. A click on Text presses Key.
 type Link struct{ Text, Key string }

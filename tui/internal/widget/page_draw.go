@@ -32,7 +32,8 @@ func (p Page) Draw(f Frame) (lines []string, pageCount int) {
 	}
 	left := f.WithSize(p.BodyWidth(f.W), f.H)
 	right := f.WithSize(f.W-left.W-2, f.H)
-	lines, pageCount, _ = p.drawMainColumn(left, nil, 0)
+	lines, pageCount, layout := p.drawMainColumn(left, nil, 0)
+	p.Detail = p.detailNotShownBy(layout)
 	panel, panelPageCount := p.drawSidePanel(right)
 	lines, panel = append(lines, make([]string, f.H)...), append(panel, make([]string, f.H)...)
 	separator := " " + f.Theme.Rule.Render("│")
@@ -45,7 +46,15 @@ func (p Page) Draw(f Frame) (lines []string, pageCount int) {
 // HasSidePanel reports whether the page p is drawn in two columns at the given
 // width.
 func (p Page) HasSidePanel(width int) bool {
-	return width >= twoColumnWidth && (p.RowName != "" || p.Detail != nil || p.RoomPreview.Draw != nil)
+	addsToRow := func(x Passage) bool { return x.Repeats == NoRowPart }
+	hasDetail := p.Detail != nil && (len(p.Detail) == 0 || slices.ContainsFunc(p.Detail, addsToRow))
+	return width >= twoColumnWidth && (p.RowName != "" || hasDetail || p.RoomPreview.Draw != nil)
+}
+
+// detailNotShownBy returns the detail without the passages that repeat a part of the
+// cursor row that the list, in the layout l, shows in full.
+func (p Page) detailNotShownBy(l tableLayout) []Passage {
+	return slices.DeleteFunc(slices.Clone(p.Detail), func(x Passage) bool { return l.showsInFull(p.List.Cursor, x.Repeats) })
 }
 
 // BodyWidth returns the width of the page's main content, given the width of
@@ -62,10 +71,14 @@ func (p Page) BodyWidth(width int) int {
 // drawSingleColumn draws the layout in which the detail follows the list. The
 // detail starts with the name of the cursor row if the list truncates that name.
 func (p Page) drawSingleColumn(f Frame) (lines []string, pageCount int) {
-	detail := slices.DeleteFunc(slices.Clone(p.Detail), func(x Passage) bool { return x.WideOnly })
-	lines, pageCount, nameIsCut := p.drawMainColumn(f, p.drawDetailBelow(f, detail), p.DetailHeight)
-	if nameIsCut && p.RowName != "" {
+	p.Detail = slices.DeleteFunc(slices.Clone(p.Detail), func(x Passage) bool { return x.WideOnly })
+	lines, pageCount, layout := p.drawMainColumn(f, p.drawDetailBelow(f, p.Detail), p.DetailHeight)
+	detail := p.detailNotShownBy(layout)
+	addsName := layout.cutsName(p.List.Cursor) && p.RowName != ""
+	if addsName {
 		detail = append([]Passage{NewPassage(Plain.Span(p.RowName))}, detail...)
+	}
+	if addsName || len(detail) < len(p.Detail) {
 		lines, pageCount, _ = p.drawMainColumn(f, p.drawDetailBelow(f, detail), p.DetailHeight)
 	}
 	return lines, pageCount
@@ -104,9 +117,8 @@ func (p Page) drawSidePanel(f Frame) (lines []string, pageCount int) {
 // drawMainColumn draws the page's tabs, summary, introduction and list,
 // followed by the given lines of detail about the selected row. It reserves at
 // least detailHeight lines for that detail. Blank lines separate the parts only
-// if the list leaves space for them. It also reports whether the name of the
-// cursor row is truncated.
-func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (_ []string, pageCount int, nameIsCut bool) {
+// if the list leaves space for them. It also returns the layout of the list.
+func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (_ []string, pageCount int, _ tableLayout) {
 	tabs, summary, intro := p.drawTabs(f), p.Summary.draw(f), drawPassages(f, p.Intro, false)
 	pinnedTable := p.Pinned
 	pinnedTable.Cursor = p.List.Cursor - p.List.Len
@@ -162,7 +174,7 @@ func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (_ []st
 	}
 	return slices.Concat(
 		top, tabs, overSummary, summary, overIntro, intro, overList, list, overFooter, footer, overDetail, detail,
-	), pageCount, layout.cutsName(p.List.Cursor)
+	), pageCount, layout
 }
 
 // mergeTabsAndSummary moves a short form of the summary onto the line of the

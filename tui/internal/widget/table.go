@@ -33,6 +33,8 @@ type Column struct {
 	// SameAsSecondLine says that the rows' second lines repeat this column, and
 	// are needed only if it is hidden.
 	SameAsSecondLine bool
+
+	hidden bool // the column has given way to the names
 }
 
 // A Row is one entry of a Table.

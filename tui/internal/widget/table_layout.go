@@ -17,6 +17,8 @@ type tableLayout struct {
 	from   int   // index of the first visible row
 	rows   []wrappedRow
 	spaced bool // blank lines separate the rows
+
+	secondLineWidth int
 }
 
 // A wrappedRow is a Row whose cells are broken into lines.
@@ -48,6 +50,11 @@ func (t Table) layOut(f Frame) (l tableLayout) {
 	}
 	l.widths = t.columnWidths(f.W, t.contentWidths(measured, f.W))
 	spare := height - len(visible)
+	if i := t.columnToGiveWay(measured, l.widths, spare); i >= 0 {
+		t.Columns = slices.Clone(t.Columns)
+		t.Columns[i].hidden = true
+		return t.layOut(f)
+	}
 	for i, r := range visible {
 		row := t.wrapRow(r, l.widths, 1+height-len(visible))
 		if secondLines && r.SecondLine != "" {
@@ -57,10 +64,31 @@ func (t Table) layOut(f Frame) (l tableLayout) {
 		}
 		l.rows = append(l.rows, row)
 	}
-	spare = l.wrapSecondLines(f.W-t.nameOffset(l.widths), l.growRows(spare))
+	l.secondLineWidth = f.W - t.nameOffset(l.widths)
+	spare = l.wrapSecondLines(l.secondLineWidth, l.growRows(spare))
 	l.spaced = secondLines && spare >= t.Len-1
 	l.truncateNames(t.nameColumn())
 	return l
+}
+
+// columnToGiveWay returns the index of a column to hide because several names in rows
+// would be cut, even with the spare lines, or -1. Only a column that the second lines
+// repeat gives way. One cut name is not enough, because selecting a row shows its name.
+func (t Table) columnToGiveWay(rows []Row, widths []int, spare int) int {
+	column := slices.IndexFunc(t.Columns, func(c Column) bool { return c.SameAsSecondLine })
+	if column < 0 || widths[column] == 0 {
+		return -1
+	}
+	names, long := t.nameColumn(), 0
+	for _, r := range rows {
+		if Width(r.Cells[names]) > widths[names] {
+			long++
+		}
+	}
+	if long-spare > 1 {
+		return column
+	}
+	return -1
 }
 
 // showsSecondLines reports whether to draw the rows' second lines in a table of
@@ -209,6 +237,22 @@ func (l tableLayout) truncateNames(column int) {
 func (l tableLayout) cutsName(index int) bool {
 	index -= l.from
 	return index >= 0 && index < len(l.rows) && l.rows[index].nameIsCut
+}
+
+// showsInFull reports whether the row of the table with the given index is visible,
+// with all of the given part.
+func (l tableLayout) showsInFull(index int, part RowPart) bool {
+	index -= l.from
+	if index < 0 || index >= len(l.rows) {
+		return false
+	}
+	switch r := l.rows[index]; part {
+	case RowNamePart:
+		return !r.nameIsCut
+	case SecondLinePart:
+		return len(r.below) > 1 || (r.below != nil && Width(r.SecondLine) <= l.secondLineWidth)
+	}
+	return false
 }
 
 // line returns line y of r as a row of its own. Only the first line has the bar.

@@ -27,7 +27,7 @@ func (t Table) usualWidths(w int) (_ []int, unused int) {
 		remaining -= widths[i] + t.gapAfter(i)
 	}
 	for i, c := range slices.Backward(t.Columns) {
-		if c.Optional && remaining < minNameWidth {
+		if c.hidden || (c.Optional && remaining < minNameWidth) {
 			remaining, widths[i] = remaining+widths[i]+t.gapAfter(i), 0
 		}
 	}

@@ -269,7 +269,7 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 		widget.Faint.Span(formatDirectiveSource(c, x)),
 	}
 	p.List = widget.NewTable(columns, rows, d.directives.Index)
-	p.Detail, p.DetailHeight = []widget.Passage{{ReadAloud: text.WithoutMarkup(x.Text), Lines: lines}}, 4
+	p.Detail, p.DetailHeight = []widget.Passage{fullTextPassage(x.Text), {Lines: lines}}, 4
 	return p
 }
 

@@ -2,6 +2,7 @@ package decisions
 
 import (
 	"strconv"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -219,12 +220,20 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 	}
 	p.DetailHeight = 4
 	p.Detail = []widget.Passage{
-		{
-			ReadAloud: text.WithoutMarkup(paper.DecisionText(c.Meeting, x)),
-			Lines:     []widget.Span{widget.Plain.Span(secondLine(x))},
-		},
+		fullTextPassage(paper.DecisionText(c.Meeting, x)),
+		{Lines: []widget.Span{widget.Plain.Span(secondLine(x))}, Repeats: widget.SecondLinePart},
 	}
 	return p
+}
+
+// fullTextPassage returns the words of the selected row, to show if the row cuts them.
+// Words on several lines are always shown, because the row runs them together.
+func fullTextPassage(words string) widget.Passage {
+	passage := widget.Passage{ReadAloud: text.WithoutMarkup(words)}
+	if !strings.Contains(words, "\n") {
+		passage.Repeats = widget.RowNamePart
+	}
+	return passage
 }
 
 // decisionNumber returns the number of d, or a dot if it has none.

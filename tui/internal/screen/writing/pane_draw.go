@@ -11,6 +11,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
+// maxRowLines is the number of lines over which a row of the pane may wrap.
+const maxRowLines = 3
+
 // passages returns the lists of the pane that have rows, shortened to fit in f.
 // current is the ID of the item that has the text cursor, or empty.
 func (p *pane) passages(f widget.Frame, current meeting.ID) (passages []widget.Passage) {
@@ -19,7 +22,7 @@ func (p *pane) passages(f widget.Frame, current meeting.ID) (passages []widget.P
 	var lengths []int
 	for list := range peopleList + 1 {
 		if from, to := p.bounds(list); to > from {
-			lists, lengths = append(lists, list), append(lengths, to-from)
+			lists, lengths = append(lists, list), append(lengths, p.listHeight(f, list, current))
 		}
 	}
 	for i, height := range shareLines(lengths, f.H+1-titleHeight*len(lists)) {
@@ -28,6 +31,15 @@ func (p *pane) passages(f widget.Frame, current meeting.ID) (passages []widget.P
 		})
 	}
 	return passages
+}
+
+// listHeight returns the number of lines that a list needs. It stops counting once
+// they exceed f.H.
+func (p *pane) listHeight(f widget.Frame, list paneList, current meeting.ID) (height int) {
+	for i, to := p.bounds(list); i < to && height <= f.H; i++ {
+		height += len(p.rows[i].draw(f.WithSize(f.W, maxRowLines), current, false))
+	}
+	return height
 }
 
 // shareLines divides the available lines evenly among lists of the given lengths.
@@ -64,7 +76,7 @@ func (p *pane) title(f widget.Frame, list paneList) string {
 	return f.T(text.AgendaName)
 }
 
-// drawList returns f.H lines of a list. They include the selected row, or else the
+// drawList returns at most f.H lines of a list. They include the selected row, or else the
 // current item or the first open action.
 func (p *pane) drawList(f widget.Frame, list paneList, current meeting.ID) (lines []widget.Span) {
 	from, to := p.bounds(list)
@@ -74,47 +86,81 @@ func (p *pane) drawList(f widget.Frame, list paneList, current meeting.ID) (line
 	if p.focused && p.selected().list == list {
 		anchor = p.cursor.Index
 	}
-	shown := f.H
-	if to-from > f.H {
-		shown--
+	anchor = max(from, anchor)
+	rowFrame := f.WithSize(f.W, min(maxRowLines, f.H))
+	if to-from > 1 { // the remark may need a line
+		rowFrame.H = min(maxRowLines, f.H-1)
 	}
-	first := max(from, min(anchor-shown/2, to-shown))
-	for i := first; i < first+shown; i++ {
-		lines = append(lines, p.rows[i].draw(f, current, p.focused && i == p.cursor.Index))
+	draw := func(i int) []widget.Span {
+		return p.rows[i].draw(rowFrame, current, p.focused && i == p.cursor.Index)
 	}
-	if shown < to-from {
-		lines = append(lines, widget.Faint.Span("  "+f.T(text.PaneMoreRows, to-from-shown)))
+	first, end, lines := anchor, anchor+1, draw(anchor)
+	fits := func(row []widget.Span) bool {
+		if end-first+1 < to-from { // the remark needs a line
+			return len(lines)+len(row) < f.H
+		}
+		return len(lines)+len(row) <= f.H
+	}
+	for shown := 0; shown < end-first; {
+		shown = end - first
+		if first > from {
+			if row := draw(first - 1); fits(row) {
+				first, lines = first-1, append(row, lines...)
+			}
+		}
+		if end < to {
+			if row := draw(end); fits(row) {
+				end, lines = end+1, append(lines, row...)
+			}
+		}
+	}
+	if hidden := to - from - (end - first); hidden > 0 {
+		lines = append(lines, widget.Faint.Span("  "+f.T(text.PaneMoreRows, hidden)))
 	}
 	return lines
 }
 
-// draw returns the row as one line that fits in f.
-func (r paneRow) draw(f widget.Frame, current meeting.ID, selected bool) widget.Span {
-	line, indent, mark := r.format(f, current), "", "  "
+// draw returns the lines of the row, wrapped to fit in f.
+func (r paneRow) draw(f widget.Frame, current meeting.ID, selected bool) (lines []widget.Span) {
+	words, indent, mark := r.format(f, current), "", "  "
 	if it := r.item; it != nil {
 		indent = strings.Repeat("  ", it.Level-1)
 		if it.State() == meeting.ItemRunning {
 			mark = "▶ "
 		}
 	}
-	words := widget.Truncate(line.Text, f.W-widget.Width(indent+mark))
 	if selected {
-		return widget.Plain.Span(indent + f.Theme.Selected.Render("▸ "+words))
+		mark = "▸ "
 	}
-	return line.Tone.Span(indent + mark + words)
+	box := r.checkbox()
+	width := f.W - widget.Width(indent+mark+box)
+	for i, line := range widget.FirstLines(words.Text, width, max(1, f.H)) {
+		lead := indent
+		if i == 0 {
+			line = mark + box + line
+		} else {
+			lead += strings.Repeat(" ", widget.Width(mark+box))
+		}
+		if selected {
+			lines = append(lines, widget.Plain.Span(lead+f.Theme.Selected.Render(line)))
+		} else {
+			lines = append(lines, words.Tone.Span(lead+line))
+		}
+	}
+	return lines
 }
 
 // format returns the words of the row and their tone.
 func (r paneRow) format(f widget.Frame, current meeting.ID) widget.Span {
 	switch r.list {
 	case actionList:
-		line := checkbox(r.action.Done) + describeAction(r.action)
+		line := describeAction(r.action)
 		if r.action.Done {
 			return widget.Faint.Span(line)
 		}
 		return widget.Plain.Span(line)
 	case peopleList:
-		line := checkbox(r.member.Status == meeting.Present) + r.member.Name
+		line := r.member.Name
 		switch r.member.Status {
 		case meeting.Present:
 			return widget.Plain.Span(line)
@@ -129,9 +175,12 @@ func (r paneRow) format(f widget.Frame, current meeting.ID) widget.Span {
 	return widget.Faint.Span(r.item.Heading())
 }
 
-// checkbox returns a box, followed by a space.
-func checkbox(ticked bool) string {
-	if ticked {
+// checkbox returns the box of the row, followed by a space. An agenda item has none.
+func (r paneRow) checkbox() string {
+	switch {
+	case r.item != nil:
+		return ""
+	case r.action != nil && r.action.Done, r.member != nil && r.member.Status == meeting.Present:
 		return "[✓] "
 	}
 	return "[ ] "
@@ -152,7 +201,7 @@ func (p *pane) controlStrip(f widget.Frame) widget.ControlStrip {
 	r := p.selected()
 	line := r.format(f, "").Text
 	if d := r.action; d != nil {
-		line = checkbox(d.Done) + ui.JoinParts(d.Owner, f.T(text.StripHidden, len(strings.Fields(d.Text))))
+		line = ui.JoinParts(d.Owner, f.T(text.StripHidden, len(strings.Fields(d.Text))))
 	}
-	return widget.ControlStrip{Title: p.title(f, r.list), Line: f.RenderTone(widget.Plain, line)}
+	return widget.ControlStrip{Title: p.title(f, r.list), Line: f.RenderTone(widget.Plain, r.checkbox()+line)}
 }

@@ -45,8 +45,9 @@ func TestExport_CountsUnknownWordsOnStandardError(t *testing.T) {
 			"export", "--lang", "en", "--db", db, "--out", t.TempDir(), "--format", "md", "--paper", document,
 		}, &out, &errOut)
 		_, rest, _ := strings.Cut(errOut.String(), "Unknown words in the minutes: ")
-		if got, _, _ := strings.Cut(rest, "."); status != exitOK || got != count || strings.Count(out.String(), "\n") != 1 {
-			t.Errorf("%s: exit status %d, output %q, errors %q; want the count %q", document, status, &out, &errOut, count)
+		got, _, _ := strings.Cut(rest, ".")
+		if status != exitOK || got != count || strings.Count(out.String(), "\n") != 1 {
+			t.Errorf("%s: status %d, output %q, errors %q; want %q", document, status, &out, &errOut, count)
 		}
 	}
 	want("minutes", "2")

@@ -94,7 +94,7 @@ func (fm *Form) drawFieldsWrapped(f widget.Frame, valueLines int) scrollBox {
 			if j == 0 {
 				name = names[i]
 			}
-			if fm.inputs[i] != nil {
+			if in := fm.inputs[i]; in != nil && (in.height() > 1 || j == len(value)-1) {
 				v = padWithDots(inner, v)
 			}
 			p.lines = append(p.lines, style.Render(mark+" "+widget.Fit(name, labelWidth))+"  "+v)

@@ -247,7 +247,7 @@ func TestBuffer_Keys(t *testing.T) {
 		{"next letter", []string{"1. a", "enter", "a) ", "b", "enter", "c"}, "1. a\na) b\nb) c"},
 		{"split item", []string{"- a b", "left", "left", "enter", "x"}, "- a\n- xb"},
 		{"line above an item", []string{"- a", "home", "enter"}, "\n- a"},
-		{"numbers after ended bullets", []string{"- a", "enter", "enter", "1. ", "b", "enter", "c"}, "- a\n\n1. b\n2. c"},
+		{"numbers after bullets", []string{"- a", "enter", "enter", "1. ", "b", "enter", "c"}, "- a\n\n1. b\n2. c"},
 		{"numbers under a bullet", []string{"- a", "enter", "1. ", "b"}, "- a\n1. b"},
 		{"end of a list", []string{"- a", "enter", "enter", "b"}, "- a\nb"},
 		{"delete the marker", []string{"9. a", "enter", "backspace", "b"}, "9. a\nb"},

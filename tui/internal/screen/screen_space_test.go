@@ -72,7 +72,7 @@ func TestDecisions_RepeatsOnlyWordsThatTheRowCuts(t *testing.T) {
 		t.Helper()
 		for _, size := range [][2]int{{160, 45}, {80, 24}} {
 			s.Resize(size[0], size[1])
-			page, _, _ := strings.Cut(s.Screen(), s.NextStepLine())
+			page, _, _ := strings.Cut(s.Screen(), " F4 ")
 			s.Assert(strings.Count(page, words) == 1, "%q does not appear exactly once at %v", words, size)
 		}
 	}
@@ -88,7 +88,7 @@ func TestAgenda_LeadGivesWayToTitles(t *testing.T) {
 	const title = "Report of the working group on the village hall"
 	s := story.OpenIn(t, lang.English, story.WithSetup(story.Created(5), func(setup *meeting.Setup) {
 		for _, id := range strings.Fields("a b c d e f") {
-			item := meeting.NewItem{ID: meeting.ID(id), Name: title, Who: "Deputy Treasurer", Minutes: 5}
+			item := meeting.NewItem{ID: meeting.ID(id), Name: title, Part: meeting.Report, Who: "Deputy Treasurer"}
 			setup.Items = append(setup.Items, item)
 		}
 	}))
@@ -100,8 +100,8 @@ func TestAgenda_LeadGivesWayToTitles(t *testing.T) {
 
 func TestScoresGrid_NarrowsColumnsForNames(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, story.WithScores(story.Begun(13, 12)))
-	s.Press("8", "enter").Want("│   Climbing and Mountaineering Club")
+	s := story.Open(t, story.WithScores(story.Begun(13, 12)))
+	s.Press("8", "enter").Want("│   Vụ Pháp luật hình sự - hành chính")
 }
 
 func TestForm_WrapsValueWithoutFocus(t *testing.T) {

@@ -54,7 +54,8 @@ func (p Page) HasSidePanel(width int) bool {
 // detailNotShownBy returns the detail without the passages that repeat a part of the
 // cursor row that the list, in the layout l, shows in full.
 func (p Page) detailNotShownBy(l tableLayout) []Passage {
-	return slices.DeleteFunc(slices.Clone(p.Detail), func(x Passage) bool { return l.showsInFull(p.List.Cursor, x.Repeats) })
+	isShown := func(x Passage) bool { return l.showsInFull(p.List.Cursor, x.Repeats) }
+	return slices.DeleteFunc(slices.Clone(p.Detail), isShown)
 }
 
 // BodyWidth returns the width of the page's main content, given the width of

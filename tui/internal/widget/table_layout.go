@@ -246,7 +246,8 @@ func (l tableLayout) showsInFull(index int, part RowPart) bool {
 	if index < 0 || index >= len(l.rows) {
 		return false
 	}
-	switch r := l.rows[index]; part {
+	r := l.rows[index]
+	switch part {
 	case RowNamePart:
 		return !r.nameIsCut
 	case SecondLinePart:

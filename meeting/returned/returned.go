@@ -16,7 +16,7 @@ type Copy struct {
 
 	Sent     []Paragraph
 	Returned []Paragraph // with all tracked changes accepted; not empty
-	SavedBy  string      // who saved the file last; may be empty
+	SavedBy  string      // the person who saved the file last; may be empty
 	// HasUnread is true if the reviewer added content that Returned lacks, such as
 	// a picture or a footnote.
 	HasUnread bool

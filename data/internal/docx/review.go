@@ -29,7 +29,7 @@ type Reviewed struct {
 	Document
 	Comments   []Comment
 	Trailing   Review            // the traces after the last paragraph that has text
-	SavedBy    string            // who saved the file last; may be empty
+	SavedBy    string            // the person who saved the file last; may be empty
 	Properties map[string]string // the custom properties, by name
 }
 

@@ -94,14 +94,16 @@ func TestMarkdown_KeepsMarkersAndNesting(t *testing.T) {
 func TestLinks_LeadOnlyToTheWeb(t *testing.T) {
 	t.Parallel()
 	for link, want := range map[string]string{
-		"https://example.org/a":         "https://example.org/a",
-		`http://example.org/é "<b>`:     "http://example.org/%C3%A9%20%22%3Cb%3E",
-		"javascript:alert(1)":           "",
-		"file://example.org/share":      "",
-		"mailto:clerk@example.org":      "",
-		"https://":                      "",
-		`\\example.org\share`:           "",
-		"https://example.org/100%-sure": "",
+		"https://example.org/a":           "https://example.org/a",
+		`http://example.org/é "<b>`:       "http://example.org/%C3%A9%20%22%3Cb%3E",
+		"javascript:alert(1)":             "",
+		"file://example.org/share":        "",
+		"mailto:clerk@example.org":        "",
+		"https://":                        "",
+		`\\example.org\share`:             "",
+		"https://example.org/100%-sure":   "https://example.org/100%25-sure",
+		"https://example.org/?a=5%,%41%4": "https://example.org/?a=5%25,%41%254",
+		"https://example.org/?a[1]#b#c":   "https://example.org/?a%5B1%5D#b%23c",
 	} {
 		d := paper.Document{Annexes: []paper.Annex{{Body: []paper.Block{
 			paper.Item{Runs: []paper.Run{{Text: "the site", Link: link}}},

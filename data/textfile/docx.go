@@ -86,12 +86,12 @@ func (c *documentConverter) addLine(p docx.Paragraph, line []markup.Span) {
 }
 
 // addBulletItem appends the paragraph p, which has an automatic bullet, as a
-// list item. It keeps the bullet only if it is a dash, a plus or a tick box,
-// because other bullets are mere decoration.
+// list item. It keeps the bullet only if it is a dash, a plus, an asterisk or a
+// tick box, because other bullets are mere decoration.
 func (c *documentConverter) addBulletItem(p docx.Paragraph, spans []markup.Span) {
 	marker := ""
 	switch p.Marker {
-	case "-", "+":
+	case "-", "+", "*":
 		marker = p.Marker
 	case "☐", "☑", "☒":
 		spans = append(unstyledSpans(p.Marker+" "), spans...)

@@ -37,11 +37,18 @@ func parseListLevel(e *element) *level {
 	if restart := e.childValue("lvlRestart"); restart != "" {
 		l.restart = parseClampedInt(restart, 0, listLevels)
 	}
+	if bullet, ok := symbolBullets[l.text]; ok && e.child("rPr").child("rFonts").attr("ascii") == "Symbol" {
+		l.text = bullet
+	}
 	if len(l.text) > maxLevelText {
 		l.text = ""
 	}
 	return l
 }
+
+// symbolBullets maps the bullets of the font Symbol to Unicode. LibreOffice saves
+// ordinary bullets as these characters.
+var symbolBullets = map[string]string{"\uf02a": "*", "\uf02b": "+", "\uf02d": "–", "\uf0b7": "•"}
 
 func parseListLevelIndex(s string) int { return parseClampedInt(s, 0, listLevels-1) }
 

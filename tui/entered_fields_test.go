@@ -214,7 +214,7 @@ func contentOf(documents []paper.Document) string {
 	var content strings.Builder
 	for _, d := range documents {
 		fmt.Fprintln(&content, d.Letterhead, d.Heading, d.Subject, d.Notice, d.Body, d.Signatures, d.Receivers,
-			d.Annexes)
+			d.Annexes, d.PageHeader, d.PageFooter)
 	}
 	return content.String()
 }

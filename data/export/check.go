@@ -13,7 +13,8 @@ import (
 // of the offending block, counted from 1.
 var (
 	// ErrBlock means that a block is nil, is not a type from package paper, or
-	// is not allowed in its position. It also reports an invalid logo.
+	// is not allowed in its position. It also reports an invalid logo, and a
+	// page header and footer that fill the page.
 	ErrBlock = errors.New("unknown block")
 	// ErrColumns means that a table has no columns, or more than the 63 that
 	// DOCX allows.
@@ -25,7 +26,8 @@ var (
 const maxColumns = 63
 
 // checkDocument returns an error if d has a structure that cannot be rendered
-// in full. It does not examine the text, because any string can be rendered.
+// in full. Any string in the body can be rendered, so it examines only the
+// length of the page header and footer.
 func checkDocument(d paper.Document) error {
 	if d.Logo != nil {
 		if _, err := png.DecodeConfig(bytes.NewReader(d.Logo)); err != nil {
@@ -44,7 +46,7 @@ func checkDocument(d paper.Document) error {
 			}
 		}
 	}
-	return nil
+	return checkPageText(d)
 }
 
 // checkAnnexBlock is like checkBlock, but also rejects ballot papers to cut up

@@ -28,7 +28,7 @@ func writeDOCX(w io.Writer, d paper.Document, from origin.Origin) (err error) {
 	}
 	z := zip.NewWriter(w)
 	x := docxWriter{doc: d, page: pageLayoutOf(d), links: documentLinks(d), origin: from}
-	x.linkIDs = linkIDs(x.links)
+	x.linkIDs, x.lists.byStyle = linkIDs(x.links), map[markerStyle]*wordList{}
 	for _, p := range x.parts() {
 		// Word rejects archives dated before 1980, so use the first day of that
 		// year to mean "no date".
@@ -59,6 +59,7 @@ type docxWriter struct {
 	doc   paper.Document
 	page  pageLayout
 	links []string // the addresses that doc links to
+	lists wordLists
 
 	origin origin.Origin
 }
@@ -73,8 +74,6 @@ type docxPart struct {
 // parts returns the files of the archive in the order in which they are
 // written.
 func (x *docxWriter) parts() []docxPart {
-	partName := x.pageNumberPartName()
-	partType := officeTypes + "wordprocessingml." + partName
 	parts := []docxPart{
 		{"[Content_Types].xml", "", (*docxWriter).writeContentTypes},
 		{"_rels/.rels", "", (*docxWriter).writePackageRelationships},
@@ -84,8 +83,11 @@ func (x *docxWriter) parts() []docxPart {
 		{"word/_rels/document.xml.rels", "", (*docxWriter).writeDocumentRelationships},
 		{"word/styles.xml", officeTypes + "wordprocessingml.styles", (*docxWriter).writeStyles},
 		{"word/settings.xml", officeTypes + "wordprocessingml.settings", (*docxWriter).writeSettings},
-		{"word/" + partName + "1.xml", partType, (*docxWriter).writeFirstPageHeaderFooter},
-		{"word/" + partName + "2.xml", partType, (*docxWriter).writeLaterPagesHeaderFooter},
+		{"word/numbering.xml", officeTypes + "wordprocessingml.numbering", (*docxWriter).writeNumbering},
+	}
+	for _, p := range x.headerFooterParts() {
+		contentType := officeTypes + "wordprocessingml." + string(p.edge)
+		parts = append(parts, docxPart{"word/" + p.name() + ".xml", contentType, p.write})
 	}
 	if x.doc.Logo != nil {
 		writeImage := func(x *docxWriter) { x.writeRaw(string(x.doc.Logo)) }

@@ -68,10 +68,7 @@ func (x *docxWriter) writeBlock(b paper.Block, keepNext bool) {
 	case paper.Paragraph:
 		x.writeParagraph(paragraphProps{style: paragraphStyleID(b), keepNext: keepNext}, b.Runs...)
 	case paper.Item:
-		l := x.page.typography.layOutListItem(b)
-		ownIndents := !x.page.typography.hasDefaultListIndents(l)
-		x.writeParagraph(paragraphProps{style: styleItem, keepNext: keepNext, item: &l, itemIndents: ownIndents},
-			b.Runs...)
+		x.writeItem(b, keepNext)
 	case paper.Table:
 		x.writeTable(b, false) // writeBodyAndSignatures handles a table that contains the signatures
 	case paper.Sheet:
@@ -91,11 +88,10 @@ func (x *docxWriter) writeSectionProperties() {
 	if x.page.landscape() {
 		orientation = ` w:orient="landscape"`
 	}
-	part := x.pageNumberPartName()
-	x.writeRaw(`<w:sectPr><w:` + part + `Reference w:type="first" r:id="` + firstHeaderFooterID + `"/>`)
-	x.writeRaw(`<w:` + part + `Reference w:type="default" r:id="` + laterHeaderFooterID + `"/>`)
+	x.writeRaw(`<w:sectPr>`)
+	x.writeHeaderFooterReferences()
 	x.writeRawf(`<w:pgSz w:w="%d" w:h="%d"%s/>`, mmToTwips(x.page.width), mmToTwips(x.page.height), orientation)
-	edge := mmToTwips(x.page.typography.headerFooterOffset / x.page.typography.margins.top * x.page.top)
+	edge := x.headerFooterDistance()
 	x.writeRawf(`<w:pgMar w:top="%d" w:right="%d" w:bottom="%d" w:left="%d" w:header="%d" w:footer="%d" w:gutter="0"/>`,
 		mmToTwips(x.page.top), mmToTwips(x.page.right), mmToTwips(x.page.bottom), mmToTwips(x.page.left), edge, edge)
 	x.writeRaw(`<w:pgNumType w:fmt="decimal" w:start="1"/><w:titlePg/></w:sectPr>`)

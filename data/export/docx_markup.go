@@ -40,8 +40,8 @@ type paragraphProps struct {
 	newPage     bool        // start a new page
 	after       int         // space below; 0 uses the style's
 	left, right int         // indents
-	item        *itemLayout // the marker of a list item
-	itemIndents bool        // use the list item's own indents instead of the style's
+	list, depth int         // the ID of a list item's list, or 0, and its level from 0
+	indents     *itemLayout // the indents of a list item, if they are not those of its list
 	align       string
 }
 
@@ -55,25 +55,22 @@ func (m wordMLWriter) writeParagraph(p paragraphProps, runs ...paper.Run) {
 	if p.newPage {
 		m.writeRaw(`<w:pageBreakBefore/>`)
 	}
+	if p.list != 0 {
+		m.writeRawf(`<w:numPr><w:ilvl w:val="%d"/><w:numId w:val="%d"/></w:numPr>`, p.depth, p.list)
+	}
 	if p.after != 0 {
 		m.writeRawf(`<w:spacing w:after="%d"/>`, p.after)
 	}
 	if p.left != 0 || p.right != 0 {
 		m.writeRawf(`<w:ind w:left="%d" w:right="%d"/>`, p.left, p.right)
 	}
-	if p.itemIndents {
-		m.writeItemIndents(*p.item)
+	if p.indents != nil {
+		m.writeItemIndents(*p.indents)
 	}
 	if p.align != "" {
 		m.writeRawf(`<w:jc w:val="%s"/>`, p.align)
 	}
 	m.writeRaw(`</w:pPr>`)
-	if p.item != nil {
-		m.writeRun(paper.Run{Text: p.item.marker})
-		if p.item.tabbed {
-			m.writeRaw(tabRun)
-		}
-	}
 	for _, r := range runs {
 		m.writeRun(r)
 	}

@@ -1,11 +1,6 @@
 package export
 
-import (
-	"strconv"
-	"strings"
-
-	"thuky/meeting/paper"
-)
+import "strconv"
 
 // Identifiers for the Open Packaging Conventions (ECMA-376, part 2).
 const (
@@ -14,9 +9,6 @@ const (
 	hyperlinkRelation = officeRelations + "/hyperlink"
 	officeTypes       = "application/vnd.openxmlformats-officedocument."
 	packageTypes      = "application/vnd.openxmlformats-package."
-
-	firstHeaderFooterID = "rId3"
-	laterHeaderFooterID = "rId4"
 )
 
 func (x *docxWriter) writeContentTypes() {
@@ -63,8 +55,11 @@ func (x *docxWriter) writeDocumentRelationships() {
 	relationships := []relationship{
 		{"rId1", officeRelations + "/styles", "styles.xml"},
 		{"rId2", officeRelations + "/settings", "settings.xml"},
-		{firstHeaderFooterID, officeRelations + "/" + x.pageNumberPartName(), x.pageNumberPartName() + "1.xml"},
-		{laterHeaderFooterID, officeRelations + "/" + x.pageNumberPartName(), x.pageNumberPartName() + "2.xml"},
+		{"rId3", officeRelations + "/numbering", "numbering.xml"},
+	}
+	for _, p := range x.headerFooterParts() {
+		kind := officeRelations + "/" + string(p.edge)
+		relationships = append(relationships, relationship{p.name(), kind, p.name() + ".xml"})
 	}
 	if x.doc.Logo != nil {
 		relationships = append(relationships, relationship{logoID, officeRelations + "/image", "media/logo.png"})
@@ -113,65 +108,4 @@ func (x *docxWriter) writeSettings() {
 	x.writeRawf(`<w:themeFontLang w:val="%s"/>`, x.page.typography.language)
 	x.writeRawf(`<w:decimalSymbol w:val="%s"/>`, x.page.typography.decimalSeparator)
 	x.writeRawf(`<w:listSeparator w:val="%s"/></w:settings>`, x.page.typography.listSeparator)
-}
-
-// pageNumberPartName returns "header" or "footer", depending on which of them
-// has the page number.
-func (x *docxWriter) pageNumberPartName() string {
-	return strings.ToLower(x.page.typography.headerFooterStyle)
-}
-
-// openHeaderFooter starts a header or footer and its only paragraph. On pages
-// with narrow margins the paragraph is as short as possible, because it would
-// otherwise displace the body.
-func (x *docxWriter) openHeaderFooter() {
-	style := x.page.typography.headerFooterStyle
-	if isBallotSheetOrNamePlate(x.doc) {
-		style = styleEnd
-	}
-	x.writeRawf(`<w:%s %s><w:p><w:pPr><w:pStyle w:val="%s"/></w:pPr>`,
-		headerFooterTags[x.page.typography.headerFooterStyle], wordNamespace, style)
-}
-
-func (x *docxWriter) closeHeaderFooter() {
-	x.writeRaw(`</w:p></w:` + headerFooterTags[x.page.typography.headerFooterStyle] + `>`)
-}
-
-// headerFooterTags maps the header and footer styles to their root elements.
-var headerFooterTags = map[string]string{styleHeader: "hdr", styleFooter: "ftr"}
-
-func (x *docxWriter) writeFirstPageHeaderFooter() { x.writeHeaderFooter(headerFooterOf(x.doc, true)) }
-
-func (x *docxWriter) writeLaterPagesHeaderFooter() { x.writeHeaderFooter(headerFooterOf(x.doc, false)) }
-
-// writeHeaderFooter writes a header or footer. The first tab moves to the
-// centre of the page, and the second to the right margin.
-func (x *docxWriter) writeHeaderFooter(content headerFooter) {
-	field := func(name string) {
-		x.writeRaw(`<w:fldSimple w:instr=" ` + name + ` "><w:r><w:t>2</w:t></w:r></w:fldSimple>`)
-	}
-	x.openHeaderFooter()
-	defer x.closeHeaderFooter()
-	if content.totalSeparator == "" {
-		x.writeRaw(tabRun)
-		if content.numbered {
-			field("PAGE")
-		}
-		if content.draft != "" {
-			x.writeRaw(tabRun)
-			x.writeRun(paper.Run{Text: content.draft, Bold: true})
-		}
-		return
-	}
-	x.writeRun(paper.Run{Text: content.organisation})
-	// A long name has already passed the centre tab stop.
-	nameWidth := timesRegular.width(content.organisation, float64(x.page.typography.style(styleFooter).size))
-	if nameWidth < mmToPoints(x.page.textWidth())/2 {
-		x.writeRaw(tabRun)
-	}
-	x.writeRun(paper.Run{Text: content.draft, Bold: true})
-	x.writeRaw(tabRun)
-	field("PAGE")
-	x.writeRun(paper.Run{Text: content.totalSeparator})
-	field("NUMPAGES")
 }

@@ -146,6 +146,14 @@ var wordAttributes = map[string]map[string]string{
 	"headerReference":         {"type": "first|default", "id": identifier},
 	"footerReference":         {"type": "first|default", "id": identifier},
 	"fldSimple":               {"instr": " (PAGE|NUMPAGES) "},
+	"ilvl":                    {"val": "[0-8]"},
+	"numId":                   {"val": `[1-9]\d*`},
+	"nsid":                    {"val": "[0-9A-F]{8}"},
+	"lvl":                     {"ilvl": "[0-8]"},
+	"start":                   {"val": `\d{1,4}`},
+	"numFmt":                  {"val": "bullet|decimal|decimalZero|(lower|upper)(Letter|Roman)"},
+	"suff":                    {"val": "space"},
+	"lvlText":                 {"val": anyText},
 	"zoom":                    {"percent": `\d+`},
 	"defaultTabStop":          {"val": twipsNum},
 	"characterSpacingControl": {"val": "doNotCompress"},
@@ -312,10 +320,11 @@ func relationshipProblems(roots map[string]*xmlElement) (problems []string) {
 	headers := map[string]bool{}
 	section := roots["word/document.xml"].findFirst("sectPr")
 	for _, h := range append(section.findAll("headerReference"), section.findAll("footerReference")...) {
-		if headers[h.attrs["type"]] {
-			problems = append(problems, "two headers for "+h.attrs["type"])
+		kind := h.attrs["type"] + " " + h.name
+		if headers[kind] {
+			problems = append(problems, "more than one "+kind)
 		}
-		headers[h.attrs["type"]] = true
+		headers[kind] = true
 	}
 	return problems
 }

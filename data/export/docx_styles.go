@@ -2,10 +2,13 @@ package export
 
 import "thuky/meeting/paper"
 
+// documentFonts selects the font of all text.
+const documentFonts = `<w:rFonts w:ascii="Times New Roman" w:eastAsia="Times New Roman"` +
+	` w:hAnsi="Times New Roman" w:cs="Times New Roman"/>`
+
 func (x *docxWriter) writeStyles() {
 	typography := x.page.typography
-	x.writeRaw(`<w:styles ` + wordNamespace + `><w:docDefaults><w:rPrDefault><w:rPr>` +
-		`<w:rFonts w:ascii="Times New Roman" w:eastAsia="Times New Roman" w:hAnsi="Times New Roman" w:cs="Times New Roman"/>`)
+	x.writeRaw(`<w:styles ` + wordNamespace + `><w:docDefaults><w:rPrDefault><w:rPr>` + documentFonts)
 	x.writeRawf(`<w:sz w:val="%d"/><w:szCs w:val="%[1]d"/>`, halfPoints(typography.bodySize))
 	x.writeRawf(`<w:lang w:val="%s" w:eastAsia="%[1]s" w:bidi="ar-SA"/></w:rPr></w:rPrDefault>`, typography.language)
 	x.writeRaw(`<w:pPrDefault><w:pPr><w:spacing w:after="0" w:line="240" w:lineRule="auto"/></w:pPr></w:pPrDefault>` +
@@ -21,6 +24,9 @@ func (x *docxWriter) writeStyles() {
 	}
 	if usesUncommonFormatting(x.doc) {
 		x.writeExtraStyles()
+	}
+	if hasPageText(x.doc) {
+		x.writeStyle(pageTextStyle, customStyleAttr)
 	}
 	x.writeTableStyles()
 	x.writeRaw(`</w:styles>`)

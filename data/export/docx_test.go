@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -233,11 +234,22 @@ func (n *limitedWriter) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
+// parseDOCXPart parses a file in the DOCX of d. The properties of each list item
+// become text: the first marker of its level, with any number in digits.
 func parseDOCXPart(t testing.TB, d paper.Document, part string) *xmlElement {
 	t.Helper()
 	root, err := parseXML(docxPartData(t, d, part))
 	if err != nil {
 		t.Fatalf("%s: %v", part, err)
+	}
+	if items := root.findAll("numPr"); items != nil {
+		lists := parseDOCXPart(t, d, "word/numbering.xml").findAll("abstractNum")
+		for _, item := range items {
+			value := func(name string) int { return must(strconv.Atoi(item.findFirst(name).attrs["val"])) }
+			level := lists[value("numId")-1].findAll("lvl")[value("ilvl")]
+			pattern, start := level.findFirst("lvlText").attrs["val"], level.findFirst("start").attrs["val"]
+			item.name, item.text = "t", strings.ReplaceAll(pattern, "%"+strconv.Itoa(value("ilvl")+1), start)+" "
+		}
 	}
 	return root
 }

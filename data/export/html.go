@@ -93,6 +93,7 @@ func (h htmlWriter) writeDocument(d paper.Document) {
 		`<meta name="generator" content="`, creator, `">`, "\n<title>")
 	h.writeEscaped(documentTitle(d))
 	h.writeRaw("</title>\n<style>\n", documentCSS(d), "</style>\n</head>\n<body>\n<article>\n")
+	h.writePageText(d, topEdge)
 	if showsDraftMark(d) {
 		h.writeElement("p", "draft", h.typography.draftMark)
 	}
@@ -104,6 +105,7 @@ func (h htmlWriter) writeDocument(d paper.Document) {
 	for _, annex := range d.Annexes {
 		h.writeAnnex(annex)
 	}
+	h.writePageText(d, footEdge)
 	h.writeRaw("</article>\n</body>\n</html>\n")
 }
 

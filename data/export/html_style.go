@@ -11,7 +11,7 @@ import (
 // documentCSS returns the style sheet for d. It shows a page in the middle of
 // the window, with the same measurements as the other formats.
 func documentCSS(d paper.Document) string {
-	p := pageLayoutOf(d)
+	p := plainPageLayoutOf(d) // the page header and footer are within the margins
 	size := func(id string) int { return p.typography.style(id).size }
 	body, align, indent := p.typography.style(styleBody), "left", 0.0
 	if body.align == "both" {
@@ -27,7 +27,7 @@ func documentCSS(d paper.Document) string {
 		htmlFont, body.size, paragraphGap, align, indent, p.typography.css,
 		size(styleNotice), size(styleTableText), wide.size, size(styleHint),
 		p.typography.style(styleSigner).before, size(styleRecipientsHeading), size(styleRecipients))
-	return printPageCSS(d, p) + article + base + extraCSS(d) + ballotSheetCSS(d) + namePlateCSS(d)
+	return printPageCSS(d, p) + article + base + extraCSS(d) + pageTextCSS(d) + ballotSheetCSS(d) + namePlateCSS(d)
 }
 
 // extraCSS returns the CSS rules for annexes, quotations and other features

@@ -2,11 +2,11 @@ package export
 
 import (
 	"bytes"
+	"errors"
 	"hash"
 	"io"
 	"strconv"
 	"strings"
-	"time"
 	"unicode/utf16"
 
 	"codeberg.org/go-pdf/fpdf"
@@ -16,8 +16,8 @@ import (
 
 // PDF writes d to w as a PDF that looks like the printed DOCX. It embeds
 // subsets of Liberation Serif, and its text can be searched and copied. A long
-// document has bookmarks for its headings. The file has a fixed date, so the
-// same Document always produces the same bytes.
+// document has bookmarks for its headings. The file conforms to PDF/A-2u. Its
+// date is d.Recorded, so the same Document always produces the same bytes.
 //
 // A character that Liberation Serif lacks is printed as an equivalent, in the
 // built-in fallback font, or as a [Placeholder]. Placeholders are not an error:
@@ -41,11 +41,14 @@ func (fonts *fontSet) writePDF(w io.Writer, d paper.Document) (err error) {
 	if err := p.canvas.Output(&file); err != nil {
 		return err
 	}
-	complete, err := p.canvas.type3.embedInPDF(withSubsetNames(file.Bytes(), p.canvas.usedFaces))
+	objects, err := splitPDF(withSubsetNames(file.Bytes(), p.canvas.usedFaces))
 	if err != nil {
 		return err
 	}
-	_, err = w.Write(complete)
+	if err := errors.Join(objects.makeArchival(d), p.canvas.type3.embedIn(objects)); err != nil {
+		return err
+	}
+	_, err = w.Write(objects.assemble())
 	return err
 }
 
@@ -91,12 +94,7 @@ func newPDFRenderer(d paper.Document) *pdfRenderer {
 	f := fpdf.New(orientation, "pt", typography.paperSize.name, "")
 	f.SetAutoPageBreak(false, 0)
 	f.SetCatalogSort(true)
-	// fpdf always writes dates. As in the DOCX, the first day of 1980 means "no
-	// date".
-	noDate := time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC)
-	f.SetCreationDate(noDate)
-	f.SetModificationDate(noDate)
-	f.SetTitle(splitSurrogates(documentTitle(d)), true)
+	f.SetTitle(splitSurrogates(pdfTitle(d)), true)
 	f.SetCreator(creator, true)
 	f.SetProducer(creator, true)
 	f.SetLang(typography.language)
@@ -111,6 +109,9 @@ func newPDFRenderer(d paper.Document) *pdfRenderer {
 // bookmarks.
 func (p *pdfRenderer) render() {
 	p.layOutPages()
+	for _, edge := range pageEdges {
+		p.drawPageText(edge)
+	}
 	p.drawHeadersAndFooters()
 	p.addBookmarks()
 }
@@ -235,7 +236,7 @@ func (p *pdfRenderer) addBookmarks() {
 	}
 	for _, h := range p.headings {
 		p.canvas.SetPage(h.page)
-		p.canvas.Bookmark(splitSurrogates(h.text), h.level, h.top)
+		p.canvas.Bookmark(splitSurrogates(shortenLabel(h.text)), h.level, h.top)
 	}
 	p.canvas.SetPage(last)
 }

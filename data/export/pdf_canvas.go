@@ -134,7 +134,6 @@ func (s *pdfCanvas) drawWords(words []pdfWord, x, baseline, size float64) {
 				continue
 			}
 			if p.isTickBox {
-				s.setFont(face, size)
 				s.drawTickBox(p.text, x, baseline, size)
 				x += p.width
 				continue
@@ -178,7 +177,6 @@ func (s *pdfCanvas) drawText(x, baseline float64, text string) {
 // drawTickBox draws a box that is ticked (☑), crossed (☒) or empty (☐). It adds
 // the character as invisible text, so that it can be copied.
 func (s *pdfCanvas) drawTickBox(char string, x, baseline, size float64) {
-	const invisible, visible = 3, 0
 	side, left := 0.62*size, x+(tickBoxWidth-0.62)*size/2
 	top := baseline - side
 	s.SetLineWidth(size / 20)
@@ -191,10 +189,22 @@ func (s *pdfCanvas) drawTickBox(char string, x, baseline, size float64) {
 		s.Line(left+side*.2, top+side*.2, left+side*.8, top+side*.8)
 		s.Line(left+side*.2, top+side*.8, left+side*.8, top+side*.2)
 	}
-	s.SetTextRenderingMode(invisible)
-	s.drawText(x, baseline, char)
-	s.SetTextRenderingMode(visible)
+	if s.capturedText != nil {
+		s.drawText(x, baseline, char)
+	} else {
+		s.drawFallbackGlyph(blankTickBoxes[char], fontFaceForRun(paper.Run{}), x, baseline, size)
+	}
 }
+
+// blankTickBoxes holds a glyph without an outline for each tick box. PDF/A
+// forbids a character that its font lacks, even in invisible text.
+var blankTickBoxes = func() map[string]*clusterGlyph {
+	glyphs := map[string]*clusterGlyph{}
+	for _, box := range tickBoxes {
+		glyphs[string(box)] = &clusterGlyph{text: string(box), width: tickBoxWidth * glyphUnits}
+	}
+	return glyphs
+}()
 
 // drawHorizontalRule draws a horizontal rule, centred in a column that starts at x and is
 // maxWidth wide.

@@ -110,6 +110,7 @@ func TestPDF_PrintsAnyText(t *testing.T) {
 		{"minus", "−£120.50", "−£120.50", ""},
 		{"special spaces", "1\u3000000\u205f000", "1 000 000", ""},
 		{"invisible characters", "a\u2060b\ufeffc ☑\ufe0f", "abc ☑", ""},
+		{"tick boxes", "☐ yes ☑ no ☒ maybe", "☐ yes ☑ no ☒ maybe", ""},
 		{"built-in font", "Paid ₹500 ✓ ★★ ok", "Paid ₹500 ✓ ★★ ok", ""},
 		{"above U+FFFF", "Well done 😀", "Well done 😀", ""},
 		{"shaped script", "ທ່ານ ສົມສັກ", "ທ່ານ ສົມສັກ", ""},

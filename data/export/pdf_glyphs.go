@@ -47,6 +47,7 @@ const (
 	PartTable      Part = "table"      // a table in the body
 	PartSignatures Part = "signatures" // the signature blocks
 	PartReceivers  Part = "receivers"  // the list of recipients
+	PartPageText   Part = "page-text"  // the page header or footer
 )
 
 func (e *GlyphError) Error() string { return e.Sentence()[lang.English] }
@@ -120,6 +121,7 @@ func (p Place) describe() lang.Text {
 		PartTable:      inTable.With(p.Block, p.Column),
 		PartSignatures: {"ở phần ký", "in the signatures"},
 		PartReceivers:  {"ở nơi nhận", "in the list of recipients"},
+		PartPageText:   {"ở đầu trang hoặc chân trang", "in the page header or footer"},
 	}[p.Part]
 	if p.Part == PartTable && p.Row > 0 {
 		where = lang.Text{"%s, dòng %d", "%s, row %d"}.With(where, p.Row)
@@ -159,6 +161,7 @@ type missingGlyphFinder struct {
 func (c *missingGlyphFinder) findInDocument(d paper.Document) {
 	h := d.Letterhead
 	c.findInTexts(Place{Part: PartHead}, h.Superior, h.Agency, h.Number, h.PlaceDate)
+	c.findInTexts(Place{Part: PartPageText}, pageText(d, topEdge), pageText(d, footEdge))
 	c.findInTexts(Place{Part: PartTitle}, d.Heading)
 	c.findInTexts(Place{Part: PartTitle}, d.Subject...)
 	c.findInTexts(Place{Part: PartTitle}, d.Notice)

@@ -97,7 +97,9 @@ func FuzzPDF(f *testing.F) {
 		}
 		// A row that splits across pages reorders its words, so compare the
 		// characters in any order.
-		if r, lacks := firstMissingRune(extractPDFText(uncompressedPDF(t, d)), withoutSpaces(Text(d))); lacks {
+		// Tick boxes are not in the main font; TestPDF_PrintsAnyText checks them.
+		want := strings.NewReplacer("☐", "", "☑", "", "☒", "").Replace(withoutSpaces(Text(d)))
+		if r, lacks := firstMissingRune(extractPDFText(uncompressedPDF(t, d)), want); lacks {
 			t.Fatalf("%q of %q is not on the pages", r, s)
 		}
 	})

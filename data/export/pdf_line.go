@@ -259,7 +259,12 @@ func (w *pdfWord) add(p pdfPiece) {
 	w.width += p.width
 }
 
-// endsWithFallbackGlyph reports whether the last piece of w is a fallback glyph.
+// endsWithFallbackGlyph reports whether the last piece of w is a fallback glyph
+// or a tick box.
 func (w pdfWord) endsWithFallbackGlyph() bool {
-	return len(w.pieces) > 0 && w.pieces[len(w.pieces)-1].glyph != nil
+	if len(w.pieces) == 0 {
+		return false
+	}
+	last := w.pieces[len(w.pieces)-1]
+	return last.glyph != nil || last.isTickBox
 }

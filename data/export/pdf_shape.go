@@ -34,8 +34,8 @@ type glyphPart struct {
 // are not stored: thousands of Chinese characters would take too much memory.
 func (g *clusterGlyph) outline() []font.Segment {
 	var segments []font.Segment
-	scale := glyphUnits / float32(g.face.Upem())
 	for _, part := range g.parts {
+		scale := glyphUnits / float32(g.face.Upem())
 		outline, ok := g.face.GlyphDataOutline(part.id)
 		if !ok || part.id == 0 { // glyph 0 is the font's own placeholder
 			return nil

@@ -1,19 +1,15 @@
 package export
 
 import (
-	"bytes"
-	"compress/zlib"
-	"errors"
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
+	"strings"
 	"unicode/utf16"
 
 	"github.com/go-text/typesetting/font"
 	"github.com/go-text/typesetting/font/opentype"
 
-	"thuky/meeting/lazy"
 	"thuky/meeting/paper"
 )
 
@@ -70,101 +66,29 @@ func (t *type3Fonts) add(glyph styledGlyph) int {
 	return n
 }
 
-var errPDFStructure = errors.New("unexpected file structure from fpdf")
-
-// embedInPDF adds the collected fallback glyphs, as fonts, to a PDF that fpdf
-// produced. It returns the PDF unchanged if no fallback glyph was used.
-//
-// It appends the fonts and a new copy of object 2, the resource dictionary of
-// all pages, as an incremental update (ISO 32000-1, 7.5.6).
-func (t *type3Fonts) embedInPDF(file []byte) ([]byte, error) {
-	if len(t.glyphs) == 0 {
-		return file, nil
-	}
-	const resourcesStart = "\n2 0 obj\n"
-	resourcesAt := bytes.LastIndex(file, []byte(resourcesStart+"<<\n/ProcSet"))
-	trailerAt := bytes.LastIndex(file, []byte("trailer"))
-	if resourcesAt < 0 || trailerAt < 0 {
-		return nil, errPDFStructure
-	}
-	resources, _, _ := bytes.Cut(file[resourcesAt+len(resourcesStart):], []byte("\nendobj"))
-	head, tail, found := bytes.Cut(resources, []byte("/Font <<\n"))
-	trailer := trailerPattern().FindSubmatch(file[trailerAt:])
-	if !found || trailer == nil {
-		return nil, errPDFStructure
-	}
-	firstObject, err := strconv.Atoi(string(trailer[1]))
-	if err != nil {
-		return nil, err
-	}
-
-	update := pdfUpdate{file: slices.Clip(file), firstObject: firstObject}
-	var fontList []byte
+// embedIn adds the collected fallback glyphs, as fonts, to f.
+func (t *type3Fonts) embedIn(f *pdfObjects) error {
+	var fontList strings.Builder
 	for i, glyphs := range slices.Collect(slices.Chunk(t.glyphs, type3Codes)) {
-		fontList = fmt.Appendf(fontList, "/T%d %d 0 R\n", i, update.addType3Font(glyphs))
+		fmt.Fprintf(&fontList, "/T%d %d 0 R\n", i, f.addType3Font(glyphs))
 	}
-	out := update.file
-	resourcesAt = len(out)
-	out = fmt.Appendf(out, "2 0 obj\n%s/Font <<\n%s%s\nendobj\n", head, fontList, tail)
-	xrefAt := len(out)
-	out = fmt.Appendf(out, "xref\n0 1\n0000000000 65535 f \n2 1\n%010d 00000 n \n", resourcesAt)
-	out = fmt.Appendf(out, "%d %d\n", firstObject, len(update.offsets))
-	for _, offset := range update.offsets {
-		out = fmt.Appendf(out, "%010d 00000 n \n", offset)
-	}
-	return fmt.Appendf(out, "trailer\n<<\n/Size %d\n%s/Prev %s\n>>\nstartxref\n%d\n%%%%EOF\n",
-		firstObject+len(update.offsets), trailer[2], trailer[3], xrefAt), nil
-}
-
-// trailerPattern matches the number of objects, the other entries of the
-// trailer, and the offset of the cross-reference table.
-var trailerPattern = lazy.Regexp(`/Size (\d+)\n([^>]*)>>\nstartxref\n(\d+)`)
-
-// A pdfUpdate appends numbered objects to a PDF file.
-type pdfUpdate struct {
-	file        []byte
-	firstObject int
-	offsets     []int
-	compressor  *zlib.Writer // reused, because a new one is large
-}
-
-// addObject appends an object and returns its number.
-func (u *pdfUpdate) addObject(format string, args ...any) int {
-	number := u.firstObject + len(u.offsets)
-	u.offsets = append(u.offsets, len(u.file))
-	u.file = fmt.Appendf(u.file, "%d 0 obj\n", number)
-	u.file = append(fmt.Appendf(u.file, format, args...), "\nendobj\n"...)
-	return number
-}
-
-// addStream appends a compressed stream and returns its object number.
-func (u *pdfUpdate) addStream(data []byte) int {
-	var packed bytes.Buffer
-	if u.compressor == nil {
-		u.compressor, _ = zlib.NewWriterLevel(&packed, zlib.BestSpeed) // the level is valid
-	}
-	u.compressor.Reset(&packed)
-	_, _ = u.compressor.Write(data) // writing to memory cannot fail
-	_ = u.compressor.Close()
-	return u.addObject("<</Length %d /Filter /FlateDecode>>\nstream\n%s\nendstream", packed.Len(), packed.Bytes())
+	return f.insertAfter(resourcesObject, "/Font <<\n", fontList.String())
 }
 
 // addType3Font appends a font of at most type3Codes glyphs and returns its object number.
-func (u *pdfUpdate) addType3Font(glyphs []styledGlyph) int {
+func (f *pdfObjects) addType3Font(glyphs []styledGlyph) int {
 	// Poppler derives the size of Type 3 text from the width of a glyph named m.
 	// Without this blank one, it takes wide glyphs for large text, and loses
 	// spaces and the order of words when text is copied.
 	names, widths := []byte("/m"), []byte("600 ")
-	procedures := fmt.Appendf(nil, "/m %d 0 R\n", u.addStream([]byte("600 0 0 0 0 0 d1")))
+	procedures := fmt.Appendf(nil, "/m %d 0 R\n", f.addStream([]byte("600 0 0 0 0 0 d1")))
 	var bounds glyphBounds
-	toUnicode := []byte("/CIDInit /ProcSet findresource begin\n12 dict begin\nbegincmap\n" +
-		"/CIDSystemInfo <</Registry (Adobe) /Ordering (UCS) /Supplement 0>> def\n" +
-		"/CMapName /Adobe-Identity-UCS def\n/CMapType 2 def\n1 begincodespacerange\n<00> <FF>\nendcodespacerange\n")
+	var toUnicode []byte
 	for i, glyph := range glyphs {
 		procedure, box := glyph.drawingProcedure()
 		bounds = bounds.union(box)
 		names = fmt.Appendf(names, "/g%d", i)
-		procedures = fmt.Appendf(procedures, "/g%d %d 0 R\n", i, u.addStream(procedure))
+		procedures = fmt.Appendf(procedures, "/g%d %d 0 R\n", i, f.addStream(procedure))
 		widths = fmt.Appendf(widths, "%d ", glyph.width)
 		toUnicode = fmt.Appendf(toUnicode, "1 beginbfchar <%02X> <", type3FirstCode+i)
 		for _, unit := range utf16.Encode([]rune(glyph.text)) {
@@ -172,11 +96,10 @@ func (u *pdfUpdate) addType3Font(glyphs []styledGlyph) int {
 		}
 		toUnicode = append(toUnicode, "> endbfchar\n"...)
 	}
-	toUnicode = append(toUnicode, "endcmap\nCMapName currentdict /CMap defineresource pop\nend\nend"...)
-	return u.addObject("<</Type /Font /Subtype /Type3 /FontBBox [%s] /FontMatrix [0.001 0 0 0.001 0 0]\n"+
+	return f.addObject("<</Type /Font /Subtype /Type3 /FontBBox [%s] /FontMatrix [0.001 0 0 0.001 0 0]\n"+
 		"/Resources <<>> /FirstChar %d /LastChar %d /Widths [%s] /ToUnicode %d 0 R\n"+
 		"/Encoding <</Type /Encoding /Differences [%d %s]>>\n/CharProcs <<%s>>\n>>",
-		bounds, type3FirstCode-1, type3FirstCode+len(glyphs)-1, widths, u.addStream(toUnicode),
+		bounds, type3FirstCode-1, type3FirstCode+len(glyphs)-1, widths, f.addStream(unicodeMap("<00> <FF>", toUnicode)),
 		type3FirstCode-1, names, procedures)
 }
 
@@ -221,6 +144,9 @@ func (g styledGlyph) drawingProcedure() ([]byte, glyphBounds) {
 	outline := g.outline()
 	bounds := g.bounds(outline)
 	out, paint := fmt.Appendf(nil, "%d 0 %s d1\n", g.width, bounds), "f"
+	if len(outline) == 0 {
+		return out, bounds
+	}
 	if g.bold {
 		out, paint = fmt.Appendf(out, "%d w 1 j 1 J [] 0 d\n", boldStroke), "B"
 	}

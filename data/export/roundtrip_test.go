@@ -19,9 +19,16 @@ import (
 )
 
 // printWithLibreOffice renders documents as DOCX, converts them to PDF with
-// LibreOffice, and returns the folder with the PDFs. It marks the test as slow,
-// and skips it if a program is missing.
+// LibreOffice, and returns the folder with the PDFs.
 func printWithLibreOffice(t *testing.T, documents []paper.Document) string {
+	t.Helper()
+	return saveWithLibreOffice(t, documents, "pdf")
+}
+
+// saveWithLibreOffice renders documents as DOCX, has LibreOffice save them in
+// the given format, and returns the folder with the results. It marks the test
+// as slow, and skips it if a program is missing.
+func saveWithLibreOffice(t *testing.T, documents []paper.Document, format string) string {
 	t.Helper()
 	fixture.Slow(t, "it starts LibreOffice")
 	for _, program := range []string{"soffice", "pdftotext"} {
@@ -30,12 +37,12 @@ func printWithLibreOffice(t *testing.T, documents []paper.Document) string {
 				program)
 		}
 	}
-	dir := t.TempDir()
+	dir, results := t.TempDir(), t.TempDir()
 	// Use a separate profile. Otherwise a running LibreOffice takes over the
 	// request and produces nothing.
 	args := []string{
 		"-env:UserInstallation=file://" + filepath.ToSlash(filepath.Join(dir, "profile")),
-		"--headless", "--convert-to", "pdf", "--outdir", dir,
+		"--headless", "--convert-to", format, "--outdir", results,
 	}
 	for _, d := range documents {
 		path := filepath.Join(dir, d.File+".docx")
@@ -56,7 +63,7 @@ func printWithLibreOffice(t *testing.T, documents []paper.Document) string {
 	if out, err := exec.CommandContext(ctx, "soffice", args...).CombinedOutput(); err != nil {
 		t.Fatalf("soffice: %v\n%s", err, out)
 	}
-	return dir
+	return results
 }
 
 func pdftotext(t *testing.T, args ...string) string {

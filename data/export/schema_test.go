@@ -30,10 +30,15 @@ var schemaOrder = map[string]string{
 	"rPr": "rStyle rFonts b bCs i iCs caps smallCaps strike dstrike outline shadow emboss imprint noProof snapToGrid vanish " +
 		"webHidden color spacing w kern position sz szCs highlight u effect bdr shd fitText vertAlign rtl cs em lang " +
 		"eastAsianLayout specVanish oMath",
-	"pBdr":    "top left bottom right between bar",
-	"tabs":    "tab",
-	"tbl":     "tblPr tblGrid tr",
-	"tblGrid": "gridCol",
+	"numbering":   "abstractNum num",
+	"abstractNum": "nsid multiLevelType tmpl name styleLink numStyleLink lvl",
+	"lvl":         "start numFmt lvlRestart pStyle isLgl suff lvlText lvlPicBulletId legacy lvlJc pPr rPr",
+	"num":         "abstractNumId lvlOverride",
+	"numPr":       "ilvl numId",
+	"pBdr":        "top left bottom right between bar",
+	"tabs":        "tab",
+	"tbl":         "tblPr tblGrid tr",
+	"tblGrid":     "gridCol",
 	"tblPr": "tblStyle tblpPr tblOverlap bidiVisual tblStyleRowBandSize tblStyleColBandSize tblW jc tblCellSpacing tblInd " +
 		"tblBorders shd tblLayout tblCellMar tblLook tblCaption tblDescription",
 	"tblBorders": "top left bottom right insideH insideV",

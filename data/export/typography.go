@@ -76,7 +76,17 @@ type pageLayout struct {
 	width, height float64
 }
 
+// pageLayoutOf returns the layout of d, with margins that have space for its
+// page header and footer.
 func pageLayoutOf(d paper.Document) pageLayout {
+	p := plainPageLayoutOf(d)
+	p.top = max(p.top, p.marginForPageText(d, topEdge))
+	p.bottom = max(p.bottom, p.marginForPageText(d, footEdge))
+	return p
+}
+
+// plainPageLayoutOf returns the layout of d with its usual margins.
+func plainPageLayoutOf(d paper.Document) pageLayout {
 	typography := typographyOf(d)
 	p := pageLayout{typography.margins, typography, typography.paperSize.width, typography.paperSize.height}
 	if isBallotSheetOrNamePlate(d) {

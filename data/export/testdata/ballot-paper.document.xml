@@ -127,4 +127,4 @@
 </w:tr>
 </w:tbl>
 <w:p><w:pPr><w:pStyle w:val="TextEnd"/></w:pPr></w:p>
-<w:sectPr><w:footerReference w:type="first" r:id="rId3"/><w:footerReference w:type="default" r:id="rId4"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="567" w:right="567" w:bottom="340" w:left="567" w:header="283" w:footer="283" w:gutter="0"/><w:pgNumType w:fmt="decimal" w:start="1"/><w:titlePg/></w:sectPr></w:body></w:document>
+<w:sectPr><w:footerReference w:type="first" r:id="footer1"/><w:footerReference w:type="default" r:id="footer2"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="567" w:right="567" w:bottom="340" w:left="567" w:header="283" w:footer="283" w:gutter="0"/><w:pgNumType w:fmt="decimal" w:start="1"/><w:titlePg/></w:sectPr></w:body></w:document>

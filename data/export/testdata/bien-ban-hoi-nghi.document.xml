@@ -28,8 +28,8 @@
 <w:p><w:pPr><w:pStyle w:val="BodyText"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Thời gian bắt đầu:</w:t></w:r><w:r><w:t xml:space="preserve"> 14 giờ 00, ngày 18 tháng 12 năm 2020.</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="BodyText"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Địa điểm:</w:t></w:r><w:r><w:t xml:space="preserve"> Phòng họp tầng 5, trụ sở Bộ Tư pháp, 58-60 Trần Phú, Ba Đình, Hà Nội.</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading1"/></w:pPr><w:r><w:t xml:space="preserve">I. THÀNH PHẦN THAM DỰ</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/></w:pPr><w:r><w:t xml:space="preserve">- </w:t></w:r><w:r><w:t xml:space="preserve">Chủ trì (chủ tọa): ông Bạch Quốc An, Vụ trưởng Vụ Pháp luật quốc tế, Trưởng Cụm;</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/></w:pPr><w:r><w:t xml:space="preserve">- </w:t></w:r><w:r><w:t xml:space="preserve">Thư ký (người ghi biên bản): bà Lê Thị Hoàng Yến, chuyên viên chính Cục Kế hoạch - Tài chính, là đơn vị Phó Trưởng Cụm năm 2020.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="0"/><w:numId w:val="1"/></w:numPr></w:pPr><w:r><w:t xml:space="preserve">Chủ trì (chủ tọa): ông Bạch Quốc An, Vụ trưởng Vụ Pháp luật quốc tế, Trưởng Cụm;</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="0"/><w:numId w:val="1"/></w:numPr></w:pPr><w:r><w:t xml:space="preserve">Thư ký (người ghi biên bản): bà Lê Thị Hoàng Yến, chuyên viên chính Cục Kế hoạch - Tài chính, là đơn vị Phó Trưởng Cụm năm 2020.</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Caption"/></w:pPr><w:r><w:t xml:space="preserve">Bảng 1. Thành phần tham dự có quyền biểu quyết</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="9071" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="863"/><w:gridCol w:w="3888"/><w:gridCol w:w="3024"/><w:gridCol w:w="1296"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
@@ -405,4 +405,4 @@
 </w:tr>
 </w:tbl>
 <w:p><w:pPr><w:pStyle w:val="TextEnd"/></w:pPr></w:p>
-<w:sectPr><w:headerReference w:type="first" r:id="rId3"/><w:headerReference w:type="default" r:id="rId4"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1134" w:right="1134" w:bottom="1134" w:left="1701" w:header="567" w:footer="567" w:gutter="0"/><w:pgNumType w:fmt="decimal" w:start="1"/><w:titlePg/></w:sectPr></w:body></w:document>
+<w:sectPr><w:headerReference w:type="first" r:id="header1"/><w:headerReference w:type="default" r:id="header2"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1134" w:right="1134" w:bottom="1134" w:left="1701" w:header="567" w:footer="567" w:gutter="0"/><w:pgNumType w:fmt="decimal" w:start="1"/><w:titlePg/></w:sectPr></w:body></w:document>

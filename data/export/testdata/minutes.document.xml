@@ -10,8 +10,8 @@
 <w:p><w:pPr><w:pStyle w:val="BodyText"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Began: </w:t></w:r><w:r><w:t xml:space="preserve">7.30 pm on 3 March 2026.</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="BodyText"/></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Place: </w:t></w:r><w:r><w:t xml:space="preserve">Village Hall, Mill Lane.</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading1"/></w:pPr><w:r><w:t xml:space="preserve">Attendance:</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/></w:pPr><w:r><w:t xml:space="preserve">• </w:t></w:r><w:r><w:t xml:space="preserve">Members: 12 in all; present 10; apologies 2 (Henry Moss and Joan Lee); absent without apologies 0. The quorum is at least 1/3: 4 of 12. There was a quorum throughout;</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/></w:pPr><w:r><w:t xml:space="preserve">• </w:t></w:r><w:r><w:t xml:space="preserve">In attendance: Councillor Ruth Adeyemi.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="0"/><w:numId w:val="1"/></w:numPr></w:pPr><w:r><w:t xml:space="preserve">Members: 12 in all; present 10; apologies 2 (Henry Moss and Joan Lee); absent without apologies 0. The quorum is at least 1/3: 4 of 12. There was a quorum throughout;</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="0"/><w:numId w:val="1"/></w:numPr></w:pPr><w:r><w:t xml:space="preserve">In attendance: Councillor Ruth Adeyemi.</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading1"/></w:pPr><w:r><w:t xml:space="preserve">Proceedings:</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading2"/></w:pPr><w:r><w:t xml:space="preserve">1. Minutes of the previous meeting</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="BodyText"/></w:pPr><w:r><w:t xml:space="preserve">The minutes of 4 March 2025 were approved as a correct record and signed by the Chair.</w:t></w:r></w:p>
@@ -145,4 +145,4 @@
 </w:tr>
 </w:tbl>
 <w:p><w:pPr><w:pStyle w:val="TextEnd"/></w:pPr></w:p>
-<w:sectPr><w:footerReference w:type="first" r:id="rId3"/><w:footerReference w:type="default" r:id="rId4"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1417" w:right="1417" w:bottom="1417" w:left="1417" w:header="709" w:footer="709" w:gutter="0"/><w:pgNumType w:fmt="decimal" w:start="1"/><w:titlePg/></w:sectPr></w:body></w:document>
+<w:sectPr><w:footerReference w:type="first" r:id="footer1"/><w:footerReference w:type="default" r:id="footer2"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1417" w:right="1417" w:bottom="1417" w:left="1417" w:header="709" w:footer="709" w:gutter="0"/><w:pgNumType w:fmt="decimal" w:start="1"/><w:titlePg/></w:sectPr></w:body></w:document>

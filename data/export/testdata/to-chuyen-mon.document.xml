@@ -23,19 +23,19 @@
 <w:p><w:pPr><w:pStyle w:val="Subtitle"/></w:pPr><w:r><w:t xml:space="preserve">Họp tổ chuyên môn tháng 01 năm 2031 (chuẩn bị học kỳ II)</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Rule"/><w:keepNext/><w:spacing w:after="240"/><w:ind w:left="3113" w:right="3113"/></w:pPr></w:p>
 <w:p><w:pPr><w:pStyle w:val="BodyText"/></w:pPr><w:r><w:t xml:space="preserve">Tổ Sử - Địa họp lúc 14 giờ 15, ngày 09 tháng 01 năm 2031, tại phòng bản đồ.</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/></w:pPr><w:r><w:t xml:space="preserve">- </w:t></w:r><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Chủ trì:</w:t></w:r><w:r><w:t xml:space="preserve"> Cô Hoa Thị Mai, Tổ trưởng. </w:t></w:r><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Thư ký:</w:t></w:r><w:r><w:t xml:space="preserve"> Thầy Hoa Văn Tùng, giáo viên Địa lí.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="0"/><w:numId w:val="1"/></w:numPr></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Chủ trì:</w:t></w:r><w:r><w:t xml:space="preserve"> Cô Hoa Thị Mai, Tổ trưởng. </w:t></w:r><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Thư ký:</w:t></w:r><w:r><w:t xml:space="preserve"> Thầy Hoa Văn Tùng, giáo viên Địa lí.</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading1"/></w:pPr><w:r><w:t xml:space="preserve">I. PHỔ BIẾN VĂN BẢN</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/></w:pPr><w:r><w:t xml:space="preserve">1. </w:t></w:r><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Kế hoạch số 11/KH-CV ngày 03/01/2031 của nhà trường về học kỳ II</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:ind w:left="0" w:firstLine="1080"/></w:pPr><w:r><w:t xml:space="preserve">- </w:t></w:r><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Nội dung chính:</w:t></w:r><w:r><w:t xml:space="preserve"> Mỗi khối có một buổi học ngoài lớp.</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:ind w:left="0" w:firstLine="1080"/></w:pPr><w:r><w:t xml:space="preserve">- </w:t></w:r><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Việc của tổ:</w:t></w:r><w:r><w:t xml:space="preserve"> Chọn địa điểm cho khối 6 và khối 7.</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:ind w:left="0" w:firstLine="1440"/></w:pPr><w:r><w:t xml:space="preserve">+ </w:t></w:r><w:r><w:t xml:space="preserve">Khối 6 còn nhỏ, mỗi lớp cần thêm hai phụ huynh đi cùng; danh sách xem tại </w:t></w:r><w:hyperlink r:id="link1"><w:r><w:rPr><w:rStyle w:val="Hyperlink"/></w:rPr><w:t xml:space="preserve">https://example.org/khoi-6</w:t></w:r></w:hyperlink><w:r><w:t xml:space="preserve"> trước Tết.</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:ind w:left="0" w:firstLine="1800"/></w:pPr><w:r><w:t xml:space="preserve">* </w:t></w:r><w:r><w:t xml:space="preserve">Gửi giấy mời trước một tuần.</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/></w:pPr><w:r><w:t xml:space="preserve">2. </w:t></w:r><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Thông báo số 12/TB-CV ngày 06/01/2031 của nhà trường về kiểm kê</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:ind w:left="0" w:firstLine="1080"/></w:pPr><w:r><w:t xml:space="preserve">d) </w:t></w:r><w:r><w:t xml:space="preserve">Kiểm kê đồ dùng dạy học trước kỳ nghỉ Tết.</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:ind w:left="0" w:firstLine="1080"/></w:pPr><w:r><w:t xml:space="preserve">đ) </w:t></w:r><w:r><w:t xml:space="preserve">Lập danh mục bản đồ cần thay.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="0"/><w:numId w:val="2"/></w:numPr></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Kế hoạch số 11/KH-CV ngày 03/01/2031 của nhà trường về học kỳ II</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="1"/><w:numId w:val="2"/></w:numPr></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Nội dung chính:</w:t></w:r><w:r><w:t xml:space="preserve"> Mỗi khối có một buổi học ngoài lớp.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="1"/><w:numId w:val="2"/></w:numPr></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Việc của tổ:</w:t></w:r><w:r><w:t xml:space="preserve"> Chọn địa điểm cho khối 6 và khối 7.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="2"/><w:numId w:val="2"/></w:numPr></w:pPr><w:r><w:t xml:space="preserve">Khối 6 còn nhỏ, mỗi lớp cần thêm hai phụ huynh đi cùng; danh sách xem tại </w:t></w:r><w:hyperlink r:id="link1"><w:r><w:rPr><w:rStyle w:val="Hyperlink"/></w:rPr><w:t xml:space="preserve">https://example.org/khoi-6</w:t></w:r></w:hyperlink><w:r><w:t xml:space="preserve"> trước Tết.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="3"/><w:numId w:val="2"/></w:numPr></w:pPr><w:r><w:t xml:space="preserve">Gửi giấy mời trước một tuần.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="0"/><w:numId w:val="2"/></w:numPr></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Thông báo số 12/TB-CV ngày 06/01/2031 của nhà trường về kiểm kê</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="1"/><w:numId w:val="3"/></w:numPr></w:pPr><w:r><w:t xml:space="preserve">Kiểm kê đồ dùng dạy học trước kỳ nghỉ Tết.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="1"/><w:numId w:val="4"/></w:numPr></w:pPr><w:r><w:t xml:space="preserve">Lập danh mục bản đồ cần thay.</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading1"/></w:pPr><w:r><w:t xml:space="preserve">II. NHÌN LẠI THÁNG 12</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/></w:pPr><w:r><w:t xml:space="preserve">1. </w:t></w:r><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Chuyên môn</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:keepNext/><w:ind w:left="0" w:firstLine="1080"/></w:pPr><w:r><w:t xml:space="preserve">- </w:t></w:r><w:r><w:t xml:space="preserve">Đã chấm và trả hết bài cuối học kỳ I. Phân công học kỳ II như sau:</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="0"/><w:numId w:val="5"/></w:numPr></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Chuyên môn</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:keepNext/><w:numPr><w:ilvl w:val="1"/><w:numId w:val="5"/></w:numPr></w:pPr><w:r><w:t xml:space="preserve">Đã chấm và trả hết bài cuối học kỳ I. Phân công học kỳ II như sau:</w:t></w:r></w:p>
 <w:tbl><w:tblPr><w:tblStyle w:val="TableGrid"/><w:tblW w:w="9071" w:type="dxa"/><w:tblLayout w:type="fixed"/></w:tblPr><w:tblGrid><w:gridCol w:w="784"/><w:gridCol w:w="1837"/><w:gridCol w:w="1530"/><w:gridCol w:w="2173"/><w:gridCol w:w="1318"/><w:gridCol w:w="1429"/></w:tblGrid>
 <w:tr><w:trPr><w:cantSplit/><w:tblHeader/></w:trPr>
 <w:tc><w:tcPr><w:tcW w:w="784" w:type="dxa"/></w:tcPr><w:p><w:pPr><w:pStyle w:val="WideTableHead"/></w:pPr><w:r><w:t xml:space="preserve">STT</w:t></w:r></w:p>
@@ -109,8 +109,8 @@
 </w:tr>
 </w:tbl>
 <w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:ind w:left="0" w:firstLine="1080"/></w:pPr><w:r><w:t xml:space="preserve">- </w:t></w:r><w:r><w:t xml:space="preserve">Hai nhóm môn đã dự giờ của nhau 06 tiết.</w:t></w:r></w:p>
-<w:p><w:pPr><w:pStyle w:val="ListParagraph"/></w:pPr><w:r><w:t xml:space="preserve">2. </w:t></w:r><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Thi đua:</w:t></w:r><w:r><w:t xml:space="preserve"> 04/04 thành viên xếp loại Tốt.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="1"/><w:numId w:val="5"/></w:numPr></w:pPr><w:r><w:t xml:space="preserve">Hai nhóm môn đã dự giờ của nhau 06 tiết.</w:t></w:r></w:p>
+<w:p><w:pPr><w:pStyle w:val="ListParagraph"/><w:numPr><w:ilvl w:val="0"/><w:numId w:val="5"/></w:numPr></w:pPr><w:r><w:rPr><w:b/><w:bCs/></w:rPr><w:t xml:space="preserve">Thi đua:</w:t></w:r><w:r><w:t xml:space="preserve"> 04/04 thành viên xếp loại Tốt.</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading1"/></w:pPr><w:r><w:t xml:space="preserve">IV. THẢO LUẬN</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading2"/></w:pPr><w:r><w:t xml:space="preserve">1. Buổi học ngoài lớp</w:t></w:r></w:p>
 <w:p><w:pPr><w:pStyle w:val="Heading3"/></w:pPr><w:r><w:t xml:space="preserve">a) Địa điểm</w:t></w:r></w:p>
@@ -152,4 +152,4 @@
 </w:tr>
 </w:tbl>
 <w:p><w:pPr><w:pStyle w:val="AfterTable"/></w:pPr></w:p>
-<w:sectPr><w:headerReference w:type="first" r:id="rId3"/><w:headerReference w:type="default" r:id="rId4"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1134" w:right="1134" w:bottom="1134" w:left="1701" w:header="567" w:footer="567" w:gutter="0"/><w:pgNumType w:fmt="decimal" w:start="1"/><w:titlePg/></w:sectPr></w:body></w:document>
+<w:sectPr><w:headerReference w:type="first" r:id="header1"/><w:headerReference w:type="default" r:id="header2"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1134" w:right="1134" w:bottom="1134" w:left="1701" w:header="567" w:footer="567" w:gutter="0"/><w:pgNumType w:fmt="decimal" w:start="1"/><w:titlePg/></w:sectPr></w:body></w:document>

@@ -11,9 +11,12 @@ import (
 	"strings"
 	"testing"
 
+	tea "charm.land/bubbletea/v2"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/teatest"
 	"thuky/tui/internal/text"
@@ -25,12 +28,13 @@ import (
 type twinSession struct {
 	mirrored, plain *story.Story
 	rand            *rand.Rand
-	showsWriting    bool            // the audience may read the editors
-	trail           []string        // the steps so far
-	markers         int             // how many markers have been typed
-	privateNotes    []string        // the words typed after "//"
-	seen            map[string]bool // the markers that any frame has shown
-	savedPrivately  map[string]int  // how many markers were saved under each private key
+	slides          *roomview.Renderer // draws the images to expect
+	showsWriting    bool               // the audience may read the editors
+	trail           []string           // the steps so far
+	markers         int                // how many markers have been typed
+	privateNotes    []string           // the words typed after "//"
+	seen            map[string]bool    // the markers that any frame has shown
+	savedPrivately  map[string]int     // how many markers were saved under each private key
 }
 
 var (
@@ -51,16 +55,20 @@ var (
 	newIDPattern = regexp.MustCompile(`["/]n\d+`)
 )
 
-// newTwinSession opens bodies twice, with a random console and size.
-func newTwinSession(t *testing.T, random *rand.Rand, bodies []meeting.Body) *twinSession {
+// newTwinSession opens bodies twice, with a random console and size. The terminals
+// draw images as the parameter "images" says.
+func newTwinSession(t *testing.T, random *rand.Rand, bodies []meeting.Body, images tea.ImageSupportMsg) *twinSession {
 	t.Helper()
 	w := &twinSession{
 		mirrored: story.OpenMirrored(t, bodies), plain: story.Open(t, bodies), rand: random, seen: map[string]bool{},
+		slides: roomview.NewRenderer(roomview.RendererOptions{}),
 	}
+	w.slides.Update(images)
 	width, height, windows := 80+random.IntN(2)*random.IntN(121), 24+random.IntN(2)*random.IntN(27), random.IntN(2) == 0
 	w.step("start", func(s *story.Story) {
 		s.App.WindowsConsole = windows
 		s.Resize(width, height)
+		s.Send(images)
 	})
 	return w
 }
@@ -103,6 +111,7 @@ func (w *twinSession) checkFrame() {
 	const maxMessageRows = 8
 	w.assert(len(slide) >= s.App.H-s.App.StripHeight()-maxMessageRows, "only %d rows of the slide are left", len(slide))
 	w.assert(slices.Equal(rows[:len(slide)], slide), "the slide differs from\n%s", strings.Join(slide, "\n"))
+	w.assert(imagesShowPicture(s, w.slides, len(slide)), "the images differ from the picture")
 	if form, ok := s.App.TopDialog().(*dialog.Form); ok {
 		_, field := form.Focused()
 		w.assert(field.Choices != nil || view.Cursor != nil, "the field has no cursor")
@@ -294,6 +303,12 @@ func (w *twinSession) randomStep() {
 // See twinSession for what is checked after each.
 func TestMirroredMode_KeepsItsPromises(t *testing.T) {
 	t.Parallel()
+	t.Run("block letters", func(t *testing.T) { checkMirroredPromises(t, noImages) })
+	t.Run("real type", func(t *testing.T) { checkMirroredPromises(t, sixelImages) })
+}
+
+func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
+	t.Parallel()
 	states := map[string][]meeting.Body{
 		"planned":  story.Created(5),
 		"running":  story.SpeakersQueued(),
@@ -309,7 +324,7 @@ func TestMirroredMode_KeepsItsPromises(t *testing.T) {
 				continue
 			}
 			done[command] = true
-			w := newTwinSession(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), states[name])
+			w := newTwinSession(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), states[name], images)
 			w.trail = append(w.trail, name)
 			if i%4 < 2 {
 				w.showWriting()
@@ -355,9 +370,11 @@ func TestMirroredMode_SealedCountsLookAlike(t *testing.T) {
 		bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
 		one, other := story.OpenMirrored(t, bodies), story.OpenMirrored(t, bodies)
+		images := []tea.ImageSupportMsg{noImages, sixelImages}[seed%2]
+		one.Send(images)
+		other.Send(images)
 		compare := func() {
-			same := one.View().Content == other.View().Content && reflect.DeepEqual(one.View().Cursor,
-				other.View().Cursor)
+			same := reflect.DeepEqual(one.View(), other.View())
 			one.Assert(same, "seed %d: the other count shows\n%s", seed, other.Screen())
 		}
 		pressInBoth := func(keys ...string) {

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/theme"
 )
 
@@ -56,6 +57,8 @@ type Options struct {
 	RoomPublisher RoomPublisher
 	// RoomPage serves the room view to a browser on a second screen. It may be nil.
 	RoomPage RoomPage
+	// Slides configures how this terminal draws slides.
+	Slides roomview.RendererOptions
 	// NoAnimation turns off the animation of vote bars.
 	NoAnimation bool
 	// BackupBehindSince returns the time since which the second backup location has been

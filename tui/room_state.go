@@ -12,7 +12,6 @@ type roomState struct {
 	roomview.Privacy // the chosen scene, and whether it covers the console
 
 	strip     stripState
-	slides    roomview.SlideCache
 	pageTimer roomview.PageTimer
 	sent      roomview.ViewState // the last state sent to the room window
 	secrecy   confidentialityCache
@@ -21,6 +20,7 @@ type roomState struct {
 	noticeLifted bool
 
 	// These fields outlast the open meeting.
+	slides      *roomview.Renderer
 	projector   projectorSetup
 	slideChoice theme.Name // the colours chosen for slides; empty for the default
 	pageAddress string     // where the second screen is served; empty if it is not

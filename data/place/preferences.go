@@ -18,6 +18,9 @@ import (
 type Preferences struct {
 	Lang  string `json:"lang,omitempty"`
 	Theme string `json:"theme,omitempty"`
+	// BlockLetters is true if slides use block letters even on a terminal that
+	// claims to show images.
+	BlockLetters bool `json:"block_letters,omitempty"`
 }
 
 // preferencesPath returns the path of the preferences file, which is next to
@@ -59,8 +62,8 @@ func (p Preferences) Save() error {
 		return nil
 	}
 	saveErr := lang.Errorf(nil, lang.Text{
-		"Chưa lưu được ngôn ngữ và giao diện vừa chọn vào %s. Hãy kiểm tra quyền ghi thư mục và dung lượng đĩa.",
-		"Cannot save your language and theme to %s. " +
+		"Chưa lưu được tùy chọn vừa đổi vào %s. Hãy kiểm tra quyền ghi thư mục và dung lượng đĩa.",
+		"Cannot save your preferences to %s. " +
 			"Check the folder's permissions and the free space on the disk.",
 	}, fault.OneLine(path))
 	saveErr.Cause = err

@@ -15,9 +15,9 @@ func (p *program) checkScreenCommand() *cobra.Command {
 		Short: p.translate(lang.Text{"Hiện bảng thử máy chiếu", "Show a test card for the projector"}),
 		Long: p.translate(lang.Text{
 			"Hiện chữ tiếng Việt, biểu đồ, chữ số, màu của từng giao diện, kích thước cửa sổ và độ trễ. " +
-				"Hãy đứng ở cuối phòng xem thử trước khi họp.",
+				"PgDn hiện hình chiếu thử. Hãy đứng ở cuối phòng xem thử trước khi họp.",
 			"Shows Vietnamese letters, bars, figures, each theme's colours, and the window's size and latency. " +
-				"Check it from the back of the room before the meeting.",
+				"PgDn shows a test slide. Check it from the back of the room before the meeting.",
 		}),
 		Example: "thuky check-screen\nthuky check-screen --theme contrast",
 		Args:    argsBetween(0, 0),
@@ -29,7 +29,7 @@ func (p *program) checkScreenCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return p.reportCrash(path, testcard.Run(p.lang, p.theme))
+			return p.reportCrash(path, testcard.Run(p.lang, p.theme, p.rendererOptions(path)))
 		},
 	}
 }

@@ -26,10 +26,10 @@ func (p *program) roomViewCommand() *cobra.Command {
 		Long: p.translate(lang.Text{
 			"Chạy lệnh này trong cửa sổ dòng lệnh thứ hai rồi kéo cửa sổ sang máy chiếu. " +
 				"Màn hình hiện theo hội nghị đang mở, và chờ nếu thuky chưa chạy. " +
-				"Nhấn Ctrl+Q để đóng, nhấn phím khác để vẽ lại.",
+				"Nhấn Ctrl+Q để đóng, Tab để đổi giữa chữ nét và chữ khối, nhấn phím khác để vẽ lại.",
 			"Run this in a second terminal and move the window to the projector. " +
 				"It follows the open meeting, and waits if thuky is not running. " +
-				"Ctrl+Q closes it, and any other key redraws it.",
+				"Ctrl+Q closes it, Tab switches between real type and block letters, and any other key redraws it.",
 		}),
 		Example: "thuky room\nthuky --db 2020.db room",
 		Args:    argsBetween(0, 1),
@@ -71,7 +71,7 @@ func (p *program) runRoomView(c *cobra.Command, args []string) error {
 	feed := extras.RoomFeed(ctx, live.NewWatch(id, paths...))
 	return p.reportCrash(path, roomview.RunWindow(feed, roomview.WindowOptions{
 		Lang: p.lang, KeepLang: c.Flags().Changed("lang"), AwaitedFile: waitingFor,
-		Theme: p.theme, KeepTheme: c.Flags().Changed("theme"),
+		Theme: p.theme, KeepTheme: c.Flags().Changed("theme"), Slides: p.rendererOptions(path),
 	}))
 }
 

@@ -76,6 +76,13 @@ func (p *program) runUI(keeper data.Keeper, opts tui.Options) (next tui.ExitActi
 		defer prefsMu.Unlock()
 		return p.savePreferences(l, t)
 	}
+	opts.Slides = p.rendererOptions(file.Path())
+	saveBlockLetters := opts.Slides.SaveBlockLetters
+	opts.Slides.SaveBlockLetters = func(on bool) error {
+		prefsMu.Lock()
+		defer prefsMu.Unlock()
+		return saveBlockLetters(on)
+	}
 	var clocks sync.Map // one demo clock per meeting ID, shared with other devices
 	opts.MeetingClock = func(id string, m *meeting.Meeting) func() time.Time {
 		if !demo.Is(id) {
@@ -125,6 +132,7 @@ func (p *program) savePreferences(l lang.Lang, t theme.Name) error {
 	if t != p.theme {
 		p.theme, p.prefs.Theme = t, string(t)
 	}
+	p.prefs.BlockLetters = place.ReadPreferences().BlockLetters // it is saved separately
 	return p.prefs.Save()
 }
 

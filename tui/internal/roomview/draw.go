@@ -13,15 +13,22 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// Draw draws p as exactly f.H lines of at most f.W cells. If p has several
+// Draw draws p in block letters, as exactly f.H lines of at most f.W cells. If p has several
 // pages, the time for which it has been shown selects one.
 func Draw(f widget.Frame, p Picture, shown time.Duration) []string {
+	lines, _ := drawWithFooter(f, p, shown)
+	return lines
+}
+
+// drawWithFooter is like Draw, but also returns the page number.
+func drawWithFooter(f widget.Frame, p Picture, shown time.Duration) (lines []string, pageLabel string) {
 	if f.H < 2 || f.W < 3 {
-		return make([]string, f.H)
+		return make([]string, f.H), ""
 	}
 	l := newLayout(f.WithSize(f.W, f.H-1), p, shown)
 	l.sizes = letters.Sizes()
-	return l.paint(append(l.render(l.arrangeBlocks()), l.renderFooter()))
+	lines = l.paint(append(l.render(l.arrangeBlocks()), l.renderFooter()))
+	return lines, l.pageLabel
 }
 
 // DrawWithoutFooter is like Draw, but omits the footer, because the control strip takes

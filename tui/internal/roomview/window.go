@@ -19,25 +19,35 @@ type WindowOptions struct {
 	AwaitedFile string     // shown while waiting, if the user named a file
 	Theme       theme.Name // used until the main program sends the colours of its slides
 	KeepTheme   bool       // ignore the main program's colours
+	Slides      RendererOptions
 	Now         func() time.Time
 	After       func(time.Duration, func(time.Time) tea.Msg) tea.Cmd
 }
 
 // A Window is the Bubble Tea model of "thuky room". It shows the room view of
-// the meeting that is open in the main program. Its only commands are the keys
-// that close it.
+// the meeting that is open in the main program. Its only commands are
+// [SwitchKey] and the keys that close it.
 type Window struct {
 	terminal.Terminal
 	feed      Feed
 	opts      WindowOptions
 	follower  Follower
 	pageTimer PageTimer
+	slides    *Renderer
+	hintTicks int // for how many more seconds the window names SwitchKey
 }
 
 // NewWindow returns a Window that shows the updates from feed.
 func NewWindow(feed Feed, opts WindowOptions) *Window {
-	return &Window{feed: feed, opts: opts, Terminal: terminal.New(opts.Theme)}
+	return &Window{
+		feed: feed, opts: opts, Terminal: terminal.New(opts.Theme),
+		slides: NewRenderer(opts.Slides), hintTicks: hintTime,
+	}
 }
+
+// hintTime is the number of seconds for which a Window names [SwitchKey], after
+// it opens and after each key.
+const hintTime = 10
 
 // RunWindow runs a Window on this terminal until it is closed.
 func RunWindow(feed Feed, opts WindowOptions) error {
@@ -45,9 +55,10 @@ func RunWindow(feed Feed, opts WindowOptions) error {
 	return terminal.Run(NewWindow(feed, opts))
 }
 
-// Init starts reading the feed and starts the clock.
+// Init starts reading the feed, starts the clock and asks about the terminal.
 func (w *Window) Init() tea.Cmd {
-	return tea.Batch(w.readFeed(false), w.scheduleTick(), tea.RequestBackgroundColor)
+	askForImages := w.slides.Init(w.NewFrame(w.lang()))
+	return tea.Batch(w.readFeed(false), w.scheduleTick(), tea.RequestBackgroundColor, askForImages)
 }
 
 type tickMsg struct{}
@@ -75,8 +86,12 @@ func (w *Window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if cmd, handled := w.HandleTerminalMsg(msg); handled {
 		return w, cmd
 	}
+	if cmd, handled := w.slides.Update(msg); handled {
+		return w, cmd
+	}
 	switch msg := msg.(type) {
 	case tickMsg:
+		w.hintTicks = max(0, w.hintTicks-1)
 		if s := w.follower.State(w.opts.Now()); AudiencePresent(s.M, s.Now) {
 			terminal.StayAwake()
 		}
@@ -89,6 +104,10 @@ func (w *Window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	case tea.KeyPressMsg:
 		if key := msg.String(); key == "ctrl+c" || key == "ctrl+q" {
 			return w, tea.Quit
+		}
+		w.hintTicks = hintTime
+		if msg.String() == SwitchKey && w.slides.CanUseRealType(w.NewFrame(w.lang())) {
+			return w, w.slides.SwitchLetters()
 		}
 		return w, terminal.Repaint // another program may have written to the terminal
 	}
@@ -116,9 +135,12 @@ func (w *Window) Picture() Picture {
 
 // View draws the current picture.
 func (w *Window) View() tea.View {
-	p := w.Picture()
-	lines := Draw(w.NewFrame(w.lang()), p, w.opts.Now().Sub(w.pageTimer.Since))
-	view := w.NewView(widget.FitBlock(lines, w.W, w.H), nil)
+	p, f := w.Picture(), w.NewFrame(w.lang())
+	if w.hintTicks > 0 && w.slides.CanUseRealType(f) {
+		p.Footer.CoveredHint = "Tab: " + f.T(w.slides.SwitchLabel(f))
+	}
+	slide := w.slides.Draw(f, p, w.opts.Now().Sub(w.pageTimer.Since))
+	view := w.slides.WithImages(w.NewView(widget.FitBlock(slide.Lines, w.W, w.H), nil), slide.Images)
 	view.BackgroundColor = w.Theme.ForSlides(p.Colours).Background // also colours the window's margins
 	return view
 }

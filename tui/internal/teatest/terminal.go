@@ -56,16 +56,18 @@ func NewTerminal(t testing.TB, width, height int) *Terminal {
 	return x
 }
 
-// Run starts model on the terminal and returns immediately.
-func (x *Terminal) Run(model tea.Model) {
+// Run starts model on the terminal and returns immediately. options are added to
+// those that connect the program to the terminal.
+func (x *Terminal) Run(model tea.Model, options ...tea.ProgramOption) {
 	// Except on Windows, Bubble Tea expects a line feed to start a new line.
 	if runtime.GOOS != "windows" {
 		_, _ = x.screen.WriteString(ansi.SetModeLineFeedNewLine)
 	}
-	x.program = tea.NewProgram(model, tea.WithContext(x.t.Context()), tea.WithInput(x), tea.WithOutput(x),
+	options = append(options, tea.WithContext(x.t.Context()), tea.WithInput(x), tea.WithOutput(x),
 		tea.WithoutSignalHandler(),
 		tea.WithWindowSize(x.screen.Width(), x.screen.Height()), tea.WithColorProfile(colorprofile.TrueColor),
 		tea.WithEnvironment([]string{"TERM=xterm-256color", "COLORTERM=truecolor"}))
+	x.program = tea.NewProgram(model, options...)
 	go func() {
 		_, err := x.program.Run()
 		x.ended <- err
@@ -119,6 +121,14 @@ func (x *Terminal) BytesWritten() int {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	return len(x.written)
+}
+
+// ImagesWritten returns the number of sixel images written to the terminal, which
+// does not display them.
+func (x *Terminal) ImagesWritten() int {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	return bytes.Count(x.written, []byte("\x1bP0;1q"))
 }
 
 // ChangedSettings returns the names of the modes and colours that differ from

@@ -40,11 +40,8 @@ func NewProgram(m tea.Model, options ...tea.ProgramOption) *tea.Program {
 }
 
 func newGuardedProgram(m tea.Model, options ...tea.ProgramOption) (*tea.Program, *panicGuard) {
-	g := &panicGuard{Model: m}
-	// At 20 frames per second, a key waits at most 50 ms to be drawn. At the
-	// default rate, Bubble Tea wakes 30 times after each tick of a running
-	// clock, and the processor hardly sleeps.
-	p := tea.NewProgram(g, append(options, tea.WithFPS(20))...)
+	g := &panicGuard{Model: PaceImages(m, tea.Tick)}
+	p := tea.NewProgram(g, append(options, tea.WithFPS(framesPerSecond))...)
 	g.quit = p.Quit
 	return p, g
 }

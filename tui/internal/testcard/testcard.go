@@ -26,12 +26,17 @@ import (
 )
 
 // A Card is the Bubble Tea model of the test card. Its keys cycle through the
-// themes.
+// themes, and turn to the test slide.
 type Card struct {
 	lang       lang.Lang
 	themes     []theme.Name
 	themeIndex int // index of the current theme
 	now        func() time.Time
+
+	slides         *roomview.Renderer
+	showsSlide     bool // the test slide replaces the card
+	askedForImages bool
+	saveErr        error // from saving the choice of letters
 
 	terminal.Terminal
 	out        io.Writer       // the terminal's output
@@ -45,8 +50,9 @@ const probeCount = 5
 
 // New returns a Card that starts with the given theme. out must write to the
 // terminal that shows the card.
-func New(lang lang.Lang, first theme.Name, now func() time.Time, out io.Writer) *Card {
+func New(lang lang.Lang, first theme.Name, slides roomview.RendererOptions, now func() time.Time, out io.Writer) *Card {
 	c := &Card{lang: lang, now: now, Terminal: terminal.New(first), themes: []theme.Name{first}, out: out}
+	c.slides = roomview.NewRenderer(slides)
 	for _, n := range append(theme.Names(), theme.Ceremony) {
 		if n != first {
 			c.themes = append(c.themes, n)
@@ -56,8 +62,8 @@ func New(lang lang.Lang, first theme.Name, now func() time.Time, out io.Writer) 
 }
 
 // Run shows the test card on this terminal until it is closed.
-func Run(lang lang.Lang, first theme.Name) error {
-	return terminal.Run(New(lang, first, time.Now, os.Stdout))
+func Run(lang lang.Lang, first theme.Name, slides roomview.RendererOptions) error {
+	return terminal.Run(New(lang, first, slides, time.Now, os.Stdout))
 }
 
 // Init requests the terminal's background colour and starts measuring its
@@ -77,16 +83,21 @@ func (c *Card) sendProbe() tea.Cmd {
 }
 
 // recordProbeReply records the round-trip time of a probe, and sends another
-// until there are enough.
+// until there are enough. It then asks whether the terminal shows images, which
+// it could not do earlier because the answer looks like that to a probe.
 func (c *Card) recordProbeReply() tea.Cmd {
 	if len(c.roundTrips) == probeCount {
 		return nil
 	}
 	c.roundTrips = append(c.roundTrips, c.now().Sub(c.probeSent))
-	if len(c.roundTrips) == probeCount {
+	switch {
+	case len(c.roundTrips) < probeCount:
+		return c.sendProbe()
+	case c.askedForImages:
 		return nil
 	}
-	return c.sendProbe()
+	c.askedForImages = true
+	return c.slides.Init(c.NewFrame(c.lang))
 }
 
 // medianLatency returns the median round-trip time of the probes.
@@ -95,10 +106,15 @@ func (c *Card) medianLatency() time.Duration {
 	return sorted[len(sorted)/2]
 }
 
-// Update handles probe replies and the keys that change the theme or close the
-// card.
+// Update handles probe replies and the card's keys.
 func (c *Card) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if cmd, handled := c.HandleTerminalMsg(msg); handled {
+		return c, cmd
+	}
+	if saved, ok := msg.(roomview.LettersSavedMsg); ok {
+		c.saveErr = saved.Err
+	}
+	if cmd, handled := c.slides.Update(msg); handled {
 		return c, cmd
 	}
 	switch msg := msg.(type) {
@@ -112,6 +128,12 @@ func (c *Card) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 			return c, c.cycleTheme(1)
 		case "left", "up":
 			return c, c.cycleTheme(-1)
+		case "pgdown", "pgup":
+			c.showsSlide = !c.showsSlide
+		case roomview.SwitchKey:
+			if c.showsSlide && c.slides.CanUseRealType(c.NewFrame(c.lang)) {
+				return c, c.slides.SwitchLetters()
+			}
 		}
 	}
 	return c, nil
@@ -132,12 +154,29 @@ func (c *Card) cycleTheme(step int) tea.Cmd {
 // View draws the card, with a margin if the window is large enough.
 func (c *Card) View() tea.View {
 	f := c.NewFrame(c.lang)
+	if c.showsSlide {
+		return c.slideView(f)
+	}
 	margin := max(0, (f.W-80)/20)
 	lines := c.draw(f.WithSize(f.W-2*margin, f.H-min(margin, 1)))
 	for i := range lines {
 		lines[i] = strings.Repeat(" ", margin) + lines[i]
 	}
 	return c.NewView(widget.FitBlock(append(make([]string, min(margin, 1)), lines...), c.W, c.H), nil)
+}
+
+// slideView draws the test slide above a few lines of advice. They are ordinary
+// text, so they are legible even if the terminal fails to show images.
+func (c *Card) slideView(f widget.Frame) tea.View {
+	advice := f.T(c.slides.Advice(f))
+	if c.saveErr != nil {
+		advice = text.Explain(f, c.saveErr)
+	}
+	notes := widget.StyleLines(f.Theme.Text, widget.Wrap(advice, max(1, f.W-2)))
+	notes = widget.Indent(append(notes, f.Theme.Dim.Render(f.T(text.CardSlideKeys))), 1)
+	slide := c.slides.DrawWithoutFooter(f.WithSize(f.W, max(0, f.H-len(notes))), roomview.TestSlide(c.lang, ""), 0)
+	view := c.NewView(widget.FitBlock(slices.Concat(slide.Lines, notes), f.W, f.H), nil)
+	return c.slides.WithImages(view, slide.Images)
 }
 
 func (c *Card) draw(f widget.Frame) []string {

@@ -13,6 +13,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/teatest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/theme"
@@ -24,7 +25,8 @@ var start = time.Date(2020, 12, 18, 14, 0, 0, 0, time.UTC)
 func TestCard_Golden(t *testing.T) {
 	for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 		t.Run(lang.String(), func(t *testing.T) {
-			card := teatest.Start(t, New(lang, theme.Auto, func() time.Time { return start }, io.Discard), 80, 24)
+			now := func() time.Time { return start }
+			card := teatest.Start(t, New(lang, theme.Auto, roomview.RendererOptions{}, now, io.Discard), 80, 24)
 			for range 5 {
 				card.Send(uv.PrimaryDeviceAttributesEvent{})
 			}
@@ -50,7 +52,7 @@ func TestCard_Golden(t *testing.T) {
 // chance.
 func TestCard_ReportsMedianLatency(t *testing.T) {
 	now := start
-	c := New(lang.Vietnamese, theme.Dark, func() time.Time { return now }, io.Discard)
+	c := New(lang.Vietnamese, theme.Dark, roomview.RendererOptions{}, func() time.Time { return now }, io.Discard)
 	c.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
 	c.Init()
 	for _, ms := range []time.Duration{90, 3, 5, 4, 6} {
@@ -73,7 +75,7 @@ func TestCard_ReportsDisplayedContrast(t *testing.T) {
 			text.FormatDecimal(lang.Vietnamese, theme.LowestContrast(theme.Light, false, theme.Colours256))),
 		colorprofile.ANSI: text.CardOwnColours[lang.Vietnamese],
 	} {
-		c := New(lang.Vietnamese, theme.Auto, time.Now, io.Discard)
+		c := New(lang.Vietnamese, theme.Auto, roomview.RendererOptions{}, time.Now, io.Discard)
 		for _, m := range []tea.Msg{
 			tea.WindowSizeMsg{Width: 120, Height: 36},
 			tea.BackgroundColorMsg{Color: color.White},
@@ -93,7 +95,7 @@ func TestCard_ReportsDisplayedContrast(t *testing.T) {
 // The card is well formed at every size, and shows every Vietnamese letter at
 // 80×24.
 func TestCard_FitsEverySize(t *testing.T) {
-	c := New(lang.Vietnamese, theme.Contrast, time.Now, io.Discard)
+	c := New(lang.Vietnamese, theme.Contrast, roomview.RendererOptions{}, time.Now, io.Discard)
 	for _, w := range []int{20, 59, 60, 61, 80, 99, 119, 120, 160, 240} {
 		for _, h := range []int{8, 17, 18, 24, 36, 70} {
 			c.Update(tea.WindowSizeMsg{Width: w, Height: h})
@@ -109,4 +111,21 @@ func TestCard_FitsEverySize(t *testing.T) {
 			t.Errorf("%c is not on the card", letter)
 		}
 	}
+}
+
+func TestCard_ShowsTestSlideAndSavesLetters(t *testing.T) {
+	blockLetters := false
+	slides := roomview.RendererOptions{SaveBlockLetters: func(on bool) error { blockLetters = on; return nil }}
+	card := teatest.Start(t, New(lang.English, theme.Dark, slides, time.Now, io.Discard), 120, 30)
+	card.Press("pgdown")
+	card.Want("This terminal cannot show images")
+	card.Send(tea.ImageSupportMsg{Protocol: tea.ImageProtocolSixel, CellWidth: 10, CellHeight: 20})
+	card.Want(text.InRealType[lang.English])
+	before := card.View().Images
+	card.Press("tab")
+	if before == nil || card.View().Images != nil || !blockLetters {
+		t.Errorf("%d images before Tab and %d after it; saved: %v", len(before), len(card.View().Images), blockLetters)
+	}
+	card.Press("pgup")
+	card.Want(text.CardTitle[lang.English])
 }

@@ -4,8 +4,10 @@ import "thuky/meeting/lang"
 
 // Texts of the projector test card.
 var (
-	CardTitle   = lang.Text{"BẢNG THỬ MÀN HÌNH", "TEST CARD"}
-	CardKeys    = lang.Text{"Space: giao diện khác · Esc: đóng", "Space: next theme · Esc: close"}
+	CardTitle = lang.Text{"BẢNG THỬ MÀN HÌNH", "TEST CARD"}
+	CardKeys  = lang.Text{
+		"Space: giao diện khác · PgDn: hình chiếu thử · Esc: đóng", "Space: next theme · PgDn: test slide · Esc: close",
+	}
 	CardLetters = lang.Text{"mỗi chữ một ô, dấu không bị cắt", "one letter per cell, no accents cut off"}
 	CardBars    = lang.Text{"thanh liền nhau, không có khe", "bars without gaps"}
 	CardColours = lang.Text{"đọc được từ cuối phòng", "legible from the back of the room"}

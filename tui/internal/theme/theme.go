@@ -126,7 +126,7 @@ func New(n Name, dark bool, d Depth) *Theme {
 // drawing slides. It returns t itself if n is not one of [SlideNames], or if
 // the terminal has 16 colours or fewer and so keeps its own background.
 func (t *Theme) ForSlides(n Name) *Theme {
-	if n == t.name || t.depth >= Colours16 || !slices.Contains(SlideNames(), n) {
+	if t.SlideName(n) == t.name || !t.CanFillSlides() {
 		return t
 	}
 	key := [...]any{n, t.depth}
@@ -139,6 +139,18 @@ func (t *Theme) ForSlides(n Name) *Theme {
 	slides, _ := cached.(*Theme)
 	return slides
 }
+
+// SlideName returns n if it is one of [SlideNames], and otherwise the name of t.
+func (t *Theme) SlideName(n Name) Name {
+	if slices.Contains(SlideNames(), n) {
+		return n
+	}
+	return t.name
+}
+
+// CanFillSlides reports whether the terminal has enough colours to give slides a
+// background of their own.
+func (t *Theme) CanFillSlides() bool { return t.depth < Colours16 }
 
 func buildTheme(n Name, dark bool, d Depth) *Theme {
 	p := themePalette(n, dark)

@@ -1,0 +1,35 @@
+package command
+
+import (
+	"testing"
+
+	"thuky/data/place"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/theme"
+)
+
+// The main program and the room view's window save to the same file.
+func TestRendererOptions_ChoiceSurvivesOtherPreferences(t *testing.T) {
+	home := t.TempDir()
+	for _, variable := range []string{"XDG_DATA_HOME", "HOME", "LocalAppData"} {
+		t.Setenv(variable, home)
+	}
+	var main, window program
+	for _, err := range []error{
+		main.savePreferences(lang.English, ""),
+		window.rendererOptions("").SaveBlockLetters(true),
+	} {
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if saved := place.ReadPreferences(); saved.Lang != "en" {
+		t.Errorf("the window has lost the language: %+v", saved)
+	}
+	if err := main.savePreferences(lang.English, theme.Light); err != nil {
+		t.Fatal(err)
+	}
+	if !new(program).rendererOptions("").BlockLetters {
+		t.Error("the main program has lost the choice of letters")
+	}
+}

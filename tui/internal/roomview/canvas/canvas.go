@@ -1,0 +1,70 @@
+// Package canvas paints text and rectangles as images for a terminal.
+//
+// A [Drawing] holds shapes at pixel positions, and [Width] measures their text.
+// A [Painter] paints a Drawing and cuts it into tiles. Bubble Tea sends only the
+// tiles that change, so the cost of a frame follows the size of the change.
+//
+// The package imports no other package of this module.
+package canvas
+
+import (
+	"image"
+	"image/color"
+)
+
+// An Ink is an index into [Palette.Inks].
+type Ink uint8
+
+// A Palette holds the colours of a Drawing.
+type Palette struct {
+	Paper color.RGBA // the colour of the cells under the tiles
+	Inks  []Blend    // at most 63
+}
+
+// A Blend is the colour of an ink, and the colour on which its text is written.
+// The edges of letters are mixed from the two.
+type Blend struct{ Front, Back color.RGBA }
+
+// A Text is one line of text that starts at X and has its baseline at Y.
+type Text struct {
+	Text   string
+	X, Y   float64
+	Size   float64 // of an em, in pixels
+	Weight Weight
+	Ink    Ink
+}
+
+// A Box is a filled rectangle. If it has a Picture, the picture is stretched over it.
+type Box struct {
+	X, Y, W, H float64
+	Ink        Ink
+	Picture    image.Image
+}
+
+// bounds returns the pixels that b covers. Boxes of equal height cover equally
+// many rows of pixels, wherever they are.
+func (b Box) bounds() image.Rectangle {
+	top := round(b.Y)
+	return image.Rect(round(b.X), top, round(b.X+b.W), top+max(1, round(b.H)))
+}
+
+func round(x float64) int { return int(x + .5) }
+
+// A Drawing is a group of shapes. Its texts are painted over its boxes. The zero
+// value is empty.
+type Drawing struct {
+	Boxes []Box
+	Texts []Text
+}
+
+// Add adds the shapes of other to d, moved right by x and down by y.
+func (d *Drawing) Add(other Drawing, x, y float64) {
+	for _, b := range other.Boxes {
+		b.X, b.Y = b.X+x, b.Y+y
+		d.Boxes = append(d.Boxes, b)
+	}
+	for _, t := range other.Texts {
+		t.X, t.Y = t.X+x, t.Y+y
+		d.Texts = append(d.Texts, t)
+	}
+}

@@ -1,0 +1,135 @@
+package canvas
+
+import (
+	"bytes"
+	"fmt"
+	"hash/maphash"
+	"image"
+	"image/draw"
+
+	tea "charm.land/bubbletea/v2"
+)
+
+// A Grid describes the cells that a Drawing covers.
+type Grid struct {
+	Columns, Rows int
+	Cell          image.Point // the size of a cell in pixels
+	// FewTiles is true if the terminal keeps only about ten images, as tmux does.
+	// A tile is then as wide as the grid.
+	FewTiles bool
+}
+
+// SixelHeight is the height in pixels of a stripe of a sixel image. Bubble Tea
+// drops an incomplete stripe, so a Drawing must leave its last SixelHeight-1
+// rows of pixels empty.
+const SixelHeight = 6
+
+// Bounds returns the pixels of g.
+func (g Grid) Bounds() image.Rectangle { return image.Rect(0, 0, g.Columns*g.Cell.X, g.Rows*g.Cell.Y) }
+
+// IsUsable reports whether g has some pixels, and no more than a large screen. A
+// terminal may report any size for its cells.
+func (g Grid) IsUsable() bool {
+	const maxSide, maxPixels = 8192, 16 << 20
+	w, h := float64(g.Columns)*float64(g.Cell.X), float64(g.Rows)*float64(g.Cell.Y)
+	return min(g.Columns, g.Rows, g.Cell.X, g.Cell.Y) > 0 && max(w, h) <= maxSide && w*h <= maxPixels
+}
+
+// tileSize returns the size in pixels of a tile before it is trimmed. Its height
+// is a whole number of cells and of sixel stripes.
+func (g Grid) tileSize() image.Point {
+	const maxFewTiles = 9
+	columns, rows := 8, 2
+	if g.FewTiles {
+		columns, rows = g.Columns, ceilDiv(g.Rows, maxFewTiles)
+	}
+	for rows*g.Cell.Y%SixelHeight != 0 {
+		rows++
+	}
+	return image.Pt(columns*g.Cell.X, rows*g.Cell.Y)
+}
+
+// cellsAround returns the pixels of the fewest cells of tile that show all of
+// the area inked, even without an incomplete stripe.
+func (g Grid) cellsAround(inked, tile image.Rectangle) image.Rectangle {
+	cells := image.Rect(
+		inked.Min.X/g.Cell.X*g.Cell.X, inked.Min.Y/g.Cell.Y*g.Cell.Y,
+		ceilDiv(inked.Max.X, g.Cell.X)*g.Cell.X, ceilDiv(inked.Max.Y, g.Cell.Y)*g.Cell.Y)
+	for cells.Max.Y-cells.Dy()%SixelHeight < inked.Max.Y && cells.Dy() < tile.Dy() {
+		if cells.Max.Y < tile.Max.Y {
+			cells.Max.Y += g.Cell.Y
+		} else {
+			cells.Min.Y -= g.Cell.Y
+		}
+	}
+	return cells
+}
+
+func ceilDiv(a, b int) int { return (a + b - 1) / b }
+
+// Tiles paints d and returns it as images that do not overlap, from top to bottom.
+// They cover only the inked cells of g. Images that look alike have the same Key.
+// [Drawing.CanPaint] and [Grid.IsUsable] must be true.
+func (p *Painter) Tiles(d Drawing, palette Palette, g Grid) (tiles []tea.Image) {
+	bounds, size := g.Bounds(), g.tileSize()
+	p.paint(d, palette, bounds)
+	colours := fmt.Sprint(palette)
+	for y := 0; y < bounds.Max.Y; y += size.Y {
+		for x := 0; x < bounds.Max.X; x += size.X {
+			tile := image.Rect(x, y, x+size.X, y+size.Y).Intersect(bounds)
+			inked := p.inkedArea(tile)
+			if inked.Empty() {
+				continue
+			}
+			area := g.cellsAround(inked, tile)
+			img, pixels := p.cut(area, d.Boxes, palette)
+			tiles = append(tiles, tea.Image{
+				Image: img, Key: tileKey(colours, area.Dx(), pixels), Fit: tea.FitStretch,
+				X: area.Min.X / g.Cell.X, Y: area.Min.Y / g.Cell.Y,
+				Width: area.Dx() / g.Cell.X, Height: area.Dy() / g.Cell.Y,
+			})
+		}
+	}
+	return tiles
+}
+
+// inkedArea returns the smallest rectangle that holds the ink within tile.
+func (p *Painter) inkedArea(tile image.Rectangle) (inked image.Rectangle) {
+	const transparent = "\x00"
+	for y := tile.Min.Y; y < tile.Max.Y; y++ {
+		row := p.row(tile, y)
+		if bytes.Count(row, []byte(transparent)) < len(row) {
+			left := tile.Max.X - len(bytes.TrimLeft(row, transparent))
+			right := tile.Min.X + len(bytes.TrimRight(row, transparent))
+			inked = inked.Union(image.Rect(left, y, right, y+1))
+		}
+	}
+	return inked
+}
+
+// cut returns a copy of an area of the sheet, and the bytes of its pixels. It
+// adds the picture of the first of boxes that has one in that area.
+func (p *Painter) cut(area image.Rectangle, boxes []Box, palette Palette) (_ image.Image, pixels []uint8) {
+	part := image.NewPaletted(area, p.sheet.Palette)
+	for y := area.Min.Y; y < area.Max.Y; y++ {
+		copy(part.Pix[part.PixOffset(area.Min.X, y):], p.row(area, y))
+	}
+	for _, b := range boxes {
+		if b.Picture != nil && b.bounds().Overlaps(area) {
+			// The tile is opaque, because reducing its colours could mix up transparent and dark pixels.
+			full := image.NewRGBA(area)
+			draw.Draw(full, area, image.NewUniform(palette.Paper), image.Point{}, draw.Src)
+			draw.Draw(full, area, part, area.Min, draw.Over)
+			draw.Draw(full, area, p.picture(b), area.Min, draw.Over)
+			return full, full.Pix
+		}
+	}
+	return part, part.Pix
+}
+
+var tileSeed = maphash.MakeSeed()
+
+// tileKey returns a text that identifies the appearance of a tile.
+func tileKey(colours string, width int, pixels []uint8) string {
+	return fmt.Sprintf("%x %d %x", maphash.String(tileSeed, colours), width, maphash.Bytes(tileSeed, pixels))
+}

@@ -1,0 +1,196 @@
+package roomview
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/tui/internal/roomview/canvas"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// A tableStyle is one way to arrange the rows of a list in real type.
+type tableStyle struct {
+	columns int
+	// wraps is true if a name may take several lines. Its bar is then below it
+	// instead of beside it.
+	wraps bool
+}
+
+// tableStyles lists the arrangements, from the easiest to read.
+var tableStyles = []tableStyle{{1, false}, {1, true}, {2, false}, {2, true}}
+
+// list lays out the page of the rows that is due, in the given height. It takes
+// the first arrangement, unless a later one gives clearly larger type.
+func (l *imageLayout) list(height float64) (_ panel, ok bool) {
+	rows, clearlyLarger := l.Rows, 1.1
+	if len(rows) > 0 && rows[0].Bar.Total > 0 { // bars are easiest to compare in one column
+		clearlyLarger = 1.25
+	}
+	if pages := l.listPages(height); len(pages) > 1 {
+		index := int(max(0, l.shown)/pageTime) % len(pages)
+		rows, l.pageLabel = pages[index], l.frame.T(text.RoomPage, index+1, len(pages))
+	}
+	var best table
+	for _, style := range tableStyles {
+		least := max(l.size(minSize), best.size*clearlyLarger)
+		_, size := largestFit(least, l.size(maxRowSize), height, func(size float64) panel {
+			return newTable(rows, style, size, l.width).panel(0)
+		})
+		if size > 0 {
+			best = newTable(rows, style, size, l.width)
+		}
+	}
+	return best.panel(height), best.size > 0
+}
+
+// listPages splits the rows into the fewest pages that are legible in the given
+// height.
+func (l *imageLayout) listPages(height float64) (pages [][]Row) {
+	size := l.size(minListSize)
+	tooLong := func(rows []Row) bool {
+		return !slices.ContainsFunc(tableStyles, func(style tableStyle) bool {
+			p := newTable(rows, style, size, l.width).panel(0)
+			return p.fits(height)
+		})
+	}
+	for each := min(len(l.Rows), 2*int(height/size/lineHeight)); each > 0; each-- {
+		count := (len(l.Rows) + each - 1) / each
+		each = (len(l.Rows) + count - 1) / count // gives the pages similar lengths
+		pages = slices.Collect(slices.Chunk(l.Rows, each))
+		if !slices.ContainsFunc(pages, tooLong) {
+			break
+		}
+	}
+	return pages
+}
+
+// A table holds the measurements of a list in one style and size.
+type table struct {
+	tableStyle
+	rows                 []Row
+	size                 float64
+	width                float64 // of a column
+	marks, names, values float64 // the widest of each, with the gap beside a mark or value
+	valuesBelow          bool    // each value has a line of its own
+}
+
+// columnGap is the space between two columns, in ems.
+const columnGap = 1.3
+
+// newTable measures rows for a table of at most the given width.
+func newTable(rows []Row, style tableStyle, size, width float64) table {
+	t := table{tableStyle: style, rows: rows, size: size}
+	t.width = (width+size*columnGap)/float64(style.columns) - size*columnGap
+	bold := textStyle{size: size, weight: canvas.Bold}
+	for _, r := range rows {
+		t.marks, t.names = max(t.marks, bold.widthOf(r.Mark)), max(t.names, bold.widthOf(r.Name))
+		t.values = max(t.values, bold.widthOf(r.Value))
+		if r.Bar.Total > 0 { // nothing may move when a total gains a digit
+			t.values = max(t.values, bold.widthOf(strconv.Itoa(r.Bar.Total)))
+		}
+	}
+	t.marks, t.values = t.marks+min(t.marks, size*.5), t.values+min(t.values, size*.5)
+	if t.wraps && t.values > t.width/3 {
+		t.values, t.valuesBelow = 0, true
+	}
+	return t
+}
+
+// panel lays out the table. It spreads the rows towards the given height, which
+// may be 0.
+func (t table) panel(height float64) panel {
+	const maxGap = .6 // in ems
+	var entries []panel
+	for _, r := range t.rows {
+		entries = append(entries, t.entry(r))
+	}
+	columns, gap := t.split(entries), t.size*maxGap
+	for _, column := range columns {
+		gap = min(gap, max(0, height-totalHeight(column))/float64(len(column)))
+	}
+	p := panel{width: min(t.width, t.marks+t.names+t.values)}
+	for i, column := range columns {
+		y := gap / 2
+		for _, e := range column {
+			p.place(e, float64(i)*(t.width+t.size*columnGap), y)
+			y += e.height + gap
+		}
+	}
+	return p
+}
+
+// split distributes entries over the table's columns, so that the tallest
+// column is as short as possible.
+func (t table) split(entries []panel) [][]panel {
+	if t.columns < 2 || len(entries) < 2 {
+		return [][]panel{entries}
+	}
+	tallest := func(at int) float64 { return max(totalHeight(entries[:at]), totalHeight(entries[at:])) }
+	best := (len(entries) + 1) / 2
+	for at := 1; at < len(entries); at++ {
+		if tallest(at) < tallest(best)-1 {
+			best = at
+		}
+	}
+	return [][]panel{entries[:best], entries[best:]}
+}
+
+func totalHeight(panels []panel) (height float64) {
+	for _, p := range panels {
+		height += p.height
+	}
+	return height
+}
+
+// entry lays out one row: its mark, name, bar and value.
+func (t table) entry(r Row) (p panel) {
+	const (
+		minBarShare     = .25  // of the column's width
+		tightLineHeight = 1.12 // the least at which accents clear the line above
+	)
+	style := textStyle{size: t.size, weight: canvas.Bold, ink: r.Tone.ink(), oneLine: !t.wraps}
+	mark := style
+	if r.Tone == "" {
+		mark.ink = inkFaint
+	}
+	p.put(r.Mark, mark, t.marks-t.size*.5-mark.widthOf(r.Mark), 0)
+	name := panel{width: t.width - t.marks - t.values}
+	name.write(r.Name, style)
+	if t.valuesBelow {
+		name.write(r.Value, textStyle{size: t.size * .8, ink: inkFaint})
+	} else {
+		p.put(r.Value, style, t.width-style.widthOf(r.Value), 0)
+	}
+	p.place(name, t.marks, 0)
+	if !t.wraps {
+		p.height = t.size * tightLineHeight
+	}
+	switch {
+	case r.Bar.Total > 0 && t.wraps:
+		p.drawBar(r.Bar, t.marks, p.height+t.size*.03, t.width-t.marks, t.size*.24)
+		p.height += t.size * .34
+	case r.Bar.Total > 0:
+		x := t.marks + t.names + t.size*.6
+		p.drawBar(r.Bar, x, t.size*.3, t.width-t.values-x, t.size*.66)
+		p.overflows = p.overflows || t.width-t.values-x < t.width*minBarShare
+	case t.wraps:
+		p.height += t.size * .25 // sets a wrapped name apart from the next
+	}
+	return p
+}
+
+// drawBar draws b in the given rectangle, with a tick at the votes needed.
+func (p *panel) drawBar(b widget.Bar, x, y, w, h float64) {
+	length := func(votes int) float64 { return w * min(1, float64(votes)/float64(b.Total)) }
+	ink := inkBar
+	if b.Good {
+		ink = inkGood
+	}
+	p.fill(inkTrack, x, y, w, h)
+	p.fill(ink, x, y, length(b.Votes), h)
+	if b.Need > 0 {
+		tick := max(3, h/6)
+		p.fill(inkText, x+length(b.Need)-tick, y-h/6, tick, h+h/3)
+	}
+}

@@ -1,0 +1,309 @@
+package roomview
+
+import (
+	"bytes"
+	"flag"
+	"fmt"
+	"image"
+	"image/color"
+	"image/draw"
+	"image/png"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/ansi"
+	"pgregory.net/rapid"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/roomview/canvas"
+	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget"
+)
+
+var slideFolder = flag.String("slides", "", "write the sample slides as PNG files to this `folder`")
+
+var (
+	sixelTerminal = tea.ImageSupportMsg{Protocol: tea.ImageProtocolSixel, CellWidth: 10, CellHeight: 20}
+	logoColour    = color.RGBA{0x10, 0x50, 0xc0, 0xff}
+)
+
+// realTypeRenderer returns a Renderer for a terminal that shows images. Its logo is
+// a square of logoColour.
+func realTypeRenderer() *Renderer {
+	r := NewRenderer(RendererOptions{Logo: func() ([]byte, error) {
+		var file bytes.Buffer
+		err := png.Encode(&file, image.NewPaletted(image.Rect(0, 0, 90, 90), color.Palette{logoColour}))
+		return file.Bytes(), err
+	}})
+	loadLogo, _ := r.Update(sixelTerminal)
+	r.Update(loadLogo())
+	return r
+}
+
+// photograph returns the pixels of a slide on a sixelTerminal.
+func photograph(f widget.Frame, p Picture, slide DrawnSlide) *image.RGBA {
+	cell := image.Pt(sixelTerminal.CellWidth, sixelTerminal.CellHeight)
+	screen := image.NewRGBA(image.Rect(0, 0, f.W*cell.X, f.H*cell.Y))
+	paper := slidePalette(f.Theme.SlideName(p.Colours)).Paper
+	draw.Draw(screen, screen.Rect, image.NewUniform(paper), image.Point{}, draw.Src)
+	for _, tile := range slide.Images {
+		area := image.Rect(tile.X*cell.X, tile.Y*cell.Y, (tile.X+tile.Width)*cell.X, (tile.Y+tile.Height)*cell.Y)
+		draw.Draw(screen, area, tile.Image, tile.Image.Bounds().Min, draw.Over)
+	}
+	return screen
+}
+
+var unitNames = []string{
+	"Văn phòng Bộ", "Vụ Pháp luật hình sự - hành chính", "Vụ Pháp luật dân sự - kinh tế", "Vụ Tổ chức cán bộ",
+	"Vụ Các vấn đề chung về xây dựng pháp luật", "Cục Kế hoạch – Tài chính", "Vụ Pháp luật quốc tế",
+	"Cục Công tác phía Nam", "Vụ Hợp tác quốc tế", "Thanh tra Bộ", "Cục Công nghệ thông tin",
+	"Vụ Thi đua – Khen thưởng", "Văn phòng Đảng – Đoàn thể",
+}
+
+// unitCount returns the count of an award after the given number of ballot papers.
+func unitCount(papers int) Picture {
+	p := Picture{
+		State: "counting", Heading: "Đề nghị tặng Cờ thi đua Ngành Tư pháp",
+		Details: []string{fmt.Sprintf("Đã kiểm %d trên 13 phiếu, cần 7", papers)},
+	}
+	for i, name := range unitNames {
+		votes := []int{papers, 0, 8, 1, 3}[i%5]
+		row := Row{Mark: fmt.Sprint(i + 1), Name: name, Value: fmt.Sprint(votes)}
+		row.Bar = widget.Bar{Votes: votes, Need: 7, Total: 13, Good: votes >= 7}
+		if row.Bar.Good {
+			row.Tone = Good
+		}
+		p.Rows = append(p.Rows, row)
+	}
+	return p
+}
+
+// samplePictures returns a picture for each way in which slides use their fields.
+func samplePictures() map[string]Picture {
+	const award = "Đề nghị tặng Cờ thi đua Ngành Tư pháp"
+	var nominees []Row
+	for i, name := range unitNames {
+		nominees = append(nominees, Row{Mark: fmt.Sprint(i + 1), Name: name})
+	}
+	action := Row{Mark: "1", Name: "Hoàn thiện hồ sơ đề nghị khen thưởng và gửi Vụ Thi đua – Khen thưởng"}
+	action.Value = "Vụ Pháp luật dân sự - kinh tế, 31/12/2020"
+	return map[string]Picture{
+		"title": {
+			State: "title", Tone: Honour, Overline: "Bộ Tư pháp", Heading: "Cụm thi đua số 1",
+			Sentence: preventBadBreaks("Hội nghị tổng kết công tác thi đua, khen thưởng năm 2020"),
+			Details:  []string{"Hà Nội, ngày 18 tháng 12 năm 2020"},
+		},
+		"item":    {Heading: "Mục 3/12", Sentence: "Báo cáo tổng kết năm 2020", Details: []string{"Trình bày: An"}},
+		"speaker": {Names: []string{"Nguyễn Thị Tố Nga"}, Details: unitNames[1:3], Clock: "Còn 4:32"},
+		"time-up": {Names: []string{"Nguyễn Thị Tố Nga"}, Tone: Urgent, Details: []string{"Hết giờ", unitNames[1]}},
+		"message": {Sentence: strings.Repeat("Mời các đại biểu về chỗ ngồi. ", 20)},
+		"count":   unitCount(9),
+		"test":    TestSlide(lang.Vietnamese, ""),
+		"few":     {Heading: award, Rows: nominees[:4], Details: []string{"Mời bỏ phiếu", "Chọn 2 trong 4"}},
+		"many":    {Heading: award, Rows: nominees, Details: []string{"Chọn 2 trong 13"}},
+		"actions": {Heading: "Ý kiến chỉ đạo", Rows: []Row{action, action, action}},
+		"winners": {Heading: award, Tone: Honour, Names: unitNames[:3]},
+		"all":     {Heading: award, Tone: Honour, Names: unitNames},
+		"winner":  {Heading: award, Tone: Honour, Names: unitNames[4:5], Rows: []Row{{Mark: "✓", Name: "Thanh tra"}}},
+		"page": {
+			Overline: "Báo cáo tổng kết năm 2020", Heading: "II. Kết quả đạt được", Page: PageNumber{2, 5},
+			Points: []Point{
+				{Mark: "1.", Text: "Các đơn vị đã hoàn thành 100% nhiệm vụ trọng tâm đăng ký từ đầu năm."},
+				{Mark: "•", Text: "Thẩm định 312 dự thảo văn bản", Level: 1},
+				{Mark: "2.", Text: "Phong trào thi đua được phát động sâu rộng."},
+			},
+		},
+	}
+}
+
+// The sizes include that of a slide above a few lines of the editor.
+func TestRenderer_DrawsEverySampleInRealTypeWithLogo(t *testing.T) {
+	r := realTypeRenderer()
+	for name, p := range samplePictures() {
+		for i, f := range []widget.Frame{
+			testFrame(120, 27, false), testFrame(120, 23, false), testFrame(80, 21, false), testFrame(192, 54, false),
+		} {
+			p.Colours = theme.SlideNames()[i]
+			slide := r.DrawWithoutFooter(f, p, 0)
+			if f.W > 120 {
+				p.Footer = Footer{Meeting: "Hội nghị tổng kết năm 2020", Notice: "SỐ LIỆU MINH HỌA", Time: "14:00"}
+				slide = r.Draw(f, p, 0)
+			}
+			photo := photograph(f, p, slide)
+			logo := []byte{logoColour.R, logoColour.G, logoColour.B, logoColour.A}
+			under := strings.TrimSpace(ansi.Strip(strings.Join(slide.Lines, "")))
+			if !bytes.Contains(photo.Pix, logo) || under != "" || len(slide.Lines) != f.H || slide.PageLabel != "" {
+				t.Errorf("%s at %d×%d: no logo, several pages, or text under the images: %q", name, f.W, f.H, under)
+			}
+			savePhoto(t, fmt.Sprintf("%s-%s.png", p.Colours, name), photo)
+		}
+	}
+}
+
+func savePhoto(t *testing.T, name string, photo image.Image) {
+	t.Helper()
+	if *slideFolder == "" {
+		return
+	}
+	var file bytes.Buffer
+	if err := png.Encode(&file, photo); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(*slideFolder, name), file.Bytes(), 0o600); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestRenderer_FitsTinyWindows(t *testing.T) {
+	r := realTypeRenderer()
+	for name, p := range samplePictures() {
+		for _, size := range []image.Point{{0, 0}, {1, 1}, {2, 30}, {9, 2}, {20, 5}, {200, 3}} {
+			slide := r.Draw(testFrame(size.X, size.Y, false), p, 0)
+			if len(slide.Lines) != size.Y || (size.Y > 0 && len(slide.Above(size.Y-1).Images) != len(slide.Images)) {
+				t.Errorf("%s at %v: %d lines, or an image in the last one", name, size, len(slide.Lines))
+			}
+		}
+	}
+}
+
+// Every word of a picture is on one of its pages, within the slide, and clear of
+// all other text.
+func TestLayOutImage_KeepsAllTextInsideAndApart(t *testing.T) {
+	words := rapid.SampledFrom([]string{"Vụ", "luật", "-", "Nguyễn", "Müller", "International", "năm\u00a02021"})
+	rapid.Check(t, func(t *rapid.T) {
+		var tags []string
+		phrase := func(maxWords int) string {
+			tags = append(tags, fmt.Sprintf("Q%dz", len(tags)))
+			return strings.Join(append(rapid.SliceOfN(words, 0, maxWords).Draw(t, "words"), tags[len(tags)-1]), " ")
+		}
+		p := Picture{Overline: phrase(5), Heading: phrase(12), Details: []string{phrase(12), phrase(8)}}
+		kind := rapid.IntRange(0, 3).Draw(t, "kind")
+		for i := range rapid.IntRange(1, []int{20, 1, 5, 80}[kind]).Draw(t, "count") {
+			switch kind {
+			case 0:
+				p.Names = append(p.Names, phrase(6))
+			case 1:
+				p.Sentence = phrase(60)
+			case 2:
+				p.Points = append(p.Points, Point{Mark: "•", Text: phrase(8), Level: i % 3})
+			default:
+				p.Rows = append(p.Rows, Row{Mark: "1", Name: phrase(9), Value: "0", Bar: widget.Bar{Total: 9}})
+			}
+		}
+		size := image.Pt(rapid.IntRange(600, 2000).Draw(t, "width"), rapid.IntRange(280, 1100).Draw(t, "height"))
+		shown := ""
+		for page := 0; ; page++ {
+			d, label, ok := layOutImage(testFrame(1, 1, false), p, nil, size, time.Duration(page)*pageTime)
+			if !ok {
+				t.Fatal("the picture does not fit")
+			}
+			shown += checkTexts(t, d, size)
+			if label == "" || strings.HasSuffix(label, fmt.Sprint("/", page+1)) {
+				break
+			}
+		}
+		if i := slices.IndexFunc(tags, func(tag string) bool { return !strings.Contains(shown, tag) }); i >= 0 {
+			t.Fatalf("%s is lost", tags[i])
+		}
+	})
+}
+
+// checkTexts checks that the texts of d lie within size and do not overlap, and
+// returns them.
+func checkTexts(t *rapid.T, d canvas.Drawing, size image.Point) (all string) {
+	var taken []image.Rectangle
+	for _, s := range d.Texts {
+		right := s.X + canvas.Width(s.Text, s.Weight)*s.Size
+		area := image.Rect(int(s.X), int(s.Y-s.Size*.85), int(right), int(s.Y+s.Size*.2))
+		if !area.In(image.Rectangle{Max: size}) || slices.ContainsFunc(taken, area.Overlaps) {
+			t.Fatalf("%q at %v is outside the slide or on other text", s.Text, area)
+		}
+		taken, all = append(taken, area), all+s.Text+" "
+	}
+	return all
+}
+
+// At a third of its size, the slide still has type of 9 pixels and bars of 2.
+func TestLayOutImage_ThirteenUnitsAreLarge(t *testing.T) {
+	p := unitCount(9)
+	d, label, _ := layOutImage(testFrame(120, 27, false), p, nil, image.Pt(1200, 540), 0)
+	sizeOf := func(prefix string) float64 {
+		i := slices.IndexFunc(d.Texts, func(s canvas.Text) bool { return strings.HasPrefix(s.Text, prefix) })
+		return d.Texts[i].Size
+	}
+	if names := sizeOf("Thanh tra"); label != "" || names < 27 || sizeOf(p.Heading) <= sizeOf("Đã kiểm") {
+		t.Errorf("page %q, names of %v pixels, heading of %v", label, names, sizeOf(p.Heading))
+	}
+	for _, b := range d.Boxes {
+		if b.Ink == inkTrack && b.H < 6 {
+			t.Errorf("a bar is %v pixels high", b.H)
+		}
+	}
+}
+
+func TestRenderer_BallotPaperChangesFewPixels(t *testing.T) {
+	r, f := realTypeRenderer(), testFrame(120, 27, false)
+	before := r.DrawWithoutFooter(f, unitCount(8), 0).Images
+	cells := 0
+	for _, tile := range r.DrawWithoutFooter(f, unitCount(9), 0).Images {
+		if !slices.ContainsFunc(before, func(old tea.Image) bool { return old.Key == tile.Key }) {
+			cells += tile.Width * tile.Height
+		}
+	}
+	if cells == 0 || cells > f.W*f.H/10 {
+		t.Errorf("three marks changed %d of %d cells", cells, f.W*f.H)
+	}
+}
+
+func TestRenderer_FallsBackToBlockLetters(t *testing.T) {
+	f, latin := testFrame(120, 27, false), Picture{Names: []string{"Zoë"}}
+	sixteenColours := f
+	sixteenColours.Theme = theme.New(theme.Dark, true, theme.Colours16)
+	halfBlocks, switched := NewRenderer(RendererOptions{}), realTypeRenderer()
+	halfBlocks.Update(tea.ImageSupportMsg{Protocol: tea.ImageProtocolHalfBlocks, CellWidth: 10, CellHeight: 20})
+	huge := realTypeRenderer()
+	huge.Update(tea.ImageSupportMsg{Protocol: tea.ImageProtocolSixel, CellWidth: 1 << 30, CellHeight: 1 << 30})
+	switched.Draw(f, latin, 0)
+	switched.SwitchLetters()
+	for name, c := range map[string]struct {
+		*Renderer
+		f widget.Frame
+		p Picture
+	}{
+		"no answer":     {NewRenderer(RendererOptions{}), f, latin},
+		"no images":     {halfBlocks, f, latin},
+		"switched off":  {switched, f, latin},
+		"huge cells":    {huge, f, latin},
+		"16 colours":    {realTypeRenderer(), sixteenColours, latin},
+		"Chinese":       {realTypeRenderer(), f, Picture{Names: []string{"王小明"}}},
+		"Arabic":        {realTypeRenderer(), f, Picture{Names: []string{"محمد"}}},
+		"endless word":  {realTypeRenderer(), f, Picture{Sentence: strings.Repeat("m", 300)}},
+		"a single line": {realTypeRenderer(), f.WithSize(120, 1), latin},
+	} {
+		if slide := c.Draw(c.f, c.p, 0); slide.Images != nil || !slices.Equal(slide.Lines, Draw(c.f, c.p, 0)) {
+			t.Errorf("%s: the slide is not in block letters", name)
+		}
+	}
+}
+
+func TestRenderer_TurnsPagesOfLongList(t *testing.T) {
+	r, f, p := realTypeRenderer(), testFrame(120, 27, false), countOf(60, 9)
+	first, second := r.DrawWithoutFooter(f, p, 0), r.DrawWithoutFooter(f, p, pageTime)
+	if first.Images == nil || !strings.Contains(first.PageLabel, "1/") || !strings.Contains(second.PageLabel, "2/") {
+		t.Errorf("the pages are %q and %q", first.PageLabel, second.PageLabel)
+	}
+}
+
+func TestSlidePalette_HasBackgroundsOfThemes(t *testing.T) {
+	for _, n := range theme.SlideNames() {
+		want := color.RGBAModel.Convert(theme.New(n, true, theme.TrueColour).Background)
+		if got := slidePalette(n).Paper; got != want {
+			t.Errorf("%s: got %v, want %v", n, got, want)
+		}
+	}
+}

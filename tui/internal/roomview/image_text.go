@@ -1,0 +1,158 @@
+package roomview
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"thuky/tui/internal/roomview/canvas"
+)
+
+// A slide in real type is built from panels. All their measurements are in pixels.
+
+// A panel is a part of a slide in real type. It grows downwards.
+type panel struct {
+	canvas.Drawing
+	width, height float64
+	overflows     bool // a line is wider than the panel
+}
+
+// A textStyle says how a panel sets text.
+type textStyle struct {
+	size    float64
+	weight  canvas.Weight
+	ink     canvas.Ink
+	centred bool
+	oneLine bool // the text must not wrap
+}
+
+// The height of a line and the position of its baseline, in ems. They leave
+// space for the stacked accents of Vietnamese.
+const (
+	lineHeight = 1.2
+	baseline   = .96
+)
+
+func (s textStyle) widthOf(text string) float64 { return canvas.Width(text, s.weight) * s.size }
+
+// fits reports whether the panel's content is within its width and the given height.
+func (p *panel) fits(height float64) bool { return !p.overflows && p.height <= height }
+
+// put adds one line of text whose top left corner is at x, y. The panel does not grow.
+func (p *panel) put(text string, s textStyle, x, y float64) {
+	if text != "" {
+		p.Texts = append(p.Texts, canvas.Text{
+			Text: text, X: x, Y: y + s.size*baseline, Size: s.size, Weight: s.weight, Ink: s.ink,
+		})
+	}
+}
+
+// write adds text at the bottom of the panel, on as many lines as it needs.
+func (p *panel) write(text string, s textStyle) {
+	for paragraph := range strings.Lines(text) {
+		for _, line := range s.wrap(paragraph, p.width) {
+			free := p.width - s.widthOf(line)
+			p.overflows = p.overflows || free < 0
+			if !s.centred {
+				free = 0
+			}
+			p.put(line, s, free/2, p.height)
+			p.height += s.size * lineHeight
+		}
+	}
+}
+
+// fill adds a rectangle. The panel does not grow.
+func (p *panel) fill(ink canvas.Ink, x, y, w, h float64) {
+	p.Boxes = append(p.Boxes, canvas.Box{X: x, Y: y, W: w, H: h, Ink: ink})
+}
+
+// skip adds a gap at the bottom of the panel, unless the panel is empty.
+func (p *panel) skip(gap float64) {
+	if p.height > 0 {
+		p.height += gap
+	}
+}
+
+// place adds other with its top left corner at x, y, and grows to hold it.
+func (p *panel) place(other panel, x, y float64) {
+	p.Add(other.Drawing, x, y)
+	p.height, p.overflows = max(p.height, y+other.height), p.overflows || other.overflows
+}
+
+// wrap breaks a paragraph into the fewest lines that fit the given width.
+// Bold lines, which hold names and headings, get similar lengths, or end at a dash
+// if that needs no further line. A word that is too wide is split at its
+// no-break spaces, and otherwise stays too wide.
+func (s textStyle) wrap(paragraph string, width float64) []string {
+	var words []string
+	for _, word := range strings.FieldsFunc(paragraph, func(r rune) bool { return r <= ' ' }) {
+		if s.widthOf(word) > width {
+			words = append(words, strings.Fields(word)...)
+		} else {
+			words = append(words, word)
+		}
+	}
+	if s.oneLine {
+		width = math.Inf(1)
+	}
+	lines := s.fillLines(words, width)
+	if len(lines) < 2 || (s.weight == canvas.Regular && !s.centred) {
+		return lines
+	}
+	if at := slices.IndexFunc(words, endsWithDash) + 1; at > 0 {
+		parts := slices.Concat(s.fillLines(words[:at], width), s.fillLines(words[at:], width))
+		if len(parts) == len(lines) {
+			return parts
+		}
+	}
+	for narrower := width; narrower > width/2; {
+		narrower *= .95
+		next := s.fillLines(words, narrower)
+		if len(next) > len(lines) {
+			break
+		}
+		lines = next
+	}
+	return lines
+}
+
+func endsWithDash(word string) bool { return strings.TrimRight(word, "-–—") != word }
+
+// fillLines puts as many words on each line as fit the given width.
+func (s textStyle) fillLines(words []string, width float64) (lines []string) {
+	first, used, space := 0, 0.0, s.widthOf(" ")
+	for i, word := range words {
+		if i > first && used+s.widthOf(word) > width {
+			lines, first, used = append(lines, strings.Join(words[first:i], " ")), i, 0
+		}
+		used += s.widthOf(word) + space
+	}
+	if first < len(words) {
+		lines = append(lines, strings.Join(words[first:], " "))
+	}
+	return lines
+}
+
+// truncate shortens text to the given width, and ends it with an ellipsis if so.
+func (s textStyle) truncate(text string, width float64) string {
+	for words := strings.Fields(text); len(words) > 0 && s.widthOf(text) > width; {
+		words = words[:len(words)-1]
+		text = strings.Join(words, " ") + "…"
+	}
+	return text
+}
+
+// largestFit returns the panel that build makes for the largest whole size, from
+// least to most, at which it fits the given height. size is 0 if it never fits.
+func largestFit(least, most, height float64, build func(size float64) panel) (best panel, size float64) {
+	for low, high := math.Ceil(least), math.Floor(most); low <= high; {
+		middle := math.Floor((low + high) / 2)
+		if p := build(middle); p.fits(height) {
+			best, size, low = p, middle, middle+1
+		} else {
+			high = middle - 1
+		}
+	}
+	return best, size
+}

@@ -1,0 +1,264 @@
+package roomview
+
+import (
+	"bytes"
+	"image"
+	"image/png"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/tui/internal/roomview/canvas"
+	"thuky/tui/internal/terminal"
+	"thuky/tui/internal/widget"
+)
+
+// SwitchKey is the key that switches between real type and block letters, on
+// the test slide and in a [Window].
+const SwitchKey = "tab"
+
+// RendererOptions configure a Renderer. The zero value uses real type where the
+// terminal can show it, has no logo and saves nothing.
+type RendererOptions struct {
+	BlockLetters bool // the user has turned real type off
+	// SaveBlockLetters saves that choice for the next start. It may be nil.
+	SaveBlockLetters func(bool) error
+	// Logo returns the organisation's logo as a PNG image, or nil if there is
+	// none. It may be nil.
+	Logo func() ([]byte, error)
+}
+
+// A Renderer draws pictures for one terminal: in real type if the terminal can
+// show images, and otherwise in block letters. It remembers its last results,
+// because most key presses change only the controls below the slide.
+type Renderer struct {
+	opts    RendererOptions
+	support tea.ImageSupportMsg // zero until the terminal has answered
+	logo    image.Image         // may be nil
+	saving  bool                // the choice of letters is being saved
+	painter canvas.Painter
+	recent  [2]cachedSlide // a slide, and the same one shrunk for a message
+}
+
+// NewRenderer returns a Renderer that draws block letters until the terminal
+// has answered the command of [Renderer.Init].
+func NewRenderer(opts RendererOptions) *Renderer { return &Renderer{opts: opts} }
+
+// A DrawnSlide is a picture as it appears on a terminal. Its slices must not be
+// modified.
+type DrawnSlide struct {
+	Lines     []string    // only the background if the slide is in real type
+	Images    []tea.Image // to put over Lines; nil for block letters
+	PageLabel string      // empty if there is one page
+}
+
+// UsesRowsFrom reports whether s shows anything in the given row or below it.
+func (s DrawnSlide) UsesRowsFrom(row int) bool {
+	hasText := strings.TrimSpace(ansi.Strip(strings.Join(s.Lines[row:], ""))) != ""
+	return hasText || slices.ContainsFunc(s.Images, func(tile tea.Image) bool { return tile.Y+tile.Height > row })
+}
+
+// Above returns the part of s above the given row.
+func (s DrawnSlide) Above(row int) DrawnSlide {
+	part := DrawnSlide{Lines: s.Lines[:min(len(s.Lines), row)], PageLabel: s.PageLabel}
+	for _, tile := range s.Images {
+		if tile.Y+tile.Height > row {
+			tile.Clip = new(image.Rect(tile.X, 0, tile.X+tile.Width, row))
+		}
+		if tile.Y < row {
+			part.Images = append(part.Images, tile)
+		}
+	}
+	return part
+}
+
+// Init returns a command that asks the terminal of f whether it can show images.
+// It returns nil for the Windows 10 and Linux consoles, which cannot, and which
+// may print the question.
+func (r *Renderer) Init(f widget.Frame) tea.Cmd {
+	if f.NoQuadrants {
+		return nil
+	}
+	return tea.RequestImageSupport
+}
+
+type logoMsg struct{ logo image.Image }
+
+// A LettersSavedMsg reports the outcome of saving the choice between real type
+// and block letters.
+type LettersSavedMsg struct {
+	Err          error
+	blockLetters bool
+}
+
+// Update handles the results of the Renderer's commands, and the terminal's
+// reports of focus. It reports whether msg is one of these.
+func (r *Renderer) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
+	switch msg := msg.(type) {
+	case tea.ImageSupportMsg:
+		r.support = msg
+		if !r.terminalHasImages() {
+			return terminal.Repaint, true // it may have printed the question as text
+		}
+		return r.LoadLogo(), true
+	case logoMsg:
+		r.logo = msg.logo
+	case tea.FocusMsg:
+		return terminal.Repaint, true // xterm brings back erased images when its window reappears
+	case LettersSavedMsg:
+		r.saving = false
+		if msg.blockLetters != r.opts.BlockLetters {
+			return r.saveLetters(), true
+		}
+	default:
+		return nil, false
+	}
+	return nil, true
+}
+
+// LoadLogo returns a command that reads the logo. A logo that cannot be read is
+// left out; exporting a document reports the reason.
+func (r *Renderer) LoadLogo() tea.Cmd {
+	read := r.opts.Logo
+	if read == nil {
+		return nil
+	}
+	return func() tea.Msg {
+		file, _ := read()
+		logo, _ := png.Decode(bytes.NewReader(file))
+		return logoMsg{logo}
+	}
+}
+
+// SwitchLetters switches between real type and block letters, and returns a
+// command that saves the choice.
+func (r *Renderer) SwitchLetters() tea.Cmd {
+	r.opts.BlockLetters = !r.opts.BlockLetters
+	return tea.Batch(r.saveLetters(), terminal.Repaint) // a faulty terminal may have left pixels behind
+}
+
+// saveLetters saves the choice of letters in the background. Only one save runs
+// at a time, so that the latest choice is written last.
+func (r *Renderer) saveLetters() tea.Cmd {
+	save, blockLetters := r.opts.SaveBlockLetters, r.opts.BlockLetters
+	if save == nil || r.saving {
+		return nil
+	}
+	r.saving = true
+	return func() tea.Msg { return LettersSavedMsg{save(blockLetters), blockLetters} }
+}
+
+func (r *Renderer) terminalHasImages() bool {
+	return r.support.Protocol != tea.ImageProtocolAuto && r.support.Protocol != tea.ImageProtocolHalfBlocks
+}
+
+// CanUseRealType reports whether the terminal of f can show slides in real type.
+// That needs images and at least 256 colours.
+func (r *Renderer) CanUseRealType(f widget.Frame) bool {
+	return r.terminalHasImages() && f.Theme.CanFillSlides()
+}
+
+// UsesRealType reports whether the terminal of f can show slides in real type,
+// and the user has not chosen block letters instead.
+func (r *Renderer) UsesRealType(f widget.Frame) bool {
+	return r.CanUseRealType(f) && !r.opts.BlockLetters
+}
+
+// WithImages returns view with the given images of a slide. It also asks for the
+// reports of focus that [Renderer.Update] needs.
+func (r *Renderer) WithImages(view tea.View, images []tea.Image) tea.View {
+	view.Images, view.ReportFocus = images, r.terminalHasImages()
+	return view
+}
+
+// Draw draws p as exactly f.H lines of at most f.W cells, with its footer. If p
+// has several pages, the time for which it has been shown selects one.
+func (r *Renderer) Draw(f widget.Frame, p Picture, shown time.Duration) DrawnSlide {
+	return r.drawOnce(slideKey{frame: f, picture: p, hasFooter: true}, shown)
+}
+
+// DrawWithoutFooter is like Draw, but omits the footer, because the control strip
+// takes its place.
+func (r *Renderer) DrawWithoutFooter(f widget.Frame, p Picture, shown time.Duration) DrawnSlide {
+	p.Footer = Footer{}
+	return r.drawOnce(slideKey{frame: f, picture: p}, shown)
+}
+
+// A slideKey holds everything that determines a DrawnSlide, apart from the time.
+type slideKey struct {
+	frame     widget.Frame
+	picture   Picture
+	hasFooter bool
+	cell      image.Point // in pixels; zero for block letters
+	logo      image.Image
+}
+
+func (k slideKey) equal(other slideKey) bool {
+	sameArea := k.frame == other.frame && k.hasFooter == other.hasFooter && k.cell == other.cell
+	return sameArea && k.logo == other.logo && reflect.DeepEqual(k.picture, other.picture)
+}
+
+type cachedSlide struct {
+	key   slideKey
+	turn  time.Duration // how many times a list would have turned its page
+	slide DrawnSlide
+}
+
+// drawOnce draws the slide that k describes, unless it is one of the recent ones.
+func (r *Renderer) drawOnce(k slideKey, shown time.Duration) DrawnSlide {
+	if r.UsesRealType(k.frame) {
+		k.cell, k.logo = image.Pt(r.support.CellWidth, r.support.CellHeight), r.logo
+	}
+	turn := shown / pageTime
+	for _, c := range r.recent {
+		if c.key.equal(k) && (c.turn == turn || c.slide.PageLabel == "") {
+			return c.slide
+		}
+	}
+	slide, ok := r.drawRealType(k, shown)
+	if !ok {
+		slide = drawBlockLetters(k.frame, k.picture, shown, k.hasFooter)
+	}
+	r.recent[0], r.recent[1] = cachedSlide{k, turn, slide}, r.recent[0]
+	return slide
+}
+
+// drawRealType draws a slide as images over blank lines. ok is false if real type
+// is not in use, the slide does not fit, or the fonts lack one of its letters.
+func (r *Renderer) drawRealType(k slideKey, shown time.Duration) (slide DrawnSlide, ok bool) {
+	f, p := k.frame, k.picture
+	grid := canvas.Grid{Columns: f.W, Rows: f.H, Cell: k.cell, FewTiles: os.Getenv("TMUX") != ""}
+	if k.hasFooter { // a sixel image in the last row would scroll the screen
+		grid.Rows--
+	}
+	if !grid.IsUsable() {
+		return slide, false
+	}
+	drawing, pageLabel, fits := layOutImage(f, p, k.logo, grid.Bounds().Size(), shown)
+	if !fits || !drawing.CanPaint() {
+		return slide, false
+	}
+	palette := slidePalette(f.Theme.SlideName(p.Colours))
+	paper := ansi.Style{}.BackgroundColor(palette.Paper)
+	lines := slices.Repeat([]string{paper.Styled(widget.Fit("", f.W))}, f.H)
+	if k.hasFooter { // the hint stays text, in case the terminal fails to show images
+		hint := widget.FitRight(p.Footer.CoveredHint+" ", f.W)
+		lines[f.H-1] = paper.ForegroundColor(palette.Inks[inkFaint].Front).Styled(hint)
+	}
+	return DrawnSlide{lines, r.painter.Tiles(drawing, palette, grid), pageLabel}, true
+}
+
+// drawBlockLetters draws a slide in block letters.
+func drawBlockLetters(f widget.Frame, p Picture, shown time.Duration, hasFooter bool) DrawnSlide {
+	if !hasFooter {
+		lines, pageLabel := DrawWithoutFooter(f, p, shown)
+		return DrawnSlide{Lines: lines, PageLabel: pageLabel}
+	}
+	lines, pageLabel := drawWithFooter(f, p, shown)
+	return DrawnSlide{Lines: lines, PageLabel: pageLabel}
+}

@@ -3,7 +3,9 @@ package export
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
+	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 )
 
@@ -12,6 +14,7 @@ import (
 //
 //   - a heading, and the paragraph that opens its section, such as the time at
 //     which an agenda item began;
+//   - a paragraph or list item that serves as a heading;
 //   - an introduction that ends with a colon;
 //   - a line for handwriting, and the prompt before it;
 //   - the last two blocks before the signatures, so that nobody signs a page
@@ -38,12 +41,13 @@ func keepWithNextFlagsForBlocks(blocks []paper.Block, signed bool) []bool {
 		case paper.Paragraph:
 			byHand := isHandwritingLine(b.Runs) || isHandwritingLine(nextParagraph.Runs)
 			opensSection := i > 0 && isFirstBlockOfSection(blocks[i-1], blocks[i+1])
-			keep[i] = endsBody || byHand || introducesBlock(b.Runs, blocks[i+1]) || opensSection
+			leadsOn := introducesBlock(b.Runs, blocks[i+1]) || paragraphServesAsHeading(b)
+			keep[i] = endsBody || byHand || leadsOn || opensSection
 		case paper.Table:
 			beforeBlankTable := i == len(blocks)-2 && isSmallBlankTable(blocks[i+1]) && signed
 			keep[i] = endsBody || beforeBlankTable
 		case paper.Item:
-			keep[i] = endsBody || introducesBlock(b.Runs, blocks[i+1])
+			keep[i] = endsBody || introducesBlock(b.Runs, blocks[i+1]) || itemServesAsHeading(b, blocks[i+1])
 		}
 	}
 	return keep
@@ -61,6 +65,43 @@ func isSmallBlankTable(b paper.Block) bool {
 // next block, such as a list, a table or a quotation.
 func introducesBlock(runs []paper.Run, next paper.Block) bool {
 	return strings.HasSuffix(strings.TrimSpace(plainText(runs)), ":") && isContentBlock(next)
+}
+
+// isShortPhrase reports whether s could be a heading: it fills at most two lines, and
+// does not end like a sentence.
+func isShortPhrase(s string) bool {
+	const twoLines = 160
+	s = strings.TrimSpace(s)
+	return s != "" && utf8.RuneCountInString(s) <= twoLines && strings.TrimRight(s, ".;!?") == s
+}
+
+// isEmphasised reports whether all the words in runs are bold or italic, or all are in
+// capitals.
+func isEmphasised(runs []paper.Run) bool {
+	s := plainText(runs)
+	isPlain := func(r paper.Run) bool { return !r.Bold && !r.Italic && strings.TrimSpace(r.Text) != "" }
+	return !slices.ContainsFunc(runs, isPlain) || (s == strings.ToUpper(s) && s != strings.ToLower(s))
+}
+
+// paragraphServesAsHeading reports whether p is a short phrase that is set off like a
+// heading. Typed text and included reports often have such headings.
+func paragraphServesAsHeading(p paper.Paragraph) bool {
+	return isShortPhrase(plainText(p.Runs)) && isEmphasised(p.Runs)
+}
+
+// itemServesAsHeading reports whether a list item is a short phrase that heads the
+// next block. It must be set off like a heading or have a nested list, or else be
+// numbered and stand above a paragraph or table.
+func itemServesAsHeading(item paper.Item, next paper.Block) bool {
+	s := plainText(item.Runs)
+	if isEmphasised(item.Runs) { // authors often end a numbered heading with a full stop
+		return isShortPhrase(strings.TrimRight(s, ". "))
+	}
+	if nested, isItem := next.(paper.Item); isItem {
+		return nested.Level > item.Level && isShortPhrase(s)
+	}
+	numbered := item.Marker != "" && !markup.Marker(item.Marker).IsBullet()
+	return numbered && isContentBlock(next) && isShortPhrase(s)
 }
 
 // isContentBlock reports whether b is a paragraph, a list item or a table.

@@ -32,6 +32,12 @@ func paginationCases() (d paper.Document, together [][]string) {
 				paper.Text(mark("d") + ":"), paper.Dash(mark("e")),
 			},
 			{paper.Text(mark("f") + ":"), paper.Table{Columns: head("g"), Rows: rows("h", smallTableRows)}},
+			{
+				paper.Item{Marker: "A.", Level: 1, Runs: []paper.Run{{Text: mark("m") + ".", Bold: true}}},
+				paper.Item{Marker: "1.", Level: 2, Runs: []paper.Run{{Text: mark("n")}}},
+				paper.Paragraph{Runs: []paper.Run{{Text: mark("o"), Italic: true}}},
+				paper.Text(mark("P")), paper.Text(mark("q") + "."),
+			},
 			{paper.Table{Columns: head("k"), Rows: rows("l", smallTableRows+3)}},
 		} {
 			for range n {
@@ -44,6 +50,7 @@ func paginationCases() (d paper.Document, together [][]string) {
 			small = append(small, mark(fmt.Sprint("h", i+1)))
 		}
 		together = append(together, []string{mark("a"), mark("b"), mark("c"), mark("d"), mark("e")}, small,
+			[]string{mark("m"), mark("n"), mark("o"), mark("P"), mark("q")},
 			[]string{mark("l1"), mark("l2")}, []string{mark("l8"), mark("l9")})
 	}
 	d.Body = append(d.Body, paper.Text("Hết."))

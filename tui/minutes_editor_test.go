@@ -312,7 +312,7 @@ func TestEditor_IncludesReports(t *testing.T) {
 	s := story.Open(t, atReport())
 	s.Backend.Reports = map[string]string{"quy.md": "# Báo cáo quỹ\n- Thu 5\n- Chi 3"}
 	s.Press("Báo cáo:", "ctrl+o", "enter", "enter")
-	wantEntries(s, reportItem, "Báo cáo:", "# Báo cáo quỹ", "- Thu 5", "- Chi 3")
+	wantEntries(s, reportItem, "Báo cáo:", "- Thu 5", "- Chi 3")
 	s.Press("ctrl+o", "enter", "down", "enter")
 	wantEntries(s, meeting.AnnexSection, "Báo cáo quỹ", "- Thu 5", "- Chi 3")
 	s.WantNoEvents(func() { s.Press("ctrl+o", "khong-co.docx", "enter") })

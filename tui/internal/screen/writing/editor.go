@@ -14,11 +14,12 @@ import (
 
 // Files finds and reads the documents on disk that can be inserted into the
 // minutes. TextFiles lists their paths. ReadText returns the lines of one
-// document, and a sentence about any content that it could not read. Files is a
-// subset of tui.Backend.
+// document, and a sentence about any content that it could not read. ReadOutline
+// also keeps the depth of headings. Files is a subset of tui.Backend.
 type Files interface {
 	TextFiles() []string
 	ReadText(path string) (lines []string, dropped lang.Text, err error)
+	ReadOutline(path string) (lines []string, dropped lang.Text, err error)
 }
 
 // Editor is the editor for the minutes of the open meeting. It holds the text,

@@ -1,6 +1,7 @@
 package writing
 
 import (
+	"cmp"
 	"path/filepath"
 	"strings"
 
@@ -20,6 +21,7 @@ import (
 type insertedFile struct {
 	fileName string
 	lines    []string
+	title    int       // the number of lines at the start that form its title
 	dropped  lang.Text // a sentence about what the lines lack; may be empty
 }
 
@@ -43,7 +45,12 @@ func (e *Editor) readFileToInsert(meetingID, path string) request.Request {
 	files := e.files
 	return request.Background(func() tea.Msg {
 		lines, dropped, err := files.ReadText(path)
-		r := insertedFile{name.Normalize(filepath.Base(strings.Trim(path, `'" `))), lines, dropped}
+		fileName := name.Normalize(filepath.Base(strings.Trim(path, `'" `)))
+		r := insertedFile{fileName: fileName, lines: lines, dropped: dropped}
+		// The lengths differ only if the file has changed in between.
+		if outline, _, _ := files.ReadOutline(path); len(outline) == len(lines) {
+			r.title = titleLength(lines, outline)
+		}
 		return ui.Reply{MeetingID: meetingID, Do: func(c *ui.Context) request.Request {
 			if err != nil {
 				return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.IncludeFailed), c.Explain(err))}
@@ -54,18 +61,53 @@ func (e *Editor) readFileToInsert(meetingID, path string) request.Request {
 }
 
 // insertionPointPicker returns a dialog that asks whether to insert a file's
-// text into the minutes at the cursor or as an annex.
+// text into the minutes at the cursor or as an annex. If the text must change to fit
+// at the cursor, the dialog says how, and also offers to insert it unchanged.
 func (e *Editor) insertionPointPicker(c *ui.Context, r insertedFile) dialog.Dialog {
-	words := len(strings.Fields(strings.Join(markup.PlainLines(r.lines), " ")))
-	summary := strings.TrimSpace(c.T(text.Included, r.fileName, words) + " " + r.dropped[c.Lang])
-	option := func(label, note lang.Text, include func()) dialog.Option {
-		result := e.editAndSave(include, ui.Notify{Text: summary})
-		return dialog.Option{Label: c.T(label), Note: c.T(note), Result: result}
+	option := func(label lang.Text, note string, include func(), summary string) dialog.Option {
+		return dialog.Option{Label: c.T(label), Note: note, Result: e.editAndSave(include, ui.Notify{Text: summary})}
 	}
-	return dialog.NewPick(r.fileName, []dialog.Option{
-		option(text.IncludeHere, text.IncludeHereNote, func() { e.buffer.InsertLines(r.lines) }),
-		option(text.IncludeAnnex, text.IncludeAnnexNote, func() { e.buffer.AddAnnex(r.annexLines()) }),
-	}, nil)
+	fitted, changes := r.fittedLines(c)
+	options := []dialog.Option{
+		option(text.IncludeHere, cmp.Or(changes, c.T(text.IncludeHereNote)),
+			func() { e.buffer.InsertLines(fitted) }, r.summary(c, fitted)),
+		option(text.IncludeAnnex, c.T(text.IncludeAnnexNote),
+			func() { e.buffer.AddAnnex(r.annexLines()) }, r.summary(c, r.lines)),
+	}
+	if changes == "" {
+		return dialog.NewPick(r.fileName, options, nil)
+	}
+	options = append(options, option(text.IncludeUnchanged, c.T(text.IncludeUnchangedNote),
+		func() { e.buffer.InsertLines(r.lines) }, r.summary(c, r.lines)))
+	return dialog.NewPick(r.fileName, options, nil)
+}
+
+// summary returns the message that reports the insertion of the given lines of r.
+func (r insertedFile) summary(c *ui.Context, inserted []string) string {
+	words := len(strings.Fields(strings.Join(markup.PlainLines(inserted), " ")))
+	return strings.TrimSpace(c.T(text.Included, r.fileName, words) + " " + r.dropped[c.Lang])
+}
+
+// fittedLines returns the file's text as part of an agenda item: without its own
+// title, and without the Roman numerals that Vietnamese minutes use. changes describes
+// how that differs from the file, and is empty if it does not. It quotes the title only
+// if the audience cannot see the screen.
+func (r insertedFile) fittedLines(c *ui.Context) (lines []string, changes string) {
+	lines = r.lines[r.title:]
+	var notes []string
+	if c.Meeting.Info.Locale.Lang() == lang.Vietnamese {
+		if relabelled, label := relabelRomanParts(lines); label != nil {
+			lines, notes = relabelled, append(notes, c.T(text.IncludeRenumbered, label(0), label(1)))
+		}
+	}
+	if r.title > 0 {
+		title := strings.Join(markup.PlainLines(r.lines[:r.title]), " ")
+		if c.VisibleToRoom {
+			title = "…"
+		}
+		notes = append(notes, c.T(text.IncludeWithoutTitle, title))
+	}
+	return lines, strings.Join(notes, " ")
 }
 
 // annexLines returns the file's text as an annex to the minutes, starting with

@@ -63,8 +63,8 @@ func (m *Meeting) EventAttachingScoreTable() Body {
 
 // EventsDroppingScoreTable returns the event payloads that remove the words "và
 // bảng điểm" (and the table of scores) from the name of an agenda item and from
-// its motions. It returns nil if the name lacks those words, or goes on to describe
-// the table.
+// its motions, and make it an ordinary item. It returns nil if the name lacks those
+// words, or goes on to describe the table.
 func (m *Meeting) EventsDroppingScoreTable(it *Item) []Body {
 	without := func(s string) string { return droppableScoreTablePattern().ReplaceAllString(s, "$1") }
 	renamed := it.NewItem
@@ -72,6 +72,7 @@ func (m *Meeting) EventsDroppingScoreTable(it *Item) []Body {
 	if renamed.Name == it.Name {
 		return nil
 	}
+	renamed.Part = Other
 	changes, corrected := []Body{ItemChanged{NewItem: renamed}}, map[string]bool{}
 	for _, r := range m.Rounds {
 		correction := MotionCorrected{Round: r.ID}

@@ -56,9 +56,6 @@ func Kinds() []Kind {
 // that m has or plans the business that they report. Such a document may still
 // have no content.
 func (k Kind) AppliesTo(m *meeting.Meeting) bool {
-	hasItem := func(part meeting.Part) bool {
-		return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return it.Part == part && !it.Skipped })
-	}
 	plans := func(match func(*meeting.Title) bool) bool {
 		return m.Phase() != meeting.Ended && slices.ContainsFunc(m.Titles, match)
 	}
@@ -75,11 +72,11 @@ func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 			return t.Office == meeting.Award && !t.GivesEveryCandidateAGrade()
 		})
 	case NoPledge:
-		planned = hasItem(meeting.Pledging)
+		planned = plansItem(m, meeting.Pledging)
 	case NoDirective:
-		planned = m.Phase() != meeting.Ended && hasItem(meeting.Directing)
+		planned = m.Phase() != meeting.Ended && plansItem(m, meeting.Directing)
 	case NoScores:
-		planned = hasItem(meeting.Scores)
+		planned = plansItem(m, meeting.Scores)
 	case NoWeights:
 		planned = m.IsWeighted()
 	case NoRegister, NoClosedSession:

@@ -52,3 +52,21 @@ func (in membership) includes(k Kind, m *meeting.Meeting) bool {
 	}
 	return k.IsNeededBy(m) && len(k.Build(m)) > 0
 }
+
+// plansPledge reports whether the pledge has a text and is to be signed at the meeting.
+func plansPledge(m *meeting.Meeting) bool {
+	return m.Info.Pledge != "" && plansItem(m, meeting.Pledging)
+}
+
+// plansScoreTable reports whether the meeting needs the program's table of scores.
+// Without scores that is a blank form, which is useless if no item takes the scores or
+// the secretary has a table from elsewhere.
+func plansScoreTable(m *meeting.Meeting) bool {
+	needsForm := len(m.Units) > 0 && plansItem(m, meeting.Scores) && !m.Info.ListsScoresAsAttachment()
+	return needsForm || len(m.Ranking()) > 0
+}
+
+// plansItem reports whether the agenda has an item of the given type that is not skipped.
+func plansItem(m *meeting.Meeting, part meeting.Part) bool {
+	return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return it.Part == part && !it.Skipped })
+}

@@ -21,11 +21,33 @@ func TestSet_DocumentsFollowTheMeeting(t *testing.T) {
 			t.Errorf("set %d has %q, want %q", s, got, kinds)
 		}
 	}
-	want(paper.SetToPrepare, "invitation", "programme", "signin", "scores", "ballot", "runsheet")
+	want(paper.SetToPrepare, "invitation", "programme", "signin", "ballot", "runsheet")
 	want(paper.SetToSend)
 	h.CallRoll().Now(meeting.Closed{Draft: true})
 	want(paper.SetToSign, "minutes")
 	want(paper.SetToSend, "draft")
 	h.Now(meeting.MinutesSigned{})
 	want(paper.SetToSend, "minutes")
+}
+
+func TestSetToPrepare_HasPledgeAndNothingThatIsSkipped(t *testing.T) {
+	h := papertest.NewMeeting(t)
+	info := h.M.Info
+	info.Pledge = "Các đơn vị thi đua hoàn thành nhiệm vụ."
+	h.Now(meeting.InfoChanged{Info: info})
+	for _, it := range []meeting.NewItem{
+		{ID: "talk", Name: "Chấm điểm", Part: meeting.Scores},
+		{ID: "rest", Name: "Ký giao ước", Part: meeting.Pledging},
+	} {
+		h.Now(meeting.ItemChanged{NewItem: it})
+	}
+	for item, kind := range map[meeting.ID]string{"rest": "pledge", "talk": "scores", "vote": "ballot"} {
+		if !slices.Contains(paper.SetToPrepare.Documents(h.M), kind) {
+			t.Errorf("the set lacks %q", kind)
+		}
+		h.Now(meeting.ItemSkipped{Item: item, Reason: "Hết giờ"})
+		if slices.Contains(paper.SetToPrepare.Documents(h.M), kind) {
+			t.Errorf("the set has %q, although its item is skipped", kind)
+		}
+	}
 }

@@ -78,7 +78,9 @@ func table() []row {
 			file:  fileNames{"ban-giao-uoc-thi-dua", "pledge"},
 			build: awards.Pledge, lack: NoPledge,
 			signers: officersSign,
-			sets:    []membership{{set: SetToSign, rank: 70}},
+			sets: []membership{
+				{set: SetToPrepare, rank: 115, when: plansPledge}, {set: SetToSign, rank: 70},
+			},
 		},
 		{
 			name: "follow-ups", title: lang.Text{"Danh mục theo dõi", "Action list"},
@@ -122,7 +124,8 @@ func table() []row {
 			build: awards.Scores, lack: NoScores,
 			signers: officersSign,
 			sets: []membership{
-				{set: SetToPrepare, rank: 80}, {set: SetToSign, rank: 50, when: MinutesNeedScoreTableAttached},
+				{set: SetToPrepare, rank: 80, when: plansScoreTable},
+				{set: SetToSign, rank: 50, when: MinutesNeedScoreTableAttached},
 			},
 		},
 		{

@@ -33,14 +33,17 @@ type ballotPaper struct {
 }
 
 // ballotPapersOf returns a ballot paper for each election or award that is
-// decided by secret ballot. After the meeting has closed, it returns one for
-// each round that was held.
+// decided by secret ballot, unless it was set aside before any vote. After the
+// meeting has closed, it returns one for each round that was held.
 func ballotPapersOf(m *meeting.Meeting) []ballotPaper {
 	var out []ballotPaper
 	for _, t := range m.Titles {
 		if m.Phase() == meeting.Ended {
 			out = append(out, ballotPapersOfPastRounds(m, t)...)
-		} else if s, secret := currentBallotPaper(m, t); secret {
+			continue
+		}
+		setAside := m.LastRound(t) == nil && m.IsPostponedOrSkipped(t)
+		if s, secret := currentBallotPaper(m, t); secret && !setAside {
 			out = append(out, s)
 		}
 	}

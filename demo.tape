@@ -61,6 +61,8 @@ Ctrl+B Wait+Screen /F4  Done/ Sleep 750ms
 Type "dan" Sleep 300ms Enter Wait+Screen /Who nominated/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 400ms
 Type "eve" Sleep 300ms Enter Wait+Screen /Who nominated/ Sleep 300ms Enter Wait+Screen /type to filter/ Sleep 400ms
 Ctrl+B Wait+Screen /F4  Close nominations for Chair:/ Sleep 750ms
+Ctrl+B Wait+Screen /F4  Print the ballot papers for Chair/ Sleep 750ms
+Ctrl+B Wait+Screen /F4  Skip/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Nominate for Committee/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Done/ Sleep 750ms
 Ctrl+G Wait+Screen /F9 working view/ Sleep 500ms
@@ -78,6 +80,8 @@ Screenshot nomination.png Sleep 500ms
 Hide
 Ctrl+G Sleep 400ms
 Escape Sleep 750ms
+Ctrl+B Wait+Screen /F4  Print the ballot papers for Committee/ Sleep 750ms
+Ctrl+B Wait+Screen /F4  Skip/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Start item 5:/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Open the vote on Chair/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Save/ Sleep 750ms

@@ -65,6 +65,7 @@ func (s Secrets) redactedCopyOf(m *Meeting) *Meeting {
 	if m.Heads != nil && s.ids[m.Heads.ID] {
 		v.Heads = nil
 	}
+	v.Ceremony = Ceremony{} // it may be meant for a confidential item
 	v.closedSessions = maps.Clone(s.m.closedSessions)
 	maps.DeleteFunc(v.closedSessions, func(id ID, _ ClosedSession) bool { return s.items[id] != id })
 	v.history.withheld, v.history.edits = &s, s.publicMinutesEdits()

@@ -75,6 +75,16 @@ func (m *Meeting) electionDues() (dues dueList) {
 	return dues
 }
 
+// NeedsBallotPapers reports whether the election or award t is ready for a secret
+// vote, so that its ballot papers can be printed with their final names. It reports
+// false if t needs no vote, and in a meeting that is written up afterwards.
+func (m *Meeting) NeedsBallotPapers(t *Title) bool {
+	if !t.Rule.Method.Secret() || m.IsEnteredAfterMeeting() || m.IsPostponedOrSkipped(t) {
+		return false
+	}
+	return m.isReadyToDecide(t) && (m.SheetOf(t) != nil || !m.canDeclareUnopposed(t))
+}
+
 // isReadyToDecide reports whether the election or award t has something left to
 // decide, and waits for neither nominations nor another vote.
 func (m *Meeting) isReadyToDecide(t *Title) bool {

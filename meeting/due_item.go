@@ -79,9 +79,9 @@ func (m *Meeting) hasSpeech(it *Item) bool {
 }
 
 // awaitsAction reports whether the running item is for a leader's instructions,
-// and no action has been assigned under it yet.
+// and either has no action yet or has prepared ones waiting.
 func (m *Meeting) awaitsAction() bool {
-	return m.isItemTypeRunning(Directing) && !m.hasAssignedAction(m.RunningItem())
+	return m.isItemTypeRunning(Directing) && (len(m.Ceremony.Directions) > 0 || !m.hasAssignedAction(m.RunningItem()))
 }
 
 // hasAssignedAction reports whether an action (work for someone to do) was

@@ -43,5 +43,6 @@ func (a *App) markBallotPapersPrinted(m *meeting.Meeting) tea.Cmd {
 	}
 	a.status.retractNotice(a.t(text.ReprintNotice))
 	a.printedBallots.MarkPrinted(m)
+	a.skipBallotsSteps(m)
 	return a.autosave()
 }

@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
 )
 
 // vietnameseLetter matches a letter that English lacks. englishWord matches an
@@ -77,6 +78,9 @@ func TestPaletteCommands_UseOneLanguage(t *testing.T) {
 					}
 					last = at
 					if strings.Contains(at, "Ctrl+L") { // this switches the language
+						continue
+					}
+					if strings.Contains(at, text.Capitalise(text.BallotsPrint[l])) { // its folder is Vietnamese
 						continue
 					}
 					checkSingleLanguage(t, l, at, s.Press("enter").LinesAtSize(160, 70))

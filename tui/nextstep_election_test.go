@@ -62,7 +62,7 @@ func TestNextStep_DeclaresUnopposedCandidate(t *testing.T) {
 	s.Press("f4")
 	s.Assert(len(s.M().Winners(s.M().Titles[0])) == 1, "nobody is elected")
 
-	s = story.Open(t, story.Nominated(5, 5, 1))
+	s = story.Open(t, story.Nominated(5, 5, 1)).SkipBallotPrinting()
 	s.Want("F4  Bỏ phiếu Cờ thi đua Ngành")
 }
 
@@ -208,5 +208,5 @@ func TestNextStep_RepeatsSkippedNominations(t *testing.T) {
 	s.Press("f4", "esc").WantText(text.DueNominate, "Bằng khen")
 	s.Press("+", "thanh tra", "enter", "enter")
 	s.Assert(len(s.M().Titles[1].Nominees) == 1, "+ has added to another list")
-	s.Press("esc", "f4").WantText(text.DueNominate, "Cờ thi đua Ngành")
+	s.Press("esc", "f4").SkipBallotPrinting().WantText(text.DueNominate, "Cờ thi đua Ngành")
 }

@@ -49,7 +49,7 @@ func TestNextStep_TakesNominationsUnderTheirItemInEveryMeetingType(t *testing.T)
 				item := s.M().RunningItem().ID
 				for _, election := range s.M().Titles {
 					wantStep(s, lang.English, text.DueNominate, election.Name)
-					s.Press("f4", "enter", "enter", "f4", "f4")
+					s.Press("f4", "enter", "enter", "f4", "f4").SkipBallotPrinting()
 					closedIn := s.M().Title(election.ID).ClosedIn
 					s.Assert(closedIn == item, "nominations for %s closed under %q", election.Name, closedIn)
 				}
@@ -81,7 +81,7 @@ func TestNextStep_TakesNominationsAgainAfterVotersReopenThem(t *testing.T) {
 		s.EnterPapers("3", "3", "3", "1", "2")
 		s.Press("f4", "enter").Want("F4  Nominate another: Chair")
 		s.Press("f4", "enter", "enter", "f4").Want("F4  Close nominations for Chair: 3 candidates")
-		s.Press("f4").Want("F4  Vote again: Chair")
+		s.Press("f4").SkipBallotPrinting().Want("F4  Vote again: Chair")
 	}
 }
 
@@ -103,7 +103,7 @@ func TestNextStep_LeavesNominationsWithoutMemberList(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(withoutMemberList(), counted))
 	s.Press("f4", "Amy Ash", "f4", "f4", "Cai Cedar", "f4", "f4", "f4")
 	s.Want("F4  Close nominations for Chair: 2 candidates")
-	s.Press("f4").Want("F4  Open the vote on Chair")
+	s.Press("f4").SkipBallotPrinting().Want("F4  Open the vote on Chair")
 }
 
 func TestNextStep_AsksForTotalThatVoteNeeds(t *testing.T) {
@@ -113,7 +113,7 @@ func TestNextStep_AsksForTotalThatVoteNeeds(t *testing.T) {
 		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x2", Name: "Cai Cedar"}},
 		meeting.NominationsClosed{Title: story.MinistryAward},
 	}))
-	wantStep(s, lang.English, text.DueHeadCount)
+	wantStep(s.SkipBallotPrinting(), lang.English, text.DueHeadCount)
 }
 
 func TestNextStep_AsksForTellersThatVoteNeeds(t *testing.T) {
@@ -137,7 +137,7 @@ func TestNextStep_MovesPastRefusedStepUntilNextEvent(t *testing.T) {
 
 func TestNextStep_OffersElectionThatAgendaLacks(t *testing.T) {
 	bodies := story.WithSetup(committeeElection(2), func(s *meeting.Setup) { s.Items = s.Items[:1] })
-	story.OpenIn(t, lang.English, bodies).Want("F4  Open the vote on Chair")
+	story.OpenIn(t, lang.English, bodies).SkipBallotPrinting().Want("F4  Open the vote on Chair")
 }
 
 func TestNextStep_NamesEachWinnerThatItRevealsThenSettlesSeats(t *testing.T) {

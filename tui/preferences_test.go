@@ -68,7 +68,7 @@ func TestPalette_FindsCommandsBySynonym(t *testing.T) {
 		lang.Vietnamese: {
 			"in":       {text.ExportName},
 			"pdf":      {text.ExportName},
-			"phiếu":    {text.RoundOpen, text.MotionOpen, text.VoteName},
+			"phiếu":    {text.RoundOpen, text.MotionOpen, text.VoteName, text.BallotsPrint},
 			"bầu cử":   {text.TitleAdd, text.TitleEdit, text.RoundOpen, text.NominationsName},
 			"túc số":   {text.AttendanceName, text.MarkRest, text.InfoName},
 			"ngôn ngữ": {text.LanguageName},
@@ -77,7 +77,7 @@ func TestPalette_FindsCommandsBySynonym(t *testing.T) {
 		lang.English: {
 			"print":     {text.ExportName},
 			"pdf":       {text.ExportName},
-			"ballot":    {text.RoundOpen, text.MotionOpen, text.VoteName},
+			"ballot":    {text.RoundOpen, text.MotionOpen, text.VoteName, text.BallotsPrint},
 			"election":  {text.TitleAdd, text.TitleEdit, text.RoundOpen, text.NominationsName},
 			"quorum":    {text.AttendanceName, text.MarkRest, text.InfoName},
 			"language":  {text.LanguageName},

@@ -71,6 +71,7 @@ func TestRoomView_ShowsListBeingNominatedFor(t *testing.T) {
 	for _, opener := range [][]string{{"f4"}, {"+"}, {"x"}} {
 		s := story.OpenMirrored(t, bodies).Press("4", "f4", "f4", "f4")
 		s.Assert(s.M().Titles[0].Closed, "the first list is still open")
+		s.Press("f4", "f4")                // no ballot papers are printed
 		s.WantRoomOnTop("nominees", first) // the chair may still be reading it
 		s.WantNoEvents(func() { s.Press(opener...).WantRoomOnTop("nominees", second) })
 		s.Press("esc", "1", "down", "enter").WantRoomOnTop("item")

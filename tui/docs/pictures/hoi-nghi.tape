@@ -75,6 +75,8 @@ Type "khen thuong" Sleep 300ms Enter Wait+Screen /Ai đề cử/ Sleep 300ms Ent
 Hide
 Ctrl+G Sleep 400ms
 Escape Sleep 750ms
+Ctrl+B Wait+Screen /F4  In phiếu cho Cờ thi đua Ngành/ Sleep 750ms
+Ctrl+B Wait+Screen /F4  Để sau, làm tiếp/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Bắt đầu mục 8:/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Biểu quyết: Bầu Tổ kiểm phiếu/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Ghi/ Sleep 750ms
@@ -118,6 +120,8 @@ Enter Sleep 1600ms
 # The second vote is counted, and the conference runs to its close.
 Hide
 Ctrl+G Sleep 750ms
+Ctrl+B Wait+Screen /F4  Để sau, làm tiếp/ Sleep 750ms
+Ctrl+B Wait+Screen /F4  Bỏ phiếu Cờ thi đua Chính/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Ghi/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Phát phiếu: Cờ thi đua Chính/ Sleep 750ms
 Ctrl+B Wait+Screen /F4  Ghi/ Sleep 750ms

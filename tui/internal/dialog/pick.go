@@ -60,6 +60,7 @@ type Pick struct {
 	dropped         string                              // the refused name that the filter text has replaced
 	private         bool                                // see Private
 	privateText     bool                                // see PrivateText
+	skippable       bool                                // see Skippable
 	reopened        bool                                // see Reopened
 	openedByLetter  bool                                // see WithQuery
 	onList          func(rows []string) request.Request // may be nil; see OnList
@@ -116,6 +117,13 @@ func (p *Pick) WithNoMatchRemark(remark string) *Pick {
 // or moves the cursor, and Ctrl+Z undoes the last entry. It returns p.
 func (p *Pick) Reopened() *Pick {
 	p.reopened = true
+	return p
+}
+
+// Skippable makes the next-step key, F4, close the picker without choosing, unless
+// the user has typed or moved the cursor. It returns p.
+func (p *Pick) Skippable() *Pick {
+	p.skippable = true
 	return p
 }
 
@@ -487,6 +495,8 @@ func (p *Pick) Keys() (next Key, all []Key) {
 		next = choose
 	case p.listsMembers && !interacted:
 		next = Key{"esc", text.KeyNobody}
+	case p.skippable && !interacted:
+		next = Key{"esc", text.KeyPass}
 	default:
 		next = Key{Description: text.PickFirst}
 	}

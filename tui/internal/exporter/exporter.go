@@ -54,7 +54,7 @@ type selection struct {
 // printsBallotPapers reports whether s has the ballot papers, in a format that can be
 // printed.
 func (s selection) printsBallotPapers() bool {
-	return slices.Contains(s.Documents, "ballot") && !slices.Equal(s.Formats, []string{"json"})
+	return slices.Contains(s.Documents, ballotKind) && !slices.Equal(s.Formats, []string{"json"})
 }
 
 // Setting keys for the last selection. There are two because different
@@ -111,7 +111,7 @@ func (x *Exporter) availableDocuments(m *meeting.Meeting) []string {
 func (x *Exporter) previousSelection(m *meeting.Meeting, documents []string) selection {
 	last := selection{nil, []string{"docx", "pdf"}}
 	for _, k := range paper.Kinds() {
-		obsolete := m.Phase() == meeting.Ended && paper.SetToPrepare.Has(k.Name)
+		obsolete := m.Phase() == meeting.Ended && isOnlyForPreparing(k.Name)
 		if slices.Contains(documents, k.Name) && !k.Asked && !obsolete && k.IsNeededBy(m) {
 			last.Documents = append(last.Documents, k.Name)
 		}
@@ -122,6 +122,10 @@ func (x *Exporter) previousSelection(m *meeting.Meeting, documents []string) sel
 	}
 	return last
 }
+
+// isOnlyForPreparing reports whether the named type of document has served its purpose
+// once the meeting closes. The pledge is printed beforehand, but is also an outcome.
+func isOnlyForPreparing(kind string) bool { return paper.SetToPrepare.Has(kind) && kind != "pledge" }
 
 // openDocumentChecklist returns a request that opens a checklist of documents and
 // formats and exports the ticked ones.

@@ -16,8 +16,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// conclusionsKind is the type of the notice of conclusions.
-const conclusionsKind = "conclusions"
+// The types of document that can be exported without the menu.
+const conclusionsKind, ballotKind = "conclusions", "ballot"
 
 // setNames holds the name of each set of documents in the export menu.
 var setNames = map[paper.Set]lang.Text{
@@ -59,6 +59,21 @@ func (x *Exporter) ExportConclusions(c *ui.Context) request.Request {
 		return nil
 	}
 	return x.writeDocuments(c.Meeting, selection{[]string{conclusionsKind}, x.documentFormats(c.Meeting)})
+}
+
+// ExportBallotPapers returns a request that exports only the ballot papers, or says
+// why there are none. It returns nil if an export is already running.
+func (x *Exporter) ExportBallotPapers(c *ui.Context) request.Request {
+	if x.busy {
+		return nil
+	}
+	for _, k := range paper.Kinds() {
+		if k.Name == ballotKind && len(k.Build(c.Meeting)) == 0 {
+			reason := text.EmptyDocumentReason(c, k, c.Meeting.Phase() == meeting.Ended)
+			return ui.Report{Line: text.Capitalise(reason), IsError: true}
+		}
+	}
+	return x.writeDocuments(c.Meeting, selection{[]string{ballotKind}, x.documentFormats(c.Meeting)})
 }
 
 // OpenMenu returns a request that opens the export menu. The menu offers the

@@ -128,7 +128,7 @@ func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
 	}
 	s := story.OpenIn(t, lang.English, withCandidates(story.Committee(5),
 		[]meeting.NewTitle{office("a", "Chair", 1), office("b", "Treasurer", 1), office("c", "Committee", 2)}, 2, 2, 3))
-	s.Want("Open the vote on Chair")
+	s.SkipBallotPrinting().Want("Open the vote on Chair")
 	s.Press("4")
 	s.Find("one ballot paper")
 	s.Press("enter")

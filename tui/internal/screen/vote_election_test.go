@@ -48,12 +48,12 @@ func openElection(t *testing.T, l lang.Lang, nobody meeting.Nobody, seats int, c
 			bodies = append(bodies, meeting.NominationsClosed{Title: office})
 		}
 	}
-	return story.OpenIn(t, l, bodies)
+	return story.OpenIn(t, l, bodies).SkipBallotPrinting()
 }
 
 // countNextBallot opens the next ballot with F4 and enters papers.
 func countNextBallot(s *story.Story, papers ...string) {
-	s.Press("f4", "ctrl+s", "f4", "ctrl+s")
+	s.SkipBallotPrinting().Press("f4", "ctrl+s", "f4", "ctrl+s")
 	s.EnterPapers(papers...)
 }
 

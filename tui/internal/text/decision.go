@@ -88,6 +88,7 @@ var decisionEventNames = map[string]lang.Text{
 	"decision-changed":   {"sửa quyết định", "resolution reworded"},
 	"decision-struck":    {"bỏ quyết định", "resolution struck out"},
 	"heads-announced":    {"công bố Trưởng, Phó năm sau", "next year's leaders announced"},
+	"ceremony-prepared":  {"chuẩn bị trước phần nghi thức", "ceremony prepared"},
 	"pledge-signed":      {"ký giao ước", "pledge signed"},
 	"pledge-struck":      {"bỏ đánh dấu ký giao ước", "pledge marked as unsigned"},
 	"task-given":         {"giao việc", "action assigned"},

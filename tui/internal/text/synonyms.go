@@ -18,6 +18,7 @@ var Synonyms = map[lang.Text]lang.Text{
 		"in, pdf, word, excel, markdown, lưu thành tệp, biên bản",
 		"print, pdf, word, excel, markdown, save, minutes, papers",
 	},
+	BallotsPrint:    {"in phiếu bầu, in phiếu bình xét, in lại", "print ballots, print ballot papers, reprint"},
 	MotionOpen:      {"bỏ phiếu, giơ tay, nghị quyết", "ballot, poll, show of hands, question, resolution"},
 	PollDemand:      {"giơ thẻ, theo cổ phần, theo số phiếu", "card vote, by shares, weighted"},
 	PollSplit:       {"tách phiếu, một phần", "divide, part"},

@@ -16,6 +16,10 @@ const MembersDraftKey = "members"
 // new directive (assigned work) is autosaved.
 const DirectiveDraftKey = "directive"
 
+// DirectionsDraftKey is the key under which unfinished changes to the prepared
+// directions are autosaved.
+const DirectionsDraftKey = "directions"
+
 // MinutesDraftKey is the key under which unsaved edits to the minutes are
 // autosaved.
 const MinutesDraftKey = "minutes"
@@ -38,6 +42,7 @@ func NoteDraftKey(id meeting.ID) string { return "note/" + string(id) }
 func DraftKeys(m *meeting.Meeting) []string {
 	keys := []string{
 		DirectiveDraftKey, MembersDraftKey, AgendaDraftKey, MinutesDraftKey, RefusedTextDraftKey, PrivateNotesDraftKey,
+		DirectionsDraftKey,
 	}
 	for _, it := range m.Items {
 		keys = append(keys, NoteDraftKey(it.ID))

@@ -24,6 +24,7 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 		return ui.RowPicker(c, &d.directives, c.Meeting.Directives, label).Private()
 	})
 	moves := append(d.directives.MoveActions(c, len(c.Meeting.Directives)), find)
+	moves = append(prepareDirectionsActions(c), moves...)
 	canAdd := func() error {
 		probe := meeting.NewDirective{ID: "probe", Text: "?"}
 		if c.Meeting.Check(carryOverPayload(probe, "?"), c.Now) == nil {
@@ -32,7 +33,7 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 		return c.Meeting.Check(meeting.DirectiveGiven{NewDirective: probe}, c.Now)
 	}
 	add := ui.DialogAction([]string{"+"}, text.DirectiveAdd, canAdd, func() dialog.Dialog {
-		return NewDirectiveForm(c)
+		return AddDirectiveForm(c)
 	}).AsStep(meeting.Due{Duty: meeting.NoteDirective})
 	if len(c.Meeting.Directives) == 0 {
 		return append([]ui.Action{add}, moves...)
@@ -88,6 +89,14 @@ func NewDirectiveForm(c *ui.Context) dialog.Dialog { return NewPlacedDirectiveFo
 func NewPlacedDirectiveForm(
 	c *ui.Context, section meeting.SectionID, saved func(meeting.EntryKey) request.Request,
 ) dialog.Dialog {
+	return directiveForm(c, "", section, saved)
+}
+
+// directiveForm returns the form of [NewPlacedDirectiveForm]. If typed is not empty,
+// it is the text of the task, and the form starts at the owner.
+func directiveForm(
+	c *ui.Context, typed string, section meeting.SectionID, saved func(meeting.EntryKey) request.Request,
+) dialog.Dialog {
 	n, origin := meeting.NewDirective{ID: c.NewID(), By: lastDirectiveSpeaker(c.Meeting)}, ""
 	if last := len(c.Meeting.Directives) - 1; last >= 0 {
 		origin = c.Meeting.Directives[last].Origin
@@ -107,6 +116,7 @@ func NewPlacedDirectiveForm(
 		dialog.Field{Label: text.DirectiveOrigin, Value: origin, Hint: c.T(text.DirectiveOriginTip)})
 	fields[helpersIndex].ShowIf = func(v []string) bool { return v[typeIndex] == given }
 	fields[originIndex].ShowIf = func(v []string) bool { return v[typeIndex] == carried }
+	fields[0].SkipInitialFocus = typed != ""
 	key := meeting.ActionKey(n.ID)
 	payload := func(v []string) (meeting.Body, error) {
 		n, err := parseDirective(c, n, v)
@@ -121,7 +131,7 @@ func NewPlacedDirectiveForm(
 		}
 		return meeting.DirectiveGiven{NewDirective: n, With: v[helpersIndex]}, err
 	}
-	title, draft := c.T(text.DirectiveAdd), c.Draft(ui.DirectiveDraftKey)
+	title, draft := c.T(text.DirectiveAdd), cmp.Or(typed, c.Draft(ui.DirectiveDraftKey))
 	if section == "" {
 		return newDecisionOrActionForm(c, title, key, fields, payload).WithDraft(ui.DirectiveDraftKey, draft)
 	}

@@ -1,10 +1,14 @@
 package decisions
 
 import (
+	"cmp"
+	"strconv"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -68,4 +72,40 @@ func CurrentHeadsActions(c *ui.Context) []ui.Action {
 				return meeting.ClusterHeadsNamed{ClusterHeads: heads}, nil
 			})
 	})}
+}
+
+// nextHeadsForm returns a form that announces the organisation's head and deputies
+// for the next year.
+func nextHeadsForm(c *ui.Context) *dialog.Form {
+	id := c.NewID()
+	fields, parse := nextHeadsFields(c)
+	return c.NewForm(c.T(text.HeadsAnnounce), fields, func(v []string) (meeting.Body, error) {
+		heads, err := parse(v)
+		heads.ID = id
+		return meeting.HeadsAnnounced{Heads: heads}, err
+	})
+}
+
+// nextHeadsFields returns the form fields for next year's heads, and a function that
+// parses their values. They start with the heads that are announced or else prepared.
+func nextHeadsFields(c *ui.Context) (fields []dialog.Field, parse func([]string) (meeting.Heads, error)) {
+	h := cmp.Or(c.Meeting.Heads, c.Meeting.Ceremony.Heads, &meeting.Heads{Year: c.Meeting.Info.Year + 1})
+	fields = []dialog.Field{{Label: text.HeadsYear, Value: strconv.Itoa(h.Year)}}
+	fields = appendHeadFields(c, fields, h.Head, h.Deputies)
+	fields = append(fields,
+		dialog.Field{Label: text.LetterNumber, Value: h.Number, Hint: c.T(text.LetterNumberHint)},
+		dialog.Field{
+			Label: text.LetterDate, Value: h.Date, Hint: c.T(text.LetterDateHint, c.FormatDate(c.Meeting.Info.Start)),
+		},
+		dialog.Field{Label: text.LetterSigner, Value: h.Signer})
+	return fields, func(v []string) (meeting.Heads, error) {
+		year, err := setup.ParseYear(v[0])
+		if err != nil {
+			return meeting.Heads{}, err
+		}
+		next := meeting.Heads{Year: year, Number: v[7], Signer: v[9]}
+		next.Head, next.Deputies = parseHeads(v[1:], h.Head, h.Deputies)
+		next.Date, err = text.DocumentDate(c.Locale, v[8])
+		return next, err
+	}
 }

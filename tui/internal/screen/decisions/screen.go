@@ -121,15 +121,18 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 		probe.ID = "probe"
 	}
 	heads := ui.DialogAction([]string{"ctrl+o"}, text.HeadsAnnounce, c.CheckFunc(probe), func() dialog.Dialog {
-		return NextHeadsForm(c)
+		return AnnounceHeadsDialog(c)
 	}).AsStep(meeting.Due{Duty: meeting.NameHeads})
 	canAdd := c.CheckFunc(meeting.DecisionMade{ID: "probe", Text: "?"})
 	actions := []ui.Action{
 		ui.DialogAction([]string{"+"}, text.DecisionAdd, canAdd, func() dialog.Dialog { return addDecisionForm(c) }),
 	}
-	if c.Meeting.About(meeting.NewHeads) {
+	prepare := prepareHeadsActions(c)
+	onlyPrepares := prepare != nil && c.Meeting.Phase() == meeting.Planned
+	if c.Meeting.About(meeting.NewHeads) && !onlyPrepares {
 		actions = append(actions, heads)
 	}
+	actions = append(actions, prepare...)
 	if len(c.Meeting.Decisions) == 0 {
 		return append(actions, moves...)
 	}
@@ -151,35 +154,6 @@ func strikeDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
 	fields := []dialog.Field{{Label: text.Reason, Private: true}}
 	return c.NewForm(c.T(text.DecisionStrike), fields, func(v []string) (meeting.Body, error) {
 		return meeting.DecisionStruck{Decision: d.ID, Reason: v[0]}, nil
-	})
-}
-
-// NextHeadsForm returns a form that names the organisation's head and deputies
-// for the next year.
-func NextHeadsForm(c *ui.Context) dialog.Dialog {
-	h := meeting.Heads{ID: c.NewID(), Year: c.Meeting.Info.Year + 1}
-	if old := c.Meeting.Heads; old != nil {
-		id := h.ID
-		h = *old
-		h.ID = id
-	}
-	fields := []dialog.Field{{Label: text.HeadsYear, Value: strconv.Itoa(h.Year)}}
-	fields = appendHeadFields(c, fields, h.Head, h.Deputies)
-	fields = append(fields,
-		dialog.Field{Label: text.LetterNumber, Value: h.Number, Hint: c.T(text.LetterNumberHint)},
-		dialog.Field{
-			Label: text.LetterDate, Value: h.Date, Hint: c.T(text.LetterDateHint, c.FormatDate(c.Meeting.Info.Start)),
-		},
-		dialog.Field{Label: text.LetterSigner, Value: h.Signer})
-	return c.NewForm(c.T(text.HeadsAnnounce), fields, func(v []string) (meeting.Body, error) {
-		year, err := setup.ParseYear(v[0])
-		if err != nil {
-			return nil, err
-		}
-		next := meeting.Heads{ID: h.ID, Year: year, Number: v[7], Signer: v[9]}
-		next.Head, next.Deputies = parseHeads(v[1:], h.Head, h.Deputies)
-		next.Date, err = text.DocumentDate(c.Locale, v[8])
-		return meeting.HeadsAnnounced{Heads: next}, err
 	})
 }
 

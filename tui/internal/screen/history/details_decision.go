@@ -1,6 +1,8 @@
 package history
 
 import (
+	"strings"
+
 	"thuky/meeting"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
@@ -26,6 +28,8 @@ func (d describer) decisionEventDetails(s meeting.Step) *eventDetails {
 		return &eventDetails{
 			subject: b.Head.String(), extra: func() string { return d.formatAnnouncedHeads(b.Heads) },
 		}
+	case meeting.CeremonyPrepared:
+		return &eventDetails{extra: func() string { return d.formatCeremony(b.Ceremony) }}
 	case meeting.PledgeSigned:
 		return &eventDetails{
 			subject: d.formatMemberNames(b.Units),
@@ -70,4 +74,13 @@ func (d describer) decisionEventDetails(s meeting.Step) *eventDetails {
 		}
 	}
 	return nil
+}
+
+// formatCeremony lists the heads and the directions that are prepared in c.
+func (d describer) formatCeremony(c meeting.Ceremony) string {
+	directions := d.formatLabelled(text.DirectivesSection, strings.Join(c.Directions, "; "))
+	if c.Heads == nil {
+		return directions
+	}
+	return ui.JoinParts(c.Heads.Head.String(), d.formatAnnouncedHeads(*c.Heads), directions)
 }

@@ -51,7 +51,7 @@ var stepForDue = map[meeting.Duty]step{
 	meeting.QueueSpeaker:    queueSpeakerStep,
 	meeting.NoteItem:        itemFormStep(text.DueNote, agenda.ApprovalForm),
 	meeting.NamePresenter:   itemFormStep(text.DuePresenter, agenda.PresenterForm),
-	meeting.NoteDirective:   formStep(text.DueDirective, decisions.NewDirectiveForm),
+	meeting.NoteDirective:   noteDirectiveStep,
 	meeting.Nominate:        nominateStep,
 	meeting.CloseList:       closeNominationsStep,
 	meeting.OpenVote:        decideElectionStep,
@@ -61,7 +61,7 @@ var stepForDue = map[meeting.Duty]step{
 	meeting.CompareCounts:   countingStep,
 	meeting.DeclareResult:   countingStep,
 	meeting.SettleSeats:     settleSeatsStep,
-	meeting.NameHeads:       formStep(text.DueHeads, decisions.NextHeadsForm),
+	meeting.NameHeads:       formStep(text.DueHeads, decisions.AnnounceHeadsDialog),
 	meeting.SignPledge:      signPledgeStep,
 	meeting.MarkAbsent:      markAbsentStep,
 	meeting.CloseMeeting:    closingStep(text.DueClose),
@@ -94,6 +94,15 @@ func itemFormStep[D dialog.Dialog](label lang.Text, form func(*ui.Context, *meet
 // appointStep returns a step that names an officer with the given role.
 func appointStep(label lang.Text, role meeting.Role) step {
 	return formStep(label, func(c *ui.Context) dialog.Dialog { return attendance.NewOfficerForm(c, role) })
+}
+
+// noteDirectiveStep returns the step that records the prepared directions or, if there
+// are none, asks for an action.
+func noteDirectiveStep(s situation) (lang.Text, handler) {
+	if n := len(s.c.Meeting.Ceremony.Directions); n > 0 {
+		return formStep(text.DueDirectionsReady.With(n), decisions.PreparedDirectionsForm)(s)
+	}
+	return formStep(text.DueDirective, decisions.AddDirectiveForm)(s)
 }
 
 // closingStep returns a step that does the same as F8: it closes the meeting,

@@ -1,0 +1,114 @@
+package tui
+
+import (
+	"fmt"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// ceremonyStepBefore returns the first step that readies a part of the ceremony ahead
+// of due and that the user has not skipped, or nil if there is none.
+func (a *App) ceremonyStepBefore(c *ui.Context, due meeting.Due) *optionalStep {
+	steps := []*optionalStep{a.printBallotsStep(c, due), prepareHeadsStep(c, due), prepareDirectionsStep(c, due)}
+	for _, step := range steps {
+		if step != nil && a.nextStep.skips[step.key] == 0 {
+			return step
+		}
+	}
+	return nil
+}
+
+// prepareHeadsStep returns the step that prepares next year's heads before the
+// documents for the meeting are printed. It returns nil at any other time.
+func prepareHeadsStep(c *ui.Context, due meeting.Due) *optionalStep {
+	if due.Duty != meeting.PrintPapers || c.Meeting.Ceremony.Heads != nil || !decisions.AwaitsHeads(c.Meeting) {
+		return nil
+	}
+	return &optionalStep{
+		key: "prepare heads", name: text.DuePrepareHeads,
+		open: ui.BuildDialog(func() dialog.Dialog { return decisions.PrepareHeadsForm(c) }),
+	}
+}
+
+// prepareDirectionsStep is like [prepareHeadsStep], for the directions of a guest.
+func prepareDirectionsStep(c *ui.Context, due meeting.Due) *optionalStep {
+	m := c.Meeting
+	if due.Duty != meeting.PrintPapers || len(m.Ceremony.Directions) > 0 {
+		return nil
+	}
+	isGuestsSpeech := func(it *meeting.Item) bool {
+		return it.Part == meeting.Directing && m.IsWaiting(it) && len(m.GuestsFor(it)) > 0
+	}
+	if !slices.ContainsFunc(m.Items, isGuestsSpeech) {
+		return nil
+	}
+	return &optionalStep{
+		key: "prepare directions", name: text.DuePrepareDirections,
+		open: ui.BuildDialog(func() dialog.Dialog { return decisions.PrepareDirectionsForm(c) }),
+	}
+}
+
+// printBallotsStep returns the step that offers to print the ballot papers of a list
+// of candidates that has just become final. It returns nil if there is no such list.
+// A rehearsal exports nothing, and a confidential vote has no printed ballot paper.
+func (a *App) printBallotsStep(c *ui.Context, due meeting.Due) *optionalStep {
+	m := c.Meeting
+	t := electionWithNewBallotPaper(m, due)
+	if t == nil || a.rehearsal != nil || m.Secrets().IsConfidential(t.ID) {
+		return nil
+	}
+	export := request.Request(request.Run(a.exportBallotPapers))
+	if !t.Closed {
+		export = ui.Record{Body: meeting.NominationsClosed{Title: t.ID}, Then: export}
+	}
+	label := c.Literal(text.DueBallots, t.Name)
+	return &optionalStep{key: ballotsStepKey(m, t), name: label, open: ui.BuildDialog(func() dialog.Dialog {
+		options := []dialog.Option{{Label: c.T(text.BallotsPrintNow), Result: export}}
+		return dialog.NewPick(c.T(label), options, nil).Skippable()
+	})}
+}
+
+// electionWithNewBallotPaper returns the election or award whose ballot paper has
+// just become final, or nil if there is none. Either the last event closed its list,
+// or due opens its vote on the winners of another vote.
+func electionWithNewBallotPaper(m *meeting.Meeting, due meeting.Due) *meeting.Title {
+	trail := m.Trail()
+	var t *meeting.Title
+	if closed, ok := trail[len(trail)-1].Body.(meeting.NominationsClosed); ok {
+		t = m.Title(closed.Title)
+	} else if due.Duty == meeting.OpenVote && !due.Title.Closed {
+		t = due.Title
+	}
+	if t == nil || !m.NeedsBallotPapers(t) {
+		return nil
+	}
+	return t
+}
+
+// ballotsStepKey returns the key of the step that prints the ballot papers of t.
+func ballotsStepKey(m *meeting.Meeting, t *meeting.Title) string {
+	return fmt.Sprint("ballots ", electionStage(m, t))
+}
+
+// skipBallotsSteps stops F4 from offering to print the ballot papers that are final
+// in m, because they have been exported.
+func (a *App) skipBallotsSteps(m *meeting.Meeting) {
+	for _, t := range m.Titles {
+		if t.Closed {
+			a.nextStep.skip(ballotsStepKey(m, t))
+		}
+	}
+}
+
+// exportBallotPapers writes the ballot papers without asking which documents to export.
+func (a *App) exportBallotPapers() tea.Cmd {
+	return a.exportUnlessRehearsing(a.exporter.ExportBallotPapers)
+}

@@ -1,0 +1,114 @@
+package decisions
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// takesDirections reports whether the running item is a leader's speech, whose
+// directions are noted as lines. At a staff meeting, each action needs an owner.
+func takesDirections(c *ui.Context) bool {
+	return ui.OrZero(c.Meeting.RunningItem()).Part == meeting.Directing && !c.Form.Concludes()
+}
+
+// AddDirectiveForm returns the form that suits a new action now: lines during a
+// leader's speech, and otherwise the form with every detail.
+func AddDirectiveForm(c *ui.Context) dialog.Dialog {
+	if !takesDirections(c) || c.Station != "" {
+		return NewDirectiveForm(c)
+	}
+	return directionsForm(c, nil, nil).WithDraft(ui.DirectiveDraftKey, c.Draft(ui.DirectiveDraftKey))
+}
+
+// PreparedDirectionsForm returns a form that records the prepared directions. The
+// user can first correct them to what was said.
+func PreparedDirectionsForm(c *ui.Context) dialog.Dialog {
+	used := meeting.CeremonyPrepared{Ceremony: c.Meeting.Ceremony}
+	used.Directions = nil
+	return directionsForm(c, c.Meeting.Ceremony.Directions, []meeting.Body{used}).
+		WithDraft(ui.DirectionsDraftKey, c.Draft(ui.DirectionsDraftKey)).Required()
+}
+
+// directionsForm returns a form that starts with the given lines, and records each
+// of its lines as an action, after the events in first. Tab takes the last line to
+// the form with every detail.
+func directionsForm(c *ui.Context, lines []string, first []meeting.Body) *dialog.Form {
+	field := directionsField(c, lines)
+	field.Hint = c.T(text.DirectionsTabHint)
+	save := func(v []string) (request.Request, error) {
+		bodies := append(first, directionPayloads(c, splitDirections(v[0]))...)
+		if len(bodies) == 0 {
+			return nil, &meeting.Refusal{Why: meeting.ErrEmpty}
+		}
+		_, err := c.Meeting.NextSteps(bodies, c.Clock(), meeting.SecretarySeat)
+		return ui.RecordAll{Bodies: bodies}, err
+	}
+	addDetails := func(v []string) request.Request {
+		earlier, last := splitDirections(v[0]), ""
+		if n := len(earlier); n > 0 {
+			earlier, last = earlier[:n-1], earlier[n-1]
+		}
+		open := ui.WithContext(func(c *ui.Context) request.Request {
+			return ui.OpenDialog{Dialog: directiveForm(c, last, "", nil)}
+		})
+		if bodies := append(first, directionPayloads(c, earlier)...); len(bodies) > 0 {
+			return ui.RecordAll{Bodies: bodies, Then: open}
+		}
+		return open
+	}
+	return dialog.NewForm(c.T(text.DirectivesSection), []dialog.Field{field}, c.Explain, save).
+		WithHandover("tab", addDetails)
+}
+
+// PrepareDirectionsForm returns a form that stores the directions that a leader is
+// expected to give, without recording them.
+func PrepareDirectionsForm(c *ui.Context) dialog.Dialog {
+	field := directionsField(c, c.Meeting.Ceremony.Directions)
+	field.NotPrinted = text.PrintedOnceRecorded
+	payload := func(v []string) (meeting.Body, error) {
+		b := meeting.CeremonyPrepared{Ceremony: c.Meeting.Ceremony}
+		b.Directions = splitDirections(v[0])
+		return b, nil
+	}
+	return c.NewForm(c.T(text.DirectionsPrepare), []dialog.Field{field}, payload, notifyPrepared(c)).
+		WithDraft(ui.DirectionsDraftKey, c.Draft(ui.DirectionsDraftKey)).AcceptUnchanged(true)
+}
+
+// directionsField returns a field with one direction on each line. It ends with an
+// empty line, so that typing starts a further direction.
+func directionsField(c *ui.Context, lines []string) dialog.Field {
+	field := dialog.Field{
+		Label: text.DirectionsLabel, Lines: 8, Private: true,
+		Hint: c.T(text.DirectionsHint), ShortHint: c.T(text.DirectionsHint),
+	}
+	if len(lines) > 0 {
+		field.Value = strings.Join(lines, "\n") + "\n"
+	}
+	return field
+}
+
+// splitDirections returns the lines of typed that are not empty.
+func splitDirections(typed string) (lines []string) {
+	for line := range strings.Lines(typed) {
+		if direction := name.Normalize(line); direction != "" {
+			lines = append(lines, direction)
+		}
+	}
+	return lines
+}
+
+// directionPayloads returns the event payloads that record each line as an action
+// that the last speaker assigned.
+func directionPayloads(c *ui.Context, lines []string) (bodies []meeting.Body) {
+	for _, line := range lines {
+		n := meeting.NewDirective{ID: c.NewID(), By: lastDirectiveSpeaker(c.Meeting), Text: line}
+		bodies = append(bodies, meeting.DirectiveGiven{NewDirective: n})
+	}
+	return bodies
+}

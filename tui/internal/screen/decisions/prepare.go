@@ -1,0 +1,91 @@
+package decisions
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+)
+
+// AwaitsHeads reports whether an item that has not begun is to announce next year's
+// heads. It reports false if the meeting elects its head.
+func AwaitsHeads(m *meeting.Meeting) bool {
+	elects := slices.ContainsFunc(m.Titles, func(t *meeting.Title) bool { return t.Office == meeting.HeadOffice })
+	return m.Heads == nil && !elects && awaitsItem(m, meeting.NewHeads)
+}
+
+// AwaitsDirections reports whether an item for a leader's directions has not begun.
+func AwaitsDirections(m *meeting.Meeting) bool { return awaitsItem(m, meeting.Directing) }
+
+// awaitsItem reports whether an agenda item of the given type is still to come.
+func awaitsItem(m *meeting.Meeting, part meeting.Part) bool {
+	isComing := func(it *meeting.Item) bool { return it.Part == part && m.IsWaiting(it) }
+	return m.Phase() != meeting.Ended && slices.ContainsFunc(m.Items, isComing)
+}
+
+// prepareHeadsActions returns the action that prepares next year's heads, or nil if
+// no item is to announce them. Before the meeting, it takes the key that later
+// announces them.
+func prepareHeadsActions(c *ui.Context) []ui.Action {
+	if !AwaitsHeads(c.Meeting) {
+		return nil
+	}
+	var keys []string
+	if c.Meeting.Phase() == meeting.Planned {
+		keys = []string{"ctrl+o"}
+	}
+	form := func() dialog.Dialog { return PrepareHeadsForm(c) }
+	return []ui.Action{ui.DialogAction(keys, text.HeadsPrepare, nil, form)}
+}
+
+// prepareDirectionsActions returns the action that prepares a leader's directions,
+// or nil if no item is to give any.
+func prepareDirectionsActions(c *ui.Context) []ui.Action {
+	if !AwaitsDirections(c.Meeting) || c.Station != "" {
+		return nil
+	}
+	form := func() dialog.Dialog { return PrepareDirectionsForm(c) }
+	return []ui.Action{ui.DialogAction([]string{"ctrl+o"}, text.DirectionsPrepare, nil, form)}
+}
+
+// PrepareHeadsForm returns a form that stores next year's heads without announcing
+// them. The audience cannot read its fields.
+func PrepareHeadsForm(c *ui.Context) dialog.Dialog {
+	fields, parse := nextHeadsFields(c)
+	for i := range fields {
+		fields[i].Private, fields[i].NotPrinted = true, text.PrintedOnceRecorded
+	}
+	return c.NewForm(c.T(text.HeadsPrepare), fields, func(v []string) (meeting.Body, error) {
+		heads, err := parse(v)
+		b := meeting.CeremonyPrepared{Ceremony: c.Meeting.Ceremony}
+		b.Heads = &heads
+		return b, err
+	}, notifyPrepared(c))
+}
+
+// AnnounceHeadsDialog returns the dialog that announces next year's heads. If they
+// are prepared, Enter records them. Otherwise it is a form.
+func AnnounceHeadsDialog(c *ui.Context) dialog.Dialog {
+	if c.Meeting.Ceremony.Heads == nil || c.Meeting.Heads != nil {
+		return nextHeadsForm(c)
+	}
+	heads := *c.Meeting.Ceremony.Heads
+	heads.ID = c.NewID()
+	names := ui.JoinNames(append([]meeting.Person{heads.Head}, heads.Deputies...), meeting.Person.Called)
+	return dialog.NewPick(text.Capitalise(c.T(text.HeadsAnnounce)), []dialog.Option{
+		{
+			Label: c.T(text.HeadsAsPrepared), Note: ui.JoinParts(names, heads.Number),
+			Result: ui.Record{Body: meeting.HeadsAnnounced{Heads: heads}},
+		},
+		{
+			Label:  c.T(text.HeadsChangeFirst),
+			Result: ui.BuildDialog(func() dialog.Dialog { return nextHeadsForm(c).Required() }),
+		},
+	}, nil)
+}
+
+// notifyPrepared returns a request that says how to record what was just prepared.
+func notifyPrepared(c *ui.Context) request.Request { return ui.Notify{Text: c.T(text.CeremonyReady)} }

@@ -1,0 +1,34 @@
+package text
+
+import "thuky/meeting/lang"
+
+// Texts about printing the ballot papers.
+var (
+	BallotsPrint    = lang.Text{"xuất phiếu bầu", "export ballot papers"}
+	DueBallots      = lang.Text{"In phiếu cho %s", "Print the ballot papers for %s"}
+	BallotsPrintNow = lang.Text{"Xuất phiếu để in", "Export the ballot papers to print"}
+)
+
+// Texts about what is prepared for the ceremony.
+var (
+	HeadsPrepare         = lang.Text{"chuẩn bị trước Trưởng, Phó năm sau", "prepare next year's leaders"}
+	DuePrepareHeads      = lang.Text{"Chuẩn bị trước Quyết định cử Trưởng, Phó", "Prepare next year's leaders"}
+	DuePrepareDirections = lang.Text{"Chuẩn bị trước ý kiến chỉ đạo", "Prepare the directions"}
+	HeadsAsPrepared      = lang.Text{"Công bố như đã chuẩn bị", "Announce as prepared"}
+	HeadsChangeFirst     = lang.Text{"Sửa trước khi công bố", "Edit before announcing"}
+	DirectionsPrepare    = lang.Text{"chuẩn bị trước ý kiến chỉ đạo", "prepare the directions"}
+	DueDirectionsReady   = lang.Text{"Ghi %d ý kiến chỉ đạo đã chuẩn bị", "Record %d prepared direction(s)"}
+	DirectionsLabel      = lang.Text{"Các ý kiến", "Directions"}
+	DirectionsHint       = lang.Text{"Mỗi ý kiến một dòng.", "Type one on each line."}
+	DirectionsTabHint    = lang.Text{
+		"Mỗi ý kiến một dòng. Tab: ghi ai làm, thời hạn cho dòng cuối.",
+		"Type one on each line. To give the last an owner and a due date, press Tab.",
+	}
+	PrintedOnceRecorded = lang.Text{
+		"Chưa in, chưa chiếu cho đến khi ghi tại hội nghị.",
+		"This is not printed or projected until you record it in the meeting.",
+	}
+	CeremonyReady = lang.Text{
+		"Đã chuẩn bị. Đến mục ấy, nhấn F4 để ghi.", "Prepared. When its item begins, press F4 to record it.",
+	}
+)

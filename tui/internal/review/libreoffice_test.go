@@ -61,6 +61,10 @@ var corrections = map[lang.Lang][]correction{
 			state: "change plain", result: "a) Locks are all sound\nb) Alarms were tested",
 		},
 		{
+			typed: "1. Front doors\n2. Windows\n3. Floors", macro: `AddBelow "Front doors", "Gates"`,
+			state: "insertion numbering", result: "1. Front doors\n2. Gates\n2. Windows\n3. Floors",
+		},
+		{
 			typed: "| Room | State |\n|---|---|\n| Cellar | Damp |\n| Attic | Dry |", macro: `Swap "Damp", "Flooded"`,
 			state: "change plain", result: "| Room | State |\n|---|---|\n| Cellar | Flooded |\n| Attic | Dry |",
 		},
@@ -116,6 +120,10 @@ var corrections = map[lang.Lang][]correction{
 		{
 			typed: "d) Ổ khóa còn tốt\nđ) Chuông đã thử xong", macro: `Swap "thử xong", "thử kỹ xong"`,
 			state: "change plain", result: "d) Ổ khóa còn tốt\nđ) Chuông đã thử kỹ xong",
+		},
+		{
+			typed: "+ Quạt trần\n+ Rèm cửa", macro: `AddBelow "Quạt trần", "Loa đài"`,
+			state: "insertion plain", result: "+ Quạt trần\n+ Loa đài\n+ Rèm cửa",
 		},
 		{
 			typed: "| Phòng | Hiện trạng |\n|---|---|\n| Hầm | Ẩm |\n| Gác | Khô |", macro: `Swap "Ẩm", "Ngập"`,

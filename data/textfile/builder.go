@@ -18,8 +18,18 @@ type builder struct {
 	blocks         []markup.Block
 	ambiguousItems []int // indexes of list items that may really be paragraphs; see couldBeFootnoteOrAmount
 	dropped        Dropped
-	cells          int // number of cells in all tables, with short rows filled up
-	addressBytes   int // total length of the links' addresses so far
+	gaps           []int // see Text.gaps
+	cells          int   // number of cells in all tables, with short rows filled up
+	addressBytes   int   // total length of the links' addresses so far
+}
+
+// leaveOut adds one to count, a field of b.dropped, for content of the block that is
+// being converted.
+func (b *builder) leaveOut(count *int) {
+	*count++
+	if at := len(b.blocks) + 1; len(b.gaps) == 0 || b.gaps[len(b.gaps)-1] != at {
+		b.gaps = append(b.gaps, at)
+	}
 }
 
 // maxLine is the maximum number of characters in the text of a line. It leaves
@@ -169,7 +179,7 @@ func (b *builder) finish() (Text, error) {
 	case len(lines) == 0:
 		return Text{}, fault.ErrReportEmpty
 	}
-	return Text{Lines: lines, Outline: b.restoreHeadingAndListLevels(lines), Dropped: b.dropped}, nil
+	return Text{Lines: lines, Outline: b.restoreHeadingAndListLevels(lines), Dropped: b.dropped, gaps: b.gaps}, nil
 }
 
 // restoreHeadingAndListLevels returns a copy of the converted lines with the

@@ -17,7 +17,9 @@ func (c *documentConverter) addDocument(d docx.Document) {
 	c.dropped = Dropped{
 		Pictures: o.Pictures, Equations: o.Equations, Symbols: o.Symbols, Footnotes: o.Footnotes, Comments: o.Comments,
 		Headers: o.Headers, Contents: o.Contents, Deletions: o.Deletions, Hidden: o.Hidden, Merges: o.Merges,
+		Prompts: o.Prompts,
 	}
+	c.gaps = d.Gaps
 	c.addBlocks(d.Blocks)
 }
 
@@ -120,7 +122,7 @@ func (c *documentConverter) listLevel(p docx.Paragraph) int {
 func (c *documentConverter) paragraphSpans(p docx.Paragraph) (spans []markup.Span) {
 	label := 0 // index of the first span with the current link
 	for i, run := range p.Runs {
-		text := strings.Map(symbolToBullet, table.DecodeLegacyFontText(run.Text, run.Font))
+		text := table.DecodeLegacyFontText(run.Text, run.Font)
 		spans = append(spans, markup.Span{Text: text, Bold: run.Bold, Italic: run.Italic})
 		if i == len(p.Runs)-1 || p.Runs[i+1].Link != run.Link {
 			spans = c.appendLinkAddress(spans, label, run.Link)
@@ -131,16 +133,6 @@ func (c *documentConverter) paragraphSpans(p docx.Paragraph) (spans []markup.Spa
 		return c.notes.takePrivateLines(spans)
 	}
 	return spans
-}
-
-// symbolToBullet returns a bullet if r is a private-use character of Word's
-// symbol fonts, and otherwise r. Other fonts lack such characters, and in
-// running text they are nearly always bullets.
-func symbolToBullet(r rune) rune {
-	if r >= '\uf020' && r <= '\uf0ff' {
-		return '•'
-	}
-	return r
 }
 
 // addWordTable appends the Word table t to the converted document. If t has
@@ -154,14 +146,37 @@ func (c *documentConverter) addWordTable(t docx.Table) {
 	rows := make([][]string, len(t.Rows))
 	for i, row := range t.Rows {
 		for _, cell := range row {
-			rows[i] = append(rows[i], name.Normalize(strings.Join(c.appendCellTexts(nil, cell), " ")))
+			lines := c.appendCellTexts(nil, cell)
+			if i == 0 && len(t.Rows) > 1 && (t.Header || isBoldRow(row)) { // a heading is only wrapped
+				lines = []string{strings.Join(lines, " ")}
+			}
+			rows[i] = append(rows[i], joinCellLines(lines))
 		}
 	}
 	boldHeader := len(t.Rows) > 1 && isBoldRow(t.Rows[0]) && !isBoldRow(t.Rows[len(t.Rows)/2])
 	c.addTable(rows, t.Header || boldHeader)
 }
 
-// appendCellTexts appends the text of each paragraph in cell, including those of nested
+// joinCellLines joins the lines of a cell, since a cell of the minutes has only one.
+// A semicolon keeps two lines apart, unless punctuation already does.
+func joinCellLines(lines []string) string {
+	var joined strings.Builder
+	for _, line := range lines {
+		line = name.Normalize(line)
+		last, _ := utf8.DecodeLastRuneInString(joined.String())
+		switch {
+		case line == "" || joined.Len() == 0:
+		case strings.ContainsRune(".,;:!?", last) || line[0] == '(':
+			joined.WriteString(" ")
+		default:
+			joined.WriteString("; ")
+		}
+		joined.WriteString(line)
+	}
+	return joined.String()
+}
+
+// appendCellTexts appends each line of each paragraph in cell, including those of nested
 // tables.
 func (c *documentConverter) appendCellTexts(texts []string, cell docx.Cell) []string {
 	for _, block := range cell {
@@ -170,7 +185,7 @@ func (c *documentConverter) appendCellTexts(texts []string, cell docx.Cell) []st
 			if block.Bullet {
 				block.Marker = "-"
 			}
-			texts = append(texts, block.Marker, markup.Text(c.paragraphSpans(block)))
+			texts = append(texts, strings.Split(block.Marker+" "+markup.Text(c.paragraphSpans(block)), "\n")...)
 		case docx.Table:
 			c.dropped.Grids++
 			for _, inner := range slices.Concat(block.Rows...) {

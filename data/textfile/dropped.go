@@ -1,6 +1,11 @@
 package textfile
 
-import "thuky/meeting/lang"
+import (
+	"strconv"
+	"strings"
+
+	"thuky/meeting/lang"
+)
 
 // Dropped counts, by type, the content of a file that was lost or simplified
 // when it was converted to text.
@@ -14,6 +19,7 @@ type Dropped struct {
 	Contents  int // lines of a table of contents
 	Deletions int // tracked deletions and struck-out text
 	Hidden    int // passages of hidden text
+	Prompts   int // form controls that nobody filled in
 	Merges    int // merged cells, which are split; their text is kept
 	Grids     int // tables within a cell or with very long rows; their text is kept
 }
@@ -37,10 +43,33 @@ func (d Dropped) DescribeLostContent() lang.Text {
 	add(d.Contents, lang.Text{"%d dòng mục lục", "%d line(s) of the table of contents"})
 	add(d.Deletions, lang.Text{"%d chỗ đã xóa hoặc gạch bỏ", "%d deleted or struck-out passage(s)"})
 	add(d.Hidden, lang.Text{"%d chỗ chữ ẩn", "%d hidden passage(s)"})
+	add(d.Prompts, lang.Text{"%d ô chưa điền", "%d unfilled form field(s)"})
 	add(d.Merges, lang.Text{"việc gộp ô ở %d chỗ", "the merging of cells in %d place(s)"})
 	add(d.Grids, lang.Text{"khung của %d bảng", "the grid of %d table(s)"})
 	if len(parts) == 0 {
 		return lang.Text{}
 	}
 	return lang.Text{"Đã lược bỏ: %s.", "Left out: %s."}.With(lang.Join(parts, ", "))
+}
+
+// DescribeLostContent is like [Dropped.DescribeLostContent], but also gives the places,
+// as in "Left out: 2 pictures. See paragraphs 3, 7 of the file."
+func (t Text) DescribeLostContent() lang.Text {
+	const most = 8
+	lost := t.Dropped.DescribeLostContent()
+	if len(t.gaps) == 0 || lost == (lang.Text{}) {
+		return lost
+	}
+	var numbers []string
+	for _, gap := range t.gaps[:min(len(t.gaps), most)] {
+		numbers = append(numbers, strconv.Itoa(gap))
+	}
+	if len(t.gaps) > most {
+		numbers = append(numbers, "…")
+	}
+	places := lang.Text{"%s Xem đoạn %s của tệp.", "%s See paragraph %s of the file."}
+	if len(numbers) > 1 {
+		places[lang.English] = "%s See paragraphs %s of the file."
+	}
+	return places.With(lost, strings.Join(numbers, ", "))
 }

@@ -24,7 +24,7 @@ var frontMatter = lazy.Regexp(`\A(?:---\n[\w-]+:(?s:.*?)\n(?:---|\.\.\.)|\+\+\+\
 // addMarkdown appends the content of GitHub Flavored Markdown.
 func (b *builder) addMarkdown(markdown string) {
 	if settings := frontMatter().FindString(markdown); settings != "" {
-		b.dropped.Headers++
+		b.leaveOut(&b.dropped.Headers)
 		markdown = markdown[len(settings):]
 	}
 	c := markdownConverter{builder: b, source: []byte(markdown)}
@@ -176,11 +176,11 @@ func (c markdownConverter) appendInline(spans []markup.Span, parent ast.Node, em
 			label := len(spans)
 			spans = c.appendLinkAddress(c.appendInline(spans, n, emphasis), label, unescapeMarkdown(n.Destination))
 		case *ast.Image:
-			c.dropped.Pictures++
+			c.leaveOut(&c.dropped.Pictures)
 		case *east.FootnoteLink:
-			c.dropped.Footnotes++
+			c.leaveOut(&c.dropped.Footnotes)
 		case *east.Strikethrough:
-			c.dropped.Deletions++
+			c.leaveOut(&c.dropped.Deletions)
 		default:
 			spans = c.appendInline(spans, n, emphasis)
 		}
@@ -236,9 +236,9 @@ func (c markdownConverter) stripHTMLTags(raw string) string {
 	return html.UnescapeString(htmlMarkup().ReplaceAllStringFunc(raw, func(match string) string {
 		switch strings.ToLower(htmlMarkup().FindStringSubmatch(match)[1]) {
 		case "":
-			c.dropped.Comments++
+			c.leaveOut(&c.dropped.Comments)
 		case "img":
-			c.dropped.Pictures++
+			c.leaveOut(&c.dropped.Pictures)
 		case "br", "p", "div", "li", "tr", "h1", "h2", "h3", "h4", "h5", "h6":
 			return "\n"
 		case "td", "th":

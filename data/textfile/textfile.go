@@ -29,6 +29,8 @@ type Text struct {
 	Lines   []string // normalised, and none longer than meeting.MaxText; empty only between two tables
 	Outline []string // Lines with the depth of headings, and with numbered items indented and labelled as written
 	Dropped Dropped
+
+	gaps []int // the paragraphs of the file, from 1, in or before which content was left out
 }
 
 // Read reads a Word, Markdown or text file and converts it to lines for the

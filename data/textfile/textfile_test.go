@@ -3,6 +3,8 @@ package textfile
 import (
 	"bytes"
 	"errors"
+	"fmt"
+	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -129,6 +131,50 @@ func TestRead_CountsDroppedContent(t *testing.T) {
 	}
 }
 
+func TestText_DescribesWhereContentWasLost(t *testing.T) {
+	body := expand("<p>{A}</p><p>{B}<r><footnoteReference/></r></p><p><r><drawing><blip/></drawing></r></p><p>{C}</p>")
+	for _, c := range []struct {
+		file    string
+		content []byte
+		want    string
+	}{
+		{"a.docx", fixture.DOCX(t, body, "", ""), "Left out: 1 picture, 1 footnote. See paragraphs 2, 3 of the file."},
+		{"a.md", []byte("A\n\nB ![b](b.png)"), "Left out: 1 picture. See paragraph 2 of the file."},
+	} {
+		text, err := readContent(t, c.file, c.content)
+		if got := text.DescribeLostContent()[lang.English]; got != c.want || err != nil {
+			t.Errorf("%s: got %q, %v; want %q", c.file, got, err, c.want)
+		}
+	}
+}
+
+// TestRead_KeepsEveryWord puts numbered words in random lines of a text or Markdown
+// file. Each must appear once, in its order.
+func TestRead_KeepsEveryWord(t *testing.T) {
+	shapes := []string{
+		"@ @", "", "# @", "## @ ##", "- @", "  - @ @", "1. @", "a) @", "> @", "    @", "@\t@", "| @ | @ |", "|---|---|",
+		"**@** _@_", "`@`", "@:", "---", "* * *", "[@](#top)", "- [ ] @", "IV. @", "2026. @", "@ \\",
+	}
+	wordPattern := regexp.MustCompile(`w\d+x`)
+	for seed := range uint64(fixture.Times(200, 5000)) {
+		random, words, content := rand.New(rand.NewPCG(seed, 0)), 0, "w0x\n\n"
+		for range 12 {
+			content += shapes[random.IntN(len(shapes))] + "\n"
+		}
+		for strings.Contains(content, "@") {
+			words++
+			content = strings.Replace(content, "@", fmt.Sprintf("w%dx", words), 1)
+		}
+		for _, extension := range []string{".txt", ".md"} {
+			text, err := convertFileContent([]byte(content), extension)
+			got := wordPattern.FindAllString(strings.Join(text.Lines, "\n"), -1)
+			if err != nil || !slices.Equal(got, wordPattern.FindAllString(content, -1)) {
+				t.Fatalf("seed %d, %s: %q gives %q, %v", seed, extension, content, text.Lines, err)
+			}
+		}
+	}
+}
+
 const testNumbering = `<abstractNum abstractNumId="a"><lvl ilvl="0"><start val="1"/><lvlText val="Điều %1."/></lvl>
 <lvl ilvl="1"><start val="1"/><lvlText val="%2."/></lvl><lvl ilvl="2"><numFmt val="bullet"/><lvlText val="o"/></lvl>
 <lvl ilvl="3"><numFmt val="bullet"/><lvlText val="☒"/></lvl></abstractNum><num numId="1"><abstractNumId val="a"/></num>`
@@ -151,7 +197,9 @@ var documentTests = map[string]string{
 	"<tbl><tr><tc><p>{Framed}</p><p>#2{text}</p></tc></tr></tbl>":      "Framed\n- text",
 	"<tbl><tr><tc><p>{b:No.}</p></tc><tc><p>{b:Name}</p></tc></tr>" +
 		"<tr><tc><p>#1</p></tc><tc><p>{*a*}</p><p>{b|c}</p></tc></tr></tbl>": "| No. | Name |\n" +
-		"|---|---|\n| 1. | \\*a* b\\|c |",
+		"|---|---|\n| 1. | \\*a*; b\\|c |",
+	"<tbl><tr><tc><p>{b:Paid}</p><p>{b:to}</p></tc><tc/></tr><tr><tc><p>{Fees:}</p><p>{Ann}</p><p>{(May)}</p></tc>" +
+		"<tc><p>{120}<r><br/></r>{450}</p></tc></tr></tbl>": "| Paid to | |\n|---|---|\n| Fees: Ann (May) | 120; 450 |",
 }
 
 func TestRead_Document(t *testing.T) {

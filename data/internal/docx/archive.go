@@ -65,7 +65,8 @@ func (a *archive) readXMLFile(fileName string, visit func()) (rootElementName st
 const maxTagBytes = 4 << 20
 
 // A limitedReader reads a file in a DOCX archive. It fails with ErrTooLarge if
-// all files together exceed MaxUnpacked, or one XML tag exceeds maxTagBytes.
+// all files together exceed MaxUnpacked, or with ErrTooComplex if one XML tag
+// exceeds maxTagBytes.
 type limitedReader struct {
 	in       io.Reader
 	unpacked *int // bytes read from all parts
@@ -79,8 +80,11 @@ func (r *limitedReader) Read(p []byte) (int, error) {
 	if bytes.IndexByte(p[:n], '<') >= 0 {
 		r.tagBytes = 0
 	}
-	if *r.unpacked > MaxUnpacked || r.tagBytes > maxTagBytes {
+	switch {
+	case *r.unpacked > MaxUnpacked:
 		return 0, ErrTooLarge
+	case r.tagBytes > maxTagBytes:
+		return 0, ErrTooComplex
 	}
 	return n, err
 }

@@ -14,6 +14,9 @@ type bodyReader struct {
 	numbering numbering
 	fields    []field // the open fields, outermost first; they may span paragraphs
 	omitted   Omitted
+	gaps      []int   // see Document.Gaps
+	placed    Omitted // the omissions that gaps accounts for
+	finished  int     // the number of paragraphs with text so far
 	review    *Review // the traces that no paragraph has taken yet; nil if they are not wanted
 }
 
@@ -118,7 +121,18 @@ func (p *paragraphReader) finish() []Block {
 		return p.boxes
 	}
 	paragraph.Review = p.takeReview()
+	p.noteGap()
+	p.finished++
 	return append([]Block{paragraph}, p.boxes...)
+}
+
+// noteGap records that the current paragraph is a place of omitted content, if there
+// has been any since the last call. Merged cells keep their text.
+func (r *bodyReader) noteGap() {
+	r.placed.Merges = r.omitted.Merges
+	if r.placed != r.omitted {
+		r.gaps, r.placed = append(r.gaps, r.finished+1), r.omitted
+	}
 }
 
 // readTable reads the current table element (w:tbl).
@@ -130,11 +144,14 @@ func (r *bodyReader) readTable() (t Table) {
 			marksHeader := r.styles.styleWithInheritance(properties.childValue("tblStyle")).marksHeader
 			t.Header = marksHeader && !isFalseValue(properties.child("tblLook").attr("firstRow"))
 		case "tr":
-			cells, properties := r.readRow()
+			cells, mergedUp, properties := r.readRow()
 			if properties.child("del") != nil || len(cells) == 0 {
 				break
 			}
 			t.Header = t.Header || (len(t.Rows) == 0 && properties.child("tblHeader").isPropertyEnabled())
+			for _, column := range mergedUp {
+				t.MergedUp = append(t.MergedUp, CellIndex{len(t.Rows), column})
+			}
 			t.Rows = append(t.Rows, cells)
 		default:
 			return true
@@ -147,9 +164,9 @@ func (r *bodyReader) readTable() (t Table) {
 // maxColumns is the most columns that Word allows.
 const maxColumns = 63
 
-// readRow reads the current table row element (w:tr), and returns its cells and
-// properties.
-func (r *bodyReader) readRow() (cells []Cell, properties *element) {
+// readRow reads the current table row element (w:tr), and returns its cells, the
+// columns of those that are merged with the cell above, and its properties.
+func (r *bodyReader) readRow() (cells []Cell, mergedUp []int, properties *element) {
 	addEmpty := func(n int) {
 		r.countTowardsElementLimit(n)
 		cells = append(cells, make([]Cell, n)...)
@@ -160,7 +177,10 @@ func (r *bodyReader) readRow() (cells []Cell, properties *element) {
 			properties = r.noteRevisionsIn(r.readDescendants(e))
 			addEmpty(parseClampedInt(properties.childValue("gridBefore"), 0, maxColumns))
 		case "tc":
-			cell, span := r.readCell()
+			cell, span, isMergedUp := r.readCell()
+			if isMergedUp {
+				mergedUp = append(mergedUp, len(cells))
+			}
 			cells = append(cells, cell)
 			addEmpty(span - 1)
 		default:
@@ -168,17 +188,17 @@ func (r *bodyReader) readRow() (cells []Cell, properties *element) {
 		}
 		return false
 	})
-	return cells, properties
+	return cells, mergedUp, properties
 }
 
-// readCell reads the current table cell element (w:tc), and returns its content
-// and the number of columns that it spans.
-func (r *bodyReader) readCell() (cell Cell, span int) {
+// readCell reads the current table cell element (w:tc), and returns its content,
+// the number of columns that it spans, and whether it continues the cell above.
+func (r *bodyReader) readCell() (cell Cell, span int, isMergedUp bool) {
 	cell, properties := r.readBlocks()
 	span = parseClampedInt(properties.childValue("gridSpan"), 1, maxColumns)
 	startsMerge := properties.childValue("vMerge") == "restart" || properties.childValue("hMerge") == "restart"
 	if startsMerge || (span > 1 && properties.child("vMerge") == nil) {
 		r.omitted.Merges++
 	}
-	return cell, span
+	return cell, span, properties.child("vMerge") != nil && properties.childValue("vMerge") != "restart"
 }

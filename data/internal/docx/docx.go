@@ -13,6 +13,7 @@ package docx
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"io"
 	"strings"
 	"unicode"
@@ -27,12 +28,20 @@ var (
 	ErrNotDocument = errors.New("docx: the archive is not a Word document")
 	ErrDamaged     = errors.New("docx: the document is damaged")
 	ErrTooLarge    = errors.New("docx: the document unpacks to too much")
+
+	// ErrTooComplex wraps ErrTooLarge. The XML has too many elements, nests them too
+	// deeply, or has an overlong tag.
+	ErrTooComplex = fmt.Errorf("%w: its structure is too complex", ErrTooLarge)
 )
 
 // A Document is the body of a Word document.
 type Document struct {
 	Blocks  []Block // in reading order; a text box follows the paragraph that anchors it
 	Omitted Omitted
+
+	// Gaps holds the numbers of the paragraphs in or before which content is omitted.
+	// Paragraphs are counted from 1, and only if they have text.
+	Gaps []int
 }
 
 // Omitted counts the items in a Word file, such as pictures and footnotes, that
@@ -47,6 +56,7 @@ type Omitted struct {
 	Contents  int // lines of a table of contents
 	Deletions int // tracked deletions and struck-out text
 	Hidden    int // passages of hidden text
+	Prompts   int // form controls that show their prompt, because nobody filled them in
 	Merges    int // merged cells, which are split again
 }
 
@@ -80,7 +90,13 @@ type Run struct {
 type Table struct {
 	Rows   [][]Cell // a merged cell is followed by empty cells in the places that it covers
 	Header bool     // the first row repeats on each page, or the table's style sets it apart
+
+	// MergedUp lists the cells that are merged with the cell above, row by row.
+	MergedUp []CellIndex
 }
+
+// A CellIndex is the position of a cell in [Table.Rows].
+type CellIndex struct{ Row, Column int }
 
 // A Cell is the content of a table cell.
 type Cell []Block
@@ -116,6 +132,7 @@ func (r *bodyReader) readDocument() (Document, error) {
 	r.numbering = readNumbering(a, links.linkedFileName("numbering"), r.styles)
 	var blocks []Block
 	root := a.readXMLFile(main, func() { blocks, _ = r.readBlocks() })
+	r.noteGap()
 	for _, part := range append(links.linkedFileNames("header"), links.linkedFileNames("footer")...) {
 		if xmlFileHasText(a, part) {
 			r.omitted.Headers++
@@ -127,7 +144,7 @@ func (r *bodyReader) readDocument() (Document, error) {
 	case root != "document":
 		return Document{}, ErrNotDocument
 	}
-	return Document{blocks, r.omitted}, nil
+	return Document{blocks, r.omitted, r.gaps}, nil
 }
 
 // xmlFileHasText reports whether the named file in the DOCX archive, such as a page

@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -119,6 +121,23 @@ var readTests = []struct {
 	{name: "content controls", want: "ab", body: `<sdt><sdtPr><rPr><b/></rPr></sdtPr><sdtContent><p>{a}` +
 		`<sdt><sdtContent><smartTag>{b}</smartTag></sdtContent></sdt></p></sdtContent></sdt>`},
 	{
+		name: "prompts", want: "Date: ¶Call to order", omitted: Omitted{Prompts: 2},
+		body: `<p>{Date: }<sdt><sdtPr><showingPlcHdr/></sdtPr><sdtContent>{Click }{here}</sdtContent></sdt></p>` +
+			`<sdt><sdtPr><temporary/><showingPlcHdr/></sdtPr><sdtContent><p>{Call to order}` +
+			`<r><rPr><rStyle val="PlaceholderText"/></rPr><t>Type here</t></r></p></sdtContent></sdt>`,
+	},
+	{
+		name: "drop-down list", want: "Rejected.",
+		body: `<p><r><fldChar fldCharType="begin"><ffData><ddList><result val="1"/><listEntry val="Approved"/>` +
+			`<listEntry val="Rejected"/></ddList></ffData></fldChar><instrText>FORMDROPDOWN</instrText>` +
+			`<fldChar fldCharType="separate"/></r>{Rejected}<r><fldChar fldCharType="end"/></r>{.}</p>`,
+	},
+	{
+		name: "symbol fonts", want: "5 ≥ μ☑", omitted: Omitted{Symbols: 2},
+		body: "<p><r><rPr><rFonts ascii='Symbol'/></rPr><t>5 \uf0b3 m</t></r>" +
+			"<r><rPr><rFonts ascii='Wingdings'/></rPr><t>\uf0fe\uf021</t></r>{\uf0b3}</p>",
+	},
+	{
 		name: "text box",
 		want: "ab¶box",
 		body: `<p>{a}<r><AlternateContent><Choice Requires="wps"><drawing><txbxContent>` +
@@ -155,6 +174,34 @@ func TestRead_Content(t *testing.T) {
 	}
 }
 
+// TestRead_ReturnsOrPlacesEveryWord puts numbered words in random containers. Each
+// must be in the text, or its paragraph must be among the gaps.
+func TestRead_ReturnsOrPlacesEveryWord(t *testing.T) {
+	containers := []string{
+		"{%s}", "<ins>{%s}</ins>", "<smartTag>{%s}</smartTag>", `<hyperlink anchor="a">{%s}</hyperlink>`,
+		"<sdt><sdtContent>{%s}</sdtContent></sdt>", fieldXML("REF a", "{%s}"), `<fldSimple instr="DATE">{%s}</fldSimple>`,
+		"<sdt><sdtPr><showingPlcHdr/></sdtPr><sdtContent>{%s}</sdtContent></sdt>", "<oMath>{%s}</oMath>",
+		"<del><r><delText>%s</delText></r></del>", "<r><rPr><vanish/></rPr><t>%s</t></r>",
+		"<r><rPr><strike/></rPr><t>%s</t></r>", `<r><rPr><rFonts ascii="Webdings"/></rPr><t>%s</t></r>`,
+	}
+	frames := []string{"%s", "<sdt><sdtContent>%s</sdtContent></sdt>", "<tbl><tr><tc>%s</tc><tc/></tr></tbl>"}
+	for seed := range uint64(50) {
+		random, body := rand.New(rand.NewPCG(seed, 0)), ""
+		const paragraphs = 8
+		for i := range paragraphs {
+			word := fmt.Sprintf(containers[random.IntN(len(containers))], fmt.Sprintf("word%d.", i+1))
+			body += fmt.Sprintf(frames[random.IntN(len(frames))], "<p>{Text }"+word+"</p>")
+		}
+		d, err := read(fixture.DOCX(t, expand(body), "", ""))
+		fixture.Must(t, err)
+		for n := 1; n <= paragraphs; n++ {
+			if strings.Contains(describe(d.Blocks), fmt.Sprintf("word%d.", n)) == slices.Contains(d.Gaps, n) {
+				t.Errorf("seed %d: paragraph %d of %s has the gaps %v", seed, n, describe(d.Blocks), d.Gaps)
+			}
+		}
+	}
+}
+
 func TestFormatNumber(t *testing.T) {
 	got := fmt.Sprintln(formatNumber(28, "upperLetter"), formatNumber(1994, "lowerRoman"),
 		formatNumber(7, "decimalZero"),
@@ -175,7 +222,7 @@ func TestRead_RejectsBadFiles(t *testing.T) {
 		"unclosed":      {withBody("<p>"), ErrDamaged},
 		"bad styles":    {fixture.DOCX(t, "", "<style", ""), ErrDamaged},
 		"other archive": {fixture.Zip(t, map[string]string{"content.xml": "<a/>"}), ErrNotDocument},
-		"deep":          {withBody(strings.Repeat("<sdt>", maxDepth)), ErrTooLarge},
+		"deep":          {withBody(strings.Repeat("<sdt>", maxDepth)), ErrTooComplex},
 		"long tag":      {withBody(strings.Repeat(" ", maxTagBytes*2)), ErrTooLarge},
 		"large":         {withBody(strings.Repeat("<p/>"+strings.Repeat(" ", 1<<20), MaxUnpacked>>20)), ErrTooLarge},
 		"many cells": {

@@ -11,6 +11,7 @@ import (
 type field struct {
 	instruction string
 	hasResult   bool   // the instruction is complete
+	hasValue    bool   // it is a tick box or a drop-down list
 	link        string // of a hyperlink, once hasResult is set
 }
 
@@ -20,27 +21,49 @@ const (
 	maxInstruction = 4096 // bytes
 )
 
-// trackFieldAndReturnTickBox handles a w:fldChar element, which marks the start
-// or end of a Word field, or the end of its instruction. It returns "☒" or "☐"
-// at the start of a tick box, which stores no text of its own, and otherwise
-// "".
-func (r *bodyReader) trackFieldAndReturnTickBox(e *element) string {
+// trackField handles a w:fldChar element, which marks the start or end of a Word
+// field, or the end of its instruction. At the start of a tick box or a drop-down
+// list, which store no text of their own, it returns the value. Otherwise it
+// returns "".
+func (r *bodyReader) trackField(e *element) string {
 	last := len(r.fields) - 1
 	switch kind := e.attr("fldCharType"); {
 	case kind == "begin" && last < maxFieldDepth:
-		box := e.child("ffData").child("checkBox")
-		r.fields = append(r.fields, field{hasResult: box != nil})
-		if box == nil {
-			return ""
-		}
-		if cmp.Or(box.child("checked"), box.child("default")).isPropertyEnabled() {
-			return "☒"
-		}
-		return "☐"
+		value := formFieldValue(e.child("ffData"))
+		r.fields = append(r.fields, field{hasResult: value != "", hasValue: value != ""})
+		return value
+	case kind == "separate" && last >= 0 && r.fields[last].hasValue:
+		r.fields[last].hasResult = false // the text that follows only repeats the value
 	case kind == "separate" && last >= 0:
 		r.fields[last].hasResult, r.fields[last].link = true, parseHyperlinkInstruction(r.fields[last].instruction)
 	case kind == "end" && last >= 0:
 		r.fields = r.fields[:last]
+	}
+	return ""
+}
+
+// formFieldValue returns the state of a tick box, or the chosen entry of a drop-down
+// list, from its w:ffData element. It returns "" for any other field.
+func formFieldValue(data *element) string {
+	if box := data.child("checkBox"); box != nil {
+		if cmp.Or(box.child("checked"), box.child("default")).isPropertyEnabled() {
+			return "☒"
+		}
+		return "☐"
+	}
+	list := data.child("ddList")
+	if list == nil {
+		return ""
+	}
+	chosen := parseClampedInt(cmp.Or(list.childValue("result"), list.childValue("default")), 0, len(list.children))
+	for _, entry := range list.children {
+		if entry.name != "listEntry" {
+			continue
+		}
+		if chosen == 0 {
+			return entry.attr("val")
+		}
+		chosen--
 	}
 	return ""
 }

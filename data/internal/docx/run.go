@@ -53,19 +53,24 @@ var specialText = map[string]string{"tab": "\t", "ptab": "\t", "br": "\n", "cr":
 // in one format.
 func (p *paragraphReader) readFormattedTextRun(linkURL string) {
 	inherited := p.style.run.withDefaultsFrom(p.styles.defaults)
-	format := inherited
+	format, isPrompt := inherited, p.control.isEmpty && !p.control.isTemporary
 	p.walk(func(e *element) bool {
 		switch e.name {
 		case "rPr":
 			format = runFormatOf(p.noteRevisionsIn(p.readDescendants(e))).
 				withDefaultsFrom(p.styles.styleWithInheritance(e.childValue("rStyle")).run).
 				withDefaultsFrom(inherited)
+			isPrompt = isPrompt || (p.control.isEmpty && e.childValue("rStyle") == "PlaceholderText")
 		case "t":
-			p.addText(p.readText(), format, linkURL)
+			if isPrompt {
+				p.countOmittedContent(&p.omitted.Prompts)
+			} else {
+				p.addText(p.decodeSymbols(p.readText(), format.font), format, linkURL)
+			}
 		case "sym":
 			p.addText(p.symbolText(e), format, linkURL)
 		case "fldChar":
-			p.addText(p.trackFieldAndReturnTickBox(p.readDescendants(e)), format, linkURL)
+			p.addText(p.trackField(p.readDescendants(e)), format, linkURL)
 		case "instrText":
 			p.appendFieldInstruction(p.readText())
 		case "footnoteReference", "endnoteReference":
@@ -123,25 +128,6 @@ func (p *paragraphReader) flushTextRun() {
 var scriptDigits = map[string]*strings.Replacer{
 	"superscript": strings.NewReplacer(strings.Split("0⁰1¹2²3³4⁴5⁵6⁶7⁷8⁸9⁹", "")...),
 	"subscript":   strings.NewReplacer(strings.Split("0₀1₁2₂3₃4₄5₅6₆7₇8₈9₉", "")...),
-}
-
-// symbols maps the common characters of symbol fonts, by font and code, to Unicode.
-var symbols = map[string]string{
-	"Wingdings 6F": "☐", "Wingdings A8": "☐", "Wingdings FE": "☑", "Wingdings 78": "☒", "Wingdings FD": "☒",
-	"Wingdings FC": "✓", "Wingdings FB": "✗", "Wingdings E0": "→",
-	"Symbol 2D": "−", "Symbol 2B": "+", "Symbol B7": "•", "Symbol B0": "°", "Symbol B1": "±", "Symbol B4": "×",
-	"Symbol A3": "≤", "Symbol B3": "≥", "Symbol AE": "→", "Symbol DE": "⇒",
-}
-
-// symbolText returns the character that a Word symbol element (w:sym)
-// represents, or "" if it is unknown.
-func (r *bodyReader) symbolText(e *element) string {
-	code := strings.ToUpper(e.attr("char"))
-	text := symbols[e.attr("font")+" "+code[max(0, len(code)-2):]]
-	if text == "" {
-		r.omitted.Symbols++
-	}
-	return text
 }
 
 // readDrawing reads the text boxes in the current drawing element. If the

@@ -31,7 +31,8 @@ func runFormatOf(properties *element) runFormat {
 	return runFormat{
 		bold: setting("b"), italic: setting("i"), hidden: setting("vanish"),
 		strike: setting("strike"), doubleStrike: setting("dstrike"),
-		position: properties.childValue("vertAlign"), font: cmp.Or(fonts.attr("hAnsiTheme"), fonts.attr("hAnsi")),
+		position: properties.childValue("vertAlign"),
+		font:     cmp.Or(fonts.attr("hAnsiTheme"), fonts.attr("hAnsi"), fonts.attr("ascii")),
 	}
 }
 

@@ -23,6 +23,13 @@ type scanner struct {
 	depth    int // number of open elements
 	elements int
 	err      error
+	control  contentControl // the innermost open one
+}
+
+// A contentControl is a part of a form (w:sdt), such as a box for text or a date.
+type contentControl struct {
+	isEmpty     bool // it shows its placeholder
+	isTemporary bool // typing removes it; templates use this for text that may stay
 }
 
 func (s *scanner) start(in io.Reader) { s.in, s.depth = xml.NewDecoder(in), 0 }
@@ -39,14 +46,14 @@ func (s *scanner) recordFirstError(err error) {
 }
 
 // countTowardsElementLimit adds n to the number of XML elements read. It
-// records ErrTooLarge if there are too many or they nest too deeply.
+// records ErrTooComplex if there are too many or they nest too deeply.
 //
 // One element can expand to many table cells or bytes, so callers count those
 // towards the limit too.
 func (s *scanner) countTowardsElementLimit(n int) {
 	s.elements += n
 	if s.elements > maxElements || s.depth > maxDepth {
-		s.recordFirstError(ErrTooLarge)
+		s.recordFirstError(ErrTooComplex)
 	}
 }
 
@@ -100,6 +107,15 @@ func (s *scanner) walk(visit func(*element) bool) {
 				chosen = true
 				s.walk(visit)
 			}
+		case "sdt":
+			outer := s.control
+			s.control = contentControl{}
+			s.walk(visit)
+			s.control = outer
+		case "sdtPr":
+			s.readDescendants(e)
+			s.control.isEmpty = e.child("showingPlcHdr").isPropertyEnabled()
+			s.control.isTemporary = e.child("temporary").isPropertyEnabled()
 		default:
 			if visit(e) && s.depth == depth {
 				s.walk(visit)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 )
 
@@ -144,7 +145,8 @@ func (b *Buffer) RestoreGeneratedText() {
 }
 
 // InsertLines inserts the given lines below the cursor's line, each as a
-// paragraph. There must be at least one line.
+// paragraph. There must be at least one line. An empty line keeps a table among
+// them apart from a table above or below.
 func (b *Buffer) InsertLines(lines []string) {
 	b.editWithUndo(separate, func() {
 		b.placeCursor(b.cursor)
@@ -154,6 +156,15 @@ func (b *Buffer) InsertLines(lines []string) {
 		from, to := b.cursor.row+1, b.cursor.row+1
 		if b.cursorRow().isBlankText() {
 			from--
+		}
+		isTable := func(at int) bool {
+			return at >= 0 && at < len(b.rows) && b.rows[at].isText() && markup.IsTableRow(b.rows[at].text)
+		}
+		if isTable(to) && markup.IsTableRow(lines[len(lines)-1]) {
+			lines = append(slices.Clip(lines), "")
+		}
+		if isTable(from-1) && markup.IsTableRow(lines[0]) {
+			lines = append([]string{""}, lines...)
 		}
 		b.rows = slices.Replace(b.rows, from, to, rowsFromLines(b.cursorRow().entry, lines)...)
 		b.placeCursor(b.endOfRow(from + len(lines) - 1))

@@ -95,6 +95,9 @@ func (r *csvReader) nextRow() (roster.Line, error) {
 		if inner, ok := strings.CutPrefix(cell, `="`); ok && strings.Index(inner, `"`) == len(inner)-1 {
 			cell = inner[:len(inner)-1] // ="0912" preserves leading zeros in Excel
 		}
+		if hasSeveralLines(cell) {
+			line.Joined = append(line.Joined, i)
+		}
 		line.Cells[i] = name.Normalize(decodeLegacyFont(cell, r.font, r.fileEncoding != r.font))
 	}
 	return line, err

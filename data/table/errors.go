@@ -42,6 +42,8 @@ var (
 	ErrBytes        = errors.New("table: bytes that are not UTF-8")
 	errNotUnicode   = errors.New("table: not UTF-8, and no other encoding can be chosen")
 	ErrNotUTF16     = errors.New("table: it is not UTF-16")
+
+	errComplexDocument = errors.New("table: the document of Word is too complex")
 )
 
 // errorTexts contains the message for each sentinel error. The message follows
@@ -59,9 +61,15 @@ var errorTexts = map[error]lang.Text{
 		"có dung lượng sau khi giải nén trên 32 MiB. Hãy chép riêng danh sách ra tệp mới",
 		"unpacks to more than 32 MiB. Copy just the list to a new file",
 	},
+	errComplexDocument: {
+		"có hơn 2.000.000 phần tử XML, lồng sâu hơn 500 cấp, hoặc có phần tử dài hơn 4 MiB. " +
+			"Hãy chép riêng danh sách ra tệp mới",
+		"has more than 2,000,000 XML elements, nests them more than 500 deep, or has one over 4 MiB. " +
+			"Copy just the list to a new file",
+	},
 	ErrDocument: {
-		"là văn bản Word không có bảng nào đọc được. Hãy đưa danh sách vào một bảng rồi lưu thành .docx hoặc .xlsx",
-		"is a Word document with no readable table. Put the list in a table and save it as .docx or .xlsx",
+		"là văn bản Word không có danh sách nào đọc được. Hãy mở bằng Word rồi lưu danh sách thành .docx hoặc .xlsx",
+		"is a Word document with no readable list. Open it in Word and save the list as .docx or .xlsx",
 	},
 	ErrSlides: {
 		"là tệp trình chiếu, không phải bảng tính. Hãy chép bảng đó sang Excel rồi lưu thành .xlsx",

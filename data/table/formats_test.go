@@ -93,8 +93,9 @@ func TestRead_WordTable(t *testing.T) {
 		wordTable("Nơi nhận\nLưu|Ký tên")
 	sheets, err := data.Parse(newDOCX(t, body), data.Auto)
 	must(t, err)
-	const want = "1:SỞ MẪU 2:KHỐI 1 3:Độc lập 4:Danh sách 5:STT|Đơn vị 6:1|Phòng Một 7:2|Phòng Hai"
-	if got := describeLines(sheets[0]); got != want {
+	const want = "1:SỞ MẪU 2:KHỐI 1 3:Độc lập 4:Danh sách 5:STT|Đơn vị 6:1|Phòng Một 7:2|Phòng Hai " +
+		"9:Hết 10:Nơi nhận 11:Lưu 12:Ký tên"
+	if got := describeLines(sheets[0]); got != want || sheets[0].Lines[6].Outside || !sheets[0].Lines[7].Outside {
 		t.Error(got)
 	}
 }
@@ -103,8 +104,66 @@ func TestRead_KeepsSingleRowsOfSplitWordTable(t *testing.T) {
 	body := wordTable("STT|Đơn vị") + wordTable("1|Vụ A", "2|Vụ B") + wordParagraphs("Trang 2") + wordTable("3|Vụ C")
 	sheets, err := data.Parse(newDOCX(t, body), data.Auto)
 	must(t, err)
-	if got := describeLines(sheets[0]); got != "1:STT|Đơn vị 3:1|Vụ A 4:2|Vụ B 6:3|Vụ C" {
+	if got := describeLines(sheets[0]); got != "1:STT|Đơn vị 3:1|Vụ A 4:2|Vụ B 6:Trang 2 7:3|Vụ C" {
 		t.Error(got)
+	}
+}
+
+func TestRead_TakesStoredValuesOfOpenDocument(t *testing.T) {
+	const row = `<table><table-row><table-cell value-type="percentage" value="0.504"><p>50%</p></table-cell>` +
+		`<table-cell value-type="float" value="1200"><p>###</p></table-cell>` +
+		`<table-cell value-type="string" string-value="Ann"/><table-cell value-type="date" date-value="2026-03-09"/>` +
+		`<table-cell value-type="float" value="0"><p>#DIV/0!</p></table-cell></table-row></table>`
+	sheets, err := data.Parse(newODS(t, row), data.Auto)
+	must(t, err)
+	if got := describeLines(sheets[0]); got != "1:50.4%|1200|Ann|2026-03-09|#DIV/0!" {
+		t.Error(got)
+	}
+}
+
+func TestRead_FillsWordCellsMergedDown(t *testing.T) {
+	body := strings.Replace(wordTable("Name|Office", "Ann|Legal", "Ben|", "Cara|"),
+		"<w:tc>"+wordParagraphs(""), "<w:tc><w:tcPr><w:vMerge/></w:tcPr>", 1)
+	sheets, err := data.Parse(newDOCX(t, body), data.Auto)
+	must(t, err)
+	if got := describeLines(sheets[0]); got != "1:Name|Office 2:Ann|Legal 3:Ben|Legal 4:Cara" {
+		t.Error(got)
+	}
+}
+
+func TestRead_WordListWithoutTable(t *testing.T) {
+	for text, want := range map[string]string{
+		"Members\nAlma Reed\n- J. Quill":              "1:Members 2:Alma Reed 3:J. Quill",
+		"Members\n1. Alma Reed\tChair\n2.\tBen Quill": "1:|Members 2:1.|Alma Reed|Chair 3:2.|Ben Quill",
+	} {
+		sheets, err := data.Parse(newDOCX(t, wordParagraphs(text)), data.Auto)
+		must(t, err)
+		if got := describeLines(sheets[0]); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestRead_MarksCellsOfSeveralLines(t *testing.T) {
+	for format, raw := range map[string][]byte{
+		"CSV":  []byte("a,\"120\n450\"\nb,\"7\n\"\n"),
+		"XLSX": newWorkbook(t, [][]any{{"a", "120\n450"}, {"b", "7\n"}}),
+		"DOCX": newDOCX(t, wordTable("a|120\n450", "b|7\n", "c|8")),
+		"ODS": newODS(t, `<table><table-row><table-cell><p>a</p></table-cell><table-cell><p>120</p><p>450</p>`+
+			`</table-cell></table-row><table-row><table-cell><p>b</p><p/></table-cell></table-row></table>`),
+	} {
+		sheets, err := data.Parse(raw, data.Auto)
+		must(t, err)
+		if got := fmt.Sprint(sheets[0].Lines[0].Joined, sheets[0].Lines[1].Joined); got != "[1] []" {
+			t.Errorf("%s: got %s", format, got)
+		}
+	}
+}
+
+func TestRead_NamesLimitOfNestedWordFile(t *testing.T) {
+	_, err := data.Parse(newDOCX(t, strings.Repeat("<w:tbl><w:tr><w:tc>", 200)), data.Auto)
+	if !errors.Is(err, data.ErrInput) || !strings.Contains(err.Error(), "more than 500 deep") {
+		t.Error(err)
 	}
 }
 
@@ -125,7 +184,7 @@ func TestRead_RefusesBadOfficeFiles(t *testing.T) {
 		"truncated":      {newODS(t, "<table><table-row"), data.ErrDamaged},
 		"password":       {newODS(t, "", "META-INF/manifest.xml", locked), data.ErrLocked},
 		"text":           {zipFiles(t, "mimetype", "opendocument.text", "content.xml", ""), data.ErrOpenDocument},
-		"no table":       {newDOCX(t, wordParagraphs("Alma Reed")), data.ErrDocument},
+		"no text":        {newDOCX(t, wordParagraphs("")), data.ErrDocument},
 		"damaged Word":   {newDOCX(t, "<w:tbl>"), data.ErrDocument},
 		"wide Word rows": {newDOCX(t, wordTable("a", strings.Repeat("|x", 200))), data.ErrManyColumns},
 	} {

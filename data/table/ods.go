@@ -2,7 +2,9 @@ package table
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/xml"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -142,8 +144,10 @@ func (r *odsReader) startElement(e xml.StartElement) error {
 	case "table-cell", "covered-table-cell":
 		r.cell, r.text = e, r.text[:0]
 	case "p", "h":
-		r.inParagraph, r.text = true, append(r.text, ' ')
-	case "s", "tab", "line-break":
+		r.inParagraph, r.text = true, append(r.text, '\n')
+	case "line-break":
+		r.text = append(r.text, '\n')
+	case "s", "tab":
 		r.text = append(r.text, ' ')
 	}
 	return nil
@@ -206,17 +210,26 @@ func (r *odsReader) appendCurrentCell() error {
 }
 
 // cellValue returns the text of the current spreadsheet cell, and reports
-// whether the cell is a number. An ordinary number is returned at full
+// whether the cell is a number. A number or percentage is returned at full
 // precision. Anything else, such as a date or the code 007, is returned as
 // displayed. XLSX files are read in the same way.
 func (r *odsReader) cellValue() (text string, isNumber bool) {
-	shown, kind := string(bytes.TrimSpace(r.text)), attribute(r.cell, "value-type")
-	if kind != "float" && kind != "currency" {
+	shown, stored := string(bytes.TrimSpace(r.text)), attribute(r.cell, "value")
+	switch attribute(r.cell, "value-type") {
+	case "float", "currency":
+	case "percentage":
+		if n, err := strconv.ParseFloat(stored, 64); err == nil && !math.IsInf(100*n, 0) && !math.IsNaN(n) {
+			return formatDecimal(100*n) + "%", false
+		}
 		return shown, false
+	default: // the paragraphs are optional, and a format may hide them
+		return cmp.Or(attribute(r.cell, "string-value"), shown, attribute(r.cell, "date-value"),
+			attribute(r.cell, "time-value"), attribute(r.cell, "boolean-value")), false
 	}
-	value, isNumber := r.formats.cellText(attribute(r.cell, "value"), 0)
+	value, isNumber := r.formats.cellText(stored, 0)
 	zeroPadded := !strings.Contains(value, ".") && value != "0" && leadingZeroPattern().MatchString(shown)
-	if !isNumber || zeroPadded || strings.HasPrefix(shown, "#") {
+	isError := strings.HasPrefix(shown, "#") && strings.Trim(shown, "#") != "" // "###" is a narrow column
+	if !isNumber || zeroPadded || isError {
 		return shown, false
 	}
 	return value, true

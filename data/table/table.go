@@ -125,6 +125,9 @@ func readCSVLines(in *csvReader) (lines []roster.Line, err error) {
 	}
 }
 
+// hasSeveralLines reports whether a cell has text on more than one line.
+func hasSeveralLines(cell string) bool { return strings.Contains(strings.TrimSpace(cell), "\n") }
+
 // trimTrailingEmpty returns cells without the empty ones at the end.
 func trimTrailingEmpty(cells []string) []string {
 	n := len(cells)

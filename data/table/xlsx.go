@@ -155,6 +155,9 @@ func normalizeSheet(s *roster.Sheet, font Encoding) {
 	for i := range s.Lines {
 		line := &s.Lines[i]
 		for c, cell := range line.Cells {
+			if hasSeveralLines(cell) {
+				line.Joined = append(line.Joined, c)
+			}
 			line.Cells[c] = name.Normalize(decodeLegacyFont(cell, font, true))
 		}
 		line.Cells = trimTrailingEmpty(line.Cells)

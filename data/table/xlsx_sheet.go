@@ -233,6 +233,9 @@ func (b *book) fillMergedCells(lines []roster.Line, merged []cellRange) error {
 			line.Numbers = slices.DeleteFunc(line.Numbers, func(column int) bool {
 				return a.left <= column+1 && column < right
 			})
+			if line.Number > a.top {
+				line.MergedUp = append(line.MergedUp, a.left-1)
+			}
 			for column := a.left - 1; column < right; column++ {
 				line.Cells[column] = value
 				filled++

@@ -101,7 +101,7 @@ func TestNewPlan_KeepsSurnameFirstAsOneName(t *testing.T) {
 	checkLists(t, true, map[string]string{
 		"Name;Email\nReed, Alma;a@example.org\nFrost, Edna;e@example.org\nFrost, Ivan;i@example.org": "Reed, Alma | Frost, Edna | Frost, Ivan",
 		"Who\nReed, Alma\nde Wit, Boris\nLloyd Marsh, Cleo":                                          "Reed, Alma | de Wit, Boris | Lloyd Marsh, Cleo",
-		"Name\nAlma Reed, Chair\nQuill, Treasurer\nAl Roy, Jr.\nCleo Marsh, Catering":                "Alma Reed/Chair | Quill/Treasurer | Al Roy, Jr. | Cleo Marsh/Catering",
+		"Name\nAlma Reed, Chair\nQuill, Treasurer\nAl Roy, Jr.\nCleo Marsh, Clerk":                   "Alma Reed/Chair | Quill/Treasurer | Al Roy, Jr. | Cleo Marsh/Clerk",
 	})
 }
 
@@ -134,10 +134,10 @@ func TestFind_DoesNotMistakeRowForHeader(t *testing.T) {
 
 func TestNewPlan_ReportsDoubtfulMemberColumn(t *testing.T) {
 	checkLists(t, true, map[string]string{
-		"Owner;Tenant\nAlma Reed;Cleo Marsh\nBoris Quill;Edna Frost": bothNames + " | Tenant? ambiguous",
-		"Player;Parent name\nAnn Roy;Sam Roy\nBen Day;Tom Day":       "Sam Roy | Tom Day | Player? ambiguous",
-		"Surname;Known as\nReed;Alma\nQuill;Boris":                   "Reed | Quill | Known as? ambiguous",
-		"Ward;Who\nElm Hill;Reed\nOld Mill;Quill":                    "Elm Hill | Old Mill | Who? ambiguous",
+		"Landlord;Tenant\nAlma Reed;Cleo Marsh\nBoris Quill;Edna Frost": bothNames + " | Tenant? ambiguous",
+		"Player;Parent name\nAnn Roy;Sam Roy\nBen Day;Tom Day":          "Sam Roy | Tom Day | Player? ambiguous",
+		"Surname;Known as\nReed;Alma\nQuill;Boris":                      "Reed | Quill | Known as? ambiguous",
+		"Ward;Who\nElm Hill;Reed\nOld Mill;Quill":                       "Elm Hill | Old Mill | Who? ambiguous",
 	})
 	checkLists(t, false, map[string]string{
 		"Ward;Councillor\nNorth;Alma Reed\nSouth;Boris Quill": "North | South | Councillor? unknown",
@@ -148,7 +148,7 @@ func TestNewPlan_ReportsDoubtfulMemberColumn(t *testing.T) {
 func TestNewPlan_ReportsCompaniesBeforeTheirProxies(t *testing.T) {
 	const rows = "\nAcme Ltd;Ann Roy\nOak Holdings plc;Ben Day"
 	checkLists(t, true, map[string]string{
-		"Shareholder;Proxy" + rows:                                "Ann Roy | Ben Day | Shareholder? ambiguous",
+		"Shareholder;Proxy" + rows:                                "Acme Ltd | Oak Holdings plc | Proxy? ambiguous",
 		"Investor;Proxy name" + rows:                              "Ann Roy | Ben Day | Investor? ambiguous",
 		"Seat;Councillor\nNorth Ward;Ann Roy\nSouth Ward;Ben Day": "Ann Roy | Ben Day",
 	})
@@ -164,9 +164,9 @@ func TestNewPlan_KeepsOrganisationsNamedByCodes(t *testing.T) {
 
 func TestNewPlan_ReportsRivalsOfCommonNames(t *testing.T) {
 	checkLists(t, true, map[string]string{
-		"Owner;Tenant\nAlma Reed;Ann Roy\nBoris Quill;Ben Day":   "Ann Roy | Ben Day | Owner? ambiguous",
-		"Backer;Trustee\nAnn Roy;Alma Reed\nBen Day;Boris Quill": "Ann Roy | Ben Day | Trustee? ambiguous",
-		"Member;Sponsor\nalma reed;Ann Roy\nboris quill;Ben Day": "alma reed | boris quill | Sponsor? ambiguous",
+		"Landlord;Tenant\nAlma Reed;Ann Roy\nBoris Quill;Ben Day": "Ann Roy | Ben Day | Landlord? ambiguous",
+		"Backer;Trustee\nAnn Roy;Alma Reed\nBen Day;Boris Quill":  "Ann Roy | Ben Day | Trustee? ambiguous",
+		"Member;Sponsor\nalma reed;Ann Roy\nboris quill;Ben Day":  "alma reed | boris quill | Sponsor? ambiguous",
 	})
 	checkLists(t, false, map[string]string{
 		"Người đại diện;Nơi làm\nLê Một;Vụ A\nLê Hai;Vụ B": "Lê Một | Lê Hai | Nơi làm? ambiguous",

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -60,6 +61,73 @@ func disambiguateNamesakes(rows []Row) {
 			})
 		}
 	}
+}
+
+// codeColumns returns the positions of the columns that are not imported and give
+// nearly every row a code of its own, such as a shareholder's number.
+func (r *Roster) codeColumns() (positions []int) {
+	for _, c := range r.Columns {
+		if c.Field == Ignored && c.skipReason == "" && c.cells.content == figure && c.cells.distinct {
+			positions = append(positions, c.At)
+		}
+	}
+	return positions
+}
+
+// datePattern matches the start of a date or a time of day.
+var datePattern = lazy.Regexp(`^\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}\b|^\d{1,2}:\d\d`)
+
+// tellApartByCode returns rows, in which those that share a name but have different
+// codes are separate members, each named with its code.
+func tellApartByCode(rows []Row) []Row {
+	isDuplicate := func(p Problem) bool { return p.Kind == SameUnit }
+	repeated := map[string][]int{}
+	for _, row := range rows {
+		if slices.ContainsFunc(row.Problems, isDuplicate) {
+			repeated[row.key] = nil
+		}
+	}
+	if len(repeated) == 0 {
+		return rows
+	}
+	rows = slices.Clone(rows)
+	for i, row := range rows {
+		if namesakes, ok := repeated[row.key]; ok {
+			repeated[row.key] = append(namesakes, i)
+		}
+	}
+	for _, namesakes := range repeated {
+		for i, code := range distinctCodes(rows, namesakes) {
+			row := &rows[namesakes[i]]
+			row.Unit = name.Apart(row.Unit, code)
+			row.key, row.Problems = name.Fold(row.Unit), slices.DeleteFunc(slices.Clone(row.Problems), isDuplicate)
+		}
+	}
+	return rows
+}
+
+// distinctCodes returns a different code for each of the rows with the given indexes, or
+// nil if no column has them. A long number may be that of an identity card, which is
+// private, so the rows are numbered if there is no other code.
+func distinctCodes(rows []Row, indexes []int) (numbered []string) {
+	const privateLength = 9
+	for column := range rows[indexes[0]].codes {
+		var codes, numbers []string
+		seen := map[string]bool{}
+		for i, at := range indexes {
+			if code := rows[at].codes[column]; code != "" && !seen[code] && !datePattern().MatchString(code) {
+				seen[code], codes, numbers = true, append(codes, code), append(numbers, strconv.Itoa(i+1))
+			}
+		}
+		switch {
+		case len(codes) < len(indexes):
+		case slices.ContainsFunc(codes, func(code string) bool { return len(code) >= privateLength }):
+			numbered = numbers
+		default:
+			return codes
+		}
+	}
+	return numbered
 }
 
 // matchNamesakes matches imported rows to existing members whose names differ

@@ -15,8 +15,9 @@ import (
 func (r Roster) Persons() Roster {
 	hints := r.hints
 	hints.people = true
+	table, _ := hints.splitOutsideLines(r.source)
 	// Reading a long list again is slow, and needless if no column changes.
-	if !r.OfPersons() || !slices.Equal(hints.findHeader(r.source).columns, r.Columns) {
+	if !r.OfPersons() || !slices.Equal(hints.findHeader(table).columns, r.Columns) {
 		r = r.reread(hints)
 	}
 	r.hints = hints
@@ -39,9 +40,21 @@ func (r Roster) RowsOfPersons() Roster {
 		if bare := r.Rows[i].Unit; bare != row.Unit { // a member is recorded without an honorific or office
 			r.Rows[i].key = name.Fold(bare)
 		}
+		if !r.typedByHand && isDoubtfulSplit(row.Unit, r.Rows[i].Unit) {
+			doubt := r.newCellProblem(SplitName, Line{Number: row.Line}, r.columnOf(Unit), row.Unit)
+			doubt.Other = r.Rows[i].Unit
+			r.Rows[i].Problems = append(slices.Clip(row.Problems), doubt)
+		}
 	}
 	disambiguateNamesakes(r.Rows)
 	return r
+}
+
+// isDoubtfulSplit reports whether the name member was cut from cell at a comma, although what
+// follows the comma is not evidently an office.
+func isDoubtfulSplit(cell, member string) bool {
+	_, rest, hasComma := strings.Cut(cell, ",")
+	return hasComma && hasLetter(rest) && !strings.Contains(member, ",") && !splitIntoWords(rest).mentionsJobTitle()
 }
 
 // OfPersons reports whether the imported list names individuals as its members,

@@ -21,6 +21,10 @@ const (
 	BadPoints     Kind = "bad-points"     // the text is not a score; see meeting.ParsePoints
 	BadStake      Kind = "bad-stake"      // the text is not a number of shares or the like
 	DoubtfulStake Kind = "doubtful-stake" // the text was read as Other, but may mean another number
+	NoStake       Kind = "no-stake"       // the cell for the member's shares or the like is empty
+	SharedStake   Kind = "shared-stake"   // that cell is merged with the one above
+	SplitName     Kind = "split-name"     // the text was split into the name Other and an office
+	JoinedName    Kind = "joined-name"    // the name Text was joined from several lines or unlabelled columns
 	OverMaximum   Kind = "over-maximum"   // the score exceeds the maximum Other
 	Uncomputed    Kind = "uncomputed"     // a formula has no cached value
 	ErrorValue    Kind = "error-value"    // a formula evaluates to an error, such as #REF!
@@ -84,6 +88,22 @@ var problemTexts = map[Kind]lang.Text{
 		"“%[1]s” được đọc là %[2]s, khác xa các dòng khác: hãy bỏ dấu phân cách hàng nghìn, hoặc thêm số 0 vào cuối phần thập phân",
 		"“%[1]s” is read as %[2]s, unlike the other rows: remove the thousands separator, or add a 0 after the decimals",
 	},
+	NoStake: {
+		"ô này trống nên không có phiếu biểu quyết: hãy ghi số, hoặc ghi 0",
+		"the cell is empty, so the member has no votes: enter the number, or 0",
+	},
+	SharedStake: {
+		"ô “%[1]s” gộp với dòng trên và được tính cho từng dòng: hãy ghi số riêng của mỗi dòng",
+		"“%[1]s” is merged with the row above, and counts for each row: give each row its own number",
+	},
+	SplitName: {
+		"“%[1]s” được tách thành tên “%[2]s” và chức vụ: nếu cả ô là tên, hãy bỏ dấu phẩy hoặc sửa tên sau",
+		"“%[1]s” is read as the name “%[2]s” and an office: if it is all one name, correct it after the import",
+	},
+	JoinedName: {
+		"“%[1]s” được ghép từ nhiều dòng hoặc nhiều cột: nếu là nhiều người, hãy ghi mỗi người một dòng",
+		"“%[1]s” is joined from several lines or columns: if these are several people, give each a row",
+	},
 	OverMaximum: {
 		"%[1]s điểm vượt mức tối đa %[2]s: hãy sửa điểm hoặc mức tối đa",
 		"the score %[1]s is above the maximum of %[2]s: correct the score or the maximum",
@@ -131,6 +151,11 @@ var problemTexts = map[Kind]lang.Text{
 	OtherTotal: {
 		"dòng tổng ghi %[1]s, các dòng trên cộng được %[2]s", "the total is %[1]s, but the rows above add up to %[2]s",
 	},
+}
+
+// isDoubt reports whether p marks a cell that is imported but may have been misread.
+func (p Problem) isDoubt() bool {
+	return slices.Contains([]Kind{NoStake, SharedStake, SplitName, JoinedName}, p.Kind)
 }
 
 // Words returns the full message for the user: the location, the problem and

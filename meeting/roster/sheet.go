@@ -34,6 +34,9 @@ type Line struct {
 	Numbers    []int    // zero-based columns with numeric cells, written with a decimal point
 	Computed   []int    // zero-based columns that contain a formula's cached value
 	Uncomputed []int    // zero-based columns that contain a formula with no cached value
+	Joined     []int    // zero-based columns whose cell had several lines
+	MergedUp   []int    // zero-based columns whose cell is merged with the one above
+	Outside    bool     // the line is a paragraph below or between the tables of a document
 }
 
 // cell returns the text in the given zero-based column, or "" if it is out of

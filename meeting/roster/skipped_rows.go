@@ -37,10 +37,13 @@ const (
 	Unnumbered LeftKind = "unnumbered" // lacks the row number that members have
 	Apart      LeftKind = "apart"      // separated from the list by an empty row or signatures
 	Treasury   LeftKind = "treasury"   // the company's own shares, which have no vote
+	SumOfRows  LeftKind = "sum"        // its figures are the sums of the rows above
+	Above      LeftKind = "above"      // like a member's row, but above the header
+	Outside    LeftKind = "outside"    // a paragraph outside the tables of a document
 )
 
 // Doubtful lists the types of skipped line that may be members after all.
-var Doubtful = []LeftKind{Unnumbered, Apart, Another, Treasury}
+var Doubtful = []LeftKind{Unnumbered, Apart, Another, Treasury, SumOfRows, Above}
 
 var leftKindTexts = map[LeftKind]lang.Text{
 	Hidden:     {"dòng ẩn", "hidden"},
@@ -56,6 +59,9 @@ var leftKindTexts = map[LeftKind]lang.Text{
 	Unnumbered: {"không có số thứ tự", "without a number"},
 	Apart:      {"dưới dòng trống hoặc chữ ký", "below an empty row or signatures"},
 	Treasury:   {"cổ phiếu quỹ, không có quyền biểu quyết", "treasury shares, which have no vote"},
+	SumOfRows:  {"bằng tổng các dòng trên", "equal to the sum of the rows above"},
+	Above:      {"ở trên dòng tên cột", "above the headings"},
+	Outside:    {"ngoài bảng", "outside the table"},
 }
 
 // Words returns a short description of k for the user.
@@ -69,6 +75,7 @@ type outline struct {
 	lastCertain     int        // last line that satisfies isCertainlyMemberRow, or -1
 	signaturesStart int        // first signature line after lastCertain, or len(rows)
 	lastComplete    int        // last line that satisfies hasMemberDetails, or -1
+	lastWithFigures int        // last line with a name and figures, or -1
 	mostlyComplete  bool       // most named lines up to lastComplete have member details
 }
 
@@ -78,7 +85,7 @@ func (r *Roster) buildOutline(lines []Line, stakes *voteWeightColumn) outline {
 	n := len(lines)
 	o := outline{
 		rows: make([]Row, n), kindByText: make([]LeftKind, n),
-		lastCertain: -1, signaturesStart: n, lastComplete: -1,
+		lastCertain: -1, signaturesStart: n, lastComplete: -1, lastWithFigures: -1,
 	}
 	r.numbered = slices.ContainsFunc(lines, func(l Line) bool {
 		return r.hasRowNumber(l) && hasLetter(l.cell(r.columnOf(Unit)))
@@ -109,6 +116,9 @@ func (r *Roster) buildOutline(lines []Line, stakes *voteWeightColumn) outline {
 			continue
 		}
 		total++
+		if row.hasFigures() {
+			o.lastWithFigures = i
+		}
 		if r.hasMemberDetails(l, row) {
 			complete++
 			o.lastComplete, o.mostlyComplete = i, 2*complete > total

@@ -188,3 +188,40 @@ func arePlausibleAreas(cells []string, l lang.Lang) bool {
 	}
 	return 2*hugeAreas <= areas
 }
+
+// areProportional reports whether two columns give each line of sample nearly the same
+// share of their totals, as shares and their percentages do.
+func areProportional(a, b Column, sample []Line) bool {
+	const tolerance = 10 // in thousandths, which allows for whole percentages
+	sample = slices.DeleteFunc(slices.Clone(sample), func(l Line) bool {
+		return l.cell(a.At) == "" || l.cell(b.At) == ""
+	})
+	first, second := thousandthsOfTotal(a, sample), thousandthsOfTotal(b, sample)
+	for i := range sample {
+		if max(first[i]-second[i], second[i]-first[i]) > tolerance {
+			return false
+		}
+	}
+	return true
+}
+
+// thousandthsOfTotal returns the share that each line has of the total in a column.
+func thousandthsOfTotal(c Column, lines []Line) []int64 {
+	texts := make([]string, len(lines))
+	for i, l := range lines {
+		texts[i] = l.cell(c.At)
+	}
+	column := voteWeightColumn{at: c.At, measure: c.measure}
+	column.notation = detectNumberFormat(texts, c.measure, lang.English)
+	stakes, total := make([]*big.Int, len(lines)), big.NewInt(1)
+	for i, l := range lines {
+		stake, _ := column.parseCell(l) // 0 if the cell is not a number
+		stakes[i] = big.NewInt(int64(stake))
+		total.Add(total, stakes[i])
+	}
+	shares := make([]int64, len(lines))
+	for i, stake := range stakes {
+		shares[i] = stake.Div(stake.Mul(stake, big.NewInt(1000)), total).Int64()
+	}
+	return shares
+}

@@ -88,7 +88,7 @@ func TestNewPlan_ReportsRivalColumnsOfStakes(t *testing.T) {
 
 func TestNewPlan_FindsUnitOfStakes(t *testing.T) {
 	checkStakes(t, "co-dong", map[string]string{
-		"Số phiếu|Số cổ phiếu;1|1.200 cổ phiếu;2|5": "shares of 0: 1200 5",
+		"Số phiếu|Số cổ phiếu;1|1.200 cổ phiếu;2|5": "shares of 0: 1200 5, check Số phiếu",
 		"SLCP;300;5":                            "shares of 0: 300 5",
 		"Số lượng CK sở hữu;300;5":              "shares of 0: 300 5",
 		"Shareholding;62.125%;37.875%":          "percent of 0: 62.125 37.875",

@@ -140,17 +140,15 @@ func (c Column) headingRulesOutVoteWeight() bool {
 
 // parseOwnerOrShareholderHeading returns the meaning of a column heading that
 // is specific to lists of owners or shareholders, such as "Flat" or "Shares".
-// It returns the zero value for other headings, or if every member has one
-// vote.
+// It returns the zero value for other headings. If every member has one vote, only
+// the headings for the members' names count.
 func (rh importHints) parseOwnerOrShareholderHeading(title string) parsedHeading {
-	if rh.weighting.measure == meeting.OneVoteEach {
-		return parsedHeading{}
-	}
 	switch key := name.Search(stripHeading(title)); {
 	case ownerHeadingPattern().MatchString(key):
 		return parsedHeading{headingMeaning: meanings["person"], recognised: true}
 	case key == "shareholder", key == "shareholder name":
 		return parsedHeading{headingMeaning: meanings["member"], recognised: true}
+	case rh.weighting.measure == meeting.OneVoteEach:
 	case flatHeadingPattern().MatchString(key):
 		return parsedHeading{headingMeaning: meanings["group"], recognised: true}
 	case votingWeightUnitInHeading(title) != meeting.OneVoteEach:
@@ -203,13 +201,15 @@ func (w weightingHints) conflictsWithUnitOfMeasure(unit meeting.Measure) bool {
 // column in the unit of measurement that the meeting uses, such as floor area.
 // Failing that, it takes the first column with numbers.
 //
-// Other columns that fit equally well get the skip reason RivalStakes. If no
+// Other columns that fit equally well, or that would divide the votes differently,
+// get the skip reason RivalStakes. If no
 // column fits, columns with the wrong unit or unrelated numbers get the skip
 // reason OtherMeasure.
 func (w weightingHints) chooseVotingWeightColumn(columns []Column, sample []Line) {
 	const unsuitable, hasNumbers, inMeetingsUnit, chosenByUser = 0, 1, 2, 3
 	at, best := -1, unsuitable
-	var conflicting, rivals []int
+	var conflicting []int
+	ranks := make([]int, len(columns))
 	for i, c := range columns {
 		if c.Field != Stake {
 			continue
@@ -229,14 +229,17 @@ func (w weightingHints) chooseVotingWeightColumn(columns []Column, sample []Line
 			rank = hasNumbers
 		}
 		if rank > best {
-			at, best, rivals = i, rank, nil
-		} else if rank == best && rank != unsuitable {
-			rivals = append(rivals, i)
+			at, best = i, rank
 		}
-		columns[i].Field, columns[i].measure = Ignored, unit
+		ranks[i], columns[i].Field, columns[i].measure = rank, Ignored, unit
 	}
-	for _, i := range rivals {
-		columns[i].skip(RivalStakes)
+	for i, rank := range ranks {
+		if i == at || rank == unsuitable || (best == chosenByUser && rank < best) {
+			continue
+		}
+		if rank == best || !areProportional(columns[at], columns[i], sample) {
+			columns[i].skip(RivalStakes)
+		}
 	}
 	if at >= 0 {
 		columns[at].Field = Stake

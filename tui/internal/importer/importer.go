@@ -189,13 +189,16 @@ func (f importFile) isFixableInPreview(err error) bool {
 	return errors.Is(err, roster.ErrNoRows) && slices.ContainsFunc(f.roster.Left, mayBeMember)
 }
 
-// withHeadingMeaning returns a copy of f that interprets the column under the
-// given heading in a new way, for example as phone numbers. It returns an error
-// if the list would then be too large to import.
-func (f importFile) withHeadingMeaning(heading string, meaning roster.Meaning) (importFile, error) {
-	f.headings, f.newHeadings = f.headings.With(heading, meaning), f.newHeadings.With(heading, meaning)
-	var err error
-	f.roster, err = f.roster.Knowing(f.headings)
+// withColumnMeaning returns a copy of f that interprets a column in a new way, for
+// example as phone numbers. The meaning of a heading also applies to later imports. It
+// returns an error if the list would then be too large to import.
+func (f importFile) withColumnMeaning(c roster.Column, meaning roster.Meaning) (_ importFile, err error) {
+	if c.Title == "" {
+		f.roster, err = f.roster.Assigning(c.At, meaning)
+	} else {
+		f.headings, f.newHeadings = f.headings.With(c.Title, meaning), f.newHeadings.With(c.Title, meaning)
+		f.roster, err = f.roster.Knowing(f.headings)
+	}
 	if errors.Is(err, roster.ErrManyCells) {
 		return f, err
 	}

@@ -1,6 +1,7 @@
 package importer_test
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -201,6 +202,19 @@ func TestPreview_WarnsAboutWrongTotalAndUnknownColumn(t *testing.T) {
 	s.Assert(len(s.M().Units) == 4, "the members are %+v", s.M().Units)
 	total, _ := s.M().Total(s.M().Units[3].ID)
 	s.Assert(total == 7100, "the total is %v", total)
+}
+
+func TestPreview_AsksWhichColumnHasNames(t *testing.T) {
+	s := story.Open(t, story.Created(1))
+	r, err := roster.Find([]roster.Sheet{{File: "a", Lines: []roster.Line{
+		{Number: 1, Cells: []string{"Alpha 1", "7"}}, {Number: 2, Cells: []string{"Beta 2", "9"}},
+	}}}, "")
+	s.Assert(errors.Is(err, roster.ErrNoHeader), "the list was recognised: %v", err)
+	s.SetRosterFile("/nhà/a.xlsx", r)
+	s.Press("2", "ctrl+o", "enter")
+	s.WantText(text.RosterNoUnit)
+	s.Press("1", "right", "0", "enter")
+	s.Assert(len(s.M().Units) == 3 && s.M().Units[1].Name == "Alpha 1", "the members are %+v", s.M().Units)
 }
 
 // The +, - and Space keys decide whether a doubtful or skipped row is a member.

@@ -216,13 +216,12 @@ func (v *preview) moveToNextProblem() {
 const meaningKeys = "1234567890dv"
 
 // setColumnMeaning sets what the column under the cursor contains, such as
-// phone numbers. It returns the request that refreshes the preview. It ignores
-// a column without a heading, because the choice is stored by heading.
+// phone numbers. It returns the request that refreshes the preview.
 func (v *preview) setColumnMeaning(meaning roster.Meaning) request.Request {
-	if v.column >= len(v.plan.Roster.Columns) || v.plan.Roster.Columns[v.column].Title == "" {
+	if v.column >= len(v.plan.Roster.Columns) {
 		return nil
 	}
-	updated, err := v.withHeadingMeaning(v.plan.Roster.Columns[v.column].Title, meaning)
+	updated, err := v.withColumnMeaning(v.plan.Roster.Columns[v.column], meaning)
 	if err != nil {
 		return request.Error{Err: err}
 	}

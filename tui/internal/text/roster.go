@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"iter"
 	"math"
 	"slices"
@@ -307,6 +308,10 @@ func RosterRows(l lang.Speaker, p roster.Plan, public bool) []RosterRow {
 	for _, c := range p.LeftOut {
 		lines := fixedText(Capitalise(l.T(RosterLeftOut, c.Title)), "    "+l.T(c.Why.Words()))
 		out = append(out, RosterRow{Text: lines, HasProblem: true})
+	}
+	for _, title := range p.Roster.TitleLines() {
+		left := roster.Left{Line: title.Number, Why: roster.Above, Text: cmp.Or(title.Cells...)}
+		out = append(out, RosterRow{Line: left.Line, Text: fixedText(Capitalise(RosterSkippedLine(l, left))), Skipped: true})
 	}
 	for i, e := range p.Entries {
 		lines := func() []string { return entryLines(l, &p, p.Entries[i], public) }

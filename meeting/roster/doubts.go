@@ -1,0 +1,128 @@
+package roster
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+)
+
+// This file checks the content of the rows for signs that they were misread.
+
+// runningSums adds up the figures of the members' rows, to recognise a total
+// whatever it is called.
+type runningSums struct{ section, all figureSums }
+
+// figureSums holds the sums of the figures in some rows.
+type figureSums struct {
+	rows   int
+	stake  meeting.Stake
+	scores map[int]meeting.Points // by Points.Column
+}
+
+func (s *runningSums) add(row Row) {
+	s.section.add(row)
+	s.all.add(row)
+}
+
+// endSection starts a new section after a row of subtotals.
+func (s *runningSums) endSection() { s.section = figureSums{} }
+
+// equal reports whether row has the sums of the current section or of all rows.
+func (s *runningSums) equal(row Row) bool { return s.section.equal(row) || s.all.equal(row) }
+
+func (s *figureSums) add(row Row) {
+	if !row.hasFigures() {
+		return
+	}
+	if s.scores == nil {
+		s.scores = map[int]meeting.Points{}
+	}
+	s.rows, s.stake = s.rows+1, min(s.stake+row.Stake, meeting.MaxStake)
+	for _, p := range slices.Concat(row.Scores, row.Sums) {
+		s.scores[p.Column] += p.Points
+	}
+}
+
+// equal reports whether s covers at least two rows and row has its sums. A stake with
+// decimals may be off by a hundredth for each row, since the rows may be rounded.
+func (s *figureSums) equal(row Row) bool {
+	if s.rows < 2 {
+		return false
+	}
+	if row.Stake > 0 {
+		var rounding meeting.Stake
+		if s.stake%meeting.WholeStake != 0 || row.Stake%meeting.WholeStake != 0 {
+			rounding = min(meeting.Stake(s.rows)*meeting.WholeStake/100, row.Stake/1000)
+		}
+		return max(row.Stake-s.stake, s.stake-row.Stake) <= rounding
+	}
+	figures := slices.Concat(row.Scores, row.Sums)
+	return slices.ContainsFunc(figures, func(p Points) bool { return p.Points > 0 }) &&
+		!slices.ContainsFunc(figures, func(p Points) bool { return p.Points != s.scores[p.Column] })
+}
+
+// findDoubtfulCells returns a problem for each cell of a member's line that is imported
+// but may not mean what it seems to.
+func (r *Roster) findDoubtfulCells(l Line, row Row) (doubts []Problem) {
+	if r.typedByHand { // the secretary has just seen every cell
+		return nil
+	}
+	at := r.columnOf(Stake)
+	switch {
+	case at < 0 || row.isRefused():
+	case isEmptyOrPlaceholder(l.cell(at)):
+		doubts = append(doubts, r.newCellProblem(NoStake, l, at, ""))
+	case slices.Contains(l.MergedUp, at):
+		doubts = append(doubts, r.newCellProblem(SharedStake, l, at, l.cell(at)))
+	}
+	if r.mayJoinTwoNames(l) {
+		doubts = append(doubts, r.newCellProblem(JoinedName, l, r.columnOf(Unit), row.Unit))
+	}
+	return doubts
+}
+
+// mayJoinTwoNames reports whether the member's name in l is made of pieces that could be
+// two people: the lines of a cell, or columns that no heading calls parts of a name.
+func (r *Roster) mayJoinTwoNames(l Line) bool {
+	const wordsOfTwoNames = 4
+	pieces, words, isGuess := 0, 0, false
+	for _, c := range r.Columns {
+		if c.Field != Unit || !c.isPersonName || l.cell(c.At) == "" {
+			continue
+		}
+		pieces, words, isGuess = pieces+1, words+len(strings.Fields(l.cell(c.At))), isGuess || c.Inferred
+		if slices.Contains(l.Joined, c.At) {
+			pieces, isGuess = pieces+1, true
+		}
+	}
+	return isGuess && pieces > 1 && words >= wordsOfTwoNames
+}
+
+// hasSeveralFigures reports whether a cell had several lines and has several groups of
+// digits, which would be read as one number.
+func hasSeveralFigures(l Line, at int) bool {
+	isNotFigure := func(word string) bool { return !strings.ContainsAny(word[:1], "0123456789") }
+	return slices.Contains(l.Joined, at) && len(slices.DeleteFunc(strings.Fields(l.cell(at)), isNotFigure)) > 1
+}
+
+// looksLikeMemberRow reports whether a line above the header has a text and figures in
+// the same columns as the first row below it.
+func looksLikeMemberRow(l Line, rows []Line) bool {
+	if len(rows) == 0 || len(l.Cells) < 2 || len(l.Cells) != len(rows[0].Cells) || strings.HasSuffix(l.Cells[0], ":") {
+		return false
+	}
+	texts, figures := 0, 0
+	for at, cell := range l.Cells {
+		switch below := rows[0].Cells[at]; {
+		case cell == "" || below == "":
+		case hasLetter(cell) != hasLetter(below):
+			return false
+		case hasLetter(cell):
+			texts++
+		default:
+			figures++
+		}
+	}
+	return texts > 0 && figures > 0
+}

@@ -1,0 +1,144 @@
+package roster_test
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"thuky/meeting"
+	"thuky/meeting/roster"
+)
+
+// describeShares imports a sheet into a meeting of shareholders. It returns each member
+// with its shares and problems, and then the lines that may be members.
+func describeShares(t *testing.T, s roster.Sheet) string {
+	t.Helper()
+	s.File = "list"
+	r, err := roster.Find([]roster.Sheet{s}, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	m := &meeting.Meeting{Weighting: meeting.Weighting{Measure: meeting.Shares}}
+	m.Info.Form.Persons = true
+	p := roster.NewPlan(m, r, func() string { return "x" })
+	var parts []string
+	for _, e := range p.Entries {
+		part := e.Unit + " " + e.Stake.String()
+		for _, problem := range e.Problems {
+			part += " ?" + string(problem.Kind)
+		}
+		parts = append(parts, part)
+	}
+	for _, l := range p.Roster.Left {
+		if slices.Contains(roster.Doubtful, l.Why) {
+			parts = append(parts, l.Text+" ?"+string(l.Why))
+		}
+	}
+	for _, c := range p.LeftOut {
+		parts = append(parts, c.Title+" ?"+string(c.Why))
+	}
+	got := strings.Join(parts, " | ")
+	if (p.Left() != nil) != strings.Contains(got, "?") {
+		t.Errorf("got %s, but the summary is %v", got, p.Left())
+	}
+	return got
+}
+
+func TestNewPlan_MarksDoubtfulContent(t *testing.T) {
+	const head, two = "Shareholder;Shares\nAlma Reed;600\nBoris Quill;300\n", "Alma Reed 600 | Boris Quill 300 | "
+	for _, c := range [][2]string{
+		{head + "Issued capital;900", two + "Issued capital ?sum"},
+		{head + "Class A;900\nCleo Marsh;50\nEdna Frost;20\nAll;970", "Cleo Marsh 50 | Edna Frost 20 | Class A ?sum | All ?sum"},
+		{"No;Shareholder;Shares\n1;Alma Reed;600\n2;Boris Quill;300\n3;In all;900", two + "In all ?sum"},
+		{"No;Shareholder;Shares\n1;Alma Reed;600\n2;Boris Quill;300\n3;Al Roy;900\n4;Ben Day;1", "Al Roy 900 | Ben Day 1"},
+		{"Owner;%\nAlma Reed;33.33\nBoris Quill;33.33\nCleo Marsh;33.33\nBuilding;100", "Building ?sum"},
+		{head + "Cleo Marsh;", "Cleo Marsh 0 ?no-stake"},
+		{head + "Cleo Marsh;0", two + "Cleo Marsh 0"},
+		{head + "Marsh Hill, Frost & Co;5", "Marsh Hill 5 ?split-name"},
+		{head + "Mr & Mrs Brown;5", two + "Mr & Mrs Brown 5"},
+		{"Shareholder;Shares;Votes\nAlma Reed;600;600\nBoris Quill;300;3000", "Votes ?rival-stakes"},
+		{"Shareholder;Shares;%\nAlma Reed;600;67%\nBoris Quill;300;33%", "Alma Reed 600 | Boris Quill 300"},
+		{
+			"Shareholder;Card;Account;Shares\nAl Roy;000000000001;A1;6\nBen Day;000000000002;A2;3\nAl Roy;000000000003;A3;2",
+			"Al Roy (A1) 6 | Ben Day 3 | Al Roy (A3) 2",
+		},
+		{"Shareholder;Card;Shares\nAl Roy;123456789012;6\nAl Roy;123456789013;2", "Al Roy (1) 6 | Al Roy (2) 2"},
+		{"Shareholder;Since;Shares\nAl Roy;1/2/2020;6\nAl Roy;3/4/2021;2", "Al Roy 2 ?same-unit"},
+		{"Acme Ltd;1200\n" + head + "Cleo Marsh;5", "Acme Ltd ?above"},
+	} {
+		if got := describeShares(t, newSheet(splitRows(c[0])...)); !strings.HasSuffix(got, c[1]) {
+			t.Errorf("%q:\n got %s\nwant … %s", c[0], got, c[1])
+		}
+	}
+}
+
+func TestNewPlan_MarksJoinedAndMergedCells(t *testing.T) {
+	s := newSheet(splitRows("Name;Shares\nAlma Reed Al Roy;6\nBoris Quill;120 450\nCleo Marsh;7\nEdna Frost;7")...)
+	s.Lines[1].Joined, s.Lines[2].Joined, s.Lines[4].MergedUp = []int{0}, []int{1}, []int{1}
+	const want = "Alma Reed Al Roy 6 ?joined-name | Boris Quill 0 ?bad-stake | Cleo Marsh 7 | Edna Frost 7 ?shared-stake"
+	if got := describeShares(t, s); got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}
+
+func TestLetterhead_IsNeverMemberRow(t *testing.T) {
+	for _, list := range []string{
+		"Shareholder;Shares\nAcme Ltd;1200\nNorthern Holdings plc;350\nBirch Pension Fund;500",
+		"Acme Ltd;1200\nMember;Shares\nNorthern Holdings plc;350",
+	} {
+		if got := mustFind(t, splitRows(list)...).Letterhead(); got != (roster.Letterhead{}) {
+			t.Errorf("%q has the letterhead %+v", list, got)
+		}
+	}
+}
+
+func TestAssigning_ReadsListWithoutHeadings(t *testing.T) {
+	r, err := roster.Find([]roster.Sheet{newSheet(splitRows("Acme Ltd;1200\nOak plc;350")...)}, "")
+	if !errors.Is(err, roster.ErrNoHeader) || len(r.Columns) != 2 {
+		t.Fatalf("%d columns, %v", len(r.Columns), err)
+	}
+	r, _ = r.Assigning(1, "votes")
+	if r, err = r.Assigning(0, "unit"); err != nil || len(r.Rows) != 2 || r.Rows[0].Stake != 1200*meeting.WholeStake {
+		t.Errorf("%+v, %v", r.Rows, err)
+	}
+}
+
+// Every line of a worksheet is a member, a title, part of the header, or skipped with a
+// reason. Every filled cell is in a column that the preview labels.
+func TestFind_AccountsForEveryCell(t *testing.T) {
+	const headerLines = 3
+	rapid.Check(t, func(t *rapid.T) {
+		s := randomSheet().Draw(t, "sheet")
+		for i := range s.Lines {
+			s.Lines[i].Outside = i > 3 && rapid.IntRange(0, 9).Draw(t, fmt.Sprint("outside", i)) == 0
+		}
+		r, err := roster.Find([]roster.Sheet{s}, "")
+		if err != nil {
+			return
+		}
+		uses := map[int]int{}
+		for _, row := range r.Rows {
+			uses[row.Line]++
+		}
+		for _, left := range r.Left {
+			uses[left.Line]++
+		}
+		for _, title := range r.TitleLines() {
+			uses[title.Number]++
+		}
+		for _, l := range s.Lines {
+			inHeader := l.Number >= r.Header && l.Number < r.Header+headerLines && len(r.Rows) > 0 &&
+				l.Number < r.Rows[0].Line
+			if uses[l.Number] > 1 || (uses[l.Number] == 0 && !inHeader) {
+				t.Fatalf("line %d is used %d times", l.Number, uses[l.Number])
+			}
+			if l.Number > r.Header && !l.Outside && len(l.Cells) > len(r.Columns) {
+				t.Fatalf("line %d has %d cells in %d columns", l.Number, len(l.Cells), len(r.Columns))
+			}
+		}
+	})
+}

@@ -325,6 +325,10 @@ func (l *imageLayout) footer() panel {
 		p.fill(inkAccent, right, -style.size*.1, badge.widthOf(notice)+style.size, p.height+style.size*.1)
 		p.put(notice, badge, right+style.size/2, 0)
 	}
-	p.put(style.truncate(l.Footer.Meeting, right-style.size), style, 0, 0)
+	meeting, free := l.Footer.Meeting, right-style.size
+	if style.widthOf(meeting) > free { // the title alone is better than half of the organisation's name
+		meeting, _, _ = strings.Cut(meeting, " · ")
+	}
+	p.put(style.truncate(meeting, free), style, 0, 0)
 	return p
 }

@@ -39,7 +39,7 @@ func (g Grid) IsUsable() bool {
 // is a whole number of cells and of sixel stripes.
 func (g Grid) tileSize() image.Point {
 	const maxFewTiles = 9
-	columns, rows := 8, 2
+	columns, rows := 4, 2
 	if g.FewTiles {
 		columns, rows = g.Columns, ceilDiv(g.Rows, maxFewTiles)
 	}

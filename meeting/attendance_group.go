@@ -2,6 +2,7 @@ package meeting
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"thuky/meeting/name"
@@ -14,6 +15,47 @@ type Group struct {
 	Name    string `json:"name"`
 	Unnamed int    `json:"unnamed,omitempty"` // the number who attended without being named
 	Words   string `json:"words,omitempty"`   // who they were, such as "all pupils of class 6H"
+
+	Role GroupRole `json:"role,omitempty"` // read it with RoleOrProposal
+}
+
+// GroupRole identifies the list in the minutes that a group of attendees stands for.
+type GroupRole string
+
+// The roles of a group.
+const (
+	OwnGroup     GroupRole = "own"     // only the people who were put in the group
+	GuestsGroup  GroupRole = "guests"  // also the guests who are in no group
+	ExcusedGroup GroupRole = "excused" // those who sent apologies
+	AbsentGroup  GroupRole = "absent"  // those absent without an apology
+	AwayGroup    GroupRole = "away"    // everybody who is absent
+)
+
+// GroupRoles returns every role of a group, the ordinary one first.
+func GroupRoles() []GroupRole {
+	return []GroupRole{OwnGroup, GuestsGroup, ExcusedGroup, AbsentGroup, AwayGroup}
+}
+
+// RoleOrProposal returns the stored role of g, or else a proposal from its name.
+func (g Group) RoleOrProposal() GroupRole {
+	if g.Role != "" {
+		return g.Role
+	}
+	words := name.Search(g.Name)
+	switch words {
+	case "guests", "visitors", "khach", "khach moi":
+		return GuestsGroup
+	case "excused", "vang co ly do":
+		return ExcusedGroup
+	case "absent", "vang khong ly do":
+		return AbsentGroup
+	case "vang", "vang mat":
+		return AwayGroup
+	}
+	if strings.HasPrefix(words, "apologies") {
+		return ExcusedGroup
+	}
+	return OwnGroup
 }
 
 func (g Group) hasDescription() bool { return g.Words != "" }
@@ -37,7 +79,9 @@ var _ = registerEvent[GroupsSet]()
 // Kind returns the name and version of the event in the record.
 func (b GroupsSet) Kind() string {
 	hasWords := slices.ContainsFunc(b.Groups, Group.hasDescription)
-	return eventKindWithFeatures("groups-set/1", wordsFeature.asSliceIf(hasWords), lateFeature.asSliceIf(b.Late))
+	hasRole := slices.ContainsFunc(b.Groups, func(g Group) bool { return g.Role != "" })
+	return eventKindWithFeatures("groups-set/1",
+		wordsFeature.asSliceIf(hasWords), lateFeature.asSliceIf(b.Late), designatedFeature.asSliceIf(hasRole))
 }
 
 func (b GroupsSet) check(m *Meeting, _ time.Time) error {
@@ -45,7 +89,8 @@ func (b GroupsSet) check(m *Meeting, _ time.Time) error {
 	for _, g := range b.Groups {
 		folded := name.Recorded(g.Name)
 		err := firstError(
-			checkNotBlank(g.Name), checkPeopleCount(g.Unnamed), refuseIf(seen[folded], ErrSameName, g.Name))
+			checkNotBlank(g.Name), checkPeopleCount(g.Unnamed), refuseIf(seen[folded], ErrSameName, g.Name),
+			checkOneOf(g.Role, append(GroupRoles(), "")...))
 		if err != nil {
 			return err
 		}

@@ -1,6 +1,9 @@
 package meeting
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // CouncilType records whether the group that meets is a council (Hội đồng), whose
 // documents have their own form. The rest of a meeting's type is in its [Form].
@@ -31,4 +34,9 @@ func (i Info) TypeOfCouncil() CouncilType {
 		return AwardsCouncil
 	}
 	return OrdinaryCouncil
+}
+
+// features returns the features that an event needs to store i.
+func (i Info) features() []feature {
+	return slices.Concat(classifiedFeature.asSliceIf(i.Council != ""), designatedFeature.asSliceIf(i.Submitter != ""))
 }

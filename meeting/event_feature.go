@@ -45,12 +45,16 @@ const (
 // meeting is, in a way that earlier releases cannot; see [Classified].
 const classifiedFeature feature = "classified"
 
+// designatedFeature marks an event that stores [Motion.Special], [Group.Role] or
+// [Info.Submitter].
+const designatedFeature feature = "designated"
+
 // isKnown reports whether this version of the program supports the feature f. A
 // feature, such as "weighted", is stored as a suffix on the name of an event
 // type.
 func (f feature) isKnown() bool {
 	switch f {
-	case amendedFeature, winnersFeature, joinedFeature,
+	case designatedFeature, amendedFeature, winnersFeature, joinedFeature,
 		weightedFeature, numberedFeature, questionsFeature, detailedFeature, classifiedFeature,
 		listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature, lateFeature:
 		return true

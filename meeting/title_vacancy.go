@@ -72,17 +72,20 @@ func (b VacancyNoted) apply(m *Meeting, e Event) {
 	t := m.Title(b.Title)
 	t.vacancy = nil
 	if b.NobodyStood {
-		t.vacancy = &Vacancy{m.itemForVacancy(t), e.Occurred, len(m.RoundsOn(t))}
+		t.vacancy = &Vacancy{m.itemForVacancy(), e.Occurred, len(m.RoundsOn(t))}
 	}
 }
 
-// itemForVacancy returns the agenda item that should report that nobody stood for
-// t. A note that is made in closed session stays under that confidential item.
-func (m *Meeting) itemForVacancy(t *Title) ID {
-	if current := m.currentItemID(); m.OutermostConfidentialItem(current) != nil {
+// itemForVacancy returns the agenda item that reports that nobody stood for an
+// election. That is the agenda's only item for voting, or else the current item. A
+// note that is made in closed session stays under that confidential item.
+func (m *Meeting) itemForVacancy() ID {
+	current := m.currentItemID()
+	voting := filter(m.Items, func(it *Item) bool { return it.Part == Balloting })
+	if len(voting) != 1 || m.OutermostConfidentialItem(current) != nil {
 		return current
 	}
-	return m.SectionForPostponement(t).AgendaItemID()
+	return voting[0].ID
 }
 
 // redactVacancy removes a confidential vacancy from t. If the secretary moved it

@@ -56,7 +56,8 @@ func (u *Unit) Sent() Person {
 		return u.Representative
 	}
 	p := Person{Honorific: u.Representative.Honorific, Name: u.Name, Office: u.Representative.Office}
-	if strings.HasPrefix(p.Office, placeholderOffice) {
+	represented, ok := strings.CutPrefix(p.Office, placeholderOffice)
+	if ok && (represented == u.Name || slices.Contains(u.pastNames, represented)) {
 		p.Office = ""
 	}
 	return p

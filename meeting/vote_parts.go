@@ -92,7 +92,7 @@ func Put(id ID, motions ...*Submission) RoundOpened {
 		return b
 	}
 	var texts []string
-	b.Motion = Motion{About: b.About, Chosen: b.Chosen}
+	b.Motion = Motion{About: b.About, Chosen: b.Chosen, Special: b.Special}
 	for _, s := range motions {
 		b.Together, texts = append(b.Together, s.ID), append(texts, strings.TrimRight(s.Question, ".;"))
 		if s.About != b.About {

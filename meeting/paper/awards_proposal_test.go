@@ -103,6 +103,7 @@ func TestProposal_CitesNoLawByItself(t *testing.T) {
 func TestProposal_KeepsOwnIntroduction(t *testing.T) {
 	h := conferenceProposing(t, "Cờ thi đua").At(9, 40, meeting.PhrasesSet{Phrases: phrase.Set{
 		"proposal.grounds": "Theo Biên bản số {số biên bản}, {cụm} đề nghị tặng:",
+		"proposal.title":   "{danh hiệu} cho {số} {loại}:",
 	}})
 	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Proposal(h.M)),
 		"Cụm thi đua số 5 đề nghị tặng:\n1. Cờ thi đua cho 02 đơn vị:")

@@ -111,7 +111,7 @@ func TestKinds_UseTermsOfEachMeetingType(t *testing.T) {
 		"annual": regexp.MustCompile(`(?i)\bunits?\b|cluster|emulation|pledge|representative|conference|award`),
 	}
 	foreign["board"], foreign["owners"], foreign["chung-cu"] = foreign["annual"], foreign["annual"], foreign["can-bo"]
-	foreign["xep-loai"], foreign["chi-bo"] = foreign["can-bo"], foreign["can-bo"]
+	foreign["xep-loai"], foreign["chi-bo"], foreign["general"] = foreign["can-bo"], foreign["can-bo"], foreign["can-bo"]
 	for _, k := range append(meeting.Templates(), meeting.EnglishTemplates()...) {
 		words := foreign[k.Key]
 		if words == nil {

@@ -2,6 +2,7 @@ package paper
 
 import (
 	"thuky/meeting"
+	"thuky/meeting/paper/internal/awards"
 	"thuky/meeting/paper/internal/prose"
 )
 
@@ -11,6 +12,13 @@ import (
 func ProposedSigners(m *meeting.Meeting) (signers []meeting.Signer) {
 	return prose.ProposedSigners(m)
 }
+
+// HeadSignature returns the signature block that ends the documents which the
+// organisation's head signs, such as the notice of conclusions.
+func HeadSignature(m *meeting.Meeting) Signature { return prose.NewWriter(m).HeadSignature() }
+
+// ProposalSignature returns the usual signature block of the award proposal.
+func ProposalSignature(m *meeting.Meeting) Signature { return awards.ProposalSignature(m) }
 
 // SignatureRows divides signatures into rows of at most three. A signature with
 // StartsRow set begins a new group. Each group is spread evenly over its rows,

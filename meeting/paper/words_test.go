@@ -12,23 +12,35 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
 	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/phrase"
 	_ "thuky/meeting/seeded"
+	"thuky/meeting/tally"
 )
 
-// suggestiveWords holds texts that invite a guess at their grammar or meaning.
-// None starts with the last word of a frame, such as "the" or "bầu", because that
-// word is printed once; see [prose.WithoutRepeat]. None has a comma or ends with
-// a digit, which would change the punctuation of a list.
+// suggestiveWords holds texts that invite a guess at their grammar or meaning. None
+// has a comma, which would change the punctuation of a list.
 var suggestiveWords = []string{
 	"Thông qua chương trình công tác", "Thông qua nghị quyết đại hội", "Nhất trí mua máy", "Đề nghị làm rõ",
 	"Giao ban tuần", "Phiên họp thứ ba", "Giao Sở Y lập dự toán", "Báo cáo phải đủ số liệu", "Các phòng",
 	"Phát biểu chỉ đạo", "Tuyên bố lý do", "Ban Chấp hành", "Đại biểu dự đại hội", "Đoàn Chủ tịch lâm thời",
 	"Chiến sĩ thi đua", "Huân chương Lao động", "Công ty Hoa Sen", "Chị Hạnh", "Tự ứng cử", "Sao Khuê",
-	"Trước Tết", "Nhiệm kỳ 2024 - 2029 mới", "Số 12/GUQ", "Khách mời", "Vắng mặt",
+	"Trước Tết", "Nhiệm kỳ 2024 - 2029 mới", "Số 12/GUQ", "Khách", "Vắng mặt",
 	"That agendas be circulated", "Report on roofs must reach us", "Send accounts", "To book a hall", "Before Easter",
 	"Next spring", "Teleconference", "Online", "At home", "Finance Committee", "Directors", "President",
 	"Minutes of last year", "Pledge of Allegiance", "Self-nominated", "Our library", "Visitors", "Apologies received",
+	"Thủ tướng Chính phủ", "Hội đồng Thi đua - Khen thưởng Sở Y", "Giám đốc Sở", "Phó Giám đốc", "Phó Trưởng Cụm",
+	"Chủ tịch Hội đồng", "Thư ký", "Vắng có lý do", "Kết luận", "Bảng điểm", "Xét tặng",
+	"12/GUQ ngày 20/11/2026 gốc", "Prime Minister", "Guests", "Absent", "Vice-Chair", "Approval of accounts",
+	"Table of scores", "Proposed prize", "Special resolution",
+	"The Annual Dinner", "Bầu Ban Kiểm tra", "Election of Trustees", "Căn cứ Luật Mẫu", "Họp Chuyên đề",
+	"Representative of Oxford", "Đại diện Sở Z",
 }
+
+// seamPattern matches the last seven suggestive words. Each starts with a word that
+// a generated sentence may put before it, and that is then printed once; see
+// [prose.WithoutRepeat]. The pattern's group is the rest of the text.
+var seamPattern = regexp.MustCompile(`(?i)(?:(?:the|bầu|election of|căn cứ|họp|representative of|đại diện) )+` +
+	`(Annual Dinner|Ban Kiểm tra|Trustees|Luật Mẫu|Chuyên đề|Oxford|Sở Z)`)
 
 // A wordSlot is a place where the secretary types her own words.
 type wordSlot int
@@ -51,6 +63,29 @@ const (
 	ownerSlot
 	helperSlot
 	deadlineSlot
+	organisationSlot
+	memberSlot
+	personSlot
+	positionSlot
+	chairSlot
+	chairsPositionSlot
+	guestSlot
+	guestsPositionSlot
+	groupSlot
+	authorisationSlot
+	votingItemSlot
+	directionsItemSlot
+	presenterSlot
+	vacantOfficeSlot
+	headOfficeSlot
+	addresseeSlot
+	signatorySlot
+	signerSlot
+	submitterSlot
+	lawSlot
+	groundsSlot
+	attachmentSlot
+	originSlot
 	slotCount
 )
 
@@ -60,6 +95,9 @@ type storedChoices struct {
 	Form     meeting.Form
 	Style    meeting.MinutesStyle
 	Word     meeting.ResultWord
+	Council  meeting.CouncilType
+	Grantor  meeting.Grantor
+	Group    meeting.GroupRole
 }
 
 // TestDocuments_OtherWordsChangeOnlyThoseWords holds the same meeting twice, with
@@ -69,29 +107,61 @@ func TestDocuments_OtherWordsChangeOnlyThoseWords(t *testing.T) {
 		choices := storedChoices{
 			Language: rapid.SampledFrom([]meeting.Language{meeting.Vietnam, meeting.Britain, meeting.America}).
 				Draw(r, "language"),
-			Form: rapid.SampledFrom([]meeting.Form{{}, {Persons: true}, {Persons: true, Called: "đại hội"}}).
-				Draw(r, "form"),
+			Form: rapid.SampledFrom([]meeting.Form{
+				{}, {Persons: true}, {Persons: true, Called: "đại hội"}, {Persons: true, Called: "cuộc họp"},
+			}).Draw(r, "form"),
+			Council: rapid.SampledFrom([]meeting.CouncilType{meeting.NoCouncil, meeting.AwardsCouncil}).
+				Draw(r, "council"),
+			Grantor: rapid.SampledFrom([]meeting.Grantor{meeting.ByAddressee, meeting.ByPrimeMinister}).
+				Draw(r, "grantor"),
+			Group: rapid.SampledFrom(meeting.GroupRoles()).Draw(r, "group"),
 			Style: rapid.SampledFrom([]meeting.MinutesStyle{meeting.FullRecord, meeting.ConciseMinutes}).
 				Draw(r, "style"),
 			Word: rapid.SampledFrom(meeting.OutcomesWithoutVoteCounts()).Draw(r, "word"),
 		}
 		words := rapid.Permutation(suggestiveWords).Draw(r, "words")[:slotCount]
-		var neutral, pairs []string
-		for i, word := range words {
-			neutral = append(neutral, meaninglessWords(wordSlot(i), word))
-			pairs = append(pairs, neutral[i], word, strings.ToUpper(neutral[i]), strings.ToUpper(word))
-		}
-		want := strings.Split(strings.NewReplacer(pairs...).Replace(allDocumentsText(t, choices, neutral)), "\n")
-		got := strings.Split(allDocumentsText(t, choices, words), "\n")
-		for i := range min(len(got), len(want)) {
-			if got[i] != want[i] {
-				r.Fatalf("got  %s\nwant %s", got[i], want[i])
-			}
-		}
-		if len(got) != len(want) {
-			r.Fatalf("got %d lines, want %d", len(got), len(want))
+		if got, want := firstChangeBeyondWords(t, choices, words); got != want {
+			r.Fatalf("got  %s\nwant %s", got, want)
 		}
 	})
+}
+
+// TestDocuments_EveryWordInEverySlot tries each suggestive text in each slot, which
+// random draws would rarely do.
+func TestDocuments_EveryWordInEverySlot(t *testing.T) {
+	t.Parallel()
+	for _, c := range []storedChoices{
+		{Language: meeting.Vietnam, Style: meeting.ConciseMinutes},
+		{Language: meeting.Britain, Style: meeting.FullRecord, Form: meeting.Form{Persons: true}},
+	} {
+		c.Word, c.Grantor, c.Group = meeting.WordAgreed, meeting.ByPrimeMinister, meeting.OwnGroup
+		for i := range suggestiveWords {
+			words := slices.Concat(suggestiveWords[i:], suggestiveWords[:i])[:slotCount]
+			if got, want := firstChangeBeyondWords(t, c, words); got != want {
+				t.Errorf("got  %s\nwant %s", got, want)
+			}
+		}
+	}
+}
+
+// firstChangeBeyondWords holds a meeting with words and another with meaningless
+// words. It returns the first line of their documents that differs in anything else,
+// or two empty strings if there is none.
+func firstChangeBeyondWords(t *testing.T, c storedChoices, words []string) (got, want string) {
+	var neutral, pairs []string
+	for i, word := range words {
+		neutral = append(neutral, meaninglessWords(wordSlot(i), word))
+		pairs = append(pairs, neutral[i], word, strings.ToUpper(neutral[i]), strings.ToUpper(word))
+	}
+	wantLines := strings.Split(strings.NewReplacer(pairs...).Replace(allDocumentsText(t, c, neutral))+"end", "\n")
+	gotLines := strings.Split(allDocumentsText(t, c, words)+"end", "\n")
+	for i := range min(len(gotLines), len(wantLines)) {
+		got, want = gotLines[i], wantLines[i]
+		if got != want && seamPattern.ReplaceAllString(got, "$1") != seamPattern.ReplaceAllString(want, "$1") {
+			return got, want
+		}
+	}
+	return "", ""
 }
 
 // meaninglessWords returns a text for the slot that has the shape of words, so
@@ -103,7 +173,7 @@ func meaninglessWords(slot wordSlot, words string) string {
 			letters[i] = 'z'
 		}
 	}
-	letters[0], letters[1] = 'Q', 'a'+rune(slot)
+	letters[0], letters[1] = 'Q', []rune("abcdefghijklmnopqrstuvwxyàáâãèéêìíòóôõùúý")[slot]
 	return string(letters)
 }
 
@@ -125,15 +195,21 @@ var fingerprintPattern = regexp.MustCompile(`[0-9a-f]{4}( [0-9a-f]{4})+`)
 
 // meetingInWords returns a closed meeting that has words[slot] in each slot.
 func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meeting {
-	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-		s.Info.Locale, s.Info.Form = meeting.LocaleAt(c.Language, s.Info.Start), c.Form
-		s.Info.Title, s.Info.Place, s.Info.Council = words[titleSlot], words[placeSlot], meeting.NoCouncil
-		s.Items[1].Name, s.Items[1].Part = words[itemSlot], meeting.Report
-		award := &s.Titles[0]
-		award.Name, award.For, award.Grantor = words[awardSlot], meeting.Collectives, meeting.ByAddressee
-		s.Titles = append(s.Titles,
-			meeting.NewTitle{ID: "post", Name: words[officeSlot], Office: meeting.OtherOffice, Rule: award.Rule})
-	}).CallRoll()
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { setUpInWords(s, c, words) })
+	h.At(7, 30,
+		meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{
+			Decider: meeting.NoneChosen, LegalBasis: []string{words[lawSlot]},
+		}},
+		meeting.GroupsSet{Groups: []meeting.Group{{Name: words[groupSlot], Role: c.Group}}},
+		meeting.PhrasesSet{Phrases: phrase.Set{
+			"proposal.grounds": "{số biên bản} " + words[groundsSlot] + ":", "signatures.chair": "Người điều hành",
+		}},
+		meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{
+			{NewDirective: meeting.NewDirective{ID: "old", Text: "Mua máy"}, Origin: words[originSlot]},
+		}}).CallRoll().
+		At(8, 6, meeting.SubstituteNamed{
+			Unit: "c", Person: meeting.Person{Name: "Lan"}, Authority: words[authorisationSlot],
+		})
 	if h.M.MinutesStyle() != c.Style {
 		h.UseStyle(c.Style)
 	}
@@ -159,7 +235,7 @@ func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meet
 			With: words[helperSlot],
 		}).
 		At(8, 30, meeting.ItemBegun{Item: "vote"})
-	for hour, id := range []meeting.ID{"flag", "post"} {
+	for hour, id := range []meeting.ID{"flag", "post", "head"} {
 		h.At(9+hour, 0,
 			meeting.Nominated{Title: id, NewNominee: meeting.NewNominee{ID: id + "1", Name: words[nomineeSlot]}},
 			meeting.Nominated{
@@ -167,8 +243,70 @@ func meetingInWords(t *testing.T, c storedChoices, words []string) *meeting.Meet
 			},
 			meeting.NominationsClosed{Title: id}, meeting.RoundOpened{ID: id + "-r", Title: id},
 			meeting.PapersIssued{Round: id + "-r", Issued: 5})
-		both := meeting.PaperSealed{Round: id + "-r", Marks: h.ParseMarks("11")}
-		h.At(9+hour, 10, slices.Repeat([]meeting.Body{both}, 5)...).Declare(9+hour, 20, id+"-r", "")
+		ballot := meeting.PaperSealed{Round: id + "-r", Marks: h.ParseMarks([]string{"11", "11", "10"}[hour])}
+		h.At(9+hour, 10, slices.Repeat([]meeting.Body{ballot}, 5)...).Declare(9+hour, 20, id+"-r", "")
 	}
-	return h.At(11, 0, meeting.ItemFinished{Item: "vote"}, meeting.Closed{}).M
+	return h.At(12, 0, meeting.VacancyNoted{Title: "vacant", NobodyStood: true}, meeting.ItemBegun{Item: "rest"},
+		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "g", Speaker: words[guestSlot]}},
+		meeting.SpeechBegun{Speech: "g"}).At(12, 5, meeting.SpeechEnded{Speech: "g"}, meeting.Closed{}).M
+}
+
+// setUpInWords puts the words that are typed before the meeting into s, and stores
+// every choice that would otherwise be proposed from them.
+func setUpInWords(s *meeting.Setup, c storedChoices, words []string) {
+	info := &s.Info
+	info.Locale, info.Form, info.Council = meeting.LocaleAt(c.Language, info.Start), c.Form, c.Council
+	info.Title, info.Place, info.Cluster = words[titleSlot], words[placeSlot], words[organisationSlot]
+	info.Addressee, info.Submitter, info.Attached = words[addresseeSlot], words[submitterSlot], words[attachmentSlot]
+	info.Authority, info.Signatory, info.Signer = meeting.NoneChosen, words[signatorySlot], words[signerSlot]
+
+	s.Units[0].Name = words[memberSlot]
+	s.Units[1].Representative = meeting.Person{Name: words[personSlot], Office: words[positionSlot]}
+	s.Officers = append(s.Officers, meeting.Officer{
+		ID: "chair", Role: meeting.Chair,
+		Person: meeting.Person{Name: words[chairSlot], Office: words[chairsPositionSlot]},
+	})
+	s.Guests = []meeting.Guest{
+		{ID: "guest", Person: meeting.Person{Name: words[guestSlot], Office: words[guestsPositionSlot]}},
+	}
+
+	s.Items[1].Name, s.Items[1].Part, s.Items[1].Who = words[itemSlot], meeting.Report, words[presenterSlot]
+	s.Items[2].Name = words[votingItemSlot]
+	s.Items[3].Name, s.Items[3].Part, s.Items[3].Who = words[directionsItemSlot], meeting.Directing, words[guestSlot]
+
+	award := &s.Titles[0]
+	award.Name, award.For, award.Grantor = words[awardSlot], meeting.Collectives, c.Grantor
+	oneSeat := award.Rule
+	oneSeat.Quota, oneSeat.Marks = 1, 1
+	s.Titles = append(s.Titles,
+		meeting.NewTitle{ID: "post", Name: words[officeSlot], Office: meeting.DeputyOffice, Rule: award.Rule},
+		meeting.NewTitle{ID: "head", Name: words[headOfficeSlot], Office: meeting.HeadOffice, Rule: oneSeat},
+		meeting.NewTitle{ID: "vacant", Name: words[vacantOfficeSlot], Office: meeting.OtherOffice, Rule: oneSeat})
+}
+
+func TestMinutes_CallNoMotionSpecialByItsMajority(t *testing.T) {
+	rule := meeting.MotionRule()
+	rule.Base, rule.Threshold, rule.Strict = tally.Cast, tally.Fraction{Num: 3, Den: 4}, false
+	for _, special := range []bool{false, true} {
+		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
+			s.Info.Locale = meeting.LocaleAt(meeting.Britain, s.Info.Start)
+		}).CallRoll().At(8, 10, meeting.RoundOpened{
+			ID: "m", Question: "That the rules be changed", Rule: &rule, Motion: meeting.Motion{Special: special},
+		}).CountHands(8, 11, "m", 4, 1, 0)
+		minutes := papertest.DumpDocument(paper.Minutes(h.M))
+		if strings.Contains(minutes, "special resolution") != special {
+			t.Errorf("special is %t:\n%s", special, minutes)
+		}
+	}
+}
+
+func TestMinutes_AddNoPrepositionToPlace(t *testing.T) {
+	for _, place := range []string{"the Village Hall", "in the Village Hall"} {
+		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
+			s.Info.Locale, s.Info.Place = meeting.LocaleAt(meeting.Britain, s.Info.Start), place
+		})
+		if subject := paper.Minutes(h.M).Subject; !slices.Contains(subject, "Place: "+place) {
+			t.Errorf("%q gives %q", place, subject)
+		}
+	}
 }

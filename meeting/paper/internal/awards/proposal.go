@@ -40,14 +40,11 @@ func Proposal(m *meeting.Meeting) []document.Document {
 }
 
 // Submitter returns the meeting under whose letterhead the award proposal and
-// its list are issued. That is m itself, unless m is a council. A council only
-// advises, so its parent organisation submits the proposal, unless the user
-// named a signer. The result is then a copy of m with the parent's details.
+// its list are issued. That is m itself, unless m is a council whose parent
+// organisation submits them. The result is then a copy of m with the parent's details.
 func Submitter(m *meeting.Meeting) *meeting.Meeting {
-	f := prose.NewFormatter(m)
-	parent := prose.AwardsCouncilPattern().ReplaceAllString(prose.IssuerName(m.Info), "$1")
-	hasParent := parent != "" && !strings.HasPrefix(name.Fold(parent), "hội đồng")
-	if !f.MeetingType.IsCouncil || !hasParent || m.Info.Authority+m.Info.Signatory+m.Info.Signer != "" {
+	f, parent := prose.NewFormatter(m), m.Info.AwardSubmitter()
+	if parent == "" {
 		return m
 	}
 	submitter := *m
@@ -66,18 +63,16 @@ func Submitter(m *meeting.Meeting) *meeting.Meeting {
 func newProposalWriter(m *meeting.Meeting) (*Writer, document.Signature) {
 	submitter := Submitter(m)
 	w := NewWriter(prose.NewWriter(m).Fork(submitter))
-	if submitter == m {
+	if submitter == m || m.Info.Authority+m.Info.Signatory+m.Info.Signer != "" {
 		return w, w.HeadSignature()
 	}
-	// Consider only the chairs. Other members may head subordinate
-	// organisations.
-	for _, chair := range m.With(meeting.Chair) {
-		office := prose.OfficeWithoutOrganisation(w.OfficeOutsideCouncilByName(chair.Person.Name), submitter.Info)
-		if head := prose.LeaderOfficePattern().FindStringSubmatch(office); head != nil && head[3] == "" {
-			return w, w.NewSignature(head[2], w.OfficeHolderName(head[2]))
-		}
-	}
-	return w, w.NewSignature("Thủ trưởng cơ quan", "")
+	return w, w.ProposedParentSignature()
+}
+
+// ProposalSignature returns the usual signature block of the award proposal.
+func ProposalSignature(m *meeting.Meeting) document.Signature {
+	_, signature := newProposalWriter(m)
+	return signature
 }
 
 // proposalDate returns the date of the proposal, or a blank date if it is not

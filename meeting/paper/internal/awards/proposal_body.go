@@ -3,7 +3,6 @@ package awards
 import (
 	"cmp"
 	"strconv"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -102,16 +101,13 @@ func (w *Writer) awardRequestLine(t *meeting.Title) string {
 	grantor, award := w.higherAwardingAuthority(t), t.OnPaper()
 	winners := meeting.Names(w.M.Winners(t))
 	count, noun := w.FormatCount(len(winners)), w.terms.WinnersNoun(w.M.LastRound(t), winners)
-	introHasVerb := strings.HasSuffix(prose.AsClause(w.M.Phrases["proposal.grounds"]), " tặng")
 	switch {
 	case t.VerbForAwardResult() != "" && w.IsVietnamese():
 		request := w.terms.VietnameseAwardRecommendationPhrase(w.M.LastRound(t), winners)
 		return prose.UpperFirst(prose.WithoutRepeat("kính đề nghị", request)) + ":" // the introduction has these words
 	case t.VerbForAwardResult() != "":
 		return w.Localise(lang.Text{"%s: %s", "For %s, the meeting %s:"}, award, t.VerbForAwardResult())
-	case introHasVerb && !w.HasCustomPhrase("proposal.title"): // the organisation's own introduction ends "to award:"
-		return w.FillTemplate("{danh hiệu} cho {số} {loại}:", "danh hiệu", award, "số", count, "loại", noun)
-	case grantor != "" && !introHasVerb:
+	case grantor != "":
 		return w.Phrase("proposal.title-higher", "cấp trên", grantor, "danh hiệu", award, "số", count, "loại", noun)
 	}
 	return w.Phrase("proposal.title", "danh hiệu", award, "số", count, "loại", noun)
@@ -124,13 +120,10 @@ func (w *Writer) awardRequestLine(t *meeting.Title) string {
 // the Prime Minister.
 func (w *Writer) higherAwardingAuthority(t *meeting.Title) string {
 	primeMinister := w.ChooseByLanguage("Thủ tướng Chính phủ", "the Prime Minister")
-	goesToPrimeMinister := strings.Contains(w.M.Info.Addressee+" "+w.M.HouseStyle.Decider, primeMinister)
-	switch grantor := t.GrantedBy(); {
-	case grantor == meeting.ByPresident && goesToPrimeMinister:
-		return w.ChooseByLanguage("Chủ tịch nước", "the President")
-	case grantor == meeting.ByPresident:
+	switch t.GrantedBy() {
+	case meeting.ByPresident:
 		return primeMinister + w.ChooseByLanguage(" đề nghị Chủ tịch nước", " and the President")
-	case grantor == meeting.ByPrimeMinister && !goesToPrimeMinister:
+	case meeting.ByPrimeMinister:
 		return primeMinister
 	}
 	return ""
@@ -178,11 +171,7 @@ func (w *Writer) proposalAddressee() string {
 // forwards it to this authority. The result is "" if the addressee makes the
 // decision itself.
 func (w *Writer) finalAwardDecisionMaker() string {
-	decider := prose.AsClause(w.M.HouseStyle.Decider)
-	if decider == "" && prose.AwardsCouncilPattern().MatchString(w.proposalAddressee()) {
-		return "cấp có thẩm quyền"
-	}
-	return decider
+	return prose.AsClause(w.M.AwardDecider())
 }
 
 // proposalClosingPhraseKey returns the lookup key for the last sentence of a

@@ -96,7 +96,7 @@ func (w *writer) writeEarlierActionsIntro(group []*meeting.Directive) {
 	}
 	w.WritePhrase("minutes.followed-up",
 		"số", w.FormatCount(len(group)),
-		"hội nghị", w.ChooseByLanguage(prose.MeetingNameInSentence(from), prose.WithDefiniteArticle(from)),
+		"hội nghị", w.ChooseByLanguage(w.MeetingName(from), prose.WithDefiniteArticle(from)),
 		"số xong", w.FormatCount(done), "số chưa xong", w.FormatCount(len(group)-done))
 }
 

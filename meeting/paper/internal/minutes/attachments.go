@@ -60,7 +60,8 @@ func (w *writer) ownAttachmentNames() (attachments []string) {
 // that the minutes omit. tellersReportCount is the number of vote-counting
 // reports.
 func (w *writer) attachmentNamesForConciseMinutes(tellersReportCount int) (names []string) {
-	if hasScoresToReport(w.M) && !w.M.Info.ListsScoresAsAttachment() {
+	// The step for missing scores adds this very line to the secretary's list.
+	if hasScoresToReport(w.M) && !slices.Contains(prose.SplitLines(w.M.Info.Attached), "bảng điểm") {
 		names = append(names, w.Localise(lang.Text{"bảng điểm", "the table of scores"}))
 	}
 	switch {

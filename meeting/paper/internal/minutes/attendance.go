@@ -5,11 +5,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/attendance"
@@ -189,7 +187,7 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 			s = w.Localise(lang.Text{"dự thay %s, được ủy quyền", "for %s"}, sent)
 		}
 		if u.Authority != "" {
-			s += w.Localise(lang.Text{" theo %s", ", by %s"}, w.describeAuthorisation(u.Authority))
+			s += w.Localise(lang.Text{", văn bản: %s", ", authority: %s"}, prose.AsClause(u.Authority))
 		}
 		remarks = append(remarks, s)
 	}
@@ -209,31 +207,6 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 func (w *writer) omitsTimesOfArrival() bool {
 	return w.concise && (w.IsVietnamese() || !w.Settings.Persons)
 }
-
-// describeAuthorisation describes the letter that authorises a substitute. If
-// the user typed only its number and date, as the field asks, it adds the
-// letter's name and formats the date. Other text is returned as typed.
-func (w *writer) describeAuthorisation(typed string) string {
-	typed = prose.AsClause(typed)
-	number := letterNumberPattern().FindStringSubmatch(typed)
-	switch {
-	case number == nil:
-		return typed
-	case !w.IsVietnamese():
-		return "letter of authority " + typed
-	}
-	text := "Giấy ủy quyền số " + number[1]
-	if day, err := time.ParseInLocation("2/1/2006", number[2], w.Zone()); err == nil {
-		text += " " + w.FormatDate(day)
-	} else if number[2] != "" {
-		text += " ngày " + number[2]
-	}
-	return text
-}
-
-// letterNumberPattern matches a reference number, which contains a digit, and
-// an optional date.
-var letterNumberPattern = lazy.Regexp(`^(?:(?i:số)[\s:]*)?([^\s,]*\d[^\s,]*)(?:,?\s+(?i:ngày)\s+(\S.*))?$`)
 
 // writeMembersByStatus lists the members who were present, represented, excused,
 // absent or not marked. It leaves unmarked members with a proxy to the list of proxies.

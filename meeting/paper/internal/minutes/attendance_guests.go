@@ -3,7 +3,6 @@ package minutes
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -185,12 +184,11 @@ func (w *writer) writeOtherAttendeeGroups() {
 }
 
 // headingForUngroupedGuests returns the heading under which the minutes list
-// guests who are in no group of attendees. If the secretary created a group
-// called "Guests", "Visitors" or similar, the heading is that group's name.
-// This stops the minutes from also printing that group as empty.
+// guests who are in no group of attendees. That is the name of the secretary's
+// group for them, if she has one.
 func (w *writer) headingForUngroupedGuests() string {
 	for _, g := range w.M.Groups {
-		if slices.Contains([]string{"guests", "visitors", "khach", "khach moi"}, name.Search(g.Name)) {
+		if g.RoleOrProposal() == meeting.GuestsGroup {
 			return g.Name
 		}
 	}
@@ -200,10 +198,10 @@ func (w *writer) headingForUngroupedGuests() string {
 // writeAttendeeGroup writes one group of attendees, such as the staff, under the
 // given label. The names are followed by any unnamed attendees, as in "3 others".
 func (w *writer) writeAttendeeGroup(label string, names []string) {
-	unnamed := 0
+	unnamed, role := 0, meeting.OwnGroup
 	for _, g := range w.M.Groups {
 		if g.Name == label {
-			unnamed = g.Unnamed
+			unnamed, role = g.Unnamed, g.RoleOrProposal()
 			if g.Words != "" {
 				names = append(names, g.Words)
 			}
@@ -215,7 +213,7 @@ func (w *writer) writeAttendeeGroup(label string, names []string) {
 	case unnamed > 0:
 		names = []string{w.Localise(lang.Text{"%s người", "%s"}, w.FormatCount(unnamed))}
 	case len(names) > 0:
-	case w.isHeadingOfNonEmptyAbsenceList(label), w.M.Phase() == meeting.Planned:
+	case w.hasAbsenteesFor(role), w.M.Phase() == meeting.Planned:
 		return
 	default:
 		names = []string{w.Localise(lang.Text{"không có", "none"})}
@@ -223,18 +221,18 @@ func (w *writer) writeAttendeeGroup(label string, names []string) {
 	w.writeNameList(prose.UpperFirst(label), names)
 }
 
-// isHeadingOfNonEmptyAbsenceList reports whether label is a heading for absent
-// people, such as "Apologies", and at least one person belongs under it.
-func (w *writer) isHeadingOfNonEmptyAbsenceList(label string) bool {
-	excused := w.M.Counted(meeting.Excused) + len(w.M.Guests) - len(w.M.GuestsAttending())
-	folded := name.Search(label)
-	switch {
-	case strings.HasPrefix(folded, "apologies"), folded == "excused", folded == "vang co ly do":
-		return excused > 0
-	case folded == "absent", folded == "vang khong ly do":
-		return w.M.Counted(meeting.Absent) > 0
+// hasAbsenteesFor reports whether a group with the given role is a heading for
+// absent people, and at least one person belongs under it.
+func (w *writer) hasAbsenteesFor(role meeting.GroupRole) bool {
+	hasExcused := w.M.Counted(meeting.Excused)+len(w.M.Guests) > len(w.M.GuestsAttending())
+	hasAbsent := w.M.Counted(meeting.Absent) > 0
+	switch role {
+	case meeting.ExcusedGroup:
+		return hasExcused
+	case meeting.AbsentGroup:
+		return hasAbsent
 	}
-	return (folded == "vang" || folded == "vang mat") && excused+w.M.Counted(meeting.Absent) > 0
+	return role == meeting.AwayGroup && (hasExcused || hasAbsent)
 }
 
 // directingGuestsLabel introduces the guests who gave directions.
@@ -257,9 +255,7 @@ func (w *writer) isListedAsGuestGivingDirections(g meeting.Guest) bool {
 	}
 	assigned := func(d *meeting.Directive) bool { return d.Own() && isGuest(d.By) }
 	spoke := func(s *meeting.Speech) bool {
-		it := w.M.Item(s.Item)
-		underDirections := it != nil && it.Part == meeting.Directing && strings.Contains(name.Fold(it.Name), "chỉ đạo")
-		return underDirections && s.WasMade() && isGuest(s.Speaker)
+		return w.IsForGuestsDirections(w.M.Item(s.Item)) && s.WasMade() && isGuest(s.Speaker)
 	}
 	return slices.ContainsFunc(w.M.Directives, assigned) || slices.ContainsFunc(w.M.Speeches, spoke)
 }

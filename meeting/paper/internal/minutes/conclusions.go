@@ -189,7 +189,7 @@ func (w *writer) afterHearingReportsClause(reports string) string {
 // chair and they have a title, or else a generic term.
 func (w *writer) appendWhoConcluded(lead string) string {
 	if chairs := w.M.With(meeting.Chair); len(chairs) == 1 && prose.AsClause(chairs[0].Person.Office) != "" {
-		return lead + prose.UpperFirst(prose.OfficeWithoutUnit(prose.AsClause(chairs[0].Person.Office)))
+		return lead + prose.WithCommaAfterOffice(prose.UpperFirst(prose.AsClause(chairs[0].Person.Office)))
 	}
 	return prose.UpperFirst(lead + "chủ trì cuộc họp")
 }

@@ -64,7 +64,7 @@ func TestConclusions_StaffMeetingSigner(t *testing.T) {
 		{"Giám đốc Sở", "", "", "/GIÁM ĐỐC/Trần Văn An"},
 		{"Phó Giám đốc Sở Ngoại vụ", "", "", "KT. GIÁM ĐỐC/PHÓ GIÁM ĐỐC/Trần Văn An"},
 		{"Giám đốc", "KT.", "", "KT. GIÁM ĐỐC/PHÓ GIÁM ĐỐC/"},
-		{"Giám đốc", "TL. Giám đốc Sở", "Chánh Văn phòng", "TL. GIÁM ĐỐC/CHÁNH VĂN PHÒNG/Đỗ Thị Dung"},
+		{"Giám đốc", "TL. Giám đốc Sở", "Chánh Văn phòng", "TL. GIÁM ĐỐC SỞ/CHÁNH VĂN PHÒNG/Đỗ Thị Dung"},
 		{"Giám đốc Trung tâm Lễ tân", "", "", "/GIÁM ĐỐC TRUNG TÂM LỄ TÂN/Trần Văn An"},
 	} {
 		h := papertest.NewStaffMeeting(t)

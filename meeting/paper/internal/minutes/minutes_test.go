@@ -50,7 +50,7 @@ func TestMinutes_Attendance(t *testing.T) {
 		At(10, 0, meeting.UnitsMarked{Units: []meeting.ID{"a"}, Status: meeting.Left})
 	h.WantMinutes("triệu tập 05 đơn vị; có mặt 04; vắng có lý do 0; vắng không lý do 01.",
 		"1 | Sở A | Bà Lê A | Có mặt | Ra về lúc 10 giờ 00",
-		"2 | Sở B | Ông Vũ F, Phó Giám đốc | Có mặt | Dự thay bà Lê B, được ủy quyền theo Giấy ủy quyền số 12",
+		"2 | Sở B | Ông Vũ F, Phó Giám đốc | Có mặt | Dự thay bà Lê B, được ủy quyền, văn bản: Giấy ủy quyền số 12",
 		"3 | Sở C | Bà Lê C | Có mặt | Ra về lúc 09 giờ 00; trở lại lúc 09 giờ 30",
 		"4 | Sở D | Bà Lê D | Có mặt | Đến lúc 08 giờ 20",
 		"5 | Sở E |  | Vắng không lý do | ",

@@ -19,7 +19,7 @@ func Cue(m *meeting.Meeting, next meeting.Due) string {
 	case m.IsEnteredAfterMeeting():
 		return ""
 	case next.Item != nil:
-		return w.chairScriptForItem(next.Item)
+		return w.chairScriptForItem(next.Item, m.Proposed(next.Item))
 	case next.Duty == meeting.InviteSpeaker:
 		nextSpeaker := ""
 		for _, s := range m.Speeches {
@@ -39,11 +39,11 @@ func Cue(m *meeting.Meeting, next meeting.Due) string {
 
 // chairScriptForItem returns the words with which the chair opens an agenda
 // item. They are the standard phrase for that type of item, with the meeting's
-// details filled in.
-func (w *writer) chairScriptForItem(it *meeting.Item) string {
+// details filled in. If asks is not empty, the chair puts it as a motion.
+func (w *writer) chairScriptForItem(it *meeting.Item, asks string) string {
 	part, presenter, title := it.Part, prose.TextOrBlankField(name.Normalize(it.Who)), name.Normalize(it.Name)
 	motion := ""
-	if asks := w.M.Proposed(it); asks != "" {
+	if asks != "" {
 		motion = w.Phrase("chair.motion", "nội dung", prose.LowerFirst(asks))
 	}
 	present, total := "", ""
@@ -56,8 +56,7 @@ func (w *writer) chairScriptForItem(it *meeting.Item) string {
 	}
 	earlierItems := w.M.Items[:max(0, slices.Index(w.M.Items, it))]
 	isOpening := func(x *meeting.Item) bool { return x.Part == meeting.Opening && !x.Skipped }
-	chairConcludes := len(w.M.GuestsAttending()) == 0 || strings.HasPrefix(name.Search(title), "ket luan")
-	chairPresents := slices.Contains([]string{"chair", "the chair", "chu tri", "chu toa"}, name.Search(presenter))
+	chairConcludes := len(w.M.GuestsAttending()) == 0 || !w.IsForGuestsDirections(it)
 	switch {
 	case motion != "" && (part == meeting.Opening || part == meeting.Other):
 		return motion
@@ -65,7 +64,7 @@ func (w *writer) chairScriptForItem(it *meeting.Item) string {
 		part = meeting.Other // welcome the attendees only once
 	case part == meeting.Tellers && len(tellers) == 1: // a single teller is not put to the vote
 		part = meeting.Other
-	case part == meeting.Report && (chairPresents || it.Who == "") && !w.HasCustomPhrase("chair.report"):
+	case part == meeting.Report && prose.IsLedByChair(it) && !w.HasCustomPhrase("chair.report"):
 		// There is nobody to hand over to.
 		part = meeting.Other
 	case part == meeting.Directing && chairConcludes:

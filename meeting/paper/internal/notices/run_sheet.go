@@ -41,7 +41,7 @@ func RunSheet(m *meeting.Meeting) []document.Document {
 	for i, s := range slots {
 		row := []string{
 			s.item.ShownNumber(), w.formatTimeSlot(s), itemNameForAgendaTable(s.item), name.Normalize(s.item.Who), "",
-			w.chairScriptForItem(s.item), "",
+			w.chairScriptForItem(s.item, standardMotion(m, s.item)), "",
 		}
 		if m.IsOnlyHeadingForSubItems(s.item) {
 			row[5] = ""
@@ -74,4 +74,14 @@ func RunSheet(m *meeting.Meeting) []document.Document {
 	d.Subject = w.SubjectLines()
 	d.Landscape = true
 	return []document.Document{d}
+}
+
+// standardMotion returns the motion that the meeting type provides for an agenda
+// item, or the postponed motion that the item resumes. It returns "" for an item
+// that the secretary worded.
+func standardMotion(m *meeting.Meeting, it *meeting.Item) string {
+	if m.Footing(meeting.DefaultAgenda, it.ID) != meeting.OnlyProposed && it.Motion() == "" {
+		return ""
+	}
+	return m.Proposed(it)
 }

@@ -11,13 +11,10 @@ import (
 )
 
 var (
-	// LeaderOfficePattern matches the office of an organisation's leader. Its
+	// leaderOfficePattern matches the office of an organisation's leader. Its
 	// groups are the word for deputy, the office, and the organisation's name.
-	LeaderOfficePattern = lazy.Regexp(
+	leaderOfficePattern = lazy.Regexp(
 		`^(?i)(phó )?((?:tổng )?giám đốc|chủ tịch|(?:bộ|(?:chi |tổng )?cục|vụ|viện|hiệu) trưởng)(?: (.+))?$`)
-	// AwardsCouncilPattern matches the name of an awards council. Its group is
-	// the organisation that the council advises, if the name includes it.
-	AwardsCouncilPattern = lazy.Regexp(`^(?i:hội đồng .*khen thưởng)(?: (\p{Lu}.+)|.*)`)
 	// councilOfficePattern matches an empty office or a position on a council.
 	councilOfficePattern = lazy.Regexp(
 		`^(?i)(?:$|(?:phó )?chủ tịch(?: thường trực)?(?:$| hội đồng| hđ)|ủy viên|thư ký)`)
@@ -30,9 +27,9 @@ func officeOutsideCouncil(p meeting.Person) string {
 	return cmp.Or(slices.DeleteFunc(offices, councilOfficePattern().MatchString)...)
 }
 
-// OfficeOutsideCouncilByName returns the office that the person called fullName
+// officeOutsideCouncilByName returns the office that the person called fullName
 // holds apart from any position on a council, or "" if the record shows none.
-func (w *Writer) OfficeOutsideCouncilByName(fullName string) string {
+func (w *Writer) officeOutsideCouncilByName(fullName string) string {
 	p, _ := w.FindUniquePerson(func(p meeting.Person) bool {
 		return name.Equal(p.Name, fullName) && officeOutsideCouncil(p) != ""
 	})

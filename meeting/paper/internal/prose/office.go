@@ -85,7 +85,7 @@ func (w *Writer) inferHeadOffice() string {
 		offices = append(offices, u.Sent().Office)
 	}
 	for _, office := range offices {
-		part := LeaderOfficePattern().FindStringSubmatch(OfficeWithoutOrganisation(office, w.M.Info))
+		part := leaderOfficePattern().FindStringSubmatch(OfficeWithoutOrganisation(office, w.M.Info))
 		if part != nil && part[3] == "" {
 			return UpperFirst(part[2])
 		}

@@ -32,9 +32,6 @@ func (w *Writer) NewSignature(office, signer string) document.Signature {
 	}
 	if s.Name == "" {
 		s.Hint = w.Phrase("signatures.hint")
-	} else if w.MeetingType.IsCouncil && strings.HasSuffix(s.Office, "CHỦ TỊCH HỘI ĐỒNG") {
-		// A council's chair signs with their post outside the council.
-		s.Post = w.OfficeOutsideCouncilByName(signer)
 	}
 	return s
 }
@@ -62,7 +59,7 @@ func (w *Writer) ChairSignatures() []document.Signature {
 		return []document.Signature{w.OfficerSignature("signatures.chair", meeting.Officer{})}
 	case 1:
 		if w.isCouncilHead(chairs[0].Person) && w.M.Phrases["signatures.chair"] == "" {
-			return []document.Signature{w.NewSignature(w.M.Info.Head, chairs[0].Person.Name)}
+			return []document.Signature{w.withProposedPost(w.NewSignature(w.M.Info.Head, chairs[0].Person.Name))}
 		}
 		return []document.Signature{w.OfficerSignature("signatures.chair", chairs[0])}
 	case 2:
@@ -75,105 +72,20 @@ func (w *Writer) ChairSignatures() []document.Signature {
 }
 
 // HeadSignature returns the signature block of the organisation's head, or of
-// the person authorised to sign instead. It has a name if the user gave one or
-// the record identifies the signer. If the members are people and no head is
-// defined, the chair signs under their own office.
+// the person authorised to sign instead. It prints the letterhead's three details
+// of the signer as they were typed. [Writer.proposeSigner] fills in the empty ones.
 func (w *Writer) HeadSignature() document.Signature {
-	info := w.M.Info
-	chairs := w.M.With(meeting.Chair)
-	noHeadTerm := w.Settings.Persons && name.Equal(info.Head, meeting.WordsOf("", w.Lang()).Head)
-	if head := w.inferHeadOffice(); noHeadTerm && head != "" {
-		info.Head, info.Deputy = head, "Phó "+head
+	info, ok := w.proposeSigner()
+	if !ok {
+		return w.ChairSignatures()[0]
 	}
-	if noHeadTerm && name.Normalize(info.Authority+info.Signatory+info.Signer) == "" {
-		if len(chairs) == 0 || w.signingPosition(chairs[0].Person) == "" {
-			return w.ChairSignatures()[0]
-		}
-		info.Signatory, info.Signer = w.signingPosition(chairs[0].Person), chairs[0].Person.Name
-	}
-	deputySigns := name.Equal(OfficeWithoutOrganisation(info.Signatory, info), "Phó "+info.Head)
-	if w.IsVietnamese() && info.Authority == "" && deputySigns {
-		info.Authority = "KT." // a deputy always signs in place of the head
-	}
-	info.Head = OfficeWithoutOrganisation(info.Head, info)
-	info.Authority = OfficeWithoutOrganisation(info.Authority, info)
-	above, prefix, usual := parseSigningAuthority(info)
-	office := TextOrBlankField(OfficeWithoutOrganisation(cmp.Or(name.Normalize(info.Signatory), usual), info))
-	signer := name.Normalize(info.Signer)
-	if signer == "" && name.Equal(office, info.Head) {
-		signer = w.headName()
-	}
-	if signer == "" && w.Settings.Persons {
-		signer = w.OfficeHolderName(office)
-	}
-	s := w.NewSignature(prefix+office, signer)
+	above, prefix, _ := parseSigningAuthority(info)
+	s := w.NewSignature(prefix+TextOrBlankField(info.Signatory), info.Signer)
 	s.Authority = w.withMastheadAbbreviation(above)
+	if w.M.Info.Signatory == "" || w.M.Info.Signer == "" {
+		return w.withProposedPost(s)
+	}
 	return s
-}
-
-// signingPosition returns the position under which the officer p may sign, or "" if
-// none is known. The member list keeps a flat, a ward or a department in the same
-// field as a position, and nobody signs as "Flat 201". Text from that list therefore
-// counts only where it is known to be a position.
-func (w *Writer) signingPosition(p meeting.Person) string {
-	position := OfficeWithoutUnit(p.Office)
-	isFromList := slices.ContainsFunc(w.M.Units, func(u *meeting.Unit) bool {
-		return name.Equal(u.Sent().Name, p.Name) && name.Equal(u.Sent().Office, p.Office)
-	})
-	switch {
-	case AsClause(position) == "":
-		return ""
-	case !isFromList, LeaderOfficePattern().MatchString(position):
-		return position
-	case w.M.IsWeighted(), !w.IsVietnamese():
-		return ""
-	case OfficeWithoutUnit(", "+position) == "": // a department alone
-		return ""
-	}
-	return position
-}
-
-// isCouncilHead reports whether the meeting is a council's and p is its head
-// (Chủ tịch), who signs under that title.
-func (w *Writer) isCouncilHead(p meeting.Person) bool {
-	if !w.MeetingType.IsCouncil || p.Name == "" {
-		return false
-	}
-	return name.Equal(p.Name, cmp.Or(w.headName(), w.OfficeHolderName(w.M.Info.Head)))
-}
-
-// headName returns the name of the organisation's head, or "" if the record
-// does not show it. A council is headed by the leader of its parent
-// organisation, if that person chaired the meeting.
-func (w *Writer) headName() string {
-	if heads := w.M.ClusterHeads; heads != nil {
-		// If the head is a member organisation, its representative signs.
-		for _, u := range w.M.Units {
-			if name.Equal(u.Name, heads.Head.Name) && !w.Settings.Persons {
-				return u.Sent().Name
-			}
-		}
-		return heads.Head.Name
-	}
-	for _, o := range w.M.With(meeting.Chair) {
-		part := LeaderOfficePattern().FindStringSubmatch(name.Normalize(o.Person.Office))
-		if w.MeetingType.IsCouncil && part != nil && part[1] == "" && w.OfficeHolderName(w.M.Info.Head) == "" {
-			return o.Person.Name
-		}
-	}
-	if p, ok := w.FindUniquePerson(w.isHeadByOffice); ok && !w.Settings.Persons {
-		return p.Name
-	}
-	return ""
-}
-
-// isHeadByOffice reports whether one of p's offices begins with the
-// organisation's term for its head, as in "Vụ trưởng, Trưởng Cụm năm 2020".
-func (w *Writer) isHeadByOffice(p meeting.Person) bool {
-	return slices.ContainsFunc(strings.Split(p.Office, ","), func(office string) bool {
-		rest, isHead := strings.CutPrefix(name.Fold(office)+" ", name.Fold(w.M.Info.Head)+" ")
-		return isHead && (rest == "" || strings.HasPrefix(rest, "năm ") || strings.HasPrefix(rest, "thi đua "))
-	})
 }
 
 // authorityAbbreviations are the ways to sign for others (NĐ 30/2020/NĐ-CP, Phụ
@@ -210,7 +122,7 @@ func parseSigningAuthority(info meeting.Info) (above, prefix, usualOffice string
 	abbreviation = strings.TrimSuffix(strings.ReplaceAll(abbreviation, "/", ""), ".") + "."
 	forHead := principal == "" || name.Equal(principal, info.Head)
 	switch {
-	case typed == "":
+	case typed == "", typed == meeting.NoneChosen:
 		return "", "", info.Head
 	case info.Locale.Lang() != lang.Vietnamese: // printed as typed
 		return name.Normalize(info.Authority), "", info.Head

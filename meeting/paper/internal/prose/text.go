@@ -157,22 +157,6 @@ func TextOrBlankField(s string) string {
 	return s
 }
 
-// MeetingNameInSentence returns a meeting's Vietnamese title in the form that
-// fits inside a sentence. For example, the title "Họp giao ban" (staff meeting)
-// becomes the noun phrase "cuộc họp giao ban".
-func MeetingNameInSentence(title string) string {
-	title = AsClause(name.Normalize(title))
-	switch {
-	case strings.HasPrefix(title, "Họp "):
-		return "cuộc " + LowerFirst(title)
-	case strings.HasPrefix(title, "Giao ban"):
-		return "cuộc họp " + LowerFirst(title)
-	case sessionNounPattern().MatchString(title):
-		return LowerFirst(title)
-	}
-	return title
-}
-
 // MeetingName returns a meeting's Vietnamese title for use inside a sentence. A
 // staff meeting is named for what it does, as in "Họp giao ban", so its title
 // follows the noun "cuộc họp".
@@ -194,10 +178,6 @@ func WithCommaAfterOffice(person string) string {
 	}
 	return person
 }
-
-// sessionNounPattern matches a title that starts with a common noun for a
-// meeting.
-var sessionNounPattern = lazy.Regexp(`^(?:Cuộc|Phiên|Buổi|Kỳ) `)
 
 // WithoutRepeat returns the user's text for printing directly after the words in
 // lead. If text starts with the words that end lead, in any case, it leaves them

@@ -4,20 +4,12 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/terms"
-	"thuky/meeting/tally"
 )
 
 // needsSpecialMajority reports whether the motion r needs a share other than half.
 func needsSpecialMajority(r *meeting.Round) bool {
 	share := r.Rule.Threshold
 	return share.Num > 0 && 2*share.Num != share.Den
-}
-
-// isSpecialResolution reports whether r needs what British law requires of a
-// special resolution: at least three-quarters of the votes cast.
-func isSpecialResolution(r *meeting.Round) bool {
-	share := r.Rule.Threshold
-	return r.Rule.Base == tally.Cast && !r.Rule.Strict && 4*share.Num == 3*share.Den
 }
 
 // specialMajoritySentence returns a sentence that names the majority which the motion
@@ -34,7 +26,7 @@ func (w *Writer) specialMajoritySentence(r *meeting.Round) string {
 // specialResolutionSentence returns the sentence of British minutes that calls
 // the motion r a special resolution, or "" if it is not one.
 func (w *Writer) specialResolutionSentence(r *meeting.Round) string {
-	if w.American() || !isSpecialResolution(r) {
+	if w.American() || !r.Special {
 		return ""
 	}
 	return "Put as a special resolution."

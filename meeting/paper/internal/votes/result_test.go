@@ -178,7 +178,7 @@ func TestMinutes_ElectionOfHeads(t *testing.T) {
 		h.At(10, 35, meeting.PaperSealed{Round: "dep2", Marks: h.ParseMarks("1")})
 	}
 	h.Declare(10, 40, "dep2", "").WantMinutes("Thể lệ như lần 1.",
-		"Trưởng Cụm năm 2025: Ông Vũ F. Phó Trưởng Cụm năm 2025: Bà Vũ G.")
+		"Trưởng Cụm năm 2025: Ông Vũ F. Người giúp việc: Bà Vũ G.")
 }
 
 func TestMinutes_WrittenBallots(t *testing.T) {

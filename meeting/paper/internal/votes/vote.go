@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
@@ -312,17 +313,24 @@ func (w *Writer) writeElectedHeads(r *meeting.Round) {
 		return x.State == meeting.Declared && w.terms.IsElection(x)
 	})
 	h := w.M.NextHeads()
-	bothElected := h != nil && !h.Head.IsZero() && len(h.Deputies) > 0
-	if hasLaterElection || w.M.Heads != nil || !bothElected {
+	if hasLaterElection || w.M.Heads != nil || h == nil || h.Head.IsZero() {
 		return
 	}
-	deputies := make([]string, len(h.Deputies))
-	for i, p := range h.Deputies {
-		deputies[i] = prose.UpperFirst(w.PersonForDocument(p).String())
+	nameOf := func(p meeting.Person) string { return prose.UpperFirst(w.PersonForDocument(p).String()) }
+	var others []string
+	for _, t := range w.M.Titles {
+		var elected []string
+		for _, c := range w.M.Winners(t) {
+			elected = append(elected, nameOf(meeting.Person{Name: c.Name}))
+		}
+		if t.Office == meeting.DeputyOffice && len(elected) > 0 {
+			office := prose.UpperFirst(prose.TrimElectionVerb(true, t.OnPaper()))
+			others = append(others, office+": "+prose.JoinSemicolons(elected)+".")
+		}
 	}
-	w.WriteParagraphf("%s năm %d: %s. %s năm %d: %s.",
-		w.M.Info.Head, h.Year, prose.UpperFirst(w.PersonForDocument(h.Head).String()), w.M.Info.Deputy, h.Year,
-		prose.JoinSemicolons(deputies))
+	if len(others) > 0 {
+		w.WriteParagraphf("%s năm %d: %s. %s", w.M.Info.Head, h.Year, nameOf(h.Head), strings.Join(others, " "))
+	}
 }
 
 // furtherRoundReasonSentence returns the chair's reason for holding r as a

@@ -1,6 +1,8 @@
 package attendance
 
 import (
+	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -21,11 +23,51 @@ func attendeeGroupsForm(c *ui.Context) dialog.Dialog {
 		Label: text.GroupsLabel, Value: strings.Join(FormatAttendeeGroups(c.Meeting.Groups), "\n"), Lines: 5,
 		Hint: c.T(text.GroupsHint),
 	}}
+	for i := range maxGroupRoles {
+		fields = append(fields, groupRoleField(c, fields[0].Value, i))
+	}
 	return c.NewForm(text.Capitalise(c.T(text.GroupsName)), fields, func(v []string) (meeting.Body, error) {
 		b, err := parseAttendeeGroups(v[0])
 		b.Late = c.Meeting.Finishing()
+		for i, g := range b.Groups[:min(len(b.Groups), maxGroupRoles)] {
+			if g.RoleOrProposal() != meeting.OwnGroup {
+				b.Groups[i].Role = meeting.GroupRoles()[ui.ChoiceIndex(fields[i+1].Choices, v[i+1])]
+			}
+		}
 		return b, err
 	})
+}
+
+// maxGroupRoles is the number of groups whose role the form can ask for.
+const maxGroupRoles = 12
+
+// groupRoleField returns the field for the role of the group at index i of the
+// form's first value, which starts as lines. It appears only if the group's name
+// suggests a role.
+func groupRoleField(c *ui.Context, lines string, i int) dialog.Field {
+	group := func(values []string) meeting.Group {
+		if b, _ := parseAttendeeGroups(values[0]); i < len(b.Groups) {
+			return b.Groups[i]
+		}
+		return meeting.Group{}
+	}
+	label := text.GroupRoleLabel
+	for l := range label {
+		label[l] = fmt.Sprintf(label[l], i+1)
+	}
+	role := func(values []string) string {
+		g := group(values)
+		hasName := func(old meeting.Group) bool { return old.Name == g.Name }
+		if at := slices.IndexFunc(c.Meeting.Groups, hasName); at >= 0 {
+			g = c.Meeting.Groups[at]
+		}
+		return c.T(text.GroupRoles[g.RoleOrProposal()])
+	}
+	return dialog.Field{
+		Label: label, Choices: ui.Labels(meeting.GroupRoles(), ui.LabelFunc(c, text.GroupRoles)),
+		Value: role([]string{lines}), DeriveValue: role, SkipInitialFocus: true,
+		ShowIf: func(values []string) bool { return group(values).RoleOrProposal() != meeting.OwnGroup },
+	}
 }
 
 // FormatAttendeeGroups returns a line for each group of attendees, such as "Public:

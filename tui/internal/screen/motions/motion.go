@@ -84,7 +84,7 @@ func putMotionAskingMover(c *ui.Context, x motionInput) request.Request {
 func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 	x := defaultMotion(c)
 	x.Question = r.Subject
-	x.Motion = meeting.Motion{Mover: r.Mover, Seconder: r.Seconder, About: c.Meeting.Matter(r.ID)}
+	x.Motion = meeting.Motion{Mover: r.Mover, Seconder: r.Seconder, About: c.Meeting.Matter(r.ID), Special: r.Special}
 	if r.Stated != nil {
 		x.resultOnly = true
 		return ui.OpenDialog{Dialog: newMotionForm(c, x, "")}

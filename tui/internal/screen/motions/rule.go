@@ -123,6 +123,7 @@ func votingRuleQuestions(c *ui.Context, currentAnswers motionInput, precedingQue
 		func(i int) string { return votingRuleLabel(c, rules[i]) },
 		func(currentAnswers *motionInput, i int) {
 			currentAnswers.customRule = i == len(rules)-1
+			currentAnswers.Special = rules[i].Name == meeting.SpecialResolution
 			if !currentAnswers.customRule {
 				method := currentAnswers.rule.Method
 				currentAnswers.rule = rules[i].Rule

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
@@ -51,6 +52,8 @@ func NoticeForm(c *ui.Context) dialog.Dialog {
 			}
 			questions = append(questions, q)
 		}
+		field := func(label lang.Text) *dialog.Field { return &questions[questionIndex(questions, label)].Field }
+		showSignature(c, paper.HeadSignature(c.Meeting), field(text.SignsBy), field(text.Signatory), field(text.Signer))
 	}
 	return dialog.NewForm(c.T(text.DueNotice), ui.Fields(questions), c.Explain,
 		func(v []string) (request.Request, error) {

@@ -1,9 +1,12 @@
 package setup
 
 import (
+	"cmp"
 	"slices"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/text"
@@ -24,7 +27,9 @@ func AwardProposalForm(c *ui.Context) dialog.Dialog {
 			return q.Parse(value, &s.Info)
 		}}
 	}
-	signer := detail(text.Signer, signed)
+	authority, signatory, signer := detail(text.SignsBy, signed), detail(text.Signatory, signed),
+		detail(text.Signer, signed)
+	showSignature(c, paper.ProposalSignature(c.Meeting), &authority.Field, &signatory.Field, &signer.Field)
 	for _, p := range people.KnownPersons(c) {
 		if p.Name != "" {
 			signer.KnownNames = append(signer.KnownNames, p.Name)
@@ -32,11 +37,58 @@ func AwardProposalForm(c *ui.Context) dialog.Dialog {
 	}
 	questions := slices.Concat(
 		[]documentQuestion{detail(text.Addressee, signed)},
-		awardAuthorityAndLawQuestions(c.Frame, c.Meeting.HouseStyle),
+		withProposedDecider(c, awardAuthorityAndLawQuestions(c.Frame, c.Meeting.HouseStyle)),
+		submitterQuestions(c),
 		[]documentQuestion{
-			detail(text.SignsBy, signed), detail(text.Signatory, signed), signer,
+			authority, signatory, signer,
 			detail(text.ProposalNo, signed && info.ProposalNumber != ""),
 			detail(text.ProposalDate, signed && info.ProposalDate != ""),
 		})
 	return documentSettingsForm(c, text.ProposalDetailsName, questions)
+}
+
+// withProposedDecider makes the question about who decides follow the proposal for
+// the addressee, which must be the form's first value. Clearing it declines the
+// proposal.
+func withProposedDecider(c *ui.Context, questions []documentQuestion) []documentQuestion {
+	q := &questions[slices.IndexFunc(questions, func(q documentQuestion) bool { return q.Label == text.Decider })]
+	q.Value = c.Meeting.AwardDecider()
+	if c.Meeting.HouseStyle.Decider == "" {
+		q.DeriveValue = func(values []string) string { return meeting.DeciderOf(values[0]) }
+	}
+	q.Parse = func(decider string, s *documentSettings) error {
+		if decider == "" && meeting.DeciderOf(s.Info.Addressee) != "" {
+			decider = meeting.NoneChosen
+		}
+		s.Style.Decider = decider
+		return nil
+	}
+	return questions
+}
+
+// submitterQuestions returns the question about who submits a council's proposal.
+// It returns nil for another meeting, and once the minutes are signed.
+func submitterQuestions(c *ui.Context) []documentQuestion {
+	info := c.Meeting.Info
+	if info.TypeOfCouncil() == meeting.NoCouncil || !c.Meeting.Signing.IsZero() {
+		return nil
+	}
+	return []documentQuestion{ui.ParsedQuestion(text.Submitter, info.AwardSubmitter(), c.T(text.SubmitterHint),
+		func(s *documentSettings, submitter string) error {
+			s.Info.Submitter = cmp.Or(submitter, meeting.NoneChosen)
+			return nil
+		})}
+}
+
+// showSignature makes the three fields about the signer say what the signature
+// block s prints for each of them that is empty.
+func showSignature(c *ui.Context, s paper.Signature, authority, signatory, signer *dialog.Field) {
+	show := func(f *dialog.Field, hint lang.Text, proposed string) {
+		if f.Value == "" && proposed != "" {
+			f.Hint = c.T(hint, proposed)
+		}
+	}
+	show(authority, text.ProposedAuthorityHint, s.Authority)
+	show(signatory, text.ProposedSignerHint, s.Office)
+	show(signer, text.ProposedSignerHint, ui.JoinParts(s.Name, s.Post))
 }

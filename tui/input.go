@@ -69,6 +69,9 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 		a.reportIgnoredKey(key.String())
 		return nil
 	}
+	if a.turnRoomPage(key.String()) {
+		return nil
+	}
 	if key.String() == "ctrl+v" || key.String() == "shift+insert" {
 		return a.pasteClipboard()
 	}

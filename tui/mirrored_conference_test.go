@@ -113,16 +113,16 @@ func TestClosingItem_OffersDraftMinutesBeforeTheirAdoption(t *testing.T) {
 	bodies := atItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc")
 	s := story.OpenMirrored(t, bodies).Press("f4")
 	s.WantText(text.DueReadMinutes)
-	s.WantNoEvents(func() { s.Press("f4").WantText(text.ReadMinutesNeedsF9) })
-	s.Press("f9").Want("BIÊN BẢN", "Biểu quyết: Thông qua biên bản")
+	s.WantNoEvents(func() { s.Press("f4").WantRoomOnTop("text", "Dự thảo biên bản") })
+	s.Press("pgdown").WantStrip("Trang 2/", "Biểu quyết: Thông qua biên bản")
 
 	story.Open(t, atItemOfType(meeting.Closing, "Thông qua nghị quyết; bế mạc")).Press("f4").Want("F4  Biểu quyết")
 }
 
-func TestClosingItem_AsksForF9OnlyIfSlideHidesDraft(t *testing.T) {
+func TestClosingItem_OpensDraftOnScreenWithoutProjector(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, atItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc"))
-	s.Press("f4", "f9", "f4").Want("BIÊN BẢN")
+	s := story.Open(t, atItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc"))
+	s.Press("f4", "f4").Want("BIÊN BẢN")
 	s.WantText(text.ReadMinutesHint)
 }
 

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/nextstep"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/text"
@@ -96,22 +97,19 @@ func leavesReviewOfActions(m *meeting.Meeting, due meeting.Due) bool {
 }
 
 // readMinutesStep returns the step that shows the draft minutes before the vote
-// that adopts them. It returns nil at any other time, and in a write-up.
+// that adopts them: to the audience as pages or, without one, on the secretary's
+// screen. It returns nil at any other time, and in a write-up.
 func (a *App) readMinutesStep(c *ui.Context, due meeting.Due) *optionalStep {
 	if !adoptsOwnMinutes(c.Meeting, due) {
 		return nil
 	}
-	hint := text.ReadMinutesHint
-	if a.isConsoleCovered() {
-		if a.screens.shows(ui.MinutesScreen) && a.isWorkingOnConfidentialItem(c) {
-			return nil // the minutes are already open, and the strip would hide the hint
-		}
-		hint = text.ReadMinutesNeedsF9
+	step := &optionalStep{key: "reading", name: text.DueReadMinutes}
+	if a.hasProjector() || a.isConsoleCovered() {
+		step.open = ui.ShowText{Scene: roomview.Scene{Kind: roomview.Reading}}
+	} else {
+		step.open = request.Batch{ui.GoTo{Screen: ui.MinutesScreen}, ui.Notify{Text: c.T(text.ReadMinutesHint)}}
 	}
-	return &optionalStep{
-		key: "reading", name: text.DueReadMinutes,
-		open: request.Batch{ui.GoTo{Screen: ui.MinutesScreen}, ui.Notify{Text: c.T(hint)}},
-	}
+	return step
 }
 
 // adoptsOwnMinutes reports whether due puts the motion with which a live meeting

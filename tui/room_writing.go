@@ -15,17 +15,24 @@ import (
 // terminal is very low.
 const maxWritingRows = 5
 
-// writingActions returns the command that shows or hides the secretary's writing. It
-// returns nil unless a projector mirrors this terminal.
+// writingActions returns the command that shows or hides the secretary's writing. If no
+// projector mirrors this terminal yet, the command also sets that up.
 func (a *App) writingActions() []ui.Action {
 	if !a.room.Mirrored {
-		return nil
+		return []ui.Action{appAction(text.ProjectorUseWriting, a.mirrorAndShowWriting)}
 	}
 	name := text.WritingShow
 	if a.room.ShowsWriting {
 		name = text.WritingHide
 	}
 	return []ui.Action{appAction(name, func() tea.Cmd { a.setShowsWriting(!a.room.ShowsWriting); return nil })}
+}
+
+// mirrorAndShowWriting sets up a mirrored projector whose audience may read her writing.
+func (a *App) mirrorAndShowWriting() tea.Cmd {
+	save := a.setAndSaveProjectorSetup(mirroredProjector)
+	a.setShowsWriting(true)
+	return save
 }
 
 // setShowsWriting sets whether the audience may read what the secretary writes, and

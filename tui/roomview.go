@@ -13,6 +13,7 @@ import (
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
 )
 
 // Package roomview decides what the audience sees and whether that covers the
@@ -37,7 +38,7 @@ func (a *App) roomActions(c *ui.Context) []ui.Action {
 	toggleCover := func() request.Request { a.room.ToggleCover(a.isRoomViewShownElsewhere()); return nil }
 	toggleSlide := func() request.Request { a.room.ToggleSlide(a.isRoomViewShownElsewhere()); return nil }
 	out := []ui.Action{act(text.RoomCover, toggleCover, "f9", "ctrl+g"), act(text.RoomHide, toggleSlide, "f12")}
-	return slices.Concat(out, sceneActions(c), a.projectorActions())
+	return slices.Concat(out, sceneActions(c), a.projectorActions(), textActions(c))
 }
 
 // handleRoomKey handles F9 and F12, which switch the audience's view, even
@@ -99,6 +100,7 @@ func (a *App) RoomPicture() (p roomview.Picture, covers bool) {
 		Now:        a.clock.now(),
 		Theme:      a.slideTheme(),
 		Rehearsal:  a.rehearsal != nil,
+		Pages:      &a.minutes.pages,
 	})
 	return p, a.isConsoleCovered()
 }
@@ -117,6 +119,9 @@ func (a *App) updateRoomView() {
 		if t := a.screens.nominations.SelectedTitle(a.ledger.M); t != nil {
 			a.room.Choice = a.room.Choice.WhileNominating(a.ledger.M, t.ID)
 		}
+	}
+	if a.lacksChosenText() { // it must not return unasked, as after a redo
+		a.room.Choice = roomview.Choice{}
 	}
 	a.room.Follow(a.ledger.M, a.clock.now())
 	a.hidePrivateTextIfUnfocused()
@@ -175,6 +180,10 @@ func (a *App) roomViewLabel() string {
 	}
 	shown := choice.VisibleScene(a.ledger.M)
 	name := sceneName(a.consoleFrame(), a.ledger.M, shown)
+	if shown.IsChosenText() || shown.Kind == roomview.Pledge {
+		p, _ := a.RoomPicture()
+		name = ui.JoinParts(name, widget.FormatPosition(p.Page.Number-1, p.Page.Of))
+	}
 	pinned := choice.Scene.Kind != "" && choice.Scene == shown && choice.WinnersRead == 0 && !choice.Implied
 	switch {
 	case a.room.Mirrored && pinned:

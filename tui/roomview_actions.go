@@ -42,6 +42,8 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 				Result: ui.SetRoomChoice{Choice: roomview.PinScene(c.Meeting, scene)},
 			})
 	}
+	texts := ui.BuildDialog(func() dialog.Dialog { return textPicker(c) })
+	opts = append(opts, dialog.Option{Label: c.T(text.ShowTextOption), Result: texts})
 	return dialog.NewPick(text.Capitalise(c.T(text.RoomShow)), opts, nil)
 }
 
@@ -107,6 +109,10 @@ var sceneNames = map[roomview.SceneKind]lang.Text{
 	roomview.Scores:      text.SceneScores,
 	roomview.Actions:     text.SceneActions,
 	roomview.Message:     text.SceneMessage,
+	roomview.Passage:     text.SceneText,
+	roomview.Section:     text.SceneText,
+	roomview.Reading:     text.SceneReading,
+	roomview.Directions:  text.SceneActions,
 	roomview.Break:       text.SceneBreak,
 }
 

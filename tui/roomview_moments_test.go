@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
 )
@@ -23,7 +24,7 @@ func nominate(member int) meeting.Body {
 }
 
 func TestNominations_ShownFromStartOfItem(t *testing.T) {
-	const heading = "Đề nghị tặng Cờ thi đua Ngành"
+	const heading = "Đề cử: Cờ thi đua Ngành"
 	s := story.Open(t, withItem(story.Begun(5, 5), meeting.Nomination))
 	s.WantRoom("nominees", heading, "Mời đề cử")
 	s.Press("f4", "thanh tra", "enter", "enter")
@@ -65,15 +66,21 @@ func TestHeading_SaysProposedUnlessMeetingDecides(t *testing.T) {
 		{meeting.Vietnam, false, "", meeting.Award, "Bằng khen", "Đề nghị tặng Bằng khen"},
 		{meeting.Vietnam, true, "", meeting.Award, "Bằng khen", "Đề nghị tặng Bằng khen"},
 		{meeting.Vietnam, false, "", meeting.Award, "Đề nghị Bằng khen", "Đề nghị Bằng khen"},
-		{meeting.Vietnam, false, "", meeting.DeputyOffice, "Phó Trưởng Cụm", "Phó Trưởng Cụm"},
+		{meeting.Vietnam, false, "", meeting.DeputyOffice, "Phó Trưởng Cụm", "Trúng cử: Phó Trưởng Cụm"},
 		{meeting.Britain, false, "", meeting.Award, "Silver Cup", "Proposed for: Silver Cup"},
 		{meeting.Britain, true, "The League", meeting.Award, "Silver Cup", "Proposed for: Silver Cup"},
 		{meeting.Britain, true, "", meeting.Award, "Silver Cup", "Silver Cup"},
 	} {
-		m := buildMeeting(t, story.WithSetup(story.Nominated(5, 5, 3), func(s *meeting.Setup) {
+		bodies := story.WithSetup(story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "a--"), func(s *meeting.Setup) {
 			s.Info.Locale.Language, s.Info.Form.Persons, s.Info.Addressee = c.language, c.persons, c.addressee
 			s.Titles[0].Name, s.Titles[0].Office = c.title, c.office
-		}))
+		})
+		verdict, err := buildMeeting(t, bodies).Round("r1").Count()
+		if err != nil {
+			t.Fatal(err)
+		}
+		declared := meeting.RoundDeclared{Round: "r1", Verdict: verdict, Calculator: tally.Version, Decision: "r1"}
+		m := buildMeeting(t, append(bodies, declared))
 		p := roomview.Describe(c.language.Lang(), roomview.State{M: m})
 		if !strings.HasPrefix(p.String(), c.want+"\n") {
 			t.Errorf("%+v shows\n%s", c, p)
@@ -81,11 +88,15 @@ func TestHeading_SaysProposedUnlessMeetingDecides(t *testing.T) {
 	}
 }
 
-// No slide names an award without saying that it is only proposed.
+// No slide names an award without saying that it is only proposed, or not yet decided.
 func TestHeading_SaysProposedOnEverySlide(t *testing.T) {
 	for _, v := range story.RoomScenarios(t) {
 		p, _ := v.Open(t, lang.Vietnamese).App.RoomPicture()
-		if strings.Count(p.String(), "Cờ thi đua") != strings.Count(p.String(), "Đề nghị tặng Cờ thi đua") {
+		qualified := 0
+		for _, prefix := range []string{"Đề nghị tặng ", "Đề cử: ", "Bỏ phiếu: ", "Kiểm phiếu: "} {
+			qualified += strings.Count(p.String(), prefix+"Cờ thi đua")
+		}
+		if strings.Count(p.String(), "Cờ thi đua") != qualified {
 			t.Errorf("%s shows\n%s", v.Name, p)
 		}
 	}

@@ -174,7 +174,7 @@ func TestResult_CombinesWinnersOfTwoRounds(t *testing.T) {
 	s.Press("enter").WantRoom("tie", "= "+story.MemberNames[1])
 	s.Press("enter", "enter", "ctrl+s", "enter", "enter")
 	s.EnterPapers("1", "1", "1", "2", "2")
-	s.WantRoom("counting", "Đề nghị tặng Cờ thi đua Ngành · lần 2")
+	s.WantRoom("counting", "Kiểm phiếu: Cờ thi đua Ngành · lần 2")
 	runOff, _ := s.App.RoomPicture()
 	s.Assert(runOff.Rows[0].Mark == "1." && runOff.Rows[0].Value == "3 phiếu", "the rows are %+v", runOff.Rows)
 	s.Declare()

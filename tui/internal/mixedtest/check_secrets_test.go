@@ -77,7 +77,8 @@ func (s *session) checkRoomSecrets() {
 	}
 	for _, m := range s.markersIn(shown) {
 		isAllowed := m.privacy == public || (m.privacy == written && s.plan.showsWriting)
-		s.expect(isAllowed, keptSecrets, "the room reads the private text %s", m.word)
+		isChosen := picture.IsText() && m.privacy != unprinted && slices.Contains(s.markersIn(picture.String()), m)
+		s.expect(isAllowed || isChosen, keptSecrets, "the room reads the private text %s", m.word)
 		s.expect(!s.confidential[m.item], keptSecrets, "the room reads the confidential text %s", m.word)
 	}
 }

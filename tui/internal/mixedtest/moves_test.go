@@ -41,6 +41,7 @@ func moves() []move {
 		{"speaker", 2, (*session).queueSpeaker},
 		{"sentence during speech", 12, (*session).typeDuringSpeech},
 		{"note", 2, (*session).typeNote},
+		{"show text", 2, (*session).showText},
 		{"type line", 4, (*session).typeLine},
 		{"paste lines", 2, (*session).pasteLines},
 		{"edit line", 2, lineMove((*session).editLine)},
@@ -280,6 +281,22 @@ func (s *session) typeNote() bool {
 	}
 	s.press("esc")
 	s.wantSaved(note)
+	return true
+}
+
+// showText shows the running item, or another text, and turns some of its pages.
+func (s *session) showText() bool {
+	if s.plan.projector == noProjector {
+		return false
+	}
+	s.command(text.ShowText)
+	for range s.IntN(3) {
+		s.press("down")
+	}
+	s.press("enter")
+	for picture, _ := s.App.RoomPicture(); picture.IsText() && s.chance(85); picture, _ = s.App.RoomPicture() {
+		s.press("pgdown")
+	}
 	return true
 }
 

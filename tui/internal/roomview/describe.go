@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/theme"
@@ -23,6 +24,7 @@ type State struct {
 	Now        time.Time  // by the meeting's clock
 	Theme      theme.Name // the colours of the slide; empty for those of the terminal
 	Rehearsal  bool       // nothing is being recorded, and the footer says so
+	Pages      *PageCache // may be nil
 }
 
 // A pictureBuilder builds the Picture for each type of scene.
@@ -36,6 +38,9 @@ type pictureBuilder struct {
 func Describe(l lang.Lang, s State) Picture {
 	s.M = s.M.Public()
 	n, scene := pictureBuilder{widget.Frame{Lang: l}.ForMeeting(s.M), s}, s.Choice.VisibleScene(s.M)
+	if scene.IsChosenText() && scene.Kind != Directions && n.textPages(scene) == nil {
+		scene = AutoScene(s.M)
+	}
 	p := n.withCorrectionNote(n.scenePicture(scene), n.M.Round(scene.ID))
 	p.Heading, p.Sentence, p.Details = preventBadBreaks(p.Heading), preventBadBreaks(p.Sentence), nonBlank(p.Details...)
 	for i, line := range p.Details {
@@ -83,9 +88,10 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 		if n.M.Vacancy(t) != nil {
 			return Picture{State: "nominees", Heading: t.Name, Sentence: text.Capitalise(n.T(text.NobodyStood))}
 		}
-		return n.candidatesPicture(n.titleHeading(t, t.Name), n.M.Candidates(t), seatsOf(t.Rule.Rule))
+		return n.candidatesPicture(n.T(text.RoomCandidatesFor, t.Name), n.M.Candidates(t), seatsOf(t.Rule.Rule))
 	case Count:
-		return n.withInterestedMembers(n.countPicture(n.M.Pile(n.M.Round(s.ID))), n.M.Round(s.ID).Interested)
+		r := n.M.Round(s.ID)
+		return n.withInterestedMembers(n.openVotePicture(n.M.Pile(r)), r.Interested)
 	case Result:
 		if s != n.Choice.Scene {
 			return n.resultPicture(n.M.Round(s.ID), 0)
@@ -101,6 +107,8 @@ func (n pictureBuilder) scenePicture(s Scene) Picture {
 		return n.scoresPicture()
 	case Actions:
 		return n.carriedActionsPicture()
+	case Passage, Section, Reading, Directions:
+		return n.textPicture(s)
 	case Message:
 		return Picture{State: "message", Sentence: n.Choice.Text}
 	case Break:
@@ -146,8 +154,13 @@ func (n pictureBuilder) titleSlidePicture() Picture {
 	}
 	date := withNoBreakSpaces(text.FormatLongDate(n.Lang, n.Locale, info.Start))
 	placeAndDate := nonBlank(keepPartsWhole(cmp.Or(info.Place, info.City)), date)
+	superior := info.Superior
+	if strings.Contains(name.Search(info.Organisation()), name.Search(superior)) {
+		superior = ""
+	}
 	return Picture{
 		State:    "title",
+		Overline: superior,
 		Tone:     Honour,
 		Heading:  info.Organisation(),
 		Sentence: info.Title,
@@ -277,33 +290,36 @@ func (n pictureBuilder) decisionPicture(d *meeting.Decision) Picture {
 	return n.headsPicture(h)
 }
 
-// headsPicture returns the slide that announces next year's leaders: the head's
-// job title and name, followed by the deputies. If no head is named, the first
-// deputy takes the main position.
+// headsPicture returns the slide that announces next year's leaders: the number
+// of their appointment, the head, and then the deputies, each with their job title.
+// If no head is named, the first deputy takes the main position.
 func (n pictureBuilder) headsPicture(h *meeting.Heads) Picture {
 	p, office := Picture{State: "heads", Tone: Honour}, text.Capitalise(n.M.Info.Head)
+	if h.Number != "" {
+		p.Overline = n.T(text.RoomDecisionNumber, h.Number)
+	}
 	for _, person := range append([]meeting.Person{h.Head}, h.Deputies...) {
-		name := cmp.Or(person.Name, text.Capitalise(person.Office))
+		called := nonBlank(person.Name, text.Capitalise(person.Office))
 		switch {
-		case person.IsZero():
+		case len(called) == 0:
 		case p.Names == nil:
-			p.Heading, p.Names = n.T(text.RoomOfficeYear, office, h.Year), []string{name}
+			p.Heading = n.T(text.RoomOfficeYear, office, h.Year)
+			p.Names, p.Details = called[:1:1], called[1:]
 		default:
-			p.Details = append(p.Details, withNoBreakSpaces(office)+": "+withNoBreakSpaces(name))
+			called[0] = withNoBreakSpaces(called[0])
+			p.Details = append(p.Details, withNoBreakSpaces(office)+": "+strings.Join(called, ", "))
 		}
 		office = text.Capitalise(n.M.Info.Deputy)
 	}
 	return p
 }
 
-// pledgePicture returns the slide that says how many members have signed the
-// joint pledge for next year. If they sign one by one, it also names the member
-// who signed last.
+// pledgePicture returns a page of the terms of the joint pledge for next year, and
+// says how many members have signed. If they sign one by one, it also names the
+// member who signed last.
 func (n pictureBuilder) pledgePicture() Picture {
-	p := Picture{
-		State: "pledge", Sentence: n.T(text.RoomPledge, n.M.Info.Year+1),
-		Details: []string{n.T(text.RoomSigned, n.M.Signed(), len(n.M.Signatories()))},
-	}
+	p := n.textPicture(Scene{Kind: Pledge})
+	p.State, p.Details = "pledge", []string{n.T(text.RoomSigned, n.M.Signed(), len(n.M.Signatories()))}
 	for _, step := range slices.Backward(n.M.InForce()) {
 		if signed, ok := step.Body.(meeting.PledgeSigned); ok {
 			if u := n.M.Unit(signed.Units[0]); len(signed.Units) == 1 && u != nil && u.Signed {

@@ -4,7 +4,8 @@
 // A [Scene] identifies what to show, and a [Choice] selects one. [Describe] turns
 // the scene into a [Picture], whose largest text is what the chair is saying at
 // that moment. The terminal ([Draw]) and the web page are drawn from the Picture
-// alone. A Picture never contains notes, drafts, sealed totals or overtime.
+// alone. A Picture never contains private notes, drafts, sealed totals or overtime.
+// It has text of the public minutes only if the secretary has chosen that text.
 // Draw chooses the size of the letters and the length of the bars of a count.
 //
 // [Privacy] decides when the room view covers the secretary's own console. In

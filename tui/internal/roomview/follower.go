@@ -44,6 +44,7 @@ type Follower struct {
 	record          meeting.Meeting
 	rehearsal       *meeting.Meeting // record plus the rehearsal's events; nil outside a rehearsal
 	rehearsalEvents string           // the encoded rehearsal events applied so far
+	pages           PageCache
 }
 
 // Apply applies one update. If its event does not fit the record, the picture
@@ -101,6 +102,7 @@ func (f *Follower) State(now time.Time) State {
 		Visibility: f.ViewState.Visibility,
 		Now:        now,
 		Rehearsal:  f.ViewState.Rehearsal,
+		Pages:      &f.pages,
 	}
 	if s.M == nil {
 		s.M = &f.record

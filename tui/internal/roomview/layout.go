@@ -33,6 +33,12 @@ type caption struct {
 
 // arrangeBlocks returns the blocks of the picture from top to bottom.
 func (l *layout) arrangeBlocks() []block {
+	if l.Page.Of > 0 {
+		l.pageLabel = l.T(text.RoomPage, l.Page.Number, l.Page.Of)
+	}
+	if len(l.Points) > 0 {
+		return l.arrangePoints()
+	}
 	captions := l.captions()
 	if blocks := l.arrangeLarge(captions); blocks != nil {
 		return blocks
@@ -48,8 +54,7 @@ func (l *layout) arrangeBlocks() []block {
 
 // captions returns the picture's secondary text in order of importance: the
 // first detail line, the heading, then the rest. The heading comes first if the
-// picture shows a list, winners, a newly chosen leader or an open motion, which
-// could all mislead without it.
+// picture shows a list or [Picture.needsHeading].
 func (l *layout) captions() (captions []caption) {
 	add := func(above bool, s string, tone Tone) {
 		if s != "" {
@@ -67,12 +72,13 @@ func (l *layout) captions() (captions []caption) {
 	}
 	add(false, lines[0], tone)
 	add(true, l.Heading, Faint)
-	if l.isList() || slices.Contains([]string{"winners", "heads", "motion"}, l.State) {
+	if l.isList() || l.needsHeading() {
 		slices.Reverse(captions)
 	}
 	for _, s := range lines[1:] {
 		add(false, s, Faint)
 	}
+	add(true, l.Overline, Faint)
 	if !l.isList() && len(l.Rows) > 0 {
 		earlierWinners := caption{plain: block{slices.Concat(l.typesetTable(plainSize, l.Rows)...), true}}
 		if len(l.sizes) > 0 {
@@ -81,6 +87,12 @@ func (l *layout) captions() (captions []caption) {
 		captions = append(captions, earlierWinners)
 	}
 	return captions
+}
+
+// needsHeading reports whether p could mislead without its heading, which names an award,
+// an office or an open motion.
+func (p Picture) needsHeading() bool {
+	return slices.Contains([]string{"nominees", "sealed", "unseen", "winner", "winners", "heads", "motion"}, p.State)
 }
 
 // captionSizeIndex returns the index in l.sizes of the size for captions. It is
@@ -167,7 +179,7 @@ func (l *layout) arrangeLarge(captions []caption) []block {
 		}
 		halved := 2*xHeights[i] <= xHeights[0]
 		asSmallAsCaptions := !l.isList() && xHeights[i] <= l.sizes[l.captionSizeIndex()].XHeight
-		if i > 0 && (halved || asSmallAsCaptions) {
+		if i > 0 && (halved || asSmallAsCaptions) && (n > 1 || !l.needsHeading()) {
 			continue
 		}
 		for n < len(captions) && l.withCaptions(fitting[i], captions, n+1) != nil {
@@ -325,8 +337,7 @@ func (l *layout) currentPage(pages [][]line) block {
 		return block{}
 	}
 	index := int(max(0, l.shown)/pageTime) % len(pages)
-	l.pageLabel = ""
-	if len(pages) > 1 {
+	if len(pages) > 1 && l.Page.Of == 0 {
 		l.pageLabel = l.T(text.RoomPage, index+1, len(pages))
 	}
 	return block{pages[index], l.isList()}

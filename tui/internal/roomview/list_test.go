@@ -66,7 +66,7 @@ func record(t rapid.TB, m *meeting.Meeting, bodies ...meeting.Body) {
 func candidateTag(i int) string { return fmt.Sprintf("Q%02dz", i) }
 
 // From the nominations to the result, a slide of one page shows every name that
-// belongs on it, and says that the award is only proposed. Up to 30 short names
+// belongs on it, and the heading that names the award. Up to 30 short names
 // need only one page, even above the control strip of an 80×24 terminal.
 func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
 	words := rapid.SampledFrom([]string{"Vụ", "Pháp", "luật", "Nguyễn", "-", "Müller", "International", "中村"})
@@ -95,7 +95,7 @@ func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
 			if paged && roomy && count <= 30 && maxWords == 1 {
 				t.Fatalf("%s turns pages for %d short names", p.State, count)
 			}
-			for _, phrase := range append(slices.Clone(want), []string{"Đề nghị tặng", "Proposed for"}[l]) {
+			for _, phrase := range append(slices.Clone(want), strings.ReplaceAll(p.Heading, "\u00a0", " ")) {
 				for _, word := range strings.Fields(phrase) {
 					if !paged && !strings.Contains(readable, word) {
 						t.Fatalf("%s lacks %q:\n%s", p.State, phrase, strings.Join(roomview.Draw(f, p, 0), "\n"))

@@ -27,10 +27,16 @@ const (
 	Message     SceneKind = "message" // a text typed by the secretary
 	Actions     SceneKind = "tasks"   // actions carried over from earlier meetings
 	Break       SceneKind = "break"   // a break, with its end time
+
+	// These show text of the minutes as pages.
+	Passage    SceneKind = "passage"    // an entry, such as an included report or an annex
+	Section    SceneKind = "section"    // an agenda item
+	Reading    SceneKind = "reading"    // the minutes as they are read aloud
+	Directions SceneKind = "directions" // the actions that this meeting has assigned
 )
 
 // A Scene identifies what the room view shows. ID selects the vote, election,
-// resolution or guest, for the types that need one.
+// resolution, guest, passage or section, for the types that need one.
 type Scene struct {
 	Kind SceneKind  `json:"kind"`
 	ID   meeting.ID `json:"id,omitempty"`
@@ -45,6 +51,7 @@ type Choice struct {
 	// 0 or exceeds the number of winners, all of them are shown.
 	WinnersRead int       `json:"read,omitempty"`
 	Stage       int       `json:"stage,omitempty"` // the stage of a count that replaces its result table, from 1
+	Page        int       `json:"page,omitempty"`  // the page of a text, from 1; 0 for the page at which it opens
 	Text        string    `json:"text,omitempty"`  // text of a message or a break
 	Until       time.Time `json:"until"`           // end of a break
 	// ChosenAfter is the number of the last event when the scene was pinned. A
@@ -103,11 +110,11 @@ func (c Choice) VisibleScene(m *meeting.Meeting) Scene {
 
 // isTemporary reports whether the chosen slide gives way as soon as there is
 // something new to show the audience. That applies to a message, a break, a
-// guest, a result table and winners being read out. It also applies to a slide
-// that the program chose on the secretary's behalf.
+// guest, a result table, a text and winners being read out. It also applies to a
+// slide that the program chose on the secretary's behalf.
 func (c Choice) isTemporary() bool {
 	brief := slices.Contains([]SceneKind{Message, Break, Guest, ResultTable}, c.Scene.Kind)
-	return brief || c.WinnersRead > 0 || c.Implied
+	return brief || c.Scene.IsChosenText() || c.WinnersRead > 0 || c.Implied
 }
 
 // TakesOverScreen reports whether the scene is a speaker's clock, a count or a

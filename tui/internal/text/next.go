@@ -99,9 +99,6 @@ var (
 
 // Texts for reading the draft minutes before they are adopted.
 var (
-	DueReadMinutes     = lang.Text{"Đọc dự thảo biên bản", "Read the draft minutes"}
-	ReadMinutesHint    = lang.Text{"PgDn đọc tiếp; F7 in bản để đọc.", "PgDn reads on; F7 prints a copy to read out."}
-	ReadMinutesNeedsF9 = lang.Text{
-		"F9 chiếu dự thảo cho cả phòng; F7 in bản để đọc.", "F9 shows the draft to the room; F7 prints a copy to read out.",
-	}
+	DueReadMinutes  = lang.Text{"Đọc dự thảo biên bản", "Read the draft minutes"}
+	ReadMinutesHint = lang.Text{"PgDn đọc tiếp; F7 in bản để đọc.", "PgDn reads on; F7 prints a copy to read out."}
 )

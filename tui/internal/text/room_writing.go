@@ -9,6 +9,9 @@ var (
 		"Vài dòng biên bản đang soạn hiện dưới hình chiếu, cả phòng đọc được. Ghi riêng và nội dung họp kín vẫn ẩn.",
 		"A few lines of the editor appear below the slide, for all to read. Private notes and confidential items stay hidden.",
 	}
+	ProjectorUseWriting = lang.Text{
+		"cho phòng thấy chữ đang soạn, máy chiếu lặp lại màn hình", "let the room see my writing on a mirrored projector",
+	}
 	WritingShow  = lang.Text{"cho phòng thấy chữ đang soạn", "let the room see my writing"}
 	WritingHide  = lang.Text{"ẩn chữ đang soạn với phòng", "hide my writing from the room"}
 	WritingShown = lang.Text{

@@ -10,6 +10,7 @@ import (
 	"thuky/tui/internal/disclosure"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -82,6 +83,8 @@ func (e *Editor) forwardInputToTextBuffer(c *ui.Context, msg tea.Msg) (_ request
 		}
 		if handled {
 			e.finishLines(false)
+			roomAwaitsLine := key.Code == tea.KeyEnter && c.RoomChoice.Scene.Kind == roomview.Directions
+			e.saveAtOnce = e.saveAtOnce || roomAwaitsLine
 		}
 		if copied, ok := result.(request.Copy); ok && hasConfidentialEntry(c.Meeting, selected) {
 			e.confidentialCopy = collapseSpace(copied.Text)

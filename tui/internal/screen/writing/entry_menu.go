@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/editor"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/text"
@@ -20,9 +21,23 @@ func (e *Editor) minutesEntryMenuAction(c *ui.Context) ui.Action {
 	return ui.DialogAction([]string{"ctrl+e"}, text.EntryMenu, nil, func() dialog.Dialog {
 		entry := e.buffer.MinutesEntryAtCursor()
 		options := slices.Concat(e.rewordOrOmitOptions(c, entry), motionCorrectionMenuOptions(c, entry.Key),
-			e.tickOptions(c), e.moveEntryOptions(c, entry))
+			e.tickOptions(c), e.moveEntryOptions(c, entry), showOptions(c, entry))
 		return dialog.NewPick(c.T(text.EntryMenuTitle), options, nil).StartAtEnabled()
 	})
+}
+
+// showOptions returns the menu options that show a passage of the minutes, or its agenda
+// item, to the audience. It returns nil if there is no audience.
+func showOptions(c *ui.Context, entry editor.EntryInfo) []dialog.Option {
+	if !c.HasProjector && !c.VisibleToRoom {
+		return nil
+	}
+	options := []dialog.Option{{Label: c.T(text.ShowPassage), Result: ui.ShowText{Scene: roomview.PassageScene(entry.Key)}}}
+	if entry.Section.AgendaItemID() != "" {
+		show := ui.ShowText{Scene: roomview.SectionScene(entry.Section)}
+		options = append(options, dialog.Option{Label: c.T(text.ShowSection), Result: show})
+	}
+	return options
 }
 
 // editAndSaveOption returns a menu option that calls the given function to edit the

@@ -1,0 +1,111 @@
+package roomview
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/markup"
+	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
+)
+
+// An outlineLine is a heading or a point of a text that is shown as pages.
+type outlineLine struct {
+	Point
+	headingLevel int // from 1 for the most important heading; 0 for a point
+}
+
+// bullet is the mark of a point that has no number.
+const bullet = "•"
+
+// minorHeadingLevel is the level of a bold paragraph, which is below every other heading.
+const minorHeadingLevel = document.MaxHeadingLevel + 1
+
+// outlineOf returns the headings and points of the blocks of a document. Each row of a
+// table becomes a point.
+func outlineOf(blocks []paper.Block) (lines []outlineLine) {
+	for _, block := range blocks {
+		switch b := block.(type) {
+		case paper.Heading:
+			lines = append(lines, outlineLine{Point{Text: b.Text}, b.Level})
+		case paper.Paragraph:
+			lines = append(lines, paragraphLine(b.Runs))
+		case paper.Item:
+			lines = append(lines, listLine(markup.Marker(b.Marker), textOfRuns(b.Runs), b.Level))
+		case paper.Table:
+			titles := make([]string, len(b.Columns))
+			for i, column := range b.Columns {
+				if !b.NoHeader {
+					titles[i] = column.Title
+				}
+			}
+			lines = append(lines, outlineLine{Point: Point{Text: b.Caption}})
+			lines = append(lines, tableLines(titles, b.Rows)...)
+		}
+	}
+	return withoutBlankLines(lines)
+}
+
+// outlineOfTypedText is like outlineOf for a text that is no part of the minutes.
+func outlineOfTypedText(blocks []markup.Block) (lines []outlineLine) {
+	for _, b := range blocks {
+		switch words := markup.Text(b.Spans); b.Kind {
+		case markup.Heading:
+			lines = append(lines, outlineLine{Point{Text: words}, 1})
+		case markup.ListItem:
+			lines = append(lines, listLine(markup.Marker(b.Marker), words, b.Level))
+		case markup.TableBlock:
+			lines = append(lines, tableLines(b.Table.Header, b.Table.Rows)...)
+		default:
+			lines = append(lines, outlineLine{Point: Point{Text: words}})
+		}
+	}
+	return withoutBlankLines(lines)
+}
+
+// paragraphLine returns a paragraph as a point. A short one that is all bold is a heading,
+// as it is in most reports from a word processor.
+func paragraphLine(runs []paper.Run) outlineLine {
+	line := outlineLine{Point: Point{Text: textOfRuns(runs)}}
+	isBold := !slices.ContainsFunc(runs, func(r paper.Run) bool { return !r.Bold })
+	if isBold && lineCount(line.Point) <= 2 {
+		line.headingLevel = minorHeadingLevel
+	}
+	return line
+}
+
+// listLine returns the point for a list item whose level is counted from 1.
+func listLine(marker markup.Marker, words string, level int) outlineLine {
+	const deepestLevel = 2
+	if marker == "" || marker.IsBullet() {
+		marker = bullet
+	}
+	return outlineLine{Point: Point{Mark: string(marker), Text: words, Level: min(max(0, level-1), deepestLevel)}}
+}
+
+// tableLines returns a point for each row. A cell follows the title of its column, if any.
+func tableLines(titles []string, rows [][]string) (lines []outlineLine) {
+	for _, row := range rows {
+		var cells []string
+		for i, cell := range row {
+			if cell != "" && i < len(titles) && titles[i] != "" {
+				cell = titles[i] + ": " + cell
+			}
+			cells = append(cells, cell)
+		}
+		lines = append(lines, listLine(bullet, strings.Join(nonBlank(cells...), "; "), 1))
+	}
+	return lines
+}
+
+func textOfRuns(runs []paper.Run) string {
+	var words strings.Builder
+	for _, r := range runs {
+		words.WriteString(r.Text)
+	}
+	return words.String()
+}
+
+func withoutBlankLines(lines []outlineLine) []outlineLine {
+	return slices.DeleteFunc(lines, func(l outlineLine) bool { return strings.TrimSpace(l.Text) == "" })
+}

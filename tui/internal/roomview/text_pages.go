@@ -1,0 +1,182 @@
+package roomview
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/tui/internal/widget"
+)
+
+// The size of a page of text. It is the same for every display, so that they all show the
+// same page.
+const (
+	pageLines = 6  // below a heading of one line
+	pageWidth = 48 // in characters
+)
+
+// continuationMark is the mark of a point that began on the previous page.
+const continuationMark = "…"
+
+// textState is the State of a Picture that shows a text which the secretary has chosen.
+const textState = "text"
+
+// IsText reports whether p shows a text that the secretary has chosen.
+func (p Picture) IsText() bool { return p.State == textState }
+
+// A textPage is one page of a text. If it has no points, it only announces its heading.
+type textPage struct {
+	overline, heading string
+	points            []Point
+}
+
+// A paginator divides the lines of an outline among pages.
+type paginator struct {
+	pages    []textPage
+	headings []outlineLine // those above the next point, the most important first
+	unshown  int           // how many of the last headings are on no page yet
+	free     int           // the lines that are left on the last page
+}
+
+// paginateText divides lines among pages, and drops no word. A heading starts a page, and
+// is repeated on the pages of its points. title, which may be empty, is above them all.
+func paginateText(title string, lines []outlineLine) []textPage {
+	var p paginator
+	if title != "" && len(lines) > 0 {
+		p.headings = []outlineLine{{Point: Point{Text: title}}}
+	}
+	for _, line := range lines {
+		if line.headingLevel > 0 {
+			p.addHeading(line)
+		} else {
+			p.addPoint(line.Point)
+		}
+	}
+	if p.unshown > 0 {
+		p.startPage()
+	}
+	return p.pages
+}
+
+// addHeading makes h the heading of the next points. An earlier heading that would never
+// appear gets a page of its own.
+func (p *paginator) addHeading(h outlineLine) {
+	kept := slices.IndexFunc(p.headings, func(open outlineLine) bool { return open.headingLevel >= h.headingLevel })
+	if p.unshown > 1 || (p.unshown == 1 && kept >= 0) {
+		p.startPage()
+	}
+	if kept >= 0 {
+		p.headings = p.headings[:kept]
+	}
+	p.headings, p.unshown, p.free = append(p.headings, h), p.unshown+1, 0
+}
+
+// startPage adds a page with the last two headings.
+func (p *paginator) startPage() {
+	var page textPage
+	for _, h := range p.headings {
+		page.overline, page.heading = page.heading, h.Text
+	}
+	p.pages, p.unshown, p.free = append(p.pages, page), 0, p.linesPerPage()
+}
+
+// linesPerPage returns the number of lines that the current heading leaves for points.
+func (p *paginator) linesPerPage() int {
+	if len(p.headings) == 0 {
+		return pageLines
+	}
+	return max(pageLines/2, pageLines+1-lineCount(p.headings[len(p.headings)-1].Point))
+}
+
+// addPoint adds a point. It is divided only if it is longer than a whole page.
+func (p *paginator) addPoint(point Point) {
+	for {
+		needed := lineCount(point)
+		isDivided := needed > p.linesPerPage()
+		if needed > p.free && (!isDivided || p.free < pageLines/2) {
+			p.startPage()
+		}
+		page, rest := &p.pages[len(p.pages)-1], ""
+		point.Text, rest = cutAfterLines(point, p.free)
+		page.points, p.free = append(page.points, point), p.free-lineCount(point)
+		if rest == "" {
+			return
+		}
+		point.Mark, point.Text, p.free = continuationMark, rest, 0
+	}
+}
+
+// cutAfterLines divides the text of point so that the first part has at most n lines. It
+// prefers the end of a sentence, and then of a clause, in the second half of those lines.
+func cutAfterLines(point Point, n int) (first, rest string) {
+	lines := wrapPoint(point)
+	if len(lines) <= n {
+		return point.Text, ""
+	}
+	end := 0
+	for _, word := range strings.Fields(strings.Join(lines[:n], " ")) {
+		end += strings.Index(point.Text[end:], word) + len(word)
+	}
+	for _, stop := range []string{". ", "; ", ", "} {
+		if at := strings.LastIndex(point.Text[:end+1], stop); at > end/2 {
+			end = at + 1
+			break
+		}
+	}
+	return point.Text[:end], strings.TrimSpace(point.Text[end:])
+}
+
+// wrapPoint returns the lines that the text of point takes on a page.
+func wrapPoint(point Point) []string {
+	const indent = 3 // characters, for each level and for a mark
+	width := pageWidth - indent*point.Level
+	if point.Mark != "" {
+		width -= indent
+	}
+	return widget.Wrap(strings.TrimSpace(point.Text), width)
+}
+
+func lineCount(point Point) int { return len(wrapPoint(point)) }
+
+// textPicture returns the slide with the chosen page of the scene s. If s has no text
+// yet, the slide has only its heading.
+func (n pictureBuilder) textPicture(s Scene) Picture {
+	pages := n.textPages(s)
+	if len(pages) == 0 {
+		return Picture{State: textState, Sentence: n.defaultHeading(s)}
+	}
+	number := 1
+	switch {
+	case n.Choice.Scene == s && n.Choice.Page > 0:
+		number = min(n.Choice.Page, len(pages))
+	case s.Kind == Directions:
+		number = len(pages)
+	}
+	page := pages[number-1]
+	p := Picture{State: textState, Overline: page.overline, Heading: page.heading, Points: slices.Clone(page.points)}
+	if len(page.points) == 0 {
+		p.Heading, p.Sentence, p.Overline = page.overline, page.heading, ""
+	}
+	if len(pages) > 1 {
+		p.Page = PageNumber{number, len(pages)}
+	}
+	return p
+}
+
+// TurnPage returns the Choice that shows the page after the one in p, or the page before it
+// if step is -1. p is the picture that c shows. After the last page, the room view follows
+// the meeting again.
+func (c Choice) TurnPage(m *meeting.Meeting, p Picture, step int) Choice {
+	if scene := c.VisibleScene(m); scene != c.Scene { // the pledge appears by itself
+		c = PinScene(m, scene)
+		c.Implied = true
+	}
+	c.Page = max(1, max(1, p.Page.Number)+step)
+	switch last := max(1, p.Page.Of); {
+	case c.Page > last:
+		return Choice{}
+	case c.Page == last && c.Scene.Kind == Directions:
+		c.Page = 0 // so that a new page appears as it is recorded
+	}
+	return c
+}

@@ -1,0 +1,96 @@
+package roomview
+
+import (
+	"math/rand/v2"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/terminal"
+)
+
+// randomOutline returns headings and points of random lengths, in which no word repeats.
+func randomOutline(random *rand.Rand) (lines []outlineLine) {
+	count := 0
+	for range 1 + random.IntN(12) {
+		line, length := outlineLine{Point: Point{Level: random.IntN(3), Mark: bullet}}, 1+random.IntN(150)
+		if random.IntN(3) == 0 {
+			line, length = outlineLine{headingLevel: 1 + random.IntN(4)}, 1+random.IntN(10)
+		}
+		var words []string
+		for range length {
+			count++
+			words = append(words, "ệ"+strconv.Itoa(count)+[]string{"", "", "", ".", ","}[random.IntN(5)])
+		}
+		line.Text = strings.Join(words, " ")
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+func TestPaginateText_KeepsEveryWordInOrderOnShortPages(t *testing.T) {
+	for seed := range uint64(300) {
+		lines := randomOutline(rand.New(rand.NewPCG(seed, 0)))
+		var want, got []string
+		for _, line := range lines {
+			want = append(want, line.Text)
+		}
+		seen := map[string]bool{"": true}
+		for _, page := range paginateText("", lines) {
+			for _, heading := range []string{page.overline, page.heading} {
+				if !seen[heading] {
+					got, seen[heading] = append(got, heading), true
+				}
+			}
+			used := 0
+			for _, point := range page.points {
+				got, used = append(got, point.Text), used+lineCount(point)
+			}
+			if used > pageLines {
+				t.Fatalf("seed %d: a page has %d lines", seed, used)
+			}
+		}
+		if strings.Join(got, " ") != strings.Join(want, " ") {
+			t.Fatalf("seed %d: the pages have\n%q\nwant\n%q", seed, got, want)
+		}
+	}
+}
+
+func TestPaginateText_DividesTextWithoutSpaces(t *testing.T) {
+	long, got := strings.Repeat("会议", 400), ""
+	pages := paginateText("", []outlineLine{{Point: Point{Text: long}}})
+	for _, page := range pages {
+		got += page.points[0].Text
+	}
+	if len(pages) < 2 || got != long {
+		t.Errorf("%d pages have %q", len(pages), got)
+	}
+}
+
+func TestOutlineOf_LabelsCellsOfTable(t *testing.T) {
+	table := paper.Table{Columns: []paper.Column{{Title: "Unit"}, {Title: "Votes"}}, Rows: [][]string{{"North", "9"}, {"", ""}}}
+	if got := outlineOf([]paper.Block{table}); len(got) != 1 || got[0].Text != "Unit: North; Votes: 9" {
+		t.Errorf("the outline is %v", got)
+	}
+}
+
+func TestDraw_ShowsWholePageOfTextInSmallestWindow(t *testing.T) {
+	term := terminal.New("dark")
+	f := term.NewFrame(lang.Vietnamese).WithSize(80, 17)
+	for seed := range uint64(20) {
+		for _, page := range paginateText("", randomOutline(rand.New(rand.NewPCG(seed, 0)))) {
+			p := Picture{Overline: page.overline, Heading: page.heading, Points: page.points}
+			if len(p.Points) == 0 {
+				continue
+			}
+			drawn := strings.Fields(ansi.Strip(strings.Join(DrawPreview(f, p, 0), " ")))
+			if want := strings.Fields(p.String()); strings.Join(drawn, " ") != strings.Join(want, " ") {
+				t.Fatalf("seed %d: drew %q, want %q", seed, drawn, want)
+			}
+		}
+	}
+}

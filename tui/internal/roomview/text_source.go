@@ -1,0 +1,160 @@
+package roomview
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/text"
+)
+
+// IsChosenText reports whether the scene shows text from the minutes, which appears
+// only if the secretary chooses it.
+func (s Scene) IsChosenText() bool {
+	return slices.Contains([]SceneKind{Passage, Section, Reading, Directions}, s.Kind)
+}
+
+// PassageScene returns the scene that shows one entry of the minutes.
+func PassageScene(key meeting.EntryKey) Scene { return Scene{Passage, meeting.ID(key)} }
+
+// SectionScene returns the scene that shows a section of the minutes, such as an item.
+func SectionScene(id meeting.SectionID) Scene { return Scene{Section, meeting.ID(id)} }
+
+// HasText reports whether the minutes, given as sections, print more than a heading for
+// the passage or section s.
+func HasText(sections []paper.Section, s Scene) bool {
+	return slices.ContainsFunc(chosenEntries(sections, s), func(e paper.Entry) bool {
+		return len(e.Printed) > 1 || (len(e.Printed) == 1 && e.Kind != paper.HeadingEntry)
+	})
+}
+
+// A PageCache remembers the pages of the last text that was shown, because building the
+// minutes is too slow for every frame. The zero value is an empty cache.
+type PageCache struct {
+	source pageSource
+	pages  []textPage
+}
+
+// A pageSource identifies the text from which pages were made.
+type pageSource struct {
+	head        meeting.Hash
+	scene       Scene
+	chosenAfter uint64
+	heading     string // differs between languages
+}
+
+// textPages returns the pages of the scene s, or nil if it has no text.
+func (n pictureBuilder) textPages(s Scene) []textPage {
+	source := pageSource{n.M.Head().Hash, s, n.Choice.ChosenAfter, n.defaultHeading(s)}
+	if n.Pages != nil && n.Pages.source == source {
+		return n.Pages.pages
+	}
+	pages := paginateText(source.heading, n.outline(s))
+	if n.Pages != nil {
+		*n.Pages = PageCache{source, pages}
+	}
+	return pages
+}
+
+// defaultHeading returns the heading of the text of s, where that has none of its own.
+func (n pictureBuilder) defaultHeading(s Scene) string {
+	switch s.Kind {
+	case Pledge:
+		return n.T(text.RoomPledge, n.M.Info.Year+1)
+	case Directions:
+		return n.T(text.DirectivesSection)
+	case Reading:
+		return n.T(text.RoomDraftMinutes)
+	}
+	return ""
+}
+
+// outline returns the headings and points of the scene s.
+func (n pictureBuilder) outline(s Scene) []outlineLine {
+	switch s.Kind {
+	case Pledge:
+		return outlineOfTypedText(markup.Parse(strings.Split(n.M.Info.Pledge, "\n")))
+	case Directions:
+		if recap := paper.ActionRecap(n.M, paper.RecapList); recap != nil {
+			return outlineOf(recap.Printed)
+		}
+		return nil
+	case Reading:
+		var blocks []paper.Block
+		for _, d := range paper.Reading(n.M) {
+			blocks = append(blocks, d.Body...)
+		}
+		return outlineOf(blocks)
+	}
+	return n.outlineAsChosen(s)
+}
+
+// outlineAsChosen returns the lines of the passage or section s that the secretary has
+// chosen to show and that are still public. She did not choose what she has written since.
+func (n pictureBuilder) outlineAsChosen(s Scene) []outlineLine {
+	lines := outlineOfEntries(n.M, s)
+	if n.Choice.ChosenAfter >= n.M.Head().Seq {
+		return lines
+	}
+	chosen := map[string]bool{}
+	for _, line := range outlineOfEntries(n.M.AsOf(n.Choice.ChosenAfter).Public(), s) {
+		chosen[line.Text] = true
+	}
+	return slices.DeleteFunc(lines, func(line outlineLine) bool { return !chosen[line.Text] })
+}
+
+// outlineOfEntries returns the lines that the minutes of m print for the passage or
+// section s. It returns nil if they print no more than a heading.
+func outlineOfEntries(m *meeting.Meeting, s Scene) []outlineLine {
+	sections := paper.MinutesSections(m)
+	if !HasText(sections, s) {
+		return nil
+	}
+	var blocks []paper.Block
+	for _, e := range chosenEntries(sections, s) {
+		blocks = append(blocks, e.Printed...)
+	}
+	return outlineOf(blocks)
+}
+
+// chosenEntries returns the entries of the section s and of its sub-items, or the passage s
+// after the heading of its item.
+func chosenEntries(sections []paper.Section, s Scene) (entries []paper.Entry) {
+	if s.Kind == Section {
+		for _, section := range withSubItems(sections, meeting.SectionID(s.ID)) {
+			entries = append(entries, section.Entries...)
+		}
+		return slices.DeleteFunc(entries, isTimingOfItem)
+	}
+	section, entry := paper.FindEntry(sections, meeting.EntryKey(s.ID))
+	if entry == nil {
+		return nil
+	}
+	if first := section.Entries[0]; section.Item != nil && first.Kind == paper.HeadingEntry && first.Key != entry.Key {
+		entries = append(entries, first)
+	}
+	return append(entries, *entry)
+}
+
+// withSubItems returns the section with the given ID and those of its sub-items. It returns
+// nil if there is no such section.
+func withSubItems(sections []paper.Section, id meeting.SectionID) []paper.Section {
+	from := slices.IndexFunc(sections, func(s paper.Section) bool { return s.ID == id })
+	if from < 0 {
+		return nil
+	}
+	parent, to := sections[from].Item, from+1
+	for parent != nil && to < len(sections) && sections[to].Item != nil && sections[to].Item.Level > parent.Level {
+		to++
+	}
+	return sections[from:to]
+}
+
+// isTimingOfItem reports whether e is a generated line that says when, or in which order,
+// its agenda item was taken.
+func isTimingOfItem(e paper.Entry) bool {
+	kind, _, _ := strings.Cut(string(e.Key), "/")
+	return (kind == "times" || kind == "order") && len(e.Lines) == 0
+}

@@ -64,11 +64,11 @@ func outlineOfTypedText(blocks []markup.Block) (lines []outlineLine) {
 }
 
 // paragraphLine returns a paragraph as a point. A short one that is all bold is a heading,
-// as it is in most reports from a word processor.
+// as it is in most reports from a word processor, unless it only introduces a list.
 func paragraphLine(runs []paper.Run) outlineLine {
 	line := outlineLine{Point: Point{Text: textOfRuns(runs)}}
 	isBold := !slices.ContainsFunc(runs, func(r paper.Run) bool { return !r.Bold })
-	if isBold && lineCount(line.Point) <= 2 {
+	if isBold && lineCount(line.Point) <= 2 && !strings.HasSuffix(line.Text, ":") {
 		line.headingLevel = minorHeadingLevel
 	}
 	return line

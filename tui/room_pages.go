@@ -19,7 +19,7 @@ import (
 // The room view shows a text of the public minutes as pages. This file lets the secretary
 // choose the text and turn its pages.
 
-// pageSteps has the keys that turn the audience's pages. Presentation remotes send them.
+// pageSteps lists the keys that turn the audience's pages. Presentation remotes send them.
 var pageSteps = map[string]int{"pgdown": 1, "pgup": -1}
 
 // textActions returns the commands that show a text to the audience.
@@ -102,7 +102,8 @@ func (a *App) lacksChosenText() bool {
 func (a *App) turnRoomPage(key string) (used bool) {
 	step, top := pageSteps[key], a.dialogs.Top()
 	_, isNote := top.(dialog.TextDialog)
-	if step == 0 || !a.inMeeting() || a.opts.Station != nil || (top != nil && !isNote) {
+	isFree := top == nil || isNote
+	if step == 0 || !isFree || !a.inMeeting() || a.opts.Station != nil {
 		return false
 	}
 	p, covers := a.RoomPicture()

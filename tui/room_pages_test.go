@@ -10,7 +10,8 @@ import (
 	"thuky/tui/internal/text"
 )
 
-const reportText = "## Kết quả\n- Hoàn thành kế hoạch\n+ Vượt hai chỉ tiêu\n// zqx riêng\n## Hạn chế\n1. Báo cáo còn chậm"
+const reportText = "## Kết quả\n- Hoàn thành kế hoạch\n+ Vượt hai chỉ tiêu\n" +
+	"// zqx riêng\n## Hạn chế\n1. Báo cáo còn chậm"
 
 // showText shows the running item with the command of the palette.
 func showText(s *story.Story) {

@@ -35,5 +35,6 @@ func TestRoomView_HeadsHaveNumberOfDecisionAndOffices(t *testing.T) {
 		Deputies: []meeting.Person{{Name: "Vũ Khoa", Office: "Vụ trưởng"}},
 	}
 	story.Open(t, append(story.Begun(5, 5), meeting.HeadsAnnounced{Heads: heads})).WantRoom("heads",
-		"Quyết định số 12/QĐ-BTN", "Trưởng Cụm năm 2021", "Lê Hà", "Chánh Văn phòng", "Phó Trưởng Cụm: Vũ Khoa, Vụ trưởng")
+		"Quyết định số 12/QĐ-BTN", "Trưởng Cụm năm 2021", "Lê Hà", "Chánh Văn phòng",
+		"Phó Trưởng Cụm: Vũ Khoa, Vụ trưởng")
 }

@@ -42,7 +42,8 @@ func (n pictureBuilder) ruleLines(parts []*meeting.Round) []string {
 		rules = append(rules, n.T(text.RoomRule, words))
 		labelled = append(labelled, text.PlainTextOnOneLine(r.Subject)+": "+words)
 	}
-	if rules = slices.Compact(rules); len(rules) == 1 {
+	rules = slices.Compact(rules)
+	if len(rules) == 1 {
 		return rules
 	}
 	return labelled

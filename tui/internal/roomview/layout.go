@@ -179,7 +179,8 @@ func (l *layout) arrangeLarge(captions []caption) []block {
 		}
 		halved := 2*xHeights[i] <= xHeights[0]
 		asSmallAsCaptions := !l.isList() && xHeights[i] <= l.sizes[l.captionSizeIndex()].XHeight
-		if i > 0 && (halved || asSmallAsCaptions) && (n > 1 || !l.needsHeading()) {
+		mayStayPlain := n > 1 || !l.needsHeading()
+		if i > 0 && mayStayPlain && (halved || asSmallAsCaptions) {
 			continue
 		}
 		for n < len(captions) && l.withCaptions(fitting[i], captions, n+1) != nil {

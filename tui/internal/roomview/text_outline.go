@@ -49,7 +49,8 @@ func outlineOf(blocks []paper.Block) (lines []outlineLine) {
 // outlineOfTypedText is like outlineOf for a text that is no part of the minutes.
 func outlineOfTypedText(blocks []markup.Block) (lines []outlineLine) {
 	for _, b := range blocks {
-		switch words := markup.Text(b.Spans); b.Kind {
+		words := markup.Text(b.Spans)
+		switch b.Kind {
 		case markup.Heading:
 			lines = append(lines, outlineLine{Point{Text: words}, 1})
 		case markup.ListItem:

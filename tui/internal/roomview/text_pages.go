@@ -167,7 +167,7 @@ func (n pictureBuilder) textPicture(s Scene) Picture {
 // if step is -1. p is the picture that c shows. After the last page, the room view follows
 // the meeting again.
 func (c Choice) TurnPage(m *meeting.Meeting, p Picture, step int) Choice {
-	if scene := c.VisibleScene(m); scene != c.Scene { // the pledge appears by itself
+	if scene := c.VisibleScene(m); scene != c.Scene { // the pledge is an automatic scene
 		c = PinScene(m, scene)
 		c.Implied = true
 	}

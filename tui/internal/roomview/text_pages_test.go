@@ -72,7 +72,9 @@ func TestPaginateText_DividesTextWithoutSpaces(t *testing.T) {
 }
 
 func TestOutlineOf_LabelsCellsOfTable(t *testing.T) {
-	table := paper.Table{Columns: []paper.Column{{Title: "Unit"}, {Title: "Votes"}}, Rows: [][]string{{"North", "9"}, {"", ""}}}
+	table := paper.Table{
+		Columns: []paper.Column{{Title: "Unit"}, {Title: "Votes"}}, Rows: [][]string{{"North", "9"}, {"", ""}},
+	}
 	if got := outlineOf([]paper.Block{table}); len(got) != 1 || got[0].Text != "Unit: North; Votes: 9" {
 		t.Errorf("the outline is %v", got)
 	}

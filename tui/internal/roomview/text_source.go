@@ -58,7 +58,7 @@ func (n pictureBuilder) textPages(s Scene) []textPage {
 	return pages
 }
 
-// defaultHeading returns the heading of the text of s, where that has none of its own.
+// defaultHeading returns the heading for the pages of s that have none of their own.
 func (n pictureBuilder) defaultHeading(s Scene) string {
 	switch s.Kind {
 	case Pledge:

@@ -32,7 +32,8 @@ func showOptions(c *ui.Context, entry editor.EntryInfo) []dialog.Option {
 	if !c.HasProjector && !c.VisibleToRoom {
 		return nil
 	}
-	options := []dialog.Option{{Label: c.T(text.ShowPassage), Result: ui.ShowText{Scene: roomview.PassageScene(entry.Key)}}}
+	passage := ui.ShowText{Scene: roomview.PassageScene(entry.Key)}
+	options := []dialog.Option{{Label: c.T(text.ShowPassage), Result: passage}}
 	if entry.Section.AgendaItemID() != "" {
 		show := ui.ShowText{Scene: roomview.SectionScene(entry.Section)}
 		options = append(options, dialog.Option{Label: c.T(text.ShowSection), Result: show})

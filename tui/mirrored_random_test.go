@@ -98,7 +98,7 @@ func (w *twinSession) assert(ok bool, format string, args ...any) {
 
 // checkFrame checks that the frame is the slide above a strip, with the cursor
 // of any input between the strip's title and keys. It notes the markers in the frame,
-// apart from those in an editor that the audience may read.
+// apart from those in an editor that the audience may read and in a text that she chose.
 func (w *twinSession) checkFrame() {
 	s := w.mirrored
 	s.T.Helper()
@@ -128,6 +128,9 @@ func (w *twinSession) checkFrame() {
 	if s.App.StripHeight() > widget.StripHeight {
 		w.assert(w.showsWriting, "the strip shows an editor")
 		shown = slices.Delete(shown, s.App.H-s.App.StripHeight()+1, s.App.H-1)
+	}
+	if picture.IsText() {
+		shown, picture = shown[len(slide):], roomview.Picture{}
 	}
 	for _, marker := range markerPattern.FindAllString(strings.Join(shown, "\n")+picture.String(), -1) {
 		w.seen[marker] = true
@@ -335,6 +338,10 @@ func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
 				w.press("esc", "ctrl+l")
 			}
 			for range steps {
+				// Keys that turn the audience's pages have another meaning without a projector.
+				if picture, _ := w.mirrored.App.RoomPicture(); picture.IsText() {
+					break
+				}
 				w.randomStep()
 			}
 			for key, n := range w.savedPrivately {

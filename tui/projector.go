@@ -187,11 +187,7 @@ func (a *App) askAboutProjector(afterAnswer request.Request) {
 	add(noProjector, text.ProjectorNone, text.ProjectorNoneNote)
 	add(secondScreen, text.ProjectorSecond, text.ProjectorSecondNote)
 	add(mirroredProjector, text.ProjectorMirror, text.ProjectorMirrorNote)
-	showWriting := func() tea.Cmd {
-		save := a.setAndSaveProjectorSetup(mirroredProjector)
-		a.setShowsWriting(true)
-		return tea.Batch(save, a.handle(afterAnswer))
-	}
+	showWriting := func() tea.Cmd { return tea.Batch(a.mirrorAndShowWriting(), a.handle(afterAnswer)) }
 	options = append(options, dialog.Option{
 		Label: a.t(text.ProjectorMirrorWriting), Note: a.t(text.ProjectorMirrorWritingNote),
 		Result: request.Run(showWriting),

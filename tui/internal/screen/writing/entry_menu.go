@@ -27,11 +27,8 @@ func (e *Editor) minutesEntryMenuAction(c *ui.Context) ui.Action {
 }
 
 // showOptions returns the menu options that show a passage of the minutes, or its agenda
-// item, to the audience. It returns nil if there is no audience.
+// item, to the audience.
 func showOptions(c *ui.Context, entry editor.EntryInfo) []dialog.Option {
-	if !c.HasProjector && !c.VisibleToRoom {
-		return nil
-	}
 	passage := ui.ShowText{Scene: roomview.PassageScene(entry.Key)}
 	options := []dialog.Option{{Label: c.T(text.ShowPassage), Result: passage}}
 	if entry.Section.AgendaItemID() != "" {

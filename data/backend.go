@@ -147,6 +147,12 @@ func (Backend) ReadOutline(path string) (lines []string, dropped lang.Text, err 
 	return text.Outline, text.Dropped.DescribeLostContent(), err
 }
 
+// ReadAgenda returns the lines of an agenda in a document or a spreadsheet, with
+// their layout. See [textfile.ReadAgenda].
+func (Backend) ReadAgenda(path string) (lines []string, dropped lang.Text, err error) {
+	return textfile.ReadAgenda(path)
+}
+
 // ReadNotes is like ReadText, but returns the lines as the secretary would have
 // typed them. See [textfile.ReadNotes].
 func (Backend) ReadNotes(path string) (lines []string, dropped lang.Text, err error) {

@@ -1,0 +1,38 @@
+package textfile
+
+import (
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"thuky/data/fixture"
+	"thuky/meeting/lang"
+)
+
+func TestReadAgenda_WorksheetKeepsRowNumbersAndNamesWhatItSkips(t *testing.T) {
+	const sheet = "Sheet1"
+	book, path := excelize.NewFile(), filepath.Join(t.TempDir(), "agenda.xlsx")
+	for cell, row := range map[string][]string{
+		"A1": {"Oak Club"}, "A3": {"1", "Roof", "ask", "Alma"}, "A4": {"2", "Staff"}, "A5": {"3", "Close"},
+	} {
+		fixture.Must(t, book.SetSheetRow(sheet, cell, &row))
+	}
+	_, err := book.NewSheet("Costs")
+	fixture.Must(t, err)
+	fixture.Must(t, book.SetCellStr("Costs", "A1", "Slates"))
+	fixture.Must(t, book.MergeCell(sheet, "A1", "B1"))
+	fixture.Must(t, book.SetRowVisible(sheet, 4, false))
+	fixture.Must(t, book.SetColVisible(sheet, "C", false))
+	fixture.Must(t, book.SaveAs(path))
+
+	lines, dropped, err := ReadAgenda(path)
+	want := []string{"Oak Club", "", "| 1 | Roof |  | Alma |", "", "| 3 | Close |  |  |"}
+	if err != nil || !slices.Equal(lines, want) {
+		t.Errorf("%v\n got %q\nwant %q", err, lines, want)
+	}
+	if got := dropped[lang.English]; got != "Left out: worksheet “Costs”, hidden row 4, hidden column 3." {
+		t.Errorf("dropped: %s", got)
+	}
+}

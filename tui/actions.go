@@ -11,6 +11,7 @@ import (
 	"thuky/tui/internal/home"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/corrections"
 	"thuky/tui/internal/screen/history"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/motions"
@@ -74,7 +75,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 		out = append(out, writeup.EnterPastMeetingAction(c))
 	}
 	out = append(out, minutes.DetailActions(c)...)
-	out = append(out, minutes.TidyPunctuationAction(c))
+	out = append(out, minutes.TidyPunctuationAction(c), corrections.OpenAction(c, a.backend, a.minutes.Editor))
 	out = append(out, a.spellingActions(c)...)
 	out = append(out, a.confidentialActions(c)...)
 	out = append(out, setup.HouseStyleActions(c)...)

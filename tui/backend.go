@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
+	"thuky/meeting/returned"
 	"thuky/meeting/roster"
 )
 
@@ -63,6 +64,9 @@ type Backend interface {
 	// ReadNotes is like ReadText, but returns the lines as the secretary would
 	// have typed them, with their headings, labels and private notes.
 	ReadNotes(path string) (lines []string, dropped lang.Text, err error)
+	// ReadReturned reads a Word file of the minutes of m that a reviewer has sent
+	// back, and pairs it with the version that was sent.
+	ReadReturned(m *meeting.Meeting, path string) (returned.Copy, error)
 	// TextFiles lists files that ReadText may accept.
 	TextFiles() []string
 	// Encodings lists the encodings that Roster accepts, starting with automatic

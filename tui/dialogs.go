@@ -16,6 +16,12 @@ func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 		a.openHelpFor(a.t(name), keys, nil)
 		return nil
 	}
+	if d, ok := top.(dialog.Recorder); ok && d.RecordsAtOnce(key.String()) {
+		a.keyboard.current.recorded = true
+		if a.keyboard.held || a.isConsoleCovered() {
+			return nil
+		}
+	}
 	_, isForm := top.(*dialog.Form)
 	viaNextKey := isForm && a.inMeeting() && isNextStepKey(key.String())
 	return a.dialogs.Dispatch(a.dialogFrame(), msg, func(answer request.Request, left bool) tea.Cmd {

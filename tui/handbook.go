@@ -25,13 +25,14 @@ var manual embed.FS
 var handbookFiles = [...][]string{
 	lang.Vietnamese: {
 		"vi/huong-dan", "vi/xem-thu", "vi/chuan-bi", "vi/diem-danh", "vi/bieu-quyet", "vi/bo-phieu", "vi/xep-loai",
-		"vi/co-phan", "vi/bien-ban", "vi/sau-hoi-nghi", "vi/may-chieu", "vi/may-khac", "vi/cai-dat", "vi/sao-luu",
-		"vi/cac-phim", "vi/su-co",
+		"vi/co-phan", "vi/bien-ban", "vi/gop-y", "vi/sau-hoi-nghi", "vi/may-chieu", "vi/may-khac", "vi/cai-dat",
+		"vi/sao-luu", "vi/cac-phim", "vi/su-co",
 	},
 	lang.English: {
 		"getting-started/handbook", "meetings/preparing", "meetings/attendance", "meetings/proxies", "voting/motions",
-		"voting/elections", "meetings/minutes", "meetings/confidential", "meetings/after-the-meeting",
-		"reference/keys", "meetings/projector", "meetings/backups", "meetings/troubleshooting",
+		"voting/elections", "meetings/minutes", "meetings/corrections", "meetings/confidential",
+		"meetings/after-the-meeting", "reference/keys", "meetings/projector", "meetings/backups",
+		"meetings/troubleshooting",
 	},
 }
 

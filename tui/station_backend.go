@@ -4,6 +4,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
+	"thuky/meeting/returned"
 	"thuky/meeting/roster"
 )
 
@@ -90,6 +91,10 @@ func (stationBackend) ReadOutline(string) ([]string, lang.Text, error) {
 
 func (stationBackend) ReadNotes(string) ([]string, lang.Text, error) {
 	return nil, lang.Text{}, errNotAllowedAtStation
+}
+
+func (stationBackend) ReadReturned(*meeting.Meeting, string) (returned.Copy, error) {
+	return returned.Copy{}, errNotAllowedAtStation
 }
 
 func (stationBackend) HandOver(string, func(done, all int)) (string, error) {

@@ -32,6 +32,15 @@ type TextDialog interface {
 	Text() string
 }
 
+// A Recorder is a [Dialog] that stays open while its keys change the meeting. Such a
+// key counts only once while it is held down, and not at all while a slide hides the
+// dialog.
+type Recorder interface {
+	Dialog
+	// RecordsAtOnce reports whether the named key records something without asking.
+	RecordsAtOnce(key string) bool
+}
+
 // A Key is a key that a dialog accepts, with its description for the footer.
 type Key struct {
 	Name        string // such as "enter" or "ctrl+s"

@@ -23,6 +23,7 @@
 //   - station: restrictions for helpers on other devices
 //   - nextstep: the F4 key
 //   - writing: the minutes editor on the agenda and minutes screens
+//   - corrections: the review of a Word file that has come back
 //
 // None of them may import the application (tui) or its other parts: home,
 // importer, exporter and ledger.

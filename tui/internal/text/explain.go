@@ -130,6 +130,22 @@ var errorSentences = map[error]lang.Text{
 		"Biên bản đã ký nên không sửa được. Muốn đính chính, hãy nhấn F6.",
 		"The minutes are signed and cannot be edited. To record a correction, press F6.",
 	},
+	ErrCorrectionManual: {
+		"Góp ý này không tự sửa được. Hãy nhấn Enter để sửa tay.",
+		"This one cannot be applied. To edit the place yourself, press Enter.",
+	},
+	ErrCorrectionOutdated: {
+		"Biên bản vừa thay đổi nên chưa sửa gì. Hãy xem lại góp ý rồi thử lại.",
+		"The minutes have just changed, so nothing was applied. Read the change again.",
+	},
+	ErrNoPlainCorrection: {
+		"Không còn chỗ sửa đơn giản nào. Hãy xem từng góp ý còn lại.",
+		"No plain changes are left. Review the others one by one.",
+	},
+	ErrNoCorrectionToUndo: {
+		"Ở đây không còn gì để hoàn tác. Hãy nhấn Esc rồi Ctrl+Z.",
+		"There is nothing to undo here. Press Esc, then Ctrl+Z.",
+	},
 	ErrDraftMismatch: {
 		"Phần đang gõ dở lần trước không khớp với hồ sơ này.",
 		"The unsaved text from last time does not match this record.",

@@ -11,6 +11,9 @@ var Synonyms = map[lang.Text]lang.Text{
 	WriteUpName: {
 		"nhập sau, nhập lại, ghi bù, hồi cứu, sổ tay", "afterwards, type up, notebook, backdate, already held",
 	},
+	CorrectionsName: {
+		"chủ tọa sửa, bản sửa, nhận xét, so sánh, docx", "track changes, tracked, comments, compare, returned, docx",
+	},
 	SpellingName: {"chính tả, từ điển", "spell check, typos, dictionary"},
 	TidyName:     {"viết hoa, dấu câu, chính tả, rà soát", "proofread, punctuation, periods, capitalise"},
 	GiveTimeName: {"sửa giờ, giờ đến, giờ khai mạc", "give a time, correct a time, arrival time, opening time"},

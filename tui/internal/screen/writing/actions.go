@@ -62,10 +62,7 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 	if e.find != nil {
 		return e.find.actions()
 	}
-	stop := ui.Action{Keys: []string{"esc", "ctrl+s"}, Name: text.EditorStop, Do: func() request.Request {
-		e.editing = false
-		return e.Save(c, nil) // there is unsaved text only if a save has failed
-	}}
+	stop := e.stopAction(c)
 	join := ui.Action{Name: text.EditorJoin, Do: func() request.Request {
 		return e.editAskingToPublish(c, asActionFunc(e.buffer.JoinLines))
 	}}

@@ -32,6 +32,8 @@ type Editor struct {
 	editing bool
 	find    *findBar // nil unless it is open
 
+	suggestion *Suggestion // nil unless the editor was opened from a review
+
 	confidentialCopy string // the confidential text that was last cut or copied, after collapseSpace
 
 	loaded   loadedState
@@ -76,7 +78,7 @@ func (e *Editor) IsEditing() bool { return e.editing }
 // that she does not add to that sentence by accident.
 func (e *Editor) StartEditing(c *ui.Context, cursorTarget ui.EditMinutes) {
 	e.loadBuffer(c)
-	e.editing, e.find = true, nil
+	e.editing, e.find, e.suggestion = true, nil, nil
 	e.buffer.GoToSection(cursorTarget.Section)
 	e.buffer.GoToEntry(cursorTarget.Entry)
 	if c.VisibleToRoom {
@@ -97,7 +99,7 @@ func (e *Editor) loadBuffer(c *ui.Context) {
 }
 
 // StopEditing leaves edit mode. It does not save or discard any text.
-func (e *Editor) StopEditing() { e.editing = false }
+func (e *Editor) StopEditing() { e.editing, e.suggestion = false, nil }
 
 // Refresh updates the editor after changes to the meeting, and scrolls to the
 // cursor. Call it after every update while a [Screen] is shown.

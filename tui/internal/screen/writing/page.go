@@ -18,8 +18,9 @@ func (e *Editor) emptyPage(c *ui.Context) widget.Page {
 }
 
 // textAreaFrame returns the area in which the editor shows its text: the given
-// area, less the find bar if that is open.
+// area, less any suggestion, and the find bar if that is open.
 func (e *Editor) textAreaFrame(body widget.Frame) widget.Frame {
+	body.H -= len(e.suggestionLines(body))
 	if e.find != nil {
 		return body.WithSize(body.W, body.H-findBarHeight)
 	}
@@ -42,10 +43,14 @@ func (e *Editor) buildEditorPage(c *ui.Context) widget.Page {
 	p.DrawBody = func(body widget.Frame) []string {
 		f := e.textAreaFrame(body)
 		lines := e.bufferToDraw(c).Draw(f, e.find == nil)
-		if e.find == nil {
+		below := e.suggestionLines(body)
+		if e.find != nil {
+			below = append(below, e.find.draw(body)...)
+		}
+		if below == nil {
 			return lines
 		}
-		return append(append(lines, make([]string, f.H-len(lines))...), e.find.draw(body)...)
+		return append(append(lines, make([]string, f.H-len(lines))...), below...)
 	}
 	return p
 }

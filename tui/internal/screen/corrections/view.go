@@ -1,0 +1,214 @@
+package corrections
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/review"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// sideBySideWidth is the least width at which the details go beside the list.
+const sideBySideWidth = 120
+
+var (
+	kindNames = map[review.Kind]lang.Text{
+		review.Reworded: text.CorrectionReworded, review.Inserted: text.CorrectionInserted,
+		review.Deleted: text.CorrectionDeleted, review.Moved: text.CorrectionMoved,
+		review.Comment: text.CorrectionComment,
+	}
+	obstacleTexts = map[review.Obstacle]lang.Text{
+		review.Generated: text.CorrectionGenerated, review.Rearranged: text.CorrectionRearranged,
+		review.Layout: text.CorrectionLayout, review.Conflict: text.CorrectionConflict,
+	}
+	// cautionTexts lacks review.Guessed, which the top of the dialog explains.
+	cautionTexts = map[review.Caution]lang.Text{
+		review.Fact: text.CorrectionFact, review.Recorded: text.CorrectionRecorded,
+		review.Figures: text.CorrectionFigures, review.Numbering: text.CorrectionNumbering,
+		review.Entangled: text.CorrectionEntangled,
+	}
+)
+
+// View implements [dialog.Dialog].
+func (d *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
+	box := f.WithSize(f.W-2, f.H)
+	inner := box.WithSize(box.W-4, box.H-2)
+	lines := d.drawSummary(inner)
+	rest := inner.WithSize(inner.W, inner.H-len(lines))
+	if f.W >= sideBySideWidth {
+		lines = append(append(lines, ""), d.drawSideBySide(rest.WithSize(rest.W, rest.H-1))...)
+	} else {
+		lines = append(lines, d.drawStacked(rest)...)
+	}
+	return widget.Box(box, f.T(text.CorrectionsTitle, d.fileName), lines), nil
+}
+
+// drawSummary draws how many changes are left, and any warnings about the whole file.
+func (d *Dialog) drawSummary(f widget.Frame) []string {
+	count := f.T(text.CorrectionsLeft, len(d.openChanges()), len(d.outcomes))
+	if d.signed {
+		count = f.T(text.CorrectionsCount, len(d.outcomes))
+	}
+	lines := []string{f.RenderTone(widget.Strong, count)}
+	warn := func(applies bool, warning lang.Text) {
+		if applies {
+			lines = append(lines, wrap(f, widget.Warning.Span("! "+f.T(warning)))...)
+		}
+	}
+	warn(d.signed, text.CorrectionsSigned)
+	warn(d.guessed, text.CorrectionsGuessed)
+	warn(d.hasUnread, text.CorrectionsUnread)
+	return lines
+}
+
+// drawStacked draws the list above the details.
+func (d *Dialog) drawStacked(f widget.Frame) []string {
+	height := max(1, min(len(d.outcomes), f.H*2/5))
+	list := strings.Split(widget.FitBlock(d.drawList(f.WithSize(f.W, height)), f.W, height), "\n")
+	return append(list, d.drawDetails(f.WithSize(f.W, f.H-height))...)
+}
+
+// drawSideBySide draws the list to the left of the details.
+func (d *Dialog) drawSideBySide(f widget.Frame) []string {
+	const gutter = 3
+	right := f.WithSize(min(f.W*9/20, widget.MaxTextWidth), f.H)
+	left := f.WithSize(f.W-right.W-gutter, f.H)
+	list, details := widget.FitBlock(d.drawList(left), left.W+gutter, f.H), d.drawDetails(right)
+	return strings.Split(widget.JoinHorizontal(list, strings.Join(details, "\n")), "\n")
+}
+
+// drawList draws one line for each change: its state, its author and its first words.
+func (d *Dialog) drawList(f widget.Frame) []string {
+	const (
+		stateWidth     = 12
+		maxAuthorWidth = 16
+		margins        = 8 // the cursor, and the space between columns
+	)
+	authorWidth := 0
+	for _, c := range d.review.Changes {
+		authorWidth = min(maxAuthorWidth, max(authorWidth, widget.Width(d.authorOf(c))))
+	}
+	row := func(i int) widget.Row {
+		c := d.review.Changes[i]
+		words := widget.Truncate(excerpt(c), max(1, f.W-stateWidth-authorWidth-margins))
+		return widget.Row{
+			Cells: []string{d.stateOf(f, i), widget.Truncate(d.authorOf(c), authorWidth), words}, Dim: !d.isOpen(i),
+		}
+	}
+	columns := []widget.Column{{Width: stateWidth}, {Width: max(1, authorWidth)}, {}}
+	return widget.Table{Columns: columns, Len: len(d.outcomes), Row: row, Cursor: d.selected}.Draw(f)
+}
+
+// authorOf returns the authors of c. For a change that was not tracked, it returns
+// the person who saved the file.
+func (d *Dialog) authorOf(c review.Change) string {
+	if len(c.Authors) == 0 {
+		return d.savedBy
+	}
+	return strings.Join(c.Authors, ", ")
+}
+
+// stateOf returns the label for the state of the change at index i.
+func (d *Dialog) stateOf(f widget.Frame, i int) string {
+	switch o := d.outcomes[i]; {
+	case o.IsDone:
+		return "✓ " + f.T(text.CorrectionIsDone)
+	case d.signed:
+		return f.T(kindNames[d.review.Changes[i].Kind])
+	case d.dismissed[i] && len(o.Edits) > 0:
+		return "✗ " + f.T(text.CorrectionIsRejected)
+	case d.dismissed[i]:
+		return "✓ " + f.T(text.CorrectionIsRead)
+	case o.Obstacle == review.Remark:
+		return f.T(text.CorrectionIsComment)
+	case o.Obstacle != review.NoObstacle:
+		return "! " + f.T(text.CorrectionIsManual)
+	case o.Caution != review.NoCaution:
+		return "? " + f.T(text.CorrectionIsSingle)
+	}
+	return f.T(text.CorrectionIsPlain)
+}
+
+// drawHeading draws a divider with the type and author of the selected change.
+func (d *Dialog) drawHeading(f widget.Frame) string {
+	c := d.review.Changes[d.selected]
+	author := d.authorOf(c)
+	if len(c.Authors) == 0 && author != "" {
+		author = f.T(text.CorrectionSavedBy, author)
+	}
+	return widget.Divider(f, widget.Truncate(ui.JoinParts(f.T(kindNames[c.Kind]), author), max(1, f.W-6)))
+}
+
+// drawDetails draws a page of the selected change, with the effect of accepting it.
+func (d *Dialog) drawDetails(f widget.Frame) []string {
+	lines := drawChange(f, d.review.Changes[d.selected])
+	if !d.signed {
+		lines = append(lines, drawOutcome(f, d.outcomes[d.selected])...)
+	}
+	shown, _ := widget.Paginate(f, lines, max(1, f.H-1), d.page)
+	return append([]string{d.drawHeading(f)}, shown...)
+}
+
+// drawSuggestion draws the selected change for the editor, cut to the height of f.
+func (d *Dialog) drawSuggestion(f widget.Frame) []string {
+	lines := append([]string{d.drawHeading(f)}, drawChange(f, d.review.Changes[d.selected])...)
+	if len(lines) <= f.H {
+		return lines
+	}
+	lines = lines[:f.H]
+	if f.H > 0 {
+		lines[f.H-1] = widget.Truncate(lines[f.H-1]+" …", f.W)
+	}
+	return lines
+}
+
+// drawChange draws c word by word, with the paragraph that shows its place. The
+// taller f is, the more unchanged words it keeps.
+func drawChange(f widget.Frame, c review.Change) []string {
+	place := func(label lang.Text, paragraph string) []string {
+		return widget.StyleLines(f.Theme.Dim, widget.FirstLines(f.T(label, paragraph), f.W, 2))
+	}
+	if c.Kind == review.Comment {
+		return append(wrap(f, widget.Strong.Span(c.After)), place(text.CorrectionOn, c.Before)...)
+	}
+	lines := wrap(f, markedUp(c, f.H)...)
+	if c.Follows != "" {
+		lines = append(lines, place(text.CorrectionBelow, c.Follows)...)
+	}
+	return lines
+}
+
+// drawOutcome draws the resulting text of o, or why there is none.
+func drawOutcome(f widget.Frame, o review.Outcome) (lines []string) {
+	quote := func(label lang.Text, paragraphs []string) {
+		lines = append(lines, f.RenderTone(widget.Faint, f.T(label)))
+		for _, p := range paragraphs {
+			lines = append(lines, wrap(f, widget.Plain.Span(p))...)
+		}
+	}
+	if warning, ok := obstacleTexts[o.Obstacle]; ok {
+		lines = wrap(f, widget.Warning.Span("! "+f.T(warning)))
+	}
+	if warning, ok := cautionTexts[o.Caution]; ok {
+		lines = wrap(f, widget.Warning.Span("? "+f.T(warning)))
+	}
+	switch {
+	case o.IsDone:
+		lines = wrap(f, widget.Good.Span("✓ "+f.T(text.CorrectionDone)))
+	case len(o.Present) > 0:
+		quote(text.CorrectionPresent, o.Present)
+	case len(o.Result) > 0:
+		quote(text.CorrectionResult, o.Result)
+	case len(o.Edits) > 0:
+		quote(text.CorrectionResult, []string{f.T(text.CorrectionRemoved)})
+	}
+	if len(lines) == 0 {
+		return nil
+	}
+	return slices.Insert(lines, 0, "")
+}

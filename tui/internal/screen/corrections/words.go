@@ -1,0 +1,79 @@
+package corrections
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/tui/internal/review"
+	"thuky/tui/internal/widget"
+)
+
+// listContext is how many unchanged words the list shows on each side of a difference.
+const listContext = 2
+
+// markedUp returns the text of c with removed words as [-…] and added ones as [+…],
+// so that the difference needs no colour. It keeps context unchanged words on each
+// side of a difference.
+func markedUp(c review.Change, context int) (spans []widget.Span) {
+	pieces := review.Diff(c.Before, c.After)
+	for i, p := range pieces {
+		if p.Same != "" {
+			spans = append(spans, widget.Plain.Span(abridge(p.Same, context, i > 0, i < len(pieces)-1)))
+		}
+		if p.Removed != "" {
+			spans = append(spans, widget.Bad.Span("[-"+p.Removed+"]"))
+		}
+		if p.Added != "" {
+			spans = append(spans, widget.Good.Span("[+"+p.Added+"]"))
+		}
+	}
+	return spans
+}
+
+// abridge shortens s to n words at its start, its end or both. If it is asked for
+// neither, it returns s.
+func abridge(s string, n int, keepsStart, keepsEnd bool) string {
+	words := strings.Fields(s)
+	from, to := 0, len(words)
+	if keepsStart {
+		from += n
+	}
+	if keepsEnd {
+		to -= n
+	}
+	if to-from < 2 || (!keepsStart && !keepsEnd) {
+		return s
+	}
+	return strings.Join(slices.Replace(words, from, to, "…"), " ")
+}
+
+// excerpt returns c as one line of plain text that reaches its first difference soon.
+func excerpt(c review.Change) string {
+	if c.Kind == review.Comment {
+		return c.After
+	}
+	var texts []string
+	for _, s := range markedUp(c, listContext) {
+		texts = append(texts, s.Text)
+	}
+	return strings.Join(texts, " ")
+}
+
+// wrap joins spans with spaces, and breaks them into styled lines that fit f.
+func wrap(f widget.Frame, spans ...widget.Span) (lines []string) {
+	width := f.W // of the last line, which makes the first word start a new one
+	for _, s := range spans {
+		for word := range strings.FieldsSeq(s.Text) {
+			for _, part := range widget.Wrap(word, max(1, f.W)) {
+				w, styled := widget.Width(part), f.RenderTone(s.Tone, part)
+				if width+1+w > f.W {
+					lines, width = append(lines, styled), w
+				} else {
+					lines[len(lines)-1] += " " + styled
+					width += 1 + w
+				}
+			}
+		}
+	}
+	return lines
+}

@@ -1,0 +1,76 @@
+package writing
+
+import (
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/review"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
+)
+
+// A Suggestion is a reviewer's change or comment that stays below the text while
+// the secretary edits the minutes.
+type Suggestion struct {
+	Draw func(widget.Frame) []string // returns at most the frame's height in lines
+	Back request.Request             // handled when she stops editing
+}
+
+// ShowSuggestion returns a request that opens the editor at p, with s below the text.
+func (e *Editor) ShowSuggestion(p review.Place, s Suggestion) request.Request {
+	show := func(*ui.Context) request.Request {
+		if e.editing {
+			e.buffer.GoToPlace(p)
+			e.suggestion = &s
+		}
+		return nil
+	}
+	return request.Batch{ui.EditMinutes{Section: p.Section, Entry: p.Key}, ui.WithContext(show)}
+}
+
+// suggestionLines draws the suggestion, if there is one, in at most half of body.
+func (e *Editor) suggestionLines(body widget.Frame) []string {
+	if e.suggestion == nil {
+		return nil
+	}
+	return e.suggestion.Draw(body.WithSize(body.W, body.H/2))
+}
+
+// stopAction returns the action that ends editing. It goes back to the review if
+// that opened the editor.
+func (e *Editor) stopAction(c *ui.Context) ui.Action {
+	name, back := text.EditorStop, request.Request(nil)
+	if e.suggestion != nil {
+		name, back = text.CorrectionBack, e.suggestion.Back
+	}
+	return ui.Action{Keys: []string{"esc", "ctrl+s"}, Name: name, Do: func() request.Request {
+		e.editing, e.suggestion = false, nil
+		return e.Save(c, back) // there is unsaved text only if a save has failed
+	}}
+}
+
+// ApplyEdits returns a request that makes edits in the minutes as one step of
+// typing, saves them and then handles afterSave. It refuses them all if any of their
+// lines has changed.
+func (e *Editor) ApplyEdits(c *ui.Context, edits []review.Edit, afterSave request.Request) request.Request {
+	if err := c.CheckMinutesEditable(); err != nil {
+		return request.Error{Err: err}
+	}
+	e.loadBuffer(c)
+	return e.editAskingToPublish(c, func() request.Request {
+		if !e.buffer.ApplyEdits(edits) {
+			return request.Error{Err: text.ErrCorrectionOutdated}
+		}
+		return e.saveLatestTextRequest(afterSave)
+	})
+}
+
+// UndoEdits returns a request that reverses the last call of [Editor.ApplyEdits],
+// saves the minutes and then handles afterSave. It refuses if anything else has been
+// recorded since.
+func (e *Editor) UndoEdits(c *ui.Context, afterSave request.Request) request.Request {
+	e.loadBuffer(c)
+	if e.ownSeq != c.Meeting.Head().Seq || !e.WouldUndoTyping(c) {
+		return request.Error{Err: text.ErrNoCorrectionToUndo}
+	}
+	return e.editAndSave(e.buffer.Undo, afterSave)
+}

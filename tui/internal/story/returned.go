@@ -1,0 +1,12 @@
+package story
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/returned"
+)
+
+// ReadReturned fails with [ErrDisk]. A story that reviews a Word file wraps the
+// Backend in one that reads real files.
+func (*Backend) ReadReturned(*meeting.Meeting, string) (returned.Copy, error) {
+	return returned.Copy{}, ErrDisk
+}

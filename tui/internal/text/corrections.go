@@ -1,0 +1,111 @@
+package text
+
+import (
+	"errors"
+
+	"thuky/meeting/lang"
+)
+
+// The review of corrections from Word.
+var (
+	CorrectionsName     = lang.Text{"xem góp ý từ tệp Word", "review corrections from Word"}
+	CorrectionsPick     = lang.Text{"Chọn tệp Word đã góp ý", "Choose the returned Word file"}
+	CorrectionsPickNone = lang.Text{"Gõ đường dẫn tệp Word đã góp ý", "Type the path of the returned Word file"}
+	CorrectionsReading  = lang.Text{"Đang so tệp với biên bản…", "Comparing the file with the minutes…"}
+	CorrectionsFailed   = lang.Text{"Không xem được góp ý", "Cannot review the file"}
+	CorrectionsNone     = lang.Text{
+		"Phần chữ của %s không có chỗ sửa hay nhận xét nào.", "The text of %s has no changes or comments.",
+	}
+	CorrectionsTitle = lang.Text{"Góp ý trong %s", "Corrections in %s"}
+	CorrectionsLeft  = lang.Text{"Còn %d trong %d góp ý", "%d of %d left to review"}
+	CorrectionsCount = lang.Text{"Có %d góp ý", "Changes and comments: %d"}
+
+	CorrectionsSigned  = lang.Text{"Biên bản đã ký nên chỉ xem được.", "The minutes are signed, so you can only read."}
+	CorrectionsGuessed = lang.Text{
+		"Không rõ tệp xuất từ bản nào. Có chỗ khác có thể là do bạn sửa sau đó.",
+		"The version is uncertain. Some differences may be your own later edits.",
+	}
+	CorrectionsUnread = lang.Text{
+		"Tệp có thêm hình hoặc chú thích. Hãy xem chúng trong Word.",
+		"The file adds pictures or footnotes. Read those in Word.",
+	}
+
+	CorrectionAccept  = lang.Text{"nhận", "accept"}
+	CorrectionReject  = lang.Text{"bỏ", "reject"}
+	CorrectionDismiss = lang.Text{"đã xem", "mark as read"}
+	CorrectionsAll    = lang.Text{"nhận %d chỗ đơn giản", "accept %d plain"}
+	CorrectionGo      = lang.Text{"đến chỗ đó", "go there"}
+	CorrectionUndo    = lang.Text{"hoàn tác", "undo"}
+	CorrectionBack    = lang.Text{"trở lại các góp ý", "back to the corrections"}
+
+	CorrectionsAllAsk   = lang.Text{"Nhận %d chỗ sửa đơn giản?", "Accept %d plain change(s)?"}
+	CorrectionsAllIntro = lang.Text{"Các dòng sẽ thành:", "The lines will read:"}
+	CorrectionsAllYes   = lang.Text{"nhận các chỗ sửa này", "accept these changes"}
+	CorrectionsAllF9    = lang.Text{"Nhấn F9 để xem các dòng.", "Press F9 to read the lines."}
+	CorrectionsRemoves  = lang.Text{"Xóa: %s", "Deleted: %s"}
+	CorrectionsAccepted = lang.Text{
+		"Đã nhận %d chỗ sửa. Ctrl+Z để hoàn tác.", "Accepted %d change(s). Press Ctrl+Z to undo.",
+	}
+
+	CorrectionReworded = lang.Text{"Sửa", "Change"}
+	CorrectionInserted = lang.Text{"Thêm", "Insertion"}
+	CorrectionDeleted  = lang.Text{"Xóa", "Deletion"}
+	CorrectionMoved    = lang.Text{"Chuyển chỗ", "Move"}
+	CorrectionComment  = lang.Text{"Nhận xét", "Comment"}
+	CorrectionSavedBy  = lang.Text{"người lưu tệp: %s", "file saved by %s"}
+
+	CorrectionIsPlain    = lang.Text{"đơn giản", "plain"}
+	CorrectionIsSingle   = lang.Text{"nhận riêng", "check"}
+	CorrectionIsManual   = lang.Text{"sửa tay", "by hand"}
+	CorrectionIsComment  = lang.Text{"nhận xét", "comment"}
+	CorrectionIsDone     = lang.Text{"đã nhận", "accepted"}
+	CorrectionIsRejected = lang.Text{"đã bỏ", "rejected"}
+	CorrectionIsRead     = lang.Text{"đã xem", "read"}
+
+	CorrectionResult  = lang.Text{"Sau khi nhận:", "If you accept:"}
+	CorrectionRemoved = lang.Text{"(đoạn này bị xóa)", "(the paragraph is deleted)"}
+	CorrectionPresent = lang.Text{"Biên bản hiện ghi:", "The minutes now read:"}
+	CorrectionBelow   = lang.Text{"Đặt sau: %s", "Placed below: %s"}
+	CorrectionOn      = lang.Text{"Ở đoạn: %s", "On: %s"}
+	CorrectionDone    = lang.Text{"Biên bản đã có chỗ sửa này.", "The minutes have this change."}
+
+	CorrectionGenerated = lang.Text{
+		"Chỗ này do thuky viết theo hồ sơ, nên không tự sửa. Hồ sơ vẫn giữ nguyên.",
+		"thuky writes this from the record, so it is not applied. The record stays as it is.",
+	}
+	CorrectionRearranged = lang.Text{
+		"Có đoạn bị chuyển chỗ, nên không tự sửa.", "A passage was moved, so this is not applied.",
+	}
+	CorrectionLayout = lang.Text{
+		"Chỗ này đổi cách trình bày, nên không tự sửa.", "This changes the layout, so it is not applied.",
+	}
+	CorrectionConflict = lang.Text{
+		"Chỗ này đã được sửa sau khi gửi, nên không tự sửa.",
+		"This place has changed since the file was sent, so it is not applied.",
+	}
+
+	CorrectionFact = lang.Text{
+		"Chỗ này sửa cả kết luận, việc được giao hoặc thông tin cuộc họp.",
+		"This also changes a decision, an action or a detail of the meeting.",
+	}
+	CorrectionRecorded = lang.Text{
+		"Đây là lời bạn viết lại từ hồ sơ. Hồ sơ vẫn giữ nguyên.",
+		"This is your wording of something recorded. The record stays as it is.",
+	}
+	CorrectionFigures   = lang.Text{"Chỗ này đổi chữ số.", "This changes digits."}
+	CorrectionNumbering = lang.Text{
+		"Số thứ tự của các dòng khác không tự đổi theo.", "The other lines of the list keep their numbers.",
+	}
+	CorrectionEntangled = lang.Text{
+		"Hãy xem cùng chỗ sửa bên cạnh, là chỗ phải sửa tay.",
+		"Read this with the change beside it, which must be made by hand.",
+	}
+)
+
+// The refusals of the review.
+var (
+	ErrCorrectionManual   = errors.New("the correction must be made by hand")
+	ErrCorrectionOutdated = errors.New("the minutes changed during the review")
+	ErrNoPlainCorrection  = errors.New("no plain correction is left")
+	ErrNoCorrectionToUndo = errors.New("no correction can be undone")
+)

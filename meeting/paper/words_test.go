@@ -29,7 +29,7 @@ var suggestiveWords = []string{
 	"Next spring", "Teleconference", "Online", "At home", "Finance Committee", "Directors", "President",
 	"Minutes of last year", "Pledge of Allegiance", "Self-nominated", "Our library", "Visitors", "Apologies received",
 	"Thủ tướng Chính phủ", "Hội đồng Thi đua - Khen thưởng Sở Y", "Giám đốc Sở", "Phó Giám đốc", "Phó Trưởng Cụm",
-	"Chủ tịch Hội đồng", "Thư ký", "Vắng có lý do", "Kết luận", "Bảng điểm", "Xét tặng",
+	"Chủ tịch Hội đồng", "Thư ký", "Vắng có lý do", "Kết luận", "Bảng điểm", "Cờ năm 2019 mới", "Xét tặng",
 	"12/GUQ ngày 20/11/2026 gốc", "Prime Minister", "Guests", "Absent", "Vice-Chair", "Approval of accounts",
 	"Table of scores", "Proposed prize", "Special resolution",
 	"The Annual Dinner", "Bầu Ban Kiểm tra", "Election of Trustees", "Căn cứ Luật Mẫu", "Họp Chuyên đề",

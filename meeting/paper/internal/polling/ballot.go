@@ -9,7 +9,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
-	"thuky/meeting/lazy"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/terms"
@@ -42,7 +41,7 @@ func ballotPapersOf(m *meeting.Meeting) []ballotPaper {
 			out = append(out, ballotPapersOfPastRounds(m, t)...)
 			continue
 		}
-		setAside := m.LastRound(t) == nil && m.IsPostponedOrSkipped(t)
+		setAside := m.LastRound(t) == nil && (m.IsPostponed(t) || m.Vacancy(t) != nil || skipsAllVoting(m))
 		if s, secret := currentBallotPaper(m, t); secret && !setAside {
 			out = append(out, s)
 		}
@@ -295,11 +294,11 @@ func (s ballotPaper) form() ballot.Form {
 func (s ballotPaper) isElection() bool { return s.title.Office != meeting.Award }
 
 // heading returns the heading of the ballot paper, such as "PHIẾU BÌNH XÉT ĐỀ
-// NGHỊ TẶNG CỜ THI ĐUA CỦA CHÍNH PHỦ NĂM 2020".
+// NGHỊ TẶNG CỜ THI ĐUA CỦA CHÍNH PHỦ".
 func (s ballotPaper) heading() string {
-	key, year := "ballot.name", s.m.Info.Year
-	if s.isElection() { // the head is elected for next year
-		key, year = "ballot.name-office", year+1
+	key := "ballot.name"
+	if s.isElection() {
+		key = "ballot.name-office"
 	}
 	purpose := s.newWriter().terms.PurposeOfVotes(s.electionsAndAwards())
 	if ballot.GradesEveryCandidate(s.rule) { // the heading already has the word for a ballot paper
@@ -309,17 +308,18 @@ func (s ballotPaper) heading() string {
 	if !s.newWriter().IsVietnamese() {
 		return prose.UpperFirst(heading + s.roundSuffix())
 	}
-	// If the members are people, their own rules say when a term starts.
-	omitYear := s.isElection() && s.m.Info.Form.Persons
-	if !omitYear && !yearPattern().MatchString(heading) {
-		heading += fmt.Sprintf(" năm %d", year)
-	}
 	return prose.NormaliseUpper(heading + s.roundSuffix())
 }
 
-// yearPattern matches a name that includes its year, such as "Trưởng Cụm năm
-// 2021".
-var yearPattern = lazy.Regexp(`năm \d{4}`)
+// organisationAndYear returns the name of the organisation. A Vietnamese ballot
+// paper that is not for an election adds the year under review.
+func (s ballotPaper) organisationAndYear() string {
+	organisation := prose.AsClause(prose.OrganisationName(s.m.Info))
+	if s.isElection() || !s.newWriter().IsVietnamese() {
+		return organisation
+	}
+	return fmt.Sprintf("%s, năm %d", organisation, s.m.Info.Year)
+}
 
 // instructions returns the text that names the organisation, explains how to
 // mark the ballot paper, and lists the conditions that make it invalid.
@@ -330,17 +330,17 @@ func (s ballotPaper) instructions() string {
 	form := s.form()
 	invalid := s.joinAlternatives(append([]string{s.newWriter().Phrase("ballot.foreign")}, form.Invalid...))
 	if ballot.GradesEveryCandidate(s.rule) { // there are no seats to mention
-		return s.newWriter().Phrase("ballot.guide-rating", "cụm", prose.AsClause(prose.OrganisationName(s.m.Info)),
+		return s.newWriter().Phrase("ballot.guide-rating", "cụm", s.organisationAndYear(),
 			"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
 	}
 	if s.hasNoCandidates() {
 		return s.newWriter().terms.PhraseForElectionOrAward(s.isElection(), "ballot.guide-blank",
-			"cụm", prose.AsClause(prose.OrganisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
+			"cụm", s.organisationAndYear(), "số lượng", s.formatSeatCount(),
 			"loại", s.localise(s.candidateNoun()), "cách đánh dấu", form.Instruction, "lý do", invalid,
 			"ghi chú", s.m.Info.Notice)
 	}
 	return s.newWriter().terms.PhraseForElectionOrAward(s.isElection(), "ballot.guide",
-		"cụm", prose.AsClause(prose.OrganisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
+		"cụm", s.organisationAndYear(), "số lượng", s.formatSeatCount(),
 		"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
 }
 
@@ -371,4 +371,11 @@ func (s ballotPaper) candidateGroups() []meeting.NomineeGroup {
 		return nil
 	}
 	return s.title.GroupsOf(s.names)
+}
+
+// skipsAllVoting reports whether m has agenda items for voting, and all were skipped.
+func skipsAllVoting(m *meeting.Meeting) bool {
+	isOther := func(it *meeting.Item) bool { return it.Part != meeting.Balloting }
+	voting := slices.DeleteFunc(slices.Clone(m.Items), isOther)
+	return len(voting) > 0 && !slices.ContainsFunc(voting, func(it *meeting.Item) bool { return !it.Skipped })
 }

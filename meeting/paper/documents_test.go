@@ -111,7 +111,7 @@ func TestKinds_UseTermsOfEachMeetingType(t *testing.T) {
 		"annual": regexp.MustCompile(`(?i)\bunits?\b|cluster|emulation|pledge|representative|conference|award`),
 	}
 	foreign["board"], foreign["owners"], foreign["chung-cu"] = foreign["annual"], foreign["annual"], foreign["can-bo"]
-	foreign["xep-loai"], foreign["chi-bo"], foreign["general"] = foreign["can-bo"], foreign["can-bo"], foreign["can-bo"]
+	foreign["xep-loai"], foreign["chi-bo"] = foreign["can-bo"], foreign["can-bo"]
 	for _, k := range append(meeting.Templates(), meeting.EnglishTemplates()...) {
 		words := foreign[k.Key]
 		if words == nil {
@@ -119,6 +119,9 @@ func TestKinds_UseTermsOfEachMeetingType(t *testing.T) {
 		}
 		if !k.Form.Persons { // a conference of organisations
 			words = regexp.MustCompile(`(?i)thành viên có mặt trên|cuộc họp|phiên họp|đại hội`)
+		}
+		if k.Key == "general" { // its members may be people or organisations
+			words = regexp.MustCompile(`(?i)đơn vị`)
 		}
 		h := runMeetingOfType(t, k)
 		for _, kind := range paper.Kinds() {

@@ -47,7 +47,7 @@ func TestMinutes_EmulationCluster(t *testing.T) {
 	s.assert(!inventedDetails.MatchString(minutes), "the minutes have a method or a count:\n%s", minutes)
 	s.assert(!strings.Contains(minutes, "Kết luận"), "the minutes repeat the decisions:\n%s", minutes)
 	s.assert(len(m.Decisions) == 5 && len(paper.Counts(m)) == 0, "the record has %d decisions", len(m.Decisions))
-	s.assert(strings.Contains(proposal, "công nhận Hoàn thành tốt nhiệm vụ năm 2031 đối với 07 đơn vị:"),
+	s.assert(strings.Contains(proposal, "công nhận Hoàn thành tốt nhiệm vụ năm 2031 đối với 07 thành viên:"),
 		"the proposal is:\n%s", proposal)
 }
 
@@ -95,9 +95,9 @@ const clusterFacts = `
 Lần lượt 07 đơn vị trình bày kết quả công tác Hội năm 2031 và bảng tự chấm điểm theo giao ước thi đua.
 # 2. Thảo luận, bình xét
 Các đơn vị trao đổi kinh nghiệm xây dựng tổ hợp tác và đối chiếu điểm tự chấm.
-…a) …thống nhất đề nghị Ban Thường vụ Hội Nông dân tỉnh công nhận Hoàn thành tốt nhiệm vụ năm 2031 đối với 07 đơn vị…
-…b) …thống nhất đề nghị Ban Thường vụ Hội Nông dân tỉnh tặng Cờ thi đua đối với 01 đơn vị: Hội Nông dân xã Gò Trăng.
-…c) …tặng Bằng khen đối với 02 đơn vị: Hội Nông dân xã Bến Sao…Hội Nông dân xã Đầm Mây.
+…a) …thống nhất đề nghị Ban Thường vụ Hội Nông dân tỉnh công nhận Hoàn thành tốt nhiệm vụ năm 2031 đối với 07 thành viên…
+…b) …thống nhất đề nghị Ban Thường vụ Hội Nông dân tỉnh tặng Cờ thi đua đối với 01 thành viên: Hội Nông dân xã Gò Trăng.
+…c) …tặng Bằng khen đối với 02 thành viên: Hội Nông dân xã Bến Sao…Hội Nông dân xã Đầm Mây.
 # 3. Bầu Cụm trưởng, Cụm phó năm 2032
 Hội nghị nhất trí bầu …Cụm trưởng…: Hội Nông dân xã Bãi Gió.
 Hội nghị nhất trí bầu …Cụm phó…: Hội Nông dân xã Bến Sao.

@@ -128,7 +128,7 @@ func (w *writer) attendeesForConclusionsNotice() (attendees []string) {
 	switch {
 	case len(attendees) > maxNamed || w.M.HeadCount().ReplacesRollCall():
 		attendees = []string{w.attendance.DescribeTurnout(w.attendance.OverallTurnout())}
-	case len(attendees) > 0 && !w.Settings.Persons:
+	case len(attendees) > 0 && !w.Settings.Persons && w.Settings.Member == "":
 		attendees[0] = w.Localise(lang.Same("đại diện các đơn vị: %s"), attendees[0])
 	}
 	var guests []string

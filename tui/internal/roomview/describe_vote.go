@@ -7,7 +7,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
-	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
@@ -16,16 +15,12 @@ import (
 
 // titleHeading returns the slide heading for the election or award t, which is
 // normally the given subject. If the meeting can only recommend the award to a
-// higher authority, the heading adds that it is proposed, unless the subject
-// already says so.
+// higher authority, the heading adds that it is proposed.
 func (n pictureBuilder) titleHeading(t *meeting.Title, subject string) string {
 	if verb := t.VerbForAwardResult(); verb != "" && !t.GivesEveryCandidateAGrade() {
 		return n.T(text.VerbAndSubject, text.Capitalise(verb), subject)
 	}
 	if t == nil || !n.M.OnlyProposes(t) {
-		return subject
-	}
-	if words := name.Search(subject); strings.HasPrefix(words, "de nghi ") || strings.HasPrefix(words, "proposed ") {
 		return subject
 	}
 	return n.T(text.RoomProposed, subject)

@@ -159,11 +159,16 @@ func (l *layout) arrangeLarge(captions []caption) []block {
 	var fitting []block // from the largest size down
 	var xHeights []int
 	for _, size := range slices.Backward(l.sizes) {
-		if (len(l.Rows)+len(l.Names))*size.XHeight > l.height && (l.isList() || len(l.Names) > 1) {
+		fewestLines := len(l.Rows)/2 + len(l.Names) // rows may take two columns
+		if fewestLines*size.XHeight > l.height && (l.isList() || len(l.Names) > 1) {
 			continue
 		}
 		b := block{slices.Concat(l.typesetMain(size)...), l.isList()}
-		if len(b.lines) > 0 && l.withCaptions(b, captions, 0) != nil {
+		fits := func() bool { return len(b.lines) > 0 && l.withCaptions(b, captions, 0) != nil }
+		if l.isList() && !fits() {
+			b = l.largeColumns(size)
+		}
+		if fits() {
 			fitting, xHeights = append(fitting, b), append(xHeights, size.XHeight)
 		}
 	}
@@ -222,8 +227,8 @@ func (l *layout) withCaptions(main block, captions []caption, largeCount int) []
 	return blocks
 }
 
-// arrangePlain lays out everything as ordinary text. A list is double-spaced if
-// there is space, and takes two columns before it takes several pages. In a
+// arrangePlain lays out everything as ordinary text. A list is spread over
+// the height, and takes two columns before it takes several pages. In a
 // window that is too low, the least important captions are dropped until the
 // main content has half of the height.
 func (l *layout) arrangePlain(captions []caption) []block {
@@ -234,14 +239,14 @@ func (l *layout) arrangePlain(captions []caption) []block {
 	}
 	height := l.heightLeftBy(captions)
 	pages := paginate(splitTallEntries(entries, height), height)
-	switch spaced := (block{lines: doubleSpaced(entries)}); {
+	switch {
 	case !l.isList():
 	case len(pages) > 1:
 		if paired := l.twoColumnPages(height); paired != nil && len(paired) < len(pages) {
 			pages = paired
 		}
-	case spaced.height() <= height:
-		pages = [][]line{spaced.lines}
+	default:
+		pages = [][]line{l.spreadOut(entries, height)}
 	}
 	return l.withCaptions(l.betweenRules(l.currentPage(pages), height), captions, 0)
 }
@@ -279,7 +284,7 @@ func (l *layout) twoColumnPages(height int) (pages [][]line) {
 	return pages
 }
 
-// sideBySide joins one or two columns of ordinary text into single lines. It
+// sideBySide joins one or two columns of text into single lines. It
 // puts the divider between the columns, so that a candidate's votes on the left
 // do not run into another candidate's number on the right.
 func sideBySide(columns [][]line, divider textRun) []line {
@@ -295,20 +300,6 @@ func sideBySide(columns [][]line, divider textRun) []line {
 		for _, r := range right.runs {
 			lines[i].addRun(r, divider.x+divider.Width+r.x)
 		}
-	}
-	return lines
-}
-
-// doubleSpaced returns the lines of entries, which are ordinary text, with a
-// blank line between entries.
-func doubleSpaced(entries [][]line) (lines []line) {
-	var blank line
-	blank.addRun(textRun{Line: letters.Line{Ascent: 2}}, 0)
-	for i, e := range entries {
-		if i > 0 {
-			lines = append(lines, blank)
-		}
-		lines = append(lines, e...)
 	}
 	return lines
 }

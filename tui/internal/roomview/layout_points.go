@@ -30,7 +30,7 @@ func (l *layout) arrangePlainPoints() []block {
 	heading := block{lines: l.wrap(plainSize, l.Heading, Honour, l.width)}
 	_, used := stackBlocks(l.aroundPoints(heading, block{}), 0)
 	entries, height := l.typesetPoints(plainSize), max(2, l.height-used)
-	points := block{lines: doubleSpaced(entries)}
+	points := doubleSpacing.apply(entries)
 	if points.height() > height {
 		points = l.currentPage(paginate(splitTallEntries(entries, height), height))
 	}

@@ -229,8 +229,8 @@ func (s typesetter) typesetTable(size letters.Size, rows []Row) (entries [][]lin
 	if valueOnOwnLine {
 		values = 0
 	}
-	const minBarWidth, maxBarWidth = 8, 40 // in cells
-	bar := min(s.width-marks-names-values-2*gap, maxBarWidth*s.dotsPerCell)
+	const minBarWidth = 8 // in cells
+	bar := s.width - marks - names - values - 2*gap
 	if size.XHeight > 0 || len(rows) == 0 || rows[0].Bar.Total == 0 || bar < minBarWidth*s.dotsPerCell {
 		bar = 0
 	}

@@ -101,6 +101,7 @@ func (a *App) projectorActions() []ui.Action {
 	if a.projectorSetupInUse() != noProjector {
 		actions = append(actions, choose(text.ProjectorUseNone, noProjector))
 	}
+	actions = append(actions, appAction(text.TestSlideName, a.showTestSlide))
 	return append(actions, a.writingActions()...)
 }
 
@@ -120,7 +121,7 @@ func (a *App) setAndSaveProjectorSetup(p projectorSetup) tea.Cmd {
 	case secondScreen:
 		return tea.Batch(save, a.openRoomViewInBrowser())
 	case mirroredProjector:
-		a.status.show(a.t(text.ProjectorNowMirror))
+		return tea.Batch(save, a.checkMirroredProjector())
 	case noProjector:
 		a.status.show(a.t(text.ProjectorNowNone))
 	}
@@ -186,7 +187,7 @@ func (a *App) askAboutProjector(afterAnswer request.Request) {
 	}
 	add(noProjector, text.ProjectorNone, text.ProjectorNoneNote)
 	add(secondScreen, text.ProjectorSecond, text.ProjectorSecondNote)
-	add(mirroredProjector, text.ProjectorMirror, text.ProjectorMirrorNote)
+	add(mirroredProjector, text.ProjectorMirror, a.mirroredProjectorNote())
 	showWriting := func() tea.Cmd { return tea.Batch(a.mirrorAndShowWriting(), a.handle(afterAnswer)) }
 	options = append(options, dialog.Option{
 		Label: a.t(text.ProjectorMirrorWriting), Note: a.t(text.ProjectorMirrorWritingNote),

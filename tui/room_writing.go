@@ -32,6 +32,7 @@ func (a *App) writingActions() []ui.Action {
 func (a *App) mirrorAndShowWriting() tea.Cmd {
 	save := a.setAndSaveProjectorSetup(mirroredProjector)
 	a.setShowsWriting(true)
+	a.recommendSecondScreen()
 	return save
 }
 

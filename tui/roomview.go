@@ -35,7 +35,7 @@ func (a *App) roomActions(c *ui.Context) []ui.Action {
 	act := func(name lang.Text, do func() request.Request, keys ...string) ui.Action {
 		return ui.Action{Keys: keys, Name: name, Do: do}
 	}
-	toggleCover := func() request.Request { a.room.ToggleCover(a.isRoomViewShownElsewhere()); return nil }
+	toggleCover := func() request.Request { a.toggleCover(); return nil }
 	toggleSlide := func() request.Request { a.room.ToggleSlide(a.isRoomViewShownElsewhere()); return nil }
 	out := []ui.Action{act(text.RoomCover, toggleCover, "f9", "ctrl+g"), act(text.RoomHide, toggleSlide, "f12")}
 	return slices.Concat(out, sceneActions(c), a.projectorActions(), textActions(c))
@@ -52,7 +52,7 @@ func (a *App) handleRoomKey(msg tea.Msg) (done bool) {
 	if key, ok := msg.(tea.KeyPressMsg); ok {
 		switch key.String() {
 		case "f9", "ctrl+g":
-			a.room.ToggleCover(a.isRoomViewShownElsewhere())
+			a.toggleCover()
 			return true
 		case "f12":
 			a.room.ToggleSlide(a.isRoomViewShownElsewhere())
@@ -78,7 +78,7 @@ func (a *App) setCountVisibility(r ui.SetCountVisibility) tea.Cmd {
 // isConsoleCovered reports whether this terminal shows the room view or the
 // title slide instead of the console.
 func (a *App) isConsoleCovered() bool {
-	return a.inMeeting() && a.room.CoversConsole(a.isRoomViewShownElsewhere())
+	return a.inMeeting() && (a.room.CoversConsole(a.isRoomViewShownElsewhere()) || a.showsTestSlide())
 }
 
 // isVisibleToRoom reports whether the audience is assumed to see this terminal.
@@ -93,6 +93,9 @@ func (a *App) RoomPicture() (p roomview.Picture, covers bool) {
 		return p, false
 	}
 	f := a.roomFrame()
+	if a.showsTestSlide() && !a.room.ShowsSlide(a.isRoomViewShownElsewhere()) {
+		return roomview.TestSlide(f.Lang, a.slideTheme()), true
+	}
 	p = roomview.Describe(f.Lang, roomview.State{
 		M:          a.ledger.M,
 		Choice:     a.room.Choice,

@@ -3,15 +3,16 @@
 //
 // A [Scene] identifies what to show, and a [Choice] selects one. [Describe] turns
 // the scene into a [Picture], whose largest text is what the chair is saying at
-// that moment. The terminal ([Draw]) and the web page are drawn from the Picture
+// that moment. The terminal ([Renderer]) and the web page are drawn from the Picture
 // alone. A Picture never contains private notes, drafts, sealed totals or overtime.
 // It has text of the public minutes only if the secretary has chosen that text.
-// Draw chooses the size of the letters and the length of the bars of a count.
+// The Renderer uses real type where the terminal shows images (image_*.go), and
+// block letters elsewhere ([Draw]).
 //
 // [Privacy] decides when the room view covers the secretary's own console. In
 // mirrored mode, a projector copies her terminal, so the audience sees either.
 // [Follower] and [Window] show the room view in another process.
 //
 // Of the UI packages it may import terminal, text, theme, widget and its own
-// subpackage letters.
+// subpackages canvas and letters.
 package roomview

@@ -15,7 +15,7 @@ import (
 // An imageLayout fits one Picture into a rectangle of pixels, in real type.
 //
 // A name or sentence is centred, with its captions. A list or a page of text
-// stands below a heading that is aligned left.
+// appears below a heading that is aligned left.
 type imageLayout struct {
 	Picture
 	frame widget.Frame
@@ -24,7 +24,7 @@ type imageLayout struct {
 
 	width, height float64 // within the margins
 	unit          float64 // a hundredth of the height of a slide of ordinary proportions
-	pageLabel     string  // such as "Page 1/3"; empty unless the pages turn by themselves
+	pageLabel     string  // such as "Page 1/3"; empty unless a list has several pages
 }
 
 // The sizes of type, in units. The main content is as large as fits, within these limits.
@@ -137,7 +137,7 @@ func (l *imageLayout) captionSize(main float64) float64 {
 	}
 }
 
-// statementHeader lays out what stands above a statement: the logo of a cover, the
+// statementHeader lays out the part above a statement: the logo of a cover, the
 // overline, the heading in the given size, and a short rule. It keeps clear of a
 // logo in the corner.
 func (l *imageLayout) statementHeader(size float64) panel {

@@ -163,6 +163,13 @@ func (r *Renderer) CanUseRealType(f widget.Frame) bool {
 	return r.terminalHasImages() && f.Theme.CanFillSlides()
 }
 
+// LacksRealType reports whether the terminal of f is known to be unable to show
+// slides in real type. It is false while the terminal's answer is awaited.
+func (r *Renderer) LacksRealType(f widget.Frame) bool {
+	known := f.NoQuadrants || r.support.Protocol != tea.ImageProtocolAuto
+	return known && !r.CanUseRealType(f)
+}
+
 // UsesRealType reports whether the terminal of f can show slides in real type,
 // and the user has not chosen block letters instead.
 func (r *Renderer) UsesRealType(f widget.Frame) bool {

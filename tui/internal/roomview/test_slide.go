@@ -39,7 +39,7 @@ func (r *Renderer) SwitchLabel(f widget.Frame) lang.Text {
 }
 
 // Advice returns a sentence that says which letters the terminal of f uses for
-// slides, and what to do if they are hard to read.
+// slides, and the remedy if they are hard to read.
 func (r *Renderer) Advice(f widget.Frame) lang.Text {
 	switch {
 	case r.UsesRealType(f):

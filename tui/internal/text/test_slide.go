@@ -4,6 +4,7 @@ import "thuky/meeting/lang"
 
 // The slide that tests a projector.
 var (
+	TestSlideName    = lang.Text{"chiếu hình thử", "show the test slide"}
 	TestSlideHeading = lang.Text{"Hình chiếu thử", "Test slide"}
 	TestSlideRows    = []lang.Text{
 		{"Nét chữ liền", "Solid letters"}, {"Dấu rõ: ẫ ệ ở ự", "Accents: é ñ ü"}, {"Số dễ đọc", "Clear figures"},
@@ -15,6 +16,7 @@ var (
 var (
 	UseBlockLetters = lang.Text{"dùng chữ khối", "use block letters"}
 	UseRealType     = lang.Text{"dùng chữ nét", "use real type"}
+	TestSlideKeep   = lang.Text{"dùng kiểu chữ này", "keep these letters"}
 	InRealType      = lang.Text{
 		"Hình chiếu dùng chữ nét. Nếu hình trống hoặc vỡ, nhấn Tab để dùng chữ khối.",
 		"Slides use real type. If the slide is blank or broken, press Tab for block letters.",
@@ -28,6 +30,16 @@ var (
 			"Chiếu bằng trình duyệt trên màn hình thứ hai sẽ rõ hơn: trong hội nghị, nhấn F2 và gõ “màn hình thứ hai”.",
 		"This terminal cannot show images, so long lists have small letters. " +
 			"A second screen with the browser page is better: in a meeting, press F2 and type “second screen”.",
+	}
+	ProjectorMirrorSmallNote = lang.Text{
+		"Ghi chép được che đi. Cửa sổ này không hiện được ảnh nên danh sách có chữ nhỏ: " +
+			"nên chọn “Màn hình thứ hai” để chiếu bằng trình duyệt.",
+		"Your notes are hidden. This terminal has no images, so lists are small: " +
+			"“Second screen”, with the browser page, is better here.",
+	}
+	PreferSecondScreen = lang.Text{
+		"Ở đây danh sách có chữ nhỏ. Chiếu bằng trình duyệt rõ hơn: nhấn F2, gõ “màn hình thứ hai”.",
+		"Lists are small here. The browser page is better: press F2 and type “second screen”.",
 	}
 	CardSlideKeys = lang.Text{
 		"Space: giao diện khác · PgUp: bảng thử · Esc: đóng", "Space: next theme · PgUp: test card · Esc: close",

@@ -1,0 +1,107 @@
+package tui
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// A testSlideDialog asks whether the room can read the test slide, which covers
+// the console while the dialog is on top. The dialog is ordinary text in the
+// control strip, so it is legible even if the terminal fails to show images.
+type testSlideDialog struct {
+	slides *roomview.Renderer
+	frame  func() widget.Frame
+}
+
+// Update implements [dialog.Dialog]. The dialog stays open after a switch of
+// letters, to show the result.
+func (d *testSlideDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result request.Request) {
+	key, _ := msg.(tea.KeyPressMsg)
+	if key.String() == roomview.SwitchKey && d.slides.CanUseRealType(f) {
+		return false, request.Run(d.slides.SwitchLetters)
+	}
+	return key.Code == tea.KeyEnter || key.Code == tea.KeyEscape, nil
+}
+
+// View implements [dialog.Dialog]. Only the control strip shows the dialog, so the
+// box is empty.
+func (d *testSlideDialog) View(widget.Frame) (box string, cursor *tea.Cursor) { return "", nil }
+
+// Keys implements [dialog.Dialog].
+func (d *testSlideDialog) Keys() (next dialog.Key, all []dialog.Key) {
+	if !d.slides.CanUseRealType(d.frame()) {
+		return dialog.CloseKey, []dialog.Key{dialog.CloseKey}
+	}
+	next = dialog.Key{Name: "enter", Description: text.TestSlideKeep}
+	return next, []dialog.Key{next, {Name: roomview.SwitchKey, Description: d.slides.SwitchLabel(d.frame())}}
+}
+
+// ToControlStrip implements [dialog.StripDialog].
+func (d *testSlideDialog) ToControlStrip(f widget.Frame) widget.ControlStrip {
+	s := widget.ControlStrip{Title: f.T(text.TestSlideHeading)}
+	if advice := f.T(d.slides.Advice(f)); widget.Width(advice) > f.W {
+		s.Message = []widget.Span{widget.Plain.Span(advice)}
+	} else {
+		s.Line = f.RenderTone(widget.Plain, advice)
+	}
+	return s
+}
+
+// showTestSlide covers the console with the test slide. It reads the logo again,
+// which the secretary may just have added.
+func (a *App) showTestSlide() tea.Cmd {
+	a.dialogs.Open(&testSlideDialog{a.room.slides, a.consoleFrame})
+	return a.room.slides.LoadLogo()
+}
+
+// showsTestSlide reports whether the test slide covers the console.
+func (a *App) showsTestSlide() bool {
+	_, open := a.dialogs.Top().(*testSlideDialog)
+	return open
+}
+
+// checkMirroredProjector follows the choice of a mirrored projector. If the terminal
+// claims to show images, it shows the test slide. Otherwise it recommends a second screen.
+func (a *App) checkMirroredProjector() tea.Cmd {
+	if a.room.slides.CanUseRealType(a.consoleFrame()) {
+		return a.showTestSlide()
+	}
+	a.status.show(a.t(text.ProjectorNowMirror))
+	a.recommendSecondScreen()
+	return nil
+}
+
+// recommendSecondScreen puts a recommendation of a second screen before the status
+// message, if the terminal lacks real type.
+func (a *App) recommendSecondScreen() {
+	if a.room.slides.LacksRealType(a.consoleFrame()) {
+		a.status.prepend(a.t(text.PreferSecondScreen))
+	}
+}
+
+// mirroredProjectorNote returns the description of a mirrored projector. If the
+// terminal lacks real type, the description recommends a second screen.
+func (a *App) mirroredProjectorNote() lang.Text {
+	if a.room.slides.LacksRealType(a.consoleFrame()) {
+		return text.ProjectorMirrorSmallNote
+	}
+	return text.ProjectorMirrorNote
+}
+
+// toggleCover switches between the room view and the console. It also ends the
+// test slide.
+func (a *App) toggleCover() {
+	wasCovered := a.isConsoleCovered()
+	if a.showsTestSlide() {
+		a.dialogs.Close(a.dialogs.Top())
+	}
+	if a.isConsoleCovered() == wasCovered {
+		a.room.ToggleCover(a.isRoomViewShownElsewhere())
+	}
+}

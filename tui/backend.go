@@ -61,6 +61,9 @@ type Backend interface {
 	ReadText(path string) (lines []string, dropped lang.Text, err error)
 	// ReadOutline is like ReadText, but keeps the levels and labels of an agenda.
 	ReadOutline(path string) (lines []string, dropped lang.Text, err error)
+	// ReadAgenda is like ReadText, but also reads spreadsheets, and keeps the
+	// layout and the place of each line.
+	ReadAgenda(path string) (lines []string, dropped lang.Text, err error)
 	// ReadNotes is like ReadText, but returns the lines as the secretary would
 	// have typed them, with their headings, labels and private notes.
 	ReadNotes(path string) (lines []string, dropped lang.Text, err error)

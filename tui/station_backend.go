@@ -89,6 +89,10 @@ func (stationBackend) ReadOutline(string) ([]string, lang.Text, error) {
 	return nil, lang.Text{}, errNotAllowedAtStation
 }
 
+func (stationBackend) ReadAgenda(string) ([]string, lang.Text, error) {
+	return nil, lang.Text{}, errNotAllowedAtStation
+}
+
 func (stationBackend) ReadNotes(string) ([]string, lang.Text, error) {
 	return nil, lang.Text{}, errNotAllowedAtStation
 }

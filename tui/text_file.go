@@ -1,7 +1,10 @@
 package tui
 
 import (
+	"slices"
+
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
 
@@ -10,6 +13,14 @@ import (
 // open below.
 func (a *App) chooseTextFile(onRead ui.ReadTextFile) request.Request {
 	return ui.TextFileReader{
-		MeetingID: a.screenContext().MeetingID, Below: a.dialogs.Top(), Convert: a.backend.ReadOutline, OnRead: onRead,
-	}.Choose(a.backend.TextFiles)
+		MeetingID: a.screenContext().MeetingID, Below: a.dialogs.Top(), Convert: a.backend.ReadAgenda, OnRead: onRead,
+		Title: text.AgendaPick, EmptyTitle: text.AgendaPickNone,
+	}.Choose(a.agendaFiles)
+}
+
+// agendaFiles lists the files that may hold an agenda: documents, then spreadsheets.
+func (a *App) agendaFiles() []string {
+	documents := a.backend.TextFiles()
+	isListed := func(path string) bool { return slices.Contains(documents, path) }
+	return append(documents, slices.DeleteFunc(a.backend.RosterFiles(), isListed)...)
 }

@@ -10,6 +10,7 @@ import (
 	"thuky/data/templates"
 	"thuky/meeting"
 	"thuky/meeting/roster"
+	"thuky/tui/internal/agendatext"
 )
 
 // Exit statuses. The help of the root command lists them.
@@ -46,7 +47,7 @@ func exitStatus(err error) int {
 		return exitPartial
 	case errors.Is(err, errUsage), errors.As(err, &unknown), errors.As(err, &file) && file.InTheWay(),
 		errors.Is(err, ballots.ErrInput), errors.Is(err, roster.ErrInput), errors.Is(err, templates.ErrInput),
-		errors.Is(err, meeting.ErrNotHeld),
+		errors.Is(err, meeting.ErrNotHeld), errors.Is(err, agendatext.ErrUnusable),
 		fault.Misused(err):
 		return exitBadInput
 	}

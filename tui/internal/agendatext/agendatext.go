@@ -1,13 +1,17 @@
 // Package agendatext reads an agenda from pasted text, or from the lines that
-// data/textfile makes of a file.
+// data/textfile makes of a file. The package does no I/O.
 //
-// [Parse] works in four steps. It splits each line into a row with a label,
-// title, time and lead. It decides which rows are items, which are text under
-// an item, and which are not part of the agenda. It then nests the items, and
-// works out their durations. The package does no I/O.
+// [Draft.Append] proposes a [Role] for every line, and marks the lines about
+// which it has a [Doubt]. The secretary corrects the roles, and [Draft.Agenda]
+// then builds the items. No line is dropped on the way: it becomes part of an
+// item, or it has the role [LeftOut].
 //
-// A label is an item's number as it was written, such as "2." or "b)". A marker
-// is a label or a bullet. The lead is the person who presents an item.
+// The proposal follows the structure of the text: sequences of numbers,
+// headings, emphasis, indentation and tables. The only words that it knows are
+// the title "Agenda", the headings of columns and the units of time.
+//
+// A label is an item's number as it was written, such as "2." or "b)". The lead
+// is the person who presents an item.
 package agendatext
 
 import (
@@ -17,123 +21,122 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 )
 
-// The limits of an agenda. The message for ErrTooLong states them.
+// The limits of an agenda. The first two apply to the whole text, including the
+// lines that are left out.
 const (
+	MaxCharacters = 500_000
+	MaxLines      = 5_000
 	MaxItems      = 500
-	MaxCharacters = 50_000
 )
 
 // DefaultMinutes is the duration of an item for which none was given.
 const DefaultMinutes = 10
 
-// The errors that Parse returns.
+// ErrUnusable is wrapped by every error of this package. Each error has a
+// sentence for the user.
+var ErrUnusable = errors.New("agendatext: the agenda cannot be used")
+
 var (
-	ErrNoItems  = errors.New("agendatext: no items")
-	ErrTooLong  = errors.New("agendatext: the agenda is too long")
-	ErrDuration = errors.New("agendatext: an item lasts more than a day")
+	errNoItems = lang.Errorf(ErrUnusable, lang.Text{
+		"Chưa có mục nào. Hãy ghi mỗi mục của nghị trình trên một dòng.",
+		"There are no items. Put each item of the agenda on its own line.",
+	})
+	errManyCharacters = lang.Errorf(ErrUnusable, lang.Text{
+		"Nghị trình dài hơn 500.000 ký tự. Hãy bỏ các tài liệu kèm theo.",
+		"The agenda has more than 500,000 characters. Remove any attached reports.",
+	})
+	errManyLines = lang.Errorf(ErrUnusable, lang.Text{
+		"Nghị trình có hơn 5.000 dòng. Hãy bỏ các tài liệu kèm theo.",
+		"The agenda has more than 5,000 lines. Remove any attached reports.",
+	})
+	errManyItems = lang.Errorf(ErrUnusable, lang.Text{
+		"Nghị trình có hơn 500 mục. Hãy bỏ bớt dòng.", "The agenda has more than 500 items. Leave some lines out.",
+	})
+	longItem = lang.Text{
+		"Mục ở dòng %d dài hơn 20.000 ký tự. Hãy bỏ bớt phần chữ của mục.",
+		"The item on line %d has more than 20,000 characters. Leave some of its text out.",
+	}
+	longDuration = lang.Text{
+		"Mục ở dòng %d dài hơn 24 giờ. Hãy kiểm tra số phút.",
+		"The item on line %d lasts more than 24 hours. Check its minutes.",
+	}
 )
 
-// Agenda holds the agenda items that [Parse] found in a text, and the lines
-// that it ignored.
-type Agenda struct {
-	Items   []Item   // their levels form a valid outline
-	Skipped []string // lines that belong to no item, such as a letterhead
-}
+// Agenda holds the items of an agenda. Their levels form a valid outline.
+type Agenda struct{ Items []Item }
 
-// Item is one topic of a parsed agenda, with its title, nesting level,
-// presenter (Lead), duration and text.
+// Item is one topic of an agenda, with its title, nesting level, presenter
+// (Lead), duration and text.
 type Item struct {
 	meeting.AgendaLine
 
 	Lead    string
 	Minutes int
 	Text    []string // the paragraphs below the item
+	RowText int      // how many of the paragraphs come from the item's own row
+	Line    int      // the index of the item in [Draft.Lines]
 }
 
-// Parse finds the agenda items in text, such as a pasted list or table. It
-// returns ErrNoItems, ErrTooLong or ErrDuration if the text cannot be used.
-func Parse(text string) (Agenda, error) {
-	if utf8.RuneCountInString(text) > MaxCharacters {
-		return Agenda{}, ErrTooLong
+// Agenda returns the items that the lines make with their current roles. It
+// also returns an error if there are none, or if they exceed a limit.
+func (d *Draft) Agenda() (Agenda, error) {
+	var items []Item
+	var timings []timing
+	var pending timing // from a line that has only a time
+	for i, line := range d.Lines() {
+		r := d.rows[i]
+		switch {
+		case line.Role == AsItem:
+			items = append(items, r.item(i, line.Level, d.LeadsAreText))
+			if !pending.hasStartOrDuration() {
+				pending = r.timing
+			}
+			timings, pending = append(timings, pending), timing{}
+		case line.Role == AsText:
+			items[len(items)-1].Text = append(items[len(items)-1].Text, r.source)
+		case line.Role == AsTime && r.timesNextItem:
+			pending = r.timing
+		case line.Role == AsTime:
+			timings[len(timings)-1] = r.timing
+		}
 	}
-	rows, skipped := separateItemsFromOtherLines(parseRows(text))
+	setItemDurations(items, timings)
+	return Agenda{items}, d.checkLimits(items)
+}
+
+// item returns the item that the row makes, without its duration.
+func (r *row) item(index, level int, leadsAreText bool) Item {
+	it := Item{Lead: r.lead, Text: slices.Clone(r.text), Line: index}
+	it.Level, it.Label, it.Name = level, r.label.text, r.title
 	switch {
-	case len(rows) == 0:
-		return Agenda{}, ErrNoItems
-	case len(rows) > MaxItems:
-		return Agenda{}, ErrTooLong
+	case r.title == "":
+		it.Label, it.Name, it.Lead, it.Text = "", r.source, "", nil
+	case leadsAreText && r.isLeadGuessed:
+		it.Lead, it.Text = "", slices.Insert(it.Text, 0, r.lead)
 	}
-	items := make([]Item, len(rows))
-	for i, line := range assignNestingLevels(rows) {
-		items[i] = Item{AgendaLine: line, Lead: rows[i].lead, Text: rows[i].text}
-		if utf8.RuneCountInString(line.Name+items[i].Lead+strings.Join(items[i].Text, "\n")) > meeting.MaxText {
-			return Agenda{}, ErrTooLong
-		}
-	}
-	setItemDurations(items, rows)
-	if slices.ContainsFunc(items, func(it Item) bool { return it.Minutes > meeting.MaxMinutes }) {
-		return Agenda{}, ErrDuration
-	}
-	return Agenda{items, skipped}, nil
+	it.RowText = len(it.Text)
+	return it
 }
 
-// assignNestingLevels returns the level, label and name of each row. The rows that follow a
-// heading are nested below it.
-func assignNestingLevels(rows []row) []meeting.AgendaLine {
-	headings := assignLevelsToHeadings(slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !r.isHeading }))
-	var lines []meeting.AgendaLine
-	for parentLevel := 0; len(rows) > 0; {
-		end := slices.IndexFunc(rows, func(r row) bool { return r.isHeading })
-		switch end {
-		case 0:
-			parentLevel = headings[0].Level
-			lines, headings, rows = append(lines, headings[0]), headings[1:], rows[1:]
-			continue
-		case -1:
-			end = len(rows)
-		}
-		for _, line := range assignLevelsByListMarker(rows[:end]) {
-			line.Level = min(parentLevel+line.Level, meeting.MaxItemLevel)
-			lines = append(lines, line)
-		}
-		rows = rows[end:]
+// checkLimits returns an error that names the first limit that items exceed.
+func (d *Draft) checkLimits(items []Item) error {
+	switch {
+	case len(items) == 0:
+		return errNoItems
+	case len(items) > MaxItems:
+		return errManyItems
 	}
-	return lines
-}
-
-// assignLevelsToHeadings returns the nesting level, label and name of each row.
-// The rows must all be headings. The level depends on the heading's Markdown
-// depth ("##" is nested in "#") and on its number, such as "2.1".
-//
-// The first heading is taken as the document's title if it has no number and
-// every other heading is deeper. Nothing is nested under the title.
-func assignLevelsToHeadings(rows []row) []meeting.AgendaLine {
-	lines, previous := assignLevelsByListMarker(rows), 0
-	var open []int // the depths of the enclosing headings
-	for i, r := range rows {
-		open = append(slices.DeleteFunc(open, func(depth int) bool { return depth >= r.depth }), r.depth)
-		lines[i].Level = min(max(lines[i].Level, len(open)), previous+1, meeting.MaxItemLevel)
-		previous = lines[i].Level
-		isPeer := func(other row) bool { return other.depth <= r.depth }
-		if i == 0 && r.label == "" && !slices.ContainsFunc(rows[1:], isPeer) {
-			open = nil
+	for _, it := range items {
+		number := d.rows[it.Line].number
+		switch {
+		case utf8.RuneCountInString(it.Name+it.Lead+strings.Join(it.Text, "\n")) > meeting.MaxText:
+			return lang.Errorf(ErrUnusable, longItem, number)
+		case it.Minutes > meeting.MaxMinutes:
+			return lang.Errorf(ErrUnusable, longDuration, number)
 		}
 	}
-	return lines
-}
-
-// assignLevelsByListMarker returns an agenda line for each row, with a nesting level that
-// follows from the row's bullet or number and its indentation.
-func assignLevelsByListMarker(rows []row) []meeting.AgendaLine {
-	entries := make([]string, len(rows))
-	for i, r := range rows {
-		entries[i] = r.indent + strings.TrimSpace(string(r.marker)+" item")
-	}
-	lines := meeting.ParseAgenda(entries)
-	for i, r := range rows {
-		lines[i].Label, lines[i].Name = r.label, r.title
-	}
-	return lines
+	return nil
 }

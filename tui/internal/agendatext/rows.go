@@ -1,7 +1,6 @@
 package agendatext
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,225 +8,84 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting/lazy"
-	"thuky/meeting/markup"
 	"thuky/meeting/name"
 )
 
-// A row is one line of a pasted or imported agenda, split into parts such as
-// its number, time and title.
-type row struct {
+// A content is the meaning of a row's cells.
+type content struct {
 	timing
 
-	source             string // the line without styles
-	indent             string
-	marker             markup.Marker // sets the level; a bullet or a label
-	label, title, lead string
-	text               []string
-	isHeading          bool
-	depth              int  // the number of "#" before a heading
-	hasPence           bool // "50p" is money, because the agenda is not in Vietnamese
-	hasColumns         bool
-	isData             bool // the row belongs to a table that has no sign of being an agenda
-	isHeader           bool // the row names the columns of a table
+	header  *row     // the header of its table; nil if there is none
+	columns []column // as the header names them
+
+	bullet         rune // 0 if there is none
+	label          label
+	previous, next *row // its neighbours in a sequence of labels
+
+	title, lead   string
+	text          []string
+	isLeadGuessed bool // no heading says that the cell is the lead
+	hasUnreadTime bool // a column of times has something else
+	hasPence      bool // "50p" is money, because the agenda is not in Vietnamese
 }
 
-// A column is the purpose of one column of an agenda table, such as times or
-// titles.
-type column int
+var bareNumber = lazy.Regexp(`^\d{1,4}$`)
 
-const (
-	unknownColumn column = iota
-	numberColumn
-	timeColumn
-	lengthColumn
-	titleColumn
-	leadColumn
-	textColumn
-)
-
-// columnHeadings matches a column heading that name.Search has normalised.
-var columnHeadings = lazy.Regexp(`^(?:(no|nr|number|item no|ref|s?tt|so tt)|` +
-	`(time|times|start|start time|end|when|thoi gian|gio)|(min|mins|minutes|duration|length|thoi luong|so phut)|` +
-	`(items?|agenda|agenda items?|topics?|subject|title|business|session|activity|what|noi dung.*|chuong trinh)|` +
-	`(lead|led by|who|owner|presenters?|speakers?|responsible|by|.*phu trach|.*thuc hien|.*trinh bay|chu tri)|` +
-	`(notes?|details|description|purpose|action|pages?|cost|amount|ghi chu|trang))$`)
-
-var (
-	cellSeparator = lazy.Regexp(`[|\t]`)
-	ruleLine      = lazy.Regexp(`^[-=_*|:\s]*$`)
-	headingMark   = lazy.Regexp(`^(#{1,6}) `)
-	bareNumber    = lazy.Regexp(`^\d{1,4}$`)
-)
-
-// parseRows splits each line of an agenda text into parts such as its number,
-// time and title. It skips blank lines and rules such as "-----".
-func parseRows(text string) (rows []row) {
-	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
-	if strings.Contains(text, "\t\"") { // a spreadsheet quotes cells that have line breaks
-		text = markup.ConvertPastedText(text)
+// readCells sets the title, time, lead and text of r. Its label must have been
+// removed from the cells. A cell in a column without a known meaning is
+// classified by its content.
+func (r *row) readCells() {
+	title := -1
+	if slices.Contains(r.columns, titleColumn) {
+		title = r.titleCell()
 	}
-	lines := slices.DeleteFunc(strings.Split(text, "\n"), ruleLine().MatchString)
-	numbered, dotted, hasPence := firstColumnHasRowNumbers(lines), usesDotsInTimesOfDay(lines), !isVietnamese(text)
-	var columns []column
-	for _, line := range lines {
-		rest := strings.TrimLeftFunc(line, unicode.IsSpace)
-		r := row{source: stripEmphasis(strings.ReplaceAll(rest, "\t", " ")), indent: line[:len(line)-len(rest)]}
-		r.hasPence = hasPence
-		if dotted {
-			line, rest = dottedTimeToColon(line), dottedTimeToColon(rest)
-		}
-		switch cells, header := splitCells(line), parseTableHeader(splitCells(line)); {
-		case r.source == "":
-			continue
-		case header != nil:
-			columns, r.isHeader = header, true
-		case len(cells) > 1 && len(cells) <= len(columns):
-			r.indent = ""
-			r.parseCells(cells, columns, true)
-		default:
-			r.parseLine(rest, numbered)
-		}
-		rows = append(rows, r)
-	}
-	return rows
-}
-
-// stripEmphasis returns s without Markdown's marks for bold and italics, and
-// without backslash escapes.
-func stripEmphasis(s string) string {
-	return name.Normalize(strings.TrimPrefix(markup.Text(markup.ParseInline(s)), `\`))
-}
-
-// splitCells splits a line of a table into its cells, at tabs and "|"
-// characters.
-func splitCells(line string) []string {
-	if markup.IsTableRow(line) {
-		line = strings.TrimSuffix(strings.TrimSpace(line)[1:], "|")
-	}
-	cells := cellSeparator().Split(line, -1)
-	for i, cell := range cells {
-		cells[i] = stripEmphasis(strings.TrimSpace(cell))
-	}
-	return cells
-}
-
-// parseTableHeader returns the purpose of each column, such as time or title,
-// if cells are the header of a table. Otherwise it returns nil.
-func parseTableHeader(cells []string) []column {
-	columns, known := make([]column, len(cells)), 0
-	for i, cell := range cells {
-		heading, _, _ := strings.Cut(cell, "(")
-		if match := columnHeadings().FindStringSubmatch(strings.Trim(name.Search(heading), " .:")); match != nil {
-			columns[i] = column(1 + slices.IndexFunc(match[1:], func(s string) bool { return s != "" }))
-			known++
-		} else if cell == "#" {
-			columns[i] = numberColumn
-			known++
-		} else if digits().MatchString(cell) {
-			return nil
-		}
-	}
-	if known < 2 {
-		return nil
-	}
-	return columns
-}
-
-// firstColumnHasRowNumbers reports whether the numbers in the first column of a
-// table are row numbers (1, 2, 3) rather than durations in minutes.
-func firstColumnHasRowNumbers(lines []string) bool {
-	var numbers []int
-	for _, line := range lines {
-		if cells := splitCells(line); len(cells) > 1 && bareNumber().MatchString(cells[0]) {
-			numbers = append(numbers, toInt(cells[0]))
-		}
-	}
-	return len(numbers) > 1 && numbers[0] <= 1 && numbers[1] == numbers[0]+1
-}
-
-// parseLine fills r from one line of an agenda. The line must not be indented
-// or under a table header.
-//
-// A leading number is ambiguous: in "5 | Welcome", the 5 could be an item
-// number or a duration in minutes. It is read as an item number if numbered is
-// true or another cell has a time. Otherwise it is a duration.
-func (r *row) parseLine(line string, numbered bool) {
-	line = strings.TrimPrefix(line, `\`)
-	if mark := headingMark().FindStringSubmatch(line); mark != nil {
-		r.isHeading, r.depth, line = true, len(mark[1]), strings.TrimLeft(line, "# ")
-		r.source = stripEmphasis(line)
-	}
-	cells := splitCells(r.extractListMarker(line))
-	hasTime := slices.ContainsFunc(cells[1:], wholeTime().MatchString)
-	r.parseCells(cells, nil, numbered || hasTime)
-	r.isData = markup.IsTableRow(line) && !slices.ContainsFunc(cells, wholeTime().MatchString)
-}
-
-// extractListMarker moves a bullet or label from the start of s to r, and returns the rest.
-func (r *row) extractListMarker(s string) (remainder string) {
-	marker, rest := markup.CutPastedMarker(s)
-	if marker == "" || r.label != "" {
-		return s
-	}
-	r.marker = cmp.Or(r.marker, marker)
-	if !marker.IsBullet() {
-		r.label = string(marker)
-	}
-	return rest
-}
-
-// parseCells fills r from the cells of a line. A cell in a column without a
-// known meaning is classified by its content. A bare number at the start is the
-// item's number if numbered is true, and otherwise its duration in minutes.
-func (r *row) parseCells(cells []string, columns []column, numbered bool) {
-	r.hasColumns = len(cells) > 1
-	for i, cell := range cells {
-		kind := unknownColumn
-		if i < len(columns) {
-			kind = columns[i]
-		}
-		isNumber := r.hasColumns && bareNumber().MatchString(cell)
-		isFirst := r.title == "" && r.label == "" && kind != timeColumn && kind != lengthColumn
-		marker, _ := markup.CutMarker(cell + " ")
-		time := r.findTime(wholeTime(), cell)
+	for i, cell := range r.cells {
+		kind := r.column(i)
+		canBeTitle := r.title == "" && i >= title && kind.canHoldTitle()
+		mayBeLead := kind == unknownColumn && !slices.Contains(r.columns, leadColumn) && !looksLikeParagraph(cell)
 		switch {
-		case cell == "", cell == "—", cell == "–":
-		case minuteRange().MatchString(cell):
-			ends := minuteRange().FindStringSubmatch(cell)
-			r.rangeStart = toInt(ends[1])
-			r.setDuration(toInt(ends[2]))
-		case isFirst && isNumber && numbered:
-			r.marker, r.label = markup.Marker(cell+"."), cell+"."
-		case isFirst && r.hasColumns && string(marker) == cell:
-			r.extractListMarker(cell + " ")
-		case isNumber && !r.hasLength && kind != textColumn:
-			r.setDuration(toInt(cell))
-		case time != nil && kind == lengthColumn && !wholeLength().MatchString(time[1]):
-			r.setDuration(minutesSinceMidnight(time[1]))
-		case time != nil && r.hasStart && kind == timeColumn && !wholeLength().MatchString(time[1]):
-			r.setDuration(minutesBetweenOn12HourClock(r.start, minutesSinceMidnight(time[1])))
-		case time != nil:
-			r.parseTime(time[1])
+		case isBlank(cell) || r.readTime(cell, kind):
+		case canBeTitle:
+			r.readTitle(cell)
+		case r.lead == "" && (kind == leadColumn || mayBeLead):
+			r.lead, r.isLeadGuessed = cell, mayBeLead
 		default:
-			r.storeCellAsTitlePresenterOrText(cell, kind, slices.Contains(columns, leadColumn))
+			r.text = append(r.text, cell)
+			r.hasUnreadTime = r.hasUnreadTime || kind == timeColumn || kind == lengthColumn
 		}
 	}
+	r.isInTable = r.hasColumns()
 }
 
-// storeCellAsTitlePresenterOrText stores the text of a table cell in the agenda
-// row r. The text becomes the title if r has none and the column can hold
-// titles. Failing that, it becomes the presenter if r has none and the column
-// can hold presenters. Any other text is added to the description as a
-// paragraph.
-func (r *row) storeCellAsTitlePresenterOrText(cell string, kind column, hasLeadColumn bool) {
-	switch {
-	case r.title == "" && kind != leadColumn && kind != timeColumn && kind != numberColumn:
-		r.parseTitle(cell)
-	case r.lead == "" && (kind == leadColumn || (kind == unknownColumn && !hasLeadColumn)):
-		r.lead = cell
-	default:
-		r.text = append(r.text, cell)
+// readTime stores a cell that holds only a time or a duration, and reports
+// whether it does. A row keeps its first start and duration, so that a further
+// one is not lost.
+func (r *row) readTime(cell string, kind column) bool {
+	if kind == lengthColumn {
+		cell = strings.TrimSuffix(cell, ".0")
 	}
+	time := r.findTime(wholeTime(), cell)
+	isClock := time != nil && !wholeLength().MatchString(time[1])
+	isEnd := isClock && r.hasStart && !wholePeriod().MatchString(time[1])
+	switch {
+	case r.hasLength && r.hasStart && (isClock || kind != lengthColumn):
+		return false
+	case minuteRange().MatchString(cell):
+		ends := minuteRange().FindStringSubmatch(cell)
+		r.rangeStart = toInt(ends[1])
+		r.setDuration(toInt(ends[2]))
+	case len(r.cells) > 1 && bareNumber().MatchString(cell) && !r.hasLength && kind != textColumn:
+		r.setDuration(toInt(cell))
+	case isClock && kind == lengthColumn:
+		r.setDuration(minutesSinceMidnight(time[1]))
+	case isEnd && (kind == timeColumn || r.title == ""):
+		r.setDuration(minutesBetweenOn12HourClock(r.start, minutesSinceMidnight(time[1])))
+	case time != nil:
+		r.parseTime(time[1])
+	default:
+		return false
+	}
+	return true
 }
 
 // timeIsPartOfTitle reports whether the time or duration at the start of the
@@ -244,14 +102,12 @@ func timeIsPartOfTitle(timeMatch []string, s string) bool {
 	return wholeLength().MatchString(time) || minutesSinceMidnight(time) >= 2*halfDay || looksLikeParagraph(rest)
 }
 
-// parseTitle sets the title of the agenda row r from s. It also stores any
-// label or time at either end of s. For example, "2. Budget (15 min)" gives the
-// title "Budget".
-func (r *row) parseTitle(s string) {
-	s = r.extractListMarker(s)
+// readTitle sets the title of the agenda row r from s. It also stores any time
+// at either end of s. For example, "Budget (15 min)" gives the title "Budget".
+func (r *row) readTitle(s string) {
 	if match := r.findTime(leadingTime(), s); match != nil && !timeIsPartOfTitle(match, s) {
 		r.parseTime(match[1])
-		s = r.extractListMarker(s[len(match[0]):])
+		s = s[len(match[0]):]
 	}
 	for range 2 { // a period and a duration
 		if match := r.findTime(trailingTime(), s); match != nil && match[0] != s {
@@ -273,14 +129,43 @@ func (r *row) findTime(pattern *regexp.Regexp, s string) (submatches []string) {
 	return match
 }
 
-// isVietnamese reports whether text seems to be in Vietnamese, meaning that
-// more than a quarter of its words have non-ASCII letters.
-func isVietnamese(text string) bool {
-	words, accented := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) }), 0
-	for _, word := range words {
-		if utf8.RuneCountInString(word) < len(word) {
-			accented++
-		}
-	}
-	return 4*accented > len(words)
+// hasColumns reports whether the row is in a table, or has several filled cells.
+// A pair such as "Venue:" and its value does not count.
+func (r *row) hasColumns() bool {
+	filled := slices.DeleteFunc(slices.Clone(r.cells), isBlank)
+	isPair := len(filled) == 2 && strings.HasSuffix(filled[0], ":")
+	return r.header != nil || (!isPair && (r.isTableRow || len(filled) > 1))
+}
+
+func (r *row) isLabelled() bool { return r.label.text != "" }
+
+// isMarked reports whether the row is laid out like an agenda item: it is a
+// heading, or has a bullet, label, time or columns.
+func (r *row) isMarked() bool {
+	isListed := r.bullet != 0 || r.isLabelled()
+	return isListed || r.depth > 0 || r.hasStartOrDuration() || r.isInTable
+}
+
+// isOnlyTime reports whether the row has a time and nothing else.
+func (r *row) isOnlyTime() bool {
+	return r.hasStartOrDuration() && r.title+r.lead+r.label.text == "" && r.text == nil
+}
+
+// isEmphasised reports whether the row is a short title in bold or in capitals.
+func (r *row) isEmphasised() bool {
+	isCapitals := strings.ContainsFunc(r.title, unicode.IsUpper) && !strings.ContainsFunc(r.title, unicode.IsLower)
+	return (r.isBold || isCapitals) && r.title != "" && !looksLikeParagraph(r.title)
+}
+
+// couldBeTitle reports whether the row is neither a paragraph nor a detail such
+// as "Venue: the library".
+func (r *row) couldBeTitle() bool {
+	return r.title != "" && !looksLikeParagraph(r.title) && !strings.Contains(r.source, ": ")
+}
+
+// looksLikeParagraph reports whether s reads as a paragraph rather than a title.
+func looksLikeParagraph(s string) bool {
+	const sentence, paragraph = 5, 30 // words
+	words := len(strings.Fields(s))
+	return words >= paragraph || (words >= sentence && strings.HasSuffix(s, "."))
 }

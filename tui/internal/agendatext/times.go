@@ -46,6 +46,7 @@ type timing struct {
 	start, minutes      int
 	hasStart, hasLength bool
 	mayBeLength         bool // start was written like "1:30", which may be a duration
+	isInTable           bool // the row has columns, so its duration does not cover its sub-items
 }
 
 // parseTime sets the start, the duration or both from s, such as "9:00", "15
@@ -125,11 +126,11 @@ const longestGap = 5 * hour
 // at most five hours after the previous start time. The very first value stays
 // a time of day if the first three values are in increasing order. Otherwise
 // the value becomes a duration.
-func resolveAmbiguousTimes(rows []row) {
+func resolveAmbiguousTimes(rows []timing) {
 	var starts []*timing
 	for i := range rows {
 		if rows[i].hasStart {
-			starts = append(starts, &rows[i].timing)
+			starts = append(starts, &rows[i])
 		}
 	}
 	for i, t := range starts {
@@ -148,7 +149,7 @@ func resolveAmbiguousTimes(rows []row) {
 // "from minute 10 to minute 30", so the duration is 20 minutes. Otherwise it
 // means "between 10 and 30 minutes long", and the duration stays at the upper
 // limit, 30.
-func convertMinuteRangesToDurations(rows []row) {
+func convertMinuteRangesToDurations(rows []timing) {
 	previous := 0
 	for i, r := range rows {
 		if r.rangeStart == previous && r.minutes >= previous {
@@ -165,7 +166,7 @@ func convertMinuteRangesToDurations(rows []row) {
 // To avoid counting time twice, it skips an item that only groups its
 // sub-items. It also skips an item that an earlier item's duration already
 // covers.
-func setItemDurations(items []Item, rows []row) {
+func setItemDurations(items []Item, rows []timing) {
 	resolveAmbiguousTimes(rows)
 	convertMinuteRangesToDurations(rows)
 	coveredUntil := 0 // index of the first item that no earlier time covers
@@ -182,7 +183,7 @@ func setItemDurations(items []Item, rows []row) {
 		case r.hasStart && next < end: // its sub-items divide its time
 		case r.hasLength && hasNextStart:
 			items[i].Minutes, coveredUntil = r.minutes, next
-		case r.hasLength && r.hasColumns: // in a table, sub-items have their own durations
+		case r.hasLength && r.isInTable: // in a table, sub-items have their own durations
 			items[i].Minutes = r.minutes
 		case r.hasLength:
 			items[i].Minutes, coveredUntil = r.minutes, max(coveredUntil, end)
@@ -220,5 +221,23 @@ func usesDotsInTimesOfDay(lines []string) bool {
 	return len(times) > 1 || hasOtherTimes
 }
 
-// dottedTimeToColon rewrites a time such as "7.15" at the start of line as "7:15".
-func dottedTimeToColon(line string) string { return dottedTime().ReplaceAllString(line, "$1$2:$3$4") }
+// rewriteDottedTimes rewrites a number such as "7.15" at the start of each row
+// as "7:15", if such numbers are times of day.
+func rewriteDottedTimes(rows []*row) {
+	lines := make([]string, len(rows))
+	for i, r := range rows {
+		lines[i] = r.source
+		if at := slices.Index(r.columns, timeColumn); at >= 0 && at < len(r.cells) {
+			r.cells[at] = dottedTimeToColon(r.cells[at])
+		}
+	}
+	if !usesDotsInTimesOfDay(lines) {
+		return
+	}
+	for _, r := range rows {
+		r.cells[0] = dottedTimeToColon(r.cells[0])
+	}
+}
+
+// dottedTimeToColon rewrites a time such as "7.15" at the start of s as "7:15".
+func dottedTimeToColon(s string) string { return dottedTime().ReplaceAllString(s, "$1$2:$3$4") }

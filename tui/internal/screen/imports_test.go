@@ -46,7 +46,7 @@ func TestImports_FollowDocumentedOrder(t *testing.T) {
 		"countview", "dialog", "disclosure", "label", "request", "roomview", "spelling", "text", "theme", "widget",
 	}
 	checkImports(t, "../ui", allowed)
-	allowed = append(allowed, "ui", "editor", "agendatext", "review")
+	allowed = append(allowed, "ui", "editor", "agendatext", "sheetview", "review")
 	for _, name := range documentedOrder(t) {
 		checkImports(t, name, allowed)
 		allowed = append(allowed, "screen/"+name)

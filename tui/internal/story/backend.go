@@ -387,6 +387,11 @@ func (b *Backend) ReadOutline(path string) (lines []string, dropped lang.Text, e
 	return b.ReadText(path)
 }
 
+// ReadAgenda returns the same as ReadText.
+func (b *Backend) ReadAgenda(path string) (lines []string, dropped lang.Text, err error) {
+	return b.ReadText(path)
+}
+
 // ReadNotes returns the same as ReadText.
 func (b *Backend) ReadNotes(path string) (lines []string, dropped lang.Text, err error) {
 	return b.ReadText(path)

@@ -8,7 +8,6 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/agendatext"
 )
 
 // Errors in user input that are detected before the meeting validates it.
@@ -255,18 +254,6 @@ var errorSentences = map[error]lang.Text{
 	ErrSubItemEdge: {
 		"Mục con chỉ đổi chỗ trong mục chứa nó. Muốn đưa ra ngoài, hãy nhấn Ctrl+← trước.",
 		"A sub-item moves only within its item. To take it out, press Ctrl+← first.",
-	},
-	agendatext.ErrNoItems: {
-		"Không tìm thấy mục nào. Hãy ghi mỗi mục của nghị trình trên một dòng.",
-		"No items were found. Put each item of the agenda on its own line.",
-	},
-	agendatext.ErrTooLong: {
-		"Nghị trình quá dài: tối đa 500 mục, 50.000 ký tự, mỗi mục 20.000 ký tự. Hãy bỏ các tài liệu kèm theo.",
-		"The agenda is too long. The limits are 500 items, 50,000 characters, and 20,000 in one item. " +
-			"Leave out any attached reports.",
-	},
-	agendatext.ErrDuration: {
-		"Có mục dài hơn 24 giờ. Hãy kiểm tra cột số phút.", "An item lasts more than 24 hours. Check the minutes.",
 	},
 	ErrItemLine: {
 		"Dòng %v chưa đúng: “%v”. Viết số phút | nội dung | người phụ trách, như 10 | Báo cáo | Thư ký.",

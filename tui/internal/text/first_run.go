@@ -40,19 +40,9 @@ var (
 		"Ctrl+E sửa · + thêm · Del xóa · Ctrl+↑↓ đổi chỗ · hoặc dán cả nghị trình",
 		"Ctrl+E edit · + add · Del remove · Ctrl+↑↓ move · or paste a whole agenda",
 	}
-	AgendaPasteTitle  = lang.Text{"Thay nghị trình bằng các mục này?", "Replace the agenda with these items?"}
-	AgendaPasteAccept = lang.Text{"thay nghị trình", "replace the agenda"}
-	AgendaPasteHint   = lang.Text{
-		"Dán tiếp để thêm mục. Sau khi thay, vẫn sửa được từng mục.",
-		"Paste again to add more. You can edit each item afterwards.",
-	}
-	AgendaImport      = lang.Text{"lấy nghị trình từ tệp", "import an agenda from a file"}
-	AgendaSkipped     = lang.Text{"Số dòng bị bỏ qua, ghi ở cuối: %d.", "Lines left out, listed last: %d."}
-	AgendaSkippedLine = lang.Text{"(bỏ qua) %s", "(left out) %s"}
-	AgendaChosen      = lang.Text{"Nghị trình này sẽ được dùng khi lưu.", "This agenda will be used when you save."}
-	TextFileFailed    = lang.Text{"Không dùng được tệp", "The file could not be used"}
-	AgendaResume      = lang.Text{"mở nghị trình đang soạn dở", "resume the unsaved agenda"}
-	ToReview          = lang.Text{"Cần xem lại: %s", "To review: %s"}
+	TextFileFailed = lang.Text{"Không dùng được tệp", "The file could not be used"}
+	AgendaResume   = lang.Text{"mở nghị trình đang soạn dở", "resume the unsaved agenda"}
+	ToReview       = lang.Text{"Cần xem lại: %s", "To review: %s"}
 )
 
 // appointedTexts maps a role to the message that reports who has it.

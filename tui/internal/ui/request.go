@@ -69,7 +69,7 @@ type Reply struct {
 	Do        func(*Context) request.Request
 }
 
-// ReadTextFile is a request to let the user choose a .docx, .md or .txt file, and
+// ReadTextFile is a request to let the user choose a file with an agenda, and
 // to call the function with its text and a sentence about any content that was
 // lost. The text keeps the levels and labels of an agenda. The function's request
 // is handled, or its error is shown.

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -18,6 +19,9 @@ type TextFileReader struct {
 	Below     dialog.Dialog // the dialog that stays open meanwhile; nil for none
 	Convert   func(path string) (lines []string, dropped lang.Text, err error)
 	OnRead    ReadTextFile
+
+	// Title and EmptyTitle head the list of files, if Convert accepts other formats.
+	Title, EmptyTitle lang.Text
 }
 
 // Choose returns a request that lets the user choose a file, and reads it. list
@@ -26,7 +30,8 @@ func (r TextFileReader) Choose(list func() []string) request.Request {
 	return request.Background(func() tea.Msg {
 		paths := list()
 		return Reply{MeetingID: r.MeetingID, Dialog: r.Below, Do: func(c *Context) request.Request {
-			return OpenDialog{Dialog: FilePicker(c, text.IncludePick, text.IncludePickNone, paths, r.Read)}
+			title, emptyTitle := cmp.Or(r.Title, text.IncludePick), cmp.Or(r.EmptyTitle, text.IncludePickNone)
+			return OpenDialog{Dialog: FilePicker(c, title, emptyTitle, paths, r.Read)}
 		}}
 	})
 }

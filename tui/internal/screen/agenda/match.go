@@ -19,38 +19,37 @@ func assignItemIDsAndTypes(
 	items []meeting.NewItem, outline []meeting.AgendaLine, known []*meeting.Item, newID func() meeting.ID,
 ) {
 	matches := matchToExistingItems(items, known)
-	restoreLabelsAndLevels(outline, matches, known)
 	for i, old := range matches {
+		outline[i] = withOldLabel(outline[i], old)
 		items[i].Name = outline[i].Name
 		items[i].ID, items[i].Part = itemIDAndType(items[i].Name, old, newID)
 	}
 }
 
-// restoreLabelsAndLevels gives edited agenda lines the labels and nesting
-// levels of their original items, if plain text could not express them. For
-// example, the label "Part A" would otherwise become part of the name.
-//
-// It modifies editedLines. originalItems[i] is the original of editedLines[i],
-// or nil if the line is new. oldAgenda is the whole agenda before the edit.
-func restoreLabelsAndLevels(editedLines []meeting.AgendaLine, originalItems, oldAgenda []*meeting.Item) {
+// withOldLabel returns line with the label of its original item, if plain text
+// could not express it. For example, the label "Part A" would otherwise become
+// part of the name. old is nil if the line is new.
+func withOldLabel(line meeting.AgendaLine, old *meeting.Item) meeting.AgendaLine {
+	if old == nil || line.Label != "" {
+		return line
+	}
+	if rest, hasLabel := strings.CutPrefix(line.Name, old.Label+" "); hasLabel {
+		line.Label, line.Name = old.Label, rest
+	}
+	return line
+}
+
+// hasLostLevel reports whether line is on another level than its original item
+// only because plain text cannot express that level. oldAgenda is the whole
+// agenda before the edit.
+func hasLostLevel(line meeting.AgendaLine, old *meeting.Item, oldAgenda []*meeting.Item) bool {
+	if line.Level == old.Level || withOldLabel(line, old).Label != old.Label {
+		return false
+	}
 	asWritten := meeting.ParseAgenda(ui.Labels(oldAgenda, func(it *meeting.Item) string {
 		return it.AgendaLine().String()
 	}))
-	previousLevel := 0
-	for i, old := range originalItems {
-		line := &editedLines[i]
-		if old != nil {
-			rest, hasLabel := strings.CutPrefix(line.Name, old.Label+" ")
-			if hasLabel && line.Label == "" {
-				line.Label, line.Name = old.Label, rest
-			}
-			if line.Label == old.Label && line.Level == asWritten[slices.Index(oldAgenda, old)].Level {
-				line.Level = old.Level
-			}
-		}
-		line.Level = min(line.Level, previousLevel+1)
-		previousLevel = line.Level
-	}
+	return line.Level == asWritten[slices.Index(oldAgenda, old)].Level
 }
 
 // itemIDAndType returns the ID and type (such as opening or voting) for an

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
@@ -37,19 +38,7 @@ func requestToSaveEventsIfValid(
 // text and motions. If they have neither, it returns removal unchanged, without
 // asking.
 func confirmItemRemoval(c *ui.Context, items []*meeting.Item, removal request.Request) request.Request {
-	var effects []string
-	for _, it := range items {
-		isTyped := func(t meeting.Text) bool { return !t.Plain }
-		if slices.ContainsFunc(c.Meeting.TypedTextsInSection(meeting.ItemSection(it.ID)), isTyped) {
-			effects = append(effects, c.T(text.ItemTextMoves, it.Name))
-		}
-		if note, exists := c.Meeting.Text(meeting.NoteKey(it.ID)); exists && note.Plain { // part of the item itself
-			effects = append(effects, c.T(text.ItemLosesNote, it.Name))
-		}
-		for _, motion := range it.Submissions {
-			effects = append(effects, c.T(text.ItemLosesMotion, it.Name, text.PlainTextOnOneLine(motion.Question)))
-		}
-	}
+	effects := RemovalEffects(c, c.Meeting, items)
 	if effects == nil {
 		return removal
 	}
@@ -57,4 +46,22 @@ func confirmItemRemoval(c *ui.Context, items []*meeting.Item, removal request.Re
 	return ui.OpenDialog{
 		Dialog: dialog.NewConfirm(c.Clock, c.T(text.ItemLossTitle), effects, c.T(text.RemoveYes), removal),
 	}
+}
+
+// RemovalEffects returns sentences that say what happens to the text and motions
+// of the given items if they are removed from m. It returns nil if they have neither.
+func RemovalEffects(l lang.Speaker, m *meeting.Meeting, items []*meeting.Item) (effects []string) {
+	for _, it := range items {
+		isTyped := func(t meeting.Text) bool { return !t.Plain }
+		if slices.ContainsFunc(m.TypedTextsInSection(meeting.ItemSection(it.ID)), isTyped) {
+			effects = append(effects, l.T(text.ItemTextMoves, it.Name))
+		}
+		if note, exists := m.Text(meeting.NoteKey(it.ID)); exists && note.Plain { // part of the item itself
+			effects = append(effects, l.T(text.ItemLosesNote, it.Name))
+		}
+		for _, motion := range it.Submissions {
+			effects = append(effects, l.T(text.ItemLosesMotion, it.Name, text.PlainTextOnOneLine(motion.Question)))
+		}
+	}
+	return effects
 }

@@ -1,0 +1,117 @@
+package command
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"thuky/data"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/agendatext"
+	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/text"
+)
+
+// An agendaFile is the agenda that the new command reads from a file.
+type agendaFile struct {
+	agenda  agendatext.Agenda
+	lines   []agendatext.Line
+	dropped lang.Text // a sentence about the content that the lines lack
+	losses  []string  // sentences about the text and motions of the items that it replaces
+}
+
+// readAgendaFile reads the agenda at path. It returns nil if path is empty.
+func readAgendaFile(path string) (*agendaFile, error) {
+	if path == "" {
+		return nil, nil
+	}
+	lines, dropped, err := data.Backend{}.ReadAgenda(path)
+	if err != nil {
+		return nil, err
+	}
+	var draft agendatext.Draft
+	if err := draft.Append(strings.Join(lines, "\n")); err != nil {
+		return nil, err
+	}
+	read, err := draft.Agenda()
+	return &agendaFile{agenda: read, lines: draft.Lines(), dropped: dropped}, err
+}
+
+// addAgenda adds the agenda in file to the new meeting b, and prints how each of
+// its lines was read. It does nothing if file is nil.
+func (p *program) addAgenda(b *data.Beginning, file *agendaFile) error {
+	if file == nil {
+		return nil
+	}
+	if b.Known {
+		return usageError(lang.Text{
+			"--agenda chỉ dùng được khi lập hội nghị mới. Hãy dùng --into new, hoặc lấy nghị trình ở màn hình 1.",
+			"--agenda works only for a new meeting. Use --into new, or import the agenda on screen 1.",
+		})
+	}
+	events, err := meeting.Begin(b.Bodies, time.Now(), meeting.SecretarySeat)
+	if err != nil {
+		return err
+	}
+	m, err := meeting.Fold(events)
+	if err != nil {
+		return err
+	}
+	bodies, removed := agenda.PayloadsToReplaceAgenda(m, file.agenda, data.Backend{}.NewID)
+	b.Bodies, file.losses = append(b.Bodies, bodies...), agenda.RemovalEffects(p.lang, m, removed)
+	p.printAgendaFile(file)
+	return nil
+}
+
+// printAgendaFile prints each line of file with its number and role.
+func (p *program) printAgendaFile(file *agendaFile) {
+	items := file.agenda.Items
+	for _, line := range file.lines {
+		reading := line.Source
+		if line.Role == agendatext.AsItem {
+			reading, items = p.describeAgendaItem(items[0]), items[1:]
+		}
+		reading = p.translate(text.AgendaLine, line.Number, "["+p.translate(text.AgendaRole(line))+"] "+reading)
+		if line.Doubt == agendatext.NoDoubt {
+			fmt.Fprintln(p.out, reading)
+		} else {
+			p.out.printRedLine(reading + "  ? " + p.translate(text.AgendaDoubt[line.Doubt]))
+		}
+	}
+	if file.dropped != (lang.Text{}) {
+		fmt.Fprintln(p.out, file.dropped[p.lang])
+	}
+	for _, loss := range file.losses {
+		p.out.printRedLine(loss)
+	}
+	fmt.Fprintln(p.out, text.AgendaTally(p.lang, file.lines))
+}
+
+// describeAgendaItem returns the heading of an item, with its lead and duration.
+func (p *program) describeAgendaItem(it agendatext.Item) string {
+	parts := []string{agenda.ItemHeading(it)}
+	if it.Lead != "" {
+		parts = append(parts, it.Lead)
+	}
+	if it.Minutes > 0 {
+		parts = append(parts, p.translate(text.Minutes, it.Minutes))
+	}
+	return strings.Join(parts, " · ")
+}
+
+// check returns an error that wraps errCheckFailed if the user should check the
+// agenda. It returns nil if file is nil.
+func (file *agendaFile) check() error {
+	if file == nil {
+		return nil
+	}
+	doubts := agendatext.CountDoubts(file.lines) + len(file.losses)
+	if doubts == 0 {
+		return nil
+	}
+	return fmt.Errorf("%w: %w", errCheckFailed, lang.Errorf(nil, lang.Text{
+		"Số chỗ cần xem trong nghị trình: %d. Muốn sửa, hãy mở hội nghị rồi lấy lại tệp ở màn hình 1.",
+		"Points to check in the agenda: %d. To correct them, open the meeting and import the file again on screen 1.",
+	}, doubts))
+}

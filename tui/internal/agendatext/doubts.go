@@ -1,0 +1,108 @@
+package agendatext
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// doubtNeighbours marks the rows on either side of the extent, unless they
+// clearly differ from its items or are set apart from them.
+func (e *extent) doubtNeighbours() {
+	if before := e.first - 1; before >= 0 && e.rows[before].role == LeftOut && e.mayBeFirstItem(before) {
+		e.rows[before].doubt = MayBelong
+	}
+	if after := e.last + 1; after < len(e.rows) {
+		r, isLastLine := e.rows[after], after == len(e.rows)-1
+		if !r.followsGap || r.style() != (style{}) || isLastLine {
+			r.doubt = MayBelong
+		}
+	}
+}
+
+// mayBeFirstItem reports whether the row with the given index, which is just
+// above the extent, may be an item.
+func (e *extent) mayBeFirstItem(index int) bool {
+	r, first := e.rows[index], e.rows[e.first]
+	isAlike, isPlain := r.style() == first.style(), r.style() == style{}
+	if index < e.start { // it was read as the document's title
+		return len(strings.Fields(r.title)) > 2 && (isAlike || (isPlain && !first.isLabelled()))
+	}
+	if isPlain {
+		return isAlike || (r.couldBeTitle() && !hasSuffixIn(r.title, ".,:") && !first.followsGap)
+	}
+	isSubheading := r.depth > 0 && index > 0
+	return isAlike || isSubheading || r.hasStartOrDuration() || r.header != nil
+}
+
+// doubtOtherLists marks the lists and tables that are left out. Above the
+// document's title, only numbers and times suggest items.
+func (e *extent) doubtOtherLists() {
+	shortest := map[mark]int{numbered: 1, timed: 2, bulleted: 2, headed: 2, tabular: 3}
+	for _, s := range findSeries(e.rows) {
+		outside := slices.DeleteFunc(slices.Clone(s.rows), func(i int) bool {
+			return e.rows[i].role != LeftOut || (i < e.start && s.mark != numbered && s.mark != timed)
+		})
+		isLetterhead := s.mark == headed && s.last() < e.first && !s.isSpread()
+		if s.mark == emphasised || isLetterhead || len(outside) < shortest[s.mark] {
+			continue
+		}
+		for _, i := range outside {
+			e.rows[i].doubt = MayBeItem
+		}
+	}
+}
+
+// doubtTakenRows marks the rows within the extent whose roles are a guess.
+func (e *extent) doubtTakenRows() {
+	rows, hasCaptions := e.rows[e.first:e.last+1], e.mostItemsHaveText(e.last)
+	for i, r := range rows {
+		isUnnumbered := e.core == numbered && !r.isLabelled() && r.bullet == 0 && r.indent <= e.model.indent
+		isAmongNumbered := slices.ContainsFunc(rows[:i], (*row).isLabelled) &&
+			slices.ContainsFunc(rows[i:], (*row).isLabelled)
+		switch {
+		case r.role == AsItem && r.breaksSequence():
+			r.doubt = BreaksSequence
+		case r.role == AsItem && r.hasUnreadTime:
+			r.doubt = UnreadTime
+		case r.role == AsItem && isUnnumbered && !isAmongNumbered && r.header == nil:
+			r.doubt = MayNotBelong
+		case r.role == AsText && !r.isInCell && e.resemblesItem(r, hasCaptions):
+			r.doubt = MayBeItem
+		}
+		if r.role == AsItem && r.isLeadGuessed && r.header != nil {
+			r.header.doubt = GuessedLead
+		}
+	}
+	if e.core == unmarked && len(rows) > 1 && !isBareList(rows) {
+		e.model.doubt = NoStructure
+	}
+}
+
+// isBareList reports whether rows, which form no series, look like items and
+// nothing else.
+func isBareList(rows []*row) bool {
+	isUnlikeItem := func(r *row) bool {
+		hasDigits := strings.ContainsFunc(r.title, unicode.IsDigit)
+		return !r.isMarked() && (!r.couldBeTitle() || r.isEmphasised() || hasDigits)
+	}
+	startsUnmarked := !rows[0].isMarked() && slices.ContainsFunc(rows, (*row).isMarked)
+	return !startsUnmarked && !slices.ContainsFunc(rows, isUnlikeItem)
+}
+
+// resemblesItem reports whether a row that is read as text may be an item that
+// its author marked differently from the others. hasCaptions says that most
+// items have text, so that a short line is no surprise.
+func (e *extent) resemblesItem(r *row, hasCaptions bool) bool {
+	const longestTitle = 4 // words
+	if r.isMarked() {
+		return r.isLabelled() && !r.isTableRow
+	}
+	l := findLabel(r.source)
+	hasNumber := e.model.isLabelled() && l.style == e.model.label.style && l.rest != ""
+	isShort := r.couldBeTitle() && len(strings.Fields(r.title)) <= longestTitle && !hasSuffixIn(r.title, ".,:;")
+	isAligned := r.indent < e.model.indent+indentStep
+	standsOut := e.core != numbered && r.isEmphasised()
+	isLoneTitle := isShort && isAligned && !hasCaptions
+	return hasNumber || standsOut || isLoneTitle
+}

@@ -1,0 +1,128 @@
+package agendatext
+
+import (
+	"slices"
+
+	"thuky/meeting"
+)
+
+// indentStep is the smallest difference in indentation that is deliberate.
+const indentStep = 2
+
+// An outline holds the items that enclose the next one, outermost first.
+type outline []*row
+
+// nestNewItems sets the level of each item that has none. An item that would be
+// too deep becomes text, unless the secretary has made it an item.
+func (d *Draft) nestNewItems() {
+	items := slices.DeleteFunc(slices.Clone(d.rows), func(r *row) bool { return r.role != AsItem })
+	var open outline
+	levels := map[*row]int{}
+	for i, r := range items {
+		next := &row{}
+		if i+1 < len(items) {
+			next = items[i+1]
+		}
+		parents := open.parentsOf(r, next)
+		if level, ok := levels[r.previous]; ok && !r.startsSubList(open) {
+			parents = min(level-1, len(open))
+		}
+		if r.level > 0 {
+			parents = min(parents, r.level-1)
+		} else {
+			r.nest(open, parents)
+		}
+		open = append(open[:parents], r)
+		levels[r] = len(open)
+	}
+}
+
+// nest sets the level of r, which has the given number of parents in open.
+func (r *row) nest(open outline, parents int) {
+	r.level = min(parents+1, meeting.MaxItemLevel)
+	switch {
+	case r.isDecided:
+	case parents >= meeting.MaxItemLevel:
+		r.role, r.natural, r.doubt = AsText, AsText, TooDeep
+	case r.restarts(open, parents):
+		r.doubt = BreaksSequence
+	}
+}
+
+// startsSubList reports whether r is numbered below an open item, as "4.1" is below "4.".
+func (r *row) startsSubList(open outline) bool {
+	return slices.ContainsFunc(open, func(parent *row) bool { return r.label.isBelow(parent.label) })
+}
+
+// restarts reports whether r, which has the given number of parents in open,
+// has a label that does not continue that of the item before it on its level.
+func (r *row) restarts(open outline, parents int) bool {
+	if !r.isLabelled() || r.previous != nil || parents == len(open) {
+		return false
+	}
+	return open[parents].isLabelled()
+}
+
+// parentsOf returns how many of the open items enclose r. next is the item after r.
+func (open outline) parentsOf(r, next *row) int {
+	for i, parent := range slices.Backward(open) {
+		if r.label.isBelow(parent.label) {
+			return i + 1
+		}
+	}
+	if len(open) == 0 || r.startsNestedList(open) {
+		return len(open)
+	}
+	for i, sibling := range slices.Backward(open) {
+		isAligned := r.indent < sibling.indent+indentStep && sibling.indent < r.indent+indentStep
+		if sibling.style() == r.style() && (isAligned || r.isLabelled() || r.depth > 0) {
+			return i
+		}
+	}
+	if at := slices.Index(open, next.previous); at >= 0 && r.bullet == 0 && !r.isLabelled() {
+		return at // it stands between two items of one list
+	}
+	parents := len(open)
+	for parents > 0 && !open[parents-1].canEnclose(r, next) {
+		parents--
+	}
+	return parents
+}
+
+// startsNestedList reports whether r starts to count again within an item that
+// is numbered in the same style. It must be indented, or the outer list must
+// continue after it.
+func (r *row) startsNestedList(open outline) bool {
+	above := open[len(open)-1]
+	if !r.label.isFirst() || r.previous != nil || r.depth > 0 || !above.isLabelled() {
+		return false
+	}
+	return r.indent > above.indent || (r.indent == above.indent && above.next != nil)
+}
+
+// canEnclose reports whether child, which differs in style, is a sub-item of r.
+// next is the item after child.
+func (r *row) canEnclose(child, next *row) bool {
+	own, other := r.style(), child.style()
+	switch {
+	case r.depth > 0 || child.depth > 0:
+		isAboveList := r.depth == 0 && r.next != nil
+		return isAboveList || (r.depth > 0 && (child.depth == 0 || child.depth > r.depth))
+	case child.indent >= r.indent+indentStep:
+		return true
+	case own.mark == emphasised && (other.mark != numbered || child.label.isFirst()):
+		return true
+	case own.mark == bulleted && child.indent <= r.indent-indentStep:
+		return false
+	case other.mark == bulleted:
+		return true
+	case other.mark == numbered:
+		isZero := slices.Equal(child.label.numbers, []int{0})
+		startsList := child.label.isFirst() && !isZero
+		isLoneInSchedule := own.mark == timed && next.style() == own && child.next == nil
+		return child.label.isLettered() || (startsList && !isLoneInSchedule)
+	}
+	isSchedule := other.mark == timed && child.hasStart && next.style() == other
+	isSection := own.mark == unmarked && child.header != nil
+	return isSection || (isSchedule && !r.hasStartOrDuration() && own.mark != unmarked)
+}

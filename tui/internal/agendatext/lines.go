@@ -1,0 +1,167 @@
+package agendatext
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+)
+
+// A row is one line or table row of an agenda's text.
+type row struct {
+	layout
+	content
+
+	number int    // its place in the text
+	source string // its text, without styles
+
+	natural          Role // the role that it has if it lies within the agenda
+	role             Role
+	level            int // of an item; 0 until it is nested
+	doubt            Doubt
+	isDecided        bool // the secretary has chosen the role
+	timesNextItem    bool // it has only a time, which comes before its item
+	isTimedFromAbove bool // such a time precedes it
+}
+
+// A layout is the appearance of a row.
+type layout struct {
+	cells       []string // one cell, unless the row has columns
+	indent      int
+	depth       int // of a heading; 0 for any other row
+	leadingTabs int // they indent the row, or stand for empty cells
+	isBold      bool
+	isTableRow  bool // it is written between bars
+	isInCell    bool // it is a further line of a cell in the row above
+	followsGap  bool // an empty line precedes it
+}
+
+// cellBreak separates the lines within a cell, as in Markdown.
+const cellBreak = "<br>"
+
+var (
+	ruleLine    = lazy.Regexp("^[-=_*|:~`\\s]*$")
+	headingMark = lazy.Regexp(`^(#{1,6}) +`)
+)
+
+// readRows splits text into rows, and reads their labels, times and titles. The
+// first line of text has the given number.
+func readRows(text string, firstNumber int) []*row {
+	if strings.Contains(text, "\t\"") { // a spreadsheet quotes cells that have line breaks
+		text = markup.ConvertPastedText(text)
+	}
+	rows := splitRows(strings.Split(text, "\n"), firstNumber)
+	hasPence := !isVietnamese(text)
+	for _, r := range rows {
+		r.hasPence = hasPence
+	}
+	readTableHeaders(rows)
+	rows = splitTallRows(rows)
+	rewriteDottedTimes(rows)
+	readLabels(rows)
+	for _, r := range rows {
+		r.readCells()
+	}
+	return rows
+}
+
+// splitRows returns a row for each line that has text. It joins a line to the
+// one above if it continues it.
+func splitRows(lines []string, firstNumber int) (rows []*row) {
+	followsGap := false
+	for i, line := range lines {
+		r := newRow(line)
+		if ruleLine().MatchString(line) || r.source == "" {
+			followsGap = followsGap || !markup.IsHeaderRule(line)
+			continue
+		}
+		r.number, r.followsGap, followsGap = firstNumber+i, followsGap, false
+		if last := len(rows) - 1; last >= 0 && r.continues(rows[last]) {
+			rows[last].source += " " + r.source
+			rows[last].cells[0] += " " + r.cells[0]
+			continue
+		}
+		rows = append(rows, r)
+	}
+	return rows
+}
+
+// newRow returns the layout and the source of a line.
+func newRow(line string) *row {
+	const tab = "    "
+	rest := strings.TrimLeftFunc(line, unicode.IsSpace)
+	r := &row{}
+	r.indent = utf8.RuneCountInString(strings.ReplaceAll(line[:len(line)-len(rest)], "\t", tab))
+	if mark := headingMark().FindStringSubmatch(rest); mark != nil {
+		r.depth, rest = len(mark[1]), rest[len(mark[0]):]
+	}
+	spans := markup.ParseInline(strings.ReplaceAll(rest, "\x00", ""))
+	r.isBold = !slices.ContainsFunc(spans, func(s markup.Span) bool {
+		return !s.Bold && strings.ContainsFunc(strings.ReplaceAll(s.Text, cellBreak, ""), unicode.IsLetter)
+	})
+	rest = strings.TrimPrefix(markup.Text(spans), `\`)
+	r.isTableRow = markup.IsTableRow(rest)
+	r.cells = splitCells(rest)
+	r.source = name.Normalize(strings.NewReplacer(`\|`, "|", cellBreak, " ").Replace(rest))
+	r.leadingTabs = len(line) - len(strings.TrimLeft(line, "\t"))
+	return r
+}
+
+// splitCells splits a line into its cells, at tabs and bars. A bullet or label
+// that a tab follows stays in one cell with its text.
+func splitCells(line string) []string {
+	const escapedBar = "\x00"
+	line = strings.ReplaceAll(line, `\|`, escapedBar)
+	if markup.IsTableRow(line) {
+		line = strings.TrimSuffix(strings.TrimSpace(line)[1:], "|")
+	} else if marker, rest := markup.CutPastedMarker(line); marker != "" && !strings.HasPrefix(rest, "|") {
+		line = string(marker) + " " + rest
+	}
+	cells := strings.Split(strings.ReplaceAll(line, "\t", "|"), "|")
+	for i, cell := range cells {
+		cells[i] = name.Normalize(strings.ReplaceAll(cell, escapedBar, "|"))
+	}
+	return cells
+}
+
+// continues reports whether r is the rest of the row above. That is so if the
+// row above is only a label, or is a long line that wraps in mid-sentence.
+func (r *row) continues(above *row) bool {
+	const narrowestPage = 50
+	hasCells := func(r *row) bool { return len(r.cells) > 1 || r.isTableRow }
+	if hasCells(r) || hasCells(above) || r.depth > 0 {
+		return false
+	}
+	if bullet, _ := cutBullet(r.cells[0]); bullet != 0 || findLabel(r.cells[0]).isCertain {
+		return false
+	}
+	if l := findLabel(above.source); l.isCertain && l.rest == "" && len(l.numbers) == 1 {
+		return true
+	}
+	wraps := utf8.RuneCountInString(above.source) >= narrowestPage && !hasSuffixIn(above.source, ".!?:;")
+	return wraps && above.depth == 0 && !r.followsGap && startsWith(r.source, unicode.IsLower)
+}
+
+func startsWith(s string, is func(rune) bool) bool {
+	first, _ := utf8.DecodeRuneInString(s)
+	return s != "" && is(first)
+}
+
+// hasSuffixIn reports whether s ends in one of the given characters.
+func hasSuffixIn(s, characters string) bool { return strings.TrimRight(s, characters) != s }
+
+// isVietnamese reports whether text seems to be in Vietnamese, meaning that
+// more than a quarter of its words have non-ASCII letters.
+func isVietnamese(text string) bool {
+	words, accented := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) }), 0
+	for _, word := range words {
+		if utf8.RuneCountInString(word) < len(word) {
+			accented++
+		}
+	}
+	return 4*accented > len(words)
+}

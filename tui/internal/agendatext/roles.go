@@ -1,0 +1,106 @@
+package agendatext
+
+import "slices"
+
+// proposeRoles sets the role of each row, and any doubt about it.
+func proposeRoles(rows []*row) {
+	demoteLoneHeadings(rows)
+	e := findExtent(rows)
+	e.setNaturalRoles()
+	e.takeTail()
+	letterhead := map[string]bool{}
+	for i, r := range rows {
+		isRepeat := letterhead[r.source] && r.natural != AsItem // as at the top of a further page
+		if r.natural == AsColumns || (i >= e.first && i <= e.last && !isRepeat) {
+			r.role = r.natural
+		}
+		if i < e.first {
+			letterhead[r.source] = true
+		}
+	}
+	e.doubtNeighbours()
+	e.doubtOtherLists()
+	e.doubtTakenRows()
+}
+
+// demoteLoneHeadings removes the heading style from the only heading of its
+// depth, if other rows have the same bullet without that style.
+func demoteLoneHeadings(rows []*row) {
+	count := map[int]int{}
+	for _, r := range rows {
+		count[r.depth]++
+	}
+	for _, r := range rows {
+		isAlike := func(other *row) bool { return other.depth == 0 && other.bullet == r.bullet }
+		if r.depth > 0 && count[r.depth] == 1 && r.bullet != 0 && slices.ContainsFunc(rows, isAlike) {
+			r.depth = 0
+		}
+	}
+}
+
+// setNaturalRoles sets the role that each row has if it is part of the agenda.
+func (e *extent) setNaturalRoles() {
+	item := &row{}     // the latest item
+	timesLead := false // a time on its own line comes before its item
+	for i, r := range e.rows {
+		if i == e.first {
+			item, timesLead = &row{}, false
+		}
+		switch {
+		case r.isHeader() && (e.model.isInTable || slices.Contains(r.columns, timeColumn)):
+			r.natural = AsColumns
+		case r.isOnlyTime():
+			lacksTime := !item.hasStartOrDuration() && (item.depth > 0 || item.isLabelled())
+			timesLead = timesLead || !lacksTime
+			r.natural, r.timesNextItem = AsTime, timesLead
+		case r.title != "" && i > 0 && e.rows[i-1].timesNextItem:
+			r.natural, r.isTimedFromAbove, item = AsItem, true, r
+		case i == e.first || e.isItem(i, item):
+			r.natural, item = AsItem, r
+		default:
+			r.natural = AsText
+		}
+	}
+}
+
+// isItem reports whether the row with the given index starts an item, rather
+// than continuing the item above.
+func (e *extent) isItem(index int, item *row) bool {
+	r := e.rows[index]
+	switch {
+	case r.title == "" || r.isHeader():
+		return r.isLabelled() && e.model.isInTable && (r.lead != "" || r.text != nil)
+	case r.depth > 0:
+		return true
+	case r.isInTable && !e.model.isInTable && e.core != unmarked: // it may be a table of figures
+		isOfCore := r.isLabelled() && (!r.isTableRow || r.firstInSequence() == e.model)
+		return isOfCore || slices.ContainsFunc(r.cells, wholeTime().MatchString)
+	case r.isLabelled() || (r.hasStartOrDuration() && !r.isInCell):
+		return true
+	case r.isInCell:
+		return false
+	case r.isInTable:
+		explainsItem := e.core == numbered && item.isLabelled() && r.lead == "" && !r.isEmphasised()
+		return !explainsItem && (!r.isStrayCell() || r.couldBeTitle())
+	case r.bullet != 0:
+		return e.isBulletItem(index, item)
+	case e.core == unmarked:
+		return item.depth == 0 && (!looksLikeParagraph(r.title) || looksLikeParagraph(item.title))
+	}
+	return (e.core == emphasised && r.isEmphasised()) || e.isSectionTitle(index)
+}
+
+// isBulletItem reports whether the bulleted row with the given index is an item.
+// A list that explains an item, or follows its text, is text.
+func (e *extent) isBulletItem(index int, item *row) bool {
+	r := e.rows[index]
+	if index == 0 || (r.bullet == e.model.bullet && r.indent < e.model.indent+indentStep) {
+		return true
+	}
+	above := e.rows[index-1]
+	if above.bullet == r.bullet && above.indent == r.indent && !above.isOnlyTime() {
+		return above.natural == AsItem
+	}
+	isSibling := item.bullet == r.bullet && r.indent <= item.indent
+	return isSibling || (above.natural != AsText && !looksLikeParagraph(r.title))
+}

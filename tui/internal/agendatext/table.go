@@ -1,0 +1,195 @@
+package agendatext
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// A column is the purpose of one column of an agenda table, such as times or
+// titles.
+type column int
+
+const (
+	unknownColumn column = iota
+	numberColumn
+	timeColumn
+	lengthColumn
+	titleColumn
+	leadColumn
+	textColumn
+)
+
+func (c column) canHoldTitle() bool { return c != leadColumn && c != timeColumn && c != numberColumn }
+
+// columnHeadings matches a column heading that name.Search has normalised.
+var columnHeadings = lazy.Regexp(`^(?:(#|no|nr|number|item no|ref|s?tt|so tt)|` +
+	`(time|times|start|start time|end|when|thoi gian|gio)|(min|mins|minutes|duration|length|thoi luong|so phut)|` +
+	`(items?|agenda|agenda items?|topics?|subject|title|business|session|activity|what|noi dung.*|chuong trinh)|` +
+	`(lead|led by|who|owner|presenters?|speakers?|responsible|by|.*phu trach|.*thuc hien|.*trinh bay|chu tri)|` +
+	`(notes?|details|description|purpose|action|pages?|cost|amount|ghi chu|trang))$`)
+
+// readTableHeaders finds the rows that name the columns of a table, and gives
+// each row the header that applies to it.
+func readTableHeaders(rows []*row) {
+	var header *row
+	isAdjacent := false // only rows with columns have followed the header
+	for i, r := range rows {
+		if header != nil && r.leadingTabs > 0 && r.leadingTabs+len(r.cells) == len(header.cells) {
+			r.cells, r.indent = append(make([]string, r.leadingTabs), r.cells...), 0
+		}
+		startsTable := i == 0 || len(rows[i-1].cells) != len(r.cells) || r.followsGap
+		r.columns = readHeader(r.cells, rows[i+1:], startsTable && r.isTableRow)
+		switch {
+		case len(r.cells) == 1:
+			isAdjacent = false
+		case r.columns != nil:
+			header, r.header, isAdjacent = r, r, true
+		case header != nil && r.fitsHeader(header, isAdjacent):
+			r.header, r.columns, r.indent = header, header.columns, 0
+		}
+	}
+}
+
+// fitsHeader reports whether r has the columns of header. A row may lack the
+// last cells only if no other text separates it from the header.
+func (r *row) fitsHeader(header *row, isAdjacent bool) bool {
+	missing := len(header.cells) - len(r.cells)
+	return header.isTableRow == r.isTableRow && (missing == 0 || (missing > 0 && isAdjacent))
+}
+
+// readHeader returns the purpose of each column if cells are the header of a
+// table, and otherwise nil. A header has two known headings. The first row of a
+// table is also a header if it lacks the numbers or times of the rows below.
+func readHeader(cells []string, below []*row, startsTable bool) []column {
+	columns, known := make([]column, len(cells)), 0
+	for i, cell := range cells {
+		heading, _, _ := strings.Cut(strings.ReplaceAll(cell, cellBreak, " "), "(")
+		if heading != "#" {
+			heading = strings.Trim(name.Search(heading), " .:")
+		}
+		if match := columnHeadings().FindStringSubmatch(heading); match != nil {
+			columns[i] = column(1 + slices.IndexFunc(match[1:], func(s string) bool { return s != "" }))
+			known++
+		} else if digits().MatchString(cell) || findLabel(cell).isCertain {
+			return nil
+		}
+	}
+	if known >= 2 {
+		return columns
+	}
+	for i, cell := range cells {
+		lacksFigure := func(r *row) bool { return len(r.cells) != len(cells) || !isFigure(r.cells[i]) }
+		headsFigures := cell != "" && len(below) >= 2 && !slices.ContainsFunc(below[:2], lacksFigure)
+		if startsTable && len(cells) > 1 && (headsFigures || columns[i] == titleColumn) {
+			return columns
+		}
+	}
+	return nil
+}
+
+// isFigure reports whether a cell holds only a time or a label.
+func isFigure(cell string) bool {
+	l := findLabel(cell)
+	return (l.text != "" && l.rest == "" && !l.hasWords) || wholeTime().MatchString(cell)
+}
+
+// splitTallRows returns rows with a further row for each line of a cell, so that
+// each line can have a role of its own.
+func splitTallRows(rows []*row) (split []*row) {
+	for _, r := range rows {
+		lines := make([][]string, len(r.cells))
+		for i, cell := range r.cells {
+			lines[i] = slices.DeleteFunc(strings.Split(cell, cellBreak), func(s string) bool { return s == "" })
+			r.cells[i] = name.Normalize(strings.Join(lines[i], " "))
+		}
+		isListOfFigures := func(cell []string) bool {
+			hasWords := slices.ContainsFunc(cell, func(s string) bool { return !isFigure(strings.TrimSpace(s)) })
+			return len(cell) > 1 && !hasWords
+		}
+		figures, title := slices.IndexFunc(lines, isListOfFigures), r.titleCell()
+		switch {
+		case r.isHeader() || title < 0 || len(lines[title]) < 2:
+			split = append(split, r)
+		case figures >= 0:
+			split = append(split, r.splitAcross(lines, len(lines[figures]) != len(lines[title]))...)
+		default:
+			split = append(split, r.splitCell(title, lines[title])...)
+		}
+	}
+	return split
+}
+
+// titleCell returns the index of the cell that holds the row's title, or -1 if
+// there is none.
+func (r *row) titleCell() int {
+	found := -1
+	for i, cell := range r.cells {
+		kind := r.column(i)
+		switch {
+		case isBlank(cell) || (isFigure(cell) && len(r.cells) > 1) || !kind.canHoldTitle():
+		case kind == titleColumn:
+			return i
+		case found < 0 && strings.ContainsFunc(cell, unicode.IsLetter):
+			found = i
+		}
+	}
+	return found
+}
+
+// splitAcross returns a row for each line of a table row whose cells are lists
+// side by side. isUneven says that the lists differ in length.
+func (r *row) splitAcross(lines [][]string, isUneven bool) (rows []*row) {
+	for i := range len(slices.MaxFunc(lines, func(a, b []string) int { return len(a) - len(b) })) {
+		next := *r
+		next.cells = make([]string, len(lines))
+		for at, cell := range lines {
+			if i < len(cell) {
+				next.cells[at] = name.Normalize(cell[i])
+			}
+		}
+		next.source = joinCells(next.cells)
+		if isUneven {
+			next.doubt = UnevenCells
+		}
+		rows = append(rows, &next)
+	}
+	return rows
+}
+
+// splitCell leaves the first of a cell's lines in the row, and returns the row
+// followed by one for each other line.
+func (r *row) splitCell(index int, lines []string) []*row {
+	r.cells[index] = name.Normalize(lines[0])
+	r.source = joinCells(r.cells)
+	rows := []*row{r}
+	for _, line := range lines[1:] {
+		next := &row{number: r.number, source: name.Normalize(line)}
+		next.cells, next.isInCell, next.hasPence = []string{next.source}, true, r.hasPence
+		next.indent = r.indent + indentStep
+		if next.source != "" {
+			rows = append(rows, next)
+		}
+	}
+	return rows
+}
+
+func joinCells(cells []string) string {
+	return name.Normalize("| " + strings.Join(cells, " | ") + " |")
+}
+
+// isBlank reports whether a cell is empty, or has a dash in place of a value.
+func isBlank(cell string) bool { return cell == "" || cell == "—" || cell == "–" }
+
+func (r *row) isHeader() bool { return r.header == r }
+
+// column returns the purpose of the row's cell with the given index.
+func (r *row) column(index int) column {
+	if index < len(r.columns) {
+		return r.columns[index]
+	}
+	return unknownColumn
+}

@@ -1,0 +1,111 @@
+package text
+
+import (
+	"thuky/meeting/lang"
+	"thuky/tui/internal/agendatext"
+)
+
+// Texts for pasting or importing an agenda.
+var (
+	AgendaImport   = lang.Text{"lấy nghị trình từ tệp", "import an agenda from a file"}
+	AgendaPick     = lang.Text{"Chọn tệp Word, tệp chữ hoặc bảng tính", "Choose a Word, text or spreadsheet file"}
+	AgendaPickNone = lang.Text{
+		"Gõ hoặc dán đường dẫn tệp Word, tệp chữ hoặc bảng tính",
+		"Type or paste the path of a Word, text or spreadsheet file",
+	}
+	AgendaPasteTitle  = lang.Text{"Thay nghị trình bằng các mục này?", "Replace the agenda with these items?"}
+	AgendaPasteAccept = lang.Text{"thay nghị trình", "replace the agenda"}
+	AgendaPasteHint   = lang.Text{
+		"Dán tiếp để thêm mục. Sau khi thay, vẫn sửa được từng mục.",
+		"Paste again to add more. You can edit each item afterwards.",
+	}
+	AgendaChosen   = lang.Text{"Nghị trình này sẽ được dùng khi lưu.", "This agenda will be used when you save."}
+	AgendaQuestion = lang.Text{"Dùng nghị trình này? [c/K]", "Use this agenda? [y/N]"}
+
+	AgendaRoleColumn    = lang.Text{"hiểu là", "read as"}
+	AgendaTextColumn    = lang.Text{"nội dung", "text"}
+	AgendaLeadColumn    = lang.Text{"phụ trách", "lead"}
+	AgendaMinutesColumn = lang.Text{"thời gian", "time"}
+	AgendaTypeColumn    = lang.Text{"loại mục", "type"}
+	AgendaSourceColumn  = lang.Text{"bản gốc", "as written"}
+
+	AgendaLine     = lang.Text{"Dòng %d: %s", "Line %d: %s"}
+	AgendaItemType = lang.Text{"Loại mục: %s.", "Type: %s."}
+	AgendaSelected = lang.Text{"Số dòng đang chọn: %d.", "Lines selected: %d."}
+	AgendaCounts   = lang.Text{"Số mục: %d · dòng chữ: %d · dòng bỏ qua: %d", "Items: %d · text: %d · left out: %d"}
+	AgendaDoubts   = lang.Text{"cần xem (?): %d", "to check (?): %d"}
+
+	AgendaLineIs    = lang.Text{"Dòng này là:", "This line is:"}
+	AgendaLinesAre  = lang.Text{"Các dòng này là:", "These lines are:"}
+	AgendaRoleHints = []lang.Text{
+		{"1 2 3 mục cấp 1, 2, 3", "1 2 3 an item on that level"},
+		{"4 chữ dưới mục", "4 text"},
+		{"0 bỏ qua", "0 left out"},
+	}
+	KeyAgendaSelect = lang.Text{"chọn nhiều", "select"}
+	KeyAgendaLevel  = lang.Text{"đổi cấp", "level"}
+	KeyAgendaTake   = lang.Text{"lấy", "include"}
+	KeyAgendaLeads  = lang.Text{"phụ trách hay chữ", "lead or text"}
+
+	agendaLevel = lang.Text{"mục cấp %d", "level %d"}
+	agendaRoles = map[agendatext.Role]lang.Text{
+		agendatext.LeftOut:   {"bỏ qua", "left out"},
+		agendatext.AsText:    {"chữ", "text"},
+		agendatext.AsTime:    {"giờ", "time"},
+		agendatext.AsColumns: {"tên cột", "headings"},
+	}
+)
+
+// AgendaRole returns a word or two for the role of a line of an agenda.
+func AgendaRole(line agendatext.Line) lang.Text {
+	if line.Role == agendatext.AsItem {
+		return agendaLevel.With(line.Level)
+	}
+	return agendaRoles[line.Role]
+}
+
+// AgendaDoubt explains each doubt about a line of an agenda.
+var AgendaDoubt = map[agendatext.Doubt]lang.Text{
+	agendatext.MayBeItem: {"Dòng này giống một mục.", "This line looks like an item."},
+	agendatext.MayBelong: {"Dòng này có thể thuộc nghị trình.", "This line may be part of the agenda."},
+	agendatext.MayNotBelong: {
+		"Dòng này có thể không thuộc nghị trình.", "This line may not be part of the agenda.",
+	},
+	agendatext.BreaksSequence: {
+		"Số của mục này không nối tiếp mục trước.", "This number does not follow the one before it.",
+	},
+	agendatext.TooDeep: {
+		"Nghị trình chỉ có ba cấp, nên dòng này thành chữ dưới mục.",
+		"An agenda has only three levels, so this line becomes text.",
+	},
+	agendatext.NoStructure: {
+		"Các mục không có số hay tiêu đề, nên mỗi dòng ngắn thành một mục.",
+		"The items have no numbers or headings, so every short line becomes one.",
+	},
+	agendatext.UnevenCells: {
+		"Các ô trong hàng này có số dòng khác nhau, nên có thể bị ghép lệch.",
+		"The cells of this row have different numbers of lines, and may be paired wrongly.",
+	},
+	agendatext.UnreadTime: {
+		"Không đọc được thời gian của mục này, nên ô ấy thành chữ dưới mục.",
+		"The time of this item cannot be read, so it becomes text.",
+	},
+	agendatext.GuessedLead: {
+		"Một cột chưa rõ nghĩa được hiểu là người phụ trách.", "An unknown column is read as the lead.",
+	},
+}
+
+// AgendaTally returns the numbers of items, of lines of text, of lines that are
+// left out and, if there are any, of doubts.
+func AgendaTally(l lang.Speaker, lines []agendatext.Line) string {
+	count := map[agendatext.Role]int{}
+	for _, line := range lines {
+		count[line.Role]++
+	}
+	leftOut := count[agendatext.LeftOut] + count[agendatext.AsColumns]
+	tally := l.T(AgendaCounts, count[agendatext.AsItem], count[agendatext.AsText], leftOut)
+	if n := agendatext.CountDoubts(lines); n > 0 {
+		tally += " · " + l.T(AgendaDoubts, n)
+	}
+	return tally
+}

@@ -2,48 +2,52 @@ package command
 
 import (
 	"path/filepath"
-	"regexp"
 	"strings"
-	"sync/atomic"
 	"testing"
+	"time"
 
-	"thuky/data"
-	"thuky/data/backup"
-	"thuky/data/demo"
 	"thuky/data/fixture"
+	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui"
-	"thuky/tui/internal/teatest"
 )
 
-func TestTutorial_LeadsToQuotedMinutes(t *testing.T) {
-	t.Parallel()
-	s := &secretary{t: t, meetingID: demo.ID, clock: &atomic.Int64{}, exportDir: t.TempDir()}
-	s.setClock(14, 0)
-	s.openDatabase(filepath.Join(t.TempDir(), "practice.db"))
-	backend := data.Backend{Keeper: backup.Keep(s.store), Out: s.exportDir, Lang: lang.English}
-	app, err := tui.New(backend, tui.Options{Lang: lang.English, Now: s.now})
-	fixture.Must(t, err)
-	s.term = teatest.Start(t, app, 80, 24)
-
-	page := string(fixture.Read(t, "../docs/getting-started/tutorial.md"))
-	for _, row := range keyCells(page) {
-		s.followTableRow(row)
-	}
-
-	s.term.Want("FINAL")
-	files, err := filepath.Glob(filepath.Join(s.exportDir, "*", "minutes.docx"))
-	if err != nil || len(files) != 1 {
-		t.Fatalf("the minutes are %q, %v", files, err)
-	}
-	minutes := docxText(t, files[0])
-	quoted := regexp.MustCompile(`(?m)^> (.*)`).FindStringSubmatch(page)[1]
-	for _, want := range []string{
-		quoted, "The library", "a balance of £840",
-		"Cleo Marsh to carry out this decision (due: next meeting)",
+// The test presses exactly the keys that each tutorial lists.
+func TestTutorial_LeadsToMinutesAndNextMeeting(t *testing.T) {
+	for _, c := range []struct {
+		l        lang.Lang
+		page     string
+		minutes  []string
+		nextPage []string
+	}{
+		{
+			lang.English, "../docs/getting-started/tutorial.md",
+			[]string{"RIVERSIDE CHESS CLUB", "Agreed: to buy two chess clocks.", "Cleo to order the clocks"},
+			[]string{"20 January (done)", "The new clocks have arrived."},
+		},
+		{
+			lang.Vietnamese, "../docs/vi/ghi-bien-ban.md",
+			[]string{"TỔ VĂN PHÒNG", "Kết luận: Mỗi người đóng 50.000 đồng.", "Hà thu quỹ"},
+			[]string{"đã thực hiện", "Quỹ đã thu đủ."},
+		},
 	} {
-		if !strings.Contains(minutes, want) {
-			t.Errorf("the minutes lack %q:\n%s", want, minutes)
-		}
+		t.Run(c.l.String(), func(t *testing.T) {
+			t.Parallel()
+			s := newMinuteTaker(t, c.l, time.Date(2026, time.December, 8, 19, 0, 0, 0, meeting.Zone))
+			for _, row := range keyCells(string(fixture.Read(t, c.page))) {
+				s.followTableRow(row)
+			}
+			s.term.Want(c.nextPage...)
+
+			files, err := filepath.Glob(filepath.Join(s.exportDir, "*", "*.docx"))
+			if err != nil || len(files) != 1 {
+				t.Fatalf("the minutes are %q, %v", files, err)
+			}
+			minutes := docxText(t, files[0])
+			for _, want := range c.minutes {
+				if !strings.Contains(minutes, want) {
+					t.Errorf("the minutes lack %q:\n%s", want, minutes)
+				}
+			}
+		})
 	}
 }

@@ -382,6 +382,17 @@ func TestPrivateNote_LeavesNoteOfSpeech(t *testing.T) {
 	}
 }
 
+func TestPrivateNote_CanBeginOutsideEditor(t *testing.T) {
+	t.Parallel()
+	for screen, bodies := range map[string][]meeting.Body{"1": atReport(), "3": append(atReport(), runningSpeech...)} {
+		s := story.Open(t, bodies).Press(screen)
+		s.Type("// ask his cousin")
+		s.Want("// ask his cousin")
+		s.Press("ctrl+s")
+		s.Assert(!strings.Contains(s.MinutesText(), "cousin"), "on screen %s, the note is in the minutes", screen)
+	}
+}
+
 func TestPrivateNote_IsNotProjected(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, atReport()).Press("space", "// ask his cousin", "ctrl+r")

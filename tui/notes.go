@@ -21,7 +21,7 @@ import (
 func (a *App) startsNote(msg tea.Msg) bool {
 	key, _ := msg.(tea.KeyPressMsg)
 	paste, _ := msg.(tea.PasteMsg)
-	isText := ui.IsLetter(key.String()) || strings.TrimSpace(paste.Content) != ""
+	isText := ui.StartsNote(key.String()) || strings.TrimSpace(paste.Content) != ""
 	if !isText || !a.inMeeting() {
 		return false
 	}

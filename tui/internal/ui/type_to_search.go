@@ -23,6 +23,13 @@ func IsLetter(key string) bool {
 	return unicode.IsLetter(r) && strings.TrimFunc(typed[size:], unicode.IsMark) == ""
 }
 
+// PrivateNoteKey is the key that, typed twice, begins a private note.
+const PrivateNoteKey = "/"
+
+// StartsNote reports whether key, pressed outside the editor, begins a line of the
+// minutes. A lost PrivateNoteKey would publish the words after it.
+func StartsNote(key string) bool { return IsLetter(key) || key == PrivateNoteKey }
+
 // TypedLetter converts the name of a letter key to the text that it types. For
 // example, it returns "A" for "shift+a".
 func TypedLetter(key string) string {

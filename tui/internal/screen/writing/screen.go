@@ -104,7 +104,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 func (s *Screen) AllActions(c *ui.Context) []ui.Action {
 	disabledReason := c.CheckMinutesEditable
 	typeLetter := ui.Action{
-		Keys: []string{ui.AnyLetter}, Name: text.EditorType, DisabledReason: disabledReason,
+		Keys: []string{ui.AnyLetter, ui.PrivateNoteKey}, Name: text.EditorType, DisabledReason: disabledReason,
 		HideFromHelp: true, TakesText: true,
 		DoKey: func(key string) request.Request {
 			return s.startEditingWithInput(c, tea.KeyPressMsg{Text: ui.TypedLetter(key)})

@@ -1,6 +1,7 @@
 package ballots
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -77,6 +78,37 @@ func findHeader(rows []roster.Line) int {
 	return max(0, slices.IndexFunc(rows, func(row roster.Line) bool { return 2*countFilled(row.Cells) > widest }))
 }
 
+// continuesHeader reports whether row is a second row of headings, as SurveyMonkey
+// writes it. Such a row has no number or time, and labels a column that header does not.
+func continuesHeader(header, row roster.Line) bool {
+	if hasKnownHeadings(header) || isEmptyRow(row) || row.Cells[0] != "" || slices.ContainsFunc(row.Cells, isNumber) {
+		return false
+	}
+	for column, cell := range row.Cells {
+		lacksHeading := column >= len(header.Cells) || header.Cells[column] == ""
+		if lacksHeading && !isRank(cell) {
+			return true
+		}
+	}
+	return false
+}
+
+// joinHeadings returns one heading, such as "Chair [Ann]", for each column of a header
+// with two rows. A question also covers the columns after it that have none.
+func joinHeadings(questions, labels []string) []string {
+	headings := make([]string, max(len(questions), len(labels)))
+	copy(headings, questions)
+	question := ""
+	for column, label := range labels {
+		question = cmp.Or(headings[column], question)
+		if label != "" {
+			headings[column] = strings.TrimSpace(question + " [" + label + "]")
+		}
+	}
+	return headings
+}
+
+// countFilled returns the number of cells that are not empty.
 func countFilled(cells []string) (n int) {
 	for _, cell := range cells {
 		if cell != "" {

@@ -1,6 +1,7 @@
 package ballots
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -12,7 +13,7 @@ import (
 	"thuky/meeting/roster"
 )
 
-// Shape says how the columns of a table hold the choices of a ranked vote.
+// A Shape describes how the columns of a table hold the choices of a ranked vote.
 type Shape string
 
 // The shapes of a ranked table. Every other type of ballot has a column for each candidate.
@@ -22,7 +23,7 @@ const (
 	OrderInOneCell     Shape = "order"      // one cell lists the names, first choice first
 )
 
-// Layout says where a table has its votes. Whatever it leaves unset is found from
+// A Layout describes where a table has its votes. Whatever it leaves unset is found from
 // the table's content.
 type Layout struct {
 	Columns []int // the columns to count, numbered from 1
@@ -38,13 +39,14 @@ type reading struct {
 	headings               []string
 	serial, invalid, votes int // each may be noColumn; the line then numbers the paper
 	formColumns            int // the number of leading columns that an online form added
+	titles                 []roster.Line
 }
 
 // An election is a set of columns that together hold one vote.
 type election struct {
 	shape     Shape
 	columns   []int
-	separator string // what separates the names under OrderInOneCell
+	separator string // the text between the names under OrderInOneCell
 }
 
 // sampleRows is the number of rows that are examined to find the roles of the columns.
@@ -53,6 +55,7 @@ const sampleRows = 5000
 // A sample is the beginning of a table.
 type sample struct {
 	path   string
+	titles []roster.Line // the rows above the header that have text
 	header roster.Line   // without trailing empty cells
 	rows   []roster.Line // the rows below the header
 }
@@ -60,11 +63,15 @@ type sample struct {
 // newSample splits the first rows of a table, which must not be empty.
 func newSample(path string, rows []roster.Line) sample {
 	at := findHeader(rows)
-	header := rows[at]
+	header, below := rows[at], rows[at+1:]
+	if len(below) > 0 && continuesHeader(header, below[0]) {
+		header.Cells, below = joinHeadings(header.Cells, below[0].Cells), below[1:]
+	}
 	for len(header.Cells) > 0 && header.Cells[len(header.Cells)-1] == "" {
 		header.Cells = header.Cells[:len(header.Cells)-1]
 	}
-	return sample{path: path, header: header, rows: rows[at+1:]}
+	titles := slices.DeleteFunc(slices.Clone(rows[:at]), isEmptyRow)
+	return sample{path: path, titles: titles, header: header, rows: below}
 }
 
 // headingError returns an error about the heading of a column.
@@ -80,10 +87,13 @@ func (s sample) fileError(problem lang.Text, args ...any) error {
 // read finds the role of each column for a vote that system counts.
 func (s sample) read(given Layout, system *system, weighted bool) (r reading, err error) {
 	headings := s.header.Cells
-	r = reading{headings: headings, formColumns: countOnlineFormColumns(headings)}
+	r = reading{titles: s.titles, headings: headings, formColumns: countOnlineFormColumns(headings)}
 	r.serial, r.invalid, r.votes = noColumn, noColumn, noColumn
 	if r.formColumns == 0 {
 		r.serial, r.invalid = findHeading(headings, paperHeading), findHeading(headings, invalidHeading)
+	}
+	if r.serial > 0 && r.invalid == noColumn { // a candidate called Paper
+		r.serial = noColumn
 	}
 	isRanked := system == &rankedSystem
 	if err := s.checkLayout(given, isRanked); err != nil {
@@ -193,6 +203,11 @@ func (r reading) describe(names []string) []lang.Text {
 	}
 	if ignored != nil {
 		lines = append(lines, lang.Text{"Cột bỏ qua: %s.", "Ignored columns: %s."}.With(strings.Join(ignored, ", ")))
+	}
+	for _, title := range r.titles {
+		lines = append(lines, lang.Text{
+			"Bỏ qua dòng %d ở trên dòng tên cột: “%s”.", "Ignored line %d, above the headings: “%s”.",
+		}.With(title.Number, excerpt(cmp.Or(title.Cells...))))
 	}
 	return lines
 }

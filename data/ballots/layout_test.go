@@ -59,6 +59,15 @@ func TestCount_ReadsRankedShapes(t *testing.T) {
 		},
 		{"Voter,Order\na,Ann > Ben\nb,Ben > Ann\nc,Ann\nd,Ann = Ben\n", "[Ann] 3 valid."},
 		{"Voter,Order\na,\"Ann, Ben\"\nb,\"Ben, Ann\"\nc,Ben\n", "[Ben] 3 valid."},
+		{"Timestamp,Ann [Lab],Ben [Con],Cara\nt,1,2,3\nt,1,,\n", "[Ann [Lab]] 2 valid. Candidates (column 2-4)"},
+		{"Timestamp,1. Ann,2. Ben\nt,1,2\nt,1,\n", "[1. Ann] 2 valid."},
+		{"Timestamp,ID card [Ann],ID card [Ben]\nt,1,2\nt,1,\n", "[ID card [Ann]] 2 valid."},
+		{"Rock,Paper,Scissors\n2,1,3\n3,1,2\n", "[Paper] 2 valid."},
+		{"Board,,\nAnn,Ben,Cara\n1,2,\n1,,\n", "Ignored line 1, above the headings: “Board”."},
+		{
+			"Respondent ID,Date,Chair,,\n,,Ann,Ben,Cara\n1180,t,1,2,3\n1187,t,1,3,2\n",
+			"[Chair [Ann]] 2 valid. Candidates (column 3-5)",
+		},
 	} {
 		if got := countWithLayout(t, runOff, c[0], ballots.Layout{}); !strings.Contains(got, c[1]) {
 			t.Errorf("%q gives %s\nwant %s", c[0], got, c[1])
@@ -85,6 +94,17 @@ func TestCount_RefusesUnclearColumns(t *testing.T) {
 		{"Timestamp,Ann,Ben\nt,1,2\nt,maybe,1\nt,maybe,1\n", `"maybe" is not a rank`},
 		{"Ann > Ben\nBen > Ann\nAnn > Ben\nAnn > Ben\n", "Insert a row of headings"},
 		{"Ann,Ben\n1,2\n,\n2,1\n", "enter - in a cell"},
+		{"Candidate,Tom,Sue,Bob\nAnn,1,1,2\nBen,2,3,1\nCara,3,2,3\n", "each column may be a ballot paper"},
+		{"Candidate,Tom,Sue\nAnn,2,1\nBen,1,2\n", "each column may be a ballot paper"},
+		{"Rank,Voter 1,Voter 2,Voter 3\n1,Ann,Ben,Ann\n2,Ben,Ann,Ben\n", "each column may be a ballot paper"},
+		{"Timestamp,Q [Ann],Q [Ben],Q [Cara]\nt,First,Second,Last\nt,Second,First,Last\n", `"Last" is not a rank`},
+		{"Timestamp,Ann,Ben,Why?\nt,1,2,\nt,2,1,First time voting\n", `whether "Why?" is part`},
+		{"Order,Count\nAnn>Ben,2\nAnn>Ben,3\nBen>Ann,4\n", `whether "Count" is part`},
+		{"votes,1st,2nd\n1,Ann,Ben\n2,Ann,Ben\n3,Ben,Ann\n", `whether "votes" is part`},
+		{"Age,Seconds,Ann,Ben\n34,100,1,2\n51,100,1,2\n", "as in --columns 3-4"},
+		{"1st,2nd,3rd\nAnn,None,None\nBen,None,None\nAnn,Ben,Di\nBen,Ann,Di\n", `"None" is often repeated`},
+		{"1st,2nd\n\"Ann, Ben\",Di\nAnn,Ben\nBen,Ann\nAnn,Di\n", `"Ann, Ben" names several candidates`},
+		{"Minutes of the board\n", "not clear which columns"},
 	} {
 		got := countWithLayout(t, runOff, c[0], ballots.Layout{})
 		if !strings.HasPrefix(got, "refused") || !strings.Contains(got, c[1]) {
@@ -108,6 +128,8 @@ func TestLayout_SettlesUnclearColumns(t *testing.T) {
 		{runOff, numberedOnes, columns(2, 3, 4), "“--shape choices”"},
 		{runOff, "Second,First\nAnn,Ben\n", columns(1, 2), "[Ben] 1 valid."},
 		{runOff, "Order\nAnn > Ben\nAnn > Ben\n", ballots.Layout{Shape: ballots.OrderInOneCell}, "[Ann] 2 valid."},
+		{runOff, "Order\n1. Ann > 2. Ben\n1. Ben > 2. Ann\n", columns(1), "may be one candidate"},
+		{runOff, "Order\nAnn;Ben\nBen;Ann\n", columns(1), "Insert a row of headings"},
 		{runOff, twoElections, columns(2, 6), "give numbers from 1 to 5"},
 		{runOff, twoElections, ballots.Layout{Shape: "grid"}, "does not apply"},
 		{ordinary, "Voter,Ann,Ben\nDi,x,\nEd,x,\n", ballots.Layout{}, "with --columns"},

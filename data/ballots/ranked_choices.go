@@ -2,6 +2,7 @@ package ballots
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"thuky/meeting/lang"
@@ -83,7 +84,39 @@ func (c *choiceCounter) indexOf(candidate string) (int, lang.Text) {
 	return len(c.names) - 1, noProblem
 }
 
+// checkNames returns an error if a name is not one candidate's. It then lists other names,
+// as "Ann, Ben" does, or repeats another with a different number, as "2. Ann" does.
+func (c *choiceCounter) checkNames() error {
+	isSeparator := func(r rune) bool { return strings.ContainsRune(",;>|", r) }
+	isUnknown := func(part string) bool {
+		_, known := c.indexes[name.Fold(strings.TrimSpace(part))]
+		return !known
+	}
+	withoutNumber := map[string]string{}
+	for _, candidate := range c.names {
+		parts := strings.FieldsFunc(candidate, isSeparator)
+		if len(parts) > 1 && !slices.ContainsFunc(parts, isUnknown) {
+			return lang.Errorf(ErrInput, lang.Text{
+				"%q gồm nhiều ứng viên. Hãy ngăn cách các tên như ở các dòng khác, hoặc bằng = nếu cùng thứ tự.",
+				"%q names several candidates. Separate them as in the other rows, or with = if they share a rank.",
+			}, excerpt(candidate))
+		}
+		bare := name.Fold(strings.TrimLeft(candidate, "0123456789.):- "))
+		if other, seen := withoutNumber[bare]; seen && isNumberedName(candidate) {
+			return lang.Errorf(ErrInput, lang.Text{
+				"%q và %q có thể là một ứng viên. Hãy bỏ số ở trước tên, hoặc sửa để phân biệt hai tên.",
+				"%q and %q may be one candidate. Remove the numbers before the names, or make the names distinct.",
+			}, excerpt(other), excerpt(candidate))
+		}
+		withoutNumber[bare] = candidate
+	}
+	return nil
+}
+
 func (c *choiceCounter) result() (Result, error) {
+	if err := c.checkNames(); err != nil {
+		return Result{}, err
+	}
 	if len(c.names) == 0 {
 		return Result{}, lang.Errorf(ErrInput, lang.Text{
 			"Không phiếu nào ghi tên ứng viên ở cột %s. Hãy chọn cột khác bằng --columns.",

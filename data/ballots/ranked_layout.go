@@ -2,6 +2,7 @@ package ballots
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -21,8 +22,9 @@ func (s survey) findRankedElection(open election, isStandard bool) (election, er
 	found = slices.DeleteFunc(found, func(e election) bool { return open.shape != "" && e.shape != open.shape })
 	isGrid := len(found) == 1 && found[0].shape == ColumnPerCandidate
 	mayBeGrid := len(found) == 0 && cmp.Or(open.shape, ColumnPerCandidate) == ColumnPerCandidate
+	isUnansweredForm := open.columns[0] > 0 && len(s.answersIn(open.columns)) == 0
 	switch {
-	case isStandard && (isGrid || mayBeGrid), mayBeGrid && len(s.answersIn(open.columns)) == 0:
+	case isStandard && isGrid, mayBeGrid && (isStandard || isUnansweredForm):
 		return election{shape: ColumnPerCandidate, columns: open.columns}, nil
 	case len(found) > 1:
 		return election{}, s.ambiguityError(found)
@@ -34,12 +36,16 @@ func (s survey) findRankedElection(open election, isStandard bool) (election, er
 	case isGrid && open.shape == "" && s.headingsAreRanks(found[0].columns):
 		return election{}, s.ambiguityError(found)
 	}
-	if column, doubtful := s.findDoubtfulColumn(found[0], open.columns); doubtful {
-		return election{}, s.headingError(column, lang.Text{
-			"không rõ %q có thuộc cuộc bầu này không. Hãy chọn các cột cần đếm bằng --columns, ví dụ --columns %s",
-			"it is not clear whether %q is part of the election. Choose the columns with --columns, as in --columns %s",
-		}.With(excerpt(s.header.Cells[column]),
-			formatColumns(slices.DeleteFunc(found[0].columns, func(c int) bool { return c == column }))))
+	if open.columns[0] == 0 && s.mayBeTransposed(found[0]) {
+		return election{}, s.fileError(lang.Text{
+			"có thể mỗi cột là một phiếu. Hãy chuyển bảng để mỗi dòng là một phiếu, " +
+				"hoặc thêm --columns %s nếu đã như vậy",
+			"each column may be a ballot paper. Transpose the table so that each row is one, " +
+				"or add --columns %s if it already is",
+		}, formatColumns(found[0].columns))
+	}
+	if doubtful := s.findDoubtfulColumns(found[0], open.columns); len(doubtful) > 0 {
+		return election{}, s.doubtfulColumnError(found[0], doubtful)
 	}
 	return found[0], s.checkRanking(found[0], open.shape != "")
 }
@@ -114,29 +120,102 @@ func (s survey) headingsAreRanks(columns []int) bool {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(columns, func(column int) bool { return !namesChoice(s.header.Cells[column]) })
+	allHeadings := func(match func(heading string) bool) bool {
+		return !slices.ContainsFunc(columns, func(column int) bool { return !match(s.header.Cells[column]) })
+	}
+	return allHeadings(namesChoice) && !allHeadings(isNumberedName)
 }
 
-// findDoubtfulColumn returns a column that the election e may have taken or left
-// by mistake.
-func (s survey) findDoubtfulColumn(e election, open []int) (column int, found bool) {
+// mayBeTransposed reports whether the columns of e could be the ballot papers. No column
+// repeats an answer, and either a row does, or the first column has names for the rows.
+func (s survey) mayBeTransposed(e election) bool {
+	if len(e.columns) < 2 || len(s.cells[0]) < 2 {
+		return false
+	}
+	rowsClash := false
+	for _, column := range e.columns {
+		clashes, all := s.countClashes(column, e.columns)
+		if all > len(s.answers[column]) {
+			return false
+		}
+		rowsClash = rowsClash || clashes > 0
+	}
+	hasRowNames := e.columns[0] > 0 && !s.mostly(0, isNumber)
+	return rowsClash || hasRowNames
+}
+
+// findDoubtfulColumns returns the open columns that the election e may have taken or
+// left by mistake.
+func (s survey) findDoubtfulColumns(e election, open []int) (doubtful []int) {
 	answers := s.answersIn(e.columns)
 	isTooHigh := func(cell string) bool {
 		m, _ := parseRank(cell)
 		return m > rankMark(len(e.columns))
 	}
+	// Other numbers could be ranks, or say how many papers a row stands for.
+	mayCount := func(cell string) bool { return answers[cell] || isNumber(cell) || isRank(cell) }
 	isDoubtful := func(column int) bool {
-		if slices.Contains(e.columns, column) {
-			return e.shape == ColumnPerCandidate && s.mostly(column, isTooHigh)
+		if !slices.Contains(e.columns, column) {
+			return s.mostly(column, mayCount) && !s.numbersVoters(column, open)
 		}
-		// Other numbers could be ranks, or say how many papers a row stands for.
-		mayCount := func(cell string) bool { return answers[cell] || isNumber(cell) || isRank(cell) }
-		return s.mostly(column, mayCount) && !s.numbersVoters(column, open)
+		return e.shape == ColumnPerCandidate && (s.mostly(column, isTooHigh) || s.mayHoldComments(column, e.columns))
 	}
-	if i := slices.IndexFunc(open, isDoubtful); i >= 0 {
-		return open[i], true
+	return slices.DeleteFunc(slices.Clone(open), func(column int) bool { return !isDoubtful(column) })
+}
+
+// mayHoldComments reports whether every answer in a column only begins like a rank, as
+// "First time voting" does, and continues with words that the other columns never use.
+func (s survey) mayHoldComments(column int, columns []int) bool {
+	if len(s.answers[column]) == 0 || s.questionOf(column) != "" {
+		return false
 	}
-	return 0, false
+	wordings := map[string]bool{}
+	for cell := range s.answers[column] {
+		wordings[wordsAfterRank(cell)] = true
+	}
+	isAlike := func(cell string) bool { return wordings[wordsAfterRank(cell)] }
+	return !wordings[""] && !slices.ContainsFunc(columns, func(other int) bool {
+		alike, _ := s.countAnswers(other, isAlike)
+		return other != column && alike > 0
+	})
+}
+
+// doubtfulColumnError returns the error for an election with doubtful columns. It
+// suggests the other columns, if there are enough for a ranking.
+func (s survey) doubtfulColumnError(e election, doubtful []int) error {
+	suggested := slices.DeleteFunc(slices.Clone(e.columns), func(c int) bool { return slices.Contains(doubtful, c) })
+	if len(suggested) < 2 {
+		suggested = e.columns
+	}
+	return s.headingError(doubtful[0], lang.Text{
+		"không rõ %q có thuộc cuộc bầu này không. Hãy chọn các cột cần đếm bằng --columns, ví dụ --columns %s",
+		"it is not clear whether %q is part of the election. Choose the columns with --columns, as in --columns %s",
+	}.With(excerpt(s.header.Cells[doubtful[0]]), formatColumns(suggested)))
+}
+
+// findFiller returns an answer that often fills several of the columns in one row, as
+// "None" or "undervote" does and a candidate's name does not. It returns "" if there is none.
+func (s survey) findFiller(columns []int) string {
+	uses, repeats, rowsWithRepeats := map[string]int{}, map[string]int{}, map[string]int{}
+	for row := range s.cells[0] {
+		inRow := map[string]int{}
+		for _, column := range columns {
+			inRow[s.cells[column][row]]++
+		}
+		for cell, n := range inRow {
+			uses[cell] += n
+			if n > 1 {
+				repeats[cell] += n
+				rowsWithRepeats[cell]++
+			}
+		}
+	}
+	for _, cell := range slices.Sorted(maps.Keys(repeats)) {
+		if !isUnranked(cell) && rowsWithRepeats[cell] > 1 && 3*repeats[cell] > uses[cell] {
+			return cell
+		}
+	}
+	return ""
 }
 
 // checkRanking returns an error if the answers in e do not look like one ranking.
@@ -145,6 +224,14 @@ func (s survey) checkRanking(e election, isShapeGiven bool) error {
 	mostlyClashes := func(column int) bool {
 		clashes, all := s.countClashes(column, e.columns)
 		return clashes > 1 && 2*clashes > all
+	}
+	if filler := s.findFiller(e.columns); filler != "" && e.shape == ColumnPerChoice {
+		return s.fileError(lang.Text{
+			"%q thường lặp lại trong một dòng, nên có thể không phải là ứng viên. " +
+				"Hãy xóa trống các ô đó, hoặc thêm --columns %s nếu đúng là ứng viên",
+			"%q is often repeated within a row, so it may not be a candidate. " +
+				"Clear those cells, or add --columns %s if it is one",
+		}, excerpt(filler), formatColumns(e.columns))
 	}
 	if slices.ContainsFunc(e.columns, mostlyClashes) {
 		return s.fileError(lang.Text{
@@ -189,7 +276,12 @@ func (s survey) ordersDiffer(e election) bool {
 // checkHasHeadings returns an error if the first row is a ballot paper, which would
 // not be counted.
 func (s survey) checkHasHeadings(e election) error {
-	answers := s.answersIn(e.columns)
+	answers := map[string]bool{}
+	for _, counts := range s.answers {
+		for cell := range counts {
+			answers[cell] = true
+		}
+	}
 	for cell := range s.answers[e.columns[0]] {
 		for _, choice := range e.choices([]string{cell}) {
 			answers[choice] = true

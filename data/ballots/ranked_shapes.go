@@ -34,12 +34,16 @@ func (s survey) findGrids(open []int) (grids []election) {
 	if len(ranked) > 0 && s.numbersVoters(ranked[0], open) {
 		ranked = ranked[1:]
 	}
+	hasRanks := map[string]bool{}
+	for _, column := range ranked {
+		hasRanks[s.questionOf(column)] = true
+	}
 	byQuestion := map[string][]int{}
 	for _, column := range open {
-		heading := s.header.Cells[column]
-		nobodyRanked := heading != "" && len(s.answers[column]) == 0
-		if nobodyRanked || slices.Contains(ranked, column) {
-			question, _ := splitQuestion(heading)
+		question := s.questionOf(column)
+		nobodyRanked := s.header.Cells[column] != "" && len(s.answers[column]) == 0
+		isInGrid := question != "" && hasRanks[question]
+		if nobodyRanked || isInGrid || slices.Contains(ranked, column) {
 			byQuestion[question] = append(byQuestion[question], column)
 		}
 	}

@@ -131,6 +131,25 @@ func namesChoice(heading string) bool {
 	return rankInHeading(label) > 0 && (isRank(label) || saysChoice)
 }
 
+// isNumberedName reports whether a heading is a number and then a name, such as "1. Ann".
+func isNumberedName(heading string) bool {
+	_, label := splitQuestion(heading)
+	words := strings.Fields(name.Search(label))
+	return len(words) > 1 && isNumber(words[0]) && wordsAfterRank(label) != ""
+}
+
+// wordsAfterRank returns the words of a cell that follow its rank and may say something
+// else, such as "time voting" in "First time voting". It returns "" for "1st choice".
+func wordsAfterRank(cell string) string {
+	words := slices.DeleteFunc(strings.Fields(name.Search(cell)), func(word string) bool {
+		return wordsBeforeRank[word] || isNumber(word)
+	})
+	if len(words) > 0 && (rankOfWord(words, 0) > 0 || slices.Contains(vietnameseOrdinals, words[0])) {
+		words = words[1:]
+	}
+	return strings.Join(words, " ")
+}
+
 // splitQuestion splits the heading of a column in a form's grid, such as "Chair
 // [Ann]". Any other heading is a label without a question.
 func splitQuestion(heading string) (question, label string) {

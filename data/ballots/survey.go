@@ -80,18 +80,39 @@ func (s survey) countClashes(column int, others []int) (clashes, all int) {
 	return clashes, all
 }
 
+// questionOf returns the question of a form's grid that a column belongs to, or "" if no
+// other column shares it. "Ann [Labour]" is then a candidate's name.
+func (s survey) questionOf(column int) string {
+	question, _ := splitQuestion(s.header.Cells[column])
+	for other, heading := range s.header.Cells {
+		if question != "" && other != column && strings.HasPrefix(heading, question) {
+			return question
+		}
+	}
+	return ""
+}
+
 // numbersVoters reports whether a column identifies the voters. Its heading says so,
-// or it counts up by one and could not be a candidate's among the other columns.
+// or it counts up by one and could not be a candidate's among the other columns. A short
+// run that does not start at 1 may say how many papers each row stands for.
 func (s survey) numbersVoters(column int, others []int) bool {
-	words := strings.Fields(name.Search(s.header.Cells[column]))
+	const longRun = 6
+	heading := s.header.Cells[column]
+	if s.questionOf(column) != "" || name.Fold(heading) == votesHeading {
+		return false
+	}
+	words := strings.Fields(name.Search(heading))
 	if slices.Contains(words, "id") || slices.Contains(words, "stt") {
 		return true
 	}
 	cells := s.cells[column]
-	if question, _ := splitQuestion(s.header.Cells[column]); question != "" || len(cells) < 2 {
+	if len(cells) < 2 {
 		return false
 	}
 	first, _ := strconv.Atoi(cells[0])
+	if first > 1 && len(cells) < longRun {
+		return false
+	}
 	for i, cell := range cells {
 		if cell != strconv.Itoa(first+i) {
 			return false
@@ -102,11 +123,13 @@ func (s survey) numbersVoters(column int, others []int) bool {
 	return !holdsRanks || first+len(cells)-1 > len(others) || clashes > 0
 }
 
+// isRank reports whether cell is a rank, or says that the voter gave none.
 func isRank(cell string) bool {
 	_, ok := parseRank(cell)
 	return ok
 }
 
+// isNumber reports whether cell is a whole number without a sign.
 func isNumber(cell string) bool {
 	_, err := strconv.ParseUint(trimZeroDecimals(cell), 10, 64)
 	return err == nil

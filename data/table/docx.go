@@ -57,7 +57,8 @@ func rowsOfTables(blocks []docx.Block) (rows []wordRow) {
 		if t, isTable := block.(docx.Table); isTable {
 			rows, hasTable = append(append(rows, rowsOfTable(t)...), wordRow{}), true
 		} else {
-			rows = append(rows, wordRow{cells: []docx.Cell{{block}}, outside: hasTable || len(rows) >= maxLetterheadLines})
+			isLetterhead := !hasTable && len(rows) < maxLetterheadLines
+			rows = append(rows, wordRow{cells: []docx.Cell{{block}}, outside: !isLetterhead})
 		}
 	}
 	if !hasTable {
@@ -136,8 +137,8 @@ func longestTable(blocks []docx.Block) (longest docx.Table) {
 // most one paragraph per cell.
 //
 // A table with two rows is unwrapped if it looks like a letterhead. It must
-// precede the main table or a list of paragraphs, have at most three columns, and have several
-// paragraphs in a top cell.
+// precede the main table or a list of paragraphs, have at most three columns,
+// and have several paragraphs in a top cell.
 func unwrapLayoutTables(blocks []docx.Block, mainTable docx.Table) (unwrapped []docx.Block) {
 	const maxLayoutColumns, minParagraphsOfList = 3, 6
 	listSeen := false
@@ -146,7 +147,8 @@ func unwrapLayoutTables(blocks []docx.Block, mainTable docx.Table) (unwrapped []
 		isList := isTable && len(t.Rows) == len(mainTable.Rows)
 		listSeen = listSeen || isList
 		precedesParagraphs := isList && len(blocks)-i > minParagraphsOfList
-		isLetterhead := len(t.Rows) == 2 && (!listSeen || precedesParagraphs) && len(t.Rows[0]) <= maxLayoutColumns && hasMultilineTopCell(t)
+		precedesList := !listSeen || precedesParagraphs
+		isLetterhead := precedesList && len(t.Rows) == 2 && len(t.Rows[0]) <= maxLayoutColumns && hasMultilineTopCell(t)
 		isPartOfList := len(t.Rows) == 1 && len(mainTable.Rows) > 1 &&
 			len(t.Rows[0]) == len(mainTable.Rows[len(mainTable.Rows)-1]) &&
 			!hasMultilineTopCell(t)

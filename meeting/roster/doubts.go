@@ -11,7 +11,10 @@ import (
 
 // runningSums adds up the figures of the members' rows, to recognise a total
 // whatever it is called.
-type runningSums struct{ section, all figureSums }
+type runningSums struct {
+	section, all figureSums
+	withSkipped  figureSums // also has the hidden rows and treasury shares, which a total may include
+}
 
 // figureSums holds the sums of the figures in some rows.
 type figureSums struct {
@@ -23,13 +26,23 @@ type figureSums struct {
 func (s *runningSums) add(row Row) {
 	s.section.add(row)
 	s.all.add(row)
+	s.withSkipped.add(row)
 }
 
-// endSection starts a new section after a row of subtotals.
-func (s *runningSums) endSection() { s.section = figureSums{} }
+// skip takes note of a row that is not imported. A total ends the current section.
+func (s *runningSums) skip(row Row, reason LeftKind) {
+	switch reason {
+	case SumOfRows, Total:
+		s.section = figureSums{}
+	case Hidden, Treasury:
+		s.withSkipped.add(row)
+	}
+}
 
 // equal reports whether row has the sums of the current section or of all rows.
-func (s *runningSums) equal(row Row) bool { return s.section.equal(row) || s.all.equal(row) }
+func (s *runningSums) equal(row Row) bool {
+	return s.section.equal(row) || s.all.equal(row) || s.withSkipped.equal(row)
+}
 
 func (s *figureSums) add(row Row) {
 	if !row.hasFigures() {
@@ -60,6 +73,40 @@ func (s *figureSums) equal(row Row) bool {
 	figures := slices.Concat(row.Scores, row.Sums)
 	return slices.ContainsFunc(figures, func(p Points) bool { return p.Points > 0 }) &&
 		!slices.ContainsFunc(figures, func(p Points) bool { return p.Points != s.scores[p.Column] })
+}
+
+// isNumberedOrCoded reports whether l has a row number, or a flat or code of its own,
+// which a subtotal would lack.
+func (r *Roster) isNumberedOrCoded(l Line) bool {
+	return r.hasRowNumber(l) || slices.ContainsFunc(r.Columns, func(c Column) bool {
+		cell := l.cell(c.At)
+		isOwn := c.cells.content == figure && c.cells.distinct
+		isAccount := c.Field == Ignored && hasLetter(cell)
+		return isOwn && isCode(cell) && (c.isGroup || isAccount)
+	})
+}
+
+// continuationKind returns why l is skipped if its name is merged with the row above
+// and it has no figures of its own. It returns "" for any other line.
+func (r *Roster) continuationKind(l Line) LeftKind {
+	if !slices.Contains(l.MergedUp, r.columnOf(Unit)) {
+		return ""
+	}
+	kind, isPerson := Footnote, false
+	for _, c := range r.Columns {
+		isPerson = isPerson || (c.Field == Unit && c.isPersonName)
+		switch {
+		case c.Field == Ignored, l.cell(c.At) == "", slices.Contains(l.MergedUp, c.At):
+		case c.Field == Stake, c.Field == Score, c.Field == Sum:
+			return ""
+		default:
+			kind = continued
+		}
+	}
+	if kind == continued && !isPerson && !r.hints.people { // it is reported as a duplicate
+		return ""
+	}
+	return kind
 }
 
 // findDoubtfulCells returns a problem for each cell of a member's line that is imported
@@ -116,7 +163,7 @@ func looksLikeMemberRow(l Line, rows []Line) bool {
 	for at, cell := range l.Cells {
 		switch below := rows[0].Cells[at]; {
 		case cell == "" || below == "":
-		case hasLetter(cell) != hasLetter(below):
+		case hasLetter(cell) != hasLetter(below), datePattern().MatchString(cell) != datePattern().MatchString(below):
 			return false
 		case hasLetter(cell):
 			texts++

@@ -52,9 +52,12 @@ func TestNewPlan_MarksDoubtfulContent(t *testing.T) {
 	const head, two = "Shareholder;Shares\nAlma Reed;600\nBoris Quill;300\n", "Alma Reed 600 | Boris Quill 300 | "
 	for _, c := range [][2]string{
 		{head + "Issued capital;900", two + "Issued capital ?sum"},
-		{head + "Class A;900\nCleo Marsh;50\nEdna Frost;20\nAll;970", "Cleo Marsh 50 | Edna Frost 20 | Class A ?sum | All ?sum"},
+		{head + "Class A;900\nCleo Marsh;50\nEdna Frost;20\nAll;970", "Edna Frost 20 | Class A ?sum | All ?sum"},
+		{head + "Treasury shares;100\nIssued capital;1000", "Issued capital ?sum"},
+		{"Flat;Owner;Shares\n101;Al Roy;6\n102;Ben Day;3\n103;Di Poe;9\n104;Ed Fox;1", "Di Poe 9 | Ed Fox 1"},
+		{"Record date;31/12/2026\n" + head + "Cleo Marsh;5", two + "Cleo Marsh 5"},
 		{"No;Shareholder;Shares\n1;Alma Reed;600\n2;Boris Quill;300\n3;In all;900", two + "In all ?sum"},
-		{"No;Shareholder;Shares\n1;Alma Reed;600\n2;Boris Quill;300\n3;Al Roy;900\n4;Ben Day;1", "Al Roy 900 | Ben Day 1"},
+		{"No;Shareholder;Shares\n1;Alma Reed;6\n2;Boris Quill;3\n3;Al Roy;9\n4;Ben Day;1", "Al Roy 9 | Ben Day 1"},
 		{"Owner;%\nAlma Reed;33.33\nBoris Quill;33.33\nCleo Marsh;33.33\nBuilding;100", "Building ?sum"},
 		{head + "Cleo Marsh;", "Cleo Marsh 0 ?no-stake"},
 		{head + "Cleo Marsh;0", two + "Cleo Marsh 0"},
@@ -63,7 +66,8 @@ func TestNewPlan_MarksDoubtfulContent(t *testing.T) {
 		{"Shareholder;Shares;Votes\nAlma Reed;600;600\nBoris Quill;300;3000", "Votes ?rival-stakes"},
 		{"Shareholder;Shares;%\nAlma Reed;600;67%\nBoris Quill;300;33%", "Alma Reed 600 | Boris Quill 300"},
 		{
-			"Shareholder;Card;Account;Shares\nAl Roy;000000000001;A1;6\nBen Day;000000000002;A2;3\nAl Roy;000000000003;A3;2",
+			"Shareholder;Card;Account;Shares\nAl Roy;000000000001;A1;6\n" +
+				"Ben Day;000000000002;A2;3\nAl Roy;000000000003;A3;2",
 			"Al Roy (A1) 6 | Ben Day 3 | Al Roy (A3) 2",
 		},
 		{"Shareholder;Card;Shares\nAl Roy;123456789012;6\nAl Roy;123456789013;2", "Al Roy (1) 6 | Al Roy (2) 2"},
@@ -79,9 +83,53 @@ func TestNewPlan_MarksDoubtfulContent(t *testing.T) {
 func TestNewPlan_MarksJoinedAndMergedCells(t *testing.T) {
 	s := newSheet(splitRows("Name;Shares\nAlma Reed Al Roy;6\nBoris Quill;120 450\nCleo Marsh;7\nEdna Frost;7")...)
 	s.Lines[1].Joined, s.Lines[2].Joined, s.Lines[4].MergedUp = []int{0}, []int{1}, []int{1}
-	const want = "Alma Reed Al Roy 6 ?joined-name | Boris Quill 0 ?bad-stake | Cleo Marsh 7 | Edna Frost 7 ?shared-stake"
+	const want = "Alma Reed Al Roy 6 ?joined-name | Boris Quill 0 ?bad-stake | " +
+		"Cleo Marsh 7 | Edna Frost 7 ?shared-stake"
 	if got := describeShares(t, s); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}
+
+func TestNewPlan_MergedNameIsOneMember(t *testing.T) {
+	for _, c := range []struct {
+		row      string
+		mergedUp []int
+		want     string
+	}{
+		{"Alma Reed;0912345678;6", []int{0, 1, 2}, "Alma Reed 6 | Ben Day 3"},
+		{"Alma Reed;0912345600;6", []int{0, 2}, "Alma Reed 6 | Ben Day 3 | Alma Reed ?continued"},
+	} {
+		s := newSheet(splitRows("Name;Phone;Shares\nAlma Reed;0912345678;6\n" + c.row + "\nBen Day;0912345679;3")...)
+		s.Lines[2].MergedUp = c.mergedUp
+		if got := describeShares(t, s); got != c.want {
+			t.Errorf("got  %s\nwant %s", got, c.want)
+		}
+	}
+}
+
+func TestNewPlan_QuantityDoesNotTellNamesakesApart(t *testing.T) {
+	for list, refused := range map[string]int{
+		"Name;Age\nAnn Lee;41\nBen Roy;52\nAnn Lee;42":                 1,
+		"Name;Paid\nAnn Lee;$20000\nBen Roy;$25000\nAnn Lee;$30000":    1,
+		"ID;Name;Town\n1;Ann Lee;York\n2;Ben Roy;Hull\n3;Ann Lee;York": 1,
+		"Name;Card\nAnn Lee;M041\nBen Roy;M052\nAnn Lee;M042":          0,
+	} {
+		p := roster.NewPlan(&meeting.Meeting{}, mustFind(t, splitRows(list)...), func() string { return "x" })
+		if got := p.Count(roster.Refused); got != refused {
+			t.Errorf("%q has %d refused rows, want %d", list, got, refused)
+		}
+	}
+}
+
+func TestFind_OwnersAreMembersOnlyAsLastResort(t *testing.T) {
+	for list, want := range map[string]string{
+		"Director;Shareholder\nAnn Lee;Acme Ltd\nBen Roy;Acme Ltd": "Ann Lee",
+		"Name;Shareholder\nAnn Lee;Yes\nBen Roy;No":                "Ann Lee",
+		"Shareholder;Shares\nAcme Ltd;600\nOak plc;300":            "Acme Ltd",
+	} {
+		if row := mustFind(t, splitRows(list)...).Rows[0]; row.Unit != want || row.Representative.Name != "" {
+			t.Errorf("%q begins with %+v", list, row)
+		}
 	}
 }
 

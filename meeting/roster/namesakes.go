@@ -3,6 +3,8 @@ package roster
 import (
 	"slices"
 	"strconv"
+	"strings"
+	"unicode"
 
 	"thuky/meeting"
 	"thuky/meeting/lazy"
@@ -74,6 +76,38 @@ func (r *Roster) codeColumns() (positions []int) {
 	return positions
 }
 
+// codesIn returns the cell of l in each of the code columns, or "" for a cell that is
+// not a code. If members have no stakes, a short plain number is not a code either,
+// because it may be an age or count the responses to a form.
+func (r *Roster) codesIn(l Line, columns []int) []string {
+	codes := make([]string, len(columns))
+	for i, at := range columns {
+		cell := l.cell(at)
+		if isEvidentCode(cell) || (isCode(cell) && r.columnOf(Stake) >= 0) {
+			codes[i] = cell
+		}
+	}
+	return codes
+}
+
+// isCode reports whether cell could be a code, unlike a date, a percentage or an
+// amount of money.
+func isCode(cell string) bool {
+	isUnit := func(r rune) bool { return r == '%' || unicode.Is(unicode.Sc, r) }
+	return strings.ContainsAny(cell, "0123456789") && !strings.ContainsFunc(cell, isUnit) &&
+		!datePattern().MatchString(cell)
+}
+
+// isEvidentCode reports whether cell is a code that could not be a quantity. It has a
+// letter, a leading zero, or many digits without a separator.
+func isEvidentCode(cell string) bool {
+	const manyDigits = 5
+	if strings.Trim(cell, "0123456789") == "" {
+		return strings.HasPrefix(cell, "0") || len(cell) >= manyDigits
+	}
+	return isCode(cell) && hasLetter(cell)
+}
+
 // datePattern matches the start of a date or a time of day.
 var datePattern = lazy.Regexp(`^\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}\b|^\d{1,2}:\d\d`)
 
@@ -115,7 +149,7 @@ func distinctCodes(rows []Row, indexes []int) (numbered []string) {
 		var codes, numbers []string
 		seen := map[string]bool{}
 		for i, at := range indexes {
-			if code := rows[at].codes[column]; code != "" && !seen[code] && !datePattern().MatchString(code) {
+			if code := rows[at].codes[column]; code != "" && !seen[code] {
 				seen[code], codes, numbers = true, append(codes, code), append(numbers, strconv.Itoa(i+1))
 			}
 		}

@@ -40,10 +40,11 @@ const (
 	SumOfRows  LeftKind = "sum"        // its figures are the sums of the rows above
 	Above      LeftKind = "above"      // like a member's row, but above the header
 	Outside    LeftKind = "outside"    // a paragraph outside the tables of a document
+	continued  LeftKind = "continued"  // its name is merged with the row above
 )
 
 // Doubtful lists the types of skipped line that may be members after all.
-var Doubtful = []LeftKind{Unnumbered, Apart, Another, Treasury, SumOfRows, Above}
+var Doubtful = []LeftKind{Unnumbered, Apart, Another, Treasury, SumOfRows, Above, continued}
 
 var leftKindTexts = map[LeftKind]lang.Text{
 	Hidden:     {"dòng ẩn", "hidden"},
@@ -62,6 +63,7 @@ var leftKindTexts = map[LeftKind]lang.Text{
 	SumOfRows:  {"bằng tổng các dòng trên", "equal to the sum of the rows above"},
 	Above:      {"ở trên dòng tên cột", "above the headings"},
 	Outside:    {"ngoài bảng", "outside the table"},
+	continued:  {"tên gộp với dòng trên", "name merged with the row above"},
 }
 
 // Words returns a short description of k for the user.

@@ -141,8 +141,11 @@ func (c Column) headingRulesOutVoteWeight() bool {
 // parseOwnerOrShareholderHeading returns the meaning of a column heading that
 // is specific to lists of owners or shareholders, such as "Flat" or "Shares".
 // It returns the zero value for other headings. If every member has one vote, only
-// the headings for the members' names count.
+// the headings for the members' names count, and only as a last resort.
 func (rh importHints) parseOwnerOrShareholderHeading(title string) parsedHeading {
+	if rh.weighting.measure == meeting.OneVoteEach && !rh.ownersAreMembers {
+		return parsedHeading{}
+	}
 	switch key := name.Search(stripHeading(title)); {
 	case ownerHeadingPattern().MatchString(key):
 		return parsedHeading{headingMeaning: meanings["person"], recognised: true}

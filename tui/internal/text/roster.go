@@ -311,7 +311,8 @@ func RosterRows(l lang.Speaker, p roster.Plan, public bool) []RosterRow {
 	}
 	for _, title := range p.Roster.TitleLines() {
 		left := roster.Left{Line: title.Number, Why: roster.Above, Text: cmp.Or(title.Cells...)}
-		out = append(out, RosterRow{Line: left.Line, Text: fixedText(Capitalise(RosterSkippedLine(l, left))), Skipped: true})
+		lines := fixedText(Capitalise(RosterSkippedLine(l, left)))
+		out = append(out, RosterRow{Line: left.Line, Text: lines, Skipped: true})
 	}
 	for i, e := range p.Entries {
 		lines := func() []string { return entryLines(l, &p, p.Entries[i], public) }

@@ -15,8 +15,8 @@ import (
 // [widget.RenderMarkdown] draws: no code blocks, and no tables with a third
 // column.
 //
-//go:embed docs/vi/*.md docs/getting-started/handbook.md docs/meetings/*.md docs/reference/keys.md
-//go:embed docs/voting/motions.md docs/voting/elections.md
+//go:embed docs/vi docs/getting-started/handbook.md docs/getting-started/tutorial.md docs/meetings/*.md
+//go:embed docs/reference/keys.md docs/voting/motions.md docs/voting/elections.md
 var manual embed.FS
 
 // handbookFiles lists the pages that F1 shows in each language, starting with
@@ -24,15 +24,17 @@ var manual embed.FS
 // dialog wraps round to it.
 var handbookFiles = [...][]string{
 	lang.Vietnamese: {
-		"vi/huong-dan", "vi/xem-thu", "vi/chuan-bi", "vi/diem-danh", "vi/bieu-quyet", "vi/bo-phieu", "vi/xep-loai",
-		"vi/co-phan", "vi/bien-ban", "vi/gop-y", "vi/sau-hoi-nghi", "vi/may-chieu", "vi/may-khac", "vi/cai-dat",
-		"vi/sao-luu", "vi/cac-phim", "vi/su-co",
+		"vi/huong-dan", "vi/bat-dau/ghi-bien-ban", "vi/bat-dau/xem-thu", "vi/cuoc-hop/chuan-bi",
+		"vi/cuoc-hop/diem-danh", "vi/cuoc-hop/uy-quyen", "vi/bieu-quyet/bieu-quyet", "vi/bieu-quyet/bo-phieu",
+		"vi/bieu-quyet/xep-loai", "vi/bieu-quyet/co-phan", "vi/cuoc-hop/bien-ban", "vi/cuoc-hop/gop-y",
+		"vi/cuoc-hop/hop-kin", "vi/cuoc-hop/sau-hoi-nghi", "vi/cuoc-hop/may-chieu", "vi/cuoc-hop/may-khac",
+		"vi/bat-dau/cai-dat", "vi/cuoc-hop/sao-luu", "vi/tra-cuu/cac-phim", "vi/cuoc-hop/su-co",
 	},
 	lang.English: {
-		"getting-started/handbook", "meetings/preparing", "meetings/attendance", "meetings/proxies", "voting/motions",
-		"voting/elections", "meetings/minutes", "meetings/corrections", "meetings/confidential",
-		"meetings/after-the-meeting", "reference/keys", "meetings/projector", "meetings/backups",
-		"meetings/troubleshooting",
+		"getting-started/handbook", "getting-started/tutorial", "meetings/preparing", "meetings/attendance",
+		"meetings/proxies", "voting/motions", "voting/elections", "meetings/minutes", "meetings/corrections",
+		"meetings/confidential", "meetings/after-the-meeting", "reference/keys", "meetings/projector",
+		"meetings/backups", "meetings/troubleshooting",
 	},
 }
 

@@ -37,7 +37,7 @@ func TestDemo_FiveMinuteGuideLeadsToMinutes(t *testing.T) {
 			},
 		},
 		{
-			lang.Vietnamese, "../docs/vi/xem-thu.md", "# Năm phút xem thử", "", "bien-ban-hoi-nghi",
+			lang.Vietnamese, "../docs/vi/bat-dau/xem-thu.md", "# Năm phút xem thử", "", "bien-ban-hoi-nghi",
 			[]string{
 				"Vụ Pháp luật quốc tế; Vụ Pháp luật dân sự - kinh tế",
 				"Kết quả năm 2020", "Cụm hoàn thành kế hoạch năm.", "Sơ kết sáu tháng.", "Thư ký: Hoàn thiện báo cáo",

@@ -25,7 +25,7 @@ func TestTutorial_LeadsToMinutesAndNextMeeting(t *testing.T) {
 			[]string{"20 January (done)", "The new clocks have arrived."},
 		},
 		{
-			lang.Vietnamese, "../docs/vi/ghi-bien-ban.md",
+			lang.Vietnamese, "../docs/vi/bat-dau/ghi-bien-ban.md",
 			[]string{"TỔ VĂN PHÒNG", "Kết luận: Mỗi người đóng 50.000 đồng.", "Hà thu quỹ"},
 			[]string{"đã thực hiện", "Quỹ đã thu đủ."},
 		},

@@ -1,7 +1,6 @@
 package tui_test
 
 import (
-	"archive/zip"
 	"bytes"
 	"errors"
 	"fmt"
@@ -13,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/docxtest"
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -20,11 +20,11 @@ import (
 )
 
 var (
-	blockEnd       = regexp.MustCompile(`^(/(w:p|p|td|th|li|h\d)|w:(br|tab)/|br)$`)
+	blockEnd       = regexp.MustCompile(`^(/(p|td|th|li|h\d)|br)$`)
 	markdownEscape = regexp.MustCompile(`\\([[:punct:]])`)
 )
 
-// withoutTags returns the text of an XML or HTML file, with a space at the end
+// withoutTags returns the text of an HTML file, with a space at the end
 // of each block.
 func withoutTags(markup []byte) string {
 	var plain strings.Builder
@@ -50,23 +50,10 @@ func renderedText(t *testing.T, d paper.Document) map[string]string {
 		}
 		return file.Bytes()
 	}
-	docx := render(export.DOCX)
-	archive, err := zip.NewReader(bytes.NewReader(docx), int64(len(docx)))
-	if err != nil {
-		t.Fatal(err)
-	}
-	part, err := archive.Open("word/document.xml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	body, err := io.ReadAll(part)
-	if err != nil {
-		t.Fatal(err)
-	}
 	markdown := strings.ReplaceAll(string(render(export.Markdown)), "\\\n", " ")
 	markdown = strings.NewReplacer(`\*`, `\*`, `\\`, `\\`, "*", "", "<br>", " ").Replace(markdown)
 	return map[string]string{
-		"docx": withoutTags(body),
+		"docx": docxtest.Text(t, render(export.DOCX)),
 		"html": withoutTags(render(export.HTML)),
 		"md":   markdownEscape.ReplaceAllString(markdown, "$1"),
 	}

@@ -1,8 +1,6 @@
 package command
 
 import (
-	"archive/zip"
-	"io"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -11,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/docxtest"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
@@ -305,20 +304,5 @@ func candidateNames(list []meeting.Candidate) []string {
 // paragraph.
 func docxText(t *testing.T, path string) string {
 	t.Helper()
-	z, err := zip.OpenReader(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = z.Close() }()
-	f, err := z.Open("word/document.xml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = f.Close() }()
-	markup, err := io.ReadAll(f)
-	if err != nil {
-		t.Fatal(err)
-	}
-	lines := strings.NewReplacer("\n", "", "</w:p>", "\n").Replace(string(markup))
-	return regexp.MustCompile(`<[^>]*>`).ReplaceAllString(lines, "")
+	return docxtest.Text(t, readFile(t, path))
 }

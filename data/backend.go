@@ -137,14 +137,14 @@ func (be Backend) RosterFiles() []string {
 // is empty if nothing was lost.
 func (Backend) ReadText(path string) (lines []string, dropped lang.Text, err error) {
 	text, err := textfile.Read(path)
-	return text.Lines, text.Dropped.DescribeLostContent(), err
+	return text.Lines, text.DescribeLostContent(), err
 }
 
 // ReadOutline is like ReadText, but keeps the depth of headings and the labels
 // and indentation of nested lists, which an agenda needs.
 func (Backend) ReadOutline(path string) (lines []string, dropped lang.Text, err error) {
 	text, err := textfile.Read(path)
-	return text.Outline, text.Dropped.DescribeLostContent(), err
+	return text.Outline, text.DescribeLostContent(), err
 }
 
 // ReadAgenda returns the lines of an agenda in a document or a spreadsheet, with
@@ -157,7 +157,7 @@ func (Backend) ReadAgenda(path string) (lines []string, dropped lang.Text, err e
 // typed them. See [textfile.ReadNotes].
 func (Backend) ReadNotes(path string) (lines []string, dropped lang.Text, err error) {
 	text, err := textfile.ReadNotes(path)
-	return text.Lines, text.Dropped.DescribeLostContent(), err
+	return text.Lines, text.DescribeLostContent(), err
 }
 
 // TextFiles returns the files that ReadText may accept, newest first. It searches

@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"io/fs"
 	"path/filepath"
 	"regexp"
@@ -79,7 +80,7 @@ func textLiterals(n ast.Node) (texts []*ast.CompositeLit) {
 	case *ast.MapType:
 		elements = of.Value
 	}
-	if typ, ok := elements.(*ast.SelectorExpr); !ok || typ.Sel.Name != "Text" {
+	if elements == nil || types.ExprString(elements) != "lang.Text" {
 		return nil
 	}
 	if elements == lit.Type {

@@ -33,7 +33,7 @@ func ReadAgenda(path string) (lines []string, dropped lang.Text, err error) {
 		return readAgendaSheet(table.Pasted(path))
 	}
 	agenda, err := readAndConvert(path, convertAgenda)
-	return agenda.Lines, agenda.Dropped.DescribeLostContent(), err
+	return agenda.Lines, agenda.DescribeLostContent(), err
 }
 
 // convertAgenda converts the content of an agenda with the given extension.
@@ -53,7 +53,7 @@ func convertAgenda(raw []byte, extension string) (Text, error) {
 	if strings.TrimSpace(strings.Join(lines, "")) == "" {
 		return Text{}, fault.ErrReportEmpty
 	}
-	return Text{Lines: lines, Dropped: b.dropped}, nil
+	return Text{Lines: lines, Dropped: b.dropped, gaps: b.gaps}, nil
 }
 
 // cellBreak separates the lines within a cell.
@@ -163,6 +163,9 @@ var (
 // links, HTML and escapes. A list that is written "1.", "1.", "1." is numbered
 // as it would be displayed.
 func (b *builder) markdownAgendaLines(markdown string) []string {
+	for _, at := range htmlComment().FindAllStringIndex(markdown, maxGaps+1) {
+		b.gaps = append(b.gaps, 1+strings.Count(markdown[:at[0]], "\n"))
+	}
 	markdown = htmlComment().ReplaceAllStringFunc(markdown, func(comment string) string {
 		b.dropped.Comments++
 		return strings.Repeat("\n", strings.Count(comment, "\n"))

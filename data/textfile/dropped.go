@@ -52,19 +52,21 @@ func (d Dropped) DescribeLostContent() lang.Text {
 	return lang.Text{"Đã lược bỏ: %s.", "Left out: %s."}.With(lang.Join(parts, ", "))
 }
 
+// maxGaps is the most places that a message lists.
+const maxGaps = 8
+
 // DescribeLostContent is like [Dropped.DescribeLostContent], but also gives the places,
 // as in "Left out: 2 pictures. See paragraphs 3, 7 of the file."
 func (t Text) DescribeLostContent() lang.Text {
-	const most = 8
 	lost := t.Dropped.DescribeLostContent()
 	if len(t.gaps) == 0 || lost == (lang.Text{}) {
 		return lost
 	}
 	var numbers []string
-	for _, gap := range t.gaps[:min(len(t.gaps), most)] {
+	for _, gap := range t.gaps[:min(len(t.gaps), maxGaps)] {
 		numbers = append(numbers, strconv.Itoa(gap))
 	}
-	if len(t.gaps) > most {
+	if len(t.gaps) > maxGaps {
 		numbers = append(numbers, "…")
 	}
 	places := lang.Text{"%s Xem đoạn %s của tệp.", "%s See paragraph %s of the file."}

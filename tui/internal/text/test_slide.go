@@ -7,7 +7,7 @@ var (
 	TestSlideName    = lang.Text{"chiếu hình thử", "show the test slide"}
 	TestSlideHeading = lang.Text{"Hình chiếu thử", "Test slide"}
 	TestSlideRows    = []lang.Text{
-		{"Nét chữ liền", "Solid letters"}, {"Dấu rõ: ẫ ệ ở ự", "Accents: ä ñ ü"}, {"Số dễ đọc", "Clear figures"},
+		{"Nét chữ liền", "Solid letters"}, {"Dấu rõ: ẫ ệ ở ự", "Readable accents"}, {"Số dễ đọc", "Clear figures"},
 	}
 	TestSlideDetail = lang.Text{"Cuối phòng có đọc được không?", "Can the back row read this?"}
 )

@@ -65,7 +65,8 @@ func TestHeading_SaysProposedUnlessMeetingDecides(t *testing.T) {
 	}{
 		{meeting.Vietnam, false, "", meeting.Award, "Bằng khen", "Đề nghị tặng Bằng khen"},
 		{meeting.Vietnam, true, "", meeting.Award, "Bằng khen", "Đề nghị tặng Bằng khen"},
-		{meeting.Vietnam, false, "", meeting.Award, "Đề nghị X", "Đề nghị tặng Đề nghị X"},
+		{meeting.Vietnam, false, "", meeting.Award, "Đề nghị Bằng khen", "Đề nghị Bằng khen"},
+		{meeting.Vietnam, false, "", meeting.Award, "Đề tài hay", "Đề nghị tặng Đề tài hay"},
 		{meeting.Vietnam, false, "", meeting.DeputyOffice, "Phó Trưởng Cụm", "Trúng cử: Phó Trưởng Cụm"},
 		{meeting.Britain, false, "", meeting.Award, "Silver Cup", "Proposed for: Silver Cup"},
 		{meeting.Britain, true, "The League", meeting.Award, "Silver Cup", "Proposed for: Silver Cup"},

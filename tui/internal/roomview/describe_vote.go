@@ -15,7 +15,8 @@ import (
 
 // titleHeading returns the slide heading for the election or award t, which is
 // normally the given subject. If the meeting can only recommend the award to a
-// higher authority, the heading adds that it is proposed.
+// higher authority, the heading adds that it is proposed, unless that would
+// repeat the subject's first words.
 func (n pictureBuilder) titleHeading(t *meeting.Title, subject string) string {
 	if verb := t.VerbForAwardResult(); verb != "" && !t.GivesEveryCandidateAGrade() {
 		return n.T(text.VerbAndSubject, text.Capitalise(verb), subject)
@@ -23,7 +24,16 @@ func (n pictureBuilder) titleHeading(t *meeting.Title, subject string) string {
 	if t == nil || !n.M.OnlyProposes(t) {
 		return subject
 	}
-	return n.T(text.RoomProposed, subject)
+	if heading := n.T(text.RoomProposed, subject); !startAlike(heading, subject) {
+		return heading
+	}
+	return subject
+}
+
+// startAlike reports whether a and b start with the same two words, in any case.
+func startAlike(a, b string) bool {
+	x, y := strings.Fields(a), strings.Fields(b)
+	return min(len(x), len(y)) >= 2 && strings.EqualFold(x[0], y[0]) && strings.EqualFold(x[1], y[1])
 }
 
 // voteHeading is like [VoteHeading], but marks an award as proposed if the

@@ -142,7 +142,7 @@ func TestBallots_FollowCurrentRound(t *testing.T) {
 	check("a tie", "phieu-binh-xet-co-thi-dua-lan-2", []string{"Sở B", "Sở C"})
 	papertest.WantInOrder(t, h.FirstBallotDocument(), "Số lượng được chọn: 01.")
 	guide, _ := ballotTables(h.FirstBallotDocument())
-	if guide.Columns[1].Title != "PHIẾU BÌNH XÉT ĐỀ NGHỊ TẶNG CỜ THI ĐUA, LẦN 2" {
+	if guide.Columns[1].Title != "PHIẾU BÌNH XÉT ĐỀ NGHỊ TẶNG CỜ THI ĐUA NĂM 2024, LẦN 2" {
 		t.Errorf("%q", guide.Columns[1].Title)
 	}
 	h.EnterBallots(10, "again", "10", "10", "10", "01", "01")
@@ -232,7 +232,7 @@ func TestBallots_MarkedDraftWhileNominationsOpen(t *testing.T) {
 func TestBallots_BlankLinesBeforeNominations(t *testing.T) {
 	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Titles[0].Rule.Quota, s.Titles[0].Rule.Marks = 7, 7 })
 	d := h.FirstBallotDocument()
-	if !d.Blank || d.Draft || d.Name != "PHIẾU BÌNH XÉT ĐỀ NGHỊ TẶNG CỜ THI ĐUA (danh sách để trống)" {
+	if !d.Blank || d.Draft || d.Name != "PHIẾU BÌNH XÉT ĐỀ NGHỊ TẶNG CỜ THI ĐUA NĂM 2024 (danh sách để trống)" {
 		t.Errorf("%q, blank %v, draft %v", d.Name, d.Blank, d.Draft)
 	}
 	papertest.WantInOrder(t, d,

@@ -178,7 +178,8 @@ func meaninglessWords(slot wordSlot, words string) string {
 }
 
 // allDocumentsText returns the text of every document of a meeting with the given
-// choices and words. It leaves out file names, fingerprints and no-break spaces.
+// choices and words. It leaves out file names, fingerprints and no-break spaces, and
+// the heights of rows, which follow the length of a text.
 func allDocumentsText(t *testing.T, c storedChoices, words []string) string {
 	m := meetingInWords(t, c, words)
 	var text strings.Builder
@@ -188,7 +189,8 @@ func allDocumentsText(t *testing.T, c storedChoices, words []string) string {
 			text.WriteString(papertest.DumpDocument(d) + "\n")
 		}
 	}
-	return fingerprintPattern.ReplaceAllString(strings.ReplaceAll(text.String(), prose.NoBreakSpace, " "), "")
+	withoutLayout := strings.NewReplacer(prose.NoBreakSpace, " ", "^", "").Replace(text.String())
+	return fingerprintPattern.ReplaceAllString(withoutLayout, "")
 }
 
 var fingerprintPattern = regexp.MustCompile(`[0-9a-f]{4}( [0-9a-f]{4})+`)

@@ -100,9 +100,10 @@ func (w *Writer) proposalSubject(titles []*meeting.Title) string {
 // proposalRecipients returns the recipients of the proposal: the addressee as
 // "Như trên" (as above), followed by the meeting's other recipients.
 func (w *Writer) proposalRecipients() []string {
-	addressee := name.Fold(prose.AsClause(name.Normalize(w.M.Info.Addressee)))
+	addressee := w.proposalAddressee()
 	others := slices.DeleteFunc(w.RecipientLines(), func(s string) bool {
-		namesAddressee := addressee != "" && strings.Contains(name.Fold(s), addressee)
+		line := prose.AsClause(s)
+		namesAddressee := name.Equal(line, addressee) || name.Equal(name.Bare(line), addressee)
 		return s == prose.AttendeesRecipient || namesAddressee
 	})
 	if !w.IsVietnamese() {

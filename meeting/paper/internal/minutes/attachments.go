@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/internal/polling"
 	"thuky/meeting/paper/internal/prose"
 )
@@ -60,9 +61,10 @@ func (w *writer) ownAttachmentNames() (attachments []string) {
 // that the minutes omit. tellersReportCount is the number of vote-counting
 // reports.
 func (w *writer) attachmentNamesForConciseMinutes(tellersReportCount int) (names []string) {
-	// The step for missing scores adds this very line to the secretary's list.
-	if hasScoresToReport(w.M) && !slices.Contains(prose.SplitLines(w.M.Info.Attached), "bảng điểm") {
-		names = append(names, w.Localise(lang.Text{"bảng điểm", "the table of scores"}))
+	scores := w.Localise(lang.Text{"bảng điểm", "the table of scores"})
+	isSameWords := func(line string) bool { return name.Equal(prose.AsClause(line), scores) }
+	if hasScoresToReport(w.M) && !slices.ContainsFunc(prose.SplitLines(w.M.Info.Attached), isSameWords) {
+		names = append(names, scores)
 	}
 	switch {
 	case tellersReportCount == 1:

@@ -323,8 +323,8 @@ func (w *writer) writeActionTable(actions []meeting.Directive) {
 func (w *writer) assignerRemark(d meeting.Directive) string {
 	by := w.namesInNotice(d.By)
 	isAssigner := func(o meeting.Officer) bool {
-		named := o.Person.Name != "" && strings.Contains(by, o.Person.Name)
-		return named || name.Equal(by, o.Person.Office)
+		named := o.Person.Name != "" && name.Equal(by, w.namesInNotice(o.Person.Name))
+		return named || name.Equal(by, o.Person.Office) || name.Equal(d.By, w.PersonForDocument(o.Person).String())
 	}
 	if by == "" || slices.ContainsFunc(w.M.With(meeting.Chair), isAssigner) {
 		return ""

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
@@ -38,14 +39,21 @@ func (w *writer) writeTellersUnlessNamedIn(item meeting.ID, entries []Entry) {
 			written.WriteString(strings.Join(typed.Lines, " ") + " ")
 		}
 	}
-	text := name.Search(written.String())
+	text := spacedWords(written.String())
 	isUnnamed := func(o meeting.Officer) bool {
 		teller := cmp.Or(o.Person.Name, prose.RepresentedName(o.Person.Office))
-		return !strings.Contains(text, name.Search(teller))
+		return !strings.Contains(text, spacedWords(teller))
 	}
 	if slices.ContainsFunc(w.M.With(meeting.HeadTeller, meeting.Teller), isUnnamed) {
 		w.writeNameList(w.Phrase("minutes.tellers"), w.TellerNames())
 	}
+}
+
+// spacedWords returns the folded words of text with a space before and after each, so
+// that a search for a name finds only whole words.
+func spacedWords(text string) string {
+	isBreak := func(r rune) bool { return !unicode.In(r, unicode.Letter, unicode.Number, unicode.Mark) }
+	return " " + strings.Join(strings.FieldsFunc(name.Fold(text), isBreak), " ") + " "
 }
 
 // putsTellersUnderAgendaItem reports whether Vietnamese minutes name the tellers

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/terms"
@@ -294,7 +295,7 @@ func (s ballotPaper) form() ballot.Form {
 func (s ballotPaper) isElection() bool { return s.title.Office != meeting.Award }
 
 // heading returns the heading of the ballot paper, such as "PHIẾU BÌNH XÉT ĐỀ
-// NGHỊ TẶNG CỜ THI ĐUA CỦA CHÍNH PHỦ".
+// NGHỊ TẶNG CỜ THI ĐUA CỦA CHÍNH PHỦ NĂM 2020".
 func (s ballotPaper) heading() string {
 	key := "ballot.name"
 	if s.isElection() {
@@ -308,17 +309,23 @@ func (s ballotPaper) heading() string {
 	if !s.newWriter().IsVietnamese() {
 		return prose.UpperFirst(heading + s.roundSuffix())
 	}
+	if year := s.yearInHeading(); !strings.Contains(name.Fold(heading), year) { // it is printed once
+		heading += year
+	}
 	return prose.NormaliseUpper(heading + s.roundSuffix())
 }
 
-// organisationAndYear returns the name of the organisation. A Vietnamese ballot
-// paper that is not for an election adds the year under review.
-func (s ballotPaper) organisationAndYear() string {
-	organisation := prose.AsClause(prose.OrganisationName(s.m.Info))
-	if s.isElection() || !s.newWriter().IsVietnamese() {
-		return organisation
+// yearInHeading returns the words that end a Vietnamese heading with a year. An award
+// is for the year under review, and the heads of a group of organisations serve in
+// the next. It returns "" for other elections, because the record has no term for them.
+func (s ballotPaper) yearInHeading() string {
+	switch {
+	case !s.isElection():
+		return fmt.Sprintf(" năm %d", s.m.Info.Year)
+	case s.m.Info.Form.Persons, s.title.Office == meeting.OtherOffice:
+		return ""
 	}
-	return fmt.Sprintf("%s, năm %d", organisation, s.m.Info.Year)
+	return fmt.Sprintf(" năm %d", s.m.Info.Year+1)
 }
 
 // instructions returns the text that names the organisation, explains how to
@@ -330,17 +337,17 @@ func (s ballotPaper) instructions() string {
 	form := s.form()
 	invalid := s.joinAlternatives(append([]string{s.newWriter().Phrase("ballot.foreign")}, form.Invalid...))
 	if ballot.GradesEveryCandidate(s.rule) { // there are no seats to mention
-		return s.newWriter().Phrase("ballot.guide-rating", "cụm", s.organisationAndYear(),
+		return s.newWriter().Phrase("ballot.guide-rating", "cụm", prose.AsClause(prose.OrganisationName(s.m.Info)),
 			"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
 	}
 	if s.hasNoCandidates() {
 		return s.newWriter().terms.PhraseForElectionOrAward(s.isElection(), "ballot.guide-blank",
-			"cụm", s.organisationAndYear(), "số lượng", s.formatSeatCount(),
+			"cụm", prose.AsClause(prose.OrganisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
 			"loại", s.localise(s.candidateNoun()), "cách đánh dấu", form.Instruction, "lý do", invalid,
 			"ghi chú", s.m.Info.Notice)
 	}
 	return s.newWriter().terms.PhraseForElectionOrAward(s.isElection(), "ballot.guide",
-		"cụm", s.organisationAndYear(), "số lượng", s.formatSeatCount(),
+		"cụm", prose.AsClause(prose.OrganisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
 		"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
 }
 

@@ -29,5 +29,12 @@ func IsLedByChair(it *meeting.Item) bool {
 // IsForGuestsDirections reports whether it, which may be nil, is an agenda item
 // for directions that neither the chair nor the organisation's head gives.
 func (w *Writer) IsForGuestsDirections(it *meeting.Item) bool {
-	return it != nil && it.Part == meeting.Directing && !IsLedByChair(it) && !name.Equal(it.Who, w.M.Info.Head)
+	if it == nil || it.Part != meeting.Directing || IsLedByChair(it) || name.Equal(it.Who, w.M.Info.Head) {
+		return false
+	}
+	leader, _ := w.M.FindParticipantByName(it.Who)
+	return !slices.ContainsFunc(w.M.With(meeting.Chair), func(chair meeting.Officer) bool {
+		isNamed := leader.Name != "" && name.Equal(leader.Name, chair.Person.Name)
+		return isNamed || name.Equal(it.Who, chair.Person.Office)
+	})
 }

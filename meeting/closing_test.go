@@ -108,7 +108,8 @@ func headAndYear(h *Heads) any {
 // TestFinishing_CannotChangeWhatHappened checks that no event between closing
 // and signing changes attendance, votes or declared results, unless a count is
 // reopened, which the minutes disclose. It omits [Classified], which says what a
-// result means.
+// result means. A line of the page, such as "Present:", may still correct the
+// attendance, but no vote.
 func TestFinishing_CannotChangeWhatHappened(t *testing.T) {
 	kinds := slices.DeleteFunc(Kinds(), func(kind string) bool {
 		return isCreated(kind) || kind == reopen("").Kind() || kind == (Classified{}).Kind()
@@ -138,9 +139,15 @@ func TestFinishing_CannotChangeWhatHappened(t *testing.T) {
 			d.r.electHeads()
 		}
 		d.r.do(Closed{Draft: true})
-		before := happened(d.r.snapshot())
+		closed := d.r.snapshot()
+		before := happened(closed)
 		for range 30 {
-			if _, err := d.tryRandomEvent(kinds); err == nil && !reflect.DeepEqual(happened(d.r.m), before) {
+			b, err := d.tryRandomEvent(kinds)
+			edit, _ := b.(MinutesEdited)
+			if len(edit.Details) > 0 && reflect.DeepEqual(d.r.m.Rounds, closed.Rounds) {
+				before = happened(d.r.snapshot())
+			}
+			if err == nil && !reflect.DeepEqual(happened(d.r.m), before) {
 				t.Fatalf("%s has changed what happened", d.r.m.Trail()[len(d.r.m.Trail())-1].Body.Kind())
 			}
 		}

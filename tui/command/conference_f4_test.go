@@ -61,7 +61,7 @@ func (h *keyCounter) enterPapers(pile ...string) {
 }
 
 // The test runs the same conference as TestConference_RunsByKeyboard, for a
-// user who knows only F4, Enter, the arrows and the keys for marks and text.
+// user who knows only F4, Enter, Tab, the arrows and the keys for marks and text.
 func TestConference_RunsByF4(t *testing.T) {
 	t.Parallel()
 	holdConferenceByF4(t, newSecretary(t, 13, 50))
@@ -140,6 +140,7 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.typeText("để tập trung suy tôn các đơn vị khác")
 	h.press("enter")
 	h.pressF4(1)
+	h.pressF4(2) // pass over the offer to print the ballot papers
 
 	h.setClock(15, 20)
 	h.pressF4(1)
@@ -168,7 +169,9 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.pressF4(2) // the Deputy Minister is suggested as the speaker
 	h.press("enter")
 	h.pressF4(1)
-	h.fillForm("Phát hiện và nhân rộng các điển hình tiên tiến", "Các đơn vị thuộc Cụm", "", "31/3/2021")
+	h.typeText("Phát hiện và nhân rộng các điển hình tiên tiến")
+	h.press("tab") // to add an owner and a date
+	h.fillForm("Các đơn vị thuộc Cụm", "", "31/3/2021")
 	h.setClock(16, 40)
 	h.pressF4(2)
 	h.voteOnMotion("12")
@@ -182,7 +185,7 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 
 	t.Logf("%d keys: %s", len(h.keys), strings.Join(h.keys, " "))
-	if most := 208; len(h.keys) > most {
+	if most := 212; len(h.keys) > most {
 		t.Errorf("%d keys, more than %d", len(h.keys), most)
 	}
 	m := h.savedMeeting()

@@ -230,7 +230,8 @@ func (s *secretary) holdClusterBallots() {
 	s.enterPapers("1", "1", "1", "1", "1", "1", "1", "1", "2", "2", "2", "2", "2")
 	s.declareResult("ctrl+r")
 
-	s.press("4", "right", "space", "5", "f4", "enter")
+	s.press("4", "right", "space", "5", "f4", "f4") // pass over the offer to print the ballot papers
+	s.press("f4", "enter")
 	s.issuePapers("13")
 	s.enterPapers("13", "13", "13", "13", "13", "13", "13", "13", "12", "12", "14", "23", "123")
 	s.declareResult("ctrl+r")

@@ -122,6 +122,7 @@ type pageState struct {
 	Pale, Awake bool
 	Logo        bool   // the logo is visible
 	Paper       string // the background colour
+	Footer      string // the parts of the footer that are whole and within the viewport
 	Texts       []struct {
 		Text                           string
 		Size, Left, Top, Right, Bottom float64
@@ -157,7 +158,10 @@ func (b *browser) readPage(w viewport) pageState {
 			texts.push({...range.getBoundingClientRect().toJSON(), text: all.currentNode.data,
 				size: parseFloat(style.fontSize), contrast: Math.max(ratio, 1 / ratio)})
 		}
-		return {texts, paper: main ? getComputedStyle(document.body).backgroundColor : "",
+		const isWhole = e => e.scrollWidth <= e.clientWidth + 1 && e.getBoundingClientRect().left >= 0 &&
+			e.getBoundingClientRect().right <= innerWidth && e.getBoundingClientRect().bottom <= innerHeight
+		const footer = [...document.querySelectorAll("footer > *")].filter(isWhole).map(e => e.textContent).join(" ")
+		return {texts, footer, paper: main ? getComputedStyle(document.body).backgroundColor : "",
 			logo: [...document.images].some(e => e.naturalWidth && e.offsetHeight),
 			pale: !!main && getComputedStyle(main).opacity < .5,
 			awake: !!film && !film.paused && film.videoWidth > 0}

@@ -23,6 +23,7 @@ import (
 	"thuky/data/demo"
 	"thuky/data/fixture"
 	"thuky/data/live"
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/command/extras/devices"
@@ -35,7 +36,7 @@ import (
 var screenshotDir = flag.String("pictures", "", "folder for screenshots of the room page in every state")
 
 // In every state, the page shows all the text of the room view, in order and
-// within the viewport, with the main text largest.
+// within the viewport, with the main text largest and the footer whole.
 func TestRoomPage_ShowsEveryState(t *testing.T) {
 	t.Parallel()
 	news := make(chan roomview.FeedItem)
@@ -57,7 +58,7 @@ func TestRoomPage_ShowsEveryState(t *testing.T) {
 	}
 	t.Cleanup(func() { <-server.Close() })
 	b := openBrowser(t, server.PageURL())
-	for i, v := range story.RoomScenarios(t) {
+	for i, v := range append(story.RoomScenarios(t), longTextScenario()) {
 		languages := []lang.Lang{lang.Vietnamese, lang.English}
 		for j, l := range story.Cases(languages[i%2:][:1], languages) {
 			// The Auto theme covers the ceremony theme too, because it is the
@@ -74,12 +75,31 @@ func TestRoomPage_ShowsEveryState(t *testing.T) {
 			raw, _ := json.Marshal(view)
 			news <- roomview.FeedItem{View: raw}
 			p, _ := s.App.RoomPicture()
-			for _, w := range story.Cases(viewports[i/4%3:][:1], viewports) {
+			sizes := story.Cases(viewports[i/4%3:][:1], viewports)
+			if v.Name == "text" {
+				sizes = viewports
+				s.WantRoom("text", "Kết quả")
+			}
+			for _, w := range sizes {
 				b.wantPicture(w, p)
 				b.saveScreenshot(fmt.Sprintf("%s-%s-%v.png", v.Name, l, w.width))
 			}
 		}
 	}
+}
+
+// longTextScenario returns a page of a report, above a footer that is too long for
+// one line.
+func longTextScenario() story.Scenario {
+	bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
+		s.Info.Title = "Hội nghị tổng kết công tác thi đua, khen thưởng năm 2020 và ký kết giao ước thi đua " +
+			"năm 2021 của các đơn vị xây dựng pháp luật"
+	})
+	keys := []string{
+		"1", "## Kết quả", "enter", "- Hoàn thành kế hoạch", "enter", strings.Repeat("Vượt chỉ tiêu. ", 20), "esc",
+		"f2", "dua bao cao", "enter", "enter",
+	}
+	return story.Scenario{Name: "text", Events: bodies, Keys: keys}
 }
 
 // wantPicture checks that the page shows p legibly in the viewport w.
@@ -93,9 +113,18 @@ func (b *browser) wantPicture(w viewport, p roomview.Picture) {
 			largest = append(largest, r.Name)
 		}
 	}
+	for _, point := range p.Points {
+		largest = append(largest, point.Text)
+	}
 	for _, t := range seen.Texts {
 		if slices.Contains(largest, t.Text) {
 			largestSize = t.Size
+		}
+	}
+	b.wantHeadingNotSmallest(p, seen)
+	for _, part := range []string{p.Footer.Meeting, p.Footer.Notice} {
+		if !strings.Contains(seen.Footer, part) {
+			b.t.Errorf("%s at %v cuts %q from its footer %q", p.State, w, part, seen.Footer)
 		}
 	}
 	minSize, previousTop, previousRight := w.height/32, 0.0, 0.0
@@ -112,6 +141,21 @@ func (b *browser) wantPicture(w viewport, p roomview.Picture) {
 			b.t.Errorf("%s at %v has %+v; the main text has %v px", p.State, w, t, largestSize)
 		}
 		previousTop, previousRight = t.Top, t.Right
+	}
+}
+
+// wantHeadingNotSmallest checks that the heading of p, which may name an award, is at
+// least as large as its overline and its details.
+func (b *browser) wantHeadingNotSmallest(p roomview.Picture, seen pageState) {
+	b.t.Helper()
+	sizes := map[string]float64{}
+	for _, t := range seen.Texts {
+		sizes[t.Text] = max(sizes[t.Text], t.Size)
+	}
+	for _, caption := range append([]string{p.Overline}, p.Details...) {
+		if p.Heading != "" && p.Tone != roomview.Urgent && sizes[caption] > sizes[p.Heading] {
+			b.t.Errorf("%s has %q larger than its heading: %v", p.State, caption, sizes)
+		}
 	}
 }
 

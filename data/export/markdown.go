@@ -58,9 +58,8 @@ func (m markdownWriter) writeBody(blocks []paper.Block) {
 			n = leadingListLength(blocks)
 			number = m.writeList(blocks[:n], number)
 			m.writeRaw("\n")
-			// A blank line alone does not end a list.
 			if n < len(blocks) && isTypedListAfterGeneratedList(b, blocks[n]) {
-				m.writeRaw("<!-- -->\n\n")
+				m.writeRaw(listSeparator)
 			}
 		case paper.Paragraph:
 			if b.Quote {

@@ -19,7 +19,7 @@ func leadingListLength(blocks []paper.Block) (n int) {
 		it, isItem := b.(paper.Item)
 		continues := i == n || listItemLevel(it) > 1
 		switch {
-		case i > 0 && i == n && (isTypedListAfterGeneratedList(blocks[0], b) || mixesNumbersAndBullets(blocks[0], b)):
+		case i > 0 && i == n && isTypedListAfterGeneratedList(blocks[0], b):
 			return n
 		case isItem && continues:
 			n = i + 1
@@ -38,17 +38,6 @@ func isTypedListAfterGeneratedList(previousListStart, next paper.Block) bool {
 	it, isItem := next.(paper.Item)
 	isTypedBullet := isItem && it.Marker == "-" && listItemLevel(it) == 1
 	return inList && generated.Marker == "" && isTypedBullet
-}
-
-// mixesNumbersAndBullets reports whether two top-level list items must go in
-// separate Markdown lists. They must if one is numbered and the other has a
-// bullet that the program added. In a single list, the numbered item would be
-// printed with a bullet before its number.
-func mixesNumbersAndBullets(first, other paper.Block) bool {
-	x, _ := first.(paper.Item)
-	y, isItem := other.(paper.Item)
-	outermost := isItem && listItemLevel(x) == 1 && listItemLevel(y) == 1
-	return outermost && (x.Marker == "" || y.Marker == "") && isBulletItem(x) != isBulletItem(y)
 }
 
 func isQuote(b paper.Block) bool {
@@ -78,54 +67,61 @@ func groupByTopLevelItem(blocks []paper.Block) (nodes []listNode) {
 	return nodes
 }
 
-// markdownNumber matches a list number, such as "12.", that Markdown can show
-// unchanged.
-var markdownNumber = lazy.Regexp(`^(?:0|[1-9]\d{0,8})\.$`)
+// listSeparator ends a Markdown list, which a blank line alone does not.
+const listSeparator = "<!-- -->\n\n"
 
-// consecutiveNumberRange returns the first and last numbers of a list's items.
-// It reports whether the numbers are consecutive, so that Markdown, which
-// renumbers from the first, would show them unchanged.
-func consecutiveNumberRange(nodes []listNode) (first, last int, ok bool) {
-	for i, node := range nodes {
-		marker := listItemMarker(node.item)
-		last, _ = strconv.Atoi(strings.TrimSuffix(marker, "."))
-		if i == 0 {
-			first = last
-		}
-		if !markdownNumber().MatchString(marker) || last != first+i {
-			return 0, 0, false
-		}
+// markdownNumber matches a list number that Markdown has, such as "12." or "3)".
+var markdownNumber = lazy.Regexp(`^[1-9]\d{0,8}[.)]$`)
+
+// markdownListNumber returns the number of it, or 0 if Markdown has no such marker.
+func markdownListNumber(it paper.Item) int {
+	marker := listItemMarker(it)
+	if !markdownNumber().MatchString(marker) {
+		return 0
 	}
-	return first, last, true
+	number, _ := strconv.Atoi(marker[:len(marker)-1])
+	return number
 }
 
 // writeList writes a Markdown list, without the blank line that ends it.
-// Markdown can only number items consecutively. So any other numbers or letters
-// become the first word of a bulleted item, as in "- a) text".
+// Markdown numbers items consecutively, so a number out of sequence starts a new
+// list. A marker that Markdown lacks becomes the first word of a bulleted item, as
+// in "- a) text".
 //
-// previousNumber is the list number of the preceding paragraph, or 0 if it has
-// none. Markdown would continue counting from it. The result is the last number
-// of this list, or 0 if it was written with bullets.
-func (m markdownWriter) writeList(blocks []paper.Block, previousNumber int) (lastNumber int) {
+// previous is the list number of the preceding paragraph, or 0 if it has none.
+// Markdown would continue counting from it. The result is the number of the last
+// item, or 0 if that was written with a bullet.
+func (m markdownWriter) writeList(blocks []paper.Block, previous int) int {
 	nodes := groupByTopLevelItem(blocks)
-	first, last, numbered := consecutiveNumberRange(nodes)
-	if previousNumber != 0 && first != previousNumber+1 {
-		last, numbered = 0, false
-	}
-	for _, node := range nodes {
-		marker, runs := listItemMarker(node.item), node.item.Runs
-		switch {
-		case numbered, marker == "+", marker == "*":
-		case isBulletItem(node.item):
-			marker = "-"
-		default:
-			marker, runs = "-", append([]paper.Run{{Text: marker + " "}}, runs...)
+	for i, node := range nodes {
+		number := markdownListNumber(node.item)
+		outOfSequence := previous != 0 && number != 0 && number != previous+1
+		startsList := i > 0 && isBulletItem(node.item) != isBulletItem(nodes[i-1].item)
+		if startsList || (i > 0 && outOfSequence) {
+			m.writeRaw("\n")
 		}
-		indent := strings.Repeat(" ", len(marker)+1)
-		m.writeRaw(marker + " " + withHardBreaks(runsToMarkdown(runs), indent) + "\n")
-		m.writeBlocksUnderListItem(node.nested, indent)
+		if outOfSequence || (startsList && previous == 0 && number == 0) {
+			m.writeRaw(listSeparator)
+		}
+		m.writeListNode(node)
+		previous = number
 	}
-	return last
+	return previous
+}
+
+// writeListNode writes a list item and the blocks that are nested below it.
+func (m markdownWriter) writeListNode(node listNode) {
+	marker, runs := listItemMarker(node.item), node.item.Runs
+	switch {
+	case markdownListNumber(node.item) != 0, marker == "+", marker == "*":
+	case isBulletItem(node.item):
+		marker = "-"
+	default:
+		marker, runs = "-", append([]paper.Run{{Text: marker + " "}}, runs...)
+	}
+	indent := strings.Repeat(" ", len(marker)+1)
+	m.writeRaw(marker + " " + withHardBreaks(runsToMarkdown(runs), indent) + "\n")
+	m.writeBlocksUnderListItem(node.nested, indent)
 }
 
 // writeBlocksUnderListItem writes the blocks that are nested below a list item,
@@ -152,4 +148,4 @@ func (m markdownWriter) writeBlocksUnderListItem(blocks []paper.Block, indent st
 
 // interruptsParagraph matches the list items that need no blank line between
 // them and the text above.
-var interruptsParagraph = lazy.Regexp(`^(?:[-+*]|1\.) \S`)
+var interruptsParagraph = lazy.Regexp(`^(?:[-+*]|1[.)]) \S`)

@@ -51,7 +51,7 @@ func TestLayOutListItem_IndentsEachLevel(t *testing.T) {
 }
 
 // cmark returns the HTML that GitHub's parser makes of markdown, on one line and
-// without paragraph tags.
+// without paragraph tags or comments.
 func cmark(t *testing.T, markdown string) string {
 	t.Helper()
 	if _, err := exec.LookPath("cmark-gfm"); err != nil {
@@ -59,19 +59,22 @@ func cmark(t *testing.T, markdown string) string {
 	}
 	cmd := exec.CommandContext(t.Context(), "cmark-gfm", "-e", "table")
 	cmd.Stdin = strings.NewReader(markdown)
-	return regexp.MustCompile(`\n|</?(p|thead|tbody|tr)>`).ReplaceAllString(string(must(cmd.Output())), "")
+	return regexp.MustCompile(`\n|</?(p|thead|tbody|tr)>|<!--.*?-->`).ReplaceAllString(string(must(cmd.Output())), "")
 }
 
 func TestMarkdown_KeepsMarkersAndNesting(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
 		"1. A\n2. B":        "<ol><li>A</li><li>B</li></ol>",
-		"1. A\n3. B\n7. C":  "<ul><li>1. A</li><li>3. B</li><li>7. C</li></ul>",
-		"1) A\n2) B":        "<ul><li>1) A</li><li>2) B</li></ul>",
+		"1. A\n3. B\n7. C":  `<ol><li>A</li></ol><ol start="3"><li>B</li></ol><ol start="7"><li>C</li></ol>`,
+		"- A\n\n1. B\n2. C": "<ul><li>A</li></ul><ol><li>B</li><li>C</li></ol>",
+		"- A\n\na) B":       "<ul><li>A</li></ul><ul><li>a) B</li></ul>",
+		"1. A\n\n1. B":      "<ol><li>A</li></ol><ol><li>B</li></ol>",
+		"1) A\n2) B":        "<ol><li>A</li><li>B</li></ol>",
 		"01. A":             "<ul><li>01. A</li></ul>",
 		"- A\n9. B\n10. C":  `<ul><li>A<ol start="9"><li>B</li><li>C</li></ol></li></ul>`,
 		"10. A\n- B":        `<ol start="10"><li>A<ul><li>B</li></ul></li></ol>`,
-		"\\1. A\n5. B":      "<ol><li>A</li></ol><ul><li>5. B</li></ul>",
+		"\\1. A\n5. B":      `<ol><li>A</li></ol><ol start="5"><li>B</li></ol>`,
 		"1. A\n\\5. B":      "<ol><li>A</li></ol>5. B",
 		"> A\n> - B\nC":     "<blockquote>A- B</blockquote>C",
 		"- A\n> B\n+ C":     "<ul><li>A<blockquote>B</blockquote><ul><li>C</li></ul></li></ul>",

@@ -39,12 +39,12 @@ func (w *writer) writeSubmittedMotions() {
 // Invitation returns the invitation with the agenda (Giấy mời, NĐ
 // 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.7), which in English is the notice of the
 // meeting. The invitee's name is written by hand, so that one document serves
-// everyone. It returns nil if there are no items.
+// everyone. It returns nil if there are no items, unless the agenda is left open.
 func Invitation(m *meeting.Meeting) []document.Document {
 	m = m.Prepared()
 	w := newWriter(m)
 	t, _ := w.agendaTable(w.IsVietnamese()) // a Vietnamese invitation must fit on one page
-	if len(t.Rows) == 0 {
+	if len(t.Rows) == 0 && !m.HasOpenAgenda() {
 		return nil
 	}
 	if w.IsVietnamese() {
@@ -58,7 +58,9 @@ func Invitation(m *meeting.Meeting) []document.Document {
 		w.WriteLabelled(w.Localise(prose.TimeColumn), prose.AsSentence(w.FormatDateTime(m.Info.Start)))
 		w.WriteField("minutes.place", prose.AsSentence(prose.TextOrBlankField(m.Info.Place)))
 	}
-	w.WriteBlocks(prose.WithoutEmptyColumns(t))
+	if len(t.Rows) > 0 {
+		w.WriteBlocks(prose.WithoutEmptyColumns(t))
+	}
 	w.writeSubmittedMotions()
 	if w.IsVietnamese() {
 		w.WriteParagraph("Rất mong được đón tiếp./.")

@@ -12,10 +12,13 @@ import (
 
 // Programme returns the agenda for attendees (Chương trình hội nghị), with each
 // item's time, name and presenter. As a handout, it has no reference number or
-// signature. It returns nil if there are no items. No regulation prescribes
-// this form.
+// signature. A meeting that opened without an agenda lists the headings of its
+// minutes. It returns nil if no item has a name. No regulation prescribes this
+// form.
 func Programme(m *meeting.Meeting) []document.Document {
-	m = m.Prepared()
+	if prepared := m.Prepared(); !m.HasOpenAgenda() || hasNamedItem(prepared) {
+		m = prepared
+	}
 	w := newWriter(m)
 	t, end := w.agendaTable(false)
 	if len(t.Rows) == 0 {
@@ -31,6 +34,11 @@ func Programme(m *meeting.Meeting) []document.Document {
 	d := w.NewDocument(w.Phrase("names.programme"))
 	d.Subject = w.SubjectLines()
 	return []document.Document{d}
+}
+
+// hasNamedItem reports whether any agenda item of m has a name of its own.
+func hasNamedItem(m *meeting.Meeting) bool {
+	return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return !it.Untitled })
 }
 
 // agendaTable returns the table of agenda items with their planned times, and
@@ -88,7 +96,7 @@ type timeSlot struct {
 }
 
 // scheduleItems returns consecutive slots for the agenda items from the planned
-// start, and the time when the last one ends.
+// start, and the time when the last one ends. An untitled item has no slot.
 func scheduleItems(m *meeting.Meeting) (slots []timeSlot, end time.Time) {
 	end = m.Info.Start
 	for _, it := range m.Items {
@@ -98,7 +106,9 @@ func scheduleItems(m *meeting.Meeting) (slots []timeSlot, end time.Time) {
 			end = end.Add(time.Duration(it.Minutes) * time.Minute)
 			s.to = end
 		}
-		slots = append(slots, s)
+		if !it.Untitled {
+			slots = append(slots, s)
+		}
 	}
 	return slots, end
 }

@@ -20,10 +20,10 @@ var laptopFailureAdvice = lang.Text{
 
 // RunSheet returns the secretary's own agenda (Chương trình điều hành). It has
 // each item's planned times and duration, the chair's cue, and space for
-// remarks. It returns nil if there are no items. No regulation prescribes this
+// remarks. It returns nil if no item has a name. No regulation prescribes this
 // form.
 func RunSheet(m *meeting.Meeting) []document.Document {
-	if len(m.Items) == 0 {
+	if !hasNamedItem(m) {
 		return nil
 	}
 	w := newWriter(m)

@@ -1,0 +1,27 @@
+package notices_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/meeting/paper/internal/papertest"
+)
+
+func TestProgramme_ListsHeadingsOfMeetingWithoutAgenda(t *testing.T) {
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items = nil })
+	h.Now(meeting.AgendaLeftOpen{Item: "start"}, meeting.ItemBegun{Item: "start"})
+	placeholder := h.M.Items[0].Name
+	if len(paper.Programme(h.M))+len(paper.RunSheet(h.M)) > 0 {
+		t.Error("there is an agenda before any item has a name")
+	}
+	h.Now(meeting.ItemInserted{NewItem: meeting.NewItem{ID: "roof", Name: "Hall roof", Part: meeting.Other}})
+	papertest.WantInOrder(t, papertest.OnlyDocument(t, paper.Programme(h.M)), "Hall roof")
+	for _, d := range slices.Concat(paper.Programme(h.M), paper.RunSheet(h.M), paper.Invitation(h.M)) {
+		if text := papertest.DumpDocument(d); strings.Contains(text, placeholder) {
+			t.Errorf("the untitled item is listed:\n%s", text)
+		}
+	}
+}

@@ -1,9 +1,13 @@
 package tui_test
 
 import (
+	"strconv"
 	"testing"
 
+	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/ui"
 )
 
 // An introduction lasts until the next key, and never appears on a single
@@ -24,4 +28,21 @@ func TestIntro_AppearsOncePerScreen(t *testing.T) {
 	s.Find("một màn hình")
 	s.Press("4")
 	s.WantNot("Gõ tên để đề cử. Ai xin rút")
+}
+
+func TestIntro_NamesNoKeysOfClosedMeeting(t *testing.T) {
+	for _, draft := range []bool{true, false} {
+		s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: draft}))
+		delete(s.Backend.Drafts, story.MeetingID+"/introduced")
+		s.Restart()
+		s.Resize(160, 45)
+		for _, screen := range []int{ui.AttendanceScreen, ui.SpeakersScreen, ui.VoteScreen, ui.MinutesScreen} {
+			s.Press(strconv.Itoa(screen + 1))
+			if intro := ui.ScreenIntros[screen][lang.Vietnamese]; draft && screen == ui.MinutesScreen {
+				s.Want(intro)
+			} else {
+				s.WantNot(intro)
+			}
+		}
+	}
 }

@@ -38,7 +38,8 @@ func TestIntro_NamesNoKeysOfClosedMeeting(t *testing.T) {
 		s.Resize(160, 45)
 		for _, screen := range []int{ui.AttendanceScreen, ui.SpeakersScreen, ui.VoteScreen, ui.MinutesScreen} {
 			s.Press(strconv.Itoa(screen + 1))
-			if intro := ui.ScreenIntros[screen][lang.Vietnamese]; draft && screen == ui.MinutesScreen {
+			intro := ui.ScreenIntros[screen][lang.Vietnamese]
+			if draft && screen == ui.MinutesScreen {
 				s.Want(intro)
 			} else {
 				s.WantNot(intro)

@@ -132,3 +132,10 @@ func TestPane_WrapsLongRows(t *testing.T) {
 	s.Resize(120, 33)
 	s.Press("1", "ctrl+n").Want("[ ] Priya Nair: ask three builders", "to quote for the pavilion")
 }
+
+func TestPane_ShowsLongRowInFullIfThereIsSpace(t *testing.T) {
+	carried := carriedActions(strings.Repeat("ask the roofer for a quote and ", 5) + "report by Michaelmas")
+	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
+	s.Resize(120, 45)
+	s.Press("1", "ctrl+n").Want("ACTIONS · 1 OPEN", "Michaelmas")
+}

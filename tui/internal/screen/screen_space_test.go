@@ -1,6 +1,8 @@
 package screen_test
 
 import (
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -109,4 +111,63 @@ func TestForm_WrapsValueWithoutFocus(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Begun(5, 5))
 	s.Press("+", "Report of the working group on the roof, the gutters and the drains of the pavilion", "tab")
 	s.Want("Report of the working group", "pavilion")
+}
+
+// openActions opens the list of actions, of which there is one for each text.
+func openActions(t *testing.T, owner string, texts ...string) *story.Story {
+	t.Helper()
+	bodies := story.Begun(5, 5)
+	for i, words := range texts {
+		action := meeting.NewDirective{ID: meeting.ID("a" + strconv.Itoa(i)), Text: words, Owner: owner}
+		bodies = append(bodies, meeting.DirectiveGiven{NewDirective: action})
+	}
+	return story.OpenIn(t, lang.English, bodies).Press("6", "left")
+}
+
+func TestActions_BreakNoOwnersName(t *testing.T) {
+	t.Parallel()
+	const surname = "Featherstonehaugh-Brown"
+	s := openActions(t, "Alexandra "+surname, "Book the hall.", strings.Repeat("Paint the gate. ", 8)+"Soon.")
+	for _, width := range []int{80, 120} {
+		s.Resize(width, 30)
+		s.Assert(strings.Count(s.Screen(), surname) == 3, "the name is not whole in both rows and the detail")
+		s.WantNot("│  Alexandra")
+	}
+}
+
+func TestActions_UseLinesBelowShortList(t *testing.T) {
+	t.Parallel()
+	s := openActions(t, "Ann", slices.Repeat([]string{strings.Repeat("Paint the gate. ", 4) + "Soon."}, 6)...)
+	page, _, _ := strings.Cut(s.Screen(), s.NextStepLine())
+	s.Assert(strings.Count(page, "Soon.") == 6, "a row is cut")
+}
+
+func TestActions_WarnOnlyOfWhatIsMissing(t *testing.T) {
+	t.Parallel()
+	s := openActions(t, "Ann", "Book the hall.")
+	s.Want("! 1 with no due date")
+	s.WantNot("no owner")
+	openActions(t, "", "Book the hall.").Want("! 1 with no owner · 1 with no due date")
+}
+
+func TestMinutes_ListMissingDetailsOnce(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.WithSetup(story.Begun(5, 5), func(setup *meeting.Setup) {
+		setup.Info.Place = ""
+	})).Press("7")
+	for _, width := range []int{100, 160} {
+		s.Resize(width, 30)
+		s.Assert(strings.Count(s.Screen(), "no venue") == 1, "the warning does not appear exactly once")
+	}
+}
+
+func TestAgenda_FinishedHeadingHasNoDuration(t *testing.T) {
+	t.Parallel()
+	s := plannedCommittee(t, "1. Reports\n   1.1 Accounts\n2. Roof\n")
+	items := s.M().Items
+	s.Backend.Record(t, story.MeetingID, s.Clock,
+		meeting.ItemBegun{Item: items[0].ID}, meeting.ItemBegun{Item: items[1].ID})
+	s.Restart()
+	s.Press("1").WantRow("1. Reports", "✓")
+	s.Assert(!strings.Contains(s.LineWith("1. Reports"), " 0 "), "the heading has a duration")
 }

@@ -49,7 +49,8 @@ var (
 	PledgeBy           = lang.Text{"Người ký", "Signed by"}
 	DirectiveAdd       = lang.Text{"thêm ý kiến chỉ đạo, cam kết", "add action"}
 	ActionsOpen        = lang.Text{"Còn mở %d / %d việc", "%d of %d open"}
-	ActionsVague       = lang.Text{"%d việc chưa rõ ai làm, hạn nào", "%d with no owner or due date"}
+	ActionsUnowned     = lang.Text{"%d việc chưa rõ ai làm", "%d with no owner"}
+	ActionsUndated     = lang.Text{"%d việc chưa có hạn", "%d with no due date"}
 	DirectiveEdit      = lang.Text{"sửa", "edit"}
 	DirectiveFinish    = lang.Text{"ghi đã làm xong", "mark as done"}
 	DirectiveRemove    = lang.Text{"bỏ", "remove"}

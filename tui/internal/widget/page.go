@@ -29,6 +29,7 @@ type Page struct {
 	RowName      string
 	Detail       []Passage // shown below the list, or beside it in a wide window
 	DetailHeight int       // lines reserved for Detail below a long list, so that rows do not jump
+	DetailBelow  bool      // Detail adds too little to the row to need a side panel of its own
 
 	RoomPreview RoomPreview
 	TextPage    int // index of the page to show of a text that is too long to fit

@@ -46,9 +46,8 @@ func (p Page) Draw(f Frame) (lines []string, pageCount int) {
 // HasSidePanel reports whether the page p is drawn in two columns at the given
 // width.
 func (p Page) HasSidePanel(width int) bool {
-	addsToRow := func(x Passage) bool { return x.Repeats == NoRowPart }
-	hasDetail := p.Detail != nil && (len(p.Detail) == 0 || slices.ContainsFunc(p.Detail, addsToRow))
-	return width >= twoColumnWidth && (p.RowName != "" || hasDetail || p.RoomPreview.Draw != nil)
+	hasDetail := !p.DetailBelow && (p.RowName != "" || p.Detail != nil)
+	return width >= twoColumnWidth && (hasDetail || p.RoomPreview.Draw != nil)
 }
 
 // detailNotShownBy returns the detail without the passages that repeat a part of the
@@ -73,14 +72,23 @@ func (p Page) BodyWidth(width int) int {
 // detail starts with the name of the cursor row if the list truncates that name.
 func (p Page) drawSingleColumn(f Frame) (lines []string, pageCount int) {
 	p.Detail = slices.DeleteFunc(slices.Clone(p.Detail), func(x Passage) bool { return x.WideOnly })
-	lines, pageCount, layout := p.drawMainColumn(f, p.drawDetailBelow(f, p.Detail), p.DetailHeight)
-	detail := p.detailNotShownBy(layout)
-	addsName := layout.cutsName(p.List.Cursor) && p.RowName != ""
-	if addsName {
-		detail = append([]Passage{NewPassage(Plain.Span(p.RowName))}, detail...)
+	repeats := func(x Passage) bool { return x.Repeats != NoRowPart }
+	detail, reserved := slices.DeleteFunc(slices.Clone(p.Detail), repeats), p.DetailHeight
+	var layout tableLayout
+	draw := func() { lines, pageCount, layout = p.drawMainColumn(f, p.drawDetailBelow(f, detail), reserved) }
+	draw()
+	if len(detail) < len(p.Detail) && len(layout.rows) == p.List.Len {
+		reserved = 0 // a list that does not scroll can use the lines to show its rows in full
+		draw()
 	}
-	if addsName || len(detail) < len(p.Detail) {
-		lines, pageCount, _ = p.drawMainColumn(f, p.drawDetailBelow(f, detail), p.DetailHeight)
+	// A passage takes lines from the list, which may then cut another part of the row.
+	for len(p.detailNotShownBy(layout)) > len(detail) {
+		detail = p.detailNotShownBy(layout)
+		draw()
+	}
+	if layout.cutsName(p.List.Cursor) && p.RowName != "" {
+		detail = append([]Passage{NewPassage(Plain.Span(p.RowName))}, detail...)
+		draw()
 	}
 	return lines, pageCount
 }

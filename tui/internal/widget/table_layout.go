@@ -49,6 +49,7 @@ func (t Table) layOut(f Frame) (l tableLayout) {
 		measured = t.buildRows(0, t.Len)
 	}
 	l.widths = t.columnWidths(f.W, t.contentWidths(measured, f.W))
+	t.widenForWords(l.widths, measured)
 	spare := height - len(visible)
 	if i := t.columnToGiveWay(measured, l.widths, spare); i >= 0 {
 		t.Columns = slices.Clone(t.Columns)

@@ -3,6 +3,7 @@ package widget
 import (
 	"cmp"
 	"slices"
+	"strings"
 )
 
 // maxMeasuredRows is the greatest number of rows that are built only to be
@@ -10,11 +11,13 @@ import (
 // scrolls. The columns of a longer table fit its visible rows.
 const maxMeasuredRows = 64
 
+// minNameWidth is the width in cells below which the name column is cramped.
+const minNameWidth = 28
+
 // usualWidths divides w cells among the columns, whatever they contain. While
 // the names are cramped, optional columns get a width of 0, starting with the
 // last. It also returns the number of cells that no column takes.
 func (t Table) usualWidths(w int) (_ []int, unused int) {
-	const minNameWidth = 28
 	widths, flexible := make([]int, len(t.Columns)), 0
 	remaining := w - cursorWidth + 1 // one cell stays free at the end
 	for i, c := range t.Columns {
@@ -83,6 +86,35 @@ func (t Table) columnWidths(w int, content []int) []int {
 		}
 	}
 	return widths
+}
+
+// widenForWords moves cells from the name column to each later column that would
+// have to break a word in rows, unless that would cramp the names.
+func (t Table) widenForWords(widths []int, rows []Row) {
+	names := t.nameColumn()
+	if names < 0 {
+		return
+	}
+	for i := names + 1; i < len(widths); i++ {
+		lack := longestWord(rows, i, widths[names]) - widths[i]
+		if widths[i] > 0 && lack > 0 && widths[names]-lack >= minNameWidth {
+			widths[i], widths[names] = widths[i]+lack, widths[names]-lack
+		}
+	}
+}
+
+// longestWord returns the width of the longest word in a column of rows. It may
+// ignore the text of a cell beyond limit cells.
+func longestWord(rows []Row, column, limit int) (width int) {
+	for _, r := range rows {
+		if column >= len(r.Cells) {
+			continue
+		}
+		for word := range strings.FieldsSeq(RoughTruncate(r.Cells[column], limit)) {
+			width = max(width, Width(word))
+		}
+	}
+	return width
 }
 
 // preferredWidth returns the smallest width from least to most at which the

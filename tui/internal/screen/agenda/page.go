@@ -116,7 +116,8 @@ func formatItemMinutes(c *ui.Context, it *meeting.Item) string {
 		return ""
 	case it.State() == meeting.ItemDone && !c.VisibleToRoom:
 		minutes = int(it.Elapsed(c.Now).Round(time.Minute) / time.Minute)
-	case minutes == 0 && c.Meeting.IsOnlyHeadingForSubItems(it):
+	}
+	if minutes == 0 && c.Meeting.IsOnlyHeadingForSubItems(it) {
 		return ""
 	}
 	return c.T(text.Minutes, minutes)

@@ -247,7 +247,7 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 		return c.EmptyPage(p, text.DirectivesNone)
 	}
 	var rows []widget.Row
-	open, incomplete := 0, 0
+	open := 0
 	placeholder := c.RenderTone(widget.Warning, "?")
 	for i, x := range c.Meeting.Directives {
 		mark, owner, due := "✓", x.Owner, text.FormatISODate(c.Locale, x.Due)
@@ -255,7 +255,6 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 			open++
 			mark = ""
 			if (owner == "" || due == "") && !c.VisibleToRoom {
-				incomplete++
 				owner, due = cmp.Or(owner, placeholder), cmp.Or(due, placeholder)
 			}
 		}
@@ -264,8 +263,8 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 		})
 	}
 	p.Summary.Text = c.T(text.ActionsOpen, open, len(rows))
-	if incomplete > 0 {
-		p.Summary.Outcome = widget.Warning.Span("! " + c.T(text.ActionsVague, incomplete))
+	if gaps := describeGapsInDirectives(c); gaps != "" && !c.VisibleToRoom {
+		p.Summary.Outcome = widget.Warning.Span("! " + gaps)
 	}
 	columns := []widget.Column{
 		ui.MarkerColumn, ui.NumberColumn(len(rows)),
@@ -274,13 +273,33 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 		{Header: c.T(text.DirectiveDue), Width: text.DateWidth(c.Locale)},
 	}
 	x := c.Meeting.Directives[d.directives.Index]
-	lines := []widget.Span{
-		widget.Plain.Span(ui.JoinParts(x.Owner, x.With, text.FormatISODate(c.Locale, x.Due))),
-		widget.Faint.Span(formatDirectiveSource(c, x)),
-	}
+	facts := ui.JoinParts(x.Owner, x.With, text.FormatISODate(c.Locale, x.Due), formatDirectiveSource(c, x))
 	p.List = widget.NewTable(columns, rows, d.directives.Index)
-	p.Detail, p.DetailHeight = []widget.Passage{fullTextPassage(x.Text), {Lines: lines}}, 4
+	p.Detail = []widget.Passage{fullTextPassage(x.Text), widget.NewPassage(widget.Plain.Span(facts))}
+	p.DetailHeight, p.DetailBelow = 4, true
 	return p
+}
+
+// describeGapsInDirectives reports how many unfinished directives have no owner, and
+// how many have no due date. It returns "" if all have both.
+func describeGapsInDirectives(c *ui.Context) string {
+	unowned, undated := 0, 0
+	for _, x := range c.Meeting.Directives {
+		if !x.Done && x.Owner == "" {
+			unowned++
+		}
+		if !x.Done && x.Due == "" {
+			undated++
+		}
+	}
+	var gaps []string
+	if unowned > 0 {
+		gaps = append(gaps, c.T(text.ActionsUnowned, unowned))
+	}
+	if undated > 0 {
+		gaps = append(gaps, c.T(text.ActionsUndated, undated))
+	}
+	return ui.JoinParts(gaps...)
 }
 
 // ToControlStrip implements [ui.StripScreen]. The text of a directive (assigned

@@ -192,7 +192,7 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 		Row:     row,
 		Cursor:  d.decisions.Index,
 	}
-	p.DetailHeight = 4
+	p.DetailHeight, p.DetailBelow = 4, true
 	p.Detail = []widget.Passage{
 		fullTextPassage(paper.DecisionText(c.Meeting, x)),
 		{Lines: []widget.Span{widget.Plain.Span(secondLine(x))}, Repeats: widget.SecondLinePart},

@@ -270,11 +270,11 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 		descriptions = append(descriptions, x.Description)
 		omissions.Lines = append(omissions.Lines, widget.Warning.Span("! "+x.Description))
 	}
-	if len(omissions.Lines) > 0 {
+	fingerprint := widget.Faint.Span(c.T(text.Fingerprint, c.Meeting.Head().Seq, c.Meeting.Head().Hash.Fingerprint()))
+	p.Detail = []widget.Passage{omissions, {Lines: []widget.Span{fingerprint}, WideOnly: true}}
+	if len(omissions.Lines) > 0 && !p.HasSidePanel(c.W) {
 		p.Summary.Outcome = widget.Warning.Span(widget.Truncate("! "+strings.Join(descriptions, ", "),
 			max(20, 68-widget.Width(label))))
 	}
-	fingerprint := widget.Faint.Span(c.T(text.Fingerprint, c.Meeting.Head().Seq, c.Meeting.Head().Hash.Fingerprint()))
-	p.Detail = []widget.Passage{omissions, {Lines: []widget.Span{fingerprint}, WideOnly: true}}
 	return p
 }

@@ -11,8 +11,9 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// maxRowLines is the number of lines over which a row of the pane may wrap.
-const maxRowLines = 3
+// crowdedRowLines is the number of lines over which a row of the pane may wrap if
+// its list does not fit.
+const crowdedRowLines = 3
 
 // passages returns the lists of the pane that have rows, shortened to fit in f.
 // current is the ID of the item that has the text cursor, or empty.
@@ -22,7 +23,7 @@ func (p *pane) passages(f widget.Frame, current meeting.ID) (passages []widget.P
 	var lengths []int
 	for list := range peopleList + 1 {
 		if from, to := p.bounds(list); to > from {
-			lists, lengths = append(lists, list), append(lengths, p.listHeight(f, list, current))
+			lists, lengths = append(lists, list), append(lengths, totalHeight(p.rowHeights(f, list, current), f.H))
 		}
 	}
 	for i, height := range shareLines(lengths, f.H+1-titleHeight*len(lists)) {
@@ -33,13 +34,32 @@ func (p *pane) passages(f widget.Frame, current meeting.ID) (passages []widget.P
 	return passages
 }
 
-// listHeight returns the number of lines that a list needs. It stops counting once
-// they exceed f.H.
-func (p *pane) listHeight(f widget.Frame, list paneList, current meeting.ID) (height int) {
-	for i, to := p.bounds(list); i < to && height <= f.H; i++ {
-		height += len(p.rows[i].draw(f.WithSize(f.W, maxRowLines), current, false))
+// rowHeights returns the number of lines that each row of a list needs, up to f.H.
+// It stops once the rows cannot fit in f.
+func (p *pane) rowHeights(f widget.Frame, list paneList, current meeting.ID) (heights []int) {
+	for i, to := p.bounds(list); i < to && totalHeight(heights, crowdedRowLines) <= f.H; i++ {
+		heights = append(heights, len(p.rows[i].draw(f, current, false)))
 	}
-	return height
+	return heights
+}
+
+// totalHeight returns the sum of heights, counting at most limit for each.
+func totalHeight(heights []int, limit int) (total int) {
+	for _, height := range heights {
+		total += min(height, limit)
+	}
+	return total
+}
+
+// linesPerRow returns the number of lines over which rows of the given heights may
+// wrap, if they share the available lines.
+func linesPerRow(heights []int, available int) int {
+	for limit := available; limit >= min(crowdedRowLines, available); limit-- {
+		if totalHeight(heights, limit) <= available {
+			return limit
+		}
+	}
+	return min(crowdedRowLines, available-1) // the remark needs a line
 }
 
 // shareLines divides the available lines evenly among lists of the given lengths.
@@ -87,10 +107,7 @@ func (p *pane) drawList(f widget.Frame, list paneList, current meeting.ID) (line
 		anchor = p.cursor.Index
 	}
 	anchor = max(from, anchor)
-	rowFrame := f.WithSize(f.W, min(maxRowLines, f.H))
-	if to-from > 1 { // the remark may need a line
-		rowFrame.H = min(maxRowLines, f.H-1)
-	}
+	rowFrame := f.WithSize(f.W, linesPerRow(p.rowHeights(f, list, current), f.H))
 	draw := func(i int) []widget.Span {
 		return p.rows[i].draw(rowFrame, current, p.focused && i == p.cursor.Index)
 	}

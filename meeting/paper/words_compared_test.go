@@ -76,3 +76,15 @@ func TestConclusions_NameThoseWhoAssignedWithChair(t *testing.T) {
 		}
 	}
 }
+
+func TestRunSheet_KeepsMotionOfStandardItem(t *testing.T) {
+	for item, moves := range map[string]bool{"Thông qua biên bản; bế mạc": true, "Thông qua quy chế; bế mạc": false} {
+		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
+			s.Items[3].Name, s.Items[3].Part = item, meeting.Closing
+		})
+		text := papertest.DumpDocument(paper.RunSheet(h.M)[0])
+		if strings.Contains(text, "Đề nghị Hội nghị thông qua") != moves {
+			t.Errorf("%q gives\n%s", item, text)
+		}
+	}
+}

@@ -1,6 +1,8 @@
 package notices
 
 import (
+	"cmp"
+	"slices"
 	"strconv"
 
 	"thuky/meeting"
@@ -37,11 +39,12 @@ func RunSheet(m *meeting.Meeting) []document.Document {
 		{Title: w.Localise(prose.RemarkColumn), Width: 11},
 	}}
 	slots, end := scheduleItems(m)
+	types := meeting.TemplatesOf(cmp.Or(m.Info.Locale.Language, meeting.Vietnam), nil)
 	total, hasTimes := 0, hasItemDurations(m)
 	for i, s := range slots {
 		row := []string{
 			s.item.ShownNumber(), w.formatTimeSlot(s), itemNameForAgendaTable(s.item), name.Normalize(s.item.Who), "",
-			w.chairScriptForItem(s.item, standardMotion(m, s.item)), "",
+			w.chairScriptForItem(s.item, standardMotion(m, s.item, types)), "",
 		}
 		if m.IsOnlyHeadingForSubItems(s.item) {
 			row[5] = ""
@@ -76,11 +79,16 @@ func RunSheet(m *meeting.Meeting) []document.Document {
 	return []document.Document{d}
 }
 
-// standardMotion returns the motion that the meeting type provides for an agenda
-// item, or the postponed motion that the item resumes. It returns "" for an item
-// that the secretary worded.
-func standardMotion(m *meeting.Meeting, it *meeting.Item) string {
-	if m.Footing(meeting.DefaultAgenda, it.ID) != meeting.OnlyProposed && it.Motion() == "" {
+// standardMotion returns the motion that a meeting type provides for an agenda item,
+// or the postponed motion that the item resumes. An item keeps that motion for as long
+// as it has the name that one of types gave it. The result is "" for an item that the
+// secretary worded.
+func standardMotion(m *meeting.Meeting, it *meeting.Item, types []meeting.Template) string {
+	hasItem := func(t meeting.Template) bool {
+		return slices.ContainsFunc(t.Items, func(x meeting.NewItem) bool { return x.Name == it.Name })
+	}
+	isProvided := m.Footing(meeting.DefaultAgenda, it.ID) == meeting.OnlyProposed || slices.ContainsFunc(types, hasItem)
+	if !isProvided && it.Motion() == "" {
 		return ""
 	}
 	return m.Proposed(it)

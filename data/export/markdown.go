@@ -50,7 +50,7 @@ func (m markdownWriter) writeDocument(d paper.Document) {
 // writeBody writes blocks. It groups consecutive items into one list, and
 // consecutive quotations into one.
 func (m markdownWriter) writeBody(blocks []paper.Block) {
-	number := 0 // list number of the previous block, which Markdown would continue; 0 if none
+	number := noListNumber // of the previous block; Markdown would continue from it
 	for len(blocks) > 0 {
 		n := 1
 		switch b := blocks[0].(type) {
@@ -63,13 +63,13 @@ func (m markdownWriter) writeBody(blocks []paper.Block) {
 			}
 		case paper.Paragraph:
 			if b.Quote {
-				n, number = m.writeQuotation(blocks), 0
+				n, number = m.writeQuotation(blocks), noListNumber
 			} else {
 				number = m.writeNumberedParagraph(b, number)
 			}
 		default:
 			m.writeBlock(b)
-			number = 0
+			number = noListNumber
 		}
 		blocks = blocks[n:]
 	}
@@ -211,18 +211,18 @@ func (m markdownWriter) writeParagraph(s string) {
 }
 
 // writeNumberedParagraph writes a paragraph that may start with a list number,
-// and returns that number, or 0 if it has none. The parameter "previous" is the
-// number of the preceding paragraph, or 0. Markdown renumbers lists, so a
+// and returns that number, or noListNumber. The parameter "previous" is the
+// number of the preceding paragraph. Markdown renumbers lists, so a
 // number that is out of sequence stays escaped.
 func (m markdownWriter) writeNumberedParagraph(p paper.Paragraph, previous int) int {
 	s := withHardBreaks(runsToMarkdown(p.Runs), "")
-	number := 0
+	number := noListNumber
 	if match := escapedListNumber().FindStringSubmatch(s); match != nil {
 		number, _ = strconv.Atoi(match[1])
-		if previous == 0 || number == previous+1 {
+		if previous == noListNumber || number == previous+1 {
 			s = match[1] + s[len(match[1])+1:]
 		} else {
-			number = 0
+			number = noListNumber
 		}
 	}
 	if s != "" {

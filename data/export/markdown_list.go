@@ -71,13 +71,17 @@ func groupByTopLevelItem(blocks []paper.Block) (nodes []listNode) {
 const listSeparator = "<!-- -->\n\n"
 
 // markdownNumber matches a list number that Markdown has, such as "12." or "3)".
-var markdownNumber = lazy.Regexp(`^[1-9]\d{0,8}[.)]$`)
+var markdownNumber = lazy.Regexp(`^(?:0|[1-9]\d{0,8})[.)]$`)
 
-// markdownListNumber returns the number of it, or 0 if Markdown has no such marker.
+// noListNumber stands for the number of a block that Markdown does not number.
+const noListNumber = -1
+
+// markdownListNumber returns the number of it, or noListNumber if Markdown has no
+// such marker.
 func markdownListNumber(it paper.Item) int {
 	marker := listItemMarker(it)
 	if !markdownNumber().MatchString(marker) {
-		return 0
+		return noListNumber
 	}
 	number, _ := strconv.Atoi(marker[:len(marker)-1])
 	return number
@@ -88,19 +92,19 @@ func markdownListNumber(it paper.Item) int {
 // list. A marker that Markdown lacks becomes the first word of a bulleted item, as
 // in "- a) text".
 //
-// previous is the list number of the preceding paragraph, or 0 if it has none.
+// previous is the list number of the preceding paragraph, or noListNumber.
 // Markdown would continue counting from it. The result is the number of the last
-// item, or 0 if that was written with a bullet.
+// item, or noListNumber if that was written with a bullet.
 func (m markdownWriter) writeList(blocks []paper.Block, previous int) int {
 	nodes := groupByTopLevelItem(blocks)
 	for i, node := range nodes {
 		number := markdownListNumber(node.item)
-		outOfSequence := previous != 0 && number != 0 && number != previous+1
+		outOfSequence := previous != noListNumber && number != noListNumber && number != previous+1
 		startsList := i > 0 && isBulletItem(node.item) != isBulletItem(nodes[i-1].item)
 		if startsList || (i > 0 && outOfSequence) {
 			m.writeRaw("\n")
 		}
-		if outOfSequence || (startsList && previous == 0 && number == 0) {
+		if outOfSequence || (startsList && previous == noListNumber && number == noListNumber) {
 			m.writeRaw(listSeparator)
 		}
 		m.writeListNode(node)
@@ -113,7 +117,7 @@ func (m markdownWriter) writeList(blocks []paper.Block, previous int) int {
 func (m markdownWriter) writeListNode(node listNode) {
 	marker, runs := listItemMarker(node.item), node.item.Runs
 	switch {
-	case markdownListNumber(node.item) != 0, marker == "+", marker == "*":
+	case markdownListNumber(node.item) != noListNumber, marker == "+", marker == "*":
 	case isBulletItem(node.item):
 		marker = "-"
 	default:

@@ -71,6 +71,7 @@ func TestMarkdown_KeepsMarkersAndNesting(t *testing.T) {
 		"- A\n\na) B":       "<ul><li>A</li></ul><ul><li>a) B</li></ul>",
 		"1. A\n\n1. B":      "<ol><li>A</li></ol><ol><li>B</li></ol>",
 		"1) A\n2) B":        "<ol><li>A</li><li>B</li></ol>",
+		"0. A\n1. B":        `<ol start="0"><li>A</li><li>B</li></ol>`,
 		"01. A":             "<ul><li>01. A</li></ul>",
 		"- A\n9. B\n10. C":  `<ul><li>A<ol start="9"><li>B</li><li>C</li></ol></li></ul>`,
 		"10. A\n- B":        `<ol start="10"><li>A<ul><li>B</li></ul></li></ol>`,

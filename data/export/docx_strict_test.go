@@ -1,6 +1,7 @@
 package export
 
 import (
+	"bytes"
 	"fmt"
 	"path"
 	"regexp"
@@ -11,6 +12,7 @@ import (
 	"testing"
 
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 )
@@ -29,6 +31,18 @@ func TestDOCX_PassesStrictChecks(t *testing.T) {
 	for i, d := range documents {
 		checkDOCXStrictly(t, fmt.Sprintf("%d. %s", i+1, d.File), docxParts(t, d))
 	}
+}
+
+// The minutes of a meeting have a part that [DOCX] does not write.
+func TestMinutesDOCX_PassesStrictChecks(t *testing.T) {
+	t.Parallel()
+	var file bytes.Buffer
+	fixture.Must(t, MinutesDOCX(&file, finishedMeeting(), false))
+	parts := must(unzip(file.Bytes()))
+	if !slices.ContainsFunc(parts, func(p archivePart) bool { return p.name == customPropertiesPart }) {
+		t.Errorf("the file lacks %s", customPropertiesPart)
+	}
+	checkDOCXStrictly(t, "minutes", parts)
 }
 
 // checkDOCXStrictly reports every problem in parts that would make Word repair
@@ -159,6 +173,7 @@ var wordAttributes = map[string]map[string]string{
 	"characterSpacingControl": {"val": "doNotCompress"},
 	"compatSetting":           {"name": "compatibilityMode", "uri": anyText, "val": "15"},
 	"decimalSymbol":           {"val": "[,.]"},
+	"property":                {"fmtid": `\{D5CDD505-2E9C-101B-9397-08002B2CF9AE\}`, "pid": "2", "name": identifier},
 	"listSeparator":           {"val": "[;,]"},
 }
 
@@ -260,7 +275,7 @@ func tableProblems(root *xmlElement) (problems []string) {
 
 // strayTextProblems reports text in elements that may not contain any.
 func strayTextProblems(e *xmlElement) (problems []string) {
-	textElements := []string{"t", "title", "creator", "language", "Application"}
+	textElements := []string{"t", "title", "creator", "language", "Application", "lpwstr"}
 	if s := strings.TrimSpace(e.text); s != "" && !slices.Contains(textElements, e.name) {
 		problems = append(problems, fmt.Sprintf("text in <%s>: %q", e.name, s))
 	}

@@ -7,6 +7,7 @@ import (
 	"image"
 	"image/color"
 	"image/png"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -90,6 +91,34 @@ func awkwardPDFDocuments(t *testing.T) []paper.Document {
 	return documents
 }
 
+// exportEveryKind exports each type of document as PDF, from the first meeting that has
+// it, and returns the paths.
+func exportEveryKind(t *testing.T, office Office) (paths []string) {
+	t.Helper()
+	congress := finishedMeeting()
+	congress.Info.Form = meeting.Form{Called: "đại hội"}
+	meetings, stored := []*meeting.Meeting{finishedMeeting(), congress}, storedMeetings(t)
+	for _, name := range slices.Sorted(maps.Keys(stored)) {
+		meetings = append(meetings, stored[name])
+	}
+	for _, k := range documentKinds {
+		at := slices.IndexFunc(meetings, func(m *meeting.Meeting) bool { return len(k.Build(m)) > 0 })
+		if at < 0 {
+			t.Fatalf("no stored meeting has the document %s", k.Name)
+		}
+		paths = append(paths, exportPDFs(t, office, meetings[at], k.Name)...)
+	}
+	return paths
+}
+
+// exportPDFs exports the named types of document as PDF, and returns the paths.
+func exportPDFs(t *testing.T, office Office, m *meeting.Meeting, kinds ...string) []string {
+	t.Helper()
+	paths, _, err := office.Meeting(m, t.TempDir(), kinds, []string{"pdf"}, nil)
+	fixture.Must(t, err)
+	return slices.DeleteFunc(paths, func(path string) bool { return filepath.Ext(path) != ".pdf" })
+}
+
 func TestPDF_ConformsToPDFA(t *testing.T) {
 	t.Parallel()
 	fixture.Slow(t, "it starts veraPDF")
@@ -100,18 +129,9 @@ func TestPDF_ConformsToPDFA(t *testing.T) {
 		Logo:     logosOfEveryKind(t)[0],
 		FontDirs: []string{fontDir(t, map[string][]byte{"han.ttf": testFont(t, chineseLetters, nil)})},
 	}
-	meetings := []*meeting.Meeting{finishedMeeting()}
+	paths := exportEveryKind(t, office)
 	if *fixture.Long {
-		meetings = append(meetings, englishMeeting(meeting.America))
-	}
-	var paths []string
-	for _, m := range meetings {
-		written, _, err := office.Meeting(m, t.TempDir(), Papers(), []string{"pdf"}, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		isOther := func(path string) bool { return filepath.Ext(path) != ".pdf" }
-		paths = append(paths, slices.DeleteFunc(written, isOther)...)
+		paths = append(paths, exportPDFs(t, office, englishMeeting(meeting.America), Papers()...)...)
 	}
 	dir, fonts := t.TempDir(), newFontSet(office.FontDirs...)
 	for i, d := range slices.Concat(allSamples(), awkwardPDFDocuments(t)) {

@@ -57,7 +57,8 @@ var schemaOrder = map[string]string{
 	"hyperlink":      "r",
 	"Types":          "Default Override",
 	"Relationships":  "Relationship",
-	"Properties":     "Application",
+	"Properties":     "Application property",
+	"property":       "lpwstr",
 	"coreProperties": "title creator language",
 }
 

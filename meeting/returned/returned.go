@@ -18,7 +18,7 @@ type Copy struct {
 	Returned []Paragraph // with all tracked changes accepted; not empty
 	SavedBy  string      // the person who saved the file last; may be empty
 	// HasUnread is true if the reviewer added content that Returned lacks, such as
-	// a picture or a footnote.
+	// a picture or a footnote, or changed the page header or footer.
 	HasUnread bool
 }
 

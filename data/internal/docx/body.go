@@ -17,6 +17,7 @@ type bodyReader struct {
 	gaps      []int   // see Document.Gaps
 	placed    Omitted // the omissions that gaps accounts for
 	finished  int     // the number of paragraphs with text so far
+	hasLogo   bool    // see Reviewed.HasLogo
 	review    *Review // the traces that no paragraph has taken yet; nil if they are not wanted
 }
 

@@ -31,6 +31,12 @@ type Reviewed struct {
 	Trailing   Review            // the traces after the last paragraph that has text
 	SavedBy    string            // the person who saved the file last; may be empty
 	Properties map[string]string // the custom properties, by name
+
+	// PageText holds the words of the page headers and footers, sorted and without
+	// duplicates. It lacks the text that Word generates, such as page numbers.
+	PageText []string
+	// HasLogo is true if a picture is named "Logo", as in an exported letterhead.
+	HasLogo bool
 }
 
 // ReadReviewed is like [Read], but also returns the comments and the properties
@@ -47,6 +53,7 @@ func ReadReviewed(in io.ReaderAt, size int64) (Reviewed, error) {
 		return Reviewed{}, err
 	}
 	d.Trailing, d.Comments = *r.review, a.readComments(r.links.linkedFileName("comments"))
+	d.PageText, d.HasLogo = r.readPageText(), r.hasLogo
 	links := a.linksFrom("")
 	d.SavedBy = a.readLastAuthor(links.linkedFileName("core-properties"))
 	d.Properties = a.readCustomProperties(links.linkedFileName("custom-properties"))
@@ -145,6 +152,39 @@ func (a *archive) readCommentText() string {
 		return true
 	})
 	return strings.TrimSpace(text.String())
+}
+
+// readPageText returns the value of [Reviewed.PageText].
+func (r *bodyReader) readPageText() (words []string) {
+	for _, part := range append(r.links.linkedFileNames("header"), r.links.linkedFileNames("footer")...) {
+		r.readXMLFile(part, func() { words = append(words, strings.Fields(r.readTextOutsideFields())...) })
+	}
+	slices.Sort(words)
+	return slices.Compact(words)
+}
+
+// readTextOutsideFields returns the text in the current element, with a space for
+// each field and before each paragraph.
+func (a *archive) readTextOutsideFields() string {
+	var text strings.Builder
+	openFields := 0
+	a.walk(func(e *element) bool {
+		switch {
+		case e.attr("fldCharType") == "begin":
+			openFields++
+		case e.attr("fldCharType") == "end":
+			openFields = max(0, openFields-1)
+		case e.name == "t" && openFields == 0:
+			text.WriteString(a.readText())
+		default:
+			text.WriteString(specialText[e.name])
+		}
+		if e.name == "p" || e.name == "fldSimple" || e.name == "fldChar" {
+			text.WriteString(" ")
+		}
+		return e.name != "fldSimple"
+	})
+	return text.String()
 }
 
 // readLastAuthor returns who saved the document last, according to the named file

@@ -134,12 +134,14 @@ var scriptDigits = map[string]*strings.Replacer{
 // drawing has a picture, it counts that as omitted. Plain shapes, such as the
 // lines in a letterhead, are not counted.
 func (p *paragraphReader) readDrawing() {
-	hasPicture := false
+	hasPicture, name := false, ""
 	p.walk(func(e *element) bool {
 		switch e.name {
 		case "txbxContent":
 			blocks, _ := p.readBlocks()
 			p.boxes = append(p.boxes, blocks...)
+		case "docPr":
+			name = e.attr("name")
 		case "blip", "imagedata", "chart", "relIds", "OLEObject":
 			hasPicture = true
 		}
@@ -147,5 +149,6 @@ func (p *paragraphReader) readDrawing() {
 	})
 	if hasPicture {
 		p.omitted.Pictures++
+		p.hasLogo = p.hasLogo || name == "Logo"
 	}
 }

@@ -2,7 +2,8 @@
 // of the minutes was exported.
 //
 // An [Origin] is stored in the file as a custom property. It consists of hashes
-// and an event number, so it reveals no text.
+// and an event number. The hashes cover only the file's own text and the meeting's
+// title, so nobody can use them to test a guess at confidential text.
 package origin
 
 import (
@@ -18,7 +19,7 @@ import (
 // Property is the name of the custom property that holds an Origin.
 const Property = "thuky"
 
-// The types of document that have an origin, as [paper.Kind] names them.
+// The types of document that can be reviewed, as [paper.Kind] names them.
 const (
 	Minutes = "minutes"
 	Draft   = "draft"
@@ -29,16 +30,17 @@ const hashBytes = 8
 
 // An Origin identifies one version of the minutes of one meeting.
 type Origin struct {
-	Kind    string // Minutes or Draft
+	Kind    string // Minutes, Draft or paper.ConfidentialKind
 	Meeting string // see MeetingOf
 	Seq     uint64 // the last event that the document reflects
 	Content string // a hash of the body, which differs if a later program words it differently
 }
 
 // Of returns the origin of d, a document of m with the named type. It returns
-// the zero Origin unless d is the minutes or their draft.
+// the zero Origin unless d is the minutes, their draft or confidential. The
+// confidential minutes could otherwise pass for a changed copy of the public ones.
 func Of(m *meeting.Meeting, kind string, d paper.Document) Origin {
-	if (kind != Minutes && kind != Draft) || len(m.Trail()) == 0 {
+	if (kind != Minutes && kind != Draft && kind != paper.ConfidentialKind) || len(m.Trail()) == 0 {
 		return Origin{}
 	}
 	content := sha256.New()
@@ -49,10 +51,14 @@ func Of(m *meeting.Meeting, kind string, d paper.Document) Origin {
 	return Origin{kind, MeetingOf(m), m.Head().Seq, hex.EncodeToString(content.Sum(nil)[:hashBytes])}
 }
 
-// MeetingOf returns the start of the hash of the first event of m, which is the
-// same in every copy of its record. m must have an event.
+// MeetingOf returns a hash of when and with which title m was created, which is the
+// same in every copy of its record. It does not use the hash of the first event,
+// because that covers the agenda of closed sessions too. m must have an event.
 func MeetingOf(m *meeting.Meeting) string {
-	return hex.EncodeToString(m.Trail()[0].Event.Hash[:hashBytes])
+	first := m.Trail()[0]
+	created, _ := first.Body.(meeting.Created) // it is always the first event
+	sum := sha256.Sum256(fmt.Append(nil, first.Event.At.UnixMilli(), " ", created.Info.Title))
+	return hex.EncodeToString(sum[:hashBytes])
 }
 
 // String returns the value of the custom property.

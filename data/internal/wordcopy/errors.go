@@ -36,6 +36,10 @@ var (
 		"%s được xuất từ hồ sơ mới hơn hồ sơ trên máy này. Hãy mở tệp trên máy đã xuất nó.",
 		"%s was exported from a later version of this record. Open it on the computer that exported it.",
 	}}
+	errConfidential = refusal{message: lang.Text{
+		"%s là văn bản họp kín, nên không so với biên bản công khai. Hãy tự gõ các chỗ sửa vào biên bản.",
+		"%s is confidential, so it is not compared with the public minutes. Type its corrections yourself.",
+	}}
 	errNotMinutes = refusal{message: lang.Text{
 		"%s không giống bản nào gần đây của biên bản này. Hãy chọn tệp biên bản đã xuất từ cuộc họp này.",
 		"%s is not like any recent version of these minutes. Choose a copy that was exported from this meeting.",

@@ -1,6 +1,7 @@
 package wordcopy
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"unicode"
@@ -11,6 +12,10 @@ import (
 	"thuky/meeting/returned"
 )
 
+// maxParagraphs is the most paragraphs and rows that a file may have. Each line
+// break starts one, so the limits of package docx do not bound their memory.
+const maxParagraphs = 200_000
+
 // A flattener lists the paragraphs and table rows of a Word document.
 type flattener struct {
 	paragraphs []returned.Paragraph
@@ -19,7 +24,8 @@ type flattener struct {
 }
 
 // flatten returns the paragraphs and rows of d that have text, in reading order.
-// The last one also gets the comments that have no other place.
+// The last one also gets the comments that have no other place. flatten stops
+// early if there are more than maxParagraphs.
 func flatten(d docx.Reviewed) []returned.Paragraph {
 	f := flattener{unplaced: map[string]docx.Comment{}}
 	for _, c := range d.Comments {
@@ -43,16 +49,19 @@ func flatten(d docx.Reviewed) []returned.Paragraph {
 func (f *flattener) note(r docx.Review) {
 	for _, revision := range r.Revisions {
 		f.pending.Revisions = append(f.pending.Revisions,
-			returned.Revision{Author: name.Normalize(revision.Author), Text: name.Normalize(revision.Text)})
+			returned.Revision{Author: authorName(revision.Author), Text: name.Normalize(revision.Text)})
 	}
 	for _, id := range r.CommentIDs {
 		if c, ok := f.unplaced[id]; ok {
 			delete(f.unplaced, id)
 			f.pending.Comments = append(f.pending.Comments,
-				returned.Comment{Author: name.Normalize(c.Author), Text: name.Normalize(c.Text)})
+				returned.Comment{Author: authorName(c.Author), Text: name.Normalize(c.Text)})
 		}
 	}
 }
+
+// authorName returns the name of a reviewer, normalised and cut to a sensible length.
+func authorName(raw string) string { return name.Normalize(fmt.Sprintf("%.100s", raw)) }
 
 // add appends p, unless it has no text.
 func (f *flattener) add(p returned.Paragraph) {
@@ -90,6 +99,9 @@ func (f *flattener) addParagraph(p docx.Paragraph) {
 	}
 	for _, run := range p.Runs {
 		for i, text := range strings.Split(run.Text, "\n") {
+			if len(f.paragraphs) > maxParagraphs {
+				return
+			}
 			if i > 0 {
 				finishLine()
 			}
@@ -124,38 +136,31 @@ func (f *flattener) addRow(row []docx.Cell) {
 // normaliseSpans returns spans with their text normalised as a whole, as by
 // [name.Normalize]. Adjacent spans of the result differ in emphasis.
 func normaliseSpans(spans []markup.Span) (normal []markup.Span) {
-	space := ""
+	needsSpace := false
+	for _, span := range joinSpans(spans) {
+		raw := span.Text
+		needsSpace = needsSpace || raw != strings.TrimLeftFunc(raw, unicode.IsSpace)
+		span.Text = name.Normalize(raw)
+		if span.Text == "" {
+			continue
+		}
+		if needsSpace && len(normal) > 0 {
+			normal[len(normal)-1].Text += " "
+		}
+		normal, needsSpace = append(normal, span), raw != strings.TrimRightFunc(raw, unicode.IsSpace)
+	}
+	return joinSpans(normal)
+}
+
+// joinSpans returns spans with each run of the same emphasis joined into one span.
+func joinSpans(spans []markup.Span) (joined []markup.Span) {
 	for len(spans) > 0 {
 		span, n := spans[0], 1
 		for n < len(spans) && spans[n].Bold == span.Bold && spans[n].Italic == span.Italic {
 			n++
 		}
-		raw := markup.Text(spans[:n])
-		spans, span.Text = spans[n:], name.Normalize(raw)
-		if len(normal) > 0 && raw != strings.TrimLeftFunc(raw, unicode.IsSpace) {
-			space = " "
-		}
-		if span.Text == "" {
-			continue
-		}
-		normal, space = appendSpan(normal, space, span), ""
-		if raw != strings.TrimRightFunc(raw, unicode.IsSpace) {
-			space = " "
-		}
+		span.Text = markup.Text(spans[:n])
+		joined, spans = append(joined, span), spans[n:]
 	}
-	return normal
-}
-
-// appendSpan adds a separator to the last of spans, and then appends next. It
-// joins the two if they have the same emphasis.
-func appendSpan(spans []markup.Span, separator string, next markup.Span) []markup.Span {
-	if len(spans) > 0 {
-		last := &spans[len(spans)-1]
-		last.Text += separator
-		if last.Bold == next.Bold && last.Italic == next.Italic {
-			last.Text += next.Text
-			return spans
-		}
-	}
-	return append(spans, next)
+	return joined
 }

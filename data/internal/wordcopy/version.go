@@ -7,6 +7,7 @@ import (
 	"thuky/data/internal/origin"
 	"thuky/meeting"
 	"thuky/meeting/markup"
+	"thuky/meeting/paper"
 	"thuky/meeting/returned"
 )
 
@@ -27,6 +28,9 @@ func findSent(m *meeting.Meeting, back file) (file, error) {
 	}
 	if from.Meeting != origin.MeetingOf(m) {
 		return file{}, errOtherMeeting
+	}
+	if from.Kind == paper.ConfidentialKind {
+		return file{}, errConfidential
 	}
 	if from.Seq > m.Head().Seq {
 		return file{}, errLaterVersion
@@ -87,7 +91,8 @@ func textOf(p returned.Paragraph) string { return markup.Text(p.Spans) + strings
 // A length is an amount of text.
 type length struct{ words, characters int }
 
-// measure returns the length of paragraphs and their comments.
+// measure returns the length of paragraphs and their comments. A tracked change
+// counts as a word.
 func measure(paragraphs []returned.Paragraph) (l length) {
 	add := func(text string) {
 		l.words += strings.Count(text, " ") + 1
@@ -95,6 +100,7 @@ func measure(paragraphs []returned.Paragraph) (l length) {
 	}
 	for _, p := range paragraphs {
 		add(textOf(p))
+		l.words += len(p.Revisions)
 		for _, comment := range p.Comments {
 			add(comment.Text)
 		}

@@ -9,6 +9,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"slices"
 
 	"thuky/data/export"
 	"thuky/data/fault"
@@ -18,7 +19,6 @@ import (
 	"thuky/data/table"
 	"thuky/data/textfile"
 	"thuky/meeting"
-	"thuky/meeting/name"
 	"thuky/meeting/returned"
 )
 
@@ -27,7 +27,8 @@ type file struct {
 	origin     origin.Origin
 	paragraphs []returned.Paragraph
 	savedBy    string
-	unread     int // the number of pictures, footnotes and other things that paragraphs lacks
+	unread     int      // the number of pictures, footnotes and other things that paragraphs lacks
+	pageText   []string // see docx.Reviewed
 }
 
 // Read reads the file at path, which may be quoted or escaped as a terminal pastes
@@ -75,7 +76,7 @@ func pairWithSent(m *meeting.Meeting, raw []byte) (returned.Copy, error) {
 	}
 	return returned.Copy{
 		Seq: sent.origin.Seq, Guessed: sent.origin != back.origin, Sent: sent.paragraphs, Returned: back.paragraphs,
-		SavedBy: back.savedBy, HasUnread: back.unread > sent.unread,
+		SavedBy: back.savedBy, HasUnread: back.unread > sent.unread || !slices.Equal(back.pageText, sent.pageText),
 	}, nil
 }
 
@@ -94,13 +95,26 @@ func parse(raw []byte) (file, error) {
 		return file{}, err
 	}
 	f := file{
-		origin: origin.Parse(d.Properties[origin.Property]), paragraphs: flatten(d), savedBy: name.Normalize(d.SavedBy),
-		unread: d.Omitted.Pictures + d.Omitted.Equations + d.Omitted.Symbols + d.Omitted.Footnotes,
+		origin: origin.Parse(d.Properties[origin.Property]), paragraphs: flatten(d), savedBy: authorName(d.SavedBy),
+		unread: countUnread(d), pageText: d.PageText,
 	}
-	if len(f.paragraphs) == 0 {
+	switch {
+	case len(f.paragraphs) == 0:
 		return file{}, errNotMinutes
+	case len(f.paragraphs) > maxParagraphs:
+		return file{}, errTooMuchAdded
 	}
 	return f, nil
+}
+
+// countUnread returns the number of things in the body of d that are not compared.
+// It leaves out the logo, which is not part of the meeting record.
+func countUnread(d docx.Reviewed) int {
+	o := d.Omitted
+	if d.HasLogo {
+		o.Pictures--
+	}
+	return o.Pictures + o.Equations + o.Symbols + o.Footnotes + o.Hidden
 }
 
 // render exports the minutes of m as they were after the event numbered seq, and

@@ -1,7 +1,10 @@
 package wordcopy
 
 import (
+	"bytes"
 	"errors"
+	"image"
+	"image/png"
 	"path/filepath"
 	"reflect"
 	"slices"
@@ -41,6 +44,12 @@ func write(t *testing.T, m *meeting.Meeting, item meeting.ID, line string) {
 // newMeeting returns a meeting with one public and one confidential item.
 func newMeeting(t *testing.T, title string) *meeting.Meeting {
 	t.Helper()
+	return meetingWithSecret(t, title, "Zebedee")
+}
+
+// meetingWithSecret is like newMeeting. The confidential item concerns the named person.
+func meetingWithSecret(t *testing.T, title, person string) *meeting.Meeting {
+	t.Helper()
 	m := &meeting.Meeting{}
 	record(t, m, meeting.Created{Setup: meeting.Setup{
 		Info: meeting.Info{
@@ -48,14 +57,15 @@ func newMeeting(t *testing.T, title string) *meeting.Meeting {
 			Quorum: tally.Fraction{Num: 1, Den: 2}, Head: "Chair", Deputy: "Vice-chair", Start: start,
 		},
 		Items: []meeting.NewItem{
-			{ID: "i1", Name: "Building", Part: meeting.Discussion}, {ID: "i2", Name: "Staff", Part: meeting.Discussion},
+			{ID: "i1", Name: "Building", Part: meeting.Discussion},
+			{ID: "i2", Name: "Staff", Part: meeting.Discussion, Who: person},
 		},
 	}})
 	record(t, m, meeting.ConfidentialitySet{Item: "i2", Confidential: true})
 	record(t, m, meeting.ItemBegun{Item: "i1"})
 	write(t, m, "i1", "The roof leaks.")
 	record(t, m, meeting.ItemBegun{Item: "i2"})
-	write(t, m, "i2", "Zebedee is dismissed.")
+	write(t, m, "i2", person+" is dismissed.")
 	return m
 }
 
@@ -104,6 +114,9 @@ func TestExport_CarriesNoConfidentialText(t *testing.T) {
 			t.Errorf("%s has confidential text", name)
 		}
 	}
+	if other := exported(t, meetingWithSecret(t, "Trustees", "Yorick"), "minutes"); !reflect.DeepEqual(files, other) {
+		t.Error("the file depends on confidential text, so a guess at that could be tested")
+	}
 	_, value, _ := strings.Cut(files["docProps/custom.xml"], "<vt:lpwstr>minutes ")
 	value, _, _ = strings.Cut(value, "<")
 	if value == "" || strings.Trim(value, "0123456789abcdef ") != "" {
@@ -127,6 +140,7 @@ func TestRead_Refusals(t *testing.T) {
 	}{
 		"another meeting":  {fixture.Zip(t, exported(t, newMeeting(t, "Staff"), "minutes")), errOtherMeeting},
 		"a later record":   {fixture.Zip(t, exported(t, later, "minutes")), errLaterVersion},
+		"confidential":     {fixture.Zip(t, exported(t, m, paper.ConfidentialKind)), errConfidential},
 		"another document": {fixture.DOCX(t, `<w:p><w:r><w:t>Accounts</w:t></w:r></w:p>`, "", ""), errNotMinutes},
 		"no text":          {fixture.DOCX(t, `<w:p/>`, "", ""), errNotMinutes},
 		"a PDF":            {[]byte("%PDF-1.4"), errNotWord},
@@ -135,6 +149,8 @@ func TestRead_Refusals(t *testing.T) {
 		"cut short":        {withBody("", "")[:900], fault.ErrReportDamaged},
 		"broken XML":       {withBody("</w:body>", "<"), fault.ErrReportDamaged},
 		"too many words":   {withBody("roof", strings.Repeat("so ", 50_100)), errTooMuchAdded},
+		"too many lines":   {withBody("roof", strings.Repeat("a\n", maxParagraphs)), errTooMuchAdded},
+		"too many changes": {withBody("</w:p>", strings.Repeat("<w:ins/>", 50_100)+"</w:p>"), errTooMuchAdded},
 		"too large":        {withBody("roof", strings.Repeat(" ", docx.MaxUnpacked)), fault.ErrReportUnpacked},
 	} {
 		_, err := read(t, m, tc.content)
@@ -144,6 +160,41 @@ func TestRead_Refusals(t *testing.T) {
 		}
 		if !errors.Is(err, tc.want) || !strings.Contains(sentence[lang.Vietnamese], "back.docx") {
 			t.Errorf("%s: got %q", name, sentence)
+		}
+	}
+}
+
+func TestRead_ReportsChangesThatAreNotCompared(t *testing.T) {
+	t.Parallel()
+	m := newMeeting(t, "Trustees")
+	record(t, m, meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{PageFooter: []string{"Charity 1234"}}})
+	var logo bytes.Buffer
+	fixture.Must(t, png.Encode(&logo, image.NewGray(image.Rect(0, 0, 9, 9))))
+	office := export.Office{Logo: logo.Bytes()}
+	paths, _, err := office.Meeting(m, t.TempDir(), []string{"minutes"}, []string{"docx"}, nil)
+	fixture.Must(t, err)
+	const footer = "word/footer2.xml"
+	run := func(content string) string { return "</w:t></w:r><w:r>" + content + "</w:r><w:r><w:t>" }
+	for name, tc := range map[string]struct {
+		part, old, text string
+		want            bool
+	}{
+		"only the logo":  {body, "<a:blip ", "<a:blip ", false},
+		"page number":    {footer, "<w:t>2<", "<w:t>7<", false},
+		"divided run":    {footer, "Charity", "Cha" + run("") + "rity", false},
+		"charity number": {footer, "1234", "1243", true},
+		"picture":        {body, "leaks.", "leaks." + run("<w:drawing><blip/></w:drawing>"), true},
+		"hidden text":    {body, "leaks.", "leaks." + run("<w:rPr><w:vanish/></w:rPr><w:t>Badly</w:t>"), true},
+	} {
+		files := fixture.Unzip(t, fixture.Read(t, paths[0]))
+		if !strings.Contains(files[tc.part], tc.old) {
+			t.Fatalf("%s: %s lacks %s", name, tc.part, tc.old)
+		}
+		files[tc.part] = strings.Replace(files[tc.part], tc.old, tc.text, 1)
+		c, err := read(t, m, fixture.Zip(t, files))
+		fixture.Must(t, err)
+		if c.HasUnread != tc.want || !reflect.DeepEqual(c.Sent, c.Returned) {
+			t.Errorf("%s: got %+v", name, c)
 		}
 	}
 }

@@ -26,8 +26,8 @@ var (
 		"The version is uncertain. Some differences may be your own later edits.",
 	}
 	CorrectionsUnread = lang.Text{
-		"Tệp có thêm hình hoặc chú thích. Hãy xem chúng trong Word.",
-		"The file adds pictures or footnotes. Read those in Word.",
+		"Tệp còn đổi đầu trang, chân trang, hình, chú thích hoặc chữ ẩn. Hãy xem trong Word.",
+		"The file also changes a header, footer, picture, footnote or hidden text. Read that in Word.",
 	}
 
 	CorrectionAccept  = lang.Text{"nhận", "accept"}

@@ -214,9 +214,13 @@ func joinUnits(units []unit, text func(unit) string) string {
 	return strings.Join(mapSlice(units, text), Break)
 }
 
+// maxAuthors limits the authors of one change, because a file may name any number.
+const maxAuthors = 20
+
 // authorsOf returns the authors of the tracked changes that turned the text before
 // into the returned units in s. The traces of a deleted paragraph are in one of its
-// neighbours, so deletions are recognised by their text.
+// neighbours, so deletions are recognised by their text. It returns at most
+// maxAuthors.
 func (x *comparison) authorsOf(s span, before string) (authors []string) {
 	before = strings.ReplaceAll(before, Break, " ")
 	searched := s
@@ -229,7 +233,7 @@ func (x *comparison) authorsOf(s span, before string) (authors []string) {
 			if r.Text != "" {
 				fits = strings.Contains(before, withoutMarker(r.Text))
 			}
-			if fits && r.Author != "" && !slices.Contains(authors, r.Author) {
+			if fits && r.Author != "" && len(authors) < maxAuthors && !slices.Contains(authors, r.Author) {
 				authors = append(authors, r.Author)
 			}
 		}

@@ -1,7 +1,10 @@
 package review_test
 
 import (
+	"bytes"
 	"fmt"
+	"image"
+	"image/png"
 	"slices"
 	"strings"
 	"testing"
@@ -40,6 +43,9 @@ func newMinutes(tb testing.TB, l lang.Lang, typed string) *minutes {
 			break
 		}
 	}
+	style := x.m.HouseStyle
+	style.PageHeader, style.PageFooter = []string{"Hall Trust"}, []string{"1 Mill Lane", "Charity 1234"}
+	x.record(meeting.HouseStyleSet{HouseStyle: style})
 	x.section = meeting.ItemSection(x.m.Items[1].ID)
 	x.typeAtEnd(typed)
 	return x
@@ -110,10 +116,13 @@ func (x *minutes) allText() string {
 	return strings.Join(lines, "\n")
 }
 
-// export writes the minutes as DOCX, and returns the path.
+// export writes the minutes as DOCX with a logo, and returns the path.
 func (x *minutes) export() string {
 	x.Helper()
-	paths, _, err := export.Office{}.Meeting(x.m, x.TempDir(), []string{"minutes"}, []string{"docx"}, nil)
+	var logo bytes.Buffer
+	fixture.Must(x, png.Encode(&logo, image.NewGray(image.Rect(0, 0, 9, 9))))
+	office := export.Office{Logo: logo.Bytes()}
+	paths, _, err := office.Meeting(x.m, x.TempDir(), []string{"minutes"}, []string{"docx"}, nil)
 	fixture.Must(x, err)
 	return paths[0]
 }

@@ -2,17 +2,15 @@ package review_test
 
 import (
 	"bytes"
-	"errors"
 	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"thuky/data/docxtest"
 	"thuky/data/export"
-	"thuky/data/fault"
 	"thuky/data/fixture"
-	"thuky/data/textfile"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
@@ -147,6 +145,17 @@ func TestResolve_OneChange(t *testing.T) {
 			roof + "\nNobody came on Saturday.\n" + parking,
 		},
 		{"looks like markup", sample, kitchen, lines{"~", "# *a* b"}, nil, "insertion plain", kitchen + "\n\\# *a* b"},
+		{"looks like a private note", sample, kitchen, lines{"~", "// Thanks."}, nil, "insertion layout", ""},
+		{
+			"label that she escaped", `\Action: none is needed now.`, "needed",
+			lines{"~>wanted"},
+			nil, "change plain", `\Action: none is wanted now.`,
+		},
+		{
+			"markup in another cell", table + "\n| **Total** | Two rooms |", "Total",
+			lines{"~+only"},
+			nil, "change plain", "| **Total** | Two rooms only |",
+		},
 		{"new action", sample, kitchen, lines{"~", brushes}, nil, "insertion fact", brushes + "\n" + parking},
 		{
 			"text below an action", brushes + "\n" + parking, "brushes",
@@ -197,6 +206,20 @@ func TestApplyEdits_CorrectsTheActionItself(t *testing.T) {
 	}
 	if !slices.Equal(got, []string{"Buy rollers.", "Sell ladders."}) {
 		t.Errorf("the actions are %q", got)
+	}
+}
+
+func TestCompare_NumberTurnedIntoBullet(t *testing.T) {
+	t.Parallel()
+	x := newMinutes(t, lang.English, "a) Locks\nb) Taps")
+	back := x.send()
+	at := slices.IndexFunc(back.Returned, func(p returned.Paragraph) bool { return textOf(p) == "Taps" })
+	back.Returned[at].Marker = "-"
+	r := review.Compare(x.m, back)
+	x.wantStates(r, "change plain")
+	x.acceptAll(r)
+	if got := x.allText(); !strings.Contains(got, "a) Locks\n- Taps") {
+		t.Errorf("the minutes are\n%s", got)
 	}
 }
 
@@ -353,10 +376,9 @@ func BenchmarkCompare300Pages(b *testing.B) {
 	var baseline, comparing time.Duration
 	for b.Loop() {
 		start := time.Now()
-		fixture.Must(b, export.MinutesDOCX(new(bytes.Buffer), x.m, false))
-		if _, err := textfile.Read(path); !errors.Is(err, fault.ErrReportLong) { // found once it is read
-			b.Fatal(err)
-		}
+		var file bytes.Buffer
+		fixture.Must(b, export.MinutesDOCX(&file, x.m, false))
+		docxtest.Text(b, file.Bytes())
 		baseline += time.Since(start)
 
 		start = time.Now()

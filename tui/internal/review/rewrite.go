@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/label"
 )
 
 // rewrite returns the lines of markup that replace old, so that they print as back
@@ -99,15 +100,26 @@ type model struct {
 // write returns the line of markup that prints as u. replaces is true if u is a new
 // version of the model itself. ok is false if no line would print as u there.
 func (m model) write(u unit, replaces bool) (source string, ok bool) {
-	switch {
-	case u.isRow() != m.sent.isRow(), len(u.Cells) != len(m.sent.Cells):
+	if u.isRow() != m.sent.isRow() || len(u.Cells) != len(m.sent.Cells) {
 		return "", false
-	case u.isRow():
-		source = markup.FormatTable([][]string{u.Cells}, false)[0]
-	default:
-		source = markup.Format([]markup.Block{m.block(u, replaces)})[0]
 	}
-	return source, textOfSource(source) == u.text
+	printsAsUnit := func(source string) bool { return textOfSource(source) == u.text && !label.IsPrivate(source) }
+	source = m.format(u, replaces)
+	if replaces { // keep the markup that Word does not show, such as a leading backslash
+		merged, ok := mergeWords(m.format(m.sent, true), m.source, source)
+		if ok && printsAsUnit(merged) {
+			return merged, true
+		}
+	}
+	return source, printsAsUnit(source)
+}
+
+// format returns u as a line of markup.
+func (m model) format(u unit, replaces bool) string {
+	if u.isRow() {
+		return markup.FormatTable([][]string{u.Cells}, false)[0]
+	}
+	return markup.Format([]markup.Block{m.block(u, replaces)})[0]
 }
 
 // block converts the paragraph u to a block of markup.

@@ -94,7 +94,8 @@ func (u unit) passage() passage {
 // emphasis and are the same type of paragraph.
 func (u unit) looksLike(v unit) bool {
 	number, other := u.typedNumber(), v.typedNumber()
-	sameMarker := (u.marker == "") == (v.marker == "") && (number == other || number == "" || other == "")
+	sameList := (u.marker == "") == (v.marker == "") && u.marker.IsBullet() == v.marker.IsBullet()
+	sameMarker := sameList && (number == other || number == "" || other == "")
 	sameEmphasis := slices.Equal(u.Spans, v.Spans) || markup.FormatInline(u.Spans) == markup.FormatInline(v.Spans)
 	return u.Heading == v.Heading && sameMarker && sameEmphasis
 }

@@ -184,6 +184,19 @@ func TestDialog_AcceptsAllPlainChangesAsOneStep(t *testing.T) {
 	r.wantText(roof, kitchen)
 }
 
+func TestDialog_KeepsPrivateNoteBelowDeletedLine(t *testing.T) {
+	t.Parallel()
+	r := newRoundTrip(t, lang.English)
+	files := fixture.Unzip(t, fixture.Read(t, r.backend.path))
+	files["word/document.xml"] = strings.Replace(files["word/document.xml"], "Insurance is due.", "", 1)
+	fixture.Write(t, r.backend.path, fixture.Zip(t, files))
+	r.open().Press("down", "down", "down", "down", "+")
+	r.restart()
+	r.open().Press("down", "down", "enter")
+	r.Want("// Zebedee grumbled")
+	r.WantNot("Insurance is due.")
+}
+
 func TestDialog_HeldKeyAcceptsOnlyOne(t *testing.T) {
 	t.Parallel()
 	r := newRoundTrip(t, lang.English).open().Press("+")

@@ -129,7 +129,8 @@ func TestBackend_FindsAndReadsTextFiles(t *testing.T) {
 	}
 	lines, dropped, err := be.ReadText(`"` + report + `" `)
 	must(t, err)
-	if !slices.Equal(lines, []string{"# Report"}) || dropped[lang.English] != "Left out: 1 picture." {
+	const want = "Left out: 1 picture. See paragraph 2 of the file."
+	if !slices.Equal(lines, []string{"# Report"}) || dropped[lang.English] != want {
 		t.Errorf("ReadText = %q, %q", lines, dropped)
 	}
 }

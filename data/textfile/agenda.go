@@ -161,7 +161,7 @@ var (
 
 // markdownAgendaLines returns one line for each line of Markdown, without its
 // links, HTML and escapes. A list that is written "1.", "1.", "1." is numbered
-// as it would be displayed.
+// as it would be displayed, whatever numbers follow.
 func (b *builder) markdownAgendaLines(markdown string) []string {
 	for _, at := range htmlComment().FindAllStringIndex(markdown, maxGaps+1) {
 		b.gaps = append(b.gaps, 1+strings.Count(markdown[:at[0]], "\n"))
@@ -177,12 +177,13 @@ func (b *builder) markdownAgendaLines(markdown string) []string {
 		prefix := blockPrefix().FindStringSubmatch(line)
 		indent, mark, number, rest := prefix[1], prefix[2], prefix[3], line[len(prefix[0]):]
 		for open := range counts {
-			isOuterItem := len(indent) < len(open) || (indent == open && number != "1")
+			continuesOnes := number == "1" || (number != "" && counts[open] > 1)
+			isOuterItem := len(indent) < len(open) || (indent == open && !continuesOnes)
 			if isOuterItem && strings.TrimSpace(line) != "" {
 				delete(counts, open)
 			}
 		}
-		if number == "1" {
+		if number == "1" || (number != "" && counts[indent] > 1) {
 			counts[indent]++
 			number = strconv.Itoa(counts[indent])
 		}

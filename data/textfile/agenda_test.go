@@ -36,3 +36,10 @@ func TestReadAgenda_WorksheetKeepsRowNumbersAndNamesWhatItSkips(t *testing.T) {
 		t.Errorf("dropped: %s", got)
 	}
 }
+
+func TestMarkdownAgendaLines_ListOfOnesSurvivesOtherNumber(t *testing.T) {
+	got := new(builder).markdownAgendaLines("1. Rents\n1. Roof\n2. Barn\n1. Close")
+	if want := []string{"1. Rents", "2. Roof", "3. Barn", "4. Close"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -35,6 +35,25 @@ func (e *extent) mayBeFirstItem(index int) bool {
 	return isAlike || isSubheading || r.hasStartOrDuration() || r.header != nil
 }
 
+// doubtEarlierTopic marks the nearest title above the extent if it may be a first
+// item in another format. Text may lie between that title and the extent.
+func (e *extent) doubtEarlierTopic() {
+	isTitle := func(r *row) bool { return r.isMarked() || r.isEmphasised() || r.couldBeTitle() }
+	first, at := e.rows[e.first], e.first-1
+	for at >= e.start && !isTitle(e.rows[at]) {
+		at--
+	}
+	if at < e.start || e.rows[at].role != LeftOut || first.label.isFirst() {
+		return
+	}
+	isBelowAgendaTitle := e.start > 0
+	lacksFirstNumber := slices.Equal(first.label.numbers, []int{2})
+	hasTextLikeItems := at > 0 && at < e.first-1 && e.rows[at].style() != style{} && e.mostItemsHaveText(e.last)
+	if isBelowAgendaTitle || lacksFirstNumber || hasTextLikeItems {
+		e.rows[at].doubt = MayBelong
+	}
+}
+
 // doubtOtherLists marks the lists and tables that are left out. Above the
 // document's title, only numbers and times suggest items.
 func (e *extent) doubtOtherLists() {
@@ -63,7 +82,9 @@ func (e *extent) doubtTakenRows() {
 		switch {
 		case r.role == AsItem && r.breaksSequence():
 			r.doubt = BreaksSequence
-		case r.role == AsItem && r.hasUnreadTime:
+		case r.role == AsItem && mayBeHeader(rows, i):
+			r.doubt = MayNotBelong
+		case r.role == AsItem && (r.hasUnreadTime || hasTextAmongTimes(rows, i)):
 			r.doubt = UnreadTime
 		case r.role == AsItem && isUnnumbered && !isAmongNumbered && r.header == nil:
 			r.doubt = MayNotBelong
@@ -77,6 +98,56 @@ func (e *extent) doubtTakenRows() {
 	if e.core == unmarked && len(rows) > 1 && !isBareList(rows) {
 		e.model.doubt = NoStructure
 	}
+}
+
+// mayBeHeader reports whether the row with the given index may name the columns of
+// a table that has no header. It has words where a column of figures begins below
+// it, or it is the table's first row and the only bold one.
+func mayBeHeader(rows []*row, index int) bool {
+	const enough = 2 // rows that show what a column holds
+	r, above, below := rows[index], &row{}, tableRows(rows[index+1:])
+	if !r.isInTable || r.header != nil || digits().MatchString(r.source) || len(below) == 0 {
+		return false
+	}
+	if index > 0 {
+		above = rows[index-1]
+	}
+	for i, cell := range r.cells {
+		lacksDigit := func(other *row) bool { return !digits().MatchString(other.cell(i)) }
+		headsFigures := !slices.ContainsFunc(below[:min(len(below), enough)], lacksDigit)
+		if !isBlank(cell) && headsFigures && !isFigure(above.cell(i)) {
+			return true
+		}
+	}
+	return r.isBold && !above.isInTable && !slices.ContainsFunc(below, func(other *row) bool { return other.isBold })
+}
+
+// tableRows returns the leading rows that are in a table, without the further
+// lines of their cells.
+func tableRows(rows []*row) (table []*row) {
+	for _, r := range rows {
+		switch {
+		case r.isInTable:
+			table = append(table, r)
+		case !r.isInCell:
+			return table
+		}
+	}
+	return table
+}
+
+// hasTextAmongTimes reports whether the row with the given index has no time, and
+// has figures as text in the column where an adjacent row has its time.
+func hasTextAmongTimes(rows []*row, index int) bool {
+	r, adjacent := rows[index], rows[max(0, index-1):min(index+2, len(rows))]
+	for i, cell := range r.cells {
+		hasTime := func(other *row) bool { return wholeTime().MatchString(other.cell(i)) }
+		isUnread := !r.hasStartOrDuration() && slices.Contains(r.text, cell) && digits().MatchString(cell)
+		if isUnread && slices.ContainsFunc(adjacent, hasTime) {
+			return true
+		}
+	}
+	return false
 }
 
 // isBareList reports whether rows, which form no series, look like items and

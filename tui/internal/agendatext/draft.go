@@ -123,11 +123,10 @@ func StartsDoubt(lines []Line, index int) bool {
 	return lines[index].Doubt != NoDoubt && (index == 0 || lines[index-1].Doubt != lines[index].Doubt)
 }
 
-// CountDoubts returns the number of doubts about lines. Adjacent lines with the
-// same doubt count once.
+// CountDoubts returns the number of lines that have a doubt.
 func CountDoubts(lines []Line) (n int) {
-	for i := range lines {
-		if StartsDoubt(lines, i) {
+	for _, line := range lines {
+		if line.Doubt != NoDoubt {
 			n++
 		}
 	}

@@ -120,6 +120,8 @@ func splitCells(line string) []string {
 		line = strings.TrimSuffix(strings.TrimSpace(line)[1:], "|")
 	} else if marker, rest := markup.CutPastedMarker(line); marker != "" && !strings.HasPrefix(rest, "|") {
 		line = string(marker) + " " + rest
+	} else if bullet, rest := cutBullet(line); bullet != 0 && strings.HasSuffix(line, "\t"+rest) {
+		line = string(bullet) + " " + rest
 	}
 	cells := strings.Split(strings.ReplaceAll(line, "\t", "|"), "|")
 	for i, cell := range cells {

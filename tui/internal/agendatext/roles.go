@@ -19,6 +19,7 @@ func proposeRoles(rows []*row) {
 		}
 	}
 	e.doubtNeighbours()
+	e.doubtEarlierTopic()
 	e.doubtOtherLists()
 	e.doubtTakenRows()
 }

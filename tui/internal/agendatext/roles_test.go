@@ -61,6 +61,36 @@ t?|To consider the pay of the clerk.
   |
 - |Boris Quill
 - |Clerk to the Council`,
+	"header below details in one table": `
+- || Project | Barn | |
+- || Agenda: | | |
+h?|| Topic | Presented by | Time Allotted |
+1 || Rents | Alma Reed | 5m |
+1?|| Roof | Cleo Marsh | 30m-1hr |`,
+	"unknown header below details": `
+- || Project | Barn | |
+- || Agenda: | | |
+1?|| Matter | Brought by | Allowance |
+1 || Rents | Alma Reed | 5m |
+1?|| Roof | Cleo Marsh | 30m-1hr |`,
+	"first topic in another format": `
+- |Agenda
+-?|**Rents**
+- |We compare the rents with those of last year.
+1 |● Roof
+t |We hear what the surveyor has found.
+1 |● Barn
+t |We choose one of the three builders.`,
+	"first topic without its number": `
+-?|Rents
+- |We compare the rents with those of last year.
+1 |2. Roof
+1 |3. Barn`,
+	"tab after a bullet": `
+- |Agenda
+1 |### ● 	Rents
+1 |● Roof
+1 |● Barn`,
 	"notes after the end": `
 - |Agenda
 1 |1. Rents
@@ -255,5 +285,13 @@ func TestDraft_Corrections(t *testing.T) {
 		if got := strings.Join(roleCodes(d), " "); got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
+	}
+}
+
+func TestCountDoubts_CountsEveryMarkedLine(t *testing.T) {
+	d := read(t, "Agenda\n1. Rents\n2. Barn\n3. Close\nNotes\n1. Bring the plans.\n2. Park in the lane.")
+	marks := strings.Count(strings.Join(roleCodes(d), ""), "?")
+	if got := CountDoubts(d.Lines()); got != marks || marks != 3 {
+		t.Errorf("counted %d doubts for %d marks, want 3", got, marks)
 	}
 }

@@ -43,6 +43,11 @@ func readTableHeaders(rows []*row) {
 		}
 		startsTable := i == 0 || len(rows[i-1].cells) != len(r.cells) || r.followsGap
 		r.columns = readHeader(r.cells, rows[i+1:], startsTable && r.isTableRow)
+		// The items may share a table with the narrower details of the meeting.
+		widensTable := i > 0 && r.isTableRow && r.countFilled() > rows[i-1].countFilled()
+		if r.columns == nil && header == nil && widensTable {
+			r.columns = readHeader(r.cells, nil, true)
+		}
 		switch {
 		case len(r.cells) == 1:
 			isAdjacent = false
@@ -185,6 +190,17 @@ func joinCells(cells []string) string {
 func isBlank(cell string) bool { return cell == "" || cell == "—" || cell == "–" }
 
 func (r *row) isHeader() bool { return r.header == r }
+
+// cell returns the row's cell with the given index, or "" if there is none.
+func (r *row) cell(index int) string {
+	if index < len(r.cells) {
+		return r.cells[index]
+	}
+	return ""
+}
+
+// countFilled returns the number of the row's cells that are not blank.
+func (r *row) countFilled() int { return len(slices.DeleteFunc(slices.Clone(r.cells), isBlank)) }
 
 // column returns the purpose of the row's cell with the given index.
 func (r *row) column(index int) column {

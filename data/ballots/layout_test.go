@@ -160,6 +160,23 @@ func TestCount_RefusesLookAlikeNames(t *testing.T) {
 	}
 }
 
+func TestCount_ChecksRowsOfRankGrid(t *testing.T) {
+	const grid, total = "Ann,Ben,Cara\n1,2,3\n2,1,3\n1,3,2\n", "the last row is the sum"
+	for _, c := range [][3]string{
+		{runOff, grid + "4,6,8\n", "line 5, column 1: " + total},
+		{runOff, "paper,invalid,Ann,Ben\n1,,1,2\n2,,1,2\nPoints,,2,4\n", total},
+		{runOff, "paper,invalid,Ann,Ben\n1,,1,2\n2,,1,2\n3,,2,4\n", "[Ann]"},
+		{runOff, grid + "4,6,8\n1,2,3\n", "[Ann]"},
+		{runOff, grid + "1\n2,1\n", "[Ann] 5 valid"},
+		{runOff, grid + "3\n", "line 5, column 2: this row ends early and skips a rank"},
+		{`{"base": "valid"}`, "paper,invalid,Ann,Ben\n1,,x\n", "this row has 3 cells"},
+	} {
+		if got := countWithLayout(t, c[0], c[1], ballots.Layout{}); !strings.Contains(got, c[2]) {
+			t.Errorf("%q:\n got %s\nwant %s", c[1], got, c[2])
+		}
+	}
+}
+
 // TestCount_ShapesAgreeOrAreRefused writes the same random ballot papers in each shape,
 // with other columns around them. No table may give other votes than the standard one.
 func TestCount_ShapesAgreeOrAreRefused(t *testing.T) {

@@ -20,7 +20,7 @@ const (
 	honorificText                     // "Mrs"
 	officeText                        // "Vice Chair"
 	phoneNumber                       // "07700 900123"
-	networkAddress                    // an e-mail or web address
+	networkAddress                    // an e-mail or web address, or the path of a file
 	figure                            // a number, a date or a code such as "14a"
 	contentCount
 )
@@ -31,12 +31,13 @@ const (
 func classifyCell(cell string) (c cellContent, hasCommonName bool) {
 	const maxBytes = 200 // a longer cell is prose
 	oneWord := !strings.Contains(cell, " ")
+	isPath := strings.Contains(cell, "../")
 	switch {
 	case len(cell) > maxBytes:
 		return otherText, false
 	case isEmptyOrPlaceholder(cell):
 		return noContent, false
-	case oneWord && strings.Contains(cell, "@"), strings.Contains(cell, "://"):
+	case oneWord && strings.Contains(cell, "@"), strings.Contains(cell, "://"), isPath:
 		return networkAddress, false
 	case unmistakablePhonePattern().MatchString(cell):
 		return phoneNumber, false
@@ -45,6 +46,9 @@ func classifyCell(cell string) (c cellContent, hasCommonName bool) {
 	}
 	return classifyTextCell(name.Bare(cell))
 }
+
+// maxNameWords is the most words that a person's name is expected to have.
+const maxNameWords = 6
 
 // classifyTextCell guesses what the words in a spreadsheet cell are, such as a
 // full name or a job title. hasCommonPersonalName reports whether they look like a
@@ -57,7 +61,6 @@ func classifyTextCell(text string) (c cellContent, hasCommonPersonalName bool) {
 	if before, after, ok := strings.Cut(text, ","); ok && !continuesName(before, after) {
 		text = before
 	}
-	const maxNameWords = 6
 	words := splitIntoWords(text)
 	common := honorific != "" || words.hasCommonPersonalName()
 	shaped := len(words) <= maxNameWords && words.isCapitalised()

@@ -2,6 +2,7 @@ package roster
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"thuky/meeting"
@@ -126,7 +127,29 @@ func (r *Roster) findDoubtfulCells(l Line, row Row) (doubts []Problem) {
 	if r.mayJoinTwoNames(l) {
 		doubts = append(doubts, r.newCellProblem(JoinedName, l, r.columnOf(Unit), row.Unit))
 	}
+	if r.mayNotBeName(l, row) {
+		doubts = append(doubts, r.newCellProblem(oddName, l, r.columnOf(Unit), row.Unit))
+	}
 	return doubts
+}
+
+// doubtLeadingTotal marks the first member if it has the sums of two or more rows below
+// it. l is its line. The row is still imported, because one member may hold half the votes.
+func (r *Roster) doubtLeadingTotal(l Line) {
+	if r.typedByHand || r.hints.isMemberRow[l.Number] || r.isNumberedOrCoded(l) {
+		return
+	}
+	var below figureSums
+	first := &r.Rows[0]
+	for _, row := range r.Rows[1:] {
+		below.add(row)
+		if below.equal(*first) {
+			doubt := r.newCellProblem(sumOfRowsBelow, l, r.columnOf(Unit), first.Unit)
+			doubt.Other = strconv.Itoa(below.rows)
+			first.Problems = append(first.Problems, doubt)
+			return
+		}
+	}
 }
 
 // mayJoinTwoNames reports whether the member's name in l is made of pieces that could be

@@ -59,6 +59,16 @@ func TestNewPlan_MarksDoubtfulContent(t *testing.T) {
 		{"No;Shareholder;Shares\n1;Alma Reed;600\n2;Boris Quill;300\n3;In all;900", two + "In all ?sum"},
 		{"No;Shareholder;Shares\n1;Alma Reed;6\n2;Boris Quill;3\n3;Al Roy;9\n4;Ben Day;1", "Al Roy 9 | Ben Day 1"},
 		{"Owner;%\nAlma Reed;33.33\nBoris Quill;33.33\nCleo Marsh;33.33\nBuilding;100", "Building ?sum"},
+		{
+			"Shareholder;Shares\nIssued capital;900\nAlma Reed;600\nBoris Quill;300",
+			"Issued capital 900 ?sum-of-rows-below | Alma Reed 600 | Boris Quill 300",
+		},
+		{"No;Shareholder;Shares\n1;Al Roy;9\n2;Ben Day;6\n3;Di Poe;3", "Al Roy 9 | Ben Day 6 | Di Poe 3"},
+		{head + "OAK SECURITIES CO.,LTD.;5", two + "OAK SECURITIES CO.,LTD. 5"},
+		{head + "Birch Holdings, Inc.;5", two + "Birch Holdings, Inc. 5"},
+		{head + "CÔ VĂN AN;5", two + "VĂN AN 5 ?maybe-surname"},
+		{head + "Cô Lê Thị An;5\nDr Al Roy;2", two + "Lê Thị An 5 | Al Roy 2"},
+		{"Shareholder;Shares\nÔng Văn An;6\nBà Lan;3", "Văn An 6 | Lan 3"},
 		{head + "Cleo Marsh;", "Cleo Marsh 0 ?no-stake"},
 		{head + "Cleo Marsh;0", two + "Cleo Marsh 0"},
 		{head + "Marsh Hill, Frost & Co;5", "Marsh Hill 5 ?split-name"},
@@ -152,6 +162,40 @@ func TestAssigning_ReadsListWithoutHeadings(t *testing.T) {
 	r, _ = r.Assigning(1, "votes")
 	if r, err = r.Assigning(0, "unit"); err != nil || len(r.Rows) != 2 || r.Rows[0].Stake != 1200*meeting.WholeStake {
 		t.Errorf("%+v, %v", r.Rows, err)
+	}
+}
+
+func TestAssigning_JoinsUntitledColumnsOfNames(t *testing.T) {
+	list := newSheet(splitRows("Oskar;Kuusk;A341\nMilana;Ilves;A497\nKarli;Lepp;A365")...)
+	r, _ := roster.Find([]roster.Sheet{list}, "")
+	r, _ = r.Assigning(0, "unit")
+	r, err := r.Assigning(1, "unit")
+	for _, rows := range [][]roster.Row{r.Rows, r.Persons().Rows} {
+		if err != nil || len(rows) != 3 || rows[0].Unit != "Oskar Kuusk" {
+			t.Errorf("%+v, %v", rows, err)
+		}
+	}
+}
+
+func TestFind_PathIsNotOffice(t *testing.T) {
+	r := mustFind(t, splitRows("Ann Reed;../members/a b.jpg\nBen Day;../members/c d.jpg")...)
+	if office := r.Rows[0].Representative.Office; office != "" {
+		t.Errorf("the office is %q", office)
+	}
+}
+
+func TestNewPlan_MarksTextUnlikeNames(t *testing.T) {
+	const people, read = "Ann Reed\nTom Roy\nSue Poe\nBen Day\nKofi Ward\n", "Ben Day 0 | Kofi Ward 0 | "
+	for _, c := range [][2]string{
+		{people + "Page 1 of 2", read + "Page 1 of 2 0 ?odd-name"},
+		{"Name\n" + people + "Please tell Ann of any changes", read + "Please tell Ann of any changes 0 ?odd-name"},
+		{"Name\n" + people + "Mr & Mrs Brown", read + "Mr & Mrs Brown 0"},
+		{"Đơn vị\nSở Tư pháp\nSở Y tế\nĐề nghị dự đúng giờ.", "Sở Y tế 0 | Đề nghị dự đúng giờ. 0 ?odd-name"},
+		{"key;x : y\nK1;K1 : onePhoto\nK2;K2 : twoPhoto\nK3;K3 : noPhoto", "K3 : noPhoto 0 ?odd-name"},
+	} {
+		if got := describeShares(t, newSheet(splitRows(c[0])...)); !strings.HasSuffix(got, c[1]) {
+			t.Errorf("%q:\n got %s\nwant … %s", c[0], got, c[1])
+		}
 	}
 }
 

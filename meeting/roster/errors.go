@@ -68,14 +68,14 @@ func noSheetError(name string, sheets []Sheet) error {
 }
 
 // noHeaderError returns an ErrNoHeader error that quotes the first line of the
-// file and names the requested worksheet, if any.
+// requested worksheet, or of the file if none is requested.
 func noHeaderError(requested string, sheets []Sheet) error {
 	where, first := lang.Text{}, ""
 	if requested != "" {
 		where = lang.Text{" ở trang “%s”", " in the worksheet “%s”"}.With(requested)
 	}
 	for _, s := range sheets {
-		if len(s.Lines) > 0 && first == "" {
+		if len(s.Lines) > 0 && (first == "" || s.Name == requested) {
 			first = strings.Join(strings.Fields(strings.Join(s.Lines[0].Cells, " ")), " ")
 		}
 	}

@@ -89,6 +89,23 @@ func looksLikeDataRow(l Line, columns []Column) bool {
 	return balance > 0
 }
 
+// hasCodeLikeRowsBelow reports whether the first of lines has a number or code that is
+// as long as the one below it, in a column of such codes. It is then no header.
+func hasCodeLikeRowsBelow(lines []Line) bool {
+	if len(lines) < 2 {
+		return false
+	}
+	sample := sampleLines(lines[1:])
+	for at, cell := range lines[0].Cells {
+		own, _ := classifyCell(cell)
+		below := examineColumn(sample, at)
+		if below.holdsNumbersOrAddresses() && own == below.content && len(cell) == len(lines[1].cell(at)) {
+			return true
+		}
+	}
+	return false
+}
+
 // couldBeEitherHeaderOrMemberRow reports whether it is impossible to tell if l,
 // the first line of a table, is the header or a member's row. For example, the
 // heading "Plot Holder" looks like the name "Kofi Ward".

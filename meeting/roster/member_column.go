@@ -241,6 +241,8 @@ func chooseMemberColumn(columns []Column, membersArePeople bool) {
 	for i := range columns {
 		switch c := &columns[i]; {
 		case i == at:
+		case c.isAssignedUntitledName() && member.isAssignedUntitledName(): // the parts of one name
+			c.part, member.part = firstPart, firstPart
 		case c.mightAlsoListMembers(*member, best, membersArePeople):
 			c.skip(Ambiguous)
 		case c.isPersonName && member.isPersonName && (membersArePeople || !c.explicit):
@@ -257,6 +259,10 @@ func chooseMemberColumn(columns []Column, membersArePeople bool) {
 		}
 	}
 }
+
+// isAssignedUntitledName reports whether c has no heading, and the user has said that it
+// holds the members' names.
+func (c Column) isAssignedUntitledName() bool { return c.Title == "" && c.explicit && c.Field == Unit }
 
 // mightAlsoListMembers reports whether the column c may also hold members'
 // names, or parts of them. chosen is the column already picked as the name

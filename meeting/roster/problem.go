@@ -37,6 +37,10 @@ const (
 	OtherTotal    Kind = "other-total"    // a total row has Text but the rows above add up to Other
 	NoAward       Kind = "no-award"       // the meeting has no award named Text
 	OthersAward   Kind = "others-award"   // the award Text is for people and the member is not one, or vice versa
+
+	oddName        Kind = "odd-name"          // the text is imported as a name, but is not shaped like one
+	maybeSurname   Kind = "maybe-surname"     // the text begins with the honorific Other, which may be a surname
+	sumOfRowsBelow Kind = "sum-of-rows-below" // the first row has the sums of the Other rows below it
 )
 
 // Problem describes an error in a row or cell, and its location.
@@ -104,6 +108,18 @@ var problemTexts = map[Kind]lang.Text{
 		"“%[1]s” được ghép từ nhiều dòng hoặc nhiều cột: nếu là nhiều người, hãy ghi mỗi người một dòng",
 		"“%[1]s” is joined from several lines or columns: if these are several people, give each a row",
 	},
+	oddName: {
+		"“%[1]s” không giống một cái tên: nếu không phải thành viên, hãy bỏ dòng này",
+		"“%[1]s” does not look like a name: if it is not a member, skip or delete the row",
+	},
+	maybeSurname: {
+		"“%[2]s” trong “%[1]s” được hiểu là danh xưng: nếu đó là họ, hãy sửa tên sau",
+		"“%[2]s” in “%[1]s” is read as an honorific: if it is a surname, correct the name after the import",
+	},
+	sumOfRowsBelow: {
+		"“%[1]s” bằng tổng %[2]s dòng bên dưới: nếu là dòng tổng, hãy bỏ dòng này",
+		"“%[1]s” equals the sum of the %[2]s rows below: if it is a total, skip or delete the row",
+	},
 	OverMaximum: {
 		"%[1]s điểm vượt mức tối đa %[2]s: hãy sửa điểm hoặc mức tối đa",
 		"the score %[1]s is above the maximum of %[2]s: correct the score or the maximum",
@@ -155,7 +171,8 @@ var problemTexts = map[Kind]lang.Text{
 
 // isDoubt reports whether p marks a cell that is imported but may have been misread.
 func (p Problem) isDoubt() bool {
-	return slices.Contains([]Kind{NoStake, SharedStake, SplitName, JoinedName}, p.Kind)
+	doubts := []Kind{NoStake, SharedStake, SplitName, JoinedName, oddName, maybeSurname, sumOfRowsBelow}
+	return slices.Contains(doubts, p.Kind)
 }
 
 // Words returns the full message for the user: the location, the problem and

@@ -180,9 +180,11 @@ func (f importFile) meetingTypePicker(c *ui.Context, err error) dialog.Dialog {
 }
 
 // isFixableInPreview reports whether the user can resolve err in the preview, by
-// choosing the column of members or by including rows that were left out.
+// choosing the column of members or another worksheet, or by including rows that were
+// left out.
 func (f importFile) isFixableInPreview(err error) bool {
-	if errors.Is(err, roster.ErrNoHeader) && len(f.roster.Columns) > 0 {
+	hasChoice := len(f.roster.Columns) > 0 || len(visibleSheets(f.roster)) > 1
+	if errors.Is(err, roster.ErrNoHeader) && hasChoice {
 		return true
 	}
 	mayBeMember := func(l roster.Left) bool { return l.Why != roster.Example && l.Why != roster.Blank }
@@ -236,8 +238,13 @@ func (f importFile) nextEncoding() string {
 // nextSheet returns the name of the worksheet after the current one, wrapping
 // around.
 func nextSheet(r roster.Roster) string {
-	return r.Sheets[(slices.Index(r.Sheets, r.Sheet)+1)%len(r.Sheets)]
+	sheets := visibleSheets(r)
+	return sheets[(slices.Index(sheets, r.Sheet)+1)%len(sheets)]
 }
+
+// visibleSheets returns the names of the worksheets that the preview can show,
+// starting with those that have a column of members.
+func visibleSheets(r roster.Roster) []string { return slices.Concat(r.Sheets, r.Unread) }
 
 // template returns the type of the meeting that the import would create.
 func (f importFile) template(c *ui.Context) meeting.Template {

@@ -133,7 +133,7 @@ func (v *preview) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	case "ctrl+e":
 		return true, v.readAndPreview(f, v.nextEncoding(), v.sheet)
 	case "tab":
-		if len(v.plan.Roster.Sheets) > 1 {
+		if len(visibleSheets(v.plan.Roster)) > 1 {
 			return true, v.readAndPreview(f, v.encoding, nextSheet(v.plan.Roster))
 		}
 	case "ctrl+o":
@@ -463,7 +463,7 @@ func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 		all = append(all, dialog.Key{Name: "+", Description: text.KeyImportRow},
 			dialog.Key{Name: "-", Description: text.KeyLeaveRow.With(v.lines[v.row].Number)})
 	}
-	if len(v.plan.Roster.Sheets) > 1 {
+	if len(visibleSheets(v.plan.Roster)) > 1 {
 		all = append(all, dialog.Key{Name: "tab", Description: text.KeyWorksheet})
 	}
 	return next, append(all, []dialog.Key{

@@ -2,7 +2,9 @@ package roomview
 
 import (
 	"slices"
+	"sort"
 	"strings"
+	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/tui/internal/widget"
@@ -13,6 +15,9 @@ import (
 const (
 	pageLines = 6  // below a heading of one line
 	pageWidth = 48 // in characters
+	// maxPageBytes is more than a page holds. Measuring no further keeps a huge
+	// paragraph from being wrapped again for each of its pages.
+	maxPageBytes = 8 * pageLines * pageWidth
 )
 
 // continuationMark is the mark of a point that began on the previous page.
@@ -107,36 +112,40 @@ func (p *paginator) addPoint(point Point) {
 }
 
 // cutAfterLines divides the text of point so that the first part has at most n lines. It
-// prefers the end of a sentence, and then of a clause, in the second half of those lines.
+// prefers the end of a sentence, then of a clause and then of a word, in the second half
+// of those lines.
 func cutAfterLines(point Point, n int) (first, rest string) {
-	lines := wrapPoint(point)
-	if len(lines) <= n {
-		return point.Text, ""
+	words := point.Text
+	if lineCount(point) <= n {
+		return words, ""
 	}
-	end := 0
-	for _, word := range strings.Fields(strings.Join(lines[:n], " ")) {
-		end += strings.Index(point.Text[end:], word) + len(word)
+	end := sort.Search(min(len(words), maxPageBytes), func(i int) bool {
+		point.Text = strings.ToValidUTF8(words[:i+1], "")
+		return lineCount(point) > n
+	})
+	for !utf8.RuneStart(words[end]) {
+		end--
 	}
-	for _, stop := range []string{". ", "; ", ", "} {
-		if at := strings.LastIndex(point.Text[:end+1], stop); at > end/2 {
-			end = at + 1
+	for _, stop := range []string{". ", "; ", ", ", " "} {
+		if at := strings.LastIndex(words[:end+1], stop); at > end/2 {
+			end = at + len(stop) - 1
 			break
 		}
 	}
-	return point.Text[:end], strings.TrimSpace(point.Text[end:])
+	return strings.TrimSpace(words[:end]), strings.TrimSpace(words[end:])
 }
 
-// wrapPoint returns the lines that the text of point takes on a page.
-func wrapPoint(point Point) []string {
+// lineCount returns the number of lines that the text of point takes. It stops counting
+// well beyond one page.
+func lineCount(point Point) int {
 	const indent = 3 // characters, for each level and for a mark
 	width := pageWidth - indent*point.Level
 	if point.Mark != "" {
 		width -= indent
 	}
-	return widget.Wrap(strings.TrimSpace(point.Text), width)
+	start := strings.ToValidUTF8(point.Text[:min(len(point.Text), maxPageBytes)], "")
+	return len(widget.Wrap(strings.TrimSpace(start), width))
 }
-
-func lineCount(point Point) int { return len(wrapPoint(point)) }
 
 // textPicture returns the slide with the chosen page of the scene s. If s has no text
 // yet, the slide has only its heading.

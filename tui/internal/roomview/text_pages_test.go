@@ -71,6 +71,26 @@ func TestPaginateText_DividesTextWithoutSpaces(t *testing.T) {
 	}
 }
 
+func TestPaginateText_KeepsEveryLetterAmongUnusualSpaces(t *testing.T) {
+	parts := []string{
+		"ệ", " ", "\n", "\t", "\u00a0", "\u200b", "\u3000", "e\u0301", "会", "👨\u200d👩", ". ",
+		strings.Repeat("m", 60), strings.Repeat("\u00a0", 50),
+	}
+	letters := func(s string) string { return strings.Join(strings.Fields(s), "") }
+	for seed := range uint64(500) {
+		random, long, got := rand.New(rand.NewPCG(seed, 0)), "a", ""
+		for range random.IntN(80) {
+			long += parts[random.IntN(len(parts))]
+		}
+		for _, page := range paginateText("", []outlineLine{{Point: Point{Text: long}}}) {
+			got += page.points[0].Text
+		}
+		if letters(got) != letters(long) {
+			t.Fatalf("seed %d: the pages have %q, want %q", seed, got, long)
+		}
+	}
+}
+
 func TestOutlineOf_LabelsCellsOfTable(t *testing.T) {
 	table := paper.Table{
 		Columns: []paper.Column{{Title: "Unit"}, {Title: "Votes"}}, Rows: [][]string{{"North", "9"}, {"", ""}},

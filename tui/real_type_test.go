@@ -34,7 +34,7 @@ func imagesShowPicture(s *story.Story, r *roomview.Renderer, rows int) bool {
 	same := func(a, b tea.Image) bool { return a.Key == b.Key && a.X == b.X && a.Y == b.Y }
 	return slices.ContainsFunc([]int{s.App.H - s.App.StripHeight(), rows}, func(height int) bool {
 		f := widget.Frame{W: s.App.W, H: height, Theme: s.App.Theme}
-		return slices.EqualFunc(s.View().Images, r.DrawWithoutFooter(f, p, 0).Above(rows).Images, same)
+		return slices.EqualFunc(s.View().Images, r.DrawAbove(f, p, 0, rows).Images, same)
 	})
 }
 

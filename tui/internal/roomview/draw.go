@@ -31,14 +31,14 @@ func drawWithFooter(f widget.Frame, p Picture, shown time.Duration) (lines []str
 	return lines, l.pageLabel
 }
 
-// DrawWithoutFooter is like Draw, but omits the footer, because the control strip takes
-// its place. It also returns the page number, or "" if p has only one page.
-func DrawWithoutFooter(f widget.Frame, p Picture, shown time.Duration) (lines []string, pageLabel string) {
+// drawWithoutFooter is like drawWithFooter, but omits the footer. It also omits the lines
+// of large letters that reach into the given number of covered rows at the bottom.
+func drawWithoutFooter(f widget.Frame, p Picture, shown time.Duration, covered int) (lines []string, pageLabel string) {
 	if f.H < 1 || f.W < 3 {
 		return make([]string, f.H), ""
 	}
 	l := newLayout(f, p, shown)
-	l.sizes = letters.Sizes()
+	l.sizes, l.covered = letters.Sizes(), 2*covered
 	lines = l.paint(l.render(l.arrangeBlocks()))
 	return lines, l.pageLabel
 }
@@ -125,11 +125,15 @@ func (l *layout) placeBlock(rows []screenRow, b block, y int) {
 			widest = ln.width
 		}
 		left, baseline := (l.W*l.dotsPerCell-widest)/2/l.dotsPerCell*l.dotsPerCell, y+b.lines[0].ascent+i*spacing
+		isCut := l.covered > 0 && baseline+ln.descent > l.height-l.covered
 		for _, r := range ln.runs {
 			r.x += left
 			if !r.large {
 				at := min(len(rows)-1, max(0, (baseline-1)/2))
 				rows[at].plain = append(rows[at].plain, r)
+				continue
+			}
+			if isCut {
 				continue
 			}
 			if r.tone == Urgent {

@@ -164,7 +164,7 @@ func TestRenderer_FitsTinyWindows(t *testing.T) {
 	for name, p := range samplePictures() {
 		for _, size := range []image.Point{{0, 0}, {1, 1}, {2, 30}, {9, 2}, {20, 5}, {200, 3}} {
 			slide := r.Draw(testFrame(size.X, size.Y, false), p, 0)
-			if len(slide.Lines) != size.Y || (size.Y > 0 && len(slide.Above(size.Y-1).Images) != len(slide.Images)) {
+			if len(slide.Lines) != size.Y || (size.Y > 0 && len(slide.above(size.Y-1).Images) != len(slide.Images)) {
 				t.Errorf("%s at %v: %d lines, or an image in the last one", name, size, len(slide.Lines))
 			}
 		}
@@ -243,6 +243,73 @@ func TestLayOutImage_ThirteenUnitsAreLarge(t *testing.T) {
 		if b.Ink == inkTrack && b.H < 6 {
 			t.Errorf("a bar is %v pixels high", b.H)
 		}
+	}
+}
+
+func TestRenderer_MessageCoversWholeLineOrNone(t *testing.T) {
+	realType := NewRenderer(RendererOptions{})
+	realType.Update(sixelTerminal)
+	f, p := testFrame(120, 27, false), Picture{Sentence: "Mời họp"}
+	for name, r := range map[string]*Renderer{"real type": realType, "block letters": NewRenderer(RendererOptions{})} {
+		whole := r.DrawWithoutFooter(f, p, 0)
+		for row := range f.H + 1 {
+			if isShown := r.DrawAbove(f, p, 0, row).UsesRowsFrom(0); isShown == whole.UsesRowsFrom(row) {
+				t.Errorf("%s above row %d: the line is shown: %v", name, row, isShown)
+			}
+		}
+	}
+}
+
+func TestLayOutImage_AwardIsNotSmallestText(t *testing.T) {
+	const long = "Đề nghị tặng Bằng khen của Bộ trưởng Bộ Tư pháp cho tập thể có thành tích xuất sắc"
+	for _, name := range []string{"count", "few", "many", "winners", "all", "winner"} {
+		for _, size := range []image.Point{{1200, 540}, {800, 340}, {1920, 1060}} {
+			p := samplePictures()[name]
+			p.Details = []string{"Qz", "Qzz"}
+			for _, p.Heading = range []string{p.Heading, long} {
+				d, _, _ := layOutImage(testFrame(1, 1, false), p, nil, size, 0)
+				sizeOf := func(prefix string) float64 {
+					hasPrefix := func(s canvas.Text) bool { return strings.HasPrefix(s.Text, prefix) }
+					return d.Texts[slices.IndexFunc(d.Texts, hasPrefix)].Size
+				}
+				if award, detail := sizeOf("Đề nghị"), sizeOf("Qz"); award <= detail {
+					t.Errorf("%s at %v: %q has %v pixels, and a detail %v", name, size, p.Heading, award, detail)
+				}
+			}
+		}
+	}
+}
+
+// Text that can be read from the lines is ordinary text, which is the smallest.
+func TestDraw_AwardIsOrdinaryTextOnlyIfDetailsAre(t *testing.T) {
+	large := 0
+	for _, state := range []string{"nominees", "ballot", "counting", "sealed", "winner", "winners", "result"} {
+		for _, size := range []image.Point{{80, 21}, {120, 27}, {160, 45}, {200, 50}} {
+			p := Picture{State: state, Heading: "Cờ thi đua", Details: []string{"Chọn 2"}}
+			if strings.HasPrefix(state, "winner") || state == "sealed" {
+				p.Names = []string{"Thanh tra Bộ"}
+			} else {
+				p.Rows = []Row{{Mark: "1", Name: "Thanh tra Bộ"}, {Mark: "2", Name: "Văn phòng Bộ"}}
+			}
+			plain := ansi.Strip(strings.Join(Draw(testFrame(size.X, size.Y, false), p, 0), "\n"))
+			if !strings.Contains(plain, p.Heading) {
+				large++
+			} else if !strings.Contains(plain, p.Details[0]) {
+				t.Errorf("%s at %v has its detail larger than its award:\n%s", state, size, plain)
+			}
+		}
+	}
+	if large == 0 {
+		t.Error("the award never has large letters")
+	}
+}
+
+func TestRenderer_DrawsSlideWithoutBrokenLogo(t *testing.T) {
+	r := NewRenderer(RendererOptions{Logo: func() ([]byte, error) { return []byte("\x89PNG\r\n\x1a\ncut"), nil }})
+	loadLogo, _ := r.Update(sixelTerminal)
+	r.Update(loadLogo())
+	if r.Draw(testFrame(120, 30, false), samplePictures()["title"], 0).Images == nil {
+		t.Error("the slide is not in real type")
 	}
 }
 

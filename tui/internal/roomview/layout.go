@@ -21,6 +21,7 @@ type layout struct {
 	Picture
 	typesetter
 	height    int           // in dots
+	covered   int           // how many of those dots a message covers, from the bottom
 	shown     time.Duration // how long the picture has been shown
 	pageLabel string        // such as "Page 1/3"; empty if there is one page
 }

@@ -18,7 +18,7 @@ func TestLayout_ListTakesTwoColumnsOfLargeLetters(t *testing.T) {
 
 func TestLayout_PlainListFillsSlide(t *testing.T) {
 	for _, f := range []widget.Frame{testFrame(120, 27, false), testFrame(120, 24, false), testFrame(80, 21, true)} {
-		lines, _ := DrawWithoutFooter(f, unitCount(9), 0)
+		lines, _ := drawWithoutFooter(f, unitCount(9), 0, 0)
 		shown := ansi.Strip(strings.Join(lines, "\n"))
 		first, last := strings.Index(shown, unitNames[0]), strings.Index(shown, unitNames[12])
 		rows, row := strings.Count(shown[first:last], "\n")+1, strings.Split(shown[first:], "\n")[0]

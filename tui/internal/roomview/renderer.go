@@ -42,7 +42,7 @@ type Renderer struct {
 	logo    image.Image         // may be nil
 	saving  bool                // the choice of letters is being saved
 	painter canvas.Painter
-	recent  [2]cachedSlide // a slide, and the same one shrunk for a message
+	recent  [3]cachedSlide // a slide, and the same one shrunk or covered by a message
 }
 
 // NewRenderer returns a Renderer that draws block letters until the terminal
@@ -59,12 +59,12 @@ type DrawnSlide struct {
 
 // UsesRowsFrom reports whether s shows anything in the given row or below it.
 func (s DrawnSlide) UsesRowsFrom(row int) bool {
-	hasText := strings.TrimSpace(ansi.Strip(strings.Join(s.Lines[row:], ""))) != ""
+	hasText := strings.TrimSpace(ansi.Strip(strings.Join(s.Lines[min(row, len(s.Lines)):], ""))) != ""
 	return hasText || slices.ContainsFunc(s.Images, func(tile tea.Image) bool { return tile.Y+tile.Height > row })
 }
 
-// Above returns the part of s above the given row.
-func (s DrawnSlide) Above(row int) DrawnSlide {
+// above returns the part of s above the given row.
+func (s DrawnSlide) above(row int) DrawnSlide {
 	part := DrawnSlide{Lines: s.Lines[:min(len(s.Lines), row)], PageLabel: s.PageLabel}
 	for _, tile := range s.Images {
 		if tile.Y+tile.Height > row {
@@ -196,18 +196,31 @@ func (r *Renderer) DrawWithoutFooter(f widget.Frame, p Picture, shown time.Durat
 	return r.drawOnce(slideKey{frame: f, picture: p}, shown)
 }
 
+// DrawAbove is like DrawWithoutFooter, but returns only the part above the given row,
+// because a message covers the rest. It leaves out the lines that the message would
+// cut through, and moves nothing.
+func (r *Renderer) DrawAbove(f widget.Frame, p Picture, shown time.Duration, row int) DrawnSlide {
+	slide := r.DrawWithoutFooter(f, p, shown)
+	if slide.UsesRowsFrom(row) {
+		p.Footer = Footer{}
+		slide = r.drawOnce(slideKey{frame: f, picture: p, covered: f.H - row}, shown)
+	}
+	return slide.above(row)
+}
+
 // A slideKey holds everything that determines a DrawnSlide, apart from the time.
 type slideKey struct {
 	frame     widget.Frame
 	picture   Picture
 	hasFooter bool
+	covered   int         // the number of rows at the bottom that must have no part of a line
 	cell      image.Point // in pixels; zero for block letters
 	logo      image.Image
 }
 
 func (k slideKey) equal(other slideKey) bool {
 	sameArea := k.frame == other.frame && k.hasFooter == other.hasFooter && k.cell == other.cell
-	return sameArea && k.logo == other.logo && reflect.DeepEqual(k.picture, other.picture)
+	return sameArea && k.covered == other.covered && k.logo == other.logo && reflect.DeepEqual(k.picture, other.picture)
 }
 
 type cachedSlide struct {
@@ -229,9 +242,10 @@ func (r *Renderer) drawOnce(k slideKey, shown time.Duration) DrawnSlide {
 	}
 	slide, ok := r.drawRealType(k, shown)
 	if !ok {
-		slide = drawBlockLetters(k.frame, k.picture, shown, k.hasFooter)
+		slide = drawBlockLetters(k, shown)
 	}
-	r.recent[0], r.recent[1] = cachedSlide{k, turn, slide}, r.recent[0]
+	copy(r.recent[1:], r.recent[:])
+	r.recent[0] = cachedSlide{k, turn, slide}
 	return slide
 }
 
@@ -250,6 +264,9 @@ func (r *Renderer) drawRealType(k slideKey, shown time.Duration) (slide DrawnSli
 	if !fits || !drawing.CanPaint() {
 		return slide, false
 	}
+	if k.covered > 0 {
+		drawing.DeleteTextsBelow(float64((f.H-k.covered)*k.cell.Y - canvas.SixelHeight))
+	}
 	palette := slidePalette(f.Theme.SlideName(p.Colours))
 	paper := ansi.Style{}.BackgroundColor(palette.Paper)
 	lines := slices.Repeat([]string{paper.Styled(widget.Fit("", f.W))}, f.H)
@@ -261,11 +278,11 @@ func (r *Renderer) drawRealType(k slideKey, shown time.Duration) (slide DrawnSli
 }
 
 // drawBlockLetters draws a slide in block letters.
-func drawBlockLetters(f widget.Frame, p Picture, shown time.Duration, hasFooter bool) DrawnSlide {
-	if !hasFooter {
-		lines, pageLabel := DrawWithoutFooter(f, p, shown)
-		return DrawnSlide{Lines: lines, PageLabel: pageLabel}
+func drawBlockLetters(k slideKey, shown time.Duration) (slide DrawnSlide) {
+	if k.hasFooter {
+		slide.Lines, slide.PageLabel = drawWithFooter(k.frame, k.picture, shown)
+	} else {
+		slide.Lines, slide.PageLabel = drawWithoutFooter(k.frame, k.picture, shown, k.covered)
 	}
-	lines, pageLabel := drawWithFooter(f, p, shown)
-	return DrawnSlide{Lines: lines, PageLabel: pageLabel}
+	return slide
 }

@@ -10,6 +10,7 @@ package canvas
 import (
 	"image"
 	"image/color"
+	"slices"
 )
 
 // An Ink is an index into [Palette.Inks].
@@ -67,4 +68,10 @@ func (d *Drawing) Add(other Drawing, x, y float64) {
 		t.X, t.Y = t.X+x, t.Y+y
 		d.Texts = append(d.Texts, t)
 	}
+}
+
+// DeleteTextsBelow removes the texts whose letters may reach below y.
+func (d *Drawing) DeleteTextsBelow(y float64) {
+	const descent = .25 // in ems
+	d.Texts = slices.DeleteFunc(d.Texts, func(t Text) bool { return t.Y+t.Size*descent > y })
 }

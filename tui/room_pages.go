@@ -97,6 +97,13 @@ func (a *App) lacksChosenText() bool {
 	return !p.IsText()
 }
 
+// isChosenTextOver reports whether a later item, speech or vote has replaced the text that
+// the secretary chose. It is false while F12 hides that slide too.
+func (a *App) isChosenTextOver() bool {
+	c := a.room.Choice
+	return c.Scene.IsChosenText() && !c.ForceSlide && c.VisibleScene(a.ledger.M) != c.Scene
+}
+
 // turnRoomPage turns the page of the audience's text if key is PgDn or PgUp, and reports
 // whether it used the key. A list in a dialog keeps those keys.
 func (a *App) turnRoomPage(key string) (used bool) {

@@ -69,6 +69,17 @@ func TestShowText_OmitsLaterWritingUntilChosenAgain(t *testing.T) {
 	s.Assert(!p.IsText(), "the text outlasts its item")
 }
 
+func TestShowText_DoesNotReturnAfterUndo(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "Đã chọn", "esc")
+	showText(s)
+	s.WantRoomOnTop("text", "Đã chọn")
+	s.Press("f5", "Thông qua chương trình", "ctrl+s").WantRoomOnTop("motion")
+	s.Press("esc", "ctrl+z")
+	s.Assert(len(s.M().Rounds) == 0, "the motion is not undone")
+	s.WantRoomOnTop("roll")
+}
+
 func TestShowText_AnnexIsNamedOnlyOnceChosen(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "space")

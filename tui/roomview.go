@@ -123,7 +123,7 @@ func (a *App) updateRoomView() {
 			a.room.Choice = a.room.Choice.WhileNominating(a.ledger.M, t.ID)
 		}
 	}
-	if a.lacksChosenText() { // it must not return unasked, as after a redo
+	if a.lacksChosenText() || a.isChosenTextOver() { // it must not return unasked, as after an undo or a redo
 		a.room.Choice = roomview.Choice{}
 	}
 	a.room.Follow(a.ledger.M, a.clock.now())

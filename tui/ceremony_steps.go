@@ -14,18 +14,6 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// ceremonyStepBefore returns the first step that readies a part of the ceremony ahead
-// of due and that the user has not skipped, or nil if there is none.
-func (a *App) ceremonyStepBefore(c *ui.Context, due meeting.Due) *optionalStep {
-	steps := []*optionalStep{a.printBallotsStep(c, due), prepareHeadsStep(c, due), prepareDirectionsStep(c, due)}
-	for _, step := range steps {
-		if step != nil && a.nextStep.skips[step.key] == 0 {
-			return step
-		}
-	}
-	return nil
-}
-
 // prepareHeadsStep returns the step that prepares next year's heads before the
 // documents for the meeting are printed. It returns nil at any other time.
 func prepareHeadsStep(c *ui.Context, due meeting.Due) *optionalStep {
@@ -103,7 +91,7 @@ func ballotsStepKey(m *meeting.Meeting, t *meeting.Title) string {
 func (a *App) skipBallotsSteps(m *meeting.Meeting) {
 	for _, t := range m.Titles {
 		if t.Closed {
-			a.nextStep.skip(ballotsStepKey(m, t))
+			a.nextStep.skip(keyInPhase(m, ballotsStepKey(m, t)))
 		}
 	}
 }

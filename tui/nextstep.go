@@ -165,9 +165,6 @@ func (a *App) suggestedAction(c *ui.Context) ui.Action {
 	if reveal, ok := nextstep.RevealWinnerAction(c, due, a.voteOnScreen()); ok {
 		return reveal
 	}
-	if step := a.ceremonyStepBefore(c, due); step != nil {
-		return a.optionalStepAction(step)
-	}
 	if step := a.optionalStepBefore(c, due); step != nil {
 		return a.optionalStepAction(step)
 	}

@@ -28,21 +28,24 @@ type optionalStep struct {
 // that the user has not skipped, or nil if there is none.
 func (a *App) optionalStepBefore(c *ui.Context, due meeting.Due) *optionalStep {
 	for _, find := range []func(*ui.Context, meeting.Due) *optionalStep{
-		a.introduceGuestStep, a.reviewActionsStep,
+		a.printBallotsStep, prepareHeadsStep, prepareDirectionsStep, a.introduceGuestStep, a.reviewActionsStep,
 		missingScoresStep, chooseHonorificsStep, a.tidyMinutesStep, a.readMinutesStep,
 	} {
 		step := find(c, due)
 		if step == nil {
 			continue
 		}
-		// A step that was skipped is offered again once the meeting opens or closes.
-		step.key = fmt.Sprint(step.key, " ", c.Meeting.Phase())
+		step.key = keyInPhase(c.Meeting, step.key)
 		if a.nextStep.skips[step.key] == 0 {
 			return step
 		}
 	}
 	return nil
 }
+
+// keyInPhase returns the key under which an optional step is skipped in the current phase
+// of m. A step that was skipped is thus offered again once the meeting opens or closes.
+func keyInPhase(m *meeting.Meeting, key string) string { return fmt.Sprint(key, " ", m.Phase()) }
 
 // introduceGuestStep returns the step that shows the next guest in the room
 // view. It returns nil if there is no projector, or no guest is waiting to be

@@ -108,6 +108,10 @@ var EntryWarnings = map[paper.Warning]lang.Text{
 		"Bạn viết lại đoạn này cho dạng biên bản kia. Hãy đối chiếu rồi nhấn Ctrl+E.",
 		"You reworded this for the other style of minutes. Compare them, then press Ctrl+E.",
 	},
+	paper.AttendanceRepeated: {
+		"Biên bản còn in điểm danh theo hồ sơ, có thể khác dòng này. Hãy sửa lại, hoặc nhấn Ctrl+E để không in.",
+		"The record's attendance is printed too, and may differ. Correct this line, or press Ctrl+E to leave it out.",
+	},
 	paper.VoteOmitted: {"Lần biểu quyết này đã bị bỏ khỏi biên bản.", "This vote is left out of the minutes."},
 }
 
@@ -120,6 +124,10 @@ var WarningSummaries = map[paper.Warning]lang.Text{
 	paper.RecordGone:    {"%s: đoạn viết lại không còn trong hồ sơ", "%s: a reworded entry is no longer in the record"},
 	paper.StyleChanged:  {"%s: đoạn viết lại cho dạng biên bản kia", "%s: reworded for the other style of minutes"},
 	paper.VoteOmitted:   {"%s: một lần biểu quyết bị bỏ khỏi biên bản", "%s: a vote is left out"},
+
+	paper.AttendanceRepeated: {
+		"%s: điểm danh được in hai lần, có thể khác nhau", "%s: the attendance is printed twice, and may differ",
+	},
 }
 
 // Texts about the warnings before the minutes are exported or signed.

@@ -1,6 +1,7 @@
 package minutes
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -114,12 +115,13 @@ const (
 func Sections(m *meeting.Meeting, style meeting.MinutesStyle) []Section {
 	sections := newMinutesWriter(m, style).buildSections()
 	details := meetingDetailsPattern(m)
+	_, attendance := FindEntry(sections, attendanceKey)
 	for _, s := range sections {
 		for i := range s.Entries {
 			e := &s.Entries[i]
 			e.GeneratedLines = e.generatedLines()
 			if m.Signing.IsZero() {
-				e.Warning = e.warnIfEditsDisagreeWithRecord(details)
+				e.Warning = cmp.Or(e.warnIfEditsDisagreeWithRecord(details), e.warnIfRepeats(attendance))
 			}
 		}
 	}

@@ -49,3 +49,13 @@ func (w *writer) withDetail(e Entry) Entry {
 	e.hidden = !e.States.IsEmpty() && !e.States.More && w.M.IsReportedInstead(e.States)
 	return e
 }
+
+// warnIfRepeats returns a warning if e is a typed line about attendance that is printed
+// as well as the generated entry attendance, which may be nil.
+func (e *Entry) warnIfRepeats(attendance *Entry) Warning {
+	namesPeople := e.Key.Detail().IsAttendance() && !e.States.IsEmpty()
+	if namesPeople && len(e.Printed) > 0 && attendance != nil && len(attendance.Printed) > 0 {
+		return AttendanceRepeated
+	}
+	return NoWarning
+}

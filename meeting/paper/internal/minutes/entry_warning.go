@@ -37,6 +37,9 @@ const (
 	// StyleChanged means that the secretary reworded an entry in the other style
 	// of minutes, whose text or numbering differs. Her words are still printed.
 	StyleChanged
+	// AttendanceRepeated means that a typed line about attendance is printed beside
+	// the generated attendance, which it may contradict.
+	AttendanceRepeated
 )
 
 // EntriesWithWarnings returns, in order, the passages of the minutes that have

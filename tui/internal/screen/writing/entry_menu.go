@@ -55,7 +55,8 @@ func (e *Editor) rewordOrOmitOptions(c *ui.Context, entry editor.EntryInfo) (opt
 	// Her words are editable already. This comes first so that Enter cannot discard them.
 	addIf(entry.Reworded && !entry.Omitted, text.EntryEditMine, func() {})
 	_, read := paper.FindEntry(c.Entries(), entry.Key)
-	if read != nil && read.Warning != paper.NoWarning && read.Warning != paper.VoteOmitted {
+	nothingToKeep := []paper.Warning{paper.NoWarning, paper.VoteOmitted, paper.AttendanceRepeated}
+	if read != nil && !slices.Contains(nothingToKeep, read.Warning) {
 		options = append(options,
 			dialog.Option{Label: c.T(text.EntryKeepMine), Result: ui.Record{Body: paper.KeepSecretaryWording(*read)}})
 	}

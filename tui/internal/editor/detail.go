@@ -77,14 +77,6 @@ func (c MinutesChange) isPublic(m *meeting.Meeting, item meeting.ID) bool {
 // withPeopleOf returns m as it would be with the people of the lines, so that an action
 // can name someone who is recorded in the same edit.
 func withPeopleOf(m *meeting.Meeting, lines []meeting.DetailLine) *meeting.Meeting {
-	if len(lines) == 0 {
-		return m
-	}
-	now := m.Head().At
-	step, err := m.NextStep(meeting.MinutesEdited{Details: lines}, now, now, meeting.SecretarySeat)
-	preview := m.AsOf(m.Head().Seq)
-	if err != nil || preview.Take(step) != nil {
-		return m
-	}
+	preview, _ := label.Preview(m, lines) // saving reports any refusal
 	return preview
 }

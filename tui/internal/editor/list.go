@@ -4,12 +4,11 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
+	"thuky/tui/internal/numbering"
 )
 
 // These list markers can also be the first word of a sentence, as in "A. Smith"
@@ -91,19 +90,11 @@ func (b *Buffer) nextListMarker() markup.Marker {
 	if !isItem || !inWords || b.HasSelection() {
 		return ""
 	}
-	lines, line := rowTexts(b.rows[b.rowWhereListCouldStart():b.cursor.row+1]), ""
+	lines := rowTexts(b.rows[b.rowWhereListCouldStart() : b.cursor.row+1])
 	if mayBeQuantity(marker, lines) {
 		return ""
 	}
-	blocks := markup.Parse(lines)
-	for range blocks[len(blocks)-1].Level {
-		line = markup.Indent(lines, line)
-	}
-	next, _ := markup.CutMarker(b.inOwnAlphabet(lines, line))
-	if next == marker && !next.IsBullet() {
-		return ""
-	}
-	return next
+	return numbering.Next(b.language, lines)
 }
 
 // mayBeQuantity reports whether m could be a figure, as in "7.30 PM", and not the number
@@ -117,54 +108,6 @@ func mayBeQuantity(m markup.Marker, lines []string) bool {
 	previous := whole + "." + strconv.Itoa(n-1) + " "
 	follows := slices.ContainsFunc(lines, func(line string) bool { return strings.HasPrefix(line, previous) })
 	return part != "1" && !follows
-}
-
-// vietnameseLetters label the points of a Vietnamese list.
-var vietnameseLetters = []rune("abcdđeghiklmnopqrstuvxy")
-
-// inOwnAlphabet returns line with the letter that continues its list in the meeting's
-// language. Package markup chose the marker of line to follow the lines before.
-func (b *Buffer) inOwnAlphabet(before []string, line string) string {
-	marker, _ := markup.CutMarker(line)
-	letter := letterOf(marker)
-	if b.language != lang.Vietnamese || letter == 0 {
-		return line
-	}
-	previous := letterOf(previousMarkerOnSameLevel(before, marker))
-	at := slices.Index(vietnameseLetters[:len(vietnameseLetters)-1], unicode.ToLower(previous))
-	if at < 0 {
-		return line
-	}
-	next := vietnameseLetters[at+1]
-	if unicode.IsUpper(previous) {
-		next = unicode.ToUpper(next)
-	}
-	return strings.Replace(line, string(letter), string(next), 1)
-}
-
-// letterOf returns the letter of a marker such as "(a)", or 0 if m has no single letter.
-func letterOf(m markup.Marker) rune {
-	if label := []rune(strings.Trim(string(m), "()./")); len(label) == 1 && unicode.IsLetter(label[0]) {
-		return label[0]
-	}
-	return 0
-}
-
-// previousMarkerOnSameLevel returns the marker of the item that an item with the marker m
-// would follow in its list, below the lines before. It returns "" if m would start a list.
-func previousMarkerOnSameLevel(before []string, m markup.Marker) markup.Marker {
-	blocks := markup.Parse(append(slices.Clip(before), string(m)+" …"))
-	level := blocks[len(blocks)-1].Level
-	for _, block := range slices.Backward(blocks[:len(blocks)-1]) {
-		switch {
-		case block.Kind == markup.Quotation, block.Kind == markup.TableBlock, block.Level > level:
-		case block.Level == level:
-			return markup.Marker(block.Marker)
-		default:
-			return ""
-		}
-	}
-	return ""
 }
 
 // looksLikeNameInitial reports whether the list marker m, such as "A.", could
@@ -242,7 +185,7 @@ func (b *Buffer) changeListLevel(indentOrOutdent func(before []string, line stri
 	if line == old {
 		return
 	}
-	line = b.inOwnAlphabet(before, line)
+	line = numbering.InOwnAlphabet(b.language, before, line)
 	b.editWithUndo(separate, func() {
 		marker, words := markup.CutMarker(line)
 		afterCursor := min(len(old)-b.cursor.col, len(words))

@@ -3,6 +3,7 @@ package editor
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"thuky/tui/internal/label"
 	"thuky/tui/internal/review"
@@ -40,13 +41,19 @@ func (b *Buffer) ApplyEdits(edits []review.Edit) (applied bool) {
 	return b.refusal == nil
 }
 
-// GoToPlace moves the cursor to the end of the line at p. It does nothing if there is
-// no such line.
-func (b *Buffer) GoToPlace(p review.Place) {
-	if at, ok := b.rowOfPlace(p); ok {
-		b.placeCursor(b.endOfRow(at))
-		b.top = screenLine{row: max(0, at-1)}
+// GoToPlace moves the cursor to the word with the given index in the line at p, or to the
+// end of the line if it has no such word. It does nothing if there is no such line.
+func (b *Buffer) GoToPlace(p review.Place, word int) {
+	at, ok := b.rowOfPlace(p)
+	if !ok {
+		return
 	}
+	cursor := b.endOfRow(at)
+	if words := strings.Split(b.rows[at].text, " "); word >= 0 && word < len(words) && b.rows[at].origin == typed {
+		cursor.col = len(strings.Join(words[:word+1], " ")) - len(words[word])
+	}
+	b.placeCursor(cursor)
+	b.top = screenLine{row: max(0, at-1)}
 }
 
 // rowOfPlace returns the index of the row at p. For a whole entry, that is its last.

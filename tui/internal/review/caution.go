@@ -3,9 +3,9 @@ package review
 import (
 	"slices"
 
-	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/label"
+	"thuky/tui/internal/numbering"
 )
 
 // A Caution is the reason why a change must be accepted on its own.
@@ -13,13 +13,14 @@ type Caution int
 
 // The cautions.
 const (
-	NoCaution Caution = iota
-	Fact              // it changes an action, a decision or a detail of the meeting
-	Recorded          // it changes the secretary's wording of a generated passage
-	Figures           // it changes digits
-	Numbering         // it adds or removes a numbered item, and the other numbers stay
-	Entangled         // it may be half of a split or join whose other half has an obstacle
-	Guessed           // the version that was sent is not known for certain
+	NoCaution   Caution = iota
+	Fact                // it changes an action, a decision or a detail of the meeting
+	Recorded            // it changes the secretary's wording of a generated passage
+	Figures             // it changes digits
+	Numbering           // it adds or removes a numbered item
+	Entangled           // it may be half of a split or join whose other half has an obstacle
+	Guessed             // the version that was sent is not known for certain
+	Overlapping         // an earlier change replaces the same line, which has been joined from two
 )
 
 // caution returns the caution for the change at index i, which has edits.
@@ -35,9 +36,9 @@ func (r *Review) caution(i int, outcomes []Outcome) Caution {
 		return Recorded
 	case !slices.Equal(figures(c.Before), figures(c.After)):
 		return Figures
-	case len(old) != len(c.sources) && slices.ContainsFunc(sources, isNumbered):
+	case outcomes[i].renumbers, len(old) != len(c.sources) && slices.ContainsFunc(sources, isNumbered):
 		return Numbering
-	case c.Kind != Reworded && r.touchesObstacle(i, outcomes):
+	case c.Kind != Reworded && r.isHalfOfObstacle(i, outcomes):
 		return Entangled
 	case r.guessed:
 		return Guessed
@@ -54,10 +55,7 @@ func (o *Outcome) setCaution(c Caution) {
 
 func hasFactLabel(source string) bool { return label.Read(source).Kind.IsFact() }
 
-func isNumbered(source string) bool {
-	marker, _ := markup.CutMarker(source)
-	return marker != "" && !marker.IsBullet()
-}
+func isNumbered(source string) bool { return numbering.Of(source) != "" }
 
 // extendsFacts reports whether c adds an item to a list of actions or decisions.
 func (r *Review) extendsFacts(c Change) bool {
@@ -68,15 +66,40 @@ func (r *Review) extendsFacts(c Change) bool {
 	return above.isFact() || hasFactLabel(above.source)
 }
 
-// touchesObstacle reports whether the change at index i is directly beside a
-// rewording that cannot be applied.
-func (r *Review) touchesObstacle(i int, outcomes []Outcome) bool {
-	old := r.Changes[i].old
+// isHalfOfObstacle reports whether the insertion or deletion at index i is directly
+// beside a rewording that cannot be applied, and has words that came from it or went to it.
+func (r *Review) isHalfOfObstacle(i int, outcomes []Outcome) bool {
+	c := r.Changes[i]
 	for j, other := range r.Changes {
-		touches := other.old.from <= old.to && old.from <= other.old.to
-		if touches && other.Kind == Reworded && outcomes[j].Obstacle != NoObstacle {
+		touches := other.old.from <= c.old.to && c.old.from <= other.old.to
+		if !touches || other.Kind != Reworded || outcomes[j].Obstacle == NoObstacle {
+			continue
+		}
+		words, passed := bagOf(c.After), bagOf(other.Before).without(bagOf(other.After))
+		if c.Kind == Deleted {
+			words, passed = bagOf(c.Before), bagOf(other.After).without(bagOf(other.Before))
+		}
+		if shared := words.countShared(passed); shared > 0 && 100*shared >= minEdited*len(words) {
 			return true
 		}
 	}
 	return false
+}
+
+// separateOverlaps sets a caution on each plain outcome that replaces the same line as
+// an earlier one, so that the two are never applied together.
+func separateOverlaps(outcomes []Outcome) {
+	replaced := map[Place]bool{}
+	isTaken := func(e Edit) bool { return !e.Inserts && replaced[e.Place] }
+	for i, o := range outcomes {
+		switch {
+		case !o.IsPlain():
+		case slices.ContainsFunc(o.Edits, isTaken):
+			outcomes[i].setCaution(Overlapping)
+		default:
+			for _, e := range o.Edits {
+				replaced[e.Place] = replaced[e.Place] || !e.Inserts
+			}
+		}
+	}
 }

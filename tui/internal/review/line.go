@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/numbering"
 )
 
 // A line is the part of the minutes that prints as one paragraph or table row.
@@ -152,8 +153,12 @@ func (l line) shown() string {
 	return l.text
 }
 
+// key returns l without its position in a numbered list, which changes whenever an item
+// is added above.
+func (l line) key() string { return numbering.Ignore(l.shown()) }
+
 func (l line) passage() passage {
-	p := passage{key: string(l.section) + "\n" + l.shown(), text: l.text, group: string(l.section)}
+	p := passage{key: string(l.section) + "\n" + l.key(), text: l.text, group: string(l.section)}
 	if l.isRow {
 		p.group += "\n" + rowGroup
 	}

@@ -138,7 +138,7 @@ func (x *minutes) read(path string) returned.Copy {
 func (x *minutes) send() returned.Copy { return x.read(x.export()) }
 
 func (x *minutes) resolve(r *review.Review) []review.Outcome {
-	return r.Resolve(paper.MinutesSections(x.m))
+	return r.Resolve(x.m, paper.MinutesSections(x.m))
 }
 
 // acceptAll applies every change of r that has edits, at once.
@@ -156,8 +156,8 @@ func (x *minutes) acceptAll(r *review.Review) {
 // states returns the state of each change of r, such as "insertion plain".
 func (x *minutes) states(r *review.Review) (states []string) {
 	kinds := []string{"change", "insertion", "deletion", "move", "comment"}
-	obstacles := []string{"", "remark", "generated", "rearranged", "layout", "conflict"}
-	cautions := []string{"plain", "fact", "recorded", "figures", "numbering", "entangled", "guessed"}
+	obstacles := []string{"", "remark", "generated", "rearranged", "layout", "conflict", "unrecorded"}
+	cautions := []string{"plain", "fact", "recorded", "figures", "numbering", "entangled", "guessed", "overlapping"}
 	for i, o := range x.resolve(r) {
 		state := cautions[o.Caution]
 		switch {

@@ -164,7 +164,7 @@ func TestResolve_OneChange(t *testing.T) {
 			"insertion plain", brushes + "\nThanks were given.\n" + parking,
 		},
 		{"deleted action", brushes + "\n" + parking, "brushes", nil, nil, "deletion fact", parking},
-		{"deleted item", "a) Locks\nb) Taps\nc) Doors", "Taps", nil, nil, "deletion numbering", "a) Locks\nc) Doors"},
+		{"deleted item", "a) Locks\nb) Taps\nc) Doors", "Taps", nil, nil, "deletion numbering", "a) Locks\nb) Doors"},
 		{
 			"row below the header", table, "Room|State",
 			lines{"~", "Attic|Dry"},

@@ -83,6 +83,10 @@ var (
 		"Chỗ này đã được sửa sau khi gửi, nên không tự sửa.",
 		"This place has changed since the file was sent, so it is not applied.",
 	}
+	CorrectionUnrecorded = lang.Text{
+		"Hồ sơ sẽ không đổi theo dòng này, nên không tự sửa. Điểm danh không đổi được sau khi đã biểu quyết.",
+		"The record would not follow this line, so it is not applied. Attendance cannot change after a vote.",
+	}
 
 	CorrectionFact = lang.Text{
 		"Chỗ này sửa cả kết luận, việc được giao hoặc thông tin cuộc họp.",
@@ -94,7 +98,10 @@ var (
 	}
 	CorrectionFigures   = lang.Text{"Chỗ này đổi chữ số.", "This changes digits."}
 	CorrectionNumbering = lang.Text{
-		"Số thứ tự của các dòng khác không tự đổi theo.", "The other lines of the list keep their numbers.",
+		"Chỗ này đổi danh sách có đánh số. Hãy xem lại số thứ tự.", "This changes a numbered list. Check its numbers.",
+	}
+	CorrectionOverlapping = lang.Text{
+		"Đoạn này còn có một chỗ sửa khác.", "Another change concerns the same paragraph.",
 	}
 	CorrectionEntangled = lang.Text{
 		"Hãy xem cùng chỗ sửa bên cạnh, là chỗ phải sửa tay.",

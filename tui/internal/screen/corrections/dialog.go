@@ -49,7 +49,7 @@ func (d *Dialog) open(c *ui.Context) request.Request {
 
 // refresh works out the effect of each change on the present minutes.
 func (d *Dialog) refresh(c *ui.Context) {
-	d.outcomes, d.signed = d.review.Resolve(c.Entries()), c.CheckMinutesEditable() != nil
+	d.outcomes, d.signed = d.review.Resolve(c.Meeting, c.Entries()), c.CheckMinutesEditable() != nil
 }
 
 // isOpen reports whether the change at index i still awaits a choice.
@@ -237,5 +237,5 @@ func (d *Dialog) undo(c *ui.Context) request.Request {
 func (d *Dialog) goToPlace(c *ui.Context) request.Request {
 	d.refresh(c)
 	suggestion := writing.Suggestion{Draw: d.drawSuggestion, Back: ui.WithContext(d.open)}
-	return request.Batch{ui.CloseDialog{Dialog: d}, d.editor.ShowSuggestion(d.outcomes[d.selected].Place, suggestion)}
+	return request.Batch{ui.CloseDialog{Dialog: d}, d.editor.ShowSuggestion(d.outcomes[d.selected], suggestion)}
 }

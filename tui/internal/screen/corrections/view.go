@@ -25,12 +25,13 @@ var (
 	obstacleTexts = map[review.Obstacle]lang.Text{
 		review.Generated: text.CorrectionGenerated, review.Rearranged: text.CorrectionRearranged,
 		review.Layout: text.CorrectionLayout, review.Conflict: text.CorrectionConflict,
+		review.Unrecorded: text.CorrectionUnrecorded,
 	}
 	// cautionTexts lacks review.Guessed, which the top of the dialog explains.
 	cautionTexts = map[review.Caution]lang.Text{
 		review.Fact: text.CorrectionFact, review.Recorded: text.CorrectionRecorded,
 		review.Figures: text.CorrectionFigures, review.Numbering: text.CorrectionNumbering,
-		review.Entangled: text.CorrectionEntangled,
+		review.Entangled: text.CorrectionEntangled, review.Overlapping: text.CorrectionOverlapping,
 	}
 )
 
@@ -95,7 +96,7 @@ func (d *Dialog) drawList(f widget.Frame) []string {
 	}
 	row := func(i int) widget.Row {
 		c := d.review.Changes[i]
-		words := widget.Truncate(excerpt(c), max(1, f.W-stateWidth-authorWidth-margins))
+		words := excerpt(c, max(1, f.W-stateWidth-authorWidth-margins))
 		return widget.Row{
 			Cells: []string{d.stateOf(f, i), widget.Truncate(d.authorOf(c), authorWidth), words}, Dim: !d.isOpen(i),
 		}
@@ -176,7 +177,7 @@ func drawChange(f widget.Frame, c review.Change) []string {
 	if c.Kind == review.Comment {
 		return append(wrap(f, widget.Strong.Span(c.After)), place(text.CorrectionOn, c.Before)...)
 	}
-	lines := wrap(f, markedUp(c, f.H)...)
+	lines := wrap(f, markedUp(review.Diff(c.Before, c.After), f.H)...)
 	if c.Follows != "" {
 		lines = append(lines, place(text.CorrectionBelow, c.Follows)...)
 	}

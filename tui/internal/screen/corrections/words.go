@@ -11,11 +11,10 @@ import (
 // listContext is how many unchanged words the list shows on each side of a difference.
 const listContext = 2
 
-// markedUp returns the text of c with removed words as [-…] and added ones as [+…],
+// markedUp returns the text of pieces with removed words as [-…] and added ones as [+…],
 // so that the difference needs no colour. It keeps context unchanged words on each
 // side of a difference.
-func markedUp(c review.Change, context int) (spans []widget.Span) {
-	pieces := review.Diff(c.Before, c.After)
+func markedUp(pieces []review.Piece, context int) (spans []widget.Span) {
 	for i, p := range pieces {
 		if p.Same != "" {
 			spans = append(spans, widget.Plain.Span(abridge(p.Same, context, i > 0, i < len(pieces)-1)))
@@ -47,16 +46,35 @@ func abridge(s string, n int, keepsStart, keepsEnd bool) string {
 	return strings.Join(slices.Replace(words, from, to, "…"), " ")
 }
 
-// excerpt returns c as one line of plain text that reaches its first difference soon.
-func excerpt(c review.Change) string {
+// excerpt returns c as one line of plain text that fits width and shows its first
+// difference. Unchanged words make way for the difference, however long they are.
+func excerpt(c review.Change, width int) string {
 	if c.Kind == review.Comment {
-		return c.After
+		return widget.Truncate(c.After, width)
 	}
-	var texts []string
-	for _, s := range markedUp(c, listContext) {
-		texts = append(texts, s.Text)
+	pieces := review.Diff(c.Before, c.After)
+	at := slices.IndexFunc(pieces, func(p review.Piece) bool { return p.Same == "" })
+	line := func(pieces []review.Piece) string {
+		var texts []string
+		for _, s := range markedUp(pieces, listContext) {
+			texts = append(texts, s.Text)
+		}
+		return strings.Join(texts, " ")
 	}
-	return strings.Join(texts, " ")
+	overflows := func() bool { return at >= 0 && widget.Width(line(pieces[:at+1])) >= width }
+	if at > 0 {
+		words := strings.Fields(pieces[0].Same)
+		for n := min(listContext, len(words)) - 1; n >= 0 && overflows(); n-- {
+			pieces[0].Same = strings.Join(append([]string{"…"}, words[len(words)-n:]...), " ")
+		}
+	}
+	if overflows() && pieces[at].Removed != "" && pieces[at].Added != "" {
+		const frame = 10 // the cells of "… [-] [+]" and of a final ellipsis
+		p := &pieces[at]
+		short := widget.TruncateDistinct([]string{p.Removed, p.Added}, max(1, (width-frame)/2))
+		p.Removed, p.Added = short[0], short[1]
+	}
+	return widget.Truncate(line(pieces), width)
 }
 
 // wrap joins spans with spaces, and breaks them into styled lines that fit f.

@@ -15,16 +15,17 @@ type Suggestion struct {
 	Back request.Request             // handled when she stops editing
 }
 
-// ShowSuggestion returns a request that opens the editor at p, with s below the text.
-func (e *Editor) ShowSuggestion(p review.Place, s Suggestion) request.Request {
+// ShowSuggestion returns a request that opens the editor at the place of o, with s
+// below the text.
+func (e *Editor) ShowSuggestion(o review.Outcome, s Suggestion) request.Request {
 	show := func(*ui.Context) request.Request {
 		if e.editing {
-			e.buffer.GoToPlace(p)
+			e.buffer.GoToPlace(o.Place, o.Word)
 			e.suggestion = &s
 		}
 		return nil
 	}
-	return request.Batch{ui.EditMinutes{Section: p.Section, Entry: p.Key}, ui.WithContext(show)}
+	return request.Batch{ui.EditMinutes{Section: o.Place.Section, Entry: o.Place.Key}, ui.WithContext(show)}
 }
 
 // suggestionLines draws the suggestion, if there is one, in at most half of body.

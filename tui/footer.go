@@ -24,6 +24,7 @@ import (
 // its end often matters most.
 func (a *App) footerLines(c *ui.Context) []string {
 	step, hints := a.footerOffers(c)
+	step = widget.JoinCells(step, a.nextPageHint())
 	width := a.W - widget.Width(step) - footerGap
 	style, message := a.statusText()
 	fits := !strings.Contains(message, "\n") && widget.Width(message) <= width

@@ -107,17 +107,36 @@ func (a *App) isChosenTextOver() bool {
 // turnRoomPage turns the page of the audience's text if key is PgDn or PgUp, and reports
 // whether it used the key. A list in a dialog keeps those keys.
 func (a *App) turnRoomPage(key string) (used bool) {
-	step, top := pageSteps[key], a.dialogs.Top()
+	step := pageSteps[key]
+	if step == 0 {
+		return false
+	}
+	p, ok := a.turnablePage()
+	if ok {
+		a.room.Choice = a.room.Choice.TurnPage(a.ledger.M, p, step)
+	}
+	return ok
+}
+
+// turnablePage returns the page that the audience sees. It reports false if PgDn and
+// PgUp do not turn it now, or if the audience sees no page.
+func (a *App) turnablePage() (p roomview.Picture, ok bool) {
+	top := a.dialogs.Top()
 	_, isNote := top.(dialog.TextDialog)
 	isFree := top == nil || isNote
-	if step == 0 || !isFree || !a.inMeeting() || a.opts.Station != nil {
-		return false
+	isWatched := a.isConsoleCovered() || (a.hasProjector() && !a.room.Mirrored)
+	if !isFree || !a.inMeeting() || a.opts.Station != nil || !isWatched {
+		return p, false
 	}
-	p, covers := a.RoomPicture()
-	isWatched := covers || (a.hasProjector() && !a.room.Mirrored)
-	if !isWatched || (!p.IsText() && p.Page.Of == 0) {
-		return false
+	p, _ = a.RoomPicture()
+	return p, p.IsText() || p.Page.Of > 0
+}
+
+// nextPageHint returns the hint for the key that turns the audience's page, or "" if no
+// page remains. It belongs beside the next step, which would leave those pages unseen.
+func (a *App) nextPageHint() string {
+	if p, ok := a.turnablePage(); !ok || p.Page.Number >= p.Page.Of {
+		return ""
 	}
-	a.room.Choice = a.room.Choice.TurnPage(a.ledger.M, p, step)
-	return true
+	return a.renderKeyHint("pgdown", a.t(text.RoomNextPage))
 }

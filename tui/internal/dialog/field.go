@@ -46,6 +46,9 @@ type Field struct {
 	// Private is true if the audience must not read the value, as for a note, a
 	// reason, a correction, a telephone number or a pasted list.
 	Private bool
+	// Writing marks a private value that is text for the public minutes. The
+	// audience reads it if the secretary lets them see her writing.
+	Writing bool
 	// NotPrinted, if set, follows the hint. It says that documents leave out the
 	// value, or when they do. Set it on any such field whose value is recorded.
 	NotPrinted lang.Text

@@ -38,6 +38,7 @@ type Form struct {
 	confirm         func(result request.Request) request.Request // see ConfirmWith
 	alternatives    map[string]request.Request                   // see WithAlternative
 	handovers       map[string]func([]string) request.Request    // see WithHandover
+	saveKey         saveKey                                      // see WithSaveKey
 	choiceKey       choiceKey                                    // see WithChoiceKey
 	privateNumbers  bool                                         // see PrivateNumbers
 	keepRefused     bool                                         // see KeepRefused
@@ -302,6 +303,29 @@ func (fm *Form) WithHandover(key string, result func(values []string) request.Re
 	}
 	fm.handovers[key] = result
 	return fm
+}
+
+// A saveKey is a further key that saves a form, with a different result.
+type saveKey struct {
+	Key
+	extend func(result request.Request) request.Request
+}
+
+// WithSaveKey adds a key that saves the form, and lists it among the form's keys. The
+// given function receives the form's result and returns the request to use instead.
+// WithSaveKey returns fm.
+func (fm *Form) WithSaveKey(key Key, extend func(result request.Request) request.Request) *Form {
+	fm.saveKey = saveKey{key, extend}
+	return fm
+}
+
+// pressSaveKey carries out the key that was given to [Form.WithSaveKey].
+func (fm *Form) pressSaveKey() (bool, request.Request) {
+	saved, result := fm.trySubmit()
+	if !saved {
+		return false, nil
+	}
+	return true, fm.saveKey.extend(result)
 }
 
 // A choiceKey is a key that selects one choice of a form from any field.

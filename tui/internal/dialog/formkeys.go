@@ -64,6 +64,8 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 		fm.pressChoiceKey()
 	case fm.alternatives[k] != nil && (fm.draftKey != "" || !fm.isChanged()):
 		return true, fm.alternatives[k]
+	case k != "" && k == fm.saveKey.Name:
+		return fm.pressSaveKey()
 	case fm.handovers[k] != nil:
 		return true, fm.handovers[k](fm.values())
 	case k == "esc" && (cancelPending || !fm.isChanged()):
@@ -210,6 +212,9 @@ func (fm *Form) Keys() (nextStepKey Key, all []Key) {
 		cancel.Description = text.KeyDiscard
 	}
 	all = []Key{enter, cancel, nextStepKey}
+	if fm.saveKey.Name != "" {
+		all = slices.Insert(all, 0, fm.saveKey.Key)
+	}
 	if len(fm.fields) > 1 {
 		all = append(all, Key{"tab", text.KeyField})
 	}

@@ -74,6 +74,9 @@ func (fm *Form) ToControlStrip(f widget.Frame) widget.ControlStrip {
 			}
 		}
 		fm.addFieldHintToControlStrip(f, &s)
+		if field.Writing && s.Input.Private {
+			s.Input.DrawEditor = writingForRoom(*s.Input, s.Line)
+		}
 	} else if field.Private { // even the length of a choice could identify it
 		s.Line = widget.ControlStripForHiddenContent(f, s.Title).Line
 	} else {

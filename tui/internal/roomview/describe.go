@@ -225,15 +225,19 @@ func (n pictureBuilder) headCountPicture(q meeting.Quorum) Picture {
 }
 
 // speakerPicture returns the slide for the current speaker. A guest appears
-// with honorific and job title, and a member with the time left.
+// with honorific, job title and topic, or else the item's name. A member appears
+// with the time left.
 func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
 	if g := n.M.GuestCalled(sp.Speaker); g != nil {
 		person := g.Person
 		if person.Name == "" { // the guest was listed by office only
 			person = roster.Person(sp.Speaker)
 		}
-		p := guestPicture(person)
-		p.Details = append(p.Details, text.Capitalise(sp.Topic))
+		p, occasion := guestPicture(person), sp.Topic
+		if it := n.M.Item(sp.Item); it != nil && occasion == "" {
+			occasion = it.Name
+		}
+		p.Details = append(p.Details, text.Capitalise(occasion))
 		return p
 	}
 	p := Picture{State: "member", Names: []string{sp.Speaker}}

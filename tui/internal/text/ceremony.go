@@ -32,3 +32,15 @@ var (
 		"Đã chuẩn bị. Đến mục ấy, nhấn F4 để ghi.", "Prepared. When its item begins, press F4 to record it.",
 	}
 )
+
+// Texts that list what is prepared, and that show directions and pages to the audience.
+var (
+	HeadsPrepared = lang.Text{
+		"Đã chuẩn bị, chưa công bố: Trưởng, Phó năm %d", "Prepared but not announced: the leaders for %d",
+	}
+	DirectionsPrepared = lang.Text{
+		"Đã chuẩn bị, chưa ghi: %d ý kiến chỉ đạo", "Prepared but not recorded: %d direction(s)",
+	}
+	DirectionsRecordAndShow = lang.Text{"ghi và chiếu", "save and show"}
+	RoomNextPage            = lang.Text{"trang sau", "next page"}
+)

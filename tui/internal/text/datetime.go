@@ -167,12 +167,16 @@ func parseCalendarDate(locale meeting.Locale, s string, yearOptional bool) (time
 // DocumentDate rewrites a typed date as documents write it: "5/12/2020" becomes
 // "05 tháng 12 năm 2020". Other words are returned unchanged. It returns an
 // error for numbers that are not a date, and for a date that does not exist.
-func DocumentDate(locale meeting.Locale, s string) (string, error) {
-	t, err := parseCalendarDate(locale, s, false)
-	if err == nil {
-		return strings.TrimPrefix(FormatLongDate(locale.Lang(), locale, t), "ngày "), nil
+//
+// A document usually precedes the meeting that cites it, so a date without a
+// year is the latest such date up to six weeks after meetingDay.
+func DocumentDate(locale meeting.Locale, s string, meetingDay time.Time) (string, error) {
+	isoDate, err := ParseDate(locale, s, meetingDay.AddDate(-1, 0, 2*recentDays))
+	if isoDate == "" {
+		return acceptFreeText(s, err)
 	}
-	return acceptFreeText(s, err)
+	t, err := time.ParseInLocation(time.DateOnly, isoDate, locale.Zone())
+	return strings.TrimPrefix(FormatLongDate(locale.Lang(), locale, t), "ngày "), err
 }
 
 // acceptFreeText decides whether text that failed to parse as a date can be

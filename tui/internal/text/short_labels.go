@@ -5,6 +5,7 @@ import "thuky/meeting/lang"
 // ShortLabels maps action names that are too long for the footer to shorter
 // ones. The help and the command palette use the full names.
 var ShortLabels = map[lang.Text]lang.Text{
+	ShowDirections:     {"chiếu", "show"},
 	StateResult:        StatedKey,
 	StateWinners:       StatedKey,
 	PaneEnter:          {"khung bên", "lists"},

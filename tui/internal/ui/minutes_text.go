@@ -105,7 +105,7 @@ func (c *Context) RequestToSaveMinutesEdit(
 // The answer replaces the first passage that the secretary typed for the item.
 // Unfinished input is autosaved as a draft.
 func (c *Context) NewMinutesSentenceForm(it *meeting.Item, field dialog.Field, check func(string) error) *dialog.Form {
-	field.Label, field.Lines, field.Private = text.Note, 8, true
+	field.Label, field.Lines, field.Private, field.Writing = text.Note, 8, true, true
 	field.Hint = cmp.Or(field.Hint, c.T(text.NoteHint))
 	form := dialog.NewForm(it.Name, []dialog.Field{field}, c.Explain, func(v []string) (request.Request, error) {
 		if check != nil {

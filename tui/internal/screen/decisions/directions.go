@@ -7,6 +7,7 @@ import (
 	"thuky/meeting/name"
 	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/request"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 )
@@ -40,7 +41,7 @@ func PreparedDirectionsForm(c *ui.Context) dialog.Dialog {
 // the form with every detail.
 func directionsForm(c *ui.Context, lines []string, first []meeting.Body) *dialog.Form {
 	field := directionsField(c, lines)
-	field.Hint = c.T(text.DirectionsTabHint)
+	field.Hint, field.Writing = c.T(text.DirectionsTabHint), true
 	save := func(v []string) (request.Request, error) {
 		bodies := append(first, directionPayloads(c, splitDirections(v[0]))...)
 		if len(bodies) == 0 {
@@ -62,8 +63,38 @@ func directionsForm(c *ui.Context, lines []string, first []meeting.Body) *dialog
 		}
 		return open
 	}
-	return dialog.NewForm(c.T(text.DirectivesSection), []dialog.Field{field}, c.Explain, save).
-		WithHandover("tab", addDetails)
+	form := dialog.NewForm(c.T(text.DirectivesSection), []dialog.Field{field}, c.Explain, save)
+	if hasAudience(c) {
+		form.WithSaveKey(dialog.Key{Name: showKey, Description: text.DirectionsRecordAndShow}, thenShowDirections)
+	}
+	return form.WithHandover("tab", addDetails)
+}
+
+// showKey is the key that shows the recorded directions to the audience.
+const showKey = "ctrl+d"
+
+// showDirections is the request of [showKey].
+var showDirections = ui.ShowText{Scene: roomview.Scene{Kind: roomview.Directions}}
+
+// hasAudience reports whether anyone sees the room view that this device controls.
+func hasAudience(c *ui.Context) bool { return (c.HasProjector || c.VisibleToRoom) && c.Station == "" }
+
+// thenShowDirections extends the result of [directionsForm] to show the directions
+// once they are recorded.
+func thenShowDirections(result request.Request) request.Request {
+	record, _ := result.(ui.RecordAll)
+	record.Then = showDirections
+	return record
+}
+
+// showDirectionsActions returns the action that shows the recorded directions, or nil
+// if there is no audience.
+func showDirectionsActions(c *ui.Context) []ui.Action {
+	if !hasAudience(c) {
+		return nil
+	}
+	show := func() request.Request { return showDirections }
+	return []ui.Action{{Keys: []string{showKey}, Name: text.ShowDirections, Do: show}}
 }
 
 // PrepareDirectionsForm returns a form that stores the directions that a leader is

@@ -52,6 +52,7 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 	if x.Done {
 		done.Name = text.DirectiveReopen
 	}
+	moves = append(showDirectionsActions(c), moves...)
 	return append([]ui.Action{
 		add,
 		ui.DialogAction([]string{"enter", "ctrl+e"}, text.DirectiveEdit, canEdit, form),
@@ -206,7 +207,7 @@ func ownerField(c *ui.Context, owner string) dialog.Field {
 func directiveFields(c *ui.Context, n meeting.NewDirective, helpers string) []dialog.Field {
 	return []dialog.Field{
 		{
-			Label: text.DirectiveText, Value: n.Text, Lines: 4, Markup: true, Private: true,
+			Label: text.DirectiveText, Value: n.Text, Lines: 4, Markup: true, Private: true, Writing: true,
 			Hint: c.T(text.DirectiveTextHint), ShortHint: c.T(text.StripDirectiveHint),
 		},
 		ownerField(c, n.Owner),
@@ -243,7 +244,13 @@ func parseDirective(c *ui.Context, n meeting.NewDirective, v []string) (meeting.
 // unfinished ones that have no owner or no due date, unless the audience can see
 // the screen and would take that for criticism of the speaker.
 func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
-	if len(c.Meeting.Directives) == 0 {
+	prepared := preparedDirectionsPassages(c)
+	p.Intro = append(p.Intro, prepared...)
+	switch {
+	case len(c.Meeting.Directives) > 0:
+	case prepared != nil:
+		return p
+	default:
 		return c.EmptyPage(p, text.DirectivesNone)
 	}
 	var rows []widget.Row
@@ -305,8 +312,8 @@ func describeGapsInDirectives(c *ui.Context) string {
 // ToControlStrip implements [ui.StripScreen]. The text of a directive (assigned
 // work) is the secretary's paraphrase, so the strip hides it like a note. It
 // also omits how many directives are open, and does not tell the speaker that
-// there are none. During a speech, it offers only the key that adds another
-// directive, because F4 ends the speech and its label leaves little room.
+// there are none. During a speech, it offers only the keys that add and show
+// directives, because F4 ends the speech and its label leaves little room.
 func (d *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 	p := d.Page(c)
 	if d.tabs.Index == directivesTab && len(c.Meeting.Directives) > 0 {
@@ -319,11 +326,11 @@ func (d *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 		}
 	}
 	s := p.ToControlStrip(c.Frame, c.T(ui.ScreenNames[ui.DecisionsScreen]))
-	if d.tabs.Index == directivesTab && len(c.Meeting.Directives) == 0 {
+	if d.tabs.Index == directivesTab && len(c.Meeting.Directives)+len(c.Meeting.Ceremony.Directions) == 0 {
 		s.Line = c.RenderTone(widget.Faint, c.T(text.StripAddDirective))
 	}
 	if d.tabs.Index == directivesTab && c.Meeting.Speaking() != nil {
-		s.Keys = []string{"+"}
+		s.Keys = []string{"+", showKey}
 	}
 	return s
 }

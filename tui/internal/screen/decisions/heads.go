@@ -75,10 +75,13 @@ func CurrentHeadsActions(c *ui.Context) []ui.Action {
 }
 
 // nextHeadsForm returns a form that announces the organisation's head and deputies
-// for the next year.
+// for the next year. The audience cannot read the fields if they hold prepared heads.
 func nextHeadsForm(c *ui.Context) *dialog.Form {
 	id := c.NewID()
 	fields, parse := nextHeadsFields(c)
+	for i := range fields {
+		fields[i].Private = c.Meeting.Heads == nil && c.Meeting.Ceremony.Heads != nil
+	}
 	return c.NewForm(c.T(text.HeadsAnnounce), fields, func(v []string) (meeting.Body, error) {
 		heads, err := parse(v)
 		heads.ID = id
@@ -96,6 +99,12 @@ func nextHeadsFields(c *ui.Context) (fields []dialog.Field, parse func([]string)
 		dialog.Field{Label: text.LetterNumber, Value: h.Number, Hint: c.T(text.LetterNumberHint)},
 		dialog.Field{
 			Label: text.LetterDate, Value: h.Date, Hint: c.T(text.LetterDateHint, c.FormatDate(c.Meeting.Info.Start)),
+			Interpret: func(typed string) string {
+				if written, _ := text.DocumentDate(c.Locale, typed, c.Meeting.Info.Start); written != typed {
+					return written
+				}
+				return ""
+			},
 		},
 		dialog.Field{Label: text.LetterSigner, Value: h.Signer})
 	return fields, func(v []string) (meeting.Heads, error) {
@@ -105,7 +114,7 @@ func nextHeadsFields(c *ui.Context) (fields []dialog.Field, parse func([]string)
 		}
 		next := meeting.Heads{Year: year, Number: v[7], Signer: v[9]}
 		next.Head, next.Deputies = parseHeads(v[1:], h.Head, h.Deputies)
-		next.Date, err = text.DocumentDate(c.Locale, v[8])
+		next.Date, err = text.DocumentDate(c.Locale, v[8], c.Meeting.Info.Start)
 		return next, err
 	}
 }

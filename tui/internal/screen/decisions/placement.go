@@ -43,6 +43,7 @@ func newPlacedForm(
 	choices := dialog.NumberDuplicateLabels(append([]string{c.T(text.UnderLastItem)}, headings...))
 	if asksForItem {
 		fields[0].Private = fields[0].Private || mayBeSecret
+		fields[0].Writing = fields[0].Writing && !mayBeSecret
 		fields = append(fields, dialog.Field{
 			Label: text.UnderItem, Choices: choices, Value: choices[0], Hint: c.T(text.UnderItemHint),
 			NotPrinted: text.ChoiceNotPrinted,

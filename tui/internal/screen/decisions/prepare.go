@@ -8,6 +8,7 @@ import (
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget"
 )
 
 // AwaitsHeads reports whether an item that has not begun is to announce next year's
@@ -67,17 +68,21 @@ func PrepareHeadsForm(c *ui.Context) dialog.Dialog {
 }
 
 // AnnounceHeadsDialog returns the dialog that announces next year's heads. If they
-// are prepared, Enter records them. Otherwise it is a form.
+// are prepared, Enter records them, and the audience cannot read their names before
+// that. Otherwise it is a form.
 func AnnounceHeadsDialog(c *ui.Context) dialog.Dialog {
 	if c.Meeting.Ceremony.Heads == nil || c.Meeting.Heads != nil {
 		return nextHeadsForm(c)
 	}
 	heads := *c.Meeting.Ceremony.Heads
 	heads.ID = c.NewID()
-	names := ui.JoinNames(append([]meeting.Person{heads.Head}, heads.Deputies...), meeting.Person.Called)
+	names := ""
+	if !c.VisibleToRoom {
+		names = ui.JoinNames(append([]meeting.Person{heads.Head}, heads.Deputies...), meeting.Person.Called)
+	}
 	return dialog.NewPick(text.Capitalise(c.T(text.HeadsAnnounce)), []dialog.Option{
 		{
-			Label: c.T(text.HeadsAsPrepared), Note: ui.JoinParts(names, heads.Number),
+			Label: c.T(text.HeadsAsPrepared), PrivateDetail: names, Note: heads.Number,
 			Result: ui.Record{Body: meeting.HeadsAnnounced{Heads: heads}},
 		},
 		{
@@ -89,3 +94,39 @@ func AnnounceHeadsDialog(c *ui.Context) dialog.Dialog {
 
 // notifyPrepared returns a request that says how to record what was just prepared.
 func notifyPrepared(c *ui.Context) request.Request { return ui.Notify{Text: c.T(text.CeremonyReady)} }
+
+// preparedHeadsPassages returns the text that lists the prepared heads, or nil if none
+// await their announcement.
+func preparedHeadsPassages(c *ui.Context) []widget.Passage {
+	heads, info := c.Meeting.Ceremony.Heads, c.Meeting.Info
+	if heads == nil || c.Meeting.Heads != nil {
+		return nil
+	}
+	lines := []string{ui.JoinParts(info.Head, heads.Head.String())}
+	for _, deputy := range heads.Deputies {
+		lines = append(lines, ui.JoinParts(info.Deputy, deputy.String()))
+	}
+	return preparedPassages(c, c.T(text.HeadsPrepared, heads.Year), lines)
+}
+
+// preparedDirectionsPassages returns the text that lists the prepared directions, or nil
+// if there are none. An assistant's device does not list them.
+func preparedDirectionsPassages(c *ui.Context) []widget.Passage {
+	lines := c.Meeting.Ceremony.Directions
+	if len(lines) == 0 || c.Station != "" {
+		return nil
+	}
+	return preparedPassages(c, c.T(text.DirectionsPrepared, len(lines)), lines)
+}
+
+// preparedPassages returns a heading followed by the prepared lines. It returns only the
+// heading if the audience can see the screen.
+func preparedPassages(c *ui.Context, heading string, lines []string) []widget.Passage {
+	spans := []widget.Span{widget.Strong.Span(heading)}
+	if !c.VisibleToRoom {
+		for _, line := range lines {
+			spans = append(spans, widget.Plain.Span("- "+line))
+		}
+	}
+	return []widget.Passage{widget.NewPassage(spans...)}
+}

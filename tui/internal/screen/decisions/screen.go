@@ -160,8 +160,12 @@ func strikeDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
 // decisionPage returns p with the list of decisions. Under each, it shows why
 // it was struck out, who must carry it out, or that it is procedural.
 func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
+	prepared := preparedHeadsPassages(c)
+	p.Intro = append(p.Intro, prepared...)
 	switch {
 	case len(c.Meeting.Decisions) > 0:
+	case prepared != nil:
+		return p
 	case c.Meeting.Phase() == meeting.Planned:
 		return c.EmptyPage(p, text.DecisionsPlanned)
 	default:

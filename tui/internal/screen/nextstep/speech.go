@@ -20,7 +20,7 @@ func queueSpeakerStep(s situation) (lang.Text, handler) {
 func honourGuestStep(s situation) (lang.Text, handler) {
 	guests := s.c.Meeting.GuestsFor(s.due.Item)
 	return s.c.Literal(text.DueGuest, guests[0].Person.Called()),
-		dialogHandler(func() dialog.Dialog { return speakers.GuestPicker(s.c, s.due.Item, guests) })
+		dialogHandler(func() dialog.Dialog { return speakers.GuestPicker(s.c, guests) })
 }
 
 // inviteSpeakerStep returns the step that begins the next speech.

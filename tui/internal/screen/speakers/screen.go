@@ -199,12 +199,12 @@ func speakerPicker(c *ui.Context, title string, form func(meeting.NewSpeech) dia
 	}).WarnIfNotMember()
 }
 
-// GuestPicker returns a dialog for choosing a guest to speak during the given
-// agenda item. Guests have no time limit.
-func GuestPicker(c *ui.Context, it *meeting.Item, guests []meeting.Guest) dialog.Dialog {
+// GuestPicker returns a dialog for choosing a guest to speak. Guests have no time
+// limit, and no topic unless the secretary types one later.
+func GuestPicker(c *ui.Context, guests []meeting.Guest) dialog.Dialog {
 	var opts []dialog.Option
 	for _, g := range guests {
-		n := meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String(), Topic: it.Name}
+		n := meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()}
 		queueAndBegin := ui.RecordAll{
 			Bodies: []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}},
 		}

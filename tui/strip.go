@@ -183,7 +183,7 @@ func (a *App) controlStripStatus(footer roomview.Footer, pageLabel string) strin
 // separately, to be shown above the strip.
 func (a *App) controlStripKeyRow(c *ui.Context, s widget.ControlStrip) (row string, overflow widget.Span) {
 	step, hints := a.controlStripNextStepAndHints(c)
-	step = widget.Truncate(widget.JoinCells(a.nextPageHint(), step), c.W*3/5)
+	step = widget.JoinCells(a.nextPageHint(), widget.Truncate(step, c.W*3/5))
 	width := c.W - widget.Width(step) - 1
 	left := a.formatControlStripKeyHints(s, hints, width)
 	style, report := a.statusText()

@@ -62,7 +62,8 @@ func TestParseDueDate_RejectsImpossibleDates(t *testing.T) {
 		if got, err := ParseDueDate(c.locale, c.input, today); !errors.Is(err, ErrNoDay) {
 			t.Errorf("%q is read as %q, %v", c.input, got, err)
 		}
-		if got, err := DocumentDate(c.locale, c.input+" 2027", today); c.input == "31 Feb" && !errors.Is(err, ErrNoDay) {
+		got, err := DocumentDate(c.locale, c.input+" 2027", today)
+		if c.input == "31 Feb" && !errors.Is(err, ErrNoDay) {
 			t.Errorf("%q is written as %q, %v", c.input, got, err)
 		}
 	}

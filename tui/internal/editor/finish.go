@@ -186,12 +186,7 @@ func (b *Buffer) giveRowItsOwnEntry(index int, e *entry) {
 	old := b.rows[index].entry
 	switch isSplit := index > 0 && b.rows[index-1].entry == old; {
 	case b.isLastRowOfSection(index):
-		b.rows = slices.Insert(b.rows, index+1, row{entry: b.newEntryForTypedText(e.section)})
-		for _, p := range []*position{&b.cursor, &b.anchor} {
-			if p.row > index {
-				p.row++
-			}
-		}
+		b.insertBlankRow(index+1, e.section)
 	case isSplit && b.rows[index+1].entry == old:
 		b.moveRemainingRowsToEntry(index+1, b.newEntryForTypedText(e.section))
 	}

@@ -22,9 +22,9 @@ type HeadingEdit struct {
 	Removed bool   `json:"removed,omitempty"`
 }
 
-// ErrHeadingNeeded refuses to delete the heading of an item that the record
+// errHeadingNeeded refuses to delete the heading of an item that the record
 // refers to.
-var ErrHeadingNeeded = newUserError("the item has recorded business", lang.Text{
+var errHeadingNeeded = newUserError("the item has recorded business", lang.Text{
 	"Mục “%v” đã có biểu quyết, phát biểu, việc khác hoặc họp kín nên phải giữ lại. Vẫn có thể đổi tên mục.",
 	"“%v” has a vote, a speech or other business, or is confidential, so its heading must stay. You can rename it.",
 })
@@ -110,7 +110,7 @@ func (m *Meeting) CheckHeadingRemovable(item ID) error {
 	postponed := slices.ContainsFunc(m.postponements(), func(p *Postponement) bool { return p.item == item })
 	hasBusiness := others.refersTo(item) || postponed || len(it.Submissions) > 0 || it.Note != ""
 	_, confidential := m.ClosedSession(item)
-	return refuseIf(hasBusiness || confidential, ErrHeadingNeeded, it.Name)
+	return refuseIf(hasBusiness || confidential, errHeadingNeeded, it.Name)
 }
 
 // refersTo reports whether any exported field of m, at any depth, holds the ID.

@@ -84,7 +84,7 @@ func (w *Writer) ProxyGiversWithoutAttendance() map[meeting.ID]bool {
 // only some of a member's votes, one agenda item or one vote. Each is in brackets
 // after a space. The result is "" if h has no such limit.
 func (w *Writer) DescribeProxyLimits(h meeting.Holding) string {
-	text := w.VotesGivenToProxyRemark(h)
+	text := w.votesGivenToProxyRemark(h)
 	if it := w.M.Item(h.Item); it != nil {
 		return text + w.Localise(lang.Text{" (chỉ cho mục %s)", " (for item %s only)"}, w.M.ItemNumberOrQuotedName(it))
 	}

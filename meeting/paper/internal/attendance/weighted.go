@@ -8,9 +8,9 @@ import (
 // This file has the sentences on attendance for a meeting whose members have
 // different numbers of votes.
 
-// VotesGivenToProxyRemark returns a remark such as " (40 of 100 votes)" if a
+// votesGivenToProxyRemark returns a remark such as " (40 of 100 votes)" if a
 // member gave the proxy h only some of their votes. Otherwise it returns "".
-func (w *Writer) VotesGivenToProxyRemark(h meeting.Holding) string {
+func (w *Writer) votesGivenToProxyRemark(h meeting.Holding) string {
 	principal := w.M.Unit(h.Principal.Unit)
 	if h.Part == 0 || principal == nil {
 		return ""

@@ -30,7 +30,7 @@ func officeOutsideCouncil(p meeting.Person) string {
 // officeOutsideCouncilByName returns the office that the person called fullName
 // holds apart from any position on a council, or "" if the record shows none.
 func (w *Writer) officeOutsideCouncilByName(fullName string) string {
-	p, _ := w.FindUniquePerson(func(p meeting.Person) bool {
+	p, _ := w.findUniquePerson(func(p meeting.Person) bool {
 		return name.Equal(p.Name, fullName) && officeOutsideCouncil(p) != ""
 	})
 	return officeOutsideCouncil(p)

@@ -26,7 +26,7 @@ func (w *Writer) NewDocument(heading string) document.Document {
 	}
 	return document.Document{
 		Letterhead: document.Letterhead{
-			Superior: w.LetterheadName(w.M.Info.Superior), Agency: w.LetterheadName(issuer),
+			Superior: w.letterheadName(w.M.Info.Superior), Agency: w.letterheadName(issuer),
 		},
 		Heading: heading,
 		Notice:  w.M.Info.Notice,
@@ -271,11 +271,11 @@ func KeepNamesTogether(m *meeting.Meeting, s string) string {
 	return s
 }
 
-// LetterheadName returns an organisation's name in capitals, for a letterhead.
+// letterheadName returns an organisation's name in capitals, for a letterhead.
 // It also limits where a long name can wrap, because a Vietnamese word can
 // contain spaces. A line may break only before a capitalised or linking word
 // that starts a new part of the name: "SỞ TÀI CHÍNH / TỈNH AN BÌNH".
-func (s Formatter) LetterheadName(organisation string) string {
+func (s Formatter) letterheadName(organisation string) string {
 	organisation = name.Normalize(organisation)
 	if !s.IsVietnamese() || utf8.RuneCountInString(organisation) <= letterheadWidth {
 		return keepDashedWordsTogether(NormaliseUpper(organisation))
@@ -343,10 +343,10 @@ func breakBeforeCongressNumber(title string) string {
 func (w *Writer) CongressLetterheadName() string {
 	part := congressNumberPattern().FindStringSubmatch(name.Normalize(w.M.Info.Title))
 	if part == nil {
-		return w.LetterheadName(w.M.Info.Title)
+		return w.letterheadName(w.M.Info.Title)
 	}
 	unbreakable := func(s string) string { return strings.ReplaceAll(NormaliseUpper(s), " ", NoBreakSpace) }
-	return strings.TrimSpace(w.LetterheadName(part[1]) + " " + unbreakable(part[2]) + " " + unbreakable(part[3]))
+	return strings.TrimSpace(w.letterheadName(part[1]) + " " + unbreakable(part[2]) + " " + unbreakable(part[3]))
 }
 
 // congressNumberPattern finds the number and the term of office in a congress's title.

@@ -35,7 +35,7 @@ func TestLetterheadName_BreaksOnlyBetweenParts(t *testing.T) {
 		"Hội đồng Thi đua - Khen thưởng":        "HỘI~ĐỒNG THI~ĐUA~-~KHEN~THƯỞNG",
 		"Công đoàn Công ty Cổ phần In Sông Hậu": "CÔNG~ĐOÀN CÔNG~TY CỔ~PHẦN IN~SÔNG~HẬU",
 	} {
-		if got := strings.ReplaceAll(Formatter{}.LetterheadName(in), NoBreakSpace, "~"); got != want {
+		if got := strings.ReplaceAll(Formatter{}.letterheadName(in), NoBreakSpace, "~"); got != want {
 			t.Errorf("%q is %q", in, got)
 		}
 	}

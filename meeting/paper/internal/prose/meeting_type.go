@@ -12,7 +12,7 @@ type MeetingType struct {
 	IsStaffMeeting  bool // the chair concludes and assigns actions (họp giao ban)
 	IsCongress      bool // a Vietnamese congress (đại hội)
 	IsCouncil       bool // a Vietnamese council of people (Hội đồng)
-	IsAwardsCouncil bool // a council that advises on awards; implies isCouncil
+	IsAwardsCouncil bool // a council that advises on awards; implies IsCouncil
 }
 
 // meetingTypeOf returns the properties of the meeting's stored type that apply in

@@ -10,9 +10,9 @@ import (
 	"thuky/meeting/name"
 )
 
-// FindUniquePerson returns the first member, officer or guest whom the given
+// findUniquePerson returns the first member, officer or guest whom the given
 // function accepts, and reports whether that person is the only one.
-func (w *Writer) FindUniquePerson(match func(meeting.Person) bool) (meeting.Person, bool) {
+func (w *Writer) findUniquePerson(match func(meeting.Person) bool) (meeting.Person, bool) {
 	var people []meeting.Person
 	for _, u := range w.M.Units {
 		people = append(people, u.Sent())
@@ -39,10 +39,10 @@ func (w *Writer) FindUniquePerson(match func(meeting.Person) bool) (meeting.Pers
 	return cmp.Or(found...), len(found) == 1
 }
 
-// OfficeWithoutOrganisation returns a job title as it appears in a signature.
+// officeWithoutOrganisation returns a job title as it appears in a signature.
 // It omits the organisation, which the letterhead already names: "GIÁM ĐỐC"
 // (director), not "GIÁM ĐỐC SỞ" (director of the department).
-func OfficeWithoutOrganisation(office string, info meeting.Info) string {
+func officeWithoutOrganisation(office string, info meeting.Info) string {
 	office = name.Normalize(office)
 	for at, organisation := 0, name.Fold(IssuerName(info))+" "; at < len(office); at++ {
 		if office[at] != ' ' || !standaloneOfficePattern().MatchString(office[:at]) {
@@ -57,10 +57,10 @@ func OfficeWithoutOrganisation(office string, info meeting.Info) string {
 	return office
 }
 
-// OfficeWithoutUnit returns a Vietnamese job title without the unit that a list
+// officeWithoutUnit returns a Vietnamese job title without the unit that a list
 // of members adds after a comma: "Bí thư" for "Bí thư, Phòng Hành chính". Other
 // text after a comma stays, because it may be a second office or part of a name.
-func OfficeWithoutUnit(office string) string {
+func officeWithoutUnit(office string) string {
 	return trailingUnitPattern().ReplaceAllString(office, "")
 }
 
@@ -85,7 +85,7 @@ func (w *Writer) inferHeadOffice() string {
 		offices = append(offices, u.Sent().Office)
 	}
 	for _, office := range offices {
-		part := leaderOfficePattern().FindStringSubmatch(OfficeWithoutOrganisation(office, w.M.Info))
+		part := leaderOfficePattern().FindStringSubmatch(officeWithoutOrganisation(office, w.M.Info))
 		if part != nil && part[3] == "" {
 			return UpperFirst(part[2])
 		}
@@ -93,14 +93,14 @@ func (w *Writer) inferHeadOffice() string {
 	return ""
 }
 
-// OfficeHolderName returns the name of the person who holds the given office.
+// officeHolderName returns the name of the person who holds the given office.
 // They may hold other offices too, as in "Giám đốc Sở, Chủ tịch Hội đồng". A
 // chair of the meeting takes precedence. Otherwise the result is "" unless
 // exactly one person holds the office.
-func (w *Writer) OfficeHolderName(office string) string {
+func (w *Writer) officeHolderName(office string) string {
 	holds := func(p meeting.Person) bool {
 		return slices.ContainsFunc(strings.Split(p.Office, ","), func(s string) bool {
-			return name.Equal(OfficeWithoutOrganisation(s, w.M.Info), office)
+			return name.Equal(officeWithoutOrganisation(s, w.M.Info), office)
 		})
 	}
 	for _, o := range w.M.With(meeting.Chair) {
@@ -108,7 +108,7 @@ func (w *Writer) OfficeHolderName(office string) string {
 			return o.Person.Name
 		}
 	}
-	if p, ok := w.FindUniquePerson(holds); ok {
+	if p, ok := w.findUniquePerson(holds); ok {
 		return p.Name
 	}
 	return ""

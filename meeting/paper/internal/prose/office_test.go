@@ -9,7 +9,7 @@ func TestOfficeWithoutUnit_KeepsOtherOffices(t *testing.T) {
 		"Giám đốc Sở Văn hóa, Thể thao":    "Giám đốc Sở Văn hóa, Thể thao",
 		"Bí thư, Giám đốc, Trung tâm Sách": "Bí thư, Giám đốc",
 	} {
-		if got := OfficeWithoutUnit(office); got != want {
+		if got := officeWithoutUnit(office); got != want {
 			t.Errorf("officeWithoutUnit(%q) = %q, want %q", office, got, want)
 		}
 	}

@@ -27,22 +27,22 @@ func (w *Writer) proposeSigner() (info meeting.Info, ok bool) {
 		if len(chairs) == 0 || w.signingPosition(chairs[0].Person) == "" {
 			return info, false
 		}
-		info.Signatory = OfficeWithoutOrganisation(w.signingPosition(chairs[0].Person), info)
+		info.Signatory = officeWithoutOrganisation(w.signingPosition(chairs[0].Person), info)
 		info.Signer = chairs[0].Person.Name
 	}
-	deputySigns := name.Equal(OfficeWithoutOrganisation(info.Signatory, info), "Phó "+info.Head)
+	deputySigns := name.Equal(officeWithoutOrganisation(info.Signatory, info), "Phó "+info.Head)
 	if w.IsVietnamese() && info.Authority == "" && deputySigns {
 		info.Authority = "KT." // a deputy always signs in place of the head
 	}
-	info.Head = OfficeWithoutOrganisation(info.Head, info)
+	info.Head = officeWithoutOrganisation(info.Head, info)
 	_, _, usual := parseSigningAuthority(info)
-	info.Signatory = cmp.Or(name.Normalize(info.Signatory), OfficeWithoutOrganisation(usual, info))
-	office := TextOrBlankField(OfficeWithoutOrganisation(info.Signatory, info))
+	info.Signatory = cmp.Or(name.Normalize(info.Signatory), officeWithoutOrganisation(usual, info))
+	office := TextOrBlankField(officeWithoutOrganisation(info.Signatory, info))
 	if info.Signer == "" && name.Equal(office, info.Head) {
 		info.Signer = w.headName()
 	}
 	if info.Signer == "" && w.Settings.Persons {
-		info.Signer = w.OfficeHolderName(office)
+		info.Signer = w.officeHolderName(office)
 	}
 	return info, true
 }
@@ -61,9 +61,9 @@ func (w *Writer) withProposedPost(s document.Signature) document.Signature {
 // members may head subordinate organisations.
 func (w *Writer) ProposedParentSignature() document.Signature {
 	for _, chair := range w.M.With(meeting.Chair) {
-		office := OfficeWithoutOrganisation(w.officeOutsideCouncilByName(chair.Person.Name), w.M.Info)
+		office := officeWithoutOrganisation(w.officeOutsideCouncilByName(chair.Person.Name), w.M.Info)
 		if head := leaderOfficePattern().FindStringSubmatch(office); head != nil && head[3] == "" {
-			return w.NewSignature(head[2], w.OfficeHolderName(head[2]))
+			return w.NewSignature(head[2], w.officeHolderName(head[2]))
 		}
 	}
 	return w.NewSignature("Thủ trưởng cơ quan", "")
@@ -74,7 +74,7 @@ func (w *Writer) ProposedParentSignature() document.Signature {
 // field as a position, and nobody signs as "Flat 201". Text from that list therefore
 // counts only where it is known to be a position.
 func (w *Writer) signingPosition(p meeting.Person) string {
-	position := OfficeWithoutUnit(p.Office)
+	position := officeWithoutUnit(p.Office)
 	isFromList := slices.ContainsFunc(w.M.Units, func(u *meeting.Unit) bool {
 		return name.Equal(u.Sent().Name, p.Name) && name.Equal(u.Sent().Office, p.Office)
 	})
@@ -85,7 +85,7 @@ func (w *Writer) signingPosition(p meeting.Person) string {
 		return position
 	case w.M.IsWeighted(), !w.IsVietnamese():
 		return ""
-	case OfficeWithoutUnit(", "+position) == "": // a department alone
+	case officeWithoutUnit(", "+position) == "": // a department alone
 		return ""
 	}
 	return position
@@ -97,7 +97,7 @@ func (w *Writer) isCouncilHead(p meeting.Person) bool {
 	if !w.MeetingType.IsCouncil || p.Name == "" {
 		return false
 	}
-	return name.Equal(p.Name, cmp.Or(w.headName(), w.OfficeHolderName(w.M.Info.Head)))
+	return name.Equal(p.Name, cmp.Or(w.headName(), w.officeHolderName(w.M.Info.Head)))
 }
 
 // headName returns the name of the organisation's head, or "" if the record
@@ -115,11 +115,11 @@ func (w *Writer) headName() string {
 	}
 	for _, o := range w.M.With(meeting.Chair) {
 		part := leaderOfficePattern().FindStringSubmatch(name.Normalize(o.Person.Office))
-		if w.MeetingType.IsCouncil && part != nil && part[1] == "" && w.OfficeHolderName(w.M.Info.Head) == "" {
+		if w.MeetingType.IsCouncil && part != nil && part[1] == "" && w.officeHolderName(w.M.Info.Head) == "" {
 			return o.Person.Name
 		}
 	}
-	if p, ok := w.FindUniquePerson(w.isHeadByOffice); ok && !w.Settings.Persons {
+	if p, ok := w.findUniquePerson(w.isHeadByOffice); ok && !w.Settings.Persons {
 		return p.Name
 	}
 	return ""

@@ -42,7 +42,7 @@ func (w *Writer) ChosenSignatures(documentKind string, defaults []document.Signa
 	return defaults
 }
 
-// ProposedSigners returns the initial values for a custom list of who signs a
+// ProposedSigners returns the initial values for a custom list of the signers of a
 // document: the secretary and the chair, if m has them. Each signs under their
 // own position, such as "Clerk", or else under the standard title.
 func ProposedSigners(m *meeting.Meeting) (signers []meeting.Signer) {
@@ -98,7 +98,7 @@ func (w *Writer) memberSignatures() (signatures []document.Signature) {
 }
 
 // memberSignature returns the signature block of the member u. If u left early,
-// it says so, because u cannot vouch for the rest of the meeting.
+// the block notes that, because u cannot vouch for the rest of the meeting.
 func (w *Writer) memberSignature(u *meeting.Unit) document.Signature {
 	office := u.Name
 	if w.Settings.Persons {

@@ -158,7 +158,7 @@ func TextOrBlankField(s string) string {
 }
 
 // MeetingName returns a meeting's Vietnamese title for use inside a sentence. A
-// staff meeting is named for what it does, as in "Họp giao ban", so its title
+// staff meeting is named for its activity, as in "Họp giao ban", so its title
 // follows the noun "cuộc họp".
 func (s Formatter) MeetingName(title string) string {
 	const noun = "cuộc họp"

@@ -150,7 +150,9 @@ func (s HouseStyle) givesSameMinutes(other HouseStyle) bool {
 	sameSigners := s.Signers["minutes"] == other.Signers["minutes"] &&
 		slices.Equal(s.SignerLists["minutes"], other.SignerLists["minutes"])
 	samePage := slices.Equal(s.PageHeader, other.PageHeader) && slices.Equal(s.PageFooter, other.PageFooter)
-	return sameTop && samePage && s.Address == other.Address && s.Company == other.Company && sameSigners
+	sameOrganisation := s.Address == other.Address && s.Company == other.Company
+	sameLayout := sameTop && samePage
+	return sameLayout && sameOrganisation && sameSigners
 }
 
 func (s HouseStyle) check() error {

@@ -72,7 +72,7 @@ func TestProjectorSetup_RecommendsSecondScreenWithoutImages(t *testing.T) {
 	wantAdvice(text.PreferSecondScreen)
 
 	s = openUnasked(t, "", func(o *tui.Options) { o.Lang = lang.English })
-	s.App.WindowsConsole = true // it is never asked about images
+	s.App.WindowsConsole = true                        // it is never asked about images
 	s.Press("ctrl+r", "down", "down", "down", "enter") // the room also sees her writing
 	wantAdvice(text.PreferSecondScreen)
 }

@@ -95,7 +95,8 @@ const clusterFacts = `
 Lần lượt 07 đơn vị trình bày kết quả công tác Hội năm 2031 và bảng tự chấm điểm theo giao ước thi đua.
 # 2. Thảo luận, bình xét
 Các đơn vị trao đổi kinh nghiệm xây dựng tổ hợp tác và đối chiếu điểm tự chấm.
-…a) …thống nhất đề nghị Ban Thường vụ Hội Nông dân tỉnh công nhận Hoàn thành tốt nhiệm vụ năm 2031 đối với 07 thành viên…
+…a) …thống nhất đề nghị Ban Thường vụ Hội Nông dân tỉnh ` +
+	`công nhận Hoàn thành tốt nhiệm vụ năm 2031 đối với 07 thành viên…
 …b) …thống nhất đề nghị Ban Thường vụ Hội Nông dân tỉnh tặng Cờ thi đua đối với 01 thành viên: Hội Nông dân xã Gò Trăng.
 …c) …tặng Bằng khen đối với 02 thành viên: Hội Nông dân xã Bến Sao…Hội Nông dân xã Đầm Mây.
 # 3. Bầu Cụm trưởng, Cụm phó năm 2032

@@ -141,10 +141,10 @@ func (a *archive) readComments(fileName string) (comments []Comment) {
 func (a *archive) readCommentText() string {
 	var text strings.Builder
 	a.walk(func(e *element) bool {
-		switch {
-		case e.name == "t":
+		switch e.name {
+		case "t":
 			text.WriteString(a.readText())
-		case e.name == "p":
+		case "p":
 			text.WriteString(" ")
 		default:
 			text.WriteString(specialText[e.name])

@@ -37,7 +37,7 @@ type conventions struct {
 	usesHonorifics         bool // documents put an honorific, such as "đồng chí", before a name
 	unitContinuesPosition  bool // a unit follows a position without a comma: "Vụ trưởng Vụ Pháp chế"
 	needsTellers           bool // a secret vote cannot open without tellers
-	filesTellersReports    bool // what the tellers sign is filed with the minutes
+	filesTellersReports    bool // the tellers' signed reports are filed with the minutes
 	tellersMayNotStand     bool // a teller who is a candidate should be replaced
 	electsCredentialsPanel bool // a panel examines the delegates' credentials
 

@@ -21,8 +21,8 @@ func (m *Meeting) attendanceDues() (dues dueList) {
 	return dues
 }
 
-// runningItemDues returns the steps that record who speaks under the running
-// agenda item, and what is said.
+// runningItemDues returns the steps that record the speakers and speeches of the
+// running agenda item.
 func (m *Meeting) runningItemDues() (dues dueList) {
 	running, floorIsFree := m.RunningItem(), m.Speaking() == nil
 	queued := findFunc(m.Speeches, func(s *Speech) bool { return s.State() == SpeechQueuedUp })

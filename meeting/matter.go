@@ -42,8 +42,8 @@ var partsByMatter = map[Matter][]Part{
 }
 
 // MatterOf proposes the category of a motion or decision from its text. The
-// proposal is the default in dialogs, and stands in for a choice that the record
-// does not store. A text that merely mentions the agenda, the tellers or some
+// proposal is the default in dialogs, and applies if the record stores no
+// choice. A text that merely mentions the agenda, the tellers or some
 // minutes gets the category Business.
 func MatterOf(text string) Matter {
 	words := name.Search(text)

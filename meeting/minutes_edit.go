@@ -19,7 +19,7 @@ type EntryWording struct {
 	Was       []string `json:"was,omitempty"`
 	Confirmed bool     `json:"confirmed,omitempty"` // the secretary kept Lines despite a warning
 	// Fact is the action or decision that Lines states. Without Lines, it corrects
-	// or removes one that the minutes go on reporting in their own words.
+	// or removes a fact that the minutes still report in their own words.
 	Fact Fact `json:"fact,omitzero"`
 }
 

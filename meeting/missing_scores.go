@@ -64,7 +64,7 @@ func (m *Meeting) EventAttachingScoreTable() Body {
 // EventsDroppingScoreTable returns the event payloads that remove the words "và
 // bảng điểm" (and the table of scores) from the name of an agenda item and from
 // its motions, and make it an ordinary item. It returns nil if the name lacks those
-// words, or goes on to describe the table.
+// words, or continues with a description of the table.
 func (m *Meeting) EventsDroppingScoreTable(it *Item) []Body {
 	without := func(s string) string { return droppableScoreTablePattern().ReplaceAllString(s, "$1") }
 	renamed := it.NewItem

@@ -404,7 +404,7 @@ func (m *Meeting) WithoutLast() *Meeting {
 // Prepared returns the state of the meeting just before its first agenda item
 // began, so that documents sent out in advance can be reproduced. The only later
 // events that it applies are corrections of typing errors in motions, and of
-// what an election or award is. It returns m itself if no item has begun, and
+// the type of an election or award. It returns m itself if no item has begun, and
 // never changes m.
 func (m *Meeting) Prepared() *Meeting {
 	if s := m.history.withheld; s != nil {

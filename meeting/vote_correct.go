@@ -269,9 +269,9 @@ func (r *Round) keepsGradesOf(candidates []CandidateLevel, v tally.Verdict) bool
 	})
 }
 
-// reapplyDeclines applies the declines of r to its corrected result. Whoever still
-// wins has still declined. A seat that was to go to the next in votes goes to
-// whoever is now next, or stays open if nobody is.
+// reapplyDeclines applies the declines of r to its corrected result. A decline
+// remains if its candidate still wins. A seat that was to go to the runner-up goes
+// to the new runner-up, or stays open if there is none.
 func (m *Meeting) reapplyDeclines(r *Round) {
 	declines := r.Declined
 	r.Declined = nil

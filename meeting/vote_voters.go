@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// This file has the rules about voters that hold for every method of voting. What
-// differs between methods is in vote_voter_list.go.
+// This file has the rules about voters that apply to every method of voting. The
+// rules for each method are in vote_voter_list.go.
 
 // updateVoters updates the voters of every open vote from the attendance.
 func (m *Meeting) updateVoters() {

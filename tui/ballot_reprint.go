@@ -14,7 +14,7 @@ import (
 // papers show.
 const printedBallotsDraftKey = "printed"
 
-// warnOfChangedBallotPapers tells the secretary to print ballot papers again if
+// warnOfChangedBallotPapers reminds the secretary to print ballot papers again if
 // their numbers or names have just changed. The audience is not told which votes
 // these are, because they may be confidential.
 func (a *App) warnOfChangedBallotPapers() {

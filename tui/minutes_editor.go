@@ -183,8 +183,8 @@ func (a *App) mayMeanBold(c *ui.Context, key string) bool {
 	return duty == meeting.CloseMeeting || duty == meeting.SignMinutes
 }
 
-// holdBackClosingStep says how to get bold text, and lets an immediate second Ctrl+B
-// take the step, however quickly it follows.
+// holdBackClosingStep explains how to get bold text, and lets an immediate second
+// Ctrl+B take the step, however quickly it follows.
 func (a *App) holdBackClosingStep(c *ui.Context) tea.Cmd {
 	a.keyboard.current.heldBack, a.keyboard.edited = true, true
 	return a.handle(ui.Warn{Text: c.T(text.BoldOrClose, c.T(minutes.CloseAction(c).Name))})

@@ -13,7 +13,7 @@ import (
 )
 
 // The program takes the secretary to the speakers, vote and decisions screens in
-// the course of an item, and she goes on typing what is said. This file sends that
+// the course of an item, and she continues to type the discussion. This file sends that
 // text to her notes, instead of to the search of the screen's list.
 
 // startsNote reports whether msg, which arrives while no dialog or editor is open,
@@ -78,7 +78,7 @@ func (a *App) takeNote(msg tea.Msg) tea.Cmd {
 	return a.handle(a.minutes.WriteParagraph(a.screenContext(), msg))
 }
 
-// sectionForNotes returns the section of the minutes for what is being said. That
+// sectionForNotes returns the section of the minutes for the current discussion. That
 // is the running agenda item, or else the item of the vote on screen, or else the
 // item that began last.
 func (a *App) sectionForNotes() meeting.SectionID {

@@ -7,7 +7,7 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// roomState is what the audience sees, and how it reaches them.
+// roomState holds the content of the room view and the means of displaying it.
 type roomState struct {
 	roomview.Privacy // the chosen scene, and whether it covers the console
 

@@ -91,7 +91,7 @@ func paragraphServesAsHeading(p paper.Paragraph) bool {
 
 // itemServesAsHeading reports whether a list item is a short phrase that heads the
 // next block. It must be set off like a heading or have a nested list, or else be
-// numbered and stand above a paragraph or table.
+// numbered and come before a paragraph or table.
 func itemServesAsHeading(item paper.Item, next paper.Block) bool {
 	s := plainText(item.Runs)
 	if isEmphasised(item.Runs) { // authors often end a numbered heading with a full stop

@@ -90,8 +90,8 @@ func (open *nestedLists) addItem(marker Marker, followingLines []string) (level 
 // be one, and not if the items around it make it part of a series.
 //
 // Outside a series, two digits after the dot make a figure, because no list starts
-// at its tenth point. Nothing in the structure tells "8.3 Budget" from "1.5 million",
-// so the number is then a figure only if the sentence goes on in lower case.
+// at its tenth point. "8.3 Budget" and "1.5 million" have the same structure,
+// so the number is then a figure only if the sentence continues in lower case.
 func (open nestedLists) isQuantity(marker Marker, text string, followingLines []string) bool {
 	_, part, hasDot := strings.Cut(string(marker), ".")
 	if !hasDot || part == "" || strings.Contains(part, ".") || open.isInSeries(marker, followingLines) {

@@ -6,7 +6,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// ProposedSigners returns the initial values for a custom list of who signs a
+// ProposedSigners returns the initial values for a custom list of the signers of a
 // document: the secretary and the chair, if m has them. Each signs under their
 // own position, such as "Clerk", or else under the standard title.
 func ProposedSigners(m *meeting.Meeting) (signers []meeting.Signer) {

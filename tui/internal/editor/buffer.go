@@ -41,7 +41,7 @@ type Buffer struct {
 
 	readsLabels    bool                        // see ReadLabels
 	checkRemovable func(item meeting.ID) error // see GuardHeadings
-	refusal        error                       // why the last edit was taken back; see Update
+	refusal        error                       // why the last edit was undone; see Update
 	departed       map[string]*entry           // by their words; see rememberFact
 	speechNotes    map[meeting.EntryKey]string // see AllowEditingNotes
 

@@ -307,7 +307,7 @@ func (v view) render(s string, style theme.Style, l look) string {
 	return s
 }
 
-// kindTags holds the words with which the margin says what a line is.
+// kindTags holds the word that the margin shows for each kind of line.
 var kindTags = map[label.Kind]lang.Text{
 	label.Action: text.TagAction, label.Decision: text.TagDecision, label.Private: text.TagPrivate,
 }

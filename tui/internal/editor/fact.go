@@ -32,7 +32,7 @@ func (e *entry) kind() label.Kind {
 // A statement is the action or decision that the lines of an entry now state.
 type statement struct {
 	meeting.Fact
-	lines []string // to print as typed; nil if the minutes go on wording the fact themselves
+	lines []string // to print as typed; nil if the minutes still generate the wording
 	// basis holds the words that Owner and Due go with. They must be checked
 	// against the present words if reread is set.
 	basis  string

@@ -14,7 +14,7 @@ import (
 const (
 	defaultWidth = 78 // until the first call of ScrollToCursor
 	gutterWidth  = 3  // cells for the mark of a recorded entry
-	tagWidth     = 11 // cells on the right for the word that says what a line is
+	tagWidth     = 11 // cells on the right for the word that names a line's kind
 	levelIndent  = 2  // cells by which each list level is indented
 	// contextRows limits how far a row's list or table is read, so that a very
 	// long one does not slow down typing.

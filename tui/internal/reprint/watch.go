@@ -18,7 +18,7 @@ import (
 
 // A Watch follows the ballot papers of one meeting.
 type Watch struct {
-	printed  map[voteKey]numbering     // what the papers in hand are taken to show
+	printed  map[voteKey]numbering     // the assumed numbering of the printed papers
 	seen     map[voteKey]uncountedVote // each final ballot paper as Check last saw it
 	checked  meeting.Hash              // the last event at that time
 	outdated bool

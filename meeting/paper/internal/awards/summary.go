@@ -113,8 +113,8 @@ func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 	return out
 }
 
-// summaryRuleText returns the few words with which the summary says what a winner
-// of the vote r needed. It returns "" for a result without figures.
+// summaryRuleText returns the summary's short form of the winning rule of the
+// vote r. It returns "" for a result without figures.
 func (w *Writer) summaryRuleText(r *meeting.Round) string {
 	switch {
 	case r.Stated != nil:

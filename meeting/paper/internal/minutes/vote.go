@@ -14,8 +14,8 @@ import (
 // counted.
 func votingRuleEntryKey(r *meeting.Round) meeting.EntryKey { return meeting.EntryKey("rule/" + r.ID) }
 
-// minutesEntriesForVotingRule returns the passage of the minutes that says what
-// a candidate needs to win.
+// minutesEntriesForVotingRule returns the passage of the minutes that states the
+// rule by which a candidate wins.
 //
 // Only concise minutes have this passage, and only once. The result is
 // therefore nil unless r is the first election or award whose votes were

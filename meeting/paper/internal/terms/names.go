@@ -66,8 +66,8 @@ func (w *Writer) IsElection(r *meeting.Round) bool {
 	return t != nil && t.Office != meeting.Award
 }
 
-// VotePurpose returns a phrase that says what the election or award vote r is
-// for. An example in Vietnamese is "bầu Trưởng Cụm năm 2021" (to elect the head
+// VotePurpose returns a phrase for the purpose of the election or award vote
+// r. An example in Vietnamese is "bầu Trưởng Cụm năm 2021" (to elect the head
 // for 2021).
 func (w *Writer) VotePurpose(r *meeting.Round) string {
 	if purpose := w.PurposeOfGradedOrRewordedAward(w.M.Title(r.Title)); purpose != "" {

@@ -59,8 +59,8 @@ func (w *Writer) EnglishAwardRecommendationSentence(r *meeting.Round, winners []
 		t.VerbForAwardResult(), w.JoinNames(w.NamesForSentence(winners)), prose.AsClause(t.OnPaper()), manner)
 }
 
-// purposeOfRatingVote returns a phrase that says what the vote to grade the
-// candidates of t is for. In English, the phrase is just the name of t. In
+// purposeOfRatingVote returns a phrase for the purpose of the vote to grade the
+// candidates of t. In English, the phrase is just the name of t. In
 // Vietnamese, the secretary's chosen verb, if any, comes first, as in "đề nghị
 // xếp loại đảng viên" (to propose grades for Party members).
 func (w *Writer) purposeOfRatingVote(t *meeting.Title) string {

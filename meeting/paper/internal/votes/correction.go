@@ -70,8 +70,8 @@ func voteAfterCorrection(r *meeting.Round, i int) *meeting.Round {
 	return after
 }
 
-// correctionSentence says that the count of r was corrected, when and why. after
-// is the vote as the correction c left it.
+// correctionSentence returns a sentence with the time and reason of a correction
+// to the count of r. after is the vote as the correction c left it.
 func (w *Writer) correctionSentence(r *meeting.Round, c meeting.CountCorrection, after *meeting.Round) string {
 	count := lang.Text{"số liệu kiểm phiếu", "the count"}
 	switch {
@@ -106,7 +106,7 @@ func correctedPaperNumbers(before, after *meeting.Round) (numbers []string) {
 	return numbers
 }
 
-// replacedFiguresSentence gives the figures in the result of before that differ
+// replacedFiguresSentence returns a sentence with the figures of before that differ
 // from those of after. It returns "" if there are none.
 func (w *Writer) replacedFiguresSentence(before, after *meeting.Round) string {
 	if before.Uncounted() {
@@ -141,8 +141,8 @@ func (w *Writer) plainFigures(r *meeting.Round) ballot.Result {
 	return r.ResultTable(w.terms.NumberFormatsForSentences(), v)
 }
 
-// correctedOutcomeSentences says whether the correction c changed the outcome and,
-// if so, what had been declared.
+// correctedOutcomeSentences returns sentences that state whether the correction c
+// changed the outcome. If it did, they include the earlier declaration.
 func (w *Writer) correctedOutcomeSentences(c meeting.CountCorrection) string {
 	if !c.ChangedOutcome {
 		return w.Localise(lang.Text{"Kết quả không thay đổi.", "The outcome did not change."})

@@ -18,7 +18,7 @@ type Writer struct {
 	describedSheets []meeting.ID // combined ballot papers that this document has already described
 }
 
-// Options says how a document reports its votes. The zero value gives every
+// Options controls how a document reports its votes. The zero value gives every
 // step and figure, as the tellers' documents do.
 type Options struct {
 	Concise          bool // give outcomes, not steps

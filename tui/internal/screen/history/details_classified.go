@@ -6,8 +6,8 @@ import (
 	"thuky/tui/internal/ui"
 )
 
-// classifiedDetails describes the choice of what a decision, a motion, an
-// election or an award is.
+// classifiedDetails describes the choice of a category for a decision, a motion,
+// an election or an award.
 func (d describer) classifiedDetails(b meeting.Classified) *eventDetails {
 	t := d.m.Title(b.Of)
 	switch {

@@ -100,7 +100,7 @@ func openVoteStep(c *ui.Context, t *meeting.Title) (lang.Text, handler) {
 }
 
 // declareUnopposedStep returns the step that declares candidates elected without
-// a vote. In a write-up, it first asks whether that is what happened.
+// a vote. In a write-up, it first asks whether the meeting did so.
 func declareUnopposedStep(s situation) (lang.Text, handler) {
 	c, t := s.c, s.due.Title
 	label := c.Literal(text.DueElected, t.Name)

@@ -26,7 +26,7 @@ func (v *Screen) votesPerCandidateAction(c *ui.Context, r *meeting.Round, p meet
 // votesPerCandidateForm returns the form for how many votes the ballot paper p
 // gives to each candidate. It accepts more votes than the voter has, because
 // the voter may have written too many. The screen then shows that the ballot
-// paper is invalid before the user records it. What is typed for a new paper is
+// paper is invalid before the user records it. The input for a new paper is
 // autosaved.
 func (v *Screen) votesPerCandidateForm(c *ui.Context, r *meeting.Round, p meeting.Paper) dialog.Dialog {
 	entitlement := r.Rule.CumulativeVotesAllowed(p.ForCounting())

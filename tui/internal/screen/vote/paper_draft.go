@@ -41,7 +41,7 @@ type paperDraft struct {
 	progress draftProgress
 }
 
-// draftProgress says how far the user has got with a ballot paper.
+// draftProgress records how far the user has got with a ballot paper.
 type draftProgress struct {
 	// Line is the index of the selected line, or the number of lines if all have
 	// been typed in order.

@@ -150,7 +150,7 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 		p.Marks = untypedMarks(c, r)
 	}
 	alternatives := edit.apply(p.Marks, edit.line)
-	// A number that takes back the only typed mark leaves a new paper unmarked, so
+	// A number that removes the only typed mark leaves a new paper unmarked, so
 	// that Enter asks before it records a number that was pressed twice.
 	startsAgain := edit.byNumber && v.entry.earlier == nil && hasOnlyMark(p.Marks, untyped)
 	if startsAgain {

@@ -16,7 +16,7 @@ import (
 )
 
 // editAskingToPublish calls edit, which may change only the buffer, and returns its
-// request. If the edit makes confidential text public, it is taken back at once,
+// request. If the edit makes confidential text public, it is undone at once,
 // and is repeated only if the user agrees. The question cannot wait until the text
 // is saved, because that happens unattended.
 func (e *Editor) editAskingToPublish(c *ui.Context, edit func() request.Request) request.Request {

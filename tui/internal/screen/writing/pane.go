@@ -90,7 +90,7 @@ func (p *pane) bounds(list paneList) (from, to int) {
 	return from, to
 }
 
-// focus gives the pane the keyboard, with its cursor on the first row that matches.
+// focus moves the focus to the pane, and its cursor to the first row that matches.
 func (p *pane) focus(c *ui.Context, matches func(paneRow) bool) {
 	p.focused = true
 	p.refresh(c)

@@ -46,7 +46,8 @@ func TestWriting_FollowsCursorBelowSmallerSlide(t *testing.T) {
 	s.WantNot("Sáu")
 	cursor := s.View().Cursor
 	line := strings.TrimRight(strings.Split(s.Screen(), "\n")[cursor.Y], " ")
-	s.Assert(strings.HasSuffix(line, "Một") && cursor.X == widget.Width(line), "the cursor is at %d of %q", cursor.X, line)
+	s.Assert(strings.HasSuffix(line, "Một") && cursor.X == widget.Width(line),
+		"the cursor is at %d of %q", cursor.X, line)
 	s.Press("esc").WantNot("Một")
 }
 

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/text"
@@ -108,7 +109,7 @@ func readPeople(m *meeting.Meeting, detail meeting.Detail, parts []string) (peop
 	for _, part := range parts {
 		p, remark := readPerson(part)
 		named := meeting.NamedPerson{Person: p}
-		if detail == meeting.ExcusedDetail || detail == meeting.AbsentDetail {
+		if isExcuse(m, detail, remark) {
 			named.Excuse, remark = remark, ""
 		}
 		if u := cmp.Or(memberCalled(m, part), memberCalled(m, p.Name)); u != nil && detail.IsAttendance() {
@@ -124,10 +125,35 @@ func readPeople(m *meeting.Meeting, detail meeting.Detail, parts []string) (peop
 	return people, more
 }
 
+// isExcuse reports whether the remark on someone in a line of the given detail excuses
+// them. In Vietnamese, a reason for absence does. In English, only apologies do.
+func isExcuse(m *meeting.Meeting, detail meeting.Detail, remark string) bool {
+	reasonExcuses := detail == meeting.AbsentDetail && m.Info.Locale.Lang() == lang.Vietnamese
+	return detail == meeting.ExcusedDetail || (reasonExcuses && !roster.IsOffice(remark))
+}
+
+// withoutPluralTitle removes a plural title that heads a list, such as "Councillors" or
+// "các ông", from the first person, s. An honorific stays, in the singular.
+func withoutPluralTitle(s string) string {
+	hasHonorific := func(person string) bool { return roster.Person(person).Honorific != "" }
+	first, rest, _ := strings.Cut(strings.TrimSpace(s), " ")
+	singular, endsInS := strings.CutSuffix(strings.TrimRight(first, ".:"), "s")
+	switch {
+	case name.Fold(first) == "các" && hasHonorific(rest):
+		return rest
+	case !endsInS || hasHonorific(s):
+	case hasHonorific(singular + " " + rest):
+		return singular + " " + rest
+	case roster.IsOffice(singular) && isName(rest) && !roster.IsOffice(rest):
+		return rest
+	}
+	return s
+}
+
 // readPerson reads an honorific, a name and an office, and then a remark in brackets.
 func readPerson(s string) (_ meeting.Person, remark string) {
 	s, remark, _ = strings.Cut(s, "(")
-	s = strings.NewReplacer(" - ", ", ", " – ", ", ").Replace(s)
+	s = strings.NewReplacer(" - ", ", ", " – ", ", ").Replace(withoutPluralTitle(s))
 	if !strings.Contains(s, ",") {
 		s += "," // otherwise "Ann de Wit" would be read as an office
 	}

@@ -16,7 +16,12 @@ func TestReadDetail_PeopleAndDates(t *testing.T) {
 		"Present: Al Roy and 3 residents":                  "[new:Al Roy] more",
 		"Present: Al Roy, Vice Chair, Councillor Xu Li":    "[new:Al Roy new:Councillor Xu Li] more",
 		"Present: everyone":                                "[]",
-		"Vắng: bà Vũ Thị Mai (ốm, có xin phép), Lê Hà":     "[new:bà Vũ Thị Mai (ốm, có xin phép) new:Lê Hà]",
+		"Present: Cllrs Drury (Chair), Newton":             "[new:Cllr Drury new:Newton] more",
+		"Present: Councillors Xu Li and Mrs Roy":           "[new:Xu Li new:Mrs Roy]",
+		"Present: James Roy, Ms Ash":                       "[new:James Roy new:Ms Ash]",
+		"Có mặt: Các ông Lê An, Lê Hà":                     "[new:ông Lê An new:Lê Hà]",
+		"Apologies: Al Roy (ill, at home), Jo Ash":         "[new:Al Roy (ill, at home) new:Jo Ash]",
+		"Absent: Al Roy (City Liaison)":                    "[new:Al Roy] more",
 		"Chủ trì: Ông Lê An - Trưởng phòng Tài và Chính":   "[new:ông Lê An, Trưởng phòng Tài và Chính]",
 		"Chair: thanked everyone":                          "[]",
 		"Next meeting: 9 February 2027, 7.30 pm, at Sue's": "[] 2027-02-0919:30 more",
@@ -40,5 +45,13 @@ func TestReadDetail_PeopleAndDates(t *testing.T) {
 		if got != want {
 			t.Errorf("%s: got %s, want %s", line, got, want)
 		}
+	}
+}
+
+func TestReadDetail_VietnameseReasonExcusesButOfficeDoesNot(t *testing.T) {
+	m, line := committee(meeting.Vietnam), "Vắng: bà Vũ Thị Mai (ốm, có xin phép), Lê Hà (Tổ trưởng)"
+	people := ReadDetail(m, Detail(line).Key("k"), line, func() meeting.ID { return "new" }).People
+	if len(people) != 2 || people[0].Excuse != "ốm, có xin phép" || people[1].Excuse != "" {
+		t.Errorf("the people are %+v", people)
 	}
 }

@@ -200,10 +200,21 @@ func (m *Meeting) needsHeadCount() bool {
 }
 
 // IsEnteredLaterWithoutAttendance reports whether the meeting is being entered
-// after it took place, and no attendance has been entered by name or as a
-// total. Nothing is then known about the quorum.
+// after it took place, and nobody has been entered as present, by name or as a
+// total. Nothing is then known about the quorum, even if some sent apologies.
 func (m *Meeting) IsEnteredLaterWithoutAttendance() bool {
-	return m.IsEnteredAfterMeeting() && m.Counted(Unmarked) == len(m.Units) && m.HeadCount() == HeadCount{}
+	return m.IsEnteredAfterMeeting() && m.lacksAttendance()
+}
+
+// lacksAttendance reports whether the record says nothing of who was present. If
+// a whole membership is marked as away, it says that nobody was.
+func (m *Meeting) lacksAttendance() bool {
+	if m.Came() > 0 || m.HeadCount() != (HeadCount{}) {
+		return false
+	}
+	isProposed := m.Footing(DefaultMembership, "") == OnlyProposed
+	mayBePartial := isProposed || m.hasOpenAgenda || m.MemberListMayOmitAbsentees()
+	return len(m.Units) == 0 || m.Counted(Unmarked) > 0 || mayBePartial
 }
 
 // These errors reject a change to the way in which people are counted.

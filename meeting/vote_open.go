@@ -255,7 +255,11 @@ func (m *Meeting) checkTellersAppointed(method Method) error {
 // checkQuorum returns an error if the meeting is known to lack the quorum for a
 // vote.
 func (m *Meeting) checkQuorum() error {
-	return m.Voting().Err()
+	q := m.Voting()
+	if q.IsKnownNotMet() && m.Counted(Unmarked) == 0 && len(m.Units) > 0 && m.lacksAttendance() {
+		return refuse(ErrNoAttendance) // a list of absentees is not the membership
+	}
+	return q.Err()
 }
 
 // checkUniqueNames returns an error if two candidates have the same name. This

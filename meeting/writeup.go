@@ -191,11 +191,21 @@ func (b EventTimeEntered) check(m *Meeting, _ time.Time) error {
 	})
 	return firstError(
 		refuseIf(!m.IsEnteredAfterMeeting(), ErrNotWrittenUp),
-		refuseIf(b.Seq <= m.writeUp.seq || b.Seq > m.history.last.Seq, ErrUnknown, b.Seq),
+		refuseIf(!m.mayHaveGivenTime(b.Seq) || b.Seq > m.history.last.Seq, ErrUnknown, b.Seq),
 		refuseIf(!valid || b.Day > maxGivenDay, ErrRange, b.Time),
 		refuseIf(b.Day < 0 || !inOrder, ErrTimeOrder),
 		refuseIf(slices.Equal(given, m.writeUp.given), ErrNoChange),
 	)
+}
+
+// mayHaveGivenTime reports whether the event numbered seq follows
+// [EnteredAfterMeeting], or is the opening. A meeting without an agenda can open first.
+func (m *Meeting) mayHaveGivenTime(seq uint64) bool {
+	if seq > m.writeUp.seq {
+		return true
+	}
+	opening := m.openingIndex()
+	return opening >= 0 && m.history.done[opening].Event.Seq == seq
 }
 
 func (b EventTimeEntered) apply(m *Meeting, _ Event) {
@@ -224,11 +234,11 @@ func (w writeUp) enteredTimesAfterApplying(b EventTimeEntered) []EventTimeEntere
 
 // EventsWithEditableTime returns the events for which the secretary can say
 // when they happened, in a meeting that is entered afterwards. These are the
-// events since [EnteredAfterMeeting], oldest first, except those that were
-// undone or that only give a time.
+// opening and the events since [EnteredAfterMeeting], oldest first, except those
+// that were undone or that only give a time.
 func (m *Meeting) EventsWithEditableTime() []Step {
 	return filter(m.history.done, func(s Step) bool {
 		_, givesTime := s.Body.(EventTimeEntered)
-		return m.IsEnteredAfterMeeting() && s.Event.Seq > m.writeUp.seq && !givesTime
+		return m.IsEnteredAfterMeeting() && m.mayHaveGivenTime(s.Event.Seq) && !givesTime
 	})
 }

@@ -70,7 +70,7 @@ func TestTakeMinutesNow_IgnoresProjectorUntilChosen(t *testing.T) {
 func TestTakeMinutesNow_EarlierDateIsPrintedWithoutTimes(t *testing.T) {
 	s := takeMinutesNow(t, lang.English).Press("Rents stay.")
 	s.Find(text.InfoName[lang.English])
-	s.Fill("Committee", story.Keep, "19:00 3/11/2020")
+	s.Fill("Committee", story.Keep, "3/11/2020")
 	subject := strings.Join(paper.Minutes(pageMeeting(s)).Subject, " ")
 	s.Assert(strings.HasSuffix(subject, "3 November 2020"), "the minutes say %q", subject)
 }

@@ -17,6 +17,16 @@ func (w *Writer) IsMembershipSizeUnknown() bool {
 	return noList || w.M.MemberListMayOmitAbsentees() || w.IsOnlyProposed(meeting.DefaultMembership)
 }
 
+// IsNumberPresentUnstated reports whether nobody is recorded as present only because
+// the attendance was never entered. Documents must not give it as zero.
+func (w *Writer) IsNumberPresentUnstated() bool {
+	if w.M.Came() > 0 || slices.ContainsFunc(w.M.HeadCounts, meeting.TimedHeadCount.ReplacesRollCall) {
+		return false
+	}
+	listsWholeMembership := !w.IsMembershipSizeUnknown() && !w.M.HasOpenAgenda() && !w.M.HasPartialMemberList()
+	return !listsWholeMembership || w.M.Counted(meeting.Unmarked) > 0
+}
+
 // HasUnlistedMembers reports whether there may be members who are not on the
 // member list. It returns true if the secretary entered the total number of
 // members, or entered the attendance as a number instead of marking each name.

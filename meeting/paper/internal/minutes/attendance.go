@@ -232,12 +232,13 @@ func (w *writer) writeMembersByStatus() {
 		namesByStatus[status] = append(namesByStatus[status], w.attendanceListLine(u))
 	}
 	counted := w.attendance.HasUnlistedMembers() || len(w.M.Units) == 0
-	if len(namesByStatus[meeting.Present]) == 0 && w.M.Counted(meeting.Unmarked) == 0 && !counted {
+	hasOnlyAbsentees := w.attendance.IsNumberPresentUnstated() && w.M.Counted(meeting.Unmarked) < len(w.M.Units)
+	if len(namesByStatus[meeting.Present]) == 0 && w.M.Counted(meeting.Unmarked) == 0 && !counted && !hasOnlyAbsentees {
 		namesByStatus[meeting.Present] = []string{w.Localise(lang.Text{"không có ai", "none"})}
 	}
 	present := namesByStatus[meeting.Present]
 	switch {
-	case counted:
+	case counted, hasOnlyAbsentees:
 		w.writeNumberPresentAndNames(present)
 	case w.forReading:
 		w.WriteParagraph(w.presentCountSentence())

@@ -11,8 +11,11 @@ import (
 )
 
 // writeAttendanceCount writes how many of the members at the roll call
-// attended.
+// attended. It writes nothing if the attendance was never entered.
 func (w *writer) writeAttendanceCount() {
+	if w.attendance.IsNumberPresentUnstated() {
+		return
+	}
 	w.WriteParagraph(w.attendance.TurnoutSentence(w.attendance.TurnoutAtRollCall()) +
 		w.attendance.DescribeOtherVoters() + w.attendance.JoinedLaterSentence())
 }

@@ -52,17 +52,19 @@ func Conclusions(m *meeting.Meeting) []document.Document {
 // applyVietnameseNoticeLayout turns d into a Vietnamese notice of a meeting's
 // conclusions, by adding the letterhead, subject, opening and closing. The
 // notice attributes the conclusions to the chair if the meeting is a staff
-// meeting, and to the meeting itself otherwise.
+// meeting with a named chair, and to the meeting itself otherwise.
 func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*meeting.Decision) {
 	info, day := w.M.Info, prose.MeetingDay(w.M)
 	var chairs []string
 	for _, o := range w.M.With(meeting.Chair) {
 		chairs = append(chairs, w.nameInNotice(w.PersonForDocument(o.Person)))
 	}
-	meetingName, chairNames := w.MeetingName(info.Title),
-		prose.TextOrBlankField(prose.JoinSemicolons(chairs))
-	opening := prose.UpperFirst(w.FormatDate(day)) + "," + w.placeClause() + " " +
-		prose.WithCommaAfterOffice(chairNames) + " chủ trì " + meetingName + "."
+	meetingName, chairNames := w.MeetingName(info.Title), prose.WithCommaAfterOffice(prose.JoinSemicolons(chairs))
+	held := chairNames + " chủ trì "
+	if len(chairs) == 0 {
+		held = "đã diễn ra "
+	}
+	opening := prose.UpperFirst(w.FormatDate(day)) + "," + w.placeClause() + " " + held + meetingName + "."
 	attendees := prose.JoinSemicolons(w.attendeesForConclusionsNotice())
 	if attendees != "" && w.M.Came() > 0 { // otherwise the roll was never called
 		opening += " Tham dự có " + attendees + "." + w.attendance.DescribeOtherVoters()
@@ -80,7 +82,9 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 		if len(w.heldItemsOfType(meeting.Report)) > 0 {
 			reports = "báo cáo"
 		}
-		subject = "Kết luận của " + prose.WithCommaAfterOffice(chairNames) + " tại " + meetingName
+		if len(chairs) > 0 {
+			subject = "Kết luận của " + chairNames + " tại " + meetingName
+		}
 		concludes = w.appendWhoConcluded(w.afterHearingReportsClause(reports)) + " kết luận như sau:"
 		day = w.M.DayAndTimeToDisplay(cmp.Or(w.M.Adjourned, prose.StartTime(w.M))).Time
 	}
@@ -186,9 +190,14 @@ func (w *writer) afterHearingReportsClause(reports string) string {
 
 // appendWhoConcluded appends the subject of the verb "concluded" to the opening
 // words of a sentence. The subject is the chair's job title if there is one
-// chair and they have a title, or else a generic term.
+// chair and they have a title, or else a generic term. If no chair is named, it is
+// the meeting.
 func (w *writer) appendWhoConcluded(lead string) string {
-	if chairs := w.M.With(meeting.Chair); len(chairs) == 1 && prose.AsClause(chairs[0].Person.Office) != "" {
+	chairs := w.M.With(meeting.Chair)
+	if len(chairs) == 0 {
+		return prose.UpperFirst(lead + "cuộc họp")
+	}
+	if len(chairs) == 1 && prose.AsClause(chairs[0].Person.Office) != "" {
 		return lead + prose.WithCommaAfterOffice(prose.UpperFirst(prose.AsClause(chairs[0].Person.Office)))
 	}
 	return prose.UpperFirst(lead + "chủ trì cuộc họp")

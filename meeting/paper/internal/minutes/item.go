@@ -85,7 +85,7 @@ func (w *writer) minutesEntriesForItemTiming(it *meeting.Item, highestTaken int)
 			add(itemTimesEntryKey(it), func() { w.WriteItalic(s) })
 		}
 	}
-	if !w.M.ItemFirstStartTime(it).IsZero() || (it.Written && it.Inserted && len(it.Spans) > 0) {
+	if !w.M.ItemFirstStartTime(it).IsZero() && !it.Written {
 		add(meeting.EntryKey("order/"+it.ID), func() { w.writeAgendaOrderChange(it, highestTaken) })
 	}
 	return entries
@@ -156,18 +156,26 @@ func (w *writer) isPrintedRegardlessOfSubItems(s Section) bool {
 
 // isUnusedProposal reports whether the agenda item of s was only proposed, and the
 // secretary neither changed nor used it. Beginning an item uses it, unless it is a
-// heading of a meeting without an agenda. So does skipping it with a reason.
+// heading of a meeting without an agenda or was only passed in a write-up. So does
+// skipping it with a reason.
 func (w *writer) isUnusedProposal(s Section) bool {
 	it := s.Item
 	if w.M.Footing(meeting.DefaultAgenda, it.ID) != meeting.OnlyProposed {
 		return false
 	}
-	isTaken := (len(it.Spans) > 0 && !it.Written) || it.Reason != ""
+	isTaken := (len(it.Spans) > 0 && !it.Written && !w.isPassedProposal(it)) || it.Reason != ""
 	hasNominees := it.Part == meeting.Balloting && slices.ContainsFunc(w.M.Titles, func(t *meeting.Title) bool {
 		return len(t.Nominees) > 0
 	})
 	hasBusiness := len(it.Submissions) > 0 || hasNominees
 	return !isTaken && !hasBusiness && !s.needsHeading() && !s.hasSecretaryEdits()
+}
+
+// isPassedProposal reports whether a write-up has moved past an item that was only
+// proposed. Stepping through the agenda does not say that the item took place.
+func (w *writer) isPassedProposal(it *meeting.Item) bool {
+	return w.M.IsEnteredAfterMeeting() && it.State() == meeting.ItemDone &&
+		w.M.Footing(meeting.DefaultAgenda, it.ID) == meeting.OnlyProposed
 }
 
 // hasSecretaryEdits reports whether the secretary has typed or moved anything
@@ -217,7 +225,7 @@ func (w *writer) omitsItemNumbers() bool {
 	}
 	isOmitted := func(it *meeting.Item) bool {
 		unwritten := len(w.M.EntryOrderInSection(meeting.ItemSection(it.ID))) == 0
-		notRead := w.forReading && len(it.Spans) > 0 && w.hasNothingRecorded(it)
+		notRead := (w.forReading || w.isPassedProposal(it)) && len(it.Spans) > 0 && w.hasNothingRecorded(it)
 		noNominations := it.Part == meeting.Nomination && it.State() == meeting.ItemPending // as after a postponement
 		return unwritten && (notRead || noNominations || w.M.IsWaiting(it))
 	}

@@ -192,8 +192,8 @@ func (w *writer) quorumAtRollCall() meeting.Quorum {
 		q := w.attendance.QuorumAt(at, "")
 		// A share may be met only because the list lacks the members who stayed away.
 		mayBeTooFew := q.Met && w.M.QuorumRuleAt(at).Share.Num > 0
-		unknown := q.IsSimpleCountOfMembers() && w.attendance.IsMembershipSizeUnknown() &&
-			(mayBeTooFew || q.Members == 0)
+		uncounted := q.Members == 0 || w.attendance.IsNumberPresentUnstated()
+		unknown := q.IsSimpleCountOfMembers() && w.attendance.IsMembershipSizeUnknown() && (mayBeTooFew || uncounted)
 		if unknown || w.M.IsEnteredLaterWithoutAttendance() {
 			q.Met, q.Needed, q.Undecided = false, 0, true
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"thuky/meeting"
@@ -110,10 +111,14 @@ func timeOfWin(win meeting.Win) time.Time {
 // writeResolutionPreamble writes when the congress met, how many attended, and
 // which reports it heard.
 func (w *writer) writeResolutionPreamble() {
-	attendance := prose.LowerFirst(prose.AsClause(w.attendance.TurnoutSentence(w.attendance.OverallTurnout())))
-	w.WriteParagraphf("%s họp %s,%s %s.%s",
-		prose.WithCommaAfterOffice(prose.AsClause(w.M.Info.Title)), w.FormatDate(prose.MeetingDay(w.M)),
-		w.placeClause(), attendance, w.attendance.DescribeOtherVoters())
+	met := prose.WithCommaAfterOffice(prose.AsClause(w.M.Info.Title)) + " họp " +
+		w.FormatDate(prose.MeetingDay(w.M)) + "," + w.placeClause()
+	if w.attendance.IsNumberPresentUnstated() {
+		w.WriteParagraph(strings.TrimSuffix(met, ",") + ".")
+	} else {
+		attendance := prose.LowerFirst(prose.AsClause(w.attendance.TurnoutSentence(w.attendance.OverallTurnout())))
+		w.WriteParagraphf("%s %s.%s", met, attendance, w.attendance.DescribeOtherVoters())
+	}
 	var reports []string
 	for _, it := range w.heldItemsOfType(meeting.Report) {
 		reports = append(reports, "“"+prose.AsClause(it.Name)+"”")

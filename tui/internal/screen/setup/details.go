@@ -244,7 +244,11 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 		if form.HasVisited(quorumIndex) && isQuorumUnconfirmed(c) {
 			marks.Confirmed = []meeting.Default{meeting.DefaultQuorum}
 		}
-		return c.CheckedRecordWithDefaults(b, marks, ui.WithContext(writeUpIfBackdated))
+		var then request.Request
+		if startClock(i) != startClock(c.Meeting.Info) {
+			then = ui.WithContext(openPageAtStart)
+		}
+		return c.CheckedRecordWithDefaults(b, marks, writeUpIfBackdated(then))
 	}
 	form = dialog.NewForm(c.T(text.InfoName), ui.Fields(questions), c.Explain, submit)
 	return form.AcceptUnchanged(len(labels) > 0)
@@ -258,12 +262,34 @@ func isQuorumUnconfirmed(c *ui.Context) bool {
 
 // writeUpIfBackdated returns a request that turns a meeting into a write-up, if it
 // started with an empty page and now has an earlier date. Its minutes then give that
-// date, and none of the times at which they were typed.
-func writeUpIfBackdated(c *ui.Context) request.Request {
-	if m := c.Meeting; m.HasOpenAgenda() && !m.IsEnteredAfterMeeting() && m.Info.IsPast(m.Began()) {
-		return ui.Record{Body: meeting.EventToMarkEnteredAfterMeeting(m.Info)}
+// date, and none of the times at which they were typed. then follows in either case.
+func writeUpIfBackdated(then request.Request) ui.WithContext {
+	return func(c *ui.Context) request.Request {
+		if m := c.Meeting; m.HasOpenAgenda() && !m.IsEnteredAfterMeeting() && m.Info.IsPast(m.Began()) {
+			return ui.Record{Body: meeting.EventToMarkEnteredAfterMeeting(m.Info), Then: then}
+		}
+		return then
 	}
-	return nil
+}
+
+// startClock returns the time of day at which the meeting starts, in its time zone.
+func startClock(i meeting.Info) string { return i.Start.In(i.Locale.Zone()).Format("15:04") }
+
+// openPageAtStart returns a request that moves the opening of a meeting without an
+// agenda to the start in its details. Such a meeting opened when its page did, and the
+// minutes print the opening. It returns nil for any other meeting.
+func openPageAtStart(c *ui.Context) request.Request {
+	m := c.Meeting
+	steps := m.InForce()
+	at := slices.IndexFunc(steps, func(s meeting.Step) bool { _, ok := s.Body.(meeting.ItemBegun); return ok })
+	if !m.HasOpenAgenda() || at < 0 {
+		return nil
+	}
+	opening := steps[at].Event.Seq
+	if m.IsEnteredAfterMeeting() {
+		return ui.Record{Body: meeting.NewEventTimePayload(m.Info, opening, m.Info.Start)}
+	}
+	return ui.Record{Body: meeting.Retimed{Seq: opening, Occurred: m.Info.Start.UTC()}}
 }
 
 // questionIndex returns the index of the question with the given label, or -1.

@@ -12,8 +12,8 @@ import (
 
 // AskWhichItemsTookPlace returns a request that lists the agenda items not yet
 // marked as begun, and asks the user to tick those that took place. onAnswer
-// receives an ItemBegun event payload for each ticked item, and returns the
-// next request.
+// receives the event payloads that confirm and begin the ticked items, and returns
+// the next request.
 //
 // The question is only for a past meeting that is being entered afterwards. If
 // there is nothing to ask, onAnswer is called at once with nil.
@@ -36,13 +36,18 @@ func AskWhichItemsTookPlace(
 		group.Checked[voting] = true
 	}
 	submit := func(groups []dialog.Group) request.Request {
-		var beginItemEvents []meeting.Body
+		var confirmed, begun []meeting.Body
 		for i, it := range items {
-			if groups[0].Checked[i] {
-				beginItemEvents = append(beginItemEvents, meeting.ItemBegun{Item: it.ID})
+			if !groups[0].Checked[i] {
+				continue
+			}
+			begun = append(begun, meeting.ItemBegun{Item: it.ID})
+			if m.Footing(meeting.DefaultAgenda, it.ID) == meeting.OnlyProposed {
+				confirmed = append(confirmed,
+					meeting.DefaultsMarked{Confirmed: []meeting.Default{meeting.DefaultAgenda}, Of: it.ID})
 			}
 		}
-		return onAnswer(beginItemEvents)
+		return onAnswer(append(confirmed, begun...)) // the items must begin directly before the close
 	}
 	return ui.OpenDialog{Dialog: dialog.NewChecks(c.T(text.WriteUpItemsAsk), []dialog.Group{group}, submit)}
 }

@@ -11,7 +11,7 @@ import (
 // the demo of a club, they remove the list of attachments from the minutes.
 func (r Record) settingsEvents(m *meeting.Meeting) []meeting.Body {
 	if r == Club {
-		// Without the list of attachments, the minutes of the README's tour fit on one page.
+		// Without the list of attachments, the club's minutes fit on one page.
 		omit := meeting.EntryEdit{Key: "end/attachments", EntryWording: meeting.EntryWording{Omit: true}}
 		return []meeting.Body{meeting.MinutesEdited{Entries: []meeting.EntryEdit{omit}}}
 	}

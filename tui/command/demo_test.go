@@ -3,6 +3,7 @@ package command
 import (
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -18,59 +19,75 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// The test presses exactly the keys that the guides list under these headings,
-// starting from "thuky demo".
-func TestDemo_FiveMinuteGuideLeadsToMinutes(t *testing.T) {
-	for _, c := range []struct {
-		l             lang.Lang
-		page, heading string
-		kind          string
-		minutes       string
-		passages      []string
-	}{
-		{
-			lang.English, "../../README.md", "## Five minutes in the demo", "annual", "minutes",
-			[]string{
-				"Votes: Eve Elder 6, Dan Dahlia 3", "Votes: Ada Acorn 8, Fay Fennel 8, Ben Bramble 6, Gus Gorse 3",
-				"Review of the year", "The show drew 140 visitors.", "Spending",
-				"That the accounts be adopted", "Gus Gorse: Order the bulbs",
-			},
-		},
-		{
-			lang.Vietnamese, "../docs/vi/bat-dau/xem-thu.md", "# Năm phút xem thử", "", "bien-ban-hoi-nghi",
-			[]string{
-				"Vụ Pháp luật quốc tế; Vụ Pháp luật dân sự - kinh tế",
-				"Kết quả năm 2020", "Cụm hoàn thành kế hoạch năm.", "Sơ kết sáu tháng.", "Thư ký: Hoàn thiện báo cáo",
-			},
-		},
-	} {
-		t.Run(c.l.String(), func(t *testing.T) {
-			t.Parallel()
-			s, record := startDemo(t, c.l, c.kind)
-			_, section, _ := strings.Cut(string(readFile(t, c.page)), c.heading)
-			section, _, _ = strings.Cut(section, "\n## ")
-			for _, row := range keyCells(section) {
-				s.followTableRow(row)
-			}
-			m, err := data.Fold(s.store, string(record))
-			closed := err == nil && m.Phase() == meeting.Ended
-			if !closed || len(m.Winners(m.Titles[0])) == 0 || len(m.Winners(m.Titles[1])) == 0 {
-				t.Fatalf("the meeting has not closed with both results (%v):\n%s", err, s.term.Screen())
-			}
-			s.term.WantNot(text.StatusDraft[c.l])
-			found, _ := filepath.Glob(filepath.Join(s.exportDir, "*", c.minutes+".*"))
-			hasPDF := len(found) == 2 && filepath.Ext(found[1]) == ".pdf"
-			if !hasPDF || !strings.Contains(section, filepath.Base(found[1])) {
-				t.Fatalf("the minutes are %q", found)
-			}
-			words := docxText(t, found[0])
-			isDraft := strings.Contains(words, "DRAFT") || strings.Contains(words, "DỰ THẢO")
-			for _, want := range c.passages {
-				if !strings.Contains(words, want) || isDraft {
-					t.Errorf("the minutes are a draft, or lack %q:\n%s", want, words)
-				}
-			}
-		})
+func TestReadme_TourTakesMinutes(t *testing.T) {
+	t.Parallel()
+	s, _ := startDemo(t, lang.English, "")
+	s.followGuide("../../README.md", "## Take minutes now")
+	wantPassages(t, s.finalMinutes("minutes"),
+		"GARDEN CLUB", "Agreed: to hold a show in May.", "Action: Gus to book the hall by 6 March.")
+	s.press("esc")
+	s.term.Want("3 present", "  decision", "  action")
+}
+
+func TestReadme_TourCountsVote(t *testing.T) {
+	t.Parallel()
+	s, record := startDemo(t, lang.English, "annual")
+	s.followGuide("../../README.md", "## Count a vote")
+	m, err := data.Fold(s.store, string(record))
+	fixture.Must(t, err)
+	winners := meeting.Names(m.Winners(m.Titles[0]))
+	if _, projected := s.app.RoomPicture(); !projected || !slices.Equal(winners, []string{"Eve Elder"}) {
+		t.Errorf("the winners are %q, or the room view is not shown:\n%s", winners, s.term.Screen())
+	}
+}
+
+func TestDemo_VietnameseGuideLeadsToMinutes(t *testing.T) {
+	t.Parallel()
+	s, record := startDemo(t, lang.Vietnamese, "")
+	s.followGuide("../docs/vi/bat-dau/xem-thu.md", "# Năm phút xem thử")
+	m, err := data.Fold(s.store, string(record))
+	closed := err == nil && m.Phase() == meeting.Ended
+	if !closed || len(m.Winners(m.Titles[0])) == 0 || len(m.Winners(m.Titles[1])) == 0 {
+		t.Fatalf("the meeting has not closed with both results (%v):\n%s", err, s.term.Screen())
+	}
+	s.term.WantNot(text.StatusDraft[lang.Vietnamese])
+	wantPassages(t, s.finalMinutes("bien-ban-hoi-nghi"),
+		"Vụ Pháp luật quốc tế; Vụ Pháp luật dân sự - kinh tế",
+		"Kết quả năm 2020", "Cụm hoàn thành kế hoạch năm.", "Sơ kết sáu tháng.", "Thư ký: Hoàn thiện báo cáo")
+}
+
+// followGuide presses exactly the keys that the page lists under heading.
+func (s *secretary) followGuide(page, heading string) {
+	s.t.Helper()
+	_, section, _ := strings.Cut(string(fixture.Read(s.t, page)), heading)
+	section, _, _ = strings.Cut(section, "\n## ")
+	for _, row := range keyCells(section) {
+		s.followTableRow(row)
+	}
+}
+
+// finalMinutes returns the text of the minutes that were exported under name.
+// It fails the test if they are a draft, or lack a Word or a PDF file.
+func (s *secretary) finalMinutes(name string) string {
+	s.t.Helper()
+	found, _ := filepath.Glob(filepath.Join(s.exportDir, "*", name+".*"))
+	if len(found) != 2 || filepath.Ext(found[1]) != ".pdf" {
+		s.t.Fatalf("the minutes are %q:\n%s", found, s.term.Screen())
+	}
+	words := docxText(s.t, found[0])
+	if strings.Contains(words, "DRAFT") || strings.Contains(words, "DỰ THẢO") {
+		s.t.Errorf("the minutes are a draft:\n%s", words)
+	}
+	return words
+}
+
+// wantPassages checks that minutes contains each of the passages.
+func wantPassages(t *testing.T, minutes string, passages ...string) {
+	t.Helper()
+	for _, want := range passages {
+		if !strings.Contains(minutes, want) {
+			t.Errorf("the minutes lack %q:\n%s", want, minutes)
+		}
 	}
 }
 
@@ -133,7 +150,7 @@ func (s *secretary) followTableRow(row string) {
 		switch key, until := step[1], step[2]; {
 		case until != "":
 			for n := 0; !s.offers(until); n++ {
-				if n == 12 {
+				if n == 16 {
 					s.t.Fatalf("%s: the footer never offers this step:\n%s", step[0], s.term.Screen())
 				}
 				s.press(strings.ToLower(key))

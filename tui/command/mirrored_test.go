@@ -22,19 +22,31 @@ func TestConference_RunsInMirroredMode(t *testing.T) {
 	holdConferenceByF4(t, s)
 }
 
-// The keys of the README, except F9, hold the club's annual meeting in mirrored
-// mode.
+// annualMeetingKeys holds the keys of the club's whole annual meeting, in the
+// notation of followTableRow.
+var annualMeetingKeys = []string{
+	"`F4` until *Start item 3.2*",
+	"`The show drew 140 visitors.` `F4`",
+	"`|Income` `Tab` `980↵` `|Spending` `Tab` `740↵`",
+	"`F5` `That the accounts be adopted` `F4` `9` `F4` `↵`",
+	"`Ctrl+D` `Order the bulbs↵` `gus↵` `F4` `Esc`",
+	"`F4` until *Done* `dan↵↵` `eve↵↵`",
+	"`F4` until *Nominate for Committee* `F4` `ada↵↵` `ben↵↵` `fay↵↵` `gus↵↵`",
+	"`F4` until *Count* `2↵` `1↵` `2↵` `2↵` `1↵` `2↵` `2↵` `1↵` `2↵`",
+	"`F4` `↵`",
+	"`F4` until *Count* `123↵` `134↵` `123↵` `13↵` `234↵` `123↵` `134↵` `123↵` `12↵` `F4` `↵`",
+	"`F4` until *Press Enter to confirm* `↵`",
+	"`F4` `↵`",
+	"`Esc` `F8` `↵`",
+}
+
 func TestAnnualMeeting_RunsInMirroredMode(t *testing.T) {
 	t.Parallel()
 	s, record := startDemo(t, lang.English, "annual")
 	s.press("f4") // open the demo
 	s.mirror(lang.English)
-	_, section, _ := strings.Cut(string(readFile(t, "../../README.md")), "## Five minutes in the demo")
-	section, _, _ = strings.Cut(section, "\n## ")
-	for _, row := range keyCells(section) {
-		if !strings.Contains(row, "F9") {
-			s.followTableRow(row)
-		}
+	for _, row := range annualMeetingKeys {
+		s.followTableRow(row)
 	}
 	m, err := data.Fold(s.store, string(record))
 	if err != nil || m.Signing.IsZero() {
@@ -45,9 +57,12 @@ func TestAnnualMeeting_RunsInMirroredMode(t *testing.T) {
 		t.Errorf("the winners are %q", winners)
 	}
 	found, _ := filepath.Glob(filepath.Join(s.exportDir, "*", "minutes.docx"))
-	if len(found) != 1 || !strings.Contains(docxText(t, found[0]), "The show drew 140 visitors.") {
-		t.Errorf("the minutes %q lack the note", found)
+	if len(found) != 1 {
+		t.Fatalf("the minutes are %q", found)
 	}
+	wantPassages(t, docxText(t, found[0]),
+		"Votes: Eve Elder 6, Dan Dahlia 3", "Votes: Ada Acorn 8, Fay Fennel 8, Ben Bramble 6, Gus Gorse 3",
+		"The show drew 140 visitors.", "Spending", "That the accounts be adopted", "Gus Gorse: Order the bulbs")
 }
 
 // mirror turns on mirrored mode from the palette, whose language is l.

@@ -11,11 +11,11 @@ import (
 // DrawForRoom returns at most f.H lines around the cursor, for an audience that may
 // read what the secretary writes. One of them contains [widget.CursorMark].
 //
-// The lines come only from the cursor's section. They lack the words of private notes,
-// of generated passages, and of the entries for which isConfidential is true.
+// The lines come only from the cursor's section. They lack the words of generated passages
+// and of the entries for which isConfidential is true. A private note looks like those
+// while it has the cursor, and otherwise takes no line.
 func (b *Buffer) DrawForRoom(f widget.Frame, isConfidential func(EntryInfo) bool) []string {
-	masked := b.masked(func(r row) bool { return r.private || label.IsPrivate(r.text) })
-	v := roomView{view{masked.newLayout(min(f.W, b.width)), f}, isConfidential}
+	v := roomView{view{b.newLayout(min(f.W, b.width)), f}, isConfidential}
 	section, cursorRow := b.cursorRow().section, b.cursor.row
 	lines, at := v.drawRow(cursorRow)
 	for i := cursorRow - 1; at < f.H && b.isInSection(i, section); i-- {
@@ -40,8 +40,12 @@ type roomView struct {
 // returns the index of the cursor's line. A hidden entry takes one line in all.
 func (v roomView) drawRow(index int) (lines []string, cursorLine int) {
 	r, hasCursor := v.rows[index], index == v.cursor.row
+	isPrivate := r.private || label.IsPrivate(r.text)
+	if isPrivate && !hasCursor {
+		return nil, 0
+	}
 	isHers := r.origin != generated && (!r.omit || hasCursor)
-	if (isHers || r.isHeading()) && !v.isConfidential(r.describe()) {
+	if (isHers || r.isHeading()) && !isPrivate && !v.isConfidential(r.describe()) {
 		for i := range v.wrappedLinesOfRow(index) {
 			lines = append(lines, v.drawLine(screenLine{index, i}, hasCursor))
 		}

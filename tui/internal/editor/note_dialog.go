@@ -126,7 +126,7 @@ func (d *NoteDialog) View(f widget.Frame) (string, *tea.Cursor) {
 	inner := d.noteTextArea(f)
 	message := widget.StyleLines(f.Theme.Bad, widget.FirstLines(d.lastSaveErrorMessage(f), inner.W, 1+inner.H/2))
 	height := max(1, inner.H-len(message))
-	lines := append(d.bufferToDraw().Draw(inner.WithSize(inner.W, height), true), make([]string, height)...)[:height]
+	lines := append(d.bufferToDraw(f).Draw(inner.WithSize(inner.W, height), true), make([]string, height)...)[:height]
 	box := strings.Split(widget.Box(f.WithSize(inner.W+4, inner.H+2), d.note.Title, append(lines, message...)), "\n")
 	cursor := widget.ExtractCursorMark(box)
 	return strings.Join(box, "\n"), cursor
@@ -134,9 +134,9 @@ func (d *NoteDialog) View(f widget.Frame) (string, *tea.Cursor) {
 
 // bufferToDraw returns the buffer, without the words of its private notes if the
 // audience can see the screen.
-func (d *NoteDialog) bufferToDraw() *Buffer {
+func (d *NoteDialog) bufferToDraw(f widget.Frame) *Buffer {
 	isPrivate := privateLineFunc(d.note.Recorded)
-	return d.buffer.masked(func(r row) bool { return d.note.VisibleToRoom && isPrivate(r.text) })
+	return d.buffer.masked(f, func(r row) bool { return d.note.VisibleToRoom && isPrivate(r.text) })
 }
 
 // Keys implements [dialog.Dialog]. It returns all the keys shown in the note

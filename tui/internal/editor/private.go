@@ -3,11 +3,11 @@ package editor
 import (
 	"encoding/json"
 	"slices"
-	"strings"
-	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/tui/internal/label"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 // A PrivateNote is a line that the secretary started with "//". It is never part
@@ -121,39 +121,27 @@ func (r row) keptPrivate(text string) string {
 	return text
 }
 
-// WithPrivateNotesMasked returns a copy of the Buffer, only for drawing, that has dots
-// in place of the words of its private notes.
-func (b *Buffer) WithPrivateNotesMasked() *Buffer {
-	return b.masked(func(r row) bool { return r.private })
+// WithPrivateNotesMasked returns a copy of the Buffer, only for drawing in f, that shows
+// each private note as a hidden passage.
+func (b *Buffer) WithPrivateNotesMasked(f widget.Frame) *Buffer {
+	return b.masked(f, func(r row) bool { return r.private })
 }
 
-// masked returns a copy of the Buffer with a dot for each character after the "//" of
-// the rows for which isPrivate is true. Spaces stay, so that the lines wrap alike.
-func (b *Buffer) masked(isPrivate func(row) bool) *Buffer {
+// masked returns a copy of the Buffer in which the rows for which isPrivate is true are
+// ordinary text that only says that they are hidden. Not even the cursor reveals their length.
+func (b *Buffer) masked(f widget.Frame, isPrivate func(row) bool) *Buffer {
 	masked := *b
 	masked.rows = slices.Clone(b.rows)
 	for i, r := range b.rows {
 		if !isPrivate(r) {
 			continue
 		}
-		_, words, _ := strings.Cut(r.text, "//")
-		start := len(r.text) - len(words)
-		masked.rows[i].text = r.text[:start] + dots(words)
+		masked.rows[i] = row{entry: &entry{key: r.key, section: r.section}, text: f.T(text.WritingHiddenPassage)}
 		for _, p := range []*position{&masked.cursor, &masked.anchor} {
-			if p.row == i && p.col > start && p.col <= len(r.text) {
-				p.col = start + utf8.RuneCountInString(r.text[start:p.col])
+			if p.row == i {
+				p.col = 0
 			}
 		}
 	}
 	return &masked
-}
-
-// dots returns s with a full stop for every character except a space.
-func dots(s string) string {
-	return strings.Map(func(r rune) rune {
-		if r == ' ' {
-			return r
-		}
-		return '.'
-	}, s)
 }

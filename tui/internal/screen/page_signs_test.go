@@ -74,15 +74,16 @@ func TestPrivateNote_WarnsWhereItWouldPrint(t *testing.T) {
 }
 
 func TestPrivateNote_IsMaskedWhileRoomSeesEditor(t *testing.T) {
+	hidden := text.WritingHiddenPassage[lang.Vietnamese]
 	s := story.OpenMirrored(t, committeeInSession()).Press("space", "Two quotes.", "enter", "// hỏi cousin", "f9")
-	s.Want("Two quotes.", "// ... ......")
-	s.WantNot("cousin")
+	s.Want("Two quotes.", hidden)
+	s.WantNot("cousin", "// .", text.TagPrivate[lang.Vietnamese], text.LinePrivate[lang.Vietnamese])
 
 	s = story.OpenMirrored(t, committeeInSession(
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Lan"}},
 		meeting.SpeechBegun{Speech: "s1"}))
 	s.Press("3", "ctrl+n", "Agrees.", "enter", "// cousin", "f9")
-	s.Want("Agrees.", "// ......")
+	s.Want("Agrees.", hidden)
 	s.WantNot("cousin")
 }
 

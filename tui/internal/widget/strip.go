@@ -92,7 +92,8 @@ func FormatPosition(index, n int) string {
 // fits.
 func (s ControlStrip) TitleRow(f Frame, status string) (row string, titleFits bool) {
 	line := ""
-	if in := s.Input; in != nil && strings.Contains(in.Text, "\n") {
+	// Above an editor, the line number would reveal where a private note divides the text.
+	if in := s.Input; in != nil && in.DrawEditor == nil && strings.Contains(in.Text, "\n") {
 		line = f.T(text.StripLine, in.Row+1, strings.Count(in.Text, "\n")+1)
 	}
 	right := JoinCells(f.RenderTone(Plain, line), f.RenderTone(Plain, s.Position), status)

@@ -55,10 +55,10 @@ func labelledTextReminderLines(c *ui.Context) []string {
 }
 
 // privateNoteReminderLines returns a line that counts the private notes in the
-// minutes, or nil if there are none.
+// minutes. It returns nil if there are none, or if the audience can see the screen.
 func privateNoteReminderLines(c *ui.Context) []string {
 	notes := editor.DecodePrivateNotes(c.Draft(ui.PrivateNotesDraftKey))
-	if len(notes) == 0 {
+	if len(notes) == 0 || c.VisibleToRoom {
 		return nil
 	}
 	return []string{c.T(text.PrivateNotesLeft, len(notes))}

@@ -71,6 +71,9 @@ func SetPrivateLinesAside(
 		return typed, then
 	}
 	keep := ui.KeepPrivateNotes{Below: meeting.SpeechKey(sp.ID), Lines: private}
+	if c.VisibleToRoom {
+		return note, request.Batch{keep, then}
+	}
 	return note, request.Batch{keep, ui.Notify{Text: c.T(text.PrivateNotesMoved)}, then}
 }
 

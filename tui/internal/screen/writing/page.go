@@ -31,7 +31,7 @@ func (e *Editor) textAreaFrame(body widget.Frame) widget.Frame {
 // audience can see the screen.
 func (e *Editor) bufferToDraw(c *ui.Context) *editor.Buffer {
 	if c.VisibleToRoom {
-		return e.buffer.WithPrivateNotesMasked()
+		return e.buffer.WithPrivateNotesMasked(c.Frame)
 	}
 	return e.buffer
 }

@@ -15,7 +15,9 @@ import (
 func (e *Editor) LineStatus(c *ui.Context) string {
 	switch kind, fact := e.buffer.FactAtCursor(c.Meeting); kind {
 	case label.Private:
-		return c.T(text.LinePrivate)
+		if !c.VisibleToRoom {
+			return c.T(text.LinePrivate)
+		}
 	case label.Action:
 		if d := e.recordedActionAtCursor(c.Meeting); d != nil && d.Done {
 			return ui.JoinParts(describeAssignment(c, fact), c.T(text.LineDone))

@@ -1,0 +1,34 @@
+package tui_test
+
+import (
+	"testing"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestWriting_PrivateNotesLookAlike(t *testing.T) {
+	t.Parallel()
+	short, long := openShowingWriting(t, story.Begun(5, 5)), openShowingWriting(t, story.Begun(5, 5))
+	short.Press("1", "Công khai", "enter", "// a")
+	long.Press("1", "Công khai", "enter", "// một ghi chú dài hơn nhiều")
+	for range 2 { // in the control strip, then on the working screen
+		long.WantText(text.WritingHiddenPassage)
+		long.WantNot("//", text.TagPrivate[lang.Vietnamese])
+		long.Assert(long.Screen() == short.Screen(), "a short note looks different:\n%s", short.Screen())
+		long.Assert(long.View().Cursor.Position == short.View().Cursor.Position, "the cursor shows the length")
+		short.Press("f9")
+		long.Press("f9")
+	}
+}
+
+func TestWriting_FinishedPrivateNoteLeavesNoTrace(t *testing.T) {
+	t.Parallel()
+	s := openShowingWriting(t, story.Begun(5, 5)).Press("1", "Trước", "enter", "// zqx", "enter", "Sau")
+	without := openShowingWriting(t, story.Begun(5, 5)).Press("1", "Trước", "enter", "Sau")
+	s.Want("Trước", "Sau")
+	s.Assert(s.Screen() == without.Screen(), "without the note, the screen is\n%s", without.Screen())
+	s.Press("esc", "f8").WantText(text.FactCounts, 0, 0)
+	s.WantNot(text.TagPrivate[lang.Vietnamese])
+}

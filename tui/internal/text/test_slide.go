@@ -26,20 +26,20 @@ var (
 		"Slides use block letters. Press Tab to return to real type.",
 	}
 	NoRealType = lang.Text{
-		"Cửa sổ này không hiện được ảnh nên danh sách dài có chữ nhỏ. " +
+		"Cửa sổ này không hiện được ảnh nên tên dài, danh sách và trang văn bản có chữ nhỏ. " +
 			"Chiếu bằng trình duyệt trên màn hình thứ hai sẽ rõ hơn: trong hội nghị, nhấn F2 và gõ “màn hình thứ hai”.",
-		"This terminal cannot show images, so long lists have small letters. " +
+		"This terminal cannot show images, so long names, lists and pages of text have small letters. " +
 			"A second screen with the browser page is better: in a meeting, press F2 and type “second screen”.",
 	}
 	ProjectorMirrorSmallNote = lang.Text{
-		"Ghi chép được che đi. Cửa sổ này không hiện được ảnh nên danh sách có chữ nhỏ: " +
+		"Ghi chép được che đi. Cửa sổ này không hiện được ảnh nên tên dài và văn bản có chữ nhỏ: " +
 			"nên chọn “Màn hình thứ hai” để chiếu bằng trình duyệt.",
-		"Your notes are hidden. This terminal has no images, so lists are small: " +
+		"Your notes are hidden. This terminal has no images, so long names and texts are small: " +
 			"“Second screen”, with the browser page, is better here.",
 	}
 	PreferSecondScreen = lang.Text{
-		"Ở đây danh sách có chữ nhỏ. Chiếu bằng trình duyệt rõ hơn: nhấn F2, gõ “màn hình thứ hai”.",
-		"Lists are small here. The browser page is better: press F2 and type “second screen”.",
+		"Tên dài và văn bản sẽ nhỏ. Chiếu bằng trình duyệt rõ hơn: nhấn F2, gõ “màn hình thứ hai”.",
+		"Long names and texts are small. The browser is better: press F2, type “second screen”.",
 	}
 	CardSlideKeys = lang.Text{
 		"Space: giao diện khác · PgUp: bảng thử · Esc: đóng", "Space: next theme · PgUp: test card · Esc: close",

@@ -109,7 +109,7 @@ func TestCeremony_DateOfDecisionNeedsNoYear(t *testing.T) {
 func TestRoomPages_NameTheirKeyWhilePagesRemain(t *testing.T) {
 	t.Parallel()
 	bodies := story.WithSetup(atItemOfType(meeting.Pledging, "Ký giao ước"), func(s *meeting.Setup) {
-		s.Info.Pledge = "1. Đoàn kết\n" + strings.Repeat("- Thi đua\n", 5) + "2. Tiết kiệm"
+		s.Info.Pledge = "1. Đoàn kết\n" + strings.Repeat("- Thi đua\n", 7) + "2. Tiết kiệm"
 	})
 	secondScreen, _ := story.OpenWithRoom(t, bodies)
 	for _, s := range []*story.Story{story.OpenMirrored(t, bodies), secondScreen} {

@@ -48,7 +48,8 @@ func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("enter") }) // once too often
 	checkRoom(winner1, winner2, winner3)
 	s.Press("space")
-	checkRoom("✓ "+winner1+" 5", "✓ "+winner2+" 4", "✓ "+winner3+" 3", "Thanh tra Bộ 0", "5 phiếu hợp lệ trên 5, cần 3")
+	checkRoom("✓ "+winner1+" 5", "✓ "+winner2+" 4", "✓ "+winner3+" 3", "Thanh tra Bộ 0",
+		"5 phiếu hợp lệ trên 5, ngưỡng đạt 3 phiếu")
 	s.Press("space")
 	checkRoom(winner1, winner2, winner3)
 	s.Find("doc lai")

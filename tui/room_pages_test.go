@@ -127,7 +127,7 @@ func TestDirections_AppearAsTheyAreRecorded(t *testing.T) {
 	s.WantNot("Việc đầu")
 	s.Find(text.ShowDirections[lang.Vietnamese])
 	s.Press("space", "enter")
-	for _, word := range []string{"hai", "ba", "bốn", "năm", "sáu", "bảy", "tám"} {
+	for _, word := range []string{"hai", "ba", "bốn", "năm", "sáu", "bảy", "tám", "chín", "mười"} {
 		s.Press("Phân công: Việc "+word, "enter")
 		p, _ := s.App.RoomPicture()
 		s.Assert(strings.HasSuffix(p.String(), "iệc "+word+"."), "the slide is\n%s", p)
@@ -139,10 +139,23 @@ func TestDirections_AppearAsTheyAreRecorded(t *testing.T) {
 func TestPledge_ShowsItsTermsPageByPage(t *testing.T) {
 	t.Parallel()
 	bodies := story.WithSetup(atItemOfType(meeting.Pledging, "Ký giao ước"), func(s *meeting.Setup) {
-		s.Info.Pledge = "1. Đoàn kết\n" + strings.Repeat("- Thi đua\n", 5) + "2. Tiết kiệm"
+		s.Info.Pledge = "1. Đoàn kết\n" + strings.Repeat("- Thi đua\n", 7) + "2. Tiết kiệm"
 	})
 	s := story.OpenMirrored(t, bodies).Press("f4")
 	s.WantRoomOnTop("pledge", "1. Đoàn kết", "0 trên 5 đơn vị đã ký")
 	s.Press("pgdown").WantRoomOnTop("pledge", "2. Tiết kiệm", "0 trên 5 đơn vị đã ký")
 	s.Press("pgdown").WantRoomOnTop("pledge", "1. Đoàn kết")
+}
+
+func TestReading_JoinsShortItemsAndOmitsBlankClosingTime(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "Ý đầu", "esc", "f4", "f4", "1", "Ý sau", "esc")
+	s.Find(text.ShowText[lang.Vietnamese])
+	s.Press("du thao", "enter")
+	var last string
+	for p, _ := s.App.RoomPicture(); p.IsText(); p, _ = s.Press("pgdown").App.RoomPicture() {
+		last = p.String()
+	}
+	isJoined := strings.Contains(last, "Ý đầu") && strings.Contains(last, "Ý sau")
+	s.Assert(isJoined && !strings.Contains(last, "kết thúc vào"), "the last page is\n%s", last)
 }

@@ -90,7 +90,7 @@ func TestSpeaker_ShowsRepresentativeButNoOvertime(t *testing.T) {
 // are hidden, so that another computer can continue without showing them.
 func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 	for presses, want := range [][]string{
-		{"counting", "1 " + story.MemberNames[0] + " 1", "Đã kiểm 1 trên 5 phiếu, cần 3"},
+		{"counting", "1 " + story.MemberNames[0] + " 1", "Đã kiểm 1 trên 5 phiếu, ngưỡng đạt 3 phiếu"},
 		{"sealed", "Đang kiểm phiếu", "1 trên 5 phiếu"},
 		{"unseen", "Đang kiểm phiếu"},
 	} {

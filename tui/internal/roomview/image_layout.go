@@ -284,7 +284,11 @@ func (l *imageLayout) points(height float64) (_ panel, ok bool) {
 				x += hang[point.Level]
 			}
 			words := panel{width: l.width - x}
-			words.write(point.Text, style)
+			if point.IsHeading {
+				words.write(point.Text, mark)
+			} else {
+				words.write(point.Text, style)
+			}
 			p.place(words, x, p.height)
 		}
 		return p

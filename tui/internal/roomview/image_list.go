@@ -168,11 +168,15 @@ func (t table) entry(r Row) (p panel) {
 	}
 	switch {
 	case r.Bar.Total > 0 && t.wraps:
-		p.drawBar(r.Bar, t.marks, p.height+t.size*.03, t.width-t.marks, t.size*.24)
-		p.height += t.size * .34
+		above, bar, below := .1, .48, .3 // in ems
+		if t.columns > 1 {               // a long list has little height to spare
+			above, bar, below = .08, .32, .12
+		}
+		p.drawBar(r.Bar, t.marks, p.height+t.size*above, t.width-t.marks, t.size*bar, 0)
+		p.height += t.size * (above + bar + below)
 	case r.Bar.Total > 0:
 		x := t.marks + t.names + t.size*.6
-		p.drawBar(r.Bar, x, t.size*.3, t.width-t.values-x, t.size*.66)
+		p.drawBar(r.Bar, x, t.size*.3, t.width-t.values-x, t.size*.66, t.size*.11)
 		p.overflows = p.overflows || t.width-t.values-x < t.width*minBarShare
 	case t.wraps:
 		p.height += t.size * .25 // sets a wrapped name apart from the next
@@ -180,8 +184,9 @@ func (t table) entry(r Row) (p panel) {
 	return p
 }
 
-// drawBar draws b in the given rectangle, with a tick at the votes needed.
-func (p *panel) drawBar(b widget.Bar, x, y, w, h float64) {
+// drawBar draws b in the given rectangle, with a tick at the votes needed. The tick
+// extends beyond the bar by overhang, above and below.
+func (p *panel) drawBar(b widget.Bar, x, y, w, h, overhang float64) {
 	length := func(votes int) float64 { return w * min(1, float64(votes)/float64(b.Total)) }
 	ink := inkBar
 	if b.Good {
@@ -191,6 +196,6 @@ func (p *panel) drawBar(b widget.Bar, x, y, w, h float64) {
 	p.fill(ink, x, y, length(b.Votes), h)
 	if b.Need > 0 {
 		tick := max(3, h/6)
-		p.fill(inkText, x+length(b.Need)-tick, y-h/6, tick, h+h/3)
+		p.fill(inkText, x+length(b.Need)-tick, y-overhang, tick, h+2*overhang)
 	}
 }

@@ -69,7 +69,7 @@ var unitNames = []string{
 func unitCount(papers int) Picture {
 	p := Picture{
 		State: "counting", Heading: "Đề nghị tặng Cờ thi đua Ngành Tư pháp",
-		Details: []string{fmt.Sprintf("Đã kiểm %d trên 13 phiếu, cần 7", papers)},
+		Details: []string{fmt.Sprintf("Đã kiểm %d trên 13 phiếu, ngưỡng đạt 7 phiếu", papers)},
 	}
 	for i, name := range unitNames {
 		votes := []int{papers, 0, 8, 1, 3}[i%5]
@@ -371,6 +371,27 @@ func TestSlidePalette_HasBackgroundsOfThemes(t *testing.T) {
 		want := color.RGBAModel.Convert(theme.New(n, true, theme.TrueColour).Background)
 		if got := slidePalette(n).Paper; got != want {
 			t.Errorf("%s: got %v, want %v", n, got, want)
+		}
+	}
+}
+
+func TestLayOutImage_BarsStayClearOfLongNames(t *testing.T) {
+	for _, count := range []int{3, 6, 13} {
+		p := unitCount(9)
+		p.Rows = p.Rows[:count]
+		for i := range p.Rows {
+			p.Rows[i].Name = longName
+		}
+		d, _, _ := layOutImage(testFrame(120, 27, false), p, nil, image.Pt(1200, 540), 0)
+		for _, s := range d.Texts {
+			right := s.X + canvas.Width(s.Text, s.Weight)*s.Size
+			for _, b := range d.Boxes {
+				touches := b.X < right && b.X+b.W > s.X && b.Y < s.Y+s.Size*.28 && b.Y+b.H > s.Y-s.Size
+				isThin := b.Ink == inkTrack && b.H < s.Size*.3
+				if strings.HasPrefix(s.Text, "Trường") && (touches || isThin) {
+					t.Fatalf("%d names: %+v touches or underlines %+v", count, b, s)
+				}
+			}
 		}
 	}
 }

@@ -228,8 +228,9 @@ func (l *layout) withCaptions(main block, captions []caption, largeCount int) []
 	return blocks
 }
 
-// arrangePlain lays out everything as ordinary text. A list is spread over
-// the height, and takes two columns before it takes several pages. In a
+// arrangePlain lays out the main content as ordinary text. A list is spread over
+// the height, and takes two columns before it takes several pages. The heading of
+// a list, award or motion gets large letters if there are rows to spare. In a
 // window that is too low, the least important captions are dropped until the
 // main content has half of the height.
 func (l *layout) arrangePlain(captions []caption) []block {
@@ -237,6 +238,10 @@ func (l *layout) arrangePlain(captions []caption) []block {
 	mainHeight := block{lines: slices.Concat(entries...)}.height()
 	for len(captions) > 0 && l.heightLeftBy(captions) < min(mainHeight, l.height/2) {
 		captions = captions[:len(captions)-1]
+	}
+	heading := slices.IndexFunc(captions, func(c caption) bool { return c.above })
+	if heading >= 0 && (l.isList() || l.needsHeading()) {
+		captions[heading].plain = l.enlargeHeading(captions[heading].plain, "", l.heightLeftBy(captions)-mainHeight)
 	}
 	height := l.heightLeftBy(captions)
 	pages := paginate(splitTallEntries(entries, height), height)
@@ -247,23 +252,50 @@ func (l *layout) arrangePlain(captions []caption) []block {
 			pages = paired
 		}
 	default:
-		pages = [][]line{l.spreadOut(entries, height)}
+		pages = [][]line{l.spreadOut(entries, height-rulesHeight)}
 	}
 	return l.withCaptions(l.betweenRules(l.currentPage(pages), height), captions, 0)
 }
 
-// betweenRules puts a horizontal line above and below a block of ordinary text,
+// enlargeHeading returns the heading in the largest letters that need at most spare dots
+// more than plain, its ordinary text. It returns plain if none fit. Only the smallest
+// letters may wrap or take more than a third of the slide.
+func (l *layout) enlargeHeading(plain block, tone Tone, spare int) block {
+	const gap = 2 // in dots, below the heading
+	for i, size := range slices.Backward(l.sizes) {
+		large := block{lines: l.wrap(size, l.Heading, tone, l.width)}
+		isModest := len(large.lines) == 1 && large.height() <= l.height/3
+		if large.hasLargeLetters() && (isModest || i == 0) && large.height()+gap <= plain.height()+spare {
+			return large
+		}
+	}
+	return plain
+}
+
+// rulesHeight is the height in dots of the two lines that betweenRules adds.
+const rulesHeight = 4
+
+// betweenRules centres a block of ordinary text between two lines across the slide,
 // to set it apart from the captions. It returns the block unchanged in a
 // preview, or if the result would exceed the given height.
 func (l *layout) betweenRules(main block, height int) block {
 	isPreview := len(l.sizes) == 0
-	if isPreview || len(main.lines) == 0 || main.height()+4 > height {
+	if isPreview || len(main.lines) == 0 || main.height()+rulesHeight > height {
 		return main
 	}
 	var rule line
-	rule.addRun(l.typesetRun(plainSize, strings.Repeat("═", main.width()/l.dotsPerCell), Honour), 0)
-	main.lines = slices.Concat([]line{rule}, main.lines, []line{rule})
-	return main
+	rule.addRun(l.typesetRun(plainSize, strings.Repeat("═", l.width/l.dotsPerCell), Honour), 0)
+	indent := 0
+	if main.alignLeft {
+		indent = max(0, l.width-main.width()) / 2 / l.dotsPerCell * l.dotsPerCell
+	}
+	lines := make([]line, len(main.lines))
+	for i, ln := range main.lines {
+		for _, r := range ln.runs {
+			lines[i].addRun(r, indent+r.x)
+		}
+	}
+	return block{slices.Concat([]line{rule}, lines, []line{rule}), main.alignLeft}
 }
 
 // twoColumnPages sets the rows as ordinary text in two columns, on pages of the

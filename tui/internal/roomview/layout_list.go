@@ -50,7 +50,7 @@ func (s spacing) apply(entries [][]line) (spaced block) {
 // spreadOut returns the lines of entries with the widest spacing that fits the given
 // height. A preview has double spacing or none.
 func (l *layout) spreadOut(entries [][]line, height int) []line {
-	spacings := []spacing{{2, 1}, doubleSpacing, {1, 2}, {1, 3}, {1, 5}}
+	spacings := []spacing{{3, 1}, {2, 1}, doubleSpacing, {1, 2}, {1, 3}, {1, 5}}
 	if len(l.sizes) == 0 {
 		spacings = []spacing{doubleSpacing}
 	}

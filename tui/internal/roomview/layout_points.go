@@ -24,18 +24,23 @@ func (l *layout) arrangePoints() []block {
 	return l.arrangePlainPoints()
 }
 
-// arrangePlainPoints lays out a page of text as ordinary text. In a window that is too low
-// for the page, its parts appear in turn.
+// arrangePlainPoints spreads the points of a page over the slide as ordinary text. The
+// heading gets large letters if there are rows to spare. In a window that is too low for
+// the page, its parts appear in turn.
 func (l *layout) arrangePlainPoints() []block {
-	heading := block{lines: l.wrap(plainSize, l.Heading, Honour, l.width)}
-	_, used := stackBlocks(l.aroundPoints(heading, block{}), 0)
-	entries, height := l.typesetPoints(plainSize), max(2, l.height-used)
-	points := doubleSpacing.apply(entries)
+	heightBelow := func(heading block) int {
+		_, used := stackBlocks(l.aroundPoints(heading, block{}), 0)
+		return max(2, l.height-used-used%2)
+	}
+	entries, heading := l.typesetPoints(plainSize), block{lines: l.wrap(plainSize, l.Heading, Honour, l.width)}
+	heading = l.enlargeHeading(heading, Honour, heightBelow(heading)-block{lines: slices.Concat(entries...)}.height())
+	height := heightBelow(heading)
+	points := block{lines: l.spreadOut(entries, height-rulesHeight)}
 	if points.height() > height {
 		points = l.currentPage(paginate(splitTallEntries(entries, height), height))
 	}
 	points.alignLeft = true
-	return l.aroundPoints(heading, points)
+	return l.aroundPoints(heading, l.betweenRules(points, height))
 }
 
 // aroundPoints returns the blocks of a page of text that are not empty, from top to bottom.
@@ -62,7 +67,7 @@ func (l *layout) typesetPoints(size letters.Size) (entries [][]line) {
 		if point.Mark != "" {
 			indent += mark.Width + gap
 		}
-		lines := l.wrap(size, point.Text, "", max(1, l.width-indent))
+		lines := l.wrap(size, point.Text, point.tone(), max(1, l.width-indent))
 		if len(lines) == 0 || (size.XHeight > 0 && !lines[0].runs[0].large) {
 			return nil
 		}

@@ -120,7 +120,7 @@ func TestLayout_ListShrinksBeforeTurningPages(t *testing.T) {
 		names, rowsApart int // rowsApart is between the first two names
 		columns          int
 		paged            bool
-	}{{6, 3, 1, false}, {13, 1, 1, false}, {30, 1, 2, false}, {60, 1, 2, true}} {
+	}{{6, 2, 1, false}, {13, 1, 1, false}, {30, 1, 2, false}, {60, 1, 2, true}} {
 		for _, f := range []widget.Frame{testFrame(80, 24, false), testFrame(80, 21, true)} {
 			shown := ansi.Strip(strings.Join(Draw(f, countOf(c.names, 9), 0), "\n"))
 			_, rest, _ := strings.Cut(shown, "Phòng 01")

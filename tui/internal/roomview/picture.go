@@ -51,11 +51,20 @@ type Row struct {
 }
 
 // A Point is a paragraph or list item on a page of text. A page has at most
-// about six lines of 48 characters, and is always drawn whole.
+// about eight lines of 60 characters, and is always drawn whole.
 type Point struct {
 	Mark  string `json:"mark,omitempty"` // hangs before the text: "•", "2." or "a)"; empty for a paragraph
 	Text  string `json:"text"`
 	Level int    `json:"level,omitempty"` // how far the point is indented, from 0 to 2
+
+	IsHeading bool `json:"heading,omitempty"` // the heading of one of several sections on the page
+}
+
+func (p Point) tone() Tone {
+	if p.IsHeading {
+		return Honour
+	}
+	return ""
 }
 
 // A PageNumber is the position of a page in a text, counted from 1.

@@ -13,8 +13,8 @@ import (
 // The size of a page of text. It is the same for every display, so that they all show the
 // same page.
 const (
-	pageLines = 6  // below a heading of one line
-	pageWidth = 48 // in characters
+	pageLines = 8  // below a heading of one line
+	pageWidth = 60 // in characters
 	// maxPageBytes is more than a page holds. Measuring no further keeps a huge
 	// paragraph from being wrapped again for each of its pages.
 	maxPageBytes = 8 * pageLines * pageWidth
@@ -93,22 +93,76 @@ func (p *paginator) linesPerPage() int {
 	return max(pageLines/2, pageLines+1-lineCount(p.headings[len(p.headings)-1].Point))
 }
 
-// addPoint adds a point. It is divided only if it is longer than a whole page.
+// addPoint adds a point, on the same page as the points that introduce it. It is divided
+// only if they are longer than a whole page together.
 func (p *paginator) addPoint(point Point) {
+	needed := lineCount(point)
+	isDivided := needed > p.linesPerPage()
+	if needed > p.free && (!isDivided || p.free < pageLines/2) {
+		introduction := p.removeIntroduction()
+		p.startPage()
+		p.pages[len(p.pages)-1].points, p.free = introduction, p.free-totalLines(introduction)
+	}
 	for {
-		needed := lineCount(point)
-		isDivided := needed > p.linesPerPage()
-		if needed > p.free && (!isDivided || p.free < pageLines/2) {
-			p.startPage()
-		}
 		page, rest := &p.pages[len(p.pages)-1], ""
 		point.Text, rest = cutAfterLines(point, p.free)
 		page.points, p.free = append(page.points, point), p.free-lineCount(point)
 		if rest == "" {
 			return
 		}
-		point.Mark, point.Text, p.free = continuationMark, rest, 0
+		point.Mark, point.Text = continuationMark, rest
+		p.startPage()
 	}
+}
+
+// removeIntroduction removes and returns the last points of the current section that end
+// with a colon, as far as they leave a line free on a page. It removes a page that becomes empty.
+func (p *paginator) removeIntroduction() []Point {
+	if len(p.pages) == 0 || p.unshown > 0 {
+		return nil
+	}
+	last := &p.pages[len(p.pages)-1]
+	points, from := last.points, len(last.points)
+	for from > 0 && strings.HasSuffix(points[from-1].Text, ":") && totalLines(points[from-1:]) < p.linesPerPage() {
+		from--
+	}
+	last.points = points[:from]
+	if from == 0 {
+		p.pages = p.pages[:len(p.pages)-1]
+	}
+	return slices.Clone(points[from:])
+}
+
+// joinShortPages puts consecutive pages on one if they fit and have the same overline.
+// That overline becomes the heading, and their own headings stay above their points.
+func joinShortPages(pages []textPage) (joined []textPage) {
+	for len(pages) > 0 {
+		page, count := pages[0], 1
+		points := page.pointsWithHeading()
+		for ; count < len(pages) && page.overline != "" && pages[count].overline == page.overline; count++ {
+			longer := slices.Concat(points, pages[count].pointsWithHeading())
+			if totalLines(longer) > pageLines {
+				break
+			}
+			points = longer
+		}
+		if count > 1 {
+			page = textPage{heading: page.overline, points: points}
+		}
+		joined, pages = append(joined, page), pages[count:]
+	}
+	return joined
+}
+
+func (p textPage) pointsWithHeading() []Point {
+	return append([]Point{{Text: p.heading, IsHeading: true}}, p.points...)
+}
+
+func totalLines(points []Point) (lines int) {
+	for _, point := range points {
+		lines += lineCount(point)
+	}
+	return lines
 }
 
 // cutAfterLines divides the text of point so that the first part has at most n lines. It

@@ -2,6 +2,8 @@ package roomview
 
 import (
 	"math/rand/v2"
+	"reflect"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -114,5 +116,43 @@ func TestDraw_ShowsWholePageOfTextInSmallestWindow(t *testing.T) {
 				t.Fatalf("seed %d: drew %q, want %q", seed, drawn, want)
 			}
 		}
+	}
+}
+
+func TestPaginateText_KeepsIntroductionWithNextPoint(t *testing.T) {
+	for before := range 2 * pageLines {
+		for _, words := range []int{1, 40, 110, 400} {
+			lines := slices.Repeat([]outlineLine{{Point: Point{Text: "Một dòng."}}}, before)
+			for _, s := range []string{"3. Thành phần:", "Khách mời:", strings.Repeat("tên ", words)} {
+				lines = append(lines, outlineLine{Point: Point{Text: s}})
+			}
+			count := 0
+			for _, page := range paginateText("Biên bản", lines) {
+				last := page.points[len(page.points)-1]
+				if strings.HasSuffix(last.Text, ":") || totalLines(page.points) > pageLines {
+					t.Fatalf("%d lines before %d words: a page has %v", before, words, page.points)
+				}
+				count += strings.Count(Picture{Points: page.points}.String(), ":")
+			}
+			if count != 2 {
+				t.Fatalf("%d lines before %d words: the pages have %d introductions", before, words, count)
+			}
+		}
+	}
+}
+
+func TestPaginateText_FourSentencesFitOnePage(t *testing.T) {
+	term := Point{Mark: "1.", Text: "Đẩy mạnh cải cách hành chính, chuyển đổi số; mỗi đơn vị có ít nhất hai sáng kiến."}
+	if pages := paginateText("Ký giao ước", slices.Repeat([]outlineLine{{Point: term}}, 4)); len(pages) != 1 {
+		t.Errorf("the pledge has %d pages", len(pages))
+	}
+}
+
+func TestJoinShortPages_KeepsEachPointBelowItsHeading(t *testing.T) {
+	one, full := []Point{{Text: "x"}}, slices.Repeat([]Point{{Text: "y"}}, pageLines)
+	got := joinShortPages([]textPage{{"II", "A", one}, {"II", "B", one}, {"II", "C", full}, {"III", "D", one}})
+	joined := []Point{{Text: "A", IsHeading: true}, one[0], {Text: "B", IsHeading: true}, one[0]}
+	if want := []textPage{{"", "II", joined}, {"II", "C", full}, {"III", "D", one}}; !reflect.DeepEqual(got, want) {
+		t.Errorf("the pages are %v, want %v", got, want)
 	}
 }

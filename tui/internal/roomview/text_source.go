@@ -52,6 +52,9 @@ func (n pictureBuilder) textPages(s Scene) []textPage {
 		return n.Pages.pages
 	}
 	pages := paginateText(source.heading, n.outline(s))
+	if s.Kind == Reading { // the minutes have many items of a line or two
+		pages = joinShortPages(pages)
+	}
 	if n.Pages != nil {
 		*n.Pages = PageCache{source, pages}
 	}
@@ -82,13 +85,36 @@ func (n pictureBuilder) outline(s Scene) []outlineLine {
 		}
 		return nil
 	case Reading:
-		var blocks []paper.Block
-		for _, d := range paper.Reading(n.M) {
-			blocks = append(blocks, d.Body...)
-		}
-		return outlineOf(blocks)
+		return n.outlineOfReading()
 	}
 	return n.outlineAsChosen(s)
+}
+
+// closingTimeKey identifies the sentence of the minutes that says when the meeting closed.
+const closingTimeKey meeting.EntryKey = "end/time"
+
+// outlineOfReading returns the lines of the minutes that are read aloud. Their end belongs
+// to no item, so it has a heading of its own. It lacks the closing time until there is one.
+func (n pictureBuilder) outlineOfReading() (lines []outlineLine) {
+	for _, d := range paper.Reading(n.M) {
+		lines = append(lines, outlineOf(d.Body)...)
+	}
+	var end []outlineLine
+	for _, e := range slices.Backward(chosenEntries(paper.MinutesSections(n.M), SectionScene(meeting.EndSection))) {
+		printed := outlineOf(e.Printed)
+		from := len(lines) - len(printed)
+		if from < 0 || !slices.Equal(lines[from:], printed) {
+			continue // the entry is not read aloud
+		}
+		lines = lines[:from]
+		if e.Key != closingTimeKey || len(e.Lines) > 0 || !n.M.Adjourned.IsZero() {
+			end = append(printed, end...)
+		}
+	}
+	if len(end) > 0 {
+		lines = append(lines, outlineLine{Point{Text: n.T(text.SectionNames[meeting.EndSection])}, 1})
+	}
+	return append(lines, end...)
 }
 
 // outlineAsChosen returns the lines of the passage or section s that the secretary has

@@ -37,6 +37,7 @@ var (
 	RoomVotes       = lang.Text{"%d phiếu", "%d vote(s)"}
 	RoomPapers      = lang.Text{"Đã kiểm %d trên %d phiếu", "%d of %d ballot papers counted"}
 	RoomValid       = lang.Text{"%d phiếu hợp lệ trên %d", "%d of %d ballot papers valid"}
+	RoomPassMark    = lang.Text{"ngưỡng đạt %s phiếu", "pass mark %s"}
 	RoomNeeded      = lang.Text{"cần %s", "%s needed"}
 	RoomHands       = lang.Text{"Mời biểu quyết", "Please vote"}
 	RoomMotion      = lang.Text{"Đang biểu quyết", "Now voting on"}

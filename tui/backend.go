@@ -59,7 +59,7 @@ type Backend interface {
 	// ReadText converts a .txt, .md or .docx file to lines for the minutes. dropped
 	// is a sentence about the content that the lines lack, or is empty.
 	ReadText(path string) (lines []string, dropped lang.Text, err error)
-	// ReadOutline is like ReadText, but keeps the levels and labels of an agenda.
+	// ReadOutline is like ReadText, but keeps the depth of headings and the labels.
 	ReadOutline(path string) (lines []string, dropped lang.Text, err error)
 	// ReadAgenda is like ReadText, but also reads spreadsheets, and keeps the
 	// layout and the place of each line.

@@ -2,7 +2,6 @@ package tui_test
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -41,8 +40,7 @@ func BenchmarkKeyOnStyledPage(b *testing.B) {
 				}
 			}
 			for n, unit := range []string{"1000-words-ms", "20000-words-ms"} {
-				slices.Sort(times[n])
-				b.ReportMetric(times[n][len(times[n])/2].Seconds()*1000, unit)
+				b.ReportMetric(percentileMillis(times[n], 50), unit)
 			}
 		})
 	}

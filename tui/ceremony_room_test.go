@@ -1,12 +1,10 @@
 package tui_test
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -25,7 +23,7 @@ func TestGuestSpeech_DoesNotTakeItemAsTopic(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, atDirections()).Press("f4", "enter")
 	s.WantRoomOnTop("guest", "Phát biểu chỉ đạo")
-	minutes := fmt.Sprint(paper.Minutes(s.M()).Body)
+	minutes := printedMinutes(s)
 	s.Assert(strings.Contains(minutes, "đang phát biểu."), "the minutes are %s", minutes)
 }
 

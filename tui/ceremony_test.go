@@ -1,7 +1,6 @@
 package tui_test
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -118,7 +117,7 @@ func TestCeremony_IsPreparedByNextStep(t *testing.T) {
 func TestCeremony_StaysHiddenUntilRecordedWithTwoKeys(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, withCeremony(story.Begun(5, 5)))
-	isPrinted := func(words string) bool { return strings.Contains(fmt.Sprint(paper.Minutes(s.M()).Body), words) }
+	isPrinted := func(words string) bool { return strings.Contains(printedMinutes(s), words) }
 	wantHidden := func(words ...string) {
 		t.Helper()
 		for _, w := range words {

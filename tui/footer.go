@@ -18,10 +18,9 @@ import (
 // footerLines returns the two rows at the bottom of the screen. The first shows
 // the suggested next step, followed by the latest status message, the details of
 // the edited line, the screen's introduction or what Ctrl+Z would undo. The second
-// lists the keys. An error
-// or a lasting notice that is too long for the first row gets extra lines above
-// it. Any other long message replaces the keys until the next key press, because
-// its end often matters most.
+// lists the keys. An error or a lasting notice that is too long for the first row
+// gets extra lines above it. Any other long message replaces the keys until the
+// next key press, because its end often matters most.
 func (a *App) footerLines(c *ui.Context) []string {
 	step, hints := a.footerOffers(c)
 	step = widget.JoinCells(step, a.nextPageHint())

@@ -13,19 +13,21 @@ import (
 func (a *App) receiveKey(key tea.KeyPressMsg) tea.Cmd {
 	letter := a.keyboard.composer.LetterToRestore(key)
 	cmd := a.receiveUnlessHeld(key)
-	if letter == 0 || (a.dialogs.Top() == nil && !a.isEditingMinutes()) {
+	if letter == 0 || !a.isInDialogOrEditor() {
 		return cmd
 	}
 	return tea.Batch(cmd, a.receiveUnlessHeld(tea.KeyPressMsg{Code: letter, Text: string(letter)}))
 }
 
+// isInDialogOrEditor reports whether keys go to a dialog or to the minutes editor.
+func (a *App) isInDialogOrEditor() bool { return a.dialogs.Top() != nil || a.isEditingMinutes() }
+
 // receiveInput handles a key press or paste, or queues it if a save is in
 // progress. The room view keys are never queued.
 func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 	key, pressed := msg.(tea.KeyPressMsg)
-	takesLines := a.dialogs.Top() != nil || a.isEditingMinutes()
 	switch {
-	case pressed && a.keyboard.filterRepeat(key.String(), takesLines, a.pressedAt()):
+	case pressed && a.keyboard.filterRepeat(key.String(), a.isInDialogOrEditor(), a.pressedAt()):
 		return nil
 	case a.handleRoomKey(msg), a.handlePrivacyNoticeInput(msg):
 		return a.autosave()

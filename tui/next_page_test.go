@@ -5,10 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -48,41 +46,34 @@ func holdNextPage(t *testing.T) *story.Story {
 	return s
 }
 
-// newestMeeting returns the meeting that was created last, rebuilt from its events.
-func newestMeeting(s *story.Story) *meeting.Meeting {
-	ids := s.MeetingIDs()
-	return s.Backend.Replay(s.T, ids[len(ids)-1])
-}
-
 func TestNextMeeting_OpensOnItsPage(t *testing.T) {
 	s := holdNextPage(t)
 	s.Resize(160, 45)
 	s.Want("Water", "Spring tidy", "[ ] Priya Nair: book the hall", "PEOPLE · 0 OF 5 PRESENT")
 	s.Press("Read out.", "esc")
-	m := newestMeeting(s)
+	m := lastMeeting(s)
 	s.Assert(m.Phase() == meeting.Running && m.ItemText(m.Items[0]) == "Read out.", "the text is not in the minutes")
 	s.Assert(m.Came() == 0, "%d suggested people count as present", m.Came())
 }
 
 func TestNextMeeting_StaysPlannedUntilItsDay(t *testing.T) {
-	s := story.OpenIn(t, lang.English, closedPage())
-	createNext(s, lang.English, "")
+	s := scheduleNextPage(t)
 	s.Restart(func(o *tui.Options) { o.MeetingID = s.MeetingIDs()[1] })
 	s.Press("Bring copies.", "esc")
-	m := newestMeeting(s)
+	m := lastMeeting(s)
 	s.Assert(m.Phase() == meeting.Planned && m.ItemText(m.Items[0]) == "Bring copies.", "it is %v", m.Phase())
 }
 
 func TestNextMeeting_ConfirmsOnlyTickedPeople(t *testing.T) {
 	s := holdNextPage(t).Press("f4", "space", "down", "down", "space", "enter")
-	m := newestMeeting(s)
+	m := lastMeeting(s)
 	s.Assert(m.Came() == 2 && m.Units[2].Status == meeting.Present, "%d people came", m.Came())
 	s.Assert(!strings.Contains(s.NextStepLine(), "Take attendance"), "F4 still asks for the attendance")
 }
 
 func TestNextMeeting_FollowsWritingUnderOfferedHeadings(t *testing.T) {
 	s := holdNextPage(t).Press("f4", "ctrl+a", "enter", "ctrl+r", "down", "down", "down", "Rents stay.", "f5")
-	s.Assert(newestMeeting(s).RunningItem().Name == "Rents", "the motion is under another item")
+	s.Assert(lastMeeting(s).RunningItem().Name == "Rents", "the motion is under another item")
 	s.Press("esc")
 	s.Assert(strings.Contains(s.NextStepLine(), "Spring tidy"), "F4 goes back to a heading that was passed")
 }
@@ -111,7 +102,7 @@ func TestNextMeeting_KeepsAnswerOfNoProjector(t *testing.T) {
 		createNext(s, lang.Vietnamese, "")
 		s.Press("enter")
 		asks := strings.Contains(s.Screen(), text.ProjectorAsk[lang.Vietnamese])
-		s.Assert(asks == c.asks && asks == (newestMeeting(s).Phase() == meeting.Planned), "%+v: asked: %v", c, asks)
+		s.Assert(asks == c.asks && asks == (lastMeeting(s).Phase() == meeting.Planned), "%+v: asked: %v", c, asks)
 	}
 }
 
@@ -130,20 +121,10 @@ func TestApproval_OffersCorrection(t *testing.T) {
 	s := holdNextPage(t).Press("f4", "ctrl+a", "enter", "f4")
 	s.Want("approved as a correct record", "with a correction, press F6")
 	s.Press("f6", "the rent is £35.", "ctrl+s")
-	m := newestMeeting(s)
+	m := lastMeeting(s)
 	want := text.MinutesCorrected(m.Info.Locale, m.Items[0].Name) + "the rent is £35."
 	s.Assert(m.ItemText(m.Items[0]) == want, "the minutes say %q", m.ItemText(m.Items[0]))
 	s.Assert(strings.Contains(s.NextStepLine(), "Actions from"), "F4 does not go on to the next item")
-}
-
-// markdownMinutes returns the minutes of m as Markdown.
-func markdownMinutes(t *testing.T, m *meeting.Meeting) string {
-	t.Helper()
-	var out strings.Builder
-	if err := export.Markdown(&out, paper.Minutes(m)); err != nil {
-		t.Fatal(err)
-	}
-	return out.String()
 }
 
 func TestNextMeeting_TicksAndCommentsOnActions(t *testing.T) {
@@ -154,7 +135,7 @@ func TestNextMeeting_TicksAndCommentsOnActions(t *testing.T) {
 		"Priya Nair: book the hall (done)", "Booked for 3 March.", "Priya Nair: renew the insurance (open)",
 		"Two quotes so far.",
 	}
-	rest := markdownMinutes(t, newestMeeting(s))
+	rest := minutesAsMarkdown(t, lastMeeting(s))
 	for _, line := range want {
 		_, after, found := strings.Cut(rest, line)
 		s.Assert(found, "%q does not follow in:\n%s", line, rest)
@@ -169,7 +150,7 @@ func TestNextMeeting_PrintsOwnerAndDateOfTypedActionOnce(t *testing.T) {
 	createNext(s, lang.English, "")
 	s.Resize(200, 45)
 	s.Want("[ ] Joan to book the plumber")
-	minutes := markdownMinutes(t, newestMeeting(s))
+	minutes := minutesAsMarkdown(t, lastMeeting(s))
 	const want = "- Joan to book the plumber by 15 January (open)"
 	s.Assert(strings.Contains(minutes, want), "the minutes are:\n%s", minutes)
 }

@@ -37,7 +37,7 @@ func TestPage_KeepsFactsTypedBeforeOpening(t *testing.T) {
 	s.Assert(strings.Contains(s.KeyHints(), "Ctrl+R"), "the footer lacks the pane's key")
 	s.Press("f8", "enter")
 	s.WantNot(text.NotOpenYet[lang.English])
-	m := newestMeeting(s)
+	m := lastMeeting(s)
 	own := len(m.Directives) - len(m.Carried())
 	s.Assert(m.Phase() == meeting.Running, "the meeting is %v", m.Phase())
 	s.Assert(len(m.Decisions) == 1 && own == 1, "%d decisions and %d actions", len(m.Decisions), own)
@@ -48,9 +48,9 @@ func TestPage_TicksActionAtCursor(t *testing.T) {
 		s.Press("ctrl+f", "book the hall", "esc")
 		s.Assert(strings.Contains(s.KeyHints(), "Ctrl+K mark done"), "the footer offers no tick")
 		s.Press("ctrl+k")
-		s.Assert(newestMeeting(s).Directives[0].Done, "Ctrl+K did not tick the action")
+		s.Assert(lastMeeting(s).Directives[0].Done, "Ctrl+K did not tick the action")
 		s.Press("ctrl+e", "not done", "enter")
-		s.Assert(!newestMeeting(s).Directives[0].Done, "Ctrl+E did not reopen the action")
+		s.Assert(!lastMeeting(s).Directives[0].Done, "Ctrl+E did not reopen the action")
 	}
 	s := typeOnEmptyPage(t, lang.English, "Action: ring the council")
 	s.Want("Ctrl+K mark done")
@@ -62,7 +62,7 @@ func TestPage_ReadsOfficersInBrackets(t *testing.T) {
 	s := typeOnEmptyPage(t, lang.English, line, "")
 	officers := func() (all []string) {
 		s.Press("f2", "esc")
-		for _, o := range newestMeeting(s).Officers {
+		for _, o := range lastMeeting(s).Officers {
 			all = append(all, string(o.Role)+" "+o.Person.Name)
 		}
 		return all
@@ -83,17 +83,17 @@ func TestPage_SaysThatFinishedActionHasNoDate(t *testing.T) {
 
 func TestPage_LeavesOutSuggestedPeopleWhomNoLineNames(t *testing.T) {
 	s := holdNextPage(t)
-	units := newestMeeting(s).Units
+	units := lastMeeting(s).Units
 	line := "Present: " + units[0].Name + ", " + units[1].Name
 	s.Press(line, "enter", "esc")
-	minutes := markdownMinutes(t, newestMeeting(s))
+	minutes := minutesAsMarkdown(t, lastMeeting(s))
 	s.Assert(strings.Contains(minutes, line) && !strings.Contains(minutes, "marked"), "the minutes are:\n%s", minutes)
 }
 
 func TestPage_NoticeKeepsTypedTerms(t *testing.T) {
 	for label, signature := range map[string]string{"Chủ trì": "CHỦ TRÌ", "Chủ tọa": "CHỦ TỌA"} {
 		s := typeOnEmptyPage(t, lang.Vietnamese, label+": Ông Lê An", "Có mặt: Lê An, Vũ Hà", "Kết luận: Thu quỹ.", "")
-		m := newestMeeting(s.Press("esc"))
+		m := lastMeeting(s.Press("esc"))
 		var notice strings.Builder
 		if err := export.Markdown(&notice, paper.Conclusions(m)[0]); err != nil {
 			t.Fatal(err)
@@ -101,7 +101,7 @@ func TestPage_NoticeKeepsTypedTerms(t *testing.T) {
 		printed := strings.ReplaceAll(notice.String(), "\u00a0", " ")
 		s.Assert(strings.Contains(printed, "ông Lê An") && !strings.Contains(printed, "đồng chí"), "%s", printed)
 		s.Assert(strings.Contains(printed, signature), "the notice is not signed %s:\n%s", signature, printed)
-		s.Assert(strings.Contains(markdownMinutes(t, m), signature), "the minutes are not signed %s", signature)
+		s.Assert(strings.Contains(minutesAsMarkdown(t, m), signature), "the minutes are not signed %s", signature)
 	}
 }
 
@@ -117,7 +117,7 @@ func TestPage_FillsWindowAfterRestart(t *testing.T) {
 func TestPage_AsksForTitleBesideOrganisation(t *testing.T) {
 	s := typeOnEmptyPage(t, lang.English, "Rents stay.").Press("f4", "enter")
 	s.Press("up", "May meeting", "enter", "enter")
-	info := newestMeeting(s).Info
+	info := lastMeeting(s).Info
 	s.Assert(info.Title == "May meeting" && info.LacksOrganisation(), "the details are %+v", info)
 	s.Restart(story.StartAtHome, func(o *tui.Options) { o.Lang = lang.English })
 	s.Want("May meeting")

@@ -9,24 +9,18 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// openEmptyPage returns a story in the editor of a new English page.
-func openEmptyPage(t *testing.T) *story.Story {
-	t.Helper()
-	return story.OpenIn(t, lang.English, nil).Press("ctrl+n")
-}
-
 // wantPageText stops editing, and fails the test unless the page is open and reads want.
 func wantPageText(s *story.Story, want string) {
 	s.T.Helper()
 	s.Press("esc")
-	m := s.Backend.Replay(s.T, s.MeetingIDs()[0])
+	m := lastMeeting(s)
 	got := m.ItemText(m.Items[0])
 	s.Assert(got == want && m.Phase() == meeting.Running, "the page has %q in phase %v, want %q", got, m.Phase(), want)
 }
 
 func TestEditor_CtrlBAroundAWordDoesNotClose(t *testing.T) {
 	t.Parallel()
-	s := openEmptyPage(t).Press("The ", "ctrl+b")
+	s := typeOnEmptyPage(t, lang.English).Press("The ", "ctrl+b")
 	s.Want("Press Ctrl+B again to close the meeting.")
 	s.Press("total", "ctrl+b")
 	s.Paste(" is 5.")
@@ -36,15 +30,15 @@ func TestEditor_CtrlBAroundAWordDoesNotClose(t *testing.T) {
 
 func TestEditor_SecondCtrlBOrF4AsksToClose(t *testing.T) {
 	t.Parallel()
-	s := openEmptyPage(t).Press("Done.", "ctrl+b")
+	s := typeOnEmptyPage(t, lang.English).Press("Done.", "ctrl+b")
 	s.Program.Press("ctrl+b")
 	s.Want("Close the meeting?")
-	openEmptyPage(t).Press("Done.", "f4").Want("Close the meeting?")
+	typeOnEmptyPage(t, lang.English).Press("Done.", "f4").Want("Close the meeting?")
 }
 
 func TestEditor_CtrlUSaysHowToUndo(t *testing.T) {
 	t.Parallel()
-	s := openEmptyPage(t).Press("ctrl+u")
+	s := typeOnEmptyPage(t, lang.English).Press("ctrl+u")
 	s.WantNot("Ctrl+U")
 	s.Type("The total")
 	s.Press("ctrl+u").Want(text.DeletedNotUnderlined[lang.English])
@@ -53,7 +47,8 @@ func TestEditor_CtrlUSaysHowToUndo(t *testing.T) {
 
 func TestEditor_TabFillsTheRowsOfATable(t *testing.T) {
 	t.Parallel()
-	s := openEmptyPage(t).Press("| Item | Cost |", "enter", "Roof", "tab", "1,200", "tab", "Door", "tab", "90")
+	s := typeOnEmptyPage(t, lang.English).Press("| Item | Cost |", "enter")
+	s.Press("Roof", "tab", "1,200", "tab", "Door", "tab", "90")
 	wantPageText(s, "| Item | Cost |\n| Roof | 1,200\n| Door | 90")
 }
 
@@ -79,6 +74,6 @@ func TestReplace_KeepsLeadingCapitalForLowerCaseQuery(t *testing.T) {
 		"porch and porch": {"Roof", "tab", "porch", "ctrl+a"},
 		"eBay and eBay":   {"roof", "tab", "eBay", "ctrl+a"},
 	} {
-		wantPageText(openEmptyPage(t).Press("Roof and roof", "home", "ctrl+f").Press(keys...), want)
+		wantPageText(typeOnEmptyPage(t, lang.English).Press("Roof and roof", "home", "ctrl+f").Press(keys...), want)
 	}
 }

@@ -36,18 +36,18 @@ func wantHeadingsPrinted(s *story.Story, minutes string, printed map[string]bool
 
 func TestMinutes_OmitUnusedProposedItems(t *testing.T) {
 	s := story.OpenIn(t, lang.English, closedBoard(meeting.Templates()[0].Defaults()))
-	wantHeadingsPrinted(s, markdownMinutes(t, s.M()),
+	wantHeadingsPrinted(s, minutesAsMarkdown(t, s.M()),
 		map[string]bool{"Welcome": true, "Accounts": true, "Grants": false, "Premises": true, "Publicity": false})
 
 	createNext(s, lang.English, "")
-	next := newestMeeting(s)
+	next := lastMeeting(s)
 	footing := func(i int) meeting.Footing { return next.Footing(meeting.DefaultAgenda, next.Items[i].ID) }
 	s.Assert(footing(0) != meeting.OnlyProposed && footing(4) == meeting.OnlyProposed, "the wrong items are proposals")
 }
 
 func TestMinutes_KeepUnusedItemsThatWereNotProposals(t *testing.T) {
 	s := story.OpenIn(t, lang.English, closedBoard())
-	wantHeadingsPrinted(s, markdownMinutes(t, s.M()), map[string]bool{"Grants": true, "Publicity": true})
+	wantHeadingsPrinted(s, minutesAsMarkdown(t, s.M()), map[string]bool{"Grants": true, "Publicity": true})
 }
 
 func TestMinutes_OmitUnusedHeadingsOfLastPage(t *testing.T) {
@@ -55,7 +55,7 @@ func TestMinutes_OmitUnusedHeadingsOfLastPage(t *testing.T) {
 	s.Press("ctrl+r", "down", "Rents stay.", "f8")
 	s.WantNot("not reached", "approv")
 	s.Press("enter")
-	wantHeadingsPrinted(s, markdownMinutes(t, newestMeeting(s)), map[string]bool{
+	wantHeadingsPrinted(s, minutesAsMarkdown(t, lastMeeting(s)), map[string]bool{
 		"Minutes of 18": false, "book the hall": true, "Water": false,
 		"2. Rents": true, "Spring tidy": false,
 	})

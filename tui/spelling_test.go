@@ -142,10 +142,10 @@ func TestSpelling_RightClickOffersCorrectionsAndElsewherePastes(t *testing.T) {
 		o.Clipboard = func() (string, error) { return " chung", nil }
 	})
 	rightClick := func(word string) {
-		y := slices.Index(strings.Split(s.Screen(), "\n"), s.LineWith(word))
-		before, _, _ := strings.Cut(s.LineWith(word), word)
+		at := pointerAt(s, word)
+		at.Button = tea.MouseRight
 		s.Wait(1)
-		s.Send(tea.MouseClickMsg{X: ansi.StringWidth(before), Y: y, Button: tea.MouseRight})
+		s.Send(tea.MouseClickMsg(at))
 	}
 	s.Press("Về ngiệp vụ và hoatj động")
 	rightClick("ngiệp")

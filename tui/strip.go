@@ -57,7 +57,7 @@ func (a *App) focusedPrivateInput() privateInput {
 	return privateInput{a.screens.index, s.Input.Label, s.Input.Part}
 }
 
-// A drawnStrip is the rendered form of the control strip, the secretary's three
+// A drawnStrip is the rendered form of the control strip, the secretary's
 // rows below the audience's slide.
 type drawnStrip struct {
 	rows         []string    // the message, followed by the rows of the strip

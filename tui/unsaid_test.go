@@ -33,8 +33,8 @@ func proposedBoard(writtenUp bool) []meeting.Body {
 // meeting have each text that maps to true, and none of the others.
 func wantInDocuments(s *story.Story, printed map[string]bool) {
 	s.T.Helper()
-	m := newestMeeting(s)
-	wantHeadingsPrinted(s, markdownMinutes(s.T.(*testing.T), m)+fmt.Sprint(paper.Conclusions(m)), printed)
+	m := lastMeeting(s)
+	wantHeadingsPrinted(s, minutesAsMarkdown(s.T.(*testing.T), m)+fmt.Sprint(paper.Conclusions(m)), printed)
 }
 
 func TestWriteUp_ApologiesAreNotAnAttendance(t *testing.T) {
@@ -71,20 +71,20 @@ func TestWriteUp_OmitsEmptyProposedItemUnlessTicked(t *testing.T) {
 
 func TestPage_ConclusionsNameNoChairUnlessThereIsOne(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.Vietnamese, nil).Press("ctrl+n", "Kết luận: Mua loa", "enter", "esc")
+	s := typeOnEmptyPage(t, lang.Vietnamese).Press("Kết luận: Mua loa", "enter", "esc")
 	wantInDocuments(s, map[string]bool{"Cuộc họp kết luận như sau": true, "chủ trì": false, "Chủ trì cuộc": false})
 }
 
 func TestPage_PrintsStartFromDetails(t *testing.T) {
 	t.Parallel()
 	for _, daysAgo := range []int{0, 3} {
-		s := story.OpenIn(t, lang.English, nil).Press("ctrl+n", "# Water", "enter", "# Rents", "enter", "Up.", "esc")
-		info := newestMeeting(s).Info
+		s := typeOnEmptyPage(t, lang.English).Press("# Water", "enter", "# Rents", "enter", "Up.", "esc")
+		info := lastMeeting(s).Info
 		day := info.Start.In(info.Locale.Zone()).AddDate(0, 0, -daysAgo)
 		s.Find(text.InfoName[lang.English])
 		s.Press("enter", "enter", "01:11 "+day.Format("2/1/2006"), "ctrl+s")
 		wantInDocuments(s, map[string]bool{day.Format("2 January 2006") + " at 1.11 am": true})
-		m := newestMeeting(s)
+		m := lastMeeting(s)
 		later := m.DayAndTimeToDisplay(m.Items[1].Spans[0].From)
 		s.Assert(later.Time.Format("15:04") != "01:11", "the second item has the time of the opening")
 	}

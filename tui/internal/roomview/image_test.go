@@ -228,16 +228,19 @@ func checkTexts(t *rapid.T, d canvas.Drawing, size image.Point) (all string) {
 	return all
 }
 
+// sizeOf returns the size of the first text of d that starts with prefix.
+func sizeOf(d canvas.Drawing, prefix string) float64 {
+	i := slices.IndexFunc(d.Texts, func(s canvas.Text) bool { return strings.HasPrefix(s.Text, prefix) })
+	return d.Texts[i].Size
+}
+
 // At a third of its size, the slide still has type of 9 pixels and bars of 2.
 func TestLayOutImage_ThirteenUnitsAreLarge(t *testing.T) {
 	p := unitCount(9)
 	d, label, _ := layOutImage(testFrame(120, 27, false), p, nil, image.Pt(1200, 540), 0)
-	sizeOf := func(prefix string) float64 {
-		i := slices.IndexFunc(d.Texts, func(s canvas.Text) bool { return strings.HasPrefix(s.Text, prefix) })
-		return d.Texts[i].Size
-	}
-	if names := sizeOf("Thanh tra"); label != "" || names < 27 || sizeOf(p.Heading) <= sizeOf("Đã kiểm") {
-		t.Errorf("page %q, names of %v pixels, heading of %v", label, names, sizeOf(p.Heading))
+	names, heading := sizeOf(d, "Thanh tra"), sizeOf(d, p.Heading)
+	if label != "" || names < 27 || heading <= sizeOf(d, "Đã kiểm") {
+		t.Errorf("page %q, names of %v pixels, heading of %v", label, names, heading)
 	}
 	for _, b := range d.Boxes {
 		if b.Ink == inkTrack && b.H < 6 {
@@ -268,11 +271,7 @@ func TestLayOutImage_AwardIsNotSmallestText(t *testing.T) {
 			p.Details = []string{"Qz", "Qzz"}
 			for _, p.Heading = range []string{p.Heading, long} {
 				d, _, _ := layOutImage(testFrame(1, 1, false), p, nil, size, 0)
-				sizeOf := func(prefix string) float64 {
-					hasPrefix := func(s canvas.Text) bool { return strings.HasPrefix(s.Text, prefix) }
-					return d.Texts[slices.IndexFunc(d.Texts, hasPrefix)].Size
-				}
-				if award, detail := sizeOf("Đề nghị"), sizeOf("Qz"); award <= detail {
+				if award, detail := sizeOf(d, "Đề nghị"), sizeOf(d, "Qz"); award <= detail {
 					t.Errorf("%s at %v: %q has %v pixels, and a detail %v", name, size, p.Heading, award, detail)
 				}
 			}

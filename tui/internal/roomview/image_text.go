@@ -81,9 +81,9 @@ func (p *panel) place(other panel, x, y float64) {
 }
 
 // wrap breaks a paragraph into the fewest lines that fit the given width.
-// Bold lines, which hold names and headings, get similar lengths, or end at a dash
-// if that needs no further line. A word that is too wide is split at its
-// no-break spaces, and otherwise stays too wide.
+// Bold or centred lines get similar lengths, or end at a dash if that needs no
+// further line. A word that is too wide is split at its no-break spaces, and
+// otherwise stays too wide.
 func (s textStyle) wrap(paragraph string, width float64) []string {
 	var words []string
 	for _, word := range strings.FieldsFunc(paragraph, func(r rune) bool { return r <= ' ' }) {

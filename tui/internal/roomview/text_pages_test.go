@@ -10,9 +10,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/terminal"
 )
 
 // randomOutline returns headings and points of random lengths, in which no word repeats.
@@ -48,11 +46,10 @@ func TestPaginateText_KeepsEveryWordInOrderOnShortPages(t *testing.T) {
 					got, seen[heading] = append(got, heading), true
 				}
 			}
-			used := 0
 			for _, point := range page.points {
-				got, used = append(got, point.Text), used+lineCount(point)
+				got = append(got, point.Text)
 			}
-			if used > pageLines {
+			if used := totalLines(page.points); used > pageLines {
 				t.Fatalf("seed %d: a page has %d lines", seed, used)
 			}
 		}
@@ -103,8 +100,7 @@ func TestOutlineOf_LabelsCellsOfTable(t *testing.T) {
 }
 
 func TestDraw_ShowsWholePageOfTextInSmallestWindow(t *testing.T) {
-	term := terminal.New("dark")
-	f := term.NewFrame(lang.Vietnamese).WithSize(80, 17)
+	f := testFrame(80, 17, false)
 	for seed := range uint64(20) {
 		for _, page := range paginateText("", randomOutline(rand.New(rand.NewPCG(seed, 0)))) {
 			p := Picture{Overline: page.overline, Heading: page.heading, Points: page.points}

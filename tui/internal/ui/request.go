@@ -71,8 +71,7 @@ type Reply struct {
 
 // ReadTextFile is a request to let the user choose a file with an agenda, and
 // to call the function with its text and a sentence about any content that was
-// lost. The text keeps the levels and labels of an agenda. The function's request
-// is handled, or its error is shown.
+// lost. The function's request is handled, or its error is shown.
 type ReadTextFile func(content string, dropped lang.Text) (request.Request, error)
 
 // WithContext is a request to call the function with the current Context and to

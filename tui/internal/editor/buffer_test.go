@@ -265,6 +265,21 @@ func TestBuffer_Keys(t *testing.T) {
 	}
 }
 
+func TestReplaceAll_KeepsNotesPrivate(t *testing.T) {
+	t.Parallel()
+	s := newSession(t)
+	s.GoToSection(meeting.ItemSection("two"))
+	s.InsertPastedText("Due 1/2\n// ask by 3/4\n")
+	s.ReplaceAll(Query{Text: "/", WholeWords: true}, "-")
+	if got := s.EditsSinceLoad().ChangedText(); !strings.Contains(got, "Due 1-2") || strings.Contains(got, "ask") {
+		t.Errorf("the record would get %q", got)
+	}
+	notes := DecodePrivateNotes(s.EncodePrivateNotes())
+	if len(notes) != 1 || notes[0].Text != "// ask by 3-4" {
+		t.Errorf("the notes are %+v", notes)
+	}
+}
+
 func TestChange_DraftOmitsUnchangedLines(t *testing.T) {
 	t.Parallel()
 	s := newSession(t)

@@ -119,7 +119,8 @@ func (b *Buffer) Replace(query Query, replacement string) (ok bool) {
 }
 
 // ReplaceAll replaces every match of query, except in passages about votes that
-// are still open. count is the number of replacements.
+// are still open. It spares the "//" of a private note and any list marker before it,
+// because the note would otherwise be recorded. count is the number of replacements.
 //
 // Passages that thuky generated are normally read-only. ReplaceAll makes such a
 // passage editable if it contains a match. rewordedEntries is the number of
@@ -136,6 +137,9 @@ func (b *Buffer) ReplaceAll(query Query, replacement string) (count, rewordedEnt
 			}
 			if r := &b.rows[i]; r.origin != generated {
 				for _, at := range slices.Backward(find(r.text)) {
+					if r.private && at[0] < strings.Index(r.text, "//")+len("//") {
+						break
+					}
 					r.text = r.text[:at[0]] + query.replacementFor(r.text[at[0]:at[1]], replacement) + r.text[at[1]:]
 					count++
 				}

@@ -215,6 +215,17 @@ func (b *Buffer) firstRowOfSection(section meeting.SectionID) int {
 	return slices.IndexFunc(b.rows, func(r row) bool { return r.section == section })
 }
 
+// loadedItem returns the agenda item of a section as it was last loaded. It returns nil
+// if the section is no item, or is not saved yet.
+func (b *Buffer) loadedItem(section meeting.SectionID) *meeting.Item {
+	for _, s := range b.read {
+		if s.ID == section {
+			return s.Item
+		}
+	}
+	return nil
+}
+
 // isInSection reports whether there is a row at the given index, and it belongs to
 // the section.
 func (b *Buffer) isInSection(rowIndex int, section meeting.SectionID) bool {

@@ -116,11 +116,8 @@ func (c MinutesChange) ToMinutesEditedEvent(
 	details := c.detailLines(m, idPrefix)
 	edit, changed := paper.DiffMinutes(c.read, c.wantWithDetailsFrom(withPeopleOf(m, details)))
 	if changed && m.Head().Seq != c.seq {
-		count, seen := 0, c.lastEventSeqAccountedFor(m, earlierSaveAttempts)
-		edit, conflicts = paper.MergeEdit(m, edit, seen, func() meeting.ID {
-			count++
-			return idPrefix + meeting.ID("-"+strconv.Itoa(count))
-		})
+		seen := c.lastEventSeqAccountedFor(m, earlierSaveAttempts)
+		edit, conflicts = paper.MergeEdit(m, edit, seen, numberedIDs(idPrefix+"-"))
 	}
 	edit.Headings = c.headings
 	for _, l := range details {
@@ -129,6 +126,15 @@ func (c MinutesChange) ToMinutesEditedEvent(
 		}
 	}
 	return edit, conflicts
+}
+
+// numberedIDs returns a function that returns prefix followed by 1, then by 2, and so on.
+func numberedIDs(prefix meeting.ID) func() meeting.ID {
+	count := 0
+	return func() meeting.ID {
+		count++
+		return prefix + meeting.ID(strconv.Itoa(count))
+	}
 }
 
 // wantWithDetailsFrom returns a copy of c.want in which each changed action has

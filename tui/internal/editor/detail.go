@@ -3,7 +3,6 @@ package editor
 import (
 	"reflect"
 	"slices"
-	"strconv"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -33,11 +32,7 @@ func (b *Buffer) entryForDetail(index int, line label.Line, belowHeading bool) *
 // detailLines returns what the changed and deleted lines of c state about the meeting
 // m. A line under a confidential item states nothing, because the details are public.
 func (c MinutesChange) detailLines(m *meeting.Meeting, idPrefix meeting.ID) (lines []meeting.DetailLine) {
-	count := 0
-	newID := func() meeting.ID {
-		count++
-		return idPrefix + meeting.ID("-p"+strconv.Itoa(count))
-	}
+	newID := numberedIDs(idPrefix + "-p")
 	read, wanted := entriesByKey(c.read), map[meeting.EntryKey]bool{}
 	for _, s := range c.want {
 		isPublic := c.isPublic(m, s.ID.AgendaItemID())

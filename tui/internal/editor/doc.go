@@ -26,5 +26,5 @@
 // key, and cannot mix read-only lines with editable ones.
 //
 // The package may import meeting and its subpackages, and the UI packages
-// dialog, label, request, review, spelling, text, theme and widget.
+// dialog, label, numbering, request, review, spelling, text, theme and widget.
 package editor

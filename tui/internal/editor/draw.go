@@ -178,10 +178,8 @@ func (v view) linesAboveEntry(index int) (lines []string) {
 // sectionLabel returns the label to draw above a section of the minutes that
 // has no heading of its own, such as "Conclusions".
 func (v view) sectionLabel(id meeting.SectionID) string {
-	for _, s := range v.read {
-		if s.ID == id && s.Item != nil {
-			return s.Item.Heading()
-		}
+	if it := v.loadedItem(id); it != nil {
+		return it.Heading()
 	}
 	return v.f.T(cmp.Or(text.SectionHints[id], text.SectionNames[id]))
 }

@@ -21,10 +21,8 @@ func (v view) frameTag(index int) string {
 	r := v.rows[index]
 	if r.heads != "" {
 		number := ""
-		for _, s := range v.read {
-			if s.ID == r.heads {
-				number = s.Item.ShownNumber()
-			}
+		if it := v.loadedItem(r.heads); it != nil {
+			number = it.ShownNumber()
 		}
 		return strings.TrimSpace(v.f.T(text.TagItem, number))
 	}

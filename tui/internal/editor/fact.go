@@ -201,6 +201,18 @@ func (b *Buffer) FactAtCursor(m *meeting.Meeting) (label.Kind, meeting.Fact) {
 	return kind, s.Fact
 }
 
+// ActionAboveBlankLine returns the action of m that is directly above the cursor, if
+// the cursor's line has no words yet.
+func (b *Buffer) ActionAboveBlankLine(m *meeting.Meeting) (_ meeting.Fact, found bool) {
+	if r := b.cursorRow(); b.cursor.row == 0 || strings.TrimSpace(r.text) != string(r.marker) {
+		return meeting.Fact{}, false
+	}
+	above := *b
+	above.cursor = position{row: b.cursor.row - 1}
+	kind, fact := above.FactAtCursor(m)
+	return fact, kind == label.Action
+}
+
 // AssignAction sets the owner and due date of the action at the cursor, which
 // belongs to m. It does nothing on any other entry.
 func (b *Buffer) AssignAction(m *meeting.Meeting, owner, due string) {

@@ -18,16 +18,15 @@ func (b *Buffer) preparedItem(r row) (_ *meeting.Item, number string) {
 	if r.read == nil || !r.isHeading() || r.omit || len(r.read.GeneratedLines) != 1 {
 		return nil, ""
 	}
-	for _, s := range b.read {
-		if s.ID == r.section && s.Item != nil && !s.Item.Untitled {
-			number = strings.TrimSuffix(s.Item.Heading(), s.Item.Name)
-			if !strings.HasPrefix(withoutEmphasis(r.read.GeneratedLines[0]), number) {
-				number = "" // the minutes print no numbers
-			}
-			return s.Item, number
-		}
+	it := b.loadedItem(r.section)
+	if it == nil || it.Untitled {
+		return nil, ""
 	}
-	return nil, ""
+	number = b.itemNumber(r.section)
+	if !strings.HasPrefix(withoutEmphasis(r.read.GeneratedLines[0]), number) {
+		return it, "" // the minutes print no numbers
+	}
+	return it, number
 }
 
 // openPreparedHeading makes the cursor's row editable, if it is the generated heading

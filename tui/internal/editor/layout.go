@@ -122,7 +122,7 @@ func (l *layout) wrapRow(index int) []wrappedLine {
 
 // taggedKind returns the kind that the right margin names beside the row at index,
 // or label.Text if it names none. It names the kind of an entry only once, beside
-// the first row of the fact's own words.
+// the first row of the fact's own words. label.Present stands for any detail.
 func (l *layout) taggedKind(index int) label.Kind {
 	r := l.rows[index]
 	switch {

@@ -76,8 +76,7 @@ func entriesByKey(sections []paper.Section) map[meeting.EntryKey]*paper.Entry {
 // editor last loaded the minutes. loaded is nil for a passage that has never
 // been saved.
 func entryRows(section meeting.SectionID, state paper.EntryState, loaded *paper.Entry) []row {
-	e := &entry{key: state.Key, section: section, omit: state.Omit, read: loaded}
-	e.fact = state.Fact
+	e := &entry{key: state.Key, section: section, omit: state.Omit, read: loaded, fact: state.Fact}
 	if e.isFact() && len(state.Lines) > 0 {
 		e.factLines = state.Lines
 	}

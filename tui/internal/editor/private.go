@@ -49,9 +49,8 @@ func (b *Buffer) placedNotes() (notes []placedNote) {
 	return notes
 }
 
-// insertNotes puts private notes among the rows, which have none. A note goes to
-// the end of its section if the entry above it is gone, and after the items if its
-// section is gone.
+// insertNotes puts private notes among the rows. A note goes to the end of its
+// section if the entry above it is gone, and after the items if its section is gone.
 func (b *Buffer) insertNotes(notes []placedNote) {
 	for _, n := range notes {
 		if b.firstRowOfSection(n.section) < 0 {
@@ -102,8 +101,8 @@ func DecodePrivateNotes(encoded string) (notes []PrivateNote) {
 	return notes
 }
 
-// RestorePrivateNotes adds notes to a Buffer that has loaded the minutes and has
-// no notes yet. It does not count as an edit.
+// RestorePrivateNotes adds notes to a Buffer that has loaded the minutes. It does
+// not count as an edit.
 func (b *Buffer) RestorePrivateNotes(notes []PrivateNote) {
 	placed := make([]placedNote, len(notes))
 	for i, n := range notes {

@@ -65,10 +65,8 @@ func (l *layout) shapeOfRow(index int) shape {
 // itemNumber returns the text that the minutes print before the name of the item
 // with the given section, such as "2. ". It returns "" if the item is not saved yet.
 func (b *Buffer) itemNumber(section meeting.SectionID) string {
-	for _, s := range b.read {
-		if s.ID == section {
-			return strings.TrimSuffix(s.Item.Heading(), s.Item.Name)
-		}
+	if it := b.loadedItem(section); it != nil {
+		return strings.TrimSuffix(it.Heading(), it.Name)
 	}
 	return ""
 }

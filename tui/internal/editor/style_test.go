@@ -175,12 +175,10 @@ func TestTab_KeepsQuantityThatStartsLine(t *testing.T) {
 }
 
 func TestInsertLines_KeepsTablesApart(t *testing.T) {
+	t.Parallel()
 	s := newPage(t, "| a | b |")
 	s.InsertLines([]string{"| c | d | e |"})
-	var got []string
-	for _, r := range s.rows {
-		got = append(got, r.text)
-	}
+	got := rowTexts(s.rows)
 	if want := []string{"| a | b |", "", "| c | d | e |"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -45,7 +45,7 @@ type Editor struct {
 	seen       editor.Revision         // the revision that typedIn and draft are for
 	attempted  editor.Revision         // the last revision that Save tried to record
 	attempts   []meeting.MinutesEdited // the payloads of the saves since the last success
-	savedNote  meeting.Body            // the note of a speech that Save last recorded
+	savedFirst meeting.Body            // the note of a speech or new item name that Save last recorded
 	saveAtOnce bool                    // a heading or a detail was finished, which other screens show
 	draft      string
 }

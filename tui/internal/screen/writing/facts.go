@@ -4,7 +4,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/editor"
 	"thuky/tui/internal/label"
 	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/decisions"
@@ -43,20 +42,6 @@ func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 	section := e.buffer.MinutesEntryAtCursor().Section
 	return ui.DialogAction(keys, text.ActionAdd, nil,
 		func() dialog.Dialog { return decisions.NewPlacedDirectiveForm(c, section, e.moveCursorBelowEntry) })
-}
-
-// EncodePrivateNotes returns the private notes, encoded for autosaving under
-// [ui.PrivateNotesDraftKey]. ok is false if the editor has not loaded them.
-func (e *Editor) EncodePrivateNotes() (encoded string, ok bool) {
-	if e.buffer == nil {
-		return "", false
-	}
-	return e.buffer.EncodePrivateNotes(), true
-}
-
-// restorePrivateNotes adds the autosaved private notes to a new buffer.
-func (e *Editor) restorePrivateNotes(c *ui.Context) {
-	e.buffer.RestorePrivateNotes(editor.DecodePrivateNotes(c.Draft(ui.PrivateNotesDraftKey)))
 }
 
 // haveFactsChanged reports whether an action or decision differs between two

@@ -52,10 +52,10 @@ func (e *Editor) withoutUnusedSections(m *meeting.Meeting, sections []paper.Sect
 // closingTimeKey identifies the sentence that says when the meeting closed.
 const closingTimeKey = "end/time"
 
-// warnOfFixedAttendance returns a request that warns if the saved edit has a line about
+// warnOfUnrecordedPeople returns a request that warns if the saved edit has a line about
 // people that the record could not follow, because a vote has opened or because part
 // of the line names nobody.
-func warnOfFixedAttendance(c *ui.Context, edit meeting.MinutesEdited) request.Request {
+func warnOfUnrecordedPeople(c *ui.Context, edit meeting.MinutesEdited) request.Request {
 	isAttendance := func(l meeting.DetailLine) bool { return l.Key.Detail().IsAttendance() }
 	isTooLate := len(c.Meeting.Rounds) > 0 && slices.ContainsFunc(edit.Details, isAttendance)
 	if isTooLate && !c.Meeting.IsStatedByLines(meeting.PresentDetail) {

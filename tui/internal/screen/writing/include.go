@@ -74,11 +74,10 @@ func (e *Editor) insertionPointPicker(c *ui.Context, r insertedFile) dialog.Dial
 		option(text.IncludeAnnex, c.T(text.IncludeAnnexNote),
 			func() { e.buffer.AddAnnex(r.annexLines()) }, r.summary(c, r.lines)),
 	}
-	if changes == "" {
-		return dialog.NewPick(r.fileName, options, nil)
+	if changes != "" {
+		options = append(options, option(text.IncludeUnchanged, c.T(text.IncludeUnchangedNote),
+			func() { e.buffer.InsertLines(r.lines) }, r.summary(c, r.lines)))
 	}
-	options = append(options, option(text.IncludeUnchanged, c.T(text.IncludeUnchangedNote),
-		func() { e.buffer.InsertLines(r.lines) }, r.summary(c, r.lines)))
 	return dialog.NewPick(r.fileName, options, nil)
 }
 

@@ -25,3 +25,17 @@ func (e *Editor) KeepPrivateNotes(c *ui.Context, r ui.KeepPrivateNotes) {
 	}
 	e.buffer.AddPrivateNotes(notes)
 }
+
+// EncodePrivateNotes returns the private notes, encoded for autosaving under
+// [ui.PrivateNotesDraftKey]. ok is false if the editor has not loaded them.
+func (e *Editor) EncodePrivateNotes() (encoded string, ok bool) {
+	if e.buffer == nil {
+		return "", false
+	}
+	return e.buffer.EncodePrivateNotes(), true
+}
+
+// restorePrivateNotes adds the autosaved private notes to a new buffer.
+func (e *Editor) restorePrivateNotes(c *ui.Context) {
+	e.buffer.RestorePrivateNotes(editor.DecodePrivateNotes(c.Draft(ui.PrivateNotesDraftKey)))
+}

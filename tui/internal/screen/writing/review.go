@@ -44,7 +44,7 @@ func (e *Editor) stopAction(c *ui.Context) ui.Action {
 		name, back = text.CorrectionBack, e.suggestion.Back
 	}
 	return ui.Action{Keys: []string{"esc", "ctrl+s"}, Name: name, Do: func() request.Request {
-		e.editing, e.suggestion = false, nil
+		e.StopEditing()
 		return e.Save(c, back) // there is unsaved text only if a save has failed
 	}}
 }

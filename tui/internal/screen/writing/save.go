@@ -76,16 +76,16 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 		return afterSave
 	}
 	e.buffer.CloseRenamedHeadings(c.Meeting)
-	change, note := e.changeToSave(c)
+	change, first := e.changeToSave(c)
 	revision := e.buffer.Revision()
 	e.attempted, e.modifiedAt, e.saveAtOnce = revision, c.Now, false
 	if rename, ok := e.buffer.RenamedItem(c.Meeting); ok && c.Meeting.Check(rename, c.Now) == nil {
-		note = rename // like the note of a speech, it has an event of its own
+		first = rename // like the note of a speech, it has an event of its own
 	}
-	if note != nil {
-		e.savedNote = note
+	if first != nil {
+		e.savedFirst = first
 		e.buffer.ClearUndoHistory() // from now on, undo reverses the event
-		return ui.Record{Body: note, Then: e.saveLatestTextRequest(afterSave), MayPublish: true}
+		return ui.Record{Body: first, Then: e.saveLatestTextRequest(afterSave), MayPublish: true}
 	}
 	earlier, id := e.attempts, c.NewID()
 	edit, conflicts := change.ToMinutesEditedEvent(c.Meeting, id, earlier...)
@@ -105,7 +105,7 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 		}
 		e.buffer.MoveCursorToConflictCopy(conflicts)
 		e.markSaved(c, revision)
-		return request.Batch{afterSave, warnOfFixedAttendance(c, edit), reportConflicts(c, conflicts)}
+		return request.Batch{afterSave, warnOfUnrecordedPeople(c, edit), reportConflicts(c, conflicts)}
 	}
 	rebuild := func(m *meeting.Meeting) (meeting.Body, error) {
 		edit, conflicts = change.ToMinutesEditedEvent(m, id, earlier...)
@@ -120,7 +120,7 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 // IsPartOfSave reports whether r comes from [Editor.Save], and so must not wait for
 // the editor's text to be saved.
 func (e *Editor) IsPartOfSave(r ui.Record) bool {
-	return r.DraftKey == ui.MinutesDraftKey || r.Body == e.savedNote
+	return r.DraftKey == ui.MinutesDraftKey || r.Body == e.savedFirst
 }
 
 // Autosave returns a request that stores any unsaved text in the meeting

@@ -11,13 +11,12 @@ import (
 
 // LineStatus returns the text for the status line. It describes a private note or an
 // action at the cursor, or an action that was just finished without an owner or a due
-// date. Otherwise it says if the meeting has not opened, or returns "".
+// date. Otherwise it says if the meeting has not opened, or returns "". The audience
+// must not see the result.
 func (e *Editor) LineStatus(c *ui.Context) string {
 	switch kind, fact := e.buffer.FactAtCursor(c.Meeting); kind {
 	case label.Private:
-		if !c.VisibleToRoom {
-			return c.T(text.LinePrivate)
-		}
+		return c.T(text.LinePrivate)
 	case label.Action:
 		if d := e.recordedActionAtCursor(c.Meeting); d != nil && d.Done {
 			return ui.JoinParts(describeAssignment(c, fact), c.T(text.LineDone))

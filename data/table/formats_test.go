@@ -1,6 +1,7 @@
 package table_test
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"strings"
@@ -106,6 +107,19 @@ func TestRead_KeepsSingleRowsOfSplitWordTable(t *testing.T) {
 	must(t, err)
 	if got := describeLines(sheets[0]); got != "1:STT|Đơn vị 3:1|Vụ A 4:2|Vụ B 6:Trang 2 7:3|Vụ C" {
 		t.Error(got)
+	}
+}
+
+func TestRows_OmitsParagraphsOutsideWordTables(t *testing.T) {
+	body := wordTable("paper|invalid|Ann", "1||x") + wordParagraphs("Page 2") + wordTable("2||x", "3||x") +
+		wordParagraphs("Signed by the tellers")
+	var firstCells []string
+	for line, err := range data.Rows("a.docx", bytes.NewReader(newDOCX(t, body))) {
+		must(t, err)
+		firstCells = append(firstCells, line.Cells[0])
+	}
+	if got := strings.Join(firstCells, ", "); got != "paper, 1, 2, 3" {
+		t.Errorf("the rows begin with %s", got)
 	}
 }
 

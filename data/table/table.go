@@ -210,9 +210,11 @@ func Rows(path string, in io.Reader) iter.Seq2[roster.Line, error] {
 }
 
 // activeSheetLines returns the lines of the active worksheet, padded to equal
-// width. It fails if any line fails checkNoHiddenData.
+// width. It omits the paragraphs outside the tables of a Word document, and fails
+// if any line fails checkNoHiddenData.
 func activeSheetLines(sheets []roster.Sheet) ([]roster.Line, error) {
 	s, width := sheets[slices.IndexFunc(sheets, func(s roster.Sheet) bool { return s.Open })], 0
+	s.Lines = slices.DeleteFunc(s.Lines, func(line roster.Line) bool { return line.Outside })
 	for _, line := range s.Lines {
 		if err := checkNoHiddenData(s, line); err != nil {
 			return nil, err

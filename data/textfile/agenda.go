@@ -135,10 +135,7 @@ func describeUnreadCells(sheets []roster.Sheet, active int) lang.Text {
 			parts = append(parts, lang.Text{"cột ẩn thứ %d", "hidden column %d"}.With(column+1))
 		}
 	}
-	if len(parts) == 0 {
-		return lang.Text{}
-	}
-	return lang.Text{"Đã lược bỏ: %s.", "Left out: %s."}.With(lang.Join(parts, ", "))
+	return describeLeftOut(parts)
 }
 
 // formatAgendaLine returns s with asterisks if it is bold. It escapes any that s
@@ -163,9 +160,7 @@ var (
 // links, HTML and escapes. A list that is written "1.", "1.", "1." is numbered
 // as it would be displayed, whatever numbers follow.
 func (b *builder) markdownAgendaLines(markdown string) []string {
-	for _, at := range htmlComment().FindAllStringIndex(markdown, maxGaps+1) {
-		b.gaps = append(b.gaps, 1+strings.Count(markdown[:at[0]], "\n"))
-	}
+	hasGap := linesWithComments(markdown)
 	markdown = htmlComment().ReplaceAllStringFunc(markdown, func(comment string) string {
 		b.dropped.Comments++
 		return strings.Repeat("\n", strings.Count(comment, "\n"))
@@ -194,9 +189,38 @@ func (b *builder) markdownAgendaLines(markdown string) []string {
 		case isUnderlined && rest != "" && !markup.IsTableRow(rest):
 			mark = map[byte]string{'=': "# ", '-': "## "}[lines[i+1][0]]
 		}
+		before := b.dropped
 		lines[i] = indent + mark + b.simplifyMarkdown(inline, rest)
+		hasGap[i] = hasGap[i] || b.dropped != before
 	}
+	b.gaps = paragraphNumbers(lines, hasGap)
 	return lines
+}
+
+// linesWithComments reports for each line of Markdown whether a comment starts in it.
+func linesWithComments(markdown string) []bool {
+	found := make([]bool, 1+strings.Count(markdown, "\n"))
+	line, counted := 0, 0
+	for _, at := range htmlComment().FindAllStringIndex(markdown, -1) {
+		line, counted = line+strings.Count(markdown[counted:at[0]], "\n"), at[0]
+		found[line] = true
+	}
+	return found
+}
+
+// paragraphNumbers returns the numbers of the paragraphs in or before which the chosen
+// lines are. Each line with text is a paragraph, and the first is number 1.
+func paragraphNumbers(lines []string, chosen []bool) (numbers []int) {
+	next := 1
+	for i, line := range lines {
+		if chosen[i] {
+			numbers = append(numbers, next)
+		}
+		if strings.TrimSpace(line) != "" && !underline().MatchString(line) {
+			next++
+		}
+	}
+	return slices.Compact(numbers)
 }
 
 // simplifyMarkdown returns a line of Markdown in which only asterisks, bars and

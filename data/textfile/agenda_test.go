@@ -37,6 +37,15 @@ func TestReadAgenda_WorksheetKeepsRowNumbersAndNamesWhatItSkips(t *testing.T) {
 	}
 }
 
+func TestReadAgenda_MarkdownNamesParagraphsThatLoseContent(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "agenda.md")
+	fixture.Write(t, path, []byte("Oak Club\n===\n\n1. Rents\n2. Roof ![plan](a.png)\n3. Close <!-- ask\nAlma -->"))
+	const want = "Left out: 1 picture, 1 comment. See paragraphs 3, 4 of the file."
+	if _, dropped, err := ReadAgenda(path); err != nil || dropped[lang.English] != want {
+		t.Errorf("got %q, %v; want %q", dropped[lang.English], err, want)
+	}
+}
+
 func TestMarkdownAgendaLines_ListOfOnesSurvivesOtherNumber(t *testing.T) {
 	got := new(builder).markdownAgendaLines("1. Rents\n1. Roof\n2. Barn\n1. Close")
 	if want := []string{"1. Rents", "2. Roof", "3. Barn", "4. Close"}; !slices.Equal(got, want) {

@@ -46,6 +46,12 @@ func (d Dropped) DescribeLostContent() lang.Text {
 	add(d.Prompts, lang.Text{"%d ô chưa điền", "%d unfilled form field(s)"})
 	add(d.Merges, lang.Text{"việc gộp ô ở %d chỗ", "the merging of cells in %d place(s)"})
 	add(d.Grids, lang.Text{"khung của %d bảng", "the grid of %d table(s)"})
+	return describeLeftOut(parts)
+}
+
+// describeLeftOut returns a sentence that lists parts as left out. It is empty if
+// there are none.
+func describeLeftOut(parts []lang.Text) lang.Text {
 	if len(parts) == 0 {
 		return lang.Text{}
 	}

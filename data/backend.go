@@ -141,7 +141,7 @@ func (Backend) ReadText(path string) (lines []string, dropped lang.Text, err err
 }
 
 // ReadOutline is like ReadText, but keeps the depth of headings and the labels
-// and indentation of nested lists, which an agenda needs.
+// and indentation of nested lists.
 func (Backend) ReadOutline(path string) (lines []string, dropped lang.Text, err error) {
 	text, err := textfile.Read(path)
 	return text.Outline, text.DescribeLostContent(), err

@@ -81,7 +81,7 @@ func printPageCSS(d paper.Document, p pageLayout) string {
 		orientation = "landscape"
 	}
 	edge, size := "top", p.typography.style(p.typography.headerFooterStyle).size
-	if p.typography.headerFooterStyle == styleFooter {
+	if p.typography.numberEdge() == footEdge {
 		edge = "bottom"
 	}
 	boxes := func(margin headerFooter) (css string) {

@@ -200,7 +200,7 @@ func (p *pdfRenderer) drawHeadersAndFooters() {
 	typography, pages := p.page.typography, p.canvas.PageNo()
 	left, textWidth := mmToPoints(p.page.left), mmToPoints(p.page.textWidth())
 	top, size := mmToPoints(typography.headerFooterOffset), float64(typography.style(typography.headerFooterStyle).size)
-	if typography.headerFooterStyle == styleFooter {
+	if typography.numberEdge() == footEdge {
 		top = mmToPoints(p.page.height-typography.headerFooterOffset) - pdfLineHeight*size
 	}
 	draw := func(text string, bold bool, align paper.Align) {

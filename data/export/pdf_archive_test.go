@@ -156,5 +156,4 @@ func TestPDF_ConformsToPDFA(t *testing.T) {
 	if err != nil || strings.TrimSpace(problems) != "" {
 		t.Errorf("verapdf: %v\n%s", err, problems)
 	}
-	t.Logf("%d files", len(paths))
 }

@@ -2,7 +2,6 @@ package command
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -86,8 +85,7 @@ func TestPage_GivesItsFactsAndPDF(t *testing.T) {
 		{lang.English, time.UTC, "Hill Lane Allotment Society", "cousin"},
 		{lang.Vietnamese, meeting.Zone, "Tổ Văn phòng", "còn nợ"},
 	} {
-		notes, err := os.ReadFile(filepath.Join("testdata", "page", "notes-"+page.lang.String()+".txt"))
-		fixture.Must(t, err)
+		notes := fixture.Read(t, filepath.Join("testdata", "page", "notes-"+page.lang.String()+".txt"))
 		for how, enter := range map[string]func(*minuteTaker, ...string){
 			"typed": (*minuteTaker).write, "pasted": (*minuteTaker).paste,
 		} {

@@ -3,6 +3,7 @@ package command
 import (
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/data/place"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/theme"
@@ -15,20 +16,12 @@ func TestRendererOptions_ChoiceSurvivesOtherPreferences(t *testing.T) {
 		t.Setenv(variable, home)
 	}
 	var main, window program
-	for _, err := range []error{
-		main.savePreferences(lang.English, ""),
-		window.rendererOptions("").SaveBlockLetters(true),
-	} {
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
+	fixture.Must(t, main.savePreferences(lang.English, ""))
+	fixture.Must(t, window.rendererOptions("").SaveBlockLetters(true))
 	if saved := place.ReadPreferences(); saved.Lang != "en" {
 		t.Errorf("the window has lost the language: %+v", saved)
 	}
-	if err := main.savePreferences(lang.English, theme.Light); err != nil {
-		t.Fatal(err)
-	}
+	fixture.Must(t, main.savePreferences(lang.English, theme.Light))
 	if !new(program).rendererOptions("").BlockLetters {
 		t.Error("the main program has lost the choice of letters")
 	}

@@ -2,7 +2,6 @@ package command
 
 import (
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
@@ -42,12 +41,7 @@ func TestTutorial_LeadsToMinutesAndNextMeeting(t *testing.T) {
 			if err != nil || len(files) != 1 {
 				t.Fatalf("the minutes are %q, %v", files, err)
 			}
-			minutes := docxText(t, files[0])
-			for _, want := range c.minutes {
-				if !strings.Contains(minutes, want) {
-					t.Errorf("the minutes lack %q:\n%s", want, minutes)
-				}
-			}
+			wantPassages(t, docxText(t, files[0]), c.minutes...)
 		})
 	}
 }

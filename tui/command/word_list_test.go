@@ -1,7 +1,6 @@
 package command
 
 import (
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -25,9 +24,7 @@ func TestReadWordList_PrefersEarlierFolders(t *testing.T) {
 	for _, list := range []struct{ path, words string }{
 		{filepath.Join(system, "british-english"), "colour"}, {filepath.Join(own, "british-english.txt"), "grey"},
 	} {
-		if err := os.WriteFile(list.path, []byte(list.words), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		fixture.Write(t, list.path, []byte(list.words))
 		want(meeting.Britain, list.words, list.path)
 	}
 	want(meeting.America, "", filepath.Join(own, "american-english"))

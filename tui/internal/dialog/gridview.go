@@ -27,7 +27,7 @@ func (g *Grid) View(f widget.Frame) (string, *tea.Cursor) {
 	otherWidth := fixedWidth + (columnWidth+1)*len(g.spec.Cols)
 	labelWidth := g.labelWidth(f.W, otherWidth)
 	f = dialogFrame(f, labelWidth+otherWidth, f.H)
-	visibleCols := max(1, (f.W-4-labelWidth-2-sumWidth)/(columnWidth+1))
+	visibleCols := max(1, (f.W-labelWidth-fixedWidth)/(columnWidth+1))
 	left := min(max(0, g.col-visibleCols/2), max(0, len(g.spec.Cols)-visibleCols))
 	right := min(left+visibleCols, len(g.spec.Cols))
 

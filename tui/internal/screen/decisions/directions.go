@@ -22,7 +22,7 @@ func takesDirections(c *ui.Context) bool {
 // leader's speech, and otherwise the form with every detail.
 func AddDirectiveForm(c *ui.Context) dialog.Dialog {
 	if !takesDirections(c) || c.Station != "" {
-		return NewDirectiveForm(c)
+		return directiveForm(c, "", "", nil)
 	}
 	return directionsForm(c, nil, nil).WithDraft(ui.DirectiveDraftKey, c.Draft(ui.DirectiveDraftKey))
 }

@@ -78,14 +78,9 @@ func formatDirectiveSource(c *ui.Context, x *meeting.Directive) string {
 	return strings.Join(parts, "; ")
 }
 
-// NewDirectiveForm returns a form that adds a piece of assigned work. That can
-// be an instruction, a commitment, or work carried over from an earlier
-// meeting.
-func NewDirectiveForm(c *ui.Context) dialog.Dialog { return NewPlacedDirectiveForm(c, "", nil) }
-
-// NewPlacedDirectiveForm returns a form that assigns a task, like
-// [NewDirectiveForm], but places the task at the end of a section of the minutes.
-// The given function returns the request to handle once the task is saved. If the
+// NewPlacedDirectiveForm returns a form that adds an action at the end of a section
+// of the minutes: an instruction, a commitment, or work from an earlier meeting.
+// The given function returns the request to handle once the action is saved. If the
 // section is empty, the function is not called, and the form may ask for an item.
 func NewPlacedDirectiveForm(
 	c *ui.Context, section meeting.SectionID, saved func(meeting.EntryKey) request.Request,
@@ -94,7 +89,7 @@ func NewPlacedDirectiveForm(
 }
 
 // directiveForm returns the form of [NewPlacedDirectiveForm]. If typed is not empty,
-// it is the text of the task, and the form starts at the owner.
+// it is the text of the action, and the form starts at the owner.
 func directiveForm(
 	c *ui.Context, typed string, section meeting.SectionID, saved func(meeting.EntryKey) request.Request,
 ) dialog.Dialog {
@@ -134,7 +129,7 @@ func directiveForm(
 	}
 	title, draft := c.T(text.DirectiveAdd), cmp.Or(typed, c.Draft(ui.DirectiveDraftKey))
 	if section == "" {
-		return newDecisionOrActionForm(c, title, key, fields, payload).WithDraft(ui.DirectiveDraftKey, draft)
+		return newDecisionOrActionForm(c, title, key, fields, payload, nil).WithDraft(ui.DirectiveDraftKey, draft)
 	}
 	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
 		b, err := payload(v)

@@ -15,7 +15,7 @@ func addDecisionForm(c *ui.Context) dialog.Dialog {
 	id := c.NewID()
 	matter := newMatterField(c, id, "", "")
 	fields := []dialog.Field{{Label: text.DecisionText, Lines: 5, Markup: true}, matter.Field}
-	return newPlacedForm(c, c.T(text.DecisionAdd), meeting.DecisionKey(id), fields,
+	return newDecisionOrActionForm(c, c.T(text.DecisionAdd), meeting.DecisionKey(id), fields,
 		func(v []string) (meeting.Body, error) { return meeting.DecisionMade{ID: id, Text: v[0]}, nil },
 		matter.recordAfter)
 }

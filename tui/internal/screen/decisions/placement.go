@@ -14,23 +14,13 @@ import (
 // newDecisionOrActionForm returns a form that adds a decision or an action
 // (assigned work) to the minutes. The first field must hold its text. toPayload
 // converts the answers to the event payload. key identifies the new passage in
-// the minutes.
+// the minutes. extend, if not nil, adds to the request that records the answers.
 //
 // Once the meeting has closed, the form also asks which agenda item the passage
 // belongs to. It asks this after a confidential item too, because the passage
 // may belong to that item. The first field is then hidden from the audience. On
 // an assistant's device, the form never asks for the item.
 func newDecisionOrActionForm(
-	c *ui.Context, title string, key meeting.EntryKey, fields []dialog.Field,
-	toPayload func([]string) (meeting.Body, error),
-) *dialog.Form {
-	return newPlacedForm(c, title, key, fields, toPayload,
-		func(record request.Request, _ []string) request.Request { return record })
-}
-
-// newPlacedForm is like [newDecisionOrActionForm]. The function extend may add to
-// the request that records the answers.
-func newPlacedForm(
 	c *ui.Context, title string, key meeting.EntryKey, fields []dialog.Field,
 	toPayload func([]string) (meeting.Body, error), extend func(request.Request, []string) request.Request,
 ) *dialog.Form {
@@ -58,7 +48,10 @@ func newPlacedForm(
 		if chosen := ui.ChoiceIndex(choices, v[len(v)-1]); asksForItem && chosen > 0 {
 			record, err = recordAtEndOfMinutesSection(c, b, key, meeting.ItemSection(items[chosen-1].ID), nil)
 		}
-		return extend(record, v), err
+		if extend != nil {
+			record = extend(record, v)
+		}
+		return record, err
 	})
 }
 

@@ -18,9 +18,6 @@ func AwaitsHeads(m *meeting.Meeting) bool {
 	return m.Heads == nil && !elects && awaitsItem(m, meeting.NewHeads)
 }
 
-// AwaitsDirections reports whether an item for a leader's directions has not begun.
-func AwaitsDirections(m *meeting.Meeting) bool { return awaitsItem(m, meeting.Directing) }
-
 // awaitsItem reports whether an agenda item of the given type is still to come.
 func awaitsItem(m *meeting.Meeting, part meeting.Part) bool {
 	isComing := func(it *meeting.Item) bool { return it.Part == part && m.IsWaiting(it) }
@@ -45,7 +42,7 @@ func prepareHeadsActions(c *ui.Context) []ui.Action {
 // prepareDirectionsActions returns the action that prepares a leader's directions,
 // or nil if no item is to give any.
 func prepareDirectionsActions(c *ui.Context) []ui.Action {
-	if !AwaitsDirections(c.Meeting) || c.Station != "" {
+	if !awaitsItem(c.Meeting, meeting.Directing) || c.Station != "" {
 		return nil
 	}
 	form := func() dialog.Dialog { return PrepareDirectionsForm(c) }

@@ -50,16 +50,10 @@ func (d describer) noteDetails(subject string, added bool) eventDetails {
 // secondingEventDetails returns the history's description of an event that records
 // whether a motion or nomination was seconded (supported by a second person).
 func (d describer) secondingEventDetails(b meeting.SecondingNoted) eventDetails {
-	var details eventDetails
-	if !b.Seconded {
-		details.qualifier = d.T(text.NotStated)
-	}
 	if b.Round != "" {
-		details.subject = d.roundName(b.Round)
-	} else {
-		details.subject = d.listedNomineeName(meeting.ListedNominee{Title: b.Title, Nominee: b.Nominee})
+		return d.noteDetails(d.roundName(b.Round), b.Seconded)
 	}
-	return details
+	return d.noteDetails(d.listedNomineeName(meeting.ListedNominee{Title: b.Title, Nominee: b.Nominee}), b.Seconded)
 }
 
 // formatMarks describes the marks on the ballot paper p, in the vote with the

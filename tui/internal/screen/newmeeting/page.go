@@ -22,6 +22,7 @@ func WrittenUpPage(c *ui.Context, language meeting.Language, day time.Time) ui.C
 	return page(c, language, time.Date(day.Year(), day.Month(), day.Day(), noon, 0, 0, 0, c.Now.Location()), true)
 }
 
+// page returns the request of [Page] or [WrittenUpPage] for a meeting that begins at start.
 func page(c *ui.Context, language meeting.Language, start time.Time, isWriteUp bool) ui.CreateMeeting {
 	template := meeting.Template{
 		Language: language, Quorum: tally.Fraction{Den: 1},

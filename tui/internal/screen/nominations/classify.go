@@ -2,7 +2,6 @@ package nominations
 
 import (
 	"cmp"
-	"slices"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -124,7 +123,7 @@ func showProposals(c *ui.Context, t *meeting.Title, questions []TitleQuestion) {
 // none for an election, nor for an existing award t whose grantor stays as proposed.
 func withGrantor(t *meeting.Title, n meeting.NewTitle, questions []TitleQuestion, values []string) meeting.NewTitle {
 	i := questionIndex(questions, text.GrantorLabel)
-	n.Grantor = grantors[slices.Index(questions[i].Choices, values[i])]
+	n.Grantor = grantors[ui.ChoiceIndex(questions[i].Choices, values[i])]
 	proposed := meeting.GrantorOf(cmp.Or(n.Official, n.Name), values[len(values)-1])
 	untouched := t != nil && t.Grantor == "" && n.Grantor == t.GrantedBy() && n.Grantor == proposed
 	if n.Office != meeting.Award || untouched {

@@ -18,10 +18,9 @@ import (
 // count.
 const ResultWithoutCountKey = "="
 
-// extraElectionActions returns up to three actions for an election or award.
-// The first removes nominees who have already won a different vote. The second
-// changes its type, as classifyActions describes. The third marks the
-// selected nomination as seconded, or removes that mark.
+// extraElectionActions returns the rarer actions for an election or award. They
+// remove nominees who have already won a different vote, change its type, and mark
+// the selected nomination as seconded or remove that mark.
 func (n *Screen) extraElectionActions(c *ui.Context, election *meeting.Title) []ui.Action {
 	actions := DropWinnersFromNomineesActions(c, text.DropWinnersHere,
 		c.Meeting.EventToWithdrawOfficeHoldersFrom(election))

@@ -293,8 +293,8 @@ func openPageAtStart(c *ui.Context) request.Request {
 }
 
 // questionIndex returns the index of the question with the given label, or -1.
-func questionIndex(questions []ui.Question[meeting.Info], label lang.Text) int {
-	return slices.IndexFunc(questions, func(q ui.Question[meeting.Info]) bool { return q.Label == label })
+func questionIndex[T any](questions []ui.Question[T], label lang.Text) int {
+	return slices.IndexFunc(questions, func(q ui.Question[T]) bool { return q.Label == label })
 }
 
 // personLabels holds replacement labels for form questions, keyed by the usual

@@ -51,7 +51,7 @@ func AwardProposalForm(c *ui.Context) dialog.Dialog {
 // the addressee, which must be the form's first value. Clearing it declines the
 // proposal.
 func withProposedDecider(c *ui.Context, questions []documentQuestion) []documentQuestion {
-	q := &questions[slices.IndexFunc(questions, func(q documentQuestion) bool { return q.Label == text.Decider })]
+	q := &questions[questionIndex(questions, text.Decider)]
 	q.Value = c.Meeting.AwardDecider()
 	if c.Meeting.HouseStyle.Decider == "" {
 		q.DeriveValue = func(values []string) string { return meeting.DeciderOf(values[0]) }

@@ -170,6 +170,9 @@ func describeListItem(c *ui.Context, item listItem) (name string, state widget.S
 // round has not opened. The details give the voting rule, or the reason why the
 // round cannot open yet.
 func describeNextRound(c *ui.Context, t *meeting.Title) (state widget.Span, detail []widget.Passage) {
+	if c.Meeting.Vacancy(t) != nil {
+		return widget.Faint.Span("✗ " + c.T(text.NobodyStood)), nil
+	}
 	next, err := c.Meeting.NextRound(t)
 	if err == nil { // opening can still fail: a secret vote needs tellers
 		err = c.Meeting.Check(meeting.RoundOpened{ID: "next", Title: t.ID}, c.Now)
@@ -182,9 +185,6 @@ func describeNextRound(c *ui.Context, t *meeting.Title) (state widget.Span, deta
 		state.Text = "› " + c.T(text.RoundReadyAll, candidateCount(t, next))
 	}
 	explanation := text.Capitalise(text.FormatRule(c, t.Rule))
-	if c.Meeting.Vacancy(t) != nil {
-		return widget.Faint.Span("✗ " + c.T(text.NobodyStood)), nil
-	}
 	if err != nil {
 		state.Text = "· " + c.T(text.RoundNotYet)
 		explanation = text.Explain(c, err)

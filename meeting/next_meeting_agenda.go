@@ -152,7 +152,7 @@ func (b nextMeetingBuilder) carryOverNotesAndMotionsEvents(agenda []NewItem) []B
 		}
 		for _, s := range b.last.Waiting(old) {
 			again := Submission{ID: b.newID(), Question: s.Question, Rule: s.Rule}
-			again.About, again.Chosen = s.About, s.Chosen
+			again.Motion = Motion{About: s.About, Chosen: s.Chosen, Special: s.Special}
 			bodies = append(bodies, MotionSubmitted{agenda[at].ID, again})
 		}
 	}

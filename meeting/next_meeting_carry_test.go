@@ -59,6 +59,25 @@ func TestAfter_DropsDeferredItemOnceItIsTaken(t *testing.T) {
 	}
 }
 
+func TestAfter_KeepsWaitingMotionSpecial(t *testing.T) {
+	r := newHarness(t)
+	motion := Submission{ID: "s1", Question: "Sửa điều lệ", Rule: MotionRule(), Motion: Motion{Special: true}}
+	r.do(Created{defaultSetup()}, MotionSubmitted{"i2", motion}, ItemBegun{"i1"}, Closed{})
+	bodies, err := After(r.m, r.newID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var carried MotionSubmitted
+	for _, b := range bodies {
+		if submitted, ok := b.(MotionSubmitted); ok {
+			carried = submitted
+		}
+	}
+	if carried.Question != motion.Question || !carried.Special {
+		t.Errorf("the next meeting has the motion %+v", carried)
+	}
+}
+
 func TestAfter_CarriesAssistantInItsOwnField(t *testing.T) {
 	r := newHarness(t)
 	r.do(Created{defaultSetup()}, ItemBegun{"i1"},

@@ -45,7 +45,7 @@ func (m *Meeting) Secrets() Secrets {
 	for _, p := range m.postponements() {
 		s.markSecretIf(p.ID, s.isEntryInConfidentialItem(p.Key(), m.PostponedUnder(p)))
 	}
-	for _, d := range slices.Concat(m.Directives, m.deleted.actions) {
+	for _, d := range m.allActions() {
 		if d.Pledge && d.Origin == "" && s.mentioned[d.ID] { // a commitment has no item or entry of its own
 			s.ids[d.ID], s.ids[commitmentsID] = true, true
 		}

@@ -41,7 +41,10 @@
 //	language       the meeting's own terms for its members and itself
 //	organisation   the terms that follow from its name
 //	place, union   the organisation's town; the rules of trade union congresses
+//	council        whether the organisation is a council
+//	company        the details that identify a company
 //	house_style    the masthead and the signers of documents
+//	page_text      the limits of a page header or footer
 //
 // People:
 //
@@ -72,6 +75,8 @@
 //	speech         speakers and their turns
 //	decision       decisions, next year's heads and the pledge
 //	matter         whether a decision concerns only procedure
+//	classify       choosing the type of a decision, an election or an award
+//	ceremony       the heads and directions that are prepared in advance
 //	followup       actions
 //	confidential   closed sessions, and the public view of a meeting
 //	due            the next step
@@ -82,6 +87,7 @@
 //	title          an election or award
 //	nomination     its candidates
 //	registration   entries for awards
+//	award_route    who submits an award proposal, and who decides on it
 //	score          criteria and scores
 //	missing_scores an item that adopts scores that were never entered
 //	vote           one vote, from its rule and voters to its result

@@ -5,38 +5,30 @@ import (
 	"time"
 )
 
-// MentionsCarried follows [FollowUpsCarried], and is undone with it. It lists the
+// mentionsCarried follows [FollowUpsCarried], and is undone with it. It lists the
 // carried actions whose own text gives their owner or due date, so that documents
 // do not repeat those. It ignores an action that the meeting lacks.
-type MentionsCarried struct {
+//
+// It is only read from stored records. New records use [CarriedFollowUp.Mentions].
+type mentionsCarried struct {
 	Owner []ID `json:"owner,omitempty"`
 	Due   []ID `json:"due,omitempty"`
 }
 
-var _ = registerEvent[MentionsCarried]()
+var _ = registerEvent[mentionsCarried]()
 
 // Kind returns the name and version of the event in the record.
-func (MentionsCarried) Kind() string { return "mentions-carried/1" }
+func (mentionsCarried) Kind() string { return "mentions-carried/1" }
 
-func (MentionsCarried) isUndoneWithPreviousEvent() bool { return true }
+func (mentionsCarried) isUndoneWithPreviousEvent() bool { return true }
 
-func (b MentionsCarried) isEmpty() bool { return len(b.Owner)+len(b.Due) == 0 }
+func (b mentionsCarried) check(*Meeting, time.Time) error {
+	return refuseIf(len(b.Owner)+len(b.Due) == 0, ErrEmpty)
+}
 
-func (b MentionsCarried) check(*Meeting, time.Time) error { return refuseIf(b.isEmpty(), ErrEmpty) }
-
-func (b MentionsCarried) apply(m *Meeting, _ Event) {
+func (b mentionsCarried) apply(m *Meeting, _ Event) {
 	for _, d := range m.Carried() {
 		d.Mentions.Owner = d.Mentions.Owner || slices.Contains(b.Owner, d.ID)
 		d.Mentions.Due = d.Mentions.Due || slices.Contains(b.Due, d.ID)
-	}
-}
-
-// add lists the action with the given ID under each detail that its text mentions.
-func (b *MentionsCarried) add(action ID, mentions Mentions) {
-	if mentions.Owner {
-		b.Owner = append(b.Owner, action)
-	}
-	if mentions.Due {
-		b.Due = append(b.Due, action)
 	}
 }

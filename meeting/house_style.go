@@ -193,10 +193,7 @@ type HouseStyleSet struct {
 	HouseStyle
 }
 
-var (
-	_ = registerEvent[HouseStyleSet]("house-style-set/2")
-	_ = registerEvent[HouseStyleSet]("house-style-set/3")
-)
+var _ = registerEvent[HouseStyleSet]("house-style-set/2", "house-style-set/3")
 
 // Kind returns the name and version of the event in the record. Version 2 adds
 // the details of a company, and version 3 the page header and footer.

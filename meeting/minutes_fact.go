@@ -51,9 +51,9 @@ func (m *Meeting) IsTypedLine(key EntryKey) bool { return m.history.facts.typedL
 // isTyped reports whether the secretary typed the whole entry with the given key.
 func (m *Meeting) isTyped(key EntryKey) bool { return key.IsTypedText() || m.IsTypedLine(key) }
 
-// factHistory holds the changes that edits of the minutes made to actions and
-// decisions. Undo never reverses them, so a rebuild of the meeting repeats each
-// in its place among the events in force.
+// factHistory holds the changes that edits of the minutes made to actions,
+// decisions, headings and details. Undo never reverses them, so a rebuild of the
+// meeting repeats each in its place among the events in force.
 type factHistory struct {
 	changes    []factChange // oldest first
 	typedLines map[EntryKey]bool
@@ -76,6 +76,9 @@ type deletedFacts struct {
 	decisions []*Decision
 	actions   []*Directive
 }
+
+// allActions returns the meeting's actions, followed by any that are deleted.
+func (m *Meeting) allActions() []*Directive { return slices.Concat(m.Directives, m.deleted.actions) }
 
 // addsFact reports whether e is the line of a new action or decision.
 func (m *Meeting) addsFact(e EntryEdit) bool {
@@ -233,7 +236,7 @@ func (m *Meeting) arrangeTypedLines() {
 			*item = m.SectionOf(key).AgendaItemID()
 		}
 	}
-	for _, d := range slices.Concat(m.Directives, m.deleted.actions) {
+	for _, d := range m.allActions() {
 		place(ActionKey(d.ID), &d.Item)
 	}
 	for _, d := range m.allDecisions() {

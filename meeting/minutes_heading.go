@@ -136,7 +136,7 @@ func (m *Meeting) mergeItemIntoNeighbour(it *Item) {
 			d.Item = heir.ID
 		}
 	}
-	for _, d := range slices.Concat(m.Directives, m.deleted.actions) {
+	for _, d := range m.allActions() {
 		if d.Item == it.ID {
 			d.Item = heir.ID
 		}

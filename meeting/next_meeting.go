@@ -47,7 +47,7 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	builder := nextMeetingBuilder{
 		last.LeavingOut(resigned), last.recurringAgenda(), filter(last.Units, resigned), local, id,
 	}
-	followUps, mentions := builder.actionsToCarryOver()
+	followUps := builder.actionsToCarryOver()
 	setup := Setup{
 		Info:     builder.nextInfo(),
 		Units:    builder.nextMembers(),
@@ -82,9 +82,6 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	bodies = append(bodies, builder.carryOverNotesAndMotionsEvents(setup.Items)...)
 	if len(followUps) > 0 {
 		bodies = append(bodies, FollowUpsCarried{followUps})
-	}
-	if !mentions.isEmpty() {
-		bodies = append(bodies, mentions)
 	}
 	steps := make([]Step, len(bodies))
 	for i, b := range bodies {
@@ -222,7 +219,7 @@ func (b nextMeetingBuilder) lastMeetingName() string {
 // should review. These are all unfinished actions and, if meetings are yearly,
 // the finished actions that the last meeting assigned. Finished actions from
 // earlier meetings are omitted, because the last meeting already reported them.
-func (b nextMeetingBuilder) actionsToCarryOver() (out []CarriedFollowUp, mentions MentionsCarried) {
+func (b nextMeetingBuilder) actionsToCarryOver() (out []CarriedFollowUp) {
 	origin, yearly := b.lastMeetingName(), b.last.Info.Form.Every == Yearly
 	for _, d := range b.last.FollowUps() {
 		f := CarriedFollowUp{d.NewDirective, d.Origin, d.Done, d.Pledge, d.With, d.Mentions}
@@ -232,9 +229,8 @@ func (b nextMeetingBuilder) actionsToCarryOver() (out []CarriedFollowUp, mention
 		f.Origin = cmp.Or(f.Origin, origin)
 		f.ID = b.newID()
 		out = append(out, f)
-		mentions.add(f.ID, d.Mentions)
 	}
-	return out, mentions
+	return out
 }
 
 // ruleForRemainingSeats returns the voting rule for the election t at the next

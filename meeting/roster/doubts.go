@@ -33,7 +33,7 @@ func (s *runningSums) add(row Row) {
 // skip takes note of a row that is not imported. A total ends the current section.
 func (s *runningSums) skip(row Row, reason LeftKind) {
 	switch reason {
-	case SumOfRows, Total:
+	case sumOfRows, Total:
 		s.section = figureSums{}
 	case Hidden, Treasury:
 		s.withSkipped.add(row)
@@ -120,12 +120,12 @@ func (r *Roster) findDoubtfulCells(l Line, row Row) (doubts []Problem) {
 	switch {
 	case at < 0 || row.isRefused():
 	case isEmptyOrPlaceholder(l.cell(at)):
-		doubts = append(doubts, r.newCellProblem(NoStake, l, at, ""))
+		doubts = append(doubts, r.newCellProblem(noStake, l, at, ""))
 	case slices.Contains(l.MergedUp, at):
-		doubts = append(doubts, r.newCellProblem(SharedStake, l, at, l.cell(at)))
+		doubts = append(doubts, r.newCellProblem(sharedStake, l, at, l.cell(at)))
 	}
 	if r.mayJoinTwoNames(l) {
-		doubts = append(doubts, r.newCellProblem(JoinedName, l, r.columnOf(Unit), row.Unit))
+		doubts = append(doubts, r.newCellProblem(joinedName, l, r.columnOf(Unit), row.Unit))
 	}
 	if r.mayNotBeName(l, row) {
 		doubts = append(doubts, r.newCellProblem(oddName, l, r.columnOf(Unit), row.Unit))

@@ -41,7 +41,7 @@ func (r Roster) RowsOfPersons() Roster {
 			r.Rows[i].key = name.Fold(bare)
 		}
 		if !r.typedByHand && isDoubtfulSplit(row.Unit, r.Rows[i].Unit) {
-			doubt := r.newCellProblem(SplitName, Line{Number: row.Line}, r.columnOf(Unit), row.Unit)
+			doubt := r.newCellProblem(splitName, Line{Number: row.Line}, r.columnOf(Unit), row.Unit)
 			doubt.Other = r.Rows[i].Unit
 			r.Rows[i].Problems = append(slices.Clip(row.Problems), doubt)
 		}

@@ -21,10 +21,6 @@ const (
 	BadPoints     Kind = "bad-points"     // the text is not a score; see meeting.ParsePoints
 	BadStake      Kind = "bad-stake"      // the text is not a number of shares or the like
 	DoubtfulStake Kind = "doubtful-stake" // the text was read as Other, but may mean another number
-	NoStake       Kind = "no-stake"       // the cell for the member's shares or the like is empty
-	SharedStake   Kind = "shared-stake"   // that cell is merged with the one above
-	SplitName     Kind = "split-name"     // the text was split into the name Other and an office
-	JoinedName    Kind = "joined-name"    // the name Text was joined from several lines or unlabelled columns
 	OverMaximum   Kind = "over-maximum"   // the score exceeds the maximum Other
 	Uncomputed    Kind = "uncomputed"     // a formula has no cached value
 	ErrorValue    Kind = "error-value"    // a formula evaluates to an error, such as #REF!
@@ -38,6 +34,10 @@ const (
 	NoAward       Kind = "no-award"       // the meeting has no award named Text
 	OthersAward   Kind = "others-award"   // the award Text is for people and the member is not one, or vice versa
 
+	noStake        Kind = "no-stake"          // the cell for the member's shares or the like is empty
+	sharedStake    Kind = "shared-stake"      // that cell is merged with the one above
+	splitName      Kind = "split-name"        // the text was split into the name Other and an office
+	joinedName     Kind = "joined-name"       // the name Text was joined from several lines or unlabelled columns
 	oddName        Kind = "odd-name"          // the text is imported as a name, but is not shaped like one
 	maybeSurname   Kind = "maybe-surname"     // the text begins with the honorific Other, which may be a surname
 	sumOfRowsBelow Kind = "sum-of-rows-below" // the first row has the sums of the Other rows below it
@@ -92,19 +92,19 @@ var problemTexts = map[Kind]lang.Text{
 		"“%[1]s” được đọc là %[2]s, khác xa các dòng khác: hãy bỏ dấu phân cách hàng nghìn, hoặc thêm số 0 vào cuối phần thập phân",
 		"“%[1]s” is read as %[2]s, unlike the other rows: remove the thousands separator, or add a 0 after the decimals",
 	},
-	NoStake: {
+	noStake: {
 		"ô này trống nên không có phiếu biểu quyết: hãy ghi số, hoặc ghi 0",
 		"the cell is empty, so the member has no votes: enter the number, or 0",
 	},
-	SharedStake: {
+	sharedStake: {
 		"ô “%[1]s” gộp với dòng trên và được tính cho từng dòng: hãy ghi số riêng của mỗi dòng",
 		"“%[1]s” is merged with the row above, and counts for each row: give each row its own number",
 	},
-	SplitName: {
+	splitName: {
 		"“%[1]s” được tách thành tên “%[2]s” và chức vụ: nếu cả ô là tên, hãy bỏ dấu phẩy hoặc sửa tên sau",
 		"“%[1]s” is read as the name “%[2]s” and an office: if it is all one name, correct it after the import",
 	},
-	JoinedName: {
+	joinedName: {
 		"“%[1]s” được ghép từ nhiều dòng hoặc nhiều cột: nếu là nhiều người, hãy ghi mỗi người một dòng",
 		"“%[1]s” is joined from several lines or columns: if these are several people, give each a row",
 	},
@@ -171,7 +171,7 @@ var problemTexts = map[Kind]lang.Text{
 
 // isDoubt reports whether p marks a cell that is imported but may have been misread.
 func (p Problem) isDoubt() bool {
-	doubts := []Kind{NoStake, SharedStake, SplitName, JoinedName, oddName, maybeSurname, sumOfRowsBelow}
+	doubts := []Kind{noStake, sharedStake, splitName, joinedName, oddName, maybeSurname, sumOfRowsBelow}
 	return slices.Contains(doubts, p.Kind)
 }
 

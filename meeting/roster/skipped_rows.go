@@ -37,33 +37,34 @@ const (
 	Unnumbered LeftKind = "unnumbered" // lacks the row number that members have
 	Apart      LeftKind = "apart"      // separated from the list by an empty row or signatures
 	Treasury   LeftKind = "treasury"   // the company's own shares, which have no vote
-	SumOfRows  LeftKind = "sum"        // its figures are the sums of the rows above
 	Above      LeftKind = "above"      // like a member's row, but above the header
-	Outside    LeftKind = "outside"    // a paragraph outside the tables of a document
-	continued  LeftKind = "continued"  // its name is merged with the row above
+
+	sumOfRows    LeftKind = "sum"       // its figures are the sums of the rows above
+	outsideTable LeftKind = "outside"   // a paragraph outside the tables of a document
+	continued    LeftKind = "continued" // its name is merged with the row above
 )
 
 // Doubtful lists the types of skipped line that may be members after all.
-var Doubtful = []LeftKind{Unnumbered, Apart, Another, Treasury, SumOfRows, Above, continued}
+var Doubtful = []LeftKind{Unnumbered, Apart, Another, Treasury, sumOfRows, Above, continued}
 
 var leftKindTexts = map[LeftKind]lang.Text{
-	Hidden:     {"dòng ẩn", "hidden"},
-	Blank:      {"dòng trống", "blank"},
-	Maxima:     {"mức điểm tối đa của các cột", "maximum scores"},
-	Total:      {"dòng tổng", "a total"},
-	Heading:    {"đề mục", "a heading"},
-	Footnote:   {"ghi chú", "a note"},
-	Signature:  {"chữ ký", "signatures"},
-	Example:    {"ví dụ của tệp mẫu", "a template example"},
-	Declined:   {"đã chọn bỏ", "skipped by you"},
-	Another:    {"bảng khác", "another table"},
-	Unnumbered: {"không có số thứ tự", "without a number"},
-	Apart:      {"dưới dòng trống hoặc chữ ký", "below an empty row or signatures"},
-	Treasury:   {"cổ phiếu quỹ, không có quyền biểu quyết", "treasury shares, which have no vote"},
-	SumOfRows:  {"bằng tổng các dòng trên", "equal to the sum of the rows above"},
-	Above:      {"ở trên dòng tên cột", "above the headings"},
-	Outside:    {"ngoài bảng", "outside the table"},
-	continued:  {"tên gộp với dòng trên", "name merged with the row above"},
+	Hidden:       {"dòng ẩn", "hidden"},
+	Blank:        {"dòng trống", "blank"},
+	Maxima:       {"mức điểm tối đa của các cột", "maximum scores"},
+	Total:        {"dòng tổng", "a total"},
+	Heading:      {"đề mục", "a heading"},
+	Footnote:     {"ghi chú", "a note"},
+	Signature:    {"chữ ký", "signatures"},
+	Example:      {"ví dụ của tệp mẫu", "a template example"},
+	Declined:     {"đã chọn bỏ", "skipped by you"},
+	Another:      {"bảng khác", "another table"},
+	Unnumbered:   {"không có số thứ tự", "without a number"},
+	Apart:        {"dưới dòng trống hoặc chữ ký", "below an empty row or signatures"},
+	Treasury:     {"cổ phiếu quỹ, không có quyền biểu quyết", "treasury shares, which have no vote"},
+	sumOfRows:    {"bằng tổng các dòng trên", "equal to the sum of the rows above"},
+	Above:        {"ở trên dòng tên cột", "above the headings"},
+	outsideTable: {"ngoài bảng", "outside the table"},
+	continued:    {"tên gộp với dòng trên", "name merged with the row above"},
 }
 
 // Words returns a short description of k for the user.

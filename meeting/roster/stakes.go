@@ -205,9 +205,8 @@ func (w weightingHints) conflictsWithUnitOfMeasure(unit meeting.Measure) bool {
 // Failing that, it takes the first column with numbers.
 //
 // Other columns that fit equally well, or that would divide the votes differently,
-// get the skip reason RivalStakes. If no
-// column fits, columns with the wrong unit or unrelated numbers get the skip
-// reason OtherMeasure.
+// get the skip reason RivalStakes. If no column fits, columns with the wrong unit
+// or unrelated numbers get the skip reason OtherMeasure.
 func (w weightingHints) chooseVotingWeightColumn(columns []Column, sample []Line) {
 	const unsuitable, hasNumbers, inMeetingsUnit, chosenByUser = 0, 1, 2, 3
 	at, best := -1, unsuitable

@@ -73,8 +73,8 @@ func TestAgenda_Lengths(t *testing.T) {
 }
 
 func TestAgenda_TextAndLetterhead(t *testing.T) {
-	const text = "Oak Club\n# Agenda\nDate: 3 May\n# Rents\nThey rose.\n# Reports\n- Chair"
-	wantItems(t, text, "|Rents||10|They rose.; |Reports||0; >|Chair||10")
+	wantItems(t, "Oak Club\n# Agenda\nDate: 3 May\n# Rents\nThey rose.\n# Reports\n- Chair",
+		"|Rents||10|They rose.; |Reports||0; >|Chair||10")
 }
 
 func TestAgenda_SurroundingsAreNotItems(t *testing.T) {
@@ -148,9 +148,9 @@ func TestAgenda_RefusalNamesTheLimit(t *testing.T) {
 	for text, want := range map[string]string{
 		" \n---\n":                           "no items",
 		"Welcome\n9999 | Rents":              "line 2 lasts more than 24 hours",
-		strings.Repeat("a\n", MaxItems+1):    "more than 500 items",
-		strings.Repeat("a\n", MaxLines+1):    "more than 5,000 lines",
-		strings.Repeat("a", MaxCharacters+1): "more than 500,000 characters",
+		strings.Repeat("a\n", maxItems+1):    "more than 500 items",
+		strings.Repeat("a\n", maxLines+1):    "more than 5,000 lines",
+		strings.Repeat("a", maxCharacters+1): "more than 500,000 characters",
 
 		"1. A\n2. " + strings.Repeat("b", meeting.MaxText+1): "line 2 has more than 20,000 characters",
 	} {
@@ -158,7 +158,7 @@ func TestAgenda_RefusalNamesTheLimit(t *testing.T) {
 			t.Errorf("%.20q: %v, want %s", text, err, want)
 		}
 	}
-	if _, err := parse(strings.Repeat("a\n\n", MaxItems)); err != nil {
+	if _, err := parse(strings.Repeat("a\n\n", maxItems)); err != nil {
 		t.Errorf("the longest agenda: %v", err)
 	}
 }

@@ -68,9 +68,9 @@ func (d *Draft) Append(text string) error {
 		}
 	}
 	switch {
-	case characters > MaxCharacters:
+	case characters > maxCharacters:
 		return errManyCharacters
-	case filled > MaxLines:
+	case filled > maxLines:
 		return errManyLines
 	}
 	rows := readRows(text, d.lines+1)

@@ -18,7 +18,7 @@ var lineShapes = []string{
 	"", "---", "W", "W W W W W.", "W: W", "W:", "**W**", "# W", "## W", "### N. W", "N. W", "N.W", "N W", "  N.N W",
 	"24/10N W", "Item N: W", "   a) W", "(iv) W", "      i. W", "- W", "● W", "\t+ W", "N.",
 	"N:15", "N:30 W", "W (N min)",
-	"N\tW\tW", "W | W | W", "| Time | Item | Lead |", "| No. | Topic | W | Notes |", "| N:00 | W | W |", "| | | W |",
+	"N\tW\tW", "W | W | W", "| Time | Item | Lead |", "| no. | Topic | W | notes |", "| N:00 | W | W |", "| | | W |",
 	"| N | W<br>W<br>b) W | W<br>W | W |", "| 7:00<br>7:30 | W<br>W<br>W |", "| W | | |", "Agenda", "Agenda W",
 }
 
@@ -27,7 +27,6 @@ func drawText(t *rapid.T) (text string, places map[string]int) {
 	places = map[string]int{}
 	lines := rapid.SliceOfN(rapid.SampledFrom(lineShapes), 1, 25).Draw(t, "shapes")
 	for i, shape := range lines {
-		shape = strings.ReplaceAll(strings.ReplaceAll(shape, "Notes", "notes"), "No.", "no.")
 		for strings.Contains(shape, "N") {
 			shape = strings.Replace(shape, "N", fmt.Sprint(rapid.IntRange(1, 4).Draw(t, "number")), 1)
 		}

@@ -40,7 +40,7 @@ func readLabels(rows []*row) {
 // one. Only times can come before a label, unless it has a column of its own.
 func (r *row) findCandidate() candidate {
 	isFirst, start := true, slices.Index(r.columns, numberColumn)
-	if start < 0 || start >= len(r.cells) || isBlank(r.cells[start]) {
+	if start < 0 || isBlank(r.cell(start)) {
 		start = 0
 	}
 	for i, cell := range r.cells {

@@ -119,18 +119,18 @@ func minutesBetweenTimeStrings(from, to string) int {
 // consecutive agenda items.
 const longestGap = 5 * hour
 
-// resolveAmbiguousTimes decides whether a value such as "1:30" in rows means
+// resolveAmbiguousTimes decides whether a value such as "1:30" in timings means
 // half past one or 90 minutes.
 //
 // The value stays a time of day if its row already has a duration, or if it is
 // at most five hours after the previous start time. The very first value stays
 // a time of day if the first three values are in increasing order. Otherwise
 // the value becomes a duration.
-func resolveAmbiguousTimes(rows []timing) {
+func resolveAmbiguousTimes(timings []timing) {
 	var starts []*timing
-	for i := range rows {
-		if rows[i].hasStart {
-			starts = append(starts, &rows[i])
+	for i := range timings {
+		if timings[i].hasStart {
+			starts = append(starts, &timings[i])
 		}
 	}
 	for i, t := range starts {
@@ -149,11 +149,11 @@ func resolveAmbiguousTimes(rows []timing) {
 // "from minute 10 to minute 30", so the duration is 20 minutes. Otherwise it
 // means "between 10 and 30 minutes long", and the duration stays at the upper
 // limit, 30.
-func convertMinuteRangesToDurations(rows []timing) {
+func convertMinuteRangesToDurations(timings []timing) {
 	previous := 0
-	for i, r := range rows {
+	for i, r := range timings {
 		if r.rangeStart == previous && r.minutes >= previous {
-			rows[i].minutes -= previous
+			timings[i].minutes -= previous
 			previous = r.minutes
 		}
 	}
@@ -166,19 +166,19 @@ func convertMinuteRangesToDurations(rows []timing) {
 // To avoid counting time twice, it skips an item that only groups its
 // sub-items. It also skips an item that an earlier item's duration already
 // covers.
-func setItemDurations(items []Item, rows []timing) {
-	resolveAmbiguousTimes(rows)
-	convertMinuteRangesToDurations(rows)
+func setItemDurations(items []Item, timings []timing) {
+	resolveAmbiguousTimes(timings)
+	convertMinuteRangesToDurations(timings)
 	coveredUntil := 0 // index of the first item that no earlier time covers
-	for i, r := range rows {
+	for i, r := range timings {
 		end, next := i+1, i+1 // the ends of its sub-items and of the rows without a time
 		for end < len(items) && items[end].Level > items[i].Level {
 			end++
 		}
-		for next < len(rows) && !rows[next].hasStartOrDuration() {
+		for next < len(timings) && !timings[next].hasStartOrDuration() {
 			next++
 		}
-		hasNextStart := r.hasStart && next < len(rows) && rows[next].hasStart
+		hasNextStart := r.hasStart && next < len(timings) && timings[next].hasStart
 		switch {
 		case r.hasStart && next < end: // its sub-items divide its time
 		case r.hasLength && hasNextStart:
@@ -187,8 +187,8 @@ func setItemDurations(items []Item, rows []timing) {
 			items[i].Minutes = r.minutes
 		case r.hasLength:
 			items[i].Minutes, coveredUntil = r.minutes, max(coveredUntil, end)
-		case hasNextStart && minutesBetweenOn12HourClock(r.start, rows[next].start) <= longestGap:
-			items[i].Minutes, coveredUntil = minutesBetweenOn12HourClock(r.start, rows[next].start), next
+		case hasNextStart && minutesBetweenOn12HourClock(r.start, timings[next].start) <= longestGap:
+			items[i].Minutes, coveredUntil = minutesBetweenOn12HourClock(r.start, timings[next].start), next
 		case end == i+1 && i >= coveredUntil:
 			items[i].Minutes = DefaultMinutes
 		}

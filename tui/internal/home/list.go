@@ -285,7 +285,7 @@ func (l *List) Actions(c *ui.Context) []ui.Action {
 		step("home", text.First, -n),
 		step("end", text.Last, n),
 		l.searchAction(),
-		{Keys: []string{"ctrl+o"}, Name: text.HomeNotes, Do: l.chooseNotes},
+		{Keys: []string{notesKey}, Name: text.HomeNotes, Do: l.chooseNotes},
 		l.deleteAction(c),
 	}
 	if l.InDemo {

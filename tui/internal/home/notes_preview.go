@@ -130,10 +130,10 @@ func toneLines(f widget.Frame, tone widget.Tone, s string) []string {
 func labelledLines(f widget.Frame, label lang.Text, value string) []string {
 	const labelWidth = 14
 	lines := toneLines(f.WithSize(max(1, f.W-labelWidth), f.H), widget.Plain, strings.TrimSpace(value))
-	margin := []rune(" " + f.T(label) + strings.Repeat(" ", labelWidth))[:labelWidth]
+	margin := " " + f.T(label)
 	for i, line := range lines {
-		lines[i] = f.RenderTone(widget.Faint, string(margin)) + line
-		margin = []rune(strings.Repeat(" ", labelWidth))
+		lines[i] = f.RenderTone(widget.Faint, widget.Fit(margin, labelWidth)) + line
+		margin = ""
 	}
 	return lines
 }

@@ -273,7 +273,7 @@ func (s *searchDialog) detailLines(f widget.Frame) []string {
 	}
 	lines := append([]string{""}, widget.StyleLines(f.Theme.Text, widget.FirstLines(result.description(), f.W, 2))...)
 	info := result.source.m.Info
-	source := name.Normalize(strings.TrimSuffix(info.Title+" · "+info.Organisation(), " · "))
+	source := name.Normalize(ui.JoinParts(info.Title, info.Organisation()))
 	return append(lines, f.Theme.Dim.Render(widget.Fit(source, f.W)))
 }
 

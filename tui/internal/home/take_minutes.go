@@ -12,8 +12,8 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// pageKey is the key that takes minutes now, wherever the cursor is in the list.
-const pageKey = "ctrl+n"
+// The keys that take minutes now and open notes, wherever the cursor is in the list.
+const pageKey, notesKey = "ctrl+n", "ctrl+o"
 
 // pageRow is the position of the cursor on "Take minutes now", which is above the list.
 const pageRow = -1
@@ -26,7 +26,7 @@ func (l *List) takeMinutesLine(c *ui.Context) widget.Passage {
 	}
 	page, notes := c.T(text.HomePageRow), c.T(text.HomeNotesRow)
 	line := widget.NewPassage(widget.Strong.Span(mark + ui.JoinParts(page, notes)))
-	line.Links = []widget.Link{{Text: page, Key: pageKey}, {Text: notes, Key: "ctrl+o"}}
+	line.Links = []widget.Link{{Text: page, Key: pageKey}, {Text: notes, Key: notesKey}}
 	return line
 }
 

@@ -30,8 +30,8 @@ const (
 	Comment
 )
 
-// Break separates the paragraphs in the text of a [Change].
-const Break = " ¶ "
+// paragraphBreak separates the paragraphs in the text of a [Change].
+const paragraphBreak = " ¶ "
 
 // A Change is one difference or comment.
 type Change struct {
@@ -211,7 +211,7 @@ func (x *comparison) textAbove(j int) string {
 }
 
 func joinUnits(units []unit, text func(unit) string) string {
-	return strings.Join(mapSlice(units, text), Break)
+	return strings.Join(mapSlice(units, text), paragraphBreak)
 }
 
 // maxAuthors limits the authors of one change, because a file may name any number.
@@ -222,7 +222,7 @@ const maxAuthors = 20
 // neighbours, so deletions are recognised by their text. It returns at most
 // maxAuthors.
 func (x *comparison) authorsOf(s span, before string) (authors []string) {
-	before = strings.ReplaceAll(before, Break, " ")
+	before = strings.ReplaceAll(before, paragraphBreak, " ")
 	searched := s
 	if s.len() == 0 {
 		searched = span{max(0, s.from-1), min(len(x.back), s.to+1)}

@@ -218,9 +218,7 @@ func TestCompare_NumberTurnedIntoBullet(t *testing.T) {
 	r := review.Compare(x.m, back)
 	x.wantStates(r, "change plain")
 	x.acceptAll(r)
-	if got := x.allText(); !strings.Contains(got, "a) Locks\n- Taps") {
-		t.Errorf("the minutes are\n%s", got)
-	}
+	x.wantText("a) Locks\n- Taps")
 }
 
 // An action from a form has her words inside a generated sentence.
@@ -255,10 +253,7 @@ func TestResolve_SeveralCopiesInTurn(t *testing.T) {
 	r := review.Compare(x.m, second)
 	x.wantStates(r, "change plain", "change conflict")
 	x.acceptAll(r)
-	want := "The roof of the old hall drips and costs £420 to fix.\nVolunteers cleaned the kitchen.\n" + parking
-	if got := x.allText(); !strings.Contains(got, want) {
-		t.Errorf("the minutes are\n%s", got)
-	}
+	x.wantText("The roof of the old hall drips and costs £420 to fix.\nVolunteers cleaned the kitchen.\n" + parking)
 }
 
 func TestResolve_GuessedVersionHasNoPlainChanges(t *testing.T) {

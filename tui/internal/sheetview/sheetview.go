@@ -60,7 +60,7 @@ func (s Sheet) Draw(f widget.Frame) string {
 	}
 	position := ""
 	if s.Len > height {
-		position = strconv.Itoa(s.Cursor+1) + "/" + strconv.Itoa(s.Len)
+		position = widget.FormatPosition(s.Cursor, s.Len)
 	}
 	lines = append(append(lines, widget.DividerRight(inner, position)), s.Footer...)
 	return widget.Box(f.WithSize(f.W-2, len(lines)+2), s.Title, lines)

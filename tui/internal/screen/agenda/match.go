@@ -18,7 +18,7 @@ import (
 func assignItemIDsAndTypes(
 	items []meeting.NewItem, outline []meeting.AgendaLine, known []*meeting.Item, newID func() meeting.ID,
 ) {
-	matches := matchToExistingItems(items, known)
+	matches := matchToExistingItems(ui.Labels(items, func(it meeting.NewItem) string { return it.Name }), known)
 	for i, old := range matches {
 		outline[i] = withOldLabel(outline[i], old)
 		items[i].Name = outline[i].Name
@@ -66,20 +66,20 @@ func itemIDAndType(itemName string, old *meeting.Item, newID func() meeting.ID) 
 	return old.ID, old.Part
 }
 
-// matchToExistingItems returns, for each item of an edited agenda, the existing
+// matchToExistingItems returns, for each name in an edited agenda, the existing
 // item that it corresponds to, or nil if it is new. Equal names match first,
 // then the most similar of the remaining names.
-func matchToExistingItems(edited []meeting.NewItem, known []*meeting.Item) []*meeting.Item {
+func matchToExistingItems(edited []string, known []*meeting.Item) []*meeting.Item {
 	matches, unmatched := make([]*meeting.Item, len(edited)), slices.Clone(known)
-	for i, item := range edited {
-		if at := slices.IndexFunc(unmatched, func(it *meeting.Item) bool { return it.Name == item.Name }); at >= 0 {
+	for i, itemName := range edited {
+		if at := slices.IndexFunc(unmatched, func(it *meeting.Item) bool { return it.Name == itemName }); at >= 0 {
 			matches[i] = unmatched[at]
 			unmatched = slices.Delete(unmatched, at, at+1)
 		}
 	}
 	words := make([][]string, len(edited))
-	for i, item := range edited {
-		words[i] = strings.Fields(name.Search(item.Name))
+	for i, itemName := range edited {
+		words[i] = strings.Fields(name.Search(itemName))
 	}
 	for _, old := range unmatched {
 		oldWords := strings.Fields(name.Search(old.Name))

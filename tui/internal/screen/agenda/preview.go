@@ -89,11 +89,7 @@ func (p *preview) refresh() {
 
 // knownItems returns the existing item that each item replaces, or nil for a new one.
 func (p *preview) knownItems() []*meeting.Item {
-	items := make([]meeting.NewItem, len(p.agenda.Items))
-	for i, it := range p.agenda.Items {
-		items[i].Name = it.Name
-	}
-	return matchToExistingItems(items, p.known)
+	return matchToExistingItems(ui.Labels(p.agenda.Items, func(it agendatext.Item) string { return it.Name }), p.known)
 }
 
 // restoreLevels moves each item to the level of the item that it replaces, if plain

@@ -1,7 +1,6 @@
 package attendance
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -51,10 +50,6 @@ func groupRoleField(c *ui.Context, lines string, i int) dialog.Field {
 		}
 		return meeting.Group{}
 	}
-	label := text.GroupRoleLabel
-	for l := range label {
-		label[l] = fmt.Sprintf(label[l], i+1)
-	}
 	role := func(values []string) string {
 		g := group(values)
 		hasName := func(old meeting.Group) bool { return old.Name == g.Name }
@@ -64,8 +59,9 @@ func groupRoleField(c *ui.Context, lines string, i int) dialog.Field {
 		return c.T(text.GroupRoles[g.RoleOrProposal()])
 	}
 	return dialog.Field{
-		Label: label, Choices: ui.Labels(meeting.GroupRoles(), ui.LabelFunc(c, text.GroupRoles)),
-		Value: role([]string{lines}), DeriveValue: role, SkipInitialFocus: true,
+		Label:   text.GroupRoleLabel.With(i + 1),
+		Choices: ui.Labels(meeting.GroupRoles(), ui.LabelFunc(c, text.GroupRoles)),
+		Value:   role([]string{lines}), DeriveValue: role, SkipInitialFocus: true,
 		ShowIf: func(values []string) bool { return group(values).RoleOrProposal() != meeting.OwnGroup },
 	}
 }

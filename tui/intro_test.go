@@ -25,7 +25,7 @@ func TestIntro_AppearsOncePerScreen(t *testing.T) {
 	s.WantNot("Gõ tên để đăng ký")
 	s.Press("1")
 	s.WantNot("Nghị trình: ▶")
-	s.Find("một màn hình")
+	s.UseOneScreen()
 	s.Press("4")
 	s.WantNot("Gõ tên để đề cử. Ai xin rút")
 }

@@ -68,7 +68,7 @@ func TestRoomPreview_NeedsProjectorAndLargeWindow(t *testing.T) {
 	picture, _ := s.App.RoomPicture()
 	_, corner, _ := strings.Cut(s.Screen(), pane)
 	s.Assert(strings.Contains(corner, picture.Rows[2].Name), "the preview does not have %v", picture.Rows)
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.WantNot(pane)
 }
 

@@ -85,7 +85,7 @@ func TestNominations_DelRemovesOnlyTheSelectedNominee(t *testing.T) {
 
 func TestNextStep_SavesMirroredNoteWithoutShowingIt(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.Press("space", "bí mật", "f4")
 	s.WantNot("bí mật")
 	s.Assert(s.ItemText(0) == "bí mật", "the note is %q", s.ItemText(0))

@@ -95,7 +95,7 @@ func (a *App) projectorActions() []ui.Action {
 		actions = append(actions, appAction(text.ProjectorChoose, ask, projectorKey))
 	}
 	if a.projectorSetupInUse() != mirroredProjector {
-		actions = append(actions, choose(text.ProjectorUseMirror, mirroredProjector))
+		actions = append(actions, appAction(text.ProjectorUseMirror, a.askAboutWriting))
 	}
 	actions = append(actions, choose(text.ProjectorUseSecond, secondScreen))
 	if a.projectorSetupInUse() != noProjector {

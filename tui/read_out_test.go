@@ -78,7 +78,7 @@ func TestReadOut_ResumesWhereItWas(t *testing.T) {
 
 func TestReadOut_WorksOnSingleScreen(t *testing.T) {
 	s := story.Open(t, threeWinners())
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.Press("5", "enter", "ctrl+r", "enter", "enter").WantRoomOnTop("winner", winner1)
 	s.Press("enter").WantRoomOnTop("winner", winner2)
 	s.Press("enter", "enter").WantRoomOnTop("winners", winner3)

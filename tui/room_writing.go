@@ -3,6 +3,8 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
@@ -26,6 +28,20 @@ func (a *App) writingActions() []ui.Action {
 		name = text.WritingHide
 	}
 	return []ui.Action{appAction(name, func() tea.Cmd { a.setShowsWriting(!a.room.ShowsWriting); return nil })}
+}
+
+// askAboutWriting asks whether the audience may read what the secretary writes. Either
+// answer sets up a mirrored projector, and the first keeps her writing private.
+func (a *App) askAboutWriting() tea.Cmd {
+	hide := func() tea.Cmd { return a.setAndSaveProjectorSetup(mirroredProjector) }
+	a.dialogs.Open(dialog.NewPick(a.t(text.WritingAsk), []dialog.Option{
+		{Label: a.t(text.WritingNo), Note: a.t(a.mirroredProjectorNote()), Result: request.Run(hide)},
+		{
+			Label: a.t(text.WritingYes), Note: a.t(text.ProjectorMirrorWritingNote),
+			Result: request.Run(a.mirrorAndShowWriting),
+		},
+	}, nil))
+	return nil
 }
 
 // mirrorAndShowWriting sets up a mirrored projector whose audience may read her writing.

@@ -35,6 +35,26 @@ func TestProjectorQuestion_LetsRoomSeeWritingOnlyIfChosen(t *testing.T) {
 	s.WantNot("Lời khai mạc", "Dòng sau")
 }
 
+func TestOneScreen_AsksWhetherRoomMaySeeWriting(t *testing.T) {
+	t.Parallel()
+	ask := func() *story.Story {
+		s := story.Open(t, story.Begun(5, 5))
+		s.Find(text.ProjectorUseMirror[lang.Vietnamese])
+		s.WantText(text.WritingAsk)
+		return s
+	}
+	s := ask().Press("enter", "1", "Lời khai mạc")
+	s.WantRoomOnTop("roll")
+	s.WantNot("Lời khai mạc")
+
+	s = ask().Press("down", "enter", "1", "Lời khai mạc")
+	s.WantRoomOnTop("roll")
+	s.Want("Lời khai mạc")
+
+	_, covers := ask().Press("esc").App.RoomPicture()
+	s.Assert(!covers, "Esc has set up the projector")
+}
+
 func TestWriting_FollowsCursorBelowSmallerSlide(t *testing.T) {
 	t.Parallel()
 	s := openShowingWriting(t, story.Begun(5, 5))

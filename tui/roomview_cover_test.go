@@ -18,7 +18,7 @@ func TestTitleSlide_NeverRevealsConsole(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 2, "a-"), func(o *tui.Options) {
 		o.RoomPublisher = &story.RoomRecorder{Open: true}
 	})
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.WantNot("F1")
 	s.Press("f12")
 	s.Want("Cụm thi đua số 1\n")

@@ -31,7 +31,7 @@ func TestRoomViewLabel_IsCorrectAroundRehearsal(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5), func(o *tui.Options) { o.RoomPublisher = h })
 	s.Find("dien tap")
 	s.WantText(text.RoomSees, text.SceneRoll[lang.Vietnamese])
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.Find("ve danh sach")
 	s.Press("enter") // reopen the real meeting
 	s.Press("3")

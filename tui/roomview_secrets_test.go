@@ -184,7 +184,7 @@ func TestSingleScreen_HidesNotesAndSpeakerOvertime(t *testing.T) {
 	s.WaitMinutes(5)
 	s.Press("3")
 	s.Want(note, "quá")
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.Press("f9") // uncover the console while the timer runs
 	s.Want("F1", text.NoteSaved[lang.Vietnamese])
 	s.WantNot(note, "quá", "05:1")
@@ -197,7 +197,7 @@ func TestSingleScreen_HidesAgendaOvertime(t *testing.T) {
 	s.WaitMinutes(25)
 	s.Press("up")
 	s.Want("25:", "chậm")
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.WantNot("25:", "chậm")
 	s.Press("f9").Want("F1")
 	s.WantNot("25:", "chậm")
@@ -220,7 +220,7 @@ func TestCorrection_TextIsShownOnlyToSecretary(t *testing.T) {
 	s.Press("f3")
 	s.Want("Ghi nhầm", "nghe nhầm") // the history is private
 	s.Press("esc")
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.Press("f3", "f9")
 	s.Want("đính chính")
 	s.WantNot("Ghi nhầm", "nghe nhầm")

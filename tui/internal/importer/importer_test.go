@@ -420,7 +420,7 @@ func TestImport_Golden(t *testing.T) { story.CheckGoldens(t, story.ImportScenari
 func TestPreview_MasksPhoneNumbersFromAudience(t *testing.T) {
 	s := story.Open(t, story.Created(1))
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"Đơn vị", "Điện thoại"}, []string{"Khoa Nội", "0912345678"}))
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.Press("2", "ctrl+o", "enter")
 	s.WantText(text.StripNeedsF9)
 	s.WantNot("Khoa Nội", "0912345678")

@@ -202,7 +202,7 @@ func TestMembers_PhoneHiddenOnSharedScreen(t *testing.T) {
 	u := s.M().Units[0]
 	s.Assert(u.Phone == "024 1080" && u.Name == "Văn phòng Bộ" && u.Status == meeting.Present, "the member is %+v", u)
 	s.WantText(text.PhoneOf, "024 1080")
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.WantNot("024 1080")
 	s.Press("ctrl+e")
 	s.WantNot(text.Phone[lang.Vietnamese])

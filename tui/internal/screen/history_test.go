@@ -86,7 +86,7 @@ func TestHistory_HidesMarksAndNotes(t *testing.T) {
 		Press("f3")
 	s.Want(note, "✓ Văn")
 	s.Press("esc")
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.Press("f3").WantStrip(text.StripNeedsF9[lang.Vietnamese])
 	s.WantNot(note, "✓ Văn", "ghi diễn biến")
 	s.Press("f9")

@@ -62,7 +62,7 @@ func TestTakeMinutesNow_IgnoresProjectorUntilChosen(t *testing.T) {
 	}
 	s.Restart()
 	s.Press("ctrl+n", "Quỹ còn đủ.").Want("Quỹ còn đủ.")
-	s.Find(text.ProjectorUseMirror[lang.Vietnamese])
+	s.UseOneScreen()
 	_, covers := s.App.RoomPicture()
 	s.Assert(covers, "the projector shows no slide")
 }

@@ -229,7 +229,7 @@ func TestRegister_AddStrikeOutAndRestore(t *testing.T) {
 func TestRegister_HidesReasonsOnSharedScreen(t *testing.T) {
 	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("8", "left")
 	s.Want("còn 2: chậm nộp báo cáo")
-	s.Find("mot man hinh")
+	s.UseOneScreen()
 	s.Press("8")
 	for range 3 {
 		s.WantNot("chậm nộp")

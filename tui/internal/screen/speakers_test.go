@@ -53,7 +53,7 @@ func TestSpeakers_RoomViewHidesClockForGuest(t *testing.T) {
 		named := strings.HasPrefix(picture.String(), "Đồng chí\nPhan Chí Hiếu\nThứ trưởng Bộ Tư pháp")
 		s.Assert(named && picture.Clock == "", "%s: the room view shows\n%s", name, picture)
 		s.Want("▶ đang nói", "01:4") // the secretary sees the elapsed time
-		s.Find("mot man hinh")       // but not once the room shares the screen
+		s.UseOneScreen()             // but not once the room shares the screen
 		s.Press("f9")
 		s.Want("F1", "Phan Chí Hiếu")
 		s.WantNot("01:4", "05:00")

@@ -93,6 +93,14 @@ func OpenMirrored(t testing.TB, bodies []meeting.Body, options ...func(*tui.Opti
 	return s
 }
 
+// UseOneScreen tells the program that a projector mirrors the secretary's terminal, and
+// that the audience may not read her writing.
+func (s *Story) UseOneScreen() {
+	s.T.Helper()
+	s.Find("mot man hinh")
+	s.Press("enter")
+}
+
 // WantStrip fails the test unless the terminal shows the room view, and the
 // three rows below the slide contain all of the given texts.
 func (s *Story) WantStrip(texts ...string) {

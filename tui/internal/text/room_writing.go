@@ -12,6 +12,9 @@ var (
 	ProjectorUseWriting = lang.Text{
 		"cho phòng thấy chữ đang soạn, máy chiếu lặp lại màn hình", "let the room see my writing on a mirrored projector",
 	}
+	WritingAsk   = lang.Text{"Cho phòng thấy chữ bạn đang soạn không?", "May the room see your writing?"}
+	WritingNo    = lang.Text{"Không, ẩn chữ đang soạn", "No, hide my writing"}
+	WritingYes   = lang.Text{"Có, cho phòng thấy", "Yes, show my writing"}
 	WritingShow  = lang.Text{"cho phòng thấy chữ đang soạn", "let the room see my writing"}
 	WritingHide  = lang.Text{"ẩn chữ đang soạn với phòng", "hide my writing from the room"}
 	WritingShown = lang.Text{

@@ -14,9 +14,9 @@ import (
 	"thuky/tui/internal/story"
 )
 
-// returnAttendance returns a story whose attendance is typed, and has come back with old
-// replaced by words. The events in later are recorded before the minutes are sent.
-func returnAttendance(t *testing.T, old, words string, later ...meeting.Body) roundTrip {
+// returnAttendance returns a story whose attendance is typed, and has come back with
+// words as its apologies. The events in later are recorded before the minutes are sent.
+func returnAttendance(t *testing.T, words string, later ...meeting.Body) roundTrip {
 	t.Helper()
 	s := story.OpenIn(t, lang.English, story.InEnglish(t, story.Committee(5)))
 	var names []string
@@ -35,7 +35,7 @@ func returnAttendance(t *testing.T, old, words string, later ...meeting.Body) ro
 	paths, _, err := export.Office{}.Meeting(s.M(), t.TempDir(), []string{"minutes"}, []string{"docx"}, nil)
 	fixture.Must(t, err)
 	files := fixture.Unzip(t, fixture.Read(t, paths[0]))
-	files["word/document.xml"] = strings.Replace(files["word/document.xml"], old, words, 1)
+	files["word/document.xml"] = strings.Replace(files["word/document.xml"], "Joe Lamb", words, 1)
 	fixture.Write(t, r.backend.path, fixture.Zip(t, files))
 	return r
 }
@@ -49,8 +49,8 @@ func (r roundTrip) wantOneAttendance(apologies string) {
 
 func TestDialog_AppliesAttendanceThatTheRecordFollows(t *testing.T) {
 	t.Parallel()
-	returnAttendance(t, "Joe Lamb", "Joe Lamb, Kim Fox").open().accepted().wantOneAttendance("Joe Lamb, Kim Fox")
-	returnAttendance(t, "Joe Lamb", "Joe Lambe", vote()...).open().accepted().wantOneAttendance("Joe Lambe")
+	returnAttendance(t, "Joe Lamb, Kim Fox").open().accepted().wantOneAttendance("Joe Lamb, Kim Fox")
+	returnAttendance(t, "Joe Lambe", vote()...).open().accepted().wantOneAttendance("Joe Lambe")
 }
 
 func (r roundTrip) accepted() roundTrip {
@@ -63,7 +63,7 @@ func (r roundTrip) accepted() roundTrip {
 func TestDialog_OnlyShowsAttendanceChangedAfterVote(t *testing.T) {
 	t.Parallel()
 	for _, words := range []string{"Joe Lamb, Kim Fox", "Kim Fox", "none"} {
-		r := returnAttendance(t, "Joe Lamb", words, vote()...).open()
+		r := returnAttendance(t, words, vote()...).open()
 		r.Want("by hand", "The record would not follow")
 		r.WantNoEvents(func() { r.Press("+") })
 		r.wantOneAttendance("Joe Lamb")
@@ -73,7 +73,7 @@ func TestDialog_OnlyShowsAttendanceChangedAfterVote(t *testing.T) {
 func TestEditor_WarnsOfAttendancePrintedTwice(t *testing.T) {
 	t.Parallel()
 	const warning = "the attendance is printed twice"
-	r := returnAttendance(t, "Joe Lamb", "Joe Lamb, Kim Fox", vote()...).open()
+	r := returnAttendance(t, "Joe Lamb, Kim Fox", vote()...).open()
 	r.Press("enter", "end", ", Kim Fox", "esc", "esc")
 	r.Backend.Record(t, story.MeetingID, r.Clock, meeting.Closed{Draft: true})
 	r.restart()

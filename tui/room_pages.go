@@ -105,7 +105,7 @@ func (a *App) isChosenTextOver() bool {
 }
 
 // turnRoomPage turns the page of the audience's text if key is PgDn or PgUp, and reports
-// whether it used the key. A list in a dialog keeps those keys.
+// whether it used the key. A list in a dialog keeps those keys, and so does a count.
 func (a *App) turnRoomPage(key string) (used bool) {
 	step := pageSteps[key]
 	if step == 0 {
@@ -126,6 +126,9 @@ func (a *App) turnablePage() (p roomview.Picture, ok bool) {
 	isFree := top == nil || isNote
 	isWatched := a.isConsoleCovered() || (a.hasProjector() && !a.room.Mirrored)
 	if !isFree || !a.inMeeting() || a.opts.Station != nil || !isWatched {
+		return p, false
+	}
+	if r := a.screens.shownVote(a.ledger.M); r != nil && isBeingCounted(r) {
 		return p, false
 	}
 	p, _ = a.RoomPicture()

@@ -121,6 +121,18 @@ func TestShowText_RefusesPrivateNote(t *testing.T) {
 	s.WantText(text.ShowTextNone)
 }
 
+func TestShowText_LeavesPageKeysToCount(t *testing.T) {
+	t.Parallel()
+	s, roomPicture := story.OpenWithRoom(t, story.Counting(9, 9, 3, "aa-", "a-a"))
+	s.Find(text.ShowText[lang.Vietnamese])
+	s.Press("du thao", "enter", "pgdown").WantRoom("text")
+	s.Press("5", "enter")
+	page, screen := roomPicture().Page, s.Screen()
+	s.Press("pgup")
+	s.Assert(roomPicture().Page == page, "PgUp turned the audience's page")
+	s.Assert(s.Screen() != screen, "PgUp did not go back to a counted paper:\n%s", screen)
+}
+
 func TestDirections_AppearAsTheyAreRecorded(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "Phân công: Việc đầu", "esc")

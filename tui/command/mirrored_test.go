@@ -69,6 +69,7 @@ func TestAnnualMeeting_RunsInMirroredMode(t *testing.T) {
 func (s *secretary) mirror(l lang.Lang) {
 	s.t.Helper()
 	s.pickFromList("f2", text.ProjectorUseMirror[l])
+	s.press("enter") // the audience may not read her writing
 	s.mirrored = true
 	s.checkStrip()
 }

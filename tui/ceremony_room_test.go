@@ -40,6 +40,17 @@ func TestDirections_AreVisibleIfRoomMaySeeWriting(t *testing.T) {
 	s.Press("ctrl+u", "Gửi kế hoạch", "tab", "shift+tab").Want("Gửi kế hoạch")
 }
 
+func TestDirections_RefusePrivateNote(t *testing.T) {
+	t.Parallel()
+	s := openShowingWriting(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
+	s.Press("// zqx", "enter", "Gửi kế hoạch")
+	for _, key := range []string{"f4", "ctrl+d", "tab"} {
+		s.WantNoEvents(func() { s.Press(key) })
+		s.Want("không ghi riêng được")
+		s.WantNot("zq")
+	}
+}
+
 func TestDirections_StayHiddenIfPreparedOrConfidential(t *testing.T) {
 	t.Parallel()
 	s := openShowingWriting(t, withPreparedCeremony())

@@ -294,15 +294,25 @@ func (fm *Form) WithAlternative(key string, alternative request.Request) *Form {
 	return fm
 }
 
-// WithHandover adds a shortcut that closes the form whatever has been typed. The
-// result is that of the given function, which receives the unchecked values and is
-// responsible for them. WithHandover returns fm.
+// WithHandover adds a shortcut that closes the form without submitting it. The result
+// is that of the given function, which is responsible for the values. They have passed
+// only the Check of each field. WithHandover returns fm.
 func (fm *Form) WithHandover(key string, result func(values []string) request.Request) *Form {
 	if fm.handovers == nil {
 		fm.handovers = map[string]func([]string) request.Request{}
 	}
 	fm.handovers[key] = result
 	return fm
+}
+
+// handOver closes the form with the result of the handover for key, unless the Check
+// of a field fails.
+func (fm *Form) handOver(key string) (bool, request.Request) {
+	if err := fm.checkFields(); err != nil {
+		fm.showError(err)
+		return false, nil
+	}
+	return true, fm.handovers[key](fm.values())
 }
 
 // A saveKey is a further key that saves a form, with a different result.

@@ -67,7 +67,7 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 	case k != "" && k == fm.saveKey.Name:
 		return fm.pressSaveKey()
 	case fm.handovers[k] != nil:
-		return true, fm.handovers[k](fm.values())
+		return fm.handOver(k)
 	case k == "esc" && (cancelPending || !fm.isChanged()):
 		return true, fm.onCancel
 	case k == "esc":

@@ -46,6 +46,19 @@ func TestMinutes_ElectionByHandsHasEveryFigure(t *testing.T) {
 		WantMinutes("Sở A | 03 | 01 | 01 | 60%")
 }
 
+func TestMinutes_GiveNoVotesAgainstIfPapersReturnedAreUnknown(t *testing.T) {
+	byTotals := func(s *meeting.Setup) { s.Titles[0].Rule.Method = meeting.SecretTotals }
+	papertest.NewClub(t, byTotals).At(19, 30, meeting.ItemBegun{Item: "roll"},
+		meeting.UnitsMarked{Units: []meeting.ID{"a", "b", "c", "d", "e"}, Status: meeting.Present}).
+		At(19, 35, meeting.ItemBegun{Item: "elections"},
+			meeting.Nominated{Title: "chair", NewNominee: meeting.NewNominee{ID: "n", Unit: "a"}},
+			meeting.NominationsClosed{Title: "chair"}, meeting.RoundOpened{ID: "r", Title: "chair"},
+			meeting.PapersIssued{Round: "r", Issued: 5},
+			papertest.TotalsEvent("r", tally.Votes{Agree: 4, Disagree: 1, Computed: tally.Disagree}),
+			meeting.DefaultsMarked{Of: "r", Proposed: []meeting.Default{meeting.DefaultPapersReturned}}).
+		Declare(19, 40, "r", "").WantMinutes("Votes: Member A 4.").WantNotInMinutes("0 against")
+}
+
 func TestDecisions_NameTheirItemOutsideTheMinutes(t *testing.T) {
 	m := clubWithFivePresent(t).VoteByHands(19, 40, "r1", "To adopt", 5, 0).
 		At(19, 45, meeting.ItemBegun{Item: "other"}).VoteByHands(19, 50, "r2", "To adopt", 5, 0).M

@@ -345,9 +345,9 @@ func (w *Writer) writeResultTableSortedByVotes(r *meeting.Round) {
 		t.Columns[1].Title = w.Localise(prose.NameColumn)
 	}
 	results := w.resultsByDescendingVotes(r)
-	showAgainst := hasAny(r, handsAgainst) ||
-		(r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0 && hasAny(r, votesAgainst))
-	showAbstaining, showBase := hasAny(r, handsAbstaining), !haveSameThreshold(results)
+	showAgainst := w.hasAny(r, handsAgainst) ||
+		(r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0 && w.hasAny(r, votesAgainst))
+	showAbstaining, showBase := w.hasAny(r, handsAbstaining), !haveSameThreshold(results)
 	for i, n := range results {
 		agree, against, abstaining, base := w.terms.VoteCountFormatter(r)(n.Agree), "", "", ""
 		if n.Computed == tally.Agree {

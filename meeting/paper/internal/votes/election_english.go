@@ -117,8 +117,8 @@ func (w *Writer) writeEnglishVotesPerCandidate(r *meeting.Round) {
 func (w *Writer) englishVotesPerCandidateText(r *meeting.Round) string {
 	results := w.resultsByDescendingVotes(r)
 	againstMatters := r.Rule.Threshold.Num > 0 && (!w.Concise || r.Rule.Base == tally.Cast)
-	showAgainst := (againstMatters && hasAny(r, votesAgainst)) || hasAny(r, handsAgainst) ||
-		hasAny(r, handsAbstaining)
+	showAgainst := (againstMatters && w.hasAny(r, votesAgainst)) || w.hasAny(r, handsAgainst) ||
+		w.hasAny(r, handsAbstaining)
 	afterName, sep := " ", ", "
 	isAmbiguous := func(n tally.NameResult) bool { return ambiguousNamePattern().MatchString(n.Name) }
 	if showAgainst || r.Rule.Weighted || slices.ContainsFunc(results, isAmbiguous) {

@@ -12,9 +12,9 @@ import (
 // A figure returns one number from the result n of a candidate in the vote r.
 type figure func(r *meeting.Round, n tally.NameResult) int
 
-// hasAny reports whether f is positive for any candidate in r.
-func hasAny(r *meeting.Round, f figure) bool {
-	return slices.ContainsFunc(r.Verdict.Names, func(n tally.NameResult) bool { return f(r, n) > 0 })
+// hasAny reports whether f is positive for the [KnownResult] of any candidate in r.
+func (w *Writer) hasAny(r *meeting.Round, f figure) bool {
+	return slices.ContainsFunc(KnownResults(w.M, r), func(n tally.NameResult) bool { return f(r, n) > 0 })
 }
 
 func votesAgainst(_ *meeting.Round, n tally.NameResult) int { return n.Disagree }

@@ -86,10 +86,10 @@ func (w *writer) writeTableIfAnyRows(t document.Table) {
 }
 
 // writeAgendaListing writes the agenda of m as a list, without the items that
-// were skipped or left out of the minutes.
+// were skipped or have no heading in the minutes.
 func (w *writer) writeAgendaListing(m *meeting.Meeting) {
 	for _, it := range m.Items {
-		if it.State() == meeting.ItemSkippedOver || m.IsOmittedFromMinutes(it) {
+		if it.State() == meeting.ItemSkippedOver || !w.hasPrintedHeading(it) {
 			continue
 		}
 		w.WriteBlocks(document.Item{

@@ -30,6 +30,14 @@ func TestListing_AgendaFollowsRecord(t *testing.T) {
 	h.Now(meeting.ItemChanged{NewItem: item}).WantMinutes("closed at", "6. Late business", "7. Next meeting")
 }
 
+func TestListing_AgendaLacksUntitledItem(t *testing.T) {
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) { s.Items = nil })
+	h.Now(meeting.AgendaLeftOpen{Item: "start"}, meeting.ItemBegun{Item: "start"})
+	if e := paper.ListingEntry(h.M, paper.AgendaListing); e != nil {
+		t.Errorf("no item has a name, but the listing is %q", e.GeneratedLines)
+	}
+}
+
 func TestListing_PresentHasSpacesToSign(t *testing.T) {
 	h := insertAtEnd(clubAtAccounts(t), paper.PresentListing).
 		Now(meeting.GuestAdded{Guest: meeting.Guest{ID: "g1", Person: meeting.Person{Name: "Gil Guest"}}})

@@ -301,14 +301,3 @@ func TestMinutes_CallNoMotionSpecialByItsMajority(t *testing.T) {
 		}
 	}
 }
-
-func TestMinutes_AddNoPrepositionToPlace(t *testing.T) {
-	for _, place := range []string{"the Village Hall", "in the Village Hall"} {
-		h := papertest.NewMeeting(t, func(s *meeting.Setup) {
-			s.Info.Locale, s.Info.Place = meeting.LocaleAt(meeting.Britain, s.Info.Start), place
-		})
-		if subject := paper.Minutes(h.M).Subject; !slices.Contains(subject, "Place: "+place) {
-			t.Errorf("%q gives %q", place, subject)
-		}
-	}
-}

@@ -89,13 +89,11 @@ func (w *Writer) WriteRegistrationTotals(t *meeting.Title) {
 		}
 		registrants = append(registrants, c)
 	}
-	noun := w.terms.ChooseCandidateNoun(t, registrants...)
+	award, noun := t.OnPaper(), w.terms.ChooseCandidateNoun(t, registrants...)
 	if f.Struck == 0 {
-		award := t.OnPaper()
 		w.WritePhrase("minutes.registered", "danh hiệu", award, "số", w.FormatCount(f.Registered), "loại", noun)
 		return
 	}
-	award := t.OnPaper()
 	w.WritePhrase("minutes.registered-struck",
 		"danh hiệu", award, "số", w.FormatCount(f.Registered), "loại", noun,
 		"số không đủ", w.FormatCount(f.Struck), "lý do", w.describeIneligibility(f),

@@ -154,13 +154,18 @@ func (w *writer) isPrintedRegardlessOfSubItems(s Section) bool {
 	return s.Item.Skipped || s.hasSecretaryEdits()
 }
 
+// isProposedItem reports whether the agenda item is still only a proposal.
+func (w *writer) isProposedItem(it *meeting.Item) bool {
+	return w.M.Footing(meeting.DefaultAgenda, it.ID) == meeting.OnlyProposed
+}
+
 // isUnusedProposal reports whether the agenda item of s was only proposed, and the
 // secretary neither changed nor used it. Beginning an item uses it, unless it is a
 // heading of a meeting without an agenda or was only passed in a write-up. So does
 // skipping it with a reason.
 func (w *writer) isUnusedProposal(s Section) bool {
 	it := s.Item
-	if w.M.Footing(meeting.DefaultAgenda, it.ID) != meeting.OnlyProposed {
+	if !w.isProposedItem(it) {
 		return false
 	}
 	isTaken := (len(it.Spans) > 0 && !it.Written && !w.isPassedProposal(it)) || it.Reason != ""
@@ -174,8 +179,7 @@ func (w *writer) isUnusedProposal(s Section) bool {
 // isPassedProposal reports whether a write-up has moved past an item that was only
 // proposed. Stepping through the agenda does not say that the item took place.
 func (w *writer) isPassedProposal(it *meeting.Item) bool {
-	return w.M.IsEnteredAfterMeeting() && it.State() == meeting.ItemDone &&
-		w.M.Footing(meeting.DefaultAgenda, it.ID) == meeting.OnlyProposed
+	return w.M.IsEnteredAfterMeeting() && it.State() == meeting.ItemDone && w.isProposedItem(it)
 }
 
 // hasSecretaryEdits reports whether the secretary has typed or moved anything
@@ -303,8 +307,7 @@ func (w *writer) itemTimesSentence(it *meeting.Item) string {
 		}
 	}
 	s := strings.Join(parts, "; tiếp tục ")
-	isProposed := w.M.Footing(meeting.DefaultAgenda, it.ID) == meeting.OnlyProposed
-	if who := prose.AsClause(it.Who); who != "" && !isProposed {
+	if who := prose.AsClause(it.Who); who != "" && !w.isProposedItem(it) {
 		s = strings.TrimPrefix(s+"; phụ trách: "+who, "; ")
 	}
 	return prose.AsSentence(prose.UpperFirst(s))

@@ -29,7 +29,7 @@ func AsSentence(s string) string {
 	if s == "" {
 		return s
 	}
-	punctuated := strings.ContainsAny(s[len(s)-1:], ".!?:;") || endsSentence(s)
+	punctuated := strings.ContainsAny(s[len(s)-1:], ":;") || endsSentence(s)
 	if punctuated || endsWithAddressPattern().MatchString(s) {
 		return s
 	}

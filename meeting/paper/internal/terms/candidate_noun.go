@@ -22,16 +22,6 @@ func (w *Writer) NomineeNoun(t *meeting.Title) lang.Text {
 // or award t, such as "cá nhân" (individuals) or "tập thể" (organisations). It
 // returns a neutral noun if the record does not say which they are.
 func (w *Writer) ChooseCandidateNoun(t *meeting.Title, candidates ...meeting.Candidate) lang.Text {
-	if noun := w.nounForCandidates(t, candidates); noun != prose.MixedNoun {
-		return noun
-	}
-	return prose.NeutralNoun
-}
-
-// nounForCandidates returns the noun, such as "individuals" or "members", for the
-// candidates in the election or award t. It returns MixedNoun if they could be
-// either people or organisations.
-func (w *Writer) nounForCandidates(t *meeting.Title, candidates []meeting.Candidate) lang.Text {
 	allMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit == "" })
 	noMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit != "" })
 	switch recipients := t.Recipients(); {
@@ -48,7 +38,7 @@ func (w *Writer) nounForCandidates(t *meeting.Title, candidates []meeting.Candid
 	case w.Settings.Persons && (t.Office != meeting.Award || allMembers), noMembers && !w.Settings.Persons:
 		return prose.IndividualsNoun
 	}
-	return prose.MixedNoun
+	return prose.NeutralNoun
 }
 
 // CandidateNames returns the names of the candidates in the vote r, in ballot

@@ -15,7 +15,7 @@ import (
 // This file has the sentences with which concise minutes report a motion.
 
 // writeConciseMotionVote writes the vote on the motion r in concise Vietnamese
-// minutes, usually as one sentence.
+// minutes, usually as one paragraph.
 //
 // shortNameForMotion is a phrase to write in place of the motion's text, such
 // as "nội dung trên" (the above). If it is empty, the motion's own words are

@@ -16,6 +16,7 @@ func (w *Writer) listedMotionDecision(r *meeting.Round) string {
 	return w.withAmendedRemark(r, w.outcomeAndMotion(r))
 }
 
+// outcomeAndMotion is like listedMotionDecision, but does not say that r was amended.
 func (w *Writer) outcomeAndMotion(r *meeting.Round) string {
 	switch listed := w.multipartDecisionText(r); {
 	case listed != "":

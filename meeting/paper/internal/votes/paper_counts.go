@@ -34,7 +34,7 @@ func (w *Writer) paperCountSentences(r *meeting.Round) string {
 	if reasons := w.describeInvalidPapers(v.InvalidReasons); reasons != "" {
 		invalid = w.Phrase("votes.papers-why", "số", invalid, "lý do", reasons)
 	}
-	if w.isOnlyProposed(meeting.DefaultPapersReturned, r) {
+	if lacksPapersReturned(w.M, r) {
 		return w.enteredPaperCountSentences(r, invalid)
 	}
 	if w.hasDescribedCombinedPaper(r) {
@@ -90,11 +90,11 @@ func (w *Writer) enteredPaperCountSentences(r *meeting.Round, invalid string) st
 	return strings.Join(sentences, " ")
 }
 
-// isOnlyProposed reports whether documents must leave out the default d of the vote
-// r. The votes on a combined ballot paper share what is known about its issue.
+// isOnlyProposed reports whether documents must leave out the default d about
+// the issue of ballot papers in r. The votes on a combined ballot paper share it.
 func (w *Writer) isOnlyProposed(d meeting.Default, r *meeting.Round) bool {
 	parts := []*meeting.Round{r}
-	if d != meeting.DefaultPapersReturned && r.Sheet != "" {
+	if r.Sheet != "" {
 		parts = w.M.OnSheet(r)
 	}
 	return slices.ContainsFunc(parts, func(part *meeting.Round) bool {

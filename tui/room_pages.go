@@ -105,10 +105,11 @@ func (a *App) isChosenTextOver() bool {
 }
 
 // turnRoomPage turns the page of the audience's text if key is PgDn or PgUp, and reports
-// whether it used the key. A list in a dialog keeps those keys, and so does a count.
+// whether it used the key. A list in a dialog keeps those keys, and a count keeps
+// a key that leads to another ballot paper.
 func (a *App) turnRoomPage(key string) (used bool) {
 	step := pageSteps[key]
-	if step == 0 {
+	if step == 0 || a.browsesPapers(key) {
 		return false
 	}
 	p, ok := a.turnablePage()
@@ -116,6 +117,15 @@ func (a *App) turnRoomPage(key string) (used bool) {
 		a.room.Choice = a.room.Choice.TurnPage(a.ledger.M, p, step)
 	}
 	return ok
+}
+
+// browsesPapers reports whether key would show another ballot paper of the count on screen.
+func (a *App) browsesPapers(key string) bool {
+	if !a.inMeeting() || a.screens.shownVote(a.ledger.M) == nil {
+		return false
+	}
+	act, found := ui.FindAction(a.screens.current().Actions(a.screenContext()), key)
+	return found && act.Err() == nil
 }
 
 // turnablePage returns the page that the audience sees. It reports false if PgDn and
@@ -126,9 +136,6 @@ func (a *App) turnablePage() (p roomview.Picture, ok bool) {
 	isFree := top == nil || isNote
 	isWatched := a.isConsoleCovered() || (a.hasProjector() && !a.room.Mirrored)
 	if !isFree || !a.inMeeting() || a.opts.Station != nil || !isWatched {
-		return p, false
-	}
-	if r := a.screens.shownVote(a.ledger.M); r != nil && isBeingCounted(r) {
 		return p, false
 	}
 	p, _ = a.RoomPicture()

@@ -131,6 +131,10 @@ func TestShowText_LeavesPageKeysToCount(t *testing.T) {
 	s.Press("pgup")
 	s.Assert(roomPicture().Page == page, "PgUp turned the audience's page")
 	s.Assert(s.Screen() != screen, "PgUp did not go back to a counted paper:\n%s", screen)
+	s.Press("pgdown")
+	s.Assert(roomPicture().Page == page, "PgDn turned the page instead of returning to the new paper")
+	s.Press("pgdown")
+	s.Assert(roomPicture().Page != page, "PgDn does not turn the page, although no paper follows")
 }
 
 func TestDirections_AppearAsTheyAreRecorded(t *testing.T) {

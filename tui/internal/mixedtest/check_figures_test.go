@@ -59,7 +59,7 @@ var figures = []figure{
 		"votes for",
 		newWording(`(#)(?:/# [^,\d]*?| phiếu)? tán thành(?: \(|,|\.|$)|Đồng ý: (#)|`+
 			`được (#) (?:phiếu )?\(|@ \((#)(?:/#)? phiếu, `,
-			`(#) (?:votes? )?for(?:,| \(|\.|$)|\bfor (#),|Received (#)|@ \((#) votes?, `),
+			`(#) (?:votes? )?for(?:,| \(|\.|$)|\bfor (#), |Received (#)|@ \((#) votes?, `),
 		[]string{
 			"Đồng ý", "Tán thành", "Số tán thành", "Số phiếu bầu", "Ưu tiên 1", "For", "Votes given", "First choices",
 		},
@@ -271,8 +271,11 @@ func (s *session) checkShownFigures() {
 	if v == nil || v.uncounted || v.combined {
 		return
 	}
-	s.checkSentences("the screen", s.Screen(), []*vote{v})
 	slide, _ := s.App.RoomPicture()
+	if slide.IsText() { // a page of the minutes has the figures of other votes
+		return
+	}
+	s.checkSentences("the screen", s.Screen(), []*vote{v})
 	if !strings.Contains(slide.String(), v.subject) {
 		return
 	}

@@ -157,6 +157,10 @@ var (
 // the footer is tried once in every vote.
 func (s *session) tryKeys() {
 	k := &s.keyTrials
+	// A copy makes its own IDs, so another computer's events would not continue its record.
+	if slices.ContainsFunc(k.inputs, func(in input) bool { return in.events != nil }) {
+		return
+	}
 	offered := filter(s.controls().Keys(), func(key string) bool { return key != ui.AnyLetter })
 	if len(s.piles) > 0 {
 		for _, hint := range hintPattern.FindAllStringSubmatch(s.Screen(), -1) {

@@ -58,14 +58,17 @@ func EditExternally(text string, done func(EditedFile, error) tea.Msg) tea.Cmd {
 // Collect returns the text of f and deletes the file. If the text is unchanged, it
 // keeps the file and sets pending instead. The editor may then still be open,
 // because a program such as Windows 11's Notepad can pass the file to another
-// process and exit at once.
+// process and exit at once. A file that cannot be read stays until [Run] returns.
 func (f EditedFile) Collect() (edited string, pending bool, err error) {
 	content, err := os.ReadFile(f.path)
-	if err == nil && string(content) == f.original {
+	if err != nil {
+		return "", false, err
+	}
+	if string(content) == f.original {
 		return "", true, nil
 	}
 	f.Discard()
-	return string(content), false, err
+	return string(content), false, nil
 }
 
 // Discard deletes the file. If that fails, [Run] tries again before it returns.

@@ -170,7 +170,8 @@ func (w *writer) writeClosedSession(it *meeting.Item) {
 func (w *writer) timeGivenForClosing(it *meeting.Item) time.Time {
 	for _, s := range w.M.Trail() {
 		b, ok := s.Body.(meeting.ConfidentialitySet)
-		if ok && b.Item == it.ID && w.M.IsEnteredAfterMeeting() && w.IsTimeOfDayKnown(s.Event.Occurred) {
+		closes := ok && b.Item == it.ID && b.Confidential
+		if closes && w.M.IsEnteredAfterMeeting() && w.IsTimeOfDayKnown(s.Event.Occurred) {
 			return s.Event.Occurred
 		}
 	}

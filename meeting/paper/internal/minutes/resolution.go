@@ -62,7 +62,7 @@ func Resolution(m *meeting.Meeting) []document.Document {
 	actions := slices.DeleteFunc(slices.Clone(m.Directives), func(d *meeting.Directive) bool {
 		return !w.isAssignedByCongress(d) || afterAdoption(d.At)
 	})
-	for _, d := range actions {
+	for _, d := range withoutMentionedDetails(actions) {
 		w.writeActionKeepingAsterisksInNames(d, func(d *meeting.Directive) {
 			text := w.actionSentence(d, "")
 			if prose.IsMultiline(text) {

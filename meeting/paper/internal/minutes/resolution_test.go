@@ -64,6 +64,19 @@ func TestResolution_ExcludesSuperiorsActions(t *testing.T) {
 	}
 }
 
+func TestResolution_NamesMentionedOwnerOnce(t *testing.T) {
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
+		s.Info.Form.Called = "đại hội"
+		s.Items = []meeting.NewItem{{ID: "last", Name: "Nghị quyết", Part: meeting.Other}}
+	})
+	action := meeting.NewDirective{ID: "t1", Text: "Ban Chấp hành lập kế hoạch", Owner: "Ban Chấp hành"}
+	h.At(8, 0, meeting.ItemBegun{Item: "last"}, meeting.DirectiveGiven{NewDirective: action})
+	h.M.Directives[0].Mentions.Owner = true // as the editor records for a typed line
+	if got := papertest.DumpDocument(paper.Resolution(h.M)[0]); strings.Count(got, action.Owner) != 1 {
+		t.Errorf("the resolution does not name the owner once:\n%s", got)
+	}
+}
+
 func TestResolution_StaysDraftIfLost(t *testing.T) {
 	h := papertest.NewCongress(t, "đại hội").CountHands(9, 36, "m4", 1, 5, 0).
 		At(9, 40, meeting.ItemFinished{Item: "vote"}, meeting.Closed{})

@@ -62,7 +62,7 @@ var corrections = map[lang.Lang][]correction{
 		},
 		{
 			typed: "1. Front doors\n2. Windows\n3. Floors", macro: `AddBelow "Front doors", "Gates"`,
-			state: "insertion numbering", result: "1. Front doors\n2. Gates\n2. Windows\n3. Floors",
+			state: "insertion numbering", result: "1. Front doors\n2. Gates\n3. Windows\n4. Floors",
 		},
 		{
 			typed: "| Room | State |\n|---|---|\n| Cellar | Damp |\n| Attic | Dry |", macro: `Swap "Damp", "Flooded"`,

@@ -24,7 +24,7 @@ const (
 
 // BenchmarkCount counts a million ballot papers with sixteen names. It reports
 // the time relative to just reading the same bytes with encoding/csv, which
-// must stay below 1.5. It also reports peak memory, which grows with the length
+// must stay below 1.4. It also reports peak memory, which grows with the length
 // of the serial numbers because all are stored to detect duplicates.
 func BenchmarkCount(b *testing.B) {
 	for _, serial := range []struct {

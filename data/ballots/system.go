@@ -85,15 +85,15 @@ type markReader struct {
 // add reads the marks of the ballot paper p from cells, one for each candidate,
 // and then counts p. If a cell is invalid, the error is a *badCell.
 func (r *markReader) add(p tally.Paper, cells []string) error {
-	r.marks = slices.Grow(r.marks[:0], len(cells))[:len(cells)]
+	r.marks = slices.Grow(r.marks[:0], len(cells))
+	p.Marks = r.marks[:len(cells)]
 	for i, cell := range cells {
 		mark, ok := r.parseCell(cell)
 		if !ok {
 			return &badCell{i, r.describeBadCell(excerpt(cell))}
 		}
-		r.marks[i] = mark
+		p.Marks[i] = mark
 	}
-	p.Marks = r.marks
 	_, err := r.countPaper(p)
 	return err
 }

@@ -33,10 +33,17 @@ var (
 // ignoring case, and is not a name. It runs for every ballot paper, so a regular
 // expression alone would be too slow.
 func isTotalLabel(label string) bool {
-	// Comparing the first byte with caseBit set rejects nearly all labels cheaply.
+	if len(label) < 2 {
+		return false
+	}
+	// Comparing two bytes with caseBit set rejects nearly all labels cheaply.
 	const caseBit = 'a' - 'A'
+	first, second := label[0]|caseBit, label[1]|caseBit
 	for _, word := range totalPrefixes {
-		if len(label) >= len(word) && label[0]|caseBit == word[0] && strings.EqualFold(label[:len(word)], word) {
+		if first != word[0] || second != word[1]|caseBit {
+			continue
+		}
+		if len(label) >= len(word) && strings.EqualFold(label[:len(word)], word) {
 			if next, _ := utf8.DecodeRuneInString(label[len(word):]); !unicode.IsLetter(next) {
 				return !isNameLikeTotal(name.Fold(label))
 			}

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 
 	"golang.org/x/text/encoding"
@@ -28,6 +29,7 @@ type csvReader struct {
 	font         Encoding      // legacy font encoding, if any; see decodeLegacyFont
 	cells        []string      // cells of the last row
 	rawCells     []int         // indexes of the cells that may need normalising
+	commas       []int         // buffer for scanPlainCells
 }
 
 // newCSVReader returns a reader for a CSV file. It detects the separator, and
@@ -89,31 +91,32 @@ func (r *csvReader) effectiveEncoding() Encoding { return cmp.Or(r.font, r.fileE
 // nextRow returns the next non-blank row with its cells normalised, or io.EOF
 // at the end. The next call overwrites the row's Cells.
 func (r *csvReader) nextRow() (roster.Line, error) {
-	line, err := r.splitRow()
+	number, err := r.splitRow()
+	var joined []int
 	for _, i := range r.rawCells {
-		cell := line.Cells[i]
+		cell := r.cells[i]
 		if inner, ok := strings.CutPrefix(cell, `="`); ok && strings.Index(inner, `"`) == len(inner)-1 {
 			cell = inner[:len(inner)-1] // ="0912" preserves leading zeros in Excel
 		}
 		if hasSeveralLines(cell) {
-			line.Joined = append(line.Joined, i)
+			joined = append(joined, i)
 		}
-		line.Cells[i] = name.Normalize(decodeLegacyFont(cell, r.font, r.fileEncoding != r.font))
+		r.cells[i] = name.Normalize(decodeLegacyFont(cell, r.font, r.fileEncoding != r.font))
 	}
-	return line, err
+	return roster.Line{Number: number, Cells: r.cells, Joined: joined}, err
 }
 
-// splitRow splits the next non-blank line into raw cells. It reads further
-// lines if a quoted cell spans them.
-func (r *csvReader) splitRow() (line roster.Line, err error) {
+// splitRow splits the next non-blank line into r.cells, and returns its number.
+// It reads further lines if a quoted cell spans them.
+func (r *csvReader) splitRow() (number int, err error) {
 	r.cells, r.rawCells = r.cells[:0], r.rawCells[:0]
 	text := ""
 	for text == "" {
 		if text, err = r.readLine(); err != nil {
-			return line, err
+			return 0, err
 		}
 	}
-	line.Number = r.line
+	number = r.line
 	for more := true; more && err == nil; {
 		var cell string
 		text, more = r.scanPlainCells(text)
@@ -121,33 +124,45 @@ func (r *csvReader) splitRow() (line roster.Line, err error) {
 			break
 		}
 		if quoted, ok := strings.CutPrefix(strings.TrimLeft(text, " "), `"`); ok {
-			cell, text, more, err = r.readQuotedCell(quoted, line.Number, len(r.cells)+1)
+			cell, text, more, err = r.readQuotedCell(quoted, number, len(r.cells)+1)
 		} else {
 			cell, text, more = strings.Cut(text, r.comma)
 		}
 		r.cells, r.rawCells = append(r.cells, cell), append(r.rawCells, len(r.cells))
 	}
-	line.Cells = r.cells
-	return line, err
+	return number, err
 }
 
 // scanPlainCells appends the leading cells of text to r.cells as long as they
 // contain only visible ASCII without quotes. If it meets another cell, it
 // returns the text from that cell on and true. This is the fast path for ballot
-// files: nearly all their cells are plain, and each byte is examined only once.
+// files, where nearly all cells are plain.
 func (r *csvReader) scanPlainCells(text string) (rest string, more bool) {
-	if len(r.comma) > 1 { // "sep=" may name a multi-byte character
+	comma := r.comma[0]
+	if len(r.comma) > 1 || comma == '"' || comma == ' ' { // "sep=" may name any character
 		return text, true
 	}
-	cells, comma, start := r.cells, r.comma[0], 0
+	r.commas = slices.Grow(r.commas[:0], len(text))
+	commas, n := r.commas[:len(text)], 0
 	for i := range len(text) {
-		switch b := text[i]; {
-		case b == comma && b != '"' && b != ' ':
-			cells, start = append(cells, text[start:i]), i+1
-		case b <= '"' || b > '~':
-			r.cells = cells
-			return text[start:], true
+		b := text[i]
+		if (b <= '"' || b > '~') && b != comma {
+			more = true
+			break
 		}
+		// Empty cells are unpredictable. In this form, they cause no branch.
+		commas[n] = i
+		if b == comma {
+			n++
+		}
+	}
+	cells, start := r.cells, 0
+	for _, end := range commas[:n] {
+		cells, start = append(cells, text[start:end]), end+1
+	}
+	if more {
+		r.cells = cells
+		return text[start:], true
 	}
 	r.cells = append(cells, text[start:])
 	return "", false
@@ -216,7 +231,7 @@ func (r *csvReader) readLine() (string, error) {
 		return "", err
 	}
 	r.line++
-	return string(bytes.TrimSuffix(bytes.TrimSuffix(text, []byte("\n")), []byte("\r"))), nil
+	return strings.TrimSuffix(strings.TrimSuffix(string(text), "\n"), "\r"), nil
 }
 
 // separators lists the candidate CSV separators, starting with the least likely
@@ -242,16 +257,15 @@ func detectSeparator(sample string) string {
 		r := &csvReader{in: bufio.NewReaderSize(strings.NewReader(sample), len(sample)+1), comma: comma}
 		linesByWidth, consistent, splitLines, lines := map[int]int{}, 0, 0, 0
 		for range 100 {
-			line, err := r.splitRow()
-			if err != nil {
+			if _, err := r.splitRow(); err != nil {
 				break
 			}
-			if n := len(line.Cells); n > 1 {
+			if n := len(r.cells); n > 1 {
 				linesByWidth[n]++
 				consistent = max(consistent, linesByWidth[n])
 				splitLines++
 			}
-			if strings.TrimSpace(strings.Join(line.Cells, "")) != "" {
+			if strings.TrimSpace(strings.Join(r.cells, "")) != "" {
 				lines++
 			}
 		}

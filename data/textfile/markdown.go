@@ -69,6 +69,7 @@ func (c markdownConverter) addNode(n ast.Node) {
 		c.level++
 		c.addListItem(n)
 	case *east.Table:
+		c.addTextAboveTable(n)
 		c.addMarkdownTable(n)
 	case *east.FootnoteList: // footnotes are counted as dropped where they are referred to
 	default:
@@ -114,6 +115,16 @@ func (c markdownConverter) addListItem(item *ast.ListItem) {
 	}
 	for ; next != nil; next = next.NextSibling() {
 		c.addNode(next)
+	}
+}
+
+// addTextAboveTable corrects a mistake of goldmark. If a table is directly between
+// a paragraph and a line "---", the parser makes the paragraph a heading and puts
+// it after the table.
+func (c markdownConverter) addTextAboveTable(t *east.Table) {
+	if heading, ok := t.NextSibling().(*ast.Heading); ok && heading.Pos() < t.FirstChild().Pos() {
+		c.addLinesToDocument(c.inlineSpans(heading))
+		t.Parent().RemoveChild(t.Parent(), heading)
 	}
 }
 

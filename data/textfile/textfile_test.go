@@ -108,6 +108,7 @@ var markdownTests = map[string]string{
 	"\\*a\\* &amp; `*b*`\n\n\\- c\n\n```\n# d\n```":   "\\*a* & *b*\n\\- c\n\\# d",
 	"Dear <name>,<br><b>all</b>\n\n<div>x&lt;y</div>": "Dear <name>,\nall\nx<y",
 	"A | B\n--|--\n**1** | a\\|b | surplus":           "| A | B |\n|---|---|---|\n| 1 | a\\|b | surplus |",
+	"Costs:\n| a | b |\n|-|-|\n| 1 | 2 |\n---":        "Costs:\n| a | b |\n|---|---|\n| 1 | 2 |",
 	"| | |\n|-|-|\n| a | b |":                         "| a | b |",
 }
 

@@ -30,7 +30,7 @@ func (r *Review) caution(i int, outcomes []Outcome) Caution {
 	sources := append(mapSlice(old, line.shown), c.sources...)
 	isReworded := func(l line) bool { return l.entry.Kind != paper.TextEntry }
 	switch {
-	case slices.ContainsFunc(old, line.isFact), slices.ContainsFunc(sources, hasFactLabel), r.extendsFacts(c):
+	case slices.ContainsFunc(old, line.isFact), slices.ContainsFunc(sources, hasFactLabel), r.changesListOfFacts(c):
 		return Fact
 	case slices.ContainsFunc(old, isReworded):
 		return Recorded
@@ -57,13 +57,17 @@ func hasFactLabel(source string) bool { return label.Read(source).Kind.IsFact() 
 
 func isNumbered(source string) bool { return numbering.Of(source) != "" }
 
-// extendsFacts reports whether c adds an item to a list of actions or decisions.
-func (r *Review) extendsFacts(c Change) bool {
-	if c.Kind != Inserted || !label.IsListItem(c.sources[0]) {
+// changesListOfFacts reports whether c adds an item to a list of actions or decisions,
+// or splits such a list. Each part of a generated list gets its own introduction.
+func (r *Review) changesListOfFacts(c Change) bool {
+	if c.Kind != Inserted {
 		return false
 	}
-	above := r.lines[c.old.from-1]
-	return above.isFact() || hasFactLabel(above.source)
+	above, below := r.lines[c.old.from-1], r.lines[c.old.from:]
+	if label.IsListItem(c.sources[0]) {
+		return above.isFact() || hasFactLabel(above.source)
+	}
+	return above.isGeneratedFact() && len(below) > 0 && below[0].isGeneratedFact()
 }
 
 // isHalfOfObstacle reports whether the insertion or deletion at index i is directly

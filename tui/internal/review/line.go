@@ -133,6 +133,9 @@ func (l line) isOwn() bool { return l.index >= 0 }
 // so that editing it changes the record too.
 func (l line) isFact() bool { return l.entry.Reports.Text != "" || l.entry.Key.Detail() != "" }
 
+// isGeneratedFact reports whether the program worded l from an action or a decision.
+func (l line) isGeneratedFact() bool { return l.isFact() && l.entry.Kind != paper.TextEntry }
+
 // isText reports whether l is ordinary typed text, which can be split and joined.
 func (l line) isText() bool { return l.entry.Kind == paper.TextEntry && !l.isFact() }
 

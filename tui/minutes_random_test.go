@@ -28,10 +28,10 @@ type typist struct {
 }
 
 // shownWords returns the typed words in the editor, in order. The window is tall
-// enough for the whole minutes.
+// enough for the whole minutes. Its first line repeats the running item's heading.
 func (t *typist) shownWords() []string {
 	lines := strings.Split(t.Screen(), "\n")
-	return typedMarkerPattern.FindAllString(strings.Join(lines[:len(lines)-typistFooterLines], "\n"), -1)
+	return typedMarkerPattern.FindAllString(strings.Join(lines[1:len(lines)-typistFooterLines], "\n"), -1)
 }
 
 // typistFooterLines is how many lines at the bottom may quote recovered words.
@@ -41,6 +41,17 @@ const typistFooterLines = 4
 func (t *typist) printedWords() []string {
 	d := paper.Minutes(t.M())
 	return typedMarkerPattern.FindAllString(fmt.Sprint(d.Body, d.Annexes), -1)
+}
+
+// printsAll reports whether the export has the given words. It may lack those in the
+// heading of an item that has not been reached, which the agenda keeps.
+func (t *typist) printsAll(words []string) bool {
+	printed := t.printedWords()
+	return slices.Equal(printed, slices.DeleteFunc(slices.Clone(words), func(word string) bool {
+		return !slices.Contains(printed, word) && slices.ContainsFunc(t.M().Items, func(it *meeting.Item) bool {
+			return len(it.Spans) == 0 && strings.Contains(it.Name, word)
+		})
+	}))
 }
 
 func (t *typist) newWord() string {
@@ -138,15 +149,13 @@ var typistSteps = map[string]typistStep{
 	},
 	"leave": func(t *typist) func(_, _ []string) bool {
 		t.Press("esc")
-		printed := t.printedWords()
 		t.showEditor()
-		return func(before, after []string) bool { return slices.Equal(before, after) && slices.Equal(before, printed) }
+		return func(before, after []string) bool { return slices.Equal(before, after) && t.printsAll(before) }
 	},
 	"kill": func(t *typist) func(_, _ []string) bool {
 		t.Restart()
-		printed := t.printedWords()
 		t.showEditor()
-		return func(before, after []string) bool { return slices.Equal(before, after) && slices.Equal(before, printed) }
+		return func(before, after []string) bool { return slices.Equal(before, after) && t.printsAll(before) }
 	},
 }
 

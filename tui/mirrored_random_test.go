@@ -176,8 +176,21 @@ func recordText(s *story.Story) string {
 func (w *twinSession) press(keys ...string) {
 	w.mirrored.T.Helper()
 	for _, key := range keys {
+		if key == roomview.SwitchKey && w.asksAboutLetters() {
+			w.slides.SwitchLetters()
+		}
 		w.step(key, func(s *story.Story) { s.Press(key) })
 	}
+}
+
+// asksAboutLetters reports whether the test slide offers a choice of letters.
+func (w *twinSession) asksAboutLetters() bool {
+	d := w.mirrored.App.TopDialog()
+	if d == nil {
+		return false
+	}
+	next, _ := d.Keys()
+	return next.Description == text.TestSlideKeep
 }
 
 // enterMarker types or pastes a text that has not been used before.

@@ -218,7 +218,9 @@ func (w *witness) recordDeparture() {
 
 // voteOnMotion puts a random motion to a show of hands.
 func (w *witness) voteOnMotion() {
-	m := motion{text: "Mua " + strconv.Itoa(10+w.random.IntN(80)) + " máy tính", mover: w.randomPresentMember()}
+	// Each motion differs from the others, or the resolutions would also name its item.
+	computers := 100*len(w.motions) + 10 + w.random.IntN(80)
+	m := motion{text: "Mua " + strconv.Itoa(computers) + " máy tính", mover: w.randomPresentMember()}
 	voters := len(w.presentMembers())
 	agree := w.random.IntN(voters + 1)
 	against := w.random.IntN(voters - agree + 1)

@@ -52,7 +52,7 @@ func isSheetOrPlate(b paper.Block) bool {
 	return false
 }
 
-// findPageFlaws reports each page that ends with a heading, and a last page
+// findPageFlaws reports each page break that follows a heading, and a last page
 // that has only the signatures.
 func findPageFlaws(d paper.Document, pages []string) (found []string) {
 	unsigned := d
@@ -63,7 +63,7 @@ func findPageFlaws(d paper.Document, pages []string) (found []string) {
 	if endsWithSignatures && len(removeSpaces(last)) <= signatureLength {
 		found = append(found, "the last page has only: "+last)
 	}
-	for _, page := range pages {
+	for _, page := range pages[:len(pages)-1] {
 		page = removeSpaces(page)
 		for _, b := range d.Body {
 			if h := headingOrCaption(b); h != "" && strings.HasSuffix(page, removeSpaces(h)) {

@@ -160,7 +160,11 @@ func (d generator) countingEvent(r *Round) Body {
 	all := tally.Totals{Returned: n, Valid: n}
 	for _, c := range d.r.m.Asked(r).Candidates {
 		recused := d.r.m.Asked(r).Recusals(c)
-		all.Names = append(all.Names, tally.Votes{Agree: n - recused, Recused: recused})
+		votes := tally.Votes{Agree: n - recused, Recused: recused}
+		if r.IsNobody(c.Name) { // a meeting that always votes to reopen nominations never ends
+			votes.Agree, votes.Disagree = 0, votes.Agree
+		}
+		all.Names = append(all.Names, votes)
 	}
 	return TotalsEntered{r.ID, all}
 }

@@ -85,7 +85,8 @@ func (r Rule) sameProcedure(other Rule) bool {
 }
 
 // Put returns the event payload that opens a single vote on the given submitted
-// motions. There must be at least one motion.
+// motions. There must be at least one motion. The vote is on a special resolution
+// only if every motion is one.
 func Put(id ID, motions ...*Submission) RoundOpened {
 	b := RoundOpened{ID: id, Question: motions[0].Question, Rule: new(motions[0].Rule), Motion: motions[0].Motion}
 	if len(motions) == 1 {
@@ -95,6 +96,7 @@ func Put(id ID, motions ...*Submission) RoundOpened {
 	b.Motion = Motion{About: b.About, Chosen: b.Chosen, Special: b.Special}
 	for _, s := range motions {
 		b.Together, texts = append(b.Together, s.ID), append(texts, strings.TrimRight(s.Question, ".;"))
+		b.Special = b.Special && s.Special
 		if s.About != b.About {
 			b.About, b.Chosen = Business, b.Chosen || b.About.isAddedLater()
 		}

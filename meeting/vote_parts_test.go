@@ -98,3 +98,14 @@ func TestPostponedMotionItems_SeparatesJointMotions(t *testing.T) {
 		t.Errorf("the next meeting has %q, want %q", got, want)
 	}
 }
+
+func TestPut_IsSpecialOnlyIfEveryMotionIs(t *testing.T) {
+	special, ordinary := &Submission{}, &Submission{}
+	special.Special = true
+	if !Put("r1", special, special).Special {
+		t.Error("two special resolutions are put as an ordinary one")
+	}
+	if Put("r1", special, ordinary).Special || Put("r1", ordinary, special).Special {
+		t.Error("an ordinary motion is put as a special resolution")
+	}
+}

@@ -77,7 +77,7 @@ func convertWordNotes(d docx.Document) (Text, error) {
 			text.Lines[i], headings = headings[0], headings[1:]
 		}
 	}
-	return Text{Lines: text.Lines, Dropped: text.Dropped}, err
+	return Text{Lines: text.Lines, Dropped: text.Dropped, gaps: text.gaps}, err
 }
 
 // headingLines returns the line for each heading. The top-level ones lose their

@@ -8,6 +8,7 @@ import (
 
 	"thuky/data/fault"
 	"thuky/data/fixture"
+	"thuky/meeting/lang"
 )
 
 // readNotesContent writes content to a file with the given name, and reads it as notes.
@@ -31,6 +32,16 @@ func TestReadNotes_KeepsLinesOfText(t *testing.T) {
 	}
 	if _, err := readNotesContent(t, "a.txt", []byte(" \n")); !errors.Is(err, fault.ErrReportEmpty) {
 		t.Errorf("an empty file gave %v", err)
+	}
+}
+
+func TestReadNotes_DescribesWhereContentWasLost(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "notes.docx")
+	fixture.Write(t, path, fixture.DOCX(t, expand("<p>{A}</p><p>{B}<r><footnoteReference/></r></p>"), "", ""))
+	text, err := ReadNotes(path)
+	const want = "Left out: 1 footnote. See paragraph 2 of the file."
+	if got := text.DescribeLostContent()[lang.English]; err != nil || got != want {
+		t.Errorf("got %q, %v; want %q", got, err, want)
 	}
 }
 

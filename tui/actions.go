@@ -7,19 +7,19 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/home"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/corrections"
 	"thuky/tui/internal/screen/history"
+	"thuky/tui/internal/screen/home"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // appAction returns an action with the given name and keys that calls a

@@ -6,9 +6,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/home"
 	"thuky/tui/internal/ledger"
+	"thuky/tui/internal/screen/home"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // positionDraftKey is the key of the draft that stores where the user is: the

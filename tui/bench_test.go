@@ -15,7 +15,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
 )
 
 // largeCongress returns the given number of events for a congress. All n

@@ -3,7 +3,7 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/widget/request"
 )
 
 // A clipboardState is the system's clipboard, with a fallback for computers on which it

@@ -10,11 +10,11 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // Slides and assistants' screens are drawn from the public view of the meeting.

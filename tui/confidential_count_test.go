@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/widget/dialog"
 )
 
 func TestClosedSession_MirroredCountEndsWithPaperMissing(t *testing.T) {

@@ -2,9 +2,9 @@ package tui
 
 import (
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // Controls describes what the program offers the secretary, in full: the screen

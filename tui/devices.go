@@ -5,9 +5,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // Devices lets other devices in the building, such as an assistant's laptop,

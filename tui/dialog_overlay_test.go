@@ -9,7 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
 )
 
 // The page stays in place on all four sides of a dialog, even if the dialog's

@@ -12,9 +12,9 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // TestForms_PrintEveryFieldOrSayTheyDoNot saves different values in every field

@@ -3,11 +3,11 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/terminal"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+	"thuky/tui/internal/widget/terminal"
 )
 
 // editExternally returns a request that opens content in the user's own editor,

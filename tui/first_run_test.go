@@ -7,9 +7,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // newBoard creates an English board meeting from the start screen, and saves

@@ -7,12 +7,12 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/nextstep"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/theme"
 )
 
 // footerLines returns the two rows at the bottom of the screen. The first shows

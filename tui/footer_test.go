@@ -11,9 +11,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // On every screen and dialog, F4 has a label and the only violet badge. The keys

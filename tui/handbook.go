@@ -6,9 +6,9 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // manual holds the pages that F1 shows. They may use only the Markdown that

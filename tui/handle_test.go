@@ -15,10 +15,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/exporter"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/terminal"
+	"thuky/tui/internal/screen/exporter"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+	"thuky/tui/internal/widget/terminal"
 )
 
 // declaredRequests returns the types under this directory, outside tests, that

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/ui"
 )
 
 // An introduction lasts until the next key, and never appears on a single

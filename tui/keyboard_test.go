@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // countAccepted presses key after each of pauses, and returns how many presses

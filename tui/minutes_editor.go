@@ -6,12 +6,12 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writing"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // minutesState connects the minutes editor to the rest of the App.

@@ -12,9 +12,9 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui"
 	"thuky/tui/internal/editor"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // reportItem is the section of the item that is running in atReport.

@@ -15,12 +15,12 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // A twinSession gives the same input to a program in mirrored mode and to one

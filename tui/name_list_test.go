@@ -7,9 +7,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 func TestNameList_IsOfferedInPlaceOfOneName(t *testing.T) {

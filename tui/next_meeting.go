@@ -6,9 +6,9 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/tui/internal/home"
 	"thuky/tui/internal/screen/agenda"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/home"
+	"thuky/tui/internal/screen/ui"
 )
 
 // openingMargin is how long before its planned start a new meeting without an

@@ -11,13 +11,13 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/nextstep"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // nextStepState tracks which suggested steps the user has skipped, and which

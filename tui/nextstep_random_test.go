@@ -14,10 +14,10 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // showsText reports whether the screen has w in either language, ignoring its

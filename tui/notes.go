@@ -9,7 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/screen/speakers"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // The program takes the secretary to the speakers, vote and decisions screens in

@@ -9,16 +9,16 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/home"
 	"thuky/tui/internal/ledger"
-	"thuky/tui/internal/reprint"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/ledger/reprint"
+	"thuky/tui/internal/screen/home"
 	"thuky/tui/internal/screen/scores"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // A loadedMeeting is a meeting and its drafts, as read from the backend.

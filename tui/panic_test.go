@@ -8,12 +8,12 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/exporter"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/terminal"
+	"thuky/tui/internal/screen/exporter"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+	"thuky/tui/internal/widget/terminal"
 )
 
 // panickingDialog collects typed text. It panics on "!", and after that on

@@ -10,12 +10,12 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/ledger"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/history"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // Peers connects App to the other machines that write to the same meeting

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
 )
 
 // machine is a running program that shares its records with others, as in a

@@ -10,7 +10,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 // savedPreferences records each language and theme that the program saves.

@@ -15,9 +15,9 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/teatest"
-	"thuky/tui/internal/terminal"
+	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/terminal"
 )
 
 // The answers of a terminal with and without images.

@@ -9,11 +9,11 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // The room view shows a text of the public minutes as pages. This file lets the secretary

@@ -3,8 +3,8 @@ package tui
 import (
 	"thuky/meeting"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/theme"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/theme"
 )
 
 // roomState holds the content of the room view and the means of displaying it.

@@ -7,13 +7,13 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/countview"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/countview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // Package roomview decides what the audience sees and whether that covers the

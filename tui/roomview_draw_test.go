@@ -9,8 +9,8 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // At a typical projector size and a larger one, every state but a long list uses

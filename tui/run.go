@@ -6,7 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/atotto/clipboard"
 
-	"thuky/tui/internal/terminal"
+	"thuky/tui/internal/widget/terminal"
 )
 
 // An ExitAction tells the caller how to continue after the interface closes.

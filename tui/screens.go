@@ -9,9 +9,9 @@ import (
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/scores"
 	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/screen/writing"
-	"thuky/tui/internal/ui"
 )
 
 // A screenSet holds the screens of the open meeting, and which of them is shown.

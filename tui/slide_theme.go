@@ -6,10 +6,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+	"thuky/tui/internal/widget/theme"
 )
 
 // slideThemeSetting is the key of the setting that holds the colours which the

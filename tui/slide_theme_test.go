@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 // hasRedBackground reports whether the terminal shows the red of the ceremony

@@ -7,13 +7,13 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/editor/spelling"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writing"
-	"thuky/tui/internal/spelling"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // spellingState holds the spelling check for the open meeting.

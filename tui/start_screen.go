@@ -3,7 +3,7 @@ package tui
 import (
 	"time"
 
-	"thuky/tui/internal/home"
+	"thuky/tui/internal/screen/home"
 )
 
 // startScreen is the list of meetings, together with the state of reading them.

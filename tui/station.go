@@ -15,9 +15,9 @@ import (
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/history"
 	"thuky/tui/internal/screen/station"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // A Station is a device on which an assistant helps the secretary, for example

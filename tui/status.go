@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // noticeDuration is how long a warning stays on the status line while the user

@@ -7,11 +7,11 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/name"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // revealKey is the key that shows or hides private text, such as a note, while

@@ -9,7 +9,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
 )
 
 // onTerminal runs app on a virtual terminal, and waits until it has drawn last,

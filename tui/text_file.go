@@ -3,9 +3,9 @@ package tui
 import (
 	"slices"
 
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // chooseTextFile returns a request that lets the user choose a document, reads

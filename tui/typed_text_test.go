@@ -12,8 +12,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // marker is a word that identifies the random text in a record or a document.

@@ -10,12 +10,12 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/home"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/history"
+	"thuky/tui/internal/screen/home"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // Stick compares meetings with their copies in the second backup location,

@@ -6,9 +6,9 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/theme"
 )
 
 // meetingWarnings returns short warnings about the meeting, to be shown on

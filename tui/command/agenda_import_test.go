@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"thuky/data/fixture"
-	"thuky/tui/internal/agendatext"
+	"thuky/tui/internal/parse/agendatext"
 )
 
 // The styles and lists of the Word agendas. List 1 is numbered "1.", list 2 has

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/testcard"
+	"thuky/tui/internal/roomview/testcard"
 )
 
 // checkScreenCommand returns the command that shows a test card for the

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 // A program holds the state that all commands share: the global flags, the

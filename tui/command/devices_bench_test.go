@@ -20,7 +20,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/command/extras/devices"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
 )
 
 // An audience is a group of simulated browsers that read the room page's stream

@@ -29,8 +29,8 @@ import (
 	"thuky/tui/command/extras/devices"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/teatest"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/widget/theme"
 )
 
 var screenshotDir = flag.String("pictures", "", "folder for screenshots of the room page in every state")

@@ -19,7 +19,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/command/extras/devices"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
 )
 
 // startSharing starts the program and shares the meeting on the loopback

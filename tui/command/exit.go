@@ -10,7 +10,7 @@ import (
 	"thuky/data/templates"
 	"thuky/meeting"
 	"thuky/meeting/roster"
-	"thuky/tui/internal/agendatext"
+	"thuky/tui/internal/parse/agendatext"
 )
 
 // Exit statuses. The help of the root command lists them.

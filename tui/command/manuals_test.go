@@ -60,7 +60,7 @@ func findCommands(pages map[string]string, programs string) (commands []string) 
 
 // The test runs every thuky command in the manuals, with real values for its
 // upper-case placeholders. Commands that start the user interface stop when
-// they find no terminal; tui/internal/killtest covers those.
+// they find no terminal; tui/internal/story/killtest covers those.
 // TestEtcdManual_SetsUpCluster covers the cluster commands.
 func TestManuals_ThukyCommandsWork(t *testing.T) {
 	pages, root := readManuals(t)

@@ -19,7 +19,7 @@ import (
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 	"thuky/tui"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/text"
 )
 

@@ -14,7 +14,7 @@ import (
 	"thuky/data/demo"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/text"
 )
 

@@ -8,7 +8,7 @@ import (
 	"thuky/data"
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/agendatext"
+	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/text"
 )

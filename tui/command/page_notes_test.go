@@ -18,7 +18,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // notesInWord returns notes as a Word document with real headings and lists.

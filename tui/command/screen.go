@@ -18,9 +18,9 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/command/extras"
-	"thuky/tui/internal/terminal"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/terminal"
+	"thuky/tui/internal/widget/theme"
 )
 
 // A sharedKeeper is a database that several machines write to. They all use its

@@ -7,7 +7,7 @@ import (
 	"thuky/data/place"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 // useTempHome gives the test an empty home folder and data folder.

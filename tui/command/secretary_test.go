@@ -17,8 +17,8 @@ import (
 	"thuky/data/demo"
 	"thuky/meeting"
 	"thuky/tui"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/widget/request"
 )
 
 // A secretary drives the user interface in a test, with a real database, a fake

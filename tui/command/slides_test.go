@@ -6,7 +6,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/data/place"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 // The main program and the room view's window save to the same file.

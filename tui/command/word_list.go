@@ -9,7 +9,7 @@ import (
 	"thuky/data/place"
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/spelling"
+	"thuky/tui/internal/editor/spelling"
 )
 
 // systemWordListFolder is where Linux distributions install word lists.

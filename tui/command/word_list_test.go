@@ -8,7 +8,7 @@ import (
 	"thuky/data"
 	"thuky/data/fixture"
 	"thuky/meeting"
-	"thuky/tui/internal/spelling"
+	"thuky/tui/internal/editor/spelling"
 	"thuky/tui/internal/story"
 )
 

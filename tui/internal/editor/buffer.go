@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/spelling"
+	"thuky/tui/internal/editor/spelling"
 )
 
 // A Buffer holds the minutes while they are being edited, with the cursor,

@@ -18,9 +18,9 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
-	"thuky/tui/internal/teatest"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 func testFrame(w, h int) widget.Frame {

@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 )
 
 // entryForDetail returns the entry for the finished row at index, which reads as line,

@@ -9,10 +9,10 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 const (

@@ -3,7 +3,7 @@ package editor
 import (
 	"slices"
 
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 )
 
 // isFact reports whether e states an action or a decision.

@@ -7,7 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/markup"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 )
 
 // ReadLabels sets whether the lines that are finished from now on can become

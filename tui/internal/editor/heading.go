@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 )
 
 // headingMark starts the line that is the heading of an agenda item.

@@ -10,10 +10,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // MaxPaste is the length, in characters, of the longest paste into the minutes.

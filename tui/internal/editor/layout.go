@@ -8,7 +8,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/markup"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
-	"thuky/tui/internal/numbering"
+	"thuky/tui/internal/parse/numbering"
 )
 
 // These list markers can also be the first word of a sentence, as in "A. Smith"

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 )
 
 // Load replaces the text with the given sections of the minutes. seq is the

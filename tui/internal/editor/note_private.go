@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting/name"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 )
 
 // CutPrivateLines removes the private notes from edited, a new version of the text

@@ -2,7 +2,7 @@ package editor
 
 import (
 	"thuky/meeting/lang"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 )
 

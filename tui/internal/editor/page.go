@@ -5,9 +5,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // ReadPage returns what pasting page into the first item of m would record, and the

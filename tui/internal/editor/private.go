@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )

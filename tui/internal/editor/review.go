@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/tui/internal/label"
-	"thuky/tui/internal/review"
+	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/parse/label"
 )
 
 // A locatedEdit is an edit with the rows that it replaces. The range is empty for

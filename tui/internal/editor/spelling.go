@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting/paper"
-	"thuky/tui/internal/spelling"
+	"thuky/tui/internal/editor/spelling"
 )
 
 // An UnknownWord is a word of the minutes that the spelling check does not know.

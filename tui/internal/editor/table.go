@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting/markup"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
 )
 
 // cellSeparatorOffsets returns the byte offsets of the "|" characters that

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/tui/internal/disclosure"
+	"thuky/tui/internal/ledger/disclosure"
 )
 
 // A Draft is unfinished input that is saved separately from the meeting record.

@@ -12,8 +12,8 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // State holds everything from which Describe builds a Picture.

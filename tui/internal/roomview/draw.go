@@ -9,8 +9,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/tui/internal/roomview/letters"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // Draw draws p in block letters, as exactly f.H lines of at most f.W cells. If p has several

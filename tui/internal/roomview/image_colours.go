@@ -4,7 +4,7 @@ import (
 	"image/color"
 
 	"thuky/tui/internal/roomview/canvas"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 // The inks of a slide in real type.

@@ -21,8 +21,8 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview/canvas"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 var slideFolder = flag.String("slides", "", "write the sample slides as PNG files to this `folder`")

@@ -12,8 +12,8 @@ import (
 
 	_ "thuky/meeting/seeded"
 	"thuky/tui/internal/roomview/letters"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 func testFrame(w, h int, coarse bool) widget.Frame {

@@ -13,8 +13,8 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 var startTime = time.Date(2020, 12, 18, 14, 0, 0, 0, meeting.Zone)

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"thuky/meeting/lazy"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // A Picture is the content of the room view, grouped by importance. It is sent

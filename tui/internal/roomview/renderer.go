@@ -14,8 +14,8 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/tui/internal/roomview/canvas"
-	"thuky/tui/internal/terminal"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/terminal"
 )
 
 // SwitchKey is the key that switches between real type and block letters, on

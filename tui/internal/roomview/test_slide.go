@@ -5,8 +5,8 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // TestSlide returns a picture for checking a projector, in the given language and

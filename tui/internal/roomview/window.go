@@ -7,9 +7,9 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/terminal"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/terminal"
+	"thuky/tui/internal/widget/theme"
 )
 
 // WindowOptions holds the command-line settings of a Window.

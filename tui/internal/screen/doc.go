@@ -3,9 +3,11 @@
 // presses, so they can cover work that spans several screens. They include the
 // stories of package home.
 //
-// Every sub-package builds on [thuky/tui/internal/ui]. Each may import only the
-// sub-packages above it in this list, which a test enforces:
+// A sub-package may import only those above it in this list, which a test
+// enforces:
 //
+//   - countview: the secretary's vote bars
+//   - ui: the context, actions, cursors and forms that every screen builds on
 //   - people: name fields and member look-ups
 //   - writeup: entering a past meeting, and giving its times
 //   - setup: meeting details
@@ -24,7 +26,9 @@
 //   - nextstep: the F4 key
 //   - writing: the minutes editor on the agenda and minutes screens
 //   - corrections: the review of a Word file that has come back
+//   - importer: the preview of a member list
+//   - exporter: the export dialogs
+//   - home: the start screen
 //
-// None of them may import the application (tui) or its other parts: home,
-// importer, exporter and ledger.
+// None of them may import the application (tui) or its ledger.
 package screen

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 func TestForm_UnfocusedLinesUseThemeColour(t *testing.T) {

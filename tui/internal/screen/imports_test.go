@@ -25,31 +25,21 @@ func documentedOrder(t *testing.T) []string {
 	return order
 }
 
-// checkImports reports any import of the package in dir that lies under tui and
-// is not in allowed. The allowed paths are relative to tui/internal.
-func checkImports(t *testing.T, dir string, allowed []string) {
-	t.Helper()
-	pkg, err := build.ImportDir(dir, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, path := range pkg.Imports {
-		if strings.HasPrefix(path, "thuky/tui") && !slices.Contains(allowed, strings.TrimPrefix(path, internalPath)) {
-			t.Errorf("package %s must not import %s: see doc.go", pkg.Name, path)
-		}
-	}
-}
-
 func TestImports_FollowDocumentedOrder(t *testing.T) {
 	t.Parallel()
-	allowed := []string{
-		"countview", "dialog", "disclosure", "label", "request", "roomview", "spelling", "text", "theme", "widget",
-	}
-	checkImports(t, "../ui", allowed)
-	allowed = append(allowed, "ui", "editor", "agendatext", "sheetview", "review")
-	for _, name := range documentedOrder(t) {
-		checkImports(t, name, allowed)
-		allowed = append(allowed, "screen/"+name)
+	order := documentedOrder(t)
+	for i, name := range order {
+		pkg, err := build.ImportDir(name, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, path := range pkg.Imports {
+			sibling, isSibling := strings.CutPrefix(path, internalPath+"screen/")
+			isApplication := path == "thuky/tui" || path == internalPath+"ledger"
+			if isApplication || isSibling && !slices.Contains(order[:i], sibling) {
+				t.Errorf("package %s must not import %s: see doc.go", name, path)
+			}
+		}
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 	"thuky/meeting/roster"
 	"thuky/meeting/seeded"
 	"thuky/tui"
-	"thuky/tui/internal/teatest"
+	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )

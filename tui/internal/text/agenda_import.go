@@ -2,7 +2,7 @@ package text
 
 import (
 	"thuky/meeting/lang"
-	"thuky/tui/internal/agendatext"
+	"thuky/tui/internal/parse/agendatext"
 )
 
 // Texts for pasting or importing an agenda.

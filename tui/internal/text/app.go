@@ -3,7 +3,7 @@ package text
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 // Texts used throughout the program.

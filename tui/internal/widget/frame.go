@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 // A Frame holds what every drawing function needs: the available size, the

@@ -9,7 +9,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 // Truncate shortens s to at most w cells, ending it with an ellipsis if it was

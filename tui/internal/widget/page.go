@@ -1,6 +1,6 @@
 package widget
 
-import "thuky/tui/internal/theme"
+import "thuky/tui/internal/widget/theme"
 
 // A Page describes the content of a screen: a summary, a list, and details of
 // the row under the cursor. Draw decides where each part appears.

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 	"pgregory.net/rapid"
 
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 var testFrame = Frame{W: 40, H: 10, Theme: theme.New(theme.Dark, true, theme.TrueColour)}

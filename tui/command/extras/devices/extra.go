@@ -15,7 +15,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/command/extras"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 func init() {

@@ -18,7 +18,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/theme"
 )
 
 // PageOptions set the appearance of the web page. Lang and Theme apply until

@@ -22,10 +22,10 @@ import (
 	gossh "golang.org/x/crypto/ssh"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
+	"thuky/tui/internal/widget/request"
+	"thuky/tui/internal/widget/theme"
 )
 
 // testTimeout limits how long a test waits for the server.

@@ -16,10 +16,10 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/terminal"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+	"thuky/tui/internal/widget/terminal"
 )
 
 const (

@@ -5,6 +5,6 @@
 // label is a number that the user typed, such as "2a.", in place of the automatic
 // one. An item's type, such as voting, is a [thuky/meeting.Part].
 //
-// It may import [thuky/tui/internal/ui] and the screen packages listed before
+// It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
 package agenda

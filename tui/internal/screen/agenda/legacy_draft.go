@@ -8,9 +8,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/markup"
-	"thuky/tui/internal/agendatext"
+	"thuky/tui/internal/parse/agendatext"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // An itemLine is one agenda item as a line of a legacy draft:

@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // assignItemIDsAndTypes sets the ID and type of each item of an edited agenda.

@@ -10,8 +10,8 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // selectableParts returns the types of agenda item to offer for this meeting.

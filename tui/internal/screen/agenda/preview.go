@@ -8,13 +8,13 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/agendatext"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/sheetview"
+	"thuky/tui/internal/parse/agendatext"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+	"thuky/tui/internal/widget/sheetview"
 )
 
 // preview is a dialog that shows each line of a pasted or imported agenda with

@@ -9,11 +9,11 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/agendatext"
-	"thuky/tui/internal/sheetview"
+	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/sheetview"
+	"thuky/tui/internal/widget/theme"
 )
 
 // A previewColumn is a column that follows the text of the items.

@@ -10,6 +10,6 @@
 //   - A stake is a member's shares, floor area or other source of votes. A voting
 //     card carries all the votes that one person casts.
 //
-// It may import [thuky/tui/internal/ui] and the screen packages listed before
+// It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
 package attendance

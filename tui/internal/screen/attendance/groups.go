@@ -9,10 +9,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
-	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // attendeeGroupsForm returns a form that edits the groups of attendees, such as

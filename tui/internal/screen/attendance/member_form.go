@@ -9,11 +9,11 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/roster"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // memberForm returns a form that edits the member u, or adds a member if u is

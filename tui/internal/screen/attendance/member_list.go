@@ -11,11 +11,11 @@ import (
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // MemberListForm returns a form that adds members from typed lines or rows

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // correctTimesForm returns a form that corrects when u arrived and, if u has

@@ -5,13 +5,13 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/review"
+	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writing"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // Dialog lists the changes and comments of one returned file. It has no form for

@@ -15,12 +15,12 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/returned"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/review"
+	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writing"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // Files finds and reads the files that may have come back. It is a subset of

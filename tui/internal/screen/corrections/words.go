@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/tui/internal/review"
+	"thuky/tui/internal/editor/review"
 	"thuky/tui/internal/widget"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/tui/internal/review"
+	"thuky/tui/internal/editor/review"
 	"thuky/tui/internal/widget"
 )
 

@@ -3,10 +3,10 @@ package decisions
 import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // assignmentProbe returns a placeholder event payload for checking whether d

@@ -7,12 +7,12 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/label"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // takesDirections reports whether the running item is a leader's speech, whose

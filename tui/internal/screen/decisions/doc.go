@@ -2,6 +2,6 @@
 // directives (assigned actions). [DirectivesScreen] offers only the directives,
 // for a helper on another device.
 //
-// It may import [thuky/tui/internal/ui] and the screen packages listed before
+// It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
 package decisions

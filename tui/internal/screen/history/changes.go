@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // formatDirective formats who assigned the action x, who is responsible for it

@@ -13,9 +13,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/theme"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // loadRecord returns the meeting whose events are in the given JSON Lines file.

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // agendaEventDetails returns the description that the history shows for an

@@ -2,8 +2,8 @@ package history
 
 import (
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // classifiedDetails describes the choice of a category for a decision, a motion,

@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // decisionEventDetails returns the description that the history shows for an

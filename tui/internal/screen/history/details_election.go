@@ -6,8 +6,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // electionEventDetails returns the text that the history screen shows for the

@@ -7,8 +7,8 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // meetingEventDetails returns the description that the history shows for an

@@ -4,10 +4,10 @@ import (
 	"cmp"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // participationEventDetails returns the description that the history shows for an

@@ -8,10 +8,10 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/countview"
+	"thuky/tui/internal/screen/countview"
 	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // voteEventDetails returns the description that the history shows for an event

@@ -6,6 +6,6 @@
 // description adds old and new values. Each details_ file covers one group of
 // event types.
 //
-// It may import [thuky/tui/internal/ui] and the screen packages listed before
+// It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
 package history

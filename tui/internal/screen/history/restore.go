@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // restorableMinutesVersions returns the old texts that the user can restore to

@@ -11,11 +11,11 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/theme"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // A machine is one of several computers that write to the same meeting record.

@@ -8,10 +8,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/countview"
+	"thuky/tui/internal/screen/countview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // uncountedResultDetails describes a result that was recorded without a

@@ -4,13 +4,13 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // CloseAction returns the action for the next stage of ending the meeting:

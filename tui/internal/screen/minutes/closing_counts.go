@@ -3,9 +3,9 @@ package minutes
 import (
 	"thuky/meeting"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // RequestToAddMissingContent leads to any content that a document lacks. After

@@ -2,12 +2,12 @@ package minutes
 
 import (
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // DetailActions returns the command palette actions for details that few

@@ -2,6 +2,6 @@
 // documents. [CloseAction] closes the meeting and marks its minutes as signed,
 // and [MissingDetails] lists what they still lack.
 //
-// It may import [thuky/tui/internal/ui] and the screen packages listed before
+// It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
 package minutes

@@ -6,8 +6,8 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // renderDocument returns the document d as screen lines, centred in f and at

@@ -8,8 +8,8 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/theme"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // A preview uses the document's language, whatever the language of the UI.

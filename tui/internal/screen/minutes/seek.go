@@ -9,7 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // linesAboveHit is the number of lines of context shown above a search result.

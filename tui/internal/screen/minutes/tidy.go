@@ -2,9 +2,9 @@ package minutes
 
 import (
 	"thuky/meeting/paper"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // TidyPunctuationAction returns the command that suggests where to add capital

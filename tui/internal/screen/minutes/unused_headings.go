@@ -2,8 +2,8 @@ package minutes
 
 import (
 	"thuky/meeting"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // removeUnusedHeadings returns a request that removes the headings which a closed

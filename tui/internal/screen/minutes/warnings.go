@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // A Warning points to a passage of the minutes that may disagree with the

@@ -2,8 +2,8 @@ package motions
 
 import (
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // MarkAsAmendedAction returns the palette command that notes that the motion r was

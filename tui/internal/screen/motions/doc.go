@@ -8,6 +8,6 @@
 //   - A motion is a proposal. A submission is a motion that was entered in advance.
 //   - A stated result is one without figures, such as "agreed".
 //
-// It may import [thuky/tui/internal/ui] and the screen packages listed before
+// It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
 package motions

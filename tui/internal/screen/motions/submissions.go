@@ -6,11 +6,11 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // SubmissionActions returns the actions that add and edit motions submitted in

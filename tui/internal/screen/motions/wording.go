@@ -7,8 +7,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // MotionTextForNextStep returns the text of the motion that a suggested next

@@ -11,8 +11,8 @@ import (
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 

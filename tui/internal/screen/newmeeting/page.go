@@ -5,7 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // Page returns the request that creates a meeting with no agenda, members or quorum,

@@ -5,12 +5,12 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // earlyOpeningMargin is how long before its planned start a meeting can be

@@ -3,13 +3,13 @@ package nextstep
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // reviewTopicStep returns the step that reviews one part of a new meeting's setup.

@@ -3,16 +3,16 @@ package nextstep
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // A situation is everything from which a step is built.

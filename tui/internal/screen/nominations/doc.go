@@ -5,6 +5,6 @@
 // nominee is anyone who was nominated, and a candidate is a nominee who is
 // still eligible. A profile is a ready-made or saved voting rule.
 //
-// It may import [thuky/tui/internal/ui] and the screen packages listed before
+// It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
 package nominations

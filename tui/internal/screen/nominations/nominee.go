@@ -5,15 +5,15 @@ import (
 	"slices"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/scores"
+	"thuky/tui/internal/widget/request"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // editAction returns the action that edits the selected nomination or, before

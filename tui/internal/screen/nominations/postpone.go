@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // postponementActions returns the palette commands that postpone an election, and that

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"

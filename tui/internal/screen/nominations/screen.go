@@ -7,11 +7,11 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/scores"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // Screen is the nominations screen. It has a tab of candidates for each

@@ -2,8 +2,8 @@ package nominations
 
 import (
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // nobodyStoodAction returns the action that records that nobody stood for t, or

@@ -2,5 +2,5 @@
 // that several screens share. [NameField] and its variants complete names, and
 // [PersonFields] asks for a whole person.
 //
-// It may import [thuky/tui/internal/ui], but no other screen package.
+// It may import [thuky/tui/internal/screen/ui], but no other screen package.
 package people

@@ -7,9 +7,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
-	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // PersonFields returns the form fields for the honorific, name and office of p.

@@ -6,9 +6,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // ImportAction returns the action that imports members, their attendees and

@@ -7,10 +7,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/roster"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // linesOfList converts the rows of a pasted list to lines such as "Amy Ash,

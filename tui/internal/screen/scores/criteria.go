@@ -6,10 +6,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lazy"
-	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // criteriaActions returns the actions of the criteria tab. Each of them records

@@ -1,6 +1,6 @@
 // Package scores implements the [Screen] for members' scores, the scoring
 // criteria and the register of awards.
 //
-// It may import [thuky/tui/internal/ui] and the screen packages listed before
+// It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
 package scores

@@ -2,9 +2,9 @@ package setup
 
 import (
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // CompanyForm returns a form for the address and code with which the minutes

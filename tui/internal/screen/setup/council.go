@@ -2,10 +2,10 @@ package setup
 
 import (
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 var councils = []meeting.CouncilType{meeting.NoCouncil, meeting.OrdinaryCouncil, meeting.AwardsCouncil}

@@ -5,6 +5,6 @@
 // The house style is the organisation's choice of how its documents look and who
 // signs them. An amendment is a correction to minutes that are already signed.
 //
-// It may import [thuky/tui/internal/ui] and the screen packages listed before
+// It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
 package setup

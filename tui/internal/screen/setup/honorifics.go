@@ -3,10 +3,10 @@ package setup
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // HonorificsPicker returns a dialog that asks how documents are to name the

@@ -4,10 +4,10 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // LetterheadQuestions returns the questions about the letterhead and signatures

@@ -2,9 +2,9 @@ package setup
 
 import (
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // MissingScoresPicker returns a dialog that asks about the table of scores that an

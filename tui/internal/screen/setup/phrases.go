@@ -7,10 +7,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/phrase"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // PhraseStore manages the file in which an organisation customises the wording

@@ -7,10 +7,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // AwardProposalForm returns a form for the details of the document that

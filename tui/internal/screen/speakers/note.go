@@ -6,9 +6,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // NotePayload returns the event payload that saves the secretary's note of what

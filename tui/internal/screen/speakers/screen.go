@@ -10,12 +10,12 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // Screen is the speakers screen. It shows the queue and times the current

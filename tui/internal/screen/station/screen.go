@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // Screen wraps another screen for a person who helps the secretary from another

@@ -5,10 +5,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // combinedPaperField returns a form field with two choices. The default puts

@@ -15,6 +15,6 @@
 //   - A stated result is one without figures, such as "agreed".
 //   - The strip is the three rows below the slide. The audience can read it.
 //
-// It may import [thuky/tui/internal/ui] and the screen packages listed before
+// It may import [thuky/tui/internal/screen/ui] and the screen packages listed before
 // it in [thuky/tui/internal/screen].
 package vote

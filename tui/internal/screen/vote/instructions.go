@@ -4,8 +4,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // secretDepartureWarnings returns the details of any departure from the proxies'

@@ -5,9 +5,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/dialog"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // actionsToRecordConflictedVotes returns the action that records how members

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"thuky/tui/internal/countview"
+	"thuky/tui/internal/screen/countview"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/widget"
 
@@ -12,12 +12,12 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // A listItem is a row in the list of votes: a vote, or an election that is

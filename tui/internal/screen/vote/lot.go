@@ -6,11 +6,11 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // recordDrawnLotAction returns the action that records which name was drawn by

@@ -7,13 +7,13 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/countview"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/countview"
 	"thuky/tui/internal/screen/motions"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // Page returns the list of votes, or the count or result of the vote that is

@@ -7,10 +7,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // This file enters a ballot paper that has a number of votes for each candidate

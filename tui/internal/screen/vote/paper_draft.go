@@ -9,8 +9,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // firstCountDraftKey returns the key of the draft that autosaves the marks on

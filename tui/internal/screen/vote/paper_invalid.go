@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // This file tells the user when marks make a ballot paper invalid. Enter records

@@ -5,7 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 func FuzzParseSplit_ReadsWhatItFormats(f *testing.F) {

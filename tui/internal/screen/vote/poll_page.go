@@ -7,8 +7,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 

@@ -11,12 +11,12 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // beginRecountAction returns the action that starts the independent second

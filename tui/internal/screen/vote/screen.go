@@ -6,12 +6,12 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/motions"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // Screen is the voting screen. It shows the list of votes, the page on which

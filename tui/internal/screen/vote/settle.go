@@ -8,15 +8,15 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/countview"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/countview"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/scores"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // settleSeatsActions returns the action that decides how to fill the seats that

@@ -6,8 +6,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // parseVoteCountsInto parses typed numbers of votes, such as "70 30", and

@@ -2,7 +2,7 @@ package vote
 
 import (
 	"thuky/tui/internal/screen/motions"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // RecordResultWithoutCountAction returns the palette command that records a

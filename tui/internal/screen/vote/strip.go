@@ -6,10 +6,10 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting"
-	"thuky/tui/internal/countview"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/countview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 

@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // remoteTellerName returns the name of the teller who is entering the ballot

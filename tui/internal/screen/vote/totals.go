@@ -10,11 +10,11 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // totalsForm returns the form for the tellers' totals of the secret vote r: the

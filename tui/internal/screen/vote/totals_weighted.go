@@ -8,10 +8,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // totalsQuestion is a question in the form for the tellers' totals.

@@ -8,8 +8,8 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 

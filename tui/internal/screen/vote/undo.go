@@ -2,9 +2,9 @@ package vote
 
 import (
 	"thuky/meeting"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // LocalUndoAction returns the action for Ctrl+Z if this screen has something

@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // EventTimePicker returns a dialog that lists events, newest first, and asks at

@@ -6,10 +6,10 @@ package writeup
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // EnterPastMeetingAction returns the command that lets the secretary start entering

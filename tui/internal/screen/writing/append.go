@@ -1,8 +1,8 @@
 package writing
 
 import (
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // Append adds text that was typed in a form to the minutes, and reads its labels. It

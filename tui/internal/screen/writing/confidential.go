@@ -7,12 +7,12 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/tui/internal/disclosure"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/ledger/disclosure"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // editAskingToPublish calls edit, which may change only the buffer, and returns its

@@ -13,7 +13,7 @@
 // Package [thuky/tui/internal/editor] defines the terms section, entry and
 // passage.
 //
-// It may import [thuky/tui/internal/ui], [thuky/tui/internal/editor],
-// [thuky/tui/internal/label] and the screen packages listed before it in
+// It may import [thuky/tui/internal/screen/ui], [thuky/tui/internal/editor],
+// [thuky/tui/internal/parse/label] and the screen packages listed before it in
 // [thuky/tui/internal/screen].
 package writing

@@ -6,13 +6,13 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // minutesEntryMenuAction returns the action that opens a menu for rewording,

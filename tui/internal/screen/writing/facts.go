@@ -3,12 +3,12 @@ package writing
 import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/label"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/decisions"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // finishLines acts on the labels of the lines that the secretary has just typed or

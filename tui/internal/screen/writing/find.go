@@ -8,12 +8,12 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // findBarHeight is the number of lines of the find bar, with its divider.

@@ -6,10 +6,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/label"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // writtenHeadings returns the items of m whose headings are edited like text.

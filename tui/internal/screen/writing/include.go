@@ -10,10 +10,10 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // insertedFile holds the content of a file that the user is inserting into the

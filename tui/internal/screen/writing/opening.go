@@ -3,8 +3,8 @@ package writing
 import (
 	"thuky/meeting"
 	"thuky/tui/internal/screen/nextstep"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // readsLabels reports whether a labelled line becomes a decision or an action in m.

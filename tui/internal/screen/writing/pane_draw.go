@@ -6,8 +6,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
 )
 

@@ -4,7 +4,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // KeepPrivateNotes adds private notes to the minutes, below the entry that they

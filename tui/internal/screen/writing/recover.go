@@ -7,10 +7,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // RecoverDrafts returns a request that restores the text that was being typed when

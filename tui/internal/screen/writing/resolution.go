@@ -4,10 +4,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
-	"thuky/tui/internal/label"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // resolutionPattern matches the start of a paragraph that reads like a decision

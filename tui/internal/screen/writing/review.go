@@ -1,11 +1,11 @@
 package writing
 
 import (
-	"thuky/tui/internal/request"
-	"thuky/tui/internal/review"
+	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
 )
 
 // A Suggestion is a reviewer's change or comment that stays below the text while

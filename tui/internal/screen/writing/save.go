@@ -9,9 +9,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // saveInterval is how long typed text may wait before it is saved in the

@@ -4,7 +4,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/speakers"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // changeToSave returns the unsaved edits of the minutes. If the secretary has typed in

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/tui/internal/dialog"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // SpellingAction returns the command that offers corrections for an unknown word.

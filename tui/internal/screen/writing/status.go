@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"thuky/meeting"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
 )
 
 // LineStatus returns the text for the status line. It describes a private note or an

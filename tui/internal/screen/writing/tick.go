@@ -4,10 +4,10 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/label"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
 )
 
 // recordedActionAtCursor returns the action, of this meeting or an earlier one, whose

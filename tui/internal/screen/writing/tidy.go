@@ -2,11 +2,11 @@ package writing
 
 import (
 	"thuky/meeting/paper"
-	"thuky/tui/internal/dialog"
-	"thuky/tui/internal/request"
 	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // OfferToTidyPunctuation returns a request that proposes corrections to the

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/tui/internal/request"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/ui"
+	"thuky/tui/internal/widget/request"
 )
 
 // withVoteAtCursor changes the editor's command for a motion, so that it first begins

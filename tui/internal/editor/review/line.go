@@ -1,0 +1,180 @@
+package review
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/parse/numbering"
+)
+
+// A line is the part of the minutes that prints as one paragraph or table row.
+type line struct {
+	section meeting.SectionID
+	entry   *paper.Entry
+	text    string // as in unit
+	isRow   bool
+	// source is the line as the editor shows it, and index is its position in the
+	// entry. They are "" and -1 if the line has none of the secretary's words.
+	source string
+	index  int
+	isLast bool // the last line of its entry
+}
+
+// linesOf returns the printed lines of the minutes, in order.
+func linesOf(sections []paper.Section) (lines []line) {
+	for _, s := range sections {
+		for i := range s.Entries {
+			own := entryLines(&s.Entries[i])
+			for n, l := range own {
+				l.section, l.entry, l.isLast = s.ID, &s.Entries[i], n == len(own)-1
+				lines = append(lines, l)
+			}
+		}
+	}
+	return lines
+}
+
+// entryLines returns the printed lines of e, without their places.
+func entryLines(e *paper.Entry) []line {
+	switch {
+	case e.Printed == nil:
+		return nil
+	case len(e.Lines) > 0 && e.Kind != paper.HeadingEntry:
+		return sourceLines(e.Lines)
+	}
+	lines := printedLines(e.Printed)
+	if e.Reports.Text == "" {
+		return lines
+	}
+	// An action or a decision from a form has her words inside a generated sentence.
+	for _, own := range sourceLines(e.GeneratedLines) {
+		if at := slices.IndexFunc(lines, func(l line) bool { return l.text == own.text }); at >= 0 {
+			lines[at] = own
+		}
+	}
+	return lines
+}
+
+// sourceLines returns those lines of markup that print something.
+func sourceLines(sources []string) (lines []line) {
+	for i, source := range sources {
+		if text := textOfSource(source); strings.Trim(text, "| ") != "" {
+			lines = append(lines, line{text: text, isRow: markup.IsTableRow(source), source: source, index: i})
+		}
+	}
+	return lines
+}
+
+// parseLine returns the block that one line of markup forms, or the zero Block.
+func parseLine(source string) markup.Block {
+	if blocks := markup.Parse([]string{source}); len(blocks) > 0 {
+		return blocks[0]
+	}
+	return markup.Block{}
+}
+
+// textOfSource returns the text that a line of markup prints, as in unit.
+func textOfSource(source string) string {
+	b := parseLine(source)
+	switch b.Kind {
+	case markup.TableBlock:
+		return rowText(b.Table.Rows[0])
+	case markup.ListItem:
+		return markup.Text(b.Spans)
+	}
+	return withoutMarker(markup.Text(b.Spans))
+}
+
+func withoutMarker(text string) string {
+	_, rest := markup.CutMarker(text)
+	return rest
+}
+
+// printedLines returns the lines of generated blocks.
+func printedLines(blocks []paper.Block) (lines []line) {
+	add := func(text string, isRow bool) {
+		text = name.Normalize(text)
+		if text != "" {
+			lines = append(lines, line{text: text, isRow: isRow, index: -1})
+		}
+	}
+	runsText := func(runs []paper.Run) string {
+		return strings.Join(mapSlice(runs, func(r paper.Run) string { return r.Text }), "")
+	}
+	for _, b := range blocks {
+		switch b := b.(type) {
+		case paper.Heading:
+			add(withoutMarker(b.Text), false)
+		case paper.Paragraph:
+			add(withoutMarker(runsText(b.Runs)), false)
+		case paper.Item:
+			add(runsText(b.Runs), false)
+		case paper.Table:
+			add(withoutMarker(b.Caption), false)
+			if !b.NoHeader {
+				add(rowText(mapSlice(b.Columns, func(c paper.Column) string { return c.Title })), true)
+			}
+			for _, row := range b.Rows {
+				add(rowText(row), true)
+			}
+		}
+	}
+	return lines
+}
+
+// isOwn reports whether l has words of the secretary's, which an edit can change.
+func (l line) isOwn() bool { return l.index >= 0 }
+
+// isFact reports whether l states an action, a decision or a detail of the meeting,
+// so that editing it changes the record too.
+func (l line) isFact() bool { return l.entry.Reports.Text != "" || l.entry.Key.Detail() != "" }
+
+// isGeneratedFact reports whether the program worded l from an action or a decision.
+func (l line) isGeneratedFact() bool { return l.isFact() && l.entry.Kind != paper.TextEntry }
+
+// isText reports whether l is ordinary typed text, which can be split and joined.
+func (l line) isText() bool { return l.entry.Kind == paper.TextEntry && !l.isFact() }
+
+// isHeader reports whether l is the header of a table that the secretary typed.
+func (l line) isHeader() bool {
+	next := l.index + 1
+	return l.isRow && l.isOwn() && next < len(l.entry.Lines) && markup.IsHeaderRule(l.entry.Lines[next])
+}
+
+// isAnnexTitle reports whether l is the title of an annex that the secretary typed.
+func (l line) isAnnexTitle() bool { return l.section == meeting.AnnexSection && l.index == 0 }
+
+// shown returns l as the secretary should read it.
+func (l line) shown() string {
+	if l.isOwn() {
+		return l.source
+	}
+	return l.text
+}
+
+// key returns l without its position in a numbered list, which changes whenever an item
+// is added above.
+func (l line) key() string { return numbering.Ignore(l.shown()) }
+
+func (l line) passage() passage {
+	p := passage{key: string(l.section) + "\n" + l.key(), text: l.text, group: string(l.section)}
+	if l.isRow {
+		p.group += "\n" + rowGroup
+	}
+	return p
+}
+
+// traceUnits returns, for each of units, the index of the line that it was printed
+// from. That is -1 for a unit that no entry prints, such as a signature.
+func traceUnits(units []unit, lines []line) []int {
+	traced := slices.Repeat([]int{-1}, len(units))
+	unitTexts := mapSlice(units, func(u unit) string { return u.text })
+	for _, p := range matchEqual(unitTexts, mapSlice(lines, func(l line) string { return l.text })) {
+		traced[p.a] = p.b
+	}
+	return traced
+}

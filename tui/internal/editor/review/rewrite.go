@@ -1,0 +1,178 @@
+package review
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/parse/label"
+)
+
+// rewrite returns the lines of markup that replace old, so that they print as back
+// instead of sent. It returns an obstacle instead if that is not safe.
+func rewrite(old []line, sent, back []unit) (sources []string, _ Obstacle) {
+	first := old[0]
+	isGenerated := func(l line) bool { return !l.isOwn() }
+	isUnjoinable := func(l line) bool { return !l.isText() || l.section != first.section }
+	isOneForOne := len(old) == 1 && len(back) == 1
+	switch {
+	case slices.ContainsFunc(old, isGenerated), first.entry.Kind != paper.TextEntry && !isOneForOne:
+		return nil, Generated
+	case len(old) > 1 && slices.ContainsFunc(old, isUnjoinable):
+		return nil, Layout
+	case !isOneForOne && (slices.ContainsFunc(old, line.isHeader) || slices.ContainsFunc(old, line.isAnnexTitle)):
+		return nil, Layout
+	case slices.ContainsFunc(old, func(l line) bool { return l.isRow != first.isRow }):
+		return nil, Layout
+	}
+	for i, u := range back {
+		n := min(i, len(old)-1)
+		source, ok := model{old[n].source, sent[n]}.write(u, i < len(old))
+		if !ok {
+			return nil, Layout
+		}
+		sources = append(sources, source)
+	}
+	switch {
+	case isOneForOne && sources[0] == first.source: // the grammar cannot express the change
+		return nil, Layout
+	case len(first.entry.Lines) == 0 && !changesOnlyOwnWords(first, sources[0]):
+		return nil, Generated
+	}
+	return sources, NoObstacle
+}
+
+// changesOnlyOwnWords reports whether replacing l, a generated line, with source
+// leaves everything but the words of its action or decision as it is.
+func changesOnlyOwnWords(l line, source string) bool {
+	words := strings.TrimRight(l.entry.Reports.Text, ".; ")
+	lower := strings.ToLower(l.source) // the sentence may change the case of the first letter
+	at := strings.Index(lower, strings.ToLower(words))
+	if at < 0 || len(lower) != len(l.source) || at+len(words) > len(l.source) {
+		return false
+	}
+	rest, hasStart := strings.CutPrefix(source, l.source[:at])
+	rest, hasEnd := strings.CutSuffix(rest, l.source[at+len(words):])
+	return hasStart && hasEnd && strings.TrimSpace(rest) != ""
+}
+
+// writeBelow returns the lines of markup that print as back when they are inserted
+// below lines[0], which printed as sent. It returns an obstacle instead if that is
+// not safe.
+func writeBelow(lines []line, sent unit, back []unit) (sources []string, _ Obstacle) {
+	above := lines[0]
+	if !above.acceptsTextBelow() {
+		return nil, Generated
+	}
+	tableGoesOn := above.isRow && len(lines) > 1 && lines[1].isRow && lines[1].entry == above.entry
+	like := model{above.source, sent}
+	for _, u := range back {
+		if u.isRow() && !above.isText() {
+			return nil, Generated
+		}
+		if !u.isRow() && !tableGoesOn && (above.isRow || like.sent.Heading) {
+			like = model{}
+		}
+		source, ok := like.write(u, false)
+		if !ok {
+			return nil, Layout
+		}
+		sources = append(sources, source)
+	}
+	return sources, NoObstacle
+}
+
+// acceptsTextBelow reports whether typed text can go directly below l. Among the
+// annexes, text below a generated line would start an annex of its own.
+func (l line) acceptsTextBelow() bool {
+	return l.isText() || (l.isLast && l.section != meeting.AnnexSection)
+}
+
+// A model is a line of markup and the unit that it printed as. It shows how the
+// secretary writes such a line, and which formatting comes from Word's styles.
+type model struct {
+	source string // empty for a generated line
+	sent   unit
+}
+
+// write returns the line of markup that prints as u. replaces is true if u is a new
+// version of the model itself. ok is false if no line would print as u there.
+func (m model) write(u unit, replaces bool) (source string, ok bool) {
+	if u.isRow() != m.sent.isRow() || len(u.Cells) != len(m.sent.Cells) {
+		return "", false
+	}
+	printsAsUnit := func(source string) bool { return textOfSource(source) == u.text && !label.IsPrivate(source) }
+	source = m.format(u, replaces)
+	if replaces { // keep the markup that Word does not show, such as a leading backslash
+		merged, ok := mergeWords(m.format(m.sent, true), m.source, source)
+		if ok && printsAsUnit(merged) {
+			return merged, true
+		}
+	}
+	return source, printsAsUnit(source)
+}
+
+// format returns u as a line of markup.
+func (m model) format(u unit, replaces bool) string {
+	if u.isRow() {
+		return markup.FormatTable([][]string{u.Cells}, false)[0]
+	}
+	return markup.Format([]markup.Block{m.block(u, replaces)})[0]
+}
+
+// block converts the paragraph u to a block of markup.
+func (m model) block(u unit, replaces bool) markup.Block {
+	was := parseLine(m.source)
+	b, marker := markup.Block{Spans: slices.Clone(u.Spans)}, m.marker(u, was, replaces)
+	keepsKind := replaces && u.Heading == m.sent.Heading && (u.marker == "") == (m.sent.marker == "")
+	switch {
+	case keepsKind:
+		b.Kind = was.Kind
+	case u.Heading:
+		b.Kind = markup.Heading
+	case marker != "":
+		b.Kind = markup.ListItem
+	case was.Kind == markup.Quotation && all(u.Spans, isItalic) == all(m.sent.Spans, isItalic):
+		b.Kind = markup.Quotation
+	}
+	styleIsBold := m.source != "" && all(m.sent.Spans, isBold) && !all(was.Spans, isBold)
+	styleIsItalic := m.source != "" && all(m.sent.Spans, isItalic) && !all(was.Spans, isItalic)
+	for i, s := range b.Spans {
+		b.Spans[i].Bold = s.Bold && !styleIsBold && !u.Heading
+		b.Spans[i].Italic = s.Italic && !styleIsItalic && !u.Heading
+	}
+	if b.Kind == markup.ListItem {
+		b.Marker = string(marker)
+	} else if marker != "" {
+		b.Spans = slices.Insert(b.Spans, 0, markup.Span{Text: string(marker) + " "})
+	}
+	return b
+}
+
+// marker returns the list marker to write for u. It keeps the bullet of was, the
+// model's block, and its number unless the reviewer typed another.
+func (m model) marker(u unit, was markup.Block, replaces bool) markup.Marker {
+	own := markup.Marker(was.Marker)
+	if own == "" {
+		own, _ = markup.CutMarker(markup.Text(was.Spans))
+	}
+	switch {
+	case u.marker.IsBullet() && own.IsBullet():
+		return own
+	case u.marker.IsBullet():
+		return "-"
+	case u.Marker != "" && replaces && own != "" && !own.IsBullet():
+		return own
+	}
+	return u.marker
+}
+
+func isBold(s markup.Span) bool   { return s.Bold }
+func isItalic(s markup.Span) bool { return s.Italic }
+
+// all reports whether every span passes the test.
+func all(spans []markup.Span, test func(markup.Span) bool) bool {
+	return !slices.ContainsFunc(spans, func(s markup.Span) bool { return !test(s) })
+}

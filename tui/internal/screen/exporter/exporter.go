@@ -1,0 +1,330 @@
+package exporter
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/minutes"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// Files is the file access that an [Exporter] needs: it writes and opens
+// documents and stores settings. It is a subset of tui.Backend, which documents
+// the methods.
+type Files interface {
+	Papers() (documents, formats []string)
+	Export(m *meeting.Meeting, documents, formats []string, progress func(done, total int)) ([]string, error)
+	SignedFiles() []string
+	HandOver(id string, progress func(done, total int)) (path string, err error)
+	KeepSigned(m *meeting.Meeting, path string) (meeting.SignedCopyKept, error)
+	Open(path string) error
+	Setting(key string) ([]byte, error)
+	SaveSetting(key string, value []byte) error
+}
+
+// An Exporter runs one export at a time and remembers the user's last selection
+// of documents and formats.
+type Exporter struct {
+	after         func(time.Duration, func(time.Time) tea.Msg) tea.Cmd
+	files         Files
+	lastSelection map[string][]byte // JSON of a selection, by setting key
+	busy          bool              // an export is running
+	done, total   atomic.Int64      // progress, in files
+}
+
+// A selection names the documents and formats to export.
+type selection struct {
+	Documents []string `json:"papers"`
+	Formats   []string `json:"formats"`
+}
+
+// printsBallotPapers reports whether s has the ballot papers, in a format that can be
+// printed.
+func (s selection) printsBallotPapers() bool {
+	return slices.Contains(s.Documents, ballotKind) && !slices.Equal(s.Formats, []string{"json"})
+}
+
+// Setting keys for the last selection. There are two because different
+// documents are needed before and after a meeting closes.
+const keyBeforeClose, keyAfterClose = "papers", "papers-after"
+
+// New returns an exporter that starts with the user's saved selections of
+// documents and formats. It ignores a selection that cannot be read.
+//
+// The parameter after is a timer function such as [tea.Tick]. If it is nil, the
+// progress of an export is not redrawn.
+func New(files Files, after func(time.Duration, func(time.Time) tea.Msg) tea.Cmd) *Exporter {
+	x := &Exporter{after: after, files: files, lastSelection: map[string][]byte{}}
+	for _, key := range []string{keyBeforeClose, keyAfterClose} {
+		if value, err := files.Setting(key); err == nil {
+			x.lastSelection[key] = value
+		}
+	}
+	return x
+}
+
+// selectionKey returns the key of the setting that stores the user's selection
+// of documents. The key depends on whether m has closed.
+func selectionKey(m *meeting.Meeting) string {
+	if m.Phase() == meeting.Ended {
+		return keyAfterClose
+	}
+	return keyBeforeClose
+}
+
+// Action returns the F7 action, which opens the export menu.
+func (x *Exporter) Action(c *ui.Context) ui.Action {
+	return ui.Action{Keys: []string{"f7"}, Name: text.ExportName, Do: func() request.Request { return x.OpenMenu(c) }}
+}
+
+// availableDocuments returns the names of the documents that apply to m.
+func (x *Exporter) availableDocuments(m *meeting.Meeting) []string {
+	documents, _ := x.files.Papers()
+	for _, k := range paper.Kinds() {
+		if !minutes.OffersDocument(m, k) {
+			documents = slices.DeleteFunc(documents, func(name string) bool { return name == k.Name })
+		}
+	}
+	return documents
+}
+
+// previousSelection returns the documents and formats that the user last
+// selected. There is one selection for before a meeting closes and one for
+// after.
+//
+// The default is the given documents as DOCX and PDF. It omits documents that
+// are written only on request, or that the meeting does not call for. Once the
+// meeting has closed, it also omits those that are printed beforehand.
+func (x *Exporter) previousSelection(m *meeting.Meeting, documents []string) selection {
+	last := selection{nil, []string{"docx", "pdf"}}
+	for _, k := range paper.Kinds() {
+		obsolete := m.Phase() == meeting.Ended && isOnlyForPreparing(k.Name)
+		if slices.Contains(documents, k.Name) && !k.Asked && !obsolete && k.IsNeededBy(m) {
+			last.Documents = append(last.Documents, k.Name)
+		}
+	}
+	defaults := last
+	if raw := x.lastSelection[selectionKey(m)]; len(raw) > 0 && json.Unmarshal(raw, &last) != nil {
+		return defaults // A later version may have saved it.
+	}
+	return last
+}
+
+// isOnlyForPreparing reports whether the named type of document has served its purpose
+// once the meeting closes. The pledge is printed beforehand, but is also an outcome.
+func isOnlyForPreparing(kind string) bool { return paper.SetToPrepare.Has(kind) && kind != "pledge" }
+
+// openDocumentChecklist returns a request that opens a checklist of documents and
+// formats and exports the ticked ones.
+func (x *Exporter) openDocumentChecklist(c *ui.Context) request.Request {
+	_, formats := x.files.Papers()
+	documents := x.availableDocuments(c.Meeting)
+	last := x.previousSelection(c.Meeting, documents)
+	formatName := func(format string) lang.Text { return text.FormatNames[format] }
+	groups := []dialog.Group{
+		checkboxGroup(c.Frame, text.DocumentsGroup, documents, last.Documents, paper.Title),
+		checkboxGroup(c.Frame, text.FormatsGroup, formats, last.Formats, formatName),
+	}
+	markEmptyDocuments(c, &groups[0], documents)
+	return ui.OpenDialog{Dialog: dialog.NewChecks(text.Capitalise(c.T(text.ExportName)), groups,
+		func(g []dialog.Group) request.Request {
+			sel := selection{checkedNames(documents, g[0].Checked), checkedNames(formats, g[1].Checked)}
+			return request.Batch{x.writeDocuments(c.Meeting, sel), x.rememberAsDefault(c.Meeting, sel)}
+		})}
+}
+
+// checkboxGroup returns a group with one checkbox for each name. The names
+// listed in checked start ticked. If there are no such names, all start ticked.
+// The labels map gives the text to display for each name.
+func checkboxGroup(f widget.Frame, title lang.Text, names, checked []string,
+	labelOf func(string) lang.Text,
+) dialog.Group {
+	g := dialog.Group{Name: title}
+	for _, n := range names {
+		label := n
+		if w := labelOf(n); w != (lang.Text{}) {
+			label = f.T(w)
+		}
+		g.Items, g.Checked = append(g.Items, label), append(g.Checked, slices.Contains(checked, n))
+	}
+	if !slices.Contains(g.Checked, true) {
+		for i := range g.Checked {
+			g.Checked[i] = true
+		}
+	}
+	return g
+}
+
+// markEmptyDocuments labels the checkboxes of documents that have no content
+// yet. Each also gets a note that explains why, and a request that opens the
+// screen or form where the content is entered.
+func markEmptyDocuments(c *ui.Context, g *dialog.Group, documents []string) {
+	g.Notes, g.Fixes = make([]string, len(documents)), make([]request.Request, len(documents))
+	for _, k := range paper.Kinds() {
+		if i := slices.Index(documents, k.Name); i >= 0 && len(k.Build(c.Meeting)) == 0 {
+			g.Items[i] = c.T(text.DocumentEmpty, g.Items[i])
+			g.Notes[i] = text.Capitalise(text.EmptyDocumentReason(c, k, c.Meeting.Phase() == meeting.Ended))
+			g.Fixes[i] = minutes.RequestToAddMissingContent(c, k.Lack)
+		}
+	}
+}
+
+// checkedNames returns each names[i] for which checked[i] is true.
+func checkedNames(names []string, checked []bool) []string {
+	var out []string
+	for i, n := range names {
+		if checked[i] {
+			out = append(out, n)
+		}
+	}
+	return out
+}
+
+// startProgress marks the exporter as busy and resets its progress.
+func (x *Exporter) startProgress() {
+	x.busy = true
+	x.setProgress(0, 0)
+}
+
+// setProgress records how many files have been written. It may be called from
+// any goroutine.
+func (x *Exporter) setProgress(done, total int) {
+	x.done.Store(int64(done))
+	x.total.Store(int64(total))
+}
+
+// writeDocuments returns a request that exports the selected documents in the
+// background. It works on a snapshot of m, so the meeting can continue.
+func (x *Exporter) writeDocuments(m *meeting.Meeting, sel selection) request.Request {
+	x.startProgress()
+	events := make([]meeting.Event, 0, len(m.Trail()))
+	for _, s := range m.Trail() {
+		events = append(events, s.Event)
+	}
+	write := func() tea.Msg {
+		var paths []string
+		var copies map[string]int
+		m, err := meeting.Fold(events)
+		if err == nil {
+			copies = copiesToPrint(m, sel.Documents)
+			paths, err = x.files.Export(m, sel.Documents, sel.Formats, x.setProgress)
+		}
+		return ui.WithContext(func(c *ui.Context) request.Request {
+			x.busy = false
+			report := x.reportResult(c, copies, paths, err)
+			if sel.printsBallotPapers() && (err == nil || isWarning(err)) {
+				return request.Batch{report, ui.BallotPapersExported{Meeting: m}}
+			}
+			return report
+		})
+	}
+	return request.Batch{
+		request.Background(write), request.Background(x.scheduleRedraw()),
+		ui.DocumentsExported{Notice: slices.Equal(sel.Documents, []string{conclusionsKind})},
+	}
+}
+
+// rememberAsDefault makes the selected documents and formats the default for
+// later exports, and returns a request that stores them. There is one default
+// for before a meeting closes and one for after.
+func (x *Exporter) rememberAsDefault(m *meeting.Meeting, sel selection) request.Request {
+	raw, err := json.Marshal(sel)
+	if err != nil { // Slices of strings always encode.
+		return nil
+	}
+	key := selectionKey(m)
+	x.lastSelection[key] = raw
+	return request.Try(func() error { return x.files.SaveSetting(key, raw) })
+}
+
+// scheduleRedraw returns a command that redraws the screen five times a second
+// until the export ends, so that its progress is visible.
+func (x *Exporter) scheduleRedraw() tea.Cmd {
+	if !x.busy || x.after == nil {
+		return nil
+	}
+	return x.after(time.Second/5, func(time.Time) tea.Msg { return request.Run(x.scheduleRedraw) })
+}
+
+// Progress returns a status text for the running export, or "" if there is
+// none.
+func (x *Exporter) Progress(f widget.Frame) string {
+	if !x.busy {
+		return ""
+	}
+	if total := x.total.Load(); total > 0 {
+		return f.T(text.ExportingOf, x.done.Load(), total)
+	}
+	return f.T(text.Exporting)
+}
+
+// reportResult returns a request that reports a finished export. It lists the
+// files with the number of copies to print, and offers to open a file or the
+// folder. If err is only a warning, it shows the warning first.
+func (x *Exporter) reportResult(c *ui.Context, copies map[string]int, paths []string, err error) request.Request {
+	f := c.Frame
+	if err != nil && !isWarning(err) {
+		details := text.ExplainAll(f, err)
+		summary, _, _ := strings.Cut(details, "\n")
+		if len(paths) > 0 { // Some files were written despite the error.
+			details += "\n\n" + f.T(text.Exported) + ": " + folderLabel(c, paths[0])
+		}
+		return ui.Report{Line: summary, IsError: true, Dialog: dialog.NewMessage(f.T(text.Failed), details)}
+	}
+	if len(paths) == 0 {
+		return ui.Report{Line: f.T(text.ExportedNone), IsError: true}
+	}
+	folder := folderLabel(c, paths[0])
+	show := func(path string) request.Request { return request.Try(func() error { return x.files.Open(path) }) }
+	options := []dialog.Option{
+		{Label: text.Capitalise(f.T(text.OpenFolder)), Note: folder, Result: show(filepath.Dir(paths[0]))},
+	}
+	for _, p := range paths {
+		o := dialog.Option{Label: filepath.Base(p), Result: show(p)}
+		if n := copies[strings.TrimSuffix(o.Label, filepath.Ext(p))]; n > 1 {
+			o.Detail = f.T(text.Copies, n)
+		}
+		options = append(options, o)
+	}
+	files := dialog.NewPick(f.T(text.Exported), options, nil)
+	if err != nil {
+		warnings, next := strings.Split(text.ExplainAll(f, err), "\n"), ui.OpenDialog{Dialog: files}
+		lines := slices.Concat(warnings, []string{"", f.T(text.Exported) + ": " + folder})
+		confirm := dialog.NewConfirm(c.Clock, f.T(text.ExportedWithWarning), lines, f.T(text.ShowFiles), next)
+		return ui.Report{Line: warnings[0], IsError: true, Dialog: confirm}
+	}
+	return ui.Report{Line: f.T(text.Exported) + ": " + folder, Dialog: files}
+}
+
+// folderLabel returns the path of the folder that contains file. If the audience
+// can see the screen, it returns only the folder's name.
+func folderLabel(c *ui.Context, file string) string {
+	if c.VisibleToRoom {
+		return filepath.Base(filepath.Dir(file))
+	}
+	return filepath.Dir(file)
+}
+
+// isWarning reports whether err is a warning about files that were all written.
+// A joined error is a warning only if none of its parts is a failure.
+func isWarning(err error) bool {
+	if joined, ok := err.(interface{ Unwrap() []error }); ok {
+		parts := joined.Unwrap()
+		return len(parts) > 0 && !slices.ContainsFunc(parts, func(part error) bool { return !isWarning(part) })
+	}
+	warning, ok := err.(interface{ Warning() bool })
+	return ok && warning.Warning()
+}

@@ -1,0 +1,129 @@
+package home
+
+import (
+	"cmp"
+	"errors"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/screen/newmeeting"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// notes holds the text of a meeting that was written in another program.
+type notes struct {
+	content  string
+	dropped  lang.Text // a sentence about what was lost in reading a file; may be empty
+	language meeting.Language
+}
+
+// chooseNotes returns a request that lets the user choose a file of notes, and offers
+// to open it as a page.
+func (l *List) chooseNotes() request.Request { return l.notesReader().Choose(l.records.TextFiles) }
+
+// OpenPastedNotes returns a request that offers to open pasted text as a page. If
+// the text is the path of a document, as when a file is dragged onto the window,
+// it offers that document.
+func (l *List) OpenPastedNotes(pasted string) request.Request {
+	pasted = strings.TrimSpace(pasted)
+	extension := strings.ToLower(filepath.Ext(strings.Trim(pasted, `'"`)))
+	if !strings.ContainsAny(pasted, "\r\n") && slices.Contains([]string{".docx", ".md", ".txt"}, extension) {
+		return l.notesReader().Read(pasted)
+	}
+	return l.offerNotes(pasted, lang.Text{})
+}
+
+func (l *List) notesReader() ui.TextFileReader {
+	offer := func(content string, dropped lang.Text) (request.Request, error) {
+		return l.offerNotes(content, dropped), nil
+	}
+	return ui.TextFileReader{Convert: l.records.ReadNotes, OnRead: offer}
+}
+
+// offerNotes returns a request that asks for the date of the meeting that content
+// describes, previews what the text records, and opens it as a page. dropped is a
+// sentence about anything that was lost in reading a file.
+func (l *List) offerNotes(content string, dropped lang.Text) request.Request {
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		return notes{strings.TrimSpace(content), dropped, l.pageLanguage(c)}.askForDate(c, "")
+	})
+}
+
+// askForDate returns a request that opens the form for the day of the meeting, with
+// the given answer filled in.
+func (n notes) askForDate(c *ui.Context, answer string) request.Request {
+	locale := meeting.LocaleAt(n.language, c.Now)
+	field := dialog.Field{
+		Label: text.DateOnlyLabel, Value: answer,
+		Hint: c.T(text.NotesDayHint, text.DateExample(locale, c.Now.Year())),
+	}
+	submit := func(v []string) (request.Request, error) {
+		day, err := text.ParsePastDate(locale, v[0], c.Now)
+		return ui.WithContext(func(c *ui.Context) request.Request { return n.preview(c, day, v[0]) }), err
+	}
+	form := dialog.NewForm(c.T(text.NotesTitle), []dialog.Field{field}, c.Explain, submit)
+	return ui.OpenDialog{Dialog: form.InLocale(locale).Required()}
+}
+
+// preview returns a request that shows what n would record for a meeting on the given
+// day, which the user typed as answer.
+func (n notes) preview(c *ui.Context, day time.Time, answer string) request.Request {
+	page, err := n.read(c, day)
+	if err != nil {
+		return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.NotesFailed), c.Explain(err))}
+	}
+	back := ui.WithContext(func(c *ui.Context) request.Request { return n.askForDate(c, answer) })
+	return ui.OpenDialog{Dialog: newNotesPreview(c, page, back)}
+}
+
+// A notesPage is a meeting that was read from notes, and is not saved yet.
+type notesPage struct {
+	create       ui.CreateMeeting // saves the meeting and opens its page
+	m            *meeting.Meeting // as create would leave it
+	privateNotes int
+	dropped      lang.Text
+}
+
+// read returns the meeting on the given day whose page is n.
+func (n notes) read(c *ui.Context, day time.Time) (notesPage, error) {
+	create, m := newmeeting.WrittenUpPage(c, n.language, day), &meeting.Meeting{}
+	for _, body := range create.Bodies {
+		if err := apply(m, body, c.Now); err != nil {
+			return notesPage{}, err
+		}
+	}
+	edit, private, err := editor.ReadPage(c.Frame, m, n.content, c.NewID)
+	if err != nil {
+		return notesPage{}, err
+	}
+	switch err := apply(m, edit, c.Now); {
+	case err == nil:
+		create.Bodies = append(create.Bodies, edit)
+	case !errors.Is(err, meeting.ErrNoChange): // the notes may all be private
+		return notesPage{}, err
+	}
+	var then request.Batch
+	for _, note := range private {
+		below := cmp.Or(note.After, meeting.HeadingKey(note.Section))
+		then = append(then, ui.KeepPrivateNotes{Below: below, Lines: []string{note.Text}})
+	}
+	create.Then = append(then, ui.EditMinutes{Section: meeting.HeadSection}) // she reads from the top
+	return notesPage{create, m, len(private), n.dropped}, nil
+}
+
+// apply validates an event payload and applies it to m, without saving it.
+func apply(m *meeting.Meeting, body meeting.Body, now time.Time) error {
+	step, err := m.NextStep(body, now, now, meeting.SecretarySeat)
+	if err != nil {
+		return err
+	}
+	return m.Take(step)
+}

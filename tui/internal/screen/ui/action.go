@@ -1,0 +1,168 @@
+package ui
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// An Action is a command that the user can run with a key, or by name from the
+// command palette.
+type Action struct {
+	Keys []string // as Bubble Tea names them; empty for a palette command
+	Name lang.Text
+	// Row is the name of the selected row, for an action that removes or
+	// excludes it. Every action for the Del or - key on a list sets it, so that
+	// the footer can show which row is affected.
+	Row string
+	// Step is the suggested step that the action performs, if any. A nil field
+	// matches any value. The footer omits the action while F4 offers that step.
+	Step meeting.Due
+
+	// Do runs the action and returns a request for the application, or nil.
+	Do func() request.Request
+	// DoKey, if set, replaces Do for an action whose keys differ in meaning,
+	// such as digits.
+	DoKey func(key string) request.Request
+	// DisabledReason returns why the action cannot run now, or nil if it can.
+	// It is called only when needed. If it is nil, the action can always run.
+	DisabledReason func() error
+
+	// HideFromHelp omits the action from the help line and the palette. It is
+	// set for navigation keys.
+	HideFromHelp bool
+	// Rare omits the action from the footer only. The help and the palette list it.
+	Rare bool
+	// RecordsAtOnce marks an action that records an event without confirmation.
+	// Such an action ignores a key that is held down, or that was probably
+	// meant for the previous action.
+	RecordsAtOnce bool
+	// TakesText marks an action that opens a text input. If the action is
+	// disabled, a dialog gives the reason. The dialog absorbs any text that the
+	// user types ahead, which would otherwise run commands.
+	TakesText bool
+	// Variants lists the options of an action that starts by offering a choice.
+	// The command palette shows them in place of the action.
+	Variants []Action
+}
+
+// FindAction returns the first action that is bound to the given key, and
+// reports whether there is one.
+func FindAction(actions []Action, key string) (Action, bool) {
+	if IsLetter(key) {
+		key = AnyLetter
+	}
+	i := slices.IndexFunc(actions, func(a Action) bool { return slices.Contains(a.Keys, key) })
+	if i < 0 {
+		return Action{}, false
+	}
+	return actions[i], true
+}
+
+// Press runs the action as if the user had pressed the given key, and returns
+// its request. It does not check whether the action is disabled.
+func (a Action) Press(key string) request.Request {
+	if a.DoKey != nil {
+		return a.DoKey(key)
+	}
+	return a.Do()
+}
+
+// Err returns the reason why the action is disabled, or nil if it is enabled.
+func (a Action) Err() error {
+	if a.DisabledReason == nil {
+		return nil
+	}
+	return a.DisabledReason()
+}
+
+// OnRow returns a copy of the action with [Action.Row] set to the name of the
+// row that it affects.
+func (a Action) OnRow(row string) Action {
+	a.Row = row
+	return a
+}
+
+// AsStep returns a copy of the action with [Action.Step] set to the suggested
+// step that it performs.
+func (a Action) AsStep(step meeting.Due) Action {
+	a.Step = step
+	return a
+}
+
+// Repeats reports whether this action duplicates the given one, which is the
+// action of F4, the key that performs the suggested next step.
+func (a Action) Repeats(next Action) bool {
+	if a.Step.Duty == "" || a.Step.Duty != next.Step.Duty {
+		return strings.EqualFold(a.Name[lang.English], next.Name[lang.English])
+	}
+	return MatchesStep(a.Step, next.Step)
+}
+
+// MatchesStep reports whether x and y are the same suggested next step. A nil
+// field of x matches any value in y.
+func MatchesStep(x, y meeting.Due) bool {
+	if x.Duty != y.Duty {
+		return false
+	}
+	// A combined ballot paper is a copy of its first vote, so compare IDs.
+	sameRound := x.Round == nil || x.Round.ID == OrZero(y.Round).ID
+	return sameRound && nilOrSame(x.Item, y.Item) && nilOrSame(x.Title, y.Title) && nilOrSame(x.Speech, y.Speech)
+}
+
+// nilOrSame reports whether x is nil or points to the same value as y.
+func nilOrSame[T any](x, y *T) bool { return x == nil || x == y }
+
+// FixedReason returns an [Action.DisabledReason] function that always returns
+// err.
+func FixedReason(err error) func() error { return func() error { return err } }
+
+// FirstReason combines [Action.DisabledReason] functions. The result calls them
+// in order and returns the first error.
+func FirstReason(reasons ...func() error) func() error {
+	return func() error {
+		for _, reason := range reasons {
+			if err := reason(); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+// RecordAction returns an action that records b as soon as its key is pressed.
+// The action is disabled if the meeting would reject b.
+func (c *Context) RecordAction(keys []string, name lang.Text, b meeting.Body) Action {
+	return Action{
+		Keys:           keys,
+		Name:           name,
+		DisabledReason: c.CheckFunc(b),
+		RecordsAtOnce:  true,
+		Do:             func() request.Request { return Record{Body: b} },
+	}
+}
+
+// BulkRecordAction is like [Context.RecordAction] for an event that changes n
+// things. The action is also disabled if n is 0.
+func (c *Context) BulkRecordAction(n int, keys []string, name lang.Text, b meeting.Body) Action {
+	a := c.RecordAction(keys, name, b)
+	if n == 0 {
+		a.DisabledReason = FixedReason(&meeting.Refusal{Why: meeting.ErrNoChange})
+	}
+	return a
+}
+
+// DialogAction returns an action that builds a dialog and opens it.
+// disabledReason may be nil.
+func DialogAction(keys []string, name lang.Text, disabledReason func() error, build func() dialog.Dialog) Action {
+	return Action{
+		Keys:           keys,
+		Name:           name,
+		DisabledReason: disabledReason,
+		Do:             func() request.Request { return OpenDialog{build()} },
+	}
+}

@@ -1,0 +1,25 @@
+package ui
+
+import (
+	"thuky/tui/internal/ledger/disclosure"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// AskToPublish returns a request that asks whether to make the confidential
+// content d public. If the user agrees, publish is handled.
+func (c *Context) AskToPublish(d disclosure.Disclosure, publish request.Request) request.Request {
+	const excerptWidth = 140 // two lines of the dialog
+	title, effect := c.T(text.PublishAsk), c.T(text.PublishLine)
+	if d.Item != nil {
+		title, effect = c.T(text.ConfidentialEndAsk, d.Item.Name), c.T(text.ConfidentialEndLine)
+	}
+	lines := []string{effect}
+	if d.Excerpt != "" && c.Station == "" && !c.VisibleToRoom {
+		lines = append(lines, "", "“"+widget.Truncate(text.PlainTextOnOneLine(d.Excerpt), excerptWidth)+"”")
+	}
+	question := dialog.NewConfirm(c.Clock, title, lines, c.T(text.ConfidentialEndYes), publish)
+	return OpenDialog{question.WithPublicLines(effect).NeverRedacted()}
+}

@@ -1,0 +1,54 @@
+package ui
+
+import (
+	"thuky/meeting"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// MatterQuestion returns the form question for the category of a motion or
+// decision, such as "ordinary business". The form's first field must hold the
+// text. The answer follows the proposal for that text until the user changes it,
+// and the question appears only if that proposal or current is not ordinary
+// business. current is the category so far, or "" for a new text.
+func MatterQuestion[T any](c *Context, words string, current meeting.Matter, set func(*T, meeting.Matter)) Question[T] {
+	label, proposed := LabelFunc(c, text.Matters), meeting.MatterOf(words)
+	if current == "" {
+		current = proposed
+	}
+	q := ChoiceQuestion(text.MatterLabel, c.T(text.MatterHint), meeting.Matters(), current, label, set)
+	q.NotPrinted = text.ChoiceNotPrinted
+	if current == proposed {
+		q.DeriveValue = func(values []string) string { return label(meeting.MatterOf(values[0])) }
+	}
+	q.ShowIf = func(values []string) bool {
+		return current != meeting.Business || meeting.MatterOf(values[0]) != meeting.Business
+	}
+	return q
+}
+
+// ChangeMatterAction returns the palette command that changes the category of
+// the motion or decision with the given ID.
+func (c *Context) ChangeMatterAction(id meeting.ID) Action {
+	probe := meeting.Classified{Of: id, Matter: meeting.Business}
+	if c.Meeting.Matter(id) == probe.Matter {
+		probe.Matter = meeting.OtherProcedure
+	}
+	return DialogAction(nil, text.MatterChange, c.CheckFunc(probe), func() dialog.Dialog {
+		questions := []Question[meeting.Classified]{ChoiceQuestion(
+			text.MatterLabel, c.T(text.MatterHint), meeting.Matters(), c.Meeting.Matter(id), LabelFunc(c, text.Matters),
+			func(b *meeting.Classified, matter meeting.Matter) { b.Matter = matter },
+		).WithNotPrinted(text.ChoiceNotPrinted)}
+		return c.NewForm(text.Capitalise(c.T(text.MatterChange)), Fields(questions),
+			func(v []string) (meeting.Body, error) { return ParseAnswers(questions, v, probe) })
+	})
+}
+
+// FormatMatter returns the category of the motion or decision with the given ID,
+// or "" if it is ordinary business.
+func (c *Context) FormatMatter(id meeting.ID) string {
+	if matter := c.Meeting.Matter(id); matter != meeting.Business {
+		return c.T(text.Matters[matter])
+	}
+	return ""
+}

@@ -1,0 +1,133 @@
+package ui
+
+import (
+	"slices"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// Question is a form field together with the function that stores its answer in
+// a T.
+type Question[T any] struct {
+	dialog.Field
+	// Parse validates the answer and stores it in the T.
+	Parse func(value string, into *T) error
+}
+
+// ParsedQuestion returns a form question that the user answers by typing. The
+// set function parses the answer and stores it.
+func ParsedQuestion[T any](label lang.Text, value, hint string, set func(*T, string) error) Question[T] {
+	return Question[T]{
+		dialog.Field{Label: label, Value: value, Hint: hint}, func(s string, into *T) error { return set(into, s) },
+	}
+}
+
+// TextQuestion returns a form question whose answer is stored unchanged. The
+// field function returns a pointer to the string that receives it.
+func TextQuestion[T any](label lang.Text, value, hint string, field func(*T) *string) Question[T] {
+	return ParsedQuestion(label, value, hint, func(into *T, s string) error { *field(into) = s; return nil })
+}
+
+// ChoiceQuestion returns a form question that offers a choice of values, with
+// the current one preselected. The name function labels each value, and the set
+// function stores the chosen one.
+func ChoiceQuestion[T any, V comparable](
+	label lang.Text, hint string, values []V, current V, name func(V) string, set func(*T, V),
+) Question[T] {
+	names, selected := dialog.NumberDuplicateLabels(Labels(values, name)), name(current)
+	if i := slices.Index(values, current); i >= 0 {
+		selected = names[i]
+	}
+	return Question[T]{
+		dialog.Field{Label: label, Choices: names, Value: selected, Hint: hint},
+		func(s string, into *T) error {
+			set(into, values[ChoiceIndex(names, s)])
+			return nil
+		},
+	}
+}
+
+// WithLines returns q with an input that is the given number of lines high.
+func (q Question[T]) WithLines(lines int) Question[T] {
+	q.Lines = lines
+	return q
+}
+
+// WithNotPrinted returns q with a note that documents leave out its answer; see
+// [dialog.Field].
+func (q Question[T]) WithNotPrinted(note lang.Text) Question[T] {
+	q.NotPrinted = note
+	return q
+}
+
+// Fields returns the form field of each question.
+func Fields[T any](questions []Question[T]) []dialog.Field {
+	fields := make([]dialog.Field, len(questions))
+	for i, q := range questions {
+		fields[i] = q.Field
+	}
+	return fields
+}
+
+// ParseAnswers stores a form's values in a copy of the given T and returns the
+// copy. It skips hidden questions. An invalid answer yields a
+// [dialog.FieldError].
+func ParseAnswers[T any](questions []Question[T], values []string, into T) (T, error) {
+	for i, q := range questions {
+		if q.Hidden {
+			continue
+		}
+		if err := q.Parse(values[i], &into); err != nil {
+			return into, &dialog.FieldError{Field: i, Err: err}
+		}
+	}
+	return into, nil
+}
+
+// Labels returns name(x) for each element x of list.
+func Labels[T any](list []T, name func(T) string) []string {
+	out := make([]string, len(list))
+	for i, x := range list {
+		out[i] = name(x)
+	}
+	return out
+}
+
+// ChoiceIndex returns the index of the answer s in a form field's list of
+// choices. It returns 0 if s is missing, which cannot happen with an answer
+// from the form.
+func ChoiceIndex(list []string, s string) int { return max(0, slices.Index(list, s)) }
+
+// FieldChange describes a form field whose value has changed.
+type FieldChange struct {
+	Label    lang.Text
+	Old, New string
+}
+
+// ChangedFields compares two versions of a form's fields by position and
+// returns those whose values differ.
+func ChangedFields(before, after []dialog.Field) []FieldChange {
+	var out []FieldChange
+	for i, f := range after {
+		if i < len(before) && before[i].Value != f.Value {
+			out = append(out, FieldChange{f.Label, before[i].Value, f.Value})
+		}
+	}
+	return out
+}
+
+// BoolChoices lists the values of a [ChoiceQuestion] with two answers.
+var BoolChoices = []bool{false, true}
+
+// LabelFunc returns a function that looks up a value's label in the given table
+// and translates it.
+func LabelFunc[T comparable](c *Context, table map[T]lang.Text) func(T) string {
+	return func(v T) string { return c.T(table[v]) }
+}
+
+// BoolLabelFunc returns a function that translates the first label for false
+// and the second for true.
+func BoolLabelFunc(c *Context, no, yes lang.Text) func(bool) string {
+	return func(b bool) string { return c.T(map[bool]lang.Text{false: no, true: yes}[b]) }
+}

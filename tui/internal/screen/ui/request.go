@@ -1,0 +1,310 @@
+package ui
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// Record is a request to validate an event, save it and apply it.
+type Record struct {
+	Body    meeting.Body
+	First   meeting.Body    // an event to save ahead of Body, in the same write; may be nil
+	Then    request.Request // handled after the event is saved; may be nil
+	Station string          // the device that enters it; empty for the secretary
+	// Automatic marks an event that the user did not ask for at this moment. If it
+	// cannot be saved, the status line says so, and no dialog interrupts her.
+	Automatic bool
+	DraftKey  string // a draft to delete in the same write; may be empty
+	// TypedIn is set if Body is text that a form adds to this section of the minutes.
+	// The editor then undoes it like typing.
+	TypedIn meeting.SectionID
+	// MayPublish is set if the user has already been asked about any confidential
+	// text that Body makes public. Otherwise the application asks.
+	MayPublish bool
+
+	// Rebuild returns the payload to record if another machine has changed the
+	// meeting first. If Rebuild is nil, Body is used again.
+	Rebuild func(*meeting.Meeting) (meeting.Body, error)
+}
+
+// RecordAll is a request to record several events atomically.
+type RecordAll struct {
+	Bodies   []meeting.Body
+	Then     request.Request // handled after the events are saved; may be nil
+	DraftKey string          // a draft to delete in the same write; may be empty
+}
+
+// CreateMeeting is a request to create a meeting from its first events.
+type CreateMeeting struct {
+	Bodies        []meeting.Body
+	Then          request.Request // handled after the meeting is saved; may be nil
+	PendingTopics []meeting.Topic // the parts that the user has yet to review
+	AllowsClick   bool            // the meeting has nobody's words or votes, so the mouse may create it
+}
+
+// SaveDraft is a request to autosave unfinished input. An empty Value deletes
+// the draft.
+type SaveDraft struct{ Key, Value string }
+
+// OpenDialog is a request to open a dialog over the screen.
+type OpenDialog struct{ Dialog dialog.Dialog }
+
+// CloseDialog is a request to close a dialog that does not close itself.
+type CloseDialog struct{ Dialog dialog.Dialog }
+
+// BuildDialog is a request to call the function and open the dialog that it
+// returns. Building it late matters in a list with thousands of options, each
+// of which opens a dialog.
+type BuildDialog func() dialog.Dialog
+
+// Reply is the result of background work. The application calls Do with the
+// current Context and handles its result, unless the user has meanwhile opened
+// another meeting or dialog.
+type Reply struct {
+	MeetingID string        // the meeting that must be open; empty for none
+	Dialog    dialog.Dialog // the dialog that must still be open; nil for none
+	Do        func(*Context) request.Request
+}
+
+// ReadTextFile is a request to let the user choose a file with an agenda, and
+// to call the function with its text and a sentence about any content that was
+// lost. The function's request is handled, or its error is shown.
+type ReadTextFile func(content string, dropped lang.Text) (request.Request, error)
+
+// WithContext is a request to call the function with the current Context and to
+// handle its result. Unlike a [Reply], it is never dropped.
+type WithContext func(*Context) request.Request
+
+// Report is a request to tell the user the outcome of background work, by
+// opening Dialog. Line appears in the status line instead if Dialog is nil, or
+// if the user is busy with another dialog or a ballot paper.
+type Report struct {
+	Line    string
+	IsError bool
+	Dialog  dialog.Dialog
+}
+
+// Notify is a request to show Text in the status line until the next key.
+type Notify struct{ Text string }
+
+// Warn is a request to show Text in the status line for some seconds, even if keys
+// are pressed meanwhile.
+type Warn struct {
+	Text        string
+	PrivateText string // replaces Text while the audience cannot see the screen; may be empty
+}
+
+// EditMinutes is a request to open the minutes editor. The cursor goes to the
+// end of the given entry, or to the end of the given section if that entry does
+// not exist.
+type EditMinutes struct {
+	Section meeting.SectionID
+	Entry   meeting.EntryKey
+}
+
+// KeepPrivateNotes is a request to add private notes, which start with "//", below
+// an entry of the minutes.
+type KeepPrivateNotes struct {
+	Below meeting.EntryKey
+	Lines []string
+}
+
+// TidyMinutes is a request to propose capitals and full stops for the secretary's
+// words in the minutes.
+type TidyMinutes struct{}
+
+// CheckSpelling is a request to offer corrections for an unknown word in the minutes.
+type CheckSpelling struct{}
+
+// AddWord is a request to accept Word in all meetings from now on.
+type AddWord struct{ Word string }
+
+// ClearNotification is a request to clear the status line if it still shows
+// Text.
+type ClearNotification struct{ Text string }
+
+// GoTo is a request to switch to a screen. Only Screen is required.
+type GoTo struct {
+	Screen        int        // a screen number, such as AgendaScreen
+	Tab           int        // counted from 1; 0 keeps the screen's selected tab
+	Round         meeting.ID // the vote to show on the voting screen
+	Title         meeting.ID // the election to show on the nominations screen
+	UnlessEditing bool       // stay if the user is writing in the minutes editor
+	EnterHands    bool       // open the form for Round if it is a show of hands
+	PressKey      string     // a key to press on the screen
+	TypeDigit     string     // a digit to type into the dialog that PressKey opens
+}
+
+// ShowScene is a request to show Scene in the room view, the display for the
+// audience. With the zero Scene, the room view shows whatever is happening in
+// the meeting.
+type ShowScene struct {
+	Scene        roomview.Scene
+	WinnersShown int             // for a result, the number of winners to reveal
+	Stage        int             // for a result table, the stage of the count to show instead
+	Then         request.Request // handled afterwards; may be nil
+}
+
+// SetRoomChoice is a request to replace the secretary's settings for the room
+// view.
+type SetRoomChoice struct{ Choice roomview.Choice }
+
+// SetCountVisibility is a request to set how much of a secret vote's count the
+// audience sees, and to remember that for later counts.
+type SetCountVisibility struct{ Visibility roomview.CountVisibility }
+
+// FollowAgenda is a request to move the agenda, nominations and decisions screens
+// to the current agenda item.
+type FollowAgenda struct{}
+
+// FollowNominations is a request to switch the nominations screen to the
+// election that the suggested next step concerns.
+type FollowNominations struct{}
+
+// OpenStepDialog is a request to open Dialog, in which the user performs Step.
+// If Step is the next step that F4 suggests, cancelling the dialog skips that
+// suggestion, as if F4 had opened the dialog.
+type OpenStepDialog struct {
+	Dialog dialog.Dialog
+	Step   meeting.Due
+}
+
+// SkipStep is a request to skip a suggested next step: the one whose dialog the
+// F4 key opened last.
+type SkipStep struct{}
+
+// OpenPalette is a request to open the command palette.
+type OpenPalette struct{}
+
+// SaveProfile is a request to save a voting rule for use in other meetings.
+type SaveProfile struct{ Profile meeting.Profile }
+
+// ReloadProfiles is a request to read the saved voting rules again.
+type ReloadProfiles struct{}
+
+// ImportRoster is a request to import members and scores from a file that the
+// user chooses.
+type ImportRoster struct{}
+
+// ExportDocuments is a request to export documents that the user chooses or, if
+// Notice is true, only the notice of conclusions (Thông báo kết luận).
+type ExportDocuments struct{ Notice bool }
+
+// DocumentsExported reports that an export has started. Notice is true if it
+// contains only the notice of conclusions.
+type DocumentsExported struct{ Notice bool }
+
+// BallotPapersExported reports that an export has written the ballot papers. Meeting
+// is the state from which they were made.
+type BallotPapersExported struct{ Meeting *meeting.Meeting }
+
+// HandOver is a request to write the handover file for the next secretary.
+type HandOver struct{}
+
+// IsRequest implements [request.Request].
+func (Record) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (RecordAll) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (CreateMeeting) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (SaveDraft) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (OpenDialog) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (CloseDialog) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (BuildDialog) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Reply) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (WithContext) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Report) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Notify) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (ClearNotification) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (GoTo) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (ShowScene) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (SetRoomChoice) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (SetCountVisibility) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (FollowAgenda) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (FollowNominations) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (OpenStepDialog) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (SkipStep) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (OpenPalette) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (SaveProfile) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (ReloadProfiles) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (ImportRoster) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (ExportDocuments) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (DocumentsExported) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (BallotPapersExported) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (HandOver) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (Warn) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (EditMinutes) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (TidyMinutes) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (CheckSpelling) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (AddWord) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (KeepPrivateNotes) IsRequest() {}
+
+// IsRequest implements [request.Request].
+func (ReadTextFile) IsRequest() {}

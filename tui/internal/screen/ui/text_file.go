@@ -1,0 +1,54 @@
+package ui
+
+import (
+	"cmp"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// A TextFileReader reads a .docx, .md or .txt file in the background, and passes its
+// text to OnRead.
+type TextFileReader struct {
+	MeetingID string        // the meeting that must stay open; empty for none
+	Below     dialog.Dialog // the dialog that stays open meanwhile; nil for none
+	Convert   func(path string) (lines []string, dropped lang.Text, err error)
+	OnRead    ReadTextFile
+
+	// Title and EmptyTitle head the list of files, if Convert accepts other formats.
+	Title, EmptyTitle lang.Text
+}
+
+// Choose returns a request that lets the user choose a file, and reads it. list
+// returns the paths to suggest.
+func (r TextFileReader) Choose(list func() []string) request.Request {
+	return request.Background(func() tea.Msg {
+		paths := list()
+		return Reply{MeetingID: r.MeetingID, Dialog: r.Below, Do: func(c *Context) request.Request {
+			title, emptyTitle := cmp.Or(r.Title, text.IncludePick), cmp.Or(r.EmptyTitle, text.IncludePickNone)
+			return OpenDialog{Dialog: FilePicker(c, title, emptyTitle, paths, r.Read)}
+		}}
+	})
+}
+
+// Read returns a request that reads the file at path, or shows why it cannot.
+func (r TextFileReader) Read(path string) request.Request {
+	return request.Background(func() tea.Msg {
+		lines, dropped, err := r.Convert(path)
+		return Reply{MeetingID: r.MeetingID, Dialog: r.Below, Do: func(c *Context) request.Request {
+			var result request.Request
+			if err == nil {
+				result, err = r.OnRead(strings.Join(lines, "\n"), dropped)
+			}
+			if err != nil {
+				return OpenDialog{Dialog: dialog.NewMessage(c.T(text.TextFileFailed), c.Explain(err))}
+			}
+			return result
+		}}
+	})
+}

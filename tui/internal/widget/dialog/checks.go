@@ -1,0 +1,180 @@
+package dialog
+
+import (
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// A Group is a list of checkboxes in a [Checks] dialog. The user must tick at
+// least one of them, unless the group is optional.
+type Group struct {
+	Name     lang.Text
+	Items    []string          // the label of each checkbox
+	Checked  []bool            // whether each item is ticked
+	Notes    []string          // optional: a remark on each item, shown while the cursor is on it
+	Fixes    []request.Request // optional: for each item, the request by which Right resolves its note
+	Most     int               // if positive, the greatest number of items that may be ticked
+	Optional bool              // the user may leave every item unticked
+}
+
+// Checks is a dialog with one or more groups of checkboxes.
+type Checks struct {
+	title   string
+	groups  []Group
+	cursor  int // an index into the items of all groups, in order
+	submit  func([]Group) request.Request
+	errText lang.Text
+}
+
+// NewChecks returns a dialog with the given groups of checkboxes. When the user
+// presses Enter, submit converts the groups into the dialog's result.
+func NewChecks(title string, groups []Group, submit func([]Group) request.Request) *Checks {
+	return &Checks{title: title, groups: groups, submit: submit}
+}
+
+// cursorPosition returns the indexes of the group and the item under the
+// cursor.
+func (c *Checks) cursorPosition() (group, item int) {
+	at := c.cursor
+	for g := range c.groups {
+		if n := len(c.groups[g].Items); at < n {
+			return g, at
+		} else {
+			at -= n
+		}
+	}
+	return 0, 0
+}
+
+// selectedFix returns the request that fixes the problem noted for the checkbox
+// under the cursor, or nil if there is none.
+func (c *Checks) selectedFix() request.Request {
+	if g, i := c.cursorPosition(); i < len(c.groups[g].Fixes) {
+		return c.groups[g].Fixes[i]
+	}
+	return nil
+}
+
+func (c *Checks) itemCount() int {
+	n := 0
+	for _, g := range c.groups {
+		n += len(g.Items)
+	}
+	return n
+}
+
+// Update implements [Dialog]. Enter submits only if every required group has a
+// ticked item, and no group has more than it allows.
+func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	key, ok := msg.(tea.KeyPressMsg)
+	if !ok || c.itemCount() == 0 {
+		return ok, nil
+	}
+	c.errText = lang.Text{}
+	move := func(by int) { c.cursor = min(max(0, c.cursor+by), c.itemCount()-1) }
+	g, i := c.cursorPosition()
+	switch key.String() {
+	case "esc":
+		return true, nil
+	case "up":
+		move(-1)
+	case "down":
+		move(1)
+	case "pgup", "home":
+		move(-c.itemCount())
+	case "pgdown", "end":
+		move(c.itemCount())
+	case "space", "+", "-":
+		c.groups[g].Checked[i] = !c.groups[g].Checked[i]
+	case "ctrl+a":
+		allChecked := !slices.Contains(c.groups[g].Checked, false)
+		for j := range c.groups[g].Checked {
+			c.groups[g].Checked[j] = !allChecked
+		}
+	case "right":
+		if fix := c.selectedFix(); fix != nil {
+			return true, fix
+		}
+	case "enter":
+		for _, g := range c.groups {
+			if !g.Optional && !slices.Contains(g.Checked, true) {
+				c.errText = text.ChecksNone
+				return false, nil
+			}
+			ticked := len(slices.DeleteFunc(slices.Clone(g.Checked), func(checked bool) bool { return !checked }))
+			if g.Most > 0 && ticked > g.Most {
+				c.errText = text.ChecksTooMany.With(g.Most)
+				return false, nil
+			}
+		}
+		return true, c.submit(c.groups)
+	}
+	return false, nil
+}
+
+// View implements [Dialog]. It lists the groups vertically and scrolls to keep
+// the cursor visible.
+func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
+	f = dialogFrame(f, 76, f.H)
+	var lines []string
+	cursorLine, n := 0, 0
+	for _, g := range c.groups {
+		if len(lines) > 0 {
+			lines = append(lines, "")
+		}
+		lines = append(lines, f.Theme.Title.Render(f.T(g.Name)))
+		for i, label := range widget.TruncateDistinct(g.Items, f.W-4-6) {
+			marker, style := "  ", f.Theme.Text
+			if n == c.cursor {
+				marker, style, cursorLine = "▸ ", f.Theme.Selected, len(lines)
+			}
+			lines = append(lines, style.Render(widget.Fit(marker+g.checkbox(i)+label, f.W-4)))
+			n++
+		}
+	}
+	remark := c.remark(f)
+	footer := []string{f.RenderTone(remark.Tone, widget.Fit(remark.Text, f.W-4))}
+	height := max(1, f.H-2-len(footer))
+	if len(lines) > height {
+		from := min(max(0, cursorLine-height/2), len(lines)-height)
+		lines = lines[from : from+height]
+	}
+	lines = append(lines, footer...)
+	return widget.Box(f.WithSize(f.W, len(lines)+2), c.title, lines), nil
+}
+
+// checkbox returns the box of item i, followed by a space.
+func (g Group) checkbox(i int) string {
+	if g.Checked[i] {
+		return "[✓] "
+	}
+	return "[ ] "
+}
+
+// remark returns the error that the last key press caused, if any. Otherwise it
+// returns the note for the checkbox under the cursor.
+func (c *Checks) remark(f widget.Frame) widget.Span {
+	if c.errText != (lang.Text{}) {
+		return widget.Bad.Span("! " + f.T(c.errText))
+	}
+	note := ""
+	if g, i := c.cursorPosition(); i < len(c.groups[g].Notes) {
+		note = c.groups[g].Notes[i]
+	}
+	if c.selectedFix() != nil {
+		note = f.T(text.ChecksCorrect) + " · " + note
+	}
+	return widget.Warning.Span(note)
+}
+
+// Keys implements [Dialog].
+func (c *Checks) Keys() (next Key, all []Key) {
+	next = Key{"enter", text.KeyOn}
+	return next, []Key{next, {"space", text.KeyTick}, CancelKey, {"ctrl+a", text.KeyGroup}, MoveKey}
+}

@@ -1,0 +1,226 @@
+package dialog
+
+import (
+	"slices"
+	"time"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// GracePeriod is how long a [Confirm] ignores Enter after it opens, and again
+// after each ignored Enter. A key that was typed ahead or is held down must not
+// confirm a question that nobody has read.
+const GracePeriod = 250 * time.Millisecond
+
+// Confirm is a yes-or-no dialog, shown before a step that cannot be undone.
+type Confirm struct {
+	title          string
+	preamble       func(lines int) []string // may be nil; see WithPreamble
+	lines          []string
+	publicLines    []string // see WithPublicLines
+	yesLabel       string
+	onYes          request.Request
+	onCancel       request.Request // may be nil; see OnCancel
+	form           *Form           // may be nil; see WithForm
+	graceStart     time.Time
+	now            func() time.Time
+	pageIndex      int  // the page shown if the text is long
+	forwardKeys    bool // see ForwardOtherKeys
+	backspace      bool // see CancelOnBackspace
+	neverRedacted  bool // see NeverRedacted
+	nextKeyPressed bool // the next-step key was pressed while the dialog was open
+	strayKey       bool // an unrelated key was pressed, so the next Enter is probably unrelated too
+	tooSoon        bool // the last Enter was ignored because of GracePeriod
+}
+
+// NewConfirm returns a dialog that shows the given lines and asks for
+// confirmation. yesLabel describes the effect of Enter, and onYes is the result
+// if the user presses it. The now function supplies the time for [GracePeriod].
+func NewConfirm(now func() time.Time, title string, lines []string, yesLabel string, onYes request.Request) *Confirm {
+	return &Confirm{
+		title: title, lines: lines, publicLines: lines, yesLabel: yesLabel, onYes: onYes, graceStart: now(), now: now,
+	}
+}
+
+// Update implements [Dialog]. Enter confirms and Esc cancels. Typing goes to the
+// field from [Confirm.WithForm], which gets every key once it has changed.
+func (c *Confirm) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	if c.form != nil && (c.isFormChanged() || editsText(msg)) {
+		c.strayKey, c.tooSoon, c.nextKeyPressed = false, false, false
+		return c.form.Update(f, msg)
+	}
+	key, ok := msg.(tea.KeyPressMsg)
+	if !ok {
+		return false, nil
+	}
+	if c.backspace && key.Code == tea.KeyBackspace {
+		return true, nil
+	}
+	switch key.String() {
+	case "esc":
+		return true, c.onCancel
+	case "f4", "ctrl+b": // The next-step keys only show a reminder to press Enter.
+		c.nextKeyPressed = true
+	case "pgdown":
+		c.pageIndex++
+	case "enter":
+		if !c.strayKey && c.now().Sub(c.graceStart) >= GracePeriod {
+			return true, c.onYes
+		}
+		c.tooSoon, c.strayKey, c.graceStart = !c.strayKey, false, c.now()
+	default:
+		if c.forwardKeys {
+			return true, request.ForwardKey{Key: key}
+		}
+		c.strayKey = true
+	}
+	return false, nil
+}
+
+// ForwardOtherKeys changes how the dialog treats keys that it does not use:
+// such a key closes the dialog and goes to the screen or dialog underneath. It
+// returns c.
+func (c *Confirm) ForwardOtherKeys() *Confirm {
+	c.forwardKeys = true
+	return c
+}
+
+// OnCancel sets the dialog's result if the user presses Esc, and returns c.
+func (c *Confirm) OnCancel(result request.Request) *Confirm {
+	c.onCancel = result
+	return c
+}
+
+// CancelOnBackspace makes Backspace cancel the dialog, like Esc, and returns c.
+// Use it for a question about figures that were just typed. Do not use it where
+// the user may be typing words, because Vietnamese input methods send
+// Backspace.
+func (c *Confirm) CancelOnBackspace() *Confirm {
+	c.backspace = true
+	return c
+}
+
+// WithForm shows the field of a one-field form below the question, for an optional
+// answer such as a date. Once the user has changed the field, Enter saves the form
+// instead of confirming, so that stray typing never confirms. It returns c.
+func (c *Confirm) WithForm(form *Form) *Confirm {
+	c.form = form
+	return c
+}
+
+// isFormChanged reports whether the dialog has a field that the user has changed.
+func (c *Confirm) isFormChanged() bool { return c.form != nil && c.form.isChanged() }
+
+// editsText reports whether msg types, deletes, selects or moves within a line of
+// text.
+func editsText(msg tea.Msg) bool {
+	key, _ := msg.(tea.KeyPressMsg)
+	editingKeys := []string{"left", "right", "home", "end", "ctrl+a", "ctrl+u"}
+	return overwritesSelectedText(msg) || slices.Contains(editingKeys, key.String())
+}
+
+// DelayAnswer lengthens the time for which the dialog ignores Enter after it
+// opens, and returns c. Use it for a dialog that may open while the user is
+// typing.
+func (c *Confirm) DelayAnswer(delay time.Duration) *Confirm {
+	c.graceStart = c.graceStart.Add(delay)
+	return c
+}
+
+// WithPreamble adds text above the question and returns c. The given function
+// builds that text from the number of free lines. Any excess lines are cut.
+func (c *Confirm) WithPreamble(preamble func(lines int) []string) *Confirm {
+	c.preamble = preamble
+	return c
+}
+
+// WithPublicLines sets the text to show instead of the dialog's own while the
+// audience can see this terminal. Use it if the dialog's text is confidential.
+// It returns c.
+func (c *Confirm) WithPublicLines(lines ...string) *Confirm {
+	c.publicLines = lines
+	return c
+}
+
+// NeverRedacted declares that the title and the public lines are not confidential,
+// so that the control strip shows them even in a closed session. It returns c.
+func (c *Confirm) NeverRedacted() *Confirm {
+	c.neverRedacted = true
+	return c
+}
+
+// IsNeverRedacted reports whether d is a question that was marked with
+// [Confirm.NeverRedacted]. d may be nil.
+func IsNeverRedacted(d Dialog) bool {
+	c, ok := d.(*Confirm)
+	return ok && c.neverRedacted
+}
+
+// Keys implements [Dialog]. The next-step key does not confirm, because it may
+// have opened the dialog and is easily pressed once too often.
+func (c *Confirm) Keys() (next Key, all []Key) {
+	if c.isFormChanged() {
+		return c.form.Keys()
+	}
+	next, all = yesNoKeys(c.yesLabel)
+	if c.strayKey {
+		next.Description, all[0].Description = text.ConfirmTwice, text.KeyTwice.With(c.yesLabel)
+	}
+	return next, all
+}
+
+// yesNoKeys returns the keys of a dialog that only Enter can confirm.
+func yesNoKeys(yesLabel string) (next Key, all []Key) {
+	return Key{Description: text.ConfirmLed}, []Key{{"enter", lang.Same(yesLabel)}, {"esc", text.No}}
+}
+
+// View implements [Dialog]. A long text is split into pages.
+func (c *Confirm) View(f widget.Frame) (string, *tea.Cursor) {
+	f = dialogFrame(f, 78, f.H)
+	var field scrollBox
+	if c.form != nil {
+		field = c.form.drawFieldsWrapped(f, 1)
+		field.lines = append(field.lines, c.form.footerLines(f)...)
+	}
+	inner := f.WithSize(f.W-4, max(1, f.H-3-len(field.lines)))
+	lines := wrapAll(c.lines, inner.W)
+	if c.preamble != nil {
+		free := max(0, inner.H-len(lines))
+		preamble := wrapAll(c.preamble(free), inner.W)
+		lines = append(preamble[:min(free, len(preamble))], lines...)
+	}
+	lines, _ = widget.Paginate(f, widget.StyleLines(f.Theme.Text, lines), inner.H, c.pageIndex)
+	if field.cursor != nil { // allow for the border and its padding
+		field.cursor.X, field.cursor.Y = field.cursor.X+2, field.cursor.Y+len(lines)+1
+	}
+	lines = slices.Concat(lines, field.lines, []string{f.RenderTone(widget.Warning, c.reminder(f))})
+	return widget.Box(f.WithSize(f.W, len(lines)+2), c.title, lines), field.cursor
+}
+
+// reminder returns a line that tells the user how to confirm. It returns ""
+// unless they have pressed a key that did not answer the question.
+func (c *Confirm) reminder(f widget.Frame) string {
+	switch {
+	case c.strayKey:
+		return f.T(text.ConfirmAstray)
+	case c.tooSoon:
+		return f.T(text.PressedTooSoon, "Enter")
+	case c.nextKeyPressed:
+		return f.T(text.ConfirmLed)
+	}
+	return ""
+}
+
+// wrapAll wraps each paragraph to w cells and returns all the lines.
+func wrapAll(paragraphs []string, w int) []string {
+	var lines []string
+	for _, s := range paragraphs {
+		lines = append(lines, widget.Wrap(s, w)...)
+	}
+	return lines
+}

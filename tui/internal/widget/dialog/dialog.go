@@ -1,0 +1,99 @@
+package dialog
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// A Dialog is a modal box over a screen. It receives all keys while it is open.
+type Dialog interface {
+	// Update handles a key or a paste. If done is true, the dialog closes. A
+	// non-nil result is a request for the application to carry out; closing
+	// without one means that the user cancelled.
+	Update(f widget.Frame, msg tea.Msg) (done bool, result request.Request)
+	// View draws the dialog as a box of at most f.W × f.H cells. The cursor, if
+	// any, is relative to the box.
+	View(f widget.Frame) (box string, cursor *tea.Cursor)
+	// Keys returns the keys to list at the foot of the screen. The next-step
+	// key (F4 or Ctrl+B) acts as next. If next has no Name, its description is
+	// only a hint and the next-step key reaches Update unchanged.
+	Keys() (next Key, all []Key)
+}
+
+// A TextDialog is a [Dialog] that edits several lines of text. Other packages
+// implement it.
+type TextDialog interface {
+	Dialog
+	// Text returns the text as it is being typed.
+	Text() string
+}
+
+// A Recorder is a [Dialog] that stays open while its keys change the meeting. Such a
+// key counts only once while it is held down, and not at all while a slide hides the
+// dialog.
+type Recorder interface {
+	Dialog
+	// RecordsAtOnce reports whether the named key records something without asking.
+	RecordsAtOnce(key string) bool
+}
+
+// A Key is a key that a dialog accepts, with its description for the footer.
+type Key struct {
+	Name        string // such as "enter" or "ctrl+s"
+	Description lang.Text
+}
+
+// Keys that many dialogs have.
+var (
+	CancelKey = Key{"esc", text.FormEsc}
+	CloseKey  = Key{"esc", text.KeyClose}
+	MoveKey   = Key{"↑↓", text.KeyMove}
+)
+
+// keyPressMsg returns the message for a press of k. It supports only Enter, Esc
+// and Ctrl+S.
+func (k Key) keyPressMsg() tea.KeyPressMsg {
+	return map[string]tea.KeyPressMsg{
+		"enter": {Code: tea.KeyEnter}, "esc": {Code: tea.KeyEscape}, "ctrl+s": {Code: 's', Mod: tea.ModCtrl},
+	}[k.Name]
+}
+
+// TakesText reports whether text can be typed or pasted into d, which may be nil.
+func TakesText(d Dialog) bool {
+	switch d := d.(type) {
+	case *Grid, *Form, *Pick, TextDialog:
+		return true
+	case *Confirm:
+		return d.form != nil
+	}
+	return false
+}
+
+// TakesName reports whether d is a picker that also accepts a typed name. d may
+// be nil.
+func TakesName(d Dialog) bool {
+	p, ok := d.(*Pick)
+	return ok && p.freeText != nil
+}
+
+// TakesRows reports whether d currently accepts spreadsheet rows as a paste.
+// That is true of a grid, a [TextDialog], and a form whose focused field can have
+// several lines.
+func TakesRows(d Dialog) bool {
+	switch d := d.(type) {
+	case *Grid, TextDialog:
+		return true
+	case *Form:
+		return d.fields[d.focus].Lines > 1 || d.fields[d.focus].Markup
+	}
+	return false
+}
+
+// dialogFrame returns a frame of w × h cells for a dialog, reduced to fit in f.
+func dialogFrame(f widget.Frame, w, h int) widget.Frame {
+	return f.WithSize(min(w, f.W-2), min(h, f.H))
+}

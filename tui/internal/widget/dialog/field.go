@@ -1,0 +1,108 @@
+package dialog
+
+import (
+	"fmt"
+	"slices"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/widget/request"
+)
+
+// A Field describes one input of a [Form].
+type Field struct {
+	Label lang.Text
+	Hint  string // shown under the field while it has the focus
+	Value string // the initial value
+	Lines int    // if above 1, the height of a text area with word wrap
+
+	// ShortHint, if set, replaces Hint in the control strip, which has only part
+	// of one row for it.
+	ShortHint string
+
+	// KnownNames are suggested after a few letters. Right accepts a suggestion.
+	KnownNames []string
+	// MembersArePersons is true if members are people, not organisations.
+	MembersArePersons bool
+	// MemberCount is the number of members at the start of KnownNames. If it is
+	// positive, an unambiguous match is accepted without pressing Right.
+	MemberCount int
+	// MultipleNames allows a list of names, separated by commas.
+	MultipleNames bool
+	// IsName is true if the value names a member or a person. The form then
+	// requires letters and warns about a misspelling of a known name.
+	IsName bool
+	// MayBeOutsider is true if the name is often not a known one. After the warning
+	// about such a name, saving the form again or typing the next value accepts it.
+	MayBeOutsider bool
+
+	// Choices, if not nil, makes the field a selection that is changed with the
+	// arrow keys. Value is the initial choice. The form identifies a choice by its
+	// text, so pass texts that users wrote through [NumberDuplicateLabels].
+	Choices []string
+	// ChoiceNotes, if not nil, has a note for each choice. The note of the
+	// current choice replaces Hint.
+	ChoiceNotes []string
+
+	// Private is true if the audience must not read the value, as for a note, a
+	// reason, a correction, a telephone number or a pasted list.
+	Private bool
+	// Writing marks a private value that is text for the public minutes. The
+	// audience reads it if the secretary lets them see her writing.
+	Writing bool
+	// NotPrinted, if set, follows the hint. It says that documents leave out the
+	// value, or when they do. Set it on any such field whose value is recorded.
+	NotPrinted lang.Text
+	// SkipInitialFocus marks a field that is rarely the reason for opening the
+	// form, so the focus does not start there.
+	SkipInitialFocus bool
+	// Tabular is true if each line has columns. A paste from a spreadsheet then
+	// keeps its cells apart.
+	Tabular bool
+	// Markup is true if the value is text for the minutes, in the grammar of
+	// package markup. A paste is converted to that grammar, and a field of one line
+	// becomes a text area as soon as it gets a line break.
+	Markup bool
+	// ValueIsDefault is true if Value is only a proposal. Typing then replaces
+	// all of it, even in a text area.
+	ValueIsDefault bool
+	// Hidden hides the field. It keeps its value in case it is shown again.
+	Hidden bool
+
+	// NameWarning, if set, returns a warning about a known name, or nil. Setting
+	// it also makes the form warn about a name that is not in KnownNames.
+	NameWarning func(name string) error
+	// OnList, if set, returns the form's result if a list is pasted into this field
+	// for a name. Each row has its cells separated by " | ". By default, the user
+	// chooses one of the names.
+	OnList func(values, rows []string) request.Request
+	// ExtractName, if set, returns the name within a text that may also have an
+	// honorific and an office. By default the whole text is the name.
+	ExtractName func(typed string) string
+	// ShowIf, if set, decides from the values of all fields whether this field
+	// is shown. It overrides Hidden.
+	ShowIf func(values []string) bool
+	// DeriveValue, if set, computes the value from those of the other fields
+	// until the user edits this one.
+	DeriveValue func(values []string) string
+	// Check validates this field against the values of all fields before the
+	// form is submitted. It runs only if the user has changed the field.
+	Check func(values []string) error
+	// Interpret, if set, describes how the value will be understood. A non-empty
+	// result replaces Hint.
+	Interpret func(value string) string
+}
+
+// NumberDuplicateLabels returns a copy of labels in which no two are equal, for
+// [Field.Choices]. A label that repeats an earlier one gets a number, as in
+// "Reports (2)", so that both the user and the form can tell them apart.
+func NumberDuplicateLabels(labels []string) []string {
+	choices := make([]string, 0, len(labels))
+	for _, label := range labels {
+		choice := label
+		for n := 2; slices.Contains(choices, choice) || (choice != label && slices.Contains(labels, choice)); n++ {
+			choice = fmt.Sprintf("%s (%d)", label, n)
+		}
+		choices = append(choices, choice)
+	}
+	return choices
+}

@@ -1,0 +1,231 @@
+package dialog
+
+import (
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// enterSubmits reports whether Enter submits the form, which it does in the
+// last field unless that is a text area.
+func (fm *Form) enterSubmits() bool { return fm.onLastField() && fm.fields[fm.focus].Lines <= 1 }
+
+// onLastField reports whether no visible field follows the focused one.
+func (fm *Form) onLastField() bool {
+	return !slices.ContainsFunc(fm.fields[fm.focus+1:], func(fd Field) bool { return !fd.Hidden })
+}
+
+// enterLeavesTextArea reports whether Enter should move from a multi-line field
+// to the next field, instead of adding a line. In a table field, it moves on if
+// the cursor's line is empty. In a field for formatted text, it moves on if the
+// text has only one line. It returns false in the form's last field.
+func (fm *Form) enterLeavesTextArea() bool {
+	fd, state := fm.fields[fm.focus], fm.inputs[fm.focus].state()
+	endsTable := fd.Tabular && state.cursorLine() == ""
+	oneLine := fd.Markup && !strings.Contains(state.value, "\n")
+	return (endsTable || oneLine) && !fm.onLastField()
+}
+
+// Update implements [Dialog]. Cancelling a changed form takes two presses of
+// Esc.
+func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Request) {
+	if attach := fm.attachment.requestToAttachFileOrPastedText(msg); attach != nil {
+		return false, attach
+	}
+	fm.continueAfterNameWarning(msg)
+	if fm.refuseTyping(f, msg) {
+		return false, nil
+	}
+	if fm.fields[fm.focus].Markup {
+		msg = fm.adaptKeyOrPasteForFormattedField(msg)
+	}
+	_, _, inner := fm.layOutLabels(dialogFrame(f, formWidth, f.H))
+	if in, ok := fm.inputs[fm.focus].(*areaInput); ok {
+		in.resize(inner)
+	}
+	key, isKey := msg.(tea.KeyPressMsg)
+	fm.failure = formError{}
+	if !isKey {
+		fm.applyInputToFocusedField(msg)
+		return false, nil
+	}
+	cancelPending := fm.cancelPending
+	fm.cancelPending = false
+	multiline := fm.fields[fm.focus].Lines > 1
+	choices := fm.fields[fm.focus].Choices
+	switch k := key.String(); {
+	case k != "" && k == fm.choiceKey.key:
+		fm.pressChoiceKey()
+	case fm.alternatives[k] != nil && (fm.draftKey != "" || !fm.isChanged()):
+		return true, fm.alternatives[k]
+	case k != "" && k == fm.saveKey.Name:
+		return fm.pressSaveKey()
+	case fm.handovers[k] != nil:
+		return fm.handOver(k)
+	case k == "esc" && (cancelPending || !fm.isChanged()):
+		return true, fm.onCancel
+	case k == "esc":
+		fm.cancelPending = true
+	case k == "enter" && fm.warnAboutName(fm.focus, k):
+		// Only Enter warns here. After Tab the user is already typing the next
+		// value, so the warning waits until the form is saved.
+	case fm.tab != nil && len(fm.fields) == 1 && slices.Contains([]string{"tab", "down", "shift+tab", "up"}, k):
+		fm.moveWithinField(k == "tab" || k == "down")
+	case k == "tab", k == "down" && fm.arrowLeavesField(1):
+		fm.moveFocus(1)
+	case k == "shift+tab", k == "up" && fm.arrowLeavesField(-1):
+		fm.moveFocus(-1)
+	case k == "ctrl+s", k == "enter" && fm.enterSubmits():
+		return fm.trySubmit()
+	case k == "enter" && (!multiline || fm.enterLeavesTextArea()):
+		fm.moveFocus(1)
+	case k == "enter", k == lineBreakKey && fm.fields[fm.focus].Markup:
+		fm.acceptAutomaticSuggestion()
+		fm.applyInputToFocusedField(tea.KeyPressMsg{Code: tea.KeyEnter})
+	case k == "ctrl+a":
+		fm.selected, fm.rejected = choices == nil && fm.values()[fm.focus] != "", false
+	case k == "right" && fm.suggestion() != "":
+		fm.acceptSuggestion()
+	case choices != nil && (k == "left" || k == "-"):
+		fm.cycleChoice(-1)
+	case choices != nil && (k == "right" || k == "+"):
+		fm.cycleChoice(1)
+	default:
+		fm.applyInputToFocusedField(msg)
+	}
+	return false, nil
+}
+
+// moveWithinField moves the cursor to the next or previous part of a form's
+// only field, such as the next of several numbers. It handles Tab, Shift+Tab,
+// Up and Down. The callback given to [Form.WithTabFunc] decides the field's new
+// text and cursor position.
+func (fm *Form) moveWithinField(forward bool) {
+	state := fm.inputs[0].state()
+	value, cursor := fm.tab(state.value, state.col, forward)
+	fm.inputs[0].restore(inputState{value: value, col: cursor})
+	fm.selected, fm.rejected = false, false
+}
+
+// cycleChoice selects the next (1) or previous (-1) choice of the focused
+// field, wrapping around.
+func (fm *Form) cycleChoice(direction int) {
+	n := len(fm.fields[fm.focus].Choices)
+	fm.chosen[fm.focus] = (fm.chosen[fm.focus] + direction + n) % n
+	fm.updateVisibility()
+}
+
+// arrowLeavesField reports whether Up (-1) or Down (1) moves to another field.
+// It does unless the cursor can move that way within a text area.
+func (fm *Form) arrowLeavesField(direction int) bool {
+	in := fm.inputs[fm.focus]
+	return in == nil || in.atEdge(direction)
+}
+
+// applyInputToFocusedField applies a key or a paste to the focused field and
+// records the change for undo.
+func (fm *Form) applyInputToFocusedField(msg tea.Msg) {
+	in := fm.inputs[fm.focus]
+	if in == nil {
+		return
+	}
+	key, isKey := msg.(tea.KeyPressMsg)
+	if isKey && (key.String() == "ctrl+z" || key.String() == "ctrl+y") {
+		fm.undoOrRedo(in, key.String() == "ctrl+y")
+		return
+	}
+	// No value starts with a space, so a space must not erase the selection.
+	if fm.typingReplacesValue() && isKey && key.Text == " " {
+		return
+	}
+	before := in.state()
+	if fm.selected && overwritesSelectedText(msg) {
+		in.setValue("")
+	} else if fm.rejected && insertsText(msg) {
+		// In a text area, replace only the line that was rejected.
+		in.restore(in.state().withCursorLine(""))
+	}
+	fm.selected, fm.rejected = false, false
+	in.update(msg)
+	if in.state().value != before.value {
+		fm.histories[fm.focus].record(before, msg)
+		fm.updateDerivedValues()
+	}
+}
+
+// typingReplacesValue reports whether the next letter replaces the value of the
+// focused field.
+func (fm *Form) typingReplacesValue() bool { return fm.selected || fm.rejected }
+
+// overwritesSelectedText reports whether msg is an input that overwrites selected
+// text: a typed character, a paste, Backspace or Delete.
+func overwritesSelectedText(msg tea.Msg) bool {
+	key, _ := msg.(tea.KeyPressMsg)
+	return insertsText(msg) || key.Code == tea.KeyBackspace || key.Code == tea.KeyDelete
+}
+
+// insertsText reports whether msg is a printable key or a non-empty paste.
+func insertsText(msg tea.Msg) bool {
+	switch msg := msg.(type) {
+	case tea.KeyPressMsg:
+		return msg.Text != ""
+	case tea.PasteMsg:
+		return msg.Content != ""
+	}
+	return false
+}
+
+// undoOrRedo undoes or redoes one change in the given input, which belongs to
+// the focused field.
+func (fm *Form) undoOrRedo(in input, redo bool) {
+	step := fm.histories[fm.focus].undoFrom
+	if redo {
+		step = fm.histories[fm.focus].redoFrom
+	}
+	if m, ok := step(in.state()); ok {
+		in.restore(m)
+	}
+}
+
+// Keys implements [Dialog]. It returns all the form's keys, and nextStepKey,
+// the key whose action F4 (next step) performs.
+//
+// nextStepKey is normally Ctrl+S, which saves the form. If the form is
+// optional, unchanged and has nothing to save, nextStepKey is Esc, which skips
+// the form.
+func (fm *Form) Keys() (nextStepKey Key, all []Key) {
+	nextStepKey, enter := Key{"ctrl+s", text.KeySave}, Key{"enter", text.KeyField}
+	switch {
+	case fm.enterSubmits():
+		enter.Description = text.KeySave
+	case fm.fields[fm.focus].Lines > 1 && !fm.enterLeavesTextArea():
+		enter.Description = text.KeyLine
+	}
+	cancel := CancelKey
+	if fm.cancelPending {
+		cancel.Description = text.KeyDiscard
+	}
+	all = []Key{enter, cancel, nextStepKey}
+	if fm.saveKey.Name != "" {
+		all = slices.Insert(all, 0, fm.saveKey.Key)
+	}
+	if len(fm.fields) > 1 {
+		all = append(all, Key{"tab", text.KeyField})
+	}
+	if fm.attachment != nil {
+		all = append(all, Key{attachKey, fm.attachment.Label})
+	}
+	if fd := fm.fields[fm.focus]; fd.canBecomeTextArea() || (fd.Markup && fm.enterLeavesTextArea()) {
+		all = append(all, Key{lineBreakKey, text.KeyLine})
+	}
+	if fm.skipLabel != (lang.Text{}) && !fm.required && !fm.isChanged() {
+		nextStepKey = Key{"esc", fm.skipLabel}
+	}
+	return nextStepKey, all
+}

@@ -1,0 +1,560 @@
+package dialog
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/name"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// An Option is one entry of a [Pick].
+type Option struct {
+	Label          string
+	Keywords       string // further words that the filter matches; not shown
+	Translations   string // the label in other languages; like Keywords, but a match ranks lower
+	Detail         string // shown on the right, such as a shortcut key
+	PrivateDetail  string // precedes Detail, but is left out of the strip
+	Note           string // shown below the list while the cursor is on the option
+	DisabledReason string // if not empty, why the option cannot be chosen now
+	// Demoted sorts the option after the other matches and warns before choosing
+	// it, unless the filter text is its name.
+	Demoted bool
+	// Verb is set if the rest of Label quotes another command, as in "Undo “closed
+	// session”". The option then follows every other match, unless the filter text
+	// starts with Verb. Even then, it precedes only the weakest matches.
+	Verb string
+	// Harmless is true if the option only opens another dialog. Enter then chooses
+	// it even in a picker that has just reopened.
+	Harmless bool
+	// Unlisted hides the option while the filter is empty.
+	Unlisted bool
+	// Result is the dialog's result if the option is chosen.
+	Result request.Request
+}
+
+// Pick is a dialog for choosing one option from a list. Typing filters the
+// list, and diacritics may be omitted.
+type Pick struct {
+	title           string
+	options         []Option
+	optionCount     int                          // len(options) without the one that offerTypedText adds
+	labelKeys       func() []string              // returns name.Search of each label
+	keywordKeys     func() []string              // returns name.Search of each label with its keywords
+	translationKeys func() []string              // returns name.Search of each option's translations
+	freeText        func(string) request.Request // may be nil; see NewPick
+	filter          *lineInput
+	shown           []int       // indexes of the matching options, in display order
+	ranks           map[int]int // how well each option in shown matches; lower is better
+	cursor          int         // an index into shown
+	errText         string
+	noMatchRemark   string                              // see WithNoMatchRemark
+	listsMembers    bool                                // see WarnIfNotMember
+	warnedAbout     string                              // the filter text that the user was last warned about
+	unread          bool                                // see MarkUnread
+	dropped         string                              // the refused name that the filter text has replaced
+	private         bool                                // see Private
+	privateText     bool                                // see PrivateText
+	skippable       bool                                // see Skippable
+	reopened        bool                                // see Reopened
+	openedByLetter  bool                                // see WithQuery
+	onList          func(rows []string) request.Request // may be nil; see OnList
+	cancelPending   bool                                // Esc has warned that it would discard the filter text
+	moved           bool                                // the user has moved the cursor
+}
+
+// NewPick returns a dialog that lists options. If freeText is not nil, the user
+// may also enter text that matches no option, and freeText converts it into the
+// dialog's result.
+func NewPick(title string, options []Option, freeText func(string) request.Request) *Pick {
+	p := &Pick{
+		title: title, options: slices.Clip(options), optionCount: len(options),
+		freeText: freeText, filter: newLineInput(""),
+	}
+	p.labelKeys = lazySearchKeys(len(options), func(i int) string { return options[i].Label })
+	p.keywordKeys = lazySearchKeys(len(options), func(i int) string { return options[i].searchText() })
+	p.translationKeys = lazySearchKeys(len(options), func(i int) string { return options[i].Translations })
+	p.filter.setFocus(true)
+	p.applyFilter()
+	return p
+}
+
+// WarnIfNotMember declares that the options are members, so that the dialog
+// warns once before it accepts any other name, or text that matches several
+// members equally well. It returns p.
+func (p *Pick) WarnIfNotMember() *Pick {
+	p.listsMembers = true
+	return p
+}
+
+// checksMembers reports whether a typed name can be compared with the members. That is
+// not so in a meeting without a member list.
+func (p *Pick) checksMembers() bool { return p.listsMembers && p.optionCount > 0 }
+
+// WithQuery sets the initial filter text, which is the letter that opened the
+// dialog, or empty. It returns p.
+func (p *Pick) WithQuery(query string) *Pick {
+	p.openedByLetter = query != ""
+	p.filter.setValue(query)
+	p.applyFilter()
+	return p
+}
+
+// WithNoMatchRemark sets the text that the dialog shows while no option matches
+// the filter. It returns p.
+func (p *Pick) WithNoMatchRemark(remark string) *Pick {
+	p.noMatchRemark = remark
+	return p
+}
+
+// Reopened marks the picker as one that opened again automatically, so that the
+// user can enter another name. Enter then chooses nothing until the user types
+// or moves the cursor, and Ctrl+Z undoes the last entry. It returns p.
+func (p *Pick) Reopened() *Pick {
+	p.reopened = true
+	return p
+}
+
+// Skippable makes the next-step key, F4, close the picker without choosing, unless
+// the user has typed or moved the cursor. It returns p.
+func (p *Pick) Skippable() *Pick {
+	p.skippable = true
+	return p
+}
+
+// StartAtEnabled puts the cursor on the first option that is not disabled. It
+// returns p.
+func (p *Pick) StartAtEnabled() *Pick {
+	p.cursor = max(0, slices.IndexFunc(p.options, func(o Option) bool { return o.DisabledReason == "" }))
+	return p
+}
+
+// StartAt puts the cursor on the option with the given index.
+func (p *Pick) StartAt(index int) *Pick {
+	p.cursor = index
+	return p
+}
+
+// applyFilter lists the options that match the filter text, best match first,
+// and moves the cursor to the top.
+func (p *Pick) applyFilter() {
+	defer p.sortMatches()
+	p.shown, p.cursor, p.options = p.shown[:0], 0, p.options[:p.optionCount]
+	p.ranks = map[int]int{}
+	typed := p.filter.value()
+	if p.freeText != nil && strings.ContainsAny(typed, `/\`) { // A path must not match the listed file names.
+		return
+	}
+	if typed == "" {
+		for i := range p.options {
+			if !p.options[i].Unlisted {
+				p.shown = append(p.shown, i)
+			}
+		}
+		return
+	}
+	var byRank [scatteredRank + 1][]int
+	worst := scatteredRank
+	if p.freeText != nil { // Letters scattered through a label must not win over free text.
+		worst--
+	}
+	query := name.Search(typed)
+	for i := range p.optionCount {
+		r := p.matchRank(i, query)
+		if r >= 0 && r <= worst {
+			byRank[r], p.ranks[i] = append(byRank[r], i), r
+		}
+	}
+	p.shown = append(p.shown, slices.Concat(byRank[:]...)...)
+	if p.freeText != nil {
+		p.offerTypedText(typed, query)
+	}
+}
+
+// The ranks of the weaker matches in a [Pick], best first. Stronger matches have
+// the ranks of [name.RankSearched].
+const (
+	keywordRank = name.Scattered - 1 + iota
+	translationRank
+	scatteredRank // the letters occur in the label, but not together
+)
+
+// matchRank returns how well the option at index i matches query, which must be
+// a result of [name.Search]. Lower is better, and -1 means no match.
+func (p *Pick) matchRank(i int, query string) int {
+	isStrong := func(rank int) bool { return rank >= 0 && rank < name.Scattered }
+	switch rank := name.RankSearched(p.labelKeys()[i], query); {
+	case isStrong(rank):
+		return rank
+	case isStrong(name.RankSearched(p.keywordKeys()[i], query)):
+		return keywordRank
+	case isStrong(name.RankSearched(p.translationKeys()[i], query)):
+		return translationRank
+	case rank == name.Scattered:
+		return scatteredRank
+	}
+	return -1
+}
+
+// offerTypedText handles filter text that may be a misspelling of an option, in
+// its letters or only in its diacritics. It lists the text itself first,
+// followed by the similar options.
+func (p *Pick) offerTypedText(typed, query string) {
+	if len(p.shown) == 0 {
+		for i, label := range p.labelKeys() {
+			if name.Slipped(label, query) {
+				p.shown = append(p.shown, i)
+			}
+		}
+	} else {
+		matchesDiacritics := name.Marked(typed)
+		if slices.ContainsFunc(p.shown, func(i int) bool { return matchesDiacritics(p.options[i].searchText()) }) {
+			return
+		}
+	}
+	if len(p.shown) > 0 {
+		p.options = append(p.options, Option{Label: "“" + typed + "”", Result: p.freeText(typed)})
+		p.shown = slices.Insert(p.shown, 0, len(p.options)-1)
+	}
+}
+
+// sortMatches sorts the listed options into groups, keeping the order within
+// each.
+func (p *Pick) sortMatches() {
+	typed := p.filter.value()
+	query, matchesDiacritics := name.Search(typed), name.Marked(typed)
+	groups := make(map[int]matchGroup, len(p.shown))
+	for _, i := range p.shown {
+		switch o := p.options[i]; {
+		case i >= p.optionCount, name.Equal(o.Label, typed):
+			groups[i] = exactMatch
+		case o.Verb != "" && o.isNamedBy(query):
+			groups[i] = verbMatch
+		case o.Verb != "":
+			groups[i] = quotationMatch
+		case !matchesDiacritics(o.searchText()):
+			groups[i] = otherDiacriticsMatch
+		case o.Demoted && !o.isNamedBy(query):
+			groups[i] = demotedMatch
+		case p.ranks[i] == scatteredRank:
+			groups[i] = scatteredMatch
+		default:
+			groups[i] = ordinaryMatch
+		}
+	}
+	slices.SortStableFunc(p.shown, func(a, b int) int { return cmp.Compare(groups[a], groups[b]) })
+}
+
+// A matchGroup is a part of the list of a [Pick].
+type matchGroup int
+
+// The groups of matches, in the order in which they are listed.
+const (
+	exactMatch matchGroup = iota
+	ordinaryMatch
+	verbMatch            // the filter text starts with Option.Verb
+	scatteredMatch       // see scatteredRank
+	otherDiacriticsMatch // the diacritics differ from those typed
+	demotedMatch         // see Option.Demoted
+	quotationMatch       // an option with a Verb that the filter text lacks
+)
+
+// isNamedBy reports whether the search text matches at least half of the
+// option's name. The name is the part of the label before any colon. An option
+// with a verb is named only by that verb. query must be a result of [name.Search].
+func (o Option) isNamedBy(query string) bool {
+	if o.Verb != "" {
+		return strings.HasPrefix(query, name.Search(o.Verb))
+	}
+	label, _, _ := strings.Cut(o.Label, ": ")
+	label = name.Search(label)
+	return strings.Contains(" "+label, " "+query) && 2*len(query) >= len(label)
+}
+
+// searchText returns the label and keywords that the filter matches against.
+func (o Option) searchText() string { return o.Label + " " + o.Keywords }
+
+// Private marks the whole list as confidential, so that none of it appears
+// below the slide while the audience can see this terminal. It returns p.
+func (p *Pick) Private() *Pick {
+	p.private = true
+	return p
+}
+
+// PrivateText marks the typed text as private, like [Field.Private]. The
+// options stay visible. It returns p.
+func (p *Pick) PrivateText() *Pick {
+	p.privateText = true
+	return p
+}
+
+// Update implements [Dialog].
+func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	key, _ := msg.(tea.KeyPressMsg) // the zero key for a paste
+	if key.String() == "ctrl+z" && p.reopened && p.filter.value() == "" {
+		return true, request.ForwardKey{Key: key}
+	}
+	if p.unread && insertsText(msg) && !endsSentence(p.filter.value()) {
+		p.dropped, p.warnedAbout = p.filter.value(), ""
+		p.filter.setValue("")
+	}
+	cancelPending := p.cancelPending
+	p.errText, p.unread, p.cancelPending = "", false, false
+	if p.filterStrayKey(f, key.String()) {
+		return false, nil
+	}
+	page := max(1, f.H-7)
+	switch key.String() {
+	case "esc":
+		p.errText = p.discardWarning(f)
+		p.cancelPending = p.errText != ""
+		return cancelPending || !p.cancelPending, nil
+	case keepTextKey:
+		if p.canKeepText() {
+			return true, KeepText{p.filter.value()}
+		}
+	case "up":
+		p.moveCursor(-1)
+	case "down":
+		p.moveCursor(1)
+	case "left", "right":
+		p.moveSideways(key)
+	case "pgup":
+		p.moveCursor(-page)
+	case "pgdown":
+		p.moveCursor(page)
+	case "enter":
+		typed, warning := p.filter.value(), p.warning(f)
+		if warning != "" && p.warnedAbout != typed { // A second Enter goes ahead.
+			p.warnedAbout, p.errText = typed, warning
+			return false, nil
+		}
+		return p.chooseSelected()
+	case "f4", "ctrl+b": // These arrive only if they cannot choose; see Keys.
+		p.warnedAbout, p.errText = p.filter.value(), p.warning(f)
+	default:
+		p.editFilter(msg)
+	}
+	return false, nil
+}
+
+// moveSideways handles Left and Right. The control strip draws the options in a
+// row after the filter text, so the keys move along that text and then along the
+// options. They do the same in the dialog's box, so that a key never depends on
+// the view.
+func (p *Pick) moveSideways(key tea.KeyPressMsg) {
+	state := p.filter.state()
+	atEnd := state.col == len([]rune(state.value))
+	switch {
+	case atEnd && key.Code == tea.KeyRight && p.cursor+1 < len(p.shown):
+		p.moveCursor(1)
+	case atEnd && key.Code == tea.KeyLeft && p.cursor > 0:
+		p.moveCursor(-1)
+	default:
+		p.editFilter(key)
+	}
+}
+
+// editFilter passes a key press or paste to the filter. The selection stays
+// where it is unless the filter text changes.
+func (p *Pick) editFilter(msg tea.Msg) {
+	before := p.filter.value()
+	p.filter.update(msg)
+	if p.filter.value() != before {
+		p.moved, p.warnedAbout = p.moved && p.filter.value() == "", ""
+		p.applyFilter()
+	}
+}
+
+// DoubtsName reports whether p is a picker of members that is showing a warning
+// or an error about the name that the user typed.
+func (p *Pick) DoubtsName() bool {
+	return p.checksMembers() && p.errText != "" && p.filter.value() != ""
+}
+
+// MarkUnread records that the user pressed a key too quickly to have read the
+// warning about the typed name. The next text that is typed then replaces that
+// name, because it is probably the next person's. Backspace still corrects the
+// name.
+func (p *Pick) MarkUnread() { p.unread = true }
+
+// filterStrayKey reports whether to ignore a key in a picker that reopened
+// automatically and has not been used since. Enter is ignored as one press too
+// many, and + because it would only open the same picker.
+func (p *Pick) filterStrayKey(f widget.Frame, key string) bool {
+	switch {
+	case !p.reopened || p.moved || p.filter.value() != "":
+		return false
+	case key == "enter" && (len(p.shown) == 0 || !p.options[p.shown[p.cursor]].Harmless):
+		p.errText = f.T(text.PickFirst)
+	case key == "+":
+		p.reopened = false
+	default:
+		return false
+	}
+	return true
+}
+
+// warning returns the warning to show before Enter accepts a doubtful choice: a
+// probable misspelling, a name that is not a member's or could be several
+// members', or an option that is marked to be listed last. It returns "" for any
+// other choice.
+func (p *Pick) warning(f widget.Frame) string {
+	switch typed := p.filter.value(); {
+	case len(p.options) > p.optionCount && p.cursor == 0:
+		return f.T(text.PickNearly, p.options[p.shown[1]].Label)
+	case p.checksMembers() && len(p.shown) == 0 && typed != "":
+		return f.T(text.PickStranger)
+	case p.checksMembers() && p.isAmbiguous():
+		return f.T(text.PickAmbiguous)
+	case typed != "" && len(p.shown) > 0 && p.cursor == 0:
+		if o := p.options[p.shown[0]]; o.Demoted && o.DisabledReason == "" && !o.isNamedBy(name.Search(typed)) {
+			return f.T(text.PickAfter, o.Label)
+		}
+	}
+	return ""
+}
+
+// isAmbiguous reports whether the typed filter matches another available option
+// just as well as the first one. It returns false if the user has moved the
+// cursor, or has typed the first option's whole label.
+func (p *Pick) isAmbiguous() bool {
+	typed := p.filter.value()
+	if typed == "" || p.moved || len(p.shown) < 2 {
+		return false
+	}
+	first, matchesDiacritics := p.shown[0], name.Marked(typed)
+	if o := p.options[first]; o.DisabledReason != "" || name.Search(o.Label) == name.Search(typed) {
+		return false
+	}
+	return slices.ContainsFunc(p.shown[1:], func(i int) bool {
+		o := p.options[i]
+		return p.ranks[i] == p.ranks[first] && o.DisabledReason == "" && matchesDiacritics(o.searchText())
+	})
+}
+
+func (p *Pick) moveCursor(by int) {
+	p.cursor, p.moved = min(max(0, p.cursor+by), max(0, len(p.shown)-1)), true
+}
+
+// chooseSelected chooses the option under the cursor, or the typed text if no
+// option matches. Like Update, it returns whether the dialog should close and
+// the request to carry out.
+func (p *Pick) chooseSelected() (bool, request.Request) {
+	if len(p.shown) == 0 {
+		if typed := p.filter.value(); p.freeText != nil && typed != "" {
+			return true, p.freeText(typed)
+		}
+		return false, nil
+	}
+	o := p.options[p.shown[p.cursor]]
+	if o.DisabledReason != "" {
+		p.errText = o.DisabledReason
+		return false, nil
+	}
+	return true, o.Result
+}
+
+// tableRow returns the option as a row of w cells. If label and detail do not
+// both fit, the detail gets at most half of the width.
+func (o Option) tableRow(f widget.Frame, w int) widget.Row {
+	detail := widget.Truncate(widget.JoinCells(o.PrivateDetail, o.Detail), max(w/2, w-widget.Width(o.Label)-2))
+	line := widget.JoinLeftRight(o.Label, f.RenderTone(widget.Faint, detail), w)
+	return widget.Row{Cells: []string{line}, Dim: o.DisabledReason != ""}
+}
+
+// preferredWidth returns the width of a dialog that shows every option whole,
+// whatever the filter. A width above limit may be understated.
+func (p *Pick) preferredWidth(limit int) int {
+	const usualWidth, padding = 84, 9 // the padding is the border, the cursor and the gaps
+	width := usualWidth
+	for _, o := range p.options {
+		if width >= limit {
+			break
+		}
+		row := o.Label + widget.JoinCells(o.PrivateDetail, o.Detail)
+		width = max(width, widget.Width(widget.RoughTruncate(row, limit))+padding)
+	}
+	return width
+}
+
+// Keys implements [Dialog]. The next-step key, F4, chooses an option only if
+// the user has typed or moved the cursor and no warning applies. The cursor
+// starts on the first row, so that row alone is not a deliberate choice. In a
+// list of members that the user has not touched, F4 continues without choosing
+// anyone.
+func (p *Pick) Keys() (next Key, all []Key) {
+	choose := Key{"enter", text.KeyChoose}
+	switch interacted := p.filter.value() != "" || p.moved; {
+	case interacted && p.warning(widget.Frame{}) == "":
+		next = choose
+	case p.listsMembers && !interacted:
+		next = Key{"esc", text.KeyNobody}
+	case p.skippable && !interacted:
+		next = Key{"esc", text.KeyPass}
+	default:
+		next = Key{Description: text.PickFirst}
+	}
+	all = []Key{choose, CancelKey, MoveKey}
+	if p.canKeepText() {
+		all = slices.Insert(all, 2, Key{keepTextKey, text.PickKeep})
+	}
+	return next, all
+}
+
+// View implements [Dialog]. It draws the filter, the matching options and a
+// remark on the option under the cursor.
+func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
+	const maxHeight = 30 // in lines; a longer list scrolls
+	noteLines := 1
+	hasNote := func(o Option) bool { return o.Note != "" || o.DisabledReason != "" }
+	if p.noMatchRemark != "" || slices.ContainsFunc(p.options, hasNote) {
+		noteLines = 2
+	}
+	f = dialogFrame(f, p.preferredWidth(f.W), min(maxHeight, max(1, len(p.options))+5+noteLines))
+	inner := f.WithSize(f.W-4, f.H-5-noteLines)
+	count := f.T(text.PickType)
+	if len(p.shown) > inner.H && (p.moved || p.filter.value() != "") {
+		count = f.T(text.PickCount, p.cursor+1, len(p.shown))
+	} else if p.filter.value() != "" {
+		count = ""
+	}
+	input, cursor := p.filter.view(inner.WithSize(inner.W-2-widget.Width(count)-1, 1))
+	row := func(i int) widget.Row { return p.options[p.shown[i]].tableRow(f, inner.W-3) }
+	list := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, Cursor: p.cursor}.Draw(inner)
+	remark := p.remark(f)
+	lines := []string{widget.JoinLeftRight(f.Theme.Key.Render("› ")+input[0], f.Theme.Dim.Render(count), inner.W), ""}
+	lines = append(append(lines, list...), make([]string, max(0, inner.H-len(list))+1)...)
+	if cursor != nil {
+		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
+	}
+	remarkLines := widget.FirstLines(remark.Text, inner.W, noteLines)
+	lines = append(lines, widget.StyleLines(f.Style(remark.Tone), remarkLines)...)
+	return widget.Box(f, p.title, lines), cursor
+}
+
+// remark returns the error that the last key press caused, if any. Otherwise it
+// returns a note about the option under the cursor, or says that nothing
+// matches.
+func (p *Pick) remark(f widget.Frame) widget.Span {
+	switch {
+	case p.errText != "":
+		return widget.Bad.Span("! " + p.errText)
+	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].DisabledReason != "":
+		return widget.Warning.Span("· " + p.options[p.shown[p.cursor]].DisabledReason)
+	case p.dropped != "":
+		return widget.Warning.Span("! " + f.T(text.PickDropped, p.dropped))
+	case len(p.shown) > 0:
+		return widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
+	case p.noMatchRemark != "":
+		return widget.Warning.Span(p.noMatchRemark)
+	case p.freeText != nil && p.filter.value() != "":
+		return widget.Faint.Span(f.T(text.PickFree))
+	}
+	return widget.Faint.Span(f.T(text.PickNone))
+}

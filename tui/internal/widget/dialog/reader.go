@@ -1,0 +1,143 @@
+package dialog
+
+import (
+	"fmt"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// Reader is a dialog that shows scrollable text, such as help or a message, on
+// one or more pages.
+type Reader struct {
+	pages     []Page
+	pageIndex int
+	offset    int    // the first visible line
+	message   string // the text from NewMessage; empty for a document
+
+	strayKey bool // the last key was printable, so the next Enter is probably not meant for the dialog
+}
+
+// A Page is one page of a [Reader]. Build returns its lines for the available
+// size.
+type Page struct {
+	Title string
+	Build func(widget.Frame) []string
+}
+
+// NewReader returns a reader with one page. The given function builds the
+// page's lines for the available size.
+func NewReader(title string, build func(widget.Frame) []string) *Reader {
+	return &Reader{pages: []Page{{title, build}}}
+}
+
+// AddPages appends pages to the reader and returns r.
+func (r *Reader) AddPages(pages ...Page) *Reader {
+	r.pages = append(r.pages, pages...)
+	return r
+}
+
+// NewMessage returns a reader that shows a message with word wrap. Unlike other
+// readers, it also appears below the slide in the room view, where the audience
+// can read it.
+func NewMessage(title, message string) *Reader {
+	r := NewReader(title, func(f widget.Frame) []string {
+		return widget.StyleLines(f.Theme.Text, widget.Wrap(message, f.W))
+	})
+	r.message = message
+	return r
+}
+
+// Update implements [Dialog]. Only Esc, Enter and F1 close the reader, so that
+// a user who is typing quickly does not dismiss a warning unread.
+func (r *Reader) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	key, ok := msg.(tea.KeyPressMsg)
+	if !ok {
+		return false, nil
+	}
+	strayKey := r.strayKey
+	r.strayKey = key.Text != "" && key.Code != tea.KeySpace
+	switch key.String() {
+	case "esc", "enter", "f1":
+		return key.Code != tea.KeyEnter || !strayKey, nil
+	case "tab", "right":
+		r.turnPage(1)
+	case "shift+tab", "left":
+		r.turnPage(-1)
+	}
+	r.scroll(f, key.String())
+	return false, nil
+}
+
+func (r *Reader) turnPage(by int) {
+	if n := len(r.pages); n > 1 {
+		r.pageIndex, r.offset = (r.pageIndex+by+n)%n, 0
+	}
+}
+
+func (r *Reader) scroll(f widget.Frame, key string) {
+	lines, height := r.buildPage(dialogFrame(f, readerWidth, f.H))
+	last := len(lines) - height
+	switch key {
+	case "up":
+		r.offset--
+	case "down":
+		r.offset++
+	case "pgup":
+		r.offset -= height
+	case "pgdown", "space":
+		r.offset += height
+	case "home":
+		r.offset = 0
+	case "end":
+		r.offset = last
+	}
+	r.offset = max(0, min(r.offset, last))
+}
+
+const readerWidth = 92
+
+// buildPage returns the lines of the current page and how many of them are
+// visible at once.
+func (r *Reader) buildPage(f widget.Frame) (lines []string, height int) {
+	lines = r.pages[r.pageIndex].Build(f.WithSize(f.W-4, f.H-2))
+	if len(lines) <= f.H-2 {
+		return lines, len(lines)
+	}
+	return lines, max(1, f.H-3)
+}
+
+// View implements [Dialog].
+func (r *Reader) View(f widget.Frame) (string, *tea.Cursor) {
+	f = dialogFrame(f, readerWidth, f.H)
+	lines, height := r.buildPage(f)
+	from, title := min(r.offset, len(lines)-height), r.pages[r.pageIndex].Title // The window may have grown.
+	if r.pageIndex > 0 {
+		title += fmt.Sprintf(" (%d/%d)", r.pageIndex, len(r.pages)-1)
+	}
+	shown := slices.Clone(lines[from : from+height])
+	if height < len(lines) {
+		shown = append(shown,
+			widget.DividerRight(f.WithSize(f.W-4, 1), "↑↓ "+f.T(text.LinesOf, from+1, from+height, len(lines))))
+	}
+	return widget.Box(f.WithSize(f.W, len(shown)+2), title, shown), nil
+}
+
+// Keys implements [Dialog]. On the first of several pages it also lists the
+// Left arrow, which wraps round to the last page. In the help, that page is
+// troubleshooting, which people need in a hurry.
+func (r *Reader) Keys() (next Key, all []Key) {
+	next = Key{"enter", text.KeyClose}
+	all = []Key{next, CloseKey}
+	switch {
+	case len(r.pages) > 1 && r.pageIndex == 0:
+		return next, append(all, Key{"right", text.HandbookName}, Key{"left", text.KeyTrouble})
+	case len(r.pages) > 1:
+		return next, append(all, Key{"←→", text.KeyPages})
+	}
+	return next, all
+}

@@ -1,0 +1,161 @@
+package dialog
+
+import (
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// Stack holds the open dialogs. The top one receives all input. The zero value
+// is an empty stack.
+type Stack struct {
+	open              []Dialog
+	answered          Dialog // see Answered
+	suspended         suspendedForm
+	cancelledDraftKey string // see TakeCancelledDraftKey
+}
+
+// A suspendedForm is a submitted form that reopens if the user cancels the
+// question that followed it.
+type suspendedForm struct {
+	form     Dialog
+	question Dialog
+}
+
+// A Drafter is a dialog whose input is saved as a draft while the user types.
+// Draft returns the key of the draft and its current text.
+type Drafter interface{ InputToAutosave() (key, text string) }
+
+// Open pushes d onto the stack.
+func (s *Stack) Open(d Dialog) { s.open = append(s.open, d) }
+
+// OpenFollowUp opens d in response to the result of another dialog. If that
+// dialog is a form or a [TextDialog], it reopens with its input if the user
+// cancels d.
+func (s *Stack) OpenFollowUp(d Dialog) {
+	switch s.answered.(type) {
+	case *Form, TextDialog:
+		s.suspended = suspendedForm{s.answered, d}
+	}
+	s.Open(d)
+}
+
+// Top returns the dialog that receives input, or nil if none is open.
+func (s *Stack) Top() Dialog {
+	if len(s.open) == 0 {
+		return nil
+	}
+	return s.open[len(s.open)-1]
+}
+
+// Clone returns a stack of the same dialogs that is not affected by opening or
+// closing dialogs in s.
+func (s *Stack) Clone() Stack {
+	return Stack{open: s.All(), suspended: s.suspended, cancelledDraftKey: s.cancelledDraftKey}
+}
+
+// All returns the open dialogs from bottom to top.
+func (s *Stack) All() []Dialog { return slices.Clone(s.open) }
+
+// AllWithSuspended returns every dialog that may hold input: the open ones,
+// followed by any form that is waiting for its follow-up question.
+func (s *Stack) AllWithSuspended() []Dialog {
+	if s.suspended.form == nil {
+		return s.All()
+	}
+	return append(s.All(), s.suspended.form)
+}
+
+// Has reports whether d is open.
+func (s *Stack) Has(d Dialog) bool { return slices.Contains(s.open, d) }
+
+// Close removes d from the stack, even if it is not on top.
+func (s *Stack) Close(d Dialog) {
+	s.open = slices.DeleteFunc(s.open, func(open Dialog) bool { return open == d })
+}
+
+// Clear closes all dialogs.
+func (s *Stack) Clear() { *s = Stack{answered: s.answered} }
+
+// Dispatch sends msg to the top dialog and calls the callback with the dialog's
+// answer, which may be nil. If the dialog has closed, [Stack.Answered] returns
+// it during the callback. cancelled is true if it closed without an answer. The
+// stack must not be empty.
+func (s *Stack) Dispatch(
+	f widget.Frame, msg tea.Msg, handle func(answer request.Request, cancelled bool) tea.Cmd,
+) tea.Cmd {
+	top := s.Top()
+	done, answer := update(f, top, repairInput(f, top, translateNextKey(top, msg)))
+	if !done {
+		return handle(answer, false)
+	}
+	s.open = s.open[:len(s.open)-1]
+	suspended, cancelled := s.suspended, answer == nil
+	s.suspended = suspendedForm{}
+	if cancelled {
+		// Only a cancelled draft is noted, because an answer discards its own.
+		if d, ok := top.(Drafter); ok {
+			s.cancelledDraftKey, _ = d.InputToAutosave()
+		}
+		if suspended.form != nil && top == suspended.question {
+			s.Open(suspended.form)
+		}
+	}
+	return s.WithAnswered(top, func() tea.Cmd { return handle(answer, cancelled) })
+}
+
+// update passes msg to d, unless it is a paste that d cannot take as it is. It
+// returns whether d should close and the request to carry out.
+func update(f widget.Frame, d Dialog, msg tea.Msg) (done bool, _ request.Request) {
+	if rows := pastedList(d, msg); rows != nil {
+		return offerList(d, rows)
+	}
+	if paste, ok := msg.(tea.PasteMsg); ok {
+		if err := checkPaste(d, paste.Content); err != nil {
+			return false, PasteRejected{err}
+		}
+	}
+	return d.Update(f, msg)
+}
+
+// WithAnswered runs the callback and returns its result. While the callback
+// runs, [Stack.Answered] returns d.
+func (s *Stack) WithAnswered(d Dialog, do func() tea.Cmd) tea.Cmd {
+	s.answered = d
+	defer func() { s.answered = nil }()
+	return do()
+}
+
+// Answered returns the dialog whose answer is being handled, or nil.
+func (s *Stack) Answered() Dialog { return s.answered }
+
+// ReopenAnswered reopens the dialog whose answer is being handled, with its
+// input intact. Call it if the answer is refused. It does not reopen a
+// [Confirm], which has no input to correct and would only be refused again.
+func (s *Stack) ReopenAnswered() {
+	if _, isConfirm := s.answered.(*Confirm); s.answered != nil && !isConfirm {
+		s.Open(s.answered)
+	}
+}
+
+// TakeCancelledDraftKey returns and forgets the draft key of the dialog that
+// was cancelled last. It returns "" if there is none.
+func (s *Stack) TakeCancelledDraftKey() (key string) {
+	key, s.cancelledDraftKey = s.cancelledDraftKey, ""
+	return key
+}
+
+// translateNextKey replaces a press of the next-step key, F4, with the
+// equivalent key of the dialog d, such as Ctrl+S. It returns any other message
+// unchanged.
+func translateNextKey(d Dialog, msg tea.Msg) tea.Msg {
+	if key, ok := msg.(tea.KeyPressMsg); ok && (key.String() == "f4" || key.String() == "ctrl+b") {
+		if next, _ := d.Keys(); next.Name != "" {
+			return next.keyPressMsg()
+		}
+	}
+	return msg
+}

@@ -1,0 +1,29 @@
+package dialog
+
+import (
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// BusyNotice is a notice that blocks all input while an operation runs. The user
+// cannot dismiss it; the code that opened it must close it.
+type BusyNotice struct{ title, message string }
+
+// NewBusyNotice returns a blocking notice with a one-line message.
+func NewBusyNotice(title, message string) *BusyNotice { return &BusyNotice{title, message} }
+
+// Update implements [Dialog]. It ignores all input.
+func (*BusyNotice) Update(widget.Frame, tea.Msg) (bool, request.Request) { return false, nil }
+
+// View implements [Dialog].
+func (w *BusyNotice) View(f widget.Frame) (string, *tea.Cursor) {
+	f = dialogFrame(f, 60, 3)
+	return widget.Box(f, w.title, []string{f.Theme.Warn.Render(w.message)}), nil
+}
+
+// Keys implements [Dialog]. There are no keys, so the message takes the place
+// of the next-step hint.
+func (w *BusyNotice) Keys() (next Key, all []Key) { return Key{Description: lang.Same(w.message)}, nil }

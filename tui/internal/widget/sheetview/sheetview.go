@@ -1,0 +1,105 @@
+// Package sheetview draws the preview of an import: the rows of a file, each
+// after its number, with thuky's reading of them. The previews of member lists
+// and agendas share it.
+package sheetview
+
+import (
+	"strconv"
+	"strings"
+
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
+)
+
+// The layout of a row, in cells of the terminal.
+const (
+	Gap         = 2                 // between two columns
+	Margin      = numberWidth + Gap // before the first column
+	numberWidth = 5
+)
+
+// A Cell is the text in one column of a row.
+type Cell struct {
+	Text  string
+	Style theme.Style
+}
+
+// A Sheet is the content of a preview.
+type Sheet struct {
+	Title  string
+	Notes  []string // shown above the rows if there is space
+	Widths []int    // of the columns
+	Labels []Cell   // above the columns
+	Len    int      // the number of rows
+	Cursor int      // the index of the row to keep in view
+	Footer []string // styled lines that fit in Inner
+
+	// Row returns a row's number in the file and its cells. If it has too few
+	// cells, the last one spans the remaining columns.
+	Row func(index int) (number int, cells []Cell)
+}
+
+// Inner returns the frame inside the box of a preview that is drawn in f.
+func Inner(f widget.Frame) widget.Frame { return f.WithSize(f.W-6, f.H-2) }
+
+// Draw returns the preview as a box that fits in f.
+func (s Sheet) Draw(f widget.Frame) string {
+	inner := Inner(f)
+	var lines []string
+	for _, note := range s.Notes {
+		if len(lines)+len(s.Footer)+3 < inner.H { // The labels, one row and the divider take priority.
+			lines = append(lines, f.Theme.Dim.Render(widget.Truncate(note, inner.W)))
+		}
+	}
+	lines = append(lines, s.drawRow(f, "", s.Labels))
+	height := max(1, inner.H-len(lines)-len(s.Footer)-1)
+	from := max(0, min(s.Cursor-height/2, s.Len-height))
+	for i := from; i < min(from+height, s.Len); i++ {
+		number, cells := s.Row(i)
+		lines = append(lines, s.drawRow(f, strconv.Itoa(number), cells))
+	}
+	position := ""
+	if s.Len > height {
+		position = widget.FormatPosition(s.Cursor, s.Len)
+	}
+	lines = append(append(lines, widget.DividerRight(inner, position)), s.Footer...)
+	return widget.Box(f.WithSize(f.W-2, len(lines)+2), s.Title, lines)
+}
+
+func (s Sheet) drawRow(f widget.Frame, number string, cells []Cell) string {
+	var line strings.Builder
+	line.WriteString(f.Theme.Dim.Render(widget.FitRight(number, numberWidth)))
+	for i, cell := range cells {
+		width := s.Widths[i]
+		if i == len(cells)-1 {
+			for _, spanned := range s.Widths[i+1:] {
+				width += Gap + spanned
+			}
+		}
+		line.WriteString(strings.Repeat(" ", Gap) + cell.Style.Render(widget.Fit(cell.Text, width)))
+	}
+	return line.String()
+}
+
+// Move returns the index of the cursor among n rows after a key press, such as
+// "down" or "end". Any other key leaves the cursor where it is.
+func Move(key string, cursor, n int) int {
+	const page = 10
+	by := map[string]int{"up": -1, "down": 1, "pgup": -page, "pgdown": page, "home": -n, "end": n}[key]
+	return max(0, min(cursor+by, n-1))
+}
+
+// KeyHints joins a prefix and a list of key hints into lines that fit the width
+// of f. It never breaks a line inside a hint.
+func KeyHints(f widget.Frame, prefix string, hints []string) []string {
+	const noBreakSpace = "\u00a0"
+	unbroken := make([]string, len(hints))
+	for i, hint := range hints {
+		unbroken[i] = strings.ReplaceAll(hint, " ", noBreakSpace)
+	}
+	lines := widget.Wrap(strings.TrimSpace(prefix+" "+strings.Join(unbroken, noBreakSpace+"· ")), f.W)
+	for i, line := range lines {
+		lines[i] = f.Theme.Dim.Render(strings.ReplaceAll(line, noBreakSpace, " "))
+	}
+	return lines
+}

@@ -16,95 +16,24 @@
 // # Files
 //
 // Each area of a meeting keeps its state, its events and their rules together.
-// A name below stands for the file of that name, and for those that add a
-// suffix to it, as vote_tie.go does to vote.go.
+// Every file starts with the name of its area:
 //
-// The record:
-//
-//	meeting        the state, and how events are checked and applied
-//	event          encoding, hashes, old versions and features
-//	undo           undoing, redoing and correcting the time of an event
-//	fault          refusals and their messages; some are beside their events
-//	device, copy   who may record what; the state of the copy on a USB stick
-//	list           helpers for lists of things that have an ID
-//	writeup        a meeting that is entered afterwards, and its times
-//
-// Setting up:
-//
-//	setup          the title, date and settings of a meeting
-//	template       meeting types, which are read from the folder standard
-//	default        which values are only proposals
-//	next_meeting   what the following meeting inherits
-//	next_date      the date agreed for the following meeting
-//	conventions    every difference between languages and meeting types
-//	locale         the language, and formats for dates and numbers
-//	language       the meeting's own terms for its members and itself
-//	organisation   the terms that follow from its name
-//	place, union   the organisation's town; the rules of trade union congresses
-//	council        whether the organisation is a council
-//	company        the details that identify a company
-//	house_style    the masthead and the signers of documents
-//	page_text      the limits of a page header or footer
-//
-// People:
-//
-//	unit           the members and their history
-//	membership     joining and leaving during a meeting
-//	people, chair  officers and guests; handing over the chair
-//	participant    a person's name, position and form of address
-//	honorifics     people who lack an honorific
-//	attendance     who is present, and groups of other attendees
-//	participation  attending remotely or without a vote; apologies
-//	head_count     attendance as totals instead of names
-//	quorum         the quorum's rule, and whether it is met
-//
-// Who casts which votes:
-//
-//	stake          shares and floor areas
-//	weighting      how stakes become votes
-//	holding        proxies, votes by post and their instructions
-//	card           the votes that one person casts
-//	interest       declared interests
-//	turnout        how many members have a vote, and how many are present
-//
-// Business:
-//
-//	agenda         items, their types and their progress
-//	outline        the levels and numbers of items; parsing an agenda
-//	presenter      who presents an item
-//	speech         speakers and their turns
-//	decision       decisions, next year's heads and the pledge
-//	matter         whether a decision concerns only procedure
-//	classify       choosing the type of a decision, an election or an award
-//	ceremony       the heads and directions that are prepared in advance
-//	followup       actions
-//	confidential   closed sessions, and the public view of a meeting
-//	due            the next step
-//	closing        closing, signing and formal corrections
-//
-// Elections, awards and votes:
-//
-//	title          an election or award
-//	nomination     its candidates
-//	registration   entries for awards
-//	award_route    who submits an award proposal, and who decides on it
-//	score          criteria and scores
-//	missing_scores an item that adopts scores that were never entered
-//	vote           one vote, from its rule and voters to its result
-//	vote_motion    motions and amendments
-//	motion_rule    the default and ready-made rules for motions
-//	ballot_order   the order in which ballot papers are published
-//	poll           open votes by cards
-//
-// Reading a meeting:
-//
-//	minutes        the secretary's text, wording and order, and the style
-//	entry_key      the keys of the entries in the minutes
-//	search         finding text in a meeting
-//	summary        a meeting's line in a list
+//	record   the state; encoding, checking and undoing events; refusals; devices;
+//	         write-ups; closing and signing; searching and summarising a record
+//	setup    the title, date, language and type of a meeting; its conventions
+//	         and defaults; the organisation and its house style
+//	people   members, officers and guests; attendance, turnout and the quorum
+//	card     who casts which votes: stakes, proxies and declared interests
+//	agenda   items and their outline; speeches, decisions and actions;
+//	         confidential items and the public view
+//	title    elections and awards, with their candidates and scores
+//	vote     one vote, from its rule and voters to its result; motions; polls
+//	minutes  the secretary's text, wording and order, and the facts in her lines
+//	due      the next step
+//	next     the following meeting: its date, and everything that it inherits
 //
 // Rules never test the language or the meeting type directly, but ask
-// conventions.go. New code that only reads a meeting belongs in an internal
+// setup_conventions.go. New code that only reads a meeting belongs in an internal
 // package, because every exported name here is a promise.
 //
 // # The minutes

@@ -87,7 +87,7 @@ func TestImports_FollowRules(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Contains(files, "meeting/meeting.go") {
+	if !slices.Contains(files, "meeting/record_state.go") {
 		t.Fatalf("the module was not found: %v", files)
 	}
 	for _, file := range files {

@@ -299,3 +299,66 @@ func (m *Meeting) NextRoundCandidatesAndSeats(t *Title) Next {
 	next, _ := m.planNextRound(&closed) // NextRound reports the error
 	return next
 }
+
+// The further methods of an election whose result has no figures.
+const (
+	ByBallot  StatedMethod = "ballot"
+	ByRanking StatedMethod = "ranked" // a ballot in which the voters ranked the candidates
+)
+
+// checkWinnerStatement returns an error unless b names winners among the given
+// candidates, and has nothing that only a motion can have.
+func (b ResultStated) checkWinnerStatement(candidates []Candidate) error {
+	describesMotion := b.Question != "" || b.Motion != Motion{} || b.Seconded || b.Amended
+	return firstError(
+		refuseIf(describesMotion, ErrBallot),
+		checkOneOf(b.By, "", ByHands, ByBallot, ByRanking),
+		checkOneOf(b.Word, "", WordAgreed),
+		refuseIf(len(b.Winners) == 0, ErrEmpty),
+		refuseIf(countFunc(candidates, b.isWinner) != len(b.Winners), ErrUnknown, b.Winners),
+	)
+}
+
+// checkEndsElection returns an error unless b can end the open election r by
+// naming its winners.
+func (b ResultStated) checkEndsElection(r *Round) error {
+	seats, opensRound := r.Rule.Quota, b.ID+b.Title != "" || b.Seats+len(b.Candidates) != 0
+	return firstError(
+		refuseIf(r.Title == "" || r.Sheet != "", ErrWrongMethod),
+		refuseIf(r.RatesEveryCandidate(), ErrRatesOnly),
+		refuseIf(opensRound, ErrBallot),
+		refuseIf(seats > 0 && len(b.Winners) > seats, ErrTooManyWinners, len(b.Winners), seats),
+		b.checkWinnerStatement(r.Standing()),
+	)
+}
+
+// discardBallotRule leaves the open election r with only its seats and candidates,
+// like one whose winners were named without opening a vote.
+func (r *Round) discardBallotRule() {
+	rule := tally.Default(tally.Present)
+	rule.Quota = r.Rule.Quota
+	r.Rule, r.Candidates, r.Nobody, r.Recuse = rule, r.Standing(), "", false
+	r.Groups = slices.Clip(r.Groups[:min(len(r.Groups), len(r.Candidates))])
+}
+
+// AmendmentNoted records whether a motion was amended, without saying how. See
+// [Round.Amended].
+type AmendmentNoted struct {
+	Round   ID   `json:"round"`
+	Amended bool `json:"amended"`
+}
+
+var _ = registerEvent[AmendmentNoted]()
+
+// Kind returns the name and version of the event in the record.
+func (AmendmentNoted) Kind() string { return "amendment-noted/1" }
+
+func (b AmendmentNoted) check(m *Meeting, _ time.Time) error {
+	r, err := requireByID(m.Rounds, b.Round)
+	if err != nil {
+		return err
+	}
+	return firstError(refuseIf(r.Title != "", ErrWrongMethod), refuseIf(r.Amended == b.Amended, ErrNoChange))
+}
+
+func (b AmendmentNoted) apply(m *Meeting, _ Event) { m.Round(b.Round).Amended = b.Amended }

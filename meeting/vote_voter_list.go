@@ -115,7 +115,7 @@ func (votersWithPapers) keepsHoldings(r *Round, u *Unit) bool {
 // votersCalled are those present when a roll call opened, and anyone who has
 // answered. A member who leaves before being called is absent. A latecomer
 // counts for each candidate on which they answer. For absent members, see
-// holding_rollcall.go.
+// card_holding_vote.go.
 type votersCalled struct{ votersInRoom }
 
 func (votersCalled) chooseVoters(m *Meeting, r *Round) {

@@ -1,6 +1,9 @@
 package text
 
-import "thuky/meeting/lang"
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
 
 // Texts of the dialogs that close the meeting, mark its minutes as signed, and
 // hand it over. Each message about something missing also says how to fix it.
@@ -100,4 +103,46 @@ var (
 		"%d chỉ tiêu còn lại của %s chưa xử lý. Hãy nhấn Enter ở màn hình 5.",
 		"%d seat(s) unfilled for %s. Press Enter on screen 5 to settle this.",
 	}
+)
+
+// Texts about the choice between concise minutes and the full record.
+var (
+	MinutesStyleName  = lang.Text{"chọn biên bản gọn hay đầy đủ", "choose concise minutes or the full record"}
+	MinutesStyleLabel = lang.Text{"Biên bản", "Minutes"}
+	MinutesStyleHint  = lang.Text{
+		"Phần bạn gõ được giữ nguyên. F7 luôn xuất được bản đầy đủ.",
+		"Your own text stays. F7 can always export the full record.",
+	}
+	MinutesStyles = map[meeting.MinutesStyle]lang.Text{
+		meeting.ConciseMinutes: {"gọn, chỉ ghi kết quả", "concise, with outcomes"},
+		meeting.FullRecord:     {"đầy đủ diễn biến", "full record of every step"},
+	}
+	MinutesStyleChosen = lang.Text{"Biên bản: %s.", "Minutes: %s."}
+	MinutesStyleCheck  = lang.Text{
+		"Lời bạn viết lại vẫn được in. Số chỗ cần kiểm tra lại: %d. Nhấn F7 để xem danh sách.",
+		"Your rewording is still printed. Entries to check: %d. Press F7 for the list.",
+	}
+	PhrasesUnused = lang.Text{
+		"Biên bản gọn không dùng các câu này trong phrases.toml: %s. Để in chúng, hãy chọn biên bản đầy đủ.",
+		"Concise minutes do not use these of your phrases in phrases.toml: %s. To print them, choose the full record.",
+	}
+	PhrasesUnusedShort = lang.Text{
+		"Biên bản gọn không dùng câu riêng: %s", "Your phrases unused in concise minutes: %s",
+	}
+)
+
+// Texts about who chairs the meeting, and about the absentees and attachments
+// that the minutes list.
+var (
+	ChairHand = lang.Text{"chuyển quyền điều hành", "hand over the chair"}
+	ChairWho  = lang.Text{"Người điều hành", "New chair"}
+	ChairHint = lang.Text{
+		"Kể từ bây giờ. Người ký biên bản không đổi.", "Takes effect now. The same person still signs the minutes.",
+	}
+	AttachedName = lang.Text{"ghi tài liệu kèm theo biên bản", "list what is attached to the minutes"}
+	Attached     = lang.Text{"Tài liệu kèm theo", "Attachments, one per line"}
+	AbsentName   = lang.Text{"nêu tên người vắng hay không", "list absentees by name or number"}
+	AbsentOnes   = lang.Text{"Người vắng", "Absentees"}
+	AbsentStyles = map[bool]lang.Text{false: {"nêu tên", "by name"}, true: {"chỉ ghi số lượng", "number only"}}
+	AbsentHint   = lang.Text{"Trong biên bản, cả những lần họp sau.", "Applies to these minutes and later ones."}
 )

@@ -1,6 +1,9 @@
 package text
 
-import "thuky/meeting/lang"
+import (
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
 
 // Texts of forms, pick lists and confirmation dialogs.
 var (
@@ -130,3 +133,80 @@ var (
 	FieldClear  = lang.Text{"xóa từ đầu dòng đến con trỏ", "delete to the start of the line"}
 	FieldUndo   = lang.Text{"hoàn tác, làm lại trong ô", "undo or redo in the field"}
 )
+
+// Texts for a sentence that is typed on a list or into a picker.
+var (
+	PickLeave = lang.Text{
+		"Chưa ghi. Nhấn Ctrl+N để đưa vào biên bản, hoặc Esc lần nữa để bỏ.",
+		"Not saved. Press Ctrl+N to keep it as a note, or Esc again to discard it.",
+	}
+	PickKeep       = lang.Text{"đưa vào biên bản", "keep as a note"}
+	SpeechNoteHint = lang.Text{
+		"Cứ gõ để ghi ý kiến này. Nhấn + để đăng ký người khác.",
+		"Type to take a note on this speech. Press + to add another speaker.",
+	}
+)
+
+// Texts for a list that is pasted where one name is expected.
+var (
+	NameListTitle = lang.Text{"%s · số tên: %d", "%s · names: %d"}
+	NameListLabel = lang.Text{"Danh sách", "Names"}
+	NameListHint  = lang.Text{
+		"Mỗi dòng một tên. Hãy xem lại, rồi nhấn F4 để thêm tất cả.",
+		"One name on each line. Check them, then press F4 to add them all.",
+	}
+	NameListStrangers = lang.Text{"Không có trong danh sách: “%s”.", "Not on the member list: “%s”."}
+	NameListChoose    = lang.Text{"Ô này chỉ ghi một tên. Chọn tên nào?", "Only one name fits here. Which one?"}
+)
+
+// These texts end the hint of a field whose value documents leave out.
+var (
+	NotPrinted          = lang.Text{"Không in ra văn bản.", "This is not printed."}
+	ChoiceNotPrinted    = lang.Text{"Không in lựa chọn này.", "The choice itself is not printed."}
+	PrintedInFullRecord = lang.Text{"Chỉ in trong biên bản đầy đủ.", "Only the full record prints this."}
+	PrintedIfDecisive   = lang.Text{
+		"Đa số quá nửa chỉ được in khi cần giải thích kết quả.",
+		"A majority of half is printed only if it explains the result.",
+	}
+	AlwaysInFullRecord = lang.Text{"Chỉ biên bản đầy đủ mới luôn in.", "Only the full record always prints this."}
+	PrintedIfShown     = lang.Text{"Không phải giờ nào cũng được in.", "The minutes do not print every time."}
+	PrintedWithCounts  = lang.Text{"Chỉ in cùng số liệu của nhóm.", "It is printed only with its numbers."}
+)
+
+// Texts about values that the program only proposes.
+var (
+	QuorumProposed = lang.Text{
+		"Đây là mức đề xuất; lưu để xác nhận và ghi vào biên bản.",
+		"This is a proposal. Save to confirm it for the minutes.",
+	}
+	TotalsReturnedNeeded = lang.Text{
+		"Không tính được số đồng ý khi chưa có số phiếu thu về. Hãy nhập một trong hai số.",
+		"The votes for cannot be calculated without the ballot papers returned. Enter either number.",
+	}
+	OptionalFigureHint = lang.Text{"Để trống nếu không ai đếm.", "Leave it empty if nobody counted."}
+	SecretBallot       = lang.Text{"bỏ phiếu kín", "secret ballot"}
+	MarkUnexcused      = lang.Text{"Vắng không lý do", "Absent without a reason"}
+	UnexcusedAlso      = lang.Text{"không phép", "unexcused"}
+	AttachReports      = lang.Text{
+		"ghi biên bản kiểm phiếu, danh sách là tài liệu kèm theo", "attach the tellers' reports and lists",
+	}
+	UnusedElectionsRemoved = lang.Text{
+		"Đã bỏ %d nội dung bỏ phiếu mẫu. Muốn lấy lại, nhấn F2, gõ “lấy lại”.",
+		"Removed %d proposed election(s). To get them back, press F2 and type “restore”.",
+	}
+	RestoreElections  = lang.Text{"lấy lại các nội dung bỏ phiếu mẫu", "restore the proposed elections"}
+	DefaultsProposed  = lang.Text{"Chưa xác nhận", "Not confirmed"}
+	DefaultsConfirmed = lang.Text{"Đã xác nhận", "Confirmed"}
+)
+
+// Defaults names each value that the program may propose.
+var Defaults = map[meeting.Default]lang.Text{
+	meeting.DefaultQuorum:         {"túc số", "quorum"},
+	meeting.DefaultMembership:     {"tổng số", "total number"},
+	meeting.DefaultAttachments:    {"tài liệu kèm theo", "attachments"},
+	meeting.DefaultElections:      {"nội dung bỏ phiếu", "elections"},
+	meeting.DefaultUnexcused:      {"vắng không lý do", "absent without a reason"},
+	meeting.DefaultPapersIssued:   {"số phiếu phát ra", "ballot papers issued"},
+	meeting.DefaultPapersReturned: {"số phiếu thu về", "ballot papers returned"},
+	meeting.DefaultSecrecy:        SecretBallot,
+}

@@ -217,3 +217,114 @@ var (
 	ResolutionMake = lang.Text{"ghi đoạn này thành quyết định", "make this a resolution"}
 	ResolutionMade = lang.Text{"Đã ghi vào màn hình 6.", "Now listed on screen 6."}
 )
+
+// Texts that wait for the user's own editor.
+var (
+	ExternalWaiting     = lang.Text{"Tệp chưa thay đổi", "The file has not changed yet"}
+	ExternalWaitingHint = lang.Text{
+		"Nếu trình soạn thảo còn mở, hãy lưu tệp ở đó rồi nhấn Enter ở đây. Esc giữ nguyên biên bản.",
+		"If your text editor is still open, save the file there, then press Enter here. Esc changes nothing.",
+	}
+	ExternalCollect = lang.Text{"lấy nội dung đã lưu", "use the saved text"}
+)
+
+// Texts of the footer below the minutes.
+var (
+	NotOpenYet = lang.Text{"Chưa khai mạc. F8 để khai mạc.", "Meeting not open. F8 opens it."}
+	LineAbove  = lang.Text{"Việc trên: %s", "Above: %s"}
+	LineTick   = lang.Text{"ghi đã xong", "mark done"}
+	LineDone   = lang.Text{"đã xong", "done"}
+)
+
+// Texts of the spelling check.
+var (
+	SpellingName      = lang.Text{"soát lỗi gõ", "check spelling"}
+	SpellingTitle     = lang.Text{"Từ lạ: “%s” (%d/%d)", "Unknown word: “%s” (%d of %d)"}
+	SpellingGoTo      = lang.Text{"Đến chỗ này để tự sửa", "Go there and edit it"}
+	SpellingAdd       = lang.Text{"Thêm vào từ điển", "Add it to the dictionary"}
+	SpellingNext      = lang.Text{"Bỏ qua, sang từ tiếp theo", "Skip to the next word"}
+	SpellingAdded     = lang.Text{"Đã thêm vào từ điển.", "Added to the dictionary."}
+	SpellingCorrected = lang.Text{"Đã sửa.", "Corrected."}
+	SpellingReworded  = lang.Text{"Chỉ sửa trong biên bản (dấu *).", "Corrected in the minutes only (marked *)."}
+	SpellingRemain    = lang.Text{"Còn %d từ lạ (Shift+F7).", "Unknown words left: %d (Shift+F7)."}
+	SpellingNothing   = lang.Text{"Biên bản không có từ lạ.", "The minutes have no unknown words."}
+	SpellingOption    = lang.Text{"Soát lỗi gõ (%d từ lạ)", "Check spelling (%d unknown word(s))"}
+	SpellingRemove    = lang.Text{"xóa từ đã thêm vào từ điển", "remove a word from the dictionary"}
+	SpellingRemoved   = lang.Text{"Đã xóa khỏi từ điển.", "Removed from the dictionary."}
+	SpellingLocked    = lang.Text{
+		"Chưa sửa: đoạn này vừa đổi hoặc đang biểu quyết. Hãy thử lại sau.",
+		"Not corrected: the text has changed, or its vote is open. Try again later.",
+	}
+	SpellingExported = lang.Text{
+		"Biên bản còn %d từ lạ. Để soát lại, hãy mở hội nghị và nhấn Shift+F7.",
+		"Unknown words in the minutes: %d. To check them, open the meeting and press Shift+F7.",
+	}
+	SpellingNoList  = lang.Text{"Chưa có danh sách từ tiếng Anh", "No English word list"}
+	SpellingPutList = lang.Text{
+		"Trên Debian hay Ubuntu, hãy cài gói wbritish và wamerican. Hoặc lưu một danh sách, mỗi dòng một từ, vào %s",
+		"On Debian or Ubuntu, install the packages wbritish and wamerican. Or save a list with one word per line as %s",
+	}
+)
+
+// Texts of the command that tidies capitals and full stops.
+var (
+	TidyName    = lang.Text{"soát chữ hoa, dấu chấm", "tidy capitals and full stops"}
+	TidyCount   = lang.Text{"Có %d dòng sẽ được sửa.", "%d line(s) would change."}
+	TidyBefore  = lang.Text{"Trước: %s", "Before: %s"}
+	TidyAfter   = lang.Text{"Sau: %s", "After: %s"}
+	TidyAccept  = lang.Text{"sửa các dòng này", "change these lines"}
+	TidyNothing = lang.Text{"Không có dòng nào cần sửa.", "There is nothing to tidy."}
+	TidyDone    = lang.Text{"Đã sửa các dòng ấy. Ctrl+Z để hoàn tác.", "Tidied. Press Ctrl+Z to undo."}
+	TidyOption  = lang.Text{"Soát chữ hoa, dấu chấm, xưng hô (%d dòng)", "Tidy capitals and full stops (%d line(s))"}
+	TidyNeedsF9 = lang.Text{
+		"Nhấn F9 để xem từng dòng; khi ấy máy chiếu cũng hiện.",
+		"Press F9 to see them; the projector then shows them too.",
+	}
+	TidyReminder = lang.Text{
+		"Trước khi ký, có thể nhấn F7 để soát chữ hoa, dấu chấm, xưng hô (%d dòng).",
+		"Before signing, you can press F7 to tidy capitals and full stops (%d line(s)).",
+	}
+)
+
+// Texts for inserting a list or table from the record in the minutes.
+var (
+	ListingInsert = lang.Text{"chèn nội dung từ hồ sơ", "insert from the record"}
+	ListingNote   = lang.Text{
+		"Phần được chèn tự cập nhật theo hồ sơ, và không có nội dung họp kín.",
+		"It follows later changes to the record, and omits confidential matter.",
+	}
+	ListingExists = lang.Text{
+		"Biên bản đã có phần này, ngay trên con trỏ. Muốn chuyển, hãy chọn nó rồi nhấn Ctrl+E.",
+		"The minutes already have this, just above the cursor. To move it, press Ctrl+E on it.",
+	}
+
+	ListingAgenda  = lang.Text{"Chương trình họp", "The agenda"}
+	ListingPresent = lang.Text{"Những người có mặt, kèm chỗ ký tên", "Those present, with spaces to sign"}
+	ListingElected = lang.Text{"Những người trúng cử", "Those elected"}
+	ListingActions = lang.Text{"Bảng việc được giao, thay cho danh sách", "The actions as a table, instead of a list"}
+	RecapAsList    = lang.Text{"Nhắc lại việc được giao: danh sách", "A recap of the actions: list"}
+	RecapAsTable   = lang.Text{"Nhắc lại việc được giao: bảng phân công", "A recap of the actions: table"}
+
+	ListingNoItems = lang.Text{
+		"Nghị trình chưa có mục nào. Hãy thêm ở màn hình 1.", "The agenda has no items yet. Add them on screen 1.",
+	}
+	ListingNobodyPresent = lang.Text{
+		"Chưa có ai được điểm danh. Hãy điểm danh ở màn hình 2.",
+		"Nobody is marked present yet. Take attendance on screen 2.",
+	}
+	ListingNobodyElected = lang.Text{
+		"Chưa có ai trúng cử. Hãy ghi kết quả bầu trước.", "Nobody has been elected yet. Record a result first.",
+	}
+	ListingNoActions = lang.Text{
+		"Biên bản chưa có việc nào được giao. Nhấn Ctrl+D để giao việc.",
+		"The minutes have no actions yet. Press Ctrl+D to add one.",
+	}
+)
+
+// Texts about fitting an included report into the minutes.
+var (
+	IncludeUnchanged     = lang.Text{"Chèn nguyên văn vào vị trí con trỏ", "Insert unchanged at the cursor"}
+	IncludeUnchangedNote = lang.Text{"Giữ cả tên và số thứ tự của tệp.", "The file keeps its title and its numbering."}
+	IncludeWithoutTitle  = lang.Text{"Không lấy phần tên: “%s”.", "Its title is left out: “%s”."}
+	IncludeRenumbered    = lang.Text{"Các phần I, II thành %s, %s.", "Its parts I, II become %s, %s."}
+)

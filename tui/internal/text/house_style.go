@@ -83,3 +83,98 @@ var SignerChoices = map[meeting.Signers]lang.Text{
 	meeting.AllMembersSign:         {"tất cả đơn vị dự họp", "all members who attended"},
 	meeting.ListedSign:             {"tự ghi, hoặc không ai ký", "your own list, or nobody"},
 }
+
+// Texts about the letterheads and signatures of documents.
+var (
+	MinutesNumber     = lang.Text{"Số biên bản", "Minutes number"}
+	MinutesNumberHint = lang.Text{
+		"Để trống: chừa chỗ ghi tay. Gõ - nếu không có số.",
+		"Leave it empty to fill in by hand, or type - for no number.",
+	}
+	ProposalNo       = lang.Text{"Số Tờ trình", "Proposal number"}
+	ProposalDate     = lang.Text{"Ngày Tờ trình", "Proposal date"}
+	ProposalDateHint = lang.Text{
+		"Như %s; để trống thì ghi tay khi ký.", "Such as %s. Leave it empty to fill in by hand.",
+	}
+	ProposalSubject = lang.Text{"Trích yếu Tờ trình", "Proposal subject"}
+	ProposalHint    = lang.Text{
+		"Để trống: “Về việc đề nghị tặng …” theo kết quả.", "Leave it empty to use the result.",
+	}
+	Addressee     = lang.Text{"Tờ trình kính gửi", "Proposal addressed to"}
+	AddresseeHint = lang.Text{
+		"Như Hội đồng Thi đua - Khen thưởng Ngành Tư pháp.", "The organisation that will decide on it.",
+	}
+	SignsBy     = lang.Text{"Quyền hạn ký", "Signs on behalf of"}
+	SignsByHint = lang.Text{
+		"TM., KT., TL., TUQ. hoặc Q.; có thể ghi cả chức danh sau đó.",
+		"Printed above the signer's position, such as For the Board.",
+	}
+	Signatory     = lang.Text{"Chức vụ người ký", "Signer's position"}
+	SignatoryHint = lang.Text{
+		"Tờ trình, Danh sách đề nghị. Để trống: %s.", "For the proposal and its list. Default: %s.",
+	}
+	Signer     = lang.Text{"Họ tên người ký", "Signer's name"}
+	SignerHint = lang.Text{
+		"Để trống: chừa chỗ ghi tay, trừ khi đã biết người đứng đầu năm nay.",
+		"Default: this year's leader if known, or a gap to fill in by hand.",
+	}
+	NoticeNo       = lang.Text{"Số thông báo", "Notice number"}
+	NoticeDate     = lang.Text{"Ngày thông báo", "Notice date"}
+	NoticeDateHint = lang.Text{"Như %s; để trống: ngày họp.", "Such as %s. Default: the day of the meeting."}
+	Initials       = lang.Text{"Tên cơ quan viết tắt", "Organisation's initials"}
+	InitialsHint   = lang.Text{
+		"Như SNV, cho ký hiệu TB-SNV và BB-SNV.", "Such as SNV, for the references TB-SNV and BB-SNV.",
+	}
+	NoticeSignerHint = lang.Text{
+		"Để trống cả ba dòng người ký: người chủ trì ký.",
+		"If you leave all three signer fields empty, the chair signs.",
+	}
+	LetterheadAmend = lang.Text{
+		"đính chính phần đầu, nơi nhận, người ký của văn bản", "correct the letterhead, recipients and signatures",
+	}
+	PhrasesAmend = lang.Text{"đính chính câu chữ của văn bản", "correct the wording of documents"}
+)
+
+// Texts for the organisation's own page header and footer.
+var (
+	PageTextName = lang.Text{"đầu trang và chân trang của văn bản", "page header and footer"}
+	PageHeader   = lang.Text{"Đầu trang", "Page header"}
+	PageFooter   = lang.Text{"Chân trang", "Page footer"}
+	PageTextHint = lang.Text{
+		"Như địa chỉ, mã số. In trên mọi trang, trừ phiếu, thẻ biểu quyết và biển tên.",
+		"Such as an address or charity number. Not printed on ballot papers, voting cards or name plates.",
+	}
+)
+
+// Texts for the details that identify a company in its minutes.
+var (
+	CompanyName       = lang.Text{"trụ sở chính và mã số doanh nghiệp", "company's registered office and number"}
+	CompanyHeadOffice = lang.Text{"Trụ sở chính", "Registered office"}
+	CompanyCode       = lang.Text{"Mã số doanh nghiệp", "Company number"}
+	MissingCompany    = lang.Text{"chưa ghi trụ sở chính, mã số doanh nghiệp", "no registered office or company number"}
+)
+
+// These texts show who is proposed to submit and sign a document.
+var (
+	Submitter     = lang.Text{"Cơ quan trình", "Submitted by"}
+	SubmitterHint = lang.Text{
+		"Để trống: Hội đồng tự trình.", "If you leave it empty, the council submits the proposal.",
+	}
+
+	ProposedSignerHint    = lang.Text{"Để trống: %s.", "Default: %s."}
+	ProposedAuthorityHint = lang.Text{
+		"Để trống: %s. Gõ - để bỏ dòng này.", "Default: %s. Type - to leave the line out.",
+	}
+)
+
+// GroupRoleLabel labels the role of the group of attendees on a line of the form.
+var GroupRoleLabel = lang.Text{"Nhóm ở dòng %d", "Group on line %d"}
+
+// GroupRoles holds the label for each role of a group of attendees.
+var GroupRoles = map[meeting.GroupRole]lang.Text{
+	meeting.OwnGroup:     {"chỉ gồm người được xếp vào nhóm", "only the people you put in it"},
+	meeting.GuestsGroup:  {"gồm cả khách chưa xếp nhóm", "also the guests who are in no group"},
+	meeting.ExcusedGroup: {"là người vắng có lý do", "those who sent apologies"},
+	meeting.AbsentGroup:  {"là người vắng không lý do", "those absent without an apology"},
+	meeting.AwayGroup:    {"là mọi người vắng", "everybody who is absent"},
+}

@@ -3,9 +3,11 @@ package text
 import (
 	"strconv"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 )
 
 // Texts of the steps that create a meeting.
@@ -193,3 +195,106 @@ func DeferredItems(speaker lang.Speaker, items []*meeting.Item) string {
 	}
 	return speaker.T(lang.Text{"Chuyển từ lần họp trước: %s.", "Carried over: %s."}, strings.Join(names, "; "))
 }
+
+// MeetingTypeKeywords maps the key of a standard meeting type to other words, in
+// both languages, that find it in the list of types.
+var MeetingTypeKeywords = map[string]lang.Text{
+	"annual": {
+		"đại hội thường niên, câu lạc bộ, cổ đông",
+		"AGM, EGM, charity, club, society, association, nonprofit, non-profit, members, shareholders, homeowners, HOA",
+	},
+	"board": {
+		"hội đồng quản trị, ban giám đốc, ban chấp hành",
+		"directors, governors, school, parish, town, club, nonprofit, non-profit, company, " +
+			"executive, staff, team, PTA, PCC, HOA",
+	},
+	"trustees":  {"quỹ từ thiện, hội đồng quản lý quỹ", "foundation, trust"},
+	"hop-chung": {"họp chung, cuộc họp khác, họp tổ, câu lạc bộ, gia đình", "school, team, club"},
+	"year-end":  {"cụm thi đua, khối thi đua, cuối năm, bình xét", "annual review, awards"},
+	"mid-year":  {"cụm thi đua, khối thi đua, sáu tháng, giữa năm", "half-year review"},
+	"pledge":    {"cụm thi đua, khối thi đua, phát động, đầu năm", "commitment"},
+	"general":   {"cuộc họp khác, hội thảo", "other"},
+	"hoi-dong":  {"xét khen thưởng, bình xét", "honours"},
+	"can-bo":    {"viên chức, người lao động", "employees, civil servants"},
+	"dai-hoi":   {"hiệp hội, chi hội, nhiệm kỳ", "delegates"},
+
+	"cong-doan":      {"đoàn viên, nhiệm kỳ", "delegates"},
+	"giao-ban-thang": {"hằng tháng, hàng tháng, họp cơ quan, họp phòng", "department"},
+	"giao-ban":       {"hằng tuần, hàng tuần, họp cơ quan, họp phòng", "department"},
+	"xep-loai":       {"đánh giá, kiểm điểm, cán bộ, công chức, viên chức, cuối năm", "appraisal, rating, performance"},
+	"chi-bo":         {"đảng viên, sinh hoạt, kiểm điểm, đánh giá, xếp loại", "branch, grading, rating"},
+}
+
+// Texts for preparing the agenda.
+var (
+	AgendaEditKeys = lang.Text{
+		"Ctrl+E sửa · + thêm · Del xóa · Ctrl+↑↓ đổi chỗ · hoặc dán cả nghị trình",
+		"Ctrl+E edit · + add · Del remove · Ctrl+↑↓ move · or paste a whole agenda",
+	}
+	TextFileFailed = lang.Text{"Không dùng được tệp", "The file could not be used"}
+	AgendaResume   = lang.Text{"mở nghị trình đang soạn dở", "resume the unsaved agenda"}
+	ToReview       = lang.Text{"Cần xem lại: %s", "To review: %s"}
+)
+
+// appointedTexts maps a role to the message that reports who has it.
+var appointedTexts = map[meeting.Role]lang.Text{
+	meeting.Chair:     {"Chủ trì là %s.", "%s will chair."},
+	meeting.Secretary: {"Thư ký là %s.", "%s will take the minutes."},
+}
+
+// DescribeOfficerAppointments returns one sentence for each appointment of an
+// officer, such as the chair or the secretary. Each sentence names the person
+// and the role. Event payloads that are not appointments are skipped.
+func DescribeOfficerAppointments(l lang.Lang, payloads []meeting.Body) (sentences []string) {
+	for _, body := range payloads {
+		if b, ok := body.(meeting.OfficerAdded); ok {
+			sentences = append(sentences, appointedTexts[b.Role].In(l, b.Person.Name))
+		}
+	}
+	return sentences
+}
+
+// Texts about the date of the next meeting.
+var (
+	NextDateName  = lang.Text{"ngày họp lần sau", "date to meet again"}
+	NextDateLabel = lang.Text{"Ngày, giờ", "Date and time"}
+	NextDateHint  = lang.Text{
+		"Như %s; có thể thêm giờ, hoặc ghi bằng lời.", "Such as %s, with a time if you like, or in words.",
+	}
+	NextDateWords   = lang.Text{"Không phải một ngày; in đúng như đã gõ.", "Not a date, so it is printed as typed."}
+	NextDateInWords = lang.Text{"Lần họp sau: %s.", "Next meeting: %s."}
+	NextDateAsk     = lang.Text{
+		"Lần sau họp ngày nào? Nếu đã định, gõ ngày ấy, như %s.",
+		"When will you meet again? If agreed, type the date, such as %s.",
+	}
+	NextDateIs = lang.Text{"Lần họp sau: %s.", "You meet again on %s."}
+)
+
+// ParseNextDate parses s as the date of the next meeting, with an optional time
+// of day. The date must be on a later day than start, when the current meeting
+// starts. A date without a year means its next occurrence.
+//
+// Words such as "in 2 months" are kept as typed. Empty input gives the zero
+// NextDate.
+func ParseNextDate(locale meeting.Locale, s string, start time.Time) (meeting.NextDate, error) {
+	near := start.AddDate(0, 0, recentDays) // ParseDate looks back by this many days
+	day, err := ParseDate(locale, s, near)
+	next := meeting.NextDate{Date: day}
+	if _, isTimeAlone := parseTimeOfDay(s); err != nil && !isTimeAlone {
+		if t, timeErr := ParseDateTimeNear(locale, s, near); timeErr == nil {
+			next, err = meeting.NextDate{Date: t.Format(time.DateOnly), Time: t.Format(meeting.NextDateTimeLayout)}, nil
+		}
+	}
+	switch {
+	case err != nil && twoLettersPattern().MatchString(s):
+		return meeting.NextDate{Words: s}, nil
+	case err != nil:
+		return meeting.NextDate{}, err
+	case s != "" && next.Date <= start.In(locale.Zone()).Format(time.DateOnly):
+		return meeting.NextDate{}, &meeting.Refusal{Why: ErrNextDateTooEarly, Details: []any{s}}
+	}
+	return next, nil
+}
+
+// twoLettersPattern matches a word, but not the "h" of a time such as "8h30".
+var twoLettersPattern = lazy.Regexp(`\pL{2}`)

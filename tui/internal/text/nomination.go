@@ -87,3 +87,89 @@ var nominationEventNames = map[string]lang.Text{
 	"registration-ruled":   {"tư cách đăng ký thi đua", "entry's status changed"},
 	"registration-removed": {"xóa đăng ký thi đua", "entry deleted"},
 }
+
+// Texts for putting the names on a graded ballot into groups.
+var (
+	NomineeGroupSet  = lang.Text{"chia nhóm các tên trên phiếu", "put names in a group"}
+	NomineeGroupName = lang.Text{"Tên nhóm", "Group"}
+	NomineeGroupHint = lang.Text{
+		"Giới hạn mức cao nhất tính riêng cho từng nhóm.", "A limit on the top level applies to each group separately.",
+	}
+	NomineeGroupRole     = lang.Text{"Kết quả bỏ phiếu", "The vote"}
+	NomineeGroupDecides  = lang.Text{"quyết định mức xếp loại", "decides their levels"}
+	NomineeGroupProposes = lang.Text{"chỉ là đề nghị lên cấp trên", "only proposes their levels"}
+	NomineeGroupNames    = lang.Text{"Những tên thuộc nhóm này", "Names in this group"}
+	NomineeGroupCurrent  = lang.Text{"Đang thuộc nhóm “%s”.", "Currently in the group “%s”."}
+	NomineeGroupRemoved  = lang.Text{"bỏ nhóm", "group removed"}
+)
+
+// Texts about offices that are declined or already held, and about ballot
+// papers with an option to choose nobody.
+var (
+	Decline      = lang.Text{"người trúng cử từ chối, không nhận: %s", "a winner declines: %s"}
+	DeclineShort = lang.Text{"không nhận", "decline"}
+	DeclineWho   = lang.Text{"Người không nhận", "Declined by"}
+	DeclineThen  = lang.Text{"Vị trí này", "The seat"}
+	DeclineHint  = lang.Text{
+		"Theo điều lệ, quy chế. Những người khác vẫn trúng cử.",
+		"Follow your own rules. The other winners stay elected.",
+	}
+	AlreadyElected = lang.Text{"đã được bầu: %s", "is already elected: %s"}
+	NobodySet      = lang.Text{"dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”"}
+	NobodyLabel    = lang.Text{"Dòng cuối phiếu", "Below the names"}
+	NobodyHint     = lang.Text{
+		"Phải nhiều phiếu hơn dòng này mới được chọn.", "To win, a candidate needs more votes than this option.",
+	}
+	MethodSet = lang.Text{
+		"hình thức: từng phiếu, số tổng hợp, giơ tay", "voting method: one by one, totals or hands",
+	}
+	MarkingSet = lang.Text{
+		"cách ghi phiếu: đánh dấu, gạch tên, xếp mức, xếp thứ tự",
+		"how voters mark: tick boxes, strike out names, grade or rank",
+	}
+	MarkingLabel = lang.Text{"Cách ghi phiếu", "Marking"}
+	NobodyNone   = lang.Text{"không có", "nothing"}
+	RoomReopened = lang.Text{"Mở lại danh sách đề cử", "Nominations are open again"}
+	NobodyStands = lang.Text{"phiếu có dòng “%s”", "includes “%s”"}
+	NobodyWon    = lang.Text{"Dòng “%s” thắng.", "“%s” won."}
+	Rejected     = lang.Text{"Không còn ai nhiều phiếu hơn “%s”.", "No remaining candidate has more votes than “%s”."}
+)
+
+// Successions describes what happens to a seat that its winner declines.
+var Successions = map[meeting.Succession]lang.Text{
+	meeting.NextInVotes: {"lấy người liền kề", "goes to the runner-up"},
+	meeting.NewBallot:   {"bầu lại", "goes to a new election"},
+	meeting.StaysOpen:   {"để trống", "stays unfilled"},
+}
+
+// Texts of the commands that postpone an election and cancel that.
+var (
+	ElectionPostpone      = lang.Text{"hoãn bầu cử", "postpone an election"}
+	ElectionResume        = lang.Text{"thôi hoãn: %s", "cancel the postponement: %s"}
+	PostponementRecorded  = lang.Text{"Đã ghi việc hoãn ở mục “%s”.", "The postponement is minuted under “%s”."}
+	PostponementMinuted   = lang.Text{"Đã ghi việc hoãn vào biên bản.", "The postponement is minuted."}
+	PostponedElection     = lang.Text{"Cuộc bầu cử", "Election"}
+	AllRemainingElections = lang.Text{"tất cả các cuộc còn lại", "all that remain"}
+	PostponementHint      = lang.Text{
+		"Có thể để trống. Biên bản sẽ ghi việc hoãn và lý do.",
+		"Optional. The minutes report the postponement and this reason.",
+	}
+)
+
+// ListPostponed is the status of the list of candidates for a postponed election.
+var ListPostponed = lang.Text{"đã hoãn bầu cử", "election postponed"}
+
+// Texts for an election in which nobody stood.
+var (
+	NobodyStood       = lang.Text{"không có ai ứng cử", "nobody stood"}
+	NobodyStoodRemove = lang.Text{"bỏ ghi “không có ai ứng cử”", "remove “nobody stood”"}
+	NobodyStoodTip    = lang.Text{"Không có ai ứng cử? Nhấn - để ghi lại.", "Nobody stood? Press - to record that."}
+)
+
+// Texts for a motion that was amended in words that were not recorded.
+var (
+	AmendedLabel  = lang.Text{"Sửa đổi", "Amendment"}
+	AsAmended     = lang.Text{"có sửa đổi", "as amended"}
+	AmendedAdd    = lang.Text{"ghi “có sửa đổi”, không kèm nội dung sửa", "add “as amended”, without the amendment"}
+	AmendedRemove = lang.Text{"bỏ ghi “có sửa đổi”", "remove “as amended”"}
+)

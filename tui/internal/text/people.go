@@ -1,6 +1,8 @@
 package text
 
 import (
+	"errors"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 )
@@ -193,4 +195,76 @@ var speechEventNames = map[string]lang.Text{
 	"speech-withdrawn": {"thôi phát biểu", "speaker withdrew"},
 	"speech-added":     {"ghi bổ sung phát biểu", "speech added"},
 	"speech-noted":     {"ghi nội dung phát biểu", "speech noted"},
+}
+
+// Texts for the other members who have the name of a person at the door.
+var (
+	DoorNamesakesCame = lang.Text{"%s có đứng tên cả những dòng này không?", "Is %s also here for these?"}
+	DoorNamesakesLeft = lang.Text{"%s có ra về với cả những dòng này không?", "%s has left. Mark these as left too?"}
+	DoorNoNamesake    = lang.Text{"Không, để nguyên", "No, leave them as they are"}
+	DoorAllNamesakes  = lang.Text{"Có, tất cả các dòng dưới đây", "Yes, all of these"}
+	DoorNamesakeHint  = lang.Text{
+		"Hãy hỏi lại: có thể là người khác trùng tên.", "Ask them: someone else may have the same name.",
+	}
+	DoorRegisteredCards = lang.Text{"Đã đăng ký %s: các thẻ số %s; cộng %s.", "Registered %s: cards %s; %s in all."}
+)
+
+// The honorifics that Vietnamese documents use most.
+const (
+	Comrade = "đồng chí"
+	Mr      = "ông"
+	Ms      = "bà"
+)
+
+// Texts for choosing the honorifics of people who have none.
+var (
+	DueHonorifics     = lang.Text{"Chọn cách xưng hô trong biên bản", "Choose how the minutes address people"}
+	MissingHonorifics = lang.Text{"%d người chưa có xưng hô", "%d name(s) without an honorific"}
+	HonorificsTitle   = lang.Text{
+		"%d người chưa có xưng hô. Biên bản ghi thế nào?", "%d name(s) without an honorific. What should the minutes say?",
+	}
+	HonorificsComrades  = lang.Text{"Gọi mọi người là đồng chí", "Address everyone as comrade"}
+	HonorificsEach      = lang.Text{"Chọn ông, bà cho từng người", "Choose an honorific for each person"}
+	HonorificsNone      = lang.Text{"Chỉ ghi họ tên của mọi người", "Use names only, for everyone"}
+	HonorificsAsEntered = lang.Text{"Để như đã nhập", "Leave the names as entered"}
+	HonorificExample    = lang.Text{"Ví dụ: %s", "Example: %s"}
+	HonorificUnchosen   = lang.Text{"chưa chọn", "not chosen"}
+)
+
+// Texts about declared interests, and about members who join or resign.
+var (
+	InterestName   = lang.Text{"báo có lợi ích liên quan", "declare an interest"}
+	InterestItem   = lang.Text{"Ở nội dung", "Agenda item"}
+	InterestPart   = lang.Text{"Trong lúc đó", "Participation"}
+	InterestStays  = lang.Text{"ở lại, không biểu quyết", "stays but does not vote"}
+	InterestLeaves = lang.Text{"rời phòng họp", "leaves the room"}
+	InterestOver   = lang.Text{"xong việc ấy, tham gia trở lại", "takes part again"}
+	InterestNature = lang.Text{"Lợi ích gì", "Nature of interest"}
+	InterestPaper  = lang.Text{"Phiếu đã phát thì thu lại.", "Collect any ballot paper issued to them."}
+	InterestStatus = lang.Text{"có lợi ích", "interest"}
+	InterestOf     = lang.Text{"Không tham gia do có lợi ích liên quan: %s", "Not voting because of an interest: %s"}
+	InterestsOff   = lang.Text{"; không tính %d có lợi ích liên quan", "; not counting %d with an interest"}
+	ForMinutes     = lang.Text{"Ghi vào biên bản; có thể để trống.", "Optional. Appears in the minutes."}
+	MemberResign   = lang.Text{"ghi thôi làm thành viên", "record that a member resigns"}
+	ResignHint     = lang.Text{
+		"Thôi hẳn, kể từ bây giờ. Lý do có thể để trống.", "Takes effect now. The reason is optional.",
+	}
+	JoinsHow      = lang.Text{"Từ bây giờ", "From now on"}
+	JoinsStatus   = lang.Text{"Điểm danh", "Attendance"}
+	QuorumWhy     = lang.Text{"Lý do đổi", "Reason for change"}
+	QuorumWhyHint = lang.Text{
+		"Đang họp, nên lý do được ghi vào biên bản.", "The meeting has opened, so the reason appears in the minutes.",
+	}
+)
+
+// ErrQuorum reports input that is not a valid quorum.
+var ErrQuorum = errors.New("not a quorum")
+
+// Passages holds the label for each way in which a membership begins or ends,
+// such as "co-opted" or "resigned".
+var Passages = map[meeting.Passage]lang.Text{
+	meeting.Joined:   {"là thành viên", "a member"},
+	meeting.CoOpted:  {"được bổ sung", "co-opted"},
+	meeting.Admitted: {"được kết nạp", "admitted"},
+	meeting.Resigned: {"đã thôi", "resigned"},
 }

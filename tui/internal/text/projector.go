@@ -66,3 +66,127 @@ var (
 			"3. Drag that window to the projector and make it full screen.",
 	}
 )
+
+// Texts for the choice of whether a mirrored projector shows what the secretary writes.
+var (
+	ProjectorMirrorWriting     = lang.Text{"Lặp lại, phòng thấy chữ đang soạn", "Mirrors it and shows my writing"}
+	ProjectorMirrorWritingNote = lang.Text{
+		"Vài dòng biên bản đang soạn hiện dưới hình chiếu, cả phòng đọc được. Ghi riêng và nội dung họp kín vẫn ẩn.",
+		"A few lines of the editor appear below the slide, for all to read. Private notes and confidential items stay hidden.",
+	}
+	ProjectorUseWriting = lang.Text{
+		"cho phòng thấy chữ đang soạn, máy chiếu lặp lại màn hình", "let the room see my writing on a mirrored projector",
+	}
+	WritingAsk   = lang.Text{"Cho phòng thấy chữ bạn đang soạn không?", "May the room see your writing?"}
+	WritingNo    = lang.Text{"Không, ẩn chữ đang soạn", "No, hide my writing"}
+	WritingYes   = lang.Text{"Có, cho phòng thấy", "Yes, show my writing"}
+	WritingShow  = lang.Text{"cho phòng thấy chữ đang soạn", "let the room see my writing"}
+	WritingHide  = lang.Text{"ẩn chữ đang soạn với phòng", "hide my writing from the room"}
+	WritingShown = lang.Text{
+		"Phòng thấy chữ bạn soạn, trừ ghi riêng và nội dung họp kín.",
+		"The room sees your writing, except private notes and confidential items.",
+	}
+	WritingHidden        = lang.Text{"Phòng không thấy chữ bạn soạn.", "The room does not see your writing."}
+	WritingHiddenPassage = lang.Text{"(đoạn này không chiếu)", "(this passage is not shown)"}
+)
+
+// The slide that tests a projector.
+var (
+	TestSlideName    = lang.Text{"chiếu hình thử", "show the test slide"}
+	TestSlideHeading = lang.Text{"Hình chiếu thử", "Test slide"}
+	TestSlideRows    = []lang.Text{
+		{"Nét chữ liền", "Solid letters"}, {"Dấu rõ: ẫ ệ ở ự", "Readable accents"}, {"Số dễ đọc", "Clear figures"},
+	}
+	TestSlideDetail = lang.Text{"Cuối phòng có đọc được không?", "Can the back row read this?"}
+)
+
+// The choice between real type and block letters.
+var (
+	UseBlockLetters = lang.Text{"dùng chữ khối", "use block letters"}
+	UseRealType     = lang.Text{"dùng chữ nét", "use real type"}
+	TestSlideKeep   = lang.Text{"dùng kiểu chữ này", "keep these letters"}
+	InRealType      = lang.Text{
+		"Hình chiếu dùng chữ nét. Nếu hình trống hoặc vỡ, nhấn Tab để dùng chữ khối.",
+		"Slides use real type. If the slide is blank or broken, press Tab for block letters.",
+	}
+	InBlockLetters = lang.Text{
+		"Hình chiếu dùng chữ khối. Nhấn Tab để trở lại chữ nét.",
+		"Slides use block letters. Press Tab to return to real type.",
+	}
+	NoRealType = lang.Text{
+		"Cửa sổ này không hiện được ảnh nên tên dài, danh sách và trang văn bản có chữ nhỏ. " +
+			"Chiếu bằng trình duyệt trên màn hình thứ hai sẽ rõ hơn: trong hội nghị, nhấn F2 và gõ “màn hình thứ hai”.",
+		"This terminal cannot show images, so long names, lists and pages of text have small letters. " +
+			"A second screen with the browser page is better: in a meeting, press F2 and type “second screen”.",
+	}
+	ProjectorMirrorSmallNote = lang.Text{
+		"Ghi chép được che đi. Cửa sổ này không hiện được ảnh nên tên dài và văn bản có chữ nhỏ: " +
+			"nên chọn “Màn hình thứ hai” để chiếu bằng trình duyệt.",
+		"Your notes are hidden. This terminal has no images, so long names and texts are small: " +
+			"“Second screen”, with the browser page, is better here.",
+	}
+	PreferSecondScreen = lang.Text{
+		"Tên dài và văn bản sẽ nhỏ. Chiếu bằng trình duyệt rõ hơn: nhấn F2, gõ “màn hình thứ hai”.",
+		"Long names and texts are small. The browser is better: press F2, type “second screen”.",
+	}
+	CardSlideKeys = lang.Text{
+		"Space: giao diện khác · PgUp: bảng thử · Esc: đóng", "Space: next theme · PgUp: test card · Esc: close",
+	}
+)
+
+// Texts of the projector test card.
+var (
+	CardTitle = lang.Text{"BẢNG THỬ MÀN HÌNH", "TEST CARD"}
+	CardKeys  = lang.Text{
+		"Space: giao diện khác · PgDn: hình chiếu thử · Esc: đóng", "Space: next theme · PgDn: test slide · Esc: close",
+	}
+	CardLetters = lang.Text{"mỗi chữ một ô, dấu không bị cắt", "one letter per cell, no accents cut off"}
+	CardBars    = lang.Text{"thanh liền nhau, không có khe", "bars without gaps"}
+	CardColours = lang.Text{"đọc được từ cuối phòng", "legible from the back of the room"}
+	CardRoom    = lang.Text{
+		"chữ lớn cho phòng họp: nét liền, dấu rõ", "room view letters: no gaps, clear accents",
+	}
+	CardSample = lang.Text{"Đã thông qua", "It is carried"}
+	CardSize   = lang.Text{"Kích thước: %d×%d ô", "Size: %d×%d cells"}
+	CardGood   = lang.Text{
+		" ✓ đủ. Chiếu màn hình của thư ký: phóng to chữ (Ctrl\u00a0và\u00a0+) đến khoảng 120×33. " +
+			"Cửa sổ riêng của phòng: mở toàn màn hình, chữ nhỏ, khoảng 200×50.",
+		" ✓ enough. Projecting your own screen: enlarge the font (Ctrl\u00a0and\u00a0+) to about 120×33. " +
+			"The room’s own window: full screen, small font, about 200×50.",
+	}
+	CardSmall = lang.Text{
+		" ! chật: nên có 80×24, thu nhỏ phông chữ (Ctrl\u00a0và\u00a0−).",
+		" ! small: 80×24 is better. Reduce the font size (Ctrl\u00a0and\u00a0−).",
+	}
+	CardTooSmall = lang.Text{
+		" ✗ nhỏ quá: cần ít nhất %d×%d, thu nhỏ phông chữ (Ctrl\u00a0và\u00a0−).",
+		" ✗ too small: %d×%d is the minimum. Reduce the font size (Ctrl\u00a0and\u00a0−).",
+	}
+	CardTheme      = lang.Text{"Giao diện: %s", "Theme: %s"}
+	CardContrast   = lang.Text{"tương phản ít nhất %s : 1", "contrast at least %s : 1"}
+	CardFull       = lang.Text{"đủ màu", "full colour"}
+	CardIndexed    = lang.Text{"256 màu", "256 colours"}
+	CardBecame     = lang.Text{"%s, tự chọn theo cửa sổ", "%s, matching the terminal"}
+	CardOwnColours = lang.Text{"tương phản do cửa sổ quyết định", "contrast depends on the terminal"}
+	CardSixteen    = lang.Text{"16 màu", "16 colours"}
+	CardNone       = lang.Text{
+		"không màu: chỗ chọn và nhãn hiện đảo màu", "no colours: selection and badges are inverted",
+	}
+	CardWaiting = lang.Text{"Độ trễ: đang đo…", "Latency: measuring…"}
+	CardLatency = lang.Text{
+		"Độ trễ của cửa sổ: %s ms (trung vị 5 lần đo)", "Terminal latency: %s ms (median of 5)",
+	}
+	CardSlow = lang.Text{
+		"(chậm: chạy trên máy này thay vì qua mạng)", "(slow: run thuky on this computer, not over a network)",
+	}
+	CardTitleStyle = lang.Text{"Tiêu đề", "Title"}
+	CardText       = lang.Text{"nội dung", "text"}
+	CardStrong     = lang.Text{"nhấn mạnh", "emphasis"}
+	CardDim        = lang.Text{"phụ", "secondary"}
+	CardKey        = lang.Text{"phím", "key"}
+	CardGoodStyle  = lang.Text{"✓ đạt", "✓ passes"}
+	CardWarn       = lang.Text{"= chú ý", "= warning"}
+	CardBad        = lang.Text{"✗ không hợp lệ", "✗ invalid"}
+	CardSelected   = lang.Text{"▸ dòng đang chọn", "▸ selected row"}
+	CardBadge      = lang.Text{"DIỄN TẬP", "REHEARSAL"}
+)

@@ -97,3 +97,139 @@ var SpoilReasons = []lang.Text{
 	{"gạch xóa, không rõ ý kiến", "unclear"},
 	{"ghi thêm tên ngoài danh sách", "other names written in"},
 }
+
+// Texts for a ballot paper that has a box for "against".
+var (
+	MotionPaperHint = lang.Text{
+		"gõ số dòng nếu đồng ý, dấu - nếu không đồng ý", "type the line's number if for, or - if against",
+	}
+	MotionPaperUnmarked = lang.Text{
+		"Phiếu số %d không đánh dấu ô nào. Ghi là phiếu trắng? Nếu phiếu không đồng ý tất cả, nhấn Ctrl+A.",
+		"Ballot paper %d has no marks. Record it as blank? If it is against on every line, press Ctrl+A.",
+	}
+	PileUntypedHint = lang.Text{
+		"Gõ số các tên đồng ý. Tên khác là không đồng ý; tên để trống thì thêm dấu chấm, như 1 2 3.",
+		"Type the numbers marked for. The rest are against. For a blank name, add a full stop, as in 1 2 3.",
+	}
+	PileMotionsHint = lang.Text{
+		"Gõ số các dòng tán thành; dòng không tán thành thì thêm dấu -, như 1 2 3-. Dòng khác là không ý kiến.",
+		"Type the lines marked for. Add - to a line marked against, as in 1 2 3-. The rest abstain.",
+	}
+	TotalsAgainstHint = lang.Text{
+		"Gõ số đồng ý, không đồng ý, không đánh dấu, như 9 3 1. Nếu chỉ gõ một số, các phiếu có đánh dấu còn lại là không đồng ý.",
+		"Type the votes for, against and unmarked, such as 9 3 1. With one number, the other marked ballot papers are against.",
+	}
+	TotalsAgainstNeeded = lang.Text{
+		"Chưa có số không tán thành. Hãy gõ số đó sau số tán thành, kể cả khi là 0.",
+		"The votes against are missing. Type them after the votes for, even if they are 0.",
+	}
+)
+
+// Texts about a combined ballot paper, which holds several votes.
+var (
+	CombinedPaperChoose  = lang.Text{"phiếu chung cho nhiều nội dung", "one ballot paper for several votes"}
+	CombinedPaperWhich   = lang.Text{"Nội dung nào ghi chung một phiếu?", "Which votes share the ballot paper?"}
+	CombinedPaperHeading = lang.Text{"Phiếu chung cho %d nội dung", "Combined ballot paper for %d votes"}
+	CombinedPaperAlone   = lang.Text{"Chỉ %s", "Only %s"}
+	CombinedPaperLabel   = lang.Text{"Lá phiếu", "Ballot paper"}
+	CombinedPaperVoters  = lang.Text{"%d đơn vị thành viên, %d có mặt.", "%d member(s), %d present."}
+	CombinedPaperOrOwn   = map[bool]lang.Text{
+		true: {"ghi trên phiếu chung", "on the combined ballot paper"}, false: {
+			"bỏ phiếu riêng", "voted on separately",
+		},
+	}
+	DueCombinedPaper = lang.Text{"Bỏ phiếu chung cho %d nội dung", "Open %d votes on one ballot paper"}
+)
+
+// Texts for the types of ballot paper that do not count votes for and against.
+var (
+	RuleProposal   = lang.Text{"đề xuất", "suggested"}
+	RuleIsProposal = lang.Text{
+		"thể lệ đề xuất, chưa thấy quy định chung; cần thống nhất trước khi bỏ phiếu",
+		"a suggested rule, not an official one; agree on it before the vote",
+	}
+
+	RoundReadyToRate = lang.Text{"sẵn sàng: %d tên", "ready: %d name(s)"}
+	Rated            = lang.Text{"đã có kết quả của %d tên", "%d name(s) rated"}
+	RatedInPart      = lang.Text{"còn tên chưa xếp mức", "levels left to decide"}
+
+	MarkErase     = lang.Text{"xóa mức vừa gõ", "erase the last level"}
+	MarksComplete = lang.Text{
+		"Đã gõ đến tên cuối cùng. Nhấn Enter để ghi phiếu, hoặc Backspace để sửa.",
+		"You have reached the last name. Press Enter to record the ballot paper, or Backspace to correct it.",
+	}
+	AskStopsShort = lang.Text{
+		"Phiếu số %d chưa gõ đến tên cuối cùng. Ghi các tên chưa gõ là để trống?",
+		"You have not reached the last name on ballot paper %d. Record the rest as blank?",
+	}
+
+	LevelsDecide = lang.Text{"quyết định mức còn lại", "decide the remaining levels"}
+	LevelChange  = lang.Text{"đổi mức", "change the level"}
+	LevelHint    = lang.Text{
+		"Nhấn ← hoặc → để chọn mức mà Hội nghị quyết định.",
+		"Press ← or → to choose the level that the meeting decided.",
+	}
+	LevelReasonHint = lang.Text{"Lý do được ghi vào biên bản.", "The reason appears in the minutes."}
+	DueLevels       = lang.Text{"Quyết định mức còn lại: %s", "Decide the remaining levels: %s"}
+	MissingLevels   = lang.Text{
+		"%s còn tên chưa có mức. Hãy nhấn Enter ở màn hình 5.",
+		"%s has names without a level. Press Enter on screen 5 to decide.",
+	}
+
+	TotalsConfirm = lang.Text{"Số liệu đúng như vậy?", "Are these totals right?"}
+	TotalsCheck   = lang.Text{
+		"Có tên chưa đủ số phiếu hợp lệ. Hãy đối chiếu với biên bản của tổ kiểm phiếu.",
+		"Some names have fewer votes than there are valid ballot papers. Check the tellers' figures.",
+	}
+
+	StageHeading  = lang.Text{"Vòng %d/%d: %s", "Stage %d of %d: %s"}
+	StageNext     = lang.Text{"vòng kiểm tiếp theo", "next stage"}
+	StagePrevious = lang.Text{"vòng kiểm trước", "previous stage"}
+)
+
+// Texts about ballot papers whose numbers or names have changed.
+var (
+	StatusReprint = lang.Text{"cần in lại phiếu", "reprint ballot papers"}
+	ReprintNotice = lang.Text{
+		"Mẫu phiếu đã đổi. Nếu đã in, nhấn F7 để in lại.",
+		"Ballot paper changed. If printed, reprint with F7.",
+	}
+	ReprintNoticeFor = lang.Text{
+		"Số thứ tự hoặc tên trên phiếu đã đổi: %s. Nếu đã in phiếu, nhấn F7 để in lại.",
+		"The numbers or names on the ballot paper for %s have changed. If it is printed, press F7 to print it again.",
+	}
+)
+
+// Texts of the second count.
+var (
+	RecountAll = lang.Text{
+		"Đã kiểm lại đủ %d phiếu. Nhấn Enter để đối chiếu.", "Recounted %d ballot paper(s). Press Enter to compare.",
+	}
+	RecountBegin   = lang.Text{"kiểm phiếu lần hai", "start a second count"}
+	RecountTeller  = lang.Text{"Người kiểm lần hai", "Second teller"}
+	PapersBear     = lang.Text{"Trên phiếu", "Ballot papers"}
+	PapersLoose    = lang.Text{"không có số thứ tự", "not numbered"}
+	PapersNumbered = lang.Text{"có số thứ tự", "numbered"}
+	PapersBearHint = lang.Text{
+		"Phiếu không có số được so theo nội dung, nhập theo thứ tự nào cũng được.",
+		"You can enter unnumbered ballot papers in any order.",
+	}
+	RecountShort = lang.Text{
+		"Còn %d phiếu của lần kiểm thứ nhất chưa được nhập lại.",
+		"Still to recount: %d ballot paper(s).",
+	}
+	RecountEnd    = lang.Text{"kết thúc kiểm lần hai", "end the second count"}
+	RecountPaper  = lang.Text{"Kiểm lần hai: phiếu số %d · %s", "Second count: ballot paper %d · %s"}
+	RecountDone   = lang.Text{"Kiểm lần hai: %d phiếu, lệch %d", "Second count: %d ballot paper(s), %d different"}
+	RecountAgreed = lang.Text{"Kiểm lần hai: %d phiếu, đã thống nhất", "Second count: %d ballot paper(s), agreed"}
+	DifferHead    = lang.Text{
+		"Hai lần kiểm lệch nhau ở các phiếu sau. Nhấn Enter để thống nhất.",
+		"The counts differ on these ballot papers. Press Enter to resolve each.",
+	}
+	DifferSettle   = lang.Text{"thống nhất phiếu số %d", "resolve ballot paper %d"}
+	DifferSettleIt = lang.Text{"thống nhất phiếu", "resolve difference"}
+	DifferFirst    = lang.Text{"Lần một: %s", "First count: %s"}
+	DifferSecond   = lang.Text{"Lần hai: %s", "Second count: %s"}
+	DifferNone     = lang.Text{"không có phiếu này", "not entered"}
+	DifferBlank    = lang.Text{"không đánh dấu tên nào", "no name marked"}
+)

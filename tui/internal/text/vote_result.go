@@ -92,3 +92,152 @@ var Ways = map[meeting.Way]lang.Text{
 	meeting.ChairVote: {"phiếu của chủ trì quyết định, công khai", "the Chair's vote is disclosed and decides"},
 	meeting.LeaveOpen: {"để trống chỉ tiêu còn lại", "leave the seats unfilled"},
 }
+
+// Texts for correcting a count after its result has been declared.
+var (
+	CountCorrect      = lang.Text{"sửa số liệu kiểm phiếu", "correct the count"}
+	CountCorrectPaper = lang.Text{"Phiếu số", "Ballot paper"}
+	CountPaperHint    = lang.Text{
+		"Phiếu nhập sai là phiếu thứ mấy khi nhập. Để trống nếu muốn tìm bằng PgUp.",
+		"The ballot paper's number in the order of entry. Leave it empty to search with PgUp.",
+	}
+	CountReasonHint = lang.Text{
+		"Biên bản sẽ ghi việc sửa và lý do. Không ai biểu quyết lại.",
+		"The minutes will report the correction and its reason. Nobody votes again.",
+	}
+	StateCorrecting = lang.Text{"đang sửa số liệu", "being corrected"}
+	StateCorrected  = lang.Text{"đã công bố, đã sửa số liệu", "declared and corrected"}
+
+	CorrectionRecord   = lang.Text{"ghi số liệu đã sửa", "record the corrected count"}
+	CorrectionQuestion = lang.Text{"Ghi số liệu đã sửa?", "Record the corrected count?"}
+	DueCorrection      = lang.Text{"Ghi số liệu đã sửa: %s", "Record the corrected count: %s"}
+	DueNewResult       = lang.Text{"Công bố lại kết quả: %s", "Declare the new result: %s"}
+	OutcomeUnchanged   = lang.Text{
+		"Kết quả không thay đổi nên không cần công bố lại.",
+		"The outcome is the same, so it need not be declared again.",
+	}
+	OutcomeChanged = lang.Text{
+		"Việc sửa làm thay đổi kết quả. Chủ trì phải công bố lại.",
+		"The correction changes the outcome. The chair must declare the new result.",
+	}
+	LaterDecisionsLapse = lang.Text{
+		"Việc giải quyết bằng phiếu, thay người hoặc xếp loại nào không khớp kết quả mới sẽ hết hiệu lực.",
+		"Any tie-break, succession or decision on levels that does not fit the new result will lapse.",
+	}
+	SeatsStayOpen = lang.Text{
+		"Hội nghị đã bế mạc nên chỉ tiêu còn lại để trống. " +
+			"Hãy đưa ra lần họp sau, hoặc ghi cách giải quyết vào biên bản.",
+		"The meeting has closed, so open seats stay unfilled. " +
+			"Leave them to the next meeting, or minute how they were settled.",
+	}
+	TaskLapses = lang.Text{"Việc đã giao cho %s sẽ bị bỏ.", "The action assigned to %s will be removed."}
+
+	RoomCorrecting = lang.Text{"Đang sửa số liệu nhập sai", "A wrong entry is being corrected"}
+	RoomCorrected  = lang.Text{"Số liệu đã được sửa", "The count has been corrected"}
+)
+
+// Warnings about votes that go against a proxy's instructions.
+var (
+	PaperDisobeys = lang.Text{
+		"Phiếu của thẻ số %d (%s) khác với lời dặn của người ủy quyền (%s).",
+		"The ballot paper of card %d (%s) differs from its proxy instructions (%s).",
+	}
+	PileDisobeys = lang.Text{
+		"Thẻ số %d (%s) có lời dặn khác về “%s”: %s.", "Card %d (%s) has other proxy instructions on “%s”: %s.",
+	}
+	PileDisobeysCheck = lang.Text{
+		"Có thẻ trong xấp mang lời dặn khác. Hãy kiểm tra các tờ phiếu đó; nếu đánh dấu khác thì hủy và trừ ra.",
+		"Some cards in the pile have other proxy instructions. If they voted otherwise, cancel and leave them out.",
+	}
+	StatedDisobeys = lang.Text{"Vẫn ghi kết quả này?", "Record this result anyway?"}
+)
+
+// Texts for a lot that breaks a tie in the middle of a count.
+var (
+	LotRecord = lang.Text{"ghi kết quả bốc thăm", "record the name drawn"}
+	LotDue    = lang.Text{"Bốc thăm: %s", "Draw lots: %s"}
+	LotWait   = lang.Text{"Kiểm phiếu tạm dừng: cần bốc thăm", "The count has stopped: draw lots to continue"}
+	LotName   = lang.Text{"Tên bốc được", "Name drawn"}
+	LotBy     = lang.Text{"Người bốc thăm", "Drawn by"}
+	LotHint   = lang.Text{
+		"Bốc thăm bằng tay trước người chứng kiến, rồi nhấn ← hoặc → để chọn tên.",
+		"Draw the lot by hand before witnesses, then press ← or → to choose the name.",
+	}
+)
+
+// Results without figures.
+var (
+	StateResult     = lang.Text{"ghi kết quả không có số liệu", "record a result without figures"}
+	StateWinners    = lang.Text{"ghi tên được chọn, không có số liệu", "name the winners without figures"}
+	StateWinnersTip = lang.Text{
+		"Không bỏ phiếu, hoặc không có số phiếu? Nhấn = để ghi tên được chọn.",
+		"No ballot, or no figures? Press = to name the winners.",
+	}
+	StatedWordingTip = lang.Text{
+		"Chỉ thống nhất, không biểu quyết? Nhấn F5 lần nữa.", "Simply agreed, with no vote? Press F5 again.",
+	}
+	StatedKey     = lang.Text{"chỉ ghi kết quả", "result only"}
+	StatedRecords = lang.Text{
+		"Enter ghi kết quả này, không kèm số phiếu. Ctrl+Z hoàn tác.",
+		"Enter records this result, with no count. Ctrl+Z undoes it.",
+	}
+	DueDecide     = lang.Text{"Ghi kết quả: %s", "Record the result: %s"}
+	DecideByVote  = lang.Text{"Nhập số phiếu: %s", "Enter the figures: %s"}
+	StatedMethod  = lang.Text{"chỉ ghi kết quả, không có số liệu", "result only, without figures"}
+	StatedKeyHint = lang.Text{"Để chỉ ghi kết quả, hãy nhấn F5.", "To record only the result, press F5."}
+	StatedWord    = lang.Text{"Kết quả", "Result"}
+	StatedHint    = lang.Text{
+		"Biên bản không ghi số phiếu.", "The minutes will give no count.",
+	}
+	StatedAssent      = lang.Text{"Ý kiến chung", "Support"}
+	StatedBy          = lang.Text{"Hình thức", "Decided by"}
+	StatedWinners     = lang.Text{"Được chọn", "Winners"}
+	ChecksTooMany     = lang.Text{"Chỉ được chọn tối đa %d. Hãy bỏ bớt.", "You can tick at most %d. Untick some."}
+	NotStated         = lang.Text{"không ghi", "not stated"}
+	ByAgreement       = lang.Text{"thống nhất", "by agreement"}
+	StatedWinnersHint = lang.Text{"Mỗi dòng một tên.", "Type one name on each line."}
+	StatedTooMany     = lang.Text{
+		"Chỉ có %d chỉ tiêu. Hãy bỏ bớt tên.", "There are only %d seat(s). Remove some names.",
+	}
+
+	SecondedLabel  = lang.Text{"Đề xuất, tán thành", "Seconding"}
+	SecondedNote   = lang.Text{"có người đề xuất và tán thành", "proposed and seconded"}
+	SecondedRemove = lang.Text{"bỏ ghi “có người đề xuất và tán thành”", "remove “proposed and seconded”"}
+)
+
+// Assents holds the labels for how much support a motion had if its votes were
+// not counted, such as "unanimously".
+var Assents = map[meeting.Assent]lang.Text{
+	"":                    NotStated,
+	meeting.NobodyAgainst: {"không ai phản đối", "with nobody against"},
+	meeting.Unanimous:     {"nhất trí", "unanimously"},
+}
+
+// StatedMethods holds the labels for how a motion was decided if its votes were
+// not counted, such as "a show of hands".
+var StatedMethods = map[meeting.StatedMethod]lang.Text{
+	"":              NotStated,
+	meeting.ByHands: {"giơ tay", "a show of hands"},
+	meeting.ByVote:  {"biểu quyết", "a vote"},
+
+	meeting.ByBallot:  {"bỏ phiếu", "a ballot"},
+	meeting.ByRanking: {"bỏ phiếu xếp thứ tự ưu tiên", "a ranked ballot"},
+}
+
+// Dropping the winners of one office from the other lists.
+var (
+	DropWinners     = lang.Text{"rút khỏi các danh sách khác", "drop from the other lists"}
+	DropWinnersHere = lang.Text{"rút người đã trúng cử", "drop those already elected"}
+	TookOtherPost   = lang.Text{"đã nhận chức danh khác", "took another post"}
+)
+
+// The verb of a recommendation.
+var (
+	VerbChoose = lang.Text{"ghi lời đề nghị: tặng, công nhận", "choose the verb of the recommendation"}
+	VerbLabel  = lang.Text{"Lời đề nghị", "Verb"}
+	VerbHint   = lang.Text{
+		"Ví dụ: đề nghị công nhận, xếp loại. Để trống: đề nghị tặng.",
+		"For example, recommends or chooses. Leave it empty for the usual wording.",
+	}
+	VerbAndSubject = lang.Text{"%s %s", "%s: %s"}
+)

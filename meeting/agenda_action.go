@@ -1,0 +1,405 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+)
+
+// NewDirective holds the details of an action (ý kiến chỉ đạo): work that is
+// assigned at a meeting and tracked until it is done.
+type NewDirective struct {
+	ID    ID     `json:"id"`
+	By    string `json:"by"` // who assigned it
+	Text  string `json:"text"`
+	Owner string `json:"owner"` // the person or member responsible
+	Due   string `json:"due"`   // a YYYY-MM-DD date, free text ("Quý I năm 2021"), or empty
+}
+
+// Directive is an action (work assigned to someone) and its status. It may be
+// an instruction given at the meeting, a commitment in the members' joint
+// pledge, or the work that carries out a decision. Any of these may have been
+// carried over from an earlier meeting.
+type Directive struct {
+	NewDirective
+	Item   ID // the agenda item during which it was assigned; see Own
+	At     time.Time
+	Done   bool
+	Origin string // the earlier meeting that it comes from; empty for this meeting
+	Pledge bool   // it is a commitment in the pledge
+
+	Decision ID     // the decision that it carries out; see TaskGiven
+	With     string // the owner's assistant
+	Mentions Mentions
+}
+
+// DirectiveGiven records a new action: work that is assigned to someone.
+// Version 1 of the event lacks the With field.
+type DirectiveGiven struct {
+	NewDirective
+	With string `json:"with,omitempty"`
+}
+
+// DirectiveChanged changes the text, owner, assistant or due date of an action
+// (assigned work). Version 1 of the event lacks the With field.
+type DirectiveChanged struct {
+	NewDirective
+	With string `json:"with,omitempty"`
+}
+
+// DirectiveDone marks an action as done or not done.
+type DirectiveDone struct {
+	Directive ID   `json:"directive"`
+	Done      bool `json:"done"`
+}
+
+// DirectiveStruck removes an action that was recorded by mistake.
+type DirectiveStruck struct {
+	Directive ID `json:"directive"`
+}
+
+var (
+	_ = registerEvent[DirectiveGiven]("directive-given/2")
+	_ = registerEvent[DirectiveChanged]("directive-changed/2")
+	_ = registerEvent[DirectiveDone]()
+	_ = registerEvent[DirectiveStruck]()
+)
+
+func (m *Meeting) findAction(id ID) *Directive { return findByID(m.Directives, id) }
+
+func (n NewDirective) check() error { return checkNotBlank(n.Text) }
+
+// Kind returns the name and version of the event in the record.
+func (b DirectiveGiven) Kind() string { return versionedKind("directive-given", b.With != "") }
+
+func (b DirectiveGiven) check(m *Meeting, at time.Time) error {
+	return firstError(m.checkBegun(at), m.checkNewID(b.ID), b.NewDirective.check())
+}
+
+func (b DirectiveGiven) apply(m *Meeting, e Event) {
+	m.Directives = append(m.Directives,
+		&Directive{NewDirective: b.NewDirective, With: b.With, Item: m.currentItemID(), At: e.Occurred})
+}
+
+// Kind returns the name and version of the event in the record.
+func (b DirectiveChanged) Kind() string { return versionedKind("directive-changed", b.With != "") }
+
+func (b DirectiveChanged) check(m *Meeting, _ time.Time) error {
+	d, err := requireByID(m.Directives, b.ID)
+	if err != nil {
+		return err
+	}
+	return firstError(
+		refuseIf(d.Decision != "", ErrOfDecision),
+		b.NewDirective.check(),
+		refuseIf(d.NewDirective == b.NewDirective && d.With == b.With, ErrNoChange),
+	)
+}
+
+func (b DirectiveChanged) apply(m *Meeting, _ Event) {
+	d := m.findAction(b.ID)
+	d.Mentions = Mentions{Owner: d.Mentions.Owner && d.Owner == b.Owner, Due: d.Mentions.Due && d.Due == b.Due}
+	d.NewDirective, d.With = b.NewDirective, b.With
+}
+
+// Kind returns the name and version of the event in the record.
+func (DirectiveDone) Kind() string { return "directive-done/1" }
+
+func (b DirectiveDone) check(m *Meeting, _ time.Time) error {
+	d, err := requireByID(m.Directives, b.Directive)
+	if err != nil {
+		return err
+	}
+	return refuseIf(d.Done == b.Done, ErrNoChange)
+}
+
+func (b DirectiveDone) apply(m *Meeting, _ Event) { m.findAction(b.Directive).Done = b.Done }
+
+// Kind returns the name and version of the event in the record.
+func (DirectiveStruck) Kind() string { return "directive-struck/1" }
+
+func (b DirectiveStruck) check(m *Meeting, _ time.Time) error {
+	return errorOf(requireByID(m.Directives, b.Directive))
+}
+
+func (b DirectiveStruck) apply(m *Meeting, _ Event) {
+	m.Directives = removeByID(m.Directives, b.Directive)
+}
+
+// TaskGiven assigns the action that carries out a decision (giao việc), with
+// its owner, assistant and due date. A later TaskGiven for the same decision
+// replaces the earlier one.
+type TaskGiven struct {
+	ID       ID     `json:"id"`
+	Decision ID     `json:"decision"`
+	Owner    string `json:"owner"`
+	With     string `json:"with"`
+	Due      string `json:"due"` // in the same form as NewDirective.Due
+}
+
+var _ = registerEvent[TaskGiven]()
+
+// Task returns the action that carries out the given decision, or nil if none
+// was assigned.
+func (m *Meeting) Task(decision ID) *Directive {
+	return findFunc(m.Directives, func(d *Directive) bool { return decision != "" && d.Decision == decision })
+}
+
+// actionTextForDecision returns the text of an action that would carry out d:
+// the carried motion or the decision's own text. It returns "" for an election
+// or award, which assigns no work.
+func (m *Meeting) actionTextForDecision(d *Decision) string {
+	if r := m.Round(d.Round); r != nil && r.Title == "" && len(r.Verdict.Elected) > 0 {
+		return r.Subject
+	}
+	return d.Text
+}
+
+// Kind returns the name and version of the event in the record.
+func (TaskGiven) Kind() string { return "task-given/1" }
+
+func (b TaskGiven) check(m *Meeting, _ time.Time) error {
+	d, err := requireByID(m.Decisions, b.Decision)
+	if err != nil {
+		return err
+	}
+	err = firstError(
+		refuseIf(d.Struck != "", ErrStruck, d.Number),
+		refuseIf(m.actionTextForDecision(d) == "", ErrNoDuty),
+		checkNotBlank(b.Owner),
+	)
+	if err != nil {
+		return err
+	}
+	given := m.Task(b.Decision)
+	if given == nil || given.ID != b.ID {
+		return firstError(m.checkNewID(b.ID), refuseIf(given != nil, ErrTaken, b.ID))
+	}
+	return refuseIf(given.Owner == b.Owner && given.With == b.With && given.Due == b.Due, ErrNoChange)
+}
+
+func (b TaskGiven) apply(m *Meeting, _ Event) {
+	t := m.Task(b.Decision)
+	if t == nil {
+		t = &Directive{Decision: b.Decision}
+		m.Directives = append(m.Directives, t)
+	}
+	t.NewDirective = NewDirective{
+		ID: b.ID, Text: m.actionTextForDecision(m.Decision(b.Decision)), Owner: b.Owner, Due: b.Due,
+	}
+	t.With = b.With
+}
+
+// updateActionForDecision updates the text of the action that carries out d, or
+// removes the action if d has been cancelled.
+func (m *Meeting) updateActionForDecision(d *Decision) {
+	t := m.Task(d.ID)
+	switch {
+	case t == nil:
+	case d.Struck != "":
+		m.Directives = removeByID(m.Directives, t.ID)
+	default:
+		t.Text = m.actionTextForDecision(d)
+	}
+}
+
+// CarriedFollowUp is work that was assigned or pledged at an earlier meeting,
+// with its status.
+type CarriedFollowUp struct {
+	NewDirective
+	Origin string `json:"origin"` // the meeting it comes from: "Hội nghị tổng kết công tác thi đua năm 2020"
+	Done   bool   `json:"done"`
+	Pledge bool   `json:"pledge,omitempty"` // it is a commitment in the pledge
+	With   string `json:"with,omitempty"`   // the owner's assistant
+
+	Mentions Mentions `json:"mentions,omitzero"`
+}
+
+// FollowUpsCarried copies actions (assigned work) from earlier meetings to this
+// meeting. It is one event, so one undo removes them all.
+//
+// Version 1 of the event lacks the With field. Its Owner may name the assistant
+// too, as in "Ann, with Ben". Version 3 adds the Mentions field.
+type FollowUpsCarried struct {
+	FollowUps []CarriedFollowUp `json:"follow_ups"`
+}
+
+// PledgeGiven records one commitment from the members' joint pledge, so that it
+// is tracked like other assigned work, with an owner and a due date.
+type PledgeGiven struct {
+	NewDirective
+}
+
+var (
+	_ = registerEvent[FollowUpsCarried]("follow-ups-carried/2", "follow-ups-carried/3")
+	_ = registerEvent[PledgeGiven]()
+)
+
+// Own reports whether the action is an instruction given at this meeting. It
+// returns false for a carried-over action, a pledge commitment, and an action
+// that carries out a decision.
+func (d *Directive) Own() bool { return d.Origin == "" && !d.Pledge && d.Decision == "" }
+
+// Carried returns the actions carried over from earlier meetings, in the order
+// recorded.
+func (m *Meeting) Carried() []*Directive {
+	return filter(m.Directives, func(d *Directive) bool { return d.Origin != "" })
+}
+
+// FollowUps returns all actions, including pledge commitments and carried-over
+// ones. Open actions come first, and each group is in the order recorded.
+func (m *Meeting) FollowUps() []*Directive {
+	open := filter(m.Directives, func(d *Directive) bool { return !d.Done })
+	return append(open, filter(m.Directives, func(d *Directive) bool { return d.Done })...)
+}
+
+func (f CarriedFollowUp) check() error {
+	return firstError(f.NewDirective.check(), checkNotBlank(f.Origin))
+}
+
+// Kind returns the name and version of the event in the record.
+func (b FollowUpsCarried) Kind() string {
+	if slices.ContainsFunc(b.FollowUps, func(f CarriedFollowUp) bool { return f.Mentions != Mentions{} }) {
+		return "follow-ups-carried/3"
+	}
+	hasAssistant := func(f CarriedFollowUp) bool { return f.With != "" }
+	return versionedKind("follow-ups-carried", slices.ContainsFunc(b.FollowUps, hasAssistant))
+}
+
+func (b FollowUpsCarried) check(m *Meeting, _ time.Time) error {
+	if len(b.FollowUps) == 0 {
+		return refuse(ErrEmpty)
+	}
+	var added []ID
+	for _, f := range b.FollowUps {
+		if err := f.check(); err != nil {
+			return err
+		}
+		added = append(added, f.ID)
+	}
+	return m.checkNewIDs(added)
+}
+
+// apply adds the actions to the meeting. It links them to no agenda item,
+// because they were assigned at earlier meetings.
+func (b FollowUpsCarried) apply(m *Meeting, _ Event) {
+	for _, f := range b.FollowUps {
+		m.Directives = append(m.Directives, &Directive{
+			NewDirective: f.NewDirective, With: f.With, Mentions: f.Mentions, Origin: f.Origin, Pledge: f.Pledge,
+			Done: f.Done,
+		})
+	}
+}
+
+// Kind returns the name and version of the event in the record.
+func (PledgeGiven) Kind() string { return "pledge-given/1" }
+
+func (b PledgeGiven) check(m *Meeting, _ time.Time) error {
+	return firstError(m.checkNewID(b.ID), b.NewDirective.check())
+}
+
+func (b PledgeGiven) apply(m *Meeting, _ Event) {
+	m.Directives = append(m.Directives, &Directive{NewDirective: b.NewDirective, Pledge: true})
+}
+
+// PledgeSigned records that members signed the pledge (giao ước thi đua), the
+// document in which they make their joint commitments.
+type PledgeSigned struct {
+	Units []ID   `json:"units"`
+	By    string `json:"by"` // who signed; empty means each member's attendee
+}
+
+// PledgeStruck removes a member's signature from the members' joint pledge,
+// because it was recorded by mistake.
+type PledgeStruck struct {
+	Unit   ID     `json:"unit"`
+	Reason string `json:"reason"`
+}
+
+var (
+	_ = registerEvent[PledgeSigned]()
+	_ = registerEvent[PledgeStruck]()
+)
+
+// Signed returns the number of members who have signed the pledge.
+func (m *Meeting) Signed() int { return countFunc(m.Units, func(u *Unit) bool { return u.Signed }) }
+
+// Signatories returns the members who have signed the pledge or are expected
+// to. Members who resigned without signing are omitted.
+func (m *Meeting) Signatories() []*Unit {
+	return filter(m.Units, func(u *Unit) bool { return u.Signed || u.Resigned == nil })
+}
+
+// Kind returns the name and version of the event in the record.
+func (PledgeSigned) Kind() string { return "pledge-signed/1" }
+
+func (b PledgeSigned) check(m *Meeting, at time.Time) error {
+	if len(b.Units) == 0 {
+		return refuse(ErrEmpty)
+	}
+	seen := map[ID]bool{}
+	for _, id := range b.Units {
+		u, err := m.requireMember(id)
+		if err != nil {
+			return err
+		}
+		if u.Signed || seen[id] {
+			return refuse(ErrStatusTwice, u.Name)
+		}
+		seen[id] = true
+	}
+	return m.checkRunning(at)
+}
+
+func (b PledgeSigned) apply(m *Meeting, _ Event) {
+	for _, id := range b.Units {
+		u := m.Unit(id)
+		u.Signed, u.SignedBy = true, b.By
+		if b.By == "" {
+			u.SignedBy = u.Attendee().Called()
+		}
+	}
+}
+
+// Kind returns the name and version of the event in the record.
+func (PledgeStruck) Kind() string { return "pledge-struck/1" }
+
+func (b PledgeStruck) check(m *Meeting, _ time.Time) error {
+	u, err := m.requireMember(b.Unit)
+	if err != nil {
+		return err
+	}
+	return refuseIf(!u.Signed, ErrNoChange)
+}
+
+func (b PledgeStruck) apply(m *Meeting, _ Event) {
+	u := m.Unit(b.Unit)
+	u.Signed, u.SignedBy = false, ""
+}
+
+// mentionsCarried follows [FollowUpsCarried], and is undone with it. It lists the
+// carried actions whose own text gives their owner or due date, so that documents
+// do not repeat those. It ignores an action that the meeting lacks.
+//
+// It is only read from stored records. New records use [CarriedFollowUp.Mentions].
+type mentionsCarried struct {
+	Owner []ID `json:"owner,omitempty"`
+	Due   []ID `json:"due,omitempty"`
+}
+
+var _ = registerEvent[mentionsCarried]()
+
+// Kind returns the name and version of the event in the record.
+func (mentionsCarried) Kind() string { return "mentions-carried/1" }
+
+func (mentionsCarried) isUndoneWithPreviousEvent() bool { return true }
+
+func (b mentionsCarried) check(*Meeting, time.Time) error {
+	return refuseIf(len(b.Owner)+len(b.Due) == 0, ErrEmpty)
+}
+
+func (b mentionsCarried) apply(m *Meeting, _ Event) {
+	for _, d := range m.Carried() {
+		d.Mentions.Owner = d.Mentions.Owner || slices.Contains(b.Owner, d.ID)
+		d.Mentions.Due = d.Mentions.Due || slices.Contains(b.Due, d.ID)
+	}
+}

@@ -1,0 +1,57 @@
+package meeting
+
+import (
+	"strings"
+	"testing"
+)
+
+// TestFollowUps_ListsOpenActionsFirst also checks that actions can be marked
+// done before and during the meeting.
+func TestFollowUps_ListsOpenActionsFirst(t *testing.T) {
+	list := func(r *harness) string {
+		var out []string
+		for _, d := range r.m.FollowUps() {
+			word := string(d.ID)
+			if d.Done {
+				word += " done"
+			}
+			if d.Own() {
+				word += " own"
+			}
+			out = append(out, word)
+		}
+		return strings.Join(out, ", ")
+	}
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, FollowUpsCarried{[]CarriedFollowUp{
+		{NewDirective{ID: "f1", Text: "Một"}, "Hội nghị năm 2019", true, false, "", Mentions{}},
+		{NewDirective{ID: "f2", Text: "Hai"}, "Hội nghị năm 2019", false, true, "", Mentions{}},
+		{NewDirective{ID: "f3", Text: "Ba"}, "Hội nghị năm 2018", false, false, "", Mentions{}},
+	}})
+	r.do(PledgeGiven{NewDirective{ID: "f4", Text: "Bốn"}}, DirectiveDone{"f2", true})
+	if got, want := list(r), "f3, f4, f1 done, f2 done"; got != want {
+		t.Errorf("%s\nwant %s", got, want)
+	}
+	r.do(ItemBegun{"i1"}, DirectiveGiven{NewDirective: NewDirective{ID: "v1", Text: "Năm"}}, DirectiveDone{"f1", false},
+		DirectiveDone{"f4", true})
+	if got, want := list(r), "f1, f3, v1 own, f2 done, f4 done"; got != want {
+		t.Errorf("%s\nwant %s", got, want)
+	}
+	for _, d := range r.m.Directives {
+		if (d.Item == "i1") != d.Own() {
+			t.Errorf("%s was given at %q", d.ID, d.Item)
+		}
+	}
+}
+
+func init() {
+	mentions := mentionsCarried{Owner: []ID{"typed"}, Due: []ID{"typed"}}
+	goldenRecords["every-next-page"] = func(r *harness) {
+		action := NewDirective{ID: "typed", Text: "Lan đặt phòng trước 15/1", Owner: "Lan", Due: "2021-01-15"}
+		r.do(Created{defaultSetup()}, AgendaLeftOpen{}, DefaultsMarked{Proposed: []Default{DefaultAgenda}})
+		r.do(FollowUpsCarried{[]CarriedFollowUp{{NewDirective: action, Origin: "Cuộc họp trước"}}}, mentions)
+	}
+	sampleBodies = append(sampleBodies, func(*harness) Body { return mentionsCarried{Owner: []ID{"f1"}} })
+	outcomeTable = append(outcomeTable, "mentions-carried/1 +")
+	randomBodies["mentions-carried/1"] = func(generator) Body { return mentions }
+}

@@ -1,0 +1,346 @@
+package meeting
+
+import (
+	"reflect"
+	"slices"
+	"time"
+
+	"thuky/meeting/name"
+)
+
+// Decision is a decision of the meeting: either the declared result of a vote
+// or free text. The announcement of the organisation's leaders for next year is
+// also listed as a Decision, although another organisation appoints them.
+type Decision struct {
+	ID      ID
+	Number  int    // from 1, never reused; 0 for an announcement or an approval of minutes
+	Round   ID     // the vote that was declared; the decision has the same ID
+	Whole   bool   // also covers the election's later rounds and the settlement of ties
+	Settles bool   // records how the vote's open seats were settled (old records only)
+	Heads   bool   // the announcement of next year's heads
+	Text    string // the wording, if the decision is not a result
+	Item    ID     // the item under which it was made
+	At      time.Time
+	Struck  string // why it was cancelled; empty while it is in force
+
+	Settlement *Settlement // set if Settles is true; kept even if the vote is voided
+
+	matter Matter // as chosen in Classified; see Meeting.Matter
+}
+
+// Heads holds the organisation's head and deputies for next year, as announced
+// at the meeting, and details of the official decision that appoints them.
+// Unknown fields are empty, and are printed as gaps to fill in by hand.
+type Heads struct {
+	ID       ID       `json:"id"`
+	Year     int      `json:"year"`
+	Head     Person   `json:"head"`
+	Deputies []Person `json:"deputies"`
+	Number   string   `json:"number"` // the reference number of the appointment (số, ký hiệu)
+	Date     string   `json:"date"`   // the date as written on the appointment
+	Signer   string   `json:"signer"`
+}
+
+// Decision returns the decision with the given ID, or nil if there is none.
+func (m *Meeting) Decision(id ID) *Decision { return findByID(m.Decisions, id) }
+
+// addDecision assigns the next number to d and appends it to the meeting's
+// decisions. A vote whose recorded category is the approval of minutes gets no
+// number. A vote that was recorded without a category is always numbered,
+// because signed documents already cite that number.
+func (m *Meeting) addDecision(d Decision) {
+	r := m.Round(d.Round)
+	if r == nil || !r.About.approvesMinutes() {
+		d.Number = m.nextDecisionNumber()
+	}
+	m.Decisions = append(m.Decisions, &d)
+}
+
+// nextDecisionNumber returns the number after the highest that a decision has.
+func (m *Meeting) nextDecisionNumber() int {
+	number := 1
+	for _, d := range m.allDecisions() {
+		number = max(number, d.Number+1)
+	}
+	return number
+}
+
+// decisionIDFor returns the ID of the decision that will hold the result of the
+// vote r. All rounds of an election share one decision, so this is the decision
+// of an earlier round, unless it was cancelled. If there is none, it is r.ID.
+func (m *Meeting) decisionIDFor(r *Round) ID {
+	for _, d := range m.Decisions {
+		if d.Whole && d.Struck == "" && r.Title != "" && m.Round(d.Round).Title == r.Title {
+			return d.ID
+		}
+	}
+	return r.ID
+}
+
+// DecisionMade records a decision as free text, without a vote.
+type DecisionMade struct {
+	ID   ID     `json:"id"`
+	Text string `json:"text"`
+}
+
+// DecisionChanged changes the wording of a free-text decision.
+type DecisionChanged struct {
+	Decision ID     `json:"decision"`
+	Text     string `json:"text"`
+}
+
+// DecisionStruck cancels a decision that is not the result of a vote. Its
+// number is not reused.
+type DecisionStruck struct {
+	Decision ID     `json:"decision"`
+	Reason   string `json:"reason"`
+}
+
+// HeadsAnnounced announces the organisation's head and deputies for next year.
+// Another organisation appoints them, so the announcement is not numbered among
+// the meeting's own decisions. A later announcement cancels the earlier one.
+type HeadsAnnounced struct {
+	Heads
+}
+
+// Superseded marks an announcement of next year's leaders that a later
+// announcement replaced. It is stored in Decision.Struck, as the reason for the
+// cancellation.
+const Superseded = "→"
+
+var (
+	_ = registerEvent[DecisionMade]()
+	_ = registerEvent[DecisionChanged]()
+	_ = registerEvent[DecisionStruck]()
+	_ = registerEvent[HeadsAnnounced]()
+)
+
+// Kind returns the name and version of the event in the record.
+func (DecisionMade) Kind() string { return "decision-made/1" }
+
+func (b DecisionMade) check(m *Meeting, at time.Time) error {
+	return firstError(m.checkBegun(at), m.checkNewID(b.ID), checkNotBlank(b.Text))
+}
+
+func (b DecisionMade) apply(m *Meeting, e Event) {
+	m.addDecision(Decision{ID: b.ID, Text: b.Text, Item: m.currentItemID(), At: e.Occurred})
+}
+
+// Kind returns the name and version of the event in the record.
+func (DecisionChanged) Kind() string { return "decision-changed/1" }
+
+func (b DecisionChanged) check(m *Meeting, _ time.Time) error {
+	d, err := requireByID(m.Decisions, b.Decision)
+	if err != nil {
+		return err
+	}
+	return firstError(
+		refuseIf(d.Text == "", ErrDeclaredFinal),
+		refuseIf(d.Struck != "", ErrStruck, d.Number),
+		checkNotBlank(b.Text),
+		refuseIf(d.Text == b.Text, ErrNoChange),
+	)
+}
+
+func (b DecisionChanged) apply(m *Meeting, _ Event) {
+	d := m.Decision(b.Decision)
+	d.Text = b.Text
+	m.updateActionForDecision(d)
+}
+
+// Kind returns the name and version of the event in the record.
+func (DecisionStruck) Kind() string { return "decision-struck/1" }
+
+func (b DecisionStruck) check(m *Meeting, _ time.Time) error {
+	d, err := requireByID(m.Decisions, b.Decision)
+	if err != nil {
+		return err
+	}
+	return firstError(
+		refuseIf(d.Round != "", ErrDeclaredFinal),
+		refuseIf(d.Struck != "", ErrStruck, d.Number),
+		checkReason(b.Reason),
+	)
+}
+
+func (b DecisionStruck) apply(m *Meeting, _ Event) {
+	d := m.Decision(b.Decision)
+	d.Struck = b.Reason
+	m.updateActionForDecision(d)
+	if d.Heads {
+		m.Heads = nil
+	}
+}
+
+// Kind returns the name and version of the event in the record.
+func (HeadsAnnounced) Kind() string { return "heads-announced/2" }
+
+func (b HeadsAnnounced) check(m *Meeting, at time.Time) error {
+	return firstError(m.checkBegun(at), m.checkNewID(b.ID), b.Heads.check())
+}
+
+func (h Heads) check() error {
+	return firstError(refuseIf(h.Head.IsZero(), ErrEmpty), refuseIf(h.Year < 1900 || h.Year > 9999, ErrRange, h.Year))
+}
+
+func (b HeadsAnnounced) apply(m *Meeting, e Event) {
+	if d := m.headsAnnouncement(); m.Finishing() && d != nil {
+		// The head is unchanged; only the deputies or the appointment's details are new.
+		d.ID, m.Heads = b.ID, &b.Heads
+		return
+	}
+	m.setNextHeads(b.Heads, Superseded)
+	m.Decisions = append(m.Decisions,
+		&Decision{ID: b.ID, Heads: true, Item: m.itemIDForBusinessType(NewHeads), At: e.Occurred})
+}
+
+// headsAnnouncement returns the current announcement of the organisation's
+// leaders for next year, or nil if there is none.
+func (m *Meeting) headsAnnouncement() *Decision {
+	return findFunc(m.Decisions, func(d *Decision) bool { return d.Heads && d.Struck == "" })
+}
+
+// setNextHeads stores the organisation's leaders for next year. It cancels any
+// earlier announcement of them, with the given reason.
+func (m *Meeting) setNextHeads(heads Heads, reason string) {
+	if d := m.headsAnnouncement(); d != nil {
+		d.Struck = reason
+	}
+	m.Heads = &heads
+}
+
+// ClusterHeads holds the organisation's head and deputies for this year (Trưởng
+// Cụm, Phó Trưởng Cụm). They need not be the people who chair the meeting. For
+// next year's head and deputies, see [Heads].
+type ClusterHeads struct {
+	Head     Person   `json:"head"` // zero if only the deputies are known
+	Deputies []Person `json:"deputies"`
+}
+
+// ClusterHeadsNamed records the organisation's head and deputies for this year.
+// An event that names nobody clears them.
+type ClusterHeadsNamed struct {
+	ClusterHeads
+}
+
+var _ = registerEvent[ClusterHeadsNamed]()
+
+// Kind returns the name and version of the event in the record.
+func (ClusterHeadsNamed) Kind() string { return "cluster-heads-named/1" }
+
+func (b ClusterHeadsNamed) check(m *Meeting, _ time.Time) error {
+	nameless := b.Head.IsZero() && b.Head != Person{}
+	var now ClusterHeads
+	if m.ClusterHeads != nil {
+		now = *m.ClusterHeads
+	}
+	return firstError(
+		refuseIf(nameless || slices.ContainsFunc(b.Deputies, Person.IsZero), ErrEmpty),
+		refuseIf(b.Head == now.Head && slices.Equal(b.Deputies, now.Deputies), ErrNoChange),
+	)
+}
+
+func (b ClusterHeadsNamed) apply(m *Meeting, _ Event) {
+	m.ClusterHeads = nil
+	if heads := b.ClusterHeads; !heads.Head.IsZero() || len(heads.Deputies) > 0 {
+		m.ClusterHeads = &heads
+	}
+}
+
+// Headship records that a person is the organisation's head or deputy for a
+// year. Post is the organisation's own term for the position.
+type Headship struct {
+	Person Person
+	Post   string // "Trưởng Cụm", "Phó Trưởng Cụm"
+	Year   int
+}
+
+// Headships returns the organisation's known head and deputies for this year,
+// followed by those for next year.
+func (m *Meeting) Headships() []Headship {
+	var out []Headship
+	add := func(year int, head Person, deputies []Person) {
+		if !head.IsZero() {
+			out = append(out, Headship{head, m.Info.Head, year})
+		}
+		for _, p := range deputies {
+			if !p.IsZero() {
+				out = append(out, Headship{p, m.Info.Deputy, year})
+			}
+		}
+	}
+	if now := m.ClusterHeads; now != nil {
+		add(m.Info.Year, now.Head, now.Deputies)
+	}
+	if next := m.NextHeads(); next != nil {
+		add(next.Year, next.Head, next.Deputies)
+	}
+	return out
+}
+
+// electsDeputy reports whether the election t is for the deputy of the
+// organisation's head. It has to check the election's name, because the value
+// DeputyOffice also covers posts such as treasurer or committee member.
+func (m *Meeting) electsDeputy(t *Title) bool {
+	if m.Info.conventions().deputyByDefault {
+		return !hasTitlePrefix(t.Name, otherOfficePrefixes)
+	}
+	return name.Equal(t.Name, m.Info.Deputy)
+}
+
+// NextHeads returns the organisation's head and deputies for next year. It uses
+// the announcement of their appointment or, failing that, the election results.
+// It returns nil if there is neither.
+func (m *Meeting) NextHeads() *Heads {
+	if m.Heads != nil {
+		return m.Heads
+	}
+	h := &Heads{Year: m.Info.Year + 1}
+	for _, t := range m.Titles {
+		for _, w := range m.Winners(t) {
+			switch {
+			case t.Office == HeadOffice && h.Head.IsZero():
+				h.Head = Person{Name: w.Name}
+			case t.Office == DeputyOffice && m.electsDeputy(t):
+				h.Deputies = append(h.Deputies, Person{Name: w.Name})
+			}
+		}
+	}
+	if h.Head.IsZero() && len(h.Deputies) == 0 {
+		return nil
+	}
+	return h
+}
+
+// Ceremony holds what the secretary has prepared for the ceremonial items of the
+// agenda. None of it has happened yet, so no document or slide uses it. It becomes
+// a fact only through [HeadsAnnounced] and [DirectiveGiven].
+type Ceremony struct {
+	Heads      *Heads   `json:"heads,omitempty"`      // the appointment of next year's heads; its ID is unused
+	Directions []string `json:"directions,omitempty"` // the directions that a leader is expected to give
+}
+
+// CeremonyPrepared replaces what is prepared for the ceremony.
+type CeremonyPrepared struct {
+	Ceremony
+}
+
+var _ = registerEvent[CeremonyPrepared]()
+
+// Kind returns the name and version of the event in the record.
+func (CeremonyPrepared) Kind() string { return "ceremony-prepared/1" }
+
+func (b CeremonyPrepared) check(m *Meeting, _ time.Time) error {
+	if b.Heads != nil {
+		if err := b.Heads.check(); err != nil {
+			return err
+		}
+	}
+	return firstError(checkNotBlank(b.Directions...), refuseIf(b.equal(m.Ceremony), ErrNoChange))
+}
+
+func (b CeremonyPrepared) apply(m *Meeting, _ Event) { m.Ceremony = b.Ceremony }
+
+func (c Ceremony) equal(other Ceremony) bool {
+	return reflect.DeepEqual(c.Heads, other.Heads) && slices.Equal(c.Directions, other.Directions)
+}

@@ -1,0 +1,303 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// Participant is a person at a meeting, with their honorific, name and job
+// title, and the member organisation that they represent.
+// [Meeting.PersonAsNamedInDocuments] returns the form in which documents name
+// them.
+type Participant struct {
+	Person
+	Unit  string // the member organisation that they attend for; may be empty
+	Guest bool   // they are not of the organisation that meets
+}
+
+// Participant returns the person who attends the meeting as the member u. If u
+// is an organisation, this person is its representative.
+func (u *Unit) Participant() Participant { return u.asRepresentedBy(u.Attendee()) }
+
+// asRepresentedBy returns a Participant for the person p, who attends on behalf
+// of the member u, such as a company. Participant.Unit is set to u's name. It
+// is left empty if u is an individual or has the same name as p.
+func (u *Unit) asRepresentedBy(p Person) Participant {
+	if u.isPerson || strings.EqualFold(p.Name, u.Name) {
+		return Participant{Person: p}
+	}
+	return Participant{Person: p, Unit: u.Name}
+}
+
+// LookUpParticipant looks p up by name among the meeting's attendees, guests and
+// officers, and fills in missing details such as the job title. It returns p
+// unchanged unless exactly one person matches. If p has a job title, that must
+// match too, because p may be a namesake. In Vietnamese, a job title that
+// includes the unit matches a representative too, but only their honorific is
+// filled in.
+func (m *Meeting) LookUpParticipant(p Person) Participant {
+	listed, ok := m.findParticipant(func(x Person) bool {
+		return strings.EqualFold(x.Name, p.Name) && (p.Office == "" || strings.EqualFold(x.Office, p.Office))
+	})
+	if !ok {
+		p.Honorific = cmp.Or(p.Honorific, m.honorificOfRepresentative(p))
+		return Participant{Person: p}
+	}
+	listed.Honorific = cmp.Or(p.Honorific, listed.Honorific)
+	return listed
+}
+
+// FindParticipantByName returns the attendee, guest or officer with the given name,
+// and reports whether exactly one matches. The name may include the person's
+// honorific, or both their honorific and job title.
+func (m *Meeting) FindParticipantByName(text string) (p Participant, unique bool) {
+	return m.findParticipant(func(p Person) bool {
+		if !strings.Contains(text, p.Name) {
+			return false
+		}
+		return text == p.Name || strings.EqualFold(text, p.Called()) || strings.EqualFold(text, p.String())
+	})
+}
+
+// findParticipant returns the first person whom the given function accepts, and
+// reports whether there is exactly one. It ignores people without a name. It
+// searches the members' representatives and substitutes, then the guests, then
+// the officers, and stops at the first group with a match.
+func (m *Meeting) findParticipant(match func(Person) bool) (first Participant, unique bool) {
+	var found []Participant
+	add := func(p Participant) {
+		if p.Name != "" && match(p.Person) && !slices.Contains(found, p) {
+			found = append(found, p)
+		}
+	}
+	for _, u := range m.Units {
+		add(u.asRepresentedBy(u.Sent()))
+		add(u.asRepresentedBy(u.Substitute))
+	}
+	if len(found) == 0 {
+		for _, g := range m.Guests {
+			add(Participant{Person: g.Person, Guest: true})
+		}
+	}
+	if len(found) == 0 {
+		for _, o := range m.Officers {
+			add(Participant{Person: o.Person})
+		}
+	}
+	return cmp.Or(found...), len(found) == 1
+}
+
+// PersonAsNamedInDocuments returns the name and titles that the meeting's
+// documents use for the participant p. The honorific follows the house style.
+// If p represents a member organisation, the organisation's name follows p's
+// job title.
+//
+// Use [Person.String] on the result for the full name and titles, or
+// [Person.Called] for a short form.
+func (m *Meeting) PersonAsNamedInDocuments(p Participant) Person {
+	person := m.WithOrganisationInJobTitle(p)
+	address := m.HouseStyle.Address
+	isOutsider := address == Teachers && p.Guest
+	if address == AsEntered || p.Name == "" || isOutsider || m.isMemberOrganisation(p.Name) {
+		return person
+	}
+	if typed := typedHonorificPattern().FindString(person.Name); typed != "" && person.Honorific == "" {
+		person.Honorific, person.Name = strings.TrimSpace(typed), person.Name[len(typed):]
+	}
+	person.Honorific = address.honorificToPrint(person.Honorific)
+	if title := name.LeadingAcademicTitles(person.Name); title != "" && address == Comrades { // not "đồng chí TS. An"
+		person.Honorific, person.Name = strings.TrimSpace(title), person.Name[len(title):]
+	}
+	return person
+}
+
+// typedHonorificPattern matches an honorific that was typed as part of a name.
+var typedHonorificPattern = lazy.Regexp(`^(?i:ông|bà|thầy|cô|đồng chí|đ/c) `)
+
+// isMemberOrganisation reports whether memberName belongs to a member that is
+// an organisation, not a person. Such a member can be elected to an office, but
+// takes no honorific.
+func (m *Meeting) isMemberOrganisation(memberName string) bool {
+	return !m.Info.conventions().membersArePersons && m.nameCounts[name.Recorded(memberName)] > 0
+}
+
+// WithOrganisationInJobTitle returns p with the name of the member organisation
+// that they represent added to their job title. It adds nothing if the job
+// title already names that organisation, or if p has no name.
+func (m *Meeting) WithOrganisationInJobTitle(p Participant) Person {
+	position, others, hasOthers := strings.Cut(p.Office, ", ")
+	switch {
+	case p.Unit == "" || p.Name == "" || strings.Contains(name.Fold(p.Office), name.Fold(p.Unit)):
+	case p.Office == "":
+		p.Office = p.Unit
+	case !m.Info.conventions().unitContinuesPosition:
+		p.Office += ", " + p.Unit
+	case hasOthers:
+		p.Office = joinJobTitleAndOrganisation(position, p.Unit) + ", " + others
+	default:
+		p.Office = joinJobTitleAndOrganisation(position, p.Unit)
+	}
+	return p.Person
+}
+
+// joinJobTitleAndOrganisation joins a Vietnamese job title and the name of an
+// organisation. If they overlap, the shared words appear once: "Chánh Thanh
+// tra" and "Thanh tra Bộ" give "Chánh Thanh tra Bộ".
+//
+// If the job title already names the organisation, perhaps abbreviated as in
+// "Vụ trưởng Vụ PLQT", it is returned unchanged.
+func joinJobTitleAndOrganisation(jobTitle, organisation string) string {
+	before, after := strings.Fields(jobTitle), strings.Fields(organisation)
+	for shared := min(len(before), len(after)); shared > 0; shared-- {
+		if slices.EqualFunc(before[len(before)-shared:], after[:shared], strings.EqualFold) {
+			return strings.Join(append(before, after[shared:]...), " ")
+		}
+	}
+	for i := 1; i < len(before) && len(after) > 0; i++ {
+		initial, _ := utf8.DecodeRuneInString(before[i])
+		if before[i-1] == after[0] && unicode.IsUpper(initial) {
+			return jobTitle
+		}
+	}
+	return jobTitle + " " + organisation
+}
+
+// FormOfAddress is the way in which an organisation's documents address people.
+type FormOfAddress string
+
+// The forms of address. Civil and Teachers depend on a person's gender, so they
+// leave an honorific unchanged unless it shows the gender.
+const (
+	AsEntered   FormOfAddress = ""         // each person has the honorific that was entered
+	Civil       FormOfAddress = "civil"    // ông, bà
+	Comrades    FormOfAddress = "comrades" // đồng chí
+	Teachers    FormOfAddress = "teachers" // thầy, cô; guests keep their honorifics
+	NoHonorific FormOfAddress = "none"
+)
+
+// FormsOfAddress returns every FormOfAddress, the default first.
+func FormsOfAddress() []FormOfAddress {
+	return []FormOfAddress{AsEntered, Civil, Comrades, Teachers, NoHonorific}
+}
+
+// genderedHonorifics maps an entered honorific to its equivalent in each form of
+// address that depends on gender.
+var genderedHonorifics = map[FormOfAddress]map[string]string{
+	Civil:    {"thầy": "ông", "anh": "ông", "cô": "bà", "chị": "bà"},
+	Teachers: {"ông": "thầy", "anh": "thầy", "bà": "cô", "chị": "cô"},
+}
+
+// honorificToPrint converts the honorific that the user entered, such as "Mr",
+// to the one printed under this form of address. For example, [Comrades] always
+// gives "đồng chí" (comrade), and [NoHonorific] always gives "". The entered
+// honorific may be empty.
+func (a FormOfAddress) honorificToPrint(entered string) string {
+	switch a {
+	case Comrades:
+		return "đồng chí"
+	case NoHonorific:
+		return ""
+	}
+	return cmp.Or(genderedHonorifics[a][strings.ToLower(entered)], entered)
+}
+
+// PeopleLackingHonorific returns the officers, guests and representatives whom
+// documents would name without an honorific, although readers expect one. Each
+// person appears once. A representative's job title includes their unit, which
+// tells namesakes apart.
+//
+// Vietnamese documents give an honorific to everyone or to nobody, and those of
+// a conference of organisations give one to everyone. The result is nil for
+// English documents, and if the house style decides every honorific.
+func (m *Meeting) PeopleLackingHonorific() (lacking []Person) {
+	rules, address := m.Info.conventions(), m.HouseStyle.Address
+	if !rules.usesHonorifics || address == Comrades || address == NoHonorific {
+		return nil
+	}
+	expected, seen := !rules.membersArePersons, map[Person]bool{}
+	for _, participant := range m.PeopleNamedInFull() {
+		switch p := m.WithOrganisationInJobTitle(participant); {
+		case p.Name == "" || seen[p] || m.isMemberOrganisation(p.Name):
+		case p.Honorific != "" || typedHonorificPattern().MatchString(p.Name):
+			expected = true
+		default:
+			lacking, seen[p] = append(lacking, p), true
+		}
+	}
+	if !expected {
+		return nil
+	}
+	return lacking
+}
+
+// PeopleNamedInFull returns the people whom documents name with their honorific
+// and job title: the officers, the guests and the representatives of
+// organisations. Someone with several roles appears several times.
+func (m *Meeting) PeopleNamedInFull() (people []Participant) {
+	for _, o := range m.With(roles...) {
+		people = append(people, m.LookUpParticipant(o.Person))
+	}
+	for _, g := range m.Guests {
+		people = append(people, Participant{Person: g.Person, Guest: true})
+	}
+	for _, u := range m.Units {
+		if !u.isPerson && u.Substitute.IsZero() {
+			people = append(people, u.Participant())
+		}
+	}
+	return people
+}
+
+// EventsAddingHonorifics returns the event payloads that give people the chosen
+// honorifics. The keys of chosen come from [Meeting.PeopleLackingHonorific]. The
+// events change every entry for such a person in the lists of officers, guests
+// and representatives, but never replace an honorific.
+func (m *Meeting) EventsAddingHonorifics(chosen map[Person]string) (changes []Body) {
+	add := func(entry *Person, who Participant) (changed bool) {
+		if entry.Honorific != "" {
+			return false
+		}
+		entry.Honorific = chosen[m.WithOrganisationInJobTitle(who)]
+		return entry.Honorific != ""
+	}
+	for _, o := range m.With(roles...) {
+		if add(&o.Person, m.LookUpParticipant(o.Person)) {
+			changes = append(changes, OfficerChanged{Officer: o})
+		}
+	}
+	for _, g := range m.Guests {
+		if add(&g.Person, Participant{Person: g.Person}) {
+			changes = append(changes, GuestChanged{Guest: g})
+		}
+	}
+	for _, u := range m.Units {
+		if member := u.NewUnit; add(&member.Representative, u.asRepresentedBy(u.Representative)) {
+			changes = append(changes, UnitChanged{NewUnit: member})
+		}
+	}
+	return changes
+}
+
+// honorificOfRepresentative returns the honorific of the representative who has
+// the name of p, and whose job title and unit together make up the job title of
+// p. It returns "" if there is no such representative, or if documents need no
+// honorifics.
+func (m *Meeting) honorificOfRepresentative(p Person) string {
+	if p.Name == "" || !m.Info.conventions().usesHonorifics {
+		return ""
+	}
+	at := slices.IndexFunc(m.Units, func(u *Unit) bool {
+		return u.Representative.Name == p.Name &&
+			strings.EqualFold(m.WithOrganisationInJobTitle(u.asRepresentedBy(u.Representative)).Office, p.Office)
+	})
+	if at < 0 {
+		return ""
+	}
+	return m.Units[at].Representative.Honorific
+}

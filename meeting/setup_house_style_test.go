@@ -1,0 +1,67 @@
+package meeting
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestHouseStyleSet_CannotChangeSignedMinutes(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, Closed{Draft: true})
+	r.wantRefusal(HouseStyleSet{}, ErrNoChange)
+	style := HouseStyle{Address: Comrades}
+	r.do(HouseStyleSet{style}, MinutesSigned{})
+	for _, changed := range []HouseStyle{
+		{},
+		{Address: Comrades, DatedMinutes: true},
+		{Address: Comrades, Masthead: PartyMasthead},
+		style.WithSigners("minutes", ChairSigns),
+	} {
+		r.wantRefusal(HouseStyleSet{changed}, ErrAdjourned)
+	}
+	style.LegalBasis = []string{"Quy chế của Cụm"}
+	r.do(HouseStyleSet{style.WithSigners("proposal", ChairSigns)})
+}
+
+func TestAfter_KeepsHouseStyle(t *testing.T) {
+	r := newHarness(t)
+	style := HouseStyle{Address: Comrades, Masthead: PartyMasthead, LegalBasis: []string{"Quy chế năm 2020"}}.
+		WithSigners("minutes", AllMembersSign)
+	r.do(Created{defaultSetup()}, HouseStyleSet{style}, ItemBegun{"i1"}, Closed{})
+	n := 0
+	bodies, err := After(r.m, func() ID { n++; return ID(fmt.Sprint("x", n)) })
+	keepsStyle := func(b Body) bool { set, ok := b.(HouseStyleSet); return ok && set.Equal(style) }
+	if err != nil || !slices.ContainsFunc(bodies, keepsStyle) {
+		t.Errorf("the next meeting has %+v (%v)", bodies, err)
+	}
+}
+
+func init() {
+	goldenRecords["every-page-text"] = func(r *harness) {
+		style := HouseStyle{PageHeader: []string{"Hội Trăng Rằm"}, PageFooter: []string{"1 Phố Trăng", "Mã số 10"}}
+		r.do(Created{defaultSetup()}, HouseStyleSet{style}, ItemBegun{"i1"}, Closed{})
+	}
+	sampleBodies = append(sampleBodies, func(*harness) Body {
+		return HouseStyleSet{HouseStyle{PageFooter: []string{"1 Phố Trăng"}}}
+	})
+	outcomeTable = append(outcomeTable, "house-style-set/3 +   + finishing")
+	randomBodies["house-style-set/3"] = func(d generator) Body {
+		return HouseStyleSet{HouseStyle{PageHeader: []string{d.text()}}}
+	}
+}
+
+func TestHouseStyleSet_LimitsPageHeaderAndFooter(t *testing.T) {
+	r := newHarness(t)
+	r.do(Created{defaultSetup()})
+	longest := strings.Repeat("ă", maxPageTextLength)
+	for _, lines := range [][]string{{longest, "a"}, slices.Repeat([]string{"a"}, maxPageTextLines+1), {"a\nb"}} {
+		r.wantRefusal(HouseStyleSet{HouseStyle{PageHeader: lines}}, errPageText)
+		r.wantRefusal(HouseStyleSet{HouseStyle{PageFooter: lines}}, errPageText)
+	}
+	style := HouseStyle{PageHeader: []string{longest}, PageFooter: slices.Repeat([]string{"a"}, maxPageTextLines)}
+	r.do(HouseStyleSet{style}, ItemBegun{"i1"}, Closed{Draft: true}, MinutesSigned{})
+	r.wantRefusal(HouseStyleSet{HouseStyle{PageHeader: style.PageHeader}}, ErrAdjourned)
+	r.wantRefusal(HouseStyleSet{HouseStyle{PageFooter: style.PageFooter}}, ErrAdjourned)
+}

@@ -1,0 +1,177 @@
+package text
+
+import (
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// Texts about a meeting that starts with an empty page.
+var (
+	HomePage    = lang.Text{"ghi biên bản ngay", "take minutes now"}
+	HomePageRow = lang.Text{"Ghi biên bản ngay (Ctrl+N)", "Take minutes now (Ctrl+N)"}
+)
+
+// PageExamples appears below the cursor until the minutes have a heading.
+var PageExamples = lang.Text{
+	"Ví dụ:\n" +
+		"Có mặt: Lê Thu Hà, Phạm Văn Hùng           người dự\n" +
+		"# Quỹ của tổ                               một mục\n" +
+		"Kết luận: Mỗi người đóng 50.000 đồng.      một kết luận\n" +
+		"Phân công: Hà thu tiền trước 15/01         một việc được giao\n" +
+		"// nhắc riêng hai người                    ghi chú riêng, không in",
+	"For example:\n" +
+		"Present: Ann Reed, Dev Shah                who came\n" +
+		"# Water supply                             an item\n" +
+		"Agreed: to replace the tap.                a decision\n" +
+		"Action: Dev to order it by 15 January      an action\n" +
+		"// ask about a discount                    a private note",
+}
+
+// The words with which the margin of the editor marks headings and details.
+var (
+	TagItem    = lang.Text{"mục %s", "item %s"}
+	TagPresent = lang.Text{"%d có mặt", "%d present"}
+	TagAway    = lang.Text{"%d vắng", "%d away"}
+	DetailTags = map[meeting.Detail]lang.Text{
+		meeting.ChairDetail:     {"chủ trì", "chair"},
+		meeting.SecretaryDetail: {"thư ký", "secretary"},
+		meeting.NextDateDetail:  {"lần sau", "next date"},
+	}
+)
+
+// AttendanceFixed warns that a typed line did not change the attendance.
+var AttendanceFixed = lang.Text{
+	"Đã có biểu quyết nên dòng này không đổi điểm danh. Hãy ghi người đến, người về ở màn hình 2.",
+	"A vote has been held, so this line changes no attendance. Record arrivals on screen 2.",
+}
+
+// EditHeading describes an edit of the minutes that adds, renames or removes an item.
+var EditHeading = lang.Text{"sửa tên mục", "heading"}
+
+// Warnings that part of a line about people recorded nobody.
+var (
+	NotAName = lang.Text{
+		"Không tính là người: “%s”. Hãy viết hoa họ tên, và ghi chức vụ trong ngoặc.",
+		"Not counted: “%s”. Give names capitals, and put offices in brackets.",
+	}
+	NotAMember = lang.Text{
+		"Không có trong danh sách nên không tính: “%s”. Hãy thêm ở màn hình 2.",
+		"Not on the list, so not counted: “%s”. Add them on screen 2.",
+	}
+)
+
+// Texts of the pane beside the minutes, and of the business left by the last meeting.
+var (
+	PaneEnter      = lang.Text{"sang nghị trình, việc, người dự", "go to agenda, actions and people"}
+	PaneLeave      = lang.Text{"về trang", "back to the page"}
+	PaneNextList   = lang.Text{"danh sách khác", "next list"}
+	PaneGoTo       = lang.Text{"đến chỗ đó", "go there"}
+	PaneComment    = lang.Text{"ghi tình hình", "comment"}
+	PanePresent    = lang.Text{"có mặt", "present"}
+	PaneUnmark     = lang.Text{"bỏ đánh dấu", "untick"}
+	PaneActions    = lang.Text{"Việc · còn mở %d", "Actions · %d open"}
+	PanePeople     = lang.Text{"Người dự · có mặt %d / %d", "People · %d of %d present"}
+	PaneMoreRows   = lang.Text{"… còn %d dòng", "… %d more"}
+	WhoIsHere      = lang.Text{"Ai có mặt?", "Who is here?"}
+	DueOpenActions = lang.Text{"Xem lại %d việc còn mở", "Review %d open action(s)"}
+	ApprovalHint   = lang.Text{
+		"Ctrl+S để lưu. Biên bản cần sửa thì nhấn F6.", "Ctrl+S saves. To approve them with a correction, press F6.",
+	}
+)
+
+// The words in the editor's margin that say what a line is.
+var (
+	TagAction   = lang.Text{"giao việc", "action"}
+	TagDecision = lang.Text{"quyết định", "decision"}
+	TagPrivate  = lang.Text{"ghi riêng", "private"}
+)
+
+// Texts for the actions, decisions and private notes that are lines of the minutes.
+var (
+	LineNoOwner = lang.Text{"chưa rõ ai làm", "no owner"}
+	LineDue     = lang.Text{"hạn %s", "due %s"}
+	LineNoDue   = lang.Text{"chưa có hạn", "no due date"}
+	LinePrivate = lang.Text{"Ghi riêng: không in, không chiếu", "Private: never printed or projected"}
+	LineAssign  = lang.Text{"sửa người làm, thời hạn", "change owner or due date"}
+	LineUnmark  = lang.Text{"Đổi thành lời văn thường", "Make this ordinary text"}
+	LineIsTask  = lang.Text{"Dòng này đã là một việc được giao.", "This line is already an action."}
+
+	GrammarAction   = lang.Text{"đầu dòng: một việc được giao", "first on a line: an action"}
+	GrammarDecision = lang.Text{"đầu dòng: một quyết định", "first on a line: a decision"}
+	GrammarPrivate  = lang.Text{"đầu dòng: ghi riêng, không in", "first on a line: a private note"}
+	LabelAction     = lang.Text{"Phân công:", "Action:"}
+	LabelDecision   = lang.Text{"Kết luận:", "Agreed:"}
+
+	FactCounts        = lang.Text{"Đã ghi %d quyết định, %d việc được giao.", "Recorded: %d decision(s), %d action(s)."}
+	PrivateNotesMoved = lang.Text{
+		"Dòng // đã chuyển thành ghi riêng trong biên bản.", "The // lines are now private notes in the minutes.",
+	}
+	PrivateNotesLeft = lang.Text{
+		"Còn %d dòng ghi riêng (//), sẽ không được in hay bàn giao.",
+		"%d private note(s) (//) will not be printed or handed over.",
+	}
+)
+
+// Texts for a line that looks like an action, a decision or a private note, but is
+// ordinary text.
+var (
+	LineNotPrivate = lang.Text{
+		"Dòng // ở đây vẫn được in. Hãy ghi riêng trên một dòng mới dưới một mục.",
+		"Here a // line is printed. Put it on a new line under an item.",
+	}
+	LineTooEarly = lang.Text{
+		"Chưa khai mạc nên dòng này chỉ là lời văn. Khi họp, nhấn Ctrl+K trên dòng đó.",
+		"This is only text before the meeting opens. Then press Ctrl+K on it.",
+	}
+	LabelledTextsLeft = lang.Text{
+		"Còn %d dòng có nhãn mà chỉ là lời văn, như “%s”. Muốn ghi nhận, nhấn Ctrl+K trên dòng đó.",
+		"Only text: %d line(s) with a label, such as “%s”. To record one, press Ctrl+K on it.",
+	}
+)
+
+// Texts about opening notes that were written elsewhere.
+var (
+	HomeNotes    = lang.Text{"mở bản ghi chép có sẵn", "open notes written elsewhere"}
+	HomeNotesRow = lang.Text{"Dán hoặc mở bản ghi chép (Ctrl+O)", "Paste or open notes (Ctrl+O)"}
+	NotesTitle   = lang.Text{"Biên bản từ bản ghi chép", "Minutes from your notes"}
+	NotesDayHint = lang.Text{"Họp vào ngày nào? Ví dụ: %s", "On which day was it held? For example: %s"}
+	NotesFailed  = lang.Text{"Không dùng được bản ghi chép", "The notes could not be used"}
+	NotesOpen    = lang.Text{"mở thành biên bản", "open as minutes"}
+	NotesRedate  = lang.Text{"sửa ngày họp", "change the date"}
+
+	NotesPresent   = lang.Text{"Có mặt", "Present"}
+	NotesAway      = lang.Text{"Vắng", "Away"}
+	NotesChair     = lang.Text{"Chủ trì", "Chair"}
+	NotesSecretary = lang.Text{"Thư ký", "Minute taker"}
+	NotesNextDate  = lang.Text{"Họp lần sau", "Next date"}
+	NotesDecision  = lang.Text{"Kết luận", "Decision"}
+	NotesAction    = lang.Text{"Phân công", "Action"}
+
+	NotesCounts = lang.Text{
+		"Mục: %d · Người: %d · Kết luận: %d · Phân công: %d · Ghi chú riêng: %d",
+		"Items: %d · People: %d · Decisions: %d · Actions: %d · Private notes: %d",
+	}
+	NotesRest = lang.Text{
+		"Các dòng khác được giữ nguyên. Mở rồi vẫn sửa được mọi dòng.",
+		"All other lines stay as text. You can edit everything on the page.",
+	}
+)
+
+// ParsePastDate is like [ParseDate], but a date without a year is the latest such
+// date that is not after now. It returns an error if s is empty or in the future.
+func ParsePastDate(locale meeting.Locale, s string, now time.Time) (time.Time, error) {
+	if s == "" {
+		return time.Time{}, meeting.ErrEmpty
+	}
+	now = now.In(locale.Zone())
+	isoDate, err := ParseDate(locale, s, now.AddDate(-1, 0, 0).AddDate(0, 0, recentDays))
+	if err != nil {
+		return time.Time{}, err
+	}
+	if isoDate > now.Format(time.DateOnly) {
+		return time.Time{}, meeting.ErrNotYetHeld
+	}
+	return time.ParseInLocation(time.DateOnly, isoDate, locale.Zone())
+}

@@ -1,0 +1,175 @@
+package text
+
+import (
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+)
+
+// Texts of the form for an election or award and its voting rule.
+var (
+	RuleContested = lang.Text{
+		"%s: tỷ lệ tính trên phiếu hợp lệ có đánh dấu, vì không ai bỏ phiếu chống.",
+		"%s: there are no votes against, so the majority is of valid, marked ballot papers.",
+	}
+	TitleNameLabel = lang.Text{"Danh hiệu", "Election or award"}
+	OfficialName   = lang.Text{"Tên trên văn bản", "Name on documents"}
+	OfficialHint   = lang.Text{
+		"Tên đầy đủ trên biên bản, nếu khác.", "Optional. The full name to print, if different.",
+	}
+	MethodLabel    = lang.Text{"Hình thức", "Method"}
+	BaseLabel      = lang.Text{"Tính trên", "Majority of"}
+	BaseHint       = lang.Text{"Tỷ lệ được tính trên tổng số này.", "The total that the threshold applies to."}
+	StrictLabel    = lang.Text{"Điều kiện", "Condition"}
+	MoreThan       = lang.Text{"trên", "more than"}
+	AtLeast        = lang.Text{"từ … trở lên", "at least"}
+	ShareOver      = lang.Text{"trên %v", "more than %v"}
+	ShareFrom      = lang.Text{"từ %v", "at least %v"}
+	ThresholdLabel = lang.Text{"Tỷ lệ", "Threshold"}
+	ThresholdHint  = lang.Text{"Phân số: 1/2, 2/3, 7/10, 4/5, 9/10.", "A fraction, such as 1/2 or 2/3."}
+	RuleDetails    = lang.Text{"tùy chỉnh", "custom"}
+	RuleDetailsTip = lang.Text{
+		"Nhấn ← hoặc → để chọn thể lệ. Chọn “tùy chỉnh” để sửa chi tiết.",
+		"Press ← or → to choose a rule. “Custom” shows every setting.",
+	}
+	QuotaLabel = lang.Text{"Chỉ tiêu", "Seats"}
+	QuotaHint  = lang.Text{
+		"Số lượng được chọn tối đa. Nhập 0 nếu không giới hạn.", "The most that can be chosen. Enter 0 for no limit.",
+	}
+	MarksLabel = lang.Text{"Số được chọn mỗi phiếu", "Marks per ballot paper"}
+	MarksHint  = lang.Text{
+		"Đánh dấu nhiều hơn thì phiếu không hợp lệ; 0: không giới hạn.",
+		"More marks make a ballot paper invalid. Enter 0 for no limit.",
+	}
+	BlankLabel   = lang.Text{"Phiếu trắng", "Blank ballot papers"}
+	BlankCounts  = lang.Text{"hợp lệ", "valid"}
+	BlankDoesNot = lang.Text{"không hợp lệ", "invalid"}
+	BothLabel    = lang.Text{"Đánh dấu cả hai ô", "Both boxes marked"}
+	BothSpoils   = lang.Text{"hỏng cả phiếu", "invalid ballot paper"}
+	BothNoMark   = lang.Text{"không tính cho tên ấy", "no mark for that name"}
+	FromLabel    = lang.Text{"Danh sách lấy từ", "Candidates from"}
+	FromNowhere  = lang.Text{"đề cử riêng", "nominations"}
+	FromHint     = lang.Text{
+		"Chỉ những đơn vị đạt danh hiệu đó mới được xét.", "The winners of that vote become the candidates.",
+	}
+	SealedLabel     = lang.Text{"Số phiếu khi đang kiểm", "Totals during the count"}
+	SealedNo        = lang.Text{"hiện trên màn hình", "shown"}
+	SealedYes       = lang.Text{"giấu đến khi công bố", "hidden until declared"}
+	RecuseLabel     = lang.Text{"Biểu quyết về chính mình", "Voting for oneself"}
+	RecuseNo        = lang.Text{"được", "allowed"}
+	RecuseYes       = lang.Text{"không được", "not allowed"}
+	TiesLabel       = lang.Text{"Khi bằng phiếu", "In a tie"}
+	TiesAny         = lang.Text{"quyết định khi xảy ra", "decide at the time"}
+	OfficeLabel     = lang.Text{"Loại", "Type"}
+	RecipientsLabel = lang.Text{"Tặng cho", "Awarded to"}
+	CeilingLabel    = lang.Text{"Mức khuyến nghị", "Recommended limit"}
+	CeilingHint     = lang.Text{
+		"Phân số, như 1/5; vượt thì chỉ nhắc, không chặn. Để trống nếu không có.",
+		"Optional. A fraction, such as 1/5. Exceeding it only shows a warning.",
+	}
+	CeilingSource  = lang.Text{"Căn cứ mức khuyến nghị", "Source of the limit"}
+	ProfilePick    = lang.Text{"chọn thể lệ mẫu", "choose a saved rule"}
+	ProfileSave    = lang.Text{"lưu thể lệ này làm mẫu", "save this rule for other meetings"}
+	ProfileSaved   = lang.Text{"Đã lưu thể lệ mẫu.", "Rule saved."}
+	ProfileApplied = lang.Text{"Đã lấy thể lệ %s", "Rule applied: %s"}
+	ChangedLine    = lang.Text{"%s: %s → %s", "%s: %s → %s"}
+	ProfileYear    = lang.Text{"%s (%d)", "%s (%d)"}
+	ProfileName    = lang.Text{"Tên thể lệ mẫu", "Rule name"}
+	SourceLabel    = lang.Text{"Căn cứ", "Source of the rule"}
+	SourceHint     = lang.Text{
+		"Quy chế, hướng dẫn quy định thể lệ này.", "Where the rule is written, such as By-law 12.",
+	}
+)
+
+// Methods names the methods of voting.
+var Methods = map[meeting.Method]lang.Text{
+	meeting.SecretPapers: {"bỏ phiếu kín, nhập từng phiếu", "secret ballot, each ballot paper"},
+	meeting.SecretTotals: {"bỏ phiếu kín, nhập số tổng hợp", "secret ballot, totals only"},
+	meeting.ShowOfHands:  {"biểu quyết giơ tay", "show of hands"},
+	meeting.Poll:         {"biểu quyết bằng thẻ", "poll"},
+	meeting.RollCallVote: {"gọi tên từng đơn vị", "roll call"},
+	meeting.Consensus:    {"hỏi ý kiến, nhất trí chung", "general consent"},
+}
+
+// Bases holds the label for each total of which a majority can be required,
+// such as "members present".
+var Bases = map[tally.Base]lang.Text{
+	tally.Members:  {"đơn vị thành viên", "members"},
+	tally.Present:  {"đơn vị có mặt", "members present"},
+	tally.Voters:   {"đơn vị tham gia bỏ phiếu", "members voting"},
+	tally.Issued:   {"phiếu phát ra", "ballot papers issued"},
+	tally.Returned: {"phiếu thu về", "ballot papers returned"},
+	tally.Valid:    {"phiếu hợp lệ", "valid ballot papers"},
+	tally.Marked:   {"phiếu có đánh dấu", "marked ballot papers"},
+	tally.Cast:     {"phiếu bày tỏ ý kiến", "votes cast"},
+}
+
+// Recipients names the groups that can be eligible for an award.
+var Recipients = map[meeting.Recipients]lang.Text{
+	meeting.Anybody:     {"tập thể và cá nhân", "groups and individuals"},
+	meeting.Individuals: {"cá nhân", "individuals"},
+	meeting.Collectives: {"tập thể", "groups"},
+}
+
+// Offices holds the label for each thing that candidates can be chosen for: an
+// award, the post of head, or another post.
+var Offices = map[meeting.Office]lang.Text{
+	meeting.Award:        {"đề nghị khen thưởng", "award"},
+	meeting.HeadOffice:   {"bầu người đứng đầu", "election: leader"},
+	meeting.DeputyOffice: {"bầu cấp phó, chức danh khác", "election: deputy or other office"},
+	meeting.OtherOffice:  {"bầu chức danh không phải cấp phó", "election: an office other than deputy"},
+}
+
+// FormatRule describes a voting rule in full: method, threshold, seats and
+// source. It uses the wording of the minutes, with numbers formatted for the
+// screen.
+func FormatRule(l lang.Speaker, r meeting.Rule) string {
+	if r.IsWeightedNonSecretVote() && r.Method == meeting.ShowOfHands {
+		r.Method = meeting.Poll
+	}
+	s := l.T(Methods[r.Method]) + ": " + FormatRuleShort(l, r.Method, r.Rule)
+	if r.Nobody != "" {
+		s += "; " + l.T(NobodyStands, r.Nobody.Name())
+	}
+	if note := l.T(ballot.DefinitionOf(r.Rule).Note); r.Method.Secret() && note != "" {
+		s += "; " + note
+	}
+	if r.Source != "" {
+		s += " (" + r.Source + ")"
+	} else if ballot.IsUnofficialPreset(r.Rule) {
+		s += " (" + l.T(RuleIsProposal) + ")"
+	}
+	return s
+}
+
+// FormatRuleShort describes a voting rule briefly: the share of votes needed,
+// the total that the share is measured against, and the number of seats.
+func FormatRuleShort(l lang.Speaker, m meeting.Method, r tally.Rule) string {
+	return paper.RuleWords(l, m, r, strconv.Itoa)
+}
+
+// OutcomeSentence returns a sentence that states how many votes the candidate n
+// received and whether that is enough. It is the second sentence of
+// paper.Arithmetic, after the one about the votes needed.
+func OutcomeSentence(l lang.Speaker, r *meeting.Round, n tally.NameResult) string {
+	return paper.Got(l, r.Rule, n, func(votes int) string { return r.FormatVotes(l.Speaks(), votes) })
+}
+
+// FormatVotes returns the votes of n with their percentage and no full stop, as
+// in "9 votes (69.23%)".
+func FormatVotes(l lang.Lang, r *meeting.Round, n tally.NameResult) string {
+	s := HasVotes.In(l, r.FormatVotes(l, n.Agree))
+	if n.Percent != "" {
+		s += " (" + n.ShareUnder(r.Rule).Format(l) + ")"
+	}
+	return s
+}
+
+// FormatPoints returns p with the language's decimal separator: "97,5" or "97.5".
+func FormatPoints(l lang.Lang, p meeting.Points) string {
+	return lang.Decimal(p.String())[l]
+}

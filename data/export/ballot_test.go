@@ -1,4 +1,4 @@
-package export
+package export_test
 
 import (
 	"cmp"
@@ -14,6 +14,9 @@ import (
 	"time"
 
 	"thuky/data/demo"
+	"thuky/data/export"
+	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/layout"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -78,21 +81,21 @@ func TestBallots_FitTheirPrintedPages(t *testing.T) {
 	for _, n := range []int{0, 2, 8, 20} {
 		documents = append(documents, ballotsForSetup(t, american, n))
 	}
-	dir := printWithLibreOffice(t, documents)
+	dir := kit.PrintWithLibreOffice(t, documents)
 	for _, d := range documents {
 		native := filepath.Join(dir, d.File+"-native.pdf")
 		f, err := os.Create(native)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := errors.Join(PDF(f, d), f.Close()); err != nil {
+		if err := errors.Join(export.PDF(f, d), f.Close()); err != nil {
 			t.Fatal(err)
 		}
 		for _, path := range []string{filepath.Join(dir, d.File+".pdf"), native} {
 			var book struct {
-				Pages []bboxPage `xml:"body>doc>page"`
+				Pages []kit.PrintedPage `xml:"body>doc>page"`
 			}
-			if err := xml.Unmarshal([]byte(pdftotext(t, "-bbox-layout", path)), &book); err != nil {
+			if err := xml.Unmarshal([]byte(kit.PDFToText(t, "-bbox-layout", path)), &book); err != nil {
 				t.Fatal(err)
 			}
 			sheets := len(d.Body)
@@ -121,22 +124,22 @@ func countBlocks(blocks []paper.Block, wanted paper.Block) (n int) {
 
 // checkBallotGrid checks that every ballot paper on page has the same words in
 // the same positions, and that none is too close to an edge.
-func checkBallotGrid(t *testing.T, what string, page bboxPage, s paper.Sheet) {
+func checkBallotGrid(t *testing.T, what string, page kit.PrintedPage, s paper.Sheet) {
 	t.Helper()
 	width, height := page.Width/float64(s.Across), page.Height/float64(s.Down)
-	ballots := map[[2]int][]bboxWord{}
+	ballots := map[[2]int][]kit.PrintedWord{}
 	for _, w := range page.Words {
 		i, j := int((w.XMin+w.XMax)/2/width), int((w.YMin+w.YMax)/2/height)
 		x, y := float64(i)*width, float64(j)*height
-		edge := mmToPoints(paper.SheetEdge) - 1
+		edge := layout.MMToPoints(paper.SheetEdge) - 1
 		if w.XMin < x+edge || w.XMax > x+width-edge || w.YMin < y+edge || w.YMax > y+height-edge {
 			t.Errorf("%s: %q runs over the edge of its paper", what, w.Text)
 		}
 		ballots[[2]int{i, j}] = append(ballots[[2]int{i, j}],
-			bboxWord{w.XMin - x, w.XMax - x, w.YMin - y, w.YMax - y, w.Text})
+			kit.PrintedWord{w.XMin - x, w.XMax - x, w.YMin - y, w.YMax - y, w.Text})
 	}
 	for _, ws := range ballots {
-		slices.SortFunc(ws, func(a, b bboxWord) int {
+		slices.SortFunc(ws, func(a, b kit.PrintedWord) int {
 			return cmp.Or(cmp.Compare(math.Round(a.YMin/4), math.Round(b.YMin/4)), cmp.Compare(a.XMin, b.XMin))
 		})
 	}

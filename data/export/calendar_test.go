@@ -1,4 +1,4 @@
-package export
+package export_test
 
 import (
 	"bytes"
@@ -8,6 +8,7 @@ import (
 
 	ics "github.com/arran4/golang-ical"
 
+	"thuky/data/export"
 	"thuky/meeting"
 )
 
@@ -21,7 +22,7 @@ func TestCalendar_RoundTripsWithStableUID(t *testing.T) {
 			t.Fatal(err)
 		}
 		var file bytes.Buffer
-		if err := Calendar(&file, m); err != nil {
+		if err := export.Calendar(&file, m); err != nil {
 			t.Fatal(err)
 		}
 		c, err := ics.ParseCalendar(&file)

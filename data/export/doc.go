@@ -18,11 +18,11 @@
 // files. A renderer sees only the Document, never the meeting or the document's
 // type.
 //
-// Each format has an entry in the formats table, and source files that start
-// with its name. Its name on screen is in FormatNames, in tui/internal/text.
-// The typography files define each country's page and styles.
-// layout.go and closing.go arrange the text around a document's body, and list.go
-// its lists. The fit files adapt a document to its pages before it is rendered.
+// Each format has an entry in the table in formats.go, and a package under
+// internal: word, pdf, htmldoc, markdown or sheet. Its name on screen is in
+// FormatNames, in tui/internal/text. These packages import layout, which
+// defines each country's page and styles, and typeface, which measures text.
+// They never import each other.
 //
 // The package may import the meeting packages and the file helpers data/disk,
 // data/fault and data/regular. It must not import tui.

@@ -6,6 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"thuky/data/export/internal/layout"
+	"thuky/data/export/internal/pdf"
+	"thuky/data/export/internal/typeface"
 	"thuky/data/internal/origin"
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -14,21 +17,6 @@ import (
 
 // documentKinds lists every type of document that can be exported.
 var documentKinds = paper.Kinds()
-
-// formats lists the export formats. Each has a file extension, and a function
-// that returns the files to write for a Document.
-var formats = []struct {
-	name  string
-	files func(paper.Document, Office) []outputFile
-}{
-	{"docx", docxFiles},
-	{"md", singleFileFormat("md", Markdown)},
-	{"pdf", pdfFiles},
-	{"html", singleFileFormat("html", HTML)},
-	{"xlsx", xlsxFiles},
-	{"csv", csvFiles},
-	{jsonFormat, func(paper.Document, Office) []outputFile { return nil }}, // written per meeting, not per document
-}
 
 // UnknownError reports a request for a document type or format that does not
 // exist.
@@ -48,16 +36,8 @@ func (e *UnknownError) Sentence() lang.Text {
 }
 
 // Papers returns the names of the document types that can be exported.
-func Papers() []string { return mapSlice(documentKinds, func(k paper.Kind) string { return k.Name }) }
-
-// Formats returns the names of the export formats, which are also their file
-// extensions.
-func Formats() []string {
-	var out []string
-	for _, f := range formats {
-		out = append(out, f.name)
-	}
-	return out
+func Papers() []string {
+	return layout.MapSlice(documentKinds, func(k paper.Kind) string { return k.Name })
 }
 
 // Office holds the local settings for an export. The zero value adds no logo
@@ -79,8 +59,8 @@ type Office struct {
 	// exported in full.
 	Only map[string][]string
 
-	fonts  *fontSet      // from FontDirs, shared by the documents of one export
-	origin origin.Origin // of the document that is being written
+	fonts  *typeface.FontSet // from FontDirs, shared by the documents of one export
+	origin origin.Origin     // of the document that is being written
 }
 
 // Meeting exports m to the subfolder of dir that [MeetingFolder] names. It
@@ -112,7 +92,7 @@ func (o Office) Meeting(
 	}
 	to := openExportFolder(filepath.Join(dir, MeetingFolder(m)), m.Info.Locale.Lang())
 	defer to.saveManifest()
-	o.fonts = newFontSet(o.FontDirs...)
+	o.fonts = typeface.NewFontSet(o.FontDirs...)
 	var glyphs GlyphError
 	wanted := slices.DeleteFunc(slices.Clone(documentKinds), func(k paper.Kind) bool {
 		if len(wantPapers) > 0 {
@@ -138,7 +118,7 @@ func (o Office) Meeting(
 				return to.paths, lacking, err
 			}
 			if isSelected(wantFormats, "pdf") {
-				glyphs.Missing = append(glyphs.Missing, o.fonts.missingGlyphs(d)...)
+				glyphs.Missing = append(glyphs.Missing, missingGlyphs(d, o.fonts)...)
 			}
 		}
 	}
@@ -179,10 +159,10 @@ func onlyJSON(formats []string) bool {
 
 // writeDocument writes d to a folder in each selected format.
 func (o Office) writeDocument(to *exportFolder, d paper.Document, want []string) error {
-	if d.Letterhead.Agency != "" && !isBallotSheetOrNamePlate(d) {
+	if d.Letterhead.Agency != "" && !layout.IsBallotSheetOrNamePlate(d) {
 		d.Logo = o.Logo
 	}
-	d = fitToPages(d)
+	d = pdf.FitToPages(d)
 	for _, f := range formats {
 		if !isSelected(want, f.name) {
 			continue
@@ -194,15 +174,6 @@ func (o Office) writeDocument(to *exportFolder, d paper.Document, want []string)
 		}
 	}
 	return nil
-}
-
-// pdfFiles returns a slice with the PDF file to export for d. The PDF can use
-// the fonts in the folders that o lists.
-func pdfFiles(d paper.Document, o Office) []outputFile {
-	if o.fonts == nil {
-		o.fonts = newFontSet(o.FontDirs...)
-	}
-	return singleFileFormat("pdf", o.fonts.writePDF)(d, o)
 }
 
 // isSelected reports whether a name is in the list of selected names. An empty

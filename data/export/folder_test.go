@@ -1,23 +1,25 @@
-package export
+package export_test
 
 import (
 	"errors"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 	"time"
+
+	"thuky/data/export"
+	"thuky/data/export/internal/kit"
 )
 
 // A second export renames an edited file, and replaces an unedited one.
 func TestExportFolder_PreservesEditedFile(t *testing.T) {
 	t.Parallel()
-	m := finishedMeeting()
+	m := kit.FinishedMeeting()
 	dir := t.TempDir()
 	write := func() []string {
 		t.Helper()
-		paths, _, err := (Office{}).Meeting(m, dir, []string{"minutes"}, []string{"md", "docx"}, nil)
+		paths, _, err := (export.Office{}).Meeting(m, dir, []string{"minutes"}, []string{"md", "docx"}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -35,7 +37,7 @@ func TestExportFolder_PreservesEditedFile(t *testing.T) {
 	if got := write(); !slices.Equal(got, both) {
 		t.Fatalf("%q", got)
 	}
-	path := filepath.Join(dir, MeetingFolder(m), "bien-ban-hoi-nghi.md")
+	path := filepath.Join(dir, export.MeetingFolder(m), "bien-ban-hoi-nghi.md")
 	for i, kept := range []string{"bien-ban-hoi-nghi-da-sua.md", "bien-ban-hoi-nghi-da-sua-2.md"} {
 		if err := os.WriteFile(path, []byte("Bản của văn thư."), 0o600); err != nil {
 			t.Fatal(err)
@@ -52,7 +54,7 @@ func TestExportFolder_PreservesEditedFile(t *testing.T) {
 		t.Fatalf("%q", got)
 	}
 	// With a damaged manifest, every changed file counts as edited.
-	if err := os.WriteFile(filepath.Join(filepath.Dir(path), manifestName), []byte("{"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(filepath.Dir(path), export.ManifestName), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	m.Items[0].Note += " Và thêm."
@@ -65,12 +67,12 @@ func TestExportFolder_PreservesEditedFile(t *testing.T) {
 // process may be writing.
 func TestExportFolder_RemovesStaleTempFiles(t *testing.T) {
 	t.Parallel()
-	m, dir := finishedMeeting(), t.TempDir()
-	folder := filepath.Join(dir, MeetingFolder(m))
+	m, dir := kit.FinishedMeeting(), t.TempDir()
+	folder := filepath.Join(dir, export.MeetingFolder(m))
 	if err := os.MkdirAll(filepath.Join(folder, ".thuky-0.tmp"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	old := time.Now().Add(-2 * staleTempAge)
+	old := time.Now().Add(-2 * export.StaleTempAge)
 	for name, at := range map[string]time.Time{
 		".thuky-1.tmp": old, ".thuky-2.tmp": time.Now(), "thuky-3.tmp": old, ".thuky-4.txt": old,
 	} {
@@ -79,7 +81,7 @@ func TestExportFolder_RemovesStaleTempFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if _, _, err := (Office{}).Meeting(m, dir, []string{"minutes"}, []string{"md"}, nil); err != nil {
+	if _, _, err := (export.Office{}).Meeting(m, dir, []string{"minutes"}, []string{"md"}, nil); err != nil {
 		t.Fatal(err)
 	}
 	var names []string
@@ -88,28 +90,9 @@ func TestExportFolder_RemovesStaleTempFiles(t *testing.T) {
 		names = append(names, e.Name())
 	}
 	want := []string{
-		".thuky-0.tmp", ".thuky-2.tmp", ".thuky-4.txt", manifestName, "bien-ban-hoi-nghi.md", "thuky-3.tmp",
+		".thuky-0.tmp", ".thuky-2.tmp", ".thuky-4.txt", export.ManifestName, "bien-ban-hoi-nghi.md", "thuky-3.tmp",
 	}
 	if err != nil || !slices.Equal(names, want) {
 		t.Errorf("%q, %v", names, err)
-	}
-}
-
-func TestPDF_LastPageIsNotEmpty(t *testing.T) {
-	t.Parallel()
-	documents := englishDocuments()
-	for _, p := range documentKinds {
-		documents = append(documents, p.Build(finishedMeeting())...)
-	}
-	for _, d := range documents {
-		var pages []string
-		for _, part := range strings.Split(string(uncompressedPDF(t, d)), "endstream") {
-			if text := strings.TrimSpace(extractPDFText([]byte(part))); text != "" {
-				pages = append(pages, text)
-			}
-		}
-		if last := pages[len(pages)-1]; len([]rune(last)) < 12 {
-			t.Errorf("%s: the last of %d pages says %q", d.File, len(pages), last)
-		}
 	}
 }

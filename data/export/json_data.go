@@ -324,3 +324,17 @@ func toBallotPaperData(p meeting.Paper) PaperData {
 var officeNames = map[meeting.Office]string{
 	meeting.Award: "award", meeting.HeadOffice: "head", meeting.DeputyOffice: "deputy", meeting.OtherOffice: "deputy",
 }
+
+// nonNilCopy returns a copy of list that is never nil, so that JSON encodes it
+// as an array.
+func nonNilCopy[A any](list []A) []A { return append([]A{}, list...) }
+
+// mapSlice converts each element of list. The result is never nil, so that JSON
+// encodes it as an array.
+func mapSlice[A, B any](list []A, convert func(A) B) []B {
+	out := make([]B, len(list))
+	for i, a := range list {
+		out[i] = convert(a)
+	}
+	return out
+}

@@ -1,4 +1,4 @@
-package export
+package export_test
 
 import (
 	"encoding"
@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/tally"
 )
@@ -17,11 +18,11 @@ import (
 // sharedObjects maps the types that occur in several places to their names in
 // the manual.
 var sharedObjects = map[reflect.Type]string{
-	reflect.TypeFor[meeting.Person](): "person",
-	reflect.TypeFor[SpanData]():       "span",
-	reflect.TypeFor[tally.Rule]():     "rule",
-	reflect.TypeFor[PaperData]():      "paper",
-	reflect.TypeFor[tally.Verdict]():  "verdict",
+	reflect.TypeFor[meeting.Person]():   "person",
+	reflect.TypeFor[export.SpanData]():  "span",
+	reflect.TypeFor[tally.Rule]():       "rule",
+	reflect.TypeFor[export.PaperData](): "paper",
+	reflect.TypeFor[tally.Verdict]():    "verdict",
 }
 
 // collectFieldPaths adds the JSON path of every field of t to paths, such as
@@ -85,7 +86,7 @@ func documentedFields(manual string) map[string]bool {
 func TestData_EveryFieldIsDocumented(t *testing.T) {
 	t.Parallel()
 	want := map[string]bool{}
-	collectFieldPaths(reflect.TypeFor[Data](), "", want)
+	collectFieldPaths(reflect.TypeFor[export.Data](), "", want)
 	raw, err := os.ReadFile("../../tui/docs/reference/json-export.md")
 	if err != nil {
 		t.Fatal(err)

@@ -1,4 +1,4 @@
-package export
+package export_test
 
 import (
 	"bytes"
@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"thuky/data/demo"
+	"thuky/data/export"
+	"thuky/data/export/internal/kit"
 	"thuky/meeting"
 )
 
@@ -23,7 +25,7 @@ func renderJSON(t *testing.T, events []meeting.Event) []byte {
 		t.Fatal(err)
 	}
 	var b bytes.Buffer
-	if err := JSON(&b, m); err != nil {
+	if err := export.JSON(&b, m); err != nil {
 		t.Fatal(err)
 	}
 	return b.Bytes()
@@ -78,7 +80,7 @@ func TestJSON_RoundTripsThroughData(t *testing.T) {
 		file := renderJSON(t, events)
 		// Decoding and encoding again must neither lose a field nor find an
 		// unknown one.
-		var d Data
+		var d export.Data
 		reader := json.NewDecoder(bytes.NewReader(file))
 		reader.DisallowUnknownFields()
 		if err := reader.Decode(&d); err != nil {
@@ -90,9 +92,9 @@ func TestJSON_RoundTripsThroughData(t *testing.T) {
 		e.SetEscapeHTML(false)
 		if err := e.Encode(d); err != nil || again.String() != string(file) {
 			t.Errorf("%s: read and written again it differs at byte %d, %v", name,
-				firstDifference(again.String(), string(file)), err)
+				kit.FirstDifference(again.String(), string(file)), err)
 		}
-		if d.Schema != Schema || d.Events != uint64(len(events)) {
+		if d.Schema != export.Schema || d.Events != uint64(len(events)) {
 			t.Errorf("%s: %q of %d events", name, d.Schema, d.Events)
 		}
 		if bytes.Contains(file, []byte("null")) {
@@ -126,7 +128,7 @@ func TestDataOf_HidesUndeclaredCounts(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, r := range DataOf(m).Rounds {
+		for _, r := range export.DataOf(m).Rounds {
 			if (r.Count != nil) != (r.State == string(meeting.Declared)) {
 				t.Fatalf("after %d events round %s is %s and has its count: %v", n, r.ID, r.State, r.Count != nil)
 			}
@@ -140,8 +142,8 @@ func TestDataOf_HidesUndeclaredCounts(t *testing.T) {
 
 func TestJSON_ReportsErrorIfNotWritten(t *testing.T) {
 	t.Parallel()
-	m := must(meeting.Fold(must(demo.Planned())))
-	if err := JSON(&limitedWriter{capacity: 10}, m); !errors.Is(err, errFull) {
+	m := kit.Must(meeting.Fold(kit.Must(demo.Planned())))
+	if err := export.JSON(&kit.LimitedWriter{Capacity: 10}, m); !errors.Is(err, kit.ErrFull) {
 		t.Errorf("%v", err)
 	}
 }
@@ -194,19 +196,19 @@ func TestDataOf_KeepsFactsApartFromWording(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := DataOf(m)
+	d := export.DataOf(m)
 	if it := d.Items[1]; it.Note != "**Bank**\n- £5" || it.Level != 2 || it.Label != "a)" {
 		t.Errorf("the item is %+v", it)
 	}
 	if got := d.Decisions[0].Text; got != "Buy a lamp" {
 		t.Errorf("the decision is %q", got)
 	}
-	want := []EntryData{
+	want := []export.EntryData{
 		{"heading/item/i2", "item/i2", "heading", "", true},
 		{"text/t1", "item/i2", "text", "**Bank**\n- £5", true},
 		{"decision/d1", "item/i2", "recorded", "Agreed", false},
 	}
-	got := slices.DeleteFunc(d.Entries, func(e EntryData) bool { return e.Section != "item/i2" })
+	got := slices.DeleteFunc(d.Entries, func(e export.EntryData) bool { return e.Section != "item/i2" })
 	if !slices.Equal(got, want) {
 		t.Errorf("the entries are %+v", got)
 	}
@@ -214,12 +216,12 @@ func TestDataOf_KeepsFactsApartFromWording(t *testing.T) {
 
 func TestJSON_ReportsPostponedElection(t *testing.T) {
 	t.Parallel()
-	var d Data
+	var d export.Data
 	if err := json.Unmarshal(renderJSON(t, loadRecord(t, "every-postponement.jsonl")), &d); err != nil {
 		t.Fatal(err)
 	}
 	award, head := d.Titles[0].Postponement, d.Titles[2].Postponement
-	if award != nil || head == nil || *head != (PostponementData{Item: "i1", Reason: "thiếu ứng cử viên"}) {
+	if award != nil || head == nil || *head != (export.PostponementData{Item: "i1", Reason: "thiếu ứng cử viên"}) {
 		t.Errorf("the award has the postponement %+v, and the election %+v", award, head)
 	}
 }

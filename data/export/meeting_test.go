@@ -1,7 +1,10 @@
-package export
+package export_test
 
 import (
+	"bytes"
 	"errors"
+	"image"
+	"image/png"
 	"os"
 	"path/filepath"
 	"slices"
@@ -9,7 +12,10 @@ import (
 	"testing"
 
 	"thuky/data/demo"
+	"thuky/data/export"
+	"thuky/data/export/internal/kit"
 	"thuky/meeting"
+	"thuky/meeting/lang"
 )
 
 // exportFileNames exports a meeting and returns the names of the files.
@@ -19,7 +25,7 @@ func exportFileNames(t *testing.T, events []meeting.Event, papers, formats []str
 	if err != nil {
 		t.Fatal(err)
 	}
-	paths, _, err := (Office{}).Meeting(m, t.TempDir(), papers, formats, nil)
+	paths, _, err := (export.Office{}).Meeting(m, t.TempDir(), papers, formats, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,8 +94,8 @@ func TestOfficeMeeting_WritesFilesOnlyWithContent(t *testing.T) {
 func TestOfficeMeeting_RejectsUnknownNames(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ papers, formats []string }{{[]string{"poem"}, nil}, {nil, []string{"odt"}}} {
-		paths, _, err := (Office{}).Meeting(&meeting.Meeting{}, t.TempDir(), c.papers, c.formats, nil)
-		if unknown := (*UnknownError)(nil); !errors.As(err, &unknown) || len(paths) != 0 {
+		paths, _, err := (export.Office{}).Meeting(&meeting.Meeting{}, t.TempDir(), c.papers, c.formats, nil)
+		if unknown := (*export.UnknownError)(nil); !errors.As(err, &unknown) || len(paths) != 0 {
 			t.Errorf("%q, %v", paths, err)
 		}
 	}
@@ -100,8 +106,120 @@ func TestOfficeMeeting_RejectsUnknownNames(t *testing.T) {
 		"draft", "invitation", "proxy", "name-plates", "conclusions", "extract", "news", "full-record", "reading",
 		"confidential",
 	}
-	got := slices.DeleteFunc(Papers(), func(name string) bool { return !slices.Contains(released, name) })
+	got := slices.DeleteFunc(export.Papers(), func(name string) bool { return !slices.Contains(released, name) })
 	if !slices.Equal(got, released) {
 		t.Errorf("%q", got)
+	}
+}
+
+func TestOfficeMeeting_WritesTableFilesOnlyWithTables(t *testing.T) {
+	t.Parallel()
+	names := func(papers, formats []string) []string {
+		paths, _, err := (export.Office{}).Meeting(kit.FinishedMeeting(), t.TempDir(), papers, formats, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, p := range paths {
+			paths[i] = filepath.Base(p)
+		}
+		return paths
+	}
+	if got := names([]string{"pledge"}, []string{"xlsx", "csv"}); len(got) != 0 {
+		t.Errorf("the pledge has tables: %q", got)
+	}
+	jsonFile := export.JSONFileName[lang.Vietnamese]
+	if got := names([]string{"minutes"}, []string{"json"}); !slices.Equal(got, []string{jsonFile}) {
+		t.Errorf("%q", got)
+	}
+	for _, f := range []string{"xlsx", "csv"} {
+		got := names([]string{"signin"}, []string{f})
+		if len(got) == 0 || filepath.Ext(got[0]) != "."+f {
+			t.Errorf("%q", got)
+		}
+	}
+	allNames := names(nil, nil)
+	slices.Sort(allNames)
+	unique := len(slices.Compact(slices.Clone(allNames))) == len(allNames)
+	if !unique || !slices.Contains(allNames, jsonFile) || !slices.Contains(allNames, "bien-ban-hoi-nghi.pdf") {
+		t.Errorf("%q", allNames)
+	}
+}
+
+func TestOfficeMeeting_AddsLogoOnlyWithLetterhead(t *testing.T) {
+	t.Parallel()
+	var logo bytes.Buffer
+	if err := png.Encode(&logo, image.NewGray(image.Rect(0, 0, 30, 20))); err != nil {
+		t.Fatal(err)
+	}
+	paths, _, err := export.Office{Logo: logo.Bytes()}.Meeting(kit.FinishedMeeting(), t.TempDir(),
+		[]string{"proposal", "news"},
+		[]string{"docx", "pdf", "html"}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	holds := map[string]string{
+		".docx": "word/media/logo.png", ".pdf": "/Subtype /Image", ".html": "data:image/png;base64,",
+	}
+	for _, path := range paths {
+		headed := strings.Contains(filepath.Base(path), "to-trinh")
+		if bytes.Contains(kit.Must(os.ReadFile(path)), []byte(holds[filepath.Ext(path)])) != headed {
+			t.Errorf("%s: has logo = %t, want %t", path, !headed, headed)
+		}
+	}
+}
+
+func TestOfficeMeeting_ChoosesCSVSeparator(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		m    *meeting.Meeting
+		by   export.Office
+		want string
+	}{
+		{kit.FinishedMeeting(), export.Office{Spreadsheet: true}, "STT;"},
+		{kit.FinishedMeeting(), export.Office{}, "STT,"},
+		{kit.EnglishMeeting(meeting.Britain), export.Office{Spreadsheet: true}, "No.,"},
+	} {
+		paths, _, err := c.by.Meeting(c.m, t.TempDir(), []string{"programme"}, []string{"csv"}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if file := string(kit.Must(os.ReadFile(paths[0]))); !strings.HasPrefix(file, "\ufeff"+c.want) {
+			t.Errorf("%+v writes %.30q", c.by, file)
+		}
+	}
+}
+
+func TestOfficeMeeting_UsesEnglishFileNames(t *testing.T) {
+	t.Parallel()
+	m, dir := kit.EnglishMeeting(meeting.Britain), t.TempDir()
+	m.Info.Title = "Annual General Meeting 2020"
+	write := func() []string {
+		t.Helper()
+		paths, _, err := (export.Office{}).Meeting(m, dir, []string{"minutes"}, nil, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, p := range paths {
+			paths[i] = filepath.Base(p)
+			if !strings.HasPrefix(filepath.Base(filepath.Dir(p)), "annual-general-meeting-2020-") {
+				t.Errorf("%s is in the wrong folder", p)
+			}
+		}
+		return paths
+	}
+	want := []string{"minutes.docx", "minutes.md", "minutes.pdf", "minutes.html", "thuky-data.json"}
+	if got := write(); !slices.Equal(got, want) {
+		t.Errorf("%q", got)
+	}
+	path := filepath.Join(dir, export.MeetingFolder(m), "minutes.md")
+	if err := os.WriteFile(path, []byte("Edited by the secretary."), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if got := write(); !slices.Contains(got, "minutes-edited.md") {
+		t.Errorf("minutes-edited.md is not among %q", got)
+	}
+	m.Info.Title = "…"
+	if got := export.MeetingFolder(m); !strings.HasPrefix(got, "meeting-2020-") {
+		t.Errorf("the folder of an untitled meeting is %s", got)
 	}
 }

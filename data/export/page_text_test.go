@@ -1,4 +1,4 @@
-package export
+package export_test
 
 import (
 	"encoding/xml"
@@ -10,6 +10,9 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/export"
+	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/layout"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -18,13 +21,13 @@ import (
 // withPageText returns d with a header and a footer that both wrap. Each of their
 // words starts with "Zh" or "Zf".
 func withPageText(d paper.Document) paper.Document {
-	d.PageHeader = []string{"Zh<&>", numberedWords("Zh", 50, " ")}
-	d.PageFooter = []string{numberedWords("Zf", 50, " "), "Zf{nb}%s"}
+	d.PageHeader = []string{"Zh<&>", kit.NumberedWords("Zh", 50, " ")}
+	d.PageFooter = []string{kit.NumberedWords("Zf", 50, " "), "Zf{nb}%s"}
 	return d
 }
 
 func pageTextSamples() []paper.Document {
-	return mapSlice([]paper.Document{longMinutes(3), paper.Minutes(englishMeeting(meeting.Britain))},
+	return layout.MapSlice([]paper.Document{kit.LongMinutes(3), paper.Minutes(kit.EnglishMeeting(meeting.Britain))},
 		func(d paper.Document) paper.Document {
 			d.File = "page-text-" + d.Lang.String()
 			return withPageText(d)
@@ -36,9 +39,9 @@ func pageTextSamples() []paper.Document {
 func checkPageTextPrinted(t *testing.T, d paper.Document, file string) {
 	t.Helper()
 	var book struct {
-		Pages []bboxPage `xml:"body>doc>page"`
+		Pages []kit.PrintedPage `xml:"body>doc>page"`
 	}
-	if err := xml.Unmarshal([]byte(pdftotext(t, "-bbox-layout", file)), &book); err != nil || len(book.Pages) < 2 {
+	if err := xml.Unmarshal([]byte(kit.PDFToText(t, "-bbox-layout", file)), &book); err != nil || len(book.Pages) < 2 {
 		t.Fatalf("%s has %d pages: %v", d.File, len(book.Pages), err)
 	}
 	for i, page := range book.Pages {
@@ -74,16 +77,16 @@ func checkPageTextPrinted(t *testing.T, d paper.Document, file string) {
 func TestPDF_PrintsPageTextOnEveryPage(t *testing.T) {
 	t.Parallel()
 	for _, d := range pageTextSamples() {
-		checkPageTextPrinted(t, d, pdfFile(t, d))
+		checkPageTextPrinted(t, d, kit.PDFFile(t, d))
 	}
 }
 
 func TestDOCX_PrintsPageTextOnEveryPage(t *testing.T) {
 	t.Parallel()
 	for _, d := range pageTextSamples() {
-		checkDOCXStrictly(t, d.File, docxParts(t, d))
+		kit.CheckDOCXStrictly(t, d.File, kit.DOCXParts(t, d))
 	}
-	dir := printWithLibreOffice(t, pageTextSamples())
+	dir := kit.PrintWithLibreOffice(t, pageTextSamples())
 	for _, d := range pageTextSamples() {
 		checkPageTextPrinted(t, d, filepath.Join(dir, d.File+".pdf"))
 	}
@@ -91,7 +94,7 @@ func TestDOCX_PrintsPageTextOnEveryPage(t *testing.T) {
 
 func TestHTML_HasPageText(t *testing.T) {
 	t.Parallel()
-	page := renderHTML(t, withPageText(sampleMinutes()))
+	page := kit.RenderHTML(t, withPageText(kit.SampleMinutes()))
 	for _, want := range []string{
 		"<article>\n" + `<header class="page-text"><p>Zh&lt;&amp;&gt;<br>Zh`, "<br>Zf{nb}%s</p>\n</footer>\n</article>",
 		"table-footer-group",
@@ -104,14 +107,15 @@ func TestHTML_HasPageText(t *testing.T) {
 
 func TestPageText_LeavesBallotPapersAndNamePlatesUnchanged(t *testing.T) {
 	t.Parallel()
-	m := finishedMeeting()
-	for _, d := range slices.Concat(paper.Ballots(m)[:1], paper.NamePlates(m), []paper.Document{noteDocument("A")}) {
+	m := kit.FinishedMeeting()
+	for _, d := range slices.Concat(paper.Ballots(m)[:1], paper.NamePlates(m),
+		[]paper.Document{kit.NoteDocument("A")}) {
 		headed := withPageText(d)
-		sameParts := slices.EqualFunc(docxParts(t, d), docxParts(t, headed), func(a, b archivePart) bool {
-			return slices.Equal(a.data, b.data)
+		sameParts := slices.EqualFunc(kit.DOCXParts(t, d), kit.DOCXParts(t, headed), func(a, b kit.ArchivePart) bool {
+			return slices.Equal(a.Data, b.Data)
 		})
-		samePDF := slices.Equal(renderPDF(t, d), renderPDF(t, headed))
-		if !sameParts || !samePDF || renderHTML(t, d) != renderHTML(t, headed) {
+		samePDF := slices.Equal(kit.RenderPDF(t, d), kit.RenderPDF(t, headed))
+		if !sameParts || !samePDF || kit.RenderHTML(t, d) != kit.RenderHTML(t, headed) {
 			t.Errorf("%s changes", d.File)
 		}
 	}
@@ -123,15 +127,15 @@ func TestPageText_IsRefusedOnlyIfItFillsThePage(t *testing.T) {
 	word := strings.Repeat("王", 32)
 	d := paper.Document{Landscape: true, PageHeader: []string{"a", "b", "c", strings.Repeat(word+" ", 9)}}
 	d.PageFooter = d.PageHeader
-	if err := PDF(io.Discard, d); err != nil {
+	if err := export.PDF(io.Discard, d); err != nil {
 		t.Error(err)
 	}
-	warning, ok := errors.AsType[*GlyphError](CheckGlyphs(d))
+	warning, ok := errors.AsType[*export.GlyphError](export.CheckGlyphs(d))
 	if !ok || !strings.Contains(warning.Error(), "in the page header or footer") {
 		t.Errorf("the warning about placeholders is %v", warning)
 	}
 	d.PageFooter = slices.Repeat([]string{"a"}, 60)
-	if err := PDF(io.Discard, d); !errors.Is(err, ErrBlock) {
+	if err := export.PDF(io.Discard, d); !errors.Is(err, export.ErrBlock) {
 		t.Errorf("a footer of 60 lines gives %v", err)
 	}
 }

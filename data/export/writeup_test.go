@@ -1,4 +1,4 @@
-package export
+package export_test
 
 import (
 	"bytes"
@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/export"
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -102,15 +103,15 @@ func (w *writeUp) start() {
 func (w *writeUp) outputs(t *testing.T) map[string]string {
 	t.Helper()
 	var data, calendar strings.Builder
-	fixture.Must(t, JSON(&data, w.m))
-	fixture.Must(t, Calendar(&calendar, w.m))
+	fixture.Must(t, export.JSON(&data, w.m))
+	fixture.Must(t, export.Calendar(&calendar, w.m))
 	out := map[string]string{
 		"json":     data.String(),
 		"calendar": calendarStampPattern.ReplaceAllString(calendar.String(), ""),
 	}
 	for _, kind := range paper.Kinds() {
 		for _, d := range kind.Build(w.m) {
-			out[kind.Name] += Text(d)
+			out[kind.Name] += export.Text(d)
 		}
 	}
 	return out
@@ -238,7 +239,7 @@ func TestJSON_OfWriteUpLeavesMeetingUnchanged(t *testing.T) {
 	t.Parallel()
 	w := &writeUp{m: &meeting.Meeting{}, random: rand.New(rand.NewPCG(1, 1)), now: firstEntryDay}
 	w.enter(t, storedMeetings(t)["every-chair.jsonl"], meeting.Britain, 0)
-	d := DataOf(w.m)
+	d := export.DataOf(w.m)
 	if d.WrittenUp == nil || d.WrittenUp.Date != "2020-12-18" || d.Began != nil || !d.Handovers[0].At.IsZero() {
 		t.Errorf("the data is %+v", d)
 	}

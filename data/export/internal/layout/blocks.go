@@ -1,0 +1,102 @@
+package layout
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/data/export/internal/typeface"
+	"thuky/meeting/paper"
+)
+
+// AllBlocks returns the paragraphs, tables and other blocks of d, including
+// those of its annexes, in reading order. An annex's title becomes a heading. A
+// page of ballot papers to cut up (paper.Sheet) becomes one ballot paper.
+func AllBlocks(d paper.Document) []paper.Block {
+	blocks := withOneBallotPerSheet(d.Body)
+	for _, annex := range d.Annexes {
+		blocks = append(append(blocks, paper.Heading{Level: 1, Text: annex.Title}), annex.Body...)
+	}
+	return blocks
+}
+
+// TextRunsOf returns the pieces of formatted text (runs) in a paragraph or a list
+// item, and nil for any other block.
+func TextRunsOf(b paper.Block) []paper.Run {
+	switch b := b.(type) {
+	case paper.Paragraph:
+		return b.Runs
+	case paper.Item:
+		return b.Runs
+	}
+	return nil
+}
+
+// ParagraphStyleID returns the ID of the named style in which p is exported:
+// quotation, centred or body text.
+func ParagraphStyleID(p paper.Paragraph) string {
+	switch {
+	case p.Quote:
+		return StyleQuote
+	case p.Center:
+		return StyleCentred
+	}
+	return StyleBody
+}
+
+// HeadingLevel returns the level of h, from 1 to paper.MaxHeadingLevel.
+func HeadingLevel(h paper.Heading) int { return min(max(h.Level, 1), paper.MaxHeadingLevel) }
+
+// UsesUncommonFormatting reports whether d has an annex, a quotation, a link, a
+// heading deeper than level 3 or a numbered item. An exported file defines the
+// styles for these only if it needs them. That way, exporting an old meeting
+// again gives the same files.
+func UsesUncommonFormatting(d paper.Document) bool {
+	isExtra := func(b paper.Block) bool {
+		switch b := b.(type) {
+		case paper.Heading:
+			return b.Level > 3
+		case paper.Paragraph:
+			return b.Quote
+		case paper.Item:
+			return !IsBulletItem(b)
+		}
+		return false
+	}
+	return len(d.Annexes) > 0 || slices.ContainsFunc(AllBlocks(d), isExtra) || len(DocumentLinks(d)) > 0
+}
+
+// HasHeaderOrRows reports whether t prints a header or any other row.
+func HasHeaderOrRows(t paper.Table) bool { return !t.NoHeader || len(t.Rows) > 0 }
+
+// PlainText returns the clean text of runs, without styles. It cleans each run
+// separately, so that invalid bytes in adjacent runs cannot combine into a
+// character.
+func PlainText(runs []paper.Run) string {
+	var b strings.Builder
+	for _, r := range runs {
+		b.WriteString(typeface.CleanText(r.Text))
+	}
+	return b.String()
+}
+
+// EmphasisTags returns the HTML tags for the style of r. The Markdown renderer
+// uses them if asterisks would not be parsed as emphasis.
+func EmphasisTags(r paper.Run) (open, closing string) {
+	if r.Bold {
+		open, closing = "<strong>", "</strong>"
+	}
+	if r.Italic {
+		open, closing = open+"<em>", "</em>"+closing
+	}
+	return open, closing
+}
+
+// MapSlice returns the result of applying convert to each element of list. The
+// result is never nil.
+func MapSlice[A, B any](list []A, convert func(A) B) []B {
+	out := make([]B, len(list))
+	for i, a := range list {
+		out[i] = convert(a)
+	}
+	return out
+}

@@ -1,0 +1,203 @@
+package layout
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"thuky/data/export/internal/typeface"
+	"thuky/meeting/markup"
+	"thuky/meeting/paper"
+)
+
+// KeepWithNextFlags reports, for each block in the body of d, whether it must
+// be on the same page as the next. That applies to:
+//
+//   - a heading, and the paragraph that opens its section, such as the time at
+//     which an agenda item began;
+//   - a paragraph or list item that serves as a heading;
+//   - an introduction that ends with a colon;
+//   - a line for handwriting, and the prompt before it;
+//   - the last two blocks before the signatures, so that nobody signs a page
+//     that only says when the meeting ended.
+func KeepWithNextFlags(d paper.Document) []bool {
+	return KeepWithNextFlagsForBlocks(d.Body, len(d.Signatures) > 0)
+}
+
+// KeepWithNextFlagsForBlocks reports, for each block, whether it must be on the
+// same page as the next. The signed flag is true if signatures follow the
+// blocks. See KeepWithNextFlags for the rules.
+func KeepWithNextFlagsForBlocks(blocks []paper.Block, signed bool) []bool {
+	keep := make([]bool, len(blocks))
+	for i, b := range blocks {
+		if i == len(blocks)-1 {
+			keep[i] = signed
+			continue
+		}
+		nextParagraph, nextIsParagraph := blocks[i+1].(paper.Paragraph)
+		endsBody := i == len(blocks)-2 && nextIsParagraph && signed
+		switch b := b.(type) {
+		case paper.Heading:
+			keep[i] = true
+		case paper.Paragraph:
+			byHand := isHandwritingLine(b.Runs) || isHandwritingLine(nextParagraph.Runs)
+			opensSection := i > 0 && isFirstBlockOfSection(blocks[i-1], blocks[i+1])
+			leadsOn := introducesBlock(b.Runs, blocks[i+1]) || paragraphServesAsHeading(b)
+			keep[i] = endsBody || byHand || leadsOn || opensSection
+		case paper.Table:
+			beforeBlankTable := i == len(blocks)-2 && isSmallBlankTable(blocks[i+1]) && signed
+			keep[i] = endsBody || beforeBlankTable
+		case paper.Item:
+			keep[i] = endsBody || introducesBlock(b.Runs, blocks[i+1]) || itemServesAsHeading(b, blocks[i+1])
+		}
+	}
+	return keep
+}
+
+// isSmallBlankTable reports whether b is a small table whose rows are empty
+// apart from their numbers.
+func isSmallBlankTable(b paper.Block) bool {
+	t, ok := b.(paper.Table)
+	filled := func(row []string) bool { return len(row) < 2 || HasNonBlankCell(row[1:]) }
+	return ok && len(t.Rows) <= SmallTableRows && !slices.ContainsFunc(t.Rows, filled)
+}
+
+// introducesBlock reports whether a text ends with a colon that introduces the
+// next block, such as a list, a table or a quotation.
+func introducesBlock(runs []paper.Run, next paper.Block) bool {
+	return strings.HasSuffix(strings.TrimSpace(PlainText(runs)), ":") && isContentBlock(next)
+}
+
+// isShortPhrase reports whether s could be a heading: it fills at most two lines, and
+// does not end like a sentence.
+func isShortPhrase(s string) bool {
+	const twoLines = 160
+	s = strings.TrimSpace(s)
+	return s != "" && utf8.RuneCountInString(s) <= twoLines && strings.TrimRight(s, ".;!?") == s
+}
+
+// isEmphasised reports whether all the words in runs are bold or italic, or all are in
+// capitals.
+func isEmphasised(runs []paper.Run) bool {
+	s := PlainText(runs)
+	isPlain := func(r paper.Run) bool { return !r.Bold && !r.Italic && strings.TrimSpace(r.Text) != "" }
+	return !slices.ContainsFunc(runs, isPlain) || (s == strings.ToUpper(s) && s != strings.ToLower(s))
+}
+
+// paragraphServesAsHeading reports whether p is a short phrase that is set off like a
+// heading. Typed text and included reports often have such headings.
+func paragraphServesAsHeading(p paper.Paragraph) bool {
+	return isShortPhrase(PlainText(p.Runs)) && isEmphasised(p.Runs)
+}
+
+// itemServesAsHeading reports whether a list item is a short phrase that heads the
+// next block. It must be set off like a heading or have a nested list, or else be
+// numbered and come before a paragraph or table.
+func itemServesAsHeading(item paper.Item, next paper.Block) bool {
+	s := PlainText(item.Runs)
+	if isEmphasised(item.Runs) { // authors often end a numbered heading with a full stop
+		return isShortPhrase(strings.TrimRight(s, ". "))
+	}
+	if nested, isItem := next.(paper.Item); isItem {
+		return nested.Level > item.Level && isShortPhrase(s)
+	}
+	numbered := item.Marker != "" && !markup.Marker(item.Marker).IsBullet()
+	return numbered && isContentBlock(next) && isShortPhrase(s)
+}
+
+// isContentBlock reports whether b is a paragraph, a list item or a table.
+func isContentBlock(b paper.Block) bool {
+	switch b.(type) {
+	case paper.Paragraph, paper.Item, paper.Table:
+		return true
+	}
+	return false
+}
+
+// isHandwritingLine reports whether runs form only a dotted line to write on.
+// Several such lines hold one statement, which must be on the same page as the
+// signature below it.
+func isHandwritingLine(runs []paper.Run) bool {
+	s := PlainText(runs)
+	return s != "" && strings.Trim(s, "…") == ""
+}
+
+// isFirstBlockOfSection reports whether a block is the first in its section,
+// and is followed by more content or by a subheading. It is given only that
+// block's two neighbours.
+func isFirstBlockOfSection(previous, next paper.Block) bool {
+	heading, ok := previous.(paper.Heading)
+	nextHeading, isHeading := next.(paper.Heading)
+	isSubheading := isHeading && nextHeading.Level > heading.Level
+	return ok && (isContentBlock(next) || isSubheading)
+}
+
+// SmallTableRows is the most rows that a table can have and still be kept on
+// one page.
+const SmallTableRows = 6
+
+// RowKeepWithNextFlags reports, for each row of t, whether it must be on the same page
+// as the next. A small table is not split unless it is too tall to move. Other
+// tables have at least two rows on their first and last pages. If keepLast is
+// true, the last two rows stay on the same page as the signatures, even if that
+// splits a small table.
+func RowKeepWithNextFlags(t paper.Table, p Page, keepLast bool) []bool {
+	keep := make([]bool, len(t.Rows))
+	textHeight := MMToPoints(p.Height - p.Top - p.Bottom)
+	unsplit := !keepLast && len(t.Rows) <= SmallTableRows && estimateTableHeight(t, p) < textHeight*2/3
+	for i := range keep {
+		keep[i] = unsplit || i == 0 || i == len(keep)-2 || t.IsHeading(i)
+	}
+	if len(keep) > 0 {
+		keep[len(keep)-1] = keepLast
+	}
+	return keep
+}
+
+// estimateTableHeight returns the approximate height of t in a DOCX, in points.
+func estimateTableHeight(t paper.Table, p Page) float64 {
+	_, cell := p.TableStyles(t)
+	size := float64(cell.Size)
+	widths := ColumnWidths(t.Columns, MMToTwips(p.TextWidth()))
+	height := func(cells []string, f typeface.Metrics, minLines float64) float64 {
+		lines := max(minLines, 1)
+		for i, s := range cells {
+			n, _ := f.MeasureWrapped(typeface.CleanText(s), size, float64(widths[i])/TwipsPerPoint-2*CellPaddingX)
+			lines = max(lines, float64(n))
+		}
+		return lines*typeface.LineHeight*size + 2*CellPaddingY + BorderWidth
+	}
+	sum := 0.0
+	if !t.NoHeader {
+		sum = height(ColumnTitles(t), typeface.TimesBold, 0)
+	}
+	for _, row := range t.Rows {
+		sum += height(row, typeface.TimesRegular, t.Tall)
+	}
+	return sum
+}
+
+// IsTallText reports whether s may fill most of a page when it is wrapped in a
+// table column of the given width, in twips. Word cuts off a row that is taller
+// than the page unless the row may split.
+func (p Page) IsTallText(s string, size, width int) bool {
+	maxLines := MMToPoints(p.Height-p.Top-p.Bottom) * 3 / 4 / (typeface.LineHeight * float64(size))
+	room := max(float64(width)/TwipsPerPoint-2*CellPaddingX, 1)
+	if float64(len(s)*size)/room+float64(strings.Count(s, "\n")) < maxLines { // measuring is slow
+		return false
+	}
+	s = typeface.CleanText(s)
+	lines, _ := typeface.TimesBold.MeasureWrapped(s, float64(size), room)
+	return max(float64(lines), typeface.TimesBold.Width(s, float64(size))/room) > maxLines
+}
+
+// IsTallRow reports whether any cell of a table row may fill most of a page, so
+// that Word must be allowed to split the row.
+func (p Page) IsTallRow(cells []string, size int, widths []int) bool {
+	for i, s := range cells {
+		if p.IsTallText(s, size, widths[i]) {
+			return true
+		}
+	}
+	return false
+}

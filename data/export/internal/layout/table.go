@@ -1,0 +1,227 @@
+package layout
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"thuky/data/export/internal/typeface"
+	"thuky/meeting/paper"
+)
+
+// Measurements of a table with borders, in points. They match the DOCX table
+// styles.
+const (
+	BorderWidth  = 0.5
+	CellPaddingY = 2.0
+	CellPaddingX = 4.25
+)
+
+// WideTableColumns is the number of columns at which a table on a portrait page
+// switches to a smaller font.
+const WideTableColumns = 6
+
+// TableStyles returns the styles for the header row and the cells of t.
+func (p Page) TableStyles(t paper.Table) (head, cell Style) {
+	if len(t.Columns) >= WideTableColumns && !p.Landscape() {
+		return p.Typography.Style(StyleWideTableHead), p.Typography.Style(StyleWideTableText)
+	}
+	return p.Typography.Style(StyleTableHead), p.Typography.Style(StyleTableText)
+}
+
+// ColumnTitles returns the titles of the columns of t.
+func ColumnTitles(t paper.Table) []string {
+	return MapSlice(t.Columns, func(c paper.Column) string { return c.Title })
+}
+
+// HasNonBlankCell reports whether any cell of row has text.
+func HasNonBlankCell(row []string) bool {
+	return slices.ContainsFunc(row, func(s string) bool { return strings.TrimSpace(s) != "" })
+}
+
+// ColumnWidths divides a total width among columns in proportion to their
+// relative widths. It rounds the boundaries between columns, not the widths, so
+// that the results add up to the total exactly.
+func ColumnWidths(columns []paper.Column, total int) []int {
+	const maxWeight = 1 << 16 // ample for any real ratio, and prevents overflow
+	width := func(c paper.Column) int { return min(max(c.Width, 1), maxWeight) }
+	sum := 0
+	for _, c := range columns {
+		sum += width(c)
+	}
+	widths := make([]int, len(columns))
+	done, end := 0, 0
+	for i, c := range columns {
+		done += width(c)
+		begin := end
+		end = total * done / sum
+		widths[i] = end - begin
+	}
+	return widths
+}
+
+// FitTablesToPage returns d with the column widths of its tables adjusted to
+// the page. A table that is too wide is split into several. A table whose rows
+// have missing or extra cells is left unchanged.
+func FitTablesToPage(d paper.Document) paper.Document {
+	page := PageOf(d)
+	fit := func(blocks []paper.Block) (fitted []paper.Block) {
+		for _, b := range blocks {
+			switch t, isTable := b.(paper.Table); {
+			case !isTable || !isRectangularTable(t):
+				fitted = append(fitted, b)
+			case page.needsColumnFitting(t):
+				fitted = append(fitted, page.fitTable(t)...)
+			default:
+				fitted = append(fitted, page.widenNarrowColumns(t))
+			}
+		}
+		return fitted
+	}
+	d.Body = fit(d.Body)
+	d.Annexes = MapSlice(d.Annexes, func(a paper.Annex) paper.Annex {
+		a.Body = fit(a.Body)
+		return a
+	})
+	return d
+}
+
+// isRectangularTable reports whether t has columns, and a cell for each in every row.
+func isRectangularTable(t paper.Table) bool {
+	isRagged := func(row []string) bool { return len(row) != len(t.Columns) }
+	return len(t.Columns) > 0 && !slices.ContainsFunc(t.Rows, isRagged)
+}
+
+// widenNarrowColumns returns t with each column wide enough for its longest word.
+// The other columns give up the space, in proportion to what they can spare. It
+// returns t unchanged if no word would break, or if the words cannot all fit.
+func (p Page) widenNarrowColumns(t paper.Table) paper.Table {
+	_, cell := p.TableStyles(t)
+	widths, extents := ColumnWidths(t.Columns, MMToTwips(p.TextWidth())), measureColumns(t)
+	least := make([]float64, len(widths)) // in twips
+	var lacking, spare float64
+	breaksWord := false
+	for i, width := range widths {
+		word := min(extents[i].word*float64(cell.Size)+2*CellPaddingX, MMToPoints(p.TextWidth())/4)
+		breaksWord = breaksWord || word*TwipsPerPoint > float64(width)
+		least[i] = (word + WidthSlack) * TwipsPerPoint
+		lacking, spare = lacking+max(0, least[i]-float64(width)), spare+max(0, float64(width)-least[i])
+	}
+	if !breaksWord || lacking > spare {
+		return t
+	}
+	t.Columns = slices.Clone(t.Columns)
+	for i, width := range widths {
+		t.Columns[i].Width = int(math.Round(least[i] + max(0, float64(width)-least[i])*(1-lacking/spare)))
+	}
+	return t
+}
+
+// needsColumnFitting reports whether the column widths of t must be calculated
+// from its text. They must if t sets no widths, or if a column is too narrow
+// for one letter. The caller must ensure that every row has one cell per
+// column.
+func (p Page) needsColumnFitting(t paper.Table) bool {
+	const narrowest = 2*CellPaddingX + minFontSize
+	hasWidths := slices.ContainsFunc(t.Columns, func(c paper.Column) bool { return c.Width > 0 })
+	return !hasWidths || slices.Min(ColumnWidths(t.Columns, MMToTwips(p.TextWidth()))) < narrowest*TwipsPerPoint
+}
+
+// fitTable returns t with column widths that suit its text. If the columns do
+// not fit side by side, it splits t into several tables, each of which repeats
+// the first column. A spreadsheet export still gets the unsplit table, unless
+// it has more than maxColumns columns.
+func (p Page) fitTable(t paper.Table) (parts []paper.Block) {
+	extents := measureColumns(t)
+	for next := 1; next < len(t.Columns) || parts == nil; {
+		chosen := []int{0}
+		for ; next < len(t.Columns); next++ {
+			if _, fits := p.distributeColumnWidths(extents, append(chosen, next)); !fits {
+				break
+			}
+			chosen = append(chosen, next)
+		}
+		part := selectColumns(t, chosen)
+		widths, _ := p.distributeColumnWidths(extents, chosen)
+		for i, width := range widths {
+			part.Columns[i].Width = int(math.Round(width * TwipsPerPoint))
+		}
+		switch {
+		case len(t.Columns) > maxColumns: // each part is a table of its own
+		case parts != nil:
+			part.Data = &paper.Table{}
+		case part.Data == nil:
+			part.Data = &t
+		}
+		parts = append(parts, part)
+	}
+	return parts
+}
+
+// selectColumns returns a copy of t with only the chosen columns.
+func selectColumns(t paper.Table, chosen []int) paper.Table {
+	t.Columns = MapSlice(chosen, func(i int) paper.Column { return t.Columns[i] })
+	t.Rows = MapSlice(t.Rows, func(row []string) []string {
+		return MapSlice(chosen, func(i int) string { return row[i] })
+	})
+	return t
+}
+
+// A columnExtent holds the widths of a column's longest word and longest cell,
+// at a font size of one point.
+type columnExtent struct{ word, cell float64 }
+
+// measureColumns returns the widths of the longest word and the longest cell in
+// each column of t.
+func measureColumns(t paper.Table) []columnExtent {
+	extents := slices.Repeat([]columnExtent{{1, 1}}, len(t.Columns))
+	measure := func(row []string, font typeface.Metrics) {
+		for i, text := range row {
+			cell := 0.0
+			for word := range strings.FieldsFuncSeq(typeface.CleanText(text), typeface.IsBreakingSpace) {
+				width := font.Width(word, 1)
+				extents[i].word = max(extents[i].word, width)
+				cell += width + font.Width(" ", 1)
+			}
+			extents[i].cell = max(extents[i].cell, cell)
+		}
+	}
+	if !t.NoHeader {
+		measure(ColumnTitles(t), typeface.TimesBold)
+	}
+	for _, row := range t.Rows {
+		measure(row, typeface.TimesRegular)
+	}
+	return extents
+}
+
+// distributeColumnWidths divides the width of the page among the columns in
+// columnIndexes. It returns their widths in points, and reports whether their
+// words fit.
+//
+// Each column gets the width of its longest word. The remaining space goes to
+// the columns whose cells would wrap. A word wider than a quarter of the page,
+// such as a web address, may be broken, so two columns always fit.
+func (p Page) distributeColumnWidths(extents []columnExtent, columnIndexes []int) (widths []float64, fits bool) {
+	const margin = 2*CellPaddingX + WidthSlack
+	_, cell := p.TableStyles(paper.Table{Columns: make([]paper.Column, len(columnIndexes))})
+	size, total := float64(cell.Size), MMToPoints(p.TextWidth())
+	var (
+		wanted        []float64 // the extra width that each column needs so that no cell wraps
+		spare, demand = total, 0.0
+	)
+	for _, i := range columnIndexes {
+		least := min(extents[i].word*size+margin, total/4)
+		more := min(extents[i].cell*size+margin, total) - least
+		widths, wanted = append(widths, least), append(wanted, more)
+		spare, demand = spare-least, demand+more
+	}
+	for i := range widths {
+		if demand > max(spare, 0) {
+			widths[i] += spare * wanted[i] / demand
+		} else {
+			widths[i] = (widths[i] + wanted[i]) * total / (total - spare + demand)
+		}
+	}
+	return widths, spare >= 0
+}

@@ -1,0 +1,105 @@
+package pdf
+
+import (
+	"slices"
+
+	"thuky/data/export/internal/layout"
+	"thuky/meeting/paper"
+)
+
+// signatureInset is the space, in points, on each side of a centred signature
+// block in a row of three. It keeps long titles apart.
+const signatureInset = 6.0
+
+// addSignaturesAndRecipients lays out the signatures and the recipients in the
+// same positions as the DOCX.
+func (p *renderer) addSignaturesAndRecipients() {
+	below := layout.RecipientsBelowSignatures(p.doc)
+	rows := layout.ArrangeSignatureCells(p.doc, p.signatureCell, p.recipientsCell, func(float64, float64) stack {
+		return nil
+	})
+	for i, cells := range rows {
+		isLast := i == len(rows)-1
+		p.addSignatureRow(cells, (isLast && below) || (!isLast && i+1 < layout.SignatureRowsKeptTogether))
+	}
+	if below {
+		p.flow.add(keepTogether(p.recipientsCell(layout.MMToPoints(p.page.Left),
+			layout.MMToPoints(p.page.TextWidth())))...)
+	}
+}
+
+// A cellFunc lays out a signature block or the list of recipients, given the
+// left edge and width of its column.
+type cellFunc func(left, width float64) stack
+
+// addSignatureRow lays out cells side by side in equal columns, on one page.
+func (p *renderer) addSignatureRow(cells []cellFunc, keepNext bool) {
+	edges := []float64{layout.MMToPoints(p.page.Left)}
+	for _, w := range layout.ColumnWidths(make([]paper.Column, len(cells)), layout.MMToTwips(p.page.TextWidth())) {
+		edges = append(edges, edges[len(edges)-1]+float64(w)/layout.TwipsPerPoint)
+	}
+	r := tableRow{canvas: p.canvas, edges: edges, alignBottom: p.page.Typography.SignatureAlign == "bottom"}
+	inset := 0.0
+	if len(cells) > 2 && !r.alignBottom {
+		inset = signatureInset
+	}
+	for i, layOut := range cells {
+		r.cells = append(r.cells, layOut(edges[i]+inset, edges[i+1]-edges[i]-2*inset))
+	}
+	if !r.alignBottom {
+		levelSigners(r.cells)
+	}
+	b := r.toBox()
+	b.keepNext = keepNext
+	p.flow.add(b)
+	if keepNext { // a gap after the last row could add an empty page
+		p.flow.add(box{height: layout.ParagraphGap, keepNext: true})
+	}
+}
+
+// levelSigners adds space above the signers' names in a row of cells, so that all
+// start at the same height however many lines their titles take.
+func levelSigners(cells []stack) {
+	isSigner := func(b box) bool { return b.startsSigner }
+	lowest := 0.0
+	for _, c := range cells {
+		if at := slices.IndexFunc(c, isSigner); at >= 0 {
+			lowest = max(lowest, c[:at].height())
+		}
+	}
+	for _, c := range cells {
+		if at := slices.IndexFunc(c, isSigner); at >= 0 {
+			c[at].before += lowest - c[:at].height()
+		}
+	}
+}
+
+// signatureCell returns a function that lays out a signature block in a column.
+// The block has a line to sign on if the paragraph style for the signer's name
+// has a border.
+func (p *renderer) signatureCell(s paper.Signature) cellFunc {
+	return func(left, width float64) stack {
+		lines := p.page.Typography.SignatureLines(s)
+		name := slices.IndexFunc(lines, func(l layout.StyledLine) bool { return l.Style == layout.StyleSigner })
+		cell, nameBoxes := p.layOutColumn(lines[:name], left, width), p.layOutColumn(lines[name:], left, width)
+		if nameStyle := p.page.Typography.Style(layout.StyleSigner); nameStyle.Border != "" {
+			cell = append(cell, p.signatureLineBox(nameBoxes[0].before, left, width-float64(nameStyle.RightIndent)))
+			nameBoxes[0].before = 0
+		}
+		nameBoxes[0].startsSigner = true
+		return append(cell, nameBoxes...)
+	}
+}
+
+// signatureLineBox returns a box with the line to sign on, and the given space
+// above it.
+func (p *renderer) signatureLineBox(above, left, width float64) box {
+	draw := func(top float64) { p.canvas.drawHorizontalRule(left, top, width, width) }
+	return box{before: above, after: layout.SignatureLineGap, draw: draw}
+}
+
+// recipientsCell lays out the list of recipients. The cell is empty if there
+// are none.
+func (p *renderer) recipientsCell(left, width float64) stack {
+	return p.layOutColumn(layout.RecipientLines(p.doc), left, width)
+}

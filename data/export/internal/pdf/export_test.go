@@ -1,0 +1,5 @@
+package pdf
+
+var FitToOnePage = fitToOnePage
+
+var FpdfFontName = fpdfFontName

@@ -1,0 +1,59 @@
+package pdf
+
+import (
+	"thuky/data/export/internal/layout"
+	"thuky/meeting/paper"
+)
+
+// FitToPages returns d as it is exported: with tables that fit the width of the
+// page, and in smaller type if that saves a page.
+func FitToPages(d paper.Document) paper.Document { return fitToOnePage(layout.FitTablesToPage(d)) }
+
+// fitToOnePage returns d in smaller type if that saves a second page, and d
+// unchanged otherwise. It measures the PDF layout, whatever the format. It uses
+// only the built-in fonts, so that a DOCX is the same on every computer.
+// Annexes do not count, because each starts a new page anyway.
+func fitToOnePage(d paper.Document) paper.Document {
+	const maxSize = 60 // more blocks and rows than this never fit on one page
+	size := len(d.Body)
+	for _, b := range d.Body {
+		if t, ok := b.(paper.Table); ok {
+			size += len(t.Rows)
+		}
+	}
+	if size > maxSize || layout.IsBallotSheetOrNamePlate(d) || layout.CheckDocument(d) != nil || fitsOnOnePage(d) {
+		return d
+	}
+	small := d
+	small.Compact = true
+	if fitsOnOnePage(small) {
+		return small
+	}
+	small.Body = layout.MapSlice(d.Body, withShorterRows)
+	if fitsOnOnePage(small) {
+		return small
+	}
+	return d
+}
+
+// withShorterRows reduces the space for handwriting in the rows of b, if b is a
+// table. A two-line row shrinks to 7 or 8 mm, about one line of a ruled pad.
+func withShorterRows(b paper.Block) paper.Block {
+	if t, ok := b.(paper.Table); ok {
+		t.Tall *= 0.7
+		return t
+	}
+	return b
+}
+
+// fitsOnOnePage reports whether d, without its annexes, fits on one page with a
+// little space to spare, because word processors break lines slightly
+// differently.
+func fitsOnOnePage(d paper.Document) bool {
+	const spare = 10 // points
+	d.Annexes = nil
+	p := newRenderer(d)
+	p.flow.dryRun = true
+	p.layOutPages()
+	return p.canvas.PageNo() == 1 && p.flow.y+spare <= p.flow.bottom()
+}

@@ -1,0 +1,231 @@
+package pdf_test
+
+import (
+	"bytes"
+	"encoding/xml"
+	"errors"
+	"io"
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"thuky/data/export"
+	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/layout"
+	"thuky/data/export/internal/pdf"
+	"thuky/data/fixture"
+	"thuky/meeting/paper"
+)
+
+func TestPDF_MatchesText(t *testing.T) {
+	t.Parallel()
+	documents := slices.Concat(kit.AllSamples(), kit.DemoDocuments())
+	if *fixture.Long {
+		documents = append(documents, kit.EnglishDocuments()...)
+	}
+	for _, d := range documents {
+		t.Run(d.File, func(t *testing.T) {
+			want := kit.WithoutSpaces(export.Text(d))
+			got := ""
+			for _, p := range kit.PageBodies(t, d, kit.PDFFile(t, d)) {
+				// Ignore a table header that the page repeats.
+				if len(got)+len(p) > len(want) || want[len(got):len(got)+len(p)] != p {
+					p = kit.WithoutTableHeader(p, d)
+				}
+				got += p
+			}
+			if at := kit.FirstDifference(got, want); at >= 0 {
+				t.Errorf("at byte %d got\n%.100q\nwant\n%.100q", at, got[at:], want[at:])
+			}
+		})
+	}
+}
+
+func TestPDF_ExtractedWordsAreSeparate(t *testing.T) {
+	t.Parallel()
+	want := strings.Fields(export.Text(kit.SampleProposal()))
+	got := strings.Fields(kit.PDFToText(t, "-raw", kit.PDFFile(t, kit.SampleProposal())))
+	if !slices.Equal(got, want) {
+		t.Errorf("the words are\n%q\nnot\n%q", got, want)
+	}
+}
+
+func TestPDF_PagesFollowDecree30(t *testing.T) {
+	t.Parallel()
+	for _, d := range slices.DeleteFunc(append(kit.DecreeSamples(), kit.DemoDocuments()...),
+		layout.IsBallotSheetOrNamePlate) {
+		var book struct {
+			Pages []kit.PrintedPage `xml:"body>doc>page"`
+		}
+		if err := xml.Unmarshal([]byte(kit.PDFToText(t, "-bbox-layout", kit.PDFFile(t, d))), &book); err != nil {
+			t.Fatal(err)
+		}
+		width, height := 210.0, 297.0
+		if d.Landscape {
+			width, height = height, width
+		}
+		for i, s := range book.Pages {
+			kit.CheckRange(t, "page width, mm", s.Width/layout.MMToPoints(1), width-.1, width+.1)
+			kit.CheckRange(t, "page height, mm", s.Height/layout.MMToPoints(1), height-.1, height+.1)
+			if d.Unpaged {
+				kit.CheckMargins(t, 1, s)
+			} else {
+				kit.CheckMargins(t, i+1, s)
+			}
+			top := s.Height
+			for _, w := range s.Words {
+				if i == 0 || d.Unpaged || w.YMin > layout.MMToPoints(kit.DecreePage.Top)-5 { // skip the page number
+					top = min(top, w.YMin)
+				}
+			}
+			kit.CheckRange(t, "top margin, mm", top/layout.MMToPoints(1), 20, 300)
+		}
+	}
+}
+
+func TestPDF_IsReproducible(t *testing.T) {
+	t.Parallel()
+	for _, d := range kit.AllSamples() {
+		var again bytes.Buffer
+		if err := export.PDF(&again, d); err != nil {
+			t.Fatal(err)
+		}
+		if !bytes.Equal(again.Bytes(), kit.RenderPDF(t, d)) {
+			t.Errorf("%s: two renderings differ", d.File)
+		}
+	}
+}
+
+func TestPDF_HasMetadataAndEmbeddedSubsets(t *testing.T) {
+	t.Parallel()
+	if _, err := exec.LookPath("pdfinfo"); err != nil {
+		t.Skip("not tried: pdfinfo is not on the PATH (Debian: poppler-utils)")
+	}
+	path := kit.PDFFile(t, kit.SampleMinutes())
+	info, err := exec.CommandContext(t.Context(), "pdfinfo", path).Output()
+	if err != nil || !strings.Contains(string(info), layout.DocumentTitle(kit.SampleMinutes())) {
+		t.Errorf("%v: pdfinfo says\n%s", err, info)
+	}
+	file, err := os.ReadFile(path)
+	if err != nil || !bytes.Contains(file, []byte("/Lang (vi-VN)")) {
+		t.Errorf("%v: no language", err)
+	}
+	fonts, err := exec.CommandContext(t.Context(), "pdffonts", path).Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, line := range strings.Split(strings.TrimSpace(string(fonts)), "\n")[2:] {
+		if f := strings.Fields(line); f[len(f)-5] != "yes" || f[len(f)-4] != "yes" || f[len(f)-3] != "yes" {
+			t.Errorf("a font is not embedded, not named as a part of one, or not Unicode: %s", line)
+		}
+	}
+	if len(file) > 100_000 {
+		t.Errorf("%d bytes: the faces are embedded whole", len(file))
+	}
+}
+
+func TestPDF_LongDocumentHasBookmarks(t *testing.T) {
+	t.Parallel()
+	long, short := kit.UncompressedPDF(t, kit.LongMinutes(12)), kit.UncompressedPDF(t, kit.SampleMinutes())
+	if !bytes.Contains(long, []byte("/Type /Outlines")) || bytes.Contains(short, []byte("/Type /Outlines")) {
+		t.Error("want bookmarks in the long document only")
+	}
+	// Each copy of the body has five headings, and each heading gets a
+	// bookmark.
+	if got := bytes.Count(long, []byte("/Dest [")); got != 12*5 {
+		t.Errorf("%d bookmarks", got)
+	}
+}
+
+func TestPDF_RejectsMalformedDocument(t *testing.T) {
+	t.Parallel()
+	for want, b := range map[error]paper.Block{
+		export.ErrBlock:   nil,
+		export.ErrColumns: paper.Table{},
+		export.ErrCells:   paper.Table{Columns: make([]paper.Column, 2), Rows: [][]string{{""}}},
+	} {
+		var w bytes.Buffer
+		if err := export.PDF(&w, paper.Document{Body: []paper.Block{b}}); !errors.Is(err, want) || w.Len() > 0 {
+			t.Errorf("%v after %d bytes, want %v", err, w.Len(), want)
+		}
+	}
+}
+
+func TestPDF_ReportsErrorIfNotWritten(t *testing.T) {
+	t.Parallel()
+	for _, capacity := range []int{0, 1, 1000, 20_000} {
+		err := export.PDF(&kit.LimitedWriter{Capacity: capacity}, kit.SampleMinutes())
+		if !errors.Is(err, kit.ErrFull) {
+			t.Errorf("%d bytes: %v", capacity, err)
+		}
+	}
+}
+
+func BenchmarkPDF300Pages(b *testing.B) {
+	d := kit.LongDocument()
+	b.ReportAllocs()
+	for b.Loop() {
+		if err := export.PDF(io.Discard, d); err != nil {
+			b.Fatal(err)
+		}
+	}
+}
+
+// BenchmarkPDF300PagesPeak reports the peak heap growth during rendering,
+// excluding the Document itself.
+func BenchmarkPDF300PagesPeak(b *testing.B) {
+	d := kit.LongDocument()
+	if err := export.PDF(io.Discard, d); err != nil { // loads the fonts
+		b.Fatal(err)
+	}
+	var rise float64
+	for b.Loop() {
+		rise = max(rise, kit.PeakHeapGrowthMB(func() {
+			if err := export.PDF(io.Discard, d); err != nil {
+				b.Fatal(err)
+			}
+		}))
+	}
+	b.ReportMetric(rise, "peak-MB")
+}
+
+// Each font subset has a unique name, and renaming leaves every object at the
+// offset in the cross-reference table.
+func TestPDF_NamesFontSubsets(t *testing.T) {
+	t.Parallel()
+	name := regexp.MustCompile(`/(BaseFont|FontName) /([A-Z]{6}\+LiberationSerif(-Bold)?(-?Italic)?)[\n ]`)
+	tags := map[string]bool{}
+	for _, d := range kit.AllSamples() {
+		var b bytes.Buffer
+		if err := export.PDF(&b, d); err != nil {
+			t.Fatal(err)
+		}
+		if pdf.FpdfFontName().Match(b.Bytes()) {
+			t.Errorf("%s: a font has the name that fpdf gave it", d.File)
+		}
+		uses := map[string]int{}
+		for _, m := range name.FindAllSubmatch(b.Bytes(), -1) {
+			uses[string(m[2])]++
+		}
+		for n, times := range uses {
+			if tags[n[:6]] || times != 3 { // the font, its descendant, and its descriptor
+				t.Errorf("%s: %s is there %d times, or in another file", d.File, n, times)
+			}
+			tags[n[:6]] = true
+		}
+		entries := regexp.MustCompile(`(?m)^(\d{10}) 00000 n`).FindAllSubmatch(b.Bytes(), -1)
+		if len(entries) < 5 {
+			t.Fatalf("%s: %d objects", d.File, len(entries))
+		}
+		for i, e := range entries {
+			at, err := strconv.Atoi(string(e[1]))
+			if err != nil || !bytes.HasPrefix(b.Bytes()[at:], []byte(strconv.Itoa(i+1)+" 0 obj")) {
+				t.Errorf("%s: object %d is not at %d: %v", d.File, i+1, at, err)
+			}
+		}
+	}
+}

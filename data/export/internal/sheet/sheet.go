@@ -1,0 +1,69 @@
+// Package sheet writes the tables of a document as XLSX or CSV.
+package sheet
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"thuky/data/export/internal/layout"
+	"thuky/data/export/internal/typeface"
+	"thuky/meeting/paper"
+)
+
+// ErrNoTable means that a document has no table with content.
+var ErrNoTable = errors.New("the document has no table with rows")
+
+// A Table is a table with at least one non-blank row, prepared for export
+// to a spreadsheet.
+type Table struct {
+	paper.Table
+
+	heading    string // heading of the section that contains the table; may be empty
+	UniqueName string // unique in the document: the caption, the name, or "Table 2"
+}
+
+// Tables returns the tables of d that have content, in reading order.
+//
+// If d.Unpaged is set, identical tables are returned only once. That flag marks
+// a document without page numbers, such as a set of ballot papers, which
+// repeats the same table for every voter. In other documents, identical tables
+// describe different things and are all returned.
+func Tables(d paper.Document) []Table {
+	var tables []Table
+	taken, heading, label := map[string]bool{}, "", layout.TypographyOf(d).TableLabel
+	for _, b := range layout.AllBlocks(d) {
+		if h, ok := b.(paper.Heading); ok {
+			heading = h.Text
+		}
+		t, ok := b.(paper.Table)
+		if t.Data != nil {
+			t = *t.Data
+		}
+		if !ok || !slices.ContainsFunc(t.Rows, layout.HasNonBlankCell) {
+			continue
+		}
+		if d.Unpaged && containsTable(tables, t) {
+			continue
+		}
+		name := strings.TrimSpace(typeface.OneLine(cmp.Or(t.Caption, t.Name)))
+		if name == "" || taken[name] {
+			name = strings.TrimSpace(fmt.Sprintf("%s %s %d", name, label, len(tables)+1))
+		}
+		taken[name] = true
+		tables = append(tables, Table{t, heading, name})
+	}
+	return tables
+}
+
+func containsTable(tables []Table, t paper.Table) bool {
+	for _, other := range tables {
+		if len(other.Rows) == len(t.Rows) && reflect.DeepEqual(other.Table, t) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,7 @@
+package word
+
+const MaxWordLists = maxWordLists
+
+const CustomPropertiesPart = customPropertiesPart
+
+var RowHeight = rowHeight

@@ -1,0 +1,126 @@
+package word
+
+import (
+	"thuky/data/export/internal/layout"
+	"thuky/meeting/paper"
+)
+
+// writeTable writes a full-width table with borders, and repeats its header row
+// on every page.
+//
+// If withClosing is true, an extra last row holds the end of the document: the
+// given blocks, the signatures and the recipients. The reason is that
+// LibreOffice can keep a row with the next row, but not with text after the
+// table.
+func (x *writer) writeTable(t paper.Table, withClosing bool, rest ...paper.Block) {
+	if t.Caption != "" {
+		x.writePlainParagraph(paragraphProps{style: layout.StyleCaption}, t.Caption)
+	}
+	if !layout.HasHeaderOrRows(t) { // Word rejects an empty table
+		return
+	}
+	widths := layout.ColumnWidths(t.Columns, layout.MMToTwips(x.page.TextWidth()))
+	head, cell := x.page.TableStyles(t)
+	writeRow := func(cells []string, s layout.Style, kind rowKind, height int, keepNext bool) {
+		if x.page.IsTallRow(cells, s.Size, widths) {
+			kind, keepNext = tallRow, false
+		}
+		x.openRow(kind, height)
+		for i, text := range cells {
+			x.openCell(widths[i], "")
+			x.writePlainParagraph(paragraphProps{
+				style: s.ID, keepNext: keepNext,
+				align: cellAlignment(s, t.Columns[i]),
+			},
+				text)
+			x.closeCell()
+		}
+		x.closeRow()
+	}
+	x.openTable(layout.StyleGrid, widths)
+	if !t.NoHeader {
+		writeRow(layout.ColumnTitles(t), head, headerRow, 0, false) // the style sets KeepNext
+	}
+	keep := layout.RowKeepWithNextFlags(t, x.page, withClosing)
+	for n, row := range t.Rows {
+		if t.IsHeading(n) {
+			x.writeHeadingRow(t, row, cell, widths)
+		} else {
+			writeRow(row, cell, wholeRow, rowHeight(t.Tall, cell.Size), keep[n])
+		}
+	}
+	if withClosing {
+		x.writeSpanningRow(widths, func() {
+			x.writePlainParagraph(paragraphProps{style: layout.StyleAfterTable}, "")
+			for _, b := range rest {
+				x.writeBlock(b, true)
+			}
+			x.writeSignaturesAndRecipients()
+		})
+		x.closeFinalTable()
+	} else {
+		x.closeTable(false)
+	}
+}
+
+// writeHeadingRow adds a row of t that introduces a group of rows. Its second cell
+// spans the remaining columns.
+func (x *writer) writeHeadingRow(t paper.Table, row []string, s layout.Style, widths []int) {
+	writeText := func(column int) {
+		x.writeParagraph(paragraphProps{style: s.ID, keepNext: true, align: cellAlignment(s, t.Columns[column])},
+			paper.Run{Text: row[column], Bold: true})
+		x.closeCell()
+	}
+	x.openRow(wholeRow, 0)
+	x.openCell(widths[0], "")
+	writeText(0)
+	x.writeRawf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/><w:gridSpan w:val="%d"/></w:tcPr>`,
+		layout.MMToTwips(x.page.TextWidth())-widths[0], len(widths)-1)
+	writeText(1)
+	x.closeRow()
+}
+
+// writeSpanningRow adds a row with one cell that spans the table, and calls the
+// given function to write its content. The cell has no side margins, and no
+// border except that of the row above.
+func (x *writer) writeSpanningRow(widths []int, write func()) {
+	x.openRow(wholeRow, 0)
+	x.writeRawf(`<w:tc><w:tcPr><w:tcW w:w="%d" w:type="dxa"/>`, layout.MMToTwips(x.page.TextWidth()))
+	if len(widths) > 1 {
+		x.writeRawf(`<w:gridSpan w:val="%d"/>`, len(widths))
+	}
+	x.writeRaw(`<w:tcBorders>`)
+	for _, side := range []string{"left", "bottom", "right"} {
+		x.writeRawf(`<w:%s w:val="nil"/>`, side)
+	}
+	x.writeRaw(`</w:tcBorders>`)
+	x.writeRaw(`<w:tcMar><w:left w:w="0" w:type="dxa"/><w:right w:w="0" w:type="dxa"/></w:tcMar></w:tcPr>`)
+	write()
+	x.closeCell()
+	x.closeRow()
+}
+
+// rowHeight returns the height, in twips, of a row with space for the given
+// number of lines at a font size. It returns 0, meaning automatic, if lines is
+// not positive.
+func rowHeight(lines float64, size int) int {
+	const (
+		lineSpacing = 1.15 // line height of Times New Roman, relative to the font size
+		maxHeight   = 1584 // Word's limit on row height, in points
+	)
+	if lines <= 0 {
+		return 0
+	}
+	height := min(lines, maxHeight)*float64(size)*lineSpacing + 2*cellPaddingTwips/layout.TwipsPerPoint
+	return int(min(height, maxHeight) * layout.TwipsPerPoint)
+}
+
+// cellAlignment returns Word's alignment value (w:jc) for a cell of column c.
+// It returns "" if the cell is left-aligned or its paragraph style has its own
+// alignment.
+func cellAlignment(s layout.Style, c paper.Column) string {
+	if s.Align != "" {
+		return ""
+	}
+	return map[paper.Align]string{paper.Center: "center", paper.Right: "right"}[c.Align]
+}

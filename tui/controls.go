@@ -1,8 +1,13 @@
 package tui
 
 import (
+	"slices"
+	"strings"
+
 	"thuky/meeting"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -34,9 +39,12 @@ func (c Controls) Selection() meeting.ID {
 // Frame returns the size, language and terms of the secretary's screen.
 func (c Controls) Frame() widget.Frame { return c.app.consoleFrame() }
 
-// NextStep returns the label that F4 has while no dialog is open. A meeting
-// must be open.
+// NextStep returns the label that F4 has while no dialog is open, or "" if no
+// meeting is open.
 func (c Controls) NextStep() string {
+	if !c.app.inMeeting() {
+		return ""
+	}
 	return c.app.t(c.app.nextStepAction(c.app.screenContext()).Name)
 }
 
@@ -57,3 +65,83 @@ func (c Controls) Refusal() string {
 	}
 	return c.app.status.text
 }
+
+// CommandNames returns the names of the commands that the palette now offers.
+func (c Controls) CommandNames() []string {
+	return c.commandNames(func(ui.Action) bool { return true })
+}
+
+// EnabledCommandNames is like CommandNames, but omits disabled commands.
+func (c Controls) EnabledCommandNames() []string {
+	return c.commandNames(func(act ui.Action) bool { return act.Err() == nil })
+}
+
+func (c Controls) commandNames(include func(ui.Action) bool) []string {
+	ctx := c.app.screenContext()
+	actions := c.app.globalActions(ctx)
+	for _, s := range c.app.screens.all {
+		actions = append(append(actions, s.Actions(ctx)...), ui.AllActions(s, ctx)...)
+	}
+	seen := map[string]bool{}
+	var names []string
+	for _, act := range actions {
+		if name := text.Capitalise(c.app.t(act.Name)); !act.HideFromHelp && !seen[name] && include(act) {
+			seen[name], names = true, append(names, name)
+		}
+	}
+	return names
+}
+
+// ConflictingKeys returns the keys that have one action on the current screen
+// and another globally.
+func (c Controls) ConflictingKeys() []string {
+	if c.app.ledger.M == nil {
+		return nil
+	}
+	ctx := c.app.screenContext()
+	var keys []string
+	for _, everywhere := range c.app.globalActions(ctx) {
+		for _, here := range c.app.screens.current().Actions(ctx) {
+			for _, key := range here.Keys {
+				if here.Name != everywhere.Name && slices.Contains(everywhere.Keys, key) {
+					keys = append(keys, key)
+				}
+			}
+		}
+	}
+	return keys
+}
+
+// Dialogs returns the open dialogs, with the top one last.
+func (c Controls) Dialogs() []dialog.Dialog { return c.app.dialogs.All() }
+
+// RoomState returns what the secretary chose for the room view, and whether
+// that view covers the console.
+func (c Controls) RoomState() (seen roomview.Choice, covers bool) {
+	return c.app.room.Choice, c.app.isConsoleCovered()
+}
+
+// KeyName returns the label for a key combination.
+func (Controls) KeyName(key string) string { return keyName(key) }
+
+// HasProjector reports whether an audience sees the room view.
+func (c Controls) HasProjector() bool { return c.app.hasProjector() }
+
+// Slide returns the rows of the current slide that the strip's message does not
+// cover, drawn without the rest of the screen.
+func (c Controls) Slide() []string {
+	slide, _ := c.app.drawSlideAndStrip()
+	return strings.Split(c.app.NewView(widget.FitBlock(slide.Lines, c.app.W, len(slide.Lines)), nil).Content, "\n")
+}
+
+// StripHeight returns the number of rows of the control strip, without its message.
+func (c Controls) StripHeight() int { return c.app.drawControlStrip(roomview.Footer{}, "").height }
+
+// IsInEditor reports whether keys go to the text of the minutes or of a note.
+func (c Controls) IsInEditor() bool {
+	in := c.app.unredactedControlStrip(c.app.screenContext()).Input
+	return in != nil && in.DrawEditor != nil
+}
+
+// ShowsDocuments reports whether the screen that previews documents is selected.
+func (c Controls) ShowsDocuments() bool { return c.app.screens.shows(ui.MinutesScreen) }

@@ -1,7 +1,6 @@
 // Package screen groups the screens of an open meeting and their dialogs. It
-// has no code of its own. Its tests drive the whole application with key
-// presses, so they can cover work that spans several screens. They include the
-// stories of package home.
+// has no code of its own. The screens are tested with key presses, by the
+// stories in the folders of package story.
 //
 // A sub-package may import only those above it in this list, which a test
 // enforces:

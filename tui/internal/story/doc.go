@@ -15,6 +15,9 @@
 // The digits 1 to 8 select a screen: agenda, attendance, speakers, nominations,
 // votes, decisions, minutes and scores.
 //
+// The stories are in six folders, by subject: typing, voting, procedure,
+// projector, privacy and console. Package kit has the helpers that they share.
+//
 // The package is for tests only. It imports tui, its internal packages and
 // meeting, but not data. Tests of those packages must therefore import it from
 // an external test package.

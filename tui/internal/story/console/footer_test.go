@@ -1,0 +1,125 @@
+package console_test
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// On every screen and dialog, F4 has a label and the only violet badge. The keys
+// follow in their fixed order, and no key or label appears twice.
+func TestFooter_OffersEachActionOnce(t *testing.T) {
+	t.Parallel()
+	order := []string{"Enter", "Space", "+", "-", "Del"}
+	for _, v := range story.Scenarios() {
+		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+			s := v.Open(t, l)
+			violet, _, _ := strings.Cut(s.App.Theme.NextKey.Render("F4"), "F4")
+			step, _, _ := strings.Cut(strings.TrimPrefix(s.NextStepLine(), "  F4  "), "  ")
+			s.Assert(step != "" && strings.Count(s.App.View().Content, violet) <= 1, "%s: the step is %q", v.Name, step)
+			step, _, _ = strings.Cut(strings.ToLower(step), " (")
+			seen, last := map[string]bool{step: true}, -1
+			for hint := range strings.SplitSeq(s.KeyHints(), "  ") {
+				key, label, found := strings.Cut(strings.TrimSpace(hint), " ")
+				if !found {
+					continue
+				}
+				position := slices.Index(order, key)
+				if position < 0 {
+					position = len(order)
+				}
+				s.Assert(position >= last && !seen[key] && !seen[label], "%s: %q is repeated or misplaced", v.Name,
+					hint)
+				seen[key], seen[label], last = true, true, position
+			}
+			if s.App.Controls().Dialog() == nil {
+				s.Assert(seen["F1"] && seen["F2"] == (s.App.Controls().NextStep() != ""),
+					"%s: F1 or F2 is missing", v.Name)
+			} else {
+				s.Assert(!seen["F2"] && strings.Contains(s.Footer(), "Esc"), "%s: these are not the dialog's keys",
+					v.Name)
+			}
+		}
+	}
+}
+
+func TestFooter_OmitsKeyThatRepeatsNextStep(t *testing.T) {
+	listed := story.Nominated(5, 5, 3)
+	s := story.Open(t, listed[:len(listed)-1]).Press("4")
+	s.Want("F4  Đề cử thêm", "Space chốt")
+	s.WantNot("+ đề cử")
+	s.Press("f4", "esc").Want("F4  Chốt danh sách", "+ đề cử")
+	s.WantNot("Space")
+	s.Press("space")
+	s.Assert(s.M().Titles[0].Closed, "the key that the footer omits does not work")
+}
+
+func TestFooter_LongErrorGrowsUpwards(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Nominated(5, 5, 3)).Press("4")
+	step := s.NextStepLine()
+	s.Press("+")
+	reason := text.Explain(lang.English, meeting.ErrNominationsClosed)
+	s.Assert(showsText(s, reason) && s.NextStepLine() == step, "the error or the next step is cut")
+}
+
+// pageText returns the rows between the header and a footer of two rows. It
+// changes if the footer grows upwards.
+func pageText(s *story.Story) string {
+	rows := strings.Split(s.Screen(), "\n")
+	return strings.Join(rows[2:len(rows)-2], "\n")
+}
+
+func TestFooter_IntroStaysInFirstRow(t *testing.T) {
+	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+		for _, screen := range []int{ui.AttendanceScreen, ui.SpeakersScreen, ui.NominationsScreen, ui.VoteScreen} {
+			key := strconv.Itoa(screen + 1)
+			s := story.OpenIn(t, l, story.Begun(5, 5)).Press(key)
+			page, keys := pageText(s), s.KeyHints()
+			s.Press("1")
+			delete(s.Backend.Drafts, story.MeetingID+"/introduced")
+			s.Restart(func(o *tui.Options) { o.Lang = l })
+			s.Press(key)
+			s.Assert(pageText(s) == page && s.KeyHints() == keys, "the introduction covers the page or the keys")
+			s.Resize(160, 45)
+			s.Assert(strings.Contains(s.NextStepLine(), ui.ScreenIntros[screen][l]), "the introduction is missing")
+		}
+	}
+}
+
+func TestFooter_LongMessageKeepsTwoRows(t *testing.T) {
+	for words := 1; words <= 30; words++ {
+		s := story.Open(t, story.Begun(5, 5)).Press("3")
+		page, step, keys := pageText(s), "F4  "+s.App.Controls().NextStep(), s.KeyHints()
+		s.Send(ui.Notify{Text: strings.Repeat("chữ ", words) + "hết."})
+		s.Assert(pageText(s) == page, "the footer has more than two rows")
+		s.Want(step)
+		whole := strings.Count(s.Footer(), "chữ") == words && strings.Contains(s.Footer(), "hết.")
+		truncated := words > 20 && strings.Contains(s.KeyHints(), "…")
+		s.Assert(whole || truncated, "a message of %d words is cut", words)
+		s.Press("f1")
+		help := strings.TrimSuffix(s.Screen(), s.Footer())
+		s.Assert(strings.Contains(help, "hết."), "the help does not repeat the message")
+		s.Press("esc")
+		s.Assert(s.KeyHints() == keys, "the keys did not return")
+	}
+}
+
+func TestShortLabels_AreShort(t *testing.T) {
+	for long, short := range text.ShortLabels {
+		for l, words := range short {
+			if ansi.StringWidth(words) > 16 || len(words) > len(long[l]) {
+				t.Errorf("%q is too long to abbreviate %q", words, long[l])
+			}
+		}
+	}
+}

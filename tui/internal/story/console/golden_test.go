@@ -1,0 +1,38 @@
+package console_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"testing"
+
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/widget/theme"
+)
+
+func TestFrames(t *testing.T) { story.CheckGoldens(t, story.AppScenarios()) }
+
+// TestPictures saves every screen as SVG for review. Run it in this folder with
+// "go test -run TestPictures -pictures DIR".
+func TestPictures(t *testing.T) {
+	t.Parallel()
+	if *kit.PicturesDir == "" {
+		t.Skip("no -pictures")
+	}
+	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+		for _, th := range theme.Names()[1:] {
+			for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
+				s := v.Open(t, lang, func(o *tui.Options) { o.Theme = th })
+				for _, size := range [][2]int{{80, 24}, {100, 30}, {120, 33}, {160, 45}, {200, 50}} {
+					s.Resize(size[0], size[1])
+					s.WriteSVG(filepath.Join(*kit.PicturesDir,
+						fmt.Sprintf("%s-%s-%s-%d.svg", v.Name, th, lang, size[0])))
+				}
+			}
+		}
+	}
+}
+
+func TestScreens(t *testing.T) { story.CheckGoldens(t, story.ScreenScenarios()) }

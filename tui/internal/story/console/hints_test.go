@@ -1,0 +1,130 @@
+package console_test
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"unicode"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// hintCase describes a message that tells the user which keys to press.
+type hintCase struct {
+	bodies  []meeting.Body
+	reach   string    // the keys that reach the message
+	message any       // the message: a lang.Text or an error
+	prepare string    // keys that select the row it means, or close its dialog
+	press   string    // the keys that it names
+	typed   lang.Text // text to type afterwards, if any
+	want    lang.Text // text that must then appear
+}
+
+// lettersOnly returns the letters and digits of words in lower case, which
+// removes line breaks and borders.
+func lettersOnly(words string) string {
+	return strings.ToLower(strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return r
+		}
+		return -1
+	}, words))
+}
+
+// showsText reports whether the screen has the longest literal part of format.
+func showsText(s *story.Story, format string) bool {
+	parts := regexp.MustCompile(`%\S|\?`).Split(format, -1)
+	return strings.Contains(lettersOnly(s.Screen()),
+		lettersOnly(slices.MaxFunc(parts, func(a, b string) int { return cmp.Compare(len(a), len(b)) })))
+}
+
+func TestHints_LeadWhereTheySay(t *testing.T) {
+	begun, createdWith := story.Begun(5, 5), func(change func(*meeting.Setup)) []meeting.Body {
+		return story.WithSetup(story.Created(5), change)
+	}
+	noTitles := createdWith(func(s *meeting.Setup) { s.Titles = nil })
+	noUnits := createdWith(func(s *meeting.Setup) { s.Units = nil })
+	bare := createdWith(func(s *meeting.Setup) { s.Guests, s.Officers = nil, nil })
+	closed := append(story.Begun(5, 5), meeting.Closed{Draft: true})
+	hands := append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: "Mua máy tính", Rule: story.HandsRule()})
+	pledging := story.WithSetup(begun, func(s *meeting.Setup) { s.Items[1].Part = meeting.Pledging })
+	listed := story.Nominated(5, 5, 2)
+	again := append(story.Tied(t), meeting.RecountBegun{Round: "r1", Teller: "Lan"})
+	for _, paper := range []string{"aa-", "aa-", "aa-", "a--", "--a"} {
+		again = append(again, meeting.PaperRecounted{Round: "r1", Marks: story.Marks(paper)})
+	}
+	noTellers := append(listed, meeting.OfficerRemoved{Officer: "o2"})
+	motionsOnly := story.WithSetup(begun, func(s *meeting.Setup) { s.Titles = nil })
+	recounted := append(again, meeting.RecountEnded{Round: "r1"})
+	unscored := story.WithScores(story.Begun(5, 5))[:4]
+	for name, h := range map[string]hintCase{
+		"members":               {noUnits, "8 enter", text.ErrNoUnits, "", "2", lang.Text{}, text.UnitAdd},
+		"guests":                {bare, "2 right", text.GuestsNone, "", "+", lang.Text{}, text.GuestAdd},
+		"officers":              {bare, "2 left", text.OfficersNone, "", "+", lang.Text{}, text.Role},
+		"speakers":              {begun, "3", text.SpeechesNone, "", "+", lang.Text{}, text.SpeechAdd},
+		"titles":                {noTitles, "4", text.TitlesNone, "", "+", lang.Text{}, text.TitleAdd},
+		"titles to vote on":     {noTitles, "5", text.VotesNone, "", "4", lang.Text{}, text.TitlesNone},
+		"titles to enter for":   {noTitles, "8 left +", text.ErrNoTitles, "", "4", lang.Text{}, text.TitlesNone},
+		"nominations":           {begun, "4", text.NomineesNone, "", "+", lang.Text{}, text.Nominate},
+		"an open list":          {listed[:len(listed)-1], "5 enter", meeting.ErrNominationsOpen, "", "4 space", lang.Text{}, text.ListClosed},
+		"a closed list":         {listed, "4 +", meeting.ErrNominationsClosed, "", "4 space", lang.Text{}, text.ListOpen},
+		"tellers":               {noTellers, "2 left 5 enter", meeting.ErrNoTellers, "", "2", lang.Text{}, text.Roles[meeting.Chair]},
+		"a motion":              {begun[:1], "f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.ItemFinish},
+		"a motion alone":        {motionsOnly, "5", text.VotesNone, "", "f5", lang.Text{}, text.Question},
+		"an amendment":          {hands, "f5", text.AmendmentKey, "esc 5 end", "ctrl+e", lang.Text{}, text.AmendmentOpen},
+		"all papers":            {story.Tied(t), "5 enter", text.PaperAll, "", "enter", lang.Text{}, text.Declare},
+		"a second count":        {again, "5 enter", text.RecountAll, "", "enter", lang.Text{}, text.DifferHead},
+		"two counts":            {recounted, "5 enter", text.DifferHead, "", "enter", lang.Text{}, text.DifferFirst},
+		"open seats":            {story.Tied(t), "5 enter ctrl+r enter enter f8", text.MissingSeats, "esc", "5 enter", lang.Text{}, text.SettleSeat},
+		"resolutions":           {begun, "6", text.DecisionsNone, "", "+", lang.Text{}, text.DecisionText},
+		"actions":               {begun, "6 left", text.DirectivesNone, "", "+", lang.Text{}, text.DirectiveOwner},
+		"a pledge to be signed": {pledging, "1 down enter f8", text.MissingSignatures, "esc", "6", lang.Text{}, text.PledgeSection},
+		"items left":            {begun, "f8", text.MissingItems, "esc 1 down", "1 -", lang.Text{}, text.Reason},
+		"a missing detail":      {begun, "f8", text.AddMissingHint, "", "esc f7", lang.Text{}, text.MissingSecretary},
+		"scores":                {unscored, "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresCrossed},
+		"criteria":              {begun, "8", text.ScoresFirst, "", "right +", lang.Text{}, text.CriterionMax},
+		"criteria to score by":  {begun, "8 enter", text.ErrNoCriteria, "right", "8", lang.Text{}, text.CriteriaNone},
+		"entries":               {begun, "8 left", text.RegisterNone, "", "+", lang.Text{}, text.RegisterNames},
+		"a closed meeting":      {closed, "2 space", meeting.ErrAdjourned, "", "f6", lang.Text{}, text.AmendText},
+		"a declared result":     {story.Tied(t), "5 enter ctrl+r enter enter ctrl+z", meeting.ErrDeclaredFinal, "", "f6", lang.Text{}, text.AmendText},
+		"the pledge's text":     {closed, "", nil, "", "f2", lang.Text{"giao uoc", "pledge"}, text.NewPledge},
+		"a meeting's details":   {begun, "", nil, "", "f2", lang.Text{"thong tin", "details"}, text.InfoName},
+	} {
+		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+			t.Run(name+"/"+l.String(), func(t *testing.T) {
+				s := story.OpenIn(t, l, h.bodies).Press(strings.Fields(h.reach)...)
+				message := ""
+				switch says := h.message.(type) {
+				case lang.Text:
+					message = says[l]
+				case error:
+					message = text.Explain(l, says)
+				}
+				s.Assert(showsText(s, message), "it does not say %q", message)
+				for _, key := range strings.Fields(h.press) {
+					named := strings.Contains(message+s.KeyHints(), s.App.Controls().KeyName(key))
+					s.Assert(message == "" || named, "neither %q nor the footer names %s", message, key)
+				}
+				s.Press(strings.Fields(h.prepare)...).Press(strings.Fields(h.press)...)
+				if h.typed[l] != "" {
+					s.Press(h.typed[l], "enter")
+				}
+				s.Assert(showsText(s, h.want[l]), "it does not lead to %q", h.want[l])
+			})
+		}
+	}
+}
+
+func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
+	all := story.Open(t, story.Tied(t))
+	s := kit.StartStation(t, all.Backend, all.Clock, meeting.TellerSeat)
+	s.WantText(text.StationBegin, 5)
+	s.Press("enter", "enter")
+	s.WantText(text.RecountPaper, 1, "Lan")
+}

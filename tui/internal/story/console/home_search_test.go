@@ -1,0 +1,233 @@
+package console_test
+
+import (
+	"fmt"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestSearch_CoversAllMeetings(t *testing.T) {
+	s := story.Open(t, story.ThreeYears()).Press("ctrl+f")
+	s.Want(story.Truncate(text.SearchHint[lang.Vietnamese], 20))
+	s.Type("thanh tra co thi dua nganh")
+	s.WantRow("18/12/2020  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
+	s.WantRow("18/12/2019  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["not-proposed"][lang.Vietnamese])
+	s.Press("ctrl+u", "co thi dua nganh 2019 to chuc")
+	s.WantRow("18/12/2019  Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
+	s.WantNot("18/12/2020")
+	s.Press("ctrl+u", "quy che cham diem")
+	s.WantRow("Rà soát quy chế chấm điểm", text.Outcomes["done"][lang.Vietnamese])
+	s.Press("ctrl+u", "tran thi hoa")
+	s.WantRow("bà Trần Thị Hoa", "đại diện")
+	s.Press("ctrl+u", "benh thanh tich")
+	s.WantRow("Đại diện Thanh tra Bộ", text.Outcomes["did-not-speak"][lang.Vietnamese])
+	s.Press("ctrl+u", "xqz")
+	s.WantText(text.SearchCount, 0, 3)
+	s.Press("enter", "esc")
+	s.WantText(text.HomeMotto)
+}
+
+func TestSearch_MatchesOutcome(t *testing.T) {
+	s := story.Open(t, story.ThreeYears()).Press("ctrl+f", "xin rut")
+	s.WantRow("Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
+	s.Press("ctrl+u", "de nghi tang 2020")
+	s.WantRow("18/12/2020  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
+}
+
+func TestSearch_OpensMeetingAtResult(t *testing.T) {
+	s := story.Open(t, story.ThreeYears()).Press("ctrl+f", "2019 thanh tra co thi dua", "enter")
+	s.Want("Hội nghị tổng kết thi đua năm 2019")
+	s.WantTab("Cờ thi đua Ngành")
+	s.WantRow("Vụ Tổ chức cán bộ", text.Standings["withdrawn"][lang.Vietnamese])
+	s.Find("danh sach hoi nghi")
+	s.Press("ctrl+f", "quy che cham diem", "enter")
+	s.WantTab(text.DirectivesSection[lang.Vietnamese])
+	s.WantRow("▸ ", "Rà soát quy chế chấm điểm")
+	s.Find("danh sach hoi nghi")
+	s.Press("ctrl+f", "phong tong hop", "enter")
+	s.WantTab(text.RegisterSection[lang.Vietnamese])
+	s.WantRow("▸  2", "Phòng Tổng hợp")
+	s.Find("danh sach hoi nghi")
+	s.Press("ctrl+f", "tran thi hoa", "enter")
+	s.WantRow("▸  4", "Thanh tra Bộ")
+}
+
+// A meeting loads in the background. If the user opens something else first,
+// the meeting does not open.
+func TestOpen_DropsLateResult(t *testing.T) {
+	s := story.Open(t, story.ThreeYears())
+	s.HoldCommands()
+	s.Press("enter")
+	s.WantText(text.MeetingReading)
+	s.Press("f1")
+	s.ReleaseCommands()
+	s.WantText(text.HelpTitle)
+	s.Press("esc", "enter")
+	s.Want("Ổn định tổ chức, điểm danh", "▸")
+}
+
+func TestMemberHistory_ListsEveryYear(t *testing.T) {
+	s := story.Open(t, story.ThreeYears())
+	s.Resize(100, 40)
+	s.Press("ctrl+f", "thanh tra bo", "enter")
+	s.WantText(text.UnitYears, "Thanh tra Bộ")
+	s.Want("2021 · Hội nghị", text.Statuses[""][lang.Vietnamese],
+		"2020 · Hội nghị", "bà Trần Thị Hoa, Phó Chánh Thanh tra (dự thay Đại diện",
+		"Cờ thi đua Ngành: đề nghị tặng, 11 phiếu (84,62%)",
+		"2019 · Hội nghị", "99 điểm, thứ 1 trên 5 đơn vị",
+		"Phòng Tổng hợp: Cờ thi đua Ngành (đăng ký, bị loại: chưa đủ hai năm)",
+		"Cờ thi đua Ngành: không được đề nghị, 3 phiếu", "Rà soát quy chế chấm điểm (đã làm xong, hạn 31/03/2020)",
+		"đã ký: Đại diện Thanh tra Bộ")
+	s.Press("esc")
+	s.Want("› thanh tra bo") // The search is still open.
+	s.Press("ctrl+u", "to chuc can bo 2019", "enter")
+	s.Want("96 điểm, thứ 3 trên 5 đơn vị (bằng điểm)", "Cờ thi đua Ngành: xin rút, nhường đơn vị bạn")
+}
+
+// A renamed member keeps its earlier years, whether it was renamed in this
+// meeting or was imported under a new name with its former name recorded.
+func TestMemberHistory_FollowsRenames(t *testing.T) {
+	s := story.Open(t, story.ThreeYears())
+	s.Press("enter") // 2021
+	s.Press("2", "down", "down", "down", "ctrl+e")
+	s.FirstField()
+	s.Press("Thanh tra Bộ Tư pháp", "ctrl+s", "up", "ctrl+e")
+	s.FirstField()
+	s.Press("end", " và đối ngoại", "tab", "tab", "tab", "tab", "tab")
+	s.WantText(text.FormerlyTip)
+	s.Press("ctrl+s")
+	s.Find("danh sach hoi nghi")
+	s.Resize(100, 40)
+	s.Press("ctrl+f", "thanh tra bo tu phap 2021", "enter")
+	s.WantText(text.UnitYears, "Thanh tra Bộ Tư pháp")
+	s.Want("2021 · Hội nghị", "2020 · Hội nghị", "2019 · Hội nghị")
+	s.WantRow(text.YearCalled[lang.Vietnamese], "Thanh tra Bộ")
+	s.Want("99 điểm, thứ 1 trên 5 đơn vị")
+}
+
+func TestSearch_UsableWhileLoading(t *testing.T) {
+	s := story.Open(t, story.ThreeYears())
+	s.HoldCommands()
+	s.Press("ctrl+f")
+	s.WantText(text.SearchReading, 1, 3)
+	s.Type("thanh tra bo")
+	s.RunNextHeld()
+	s.WantText(text.SearchReading, 2, 3)
+	s.WantRow("18/12/2021  Thanh tra Bộ", "▸")
+	s.WantNot("18/12/2020")
+	s.Press("enter") // The history covers only the meetings loaded so far.
+	s.Want("2021 · Hội nghị")
+	s.WantNot("2020 · Hội nghị")
+	s.RunNextHeld()
+	s.Want("2020 · Hội nghị")
+	s.Press("esc", "down")
+	s.WantRow("18/12/2020  Thanh tra Bộ", "▸")
+	s.ReleaseCommands()
+	s.WantText(text.SearchCount, 15, 3)
+	s.WantRow("18/12/2020  Thanh tra Bộ", "▸") // The cursor has not moved.
+}
+
+func TestSearch_StopsLoadingWhenClosed(t *testing.T) {
+	s := story.Open(t, story.ThreeYears())
+	s.HoldCommands()
+	s.Press("ctrl+f", "esc")
+	s.RunNextHeld()
+	s.WantText(text.HomeMotto)
+	s.Assert(!s.RunNextHeld(), "the closed search continued to load meetings")
+}
+
+func TestSearch_SkipsUnreadableMeeting(t *testing.T) {
+	s := story.Open(t, story.ThreeYears())
+	s.Backend.Records["2020-thu"][0].Kind = "created/9"
+	s.Press("ctrl+f", "thanh tra bo")
+	s.WantText(text.SearchUnread, 1)
+	s.WantRow("18/12/2019  Thanh tra Bộ", text.Statuses["present"][lang.Vietnamese])
+}
+
+func TestList_SearchAndDeleteNeedAMeeting(t *testing.T) {
+	s := story.Open(t, nil).Press("ctrl+f")
+	s.WantError(text.ErrNoMeetings)
+	s.Press("delete")
+	s.WantError(text.ErrNotOne)
+	s = story.Open(t, story.ThreeYears(), func(o *tui.Options) { o.Lang = lang.English }).
+		Press("end", "down", "down", "down", "delete")
+	s.Want("Select a meeting first")
+}
+
+func TestSearch_FindsItemsAndText(t *testing.T) {
+	texts := meeting.MinutesEdited{}
+	for section, line := range map[meeting.SectionID]string{
+		meeting.ItemSection(story.ItemID(4)): "The **boiler** was inspected",
+		meeting.OtherSection:                 "Sale of the pavilion",
+	} {
+		key := meeting.TypedTextKey("t" + section.AgendaItemID())
+		texts.Entries = append(texts.Entries,
+			meeting.EntryEdit{Key: key, EntryWording: meeting.EntryWording{Lines: []string{line}}})
+		texts.Orders = append(texts.Orders, meeting.SectionOrder{Section: section, Keys: []meeting.EntryKey{key}})
+	}
+	bodies := append(story.Begun(5, 5), texts, meeting.ItemNoted{Item: story.ItemID(2), Note: "Hedges were cut"})
+	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+		for _, test := range []struct {
+			query, row string
+			label      lang.Text
+			opened     string
+		}{
+			{"boiler", "The boiler was inspected", text.SearchText, "▸    The boiler was inspected"},
+			{"hedges", "Hedges were cut", text.SearchText, "Hedges were cut"},
+			{"thao luan", "Thảo luận", text.SearchItem, "▸    3 Thảo luận"},
+			{"pavilion", "Sale of the pavilion", text.SearchText, "Sale of the pavilion"},
+		} {
+			s := story.OpenIn(t, l, bodies)
+			s.Find(text.HomeName[l])
+			s.Press("ctrl+f", test.query)
+			s.WantRow(test.row, test.label[l])
+			s.Press("enter").Want(test.opened)
+		}
+	}
+}
+
+func TestSearch_IsInStartMenu(t *testing.T) {
+	s := story.Open(t, story.ThreeYears())
+	s.Want("› Tìm trong mọi hội nghị")
+	s.Press("end", "up", "up", "enter")
+	s.Want(story.Truncate(text.SearchHint[lang.Vietnamese], 20))
+}
+
+// longPassage returns an edit that adds 200 numbered lines to item 2.
+func longPassage() meeting.MinutesEdited {
+	key := meeting.TypedTextKey("long")
+	var lines []string
+	for i := range 200 {
+		lines = append(lines, fmt.Sprintf("Plot p%03d was inspected.", i))
+	}
+	return meeting.MinutesEdited{
+		Entries: []meeting.EntryEdit{{Key: key, EntryWording: meeting.EntryWording{Lines: lines}}},
+		Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection(story.ItemID(2)), Keys: []meeting.EntryKey{key}}},
+	}
+}
+
+func TestSearch_OpensOnLineOfLongPassage(t *testing.T) {
+	for name, last := range map[string][]meeting.Body{
+		"running":      nil,
+		"signed":       {meeting.Closed{}},
+		"confidential": {meeting.ConfidentialitySet{Item: story.ItemID(2), Confidential: true}, meeting.Closed{}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bodies := append(append(story.Begun(5, 5), longPassage()), last...)
+			s := story.Open(t, bodies)
+			s.Find(text.HomeName[lang.Vietnamese])
+			s.Press("ctrl+f", "p120", "enter")
+			s.WantRow("Plot p120", "▸")
+			s.Want("Plot p118")
+			s.WantNot("Plot p110")
+			s.Press("down")
+			s.WantNot("Plot p117")
+			s.WantRow("Plot p120", "▸")
+		})
+	}
+}

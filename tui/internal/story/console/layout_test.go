@@ -1,0 +1,113 @@
+package console_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestLongMotion_IsPagedWithPgDn(t *testing.T) {
+	motion := strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa năm tới. ", 17) + "Báo cáo lại vào kỳ sau."
+	s := story.Open(t,
+		append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: motion, Rule: story.HandsRule()}))
+	s.Press("5", "end", "enter", "3")
+	s.Want("▌ Đề nghị sửa mái nhà kho trước mùa mưa năm tới.", "PgDn 1/2", "3_")
+	s.WantNot("▌ Báo cáo lại")
+	s.Press("pgdown").Want("▌ Báo cáo lại vào kỳ sau.", "PgDn 2/2", "3_")
+	s.Press("pgdown").Want("PgDn 1/2")
+	s.Resize(120, 40)
+	s.Want("▌ Báo cáo lại vào kỳ sau.")
+	s.WantNot("PgDn")
+}
+
+// The program's name is drawn large if there is space, even on the Windows
+// console.
+func TestStartScreen_OffersDemoAndNewMeeting(t *testing.T) {
+	s := story.Open(t, nil)
+	s.Want("▌", "F4  "+text.HomeDemo[lang.Vietnamese])
+	s.App.WindowsConsole = true
+	s.Assert(strings.Contains(s.Screen(), "█") && !strings.ContainsAny(s.Screen(), "▘▖▝▞▛▗▚▙▐▜▟"),
+		"the logo is missing or uses glyphs that the console lacks")
+	s.Press("+").WantText(text.MeetingTypePick)
+	s.Press("esc", "f4")
+	s.Assert(s.Ended() && s.App.ExitAction() == tui.OpenDemo, "the demo was not requested")
+}
+
+func TestStartScreen_ListsTodaysMeetingFirst(t *testing.T) {
+	s := story.Open(t, story.ThreeYears())
+	s.Backend.Record(t, "2020-som", s.Clock, story.WithSetup(story.Created(5), func(made *meeting.Setup) {
+		made.Info.Title, made.Info.Start = "Họp hôm nay", s.Now().Add(35*time.Minute)
+	})...)
+	s.Backend.Record(t, "2020-toi", s.Clock,
+		story.WithSetup(story.Created(5), func(made *meeting.Setup) {
+			made.Info.Start = s.Now().Add(5 * time.Hour)
+		})...)
+	s.Restart(story.StartAtHome)
+	s.WantRow("▸", "Họp hôm nay", "hôm nay, 14:", "sau 35 phút")
+	s.Want("! Chưa ghi: thư ký", "F4  Mở: Họp hôm nay")
+	s.Press("f4").Want("Chưa khai mạc", "F4  Ghi thư ký")
+}
+
+func TestRoomPreview_NeedsProjectorAndLargeWindow(t *testing.T) {
+	s := story.Open(t, story.Nominated(5, 5, 3)).Press("1")
+	pane := "╭─ " + text.RoomPane[lang.Vietnamese]
+	s.Resize(200, 50)
+	s.WantNot(pane, "F9")
+	s.UseSecondScreen()
+	for size, shown := range map[[2]int]bool{{109, 40}: false, {120, 26}: false, {110, 30}: true, {200, 50}: true} {
+		s.Resize(size[0], size[1])
+		s.Assert(strings.Contains(s.Screen(), pane) == shown, "at %v the preview is shown: %v", size, !shown)
+	}
+	s.Resize(120, 33)
+	picture, _ := s.App.RoomPicture()
+	_, corner, _ := strings.Cut(s.Screen(), pane)
+	s.Assert(strings.Contains(corner, picture.Rows[2].Name), "the preview does not have %v", picture.Rows)
+	s.UseOneScreen()
+	s.WantNot(pane)
+}
+
+func TestAttendance_FindsMemberByTyping(t *testing.T) {
+	s := story.Open(t, story.Created(13)).Press("enter", "2")
+	s.Type("phia nam")
+	s.Press("enter").WantRow("▸", "Cục Công tác phía Nam")
+	s.Press("space")
+	s.Assert(s.M().Present() == 1 && s.M().Unit(story.MemberID(11)).Status == meeting.Present, "%d are present",
+		s.M().Present())
+}
+
+// An error in the fields must be visible even beside a very long motion.
+func TestShowOfHands_FieldsBehaveLikeForm(t *testing.T) {
+	long := meeting.RoundOpened{
+		ID:       "m1",
+		Question: strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa. ", 20) + "Hết.",
+		Rule:     story.HandsRule(),
+	}
+	s := story.Open(t, append(story.Begun(13, 13), long)).Press("5", "end", "enter", "enter", "enter")
+	s.WantError(text.ErrNoVotes)
+	s.Press("12", "down").WantRow("▸", "Không đồng ý")
+	s.Press("5", "enter").Want("! Tổng cộng 17", "PgDn 1/2")
+	s.Press("up").WantRow("▸", "Đồng ý", "12")
+	s.Press("tab", "backspace", "1", "enter")
+	s.WantRow("Không đồng ý", "1")
+	s.Press("space", "ctrl+u", "down", "2", "enter") // start again, and enter only the minority
+	votes := s.M().Round("m1").Totals.Names[0]
+	s.Assert(votes.Agree == 11 && votes.Disagree == 2, "the hands are %+v", votes)
+	s.Press("f4").Want("Được 11", "Cần trên")
+}
+
+// F4 neither picks the first row of a list nor confirms an unknown name.
+func TestNextStep_NeverPicksForUser(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5))
+	for _, keys := range [][]string{{"2", "enter"}, {"4", "+", "Nguyễn Văn Lạ"}} {
+		s.WantNoEvents(func() { s.Press(keys...).Press("f4", "f4", "f4") })
+		s.Press("esc")
+	}
+	s.Press("+", "thanh tra", "f4", "f4")
+	s.Assert(len(s.M().Titles[0].Nominees) == 1, "the member that was searched for is not nominated")
+}

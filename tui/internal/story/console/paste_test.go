@@ -1,0 +1,139 @@
+package console_test
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+)
+
+func TestPaste_KeepsSpacesAndLineBreaksAtItsEnds(t *testing.T) {
+	s := kit.InCommittee(t).Press("space", "The ")
+	s.Paste("annual ")
+	s.Type("report was read by")
+	s.Paste(" Cleo Marsh")
+	s.Press("enter")
+	s.Paste("First paragraph.\n")
+	s.Paste("Second paragraph.\n")
+	s.Press("esc")
+	want := "The annual report was read by Cleo Marsh\nFirst paragraph.\nSecond paragraph."
+	s.Assert(s.ItemText(0) == want, "the note is %q", s.ItemText(0))
+
+	s.Press("ctrl+e", "Annual")
+	s.Paste(" general\t")
+	s.Press("business", "f4")
+	s.Assert(s.M().Items[0].Name == "Annual general business", "the item is %q", s.M().Items[0].Name)
+}
+
+// atApproval opens a committee whose first item approves the previous minutes, so
+// that Space opens a form with the usual sentence.
+func atApproval(t *testing.T) *story.Story {
+	t.Helper()
+	return kit.InCommittee(t, meeting.ItemChanged{NewItem: meeting.NewItem{
+		ID: story.ItemID(1), Name: "Minutes of the last meeting", Part: meeting.LastTime,
+	}})
+}
+
+func TestPaste_ReplacesProposedNote(t *testing.T) {
+	s := atApproval(t).Press("space")
+	s.Want("were approved")
+	s.Paste("The minutes were not approved.\nItem 3 is to be corrected.")
+	s.Press("f4")
+	note := s.ItemText(0)
+	s.Assert(note == "The minutes were not approved.\nItem 3 is to be corrected.", "the note is %q", note)
+}
+
+func TestPaste_RejectionMustBeDismissed(t *testing.T) {
+	for name, test := range map[string]struct {
+		keys        []string
+		paste, want string
+	}{
+		"two lines over a name": {[]string{"ctrl+e"}, "One\nTwo", "too long for this one-line field"},
+		"into a choice":         {[]string{"ctrl+e", "shift+tab"}, "Report", "This field is a choice"},
+		"too many characters":   {[]string{"space"}, strings.Repeat("word ", 40_000), "the limit is 20000"},
+		"too many lines":        {[]string{"space"}, strings.Repeat("a\n", 5_001), "the limit is 5000"},
+		"into a picker":         {[]string{"f2"}, strings.Repeat("a", 20_001), "the limit is 20000"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := atApproval(t).Press(test.keys...)
+			before := s.App.Controls().Dialog()
+			s.WantNoEvents(func() {
+				s.Paste(test.paste)
+				s.Press("ctrl+s") // the message takes this key
+				s.Want("Nothing was pasted", test.want)
+				s.Press("esc")
+			})
+			s.Assert(s.App.Controls().Dialog() == before, "the dialog did not come back")
+			s.WantNot("One", "word", "aaa")
+		})
+	}
+}
+
+func TestPaste_LimitCountsExistingText(t *testing.T) {
+	s := atApproval(t).Press("space")
+	s.Paste(strings.Repeat("x", meeting.MaxText))
+	s.WantNot("Nothing was pasted")
+	s.Paste("y")
+	s.Want("20001 characters")
+}
+
+func TestPaste_OutsideAFieldIsReported(t *testing.T) {
+	s := kit.InCommittee(t).Press("2")
+	s.WantNoEvents(func() { s.Paste("A note") })
+	s.Want("Nothing was pasted")
+}
+
+func TestInput_RepairsLookAlikeLettersOnlyInVietnamese(t *testing.T) {
+	s := kit.InCommittee(t).Press("space", "Guðrún and ")
+	s.Paste("Xiǎomíng")
+	s.Press("f4")
+	s.Assert(s.ItemText(0) == "Guðrún and Xiǎomíng", "the note is %q", s.ItemText(0))
+
+	s = story.Open(t, story.Begun(5, 5)).Press("space", "Ðà Nẵng, ")
+	s.Paste("trƣờng nǎm")
+	s.Want("Đà Nẵng, trường năm")
+	s.Press("f4")
+	s.Assert(s.ItemText(0) == "Đà Nẵng, trường năm", "the note is %q", s.ItemText(0))
+}
+
+func TestNewMeeting_KeepsEnglishSpelling(t *testing.T) {
+	s := story.OpenIn(t, lang.English, nil)
+	s.CreateMeeting("Annual meeting", "Friends of Þingvellir, Suðurland")
+	organisation := s.Backend.Replay(t, s.MeetingIDs()[0]).Info.Cluster
+	s.Assert(organisation == "Friends of Þingvellir, Suðurland", "the organisation is %q", organisation)
+}
+
+func TestWindowsConsole_LongBurstIsOnePaste(t *testing.T) {
+	s := kit.OnWindowsConsole(t, story.Begun(5, 5)).Press("space")
+	paragraph := strings.Repeat("word ", 800)
+	kit.SendBurst(s, paragraph)
+	s.Press("ctrl+z") // a typed paragraph would lose only its last word
+	s.WantNot("word")
+	s.Press("ctrl+y", "ctrl+s")
+	s.Assert(s.ItemText(0) == strings.TrimSpace(paragraph), "the note has %d bytes", len(s.ItemText(0)))
+}
+
+// BenchmarkConsolePaste measures a paragraph that arrives as key presses, with a
+// frame drawn after every message as Bubble Tea does.
+func BenchmarkConsolePaste(b *testing.B) {
+	for _, size := range []int{1_000, 10_000} {
+		b.Run(strconv.Itoa(size), func(b *testing.B) {
+			paragraph := strings.Repeat("word ", size/5)
+			for b.Loop() {
+				s := kit.OnWindowsConsole(b, story.Begun(5, 5)).Press("space")
+				for _, letter := range paragraph {
+					s.TypeBurst(string(letter))
+					s.View()
+				}
+				for _, alarm := range s.TakeTimers() {
+					s.Send(alarm)
+					s.View()
+				}
+			}
+		})
+	}
+}

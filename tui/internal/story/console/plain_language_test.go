@@ -1,0 +1,74 @@
+package console_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+func TestNextStep_NamesFormatsAfterClosing(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, append(story.Committee(5), meeting.Closed{Draft: true}))
+	s.Press("f7").Want("to print or send: Word (.docx), PDF (.pdf)")
+}
+
+func TestDetails_ExplainQuorumAndHideIssuer(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
+		s.Info.Agency = ""
+	}))
+	s.Resize(100, 40)
+	s.Find("meeting's details")
+	s.Want("Chair's title")
+	s.WantNot("Issued by")
+	for i := 0; i < 20 && !strings.Contains(s.Screen(), "▸ Quorum"); i++ {
+		s.Press("tab")
+	}
+	s.Press("1/2").Want("Exactly 1/2 is enough.")
+	s.Press("ctrl+u", "> 1/2").Want("More than 1/2 must be present.")
+}
+
+func TestPeople_OffersEditButNotResignation(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, append(story.Committee(4),
+		meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(4)}, Status: meeting.Excused}))
+	s.Press("2", "end").Want("Ctrl+E edit")
+	s.WantNot("resign")
+	s.Press("delete").Want("resigns")
+}
+
+func TestPeople_OffersEditBeforeMeeting(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(4)[:1])
+	s.Resize(80, 24)
+	s.Press("2").Want("Ctrl+E edit")
+}
+
+func TestEditor_MarksSectionsThatWillNotPrint(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(5))
+	s.Resize(100, 50)
+	s.Press("space")
+	notes := strings.Count(s.Screen(), text.SectionEmpty[lang.English])
+	s.Assert(notes == 2, "%d sections are marked, want other business and the annex", notes)
+}
+
+func TestMeetingTypes_CharityHasTrustees(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, nil).Press("enter", "charity", "enter", "Riverside Trust", "f4")
+	s.Want("Add the trustees")
+}
+
+func TestMeetingTypes_FindPlainMeetingOfPeople(t *testing.T) {
+	t.Parallel()
+	for _, query := range []string{"họp lớp", "hop phu huynh", "họp nhóm"} {
+		s := story.Open(t, nil).Press("enter", query, "enter", "Lớp 10A", "f4")
+		info := kit.LastMeeting(s).Info
+		s.Assert(info.Form.Persons && info.Title == "Cuộc họp", "%q gives %+v", query, info)
+	}
+}

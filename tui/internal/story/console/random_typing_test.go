@@ -1,0 +1,60 @@
+package console_test
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"testing"
+
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+)
+
+func TestRandomKeys_NeverQuitOrLoseData(t *testing.T) {
+	t.Parallel()
+	keys, every := story.Repeats(6, 50), int(story.Repeats(7, 1))
+	all := kit.StartingStates()
+	for at, name := range slices.Sorted(maps.Keys(all)) {
+		for i, way := range kit.NewFuzzer(t, nil, all[name]).DialogOpeners() {
+			if (i+at)%every != 0 {
+				continue
+			}
+			t.Run(name+"/"+strconv.Itoa(i), func(t *testing.T) {
+				p := kit.NewFuzzer(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), all[name])
+				for _, msg := range way {
+					p.SendAndCheck(msg)
+				}
+				for range keys {
+					p.SendAndCheck(p.RandomInput())
+				}
+			})
+		}
+	}
+}
+
+// Drawing after every key must end on the same screen as drawing only once.
+func TestView_HasNoSideEffects(t *testing.T) {
+	t.Parallel()
+	for name, bodies := range kit.StartingStates() {
+		for seed := range story.Repeats(1, 15) {
+			start := func() *kit.Fuzzer { return kit.NewFuzzer(t, rand.New(rand.NewPCG(7, seed)), bodies) }
+			often, once := start(), start()
+			for range 200 {
+				msg := often.RandomInput()
+				for _, p := range []*kit.Fuzzer{often, once} {
+					p.Wait(1)
+					if !p.Ended() {
+						p.Send(msg)
+					}
+				}
+				often.Trail = append(often.Trail, fmt.Sprint(msg))
+				often.View()
+			}
+			if saw, sees := often.View().Content, once.View().Content; saw != sees {
+				t.Fatalf("%s %d: after %q it is\n%s\nnot\n%s", name, seed, often.Trail, saw, sees)
+			}
+		}
+	}
+}

@@ -1,0 +1,161 @@
+package console_test
+
+import (
+	"bytes"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestRestart_RestoresScreenAndItem(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5))
+	for key, word := range map[string]lang.Text{
+		"2": text.UnitsSection, "4": text.NomineesNone, "6": text.PledgeSection, "7": text.MinutesDraft,
+	} {
+		s.Press(key)
+		s.Restart()
+		s.WantText(word)
+		s.Want("▶ 1 · Ổn định")
+	}
+	s.Press("1", "down", "down", "enter")
+	s.Restart()
+	s.WantRow("▸", "▶  3 Thảo luận") // the cursor is on the running item
+}
+
+func TestRestart_RestoresHalfMarkedPaper(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 4, "aa--", "a-a-")).Press("5", "enter", "1", "down", ".")
+	s.Restart()
+	s.WantText(text.PaperNext, 3)
+	s.WantRow("Văn phòng Bộ", "[✓]")
+	s.WantRow("Vụ Tổ chức cán bộ", "▸", "[ ]")
+	s.WantRow("Vụ Hợp tác quốc tế", "[–]")
+	s.Press("3", "enter")
+	s.WantText(text.PaperNext, 4)
+	s.WantRow("Văn phòng Bộ", "[ ]")
+	s.Restart()
+	s.WantText(text.PaperNext, 4)
+	s.WantRow("Văn phòng Bộ", "[ ]")
+}
+
+// The save that counts a ballot paper also deletes its draft. If an earlier
+// version left that draft behind, its marks must not appear on the next paper.
+func TestRestart_IgnoresDraftOfCountedPaper(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 4)).Press("5", "enter", "1", "2")
+	marked, err := s.Backend.Draft(story.MeetingID, "paper/r1")
+	s.Assert(len(marked) > 0 && err == nil, "the marks are not saved")
+	s.Backend.Fail(story.Failure{}, story.Failure{Err: story.ErrDisk}) // a second save would be refused
+	s.Press("enter")
+	s.WantText(text.PaperNext, 2)
+	s.WantNot(text.SaveFailed[lang.Vietnamese])
+	left, err := s.Backend.Draft(story.MeetingID, "paper/r1")
+	s.Assert(left == nil && err == nil, "the draft %q outlived its ballot paper", left)
+
+	s.Backend.Fail()
+	if err := s.Backend.SaveDraft(story.MeetingID, "paper/r1", marked); err != nil {
+		t.Fatal(err)
+	}
+	s.Restart()
+	s.Assert(len(s.M().Rounds[0].Papers) == 1, "the paper is lost")
+	s.WantText(text.PaperNext, 2)
+	s.WantRow("Văn phòng Bộ", "[ ]")
+	s.WantRow("Vụ Tổ chức cán bộ", "[ ]")
+}
+
+// The draft lasts until the note is saved, which may happen despite an error.
+func TestFailedSave_KeepsNoteAsDraft(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5))
+	saved := story.MeetingID + "/" + ui.MinutesDraftKey
+	s.Press("1", "space", "Đại biểu đến muộn")
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
+	s.Press("ctrl+s")
+	s.WantText(text.SaveFailed)
+	s.Assert(bytes.Contains(s.Backend.Drafts[saved], []byte("Đại biểu đến muộn")), "the draft is %q",
+		s.Backend.Drafts[saved])
+	s.Backend.Fail()
+	s.Restart()
+	s.Press("1", "space")
+	s.Want("Đại biểu đến muộn")
+	s.Press("ctrl+s")
+	s.Assert(s.ItemText(0) == "Đại biểu đến muộn" && len(s.Backend.Drafts[saved]) == 0,
+		"the note is %q, the draft %q",
+		s.ItemText(0), s.Backend.Drafts[saved])
+
+	s.Press("space", ", hai đơn vị")
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk, Written: true})
+	s.Press("ctrl+s")
+	s.Assert(s.ItemText(0) == "Đại biểu đến muộn, hai đơn vị" && len(s.Backend.Drafts[saved]) == 0,
+		"the note is %q, the draft %q", s.ItemText(0), s.Backend.Drafts[saved])
+}
+
+// Leaving an earlier ballot paper discards its unsaved marks, and returns to
+// the current paper with its own.
+func TestEarlierPaper_DiscardsUnsavedMarks(t *testing.T) {
+	for name, leave := range map[string]func(s *story.Story){
+		"key":    func(s *story.Story) { s.Press("pgdown", "pgdown") },
+		"esc":    func(s *story.Story) { s.Press("esc") },
+		"undo":   func(s *story.Story) { s.Press("ctrl+z") },
+		"screen": func(s *story.Story) { s.Press("tab", "5") },
+		"kill":   func(s *story.Story) { s.Restart() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := story.Open(t, story.Counting(5, 5, 4, "aa--", "a-a-")).Press("5", "enter", "2", "pgup", "pgup", "4")
+			s.WantText(text.PaperAgain, 1)
+			s.WantRow("Thanh tra Bộ", "[✓]")
+			leave(s)
+			s.WantText(text.PaperNext, 3)
+			s.WantRow("Vụ Tổ chức cán bộ", "[✓]")
+			s.WantRow("Thanh tra Bộ", "[–]")
+			s.Press("pgup", "pgup")
+			s.WantRow("Thanh tra Bộ", "[ ]")
+		})
+	}
+}
+
+func TestRestart_KeepsDraftsOfTwoVotesApart(t *testing.T) {
+	bodies := story.Counting(5, 5, 4, "aa--")
+	third := story.Conference(5).Titles[0]
+	third.ID, third.Name = "t-bang-khen", "Bằng khen"
+	s := story.Open(t, append(bodies,
+		meeting.TitleAdded{NewTitle: third},
+		meeting.Nominated{Title: third.ID, NewNominee: meeting.NewNominee{ID: "y1", Unit: story.MemberID(5)}},
+		meeting.NominationsClosed{Title: third.ID},
+		meeting.RoundOpened{ID: "r2", Title: third.ID}, meeting.PapersIssued{Round: "r2", Issued: 5}))
+	s.Press("5", "enter", "2", "esc", "end", "enter")
+	s.WantRow("Cục Công nghệ thông tin", "[ ]")
+	s.Press("1")
+	s.Restart()
+	s.WantRow("Cục Công nghệ thông tin", "[✓]")
+	s.Press("esc", "home", "enter")
+	s.WantRow("Vụ Tổ chức cán bộ", "[✓]")
+	s.WantRow("Văn phòng Bộ", "[–]")
+}
+
+func TestRestart_DoesNotShowUndoneVote(t *testing.T) {
+	s := story.Open(t, story.Nominated(5, 5, 3)).Press("5", "enter")
+	s.Fill("0")
+	s.Press("ctrl+z")
+	s.WantText(text.VotesHead)
+	s.Restart()
+	s.WantText(text.VotesHead)
+}
+
+func TestRestart_DuringSaveLosesOnlyUnsavedKeys(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Press("2", "space")
+	s.HoldCommands()
+	s.Press("space", "space")
+	s.Restart()
+	s.Want("1 / 5 có mặt")
+}
+
+func TestAgenda_NoteDraftSurvivesRestart(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("space", "Trưởng Cụm báo cáo kết quả")
+	s.Restart()
+	s.Press("space")
+	s.Want("Trưởng Cụm báo cáo kết quả")
+	s.Press(", nêu ba hạn chế", "ctrl+s")
+	s.Assert(s.ItemText(0) == "Trưởng Cụm báo cáo kết quả, nêu ba hạn chế", "the note is %q", s.ItemText(0))
+}

@@ -1,0 +1,249 @@
+package console_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// withTwoOfEverything returns a meeting with at least two rows in each list of
+// decisions, actions, criteria and entries.
+func withTwoOfEverything() []meeting.Body {
+	withPledge := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Items[1].Part = meeting.Pledging })
+	return append(story.WithScores(withPledge),
+		meeting.DecisionMade{ID: "d1", Text: "Mua bàn"}, meeting.DecisionMade{ID: "d2", Text: "Sửa mái"},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a1", Text: "Gửi thư"}},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "a2", Text: "Lập quỹ"}},
+	)
+}
+
+// isPicking reports whether a picker is open.
+func isPicking(s *story.Story) bool {
+	_, ok := s.App.Controls().Dialog().(*dialog.Pick)
+	return ok
+}
+
+func TestLetter_OpensPickerAndRecordsNothing(t *testing.T) {
+	const slip = "Xu 2 - yz + 7" // each key after the letters is a command on some list
+	full := withTwoOfEverything()
+	noTitles := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Titles = nil })
+	for name, list := range map[string]struct {
+		bodies []meeting.Body
+		reach  string
+	}{
+		"members":            {full, "2"},
+		"no members":         {story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Units = nil }), "2"},
+		"guests":             {full, "2 right"},
+		"officers":           {full, "2 left"},
+		"speakers":           {story.SpeakersQueued(), "3"},
+		"no speakers":        {full, "3"},
+		"open nominations":   {kit.OpenNominations(2), "4"},
+		"closed nominations": {story.Nominated(5, 5, 2), "4"},
+		"no elections":       {noTitles, "4"},
+		"votes":              {story.Nominated(5, 5, 2), "5"},
+		"decisions":          {full, "6"},
+		"pledge":             {full, "6 right"},
+		"actions":            {full, "6 left"},
+		"ranking":            {full, "8"},
+		"criteria":           {full, "8 right"},
+		"register":           {full, "8 left"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := story.Open(t, list.bodies).Press(strings.Fields(list.reach)...)
+			step := s.App.Controls().NextStep()
+			s.WantNoEvents(func() { s.Type(slip) })
+			s.Assert(isPicking(s), "no picker is open")
+			s.Want("› " + slip)
+			s.Press("esc", "esc")
+			s.Assert(s.App.Controls().Dialog() == nil && s.App.Controls().NextStep() == step,
+				"the slip has changed the next step")
+		})
+	}
+}
+
+// An input method turns "dd" into "đ" by deleting the first letter.
+func TestLetter_PickerStaysOpenIfEmptied(t *testing.T) {
+	s := story.Open(t, kit.OpenNominations(2)).Press("4", "d", "backspace", "đơn 1")
+	s.Want("› đơn 1")
+}
+
+func TestLetter_SearchSelectsRow(t *testing.T) {
+	for reach, row := range map[string]string{"6": "Mua bàn", "6 left": "Gửi thư"} {
+		s := story.Open(t, withTwoOfEverything()).Press(strings.Fields(reach)...).Press("end")
+		s.WantNoEvents(func() { s.Press(row, "enter") })
+		s.Assert(s.App.Controls().Dialog() == nil && strings.Contains(s.KeyHints(), ": "+row),
+			"%s is not selected", row)
+	}
+}
+
+func TestLetter_SaysWhyNameCannotBeAdded(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Nominated(5, 5, 2)).Press("4")
+	s.WantNoEvents(func() { s.Press("Zed Quill", "enter") })
+	s.Assert(showsText(s, text.Explain(lang.English, meeting.ErrNominationsClosed)), "the reason is missing")
+}
+
+func TestLetter_IsIgnoredByOpenVote(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 3)).Press("5", "enter")
+	s.WantNoEvents(func() { s.Press("x") })
+	s.Assert(s.App.Controls().Dialog() == nil, "a dialog has interrupted the count")
+}
+
+func TestLetter_SearchesFromStartScreen(t *testing.T) {
+	s := story.Open(t, story.Created(5), story.StartAtHome).Press("Xu 2")
+	s.Want(text.Capitalise(text.SearchName[lang.Vietnamese]))
+	s.Want("Xu 2")
+}
+
+func TestNominate_IsAlikeWithPlusNextStepAndLetter(t *testing.T) {
+	var screens []string
+	for _, opener := range [][]string{{"+"}, {"f4"}, nil} {
+		s := story.Open(t, kit.OpenNominations(1)).Press("4").Press(opener...)
+		units := s.M().Units
+		s.Press(units[1].Name, "enter", "enter", units[2].Name, "enter", "enter")
+		s.Press("+", units[3].Name, "enter", "enter") // + is harmless if the picker is open already
+		s.Assert(isPicking(s) && len(kit.NomineeIDs(s)) == 4, "%v: the picker has not taken every name", opener)
+		s.Press("f4")
+		s.Want("F4  Chốt danh sách")
+		screens = append(screens, s.Footer())
+	}
+	if len(slices.Compact(screens)) != 1 {
+		t.Errorf("the footers differ:\n%s", strings.Join(screens, "\n"))
+	}
+}
+
+func TestQuickEnter_KeepsNextNameOutOfForm(t *testing.T) {
+	for _, pause := range []time.Duration{0, 60 * time.Millisecond, 150 * time.Millisecond, 240 * time.Millisecond} {
+		enter := func(s *story.Story, times int) {
+			for range times {
+				s.Advance(max(pause, time.Duration(times-2)*110*time.Millisecond)) // three faster taps are a held key
+				s.Program.Press("enter")
+			}
+		}
+		s := story.Open(t, kit.OpenNominations(1)).Press("4")
+		for _, u := range s.M().Units[1:3] {
+			s.Type(u.Name)
+			enter(s, 2)
+		}
+		want := []meeting.ID{s.M().Units[0].ID, s.M().Units[1].ID, s.M().Units[2].ID}
+		s.Assert(slices.Equal(kit.NomineeIDs(s), want), "after %v, the nominees are %v", pause, kit.NomineeIDs(s))
+
+		s.Press("esc", "3")
+		for _, u := range s.M().Units[:2] {
+			s.Type(u.Name)
+			enter(s, 3)
+		}
+		s.Assert(len(s.M().Speeches) == 2 && s.M().Speeches[0].Topic == "", "after %v, a speaker is missing", pause)
+	}
+}
+
+func TestQuickNextStep_KeepsNextNameOutOfForm(t *testing.T) {
+	for _, pause := range []time.Duration{0, 60 * time.Millisecond, 240 * time.Millisecond, 600 * time.Millisecond} {
+		s := story.Open(t, kit.OpenNominations(1)).Press("4", "f4")
+		for _, u := range s.M().Units[1:4] {
+			s.Type(u.Name)
+			for range 3 { // the third press is one too many, and must not close the picker
+				s.Advance(pause)
+				s.Program.Press("f4")
+			}
+		}
+		s.Assert(isPicking(s) && len(kit.NomineeIDs(s)) == 4, "after %v, the nominees are %v", pause, kit.NomineeIDs(s))
+	}
+}
+
+func TestQuickNextStep_WaitsForSlowSave(t *testing.T) {
+	s := story.Open(t, kit.OpenNominations(1)).Press("4", "f4")
+	units := s.M().Units
+	s.HoldCommands()
+	for _, u := range units[1:4] {
+		s.Type(u.Name)
+		for range 2 {
+			s.Advance(200 * time.Millisecond)
+			s.Program.Press("f4")
+		}
+	}
+	s.ReleaseCommands()
+	s.Assert(isPicking(s) && len(kit.NomineeIDs(s)) == 4, "the nominees are %v", kit.NomineeIDs(s))
+}
+
+func TestHeldNextStep_StopsAtReopenedPicker(t *testing.T) {
+	s := story.Open(t, kit.OpenNominations(1)).Press("4", "f4")
+	s.Press(s.M().Units[1].Name, "f4")
+	s.Advance(500 * time.Millisecond)
+	for range 90 {
+		s.Program.Press("f4")
+		s.Advance(33 * time.Millisecond)
+	}
+	s.Assert(isPicking(s) && len(kit.NomineeIDs(s)) == 2, "the nominees are %v", kit.NomineeIDs(s))
+}
+
+// A third Enter would otherwise choose the first member in the reopened picker.
+func TestExtraEnter_ChoosesNobodyUnseen(t *testing.T) {
+	for _, pause := range []time.Duration{120 * time.Millisecond, time.Second} {
+		s := story.Open(t, kit.OpenNominations(1)).Press("4")
+		s.Type(s.M().Units[3].Name)
+		for range 3 {
+			s.Advance(pause)
+			s.Program.Press("enter")
+		}
+		s.Assert(isPicking(s) && len(kit.NomineeIDs(s)) == 2, "after %v, the third Enter has chosen a member", pause)
+	}
+}
+
+func TestHeldEnter_DoesNotSaveFormItOpened(t *testing.T) {
+	s := story.Open(t, kit.OpenNominations(1)).Press("4", "Zed Quill", "enter") // warns of a stranger
+	s.Advance(time.Second)
+	s.WantNoEvents(func() {
+		s.Advance(500 * time.Millisecond)
+		for range 30 {
+			s.Program.Press("enter")
+			s.Advance(33 * time.Millisecond)
+		}
+	})
+	s.WantText(text.ProposerLabel, "Zed Quill")
+}
+
+func TestRemovalKeys_ActOnRowThatFooterNames(t *testing.T) {
+	full := withTwoOfEverything()
+	for name, list := range map[string]struct {
+		bodies     []meeting.Body
+		reach, key string
+		rows       func(*meeting.Meeting) []string // the rows that have not been removed
+	}{
+		"agenda": {story.Created(5), "1", "delete", func(m *meeting.Meeting) []string {
+			return ui.Labels(m.Items, func(it *meeting.Item) string { return it.Name })
+		}},
+		"members": {story.Created(5), "2", "delete", func(m *meeting.Meeting) []string {
+			return ui.Labels(m.Units, func(u *meeting.Unit) string { return u.Name })
+		}},
+		"officers": {story.Created(5), "2 left", "-", func(m *meeting.Meeting) []string {
+			return ui.Labels(m.With(m.Roles()...), func(o meeting.Officer) string { return o.Person.Called() })
+		}},
+		"nominees": {kit.OpenNominations(3), "4", "delete", func(m *meeting.Meeting) []string {
+			return ui.Labels(m.Titles[0].Nominees, m.NomineeName)
+		}},
+		"actions": {full, "6 left", "-", func(m *meeting.Meeting) []string {
+			return ui.Labels(m.Directives, func(d *meeting.Directive) string { return d.Text })
+		}},
+		"criteria": {story.WithScores(story.Begun(5, 5))[:4], "8 right", "-", func(m *meeting.Meeting) []string {
+			return ui.Labels(m.Criteria, func(c meeting.Criterion) string { return c.Name })
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := story.Open(t, list.bodies).Press(strings.Fields(list.reach)...).Press("home", "down")
+			before := list.rows(s.M())
+			s.Assert(strings.Contains(s.KeyHints(), ": "+story.Truncate(before[1], 10)), "%q is not named", before[1])
+			s.Press(list.key)
+			after := list.rows(s.M())
+			s.Assert(slices.Equal(after, slices.Delete(before, 1, 2)), "the remaining rows are %q", after)
+		})
+	}
+}

@@ -1,0 +1,69 @@
+package privacy_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+func TestOfficerForm_KeepsNameIfPositionFollowsWarning(t *testing.T) {
+	s := story.OpenMirrored(t, story.StaffMeeting(t))
+	s.Find("them thu ky")
+	s.Press("Quách Thị Mơ", "enter", "Chuyên viên", "enter")
+	named := s.M().With(meeting.Secretary)
+	s.Assert(len(named) == 1 && named[0].Person.Name == "Quách Thị Mơ" && named[0].Person.Office == "Chuyên viên",
+		"the secretaries are %+v", named)
+}
+
+func TestHeadsForms_CompleteAndCheckNames(t *testing.T) {
+	guest := meeting.GuestAdded{Guest: meeting.Guest{ID: "g", Person: meeting.Person{Name: "Vũ Văn Khoa"}}}
+	bodies := story.WithSetup(append(story.Begun(5, 5), guest), func(s *meeting.Setup) {
+		s.Items[len(s.Items)-1].Part = meeting.NewHeads
+		s.Units[0].Representative = meeting.Person{Name: "Lê Hà"}
+	})
+	for _, open := range [][]string{{"2", "left", "ctrl+o"}, {"6", "ctrl+o"}} {
+		s := story.Open(t, bodies).Press(open...)
+		s.Press("Vũ Văn K", "enter").Want("Vũ Văn Khoa")
+		s.Press("tab", "tab", "Quách Thị Mơ", "enter").Want("Chưa thấy ai")
+	}
+}
+
+func TestMinutesEditor_EscOnSpeakersDoesNotReopenNotes(t *testing.T) {
+	bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
+		s.Items[1].Part = meeting.Discussion
+	})
+	s := story.OpenMirrored(t, bodies).Press("1", "space", "Ghi chép", "f4", "f4", "thanh tra", "enter", "f4")
+	s.Assert(len(s.M().Speeches) == 1, "no speaker was recorded")
+	s.Press("esc", "2").WantNot("đang ẩn")
+	s.Assert(s.ItemText(0) == "Ghi chép", "the notes are %q", s.ItemText(0))
+}
+
+func TestNominate_EnterAlwaysAsksForProposer(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "+", "thanh tra", "enter")
+	s.WantText(text.ProposerLabel, "Thanh tra Bộ")
+	s.Press("enter", "to chuc", "enter", "cong nghe", "enter")
+	nominees := s.M().Titles[0].Nominees
+	s.Assert(len(nominees) == 2 && nominees[0].By == "" && nominees[1].By != "", "there are %d nominees", len(nominees))
+}
+
+func TestStrip_ShowsWholeHintForShowOfHands(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f5", "Thông qua", "ctrl+s")
+	for _, key := range []string{"ctrl+k", "esc", "ctrl+l", "enter"} {
+		row := strings.Split(s.Press(key).Strip(), "\n")[1]
+		s.Assert(strings.Contains(row, "9 3 1") && !strings.Contains(row, "…"), "after %s, the hint is %q", key, row)
+	}
+}
+
+func TestProjectorQuestion_OfferedBeforeMeetingOpens(t *testing.T) {
+	s := kit.OpenUnasked(t, "")
+	s.Want("Ctrl+R chọn máy chiếu")
+	s.WantNoEvents(func() { s.Press("ctrl+r", "down", "down", "enter") })
+	s.Assert(string(s.Backend.Settings["one-screen"]) == "on", "the answer is not saved")
+	s.WantNot("chọn máy chiếu")
+	s.Press("enter")
+	s.Assert(s.M().Phase() == meeting.Running, "the question is asked again")
+}

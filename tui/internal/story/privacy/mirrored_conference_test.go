@@ -1,0 +1,144 @@
+package privacy_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+func TestPresenter_BlindTypingStartsParagraphBelow(t *testing.T) {
+	t.Parallel()
+	for name, keys := range map[string][]string{
+		"space":           {"1", "f4", "enter", "space"},
+		"letter":          {"1", "f4", "enter"},
+		"already editing": {"1", "space", "f4", "enter"},
+		"after undo":      {"1", "f4", "enter", "f4", "ctrl+z", "1", "space"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := story.OpenMirrored(t, append(kit.ReportByHead(), kit.ConciseStyle)).Press(keys...)
+			s.Press("Kết quả:", "esc")
+			s.Assert(strings.HasSuffix(s.ItemText(1), "báo cáo.\nKết quả:"), "the report reads %q", s.ItemText(1))
+		})
+	}
+}
+
+func TestEditor_BlindTypingAfterRestartJoinsNoSentence(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, append(kit.ReportByHead(), kit.ConciseStyle)).Press("1", "f4", "enter")
+	s.Restart()
+	s.Press("1", "space", "Kết quả:", "esc")
+	s.Assert(strings.HasSuffix(s.ItemText(1), "báo cáo.\nKết quả:"), "the report reads %q", s.ItemText(1))
+}
+
+func TestTellers_FormReopensAfterEveryName(t *testing.T) {
+	t.Parallel()
+	for _, finish := range []string{"f4", "esc"} {
+		s := story.OpenMirrored(t, kit.AtItemOfType(meeting.Tellers, "Bầu Tổ kiểm phiếu")).Press("f4", "f4")
+		for i, save := range [][]string{{"f4"}, {"enter", "enter"}, {"ctrl+s"}, {"f4"}} {
+			s.Press([]string{"Bùi Mẫu", "Đỗ Thử", "Ngô Giả", "Lý Ví"}[i]).Press(save...)
+			tellers := s.M().With(meeting.HeadTeller, meeting.Teller)
+			s.Assert(len(tellers) == i+1, "after %v, the tellers are %v", save, tellers)
+			s.WantStrip("Họ tên")
+		}
+		s.WantStrip("Không còn ai, làm tiếp")
+		s.WantNoEvents(func() { s.Press(finish).WantStrip("Biểu quyết: Bầu Tổ kiểm phiếu") })
+	}
+}
+
+func TestDirections_StripSaysHowToAddAnother(t *testing.T) {
+	t.Parallel()
+	bodies := append(kit.AtItemOfType(meeting.Directing, "Phát biểu chỉ đạo"), meeting.GuestAdded{
+		Guest: meeting.Guest{ID: "g9", Person: meeting.Person{Name: "Đặng Văn Mẫu", Office: "Thứ trưởng Bộ Tư pháp"}},
+	})
+	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Items[1].Who = "Thứ trưởng" })
+	s := story.OpenMirrored(t, bodies).Press("f4", "f4", "enter", "f4", "Đổi mới thi đua", "f4")
+	s.Assert(strings.HasPrefix(s.KeyHints(), " + thêm ý kiến"), "the keys are %q", s.KeyHints())
+	s.Press("+", "Nhân rộng điển hình", "f4")
+	s.Assert(len(s.M().Directives) == 2 && s.M().Speaking() != nil, "the actions are %v", s.M().Directives)
+}
+
+func TestPaperQuestion_BackspaceReturnsToPaper(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Counting(5, 5, 5)).Press("5", "enter")
+	s.Press("127", "enter", "backspace", "4", "enter")
+	papers := s.M().Round("r1").Papers
+	s.Assert(len(papers) == 1 && slices.Equal(papers[0].Marks, story.Marks("aadad")), "the papers are %v", papers)
+}
+
+func TestConfirmation_FooterAsksForTwoEntersAfterStrayKey(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Counting(5, 5, 5)).Press("5", "enter", "127", "enter", "4")
+	s.Assert(strings.Contains(s.KeyHints(), "Enter hai lần"), "the keys are %q", s.KeyHints())
+	s.Press("enter").WantNot("hai lần")
+}
+
+func TestNominations_ItemOpensOnAwardThatTakesNominees(t *testing.T) {
+	t.Parallel()
+	for _, begin := range [][]string{{"f4"}, {"1", "down", "enter", "4"}} {
+		s := story.OpenMirrored(t, kit.AtItemOfType(meeting.Nomination, "Đề cử")).Press("4", "right")
+		s.Press(begin...).Press("thanh tra", "enter", "enter")
+		s.Assert(len(kit.NomineeIDs(s)) == 1, "after %v, the nominees are %v", begin, kit.NomineeIDs(s))
+	}
+}
+
+func TestConciseMinutes_UncountedMotionClaimsNoFigures(t *testing.T) {
+	t.Parallel()
+	for sign, want := range map[string]string{
+		"+": "Hội nghị biểu quyết về nội dung “Bầu Tổ kiểm phiếu”. Kết quả: thông qua.",
+		"-": "Hội nghị biểu quyết về nội dung “Bầu Tổ kiểm phiếu”. Kết quả: không thông qua.",
+	} {
+		s := story.Open(t, append(story.Begun(5, 5), kit.ConciseStyle))
+		s.Press("f5", "Bầu Tổ kiểm phiếu", "ctrl+s").CountHands(sign)
+		s.WantMinutes(want)
+	}
+}
+
+func TestClosingItem_OffersDraftMinutesBeforeTheirAdoption(t *testing.T) {
+	t.Parallel()
+	bodies := kit.AtItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc")
+	s := story.OpenMirrored(t, bodies).Press("f4")
+	s.WantText(text.DueReadMinutes)
+	s.WantNoEvents(func() { s.Press("f4").WantRoomOnTop("text", "Dự thảo biên bản") })
+	s.Press("pgdown").WantStrip("Trang 2/", "Biểu quyết: Thông qua biên bản")
+
+	story.Open(t, kit.AtItemOfType(meeting.Closing, "Thông qua nghị quyết; bế mạc")).Press("f4").Want("F4  Biểu quyết")
+}
+
+func TestClosingItem_OpensDraftOnScreenWithoutProjector(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc"))
+	s.Press("f4", "f4").Want("BIÊN BẢN")
+	s.WantText(text.ReadMinutesHint)
+}
+
+func TestConciseMinutes_GoToGuestWhoGaveDirections(t *testing.T) {
+	t.Parallel()
+	guest := meeting.Person{Honorific: "đồng chí", Name: "Đặng Văn Mẫu", Office: "Thứ trưởng"}
+	bodies := append(story.Begun(5, 5), kit.ConciseStyle,
+		meeting.GuestAdded{Guest: meeting.Guest{ID: "g9", Person: guest}},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", By: guest.Name, Text: "Đổi mới thi đua"}})
+	want := append([]string{"Đồng chí Đặng Văn Mẫu, Thứ trưởng (để báo cáo)"}, meeting.DefaultRecipients()...)
+	if got := paper.Minutes(story.Open(t, bodies).M()).Receivers; !slices.Equal(got, want) {
+		t.Errorf("the default list became %q, want %q", got, want)
+	}
+
+	own := []string{"Như thành phần dự", "Lưu: hồ sơ Cụm"}
+	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Info.Receiver = own })
+	if got := paper.Minutes(story.Open(t, bodies).M()).Receivers; !slices.Equal(got, own) {
+		t.Errorf("the secretary's list became %q", got)
+	}
+}
+
+func TestCount_CommaSeparatesNumbers(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Counting(13, 13, 12)).Press("5", "enter", "1,2", "enter")
+	papers := s.M().Round("r1").Papers
+	want := story.Marks("aadddddddddd")
+	s.Assert(len(papers) == 1 && slices.Equal(papers[0].Marks, want), "the papers are %v", papers)
+}

@@ -1,0 +1,435 @@
+package privacy_test
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"reflect"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// A twinSession gives the same input to a program in mirrored mode and to one
+// without a projector, and checks the mirrored one after every step.
+type twinSession struct {
+	mirrored, plain *story.Story
+	rand            *rand.Rand
+	slides          *roomview.Renderer // draws the images to expect
+	showsWriting    bool               // the audience may read the editors
+	trail           []string           // the steps so far
+	markers         int                // how many markers have been typed
+	privateNotes    []string           // the words typed after "//"
+	seen            map[string]bool    // the markers that any frame has shown
+	savedPrivately  map[string]int     // how many markers were saved under each private key
+}
+
+var (
+	// markerPattern matches the texts and telephone numbers that a twinSession
+	// types.
+	markerPattern = regexp.MustCompile(`zq\d+x|0987\d{6}`)
+	// privateValuePattern matches the values in an event's JSON that the
+	// audience must not read. Only an amendment has a text next to a reason.
+	privateValuePattern = regexp.MustCompile(
+		`"(note|reason|phone|nature|spoiled)":"([^"]*)"|"(text)":"([^"]*)","reason"|"(lines)":\[([^\]]*)\]`)
+	// privateLabels are the labels of the fields that are always private. They
+	// catch a missing Field.Private even if the form refuses a marker.
+	privateLabels = []lang.Text{
+		text.Note, text.Reason, text.ChairReason, text.QuorumWhy, text.AmendText, text.Phone, text.InterestNature,
+		text.NewUnits, text.RegisterNames, text.DirectiveText,
+	}
+	// newIDPattern matches the IDs that story.Backend generates.
+	newIDPattern = regexp.MustCompile(`["/]n\d+`)
+)
+
+// newTwinSession opens bodies twice, with a random console and size. The terminals
+// draw images as the parameter "images" says.
+func newTwinSession(t *testing.T, random *rand.Rand, bodies []meeting.Body, images tea.ImageSupportMsg) *twinSession {
+	t.Helper()
+	w := &twinSession{
+		mirrored: story.OpenMirrored(t, bodies), plain: story.Open(t, bodies), rand: random, seen: map[string]bool{},
+		slides: roomview.NewRenderer(roomview.RendererOptions{}),
+	}
+	w.slides.Update(images)
+	width, height, windows := 80+random.IntN(2)*random.IntN(121), 24+random.IntN(2)*random.IntN(27), random.IntN(2) == 0
+	w.step("start", func(s *story.Story) {
+		s.App.WindowsConsole = windows
+		s.Resize(width, height)
+		s.Send(images)
+	})
+	return w
+}
+
+// showWriting lets the audience of the mirrored program read the editors.
+func (w *twinSession) showWriting() {
+	w.showsWriting = true
+	w.trail = append(w.trail, "show writing")
+	w.mirrored.Find(text.WritingShow[lang.Vietnamese])
+}
+
+// step applies do to both programs and checks them.
+func (w *twinSession) step(name string, do func(*story.Story)) {
+	w.mirrored.T.Helper()
+	w.trail = append(w.trail, name)
+	do(w.mirrored)
+	do(w.plain)
+	w.checkFrame()
+	w.checkRecord()
+}
+
+// assert stops the test with the steps so far if ok is false.
+func (w *twinSession) assert(ok bool, format string, args ...any) {
+	w.mirrored.T.Helper()
+	w.mirrored.Assert(ok, "after %q: "+format, append([]any{w.trail}, args...)...)
+}
+
+// checkFrame checks that the frame is the slide above a strip, with the cursor
+// of any input between the strip's title and keys. It notes the markers in the frame,
+// apart from those in an editor that the audience may read and in a text that she chose.
+func (w *twinSession) checkFrame() {
+	s := w.mirrored
+	s.T.Helper()
+	picture, covers := s.App.RoomPicture()
+	w.assert(covers, "the room view has gone")
+	view, slide := s.View(), s.App.Controls().Slide()
+	rows := strings.Split(view.Content, "\n")
+	err := teatest.CheckFrame(rows, s.App.W, s.App.H)
+	w.assert(err == nil, "%v", err)
+	const maxMessageRows = 8
+	w.assert(len(slide) >= s.App.H-s.App.Controls().StripHeight()-maxMessageRows,
+		"only %d rows of the slide are left", len(slide))
+	w.assert(slices.Equal(rows[:len(slide)], slide), "the slide differs from\n%s", strings.Join(slide, "\n"))
+	w.assert(imagesShowPicture(s, w.slides, len(slide)), "the images differ from the picture")
+	if form, ok := s.App.Controls().Dialog().(*dialog.Form); ok {
+		_, field := form.Focused()
+		w.assert(field.Choices != nil || view.Cursor != nil, "the field has no cursor")
+		w.assert(field.Private || !slices.Contains(privateLabels, field.Label), "the field is not private")
+	}
+	if c := view.Cursor; c != nil {
+		isInInput := c.Y > s.App.H-s.App.Controls().StripHeight() && c.Y < s.App.H-1
+		w.assert(isInInput && c.X < s.App.W, "the cursor is at %d, %d", c.X, c.Y)
+	}
+	shown := strings.Split(s.Screen(), "\n")
+	w.assert(!slices.ContainsFunc(w.privateNotes, func(note string) bool {
+		return strings.Contains(s.Screen()+picture.String(), note)
+	}), "the audience reads a private note")
+	if s.App.Controls().StripHeight() > widget.StripHeight {
+		w.assert(w.showsWriting, "the strip shows an editor")
+		shown = slices.Delete(shown, s.App.H-s.App.Controls().StripHeight()+1, s.App.H-1)
+	}
+	if picture.IsText() {
+		shown, picture = shown[len(slide):], roomview.Picture{}
+	}
+	for _, marker := range markerPattern.FindAllString(strings.Join(shown, "\n")+picture.String(), -1) {
+		w.seen[marker] = true
+	}
+}
+
+// checkRecord checks that both programs have saved the same events, and that no
+// frame has shown a marker that is now in a private field.
+func (w *twinSession) checkRecord() {
+	w.mirrored.T.Helper()
+	record, want := recordText(w.mirrored), recordText(w.plain)
+	w.assert(record == want, "the record is\n%s\nbut without a projector\n%s", record, want)
+	w.savedPrivately = map[string]int{}
+	for _, match := range privateValuePattern.FindAllStringSubmatch(record, -1) {
+		key, value := match[1]+match[3]+match[5], match[2]+match[4]+match[6]
+		for _, marker := range markerPattern.FindAllString(value, -1) {
+			// Rewording an entry copies its public words, such as an item's name.
+			if key == "lines" && strings.Contains(privateValuePattern.ReplaceAllString(record, ""), marker) {
+				continue
+			}
+			w.assert(!w.seen[marker], "the audience has read the %s %q", key, marker)
+			w.savedPrivately[key]++
+		}
+	}
+}
+
+// recordText returns the type and payload of each saved event. It renumbers new
+// IDs, because drawing the working view uses up more of them.
+func recordText(s *story.Story) string {
+	var all strings.Builder
+	for _, e := range s.Backend.Records[story.MeetingID] {
+		fmt.Fprintf(&all, "%s %s\n", e.Kind, e.Body)
+	}
+	var ids []string
+	return newIDPattern.ReplaceAllStringFunc(all.String(), func(id string) string {
+		if !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+		return "#" + strconv.Itoa(slices.Index(ids, id))
+	})
+}
+
+func (w *twinSession) press(keys ...string) {
+	w.mirrored.T.Helper()
+	for _, key := range keys {
+		if key == roomview.SwitchKey && w.asksAboutLetters() {
+			w.slides.SwitchLetters()
+		}
+		w.step(key, func(s *story.Story) { s.Press(key) })
+	}
+}
+
+// asksAboutLetters reports whether the test slide offers a choice of letters.
+func (w *twinSession) asksAboutLetters() bool {
+	d := w.mirrored.App.Controls().Dialog()
+	if d == nil {
+		return false
+	}
+	next, _ := d.Keys()
+	return next.Description == text.TestSlideKeep
+}
+
+// enterMarker types or pastes a text that has not been used before.
+func (w *twinSession) enterMarker() {
+	w.mirrored.T.Helper()
+	w.markers++
+	marker := fmt.Sprintf("zq%dx", w.markers)
+	if form, ok := w.mirrored.App.Controls().Dialog().(*dialog.Form); ok {
+		if _, field := form.Focused(); field.Label == text.Phone {
+			marker = fmt.Sprintf("0987%06d", w.markers)
+		}
+	}
+	if w.rand.IntN(2) == 0 {
+		w.step("paste "+marker, func(s *story.Story) { s.Paste(marker) })
+	} else {
+		w.step(marker, func(s *story.Story) { s.Type(marker) })
+	}
+}
+
+// enterPrivateNote types a private note on a line of its own, if an editor has the focus.
+func (w *twinSession) enterPrivateNote() {
+	w.mirrored.T.Helper()
+	if !w.mirrored.App.Controls().IsInEditor() {
+		return
+	}
+	note := fmt.Sprintf("riêng%dx", len(w.privateNotes))
+	w.privateNotes = append(w.privateNotes, note)
+	w.press("end", "enter")
+	w.step("// "+note, func(s *story.Story) { s.Type("// " + note) })
+	w.press("enter")
+}
+
+// answerDialog answers the top dialog and those that follow it.
+func (w *twinSession) answerDialog() {
+	w.mirrored.T.Helper()
+	for range 3 {
+		switch d := w.mirrored.App.Controls().Dialog().(type) {
+		case *dialog.Form:
+			w.fillForm(d)
+		case dialog.TextDialog:
+			w.enterPrivateNote()
+			w.enterMarker()
+			w.press("esc")
+		case *dialog.Pick:
+			w.press("down", "enter")
+		case *dialog.Confirm:
+			w.press("enter")
+		}
+	}
+}
+
+// fillForm enters a marker in each text field that is empty or has several
+// lines, and saves the form. It empties again the fields that the form refuses.
+func (w *twinSession) fillForm(form *dialog.Form) {
+	w.mirrored.T.Helper()
+	visited := map[int]bool{}
+	for at, field := form.Focused(); !visited[at]; at, field = form.Focused() {
+		visited[at] = true
+		if field.Choices == nil && (field.Value == "" || field.Lines > 1) {
+			w.enterMarker()
+		}
+		w.press("tab")
+	}
+	w.press("ctrl+s")
+	for n := 0; n < len(visited) && w.mirrored.App.Controls().Dialog() == form; n++ {
+		w.press("ctrl+u", "ctrl+s")
+	}
+}
+
+// commandsToTry returns the enabled commands of the palette that keep the
+// program in its mode and in the meeting.
+func commandsToTry(s *story.Story) []string {
+	leaving := []lang.Text{
+		text.RoomCover, text.RoomHide, text.ProjectorUseNone, text.ProjectorUseSecond, text.HomeName, text.AfterName,
+		text.QuitName, text.RehearseName, text.WritingShow,
+	}
+	return slices.DeleteFunc(s.App.Controls().EnabledCommandNames(), func(name string) bool {
+		return slices.ContainsFunc(leaving, func(t lang.Text) bool {
+			return strings.EqualFold(t[lang.Vietnamese], name)
+		})
+	})
+}
+
+// runCommand runs a command from the palette.
+func (w *twinSession) runCommand(name string) {
+	w.mirrored.T.Helper()
+	w.press("f2")
+	w.step(name, func(s *story.Story) { s.Paste(name) })
+	w.press("enter")
+}
+
+// randomStep presses a random key, enters a marker, or makes a save fail.
+func (w *twinSession) randomStep() {
+	w.mirrored.T.Helper()
+	keys := []string{
+		"1", "2", "3", "4", "5", "6", "7", "8", "enter", "enter", "enter", "f4", "f4", "f4", "space", "+", "-",
+		"delete",
+		"up", "down", "left", "right", "tab", "esc", "esc", "ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+k", "ctrl+x",
+		"ctrl+z", "ctrl+y", "ctrl+a", "ctrl+t", "f1", "f3", "f5", "f6", "f8", "pgup",
+	}
+	switch n := w.rand.IntN(20); {
+	case n < 2:
+		w.enterPrivateNote()
+		w.enterMarker()
+	case n < 4:
+		w.answerDialog()
+	case n < 5:
+		w.step("fail", func(s *story.Story) { s.Backend.Fail(story.Failure{Err: story.ErrDisk}) })
+		w.press("f4")
+		w.step("recover", func(s *story.Story) { s.Backend.Fail() })
+	case n < 6 && w.mirrored.App.Controls().Dialog() == nil && w.mirrored.View().Cursor == nil:
+		w.press("ctrl+r") // in private text, the key has a meaning only in mirrored mode
+	default:
+		key := keys[w.rand.IntN(len(keys))]
+		// Scrolling the preview chooses where typed text goes, but only if the
+		// preview is visible. The two records would rightly differ.
+		scrolls := w.plain.App.Controls().ShowsDocuments() && w.plain.App.Controls().Dialog() == nil &&
+			(key == "space" || key == "down")
+		if !scrolls {
+			w.press(key)
+		}
+	}
+}
+
+// Every command is run in mirrored mode and answered with markers, and random
+// keys follow, in either language, with her writing hidden or shown.
+// See twinSession for what is checked after each.
+func TestMirroredMode_KeepsItsPromises(t *testing.T) {
+	t.Parallel()
+	t.Run("block letters", func(t *testing.T) { checkMirroredPromises(t, kit.NoImages) })
+	t.Run("real type", func(t *testing.T) { checkMirroredPromises(t, kit.SixelImages) })
+}
+
+func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
+	t.Parallel()
+	states := map[string][]meeting.Body{
+		"planned":  story.Created(5),
+		"running":  story.SpeakersQueued(),
+		"listed":   story.WithScores(story.Nominated(5, 5, 3)),
+		"counting": story.Counting(5, 5, 3, "aa-", "a-a"),
+		"tied":     story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "a--"),
+		"ended":    append(story.Begun(5, 5), meeting.Closed{}),
+	}
+	steps, private, done := story.Repeats(3, 30), map[string]int{}, map[string]bool{}
+	for at, name := range slices.Sorted(maps.Keys(states)) {
+		for i, command := range commandsToTry(story.OpenMirrored(t, states[name])) {
+			if done[command] && !*story.Long {
+				continue
+			}
+			done[command] = true
+			w := newTwinSession(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), states[name], images)
+			w.trail = append(w.trail, name)
+			if i%4 < 2 {
+				w.showWriting()
+			}
+			w.runCommand(command)
+			w.answerDialog()
+			if i%2 == 0 {
+				w.press("esc", "ctrl+l")
+			}
+			for range steps {
+				// Keys that turn the audience's pages have another meaning without a projector.
+				if picture, _ := w.mirrored.App.RoomPicture(); picture.IsText() {
+					break
+				}
+				w.randomStep()
+			}
+			for key, n := range w.savedPrivately {
+				private[key] += n
+			}
+		}
+	}
+	t.Logf("markers in private fields: %v", private)
+	for _, key := range []string{"note", "reason", "phone", "text", "lines"} {
+		if private[key] == 0 {
+			t.Errorf("no marker was saved as a %s", key)
+		}
+	}
+}
+
+// Two sealed counts with different valid marks look the same until the result is
+// declared, whichever other keys are pressed between the marks.
+func TestMirroredMode_SealedCountsLookAlike(t *testing.T) {
+	t.Parallel()
+	interruptions := [][]string{
+		nil,
+		{"ctrl+r", "esc"},
+		{"ctrl+x", "esc"},
+		{"f2", "down", "esc"},
+		{"tab", "shift+tab"},
+		{"pgup", "pgdown"},
+		{"ctrl+q", "esc"},
+		{"down", "up"},
+	}
+	ballots := []string{"1", "2", "3", "12", "13", "23", "31"}
+	for seed := range story.Repeats(3, 25) {
+		random := rand.New(rand.NewPCG(52, seed))
+		bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
+			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
+		one, other := story.OpenMirrored(t, bodies), story.OpenMirrored(t, bodies)
+		images := []tea.ImageSupportMsg{kit.NoImages, kit.SixelImages}[seed%2]
+		one.Send(images)
+		other.Send(images)
+		compare := func() {
+			same := reflect.DeepEqual(one.View(), other.View())
+			one.Assert(same, "seed %d: the other count shows\n%s", seed, other.Screen())
+		}
+		pressInBoth := func(keys ...string) {
+			for _, key := range keys {
+				one.Press(key)
+				other.Press(key)
+				compare()
+			}
+		}
+		pressInBoth("5", "enter")
+		for paper := range 5 {
+			one.Type(ballots[random.IntN(len(ballots))])
+			other.Type(ballots[random.IntN(len(ballots))])
+			compare()
+			if paper > 0 {
+				pressInBoth(interruptions[random.IntN(len(interruptions))]...)
+			}
+			pressInBoth("enter")
+		}
+		pressInBoth("ctrl+z", "ctrl+y", "enter", "enter")
+		one.WantStrip(text.DeclareQuestion[lang.Vietnamese])
+	}
+}
+
+// imagesShowPicture reports whether the view's images are those that r, a renderer
+// which knows nothing else of the program, draws for the audience's picture. The
+// slide may be drawn for the given number of rows, or for more and then be cut.
+func imagesShowPicture(s *story.Story, r *roomview.Renderer, rows int) bool {
+	p, _ := s.App.RoomPicture()
+	same := func(a, b tea.Image) bool { return a.Key == b.Key && a.X == b.X && a.Y == b.Y }
+	return slices.ContainsFunc([]int{s.App.H - s.App.Controls().StripHeight(), rows}, func(height int) bool {
+		f := widget.Frame{W: s.App.W, H: height, Theme: s.App.Theme}
+		return slices.EqualFunc(s.View().Images, r.DrawAbove(f, p, 0, rows).Images, same)
+	})
+}

@@ -1,0 +1,223 @@
+package privacy_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// typeBlind types a name and presses key twice, with the given pause before each
+// press.
+func typeBlind(s *story.Story, name, key string, pause time.Duration) {
+	s.Type(name)
+	for range 2 {
+		s.Advance(pause)
+		s.Program.Press(key)
+	}
+}
+
+func TestNominate_DoublePressConfirmsNoDoubtfulName(t *testing.T) {
+	for typed, warning := range map[string]lang.Text{
+		"xyz":         text.PickStranger,
+		"thanh ta bo": text.PickNearly.With("Thanh tra Bộ"),
+		"quoc te":     text.PickAmbiguous,
+	} {
+		for _, key := range []string{"enter", "f4"} {
+			for _, pause := range []time.Duration{0, 80 * time.Millisecond, 800 * time.Millisecond} {
+				s := story.OpenMirrored(t, story.Begun(13, 13)).Press("4", "+")
+				s.WantNoEvents(func() { typeBlind(s, typed, key, pause) })
+				s.WantText(warning)
+				s.Type("cong")
+				s.WantText(text.PickDropped, typed)
+				typeBlind(s, " nghe", key, pause)
+				s.Assert(slices.Equal(kit.NomineeIDs(s), []meeting.ID{story.MemberID(5)}),
+					"%q, %s after %v: the nominees are %v", typed, key, pause, kit.NomineeIDs(s))
+			}
+		}
+	}
+}
+
+func TestNominate_AcceptsAmbiguousNameOnceRead(t *testing.T) {
+	for key, want := range map[string]meeting.ID{"enter": story.MemberID(3), "down": story.MemberID(10)} {
+		s := story.OpenMirrored(t, story.Begun(13, 13)).Press("4", "quoc te", "enter", key, "enter", "enter")
+		s.Assert(slices.Equal(kit.NomineeIDs(s), []meeting.ID{want}), "%s: the nominees are %v", key, kit.NomineeIDs(s))
+	}
+}
+
+func TestNominate_UndoesFromReopenedPicker(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "thanh tra", "enter", "enter", "ctrl+z")
+	s.Assert(len(kit.NomineeIDs(s)) == 0, "the nomination was not undone")
+	s.Press("cong nghe", "enter", "enter").WantRoomOnTop("nominees", "1 Cục Công nghệ thông tin")
+}
+
+func TestNextStep_SecondPressKeepsPickerSelection(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 4)).Press("2")
+	s.WantNoEvents(func() { s.Press("f4", "f4").WantStrip("[" + text.MarkRestLater[lang.Vietnamese]) })
+	s.WantNoEvents(func() { s.Press("enter") })
+
+	s = story.OpenMirrored(t, story.Introducing()).Press("f4", "enter", "f4", "f4")
+	s.WantStrip("2/2")
+}
+
+func TestSealedCount_AsksBeforeSavingInvalidPaper(t *testing.T) {
+	bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed, r.Marks = true, 1 }),
+		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
+	s, other := story.OpenMirrored(t, bodies), story.OpenMirrored(t, bodies)
+	s.WantNoEvents(func() { s.Press("5", "enter", "123", "enter") })
+	s.WantText(text.SealedInvalid)
+	other.Press("5", "enter", "23", "enter")
+	s.Assert(s.Screen() == other.Screen(), "other marks look different:\n%s", other.Screen())
+
+	s.Press("esc", "ctrl+z", "2", "enter", "12", "enter", "enter")
+	r := s.M().Round("r1")
+	s.Assert(len(r.Papers) == 2 && r.Invalid(r.Papers[0]) == "" && r.Invalid(r.Papers[1]) != "",
+		"the ballot papers are %v", r.Papers)
+}
+
+func TestCount_SaysThatPaperIsInvalidBeforeAndAfterEnter(t *testing.T) {
+	t.Parallel()
+	for _, open := range []func(testing.TB, []meeting.Body, ...func(*tui.Options)) *story.Story{
+		story.Open, story.OpenMirrored,
+	} {
+		s := open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).Press("5", "enter", "12")
+		s.WantNot("Gõ nhầm")
+		s.Press("3").Want("Phiếu 4 không hợp lệ. Gõ nhầm thì nhấn Ctrl+Z.", "Enter ghi là không hợp lệ")
+		s.Press("ctrl+z").WantNot("Gõ nhầm")
+		s.Press("123", "enter").WantText(text.AlertRecordedInvalid, 4, "Ctrl+Z")
+		s.Press("1").WantText(text.AlertRecordedInvalid, 4, "PgUp")
+		s.Press("pgup").WantText(text.AlertEarlierInvalid, 4)
+		s.Press("3", "enter", "enter", "gõ nhầm số", "enter").WantNot("Gõ nhầm")
+
+		s.Press("23", "enter").WantText(text.AlertRecordedInvalid, 5, "Ctrl+Z") // the last ballot paper
+		s.Press("ctrl+z", "12", "enter").WantNot("Gõ nhầm")
+		verdict, err := s.M().Round("r1").Count()
+		s.Assert(err == nil && verdict.Valid == 5, "the count is %+v, %v", verdict, err)
+	}
+}
+
+func TestSealedCount_ShowsNoAlertForInvalidPaper(t *testing.T) {
+	t.Parallel()
+	bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed, r.Marks = true, 1 }),
+		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
+	s := story.OpenMirrored(t, bodies).Press("5", "enter", "12")
+	valid := story.OpenMirrored(t, bodies).Press("5", "enter", "1")
+	s.Assert(s.Screen() == valid.Screen(), "a valid ballot paper looks different:\n%s", valid.Screen())
+	s.Press("enter", "enter").WantNot("không hợp lệ")
+	s.WantStrip("phiếu 2/5")
+}
+
+func TestStrip_HidesActionAndItsWarning(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("6", "left", "+")
+	for _, key := range []string{
+		"Sửa mái kho", "f4", "ctrl+z", "ctrl+y", "space", "ctrl+z", "x", "esc", "-", "ctrl+z",
+	} {
+		s.Press(key).WantNot("mái kho", "chưa rõ ai")
+	}
+	s.Press("down").WantStrip("3 chữ, đang ẩn")
+	s.Press("f9").Want("Sửa mái kho")
+	s.WantNot("chưa rõ ai", "?")
+	story.Open(t, story.Begun(5, 5)).Press("6", "left", "+", "Sửa mái kho", "f4").Want("chưa rõ ai")
+}
+
+func TestSlide_NumbersCandidatesOfRunOff(t *testing.T) {
+	s := story.OpenMirrored(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa"))
+	s.Press("5", "enter", "f4", "enter", "f4", "f4", "enter", "f4", "f4", "f4")
+	s.WantRoomOnTop("ballot", "1 "+story.MemberNames[1], "2 "+story.MemberNames[2], text.RoomVoting[lang.Vietnamese])
+}
+
+func TestSlide_SaysThatMotionIsOpen(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "ctrl+s")
+	s.WantRoomOnTop("motion", "Đang biểu quyết", "Thông qua chương trình")
+	s.Press("5", "enter", "enter", "enter").WantRoomOnTop("motion", "Đang biểu quyết", "Thông qua chương trình")
+}
+
+func TestSlide_SaysThatOfficerIsElected(t *testing.T) {
+	bodies := story.WithSetup(story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "aa-"), func(s *meeting.Setup) {
+		s.Titles[0].Name, s.Titles[0].Office = "Phó Trưởng Cụm", meeting.DeputyOffice
+	})
+	s := story.OpenMirrored(t, bodies).Press("5", "enter", "f4", "enter")
+	s.WantRoomOnTop("winner", "Trúng cử: Phó Trưởng Cụm")
+}
+
+func TestSlide_StaysClearOfHint(t *testing.T) {
+	s := story.OpenMirrored(t, story.Counting(13, 13, 9)).Press("5", "enter", "f4")
+	s.WantText(s.M().Round("r1").BallotType().KeysForTypingPaper().Prompt, 1)
+	s.Assert(strings.Contains(strings.Join(s.App.Controls().Slide(), "\n"), "Chọn"), "the slide's last row is covered")
+}
+
+func TestStrip_NumbersNomineeLikeSlide(t *testing.T) {
+	s := story.OpenMirrored(t, kit.OpenNominations(3)).Press("4", "home", "-", "enter", "end")
+	s.WantRoomOnTop("nominees", "2 "+story.MemberNames[2])
+	s.WantStrip("2  "+story.MemberNames[2], "Enter loại", "Del xóa")
+	s.WantNot("3/3")
+	s.Press("ctrl+l").WantStrip("Enter not eligible")
+}
+
+func TestStrip_ShowsProposedSentenceUntilChanged(t *testing.T) {
+	bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Items[0].Part = meeting.LastTime })
+	s := story.OpenMirrored(t, bodies).Press("f4")
+	s.Want(text.MinutesApproved(s.M().Info.Locale, s.M().Items[0].Name))
+	s.Press("right", " riêng tư").WantStrip("đang ẩn")
+	s.WantNot("riêng tư")
+}
+
+func TestStrip_OmitsExportPath(t *testing.T) {
+	s := story.OpenMirrored(t, append(story.Begun(5, 5), meeting.Closed{})).Press("f7", "enter")
+	s.WantStrip(text.Exported[lang.Vietnamese])
+	above := strings.Split(s.Screen(), "\n")[s.App.H-widget.StripHeight-1]
+	s.Assert(strings.TrimSpace(above) != "" && !strings.ContainsAny(above, `/\`), "the folder is shown as %q", above)
+}
+
+func TestStrip_NamesRoleOfNewOfficer(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5))
+	s.Find("them chu tri")
+	s.WantStrip("Thêm Chủ trì ")
+	s.Press("shift+tab", "shift+tab", "right").WantStrip("Thêm Thư ký ")
+}
+
+func TestStrip_AsksWhoNominatedCandidate(t *testing.T) {
+	s := story.OpenMirrored(t, kit.OpenNominations(1)).Press("4", "to chuc", "enter")
+	question := []string{
+		"Ai đề cử Vụ Tổ chức cán bộ? Enter để bỏ qua", "Người đề cử Vụ Tổ chức cán bộ", "Đừng gõ tên tiếp",
+	}
+	s.WantStrip(question...)
+	s.Press("f9").Want(question...)
+	s.Press("f9", "thanh tra").WantStrip("Ai đề cử Vụ Tổ chức cán bộ?", "Người đề cử Vụ Tổ chức cán bộ › thanh tra")
+	s.WantNot("bỏ qua")
+}
+
+func TestStrip_DoesNotCallUnlistedPersonUnknown(t *testing.T) {
+	s := story.OpenMirrored(t, story.StaffMeeting(t))
+	s.Find("them thu ky")
+	s.WantNoEvents(func() { s.Press("Quách Thị Mơ", "f4") })
+	s.WantNot("Chưa thấy ai")
+	s.WantStrip("Quách Thị Mơ", "Enter lần nữa")
+	s.Press("f9").WantError(text.ErrNoMember, "Quách Thị Mơ")
+	s.Press("f9", "f4")
+	named := s.M().With(meeting.Secretary)
+	s.Assert(len(named) > 0 && named[len(named)-1].Person.Name == "Quách Thị Mơ", "the secretaries are %+v", named)
+}
+
+func TestConfidentialCount_KeysDoNotTellThatPaperIsInvalid(t *testing.T) {
+	t.Parallel()
+	bodies := append(story.Counting(5, 5, 3, "aa-"),
+		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+	s := story.OpenMirrored(t, bodies).Press("5", "enter", "123")
+	s.WantStrip("Enter ghi phiếu")
+	s.WantNot("không hợp lệ")
+}
+
+func TestStrip_ErrorQuotesPublicValueBesidePrivateField(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s.Press("Sửa mái kho", "tab", "31/3/2027", "f4").Want("“31/3/2027”")
+	s.WantNot("mái kho")
+}

@@ -1,0 +1,54 @@
+package privacy_test
+
+import (
+	"testing"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+func TestWriting_PrivateNotesLookAlike(t *testing.T) {
+	t.Parallel()
+	short, long := kit.OpenShowingWriting(t, story.Begun(5, 5)), kit.OpenShowingWriting(t, story.Begun(5, 5))
+	short.Press("1", "Công khai", "enter", "// a")
+	long.Press("1", "Công khai", "enter", "// một ghi chú dài hơn nhiều")
+	for range 2 { // in the control strip, then on the working screen
+		long.WantText(text.WritingHiddenPassage)
+		long.WantNot("//", text.TagPrivate[lang.Vietnamese])
+		long.Assert(long.Screen() == short.Screen(), "a short note looks different:\n%s", short.Screen())
+		long.Assert(long.View().Cursor.Position == short.View().Cursor.Position, "the cursor shows the length")
+		short.Press("f9")
+		long.Press("f9")
+	}
+}
+
+func TestWriting_FinishedPrivateNoteLeavesNoTrace(t *testing.T) {
+	t.Parallel()
+	s := kit.OpenShowingWriting(t, story.Begun(5, 5)).Press("1", "Trước", "enter", "// zqx", "enter", "Sau")
+	without := kit.OpenShowingWriting(t, story.Begun(5, 5)).Press("1", "Trước", "enter", "Sau")
+	s.Want("Trước", "Sau")
+	s.Assert(s.Screen() == without.Screen(), "without the note, the screen is\n%s", without.Screen())
+	s.Press("esc", "f8").WantText(text.FactCounts, 0, 0)
+	s.WantNot(text.TagPrivate[lang.Vietnamese])
+}
+
+func TestNextStep_SavesMirroredNoteWithoutShowingIt(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5))
+	s.UseOneScreen()
+	s.Press("space", "bí mật", "f4")
+	s.WantNot("bí mật")
+	s.Assert(s.ItemText(0) == "bí mật", "the note is %q", s.ItemText(0))
+
+	for _, keys := range [][]string{{"esc", "space", "f4"}, {"esc", "7", "f4"}, {"f3", "f4"}} {
+		s.Press(keys...)
+		s.WantNot("bí mật", "Bí mật")
+	}
+}
+
+func TestNextStep_SavesNoteUnderRoomViewWithoutShowingIt(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("f9", "space", "bí mật", "f4")
+	s.WantNot("bí mật")
+	s.Assert(s.ItemText(0) == "bí mật", "the note is %q", s.ItemText(0))
+}

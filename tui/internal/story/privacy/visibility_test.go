@@ -1,0 +1,56 @@
+package privacy_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestPalette_FindsCommandsOfHiddenTabs(t *testing.T) {
+	for _, want := range []lang.Text{
+		text.GuestAdd, text.OfficerName.With(text.Roles[meeting.Chair]), text.PledgeSign, text.PledgeRest,
+		text.DirectiveAdd, text.DecisionAdd, text.HeadsAnnounce,
+		text.UnitEdit, text.SpeechAdd, text.TitleAdd, text.NominationsClose, text.ItemSkip, text.MotionOpen,
+		text.AmendName,
+	} {
+		s := story.Open(t, story.Begun(5, 5)).Press("f2")
+		s.Type(want[lang.Vietnamese])
+		s.Want(text.Capitalise(want[lang.Vietnamese]))
+	}
+}
+
+func TestStartScreen_HintsOnlyWorkingKeys(t *testing.T) {
+	for _, key := range []string{"f1", "ctrl+l", "enter"} {
+		s := story.Open(t, nil)
+		s.WantNot("F2") // there are no commands to find
+		s.Press(key)
+		s.WantNot("không có tác dụng ở đây", "does nothing here")
+	}
+}
+
+func TestFailedSave_ReopensFormWithText(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Press("space", "Cả buổi chiều ghi được chừng này.")
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
+	s.Press("ctrl+s")
+	s.WantText(text.SaveFailed)
+	s.Backend.Fail()
+	s.Press("esc")
+	s.Want("Cả buổi chiều ghi được chừng này.")
+	s.Press("ctrl+s")
+	s.Assert(s.ItemText(0) == "Cả buổi chiều ghi được chừng này.", "the note is %q", s.ItemText(0))
+}
+
+func TestStartScreen_ShowsDemoLabelInFull(t *testing.T) {
+	s := story.Open(t, nil)
+	s.WantText(text.HomeDemo)
+	s.Press("ctrl+l")
+	s.Want(text.HomeDemo[lang.English])
+}
+
+func TestOfficers_ShowJobTitleInFull(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Press("2", "left")
+	s.Want("Đại diện Vụ Pháp luật quốc tế")
+}

@@ -1,0 +1,205 @@
+package procedure_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestAgenda_EnterRunsItemsInOrder(t *testing.T) {
+	s := story.Open(t, story.Created(5))
+	s.Want("Chưa khai mạc")
+	s.Press("enter")
+	s.Assert(s.M().RunningItem().ID == story.ItemID(1), "the first item is not running")
+	s.WantRow("▶  1 Ổn định", "14:00")
+	s.Press("enter", "enter") // finish the first item, then begin the second
+	m := s.M()
+	s.Assert(m.RunningItem().ID == story.ItemID(2) && m.Item(story.ItemID(1)).State() == meeting.ItemDone,
+		"want the first item done and the second running")
+	s.WantRow("Ổn định", "✓")
+
+	s.WaitMinutes(14)
+	s.Press("up") // restarting an earlier item ends the running one
+	s.Press("enter")
+	m = s.M()
+	s.Assert(m.RunningItem().ID == story.ItemID(1) && len(m.Item(story.ItemID(1)).Spans) == 2,
+		"the first item was not begun again")
+	s.WantRow("✓  2 Báo cáo", "14:0")
+}
+
+func TestAgenda_ShowsDelay(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Press("enter")
+	s.WantNot("chậm")
+	s.WaitMinutes(25) // 15 minutes longer than planned
+	s.Press("down")
+	s.WantText(text.Late, "15 phút")
+	s.Press("up", "enter", "enter", "enter")
+	s.Assert(s.M().RunningItem() == nil, "an item is still running")
+	s.WaitMinutes(1)
+	s.Press("-")
+	s.Fill("hết giờ")
+	s.Assert(s.M().Item(story.ItemID(3)).Reason == "hết giờ", "the reason for skipping was not saved")
+	s.WantRow("Thảo luận", "–")
+	s.Press("up")
+	s.Want("hết giờ")
+	s.WantNot("chậm")
+}
+
+func TestAgenda_MovesAddsAndEditsItems(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Press("down", "ctrl+down")
+	s.Assert(s.M().Items[2].ID == story.ItemID(2), "the item was not moved down")
+	s.Press("ctrl+up", "ctrl+up")
+	s.Assert(s.M().Items[0].ID == story.ItemID(2), "the cursor did not follow the item")
+	s.Press("ctrl+up")
+	s.WantError(text.ErrEdge)
+
+	s.Press("+")
+	s.Fill("Chào cờ", "Chủ trì", "3")
+	added := s.M().Items[1]
+	s.Assert(added.Name == "Chào cờ" && added.Minutes == 3 && !added.Inserted,
+		"the item was not inserted after the cursor: %+v", added)
+	s.Press("ctrl+e")
+	s.Fill("Chào cờ, hát Quốc ca", story.Keep, "5")
+	s.Assert(s.M().Items[1].Name == "Chào cờ, hát Quốc ca" && s.M().Items[1].Minutes == 5, "the item was not changed")
+	s.Want("Chào cờ, hát Quốc ca")
+
+	s.Press("+")
+	s.Fill("Văn nghệ", "", "mười")
+	s.WantError(text.ErrNumber, "mười")
+	s.Press("shift+tab") // the form is still open
+	s.Assert(len(s.M().Items) == 6, "an item with an invalid duration was added")
+}
+
+// Once the meeting has begun, an item can only be skipped or left out.
+func TestAgenda_RemovesItemOnlyBeforeMeeting(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Press("end")
+	last, n := s.M().Items[len(s.M().Items)-1], len(s.M().Items)
+	s.Press("delete")
+	s.Assert(len(s.M().Items) == n-1 && s.M().Item(last.ID) == nil, "the item was not removed")
+	s.Press("f3")
+	s.WantRow("xóa mục", last.Name)
+	s.Press("esc", "ctrl+z")
+	s.Assert(s.M().Item(last.ID) != nil, "undo did not restore the item")
+	s.Press("enter")
+	s.WantNoEvents(func() { s.Press("delete").WantText(text.ItemLeaveOutTitle) })
+}
+
+func TestAgenda_SavesNote(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Press("space", "Hội nghị nghe báo cáo.\nCác đơn vị nhất trí.", "ctrl+s")
+	s.Assert(s.ItemText(0) == "Hội nghị nghe báo cáo.\nCác đơn vị nhất trí.",
+		"the note is %q", s.ItemText(0))
+	s.Want("Hội nghị nghe báo cáo.", "Các đơn vị nhất trí.")
+}
+
+func TestAgenda_RefusesToSkipRunningItem(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Press("enter")
+	s.WantRefused("-", meeting.ErrItemRunning)
+	s.Assert(strings.Contains(s.NextStepLine(), text.Capitalise(text.ItemSkip[lang.Vietnamese])),
+		"the error does not name the refused command")
+}
+
+// If the meeting's date is not today, it may have been mistyped. The agenda
+// shows that date instead of a delay of thousands of hours.
+func TestAgenda_ShowsDateIfNotToday(t *testing.T) {
+	s := story.Open(t,
+		story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(-1, 0, 0) }))
+	s.Want("Thứ Tư, 18/12/2019, 14:00–")
+	s.Press("enter", "down", "enter").WantText(text.OtherDay, "18/12/2019") // it is held now, not written up
+	s.WantNot("giờ 0", "chậm")
+}
+
+func TestClosing_WarnsOfOpenSeatsAndUnsignedPledge(t *testing.T) {
+	s := story.Open(t, story.Tied(t)).Press("5", "enter")
+	s.Declare()
+	s.Press("f8")
+	s.Want("chỉ tiêu còn lại", "0 trên 5 đơn vị")
+}
+
+func TestAgenda_BeginsAtFirstItemWhereverCursorIs(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Press("end", "enter")
+	s.Assert(s.M().RunningItem().ID == story.ItemID(1), "the running item is %s", s.M().RunningItem().Name)
+	s.WantRow("▸", "Ổn định tổ chức")
+}
+
+func TestAgenda_SkipSelectsNextItem(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Press("enter", "enter", "-")
+	s.Fill("gửi văn bản")
+	s.WantRow("▸", "Thảo luận")
+	s.Press("enter")
+	s.Assert(s.M().RunningItem().ID == story.ItemID(3) && s.M().Item(story.ItemID(2)).Skipped,
+		"the running item is %s", s.M().RunningItem().Name)
+}
+
+// atPreviousMinutes returns the events of a meeting whose running item is the
+// approval of the previous meeting's minutes.
+func atPreviousMinutes() []meeting.Body {
+	last := story.Conference(5).Items[1]
+	last.Name, last.Part = "Thông qua biên bản ngày 05/11/2020", meeting.LastTime
+	return append(story.Begun(5, 5), meeting.ItemChanged{NewItem: last}, meeting.ItemBegun{Item: last.ID})
+}
+
+// The item's note defaults to a sentence that approves the minutes.
+func TestPreviousMinutes_Approved(t *testing.T) {
+	s := story.Open(t, atPreviousMinutes()).Press("1", "space")
+	s.Want("Biên bản ngày 05/11/2020 được thông qua.")
+	s.Press("ctrl+s")
+	s.WantMinutes("Biên bản ngày 05/11/2020 được thông qua.")
+}
+
+// While this item is running, F6 corrects the previous minutes, not those of
+// the current meeting.
+func TestPreviousMinutes_Corrected(t *testing.T) {
+	s := story.Open(t, atPreviousMinutes()).Press("f6")
+	s.WantNoEvents(func() { s.Press("ctrl+s") }) // no correction has been typed yet
+	s.Press("có mặt 12 đơn vị, không phải 13.", "ctrl+s")
+	s.Assert(len(s.M().Amendments) == 0, "today's minutes were corrected")
+	s.WantMinutes("Biên bản ngày 05/11/2020 được thông qua, sau khi sửa: có mặt 12 đơn vị, không phải 13.")
+}
+
+func TestPreviousMinutes_WarnsBeforeSigningIfNotApproved(t *testing.T) {
+	s := story.Open(t, atPreviousMinutes()).Press("f8", "enter", "f8")
+	s.Want("Thông qua biên bản ngày 05/11/2020: chưa ghi là đã")
+	s.Press("esc", "1", "home", "down", "space", "ctrl+s", "f8")
+	s.WantNot("chưa ghi là đã")
+}
+
+// An approval during another item counts too, although the minutes print it
+// where it was typed.
+func TestPreviousMinutes_NoWarningIfApprovedLater(t *testing.T) {
+	s := story.Open(t,
+		append(atPreviousMinutes(), meeting.ItemBegun{Item: story.ItemID(3)},
+			meeting.DecisionMade{ID: "d1", Text: "Thông qua biên bản ngày 05/11/2020"}))
+	s.Press("f8", "enter", "f8")
+	s.WantNot("chưa ghi là đã")
+}
+
+// An accidental Enter ends an item and moves the cursor on. Undo must move it
+// back, so that the next note goes to the right item.
+func TestAgenda_UndoSelectsRunningItem(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("1", "enter")
+	s.Assert(s.M().RunningItem() == nil, "the first item is still running")
+	s.Press("ctrl+z", "space", "Đủ thành phần", "ctrl+s")
+	s.Assert(s.ItemText(0) == "Đủ thành phần", "the items are %+v", s.M().Items[:2])
+}
+
+// Typing replaces a suggested note, unless an arrow key is pressed first.
+func TestAgenda_TypingReplacesSuggestedNote(t *testing.T) {
+	for _, c := range []struct{ first, want string }{
+		{"", "Chưa thông qua."}, {"right", "Biên bản ngày 05/11/2020 được thông qua.Chưa thông qua."},
+	} {
+		s := story.Open(t, atPreviousMinutes()).Press("1", "space")
+		s.WantText(text.FormSelected)
+		if c.first != "" {
+			s.Press(c.first)
+		}
+		s.Press("Chưa thông qua.", "ctrl+s")
+		note := s.ItemText(1)
+		s.Assert(note == c.want, "the note is %q", note)
+		s.Press("1", "home", "down", "space", "!", "ctrl+s") // typing appends to a saved note
+		s.Assert(s.ItemText(1) == c.want+"!", "the note is %q", s.ItemText(1))
+	}
+}

@@ -1,0 +1,74 @@
+package procedure_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// openFlatsWithProxies returns a meeting of four flats, at the door. Flat 101 is
+// present, and holds the proxies of flats 102 and 103.
+func openFlatsWithProxies(t *testing.T) *story.Story {
+	t.Helper()
+	s := kit.OpenOfType(t, lang.Vietnamese, "chung-cu", kit.BlockOfFlats()[:5]...)
+	s.Press("1", "enter", "enter", "2", "ctrl+d")
+	kit.PickEach(s, "101")
+	for _, flat := range []string{"102", "103"} {
+		kit.PickEach(s, "101")
+		s.Press("enter")
+		kit.PickEach(s, flat)
+		s.Press("ctrl+s")
+	}
+	return s
+}
+
+func TestMinutes_ReportRepresentedMembersAndEndedProxies(t *testing.T) {
+	t.Parallel()
+	s := openFlatsWithProxies(t)
+	s.Press("esc")
+	s.Want("Điểm danh 1 căn hộ còn lại")
+	s.Press("f4", "up", "enter") // mark flat 104 absent
+	s.Assert(s.M().Counted(meeting.Unmarked) == 2, "the flats that gave a proxy were marked too")
+	s.Press("f8")
+	s.WantText(text.Missing)
+	s.WantNot("chưa điểm danh")
+	s.Press("esc", "2", "home", "down", "enter", "vang khong", "enter")
+	s.Press("1", "down", "enter")
+	s.Press("2", "ctrl+d")
+	kit.PickEach(s, "103")
+	s.Press("esc")
+	s.Assert(s.M().Units[1].Status == meeting.Absent, "flat 102 is %v", s.M().Units[1].Status)
+	rounding := "Mỗi m² tính một phiếu; phần lẻ của từng căn hộ được làm tròn xuống."
+	arrived := "Sau khi điểm danh, 01 căn hộ đã ủy quyền đến dự trực tiếp."
+	s.WantMinutes("Vắng mặt, có ủy quyền: Lê Mẫu Bình, Căn 102.", "Vắng không lý do: Lê Mẫu Dũng, Căn 104.",
+		"Lê Mẫu Chi, Căn 103 (đến lúc ", "thay Lê Mẫu Chi (ủy quyền chấm dứt lúc ", "trong đó 02 căn hộ ủy quyền",
+		arrived, rounding)
+	kit.WantDocument(t, paper.RegistrationList(s.M()), "trong đó 01 căn hộ ủy quyền", arrived, rounding)
+}
+
+func TestDoor_AddsProxyOnlyWithHolder(t *testing.T) {
+	t.Parallel()
+	s := openFlatsWithProxies(t)
+	s.Press("enter").Want(text.DoorWhose.In(lang.Vietnamese))
+	s.WantRow("Lê Mẫu Bình", "đã ủy quyền cho Lê Mẫu An")
+	kit.PickEach(s, "104")
+	s.WantNoEvents(func() { s.Press("ctrl+s") })
+	s.Want("Hãy ghi tên người cầm thẻ")
+}
+
+func TestImport_PreviewsFlats(t *testing.T) {
+	t.Parallel()
+	s := kit.OpenOfType(t, lang.Vietnamese, "chung-cu", kit.BlockOfFlats()[:3]...)
+	s.SetRosterFile("can-ho.xlsx", story.Roster([]string{"Căn hộ", "Chủ sở hữu", "Diện tích (m²)"},
+		[]string{"A203", "Ngô Thị Mẫu", "102,65"}, []string{"A204", "Bùi Văn Thử", "47,8"}))
+	s.Press("ctrl+o")
+	kit.PickEach(s, "can-ho.xlsx")
+	s.WantRow("căn hộ", "chủ sở hữu", "diện tích (m²)")
+	s.Want("v diện tích (m²)", "tròn xuống")
+	s.WantNot("tự chấm", "chức vụ")
+}

@@ -1,0 +1,94 @@
+package procedure_test
+
+import (
+	"slices"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// closedWithoutHonorifics returns a conference that has closed, and in which only
+// the guest has an honorific. The secretary named the presenter of the report,
+// and the conference elected its tellers.
+func closedWithoutHonorifics(t *testing.T) *story.Story {
+	t.Helper()
+	bodies := story.WithSetup(kit.AtReport(), func(s *meeting.Setup) {
+		s.Units = slices.Clone(s.Units)
+		s.Units[0].Representative = meeting.Person{Name: "Lê Văn Giáp", Office: "Chánh Văn phòng"}
+		s.Units[1].Representative = meeting.Person{Name: "Đỗ Thị Bính", Office: "Vụ trưởng"}
+		s.Guests = []meeting.Guest{
+			{ID: "g1", Person: meeting.Person{Honorific: "đồng chí", Name: "Phan Văn Mẫu", Office: "Thứ trưởng"}},
+		}
+		s.Officers = []meeting.Officer{
+			{ID: "o1", Role: meeting.Chair, Person: meeting.Person{Name: "Lê Văn Giáp"}},
+			{ID: "o2", Role: meeting.Secretary, Person: meeting.Person{Name: "Trần Thị Ất"}},
+			{ID: "o3", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Vũ Văn Kỷ"}},
+			{ID: "o4", Role: meeting.Teller, Person: meeting.Person{Name: "Ngô Thị Canh"}},
+		}
+		s.Items[2].Part, s.Items[2].Name, s.Titles = meeting.Tellers, "Bầu Tổ kiểm phiếu", nil
+		s.Items[3].Part = meeting.NewHeads
+	})
+	s := story.Open(t, append(bodies, kit.ConciseStyle))
+	s.Press("f4", "f4", "f4", "f4").CountHands("5")
+	s.Press("f4", "f4", "Đỗ Thị Bính", "ctrl+s")
+	s.Press("f8", "enter")
+	s.WantMinutes("Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày", "gồm Vũ Văn Kỷ (Tổ trưởng); Ngô Thị Canh")
+	return s
+}
+
+func TestHonorifics_ComradesReachStoredSentencesBeforePrinting(t *testing.T) {
+	t.Parallel()
+	s := closedWithoutHonorifics(t)
+	s.WantText(text.DueHonorifics)
+	s.Press("f4").Want("5 người chưa có xưng hô", "Ví dụ: Đồng chí Lê Văn Giáp")
+	s.Press("enter").WantText(text.TidyOption, 2)
+	s.Press("f4", "enter").WantText(text.DueMinutes)
+	s.WantMinutes("Đồng chí Trần Thị Ất", "Đồng chí Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày",
+		"gồm đồng chí Vũ Văn Kỷ (Tổ trưởng); đồng chí Ngô Thị Canh", "Đồng chí Đỗ Thị Bính")
+	s.Press("f7").WantNot("xưng hô")
+}
+
+func TestHonorifics_EachPersonIsAskedOnce(t *testing.T) {
+	t.Parallel()
+	s := closedWithoutHonorifics(t)
+	const mr, ms = 1, 2
+	s.Press("f4", "down", "enter")
+	for _, choice := range []int{mr, ms, mr, ms, ms} {
+		s.Press(slices.Repeat([]string{"right"}, choice)...).Press("enter")
+	}
+	s.Press("f4", "enter").WantText(text.DueMinutes)
+	s.WantMinutes("Bà Trần Thị Ất", "Ông Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày",
+		"gồm ông Vũ Văn Kỷ (Tổ trưởng); bà Ngô Thị Canh", "Bà Đỗ Thị Bính, Vụ trưởng", "Đồng chí Phan Văn Mẫu")
+}
+
+func TestHonorifics_DecliningRecordsNothing(t *testing.T) {
+	t.Parallel()
+	for _, decline := range [][]string{{"esc"}, {"nhu da nhap", "enter"}} {
+		s := closedWithoutHonorifics(t)
+		s.WantNoEvents(func() { s.Press("f4").Press(decline...).WantText(text.DueMinutes) })
+		s.Press("f7").Want("5 người chưa có xưng hô")
+	}
+}
+
+func TestHonorifics_NamesakesAreAskedSeparately(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(story.WithSetup(story.Begun(2, 2), func(s *meeting.Setup) {
+		s.Units, s.Guests, s.Officers = slices.Clone(s.Units), nil, nil
+		for i := range s.Units {
+			s.Units[i].Representative = meeting.Person{Name: "Lê Thanh Mẫu"}
+		}
+	}), meeting.Closed{Draft: true}))
+	s.Press("f7", "chua co xung ho", "enter", "down", "enter", "right", "enter", "right", "right", "enter")
+	first, second := s.M().Units[0].Representative, s.M().Units[1].Representative
+	s.Assert(first.Honorific == text.Mr && second.Honorific == text.Ms, "they are %v and %v", first, second)
+}
+
+func TestHonorifics_DecliningAmongDocumentsSkipsNoOtherStep(t *testing.T) {
+	t.Parallel()
+	s := closedWithoutHonorifics(t)
+	s.Press("f4", "esc").WantText(text.DueMinutes)
+	s.Press("f4", "chua co xung ho", "enter", "nhu da nhap", "enter").WantText(text.DueMinutes)
+}

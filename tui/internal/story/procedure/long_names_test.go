@@ -1,0 +1,74 @@
+package procedure_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/tui/internal/story"
+)
+
+// withLongNames renames the members so that their names differ only at the end.
+func withLongNames(bodies []meeting.Body) []meeting.Body {
+	return withNumberedNames(bodies, "Ban Quản lý khu vực đồng bằng sông Cửu Long và các tỉnh duyên hải số %d")
+}
+
+// withNumberedNames names each member by applying format to its number.
+func withNumberedNames(bodies []meeting.Body, format string) []meeting.Body {
+	setup := bodies[0].(meeting.Created) //nolint:forcetypeassert // the first event creates the meeting
+	setup.Units = slices.Clone(setup.Units)
+	for i := range setup.Units {
+		setup.Units[i].Name = fmt.Sprintf(format, i+1)
+	}
+	return append([]meeting.Body{setup}, bodies[1:]...)
+}
+
+func TestLongNames_StayDistinctOnEveryScreen(t *testing.T) {
+	count := withLongNames(story.Counting(13, 12, 13, "aa-----------", "a-a----------"))
+	sealed := withLongNames(append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
+		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
+	for name, s := range map[string]*story.Story{
+		"paper":        story.Open(t, count).Press("5", "enter"),
+		"sealed paper": story.Open(t, sealed).Press("5", "enter"),
+		"nominations":  story.Open(t, withLongNames(story.Nominated(13, 12, 13))).Press("4"),
+		"roll":         story.Open(t, withLongNames(story.Begun(13, 12))).Press("2"),
+		"result":       story.Open(t, count).Press("5", "enter", "ctrl+r"),
+	} {
+		for _, size := range [][2]int{{80, 24}, {120, 36}} {
+			all := ansi.Strip(strings.Join(s.LinesAtSize(size[0], size[1]), "\n"))
+			for i := range 3 {
+				if want := fmt.Sprintf("số %d ", i+1); !strings.Contains(all, want) {
+					t.Errorf("%s at %v does not tell %q apart\n%s", name, size, want, all)
+					break
+				}
+			}
+		}
+	}
+}
+
+// The threshold marks must line up even if the totals have different numbers of
+// digits.
+func TestResultBars_ShareOneScale(t *testing.T) {
+	papers := []string{"aa-"}
+	for range 10 {
+		papers = append(papers, "a--")
+	}
+	s := story.Open(t, story.Counting(13, 11, 3, papers...)).Press("5", "enter", "ctrl+r", "enter", "enter")
+	for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 60}} {
+		columns := map[int]bool{}
+		lines := s.LinesAtSize(size[0], size[1])
+		for _, l := range lines {
+			if before, _, ok := strings.Cut(ansi.Strip(l), "·│"); ok {
+				columns[ansi.StringWidth(before)] = true
+			}
+		}
+		if len(columns) != 1 {
+			t.Errorf("at %v the threshold is in columns %v\n%s", size, columns,
+				ansi.Strip(strings.Join(lines, "\n")))
+		}
+	}
+}

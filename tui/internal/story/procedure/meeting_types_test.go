@@ -1,0 +1,136 @@
+package procedure_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// A staff meeting asks for no year, agenda, election or letterhead.
+func TestStaffMeeting_BeginsAfterFewKeys(t *testing.T) {
+	s := story.Open(t, nil).Press("enter", "giao ban tuan", "enter")
+	s.Want("▸ " + text.NewOrganisation[lang.Vietnamese])
+	s.WantNot(text.NewYear[lang.Vietnamese])
+	s.Press("Sở Nội vụ", "f4")
+	s.Want("Chưa ghi: thành viên, chủ trì, thư ký")
+	s.Press("f4")
+	s.Paste("Nguyễn Văn An, Giám đốc\r\nbà Lê Thị Bình, Trưởng phòng Tổ chức\r\n" +
+		"Trần Văn Cường\tTrưởng phòng Hành chính\t024 1080")
+	s.Press("f4")
+	s.Press("Đỗ Thị Dung", "f4", "enter", "enter") // the director is not asked for again as chair
+	s.WantNot("đơn vị", "Hội nghị", "năm 20")
+	s.Press("2", "ctrl+a", "1", "enter", "enter") // no projector
+	t.Logf("a staff meeting runs after %d keys, %d letters typed, and one paste", s.Presses, s.Letters)
+	s.Assert(s.Presses <= 13, "it took %d keys", s.Presses)
+
+	m := kit.LastMeeting(s)
+	s.Assert(m.Phase() == meeting.Running && m.Info.Form.Persons && m.Info.Form.Every == meeting.Weekly &&
+		m.Info.Year == 2020,
+		"the meeting is %+v", m.Info)
+	s.Assert(m.Info.Cluster == "Sở Nội vụ" && m.Info.Start.Equal(story.StartTime.Truncate(5*60e9)), "it begins at %v",
+		m.Info.Start)
+	second := meeting.Person{Honorific: "bà", Office: "Trưởng phòng Tổ chức"}
+	s.Assert(len(m.Units) == 3 && m.Units[1].Name == "Lê Thị Bình" && m.Units[1].Representative == second,
+		"the members are %+v", m.Units[1])
+	s.Assert(m.Units[2].Representative.Office == "Trưởng phòng Hành chính" && m.Units[2].Phone == "024 1080",
+		"the last one is %+v", m.Units[2])
+	s.Assert(len(m.Titles) == 0 && len(m.Officers) == 2 && len(m.Items) == 6, "got %+v, %+v", m.Titles, m.Officers)
+}
+
+func TestCouncil_UsesOwnRuleAndTerms(t *testing.T) {
+	s := story.Open(t, nil).Press("enter", "hop hoi dong", "enter")
+	s.WantRow(text.NewOrganisation[lang.Vietnamese], "Hội đồng Thi đua - Khen thưởng")
+	s.Fill("Hội đồng Thi đua - Khen thưởng tỉnh")
+	s.Press("f4")
+	s.Paste("Họ và tên\tChức vụ\nNguyễn Văn An\tPhó Chủ tịch UBND tỉnh\nLê Thị Bình\tGiám đốc Sở Nội vụ\n" +
+		"Trần Văn Cường\tChủ tịch Hội đồng")
+	s.Press("f4")
+	s.Want("Trần Văn Cường") // suggested as chair by job title
+	s.Press("esc", "4")
+	s.Want("Cờ thi đua", "Chiến sĩ thi đua cơ sở")
+	s.WantNot("đơn vị", "Cụm")
+	m := kit.LastMeeting(s)
+	s.Assert(m.Info.Head == "Chủ tịch Hội đồng" && m.Info.Symbol == "BB-HĐTĐKT" && m.Info.Form.Member == "ủy viên",
+		"the meeting is %+v", m.Info)
+	s.Assert(len(m.Titles) == 2 && m.Titles[1].Rule.Quota == 0 && m.Titles[1].Rule.Threshold.String() == "4/5" &&
+		m.Titles[1].Office == meeting.Award,
+		"the elections are %+v", m.Titles)
+}
+
+// The next meeting is a week later in the same year, and carries over the open
+// actions.
+func TestNextMeeting_FollowsWeeklyMeeting(t *testing.T) {
+	k := meeting.TemplateOf("giao-ban", meeting.Templates())
+	n := 0
+	setup := k.For("Sở Nội vụ").Setup(2020, story.StartTime, func() meeting.ID {
+		n++
+		return meeting.ID(fmt.Sprint("t", n))
+	})
+	setup.Units = []meeting.NewUnit{
+		{ID: "u1", Name: "Nguyễn Văn An", Representative: meeting.Person{Office: "Giám đốc"}},
+		{ID: "u2", Name: "Lê Thị Bình"},
+	}
+	s := story.Open(t, []meeting.Body{
+		meeting.Created{Setup: setup},
+		meeting.UnitsMarked{Units: []meeting.ID{"u1", "u2"}, Status: meeting.Present},
+		meeting.ItemBegun{Item: setup.Items[0].ID},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "Gửi báo cáo quý"}},
+		meeting.Closed{},
+	}, story.StartAtHome)
+	s.WantRow("Họp giao ban", "18/12/2020", "đã kết thúc") // the date distinguishes it
+	s.Press("end", "up", "up", "up", "enter", "enter")
+	s.WantText(text.AfterName)
+	s.Want("25/12/2020", "Tên cuộc họp")
+	s.Press("ctrl+s")
+	t.Logf("next week's staff meeting is ready after %d keys", s.Presses)
+	m := s.Backend.Replay(t, s.MeetingIDs()[1])
+	s.Assert(m.Info.Year == 2020 && m.Info.Start.Equal(setup.Info.Start.AddDate(0, 0, 7)) &&
+		m.Info.Form == setup.Info.Form,
+		"the meeting is %+v", m.Info)
+	s.Assert(len(m.FollowUps()) == 1 && m.Items[1].Part == meeting.FollowUp && len(m.Units) == 2, "it begins with %+v",
+		m.FollowUps())
+	s.Find("danh sach cuoc hop")
+	s.Press("end", "up", "up", "up", "enter", "end", "enter", "ctrl+s") // create the same meeting again
+	s.WantText(text.AfterTwin, "Ngày 25/12/2020", "Họp giao ban", text.States["planned"][lang.Vietnamese])
+}
+
+func TestImportRoster_AsksMeetingTypeForPeople(t *testing.T) {
+	s := story.Open(t, nil)
+	s.SetRosterFile("/nhà/phòng.xlsx",
+		story.Roster([]string{"Họ và tên", "Chức vụ"}, []string{"Nguyễn Văn An", "Giám đốc"},
+			[]string{"Lê Thị Bình", "Chánh Văn phòng"}))
+	s.Press("down", "enter", "enter")
+	s.WantText(text.MeetingTypeOfList)
+	s.Press("giao ban", "enter", "enter", "Sở Nội vụ", "f4")
+	ids, err := s.Backend.IDs()
+	s.Assert(err == nil && len(ids) == 1, "got %v, %v", ids, err)
+	m := s.Backend.Replay(t, ids[0])
+	s.Assert(m.Info.Form.Persons && m.Info.Form.Every != meeting.Yearly && len(m.Units) == 2, "got %+v", m.Info)
+}
+
+// The chosen variety of English decides the conventions, whatever the time
+// zone. The typed title replaces "Chair".
+func TestBoard_FollowsConventionsOfCountry(t *testing.T) {
+	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English }).Press("enter", "board", "down", "enter")
+	s.Press("Lakeside Library", "f4")
+	s.Want("Roll call")
+	s.Find("meeting's details")
+	s.Want("> 1/2")
+	for !strings.Contains(s.Screen(), "▸ "+text.NewHeadTerm[lang.English]) {
+		s.Press("tab")
+	}
+	s.Press("President", "ctrl+s")
+	m := kit.LastMeeting(s)
+	s.Assert(m.Info.Head == "President" && m.Info.Form.Over, "got %+v", m.Info)
+	for _, it := range m.Items {
+		s.Assert(it.Who != "Chair", "%s leads %q", it.Who, it.Name)
+	}
+	s.Assert(m.Items[0].Who == "President", "%q leads the first item", m.Items[0].Who)
+}

@@ -1,0 +1,101 @@
+package procedure_test
+
+import (
+	"slices"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// clubOf returns an English meeting of five people, all present. It adds
+// default names to the given ones as needed.
+func clubOf(names ...string) []meeting.Body {
+	return story.WithSetup(kit.MeetingOfPeople(append(names, "Joan Whitby", "Tom Fletcher", "Ruth Pemberton")[:5]...),
+		func(s *meeting.Setup) {
+			s.Info.Locale = meeting.Locale{Language: meeting.Britain}
+		})
+}
+
+// An officer is a known person, however spelt. An unknown name needs
+// confirmation, because it may be a guest.
+func TestOfficerForm_ResolvesOrConfirmsName(t *testing.T) {
+	persons := kit.MeetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến")
+	units := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
+		s.Officers, s.Guests = nil, nil
+		for i, fullName := range []string{"Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"} {
+			s.Units[i].Representative = meeting.Person{Name: fullName}
+		}
+	})
+	for _, met := range [][]meeting.Body{persons, units} {
+		s := story.Open(t, met).Press("2", "left", "+", "nguyen thi hoa", "ctrl+s", "+", "Hoàng Minh Lon", "ctrl+s",
+			"+",
+			"ha")
+		s.WantRefused("ctrl+s", text.ErrSeveral, "ha", 2)
+		s.Press("Hoàng Minh Lpng")
+		s.WantRefused("ctrl+s", text.ErrNoMember, "Hoàng Minh Lpng")
+		s.Want("→ Hoàng Minh Long")
+		s.Press("Phan Chí Hiếu")
+		s.WantRefused("f4", text.ErrNoMember, "Phan Chí Hiếu")
+		s.Press("enter", "ctrl+s", "+", "bà Vũ Yến, Kế toán", "ctrl+s") // with honorific and job title
+		var names []string
+		for _, o := range s.M().Officers {
+			names = append(names, o.Person.Name)
+		}
+		s.Assert(slices.Equal(names, []string{"Nguyễn Thị Hoa", "Hoàng Minh Long", "Phan Chí Hiếu", "Vũ Yến"}),
+			"the officers are %q", names)
+	}
+}
+
+// An owner is often a department, so only a near miss of a known name is
+// queried. Two names are always separated.
+func TestActionOwner_ConfirmsOnlyLikelyTypos(t *testing.T) {
+	s := story.OpenIn(t, lang.English, clubOf("Nora Quinn", "Ha Nguyen"))
+	give := func(owner ...string) string {
+		s.Press("6", "+", "Write to the council.", "tab")
+		s.Press(owner...)
+		s.Press("f4")
+		return s.M().Directives[len(s.M().Directives)-1].Owner
+	}
+	s.Press("6", "left")
+	for _, c := range []struct {
+		keys []string
+		want string
+	}{
+		{[]string{"Accounts department"}, "Accounts department"},
+		{[]string{"Everybody"}, "Everybody"},
+		{[]string{"Ha Nguyen", "right", "Nora Quinn"}, "Ha Nguyen, Nora Quinn"},
+		{[]string{"ha n", "right", "Nora"}, "Ha Nguyen, Nora Quinn"},
+		{[]string{"Tom Fletcher nora quinn and Ha Nguyen"}, "Tom Fletcher, Nora Quinn and Ha Nguyen"},
+	} {
+		got := give(c.keys...)
+		s.Assert(got == c.want, "%q gives it to %q", c.keys, got)
+	}
+	s.Press("+", "Write to the council.", "tab", "Nroa")
+	s.WantNoEvents(func() { s.Press("f4", "ctrl+s") })
+	s.Want("→ Nora Quinn")
+	s.Press("Joan Whitby, Nroa")
+	s.WantNoEvents(func() { s.Press("f4", "ctrl+s") })
+	s.Want("“Nroa” is not in the list", "→ Joan Whitby, Nora Quinn")
+	s.Press("right", "f4")
+	last := s.M().Directives[len(s.M().Directives)-1]
+	s.Assert(last.Owner == "Joan Whitby, Nora Quinn", "it is given to %q", last.Owner)
+}
+
+func TestSecondTeller_RejectsNumberAndQueriesCandidate(t *testing.T) {
+	s := story.Open(t,
+		append(kit.MeetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"),
+			story.Counting(5, 5, 3, "a--")[len(story.Begun(5, 5)):]...))
+	s.Press("5", "enter", "ctrl+k", "13")
+	s.WantRefused("enter", text.ErrLetters, "13")
+	s.WantRefused("enter", text.ErrLetters, "13")
+	s.Press("6")
+	s.WantRefused("ctrl+s", text.ErrLetters, "6")
+	s.Press("thi hoa")
+	s.WantRefused("ctrl+s", text.ErrStands, "Nguyễn Thị Hoa")
+	s.Press("vu yen", "ctrl+s")
+	s.Assert(s.M().Rounds[0].Second.Teller == "Vũ Yến", "%q counts", s.M().Rounds[0].Second.Teller)
+}

@@ -1,0 +1,94 @@
+package procedure_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+func TestNameList_IsOfferedInPlaceOfOneName(t *testing.T) {
+	want := []string{"Lê Văn An", "Trần Thị Bình", "Vũ Hà"}
+	last := func(names []string) []string { return names[max(0, len(names)-len(want)):] }
+	for name, c := range map[string]struct {
+		events []meeting.Body
+		keys   string
+		names  func(*meeting.Meeting) []string
+	}{
+		"member": {story.Created(5), "2 +", func(m *meeting.Meeting) []string {
+			return ui.Labels(m.Units, func(u *meeting.Unit) string { return u.Name })
+		}},
+		"guest": {story.Created(5), "2 right +", func(m *meeting.Meeting) []string {
+			return ui.Labels(m.Guests, func(g meeting.Guest) string { return g.Person.Name })
+		}},
+		"officer": {story.Created(5), "2 left +", func(m *meeting.Meeting) []string {
+			return ui.Labels(m.Officers, func(o meeting.Officer) string { return o.Person.Name })
+		}},
+		"speaker": {story.Begun(5, 5), "3 +", func(m *meeting.Meeting) []string {
+			return ui.Labels(m.Speeches, func(s *meeting.Speech) string { return s.Speaker })
+		}},
+		"nominee": {story.Begun(5, 5), "4 +", func(m *meeting.Meeting) []string {
+			return ui.Labels(m.Titles[0].Nominees, m.NomineeName)
+		}},
+	} {
+		for way, paste := range map[string]func(*story.Story){
+			"bracketed":  func(s *story.Story) { s.Paste("1. Lê Văn An\n2. Trần Thị Bình\n\n3. Vũ Hà\n") },
+			"semicolons": func(s *story.Story) { s.Paste(strings.Join(want, "; ")) },
+			"as keys":    func(s *story.Story) { kit.SendBurst(s, strings.Join(want, "\r")+"\r") },
+		} {
+			t.Run(name+"/"+way, func(t *testing.T) {
+				s := kit.OnWindowsConsole(t, c.events)
+				for key := range strings.FieldsSeq(c.keys) {
+					s.Press(key).FireTimers()
+				}
+				s.WantNoEvents(func() { paste(s) })
+				s.Want(want...)
+				s.Press("f4")
+				s.Assert(slices.Equal(last(c.names(s.M())), want), "the names are %q", c.names(s.M()))
+			})
+		}
+	}
+}
+
+func TestNameList_RecognisesMembersAndNamesStrangers(t *testing.T) {
+	s := kit.OnWindowsConsole(t, story.Begun(5, 5))
+	kit.SendBurst(s, "4")
+	kit.SendBurst(s, "Thanh tra Bộ\t0912\rVũ Hà") // its first letter opens the picker
+	s.WantText(text.NameListStrangers, "Vũ Hà")
+	nominees := s.Press("f4").M().Titles[0].Nominees
+	s.Assert(len(nominees) == 2 && nominees[0].Unit != "" && nominees[1].Name == "Vũ Hà", "got %+v", nominees)
+}
+
+func TestNameList_AsksWhichNameIfOnlyOneFits(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "thanh tra", "enter")
+	s.Paste("- Lê Văn An\n- Văn phòng Bộ")
+	s.WantText(text.NameListChoose)
+	by := s.Press("down", "enter", "f4").M().Titles[0].Nominees[0].By
+	s.Assert(by == "Văn phòng Bộ", "the proposer is %q", by)
+}
+
+func TestNameList_KeepsSeveralOwnersApart(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5)).Press("6", "left", "+", "Gửi báo cáo", "tab")
+	s.Paste("Thanh tra Bộ\nVăn phòng Bộ")
+	owner := s.Press("f4").M().Directives[0].Owner
+	s.Assert(owner == "Thanh tra Bộ, Văn phòng Bộ", "the owner is %q", owner)
+}
+
+func TestFirstMemberList_ComesBackAfterEsc(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, nil)
+	s.CreateMeeting("Hội nghị", "Cụm 2")
+	s.Press("f4", "esc").Want(story.Truncate(text.UnitsNone[lang.Vietnamese], 40))
+	s.Press("enter").Paste("Sở Nội vụ\nSở Tài chính")
+	s.Press("ctrl+s")
+	m := s.Backend.Replay(t, s.MeetingIDs()[0])
+	s.Assert(len(m.Units) == 2, "there are %d members", len(m.Units))
+}

@@ -1,0 +1,325 @@
+package procedure_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/screen/newmeeting"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// A meeting needs only a type and an organisation before it can begin.
+func TestNewMeeting_BeginsAfterSixKeys(t *testing.T) {
+	s := story.Open(t, nil).Press("enter", "enter", "Cụm thi đua số 2", "shift+tab", "enter")
+	s.Want("Chưa ghi: đơn vị, chủ trì, thư ký")
+	s.Program.Press("enter") // a double press must not begin the meeting
+	s.Assert(kit.LastMeeting(s).Phase() == meeting.Planned, "the meeting has begun")
+	s.Press("enter", "enter") // no projector
+	s.Assert(kit.LastMeeting(s).Phase() == meeting.Running && kit.LastMeeting(s).Info.Cluster == "Cụm thi đua số 2",
+		"got %+v",
+		kit.LastMeeting(s).Info)
+	s.Assert(s.Presses == 6, "it took %d keys", s.Presses)
+	s.WantNot("Chưa ghi")
+}
+
+// F4 visits each setup topic. Those that remain are listed on the agenda and
+// suggested again after a restart.
+func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
+	s := story.Open(t, nil).Press("enter", "enter")
+	s.Fill("Cụm thi đua số 2", "Hội nghị tổng kết Cụm 2", "Bộ Tư pháp", story.Keep, "8:30 22/12/2026",
+		"Hội trường tầng 3")
+	s.Press("f4")
+	s.Paste("1. Văn phòng Bộ | ông Nguyễn Văn An, Chánh Văn phòng | 024 1080\r\n" +
+		"2. Vụ Tổ chức cán bộ\tPhó Vụ trưởng\r\n\r\n  Thanh tra Bộ  \r\n")
+	s.Press("f4")
+	s.Want("▸ " + text.PersonName[lang.Vietnamese])
+	// Confirm the unknown name, and leave the pledge for later.
+	s.Press("Nguyễn Văn An", "f4", "Lê Thị Bình", "enter", "enter", "f4", "f4")
+	s.Want("▸ " + text.PersonName[lang.Vietnamese])
+	s.Press("Phan Chí Hiếu", "f4")
+	s.WantRow("Ổn định tổ chức", "10 phút")
+	s.Restart()
+	s.Press("enter")
+	s.Want("Chưa ghi: giao ước · Cần xem lại: danh hiệu, văn bản")
+	s.Press("f4", "esc") // leave the pledge for later again
+	s.Press("f4")
+	s.WantTab("Cờ thi đua")
+	s.WantText(text.DueScores)
+	s.Press("f4", "esc")
+	s.WantText(text.DueHonorifics)
+	s.Press("f4", "esc")
+	s.Want("F4  " + text.DueSetUp[meeting.AskPapers][lang.Vietnamese])
+	s.Press("f4")
+	s.Want("▸ Chức danh đứng đầu", text.NewQuorum[lang.Vietnamese])
+	s.Press("f4", "1").WantText(text.DuePrepareHeads)
+	kit.PressNextUntil(s, text.DuePrintDocuments[lang.Vietnamese])
+	s.Want("Chưa ghi: giao ước", "F4  In phiếu, danh sách ký")
+	s.WantNot("giao ước,")
+	t.Logf("all of it: %d keys, %d letters typed, and one paste", s.Presses, s.Letters)
+
+	m := kit.LastMeeting(s)
+	s.Assert(m.Info.Title == "Hội nghị tổng kết Cụm 2" && m.Info.Start.In(meeting.Zone).Hour() == 8 &&
+		m.Info.Place == "Hội trường tầng 3" && m.Info.Superior == "Bộ Tư pháp",
+		"the meeting is %+v", m.Info)
+	s.Assert(len(m.Units) == 3 && m.Units[0].Phone == "024 1080" && m.Units[1].Representative.Office == "Phó Vụ trưởng",
+		"the members are %+v", m.Units)
+	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Chánh Văn phòng Bộ" &&
+		m.With(meeting.Secretary)[0].Person.Name == "Lê Thị Bình" && len(m.Guests) == 1,
+		"got %+v", m.Officers)
+	s.Assert(len(m.InForce()) == 7, "the record has %d events, want 7", len(m.InForce()))
+}
+
+func TestNewMeeting_CancelLeavesNothing(t *testing.T) {
+	s := story.Open(t, nil).Press("enter", "enter", "ctrl+s")
+	s.WantError(meeting.ErrEmpty) // the suggested "Cụm thi đua số" is not a whole name
+	s.Press("Cụm 2", "esc", "esc")
+	s.WantText(text.HomeMotto)
+	s.Assert(len(s.MeetingIDs()) == 0, "there is a meeting")
+}
+
+func TestNewMeeting_DefaultsFollowYearAndOrganisation(t *testing.T) {
+	s := story.Open(t, nil).Press("enter", "giao uoc", "enter")
+	pledge := meeting.Templates()[2]
+	s.Fill("Khối thi đua các sở, ngành", story.Keep, story.Keep, "2027")
+	m := kit.LastMeeting(s)
+	s.Assert(m.Info.Year == 2027 && m.Info.Title == pledge.TitleIn(2027) && m.Info.Head == "Trưởng Khối",
+		"the meeting is %+v", m.Info)
+	s.Assert(len(m.Items) == 8 && m.Items[5].Name == "Ký giao ước thi đua năm 2028" && len(m.Titles) == 0,
+		"the items are %+v", m.Items)
+}
+
+// Declining the question reopens the form with its text.
+func TestNewMeeting_ConfirmsSecondInSameYear(t *testing.T) {
+	s := story.Open(t, nil)
+	kit.CreateMeeting(s, "Cụm 2")
+	s.Find("danh sach hoi nghi")
+	s.Press("down")
+	s.CreateMeeting("Hội nghị B", "Cụm 2")
+	s.WantText(text.AfterTwinTitle)
+	s.Press("esc")
+	s.Want("Hội nghị B")
+	s.Assert(len(s.MeetingIDs()) == 1, "got %v", s.MeetingIDs())
+	s.Press("ctrl+s", "enter")
+	s.Assert(len(s.MeetingIDs()) == 2, "got %v", s.MeetingIDs())
+}
+
+func TestPastedAgenda_AcceptsLineWithoutDuration(t *testing.T) {
+	s := story.Open(t, nil)
+	kit.CreateMeeting(s, "Cụm 2")
+	s.Paste("Việc khác")
+	s.Press("enter")
+	added := kit.LastMeeting(s).Items[0]
+	s.Assert(added.Name == "Việc khác" && added.Minutes == 10, "the item is %+v", added)
+}
+
+func TestPastedAgenda_ReadsBarsAndUndoesAsOneStep(t *testing.T) {
+	s := story.Open(t, nil)
+	original := kit.CreateMeeting(s, "Cụm 2").Items
+	s.Paste("10 | " + original[0].Name + "\n5 | Bế mạc | Chủ trì")
+	s.Press("ctrl+s")
+	items := kit.LastMeeting(s).Items
+	end := items[len(items)-1]
+	s.Assert(len(items) == 2 && end.Name == "Bế mạc" && end.Part == meeting.Closing && end.Who == "Chủ trì",
+		"the last item is %+v", end)
+	s.Assert(items[0].ID == original[0].ID && items[0].Part == meeting.RollCall, "the first item is %+v", items[0])
+	s.Press("ctrl+z")
+	s.Assert(kit.LastMeeting(s).Items[12].Name == original[12].Name,
+		"the last item is %+v", kit.LastMeeting(s).Items[12])
+}
+
+// Officers are suggested if the members' job titles leave some doubt, and are
+// found by part of a name.
+func TestOfficers_AreSuggestedFromMembers(t *testing.T) {
+	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English })
+	kit.CreateMeeting(s, "Riverside Chess Club", "Tom Fletcher, Convener", "Ms Ruth Pemberton, Club Secretary",
+		"Ann Lee, Treasurer", "Joan Whitby", "John Whitby")
+	s.Press("f4")
+	s.Assert(!strings.Contains(s.LineWith("▸ Name"), "Tom"), "the list names no chair, but one is suggested")
+	s.Press("Tom", "f4")
+	s.WantRow("▸ Name", "Ruth Pemberton")
+	s.Press("ctrl+s", "2", "left", "+", "whitby", "ctrl+s") // two members have this surname
+	s.Want("“whitby” matches 2 names")
+	m := kit.LastMeeting(s)
+	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Convener", "the chair is %+v", m.With(meeting.Chair))
+	s.Assert(m.With(meeting.Secretary)[0].Person == meeting.Person{
+		Honorific: "Ms", Name: "Ruth Pemberton", Office: "Club Secretary",
+	},
+		"the secretary is %+v", m.With(meeting.Secretary))
+}
+
+// The city on documents comes from the organisation's name, or else from the
+// last meeting. It is never guessed.
+func TestNewMeeting_CityFollowsOrganisation(t *testing.T) {
+	s := story.Open(t, nil).Press("enter", "giao ban tuan", "enter")
+	city := text.NewCity[lang.Vietnamese]
+	s.WantRow(city, "....")
+	s.Type("Văn phòng Sở Nội vụ")
+	s.WantNot("Hà Nội")
+	s.Press("tab", "tab", "Sở Nội vụ tỉnh Hòa Bình")
+	s.WantRow(city, "Hòa Bình")
+	s.Press("ctrl+s")
+	i := kit.LastMeeting(s).Info
+	s.Assert(i.City == "Hòa Bình" && i.Superior == "Sở Nội vụ tỉnh Hòa Bình", "got %+v", i)
+	s.Find("danh sach cuoc hop")
+	s.Press("down", "enter", "giao ban tuan", "enter")
+	s.WantRow(city, "Hòa Bình")
+	s.Type("Sở Y tế thành phố Cần Thơ")
+	s.WantRow(city, "Cần Thơ")
+}
+
+func TestNewMeeting_OpensBelowStartupWarnings(t *testing.T) {
+	asked := func(o *tui.Options) {
+		o.NewMeeting, o.MeetingType, o.Warnings = true, "giao-ban", []error{errors.New("the backup"), story.ErrDisk}
+	}
+	s := story.Open(t, nil, asked)
+	s.Want(story.ErrDisk.Error())
+	s.Press("esc")
+	s.Want("the backup")
+	s.Press("enter")
+	s.WantRow("▸", text.NewOrganisation[lang.Vietnamese])
+	s.Want("Họp giao ban")
+}
+
+func TestNewMeeting_ResumesLegacyDraft(t *testing.T) {
+	whole := `{"at":4,"lang":"vi","typed":[["tong-ket",null,"2027",null],` +
+		`["Hội nghị Cụm 2","Cụm 2","Bộ Tư pháp","08:30 2027-12-20","Hội trường A",null],["Vụ A\nVụ B"],` +
+		`["ông Nguyễn Văn An, Vụ trưởng",null,"Lê Thị Bình\nTrần Cường","Lãnh đạo Bộ"],` +
+		`["10 | Điểm danh | Thư ký\n5 | Giải lao"],["Cờ thi đua Ngành","2",null,"Bằng khen",null,null],` +
+		`["Ban tổ chức",null,null,null,null,null,null,null,null]]}`
+	older := `{"at":1,"typed":[["mid-year","2027"],[null,"Cụm 2",null,null,null],null,null,null,null,` +
+		`["Bộ Tư pháp","Ban tổ chức",null,null,null,null,null,null,null,null]]}`
+	for _, saved := range []string{whole, older} {
+		s := story.Open(t, nil)
+		s.Assert(s.Backend.SaveSetting(newmeeting.LegacyDraftKey, []byte(saved)) == nil, "cannot save the draft")
+		s.Press("enter")
+		s.WantRow("▸", text.HomeGoOn[lang.Vietnamese])
+		s.Press("enter")
+		s.Want("Cụm 2", "2027", "Bộ Tư pháp")
+		s.Press("f4")
+		m := kit.LastMeeting(s)
+		s.Assert(m.Info.Year == 2027 && m.Info.Cluster == "Cụm 2" && m.Info.Agency == "Ban tổ chức" &&
+			m.Info.Superior == "Bộ Tư pháp",
+			"got %+v", m.Info)
+		s.Assert(len(s.Backend.Settings[newmeeting.LegacyDraftKey]) == 0, "the draft was not deleted")
+		if saved == older {
+			s.Assert(m.Info.Title == meeting.Templates()[1].TitleIn(2027), "got %+v", m.Info)
+			continue
+		}
+		start := time.Date(2027, 12, 20, 8, 30, 0, 0, meeting.Zone)
+		s.Assert(m.Info.Title == "Hội nghị Cụm 2" && m.Info.Place == "Hội trường A" && m.Info.Start.Equal(start),
+			"got %+v", m.Info)
+		hasTeller := len(m.Officers) == 3 && m.Officers[2].Role == meeting.Teller
+		s.Assert(hasTeller && len(m.Guests) == 1 && len(m.Items) == 2,
+			"got %+v", m.Officers)
+		s.Assert(len(m.Titles) == 2 && m.Titles[0].Name == "Cờ thi đua Ngành" && m.Titles[0].Rule.Quota == 2 &&
+			m.Titles[1].Name == "Bằng khen",
+			"the elections are %+v", m.Titles)
+		s.Press("f4") // opens the members from the draft
+		s.Want("Vụ A", "Vụ B")
+		s.Press("ctrl+s")
+		s.Assert(len(kit.LastMeeting(s).Units) == 2, "the members are %+v", kit.LastMeeting(s).Units)
+	}
+}
+
+func TestNewMeeting_TypeOptionAppliesOnce(t *testing.T) {
+	s := story.Open(t, nil, func(o *tui.Options) { o.NewMeeting, o.MeetingType = true, "giao-ban" })
+	s.Press("esc", "enter")
+	s.WantText(text.MeetingTypePick)
+}
+
+func TestNewMeeting_EachTypeBeginsInFiveKeys(t *testing.T) {
+	for _, c := range []struct {
+		speaks      lang.Lang
+		finds, body string
+	}{
+		{lang.Vietnamese, "tong ket", "Cụm 2"},
+		{lang.English, "annual", "Riverside Chess Club"},
+		{lang.English, "board", "Riverside Trust"},
+	} {
+		s := story.Open(t, nil, func(o *tui.Options) { o.Lang = c.speaks })
+		s.Press("enter", c.finds, "enter", c.body, "f4", "enter", "enter") // no projector
+		m := kit.LastMeeting(s)
+		s.Assert(m.Phase() == meeting.Running && s.Presses == 5, "%s is %s after %d keys", c.body, m.Phase(), s.Presses)
+	}
+}
+
+func TestMembersForm_CtrlOImportsFile(t *testing.T) {
+	s := story.Open(t, nil)
+	kit.CreateMeeting(s, "Cụm 2")
+	s.Press("f4")
+	s.Want("Ctrl+O:")
+	s.Press("ctrl+o")
+	s.WantText(text.RosterPick)
+}
+
+// A second paste adds to the first.
+func TestPastedAgenda_ReplacesSuggestion(t *testing.T) {
+	s := story.Open(t, nil)
+	kit.CreateMeeting(s, "Cụm 2")
+	s.WantNoEvents(func() { s.Paste("1. Khai mạc\r\n\r\n2.\tBáo cáo\r\n") })
+	s.Paste("5\tBế mạc\tChủ trì")
+	s.WantRow("1. Khai mạc", "10 phút")
+	s.WantRow("Bế mạc", "Chủ trì", "5 phút")
+	s.Press("ctrl+s")
+	items := kit.LastMeeting(s).Items
+	s.Assert(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì",
+		"%+v", items)
+	s.WantNot("nghị trình,")
+
+	s = story.Open(t, story.Begun(3, 3))
+	s.Paste("1. Khai mạc\n2. Báo cáo")
+	s.WantNot(text.AgendaPasteTitle[lang.Vietnamese])
+}
+
+// Ctrl+S marks the topic as reviewed, as F4 does. It does not confirm a quorum
+// whose field she never visited.
+func TestSetupForm_SavingUnchangedAcceptsSuggestion(t *testing.T) {
+	s := story.Open(t, nil)
+	before := kit.CreateMeeting(s, "Cụm 2").Head().Seq
+	for _, topic := range []meeting.Topic{meeting.AskAgenda, meeting.AskPapers} {
+		due := text.DueSetUp[topic][lang.Vietnamese]
+		for n := 0; n < 20 && !strings.Contains(s.Screen(), "F4  "+due); n++ {
+			s.Press("f4", "esc")
+		}
+		s.Press("f4", "ctrl+s", "1")
+		s.WantNot("╭─", due)
+		pending := strings.Contains(s.LineWith("Chưa ghi"), text.MissingTopics[string(topic)][lang.Vietnamese])
+		s.Assert(!pending, "%s is still pending", topic)
+	}
+	m := kit.LastMeeting(s)
+	isProposal := m.Footing(meeting.DefaultQuorum, "") == meeting.OnlyProposed
+	s.Assert(m.Head().Seq == before && isProposal, "got %+v", m.Head())
+}
+
+// A meeting created in the evening is not late, and an empty venue is not
+// listed as missing.
+func TestNewMeeting_IsNotLateAndNeedsNoVenue(t *testing.T) {
+	s := story.Open(t, nil)
+	s.Wait(4*3600 + 31*60)
+	start := kit.CreateMeeting(s, "Cụm 2", "Vụ A").Info.Start
+	s.Assert(start.After(s.Now()) && start.Sub(s.Now()) < 5*time.Minute, "at %s it is proposed for %s", s.Now(), start)
+	s.Press("1")
+	s.Want("Chưa khai mạc")
+	s.Want("Chưa ghi: chủ trì", "F4  "+text.DueChair[lang.Vietnamese])
+}
+
+func TestMeetingTypes_StartWithAFewInUsersLanguage(t *testing.T) {
+	s := story.OpenIn(t, lang.English, nil, story.StartAtHome).Press("+")
+	s.Assert(strings.Count(s.Screen(), "Annual general meeting") == 1, "a type is not named exactly once")
+	s.WantNot("Tiếng Việt  │")
+	s.Type("congress")
+	s.Want("Congress of a trade union")
+	s.Press("ctrl+u", "down", "down", "down", "down", "enter")
+	s.Want("English (UK)", "English (US)", "Year-end conference")
+
+	s = story.Open(t, nil, story.StartAtHome).Press("+")
+	s.Want("Tổng kết năm", "Họp giao ban tháng", "Các loại khác")
+	s.WantNot("Đại hội đồng cổ đông")
+}

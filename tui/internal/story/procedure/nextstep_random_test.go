@@ -1,0 +1,48 @@
+package procedure_test
+
+import (
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strconv"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/teatest"
+)
+
+func TestNextStep_ReachesDocumentsFromAnyState(t *testing.T) {
+	t.Parallel()
+	all := kit.StartingStates()
+	delete(all, "none")
+	delete(all, "years")
+	for _, method := range []meeting.Method{meeting.Consensus, meeting.RollCallVote, meeting.ShowOfHands} {
+		all[string(method)] = openVoteBy(method)
+	}
+	for at, name := range slices.Sorted(maps.Keys(all)) {
+		for i := range story.Repeats(1, 25) {
+			t.Run(name+"/"+strconv.FormatUint(i, 10), func(t *testing.T) {
+				p := kit.NewFuzzer(t, rand.New(rand.NewPCG(uint64(at), i)), all[name])
+				for range 40 {
+					p.SendAndCheck(p.RandomInput())
+				}
+				if len(p.Backend.Records[story.MeetingID]) == 0 { // it was deleted
+					return
+				}
+				p.CloseDialogs()
+				p.Trail = nil
+				if p.Ended() || p.App.Controls().NextStep() == "" {
+					p.Restart(func(o *tui.Options) { o.MeetingID = story.MeetingID })
+				}
+				if choice, covered := p.App.Controls().RoomState(); covered && choice.ForceSlide {
+					// The slide ignores other keys.
+					p.SendAndCheck(teatest.Key("f12"))
+				}
+				p.FollowNextSteps()
+			})
+		}
+	}
+}

@@ -1,0 +1,103 @@
+package procedure_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+)
+
+func TestPastedMembers_UseHeaderRow(t *testing.T) {
+	s := story.Open(t, nil)
+	kit.CreateMeeting(s, "Cụm 2")
+	s.Press("f4")
+	s.Paste("STT\tTên đơn vị\tĐiện thoại\tChức vụ\tHọ và tên\n" +
+		"1\tVăn phòng Bộ\t024 1080\tChánh Văn phòng\tông Nguyễn Văn An\n\tThanh tra Bộ\tgọi sau\t\t")
+	s.Press("ctrl+s")
+	s.Want("Dòng 3, cột 3 (“Thanh tra Bộ | gọi sau”): “gọi sau” không phải")
+	s.Press("ctrl+u")
+	s.Paste("\tThanh tra Bộ\t0912 345 678\t\t")
+	s.Press("ctrl+s")
+	m := kit.LastMeeting(s)
+	s.Assert(len(m.Units) == 2 && m.Units[0].Name == "Văn phòng Bộ" && m.Units[1].Name == "Thanh tra Bộ",
+		"the members are %+v", m.Units)
+	first := meeting.Person{Honorific: "ông", Name: "Nguyễn Văn An", Office: "Chánh Văn phòng"}
+	s.Assert(m.Units[0].Representative == first && m.Units[0].Phone == "024 1080", "the first one is %+v", m.Units[0])
+	s.Assert(m.Units[1].Representative.IsZero() && m.Units[1].Phone == "0912 345 678", "the second one is %+v",
+		m.Units[1])
+}
+
+func TestPastedMembers_SkipTitlesSectionsAndTotals(t *testing.T) {
+	s := story.Open(t, nil)
+	m := kit.CreateMeeting(s, "Cụm 2",
+		"DANH SÁCH ĐƠN VỊ\t\t\t\t\t",
+		"STT\tTên đơn vị\tHọ và tên\tChức vụ\tĐiện thoại\tĐiểm tự chấm",
+		"I\tKHỐI VỤ\t\t\t\t",
+		"1\tVụ A\tÔng Nguyễn Văn A\tVụ trưởng\t0912.345.678\t95,5",
+		"2\tVụ B\tBà Trần B\tVụ trưởng\t\t90",
+		"\tTổng cộng\t\t\t\t185,5")
+	s.Want("Không lấy: KHỐI VỤ; Tổng cộng.")
+	s.Assert(len(m.Units) == 2 && m.Units[0].Phone == "0912.345.678" && m.Units[1].Representative.Name == "Trần B",
+		"the members are %+v", m.Units)
+}
+
+func TestPastedMembers_SkipSectionsAndTotalsWithoutHeader(t *testing.T) {
+	for name, lines := range map[string][]string{
+		"columns": {"I\tKHỐI VỤ\t\t\t", "1\tVụ A\tÔng Nguyễn Văn A\tVụ trưởng\t0912.345.678", "2\tVụ B\tBà Trần B\tVụ trưởng\t", "\tTổng cộng\t\t\t"},
+		"lines":   {"I. Khối vụ", "1. Vụ A | Ông Nguyễn Văn A, Vụ trưởng | 0912.345.678", "2. Vụ B | Bà Trần B | Vụ trưởng", "Tổng cộng: 2"},
+		"roman":   {"I. Vụ A | Ông Nguyễn Văn A, Vụ trưởng | 0912.345.678", "II. Vụ B | Bà Trần B, Vụ trưởng"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := story.Open(t, nil)
+			m := kit.CreateMeeting(s, "Cụm 2", lines...)
+			s.Assert(len(m.Units) == 2 && m.Units[0].Name == "Vụ A" && m.Units[1].Name == "Vụ B" &&
+				m.Units[0].Phone == "0912.345.678",
+				"the members are %+v", m.Units)
+			want := meeting.Person{Honorific: "bà", Name: "Trần B", Office: "Vụ trưởng"}
+			s.Assert(m.Units[1].Representative == want, "the second one is %+v", m.Units[1])
+		})
+	}
+}
+
+func TestPastedMembers_ReportInvalidLine(t *testing.T) {
+	for _, c := range []struct {
+		lines []string
+		want  string
+	}{
+		{[]string{"Văn phòng Bộ", "| ông Nguyễn Văn An"}, "Dòng 2 (“ông Nguyễn Văn An”): thiếu tên đơn vị"},
+		{
+			[]string{"Văn phòng Bộ", "", "Thanh tra Bộ | 09123x | 12"},
+			"Dòng 3 (“Thanh tra Bộ | 09123x | 12”): “12” không phải",
+		},
+		{
+			[]string{"STT\tĐơn vị\tĐiện thoại", "1\tVụ A\t024 1080", "2\t\t024 1081"},
+			"Dòng 3, cột 2 (“2 | | 024 1081”): thiếu tên đơn vị",
+		},
+		{[]string{"Tổng cộng"}, "Dòng 1: “Tổng cộng” (dòng tổng), bỏ qua."},
+		{[]string{"STT\tĐơn vị\tĐiện thoại", "\tTổng cộng\t"}, "không tìm thấy đơn vị nào"},
+	} {
+		s := story.Open(t, nil)
+		m := kit.CreateMeeting(s, "Cụm 2", c.lines...)
+		s.Want(c.want)
+		s.Assert(len(m.Units) == 0, "the members are %+v", m.Units)
+	}
+}
+
+func TestPastedMembers_RecognisePhoneInAnyColumn(t *testing.T) {
+	s := story.Open(t, nil)
+	m := kit.CreateMeeting(s, "Cụm 2", "Văn phòng Bộ | Nguyễn Văn An | 0912 345 678", "Thanh tra Bộ |  | 024 1080",
+		"Cục Kế hoạch\tbà Lê Bình\tCục trưởng\t0912 345 679")
+	for i, want := range []struct {
+		who   meeting.Person
+		phone string
+	}{
+		{meeting.Person{Name: "Nguyễn Văn An"}, "0912 345 678"},
+		{meeting.Person{}, "024 1080"},
+		{meeting.Person{Honorific: "bà", Name: "Lê Bình", Office: "Cục trưởng"}, "0912 345 679"},
+	} {
+		u := m.Units[i]
+		s.Assert(u.Representative == want.who && u.Phone == want.phone, "%s has %+v, telephone %q", u.Name,
+			u.Representative, u.Phone)
+	}
+}

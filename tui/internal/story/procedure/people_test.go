@@ -1,0 +1,243 @@
+package procedure_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// savePicture saves the screen as SVG if the -pictures flag is set.
+func savePicture(s *story.Story, name string) {
+	if *kit.PicturesDir != "" {
+		s.Resize(120, 36)
+		s.WriteSVG(filepath.Join(*kit.PicturesDir, name+".svg"))
+		s.Resize(80, 24)
+	}
+}
+
+func TestStaffMeeting_TreatsMembersAsPeople(t *testing.T) {
+	s := story.Open(t, story.StaffMeeting(t)).Press("2")
+	s.Want("Nguyễn Thị Hạnh, Trưởng phòng Tổ chức")
+
+	s.Press("+") // add a member, with honorific and job title
+	savePicture(s, "person-form")
+	s.Fill(story.Keep, "bà Đỗ Thị Dung, Chánh Văn phòng")
+	s.Press("end", "ctrl+e") // correct the job title
+	s.Fill(story.Keep, story.Keep, "Phó Chánh Văn phòng")
+	s.Want("Đỗ Thị Dung, Phó Chánh Văn phòng")
+	u := s.M().Units[4]
+	want := meeting.Person{Honorific: "bà", Office: "Phó Chánh Văn phòng"}
+	s.Assert(u.Name == "Đỗ Thị Dung" && u.Representative == want, "the member is %+v", u.NewUnit)
+
+	s.Press("1", "enter", "2", "home", "down", "down", "enter", "down", "enter") // Lê Văn Bình is excused
+	s.WantRow("Lê Văn Bình, Trưởng phòng Kế hoạch", "○", text.Statuses[meeting.Excused][lang.Vietnamese])
+	s.Press("end", "enter", "du thay")
+	savePicture(s, "stand-in")
+	s.Press("enter")
+	s.Fill("ông", "Vũ Văn Em", "Chuyên viên")
+	s.Press("ctrl+a")
+	s.Want("(dự thay) ông Vũ Văn Em, Chuyên viên")
+	savePicture(s, "attendance")
+	s.Press("f9")
+	s.Want("Có mặt 4 trên 5")
+	savePicture(s, "room-roll")
+	s.Press("f9")
+
+	s.Press("3", "+", "hanh", "enter", "ctrl+s", "enter", "f9")
+	s.Want("Nguyễn Thị Hạnh", "Trưởng phòng Tổ chức")
+	savePicture(s, "room-speaker")
+	s.Press("f9")
+	s.WaitMinutes(3)
+	s.Press("enter", "f8", "enter", "7")
+	s.WantMinutes("Có mặt 04 trên 05 thành viên:", "Ông Trần Văn An, Giám đốc",
+		"Ông Vũ Văn Em, Chuyên viên (dự thay bà Đỗ Thị Dung)", "Vắng có lý do: Ông Lê Văn Bình, Trưởng phòng Kế hoạch.",
+		"Bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức, phát biểu.", "Cuộc họp kết thúc vào")
+	savePicture(s, "minutes")
+}
+
+func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
+	s := story.Open(t, story.StaffMeeting(t))
+	conference := regexp.MustCompile(`(?i)danh hiệu|giao ước|tờ trình|trưởng, phó|cấp phó năm|bảng điểm|` +
+		`năm tổng kết|khai mạc|bế mạc|quyết định|chỉ đạo|dự họp`)
+	checkScreens := func(keys string) {
+		s.Resize(160, 70)
+		for _, key := range strings.Fields(keys) {
+			s.Press(key)
+			kit.CheckNoMatch(t, conference, key, s.Screen())
+		}
+		s.Resize(80, 24)
+	}
+	checkScreens("1 2 left 3 4 5 esc 6 right 7 f2 esc")
+	s.Find("sua thong tin")
+	checkScreens("end")
+	s.WantText(text.NewOrganisation)
+	s.Press("esc", "1", "enter")
+	checkScreens("6 + esc") // the form for an action
+	s.Press("left", "+")
+	s.Fill("Họp vào sáng thứ Hai")
+	s.Find("phong xem gi")
+	s.Press("ket luan", "enter")
+	checkScreens("f9")
+	s.Want("Kết luận số 1")
+	checkScreens("f9 1 tab tab tab tab tab")
+	s.Want("BIÊN BẢN")
+	s.Press("tab") // there are no tabs for candidates and scores
+	s.WantText(text.ItemFinish)
+
+	s.Press("+") // an item for scoring adds that screen
+	s.Press("Chấm điểm thi đua", "tab", "tab", "tab")
+	for range meeting.Parts() {
+		s.Press("right")
+		part := strings.Replace(s.LineWith("▸"), "Phát biểu chỉ đạo", "", 1) // any meeting may have a leader's speech
+		kit.CheckNoMatch(t, conference, "the parts of an agenda", part)
+	}
+	s.Press("esc", "esc", "+", "Chấm điểm thi đua", "ctrl+s", "8")
+	s.WantText(text.ScoresFirst)
+}
+
+// setupWithFivePeople returns a meeting of the given type with five individual
+// members.
+func setupWithFivePeople(kind meeting.Template) meeting.Setup {
+	n := 0
+	setup := kind.Setup(2020, story.StartTime, func() meeting.ID { n++; return meeting.ID(fmt.Sprintf("t-%d", n)) })
+	for i, office := range []string{"Giám đốc", "Trưởng phòng", "", "Chuyên viên", "Treasurer"} {
+		setup.Units = append(setup.Units, meeting.NewUnit{
+			ID:             story.MemberID(i + 1),
+			Name:           "Person " + string(rune('A'+i)),
+			Representative: meeting.Person{Office: office},
+		})
+	}
+	setup.Officers = []meeting.Officer{
+		{ID: "o1", Role: meeting.Chair, Person: meeting.Person{Name: "Person A"}},
+		{ID: "o2", Role: meeting.Secretary, Person: meeting.Person{Name: "Person D"}},
+		{ID: "o3", Role: meeting.HeadTeller, Person: meeting.Person{Name: "Person C"}},
+	}
+	return setup
+}
+
+// markBallotPaper enters a ballot paper for the election t, without confirming it.
+// The card number is needed only if votes are weighted.
+func markBallotPaper(s *story.Story, t *meeting.Title, card int) {
+	if t.Rule.Weighted {
+		s.Press(fmt.Sprint(card), "enter")
+	}
+	switch {
+	case t.Rule.Paper == tally.Cumulative:
+		s.Fill("*")
+	case t.GivesEveryCandidateAGrade(): // each name needs a level
+		s.Press("2", "1")
+	default:
+		s.Press("1")
+	}
+}
+
+// Each meeting type with individual members uses its own terms on every screen,
+// in the room view and in its documents.
+func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
+	templates := map[lang.Lang][]meeting.Template{
+		lang.Vietnamese: meeting.Templates(), lang.English: meeting.EnglishTemplates(),
+	}
+	for l, kinds := range templates {
+		for _, kind := range kinds {
+			if !kind.Form.Persons {
+				continue
+			}
+			t.Run(kind.Key, func(t *testing.T) {
+				t.Parallel()
+				forbidden := regexp.MustCompile(`(?i)đơn vị|cụm|đại diện|trưởng, phó`)
+				switch {
+				case l == lang.English:
+					forbidden = regexp.MustCompile(`(?i)\bunits?\b|cluster|represent|emulation|award|\bleads\b|` +
+						`ceiling|pledge|proposal\b|scores?\b`)
+				case kind.Form.Called != "":
+					forbidden = kit.ConferencePattern
+				}
+				created := meeting.Created{Setup: setupWithFivePeople(kind)}
+				s := story.Open(t, []meeting.Body{created}, func(o *tui.Options) { o.Lang = l })
+				checkScreens := func(at string) {
+					s.Resize(160, 70)
+					const tour = "1 2 left left left 3 4 5 esc 6 right right right 7 " +
+						"f1 esc f2 esc f3 esc f5 esc f7 esc f9 f9"
+					for _, key := range strings.Fields(tour) {
+						s.Press(key)
+						// The command that opens the hidden scores screen must name it.
+						shown := strings.ReplaceAll(s.Screen(), "Screen: Scores", "")
+						kit.CheckNoMatch(t, forbidden, at+" "+key, shown)
+					}
+					s.Resize(80, 24)
+					if !*story.Long { // meeting/paper also tests these documents
+						return
+					}
+					for _, k := range paper.Kinds() {
+						for _, d := range k.Build(s.M()) {
+							kit.CheckNoMatch(t, forbidden, at+" "+k.Name, fmt.Sprintf("%+v", d))
+						}
+					}
+				}
+				if *story.Long {
+					checkScreens("before")
+				}
+				s.Press("2", "ctrl+a", "1", "enter", "3", "+", "Person B", "enter", "ctrl+s", "enter", "enter", "f5")
+				s.Fill("X")
+				s.Press("4 1", "enter", "enter", "enter", "enter")
+				votes := 1
+				if titles := s.M().Titles; len(titles) > 0 {
+					votes = 2
+					s.Press("4", "home", "+", "enter", "enter", "+", "enter", "enter", "esc", "space", "5", "esc",
+						"home", "enter")
+					if titles[0].Rule.Weighted {
+						s.Press("ctrl+s", "enter")
+						kit.CheckNoMatch(t, forbidden, "issuing", s.Screen())
+						s.Press("ctrl+s")
+					} else {
+						s.Press("enter", "enter", "enter")
+					}
+					for card := 1; card <= 5; card++ {
+						markBallotPaper(s, titles[0], card)
+						kit.CheckNoMatch(t, forbidden, "paper", s.Screen())
+						s.Press("enter", "f9")
+						kit.CheckNoMatch(t, forbidden, "count", s.Screen())
+						s.Press("f9")
+						kit.CheckNoMatch(t, forbidden, "papers", s.Screen())
+					}
+					s.Press("enter", "enter", "enter")
+				}
+				checkScreens("while it lasts")
+				s.Press("f8", "enter")
+				checkScreens("after it")
+				m := s.M()
+				s.Assert(m.Phase() == meeting.Ended && len(m.Speeches) == 1 && len(m.Rounds) == votes &&
+					m.Rounds[votes-1].State == meeting.Declared,
+					"the meeting is incomplete: %d speeches, %d votes", len(m.Speeches), len(m.Rounds))
+			})
+		}
+	}
+}
+
+// Signing warns of an absent chair. The replacement is found by part of a name,
+// with the job title.
+func TestAbsentChair_IsReportedAndReplaced(t *testing.T) {
+	s := story.Open(t, story.StaffMeeting(t))
+	m := s.M()
+	s.Backend.Record(t, story.MeetingID, s.Clock,
+		meeting.UnitsMarked{Units: []meeting.ID{m.Units[0].ID}, Status: meeting.Excused},
+		meeting.UnitsMarked{Units: []meeting.ID{m.Units[1].ID, m.Units[2].ID}, Status: meeting.Present},
+		meeting.ItemBegun{Item: m.Items[0].ID})
+	s.Restart()
+	s.Press("f8", "enter", "f8") // close the meeting, then try to sign
+	s.WantText(text.MissingPresence, "Trần Văn An")
+	s.Press("esc", "2", "left", "enter", "tab", "tab", "ctrl+u", "hạnh", "tab", "ctrl+s")
+	chair := s.M().With(meeting.Chair)[0].Person
+	s.Assert(chair.Name == "Nguyễn Thị Hạnh" && chair.Office == "Trưởng phòng Tổ chức", "in the chair is %+v", chair)
+}

@@ -1,0 +1,79 @@
+package procedure_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// closedBoard returns a closed board meeting. Of its five items, the first began, the
+// second was renamed, the third and fourth were skipped, and the last was not touched.
+func closedBoard(defaults ...meeting.Body) []meeting.Body {
+	events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
+		s.Titles, s.Info.Form.Every = nil, meeting.Monthly
+		for i, name := range []string{"Welcome", "Reports", "Grants", "Premises", "Publicity"} {
+			s.Items[i].Name, s.Items[i].Part = name, meeting.Other
+		}
+	})
+	return append(slices.Insert(events, 1, defaults...),
+		meeting.ItemChanged{NewItem: meeting.NewItem{ID: story.ItemID(2), Name: "Accounts", Part: meeting.Other}},
+		meeting.ItemSkipped{Item: story.ItemID(3)}, meeting.ItemSkipped{Item: story.ItemID(4), Reason: "no survey yet"},
+		meeting.Closed{Draft: true})
+}
+
+func wantHeadingsPrinted(s *story.Story, minutes string, printed map[string]bool) {
+	s.T.Helper()
+	for heading, want := range printed {
+		s.Assert(strings.Contains(minutes, heading) == want, "%q printed: %v, in:\n%s", heading, !want, minutes)
+	}
+}
+
+func TestMinutes_OmitUnusedProposedItems(t *testing.T) {
+	s := story.OpenIn(t, lang.English, closedBoard(meeting.Templates()[0].Defaults()))
+	wantHeadingsPrinted(s, kit.MinutesAsMarkdown(t, s.M()),
+		map[string]bool{"Welcome": true, "Accounts": true, "Grants": false, "Premises": true, "Publicity": false})
+
+	kit.CreateNext(s, lang.English, "")
+	next := kit.LastMeeting(s)
+	footing := func(i int) meeting.Footing { return next.Footing(meeting.DefaultAgenda, next.Items[i].ID) }
+	s.Assert(footing(0) != meeting.OnlyProposed && footing(4) == meeting.OnlyProposed, "the wrong items are proposals")
+}
+
+func TestMinutes_KeepUnusedItemsThatWereNotProposals(t *testing.T) {
+	s := story.OpenIn(t, lang.English, closedBoard())
+	wantHeadingsPrinted(s, kit.MinutesAsMarkdown(t, s.M()), map[string]bool{"Grants": true, "Publicity": true})
+}
+
+func TestMinutes_OmitUnusedHeadingsOfLastPage(t *testing.T) {
+	s := kit.HoldNextPage(t).Press("ctrl+r", "down", "down", "enter", "// ask Dev", "enter")
+	s.Press("ctrl+r", "down", "Rents stay.", "f8")
+	s.WantNot("not reached", "approv")
+	s.Press("enter")
+	wantHeadingsPrinted(s, kit.MinutesAsMarkdown(t, kit.LastMeeting(s)), map[string]bool{
+		"Minutes of 18": false, "book the hall": true, "Water": false,
+		"2. Rents": true, "Spring tidy": false,
+	})
+	s.Resize(80, 60)
+	s.Press("1", "ctrl+n").Want("// ask Dev")
+}
+
+func TestReviewDetails_DoesNotOpenOnQuorum(t *testing.T) {
+	planned := story.WithSetup(story.Committee(0)[:1], func(s *meeting.Setup) { s.Titles = nil })
+	s := story.OpenIn(t, lang.English, planned)
+	s.Backend.Drafts[story.MeetingID+"/unsaid"] = []byte(meeting.AskPapers)
+	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.OfficerAdded{Officer: meeting.Officer{
+		ID: "clerk", Role: meeting.Secretary, Person: meeting.Person{Name: "Joan Whitby"},
+	}})
+	s.Restart(func(o *tui.Options) { o.Lang = lang.English })
+	s.Press("f4")
+	s.Want("Quorum")
+	s.Assert(!strings.Contains(s.LineWith("Quorum"), "▸"), "the form opens on the quorum")
+	s.WantNot(story.Truncate(text.QuorumHint[lang.English], 30))
+}

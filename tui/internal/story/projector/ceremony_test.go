@@ -1,0 +1,195 @@
+package projector_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// beforeClosingList returns a conference whose list of candidates is ready to close.
+func beforeClosingList() []meeting.Body {
+	bodies := story.Nominated(5, 5, 4)
+	return bodies[:len(bodies)-1]
+}
+
+// wantOnlyBallotsExported fails the test unless the last export wrote the ballot papers
+// and no other document.
+func wantOnlyBallotsExported(s *story.Story) {
+	s.T.Helper()
+	s.Assert(slices.Equal(s.Backend.ExportArgs, []string{"ballot", "docx", "pdf"}), "exported %q", s.Backend.ExportArgs)
+}
+
+func TestBallots_AreOfferedWhenListCloses(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, beforeClosingList()).Press("f4", "esc", "f4")
+	s.WantText(text.DueBallots, "Cờ thi đua Ngành")
+	s.Press("f4", "enter")
+	wantOnlyBallotsExported(s)
+	s.Press("esc").WantText(text.DueVote, "Cờ thi đua Ngành")
+}
+
+func TestBallots_OfferIsPassedWithOneKey(t *testing.T) {
+	t.Parallel()
+	for _, key := range []string{"f4", "esc"} {
+		s := story.Open(t, story.Nominated(5, 5, 4)).Press("f4")
+		s.WantNoEvents(func() { s.Press(key).WantText(text.DueVote, "Cờ thi đua Ngành") })
+		s.Assert(len(s.Backend.Exported) == 0, "%s exported %q", key, s.Backend.ExportArgs)
+	}
+}
+
+func TestBallots_AreNotOfferedForShowOfHands(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(story.Nominated(5, 5, 4), func(s *meeting.Setup) {
+		s.Titles[0].Rule.Method = meeting.ShowOfHands
+	})
+	story.Open(t, bodies).WantText(text.DueVote, "Cờ thi đua Ngành")
+}
+
+func TestBallots_ListOfWinnersIsClosedBeforePrinting(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Counting(5, 5, 4, slices.Repeat([]string{"aadd"}, 5)...)).Press("5", "f4", "enter")
+	s.WantText(text.DueBallots, "Cờ thi đua Chính phủ")
+	s.Press("f4", "enter")
+	wantOnlyBallotsExported(s)
+	s.Assert(s.Backend.Exported[0].Title(story.GovernmentAward).Closed, "the ballot paper was printed as a draft")
+	s.Press("esc").WantText(text.DueVote, "Cờ thi đua Chính phủ")
+}
+
+func TestPalette_FindsPrintingOfBallotsFirst(t *testing.T) {
+	t.Parallel()
+	for typed, l := range map[string]lang.Lang{
+		"in phiếu": lang.Vietnamese, "in phieu": lang.Vietnamese, "print ballots": lang.English,
+	} {
+		for _, bodies := range [][]meeting.Body{story.Created(5), story.Nominated(5, 5, 4), story.Counting(5, 5, 4)} {
+			s := story.OpenIn(t, l, bodies)
+			s.Find(typed)
+			wantOnlyBallotsExported(s)
+		}
+	}
+}
+
+// withCeremony gives a conference items for the heads and for a guest's directions.
+func withCeremony(bodies []meeting.Body) []meeting.Body {
+	return story.WithSetup(bodies, func(s *meeting.Setup) {
+		s.Items[1] = meeting.NewItem{ID: story.ItemID(2), Name: "Công bố Trưởng Cụm", Part: meeting.NewHeads}
+		s.Items[2] = meeting.NewItem{
+			ID: story.ItemID(3), Name: "Phát biểu chỉ đạo", Part: meeting.Directing, Who: "Lãnh đạo cấp trên",
+		}
+	})
+}
+
+func directionTexts(s *story.Story) (texts []string) {
+	for _, d := range s.M().Directives {
+		texts = append(texts, d.Text)
+	}
+	return texts
+}
+
+func TestCeremony_IsPreparedByNextStep(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.WithSetup(withCeremony(story.Created(5)), func(s *meeting.Setup) {
+		s.Info.Start = s.Info.Start.Add(24 * time.Hour)
+	}))
+	kit.PressNextUntil(s, text.DuePrepareHeads[lang.Vietnamese])
+	s.Press("f4", "Bạch Quốc An", "f4").WantText(text.DuePrepareDirections)
+	s.Press("f4", "Đổi mới thi đua", "enter", "Nhân rộng điển hình", "f4")
+	prepared := s.M().Ceremony
+	s.Assert(prepared.Heads.Head.Name == "Bạch Quốc An" && len(prepared.Directions) == 2, "prepared: %+v", prepared)
+	s.Assert(s.M().Heads == nil && len(s.M().Directives) == 0, "preparing recorded a fact")
+}
+
+func TestCeremony_StaysHiddenUntilRecordedWithTwoKeys(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, withCeremony(story.Begun(5, 5)))
+	isPrinted := func(words string) bool { return strings.Contains(kit.PrintedMinutes(s), words) }
+	wantHidden := func(words ...string) {
+		t.Helper()
+		for _, w := range words {
+			s.WantNot(w)
+			s.Assert(!isPrinted(w), "the minutes have %q", w)
+		}
+	}
+	s.Find("chuan bi truoc truong")
+	s.Press("Bạch Quốc An")
+	wantHidden("Bạch Quốc An")
+	s.Press("f4")
+	s.Find("chuan bi truoc y kien")
+	s.Press("Đổi mới thi đua", "enter", "Nhân rộng điển hình", "f4")
+	wantHidden("Bạch Quốc An", "mới thi đua")
+	s.Restart()
+
+	kit.PressNextUntil(s, text.DueHeads[lang.Vietnamese])
+	wantHidden("Bạch Quốc An")
+	s.Press("f4", "enter")
+	s.Assert(isPrinted("Bạch Quốc An"), "the minutes lack the head")
+
+	s.Press("f4", "f4", "enter").WantText(text.DueDirectionsReady, 2)
+	s.Press("f4")
+	wantHidden("mới thi đua")
+	s.Press("f4")
+	s.Assert(isPrinted("mới thi đua") && isPrinted("rộng điển hình"), "the minutes lack a direction")
+	s.Assert(len(s.M().Directives) == 2 && s.M().Directives[1].By != "", "the actions are %q", directionTexts(s))
+	s.WantNot("đã chuẩn bị")
+}
+
+func TestCeremony_PreparedHeadsCanBeCorrectedFirst(t *testing.T) {
+	t.Parallel()
+	heads := &meeting.Heads{Year: 2021, Head: meeting.Person{Name: "Bạch Quốc An"}, Number: "25/QĐ-BTP"}
+	s := story.Open(t, append(withCeremony(story.Begun(5, 5)),
+		meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Heads: heads}}, meeting.ItemBegun{Item: story.ItemID(2)}))
+	s.Press("f4", "down", "enter", "shift+tab", "shift+tab").Want("Bạch Quốc An")
+	s.Fill("2022")
+	s.Assert(s.M().Heads.Year == 2022 && s.M().Heads.Number == heads.Number, "the heads are %+v", s.M().Heads)
+}
+
+// atDirections returns a conference in which the item for directions has begun, after
+// the given ones were prepared.
+func atDirections(prepared ...string) []meeting.Body {
+	bodies := withCeremony(story.Begun(5, 5))
+	if len(prepared) > 0 {
+		bodies = append(bodies, meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Directions: prepared}})
+	}
+	return append(bodies, meeting.ItemBegun{Item: story.ItemID(3)})
+}
+
+func TestDirections_FurtherOneIsFurtherLine(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, atDirections("Một")).Press("f4", "enter", "f4", "Hai", "enter", "enter", "Ba", "f4")
+	s.Press("6", "right", "right", "+", "Bốn", "enter", "Năm", "f4")
+	s.Assert(slices.Equal(directionTexts(s), strings.Fields("Một Hai Ba Bốn Năm")), "recorded %q", directionTexts(s))
+}
+
+func TestDirections_UnfinishedLinesSurviveRestart(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atDirections("Một")).Press("f4", "enter", "f4", "Hai")
+	s.Restart()
+	s.Press("f4", "f4")
+	s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "recorded %q", directionTexts(s))
+}
+
+func TestDirections_TabGivesLastLineAnOwner(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, atDirections()).Press("f4", "enter", "f4", "Một", "enter", "Hai", "tab", "Thanh tra Bộ", "f4")
+	s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "recorded %q", directionTexts(s))
+	s.Assert(s.M().Directives[1].Owner == "Thanh tra Bộ", "the owner is %q", s.M().Directives[1].Owner)
+}
+
+func TestSetToPrepare_LeavesOutDeclinedScores(t *testing.T) {
+	t.Parallel()
+	for answer, want := range map[string]bool{"de sau": true, "khong xet": false, "ban in": false} {
+		s := story.Open(t, nil)
+		kit.CreateMeeting(s, "Cụm thi đua số 2", "Vụ Một", "Vụ Hai")
+		kit.PressNextUntil(s, text.DueScores[lang.Vietnamese])
+		s.Press("f4", answer, "enter")
+		set := paper.SetToPrepare.Documents(kit.LastMeeting(s))
+		s.Assert(slices.Contains(set, "scores") == want, "after %q, the set has %q", answer, set)
+	}
+}

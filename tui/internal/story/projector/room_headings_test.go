@@ -1,0 +1,41 @@
+package projector_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+)
+
+func TestRoomView_HeadsCandidatesUnlikeWinners(t *testing.T) {
+	t.Parallel()
+	story.Open(t, story.Nominated(5, 5, 3)).WantRoom("nominees", "Đề cử: "+awardName)
+	story.Open(t, story.Counting(5, 5, 3)).WantRoom("ballot", "Bỏ phiếu: "+awardName)
+	s := story.Open(t, kit.ThreeWinners())
+	s.WantRoom("counting", "Kiểm phiếu: "+awardName)
+	s.Press("5", "enter", "ctrl+r", "enter", "enter", "1").WantRoom("winners", "Đề nghị tặng "+awardName)
+}
+
+func TestRoomView_BallotGivesItsRule(t *testing.T) {
+	t.Parallel()
+	story.Open(t, story.Counting(5, 5, 3)).
+		WantRoom("ballot", "Chọn 2 trên 3", "Điều kiện: đạt trên 1/2 tổng số đơn vị thành viên")
+}
+
+func TestRoomView_TitleSlideNamesParentOrganisation(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Info.Superior = "Bộ Thử nghiệm" })
+	story.Open(t, bodies).WantRoom("title", "Bộ Thử nghiệm")
+}
+
+func TestRoomView_HeadsHaveNumberOfDecisionAndOffices(t *testing.T) {
+	t.Parallel()
+	heads := meeting.Heads{
+		ID: "h", Year: 2021, Number: "12/QĐ-BTN", Head: meeting.Person{Name: "Lê Hà", Office: "Chánh Văn phòng"},
+		Deputies: []meeting.Person{{Name: "Vũ Khoa", Office: "Vụ trưởng"}},
+	}
+	story.Open(t, append(story.Begun(5, 5), meeting.HeadsAnnounced{Heads: heads})).WantRoom("heads",
+		"Quyết định số 12/QĐ-BTN", "Trưởng Cụm năm 2021", "Lê Hà", "Chánh Văn phòng",
+		"Phó Trưởng Cụm: Vũ Khoa, Vụ trưởng")
+}

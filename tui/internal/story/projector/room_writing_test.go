@@ -1,0 +1,98 @@
+package projector_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+func TestProjectorQuestion_LetsRoomSeeWritingOnlyIfChosen(t *testing.T) {
+	t.Parallel()
+	s := kit.OpenUnasked(t, "on").Press("enter", "enter", "Lời khai mạc")
+	s.WantNot("Lời khai mạc")
+	s.WantStrip("đang ẩn")
+
+	s = kit.OpenUnasked(t, "on").Press("enter", "down", "enter", "Lời khai mạc")
+	s.Want("Lời khai mạc")
+	s.WantRoomOnTop("item")
+	s.Assert(string(s.Backend.Settings["one-screen"]) == "on", "the projector is not saved as mirrored")
+	s.Restart()
+	s.Press("1", "Dòng sau").Want("Lời khai mạc", "Dòng sau")
+	s.Find(text.WritingHide[lang.Vietnamese])
+	s.WantNot("Lời khai mạc", "Dòng sau")
+}
+
+func TestOneScreen_AsksWhetherRoomMaySeeWriting(t *testing.T) {
+	t.Parallel()
+	ask := func() *story.Story {
+		s := story.Open(t, story.Begun(5, 5))
+		s.Find(text.ProjectorUseMirror[lang.Vietnamese])
+		s.WantText(text.WritingAsk)
+		return s
+	}
+	s := ask().Press("enter", "1", "Lời khai mạc")
+	s.WantRoomOnTop("roll")
+	s.WantNot("Lời khai mạc")
+
+	s = ask().Press("down", "enter", "1", "Lời khai mạc")
+	s.WantRoomOnTop("roll")
+	s.Want("Lời khai mạc")
+
+	_, covers := ask().Press("esc").App.RoomPicture()
+	s.Assert(!covers, "Esc has set up the projector")
+}
+
+func TestWriting_FollowsCursorBelowSmallerSlide(t *testing.T) {
+	t.Parallel()
+	s := kit.OpenShowingWriting(t, story.Begun(5, 5))
+	s.Press("1", "Một", "enter", "Hai", "enter", "Ba", "enter", "Bốn", "enter", "Năm", "enter", "Sáu")
+	s.Want("Ba", "Bốn", "Sáu")
+	s.WantNot("Một")
+	s.Assert(len(s.App.Controls().Slide()) == s.App.H-7, "the slide has %d rows", len(s.App.Controls().Slide()))
+	s.Press("up", "up", "up", "up", "up", "end").Want("Một", "Hai")
+	s.WantNot("Sáu")
+	cursor := s.View().Cursor
+	line := strings.TrimRight(strings.Split(s.Screen(), "\n")[cursor.Y], " ")
+	s.Assert(strings.HasSuffix(line, "Một") && cursor.X == widget.Width(line),
+		"the cursor is at %d of %q", cursor.X, line)
+	s.Press("esc").WantNot("Một")
+}
+
+func TestWriting_NeverShowsPrivateNotes(t *testing.T) {
+	t.Parallel()
+	s := kit.OpenShowingWriting(t, story.SpeakersQueued()).Press("1", "Công khai", "enter")
+	for _, letter := range "// zqx" {
+		s.Type(string(letter))
+		s.WantNot("zq")
+	}
+	kit.PressWatched(s, "enter up left left enter down")
+	s.Paste("Dán\n- // zqx dán")
+	s.Want("Dán")
+	s.WantNot(kit.SecretMarker)
+
+	s.Press("esc", "3", "enter", "Ý kiến", "enter", "// zqx").Want("Ý kiến")
+	s.WantNot(kit.SecretMarker)
+	s.Assert(s.App.Controls().Dialog() != nil, "the note of the speech is not open")
+}
+
+func TestWriting_NeverShowsConfidentialItem(t *testing.T) {
+	t.Parallel()
+	s := kit.OpenShowingWriting(t, kit.AfterClosedSession()).Press("1", "Công khai")
+	s.Want("Công khai")
+	kit.PressWatched(s, strings.Repeat("up ", 40)+strings.Repeat("down ", 60))
+
+	closed := append(kit.ClosedSessionEvents(), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+	kit.OpenShowingWriting(t, closed).Press("1", "Chuyện kín").WantNot("Chuyện kín")
+}
+
+func TestWriting_HidesGeneratedPassages(t *testing.T) {
+	t.Parallel()
+	s := kit.OpenShowingWriting(t, story.Begun(5, 5))
+	s.Press("1", "Mở đầu", "ctrl+home", "down", "down", "down").WantText(text.WritingHiddenPassage)
+}

@@ -1,0 +1,79 @@
+package projector_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+func TestTestSlide_TabSwitchesToBlockLettersForGood(t *testing.T) {
+	blockLetters := false
+	remember := func(o *tui.Options) {
+		o.Slides.BlockLetters = blockLetters
+		o.Slides.SaveBlockLetters = func(on bool) error { blockLetters = on; return nil }
+	}
+	s := kit.OpenUnasked(t, "", remember)
+	s.Send(kit.SixelImages)
+	s.Press("ctrl+r", "down", "down")
+	s.WantNot("chữ nhỏ")
+	s.WantNoEvents(func() { s.Press("enter") })
+	s.WantRoom("test")
+	s.WantStrip(text.InRealType[lang.Vietnamese], "Tab "+text.UseBlockLetters[lang.Vietnamese])
+	s.Assert(s.View().Images != nil, "the test slide is not in real type")
+	s.Press("tab")
+	s.WantRoom("test")
+	s.Assert(s.View().Images == nil && blockLetters, "Tab did not choose and save block letters")
+	s.WantNoEvents(func() { s.Press("enter") })
+	s.WantRoom("title")
+
+	s.Restart(remember)
+	s.Send(kit.SixelImages)
+	s.Find(text.TestSlideName[lang.Vietnamese])
+	s.Assert(s.View().Images == nil, "the choice is forgotten")
+	s.Press("tab")
+	s.Assert(s.View().Images != nil && !blockLetters, "Tab did not return to real type")
+}
+
+func TestTestSlide_F9LeavesForConsole(t *testing.T) {
+	for _, s := range []*story.Story{story.Open(t, story.Begun(5, 5)), story.OpenMirrored(t, story.Begun(5, 5))} {
+		s.Find(text.TestSlideName[lang.Vietnamese])
+		s.WantRoomOnTop("test")
+		s.Press("f9")
+		_, covers := s.App.RoomPicture()
+		s.Assert(!covers && s.App.Controls().Dialog() == nil, "the console has not returned")
+	}
+}
+
+func TestTestSlide_ReportsFailedSave(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5), func(o *tui.Options) {
+		o.Slides.SaveBlockLetters = func(bool) error { return errors.New("read-only folder") }
+	})
+	s.Send(kit.SixelImages)
+	s.Find(text.TestSlideName[lang.Vietnamese])
+	s.Press("tab").Want("read-only folder")
+}
+
+func TestProjectorSetup_RecommendsSecondScreenWithoutImages(t *testing.T) {
+	s := kit.OpenUnasked(t, "", func(o *tui.Options) { o.Lang = lang.English })
+	s.Send(kit.NoImages)
+	wantAdvice := func(advice lang.Text) {
+		t.Helper()
+		words := strings.Join(strings.Fields(strings.ReplaceAll(s.Screen(), "│", "")), " ")
+		s.Assert(strings.Contains(words, advice[lang.English]), "the advice is missing")
+	}
+	s.Press("ctrl+r", "down", "down")
+	wantAdvice(text.ProjectorMirrorSmallNote)
+	s.Press("enter")
+	wantAdvice(text.PreferSecondScreen)
+
+	s = kit.OpenUnasked(t, "", func(o *tui.Options) { o.Lang = lang.English })
+	s.App.WindowsConsole = true                        // it is never asked about images
+	s.Press("ctrl+r", "down", "down", "down", "enter") // the room also sees her writing
+	wantAdvice(text.PreferSecondScreen)
+}

@@ -1,0 +1,138 @@
+package typing_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+func TestMotionForm_ResultOnlyStartsAtEmptyMotion(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "f5")
+	s.Want("Record a result without figures")
+	s.WantNot("Put a motion to the vote")
+	s.Press("To buy a shed", "f4")
+	r := s.M().Rounds
+	s.Assert(len(r) == 1 && r[0].Subject == "To buy a shed" && r[0].Stated != nil, "the votes are %+v", r)
+}
+
+func TestForm_ReportsTypingOnChoice(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "a lean-to")
+	s.Want(text.FormChoiceTyped[lang.English])
+	s.Press("f4")
+	s.Assert(s.M().Rounds[0].Stated.Word == meeting.WordAgreed, "the hyphen changed the choice")
+}
+
+func TestNextStep_EnglishDiscussionTakesText(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f4", "f4")
+	discussion := s.M().RunningItem()
+	s.Assert(discussion.Part == meeting.Discussion, "the discussion has not begun")
+	s.WantNot(text.DueSpeaker[lang.English])
+	s.Press("The roof leaks.", "esc")
+	s.Assert(s.M().ItemText(discussion) == "The roof leaks.", "the text is %q", s.M().ItemText(discussion))
+}
+
+func TestNextStep_AsksForNoSpeakerAfterSavedText(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport()).Press("f4")
+	s.WantText(text.DueSpeaker)
+	s.Press("1", "Thảo luận", "esc", "f4")
+	s.Assert(s.M().RunningItem().ID == story.ItemID(4), "the next item has not begun")
+}
+
+func TestClosing_ShowsFieldForNextDate(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f8")
+	s.Want("▸ " + text.NextDateLabel[lang.English])
+	s.Press("in 2 months")
+	s.WantRow(text.NextDateLabel[lang.English], "in 2 months")
+}
+
+func TestHands_RefusedFigureBlocksUntilCorrected(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f4")
+	s.WantNoEvents(func() { s.Press("44", "enter", "1", "enter", "0") })
+	s.WantRow("In favour", "44")
+	s.Want("Backspace")
+	s.Press("backspace", " 1 0", "enter")
+	got := s.M().Rounds[0].Totals.Names[0]
+	s.Assert(got == tally.Votes{Agree: 4, Disagree: 1}, "the votes are %+v", got)
+}
+
+func TestOfficerForm_NextStepKeyAcceptsNonMember(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.StaffMeeting(t))
+	s.Find("them thu ky")
+	s.Press("Quách Thị Mơ", "f4")
+	s.WantError(text.ErrNoMember, "Quách Thị Mơ")
+	s.Press("f4")
+	named := s.M().With(meeting.Secretary)
+	s.Assert(len(named) > 0 && named[len(named)-1].Person.Name == "Quách Thị Mơ", "the secretaries are %+v", named)
+}
+
+func TestSignersForm_ClosesUnchangedAndExplainsEsc(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(5))
+	s.Find("who signs")
+	s.WantNoEvents(func() { s.Press("ctrl+s") })
+	s.WantNot("Who signs")
+	s.Find("who signs")
+	s.Press("right", "esc")
+	s.Want(text.FormLeave[lang.English])
+	s.Want("Esc discard changes")
+}
+
+func TestOfficerForm_DoesNotProposeClerkAsChair(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.WithSetup(story.Committee(5)[:1], func(s *meeting.Setup) {
+		s.Officers, s.Units[0].Representative.Office = nil, "Recording clerk"
+	}))
+	s.Press("2", "left", "+")
+	s.WantRow(text.Role[lang.English], "Chair")
+	s.WantNot("Ruth Pemberton")
+	s.Press("esc")
+	s.Find("add secretary")
+	s.Want("Ruth Pemberton")
+}
+
+func TestStatedWinners_NeedNoNominees(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5))
+	winner := s.M().Units[1]
+	s.Press("4", "=", winner.Name, "f4", "enter")
+	m := s.M()
+	won := m.Winners(m.Titles[0])
+	s.Assert(len(won) == 1 && won[0].Unit == winner.ID, "the winners are %+v", won)
+	s.Press("ctrl+z")
+	s.Assert(len(s.M().Rounds) == 0, "the result was not undone")
+}
+
+func TestUndo_OffersNoteThatWasJustSaved(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport()).Press("Ghi", "esc")
+	s.WantText(text.UndoTyping)
+	s.Press("ctrl+z", "esc")
+	s.Assert(s.ItemText(2) == "" && s.M().RunningItem().ID == story.ItemID(2), "the text is %q", s.ItemText(2))
+}
+
+func TestAgenda_PreviewShowsResolutions(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "f4", "1")
+	s.Want("FOR THE MINUTES", "buy a shed")
+}
+
+func TestChairScript_HandsOverOnlyToNamedLead(t *testing.T) {
+	t.Parallel()
+	report := meeting.NewItem{ID: "report", Name: "Finance", Part: meeting.Report}
+	s := story.OpenIn(t, lang.English, append(story.Committee(5),
+		meeting.ItemInserted{NewItem: report}, meeting.ItemBegun{Item: report.ID}))
+	s.Want("THE CHAIR SAYS")
+	s.WantNot("Over to")
+}

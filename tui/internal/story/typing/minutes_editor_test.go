@@ -1,0 +1,504 @@
+package typing_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// carryMotion moves a motion with F5, and declares it carried by 4 votes to 1.
+func carryMotion(s *story.Story, question string) {
+	s.T.Helper()
+	s.Press("f5", question, "ctrl+s")
+	s.Press("4 1", "f4", "enter")
+}
+
+// chooseInEntryMenu chooses an option for the entry that has the cursor.
+func chooseInEntryMenu(s *story.Story, option lang.Text) {
+	s.T.Helper()
+	s.Press("ctrl+e", option[lang.Vietnamese], "enter")
+}
+
+func TestEditor_LetterStartsTyping(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Type("Đã thu 120% kế hoạch?\n- 3 việc xong\n+ còn 1")
+	s.Want("Đã thu 120% kế hoạch?", "  + còn 1")
+	s.Assert(s.View().Cursor != nil, "the cursor is hidden")
+	s.Press("esc")
+	kit.WantEntries(s, kit.ReportItem, "Đã thu 120% kế hoạch?", "- 3 việc xong", "+ còn 1")
+
+	s.Type("Đoạn mới")
+	s.Press("ctrl+s", "space", " nữa", "esc", "2")
+	kit.WantEntries(s, kit.ReportItem, "Đã thu 120% kế hoạch?", "- 3 việc xong", "+ còn 1", "Đoạn mới nữa")
+	s.Want("5 / 5")
+}
+
+func TestEditor_TextAndDecisionsAlternate(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Type("Trước")
+	carryMotion(s, "Thông qua báo cáo")
+	s.Type("Giữa")
+	s.Press("ctrl+d", "Gửi báo cáo lên Bộ", "ctrl+s")
+	s.Type("Sau")
+	s.Find(text.DirectiveAdd[lang.Vietnamese])
+	s.Press("esc", " cùng", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Trước", "[vote]", "Giữa", "[action]", "Sau cùng")
+}
+
+func TestEditor_MotionIsDiscussedBeforeItIsCounted(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("space", "f5", "Thông qua báo cáo", "ctrl+s", "esc")
+	s.Type("Có 2 ý kiến")
+	s.Press("f4", "4", " 1", "f4", "enter")
+	s.Press("Sau đó", "esc")
+	kit.WantEntries(s, kit.ReportItem, "[motion]", "Có 2 ý kiến", "[vote]", "Sau đó")
+	s.WantMinutes("Nội dung đưa ra thảo luận: Thông qua báo cáo Có 2 ý kiến")
+	s.Assert(s.M().Rounds[0].State != meeting.Open, "the vote is still open")
+}
+
+func TestEditor_FollowsNextItem(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5))
+	s.Press("Mục một", "f4", "Mục hai", "f4")
+	s.Assert(s.M().RunningItem().ID == story.ItemID(3), "the discussion has not begun")
+	s.Press("f4", "esc", "esc", "Mục ba nữa", "esc") // Esc leaves the picker, and then the speakers
+	kit.WantEntries(s, kit.ReportItem, "Mục hai")
+	kit.WantEntries(s, meeting.ItemSection(story.ItemID(3)), "Mục ba nữa")
+}
+
+func TestEditor_RecoversTextAfterKill(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("Đã ghi", "esc", "Đang gõ dở")
+	kit.WantEntries(s, kit.ReportItem, "Đã ghi")
+	s.Restart()
+	s.Want("khôi phục", "Đang gõ dở")
+	kit.WantEntries(s, kit.ReportItem, "Đã ghi", "Đang gõ dở")
+	s.WantNoEvents(func() { s.Restart() })
+	s.WantNot("khôi phục")
+}
+
+// Earlier versions kept the draft of an item's note under its own key.
+func TestEditor_RecoversDraftsOfNotes(t *testing.T) {
+	t.Parallel()
+	speech := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Khách mời"}}
+	s := story.Open(t, append(kit.AtReport(), meeting.ItemNoted{Item: story.ItemID(2), Note: "Cũ"}, speech))
+	s.Press("3", "ctrl+n", "Lời phát biểu")
+	s.Backend.Drafts[story.MeetingID+"/"+ui.NoteDraftKey(story.ItemID(2))] = []byte("Cũ và mới")
+	s.Restart()
+	kit.WantEntries(s, kit.ReportItem, "Cũ và mới")
+	s.Assert(s.M().Speeches[0].Note == "Lời phát biểu", "the speech's note is %q", s.M().Speeches[0].Note)
+	s.Want("khôi phục")
+}
+
+func TestEditor_RecordsEveryMinuteWithoutDisturbing(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Restart(s.ManualTimers)
+	s.Type("Một ")
+	s.Wait(59)
+	s.WantNoEvents(s.FireTimers)
+	s.Wait(1)
+	s.FireTimers()
+	kit.WantEntries(s, kit.ReportItem, "Một")
+	s.Press("hai", "enter", "enter")
+	s.Wait(60)
+	s.FireTimers()
+	s.Press("ba", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Một hai", "", "ba")
+}
+
+func TestEditor_KeepsTextAfterFailedSave(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Type("Không được mất")
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
+	s.Press("esc")
+	s.WantText(text.SaveFailed)
+	s.Backend.Fail()
+	s.Press("enter")
+	s.Want("Không được mất")
+	s.Press("f4") // any other event records the text first
+	kit.WantEntries(s, kit.ReportItem, "Không được mất")
+}
+
+func TestEditor_UndoTakesNewestOfTypingAndAction(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Type("Một hai")
+	s.Press("ctrl+d", "Gửi báo cáo", "ctrl+s", "Ba")
+	s.WantText(text.UndoTyping)
+	s.Press("ctrl+z")
+	s.WantNot(text.UndoTyping[lang.Vietnamese], "Ba ")
+	s.Press("ctrl+z")
+	kit.WantEntries(s, kit.ReportItem, "Một hai")
+	s.Press("ctrl+z", "f1", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Một")
+	s.Press("ctrl+y", "ctrl+y", "ctrl+y", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Một hai", "[action]", "Ba")
+}
+
+func TestEditor_MovesEntries(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Type("Một\nHai")
+	carryMotion(s, "Thông qua báo cáo")
+	s.Press("up", "ctrl+up", "f1", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Một", "[vote]", "Hai")
+	s.Press("ctrl+down", "ctrl+down", "f1", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Một", "Hai")
+	kit.WantEntries(s, meeting.ItemSection(story.ItemID(3)), "[vote]")
+	chooseInEntryMenu(s, text.EntryMove)
+	s.Press("be mac", "enter")
+	kit.WantEntries(s, meeting.ItemSection(story.ItemID(5)), "[vote]")
+}
+
+func TestEditor_NeverDeletesRecordedEntry(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Type("Trước")
+	carryMotion(s, "Thông qua báo cáo")
+	s.Press("Sau", "home", "backspace", "up", "backspace")
+	s.WantError(text.ErrEntryRecorded)
+	s.Press("ctrl+end", "ctrl+home")
+	for range 3 {
+		s.Press("shift+pgdown")
+	}
+	s.Press("delete", "esc")
+	kit.WantEntries(s, kit.ReportItem, "[vote]")
+}
+
+func TestEditor_WarnsAboutOwnWords(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("space")
+	carryMotion(s, "Thông qua báo cáo")
+	s.Press("up")
+	chooseInEntryMenu(s, text.EntryReword)
+	s.Want("Theo hồ sơ:")
+	s.Press("ctrl+a", "Thông qua với 37 phiếu", "esc")
+	summary := text.WarningSummaries[paper.FiguresDiffer].In(lang.Vietnamese, "2. Báo cáo tổng kết")
+	s.Press("f8").Want(summary)
+	s.Press("esc", "f7", "kiem tra", "enter")
+	s.Want(story.Truncate(text.EntryWarnings[paper.FiguresDiffer][lang.Vietnamese], 30))
+	chooseInEntryMenu(s, text.EntryKeepMine)
+	s.Assert(len(paper.EntriesWithWarnings(paper.MinutesSections(s.M()))) == 0, "the warning stays")
+	s.Press("esc")
+	s.WantMinutes("Thông qua với 37 phiếu")
+	s.Assert(s.M().Rounds[0].Verdict.Names[0].Agree == 4, "the record has changed")
+
+	s.Press("ctrl+f", "37 phiếu", "esc")
+	chooseInEntryMenu(s, text.EntryUseRecord)
+	chooseInEntryMenu(s, text.EntryOmit)
+	s.Press("esc")
+	s.Assert(!strings.Contains(s.MinutesText(), "biểu quyết giơ tay"), "the vote is still printed")
+	s.Press("f8").Want("bị bỏ khỏi biên bản")
+}
+
+func TestEditor_RewordsTitleAndAttendance(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("7", "ctrl+n", "ctrl+home")
+	chooseInEntryMenu(s, text.EntryReword)
+	s.Press("ctrl+a", "TRÍCH BIÊN BẢN", "ctrl+f", "Có mặt", "esc")
+	chooseInEntryMenu(s, text.EntryReword)
+	s.Press("ctrl+a", "Đủ các đơn vị", "esc")
+	s.WantMinutes("TRÍCH BIÊN BẢN", "Đủ các đơn vị")
+}
+
+func TestEditor_FindsAndReplaces(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Type("Quỷ lớp, quỷ đội\nquỷ chung")
+	carryMotion(s, "Lập quỷ mới")
+	s.Press("esc", "7", "ctrl+f", "quỷ").Want("1 / 5") // the list of decisions repeats the motion
+	s.Press("ctrl+r", "Quỹ", "enter").Want("Quỹ lớp, quỷ đội", "1 / 4")
+	s.Press("ctrl+u", "quỹ", "ctrl+a")
+	s.WantText(text.Replaced, 4)
+	kit.WantEntries(s, kit.ReportItem, "Quỹ lớp, quỹ đội", "quỹ chung", "[vote]")
+	s.Press("esc")
+	s.WantMinutes("quỹ mới")
+}
+
+func TestEditor_ConfirmsLastReplacement(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Type("Quỷ lớp")
+	s.Press("ctrl+f", "quỷ", "tab", "Quỹ", "enter").Want("Quỹ lớp")
+	s.WantText(text.FindNoMore)
+	s.Press("tab", "x")
+	s.WantText(text.FindNothing)
+}
+
+func TestEditor_PastesTablesAndLists(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Type("Số liệu:")
+	s.Paste("Khoản\tTiền\r\rĐèn\t-120\r\r")
+	s.Type("| Quạt\t30\n")
+	s.Paste("Một câu bị\nngắt dòng")
+	s.Find(text.EditorJoin[lang.Vietnamese])
+	s.Press("enter", "tab", "Ý một", "enter", "Ý nhỏ", "tab")
+	s.Want("│ Đèn   │ -120 │")
+	s.Press("esc")
+	kit.WantEntries(s, kit.ReportItem, "Số liệu:", "| Khoản | Tiền |", "|---|---|", "| Đèn | -120 |", "| Quạt | 30",
+		"Một câu bị ngắt dòng", "- Ý một", "+ Ý nhỏ")
+}
+
+func TestEditor_RejectsOversizedPaste(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport()).Press("Một")
+	s.Paste(strings.Repeat("x", editor.MaxPaste+1))
+	s.WantError(text.ErrPasteSize, editor.MaxPaste+1, editor.MaxPaste)
+	s.Press("esc", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Một")
+}
+
+func TestEditor_CutsAndPastes(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("Một hai", "ctrl+c")
+	s.WantError(text.ErrNoSelection)
+	s.Press("shift+left", "shift+left", "shift+left", "ctrl+x", "home", "ctrl+v", "space", "esc")
+	kit.WantEntries(s, kit.ReportItem, "hai Một")
+}
+
+func TestEditor_IncludesReports(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Backend.Reports = map[string]string{"quy.md": "# Báo cáo quỹ\n- Thu 5\n- Chi 3"}
+	s.Press("Báo cáo:", "ctrl+o", "enter", "enter")
+	kit.WantEntries(s, kit.ReportItem, "Báo cáo:", "- Thu 5", "- Chi 3")
+	s.Press("ctrl+o", "enter", "down", "enter")
+	kit.WantEntries(s, meeting.AnnexSection, "Báo cáo quỹ", "- Thu 5", "- Chi 3")
+	s.WantNoEvents(func() { s.Press("ctrl+o", "khong-co.docx", "enter") })
+	s.WantText(text.IncludeFailed)
+}
+
+func TestEditor_WorksUntilSigning(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(kit.AtReport(), meeting.Closed{Draft: true}))
+	s.Press("1", "home", "down", "Bổ sung", "f8", "enter")
+	kit.WantEntries(s, kit.ReportItem, "Bổ sung")
+	s.Assert(!s.M().Signing.IsZero(), "the minutes are not signed")
+	s.WantRefused("a", text.ErrMinutesSigned)
+}
+
+func TestEditor_HidesTextOnMirroredScreen(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, kit.AtReport())
+	s.Type("Bí mật")
+	s.Assert(!strings.Contains(ansi.Strip(s.View().Content), "mật"), "the room can read the text")
+	s.Press("ctrl+r")
+	s.WantStrip("Bí mật")
+}
+
+func TestEditor_TwoMachinesLoseNothing(t *testing.T) {
+	t.Parallel()
+	for _, paused := range []bool{false, true} { // the other edit arrives before or during the save
+		machines := kit.StartMachines(t, kit.AtReport(), "a", "b")
+		a, b := machines[0], machines[1]
+		a.Press("Chung", "esc")
+		b.Want("Chung")
+		b.Backend.Paused = paused
+		a.Press("space", " của A")
+		b.Press("space", " của B")
+		a.Press("esc")
+		b.Press("esc")
+		kit.WantEntries(b.Story, kit.ReportItem, "Chung của A", "Chung của B")
+		b.Want(story.Truncate(text.EditConflictCopied[lang.Vietnamese], 30))
+	}
+}
+
+func TestEditor_KeepsTextTypedWhileAnotherMachineSigns(t *testing.T) {
+	t.Parallel()
+	machines := kit.StartMachines(t, append(kit.AtReport(), meeting.Closed{Draft: true}), "a", "b")
+	a, b := machines[0], machines[1]
+	b.Press("1", "Ghi muộn")
+	a.Press("f8", "enter")
+	b.Press("f1")
+	b.Want(text.RefusedTextTitle[lang.Vietnamese], "Ghi muộn")
+	kept := b.Backend.Drafts[story.MeetingID+"/"+ui.RefusedTextDraftKey+"@b"]
+	b.Assert(string(kept) == "Ghi muộn", "the draft is %q", kept)
+}
+
+func TestEditor_ExternalEditorIsNotOfferedWithoutOption(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport(), func(o *tui.Options) { o.ExternalEditor = false })
+	s.Press("Một", "f2", "$EDITOR")
+	s.WantError(text.ErrNoExternalEditor)
+}
+
+func TestEditor_ConsolePasteRunsNoCommands(t *testing.T) {
+	for _, paste := range []string{"- Thu 5\r- Chi 3", "1. Thu 5\r2. Chi 3", "\r“Trích”\rHết"} {
+		s := kit.OnWindowsConsole(t, kit.AtReport())
+		s.WantNoEvents(func() { kit.SendBurst(s, paste) })
+		s.Press("esc")
+		kit.WantEntries(s, kit.ReportItem, strings.Split(strings.TrimSpace(paste), "\r")...)
+	}
+}
+
+func TestEditor_FailedAutosaveDoesNotInterruptTyping(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Restart(s.ManualTimers)
+	s.Type("Một ")
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
+	s.Wait(60)
+	s.HoldCommands()
+	s.FireTimers()
+	s.Type("hai ")
+	s.ReleaseCommands()
+	s.WantText(text.SaveFailed)
+	s.Type("ba")
+	s.Backend.Fail()
+	s.Press("esc")
+	kit.WantEntries(s, kit.ReportItem, "Một hai ba")
+}
+
+func TestEditor_UnsavedTextAllowsQuittingButNotLeaving(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Backend.Fail(story.Failure{Err: story.ErrDisk}, story.Failure{Err: story.ErrDisk})
+	s.Press("Không được mất", "f7", "enter", "ctrl+q")
+	s.WantText(text.QuitQuestion)
+	s.Want(story.Truncate(text.TextNotRecorded[lang.Vietnamese], 30))
+	s.Press("esc")
+	s.Backend.Fail()
+	s.Find(text.HomeName[lang.Vietnamese])
+	kit.WantEntries(s, kit.ReportItem, "Không được mất")
+}
+
+func TestEditor_CursorStaysInOwnVersionAfterConflict(t *testing.T) {
+	t.Parallel()
+	machines := kit.StartMachines(t, kit.AtReport(), "a", "b")
+	a, b := machines[0], machines[1]
+	a.Press("Chung", "esc")
+	b.Want("Chung")
+	b.Press("space", " của B")
+	a.Press("space", " của A", "esc")
+	b.Wait(60)
+	b.Press(" gõ tiếp", "esc")
+	kit.WantEntries(b.Story, kit.ReportItem, "Chung của A", "Chung của B gõ tiếp")
+}
+
+func TestEditor_AddsActionUnderItemWithCursor(t *testing.T) {
+	t.Parallel()
+	for _, events := range [][]meeting.Body{kit.AtReport(), append(kit.AtReport(), meeting.Closed{Draft: true})} {
+		s := story.Open(t, events)
+		s.Press("1", "end", "up", "Trước", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Sau", "esc")
+		kit.WantEntries(s, meeting.ItemSection(story.ItemID(4)), "Trước", "[action]", "Sau")
+	}
+}
+
+func TestEditor_KeepsDraftOfAnotherRecord(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("Một", "esc", "Chưa ghi")
+	s.Backend.Records[story.MeetingID] = s.Backend.Records[story.MeetingID][:len(kit.AtReport())]
+	for range 2 {
+		s.Restart()
+		s.Want(text.RefusedTextTitle[lang.Vietnamese], "Chưa ghi")
+	}
+	s.Press("enter")
+	s.Restart()
+	s.WantNot("Chưa ghi")
+}
+
+func TestEditor_RoomDoesNotSeeRecoveredText(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport()).Press("Bí mật")
+	s.Restart()
+	s.Resize(160, 33)
+	s.Press("f9").Want("khôi phục")
+	s.WantNot("Bí mật")
+}
+
+func TestEditor_AddsAnnexesInOrder(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport()).Press("space")
+	for _, title := range []string{"Một", "Hai"} {
+		s.Find(text.AnnexAdd[lang.Vietnamese])
+		s.Press("f1", "esc", title)
+	}
+	s.Press("esc")
+	kit.WantEntries(s, meeting.AnnexSection, "Một", "Hai")
+}
+
+func TestEditor_ContinuesRunningItemAfterKill(t *testing.T) {
+	t.Parallel()
+	for _, screen := range []string{"1", "7"} {
+		s := story.Open(t, kit.AtReport()).Press(screen, "Đang g")
+		s.Restart()
+		s.Press("ctrl+n", "õ dở", "esc")
+		kit.WantEntries(s, kit.ReportItem, "Đang gõ dở")
+	}
+}
+
+func TestEditor_WrittenDiscussionAsksForNoSpeaker(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport()).Press("Báo cáo", "f4")
+	s.WantText(text.DueSpeaker)
+	s.Type("Thảo luận")
+	s.WantNot(text.DueSpeaker[lang.Vietnamese])
+	s.Press("f4")
+	s.Assert(s.M().RunningItem().ID == story.ItemID(4), "the next item has not begun")
+}
+
+func TestEditor_QuickNextStepCountsAfterTyping(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5)).Press("Một", "f4")
+	s.Type("Hai")
+	s.Program.Press("f4")
+	s.WantNoEvents(func() { s.Program.Press("f4") })
+	s.Press("Ba", "esc")
+	kit.WantEntries(s, meeting.ItemSection(story.ItemID(3)), "Ba")
+}
+
+func TestEditor_ContinuesListWithoutRecordingBareMarker(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("space", "1. Một", "enter", "f1", "esc")
+	kit.WantEntries(s, kit.ReportItem, "1. Một")
+	s.Press("Hai", "enter")
+	s.Paste("Ba\n- Bốn")
+	s.Press("enter")
+	s.Restart()
+	kit.WantEntries(s, kit.ReportItem, "1. Một", "2. Hai", "Ba", "- Bốn")
+}
+
+func TestEditor_EnterLeavesTextOfAction(t *testing.T) {
+	t.Parallel()
+	for want, keys := range map[string][]string{
+		"Gửi":       {"Gửi", "enter"},
+		"Gửi:\n- A": {"Gửi:", "enter", "- A", "tab"},
+		"A\nB\nC":   {"A", "ctrl+j", "B", "enter", "C", "tab"},
+	} {
+		s := story.Open(t, kit.AtReport()).Press("space", "ctrl+d").Press(keys...).Press("Thanh tra Bộ", "ctrl+s")
+		got := s.M().Directives[0]
+		s.Assert(got.Text == want && got.Owner == "Thanh tra Bộ", "the action is %+v", got)
+	}
+}
+
+func TestEditor_SelectionSurvivesLeavingUnsavedEntry(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Type("Một")
+	carryMotion(s, "Lập quỹ")
+	s.Press("Hai", "shift+pgup", "delete", "esc")
+	kit.WantEntries(s, kit.ReportItem, "[vote]")
+}

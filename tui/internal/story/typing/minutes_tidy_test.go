@@ -1,0 +1,165 @@
+package typing_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// untidyConference returns a conference with concise minutes, in which a speech
+// and two directions lack capitals or full stops. Its report is running.
+func untidyConference() []meeting.Body {
+	direction := func(id meeting.ID, words string) meeting.Body {
+		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: "Lãnh đạo Bộ", Text: words}}
+	}
+	return append(kit.AtReport(), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes},
+		meeting.ItemBegun{Item: story.ItemID(3)},
+		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Bà Mai"}},
+		meeting.SpeechBegun{Speech: "s1"},
+		meeting.SpeechNoted{Speech: "s1", Note: "đề nghị bình xét cùng đợt cuối năm", Markup: true},
+		meeting.SpeechEnded{Speech: "s1"},
+		meeting.ItemBegun{Item: story.ItemID(5)},
+		direction("d1", "Tiếp tục nâng cao nhận thức về thi đua"), direction("d2", "đổi mới nội dung thi đua"),
+		meeting.ItemBegun{Item: story.ItemID(2)})
+}
+
+// minutesWords returns the lines of the recorded minutes, without pressing a key.
+func minutesWords(s *story.Story) string {
+	var lines []string
+	for _, section := range paper.MinutesSections(s.M()) {
+		for _, e := range section.Entries {
+			if len(e.Lines) == 0 {
+				e.Lines = e.GeneratedLines
+			}
+			lines = append(lines, e.Lines...)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// wantWords fails the test unless minutesWords contains every text.
+func wantWords(s *story.Story, texts ...string) {
+	s.T.Helper()
+	for _, want := range texts {
+		s.Assert(strings.Contains(minutesWords(s), want), "no %q in:\n%s", want, minutesWords(s))
+	}
+}
+
+// typeUntidyReport types a report in which the editor offers a bullet for a
+// line that is meant as a heading.
+func typeUntidyReport(s *story.Story) {
+	s.Press("1", "space")
+	for _, line := range []string{
+		"Kết quả đạt được:", "- Hoàn thành 100% nhiệm vụ trọng tâm", "có 24 sáng kiến", "Tồn tại:",
+	} {
+		s.Type(line)
+		s.Press("enter")
+	}
+	s.Type("Phong trào chưa đồng đều giữa các đơn vị")
+}
+
+func TestTidy_ShowsChangesAndUndoesThemAtOnce(t *testing.T) {
+	t.Parallel()
+	for name, leave := range map[string][]string{"editing": {"right"}, "agenda": {"esc"}, "elsewhere": {"esc", "2"}} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := story.Open(t, untidyConference())
+			typeUntidyReport(s)
+			s.Press(leave...).Press("f2", "soat chu hoa", "enter")
+			before := minutesWords(s)
+			s.Want("Có 7 dòng", "Trước: - có 24 sáng kiến", "Sau: - Có 24 sáng kiến.")
+			s.WantNoEvents(func() { s.Press("esc") })
+
+			s.Press("f2", "soat chu hoa", "enter", "enter")
+			wantWords(s, "Có 24 sáng kiến.", "giữa các đơn vị.", "phát biểu: Đề nghị bình xét cùng đợt cuối năm.",
+				"nhận thức về thi đua.", "Đổi mới nội dung thi đua.")
+			s.Assert(strings.Contains(s.ItemText(1), "\nTồn tại:\n- Phong"), "no lead-in in %q", s.ItemText(1))
+			entries := paper.MinutesSections(s.M())
+			left := paper.ProposeTidying(s.M(), entries)
+			s.Assert(left == nil, "this is left to tidy: %q", left)
+			s.Assert(paper.EntriesWithWarnings(entries) == nil, "tidying caused a warning")
+
+			s.Press("ctrl+z", "esc")
+			s.Assert(minutesWords(s) == before, "after undo:\n%s\nwant:\n%s", minutesWords(s), before)
+		})
+	}
+}
+
+func TestTidy_IsMentionedOnlyIfNeeded(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, untidyConference())
+	s.Press("f8").WantNot("soát") // the room may read this question
+	s.Press("enter", "f8").Want("có thể nhấn F7 để soát chữ hoa", "(3")
+	s.Press("esc", "f7", "soat chu hoa", "enter", "enter")
+	wantWords(s, "Đổi mới nội dung thi đua.")
+	s.Press("f7").WantNot("Soát chữ hoa")
+	s.Press("esc", "f8").WantNot("soát chữ hoa")
+	s.Press("esc", "f2", "soat chu hoa", "enter")
+	s.WantText(text.TidyNothing)
+}
+
+func TestTidy_ReachesVietnameseListInLowerCase(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(kit.AtReport(), kit.ConciseStyle)).Press("1", "space")
+	s.Press("Tồn tại:", "enter", "- phong trào chưa đều", "enter", "thiếu điển hình", "esc")
+	s.Press("f2", "soat chu hoa", "enter", "enter")
+	wantWords(s, "- Phong trào chưa đều.\n- Thiếu điển hình.")
+}
+
+func TestTidy_MirroredShowsMarkerButNoWords(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, untidyConference())
+	typeUntidyReport(s)
+	s.WantStrip("› - …")
+	s.Press("enter", "enter")
+	s.Type("A. Bình")
+	s.Assert(!strings.Contains(s.Strip(), "› -") && !strings.Contains(s.Strip(), "A."), "a marker in %s", s.Strip())
+	s.Press("f2", "soat chu hoa", "enter")
+	s.Want("dòng sẽ được sửa")
+	s.WantNot("sáng kiến")
+	s.Press("f9").Want("Sau: - Có 24 sáng kiến.")
+}
+
+func TestPresenter_GoesAboveTextOnceConfirmed(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, kit.ReportByHead())
+	s.Press("1", "space")
+	s.Type("Kết quả tốt.")
+	s.Press("f4")
+	s.WantStrip("Người trình bày", "Nguyễn Văn Giáp")
+	s.Press("f4")
+	s.Type(" Còn hạn chế.")
+	s.Press("f4")
+	want := "Ông Nguyễn Văn Giáp, Vụ trưởng, Trưởng Cụm, trình bày báo cáo.\nKết quả tốt. Còn hạn chế."
+	s.Assert(s.ItemText(1) == want, "the report reads %q", s.ItemText(1))
+	s.Assert(s.M().RunningItem().ID == story.ItemID(3), "F4 did not move on")
+	wantWords(s, "Ông Nguyễn Văn Giáp, Vụ trưởng, Trưởng Cụm.")
+}
+
+func TestPresenter_UndoRemovesOnlyTheSentence(t *testing.T) {
+	t.Parallel()
+	for typed, keys := range map[string][]string{"": nil, "Kết quả tốt.": {"1", "space", "Kết quả tốt."}} {
+		s := story.Open(t, kit.ReportByHead()).Press(keys...)
+		s.Press("f4", "f4")
+		named := s.ItemText(1)
+		s.Assert(strings.Contains(named, meeting.PresentsVerb), "the report reads %q", named)
+		s.Press("ctrl+z", "esc")
+		s.Assert(s.ItemText(1) == typed, "after undo, the report reads %q", s.ItemText(1))
+		s.Assert(s.M().RunningItem().ID == story.ItemID(2), "the start of the item was undone")
+		s.Press("space", "ctrl+y", "esc")
+		s.Assert(s.ItemText(1) == named, "after redo, the report reads %q", s.ItemText(1))
+	}
+}
+
+func TestPresenter_EscSkipsForGood(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.ReportByHead())
+	s.WantNoEvents(func() { s.Press("f4", "esc") })
+	s.Press("f4")
+	s.Assert(s.M().RunningItem().ID == story.ItemID(3) && s.ItemText(1) == "", "the step was not skipped")
+}

@@ -1,0 +1,45 @@
+package typing_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestEditor_UndoesCommandThenTypingThenEvent(t *testing.T) {
+	t.Parallel()
+	for name, command := range map[string]func(*story.Story){
+		"postpone": func(s *story.Story) { s.Find("postpone"); s.Press("ctrl+s") },
+		"tidy":     func(s *story.Story) { s.Find("soat chu hoa"); s.Press("enter") },
+		"recap":    func(s *story.Story) { s.Find("recap"); s.Press(text.RecapAsList[lang.Vietnamese], "enter") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := story.Open(t, story.WithSetup(untidyConference(), func(s *meeting.Setup) {
+				s.Titles = []meeting.NewTitle{
+					{ID: "deputy", Name: "Cụm phó", Office: meeting.DeputyOffice, Rule: meeting.MotionRule()},
+				}
+			}))
+			s.Press("1", "space", "Tốt", "esc")
+			before := minutesWords(s)
+			s.Press("space")
+			command(s)
+			after := minutesWords(s)
+			s.Assert(after != before, "the command changed nothing")
+
+			s.Press("ctrl+z", "esc")
+			s.Assert(minutesWords(s) == before, "after undo:\n%s\nwant:\n%s", minutesWords(s), before)
+			s.Press("space", "ctrl+y", "esc")
+			s.Assert(minutesWords(s) == after, "after redo:\n%s\nwant:\n%s", minutesWords(s), after)
+			s.Press("space", "ctrl+z", "ctrl+z", "esc")
+			s.Assert(!strings.Contains(minutesWords(s), "Tốt"), "the typing was not undone")
+			s.Assert(s.M().RunningItem().ID == story.ItemID(2), "the start of the item was undone too soon")
+			s.Press("ctrl+z")
+			s.Assert(s.M().RunningItem().ID != story.ItemID(2), "the start of the item was not undone")
+		})
+	}
+}

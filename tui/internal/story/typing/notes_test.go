@@ -1,0 +1,121 @@
+package typing_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+const sentence = "Zqx costs 3 times more - too much."
+
+// duringSpeech returns a meeting in which a member is speaking.
+func duringSpeech() []meeting.Body {
+	speech := meeting.NewSpeech{ID: "s1", Unit: story.MemberID(1), Speaker: "Văn phòng Bộ", Seconds: 300}
+	return append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(3)},
+		meeting.SpeechQueued{NewSpeech: speech}, meeting.SpeechBegun{Speech: "s1"})
+}
+
+// typeUnseen types the sentence, and fails if the screen then shows it.
+func typeUnseen(s *story.Story) {
+	s.T.Helper()
+	for _, letter := range sentence {
+		s.Type(string(letter))
+		s.Assert(!kit.HasMarker(s.Screen()), "the room can read the sentence")
+	}
+}
+
+func TestTyping_DuringSpeechIsNoteOnIt(t *testing.T) {
+	t.Parallel()
+	for _, keys := range []string{"3", "3 space", "5", "6", "3 f5 Mua f5 f4"} {
+		s := story.OpenMirrored(t, duringSpeech()).Press(strings.Fields(keys)...)
+		typeUnseen(s)
+		s.Press("esc", "Ý hai.", "esc").Paste("Ý ba.")
+		s.Press("esc")
+		speeches := s.M().Speeches
+		s.Assert(len(speeches) == 1 && speeches[0].Note == sentence+"\nÝ hai.\nÝ ba.",
+			"after %q, the note is %q", keys, speeches[0].Note)
+	}
+}
+
+func TestTyping_DuringSpeechLeavesNamesWithinReach(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, duringSpeech()).Press("3")
+	s.WantText(text.SpeechNoteHint)
+	s.Press("+", "thanh tra", "enter", "f4", "2", "cong nghe", "enter", "space", "enter")
+	m := s.M()
+	s.Assert(len(m.Speeches) == 2 && m.Present() == 4 && m.Speeches[0].Note == "", "a name became a note")
+}
+
+func TestTyping_AfterMotionGoesIntoMinutes(t *testing.T) {
+	t.Parallel()
+	for _, keys := range []string{"f5 Mua f5 f4", "f5 Mua f4 esc", "f5 Mua f4 5 enter enter enter enter"} {
+		s := story.OpenMirrored(t, append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(3)}))
+		s.Press(strings.Fields(keys)...)
+		typeUnseen(s)
+		s.Press("esc")
+		s.Assert(s.ItemText(2) == sentence, "after %q, the minutes have %q", keys, s.ItemText(2))
+	}
+}
+
+func TestTyping_DuringRollCallRecordsNoAnswer(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, kit.OpenMotionBy(meeting.RollCallVote)).Press("5", "end", "enter", "+")
+	typeUnseen(s)
+	s.Press("esc", "-")
+	r := s.M().Rounds[0]
+	for i, want := range []bool{true, true, false} {
+		s.Assert(r.Answered(story.MemberID(i+1), 0) == want, "member %d has answered: %t", i+1, !want)
+	}
+	s.Assert(len(s.M().Find("Zqx")) > 0, "the sentence is not in the minutes")
+}
+
+func TestTyping_InPickerIsHiddenAndSurvivesEsc(t *testing.T) {
+	t.Parallel()
+	for _, screen := range strings.Fields("2 3 4 5 6 8") {
+		s := story.OpenMirrored(t, append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(3)})).Press(screen)
+		typeUnseen(s)
+		s.Press("esc").WantText(text.PickLeave)
+		s.Press("ctrl+n")
+		s.Assert(!kit.HasMarker(s.Screen()), "the room can read the note")
+		s.Press("esc")
+		s.Assert(s.ItemText(2) == sentence, "from screen %s, the minutes have %q", screen, s.ItemText(2))
+	}
+}
+
+func TestTyping_InPickerIsDiscardedOnlyOnPurpose(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(5))
+	s.WantNoEvents(func() { s.Press("2", sentence, "esc", "esc") })
+	s.Assert(s.App.Controls().Dialog() == nil, "a second Esc does not close the picker")
+	s.Press("zqx", "esc")
+	s.Assert(s.App.Controls().Dialog() == nil, "a mistyped name needs a second Esc")
+}
+
+func TestTyping_SpeechNoteIsSavedBeforeMotionOrCommand(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, duringSpeech()).Press("3", "Ý một.", "f5", "Mua ghế", "f5", "f4")
+	s.Press("Ý hai.", "f2").Want(text.Capitalise(text.PaletteName[lang.Vietnamese]))
+	m := s.M()
+	s.Assert(m.Speeches[0].Note == "Ý một.\nÝ hai.", "the note is %q", m.Speeches[0].Note)
+	s.Assert(len(m.Rounds) == 1 && m.Rounds[0].Subject == "Mua ghế", "F5 did not open the form for a motion")
+}
+
+func TestTyping_GoesToRunningItemAfterRedo(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(story.Begun(5, 5), kit.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)}))
+	s.Press("1", "ctrl+z", "ctrl+y", sentence, "esc")
+	s.Assert(s.ItemText(1) == sentence, "the running item reads %q", s.ItemText(1))
+}
+
+func TestPalette_WritesUnderRunningItemFromOtherScreen(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(story.Begun(5, 5), kit.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)}))
+	s.Press("1", "home", "2").Find(text.ItemNote[lang.Vietnamese])
+	s.Press(sentence, "esc")
+	s.Assert(s.ItemText(1) == sentence, "the running item reads %q", s.ItemText(1))
+}

@@ -1,0 +1,133 @@
+package typing_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+)
+
+// openPane opens the editor of a committee with two open actions and two of its five
+// members present, in a window of the given size.
+func openPane(t *testing.T, width, height int) *story.Story {
+	t.Helper()
+	carried := kit.CarriedActions("book the hall", "renew the insurance")
+	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
+	s.Resize(width, height)
+	return s.Press("1", "ctrl+n")
+}
+
+func TestPane_ListsAgendaActionsAndPeopleInWideWindow(t *testing.T) {
+	s := openPane(t, 160, 45)
+	s.Want("AGENDA", "ACTIONS · 2 OPEN", "[ ] Priya Nair: book the hall", "PEOPLE · 2 OF 5 PRESENT",
+		"[✓] Ruth Pemberton", "[ ] Joan Whitby")
+	s.Resize(80, 24)
+	s.WantNot("book the hall")
+}
+
+func TestPane_TicksAndJumpsAtAnyWidth(t *testing.T) {
+	for _, size := range [][2]int{{160, 45}, {110, 24}, {80, 24}} {
+		s := openPane(t, size[0], size[1])
+		s.Press("ctrl+r", "tab", "down", "space")
+		s.Want("▸ [✓] Priya Nair: renew", "ACTIONS · 1 OPEN")
+		s.Assert(!s.M().Directives[0].Done && s.M().Directives[1].Done, "the wrong action is done")
+		s.Press("ctrl+z")
+		s.Want("ACTIONS · 2 OPEN")
+
+		s.Press("end", "space", "up", "-")
+		units := s.M().Units
+		s.Assert(units[4].Status == meeting.Present && units[3].Status == meeting.Excused, "the marks are missing")
+
+		s.Press("home", "down", "down", "enter")
+		s.Type("The roof leaks.")
+		s.Press("esc")
+		s.Assert(s.ItemText(2) == "The roof leaks.", "the third item has %q", s.ItemText(2))
+	}
+}
+
+func TestPane_SendsTypedTextToMinutes(t *testing.T) {
+	s := openPane(t, 160, 45)
+	s.Press("ctrl+r", "down")
+	s.Type("No report - again")
+	s.Press("esc")
+	s.Assert(s.ItemText(1) == "No report - again", "the second item has %q", s.ItemText(1))
+}
+
+func TestPane_KeepsSelectedRowOfLongListVisible(t *testing.T) {
+	var texts []string
+	for i := range 60 {
+		texts = append(texts, fmt.Sprintf("task %d.", i))
+	}
+	s := story.OpenIn(t, lang.English, append(story.Committee(2), kit.CarriedActions(texts...)))
+	s.Resize(120, 24)
+	s.Press("1", "ctrl+n", "ctrl+r", "tab")
+	for _, words := range texts {
+		s.Want("▸ [ ] Priya Nair: "+words, "AGENDA", "PEOPLE")
+		s.WantNot("PgDn")
+		s.Press("down")
+	}
+}
+
+func TestPane_ShowsRoomNothingConfidentialOrPrivate(t *testing.T) {
+	events := append(kit.AfterClosedSession(), kit.CarriedActions("mua ghế"))
+	s := story.OpenMirrored(t, events)
+	s.Resize(160, 45)
+	s.Press("1", "ctrl+n", "f9")
+	s.Press("ctrl+r", "ctrl+r") // the first lifts the notice that hides the console
+	s.Want("▸ 5. Bế mạc")
+	s.Press("home")
+	for range 20 {
+		for _, line := range strings.Split(s.Screen(), "\n") {
+			const paneColumn = 88
+			pane := ansi.TruncateLeft(line, paneColumn, "")
+			s.Assert(!kit.HasMarker(pane), "the pane shows %q", pane)
+		}
+		s.Press("down")
+	}
+	s.Press("shift+tab")
+	s.Want("▸ [ ] Priya Nair: mua ghế")
+	s.Press("f9")
+	s.WantStrip("Priya Nair")
+	s.WantNot("mua ghế")
+}
+
+func TestNextStep_StopsAtOpenActions(t *testing.T) {
+	review := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "r", Name: "Matters arising", Part: meeting.FollowUp}}
+	events := append(story.Committee(5), kit.CarriedActions("book the hall"), review, meeting.ItemBegun{Item: "r"})
+	for _, keys := range [][]string{{"1"}, {"1", "ctrl+n"}} {
+		s := story.OpenIn(t, lang.English, events).Press(keys...)
+		s.Want("Review 1 open action")
+		s.Press("f4")
+		s.WantNot("Review 1")
+		s.Press("space")
+		s.Assert(s.M().Directives[0].Done, "after %v, the action is still open", keys)
+	}
+}
+
+func TestNextStep_OffersUnreviewedActionsBeforeClosing(t *testing.T) {
+	events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
+		s.Items, s.Titles, s.Info.Pledge = s.Items[:1], nil, ""
+	})
+	s := story.OpenIn(t, lang.English, append(events, kit.CarriedActions("book the hall")))
+	s.Want("Review 1 open action")
+}
+
+func TestPane_WrapsLongRows(t *testing.T) {
+	carried := kit.CarriedActions("ask three builders to quote for the pavilion")
+	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
+	s.Resize(120, 33)
+	s.Press("1", "ctrl+n").Want("[ ] Priya Nair: ask three builders", "to quote for the pavilion")
+}
+
+func TestPane_ShowsLongRowInFullIfThereIsSpace(t *testing.T) {
+	carried := kit.CarriedActions(strings.Repeat("ask the roofer for a quote and ", 5) + "report by Michaelmas")
+	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
+	s.Resize(120, 45)
+	s.Press("1", "ctrl+n").Want("ACTIONS · 1 OPEN", "Michaelmas")
+}

@@ -1,0 +1,158 @@
+package typing_test
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+var underlinedPattern = regexp.MustCompile("\x1b\\[4m(.*?)\x1b\\[24m")
+
+// underlinedWords returns the underlined words on the screen.
+func underlinedWords(s *story.Story) (words []string) {
+	for _, match := range underlinedPattern.FindAllStringSubmatch(s.View().Content, -1) {
+		words = append(words, ansi.Strip(match[1]))
+	}
+	return words
+}
+
+func wantUnderlined(s *story.Story, want string) {
+	s.T.Helper()
+	got := strings.Join(underlinedWords(s), " ")
+	s.Assert(got == want, "the underlined words are %q, want %q", got, want)
+}
+
+// withWords returns an option that provides *words as the English word list.
+func withWords(words *string) func(*tui.Options) {
+	return func(o *tui.Options) {
+		o.WordList = func(l meeting.Language) (string, string) { return *words, "/lists/" + string(l) }
+	}
+}
+
+func TestSpelling_UnderlinesFinishedWordsAndChangesNothing(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("Ông Ksor nói về ngiệp")
+	wantUnderlined(s, "")
+	s.Press(" vụ cuả 5 kg.")
+	wantUnderlined(s, "ngiệp cuả")
+	s.Assert(strings.Contains(s.KeyHints(), "Shift+F7"), "the footer is %q", s.KeyHints())
+	s.Press("enter", "// ghi chuj riêng", "enter")
+	wantUnderlined(s, "ngiệp cuả")
+	s.Press("esc")
+	kit.WantEntries(s, kit.ReportItem, "Ông Ksor nói về ngiệp vụ cuả 5 kg.")
+}
+
+func TestSpelling_CorrectsTheLatestSlipAndKeepsTheCursor(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("Về ngiệp vụ và hoatj động", "shift+f7")
+	s.Want("“hoatj”", "và [hoatj] động")
+	s.Press("enter").Want("“ngiệp” (2/2)")
+	s.Press("enter", " chung", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Về nghiệp vụ và hoạt động chung")
+	s.Press("space", " ngiệp", "shift+f7", "enter", "ctrl+z", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Về nghiệp vụ và hoạt động chung ngiệp")
+}
+
+func TestSpelling_SkipsAndGoesToAWord(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("Về ngiệp vụ và hoatj động", "shift+f7", "bo qua", "enter").Want("“ngiệp” (2/2)")
+	s.Press("tu sua", "enter", "ctrl+w", "công", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Về công vụ và hoatj động")
+}
+
+func TestSpelling_GoesOnUntilTheCountEnds(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("Mua laptop, gế, wifi và ngiệp vụ", "shift+f7").Want("“ngiệp” (1/4)")
+	s.Press("enter").Want("“laptop” (2/4)")
+	s.Press("bo qua", "enter").Want("“gế” (3/4)")
+	s.Press("enter").Want("“wifi” (4/4)")
+	s.Press("them vao", "enter").WantText(text.SpellingRemain, 1)
+	s.Press(" chung", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Mua laptop, ghế, wifi và nghiệp vụ chung")
+}
+
+func TestSpelling_RemembersAddedWordsUntilRemoved(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("Mua laptop mới", "shift+f7", "them vao", "enter")
+	wantUnderlined(s, "")
+	s.Restart()
+	s.Press("shift+f7").WantText(text.SpellingNothing)
+	s.Press("f2", "xoa tu da them", "enter", "enter")
+	s.Restart()
+	s.Press("shift+f7").Want("“laptop”")
+}
+
+func TestSpelling_ExportCountsWithoutBlocking(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(kit.AtReport(), meeting.DecisionMade{ID: "d", Text: "Mua **thêm** gế"}))
+	s.Press("Về ngiệp vụ", "esc", "f7").WantText(text.SpellingOption, 3) // the conclusions repeat the decision
+	s.Press("enter").WantText(text.Exported)
+	s.Press("esc", "6", "f7", "soat loi go", "enter", "enter", "enter")
+	s.WantMinutes("Về nghiệp vụ")
+	s.Assert(s.M().Decisions[0].Text == "Mua **thêm** ghế", "the decision is %q", s.M().Decisions[0].Text)
+	s.Press("f7").WantNot("từ lạ)")
+}
+
+func TestSpelling_HidesTheWordFromTheRoom(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport())
+	s.Press("Về ngiệp vụ", "f9", "shift+f7").WantNot("ngiệp", "nghiệp")
+}
+
+func TestSpelling_EnglishNeedsAListAndDoesNotWaitForIt(t *testing.T) {
+	t.Parallel()
+	words := ""
+	s := story.OpenIn(t, lang.English, story.InEnglish(t, kit.AtReport()), withWords(&words))
+	s.Press("We recieved it.", "shift+f7").Want("No English word list", "/lists/en-GB")
+	s.Press("esc")
+	wantUnderlined(s, "")
+
+	words = "received it"
+	s.HoldCommands()
+	s.Press("shift+f7")
+	s.AllowNewCommands()
+	s.Press(" Thanks").Want("We recieved it. Thanks")
+	s.ReleaseCommands()
+	s.Want("Unknown word: “recieved”")
+	s.Press("enter").WantMinutes("We received it. Thanks")
+
+	s.Restart(withWords(&words))
+	s.Press("We sentt it.")
+	s.Assert(slices.Contains(underlinedWords(s), "sentt"), "the list is not read at the start")
+}
+
+func TestSpelling_RightClickOffersCorrectionsAndElsewherePastes(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, kit.AtReport(), func(o *tui.Options) {
+		o.Clipboard = func() (string, error) { return " chung", nil }
+	})
+	rightClick := func(word string) {
+		at := kit.PointerAt(s, word)
+		at.Button = tea.MouseRight
+		s.Wait(1)
+		s.Send(tea.MouseClickMsg(at))
+	}
+	s.Press("Về ngiệp vụ và hoatj động")
+	rightClick("ngiệp")
+	s.Want("“ngiệp” (1/2)")
+	s.Press("enter", "esc")
+	rightClick("vụ và")
+	s.Press("esc")
+	kit.WantEntries(s, kit.ReportItem, "Về nghiệp vụ và hoatj động chung")
+}

@@ -1,0 +1,163 @@
+package typing_test
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+
+	"thuky/data/export"
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+)
+
+// pdfText returns the text that pdftotext reads from the PDF of d, without joiners
+// and white space, because a line may break within a word. It returns false if
+// pdftotext is not installed.
+func pdfText(t *testing.T, d paper.Document) (string, bool) {
+	t.Helper()
+	if _, err := exec.LookPath("pdftotext"); err != nil {
+		t.Log("PDF not read: pdftotext is not on the PATH (Debian: poppler-utils)")
+		return "", false
+	}
+	d.Unpaged = true // a page number could interrupt the text
+	var file bytes.Buffer
+	if err := export.PDF(&file, d); err != nil {
+		t.Fatal(err)
+	}
+	command := exec.CommandContext(t.Context(), "pdftotext", "-raw", "-", "-")
+	command.Stdin = &file
+	text, err := command.Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.NewReplacer(" ", "", "\u200c", "", "\u200d", "").Replace(kit.Normalise(string(text))), true
+}
+
+// pdfSpelling returns a replacer that converts text to its form in pdfText. A
+// character becomes a placeholder only if the warning for d names it. A
+// non-breaking hyphen is printed as a hyphen. Joiners have no glyph.
+func pdfSpelling(d paper.Document) *strings.Replacer {
+	pairs := []string{" ", "", "\u2011", "-", "\u200c", "", "\u200d", ""}
+	if warning, ok := errors.AsType[*export.GlyphError](export.CheckGlyphs(d)); ok {
+		for _, r := range warning.Chars() {
+			pairs = append(pairs, string(r), export.Placeholder)
+		}
+	}
+	return strings.NewReplacer(pairs...)
+}
+
+// capitalisedParts returns the parts of d that may be set in capitals: the
+// letterhead, the title, the headings, the offices above the signatures,
+// ballot papers, and the issuer above the certificate of an extract.
+func capitalisedParts(d paper.Document) string {
+	parts := fmt.Sprintln(d.Letterhead.Superior, d.Letterhead.Agency, d.Heading, d.Subject)
+	for _, s := range d.Signatures {
+		parts += fmt.Sprintln(s.Authority, s.Office)
+	}
+	for _, block := range d.Body {
+		switch block := block.(type) {
+		case paper.Heading:
+			parts += fmt.Sprintln(block.Text)
+		case paper.Sheet: // ballot papers, each with a letterhead and a title
+			parts += fmt.Sprintln(block)
+		case paper.Paragraph:
+			if block.Center && strings.HasPrefix(d.File, "trich-bien-ban") {
+				parts += fmt.Sprintln(block)
+			}
+		}
+	}
+	return parts
+}
+
+// printedPattern returns a pattern for the ways in which a document may print
+// typed, after spell has converted it for the format. Only these things may change:
+//
+//   - The first letter may change case, to start or continue a sentence. A word
+//     such as iPhone, which has a later capital, may not.
+//   - One final full stop, comma, semicolon or colon may be dropped, so that
+//     the text fits in a sentence or a table. Three dots, ? and ! may not.
+//   - The document's own punctuation may follow.
+func printedPattern(typed string, spell func(string) string) *regexp.Regexp {
+	if !strings.HasSuffix(typed, "..") && strings.ContainsAny(typed[len(typed)-1:], ".,;:") {
+		typed = typed[:len(typed)-1]
+	}
+	spelt := spell(typed)
+	pattern := regexp.QuoteMeta(spelt)
+	if word := ordinaryWord.FindStringSubmatchIndex(typed); word != nil {
+		at := word[2]
+		pattern = regexp.QuoteMeta(spelt[:at]) + "(?i:" + spelt[at:at+1] + ")" + regexp.QuoteMeta(spelt[at+1:])
+	}
+	return regexp.MustCompile(pattern)
+}
+
+var (
+	ordinaryWord    = regexp.MustCompile(`^[[:punct:]]*([A-Za-z])\p{Ll}*[[:punct:]]* `)
+	doubledFullStop = regexp.MustCompile(`(?:End|END)\.\.(?:[^.]|$)`)
+)
+
+// checkDocuments checks that every mention of marker in the documents of m is
+// the whole of want, as printedPattern defines it, or is want in capitals in
+// one of the capitalisedParts. PDFs are slow to write and read, so without -long
+// it checks a random sample of them.
+func checkDocuments(t *testing.T, m *meeting.Meeting, field, want string, random *rand.Rand) {
+	t.Helper()
+	upperMarker := strings.ToUpper(marker)
+	for _, kind := range paper.Kinds() {
+		for _, d := range kind.Build(m) {
+			content := fmt.Sprint(d.Letterhead, d.Heading, d.Subject, d.Notice, d.Body, d.Signatures, d.Receivers,
+				d.Annexes)
+			if !strings.Contains(strings.ToUpper(content), upperMarker) {
+				continue
+			}
+			if strings.Count(content, upperMarker) != strings.Count(capitalisedParts(d), upperMarker) {
+				at := strings.LastIndex(content, upperMarker)
+				t.Errorf("%s: %s has capitals outside a heading: %s", field, d.File, content[max(0, at-60):at+6])
+			}
+			for format, text := range kit.RenderedText(t, d) {
+				checkPrinted(t, field+": "+d.File+"."+format, kit.Normalise(text), want, kit.Normalise)
+			}
+			if random.Uint64N(story.Repeats(30, 5)) > 0 {
+				continue
+			}
+			if text, ok := pdfText(t, d); ok {
+				checkPrinted(t, field+": "+d.File+".pdf", text, want, pdfSpelling(d).Replace)
+			}
+		}
+	}
+}
+
+// checkPrinted checks that the text of a file mentions marker, and only as part
+// of want. The function spell converts want for the file's format.
+func checkPrinted(t *testing.T, file, text, want string, spell func(string) string) {
+	t.Helper()
+	if markerIndex(text) < 0 {
+		t.Errorf("%s omits %q", file, want)
+		return
+	}
+	rest := printedPattern(want, spell).ReplaceAllString(text, "")
+	rest = printedPattern(strings.ToUpper(want), spell).ReplaceAllString(rest, "")
+	if at := markerIndex(rest); at >= 0 {
+		t.Errorf("%s changes %q: %q", file, want, rest[max(0, at-40):min(len(rest), at+120)])
+	}
+	if doubled := doubledFullStop.FindString(text); doubled != "" {
+		t.Errorf("%s doubles the full stop of %q: %q", file, want, doubled)
+	}
+}
+
+// markerIndex returns the index of the first marker in text, in any case, or -1
+// if there is none.
+func markerIndex(text string) int {
+	for i := range len(text) - len(marker) + 1 {
+		if strings.EqualFold(text[i:i+len(marker)], marker) {
+			return i
+		}
+	}
+	return -1
+}

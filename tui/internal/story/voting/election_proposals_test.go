@@ -1,0 +1,35 @@
+package voting_test
+
+import (
+	"slices"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+)
+
+func TestElection_ProposesLastMethod(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, withElections()).Press("4", "ctrl+o", "Auditor", "ctrl+s")
+	method := s.M().Titles[2].Rule.Method
+	s.Assert(method == meeting.ShowOfHands, "the new election is by %s", method)
+}
+
+func TestNominations_ShowWhenBallotPaperIsValid(t *testing.T) {
+	t.Parallel()
+	story.Open(t, story.Begun(5, 5)).Press("4").WantText(lang.Same("phiếu không đánh dấu vẫn hợp lệ"))
+}
+
+func TestElection_ReplacesMotionOfItsItem(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(withElections(), func(s *meeting.Setup) {
+		s.Items[1].Name, s.Items[1].Part = "Appointment of a convenor", meeting.Other
+	})
+	s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)},
+		meeting.Nominated{Title: "chair", NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
+		meeting.NominationsClosed{Title: "chair"},
+		meeting.ResultStated{ID: "r", Title: "chair", Winners: []meeting.ID{"n"}}))
+	putsMotion := func(d meeting.Due) bool { return d.Duty == meeting.PutMotion }
+	s.Assert(!slices.ContainsFunc(s.M().Dues(), putsMotion), "a motion is still due")
+}

@@ -1,0 +1,96 @@
+package voting_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// beforeScores returns a conference whose next item is the standard one that
+// adopts the report and the scores.
+func beforeScores(t *testing.T) []meeting.Body {
+	t.Helper()
+	items := kit.CreateMeeting(story.Open(t, nil), "Cụm thi đua số 2").Items
+	adoption := items[slices.IndexFunc(items, func(it *meeting.Item) bool { return it.Part == meeting.Scores })].NewItem
+	return append(story.WithSetup(kit.AtReport(), func(s *meeting.Setup) {
+		s.Items[2] = adoption
+		s.Officers = append(slices.Clone(s.Officers),
+			meeting.Officer{ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Office: "Chuyên viên"}})
+	}), kit.ConciseStyle)
+}
+
+// adoptAndClose carries the motion of the next item, and closes the meeting.
+func adoptAndClose(s *story.Story) *story.Story {
+	s.Press("f4", "f4").CountHands("5")
+	return s.Press("f8", "enter")
+}
+
+func TestMissingScores_AreNotAskedForOnceEntered(t *testing.T) {
+	t.Parallel()
+	s := adoptAndClose(story.Open(t, story.WithScores(beforeScores(t))))
+	s.WantText(text.DueMinutes)
+	s.WantMinutes("Thông qua báo cáo tổng kết và bảng điểm năm")
+}
+
+func TestMissingScores_PrintedTableBecomesAttachment(t *testing.T) {
+	t.Parallel()
+	s := adoptAndClose(story.Open(t, beforeScores(t)))
+	s.Press("f7").WantText(text.MissingScores)
+	s.Press("esc", "f4").WantNot("Nhập điểm") // the meeting has closed
+	s.Press("ban in", "enter").WantText(text.DueMinutes)
+	s.WantMinutes("Danh sách đại biểu; bảng điểm.")
+}
+
+func TestMissingScores_DroppedFromItemAndMotion(t *testing.T) {
+	t.Parallel()
+	s := adoptAndClose(story.Open(t, beforeScores(t)))
+	s.Press("f4", "khong xet", "enter").WantText(text.DueMinutes)
+	s.WantMinutes("“Thông qua báo cáo tổng kết năm")
+	s.Assert(!strings.Contains(s.MinutesText(), "bảng điểm"), "the minutes read:\n%s", s.MinutesText())
+}
+
+func TestMissingScores_EnterAloneRecordsNothing(t *testing.T) {
+	t.Parallel()
+	s := adoptAndClose(story.Open(t, beforeScores(t)))
+	s.WantNoEvents(func() { s.Press("f4", "enter").WantText(text.DueMinutes) })
+}
+
+func TestMissingScores_TableIsListedOnce(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(beforeScores(t), func(s *meeting.Setup) { s.Info.Attached = "bảng điểm" })
+	adoptAndClose(story.Open(t, story.WithScores(bodies))).WantMinutes("Danh sách đại biểu; bảng điểm.")
+}
+
+func TestMissingScores_OtherAttachmentsDoNotReplaceTable(t *testing.T) {
+	t.Parallel()
+	for _, attached := range []string{"Bảng điểm danh", "Quy chế chấm điểm"} {
+		bodies := story.WithSetup(beforeScores(t), func(s *meeting.Setup) { s.Info.Attached = attached })
+		adoptAndClose(story.Open(t, story.WithScores(slices.Clone(bodies)))).WantMinutes("bảng điểm; " + attached)
+		adoptAndClose(story.Open(t, bodies)).WantText(text.DueScores)
+	}
+}
+
+func TestMissingScores_NotDroppedIfWordsDescribeTable(t *testing.T) {
+	t.Parallel()
+	bodies := story.WithSetup(beforeScores(t), func(s *meeting.Setup) {
+		s.Items[2].Name = "Thông qua báo cáo và bảng điểm của các đơn vị"
+	})
+	s := adoptAndClose(story.Open(t, bodies)).Press("f4")
+	s.WantText(text.ScoresOnPaper)
+	s.WantNot("Không xét") // that would adopt the members' reports instead
+}
+
+func TestMissingScores_DroppedFromRepeatedMotion(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, beforeScores(t)).Press("f4", "f4")
+	s.CountHands("1 4")
+	s.Press("f5", s.M().Rounds[0].AsMoved, "ctrl+s").CountHands("5")
+	s.Press("f8", "enter", "f4", "khong xet", "enter")
+	s.Assert(len(s.M().Rounds) == 2, "%d votes were held", len(s.M().Rounds))
+	s.Assert(!strings.Contains(s.MinutesText(), "bảng điểm"), "the minutes read:\n%s", s.MinutesText())
+}

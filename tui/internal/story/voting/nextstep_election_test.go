@@ -1,0 +1,213 @@
+package voting_test
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// committeeElection returns a British committee with an agenda item for each
+// office, and a closed list of candidates for chair.
+func committeeElection(candidates int) []meeting.Body {
+	bodies := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
+		s.Items = []meeting.NewItem{
+			{ID: story.ItemID(1), Name: "Attendance and apologies", Part: meeting.RollCall},
+			{ID: story.ItemID(2), Name: "Appointment of tellers", Part: meeting.Tellers},
+			{ID: story.ItemID(3), Name: "Election of Chair", Part: meeting.Balloting},
+			{ID: story.ItemID(4), Name: "Election of Vice-Chair", Part: meeting.Balloting},
+			{ID: story.ItemID(5), Name: "Motions", Part: meeting.Other},
+		}
+		for i, office := range []string{"Chair", "Vice-Chair"} {
+			s.Titles[i].Name, s.Titles[i].From = office, ""
+			s.Titles[i].Rule.Quota, s.Titles[i].Rule.Marks = 1, 1
+		}
+		s.Titles[0].Office, s.Titles[1].Office = meeting.HeadOffice, meeting.DeputyOffice
+	})
+	for i := range candidates {
+		bodies = append(bodies, meeting.Nominated{
+			Title:      story.MinistryAward,
+			NewNominee: meeting.NewNominee{ID: meeting.ID("x" + string(rune('1'+i))), Unit: story.MemberID(i + 1)},
+		})
+	}
+	return append(bodies, meeting.NominationsClosed{Title: story.MinistryAward})
+}
+
+// The election runs under the item named after it, and no motion follows to
+// confirm the winner.
+func TestNextStep_HoldsElectionUnderItsItem(t *testing.T) {
+	s := story.OpenIn(t, lang.English, append(committeeElection(2), meeting.ItemBegun{Item: story.ItemID(2)}))
+	s.Want("F4  Start item 3: Election of Chair")
+	s.Press("f4")
+	s.Want("F4  Open the vote on Chair")
+	s.Press("f4", "f4")
+	s.Assert(s.M().Rounds[0].Item == story.ItemID(3), "it was held under %s", s.M().Rounds[0].Item)
+	s.Press("f4")
+	s.Fill("5")
+	s.EnterPapers("1", "1", "1", "2", "2")
+	s.Declare()
+	s.Press("esc", "esc")
+	s.WantNot("F4  Put the motion", "F4  Open the vote on Chair")
+}
+
+// A British meeting needs no vote if there are no more candidates than seats. A
+// Vietnamese one still votes.
+func TestNextStep_DeclaresUnopposedCandidate(t *testing.T) {
+	s := story.OpenIn(t, lang.English, append(committeeElection(1), meeting.ItemBegun{Item: story.ItemID(3)}))
+	s.Want("F4  Declare elected unopposed: Chair")
+	s.Press("f4")
+	s.Assert(len(s.M().Winners(s.M().Titles[0])) == 1, "nobody is elected")
+
+	s = story.Open(t, story.Nominated(5, 5, 1)).SkipBallotPrinting()
+	s.Want("F4  Bỏ phiếu Cờ thi đua Ngành")
+}
+
+// A cancelled vote is suggested again before its item ends, and is listed when
+// closing the meeting.
+func TestNextStep_RepeatsCancelledVote(t *testing.T) {
+	s := story.Open(t,
+		append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(2)},
+			meeting.RoundOpened{ID: "m", Question: "Mua 02 máy tính", Rule: story.HandsRule()}))
+	s.Press("5", "end", "enter", "enter")
+	s.CountHands("4 1")
+	s.Press("delete")
+	s.Fill("đếm nhầm")
+	s.Want("F4  Bỏ phiếu lại: Mua 02 máy tính")
+	s.Press("f8")
+	s.Want("Mua 02 máy tính: chưa biểu quyết")
+	s.Press("esc", "f4")
+	r := s.M().Rounds
+	s.Assert(len(r) == 2 && r[1].Subject == r[0].Subject, "the rounds are %+v", r)
+}
+
+func TestNextStep_OffersMotionsUntilDeclined(t *testing.T) {
+	s := story.OpenIn(t, lang.English,
+		append(committeeElection(0)[:len(committeeElection(0))-1], meeting.ItemBegun{Item: story.ItemID(5)}))
+	for _, words := range []string{"That the fee be raised", "That a library be opened"} {
+		s.Want("F4  Put a motion to the vote")
+		s.Press("f4")
+		s.Fill(words)
+		s.CountHands("5 0 0")
+	}
+	s.Press("f4", "esc")
+	s.Press("f4", "esc")
+	s.WantNot("F4  Put a motion")
+}
+
+func TestNextStep_SuggestsNoVoteIfChairConcludes(t *testing.T) {
+	s := story.Open(t, story.StaffMeeting(t))
+	for last := "Thông qua kết luận, kết thúc"; s.M().RunningItem() == nil || s.M().RunningItem().Name != last; {
+		s.Press("f4", "esc")
+	}
+	s.Want("F4  Kết thúc")
+	s.Assert(len(s.M().Rounds) == 0, "there are votes: %+v", s.M().Rounds)
+}
+
+func TestNextStep_VotesOnlyOnSeveralTellers(t *testing.T) {
+	for tellers, next := range map[int]string{1: "F4  Bắt đầu mục 2", 2: "F4  Biểu quyết: Bầu Tổ kiểm phiếu"} {
+		bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
+			s.Items[2].Name, s.Items[2].Part = "Bầu Tổ kiểm phiếu", meeting.Tellers
+			s.Officers = nil
+		})
+		for i := range tellers {
+			o := meeting.Officer{
+				ID:     meeting.ID("k" + strconv.Itoa(i)),
+				Role:   meeting.Teller,
+				Person: meeting.Person{Name: []string{"Lê Thị Lan", "Trần Văn Minh"}[i]},
+			}
+			bodies = append(bodies, meeting.OfficerAdded{Officer: o})
+		}
+		s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(3)}))
+		s.Want(next)
+		s.Assert(strings.Contains(s.Screen(), "Ai nhất trí xin") == (tellers > 1),
+			"the chair's cue is for another step")
+	}
+}
+
+func TestNextStep_OffersRecountOrClosingWithoutQuorum(t *testing.T) {
+	s := story.Open(t,
+		append(story.Nominated(5, 5, 2), meeting.UnitsMarked{Units: kit.MarkPresent(3).Units, Status: meeting.Left}))
+	s.WantText(text.DueQuorum)
+	s.Press("f4")
+	s.Want("Chưa đủ số đơn vị để họp: cần 4 trên 5, có 2.", text.CountAgain[0],
+		text.Capitalise(text.CloseMeetingName[0]))
+	s.Press("enter")
+	s.WantTab("Đơn vị")
+	s.Press("f4", "down", "enter")
+	s.Want(text.Capitalise(text.CloseMeetingName[0]) + "?")
+}
+
+func TestNextStep_ShowsElectionBeingNominated(t *testing.T) {
+	s := story.OpenIn(t, lang.English,
+		append(committeeElection(0)[:len(committeeElection(0))-1], meeting.ItemBegun{Item: story.ItemID(4)}))
+	s.Want("F4  Nominate for Vice-Chair")
+	s.Press("f4")
+	s.Want("Nominate: Vice-Chair")
+	s.Press("enter", "enter", "esc")
+	s.Assert(len(s.M().Titles[1].Nominees) == 1, "the nominees are %+v", s.M().Titles[1].Nominees)
+}
+
+// F4, Enter and Esc are enough to hold a meeting. The first suggested member
+// stands for each office and gets every vote.
+func TestNextStep_LeadsThroughWholeMeeting(t *testing.T) {
+	n := 0
+	id := func() meeting.ID { n++; return meeting.ID("t" + strconv.Itoa(n)) }
+	club := meeting.EnglishTemplates()[0].Setup(2020, story.StartTime, id)
+	club.Info.Title, club.Info.Cluster = "Annual General Meeting", "Riverside Chess Club"
+	club.Info.Place = "Village Hall"
+	for _, name := range []string{"Ruth Pemberton", "Priya Nair", "Peter Ashdown", "Helen Carter", "Joan Whitby"} {
+		club.Units = append(club.Units, meeting.NewUnit{ID: id(), Name: name})
+	}
+	meetings := map[string][]meeting.Body{"a board": committeeElection(0)[:1], "a club": {meeting.Created{Setup: club}}}
+	for name, created := range meetings {
+		t.Run(name, func(t *testing.T) {
+			s := story.OpenIn(t, lang.English, created)
+			for s.M().Phase() != meeting.Ended && s.Presses < 300 {
+				step := s.NextStepLine()
+				s.Press("f4")
+				switch {
+				case strings.Contains(step, "Nominate for"), strings.Contains(step, "Close the meeting"):
+					s.Press("enter")
+				case strings.Contains(step, "Declare elected") && strings.Contains(s.Screen(), "╭─"):
+					s.Press("enter") // the candidate already holds an office
+				case strings.Contains(s.Screen(), "Against"), strings.Contains(s.Screen(), "* 2"):
+					s.Press("5 0 0", "enter", "enter", "enter")
+				case strings.Contains(s.Screen(), "╭─"):
+					s.Press("esc")
+				}
+			}
+			t.Logf("%d keys, %d letters", s.Presses, s.Letters)
+			m := s.M()
+			s.Assert(m.Phase() == meeting.Ended, "it is %s", m.Phase())
+			for _, title := range m.Titles {
+				s.Assert(len(m.Winners(title)) > 0, "nobody is elected as %s", title.Name)
+			}
+		})
+	}
+}
+
+func TestNextStep_RefusesEmptyNewMeetingForm(t *testing.T) {
+	story.Open(t, nil).Press("enter", "enter").WantRefused("f4", meeting.ErrEmpty)
+}
+
+// A skipped election is suggested once more, and + adds to the list that F4
+// concerns.
+func TestNextStep_RepeatsSkippedNominations(t *testing.T) {
+	setup := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
+		s.Titles = []meeting.NewTitle{s.Titles[0], s.Titles[0]}
+		s.Titles[1].ID, s.Titles[1].Name = "t9", "Bằng khen"
+	})
+	nominations := meeting.NewItem{ID: "i9", Name: "Đề cử", Part: meeting.Nomination}
+	s := story.Open(t,
+		append(setup, meeting.ItemInserted{NewItem: nominations, Before: story.ItemID(2)},
+			meeting.ItemBegun{Item: "i9"}))
+	s.Press("f4", "esc").WantText(text.DueNominate, "Bằng khen")
+	s.Press("+", "thanh tra", "enter", "enter")
+	s.Assert(len(s.M().Titles[1].Nominees) == 1, "+ has added to another list")
+	s.Press("esc", "f4").SkipBallotPrinting().WantText(text.DueNominate, "Cờ thi đua Ngành")
+}

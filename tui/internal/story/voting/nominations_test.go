@@ -1,0 +1,223 @@
+package voting_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+func TestNominations_AddCloseAndReopen(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "enter")
+	s.Fill("Thanh tra Bộ")
+	s.Press("+", "to chuc", "enter")
+	s.Fill("")
+	nominees := s.M().Title(story.MinistryAward).Nominees
+	s.Assert(len(nominees) == 2 && nominees[0].By == "Thanh tra Bộ" && nominees[1].Unit == story.MemberID(2),
+		"the nominees are %+v", nominees)
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 đề cử")
+
+	s.Press("+", "pgup", "enter") // nominate the first member again
+	s.WantError(meeting.ErrSameName, "Văn phòng Bộ")
+	s.Press("esc", "space")
+	s.Assert(s.M().Title(story.MinistryAward).Closed, "the list is open")
+	s.WantRow(text.ListClosed[lang.Vietnamese], "2 đề cử")
+	s.WantRefused("+", meeting.ErrNominationsClosed)
+	s.Press("space")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 đề cử")
+}
+
+func TestNominations_AcceptNonMember(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "Chuyên viên Phòng Thi đua", "enter", "enter")
+	s.Fill("Văn phòng Bộ")
+	n := s.M().Title(story.MinistryAward).Nominees[0]
+	s.Assert(n.Name == "Chuyên viên Phòng Thi đua" && n.Unit == "", "the nominee is %+v", n)
+}
+
+// A stray Enter on a candidate asks why the candidate is ineligible. The
+// keys for the next nomination must not be accepted as the reason.
+func TestNominations_StrayKeysRejectedAsReason(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "enter", "enter", "esc", "enter")
+	s.WantNoEvents(func() { s.Type("+thanh tra"); s.Press("enter") })
+	s.WantError(meeting.ErrReason)
+}
+
+func TestNominations_WithdrawAndRuleIneligible(t *testing.T) {
+	s := story.Open(t, story.Nominated(5, 5, 3)).Press("4")
+	s.WantRefused("-", meeting.ErrNominationsClosed)
+	s.Press("space", "-")
+	s.Fill("nhường đơn vị khác")
+	s.WantRow("Văn phòng Bộ", "✗", text.Standings[meeting.Withdrawn][lang.Vietnamese])
+	s.Press("down", "enter")
+	s.Fill("")
+	s.WantError(meeting.ErrReason)
+	s.Fill("có đơn thư đang giải quyết")
+	s.WantRow("Vụ Tổ chức cán bộ", "✗", text.Standings[meeting.Ineligible][lang.Vietnamese])
+	s.Want("có đơn thư đang giải quyết")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "1 đề cử")
+	s.Press("enter") // reverse the ruling
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 đề cử")
+	s.Assert(s.M().Title(story.MinistryAward).Nominees[1].Standing == meeting.Eligible,
+		"the nominee is still ineligible")
+}
+
+func TestNominations_FrozenOnceVotingOpens(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 3)).Press("4")
+	s.WantRow(text.ListFrozen[lang.Vietnamese], "3 đề cử")
+	for _, k := range []string{"+", "-", "space"} {
+		s.WantRefused(k, meeting.ErrListFrozen)
+	}
+}
+
+// The nominator can be corrected at any time. The candidate can be corrected
+// only while nominations are open.
+func TestNominations_Corrected(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 3)).Press("4", "down", "ctrl+e")
+	s.Fill("Thanh tra Bộ")
+	s.WantMinutes("Vụ Tổ chức cán bộ (đề cử: Thanh tra Bộ)")
+	s.Press("ctrl+z")
+	s.Assert(s.M().Title(story.MinistryAward).Nominees[1].By != "Thanh tra Bộ", "the correction was not undone")
+
+	s = story.Open(t, story.Begun(5, 5)).Press("4", "+", "enter")
+	s.Fill("")
+	s.Press("esc", "ctrl+e", "enter")
+	s.Fill("tự ứng cử")
+	s.WantError(text.ErrNoMember, "tự ứng cử")
+	s.Press("enter", "hop tac", "ctrl+s")
+	n := s.M().Title(story.MinistryAward).Nominees[0]
+	s.Assert(n.Unit == story.MemberID(3) && n.Name == "", "the nominee is %+v", n)
+	s.WantMinutes("Vụ Hợp tác quốc tế (đề cử: tự ứng cử)")
+	s.Press("4", "ctrl+e", "down", "enter") // the same key also edits the award
+	s.WantText(text.TitleNameLabel)
+}
+
+func TestNominations_DrawnFromWinnersOfAnotherAward(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a-a", "-aa")).Press("4", "right")
+	s.WantText(text.NomineesWait, "Cờ thi đua Ngành")
+	s.WantRefused("+", meeting.ErrDrawn)
+	s.WantRefused("space", meeting.ErrSourcePending, "Cờ thi đua Ngành")
+
+	s.Press("5", "enter", "ctrl+r", "enter", "enter", "4")
+	s.WantRow(text.ListOpen[lang.Vietnamese], "2 đề cử")
+	s.Want("Văn phòng Bộ", "Vụ Tổ chức cán bộ")
+	s.Press("space")
+	s.Assert(s.M().Title(story.GovernmentAward).Closed, "the drawn list is not closed")
+}
+
+// customRule, typed in the form's rule field, selects the last choice. That
+// choice reveals the fields for every setting of the rule.
+const customRule = "-"
+
+// For a small organisation, the form asks only for a name, the number of seats
+// and a rule.
+func TestElection_AddedByNameAndSeats(t *testing.T) {
+	created := story.Conference(7)
+	created.Titles, created.Info.Locale = nil, meeting.Locale{Language: meeting.Britain}
+	s := story.Open(t, story.InEnglish(t, []meeting.Body{created}), func(o *tui.Options) { o.Lang = lang.English }).
+		Press("4", "+")
+	s.WantRow(text.RuleN[lang.English], "Most votes")
+	s.WantNot(text.MethodLabel[lang.English], text.CeilingLabel[lang.English], text.SourceLabel[lang.English])
+	s.Fill("Board", "3")
+	title := s.M().Titles[0]
+	threeSeats := title.Rule.Quota == 3 && title.Rule.Marks == 3
+	s.Assert(threeSeats && title.Rule.Threshold.Num == 0 && title.Office == meeting.DeputyOffice,
+		"the election is %+v", title)
+	s.Press("ctrl+e")
+	s.Fill(story.Keep, story.Keep, "+") // the next rule
+	rule := s.M().Titles[0].Rule
+	s.Assert(rule.Quota == 3 && rule.Threshold == meeting.Majorities()[1].Rule.Threshold, "the rule is %+v", rule)
+}
+
+func TestAward_AddedWithCustomRuleAndRemoved(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+o")
+	s.Fill("Bằng khen", "3", customRule, "Bằng khen của Bộ trưởng", story.Keep, story.Keep, story.Keep,
+		"sáu phần", "0")
+	s.WantError(text.ErrFraction, "sáu phần")
+	s.Type("6/10")                          // the invalid field has the focus
+	s.Press("shift+tab", "right", "ctrl+s") // "at least" instead of "more than"
+	s.Assert(len(s.M().Titles) == 3, "no award was added")
+	r := s.M().Titles[2].Rule
+	s.Assert(r.Threshold.String() == "6/10" && !r.Strict && r.Quota == 3 && r.Marks == 0, "the rule is %+v", r)
+	s.Want("6/10", " Bằng khen  ←→") // the new award is selected
+	s.Find("xoa danh hieu")
+	s.Press("enter")
+	s.Assert(len(s.M().Titles) == 2, "the award was not removed")
+	s.WantNoEvents(func() { s.Press("left").Find("xoa danh hieu") }) // another award draws its candidates from this one
+}
+
+// In the United States each winner needs a majority, so that is the default
+// rule.
+func TestElection_AmericanDefaultNeedsMajority(t *testing.T) {
+	created := story.Conference(7)
+	created.Titles = nil
+	created.Info.Locale = meeting.Locale{Language: meeting.America}
+	s := story.Open(t, []meeting.Body{created}).Press("4", "+")
+	s.Fill("Treasurer")
+	s.Assert(s.M().Titles[0].Rule.Threshold == tally.Fraction{Num: 1, Den: 2}, "the rule is %+v", s.M().Titles[0].Rule)
+}
+
+// On a ballot, a share of the votes cast would elect anyone with a single vote.
+// An award that was prepared with that rule uses the valid papers as its base
+// instead.
+func TestBallot_UsesValidPapersInsteadOfVotesCast(t *testing.T) {
+	s := story.Open(t, story.WithRule(func(r *meeting.Rule) { r.Base = tally.Cast })).Press("5", "enter", "enter")
+	r := s.M().Rounds[0]
+	s.Assert(r.Rule.Base == tally.Valid && r.Rule.Blank == tally.BlankInvalid, "the rule is %+v", r.Rule)
+}
+
+// Rules with similar names are distinguished by their thresholds. The selected
+// rule is described in full.
+func TestRuleList_ShowsThresholds(t *testing.T) {
+	s := story.Open(t, story.WithRule(func(r *meeting.Rule) { r.Source = "Nghị định 98/2023/NĐ-CP, Điều 30" })).
+		Press("4", "ctrl+r")
+	s.WantRow("cờ và cấp cơ sở", "từ 4/5")
+	s.WantRow("cấp tỉnh và toàn quốc", "từ 9/10")
+	s.Want("Đạt từ 4/5 tổng số đơn vị thành viên trở lên.")
+}
+
+// A typing error must not silently create a new candidate. Members with similar
+// names are offered below the typed name.
+func TestNominations_SuggestMemberForMisspeltName(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "Thanh ta Bộ")
+	s.Want("▸ “Thanh ta Bộ”")
+	s.Press("enter")
+	s.WantText(text.PickNearly, "Thanh tra Bộ")
+	s.Press("down", "enter", "enter")
+	s.Assert(s.M().Titles[0].Nominees[0].Unit == story.MemberID(4), "the nominee is %+v", s.M().Titles[0].Nominees[0])
+	s.Press("+", "Phòng Hành chinh", "enter", "enter", "enter")
+	s.Assert(s.M().Titles[0].Nominees[1].Name == "Phòng Hành chinh", "the nominee is %+v", s.M().Titles[0].Nominees[1])
+}
+
+func TestRoomView_ShowsCandidatesNominatedTogether(t *testing.T) {
+	s := story.Open(t,
+		append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(4)},
+			meeting.NominatedAll{Title: story.MinistryAward, Nominees: []meeting.NewNominee{
+				{ID: "x1", Unit: story.MemberID(2)}, {ID: "x2", Unit: story.MemberID(4)},
+			}}))
+	s.Press("f9")
+	m := s.Backend.Replay(t, story.MeetingID)
+	s.Want(m.Titles[0].Name, m.Unit(story.MemberID(2)).Name, m.Unit(story.MemberID(4)).Name)
+}
+
+func TestNominations_DelRemovesOnlyTheSelectedNominee(t *testing.T) {
+	open := story.Nominated(5, 5, 3)
+	s := story.Open(t, open[:len(open)-1]).Press("4", "home", "down")
+	s.Want("Del xóa: Vụ Tổ chức cán bộ")
+	s.Press("delete")
+	m := s.M()
+	nominees := m.Title(story.MinistryAward).Nominees
+	s.Assert(len(m.Titles) == 2 && len(nominees) == 2 && nominees[1].Unit == story.MemberID(3), "the list is %+v",
+		nominees)
+	s.Press("space", "7")
+	s.Resize(109, 250)
+	s.WantNot("xin rút", "- Vụ Tổ chức cán bộ")
+
+	s.Press("4")
+	s.WantRefused("delete", meeting.ErrNominationsClosed, m.Title(story.MinistryAward).Name)
+	s.Press("ctrl+z", "ctrl+z")
+	s.Assert(len(s.M().Title(story.MinistryAward).Nominees) == 3, "undo did not restore the nominee")
+}

@@ -1,0 +1,106 @@
+package voting_test
+
+import (
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/charmbracelet/x/ansi"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// plainScreen returns the screen of the named scenario without its styles.
+func plainScreen(t *testing.T, all []story.Scenario, name string, lang lang.Lang, w, h int) string {
+	t.Helper()
+	for _, v := range all {
+		if v.Name == name {
+			return ansi.Strip(strings.Join(v.Open(t, lang).LinesAtSize(w, h), "\n"))
+		}
+	}
+	t.Fatalf("there is no scenario %s", name)
+	return ""
+}
+
+func TestPledge_FitsThirteenMembersAt80x24(t *testing.T) {
+	got := plainScreen(t, story.Scenarios(), "pledge", lang.Vietnamese, 80, 24)
+	for _, n := range story.MemberNames {
+		if !strings.Contains(got, n) {
+			t.Errorf("%s is not shown:\n%s", n, got)
+		}
+	}
+}
+
+// passMarkPattern matches the tick at the end of a successful candidate's bar.
+var passMarkPattern = regexp.MustCompile(`[·█▄] ✓`)
+
+func TestCount_TicksNoMoreCandidatesThanSeats(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	ties := 0
+	for range story.Repeats(10, 60) {
+		var papers []string
+		for range 3 + random.IntN(10) {
+			p := []byte("------")
+			for _, i := range random.Perm(6)[:2] {
+				p[i] = 'a'
+			}
+			papers = append(papers, string(p))
+		}
+		bodies := story.WithSetup(story.Counting(13, 13, 6, papers...), func(s *meeting.Setup) {
+			s.Titles[0].Rule.Base = tally.Valid
+			s.Titles[0].Rule.Threshold = tally.Fraction{Num: 1, Den: 4}
+		})
+		s := story.Open(t, bodies)
+		v, err := s.M().Round("r1").Count()
+		if err != nil {
+			t.Fatal(err)
+		}
+		p, _ := s.App.RoomPicture()
+		good := slices.DeleteFunc(p.Rows, func(r roomview.Row) bool { return r.Tone != roomview.Good })
+		n := len(passMarkPattern.FindAllString(s.Press("5", "enter").Screen(), -1))
+		s.Assert(n == len(v.Elected) && len(good) == n && n <= 2,
+			"after %v %d names pass, in the room view %v; %v would be elected", papers, n, good, v.Elected)
+		ties += len(v.Tied)
+	}
+	if ties == 0 {
+		t.Error("there never was a tie")
+	}
+}
+
+func TestCount_ShowsNoThresholdForPlurality(t *testing.T) {
+	bodies := story.InEnglish(t, story.Counting(5, 5, 3, "aa-", "a-a", "a-a", "a--", "--a"))
+	setup := bodies[0].(meeting.Created)
+	setup.Titles[0].Rule.Threshold, setup.Titles[0].Rule.Strict = tally.Fraction{Num: 0, Den: 1}, false
+	s := story.Open(t, bodies, func(o *tui.Options) { o.Lang = lang.English })
+	s.WantRoom("counting", "5 of 5 ballot papers counted")
+	s.Press("5", "enter")
+	s.Assert(strings.Count(s.Screen(), "✓") == 1 && !strings.Contains(s.Screen(), "needed"),
+		"the count shows a tick or a threshold")
+	s.Press("enter")
+	s.Want("✓ ", "4 votes (80%)")
+	s.WantNot("eeded", "enough")
+	s.Press("enter", "enter", "space")
+	s.WantRoom("result", "5 of 5 ballot papers valid")
+}
+
+func TestResult_IsProvisionalUntilAllPapersAreCounted(t *testing.T) {
+	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+		got := plainScreen(t, story.Scenarios(), "result", l, 80, 24)
+		if want := text.Provisional.In(l, 6, 12); !strings.Contains(got, want) {
+			t.Errorf("%q is missing in\n%s", want, got)
+		}
+		for _, not := range []lang.Text{text.ElectedNone, {"Đạt.", "Enough."}, {"Không đạt.", "Not enough."}} {
+			if strings.Contains(got, not.In(l)) {
+				t.Errorf("%q appears in\n%s", not.In(l), got)
+			}
+		}
+	}
+}

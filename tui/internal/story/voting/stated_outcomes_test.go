@@ -1,0 +1,152 @@
+package voting_test
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"thuky/data/export"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// liveAndWrittenUp runs the story in a live meeting and in one that is written up.
+func liveAndWrittenUp(t *testing.T, bodies []meeting.Body, run func(*story.Story)) {
+	t.Helper()
+	run(story.Open(t, bodies))
+	run(story.Open(t, kit.AsWriteUp(bodies)))
+}
+
+func wantInJSON(s *story.Story, want string) {
+	s.T.Helper()
+	raw, err := json.Marshal(export.DataOf(s.M()))
+	s.Assert(err == nil && strings.Contains(string(raw), want), "the JSON lacks %s: %v", want, err)
+}
+
+// wantOnSlide checks the slide of a live meeting. A write-up has no room view.
+func wantOnSlide(s *story.Story, state, line string) {
+	s.T.Helper()
+	if !s.M().IsEnteredAfterMeeting() {
+		s.WantRoom(state, line)
+	}
+}
+
+func TestElection_NobodyStood(t *testing.T) {
+	t.Parallel()
+	liveAndWrittenUp(t, withElections(), func(s *story.Story) {
+		s.Press("4").WantText(text.NobodyStoodTip)
+		s.Press("-").WantMinutes("Convenor: nobody stood.")
+		wantInJSON(s, `"nobody_stood":true`)
+		wantOnSlide(s, "nominees", "Nobody stood")
+		s.Press("4", "-")
+		kit.WantNotInMinutes(s, "nobody stood")
+	})
+}
+
+func TestStated_MotionLostUnanimously(t *testing.T) {
+	t.Parallel()
+	for want, bodies := range map[string][]meeting.Body{
+		"A new kettle. Lost unanimously.":                    story.Committee(5),
+		"“A new kettle”, Hội nghị nhất trí không thông qua.": story.Begun(5, 5),
+	} {
+		liveAndWrittenUp(t, bodies, func(s *story.Story) {
+			s.Find(text.StateResult[lang.Vietnamese])
+			s.Press("A new kettle")
+			kit.Choose(s, text.StatedWord[lang.Vietnamese], "không thông qua")
+			kit.Choose(s, text.StatedAssent[lang.Vietnamese], "nhất trí")
+			s.Press("ctrl+s").Want("Nhất trí không thông qua.")
+			s.WantMinutes(want)
+			wantInJSON(s, `"word":"lost","assent":"unanimous"`)
+		})
+	}
+}
+
+func TestStated_MotionCarriedAsAmended(t *testing.T) {
+	t.Parallel()
+	liveAndWrittenUp(t, story.Committee(5), func(s *story.Story) {
+		s.Find(text.StateResult[lang.Vietnamese])
+		s.Press("That we buy a kettle")
+		kit.Choose(s, text.StatedWord[lang.Vietnamese], "thông qua")
+		kit.Choose(s, text.AmendedLabel[lang.Vietnamese], "có sửa đổi")
+		s.Press("ctrl+s").WantMinutes("That we buy a kettle.", "The motion was carried as amended.")
+		wantInJSON(s, `"amended":true`)
+		wantOnSlide(s, "decided", "As amended")
+		decision := paper.DecisionText(s.M(), s.M().Decisions[0])
+		s.Assert(strings.HasSuffix(decision, "(As amended.)"), "the decision is %q", decision)
+	})
+}
+
+func TestMotion_CountedAsAmended(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua máy tính", "ctrl+s")
+	s.CountHands("5")
+	s.Find(text.AmendedAdd[lang.Vietnamese])
+	s.WantMinutes("Nội dung này được thông qua sau khi sửa đổi.")
+}
+
+// rankedElection returns an English meeting whose ranked election has three
+// candidates for one seat.
+func rankedElection() []meeting.Body {
+	bodies := story.WithSetup(withElections(), func(s *meeting.Setup) {
+		s.Titles = s.Titles[:1]
+		for _, p := range meeting.BallotTypeRulePresets(lang.English) {
+			if p.Rule.Paper == "ranked" {
+				s.Titles[0] = p.On(s.Titles[0])
+			}
+		}
+		s.Titles[0].Rule.Quota, s.Titles[0].Rule.Nobody = 1, meeting.Reopen
+	})
+	for _, name := range []string{"Ash", "Birch", "Cedar"} {
+		nominee := meeting.NewNominee{ID: meeting.ID(strings.ToLower(name)), Name: name}
+		bodies = append(bodies, meeting.Nominated{Title: "chair", NewNominee: nominee})
+	}
+	return append(bodies, meeting.NominationsClosed{Title: "chair"})
+}
+
+func TestStated_RankedElectionHasOnlyWinners(t *testing.T) {
+	t.Parallel()
+	liveAndWrittenUp(t, rankedElection(), func(s *story.Story) {
+		s.Press("4", "=", "down", "space", "enter", "enter")
+		s.WantMinutes("Birch was elected", "by a ranked ballot.")
+		wantInJSON(s, `"by":"ranked"`)
+	})
+}
+
+func TestStated_EndsOpenRankedBallot(t *testing.T) {
+	t.Parallel()
+	opened := append(rankedElection(), meeting.RoundOpened{ID: "r1", Title: "chair"},
+		meeting.PapersIssued{Round: "r1", Issued: 5})
+	s := story.Open(t, opened).Press("5", "enter")
+	s.Find(text.StateWinners[lang.Vietnamese])
+	s.Press("down", "space", "enter", "enter")
+	s.WantMinutes("Ballot papers issued: 5.", "Birch was elected", "by a ranked ballot.")
+	kit.WantNotInMinutes(s, "Re-open")
+	s.Assert(len(s.M().Rounds) == 1 && paper.Counts(s.M()) == nil, "the election has a count or a second round")
+	s.Press("ctrl+z")
+	s.Assert(s.M().Rounds[0].IsCountedInStages(), "undo does not restore the ranked ballot")
+}
+
+func TestShareholderMinutes_FollowArticle150(t *testing.T) {
+	t.Parallel()
+	s := kit.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
+	registerShareholders(s)
+	s.WantMinutes("Mã số doanh nghiệp: ……")
+	s.Find("tru so")
+	s.Fill("1 Phố Trăng", "0000000010")
+	s.Press("1", "enter", "enter", "f5", "Bổ sung ngành nghề", "tab", "left", "left", "left")
+	s.Press("ctrl+s", "enter", "ctrl+s")
+	for _, card := range strings.Fields("1 24 25 3") {
+		s.Press(card, "enter", "1", "enter")
+	}
+	for _, card := range strings.Fields("4 5 6 7 8 9 11 13 14") {
+		s.Press(card, "enter", "-", "enter")
+	}
+	s.Declare()
+	s.WantMinutes("Địa chỉ trụ sở chính: 1 Phố Trăng.", "Mã số doanh nghiệp: 0000000010.",
+		"Trên tổng số 972.500 phiếu biểu quyết của cổ đông dự họp: hợp lệ 972.500 (100%); không hợp lệ 0 (0%); "+
+			"tán thành 634.500 (65,24%)")
+}

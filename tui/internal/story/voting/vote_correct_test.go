@@ -1,0 +1,223 @@
+package voting_test
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"thuky/data/export"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// fourOwners returns a meeting at which four owners vote in person, after the given events.
+func fourOwners(events ...meeting.Body) []meeting.Body {
+	return append(ownersWithWholeProxy(kit.Present(4, 4)), events...)
+}
+
+// declareAndCorrect declares the open vote, and starts to correct its count.
+func declareAndCorrect(s *story.Story, keys ...string) {
+	s.Press("f4", "enter", "ctrl+k").Press(keys...)
+}
+
+func TestCorrection_OfEveryMethodIsDeclaredAgainAndDisclosed(t *testing.T) {
+	t.Parallel()
+	type events = []meeting.Body
+	issue := meeting.PapersIssued{Round: "r1", Issued: 4}
+	paperWith := func(marks string) meeting.Body { return meeting.PaperSealed{Round: "r1", Marks: story.Marks(marks)} }
+	answer := func(member int, marks string) meeting.Body {
+		return meeting.VoteCast{Round: "r1", Unit: story.MemberID(member), Marks: story.Marks(marks)}
+	}
+	for _, c := range []struct {
+		name  string
+		count events
+		keys  []string
+		want  string
+	}{
+		{
+			"papers",
+			events{
+				roofMotion(meeting.SecretPapers, false), issue,
+				paperWith("a"), paperWith("a"), paperWith("a"), paperWith("d"),
+			},
+			[]string{"2", "tab", "misread", "enter", "-", "enter", "enter"},
+			"the count was corrected (ballot paper 2). Reason: misread. The earlier figures were: for 3, against 1",
+		},
+		{
+			"totals",
+			events{roofMotion(meeting.SecretTotals, false), issue, forAndAgainst(3, 1)},
+			[]string{"misread", "enter", "shift+tab", "1 3", "ctrl+s"},
+			"The earlier figures were: for 3, against 1",
+		},
+		{
+			"hands",
+			events{roofMotion(meeting.ShowOfHands, false), forAndAgainst(3, 1)},
+			[]string{"misread", "enter", "1 3", "enter"},
+			"The earlier figures were: for 3, against 1",
+		},
+		{
+			"roll call",
+			events{
+				roofMotion(meeting.RollCallVote, false), answer(1, "a"), answer(2, "a"), answer(3, "a"), answer(4, "d"),
+			},
+			[]string{"misread", "enter", "down", "-"},
+			"The earlier figures were: for 3, against 1",
+		},
+		{
+			"poll",
+			events{
+				roofMotion(meeting.ShowOfHands, true),
+				meeting.CardVoted{Round: "r1", Candidate: "r1", Card: 4, Split: meeting.Split{Against: 20}},
+				meeting.RemainingVotesAssigned{Round: "r1", Candidate: "r1", Side: tally.Agree},
+			},
+			[]string{"misread", "enter", "2", "-"},
+			"The earlier figures were: for 60, against 20",
+		},
+		{
+			"consensus",
+			events{roofMotion(meeting.Consensus, false), meeting.ConsensusAsked{Round: "r1", Agreed: true}},
+			[]string{"misread", "enter", "-"},
+			"the count was corrected. Reason: misread.",
+		},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			const replaced = "The outcome declared earlier (carried) was replaced by a new declaration."
+			s := story.OpenIn(t, lang.English, fourOwners(c.count...))
+			declareAndCorrect(s, c.keys...)
+			s.Want("Declare the new result")
+			s.Press("f4")
+			wantInDialog(s, "The correction changes the outcome.")
+			s.Press("enter")
+			m := s.M()
+			r := m.Round("r1")
+			s.Assert(len(m.Rounds) == 1 && r.State == meeting.Declared && !r.Carried(), "%+v", r)
+			wantInBothMinutes(s, c.want, replaced)
+			for _, report := range paper.Counts(m) {
+				wantInDocument(t, report, c.want, replaced)
+			}
+		})
+	}
+}
+
+// countedAward returns a meeting in which five ballot papers give an award to two members.
+func countedAward() []meeting.Body { return story.Counting(6, 5, 3, "aa-", "aa-", "aa-", "aa-", "a--") }
+
+func TestCorrection_WithSameOutcomeNeedsNoDeclaration(t *testing.T) {
+	t.Parallel()
+	s, room := story.OpenWithRoom(t, countedAward())
+	wantInRoom := func(want lang.Text) {
+		t.Helper()
+		details := strings.ReplaceAll(strings.Join(room().Details, " "), "\u00a0", " ")
+		s.Assert(strings.Contains(details, want[lang.Vietnamese]), "the room sees %+v", room())
+	}
+	declareAndCorrect(s, "5", "tab", "đọc nhầm", "enter")
+	wantInRoom(text.RoomCorrecting)
+	s.Press("2", "enter", "enter").Want("Ghi số liệu đã sửa")
+	s.Press("f4")
+	wantInDialog(s, "Kết quả không thay đổi nên không cần công bố lại.")
+	s.Press("enter")
+	wantInRoom(text.RoomCorrected)
+	report := export.Text(paper.Counts(s.M())[0])
+	s.Assert(!strings.Contains(report, "Khi nhập phiếu"), "the report says it was corrected during entry:\n%s", report)
+	const want = "đã được sửa (phiếu số 5). Lý do: đọc nhầm. Số liệu trước khi sửa:"
+	wantInBothMinutes(s, want, "Kết quả không thay đổi.")
+	wantInDocument(t, paper.Counts(s.M())[0], want)
+
+	var data bytes.Buffer
+	s.Assert(export.JSON(&data, s.M()) == nil, "the export failed")
+	s.Assert(strings.Contains(data.String(), `"changed_outcome": false`), "the export lacks the correction")
+}
+
+func TestCorrection_CanBeUndoneUntilItIsRecorded(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, countedAward())
+	declareAndCorrect(s, "tab", "đọc nhầm", "enter")
+	s.Press("ctrl+z")
+	r := s.M().Round("r1")
+	s.Assert(r.State == meeting.Declared && r.CountCorrections == nil && len(s.M().Decisions) == 1, "%+v", r)
+}
+
+func TestCorrection_AfterTheCloseComesBeforeSigning(t *testing.T) {
+	t.Parallel()
+	bodies := fourOwners(roofMotion(meeting.ShowOfHands, false), forAndAgainst(3, 1))
+	counted := story.OpenIn(t, lang.English, bodies).M()
+	declared, err := counted.Declare(counted.Round("r1"), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	secretary := meeting.Officer{ID: "sec", Role: meeting.Secretary, Person: meeting.Person{Name: "Sam Scribe"}}
+	s := story.OpenIn(t, lang.English, append(bodies, declared, meeting.OfficerAdded{Officer: secretary},
+		meeting.TaskGiven{ID: "task", Decision: "r1", Owner: "Owner 2"}, meeting.Closed{Draft: true}))
+	s.Press("5", "ctrl+k", "misread", "enter", "1 3", "enter", "ctrl+r", "f4")
+	wantInDialog(s, "The action assigned to Owner 2 will be removed.")
+	s.Press("enter")
+	wantInBothMinutes(s, "After the meeting closed, the count was corrected.")
+}
+
+func TestCorrection_RefusalNamesTheLaterVote(t *testing.T) {
+	t.Parallel()
+	amendment := roofMotion(meeting.ShowOfHands, false)
+	amendment.ID, amendment.Question = "a1", "Add “with slate”"
+	amendment.Motion = meeting.Motion{Amends: "r1", Reads: roof + " with slate"}
+	hands := forAndAgainst(3, 1)
+	hands.Round = "a1"
+	s := story.OpenIn(t, lang.English, fourOwners(roofMotion(meeting.ShowOfHands, false), amendment, hands))
+	s.Press("f4", "enter", "enter", "3 1", "enter", "f4", "enter", "esc", "down")
+	s.WantNoEvents(func() { s.Press("ctrl+k").Want("The later vote on “That the roof be replaced with slate”") })
+}
+
+func TestCorrection_LeavesResultAboveLaterText(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, fourOwners(roofMotion(meeting.ShowOfHands, false), forAndAgainst(3, 1)))
+	s.Press("f4", "enter")
+	later := meeting.TypedTextKey("later")
+	order := meeting.SectionOrder{
+		Section: meeting.ItemSection(story.ItemID(2)), Keys: []meeting.EntryKey{meeting.VoteKey("r1"), later},
+	}
+	typed := meeting.EntryEdit{Key: later, EntryWording: meeting.EntryWording{Lines: []string{"Thanks to all."}}}
+	s.Backend.Record(t, story.MeetingID, s.Clock,
+		meeting.MinutesEdited{Entries: []meeting.EntryEdit{typed}, Orders: []meeting.SectionOrder{order}})
+	s.Restart()
+	s.Press("5", "ctrl+k", "misread", "enter", "4 0", "enter", "f4", "enter")
+	_, after, _ := strings.Cut(export.Text(paper.Minutes(s.M())), "The outcome did not change.")
+	s.Assert(strings.Contains(after, "Thanks to all."), "after the correction come only %q", after)
+}
+
+func TestCorrection_DocumentsCanBeWrittenMeanwhile(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, countedAward())
+	declareAndCorrect(s, "tab", "đọc nhầm", "enter")
+	for _, kind := range paper.Kinds() {
+		for _, d := range kind.Build(s.M()) {
+			s.Assert(!strings.Contains(export.Text(d), "đọc nhầm"), "%s reports an unfinished correction", kind.Name)
+		}
+	}
+	wantInBothMinutes(s, "kiểm phiếu")
+}
+
+func TestCorrection_OfCombinedPaperDoesNotNameTraceablePaper(t *testing.T) {
+	t.Parallel()
+	combined, second := roofMotion(meeting.SecretPapers, true), roofMotion(meeting.SecretPapers, true)
+	second.ID, second.Question = "r2", "That the lift be replaced"
+	combined.With = []meeting.RoundOpened{second}
+	pile := meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa")}
+	for card := range meeting.CardNumber(4) {
+		pile.Pile = append(pile.Pile, meeting.PaperVotes{Card: card + 1, Votes: 20})
+	}
+	s := story.OpenIn(t, lang.English,
+		fourOwners(combined, meeting.PapersIssued{Round: "r1", Issued: 4, Votes: 80}, pile))
+	s.Press("f4", "enter")
+	declareAndCorrect(s, "3", "tab", "misread", "enter", "down", "-", "enter", "enter", "f4", "enter")
+	m := s.M()
+	lift := m.Round("r2")
+	s.Assert(m.Round("r1").CountCorrections == nil && lift.Verdict.Names[0].Disagree == 20, "%+v", lift)
+	const want = "the count was corrected. Reason: misread. The earlier figures were: for 80"
+	wantInBothMinutes(s, want)
+	wantInDocument(t, paper.Counts(m)[0], want)
+}

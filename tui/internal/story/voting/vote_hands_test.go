@@ -1,0 +1,180 @@
+package voting_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// typeHandCount opens a meeting with all members present, puts a motion to a
+// show of hands, and types the votes without submitting them. The rule argument
+// is an index into meeting.MotionRules.
+func typeHandCount(t *testing.T, members, rule int, typed string) *story.Story {
+	t.Helper()
+	s := story.Open(t, story.Begun(members, members)).Press("f5", "Tăng gấp đôi hội phí", "tab", "tab")
+	for range rule {
+		s.Press("right")
+	}
+	s.Press("ctrl+s")
+	s.Type(typed)
+	return s
+}
+
+// savedVotes returns the saved totals of the first motion.
+func savedVotes(s *story.Story) tally.Votes {
+	s.T.Helper()
+	r := s.M().Rounds[0]
+	s.Assert(r.Totals != nil, "no votes are recorded")
+	return r.Totals.Names[0]
+}
+
+// votesCastRuleIndex returns the index in meeting.MotionRules of the rule that
+// needs a majority of the votes cast and has no casting vote.
+func votesCastRuleIndex(t *testing.T) int {
+	t.Helper()
+	for i, p := range meeting.MotionRules(lang.Vietnamese) {
+		if p.Rule.Base == tally.Cast && p.Rule.Threshold == (tally.Fraction{Num: 1, Den: 2}) && len(p.Rule.Ties) == 0 {
+			return i
+		}
+	}
+	t.Fatal("no rule is based on the votes cast")
+	return 0
+}
+
+// Six of thirteen vote in favour. That carries the motion only if at most five
+// vote against, so the form asks for that number.
+func TestHands_AsksForVotesAgainstIfDecisive(t *testing.T) {
+	s := typeHandCount(t, 13, votesCastRuleIndex(t), "6")
+	s.WantText(text.HeardAsked, 7)
+	s.WantNoEvents(func() { s.Press("enter") })
+	s.WantText(text.AgainstHint, 6, 7)
+	s.WantRefused("enter", meeting.ErrUncounted)
+	s.Type("55")
+	s.WantNoEvents(func() { s.Press("enter") })
+	s.Press("backspace") // corrects the refused 55
+	s.WantText(text.HeardNone, 2)
+	s.Press("enter")
+	s.Assert(savedVotes(s) == tally.Votes{Agree: 6, Disagree: 5, None: 2}, "the votes are %+v", savedVotes(s))
+	s.Declare()
+	s.WantText(text.MotionCarried)
+	s.WantMinutes("Đồng ý: 06; không đồng ý: 05; không ý kiến: 02.")
+}
+
+func TestHands_AsteriskCountsRestAsAgainst(t *testing.T) {
+	s := typeHandCount(t, 13, votesCastRuleIndex(t), "6")
+	s.Press("enter")
+	s.Type("*")
+	s.WantText(text.HeardDisagree, 7)
+	s.Press("enter")
+	s.Assert(savedVotes(s) == tally.Votes{Agree: 6, Disagree: 7, Computed: tally.Disagree},
+		"the votes are %+v", savedVotes(s))
+	s.Declare()
+	s.WantText(text.MotionLost)
+	s.Want("Không đồng ý 7, không ý kiến 0. Còn lại không")
+	s.WantMinutes("Số không đồng ý là số còn lại, không đếm riêng.")
+}
+
+// If the remaining votes cannot change the result, the form does not ask for
+// them. They are reported as not counted, not as abstentions.
+func TestHands_UncountedAreNotAbstentions(t *testing.T) {
+	s := typeHandCount(t, 13, votesCastRuleIndex(t), "11")
+	s.WantText(text.HeardUncounted, 11, 2)
+	s.Press("enter")
+	s.Assert(savedVotes(s) == tally.Votes{Agree: 11, Uncounted: 2}, "the votes are %+v", savedVotes(s))
+	p, _ := s.App.RoomPicture()
+	s.Assert(strings.HasSuffix(p.String(), "\n11 trên 13 đơn vị đồng ý"), "the room view shows\n%s", p)
+	s.Declare()
+	s.WantText(text.OthersUncounted, 2)
+	s.WantText(text.MotionCarried)
+	s.WantNot("%")
+	s.WantRoom("decided", "Đã thông qua", "11 trên 13 đơn vị đồng ý")
+	s.WantMinutes("Đồng ý: 11; không đếm: 02. Được 11. Hội nghị thông qua.")
+	s.Press("f3")
+	s.Want("11 đồng ý, không đếm 2")
+}
+
+// If a candidate passes without the other votes being counted, the number of
+// votes needed is unknown and must not appear as 0.
+func TestHands_NoThresholdShownIfUncounted(t *testing.T) {
+	s := story.Open(t,
+		append(story.WithRule(func(r *meeting.Rule) { r.Method, r.Base, r.Marks = meeting.ShowOfHands, tally.Cast, 0 }),
+			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
+	s.Press("5", "enter", "enter")
+	s.Fill("4", "2 1", "0 5")
+	s.Press("ctrl+r")
+	s.WantText(text.OthersUncounted, 1)
+	s.Press("down").Want("Cần 2.")
+	s.WantNot("Cần 0.")
+}
+
+// English minutes must not say "nem. con." if uncounted members may have voted
+// against.
+func TestHands_UncountedIsNotNemCon(t *testing.T) {
+	s := story.Open(t, story.Committee(5))
+	for _, typed := range []string{"4", "* 1", "4 0"} {
+		s.Press("f5")
+		s.Fill("That the fee be doubled")
+		s.CountHands(typed)
+	}
+	s.WantMinutes("Carried, 4 for, the others not counted.",
+		"Carried, 4 for, 1 against. The votes for were not counted but taken as the remainder.",
+		"Carried nem. con.")
+}
+
+// Six votes of thirteen present lose the motion, however the others voted.
+func TestHands_LostWithoutCountingTheRest(t *testing.T) {
+	s := typeHandCount(t, 13, 0, "6")
+	s.WantText(text.HeardUncounted, 6, 7)
+	s.Press("enter")
+	s.Declare()
+	s.WantText(text.MotionLost)
+	s.WantMinutes("Đồng ý: 06; không đếm: 07. Cần trên 1/2 tổng số 13", "Được 06 (46,15%). Hội nghị không thông qua.")
+}
+
+func TestHands_RemainderDefaultsToAbstentions(t *testing.T) {
+	s := typeHandCount(t, 13, 0, "9 3")
+	s.WantText(text.HeardNone, 1)
+	s.Press("enter")
+	s.Assert(savedVotes(s) == tally.Votes{Agree: 9, Disagree: 3, None: 1}, "the votes are %+v", savedVotes(s))
+}
+
+// Once the room has seen the hands, the motion cannot simply be withdrawn. The
+// vote is voided with a reason, and the minutes give the count.
+func TestHands_CountedMotionIsVoidedNotWithdrawn(t *testing.T) {
+	s := typeHandCount(t, 6, 0, "2 4")
+	s.Press("enter", "enter", "delete")
+	s.WantText(text.VotedHint)
+	s.WantNot(text.MotionEnds[meeting.Dropped][lang.Vietnamese])
+	s.WantRefused("ctrl+s", meeting.ErrReason)
+	s.Press("Người đề xuất rút", "ctrl+s")
+	s.Assert(s.M().Rounds[0].State == meeting.Void, "the motion is %s", s.M().Rounds[0].State)
+	s.WantMinutes("Người đề xuất rút. Trước đó đã đếm: đồng ý: 02; không đồng ý: 04; không ý kiến: 0.")
+}
+
+// Like a digit, an asterisk opens the form for the votes and becomes its first
+// character.
+func TestHands_TypingOpensForm(t *testing.T) {
+	for typed, want := range map[string]tally.Votes{
+		"* 2": {Agree: 7, Disagree: 2, Computed: tally.Agree},
+		"5 4": {Agree: 5, Disagree: 4},
+	} {
+		s := story.Open(t, story.Begun(9, 9)).Press("f5", "Tăng gấp đôi hội phí", "ctrl+s", "esc")
+		s.Type(typed)
+		s.Press("enter")
+		s.Assert(savedVotes(s) == want, "%s is %+v", typed, savedVotes(s))
+	}
+}
+
+func TestHands_UndoClearsResult(t *testing.T) {
+	s := typeHandCount(t, 9, 0, "7 2")
+	s.Press("enter", "enter")
+	s.WantText(text.MotionCarried)
+	s.Press("ctrl+z")
+	s.WantText(text.CueHands)
+	s.WantNot(text.MotionLost[lang.Vietnamese])
+}

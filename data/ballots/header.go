@@ -93,6 +93,16 @@ func continuesHeader(header, row roster.Line) bool {
 	return false
 }
 
+// isMarkdownSeparator reports whether row has only dashes and colons, as below the
+// header of a Markdown table. A row of single dashes is a ballot paper instead,
+// unless it has a dash where a paper has its number.
+func isMarkdownSeparator(header, row roster.Line) bool {
+	isOther := func(cell string) bool { return strings.Trim(cell, "-:| ") != "" }
+	isLong := func(cell string) bool { return len(cell) > 1 && strings.Contains(cell, "-") }
+	lacksNumber := hasKnownHeadings(header) && rowLabel(row.Cells) == "-"
+	return !slices.ContainsFunc(row.Cells, isOther) && (lacksNumber || slices.ContainsFunc(row.Cells, isLong))
+}
+
 // joinHeadings returns one heading, such as "Chair [Ann]", for each column of a header
 // with two rows. A question also covers the columns after it that have none.
 func joinHeadings(questions, labels []string) []string {

@@ -40,6 +40,7 @@ type reading struct {
 	serial, invalid, votes int // each may be noColumn; the line then numbers the paper
 	formColumns            int // the number of leading columns that an online form added
 	titles                 []roster.Line
+	ruleLine               int // the line of a Markdown separator below the headings, or 0
 }
 
 // An election is a set of columns that together hold one vote.
@@ -58,12 +59,18 @@ type sample struct {
 	titles []roster.Line // the rows above the header that have text
 	header roster.Line   // without trailing empty cells
 	rows   []roster.Line // the rows below the header
+
+	ruleLine int // the line of a Markdown separator below the header, or 0
 }
 
 // newSample splits the first rows of a table, which must not be empty.
 func newSample(path string, rows []roster.Line) sample {
 	at := findHeader(rows)
 	header, below := rows[at], rows[at+1:]
+	ruleLine := 0
+	if len(below) > 0 && isMarkdownSeparator(header, below[0]) {
+		ruleLine, below = below[0].Number, below[1:]
+	}
 	if len(below) > 0 && continuesHeader(header, below[0]) {
 		header.Cells, below = joinHeadings(header.Cells, below[0].Cells), below[1:]
 	}
@@ -71,7 +78,7 @@ func newSample(path string, rows []roster.Line) sample {
 		header.Cells = header.Cells[:len(header.Cells)-1]
 	}
 	titles := slices.DeleteFunc(slices.Clone(rows[:at]), isEmptyRow)
-	return sample{path: path, titles: titles, header: header, rows: below}
+	return sample{path: path, titles: titles, header: header, rows: below, ruleLine: ruleLine}
 }
 
 // headingError returns an error about the heading of a column.
@@ -87,7 +94,8 @@ func (s sample) fileError(problem lang.Text, args ...any) error {
 // read finds the role of each column for a vote that system counts.
 func (s sample) read(given Layout, system *system, weighted bool) (r reading, err error) {
 	headings := s.header.Cells
-	r = reading{titles: s.titles, headings: headings, formColumns: countOnlineFormColumns(headings)}
+	r = reading{titles: s.titles, ruleLine: s.ruleLine, headings: headings}
+	r.formColumns = countOnlineFormColumns(headings)
 	r.serial, r.invalid, r.votes = noColumn, noColumn, noColumn
 	if r.formColumns == 0 {
 		r.serial, r.invalid = findHeading(headings, paperHeading), findHeading(headings, invalidHeading)
@@ -208,6 +216,11 @@ func (r reading) describe(names []string) []lang.Text {
 		lines = append(lines, lang.Text{
 			"Bỏ qua dòng %d ở trên dòng tên cột: “%s”.", "Ignored line %d, above the headings: “%s”.",
 		}.With(title.Number, excerpt(cmp.Or(title.Cells...))))
+	}
+	if r.ruleLine > 0 {
+		lines = append(lines, lang.Text{
+			"Bỏ qua dòng %d, là đường kẻ dưới dòng tên cột.", "Ignored line %d, a separator below the headings.",
+		}.With(r.ruleLine))
 	}
 	return lines
 }

@@ -226,3 +226,22 @@ func TestCount_ShapesAgreeOrAreRefused(t *testing.T) {
 		t.Errorf("only %d of %d tables were counted", counted, 3*seeds)
 	}
 }
+
+func TestCount_SkipsMarkdownSeparatorBelowHeadings(t *testing.T) {
+	const rule, skipped = `{"base": "returned"}`, "Ignored line 2, a separator"
+	for _, c := range []struct {
+		rule, table, want string
+		isSkipped         bool
+	}{
+		{rule, "paper,invalid,Ann,Ben\n---,---,:--:,--:\n1,,x,-\n", "[Ann] 1 valid.", true},
+		{rule, "| paper | invalid | Ann | Ben |\n|---|---|---|---|\n| 1 | | x | - |\n", "[Ann] 1 valid.", true},
+		{rule, "paper | invalid | Ann | Ben\n- | - | - | -\n1 | | x | -\n", "[Ann] 1 valid.", true},
+		{runOff, "| Ann | Ben |\n|:--|--:|\n| 1 | 2 |\n", "[Ann] 1 valid.", true},
+		{rule, "paper,invalid,Ann,Ben\n1,,-,-\n2,,x,-\n", "[] 2 valid.", false},
+	} {
+		got := countWithLayout(t, c.rule, c.table, ballots.Layout{})
+		if !strings.HasPrefix(got, c.want) || strings.Contains(got, skipped) != c.isSkipped {
+			t.Errorf("%q gives %s", c.table, got)
+		}
+	}
+}

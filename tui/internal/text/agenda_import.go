@@ -90,6 +90,10 @@ var AgendaDoubt = map[agendatext.Doubt]lang.Text{
 		"Không đọc được thời gian của mục này, nên ô ấy thành chữ dưới mục.",
 		"The time of this item cannot be read, so it becomes text.",
 	},
+	agendatext.TimesDisagree: {
+		"Thời lượng không khớp với các giờ bắt đầu. Hãy kiểm tra số phút.",
+		"This duration does not match the start times. Check its minutes.",
+	},
 	agendatext.GuessedLead: {
 		"Một cột chưa rõ nghĩa được hiểu là người phụ trách.", "An unknown column is read as the lead.",
 	},

@@ -177,3 +177,26 @@ func (e *extent) resemblesItem(r *row, hasCaptions bool) bool {
 	isLoneTitle := isShort && isAligned && !hasCaptions
 	return hasNumber || standsOut || isLoneTitle
 }
+
+// doubtDurations marks each item whose duration contradicts the start of the next
+// item: it overruns that start, or fills less than a tenth of the time until then.
+func doubtDurations(rows []*row) {
+	var previous *row
+	for _, r := range rows {
+		if !r.hasStart || (r.role != AsItem && r.role != AsTime) {
+			continue
+		}
+		if previous != nil && previous.hasLength && r.level <= previous.level && previous.doubt == NoDoubt {
+			gap := minutesBetweenOn12HourClock(previous.start, r.start)
+			overruns, isTiny := previous.minutes > gap, previous.minutes*10 < gap
+			if gap > 0 && gap <= longestGap && (overruns || isTiny) {
+				previous.doubt = TimesDisagree
+			}
+		}
+		// Nothing can contradict the last duration, but it is written like the others.
+		if r == rows[len(rows)-1] && previous != nil && previous.doubt == TimesDisagree && r.minutes >= hour {
+			r.doubt = TimesDisagree
+		}
+		previous = r
+	}
+}

@@ -35,6 +35,7 @@ const (
 	UnevenCells          // it pairs the lines of cells that differ in length
 	UnreadTime           // its time or duration cannot be read, and becomes text
 	GuessedLead          // its table has an unknown column, which is read as the lead
+	TimesDisagree        // its duration does not fit before the start of the next item
 )
 
 // A Line is one line or table row of the text, with its current reading.
@@ -82,6 +83,7 @@ func (d *Draft) Append(text string) error {
 	d.lines = rows[len(rows)-1].number
 	link(d.rows, looseDistance) // the new rows may continue an earlier list
 	d.nestNewItems()
+	doubtDurations(rows)
 	return nil
 }
 

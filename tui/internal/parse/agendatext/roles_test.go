@@ -24,6 +24,16 @@ func roleCodes(d *Draft) (codes []string) {
 
 // roleCases holds agendas in which each line starts with its expected code and a bar.
 var roleCases = map[string]string{
+	"durations that contradict the start times": `
+h |Item	Start time	Duration
+1?|1. Welcome	2:00 pm	2:00
+1?|2. Report	2:02 pm	10:00
+1?|3. Other business	2:12 pm	5:00`,
+	"durations that leave a break": `
+h |Item	Start time	Duration
+1 |1. Welcome	2:00 pm	0:10
+1 |2. Report	2:10 pm	1:00
+1 |3. Other business	3:30 pm	1:00`,
 	"fourth level": `
 1 |1. Opening
 1 |2. Old business

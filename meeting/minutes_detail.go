@@ -274,11 +274,9 @@ func (m *Meeting) unmarkWrittenMember(u *Unit) {
 		return
 	}
 	u.Status, u.Moves = u.written.status, u.written.moves
-	others := *m
-	others.Units = nil
 	if !u.written.added {
 		u.written = nil
-	} else if !others.refersTo(u.ID) {
+	} else if !m.hasBusinessOf(u.ID) {
 		UnitRemoved{u.ID}.apply(m, Event{})
 		delete(m.participation, u.ID)
 	}

@@ -3,7 +3,6 @@ package meeting
 import (
 	"cmp"
 	"iter"
-	"reflect"
 	"slices"
 
 	"thuky/meeting/lang"
@@ -105,18 +104,10 @@ func (m *Meeting) CheckHeadingRemovable(item ID) error {
 	if err != nil {
 		return err
 	}
-	others := *m
-	others.Items, others.Decisions, others.Directives = nil, nil, nil
 	postponed := slices.ContainsFunc(m.postponements(), func(p *Postponement) bool { return p.item == item })
-	hasBusiness := others.refersTo(item) || postponed || len(it.Submissions) > 0 || it.Note != ""
+	hasBusiness := m.hasBusinessUnder(item) || postponed || len(it.Submissions) > 0 || it.Note != ""
 	_, confidential := m.ClosedSession(item)
 	return refuseIf(hasBusiness || confidential, errHeadingNeeded, it.Name)
-}
-
-// refersTo reports whether any exported field of m, at any depth, holds the ID.
-func (m *Meeting) refersTo(id ID) (found bool) {
-	visitStrings(reflect.ValueOf(m), reflect.TypeFor[ID](), func(s string) { found = found || ID(s) == id })
-	return found
 }
 
 // mergeItemIntoNeighbour removes an item. Its time, its decisions and its actions

@@ -27,7 +27,7 @@ import (
 var (
 	library = regexp.MustCompile(`^thuky/(meeting|data)(/|$)`)
 	// unpromised matches internal packages and those that only tests use.
-	unpromised = regexp.MustCompile(`/(internal|fixture|seeded|etcdtest)(/|$)`)
+	unpromised = regexp.MustCompile(`/(internal|fixture|seeded|etcdtest|docxtest)(/|$)`)
 )
 
 func main() {

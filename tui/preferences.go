@@ -23,7 +23,7 @@ func (a *App) switchLanguage() tea.Cmd {
 func (a *App) chooseTheme() tea.Cmd {
 	var options []dialog.Option
 	for _, n := range theme.Names() {
-		o := dialog.Option{Label: text.Capitalise(a.t(text.Themes[n])), Result: request.Run(func() tea.Cmd {
+		o := dialog.Option{Label: text.Capitalise(a.t(theme.Labels[n])), Result: request.Run(func() tea.Cmd {
 			a.SetTheme(n)
 			return a.savePreferences()
 		})}

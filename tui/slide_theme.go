@@ -48,7 +48,7 @@ func (a *App) chooseSlideTheme() tea.Cmd {
 	}
 	options := []dialog.Option{option("", a.t(text.SlideThemeAuto), a.t(text.SlideThemeAutoNote))}
 	for _, n := range theme.SlideNames() {
-		options = append(options, option(n, text.Capitalise(a.t(text.Themes[n])), ""))
+		options = append(options, option(n, text.Capitalise(a.t(theme.Labels[n])), ""))
 	}
 	a.dialogs.Open(dialog.NewPick(text.Capitalise(a.t(text.SlideThemeName)), options, nil))
 	return nil

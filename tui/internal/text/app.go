@@ -3,7 +3,6 @@ package text
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/widget/theme"
 )
 
 // Texts used throughout the program.
@@ -277,15 +276,6 @@ var (
 // Languages holds the name of each meeting language, written in that language.
 var Languages = map[meeting.Language]string{
 	meeting.Vietnam: "Tiếng Việt", meeting.Britain: "English (UK)", meeting.America: "English (US)",
-}
-
-// Themes holds the display name of each theme.
-var Themes = map[theme.Name]lang.Text{
-	theme.Auto:     {"theo nền của cửa sổ", "match the terminal"},
-	theme.Dark:     {"tối", "dark"},
-	theme.Light:    {"sáng", "light"},
-	theme.Ceremony: {"nghi lễ (đỏ và vàng)", "ceremony (red and gold)"},
-	theme.Contrast: {"tương phản cao", "high contrast"},
 }
 
 // meetingEventNames names the event types that concern the whole meeting or its

@@ -8,62 +8,57 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/parse/dates"
 )
 
 // Errors in user input that are detected before the meeting validates it.
 // Explain turns them into sentences.
 var (
-	ErrNumber           = errors.New("not a whole number")
-	ErrYear             = errors.New("not a year")
-	ErrNextDateTooEarly = errors.New("next meeting is not after this one")
-	ErrPaste            = errors.New("too long a text for a line")
-	ErrPasteSize        = errors.New("paste has too many characters")
-	ErrPasteLines       = errors.New("paste has too many lines")
-	ErrPasteChoice      = errors.New("paste into a choice")
-	ErrPasteScreen      = errors.New("paste outside a field")
-	ErrSeveral          = errors.New("part of several names")
-	ErrNoMember         = errors.New("no member is called so")
-	ErrNotThere         = errors.New("a member who is not marked as present")
-	ErrLetters          = errors.New("a name without letters")
-	ErrStands           = errors.New("a name on the ballot")
-	ErrFraction         = errors.New("not a fraction")
-	ErrDay              = errors.New("not a date")
-	ErrNoDay            = errors.New("no day of the calendar")
-	ErrHour             = errors.New("not a time of day")
-	ErrOtherZone        = errors.New("not the meeting's time zone")
-	ErrStart            = errors.New("not an hour and a date")
-	ErrProfiles         = errors.New("the kept rule profiles cannot be read")
-	ErrHalfMarked       = errors.New("a paper is half marked")
-	ErrNoPaper          = errors.New("no such paper")
-	ErrExtraPaper       = errors.New("more papers than were issued")
-	ErrPaperUnder       = errors.New("others have entered papers on top of it")
-	ErrRehearsal        = errors.New("not in a rehearsal")
-	ErrNobodyIn         = errors.New("no other device gets in")
-	ErrTooManyDevices   = errors.New("no more seats")
-	ErrTooMuch          = errors.New("more than a device may send")
-	ErrByHand           = errors.New("not by a click")
-	ErrPapersChanged    = errors.New("papers were entered or corrected meanwhile")
-	ErrWritten          = errors.New("more units vote in writing than are absent")
-	ErrReasons          = errors.New("not reasons with their numbers")
-	ErrTooLong          = errors.New("too long for the hall to read")
-	ErrEdge             = errors.New("at the end of the list")
-	ErrSubItemEdge      = errors.New("at the end of the sub-items")
-	ErrOutside          = errors.New("a pasted block that is larger than the table")
-	ErrNoCriteria       = errors.New("no criteria to score by")
-	ErrNoUnits          = errors.New("no units yet")
-	ErrUnscored         = errors.New("no scores yet")
-	ErrAllOn            = errors.New("all of them are nominated")
-	ErrMarked           = errors.New("marked present just now")
-	ErrHands            = errors.New("hands that are not as many as vote")
-	ErrSignerTitle      = errors.New("a signer without a title")
-	ErrPhone            = errors.New("no telephone number")
-	ErrItemLine         = errors.New("no item of an agenda")
-	ErrNoTitles         = errors.New("no titles yet")
-	ErrUnit             = errors.New("no unit of the meeting")
-	ErrNoVotes          = errors.New("no votes were typed")
-	ErrHandsOnly        = errors.New("the hands against are missing")
-	ErrNoMeetings       = errors.New("there is no meeting yet")
-	ErrNotOne           = errors.New("no meeting is under the cursor")
+	ErrNumber         = errors.New("not a whole number")
+	ErrYear           = errors.New("not a year")
+	ErrPaste          = errors.New("too long a text for a line")
+	ErrPasteSize      = errors.New("paste has too many characters")
+	ErrPasteLines     = errors.New("paste has too many lines")
+	ErrPasteChoice    = errors.New("paste into a choice")
+	ErrPasteScreen    = errors.New("paste outside a field")
+	ErrSeveral        = errors.New("part of several names")
+	ErrNoMember       = errors.New("no member is called so")
+	ErrNotThere       = errors.New("a member who is not marked as present")
+	ErrLetters        = errors.New("a name without letters")
+	ErrStands         = errors.New("a name on the ballot")
+	ErrFraction       = errors.New("not a fraction")
+	ErrProfiles       = errors.New("the kept rule profiles cannot be read")
+	ErrHalfMarked     = errors.New("a paper is half marked")
+	ErrNoPaper        = errors.New("no such paper")
+	ErrExtraPaper     = errors.New("more papers than were issued")
+	ErrPaperUnder     = errors.New("others have entered papers on top of it")
+	ErrRehearsal      = errors.New("not in a rehearsal")
+	ErrNobodyIn       = errors.New("no other device gets in")
+	ErrTooManyDevices = errors.New("no more seats")
+	ErrTooMuch        = errors.New("more than a device may send")
+	ErrByHand         = errors.New("not by a click")
+	ErrPapersChanged  = errors.New("papers were entered or corrected meanwhile")
+	ErrWritten        = errors.New("more units vote in writing than are absent")
+	ErrReasons        = errors.New("not reasons with their numbers")
+	ErrTooLong        = errors.New("too long for the hall to read")
+	ErrEdge           = errors.New("at the end of the list")
+	ErrSubItemEdge    = errors.New("at the end of the sub-items")
+	ErrOutside        = errors.New("a pasted block that is larger than the table")
+	ErrNoCriteria     = errors.New("no criteria to score by")
+	ErrNoUnits        = errors.New("no units yet")
+	ErrUnscored       = errors.New("no scores yet")
+	ErrAllOn          = errors.New("all of them are nominated")
+	ErrMarked         = errors.New("marked present just now")
+	ErrHands          = errors.New("hands that are not as many as vote")
+	ErrSignerTitle    = errors.New("a signer without a title")
+	ErrPhone          = errors.New("no telephone number")
+	ErrItemLine       = errors.New("no item of an agenda")
+	ErrNoTitles       = errors.New("no titles yet")
+	ErrUnit           = errors.New("no unit of the meeting")
+	ErrNoVotes        = errors.New("no votes were typed")
+	ErrHandsOnly      = errors.New("the hands against are missing")
+	ErrNoMeetings     = errors.New("there is no meeting yet")
+	ErrNotOne         = errors.New("no meeting is under the cursor")
 )
 
 // Errors of the minutes editor.
@@ -181,7 +176,7 @@ var errorSentences = map[error]lang.Text{
 	ErrYear: {
 		"“%v” không phải là năm: viết đủ bốn chữ số, như 2026.", "“%v” is not a year. Enter four digits, such as 2026.",
 	},
-	ErrNextDateTooEarly: {
+	dates.ErrNextDateTooEarly: {
 		"“%v” phải sau ngày họp này: hãy ghi một ngày muộn hơn.",
 		"“%v” is not after this meeting. Enter a later date.",
 	},
@@ -198,14 +193,14 @@ var errorSentences = map[error]lang.Text{
 		"Cộng lại là %v, nhưng có %v đơn vị biểu quyết: hãy đếm lại.",
 		"The total is %v, with %v voting. Count again.",
 	},
-	ErrDay:   {"“%v” không phải là ngày như %v.", "“%v” is not a date such as %v."},
-	ErrNoDay: {"Không có ngày “%v”.", "The date “%v” does not exist."},
-	ErrHour:  {"“%v” không phải là giờ như %v.", "“%v” is not a time such as %v."},
-	ErrOtherZone: {
+	dates.ErrDay:   {"“%v” không phải là ngày như %v.", "“%v” is not a date such as %v."},
+	dates.ErrNoDay: {"Không có ngày “%v”.", "The date “%v” does not exist."},
+	dates.ErrHour:  {"“%v” không phải là giờ như %v.", "“%v” is not a time such as %v."},
+	dates.ErrOtherZone: {
 		"%v không phải là múi giờ đang dùng (UTC%v). Hãy gõ giờ không kèm múi giờ.",
 		"%v is not the meeting's time zone (UTC%v). Type the time without a zone.",
 	},
-	ErrStart: {"“%v” không phải là giờ và ngày như %v.", "“%v” is not a date and time such as %v."},
+	dates.ErrStart: {"“%v” không phải là giờ và ngày như %v.", "“%v” is not a date and time such as %v."},
 	ErrProfiles: {
 		"Không đọc được các thể lệ mẫu đã lưu; vẫn họp được, lưu lại thể lệ khi cần.",
 		"Your saved rules cannot be read. You can continue, and save them again later.",

@@ -60,7 +60,7 @@ func explainedErrors(t *testing.T) []string {
 
 func TestExplain_CoversEverySentinelError(t *testing.T) {
 	explained := explainedErrors(t)
-	for pkg, dir := range map[string]string{"meeting": "../../../meeting", "text": "."} {
+	for pkg, dir := range map[string]string{"meeting": "../../../meeting", "text": ".", "dates": "../parse/dates"} {
 		names, _ := sentinelErrors(t, dir)
 		if len(names) < 6 {
 			t.Fatalf("only %v were found in %s", names, dir)

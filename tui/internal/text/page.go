@@ -1,8 +1,6 @@
 package text
 
 import (
-	"time"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 )
@@ -158,20 +156,3 @@ var (
 		"All other lines stay as text. You can edit everything on the page.",
 	}
 )
-
-// ParsePastDate is like [ParseDate], but a date without a year is the latest such
-// date that is not after now. It returns an error if s is empty or in the future.
-func ParsePastDate(locale meeting.Locale, s string, now time.Time) (time.Time, error) {
-	if s == "" {
-		return time.Time{}, meeting.ErrEmpty
-	}
-	now = now.In(locale.Zone())
-	isoDate, err := ParseDate(locale, s, now.AddDate(-1, 0, 0).AddDate(0, 0, recentDays))
-	if err != nil {
-		return time.Time{}, err
-	}
-	if isoDate > now.Format(time.DateOnly) {
-		return time.Time{}, meeting.ErrNotYetHeld
-	}
-	return time.ParseInLocation(time.DateOnly, isoDate, locale.Zone())
-}

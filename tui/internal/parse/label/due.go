@@ -6,56 +6,47 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/tui/internal/text"
+	"thuky/tui/internal/parse/dates"
 )
 
-// deadlineWords introduce a due date.
-var deadlineWords = []string{"by", "due", "trước", "hạn"}
+// deadlinePhrases introduce a due date.
+var deadlinePhrases = []string{
+	"by", "due", "due on", "due date", "before", "deadline", "no later than", "trước", "hạn", "hạn chót", "chậm nhất",
+}
 
-// fillers can appear before or within a date without changing it.
-var fillers = strings.Fields("the of ngày chót monday tuesday wednesday thursday friday saturday sunday")
-
-// Due returns the due date in the words of an action as YYYY-MM-DD, or "" if
-// there is none. A due date is a day and a month after "by", "due", "trước" or
-// "hạn". A missing year is chosen from the day of the meeting, as by [text.ParseDate].
+// Due returns the due date in the words of an action as YYYY-MM-DD, or "" if there
+// is none. A due date follows a word such as "by" or "trước". A missing year, or the
+// date of a weekday, is chosen from the day of the meeting, as by [dates.ParseDate].
 func Due(locale meeting.Locale, words string, meetingDay time.Time) string {
-	var fields []string
-	for word := range strings.FieldsSeq(strings.ToLower(words)) {
-		word = strings.Trim(word, ".,;:()[]")
-		if word != "" && !slices.Contains(fillers, word) {
-			fields = append(fields, withoutOrdinalSuffix(word))
-		}
+	var day string
+	isDate := func(s string) bool {
+		day, _ = dates.ParseDate(locale, s, meetingDay) // empty if s is no date
+		return day != ""
 	}
+	fields, before := strings.Fields(words), ""
 	for i, word := range fields {
-		if !slices.Contains(deadlineWords, word) {
+		before += " " + strings.ToLower(strings.Trim(word, ",:(["))
+		if !slices.ContainsFunc(deadlinePhrases, func(p string) bool { return strings.HasSuffix(before, " "+p) }) {
 			continue
 		}
-		if day := leadingDate(locale, fields[i+1:], meetingDay); day != "" {
+		date, rest := dates.CutLeading(strings.Join(fields[i+1:], " "), isDate)
+		mayBeShare := strings.HasSuffix(before, " by") && mayBeFraction(date, rest)
+		if date != "" && !isAmount(date) && !mayBeShare {
 			return day
 		}
 	}
 	return ""
 }
 
-// leadingDate returns the longest date at the start of words, or "".
-func leadingDate(locale meeting.Locale, words []string, meetingDay time.Time) string {
-	const longest = 5 // 15 tháng 1 năm 2027
-	if len(words) == 0 || strings.Count(words[0], ".")+strings.Count(words[0], "-") == 1 {
-		return "" // "by 1.5 metres" and "by 2-3 days" are amounts
-	}
-	for n := min(longest, len(words)); n > 0; n-- {
-		if day, err := text.ParseDate(locale, strings.Join(words[:n], " "), meetingDay); err == nil {
-			return day
-		}
-	}
-	return ""
+// isAmount reports whether s is two numbers with a point or a dash between them, as in
+// "1.5 metres" and "2-3 days".
+func isAmount(s string) bool {
+	between := strings.Trim(s, "0123456789")
+	return between == "." || between == "-"
 }
 
-// withoutOrdinalSuffix returns "15" for "15th", and any other word unchanged.
-func withoutOrdinalSuffix(word string) string {
-	suffix := strings.TrimLeft(word, "0123456789")
-	if suffix != word && slices.Contains([]string{"st", "nd", "rd", "th"}, suffix) {
-		return strings.TrimSuffix(word, suffix)
-	}
-	return word
+// mayBeFraction reports whether s, which rest follows, may be a fraction and not a date.
+func mayBeFraction(s, rest string) bool {
+	isCommon := slices.Contains([]string{"1/2", "1/3", "2/3", "1/4", "3/4"}, s)
+	return isCommon || (strings.Trim(s, "0123456789") == "/" && strings.HasPrefix(rest, "of "))
 }

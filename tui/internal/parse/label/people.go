@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
-	"thuky/tui/internal/text"
+	"thuky/tui/internal/parse/dates"
 )
 
 // Detail returns the detail of the meeting that the label of line introduces, or ""
@@ -64,16 +64,15 @@ func NotPeople(m *meeting.Meeting, d meeting.Detail, line string) []string {
 
 // readNextDate returns the longest date, with any time, that starts words. more
 // reports whether other words follow it.
-func readNextDate(m *meeting.Meeting, words string) (_ meeting.NextDate, more bool) {
-	const longest = 12 // 14 giờ 30 phút ngày 12 tháng 1 năm 2027
-	fields := strings.Fields(words)
-	for n := min(longest, len(fields)); n > 0; n-- {
-		date := strings.TrimRight(strings.Join(fields[:n], " "), ".,;")
-		if next, err := text.ParseNextDate(m.Info.Locale, date, m.Info.Start); err == nil && next.Date != "" {
-			return next, n < len(fields)
-		}
+func readNextDate(m *meeting.Meeting, words string) (next meeting.NextDate, more bool) {
+	date, rest := dates.CutLeading(words, func(s string) bool {
+		next, _ = dates.ParseNextDate(m.Info.Locale, s, m.Info.Start) // zero if s is invalid
+		return next.Date != ""
+	})
+	if date == "" {
+		return meeting.NextDate{}, false
 	}
-	return meeting.NextDate{}, false
+	return next, rest != ""
 }
 
 // splitNames splits the people of a line at semicolons, at "and" and at commas, outside

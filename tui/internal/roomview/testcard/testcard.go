@@ -268,9 +268,9 @@ func (c *Card) terminalReport(f widget.Frame) []string {
 // suits the background.
 func (c *Card) themeLabel(f widget.Frame) string {
 	if resolved := c.ThemeName.Resolve(c.DarkBackground); resolved != c.ThemeName {
-		return f.T(text.CardBecame, text.Themes[resolved])
+		return f.T(text.CardBecame, theme.Labels[resolved])
 	}
-	return f.T(text.Themes[c.ThemeName])
+	return f.T(theme.Labels[c.ThemeName])
 }
 
 // contrastLabel returns the theme's lowest contrast ratio as text, or a note if

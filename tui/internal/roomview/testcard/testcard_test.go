@@ -36,7 +36,7 @@ func TestCard_Golden(t *testing.T) {
 			card.Golden("160x45")
 			for _, look := range []theme.Name{theme.Dark, theme.Light, theme.Contrast, theme.Ceremony, theme.Auto} {
 				card.Press("space")
-				card.Want(text.CardTheme.In(lang, text.Themes[look.Resolve(true)]))
+				card.Want(text.CardTheme.In(lang, theme.Labels[look.Resolve(true)]))
 			}
 			card.Resize(59, 17)
 			card.Want("60×18")
@@ -84,7 +84,7 @@ func TestCard_ReportsDisplayedContrast(t *testing.T) {
 			c.Update(m)
 		}
 		all := ansi.Strip(c.View().Content)
-		for _, want := range []string{want, text.CardBecame.In(lang.Vietnamese, text.Themes[theme.Light])} {
+		for _, want := range []string{want, text.CardBecame.In(lang.Vietnamese, theme.Labels[theme.Light])} {
 			if !strings.Contains(all, want) {
 				t.Errorf("%v: the card does not show %q:\n%s", p, want, all)
 			}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
@@ -29,7 +30,7 @@ func correctTimesForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 			if v[i] == c.FormatTime(*at) { // unchanged, so keep the seconds
 				continue
 			}
-			typed, err := text.ParseCorrectedTime(c.Locale, v[i], *at)
+			typed, err := dates.ParseCorrectedTime(c.Locale, v[i], *at)
 			if err != nil {
 				return nil, &dialog.FieldError{Field: i, Err: err}
 			}

@@ -3,6 +3,7 @@ package decisions
 import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -33,7 +34,7 @@ func assignDecisionForm(c *ui.Context, d *meeting.Decision) dialog.Dialog {
 			dialog.Field{Label: text.ActionHelpers, Value: t.With, Hint: c.T(text.ActionHelpersHint)}),
 		dueDateField(c, t.Due),
 	}, func(v []string) (meeting.Body, error) {
-		due, err := text.ParseDueDate(c.Locale, v[2], c.MeetingTime())
+		due, err := dates.ParseDueDate(c.Locale, v[2], c.MeetingTime())
 		return meeting.TaskGiven{ID: t.ID, Decision: d.ID, Owner: v[0], With: v[1], Due: due}, err
 	}).WithSubject(text.PlainTextOnOneLine(paper.DecisionText(c.Meeting, d)))
 }

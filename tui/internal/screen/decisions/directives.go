@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -186,7 +187,7 @@ func NewAssignmentForm(
 	fields := []dialog.Field{ownerField(c, action.Owner), dueDateField(c, action.Due)}
 	title := text.Capitalise(c.T(text.LineAssign))
 	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
-		due, err := text.ParseDueDate(c.Locale, v[1], c.MeetingTime())
+		due, err := dates.ParseDueDate(c.Locale, v[1], c.MeetingTime())
 		return assign(v[0], due), err
 	})
 }
@@ -219,7 +220,7 @@ func dueDateField(c *ui.Context, due string) dialog.Field {
 	return dialog.Field{
 		Label:     text.DirectiveDue,
 		Value:     text.FormatISODate(c.Locale, due),
-		Hint:      c.T(text.DirectiveDueHint, text.DateExample(c.Locale, c.MeetingTime().Year()+1)),
+		Hint:      c.T(text.DirectiveDueHint, dates.DateExample(c.Locale, c.MeetingTime().Year()+1)),
 		Interpret: func(s string) string { return text.DescribeDueDate(c.Lang, c.Locale, s, c.MeetingTime()) },
 	}
 }
@@ -228,7 +229,7 @@ func dueDateField(c *ui.Context, due string) dialog.Field {
 // from [directiveFields]. It ignores the field for those who help with the
 // work, which n has no place for, so the caller must read that one.
 func parseDirective(c *ui.Context, n meeting.NewDirective, v []string) (meeting.NewDirective, error) {
-	due, err := text.ParseDueDate(c.Locale, v[3], c.MeetingTime())
+	due, err := dates.ParseDueDate(c.Locale, v[3], c.MeetingTime())
 	if err == nil {
 		n.Text, n.Owner, n.Due, n.By = v[0], v[1], due, v[4]
 	}

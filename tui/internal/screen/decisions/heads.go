@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
@@ -100,7 +101,7 @@ func nextHeadsFields(c *ui.Context) (fields []dialog.Field, parse func([]string)
 		dialog.Field{
 			Label: text.LetterDate, Value: h.Date, Hint: c.T(text.LetterDateHint, c.FormatDate(c.Meeting.Info.Start)),
 			Interpret: func(typed string) string {
-				if written, _ := text.DocumentDate(c.Locale, typed, c.Meeting.Info.Start); written != typed {
+				if written, _ := dates.DocumentDate(c.Locale, typed, c.Meeting.Info.Start); written != typed {
 					return written
 				}
 				return ""
@@ -114,7 +115,7 @@ func nextHeadsFields(c *ui.Context) (fields []dialog.Field, parse func([]string)
 		}
 		next := meeting.Heads{Year: year, Number: v[7], Signer: v[9]}
 		next.Head, next.Deputies = parseHeads(v[1:], h.Head, h.Deputies)
-		next.Date, err = text.DocumentDate(c.Locale, v[8], c.Meeting.Info.Start)
+		next.Date, err = dates.DocumentDate(c.Locale, v[8], c.Meeting.Info.Start)
 		return next, err
 	}
 }

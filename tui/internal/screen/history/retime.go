@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/writeup"
 	"thuky/tui/internal/text"
@@ -81,7 +82,7 @@ func retimeForm(c *ui.Context, s meeting.Step, title string) dialog.Dialog {
 	hint := c.T(text.RetimeHint, c.FormatDateTime(s.Event.Occurred), c.FormatTime(s.Event.At))
 	fields := []dialog.Field{{Label: text.RetimeLabel, Value: current, Hint: hint, NotPrinted: text.PrintedIfShown}}
 	return c.NewForm(title, fields, func(v []string) (meeting.Body, error) {
-		at, err := text.ParseCorrectedTime(c.Locale, v[0], s.Event.Occurred)
+		at, err := dates.ParseCorrectedTime(c.Locale, v[0], s.Event.Occurred)
 		if err != nil {
 			return nil, err
 		}

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/editor"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/newmeeting"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -63,10 +64,10 @@ func (n notes) askForDate(c *ui.Context, answer string) request.Request {
 	locale := meeting.LocaleAt(n.language, c.Now)
 	field := dialog.Field{
 		Label: text.DateOnlyLabel, Value: answer,
-		Hint: c.T(text.NotesDayHint, text.DateExample(locale, c.Now.Year())),
+		Hint: c.T(text.NotesDayHint, dates.DateExample(locale, c.Now.Year())),
 	}
 	submit := func(v []string) (request.Request, error) {
-		day, err := text.ParsePastDate(locale, v[0], c.Now)
+		day, err := dates.ParsePastDate(locale, v[0], c.Now)
 		return ui.WithContext(func(c *ui.Context) request.Request { return n.preview(c, day, v[0]) }), err
 	}
 	form := dialog.NewForm(c.T(text.NotesTitle), []dialog.Field{field}, c.Explain, submit)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -28,7 +29,7 @@ func nextMeetingDateForm(c *ui.Context, then ...request.Request) *dialog.Form {
 		Label: text.NextDateLabel, Value: cmp.Or(current.Words, text.FormatISODate(c.Locale, current.Date)),
 		Hint: c.T(text.NextDateHint, text.FormatDate(c.Locale, defaultNextMeetingStart(c))),
 		Interpret: func(s string) string {
-			next, _ := text.ParseNextDate(c.Locale, s, c.Meeting.Info.Start) // zero if s is invalid
+			next, _ := dates.ParseNextDate(c.Locale, s, c.Meeting.Info.Start) // zero if s is invalid
 			if next.Words != "" {
 				return c.T(text.NextDateWords)
 			}
@@ -40,7 +41,7 @@ func nextMeetingDateForm(c *ui.Context, then ...request.Request) *dialog.Form {
 	}
 	return c.NewForm(text.Capitalise(c.T(text.NextDateName)), []dialog.Field{field},
 		func(v []string) (meeting.Body, error) {
-			next, err := text.ParseNextDate(c.Locale, v[0], c.Meeting.Info.Start)
+			next, err := dates.ParseNextDate(c.Locale, v[0], c.Meeting.Info.Start)
 			return meeting.NextDateSet{NextDate: next}, err
 		}, then...)
 }

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -67,7 +68,7 @@ func parseQuorum(s string) (meeting.QuorumRule, bool) {
 // current time zone.
 func StartQuestion(f widget.Frame, i meeting.Info) ui.Question[meeting.Info] {
 	return ui.Question[meeting.Info]{Field: startField(f, i), Parse: func(s string, into *meeting.Info) error {
-		start, err := text.ParseDateTimeNear(i.Locale, s, i.Start)
+		start, err := dates.ParseDateTimeNear(i.Locale, s, i.Start)
 		into.Start = start.UTC()
 		return err
 	}}
@@ -77,7 +78,7 @@ func StartQuestion(f widget.Frame, i meeting.Info) ui.Question[meeting.Info] {
 // shows the weekday of the typed date. A meeting that is written up has only a
 // date here.
 func startField(f widget.Frame, i meeting.Info) dialog.Field {
-	label, hint := text.NewStart, f.T(text.SuchAs, text.DateTimeExample(i.Locale))
+	label, hint := text.NewStart, f.T(text.SuchAs, dates.DateTimeExample(i.Locale))
 	value := text.FormatDateTime(i.Locale, i.Start)
 	if f.FormatTime(i.Start) == "" {
 		label, hint, value = text.DateOnlyLabel, f.T(text.DateOnlyHint), text.FormatDate(i.Locale, i.Start)
@@ -87,7 +88,7 @@ func startField(f widget.Frame, i meeting.Info) dialog.Field {
 		Value: value,
 		Hint:  hint,
 		Interpret: func(s string) string {
-			start, err := text.ParseDateTimeNear(i.Locale, s, i.Start)
+			start, err := dates.ParseDateTimeNear(i.Locale, s, i.Start)
 			if err != nil {
 				return ""
 			}
@@ -152,7 +153,7 @@ func ParseZone(s string, local time.Time) (*time.Location, error) {
 	if zone := text.FindZone(s); zone != nil {
 		return zone, nil
 	}
-	minutes, err := text.ParseUTCOffset(s)
+	minutes, err := dates.ParseUTCOffset(s)
 	return meeting.InferZone(local.In(time.FixedZone("", minutes*60)), local.Location()), err
 }
 

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -30,11 +31,11 @@ func LetterheadQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.I
 			return &i.ProposalNumber
 		}),
 		ui.ParsedQuestion(text.ProposalDate, text.FormatISODate(i.Locale, i.ProposalDate),
-			f.T(text.ProposalDateHint, text.DateExample(i.Locale, i.Start.Year())),
+			f.T(text.ProposalDateHint, dates.DateExample(i.Locale, i.Start.Year())),
 			func(i *meeting.Info, s string) (err error) {
 				i.ProposalDate = ""
 				if s != "" {
-					i.ProposalDate, err = text.ParseDate(i.Locale, s, i.Start)
+					i.ProposalDate, err = dates.ParseDate(i.Locale, s, i.Start)
 				}
 				return err
 			}),

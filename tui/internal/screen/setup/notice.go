@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -18,12 +19,12 @@ import (
 // of conclusions (Thông báo kết luận).
 func noticeQuestions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
 	date := text.FormatISODate(i.Locale, i.Conclusions.Date)
-	hint := f.T(text.NoticeDateHint, text.DateExample(i.Locale, i.Start.Year()))
+	hint := f.T(text.NoticeDateHint, dates.DateExample(i.Locale, i.Start.Year()))
 	return []ui.Question[meeting.Info]{
 		ui.TextQuestion(text.NoticeNo, i.Conclusions.Number, f.T(text.MinutesNumberHint),
 			func(i *meeting.Info) *string { return &i.Conclusions.Number }),
 		ui.ParsedQuestion(text.NoticeDate, date, hint, func(i *meeting.Info, s string) (err error) {
-			i.Conclusions.Date, err = text.ParseDate(i.Locale, s, i.Start)
+			i.Conclusions.Date, err = dates.ParseDate(i.Locale, s, i.Start)
 			return err
 		}),
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -36,9 +37,16 @@ func askTimeOfLastEvent(c *ui.Context, title string) request.Request {
 // answer means that the time is unknown.
 func eventTimeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 	current := c.FormatTime(e.Occurred)
-	fields := []dialog.Field{
-		{Label: text.GiveTimeLabel, Value: current, Hint: c.T(text.GiveTimeHint), NotPrinted: text.PrintedIfShown},
-	}
+	fields := []dialog.Field{{
+		Label: text.GiveTimeLabel, Value: current, Hint: c.T(text.GiveTimeHint), NotPrinted: text.PrintedIfShown,
+		Interpret: func(s string) string {
+			at, err := parseEventTime(c, e.Seq, s)
+			if err != nil || s == current {
+				return ""
+			}
+			return text.FormatDateTime(c.Locale, at)
+		},
+	}}
 	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
 		switch v[0] {
 		case current:
@@ -46,7 +54,7 @@ func eventTimeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 		case "":
 			return c.CheckedRecord(meeting.EventTimeEntered{Seq: e.Seq})
 		}
-		at, err := text.ParseCorrectedTime(c.Locale, v[0], lastKnownTimeBeforeEvent(c.Meeting, e.Seq))
+		at, err := parseEventTime(c, e.Seq, v[0])
 		if err != nil {
 			return nil, err
 		}
@@ -57,15 +65,14 @@ func eventTimeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 	})
 }
 
-// lastKnownTimeBeforeEvent returns a time whose date is used if the user types
-// only a time of day, such as "00:15", for the event numbered seq. It is the
-// last known time before that event, so that a meeting can run past midnight.
-// If there is none, it is noon on the meeting's day.
-func lastKnownTimeBeforeEvent(m *meeting.Meeting, seq uint64) time.Time {
-	for _, s := range slices.Backward(m.EventsWithEditableTime()) {
-		if moment := m.DayAndTimeToDisplay(s.Event.Occurred); moment.TimeKnown && s.Event.Seq < seq {
-			return moment.Time
+// parseEventTime parses s as the time of the event numbered seq. A time of day is
+// read as near the last known time before that event, so that a meeting can run past
+// midnight. If there is none, it is read as near the planned start.
+func parseEventTime(c *ui.Context, seq uint64, s string) (time.Time, error) {
+	for _, step := range slices.Backward(c.Meeting.EventsWithEditableTime()) {
+		if moment := c.Meeting.DayAndTimeToDisplay(step.Event.Occurred); moment.TimeKnown && step.Event.Seq < seq {
+			return dates.ParseCorrectedTime(c.Locale, s, moment.Time)
 		}
 	}
-	return m.DayAndTimeToDisplay(m.Info.Start).Time.Add(12 * time.Hour)
+	return dates.ParseTimeNear(c.Locale, s, c.Meeting.Info.Start)
 }

@@ -49,11 +49,11 @@ func TestTheme_IsChosenAndSaved(t *testing.T) {
 	var saved savedPreferences
 	s := story.Open(t, story.Created(5), saved.install)
 	s.Find("giao dien")
-	s.WantRow(text.Capitalise(text.Themes[theme.Dark][lang.Vietnamese]), "✓")
+	s.WantRow(text.Capitalise(theme.Labels[theme.Dark][lang.Vietnamese]), "✓")
 	s.Press("sang", "enter")
 	s.Assert(saved.last() == "vi light", "the saved preferences are %q", saved.last())
 	s.Find("theme")
-	s.WantRow(text.Capitalise(text.Themes[theme.Light][lang.Vietnamese]), "✓")
+	s.WantRow(text.Capitalise(theme.Labels[theme.Light][lang.Vietnamese]), "✓")
 }
 
 func TestRoomView_UsesMeetingLanguage(t *testing.T) {

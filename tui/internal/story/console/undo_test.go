@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/text"
@@ -48,7 +49,7 @@ func TestRetime_EarlierEvent(t *testing.T) {
 
 	s.Press("ctrl+t", "enter")
 	s.Fill("25:00")
-	s.WantError(text.ErrHour, "25:00")
+	s.WantError(dates.ErrHour, "25:00")
 	s.Fill("14:30") // the time is now 14:07
 	s.WantError(meeting.ErrFuture)
 	s.Press("esc", "esc", "ctrl+z") // a change of time can be undone too

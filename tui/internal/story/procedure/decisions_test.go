@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -92,7 +93,7 @@ func TestDecisions_AssignedAsAction(t *testing.T) {
 func TestActions_AddEditAndComplete(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("6", "left", "+")
 	s.Fill("Nâng cao nhận thức về công tác thi đua.", "Các đơn vị", "", "30/2/2021")
-	s.WantError(text.ErrNoDay, "30/2/2021")
+	s.WantError(dates.ErrNoDay, "30/2/2021")
 	s.Press("shift+tab", "ctrl+u", "tab", "ctrl+u", "31/3", "ctrl+s")
 	d := s.M().Directives[0]
 	s.Assert(d.Due == "2021-03-31" && d.By == "", "the action is %+v", d)
@@ -162,7 +163,7 @@ func TestActions_DueDateShownInFull(t *testing.T) {
 	s.Fill("Mua máy tính")
 	s.Press("enter")
 	s.Fill("Văn phòng Bộ", "", "31 tháng 2 năm 2021")
-	s.WantError(text.ErrNoDay, "31 tháng 2 năm 2021")
+	s.WantError(dates.ErrNoDay, "31 tháng 2 năm 2021")
 	s.Press("ctrl+u", "15/12")
 	s.Want("Thứ Ba, ngày 15 tháng 12 năm 2020 (đã qua)")
 	s.Press("ctrl+s")

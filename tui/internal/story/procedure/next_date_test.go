@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -13,7 +14,7 @@ func TestClosing_AsksForDateOfNextMeeting(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f8")
 	s.Want("Lần sau họp ngày nào?")
 	s.WantNoEvents(func() { s.Press("1/12/2020", "enter") })
-	s.WantError(text.ErrNextDateTooEarly, "1/12/2020")
+	s.WantError(dates.ErrNextDateTooEarly, "1/12/2020")
 	s.Press("ctrl+u", "10/12 8h30", "enter")
 	s.Want("Lần họp sau: Thứ Sáu, ngày 10 tháng 12 năm 2021, 08:30.")
 	s.Assert(s.M().Phase() == meeting.Running, "the date alone closed the meeting")

@@ -13,6 +13,8 @@ import (
 
 	"charm.land/lipgloss/v2"
 	"github.com/charmbracelet/colorprofile"
+
+	"thuky/meeting/lang"
 )
 
 // A Theme is a set of styles, each with one meaning. No meaning may be shown by
@@ -333,4 +335,13 @@ func parseColour(c string) color.Color {
 		return lipgloss.NoColor{}
 	}
 	return lipgloss.Color(c)
+}
+
+// Labels holds the display name of each
+var Labels = map[Name]lang.Text{
+	Auto:     {"theo nền của cửa sổ", "match the terminal"},
+	Dark:     {"tối", "dark"},
+	Light:    {"sáng", "light"},
+	Ceremony: {"nghi lễ (đỏ và vàng)", "ceremony (red and gold)"},
+	Contrast: {"tương phản cao", "high contrast"},
 }

@@ -1,10 +1,12 @@
-package text
+package dates
 
 import (
+	"strconv"
 	"strings"
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 )
 
 // zoneHours maps the common abbreviations of time zones to their offsets from
@@ -35,4 +37,28 @@ func trimTimeZoneSuffix(locale meeting.Locale, s string) (string, error) {
 		return "", &meeting.Refusal{Why: ErrOtherZone, Details: []any{zone, inMeetingZone.Format("-07:00")}}
 	}
 	return strings.Join(words[:len(words)-1], " "), nil
+}
+
+// ParseUTCOffset parses an offset such as "+07:00", "-5" or "UTC+5:30" and
+// returns it in minutes.
+func ParseUTCOffset(s string) (int, error) {
+	offset := strings.TrimLeft(strings.ToUpper(strings.ReplaceAll(s, " ", "")), "UTCGM")
+	hours, minutes, _ := strings.Cut(strings.TrimLeft(offset, "+-−"), ":")
+	if len(hours) == 4 && minutes == "" {
+		hours, minutes = hours[:2], hours[2:]
+	}
+	h, err := strconv.Atoi(hours)
+	m, minutesErr := strconv.Atoi("0" + minutes)
+	const maxHours = 14 // no time zone is further from UTC
+	outOfRange := h < 0 || h > maxHours || m > 59
+	if err != nil || minutesErr != nil || outOfRange {
+		return 0, lang.Errorf(nil, lang.Text{
+			"“%s” không phải là múi giờ. Hãy nhập như Việt Nam hoặc +07:00.",
+			"“%s” is not a time zone. Enter one such as New York or +01:00.",
+		}, s)
+	}
+	if strings.HasPrefix(offset, "-") || strings.HasPrefix(offset, "−") {
+		return -60*h - m, nil
+	}
+	return 60*h + m, nil
 }

@@ -1,0 +1,41 @@
+package tui
+
+import (
+	"go/build"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// layers lists the folders of internal. Each may import only itself and those before it.
+var layers = []string{"parse", "text", "ledger", "widget", "roomview", "editor", "screen", "story"}
+
+// layerOf returns the index in layers of a path below internal, or -1 if it has none.
+func layerOf(path string) int {
+	folder, _, _ := strings.Cut(path, "/")
+	return slices.Index(layers, folder)
+}
+
+func TestImports_InternalFoldersImportOneWay(t *testing.T) {
+	t.Parallel()
+	err := fs.WalkDir(os.DirFS("internal"), ".", func(dir string, entry fs.DirEntry, err error) error {
+		if err != nil || !entry.IsDir() || dir == "." {
+			return err
+		}
+		if layerOf(dir) < 0 {
+			t.Errorf("internal/%s is in none of the folders %v", dir, layers)
+		}
+		pkg, _ := build.ImportDir("internal/"+dir, 0) // a folder without code has no imports
+		for _, path := range pkg.Imports {
+			if layerOf(strings.TrimPrefix(path, "thuky/tui/internal/")) > layerOf(dir) {
+				t.Errorf("internal/%s must not import %s", dir, path)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,164 @@
+package dates
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+)
+
+// timeNormaliser converts the various ways of typing a time of day to one form.
+var timeNormaliser = strings.NewReplacer(
+	"a.m.", "am", "p.m.", "pm",
+	"sáng", "am", "sang", "am", "chiều", "pm", "chieu", "pm", "tối", "pm", "toi", "pm",
+	"giờ", ":", "h", ":", "g", ":", ".", ":", " ", "", "phút", "",
+)
+
+// unseparatedTime matches a time such as "730pm". Without "am" or "pm", such
+// digits could be a year.
+var unseparatedTime = lazy.Regexp(`^\s*(\d\d?)(\d\d)(\s*[ap]\.?m)`)
+
+// parseTimeOfDay parses a time such as "14:00", "14h05", "14 giờ 5" or "2.05
+// pm".
+func parseTimeOfDay(s string) (time.Time, bool) {
+	s = unseparatedTime().ReplaceAllString(strings.ToLower(s), "$1:$2$3")
+	s = strings.TrimSuffix(timeNormaliser.Replace(s), ":")
+	s = strings.NewReplacer(":a", "a", ":p", "p").Replace(s)
+	for _, layout := range []string{"15:4", "15:4:5", "15", "3:4pm", "3pm"} {
+		if t, err := time.Parse(layout, s); err == nil {
+			return t, true
+		}
+	}
+	return time.Time{}, false
+}
+
+// ParseTime parses a time of day. It takes the date from the reference time,
+// near.
+func ParseTime(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
+	s, err := trimTimeZoneSuffix(locale, s)
+	if err != nil {
+		return time.Time{}, err
+	}
+	t, ok := parseTimeOfDay(s)
+	if !ok {
+		return time.Time{}, parseErrorWithExample(locale, ErrHour, s)
+	}
+	near = near.In(locale.Zone())
+	return time.Date(near.Year(), near.Month(), near.Day(), t.Hour(), t.Minute(), t.Second(), 0, locale.Zone()), nil
+}
+
+const halfDay = 12 * time.Hour
+
+// mayBeOn12HourClock reports whether the time t, which was typed as s, may mean
+// twelve hours later. "7.35" may, but "07:35" and "7.35 am" may not.
+func mayBeOn12HourClock(s string, t time.Time) bool {
+	s = timeNormaliser.Replace(strings.ToLower(s))
+	return t.Hour() <= 12 && !strings.HasPrefix(s, "0") && !strings.Contains(s, "am") && !strings.Contains(s, "pm")
+}
+
+// ParseTimeNear parses the time of something that happened at about the time near,
+// or in the hours after it. "7.35" is in the evening if near is 19:30, and "4.30"
+// is in the afternoon if near is 9:00. A date is read as by [ParseDateTimeNear].
+func ParseTimeNear(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
+	const early, late, dawn = -3 * time.Hour, 4 * time.Hour, 6
+	t, hourErr := ParseTime(locale, s, near)
+	if hourErr != nil {
+		t, err := ParseDateTimeNear(locale, s, near)
+		if err != nil && !strings.ContainsAny(s, "/-") && !errors.Is(err, ErrNoDay) {
+			return t, hourErr // no date was typed
+		}
+		return t, err
+	}
+	gap := t.Add(halfDay).Sub(near)
+	isAtNight := t.Hour() < dawn && near.In(locale.Zone()).Hour() >= dawn
+	if mayBeOn12HourClock(s, t) && (isAtNight || (gap >= early && gap <= late)) {
+		return t.Add(halfDay), nil
+	}
+	return t, nil
+}
+
+// ParseCorrectedTime is like [ParseTimeNear], but a time without a date is on the
+// other side of midnight if that brings it within six hours of the original time.
+func ParseCorrectedTime(locale meeting.Locale, s string, original time.Time) (time.Time, error) {
+	const reach = 6 * time.Hour
+	if t, err := ParseTime(locale, s, original); err == nil {
+		for _, days := range []int{-1, 1} {
+			if other := t.AddDate(0, 0, days); other.Sub(original).Abs() <= reach {
+				return other, nil
+			}
+		}
+	}
+	return ParseTimeNear(locale, s, original)
+}
+
+// parseStartTime parses the time at which a meeting starts on the given day. In
+// English, "7.30" is in the evening if that is within an hour of the usual time.
+func parseStartTime(locale meeting.Locale, s string, day, usual time.Time) (time.Time, error) {
+	t, err := ParseTime(locale, s, day)
+	if err != nil || locale.Lang() != lang.English || !mayBeOn12HourClock(s, t) {
+		return t, err
+	}
+	if (sinceMidnight(locale, t) + halfDay - sinceMidnight(locale, usual)).Abs() <= time.Hour {
+		return t.Add(halfDay), nil
+	}
+	return t, nil
+}
+
+// sinceMidnight returns the time of day of t, in whole minutes.
+func sinceMidnight(locale meeting.Locale, t time.Time) time.Duration {
+	t = t.In(locale.Zone())
+	return time.Duration(t.Hour())*time.Hour + time.Duration(t.Minute())*time.Minute
+}
+
+// parseDayAndTime parses a time and a date in either order, such as "14:00
+// 18/12/2020" or "18/12 8 giờ 30". usual is the time at which such meetings start.
+func (w window) parseDayAndTime(locale meeting.Locale, s string, usual time.Time) (time.Time, error) {
+	s, err := trimTimeZoneSuffix(locale, s)
+	if err != nil {
+		return time.Time{}, err
+	}
+	words, failure := dateTimeWords(s), parseErrorWithExample(locale, ErrStart, s)
+	for i := range words {
+		first, last := strings.Join(words[:i], " "), strings.Join(words[i:], " ")
+		for _, parts := range [][2]string{{first, last}, {last, first}} {
+			_, isWeekday := parseWeekday(parts[1])
+			if _, isTime := parseTimeOfDay(parts[0]); !isTime || (isWeekday && isFigure(parts[0])) {
+				continue // in "Tuesday 6", the figure may be a day
+			}
+			switch day, err := w.parseDay(locale, parts[1]); {
+			case err == nil:
+				return parseStartTime(locale, parts[0], day, usual)
+			case errors.Is(err, ErrNoDay):
+				failure = err
+			}
+		}
+	}
+	return time.Time{}, failure
+}
+
+// dateTimeWords splits a typed date and time into words. It drops commas and
+// the words that join the two, such as "at".
+func dateTimeWords(s string) []string {
+	return slices.DeleteFunc(strings.Fields(strings.ReplaceAll(s, ",", " ")), func(word string) bool {
+		return slices.Contains([]string{"at", "on", "lúc", "luc", "vào", "hồi", "@", "-", "–"}, strings.ToLower(word))
+	})
+}
+
+// ParseDateTimeNear parses a time, a date, or both in either order. It takes a missing
+// part from the reference time, near. An incomplete date is read as by [ParseDate].
+func ParseDateTimeNear(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
+	if t, err := parseStartTime(locale, s, near, near); err == nil {
+		return t, nil
+	}
+	switch day, err := around(near).parseDay(locale, strings.Join(dateTimeWords(s), " ")); {
+	case err == nil:
+		return day.Add(sinceMidnight(locale, near)), nil
+	case errors.Is(err, ErrNoDay):
+		return day, err
+	}
+	return around(near).parseDayAndTime(locale, s, near)
+}

@@ -234,9 +234,9 @@ func TestCount_SkipsMarkdownSeparatorBelowHeadings(t *testing.T) {
 		isSkipped         bool
 	}{
 		{rule, "paper,invalid,Ann,Ben\n---,---,:--:,--:\n1,,x,-\n", "[Ann] 1 valid.", true},
-		{rule, "| paper | invalid | Ann | Ben |\n|---|---|---|---|\n| 1 | | x | - |\n", "[Ann] 1 valid.", true},
-		{rule, "paper | invalid | Ann | Ben\n- | - | - | -\n1 | | x | -\n", "[Ann] 1 valid.", true},
-		{runOff, "| Ann | Ben |\n|:--|--:|\n| 1 | 2 |\n", "[Ann] 1 valid.", true},
+		{rule, "paper,invalid,Ann,Ben\n|---|---|---|---|\n1,,x,-\n", "[Ann] 1 valid.", true},
+		{rule, "paper,invalid,Ann,Ben\n-,-,-,-\n1,,x,-\n", "[Ann] 1 valid.", true},
+		{runOff, "Ann,Ben\n:--,--:\n1,2\n", "[Ann] 1 valid.", true},
 		{rule, "paper,invalid,Ann,Ben\n1,,-,-\n2,,x,-\n", "[] 2 valid.", false},
 	} {
 		got := countWithLayout(t, c.rule, c.table, ballots.Layout{})

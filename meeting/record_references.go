@@ -1,6 +1,9 @@
 package meeting
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Replay uses the functions in this file to decide whether deleting a typed line
 // removed an item or a member. Add only references that old records cannot have.
@@ -14,14 +17,16 @@ func (m *Meeting) hasBusinessUnder(item ID) bool {
 	tookNominations := func(t *Title) bool {
 		return t.ClosedIn == item || slices.ContainsFunc(t.Course, func(c ListChange) bool { return c.Item == item })
 	}
-	return slices.ContainsFunc(m.Units, changedMembership) ||
-		slices.ContainsFunc(m.Titles, tookNominations) ||
-		slices.ContainsFunc(m.Speeches, func(s *Speech) bool { return s.Item == item }) ||
-		slices.ContainsFunc(m.Rounds, func(r *Round) bool { return r.refersToItem(item) }) ||
-		slices.ContainsFunc(m.Interests, func(i *Interest) bool { return i.Item == item }) ||
-		slices.ContainsFunc(m.QuorumChanges, func(c QuorumChange) bool { return c.Item == item }) ||
-		slices.ContainsFunc(m.Handovers, func(h Handover) bool { return h.Item == item }) ||
-		slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool { return h.refersToItem(item) })
+	return cmp.Or(
+		slices.ContainsFunc(m.Units, changedMembership),
+		slices.ContainsFunc(m.Titles, tookNominations),
+		slices.ContainsFunc(m.Speeches, func(s *Speech) bool { return s.Item == item }),
+		slices.ContainsFunc(m.Rounds, func(r *Round) bool { return r.refersToItem(item) }),
+		slices.ContainsFunc(m.Interests, func(i *Interest) bool { return i.Item == item }),
+		slices.ContainsFunc(m.QuorumChanges, func(c QuorumChange) bool { return c.Item == item }),
+		slices.ContainsFunc(m.Handovers, func(h Handover) bool { return h.Item == item }),
+		slices.ContainsFunc(m.Holdings, func(h *TimedHolding) bool { return h.refersToItem(item) }),
+	)
 }
 
 // refersToItem reports whether the vote r, or a proxy in it, belongs to the agenda item.
@@ -46,9 +51,11 @@ func (m *Meeting) hasBusinessOf(member ID) bool {
 			slices.ContainsFunc(t.Nominees, func(n *Nominee) bool { return n.Unit == member })
 	}
 	isParty := func(h *TimedHolding) bool { return h.Principal.Unit == member || h.Holder.Unit == member }
-	return slices.ContainsFunc(m.Titles, wasNominated) ||
-		slices.ContainsFunc(m.Holdings, isParty) ||
-		slices.ContainsFunc(m.Speeches, func(s *Speech) bool { return s.Unit == member }) ||
-		slices.ContainsFunc(m.Register, func(r *Registration) bool { return r.Unit == member }) ||
-		slices.ContainsFunc(m.Interests, func(i *Interest) bool { return i.Unit == member })
+	return cmp.Or(
+		slices.ContainsFunc(m.Titles, wasNominated),
+		slices.ContainsFunc(m.Holdings, isParty),
+		slices.ContainsFunc(m.Speeches, func(s *Speech) bool { return s.Unit == member }),
+		slices.ContainsFunc(m.Register, func(r *Registration) bool { return r.Unit == member }),
+		slices.ContainsFunc(m.Interests, func(i *Interest) bool { return i.Unit == member }),
+	)
 }

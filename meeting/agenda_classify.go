@@ -62,7 +62,7 @@ func MatterOf(text string) Matter {
 		return OtherProcedure
 	case tellersChosenPattern().MatchString(text):
 		return ChoosingTellers
-	case !minutesApprovedPattern().MatchString(text):
+	case !minutesApprovedPattern().MatchString(text), mentions(" va "): // "và" (and) may add a second decision
 		return Business
 	case PartOf(text) == LastTime:
 		return LastMinutes
@@ -90,12 +90,14 @@ var (
 	tellersChosenPattern = lazy.Regexp(`(?i)` +
 		`^(?:(?:hội nghị|nhất trí|thống nhất) )*(?:thông qua|bầu|cử|chọn) (?:[^.;]* (?:làm|vào) )?` +
 		`(?:(?:danh sách|thành viên|tổ trưởng|trưởng|\d+) )*(?:(?:tổ|ban) kiểm phiếu|ban bầu cử)` +
-		`|\bbe (?:appointed |elected )?(?:as )?(?:the )?(?:head )?(?:tellers?|scrutineers?)\b`)
+		`|\bbe (?:appointed |elected )?(?:as )?(?:the )?(?:head )?(?:tellers?|scrutineers?)` +
+		`(?: for (?:the|this) \w+|,? (?:and|with) .* (?:tellers?|scrutineers?))?\.?$`)
 	minutesApprovedPattern = lazy.Regexp(`(?i)` +
 		`^(?:(?:hội nghị|nhất trí|thống nhất) )*thông qua (?:dự thảo )?biên bản` +
 		`(?: (?:họp|hội nghị|đại hội|cuộc họp|phiên họp|kỳ họp|lần trước|ngày)(?: [^.;]*)?)?\.?$` +
-		`|^(?:that )?the minutes (?:of the (?:last|previous|annual|meeting|conference)|of \d|be|were)\b` +
-		`.* (?:approved|accepted|adopted|confirmed)\b`)
+		`|^(?:that )?the minutes(?: of (?:the (?:last|previous|annual|meeting|conference)|\d).*)? (?:be|were) ` +
+		`(?:(?:\w+ly|hereby|now|not|(?:taken as read|read|received|amended|corrected) and) )*` +
+		`(?:approved|accepted|adopted|confirmed)(?:$|[.,:]| (?:as|with|without|subject|unanimously|and signed)\b)`)
 	agendaAdoptedPattern = lazy.Regexp(motionPrefix + `thong qua (?:chuong trinh|nghi trinh)(?: lam viec| nghi su)?` +
 		`(?:(?: va)? quy che(?: lam viec)?)?(?:(?: cua)? ` + meetingNoun + `)?(?: kem theo)?$` +
 		`|^(?:that )?the agenda (?:as \w+ )?be (?:approved|accepted|adopted|agreed)(?: as \w+)?$`)

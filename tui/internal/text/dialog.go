@@ -168,9 +168,8 @@ var (
 		"Đa số quá nửa chỉ được in khi cần giải thích kết quả.",
 		"A majority of half is printed only if it explains the result.",
 	}
-	AlwaysInFullRecord = lang.Text{"Chỉ biên bản đầy đủ mới luôn in.", "Only the full record always prints this."}
-	PrintedIfShown     = lang.Text{"Không phải giờ nào cũng được in.", "The minutes do not print every time."}
-	PrintedWithCounts  = lang.Text{"Chỉ in cùng số liệu của nhóm.", "It is printed only with its numbers."}
+	PrintedIfShown    = lang.Text{"Không phải giờ nào cũng được in.", "The minutes do not print every time."}
+	PrintedWithCounts = lang.Text{"Chỉ in cùng số liệu của nhóm.", "It is printed only with its numbers."}
 )
 
 // Texts about values that the program only proposes.

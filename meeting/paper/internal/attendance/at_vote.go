@@ -149,13 +149,25 @@ func (w *Writer) LackedQuorumAt(r *meeting.Round) bool {
 		!w.M.IsEnteredLaterWithoutAttendance()
 }
 
+// VotesOnlyAsProxy reports whether member has an interest in the vote r, and still
+// holds the votes of others in it.
+func VotesOnlyAsProxy(r *meeting.Round, member meeting.ID) bool {
+	return slices.Contains(r.Interested, member) && slices.ContainsFunc(r.Cards, func(c meeting.Card) bool {
+		return c.Holder.Unit == member && len(c.Holdings) > 0
+	})
+}
+
 // RecusedMembersSentence names the members whom the figures of r exclude
 // because they declared an interest. The result starts with a space, or is
 // empty if there are none.
 func (w *Writer) RecusedMembersSentence(r *meeting.Round) string {
 	var names []string
 	for _, id := range r.Interested {
-		names = append(names, w.MemberNameByID(id))
+		member := w.MemberNameByID(id)
+		if VotesOnlyAsProxy(r, id) {
+			member = w.Localise(lang.Text{"phiếu của riêng %s", "%s's own votes"}, member)
+		}
+		names = append(names, member)
 	}
 	if names == nil {
 		return ""

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/internal/attendance"
 	"thuky/meeting/paper/internal/prose"
 )
@@ -145,25 +146,56 @@ func (w *writer) declaredInterestSentence(i *meeting.Interest, hasVoted bool) st
 	if i.Leaves {
 		text += w.Localise(lang.Text{", rời phòng họp", ", left the room"})
 	}
-	if slices.ContainsFunc(w.M.Rounds, func(r *meeting.Round) bool { return leftBeforePoll(r, i) }) {
-		return text + w.Localise(lang.Text{
+	return text + w.Localise(w.effectOfInterest(i, hasVoted))
+}
+
+// effectOfInterest returns the end of the sentence about the interest i. It says that
+// the member took no part only if the record shows none.
+func (w *writer) effectOfInterest(i *meeting.Interest, hasVoted bool) lang.Text {
+	var missedPoll, isProxy bool
+	for _, r := range w.M.Rounds {
+		missedPoll = missedPoll || leftBeforePoll(r, i)
+		isProxy = isProxy || (r.Item == i.Item && attendance.VotesOnlyAsProxy(r, i.Unit))
+	}
+	switch spoke := w.spokeOrMoved(i); {
+	case missedPoll && isProxy:
+		return lang.Text{
+			" và chỉ được biểu quyết bằng thẻ thay người ủy quyền, nhưng đã được tính trong lần giơ tay trước đó.",
+			" and could vote in the poll only as a proxy, but had been counted in the show of hands before it.",
+		}
+	case missedPoll:
+		return lang.Text{
 			" và không tham gia biểu quyết bằng thẻ, nhưng đã được tính trong lần giơ tay trước đó.",
 			" and took no part in the poll, but had been counted in the show of hands before it.",
-		})
-	}
-	if !i.Until.IsZero() {
-		return text + w.Localise(lang.Text{
-			" và không tham gia biểu quyết việc sau đây.", " and did not vote on the following business.",
-		})
-	}
-	if hasVoted {
-		return text + w.Localise(lang.Text{
+		}
+	case isProxy:
+		return lang.Text{
+			" và sau đó chỉ được biểu quyết nội dung này thay người ủy quyền.",
+			" and could then vote on this item only as a proxy.",
+		}
+	case !i.Until.IsZero():
+		return lang.Text{" và không tham gia biểu quyết việc sau đây.", " and did not vote on the following business."}
+	case hasVoted && spoke:
+		return lang.Text{" và không tham gia biểu quyết tiếp về nội dung này.", " and did not vote again on this item."}
+	case hasVoted:
+		return lang.Text{
 			" và không tham gia biểu quyết tiếp về nội dung này.", " and took no further part in this item.",
-		})
+		}
+	case spoke:
+		return lang.Text{" và không tham gia biểu quyết nội dung này.", " and did not vote on this item."}
 	}
-	return text + w.Localise(lang.Text{
-		" và không tham gia biểu quyết nội dung này.", " and took no part in this item.",
-	})
+	return lang.Text{" và không tham gia biểu quyết nội dung này.", " and took no part in this item."}
+}
+
+// spokeOrMoved reports whether the member with the interest i made a speech, or moved
+// or seconded a motion, under its agenda item.
+func (w *writer) spokeOrMoved(i *meeting.Interest) bool {
+	member := w.M.Unit(i.Unit).Name
+	spoke := func(s *meeting.Speech) bool { return s.Unit == i.Unit }
+	moved := func(r *meeting.Round) bool {
+		return r.Item == i.Item && (name.Equal(r.Mover, member) || name.Equal(r.Seconder, member))
+	}
+	return slices.ContainsFunc(w.speechesDuringItem(i.Item), spoke) || slices.ContainsFunc(w.M.Rounds, moved)
 }
 
 // leftBeforePoll reports whether the member with the interest i was a voter in the

@@ -46,6 +46,20 @@ func (w *writer) minutesEntriesForDebatedMotion(r *meeting.Round) []Entry {
 	if w.M.SectionOf(key) == "" {
 		return nil
 	}
-	lead := w.Localise(lang.Text{"Nội dung đưa ra thảo luận:", "Motion:"})
-	return []Entry{w.newMinutesEntry(key, entrySource{at: r.Opened}, func() { w.WriteMarkup(lead, r.AsMoved) })}
+	return []Entry{w.newMinutesEntry(key, entrySource{at: r.Opened}, func() {
+		if len(w.M.AmendmentsTo(r)) > 0 {
+			w.WriteAndFormatEmphasis(r.AsMoved, func() { w.votes.WriteMotionAsMoved(r) })
+		} else {
+			w.WriteMarkup(w.Localise(lang.Text{"Nội dung đưa ra thảo luận:", "Motion:"}), r.AsMoved)
+		}
+	})}
+}
+
+// QuotesMotionAboveDebate reports whether the document prints the original text of
+// the motion r in a passage of its own, in the same section as its vote.
+func (w *writer) QuotesMotionAboveDebate(r *meeting.Round) bool {
+	key := meeting.MotionKey(r.ID)
+	section := w.M.SectionOf(key)
+	isAboveVote := section != "" && section == w.M.SectionOf(meeting.VoteKey(r.ID))
+	return isAboveVote && !w.isExtract && !w.M.Wording(key).Omit && !w.isPrintedOutsideItsItem(r)
 }

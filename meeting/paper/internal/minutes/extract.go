@@ -26,6 +26,7 @@ func Extracts(m *meeting.Meeting) []document.Document {
 
 func buildExtract(m *meeting.Meeting, decision *meeting.Decision) document.Document {
 	w := newMinutesWriter(m, m.MinutesStyle()) // the decision has its number in the minutes
+	w.isExtract = true
 	w.WriteParagraph("…")
 	w.writeItemHeadingsOf(decision)
 	copied := w.CaptureBlocks(func() { w.writeDecisionAsWordedInMinutes(decision) })

@@ -125,8 +125,7 @@ func (w *writer) minutesEntriesBeforeVotes(item meeting.ID) []Entry {
 // motion.
 func (w *writer) minutesEntriesForVotes(item meeting.ID) (entries []Entry) {
 	for _, r := range w.M.Rounds {
-		isElsewhere := w.isListedInConclusions(r) || w.isPrintedBeforeFirstAgendaItem(r) || w.isPrintedAtEndOfMinutes(r)
-		if r.Amends == "" && w.M.VotedUnder(r) == item && !isElsewhere {
+		if r.Amends == "" && w.M.VotedUnder(r) == item && !w.isPrintedOutsideItsItem(r) {
 			entries = append(entries, w.minutesEntriesForDebatedMotion(r)...)
 			entries = append(append(entries, w.minutesEntriesForVotingRule(r)...), w.minutesEntryForVote(r, placeAtEnd))
 		}

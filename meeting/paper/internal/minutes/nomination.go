@@ -59,7 +59,7 @@ func nominationsEntryKey(t *meeting.Title) meeting.EntryKey {
 func (w *writer) writeNominees(t *meeting.Title) {
 	subject := w.ChooseByLanguage(t.OnPaper(), prose.TrimElectionVerb(t.Office != meeting.Award, t.OnPaper()))
 	if w.concise {
-		w.writeRemainingCandidates(t, subject)
+		w.writeNomineesConcisely(t, subject)
 		return
 	}
 	list, closed := replayNominations(t, t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)])
@@ -165,10 +165,13 @@ func (w *writer) nomineeListLine(n *meeting.Nominee, nominator string) string {
 	if nominator != "" {
 		s += " (" + nominator + ")"
 	}
-	if status != "" {
-		s += w.Localise(lang.Text{", %s", " (%s)"}, status)
+	switch {
+	case status == "":
+		return s
+	case w.concise && w.IsVietnamese(): // the line is part of a sentence
+		return prose.WithCommaAfterOffice(s) + " " + status
 	}
-	return s
+	return s + w.Localise(lang.Text{", %s", " (%s)"}, status)
 }
 
 // nomineeStatus returns text stating that n withdrew or is ineligible, and why.
@@ -332,24 +335,39 @@ func (w *writer) writeNominationChange(t *meeting.Title, index int) {
 	w.WriteLabelled(t.OnPaper(), prose.AsSentence(prose.UpperFirst(text)))
 }
 
-// writeRemainingCandidates writes one sentence that lists the candidates for
-// the election or award t, as they were at this point of the minutes. It leaves
-// out candidates who had withdrawn or been ruled out.
-func (w *writer) writeRemainingCandidates(t *meeting.Title, subject string) {
+// writeNomineesConcisely writes a sentence that lists the candidates for the
+// election or award t, as they were at this point of the minutes. The nominees
+// who had withdrawn or been ruled out follow it.
+func (w *writer) writeNomineesConcisely(t *meeting.Title, subject string) {
 	list, _ := replayNominations(t, t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)])
 	listed := map[meeting.ID]*meeting.Nominee{}
 	for _, n := range list {
 		listed[n.ID] = n
 	}
-	var names []string
+	var names, removals []string
 	for _, current := range t.Nominees { // in ballot paper order
-		if n := listed[current.ID]; n != nil && (n.Standing == meeting.Eligible || n.TookOtherPost) {
-			names = append(names, w.nomineeListLine(n, w.ChooseByLanguage("", w.nominatorClause(t, n))))
+		switch n := listed[current.ID]; {
+		case n == nil:
+		case w.nomineeStatus(n) == "":
+			names = append(names, w.nomineeListLine(n, w.nominatorClause(t, n)))
+		default:
+			removals = append(removals, w.nomineeListLine(n, w.nominatorClause(t, n)))
 		}
 	}
-	if len(names) == 0 {
-		return
+	lead := w.Localise(lang.Text{"Ngoài ra,", "Also nominated:"})
+	if len(names) > 0 {
+		w.writeCandidatesSentence(t, subject, names)
+	} else {
+		lead = prose.UpperFirst(subject) + ":"
 	}
+	if len(removals) > 0 {
+		w.WriteParagraphf("%s %s", lead, prose.AsSentence(w.JoinNames(removals)))
+	}
+}
+
+// writeCandidatesSentence writes the names of the candidates for the election or
+// award t in one sentence. A long list goes into an annex.
+func (w *writer) writeCandidatesSentence(t *meeting.Title, subject string, names []string) {
 	lead := w.Phrase("minutes.nominated", "danh hiệu", subject, "mục đích", w.terms.ElectionOrAwardPurpose(t),
 		"số", w.FormatCount(len(names)), "loại", w.terms.NomineeNoun(t))
 	text := w.JoinNames(names)
@@ -361,10 +379,11 @@ func (w *writer) writeRemainingCandidates(t *meeting.Title, subject string) {
 }
 
 // WriteCandidatesBeforeVote lists the candidates before the first round of an
-// election or award, unless a nominations item does.
+// election or award, unless a nominations item does. Concise minutes list them
+// only if that adds to the result.
 func (w *writer) WriteCandidatesBeforeVote(r *meeting.Round) {
 	t := w.M.Title(r.Title)
-	if t == nil || w.votes.FirstRound(t) != r {
+	if t == nil || w.votes.FirstRound(t) != r || (w.concise && !w.nomineesAddToResult(t, r)) {
 		return
 	}
 	if r.RatesEveryCandidate() && len(t.Nominees) == len(r.Candidates) {
@@ -381,4 +400,14 @@ func (w *writer) WriteCandidatesBeforeVote(r *meeting.Round) {
 	case !hasNominationItem:
 		w.writeNominees(t)
 	}
+}
+
+// nomineesAddToResult reports whether the list of nominees for t has a fact that
+// the result of its first vote r lacks: a nominator, a nominee who left the list,
+// or the losers of a vote without figures.
+func (w *writer) nomineesAddToResult(t *meeting.Title, r *meeting.Round) bool {
+	hasUnnamedLosers := r.Stated != nil && len(r.Verdict.Elected) < len(r.Candidates)
+	return hasUnnamedLosers || slices.ContainsFunc(t.Nominees, func(n *meeting.Nominee) bool {
+		return (t.From == "" && w.nominatorClause(t, n) != "") || w.nomineeStatus(n) != ""
+	})
 }

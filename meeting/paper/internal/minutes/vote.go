@@ -60,6 +60,12 @@ func (w *writer) minutesEntriesForUnvotedMotions(it *meeting.Item, place placeme
 	return entries
 }
 
+// isPrintedOutsideItsItem reports whether the minutes print the vote r anywhere but
+// under its agenda item.
+func (w *writer) isPrintedOutsideItsItem(r *meeting.Round) bool {
+	return w.isListedInConclusions(r) || w.isPrintedBeforeFirstAgendaItem(r) || w.isPrintedAtEndOfMinutes(r)
+}
+
 // isPrintedBeforeFirstAgendaItem reports whether the minutes print the vote r
 // above the first agenda item. Only concise Vietnamese minutes do so, and only
 // for the vote that adopts the agenda.

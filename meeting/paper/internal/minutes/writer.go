@@ -29,6 +29,7 @@ type mode struct {
 	forReading  bool // the minutes are shortened for reading aloud
 	concise     bool // the minutes give outcomes, not steps
 	forDisputes bool // the minutes print the record's words beside the secretary's; see UnabridgedMinutes
+	isExtract   bool // the document copies one passage, which must stand alone
 	isNews      bool // the document is a news item, which reports resolutions in prose
 }
 

@@ -1,7 +1,11 @@
 package papertest
 
 import (
+	"cmp"
+	"slices"
+	"strconv"
 	"strings"
+	"unicode"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -20,9 +24,10 @@ func (h *Meeting) Concise() *Meeting { return h.UseStyle(meeting.ConciseMinutes)
 
 // checkConciseMinutes checks the concise minutes of any test meeting against its
 // full record. They must keep every vote, action, item heading and typed text,
-// and print no empty label or column.
+// and the figures of every motion. They must print no empty label or column.
 func (h *Meeting) checkConciseMinutes() {
 	full, concise := minutes.Sections(h.M, meeting.FullRecord), minutes.Sections(h.M, meeting.ConciseMinutes)
+	h.checkMotionFigures(concise)
 	isVoteOrAction := map[meeting.EntryKey]bool{}
 	for _, r := range h.M.Rounds {
 		isVoteOrAction[meeting.VoteKey(r.ID)] = true
@@ -56,6 +61,26 @@ func (h *Meeting) checkConciseMinutes() {
 		for _, flaw := range []string{"%!", "{", ": .", ": ;", "()", " ,", " ."} {
 			if text := prose.RunsText(prose.RunsOfBlock(b)); strings.Contains(text, flaw) {
 				h.T.Errorf("the concise minutes have %q in %q", flaw, text)
+			}
+		}
+	}
+}
+
+// checkMotionFigures checks that the passage about each counted motion has the
+// numbers who were for it, were against it, abstained and did not vote.
+func (h *Meeting) checkMotionFigures(concise []paper.Section) {
+	for _, r := range h.M.Rounds {
+		_, e := paper.FindEntry(concise, meeting.VoteKey(cmp.Or(r.Amends, r.ID)))
+		countsPeople := r.Title == "" && r.State == meeting.Declared && !r.Uncounted() && !r.Rule.Weighted
+		if e == nil || !countsPeople || r.IsMotionOnCombinedPaper() {
+			continue
+		}
+		text, n := strings.Join(e.GeneratedLines, " "), r.Verdict.Names[0]
+		printed := strings.FieldsFunc(text, func(c rune) bool { return !unicode.IsDigit(c) })
+		for _, figure := range []int{n.Agree, n.Disagree, n.None, n.NotVoting} {
+			isFigure := func(digits string) bool { return strings.TrimLeft(digits, "0") == strconv.Itoa(figure) }
+			if figure > 0 && !slices.ContainsFunc(printed, isFigure) {
+				h.T.Errorf("the concise minutes lack the figure %d in %q", figure, text)
 			}
 		}
 	}

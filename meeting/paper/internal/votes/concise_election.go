@@ -117,6 +117,7 @@ func (w *Writer) writeConciseElection(r *meeting.Round) {
 	if first := w.FirstRound(w.M.Title(r.Title)); first == r || first.Item != r.Item {
 		w.writeElectionHeading(r)
 	}
+	w.Minutes.WriteCandidatesBeforeVote(r)
 	w.writeVotingRuleIfChanged(r, previous)
 	w.WriteParagraph(w.describeNomineeHistory(r))
 	if s := w.noResultSentence(r); s != "" {

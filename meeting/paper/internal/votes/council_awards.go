@@ -53,6 +53,7 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 	}}
 	first, allAlike := awardVotes[0].Verdict.Names[0], true
 	for _, r := range awardVotes {
+		w.Minutes.WriteCandidatesBeforeVote(r)
 		for _, n := range w.resultsByDescendingVotes(r) {
 			allAlike = allAlike && n.Elected && n.Agree == first.Agree && n.Base == first.Base
 			t.Rows = append(t.Rows, []string{

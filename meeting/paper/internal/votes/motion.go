@@ -12,28 +12,27 @@ import (
 	"thuky/meeting/tally"
 )
 
-// writeVietnameseMotion writes the motion r in Vietnamese minutes: its original
-// text and amendments, if it had any, and then the vote on the final text.
+// writeVietnameseMotion writes what became of the motion r in Vietnamese minutes,
+// after any amendments.
 func (w *Writer) writeVietnameseMotion(r *meeting.Round) {
-	amendments := w.M.AmendmentsTo(r)
-	if len(amendments) == 0 && !isMotionSetAside(r) {
-		w.writeVoteOnMotionText(r, w.terms.MoverSentence(r))
-		return
-	}
-	opening := w.Localise(motionPutFormat, prose.AsClause(r.AsMoved))
-	if w.resumesPostponedMotion(r) {
-		opening = w.Localise(lang.Text{"Hội nghị xem xét tiếp nội dung đã hoãn.", "The postponed motion was taken up."})
-	}
-	w.WriteParagraphf("%s %s", opening, w.terms.MoverSentence(r))
-	w.writeAmendments(amendments)
-	if isMotionSetAside(r) {
+	switch hasAmendments := len(w.M.AmendmentsTo(r)) > 0; {
+	case isMotionSetAside(r):
+		if !hasAmendments {
+			w.WriteMotionAsMoved(r)
+		}
 		w.WriteParagraph(w.motionSetAsideSentence(r))
-		return
+	case hasAmendments:
+		w.writeVoteOnMotionText(r, "")
+	default:
+		w.writeVoteOnMotionText(r, w.terms.MoverSentence(r))
 	}
-	w.writeVoteOnMotionText(r, "")
 }
 
-var motionPutFormat = lang.Text{"Nội dung đưa ra Hội nghị: “%s”.", "Put to the meeting: “%s”."}
+// These sentences introduce a motion in Vietnamese minutes.
+var (
+	motionPutFormat = lang.Text{"Nội dung đưa ra Hội nghị: “%s”.", "Put to the meeting: “%s”."}
+	motionResumed   = lang.Text{"Hội nghị xem xét tiếp nội dung đã hoãn.", "The postponed motion was taken up."}
+)
 
 // writeVoteOnMotionText writes the vote on the final text of the motion r, in
 // Vietnamese. The parameter "movers" is a sentence that names who proposed the

@@ -13,27 +13,22 @@ import (
 
 // This file writes a motion and its vote in English minutes.
 
-// writeEnglishMotion writes the motion r in English minutes: its mover, its
-// amendments, and the outcome with the votes.
+// writeEnglishMotion writes what became of the motion r in English minutes, after
+// any amendments.
 func (w *Writer) writeEnglishMotion(r *meeting.Round) {
-	amendments := w.M.AmendmentsTo(r)
+	hasAmendments, movers := len(w.M.AmendmentsTo(r)) > 0, w.terms.MoverSentence(r)
 	// The narrative says that somebody moved the motion, which may not be so.
-	wasMoved := w.terms.MoverSentence(r) != ""
-	if r.Stated != nil && len(amendments) == 0 && (!wasMoved || !w.writesMotionsAsFullSentences()) {
+	suitsNarrative := movers != "" && w.writesMotionsAsFullSentences()
+	switch {
+	case r.Stated != nil && !hasAmendments && !suitsNarrative:
 		w.writeEnglishUncountedMotion(r)
-		return
+	case w.writesMotionsAsFullSentences():
+		w.writeAmericanMotion(r)
+	case hasAmendments:
+		w.writeEnglishMotionVote(r, w.englishMotionOrResolutionLine(r), "")
+	default:
+		w.writeEnglishMotionVote(r, w.englishMotionOrResolutionLine(r)+" "+movers, "")
 	}
-	if w.writesMotionsAsFullSentences() {
-		w.writeAmericanMotion(r, amendments)
-		return
-	}
-	if len(amendments) == 0 {
-		w.writeEnglishMotionVote(r, w.englishMotionOrResolutionLine(r)+" "+w.terms.MoverSentence(r), "")
-		return
-	}
-	w.WriteParagraphf("%s %s", w.questionSentence(r, w.motionAsSentence(r.AsMoved)), w.terms.MoverSentence(r))
-	w.writeAmendments(amendments)
-	w.writeEnglishMotionVote(r, w.englishMotionOrResolutionLine(r), "")
 }
 
 // writesMotionsAsFullSentences reports whether the minutes describe motions in
@@ -43,41 +38,39 @@ func (w *Writer) writesMotionsAsFullSentences() bool {
 	return w.American() && !w.HasCustomPhrase("votes.passed", "votes.failed")
 }
 
-// writeAmericanMotion writes the motion r and its amendments in the style of
-// American minutes, which use full sentences. It writes nothing for a withdrawn
-// motion.
+// writeAmericanMotion writes the vote on the motion r in the style of American
+// minutes, which use full sentences.
 //
 // Example: Ann moved “That the budget be approved.” The motion was adopted,
 // 5-1.
-func (w *Writer) writeAmericanMotion(r *meeting.Round, amendments []*meeting.Round) {
-	if r.State == meeting.Dropped {
-		return
-	}
-	opening, outcomeLead := w.americanMoverSentence(r, "“"+w.motionAsSentence(r.AsMoved)+"”"), "The motion was"
-	if w.terms.IsClauseOfDividedMotion(r) {
-		opening, outcomeLead = "The question was put on “"+w.motionAsSentence(r.AsMoved)+"”", "The clause was"
-	}
-	if w.resumesPostponedMotion(r) {
-		motion := "The postponed motion"
-		if mover := w.ShortNameForSentence(prose.AsName(r.Mover)); mover != "" {
-			motion += " of " + mover
-		}
-		opening, outcomeLead = motion+" was taken up.", motion+" was taken up and"
-		if len(amendments) == 0 {
-			opening = ""
-		}
-	}
-	if len(amendments) == 0 {
-		w.writeEnglishMotionVote(r, opening, outcomeLead)
-		return
-	}
-	w.WriteParagraph(opening)
-	w.writeAmendments(amendments)
-	if r.Subject == r.AsMoved {
-		w.writeEnglishMotionVote(r, "", "The motion was")
-	} else {
+func (w *Writer) writeAmericanMotion(r *meeting.Round) {
+	switch hasAmendments := len(w.M.AmendmentsTo(r)) > 0; {
+	case hasAmendments && r.Subject != r.AsMoved:
 		w.writeEnglishMotionVote(r, "", "The motion as amended, “"+prose.AsClause(r.Subject)+"”, was")
+	case hasAmendments:
+		w.writeEnglishMotionVote(r, "", "The motion was")
+	case w.resumesPostponedMotion(r):
+		w.writeEnglishMotionVote(r, "", prose.AsClause(w.americanMotionOpening(r))+" and")
+	case w.terms.IsClauseOfDividedMotion(r):
+		w.writeEnglishMotionVote(r, w.americanMotionOpening(r), "The clause was")
+	default:
+		w.writeEnglishMotionVote(r, w.americanMotionOpening(r), "The motion was")
 	}
+}
+
+// americanMotionOpening returns the sentence of American minutes that brings the
+// motion r before the meeting.
+func (w *Writer) americanMotionOpening(r *meeting.Round) string {
+	quoted := "“" + w.motionAsSentence(r.AsMoved) + "”"
+	switch mover := w.ShortNameForSentence(prose.AsName(r.Mover)); {
+	case w.resumesPostponedMotion(r) && mover != "":
+		return "The postponed motion of " + mover + " was taken up."
+	case w.resumesPostponedMotion(r):
+		return "The postponed motion was taken up."
+	case w.terms.IsClauseOfDividedMotion(r):
+		return "The question was put on " + quoted
+	}
+	return w.americanMoverSentence(r, quoted)
 }
 
 // americanMoverSentence returns a sentence stating that the given motion was
@@ -173,7 +166,7 @@ func (w *Writer) englishOutcomeWithVotes(r *meeting.Round, sentenceStart string)
 	case n.None == 0:
 	case r.Method.Secret():
 		text += fmt.Sprintf(", %d blank", n.None)
-	case !w.American(): // American minutes omit abstentions
+	default:
 		text += fmt.Sprintf(", %d abstaining", n.None)
 	}
 	text += w.nonVotersClause(r, n, ", ") + ". " + w.votesBySubtractionSentence(n.Computed)

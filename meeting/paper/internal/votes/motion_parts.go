@@ -27,7 +27,7 @@ func motionPartsOf(r *meeting.Round) terms.MotionParts {
 func (w *Writer) writeMultipartMotion(r *meeting.Round) bool {
 	text := motionPartsOf(r)
 	switch {
-	case len(text.Parts) == 0, w.writesMotionsAsFullSentences() && r.State == meeting.Dropped:
+	case len(text.Parts) == 0:
 		return false
 	case r.Division.Out != "": // the remaining motions appear with their own vote
 		w.WriteParagraph(w.motionSetAsideSentence(r))
@@ -43,10 +43,7 @@ func (w *Writer) writeMultipartMotion(r *meeting.Round) bool {
 		}
 	}
 	opening := w.multipartMotionIntroduction(r, isResolution(r))
-	if amendments := w.M.AmendmentsTo(r); len(amendments) > 0 {
-		w.writeMotionParts(w.multipartMotionIntroduction(r, false), terms.SplitMotion(r.AsMoved))
-		w.WriteParagraph(movers)
-		w.writeAmendments(amendments)
+	if len(w.M.AmendmentsTo(r)) > 0 {
 		movers = ""
 		if w.IsVietnamese() || w.writesMotionsAsFullSentences() {
 			opening = w.Localise(lang.Text{"Nội dung đưa ra biểu quyết:", "The motion then read:"})

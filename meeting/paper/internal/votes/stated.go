@@ -126,17 +126,14 @@ func (w *Writer) writeEnglishUncountedMotion(r *meeting.Round) {
 }
 
 // writeUncountedElection writes the winners of the election or award r, whose
-// votes were not counted. Concise minutes list the candidates only if some of
-// them lost.
+// votes were not counted.
 func (w *Writer) writeUncountedElection(r *meeting.Round) {
 	// A Vietnamese result names its own subject, so a single one needs no heading.
 	needsHeading := !w.IsVietnamese() || len(w.electionsVotedOnUnder(r.Item)) > 1
 	if first := w.FirstRound(w.M.Title(r.Title)); needsHeading && (first == r || first.Item != r.Item) {
 		w.writeElectionHeading(r)
 	}
-	if !w.Concise || len(r.Verdict.Elected) < len(r.Candidates) {
-		w.Minutes.WriteCandidatesBeforeVote(r)
-	}
+	w.Minutes.WriteCandidatesBeforeVote(r)
 	if r.Issued != nil && !w.isOnlyProposed(meeting.DefaultPapersIssued, r) {
 		w.WriteParagraph(w.Localise(lang.Text{"Số phiếu phát ra: %s.", "Ballot papers issued: %s."},
 			w.FormatCount(*r.Issued)))

@@ -66,8 +66,39 @@ func (w *Writer) writeVoteAsPlainText(r *meeting.Round) {
 	}
 }
 
-// writeMotion writes the motion r with its amendments and its outcome.
+// WriteMotionAsMoved writes the original text of the motion r and who moved it, to
+// go above its amendments.
+func (w *Writer) WriteMotionAsMoved(r *meeting.Round) {
+	movers := w.terms.MoverSentence(r)
+	switch parts := terms.SplitMotion(r.AsMoved); {
+	case len(parts.Parts) > 0:
+		w.writeMotionParts(w.multipartMotionIntroduction(r, false), parts)
+		if !w.writesMotionsAsFullSentences() { // otherwise the introduction names them
+			w.WriteParagraph(movers)
+		}
+	case w.IsVietnamese() && w.resumesPostponedMotion(r):
+		w.WriteParagraphf("%s %s", w.Localise(motionResumed), movers)
+	case w.IsVietnamese():
+		w.WriteParagraphf("%s %s", w.Localise(motionPutFormat, prose.AsClause(r.AsMoved)), movers)
+	case w.writesMotionsAsFullSentences():
+		w.WriteParagraph(w.americanMotionOpening(r))
+	default:
+		w.WriteParagraphf("%s %s", w.questionSentence(r, w.motionAsSentence(r.AsMoved)), movers)
+	}
+}
+
+// writeMotion writes the motion r with its amendments and its outcome. American
+// minutes omit a motion that was withdrawn, unless its debate is in them.
 func (w *Writer) writeMotion(r *meeting.Round) {
+	isQuoted := w.Minutes.QuotesMotionAboveDebate(r)
+	if w.writesMotionsAsFullSentences() && r.State == meeting.Dropped && !isQuoted {
+		return
+	}
+	amendments := w.M.AmendmentsTo(r)
+	if len(amendments) > 0 && !isQuoted {
+		w.WriteMotionAsMoved(r)
+	}
+	w.writeAmendments(amendments)
 	if w.writeMultipartMotion(r) {
 		return
 	}

@@ -36,6 +36,9 @@ type Minutes interface {
 	// WriteCandidatesBeforeVote lists the candidates of r, unless the minutes
 	// list them elsewhere.
 	WriteCandidatesBeforeVote(r *meeting.Round)
+	// QuotesMotionAboveDebate reports whether an earlier passage has the original
+	// text of the motion r.
+	QuotesMotionAboveDebate(r *meeting.Round) bool
 	// WriteActionsUnderMotion writes who carries out the motion r, unless the
 	// minutes say so elsewhere.
 	WriteActionsUnderMotion(r *meeting.Round)

@@ -62,7 +62,7 @@ func editNomineeForm(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) dial
 	fields := []dialog.Field{
 		people.PresentMemberField(c,
 			dialog.Field{
-				Label: text.NominatedBy, Value: nom.By, Hint: c.T(text.NominatedByHint), NotPrinted: proposerNote(c),
+				Label: text.NominatedBy, Value: nom.By, Hint: c.T(text.NominatedByHint),
 			}),
 	}
 	eligible, listClosed := nom.Standing == meeting.Eligible, t.Closed || c.Meeting.LastRound(t) != nil
@@ -183,7 +183,6 @@ func nomineeListForm(c *ui.Context, t *meeting.Title, rows []string) dialog.Dial
 func proposerForm(c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label string) dialog.Dialog {
 	warning := OfficeHolderWarning(c, t, meeting.Candidate{Name: label, Unit: nom.Unit})
 	field := dialog.Field{Label: c.Literal(text.ProposerLabel, label), Hint: cmp.Or(warning, c.T(text.ProposerHint))}
-	field.NotPrinted = proposerNote(c)
 	fields := []dialog.Field{people.PresentMemberField(c, field)}
 	title := func(v []string) string {
 		if v[0] == "" {
@@ -195,15 +194,6 @@ func proposerForm(c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label
 		nom.By = v[0]
 		return meeting.Nominated{Title: t.ID, NewNominee: nom}, nil
 	}, nominateAnother(t.ID)).WithTitleFunc(title)
-}
-
-// proposerNote returns the warning that concise minutes may leave out a proposer. It
-// is empty if the minutes are a full record.
-func proposerNote(c *ui.Context) lang.Text {
-	if c.Meeting.MinutesStyle() != meeting.ConciseMinutes {
-		return lang.Text{}
-	}
-	return text.AlwaysInFullRecord
 }
 
 // nominateAnother returns the request that asks for a further nominee for the

@@ -14,16 +14,17 @@ import (
 // Such a meeting has adopted no agenda, so nothing counts as added to it or as
 // taken out of order. Its items are numbered 1, 2, 3 as they stand.
 type AgendaLeftOpen struct {
-	Item ID `json:"item"`
+	Item    ID   `json:"item"`
+	AsTyped bool `json:"as_typed,omitempty"` // see Meeting.PrintsAsTyped
 }
 
-var _ = registerEvent[AgendaLeftOpen]()
+var _ = registerEvent[AgendaLeftOpen]("agenda-left-open/2")
 
 // untitledName is the name of an untitled item, wherever items are listed.
 var untitledName = lang.Text{"Nội dung họp", "Business"}
 
-// Kind returns the name and version of the event in the record.
-func (AgendaLeftOpen) Kind() string { return "agenda-left-open/1" }
+// Kind returns the name and version of the event in the record. Version 2 adds AsTyped.
+func (b AgendaLeftOpen) Kind() string { return versionedKind("agenda-left-open", b.AsTyped) }
 
 func (b AgendaLeftOpen) check(m *Meeting, _ time.Time) error {
 	if b.Item == "" && len(m.Items) > 0 {
@@ -33,7 +34,7 @@ func (b AgendaLeftOpen) check(m *Meeting, _ time.Time) error {
 }
 
 func (b AgendaLeftOpen) apply(m *Meeting, _ Event) {
-	m.hasOpenAgenda = true
+	m.hasOpenAgenda, m.printsAsTyped = true, b.AsTyped
 	if b.Item != "" {
 		m.Items = []*Item{{NewItem: NewItem{ID: b.Item, Part: Other}, Level: 1}}
 		m.renameItem(m.Items[0], "")
@@ -46,6 +47,10 @@ func (b AgendaLeftOpen) apply(m *Meeting, _ Event) {
 // HasOpenAgenda reports whether the meeting started without an agenda. See
 // [AgendaLeftOpen].
 func (m *Meeting) HasOpenAgenda() bool { return m.hasOpenAgenda }
+
+// PrintsAsTyped reports whether the meeting is a page whose minutes add nothing that
+// the secretary did not ask for, such as a time from the clock or an item's number.
+func (m *Meeting) PrintsAsTyped() bool { return m.printsAsTyped }
 
 // renameItem sets the name of the item, or makes it untitled if name is empty.
 func (m *Meeting) renameItem(it *Item, name string) {
@@ -79,6 +84,9 @@ func (m *Meeting) recurringAgenda() *Meeting {
 		approvesMinutes := it.Part == LastTime || (it.Part == Other && PartOf(it.Name) == LastTime)
 		return !it.Untitled && !approvesMinutes
 	})...)
+	headed.Items = copyAndModifyEach(headed.Items, func(it *Item) {
+		it.Label, it.plannedMinutes = "", it.Minutes // a number such as 24/117 belongs to one meeting
+	})
 	return &headed
 }
 
@@ -88,7 +96,7 @@ func (b nextMeetingBuilder) eventsToLeaveAgendaOpen() []Body {
 	if !b.last.hasOpenAgenda {
 		return nil
 	}
-	return []Body{AgendaLeftOpen{}}
+	return []Body{AgendaLeftOpen{AsTyped: true}}
 }
 
 // itemsAhead returns the items that the meeting has not moved past. In a meeting

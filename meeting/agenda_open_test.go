@@ -12,9 +12,18 @@ func init() {
 		r.do(ItemInserted{NewItem: NewItem{ID: "i2", Name: "Điểm danh", Part: Other}, Before: "i1"})
 		r.do(EventToMarkEnteredAfterMeeting(r.m.Info), Closed{Draft: true})
 	}
-	sampleBodies = append(sampleBodies, func(*harness) Body { return AgendaLeftOpen{"open"} })
+	sampleBodies = append(sampleBodies, func(*harness) Body { return AgendaLeftOpen{Item: "open"} })
 	outcomeTable = append(outcomeTable, "agenda-left-open/1 PlanFixed")
-	randomBodies["agenda-left-open/1"] = func(generator) Body { return AgendaLeftOpen{"open"} }
+	randomBodies["agenda-left-open/1"] = func(generator) Body { return AgendaLeftOpen{Item: "open"} }
+
+	asTyped := AgendaLeftOpen{Item: "open", AsTyped: true}
+	goldenRecords["every-page-as-typed"] = func(r *harness) {
+		r.now = plannedStart
+		r.do(Created{Setup{Info: defaultSetup().Info}}, asTyped, ItemBegun{"open"}, Closed{Draft: true})
+	}
+	sampleBodies = append(sampleBodies, func(*harness) Body { return asTyped })
+	outcomeTable = append(outcomeTable, "agenda-left-open/2 PlanFixed")
+	randomBodies["agenda-left-open/2"] = func(generator) Body { return asTyped }
 }
 
 // openEmpty creates and opens a meeting of persons with no members and no agenda.
@@ -22,7 +31,7 @@ func init() {
 func (r *harness) openEmpty() *harness {
 	info := defaultSetup().Info
 	info.Form.Persons, r.now = true, plannedStart
-	r.do(NewMeetingEvents(Setup{Info: info}, ConciseMinutes, AgendaLeftOpen{"i1"})...)
+	r.do(NewMeetingEvents(Setup{Info: info}, ConciseMinutes, AgendaLeftOpen{Item: "i1"})...)
 	r.do(ItemBegun{"i1"})
 	return r
 }

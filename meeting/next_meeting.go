@@ -209,7 +209,7 @@ func (b nextMeetingBuilder) lastMeetingName() string {
 	title, year := name.Normalize(i.Title), strconv.Itoa(i.Year)
 	switch {
 	case i.Form.Every != Yearly:
-		return b.format(lang.Text{"%s ngày %s", "%s, %s"}, title, i.Locale.Date(b.last.Began()))
+		return b.format(lang.Text{"%s ngày %s", "%s, %s"}, title, i.Locale.Date(b.last.dayHeld()))
 	case strings.Contains(title, year):
 		return title
 	}

@@ -54,7 +54,18 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, new
 	}
 	carried := append(b.postponedMotionItems(), b.deferredItems()...)
 	carried = append(carried, b.postponedElectionItems(slices.Concat(agenda, carried))...)
-	return slices.Insert(agenda, at, carried...), newIDByOldID
+	return b.withoutUnaskedDurations(slices.Insert(agenda, at, carried...)), newIDByOldID
+}
+
+// withoutUnaskedDurations clears the durations in agenda if no item of the last meeting
+// had one. An added item would otherwise give the whole agenda times.
+func (b nextMeetingBuilder) withoutUnaskedDurations(agenda []NewItem) []NewItem {
+	if !slices.ContainsFunc(b.prepared.Items, func(it *Item) bool { return it.plannedMinutes > 0 }) {
+		for i := range agenda {
+			agenda[i].Minutes = 0
+		}
+	}
+	return agenda
 }
 
 // eventsToCopyAgendaNesting returns an event that copies the last agenda's
@@ -204,7 +215,7 @@ func (b nextMeetingBuilder) postponedElectionItems(agenda []NewItem) (items []Ne
 // minutesApprovalItemName returns the name of the item in which the next meeting
 // approves or corrects the last meeting's minutes.
 func (b nextMeetingBuilder) minutesApprovalItemName() string {
-	return b.format(lang.Text{"Thông qua biên bản ngày %s", "Minutes of %s"}, b.last.Info.Locale.Date(b.last.Began()))
+	return b.format(lang.Text{"Thông qua biên bản ngày %s", "Minutes of %s"}, b.last.Info.Locale.Date(b.last.dayHeld()))
 }
 
 // LeftBehind counts the business that is unfinished at the end of a meeting:

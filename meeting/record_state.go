@@ -71,6 +71,7 @@ type Meeting struct {
 	Unnumbered bool // agenda items without a label have no number; see OutlineSet
 
 	hasOpenAgenda bool                    // see AgendaLeftOpen
+	printsAsTyped bool                    // see Meeting.PrintsAsTyped
 	detailLines   map[EntryKey]DetailLine // the details from typed lines; never modified in place
 	unwritten     unwrittenDetails
 

@@ -44,6 +44,11 @@ func (m *Meeting) DayAndTimeToDisplay(storedTime time.Time) Moment {
 	return moment
 }
 
+// dayHeld returns a time on the day on which the meeting opened, or is planned to.
+func (m *Meeting) dayHeld() time.Time {
+	return m.DayAndTimeToDisplay(cmp.Or(m.Began(), m.Info.Start)).Time
+}
+
 // TimeOfCorrection returns when a formal correction was made. The result also
 // says whether the time of day is known.
 //

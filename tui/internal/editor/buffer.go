@@ -41,6 +41,7 @@ type Buffer struct {
 
 	readsLabels    bool                        // see ReadLabels
 	checkRemovable func(item meeting.ID) error // see GuardHeadings
+	isConfidential func(item meeting.ID) bool  // see MarkConfidential; may be nil
 	refusal        error                       // why the last edit was undone; see Update
 	departed       map[string]*entry           // by their words; see rememberFact
 	speechNotes    map[meeting.EntryKey]string // see AllowEditingNotes
@@ -60,7 +61,8 @@ type row struct {
 	marker   markup.Marker // the list marker that the editor added to text, if any
 	offered  bool          // Enter added the marker
 	endsList bool          // Enter ended a list by clearing the row
-	fresh    bool          // just typed or pasted, and not yet read for a label; see FinishLines
+	fresh    bool          // changed, and not yet read for a label; see FinishLines
+	was      string        // text before the current edit, or "" if the edit wrote the row; see markChangedRows
 }
 
 // An entry describes one passage of the minutes, such as the result of a vote
@@ -81,6 +83,8 @@ type entry struct {
 	// factLines. factLines is nil if no lines have been saved for it.
 	fact      meeting.Fact
 	factLines []string
+
+	typedAt lineAddress // for a private note, the place in an annex that it was moved from
 
 	note *speechNote // set if the entry of a speech is editable only for the sake of its note
 }
@@ -147,11 +151,20 @@ func (r row) canJoinWith(next row) bool {
 }
 
 // rowsFromLines returns one editor row for each line, all belonging to the
-// passage e.
+// passage e. The rows count as unchanged, so their labels are not read.
 func rowsFromLines(e *entry, lines []string) []row {
 	rows := make([]row, len(lines))
 	for i, line := range lines {
-		rows[i] = row{entry: e, text: line}
+		rows[i] = row{entry: e, text: line, was: line}
+	}
+	return rows
+}
+
+// writtenRows is like rowsFromLines for lines that an edit writes, whose labels are read.
+func writtenRows(e *entry, lines []string) []row {
+	rows := rowsFromLines(e, lines)
+	for i := range rows {
+		rows[i].was = ""
 	}
 	return rows
 }

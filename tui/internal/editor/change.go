@@ -50,9 +50,9 @@ func (b *Buffer) EditsSinceLoad() MinutesChange {
 		}
 		from = to
 	}
-	if r := b.cursorRow(); r.fresh {
+	if b.AwaitsFinishing() {
 		first, _ := b.rowRangeOfEntry(b.cursor.row)
-		change.unfinished = lineAddress{r.key, b.cursor.row - first}
+		change.unfinished = lineAddress{b.cursorRow().key, b.cursor.row - first}
 	}
 	change.headings = b.headingEdits()
 	for _, h := range change.headings {

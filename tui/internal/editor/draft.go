@@ -111,7 +111,7 @@ func draftEntryWithChangedLinesOnly(e paper.EntryState, savedLines []string) dra
 // Encode returns c as a string for autosaving, or "" if nothing has changed.
 // [DecodeChange] reverses it.
 func (c MinutesChange) Encode() string {
-	if len(c.want)+len(c.headings) == 0 {
+	if len(c.want)+len(c.headings) == 0 && c.unfinished == (lineAddress{}) {
 		return ""
 	}
 	encoded, _ := json.Marshal(c.toAutosaveFormat()) // strings and numbers cannot fail

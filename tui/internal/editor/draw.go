@@ -163,7 +163,7 @@ func (v view) linesAboveEntry(index int) (lines []string) {
 	if startsSection && v.isUntitled(index) {
 		return nil
 	}
-	if r.section == "" || (!startsSection && r.section != meeting.AnnexSection) {
+	if r.section == "" || (!startsSection && (r.section != meeting.AnnexSection || r.private)) {
 		return nil
 	}
 	if index > 0 && (!v.rows[index-1].isBlankText() || v.isEmptyOptionalSection(index-1)) {
@@ -329,7 +329,7 @@ func (v view) rowStyle(index int) theme.Style {
 // leftMargin returns the left margin of a screen line. The margin of a passage that
 // the program generated has a vertical bar. The bar is followed by "!" for a
 // warning, "-" if the passage will not be printed, or "*" if the secretary has
-// reworded it.
+// reworded it. Every line of a confidential item has a double bar.
 func (v view) leftMargin(at screenLine) string {
 	r, mark, style := v.rows[at.row], " ", v.f.Theme.Key
 	switch {
@@ -339,8 +339,11 @@ func (v view) leftMargin(at screenLine) string {
 		mark = "-"
 	case r.replacesRecord():
 		mark = "*"
-	case r.origin == typed || r.isHeading():
+	case (r.origin == typed || r.isHeading()) && !v.isInClosedItem(at.row):
 		return strings.Repeat(" ", gutterWidth)
+	}
+	if v.isInClosedItem(at.row) {
+		return v.f.Theme.Warn.Render("║") + style.Render(mark) + " "
 	}
 	bar := v.f.Theme.Rule
 	if r.entry == v.cursorRow().entry {

@@ -15,10 +15,28 @@ func (e *entry) statesDetail() bool { return e.read != nil && !e.read.States.IsE
 // line that states a detail.
 func (e *entry) isReportedInstead() bool { return e.statesDetail() && e.read.Printed == nil }
 
+// MarkConfidential sets the function that says which items the margin marks as confidential.
+func (b *Buffer) MarkConfidential(isConfidential func(item meeting.ID) bool) {
+	b.isConfidential = isConfidential
+}
+
+// isInClosedItem reports whether the row at index belongs to a confidential item.
+func (b *Buffer) isInClosedItem(index int) bool {
+	return b.isConfidential != nil && b.isConfidential(b.rows[index].section.AgendaItemID())
+}
+
+// startsClosedItem reports whether the row at index is the heading of a confidential item.
+func (b *Buffer) startsClosedItem(index int) bool {
+	return b.rows[index].isHeading() && b.isInClosedItem(index)
+}
+
 // frameTag returns the words for the margin beside a written heading or a detail, such
 // as "item 2" or "5 present". It returns "" for any other row.
 func (v view) frameTag(index int) string {
 	r := v.rows[index]
+	if v.startsClosedItem(index) {
+		return v.f.T(text.TagConfidential)
+	}
 	if r.heads != "" {
 		number := ""
 		if it := v.loadedItem(r.heads); it != nil {

@@ -7,6 +7,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"thuky/meeting/markup"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 )
 
@@ -47,32 +48,35 @@ func (b *Buffer) InsertPastedText(s string) {
 }
 
 // insert replaces the selection with s. If the cursor is in read-only text that
-// the program generated, it first starts a paragraph below that text.
+// the program generated, it first starts a paragraph below that text. A private note
+// and public words never come to share a line.
 func (b *Buffer) insert(s string) {
 	b.deleteSelection()
 	b.moveOutOfReadOnlyText()
+	if b.cursorRow().private {
+		b.insertAtNote(s)
+	} else {
+		b.insertInPublicText(s)
+	}
+}
+
+// splice puts s at the cursor, in the cursor's entry, and moves the cursor after it.
+func (b *Buffer) splice(s string) {
 	r, at := b.cursorRow(), b.cursor.row
 	// Input methods send combining marks separately from their letters.
 	lines := strings.Split(norm.NFC.String(r.text[:b.cursor.col]+s), "\n")
 	last := len(lines) - 1
+	if last > 0 {
+		b.rememberFact(at)
+	}
 	cursor := position{at + last, len(lines[last])}
-	rest := r.text[b.cursor.col:]
-	if last > 0 && b.cursor.col > 0 && r.private && rest != "" {
-		lines[last] = r.keptPrivate(lines[last] + rest)
-		cursor.col = len(lines[last]) - len(rest)
-	} else {
-		lines[last] += rest
+	lines[last] += r.text[b.cursor.col:]
+	b.rows = slices.Replace(b.rows, at, at+1, writtenRows(r.entry, lines)...)
+	if b.cursor.col == 0 { // the last row now has the start of the old line
+		at += last
 	}
-	b.rows = slices.Replace(b.rows, at, at+1, rowsFromLines(r.entry, lines)...)
-	for i := range lines {
-		b.rows[at+i].fresh = true
-	}
-	start := &b.rows[at] // the row that now has the start of the old line
-	if b.cursor.col == 0 {
-		start = &b.rows[at+last]
-	}
-	start.marker, start.offered, start.endsList = r.marker, r.offered, r.endsList
-	*start = start.refreshedFrom(r)
+	r.text = b.rows[at].text
+	b.rows[at] = r
 	b.placeCursor(cursor)
 }
 
@@ -113,7 +117,11 @@ func (b *Buffer) moveToBlankLineBelowEntry() {
 // text is read-only, or if the cursor is at the end of generated text that the
 // secretary has reworded. The title gains a line instead, unless its last is empty.
 func (b *Buffer) breakLine() {
-	b.editWithUndo(typing, func() {
+	grouping := typing
+	if rest := b.cursorRow().text[b.cursor.col:]; b.departed[label.Read(rest).Words] != nil {
+		grouping = complete // a fact that was joined to this line returns before she can alter its words
+	}
+	b.editWithUndo(grouping, func() {
 		b.deleteSelection()
 		_, end := b.rowRangeOfEntry(b.cursor.row)
 		origin, atEnd := b.cursorRow().origin, b.cursor == b.endOfRow(end-1)
@@ -137,6 +145,8 @@ func (b *Buffer) deleteSelectionOrTextUpTo(target position) error {
 	case r.origin == generated, b.leavesNote(target):
 		return text.ErrEntryRecorded
 	case target == b.cursor:
+	case b.deletesOnlyNoteMark(target):
+		return errNoteStaysPrivate
 	case r.marker != "" && r.isEmptyListItem() && target.row == b.cursor.row:
 		b.editWithUndo(separate, b.clearLine)
 	case target.row == b.cursor.row || r.canJoinWith(b.rows[target.row]):
@@ -163,12 +173,25 @@ func (b *Buffer) isLastRowOfSection(index int) bool {
 // deleteSelection deletes the selected text, apart from any that is read-only.
 // It joins the lines that become adjacent.
 func (b *Buffer) deleteSelection() {
+	b.deleteSelectionExcept(func(index int) bool { return b.rows[index].origin == generated })
+}
+
+// deleteSelectionExcept deletes the selected text, except in the rows for which stays
+// is true.
+func (b *Buffer) deleteSelectionExcept(stays func(index int) bool) {
 	from, to := b.selection()
 	if from == to {
 		return
 	}
 	var kept []row
 	for i := from.row; i <= to.row; i++ {
+		if stays(i) {
+			kept = append(kept, b.rows[i])
+			continue
+		}
+		if from.row < to.row {
+			b.rememberFact(i)
+		}
 		r := b.rowWithoutSelection(i)
 		if last := len(kept) - 1; last >= 0 && kept[last].canJoinWith(r) {
 			kept[last] = kept[last].joinedWith(r)
@@ -176,26 +199,33 @@ func (b *Buffer) deleteSelection() {
 			kept = append(kept, r)
 		}
 	}
-	b.moveRemainingRowsToEntry(to.row, kept[len(kept)-1].entry)
+	if last := kept[len(kept)-1]; last.isText() {
+		b.moveRemainingRowsToEntry(to.row, last.entry)
+	}
+	if first := b.rows[from.row]; first.private && kept[0].entry == first.entry {
+		from.col = max(from.col, noteMarkEnd(first.text))
+	}
 	b.rows = slices.Replace(b.rows, from.row, to.row+1, kept...)
 	b.placeCursor(from)
 }
 
-// rowWithoutSelection returns the row at index without its selected text, unless
-// the row is read-only. A private note that a selection from above ends in stays
-// private.
+// rowWithoutSelection returns the row at index without its selected text. A private
+// note keeps its mark as long as it keeps any words.
 func (b *Buffer) rowWithoutSelection(index int) row {
-	old := b.rows[index]
+	r := b.rows[index]
 	start, end := b.selectedBytesInRow(index)
-	if old.origin == generated || start == end {
-		return old
+	switch mark := noteMarkEnd(r.text); {
+	case start == end, !r.private, start >= mark:
+	case strings.TrimSpace(r.text[max(end, mark):]) == "":
+		r.entry, r.was = b.newEntryForTypedText(r.section), ""
+	default:
+		start, end = mark, max(end, mark)
 	}
-	r := old
-	r.text = old.text[:start] + old.text[end:]
-	if from, _ := b.selection(); index > from.row {
-		r.text = old.keptPrivate(r.text)
+	r.text = r.text[:start] + r.text[end:]
+	if r.text == "" {
+		r.was = ""
 	}
-	return r.refreshedFrom(old)
+	return r
 }
 
 // joinedWith returns the row that has the text of r and then that of next. If r
@@ -205,12 +235,14 @@ func (r row) joinedWith(next row) row {
 	if r.text == "" && (!r.isText() || !next.isText()) && r.entry != next.entry {
 		return next
 	}
-	old := r
 	if r.text == "" {
-		old = next
+		r.was, r.fresh = next.was, next.fresh
+	}
+	if next.private {
+		next.text = next.text[noteMarkEnd(next.text):]
 	}
 	r.text += next.text
-	return r.refreshedFrom(old)
+	return r
 }
 
 // selectedBytesInRow returns the byte offsets at which the selection starts and
@@ -231,15 +263,44 @@ func (b *Buffer) selectedBytesInRow(index int) (start, end int) {
 	return start, end
 }
 
-// SelectedText returns the selected text, with line breaks between its lines.
-func (b *Buffer) SelectedText() string {
+// SelectedText returns the selected text, with line breaks between its lines. Any
+// part of a private note starts with the mark of one.
+func (b *Buffer) SelectedText() string { return b.selectedTextExcept(func(int) bool { return false }) }
+
+// selectedTextExcept is like SelectedText without the rows for which skip is true.
+func (b *Buffer) selectedTextExcept(skip func(index int) bool) string {
 	from, to := b.selection()
 	var lines []string
 	for i := from.row; i <= to.row; i++ {
-		start, end := b.selectedBytesInRow(i)
-		lines = append(lines, b.rows[i].text[start:end])
+		if start, end := b.selectedBytesInRow(i); !skip(i) {
+			lines = append(lines, b.rows[i].keptPrivate(b.rows[i].text[start:end]))
+		}
 	}
 	return strings.Join(lines, "\n")
+}
+
+// staysWhenCut reports whether a cut leaves the row at index on the page, and off the
+// clipboard. It does so if the record would still print the entry, as with a vote, so
+// that pasting it would minute it twice.
+func (b *Buffer) staysWhenCut(index int) bool {
+	if r := b.rows[index]; !r.replacesRecord() || r.isHeading() {
+		return r.origin == generated
+	}
+	first, end := b.rowRangeOfEntry(index)
+	from, to := b.selection()
+	return from.compare(position{row: first}) <= 0 && to.compare(b.endOfRow(end-1)) >= 0
+}
+
+// CutLeavesRecordedText reports whether cutting the selection would leave any of it on
+// the page.
+func (b *Buffer) CutLeavesRecordedText() bool {
+	from, to := b.selection()
+	for i := from.row; i <= to.row && from.row < to.row; i++ {
+		if start, end := b.selectedBytesInRow(i); start < end && !b.rows[i].isFact() && b.staysWhenCut(i) {
+			return true
+		}
+	}
+	return false
 }
 
 // handleTabKey handles Tab (direction 1) or Shift+Tab (-1). In a table row, it
@@ -337,7 +398,7 @@ func (b *Buffer) JoinLines() {
 // replaceRows replaces a range of rows, and puts the cursor at the end of the
 // new ones. There must be at least one new row. A single undo reverses it.
 func (b *Buffer) replaceRows(from, to int, rows []row) {
-	b.editWithUndo(separate, func() {
+	b.editWithUndo(complete, func() {
 		b.rows = slices.Replace(b.rows, from, to, rows...)
 		b.placeCursor(b.endOfRow(from + len(rows) - 1))
 	})

@@ -18,6 +18,7 @@ type EntryInfo struct {
 	Recorded *paper.Entry
 	Reworded bool // the secretary's words replace the generated ones
 	Omitted  bool
+	Private  bool
 	Fact     bool // it states an action or a decision, which editing it corrects
 }
 
@@ -39,7 +40,7 @@ func (b *Buffer) SelectedEntries() (entries []EntryInfo) {
 
 func (e *entry) describe() EntryInfo {
 	described := EntryInfo{Key: e.key, Section: e.section, Reworded: e.origin == reworded, Omitted: e.omit}
-	described.Fact = e.isFact()
+	described.Fact, described.Private = e.isFact(), e.private
 	if e.origin != typed {
 		described.Recorded = e.read
 	}
@@ -67,7 +68,9 @@ func (b *Buffer) ReplaceCursorEntry(lines []string) {
 	}
 	rows := rowsFromLines(e, lines)
 	for i := range rows {
-		rows[i].fresh = !slices.Contains(old, rows[i].text)
+		if !slices.Contains(old, rows[i].text) {
+			rows[i].was = ""
+		}
 	}
 	b.replaceCursorEntryRows(rows)
 }

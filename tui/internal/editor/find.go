@@ -91,18 +91,19 @@ func (b *Buffer) Find(query Query, direction int) (index, count int) {
 // Replace replaces the selected match of query, and puts the cursor after it. A
 // passage that the program generated then counts as reworded by the secretary.
 // ok is false if no match is selected, or it cannot be edited, as in the
-// passage about an open vote.
+// passage about an open vote or the mark of a private note.
 func (b *Buffer) Replace(query Query, replacement string) (ok bool) {
 	from, to := b.selection()
 	r := b.cursorRow()
-	if !slices.Contains(b.findAllMatches(query), match{from, to}) || (r.origin == generated && !r.canReword()) {
+	isFixed := (r.origin == generated && !r.canReword()) || (r.private && from.col < noteMarkEnd(r.text))
+	if isFixed || !slices.Contains(b.findAllMatches(query), match{from, to}) {
 		return false
 	}
 	// A reworded line shows its markup, so count occurrences instead of bytes.
 	find := query.finder()
 	earlier := slices.IndexFunc(find(r.text), func(at []int) bool { return at[0] == from.col })
 	replaced := false
-	b.editWithUndo(separate, func() {
+	b.editWithUndo(complete, func() {
 		b.makeEntryEditableAtRow(from.row)
 		line := b.rows[from.row].text
 		found := find(line)
@@ -130,14 +131,14 @@ func (b *Buffer) ReplaceAll(query Query, replacement string) (count, rewordedEnt
 		return 0, 0
 	}
 	find := query.finder()
-	b.editWithUndo(separate, func() {
+	b.editWithUndo(complete, func() {
 		for i := range b.rows {
 			if len(find(b.rows[i].text)) > 0 && b.makeEntryEditableAtRow(i) && !b.rows[i].isFact() {
 				rewordedEntries++
 			}
 			if r := &b.rows[i]; r.origin != generated {
 				for _, at := range slices.Backward(find(r.text)) {
-					if r.private && at[0] < strings.Index(r.text, "//")+len("//") {
+					if r.private && at[0] < noteMarkEnd(r.text) {
 						break
 					}
 					r.text = r.text[:at[0]] + query.replacementFor(r.text[at[0]:at[1]], replacement) + r.text[at[1]:]

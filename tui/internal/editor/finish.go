@@ -34,26 +34,42 @@ func (r row) canStateFact() bool {
 	return line.Words != "" && line.Kind < label.Item && len(r.text) <= meeting.MaxText && !markup.IsTableRow(r.text)
 }
 
-// refreshedFrom returns r, which is old after an edit. r is fresh if old was, or
-// if the edit changed the label or gave the line its first words.
-func (r row) refreshedFrom(old row) row {
-	if old.fresh {
-		r.fresh = true
-		return r
+// markChangedRows calls edit, and marks each row whose meaning it may have changed as
+// fresh. Every edit passes through here, so a line means the same however it was written.
+func (b *Buffer) markChangedRows(edit func()) {
+	for i := range b.rows {
+		b.rows[i].was = b.rows[i].text
 	}
+	edit()
+	for i := range b.rows {
+		if r := &b.rows[i]; !r.fresh && r.text != r.was && r.origin != generated {
+			r.fresh = r.readsDifferently()
+		}
+	}
+}
+
+// readsDifferently reports whether the edit changed the label of r, gave r its first
+// words or put it in a list. Any other change must not mark a line that was left as
+// text on purpose, such as a resolution that a report quotes.
+func (r row) readsDifferently() bool {
+	old := r
+	old.text = r.was
 	was, is := label.Read(old.textToSave()), label.Read(r.textToSave())
-	r.fresh = was.Kind != is.Kind || (was.Words == "" && is.Words != "")
-	return r
+	joinsList := is.Kind == label.Text && label.IsListItem(r.text) && !label.IsListItem(r.was)
+	changesLabel := was.Kind != is.Kind || label.Detail(r.was) != label.Detail(r.text)
+	return changesLabel || joinsList || (was.Words == "" && is.Words != "")
+}
+
+// continuesList reports whether r can belong to a list that starts at or before the row above it.
+func (r row) continuesList(above row) bool {
+	return (r.private || label.IsListItem(r.text)) && above.origin == typed && above.section == r.section
 }
 
 // readRows reads the labels of the rows from index first to last. It looks above
 // them for a label that covers their list.
 func (b *Buffer) readRows(first, last int) []label.Line {
 	from := first
-	continuesList := func(r, above row) bool {
-		return (r.private || label.IsListItem(r.text)) && above.origin == typed && above.section == r.section
-	}
-	for from > 0 && continuesList(b.rows[from], b.rows[from-1]) {
+	for from > 0 && b.rows[from].continuesList(b.rows[from-1]) {
 		from--
 	}
 	return label.ReadAll(rowTexts(b.rows[from : last+1]))[first-from:]
@@ -72,43 +88,101 @@ func (b *Buffer) kindOfRow(index int) label.Kind {
 	return label.Text
 }
 
-// FinishLines reads the lines that the secretary has just typed or pasted, except
-// for the cursor's line unless all is true. It turns those with a label into what the
-// label says, so that a single undo makes them text again. It reports whether any
-// became a heading or a detail of the meeting.
+// FinishLines reads the lines that the secretary has just changed, except for the
+// cursor's line unless all is true. It turns those with a label into what the label
+// says, so that a single undo makes them text again. It reports whether any became a
+// heading or a detail of the meeting.
 func (b *Buffer) FinishLines(all bool) (changesFrame bool) {
+	marks := b.readFreshRows(all)
+	if len(marks) > 0 {
+		b.editWithUndo(separate, func() { b.giveRowsTheirEntries(marks) })
+	}
+	return slices.ContainsFunc(marks, func(m rowMark) bool { return !m.entry.isFact() })
+}
+
+// A rowMark is the entry that the label of the row at index calls for.
+type rowMark struct {
+	index int
+	entry *entry
+}
+
+// readFreshRows returns the marks for the fresh rows, in order. It skips the cursor's
+// row unless all is true. The rows cease to be fresh, so that an undo does not read
+// them again.
+func (b *Buffer) readFreshRows(all bool) (marks []rowMark) {
 	var finished []int
 	for i := range b.rows {
 		if r := &b.rows[i]; r.fresh && (all || i != b.cursor.row) {
-			r.fresh, finished = false, append(finished, i) // an undo must not read it again
+			r.fresh, finished = false, append(finished, i)
+			b.reopenListBelow(i)
 		}
 	}
 	if len(finished) == 0 {
-		return false
+		return nil
 	}
-	lines, marked, belowHeading := b.readRows(finished[0], finished[len(finished)-1]), map[int]*entry{}, false
+	lines, belowHeading := b.readRows(finished[0], finished[len(finished)-1]), false
 	for _, i := range finished {
 		r, line := b.rows[i], lines[i-finished[0]]
 		e := cmp.Or(b.entryForHeading(r, line), b.entryForDetail(i, line, belowHeading))
-		changesFrame, belowHeading = changesFrame || e != nil, belowHeading || line.Kind == label.Item
+		belowHeading = belowHeading || line.Kind == label.Item
 		if e == nil {
 			e = b.entryForLine(r, line)
 		}
 		if e != nil {
-			marked[i] = e
+			marks = append(marks, rowMark{i, e})
 		}
 	}
-	if len(marked) == 0 {
-		return false
+	return marks
+}
+
+// reopenListBelow makes the list items below the row at index fresh, if that row is a
+// label that covers them. An item that was marked as something else becomes text first.
+func (b *Buffer) reopenListBelow(index int) {
+	head := b.rows[index]
+	if line := label.Read(head.text); !head.canHaveLabel() || line.Kind == label.Text || line.Words != "" {
+		return
 	}
-	b.editWithUndo(separate, func() {
-		for _, i := range slices.Backward(finished) {
-			if marked[i] != nil {
-				b.giveRowItsOwnEntry(i, marked[i])
-			}
+	last := index
+	for last+1 < len(b.rows) && b.rows[last+1].continuesList(b.rows[last]) {
+		last++
+	}
+	for i, line := range b.readRows(index, last) {
+		r := &b.rows[index+i]
+		fitsLabel := r.key.Detail() == label.Detail(head.text) && (!line.Kind.IsFact() || r.kind() == line.Kind)
+		if !line.Listed || r.origin != typed || fitsLabel {
+			continue
 		}
-	})
-	return changesFrame
+		if !r.isText() {
+			r.entry = b.newEntryForTypedText(r.section)
+			b.revision++
+		}
+		r.fresh = true
+	}
+}
+
+// giveRowsTheirEntries applies marks, which must be in order.
+func (b *Buffer) giveRowsTheirEntries(marks []rowMark) {
+	for _, m := range slices.Backward(marks) {
+		b.giveRowItsOwnEntry(m.index, m.entry)
+	}
+}
+
+// AwaitsFinishing reports whether the cursor's line has a label that has not been read.
+func (b *Buffer) AwaitsFinishing() bool {
+	r := b.cursorRow()
+	return r.fresh && r.canHaveLabel() && b.readRows(b.cursor.row, b.cursor.row)[0].Kind != label.Text
+}
+
+// HasPrematureLabel reports whether a line that the secretary has just changed looks like
+// an action or a decision, but will be ordinary text because labels are not read yet.
+// Call it before [Buffer.FinishLines].
+func (b *Buffer) HasPrematureLabel() bool {
+	for i := 0; i < len(b.rows) && !b.readsLabels; i++ {
+		if r := &b.rows[i]; r.fresh && r.canBecomeFact() && b.readRows(i, i)[0].Kind.IsFact() {
+			return true
+		}
+	}
+	return false
 }
 
 // entryForLine returns the entry for the finished row r, which reads as line, or
@@ -197,11 +271,15 @@ func (b *Buffer) giveRowItsOwnEntry(index int, e *entry) {
 // private note is one row, in an entry of its own. Call it after an edit.
 func (b *Buffer) isolateLines() {
 	for i := 0; i < len(b.rows); i++ {
-		if r := b.rows[i]; r.origin == typed && !r.isText() {
+		if r := b.rows[i]; r.private {
+			b.isolateNote(i)
+		} else if r.origin == typed && !r.isText() {
 			b.isolateEntry(i)
 		}
-		if r := b.rows[i]; r.fresh && r.canHaveLabel() && label.IsPrivate(r.text) {
-			b.giveRowItsOwnEntry(i, b.newEntryForNote(r.section))
+	}
+	for i := len(b.rows) - 1; i >= 0; i-- {
+		if r := &b.rows[i]; r.fresh && !r.private && label.IsPrivate(r.text) {
+			b.makeRowPrivate(i)
 		}
 	}
 }
@@ -233,11 +311,9 @@ func (b *Buffer) isolateEntry(index int) {
 }
 
 // fitsItsEntry reports whether the text of r can still be the line of its action,
-// decision, heading, detail or private note.
+// decision, heading or detail.
 func (r row) fitsItsEntry() bool {
 	switch {
-	case r.private:
-		return label.IsPrivate(r.text)
 	case r.heads != "":
 		return canBeHeading(r.text)
 	case r.key.Detail() != "":

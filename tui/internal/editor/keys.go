@@ -19,6 +19,10 @@ import (
 // MaxPaste is the length, in characters, of the longest paste into the minutes.
 const MaxPaste = 500_000
 
+// MaxPastedItems is the largest number of headings in one paste or file of notes. Each
+// new item renumbers the agenda, so the cost grows with the square of their number.
+const MaxPastedItems = 1000
+
 // cursorMovements maps keys to the way they move the cursor. With Shift they select.
 var cursorMovements = map[string]cursorMovement{
 	"left": (*Buffer).previousCharPosition, "right": (*Buffer).nextCharPosition,
@@ -80,7 +84,11 @@ func (b *Buffer) handlePaste(f widget.Frame, content string) request.Request {
 		return dialog.PasteRejected{Reason: &meeting.Refusal{Why: text.ErrPasteSize, Details: []any{n, MaxPaste}}}
 	}
 	content = withoutTabsInLabelledLines(content)
-	if clean := repairVietnameseLetters(f, dialog.ConvertPasteToMarkup(content)); clean != "" {
+	clean := repairVietnameseLetters(f, dialog.ConvertPasteToMarkup(content))
+	if n := strings.Count("\n"+clean, "\n"+headingMark); n > MaxPastedItems {
+		return dialog.PasteRejected{Reason: lang.Errorf(nil, text.PasteHasTooManyItems, n, MaxPastedItems)}
+	}
+	if clean != "" {
 		b.openOwnWords()
 		b.InsertPastedText(clean)
 	}
@@ -175,12 +183,15 @@ func (b *Buffer) copySelection(cut bool) request.Request {
 		return request.Copy{Text: b.SelectedText()}
 	}
 	b.openOwnWords()
-	copied := request.Copy{Text: b.SelectedText()}
+	copied := request.Copy{Text: b.selectedTextExcept(b.staysWhenCut)}
+	if copied.Text == "" {
+		return request.Error{Err: text.ErrEntryRecorded}
+	}
 	from, to := b.selection()
 	for i := from.row; i <= to.row; i++ {
 		b.rememberFact(i)
 	}
-	b.editWithUndo(separate, b.deleteSelection)
+	b.editWithUndo(separate, func() { b.deleteSelectionExcept(b.staysWhenCut) })
 	return copied
 }
 

@@ -12,10 +12,11 @@ import (
 )
 
 const (
-	defaultWidth = 78 // until the first call of ScrollToCursor
-	gutterWidth  = 3  // cells for the mark of a recorded entry
-	tagWidth     = 11 // cells on the right for the word that names a line's kind
-	levelIndent  = 2  // cells by which each list level is indented
+	defaultWidth   = 78 // until the first call of ScrollToCursor
+	gutterWidth    = 3  // cells for the mark of a recorded entry
+	tagWidth       = 11 // cells on the right for the word that names a line's kind
+	closedTagWidth = 14 // the same beside the heading of a confidential item
+	levelIndent    = 2  // cells by which each list level is indented
 	// contextRows limits how far a row's list or table is read, so that a very
 	// long one does not slow down typing.
 	contextRows = 100
@@ -100,7 +101,9 @@ func (l *layout) wrappedLinesOfRow(index int) []wrappedLine {
 func (l *layout) wrapRow(index int) []wrappedLine {
 	r, g, width := l.rows[index], l.gridOfRow(index), l.textWidth
 	showsMarkup := l.showsAllMarkup || index == l.cursor.row
-	if l.taggedKind(index) != label.Text {
+	if l.startsClosedItem(index) {
+		width -= closedTagWidth
+	} else if l.taggedKind(index) != label.Text {
 		width -= tagWidth
 	} else if g != nil && !showsMarkup {
 		return g.linesOfRow(index, r.text)
@@ -126,7 +129,7 @@ func (l *layout) wrapRow(index int) []wrappedLine {
 func (l *layout) taggedKind(index int) label.Kind {
 	r := l.rows[index]
 	switch {
-	case r.heads != "":
+	case r.heads != "", l.startsClosedItem(index):
 		return label.Item
 	case r.statesDetail():
 		return label.Present

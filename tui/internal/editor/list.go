@@ -69,13 +69,13 @@ func (b *Buffer) handleEnterKey() {
 	}
 	next := b.nextListMarker()
 	b.breakLine()
-	if next == "" {
+	if next == "" || b.cursorRow().unambiguousListMarker() != "" { // as after two items were joined
 		return
 	}
 	r := &b.rows[b.cursor.row]
 	words := strings.TrimLeft(r.text, " ")
 	r.text, r.marker, r.offered = string(next)+" "+words, next, true
-	b.placeCursor(position{b.cursor.row, len(r.text) - len(words)})
+	b.placeCursor(position{b.cursor.row, max(len(r.text)-len(words), noteMarkEnd(r.text))})
 }
 
 // nextListMarker returns the bullet or number that would continue the list at
@@ -189,7 +189,8 @@ func (b *Buffer) changeListLevel(indentOrOutdent func(before []string, line stri
 	b.editWithUndo(separate, func() {
 		marker, words := markup.CutMarker(line)
 		afterCursor := min(len(old)-b.cursor.col, len(words))
-		b.rows[b.cursor.row] = row{entry: b.cursorRow().entry, text: line, marker: marker, fresh: b.cursorRow().fresh}
+		r := &b.rows[b.cursor.row]
+		*r = row{entry: r.entry, text: line, marker: marker, fresh: r.fresh, was: r.was}
 		b.placeCursor(position{b.cursor.row, len(line) - afterCursor})
 	})
 }

@@ -19,6 +19,8 @@ func (b *Buffer) MoveParagraph(direction int) error {
 	switch {
 	case b.rows[from].isHeading():
 		return text.ErrHeadingFixed
+	case b.rows[from].private && section == meeting.AnnexSection: // it would divide the annex in two
+		return text.ErrEdge
 	case direction < 0 && from > first:
 		target, _ := b.rowsToJumpOverWhenMoving(from-1, from)
 		b.moveRows(from, to, target, section)

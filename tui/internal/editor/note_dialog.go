@@ -48,6 +48,11 @@ func NewNoteDialog(n Note) *NoteDialog {
 	}
 	b.rows = rowsFromLines(b.rows[0].entry, strings.Split(initial, "\n"))
 	b.placeCursor(b.documentEnd())
+	isPrivate := privateLineFunc(n.Recorded)
+	for i := range b.rows {
+		b.rows[i].fresh = isPrivate(b.rows[i].text)
+	}
+	b.isolateLines()
 	return &NoteDialog{note: n, buffer: b}
 }
 
@@ -156,14 +161,7 @@ func (d *NoteDialog) Keys() (next dialog.Key, all []dialog.Key) {
 // of the dialog, for use while the audience sees the screen. It never has the words
 // of a private note.
 func (d *NoteDialog) ToControlStrip(f widget.Frame) widget.ControlStrip {
-	input, isPrivate := d.buffer.InputFieldForControlStrip(f.T(text.Note)), privateLineFunc(d.note.Recorded)
-	lines := strings.Split(input.Text, "\n")
-	for i, line := range lines {
-		if isPrivate(line) {
-			lines[i] = "//"
-		}
-	}
-	input.Text, input.Col = strings.Join(lines, "\n"), min(input.Col, len([]rune(lines[input.Row])))
+	input := d.buffer.InputFieldForControlStrip(f.T(text.Note))
 	input.DrawEditor = func(f widget.Frame) []string {
 		return d.buffer.DrawForRoom(f, func(EntryInfo) bool { return false })
 	}

@@ -32,7 +32,7 @@ func (b *Buffer) ApplyEdits(edits []review.Edit) (applied bool) {
 		}
 	}
 	slices.SortFunc(located, func(x, y locatedEdit) int { return cmp.Compare(y.from+y.to, x.from+x.to) })
-	b.editWithUndo(separate, func() {
+	b.editWithUndo(complete, func() {
 		for _, e := range located { // from the bottom, so that the others keep their rows
 			b.applyEdit(e)
 		}
@@ -89,17 +89,17 @@ func (b *Buffer) applyEdit(e locatedEdit) {
 		owner = b.newEntryForTypedText(owner.section)
 	}
 	rows := rowsFromLines(owner, e.New)
+	for i := range rows {
+		switch {
+		case !e.ReadsLabels, label.IsPrivate(rows[i].text): // a reviewer cannot hide text
+		case e.Inserts || i > 0:
+			rows[i].was = ""
+		default:
+			rows[i].was = e.Old
+		}
+	}
 	if len(rows) == 0 && b.isLastRowOfSection(at) { // every section ends with an editable line
 		rows = []row{{entry: owner}}
 	}
 	b.rows = slices.Replace(b.rows, e.from, e.to, rows...)
-	// A line that had its label before was left as text on purpose.
-	if !e.ReadsLabels || (!e.Inserts && label.Read(e.Old).IsFact()) {
-		return
-	}
-	for i := e.from + len(e.New) - 1; i >= e.from; i-- {
-		if fact := b.entryForLine(b.rows[i], b.readRows(i, i)[0]); fact != nil {
-			b.giveRowItsOwnEntry(i, fact)
-		}
-	}
 }

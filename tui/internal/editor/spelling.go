@@ -136,7 +136,7 @@ func (b *Buffer) Correct(w UnknownWord, correction string) (reworded, ok bool) {
 			return false, false
 		}
 	}
-	b.editWithUndo(separate, func() {
+	b.editWithUndo(complete, func() {
 		cursor, wasGenerated := b.cursor, b.cursorRow().origin == generated
 		reworded = b.makeEntryEditableAtRow(w.row) && !b.rows[w.row].isFact()
 		b.rows[w.row].text = line[:at.From] + correction + line[at.To:]

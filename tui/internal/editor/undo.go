@@ -5,7 +5,7 @@ import "slices"
 // The limits of the undo history. Older steps are forgotten.
 const (
 	maxUndoSteps = 1000
-	maxUndoRows  = 1 << 20 // in all steps together, which is about 25 MB
+	maxUndoRows  = 1 << 20 // in all steps together
 )
 
 // history holds the states to which undo and redo return.
@@ -30,6 +30,7 @@ type undoGrouping int
 const (
 	typing   undoGrouping = iota // joins the typing that ended at the cursor
 	separate                     // is a step of its own
+	complete                     // is a step of its own, which also finishes its lines
 )
 
 func (h *history) endGroup() { h.inGroup = false }
@@ -46,8 +47,11 @@ func (b *Buffer) editWithUndo(g undoGrouping, edit func()) {
 	}
 	h.redo = nil
 	b.revision++
-	edit()
+	b.markChangedRows(edit)
 	b.isolateLines()
+	if g == complete {
+		b.giveRowsTheirEntries(b.readFreshRows(true))
+	}
 	b.refusal = b.regroupItems()
 	if b.refusal != nil {
 		b.Undo()

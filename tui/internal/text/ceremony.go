@@ -20,11 +20,7 @@ var (
 	DueDirectionsReady   = lang.Text{"Ghi %d ý kiến chỉ đạo đã chuẩn bị", "Record %d prepared direction(s)"}
 	DirectionsLabel      = lang.Text{"Các ý kiến", "Directions"}
 	DirectionsHint       = lang.Text{"Mỗi ý kiến một dòng.", "Type one on each line."}
-	DirectionsNotPrivate = lang.Text{
-		"Ở đây không ghi riêng được. Hãy xóa dòng bắt đầu bằng // rồi ghi vào biên bản.",
-		"A note cannot be private here. Delete the line that starts with //, and type it in the minutes.",
-	}
-	DirectionsTabHint = lang.Text{
+	DirectionsTabHint    = lang.Text{
 		"Mỗi ý kiến một dòng. Tab: ghi ai làm, thời hạn cho dòng cuối.",
 		"Type one on each line. To give the last an owner and a due date, press Tab.",
 	}

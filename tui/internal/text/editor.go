@@ -90,6 +90,53 @@ var (
 	EntryRecordSays = lang.Text{"Theo hồ sơ: %s", "The record says: %s"}
 )
 
+// Texts that keep private notes private.
+var (
+	NotePublish      = lang.Text{"Đưa dòng ghi riêng này vào biên bản", "Print this private note in the minutes"}
+	NoteStaysPrivate = lang.Text{
+		"Dòng này vẫn là ghi riêng. Muốn đưa vào biên bản, nhấn Ctrl+E.",
+		"This note stays private. To print it, press Ctrl+E.",
+	}
+	NoteNotPrivateHere = lang.Text{
+		"Ở đây không ghi riêng được. Hãy xóa dòng bắt đầu bằng // rồi ghi vào biên bản.",
+		"A note cannot be private here. Delete the line that starts with //, and type it in the minutes.",
+	}
+	NoteNotPasted = lang.Text{
+		"Nội dung dán có dòng ghi riêng (//). Hãy sao chép lại, bỏ dòng đó ra.",
+		"The pasted text has a private note (//). Copy it again without the note.",
+	}
+	NotesDeleteAsk  = lang.Text{"Xóa %d dòng ghi riêng?", "Delete %d private note(s)?"}
+	NotesDeleteLine = lang.Text{
+		"Phần đang chọn có dòng ghi riêng. Lịch sử không lưu những dòng này.",
+		"The selection includes private text, which the history does not have.",
+	}
+	NotesDeleteYes = lang.Text{"xóa", "delete"}
+)
+
+// Texts for the confidential items of a page.
+var (
+	TagConfidential      = lang.Text{"họp kín", "confidential"}
+	ClosedSessionEndAsk  = lang.Text{"Đã họp kín xong chưa?", "Has the closed session ended?"}
+	ClosedSessionEndLine = lang.Text{
+		"Nếu đã xong, mục mới và nội dung bên dưới sẽ được công khai. Nếu chưa, bạn cứ gõ tiếp.",
+		"If so, the new item and the text below it will be public. If not, carry on typing.",
+	}
+	ClosedSessionEndYes  = lang.Text{"kết thúc họp kín", "end the closed session"}
+	ClosedSessionEndHere = lang.Text{"Kết thúc họp kín trước mục này", "End the closed session before this item"}
+)
+
+// Texts for cutting and pasting in the minutes.
+var (
+	CutLeftRecordedText = lang.Text{
+		"Đoạn lấy từ hồ sơ vẫn ở chỗ cũ. Muốn chuyển, nhấn Ctrl+E trên đoạn đó.",
+		"Text from the record stays in place. To move it, press Ctrl+E on it.",
+	}
+	PasteHasTooManyItems = lang.Text{
+		"Văn bản có %d mục, mà tối đa là %d. Hãy chia nhỏ văn bản, hoặc dùng ## cho đề mục nhỏ.",
+		"The text has %d items, and the limit is %d. Divide it, or use ## for sub-headings.",
+	}
+)
+
 // EntryWarnings explains each warning below its entry in the editor.
 var EntryWarnings = map[paper.Warning]lang.Text{
 	paper.RecordChanged: {

@@ -112,13 +112,9 @@ var (
 	}
 )
 
-// Texts for a line that looks like an action, a decision or a private note, but is
+// Texts for a line that looks like an action or a decision, but is
 // ordinary text.
 var (
-	LineNotPrivate = lang.Text{
-		"Dòng // ở đây vẫn được in. Hãy ghi riêng trên một dòng mới dưới một mục.",
-		"Here a // line is printed. Put it on a new line under an item.",
-	}
 	LineTooEarly = lang.Text{
 		"Chưa khai mạc nên dòng này chỉ là lời văn. Khi họp, nhấn Ctrl+K trên dòng đó.",
 		"This is only text before the meeting opens. Then press Ctrl+K on it.",

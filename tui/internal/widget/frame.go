@@ -19,6 +19,7 @@ type Frame struct {
 	Locale      meeting.Locale // locale of the meeting being drawn
 	Form        meeting.Form   // settings of the meeting being drawn
 	NoQuadrants bool           // the terminal lacks the quadrant block characters
+	HidesNotes  bool           // the audience can see the frame, so it shows no private note
 	MarkClicks  bool           // Clickable embeds click targets in its output
 
 	times *meeting.Meeting // says which times are known; if nil, all are

@@ -53,7 +53,11 @@ func (o *Outcome) setCaution(c Caution) {
 	}
 }
 
-func hasFactLabel(source string) bool { return label.Read(source).Kind.IsFact() }
+// hasFactLabel reports whether source would record an action, a decision, a detail or an item.
+func hasFactLabel(source string) bool {
+	kind := label.Read(source).Kind
+	return kind.IsFact() || kind == label.Item || label.Detail(source) != ""
+}
 
 func isNumbered(source string) bool { return numbering.Of(source) != "" }
 

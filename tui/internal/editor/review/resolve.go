@@ -55,7 +55,7 @@ type Edit struct {
 	Old         string   // the line as it must still be; empty for a whole entry
 	New         []string // empty to delete the line
 	Inserts     bool     // New goes below the line, which stays
-	ReadsLabels bool     // a new line with a label becomes an action or a decision
+	ReadsLabels bool     // a new line is read for its label, as if it was typed
 }
 
 // Resolve returns the outcome of each of r.Changes. sections holds the present minutes

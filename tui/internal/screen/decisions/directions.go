@@ -1,13 +1,10 @@
 package decisions
 
 import (
-	"slices"
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -120,21 +117,11 @@ func directionsField(c *ui.Context, lines []string) dialog.Field {
 	field := dialog.Field{
 		Label: text.DirectionsLabel, Lines: 8, Private: true,
 		Hint: c.T(text.DirectionsHint), ShortHint: c.T(text.DirectionsHint),
-		Check: func(v []string) error { return checkNoPrivateNote(v[0]) },
 	}
 	if len(lines) > 0 {
 		field.Value = strings.Join(lines, "\n") + "\n"
 	}
 	return field
-}
-
-// checkNoPrivateNote returns an error if a line of typed starts like a private note,
-// which would otherwise become a public direction.
-func checkNoPrivateNote(typed string) error {
-	if slices.ContainsFunc(splitDirections(typed), label.IsPrivate) {
-		return lang.Errorf(nil, text.DirectionsNotPrivate)
-	}
-	return nil
 }
 
 // splitDirections returns the lines of typed that are not empty.

@@ -8,6 +8,7 @@ import (
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
 
@@ -37,6 +38,9 @@ func canEditFunc(c *ui.Context, sp *meeting.Speech) func() error {
 func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
 	id, original := sp.ID, sp.Note
 	submit := func(typed string, then request.Request) (request.Request, error) {
+		if _, private := editor.CutPrivateLines(typed, sp.Note); private != nil && c.Station != "" {
+			return nil, dialog.ErrNoPrivateNotes
+		}
 		typed, then = SetPrivateLinesAside(c, sp, typed, then)
 		if typed == original {
 			return request.Batch{ui.SaveDraft{Key: ui.NoteDraftKey(id)}, then}, nil

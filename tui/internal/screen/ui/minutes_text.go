@@ -106,7 +106,7 @@ func (c *Context) RequestToSaveMinutesEdit(
 // Unfinished input is autosaved as a draft.
 func (c *Context) NewMinutesSentenceForm(it *meeting.Item, field dialog.Field, check func(string) error) *dialog.Form {
 	field.Label, field.Lines, field.Private, field.Writing = text.Note, 8, true, true
-	field.Hint = cmp.Or(field.Hint, c.T(text.NoteHint))
+	field.Hint, field.KeepsNotes = cmp.Or(field.Hint, c.T(text.NoteHint)), true
 	form := dialog.NewForm(it.Name, []dialog.Field{field}, c.Explain, func(v []string) (request.Request, error) {
 		if check != nil {
 			if err := check(v[0]); err != nil {

@@ -3,6 +3,7 @@ package writing
 import (
 	"slices"
 	"strings"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -12,6 +13,7 @@ import (
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
 
@@ -65,42 +67,66 @@ func (e *Editor) previewChange(c *ui.Context, change editor.MinutesChange) *meet
 	return preview
 }
 
-// forwardInputToTextBuffer passes a key press or a paste to
-// [editor.Buffer.Update]. It asks first if that would make confidential text
-// public, including any part of a line that was copied or cut in this editor.
+// forwardInputToTextBuffer passes a key press or a paste to [editor.Buffer.Update]. It
+// asks first if that would delete whole private notes.
 func (e *Editor) forwardInputToTextBuffer(c *ui.Context, msg tea.Msg) (_ request.Request, handled bool) {
+	count := e.buffer.NotesReplacedBy(msg)
+	if count == 0 {
+		return e.updateAskingToPublish(c, msg)
+	}
+	replace := ui.WithContext(func(c *ui.Context) request.Request {
+		result, _ := e.updateAskingToPublish(c, msg)
+		return result
+	})
+	title, lines := c.T(text.NotesDeleteAsk, count), []string{c.T(text.NotesDeleteLine)}
+	return ui.OpenDialog{Dialog: dialog.NewConfirm(c.Clock, title, lines, c.T(text.NotesDeleteYes), replace)}, true
+}
+
+// updateAskingToPublish passes msg to the buffer. It asks first if that would make
+// confidential text public, including any part of a line that was copied or cut in
+// this editor.
+func (e *Editor) updateAskingToPublish(c *ui.Context, msg tea.Msg) (_ request.Request, handled bool) {
 	update := func() (result request.Request) {
-		selected := e.buffer.SelectedEntries() // before a cut deletes them
-		revision := e.buffer.Revision()
-		result, handled = e.buffer.Update(c.Frame, msg)
-		key, _ := msg.(tea.KeyPressMsg)
-		if key.String() == "ctrl+u" && result == nil && e.buffer.Revision() != revision { // in Word, it underlines
-			result = ui.Warn{Text: c.T(text.DeletedNotUnderlined)}
-		}
-		warning, misleads := e.buffer.WarningAboutNewLines()
-		if handled && misleads && result == nil {
-			result = ui.Warn{Text: c.T(warning)}
-		}
-		if handled {
-			e.finishLines(false)
-			roomAwaitsLine := key.Code == tea.KeyEnter && c.RoomChoice.Scene.Kind == roomview.Directions
-			e.saveAtOnce = e.saveAtOnce || roomAwaitsLine
-		}
-		if copied, ok := result.(request.Copy); ok && hasConfidentialEntry(c.Meeting, selected) {
-			e.confidentialCopy = collapseSpace(copied.Text)
-		}
+		result, handled = e.updateBuffer(c, msg)
 		return result
 	}
 	if paste, ok := msg.(tea.PasteMsg); ok && e.pasteExposesConfidentialText(c, paste.Content) {
 		return e.askToPublish(c, disclosure.Disclosure{Excerpt: e.confidentialCopy}, update), true
 	}
-	var result request.Request
 	if e.buffer.IsPlainTyping(msg) {
-		result = update()
-	} else {
-		result = e.editAskingToPublish(c, update)
+		return e.updateBuffer(c, msg)
 	}
+	result := e.editAskingToPublish(c, update)
 	return result, handled
+}
+
+// updateBuffer passes msg to the buffer, and finishes the lines that the cursor has left.
+// It warns if the key did something other than the secretary may expect.
+func (e *Editor) updateBuffer(c *ui.Context, msg tea.Msg) (result request.Request, handled bool) {
+	key, _ := msg.(tea.KeyPressMsg)
+	selected, revision := e.buffer.SelectedEntries(), e.buffer.Revision() // before a cut deletes them
+	cutsPart := key.String() == "ctrl+x" && e.buffer.CutLeavesRecordedText()
+	result, handled = e.buffer.Update(c.Frame, msg)
+	if !handled {
+		return result, false
+	}
+	copied, isCopy := result.(request.Copy)
+	if isCopy && hasConfidentialEntry(c.Meeting, selected) {
+		e.confidentialCopy = collapseSpace(copied.Text)
+	}
+	switch {
+	case cutsPart && isCopy:
+		result = request.Batch{result, ui.Warn{Text: c.T(text.CutLeftRecordedText)}}
+	case result != nil:
+	case key.String() == "ctrl+u" && e.buffer.Revision() != revision: // in Word, it underlines
+		result = ui.Warn{Text: c.T(text.DeletedNotUnderlined)}
+	case e.buffer.HasPrematureLabel():
+		result = ui.Warn{Text: c.T(text.LineTooEarly)}
+	}
+	e.finishLines(false)
+	roomAwaitsLine := key.Code == tea.KeyEnter && c.RoomChoice.Scene.Kind == roomview.Directions
+	e.saveAtOnce = e.saveAtOnce || roomAwaitsLine
+	return result, true
 }
 
 // hasConfidentialEntry reports whether any of the given passages of the minutes
@@ -127,3 +153,62 @@ func (e *Editor) pasteExposesConfidentialText(c *ui.Context, pasted string) bool
 // Clipboards and terminals change line breaks, so copied text is compared in
 // this form.
 func collapseSpace(s string) string { return strings.Join(strings.Fields(s), " ") }
+
+// closedSessionEnding returns the event payload that ends a closed session above the
+// written item, so that the item and those below it are public. It returns nil unless the
+// item continues the closed session of the item above.
+func closedSessionEnding(m *meeting.Meeting, item meeting.ID) meeting.Body {
+	it, closed := m.Item(item), m.OutermostConfidentialItem(item)
+	at := slices.Index(m.Items, it)
+	switch {
+	case at < 1 || closed == nil || !it.Written || m.OutermostConfidentialItem(m.Items[at-1].ID) == nil:
+		return nil
+	case closed == it: // the item above could have no sub-items
+		return meeting.ConfidentialitySet{Item: item}
+	}
+	outline := m.CurrentOutlinePayload()
+	for i := at; i < len(m.Items) && m.Items[i].Level > closed.Level; i++ {
+		if !m.Items[i].Written { // the agenda has more confidential business
+			return nil
+		}
+		outline.Items[i].Level = closed.Level
+	}
+	return outline
+}
+
+// askIfClosedSessionEnded returns a request that asks whether a closed session ended
+// before the first of the items that continues one, or nil if none does. Typing on
+// dismisses the question, and leaves the item confidential.
+func askIfClosedSessionEnded(c *ui.Context, items []meeting.ID) request.Request {
+	const delay = 500 * time.Millisecond // a second Enter after the heading is no answer
+	for _, item := range items {
+		if ending := closedSessionEnding(c.Meeting, item); ending != nil {
+			lines, end := []string{c.T(text.ClosedSessionEndLine)}, ui.Record{Body: ending, MayPublish: true}
+			ask := dialog.NewConfirm(c.Clock, c.T(text.ClosedSessionEndAsk), lines, c.T(text.ClosedSessionEndYes), end)
+			return ui.OpenDialog{Dialog: ask.ForwardOtherKeys().DelayAnswer(delay).NeverRedacted()}
+		}
+	}
+	return nil
+}
+
+// addedItems returns the items that edit would add to m.
+func addedItems(m *meeting.Meeting, edit meeting.MinutesEdited) (items []meeting.ID) {
+	for _, h := range edit.Headings {
+		if m.Item(h.Item) == nil {
+			items = append(items, h.Item)
+		}
+	}
+	return items
+}
+
+// publishOptions returns the menu options that make the cursor's private note public, or
+// end a closed session above its item.
+func (e *Editor) publishOptions(c *ui.Context, entry editor.EntryInfo) (options []dialog.Option) {
+	if entry.Private {
+		options = append(options, e.editAndSaveOption(c.T(text.NotePublish), e.buffer.PublishNote))
+	}
+	if ending := closedSessionEnding(c.Meeting, entry.Section.AgendaItemID()); ending != nil {
+		options = append(options, dialog.Option{Label: c.T(text.ClosedSessionEndHere), Result: ui.Record{Body: ending}})
+	}
+	return options
+}

@@ -38,7 +38,9 @@ func (e *Editor) externalEditorAction(c *ui.Context) ui.Action {
 					strings.Join(e.buffer.CursorEntryLines(), "\n") == original {
 					e.buffer.ReplaceCursorEntry(lines)
 				} else {
-					e.buffer.InsertLines(lines)
+					e.buffer.StartParagraph()
+					e.buffer.InsertPastedText(strings.Join(lines, "\n"))
+					e.finishLines(true)
 				}
 			}, nil)
 		})

@@ -35,6 +35,7 @@ func (bar *findBar) search() editor.Query {
 }
 
 func (e *Editor) openFindBar() request.Request {
+	e.finishLines(true)
 	e.find = &findBar{query: dialog.NewSearchInput(), replacement: dialog.NewSearchInput()}
 	return nil
 }

@@ -44,11 +44,14 @@ func (e *Editor) updateAutosaveIfTextChanged(now time.Time) {
 // EncodeUnsavedEdits returns the unsaved edits to the minutes, encoded for
 // autosaving under [ui.MinutesDraftKey]. It returns "" if there are none.
 func (e *Editor) EncodeUnsavedEdits(now time.Time) string {
-	if !e.HasUnsavedText() {
-		return ""
+	switch {
+	case e.HasUnsavedText():
+		e.updateAutosaveIfTextChanged(now)
+		return e.draft
+	case e.editing && e.buffer.AwaitsFinishing(): // its words are saved, but a restart must still read its label
+		return e.buffer.EditsSinceLoad().Encode()
 	}
-	e.updateAutosaveIfTextChanged(now)
-	return e.draft
+	return ""
 }
 
 // SaveIsDue reports whether it is time to save the editor's unsaved text in the
@@ -99,13 +102,18 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 		return showRejectedTextAndSaveDraft(c, change.ChangedText(), cmp.Or(c.CheckMinutesEditable(), err))
 	}
 	e.attempts = append(slices.Clip(earlier), edit)
+	added := addedItems(c.Meeting, edit)
 	saved := func(c *ui.Context) request.Request {
 		if len(conflicts) == 0 {
 			e.ownSeq = c.Meeting.Head().Seq
 		}
 		e.buffer.MoveCursorToConflictCopy(conflicts)
 		e.markSaved(c, revision)
-		return request.Batch{afterSave, warnOfUnrecordedPeople(c, edit), reportConflicts(c, conflicts)}
+		next := afterSave
+		if next == nil { // a question would get in the way of her command
+			next = askIfClosedSessionEnded(c, added)
+		}
+		return request.Batch{next, warnOfUnrecordedPeople(c, edit), reportConflicts(c, conflicts)}
 	}
 	rebuild := func(m *meeting.Meeting) (meeting.Body, error) {
 		edit, conflicts = change.ToMinutesEditedEvent(m, id, earlier...)

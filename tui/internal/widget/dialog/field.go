@@ -49,6 +49,9 @@ type Field struct {
 	// Writing marks a private value that is text for the public minutes. The
 	// audience reads it if the secretary lets them see her writing.
 	Writing bool
+	// KeepsNotes is true if the form keeps lines that start with "//" as private notes.
+	// Any other field refuses them.
+	KeepsNotes bool
 	// NotPrinted, if set, follows the hint. It says that documents leave out the
 	// value, or when they do. Set it on any such field whose value is recorded.
 	NotPrinted lang.Text

@@ -475,10 +475,14 @@ func (fm *Form) interpretation() string {
 	return ""
 }
 
-// checkFields returns the first error from the Check of a changed field.
+// checkFields returns the first error from the Check of a changed field, or for a
+// private note that the form would publish.
 func (fm *Form) checkFields() error {
 	values := fm.values()
 	for i, field := range fm.fields {
+		if !field.Hidden && !field.KeepsNotes && field.hasPrivateNote(values[i]) {
+			return &FieldError{i, ErrNoPrivateNotes}
+		}
 		if field.Check == nil || field.Hidden || values[i] == field.Value {
 			continue
 		}

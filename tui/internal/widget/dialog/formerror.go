@@ -76,6 +76,8 @@ func (fm *Form) refuseTyping(f widget.Frame, msg tea.Msg) bool {
 	onChoice := formError{message: f.T(text.FormChoiceTyped)}
 	changesChoice := (key.Text == "+" || key.Text == "-") && fm.failure != onChoice // not a hyphen within a word
 	switch {
+	case fm.pastesNoteIntoLine(msg):
+		fm.failure = formError{message: f.T(text.NoteNotPasted)}
 	case fm.blocked.message != "":
 		fm.failure = formError{message: fm.blocked.message + " " + f.T(text.FormCorrectFirst)}
 	case fm.inputs[fm.focus] == nil && !changesChoice && fm.alternatives[key.String()] == nil:

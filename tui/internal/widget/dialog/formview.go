@@ -153,7 +153,7 @@ func (fm *Form) hintLines(f widget.Frame, fd Field) []string {
 // drawValue draws the text or current choice of the field with index i.
 // Without the focus, a one-line value may wrap over maxLines.
 func (fm *Form) drawValue(f widget.Frame, i, maxLines int) ([]string, *tea.Cursor) {
-	if in := fm.inputs[i]; in != nil {
+	if in := fm.inputToDraw(f, i); in != nil {
 		if in.height() > 1 && i == fm.focus && fm.selected {
 			highlighted := *f.Theme
 			highlighted.Strong, f.Theme = highlighted.Selected, &highlighted

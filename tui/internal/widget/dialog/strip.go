@@ -65,6 +65,8 @@ func (fm *Form) ToControlStrip(f widget.Frame) widget.ControlStrip {
 	field := fm.fields[fm.focus]
 	if in := fm.inputs[fm.focus]; in != nil {
 		s.Input = newControlStripInput(f.T(field.Label), in)
+		shown := field.withoutPrivateWords(in.state())
+		s.Input.Text, s.Input.Col = shown.value, shown.col
 		s.Input.Selected, s.Input.Private = fm.typingReplacesValue(), field.Private
 		s.Input.Part = strconv.Itoa(fm.focus)
 		if field.Private && field.ValueIsDefault && s.Input.Text == field.Value {

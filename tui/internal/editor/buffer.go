@@ -78,6 +78,7 @@ type entry struct {
 	heads    meeting.SectionID // for a written heading, the section of its item
 	renames  bool              // a generated heading that is editable only to rename its item
 	private  bool              // a note that is never recorded
+	repeats  bool              // it lists a decision that has an entry of its own, which it follows
 	labelled bool              // a typed action or decision that ends if its label is deleted
 	// fact is the action or decision that the entry stated when its text was
 	// factLines. factLines is nil if no lines have been saved for it.

@@ -83,7 +83,7 @@ func (b *Buffer) entryStates(startRow, endRow int, bases map[meeting.EntryKey]st
 		if first.origin != generated {
 			e.Lines = linesToSave(b.rows[startRow:end])
 		}
-		if first.isFact() {
+		if first.isFact() && !first.onlyRepeats() {
 			s := first.statement(e.Lines)
 			e.Lines, e.Fact = s.lines, s.Fact
 			if s.reread {

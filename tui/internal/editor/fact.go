@@ -15,6 +15,10 @@ import (
 // isFact reports whether e states an action or a decision.
 func (e *entry) isFact() bool { return e.fact.Text != "" || e.fact.Removed }
 
+// onlyRepeats reports whether e is the unedited copy of a decision in the list of decisions.
+// It must not restate the decision, because the decision's own entry may have changed.
+func (e *entry) onlyRepeats() bool { return e.repeats && e.origin == generated }
+
 // kind returns label.Action, label.Decision or label.Private if e is one of those,
 // and otherwise label.Text.
 func (e *entry) kind() label.Kind {

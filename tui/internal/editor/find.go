@@ -133,6 +133,9 @@ func (b *Buffer) ReplaceAll(query Query, replacement string) (count, rewordedEnt
 	find := query.finder()
 	b.editWithUndo(complete, func() {
 		for i := range b.rows {
+			if b.rows[i].onlyRepeats() {
+				continue
+			}
 			if len(find(b.rows[i].text)) > 0 && b.makeEntryEditableAtRow(i) && !b.rows[i].isFact() {
 				rewordedEntries++
 			}

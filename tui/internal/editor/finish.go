@@ -291,7 +291,7 @@ func (b *Buffer) isolateEntry(index int) {
 	_, end := b.rowRangeOfEntry(index)
 	rows := b.rows[index:end]
 	keep := slices.IndexFunc(rows, func(r row) bool { return len(e.factLines) == 1 && r.text == e.factLines[0] })
-	if !e.isFact() { // prefer the old line to one that was pasted above it
+	if keep < 0 { // prefer the old line to one that was pasted above it
 		keep = slices.IndexFunc(rows, func(r row) bool { return !r.fresh && r.fitsItsEntry() })
 	}
 	if keep < 0 {
@@ -303,6 +303,9 @@ func (b *Buffer) isolateEntry(index int) {
 	}
 	if keep < 0 {
 		b.rememberFact(index)
+	}
+	for i := range rows { // none of them was left as text on purpose
+		rows[i].fresh = true
 	}
 	b.moveRemainingRowsToEntry(index, b.newEntryForTypedText(e.section))
 	if keep >= 0 {

@@ -50,7 +50,11 @@ func (b *Buffer) buildRows(changed []paper.SectionState) (rows []row) {
 		start := len(rows)
 		rows = append(rows, writtenHeadingRows(section)...)
 		for _, e := range state.Entries {
-			rows = append(rows, entryRows(section.ID, e, read[e.Key])...)
+			added := entryRows(section.ID, e, read[e.Key])
+			if own := read[meeting.DecisionKey(e.Key.DecisionID())]; own != nil && len(added) > 0 {
+				added[0].repeats = own.Key != e.Key && own.Reports != meeting.Fact{}
+			}
+			rows = append(rows, added...)
 		}
 		if len(rows) == start || !rows[len(rows)-1].isText() {
 			rows = append(rows, row{entry: b.newEntryForTypedText(section.ID)})

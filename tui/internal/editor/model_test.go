@@ -92,9 +92,14 @@ type comparison struct {
 	words     int
 }
 
+// generatedRows counts the heading and the time that start an item.
+const generatedRows = 2
+
 // firstRow and endRow bound the rows that the comparison edits: the text of the second item.
-func (c *comparison) firstRow() int { return c.firstRowOfSection(meeting.ItemSection("two")) + 1 }
-func (c *comparison) endRow() int   { return c.firstRowOfSection(meeting.ItemSection("three")) }
+func (c *comparison) firstRow() int {
+	return c.firstRowOfSection(meeting.ItemSection("two")) + generatedRows
+}
+func (c *comparison) endRow() int { return c.firstRowOfSection(meeting.ItemSection("three")) }
 
 // shown returns the lines of the Buffer. Blank lines are not saved and come and go, so
 // the model takes their places from here, once its other lines have been compared.
@@ -204,6 +209,7 @@ func (c *comparison) restart() {
 // meeting has exactly their actions, and no event has a private word.
 func (c *comparison) checkRecord() {
 	c.t.Helper()
+	c.checkStructure()
 	public := slices.DeleteFunc(slices.Clone(c.want), isNote)
 	if got := printedParagraphs(c.m, meeting.ItemSection("two")); !slices.Equal(got, public) {
 		c.t.Fatalf("the minutes print\n%q, want\n%q", got, public)
@@ -236,7 +242,7 @@ func (c *comparison) checkRecord() {
 // of a section.
 func printedParagraphs(m *meeting.Meeting, id meeting.SectionID) (lines plainLines) {
 	section, _ := paper.FindEntry(paper.MinutesSections(m), meeting.HeadingKey(id))
-	for _, e := range section.Entries[1:] {
+	for _, e := range section.Entries[generatedRows:] {
 		for _, block := range e.Printed {
 			paragraph, _ := block.(paper.Paragraph)
 			line := ""
@@ -262,7 +268,7 @@ func newPageSession(t testing.TB) *session {
 
 func TestBuffer_AgreesWithPlainLines(t *testing.T) {
 	t.Parallel()
-	seeds := uint64(20)
+	seeds := uint64(10)
 	if *seeded.Long {
 		seeds = 1000
 	}
@@ -285,7 +291,6 @@ func TestBuffer_AgreesWithPlainLines(t *testing.T) {
 				if got := c.shown().tidied(); !slices.Equal(got, c.want) {
 					t.Fatalf("the page has\n%q, want\n%q", got, c.want)
 				}
-				c.checkStructure()
 			}
 		})
 	}

@@ -272,7 +272,8 @@ func (b *Buffer) selectedTextExcept(skip func(index int) bool) string {
 	from, to := b.selection()
 	var lines []string
 	for i := from.row; i <= to.row; i++ {
-		if start, end := b.selectedBytesInRow(i); !skip(i) {
+		if !skip(i) {
+			start, end := b.selectedBytesInRow(i)
 			lines = append(lines, b.rows[i].keptPrivate(b.rows[i].text[start:end]))
 		}
 	}

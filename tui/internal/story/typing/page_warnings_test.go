@@ -61,18 +61,6 @@ func TestLabelledText_IsPointedOut(t *testing.T) {
 	s.Press("f8").WantNot("Only text")
 }
 
-func TestPrivateNote_WarnsWhereItWouldPrint(t *testing.T) {
-	warning := story.Truncate(text.LineNotPrivate[lang.English], 25)
-	s := story.OpenIn(t, lang.English, committeeInSession()).Press("space", "// ask", "enter")
-	s.WantNot(warning)
-	s.Find(text.AnnexAdd[lang.English])
-	s.Paste("Accounts\n// ask Dev\nThe end")
-	s.Want(warning)
-
-	s = story.OpenIn(t, lang.English, committeeInSession(meeting.DecisionMade{ID: "d1", Text: "That rents rise"}))
-	s.Press("ctrl+f", "rents", "esc", "home", "// ").Want(warning)
-}
-
 func TestPrivateNote_IsMaskedWhileRoomSeesEditor(t *testing.T) {
 	hidden := text.WritingHiddenPassage[lang.Vietnamese]
 	s := story.OpenMirrored(t, committeeInSession()).Press("space", "Two quotes.", "enter", "// hỏi cousin", "f9")

@@ -1,0 +1,86 @@
+package typing_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/story"
+)
+
+// wantOwners fails the test unless the saved page has one action for each of the owners.
+func wantOwners(s *story.Story, owners ...string) {
+	s.T.Helper()
+	var got []string
+	for _, d := range savedPage(s).Directives {
+		got = append(got, d.Owner)
+	}
+	s.Assert(strings.Join(got, "|") == strings.Join(owners, "|"), "the owners are %q, want %q", got, owners)
+}
+
+func TestChangedLine_IsReadHoweverItChanged(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		page string
+		keys []string
+	}{
+		"left with Find": {"It leaks.", []string{"Action: Dev to ring", "ctrl+f", "Roof", "esc"}},
+		"replaced":       {"Todo: Dev to ring", []string{"ctrl+f", "Todo", "tab", "Action", "enter", "esc"}},
+		"all replaced":   {"Agreed: Dev to ring", []string{"ctrl+f", "Agreed", "tab", "Action", "ctrl+a"}},
+		"label added":    {"It leaks.\n- Dev to ring", []string{"up", "up", "end", "enter", "Actions:", "down"}},
+		"label replaced": {"Agreed:\n- Dev to ring", []string{"ctrl+f", "Agreed", "tab", "Actions", "ctrl+a"}},
+		"put in a list":  {"Actions:\nDev to ring", []string{"up", "tab", "down"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := pastePage(t, "# Roof", c.page).Press(c.keys...)
+			wantOwners(s, "Dev Stone")
+			s.Assert(len(savedPage(s).Decisions) == 0, "it is a decision too")
+		})
+	}
+}
+
+func TestChangedLine_IsReadAfterSaveAndCrash(t *testing.T) {
+	t.Parallel()
+	s := pastePage(t)
+	s.Paste("# Roof\nAction: Dev to ring") // the heading saves the unfinished line too
+	restartOnPage(s)
+	wantOwners(s, "Dev Stone")
+}
+
+func TestAction_KeepsTickWhenJoinedAndSplit(t *testing.T) {
+	t.Parallel()
+	for name, keys := range map[string][]string{
+		"joined":            {"home", "backspace", "enter"},
+		"saved and changed": {"home", "backspace", "f2", "esc", "enter", "end", " Soon."},
+		"split after label": {"home", "ctrl+right", "enter", "backspace"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := pastePage(t, "# Money", "All is well.", "Action: Boris to pay.").Press("up", "ctrl+k").Press(keys...)
+			actions := savedPage(s).Directives
+			s.Assert(len(actions) == 1 && actions[0].Done, "the actions are %+v", actions)
+		})
+	}
+}
+
+func TestCut_LeavesVoteInPlace(t *testing.T) {
+	t.Parallel()
+	for _, reword := range [][]string{nil, {"up", "ctrl+e", "enter", " Good."}} {
+		s := pastePage(t, "# Lawn", "It is green.", "# Other", "The grass is long.")
+		s.Press("f5", "That we buy a mower", "ctrl+s").CountHands("3 1")
+		s.Press("Boris objected.").Press(reword...)
+		goToText(s, "grass")
+		s.Press("shift+down", "shift+down", "shift+end", "ctrl+x").Want("stays in place")
+		goToText(s, "green")
+		printed := printedPage(s.Press("end", "enter", "ctrl+v"))
+		hasMoved := strings.Contains(printed, "It is green.\nThe grass is long.")
+		s.Assert(hasMoved && strings.Count(printed, "buy a mower") == 1, "%s", printed)
+	}
+}
+
+func TestNotes_RefuseTooManyItems(t *testing.T) {
+	t.Parallel()
+	s := pasteNotes(t, strings.Repeat("# Plot\nWeeds.\n", editor.MaxPastedItems+1))
+	s.Press("3/11/2020", "enter").Want("the limit is")
+}

@@ -110,23 +110,36 @@ func (open nestedLists) isInSeries(marker Marker, followingLines []string) bool 
 }
 
 // continuedBy returns the lists that an item with the given marker can join or nest
-// under, below precedingLines. A number after an empty line does not nest under
-// bullets, unless the text above introduces it with a colon.
+// under, below precedingLines. A number nests under a bullet only if it starts a list,
+// directly below that bullet or after a colon. A part such as "II." nests only under
+// capital letters.
 func (open nestedLists) continuedBy(marker Marker, precedingLines []string) nestedLists {
-	isNumbered := func(l openList) bool { return !l.style.IsBullet() }
-	if marker == "" || marker.IsBullet() || slices.ContainsFunc(open, isNumbered) {
+	if marker == "" || marker.IsBullet() {
 		return open
 	}
-	for i, line := range slices.Backward(precedingLines) {
-		if strings.TrimSpace(line) == "" {
-			continue
-		}
-		if i < len(precedingLines)-1 && !strings.HasSuffix(strings.TrimRight(line, "* "), ":") {
-			return nil
-		}
-		break
+	style := open.firstMarkerInSameStyle(marker, nil)
+	isOpen, isFirst := open.indexOfListWithMarkerStyle(style) >= 0, marker == style
+	if isOpen || (isFirst && !endsWithBreak(precedingLines)) {
+		return open
 	}
-	return open
+	isLaterPart := style.numberOrLetter() == "I" && !isFirst
+	for i, l := range slices.Backward(open) {
+		if !l.style.IsBullet() && (!isLaterPart || l.style.numberOrLetter() == "A") {
+			return open[:i+1]
+		}
+	}
+	return nil
+}
+
+// endsWithBreak reports whether lines end with an empty line, below text that does not
+// end with a colon.
+func endsWithBreak(lines []string) bool {
+	for i, line := range slices.Backward(lines) {
+		if strings.TrimSpace(line) != "" {
+			return i < len(lines)-1 && !strings.HasSuffix(strings.TrimRight(line, "* "), ":")
+		}
+	}
+	return false
 }
 
 // firstMarkerInSameStyle returns the marker that would start a list in the same

@@ -2,6 +2,7 @@ package markup
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"unicode"
@@ -221,6 +222,24 @@ func TestParse_TellsQuantityFromNumberedPoint(t *testing.T) {
 		}
 		if items != wantItems {
 			t.Errorf("%q has %d list items, want %d", text, items, wantItems)
+		}
+	}
+}
+
+func TestParse_LaterListDoesNotHangUnderBullet(t *testing.T) {
+	for page, want := range map[string][]int{
+		"I. A|1. B|Text|2. C|- D|II. E": {1, 2, 0, 1, 2, 1},
+		"1. A|Text|- B|2. C":            {1, 0, 1, 1},
+		"I. A|- B||1. C":                {1, 2, 2},
+		"B. A|- B|III. C":               {1, 2, 2},
+		"- A:|1. B|2. C":                {1, 2, 2},
+	} {
+		var got []int
+		for _, block := range Parse(strings.Split(page, "|")) {
+			got = append(got, block.Level)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("%s has the levels %v, want %v", page, got, want)
 		}
 	}
 }

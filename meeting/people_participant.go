@@ -7,7 +7,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 )
 
@@ -107,7 +106,7 @@ func (m *Meeting) PersonAsNamedInDocuments(p Participant) Person {
 	if address == AsEntered || p.Name == "" || isOutsider || m.isMemberOrganisation(p.Name) {
 		return person
 	}
-	if typed := typedHonorificPattern().FindString(person.Name); typed != "" && person.Honorific == "" {
+	if typed := typedHonorific(person.Name); typed != "" && person.Honorific == "" {
 		person.Honorific, person.Name = strings.TrimSpace(typed), person.Name[len(typed):]
 	}
 	person.Honorific = address.honorificToPrint(person.Honorific)
@@ -117,8 +116,14 @@ func (m *Meeting) PersonAsNamedInDocuments(p Participant) Person {
 	return person
 }
 
-// typedHonorificPattern matches an honorific that was typed as part of a name.
-var typedHonorificPattern = lazy.Regexp(`^(?i:ông|bà|thầy|cô|đồng chí|đ/c) `)
+// typedHonorific returns the Vietnamese honorific that starts fullName, as it was typed
+// and with its space. It returns "" if there is none, or if no name follows.
+func typedHonorific(fullName string) string {
+	if _, rest := name.VietnameseHonorifics.Cut(fullName); rest != "" {
+		return strings.TrimSuffix(fullName, rest)
+	}
+	return ""
+}
 
 // isMemberOrganisation reports whether memberName belongs to a member that is
 // an organisation, not a person. Such a member can be elected to an office, but
@@ -224,7 +229,7 @@ func (m *Meeting) PeopleLackingHonorific() (lacking []Person) {
 	for _, participant := range m.PeopleNamedInFull() {
 		switch p := m.WithOrganisationInJobTitle(participant); {
 		case p.Name == "" || seen[p] || m.isMemberOrganisation(p.Name):
-		case p.Honorific != "" || typedHonorificPattern().MatchString(p.Name):
+		case p.Honorific != "" || typedHonorific(p.Name) != "":
 			expected = true
 		default:
 			lacking, seen[p] = append(lacking, p), true

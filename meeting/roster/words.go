@@ -21,7 +21,6 @@ const (
 	particleWord      wordClass = "particle"
 	suffixWord        wordClass = "suffix"
 	honorificWord     wordClass = "honorific"
-	titleWord         wordClass = "title"
 	headingWord       wordClass = "heading"
 	officeWord        wordClass = "office"
 	officeStart       wordClass = "office start"

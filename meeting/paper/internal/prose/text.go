@@ -140,13 +140,12 @@ func LowerFirst(s string) string {
 // LowerHonorific lowers a leading Vietnamese honorific, such as "Ông", so that
 // the person can be named inside a sentence.
 func LowerHonorific(person string) string {
-	if honorificPattern().MatchString(person) {
+	honorific, _ := name.VietnameseHonorifics.Cut(person)
+	if honorific != "" && strings.HasPrefix(person, UpperFirst(honorific)+" ") {
 		return LowerFirst(person)
 	}
 	return person
 }
-
-var honorificPattern = lazy.Regexp(`^(?:Ông|Bà|Thầy|Cô|Đồng chí) `)
 
 // TextOrBlankField returns s as one line, or BlankField if s is empty.
 func TextOrBlankField(s string) string {

@@ -6,6 +6,7 @@
 package label
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting/markup"
@@ -44,6 +45,10 @@ var kinds = map[string]Kind{
 	"apology": Away, "apologies": Away, "absent": Away, "vắng": Away, "vắng mặt": Away,
 	"chair": Chair, "chủ trì": Chair, "chủ toạ": Chair,
 	"minute taker": Secretary, "thư ký": Secretary, "thư kí": Secretary,
+	"thành phần tham dự": Present, "người dự họp": Present, "members present": Present,
+	"excused": Away, "apologies for absence": Away, "vắng có lý do": Away, "vắng không lý do": Away,
+	"in the chair": Chair, "chairman": Chair, "chairwoman": Chair, "chairperson": Chair, "presiding": Chair,
+	"secretary": Secretary, "clerk": Secretary, "lần họp tiếp theo": NextMeeting,
 	"next meeting": NextMeeting, "họp lần sau": NextMeeting,
 }
 
@@ -194,10 +199,10 @@ func plain(s string) string { return name.Normalize(markup.Text(markup.ParseInli
 
 // isNone reports whether words say that there is nothing to list.
 func isNone(words string) bool {
-	const longest = len("không có.")
+	const longest = len("none received.")
 	if len(words) > longest {
 		return false
 	}
 	folded := strings.TrimSuffix(name.Fold(words), ".")
-	return folded == "none" || folded == "không" || folded == "không có"
+	return slices.Contains([]string{"none", "none received", "nil", "n/a", "0", "không", "không có"}, folded)
 }

@@ -113,7 +113,7 @@ func TestOwnersAndDue_ReadAction(t *testing.T) {
 		{viet, "Hùng và Hà đặt món, hạn 22/01/2027", "Phạm Văn Hùng, Lê Thu Hà", "2027-01-22"},
 		{viet, "Anh Minh mượn loa 5/5", "", ""},
 		{viet, "Giao đ/c Quang Minh mượn loa, hạn: 3 tháng 2", "Trần Quang Minh", "2027-02-03"},
-		{viet, "Anh soạn lời mời", "Vũ Lan Anh", ""},
+		{viet, "Anh sẽ soạn lời mời", "Vũ Lan Anh", ""},
 	} {
 		owners, due := strings.Join(Owners(c.m, c.words), ", "), Due(c.m.Info.Locale, c.words, meetingDay)
 		if owners != c.owners || due != c.due {
@@ -143,4 +143,33 @@ func FuzzReadAll(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestOwners_NeedGoodEvidence(t *testing.T) {
+	club := committee(meeting.Britain, "Mark Vale", "May", "Councillor Boris Quill", "Katherine (Kitty) Lowell")
+	office := committee(meeting.Vietnam, "Đỗ Văn Lập", "Tạ Đức Lưu")
+	for _, c := range []struct {
+		m                       *meeting.Meeting
+		words, owners, possible string
+	}{
+		{club, "Mark the pitch", "", "Mark Vale"},
+		{club, "May fair posters to be printed", "", "May"},
+		{club, "Mark the pitch (May)", "May", ""},
+		{club, "Mark Vale books the hall", "Mark Vale", ""},
+		{club, "Mark will ring", "Mark Vale", ""},
+		{club, "MV books the hall", "Mark Vale", ""},
+		{club, "Mark and May book the hall", "Mark Vale, May", ""},
+		{club, "Boris to ring", "Councillor Boris Quill", ""},
+		{club, "Cllr Quill offered to ring", "Councillor Boris Quill", ""},
+		{club, "Katherine Lowell rings", "Katherine (Kitty) Lowell", ""},
+		{office, "Lập danh sách", "", "Đỗ Văn Lập"},
+		{office, "Đ/c Lập gửi danh sách", "Đỗ Văn Lập", ""},
+		{office, "Giao lưu bóng chuyền", "", ""},
+		{office, "Giao cho đồng chí Lưu mua bóng", "Tạ Đức Lưu", ""},
+	} {
+		owners, possible := strings.Join(Owners(c.m, c.words), ", "), PossibleOwner(c.m, c.words)
+		if owners != c.owners || possible != c.possible {
+			t.Errorf("%s: got %q and perhaps %q, want %q and %q", c.words, owners, possible, c.owners, c.possible)
+		}
+	}
 }

@@ -20,7 +20,7 @@ func ReadOfficers(
 	}
 	for _, office := range []Kind{Chair, Secretary} {
 		stated := meeting.DetailLine{Key: details[office].Key(meeting.ID(id))}
-		for _, part := range splitNames(Read(line), meeting.PresentDetail) {
+		for _, part := range splitNames(line, meeting.PresentDetail) {
 			if p, holds := officerIn(m, part, office); holds && CanState(line, meeting.PresentDetail) {
 				stated.People = append(stated.People, meeting.NamedPerson{Person: p})
 			}
@@ -32,12 +32,15 @@ func ReadOfficers(
 }
 
 // officerIn returns the person whom one part of a list names, and reports whether their
-// brackets have the label of the office.
-func officerIn(m *meeting.Meeting, part string, office Kind) (_ meeting.Person, holds bool) {
-	p, remark := readPerson(part)
+// brackets or their position have the label of the office.
+func officerIn(m *meeting.Meeting, part listPart, office Kind) (_ meeting.Person, holds bool) {
+	p, remark := readPerson(part.text)
 	if u := memberCalled(m, p.Name); u != nil {
 		p.Name = cmp.Or(u.Attendee().Name, p.Name)
 	}
 	isLabel := func(words string) bool { return Read(words+":").Kind == office }
-	return p, isName(p.Name) && slices.ContainsFunc(strings.Split(remark, ","), isLabel)
+	offices := strings.Split(p.Office, ",")
+	holds = slices.ContainsFunc(slices.Concat(offices, strings.Split(remark, ",")), isLabel)
+	p.Office = strings.TrimSpace(strings.Join(slices.DeleteFunc(offices, isLabel), ","))
+	return p, holds && isName(p.Name) && !part.isApart
 }

@@ -1,6 +1,7 @@
 package label
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -11,12 +12,24 @@ import (
 	"thuky/meeting/name"
 )
 
-// honorifics are the words that can precede an owner's name, as name.Fold
-// returns them. "Giao" and "giao cho" mean "assigned to".
-var honorifics = []string{
-	"mr", "mrs", "ms", "miss", "mx", "dr", "prof", "rev", "cllr", "councillor",
-	"ông", "bà", "anh", "chị", "em", "cô", "chú", "bác", "thầy", "đồng chí", "đ / c", "giao cho", "giao",
+const anyHonorific = name.VietnameseHonorifics | name.EnglishHonorifics | name.KinshipHonorifics | name.OfficeHonorifics
+
+// honorificLength returns how many tokens at the start of tokens announce a name: an
+// honorific, "@", or "giao" or "giao cho", which mean "assigned to".
+func honorificLength(tokens []token) int {
+	const longest = 3 // đ / c
+	length, words := 0, ""
+	for i, t := range tokens[:min(longest, len(tokens))] {
+		words = strings.TrimSpace(strings.ReplaceAll(words+" "+t.folded, " / ", "/"))
+		if _, rest := anyHonorific.Cut(words); rest == "" || slices.Contains([]string{"@", "giao", "giao cho"}, words) {
+			length = i + 1
+		}
+	}
+	return length
 }
+
+// assigningWords, after a name, show that the person is to do the rest of the sentence.
+var assigningWords = []string{"to", "will", "shall", "sẽ", ":", "-", "–", "—"}
 
 // conjunctions join the names of several owners.
 var conjunctions = []string{",", "&", "/", "+", "and", "và"}
@@ -31,7 +44,7 @@ func tokenize(s string) (tokens []token) {
 		switch {
 		case r == '.':
 			spaced.WriteByte(' ')
-		case strings.ContainsRune(",&/+:;()[]", r):
+		case strings.ContainsRune(",&/+:;()[]@", r):
 			spaced.WriteString(" " + string(r) + " ")
 		default:
 			spaced.WriteRune(r)
@@ -71,7 +84,11 @@ func newDirectory(m *meeting.Meeting) directory {
 		}
 		seen[fullName] = true
 		c := candidate{name: fullName, isPerson: isPerson}
-		for _, t := range tokenize(name.Bare(fullName)) {
+		bare := withoutNickname(name.Bare(fullName))
+		if _, rest := name.OfficeHonorifics.Cut(bare); rest != "" && isPerson {
+			bare = rest
+		}
+		for _, t := range tokenize(bare) {
 			c.words = append(c.words, t.folded)
 		}
 		d.candidates = append(d.candidates, c)
@@ -90,14 +107,31 @@ func newDirectory(m *meeting.Meeting) directory {
 }
 
 // Owners returns the full names of the people of m who own the action with the
-// given words: those who are named first, or else in final brackets. A unique
-// given name or initials are enough, after any honorific. A name that fits
-// several people names nobody.
+// given words: those who are named first, or else in final brackets. A name that
+// fits several people names nobody.
+//
+// A given name can also be an ordinary word, as in "Mark the pitch". It counts only
+// with an honorific, beside another name, on its own, or before a word such as "to".
 func Owners(m *meeting.Meeting, words string) []string {
 	d, tokens := newDirectory(m), tokenize(words)
-	if owners, _ := d.cutNames(tokens); len(owners) > 0 {
-		return owners
+	if first := d.cutNames(tokens); first.isClear() && len(first.names) > 0 {
+		return first.names
 	}
+	return d.namesInFinalBrackets(tokens)
+}
+
+// PossibleOwner returns the full name of the person of m whose name is the first word of
+// an action, if that is too little for [Owners]. Otherwise it returns "".
+func PossibleOwner(m *meeting.Meeting, words string) string {
+	d, tokens := newDirectory(m), tokenize(words)
+	if first := d.cutNames(tokens); !first.isClear() && d.namesInFinalBrackets(tokens) == nil {
+		return cmp.Or(first.names...)
+	}
+	return ""
+}
+
+// namesInFinalBrackets returns the people who are named in the brackets that end tokens.
+func (d directory) namesInFinalBrackets(tokens []token) []string {
 	last := len(tokens) - 1
 	if last < 0 || (tokens[last].typed != ")" && tokens[last].typed != "]") {
 		return nil
@@ -106,31 +140,48 @@ func Owners(m *meeting.Meeting, words string) []string {
 		if t.typed != "(" && t.typed != "[" {
 			continue
 		}
-		if owners, rest := d.cutNames(tokens[i+1 : last]); len(rest) == 0 || rest[0].typed == "," {
-			return owners
+		if list := d.cutNames(tokens[i+1 : last]); len(list.rest) == 0 || list.rest[0].typed == "," {
+			return list.names
 		}
 		break
 	}
 	return nil
 }
 
-// cutNames returns the people whom tokens start by naming, and the tokens after
-// the last name.
-func (d directory) cutNames(tokens []token) (names []string, rest []token) {
-	for rest = tokens; ; {
-		found, length := d.match(tokens, false)
+// A nameList is the people whom a text starts by naming.
+type nameList struct {
+	names       []string
+	typed, rest []token // the tokens up to the end of the last name, and after it
+}
+
+// isClear reports whether the names of l cannot be an ordinary word.
+func (l nameList) isClear() bool {
+	if len(l.typed) != 1 || len(l.rest) == 0 {
+		return true
+	}
+	word, next := l.typed[0].typed, l.rest[0].typed
+	isInitials := word == strings.ToUpper(word) && next != strings.ToUpper(next)
+	return isInitials || slices.Contains(assigningWords, l.rest[0].folded)
+}
+
+// cutNames returns the people whom tokens start by naming.
+func (d directory) cutNames(tokens []token) nameList {
+	l := nameList{rest: tokens}
+	for at := 0; ; {
+		found, length := d.match(tokens[at:], false)
 		if length == 0 {
-			return names, rest
+			return l
 		}
-		if len(found) == 1 && !slices.Contains(names, found[0]) {
-			names = append(names, found[0])
+		if len(found) == 1 && !slices.Contains(l.names, found[0]) {
+			l.names = append(l.names, found[0])
 		}
-		rest, tokens = tokens[length:], tokens[length:]
-		for len(tokens) > 0 && slices.Contains(conjunctions, tokens[0].folded) {
-			tokens = tokens[1:]
+		at += length
+		l.typed, l.rest = tokens[:at], tokens[at:]
+		for at < len(tokens) && slices.Contains(conjunctions, tokens[at].folded) {
+			at++
 		}
-		if len(tokens) == len(rest) {
-			return names, rest
+		if at == len(l.typed) {
+			return l
 		}
 	}
 }
@@ -138,15 +189,12 @@ func (d directory) cutNames(tokens []token) (names []string, rest []token) {
 // match returns everyone whom the longest name at the start of tokens fits, and
 // the number of tokens in that name, including any honorific.
 func (d directory) match(tokens []token, afterHonorific bool) (found []string, length int) {
-	for _, honorific := range honorifics {
-		words := strings.Fields(honorific)
-		if !startsWith(tokens, words) {
-			continue
+	// "Giao lưu" is an ordinary word, and not an order to Lưu.
+	if skip := honorificLength(tokens); skip > 0 && skip < len(tokens) {
+		isOrdinary := tokens[0].folded == "giao" && !isCapitalised(tokens[skip].typed)
+		if named, n := d.match(tokens[skip:], true); n > 1 || (n == 1 && !isOrdinary) {
+			return named, skip + n
 		}
-		if named, n := d.match(tokens[len(words):], true); n > 0 {
-			return named, len(words) + n
-		}
-		break
 	}
 	for _, c := range d.candidates {
 		switch n := d.nameLength(c, tokens, afterHonorific); {

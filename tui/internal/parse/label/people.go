@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"unicode"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -14,10 +13,12 @@ import (
 )
 
 // Detail returns the detail of the meeting that the label of line introduces, or ""
-// if there is none. Only apologies say that someone who is away was excused.
+// if there is none. Someone who is away was excused only if the label says so.
 func Detail(line string) meeting.Detail {
 	kind := Read(line).Kind
-	if label, _, _ := strings.Cut(line, ":"); kind == Away && strings.Contains(name.Fold(label), "apolog") {
+	label, _, _ := strings.Cut(line, ":")
+	isInLabel := func(words string) bool { return strings.Contains(name.Fold(label), words) }
+	if kind == Away && slices.ContainsFunc([]string{"apolog", "excused", "có lý do"}, isInLabel) {
 		return meeting.ExcusedDetail
 	}
 	return details[kind]
@@ -43,7 +44,7 @@ func ReadDetail(m *meeting.Meeting, key meeting.EntryKey, line string, newID fun
 	case detail == meeting.NextDateDetail:
 		stated.Next, stated.More = readNextDate(m, read.Words)
 	default:
-		stated.People, stated.More = readPeople(m, detail, splitNames(read, detail))
+		stated.People, stated.More = readPeople(m, detail, splitNames(line, detail))
 		identify(m, &stated, newID)
 	}
 	stated.More = stated.More && !stated.IsEmpty()
@@ -52,14 +53,16 @@ func ReadDetail(m *meeting.Meeting, key meeting.EntryKey, line string, newID fun
 
 // NotPeople returns the parts of line that name nobody in m, such as an office or a new
 // name without capitals. It returns nil unless the line can state the people of d.
-func NotPeople(m *meeting.Meeting, d meeting.Detail, line string) []string {
+func NotPeople(m *meeting.Meeting, d meeting.Detail, line string) (missed []string) {
 	if d == "" || d == meeting.NextDateDetail || !CanState(line, d) {
 		return nil
 	}
-	return slices.DeleteFunc(splitNames(Read(line), d), func(part string) bool {
-		people, _ := readPeople(m, d, []string{part})
-		return people != nil
-	})
+	for _, part := range splitNames(line, d) {
+		if people, _ := readPeople(m, d, []listPart{part}); people == nil {
+			missed = append(missed, part.text)
+		}
+	}
+	return missed
 }
 
 // readNextDate returns the longest date, with any time, that starts words. more
@@ -75,43 +78,21 @@ func readNextDate(m *meeting.Meeting, words string) (next meeting.NextDate, more
 	return next, rest != ""
 }
 
-// splitNames splits the people of a line at semicolons, at "and" and at commas, outside
-// brackets. Commas introduce offices instead if there are semicolons, or if the list
-// is expected to have one person.
-func splitNames(line Line, detail meeting.Detail) (parts []string) {
-	list, isOnePerson := line.Words, line.Kind == Text || !detail.IsAttendance()
-	splitsAtComma := !isOnePerson && !strings.Contains(list, ";")
-	depth, part := 0, ""
-	for word := range strings.FieldsSeq(strings.NewReplacer(",", ", ", ";", "; ").Replace(list)) {
-		depth += strings.Count(word, "(") - strings.Count(word, ")")
-		inOffice := strings.Contains(part, ",") || strings.Contains(part, " - ")
-		joins := slices.Contains([]string{"and", "và", "&"}, word) && !inOffice && depth <= 0
-		ends := strings.HasSuffix(word, ";") || (splitsAtComma && strings.HasSuffix(word, ","))
-		if !joins {
-			part += " " + word
-		}
-		if joins || (ends && depth <= 0) {
-			parts, part = append(parts, part), ""
-		}
-	}
-	parts = append(parts, part)
-	for i := range parts {
-		parts[i] = strings.Trim(parts[i], " ,;.")
-	}
-	return slices.DeleteFunc(parts, func(part string) bool { return part == "" })
-}
-
 // readPeople returns the people whom the parts of a list name. more reports whether
 // any part names nobody. If the members are organisations, a line cannot add one.
-func readPeople(m *meeting.Meeting, detail meeting.Detail, parts []string) (people []meeting.NamedPerson, more bool) {
+func readPeople(m *meeting.Meeting, detail meeting.Detail, parts []listPart) (people []meeting.NamedPerson, more bool) {
 	canBeNew := m.Info.Form.Persons || !detail.IsAttendance()
 	for _, part := range parts {
-		p, remark := readPerson(part)
+		if part.isApart {
+			more = true
+			continue
+		}
+		p, remark := readPerson(part.text)
 		named := meeting.NamedPerson{Person: p}
 		if isExcuse(m, detail, remark) {
 			named.Excuse, remark = remark, ""
 		}
-		if u := cmp.Or(memberCalled(m, part), memberCalled(m, p.Name)); u != nil && detail.IsAttendance() {
+		if u := cmp.Or(memberCalled(m, part.text), memberCalled(m, p.Name)); u != nil && detail.IsAttendance() {
 			named.ID, named.Person.Name = u.ID, u.Name
 		}
 		isOffice := p.Honorific == "" && p.Office == "" && roster.IsOffice(p.Name)
@@ -129,45 +110,6 @@ func readPeople(m *meeting.Meeting, detail meeting.Detail, parts []string) (peop
 func isExcuse(m *meeting.Meeting, detail meeting.Detail, remark string) bool {
 	reasonExcuses := detail == meeting.AbsentDetail && m.Info.Locale.Lang() == lang.Vietnamese
 	return detail == meeting.ExcusedDetail || (reasonExcuses && !roster.IsOffice(remark))
-}
-
-// withoutPluralTitle removes a plural title that heads a list, such as "Councillors" or
-// "các ông", from the first person, s. An honorific stays, in the singular.
-func withoutPluralTitle(s string) string {
-	hasHonorific := func(person string) bool { return roster.Person(person).Honorific != "" }
-	first, rest, _ := strings.Cut(strings.TrimSpace(s), " ")
-	singular, endsInS := strings.CutSuffix(strings.TrimRight(first, ".:"), "s")
-	switch {
-	case name.Fold(first) == "các" && hasHonorific(rest):
-		return rest
-	case !endsInS || hasHonorific(s):
-	case hasHonorific(singular + " " + rest):
-		return singular + " " + rest
-	case roster.IsOffice(singular) && isName(rest) && !roster.IsOffice(rest):
-		return rest
-	}
-	return s
-}
-
-// readPerson reads an honorific, a name and an office, and then a remark in brackets.
-func readPerson(s string) (_ meeting.Person, remark string) {
-	s, remark, _ = strings.Cut(s, "(")
-	s = strings.NewReplacer(" - ", ", ", " – ", ", ").Replace(withoutPluralTitle(s))
-	if !strings.Contains(s, ",") {
-		s += "," // otherwise "Ann de Wit" would be read as an office
-	}
-	return roster.Person(s), name.Normalize(strings.TrimSuffix(remark, ")"))
-}
-
-// isName reports whether s is written like a person's name: a few words without
-// digits, of which the first and last have a capital.
-func isName(s string) bool {
-	const longest = 6
-	words := strings.Fields(s)
-	if len(words) == 0 || len(words) > longest || strings.ContainsFunc(s, unicode.IsDigit) {
-		return false
-	}
-	return strings.ContainsFunc(words[0], unicode.IsUpper) && strings.ContainsFunc(words[len(words)-1], unicode.IsUpper)
 }
 
 // memberCalled returns the member who has the given name or is represented by someone

@@ -11,21 +11,34 @@ func TestReadDetail_PeopleAndDates(t *testing.T) {
 	m := committee(meeting.Britain, "Ann Reed")
 	m.Info.Start, m.Units[0].ID = meetingDay, "ann"
 	for line, want := range map[string]string{
-		"Present: Ann, Dr Jo de Wit and Al Roy.":           "[ann:Ann Reed new:Dr Jo de Wit new:Al Roy]",
-		"Present: Al Roy, Treasurer; Jo Ash":               "[new:Al Roy, Treasurer new:Jo Ash]",
-		"Present: Al Roy and 3 residents":                  "[new:Al Roy] more",
-		"Present: Al Roy, Vice Chair, Councillor Xu Li":    "[new:Al Roy new:Councillor Xu Li] more",
-		"Present: everyone":                                "[]",
-		"Present: Cllrs Drury (Chair), Newton":             "[new:Cllr Drury new:Newton] more",
-		"Present: Councillors Xu Li and Mrs Roy":           "[new:Xu Li new:Mrs Roy]",
-		"Present: James Roy, Ms Ash":                       "[new:James Roy new:Ms Ash]",
-		"Có mặt: Các ông Lê An, Lê Hà":                     "[new:ông Lê An new:Lê Hà]",
-		"Apologies: Al Roy (ill, at home), Jo Ash":         "[new:Al Roy (ill, at home) new:Jo Ash]",
-		"Absent: Al Roy (City Liaison)":                    "[new:Al Roy] more",
-		"Chủ trì: Ông Lê An - Trưởng phòng Tài và Chính":   "[new:ông Lê An, Trưởng phòng Tài và Chính]",
-		"Chair: thanked everyone":                          "[]",
-		"Next meeting: 9 February 2027, 7.30 pm, at Sue's": "[] 2027-02-0919:30 more",
-		"Next meeting: to be arranged":                     "[]",
+		"Present: Ann, Dr Jo de Wit and Al Roy.":            "[ann:Ann Reed new:Dr Jo de Wit new:Al Roy]",
+		"Present: Al Roy, Treasurer; Jo Ash":                "[new:Al Roy, Treasurer new:Jo Ash]",
+		"Present: Al Roy and 3 residents":                   "[new:Al Roy] more",
+		"Present: Al Roy, Vice Chair, Councillor Xu Li":     "[new:Al Roy new:Councillor Xu Li] more",
+		"Present: Al Roy, Jo Ash. Apologies: Xu Li, Di Fox": "[new:Al Roy new:Jo Ash] more",
+		"Present: Al Stone. Also there were Xu Li, Di Fox":  "[new:Al Stone] more",
+		"Present: Al Roy, apologies from Xu Li and Di Fox":  "[new:Al Roy] more",
+		"Present: All except Xu Li, Ann":                    "[]",
+		"Present: Ann (absent), Xu Li - apologies, J. Fox":  "[new:J. Fox] more",
+		"Present:\tAl Roy\tJo Ash    Xu Li":                 "[new:Al Roy new:Jo Ash new:Xu Li]",
+		"Present: Al Roy Jo Ash Xu Li":                      "[]",
+		"Present: Katherine (Kitty) Lowell":                 "[new:Katherine Lowell]",
+		"Present: Al Roy, Members of the Public":            "[new:Al Roy] more",
+		"Absent: N/A":                                       "[]",
+		"Có mặt: Các đ/c: Lê An, chị Hà, vắng Lê Bình":      "[new:đồng chí Lê An new:chị Hà] more",
+		"Next meeting: Tuesday 6th April":                   "[] 2027-04-06",
+		"Next meeting: 6 April at 7.30 in the hall":         "[] 2027-04-0619:30 more",
+		"Present: everyone":                                 "[]",
+		"Present: Cllrs Drury (Chair), Newton":              "[new:Cllr Drury new:Newton] more",
+		"Present: Councillors Xu Li and Mrs Roy":            "[new:Xu Li new:Mrs Roy]",
+		"Present: James Roy, Ms Ash":                        "[new:James Roy new:Ms Ash]",
+		"Có mặt: Các ông Lê An, Lê Hà":                      "[new:ông Lê An new:Lê Hà]",
+		"Apologies: Al Roy (ill, at home), Jo Ash":          "[new:Al Roy (ill, at home) new:Jo Ash]",
+		"Absent: Al Roy (City Liaison)":                     "[new:Al Roy] more",
+		"Chủ trì: Ông Lê An - Trưởng phòng Tài và Chính":    "[new:ông Lê An, Trưởng phòng Tài và Chính]",
+		"Chair: thanked everyone":                           "[]",
+		"Next meeting: 9 February 2027, 7.30 pm, at Sue's":  "[] 2027-02-0919:30 more",
+		"Next meeting: to be arranged":                      "[]",
 	} {
 		stated := ReadDetail(m, Detail(line).Key("k"), line, func() meeting.ID { return "new" })
 		var people []string
@@ -53,5 +66,40 @@ func TestReadDetail_VietnameseReasonExcusesButOfficeDoesNot(t *testing.T) {
 	people := ReadDetail(m, Detail(line).Key("k"), line, func() meeting.ID { return "new" }).People
 	if len(people) != 2 || people[0].Excuse != "ốm, có xin phép" || people[1].Excuse != "" {
 		t.Errorf("the people are %+v", people)
+	}
+}
+
+func TestReadOfficers_ReadsOfficesThatDocumentsPrint(t *testing.T) {
+	for line, want := range map[string]string{
+		"Present: Al Roy (Chairman), Jo Ash (secretary)": "chair Al Roy;secretary Jo Ash;",
+		"Present: Al Roy (chair, absent)":                "",
+		"- Đ/c Lê An - Giám đốc, chủ trì":                "chair đồng chí Lê An, Giám đốc;",
+	} {
+		got, key := "", meeting.PresentDetail.Key("k")
+		for _, l := range ReadOfficers(committee(meeting.Britain), key, line, func() meeting.ID { return "new" }) {
+			for _, p := range l.People {
+				got += fmt.Sprintf("%s %s;", l.Key.Detail(), p.Person)
+			}
+		}
+		if got != want {
+			t.Errorf("%s: got %q, want %q", line, got, want)
+		}
+	}
+}
+
+func TestDetail_ReadsLabelsThatDocumentsPrint(t *testing.T) {
+	for want, labels := range map[meeting.Detail][]string{
+		meeting.PresentDetail:   {"Present", "Có mặt", "Thành phần tham dự", "Người dự họp"},
+		meeting.ExcusedDetail:   {"Apologies", "Excused", "Vắng có lý do"},
+		meeting.AbsentDetail:    {"Absent", "Vắng mặt", "Vắng không lý do"},
+		meeting.ChairDetail:     {"Chair", "In the chair", "Chủ trì", "Chủ tọa"},
+		meeting.SecretaryDetail: {"Secretary", "Thư ký"},
+		meeting.NextDateDetail:  {"Next meeting", "Lần họp tiếp theo"},
+	} {
+		for _, label := range labels {
+			if got := Detail(label + ": Lê An"); got != want {
+				t.Errorf("%q states %q, want %q", label, got, want)
+			}
+		}
 	}
 }

@@ -1,0 +1,185 @@
+package label
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+	"thuky/meeting/roster"
+)
+
+// A listPart is the text for one person in a list of names.
+type listPart struct {
+	text string
+	// isApart is set if the line's label may not apply to the part, because the part
+	// says that someone is away, or follows another label or sentence.
+	isApart bool
+}
+
+// splitNames splits the people of a line that states the given detail.
+func splitNames(line string, detail meeting.Detail) (parts []listPart) {
+	read := Read(columnsToCommas(line))
+	list, later := cutSentence(read.Words)
+	splitsAtComma := read.Kind != Text && detail.IsAttendance() && !strings.Contains(list, ";")
+	if first, _, _ := strings.Cut(list, ","); withoutPluralTitle(first) != first {
+		splitsAtComma = !strings.Contains(list, ";")
+	}
+	hasEnded := false
+	for _, text := range splitList(list, splitsAtComma) {
+		beforeRemark, _, _ := strings.Cut(dashesToCommas.Replace(withoutPluralTitle(text)), "(")
+		beforeRemark, _, _ = strings.Cut(beforeRemark, ",")
+		_, beforeRemark = anyHonorific.Cut(beforeRemark)
+		isPresent := detail == meeting.PresentDetail
+		hasEnded = hasEnded || strings.Contains(beforeRemark, ":") || (isPresent && saysAway(beforeRemark))
+		parts = append(parts, listPart{text, hasEnded || (isPresent && saysAway(text))})
+	}
+	if later != "" {
+		parts = append(parts, listPart{later, true})
+	}
+	return parts
+}
+
+// columnsToCommas puts a comma wherever a tab or a wide gap separates two names.
+func columnsToCommas(line string) string {
+	marker, list := markup.CutMarker(strings.TrimSpace(line))
+	joined := ""
+	for cell := range strings.SplitSeq(strings.ReplaceAll(list, "   ", "\t"), "\t") {
+		cell = strings.TrimSpace(cell)
+		if cell == "" {
+			continue
+		}
+		if joined != "" && strings.TrimRight(joined, ",;:*-–") == joined && !strings.ContainsAny(cell[:1], "(-") {
+			joined += ","
+		}
+		joined += " " + cell
+	}
+	return string(marker) + joined
+}
+
+// cutSentence splits s after its first sentence. A full stop after an initial or another
+// short word, as in "J. Roy" and "St. John", ends no sentence unless a label follows.
+func cutSentence(s string) (first, rest string) {
+	const longestAbbreviation = 3
+	words, depth := strings.Fields(s), 0
+	for i, word := range words {
+		depth += strings.Count(word, "(") - strings.Count(word, ")")
+		stem, hasStop := strings.CutSuffix(word, ".")
+		if !hasStop || depth > 0 {
+			continue
+		}
+		rest = strings.Join(words[i+1:], " ")
+		honorific, _ := anyHonorific.Cut(strings.TrimSuffix(stem, "s"))
+		isShort := utf8.RuneCountInString(stem) <= longestAbbreviation || strings.Contains(stem, ".")
+		if (!isShort && honorific == "") || Read(rest).Kind != Text {
+			return strings.Join(words[:i+1], " "), rest
+		}
+	}
+	return s, ""
+}
+
+// splitList splits a list of people at semicolons, at "and" and perhaps at commas,
+// outside brackets. If commas do not split the list, they introduce offices.
+func splitList(list string, splitsAtComma bool) (parts []string) {
+	depth, part := 0, ""
+	for word := range strings.FieldsSeq(strings.NewReplacer(",", ", ", ";", "; ").Replace(list)) {
+		depth += strings.Count(word, "(") - strings.Count(word, ")")
+		inOffice := strings.Contains(part, ",") || strings.Contains(part, " - ")
+		joins := slices.Contains([]string{"and", "và", "&"}, word) && !inOffice && depth <= 0
+		ends := strings.HasSuffix(word, ";") || (splitsAtComma && strings.HasSuffix(word, ","))
+		if !joins {
+			part += " " + word
+		}
+		if joins || (ends && depth <= 0) {
+			parts, part = append(parts, part), ""
+		}
+	}
+	parts = append(parts, part)
+	for i := range parts {
+		parts[i] = strings.Trim(parts[i], " ,;.")
+	}
+	return slices.DeleteFunc(parts, func(part string) bool { return part == "" })
+}
+
+// awayWords say that someone did not attend. They are as name.Fold returns them.
+var awayWords = strings.Fields("absent apology apologies excused regrets away unable except not ill sick leave " +
+	"vắng nghỉ ốm phép trừ")
+
+// saysAway reports whether s has one of awayWords, other than in "not voting".
+func saysAway(s string) bool {
+	s = strings.ReplaceAll(name.Fold(s), "not voting", "")
+	words := strings.FieldsFunc(s, func(r rune) bool { return !unicode.IsLetter(r) })
+	return slices.ContainsFunc(words, func(word string) bool { return slices.Contains(awayWords, word) })
+}
+
+// withoutPluralTitle removes a plural title that heads a list, such as "Councillors" or
+// "các ông", from the first person, s. An honorific stays, in the singular.
+func withoutPluralTitle(s string) string {
+	hasHonorific := func(person string) bool { return roster.Person(person).Honorific != "" }
+	first, rest, _ := strings.Cut(strings.TrimSpace(s), " ")
+	singular, endsInS := strings.CutSuffix(strings.TrimRight(first, ".:"), "s")
+	switch {
+	case name.Fold(first) == "các" && hasHonorific(rest):
+		return rest
+	case !endsInS || hasHonorific(s):
+	case hasHonorific(singular + " " + rest):
+		return singular + " " + rest
+	case roster.IsOffice(singular) && isName(rest) && !roster.IsOffice(rest):
+		return rest
+	}
+	return s
+}
+
+var dashesToCommas = strings.NewReplacer(" - ", ", ", " – ", ", ")
+
+// withoutNickname returns s without the brackets between a given name and a surname.
+func withoutNickname(s string) string {
+	before, rest, _ := strings.Cut(s, "(")
+	_, after, _ := strings.Cut(rest, ") ")
+	_, given := anyHonorific.Cut(before)
+	if len(strings.Fields(given)) > 2 || !isCapitalised(after) || roster.IsOffice(after) {
+		return s
+	}
+	return before + after
+}
+
+// readPerson reads an honorific, a name and an office, and then a remark in brackets.
+func readPerson(s string) (_ meeting.Person, remark string) {
+	s, remark, _ = strings.Cut(withoutNickname(s), "(")
+	s = dashesToCommas.Replace(withoutPluralTitle(s))
+	if !strings.Contains(s, ",") {
+		s += "," // otherwise "Ann de Wit" would be read as an office
+	}
+	p := roster.Person(s)
+	honorific, rest := (name.OfficeHonorifics | name.KinshipHonorifics).Cut(p.Name)
+	mayBeGivenName := strings.HasPrefix(p.Name, "Anh ") || strings.HasPrefix(p.Name, "Em ")
+	if p.Honorific == "" && rest != "" && !mayBeGivenName {
+		p.Honorific, p.Name = honorific, rest
+	}
+	return p, name.Normalize(strings.TrimSuffix(remark, ")"))
+}
+
+// notNames are words that a list of people may have in capitals, and that no name has.
+var notNames = strings.Fields("all everyone everybody none nil nobody others various tbc tba tbd unknown " +
+	"members public staff guests residents present absent apologies received the of for from by via không đủ vắng")
+
+// isName reports whether s is written like one person's name: a few words of letters,
+// which have capitals apart from short ones in the middle, as in "Ann de Wit".
+func isName(s string) bool {
+	const mostCapitals, longestParticle = 5, 5
+	words, capitals := strings.Fields(s), 0
+	for i, word := range words {
+		switch isOuter := i == 0 || i == len(words)-1; {
+		case slices.Contains(notNames, name.Fold(word)), strings.ContainsAny(word, "0123456789/:@=|?!<>[]"):
+			return false
+		case strings.ContainsFunc(word, unicode.IsUpper):
+			capitals++
+		case isOuter || len(word) > longestParticle:
+			return false
+		}
+	}
+	return capitals > 0 && capitals <= mostCapitals && len(words) <= mostCapitals+1
+}

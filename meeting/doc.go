@@ -33,8 +33,31 @@
 //	next     the following meeting: its date, and everything that it inherits
 //
 // Rules never test the language or the meeting type directly, but ask
-// setup_conventions.go. New code that only reads a meeting belongs in an internal
-// package, because every exported name here is a promise.
+// setup_conventions.go. New code that only reads a meeting belongs in an
+// internal package, because every exported name here is a promise.
+//
+// # Votes
+//
+// The subject of a vote, its method and the type of its ballot paper are independent.
+// Entry, correction, slides and documents all ask [Round.BallotType]. Each method has
+// a counter, in vote_counter.go, which the rules about attendance, interests and
+// proxies ask. Screens and documents still test Round.Method, for its keys and wording.
+//
+// [CountReopened] opens a declared vote for a correction, and a second [RoundDeclared]
+// stores the new verdict. Round.isInProgress, and not the state, reports whether
+// members can still vote.
+//
+// [People], [Votes] and tally.Papers are distinct types, so that they cannot be mixed
+// up. Votes is on the scale of Weighting.Decimals, so format it with
+// [Round.FormatVotes]. A vote keeps its own copy of the cards.
+//
+// # Times and wording
+//
+// In a write-up, the times in the state only put the events in order. Format every
+// time through [Meeting.DayAndTimeToDisplay], which knows whether it was given.
+//
+// Texts are written for a conference of organisations. [Form.Say] substitutes the
+// meeting's own terms before names are filled in, so typed text never changes.
 //
 // # The minutes
 //

@@ -9,6 +9,24 @@
 // an event, App saves the event in the background and queues further input
 // meanwhile. Nothing appears as recorded before it is on disk.
 //
+// If another computer wrote first, the action is validated again. Other file access also
+// runs in the background, and a reply is dropped if the user has opened something else.
+//
+// App records typed minutes as one event before it handles a key that the editor does
+// not use, when the cursor leaves an entry, and every minute. These events stay outside
+// the meeting's undo stack, because the editor undoes typing itself.
+//
+// F4 offers the first of Meeting.Dues that the user has not skipped. Steps that are no
+// part of the procedure are in optional_steps.go, and precede it.
+//
+// The control strip comes from the top dialog if it is a dialog.StripDialog, or from a
+// ui.StripScreen, or else from the screen's summary and selected row. It hides private
+// input, and whatever an error quotes, until Ctrl+R. confidential.go hides the screens
+// of a closed session while the room can see them.
+//
+// A Station runs the same App over SSH, with a backend that can reach nothing else.
+// meeting.MayEnter decides which events it may record.
+//
 // actions.go and station.go bind the keys that work on every screen. A screen binds
 // its own in its package, and an open dialog handles every key itself.
 //

@@ -2,6 +2,10 @@
 // would make public. It compares the meeting before and after the change, so it
 // needs to know nothing about the types of event.
 //
+// The ledger refuses a write that discloses something until the secretary agrees, so a
+// new event needs no question of its own. The minutes editor saves unattended, and so
+// compares as soon as an edit is more than plain typing.
+//
 // The package may import meeting, but no UI or storage package.
 package disclosure
 

@@ -142,22 +142,23 @@ func missingScoresStep(c *ui.Context, due meeting.Due) *optionalStep {
 	}
 }
 
-// chooseHonorificsStep returns the step that asks how to address the people who
-// have no honorific. It returns nil if there are none, or unless due
-// [preparesDocuments].
+// chooseHonorificsStep returns the step that asks how to address people, if some have
+// no honorific or the forms of address are mixed. It returns nil otherwise, or unless
+// due [preparesDocuments].
 func chooseHonorificsStep(c *ui.Context, due meeting.Due) *optionalStep {
 	if !preparesDocuments(due) {
 		return nil
 	}
-	lacking := c.LackingHonorific()
-	if len(lacking) == 0 {
+	var open ui.BuildDialog
+	switch lacking := c.LackingHonorific(); {
+	case len(lacking) > 0:
+		open = func() dialog.Dialog { return setup.HonorificsPicker(c, lacking) }
+	case setup.MixesFormsOfAddress(c.Meeting):
+		open = func() dialog.Dialog { return setup.FormOfAddressPicker(c) }
+	default:
 		return nil
 	}
-	return &optionalStep{
-		key:  "honorifics",
-		name: text.DueHonorifics,
-		open: ui.BuildDialog(func() dialog.Dialog { return setup.HonorificsPicker(c, lacking) }),
-	}
+	return &optionalStep{key: "honorifics", name: text.DueHonorifics, open: open}
 }
 
 // tidyMinutesStep returns the step that proposes to tidy the minutes before they

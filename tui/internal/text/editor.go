@@ -370,8 +370,10 @@ var (
 
 // Texts about fitting an included report into the minutes.
 var (
-	IncludeUnchanged     = lang.Text{"Chèn nguyên văn vào vị trí con trỏ", "Insert unchanged at the cursor"}
-	IncludeUnchangedNote = lang.Text{"Giữ cả tên và số thứ tự của tệp.", "The file keeps its title and its numbering."}
-	IncludeWithoutTitle  = lang.Text{"Không lấy phần tên: “%s”.", "Its title is left out: “%s”."}
-	IncludeRenumbered    = lang.Text{"Các phần I, II thành %s, %s.", "Its parts I, II become %s, %s."}
+	IncludeUnchanged      = lang.Text{"Chèn nguyên văn vào vị trí con trỏ", "Insert unchanged at the cursor"}
+	IncludeUnchangedNote  = lang.Text{"Giữ cả tên, đề mục và phần ký.", "Nothing is left out or renumbered."}
+	IncludeWithoutTitle   = lang.Text{"Không lấy phần tên: “%s”.", "Its title is left out: “%s”."}
+	IncludeWithoutClosing = lang.Text{"Không lấy phần cuối: “%s”.", "Its closing block is left out: “%s”."}
+	IncludeDemoted        = lang.Text{"Đề mục thành đề mục nhỏ, chữ thường.", "Its headings become sub-headings."}
+	IncludeRenumbered     = lang.Text{"Các phần I, II thành %s, %s.", "Its parts I, II become %s, %s."}
 )

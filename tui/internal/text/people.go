@@ -223,6 +223,10 @@ var (
 	HonorificsTitle   = lang.Text{
 		"%d người chưa có xưng hô. Biên bản ghi thế nào?", "%d name(s) without an honorific. What should the minutes say?",
 	}
+	HonorificsMixed = lang.Text{
+		"Có người là “đồng chí”, có người là “ông, bà”. Biên bản ghi thế nào?",
+		"People are addressed in different ways. What should the minutes say?",
+	}
 	HonorificsComrades  = lang.Text{"Gọi mọi người là đồng chí", "Address everyone as comrade"}
 	HonorificsEach      = lang.Text{"Chọn ông, bà cho từng người", "Choose an honorific for each person"}
 	HonorificsNone      = lang.Text{"Chỉ ghi họ tên của mọi người", "Use names only, for everyone"}
@@ -268,3 +272,7 @@ var Passages = map[meeting.Passage]lang.Text{
 	meeting.Admitted: {"được kết nạp", "admitted"},
 	meeting.Resigned: {"đã thôi", "resigned"},
 }
+
+// GuestsIntroduced starts the sentence of the minutes that names the guests who were
+// introduced.
+var GuestsIntroduced = lang.Text{"Đại biểu được giới thiệu tại Hội nghị gồm", "The meeting was introduced to"}

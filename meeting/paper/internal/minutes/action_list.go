@@ -14,11 +14,12 @@ import (
 // An actionList is a list of actions (assigned tasks), with the choices of
 // wording that all of its items share.
 type actionList struct {
-	actions   []*meeting.Directive
-	asTyped   bool   // the items get no capitals or punctuation
-	oneOwner  bool   // the owner and deadline are the same, and are stated once after the list
-	fullStops bool   // every item ends with a full stop, and none with a semicolon
-	bullet    string // if not empty, the marker of every item
+	actions     []*meeting.Directive
+	asTyped     bool   // the items get no capitals or punctuation
+	oneOwner    bool   // the owner and deadline are the same, and are stated once after the list
+	fullStops   bool   // every item ends with a full stop, and none with a semicolon
+	afterSpeech bool   // the previous passage is a speech by whoever assigned the actions
+	bullet      string // if not empty, the marker of every item
 }
 
 // newActionList returns the given actions (assigned tasks) as a list for the
@@ -53,7 +54,7 @@ func (w *writer) writeActionGroup(group []*meeting.Directive) {
 func (w *writer) writeActionWithIntroIfFirst(list actionList, i int) {
 	switch by := prose.AsName(list.actions[i].By); {
 	case i > 0:
-	case by != "":
+	case by != "" && !list.afterSpeech:
 		w.WritePhrase("minutes.directed-by", "người", prose.LowerHonorific(w.NameForSentence(by)))
 	default:
 		w.WritePhrase("minutes.directed")
@@ -101,20 +102,23 @@ func (w *writer) actionMarker(list actionList, i int) string {
 // goes in its first entry.
 func (w *writer) setPrintedTextOfActions(entries []Entry) {
 	var list []*Entry
+	var previous *meeting.Speech // the speech directly above the list, if any
 	for i := range entries {
 		e := &entries[i]
 		if !e.isPrinted() {
 			continue
 		}
 		if len(list) > 0 && (e.action == nil || e.action.By != list[0].action.By) {
-			w.setPrintedTextOfActionList(list)
-			list = nil
+			w.setPrintedTextOfActionList(list, previous)
+			list, previous = nil, nil
 		}
 		if e.action != nil {
 			list = append(list, e)
+		} else {
+			previous = e.speech
 		}
 	}
-	w.setPrintedTextOfActionList(list)
+	w.setPrintedTextOfActionList(list, previous)
 }
 
 // setPrintedTextOfActionList sets the text of entries, the passages of the
@@ -125,13 +129,19 @@ func (w *writer) setPrintedTextOfActions(entries []Entry) {
 // reworded alone. It sets the Printed field to the text that appears in the
 // list. Once the secretary has reworded any action, the others are printed as
 // whole sentences too.
-func (w *writer) setPrintedTextOfActionList(entries []*Entry) {
+//
+// previous is the speech directly above the list, or nil. Concise Vietnamese
+// minutes do not name its speaker again.
+func (w *writer) setPrintedTextOfActionList(entries []*Entry, previous *meeting.Speech) {
 	actions := make([]*meeting.Directive, len(entries))
 	for i, e := range entries {
 		actions[i] = e.action
 	}
 	printed := w.newActionList(actions)
 	printed.fullStops = true // as in the editor, where each action is a sentence
+	if previous != nil && len(actions) > 0 && w.concise && w.IsVietnamese() {
+		printed.afterSpeech = name.Equal(w.NameForSentence(prose.AsName(actions[0].By)), w.speakerName(previous))
+	}
 	separate := printed
 	separate.oneOwner = false
 	matching := separate
@@ -161,7 +171,9 @@ func (w *writer) actionBlocks(list actionList, i int) []document.Block {
 func (w *writer) possibleWordingsOfAction(list actionList, i int) (wordings [][]string) {
 	alone := w.newActionList(list.actions[i : i+1])
 	for _, list.asTyped = range []bool{alone.asTyped, false} {
-		wordings = append(wordings, blocksToMarkup(w.actionBlocks(list, i)))
+		for _, list.afterSpeech = range []bool{false, true} {
+			wordings = append(wordings, blocksToMarkup(w.actionBlocks(list, i)))
+		}
 	}
 	return wordings
 }

@@ -92,6 +92,7 @@ type entrySource struct {
 	round     *meeting.Round     // the vote that the entry reports, if any
 	repeats   bool               // another entry reports that vote too
 	action    *meeting.Directive // the action that the entry reports, if any
+	speech    *meeting.Speech    // the speech that the entry reports, if any
 	annexOf   meeting.EntryKey   // for a generated annex, the entry that refers to it
 }
 

@@ -32,8 +32,11 @@ func (w *writer) fillPrintedTextOfSection(s *Section) {
 		case w.forDisputes && e.isReworded() && e.Generated != nil && e.Fact == meeting.Fact{}:
 			e.Printed = withHeadingLevel(w.generatedAndRewordedBlocks(e), level+1)
 		case len(e.Lines) > 0 && !e.isUneditedNote():
-			typed = append(typed, e)
-			continue
+			e.Printed = withHeadingLevel(w.rewordingInGeneratedLayout(e), level+1)
+			if e.Printed == nil {
+				typed = append(typed, e)
+				continue
+			}
 		case e.action == nil:
 			e.Printed = withHeadingLevel(e.Generated, level+1)
 		}
@@ -44,6 +47,32 @@ func (w *writer) fillPrintedTextOfSection(s *Section) {
 	}
 	w.setPrintedTextOfTypedEntries(typed, level+1)
 	w.printTasksOfTypedDecisions(s.Entries)
+}
+
+// rewordingInGeneratedLayout returns the secretary's wording of a speech or action, with
+// the bullets and indents that were generated for it. Markup cannot express those, so
+// changing one letter would otherwise move the passage or its neighbours. The result is
+// nil for any other entry, and if she changed the structure as well as the words.
+func (w *writer) rewordingInGeneratedLayout(e *Entry) []document.Block {
+	if (e.speech == nil && e.action == nil) || w.isTypedLine(e.Key) {
+		return nil
+	}
+	reworded := markup.Parse(e.Lines)
+	hasSameShape := func(typed markup.Block, generated document.Block) bool {
+		original, _ := toMarkupBlock(generated)
+		return typed.Kind == original.Kind && typed.Marker == original.Marker
+	}
+	if !slices.EqualFunc(reworded, e.Generated, hasSameShape) {
+		return nil
+	}
+	blocks := prose.BlocksFromParsedMarkup(reworded)
+	for i, b := range e.Generated {
+		if item, ok := b.(document.Item); ok {
+			item.Runs = prose.RunsOfBlock(blocks[i])
+			blocks[i] = item
+		}
+	}
+	return blocks
 }
 
 // setPrintedTextOfTypedEntries fills in the Printed field of consecutive

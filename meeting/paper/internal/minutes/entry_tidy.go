@@ -84,7 +84,7 @@ func (e *Entry) linesIfPartlyTypedByUser() []string {
 		return nil
 	case len(e.Lines) > 0:
 		return e.Lines
-	case e.action != nil || isSpeechKey(e.Key):
+	case e.action != nil || e.speech != nil:
 		return e.GeneratedLines
 	}
 	return nil
@@ -93,10 +93,6 @@ func (e *Entry) linesIfPartlyTypedByUser() []string {
 // reportsMotion reports whether e is the passage about a motion whose vote has
 // ended.
 func (e *Entry) reportsMotion() bool { return e.round != nil && e.round.Title == "" && !e.Locked }
-
-func isSpeechKey(key meeting.EntryKey) bool {
-	return strings.HasPrefix(string(key), string(meeting.SpeechKey("")))
-}
 
 // tidyEntriesAsOneText proposes capital letters and full stops for several
 // entries of the minutes, treating them as one continuous text. It reads each

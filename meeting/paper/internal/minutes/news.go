@@ -35,6 +35,7 @@ func News(m *meeting.Meeting) []document.Document {
 		w.WriteParagraph(
 			w.Localise(lang.Text{"Tới dự Hội nghị có %s", "Also present: %s"}, prose.AsSentence(w.JoinNames(guests))))
 	}
+	w.writeReportsInNews()
 	for _, t := range m.Titles {
 		names := meeting.Names(m.Winners(t))
 		if len(names) > 0 {
@@ -42,10 +43,55 @@ func News(m *meeting.Meeting) []document.Document {
 		}
 	}
 	w.writeDecisionsInNews()
+	w.writePledgeInNews()
+	w.writeDirectionsInNews()
 	d := w.NewDocument(name.Normalize(m.Info.Title))
 	d.Letterhead = document.Letterhead{}
 	d.Name = w.Localise(lang.Text{"Tin ngắn", "News item"})
 	return []document.Document{d}
+}
+
+// writeReportsInNews names the reports that a conference of organisations heard. It
+// quotes the names of their agenda items, which need not be nouns.
+func (w *writer) writeReportsInNews() {
+	var reports []string
+	for _, it := range w.heldItemsOfType(meeting.Report) {
+		if _, confidential := w.M.ClosedSession(it.ID); !confidential && !w.isPassedProposal(it) {
+			reports = append(reports, "“"+prose.AsClause(it.Name)+"”")
+		}
+	}
+	if len(reports) == 0 || w.Settings.Persons {
+		return
+	}
+	format := lang.Text{"Hội nghị đã nghe %s.", "The meeting heard %s."}
+	if w.hadDiscussion() {
+		format = lang.Text{
+			"Hội nghị đã nghe %s và các ý kiến thảo luận.", "The meeting heard %s, and held a discussion.",
+		}
+	}
+	w.WriteParagraph(w.Localise(format, w.JoinNames(reports)))
+}
+
+// writePledgeInNews writes how many members signed the pledge, if any did.
+func (w *writer) writePledgeInNews() {
+	if signed := w.M.Signed(); signed > 0 {
+		w.WriteParagraph(w.Localise(lang.Text{
+			"Đại diện %s đơn vị đã ký giao ước thi đua năm %d.", "%s member(s) signed the pledge for %d.",
+		}, w.FormatCount(signed), w.M.Info.Year+1))
+	}
+}
+
+// writeDirectionsInNews writes the actions that were given in the concluding address
+// of a conference of organisations. Any other action is internal business.
+func (w *writer) writeDirectionsInNews() {
+	isDirection := func(d *meeting.Directive) bool {
+		it := w.M.Item(d.Item)
+		isInAddress := it != nil && it.Part == meeting.Directing && !w.Settings.Persons
+		return isInAddress && !w.M.Wording(meeting.ActionKey(d.ID)).Omit
+	}
+	for _, group := range w.actionsByAssigner(isDirection) {
+		w.writeActionGroup(group)
+	}
 }
 
 // writeDecisionsInNews writes the decisions of substance that are in force, except

@@ -22,7 +22,7 @@ func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
 	}
 	for _, s := range speeches {
 		entries = append(entries,
-			w.newMinutesEntry(meeting.SpeechKey(s.ID), entrySource{at: speechStartTime(s)}, func() {
+			w.newMinutesEntry(meeting.SpeechKey(s.ID), entrySource{at: speechStartTime(s), speech: s}, func() {
 				w.writeSpeech(s, len(speeches) > 1)
 			}))
 	}

@@ -35,9 +35,12 @@ func (w *Writer) writeConciseMotionVote(r *meeting.Round, shortNameForMotion, pr
 		shortNameForMotion, quoted = "nội dung này", "nội dung này"
 	}
 	sentence := w.conciseMotionSentence(r, shortNameForMotion)
-	if r.Stated != nil {
+	switch routine := w.adoptedProposalSentence(r); {
+	case routine != "" && shortNameForMotion == "":
+		sentence = routine
+	case r.Stated != nil:
 		sentence = w.vietnameseUncountedMotionSentence(r, shortNameForMotion)
-	} else if w.HasCustomPhrase(motionPhraseKeys...) {
+	case w.HasCustomPhrase(motionPhraseKeys...):
 		opening := "Về " + quoted + ":"
 		if shortNameForMotion == "" && w.HasCustomPhrase("votes.motion", "votes.asked") {
 			opening = w.questionSentence(r, motionClause(r))
@@ -53,6 +56,54 @@ func (w *Writer) writeConciseMotionVote(r *meeting.Round, shortNameForMotion, pr
 	if r.State == meeting.Void {
 		w.WriteParagraph(w.voidedVoteSentence(r))
 	}
+}
+
+// adoptedProposalSentence returns a clerk's sentence for a carried motion that the
+// agenda proposed, such as "Hội nghị nhất trí thông qua chương trình (13/13 đơn vị)".
+// Such a motion is known to start with a verb. The result is "" for any other motion,
+// and if the secretary or her organisation has its own words for the outcome.
+func (w *Writer) adoptedProposalSentence(r *meeting.Round) string {
+	proposal, elected, found := w.M.CutProposal(r)
+	if !found || !isResolution(r) || hasOwnResultWord(r) || w.HasCustomPhrase(motionPhraseKeys...) {
+		return ""
+	}
+	manner, support := w.mannerAndSupport(r)
+	sentence := w.StyleForDecisions().Localise(lang.Text{"Hội nghị %s", "The meeting %s"},
+		strings.TrimSpace(manner+" "+prose.LowerFirst(prose.AsClause(proposal))))
+	if elected != "" {
+		elected = " gồm " + elected
+	}
+	switch {
+	case support == "":
+		sentence += elected
+	case r.Rule.Weighted: // the figures have brackets of their own
+		sentence += elected + ", với " + support
+	default:
+		sentence += " (" + support + ")" + elected
+	}
+	return prose.AsSentence(sentence)
+}
+
+// mannerAndSupport returns the Vietnamese words for how the motion r was carried, and
+// for the votes that it had. Either is "" if unknown. A counted motion is "nhất trí"
+// (unanimous) only if every voter was for it.
+func (w *Writer) mannerAndSupport(r *meeting.Round) (manner, support string) {
+	const unanimously, byVote = "nhất trí", "biểu quyết"
+	switch s := r.Stated; {
+	case s != nil && s.Assent == meeting.Unanimous:
+		return statedMethods[s.By][lang.Vietnamese] + unanimously, ""
+	case s != nil:
+		return statedMethods[s.By][lang.Vietnamese], strings.TrimPrefix(nobodyAgainstClause(*s), ", ")
+	case r.Method == meeting.Consensus:
+		return unanimously, ""
+	case r.Consensus != nil:
+		return byVote, ""
+	case r.Method != meeting.ShowOfHands:
+		return w.Localise(terms.MethodName(r.Method)), w.conciseMotionVoteCounts(r)
+	case !r.Rule.Weighted && !r.Unknown.Present && r.Verdict.Names[0].Agree == r.Voters():
+		return unanimously, strings.TrimSuffix(w.conciseMotionVoteCounts(r), " tán thành")
+	}
+	return byVote, w.conciseMotionVoteCounts(r)
 }
 
 // conciseMotionSentence returns the Vietnamese sentences that give the meeting's

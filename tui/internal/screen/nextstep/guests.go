@@ -1,10 +1,12 @@
 package nextstep
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
@@ -54,15 +56,37 @@ func itemForIntroducingGuests(m *meeting.Meeting) (first *meeting.Item) {
 }
 
 // GuestIntroductionPicker returns a dialog for choosing the guest to introduce.
-// Choosing a guest displays their name to the audience, and calls onShown. It
-// records no event.
+// Choosing a guest displays their name to the audience, calls onShown, and names
+// the guest in the minutes.
 func GuestIntroductionPicker(c *ui.Context, selectedIndex int, onShown func(guest meeting.ID)) dialog.Dialog {
 	var options []dialog.Option
 	for _, g := range c.Meeting.Guests {
 		show := ui.ShowScene{
 			Scene: roomview.Scene{Kind: roomview.Guest, ID: g.ID}, Then: request.Call(func() { onShown(g.ID) }),
 		}
-		options = append(options, dialog.Option{Label: text.Capitalise(g.Person.String()), Result: show})
+		introduce := ui.WithContext(func(c *ui.Context) request.Request { return minuteIntroduction(c, g, show) })
+		options = append(options, dialog.Option{Label: text.Capitalise(g.Person.String()), Result: introduce})
 	}
 	return dialog.NewPick(c.T(text.GuestIntroduceWho), options, nil).StartAt(selectedIndex)
+}
+
+// minuteIntroduction returns a request that names the guest g in the minutes of the
+// running item, and then handles show. The guests share one sentence, which the
+// secretary can edit like any text. A guest whom the item already names is not added.
+func minuteIntroduction(c *ui.Context, g meeting.Guest, show request.Request) request.Request {
+	it := c.Meeting.RunningItem()
+	person := c.Meeting.PersonAsNamedInDocuments(meeting.Participant{Person: g.Person, Guest: true})
+	if it == nil || strings.Contains(c.Meeting.ItemText(it), cmp.Or(person.Name, person.Office)) {
+		return show
+	}
+	if c.Meeting.Info.Locale.Lang() == lang.Vietnamese && name.LeadingAcademicTitles(person.Called()) == "" {
+		person.Honorific = strings.ToLower(person.Honorific)
+	}
+	lead, guest := c.InMeetingLanguage(text.GuestsIntroduced), strings.TrimSuffix(person.String(), ".")+"."
+	edit := c.EventPrependingMinutesText(it, lead+" "+guest)
+	if lines := strings.Split(c.FirstTypedMinutesText(it), "\n"); strings.HasPrefix(lines[0], lead) {
+		lines[0] = strings.TrimSuffix(lines[0], ".") + "; " + guest
+		edit = c.EventReplacingFirstTypedMinutesText(it, strings.Join(lines, "\n"))
+	}
+	return ui.Record{Body: edit, Then: show, TypedIn: meeting.ItemSection(it.ID)}
 }

@@ -1,6 +1,8 @@
 package setup
 
 import (
+	"strings"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
@@ -18,19 +20,53 @@ func HonorificsPicker(c *ui.Context, lacking []meeting.Person) dialog.Dialog {
 		p.Honorific = honorific
 		return c.T(text.HonorificExample, text.Capitalise(p.String()))
 	}
-	addressEveryone := func(address meeting.FormOfAddress) request.Request {
-		style := c.Meeting.HouseStyle
-		style.Address = address
-		return ui.Record{Body: meeting.HouseStyleSet{HouseStyle: style}}
-	}
 	return dialog.NewPick(c.T(text.HonorificsTitle, len(lacking)), []dialog.Option{
-		{Label: c.T(text.HonorificsComrades), Note: example(text.Comrade), Result: addressEveryone(meeting.Comrades)},
+		{
+			Label: c.T(text.HonorificsComrades), Note: example(text.Comrade),
+			Result: addressEveryone(c, meeting.Comrades),
+		},
 		{
 			Label: c.T(text.HonorificsEach), Note: ui.JoinNames(lacking, meeting.Person.Called), Harmless: true,
 			Result: ui.BuildDialog(func() dialog.Dialog { return honorificsForm(c, lacking) }),
 		},
-		{Label: c.T(text.HonorificsNone), Note: example(""), Result: addressEveryone(meeting.NoHonorific)},
+		{Label: c.T(text.HonorificsNone), Note: example(""), Result: addressEveryone(c, meeting.NoHonorific)},
 		{Label: c.T(text.HonorificsAsEntered)}, // without a result, it does the same as Esc
+	}, nil)
+}
+
+// addressEveryone returns a request that gives everyone the same form of address.
+func addressEveryone(c *ui.Context, address meeting.FormOfAddress) request.Request {
+	style := c.Meeting.HouseStyle
+	style.Address = address
+	return ui.Record{Body: meeting.HouseStyleSet{HouseStyle: style}}
+}
+
+// MixesFormsOfAddress reports whether documents would call some of the officers, guests
+// and representatives "đồng chí", and others "ông" or "bà".
+func MixesFormsOfAddress(m *meeting.Meeting) bool {
+	var comrade, civil bool
+	note := func(p meeting.Person) {
+		comrade = comrade || strings.EqualFold(p.Honorific, text.Comrade)
+		civil = civil || strings.EqualFold(p.Honorific, text.Mr) || strings.EqualFold(p.Honorific, text.Ms)
+	}
+	for _, o := range m.With(meeting.Chair, meeting.Secretary, meeting.HeadTeller, meeting.Teller) {
+		note(o.Person)
+	}
+	for _, g := range m.Guests {
+		note(g.Person)
+	}
+	for _, u := range m.Units {
+		note(u.Attendee())
+	}
+	return comrade && civil && m.HouseStyle.Address == meeting.AsEntered
+}
+
+// FormOfAddressPicker returns a dialog that proposes one form of address for everyone.
+func FormOfAddressPicker(c *ui.Context) dialog.Dialog {
+	return dialog.NewPick(c.T(text.HonorificsMixed), []dialog.Option{
+		{Label: c.T(text.HonorificsComrades), Result: addressEveryone(c, meeting.Comrades)},
+		{Label: c.T(text.HonorificsNone), Result: addressEveryone(c, meeting.NoHonorific)},
+		{Label: c.T(text.HonorificsAsEntered)},
 	}, nil)
 }
 

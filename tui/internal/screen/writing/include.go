@@ -3,6 +3,7 @@ package writing
 import (
 	"cmp"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -88,23 +89,34 @@ func (r insertedFile) summary(c *ui.Context, inserted []string) string {
 }
 
 // fittedLines returns the file's text as part of an agenda item: without its own
-// title, and without the Roman numerals that Vietnamese minutes use. changes describes
-// how that differs from the file, and is empty if it does not. It quotes the title only
+// title and closing block, and with headings that rank below the item's. changes describes
+// how that differs from the file, and is empty if it does not. It quotes the file only
 // if the audience cannot see the screen.
 func (r insertedFile) fittedLines(c *ui.Context) (lines []string, changes string) {
-	lines = r.lines[r.title:]
 	var notes []string
+	noteOmission := func(format lang.Text, omitted []string) {
+		const maxWords = 6
+		words := strings.Fields(strings.Join(markup.PlainLines(omitted), " "))
+		switch {
+		case len(words) == 0:
+			return
+		case c.VisibleToRoom:
+			words = []string{"…"}
+		case len(words) > maxWords:
+			words = slices.Concat(words[:maxWords/2], []string{"…"}, words[len(words)-maxWords/2:])
+		}
+		notes = append(notes, c.T(format, strings.Join(words, " ")))
+	}
+	lines, closing := cutClosingBlock(r.lines[r.title:], startsWithLetterhead(r.lines))
+	noteOmission(text.IncludeWithoutTitle, r.lines[:r.title])
+	noteOmission(text.IncludeWithoutClosing, closing)
 	if c.Meeting.Info.Locale.Lang() == lang.Vietnamese {
+		if demoted := demoteHeadings(lines); !slices.Equal(demoted, lines) {
+			lines, notes = demoted, append(notes, c.T(text.IncludeDemoted))
+		}
 		if relabelled, label := relabelRomanParts(lines); label != nil {
 			lines, notes = relabelled, append(notes, c.T(text.IncludeRenumbered, label(0), label(1)))
 		}
-	}
-	if r.title > 0 {
-		title := strings.Join(markup.PlainLines(r.lines[:r.title]), " ")
-		if c.VisibleToRoom {
-			title = "…"
-		}
-		notes = append(notes, c.T(text.IncludeWithoutTitle, title))
 	}
 	return lines, strings.Join(notes, " ")
 }

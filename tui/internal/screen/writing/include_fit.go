@@ -3,8 +3,11 @@ package writing
 import (
 	"slices"
 	"strings"
+	"unicode"
 
 	"thuky/meeting/markup"
+	"thuky/meeting/syllable"
+	"thuky/tui/internal/text"
 )
 
 // This file fits a report that was written as a document of its own into an item of
@@ -45,6 +48,119 @@ func titleLength(lines, outline []string) int {
 func isLetterhead(b markup.Block) bool {
 	const maxRows = 2
 	return b.Table != nil && slices.Equal(b.Table.Numeric, []bool{false, false}) && len(b.Table.Rows) <= maxRows
+}
+
+func startsWithLetterhead(lines []string) bool {
+	blocks := markup.Parse(lines)
+	return len(blocks) > 0 && isLetterhead(blocks[0])
+}
+
+// endMark replaces the last full stop of a Vietnamese document.
+const endMark = "./."
+
+// cutClosingBlock returns a report without its end mark, recipients and signer, and the
+// lines that it left out. An annex after them stays. Without an end mark, only a report
+// with a letterhead has a closing block: a last table of one row in the same shape.
+func cutClosingBlock(lines []string, hasLetterhead bool) (body, closing []string) {
+	blocks := markup.Parse(lines)
+	hasEndMark := func(b markup.Block) bool { return strings.HasSuffix(markup.Text(b.Spans), endMark) }
+	last := slices.IndexFunc(blocks, hasEndMark)
+	if last < 0 {
+		n := len(blocks) - 1
+		if !hasLetterhead || n < 1 || !isLetterhead(blocks[n]) || len(markup.PlainLines(lines[blocks[n].Line:])) > 1 {
+			return lines, nil
+		}
+		return lines[:blocks[n].Line], lines[blocks[n].Line:]
+	}
+	from, to := blocks[last].Line+1, len(lines)
+	if next := last + 1 + closingLength(blocks[last+1:]); next < len(blocks) {
+		to = blocks[next].Line
+	}
+	body = slices.Concat(lines[:from], lines[to:])
+	body[from-1] = strings.ReplaceAll(body[from-1], endMark, ".")
+	return body, append([]string{endMark}, lines[from:to]...)
+}
+
+// closingLength returns how many of the blocks after a report's end mark hold its
+// recipients and signer. They are one table, or a few short lines that end the file.
+func closingLength(blocks []markup.Block) int {
+	const maxLines, maxWords = 12, 12
+	isContent := func(b markup.Block) bool {
+		return b.Table != nil || b.Kind == markup.Heading || opensNumberedPart(b) ||
+			len(strings.Fields(markup.Text(b.Spans))) > maxWords
+	}
+	switch {
+	case len(blocks) > 0 && isLetterhead(blocks[0]):
+		return 1
+	case len(blocks) > maxLines || slices.ContainsFunc(blocks, isContent):
+		return 0
+	}
+	return len(blocks)
+}
+
+// demoteHeadings returns a copy of a Vietnamese report in which the numbered lines in bold
+// are sub-headings, and no heading is in capitals. Either would look at least as
+// important as the heading of the agenda item.
+func demoteHeadings(lines []string) []string {
+	demoted, blocks := slices.Clone(lines), markup.Parse(lines)
+	spellings := spellingsWithinSentences(blocks)
+	for _, b := range blocks {
+		isSetOff := b.Kind != markup.Quotation && b.Kind != markup.Heading && opensNumberedPart(b) && isBold(b)
+		if !isSetOff && (b.Kind != markup.Heading || !isInCapitals(b)) {
+			continue
+		}
+		marker, words := markup.CutMarker(strings.TrimSpace(b.Marker + " " + markup.Text(b.Spans)))
+		if isInCapitals(b) {
+			words = inSentenceCase(words, spellings)
+		}
+		demoted[b.Line] = "# " + strings.TrimSpace(string(marker)+" "+words)
+	}
+	return demoted
+}
+
+// A wordPair is two adjacent words, without punctuation.
+type wordPair [2]string
+
+func pairAt(words []string, i int) wordPair {
+	return wordPair{strings.TrimFunc(words[i], unicode.IsPunct), strings.TrimFunc(words[i+1], unicode.IsPunct)}
+}
+
+// spellingsWithinSentences maps each pair of words in a report, in capitals, to the way
+// in which the report writes it in the middle of a sentence.
+func spellingsWithinSentences(blocks []markup.Block) map[wordPair]wordPair {
+	spellings := map[wordPair]wordPair{}
+	for _, b := range slices.DeleteFunc(slices.Clone(blocks), isInCapitals) {
+		endsClause := func(r rune) bool { return strings.ContainsRune(".:;!?)“", r) }
+		for clause := range strings.FieldsFuncSeq(markup.Text(b.Spans), endsClause) {
+			words := strings.Fields(clause)
+			for i := 1; i+1 < len(words); i++ {
+				pair := pairAt(words, i)
+				spellings[wordPair{strings.ToUpper(pair[0]), strings.ToUpper(pair[1])}] = pair
+			}
+		}
+	}
+	return spellings
+}
+
+// inSentenceCase returns a Vietnamese heading in capitals as an ordinary sentence. Names
+// keep the spellings that the report gives them. Abbreviations and numerals stay.
+func inSentenceCase(heading string, spellings map[wordPair]wordPair) string {
+	capitals := strings.Fields(heading)
+	words := slices.Clone(capitals)
+	for i, word := range capitals {
+		bare := strings.TrimFunc(word, unicode.IsPunct)
+		if syllable.IsPossible(strings.ToLower(bare)) && !slices.Contains(romanNumerals, bare) {
+			words[i] = strings.ToLower(word)
+		}
+	}
+	for i := range len(capitals) - 1 {
+		pair := pairAt(capitals, i)
+		if written, ok := spellings[pair]; ok {
+			words[i] = strings.Replace(capitals[i], pair[0], written[0], 1)
+			words[i+1] = strings.Replace(capitals[i+1], pair[1], written[1], 1)
+		}
+	}
+	return text.Capitalise(strings.Join(words, " "))
 }
 
 // isUnnumberedHeading reports whether b is a heading without a number, or a paragraph
@@ -100,7 +216,7 @@ func labelOf(marker markup.Marker) string { return strings.TrimRight(string(mark
 var romanNumerals = strings.Fields("I II III IV V VI VII VIII IX X XI XII XIII XIV XV XVI XVII XVIII XIX XX")
 
 // relabelRomanParts returns a copy of lines in which the parts I, II and so on are
-// A, B and so on. If the report already uses capital letters, they are (I), (II)
+// a), b) and so on. If the report already uses letters, they are (I), (II)
 // instead. newLabel returns the label for the part with a given index. It is nil if
 // the report has no such parts.
 func relabelRomanParts(lines []string) (relabelled []string, newLabel func(part int) string) {
@@ -111,16 +227,15 @@ func relabelRomanParts(lines []string) (relabelled []string, newLabel func(part 
 	if !hasLabel("I") || !hasLabel("II") {
 		return lines, nil
 	}
-	newLabel = func(part int) string { return string(rune('A' + part)) }
-	suffix := "."
-	if hasLabel("A") {
-		newLabel, suffix = func(part int) string { return "(" + romanNumerals[part] + ")" }, ""
+	newLabel = func(part int) string { return string([]rune("abcdđeghiklmnopqrstu")[part]) + ")" }
+	if hasLabel("A") || hasLabel("a") {
+		newLabel = func(part int) string { return "(" + romanNumerals[part] + ")" }
 	}
 	relabelled = slices.Clone(lines)
 	for _, b := range blocks {
 		marker := markerOf(b)
 		if part := slices.Index(romanNumerals, labelOf(marker)); part >= 0 && b.Kind != markup.Quotation {
-			relabelled[b.Line] = strings.Replace(lines[b.Line], string(marker), newLabel(part)+suffix, 1)
+			relabelled[b.Line] = strings.Replace(lines[b.Line], string(marker), newLabel(part), 1)
 		}
 	}
 	return relabelled, newLabel

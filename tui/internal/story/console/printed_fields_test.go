@@ -25,17 +25,19 @@ import (
 func TestForms_PrintEveryFieldOrSayTheyDoNot(t *testing.T) {
 	t.Parallel()
 	states := statesWithForms()
-	for _, language := range story.Cases([]lang.Lang{lang.Vietnamese}, []lang.Lang{lang.Vietnamese, lang.English}) {
-		t.Run(language.String(), func(t *testing.T) {
+	for _, language := range story.Cases([]meeting.Language{meeting.Vietnam}, meeting.Languages()) {
+		t.Run(string(language), func(t *testing.T) {
 			t.Parallel()
 			printed := map[string]bool{} // of each field whose values reached the record
 			for _, bodies := range story.Cases(states[:1], states) {
 				bodies = slices.Insert(slices.Clone(bodies), 1,
 					meeting.Body(meeting.MinutesStyleSet{Style: meeting.ConciseMinutes, Initial: true}))
-				if language == lang.English {
-					bodies = story.InEnglish(t, bodies)
+				if language != meeting.Vietnam {
+					bodies = story.WithSetup(story.InEnglish(t, bodies), func(s *meeting.Setup) {
+						s.Info.Locale.Language = language
+					})
 				}
-				tryEveryField(func() *story.Story { return story.OpenIn(t, language, bodies) }, printed)
+				tryEveryField(func() *story.Story { return story.OpenIn(t, language.Lang(), bodies) }, printed)
 			}
 			if len(printed) == 0 || (*story.Long && len(printed) < 50) {
 				t.Errorf("only %d fields were recorded", len(printed))

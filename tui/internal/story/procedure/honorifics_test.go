@@ -59,6 +59,7 @@ func TestHonorifics_EachPersonIsAskedOnce(t *testing.T) {
 	for _, choice := range []int{mr, ms, mr, ms, ms} {
 		s.Press(slices.Repeat([]string{"right"}, choice)...).Press("enter")
 	}
+	s.Press("f4", "esc") // the guest stays "đồng chí"
 	s.Press("f4", "enter").WantText(text.DueMinutes)
 	s.WantMinutes("Bà Trần Thị Ất", "Ông Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày",
 		"gồm ông Vũ Văn Kỷ (Tổ trưởng); bà Ngô Thị Canh", "Bà Đỗ Thị Bính, Vụ trưởng", "Đồng chí Phan Văn Mẫu")

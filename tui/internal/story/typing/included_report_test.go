@@ -20,7 +20,15 @@ const annualReport = "**BÁO CÁO**\n**Tổng kết năm 2020**\nI. **KẾT QU�
 func TestIncludedReport_FitsIntoItem(t *testing.T) {
 	t.Parallel()
 	for content, want := range map[string]string{
-		annualReport: "A. **KẾT QUẢ**\nĐã xong.\n# B. HẠN CHẾ\nCòn chậm.",
+		annualReport: "# a) Kết quả\nĐã xong.\n# b) Hạn chế\nCòn chậm.",
+
+		"Xong./.\n|Nơi nhận: VT|TRƯỞNG CỤM|":               "Xong.",
+		"Xong./.\nNơi nhận:\n- Lưu: VT.\nTRƯỞNG CỤM":       "Xong.",
+		"Xong./.\n|Nơi nhận|TRƯỞNG CỤM|\n# Phụ lục\nThêm.": "Xong.\n# Phụ lục\nThêm.",
+		"|BỘ|CỘNG HÒA|\nBÁO CÁO\nXong.\n|Nơi nhận|Ký|":     "Xong.",
+
+		"1. **CNTT Ở BỘ TƯ PHÁP**\nCả Bộ Tư pháp dùng.": "# 1. CNTT ở Bộ Tư pháp\nCả Bộ Tư pháp dùng.",
+
 		"|BỘ|CỘNG HÒA|\nBÁO CÁO\nĐã xong.":             "Đã xong.",
 		"# Báo cáo\n## Thu\nĐủ.\n## Chi\nHết.":         "## Thu\nĐủ.\n## Chi\nHết.",
 		"# Báo cáo\nMở đầu.\n## Thu\nĐủ.":              "Mở đầu.\n## Thu\nĐủ.",
@@ -37,7 +45,7 @@ func TestIncludedReport_FitsIntoItem(t *testing.T) {
 func TestIncludedReport_ChangesAreShownAndCanBeRefused(t *testing.T) {
 	t.Parallel()
 	s := chooseReport(story.Open(t, kit.AtReport()), annualReport)
-	s.WantText(text.IncludeRenumbered, "A", "B")
+	s.WantText(text.IncludeRenumbered, "a)", "b)")
 	s.Want("BÁO CÁO")
 	s.Press("nguyen van", "enter", "esc")
 	s.Assert(s.ItemText(1) == annualReport, "the item reads %q", s.ItemText(1))
@@ -53,4 +61,10 @@ func TestIncludedReport_KeepsNumeralsInEnglishMinutes(t *testing.T) {
 	s := story.Open(t, story.InEnglish(t, kit.AtReport()))
 	chooseReport(s, "I. Income\nII. Spending").Press("enter", "esc")
 	s.Assert(strings.HasPrefix(s.ItemText(1), "I. Income"), "the item reads %q", s.ItemText(1))
+}
+
+func TestIncludedReport_ClosingBlockIsLeftOutVisibly(t *testing.T) {
+	t.Parallel()
+	chooseReport(story.Open(t, kit.AtReport()), annualReport+"/.\n|Nơi nhận: VT|TRƯỞNG CỤM Lê Văn Mẫu|").
+		Want("Không lấy phần cuối", "Mẫu")
 }

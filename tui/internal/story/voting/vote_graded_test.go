@@ -96,6 +96,7 @@ func TestGraded_PartyCell(t *testing.T) {
 	s.WantRoom("result", "An: Xuất sắc (theo quyết định) 6 · 2 · 0 · 0 · 0")
 	s.WantMinutes("Mức Hoàn thành xuất sắc nhiệm vụ: An. Mức Hoàn thành tốt nhiệm vụ: Bình; Chi; Dũng.",
 		"Hội nghị quyết định mức của An: Xuất sắc; Bình: Tốt. Lý do: An có sáng kiến.")
+	wantInDocuments(t, paper.Conclusions(s.M()), "Hội nghị quyết định mức của An: Xuất sắc; Bình: Tốt. Lý do:")
 	wantNotInDocuments(t, s.M(), electionWords...)
 }
 

@@ -85,6 +85,15 @@ func TestPoll_MinutesSayThatInterestedMemberRaisedHand(t *testing.T) {
 		"but had been counted in the show of hands before it.")
 }
 
+func TestPoll_MinutesSayThatInterestedMemberWasProxy(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, append(fiveOwners(meeting.Britain, tally.Disagree),
+		meeting.InterestDeclared{Unit: story.MemberID(1), Item: story.ItemID(2)}))
+	s.Press("f5", "That the roof be replaced", "ctrl+s", "1", "-", "2", "enter", "3", "enter").Declare()
+	wantInBothMinutes(s, "Owner 1 declared an interest and could then vote on this item only as a proxy.",
+		"12 against", "Not counted: Owner 1's own votes")
+}
+
 func TestProxy_ForPartOfVotes(t *testing.T) {
 	t.Parallel()
 	s := openOwners(t, meeting.Britain, tally.Disagree)

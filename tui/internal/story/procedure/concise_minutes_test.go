@@ -1,0 +1,134 @@
+package procedure_test
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/data/export"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
+)
+
+// withConciseMinutes returns bodies, the choice of concise minutes, and then more.
+func withConciseMinutes(bodies []meeting.Body, more ...meeting.Body) []meeting.Body {
+	return slices.Concat(bodies, []meeting.Body{meeting.MinutesStyleSet{Style: meeting.ConciseMinutes}}, more)
+}
+
+// conferenceDuring returns a conference of five with concise minutes, in which an item of
+// the given type and name is running.
+func conferenceDuring(part meeting.Part, name string, more ...meeting.Body) []meeting.Body {
+	bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
+		s.Items[1].Part, s.Items[1].Name = part, name
+	})
+	return append(withConciseMinutes(bodies, meeting.ItemBegun{Item: story.ItemID(2)}), more...)
+}
+
+func TestConciseMinutes_ReportWithdrawal(t *testing.T) {
+	t.Parallel()
+	nominee := meeting.NewNominee{ID: "n", Name: "Phòng Lan", By: "Phòng Sen"}
+	s := story.Open(t, conferenceDuring(meeting.Nomination, "Đề cử",
+		meeting.Nominated{Title: story.Conference(5).Titles[0].ID, NewNominee: nominee}))
+	s.Press("4", "-", "nhường đơn vị bạn", "enter")
+	s.WantMinutes("Phòng Lan (đề cử: Phòng Sen) xin rút (lý do: nhường đơn vị bạn).")
+}
+
+func TestConciseMinutes_AmericanMotionHasAbstentionsAndExtract(t *testing.T) {
+	t.Parallel()
+	bodies := story.InEnglish(t, conferenceDuring(meeting.Other, "Website"))
+	s := story.OpenIn(t, lang.English,
+		story.WithSetup(bodies, func(s *meeting.Setup) { s.Info.Locale.Language = meeting.America }))
+	s.Press("f5", "That the minutes be published on the website once approved", "ctrl+s").CountHands("3 0 2")
+	s.WantMinutes("The motion was adopted, 3-0, 2 abstaining.")
+	s.Assert(len(paper.Extracts(s.M())) == 1, "the decision has no extract")
+}
+
+func TestConciseMinutes_OnlyProposedMotionHasClerksSentence(t *testing.T) {
+	t.Parallel()
+	bodies := conferenceDuring(meeting.Other, "Khai mạc; thông qua chương trình")
+	for votes, want := range map[string]string{
+		"5 0 0": "Hội nghị nhất trí thông qua chương trình (05/05 đơn vị).",
+		"4 0 1": "Hội nghị biểu quyết thông qua chương trình (04/05 đơn vị tán thành, 01 không ý kiến).",
+		"+":     "Hội nghị biểu quyết thông qua chương trình.",
+		"1 4 0": "“Thông qua chương trình”. Kết quả: không thông qua",
+	} {
+		s := story.Open(t, bodies)
+		s.Press("f4").CountHands(votes)
+		s.WantMinutes(want)
+	}
+	s := story.Open(t, bodies)
+	s.Press("f5", "ctrl+u", "Thông qua Văn phòng để gửi giấy mời", "ctrl+s").CountHands("5 0 0")
+	s.WantMinutes("biểu quyết về nội dung “Thông qua Văn phòng để gửi giấy mời”")
+}
+
+func TestGuests_IntroductionFillsItsItem(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Introducing()).Press("f4", "enter", "f4", "enter")
+	m := s.M()
+	want := "Đại biểu được giới thiệu tại Hội nghị gồm " + m.Guests[0].Person.String() + "; " +
+		m.Guests[1].Person.String() + "."
+	s.Assert(m.ItemText(m.RunningItem()) == want, "the item reads %q", m.ItemText(m.RunningItem()))
+	s.Restart()
+	s.WantNoEvents(func() { s.Press("f4", "enter") })
+}
+
+// speechWithNote returns the events of a finished speech.
+func speechWithNote(id meeting.ID, speaker, note string) []meeting.Body {
+	return []meeting.Body{
+		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Speaker: speaker}},
+		meeting.SpeechBegun{Speech: id},
+		meeting.SpeechNoted{Speech: id, Note: note, Markup: true},
+		meeting.SpeechEnded{Speech: id},
+	}
+}
+
+func TestTidy_KeepsIndentsOfSpeeches(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, slices.Concat(conferenceDuring(meeting.Discussion, "Thảo luận"),
+		speechWithNote("s1", "Ông Lê Mẫu", "Có hai đề nghị:\n- mua thêm máy in;\n- sửa lại kho."),
+		speechWithNote("s2", "Bà Vũ Thử", "nhất trí với báo cáo")))
+	bullets := func() (items []paper.Item) {
+		for _, b := range paper.Minutes(s.M()).Body {
+			if item, ok := b.(paper.Item); ok {
+				items = append(items, paper.Item{Marker: item.Marker, Level: item.Level})
+			}
+		}
+		return items
+	}
+	before := bullets()
+	s.Press("f2", "soat chu hoa", "enter", "enter").WantMinutes("Mua thêm máy in", "Nhất trí với báo cáo.")
+	s.Assert(reflect.DeepEqual(before, bullets()), "the bullets %v became %v", before, bullets())
+}
+
+func TestDirections_DoNotRepeatSpeakerAndReachNews(t *testing.T) {
+	t.Parallel()
+	const guest = "đồng chí Mai Văn Tý, Thứ trưởng"
+	bodies := story.WithSetup(conferenceDuring(meeting.Report, "Báo cáo năm", meeting.ItemBegun{Item: story.ItemID(3)}),
+		func(s *meeting.Setup) { s.Items[2].Part = meeting.Directing })
+	s := story.Open(t, slices.Concat(bodies, speechWithNote("s", guest, "Chúc mừng Cụm."), []meeting.Body{
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d", By: guest, Text: "Đổi mới thi đua."}},
+		meeting.PledgeSigned{Units: []meeting.ID{story.MemberID(1), story.MemberID(2)}},
+		meeting.HeadsAnnounced{Heads: meeting.Heads{ID: "h", Year: 2021, Head: meeting.Person{Name: "Lê Mẫu"}}},
+	}))
+	s.WantMinutes("Thứ trưởng, phát biểu: Chúc mừng Cụm. Ý kiến chỉ đạo:")
+	news := strings.Join(strings.Fields(export.Text(paper.News(s.M())[0])), " ")
+	for _, want := range []string{"đã nghe “Báo cáo năm”", "Lê Mẫu", "02 đơn vị đã ký", guest, "Đổi mới thi đua"} {
+		s.Assert(strings.Contains(news, want), "the news item lacks %q: %s", want, news)
+	}
+}
+
+func TestHonorifics_OneFormIsProposedIfMixed(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, append(story.WithSetup(story.Begun(2, 2), func(s *meeting.Setup) {
+		s.Guests = []meeting.Guest{{ID: "g", Person: meeting.Person{Honorific: "đồng chí", Name: "Mai Văn Tý"}}}
+		s.Officers = []meeting.Officer{
+			{ID: "o", Role: meeting.Chair, Person: meeting.Person{Honorific: "bà", Name: "Vũ Thị Thử"}},
+		}
+	}), meeting.Closed{Draft: true}))
+	s.WantText(text.DueHonorifics)
+	s.Press("f4", "enter").WantMinutes("Đồng chí Vũ Thị Thử")
+}

@@ -181,11 +181,11 @@ func (b QuorumBasisSet) apply(m *Meeting, _ Event) { m.QuorumBasis = b.Basis }
 // These errors concern a quorum that counts more than the members present.
 var (
 	ErrTooFewVotes = newUserError("too few votes cast for a quorum", lang.Text{
-		"Chưa đủ túc số: cần %v phiếu, mới có %v. Hãy nhập đủ số phiếu, hoặc hủy lần biểu quyết này.",
+		"Chưa đủ điều kiện họp: cần %v phiếu, mới có %v. Hãy nhập đủ số phiếu, hoặc hủy lần biểu quyết này.",
 		"No quorum: %v votes needed, %v cast. Enter every vote, or cancel this vote.",
 	})
 	ErrTooFewMembersVoted = newUserError("too few members voted for a quorum", lang.Text{
-		"Chưa đủ túc số: cần %v đơn vị biểu quyết, mới có %v. Hãy nhập đủ số phiếu, hoặc hủy lần biểu quyết này.",
+		"Chưa đủ điều kiện họp: cần %v đơn vị biểu quyết, mới có %v. Hãy nhập đủ số phiếu, hoặc hủy lần biểu quyết này.",
 		"No quorum: %v members must vote, but only %v did. Enter every vote, or cancel this vote.",
 	})
 	ErrTooFewRepresented = newUserError("too few present or represented for a quorum", lang.Text{
@@ -193,7 +193,7 @@ var (
 		"No quorum: %v needed, %v present and %v represented.",
 	})
 	ErrBasisInUse = newUserError("a result rests on the basis of the quorum", lang.Text{
-		"Đã có kết quả theo cách tính túc số hiện tại. Hãy hủy kết quả đó trước.",
+		"Đã có kết quả theo cách tính điều kiện họp hiện tại. Hãy hủy kết quả đó trước.",
 		"A result depends on how the quorum is counted now. Void that result first.",
 	})
 )

@@ -160,8 +160,8 @@ func (a *App) tabLine(c *ui.Context) string {
 			return line
 		}
 	}
-	if line := " " + strings.Join(a.tabLabels(c, "", false), rule); widget.Width(line) <= a.W {
-		return line
+	if line := strings.Join(a.tabLabels(c, "", false), rule); widget.Width(line) <= a.W {
+		return strings.Repeat(" ", min(1, a.W-widget.Width(line))) + line
 	}
 	return " " + strings.Join(a.tabLabels(c, " ", true), "  ")
 }

@@ -45,7 +45,7 @@ func (a *App) openPalette() tea.Cmd {
 			o := dialog.Option{Label: label, Demoted: actsImmediately(act), Verb: a.undoOrRedoVerb(act)}
 			if !o.Demoted {
 				synonyms := text.Synonyms[act.Name]
-				o.Keywords, o.Translations = strings.Join(synonyms[:], ", "), strings.Join(act.Name[:], ", ")
+				o.Keywords, o.Translations = strings.Join(synonyms[:], ", "), text.AllNames(act.Name)
 			}
 			if len(act.Keys) > 0 {
 				o.Detail = keyName(act.Keys[0])

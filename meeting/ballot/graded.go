@@ -184,7 +184,7 @@ func (t gradedPaper) Format(p tally.Paper) string {
 
 func (gradedPaper) Summary(l lang.Speaker, p tally.Paper) string {
 	rated := len(p.Marks) - countMarks(p.Marks, tally.None) - countMarks(p.Marks, tally.BothBoxes)
-	return l.T(lang.Text{"hợp lệ, %d trên %d tên có mức", "valid, %d of %d rated"}, rated, len(p.Marks))
+	return l.T(lang.Text{"hợp lệ, %d/%d tên có mức", "valid, %d of %d rated"}, rated, len(p.Marks))
 }
 
 func (t gradedPaper) DescribeMarksForComparison(l lang.Speaker, ballotPaper, _ tally.Paper) string {

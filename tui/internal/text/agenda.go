@@ -13,7 +13,7 @@ import (
 
 // Texts of the agenda screen.
 var (
-	AgendaName  = lang.Text{"Nghị trình", "Agenda"}
+	AgendaName  = lang.Text{"Chương trình", "Agenda"}
 	ItemBegin   = lang.Text{"bắt đầu mục", "start item"}
 	MeetingOpen = lang.Text{"khai mạc", "open the meeting"}
 	OpenEarly   = lang.Text{
@@ -131,8 +131,8 @@ var agendaEventNames = map[string]lang.Text{
 	"item-skipped":      {"bỏ qua mục", "item skipped"},
 	"item-moved":        {"đổi thứ tự mục", "item moved"},
 	"item-removed":      {"xóa mục", "item removed"},
-	"agenda-planned":    {"soạn nghị trình", "agenda set"},
-	"agenda-left-open":  {"họp không có nghị trình sẵn", "started without an agenda"},
+	"agenda-planned":    {"soạn chương trình", "agenda set"},
+	"agenda-left-open":  {"họp không có chương trình sẵn", "started without an agenda"},
 	"item-inserted":     {"chèn mục", "item inserted"},
 	"item-changed":      {"sửa mục", "item edited"},
 	"item-noted":        {"ghi diễn biến", "note written"},

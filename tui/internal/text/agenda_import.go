@@ -7,20 +7,20 @@ import (
 
 // Texts for pasting or importing an agenda.
 var (
-	AgendaImport   = lang.Text{"lấy nghị trình từ tệp", "import an agenda from a file"}
+	AgendaImport   = lang.Text{"lấy chương trình từ tệp", "import an agenda from a file"}
 	AgendaPick     = lang.Text{"Chọn tệp Word, tệp chữ hoặc bảng tính", "Choose a Word, text or spreadsheet file"}
 	AgendaPickNone = lang.Text{
 		"Gõ hoặc dán đường dẫn tệp Word, tệp chữ hoặc bảng tính",
 		"Type or paste the path of a Word, text or spreadsheet file",
 	}
-	AgendaPasteTitle  = lang.Text{"Thay nghị trình bằng các mục này?", "Replace the agenda with these items?"}
-	AgendaPasteAccept = lang.Text{"thay nghị trình", "replace the agenda"}
+	AgendaPasteTitle  = lang.Text{"Thay chương trình bằng các mục này?", "Replace the agenda with these items?"}
+	AgendaPasteAccept = lang.Text{"thay chương trình", "replace the agenda"}
 	AgendaPasteHint   = lang.Text{
 		"Dán tiếp để thêm mục. Sau khi thay, vẫn sửa được từng mục.",
 		"Paste again to add more. You can edit each item afterwards.",
 	}
-	AgendaChosen   = lang.Text{"Nghị trình này sẽ được dùng khi lưu.", "This agenda will be used when you save."}
-	AgendaQuestion = lang.Text{"Dùng nghị trình này? [c/K]", "Use this agenda? [y/N]"}
+	AgendaChosen   = lang.Text{"Chương trình này sẽ được dùng khi lưu.", "This agenda will be used when you save."}
+	AgendaQuestion = lang.Text{"Dùng chương trình này? [c/K]", "Use this agenda? [y/N]"}
 
 	AgendaRoleColumn    = lang.Text{"hiểu là", "read as"}
 	AgendaTextColumn    = lang.Text{"nội dung", "text"}
@@ -67,15 +67,15 @@ func AgendaRole(line agendatext.Line) lang.Text {
 // AgendaDoubt explains each doubt about a line of an agenda.
 var AgendaDoubt = map[agendatext.Doubt]lang.Text{
 	agendatext.MayBeItem: {"Dòng này giống một mục.", "This line looks like an item."},
-	agendatext.MayBelong: {"Dòng này có thể thuộc nghị trình.", "This line may be part of the agenda."},
+	agendatext.MayBelong: {"Dòng này có thể thuộc chương trình.", "This line may be part of the agenda."},
 	agendatext.MayNotBelong: {
-		"Dòng này có thể không thuộc nghị trình.", "This line may not be part of the agenda.",
+		"Dòng này có thể không thuộc chương trình.", "This line may not be part of the agenda.",
 	},
 	agendatext.BreaksSequence: {
 		"Số của mục này không nối tiếp mục trước.", "This number does not follow the one before it.",
 	},
 	agendatext.TooDeep: {
-		"Nghị trình chỉ có ba cấp, nên dòng này thành chữ dưới mục.",
+		"Chương trình chỉ có ba cấp, nên dòng này thành chữ dưới mục.",
 		"An agenda has only three levels, so this line becomes text.",
 	},
 	agendatext.NoStructure: {

@@ -294,7 +294,7 @@ var meetingEventNames = map[string]lang.Text{
 	"holding-withdrawn":  HoldingWithdraw,
 	"holder-marked":      {"điểm danh người được ủy quyền", "attendance of a proxy holder"},
 	"votes-weighted":     WeightingName,
-	"quorum-basis-set":   {"cách tính túc số", "basis of the quorum"},
+	"quorum-basis-set":   {"cách tính điều kiện họp", "basis of the quorum"},
 	"motion-rule-set":    MotionRuleName,
 	"groups-set":         GroupsName,
 	"next-date-set":      NextDateName,

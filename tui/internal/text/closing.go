@@ -80,7 +80,7 @@ var (
 	MissingPlace        = lang.Text{"chưa ghi địa điểm", "no venue"}
 	MissingOrganisation = lang.Text{"chưa ghi tên cơ quan, tổ chức", "no organisation name"}
 	MissingSignatures   = lang.Text{
-		"%d trên %d đơn vị có mặt đã ký giao ước. Xem ở màn hình 6.",
+		"%d/%d đơn vị có mặt đã ký giao ước. Xem ở màn hình 6.",
 		"Only %d of %d members present signed the pledge. See Pledge on screen 6.",
 	}
 	MissingItems = lang.Text{

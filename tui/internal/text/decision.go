@@ -46,7 +46,7 @@ var (
 	PledgeSign         = lang.Text{"ký giao ước", "mark the pledge as signed"}
 	PledgeUnsign       = lang.Text{"bỏ đánh dấu ký", "mark the pledge as unsigned"}
 	PledgeRest         = lang.Text{"còn lại đều ký", "mark all others as signed"}
-	PledgeCount        = lang.Text{"Đã ký: %d trên %d đơn vị", "Signed: %d of %d members"}
+	PledgeCount        = lang.Text{"Đã ký: %d/%d đơn vị", "Signed: %d of %d members"}
 	PledgeNot          = lang.Text{"chưa ký", "not signed"}
 	PledgeDone         = lang.Text{"đã ký", "signed"}
 	PledgeBy           = lang.Text{"Người ký", "Signed by"}
@@ -82,7 +82,7 @@ var (
 	MinutesName  = lang.Text{"Biên bản", "Minutes"}
 	MinutesDraft = lang.Text{"DỰ THẢO", "DRAFT"}
 	MinutesFinal = lang.Text{"CHÍNH THỨC", "FINAL"}
-	LinesOf      = lang.Text{"dòng %d–%d trên %d", "lines %d–%d of %d"}
+	LinesOf      = lang.Text{"dòng %d–%d/%d", "lines %d–%d of %d"}
 	ExportName   = lang.Text{"xuất văn bản", "export documents"}
 )
 

@@ -49,7 +49,7 @@ var (
 		"The first count has %d ballot paper(s). Collect them, then press Enter to recount.",
 	}
 	StationFirst = lang.Text{
-		"Đang kiểm lần một: %d trên %d phiếu. Thiếu phiếu thì báo thư ký bắt đầu lần hai.",
+		"Đang kiểm lần một: %d/%d phiếu. Thiếu phiếu thì báo thư ký bắt đầu lần hai.",
 		"First count in progress: %d of %d ballot paper(s). If any are missing, ask the secretary to start the second count.",
 	}
 	StationNext = lang.Text{"kiểm tiếp: %s", "count next: %s"}

@@ -28,7 +28,7 @@ var (
 	FindRow          = lang.Text{"tìm trong danh sách", "find in the list"}
 	AddByName        = lang.Text{"gõ tên để thêm", "type a name to add it"}
 	PickNone         = lang.Text{"Không tìm thấy.", "No matches."}
-	PickCount        = lang.Text{"%d trên %d", "%d of %d"}
+	PickCount        = lang.Text{"%d/%d", "%d of %d"}
 	PickNearly       = lang.Text{
 		"Có phải %s? Nhấn ↓ để chọn, hoặc Enter để giữ như đã gõ.",
 		"Did you mean %s? Press ↓ to choose it, or Enter to keep yours.",
@@ -200,7 +200,7 @@ var (
 
 // Defaults names each value that the program may propose.
 var Defaults = map[meeting.Default]lang.Text{
-	meeting.DefaultQuorum:         {"túc số", "quorum"},
+	meeting.DefaultQuorum:         {"điều kiện họp", "quorum"},
 	meeting.DefaultMembership:     {"tổng số", "total number"},
 	meeting.DefaultAttachments:    {"tài liệu kèm theo", "attachments"},
 	meeting.DefaultElections:      {"nội dung bỏ phiếu", "elections"},

@@ -353,7 +353,7 @@ var (
 	RecapAsTable   = lang.Text{"Nhắc lại việc được giao: bảng phân công", "A recap of the actions: table"}
 
 	ListingNoItems = lang.Text{
-		"Nghị trình chưa có mục nào. Hãy thêm ở màn hình 1.", "The agenda has no items yet. Add them on screen 1.",
+		"Chương trình chưa có mục nào. Hãy thêm ở màn hình 1.", "The agenda has no items yet. Add them on screen 1.",
 	}
 	ListingNobodyPresent = lang.Text{
 		"Chưa có ai được điểm danh. Hãy điểm danh ở màn hình 2.",

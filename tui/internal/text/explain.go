@@ -113,7 +113,7 @@ var errorSentences = map[error]lang.Text{
 		"Hãy dán hoặc chọn vài dòng của cùng một đoạn trước.", "First paste or select several lines of one text.",
 	},
 	ErrNoParagraph: {
-		"Hãy đặt con trỏ vào một đoạn đã gõ dưới một mục của nghị trình.",
+		"Hãy đặt con trỏ vào một đoạn đã gõ dưới một mục của chương trình.",
 		"First put the cursor in a paragraph that you typed under an agenda item.",
 	},
 	ErrNotReplaced: {

@@ -30,7 +30,7 @@ var (
 		"Đã lưu bản đã ký cùng các văn bản: %s.", "The signed minutes are saved with the documents: %s.",
 	}
 	Copies            = lang.Text{"in %d bản", "copies: %d"}
-	ExportingOf       = lang.Text{"Đang xuất văn bản: %d trên %d tệp…", "Exporting: %d of %d file(s)…"}
+	ExportingOf       = lang.Text{"Đang xuất văn bản: %d/%d tệp…", "Exporting: %d of %d file(s)…"}
 	ExportingDocument = lang.Text{"Đang ghi: %s; sau đó còn %d loại văn bản…", "Exporting %s; %d document(s) to go…"}
 	ExportingLast     = lang.Text{"Đang ghi: %s…", "Exporting %s…"}
 	ExportedNone      = lang.Text{
@@ -123,7 +123,7 @@ var emptyDocumentTexts = map[paper.Lack]struct{ reason, remedy lang.Text }{
 		lang.Text{"khai mạc ở màn hình 1", "open it on screen 1"},
 	},
 	paper.NoItems: {
-		lang.Text{"chưa có nghị trình", "there is no agenda"},
+		lang.Text{"chưa có chương trình", "there is no agenda"},
 		lang.Text{"thêm ở màn hình 1", "add it on screen 1"},
 	},
 }

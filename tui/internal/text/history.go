@@ -13,7 +13,7 @@ var (
 	HistoryName      = lang.Text{"Nhật ký Hội nghị", "History"}
 	HistoryOpen      = lang.Text{"nhật ký Hội nghị", "history"}
 	HistoryAll       = lang.Text{"mọi việc", "everything"}
-	HistoryCount     = lang.Text{"%d trên %d", "%d of %d"}
+	HistoryCount     = lang.Text{"%d/%d", "%d of %d"}
 	HistoryUndone    = lang.Text{"đã hoàn tác", "undone"}
 	HistoryWhen      = lang.Text{"lúc %s", "on %s"}
 	HistoryAt        = lang.Text{"xảy ra %s, ghi %s", "happened %s, recorded %s"}
@@ -105,7 +105,7 @@ var eventGroups = []struct {
 	name  lang.Text
 	names map[string]lang.Text
 }{
-	{lang.Text{"nghị trình", "agenda"}, agendaEventNames},
+	{lang.Text{"chương trình", "agenda"}, agendaEventNames},
 	{lang.Text{"điểm danh", "attendance"}, attendanceEventNames},
 	{lang.Text{"phát biểu", "speakers"}, speechEventNames},
 	{lang.Text{"đề cử", "nominations"}, nominationEventNames},

@@ -226,11 +226,11 @@ var MeetingTypeKeywords = map[string]lang.Text{
 // Texts for preparing the agenda.
 var (
 	AgendaEditKeys = lang.Text{
-		"Ctrl+E sửa · + thêm · Del xóa · Ctrl+↑↓ đổi chỗ · hoặc dán cả nghị trình",
+		"Ctrl+E sửa · + thêm · Del xóa · Ctrl+↑↓ đổi chỗ · hoặc dán cả chương trình",
 		"Ctrl+E edit · + add · Del remove · Ctrl+↑↓ move · or paste a whole agenda",
 	}
 	TextFileFailed = lang.Text{"Không dùng được tệp", "The file could not be used"}
-	AgendaResume   = lang.Text{"mở nghị trình đang soạn dở", "resume the unsaved agenda"}
+	AgendaResume   = lang.Text{"mở chương trình đang soạn dở", "resume the unsaved agenda"}
 	ToReview       = lang.Text{"Cần xem lại: %s", "To review: %s"}
 )
 

@@ -70,14 +70,14 @@ var (
 	DueSetUp = map[meeting.Topic]lang.Text{
 		meeting.AskMembers: {"Ghi danh sách đơn vị", "Add the members"},
 		meeting.AskPeople:  {"Ghi khách mời", "Add the guests"},
-		meeting.AskAgenda:  {"Xem, sửa nghị trình", "Review the agenda"},
+		meeting.AskAgenda:  {"Xem, sửa chương trình", "Review the agenda"},
 		meeting.AskBallots: {"Xem, sửa danh hiệu, thể lệ", "Review elections and awards"},
 		meeting.AskPapers:  {"Xem, sửa phần đầu văn bản", "Review meeting details"},
 	}
 	MissingTopics = map[string]lang.Text{
 		string(meeting.AskMembers):    {"đơn vị", "members"},
 		string(meeting.AskPeople):     {"khách mời", "guests"},
-		string(meeting.AskAgenda):     {"nghị trình", "agenda"},
+		string(meeting.AskAgenda):     {"chương trình", "agenda"},
 		string(meeting.AskBallots):    {"danh hiệu", "elections"},
 		string(meeting.AskPapers):     {"văn bản", "details"},
 		string(meeting.NameChair):     {"chủ trì", "chair"},

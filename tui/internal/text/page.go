@@ -51,7 +51,7 @@ var EditHeading = lang.Text{"sửa tên mục", "heading"}
 // Warnings that part of a line about people recorded nobody.
 var (
 	NotAName = lang.Text{
-		"Không tính là người: “%s”. Hãy viết hoa họ tên, và ghi chức vụ trong ngoặc.",
+		"Chưa nhận ra họ tên: “%s”. Hãy viết hoa họ tên, và ghi chức vụ trong ngoặc.",
 		"Not counted: “%s”. Give names capitals, and put offices in brackets.",
 	}
 	NotAMember = lang.Text{
@@ -62,7 +62,7 @@ var (
 
 // Texts of the pane beside the minutes, and of the business left by the last meeting.
 var (
-	PaneEnter      = lang.Text{"sang nghị trình, việc, người dự", "go to agenda, actions and people"}
+	PaneEnter      = lang.Text{"sang chương trình, việc, người dự", "go to agenda, actions and people"}
 	PaneLeave      = lang.Text{"về trang", "back to the page"}
 	PaneNextList   = lang.Text{"danh sách khác", "next list"}
 	PaneGoTo       = lang.Text{"đến chỗ đó", "go there"}

@@ -61,7 +61,7 @@ var (
 	CountMembersHint  = lang.Text{
 		"Không bắt buộc. Tính cả những người có tên trong danh sách.", "Optional. Include those whom you list by name.",
 	}
-	CountGroupLabel = lang.Text{"Túc số tính theo", "Quorum counts"}
+	CountGroupLabel = lang.Text{"Điều kiện họp tính theo", "Quorum counts"}
 	CountGroupHint  = lang.Text{
 		"Một nhóm, như “Ban chấp hành”. Tính tất cả thì để trống.",
 		"A group, such as “Committee”. Leave it empty to count everyone.",
@@ -71,7 +71,7 @@ var (
 	CountGroupNumberHint   = lang.Text{
 		"Để trống nếu danh sách đã ghi ai thuộc nhóm này.", "Leave it empty if your list says who is in this group.",
 	}
-	FindingLabel = lang.Text{"Túc số", "Quorum"}
+	FindingLabel = lang.Text{"Điều kiện họp", "Quorum"}
 	FindingHint  = lang.Text{
 		"Quy định: %s. Thiếu số liệu thì biên bản chỉ ghi điều bạn chọn.",
 		"The rule is %s. Without the numbers, the minutes say only what you choose.",
@@ -83,7 +83,7 @@ var (
 	GroupCounted    = lang.Text{"%s: có mặt %d", "%s: %d present"}
 	GroupOfTotal    = lang.Text{"%s: có mặt %d/%d", "%s: %d of %d present"}
 	QuorumLacking   = lang.Text{"Chưa đủ điều kiện", "No quorum"}
-	QuorumUndecided = lang.Text{"Chưa ghi túc số", "Quorum not stated"}
+	QuorumUndecided = lang.Text{"Chưa ghi điều kiện họp", "Quorum not stated"}
 	HeadCountEmpty  = lang.Text{
 		"Nhấn Enter để sửa số đếm, hoặc + để ghi tên một người.",
 		"Press Enter to change the count, or + to name someone.",
@@ -140,8 +140,8 @@ var (
 	VotersByProxy     = lang.Text{", %d qua ủy quyền", ", %d by proxy"}
 
 	QuorumBasisName  = lang.Text{"tính cả người vắng", "count proxies or the votes cast"}
-	QuorumBasisTitle = lang.Text{"Túc số tính theo gì?", "What counts towards the quorum?"}
-	QuorumByVotes    = lang.Text{"Túc số tính theo số phiếu", "Quorum by votes cast"}
+	QuorumBasisTitle = lang.Text{"Điều kiện họp tính theo gì?", "What counts towards the quorum?"}
+	QuorumByVotes    = lang.Text{"Điều kiện họp tính theo số phiếu", "Quorum by votes cast"}
 )
 
 // Routes holds the labels for how an absent member votes: by proxy or by post.

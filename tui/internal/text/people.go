@@ -26,7 +26,7 @@ var (
 	NotMarkedYet = lang.Text{"Chưa điểm danh", "Not marked yet"}
 	StillMissing = lang.Text{"Còn thiếu", "Still missing"}
 	CueQuorum    = lang.Text{
-		"Có mặt %d trên %d đơn vị, đủ điều kiện tiến hành Hội nghị.",
+		"Có mặt %d/%d đơn vị, đủ điều kiện tiến hành Hội nghị.",
 		"%d of %d members are present: we have a quorum.",
 	}
 	MarkPresent  = lang.Text{"ghi có mặt", "mark present"}

@@ -8,10 +8,10 @@ import (
 // Texts of the search across all meetings.
 var (
 	SearchName    = lang.Text{"tìm trong mọi hội nghị", "search all meetings"}
-	SearchReading = lang.Text{"đang đọc hội nghị %d trên %d…", "reading meeting %d of %d…"}
+	SearchReading = lang.Text{"đang đọc hội nghị %d/%d…", "reading meeting %d of %d…"}
 	SearchCount   = lang.Text{"%d kết quả trong %d hội nghị", "%d result(s) in %d meeting(s)"}
 	SearchUnread  = lang.Text{"%d hội nghị không đọc được", "%d meeting(s) cannot be read"}
-	SearchItem    = lang.Text{"mục nghị trình", "agenda item"}
+	SearchItem    = lang.Text{"mục chương trình", "agenda item"}
 	SearchText    = lang.Text{"trong biên bản", "in the minutes"}
 	SearchHint    = lang.Text{
 		"Tìm theo tên đơn vị, người, danh hiệu, quyết định, ý kiến chỉ đạo, tên mục hoặc chữ trong biên bản. Có thể thêm năm, như “thanh tra 2020”.",
@@ -56,7 +56,7 @@ var (
 	YearInPlaceOf  = lang.Text{" (dự thay %s)", " (in place of %s)"}
 	YearLate       = lang.Text{"đến muộn", "arrived late"}
 	YearScore      = lang.Text{"Chấm điểm", "Score"}
-	YearRank       = lang.Text{"%v điểm, thứ %d trên %d đơn vị", "%v points, ranked %d of %d"}
+	YearRank       = lang.Text{"%v điểm, thứ %d/%d đơn vị", "%v points, ranked %d of %d"}
 	YearTied       = lang.Text{" (bằng điểm)", " (tied)"}
 	YearRegistered = lang.Text{"Đăng ký", "Entered for"}
 	YearNominated  = lang.Text{"Đề cử", "Nominated"}

@@ -1,6 +1,8 @@
 package text
 
 import (
+	"strings"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 )
@@ -49,7 +51,7 @@ var Synonyms = map[lang.Text]lang.Text{
 	TitleEdit:           {"bầu cử, chỉ tiêu, tỷ lệ", "office, ballot, majority, threshold, seats, unopposed, method"},
 	LetterheadAmend:     {"sửa thông tin, số văn bản, ngày, địa điểm", "details, number, date, heads, copies, papers"},
 	InfoName: {
-		"túc số, đủ số, địa điểm, ngày giờ, ngôn ngữ, múi giờ, sửa tên, phần đầu, nơi nhận, người ký, " +
+		"điều kiện họp, túc số, đủ số, địa điểm, ngày giờ, ngôn ngữ, múi giờ, sửa tên, phần đầu, nơi nhận, người ký, " +
 			"số biên bản, bỏ số",
 		"meeting's details, quorum, venue, place, date, time zone, language, name, data, organisation, club, " +
 			"letterhead, signatures, reference number",
@@ -68,14 +70,16 @@ var Synonyms = map[lang.Text]lang.Text{
 		"số phiếu, trọng số, m2, cổ đông, chung cư, tỷ lệ sở hữu",
 		"shares, floor area, percentage, weights, card vote, owners",
 	},
-	DoorName:        {"đăng ký cổ đông, thẻ biểu quyết, số căn hộ", "register, check in, arrival, voting card, flat number"},
-	QuorumBasisName: {"cách tính túc số, tính cả ủy quyền", "what counts towards the quorum, represented"},
+	DoorName: {"đăng ký cổ đông, thẻ biểu quyết, số căn hộ", "register, check in, arrival, voting card, flat number"},
+	QuorumBasisName: {
+		"cách tính điều kiện họp, cách tính túc số, tính cả ủy quyền", "what counts towards the quorum, represented",
+	},
 	ConfidentialName: {
 		"bí mật, nội bộ, không công khai", "closed session, private, in camera, executive session, exempt, exclude",
 	},
 	ConfidentialEdit: {"bí mật, nội bộ", "confidential, private, in camera, executive session"},
 	HeadCountName: {
-		"danh sách ký tên, số có mặt, tổng số, không có danh sách, túc số của nhóm",
+		"danh sách ký tên, số có mặt, tổng số, không có danh sách, túc số, điều kiện họp của nhóm",
 		"number present, total membership, no roll, quorum of a group",
 	},
 	ItemNote:    {"ghi chép, ghi chú, gõ biên bản", "add a note, notes, type, text"},
@@ -131,7 +135,8 @@ var Synonyms = map[lang.Text]lang.Text{
 	DecisionAdd:        {"quên, không biểu quyết", "decision, without a vote, forgotten"},
 	LateSpeechAdd:      {"quên, tham luận", "speaker, late, earlier, missed"},
 	ScreenGo.With(AttendanceName): {
-		"túc số, đủ số, đại biểu", "quorum, roll call, everybody, apologies, members, attendance",
+		"điều kiện họp, túc số, đủ số, đại biểu",
+		"quorum, roll call, everybody, apologies, members, attendance",
 	},
 	ScreenGo.With(NominationsName): {"bầu cử, danh hiệu", "election, candidates, offices"},
 	ScreenGo.With(VoteName):        {"bầu cử, kiểm phiếu", "election, ballot, count"},
@@ -142,4 +147,17 @@ var Synonyms = map[lang.Text]lang.Text{
 	OfficerName.With(Roles[meeting.Secretary]):  {"ghi biên bản", "clerk, minutes"},
 	OfficerName.With(Roles[meeting.HeadTeller]): {"Tổ kiểm phiếu", "scrutineer, counting team"},
 	OfficerName.With(Roles[meeting.Teller]):     {"Tổ kiểm phiếu", "scrutineer, counting team"},
+}
+
+// formerWords replaces words in the names of actions with those that users may have learnt.
+var formerWords = strings.NewReplacer("chương trình", "nghị trình", "Chương trình", "Nghị trình")
+
+// AllNames returns an action's name in both languages, and its former name if that
+// differs, separated by commas.
+func AllNames(name lang.Text) string {
+	names := name[:]
+	if former := formerWords.Replace(name[lang.Vietnamese]); former != name[lang.Vietnamese] {
+		names = append(names, former)
+	}
+	return strings.Join(names, ", ")
 }

@@ -65,7 +65,7 @@ var (
 	TurnoutAway     = lang.Text{"%s vắng", "%s is absent"}
 	TurnoutVoting   = lang.Text{"%d biểu quyết", "%d voting"}
 	OfNeeded        = lang.Text{"cần %s", "%s needed"}
-	TurnoutNeeded   = lang.Text{"cần %d trên %d", "%d of %d needed"}
+	TurnoutNeeded   = lang.Text{"cần %d/%d", "%d of %d needed"}
 	TurnoutStays    = lang.Text{"vẫn được tính", "still counts"}
 	TurnoutLate     = lang.Text{"không được tính", "does not count"}
 	TurnoutUnserved = lang.Text{"%s để phát phiếu", "press %s to issue a ballot paper"}
@@ -186,7 +186,7 @@ var (
 	RollByList   = lang.Text{"Gọi theo thứ tự danh sách.", "Calling in the order of the list."}
 	RollOrder    = lang.Text{"đổi thứ tự gọi: danh sách hoặc ABC", "switch between list and A–Z order"}
 	RollRecused  = lang.Text{"không biểu quyết về mình", "not voting on itself"}
-	RollProgress = lang.Text{"Đã gọi %d trên %d đơn vị", "%d of %d members called"}
+	RollProgress = lang.Text{"Đã gọi %d/%d đơn vị", "%d of %d members called"}
 	RollNextName = lang.Text{"tên sau", "next name"}
 	RollLastName = lang.Text{"tên trước", "previous name"}
 	RollFor      = lang.Text{"Ý kiến về: %s", "On: %s"}

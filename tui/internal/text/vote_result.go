@@ -60,7 +60,7 @@ var (
 	OthersUncounted  = lang.Text{"Không đếm %d.", "%d not counted."}
 	Provisional      = lang.Text{"Tạm tính, đã kiểm %d/%d phiếu", "Provisional: %d of %d counted"}
 	CeilingWarning   = lang.Text{
-		"Lưu ý: %d trên %d, vượt mức %v (%s). Chỉ nhắc, không chặn.",
+		"Lưu ý: %d/%d, vượt mức %v (%s). Chỉ nhắc, không chặn.",
 		"Warning: %d of %d is above the recommended %v (%s). You can still continue.",
 	}
 )

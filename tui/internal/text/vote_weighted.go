@@ -78,7 +78,7 @@ var (
 		"Leave it empty for no votes. Type * for all the remaining votes. Press Ctrl+S when done.",
 	}
 	AmountsUnfinished = lang.Text{"chưa nhập xong: nhấn Enter để nhập tiếp", "unfinished: press Enter to continue"}
-	AmountsGiven      = lang.Text{"đã bầu %s trên %s", "gives %s of %s"}
+	AmountsGiven      = lang.Text{"đã bầu %s/%s", "gives %s of %s"}
 )
 
 // Texts for the tellers' totals of a weighted ballot.

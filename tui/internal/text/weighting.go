@@ -19,8 +19,8 @@ var (
 		"Không bắt buộc. Phần danh sách còn thiếu được tính là vắng mặt.",
 		"Optional. Votes that are missing from the list count as absent.",
 	}
-	QuorumUnitLabel = lang.Text{"Túc số tính theo", "Quorum counts"}
-	QuorumUnitHint  = lang.Text{"Túc số hiện là %s.", "The quorum is %s."}
+	QuorumUnitLabel = lang.Text{"Điều kiện họp tính theo", "Quorum counts"}
+	QuorumUnitHint  = lang.Text{"Điều kiện họp hiện là %s.", "The quorum is %s."}
 	QuorumOfMembers = lang.Text{"số đơn vị", "members"}
 	QuorumOfVotes   = lang.Text{"số phiếu", "votes"}
 

@@ -41,19 +41,19 @@ var ErrUnusable = errors.New("agendatext: the agenda cannot be used")
 
 var (
 	errNoItems = lang.Errorf(ErrUnusable, lang.Text{
-		"Chưa có mục nào. Hãy ghi mỗi mục của nghị trình trên một dòng.",
+		"Chưa có mục nào. Hãy ghi mỗi mục của chương trình trên một dòng.",
 		"There are no items. Put each item of the agenda on its own line.",
 	})
 	errManyCharacters = lang.Errorf(ErrUnusable, lang.Text{
-		"Nghị trình dài hơn 500.000 ký tự. Hãy bỏ các tài liệu kèm theo.",
+		"Chương trình dài hơn 500.000 ký tự. Hãy bỏ các tài liệu kèm theo.",
 		"The agenda has more than 500,000 characters. Remove any attached reports.",
 	})
 	errManyLines = lang.Errorf(ErrUnusable, lang.Text{
-		"Nghị trình có hơn 5.000 dòng. Hãy bỏ các tài liệu kèm theo.",
+		"Chương trình có hơn 5.000 dòng. Hãy bỏ các tài liệu kèm theo.",
 		"The agenda has more than 5,000 lines. Remove any attached reports.",
 	})
 	errManyItems = lang.Errorf(ErrUnusable, lang.Text{
-		"Nghị trình có hơn 500 mục. Hãy bỏ bớt dòng.", "The agenda has more than 500 items. Leave some lines out.",
+		"Chương trình có hơn 500 mục. Hãy bỏ bớt dòng.", "The agenda has more than 500 items. Leave some lines out.",
 	})
 	longItem = lang.Text{
 		"Mục ở dòng %d dài hơn 20.000 ký tự. Hãy bỏ bớt phần chữ của mục.",

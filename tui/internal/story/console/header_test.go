@@ -90,7 +90,12 @@ func TestTabs_HiddenUnlessUsedOrOpen(t *testing.T) {
 
 func TestTabs_HaveRulesWhenCrowded(t *testing.T) {
 	s := story.Open(t, story.WithScores(story.Begun(5, 5)))
-	s.Want("1Nghị trình│2Điểm danh│3Phát biểu│4Đề cử│5Bỏ phiếu│6Quyết định│7Biên bản│8Điểm")
+	s.Want("1Chương trình│2Điểm danh│3Phát biểu│4Đề cử│5Bỏ phiếu│6Quyết định│7Biên bản│8Điểm")
 	s.Resize(120, 30)
-	s.Want("1 Nghị trình   2 Điểm danh")
+	s.Want("1 Chương trình   2 Điểm danh")
+}
+
+func TestPalette_FindsCommandByFormerName(t *testing.T) {
+	t.Parallel()
+	story.Open(t, story.Created(5)).Press("f2", "lay nghi trinh").Want("chương trình từ tệp")
 }

@@ -79,14 +79,14 @@ func TestMemberHistory_ListsEveryYear(t *testing.T) {
 	s.Want("2021 · Hội nghị", text.Statuses[""][lang.Vietnamese],
 		"2020 · Hội nghị", "bà Trần Thị Hoa, Phó Chánh Thanh tra (dự thay Đại diện",
 		"Cờ thi đua Ngành: đề nghị tặng, 11 phiếu (84,62%)",
-		"2019 · Hội nghị", "99 điểm, thứ 1 trên 5 đơn vị",
+		"2019 · Hội nghị", "99 điểm, thứ 1/5 đơn vị",
 		"Phòng Tổng hợp: Cờ thi đua Ngành (đăng ký, bị loại: chưa đủ hai năm)",
 		"Cờ thi đua Ngành: không được đề nghị, 3 phiếu", "Rà soát quy chế chấm điểm (đã làm xong, hạn 31/03/2020)",
 		"đã ký: Đại diện Thanh tra Bộ")
 	s.Press("esc")
 	s.Want("› thanh tra bo") // The search is still open.
 	s.Press("ctrl+u", "to chuc can bo 2019", "enter")
-	s.Want("96 điểm, thứ 3 trên 5 đơn vị (bằng điểm)", "Cờ thi đua Ngành: xin rút, nhường đơn vị bạn")
+	s.Want("96 điểm, thứ 3/5 đơn vị (bằng điểm)", "Cờ thi đua Ngành: xin rút, nhường đơn vị bạn")
 }
 
 // A renamed member keeps its earlier years, whether it was renamed in this
@@ -107,7 +107,7 @@ func TestMemberHistory_FollowsRenames(t *testing.T) {
 	s.WantText(text.UnitYears, "Thanh tra Bộ Tư pháp")
 	s.Want("2021 · Hội nghị", "2020 · Hội nghị", "2019 · Hội nghị")
 	s.WantRow(text.YearCalled[lang.Vietnamese], "Thanh tra Bộ")
-	s.Want("99 điểm, thứ 1 trên 5 đơn vị")
+	s.Want("99 điểm, thứ 1/5 đơn vị")
 }
 
 func TestSearch_UsableWhileLoading(t *testing.T) {

@@ -24,7 +24,7 @@ func TestIntro_AppearsOncePerScreen(t *testing.T) {
 	s.Restart()
 	s.WantNot("Gõ tên để đăng ký")
 	s.Press("1")
-	s.WantNot("Nghị trình: ▶")
+	s.WantNot("Chương trình: ▶")
 	s.UseOneScreen()
 	s.Press("4")
 	s.WantNot("Gõ tên để đề cử. Ai xin rút")

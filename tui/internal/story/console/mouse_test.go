@@ -31,7 +31,7 @@ func TestMouse_KeepsSavedChoice(t *testing.T) {
 	kit.ClickText(s, "+ thêm")
 	s.WantText(text.JoinsHow)
 	s.Press("esc")
-	kit.ClickText(s, "Nghị trình")
+	kit.ClickText(s, "Chương trình")
 	kit.ClickText(s, " F4  ")
 	s.Want("▶ 2 · Báo cáo tổng kết")
 	kit.ClickText(s, "F1")

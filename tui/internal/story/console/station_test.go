@@ -70,7 +70,7 @@ func TestStation_HidesFirstCountFromSecondTeller(t *testing.T) {
 		t.Errorf("the first teller sees no count\n%s", first)
 	}
 	again := kit.StationViews(t, s.Backend, s.Clock, meeting.TellerSeat)
-	if strings.Contains(again, bars) || !strings.Contains(again, "2 trên 5") {
+	if strings.Contains(again, bars) || !strings.Contains(again, "2/5") {
 		t.Errorf("the second teller sees\n%s", again)
 	}
 }

@@ -116,7 +116,7 @@ func TestClosing_WarnsOfOpenSeatsAndUnsignedPledge(t *testing.T) {
 	s := story.Open(t, story.Tied(t)).Press("5", "enter")
 	s.Declare()
 	s.Press("f8")
-	s.Want("chỉ tiêu còn lại", "0 trên 5 đơn vị")
+	s.Want("chỉ tiêu còn lại", "0/5 đơn vị")
 }
 
 func TestAgenda_BeginsAtFirstItemWhereverCursorIs(t *testing.T) {

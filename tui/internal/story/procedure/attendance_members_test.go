@@ -98,7 +98,7 @@ func TestInterest_CanLoseQuorumForItem(t *testing.T) {
 	declareInterest(s, "ruth", "tab", "right") // for the next item
 	declareInterest(s, "priya", "tab", "right")
 	s.Assert(s.M().Quorum().Met, "the quorum is lost before that item")
-	s.Press("1", "enter", "enter", "f5", "That it be sold", "ctrl+s").WantText(lang.Same("cần 3 trên 3, có 2"))
+	s.Press("1", "enter", "enter", "f5", "That it be sold", "ctrl+s").WantText(lang.Same("cần 3/3, có 2"))
 	s.Press("esc", "esc")
 	s.WantMinutes("No quorum remained: 2 of the other 3 members.")
 }

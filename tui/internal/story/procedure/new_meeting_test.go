@@ -271,7 +271,7 @@ func TestPastedAgenda_ReplacesSuggestion(t *testing.T) {
 	items := kit.LastMeeting(s).Items
 	s.Assert(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì",
 		"%+v", items)
-	s.WantNot("nghị trình,")
+	s.WantNot("chương trình,")
 
 	s = story.Open(t, story.Begun(3, 3))
 	s.Paste("1. Khai mạc\n2. Báo cáo")

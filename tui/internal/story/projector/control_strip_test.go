@@ -278,10 +278,10 @@ func TestStrip_NamesNoWinnerBeforeSlide(t *testing.T) {
 	for _, step := range []struct{ key, want string }{
 		{"enter", text.NotDeclared[lang.Vietnamese]},
 		{"enter", text.DeclareQuestion[lang.Vietnamese]},
-		{"enter", "Tên thứ 1 trên 3"},
-		{"down", "Tên thứ 1 trên 3"},
-		{"f4", "Tên thứ 2 trên 3"},
-		{"enter", "Tên thứ 3 trên 3"},
+		{"enter", "Tên thứ 1/3"},
+		{"down", "Tên thứ 1/3"},
+		{"f4", "Tên thứ 2/3"},
+		{"enter", "Tên thứ 3/3"},
 	} {
 		s.Press(step.key).WantStrip(step.want)
 		below := strings.Join(strings.Split(s.Screen(), "\n")[len(s.App.Controls().Slide()):], "\n")

@@ -133,7 +133,7 @@ func TestRollCallVote_UncalledMembersDoNotAbstain(t *testing.T) {
 	for i, m := range story.Marks("aaad-") {
 		bodies = append(bodies, meeting.VoteCast{Round: "m1", Unit: story.MemberID(i + 1), Marks: tally.Marks{m}})
 	}
-	story.Open(t, bodies).WantRoom("motion", "3 đồng ý, 1 không đồng ý, 1 không ý kiến", "Đã gọi 5 trên 12 đơn vị")
+	story.Open(t, bodies).WantRoom("motion", "3 đồng ý, 1 không đồng ý, 1 không ý kiến", "Đã gọi 5/12 đơn vị")
 }
 
 func TestAutoScene_DefersEventsDuringSpeech(t *testing.T) {

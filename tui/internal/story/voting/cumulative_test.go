@@ -34,7 +34,7 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 	s.Press("4", "enter")
 	s.Want("được bầu tối đa 400.000 phiếu")
 	s.Fill("", "", "", "", "440000")
-	s.Want("✗", "đã bầu 440.000 trên 400.000")
+	s.Want("✗", "đã bầu 440.000/400.000")
 	s.Press("enter")
 	giveVotes(s, "5 - - - - - *", "6 - - - - - *", "7 - - - - *", "8 - - - - *", "9 - - - - 100000",
 		"11 - - - 50000 - - *", "13 - 15000 - - - 45000", "14 - - - - - - *")

@@ -134,7 +134,7 @@ func TestNextStep_OffersRecountOrClosingWithoutQuorum(t *testing.T) {
 		append(story.Nominated(5, 5, 2), meeting.UnitsMarked{Units: kit.MarkPresent(3).Units, Status: meeting.Left}))
 	s.WantText(text.DueQuorum)
 	s.Press("f4")
-	s.Want("Chưa đủ số đơn vị để họp: cần 4 trên 5, có 2.", text.CountAgain[0],
+	s.Want("Chưa đủ số đơn vị để họp: cần 4/5, có 2.", text.CountAgain[0],
 		text.Capitalise(text.CloseMeetingName[0]))
 	s.Press("enter")
 	s.WantTab("Đơn vị")

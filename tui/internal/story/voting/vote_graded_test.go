@@ -242,7 +242,7 @@ func TestGraded_MirroredMode(t *testing.T) {
 	bodies := story.WithSetup(story.WithRule(useLevels), func(s *meeting.Setup) { s.Titles[1].From = "" })
 	s := story.OpenMirrored(t, append(bodies, issued(5)...)).Press("5", "enter")
 	s.WantStrip("Các mức", "gõ một chữ số cho mỗi tên")
-	s.Press("2", "1", "2").WantStrip("› 212", "hợp lệ, 3 trên 3 tên có mức")
+	s.Press("2", "1", "2").WantStrip("› 212", "hợp lệ, 3/3 tên có mức")
 	s.Press("enter").WantStrip("212 ✓")
 	typePapers(s, "223 223 223 223")
 	s.Declare()

@@ -181,7 +181,7 @@ func TestPoll_OnMirroredScreen(t *testing.T) {
 	s := story.OpenMirrored(t, kit.MeetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s", "9", "-", "19")
 	s.WantStrip("Chủ căn hộ 19", "264")
-	s.WantRoom("motion", "0 phiếu tán thành", "45 không tán thành", "đã ghi 1 trên 28 thẻ")
+	s.WantRoom("motion", "0 phiếu tán thành", "45 không tán thành", "đã ghi 1/28 thẻ")
 	s.Press("/", "90 174")
 	s.Press("enter")
 	s.WantRoom("motion", "90 phiếu tán thành", "219 không tán thành")

@@ -100,7 +100,7 @@ func TestVoid_SealedVoteRevealsNoTotals(t *testing.T) {
 	s.Fill("Nhầm phiếu")
 	s.Assert(s.M().Rounds[0].State == meeting.Void, "the round is %+v", s.M().Rounds[0])
 	s.WantText(text.VoidBecause, "Nhầm phiếu")
-	s.WantNot("60%", "hợp lệ 3", "3 trên 5")
+	s.WantNot("60%", "hợp lệ 3", "3/5")
 }
 
 func TestVoid_BeforePapersIssuedShowsReason(t *testing.T) {

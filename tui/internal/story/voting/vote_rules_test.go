@@ -247,7 +247,7 @@ func TestCeiling_WarnsWithoutBlocking(t *testing.T) {
 	s.IssuePapers("5")
 	s.EnterPapers("1", "1", "1", "1", "1")
 	s.Declare()
-	s.Want("Đề nghị tặng: Văn phòng Bộ", "1 trên 5", "quy định thử", "không chặn")
+	s.Want("Đề nghị tặng: Văn phòng Bộ", "1/5", "quy định thử", "không chặn")
 	s.WantMinutes("Đề nghị tặng Cờ thi đua")
 	s.Assert(!strings.Contains(s.MinutesText(), "quy định thử"), "the warning appears in the minutes")
 }

@@ -44,18 +44,18 @@ func TestTurnout_HandsExcludeMemberWhoLeft(t *testing.T) {
 	putMotion(s, meeting.ShowOfHands)
 	s.Press("esc", "esc")
 	toggleAttendance(s, 5)
-	s.Want("Cục Công nghệ thông tin về: cần 3 trên 4")
+	s.Want("Cục Công nghệ thông tin về: cần 3/4")
 	s.Press("ctrl+z")
-	s.Want("cần 3 trên 5")
+	s.Want("cần 3/5")
 	s.Press("ctrl+y")
-	s.Want("cần 3 trên 4")
+	s.Want("cần 3/4")
 
 	s.Press("5", "end", "enter", "enter")
 	s.Fill("* 2")
 	s.Press("enter")
 	s.Want("5 đơn vị thành viên, 4 biểu quyết", "Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
 	toggleAttendance(s, 1)
-	s.Want("Văn phòng Bộ về: vẫn được tính; cần 3 trên 4") // the hands were already counted
+	s.Want("Văn phòng Bộ về: vẫn được tính; cần 3/4") // the hands were already counted
 	s.Press("5", "+", "ctrl+u")
 	s.Fill("2 1") // count again, among the three who remain
 	s.Declare()
@@ -101,11 +101,11 @@ func TestTurnout_RollCallFollowsAttendance(t *testing.T) {
 	putMotion(s, meeting.RollCallVote)
 	s.Press("enter", "-") // the first two members answer
 	toggleAttendance(s, 3)
-	s.Want("Vụ Hợp tác quốc tế về: cần 2 trên 3")
+	s.Want("Vụ Hợp tác quốc tế về: cần 2/3")
 	toggleAttendance(s, 2)
-	s.Want("Vụ Tổ chức cán bộ về: vẫn được tính; cần 2 trên 3") // this member has already answered
+	s.Want("Vụ Tổ chức cán bộ về: vẫn được tính; cần 2/3") // this member has already answered
 	toggleAttendance(s, 5)
-	s.Want("Cục Công nghệ thông tin đến: gọi tên thì mới tính; cần 2 trên 3")
+	s.Want("Cục Công nghệ thông tin đến: gọi tên thì mới tính; cần 2/3")
 	s.Press("5")
 	s.WantRow("▸", "Thanh tra Bộ") // the first member who has not answered
 	s.WantNot("Vụ Hợp tác quốc tế")
@@ -258,7 +258,7 @@ func TestTurnout_LateArrivalIsOfferedBallotPaper(t *testing.T) {
 	s.Want("Ctrl+N phát phiếu cho Cục Công nghệ")
 	s.Press("ctrl+n")
 	toggleAttendance(s, 4)
-	s.Want("Thanh tra Bộ về: vẫn được tính; cần 3 trên 5")
+	s.Want("Thanh tra Bộ về: vẫn được tính; cần 3/5")
 	r := s.M().Rounds[0]
 	s.Assert(*r.Issued == 5 && r.Present == 5, "the round is %+v", r)
 	s.WantNoEvents(func() { s.Press("ctrl+n") })

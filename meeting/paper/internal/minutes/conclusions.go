@@ -218,7 +218,7 @@ func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 	labels := w.itemLabels(decisions)
 	for i, d := range decisions {
 		conclusions = append(conclusions,
-			point{labels[d.ID] + w.votes.DecisionText(d), w.isTypedOnSeveralLines(d), !w.hasTypedWording(d)})
+			point{labels[d.ID] + w.decisionWithReasons(d), w.isTypedOnSeveralLines(d), !w.hasTypedWording(d)})
 		if t := w.M.Task(d.ID); t != nil {
 			actions = append(actions, *t)
 			actions[len(actions)-1].Text = "Thực hiện kết luận số " + strconv.Itoa(i+1)

@@ -22,13 +22,19 @@ func (w *writer) writeDecisionWithoutVote(d *meeting.Decision) {
 	}
 }
 
+// decisionWithReasons returns the text of the decision d, with any levels that the
+// meeting changed and why. The room is not shown those reasons.
+func (w *writer) decisionWithReasons(d *meeting.Decision) string {
+	if r := w.M.Round(d.Round); r != nil && !w.forReading {
+		return w.votes.DecisionText(d) + w.votes.DescribeGradeDecisions(r)
+	}
+	return w.votes.DecisionText(d)
+}
+
 // writeDecision writes the decision d after its number. It adds the reason if
 // the decision is void, and any task that the decision assigns.
 func (w *writer) writeDecision(number string, d *meeting.Decision) {
-	text, void, action := w.votes.DecisionText(d), w.voidDecisionNote(d), w.decisionActionSentence(d)
-	if r := w.M.Round(d.Round); r != nil && !w.forReading { // the room is not shown the reasons
-		text += w.votes.DescribeGradeDecisions(r)
-	}
+	text, void, action := w.decisionWithReasons(d), w.voidDecisionNote(d), w.decisionActionSentence(d)
 	switch {
 	case w.isTypedOnSeveralLines(d):
 		w.writeNumberedDecisionText(number, text, true)

@@ -30,8 +30,7 @@ func (w *Writer) candidateVoteOutcomeText(r *meeting.Round) string {
 // not say what the vote was about.
 func (w *Writer) describeVotePurposeAndOutcome(r *meeting.Round) string {
 	if r.RatesEveryCandidate() {
-		return prose.UpperFirst(w.terms.VotePurpose(r)) + ". " + w.explainGradedOrRankedResult(r, false) +
-			w.DescribeGradeDecisions(r)
+		return prose.UpperFirst(w.terms.VotePurpose(r)) + ". " + w.explainGradedOrRankedResult(r, false)
 	}
 	return w.terms.VotePurposePrefix(r) + w.candidateVoteOutcomeText(r)
 }

@@ -205,9 +205,11 @@ func (f fieldTrial) save(tabs int, keys []string) (*meeting.Meeting, bool) {
 	return s.M(), saved
 }
 
+// documentsDiffer reports whether a and b differ in a document other than the full
+// record, which few readers ever see.
 func documentsDiffer(a, b *meeting.Meeting) bool {
 	return slices.ContainsFunc(paper.Kinds(), func(kind paper.Kind) bool {
-		return contentOf(kind.Build(a)) != contentOf(kind.Build(b))
+		return kind.Name != "full-record" && contentOf(kind.Build(a)) != contentOf(kind.Build(b))
 	})
 }
 

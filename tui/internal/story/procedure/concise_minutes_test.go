@@ -127,6 +127,7 @@ func TestHonorifics_OneFormIsProposedIfMixed(t *testing.T) {
 		s.Guests = []meeting.Guest{{ID: "g", Person: meeting.Person{Honorific: "đồng chí", Name: "Mai Văn Tý"}}}
 		s.Officers = []meeting.Officer{
 			{ID: "o", Role: meeting.Chair, Person: meeting.Person{Honorific: "bà", Name: "Vũ Thị Thử"}},
+			{ID: "p", Role: meeting.Secretary, Person: meeting.Person{Honorific: "ông", Name: "Lê Văn Mẫu"}},
 		}
 	}), meeting.Closed{Draft: true}))
 	s.WantText(text.DueHonorifics)

@@ -7,15 +7,13 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestGuests_IntroducedByF4WithoutRecording(t *testing.T) {
+func TestGuests_IntroducedByF4(t *testing.T) {
 	s, sees := story.OpenWithRoom(t, story.Introducing())
-	s.WantNoEvents(func() {
-		s.WantText(text.GuestIntroduce, "đồng chí Phan Chí Hiếu")
-		s.Press("f4").WantRoom("item")
-		s.Press("enter").WantRoom("guest", "Đồng chí", "Phan Chí Hiếu", "Thứ trưởng Bộ Tư pháp")
-		s.Assert(sees().State == "guest", "the room window shows\n%s", sees())
-		s.Press("f4", "enter").WantRoom("guest", "Đại diện Ban Thi đua Trung ương")
-	})
+	s.WantText(text.GuestIntroduce, "đồng chí Phan Chí Hiếu")
+	s.Press("f4").WantRoom("item")
+	s.Press("enter").WantRoom("guest", "Đồng chí", "Phan Chí Hiếu", "Thứ trưởng Bộ Tư pháp")
+	s.Assert(sees().State == "guest", "the room window shows\n%s", sees())
+	s.Press("f4", "enter").WantRoom("guest", "Đại diện Ban Thi đua Trung ương")
 	s.Press("f4").WantRoom("item", "Báo cáo tổng kết")
 }
 

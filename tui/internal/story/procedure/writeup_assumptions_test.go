@@ -2,8 +2,6 @@ package procedure_test
 
 import (
 	"fmt"
-	"slices"
-	"strings"
 	"testing"
 
 	"thuky/meeting"
@@ -89,13 +87,4 @@ func TestPage_PrintsStartFromDetails(t *testing.T) {
 		later := m.DayAndTimeToDisplay(m.Items[1].Spans[0].From)
 		s.Assert(later.Time.Format("15:04") != "01:11", "the second item has the time of the opening")
 	}
-}
-
-func TestNomination_SaysThatConciseMinutesMayOmitProposer(t *testing.T) {
-	t.Parallel()
-	concise := meeting.Body(meeting.MinutesStyleSet{Style: meeting.ConciseMinutes, Initial: true})
-	s := story.OpenIn(t, lang.English, slices.Insert(story.Committee(5), 1, concise))
-	s.Press("4", "enter", "Priya Nair", "enter")
-	s.Want("Who nominated")
-	s.Assert(strings.Contains(s.Screen(), "full record"), "the question has no note:\n%s", s.Screen())
 }

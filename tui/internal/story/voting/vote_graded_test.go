@@ -114,6 +114,8 @@ func TestGraded_MeetingChangesLevel(t *testing.T) {
 	minutes := fmt.Sprint(paper.Minutes(s.M()))
 	s.Assert(strings.Count(minutes, "Lý do: Cứu được lô hàng.") == 2, "the vote or its decision lacks the reason: %s",
 		minutes)
+	public := fmt.Sprint(paper.Reading(s.M()), paper.News(s.M()))
+	s.Assert(!strings.Contains(public, "Cứu được"), "the reason is made public: %s", public)
 	s.Press("ctrl+z")
 	s.Assert(slices.Equal(s.M().Rounds[0].CandidateGrades(), []int{2, 3}), "the levels are %v",
 		s.M().Rounds[0].CandidateGrades())

@@ -283,10 +283,15 @@ func (b FollowUpsCarried) check(m *Meeting, _ time.Time) error {
 // because they were assigned at earlier meetings.
 func (b FollowUpsCarried) apply(m *Meeting, _ Event) {
 	for _, f := range b.FollowUps {
-		m.Directives = append(m.Directives, &Directive{
-			NewDirective: f.NewDirective, With: f.With, Mentions: f.Mentions, Origin: f.Origin, Pledge: f.Pledge,
-			Done: f.Done,
-		})
+		m.Directives = append(m.Directives, f.action())
+	}
+}
+
+// action returns f as an action of the meeting that it is carried to.
+func (f CarriedFollowUp) action() *Directive {
+	return &Directive{
+		NewDirective: f.NewDirective, With: f.With, Mentions: f.Mentions,
+		Origin: f.Origin, Pledge: f.Pledge, Done: f.Done,
 	}
 }
 

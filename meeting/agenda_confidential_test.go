@@ -24,7 +24,7 @@ func isPublicByNature(kind string) bool {
 		"confidentiality-", "info-", "unit", "roster-", "guest", "officer-", "phrases-", "house-style-", "criteria-",
 		"scores-", "groups-", "participation-", "attendance-", "chair-", "cluster-heads-", "next-date-", "follow-ups-",
 		"item-inserted", "item-changed", "outline-", "pledge-signed", "pledge-struck", "regist", "substitute-",
-		"stay-", "holding-", "holder-",
+		"stay-", "holding-", "holder-", "carried-",
 	}, func(prefix string) bool { return strings.HasPrefix(kind, prefix) })
 }
 

@@ -67,6 +67,8 @@ type factChange struct {
 	at    time.Time
 	frame *MinutesEdited // if set, the change is that edit's headings and details instead
 	adds  bool           // the meeting had no such action or decision
+
+	revision *CarriedRevised // if set, the change is that revision instead
 }
 
 // deletedFacts holds the actions and decisions whose entries were deleted from
@@ -149,6 +151,10 @@ func (m *Meeting) applyFactChanges(changes []factChange, seq uint64) (rest []fac
 }
 
 func (c factChange) apply(m *Meeting) {
+	if c.revision != nil {
+		c.revision.revise(m)
+		return
+	}
 	if c.frame != nil {
 		c.frame.applyFrame(m, Event{Seq: c.seq, Occurred: c.at})
 		return

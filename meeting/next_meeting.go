@@ -3,7 +3,6 @@ package meeting
 import (
 	"cmp"
 	"encoding/json"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -43,50 +42,46 @@ func AfterIn(last *Meeting, local *time.Location, id func() ID) ([]Body, error) 
 	if last.Phase() == Planned {
 		return nil, refuse(ErrNotHeld)
 	}
-	last = last.Public()
-	resigned := func(u *Unit) bool { return u.Resigned != nil }
-	builder := nextMeetingBuilder{
-		last.LeavingOut(resigned), last.recurringAgenda(), filter(last.Units, resigned), local, id,
-	}
-	followUps := builder.actionsToCarryOver()
+	b := Inheritance{Last: last}.builder(local, id)
+	b.keepsIDs = false
+	return b.build(b.actionsToCarryOver())
+}
+
+// build returns the event payloads that set up the next meeting with the given actions.
+func (b nextMeetingBuilder) build(followUps []CarriedFollowUp) ([]Body, error) {
 	setup := Setup{
-		Info:     builder.nextInfo(),
-		Units:    builder.nextMembers(),
-		Guests:   builder.guestsForNextMeeting(),
-		Officers: builder.nextOfficers(),
+		Info:     b.nextInfo(),
+		Units:    b.nextMembers(),
+		Guests:   b.guestsForNextMeeting(),
+		Officers: b.nextOfficers(),
 	}
-	agenda, renewed := builder.nextAgenda(len(followUps) > 0)
-	titles, verbs := builder.nextElections()
+	agenda, renewed := b.nextAgenda(len(followUps) > 0)
+	titles, verbs := b.nextElections()
 	setup.Items, setup.Titles = agenda, titles
-	bodies := append(builder.setupEvents(setup), builder.eventsToCopyAgendaNesting(agenda, renewed)...)
-	bodies = append(bodies, builder.eventsToCopyAttendanceSettings(setup)...)
-	bodies = append(bodies, builder.eventsToCopyVoteWeights(setup)...)
-	bodies = append(bodies, builder.eventsToCopyFootings()...)
-	if last.MotionRule != nil {
-		bodies = append(bodies, MotionRuleSet{*last.MotionRule})
+	bodies := append(b.setupEvents(setup), b.eventsToCopyAgendaNesting(agenda, renewed)...)
+	bodies = append(bodies, b.eventsToCopyAttendanceSettings(setup)...)
+	bodies = append(bodies, b.eventsToCopyVoteWeights(setup)...)
+	bodies = append(bodies, b.eventsToCopyFootings()...)
+	if b.last.MotionRule != nil {
+		bodies = append(bodies, MotionRuleSet{*b.last.MotionRule})
 	}
 	bodies = append(bodies, verbs...)
-	if heads := builder.nextLeaderAndDeputies(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
+	if heads := b.nextLeaderAndDeputies(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
 		bodies = append(bodies, ClusterHeadsNamed{heads})
 	}
-	if criteria := builder.nextCriteria(); len(criteria) > 0 {
+	if criteria := b.nextCriteria(); len(criteria) > 0 {
 		bodies = append(bodies, CriteriaSet{Criteria: criteria})
 	}
-	if len(last.Phrases) > 0 {
-		bodies = append(bodies, PhrasesSet{maps.Clone(last.Phrases)})
-	}
-	if !last.HouseStyle.Equal(HouseStyle{}) {
-		bodies = append(bodies, HouseStyleSet{last.HouseStyle})
-	}
-	bodies = append(bodies, builder.eventsToProposeItems(renewed)...)
-	bodies = append(bodies, builder.eventsToKeepItemsConfidential(agenda, renewed)...)
-	bodies = append(bodies, builder.carryOverNotesAndMotionsEvents(setup.Items)...)
+	bodies = append(bodies, b.eventsToCopyHouseStyle()...)
+	bodies = append(bodies, b.eventsToProposeItems(renewed)...)
+	bodies = append(bodies, b.eventsToKeepItemsConfidential(agenda, renewed)...)
+	bodies = append(bodies, b.carryOverNotesAndMotionsEvents(setup.Items)...)
 	if len(followUps) > 0 {
 		bodies = append(bodies, FollowUpsCarried{followUps})
 	}
 	steps := make([]Step, len(bodies))
-	for i, b := range bodies {
-		steps[i] = Step{Event{Seq: uint64(i + 1), Occurred: setup.Info.Start}, b}
+	for i, body := range bodies {
+		steps[i] = Step{Event{Seq: uint64(i + 1), Occurred: setup.Info.Start}, body}
 	}
 	return bodies, factHistory{}.simulate(steps, 0, checkStepRules)
 }
@@ -98,12 +93,18 @@ type nextMeetingBuilder struct {
 	resignedMembers []*Unit        // the members omitted from last
 	local           *time.Location // time zone of the machine
 	newID           func() ID
+	since           []*Meeting // see Inheritance.Since
+	start           time.Time  // see Inheritance.Start
+	keepsIDs        bool       // members keep their IDs
 }
 
 // startTime returns the start of the next meeting, in the UTC offset of the
 // last one.
 func (b nextMeetingBuilder) startTime() time.Time {
 	i := b.last.Info
+	if !b.start.IsZero() {
+		return b.start.In(i.Locale.Zone())
+	}
 	last := i.Start.In(i.Locale.Zone())
 	if agreed, ok := b.last.NextDate.Start(last); ok && agreed.After(last) {
 		return agreed
@@ -201,19 +202,19 @@ func (b nextMeetingBuilder) nextCriteria() []Criterion {
 	return out
 }
 
-// lastMeetingName returns the name by which the next meeting's documents refer
-// to the last one. It includes the year, or the date if meetings are more
+// NameAsOrigin returns the name by which later meetings refer to m, as in
+// [Directive.Origin]. It includes the year, or the date if meetings are more
 // frequent than yearly.
-func (b nextMeetingBuilder) lastMeetingName() string {
-	i := b.last.Info
+func (m *Meeting) NameAsOrigin() string {
+	i, l := m.Info, m.Info.Locale.Lang()
 	title, year := name.Normalize(i.Title), strconv.Itoa(i.Year)
 	switch {
 	case i.Form.Every != Yearly:
-		return b.format(lang.Text{"%s ngày %s", "%s, %s"}, title, i.Locale.Date(b.last.dayHeld()))
+		return lang.Text{"%s ngày %s", "%s, %s"}.In(l, title, i.Locale.Date(cmp.Or(m.dayHeld(), i.Start)))
 	case strings.Contains(title, year):
 		return title
 	}
-	return b.format(lang.Text{"%s năm %s", "%s %s"}, title, year)
+	return lang.Text{"%s năm %s", "%s %s"}.In(l, title, year)
 }
 
 // actionsToCarryOver returns the actions (assigned work) that the next meeting
@@ -221,7 +222,7 @@ func (b nextMeetingBuilder) lastMeetingName() string {
 // the finished actions that the last meeting assigned. Finished actions from
 // earlier meetings are omitted, because the last meeting already reported them.
 func (b nextMeetingBuilder) actionsToCarryOver() (out []CarriedFollowUp) {
-	origin, yearly := b.lastMeetingName(), b.last.Info.Form.Every == Yearly
+	origin, yearly := b.last.NameAsOrigin(), b.last.Info.Form.Every == Yearly
 	for _, d := range b.last.FollowUps() {
 		f := CarriedFollowUp{d.NewDirective, d.Origin, d.Done, d.Pledge, d.With, d.Mentions}
 		if d.Done && (f.Origin != "" || !yearly) {
@@ -270,21 +271,28 @@ const maxMemberBytes = MaxEventSize - 512<<10
 // The new meeting has concise minutes, unless the secretary chose full minutes
 // for the last one.
 func (b nextMeetingBuilder) setupEvents(setup Setup) []Body {
-	members := setup.Units
-	setup.Units = members[:countMembersWithinEventSizeLimit(members)]
+	first, rest := b.splitMembers(setup.Units)
+	setup.Units = first
+	bodies := NewMeetingEvents(setup, cmp.Or(b.last.minutesStyle, ConciseMinutes))
+	return slices.Concat(bodies, rest, b.eventsToLeaveAgendaOpen())
+}
+
+// splitMembers returns the members that fit in the event that creates a meeting, and the
+// event payloads that add the others and any telephone numbers.
+func (b nextMeetingBuilder) splitMembers(members []NewUnit) (first []NewUnit, bodies []Body) {
+	first = members[:countMembersWithinEventSizeLimit(members)]
 	var rest []RosterUnit
 	for i, n := range members {
-		if phone := b.last.Units[i].Phone; phone != "" || i >= len(setup.Units) {
+		if phone := b.last.Units[i].Phone; phone != "" || i >= len(first) {
 			rest = append(rest, RosterUnit{ID: n.ID, Name: n.Name, Representative: n.Representative, Phone: phone})
 		}
 	}
-	bodies := NewMeetingEvents(setup, cmp.Or(b.last.minutesStyle, ConciseMinutes))
 	for joined := false; len(rest) > 0; joined = true {
 		n := countMembersWithinEventSizeLimit(rest)
 		bodies = append(bodies, RosterTaken{Units: rest[:n], With: joined})
 		rest = rest[n:]
 	}
-	return append(bodies, b.eventsToLeaveAgendaOpen()...)
+	return first, bodies
 }
 
 // countMembersWithinEventSizeLimit returns how many members from the start of the

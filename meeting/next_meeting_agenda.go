@@ -41,14 +41,7 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, new
 		}
 	}
 	if hasFollowUps && !planned {
-		name := lang.Text{"Kiểm điểm nhiệm vụ đã giao", "Actions from the previous meeting"}
-		if conventions.defaultTerms {
-			name = lang.Text{
-				"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước",
-				"Actions from the previous meeting",
-			}
-		}
-		item := NewItem{b.newID(), b.format(name), FollowUp, b.format(lang.Text{"Thư ký", "Secretary"}), 10}
+		item := b.last.Info.itemToReviewActions(b.newID())
 		agenda = slices.Insert(agenda, at, item)
 		at++
 	}
@@ -66,6 +59,19 @@ func (b nextMeetingBuilder) withoutUnaskedDurations(agenda []NewItem) []NewItem 
 		}
 	}
 	return agenda
+}
+
+// itemToReviewActions returns the agenda item that reviews the actions of earlier meetings.
+func (i Info) itemToReviewActions(id ID) NewItem {
+	name := lang.Text{"Kiểm điểm nhiệm vụ đã giao", "Actions from the previous meeting"}
+	if i.conventions().defaultTerms {
+		name = lang.Text{
+			"Kiểm điểm việc thực hiện ý kiến chỉ đạo, giao ước của Hội nghị trước",
+			"Actions from the previous meeting",
+		}
+	}
+	l := i.Locale.Lang()
+	return NewItem{id, name.In(l), FollowUp, lang.Text{"Thư ký", "Secretary"}.In(l), 10}
 }
 
 // eventsToCopyAgendaNesting returns an event that copies the last agenda's

@@ -10,7 +10,10 @@ import (
 func (b nextMeetingBuilder) nextMembers() []NewUnit {
 	out, offices := make([]NewUnit, len(b.last.Units)), b.electedOffices()
 	for i, u := range b.last.Units {
-		out[i] = NewUnit{ID: b.newID(), Name: u.Name, Representative: b.nextRepresentative(u, offices)}
+		out[i] = NewUnit{ID: u.ID, Name: u.Name, Representative: b.nextRepresentative(u, offices)}
+		if !b.keepsIDs {
+			out[i].ID = b.newID()
+		}
 	}
 	return out
 }
@@ -43,7 +46,36 @@ func (b nextMeetingBuilder) nextOfficers() []Officer {
 	for i := range out {
 		out[i].ID, out[i].Person = b.newID(), b.officerSuccessor(out[i].Person, offices)
 	}
+	for _, o := range offices {
+		out = b.withElectedOfficer(out, o)
+	}
 	return slices.DeleteFunc(out, func(o Officer) bool { return b.hasResigned(o.Person) })
+}
+
+// rolesOfOffices maps the search key of an elected office to its role at a meeting.
+var rolesOfOffices = map[string]Role{
+	"secretary": Secretary, "honorary secretary": Secretary, "hon secretary": Secretary, "thu ky": Secretary,
+	"chair": Chair, "chairman": Chair, "chairwoman": Chair, "chairperson": Chair,
+}
+
+// withElectedOfficer returns officers with the winner of an election as the first chair
+// or secretary, if the office is one of those.
+func (b nextMeetingBuilder) withElectedOfficer(officers []Officer, office electedOffice) []Officer {
+	role := rolesOfOffices[strings.TrimPrefix(name.Search(office.name), "election of ")]
+	winner := Person{Name: office.holders[0].Name, Office: office.name}
+	if u := findFunc(b.last.Units, office.isHeldBy); u != nil {
+		winner = b.personAttendingNextMeetingFor(u, []electedOffice{office})
+	}
+	isWinner := func(o Officer) bool { return o.Role == role && o.Person.sameAs(winner) }
+	if role == "" || slices.ContainsFunc(officers, isWinner) {
+		return officers
+	}
+	at := slices.IndexFunc(officers, func(o Officer) bool { return o.Role == role })
+	if at < 0 {
+		return append(officers, Officer{ID: b.newID(), Role: role, Person: winner})
+	}
+	officers[at].Person = winner
+	return officers
 }
 
 // hasResigned reports whether p is a member who resigned. It recognises a
@@ -128,18 +160,36 @@ func (o electedOffice) isHeldBy(u *Unit) bool {
 	})
 }
 
-// electedOffices returns the posts, such as chair, that the previous meeting
+// electedOffices returns the posts that were filled by election at the last meeting or
+// since, each with its latest holders.
+func (b nextMeetingBuilder) electedOffices() []electedOffice {
+	offices := b.last.electedOffices()
+	for _, m := range b.since {
+		for _, o := range m.electedOffices() {
+			for i, c := range o.holders {
+				if b.last.Unit(c.Unit) == nil { // only the name can identify the member
+					o.holders[i].Unit = ""
+				}
+			}
+			isRefilled := func(earlier electedOffice) bool { return name.Equal(earlier.name, o.name) }
+			offices = append(slices.DeleteFunc(offices, isRefilled), o)
+		}
+	}
+	return offices
+}
+
+// electedOffices returns the posts, such as chair, that the meeting
 // filled by election. It skips elections with several seats, such as for a
 // committee, unless they elect deputies. It returns nil if the meeting's
 // members are organisations rather than people.
-func (b nextMeetingBuilder) electedOffices() []electedOffice {
-	if !b.last.Info.conventions().membersArePersons {
+func (m *Meeting) electedOffices() []electedOffice {
+	if !m.Info.conventions().membersArePersons {
 		return nil
 	}
 	var out []electedOffice
-	for _, t := range b.last.Titles {
-		own := t.Rule.Quota == 1 || name.Equal(t.Name, b.last.Info.Deputy)
-		if winners := b.last.Winners(t); t.Office != Award && own && len(winners) > 0 {
+	for _, t := range m.Titles {
+		own := t.Rule.Quota == 1 || name.Equal(t.Name, m.Info.Deputy)
+		if winners := m.Winners(t); t.Office != Award && own && len(winners) > 0 {
 			out = append(out, electedOffice{capitalise(strings.TrimPrefix(t.Name, "Bầu ")), winners})
 		}
 	}

@@ -144,6 +144,8 @@ func (m *Meeting) allowedBeforeSigning(b Body) bool {
 		return m.Heads != nil && b.Year == m.Heads.Year && b.Head == m.Heads.Head
 	case GroupsSet:
 		return b.Late
+	case CarriedRevised:
+		return b.onlyWithholds()
 	case DecisionStruck:
 		d := m.Decision(b.Decision)
 		return d != nil && d.Text != ""

@@ -73,7 +73,8 @@ func userActionKinds() []string {
 	return slices.DeleteFunc(Kinds(), func(k string) bool {
 		undoOrRedo := strings.HasPrefix(k, "undone/") || k == "redone/1"
 		isUndoneWithPreviousEvent := k == "roster-taken/2" || k == "registered/2" || k == "mentions-carried/1"
-		return isCreated(k) || undoOrRedo || isUndoneWithPreviousEvent || strings.HasPrefix(k, "minutes-edited/")
+		isOutsideUndo := strings.HasPrefix(k, "minutes-edited/") || k == "carried-revised/1"
+		return isCreated(k) || undoOrRedo || isUndoneWithPreviousEvent || isOutsideUndo
 	})
 }
 

@@ -169,7 +169,7 @@ func (m *Meeting) applyStep(s Step) {
 	s.Body.apply(m, s.Event)
 	switch s.Body.(type) {
 	case Undone, UndoneAlone, Redone: // their apply methods update done and undone
-	case MinutesEdited: // it is outside the undo stack
+	case MinutesEdited, CarriedRevised: // they are outside the undo stack
 	case Retimed:
 		m.history.undone = nil // its apply method has added it to done
 	case EnteredAfterMeeting: // it changes the times of the earlier events

@@ -415,7 +415,7 @@ func (m *Meeting) Prepared() *Meeting {
 		return m
 	}
 	before := &Meeting{history: m.history}
-	before.history.facts.changes = nil
+	before.history.facts.changes = filter(m.history.facts.changes, func(c factChange) bool { return c.revision != nil })
 	before.rebuild(slices.Clip(m.history.done[:begun]))
 	for _, s := range m.history.done[begun:] {
 		if b, ok := s.Body.(MotionCorrected); ok {

@@ -19,7 +19,7 @@ var (
 		// These write text in the meeting's language.
 		"CopyError.Error", "Form.membersLabel", "Meeting.Ballot", "nextMeetingBuilder.format",
 		"Template.organisationTerms", "Template.fillPlaceholders", "Template.organisationName",
-		"Info.WithOrganisation", "Meeting.renameItem",
+		"Info.WithOrganisation", "Meeting.renameItem", "Meeting.NameAsOrigin", "Info.itemToReviewActions",
 		// These select the standard files of a language.
 		"EnglishTemplates", "LanguageIn", "Majorities", "Profiles", "StandardAgendas", "Templates", "TemplatesOf",
 		// These set the locale, time zone and letterhead of a new meeting.

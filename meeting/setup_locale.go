@@ -161,3 +161,6 @@ func (l Locale) check() error {
 		refuseIf(l == Locale{Vietnam, vietnamOffset}, ErrBody, "the locale of Vietnam is written as none"),
 	)
 }
+
+// sharesLanguageWith reports whether wording for l also suits other.
+func (l Locale) sharesLanguageWith(other Locale) bool { return l.Lang() == other.Lang() }

@@ -42,7 +42,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 		history.OpenAction(c),
 		motions.OpenAction(c), vote.RecordResultWithoutCountAction(c, a.screens.vote, onVoteScreen),
 		setup.AmendAction(c),
-		a.disableInRehearsal(a.exporter.Action(c)),
+		a.disableInRehearsal(appAction(text.ExportName, a.openExportMenu, "f7")),
 		a.disableInRehearsal(appAction(text.BallotsPrint, a.exportBallotPapers)),
 		minutes.CloseAction(c),
 	}

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger"
+	"thuky/tui/internal/ledger/book"
 	"thuky/tui/internal/ledger/reprint"
 	"thuky/tui/internal/screen/home"
 	"thuky/tui/internal/screen/scores"
@@ -26,8 +27,9 @@ type loadedMeeting struct {
 	id        string
 	m         *meeting.Meeting
 	drafts    map[string]string
-	draftErrs []error // errors from drafts that could not be read
-	err       error   // set if the meeting record could not be read
+	draftErrs []error       // errors from drafts that could not be read
+	err       error         // set if the meeting record could not be read
+	followed  *book.Meeting // the meeting before it was brought up to date; nil if it was not
 }
 
 // loadMeeting reads the meeting with the given ID, and its drafts.
@@ -53,12 +55,18 @@ func loadMeeting(backend Backend, id string) loadedMeeting {
 	return loaded
 }
 
-// openMeeting loads a meeting in the background and then shows it.
+// openMeeting brings a meeting up to date with earlier ones in the background, and then
+// shows it.
 func (a *App) openMeeting(req home.OpenMeeting) tea.Cmd {
-	backend, isLatest := a.backend, a.home.beginOpening()
+	backend, shelf, clerk, isLatest := a.backend, a.home.Shelf, a.clerk(), a.home.beginOpening()
 	a.status.show(a.t(text.MeetingReading))
 	return func() tea.Msg {
+		followed := findInBook(shelf, req.ID)
+		if followed != nil && clerk.Follow(followed) != nil {
+			followed = nil // the open meeting tries again, and reports the error
+		}
 		loaded := loadMeeting(backend, req.ID)
+		loaded.followed = followed
 		return request.Run(func() tea.Cmd {
 			if isLatest() {
 				a.finishOpening(loaded, req)
@@ -82,6 +90,9 @@ func (a *App) finishOpening(loaded loadedMeeting, req home.OpenMeeting) {
 		return
 	}
 	a.resumeMeeting(loaded)
+	if loaded.followed != nil {
+		a.reportRevision(loaded.followed)
+	}
 	if req.Round != "" {
 		a.switchScreen(ui.VoteScreen, req.Round)
 	}
@@ -127,6 +138,7 @@ func (a *App) enterMeeting(id string, m *meeting.Meeting, drafts map[string]stri
 	if a.opts.MeetingClock != nil {
 		a.clock.override = a.opts.MeetingClock(id, m)
 	}
+	a.follow = followState{}
 	a.minutes = minutesState{Editor: a.newMinutesEditor()}
 	a.screens.reset(a.minutes.Editor)
 	a.dialogs.Clear()
@@ -168,7 +180,7 @@ func (a *App) leaveMeeting() tea.Cmd {
 // are on disk.
 func (a *App) createMeeting(req ui.CreateMeeting) tea.Cmd {
 	info := req.Bodies[0].(meeting.Created).Info
-	a.enterMeeting(strconv.Itoa(info.Year)+"-"+string(a.backend.NewID()), &meeting.Meeting{}, nil)
+	a.enterMeeting(ledger.MeetingID(info, a.backend.NewID()), &meeting.Meeting{}, nil)
 	a.nextStep.pendingTopics = req.PendingTopics
 	a.nextStep.skip(string(meeting.NamePlace)) // the form has just asked for the venue
 	then := request.Batch{

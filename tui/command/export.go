@@ -17,6 +17,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
+	"thuky/tui/internal/ledger/book"
 	"thuky/tui/internal/text"
 )
 
@@ -45,7 +46,7 @@ func (p *program) exportCommand() *cobra.Command {
 		Args: argsBetween(0, 1),
 		RunE: func(_ *cobra.Command, args []string) error {
 			err := p.withMeeting(args, func(source data.Source, id string) error {
-				m, err := data.Fold(source, id)
+				m, err := p.foldAndFollow(source, id)
 				if err != nil {
 					return err
 				}
@@ -88,6 +89,46 @@ func (p *program) exportCommand() *cobra.Command {
 	p.describeFlagDefault(c, "format", lang.Text{"tất cả", "all"})
 	setFlagChoices(c, "format", export.Formats())
 	return c
+}
+
+// foldAndFollow returns a meeting with any changes to earlier meetings that its record
+// lacks, and reports those on standard error. It records nothing.
+func (p *program) foldAndFollow(source data.Source, id string) (*meeting.Meeting, error) {
+	ids, err := source.IDs()
+	if err != nil {
+		return nil, err
+	}
+	if len(ids) < 2 {
+		return data.Fold(source, id)
+	}
+	library, _ := book.NewShelf(listedSource{source, ids}).Read() // listing cannot fail
+	m := library.Meeting(id)
+	if m == nil || m.Err != nil {
+		return data.Fold(source, id)
+	}
+	for _, sentence := range m.DescribeRevision(p.lang) {
+		fmt.Fprintln(p.errOut, sentence)
+	}
+	if !m.IsBehind() {
+		return m.Record, nil
+	}
+	fmt.Fprintln(p.errOut, p.translate(text.FollowUnrecorded))
+	return m.Revision.Preview(m.Record), nil
+}
+
+// A listedSource lists meetings by their IDs alone, so that a damaged record does not
+// hide the others.
+type listedSource struct {
+	data.Source
+	ids []string
+}
+
+// Summaries implements [book.Source].
+func (s listedSource) Summaries() (list []meeting.Summary, _ error) {
+	for _, id := range s.ids {
+		list = append(list, meeting.Summary{ID: id})
+	}
+	return list, nil
 }
 
 // suggestPaperFlag returns err, with a pointer to --paper if the argument that

@@ -11,6 +11,7 @@ package ledger
 import (
 	"maps"
 	"slices"
+	"strconv"
 	"time"
 
 	"thuky/meeting"
@@ -163,4 +164,9 @@ func (l *Ledger) CatchUp() error {
 		}
 	}
 	return nil
+}
+
+// MeetingID returns the ID under which to store a new meeting. unique must be a new ID.
+func MeetingID(info meeting.Info, unique meeting.ID) string {
+	return strconv.Itoa(info.Year) + "-" + string(unique)
 }

@@ -99,6 +99,7 @@ var decisionEventNames = map[string]lang.Text{
 	"directive-given":    {"ý kiến chỉ đạo", "action"},
 	"directive-changed":  {"sửa ý kiến chỉ đạo", "action edited"},
 	"mentions-carried":   {"việc đã nêu người làm, thời hạn", "actions that name their owner or date"},
+	"carried-revised":    {"cập nhật theo hội nghị trước", "updated from an earlier meeting"},
 	"follow-ups-carried": {"việc các hội nghị trước để lại", "actions carried over"},
 	"pledge-given":       {"nội dung giao ước", "pledge commitment"},
 	"directive-struck":   {"bỏ ý kiến chỉ đạo", "action removed"},

@@ -85,11 +85,6 @@ func selectionKey(m *meeting.Meeting) string {
 	return keyBeforeClose
 }
 
-// Action returns the F7 action, which opens the export menu.
-func (x *Exporter) Action(c *ui.Context) ui.Action {
-	return ui.Action{Keys: []string{"f7"}, Name: text.ExportName, Do: func() request.Request { return x.OpenMenu(c) }}
-}
-
 // availableDocuments returns the names of the documents that apply to m.
 func (x *Exporter) availableDocuments(m *meeting.Meeting) []string {
 	documents, _ := x.files.Papers()

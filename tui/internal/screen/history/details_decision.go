@@ -1,6 +1,7 @@
 package history
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -66,6 +67,9 @@ func (d describer) decisionEventDetails(s meeting.Step) *eventDetails {
 			label = text.ActionDone
 		}
 		return &eventDetails{qualifier: d.T(label), subject: directiveByID(d.m, b.Directive).Text}
+	case meeting.CarriedRevised:
+		actionText := func(f meeting.CarriedFollowUp) string { return f.Text }
+		return &eventDetails{subject: strings.Join(ui.Labels(slices.Concat(b.Added, b.Changed), actionText), "; ")}
 	case meeting.FollowUpsCarried:
 		return &eventDetails{
 			subject: formatNameList(d, text.DetailActions, b.FollowUps, func(f meeting.CarriedFollowUp) string {

@@ -10,6 +10,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/ledger/book"
 	"thuky/tui/internal/screen/history"
 	"thuky/tui/internal/screen/nextstep"
 	"thuky/tui/internal/screen/ui"
@@ -65,6 +66,7 @@ func (LeaveDemo) IsRequest() {}
 // List is the start screen. It shows the stored meetings above a menu for
 // starting a new one. The menu is always present, so the screen is never empty.
 type List struct {
+	Shelf       *book.Shelf
 	Meetings    []meeting.Summary // oldest first
 	InDemo      bool              // the meetings are those of the demo
 	TemplateKey string            // the type of the next new meeting; if empty, the user is asked
@@ -83,7 +85,7 @@ type List struct {
 // usable even if there is an error.
 func Load(records Records, now func() time.Time) (*List, error) {
 	summaries, err := records.Summaries()
-	l := &List{records: records, now: now}
+	l := &List{Shelf: book.NewShelf(records), records: records, now: now}
 	l.setMeetings(summaries)
 	l.resetRowDetails()
 	return l, err
@@ -233,6 +235,7 @@ func (l *List) UpdateMeeting(id string, m *meeting.Meeting) {
 	} else {
 		l.Meetings = append(l.Meetings, meeting.Summarize(id, m))
 	}
+	l.Shelf.Forget(id)
 	l.setMeetings(l.Meetings)
 	l.selectMeeting(id)
 	l.resetRowDetails()

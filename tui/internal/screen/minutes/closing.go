@@ -23,8 +23,11 @@ func CloseAction(c *ui.Context) ui.Action {
 		}
 	}
 	if c.Meeting.Finishing() {
-		return ui.DialogAction([]string{"f8"}, text.SignName, c.CheckFunc(meeting.MinutesSigned{}),
-			func() dialog.Dialog { return confirmSigning(c) })
+		confirm := func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: confirmSigning(c)} }
+		return ui.Action{
+			Keys: []string{"f8"}, Name: text.SignName, DisabledReason: c.CheckFunc(meeting.MinutesSigned{}),
+			Do: func() request.Request { return ui.AfterFollowing(confirm) },
+		}
 	}
 	return ui.Action{
 		Keys: []string{"f8"}, Name: text.CloseMeetingName, DisabledReason: c.CheckFunc(meeting.Closed{Draft: true}),

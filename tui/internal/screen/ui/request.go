@@ -78,6 +78,13 @@ type ReadTextFile func(content string, dropped lang.Text) (request.Request, erro
 // handle its result. Unlike a [Reply], it is never dropped.
 type WithContext func(*Context) request.Request
 
+// AfterFollowing is like [WithContext], but first brings the open meeting up to date with
+// earlier ones. Use it before anything is exported or signed.
+type AfterFollowing func(*Context) request.Request
+
+// IsRequest implements [request.Request].
+func (AfterFollowing) IsRequest() {}
+
 // Report is a request to tell the user the outcome of background work, by
 // opening Dialog. Line appears in the status line instead if Dialog is nil, or
 // if the user is busy with another dialog or a ballot paper.

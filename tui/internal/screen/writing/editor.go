@@ -161,7 +161,7 @@ func (e *Editor) isEditMadeOutsideThisEditor(s meeting.Step) bool {
 			})
 		})
 		return s.Event.Seq != e.ownSeq && (len(b.Entries) > 0 || movesText)
-	case meeting.ItemNoted:
+	case meeting.ItemNoted, meeting.CarriedRevised:
 		return true
 	}
 	return false

@@ -98,3 +98,31 @@ var (
 		"To restore it, quit thuky and run these commands:",
 	}
 )
+
+// Texts about a meeting that follows the changes to earlier ones.
+var (
+	Followed       = lang.Text{"Đã cập nhật theo lần họp trước.", "Updated from an earlier meeting."}
+	FollowChanged  = lang.Text{"Sửa: %s.", "Changed: %s."}
+	FollowAdded    = lang.Text{"Thêm: %s.", "Added: %s."}
+	FollowRemoved  = lang.Text{"Bỏ: %s.", "Removed: %s."}
+	FollowWithheld = lang.Text{
+		"Nội dung nay thuộc phần họp kín đã được bỏ ra. Hãy xem lại những gì bạn đã viết về nội dung ấy.",
+		"Text that is now confidential was left out. Check anything that you wrote about it.",
+	}
+	FollowCleared = lang.Text{
+		"Ghi chú và đoạn viết lại có nội dung ấy chỉ còn trong lịch sử.",
+		"Notes and reworded passages that quoted it remain only in the history.",
+	}
+	FollowSigned = lang.Text{
+		"Biên bản đã ký của “%s” vẫn có nội dung nay thuộc phần họp kín. Hãy xem lại trước khi gửi.",
+		"The signed minutes of “%s” still have text that is now confidential. Check them before you share them.",
+	}
+	FollowFailed = lang.Text{
+		"Không đọc được các lần họp trước. Hãy xem lại các việc chuyển sang trước khi gửi văn bản.",
+		"Earlier meetings could not be read. Check the actions carried over before you share a document.",
+	}
+	FollowUnrecorded = lang.Text{
+		"Chỉ các văn bản này được cập nhật. Muốn ghi vào hồ sơ, hãy mở cuộc họp.",
+		"Only these documents were updated. To update the record, open the meeting.",
+	}
+)

@@ -1,0 +1,103 @@
+package meeting
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+)
+
+// An Inheritance is what a new meeting takes from its organisation's earlier meetings.
+// Unlike [After], it keeps the IDs of members, so that they can be traced.
+type Inheritance struct {
+	// Last supplies the members, the agenda and the rules. It must have begun.
+	Last *Meeting
+	// Since lists the meetings that were held after Last, oldest first. They supply
+	// newly elected officers and the latest house style.
+	Since []*Meeting
+	// Start is when the new meeting starts. If it is zero, it follows from Last.
+	Start time.Time
+}
+
+// Next returns the event payloads that set up the meeting after h.Last, as [AfterIn]
+// does, but with the given actions in place of those of h.Last.
+func (h Inheritance) Next(actions []CarriedFollowUp, local *time.Location, id func() ID) ([]Body, error) {
+	return h.builder(local, id).build(actions)
+}
+
+// builder returns a builder that reads only the public content of the meetings.
+func (h Inheritance) builder(local *time.Location, id func() ID) nextMeetingBuilder {
+	last, resigned := h.Last.Public(), func(u *Unit) bool { return u.Resigned != nil }
+	b := nextMeetingBuilder{
+		last: last.LeavingOut(resigned), prepared: last.recurringAgenda(),
+		resignedMembers: filter(last.Units, resigned),
+		local:           local, newID: id, start: h.Start, keepsIDs: true,
+	}
+	for _, m := range h.Since {
+		b.since = append(b.since, m.Public())
+	}
+	return b
+}
+
+// AddTo takes the event payloads of a new meeting that has its own agenda and rules,
+// starting with [Created]. It returns them with the organisation's house style, and with
+// its members and officers unless the payloads bring their own.
+func (h Inheritance) AddTo(bodies []Body, id func() ID) []Body {
+	b, created := h.builder(time.UTC, id), bodies[0].(Created)
+	var added []Body
+	if indexOfBody[OfficerAdded](bodies) < 0 && len(created.Officers) == 0 {
+		created.Officers = b.nextOfficers()
+	}
+	hasMembers := indexOfBody[RosterTaken](bodies) >= 0 || len(created.Units) > 0
+	if !hasMembers && created.Info.conventions().membersArePersons == b.last.Info.conventions().membersArePersons {
+		members := b.nextMembers()
+		created.Units, added = b.splitMembers(members)
+		if indexOfBody[VotesWeighted](bodies) >= 0 {
+			added = append(added, b.eventsToCopyVoteWeights(Setup{Units: members})...)
+		}
+	}
+	if i, last := &created.Info, b.last.Info; i.Locale.sharesLanguageWith(last.Locale) {
+		i.Superior, i.Agency = cmp.Or(i.Superior, last.Superior), cmp.Or(i.Agency, last.Agency)
+		added = append(added, b.eventsToCopyHouseStyle()...)
+	}
+	own := slices.DeleteFunc(slices.Clone(bodies[1:]), func(own Body) bool {
+		return isReplaced[VotesWeighted](own, added) || isReplaced[HouseStyleSet](own, added) ||
+			isReplaced[PhrasesSet](own, added)
+	})
+	return slices.Concat([]Body{created}, added, own)
+}
+
+// indexOfBody returns the index of the first payload of type B, or -1 if there is none.
+func indexOfBody[B Body](bodies []Body) int {
+	return slices.IndexFunc(bodies, func(b Body) bool { _, ok := b.(B); return ok })
+}
+
+// isReplaced reports whether both b and one of others have the type B.
+func isReplaced[B Body](b Body, others []Body) bool {
+	_, ok := b.(B)
+	return ok && indexOfBody[B](others) >= 0
+}
+
+// eventsToCopyHouseStyle returns the event payloads that copy the latest house style and
+// custom sentences in the language of the last meeting.
+func (b nextMeetingBuilder) eventsToCopyHouseStyle() (bodies []Body) {
+	phrases, style := b.last.Phrases, b.last.HouseStyle
+	for _, m := range b.since {
+		if !m.Info.Locale.sharesLanguageWith(b.last.Info.Locale) {
+			continue
+		}
+		if len(m.Phrases) > 0 {
+			phrases = m.Phrases
+		}
+		if !m.HouseStyle.Equal(HouseStyle{}) && !m.HouseStyle.Equal(HouseStyle{Masthead: PlainMasthead}) {
+			style = m.HouseStyle // somebody chose it
+		}
+	}
+	if len(phrases) > 0 {
+		bodies = append(bodies, PhrasesSet{maps.Clone(phrases)})
+	}
+	if !style.Equal(HouseStyle{}) {
+		bodies = append(bodies, HouseStyleSet{style})
+	}
+	return bodies
+}

@@ -1,0 +1,38 @@
+package meeting
+
+import (
+	"testing"
+)
+
+func init() {
+	goldenRecords["every-revision"] = func(r *harness) {
+		r.do(Created{defaultSetup()}, carryMentioning("f1", "Hà mua loa"), carryMentioning("f2", "Hà thuê xe"))
+		r.do(CarriedRevised{
+			Added:   carryMentioning("f3", "Hà đặt phòng").(FollowUpsCarried).FollowUps,
+			Changed: carryMentioning("f1", "Hà mua hai loa").(FollowUpsCarried).FollowUps,
+			Removed: []ID{"f2"},
+		})
+		r.do(CarriedRevised{Withheld: []ID{"f3"}, Cleared: []EntryKey{CarriedActionKey("f3")}})
+		r.do(ItemBegun{"i1"}, Closed{})
+	}
+	sampleBodies = append(sampleBodies, func(*harness) Body { return CarriedRevised{Withheld: []ID{"f1"}} })
+	outcomeTable = append(outcomeTable, "carried-revised/1 +   + finishing")
+	randomBodies["carried-revised/1"] = func(d generator) Body {
+		carried := carryMentioning(d.r.newID(), d.text()).(FollowUpsCarried)
+		return CarriedRevised{Added: carried.FollowUps, Withheld: []ID{d.directive()}}
+	}
+}
+
+func TestCarriedRevised_OutlastsUndo(t *testing.T) {
+	r := newHarnessAt(t, "planned")
+	r.do(carryMentioning("f9", "Hà mua loa"), ItemBegun{"i1"}, DirectiveStruck{"f9"})
+	r.do(CarriedRevised{Withheld: []ID{"f9"}})
+	r.undo()
+	if r.m.findAction("f9") != nil || r.m.Prepared().findAction("f9") != nil {
+		t.Error("the withheld action has returned")
+	}
+}
+
+func TestCarriedRevised_OnlyWithholdsAfterClosing(t *testing.T) {
+	newHarnessAt(t, "finishing").wantRefusal(CarriedRevised{Removed: []ID{"f9"}}, ErrAdjourned)
+}

@@ -1,0 +1,287 @@
+package book
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+)
+
+// memory is a database in memory, whose next write can be made to fail.
+type memory struct {
+	ids     []string
+	records map[string][]meeting.Event
+	isDying bool
+	reads   int
+}
+
+var errKilled = errors.New("killed")
+
+func (s *memory) Summaries() (list []meeting.Summary, _ error) {
+	for _, id := range s.ids {
+		list = append(list, meeting.Summary{ID: id, Events: len(s.records[id])})
+	}
+	return list, nil
+}
+
+func (s *memory) Events(id string) ([]meeting.Event, error) {
+	s.reads++
+	return s.records[id], nil
+}
+
+func (s *memory) SaveDraft(string, string, []byte) error { return nil }
+
+func (s *memory) Append(id string, e meeting.Event, _ ...string) error {
+	return s.Import(id, append(slices.Clone(s.records[id]), e))
+}
+
+func (s *memory) Import(id string, events []meeting.Event) error {
+	if s.isDying {
+		return errKilled
+	}
+	if s.records[id] == nil {
+		s.ids = append(s.ids, id)
+	}
+	s.records[id] = events
+	return nil
+}
+
+// A club holds meetings for a test.
+type club struct {
+	testing.TB
+	*memory
+	shelf  *Shelf
+	clerk  Clerk
+	serial int
+}
+
+var firstStart = time.Date(2025, 1, 6, 19, 0, 0, 0, time.UTC)
+
+func newClub(tb testing.TB) *club {
+	c := &club{TB: tb, memory: &memory{records: map[string][]meeting.Event{}}}
+	now := func(string, *meeting.Meeting) time.Time { return c.now() }
+	c.shelf, c.clerk = NewShelf(c), Clerk{c, meeting.SecretarySeat, c.newID, now}
+	return c
+}
+
+func (c *club) newID() meeting.ID {
+	c.serial++
+	return meeting.ID("n" + strconv.Itoa(c.serial))
+}
+
+func (c *club) now() time.Time {
+	c.serial++
+	return firstStart.Add(time.Duration(c.serial) * time.Second)
+}
+
+func (c *club) check(err error) {
+	c.Helper()
+	if err != nil {
+		c.Fatal(err)
+	}
+}
+
+func (c *club) read() *Library {
+	l, err := c.shelf.Read()
+	c.check(err)
+	return l
+}
+
+func (c *club) get(id string) *Meeting { return c.read().Meeting(id) }
+
+func (c *club) do(id string, bodies ...meeting.Body) {
+	c.Helper()
+	events, err := meeting.Continue(c.records[id], bodies, c.now(), meeting.SecretarySeat)
+	c.check(err)
+	c.check(c.Import(id, slices.Concat(c.records[id], events)))
+}
+
+// found creates a meeting that inherits nothing, and begins its item "roof".
+func (c *club) found(id, organisation, title string, members ...string) {
+	template := meeting.Template{Language: meeting.Britain, Form: meeting.Form{Persons: true, Every: meeting.Monthly}}
+	s := template.Setup(2025, firstStart, c.newID)
+	s.Info.Cluster, s.Info.Title, s.Info.Start = organisation, title, firstStart
+	s.Items = []meeting.NewItem{
+		{ID: "last", Name: "Minutes", Part: meeting.LastTime},
+		{ID: "roof", Name: "Roof", Part: meeting.Other},
+		{ID: "staff", Name: "Staff", Part: meeting.Other},
+	}
+	for _, member := range members {
+		s.Units = append(s.Units, meeting.NewUnit{ID: c.newID(), Name: member})
+	}
+	c.do(id, meeting.Created{Setup: s}, meeting.ItemBegun{Item: "roof"})
+}
+
+// schedule creates the meeting after last, either from the book or with new IDs.
+func (c *club) schedule(id, last string, keepsIDs bool) {
+	m := c.get(last)
+	bodies, err := meeting.After(m.Record, c.newID)
+	if keepsIDs {
+		estate := m.EstateFor(m.Title, time.Time{})
+		bodies, err = estate.Next(estate.Actions, time.UTC, c.newID)
+	}
+	c.check(err)
+	c.do(id, bodies...)
+}
+
+func (c *club) remove(id string) {
+	c.ids = slices.DeleteFunc(c.ids, func(other string) bool { return other == id })
+}
+
+func assign(id meeting.ID, wording string) meeting.DirectiveGiven {
+	return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, Text: wording, Owner: "Ben Otter"}}
+}
+
+func reword(id meeting.ID, wording string) meeting.DirectiveChanged {
+	return meeting.DirectiveChanged(assign(id, wording))
+}
+
+func conceal(item meeting.ID) meeting.Body {
+	return meeting.ConfidentialitySet{Item: item, Confidential: true}
+}
+
+var closeDraft = meeting.Closed{Draft: true}
+
+// twoMeetings returns a club whose meeting "a" assigned the action "pay", and whose
+// planned meeting "b" carries it.
+func twoMeetings(t *testing.T) *club {
+	c := newClub(t)
+	c.found("a", "Rowing Club", "Committee", "Ada Finch", "Ben Otter")
+	c.do("a", assign("pay", "Pay the caretaker"), closeDraft)
+	c.schedule("b", "a", true)
+	return c
+}
+
+// wantUnprinted fails the test if a public document of m has the word.
+func wantUnprinted(t *testing.T, m *meeting.Meeting, word string) {
+	t.Helper()
+	for _, kind := range paper.Kinds() {
+		if strings.Contains(fmt.Sprint(kind.Build(m)), word) {
+			t.Errorf("the document %q has %q", kind.Name, word)
+		}
+	}
+}
+
+func TestLibrary_GroupsOnlyEqualNames(t *testing.T) {
+	for names, want := range map[[2]string]int{
+		{"Millbrook Rowing Club", "the millbrook rowing club."}: 1,
+		{"Cụm thi đua số 1 năm 2025", "Cụm thi đua số 1"}:       1,
+		{"Millbrook Rowing Club", "Millbrook Bowling Club"}:     2,
+		{"Cụm thi đua số I", "Cụm thi đua số II"}:               2,
+	} {
+		c := newClub(t)
+		c.found("a", names[0], "Committee", "Ada Finch")
+		c.found("b", names[1], "Committee", "Ada Finch")
+		if got := len(c.read().Books); got != want {
+			t.Errorf("%q make %d books", names, got)
+		}
+	}
+}
+
+func TestRevision_WithholdsFromRenamedOrganisation(t *testing.T) {
+	c := twoMeetings(t)
+	c.schedule("old", "a", false)
+	info := c.get("old").Record.Info
+	info.Cluster, info.Start = "Boat Club", firstStart.AddDate(-1, 0, 0)
+	c.do("old", meeting.InfoChanged{Info: info})
+	c.do("a", reword("pay", "Pay him"), conceal("roof"))
+	wantUnprinted(t, c.get("old").View, "caretaker")
+}
+
+func TestRevision_WithholdsRewordedActionNoteAndMotion(t *testing.T) {
+	c := newClub(t)
+	c.found("a", "Rowing Club", "Committee", "Ben Otter")
+	motion := meeting.Submission{ID: "m", Question: "To dismiss the caretaker", Rule: meeting.MotionRule()}
+	c.do("a", assign("pay", "Pay the caretaker"), meeting.ItemNoted{Item: "staff", Note: "The caretaker is late"},
+		meeting.MotionSubmitted{Item: "staff", Submission: motion}, closeDraft)
+	c.schedule("b", "a", true)
+	wording := meeting.EntryWording{Lines: []string{"The caretaker is unpaid."}}
+	edit := meeting.EntryEdit{Key: meeting.CarriedActionKey("pay"), EntryWording: wording}
+	c.do("b", meeting.MinutesEdited{Entries: []meeting.EntryEdit{edit}})
+	c.do("b", meeting.ItemBegun{Item: c.get("b").Record.Items[3].ID})
+	c.do("a", conceal("roof"), conceal("staff"))
+	c.check(c.clerk.Follow(c.get("b")))
+	wantUnprinted(t, c.get("b").Record, "caretaker")
+	if c.get("b").IsBehind() {
+		t.Errorf("the meeting still lacks %+v", c.get("b").Revision)
+	}
+}
+
+func TestRevision_KeepsOwnEditOfOneField(t *testing.T) {
+	c, postponed := twoMeetings(t), reword("pay", "Pay the caretaker")
+	postponed.Due = "2025-06-01"
+	c.do("b", postponed)
+	c.do("a", reword("pay", "Pay the cleaner"))
+	c.check(c.clerk.Follow(c.get("b")))
+	if d := c.get("b").Record.Directives[0]; d.Text != "Pay the cleaner" || d.Due != postponed.Due {
+		t.Errorf("the action is %+v", d)
+	}
+}
+
+func TestRevision_RestoresActionThatIsPublicAgain(t *testing.T) {
+	c := twoMeetings(t)
+	c.do("a", conceal("roof"))
+	c.check(c.clerk.Follow(c.get("b")))
+	c.do("a", meeting.ConfidentialitySet{Item: "roof"})
+	c.check(c.clerk.Follow(c.get("b")))
+	if m := c.get("b"); len(m.Record.Directives) != 1 || m.IsBehind() {
+		t.Errorf("the actions are %v", m.Record.Directives)
+	}
+}
+
+func TestRevision_NamesSignedMeetingButLeavesIt(t *testing.T) {
+	c := twoMeetings(t)
+	c.do("b", meeting.ItemBegun{Item: c.get("b").Record.Items[1].ID}, closeDraft, meeting.MinutesSigned{})
+	c.do("a", conceal("roof"))
+	if signed := c.get("a").SignedWithSecrets(); len(signed) != 1 || signed[0].IsBehind() {
+		t.Errorf("the signed meetings are %v", signed)
+	}
+	wantUnprinted(t, c.get("b").View, "caretaker")
+}
+
+func TestBook_KeepsActionOfDamagedSource(t *testing.T) {
+	c := twoMeetings(t)
+	c.records["a"][1].Kind = "item-begun/9"
+	c.shelf.Forget("a")
+	if l := c.read(); len(l.Damaged) != 1 || len(l.Books[0].Actions) != 1 || l.Meeting("b").IsBehind() {
+		t.Errorf("the library is %+v", l)
+	}
+}
+
+func TestBook_CountsForkOnce(t *testing.T) {
+	c := twoMeetings(t)
+	c.check(c.Import("a-2", c.records["a"]))
+	c.do("a-2", reword("pay", "Pay the cleaner"))
+	if b := c.read().Books[0]; len(b.Held()) != 1 || len(b.Actions) != 1 || b.Actions[0].Text != "Pay the cleaner" {
+		t.Errorf("the book is %+v", b)
+	}
+}
+
+func TestBook_KeepsNamesakesApart(t *testing.T) {
+	c := newClub(t)
+	c.found("a", "Rowing Club", "Committee", "Ben Otter (North)", "Ben Otter (South)")
+	action := assign("pay", "Pay")
+	action.Owner = "Ben Otter (South)"
+	c.do("a", action, assign("ring", "Ring"), closeDraft)
+	c.schedule("b", "a", false)
+	if p := c.read().Books[0].People; len(p) != 2 || len(p[0].Actions) != 0 || len(p[1].Actions) != 1 {
+		t.Errorf("the people are %+v", p)
+	}
+}
+
+func TestShelf_ReadsOnlyChangedRecords(t *testing.T) {
+	c := twoMeetings(t)
+	c.read()
+	c.do("a", reword("pay", "Pay the cleaner"))
+	c.reads = 0
+	c.read()
+	if c.reads != 1 {
+		t.Errorf("%d records were read", c.reads)
+	}
+}

@@ -1,0 +1,94 @@
+package book
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"thuky/meeting"
+)
+
+// An Estate is what a book has for a new meeting.
+type Estate struct {
+	meeting.Inheritance
+	From     *Meeting // the meeting of Inheritance.Last
+	InSeries bool     // the new meeting has the title of From
+
+	// Actions holds the actions that the new meeting's series carries. OtherActions holds
+	// the open actions of other series, which have another audience.
+	Actions, OtherActions []meeting.CarriedFollowUp
+}
+
+// ActionsToCarry returns e.Actions, followed by e.OtherActions if withOthers is true.
+func (e *Estate) ActionsToCarry(withOthers bool) []meeting.CarriedFollowUp {
+	actions := slices.Clone(e.Actions)
+	if withOthers {
+		actions = append(actions, e.OtherActions...)
+	}
+	return withDistinctIDs(actions, &meeting.Meeting{})
+}
+
+// LastOfEachSeries returns the last meeting that each series has held, newest first.
+func (b *Book) LastOfEachSeries() (last []*Meeting) {
+	seen := map[string]bool{}
+	for _, m := range slices.Backward(b.Held()) {
+		if !seen[m.series] {
+			seen[m.series], last = true, append(last, m)
+		}
+	}
+	return last
+}
+
+// EstateFor returns what a meeting with the given title and start inherits. That comes
+// from the last meeting of its series, or else the last of all. It returns nil if b is
+// nil, or had held no meeting by then.
+func (b *Book) EstateFor(title string, start time.Time) *Estate {
+	if b == nil {
+		return nil
+	}
+	var last, lastInSeries *Meeting
+	series := seriesKey(title)
+	for _, m := range b.Held() {
+		if m.isAfter(start) {
+			break
+		}
+		last = m
+		if m.series == series {
+			lastInSeries = m
+		}
+	}
+	if last == nil {
+		return nil
+	}
+	return cmp.Or(lastInSeries, last).EstateFor(title, start)
+}
+
+// isAfter reports whether m is on a later day than t. It returns false if t is zero.
+func (m *Meeting) isAfter(t time.Time) bool {
+	return !t.IsZero() && m.day.After(dayOf(t.In(m.Locale.Zone())))
+}
+
+// EstateFor returns what a meeting with the given title inherits if it follows m, which
+// must have begun. If start is zero, it follows from m.
+func (m *Meeting) EstateFor(title string, start time.Time) *Estate {
+	series, b := seriesKey(title), m.Book
+	e := &Estate{Inheritance: meeting.Inheritance{Last: m.View, Start: start}, From: m, InSeries: series == m.series}
+	for _, later := range b.Meetings[slices.Index(b.Meetings, m)+1:] {
+		if b.Name != "" && later.isHeld() && !later.isAfter(start) {
+			e.Since = append(e.Since, later.View)
+		}
+	}
+	for _, a := range b.Actions {
+		// A yearly meeting also reports the work that was finished since the last one.
+		isReported := e.InSeries && m.Form.Every == meeting.Yearly && a.From == m && a.Origin == m.origin
+		isRelated := b.Name != "" || a.copies[m] != nil
+		switch {
+		case a.Secret, a.Done && !isReported, !isRelated, len(a.series) == 0, a.From.isAfter(start):
+		case a.series[series] != nil:
+			e.Actions = append(e.Actions, a.CarriedFollowUp)
+		default:
+			e.OtherActions = append(e.OtherActions, a.CarriedFollowUp)
+		}
+	}
+	return e
+}

@@ -1,0 +1,182 @@
+package book
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/text"
+)
+
+// A Passage is a part of a meeting that a search can find, such as a decision or a line
+// of the minutes.
+type Passage struct {
+	meeting.Finding
+	Text string   // on one line, without markup
+	In   *Meeting // the meeting that has it
+	// Corrects is the meeting whose minutes the passage corrects, or nil.
+	Corrects *Meeting
+
+	searchKey string // words that the Finding lacks; may be empty
+}
+
+// Rank returns how well the passage matches a query; see [name.RankSearched].
+func (p *Passage) Rank(query string) int {
+	own, other := p.Finding.Rank(query), name.RankSearched(p.searchKey, query)
+	if own < 0 || (other >= 0 && other < own) {
+		return other
+	}
+	return own
+}
+
+// passagesOf returns the passages of m. In a public view, typed text counts only if the
+// public minutes have its entry.
+func passagesOf(m *meeting.Meeting) (passages []Passage) {
+	var sections []paper.Section
+	if m.IsRedacted() {
+		sections = paper.MinutesSections(m)
+	}
+	for _, f := range m.Findings() {
+		switch f.Kind {
+		case meeting.FoundUnit, meeting.FoundDirective: // the book has each once
+		case meeting.FoundItem:
+			passages = append(passages, Passage{Finding: f, Text: name.Normalize(f.Name)})
+		case meeting.FoundText:
+			if _, entry := paper.FindEntry(sections, f.Entry); entry != nil || !m.IsRedacted() {
+				passages = append(passages, Passage{Finding: f, Text: f.Name})
+			}
+		default:
+			passages = append(passages, describe(m, f))
+		}
+	}
+	return passages
+}
+
+// describe returns the passage for a finding that has an outcome. A decision is worded as
+// in the documents, and is also found by the heading above it.
+func describe(m *meeting.Meeting, f meeting.Finding) Passage {
+	wording, context := strings.TrimRight(f.Name, "."), f.About
+	switch {
+	case f.Kind == meeting.FoundDecision:
+		d := m.Decision(f.ID)
+		if d.Text == "" {
+			wording = strings.TrimRight(paper.DecisionText(m, d), ".")
+		}
+		if it := m.Item(d.Item); it != nil {
+			context = it.Name
+		}
+	case f.About != "":
+		wording += " · " + f.About
+	}
+	outcome := cmp.Or(text.Roles[meeting.Role(f.Outcome)], text.Outcomes[f.Outcome])
+	about := []string{wording, context, f.Level, f.Verb, outcome[0], outcome[1], strconv.Itoa(f.Year)}
+	return Passage{
+		Finding: f, Text: name.Normalize(text.PlainTextOnOneLine(wording)),
+		searchKey: name.Search(strings.Join(about, " ")),
+	}
+}
+
+// indexMeetings completes the revision of each meeting, and collects its passages.
+func (b *Book) indexMeetings(shown scope) {
+	secrets, decisions := map[string]*Meeting{}, map[*Meeting][]*Passage{}
+	for _, m := range b.Meetings {
+		m.withholdMatters(secrets)
+		for wording := range m.secretMatters {
+			secrets[wording] = m
+		}
+		passages := m.setView(shown)
+		for i := range passages {
+			p := &passages[i]
+			p.In = m
+			if p.Kind == meeting.FoundDecision && !m.superseded && m.View.Decision(p.ID).Number > 0 {
+				decisions[m] = append(decisions[m], p)
+			} else {
+				m.Passages = append(m.Passages, p)
+			}
+		}
+		if !m.superseded {
+			m.collectCorrections(passages)
+		}
+	}
+	for _, m := range b.Meetings {
+		b.Decisions = append(append(b.Decisions, decisions[m]...), m.Corrections...)
+	}
+}
+
+// setView sets m.View, and returns its passages.
+func (m *Meeting) setView(shown scope) []Passage {
+	switch {
+	case shown == withConfidential && m.Record.HasClosedSession():
+		m.View = m.Revision.Preview(m.Record)
+	case !m.Revision.IsZero():
+		m.View = m.Revision.Preview(m.Record).Public()
+	default:
+		m.View = m.public
+		return slices.Clone(m.passages)
+	}
+	return passagesOf(m.View)
+}
+
+// collectCorrections notes the formal corrections of m. It also gives the previous
+// meeting those of the passages of m that corrected its minutes.
+func (m *Meeting) collectCorrections(passages []Passage) {
+	for i, a := range m.View.Amendments {
+		if a.Text != "" {
+			key := meeting.EntryKey("correction/" + strconv.Itoa(i))
+			m.Corrections = append(m.Corrections, &Passage{
+				Finding: meeting.Finding{Kind: meeting.FoundText, Name: a.Text, Entry: key},
+				Text:    name.Normalize(a.Text), In: m, Corrects: m, searchKey: name.Search(a.Text),
+			})
+		}
+	}
+	if m.previous == nil {
+		return
+	}
+	isIntroduced := false // the line before announced a list of corrections
+	for _, p := range passages {
+		if !m.isUnderApproval(p) || (!isIntroduced && !mentionsCorrection(p.Text)) {
+			continue
+		}
+		isIntroduced = isIntroduced || strings.HasSuffix(p.Text, ":")
+		p.Corrects = m.previous
+		m.previous.Corrections = append(m.previous.Corrections, new(p))
+	}
+}
+
+// isUnderApproval reports whether p is text or a decision under the item that approves
+// the last minutes.
+func (m *Meeting) isUnderApproval(p Passage) bool {
+	switch p.Kind {
+	case meeting.FoundText:
+		return p.ID != "" && p.ID == m.approval
+	case meeting.FoundDecision:
+		return m.approval != "" && m.View.Decision(p.ID).Item == m.approval
+	}
+	return false
+}
+
+// approvalItem returns the item of m that approves the last minutes, or "".
+func approvalItem(m *meeting.Meeting) meeting.ID {
+	for _, it := range m.Items {
+		if it.Part == meeting.LastTime || (it.Written && meeting.PartOf(it.Name) == meeting.LastTime) {
+			return it.ID
+		}
+	}
+	return ""
+}
+
+// mentionsCorrection reports whether a sentence seems to correct something. The book only
+// quotes such a sentence, so a wrong guess makes no false claim.
+func mentionsCorrection(sentence string) bool {
+	spaced := " " + strings.Join(words(sentence), " ") + " "
+	cues := []string{"correction", "corrected", "amend", "should ", "not ", "except", "sửa ", "đính chính", "bổ sung"}
+	return slices.ContainsFunc(cues, func(cue string) bool {
+		before, _, found := strings.Cut(spaced, " "+cue)
+		lastWord := before[strings.LastIndex(before, " ")+1:]
+		return found && !slices.Contains([]string{"no", "without", "không"}, lastWord)
+	})
+}

@@ -1,0 +1,268 @@
+package book
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+)
+
+// A record holds what can be learnt from one meeting without the others. It never
+// changes, so libraries share it until the meeting gets another event.
+type record struct {
+	meeting.Summary
+	// Record is the whole meeting as stored, with its confidential content. It has only a
+	// few details if the events were not read. It must not be changed.
+	Record *meeting.Meeting
+	Err    error // why the record cannot be read, if that is known
+
+	organisation, series string    // see organisationKey and seriesKey
+	origin               string    // see meeting.Meeting.NameAsOrigin
+	day, created         time.Time // put the meetings in order
+	startedWithAgenda    bool
+	approval             meeting.ID // see approvalItem
+
+	members           []member
+	namesakes         map[string]int // the number of members with each name
+	assigned, carried []*actionCopy
+	inherited         []matter
+	secretMatters     map[string]bool // by text
+	public            *meeting.Meeting
+	passages          []Passage // of public
+}
+
+// A member is a member's identity in one record.
+type member struct {
+	id   meeting.ID
+	keys []string // the words of the present name, and of each former name
+}
+
+// outlineRecord returns the record of a meeting whose events have not been read.
+func outlineRecord(s meeting.Summary) *record {
+	info := meeting.Info{
+		Title: s.Title, Cluster: s.Cluster, Year: s.Year, Start: s.Start, Locale: s.Locale, Form: s.Form,
+	}
+	return &record{
+		Summary: s, Record: &meeting.Meeting{Info: info},
+		organisation: organisationKey(info.Organisation()), day: dayOf(s.Start.In(s.Locale.Zone())),
+	}
+}
+
+// dayOf returns the date of t, in a form that compares across time zones.
+func dayOf(t time.Time) time.Time {
+	return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC)
+}
+
+// newRecord studies m, which must have an event.
+func newRecord(id string, m *meeting.Meeting) *record {
+	r, first := outlineRecord(meeting.Summarize(id, m)), m.Trail()[0]
+	r.Record, r.public, r.origin, r.series = m, m.Public(), m.NameAsOrigin(), seriesKey(m.Info.Title)
+	if began := m.Began(); !began.IsZero() && began.Before(r.Start) {
+		r.day = dayOf(began.In(r.Locale.Zone()))
+	}
+	created, _ := first.Body.(meeting.Created)
+	r.created, r.startedWithAgenda = first.Event.At, len(created.Items) > 0
+	r.namesakes = make(map[string]int, len(m.Units))
+	for _, u := range m.Units {
+		keys := u.Names()
+		for i := range keys {
+			keys[i] = strings.Join(words(keys[i]), " ")
+		}
+		r.members = append(r.members, member{u.ID, keys})
+		r.namesakes[keys[0]]++
+	}
+	r.readActions()
+	r.readMatters()
+	r.passages, r.approval = passagesOf(r.public), approvalItem(m)
+	return r
+}
+
+// An actionCopy is the history of one action within one record.
+type actionCopy struct {
+	past       []meeting.CarriedFollowUp // every wording, oldest first; never empty
+	latest     meeting.CarriedFollowUp   // the last wording in force
+	now        *meeting.Directive        // nil if the record no longer has the action
+	edited     fieldSet                  // the fields that the secretary changed in this meeting
+	ticked     time.Time                 // when she last marked it as done or open; zero if she has not
+	tickedOff  bool                      // that mark was "done"
+	isSecret   bool                      // it is confidential in this meeting
+	isStruck   bool                      // she removed it
+	isDropped  bool                      // a revision removed or withheld it
+	isWithheld bool
+}
+
+// actionReader collects the history of the actions in one record.
+type actionReader struct {
+	*record
+	byID      map[meeting.ID]*actionCopy
+	decisions map[meeting.ID][]string // every wording of each decision
+}
+
+func (r *record) readActions() {
+	reader, m := actionReader{r, map[meeting.ID]*actionCopy{}, map[meeting.ID][]string{}}, r.Record
+	inForce := m.InForce()
+	for _, s := range m.Trail() {
+		reader.readWordings(s.Body)
+		if len(inForce) > 0 && inForce[0].Event.Seq == s.Event.Seq {
+			reader.readEdit(s)
+			inForce = inForce[1:]
+		}
+	}
+	for _, d := range m.Directives {
+		c := reader.add(asCarried(d))
+		c.now = d
+		c.edit(asCarried(d))
+	}
+	secrets := m.Secrets()
+	for _, s := range m.Trail() {
+		if task, ok := s.Body.(meeting.TaskGiven); ok { // its decision may have been reworded since
+			reader.addTask(task)
+		}
+	}
+	for id, c := range reader.byID {
+		c.isSecret = secrets.IsConfidential(id)
+	}
+	if m.HasClosedSession() {
+		reader.markRemovedSecrets(secrets)
+	}
+}
+
+// markRemovedSecrets marks the actions that were removed from items which are now
+// confidential. A later meeting may have closed with a copy.
+func (r actionReader) markRemovedSecrets(secrets meeting.Secrets) {
+	if !slices.ContainsFunc(r.assigned, func(c *actionCopy) bool { return c.now == nil && !c.isSecret }) {
+		return
+	}
+	r.Record.Replay(func(before *meeting.Meeting, _ meeting.Step) {
+		for _, d := range before.Directives {
+			if c := r.byID[d.ID]; c != nil && c.now == nil {
+				c.isSecret = c.isSecret || secrets.HasItem(d.Item) || secrets.IsConfidential(d.Decision)
+			}
+		}
+	})
+}
+
+// add notes a wording of an action, and returns the action's history.
+func (r actionReader) add(f meeting.CarriedFollowUp) *actionCopy {
+	c := r.byID[f.ID]
+	if c == nil {
+		c = &actionCopy{latest: f}
+		r.byID[f.ID] = c
+		if f.Origin == "" {
+			r.assigned = append(r.assigned, c)
+		} else {
+			r.carried = append(r.carried, c)
+		}
+	}
+	if len(c.past) == 0 || c.past[len(c.past)-1] != f {
+		c.past = append(c.past, f)
+	}
+	return c
+}
+
+// addTask notes every wording that the action which carries out a decision may have had.
+func (r actionReader) addTask(task meeting.TaskGiven) {
+	for _, wording := range r.decisions[task.Decision] {
+		action := meeting.NewDirective{ID: task.ID, Text: wording, Owner: task.Owner, Due: task.Due}
+		r.add(meeting.CarriedFollowUp{NewDirective: action, With: task.With})
+	}
+}
+
+// readWordings notes the wordings in an event, even if it was undone later.
+func (r actionReader) readWordings(body meeting.Body) {
+	switch b := body.(type) {
+	case meeting.DirectiveGiven:
+		r.add(meeting.CarriedFollowUp{NewDirective: b.NewDirective, With: b.With})
+	case meeting.DirectiveChanged:
+		r.add(meeting.CarriedFollowUp{NewDirective: b.NewDirective, With: b.With})
+	case meeting.PledgeGiven:
+		r.add(meeting.CarriedFollowUp{NewDirective: b.NewDirective, Pledge: true})
+	case meeting.TaskGiven:
+		r.addTask(b)
+	case meeting.DecisionMade:
+		r.decisions[b.ID] = append(r.decisions[b.ID], b.Text)
+	case meeting.DecisionChanged:
+		r.decisions[b.Decision] = append(r.decisions[b.Decision], b.Text)
+	case meeting.RoundDeclared:
+		if vote := r.Record.Round(b.Round); vote != nil {
+			r.decisions[b.Round] = append(r.decisions[b.Round], vote.Subject)
+		}
+	case meeting.FollowUpsCarried:
+		for _, f := range b.FollowUps {
+			r.add(f)
+		}
+	case meeting.CarriedRevised:
+		r.readRevision(b)
+	case meeting.MinutesEdited:
+		for _, e := range b.Entries {
+			r.readFact(e.Key, e.Fact)
+		}
+	}
+}
+
+func (r actionReader) readFact(key meeting.EntryKey, f meeting.Fact) {
+	switch {
+	case f.Text == "":
+	case key.ActionID() != "":
+		action := meeting.NewDirective{ID: key.ActionID(), Text: f.Text, Owner: f.Owner, Due: f.Due}
+		r.add(meeting.CarriedFollowUp{NewDirective: action})
+	default:
+		r.decisions[key.DecisionID()] = append(r.decisions[key.DecisionID()], f.Text)
+	}
+}
+
+func (r actionReader) readRevision(b meeting.CarriedRevised) {
+	for _, id := range slices.Concat(b.Removed, b.Withheld) {
+		if c := r.byID[id]; c != nil {
+			c.isDropped, c.isWithheld = true, slices.Contains(b.Withheld, id)
+		}
+	}
+	for _, f := range slices.Concat(b.Added, b.Changed) {
+		c := r.add(f)
+		c.latest, c.isDropped, c.isWithheld, c.isStruck = f, false, false, false
+	}
+}
+
+// readEdit notes what the secretary did to an action in an event that is in force.
+func (r actionReader) readEdit(s meeting.Step) {
+	switch b := s.Body.(type) {
+	case meeting.DirectiveChanged:
+		c := r.byID[b.ID]
+		changed := c.latest
+		changed.NewDirective, changed.With = b.NewDirective, b.With
+		c.edit(changed)
+	case meeting.DirectiveDone:
+		if c := r.byID[b.Directive]; c != nil {
+			c.ticked, c.tickedOff = s.Event.At, b.Done
+		}
+	case meeting.DirectiveStruck:
+		if c := r.byID[b.Directive]; c != nil {
+			c.isStruck = true
+		}
+	}
+}
+
+// edit notes that the secretary changed the action to f.
+func (c *actionCopy) edit(f meeting.CarriedFollowUp) {
+	before := fieldsOf(&c.latest)
+	for i, field := range fieldsOf(&f) {
+		c.edited[i] = c.edited[i] || *field != *before[i]
+	}
+	c.latest = f
+}
+
+// A fieldSet has a flag for each result of fieldsOf.
+type fieldSet [5]bool
+
+// fieldsOf returns the fields of an action that the secretary can edit.
+func fieldsOf(f *meeting.CarriedFollowUp) [len(fieldSet{})]*string {
+	return [...]*string{&f.Text, &f.Owner, &f.Due, &f.By, &f.With}
+}
+
+func asCarried(d *meeting.Directive) meeting.CarriedFollowUp {
+	return meeting.CarriedFollowUp{
+		NewDirective: d.NewDirective, Origin: d.Origin, Done: d.Done, Pledge: d.Pledge,
+		With: d.With, Mentions: d.Mentions,
+	}
+}

@@ -1,0 +1,140 @@
+package book
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+)
+
+// withholdAction adds to the revision of m whatever hides its copy c of the confidential
+// action a. A copy that was removed is withheld too, because an undo could restore it.
+func (m *Meeting) withholdAction(a *Action, c *actionCopy) {
+	if !c.isWithheld {
+		m.Revision.Withheld = append(m.Revision.Withheld, c.latest.ID)
+	}
+	if c.now != nil {
+		m.secretsOf = append(m.secretsOf, a.From)
+	}
+	if key := meeting.CarriedActionKey(c.latest.ID); len(m.Record.Wording(key).Lines) > 0 {
+		m.clear(key)
+	}
+	for _, f := range c.past {
+		m.clearRewordingsOf(f.Text)
+	}
+}
+
+// clearRewordingsOf adds to the revision of m the lists and headings that the secretary
+// reworded while they quoted secret.
+func (m *Meeting) clearRewordingsOf(secret string) {
+	quotation := " " + name.Search(secret) + " "
+	for _, key := range m.public.EditedEntryKeys() {
+		w := m.public.Wording(key)
+		isOtherFact := w.Fact != meeting.Fact{} || strings.HasPrefix(string(key), string(meeting.CarriedActionKey("")))
+		replaced := " " + name.Search(strings.Join(w.Was, " ")) + " "
+		if len(w.Lines) > 0 && len(w.Was) > 0 && !isOtherFact && strings.Contains(replaced, quotation) {
+			m.clear(key)
+		}
+	}
+}
+
+func (m *Meeting) clear(key meeting.EntryKey) {
+	if !slices.Contains(m.Revision.Cleared, key) {
+		m.Revision.Cleared = append(m.Revision.Cleared, key)
+	}
+}
+
+// A matter is business other than an action that the next meeting may copy: an agenda
+// item, its note or a motion.
+type matter struct {
+	id     meeting.ID // of the item or motion
+	isNote bool
+	text   string
+}
+
+// itemMatter returns an agenda item as a matter, without the words that carrying it over adds.
+func itemMatter(it meeting.NewItem) matter {
+	heading, _, _ := strings.Cut(it.Name, " (")
+	return matter{id: it.ID, text: cmp.Or(it.Motion(), heading)}
+}
+
+// mattersIn returns the matters that an event words.
+func mattersIn(body meeting.Body) (matters []matter) {
+	switch b := body.(type) {
+	case meeting.Created:
+		for _, it := range b.Items {
+			matters = append(matters, itemMatter(it))
+		}
+	case meeting.ItemNoted:
+		matters = append(matters, matter{b.Item, true, b.Note})
+	case meeting.MotionSubmitted:
+		matters = append(matters, matter{id: b.ID, text: b.Question})
+	}
+	return matters
+}
+
+// presentMatters returns the matters of m as they are worded now.
+func presentMatters(m *meeting.Meeting) (matters []matter) {
+	for _, it := range m.Items {
+		matters = append(matters, itemMatter(it.NewItem), matter{it.ID, true, it.Note})
+		for _, s := range it.Submissions {
+			matters = append(matters, matter{id: s.ID, text: s.Question})
+		}
+	}
+	for _, vote := range m.Rounds {
+		matters = append(matters, matter{id: vote.ID, text: vote.Subject})
+	}
+	return matters
+}
+
+// readMatters notes the matters with which the meeting was created, and every wording of
+// those that are confidential.
+func (r *record) readMatters() {
+	var all []matter
+	for _, s := range r.Record.Trail() {
+		all = append(all, mattersIn(s.Body)...)
+		if s.Event.At.Equal(r.created) {
+			r.inherited = slices.Clip(all)
+		}
+	}
+	if !r.Record.HasClosedSession() {
+		return
+	}
+	r.secretMatters = map[string]bool{}
+	secrets := r.Record.Secrets()
+	for _, x := range append(all, presentMatters(r.Record)...) {
+		if secrets.IsConfidential(x.id) || (x.isNote && secrets.IsEntryConfidential(meeting.NoteKey(x.id))) {
+			r.secretMatters[x.text] = true
+		}
+	}
+	for _, x := range presentMatters(r.public) {
+		delete(r.secretMatters, x.text)
+	}
+}
+
+// withholdMatters adds to the revision of m the matters that it inherited, and that are now
+// confidential. secrets maps each such text in the book so far to its meeting.
+func (m *Meeting) withholdMatters(secrets map[string]*Meeting) {
+	for _, x := range m.inherited {
+		source := secrets[x.text]
+		if source == nil || source.original == m.original || !m.publishes(x) {
+			continue
+		}
+		m.secretsOf = append(m.secretsOf, source)
+		if x.isNote {
+			m.clear(meeting.NoteKey(x.id))
+		} else {
+			m.Revision.Withheld = append(m.Revision.Withheld, x.id)
+		}
+	}
+}
+
+// publishes reports whether the public view of m has the matter x. An item counts only
+// if it is a postponed motion or a sub-item, because any other heading is always public.
+func (m *Meeting) publishes(x matter) bool {
+	it := m.public.Item(x.id)
+	isMainHeading := it != nil && !x.isNote && it.Level == 1 && it.Name == x.text
+	return !isMainHeading && slices.Contains(presentMatters(m.public), x)
+}

@@ -46,7 +46,7 @@ func EditExternally(text string, done func(EditedFile, error) tea.Msg) tea.Cmd {
 		editedFiles.Lock()
 		editedFiles.paths[path] = true
 		editedFiles.Unlock()
-		return tea.ExecProcess(editorCommand(path), func(err error) tea.Msg {
+		return execProcess(editorCommand(path), func(err error) tea.Msg {
 			if err != nil {
 				file.Discard()
 			}

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"slices"
 	"strconv"
 
 	tea "charm.land/bubbletea/v2"
@@ -86,10 +87,10 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 		appAction(text.LanguageName, a.switchLanguage, "ctrl+l"),
 		appAction(text.ThemeName, a.chooseTheme), appAction(text.SlideThemeName, a.chooseSlideTheme),
 		appAction(a.toggleMouseLabel(), a.toggleMouse),
-		a.disableInRehearsal(appAction(text.RehearseName, a.wrapToSaveMinutesFirst(a.startRehearsal))),
+		a.disableInRehearsal(appAction(text.RehearseName, a.wrapToLeaveMeeting(a.startRehearsal))),
 		a.disableInRehearsal(appAction(text.SecondBackupName, a.askSecondBackupDir)),
 		a.disableInRehearsal(setup.PhrasesAction(c, a.backend)), a.disableInRehearsal(a.nextMeetingAction()),
-		appAction(a.leaveMeetingLabel(), a.wrapToSaveMinutesFirst(a.leaveMeeting)),
+		appAction(a.leaveMeetingLabel(), a.wrapToLeaveMeeting(a.leaveMeeting)),
 		appAction(text.QuitName, a.confirmQuit, "ctrl+c", "ctrl+q"),
 	)
 }
@@ -111,7 +112,7 @@ func (a *App) screenStepper(by int) func() tea.Cmd {
 // open one. The list of meetings has the same command. The action is disabled
 // until the open meeting has closed.
 func (a *App) nextMeetingAction() ui.Action {
-	act := appAction(text.AfterName, a.wrapToSaveMinutesFirst(func() tea.Cmd {
+	act := appAction(text.AfterName, a.wrapToLeaveMeeting(func() tea.Cmd {
 		id := a.ledger.ID
 		return tea.Batch(a.leaveMeeting(), a.home.StartNextMeeting(id, a.backend.NewID))
 	}))
@@ -144,9 +145,39 @@ func (a *App) isMarkingPaper(c *ui.Context) bool {
 	return a.inMeeting() && a.screens.shows(ui.VoteScreen) && a.screens.vote.IsMarkingPaper(c)
 }
 
-// confirmQuit asks whether to quit, and warns of anything that is not saved or
-// not backed up.
+// confirmQuit asks whether to quit. It replaces that question if it is already open.
 func (a *App) confirmQuit() tea.Cmd {
+	a.dialogs.Close(a.quitDialog)
+	a.quitDialog = dialog.NewConfirm(a.clock.now, a.t(text.QuitQuestion), []string{a.quitWarning()},
+		a.t(text.QuitName), request.Background(tea.Quit))
+	a.dialogs.Open(a.quitDialog)
+	return nil
+}
+
+// wrapToLeaveMeeting returns a function that saves the minutes and then calls leave.
+// If a draft has failed to save, it asks first.
+func (a *App) wrapToLeaveMeeting(leave func() tea.Cmd) func() tea.Cmd {
+	return a.wrapToSaveMinutesFirst(func() tea.Cmd {
+		if a.saves.draftFailure == "" || !a.hasUnsavedDraft() {
+			return leave()
+		}
+		lines := []string{a.t(text.QuitUnsaved, a.saves.draftFailure)}
+		a.dialogs.Open(dialog.NewConfirm(a.clock.now, a.t(text.LeaveUnsaved), lines, a.t(text.LeaveAnyway),
+			request.Run(leave)))
+		return nil
+	})
+}
+
+// quitWarning returns a sentence about anything that is not saved or not backed up.
+func (a *App) quitWarning() string {
+	switch {
+	case a.rehearsal != nil:
+		return a.t(text.QuitRehearsal)
+	case a.saves.unsavedReason() != "":
+		return a.t(text.QuitUnsaved, a.saves.unsavedReason())
+	case slices.ContainsFunc(a.dialogs.AllWithSuspended(), dialog.HasUndraftedInput):
+		return a.t(text.QuitForm)
+	}
 	line := a.t(text.QuitLine)
 	if a.opts.Demo {
 		line = a.t(text.QuitDemo)
@@ -160,12 +191,5 @@ func (a *App) confirmQuit() tea.Cmd {
 				a.consoleFrame().WithRealTimes().FormatTime(since))
 		}
 	}
-	if a.rehearsal != nil {
-		line = a.t(text.QuitRehearsal)
-	} else if a.saves.failure != "" {
-		line = a.t(text.QuitUnsaved, a.saves.failure)
-	}
-	a.dialogs.Open(dialog.NewConfirm(a.clock.now, a.t(text.QuitQuestion), []string{line}, a.t(text.QuitName),
-		request.Background(tea.Quit)))
-	return nil
+	return line
 }

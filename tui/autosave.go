@@ -2,12 +2,16 @@ package tui
 
 import (
 	"maps"
+	"slices"
 	"strconv"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/ledger"
 	"thuky/tui/internal/screen/home"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -27,6 +31,9 @@ var viewDraftKeys = []string{
 // the display state, such as the current screen. It is called again after each
 // save, until nothing is left to save.
 func (a *App) autosave() tea.Cmd {
+	if a.saves.draftFailure != "" && !a.hasUnsavedDraft() {
+		a.saves.draftFailure = ""
+	}
 	if a.saves.inProgress() || a.ledger.M == nil {
 		return nil
 	}
@@ -37,10 +44,8 @@ func (a *App) autosave() tea.Cmd {
 	if key := a.dialogs.TakeCancelledDraftKey(); a.ledger.Drafts[key] != "" {
 		return a.autosaveDraft(key, "")
 	}
-	if d, ok := a.dialogs.Top().(dialog.Drafter); ok {
-		if key, text := d.InputToAutosave(); key != "" && text != a.ledger.Drafts[key] {
-			return a.autosaveDraft(key, text)
-		}
+	if d, found := a.changedDialogDraft(); found {
+		return a.autosaveDraft(d.Key, d.Value)
 	}
 	current := map[string]string{
 		roomChoiceDraftKey:     a.room.Encode(),
@@ -60,11 +65,49 @@ func (a *App) autosave() tea.Cmd {
 }
 
 // autosaveDraft saves unfinished input or display state under the given key.
-// Losing such a draft is tolerable, so a value that has already failed to save
-// is not tried again.
+// It leaves a value that has already failed to save to [App.retryDrafts].
 func (a *App) autosaveDraft(key, value string) tea.Cmd {
 	if a.saves.hasFailed(ledger.Draft{Key: key, Value: value}) {
 		return nil
 	}
 	return a.startSave(pendingSave{Write: a.ledger.PrepareDraft(key, value), automatic: true})
+}
+
+// changedDialogDraft returns the input of the topmost dialog that has a draft, and
+// reports whether that input differs from the saved draft.
+func (a *App) changedDialogDraft() (_ ledger.Draft, found bool) {
+	for _, open := range slices.Backward(a.dialogs.All()) {
+		if d, ok := open.(dialog.Drafter); ok {
+			key, value := d.InputToAutosave()
+			return ledger.Draft{Key: key, Value: value}, key != "" && value != a.ledger.Drafts[key]
+		}
+	}
+	return ledger.Draft{}, false
+}
+
+// hasUnsavedDraft reports whether the minutes, the private notes or a dialog have
+// text that is not on disk.
+func (a *App) hasUnsavedDraft() bool {
+	if !a.inMeeting() {
+		return false
+	}
+	notes, loaded := a.minutes.EncodePrivateNotes()
+	inNotes := loaded && notes != a.ledger.Drafts[ui.PrivateNotesDraftKey]
+	inMinutes := a.minutes.EncodeUnsavedEdits(a.clock.now()) != a.ledger.Drafts[ui.MinutesDraftKey]
+	_, inDialog := a.changedDialogDraft()
+	return inNotes || inMinutes || inDialog
+}
+
+// retryDelay is the pause before a failed draft is saved again. Keys wait during
+// each attempt, and a failing disk may be slow.
+const retryDelay = 3 * time.Second
+
+// retryDrafts tries again to save typed text that has failed to save.
+func (a *App) retryDrafts() tea.Cmd {
+	if a.saves.draftFailure == "" || a.saves.inProgress() || a.opts.Now().Sub(a.saves.failedAt).Abs() < retryDelay {
+		return nil
+	}
+	a.status.retract(a.t(text.SaveFailed) + ": " + a.saves.draftFailure) // another failure shows it again
+	clear(a.saves.failedDrafts)
+	return a.autosave()
 }

@@ -8,10 +8,14 @@ import (
 )
 
 // sendToDialog passes a key press or paste to the top dialog and handles the
-// resulting request. F1 opens the dialog's help instead, if it has any.
+// resulting request. F1 opens the dialog's help instead, if it has any, and Ctrl+Q
+// asks whether to quit.
 func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 	top := a.dialogs.Top()
 	key, _ := msg.(tea.KeyPressMsg)
+	if key.String() == "ctrl+q" {
+		return a.confirmQuit()
+	}
 	if name, keys := dialogHelp(top); key.String() == helpKey && keys != nil {
 		a.openHelpFor(a.t(name), keys, nil)
 		return nil

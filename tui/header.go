@@ -117,12 +117,12 @@ func (a *App) audienceLabel() (label string, least int) {
 func (a *App) saveStatus(c *ui.Context) string {
 	const wide = 110 // columns needed for the long badges
 	saved := a.Theme.Dim.Render(a.t(text.AllSaved))
-	if a.saves.failure != "" {
+	if a.saves.unsavedReason() != "" {
 		saved = a.Theme.Bad.Reverse(true).Render(" " + a.t(text.SaveFailed) + " ")
 	} else if a.saves.isSlow() { // blank it, so that the badges do not move
 		saved = strings.Repeat(" ", widget.Width(saved))
 	}
-	if badge, inStep := a.stickBadge(); !inStep && a.saves.failure == "" {
+	if badge, inStep := a.stickBadge(); !inStep && a.saves.unsavedReason() == "" {
 		saved = badge
 	} else if badge != "" {
 		saved = badge + "  " + saved

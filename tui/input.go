@@ -31,13 +31,25 @@ func (a *App) receiveInput(msg tea.Msg) tea.Cmd {
 		return nil
 	case a.handleRoomKey(msg), a.handlePrivacyNoticeInput(msg):
 		return a.autosave()
-	case a.isWindowTooSmall() && !a.isConsoleCovered(): // the user could not see the effect
+	case a.isWindowTooSmall() && !a.isConsoleCovered() && !a.isTyping(msg): // a command would act unseen
 		return nil
 	case a.saves.inProgress():
 		a.keyboard.enqueue(msg)
 		return nil
 	}
 	return tea.Batch(a.routeInput(msg), a.autosave())
+}
+
+// isTyping reports whether msg starts or edits a text, and so is not a command.
+func (a *App) isTyping(msg tea.Msg) bool {
+	key, _ := msg.(tea.KeyPressMsg)
+	switch top := a.dialogs.Top(); {
+	case top != nil:
+		return dialog.IsTypingIn(top, msg)
+	case a.isEditingMinutes():
+		return dialog.IsTyping(msg)
+	}
+	return a.inMeeting() && (ui.StartsNote(key.String()) || a.startsNote(msg))
 }
 
 // reportIgnoredKey tells the user that a key press was ignored because it came

@@ -164,7 +164,7 @@ func (a *App) controlStripStatus(footer roomview.Footer, pageLabel string) strin
 	if a.room.strip.isRevealing() {
 		badges = append(badges, a.Theme.Warn.Reverse(true).Render(" "+a.t(text.StripRevealed)+" "))
 	}
-	if a.saves.failure != "" {
+	if a.saves.unsavedReason() != "" {
 		badges = append(badges, a.Theme.Bad.Reverse(true).Render(" "+a.t(text.SaveFailed)+" "))
 	} else if badge, _ := a.stickBadge(); badge != "" {
 		badges = append(badges, badge)

@@ -18,6 +18,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
 
@@ -62,6 +63,7 @@ func (p *program) exportCommand() *cobra.Command {
 				if err := p.exportMeeting(office, m, out, kinds, formats); err != nil {
 					return err
 				}
+				p.warnOfUnrecordedTyping(source, id, m)
 				p.warnOfUnknownWords(source, m, kinds)
 				return nil
 			})
@@ -199,6 +201,21 @@ func (p *program) exportMeeting(
 // empty list means the default set.
 func includesMinutes(documents []string) bool {
 	return len(documents) == 0 || slices.Contains(documents, "minutes")
+}
+
+// warnOfUnrecordedTyping reports if text for the minutes of m, which has the given
+// ID, is only in a draft. Documents are written from the record alone.
+func (p *program) warnOfUnrecordedTyping(source data.Source, id string, m *meeting.Meeting) {
+	drafts, ok := source.(interface {
+		Draft(id, key string) ([]byte, error)
+	})
+	hasDraft := func(key string) bool {
+		value, _ := drafts.Draft(id, key) // opening the meeting reports a damaged draft
+		return len(value) > 0
+	}
+	if ok && slices.ContainsFunc(ui.MinutesDraftKeys(m), hasDraft) {
+		fmt.Fprintln(p.errOut, p.translate(text.ExportLacksTyping))
+	}
 }
 
 // warnOfUnknownWords reports the number of words that the spelling check does not know

@@ -1,17 +1,21 @@
 package command
 
 import (
+	"errors"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
+	"thuky/data"
 	"thuky/data/demo"
 	"thuky/data/export"
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
 )
 
 func TestFindDocumentKind_AcceptsFileAndScreenNames(t *testing.T) {
@@ -73,5 +77,24 @@ func TestExport_WritesOnlyNamedFileOfType(t *testing.T) {
 	one, all, both := count("ballot-paper-chair"), count("ballot-paper"), count("ballot-paper-chair,ballot")
 	if one != 1 || all < 2 || both != all {
 		t.Errorf("got %d files for one ballot paper, %d for the type and %d for both", one, all, both)
+	}
+}
+
+func TestExport_SaysThatDraftIsNotInDocuments(t *testing.T) {
+	record, err := story.Open(t, story.Begun(5, 5)).Backend.Events(story.MeetingID)
+	fixture.Must(t, err)
+	for key, warns := range map[string]bool{ui.MinutesDraftKey: true, ui.PrivateNotesDraftKey: false} {
+		db := newDatabase(t, record, 1)
+		store, err := data.Open(db)
+		fixture.Must(t, err)
+		id, err := data.Find(store, "")
+		fixture.Must(t, errors.Join(err, store.SaveDraft(id, key, []byte("typed")), store.Close()))
+		var out, errOut strings.Builder
+		status := Run([]string{
+			"export", "--lang", "en", "--db", db, "--out", t.TempDir(), "--format", "md", "--paper", "minutes",
+		}, &out, &errOut)
+		if status != exitOK || strings.Contains(errOut.String(), "latest typing") != warns {
+			t.Errorf("%s: status %d, errors %q", key, status, &errOut)
+		}
 	}
 }

@@ -157,9 +157,19 @@ var (
 		"Khi các máy chủ chạy lại, hãy thoát rồi mở thuky như cũ ở máy này, trước khi máy khác ghi tiếp: cụm sẽ nhận những gì đã ghi ở đây.",
 		"When the servers are back, restart thuky on this computer before anyone else records. The servers will then receive what you recorded here.",
 	}
-	StatusAlone   = lang.Text{"chỉ ghi ở máy này", "saved on this computer only"}
-	QuitBehind    = lang.Text{"Mọi việc đã ghi ở máy này.", "Everything is saved on this computer."}
-	QuitUnsaved   = lang.Text{"Việc vừa làm chưa ghi được: %s", "Your last change is not saved: %s"}
+	StatusAlone  = lang.Text{"chỉ ghi ở máy này", "saved on this computer only"}
+	QuitBehind   = lang.Text{"Mọi việc đã ghi ở máy này.", "Everything is saved on this computer."}
+	QuitUnsaved  = lang.Text{"Việc vừa làm chưa ghi được: %s", "Your last change is not saved: %s"}
+	LeaveUnsaved = lang.Text{"Bỏ phần chưa ghi và rời đi?", "Leave without saving?"}
+	LeaveAnyway  = lang.Text{"vẫn rời đi", "leave anyway"}
+	QuitForm     = lang.Text{
+		"Phần đang gõ dở chưa được ghi. Muốn quay lại, hãy nhấn Esc.",
+		"The text that you are typing is not saved. To return to it, press Esc.",
+	}
+	ExportLacksTyping = lang.Text{
+		"Phần vừa gõ mới là bản nháp nên chưa có trong văn bản. Hãy mở hội nghị trong thuky, nhấn Esc để ghi rồi xuất lại.",
+		"The latest typing is still a draft, and is not in these documents. Open the meeting in thuky, finish the text with Esc, and export again.",
+	}
 	BackupFailed  = lang.Text{"Đã ghi, nhưng chưa sao lưu được: %s", "Saved, but the backup failed: %s"}
 	BackupTitle   = lang.Text{"Đã ghi, nhưng chưa sao lưu được", "Saved, but the backup failed"}
 	QuitRehearsal = lang.Text{

@@ -40,10 +40,15 @@ func NoteDraftKey(id meeting.ID) string { return "note/" + string(id) }
 // DraftKeys returns the keys of all drafts that forms may have saved for m,
 // except those of scores and ballot papers.
 func DraftKeys(m *meeting.Meeting) []string {
-	keys := []string{
-		DirectiveDraftKey, MembersDraftKey, AgendaDraftKey, MinutesDraftKey, RefusedTextDraftKey, PrivateNotesDraftKey,
-		DirectionsDraftKey,
-	}
+	return append(MinutesDraftKeys(m),
+		DirectiveDraftKey, MembersDraftKey, AgendaDraftKey, RefusedTextDraftKey, PrivateNotesDraftKey,
+		DirectionsDraftKey)
+}
+
+// MinutesDraftKeys returns the keys of the drafts whose text is on its way into the
+// minutes of m.
+func MinutesDraftKeys(m *meeting.Meeting) []string {
+	keys := []string{MinutesDraftKey}
 	for _, it := range m.Items {
 		keys = append(keys, NoteDraftKey(it.ID))
 	}

@@ -1,6 +1,8 @@
 package dialog
 
 import (
+	"slices"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
@@ -71,6 +73,38 @@ func TakesText(d Dialog) bool {
 		return d.form != nil
 	}
 	return false
+}
+
+// HasUndraftedInput reports whether d holds input that no draft would restore.
+func HasUndraftedInput(d Dialog) bool {
+	switch d := d.(type) {
+	case *Form:
+		isDrafted := d.encodeDraft != nil || (d.draftKey != "" && len(d.fields) == 1)
+		return d.isChanged() && !isDrafted
+	case *Pick:
+		return d.freeText != nil && d.filter.value() != ""
+	case *Confirm:
+		return d.isFormChanged()
+	}
+	return false
+}
+
+// IsTyping reports whether msg is part of typing several lines of text.
+func IsTyping(msg tea.Msg) bool {
+	key, _ := msg.(tea.KeyPressMsg)
+	return editsText(msg) || slices.Contains([]rune{tea.KeyEnter, tea.KeyTab, tea.KeyUp, tea.KeyDown}, key.Code)
+}
+
+// IsTypingIn reports whether msg types in d without answering it.
+func IsTypingIn(d Dialog, msg tea.Msg) bool {
+	switch d := d.(type) {
+	case *Grid, TextDialog:
+		return IsTyping(msg)
+	case *Form:
+		key, _ := msg.(tea.KeyPressMsg)
+		return IsTyping(msg) && (key.Code != tea.KeyEnter || !d.enterSubmits())
+	}
+	return TakesText(d) && editsText(msg)
 }
 
 // TakesName reports whether d is a picker that also accepts a typed name. d may

@@ -94,7 +94,9 @@ func (s *Stack) Dispatch(
 	}
 	s.open = s.open[:len(s.open)-1]
 	suspended, cancelled := s.suspended, answer == nil
-	s.suspended = suspendedForm{}
+	if !s.Has(suspended.question) { // otherwise top only covered the question
+		s.suspended = suspendedForm{}
+	}
 	if cancelled {
 		// Only a cancelled draft is noted, because an answer discards its own.
 		if d, ok := top.(Drafter); ok {

@@ -72,6 +72,7 @@ func TestConference_RunsByF4(t *testing.T) {
 func holdConferenceByF4(t *testing.T, s *secretary) {
 	t.Helper()
 	h := &keyCounter{secretary: s}
+	s.effort = effort{}
 
 	// In the roll call, one member is excused and one has not arrived yet.
 	h.pressF4(2)
@@ -185,6 +186,7 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 
 	t.Logf("%d keys: %s", len(h.keys), strings.Join(h.keys, " "))
+	t.Logf("%d keys and %d dialogs: %q", h.effort.keys, len(h.effort.dialogs), h.effort.dialogs)
 	if most := 212; len(h.keys) > most {
 		t.Errorf("%d keys, more than %d", len(h.keys), most)
 	}

@@ -31,7 +31,7 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 	s.goToField(text.MethodLabel)
 	s.chooseMethod(meeting.ShowOfHands, s.lang)
 	s.goToField(text.MajorityLabel)
-	s.keys("left", "tab", "tab", "right", "tab", "70%", "ctrl+s", "26 9", "enter", "f4", "enter")
+	s.keys("left", "tab", "tab", "right", "tab", "70%", "ctrl+s", "26", "enter", "9", "enter", "enter", "f4", "enter")
 	s.keys("1", "space")
 	s.write("The owners in the room voted aloud. The proxy votes had come by telephone, text message and email. " +
 		"The tally sheet (https://example.org/otters-elbow/tally-2031) is open to all owners.")

@@ -18,6 +18,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
 
@@ -32,7 +33,27 @@ type secretary struct {
 	app         *tui.App
 	mirrored    bool // after every key, check that the strip is enough to go on
 	exportDir   string
+	effort      effort
 	hostKeyFile string // the SSH host key; empty for a new one at each start
+}
+
+// effort counts the keys that a secretary has pressed, apart from text, and the
+// dialogs that she has met.
+type effort struct {
+	keys    int
+	dialogs []string // their titles
+	last    dialog.Dialog
+}
+
+// noteDialog counts the open dialog if it is a new one.
+func (s *secretary) noteDialog() {
+	if s.app == nil {
+		return
+	}
+	if top := s.app.Controls().Dialog(); top != nil && top != s.effort.last {
+		title := dialog.ControlStripFor(top, s.app.Controls().Frame()).Title
+		s.effort.last, s.effort.dialogs = top, append(s.effort.dialogs, title)
+	}
 }
 
 // newSecretary opens the planned demo conference at the given time on the day
@@ -93,7 +114,7 @@ func (s *secretary) crashAndRestart() *secretary {
 		s.t.Fatal(err)
 	}
 	restarted := &secretary{
-		t: s.t, meetingID: s.meetingID, clock: s.clock, exportDir: s.exportDir, mirrored: s.mirrored,
+		t: s.t, meetingID: s.meetingID, clock: s.clock, exportDir: s.exportDir, mirrored: s.mirrored, effort: s.effort,
 	}
 	restarted.openDatabase(copyPath)
 	restarted.startUI()
@@ -128,6 +149,8 @@ func (s *secretary) press(keys ...string) {
 		s.clock.Add(1)
 		s.term.Press(key)
 		s.checkStrip()
+		s.effort.keys++
+		s.noteDialog()
 	}
 }
 
@@ -144,6 +167,7 @@ func (s *secretary) typeText(words string) {
 	s.t.Helper()
 	s.term.Type(norm.NFD.String(words))
 	s.checkTyped(words)
+	s.noteDialog()
 }
 
 // pickFromList presses key to open a list, searches it for query and selects
@@ -198,7 +222,7 @@ func (s *secretary) carryMotion(question, votes string) {
 	s.fillForm(question)
 	s.press("enter")
 	s.typeText(votes)
-	s.press("enter")
+	s.press("ctrl+s")
 	s.declareResult("enter")
 	m := s.savedMeeting()
 	if r := m.Rounds[len(m.Rounds)-1]; r.Subject != question || !r.Verdict.Names[0].Passes {

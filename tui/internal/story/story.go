@@ -337,7 +337,7 @@ func (s *Story) IssuePapers(count string) {
 func (s *Story) CountHands(votes string) {
 	s.T.Helper()
 	s.Type(votes)
-	s.Press("enter", "enter", "enter", "enter")
+	s.Press("ctrl+s", "enter", "enter", "enter")
 }
 
 // MeetingIDs returns the IDs of all saved meetings, oldest first.

@@ -150,7 +150,7 @@ var (
 	}
 	HeardAgree     = lang.Text{"Đồng ý: %d, là tất cả còn lại.", "In favour: %d (everyone else)."}
 	HeardDisagree  = lang.Text{"Không đồng ý: %d, là tất cả còn lại.", "Against: %d (everyone else)."}
-	HeardNone      = lang.Text{"Không ý kiến: %d? Nhấn Enter để xác nhận.", "Abstained: %d? Press Enter to confirm."}
+	HeardNone      = lang.Text{"Không ý kiến: %d? Nhấn F4 để xác nhận.", "Abstained: %d? Press F4 to confirm."}
 	HeardUncounted = lang.Text{
 		"%d đồng ý; %d còn lại không cần đếm vì không làm thay đổi kết quả.",
 		"%d in favour. The other %d need not be counted: they cannot change the result.",

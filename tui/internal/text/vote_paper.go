@@ -74,7 +74,11 @@ var (
 
 // Texts for entering the tellers' totals.
 var (
-	TotalsEnter        = lang.Text{"nhập số liệu", "enter the votes"}
+	TotalsEnter = lang.Text{"nhập số liệu", "enter the votes"}
+	TotalsKept  = lang.Text{
+		"Số liệu đã được ghi và không thay đổi. Muốn nhập lại, hãy nhấn Esc rồi Space.",
+		"The count is already saved, and has not changed. To enter it again, press Esc, then Space.",
+	}
 	ReturnedLabel      = lang.Text{"Số phiếu thu về", "Ballot papers returned"}
 	InvalidLabel       = lang.Text{"Số phiếu không hợp lệ", "Invalid ballot papers"}
 	InvalidReasons     = lang.Text{"Lý do không hợp lệ", "Reasons"}
@@ -153,7 +157,12 @@ var (
 	Rated            = lang.Text{"đã có kết quả của %d tên", "%d name(s) rated"}
 	RatedInPart      = lang.Text{"còn tên chưa xếp mức", "levels left to decide"}
 
-	MarkErase     = lang.Text{"xóa mức vừa gõ", "erase the last level"}
+	MarkErase    = lang.Text{"xóa mức vừa gõ", "erase the last level"}
+	MarkUndo     = lang.Text{"xóa dấu vừa gõ", "erase the last mark"}
+	NoMarkToUndo = lang.Text{
+		"Chưa gõ dấu nào trên phiếu này.",
+		"You have typed no mark on this ballot paper.",
+	}
 	MarksComplete = lang.Text{
 		"Đã gõ đến tên cuối cùng. Nhấn Enter để ghi phiếu, hoặc Backspace để sửa.",
 		"You have reached the last name. Press Enter to record the ballot paper, or Backspace to correct it.",

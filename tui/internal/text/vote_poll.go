@@ -57,7 +57,6 @@ var (
 		"These are the tellers' totals. Press Ctrl+K to correct them.",
 	}
 	PollCardTyped = lang.Text{"Thẻ số %s", "Card %s"}
-	PollCardClear = lang.Text{"xóa số thẻ", "clear the card's number"}
 	PollRemaining = lang.Text{"còn %d thẻ, %s phiếu", "%d card(s) with %s vote(s) to go"}
 	PollSplit     = lang.Text{"chia phiếu", "split the votes"}
 	PollTotals    = lang.Text{"nhập số tổng theo thẻ", "enter the poll's totals"}

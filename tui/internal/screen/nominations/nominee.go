@@ -153,11 +153,15 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 	if n := len(t.Nominees); n > 0 {
 		title += " · " + c.T(text.NominatedSoFar, n, c.Meeting.NomineeName(t.Nominees[n-1]))
 	}
-	return dialog.NewPick(title, opts, func(typed string) request.Request {
+	picker := dialog.NewPick(title, opts, func(typed string) request.Request {
 		return ui.OpenDialog{Dialog: proposerForm(c, t, meeting.NewNominee{ID: c.NewID(), Name: typed}, typed)}
 	}).WarnIfNotMember().StartAtEnabled().OnList(func(rows []string) request.Request {
 		return ui.OpenDialog{Dialog: nomineeListForm(c, t, rows)}
 	})
+	for _, key := range []string{ResultWithoutCountKey, "-"} { // the screen behind the picker has hints for these
+		picker.WithAlternative(key, ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID, PressKey: key})
+	}
+	return picker
 }
 
 // nomineeListForm returns a form that nominates everyone in the rows of a pasted

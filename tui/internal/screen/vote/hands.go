@@ -3,7 +3,6 @@ package vote
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
@@ -25,7 +24,7 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	fields := candidateVoteFields(c, r, visibleTotals(r))
 	for i := range fields {
 		fields[i].Interpret = func(s string) string { return handCountFeedback(c, r, i, s) }
-		if r.Title == "" {
+		if r.Title == "" && !r.Counted() { // the other keys in the hint work only before a count
 			fields[i].Hint, fields[i].ShortHint = c.T(text.HandsHint), c.T(text.HandsShortHint)
 		}
 		if r.IsShowOfHandsWithUnknownTurnout() {
@@ -54,7 +53,6 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	}
 	form := dialog.NewForm(c.T(text.TotalsEnter)+": "+text.PlainTextOnOneLine(r.Subject), fields, c.Explain, submit).
 		Inline(func(typed dialog.InlineState) widget.Page { return voteInputPage(c, r, typed) }).
-		WithTabFunc(moveToAdjacentHandCount).
 		Required().
 		KeepRefused(r.Title == "").
 		WithAlternative("f2", ui.OpenPalette{})
@@ -74,26 +72,6 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		})
 	}
 	return form
-}
-
-// moveToAdjacentHandCount is the [dialog.TabFunc] for the three boxes of a show of
-// hands: for, against and abstaining. The boxes are drawn separately, but are one
-// text field. Moving forward from an empty first box fills it with "*", which
-// means all remaining votes.
-func moveToAdjacentHandCount(value string, cursor int, forward bool) (newValue string, newCursor int) {
-	const lastBox = 2
-	numbers := append(strings.Fields(value), "")
-	if numbers[0] == "" && forward {
-		numbers = []string{"*", ""}
-	}
-	box := len(strings.Fields(string([]rune(value)[:cursor])+"x")) - 1
-	if forward {
-		box = min(box+1, len(numbers)-1, lastBox)
-	} else {
-		box = max(box-1, 0)
-	}
-	beforeCursor := strings.Join(numbers[:box+1], " ")
-	return strings.Join(numbers[:max(box+1, len(numbers)-1)], " "), len([]rune(beforeCursor))
 }
 
 // demandPollAfterTyping returns a request that records the hands that were typed for the
@@ -160,8 +138,9 @@ func votesAgainstForm(c *ui.Context, r *meeting.Round, votes []tally.Votes, i in
 	agree := strconv.Itoa(votes[i].Agree) + " "
 	question := c.T(text.AgainstAsk)
 	return dialog.NewForm(question, []dialog.Field{{
-		Label: text.HandsAgainst,
-		Hint:  c.T(text.AgainstHint, votes[i].Agree, votes[i].Uncounted),
+		Label:   text.HandsAgainst,
+		Figures: dialog.Figures{Count: 2, Split: ballot.SplitNumbers},
+		Hint:    c.T(text.AgainstHint, votes[i].Agree, votes[i].Uncounted),
 		Interpret: func(s string) string {
 			if s == "" {
 				return ""
@@ -182,7 +161,7 @@ func votesAgainstForm(c *ui.Context, r *meeting.Round, votes []tally.Votes, i in
 	}).Inline(func(typed dialog.InlineState) widget.Page {
 		updated := dialog.InlineState{
 			Focus:        i,
-			BeforeCursor: agree,
+			BeforeCursor: agree + typed.BeforeCursor,
 			Remarks:      append([]widget.Span{widget.Strong.Span(question)}, typed.Remarks...),
 		}
 		for _, v := range votes {
@@ -190,7 +169,7 @@ func votesAgainstForm(c *ui.Context, r *meeting.Round, votes []tally.Votes, i in
 		}
 		updated.Values[i] = agree + typed.Values[0]
 		return voteInputPage(c, r, updated)
-	}).WithTabFunc(moveToAdjacentHandCount).Required().KeepRefused(true)
+	}).Required().KeepRefused(true)
 }
 
 // handCountFeedback explains how s, the hand count typed for candidate i,

@@ -33,6 +33,8 @@ func actionsToRecordConflictedVotes(c *ui.Context, r *meeting.Round) []ui.Action
 func conflictOfInterestVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	held := dialog.Field{Label: text.InterestedHeldLabel, Hint: c.T(text.InterestedHeldHint)}
 	cast := dialog.Field{Label: text.InterestedCastLabel, Hint: c.T(text.InterestedCastHint)}
+	cast.Figures = voteSplitFigures
+	cast.Figures.Count++ // the invalid votes
 	if len(r.Interested) > 0 {
 		held.Value, held.Hint = r.Weighting.FormatVotes(c.Lang, r.InVotes.Interested), c.T(text.InterestedLeftOutHint)
 	}

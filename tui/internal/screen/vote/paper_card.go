@@ -55,6 +55,7 @@ func (v *Screen) actionsForTypingCardNumber(
 	c *ui.Context, r *meeting.Round, p meeting.Paper, whenDone ui.Action,
 ) []ui.Action {
 	typeDigit := ui.Action{Keys: digitKeys, HideFromHelp: true, DoKey: func(key string) request.Request {
+		v.entry.keepRefusedKeys()
 		if v.entry.typedCard == "" { // a key that was refused before the paper began is no slip in it
 			v.entry.refusedKey = false
 		}
@@ -64,7 +65,9 @@ func (v *Screen) actionsForTypingCardNumber(
 		return nil
 	}}
 	erase := ui.Action{Keys: []string{"backspace"}, HideFromHelp: true, Do: func() request.Request {
-		v.entry.typedCard = v.entry.typedCard[:max(0, len(v.entry.typedCard)-1)]
+		if !v.entry.eraseRefusedKey() {
+			v.entry.typedCard = v.entry.typedCard[:max(0, len(v.entry.typedCard)-1)]
+		}
 		return nil
 	}}
 	byVotes := v.editCardNumberOrVotesAction(c, r, p)
@@ -123,6 +126,7 @@ func (v *Screen) setPaperCardAndVotes(
 // on the voter's voting card or the number of votes.
 func (v *Screen) editCardNumberOrVotesAction(c *ui.Context, r *meeting.Round, p meeting.Paper) ui.Action {
 	return ui.DialogAction([]string{"="}, text.CardOrVotes, nil, func() dialog.Dialog {
+		v.entry.keepRefusedKeys()
 		v.entry.typedCard, v.entry.refusedKey = "", v.entry.refusedKey && !isUntouched(p)
 		card := dialog.Field{Label: text.CardNumberLabel, SkipInitialFocus: p.Card == 0, Private: true}
 		votes := dialog.Field{

@@ -53,6 +53,8 @@ type draftProgress struct {
 	// Amounts holds the votes for each candidate exactly as typed, until the user
 	// saves their form.
 	Amounts []string `json:"amounts,omitempty"`
+	// History is the value of paperEntry.history.
+	History []paperState `json:"history,omitempty"`
 }
 
 // encode returns the stamp, marks, votes and progress of d, separated by spaces.
@@ -111,6 +113,7 @@ func (v *Screen) unfinishedAmounts(c *ui.Context, r *meeting.Round) []string {
 func (v *Screen) newDraft(c *ui.Context, r *meeting.Round, p meeting.Paper, amounts []string) paperDraft {
 	d := paperDraft{stamp: draftStamp(c, r), paper: p, progress: draftProgress{
 		Line: v.entry.Index, SpaceMarks: !v.entry.afterNumber, KeptBlank: v.entry.keptBlank, Amounts: amounts,
+		History: v.entry.history,
 	}}
 	if v.entry.pastLastLine {
 		d.progress.Line = len(p.Marks)
@@ -146,6 +149,9 @@ func (v *Screen) restoreCursor(c *ui.Context, r *meeting.Round) {
 	v.entry.Index, v.entry.pastLastLine = min(line, lines-1), line >= lines
 	v.entry.afterNumber = !isUnmarked(d.paper) && paperKeys(c, r).ByNumber != nil && !d.progress.SpaceMarks
 	v.entry.keptBlank = d.progress.KeptBlank
+	v.entry.history = slices.DeleteFunc(d.progress.History, func(s paperState) bool {
+		return len(s.Marks) != lines || s.Line < 0 || s.Line >= lines
+	})
 }
 
 // draftStamp returns a string that identifies the ballot paper being entered

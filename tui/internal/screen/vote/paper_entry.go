@@ -34,6 +34,8 @@ type paperEntry struct {
 	// keptBlank is true once the user has made every line blank. The next key then
 	// does not give the other lines the mark for untyped lines.
 	keptBlank bool
+	// history has the ballot paper as it was before each mark, for Backspace.
+	history []paperState
 
 	typedCard string // the card number typed so far, on a weighted ballot paper
 
@@ -43,6 +45,9 @@ type paperEntry struct {
 	afterNumber bool
 	// refusedKey is true from a key that did nothing until the user is asked about it.
 	refusedKey bool
+	// strayKeys counts the characters that were refused since the last mark.
+	// Backspace takes those back first, and the next mark turns them into refusedKey.
+	strayKeys int
 	// refusedNumber is true if the number typed so far is 0 or a repeat. A further
 	// digit may yet make it valid, as in 05 or 12.
 	refusedNumber bool

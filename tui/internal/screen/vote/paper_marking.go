@@ -46,11 +46,14 @@ func (v *Screen) actionsForEnteringBallotMarks(
 	}
 	if entry.InOrder {
 		rare[0].Keys = append(rare[0].Keys, "!")
-		rare = append(rare, v.eraseLastMarkAction(c, r, p))
 	}
-	actions := slices.Concat(common, rare, v.moveOnPaperActions(c, r, p))
+	actions := slices.Concat(common, rare, v.eraseActions(c, r, p), v.moveOnPaperActions(c, r, p))
 	for i, a := range actions {
 		actions[i].Do = func() request.Request {
+			if slices.Contains(a.Keys, "backspace") && v.entry.eraseRefusedKey() {
+				return nil
+			}
+			v.entry.keepRefusedKeys()
 			v.finishTypingCandidateNumber()
 			return a.Do()
 		}
@@ -144,7 +147,8 @@ type lineEdit struct {
 // not asked, because it is still being marked.
 func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.Paper, edit lineEdit) request.Request {
 	isExtra := allPapersEntered(r, p) && !v.entry.extraConfirmed
-	untyped := paperKeys(c, r).Untyped
+	entry, before := paperKeys(c, r), p.Marks
+	untyped := entry.Untyped
 	p.Marks = slices.Clone(p.Marks)
 	if hasOnlyMark(p.Marks, tally.None) && !v.entry.keptBlank {
 		p.Marks = untypedMarks(c, r)
@@ -157,6 +161,9 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 		clear(p.Marks)
 	}
 	save := func() request.Request {
+		if !hasOrderedMarks(entry) {
+			v.entry.rememberMarks(before)
+		}
 		v.entry.Index = edit.next
 		if !startsAgain && hasOnlyMark(p.Marks, tally.None) && untyped != tally.None {
 			v.entry.keptBlank = true
@@ -198,6 +205,7 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry) ui.Action {
 	n := len(r.Candidates)
 	mark := func(line int) request.Request {
+		v.entry.keepRefusedKeys()
 		v.entry.afterNumber = true
 		if entry.NoRepeats && v.entry.earlier == nil && p.Marks[line] != tally.None {
 			v.entry.refusedNumber = true
@@ -242,6 +250,7 @@ func (v *Screen) markRemainingCandidatesAction(
 	c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry,
 ) ui.Action {
 	a := ui.Action{Keys: []string{"ctrl+a"}, Name: entry.RestName, Do: func() request.Request {
+		v.entry.rememberMarks(p.Marks)
 		p.Marks = slices.Clone(p.Marks)
 		for i, m := range p.Marks {
 			if m == tally.None {

@@ -3,6 +3,7 @@ package vote
 import (
 	"cmp"
 	"strings"
+	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/tui/internal/screen/ui"
@@ -20,7 +21,30 @@ import (
 // ballot paper is recorded. A key with Ctrl is ignored, because it was meant as a
 // command and not as a vote.
 func (v *Screen) RememberKeyWasRejected(key string) {
-	v.entry.refusedKey = v.entry.refusedKey || !strings.HasPrefix(key, "ctrl+")
+	if utf8.RuneCountInString(key) == 1 {
+		v.entry.strayKeys++
+	} else if !strings.HasPrefix(key, "ctrl+") {
+		v.entry.refusedKey = true
+	}
+}
+
+// eraseRefusedKey forgets the last character if it was refused, and reports whether
+// it was. Backspace after such a slip must leave the mark before it alone.
+func (e *paperEntry) eraseRefusedKey() bool {
+	switch {
+	case e.strayKeys > 0:
+		e.strayKeys--
+	case e.refusedNumber:
+		e.typedNumber, e.refusedNumber = 0, false
+	default:
+		return false
+	}
+	return true
+}
+
+// keepRefusedKeys notes that the user has gone on without erasing any refused characters.
+func (e *paperEntry) keepRefusedKeys() {
+	e.refusedKey, e.strayKeys = e.refusedKey || e.strayKeys > 0, 0
 }
 
 // finishTypingCandidateNumber finishes the entry of a candidate's number, so
@@ -42,7 +66,7 @@ func (v *Screen) confirmSubmitIfKeyWasRejected(
 	if v.entry.typedTen {
 		doubt = text.PaperTypedTen
 	}
-	doubtful := v.entry.refusedKey || v.entry.refusedNumber || v.entry.typedTen
+	doubtful := v.entry.refusedKey || v.entry.strayKeys > 0 || v.entry.refusedNumber || v.entry.typedTen
 	if !doubtful || p.Spoiled != "" || v.isCountComplete(r, p) {
 		return submit
 	}

@@ -181,23 +181,21 @@ func (p *votingCardCursor) setVoteOfRemainingCardsActions(c *ui.Context, r *meet
 // selectCardActions returns the actions that select a voting card: by its
 // number, by its holder's name, or with the cursor keys.
 func (p *votingCardCursor) selectCardActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	typeDigit := ui.Action{Keys: digitKeys, HideFromHelp: true, DoKey: func(digit string) request.Request {
-		if len(p.typed) < maxCardDigits {
-			p.typed += digit
+	typeNumber := func(key string) request.Request {
+		if key == "backspace" {
+			p.typed = p.typed[:max(0, len(p.typed)-1)]
+		} else if len(p.typed) < maxCardDigits {
+			p.typed += key
 		}
 		if i := p.typedCardIndex(r); i >= 0 {
 			p.Index = i
 		}
 		return nil
-	}}
-	others := append(p.MoveActions(c, len(r.Cards)),
-		ui.FindRowAction(c, &p.Cursor, r.Cards, c.Meeting.CardHolderName),
-		ui.Action{
-			Keys: []string{"backspace"}, Name: text.PollCardClear, HideFromHelp: true,
-			Do: func() request.Request { return nil },
-		})
+	}
+	others := append(p.MoveActions(c, len(r.Cards)), ui.FindRowAction(c, &p.Cursor, r.Cards, c.Meeting.CardHolderName))
 	for i, action := range others {
 		others[i].DoKey = func(key string) request.Request { p.typed = ""; return action.Press(key) }
 	}
-	return append(others, typeDigit)
+	keys := append([]string{"backspace"}, digitKeys...)
+	return append(others, ui.Action{Keys: keys, HideFromHelp: true, DoKey: typeNumber})
 }

@@ -25,6 +25,7 @@ func (p *votingCardCursor) splitCardVotesForm(c *ui.Context, r *meeting.Round, c
 		}
 		return feedback
 	}}
+	field.Figures = voteSplitFigures
 	if s, entered := r.CardVotes(p.candidate, card); entered {
 		field.Value = formatForAgainstAbstainInput(c, r, s, tally.None)
 	}
@@ -45,7 +46,7 @@ func (v *Screen) pollTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	v.poll.typed = ""
 	candidate, total := r.Candidates[v.poll.candidate], r.InVotes.Voters
 	field := dialog.Field{
-		Label: text.SplitLabel, Hint: c.T(text.PollTotalsHint),
+		Label: text.SplitLabel, Hint: c.T(text.PollTotalsHint), Figures: voteSplitFigures,
 		Interpret: func(typed string) string { return describeTypedVoteSplit(c, r, typed, total) },
 	}
 	if line := r.Poll[v.poll.candidate]; line.Totals != nil {

@@ -8,11 +8,20 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 )
 
-// parseVoteCountsInto parses typed numbers of votes, such as "70 30", and
-// stores them in order through the given pointers. Only spaces, semicolons and
+// splitVoteCounts returns the numbers of votes in s. Only spaces, semicolons and
 // slashes separate them, because a comma or a full stop belongs to a number.
+func splitVoteCounts(s string) []string {
+	return strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(" ;/", c) })
+}
+
+// voteSplitFigures describes a field for the votes for, against and abstaining.
+var voteSplitFigures = dialog.Figures{Count: len(pollSides), Split: splitVoteCounts}
+
+// parseVoteCountsInto parses typed numbers of votes, such as "70 30", and
+// stores them in order through the given pointers.
 //
 // The first number (for) or the second (against) may be "*", meaning all
 // remaining votes. sideWithRemainingVotes is then tally.Agree or
@@ -20,7 +29,7 @@ import (
 func parseVoteCountsInto(
 	c *ui.Context, r *meeting.Round, s string, into ...*meeting.Votes,
 ) (sideWithRemainingVotes tally.Mark, err error) {
-	fields := strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(" ;/", c) })
+	fields := splitVoteCounts(s)
 	if len(fields) == 0 || len(fields) > len(into) {
 		return sideWithRemainingVotes, text.ErrSplit
 	}

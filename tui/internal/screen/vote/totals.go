@@ -151,6 +151,7 @@ func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []di
 	for i, cand := range r.Candidates {
 		fields[i] = dialog.Field{
 			Label: lang.Same(cand.Name), Hint: c.T(entry.Hint), Private: roomview.TotalsHidden(r),
+			Figures: figuresPerCandidate(r, entry),
 		}
 		if r.Title == "" {
 			fields[i].Label = text.VotesLabel
@@ -160,6 +161,27 @@ func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []di
 		}
 	}
 	return fields
+}
+
+// figuresPerCandidate describes the figures that Enter steps through for each
+// candidate of r. In a list of names, the votes for are enough, so Enter moves
+// straight to the next name. A graded vote needs a figure for every level.
+func figuresPerCandidate(r *meeting.Round, entry ballot.TotalsEntry) dialog.Figures {
+	figures := dialog.Figures{Split: ballot.SplitNumbers}
+	if r.Rule.Weighted {
+		figures.Split = strings.Fields // a comma may be part of a number
+	}
+	switch {
+	case entry.Figures != nil:
+		for _, choice := range r.Choices() {
+			if choice.Mark.LevelOrRank() > 0 {
+				figures.Count++
+			}
+		}
+	case len(r.Candidates) == 1:
+		figures.Count = len(figures.Split(entry.Format(tally.Votes{})))
+	}
+	return figures
 }
 
 // formatInvalidReasons formats the number of invalid ballot papers for each
@@ -220,12 +242,13 @@ func (v *Screen) totalsEntryActions(c *ui.Context, r *meeting.Round) []ui.Action
 	} else {
 		actions = append(actions, v.showResultAction(r, "enter", "ctrl+r"))
 	}
-	if r.Counted() && r.Method == meeting.ShowOfHands { // typing a number starts the entry again
-		retype := func(key string) request.Request {
-			return ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, PressKey: "space", TypeDigit: key}
+	if r.Counted() {
+		// A dialog also takes the spaces between the figures, which would open the form.
+		refuse := func(string) request.Request {
+			return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.Attention), c.T(text.TotalsKept))}
 		}
 		actions = append(actions,
-			ui.Action{Keys: append([]string{"*"}, digitKeys...), HideFromHelp: true, DoKey: retype})
+			ui.Action{Keys: append([]string{"*"}, digitKeys...), HideFromHelp: true, DoKey: refuse})
 	}
 	actions = append(actions, enter)
 	if r.Method.Secret() {

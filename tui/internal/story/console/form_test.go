@@ -156,8 +156,8 @@ func TestForm_ReplacesSelectionOnlyWithSuitableInput(t *testing.T) {
 	s.Fill("Thông qua chương trình")
 	s.Press("enter")
 	s.Type("8")
-	s.WantNoEvents(func() { s.Press("enter") })
-	s.Press("backspace", "* 3", "enter")
+	s.WantNoEvents(func() { s.Press("ctrl+s") })
+	s.Press("backspace", "* 3", "ctrl+s")
 	votes := s.M().Rounds[0].Totals.Names[0]
 	s.Assert(votes.Agree == 2 && votes.Disagree == 3, "the votes are %+v", votes)
 }

@@ -91,11 +91,11 @@ func TestShowOfHands_FieldsBehaveLikeForm(t *testing.T) {
 	s := story.Open(t, append(story.Begun(13, 13), long)).Press("5", "end", "enter", "enter", "enter")
 	s.WantError(text.ErrNoVotes)
 	s.Press("12", "down").WantRow("▸", "Không đồng ý")
-	s.Press("5", "enter").Want("! Tổng cộng 17", "PgDn 1/2")
+	s.Press("5", "ctrl+s").Want("! Tổng cộng 17", "PgDn 1/2")
 	s.Press("up").WantRow("▸", "Đồng ý", "12")
-	s.Press("tab", "backspace", "1", "enter")
+	s.Press("tab", "backspace", "1", "ctrl+s")
 	s.WantRow("Không đồng ý", "1")
-	s.Press("space", "ctrl+u", "down", "2", "enter") // start again, and enter only the minority
+	s.Press("space", "ctrl+u", "down", "2", "ctrl+s") // start again, and enter only the minority
 	votes := s.M().Round("m1").Totals.Names[0]
 	s.Assert(votes.Agree == 11 && votes.Disagree == 2, "the hands are %+v", votes)
 	s.Press("f4").Want("Được 11", "Cần trên")

@@ -223,6 +223,7 @@ func (s *session) checkConclusions() {
 	for _, v := range filter(s.votes, func(v *vote) bool { return !v.void && !s.isConfidential(v) }) {
 		about := strings.Join(filter(passages, func(p string) bool { return mentions(p, v) }), " ")
 		switch {
+		case v.amends != nil: // only the amended motion is a decision
 		case markerPattern.MatchString(v.subject):
 			carried := about != "" && !strings.Contains(about, lang.Text{"Không thông qua", "Lost."}[s.plan.lang])
 			s.expect(carried == v.result.lines[0].passes, trueActs,

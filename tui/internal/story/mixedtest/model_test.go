@@ -146,7 +146,10 @@ type vote struct {
 	item          int
 	names         []string // the lines of the ballot paper; for a motion, its text
 	id            meeting.ID
-	combined      bool // shares its ballot paper
+	combined      bool   // shares its ballot paper
+	amends        *vote  // the motion, if this is an amendment
+	amended       string // the text of that motion if the amendment passes
+	recounted     bool
 	hasAgainstBox bool
 	inCardOrder   bool // the papers are entered in the order of their cards
 

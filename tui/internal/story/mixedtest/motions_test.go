@@ -59,6 +59,30 @@ func (s *session) moveMotion() bool {
 	return true
 }
 
+// amendMotion proposes to add a word to a motion that has just been put. The
+// amendment is decided first.
+func (s *session) amendMotion() bool {
+	pile := s.currentPile()
+	if len(s.piles) != 1 || s.controls().Screen() != ui.VoteScreen {
+		return false
+	}
+	motion, trail := pile[0], s.record.Trail()
+	_, justPut := trail[len(trail)-1].Body.(meeting.RoundOpened)
+	isInstructed := func(m *member) bool { return len(m.instructions) > 0 }
+	isTyped := markerPattern.MatchString(motion.subject)
+	if !justPut || !isTyped || motion.combined || slices.ContainsFunc(s.members, isInstructed) {
+		return false
+	}
+	v := &vote{amends: motion, amended: motion.subject + " " + s.newMarker(public).word}
+	s.press("ctrl+e")
+	s.set(text.AmendedText, v.amended)
+	s.pressToRecord("ctrl+s", meeting.RoundOpened{})
+	round := s.record.Rounds[len(s.record.Rounds)-1]
+	v.subject, v.rule = round.Subject, proposedRule(round)
+	s.open(v)
+	return true
+}
+
 // typeMotion opens the form for a motion, and types its text and perhaps its
 // mover and seconder.
 func (s *session) typeMotion() *vote {

@@ -28,6 +28,8 @@ func moves() []move {
 		{"second proxy", 2, (*session).repeatProxy},
 		{"interest", 2, (*session).declareInterest},
 		{"motion", 3, (*session).moveMotion},
+		{"amendment", 12, (*session).amendMotion},
+		{"second count", 30, (*session).countAgain},
 		{"combined motions", 2, (*session).combineMotions},
 		{"void result", 2, (*session).voidResult},
 		{"correct paper", 6, (*session).correctPaper},

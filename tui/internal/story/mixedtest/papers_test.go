@@ -300,6 +300,7 @@ func (s *session) enterPaper(pile []*vote) {
 		s.makeSlip(v, c)
 		s.typeTenForZero(v, c, marks)
 		v.rule.paper.enter(s, pile, marks)
+		s.eraseExtraMark(v, marks)
 		s.takeDetour(v)
 		s.checkPaperOnScreen(v, marks)
 		s.press("enter")
@@ -338,13 +339,83 @@ func (s *session) enterCardNumber(v *vote, c card) {
 	s.press("enter")
 }
 
-// makeSlip may mark the first line by mistake, and then clear the ballot paper.
+// makeSlip may mark the first line by mistake, and then erase that mark or the whole paper.
 func (s *session) makeSlip(v *vote, c card) {
 	if v.rule.paper.name == cumulativePaper().name || !s.chance(8) {
 		return
 	}
+	if s.chance(50) {
+		s.press("1", "backspace")
+		return
+	}
 	s.press("1", "ctrl+z")
 	s.enterCardNumber(v, c)
+}
+
+// eraseExtraMark may type one number too many after the given marks, and then erase
+// it. The number may be that of a line which is marked already.
+func (s *session) eraseExtraMark(v *vote, marks []int) {
+	if v.rule.paper.name == cumulativePaper().name || !s.chance(15) {
+		return
+	}
+	if v.rule.paper.name == gradedPaper().name { // a key beyond the last line is refused
+		s.press("backspace", "2", "backspace")
+		v.rule.paper.enter(s, nil, marks[len(marks)-1:])
+		return
+	}
+	s.press(strconv.Itoa(1+s.IntN(min(9, len(marks)))), "backspace")
+}
+
+// countAgain holds a second count of a pile whose ballot papers have all been
+// entered. The papers come in another order, and the counts must agree.
+func (s *session) countAgain() bool {
+	pile := s.currentPile()
+	if pile == nil || s.controls().Screen() != ui.VoteScreen {
+		return false
+	}
+	v := pile[0]
+	isCounted := v.rule.method == meeting.SecretPapers && v.cards != nil && len(cardsLeft(v)) == 0
+	tooLate := v.declared || v.recounted || v.lots != nil
+	if !isCounted || tooLate || s.papersInARow == 0 {
+		return false
+	}
+	s.press("ctrl+k")
+	s.set(text.RecountTeller, "Tess Teller")
+	for n := 0; n < 2 && s.dialog() != nil; n++ { // the form may ask about her name
+		s.press("ctrl+s")
+	}
+	for _, i := range s.Perm(len(v.ballots)) {
+		s.recountPaper(pile, i)
+	}
+	s.pressToRecord("enter", meeting.RecountEnded{})
+	s.require(len(s.record.Round(v.id).Differences()) == 0, rightResults, "two equal counts differ")
+	for _, v := range pile {
+		v.recounted = true
+	}
+	return true
+}
+
+// recountPaper enters the ballot paper with the given index in the second count.
+func (s *session) recountPaper(pile []*vote, index int) {
+	v, events := pile[0], s.Backend.EventCount()
+	if v.rule.weighted {
+		s.typeFigure(v.ballots[index].card.holder.card)
+		s.press("enter")
+	}
+	var marks []int
+	for _, v := range pile {
+		marks = append(marks, v.ballots[index].marks...)
+	}
+	if v.ballots[index].spoiled {
+		s.closeDialogs()
+		s.press("ctrl+x")
+	} else {
+		v.rule.paper.enter(s, pile, marks)
+		s.eraseExtraMark(v, marks)
+	}
+	s.press("enter")
+	s.confirmIfAsked()
+	s.require(s.hasRecorded(events, meeting.PaperRecounted{}), workingKeys, "Enter does not record the ballot paper")
 }
 
 // typeTenForZero may type 10 on a ballot paper whose tenth and last line has the key

@@ -135,21 +135,55 @@ func (s *session) countHands(pile []*vote) {
 	}
 	for i, l := range v.count().lines {
 		if i > 0 {
-			s.press("enter")
+			s.press(oneOf(s.dice, "enter", "tab", "down"))
 		}
 		switch {
 		case l.none == 0 && s.chance(50):
-			s.write("* %d", l.against)
+			s.typeFigures(v, "*", l.against)
 		case v.present == len(v.cards) && s.chance(50):
-			s.write("%d %d", l.inFavour, l.against)
+			s.typeFigures(v, l.inFavour, l.against)
 		default:
-			s.write("%d %d %d", l.inFavour, l.against, l.none)
+			s.typeFigures(v, l.inFavour, l.against, l.none)
 		}
 	}
-	s.pressToRecord("ctrl+s", meeting.TotalsEntered{})
+	s.saveFigures(meeting.TotalsEntered{})
 	if !s.keeps() {
 		v.ballots = nil
 	}
+}
+
+// typeFigure types a number, perhaps with a digit too many that she then erases.
+func (s *session) typeFigure(figure any) {
+	s.write("%v", figure)
+	if s.chance(10) {
+		s.press("7", "backspace")
+	}
+}
+
+// typeFigures types the figures for one line of v, and moves between them in any of
+// the possible ways. In a list of names, only a space stays on the line.
+func (s *session) typeFigures(v *vote, figures ...any) {
+	ways := [][]string{{"space"}}
+	if len(v.names) == 1 {
+		ways = append(ways, [][]string{{"enter"}, {"tab"}, {"down"}, {"enter", "up", "tab"}}...)
+	}
+	for i, figure := range figures {
+		if i > 0 {
+			s.press(oneOf(s.dice, ways...)...)
+		}
+		s.typeFigure(figure)
+	}
+}
+
+// saveFigures saves the open form from its last field, which must record an event of
+// the same type as want. Enter may first move to an empty figure.
+func (s *session) saveFigures(want meeting.Body) {
+	key, events := oneOf(s.dice, "ctrl+s", "f4", "enter"), s.Backend.EventCount()
+	s.press(key)
+	if key == "enter" && isOpen[*dialog.Form](s) {
+		s.press(key)
+	}
+	s.require(s.hasRecorded(events, want), workingKeys, "%s does not record %T", key, want)
 }
 
 var (
@@ -237,7 +271,7 @@ func (s *session) enterCard(c card, mark int) {
 		s.write("%d", c.holder.card)
 		s.press(answerKeys[(mark+2)%3-1])
 	}
-	s.write("%d", c.holder.card)
+	s.typeFigure(c.holder.card)
 	if mark == inFavour && s.plan.holdsEnter && s.chance(10) {
 		s.holdEnter(1)
 		return
@@ -255,8 +289,8 @@ func (s *session) enterCloseTotals(v *vote) {
 	}
 	s.showCount()
 	s.press("ctrl+k")
-	s.write("%d %d 0", votes, all-votes)
-	s.pressToRecord("ctrl+s", meeting.PollTotalled{})
+	s.typeFigures(v, votes, all-votes, 0)
+	s.saveFigures(meeting.PollTotalled{})
 }
 
 // enterTotals lets the tellers count a secret ballot, and types their figures.
@@ -279,9 +313,10 @@ func (s *session) enterTotals(pile []*vote) {
 		if v.election != nil {
 			label = lang.Same(v.names[i])
 		}
-		s.set(label, strconv.Itoa(l.inFavour)+" "+strconv.Itoa(l.against))
+		s.set(label, "")
+		s.typeFigures(v, l.inFavour, l.against)
 	}
-	s.pressToRecord("ctrl+s", meeting.TotalsEntered{})
+	s.saveFigures(meeting.TotalsEntered{})
 }
 
 func (s *session) declareResult(args []string) {
@@ -313,6 +348,9 @@ func (s *session) conclude(v *vote) {
 		s.piles = s.piles[:len(s.piles)-1]
 	}
 	s.shownResult, s.papersInARow = v, 0
+	if v.amends != nil && v.result.lines[0].passes {
+		v.amends.subject, v.amends.names = v.amended, []string{v.amended}
+	}
 	e := v.election
 	if e == nil {
 		return

@@ -190,7 +190,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				}
 				s.Press("2", "ctrl+a", "1", "enter", "3", "+", "Person B", "enter", "ctrl+s", "enter", "enter", "f5")
 				s.Fill("X")
-				s.Press("4 1", "enter", "enter", "enter", "enter")
+				s.Press("4 1", "ctrl+s", "enter", "enter", "enter")
 				votes := 1
 				if titles := s.M().Titles; len(titles) > 0 {
 					votes = 2

@@ -57,7 +57,7 @@ func TestCorrection_OfEveryMethodIsDeclaredAgainAndDisclosed(t *testing.T) {
 		{
 			"hands",
 			events{roofMotion(meeting.ShowOfHands, false), forAndAgainst(3, 1)},
-			[]string{"misread", "enter", "1 3", "enter"},
+			[]string{"misread", "enter", "1 3", "ctrl+s"},
 			"The earlier figures were: for 3, against 1",
 		},
 		{
@@ -154,7 +154,7 @@ func TestCorrection_AfterTheCloseComesBeforeSigning(t *testing.T) {
 	secretary := meeting.Officer{ID: "sec", Role: meeting.Secretary, Person: meeting.Person{Name: "Sam Scribe"}}
 	s := story.OpenIn(t, lang.English, append(bodies, declared, meeting.OfficerAdded{Officer: secretary},
 		meeting.TaskGiven{ID: "task", Decision: "r1", Owner: "Owner 2"}, meeting.Closed{Draft: true}))
-	s.Press("5", "ctrl+k", "misread", "enter", "1 3", "enter", "ctrl+r", "f4")
+	s.Press("5", "ctrl+k", "misread", "enter", "1 3", "ctrl+s", "ctrl+r", "f4")
 	wantInDialog(s, "The action assigned to Owner 2 will be removed.")
 	s.Press("enter")
 	wantInBothMinutes(s, "After the meeting closed, the count was corrected.")

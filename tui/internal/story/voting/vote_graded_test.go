@@ -161,7 +161,7 @@ func TestGraded_ScoresFromTotalsInEnglish(t *testing.T) {
 	wantInDocuments(t, paper.Ballots(s.M()), "Mark one box in each row.")
 	s.IssuePapers("5")
 	s.Press("enter")
-	s.Fill("5", "0", story.Keep, "0", "1 2 0 0", "4 1 1 0 0")
+	s.Fill("5", "0", story.Keep, "0", "1 2 0 0 ", "4 1 1 0 0")
 	s.Want("Type 5 numbers")
 	s.Fill("1 2 0 0 1", story.Keep)
 	s.Want("The total is 6, which is more than 5.")

@@ -51,14 +51,14 @@ func votesCastRuleIndex(t *testing.T) int {
 func TestHands_AsksForVotesAgainstIfDecisive(t *testing.T) {
 	s := typeHandCount(t, 13, votesCastRuleIndex(t), "6")
 	s.WantText(text.HeardAsked, 7)
-	s.WantNoEvents(func() { s.Press("enter") })
+	s.WantNoEvents(func() { s.Press("ctrl+s") })
 	s.WantText(text.AgainstHint, 6, 7)
 	s.WantRefused("enter", meeting.ErrUncounted)
 	s.Type("55")
-	s.WantNoEvents(func() { s.Press("enter") })
+	s.WantNoEvents(func() { s.Press("ctrl+s") })
 	s.Press("backspace") // corrects the refused 55
 	s.WantText(text.HeardNone, 2)
-	s.Press("enter")
+	s.Press("ctrl+s")
 	s.Assert(savedVotes(s) == tally.Votes{Agree: 6, Disagree: 5, None: 2}, "the votes are %+v", savedVotes(s))
 	s.Declare()
 	s.WantText(text.MotionCarried)
@@ -67,10 +67,10 @@ func TestHands_AsksForVotesAgainstIfDecisive(t *testing.T) {
 
 func TestHands_AsteriskCountsRestAsAgainst(t *testing.T) {
 	s := typeHandCount(t, 13, votesCastRuleIndex(t), "6")
-	s.Press("enter")
+	s.Press("ctrl+s")
 	s.Type("*")
 	s.WantText(text.HeardDisagree, 7)
-	s.Press("enter")
+	s.Press("ctrl+s")
 	s.Assert(savedVotes(s) == tally.Votes{Agree: 6, Disagree: 7, Computed: tally.Disagree},
 		"the votes are %+v", savedVotes(s))
 	s.Declare()
@@ -84,7 +84,7 @@ func TestHands_AsteriskCountsRestAsAgainst(t *testing.T) {
 func TestHands_UncountedAreNotAbstentions(t *testing.T) {
 	s := typeHandCount(t, 13, votesCastRuleIndex(t), "11")
 	s.WantText(text.HeardUncounted, 11, 2)
-	s.Press("enter")
+	s.Press("ctrl+s")
 	s.Assert(savedVotes(s) == tally.Votes{Agree: 11, Uncounted: 2}, "the votes are %+v", savedVotes(s))
 	p, _ := s.App.RoomPicture()
 	s.Assert(strings.HasSuffix(p.String(), "\n11 trên 13 đơn vị đồng ý"), "the room view shows\n%s", p)
@@ -130,7 +130,7 @@ func TestHands_UncountedIsNotNemCon(t *testing.T) {
 func TestHands_LostWithoutCountingTheRest(t *testing.T) {
 	s := typeHandCount(t, 13, 0, "6")
 	s.WantText(text.HeardUncounted, 6, 7)
-	s.Press("enter")
+	s.Press("ctrl+s")
 	s.Declare()
 	s.WantText(text.MotionLost)
 	s.WantMinutes("Đồng ý: 06; không đếm: 07. Cần trên 1/2 tổng số 13", "Được 06 (46,15%). Hội nghị không thông qua.")
@@ -139,7 +139,7 @@ func TestHands_LostWithoutCountingTheRest(t *testing.T) {
 func TestHands_RemainderDefaultsToAbstentions(t *testing.T) {
 	s := typeHandCount(t, 13, 0, "9 3")
 	s.WantText(text.HeardNone, 1)
-	s.Press("enter")
+	s.Press("ctrl+s")
 	s.Assert(savedVotes(s) == tally.Votes{Agree: 9, Disagree: 3, None: 1}, "the votes are %+v", savedVotes(s))
 }
 
@@ -147,7 +147,7 @@ func TestHands_RemainderDefaultsToAbstentions(t *testing.T) {
 // vote is voided with a reason, and the minutes give the count.
 func TestHands_CountedMotionIsVoidedNotWithdrawn(t *testing.T) {
 	s := typeHandCount(t, 6, 0, "2 4")
-	s.Press("enter", "enter", "delete")
+	s.Press("ctrl+s", "enter", "delete")
 	s.WantText(text.VotedHint)
 	s.WantNot(text.MotionEnds[meeting.Dropped][lang.Vietnamese])
 	s.WantRefused("ctrl+s", meeting.ErrReason)
@@ -165,14 +165,14 @@ func TestHands_TypingOpensForm(t *testing.T) {
 	} {
 		s := story.Open(t, story.Begun(9, 9)).Press("f5", "Tăng gấp đôi hội phí", "ctrl+s", "esc")
 		s.Type(typed)
-		s.Press("enter")
+		s.Press("ctrl+s")
 		s.Assert(savedVotes(s) == want, "%s is %+v", typed, savedVotes(s))
 	}
 }
 
 func TestHands_UndoClearsResult(t *testing.T) {
 	s := typeHandCount(t, 9, 0, "7 2")
-	s.Press("enter", "enter")
+	s.Press("ctrl+s", "enter")
 	s.WantText(text.MotionCarried)
 	s.Press("ctrl+z")
 	s.WantText(text.CueHands)

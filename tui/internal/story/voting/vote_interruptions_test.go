@@ -54,7 +54,7 @@ func TestVote_EarlyDigitDoesNotSwitchScreen(t *testing.T) {
 
 	s = story.Open(t, story.Begun(5, 5)).Press("f5")
 	s.Fill("Thông qua chương trình")
-	s.Press("esc", "4 1", "enter")
+	s.Press("esc", "4 1", "ctrl+s")
 	s.Assert(s.M().Rounds[0].Totals.Names[0] == tally.Votes{Agree: 4, Disagree: 1},
 		"the hands are %+v", s.M().Rounds[0].Totals)
 }

@@ -45,7 +45,7 @@ func TestMotion_AmendedBeforeVote(t *testing.T) {
 	s.WantRow("▸", "Mua 02")
 	s.Press("enter", "enter")
 	s.Type("5")
-	s.WantRefused("enter", meeting.ErrAmendment, "thay “02 máy tính”")
+	s.WantRefused("ctrl+s", meeting.ErrAmendment, "thay “02 máy tính”")
 	s.Press("esc", "esc", "esc", "down", "enter", "enter")
 	s.CountHands("3 2")
 	s.WantText(text.AmendmentCarried)
@@ -84,7 +84,7 @@ func TestMotion_WithdrawnOrPostponed(t *testing.T) {
 }
 
 func TestMotion_ChairHasCastingVote(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "tab", "tab", "right", "ctrl+s", "2 2", "enter",
+	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "tab", "tab", "right", "ctrl+s", "2 2", "ctrl+s",
 		"enter")
 	s.WantText(text.CastingWait)
 	s.Press("-", "+")

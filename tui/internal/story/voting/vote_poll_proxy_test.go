@@ -58,7 +58,7 @@ func TestPoll_ReportsDepartureFromInstructions(t *testing.T) {
 		{meeting.Vietnam, tally.Disagree, "Thẻ số 1 (Owner 1) không theo lời dặn của người ủy quyền"},
 	} {
 		s := openOwners(t, c.language, c.instruction)
-		s.Press("f5", "That the roof be replaced", "ctrl+s", "1", "/", "28 4", "enter", "2", "enter", "3", "-")
+		s.Press("f5", "That the roof be replaced", "ctrl+s", "1", "/", "28 4", "ctrl+s", "2", "enter", "3", "-")
 		s.Press("ctrl+r", "enter").Want(c.want)
 		s.Press("enter")
 		wantInBothMinutes(s, c.want)
@@ -68,7 +68,7 @@ func TestPoll_ReportsDepartureFromInstructions(t *testing.T) {
 func TestPoll_ReportsTotalsThatContradictInstructions(t *testing.T) {
 	t.Parallel()
 	s := openOwners(t, meeting.Britain, tally.Disagree)
-	s.Press("f5", "That the roof be replaced", "ctrl+s", "ctrl+k", "* 5", "enter", "enter", "enter")
+	s.Press("f5", "That the roof be replaced", "ctrl+s", "ctrl+k", "* 5", "ctrl+s", "enter", "enter")
 	wantInBothMinutes(s, "totals departed from the proxy instructions (12 against).")
 }
 

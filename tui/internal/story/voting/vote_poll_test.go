@@ -50,7 +50,7 @@ func pressOnCards(s *story.Story, key string, cards ...int) {
 func enterServiceCharge(s *story.Story, split string) {
 	s.T.Helper()
 	pressOnCards(s, "-", 9, 10, 11, 12, 33, 34, 35, 36, 37, 51, 52, 53)
-	s.Press("22", "space", "19", "/", split, "enter", "*")
+	s.Press("22", "space", "19", "/", split, "ctrl+s", "*")
 }
 
 // wantInBothMinutes fails unless the concise minutes and the full record both contain each
@@ -75,7 +75,7 @@ func TestPoll_BlockOfFlats(t *testing.T) {
 	enterServiceCharge(s, "90 174")
 	s.Want("1.028 tán thành, 970 không tán thành, 58 không có ý kiến")
 	s.Press("19")
-	s.Press("backspace", "enter")
+	s.Press("backspace", "backspace", "enter")
 	s.Want("Cần trên 1/2 tổng số 2.056 phiếu biểu quyết dự họp: 1.029 phiếu")
 	s.Press("enter")
 	s.Press("enter")
@@ -110,7 +110,7 @@ func TestPoll_ExactFloorArea(t *testing.T) {
 func TestPoll_ReplacesShowOfHands(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, housingAssociation())
-	s.Press("f5", "That the roof be replaced", "ctrl+s", "18 22", "enter")
+	s.Press("f5", "That the roof be replaced", "ctrl+s", "18 22", "ctrl+s")
 	s.Press("enter") // the others did not vote
 	s.Declare()
 	s.Want("LOST")
@@ -144,7 +144,7 @@ func TestPoll_MistypedCardRecordsNothing(t *testing.T) {
 	s.WantNoEvents(func() {
 		s.Press("40", "-") // card 4 is selected on the way, and flat 40 is absent
 		s.WantError(meeting.ErrCardNotInPoll, 40)
-		s.Press("19", "/", "200 100", "enter")
+		s.Press("19", "/", "200 100", "ctrl+s")
 		s.Want("Thẻ số 19 chỉ có 264 phiếu")
 		s.Press("esc")
 	})
@@ -155,7 +155,7 @@ func TestPoll_MistypedCardRecordsNothing(t *testing.T) {
 func TestPoll_RollCallNamesVoters(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, kit.MeetingOfFlatOwners(meeting.RoundDown))
-	s.Press("f5", "Tăng phí dịch vụ", "tab", "right", "ctrl+s", "enter", "-", "19", "/", "90 174", "enter")
+	s.Press("f5", "Tăng phí dịch vụ", "tab", "right", "ctrl+s", "enter", "-", "19", "/", "90 174", "ctrl+s")
 	s.Press("ctrl+r", "enter")
 	s.Want("Còn 25 thẻ chưa ghi")
 	s.Press("enter")
@@ -168,7 +168,7 @@ func TestPoll_CountsWithAndWithoutInterested(t *testing.T) {
 	bodies := append(kit.MeetingOfFlatOwners(meeting.RoundDown), kit.Present(54, 55),
 		meeting.InterestDeclared{Unit: story.MemberID(50), Item: story.ItemID(2)})
 	s := story.Open(t, bodies)
-	s.Press("f5", "Thuê công ty của chủ căn hộ 50", "ctrl+s", "ctrl+k", "1.048 1.100", "enter", "ctrl+u")
+	s.Press("f5", "Thuê công ty của chủ căn hộ 50", "ctrl+s", "ctrl+k", "1.048 1.100", "ctrl+s", "ctrl+u")
 	s.Fill(story.Keep, "92")
 	s.Press("enter", "enter")
 	wantInBothMinutes(s, "1.048 phiếu tán thành (48,79%), 1.100 không tán thành (51,21%)",
@@ -183,7 +183,7 @@ func TestPoll_OnMirroredScreen(t *testing.T) {
 	s.WantStrip("Chủ căn hộ 19", "264")
 	s.WantRoom("motion", "0 phiếu tán thành", "45 không tán thành", "đã ghi 1/28 thẻ")
 	s.Press("/", "90 174")
-	s.Press("enter")
+	s.Press("ctrl+s")
 	s.WantRoom("motion", "90 phiếu tán thành", "219 không tán thành")
 }
 
@@ -239,11 +239,11 @@ func TestPoll_SpecialMajorityOfSharesThatVote(t *testing.T) {
 func TestHands_PrincipalsDoNotAbstain(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, housingAssociation())
-	s.Press("f5", "That the roof be replaced", "ctrl+s", "18 22", "enter")
+	s.Press("f5", "That the roof be replaced", "ctrl+s", "18 22", "ctrl+s")
 	s.Want("Record 27 as not voting?")
 	s.Press("enter")
 	s.Declare()
-	s.Press("f5", "That the gate be painted", "ctrl+s", "41 0", "enter")
+	s.Press("f5", "That the gate be painted", "ctrl+s", "41 0", "ctrl+s")
 	s.Press("enter")
 	s.Declare()
 	wantInBothMinutes(s, "18 for, 22 against, 27 not voting.", "Carried, 41 for, none against, 26 not voting.")

@@ -20,7 +20,7 @@ func TestPaperEntry_AsksAfterRefusedKey(t *testing.T) {
 		"no such number": {story.Counting(5, 5, 5), []string{"1 2 7"}},
 		"nothing marked": {story.Counting(5, 5, 5), []string{"7"}},
 		"letter":         {story.Counting(5, 5, 5), []string{"1q2"}},
-		"backspace":      {story.Counting(5, 5, 5), []string{"14", "backspace", "3"}},
+		"backspace":      {story.Counting(5, 5, 5), []string{"714", "backspace", "3"}},
 		"long list":      {story.Counting(13, 13, 12), []string{"1 20"}},
 		"ranked":         {append(story.WithRule(useRanks), issued(5)...), []string{"2 7 1"}},
 		"graded":         {graded, []string{"2912"}},

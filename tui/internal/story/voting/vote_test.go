@@ -322,7 +322,7 @@ func TestDeclare_ConfirmationRepeatsResult(t *testing.T) {
 func TestMotion_EnterAfterDeclarationOpensVoteList(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Thông qua báo cáo", "ctrl+s")
 	s.Type("5")
-	s.Press("enter", "enter", "enter", "enter")
+	s.Press("ctrl+s", "enter", "enter", "enter")
 	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the result was not declared")
 	s.Press("enter")
 	s.WantText(text.VotesHead)

@@ -46,7 +46,6 @@ type Form struct {
 	warningFor      func(values []string) string                 // see WithWarningFunc
 	required        bool                                         // see Required
 	inline          func(InlineState) widget.Page                // see Inline
-	tab             TabFunc                                      // see WithTabFunc
 	acceptUnchanged bool                                         // see AcceptUnchanged
 	locale          *meeting.Locale                              // see InLocale
 	attachment      *Attachment                                  // see AcceptPastedOrLoadedText
@@ -432,17 +431,6 @@ type InlineState struct {
 // Inline returns fm.
 func (fm *Form) Inline(page func(InlineState) widget.Page) *Form {
 	fm.inline = page
-	return fm
-}
-
-// A TabFunc moves the cursor to the next or previous part of a field's value. It
-// returns the new value and cursor. A cursor is an offset in runes.
-type TabFunc func(value string, cursor int, forward bool) (newValue string, newCursor int)
-
-// WithTabFunc makes Tab, Shift+Tab, Up and Down call tab if the form has only one
-// field. Use it for a value that is drawn as several boxes. It returns fm.
-func (fm *Form) WithTabFunc(tab TabFunc) *Form {
-	fm.tab = tab
 	return fm
 }
 

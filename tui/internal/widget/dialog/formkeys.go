@@ -12,9 +12,11 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// enterSubmits reports whether Enter submits the form, which it does in the
-// last field unless that is a text area.
-func (fm *Form) enterSubmits() bool { return fm.onLastField() && fm.fields[fm.focus].Lines <= 1 }
+// enterSubmits reports whether Enter submits the form. It does in the last field,
+// unless that is a text area or has a further figure.
+func (fm *Form) enterSubmits() bool {
+	return fm.onLastField() && fm.fields[fm.focus].Lines <= 1 && !fm.hasNextFigure()
+}
 
 // onLastField reports whether no visible field follows the focused one.
 func (fm *Form) onLastField() bool {
@@ -75,16 +77,14 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 	case k == "enter" && fm.warnAboutName(fm.focus, k):
 		// Only Enter warns here. After Tab the user is already typing the next
 		// value, so the warning waits until the form is saved.
-	case fm.tab != nil && len(fm.fields) == 1 && slices.Contains([]string{"tab", "down", "shift+tab", "up"}, k):
-		fm.moveWithinField(k == "tab" || k == "down")
 	case k == "tab", k == "down" && fm.arrowLeavesField(1):
-		fm.moveFocus(1)
+		fm.advance(1)
 	case k == "shift+tab", k == "up" && fm.arrowLeavesField(-1):
-		fm.moveFocus(-1)
+		fm.advance(-1)
 	case k == "ctrl+s", k == "enter" && fm.enterSubmits():
 		return fm.trySubmit()
 	case k == "enter" && (!multiline || fm.enterLeavesTextArea()):
-		fm.moveFocus(1)
+		fm.advance(1)
 	case k == "enter", k == lineBreakKey && fm.fields[fm.focus].Markup:
 		fm.acceptAutomaticSuggestion()
 		fm.applyInputToFocusedField(tea.KeyPressMsg{Code: tea.KeyEnter})
@@ -100,17 +100,6 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 		fm.applyInputToFocusedField(msg)
 	}
 	return false, nil
-}
-
-// moveWithinField moves the cursor to the next or previous part of a form's
-// only field, such as the next of several numbers. It handles Tab, Shift+Tab,
-// Up and Down. The callback given to [Form.WithTabFunc] decides the field's new
-// text and cursor position.
-func (fm *Form) moveWithinField(forward bool) {
-	state := fm.inputs[0].state()
-	value, cursor := fm.tab(state.value, state.col, forward)
-	fm.inputs[0].restore(inputState{value: value, col: cursor})
-	fm.selected, fm.rejected = false, false
 }
 
 // cycleChoice selects the next (1) or previous (-1) choice of the focused

@@ -64,6 +64,7 @@ type Pick struct {
 	reopened        bool                                // see Reopened
 	openedByLetter  bool                                // see WithQuery
 	onList          func(rows []string) request.Request // may be nil; see OnList
+	alternatives    map[string]request.Request          // see WithAlternative
 	cancelPending   bool                                // Esc has warned that it would discard the filter text
 	moved           bool                                // the user has moved the cursor
 }
@@ -124,6 +125,16 @@ func (p *Pick) Reopened() *Pick {
 // the user has typed or moved the cursor. It returns p.
 func (p *Pick) Skippable() *Pick {
 	p.skippable = true
+	return p
+}
+
+// WithAlternative makes key close the picker with the given result, unless the user
+// has typed something. It returns p.
+func (p *Pick) WithAlternative(key string, alternative request.Request) *Pick {
+	if p.alternatives == nil {
+		p.alternatives = map[string]request.Request{}
+	}
+	p.alternatives[key] = alternative
 	return p
 }
 
@@ -298,6 +309,9 @@ func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	key, _ := msg.(tea.KeyPressMsg) // the zero key for a paste
 	if key.String() == "ctrl+z" && p.reopened && p.filter.value() == "" {
 		return true, request.ForwardKey{Key: key}
+	}
+	if alternative := p.alternatives[key.String()]; alternative != nil && p.filter.value() == "" {
+		return true, alternative
 	}
 	if p.unread && insertsText(msg) && !endsSentence(p.filter.value()) {
 		p.dropped, p.warnedAbout = p.filter.value(), ""

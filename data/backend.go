@@ -3,12 +3,16 @@ package data
 import (
 	"cmp"
 	"errors"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"strings"
+	"time"
 
 	"thuky/data/export"
 	"thuky/data/fault"
+	"thuky/data/internal/exportdir"
 	"thuky/data/place"
 	"thuky/data/store"
 	"thuky/data/table"
@@ -49,6 +53,7 @@ func (be Backend) Export(
 	if be.Keeper != nil { // the logo is next to the database
 		office.Logo, logoErr = templates.OwnLogo(be.databaseDir())
 	}
+	be.createMeetingFolder(m)
 	paths, _, err := office.Meeting(m, be.exportDir(), papers, formats, func(_ string, done, total int) {
 		progress(done, total)
 	})
@@ -73,6 +78,28 @@ func (logoWarning) Warning() bool { return true }
 // exportDir returns the folder in which each meeting's export folder is
 // created.
 func (be Backend) exportDir() string { return cmp.Or(be.Out, place.PapersFolder()) }
+
+// meetingFolder returns the path of m's export folder, which may not exist.
+func (be Backend) meetingFolder(m *meeting.Meeting) string {
+	path, _ := exportdir.Find(be.exportDir(), m, export.MeetingFolder(m))
+	return path
+}
+
+// createMeetingFolder returns the path of m's export folder. If there is none,
+// it creates one whose name starts with the meeting's date.
+func (be Backend) createMeetingFolder(m *meeting.Meeting) string {
+	usual := export.MeetingFolder(m)
+	path, exists := exportdir.Find(be.exportDir(), m, usual)
+	start := cmp.Or(m.Began(), m.Info.Start)
+	if exists || start.IsZero() {
+		return path
+	}
+	day, suffix := m.DayAndTimeToDisplay(start).Time, exportdir.Suffix(m)
+	withoutYear := strings.Replace(usual, day.Format("-2006")+suffix, suffix, 1)
+	path = filepath.Join(be.exportDir(), day.Format(time.DateOnly)+"-"+withoutYear)
+	_ = os.MkdirAll(path, 0o700) // writing the first file reports any problem
+	return path
+}
 
 // Open opens a folder, file or web address in the system's default program,
 // without waiting for it.

@@ -64,7 +64,7 @@ func (be Backend) KeepSigned(m *meeting.Meeting, path string) (meeting.SignedCop
 	sum := sha256.Sum256(content)
 	scan := meeting.SignedCopyKept{Sum: hex.EncodeToString(sum[:])}
 	fileName := signedCopyName.In(m.Info.Locale.Lang()) + "-" + scan.Sum[:8] + strings.ToLower(filepath.Ext(path))
-	path, err = export.Write(filepath.Join(be.exportDir(), export.MeetingFolder(m)), fileName,
+	path, err = export.Write(be.createMeetingFolder(m), fileName,
 		func(w io.Writer) error { _, err := w.Write(content); return err })
 	scan.File = filepath.Base(path)
 	return scan, err

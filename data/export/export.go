@@ -2,13 +2,13 @@ package export
 
 import (
 	"io"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/pdf"
 	"thuky/data/export/internal/typeface"
+	"thuky/data/internal/exportdir"
 	"thuky/data/internal/origin"
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -63,7 +63,8 @@ type Office struct {
 	origin origin.Origin     // of the document that is being written
 }
 
-// Meeting exports m to the subfolder of dir that [MeetingFolder] names. It
+// Meeting exports m to a subfolder of dir: the one that an earlier export used,
+// even under another title, or else a new one that [MeetingFolder] names. It
 // returns the paths of the files written, and the selected document types for
 // which m has no content.
 //
@@ -90,7 +91,8 @@ func (o Office) Meeting(
 	if err := checkKnownNames("format", wantFormats, Formats()); err != nil {
 		return nil, nil, err
 	}
-	to := openExportFolder(filepath.Join(dir, MeetingFolder(m)), m.Info.Locale.Lang())
+	folder, _ := exportdir.Find(dir, m, MeetingFolder(m))
+	to := openExportFolder(folder, m.Info.Locale.Lang())
 	defer to.saveManifest()
 	o.fonts = typeface.NewFontSet(o.FontDirs...)
 	var glyphs GlyphError

@@ -29,8 +29,6 @@ func RenderFiles(t *testing.T, d paper.Document, format string) (files []Rendere
 
 var DescribePlace = Place.describe
 
-const ManifestName = manifestName
-
 const StaleTempAge = staleTempAge
 
 var JSONFileName = jsonFileName

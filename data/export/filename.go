@@ -11,6 +11,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"thuky/data/internal/exportdir"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 )
@@ -50,10 +51,9 @@ func FileName(s string) (string, error) {
 	return base + ext, nil
 }
 
-// MeetingFolder returns the name of the export folder for m. It combines the
+// MeetingFolder returns the name of a new export folder for m. It combines the
 // title, the year and the start of the first event's hash. Two meetings with
-// the same title therefore get different folders, and repeated exports of one
-// meeting use the same folder.
+// the same title therefore get different folders.
 func MeetingFolder(m *meeting.Meeting) string {
 	const maxBytes = 45 // keeps paths short enough for Windows
 	name := truncateSlug(cmp.Or(Slug(m.Info.Title), untitledFolder[m.Info.Locale.Lang()]), maxBytes)
@@ -61,10 +61,7 @@ func MeetingFolder(m *meeting.Meeting) string {
 	if m.Info.Year > 0 && !strings.HasSuffix(name, "-"+year) {
 		name += "-" + year
 	}
-	if trail := m.Trail(); len(trail) > 0 {
-		name += "-" + trail[0].Event.Hash.String()[:6]
-	}
-	return name
+	return name + exportdir.Suffix(m)
 }
 
 // untitledFolder replaces a meeting title that has an empty slug.

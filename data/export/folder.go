@@ -14,21 +14,17 @@ import (
 	"time"
 
 	"thuky/data/disk"
+	"thuky/data/internal/exportdir"
 	"thuky/meeting/lang"
 )
-
-// manifestName is the file that records the checksum of each file in an export
-// folder. It distinguishes files that the user has edited from files that can
-// be replaced.
-const manifestName = ".thuky-papers.json"
 
 // An exportFolder is the folder that receives a meeting's documents. It
 // replaces the files of earlier exports unless they have been edited.
 type exportFolder struct {
 	dir       string
-	lang      lang.Lang         // language of the file names
-	checksums map[string]string // SHA-256 of each file as exported, by name
-	paths     []string          // files written, and edited files that were renamed
+	lang      lang.Lang // language of the file names
+	checksums exportdir.Manifest
+	paths     []string // files written, and edited files that were renamed
 }
 
 // staleTempAge is the age at which a temporary file is assumed to belong to a
@@ -40,14 +36,7 @@ const staleTempAge = time.Minute
 // edited and are preserved.
 func openExportFolder(dir string, l lang.Lang) *exportFolder {
 	disk.RemoveLeft(dir, staleTempAge)
-	f := &exportFolder{dir: dir, lang: l, checksums: map[string]string{}}
-	if raw, err := os.ReadFile(filepath.Join(dir, manifestName)); err == nil {
-		_ = json.Unmarshal(raw, &f.checksums)
-	}
-	if f.checksums == nil { // the manifest contained "null"
-		f.checksums = map[string]string{}
-	}
-	return f
+	return &exportFolder{dir: dir, lang: l, checksums: exportdir.ReadManifest(dir)}
 }
 
 // editedSuffix is added to the name of an edited file to preserve it.
@@ -130,5 +119,5 @@ func (f *exportFolder) saveManifest() {
 		return
 	}
 	encode := func(w io.Writer) error { return json.NewEncoder(w).Encode(f.checksums) }
-	_, _ = writeFileWithExactName(f.dir, manifestName, encode, disk.Rename)
+	_, _ = writeFileWithExactName(f.dir, exportdir.ManifestName, encode, disk.Rename)
 }

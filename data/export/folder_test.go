@@ -10,6 +10,7 @@ import (
 
 	"thuky/data/export"
 	"thuky/data/export/internal/kit"
+	"thuky/data/internal/exportdir"
 )
 
 // A second export renames an edited file, and replaces an unedited one.
@@ -54,7 +55,7 @@ func TestExportFolder_PreservesEditedFile(t *testing.T) {
 		t.Fatalf("%q", got)
 	}
 	// With a damaged manifest, every changed file counts as edited.
-	if err := os.WriteFile(filepath.Join(filepath.Dir(path), export.ManifestName), []byte("{"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(filepath.Dir(path), exportdir.ManifestName), []byte("{"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	m.Items[0].Note += " Và thêm."
@@ -90,7 +91,7 @@ func TestExportFolder_RemovesStaleTempFiles(t *testing.T) {
 		names = append(names, e.Name())
 	}
 	want := []string{
-		".thuky-0.tmp", ".thuky-2.tmp", ".thuky-4.txt", export.ManifestName, "bien-ban-hoi-nghi.md", "thuky-3.tmp",
+		".thuky-0.tmp", ".thuky-2.tmp", ".thuky-4.txt", exportdir.ManifestName, "bien-ban-hoi-nghi.md", "thuky-3.tmp",
 	}
 	if err != nil || !slices.Equal(names, want) {
 		t.Errorf("%q, %v", names, err)

@@ -201,3 +201,9 @@ var ExportDelegatesHint = lang.Text{
 	"Biên bản có kèm danh sách đại biểu. Muốn xuất danh sách này, hãy thêm --paper delegates.",
 	"The minutes refer to a list of delegates. To export it, add --paper delegates.",
 }
+
+// DocumentPurposes tells the versions of the minutes apart in the export menu.
+var DocumentPurposes = map[string]lang.Text{
+	"draft":   {"gửi đi xin góp ý", "to be checked"},
+	"minutes": {"bản chính thức", "final"},
+}

@@ -34,6 +34,26 @@ func documentSetsInMenuOrder(m *meeting.Meeting) []paper.Set {
 	return []paper.Set{paper.SetToSign, paper.SetToSend, paper.SetToPrepare}
 }
 
+// dueDocuments returns the single documents that head the export menu: the one
+// that is due, and then any that follows it. It returns nil for a Vietnamese
+// conference or congress, whose documents are printed and signed in sets.
+func dueDocuments(m *meeting.Meeting) []string {
+	isConference := !m.Info.Form.Persons || m.Info.Form.Congress()
+	switch {
+	case isConference && m.Info.Locale.Lang() == lang.Vietnamese && !m.HasOpenAgenda():
+		return nil
+	case m.Phase() == meeting.Planned && len(m.Items) == 0:
+		return nil
+	case m.Phase() == meeting.Planned:
+		return []string{"programme"}
+	case m.Phase() != meeting.Ended:
+		return []string{"draft"}
+	case m.Signing.IsZero() && !m.Began().IsZero():
+		return []string{"draft", "minutes"}
+	}
+	return []string{"minutes"}
+}
+
 // availableInSet returns the names of the documents that s has for m, and that
 // are among available.
 func availableInSet(s paper.Set, m *meeting.Meeting, available []string) []string {
@@ -77,7 +97,7 @@ func (x *Exporter) ExportBallotPapers(c *ui.Context) request.Request {
 }
 
 // OpenMenu returns a request that opens the export menu. The menu offers the
-// document sets, the checklist of individual documents, and the details that
+// document that is due, the sets, the checklist of documents, and the details that
 // the minutes still lack. OpenMenu returns nil if an export is already running.
 func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 	if x.busy {
@@ -92,6 +112,11 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 			Label:  c.T(paper.Title(conclusionsKind)),
 			Result: ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
 		})
+	}
+	for _, document := range dueDocuments(c.Meeting) {
+		if slices.Contains(available, document) {
+			options = append(options, x.documentOption(c, document, formats))
+		}
 	}
 	for _, s := range documentSetsInMenuOrder(c.Meeting) {
 		documents, names := availableInSet(s, c.Meeting, available), []string(nil)
@@ -152,7 +177,9 @@ func (x *Exporter) documentOption(c *ui.Context, document string, formats []stri
 	write := func(c *ui.Context) request.Request {
 		return x.writeDocuments(c.Meeting, selection{[]string{document}, formats})
 	}
-	return dialog.Option{Label: c.T(paper.Title(document)), Result: ui.WithContext(write)}
+	return dialog.Option{
+		Label: c.T(paper.Title(document)), Detail: c.T(text.DocumentPurposes[document]), Result: ui.WithContext(write),
+	}
 }
 
 // copiesToPrint returns the number of copies to print of each document, keyed by

@@ -1,0 +1,74 @@
+// Package exportdir finds the folder that holds a meeting's exported documents,
+// and knows which of its files are still as they were exported.
+//
+// A meeting has one such folder. Its name ends with a [Suffix] that never
+// changes, so the rest of the name may have an earlier title or date.
+package exportdir
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+)
+
+// Suffix returns the end of the name of m's folder, or "" if m has no events.
+func Suffix(m *meeting.Meeting) string {
+	if trail := m.Trail(); len(trail) > 0 {
+		return "-" + trail[0].Event.Hash.String()[:6]
+	}
+	return ""
+}
+
+// Find returns the path of m's folder in dir, and whether that exists. If there
+// is none, the path has the given name. If there are several, Find prefers the
+// folder with that name, and then the one that changed last.
+func Find(dir string, m *meeting.Meeting, name string) (path string, exists bool) {
+	path, suffix := filepath.Join(dir, name), Suffix(m)
+	entries, _ := os.ReadDir(filepath.Clean(dir)) // writing there reports any problem
+	var latest time.Time
+	for _, e := range entries {
+		if suffix == "" || !strings.HasSuffix(e.Name(), suffix) {
+			continue
+		}
+		candidate := filepath.Join(dir, e.Name())
+		info, err := os.Stat(candidate) // follows a link
+		switch {
+		case err != nil || !info.IsDir():
+		case e.Name() == name:
+			return candidate, true
+		case info.ModTime().After(latest):
+			path, exists, latest = candidate, true, info.ModTime()
+		}
+	}
+	return path, exists
+}
+
+// ManifestName is the name of the file that stores a folder's [Manifest].
+const ManifestName = ".thuky-papers.json"
+
+// A Manifest holds the SHA-256 of each file as it was exported, in hexadecimal,
+// by name. It tells the files that the user has edited from the others.
+type Manifest map[string]string
+
+// ReadManifest returns the manifest of a folder. If that is missing or
+// unreadable, the result is empty but not nil, so every file counts as edited.
+func ReadManifest(folder string) Manifest {
+	var m Manifest
+	raw, err := os.ReadFile(filepath.Join(folder, ManifestName))
+	if err != nil || json.Unmarshal(raw, &m) != nil || m == nil {
+		return Manifest{}
+	}
+	return m
+}
+
+// IsUnedited reports whether content was exported under the given name.
+func (m Manifest) IsUnedited(name string, content []byte) bool {
+	sum := sha256.Sum256(content)
+	return m[name] == hex.EncodeToString(sum[:])
+}

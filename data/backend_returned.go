@@ -9,6 +9,6 @@ import (
 // ReadReturned reads a Word file of the minutes of m that a reviewer has sent
 // back. The path may be quoted or escaped as a terminal pastes it. Every error
 // has a message for the user.
-func (Backend) ReadReturned(m *meeting.Meeting, path string) (returned.Copy, error) {
-	return wordcopy.Read(m, path)
+func (be Backend) ReadReturned(m *meeting.Meeting, path string) (returned.Copy, error) {
+	return wordcopy.Read(m, path, be.meetingFolder(m))
 }

@@ -11,7 +11,8 @@ import "thuky/meeting/markup"
 type Copy struct {
 	Seq uint64 // the last event that Sent reflects
 	// Guessed is true if the file does not say exactly which version it was made
-	// from, so that Sent is only the most similar one.
+	// from, or if the program now words that version differently. Sent is then
+	// only similar to the file that was sent.
 	Guessed bool
 
 	Sent     []Paragraph
@@ -24,10 +25,11 @@ type Copy struct {
 
 // A Paragraph is a paragraph or a table row of a Word file.
 type Paragraph struct {
-	Spans   []markup.Span // the text of a paragraph, without links
-	Cells   []string      // the text of a row; nil for a paragraph
-	Marker  string        // the automatic list number, or "-" for any automatic bullet
-	Heading bool
+	Spans    []markup.Span // the text of a paragraph, without links
+	Cells    []string      // the text of a row; nil for a paragraph
+	Marker   string        // the automatic list number, or "-" for any automatic bullet
+	Heading  bool
+	Original string // the text before its tracked changes; set only if it has Revisions
 
 	// Revisions and Comments include those of any deleted paragraphs just above.
 	Revisions []Revision
@@ -40,5 +42,25 @@ type Revision struct {
 	Text   string // the text that was deleted; empty for any other change
 }
 
-// A Comment is a remark in the margin.
-type Comment struct{ Author, Text string }
+// A Comment is a remark in the margin, or another mark that a reviewer left.
+type Comment struct {
+	Author, Text string // either may be empty
+	Kind         CommentKind
+	Covers       string // the words that were selected or marked; may be empty
+	Resolved     bool
+}
+
+// A CommentKind says how a reviewer left a [Comment].
+type CommentKind int
+
+// The kinds of comment.
+const (
+	InMargin CommentKind = iota
+	InTextBox
+	Highlighted // also shaded or underlined
+	Coloured
+	Reformatted // a tracked change of format
+	Hidden
+	Footnote
+	Object // a picture, drawing, equation or unknown symbol
+)

@@ -3,6 +3,8 @@ package docx
 import (
 	"cmp"
 	"strings"
+
+	"thuky/meeting/returned"
 )
 
 // A bodyReader reads the XML file that holds the main text of a Word document.
@@ -19,6 +21,8 @@ type bodyReader struct {
 	finished  int     // the number of paragraphs with text so far
 	hasLogo   bool    // see Reviewed.HasLogo
 	review    *Review // the traces that no paragraph has taken yet; nil if they are not wanted
+	ranges    commentRanges
+	lastMark  returned.CommentKind // of the latest text
 }
 
 // readBlocks reads the paragraphs and tables in the current XML element,
@@ -48,9 +52,12 @@ func (r *bodyReader) readBlocks() (blocks []Block, cellProperties *element) {
 			cellProperties = r.readDescendants(e)
 		case "altChunk":
 			r.omitted.Pictures++
+			r.noteMark(returned.Object, "")
 		case "oMath":
 			r.omitted.Equations++
+			r.noteMark(returned.Object, "")
 		default:
+			r.ranges.track(e)
 			return true
 		}
 		return false
@@ -75,6 +82,10 @@ type paragraphReader struct {
 	pending strings.Builder // the text of the last of runs
 	boxes   []Block         // the content of its text boxes
 	gap     *int            // the count of omissions that the latest text went to, if any
+
+	original         strings.Builder // see Review.Original
+	inInsertion      bool            // a tracked insertion is being read
+	isRunReformatted bool            // the current run has a tracked change of format
 }
 
 // read reads the current paragraph element (w:p). Word sometimes shows two such
@@ -83,6 +94,8 @@ type paragraphReader struct {
 func (p *paragraphReader) read() {
 	p.setProperties(nil)
 	p.readTextRuns("")
+	p.cover(" ")
+	p.lastMark = unmarked
 }
 
 func (p *paragraphReader) setProperties(properties *element) {
@@ -122,6 +135,7 @@ func (p *paragraphReader) finish() []Block {
 		return p.boxes
 	}
 	paragraph.Review = p.takeReview()
+	paragraph.Review.Original = p.original.String()
 	p.noteGap()
 	p.finished++
 	return append([]Block{paragraph}, p.boxes...)
@@ -155,6 +169,7 @@ func (r *bodyReader) readTable() (t Table) {
 			}
 			t.Rows = append(t.Rows, cells)
 		default:
+			r.ranges.track(e)
 			return true
 		}
 		return false
@@ -185,6 +200,7 @@ func (r *bodyReader) readRow() (cells []Cell, mergedUp []int, properties *elemen
 			cells = append(cells, cell)
 			addEmpty(span - 1)
 		default:
+			r.ranges.track(e)
 			return true
 		}
 		return false

@@ -6,8 +6,6 @@
 //
 // A DOCX file is a zip archive of XML files, called parts. A run is a stretch
 // of text in one format. A field is text that Word generates, such as a link.
-//
-// The package imports only the standard library.
 package docx
 
 import (

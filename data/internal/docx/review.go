@@ -1,15 +1,20 @@
 package docx
 
 import (
+	"cmp"
 	"io"
 	"slices"
 	"strings"
+
+	"thuky/meeting/returned"
 )
 
 // A Review holds the traces that reviewers left in a paragraph.
 type Review struct {
 	Revisions  []Revision
-	CommentIDs []string // the comments that are anchored in it; see [Comment]
+	CommentIDs []string           // the comments that are anchored in it; see [Comment]
+	Marks      []returned.Comment // highlighting, text boxes and the like
+	Original   string             // the text before its tracked changes
 }
 
 // A Revision is a tracked change.
@@ -22,6 +27,8 @@ type Revision struct {
 type Comment struct {
 	ID, Author string
 	Text       string // its paragraphs, separated by spaces
+	Covers     string // the words that were selected; may be empty
+	Resolved   bool
 }
 
 // A Reviewed is a document with its comments and the properties of its file.
@@ -47,16 +54,17 @@ func ReadReviewed(in io.ReaderAt, size int64) (Reviewed, error) {
 	if err != nil {
 		return Reviewed{}, err
 	}
-	r := bodyReader{archive: a, review: new(Review)}
+	r := bodyReader{archive: a, review: new(Review), ranges: commentRanges{covered: map[string]string{}}}
 	var d Reviewed
 	if d.Document, err = r.readDocument(); err != nil {
 		return Reviewed{}, err
 	}
-	d.Trailing, d.Comments = *r.review, a.readComments(r.links.linkedFileName("comments"))
+	d.Trailing, d.Comments = *r.review, r.readComments()
 	d.PageText, d.HasLogo = r.readPageText(), r.hasLogo
 	links := a.linksFrom("")
 	d.SavedBy = a.readLastAuthor(links.linkedFileName("core-properties"))
-	d.Properties = a.readCustomProperties(links.linkedFileName("custom-properties"))
+	transitional, strict := links.linkedFileName("custom-properties"), links.linkedFileName("customProperties")
+	d.Properties = a.readCustomProperties(cmp.Or(transitional, strict))
 	if a.err != nil {
 		return Reviewed{}, a.err
 	}
@@ -67,16 +75,17 @@ func ReadReviewed(in io.ReaderAt, size int64) (Reviewed, error) {
 var revisionElements = []string{"ins", "del", "moveFrom", "moveTo", "rPrChange", "pPrChange"}
 
 // noteRevision notes the author of e, the scanner's current element, if it is a
-// tracked change. It reads the content of a deletion.
-func (r *bodyReader) noteRevision(e *element) {
+// tracked change. It reads and returns the text of a deletion.
+func (r *bodyReader) noteRevision(e *element) (deleted string) {
 	if r.review == nil || !slices.Contains(revisionElements, e.name) {
-		return
+		return ""
 	}
 	revision := Revision{Author: e.attr("author")}
 	if e.name == "del" || e.name == "moveFrom" {
 		revision.Text = r.readRemovedText()
 	}
 	r.review.Revisions = append(r.review.Revisions, revision)
+	return revision.Text
 }
 
 // readRemovedText reads the current element, a tracked deletion, and returns its
@@ -86,9 +95,13 @@ func (r *bodyReader) readRemovedText() string {
 	r.walk(func(e *element) bool {
 		switch e.name {
 		case "t", "delText":
-			text.WriteString(r.readText())
+			words := r.readText()
+			text.WriteString(words)
+			r.cover(words)
 		case "commentReference":
 			r.noteComment(e)
+		default:
+			r.ranges.track(e)
 		}
 		return true
 	})
@@ -112,6 +125,7 @@ func (r *bodyReader) noteRevisionsIn(properties *element) *element {
 
 // noteComment notes the comment that e refers to.
 func (r *bodyReader) noteComment(e *element) {
+	r.ranges.track(e)
 	if r.review != nil {
 		r.review.CommentIDs = append(r.review.CommentIDs, e.attr("id"))
 	}
@@ -125,33 +139,42 @@ func (r *bodyReader) takeReview() (taken Review) {
 	return taken
 }
 
-// readComments reads the named file of comments.
-func (a *archive) readComments(fileName string) (comments []Comment) {
-	a.readXMLFile(fileName, func() {
-		for e := range a.children() {
-			if e.name == "comment" {
-				comments = append(comments, Comment{e.attr("id"), e.attr("author"), a.readCommentText()})
+// readComments reads the comments. The body must have been read.
+func (r *bodyReader) readComments() (comments []Comment) {
+	resolved := map[string]bool{} // by the ID of a comment's last paragraph
+	r.readXMLFile(r.links.linkedFileName("commentsExtended"), func() {
+		for e := range r.children() {
+			resolved[e.attr("paraId")] = !isFalseValue(cmp.Or(e.attr("done"), "0"))
+		}
+	})
+	r.readXMLFile(r.links.linkedFileName("comments"), func() {
+		for e := range r.children() {
+			if id := e.attr("id"); e.name == "comment" {
+				text, last := r.readRemark()
+				comments = append(comments, Comment{id, e.attr("author"), text, r.ranges.covered[id], resolved[last]})
 			}
 		}
 	})
 	return comments
 }
 
-// readCommentText returns the text in the current element, a comment.
-func (a *archive) readCommentText() string {
+// readRemark returns the text in the current element, a comment or a text box,
+// and the ID of its last paragraph.
+func (a *archive) readRemark() (_, paragraphID string) {
 	var text strings.Builder
 	a.walk(func(e *element) bool {
 		switch e.name {
 		case "t":
 			text.WriteString(a.readText())
 		case "p":
+			paragraphID = e.attr("paraId")
 			text.WriteString(" ")
 		default:
 			text.WriteString(specialText[e.name])
 		}
 		return true
 	})
-	return strings.TrimSpace(text.String())
+	return strings.TrimSpace(text.String()), paragraphID
 }
 
 // readPageText returns the value of [Reviewed.PageText].

@@ -3,6 +3,8 @@ package docx
 import (
 	"cmp"
 	"strings"
+
+	"thuky/meeting/returned"
 )
 
 // readTextRuns reads the runs (stretches of text in one format) in the current
@@ -11,7 +13,8 @@ import (
 // there is none.
 func (p *paragraphReader) readTextRuns(link string) {
 	p.walk(func(e *element) bool {
-		p.noteRevision(e)
+		p.original.WriteString(p.noteRevision(e))
+		p.ranges.track(e)
 		switch e.name {
 		case "pPr":
 			p.setProperties(p.noteRevisionsIn(p.readDescendants(e)))
@@ -23,11 +26,16 @@ func (p *paragraphReader) readTextRuns(link string) {
 			p.readTextRuns(address)
 		case "fldSimple":
 			p.readTextRuns(cmp.Or(parseHyperlinkInstruction(e.attr("instr")), link))
+		case "ins", "moveTo":
+			p.inInsertion = true
+			p.readTextRuns(link)
+			p.inInsertion = false
 		case "del":
 			p.countOmittedContent(&p.omitted.Deletions)
 		case "moveFrom": // the text is in the corresponding moveTo
 		case "oMath":
 			p.omitted.Equations++
+			p.noteMark(returned.Object, "")
 		default:
 			return true
 		}
@@ -52,6 +60,7 @@ var specialText = map[string]string{"tab": "\t", "ptab": "\t", "br": "\n", "cr":
 // readFormattedTextRun reads the current run element (w:r), a stretch of text
 // in one format.
 func (p *paragraphReader) readFormattedTextRun(linkURL string) {
+	p.isRunReformatted = false
 	inherited := p.style.run.withDefaultsFrom(p.styles.defaults)
 	format, isPrompt := inherited, p.control.isEmpty && !p.control.isTemporary
 	p.walk(func(e *element) bool {
@@ -60,6 +69,7 @@ func (p *paragraphReader) readFormattedTextRun(linkURL string) {
 			format = runFormatOf(p.noteRevisionsIn(p.readDescendants(e))).
 				withDefaultsFrom(p.styles.styleWithInheritance(e.childValue("rStyle")).run).
 				withDefaultsFrom(inherited)
+			p.isRunReformatted = e.child("rPrChange") != nil
 			isPrompt = isPrompt || (p.control.isEmpty && e.childValue("rStyle") == "PlaceholderText")
 		case "t":
 			if isPrompt {
@@ -75,10 +85,11 @@ func (p *paragraphReader) readFormattedTextRun(linkURL string) {
 			p.appendFieldInstruction(p.readText())
 		case "footnoteReference", "endnoteReference":
 			p.omitted.Footnotes++
+			p.noteMark(returned.Footnote, "")
 		case "commentReference":
 			p.omitted.Comments++
 			p.noteComment(e)
-		case "drawing", "pict", "object":
+		case "drawing", "pict", "object", "contentPart":
 			p.readDrawing()
 		case "rubyBase":
 			p.readTextRuns(linkURL)
@@ -97,6 +108,7 @@ func (p *paragraphReader) addText(text string, format runFormat, link string) {
 		return
 	case format.hidden == on:
 		p.countOmittedContent(&p.omitted.Hidden)
+		p.noteMark(returned.Hidden, text)
 		return
 	case format.strike == on || format.doubleStrike == on:
 		p.countOmittedContent(&p.omitted.Deletions)
@@ -104,6 +116,7 @@ func (p *paragraphReader) addText(text string, format runFormat, link string) {
 	}
 	p.gap = nil
 	run := Run{Bold: format.bold == on, Italic: format.italic == on, Font: format.font, Link: cmp.Or(link, fieldLink)}
+	p.noteText(text, format, run.Link != "")
 	if n := len(p.runs); n == 0 || p.runs[n-1] != run {
 		p.flushTextRun()
 		p.runs = append(p.runs, run)
@@ -134,12 +147,12 @@ var scriptDigits = map[string]*strings.Replacer{
 // drawing has a picture, it counts that as omitted. Plain shapes, such as the
 // lines in a letterhead, are not counted.
 func (p *paragraphReader) readDrawing() {
-	hasPicture, name := false, ""
+	hasPicture, hasText, name := false, false, ""
 	p.walk(func(e *element) bool {
 		switch e.name {
 		case "txbxContent":
-			blocks, _ := p.readBlocks()
-			p.boxes = append(p.boxes, blocks...)
+			hasText = true
+			p.readTextBox()
 		case "docPr":
 			name = e.attr("name")
 		case "blip", "imagedata", "chart", "relIds", "OLEObject":
@@ -147,6 +160,9 @@ func (p *paragraphReader) readDrawing() {
 		}
 		return true
 	})
+	if name != "Logo" && (hasPicture || !hasText) {
+		p.noteMark(returned.Object, "")
+	}
 	if hasPicture {
 		p.omitted.Pictures++
 		p.hasLogo = p.hasLogo || name == "Logo"

@@ -11,6 +11,7 @@ type runFormat struct {
 	bold, italic, hidden, strike, doubleStrike string // "on", "off" or ""
 	position                                   string // "superscript", "subscript" or "baseline"
 	font                                       string
+	colour, highlight, shading, underline      string
 }
 
 const on = "on"
@@ -31,6 +32,8 @@ func runFormatOf(properties *element) runFormat {
 	return runFormat{
 		bold: setting("b"), italic: setting("i"), hidden: setting("vanish"),
 		strike: setting("strike"), doubleStrike: setting("dstrike"),
+		colour: properties.childValue("color"), highlight: properties.childValue("highlight"),
+		shading: properties.child("shd").attr("fill"), underline: properties.childValue("u"),
 		position: properties.childValue("vertAlign"),
 		font:     cmp.Or(fonts.attr("hAnsiTheme"), fonts.attr("hAnsi"), fonts.attr("ascii")),
 	}
@@ -42,6 +45,8 @@ func (f runFormat) withDefaultsFrom(base runFormat) runFormat {
 		cmp.Or(f.bold, base.bold), cmp.Or(f.italic, base.italic), cmp.Or(f.hidden, base.hidden),
 		cmp.Or(f.strike, base.strike), cmp.Or(f.doubleStrike, base.doubleStrike),
 		cmp.Or(f.position, base.position), cmp.Or(f.font, base.font),
+		cmp.Or(f.colour, base.colour), cmp.Or(f.highlight, base.highlight),
+		cmp.Or(f.shading, base.shading), cmp.Or(f.underline, base.underline),
 	}
 }
 

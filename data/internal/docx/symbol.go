@@ -3,6 +3,8 @@ package docx
 import (
 	"strconv"
 	"strings"
+
+	"thuky/meeting/returned"
 )
 
 // A symbol font has its own pictures at the codes 0x20 to 0xFF. Word stores such a
@@ -57,6 +59,7 @@ func (r *bodyReader) decodeSymbols(text, font string) string {
 			return '•'
 		}
 		r.omitted.Symbols++
+		r.noteMark(returned.Object, "")
 		return -1
 	}, text)
 }

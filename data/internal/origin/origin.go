@@ -33,7 +33,7 @@ type Origin struct {
 	Kind    string // Minutes, Draft or paper.ConfidentialKind
 	Meeting string // see MeetingOf
 	Seq     uint64 // the last event that the document reflects
-	Content string // a hash of the body, which differs if a later program words it differently
+	Content string // a hash of the text, which differs if a later program words it differently
 }
 
 // Of returns the origin of d, a document of m with the named type. It returns
@@ -44,8 +44,8 @@ func Of(m *meeting.Meeting, kind string, d paper.Document) Origin {
 		return Origin{}
 	}
 	content := sha256.New()
-	encoder := json.NewEncoder(content)
-	if encoder.Encode(d.Body) != nil || encoder.Encode(d.Annexes) != nil {
+	text := []any{d.Letterhead, d.Heading, d.Subject, d.Notice, d.Body, d.Signatures, d.Receivers, d.Annexes}
+	if json.NewEncoder(content).Encode(text) != nil {
 		return Origin{}
 	}
 	return Origin{kind, MeetingOf(m), m.Head().Seq, hex.EncodeToString(content.Sum(nil)[:hashBytes])}

@@ -21,6 +21,7 @@ type flattener struct {
 	paragraphs []returned.Paragraph
 	unplaced   map[string]docx.Comment // by ID
 	pending    returned.Paragraph      // the revisions and comments for the next paragraph
+	original   []string                // its text before those revisions, by cell
 }
 
 // flatten returns the paragraphs and rows of d that have text, in reading order.
@@ -51,11 +52,18 @@ func (f *flattener) note(r docx.Review) {
 		f.pending.Revisions = append(f.pending.Revisions,
 			returned.Revision{Author: authorName(revision.Author), Text: name.Normalize(revision.Text)})
 	}
+	f.original = append(f.original, r.Original)
+	for _, mark := range r.Marks {
+		mark.Text, mark.Covers = name.Normalize(mark.Text), name.Normalize(mark.Covers)
+		f.pending.Comments = append(f.pending.Comments, mark)
+	}
 	for _, id := range r.CommentIDs {
 		if c, ok := f.unplaced[id]; ok {
 			delete(f.unplaced, id)
-			f.pending.Comments = append(f.pending.Comments,
-				returned.Comment{Author: authorName(c.Author), Text: name.Normalize(c.Text)})
+			f.pending.Comments = append(f.pending.Comments, returned.Comment{
+				Author: authorName(c.Author), Text: name.Normalize(c.Text),
+				Covers: name.Normalize(c.Covers), Resolved: c.Resolved,
+			})
 		}
 	}
 }
@@ -69,7 +77,10 @@ func (f *flattener) add(p returned.Paragraph) {
 		return
 	}
 	p.Revisions, p.Comments = f.pending.Revisions, f.pending.Comments
-	f.paragraphs, f.pending = append(f.paragraphs, p), returned.Paragraph{}
+	if len(p.Revisions) > 0 {
+		p.Original = name.Normalize(strings.Join(f.original, " | "))
+	}
+	f.paragraphs, f.pending, f.original = append(f.paragraphs, p), returned.Paragraph{}, nil
 }
 
 func (f *flattener) addBlocks(blocks []docx.Block) {

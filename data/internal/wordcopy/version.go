@@ -1,9 +1,11 @@
 package wordcopy
 
 import (
+	"path/filepath"
 	"strings"
 	"unicode/utf8"
 
+	"thuky/data/internal/exportdir"
 	"thuky/data/internal/origin"
 	"thuky/meeting"
 	"thuky/meeting/markup"
@@ -20,11 +22,11 @@ const maxVersions = 50
 const minSimilarity = 50
 
 // findSent returns the version of the minutes of m that back was made from. If back
-// does not name one that can be reproduced, it returns the most similar.
-func findSent(m *meeting.Meeting, back file) (file, error) {
+// does not name one, it returns the most similar.
+func findSent(m *meeting.Meeting, back file, exportFolder string) (file, error) {
 	from := back.origin
 	if from == (origin.Origin{}) {
-		return findMostSimilar(m, back, file{})
+		return findMostSimilar(m, back)
 	}
 	if from.Meeting != origin.MeetingOf(m) {
 		return file{}, errOtherMeeting
@@ -39,13 +41,35 @@ func findSent(m *meeting.Meeting, back file) (file, error) {
 	if err != nil || named.origin == from {
 		return named, err
 	}
-	return findMostSimilar(m, back, named)
+	if original, found := findExported(exportFolder, from); found {
+		return original, nil
+	}
+	return named, nil
+}
+
+// findExported returns the Word file in folder that has the given origin and has
+// not been edited since its export.
+func findExported(folder string, from origin.Origin) (_ file, found bool) {
+	manifest := exportdir.ReadManifest(folder)
+	for name := range manifest {
+		if filepath.Ext(name) != ".docx" || !filepath.IsLocal(name) {
+			continue
+		}
+		raw, err := readBytes(filepath.Join(folder, name))
+		if err != nil || !manifest.IsUnedited(name, raw) {
+			continue
+		}
+		if f, err := parse(raw); err == nil && f.origin == from {
+			return f, true
+		}
+	}
+	return file{}, false
 }
 
 // findMostSimilar returns the recent version of the minutes of m that is most
-// similar to back, or best if none is more similar than that.
-func findMostSimilar(m *meeting.Meeting, back, best file) (file, error) {
-	highest := similarity(best.paragraphs, back.paragraphs)
+// similar to back.
+func findMostSimilar(m *meeting.Meeting, back file) (file, error) {
+	best, highest := file{}, 0.0
 	try := func(seq uint64, kind string) error {
 		f, err := render(m, seq, kind)
 		if s := similarity(f.paragraphs, back.paragraphs); s > highest {

@@ -2,7 +2,9 @@
 // back, and finds the version that it was made from.
 //
 // That version is exported again and read in the same way, so the two differ
-// only where the reviewer changed something.
+// only where the reviewer changed something. If the program has since changed its
+// wording, the original in the export folder serves instead. If that is gone too,
+// the result is marked as guessed.
 package wordcopy
 
 import (
@@ -32,15 +34,15 @@ type file struct {
 }
 
 // Read reads the file at path, which may be quoted or escaped as a terminal pastes
-// it. The file must be a copy of the minutes of m. Every error has a message for
-// the user.
-func Read(m *meeting.Meeting, path string) (returned.Copy, error) {
+// it. The file must be a copy of the minutes of m, which are usually exported to
+// exportFolder. Every error has a message for the user.
+func Read(m *meeting.Meeting, path, exportFolder string) (returned.Copy, error) {
 	path = table.Pasted(path)
 	raw, err := readBytes(path)
 	if err != nil {
 		return returned.Copy{}, fault.Reading(path, err, fault.ErrReportDamaged)
 	}
-	c, err := pairWithSent(m, raw)
+	c, err := pairWithSent(m, raw, exportFolder)
 	if err != nil {
 		return returned.Copy{}, explain(path, err)
 	}
@@ -60,12 +62,12 @@ func readBytes(path string) ([]byte, error) {
 
 // pairWithSent returns the Word file in raw, with the version of the minutes of m
 // that it was made from.
-func pairWithSent(m *meeting.Meeting, raw []byte) (returned.Copy, error) {
+func pairWithSent(m *meeting.Meeting, raw []byte, exportFolder string) (returned.Copy, error) {
 	back, err := parse(raw)
 	if err != nil {
 		return returned.Copy{}, err
 	}
-	sent, err := findSent(m, back)
+	sent, err := findSent(m, back, exportFolder)
 	if err != nil {
 		return returned.Copy{}, err
 	}

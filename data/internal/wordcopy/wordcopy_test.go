@@ -2,7 +2,9 @@ package wordcopy
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"image"
 	"image/png"
 	"path/filepath"
@@ -16,6 +18,7 @@ import (
 	"thuky/data/fault"
 	"thuky/data/fixture"
 	"thuky/data/internal/docx"
+	"thuky/data/internal/exportdir"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -81,7 +84,7 @@ func read(t *testing.T, m *meeting.Meeting, content []byte) (returned.Copy, erro
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "back.docx")
 	fixture.Write(t, path, content)
-	return Read(m, path)
+	return Read(m, path, t.TempDir())
 }
 
 func TestRead_FindsTheVersionThatWasSent(t *testing.T) {
@@ -193,7 +196,7 @@ func TestRead_ReportsChangesThatAreNotCompared(t *testing.T) {
 		files[tc.part] = strings.Replace(files[tc.part], tc.old, tc.text, 1)
 		c, err := read(t, m, fixture.Zip(t, files))
 		fixture.Must(t, err)
-		if c.HasUnread != tc.want || !reflect.DeepEqual(c.Sent, c.Returned) {
+		if c.HasUnread != tc.want || similarity(c.Sent, c.Returned) != 1 {
 			t.Errorf("%s: got %+v", name, c)
 		}
 	}
@@ -223,8 +226,28 @@ func TestRead_AuthorsAndComments(t *testing.T) {
 	if want := []returned.Revision{{Author: "Ann", Text: "roof"}, {Author: "Bob"}}; !slices.Equal(p.Revisions, want) {
 		t.Errorf("the revisions are %q", p.Revisions)
 	}
-	want := []returned.Comment{{Author: "Cy", Text: "Which one?"}, {Author: "Di", Text: "No anchor"}}
+	want := []returned.Comment{
+		{Kind: returned.Footnote}, {Author: "Cy", Text: "Which one?"}, {Author: "Di", Text: "No anchor"},
+	}
 	if got := slices.Concat(p.Comments, last.Comments); !slices.Equal(got, want) {
-		t.Errorf("the comments are %q", got)
+		t.Errorf("the comments are %+v", got)
+	}
+}
+
+func TestRead_ComparesEarlierWordingWithUneditedExport(t *testing.T) {
+	t.Parallel()
+	m, folder := newMeeting(t, "Trustees"), t.TempDir()
+	files := exported(t, m, "draft")
+	files["docProps/custom.xml"] = strings.Replace(files["docProps/custom.xml"], "</vt:", "0</vt:", 1)
+	files[body] = strings.Replace(files[body], "held on", "convened on", 1)
+	path, content := filepath.Join(folder, "sent.docx"), fixture.Zip(t, files)
+	fixture.Write(t, path, content)
+	for sum, isUnedited := range map[[sha256.Size]byte]bool{sha256.Sum256(content): true, {}: false} {
+		fixture.Write(t, filepath.Join(folder, exportdir.ManifestName), fmt.Appendf(nil, `{"sent.docx":"%x"}`, sum))
+		c, err := Read(m, path, folder)
+		fixture.Must(t, err)
+		if c.Guessed == isUnedited || reflect.DeepEqual(c.Sent, c.Returned) != isUnedited {
+			t.Errorf("unedited %t: got %+v", isUnedited, c)
+		}
 	}
 }

@@ -82,6 +82,8 @@ func (b *Buffer) sourceOfRow(index, line int) string {
 func (b *Buffer) applyEdit(e locatedEdit) {
 	at := e.to - 1
 	if !e.Inserts {
+		b.placeCursor(b.endOfRow(at))
+		b.openPreparedHeading()
 		b.makeEntryEditableAtRow(at)
 	}
 	owner := b.rows[at].entry

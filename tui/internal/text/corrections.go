@@ -25,9 +25,13 @@ var (
 		"Không rõ tệp xuất từ bản nào. Có chỗ khác có thể là do bạn sửa sau đó.",
 		"The version is uncertain. Some differences may be your own later edits.",
 	}
+	CorrectionsDoubtful = lang.Text{
+		"Các dòng “chưa rõ” có thể chỉ do thuky đã đổi cách viết, nên không được tính.",
+		"Rows marked “unsure” may only be thuky's own new wording, so they are not counted.",
+	}
 	CorrectionsUnread = lang.Text{
-		"Tệp còn đổi đầu trang, chân trang, hình, chú thích hoặc chữ ẩn. Hãy xem trong Word.",
-		"The file also changes a header, footer, picture, footnote or hidden text. Read that in Word.",
+		"Tệp có đổi đầu trang, chân trang, hình, chú thích hoặc chữ ẩn. Hãy xem trong Word.",
+		"The file changes a header, footer, picture, footnote or hidden text. Read that in Word.",
 	}
 
 	CorrectionAccept  = lang.Text{"nhận", "accept"}
@@ -51,7 +55,6 @@ var (
 	CorrectionInserted = lang.Text{"Thêm", "Insertion"}
 	CorrectionDeleted  = lang.Text{"Xóa", "Deletion"}
 	CorrectionMoved    = lang.Text{"Chuyển chỗ", "Move"}
-	CorrectionComment  = lang.Text{"Nhận xét", "Comment"}
 	CorrectionSavedBy  = lang.Text{"người lưu tệp: %s", "file saved by %s"}
 
 	CorrectionIsPlain    = lang.Text{"đơn giản", "plain"}
@@ -62,6 +65,18 @@ var (
 	CorrectionIsRejected = lang.Text{"đã bỏ", "rejected"}
 	CorrectionIsRead     = lang.Text{"đã xem", "read"}
 
+	CorrectionIsDoubtful    = lang.Text{"chưa rõ", "unsure"}
+	CorrectionIsResolved    = lang.Text{"đã xử lý", "resolved"}
+	CorrectionIsTextBox     = lang.Text{"khung chữ", "text box"}
+	CorrectionIsHighlighted = lang.Text{"đánh dấu", "highlighted"}
+	CorrectionIsColoured    = lang.Text{"chữ màu", "coloured"}
+	CorrectionIsReformatted = lang.Text{"định dạng", "formatting"}
+	CorrectionIsHidden      = lang.Text{"chữ ẩn", "hidden text"}
+	CorrectionIsFootnote    = lang.Text{"chú thích", "footnote"}
+	CorrectionIsObject      = lang.Text{"hình", "picture"}
+
+	CorrectionUnshown = lang.Text{"Hãy mở tệp bằng Word để xem.", "Open the file in Word to see this."}
+	CorrectionWithin  = lang.Text{"Trong: %s", "In: %s"}
 	CorrectionResult  = lang.Text{"Sau khi nhận:", "If you accept:"}
 	CorrectionRemoved = lang.Text{"(đoạn này bị xóa)", "(the paragraph is deleted)"}
 	CorrectionPresent = lang.Text{"Biên bản hiện ghi:", "The minutes now read:"}
@@ -99,6 +114,10 @@ var (
 	CorrectionFigures   = lang.Text{"Chỗ này đổi chữ số.", "This changes digits."}
 	CorrectionNumbering = lang.Text{
 		"Chỗ này đổi danh sách có đánh số. Hãy xem lại số thứ tự.", "This changes a numbered list. Check its numbers.",
+	}
+	CorrectionMarked = lang.Text{
+		"Chỗ này có tô màu hoặc đánh dấu, nên có thể chỉ là lời nhắn cho bạn.",
+		"This is coloured or highlighted, so it may be a remark for you.",
 	}
 	CorrectionOverlapping = lang.Text{
 		"Đoạn này còn có một chỗ sửa khác.", "Another change concerns the same paragraph.",

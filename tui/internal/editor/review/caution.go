@@ -2,7 +2,9 @@ package review
 
 import (
 	"slices"
+	"strings"
 
+	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/numbering"
@@ -21,6 +23,7 @@ const (
 	Entangled           // it may be half of a split or join whose other half has an obstacle
 	Guessed             // the version that was sent is not known for certain
 	Overlapping         // an earlier change replaces the same line, which has been joined from two
+	Marked              // it is highlighted or coloured, so it may be a remark
 )
 
 // caution returns the caution for the change at index i, which has edits.
@@ -31,6 +34,8 @@ func (r *Review) caution(i int, outcomes []Outcome) Caution {
 	isReworded := func(l line) bool { return l.entry.Kind != paper.TextEntry }
 	switch {
 	case slices.ContainsFunc(old, line.isFact), slices.ContainsFunc(sources, hasFactLabel), r.changesListOfFacts(c):
+		return Fact
+	case r.changesClause(c), slices.ContainsFunc(old, line.isItemName):
 		return Fact
 	case slices.ContainsFunc(old, isReworded):
 		return Recorded
@@ -72,6 +77,24 @@ func (r *Review) changesListOfFacts(c Change) bool {
 		return above.isFact() || hasFactLabel(above.source)
 	}
 	return above.isGeneratedFact() && len(below) > 0 && below[0].isGeneratedFact()
+}
+
+// changesClause reports whether c changes or adds a line that continues an action
+// or a decision: a line after its colon, or one of the list or quotation below it.
+func (r *Review) changesClause(c Change) bool {
+	source := append(sourcesOf(r.lines[c.old.from:c.old.to]), c.sources...)[0]
+	for _, above := range slices.Backward(r.lines[:c.old.from]) {
+		kind := parseLine(source).Kind
+		continues := kind != markup.Paragraph || strings.HasSuffix(above.text, ":")
+		switch {
+		case !continues, kind == markup.Heading, above.entry.Kind == paper.HeadingEntry:
+			return false
+		case above.entry.Reports.Text != "", label.Read(above.source).Kind.IsFact():
+			return true
+		}
+		source = above.source
+	}
+	return false
 }
 
 // isHalfOfObstacle reports whether the insertion or deletion at index i is directly

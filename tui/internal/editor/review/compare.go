@@ -1,6 +1,7 @@
 package review
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -12,7 +13,7 @@ import (
 // A Review holds the differences between a returned file and the minutes that were
 // sent.
 type Review struct {
-	Changes []Change // in the order of the returned file
+	Changes []Change // in the order of the returned file, but with the doubtful ones last
 
 	lines   []line // of the minutes that were sent
 	guessed bool   // see returned.Copy
@@ -37,12 +38,19 @@ const paragraphBreak = " ¶ "
 type Change struct {
 	Kind Kind
 	// Before is the text that was sent, and After the text that came back. For a
-	// comment, they are the paragraph and the comment on it.
+	// comment, they are the words that it covers, or else its paragraph, and its text.
 	Before, After string
-	Follows       string   // the paragraph above an inserted or moved one; may be empty
-	Authors       []string // empty unless the change was tracked or is a comment
+	Follows       string               // the paragraph above an inserted or moved one; may be empty
+	Within        string               // the paragraph of which a comment covers a part; may be empty
+	Authors       []string             // empty unless the change was tracked or is a comment
+	Mark          returned.CommentKind // of a comment
+	Resolved      bool                 // the comment was marked as resolved
+	// Doubtful is true if the difference may come from a change in the program's own
+	// wording, and not from the reviewer.
+	Doubtful bool
 
 	obstacle Obstacle
+	isMarked bool // the returned text is highlighted or coloured
 	// old holds the indexes of the lines that the change concerns. It is the empty
 	// range below the nearest line if the change concerns none.
 	old     span
@@ -64,14 +72,16 @@ func Compare(m *meeting.Meeting, c returned.Copy) *Review {
 		x.movedFrom[p.b] = p.a
 	}
 	for _, k := range blocks {
+		earlier := len(x.Changes)
 		switch {
 		case k.relation == unpaired:
 			x.addUnpaired(k.gap)
-		case k.relation == edited || !x.sent[k.a.from].looksLike(x.back[k.b.from]):
+		case k.relation == edited || x.isReformatted(k.a.from, k.b.from):
 			x.addReplacement(indexesIn(k.a), k.b)
 		}
-		x.addComments(k.gap)
+		x.addComments(k.gap, len(x.Changes) > earlier)
 	}
+	x.Changes = withDoubtfulLast(x.Changes)
 	return x.Review
 }
 
@@ -104,6 +114,40 @@ func (x *comparison) linesNear(i int) span {
 		}
 	}
 	return span{}
+}
+
+// isTyped reports whether there is a sent unit at index i, and the secretary wrote
+// all of its words. Every version of the program prints those alike.
+func (x *comparison) isTyped(i int) bool {
+	return i >= 0 && i < len(x.traced) && x.traced[i] >= 0 && x.lines[x.traced[i]].isTyped()
+}
+
+// isReformatted reports whether the reviewer changed the look of the sent unit at
+// index i, which came back at index j with the same words. If the version is
+// guessed, only ordinary text is sure to have had the look that it has now.
+func (x *comparison) isReformatted(i, j int) bool {
+	isComparable := !x.guessed || (x.isTyped(i) && x.lines[x.traced[i]].isText() && !x.sent[i].hasBoldLabel())
+	return isComparable && !x.sent[i].looksLike(x.back[j])
+}
+
+// add adds c, which results in the units back. isInHerText is true if c lies
+// within text that the secretary typed.
+func (x *comparison) add(c Change, back []unit, isInHerText bool) {
+	c.isMarked = slices.ContainsFunc(back, func(u unit) bool { return slices.ContainsFunc(u.Comments, isColour) })
+	c.Doubtful = x.guessed && !isInHerText && !c.isMarked && len(c.Authors) == 0
+	x.Changes = append(x.Changes, c)
+}
+
+func withDoubtfulLast(changes []Change) []Change {
+	var certain, doubtful []Change
+	for _, c := range changes {
+		if c.Doubtful {
+			doubtful = append(doubtful, c)
+		} else {
+			certain = append(certain, c)
+		}
+	}
+	return append(certain, doubtful...)
 }
 
 // addUnpaired adds the changes in g, whose units have no counterpart there.
@@ -153,7 +197,11 @@ func (x *comparison) addReplacement(indexes []int, s span) {
 		c.old.to = c.old.from + len(indexes)
 		c.sources, c.obstacle = rewrite(x.lines[c.old.from:c.old.to], sent, back)
 	}
-	x.Changes = append(x.Changes, c)
+	isHers := slices.ContainsFunc(indexes, x.isTyped)
+	if x.guessed && !isHers && c.obstacle != NoObstacle && len(c.Authors) > 0 && s.len() > 0 {
+		c.Before = joinUnits(back, unit.original)
+	}
+	x.add(c, back, isHers)
 }
 
 // addInsertion adds the change that inserts the returned units in s below the sent
@@ -173,33 +221,55 @@ func (x *comparison) addInsertion(above int, s span, besideMove bool) {
 	default:
 		c.sources, c.obstacle = writeBelow(x.lines[near.from:], x.sent[above], back)
 	}
-	x.Changes = append(x.Changes, c)
+	x.add(c, back, x.isTyped(above) && x.isTyped(above+1) && x.lines[near.from].section != meeting.HeadSection)
 }
 
 // addMove adds the change that moves the sent unit at index i to index j.
 func (x *comparison) addMove(i, j int) {
-	x.Changes = append(x.Changes, Change{
+	c := Change{
 		Kind: Moved, Before: x.sent[i].shown(), After: x.back[j].shown(), Follows: x.textAbove(j),
 		Authors: x.authorsOf(span{j, j + 1}, x.sent[i].shown()), obstacle: Rearranged, old: x.linesNear(i),
-	})
+	}
+	x.add(c, x.back[j:j+1], false)
 }
 
-// addComments adds the comments on the returned units of g.
-func (x *comparison) addComments(g gap) {
+// addComments adds the comments on the returned units of g. isChanged is true if
+// g has a change, which already draws attention to its new words and format.
+func (x *comparison) addComments(g gap, isChanged bool) {
 	for j := g.b.from; j < g.b.to; j++ {
 		for _, comment := range x.back[j].Comments {
+			if isChanged && x.isPartOfChange(comment, g) {
+				continue
+			}
 			i, isMoved := x.movedFrom[j]
 			if !isMoved {
 				i = min(g.a.from+j-g.b.from, g.a.to-1)
 			}
-			c := Change{Kind: Comment, Before: x.back[j].shown(), After: comment.Text, obstacle: Remark}
-			c.old = x.linesNear(i)
+			c := Change{
+				Kind: Comment, Before: cmp.Or(comment.Covers, x.back[j].shown()), After: comment.Text,
+				Mark: comment.Kind, Resolved: comment.Resolved, obstacle: Remark, old: x.linesNear(i),
+			}
+			if !strings.Contains(c.Before, x.back[j].text) {
+				c.Within = x.back[j].shown()
+			}
 			if comment.Author != "" {
 				c.Authors = []string{comment.Author}
 			}
 			x.Changes = append(x.Changes, c)
 		}
 	}
+}
+
+// isPartOfChange reports whether mark only repeats a change in g: it is a tracked
+// change of format, or colours words that were not sent.
+func (x *comparison) isPartOfChange(mark returned.Comment, g gap) bool {
+	wasSent := func(words string) bool {
+		return slices.ContainsFunc(x.sent[g.a.from:g.a.to], func(u unit) bool {
+			return strings.Contains(u.text, words)
+		})
+	}
+	isNew := isColour(mark) && !slices.ContainsFunc(strings.Split(mark.Covers, " … "), wasSent)
+	return isNew || mark.Kind == returned.Reformatted
 }
 
 // textAbove returns the text of the returned unit above index j, or "" at the top.

@@ -10,5 +10,9 @@
 // copy. If the place or the meaning of a change is in doubt, the change gets an
 // [Obstacle] and no edits.
 //
+// If the file that was sent cannot be reproduced, the program may have worded it
+// differently. A difference then counts as the reviewer's only if it is tracked,
+// coloured or within the secretary's own text. Any other is [Change.Doubtful].
+//
 // The package does no I/O.
 package review

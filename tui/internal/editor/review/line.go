@@ -29,6 +29,9 @@ func linesOf(sections []paper.Section) (lines []line) {
 	for _, s := range sections {
 		for i := range s.Entries {
 			own := entryLines(&s.Entries[i])
+			if isRetypable(&s.Entries[i]) {
+				setSources(own, linesInEditor(s, &s.Entries[i]))
+			}
 			for n, l := range own {
 				l.section, l.entry, l.isLast = s.ID, &s.Entries[i], n == len(own)-1
 				lines = append(lines, l)
@@ -36,6 +39,32 @@ func linesOf(sections []paper.Section) (lines []line) {
 		}
 	}
 	return lines
+}
+
+// isRetypable reports whether e is generated from words that the secretary can
+// type over: a heading, the title or the place.
+func isRetypable(e *paper.Entry) bool { return e.Kind == paper.HeadingEntry || e.Key == "head/place" }
+
+// linesInEditor returns the lines that the editor has for e, an entry of s.
+func linesInEditor(s paper.Section, e *paper.Entry) []string {
+	switch {
+	case len(e.Lines) > 0:
+		return e.Lines
+	case s.Item == nil || !s.Item.Written || e.Kind != paper.HeadingEntry:
+		return e.GeneratedLines
+	case s.Item.Untitled:
+		return nil
+	}
+	return []string{"# " + s.Item.Name}
+}
+
+// setSources gives each line its source, if there is exactly one for each.
+func setSources(lines []line, sources []string) {
+	if len(lines) == len(sources) {
+		for i := range lines {
+			lines[i].source, lines[i].index = sources[i], i
+		}
+	}
 }
 
 // entryLines returns the printed lines of e, without their places.
@@ -128,6 +157,14 @@ func printedLines(blocks []paper.Block) (lines []line) {
 
 // isOwn reports whether l has words of the secretary's, which an edit can change.
 func (l line) isOwn() bool { return l.index >= 0 }
+
+// isTyped reports whether the secretary wrote all the words of l.
+func (l line) isTyped() bool { return len(l.entry.Lines) > 0 || l.isItemName() }
+
+// isItemName reports whether l is the heading that prints the name of an agenda item.
+func (l line) isItemName() bool {
+	return l.entry.Kind == paper.HeadingEntry && len(l.entry.Lines) == 0 && l.section.AgendaItemID() != ""
+}
 
 // isFact reports whether l states an action, a decision or a detail of the meeting,
 // so that editing it changes the record too.

@@ -157,7 +157,9 @@ func (x *minutes) acceptAll(r *review.Review) {
 func (x *minutes) states(r *review.Review) (states []string) {
 	kinds := []string{"change", "insertion", "deletion", "move", "comment"}
 	obstacles := []string{"", "remark", "generated", "rearranged", "layout", "conflict", "unrecorded"}
-	cautions := []string{"plain", "fact", "recorded", "figures", "numbering", "entangled", "guessed", "overlapping"}
+	cautions := []string{
+		"plain", "fact", "recorded", "figures", "numbering", "entangled", "guessed", "overlapping", "marked",
+	}
 	for i, o := range x.resolve(r) {
 		state := cautions[o.Caution]
 		switch {

@@ -80,6 +80,9 @@ func (r *Review) Resolve(m *meeting.Meeting, sections []paper.Section) []Outcome
 	for i := range outcomes {
 		if len(outcomes[i].Edits) > 0 {
 			outcomes[i].setCaution(r.caution(i, outcomes))
+			if r.Changes[i].isMarked { // the edits stay as the other caution left them
+				outcomes[i].Caution = Marked
+			}
 		}
 	}
 	separateOverlaps(outcomes)

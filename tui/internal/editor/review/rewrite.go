@@ -20,6 +20,8 @@ func rewrite(old []line, sent, back []unit) (sources []string, _ Obstacle) {
 	switch {
 	case slices.ContainsFunc(old, isGenerated), first.entry.Kind != paper.TextEntry && !isOneForOne:
 		return nil, Generated
+	case first.entry.Kind == paper.HeadingEntry:
+		return retypeHeading(first.source, sent[0], back[0])
 	case len(old) > 1 && slices.ContainsFunc(old, isUnjoinable):
 		return nil, Layout
 	case !isOneForOne && (slices.ContainsFunc(old, line.isHeader) || slices.ContainsFunc(old, line.isAnnexTitle)):
@@ -38,10 +40,28 @@ func rewrite(old []line, sent, back []unit) (sources []string, _ Obstacle) {
 	switch {
 	case isOneForOne && sources[0] == first.source: // the grammar cannot express the change
 		return nil, Layout
-	case len(first.entry.Lines) == 0 && !changesOnlyOwnWords(first, sources[0]):
+	case len(first.entry.Lines) == 0 && !isRetypable(first.entry) && !changesOnlyOwnWords(first, sources[0]):
 		return nil, Generated
 	}
 	return sources, NoObstacle
+}
+
+// retypeHeading returns source, a line of a heading or of the title, with the words
+// of back instead of those of sent. Its number and its look are not the reviewer's
+// to change.
+func retypeHeading(source string, sent, back unit) ([]string, Obstacle) {
+	if back.isRow() || back.Heading != sent.Heading || back.text == sent.text || label.IsPrivate(back.text) {
+		return nil, Layout
+	}
+	words := withoutMarker(strings.TrimPrefix(source, "# "))
+	merged, ok := mergeWords(sent.text, words, back.text) // printing may have added a capital or a colon
+	if !ok {
+		merged = back.text
+	}
+	if back.marker != sent.marker || merged == words {
+		return nil, Generated
+	}
+	return []string{strings.TrimSuffix(source, words) + merged}, NoObstacle
 }
 
 // changesOnlyOwnWords reports whether replacing l, a generated line, with source

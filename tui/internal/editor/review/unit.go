@@ -99,3 +99,22 @@ func (u unit) looksLike(v unit) bool {
 	sameEmphasis := slices.Equal(u.Spans, v.Spans) || markup.FormatInline(u.Spans) == markup.FormatInline(v.Spans)
 	return u.Heading == v.Heading && sameMarker && sameEmphasis
 }
+
+// original returns the text that u had before its tracked changes.
+func (u unit) original() string {
+	if len(u.Revisions) == 0 {
+		return u.shown()
+	}
+	return u.Original
+}
+
+// hasBoldLabel reports whether u starts with bold words that end in a colon.
+func (u unit) hasBoldLabel() bool {
+	return len(u.Spans) > 0 && u.Spans[0].Bold && strings.HasSuffix(strings.TrimSpace(u.Spans[0].Text), ":")
+}
+
+// isColour reports whether mark is highlighting or coloured text, in which
+// reviewers write remarks as well as corrections.
+func isColour(mark returned.Comment) bool {
+	return mark.Kind == returned.Highlighted || mark.Kind == returned.Coloured
+}

@@ -53,7 +53,9 @@ func (d *Dialog) refresh(c *ui.Context) {
 }
 
 // isOpen reports whether the change at index i still awaits a choice.
-func (d *Dialog) isOpen(i int) bool { return !d.dismissed[i] && !d.outcomes[i].IsDone }
+func (d *Dialog) isOpen(i int) bool {
+	return !d.dismissed[i] && !d.outcomes[i].IsDone && !d.review.Changes[i].Doubtful
+}
 
 // openChanges returns the indexes of the changes that await a choice.
 func (d *Dialog) openChanges() (indexes []int) {

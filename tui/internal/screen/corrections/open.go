@@ -90,7 +90,7 @@ func (d *Dialog) showLoaded(c *ui.Context, err error) request.Request {
 	case len(d.review.Changes) == 0:
 		message := c.T(text.CorrectionsNone, d.fileName)
 		if d.hasUnread {
-			message += " " + c.T(text.CorrectionsUnread)
+			message = c.T(text.CorrectionsUnread)
 		}
 		return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.CorrectionsName), message)}
 	}

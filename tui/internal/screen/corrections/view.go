@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/returned"
 	"thuky/tui/internal/editor/review"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -20,7 +21,12 @@ var (
 	kindNames = map[review.Kind]lang.Text{
 		review.Reworded: text.CorrectionReworded, review.Inserted: text.CorrectionInserted,
 		review.Deleted: text.CorrectionDeleted, review.Moved: text.CorrectionMoved,
-		review.Comment: text.CorrectionComment,
+	}
+	markNames = map[returned.CommentKind]lang.Text{
+		returned.InMargin: text.CorrectionIsComment, returned.InTextBox: text.CorrectionIsTextBox,
+		returned.Highlighted: text.CorrectionIsHighlighted, returned.Coloured: text.CorrectionIsColoured,
+		returned.Reformatted: text.CorrectionIsReformatted, returned.Hidden: text.CorrectionIsHidden,
+		returned.Footnote: text.CorrectionIsFootnote, returned.Object: text.CorrectionIsObject,
 	}
 	obstacleTexts = map[review.Obstacle]lang.Text{
 		review.Generated: text.CorrectionGenerated, review.Rearranged: text.CorrectionRearranged,
@@ -32,6 +38,7 @@ var (
 		review.Fact: text.CorrectionFact, review.Recorded: text.CorrectionRecorded,
 		review.Figures: text.CorrectionFigures, review.Numbering: text.CorrectionNumbering,
 		review.Entangled: text.CorrectionEntangled, review.Overlapping: text.CorrectionOverlapping,
+		review.Marked: text.CorrectionMarked,
 	}
 )
 
@@ -51,9 +58,13 @@ func (d *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
 
 // drawSummary draws how many changes are left, and any warnings about the whole file.
 func (d *Dialog) drawSummary(f widget.Frame) []string {
-	count := f.T(text.CorrectionsLeft, len(d.openChanges()), len(d.outcomes))
-	if d.signed {
-		count = f.T(text.CorrectionsCount, len(d.outcomes))
+	certain := slices.IndexFunc(d.review.Changes, func(c review.Change) bool { return c.Doubtful })
+	if certain < 0 {
+		certain = len(d.outcomes)
+	}
+	count := f.T(text.CorrectionsLeft, len(d.openChanges()), certain)
+	if d.signed || certain == 0 {
+		count = f.T(text.CorrectionsCount, certain)
 	}
 	lines := []string{f.RenderTone(widget.Strong, count)}
 	warn := func(applies bool, warning lang.Text) {
@@ -63,6 +74,7 @@ func (d *Dialog) drawSummary(f widget.Frame) []string {
 	}
 	warn(d.signed, text.CorrectionsSigned)
 	warn(d.guessed, text.CorrectionsGuessed)
+	warn(certain < len(d.outcomes), text.CorrectionsDoubtful)
 	warn(d.hasUnread, text.CorrectionsUnread)
 	return lines
 }
@@ -106,9 +118,9 @@ func (d *Dialog) drawList(f widget.Frame) []string {
 }
 
 // authorOf returns the authors of c. For a change that was not tracked, it returns
-// the person who saved the file.
+// the person who saved the file, unless the change is doubtful.
 func (d *Dialog) authorOf(c review.Change) string {
-	if len(c.Authors) == 0 {
+	if len(c.Authors) == 0 && !c.Doubtful {
 		return d.savedBy
 	}
 	return strings.Join(c.Authors, ", ")
@@ -116,23 +128,36 @@ func (d *Dialog) authorOf(c review.Change) string {
 
 // stateOf returns the label for the state of the change at index i.
 func (d *Dialog) stateOf(f widget.Frame, i int) string {
-	switch o := d.outcomes[i]; {
+	switch c, o := d.review.Changes[i], d.outcomes[i]; {
 	case o.IsDone:
 		return "✓ " + f.T(text.CorrectionIsDone)
+	case c.Doubtful:
+		return f.T(text.CorrectionIsDoubtful)
 	case d.signed:
-		return f.T(kindNames[d.review.Changes[i].Kind])
+		return text.Capitalise(f.T(kindName(c)))
 	case d.dismissed[i] && len(o.Edits) > 0:
 		return "✗ " + f.T(text.CorrectionIsRejected)
 	case d.dismissed[i]:
 		return "✓ " + f.T(text.CorrectionIsRead)
 	case o.Obstacle == review.Remark:
-		return f.T(text.CorrectionIsComment)
+		return f.T(kindName(c))
 	case o.Obstacle != review.NoObstacle:
 		return "! " + f.T(text.CorrectionIsManual)
 	case o.Caution != review.NoCaution:
 		return "? " + f.T(text.CorrectionIsSingle)
 	}
 	return f.T(text.CorrectionIsPlain)
+}
+
+// kindName returns the name of the type of c.
+func kindName(c review.Change) lang.Text {
+	switch {
+	case c.Resolved:
+		return text.CorrectionIsResolved
+	case c.Kind == review.Comment:
+		return markNames[c.Mark]
+	}
+	return kindNames[c.Kind]
 }
 
 // drawHeading draws a divider with the type and author of the selected change.
@@ -142,7 +167,8 @@ func (d *Dialog) drawHeading(f widget.Frame) string {
 	if len(c.Authors) == 0 && author != "" {
 		author = f.T(text.CorrectionSavedBy, author)
 	}
-	return widget.Divider(f, widget.Truncate(ui.JoinParts(f.T(kindNames[c.Kind]), author), max(1, f.W-6)))
+	heading := ui.JoinParts(text.Capitalise(f.T(kindName(c))), author)
+	return widget.Divider(f, widget.Truncate(heading, max(1, f.W-6)))
 }
 
 // drawDetails draws a page of the selected change, with the effect of accepting it.
@@ -175,7 +201,16 @@ func drawChange(f widget.Frame, c review.Change) []string {
 		return widget.StyleLines(f.Theme.Dim, widget.FirstLines(f.T(label, paragraph), f.W, 2))
 	}
 	if c.Kind == review.Comment {
-		return append(wrap(f, widget.Strong.Span(c.After)), place(text.CorrectionOn, c.Before)...)
+		remark := c.After
+		if c.Mark == returned.Footnote || c.Mark == returned.Object {
+			remark = f.T(text.CorrectionUnshown)
+		}
+		lines := append(wrap(f, widget.Strong.Span(remark)),
+			wrap(f, widget.Plain.Span(f.T(text.CorrectionOn, c.Before)))...)
+		if c.Within != "" {
+			lines = append(lines, place(text.CorrectionWithin, c.Within)...)
+		}
+		return lines
 	}
 	lines := wrap(f, markedUp(review.Diff(c.Before, c.After), f.H)...)
 	if c.Follows != "" {

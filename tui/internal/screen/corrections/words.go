@@ -1,6 +1,7 @@
 package corrections
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -50,7 +51,7 @@ func abridge(s string, n int, keepsStart, keepsEnd bool) string {
 // difference. Unchanged words make way for the difference, however long they are.
 func excerpt(c review.Change, width int) string {
 	if c.Kind == review.Comment {
-		return widget.Truncate(c.After, width)
+		return widget.Truncate(cmp.Or(c.After, c.Before), width)
 	}
 	pieces := review.Diff(c.Before, c.After)
 	at := slices.IndexFunc(pieces, func(p review.Piece) bool { return p.Same == "" })

@@ -134,3 +134,25 @@ func TestBackend_FindsAndReadsTextFiles(t *testing.T) {
 		t.Errorf("ReadText = %q, %q", lines, dropped)
 	}
 }
+
+func TestBackendExport_KeepsOneDatedFolder(t *testing.T) {
+	t.Parallel()
+	events, err := demo.Finished()
+	must(t, err)
+	m, err := meeting.Fold(events)
+	must(t, err)
+	be, papers, formats := Backend{Out: t.TempDir()}, []string{"pledge"}, []string{"md"}
+	first, err := be.Export(m, papers, formats, func(int, int) {})
+	must(t, err)
+	if folder := filepath.Base(filepath.Dir(first[0])); !strings.HasPrefix(folder, m.Info.Start.Format("2006-01-02-")) {
+		t.Errorf("the folder is %q", folder)
+	}
+	m.Info.Title, m.Info.Start = "Another title", m.Info.Start.AddDate(0, 0, 1)
+	again, err := be.Export(m, papers, formats, func(int, int) {})
+	must(t, err)
+	byCommand, _, err := export.Office{}.Meeting(m, be.Out, papers, formats, nil)
+	must(t, err)
+	if !slices.Equal(first, again) || !slices.Equal(first, byCommand) {
+		t.Errorf("exported to %q, %q and %q", first, again, byCommand)
+	}
+}

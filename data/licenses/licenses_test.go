@@ -33,3 +33,15 @@ func TestWrite_CoversEveryDependency(t *testing.T) {
 		}
 	}
 }
+
+func TestWrite_NamesEmbeddedFonts(t *testing.T) {
+	var output bytes.Buffer
+	if err := Write(&output); err != nil {
+		t.Fatal(err)
+	}
+	for _, font := range []string{"Liberation Serif", "Liberation Sans", "DejaVu Sans"} {
+		if !strings.Contains(output.String(), font) {
+			t.Errorf("no notice names %s", font)
+		}
+	}
+}

@@ -23,7 +23,7 @@ func TestReadme_TourTakesMinutes(t *testing.T) {
 	t.Parallel()
 	s, _ := startDemo(t, lang.English, "")
 	s.followGuide("../../README.md", "## Take minutes now")
-	wantPassages(t, s.finalMinutes("minutes"),
+	wantPassages(t, s.finalMinutes("minutes-draft"),
 		"GARDEN CLUB", "Agreed: to hold a show in May.", "Action: Gus to book the hall by 6 March.")
 	s.press("esc")
 	s.term.Want("3 present", "  decision", "  action")

@@ -149,7 +149,8 @@ func (r *bodyReader) readComments() (comments []Comment) {
 	})
 	r.readXMLFile(r.links.linkedFileName("comments"), func() {
 		for e := range r.children() {
-			if id := e.attr("id"); e.name == "comment" {
+			if e.name == "comment" {
+				id := e.attr("id")
 				text, last := r.readRemark()
 				comments = append(comments, Comment{id, e.attr("author"), text, r.ranges.covered[id], resolved[last]})
 			}

@@ -198,7 +198,8 @@ func (x *comparison) addReplacement(indexes []int, s span) {
 		c.sources, c.obstacle = rewrite(x.lines[c.old.from:c.old.to], sent, back)
 	}
 	isHers := slices.ContainsFunc(indexes, x.isTyped)
-	if x.guessed && !isHers && c.obstacle != NoObstacle && len(c.Authors) > 0 && s.len() > 0 {
+	mayBeWordedAnew := x.guessed && !isHers && c.obstacle != NoObstacle
+	if mayBeWordedAnew && len(c.Authors) > 0 && s.len() > 0 {
 		c.Before = joinUnits(back, unit.original)
 	}
 	x.add(c, back, isHers)

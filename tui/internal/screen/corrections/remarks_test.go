@@ -7,9 +7,11 @@ import (
 
 	"thuky/data/export"
 	"thuky/data/fixture"
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
 )
 
 const (
@@ -51,15 +53,18 @@ func typeMinutes(t *testing.T, typed string) *story.Story {
 	return s.Press("esc")
 }
 
+// saved returns the only meeting of s, which may have begun as an empty page.
+func saved(s *story.Story) *meeting.Meeting { return s.Backend.Replay(s.T, s.Backend.Order[0]) }
+
 // reviewDraft exports the draft of s, lets edit change it, and opens the review.
 func reviewDraft(t *testing.T, s *story.Story, edit func(wordFile)) roundTrip {
 	t.Helper()
-	paths, _, err := export.Office{}.Meeting(s.M(), t.TempDir(), []string{"draft"}, []string{"docx"}, nil)
+	paths, _, err := export.Office{}.Meeting(saved(s), t.TempDir(), []string{"draft"}, []string{"docx"}, nil)
 	fixture.Must(t, err)
 	file := fixture.Unzip(t, fixture.Read(t, paths[0]))
 	edit(file)
 	r := roundTrip{s, backend{s.Backend, filepath.Join(t.TempDir(), "back.docx")}, tui.Options{
-		Now: s.Now, Theme: "dark", Lang: lang.English, MeetingID: story.MeetingID,
+		Now: s.Now, Theme: "dark", Lang: lang.English, MeetingID: s.Backend.Order[0],
 	}}
 	fixture.Write(t, r.backend.path, fixture.Zip(t, file))
 	r.restart()
@@ -155,10 +160,20 @@ func TestDialog_DoesNotBlameReviewerForEarlierWording(t *testing.T) {
 func TestDialog_RenamesPreparedItem(t *testing.T) {
 	t.Parallel()
 	s := typeMinutes(t, waterMinutes)
-	name := s.M().Items[0].Name
+	name := saved(s).Items[0].Name
 	r := reviewDraft(t, s, func(f wordFile) { f.replace(t, body, ". "+name, ". "+name+" again") })
 	r.Press("+").Want("✓ accepted")
-	r.Assert(r.M().Items[0].Name == name+" again", "the item is %q", r.M().Items[0].Name)
+	r.Assert(saved(s).Items[0].Name == name+" again", "the item is %q", saved(s).Items[0].Name)
 	r.Press("ctrl+z").Want("1 of 1 left")
-	r.Assert(r.M().Items[0].Name == name, "after undoing, the item is %q", r.M().Items[0].Name)
+	r.Assert(saved(s).Items[0].Name == name, "after undoing, the item is %q", saved(s).Items[0].Name)
+}
+
+func TestDialog_RenamesTypedHeading(t *testing.T) {
+	t.Parallel()
+	s := kit.TypeOnEmptyPage(t, lang.English, "# Water supply", "It leaks.").Press("esc")
+	r := reviewDraft(t, s, func(f wordFile) { f.replace(t, body, "Water", "Gas") })
+	r.Press("+").Want("✓ accepted")
+	r.Assert(len(saved(s).Items) == 1 && saved(s).Items[0].Name == "Gas supply", "the item is %q",
+		saved(s).Items[0].Name)
+	r.Press("ctrl+z").Want("1 of 1 left")
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -97,4 +98,18 @@ func TestExport_OffersShortMinutes(t *testing.T) {
 	s.Want("Để ký", "Biên bản rút gọn để đọc")
 	s.Press("rut gon", "enter")
 	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "reading docx pdf", "requested %v", s.Backend.ExportArgs)
+}
+
+func TestOpenMenu_StartsWithTheDocumentThatIsDue(t *testing.T) {
+	t.Parallel()
+	begun := story.InEnglish(t, story.Committee(5))
+	signed := append(begun, meeting.Closed{Draft: true}, meeting.MinutesSigned{})
+	for events, want := range map[int]string{
+		1: "programme", len(begun): "draft", len(signed) - 1: "draft", len(signed): "minutes",
+	} {
+		s := story.OpenIn(t, lang.English, signed[:events])
+		s.Backend.ExtraDocuments = []string{"programme", "draft", "follow-ups"}
+		got := strings.Join(s.Press("f7", "enter").Backend.ExportArgs, " ")
+		s.Assert(got == want+" docx pdf", "after %d events, requested %s", events, got)
+	}
 }

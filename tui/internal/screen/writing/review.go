@@ -1,6 +1,9 @@
 package writing
 
 import (
+	"reflect"
+
+	"thuky/meeting"
 	"thuky/tui/internal/editor/review"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -70,8 +73,21 @@ func (e *Editor) ApplyEdits(c *ui.Context, edits []review.Edit, afterSave reques
 // recorded since.
 func (e *Editor) UndoEdits(c *ui.Context, afterSave request.Request) request.Request {
 	e.loadBuffer(c)
+	if step, err := c.Meeting.LastActionAt(c.Machine); err == nil && e.wasSavedFirst(c, step) {
+		undo, err := c.Meeting.TakeBack(step)
+		if err != nil {
+			return request.Error{Err: err}
+		}
+		return ui.Record{Body: undo, Then: afterSave}
+	}
 	if e.ownSeq != c.Meeting.Head().Seq || !e.WouldUndoTyping(c) {
 		return request.Error{Err: text.ErrNoCorrectionToUndo}
 	}
 	return e.editAndSave(e.buffer.Undo, afterSave)
+}
+
+// wasSavedFirst reports whether the latest edit became step, an event of its own
+// such as the new name of an item, and nothing has been recorded since.
+func (e *Editor) wasSavedFirst(c *ui.Context, step *meeting.Step) bool {
+	return step.Event.Seq == c.Meeting.Head().Seq && reflect.TypeOf(step.Body) == reflect.TypeOf(e.savedFirst)
 }

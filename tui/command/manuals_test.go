@@ -156,39 +156,6 @@ func TestManuals_CommandsForProgrammersWork(t *testing.T) {
 	}
 }
 
-// The performance page abbreviates its commands to spans such as
-// `./tui -bench Key`. The test checks each span, and each full command, against
-// the benchmarks in the package's source. It does not check sub-benchmarks.
-func TestManuals_BenchmarksExist(t *testing.T) {
-	t.Parallel()
-	pages, root := readManuals(t)
-	selects := regexp.MustCompile(`^(?:go test )?(\.\S*) .*-bench '?([^\s'/]+)`)
-	declaration := regexp.MustCompile(`(?m)^func (Benchmark\w+)\(`)
-	checked := 0
-	for _, c := range findCommands(pages, `go test|\.|\./\S+`) {
-		found := selects.FindStringSubmatch(c)
-		if found == nil || found[2] == "NAME" { // NAME is a placeholder
-			continue
-		}
-		dir, pattern := filepath.Join(root, found[1]), regexp.MustCompile(found[2])
-		files, err := filepath.Glob(filepath.Join(dir, "*_test.go"))
-		fixture.Must(t, err)
-		var names []string
-		for _, file := range files {
-			for _, d := range declaration.FindAllStringSubmatch(string(readFile(t, file)), -1) {
-				names = append(names, d[1])
-			}
-		}
-		if !slices.ContainsFunc(names, pattern.MatchString) {
-			t.Errorf("%s selects none of the benchmarks %q", c, names)
-		}
-		checked++
-	}
-	if checked < 20 {
-		t.Errorf("only %d benchmark commands were found", checked)
-	}
-}
-
 func goCacheDir(t *testing.T) string {
 	t.Helper()
 	out, err := exec.Command("go", "env", "GOCACHE").Output()

@@ -358,7 +358,27 @@ func Templates() []Template { return standardTemplates(Vietnam) }
 // organisation's own constitution or by-laws take precedence.
 func EnglishTemplates() []Template { return standardTemplates(Britain) }
 
+// parsedTemplates maps a Language to its standard meeting types. The picker of
+// meeting types asks for them once per row, and parsing them is slow.
+var parsedTemplates sync.Map
+
+// standardTemplates returns a copy of the standard meeting types for l.
 func standardTemplates(l Language) []Template {
+	cached, _ := parsedTemplates.Load(l)
+	templates, ok := cached.([]Template)
+	if !ok {
+		templates = parseStandardTemplates(l)
+		parsedTemplates.Store(l, templates)
+	}
+	templates = slices.Clone(templates)
+	for i := range templates {
+		t := &templates[i]
+		t.Items, t.Ballots, t.Asks = slices.Clone(t.Items), slices.Clone(t.Ballots), slices.Clone(t.Asks)
+	}
+	return templates
+}
+
+func parseStandardTemplates(l Language) []Template {
 	var file struct {
 		Meeting []struct {
 			Template

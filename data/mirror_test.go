@@ -19,7 +19,9 @@ import (
 )
 
 // Most of these tests run on the fake clock of testing/synctest. It stands still
-// during file operations, and time.Sleep only moves it on.
+// during file operations, and time.Sleep only moves it on. Never let two
+// goroutines wait for one mutex while a file is replaced: on Windows the holder
+// sleeps and retries, and the fake clock never ends that sleep.
 
 // A mirroredLaptop is a laptop with a running meeting and a stick at drive E.
 // Drive F is empty.

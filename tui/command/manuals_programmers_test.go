@@ -144,7 +144,8 @@ func declaredTests(source string) (names []string) {
 func (index testIndex) namesIn(path string) (names []string) {
 	parent, recursive := strings.CutSuffix(path, "...")
 	for dir, declared := range index {
-		if dir == path || recursive && strings.HasPrefix(dir+"/", parent) {
+		isBelow := recursive && strings.HasPrefix(dir+"/", parent)
+		if dir == path || isBelow {
 			names = append(names, declared...)
 		}
 	}

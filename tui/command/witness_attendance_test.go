@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -35,7 +36,7 @@ func (w *witness) wantInMinutes(texts ...string) {
 
 // Whoever has no vote is listed apart and is in none of the figures.
 func TestDocuments_MatchRandomWaysOfTakingPart(t *testing.T) {
-	for seed := range int(story.Repeats(4, 200)) {
+	for seed := range fixture.Times(4, 200) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			w, voters := newWitnessOf(t, 6, seed), 0
 			w.Press("2", "ctrl+a")
@@ -73,7 +74,7 @@ func TestDocuments_MatchRandomWaysOfTakingPart(t *testing.T) {
 
 // A meeting without a roll prints the numbers that were given, and no others.
 func TestDocuments_MatchRandomHeadCounts(t *testing.T) {
-	for seed := range int(story.Repeats(4, 200)) {
+	for seed := range fixture.Times(4, 200) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			w := newWitnessOf(t, 0, seed)
 			agree, against := 10+w.random.IntN(20), 10+w.random.IntN(20)

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"maps"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -82,9 +83,35 @@ func (b *Backend) IDs() ([]string, error) {
 }
 
 // Summaries returns a summary of each meeting, oldest first.
-func (b *Backend) Summaries() ([]meeting.Summary, error) {
-	ids, err := b.IDs()
-	return meeting.Summaries(ids, b.Events), err
+func (b *Backend) Summaries() (summaries []meeting.Summary, _ error) {
+	for _, id := range b.Order {
+		summaries = append(summaries, b.summary(id))
+	}
+	return summaries, nil
+}
+
+// summaryCache maps the hash of a record's last event to a cachedSummary. It
+// spares most stories a replay when they start.
+var summaryCache sync.Map
+
+type cachedSummary struct {
+	events  []meeting.Event // compared in full, because tests damage records
+	summary meeting.Summary
+}
+
+func (b *Backend) summary(id string) meeting.Summary {
+	events, err := b.Events(id)
+	if err != nil || len(events) == 0 {
+		return meeting.Summaries([]string{id}, b.Events)[0]
+	}
+	key := events[len(events)-1].Hash
+	stored, _ := summaryCache.Load(key)
+	cached, _ := stored.(cachedSummary)
+	if cached.summary.ID != id || !reflect.DeepEqual(cached.events, events) {
+		cached = cachedSummary{events, meeting.Summaries([]string{id}, b.Events)[0]}
+		summaryCache.Store(key, cached)
+	}
+	return cached.summary
 }
 
 // Events returns a copy of a meeting's record.

@@ -345,12 +345,12 @@ func RoomScenarios(t testing.TB) []Scenario {
 	return scenarios
 }
 
-// PrefixedRoomScenarios returns [RoomScenarios] with "room-" before each name,
-// so that the names differ from those in [Scenarios].
-func PrefixedRoomScenarios(t testing.TB) []Scenario {
+// AllScenarios returns [Scenarios] followed by [RoomScenarios], whose names gain
+// the prefix "room-" to keep them distinct.
+func AllScenarios(t testing.TB) []Scenario {
 	out := RoomScenarios(t)
 	for i := range out {
 		out[i].Name = "room-" + out[i].Name
 	}
-	return out
+	return append(Scenarios(), out...)
 }

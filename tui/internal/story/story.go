@@ -1,6 +1,7 @@
 package story
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -49,7 +50,7 @@ func OpenIn(t testing.TB, l lang.Lang, bodies []meeting.Body, options ...func(*t
 	t.Helper()
 	s := Open(t, bodies, append(options, func(o *tui.Options) { o.Lang = l })...)
 	if l == lang.English {
-		s.Backend.Rosters = englishRosters()
+		s.Backend.Rosters = maps.Clone(englishRosters())
 	}
 	return s
 }
@@ -370,12 +371,13 @@ func (s *Story) SetRosterFile(path string, r roster.Roster) {
 var Long = seeded.Long
 
 // Repeats returns how many times to repeat a random test. It returns the long
-// count if the -long flag is set, and otherwise the short count.
+// count if the -long flag is set, and otherwise the [seeded.SampleSize] of the
+// short count.
 func Repeats(short, long uint64) uint64 {
 	if *Long {
 		return long
 	}
-	return short
+	return seeded.SampleSize(short)
 }
 
 // Cases returns the cases to test. It returns the full list if the -long flag

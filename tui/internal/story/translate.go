@@ -2,6 +2,7 @@ package story
 
 import (
 	"strings"
+	"sync"
 	"testing"
 
 	"thuky/meeting"
@@ -122,7 +123,7 @@ func InEnglish(tb testing.TB, bodies []meeting.Body) []meeting.Body {
 }
 
 // englishRosters returns the sample member lists, translated into English.
-func englishRosters() map[string]roster.Roster {
+var englishRosters = sync.OnceValue(func() map[string]roster.Roster {
 	out := map[string]roster.Roster{}
 	for path, lines := range rosterRows {
 		translated := make([][]string, len(lines))
@@ -134,4 +135,4 @@ func englishRosters() map[string]roster.Roster {
 		out[toEnglish.Replace(path)] = Roster(translated...)
 	}
 	return out
-}
+})

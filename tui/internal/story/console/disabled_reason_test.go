@@ -7,6 +7,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 )
 
@@ -16,7 +17,7 @@ func TestDisabledReason_FitsAt80x24(t *testing.T) {
 		"ctrl+y", "ctrl+t",
 		"pgup", "pgdown", "f5", "f6", "f8", "1", "esc", "tab",
 	})
-	for _, v := range story.Scenarios() {
+	for _, v := range seeded.Sample(story.Scenarios()) {
 		for _, lang := range story.Cases([]lang.Lang{lang.Vietnamese}, []lang.Lang{lang.Vietnamese, lang.English}) {
 			t.Run(v.Name+"/"+lang.String(), func(t *testing.T) {
 				t.Parallel()

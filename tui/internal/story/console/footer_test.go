@@ -10,6 +10,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
@@ -21,7 +22,7 @@ import (
 func TestFooter_OffersEachActionOnce(t *testing.T) {
 	t.Parallel()
 	order := []string{"Enter", "Space", "+", "-", "Del"}
-	for _, v := range story.Scenarios() {
+	for _, v := range seeded.Sample(story.Scenarios()) {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			s := v.Open(t, l)
 			violet, _, _ := strings.Cut(s.App.Theme.NextKey.Render("F4"), "F4")

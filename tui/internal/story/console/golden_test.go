@@ -21,7 +21,7 @@ func TestPictures(t *testing.T) {
 	if *kit.PicturesDir == "" {
 		t.Skip("no -pictures")
 	}
-	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+	for _, v := range story.AllScenarios(t) {
 		for _, th := range theme.Names()[1:] {
 			for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 				s := v.Open(t, lang, func(o *tui.Options) { o.Theme = th })

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
@@ -25,7 +26,7 @@ func TestHeader_ShowsRunningItemInsteadOfTitle(t *testing.T) {
 
 func TestHeader_AlwaysDescribesRoomView(t *testing.T) {
 	t.Parallel()
-	for _, v := range story.ScreenScenarios() {
+	for _, v := range seeded.Sample(story.ScreenScenarios()) {
 		s := story.Open(t, v.Events).UseSecondScreen().Press(v.Keys...)
 		for _, size := range [][2]int{{60, 24}, {80, 24}, {120, 36}} {
 			header := strings.Join(s.LinesAtSize(size[0], size[1])[:4], "\n")

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/text"
@@ -158,7 +159,7 @@ func TestHelp_OpensOverFormAndKeepsInput(t *testing.T) {
 
 func TestKeys_DoNotConflictWithGlobalKeys(t *testing.T) {
 	t.Parallel()
-	for _, v := range story.Scenarios() {
+	for _, v := range seeded.Sample(story.Scenarios()) {
 		clashes := v.Open(t, lang.Vietnamese).App.Controls().ConflictingKeys()
 		if v.Name == "agenda-note" { // the editor uses these as any text editor does
 			clashes = slices.DeleteFunc(clashes, func(key string) bool {

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/text"
@@ -46,7 +47,7 @@ func checkSingleLanguage(t *testing.T, l lang.Lang, where string, lines []string
 }
 
 func TestScreens_UseOneLanguage(t *testing.T) {
-	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+	for _, v := range seeded.Sample(story.AllScenarios(t)) {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(v.Name+"/"+l.String(), func(t *testing.T) {
 				t.Parallel()
@@ -69,6 +70,9 @@ func TestPaletteCommands_UseOneLanguage(t *testing.T) {
 			t.Run(name+"/"+l.String(), func(t *testing.T) {
 				t.Parallel()
 				for n, last := 0, ""; ; n++ {
+					if !seeded.InSample(n) {
+						continue
+					}
 					const page = 16
 					s := v.Open(t, l).Press("esc", "esc", "f2")
 					s.Press(slices.Repeat([]string{"pgdown"}, n/page)...)
@@ -108,7 +112,7 @@ var britishSpelling = regexp.MustCompile(
 	`(?i)\b\w*(avour|onour|olour|ghbour|centre|organis|ecognis|uthoris|programme|ancelled|cheque)\w*`)
 
 func TestAmericanMeeting_UsesAmericanSpelling(t *testing.T) {
-	for i, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+	for i, v := range seeded.Sample(story.AllScenarios(t)) {
 		noMeetingOpen := len(v.Events) == 0 || hasSeveralMeetings(v.Events)
 		leftForLongRun := !*story.Long && i%4 > 0
 		if noMeetingOpen || leftForLongRun {

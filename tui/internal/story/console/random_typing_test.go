@@ -8,17 +8,19 @@ import (
 	"strconv"
 	"testing"
 
+	"thuky/data/fixture"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 )
 
 func TestRandomKeys_NeverQuitOrLoseData(t *testing.T) {
 	t.Parallel()
-	keys, every := story.Repeats(6, 50), int(story.Repeats(7, 1))
+	keys, every := fixture.Times(6, 50), fixture.Times(7, 1)
 	all := kit.StartingStates()
 	for at, name := range slices.Sorted(maps.Keys(all)) {
 		for i, way := range kit.NewFuzzer(t, nil, all[name]).DialogOpeners() {
-			if (i+at)%every != 0 {
+			if (i+at)%every != 0 || !seeded.InSample(i+at) {
 				continue
 			}
 			t.Run(name+"/"+strconv.Itoa(i), func(t *testing.T) {
@@ -37,7 +39,9 @@ func TestRandomKeys_NeverQuitOrLoseData(t *testing.T) {
 // Drawing after every key must end on the same screen as drawing only once.
 func TestView_HasNoSideEffects(t *testing.T) {
 	t.Parallel()
-	for name, bodies := range kit.StartingStates() {
+	states := kit.StartingStates()
+	for _, name := range seeded.Sample(slices.Sorted(maps.Keys(states))) {
+		bodies := states[name]
 		for seed := range story.Repeats(1, 15) {
 			start := func() *kit.Fuzzer { return kit.NewFuzzer(t, rand.New(rand.NewPCG(7, seed)), bodies) }
 			often, once := start(), start()

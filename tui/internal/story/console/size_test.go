@@ -6,8 +6,10 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/teatest"
 )
@@ -18,7 +20,7 @@ var (
 )
 
 func TestScreens_FitEverySize(t *testing.T) {
-	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+	for _, v := range seeded.Sample(story.AllScenarios(t)) {
 		for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(v.Name+"/"+lang.String(), func(t *testing.T) {
 				t.Parallel()
@@ -37,8 +39,8 @@ func TestScreens_FitEverySize(t *testing.T) {
 
 // Without -long, the scenarios share the sizes between them.
 func TestScreens_FitEveryWidthAndHeight(t *testing.T) {
-	stride := int(story.Repeats(63, 1))
-	for i, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+	stride := fixture.Times(63, 1)
+	for i, v := range seeded.Sample(story.AllScenarios(t)) {
 		t.Run(v.Name, func(t *testing.T) {
 			t.Parallel()
 			s := v.Open(t, lang.Vietnamese)

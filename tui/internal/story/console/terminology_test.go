@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 )
@@ -34,7 +35,7 @@ func asKhoi(tb testing.TB, bodies []meeting.Body) []meeting.Body {
 var fileTextPattern = regexp.MustCompile(`Danh sách đơn vị 2020\.xlsx|cột: Đơn vị, Người đại diện|STT.*`)
 
 func TestScreens_NeverConfuseCumAndKhoi(t *testing.T) {
-	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+	for _, v := range seeded.Sample(story.AllScenarios(t)) {
 		if len(v.Events) == 0 {
 			continue // no organisation yet
 		}
@@ -51,7 +52,7 @@ func TestScreens_NeverConfuseCumAndKhoi(t *testing.T) {
 }
 
 func TestScreens_UseNoConferenceTermsForCouncil(t *testing.T) {
-	for _, v := range append(story.Scenarios(), story.PrefixedRoomScenarios(t)...) {
+	for _, v := range seeded.Sample(story.AllScenarios(t)) {
 		if len(v.Events) == 0 || hasSeveralMeetings(v.Events) {
 			continue // no meeting is open
 		}

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 )
@@ -32,7 +33,7 @@ func wantNoCutBesideSpace(s *story.Story) {
 
 func TestScreens_CutNothingWhileThereIsSpace(t *testing.T) {
 	t.Parallel()
-	for _, scenario := range story.ScreenScenarios() {
+	for _, scenario := range seeded.Sample(story.ScreenScenarios()) {
 		t.Run(scenario.Name, func(t *testing.T) {
 			t.Parallel()
 			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {

@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/teatest"
@@ -101,7 +102,7 @@ func TestUndo_EveryScreenNamesTheEvent(t *testing.T) {
 	// These hints, which may be truncated, concern the ballot paper being
 	// entered. Undoing its marks shows no message.
 	silentUndo := regexp.MustCompile(`^(dấu (phiếu \d+|p\S*)|về phiếu đ.*)$`)
-	for _, v := range story.Scenarios() {
+	for _, v := range seeded.Sample(story.Scenarios()) {
 		// Ctrl+W does nothing, and F5 is sometimes refused with a message.
 		for _, extraKey := range []string{"", "ctrl+w", "f5"} {
 			s := story.Open(t, v.Events).Press(v.Keys...)

@@ -25,7 +25,7 @@ import (
 // MinutesAsMarkdown returns the text of the minutes of m.
 func MinutesAsMarkdown(t *testing.T, m *meeting.Meeting) string {
 	t.Helper()
-	return Normalise(RenderedText(t, paper.Minutes(m))["md"])
+	return Normalise(MarkdownText(t, paper.Minutes(m)))
 }
 
 // WantEntries fails the test unless the recorded minutes have these entries after
@@ -95,20 +95,28 @@ func withoutTags(markup []byte) string {
 // RenderedText returns the text of d in each format that keeps every character.
 func RenderedText(t *testing.T, d paper.Document) map[string]string {
 	t.Helper()
-	render := func(write func(io.Writer, paper.Document) error) []byte {
-		var file bytes.Buffer
-		if err := write(&file, d); err != nil {
-			t.Fatal(err)
-		}
-		return file.Bytes()
-	}
-	markdown := strings.ReplaceAll(string(render(export.Markdown)), "\\\n", " ")
-	markdown = strings.NewReplacer(`\*`, `\*`, `\\`, `\\`, "*", "", "<br>", " ").Replace(markdown)
 	return map[string]string{
-		"docx": docxtest.Text(t, render(export.DOCX)),
-		"html": withoutTags(render(export.HTML)),
-		"md":   markdownEscape.ReplaceAllString(markdown, "$1"),
+		"docx": docxtest.Text(t, render(t, export.DOCX, d)),
+		"html": withoutTags(render(t, export.HTML, d)),
+		"md":   MarkdownText(t, d),
 	}
+}
+
+// MarkdownText returns d as Markdown, without emphasis or escapes.
+func MarkdownText(t *testing.T, d paper.Document) string {
+	t.Helper()
+	markdown := strings.ReplaceAll(string(render(t, export.Markdown, d)), "\\\n", " ")
+	markdown = strings.NewReplacer(`\*`, `\*`, `\\`, `\\`, "*", "", "<br>", " ").Replace(markdown)
+	return markdownEscape.ReplaceAllString(markdown, "$1")
+}
+
+func render(t *testing.T, write func(io.Writer, paper.Document) error, d paper.Document) []byte {
+	t.Helper()
+	var file bytes.Buffer
+	if err := write(&file, d); err != nil {
+		t.Fatal(err)
+	}
+	return file.Bytes()
 }
 
 // Normalise returns s in NFC with single spaces. It does not use package name,

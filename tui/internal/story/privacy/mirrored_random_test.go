@@ -13,8 +13,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
@@ -336,13 +338,16 @@ func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
 		"tied":     story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "a--"),
 		"ended":    append(story.Begun(5, 5), meeting.Closed{}),
 	}
-	steps, private, done := story.Repeats(3, 30), map[string]int{}, map[string]bool{}
+	steps, private, done := fixture.Times(3, 30), map[string]int{}, map[string]bool{}
 	for at, name := range slices.Sorted(maps.Keys(states)) {
 		for i, command := range commandsToTry(story.OpenMirrored(t, states[name])) {
 			if done[command] && !*story.Long {
 				continue
 			}
 			done[command] = true
+			if !seeded.InSample(len(done)) {
+				continue
+			}
 			w := newTwinSession(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), states[name], images)
 			w.trail = append(w.trail, name)
 			if i%4 < 2 {
@@ -367,7 +372,7 @@ func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
 	}
 	t.Logf("markers in private fields: %v", private)
 	for _, key := range []string{"note", "reason", "phone", "text", "lines"} {
-		if private[key] == 0 {
+		if private[key] == 0 && seeded.Exhaustive() {
 			t.Errorf("no marker was saved as a %s", key)
 		}
 	}
@@ -388,7 +393,7 @@ func TestMirroredMode_SealedCountsLookAlike(t *testing.T) {
 		{"down", "up"},
 	}
 	ballots := []string{"1", "2", "3", "12", "13", "23", "31"}
-	for seed := range story.Repeats(3, 25) {
+	for seed := range uint64(fixture.Times(3, 25)) {
 		random := rand.New(rand.NewPCG(52, seed))
 		bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
@@ -22,7 +23,7 @@ func TestNextStep_ReachesDocumentsFromAnyState(t *testing.T) {
 	for _, method := range []meeting.Method{meeting.Consensus, meeting.RollCallVote, meeting.ShowOfHands} {
 		all[string(method)] = openVoteBy(method)
 	}
-	for at, name := range slices.Sorted(maps.Keys(all)) {
+	for at, name := range seeded.Sample(slices.Sorted(maps.Keys(all))) {
 		for i := range story.Repeats(1, 25) {
 			t.Run(name+"/"+strconv.FormatUint(i, 10), func(t *testing.T) {
 				p := kit.NewFuzzer(t, rand.New(rand.NewPCG(uint64(at), i)), all[name])

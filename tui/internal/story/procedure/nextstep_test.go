@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -85,7 +86,7 @@ func TestArrows_SwitchScreensExceptDuringCount(t *testing.T) {
 }
 
 func TestNextStep_LabelFitsAt80x24(t *testing.T) {
-	for _, v := range append(story.Scenarios(), story.RoomScenarios(t)...) {
+	for _, v := range seeded.Sample(append(story.Scenarios(), story.RoomScenarios(t)...)) {
 		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 			t.Run(v.Name+"/"+l.String(), func(t *testing.T) {
 				s := v.Open(t, l)

@@ -4,12 +4,14 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/story"
@@ -149,10 +151,8 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 		lang.Vietnamese: meeting.Templates(), lang.English: meeting.EnglishTemplates(),
 	}
 	for l, kinds := range templates {
-		for _, kind := range kinds {
-			if !kind.Form.Persons {
-				continue
-			}
+		kinds = slices.DeleteFunc(kinds, func(kind meeting.Template) bool { return !kind.Form.Persons })
+		for _, kind := range seeded.Sample(kinds) {
 			t.Run(kind.Key, func(t *testing.T) {
 				t.Parallel()
 				forbidden := regexp.MustCompile(`(?i)đơn vị|cụm|đại diện|trưởng, phó`)

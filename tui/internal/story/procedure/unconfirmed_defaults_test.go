@@ -238,7 +238,7 @@ func TestTotals_GiveNoFigureThatFollowsFromAssumedPapers(t *testing.T) {
 			s.Assert(slide.State == "result" && !strings.Contains(slide.String(), "15"), "the room sees:\n%s", slide)
 			for _, documents := range paper.Kinds() {
 				for _, d := range documents.Build(s.M()) {
-					content := kit.RenderedText(t, d)["md"]
+					content := kit.MarkdownText(t, d)
 					if found := assumedFigure.FindAllString(content, -1); found != nil {
 						t.Errorf("%s, %s: %q in:\n%s", kind.Key, style, found, content)
 					}

@@ -1,6 +1,7 @@
 package procedure_test
 
 import (
+	"maps"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	_ "time/tzdata" // Windows has no zone database
 
 	"thuky/meeting"
+	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
@@ -94,7 +96,9 @@ func TestWriteUp_IgnoresProjectorOfEarlierMeeting(t *testing.T) {
 func TestWriteUp_ScreensShowOnlyGivenTimes(t *testing.T) {
 	t.Parallel()
 	forbidden := regexp.MustCompile(`\d:\d\d|\d giờ \d|2077|07/07|(?i:` + text.ChairSays[0] + `)`)
-	for name, bodies := range kit.StartingStates() {
+	states := kit.StartingStates()
+	for _, name := range seeded.Sample(slices.Sorted(maps.Keys(states))) {
+		bodies := states[name]
 		if name == "none" || name == "years" {
 			continue
 		}

@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 )
 
@@ -123,7 +123,7 @@ func checkDocuments(t *testing.T, m *meeting.Meeting, field, want string, random
 			for format, text := range kit.RenderedText(t, d) {
 				checkPrinted(t, field+": "+d.File+"."+format, kit.Normalise(text), want, kit.Normalise)
 			}
-			if random.Uint64N(story.Repeats(30, 5)) > 0 {
+			if random.Uint64N(uint64(fixture.Times(30, 5))) > 0 {
 				continue
 			}
 			if text, ok := pdfText(t, d); ok {

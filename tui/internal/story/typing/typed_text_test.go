@@ -10,6 +10,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/widget/dialog"
@@ -51,8 +52,11 @@ type fieldPath struct {
 // findFields returns the text fields that the palette leads to in the meeting
 // that start opens. It skips those in seen, and adds the others to it.
 func findFields(start func() *story.Story, seen map[string]bool) (paths []fieldPath) {
-	const rows, columns = 3, 5
+	const rows, columns, leastFields = 3, 5, 8
 	for command := range kit.PaletteLength(start()) {
+		if len(paths) >= leastFields && !seeded.InSample(command) {
+			continue
+		}
 		for row, picker := 0, true; picker && row < rows; row++ {
 			var form *dialog.Form
 			path, s := kit.FormPath{Command: command, Row: row}, start()
@@ -104,7 +108,7 @@ func TestForms_StoreAndPrintWhatWasTyped(t *testing.T) {
 		t.Run(language.String(), func(t *testing.T) {
 			t.Parallel()
 			random, tried, stored := rand.New(rand.NewPCG(1, uint64(language))), map[string]bool{}, 0
-			for _, state := range []string{"nominating", "counting", "planned", "closed", "signed"} {
+			for _, state := range seeded.Sample([]string{"nominating", "counting", "planned", "closed", "signed"}) {
 				bodies := states[state]
 				if language == lang.English {
 					bodies = story.InEnglish(t, bodies)
@@ -120,7 +124,8 @@ func TestForms_StoreAndPrintWhatWasTyped(t *testing.T) {
 				}
 			}
 			t.Logf("%d fields, %d texts stored", len(tried), stored)
-			if stored < len(tried)/2 {
+			mostRefused := seeded.Exhaustive() && stored < len(tried)/2
+			if stored == 0 || mostRefused {
 				t.Errorf("only %d texts were stored for %d fields", stored, len(tried))
 			}
 		})
@@ -307,7 +312,7 @@ func TestScoreGrid_RefusesText(t *testing.T) {
 	const members, criteria = 5, 4
 	for _, language := range []lang.Lang{lang.Vietnamese, lang.English} {
 		random := rand.New(rand.NewPCG(2, uint64(language)))
-		for cell := range members * criteria * int(story.Repeats(1, 20)) {
+		for cell := range int(story.Repeats(members*criteria, 20*members*criteria)) {
 			s := story.OpenIn(t, language, story.WithScores(story.Created(members)))
 			s.Press("8", "ctrl+e")
 			grid, ok := s.App.Controls().Dialog().(*dialog.Grid)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
@@ -45,7 +46,7 @@ var passMarkPattern = regexp.MustCompile(`[·█▄] ✓`)
 func TestCount_TicksNoMoreCandidatesThanSeats(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	ties := 0
-	for range story.Repeats(10, 60) {
+	for range fixture.Times(10, 60) {
 		var papers []string
 		for range 3 + random.IntN(10) {
 			p := []byte("------")

@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/story"
@@ -307,7 +308,7 @@ func (o *outputTour) wantNo(pattern string) {
 
 func TestOutputs_SuitDecimalWeights(t *testing.T) {
 	t.Parallel()
-	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+	for _, l := range seeded.Sample([]lang.Lang{lang.Vietnamese, lang.English}) {
 		t.Run(l.String(), func(t *testing.T) {
 			t.Parallel()
 			o := newOutputTour(t, l)
@@ -323,7 +324,7 @@ func TestOutputs_SuitDecimalWeights(t *testing.T) {
 
 func TestOutputs_SuitGradedAndRankedBallots(t *testing.T) {
 	t.Parallel()
-	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+	for _, l := range seeded.Sample([]lang.Lang{lang.Vietnamese, lang.English}) {
 		t.Run(l.String(), func(t *testing.T) {
 			t.Parallel()
 			o := newOutputTour(t, l)

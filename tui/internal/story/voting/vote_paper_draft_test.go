@@ -1,6 +1,7 @@
 package voting_test
 
 import (
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
@@ -127,7 +129,8 @@ func TestPaperEntry_OfferedKeysWork(t *testing.T) {
 	counts := countsOfEveryType()
 	counts["weighted cumulative"] = typedCount{weightedElection(useCumulative), []string{"2\r", "1", "ctrl+s"}}
 	counts["without card"] = typedCount{weightedElection(useBoxes), []string{"=60\r", "1", "enter"}}
-	for name, c := range counts {
+	for _, name := range seeded.Sample(slices.Sorted(maps.Keys(counts))) {
+		c := counts[name]
 		t.Run(name, func(t *testing.T) {
 			for typed := range len(c.keys) + 1 {
 				open := func() *story.Story {

@@ -29,7 +29,7 @@ type optionalStep struct {
 func (a *App) optionalStepBefore(c *ui.Context, due meeting.Due) *optionalStep {
 	for _, find := range []func(*ui.Context, meeting.Due) *optionalStep{
 		a.printBallotsStep, prepareHeadsStep, prepareDirectionsStep, a.introduceGuestStep, a.reviewActionsStep,
-		missingScoresStep, chooseHonorificsStep, a.tidyMinutesStep, a.readMinutesStep,
+		missingScoresStep, chooseHonorificsStep, a.tidyMinutesStep, a.readMinutesStep, a.showReportStep,
 	} {
 		step := find(c, due)
 		if step == nil {

@@ -96,6 +96,7 @@ func checkRoomMessageLength(s string) error {
 
 var sceneNames = map[roomview.SceneKind]lang.Text{
 	roomview.Slide:       text.SceneSlide,
+	roomview.Rules:       text.SceneRules,
 	roomview.Item:        text.SceneItem,
 	roomview.RollCall:    text.SceneRoll,
 	roomview.Speaker:     text.SceneSpeaker,

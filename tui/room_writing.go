@@ -79,7 +79,7 @@ func (a *App) applyWritingChoice(in *widget.StripInput) {
 // It also returns the cursor within those rows, or nil if there is no input.
 func (a *App) drawStripInput(f widget.Frame, s widget.ControlStrip) (rows []string, cursor *tea.Cursor) {
 	if s.Input != nil && s.Input.DrawEditor != nil {
-		height := max(1, min(maxWritingRows, a.H/4))
+		height := a.writingRows()
 		rows = append(s.Input.DrawEditor(f.WithSize(f.W, height)), make([]string, height)...)[:height]
 		return rows, widget.ExtractCursorMark(rows)
 	}
@@ -88,4 +88,15 @@ func (a *App) drawStripInput(f widget.Frame, s widget.ControlStrip) (rows []stri
 		cursor = tea.NewCursor(column, 0)
 	}
 	return []string{row}, cursor
+}
+
+func (a *App) writingRows() int { return max(1, min(maxWritingRows, a.H/4)) }
+
+// reservedStripHeight returns the number of rows below the slide. If the audience may read
+// her writing, they include those of the editor, so that opening it does not move the slide.
+func (a *App) reservedStripHeight() int {
+	if a.room.Mirrored && a.room.ShowsWriting {
+		return widget.StripHeight - 1 + a.writingRows()
+	}
+	return widget.StripHeight
 }

@@ -17,7 +17,7 @@ import (
 type RoomPage interface {
 	// Serve starts serving the page, unless it has already, and returns its
 	// address. It keeps previous, an address from an earlier run, if it can. If
-	// it returns both an address and an error, the error concerns only the logo.
+	// it returns both an address and an error, the error concerns only a picture.
 	Serve(previous string) (address string, err error)
 }
 
@@ -82,16 +82,16 @@ func serveRoomPage(page RoomPage, backend Backend) (address string, err error) {
 }
 
 // secondScreenInstructions returns a message with the URL of the room view's web page
-// and instructions for moving the browser to the projector. logoErr is the
-// error from loading the logo, or nil.
-func secondScreenInstructions(c *ui.Context, address string, browserOpened bool, logoErr error) ui.Report {
+// and instructions for moving the browser to the projector. pictureErr is the
+// error from loading the logo or the background, or nil.
+func secondScreenInstructions(c *ui.Context, address string, browserOpened bool, pictureErr error) ui.Report {
 	line := c.T(text.SecondScreenOpened, address)
 	if !browserOpened {
 		line = c.T(text.SecondScreenNoBrowser, address)
 	}
 	paragraphs := []string{line, c.T(text.SecondScreenSteps)}
-	if logoErr != nil {
-		paragraphs = append(paragraphs, c.Explain(logoErr))
+	if pictureErr != nil {
+		paragraphs = append(paragraphs, c.Explain(pictureErr))
 	}
 	message := dialog.NewMessage(c.T(text.SecondScreenTitle), strings.Join(paragraphs, "\n\n"))
 	return ui.Report{Line: line, IsError: !browserOpened, Dialog: message}

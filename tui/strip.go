@@ -129,9 +129,8 @@ func (a *App) hidePrivateTextIfUnfocused() {
 	}
 }
 
-// drawControlStrip draws the secretary's control strip below the slide. The strip
-// replaces the slide's footer, so it is given that footer and the slide's page
-// number to show.
+// drawControlStrip draws the secretary's control strip below the slide. A message
+// may cover the slide's footer, so the strip repeats its notice and page number.
 func (a *App) drawControlStrip(footer roomview.Footer, pageLabel string) drawnStrip {
 	c := a.screenContext()
 	s := a.secretaryControlsBelowSlide(c)
@@ -152,12 +151,13 @@ func (a *App) drawControlStrip(footer roomview.Footer, pageLabel string) drawnSt
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+1, cursor.Y+a.H-1-len(input)
 	}
-	rows := widget.Indent(slices.Concat(message, []string{title}, input, []string{keys}), 1)
+	unused := make([]string, max(0, a.reservedStripHeight()-height-len(message)))
+	rows := widget.Indent(slices.Concat(unused, message, []string{title}, input, []string{keys}), 1)
 	return drawnStrip{rows: a.withBandStyle(rows...), height: height, cursor: cursor, messagePages: pages}
 }
 
-// controlStripStatus returns the slide's page number, any status badges (such
-// as a warning that saving failed) and the time. This text appears at the top
+// controlStripStatus returns the slide's page number and any status badges (such
+// as a warning that saving failed). This text appears at the top
 // right of the secretary's controls, below the audience's slide.
 func (a *App) controlStripStatus(footer roomview.Footer, pageLabel string) string {
 	var badges []string
@@ -173,8 +173,7 @@ func (a *App) controlStripStatus(footer roomview.Footer, pageLabel string) strin
 		badges = append(badges, a.Theme.Badge.Render(footer.ShortNotice))
 	}
 	f := a.consoleFrame()
-	return widget.JoinCells(f.RenderTone(widget.Plain, pageLabel), widget.JoinCells(badges...),
-		f.RenderTone(widget.Faint, footer.Time))
+	return widget.JoinCells(f.RenderTone(widget.Plain, pageLabel), widget.JoinCells(badges...))
 }
 
 // controlStripKeyRow returns the third row of the control strip, with key hints on the

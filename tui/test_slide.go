@@ -53,11 +53,11 @@ func (d *testSlideDialog) ToControlStrip(f widget.Frame) widget.ControlStrip {
 	return s
 }
 
-// showTestSlide covers the console with the test slide. It reads the logo again,
-// which the secretary may just have added.
+// showTestSlide covers the console with the test slide. It reads the logo and the
+// background again, which the secretary may just have added.
 func (a *App) showTestSlide() tea.Cmd {
 	a.dialogs.Open(&testSlideDialog{a.room.slides, a.consoleFrame})
-	return a.room.slides.LoadLogo()
+	return a.room.slides.LoadArtwork()
 }
 
 // showsTestSlide reports whether the test slide covers the console.

@@ -18,7 +18,7 @@ import (
 	"thuky/meeting/lang"
 )
 
-// The limits of a logo file. The pixel count bounds the memory for decoding.
+// The limits of a logo or background. The pixel count bounds the memory for decoding.
 // The side bounds the memory for scaling, which grows with the number of rows.
 const (
 	MaxLogoBytes  = 32 << 20
@@ -26,29 +26,48 @@ const (
 	MaxLogoSide   = 16_000 // pixels
 )
 
-// printedLogoSide is the longer side, in pixels, to which a large logo is reduced.
-const printedLogoSide = 800
+// A pictureUse describes one use of a picture in the organisation's folder.
+type pictureUse struct {
+	name  string      // of the file, without its extension
+	side  int         // the longer side, in pixels, to which a large picture is reduced
+	paper image.Image // shows through the transparent parts
+	loss  lang.Text   // the consequence of an unusable file
+}
 
 var (
-	errLogoBytes = lang.Errorf(ErrRange, lang.Text{
-		"tệp lớn hơn %d MiB nên văn bản được ghi không có biểu trưng. Hãy lưu ảnh nhỏ hơn hoặc xóa tệp.",
-		"the file is larger than %d MiB, so the documents have no logo. Save a smaller picture, or delete the file.",
-	}, MaxLogoBytes>>20)
-	errLogoFormat = lang.Errorf(nil, lang.Text{
-		"tệp bị hỏng hoặc không phải ảnh PNG hay JPEG nên văn bản được ghi không có biểu trưng. " +
-			"Hãy lưu lại ảnh dưới dạng PNG hoặc JPEG, hoặc xóa tệp.",
-		"the file is damaged or is not a PNG or JPEG picture, so the documents have no logo. " +
-			"Save the picture again as PNG or JPEG, or delete the file.",
-	})
+	printedLogo = pictureUse{"logo", 800, image.White, lang.Text{
+		"văn bản được ghi không có biểu trưng", "the documents have no logo",
+	}}
+	slideLogo = pictureUse{"logo", 800, image.Transparent, lang.Text{
+		"hình chiếu không có biểu trưng", "the slides have no logo",
+	}}
+	slideBackground = pictureUse{"background", 1920, image.Transparent, lang.Text{
+		"hình chiếu không có ảnh nền", "the slides have no background picture",
+	}}
 )
 
-func logoSizeError(size image.Config) error {
+func (u pictureUse) bytesError() error {
+	return lang.Errorf(ErrRange, lang.Text{
+		"tệp lớn hơn %d MiB nên %s. Hãy lưu ảnh nhỏ hơn hoặc xóa tệp.",
+		"the file is larger than %d MiB, so %s. Save a smaller picture, or delete the file.",
+	}, MaxLogoBytes>>20, u.loss)
+}
+
+func (u pictureUse) formatError() error {
+	return lang.Errorf(nil, lang.Text{
+		"tệp bị hỏng hoặc không phải ảnh PNG hay JPEG nên %s. Hãy lưu lại ảnh dưới dạng PNG hoặc JPEG, hoặc xóa tệp.",
+		"the file is damaged or is not a PNG or JPEG picture, so %s. " +
+			"Save the picture again as PNG or JPEG, or delete the file.",
+	}, u.loss)
+}
+
+func (u pictureUse) sizeError(size image.Config) error {
 	return lang.Errorf(ErrRange, lang.Text{
 		"ảnh có %d × %d điểm ảnh, vượt giới hạn %d điểm ảnh mỗi cạnh hoặc %d triệu điểm ảnh tất cả, " +
-			"nên văn bản được ghi không có biểu trưng. Hãy lưu ảnh nhỏ hơn hoặc xóa tệp.",
+			"nên %s. Hãy lưu ảnh nhỏ hơn hoặc xóa tệp.",
 		"the picture is %d × %d pixels and the limit is %d on each side and %d million in all, " +
-			"so the documents have no logo. Save a smaller picture, or delete the file.",
-	}, size.Width, size.Height, MaxLogoSide, MaxLogoPixels/1_000_000)
+			"so %s. Save a smaller picture, or delete the file.",
+	}, size.Width, size.Height, MaxLogoSide, MaxLogoPixels/1_000_000, u.loss)
 }
 
 // OwnLogo returns the organisation's logo (logo.png, logo.jpg or logo.jpeg in
@@ -59,8 +78,30 @@ func logoSizeError(size image.Config) error {
 // exceeds [MaxLogoBytes], [MaxLogoPixels] or [MaxLogoSide], before any pixel is
 // decoded; that error also wraps [ErrRange].
 func OwnLogo(folder string) ([]byte, error) {
-	for _, name := range []string{"logo.png", "logo.jpg", "logo.jpeg"} {
-		path := filepath.Join(folder, name)
+	logo, err := printedLogo.load(folder)
+	if logo == nil {
+		return nil, err
+	}
+	var out bytes.Buffer
+	err = png.Encode(&out, logo)
+	return out.Bytes(), err
+}
+
+// OwnSlidePictures returns the organisation's pictures for slides: its logo, which keeps
+// its transparency, and its background (background.png, .jpg or .jpeg in folder).
+//
+// A picture is nil if there is no such file, or if it is refused as [OwnLogo] describes.
+// The other picture is still returned, and err gives the first reason.
+func OwnSlidePictures(folder string) (logo, background image.Image, err error) {
+	logo, logoErr := slideLogo.load(folder)
+	background, err = slideBackground.load(folder)
+	return logo, background, cmp.Or(logoErr, err)
+}
+
+// load returns the picture in folder, or nil if there is none.
+func (u pictureUse) load(folder string) (image.Image, error) {
+	for _, extension := range []string{".png", ".jpg", ".jpeg"} {
+		path := filepath.Join(folder, u.name+extension)
 		f, err := regular.Open(path)
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
@@ -68,54 +109,52 @@ func OwnLogo(folder string) ([]byte, error) {
 		if err != nil {
 			return nil, wrapReadError(path, err)
 		}
-		file, err := readLogoFile(f)
+		file, err := u.read(f)
 		if err = cmp.Or(err, f.Close()); err != nil {
 			return nil, wrapReadError(path, err)
 		}
-		logo, err := printableLogo(file)
+		picture, err := u.decode(file)
 		if err != nil {
 			return nil, inputError(path, 0, err)
 		}
-		return logo, nil
+		return picture, nil
 	}
 	return nil, nil
 }
 
-// readLogoFile returns the contents of f. It reads nothing if f is too large.
-func readLogoFile(f *os.File) ([]byte, error) {
+// read returns the contents of f. It reads nothing if f is too large.
+func (u pictureUse) read(f *os.File) ([]byte, error) {
 	info, err := f.Stat()
 	if err != nil {
 		return nil, err
 	}
 	if info.Size() > MaxLogoBytes {
-		return nil, inputError(f.Name(), 0, errLogoBytes)
+		return nil, inputError(f.Name(), 0, u.bytesError())
 	}
 	file := make([]byte, info.Size())
 	_, err = io.ReadFull(f, file)
 	return file, err
 }
 
-// printableLogo converts a PNG or JPEG file to an upright PNG on a white
-// background, with no more pixels than print can show.
-func printableLogo(file []byte) ([]byte, error) {
+// decode converts a PNG or JPEG file to an upright picture, with no more pixels
+// than its use needs.
+func (u pictureUse) decode(file []byte) (image.Image, error) {
 	size, format, err := image.DecodeConfig(bytes.NewReader(file))
 	supported := format == "png" || format == "jpeg" // other packages register more formats
 	if err != nil || !supported || size.Width < 1 || size.Height < 1 {
-		return nil, errLogoFormat
+		return nil, u.formatError()
 	}
 	if max(size.Width, size.Height) > MaxLogoSide || size.Width*size.Height > MaxLogoPixels {
-		return nil, logoSizeError(size)
+		return nil, u.sizeError(size)
 	}
 	picture, _, err := image.Decode(bytes.NewReader(file))
 	if err != nil {
-		return nil, errLogoFormat
+		return nil, u.formatError()
 	}
-	side := max(size.Width, size.Height, printedLogoSide)
-	width, height := max(1, size.Width*printedLogoSide/side), max(1, size.Height*printedLogoSide/side)
+	side := max(size.Width, size.Height, u.side)
+	width, height := max(1, size.Width*u.side/side), max(1, size.Height*u.side/side)
 	flat := image.NewRGBA(image.Rect(0, 0, width, height))
-	draw.Draw(flat, flat.Rect, image.White, image.Point{}, draw.Src)
+	draw.Draw(flat, flat.Rect, u.paper, image.Point{}, draw.Src)
 	draw.BiLinear.Scale(flat, flat.Rect, picture, picture.Bounds(), draw.Over, nil)
-	var out bytes.Buffer
-	err = png.Encode(&out, applyOrientation(flat, exifOrientation(file)))
-	return out.Bytes(), err
+	return applyOrientation(flat, exifOrientation(file)), nil
 }

@@ -34,3 +34,30 @@ func TestOwnLogo_ScalesJPEGAndRejectsTruncatedFile(t *testing.T) {
 		t.Errorf("truncated picture: %d bytes, %v", len(logo), err)
 	}
 }
+
+func TestOwnSlidePictures_KeepsTransparentLogoBesideBadBackground(t *testing.T) {
+	folder := t.TempDir()
+	write := func(name string, width, cut int) {
+		var file bytes.Buffer
+		err := png.Encode(&file, image.NewNRGBA(image.Rect(0, 0, width, 2)))
+		err = errors.Join(err, os.WriteFile(filepath.Join(folder, name), file.Bytes()[:file.Len()-cut], 0o600))
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	write("logo.png", 2, 0)
+	for _, c := range []struct {
+		width, cut int
+		want       error
+	}{{9, 0, nil}, {9, 20, ErrInput}, {MaxLogoSide + 1, 0, ErrRange}} {
+		write("background.png", c.width, c.cut)
+		logo, background, err := OwnSlidePictures(folder)
+		if _, _, _, alpha := logo.At(0, 0).RGBA(); alpha != 0 {
+			t.Error("the logo has lost its transparency")
+		}
+		isExplained := err != nil && strings.Contains(err.Error(), "the slides have no background picture")
+		if !errors.Is(err, c.want) || isExplained != (background == nil) {
+			t.Errorf("%+v: %v", c, err)
+		}
+	}
+}

@@ -39,7 +39,7 @@ type pageUpdate struct {
 	at         time.Time
 }
 
-const allPresent, oneAbsent = "13 trên 13", "12 trên 13"
+const allPresent, oneAbsent = "13/13", "12/13"
 
 // connectAudience connects size browsers to address and waits until each has
 // received the first picture.

@@ -108,7 +108,10 @@ func (b *browser) wantPicture(w viewport, p roomview.Picture) {
 	p.Clock = "" // ignore the clock, which keeps changing
 	seen := b.awaitText(w, strings.Join(strings.Fields(p.String()), " "))
 	largest, largestSize := append(slices.Clone(p.Names), p.Sentence), 0.0
-	for _, r := range p.Rows {
+	if p.Lead != "" {
+		largest = []string{p.Lead}
+	}
+	for _, r := range slices.Concat(p.People, p.Rows) {
 		if p.Names == nil {
 			largest = append(largest, r.Name)
 		}
@@ -208,7 +211,7 @@ func TestRoomPage_ReconnectsAfterRestart(t *testing.T) {
 	s.beginItem("Ổn định tổ chức")
 	s.press("2", "home")
 	s.pressTimes(7, "space")
-	b.awaitText(w, "Có mặt 7 trên 13")
+	b.awaitText(w, "Có mặt 7/13")
 	b.await(w, "a playing video", func(s pageState) bool { return s.Awake })
 	again := s.crashAndRestart()
 	at, _ := server.PageAddr()
@@ -220,7 +223,7 @@ func TestRoomPage_ReconnectsAfterRestart(t *testing.T) {
 	again.hostKeyFile = s.hostKeyFile
 	again.startDeviceServer(backup.Keep(again.store), nil)
 	again.press("2", "ctrl+a")
-	b.awaitText(w, "Có mặt 13 trên 13")
+	b.awaitText(w, "Có mặt 13/13")
 }
 
 func TestDevices_BusyPortIsReported(t *testing.T) {
@@ -273,5 +276,5 @@ func TestSecondScreen_ShowsMeetingInBrowser(t *testing.T) {
 	s.press("esc")
 	s.beginItem("Ổn định tổ chức")
 	s.press("2", "ctrl+a")
-	b.awaitText(viewports[1], "Có mặt 13 trên 13")
+	b.awaitText(viewports[1], "Có mặt 13/13")
 }

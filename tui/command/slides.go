@@ -1,6 +1,7 @@
 package command
 
 import (
+	"image"
 	"path/filepath"
 
 	"thuky/data/place"
@@ -9,7 +10,7 @@ import (
 )
 
 // rendererOptions returns the options for drawing slides on this terminal. The
-// logo is the one next to the database at the given path, which documents use.
+// logo and the background are next to the database at the given path.
 func (p *program) rendererOptions(database string) roomview.RendererOptions {
 	return roomview.RendererOptions{
 		BlockLetters: place.ReadPreferences().BlockLetters,
@@ -18,6 +19,8 @@ func (p *program) rendererOptions(database string) roomview.RendererOptions {
 			saved.BlockLetters, p.prefs.BlockLetters = on, on
 			return saved.Save()
 		},
-		Logo: func() ([]byte, error) { return templates.OwnLogo(filepath.Dir(database)) },
+		Artwork: func() (logo, background image.Image, err error) {
+			return templates.OwnSlidePictures(filepath.Dir(database))
+		},
 	}
 }

@@ -2,15 +2,12 @@ package roomview
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/name"
-	"thuky/meeting/roster"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
@@ -38,17 +35,20 @@ type pictureBuilder struct {
 func Describe(l lang.Lang, s State) Picture {
 	s.M = s.M.Public()
 	n, scene := pictureBuilder{widget.Frame{Lang: l}.ForMeeting(s.M), s}, s.Choice.VisibleScene(s.M)
+	if n.Choice.isOutdated(s.M) {
+		n.Choice.Page = 0
+	}
 	if scene.IsChosenText() && scene.Kind != Directions && n.textPages(scene) == nil {
 		scene = AutoScene(s.M)
 	}
-	p := n.withCorrectionNote(n.scenePicture(scene), n.M.Round(scene.ID))
+	p := n.withCorrectionNote(n.scenePicture(scene), n.M.Round(scene.ID)).withCrowdAsList()
 	p.Heading, p.Sentence, p.Details = preventBadBreaks(p.Heading), preventBadBreaks(p.Sentence), nonBlank(p.Details...)
 	for i, line := range p.Details {
 		p.Details[i] = preventBadBreaks(line)
 	}
 	p.Colours = s.Theme
 	p.Footer.Time = n.FormatTime(s.Now)
-	if scene.Kind != Slide {
+	if !p.IsBackdrop {
 		p.Footer.Meeting = strings.Join(nonBlank(s.M.Info.Title, s.M.Info.Organisation()), " · ")
 	}
 	switch {
@@ -63,32 +63,17 @@ func Describe(l lang.Lang, s State) Picture {
 func (n pictureBuilder) scenePicture(s Scene) Picture {
 	switch s.Kind {
 	case Item:
-		it := n.M.RunningItem()
-		p := Picture{
-			State:    "item",
-			Heading:  n.itemHeading(it),
-			Sentence: it.Name,
-		}
-		if n.M.InClosedSession() {
-			p.Details = []string{text.Capitalise(n.T(text.ClosedSessionName))}
-			return p
-		}
-		if it.Who != "" { // without its label, the lead could be read as the end of the item's name
-			p.Details = []string{n.T(text.RoomLead, it.Who)}
-		}
-		return n.withInterestedMembers(p, n.M.Interested())
+		return n.itemPicture(n.M.RunningItem())
+	case Rules:
+		return n.rulesPicture(s)
 	case RollCall:
 		return n.rollCallPicture()
 	case Speaker:
 		return n.speakerPicture(n.M.Speaking())
 	case Guest:
-		return guestPicture(FindGuest(n.M, s.ID).Person)
+		return guestPicture(n.inFull(FindGuest(n.M, s.ID).Person))
 	case Candidates:
-		t := n.M.Title(s.ID)
-		if n.M.Vacancy(t) != nil {
-			return Picture{State: "nominees", Heading: t.Name, Sentence: text.Capitalise(n.T(text.NobodyStood))}
-		}
-		return n.candidatesPicture(n.T(text.RoomCandidatesFor, t.Name), n.M.Candidates(t), seatsOf(t.Rule.Rule))
+		return n.nominationsPicture(n.M.Title(s.ID))
 	case Count:
 		r := n.M.Round(s.ID)
 		return n.withInterestedMembers(n.openVotePicture(n.M.Pile(r)), r.Interested)
@@ -143,29 +128,32 @@ func (n pictureBuilder) withInterestedMembers(p Picture, interested []meeting.ID
 	return p
 }
 
-func (n pictureBuilder) titleSlidePicture() Picture {
-	info := n.M.Info
-	if n.M.Phase() == meeting.Ended {
-		return Picture{State: "closed", Names: []string{n.T(text.RoomEnded)}, Details: []string{info.Title}}
+// itemPicture returns the slide for the running agenda item. If the item is about to
+// adopt the agenda or elect the tellers, the slide lists them.
+func (n pictureBuilder) itemPicture(it *meeting.Item) Picture {
+	p := Picture{State: "item", Heading: n.itemHeading(it), Sentence: it.Name}
+	switch {
+	case n.M.InClosedSession():
+		p.Details = []string{text.Capitalise(n.T(text.ClosedSessionName))}
+		return p
+	case it.Part == meeting.Tellers && len(n.tellers()) > 0:
+		p = Picture{State: p.State, Heading: it.Name, Rows: n.tellerRows()}
+	case meeting.MatterOf(n.M.Proposed(it)) == meeting.OwnAgenda:
+		p = Picture{State: p.State, Heading: it.Name, Rows: n.agendaRows()}
+	case it.Who != "": // without its label, the lead could be read as the end of the item's name
+		p.Details = []string{n.T(text.RoomLead, it.Who)}
 	}
-	separator := ", "
-	if n.Lang != lang.Vietnamese { // after a comma, the place would look like part of the date
-		separator = " · "
+	return n.withInterestedMembers(p, n.M.Interested())
+}
+
+// agendaRows returns a row for each main item of the agenda that is not left out.
+func (n pictureBuilder) agendaRows() (rows []Row) {
+	for _, it := range n.M.Items {
+		if it.Level <= 1 && !it.Skipped && !it.Untitled && !n.M.IsOmittedFromMinutes(it) {
+			rows = append(rows, Row{Mark: it.ShownNumber(), Name: it.Name})
+		}
 	}
-	date := withNoBreakSpaces(text.FormatLongDate(n.Lang, n.Locale, info.Start))
-	placeAndDate := nonBlank(keepPartsWhole(cmp.Or(info.Place, info.City)), date)
-	superior := info.Superior
-	if strings.Contains(name.Search(info.Organisation()), name.Search(superior)) {
-		superior = ""
-	}
-	return Picture{
-		State:    "title",
-		Overline: superior,
-		Tone:     Honour,
-		Heading:  info.Organisation(),
-		Sentence: info.Title,
-		Details:  []string{text.Capitalise(strings.Join(placeAndDate, separator))},
-	}
+	return rows
 }
 
 // rollCallPicture returns the slide that says how many members are present. It
@@ -224,62 +212,6 @@ func (n pictureBuilder) headCountPicture(q meeting.Quorum) Picture {
 	return p
 }
 
-// speakerPicture returns the slide for the current speaker. A guest appears
-// with honorific, job title and topic, or else the item's name. A member appears
-// with the time left.
-func (n pictureBuilder) speakerPicture(sp *meeting.Speech) Picture {
-	if g := n.M.GuestCalled(sp.Speaker); g != nil {
-		person := g.Person
-		if person.Name == "" { // the guest was listed by office only
-			person = roster.Person(sp.Speaker)
-		}
-		p, occasion := guestPicture(person), sp.Topic
-		if it := n.M.Item(sp.Item); it != nil && occasion == "" {
-			occasion = it.Name
-		}
-		p.Details = append(p.Details, text.Capitalise(occasion))
-		return p
-	}
-	p := Picture{State: "member", Names: []string{sp.Speaker}}
-	if u := n.M.Unit(sp.Unit); u != nil {
-		switch attendee := u.Attendee(); {
-		case n.Form.Persons:
-			p.Details = []string{text.Capitalise(attendee.Office)}
-		case sp.Speaker == u.Name && attendee.Name != "":
-			p.Names, p.Details = []string{attendee.Name}, []string{u.Name}
-		case !strings.Contains(sp.Speaker, u.Name):
-			p.Details = []string{u.Name}
-		}
-	}
-	left := sp.Limit() - sp.Elapsed(n.Now)
-	switch {
-	case sp.Limit() == 0 || n.M.IsEnteredAfterMeeting():
-	case left <= 0:
-		return Picture{
-			State:   "time-up",
-			Tone:    Urgent,
-			Names:   p.Names,
-			Details: append([]string{n.T(text.RoomTimeUp)}, p.Details...),
-		}
-	default:
-		p.Clock = n.T(text.RoomTimeLeft, strings.TrimPrefix(text.FormatDuration(left+time.Second-1), "0"))
-	}
-	if sp.State() == meeting.SpeechHeld {
-		p.Clock = strings.Join(nonBlank(n.T(text.ClockPaused), p.Clock), ", ")
-	}
-	p.Details = append(p.Details, text.Capitalise(sp.Topic))
-	return p
-}
-
-// guestPicture returns the slide with a guest's honorific, name and job title.
-func guestPicture(person meeting.Person) Picture {
-	p := Picture{State: "guest", Tone: Honour, Names: []string{text.Capitalise(person.Office)}}
-	if person.Name != "" {
-		p.Heading, p.Names, p.Details = text.Capitalise(person.Honorific), []string{person.Name}, p.Names
-	}
-	return p
-}
-
 func (n pictureBuilder) decisionPicture(d *meeting.Decision) Picture {
 	if r := n.M.Round(d.Round); r != nil && r.State == meeting.Declared {
 		return n.resultPicture(r, 0)
@@ -292,47 +224,6 @@ func (n pictureBuilder) decisionPicture(d *meeting.Decision) Picture {
 		}
 	}
 	return n.headsPicture(h)
-}
-
-// headsPicture returns the slide that announces next year's leaders: the number
-// of their appointment, the head, and then the deputies, each with their job title.
-// If no head is named, the first deputy takes the main position.
-func (n pictureBuilder) headsPicture(h *meeting.Heads) Picture {
-	p, office := Picture{State: "heads", Tone: Honour}, text.Capitalise(n.M.Info.Head)
-	if h.Number != "" {
-		p.Overline = n.T(text.RoomDecisionNumber, h.Number)
-	}
-	for _, person := range append([]meeting.Person{h.Head}, h.Deputies...) {
-		called := nonBlank(person.Name, text.Capitalise(person.Office))
-		switch {
-		case len(called) == 0:
-		case p.Names == nil:
-			p.Heading = n.T(text.RoomOfficeYear, office, h.Year)
-			p.Names, p.Details = called[:1:1], called[1:]
-		default:
-			called[0] = withNoBreakSpaces(called[0])
-			p.Details = append(p.Details, withNoBreakSpaces(office)+": "+strings.Join(called, ", "))
-		}
-		office = text.Capitalise(n.M.Info.Deputy)
-	}
-	return p
-}
-
-// pledgePicture returns a page of the terms of the joint pledge for next year, and
-// says how many members have signed. If they sign one by one, it also names the
-// member who signed last.
-func (n pictureBuilder) pledgePicture() Picture {
-	p := n.textPicture(Scene{Kind: Pledge})
-	p.State, p.Details = "pledge", []string{n.T(text.RoomSigned, n.M.Signed(), len(n.M.Signatories()))}
-	for _, step := range slices.Backward(n.M.InForce()) {
-		if signed, ok := step.Body.(meeting.PledgeSigned); ok {
-			if u := n.M.Unit(signed.Units[0]); len(signed.Units) == 1 && u != nil && u.Signed {
-				p.Details = append(p.Details, n.T(text.RoomSignedLast, withNoBreakSpaces(u.Name)))
-			}
-			break
-		}
-	}
-	return p
 }
 
 // scoresPicture returns the slide that lists the members with their points,
@@ -355,9 +246,9 @@ func (n pictureBuilder) carriedActionsPicture() Picture {
 	p := Picture{State: "tasks", Heading: n.T(text.RoomActions)}
 	for i, d := range n.M.Carried() {
 		row := Row{
-			Mark:  strconv.Itoa(i + 1),
-			Name:  preventBadBreaks(text.PlainTextOnOneLine(d.Text)),
-			Value: strings.Join(nonBlank(d.Owner, text.FormatISODate(n.Locale, d.Due)), ", "),
+			Mark: strconv.Itoa(i + 1),
+			Name: preventBadBreaks(text.PlainTextOnOneLine(d.Text)),
+			Note: strings.Join(nonBlank(d.Owner, text.FormatISODate(n.Locale, d.Due)), ", "),
 		}
 		if d.Done {
 			row.Mark, row.Tone = "✓", Good

@@ -2,10 +2,13 @@ package roomview
 
 import (
 	"slices"
+	"strconv"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
 )
 
@@ -25,7 +28,113 @@ func (n pictureBuilder) openVotePicture(r *meeting.Round) Picture {
 	if p.State == "ballot" {
 		p.Details = append(p.Details, n.ruleLines(r.Parts())...)
 	}
+	if p.State == "motion" || p.State == "question" {
+		if lead, rows := n.listInMotion(r, p.Sentence); rows != nil {
+			p.Heading, p.Sentence, p.Rows = n.T(text.RoomMotion)+": "+lead, "", rows
+		}
+	}
 	return p
+}
+
+// listInMotion returns the agenda or the tellers that the motion r adopts, and the
+// part of its words that introduces them. Any other motion has no rows.
+func (n pictureBuilder) listInMotion(r *meeting.Round, words string) (lead string, rows []Row) {
+	switch matter := n.M.Matter(r.ID); {
+	case r.Amends != "":
+	case matter == meeting.OwnAgenda:
+		return words, n.agendaRows()
+	case matter == meeting.ChoosingTellers:
+		return n.cutTellers(words)
+	}
+	return words, nil
+}
+
+// nominationsPicture returns the slide with the candidates for t. An open list also
+// has those who withdrew, and a closed list has the rule.
+func (n pictureBuilder) nominationsPicture(t *meeting.Title) Picture {
+	if n.M.Vacancy(t) != nil {
+		return Picture{State: "nominees", Heading: t.Name, Sentence: text.Capitalise(n.T(text.NobodyStood))}
+	}
+	p := n.candidatesPicture(n.T(text.RoomCandidatesFor, t.Name), n.M.Candidates(t), seatsOf(t.Rule.Rule))
+	if t.Closed && p.isList() {
+		p.Heading = n.T(text.RoomClosedList, t.Name)
+		p.Details = append(p.Details, n.T(text.RoomRule, n.ruleBesideSeats(t.Rule.Method, t.Rule.Rule)))
+		return p
+	}
+	for _, nominee := range t.Nominees {
+		name := n.M.NomineeName(nominee)
+		if hasWithdrawnInPublic(t, nominee) {
+			p.Rows = append(p.Rows, Row{Mark: "–", Name: n.T(text.RoomWithdrawn, name), Tone: Faint})
+		} else if isJustNominated(t, nominee) {
+			p.Latest = "+ " + name
+		}
+	}
+	return p
+}
+
+// hasWithdrawnInPublic reports whether the public history of t has the nominee's
+// withdrawal, and it still stands.
+func hasWithdrawnInPublic(t *meeting.Title, nominee *meeting.Nominee) bool {
+	return nominee.Standing == meeting.Withdrawn && slices.ContainsFunc(t.Course, func(c meeting.ListChange) bool {
+		ruled, ok := c.Body.(meeting.NomineeRuled)
+		return ok && ruled.Nominee == nominee.ID && ruled.Standing == meeting.Withdrawn
+	})
+}
+
+// isJustNominated reports whether the last change to the list of t added the nominee.
+func isJustNominated(t *meeting.Title, nominee *meeting.Nominee) bool {
+	if len(t.Course) == 0 || nominee.Standing != meeting.Eligible {
+		return false
+	}
+	added, ok := t.Course[len(t.Course)-1].Body.(meeting.Nominated)
+	return ok && added.ID == nominee.ID
+}
+
+// comingBallots returns the elections and awards whose secret vote has not begun.
+func comingBallots(m *meeting.Meeting) []*meeting.Title {
+	return slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool {
+		return !t.Rule.Method.Secret() || m.LastRound(t) != nil || m.IsPostponedOrSkipped(t) || m.Vacancy(t) != nil
+	})
+}
+
+// rulesPicture returns a page of the rules of the coming ballots. If it follows the
+// election of the tellers, that result is above its heading.
+func (n pictureBuilder) rulesPicture(s Scene) Picture {
+	p := n.textPicture(s)
+	p.State, p.Overline = "rules", ""
+	if r := n.M.Round(s.ID); r != nil {
+		result := n.motionResultPicture(r)
+		outcome := nonBlank(append(result.Names, result.Details...)...)
+		p.Overline = result.Heading + ": " + strings.Join(outcome, ", ")
+	}
+	return p
+}
+
+// outlineOfRules returns a heading and a few points for each coming ballot.
+func (n pictureBuilder) outlineOfRules() (lines []outlineLine) {
+	for _, t := range comingBallots(n.M) {
+		rule := t.Rule.Rule
+		var points []string
+		if seats := seatsOf(rule); seats > 0 {
+			points = append(points, n.T(text.RoomSeats, seats))
+		}
+		points = append(points, n.T(text.RoomRule, n.ruleBesideSeats(t.Rule.Method, rule)))
+		marking := ballot.TypeForRule(rule).Rules(ballot.Wording{Speaker: n.Frame, Number: strconv.Itoa})
+		lines = append(lines, headingLine(n.T(text.RoomRules)+": "+t.Name, 1))
+		for _, point := range append(points, marking...) {
+			lines = append(lines, listLine(bullet, text.Capitalise(point), 1))
+		}
+	}
+	return lines
+}
+
+// ruleBesideSeats returns a rule in words, for a slide that already gives the number
+// of seats.
+func (n pictureBuilder) ruleBesideSeats(method meeting.Method, rule tally.Rule) string {
+	if rule.Threshold.Num > 0 && ballot.DefinitionOf(rule).Describe == nil {
+		rule.Quota = 0
+	}
+	return text.FormatRuleShort(n.Frame, method, rule)
 }
 
 // ruleLines returns the rule of the votes on one ballot paper. If their rules differ, it
@@ -34,11 +143,13 @@ func (n pictureBuilder) ruleLines(parts []*meeting.Round) []string {
 	var rules, labelled []string
 	for _, r := range parts {
 		rule := r.Rule
-		seatsAreShown := len(parts) == 1 && rule.Threshold.Num > 0 && ballot.DefinitionOf(rule).Describe == nil
-		if seatsAreShown || r.Title == "" {
+		if r.Title == "" {
 			rule.Quota = 0
 		}
 		words := text.FormatRuleShort(n.Frame, r.Method, rule)
+		if len(parts) == 1 {
+			words = n.ruleBesideSeats(r.Method, rule)
+		}
 		rules = append(rules, n.T(text.RoomRule, words))
 		labelled = append(labelled, text.PlainTextOnOneLine(r.Subject)+": "+words)
 	}

@@ -54,7 +54,7 @@ func (n pictureBuilder) voteHeading(r *meeting.Round) string {
 }
 
 // candidatesPicture returns the slide that lists the candidates for an election
-// or award. It does not reveal who withdrew or is ineligible, or why.
+// or award. It does not reveal who is ineligible.
 func (n pictureBuilder) candidatesPicture(title string, candidates []meeting.Candidate, seats int) Picture {
 	if len(candidates) == 0 {
 		return Picture{State: "nominees", Heading: title, Sentence: n.T(text.RoomNominate)}
@@ -162,9 +162,10 @@ func (n pictureBuilder) countRows(r *meeting.Round, combined bool, before int) [
 	v = DisplayVerdict(r, v, false)
 	rows := n.candidateRows(r, v, v.Names)
 	for i := range rows {
-		rows[i].Mark = strconv.Itoa(before + i + 1)
+		rows[i].Mark, rows[i].Widest = strconv.Itoa(before+i+1), r.FormatVotes(n.Lang, rows[i].Bar.Total)
 		if r.Number > 1 && !r.Rule.Weighted { // a run-off has few names and small totals, which look like their numbers
 			rows[i].Mark, rows[i].Value = rows[i].Mark+".", n.T(text.RoomVotes, v.Names[i].Agree)
+			rows[i].Widest = n.T(text.RoomVotes, rows[i].Bar.Total)
 		}
 		if combined && !r.IsMotionOnCombinedPaper() {
 			rows[i].Name = r.Subject + ": " + rows[i].Name
@@ -356,11 +357,13 @@ func (n pictureBuilder) tieBreakLabel(r *meeting.Round, w meeting.Way) string {
 // that.
 func (n pictureBuilder) tiePicture(r *meeting.Round, seats int) Picture {
 	p := Picture{
-		State: "tie", Heading: n.voteHeading(r), Details: []string{n.T(text.RoomTie, seats), n.T(text.RoomTieAsk)},
+		State: "tie", Heading: n.T(text.RoomTieFor, VoteHeading(n.Frame, r)),
+		Details: []string{n.T(text.RoomOpen, seats), n.T(text.RoomTieAsk)},
 	}
-	for _, name := range r.Verdict.Tied {
-		p.Rows = append(p.Rows, Row{Mark: "=", Name: name})
-	}
+	v := DisplayVerdict(r, r.Verdict, true)
+	p.Rows = slices.DeleteFunc(n.candidateRows(r, v, v.Names), func(row Row) bool {
+		return !slices.Contains(v.Tied, row.Name)
+	})
 	if len(r.Ties) == 1 {
 		p.Details[1] = n.tieBreakLabel(r, r.Ties[0])
 	}
@@ -371,6 +374,7 @@ func (n pictureBuilder) tiePicture(r *meeting.Round, seats int) Picture {
 func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 	x := r.Verdict.Names[0]
 	p := Picture{State: "decided", Heading: n.voteHeading(r), Names: []string{n.T(text.RoomLost)}}
+	p.Heading, _ = n.listInMotion(r, p.Heading)
 	if x.Passes {
 		p.Tone, p.Names = Good, []string{n.T(text.RoomCarried)}
 	}
@@ -403,6 +407,9 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	v := DisplayVerdict(r, r.Verdict, true)
 	p := Picture{State: "result", Heading: n.voteHeading(r), Rows: n.candidateRows(r, v, ResultOrder(r, v))}
+	if HasUnsettledTie(r) && r.Title != "" {
+		p.Heading = n.T(text.RoomTieFor, VoteHeading(n.Frame, r))
+	}
 	papers := ""
 	if len(DeclaredWinners(r)) == 0 && v.Status != tally.Tied && !r.RatesEveryCandidate() {
 		p.Details = []string{strings.TrimSuffix(n.T(text.ElectedNone), ".")}

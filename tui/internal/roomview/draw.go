@@ -16,30 +16,19 @@ import (
 // Draw draws p in block letters, as exactly f.H lines of at most f.W cells. If p has several
 // pages, the time for which it has been shown selects one.
 func Draw(f widget.Frame, p Picture, shown time.Duration) []string {
-	lines, _ := drawWithFooter(f, p, shown)
+	lines, _ := drawBlockLetters(f, p, shown, 0)
 	return lines
 }
 
-// drawWithFooter is like Draw, but also returns the page number.
-func drawWithFooter(f widget.Frame, p Picture, shown time.Duration) (lines []string, pageLabel string) {
+// drawBlockLetters is like Draw, but also returns the page number. It omits the lines
+// of large letters that reach into the given number of covered rows at the bottom.
+func drawBlockLetters(f widget.Frame, p Picture, shown time.Duration, covered int) (lines []string, pageLabel string) {
 	if f.H < 2 || f.W < 3 {
 		return make([]string, f.H), ""
 	}
 	l := newLayout(f.WithSize(f.W, f.H-1), p, shown)
-	l.sizes = letters.Sizes()
+	l.sizes, l.covered = letters.Sizes(), 2*max(0, covered-1)
 	lines = l.paint(append(l.render(l.arrangeBlocks()), l.renderFooter()))
-	return lines, l.pageLabel
-}
-
-// drawWithoutFooter is like drawWithFooter, but omits the footer. It also omits the lines
-// of large letters that reach into the given number of covered rows at the bottom.
-func drawWithoutFooter(f widget.Frame, p Picture, shown time.Duration, covered int) (lines []string, pageLabel string) {
-	if f.H < 1 || f.W < 3 {
-		return make([]string, f.H), ""
-	}
-	l := newLayout(f, p, shown)
-	l.sizes, l.covered = letters.Sizes(), 2*covered
-	lines = l.paint(l.render(l.arrangeBlocks()))
 	return lines, l.pageLabel
 }
 

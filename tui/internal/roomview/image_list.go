@@ -1,8 +1,8 @@
 package roomview
 
 import (
+	"math"
 	"slices"
-	"strconv"
 
 	"thuky/tui/internal/roomview/canvas"
 	"thuky/tui/internal/text"
@@ -17,12 +17,17 @@ type tableStyle struct {
 	wraps bool
 }
 
-// tableStyles lists the arrangements, from the easiest to read.
-var tableStyles = []tableStyle{{1, false}, {1, true}, {2, false}, {2, true}}
+// tableStyles returns the arrangements that the rows may take, from the easiest to read.
+func (l *imageLayout) tableStyles() (styles []tableStyle) {
+	for i := range l.MaxColumns() {
+		styles = append(styles, tableStyle{i + 1, false}, tableStyle{i + 1, true})
+	}
+	return styles
+}
 
 // list lays out the page of the rows that is due, in the given height. It takes
 // the first arrangement, unless a later one gives clearly larger type.
-func (l *imageLayout) list(height float64) (_ panel, ok bool) {
+func (l *imageLayout) list(height float64) (p panel, ok bool) {
 	rows, clearlyLarger := l.Rows, 1.1
 	if len(rows) > 0 && rows[0].Bar.Total > 0 { // bars are easiest to compare in one column
 		clearlyLarger = 1.25
@@ -32,7 +37,7 @@ func (l *imageLayout) list(height float64) (_ panel, ok bool) {
 		rows, l.pageLabel = pages[index], l.frame.T(text.RoomPage, index+1, len(pages))
 	}
 	var best table
-	for _, style := range tableStyles {
+	for _, style := range l.tableStyles() {
 		least := max(l.size(minSize), best.size*clearlyLarger)
 		_, size := largestFit(least, l.size(maxRowSize), height, func(size float64) panel {
 			return newTable(rows, style, size, l.width).panel(0)
@@ -41,15 +46,23 @@ func (l *imageLayout) list(height float64) (_ panel, ok bool) {
 			best = newTable(rows, style, size, l.width)
 		}
 	}
-	return best.panel(height), best.size > 0
+	body, top := best.panel(height), 0.0
+	if l.State != "nominees" { // a list that grows keeps its place
+		top = (height - body.height) * .4
+	}
+	p.place(body, 0, top)
+	return p, best.size > 0
 }
 
 // listPages splits the rows into the fewest pages that are legible in the given
 // height.
 func (l *imageLayout) listPages(height float64) (pages [][]Row) {
 	size := l.size(minListSize)
+	if l.MaxColumns() == 1 { // a short list is better small than divided
+		size = l.size(footerSize)
+	}
 	tooLong := func(rows []Row) bool {
-		return !slices.ContainsFunc(tableStyles, func(style tableStyle) bool {
+		return !slices.ContainsFunc(l.tableStyles(), func(style tableStyle) bool {
 			p := newTable(rows, style, size, l.width).panel(0)
 			return p.fits(height)
 		})
@@ -85,10 +98,7 @@ func newTable(rows []Row, style tableStyle, size, width float64) table {
 	bold := textStyle{size: size, weight: canvas.Bold}
 	for _, r := range rows {
 		t.marks, t.names = max(t.marks, bold.widthOf(r.Mark)), max(t.names, bold.widthOf(r.Name))
-		t.values = max(t.values, bold.widthOf(r.Value))
-		if r.Bar.Total > 0 { // nothing may move when a total gains a digit
-			t.values = max(t.values, bold.widthOf(strconv.Itoa(r.Bar.Total)))
-		}
+		t.values = max(t.values, bold.widthOf(r.Value), bold.widthOf(r.Widest))
 	}
 	t.marks, t.values = t.marks+min(t.marks, size*.5), t.values+min(t.values, size*.5)
 	if t.wraps && t.values > t.width/3 {
@@ -100,7 +110,7 @@ func newTable(rows []Row, style tableStyle, size, width float64) table {
 // panel lays out the table. It spreads the rows towards the given height, which
 // may be 0.
 func (t table) panel(height float64) panel {
-	const maxGap = .6 // in ems
+	const maxGap = .9 // in ems
 	var entries []panel
 	for _, r := range t.rows {
 		entries = append(entries, t.entry(r))
@@ -150,6 +160,9 @@ func (t table) entry(r Row) (p panel) {
 		tightLineHeight = 1.12 // the least at which accents clear the line above
 	)
 	style := textStyle{size: t.size, weight: canvas.Bold, ink: r.Tone.ink(), oneLine: !t.wraps}
+	if r.Tone == Faint {
+		style.weight = canvas.Regular
+	}
 	mark := style
 	if r.Tone == "" {
 		mark.ink = inkFaint
@@ -162,8 +175,9 @@ func (t table) entry(r Row) (p panel) {
 	} else {
 		p.put(r.Value, style, t.width-style.widthOf(r.Value), 0)
 	}
+	name.write(r.Note, textStyle{size: math.Round(t.size * .72), ink: inkFaint})
 	p.place(name, t.marks, 0)
-	if !t.wraps {
+	if !t.wraps && r.Note == "" {
 		p.height = t.size * tightLineHeight
 	}
 	switch {

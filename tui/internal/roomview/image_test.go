@@ -6,8 +6,11 @@ import (
 	"fmt"
 	"image"
 	"image/color"
+	"image/color/palette"
 	"image/draw"
 	"image/png"
+	"math"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -35,10 +38,17 @@ var (
 // realTypeRenderer returns a Renderer for a terminal that shows images. Its logo is
 // a square of logoColour.
 func realTypeRenderer() *Renderer {
-	r := NewRenderer(RendererOptions{Logo: func() ([]byte, error) {
-		var file bytes.Buffer
-		err := png.Encode(&file, image.NewPaletted(image.Rect(0, 0, 90, 90), color.Palette{logoColour}))
-		return file.Bytes(), err
+	return rendererWith(Artwork{Logo: square(logoColour)})
+}
+
+func square(c color.Color) image.Image {
+	return image.NewPaletted(image.Rect(0, 0, 90, 90), color.Palette{c})
+}
+
+// rendererWith returns a Renderer with the given pictures, for a terminal that shows images.
+func rendererWith(art Artwork) *Renderer {
+	r := NewRenderer(RendererOptions{Artwork: func() (logo, background image.Image, err error) {
+		return art.Logo, art.Background, nil
 	}})
 	loadLogo, _ := r.Update(sixelTerminal)
 	r.Update(loadLogo())
@@ -69,11 +79,11 @@ var unitNames = []string{
 func unitCount(papers int) Picture {
 	p := Picture{
 		State: "counting", Heading: "Đề nghị tặng Cờ thi đua Ngành Tư pháp",
-		Details: []string{fmt.Sprintf("Đã kiểm %d trên 13 phiếu, ngưỡng đạt 7 phiếu", papers)},
+		Details: []string{fmt.Sprintf("Đã kiểm %d/13 phiếu, ngưỡng đạt 7 phiếu", papers)},
 	}
 	for i, name := range unitNames {
 		votes := []int{papers, 0, 8, 1, 3}[i%5]
-		row := Row{Mark: fmt.Sprint(i + 1), Name: name, Value: fmt.Sprint(votes)}
+		row := Row{Mark: fmt.Sprint(i + 1), Name: name, Value: fmt.Sprint(votes), Widest: "13"}
 		row.Bar = widget.Bar{Votes: votes, Need: 7, Total: 13, Good: votes >= 7}
 		if row.Bar.Good {
 			row.Tone = Good
@@ -91,11 +101,12 @@ func samplePictures() map[string]Picture {
 		nominees = append(nominees, Row{Mark: fmt.Sprint(i + 1), Name: name})
 	}
 	action := Row{Mark: "1", Name: "Hoàn thiện hồ sơ đề nghị khen thưởng và gửi Vụ Thi đua – Khen thưởng"}
-	action.Value = "Vụ Pháp luật dân sự - kinh tế, 31/12/2020"
+	action.Note = "Vụ Pháp luật dân sự - kinh tế, 31/12/2020"
 	return map[string]Picture{
 		"title": {
 			State: "title", Tone: Honour, Overline: "Bộ Tư pháp", Heading: "Cụm thi đua số 1",
-			Sentence: preventBadBreaks("Hội nghị tổng kết công tác thi đua, khen thưởng năm 2020"),
+			IsBackdrop: true, Lead: "HỘI NGHỊ",
+			Sentence: preventBadBreaks("Tổng kết công tác thi đua, khen thưởng năm 2020"),
 			Details:  []string{"Hà Nội, ngày 18 tháng 12 năm 2020"},
 		},
 		"item":    {Heading: "Mục 3/12", Sentence: "Báo cáo tổng kết năm 2020", Details: []string{"Trình bày: An"}},
@@ -108,8 +119,13 @@ func samplePictures() map[string]Picture {
 		"many":    {Heading: award, Rows: nominees, Details: []string{"Chọn 2 trong 13"}},
 		"actions": {Heading: "Ý kiến chỉ đạo", Rows: []Row{action, action, action}},
 		"winners": {Heading: award, Tone: Honour, Names: unitNames[:3]},
-		"all":     {Heading: award, Tone: Honour, Names: unitNames},
+		"all":     Picture{Heading: award, Tone: Honour, Names: unitNames}.withCrowdAsList(),
 		"winner":  {Heading: award, Tone: Honour, Names: unitNames[4:5], Rows: []Row{{Mark: "✓", Name: "Thanh tra"}}},
+		"heads": {Tone: Honour, People: []Row{
+			{Mark: "Trưởng Cụm", Name: "Bà Lê Thị Thử", Note: "Vụ trưởng"},
+			{Mark: "Phó Trưởng Cụm", Name: "Ông Trần Văn Mẫu", Note: "Cục trưởng"},
+		}},
+		"table": paginateText("Chỉ tiêu", sampleTable(4))[0].picture(textState),
 		"page": {
 			Overline: "Báo cáo tổng kết năm 2020", Heading: "II. Kết quả đạt được", Page: PageNumber{2, 5},
 			Points: []Point{
@@ -129,7 +145,7 @@ func TestRenderer_DrawsEverySampleInRealTypeWithLogo(t *testing.T) {
 			testFrame(120, 27, false), testFrame(120, 23, false), testFrame(80, 21, false), testFrame(192, 54, false),
 		} {
 			p.Colours = theme.SlideNames()[i]
-			slide := r.DrawWithoutFooter(f, p, 0)
+			slide := r.DrawAbove(f, p, 0, f.H)
 			if f.W > 120 {
 				p.Footer = Footer{Meeting: "Hội nghị tổng kết năm 2020", Notice: "SỐ LIỆU MINH HỌA", Time: "14:00"}
 				slide = r.Draw(f, p, 0)
@@ -196,9 +212,10 @@ func TestLayOutImage_KeepsAllTextInsideAndApart(t *testing.T) {
 			}
 		}
 		size := image.Pt(rapid.IntRange(600, 2000).Draw(t, "width"), rapid.IntRange(280, 1100).Draw(t, "height"))
+		p = p.withCrowdAsList()
 		shown := ""
 		for page := 0; ; page++ {
-			d, label, ok := layOutImage(testFrame(1, 1, false), p, nil, size, time.Duration(page)*pageTime)
+			d, label, ok := layOutImage(testFrame(1, 1, false), p, Artwork{}, size, time.Duration(page)*pageTime)
 			if !ok {
 				t.Fatal("the picture does not fit")
 			}
@@ -237,7 +254,7 @@ func sizeOf(d canvas.Drawing, prefix string) float64 {
 // At a third of its size, the slide still has type of 9 pixels and bars of 2.
 func TestLayOutImage_ThirteenUnitsAreLarge(t *testing.T) {
 	p := unitCount(9)
-	d, label, _ := layOutImage(testFrame(120, 27, false), p, nil, image.Pt(1200, 540), 0)
+	d, label, _ := layOutImage(testFrame(120, 27, false), p, Artwork{}, image.Pt(1200, 540), 0)
 	names, heading := sizeOf(d, "Thanh tra"), sizeOf(d, p.Heading)
 	if label != "" || names < 27 || heading <= sizeOf(d, "Đã kiểm") {
 		t.Errorf("page %q, names of %v pixels, heading of %v", label, names, heading)
@@ -254,9 +271,9 @@ func TestRenderer_MessageCoversWholeLineOrNone(t *testing.T) {
 	realType.Update(sixelTerminal)
 	f, p := testFrame(120, 27, false), Picture{Sentence: "Mời họp"}
 	for name, r := range map[string]*Renderer{"real type": realType, "block letters": NewRenderer(RendererOptions{})} {
-		whole := r.DrawWithoutFooter(f, p, 0)
+		whole := r.DrawAbove(f, p, 0, f.H)
 		for row := range f.H + 1 {
-			if isShown := r.DrawAbove(f, p, 0, row).UsesRowsFrom(0); isShown == whole.UsesRowsFrom(row) {
+			if isShown := r.DrawAbove(f, p, 0, row).usesRowsFrom(0); isShown == whole.usesRowsFrom(row) {
 				t.Errorf("%s above row %d: the line is shown: %v", name, row, isShown)
 			}
 		}
@@ -270,7 +287,7 @@ func TestLayOutImage_AwardIsNotSmallestText(t *testing.T) {
 			p := samplePictures()[name]
 			p.Details = []string{"Qz", "Qzz"}
 			for _, p.Heading = range []string{p.Heading, long} {
-				d, _, _ := layOutImage(testFrame(1, 1, false), p, nil, size, 0)
+				d, _, _ := layOutImage(testFrame(1, 1, false), p, Artwork{}, size, 0)
 				if award, detail := sizeOf(d, "Đề nghị"), sizeOf(d, "Qz"); award <= detail {
 					t.Errorf("%s at %v: %q has %v pixels, and a detail %v", name, size, p.Heading, award, detail)
 				}
@@ -303,20 +320,118 @@ func TestDraw_AwardIsOrdinaryTextOnlyIfDetailsAre(t *testing.T) {
 	}
 }
 
-func TestRenderer_DrawsSlideWithoutBrokenLogo(t *testing.T) {
-	r := NewRenderer(RendererOptions{Logo: func() ([]byte, error) { return []byte("\x89PNG\r\n\x1a\ncut"), nil }})
-	loadLogo, _ := r.Update(sixelTerminal)
-	r.Update(loadLogo())
-	if r.Draw(testFrame(120, 30, false), samplePictures()["title"], 0).Images == nil {
-		t.Error("the slide is not in real type")
+func TestRenderer_ReportsBrokenPictureAndDrawsSlide(t *testing.T) {
+	r := NewRenderer(RendererOptions{Artwork: func() (_, _ image.Image, err error) {
+		return nil, nil, image.ErrFormat
+	}})
+	load, _ := r.Update(sixelTerminal)
+	msg := load()
+	r.Update(msg)
+	if ErrorIn(msg) == nil || r.Draw(testFrame(120, 30, false), samplePictures()["title"], 0).Images == nil {
+		t.Error("there is no error, or the slide is not in real type")
+	}
+}
+
+func TestRenderer_TransparentLogoHasNoPlate(t *testing.T) {
+	f, p := testFrame(80, 24, false), Picture{Sentence: "Mời họp", Colours: theme.Ceremony}
+	with := photograph(f, p, rendererWith(Artwork{Logo: square(color.Transparent)}).Draw(f, p, 0))
+	if without := photograph(f, p, rendererWith(Artwork{}).Draw(f, p, 0)); !bytes.Equal(with.Pix, without.Pix) {
+		t.Error("a wholly transparent logo shows")
+	}
+}
+
+func TestRenderer_BackgroundIsOnlyOnBackdrops(t *testing.T) {
+	f, r := testFrame(80, 24, false), rendererWith(Artwork{Background: square(logoColour)})
+	for _, name := range []string{"title", "item"} {
+		p := samplePictures()[name]
+		got := photograph(f, p, r.Draw(f, p, 0)).RGBAAt(20, 20)
+		if (got == dimmed(square(logoColour)).RGBAAt(0, 0)) != p.IsBackdrop {
+			t.Errorf("%s has %v in its corner", name, got)
+		}
+	}
+}
+
+func TestDimmed_KeepsTextReadableOnEveryColour(t *testing.T) {
+	light := func(c color.RGBA) float64 {
+		linear := func(v uint8) float64 { return math.Pow((float64(v)/0xff+.055)/1.055, 2.4) }
+		return .05 + .2126*linear(c.R) + .7152*linear(c.G) + .0722*linear(c.B)
+	}
+	for _, c := range palette.WebSafe {
+		back := dimmed(image.NewPaletted(image.Rect(0, 0, 1, 1), color.Palette{c})).RGBAAt(0, 0)
+		ceremony, contrast := slidePalette(theme.Ceremony).Inks, slidePalette(theme.Contrast).Inks
+		for _, ink := range slices.Concat(ceremony[:inkAccent+1], contrast[:inkAccent+1]) {
+			if ratio := light(ink.Front) / light(back); ratio < 4.5 {
+				t.Fatalf("%v on dimmed %v has a contrast of %.1f", ink.Front, c, ratio)
+			}
+		}
+	}
+}
+
+func TestRenderer_UnfitTerminalsGetBlockLetters(t *testing.T) {
+	for name, want := range map[string]bool{
+		"Konsole 22.12.3": false, "kitty(0.26.5)": false,
+		"kitty(0.28.0)": true, "kitty(1.2.0)": true, "XTerm(379)": true,
+	} {
+		r := NewRenderer(RendererOptions{})
+		r.Update(tea.TerminalVersionMsg{Name: name})
+		r.Update(sixelTerminal)
+		if got := r.CanUseRealType(testFrame(120, 30, false)); got != want {
+			t.Errorf("%s can use real type: %v", name, got)
+		}
+	}
+}
+
+func TestLayOutImage_CountKeepsOneColumnInPlace(t *testing.T) {
+	for count := 2; count <= len(unitNames); count++ {
+		names := func(papers int) (places []image.Point) {
+			p := unitCount(papers)
+			p.Rows = p.Rows[:count]
+			d, _, _ := layOutImage(testFrame(1, 1, false), p, Artwork{}, image.Pt(1200, 540), 0)
+			for _, s := range d.Texts {
+				if slices.Contains(unitNames, s.Text) {
+					places = append(places, image.Pt(int(s.X), int(s.Y)))
+				}
+			}
+			return places
+		}
+		first, last := names(1), names(13)
+		if len(first) != count || first[0].X != first[count-1].X || !slices.Equal(first, last) {
+			t.Errorf("%d names are at %v, and then at %v", count, first, last)
+		}
+	}
+}
+
+func TestLayOutImage_PagesOfOneTextShareOneSize(t *testing.T) {
+	capitals := outlineLine{Point: Point{Text: strings.Repeat("HOÀN THÀNH NHIỆM VỤ ", 40)}}
+	for seed := range uint64(10) {
+		lines := slices.Concat(randomOutline(rand.New(rand.NewPCG(seed, 0))), sampleTable(12), []outlineLine{capitals})
+		for _, area := range []image.Point{{1200, 540}, {1024, 740}} {
+			sizes := map[float64]bool{}
+			for _, page := range paginateText("Báo cáo", lines) {
+				if p := page.picture(textState); p.Layout() == PageLayout {
+					d, _, _ := layOutImage(testFrame(1, 1, false), p, Artwork{}, area, 0)
+					sizes[d.Texts[len(d.Texts)-1].Size] = true
+				}
+			}
+			if len(sizes) != 1 {
+				t.Errorf("seed %d at %v: the pages have the sizes %v", seed, area, sizes)
+			}
+		}
+	}
+}
+
+func TestLayOutImage_HeadAndDeputyHaveOneSize(t *testing.T) {
+	d, _, _ := layOutImage(testFrame(1, 1, false), samplePictures()["heads"], Artwork{}, image.Pt(1200, 540), 0)
+	if head, deputy := sizeOf(d, "Bà"), sizeOf(d, "Ông"); head != deputy {
+		t.Errorf("the head has %v pixels, and the deputy %v", head, deputy)
 	}
 }
 
 func TestRenderer_BallotPaperChangesFewPixels(t *testing.T) {
 	r, f := realTypeRenderer(), testFrame(120, 27, false)
-	before := r.DrawWithoutFooter(f, unitCount(8), 0).Images
+	before := r.DrawAbove(f, unitCount(8), 0, f.H).Images
 	cells := 0
-	for _, tile := range r.DrawWithoutFooter(f, unitCount(9), 0).Images {
+	for _, tile := range r.DrawAbove(f, unitCount(9), 0, f.H).Images {
 		if !slices.ContainsFunc(before, func(old tea.Image) bool { return old.Key == tile.Key }) {
 			cells += tile.Width * tile.Height
 		}
@@ -359,7 +474,7 @@ func TestRenderer_FallsBackToBlockLetters(t *testing.T) {
 
 func TestRenderer_TurnsPagesOfLongList(t *testing.T) {
 	r, f, p := realTypeRenderer(), testFrame(120, 27, false), countOf(60, 9)
-	first, second := r.DrawWithoutFooter(f, p, 0), r.DrawWithoutFooter(f, p, pageTime)
+	first, second := r.DrawAbove(f, p, 0, f.H), r.DrawAbove(f, p, pageTime, f.H)
 	if first.Images == nil || !strings.Contains(first.PageLabel, "1/") || !strings.Contains(second.PageLabel, "2/") {
 		t.Errorf("the pages are %q and %q", first.PageLabel, second.PageLabel)
 	}
@@ -381,7 +496,7 @@ func TestLayOutImage_BarsStayClearOfLongNames(t *testing.T) {
 		for i := range p.Rows {
 			p.Rows[i].Name = longName
 		}
-		d, _, _ := layOutImage(testFrame(120, 27, false), p, nil, image.Pt(1200, 540), 0)
+		d, _, _ := layOutImage(testFrame(120, 27, false), p, Artwork{}, image.Pt(1200, 540), 0)
 		for _, s := range d.Texts {
 			right := s.X + canvas.Width(s.Text, s.Weight)*s.Size
 			for _, b := range d.Boxes {

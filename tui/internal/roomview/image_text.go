@@ -67,6 +67,15 @@ func (p *panel) fill(ink canvas.Ink, x, y, w, h float64) {
 	p.Boxes = append(p.Boxes, canvas.Box{X: x, Y: y, W: w, H: h, Ink: ink})
 }
 
+// outline adds a line of the given thickness around area, inset from its edges.
+func (p *panel) outline(area canvas.Box, inset, thickness float64) {
+	x, y, w, h := area.X+inset, area.Y+inset, area.W-2*inset, area.H-2*inset
+	p.fill(inkAccent, x, y, w, thickness)
+	p.fill(inkAccent, x, y+h-thickness, w, thickness)
+	p.fill(inkAccent, x, y, thickness, h)
+	p.fill(inkAccent, x+w-thickness, y, thickness, h)
+}
+
 // skip adds a gap at the bottom of the panel, unless the panel is empty.
 func (p *panel) skip(gap float64) {
 	if p.height > 0 {

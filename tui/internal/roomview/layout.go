@@ -40,15 +40,27 @@ func (l *layout) arrangeBlocks() []block {
 	if len(l.Points) > 0 {
 		return l.arrangePoints()
 	}
+	if blocks := l.arrangePeople(); blocks != nil {
+		return blocks
+	}
+	if len(l.People) > 0 {
+		l.Picture = l.asList()
+	}
+	rest := l.Sentence
+	l.Sentence = strings.Join(nonBlank(l.Lead, rest), "\n")
 	captions := l.captions()
 	if blocks := l.arrangeLarge(captions); blocks != nil {
 		return blocks
 	}
-	if len(l.Names) > 1 { // the names are too long or too many, so list them as rows
-		for _, name := range l.Names {
-			l.Rows = append(l.Rows, Row{Mark: "✓", Name: name, Tone: l.Tone})
-		}
-		l.Names = nil
+	if l.Lead != "" { // the lead alone may fit in large letters
+		l.Lead, l.Sentence, l.Details = "", l.Lead, append([]string{rest}, l.Details...)
+		return l.arrangeBlocks()
+	}
+	if len(l.Names) > 1 { // the names are too long or too many
+		l.Picture = l.asList()
+	}
+	if blocks := l.arrangeScoreboard(captions); blocks != nil {
+		return blocks
 	}
 	return l.arrangePlain(captions)
 }
@@ -64,7 +76,11 @@ func (l *layout) captions() (captions []caption) {
 				plainTone = ""
 			}
 			plainText := block{lines: l.wrap(plainSize, s, plainTone, l.width)}
-			captions = append(captions, caption{above, l.typesetCaption(s, tone), plainText})
+			c := caption{above: above, plain: plainText}
+			if above || !l.isList() { // the details of a count change, and must not move its rows
+				c.large = l.typesetCaption(s, tone)
+			}
+			captions = append(captions, c)
 		}
 	}
 	lines, tone := append(slices.Clone(l.Details), l.Clock), Tone("")
@@ -93,7 +109,7 @@ func (l *layout) captions() (captions []caption) {
 // needsHeading reports whether p could mislead without its heading, which names an award,
 // an office or an open motion.
 func (p Picture) needsHeading() bool {
-	return slices.Contains([]string{"nominees", "sealed", "unseen", "winner", "winners", "heads", "motion"}, p.State)
+	return slices.Contains([]string{"nominees", "sealed", "unseen", "winner", "winners", "motion"}, p.State)
 }
 
 // captionSizeIndex returns the index in l.sizes of the size for captions. It is
@@ -153,9 +169,9 @@ func (l *layout) typesetMain(size letters.Size) (entries [][]line) {
 }
 
 // arrangeLarge lays out all of the slide's main content in large letters, or
-// returns nil if that is impossible. The two most important captions also get
-// large letters if the main content stays clearly the largest. Other captions
-// get large letters only if nothing has to shrink for them.
+// returns nil if that is impossible. The first detail of a statement also gets
+// large letters if the main content stays clearly the largest. Other captions,
+// including the heading, get them only if nothing has to shrink.
 func (l *layout) arrangeLarge(captions []caption) []block {
 	var fitting []block // from the largest size down
 	var xHeights []int
@@ -166,7 +182,7 @@ func (l *layout) arrangeLarge(captions []caption) []block {
 		}
 		b := block{slices.Concat(l.typesetMain(size)...), l.isList()}
 		fits := func() bool { return len(b.lines) > 0 && l.withCaptions(b, captions, 0) != nil }
-		if l.isList() && !fits() {
+		if l.isList() && l.MaxColumns() > 1 && !fits() {
 			b = l.largeColumns(size)
 		}
 		if fits() {
@@ -178,15 +194,18 @@ func (l *layout) arrangeLarge(captions []caption) []block {
 	if len(fitting) > 0 && !fitting[0].hasLargeLetters() {
 		return nil
 	}
-	for n := min(2, len(captions)); n >= 0; n-- {
+	favoured := 0
+	if len(captions) > 0 && !captions[0].above {
+		favoured = 1
+	}
+	for n := favoured; n >= 0; n-- {
 		i := slices.IndexFunc(fitting, func(b block) bool { return l.withCaptions(b, captions, n) != nil })
 		if i < 0 {
 			continue
 		}
 		halved := 2*xHeights[i] <= xHeights[0]
 		asSmallAsCaptions := !l.isList() && xHeights[i] <= l.sizes[l.captionSizeIndex()].XHeight
-		mayStayPlain := n > 1 || !l.needsHeading()
-		if i > 0 && mayStayPlain && (halved || asSmallAsCaptions) {
+		if i > 0 && (halved || asSmallAsCaptions) {
 			continue
 		}
 		for n < len(captions) && l.withCaptions(fitting[i], captions, n+1) != nil {
@@ -229,8 +248,8 @@ func (l *layout) withCaptions(main block, captions []caption, largeCount int) []
 }
 
 // arrangePlain lays out the main content as ordinary text. A list is spread over
-// the height, and takes two columns before it takes several pages. The heading of
-// a list, award or motion gets large letters if there are rows to spare. In a
+// the height, and takes two columns before it takes several pages. The name
+// that was just added gets large letters if there are rows to spare. In a
 // window that is too low, the least important captions are dropped until the
 // main content has half of the height.
 func (l *layout) arrangePlain(captions []caption) []block {
@@ -239,15 +258,14 @@ func (l *layout) arrangePlain(captions []caption) []block {
 	for len(captions) > 0 && l.heightLeftBy(captions) < min(mainHeight, l.height/2) {
 		captions = captions[:len(captions)-1]
 	}
-	heading := slices.IndexFunc(captions, func(c caption) bool { return c.above })
-	if heading >= 0 && (l.isList() || l.needsHeading()) {
-		captions[heading].plain = l.enlargeHeading(captions[heading].plain, "", l.heightLeftBy(captions)-mainHeight)
+	if latest := l.typesetLatest(l.heightLeftBy(captions) - mainHeight - rulesHeight); latest.hasLargeLetters() {
+		captions = slices.Insert(captions, 0, caption{above: true, plain: latest})
 	}
 	height := l.heightLeftBy(captions)
 	pages := paginate(splitTallEntries(entries, height), height)
 	switch {
 	case !l.isList():
-	case len(pages) > 1:
+	case len(pages) > 1: // only a very low window needs this for a short list
 		if paired := l.twoColumnPages(height); paired != nil && len(paired) < len(pages) {
 			pages = paired
 		}
@@ -257,19 +275,16 @@ func (l *layout) arrangePlain(captions []caption) []block {
 	return l.withCaptions(l.betweenRules(l.currentPage(pages), height), captions, 0)
 }
 
-// enlargeHeading returns the heading in the largest letters that need at most spare dots
-// more than plain, its ordinary text. It returns plain if none fit. Only the smallest
-// letters may wrap or take more than a third of the slide.
-func (l *layout) enlargeHeading(plain block, tone Tone, spare int) block {
-	const gap = 2 // in dots, below the heading
-	for i, size := range slices.Backward(l.sizes) {
-		large := block{lines: l.wrap(size, l.Heading, tone, l.width)}
-		isModest := len(large.lines) == 1 && large.height() <= l.height/3
-		if large.hasLargeLetters() && (isModest || i == 0) && large.height()+gap <= plain.height()+spare {
-			return large
+// typesetLatest returns the name that was just added, in the largest letters that fit
+// the given height. The block is empty if none fit.
+func (l *layout) typesetLatest(height int) block {
+	const modestSizes = 3 // a larger name would look like the winner
+	for _, size := range slices.Backward(l.sizes[:min(len(l.sizes), modestSizes)]) {
+		if b := (block{lines: l.wrap(size, l.Latest, "", l.width)}); len(b.lines) > 0 && b.height() < height {
+			return b
 		}
 	}
-	return plain
+	return block{}
 }
 
 // rulesHeight is the height in dots of the two lines that betweenRules adds.
@@ -351,7 +366,7 @@ func splitTallEntries(entries [][]line, height int) (split [][]line) {
 func (l *layout) heightLeftBy(captions []caption) int {
 	height := l.height
 	for _, c := range captions {
-		height -= c.plain.height()
+		height -= c.plain.height() + c.plain.height()%2
 	}
 	return height
 }

@@ -6,34 +6,46 @@ import (
 	"thuky/tui/internal/roomview/letters"
 )
 
-// arrangePoints lays out a page of text in the largest letters that fit, or else as
-// ordinary text. The heading has the size of the points, and stands out by its colour.
+// arrangePoints lays out a page of text in the largest letters in which every page of
+// that text fits, or else as ordinary text.
 func (l *layout) arrangePoints() []block {
-	largest := min(len(l.sizes), l.captionSizeIndex()+2) // so that a short page looks like the others
+	largest := min(len(l.sizes), l.captionSizeIndex()+2)
 	for _, size := range slices.Backward(l.sizes[:largest]) {
-		points := block{slices.Concat(l.typesetPoints(size)...), true}
-		heading := block{lines: l.wrap(size, l.Heading, Honour, l.width)}
-		if !points.hasLargeLetters() || (l.Heading != "" && len(heading.lines) == 0) {
-			continue
+		isTooFull := func(page textPage) bool {
+			other := *l
+			other.Picture = page.picture(l.State)
+			return len(page.points) > 0 && other.arrangeLargePoints(size) == nil
 		}
-		blocks := l.aroundPoints(heading, points)
-		if _, end := stackBlocks(blocks, 0); end <= l.height {
+		if blocks := l.arrangeLargePoints(size); blocks != nil && !slices.ContainsFunc(l.allPages, isTooFull) {
 			return blocks
 		}
 	}
 	return l.arrangePlainPoints()
 }
 
-// arrangePlainPoints spreads the points of a page over the slide as ordinary text. The
-// heading gets large letters if there are rows to spare. In a window that is too low for
-// the page, its parts appear in turn.
+// arrangeLargePoints lays out a page in the given size, or returns nil if it does not fit.
+// The heading has the size of the points, and stands out by its colour.
+func (l *layout) arrangeLargePoints(size letters.Size) []block {
+	points := block{slices.Concat(l.typesetPoints(size)...), true}
+	heading := block{lines: l.wrap(size, l.Heading, Honour, l.width)}
+	if !points.hasLargeLetters() || (l.Heading != "" && len(heading.lines) == 0) {
+		return nil
+	}
+	blocks := l.aroundPoints(heading, points)
+	if _, end := stackBlocks(blocks, 0); end > l.height {
+		return nil
+	}
+	return blocks
+}
+
+// arrangePlainPoints spreads the points of a page over the slide as ordinary text. In a
+// window that is too low for the page, its parts appear in turn.
 func (l *layout) arrangePlainPoints() []block {
 	heightBelow := func(heading block) int {
 		_, used := stackBlocks(l.aroundPoints(heading, block{}), 0)
 		return max(2, l.height-used-used%2)
 	}
 	entries, heading := l.typesetPoints(plainSize), block{lines: l.wrap(plainSize, l.Heading, Honour, l.width)}
-	heading = l.enlargeHeading(heading, Honour, heightBelow(heading)-block{lines: slices.Concat(entries...)}.height())
 	height := heightBelow(heading)
 	points := block{lines: l.spreadOut(entries, height-rulesHeight)}
 	if points.height() > height {
@@ -50,7 +62,7 @@ func (l *layout) aroundPoints(heading, points block) []block {
 		details.lines = append(details.lines, l.wrap(plainSize, s, "", l.width)...)
 	}
 	blocks := []block{{lines: l.wrap(plainSize, l.Overline, Faint, l.width)}, heading, points, details}
-	return slices.DeleteFunc(blocks, func(b block) bool { return len(b.lines) == 0 })
+	return withoutEmptyBlocks(blocks)
 }
 
 // typesetPoints returns the lines of each point, with its mark hanging before them. It
@@ -58,6 +70,14 @@ func (l *layout) aroundPoints(heading, points block) []block {
 func (l *layout) typesetPoints(size letters.Size) (entries [][]line) {
 	gap := max(size.XHeight*3/4, l.dotsPerCell)
 	for _, point := range l.Points {
+		if point.Cells != nil {
+			lines := l.typesetCells(size, point)
+			if lines == nil && size.XHeight > 0 {
+				return nil
+			}
+			entries = append(entries, lines)
+			continue
+		}
 		mark := l.typesetRun(size, point.Mark, Honour)
 		if size.XHeight > 0 && !mark.large { // the large letters have no bullet
 			mark = l.typesetRun(size, "-", Honour)
@@ -81,4 +101,35 @@ func (l *layout) typesetPoints(size letters.Size) (entries [][]line) {
 		entries = append(entries, lines)
 	}
 	return entries
+}
+
+// typesetCells returns the lines of a row of a table. It returns nil if a cell cannot be set
+// in letters of the given size.
+func (l *layout) typesetCells(size letters.Size, row Point) (lines []line) {
+	cells, left := l.width/l.dotsPerCell, 0
+	if size.XHeight == 0 { // the eye cannot follow a row of small text across a wide window
+		cells = min(cells, pageWidth*5/4)
+	}
+	for _, cell := range row.Cells {
+		width := max(1, int(cell.Share*float64(cells))-cellPadding) * l.dotsPerCell
+		wrapped := l.wrap(size, cell.Text, row.tone(), width)
+		if wrapped == nil && cell.Text != "" {
+			return nil
+		}
+		for i, ln := range wrapped {
+			if ln.runs[0].large != (size.XHeight > 0) {
+				return nil
+			}
+			if i == len(lines) {
+				lines = append(lines, line{})
+			}
+			x := left
+			if cell.IsNumber {
+				x += width - ln.width
+			}
+			lines[i].addRun(ln.runs[0], x)
+		}
+		left += width + cellPadding*l.dotsPerCell
+	}
+	return lines
 }

@@ -102,7 +102,7 @@ func TestLayout_OnlyLineWithUnknownLetterIsPlain(t *testing.T) {
 
 // countOf returns a count of n candidates, of whom the last has the given votes.
 func countOf(n, votes int) Picture {
-	p := Picture{State: "counting", Heading: "Cờ thi đua", Details: []string{"Đã kiểm 12 trên 13 phiếu"}}
+	p := Picture{State: "counting", Heading: "Cờ thi đua", Details: []string{"Đã kiểm 12/13 phiếu"}}
 	for i := range n {
 		bar := widget.Bar{Votes: i % 9, Need: 7, Total: 13}
 		if i == n-1 {
@@ -110,6 +110,7 @@ func countOf(n, votes int) Picture {
 		}
 		p.Rows = append(p.Rows, Row{
 			Mark: fmt.Sprint(i + 1), Name: fmt.Sprintf("Phòng %02d", i+1), Value: fmt.Sprint(bar.Votes), Bar: bar,
+			Widest: "13",
 		})
 	}
 	return p
@@ -120,7 +121,7 @@ func TestLayout_ListShrinksBeforeTurningPages(t *testing.T) {
 		names, rowsApart int // rowsApart is between the first two names
 		columns          int
 		paged            bool
-	}{{6, 2, 1, false}, {13, 1, 1, false}, {30, 1, 2, false}, {60, 1, 2, true}} {
+	}{{6, 3, 1, false}, {8, 2, 1, false}, {13, 1, 1, false}, {30, 1, 2, false}, {60, 1, 2, true}} {
 		for _, f := range []widget.Frame{testFrame(80, 24, false), testFrame(80, 21, true)} {
 			shown := ansi.Strip(strings.Join(Draw(f, countOf(c.names, 9), 0), "\n"))
 			_, rest, _ := strings.Cut(shown, "Phòng 01")

@@ -22,9 +22,13 @@ type Picture struct {
 	// name an award, so it is never smaller than Overline or Details.
 	Heading string `json:"about,omitempty"`
 
-	// The main content, drawn largest, is Names, Sentence or Points, or Rows if
-	// those are empty. Each name stays on one line as long as that is legible.
+	// Lead is a few words in capitals that begin Sentence, on a line of their own.
+	Lead string `json:"lead,omitempty"`
+
+	// The main content, drawn largest, is Names, People, Sentence or Points, or Rows
+	// if those are empty. Each name stays on one line as long as that is legible.
 	Names    []string `json:"names,omitempty"`
+	People   []Row    `json:"people,omitempty"` // centred in one size, each below the role in its Mark
 	Sentence string   `json:"words,omitempty"`
 	Points   []Point  `json:"points,omitempty"` // a page of text, aligned left; Heading is its title
 	Rows     []Row    `json:"rows,omitempty"`
@@ -32,11 +36,19 @@ type Picture struct {
 	// Page places Points in a longer text, whose pages the secretary turns. It
 	// is zero if the text has one page.
 	Page PageNumber `json:"page,omitzero"`
+	// allPages holds every page of that text, so that block letters can give them one size.
+	allPages []textPage
 
 	Details []string `json:"then,omitempty"`  // lines below the main content
 	Clock   string   `json:"clock,omitempty"` // the last line, which changes while the rest stays
 	Tone    Tone     `json:"tone,omitempty"`
 	Footer  Footer   `json:"foot"`
+
+	// IsBackdrop is true for a slide that stands behind a ceremony. It has a large
+	// logo, and the organisation's background picture.
+	IsBackdrop bool `json:"backdrop,omitempty"`
+	// Latest repeats the row that has just changed, for a display whose rows are small.
+	Latest string `json:"-"`
 
 	Colours theme.Name `json:"-"` // the theme in a terminal; empty for the terminal's own
 }
@@ -45,19 +57,33 @@ type Picture struct {
 type Row struct {
 	Mark  string     `json:"mark,omitempty"` // before the name: "3", "✓" or "="
 	Name  string     `json:"name"`
-	Value string     `json:"value,omitempty"` // after the name: votes, points or an office
+	Value string     `json:"value,omitempty"` // after the name: votes or points
+	Note  string     `json:"note,omitempty"`  // below the name, and smaller: an office or an owner
 	Tone  Tone       `json:"tone,omitempty"`
 	Bar   widget.Bar `json:"bar,omitzero"`
+
+	// Widest is as wide as Value can become during a count. Displays keep that
+	// width free, so that nothing moves when a total gains a digit.
+	Widest string `json:"widest,omitempty"`
 }
 
-// A Point is a paragraph or list item on a page of text. A page has at most
-// about eight lines of 60 characters, and is always drawn whole.
+// A Point is a paragraph, list item or table row on a page of text. A page has
+// at most eight lines of 60 characters, and is always drawn whole.
 type Point struct {
 	Mark  string `json:"mark,omitempty"` // hangs before the text: "•", "2." or "a)"; empty for a paragraph
 	Text  string `json:"text"`
 	Level int    `json:"level,omitempty"` // how far the point is indented, from 0 to 2
 
-	IsHeading bool `json:"heading,omitempty"` // the heading of one of several sections on the page
+	IsHeading bool `json:"heading,omitempty"` // it heads a table, or one of several sections on the page
+
+	Cells []Cell `json:"cells,omitempty"` // the row of a table, which is drawn instead of Text
+}
+
+// A Cell is a part of a table row.
+type Cell struct {
+	Text     string  `json:"text"`             // with the line breaks that its column needs
+	Share    float64 `json:"share"`            // of the page's width
+	IsNumber bool    `json:"number,omitempty"` // its column is aligned right
 }
 
 func (p Point) tone() Tone {
@@ -87,7 +113,7 @@ const (
 
 // A Footer is the small bottom line of a Picture.
 type Footer struct {
-	Meeting     string `json:"meeting,omitempty"` // name of the meeting; empty on the title slide
+	Meeting     string `json:"meeting,omitempty"` // name of the meeting; empty on a backdrop
 	Notice      string `json:"notice,omitempty"`  // rehearsal or sample-data warning; always shown
 	ShortNotice string `json:"-"`                 // replaces Notice in a narrow window
 	Time        string `json:"hour,omitempty"`
@@ -97,22 +123,75 @@ type Footer struct {
 // String returns the text of p from top to bottom, one element per line,
 // without the footer.
 func (p Picture) String() string {
-	lines := append(append([]string{p.Overline, p.Heading}, p.Names...), p.Sentence)
+	lines := append(append([]string{p.Overline, p.Heading, p.Lead}, p.Names...), p.Sentence)
+	for _, person := range p.People {
+		lines = append(lines, person.Mark, person.Name, person.Note)
+	}
 	for _, point := range p.Points {
 		lines = append(lines, strings.Join(nonBlank(point.Mark, point.Text), " "))
 	}
 	for _, r := range p.Rows {
-		lines = append(lines, strings.Join(nonBlank(r.Mark, r.Name, r.Value), " "))
+		lines = append(lines, strings.Join(nonBlank(r.Mark, r.Name, r.Value, r.Note), " "))
 	}
 	return withPlainSpaces(strings.Join(nonBlank(append(append(lines, p.Details...), p.Clock)...), "\n"))
 }
 
-// ListsNames reports whether p has rows or several names. If the control strip
-// hid some of them, the audience would take the rest for the whole list.
-func (p Picture) ListsNames() bool { return len(p.Rows) > 0 || len(p.Names) > 1 }
+// A Layout is the arrangement that every display gives to a Picture.
+type Layout string
+
+// The layouts.
+const (
+	StatementLayout Layout = "statement" // names or a sentence, centred between their captions
+	ListLayout      Layout = "list"      // rows below a heading
+	PageLayout      Layout = "page"      // points below a heading, in a size that does not depend on them
+)
+
+// Layout returns the arrangement of p.
+func (p Picture) Layout() Layout {
+	switch {
+	case len(p.Points) > 0:
+		return PageLayout
+	case len(p.Names) > 0, len(p.People) > 0, p.Sentence != "":
+		return StatementLayout
+	}
+	return ListLayout
+}
+
+// MaxColumns returns the number of columns that the rows of p may take.
+func (p Picture) MaxColumns() int {
+	const maxRowsInOneColumn = 13
+	if len(p.Rows) > maxRowsInOneColumn {
+		return 2
+	}
+	return 1
+}
+
+// withCrowdAsList returns p with its names or people as rows, if they are too many
+// to be centred.
+func (p Picture) withCrowdAsList() Picture {
+	const maxNames, maxPeople = 8, 3
+	if len(p.Names) > maxNames || len(p.People) > maxPeople {
+		return p.asList()
+	}
+	return p
+}
+
+// asList returns p with its names and people as rows.
+func (p Picture) asList() Picture {
+	var rows []Row
+	for _, name := range p.Names {
+		rows = append(rows, Row{Mark: "✓", Name: name, Tone: p.Tone})
+	}
+	for _, person := range p.People {
+		note := strings.Join(nonBlank(person.Mark, person.Note), " · ")
+		rows = append(rows, Row{Name: person.Name, Note: note, Tone: p.Tone})
+	}
+	p.Names, p.People, p.Rows = nil, nil, append(rows, p.Rows...)
+	return p
+}
 
 // isList reports whether Rows is the main content of p.
-func (p Picture) isList() bool { return len(p.Names) == 0 && p.Sentence == "" && len(p.Points) == 0 }
+func (p Picture) isList() bool { return p.Layout() == ListLayout }
 
 // nonBlank returns lines without those that are empty or only white space. It
 // may modify its argument.

@@ -1,9 +1,8 @@
 package roomview
 
 import (
-	"bytes"
+	"fmt"
 	"image"
-	"image/png"
 	"os"
 	"reflect"
 	"slices"
@@ -16,6 +15,7 @@ import (
 	"thuky/tui/internal/roomview/canvas"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/terminal"
+	"thuky/tui/internal/widget/theme"
 )
 
 // SwitchKey is the key that switches between real type and block letters, on
@@ -28,9 +28,7 @@ type RendererOptions struct {
 	BlockLetters bool // the user has turned real type off
 	// SaveBlockLetters saves that choice for the next start. It may be nil.
 	SaveBlockLetters func(bool) error
-	// Logo returns the organisation's logo as a PNG image, or nil if there is
-	// none. It may be nil.
-	Logo func() ([]byte, error)
+	Artwork          ArtworkSource // may be nil
 }
 
 // A Renderer draws pictures for one terminal: in real type if the terminal can
@@ -39,10 +37,11 @@ type RendererOptions struct {
 type Renderer struct {
 	opts    RendererOptions
 	support tea.ImageSupportMsg // zero until the terminal has answered
-	logo    image.Image         // may be nil
-	saving  bool                // the choice of letters is being saved
+	isUnfit bool                // the terminal claims to show images, but spoils those of a slide
+	art     Artwork
+	saving  bool // the choice of letters is being saved
 	painter canvas.Painter
-	recent  [3]cachedSlide // a slide, and the same one shrunk or covered by a message
+	recent  [3]cachedSlide // a slide, and the same one covered by messages
 }
 
 // NewRenderer returns a Renderer that draws block letters until the terminal
@@ -57,8 +56,8 @@ type DrawnSlide struct {
 	PageLabel string      // empty if there is one page
 }
 
-// UsesRowsFrom reports whether s shows anything in the given row or below it.
-func (s DrawnSlide) UsesRowsFrom(row int) bool {
+// usesRowsFrom reports whether s shows anything in the given row or below it.
+func (s DrawnSlide) usesRowsFrom(row int) bool {
 	hasText := strings.TrimSpace(ansi.Strip(strings.Join(s.Lines[min(row, len(s.Lines)):], ""))) != ""
 	return hasText || slices.ContainsFunc(s.Images, func(tile tea.Image) bool { return tile.Y+tile.Height > row })
 }
@@ -87,12 +86,16 @@ func (r *Renderer) Init(f widget.Frame) tea.Cmd {
 	return tea.RequestImageSupport
 }
 
-type logoMsg struct{ logo image.Image }
+// An artworkMsg reports the outcome of reading the logo and the background picture.
+type artworkMsg struct {
+	err error
+	art Artwork
+}
 
-// A LettersSavedMsg reports the outcome of saving the choice between real type
+// A lettersSavedMsg reports the outcome of saving the choice between real type
 // and block letters.
-type LettersSavedMsg struct {
-	Err          error
+type lettersSavedMsg struct {
+	err          error
 	blockLetters bool
 }
 
@@ -105,12 +108,14 @@ func (r *Renderer) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 		if !r.terminalHasImages() {
 			return terminal.Repaint, true // it may have printed the question as text
 		}
-		return r.LoadLogo(), true
-	case logoMsg:
-		r.logo = msg.logo
+		return r.LoadArtwork(), true
+	case tea.TerminalVersionMsg:
+		r.isUnfit = r.isUnfit || spoilsSlides(msg.Name)
+	case artworkMsg:
+		r.art = msg.art
 	case tea.FocusMsg:
 		return terminal.Repaint, true // xterm brings back erased images when its window reappears
-	case LettersSavedMsg:
+	case lettersSavedMsg:
 		r.saving = false
 		if msg.blockLetters != r.opts.BlockLetters {
 			return r.saveLetters(), true
@@ -121,17 +126,39 @@ func (r *Renderer) Update(msg tea.Msg) (cmd tea.Cmd, handled bool) {
 	return nil, true
 }
 
-// LoadLogo returns a command that reads the logo. A logo that cannot be read is
-// left out; exporting a document reports the reason.
-func (r *Renderer) LoadLogo() tea.Cmd {
-	read := r.opts.Logo
-	if read == nil {
+// ErrorIn returns the error that the result of a Renderer's command reports. It returns
+// nil for any other message.
+func ErrorIn(msg tea.Msg) error {
+	switch msg := msg.(type) {
+	case lettersSavedMsg:
+		return msg.err
+	case artworkMsg:
+		return msg.err
+	}
+	return nil
+}
+
+// spoilsSlides reports whether the terminal with the given name and version cannot show the
+// images of a slide. Konsole fills their transparent pixels, and keeps them over later text.
+// Before version 0.28, kitty prints their placeholders as boxes.
+func spoilsSlides(name string) bool {
+	var minor int
+	if _, err := fmt.Sscanf(name, "kitty(0.%d", &minor); err == nil {
+		return minor < 28
+	}
+	return strings.HasPrefix(name, "Konsole")
+}
+
+// LoadArtwork returns a command that reads the logo and the background picture. A picture
+// that cannot be used is left out, and [ErrorIn] gives the reason.
+func (r *Renderer) LoadArtwork() tea.Cmd {
+	source := r.opts.Artwork
+	if source == nil {
 		return nil
 	}
 	return func() tea.Msg {
-		file, _ := read()
-		logo, _ := png.Decode(bytes.NewReader(file))
-		return logoMsg{logo}
+		art, err := source.Load()
+		return artworkMsg{err, art}
 	}
 }
 
@@ -150,11 +177,12 @@ func (r *Renderer) saveLetters() tea.Cmd {
 		return nil
 	}
 	r.saving = true
-	return func() tea.Msg { return LettersSavedMsg{save(blockLetters), blockLetters} }
+	return func() tea.Msg { return lettersSavedMsg{save(blockLetters), blockLetters} }
 }
 
 func (r *Renderer) terminalHasImages() bool {
-	return r.support.Protocol != tea.ImageProtocolAuto && r.support.Protocol != tea.ImageProtocolHalfBlocks
+	protocol := r.support.Protocol
+	return !r.isUnfit && protocol != tea.ImageProtocolAuto && protocol != tea.ImageProtocolHalfBlocks
 }
 
 // CanUseRealType reports whether the terminal of f can show slides in real type.
@@ -183,26 +211,18 @@ func (r *Renderer) WithImages(view tea.View, images []tea.Image) tea.View {
 	return view
 }
 
-// Draw draws p as exactly f.H lines of at most f.W cells, with its footer. If p
+// Draw draws p as exactly f.H lines of at most f.W cells, on a whole terminal. If p
 // has several pages, the time for which it has been shown selects one.
 func (r *Renderer) Draw(f widget.Frame, p Picture, shown time.Duration) DrawnSlide {
-	return r.drawOnce(slideKey{frame: f, picture: p, hasFooter: true}, shown)
+	return r.drawOnce(slideKey{frame: f, picture: p, isAlone: true}, shown)
 }
 
-// DrawWithoutFooter is like Draw, but omits the footer, because the control strip
-// takes its place.
-func (r *Renderer) DrawWithoutFooter(f widget.Frame, p Picture, shown time.Duration) DrawnSlide {
-	p.Footer = Footer{}
-	return r.drawOnce(slideKey{frame: f, picture: p}, shown)
-}
-
-// DrawAbove is like DrawWithoutFooter, but returns only the part above the given row,
-// because a message covers the rest. It leaves out the lines that the message would
-// cut through, and moves nothing.
+// DrawAbove is like Draw for a slide with controls below it. It returns only the part
+// above the given row, because a message may cover the rest. It leaves out the lines
+// that the message would cut through, and moves nothing.
 func (r *Renderer) DrawAbove(f widget.Frame, p Picture, shown time.Duration, row int) DrawnSlide {
-	slide := r.DrawWithoutFooter(f, p, shown)
-	if slide.UsesRowsFrom(row) {
-		p.Footer = Footer{}
+	slide := r.drawOnce(slideKey{frame: f, picture: p}, shown)
+	if slide.usesRowsFrom(row) {
 		slide = r.drawOnce(slideKey{frame: f, picture: p, covered: f.H - row}, shown)
 	}
 	return slide.above(row)
@@ -210,17 +230,17 @@ func (r *Renderer) DrawAbove(f widget.Frame, p Picture, shown time.Duration, row
 
 // A slideKey holds everything that determines a DrawnSlide, apart from the time.
 type slideKey struct {
-	frame     widget.Frame
-	picture   Picture
-	hasFooter bool
-	covered   int         // the number of rows at the bottom that must have no part of a line
-	cell      image.Point // in pixels; zero for block letters
-	logo      image.Image
+	frame   widget.Frame
+	picture Picture
+	isAlone bool        // the slide reaches the last row of the terminal
+	covered int         // the number of rows at the bottom that must have no part of a line
+	cell    image.Point // in pixels; zero for block letters
+	art     Artwork
 }
 
 func (k slideKey) equal(other slideKey) bool {
-	sameArea := k.frame == other.frame && k.hasFooter == other.hasFooter && k.cell == other.cell
-	return sameArea && k.covered == other.covered && k.logo == other.logo && reflect.DeepEqual(k.picture, other.picture)
+	sameArea := k.frame == other.frame && k.isAlone == other.isAlone && k.cell == other.cell
+	return sameArea && k.covered == other.covered && k.art == other.art && reflect.DeepEqual(k.picture, other.picture)
 }
 
 type cachedSlide struct {
@@ -232,7 +252,7 @@ type cachedSlide struct {
 // drawOnce draws the slide that k describes, unless it is one of the recent ones.
 func (r *Renderer) drawOnce(k slideKey, shown time.Duration) DrawnSlide {
 	if r.UsesRealType(k.frame) {
-		k.cell, k.logo = image.Pt(r.support.CellWidth, r.support.CellHeight), r.logo
+		k.cell, k.art = image.Pt(r.support.CellWidth, r.support.CellHeight), r.art
 	}
 	turn := shown / pageTime
 	for _, c := range r.recent {
@@ -242,7 +262,7 @@ func (r *Renderer) drawOnce(k slideKey, shown time.Duration) DrawnSlide {
 	}
 	slide, ok := r.drawRealType(k, shown)
 	if !ok {
-		slide = drawBlockLetters(k, shown)
+		slide.Lines, slide.PageLabel = drawBlockLetters(k.frame, k.picture, shown, k.covered)
 	}
 	copy(r.recent[1:], r.recent[:])
 	r.recent[0] = cachedSlide{k, turn, slide}
@@ -254,35 +274,29 @@ func (r *Renderer) drawOnce(k slideKey, shown time.Duration) DrawnSlide {
 func (r *Renderer) drawRealType(k slideKey, shown time.Duration) (slide DrawnSlide, ok bool) {
 	f, p := k.frame, k.picture
 	grid := canvas.Grid{Columns: f.W, Rows: f.H, Cell: k.cell, FewTiles: os.Getenv("TMUX") != ""}
-	if k.hasFooter { // a sixel image in the last row would scroll the screen
+	if k.isAlone { // a sixel image in the last row would scroll the screen
 		grid.Rows--
 	}
 	if !grid.IsUsable() {
 		return slide, false
 	}
-	drawing, pageLabel, fits := layOutImage(f, p, k.logo, grid.Bounds().Size(), shown)
+	p.Colours = f.Theme.SlideName(p.Colours)
+	if p.IsBackdrop && k.art.Background != nil && p.Colours != theme.Ceremony {
+		p.Colours = theme.Contrast // its inks are light enough for any dimmed picture
+	}
+	drawing, pageLabel, fits := layOutImage(f, p, k.art, grid.Bounds().Size(), shown)
 	if !fits || !drawing.CanPaint() {
 		return slide, false
 	}
 	if k.covered > 0 {
 		drawing.DeleteTextsBelow(float64((f.H-k.covered)*k.cell.Y - canvas.SixelHeight))
 	}
-	palette := slidePalette(f.Theme.SlideName(p.Colours))
+	palette := slidePalette(p.Colours)
 	paper := ansi.Style{}.BackgroundColor(palette.Paper)
 	lines := slices.Repeat([]string{paper.Styled(widget.Fit("", f.W))}, f.H)
-	if k.hasFooter { // the hint stays text, in case the terminal fails to show images
+	if k.isAlone { // the hint stays text, in case the terminal fails to show images
 		hint := widget.FitRight(p.Footer.CoveredHint+" ", f.W)
 		lines[f.H-1] = paper.ForegroundColor(palette.Inks[inkFaint].Front).Styled(hint)
 	}
 	return DrawnSlide{lines, r.painter.Tiles(drawing, palette, grid), pageLabel}, true
-}
-
-// drawBlockLetters draws a slide in block letters.
-func drawBlockLetters(k slideKey, shown time.Duration) (slide DrawnSlide) {
-	if k.hasFooter {
-		slide.Lines, slide.PageLabel = drawWithFooter(k.frame, k.picture, shown)
-	} else {
-		slide.Lines, slide.PageLabel = drawWithoutFooter(k.frame, k.picture, shown, k.covered)
-	}
-	return slide
 }

@@ -88,6 +88,10 @@ func (n pictureBuilder) addDetailedVoteCountsToSlide(
 	for i, x := range names {
 		row := table.Row(x)
 		p.Rows[i].Value = strings.Join(row.Figures, figureSeparator)
+		if r.State == meeting.Open {
+			widest := slices.Repeat([]string{strconv.Itoa(p.Rows[i].Bar.Total)}, len(row.Figures))
+			p.Rows[i].Widest = strings.Join(widest, figureSeparator)
+		}
 		if r.RatesEveryCandidate() { // a bar would show only the top level
 			p.Rows[i].Bar = widget.Bar{}
 		}

@@ -18,6 +18,7 @@ const (
 	Speaker     SceneKind = "speaker"    // the speaker and the time left
 	Guest       SceneKind = "guest"      // a guest who is being introduced
 	Candidates  SceneKind = "candidates" // the candidates for an election or award
+	Rules       SceneKind = "rules"      // the rules of the coming ballots
 	Count       SceneKind = "count"      // a vote being counted
 	Result      SceneKind = "result"     // the winners of a declared vote
 	ResultTable SceneKind = "table"      // a declared vote with the totals for each name
@@ -108,6 +109,16 @@ func (c Choice) VisibleScene(m *meeting.Meeting) Scene {
 	return c.Scene
 }
 
+// isOutdated reports whether the page that the secretary turned to precedes the latest
+// signature of the pledge, or another event that the audience should see.
+func (c Choice) isOutdated(m *meeting.Meeting) bool {
+	if !c.Implied || c.Page == 0 {
+		return false
+	}
+	_, since := autoSceneSince(m)
+	return since > c.ChosenAfter
+}
+
 // isTemporary reports whether the chosen slide gives way as soon as there is
 // something new to show the audience. That applies to a message, a break, a
 // guest, a result table, a text and winners being read out. It also applies to a
@@ -120,7 +131,8 @@ func (c Choice) isTemporary() bool {
 // TakesOverScreen reports whether the scene is a speaker's clock, a count or a
 // result. Such a scene replaces one that the secretary pinned earlier.
 func (s Scene) TakesOverScreen() bool {
-	return slices.Contains([]SceneKind{Speaker, Count, Result, ResultTable}, s.Kind)
+	hasResult := s.Kind == Rules && s.ID != ""
+	return hasResult || slices.Contains([]SceneKind{Speaker, Count, Result, ResultTable}, s.Kind)
 }
 
 // AutoScene returns the scene for the latest event that the audience should
@@ -228,6 +240,8 @@ func itemScene(m *meeting.Meeting) Scene {
 		return Scene{Kind: Pledge}
 	case it.Part == meeting.Nomination:
 		return nominationScene(m)
+	case it.Part == meeting.Balloting && awaitsBallot(m):
+		return Scene{Kind: Rules}
 	}
 	return Scene{Kind: Item}
 }
@@ -252,6 +266,9 @@ func voteScene(m *meeting.Meeting, r *meeting.Round) (Scene, bool) {
 	case meeting.Void, meeting.Dropped, meeting.PutOff, meeting.Divided:
 		return itemScene(m), true
 	case meeting.Declared:
+		if electsTellers(m, r) && awaitsBallot(m) { // the rules are explained next
+			return Scene{Rules, r.ID}, true
+		}
 		return Scene{Result, r.ID}, true
 	}
 	it, open := m.RunningItem(), m.Piles()
@@ -263,6 +280,16 @@ func voteScene(m *meeting.Meeting, r *meeting.Round) (Scene, bool) {
 		}
 	}
 	return Scene{Count, r.ID}, it == nil || it.ID == r.Item
+}
+
+// electsTellers reports whether the declared vote r has elected the tellers.
+func electsTellers(m *meeting.Meeting, r *meeting.Round) bool {
+	return r.Amends == "" && m.Matter(r.ID) == meeting.ChoosingTellers && r.Verdict.Names[0].Passes
+}
+
+// awaitsBallot reports whether a secret vote is ready to begin.
+func awaitsBallot(m *meeting.Meeting) bool {
+	return slices.ContainsFunc(comingBallots(m), m.NeedsBallotPapers)
 }
 
 // decisionScene returns the scene for a resolution. It returns false if the
@@ -284,6 +311,8 @@ func sceneExists(m *meeting.Meeting, s Scene) bool {
 		return len(m.Ranking()) > 0
 	case Actions:
 		return len(m.Carried()) > 0
+	case Rules:
+		return len(comingBallots(m)) > 0 && (s.ID == "" || sceneExists(m, Scene{Result, s.ID}))
 	case Guest:
 		return FindGuest(m, s.ID) != nil
 	case Candidates:
@@ -329,6 +358,9 @@ func AvailableScenes(m *meeting.Meeting) []Scene {
 	}
 	for _, t := range m.Titles {
 		out = append(out, Scene{Candidates, t.ID})
+	}
+	if len(comingBallots(m)) > 0 {
+		out = append(out, Scene{Kind: Rules})
 	}
 	for _, r := range m.Rounds {
 		switch r.State {

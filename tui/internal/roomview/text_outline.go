@@ -13,7 +13,14 @@ import (
 type outlineLine struct {
 	Point
 	headingLevel int // from 1 for the most important heading; 0 for a point
+	startsTable  bool
 }
+
+func headingLine(words string, level int) outlineLine {
+	return outlineLine{Point: Point{Text: words}, headingLevel: level}
+}
+
+func (l outlineLine) hasSameText(other outlineLine) bool { return l.Text == other.Text }
 
 // bullet is the mark of a point that has no number.
 const bullet = "•"
@@ -27,7 +34,7 @@ func outlineOf(blocks []paper.Block) (lines []outlineLine) {
 	for _, block := range blocks {
 		switch b := block.(type) {
 		case paper.Heading:
-			lines = append(lines, outlineLine{Point{Text: b.Text}, b.Level})
+			lines = append(lines, headingLine(b.Text, b.Level))
 		case paper.Paragraph:
 			lines = append(lines, paragraphLine(b.Runs))
 		case paper.Item:
@@ -52,7 +59,7 @@ func outlineOfTypedText(blocks []markup.Block) (lines []outlineLine) {
 		words := markup.Text(b.Spans)
 		switch b.Kind {
 		case markup.Heading:
-			lines = append(lines, outlineLine{Point{Text: words}, 1})
+			lines = append(lines, headingLine(words, 1))
 		case markup.ListItem:
 			lines = append(lines, listLine(markup.Marker(b.Marker), words, b.Level))
 		case markup.TableBlock:
@@ -82,21 +89,6 @@ func listLine(marker markup.Marker, words string, level int) outlineLine {
 		marker = bullet
 	}
 	return outlineLine{Point: Point{Mark: string(marker), Text: words, Level: min(max(0, level-1), deepestLevel)}}
-}
-
-// tableLines returns a point for each row. A cell follows the title of its column, if any.
-func tableLines(titles []string, rows [][]string) (lines []outlineLine) {
-	for _, row := range rows {
-		var cells []string
-		for i, cell := range row {
-			if cell != "" && i < len(titles) && titles[i] != "" {
-				cell = titles[i] + ": " + cell
-			}
-			cells = append(cells, cell)
-		}
-		lines = append(lines, listLine(bullet, strings.Join(nonBlank(cells...), "; "), 1))
-	}
-	return lines
 }
 
 func textOfRuns(runs []paper.Run) string {

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting"
+	"thuky/tui/internal/roomview/canvas"
 	"thuky/tui/internal/widget"
 )
 
@@ -15,6 +16,7 @@ import (
 const (
 	pageLines = 8  // below a heading of one line
 	pageWidth = 60 // in characters
+	pageEms   = 30 // the same width in real type
 	// maxPageBytes is more than a page holds. Measuring no further keeps a huge
 	// paragraph from being wrapped again for each of its pages.
 	maxPageBytes = 8 * pageLines * pageWidth
@@ -41,6 +43,7 @@ type paginator struct {
 	headings []outlineLine // those above the next point, the most important first
 	unshown  int           // how many of the last headings are on no page yet
 	free     int           // the lines that are left on the last page
+	titles   []Point       // the row that heads the current table, if it is short enough to repeat
 }
 
 // paginateText divides lines among pages, and drops no word. A heading starts a page, and
@@ -50,10 +53,16 @@ func paginateText(title string, lines []outlineLine) []textPage {
 	if title != "" && len(lines) > 0 {
 		p.headings = []outlineLine{{Point: Point{Text: title}}}
 	}
-	for _, line := range lines {
-		if line.headingLevel > 0 {
+	for i, line := range lines {
+		switch {
+		case line.headingLevel > 0:
 			p.addHeading(line)
-		} else {
+		case line.Cells != nil:
+			if line.IsHeading && i+1 < len(lines) && lineCount(line.Point)+lineCount(lines[i+1].Point) > p.free {
+				p.free = 0 // the titles stay with the first row
+			}
+			p.addRow(line)
+		default:
 			p.addPoint(line.Point)
 		}
 	}
@@ -90,7 +99,15 @@ func (p *paginator) linesPerPage() int {
 	if len(p.headings) == 0 {
 		return pageLines
 	}
-	return max(pageLines/2, pageLines+1-lineCount(p.headings[len(p.headings)-1].Point))
+	heading := p.headings[len(p.headings)-1].Point
+	inType := textStyle{size: pageHeadingScale, weight: canvas.Bold}.wrap(heading.Text, pageEms)
+	return max(pageLines/2, pageLines+1-max(lineCount(heading), len(inType)))
+}
+
+// put adds points to the last page.
+func (p *paginator) put(points ...Point) {
+	page := &p.pages[len(p.pages)-1]
+	page.points, p.free = append(page.points, points...), p.free-totalLines(points)
 }
 
 // addPoint adds a point, on the same page as the points that introduce it. It is divided
@@ -101,12 +118,12 @@ func (p *paginator) addPoint(point Point) {
 	if needed > p.free && (!isDivided || p.free < pageLines/2) {
 		introduction := p.removeIntroduction()
 		p.startPage()
-		p.pages[len(p.pages)-1].points, p.free = introduction, p.free-totalLines(introduction)
+		p.put(introduction...)
 	}
 	for {
-		page, rest := &p.pages[len(p.pages)-1], ""
+		var rest string
 		point.Text, rest = cutAfterLines(point, p.free)
-		page.points, p.free = append(page.points, point), p.free-lineCount(point)
+		p.put(point)
 		if rest == "" {
 			return
 		}
@@ -189,16 +206,23 @@ func cutAfterLines(point Point, n int) (first, rest string) {
 	return strings.TrimSpace(words[:end]), strings.TrimSpace(words[end:])
 }
 
-// lineCount returns the number of lines that the text of point takes. It stops counting
-// well beyond one page.
-func lineCount(point Point) int {
+// lineCount returns the number of lines that the text of point takes, in a terminal or
+// in real type. It stops counting well beyond one page.
+func lineCount(point Point) (lines int) {
+	for _, cell := range point.Cells {
+		lines = max(lines, 1+strings.Count(cell.Text, "\n"))
+	}
+	if lines > 0 {
+		return lines
+	}
 	const indent = 3 // characters, for each level and for a mark
 	width := pageWidth - indent*point.Level
 	if point.Mark != "" {
 		width -= indent
 	}
 	start := strings.ToValidUTF8(point.Text[:min(len(point.Text), maxPageBytes)], "")
-	return len(widget.Wrap(strings.TrimSpace(start), width))
+	inType := textStyle{size: 1}.wrap(start, float64(width)*pageEms/pageWidth)
+	return max(len(inType), len(widget.Wrap(strings.TrimSpace(start), width)))
 }
 
 // textPicture returns the slide with the chosen page of the scene s. If s has no text
@@ -208,29 +232,43 @@ func (n pictureBuilder) textPicture(s Scene) Picture {
 	if len(pages) == 0 {
 		return Picture{State: textState, Sentence: n.defaultHeading(s)}
 	}
-	number := 1
+	number := n.chosenPage(s, len(pages), s.Kind == Directions)
+	p := pages[number-1].picture(textState)
+	p.Page, p.allPages = pageNumber(number, len(pages)), pages
+	return p
+}
+
+// chosenPage returns the number of the page to show, of the count pages of the scene s.
+func (n pictureBuilder) chosenPage(s Scene, count int, opensAtEnd bool) int {
 	switch {
 	case n.Choice.Scene == s && n.Choice.Page > 0:
-		number = min(n.Choice.Page, len(pages))
-	case s.Kind == Directions:
-		number = len(pages)
+		return min(n.Choice.Page, count)
+	case opensAtEnd:
+		return count
 	}
-	page := pages[number-1]
-	p := Picture{State: textState, Overline: page.overline, Heading: page.heading, Points: slices.Clone(page.points)}
-	if len(page.points) == 0 {
-		p.Heading, p.Sentence, p.Overline = page.overline, page.heading, ""
+	return 1
+}
+
+// pageNumber returns the position of a page, or zero if it is the only one.
+func pageNumber(number, count int) PageNumber {
+	if count < 2 {
+		return PageNumber{}
 	}
-	if len(pages) > 1 {
-		p.Page = PageNumber{number, len(pages)}
+	return PageNumber{number, count}
+}
+
+func (p textPage) picture(state string) Picture {
+	if len(p.points) == 0 {
+		return Picture{State: state, Heading: p.overline, Sentence: p.heading}
 	}
-	return p
+	return Picture{State: state, Overline: p.overline, Heading: p.heading, Points: slices.Clone(p.points)}
 }
 
 // TurnPage returns the Choice that shows the page after the one in p, or the page before it
 // if step is -1. p is the picture that c shows. After the last page, the room view follows
 // the meeting again.
 func (c Choice) TurnPage(m *meeting.Meeting, p Picture, step int) Choice {
-	if scene := c.VisibleScene(m); scene != c.Scene { // the pledge is an automatic scene
+	if scene := c.VisibleScene(m); scene != c.Scene || c.Implied { // the pledge and the rules are automatic scenes
 		c = PinScene(m, scene)
 		c.Implied = true
 	}

@@ -90,12 +90,47 @@ func TestPaginateText_KeepsEveryLetterAmongUnusualSpaces(t *testing.T) {
 	}
 }
 
-func TestOutlineOf_LabelsCellsOfTable(t *testing.T) {
-	table := paper.Table{
-		Columns: []paper.Column{{Title: "Unit"}, {Title: "Votes"}}, Rows: [][]string{{"North", "9"}, {"", ""}},
+// sampleTable returns the outline of a table with the given number of rows, and a blank one.
+func sampleTable(rows int) []outlineLine {
+	return outlineOf([]paper.Block{paper.Table{
+		Columns: []paper.Column{{Title: "Unit"}, {Title: "Votes"}},
+		Rows:    append(slices.Repeat([][]string{{"North", "9"}}, rows), []string{"", ""}),
+	}})
+}
+
+func TestPaginateText_RepeatsTitlesOfTable(t *testing.T) {
+	pages := paginateText("", sampleTable(pageLines))
+	last := pages[len(pages)-1].picture(textState)
+	if last.String() != "Unit Votes\nNorth 9" || !last.Points[0].IsHeading || !last.Points[1].Cells[1].IsNumber {
+		t.Errorf("the last page is %+v", last)
 	}
-	if got := outlineOf([]paper.Block{table}); len(got) != 1 || got[0].Text != "Unit: North; Votes: 9" {
-		t.Errorf("the outline is %v", got)
+}
+
+func TestPaginateText_KeepsEveryWordOfWideAndTallTables(t *testing.T) {
+	for seed := range uint64(40) {
+		random, missing := rand.New(rand.NewPCG(seed, 0)), map[string]bool{}
+		rows := make([][]string, 1+random.IntN(6))
+		for i := range rows {
+			rows[i] = make([]string, random.IntN(12))
+			for j := range rows[i] {
+				for range random.IntN(1 + int(seed)) {
+					word := "ệ" + strconv.Itoa(len(missing))
+					rows[i][j], missing[word] = rows[i][j]+word+" ", true
+				}
+			}
+		}
+		for _, page := range paginateText("", tableLines(rows[0], rows[1:])) {
+			drawn := DrawPreview(testFrame(80, 17, false), page.picture(textState), 0)
+			for word := range strings.FieldsSeq(ansi.Strip(strings.Join(drawn, " "))) {
+				delete(missing, word)
+			}
+			if used := totalLines(page.points); used == 0 || used > pageLines {
+				t.Fatalf("seed %d: a page has %d lines", seed, used)
+			}
+		}
+		if len(missing) > 0 {
+			t.Fatalf("seed %d: the pages lack %v", seed, missing)
+		}
 	}
 }
 

@@ -66,6 +66,8 @@ func (n pictureBuilder) defaultHeading(s Scene) string {
 	switch s.Kind {
 	case Pledge:
 		return n.T(text.RoomPledge, n.M.Info.Year+1)
+	case Rules:
+		return n.T(text.RoomRules)
 	case Directions:
 		return n.T(text.DirectivesSection)
 	case Reading:
@@ -84,6 +86,8 @@ func (n pictureBuilder) outline(s Scene) []outlineLine {
 			return outlineOf(recap.Printed)
 		}
 		return nil
+	case Rules:
+		return n.outlineOfRules()
 	case Reading:
 		return n.outlineOfReading()
 	}
@@ -103,7 +107,7 @@ func (n pictureBuilder) outlineOfReading() (lines []outlineLine) {
 	for _, e := range slices.Backward(chosenEntries(paper.MinutesSections(n.M), SectionScene(meeting.EndSection))) {
 		printed := outlineOf(e.Printed)
 		from := len(lines) - len(printed)
-		if from < 0 || !slices.Equal(lines[from:], printed) {
+		if from < 0 || !slices.EqualFunc(lines[from:], printed, outlineLine.hasSameText) {
 			continue // the entry is not read aloud
 		}
 		lines = lines[:from]
@@ -112,7 +116,7 @@ func (n pictureBuilder) outlineOfReading() (lines []outlineLine) {
 		}
 	}
 	if len(end) > 0 {
-		lines = append(lines, outlineLine{Point{Text: n.T(text.SectionNames[meeting.EndSection])}, 1})
+		lines = append(lines, headingLine(n.T(text.SectionNames[meeting.EndSection]), 1))
 	}
 	return append(lines, end...)
 }

@@ -2,7 +2,6 @@ package roomview
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/charmbracelet/x/ansi"
@@ -219,11 +218,10 @@ func (s typesetter) typesetTable(size letters.Size, rows []Row) (entries [][]lin
 	}
 	marks, names := columnWidth(func(r Row) string { return r.Mark }), columnWidth(func(r Row) string { return r.Name })
 	values := columnWidth(func(r Row) string {
-		digits := len(strconv.Itoa(r.Bar.Total))
-		if r.Bar.Total > 0 && len(r.Value) <= digits { // so that nothing moves when a total gains a digit
-			return strings.Repeat("0", digits)
+		if widget.Width(r.Value) > widget.Width(r.Widest) {
+			return r.Value
 		}
-		return r.Value
+		return strings.Map(digitAsZero, r.Widest)
 	})
 	valueOnOwnLine := marks+names+values > s.width && values > s.width/3
 	if valueOnOwnLine {
@@ -247,6 +245,11 @@ func (s typesetter) typesetTable(size letters.Size, rows []Row) (entries [][]lin
 		if valueOnOwnLine {
 			lines = append(lines, s.wrap(rowSize, r.Value, Faint, s.width-marks)...)
 		}
+		note := s.wrap(rowSize, r.Note, Faint, s.width-marks)
+		if note == nil && r.Note != "" {
+			return nil
+		}
+		lines = append(lines, note...)
 		for i, l := range lines { // indent continuation lines, so that they do not look like more names
 			lines[i] = line{}
 			lines[i].addRun(l.runs[0], marks+min(i, 1)*min(2*gap, s.width-marks-l.width))
@@ -268,4 +271,12 @@ func (s typesetter) typesetTable(size letters.Size, rows []Row) (entries [][]lin
 		entries = append(entries, lines)
 	}
 	return entries
+}
+
+// digitAsZero replaces a digit with the widest one, and returns any other character unchanged.
+func digitAsZero(r rune) rune {
+	if '0' <= r && r <= '9' {
+		return '0'
+	}
+	return r
 }

@@ -1,12 +1,14 @@
 package roomview
 
 import (
+	"slices"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/terminal"
 	"thuky/tui/internal/widget/theme"
@@ -34,7 +36,8 @@ type Window struct {
 	follower  Follower
 	pageTimer PageTimer
 	slides    *Renderer
-	hintTicks int // for how many more seconds the window names SwitchKey
+	err       error // from the renderer; shown for as long as the hint
+	hintTicks int   // for how many more seconds the window names SwitchKey
 }
 
 // NewWindow returns a Window that shows the updates from feed.
@@ -85,6 +88,9 @@ func (w *Window) scheduleTick() tea.Cmd {
 func (w *Window) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if cmd, handled := w.HandleTerminalMsg(msg); handled {
 		return w, cmd
+	}
+	if err := ErrorIn(msg); err != nil {
+		w.err, w.hintTicks = err, hintTime
 	}
 	if cmd, handled := w.slides.Update(msg); handled {
 		return w, cmd
@@ -140,6 +146,11 @@ func (w *Window) View() tea.View {
 		p.Footer.CoveredHint = "Tab: " + f.T(w.slides.SwitchLabel(f))
 	}
 	slide := w.slides.Draw(f, p, w.opts.Now().Sub(w.pageTimer.Since))
+	if w.err != nil && w.hintTicks > 0 {
+		message := append(widget.Wrap(text.Explain(f, w.err), max(1, f.W)), p.Footer.CoveredHint)
+		slide = slide.above(max(0, f.H-len(message)))
+		slide.Lines = slices.Concat(slide.Lines, message)
+	}
 	view := w.slides.WithImages(w.NewView(widget.FitBlock(slide.Lines, w.W, w.H), nil), slide.Images)
 	view.BackgroundColor = w.Theme.ForSlides(p.Colours).Background // also colours the window's margins
 	return view

@@ -5,7 +5,11 @@ import "thuky/meeting/lang"
 // Texts shown to the audience in the room view.
 var (
 	RoomEnded       = lang.Text{"Hội nghị đã bế mạc", "The meeting is closed"}
-	RoomItem        = lang.Text{"Mục %s trên %d", "Item %s of %d"}
+	RoomThanks      = lang.Text{"Trân trọng cảm ơn", "Thank you"}
+	RoomThanksTo    = lang.Text{"Quý vị đại biểu", "for attending"}
+	RoomSigning     = lang.Text{"Lễ ký kết", "Signing ceremony"}
+	RoomSigningOf   = lang.Text{"Giao ước thi đua năm %d", "The pledge for %d"}
+	RoomItem        = lang.Text{"Mục %s/%d", "Item %s of %d"}
 	RoomLead        = lang.Text{"Phụ trách: %s", "Led by: %s"}
 	RoomDecision    = lang.Text{"Quyết định số %d", "Resolution %d"}
 	RoomOfficeYear  = lang.Text{"%s năm %d", "%s for %d"}
@@ -16,27 +20,27 @@ var (
 	RoomTimeLeft    = lang.Text{"còn %s", "%s left"}
 	RoomTimeUp      = lang.Text{"Hết giờ", "Time is up"}
 	RoomRoll        = lang.Text{"Điểm danh", "Roll call"}
-	RoomHere        = lang.Text{"Có mặt %d trên %d", "%d of %d present"}
+	RoomHere        = lang.Text{"Có mặt %d/%d", "%d of %d present"}
 	RoomQuorum      = lang.Text{"✓ Đủ số đơn vị để họp", "✓ A quorum is present"}
 	RoomNoQuorum    = lang.Text{"Cần thêm %d đơn vị để họp", "%d more needed for a quorum"}
 	RoomMissing     = lang.Text{"Chưa có mặt: %s", "Not here: %s"}
 	RoomProposed    = lang.Text{"Đề nghị tặng %s", "Proposed for: %s"}
 	RoomSettledFor  = lang.Text{"Bằng phiếu, chọn %s theo cách: %s", "After a tie, %s: %s"}
 	RoomNominate    = lang.Text{"Mời đề cử", "Nominations are invited"}
-	RoomChoose      = lang.Text{"Chọn %d trên %d", "%d to be chosen from %d"}
+	RoomChoose      = lang.Text{"Chọn %d trong %d", "%d to be chosen from %d"}
 	RoomSeats       = lang.Text{"Có %d chỉ tiêu", "%d seat(s)"}
 	RoomPledge      = lang.Text{"Ký giao ước thi đua năm %d", "Signing the pledge for %d"}
-	RoomSigned      = lang.Text{"%d trên %d đơn vị đã ký", "Signed by %d of %d"}
+	RoomSigned      = lang.Text{"%d/%d đơn vị đã ký", "Signed by %d of %d"}
 	RoomSignedLast  = lang.Text{"Vừa ký: %s", "Just signed: %s"}
 	RoomActions     = lang.Text{"Việc đã giao kỳ trước", "Actions from earlier meetings"}
 	RoomScores      = lang.Text{"Bảng điểm", "Scores"}
 	RoomVoting      = lang.Text{"Mời các đơn vị bỏ phiếu", "Please cast your votes"}
 	RoomCounting    = lang.Text{"Đang kiểm phiếu", "Counting the votes"}
 	RoomRecounting  = lang.Text{"Đang kiểm phiếu lần hai", "Counting a second time"}
-	RoomOfPapers    = lang.Text{"%d trên %d phiếu", "%d of %d ballot papers"}
+	RoomOfPapers    = lang.Text{"%d/%d phiếu", "%d of %d ballot papers"}
 	RoomVotes       = lang.Text{"%d phiếu", "%d vote(s)"}
-	RoomPapers      = lang.Text{"Đã kiểm %d trên %d phiếu", "%d of %d ballot papers counted"}
-	RoomValid       = lang.Text{"%d phiếu hợp lệ trên %d", "%d of %d ballot papers valid"}
+	RoomPapers      = lang.Text{"Đã kiểm %d/%d phiếu", "%d of %d ballot papers counted"}
+	RoomValid       = lang.Text{"%d/%d phiếu hợp lệ", "%d of %d ballot papers valid"}
 	RoomPassMark    = lang.Text{"ngưỡng đạt %s phiếu", "pass mark %s"}
 	RoomNeeded      = lang.Text{"cần %s", "%s needed"}
 	RoomHands       = lang.Text{"Mời biểu quyết", "Please vote"}
@@ -45,11 +49,10 @@ var (
 	RoomCarried     = lang.Text{"Đã thông qua", "Carried"}
 	RoomLost        = lang.Text{"Không thông qua", "Not carried"}
 	RoomNext        = lang.Text{"Tiếp theo, biểu quyết: %s", "Next, the motion as it now reads: %s"}
-	RoomFor         = lang.Text{"%d trên %d đơn vị đồng ý", "%d of %d in favour"}
+	RoomFor         = lang.Text{"%d/%d đơn vị đồng ý", "%d of %d in favour"}
 	RoomInFavour    = lang.Text{"%d đồng ý", "%d in favour"}
 	RoomAgainst     = lang.Text{"%d không đồng ý", "%d against"}
 	RoomNeither     = lang.Text{"%d không ý kiến", "%d abstained"}
-	RoomTie         = lang.Text{"Bằng phiếu, còn %d chỉ tiêu", "A tie for %d seat(s)"}
 	RoomTieAsk      = lang.Text{"Chờ ý kiến chủ trì", "Awaiting the Chair's ruling"}
 	RoomOpen        = lang.Text{"Còn %d chỉ tiêu", "%d seat(s) unfilled"}
 	RoomPage        = lang.Text{"Trang %d/%d", "Page %d/%d"}
@@ -123,6 +126,7 @@ var (
 	SceneSpeaker    = lang.Text{"người phát biểu", "the speaker"}
 	SceneGuest      = lang.Text{"đại biểu", "a guest"}
 	SceneCandidates = lang.Text{"danh sách đề cử", "the candidates"}
+	SceneRules      = lang.Text{"thể lệ bỏ phiếu", "the voting rules"}
 	SceneCount      = lang.Text{"kiểm phiếu", "the count"}
 	SceneHands      = lang.Text{"biểu quyết", "a vote"}
 	SceneResult     = lang.Text{"kết quả", "the result"}
@@ -142,6 +146,7 @@ var (
 	ShowTextOption   = lang.Text{"Nội dung biên bản…", "Show text from the minutes…"}
 	ShowPassage      = lang.Text{"Chiếu đoạn này", "Show this passage to the room"}
 	ShowSection      = lang.Text{"Chiếu cả mục này", "Show this whole item to the room"}
+	ShowReport       = lang.Text{"Chiếu báo cáo", "Show the report to the room"}
 	ShowAnnex        = lang.Text{"Phụ lục %d", "Annex %d"}
 	ShowDirections   = lang.Text{"đưa ý kiến chỉ đạo lên máy chiếu", "show the actions as slides"}
 	ShowTextKeys     = lang.Text{"PgDn sang trang, PgUp lùi.", "PgDn turns the page; PgUp goes back."}
@@ -156,6 +161,10 @@ var (
 	RoomCandidatesFor  = lang.Text{"Đề cử: %s", "Candidates: %s"}
 	RoomBallotFor      = lang.Text{"Bỏ phiếu: %s", "Ballot: %s"}
 	RoomCountFor       = lang.Text{"Kiểm phiếu: %s", "Count: %s"}
+	RoomClosedList     = lang.Text{"Danh sách đã chốt: %s", "Final list: %s"}
+	RoomWithdrawn      = lang.Text{"%s (xin rút)", "%s (withdrawn)"}
+	RoomTieFor         = lang.Text{"Bằng phiếu: %s", "Tie: %s"}
+	RoomRules          = lang.Text{"Thể lệ bỏ phiếu", "Voting rules"}
 	RoomRule           = lang.Text{"Điều kiện: %s", "Rule: %s"}
 	RoomDecisionNumber = lang.Text{"Quyết định số %s", "Decision No. %s"}
 )
@@ -194,5 +203,5 @@ var (
 	StripMarkPaper = lang.Text{
 		"Gõ số của các tên trên lá phiếu, rồi Enter.", "Type the numbers from the ballot paper, then press Enter.",
 	}
-	StripName = lang.Text{"Tên thứ %d trên %d", "Name %d of %d"}
+	StripName = lang.Text{"Tên thứ %d/%d", "Name %d of %d"}
 )

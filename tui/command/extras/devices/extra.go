@@ -2,6 +2,7 @@ package devices
 
 import (
 	"context"
+	"image"
 	"path/filepath"
 	"time"
 
@@ -99,11 +100,13 @@ func roomFeed(ctx context.Context, backend data.Backend, id string) roomview.Fee
 }
 
 // pageOptions returns the web page's options for an application with opts. The
-// logo is the one that documents use.
+// logo and the background are next to the database.
 func pageOptions(backend data.Backend, opts *tui.Options) PageOptions {
 	return PageOptions{
 		Lang: opts.Lang, Theme: opts.Theme.Resolve(true), NoMotion: opts.NoAnimation, Now: time.Now,
-		Logo: func() ([]byte, error) { return templates.OwnLogo(filepath.Dir(backend.File().Path())) },
+		Artwork: func() (logo, background image.Image, err error) {
+			return templates.OwnSlidePictures(filepath.Dir(backend.File().Path()))
+		},
 	}
 }
 

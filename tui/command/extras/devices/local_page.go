@@ -35,7 +35,7 @@ func NewLocalPage(feed func(context.Context) roomview.Feed, opts PageOptions) *L
 
 // Serve implements [tui.RoomPage]. It starts the web server if necessary, and
 // returns the URL of the room view. It reuses previousURL, from an earlier run,
-// if it can. Each call reads the logo again.
+// if it can. Each call reads the logo and the background again.
 func (l *LocalPage) Serve(previousURL string) (address string, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -44,7 +44,7 @@ func (l *LocalPage) Serve(previousURL string) (address string, err error) {
 			return "", err
 		}
 	}
-	return l.address, l.page.loadLogo(l.opts)
+	return l.address, l.page.loadArtwork(l.opts)
 }
 
 // startServer starts the web server. If possible, it reuses the port and secret path

@@ -3,6 +3,7 @@ package devices
 import (
 	"context"
 	"errors"
+	"image"
 	"net"
 	"net/http"
 	"strings"
@@ -13,14 +14,14 @@ import (
 )
 
 // newIdleLocalPage returns a LocalPage whose feed never has an update.
-func newIdleLocalPage(t *testing.T, logo func() ([]byte, error)) *LocalPage {
+func newIdleLocalPage(t *testing.T, artwork roomview.ArtworkSource) *LocalPage {
 	t.Helper()
 	page := NewLocalPage(func(ctx context.Context) roomview.Feed {
 		return func(bool) (roomview.FeedItem, error) {
 			<-ctx.Done()
 			return roomview.FeedItem{}, ctx.Err()
 		}
-	}, PageOptions{Now: time.Now, Logo: logo})
+	}, PageOptions{Now: time.Now, Artwork: artwork})
 	t.Cleanup(page.Close)
 	return page
 }
@@ -35,16 +36,19 @@ func mustServe(t *testing.T, page *LocalPage, previous string) string {
 	return address
 }
 
-func TestLocalPage_ServesOnlyPageAndLogo(t *testing.T) {
+func TestLocalPage_ServesOnlyPageAndPictures(t *testing.T) {
 	t.Parallel()
-	page := mustServe(t, newIdleLocalPage(t, func() ([]byte, error) { return []byte("logo"), nil }), "")
+	dot := image.NewGray(image.Rect(0, 0, 1, 1))
+	page := mustServe(t, newIdleLocalPage(t, func() (_, _ image.Image, err error) { return dot, dot, nil }), "")
 	root := page[:strings.LastIndex(page, "/")]
 	for address, want := range map[string]int{
-		page:               http.StatusOK,
-		page + "/logo.png": http.StatusOK,
-		page + "/thuky.db": http.StatusNotFound,
-		root + "/logo.png": http.StatusNotFound,
-		root + "/":         http.StatusNotFound,
+		page:                     http.StatusOK,
+		page + "/background.jpg": http.StatusOK,
+		root + "/background.jpg": http.StatusNotFound,
+		page + "/logo.png":       http.StatusOK,
+		page + "/thuky.db":       http.StatusNotFound,
+		root + "/logo.png":       http.StatusNotFound,
+		root + "/":               http.StatusNotFound,
 	} {
 		if got := responseStatus(t, httpClientFrom(localHost), http.MethodGet, address); got != want {
 			t.Errorf("%s is answered with %d", address, got)
@@ -55,7 +59,7 @@ func TestLocalPage_ServesOnlyPageAndLogo(t *testing.T) {
 func TestLocalPage_WorksWithDamagedLogo(t *testing.T) {
 	t.Parallel()
 	damaged := errors.New("damaged")
-	address, err := newIdleLocalPage(t, func() ([]byte, error) { return nil, damaged }).Serve("")
+	address, err := newIdleLocalPage(t, func() (_, _ image.Image, err error) { return nil, nil, damaged }).Serve("")
 	status := func(path string) int {
 		return responseStatus(t, httpClientFrom(localHost), http.MethodGet, address+path)
 	}

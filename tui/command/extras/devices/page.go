@@ -10,6 +10,8 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"image/jpeg"
+	"image/png"
 	"net"
 	"net/http"
 	"strings"
@@ -28,9 +30,7 @@ type PageOptions struct {
 	Theme    theme.Name
 	NoMotion bool
 	Now      func() time.Time
-	// Logo returns the organisation's logo as a PNG image, or nil if there is
-	// none. The function may be nil.
-	Logo func() ([]byte, error)
+	Artwork  roomview.ArtworkSource // may be nil
 }
 
 // A webPage shows the room view in browsers. All of them receive the same
@@ -38,19 +38,21 @@ type PageOptions struct {
 type webPage struct {
 	html       []byte
 	secretPath string        // the page's path; knowing it is the only access control
-	policy     string        // the Content-Security-Policy, which allows loading only the event stream and the logo
+	policy     string        // the Content-Security-Policy, which allows loading only the event stream and pictures
 	viewers    chan struct{} // a semaphore with one slot for each viewer
 
 	mu              sync.Mutex
-	logo            []byte        // a PNG image, or nil
-	latest          []byte        // the last pageUpdate, as JSON
-	changed         chan struct{} // closed when latest changes
-	reachedRemotely bool          // another device has requested the page
+	artwork         map[string][]byte // by file name; empty for a missing picture
+	latest          []byte            // the last pageUpdate, as JSON
+	changed         chan struct{}     // closed when latest changes
+	reachedRemotely bool              // another device has requested the page
 }
 
 // A pageUpdate is one event of the stream that browsers receive.
 type pageUpdate struct {
 	Picture roomview.Picture `json:"picture"`
+	Layout  roomview.Layout  `json:"layout"`
+	Columns int              `json:"columns"` // the most that a list may take
 	Theme   theme.Name       `json:"theme"`
 	Lang    string           `json:"lang"`
 	Motion  bool             `json:"motion,omitempty"`
@@ -110,7 +112,7 @@ func (p *webPage) start(
 }
 
 // ServeHTTP serves the web page at the secret path, and its event stream and
-// logo below that. Any other request gets status 404.
+// pictures below that. Any other request gets status 404.
 func (p *webPage) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if r.ContentLength != 0 { // No request needs a body, so do not wait for one.
 		_ = http.NewResponseController(w).SetReadDeadline(time.Now())
@@ -118,8 +120,11 @@ func (p *webPage) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	path, serve := r.URL.Path, p.serveHTML
 	if page, ok := strings.CutSuffix(path, "/picture"); ok {
 		path, serve = page, p.serveEvents
-	} else if page, ok := strings.CutSuffix(path, "/logo.png"); ok {
-		path, serve = page, p.serveLogo
+	}
+	for _, file := range []string{logoFile, backgroundFile} {
+		if page, ok := strings.CutSuffix(r.URL.Path, "/"+file); ok {
+			path, serve = page, p.artworkHandler(file)
+		}
 	}
 	known := subtle.ConstantTimeCompare([]byte(strings.ToUpper(path)), []byte("/"+p.secretPath)) == 1
 	if !known || r.Method != http.MethodGet {
@@ -128,32 +133,43 @@ func (p *webPage) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	serve(w, r)
 }
 
-// loadLogo reads the logo that browsers get from now on. After an error there
-// is none.
-func (p *webPage) loadLogo(opts PageOptions) error {
-	if opts.Logo == nil {
-		return nil
+// The names under which browsers request the organisation's pictures.
+const (
+	logoFile       = "logo.png"
+	backgroundFile = "background.jpg"
+)
+
+// loadArtwork reads the pictures that browsers get from now on. It leaves out a
+// picture that cannot be used, and returns the reason.
+func (p *webPage) loadArtwork(opts PageOptions) error {
+	art, err := opts.Artwork.Load()
+	var logo, background bytes.Buffer
+	if art.Logo != nil {
+		err = cmp.Or(err, png.Encode(&logo, art.Logo))
 	}
-	logo, err := opts.Logo()
+	if art.Background != nil {
+		err = cmp.Or(err, jpeg.Encode(&background, art.Background, &jpeg.Options{Quality: 92}))
+	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.logo = logo
+	p.artwork = map[string][]byte{logoFile: logo.Bytes(), backgroundFile: background.Bytes()}
 	return err
 }
 
-// serveLogo sends the logo, or status 404 if there is none.
-func (p *webPage) serveLogo(w http.ResponseWriter, r *http.Request) {
+// artworkHandler returns a handler that sends a picture, or status 404 if there is none.
+func (p *webPage) artworkHandler(file string) http.HandlerFunc {
 	p.mu.Lock()
-	logo := p.logo
+	picture := p.artwork[file]
 	p.mu.Unlock()
-	if logo == nil {
-		http.NotFound(w, r)
-		return
+	if len(picture) == 0 {
+		return http.NotFound
 	}
-	w.Header().Set("Content-Type", "image/png")
-	w.Header().Set("X-Content-Type-Options", "nosniff")
-	w.Header().Set("Cache-Control", "no-store")
-	_, _ = w.Write(logo) // It fails only if the browser has gone.
+	return func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Type", http.DetectContentType(picture))
+		w.Header().Set("X-Content-Type-Options", "nosniff")
+		w.Header().Set("Cache-Control", "no-store")
+		_, _ = w.Write(picture) // It fails only if the browser has gone.
+	}
 }
 
 // follow applies the updates from feed and broadcasts the resulting picture,
@@ -181,7 +197,10 @@ func (p *webPage) follow(ctx context.Context, feed roomview.Feed, opts PageOptio
 		mu.Lock()
 		l := f.Lang(opts.Lang)
 		picture := f.Picture(l, opts.Now())
-		p.broadcast(pageUpdate{picture, cmp.Or(f.ViewState.Theme, opts.Theme), l.String(), !opts.NoMotion})
+		p.broadcast(pageUpdate{
+			Picture: picture, Layout: picture.Layout(), Columns: picture.MaxColumns(),
+			Theme: cmp.Or(f.ViewState.Theme, opts.Theme), Lang: l.String(), Motion: !opts.NoMotion,
+		})
 		mu.Unlock()
 		select {
 		case <-ctx.Done():

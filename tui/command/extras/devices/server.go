@@ -117,7 +117,7 @@ func (s *Server) Open(at netip.AddrPort, id, guests string) error {
 		key = []byte(rand.Text())
 	}
 	run.page = newWebPage(pageHTML, secretPagePath(key, id))
-	_ = run.page.loadLogo(s.opts.Page) // The page works without one, and exporting reports the error.
+	_ = run.page.loadArtwork(s.opts.Page) // The page works without it, and the test slide reports the error.
 	run.pageAddr, run.wantedAddr = netip.AddrPortFrom(host, pageListener.addrPort().Port()), at
 	feed := func(ctx context.Context) roomview.Feed { return s.opts.Feed(ctx, id) }
 	run.stopPage = run.page.start(pageListener, feed, s.opts.Page, s.greetingTimeout)

@@ -35,11 +35,12 @@ type Text struct {
 	Ink    Ink
 }
 
-// A Box is a filled rectangle. If it has a Picture, the picture is stretched over it.
+// A Box is a rectangle that is filled with its Picture, or else with its Ink.
 type Box struct {
 	X, Y, W, H float64
 	Ink        Ink
-	Picture    image.Image
+	Picture    image.Image // cropped to the proportions of the box
+	Rays       int         // if not 0, the ink fills only this many rays from the middle of the bottom edge
 }
 
 // bounds returns the pixels that b covers. Boxes of equal height cover equally
@@ -56,6 +57,9 @@ func round(x float64) int { return int(x + .5) }
 type Drawing struct {
 	Boxes []Box
 	Texts []Text
+
+	// Background is a picture behind all shapes, if its Picture is not nil. Add ignores it.
+	Background Box
 }
 
 // Add adds the shapes of other to d, moved right by x and down by y.

@@ -3,6 +3,7 @@ package canvas
 import (
 	"image"
 	"image/color"
+	"math"
 
 	"golang.org/x/image/draw"
 )
@@ -11,14 +12,12 @@ import (
 // but every colour makes a sixel image longer.
 const shades = 4
 
-// A Painter paints drawings. It remembers the letters and the picture that it
+// A Painter paints drawings. It remembers the letters and the pictures that it
 // has scaled. The zero value is ready for use.
 type Painter struct {
 	sheet  image.Paletted // index 0 is transparent
 	stamps map[stampKey]*image.Alpha
-
-	original image.Image // the last picture of a box
-	scaled   *image.RGBA // original at the size and position of its box
+	scaled map[Box]*image.RGBA
 }
 
 // colours returns a transparent colour, followed by the shades of each ink.
@@ -36,6 +35,18 @@ func (p Palette) colours() color.Palette {
 	return all
 }
 
+// coloursOverPicture is like colours, but the shades that are mixed with the paper are
+// translucent instead.
+func (p Palette) coloursOverPicture() color.Palette {
+	all := p.colours()
+	for i, ink := range p.Inks {
+		for n := uint8(1); n < shades && ink.Back == p.Paper; n++ {
+			all[i*shades+int(n)] = color.NRGBA{ink.Front.R, ink.Front.G, ink.Front.B, 0xff / shades * n}
+		}
+	}
+	return all
+}
+
 // shade returns the index in [Palette.colours] of the nth shade of the ink.
 func (i Ink) shade(n uint8) uint8 { return uint8(i)*shades + n }
 
@@ -47,12 +58,11 @@ func (p *Painter) paint(d Drawing, palette Palette, bounds image.Rectangle) {
 	clear(p.sheet.Pix)
 	p.sheet.Palette = palette.colours()
 	for _, b := range d.Boxes {
-		area := b.bounds().Intersect(bounds)
-		for y := area.Min.Y; y < area.Max.Y; y++ {
-			row := p.row(area, y)
-			for x := range row {
-				row[x] = b.Ink.shade(shades)
-			}
+		switch {
+		case b.Rays > 0:
+			p.fillRays(b)
+		case b.Picture == nil:
+			p.fill(b.bounds(), b.Ink)
 		}
 	}
 	for _, t := range d.Texts {
@@ -60,6 +70,29 @@ func (p *Painter) paint(d Drawing, palette Palette, bounds image.Rectangle) {
 		for _, r := range t.Text {
 			p.press(p.stamp(stampKey{r, t.Weight, t.Size}), image.Pt(round(x), round(t.Y)), t.Ink)
 			x += glyphFor(r, t.Weight).advance * t.Size
+		}
+	}
+}
+
+func (p *Painter) fill(area image.Rectangle, ink Ink) {
+	area = area.Intersect(p.sheet.Rect)
+	solid := ink.shade(shades)
+	for y := area.Min.Y; y < area.Max.Y; y++ {
+		row := p.row(area, y)
+		for x := range row {
+			row[x] = solid
+		}
+	}
+}
+
+// fillRays paints the rays of b, with gaps of the same angle between them.
+func (p *Painter) fillRays(b Box) {
+	area, angle := b.bounds(), math.Pi/float64(2*b.Rays+1)
+	for ray := range b.Rays {
+		from, to := 1/math.Tan(angle*float64(2*ray+1)), 1/math.Tan(angle*float64(2*ray+2))
+		for y := area.Min.Y; y < area.Max.Y; y++ {
+			middle, rise := b.X+b.W/2, float64(area.Max.Y-y)
+			p.fill(image.Rect(round(middle+rise*from), y, round(middle+rise*to), y+1).Intersect(area), b.Ink)
 		}
 	}
 }
@@ -95,11 +128,21 @@ func (p *Painter) press(stamp *image.Alpha, origin image.Point, ink Ink) {
 	}
 }
 
-// picture returns the picture of b, scaled to cover the pixels of b.
+// picture returns the middle of the picture of b, scaled to cover the pixels of b.
 func (p *Painter) picture(b Box) *image.RGBA {
-	if p.original != b.Picture || p.scaled.Rect != b.bounds() {
-		p.original, p.scaled = b.Picture, image.NewRGBA(b.bounds())
-		draw.BiLinear.Scale(p.scaled, p.scaled.Rect, b.Picture, b.Picture.Bounds(), draw.Src, nil)
+	const maxScaled = 8 // the background and the logo, in a few sizes
+	if scaled, ok := p.scaled[b]; ok {
+		return scaled
 	}
-	return p.scaled
+	if p.scaled == nil || len(p.scaled) == maxScaled {
+		p.scaled = map[Box]*image.RGBA{}
+	}
+	whole := b.Picture.Bounds()
+	w, h := float64(whole.Dx()), float64(whole.Dy())
+	scale := max(b.W/w, b.H/h)
+	margin := image.Pt(int((w-b.W/scale)/2), int((h-b.H/scale)/2))
+	middle := image.Rectangle{Min: whole.Min.Add(margin), Max: whole.Max.Sub(margin)}
+	p.scaled[b] = image.NewRGBA(b.bounds())
+	draw.BiLinear.Scale(p.scaled[b], b.bounds(), b.Picture, middle, draw.Src, nil)
+	return p.scaled[b]
 }

@@ -6,6 +6,7 @@ import (
 	"hash/maphash"
 	"image"
 	"image/draw"
+	"slices"
 
 	tea "charm.land/bubbletea/v2"
 )
@@ -74,15 +75,25 @@ func (p *Painter) Tiles(d Drawing, palette Palette, g Grid) (tiles []tea.Image) 
 	bounds, size := g.Bounds(), g.tileSize()
 	p.paint(d, palette, bounds)
 	colours := fmt.Sprint(palette)
+	pictures := slices.DeleteFunc(append([]Box{d.Background}, d.Boxes...), func(b Box) bool { return b.Picture == nil })
 	for y := 0; y < bounds.Max.Y; y += size.Y {
 		for x := 0; x < bounds.Max.X; x += size.X {
 			tile := image.Rect(x, y, x+size.X, y+size.Y).Intersect(bounds)
-			inked := p.inkedArea(tile)
+			var pictured image.Rectangle
+			for _, b := range pictures {
+				pictured = pictured.Union(b.bounds().Intersect(tile))
+			}
+			inked := p.inkedArea(tile).Union(pictured)
 			if inked.Empty() {
 				continue
 			}
 			area := g.cellsAround(inked, tile)
-			img, pixels := p.cut(area, d.Boxes, palette)
+			part := p.cut(area)
+			img, pixels := image.Image(part), part.Pix
+			if !pictured.Empty() {
+				full := p.withPictures(part, d, palette)
+				img, pixels = full, full.Pix
+			}
 			tiles = append(tiles, tea.Image{
 				Image: img, Key: tileKey(colours, area.Dx(), pixels), Fit: tea.FitStretch,
 				X: area.Min.X / g.Cell.X, Y: area.Min.Y / g.Cell.Y,
@@ -107,24 +118,33 @@ func (p *Painter) inkedArea(tile image.Rectangle) (inked image.Rectangle) {
 	return inked
 }
 
-// cut returns a copy of an area of the sheet, and the bytes of its pixels. It
-// adds the picture of the first of boxes that has one in that area.
-func (p *Painter) cut(area image.Rectangle, boxes []Box, palette Palette) (_ image.Image, pixels []uint8) {
+// cut returns a copy of an area of the sheet.
+func (p *Painter) cut(area image.Rectangle) *image.Paletted {
 	part := image.NewPaletted(area, p.sheet.Palette)
 	for y := area.Min.Y; y < area.Max.Y; y++ {
 		copy(part.Pix[part.PixOffset(area.Min.X, y):], p.row(area, y))
 	}
-	for _, b := range boxes {
-		if b.Picture != nil && b.bounds().Overlaps(area) {
-			// The tile is opaque, because reducing its colours could mix up transparent and dark pixels.
-			full := image.NewRGBA(area)
-			draw.Draw(full, area, image.NewUniform(palette.Paper), image.Point{}, draw.Src)
-			draw.Draw(full, area, part, area.Min, draw.Over)
-			draw.Draw(full, area, p.picture(b), area.Min, draw.Over)
-			return full, full.Pix
+	return part
+}
+
+// withPictures returns a part of the sheet between the background of d and its other
+// pictures. The result is opaque, because reducing its colours could mix up
+// transparent and dark pixels.
+func (p *Painter) withPictures(part *image.Paletted, d Drawing, palette Palette) *image.RGBA {
+	full, inks := image.NewRGBA(part.Rect), *part
+	add := func(layer image.Image) { draw.Draw(full, full.Rect, layer, full.Rect.Min, draw.Over) }
+	add(image.NewUniform(palette.Paper))
+	if d.Background.Picture != nil {
+		add(p.picture(d.Background))
+		inks.Palette = palette.coloursOverPicture()
+	}
+	add(&inks)
+	for _, b := range d.Boxes {
+		if b.Picture != nil {
+			add(p.picture(b))
 		}
 	}
-	return part, part.Pix
+	return full
 }
 
 var tileSeed = maphash.MakeSeed()

@@ -36,7 +36,7 @@ type Card struct {
 	slides         *roomview.Renderer
 	showsSlide     bool // the test slide replaces the card
 	askedForImages bool
-	saveErr        error // from saving the choice of letters
+	slidesErr      error // from saving the choice of letters
 
 	terminal.Terminal
 	out        io.Writer       // the terminal's output
@@ -111,8 +111,8 @@ func (c *Card) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	if cmd, handled := c.HandleTerminalMsg(msg); handled {
 		return c, cmd
 	}
-	if saved, ok := msg.(roomview.LettersSavedMsg); ok {
-		c.saveErr = saved.Err
+	if err := roomview.ErrorIn(msg); err != nil {
+		c.slidesErr = err
 	}
 	if cmd, handled := c.slides.Update(msg); handled {
 		return c, cmd
@@ -132,6 +132,7 @@ func (c *Card) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 			c.showsSlide = !c.showsSlide
 		case roomview.SwitchKey:
 			if c.showsSlide && c.slides.CanUseRealType(c.NewFrame(c.lang)) {
+				c.slidesErr = nil
 				return c, c.slides.SwitchLetters()
 			}
 		}
@@ -169,12 +170,13 @@ func (c *Card) View() tea.View {
 // text, so they are legible even if the terminal fails to show images.
 func (c *Card) slideView(f widget.Frame) tea.View {
 	advice := f.T(c.slides.Advice(f))
-	if c.saveErr != nil {
-		advice = text.Explain(f, c.saveErr)
+	if c.slidesErr != nil {
+		advice = text.Explain(f, c.slidesErr)
 	}
 	notes := widget.StyleLines(f.Theme.Text, widget.Wrap(advice, max(1, f.W-2)))
 	notes = widget.Indent(append(notes, f.Theme.Dim.Render(f.T(text.CardSlideKeys))), 1)
-	slide := c.slides.DrawWithoutFooter(f.WithSize(f.W, max(0, f.H-len(notes))), roomview.TestSlide(c.lang, ""), 0)
+	rows := max(0, f.H-len(notes))
+	slide := c.slides.DrawAbove(f.WithSize(f.W, rows), roomview.TestSlide(c.lang, ""), 0, rows)
 	view := c.NewView(widget.FitBlock(slices.Concat(slide.Lines, notes), f.W, f.H), nil)
 	return c.slides.WithImages(view, slide.Images)
 }

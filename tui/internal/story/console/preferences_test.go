@@ -60,7 +60,7 @@ func TestRoomView_UsesMeetingLanguage(t *testing.T) {
 	s := story.Open(t, story.InEnglish(t, story.Begun(5, 5)))
 	s.WantText(text.AgendaName)
 	s.WantRoom("roll", "5 of 5 present")
-	story.OpenIn(t, lang.English, story.Begun(5, 5)).WantRoom("roll", "Có mặt 5 trên 5")
+	story.OpenIn(t, lang.English, story.Begun(5, 5)).WantRoom("roll", "Có mặt 5/5")
 }
 
 func TestPalette_FindsCommandsBySynonym(t *testing.T) {

@@ -28,11 +28,11 @@ func TestRoomView_SurvivesRestartOfEitherProcess(t *testing.T) {
 	console.press("\r") // the first item
 	window.awaitText(text.RoomItem.In(lang.Vietnamese, "1", 13))
 	console.press("2\x01") // mark everyone present
-	window.awaitText("13 trên 13")
+	window.awaitText("13/13")
 
 	console.kill()
 	time.Sleep(300 * time.Millisecond) // longer than it takes the window to notice
-	if screen := window.screen(); !strings.Contains(screen, "13 trên 13") {
+	if screen := window.screen(); !strings.Contains(screen, "13/13") {
 		t.Fatalf("the room view lost its picture when the program died:\n%s", screen)
 	}
 	console = startOnTerminal(t, program, "--db", db, "demo", "--kind", conferenceKind)
@@ -60,7 +60,7 @@ func TestHangUp_LosesNothing(t *testing.T) {
 	x.press("khong co\r")
 	x.awaitText("▶ 1 · Ổn định")
 	x.press("2\x01")
-	x.awaitText("13 trên 13")
+	x.awaitText("13/13")
 	x.press("1 ")
 	x.awaitText(text.ShortLabels[text.EntryMenu][lang.Vietnamese])
 	x.press("Đại biểu đến đủ")

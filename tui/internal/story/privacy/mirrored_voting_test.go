@@ -135,9 +135,9 @@ func TestSlide_NumbersCandidatesOfRunOff(t *testing.T) {
 }
 
 func TestSlide_SaysThatMotionIsOpen(t *testing.T) {
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f5", "Thông qua chương trình", "ctrl+s")
-	s.WantRoomOnTop("motion", "Đang biểu quyết", "Thông qua chương trình")
-	s.Press("5", "enter", "enter", "enter").WantRoomOnTop("motion", "Đang biểu quyết", "Thông qua chương trình")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f5", "Thông qua kế hoạch", "ctrl+s")
+	s.WantRoomOnTop("motion", "Đang biểu quyết", "Thông qua kế hoạch")
+	s.Press("5", "enter", "enter", "enter").WantRoomOnTop("motion", "Đang biểu quyết", "Thông qua kế hoạch")
 }
 
 func TestSlide_SaysThatOfficerIsElected(t *testing.T) {

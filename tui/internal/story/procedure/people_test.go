@@ -52,7 +52,7 @@ func TestStaffMeeting_TreatsMembersAsPeople(t *testing.T) {
 	s.Want("(dự thay) ông Vũ Văn Em, Chuyên viên")
 	savePicture(s, "attendance")
 	s.Press("f9")
-	s.Want("Có mặt 4 trên 5")
+	s.Want("Có mặt 4/5")
 	savePicture(s, "room-roll")
 	s.Press("f9")
 

@@ -124,6 +124,6 @@ func TestRoomPages_NameTheirKeyWhilePagesRemain(t *testing.T) {
 	secondScreen, _ := story.OpenWithRoom(t, bodies)
 	for _, s := range []*story.Story{story.OpenMirrored(t, bodies), secondScreen} {
 		s.Press("f4").Want("PgDn trang sau")
-		s.Press("pgdown").WantNot("PgDn trang sau")
+		s.Press("pgdown", "pgdown").WantNot("PgDn trang sau")
 	}
 }

@@ -42,7 +42,7 @@ func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
 	checkRoom(winner1, winner2, winner3)
 	s.Press("space")
 	checkRoom("✓ "+winner1+" 5", "✓ "+winner2+" 4", "✓ "+winner3+" 3", "Thanh tra Bộ 0",
-		"5 phiếu hợp lệ trên 5, ngưỡng đạt 3 phiếu")
+		"5/5 phiếu hợp lệ, ngưỡng đạt 3 phiếu")
 	s.Press("space")
 	checkRoom(winner1, winner2, winner3)
 	s.Find("doc lai")
@@ -88,7 +88,8 @@ func TestReadOut_LeadsToSettlingTie(t *testing.T) {
 		meeting.PaperSealed{Round: "r1", Marks: story.Marks("--aa")})
 	s := story.Open(t, bodies).Press("5", "enter", "ctrl+r", "enter", "enter")
 	s.WantRoom("winner", winner2)
-	s.Press("enter", "enter").WantRoom("tie", "= "+winner3, "= Thanh tra Bộ", "Bằng phiếu, còn 1 chỉ tiêu")
+	s.Press("enter", "enter").WantRoom("tie",
+		"Bằng phiếu: "+awardName, "= "+winner3+" 3", "= Thanh tra Bộ 3", "Còn 1 chỉ tiêu")
 	s.Press("enter").Want(text.Capitalise(text.SettleName[lang.Vietnamese]))
 	s.Press("ket luan", "enter", "right")
 	s.Fill(story.Keep, "có sáng kiến được nhân rộng")
@@ -101,5 +102,5 @@ func TestReadOut_ShowsSingleWinnerBeforeTie(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa")).
 		Press("5", "enter", "ctrl+r", "enter", "enter")
 	s.WantRoom("winner", winner2)
-	s.Press("f4").WantRoom("tie", "= "+winner1, "= "+winner3)
+	s.Press("f4").WantRoom("tie", "= "+winner1+" 3", "= "+winner3+" 3")
 }

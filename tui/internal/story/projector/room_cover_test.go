@@ -58,10 +58,10 @@ func TestTitleSlide_SurvivesFailedSave(t *testing.T) {
 
 func TestTitleSlide_HidesAndRestoresConsole(t *testing.T) {
 	s := story.Open(t, story.Begun(13, 12)).Press("1", "space", "Điều không phải cho phòng họp", "f12")
-	s.Want("Hội nghị tổng kết thi đua năm 2020")
+	s.WantRoomOnTop("title", "HỘI NGHỊ", "Tổng kết thi đua năm 2020")
 	s.WantNot("Điều không phải", "F1", text.NoteHint[lang.Vietnamese])
 	s.Press("x", "enter", "esc") // no key does anything meanwhile
-	s.Want("Hội nghị tổng kết thi đua năm 2020")
+	s.WantRoomOnTop("title", "HỘI NGHỊ", "Tổng kết thi đua năm 2020")
 	s.Press("f12")
 	s.Want("Điều không phải cho phòng họp")
 	s.WantNot("họpx")

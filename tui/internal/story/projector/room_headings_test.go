@@ -10,7 +10,7 @@ import (
 
 func TestRoomView_HeadsCandidatesUnlikeWinners(t *testing.T) {
 	t.Parallel()
-	story.Open(t, story.Nominated(5, 5, 3)).WantRoom("nominees", "Đề cử: "+awardName)
+	story.Open(t, story.Nominated(5, 5, 3)).WantRoom("nominees", "Danh sách đã chốt: "+awardName)
 	story.Open(t, story.Counting(5, 5, 3)).WantRoom("ballot", "Bỏ phiếu: "+awardName)
 	s := story.Open(t, kit.ThreeWinners())
 	s.WantRoom("counting", "Kiểm phiếu: "+awardName)
@@ -20,7 +20,7 @@ func TestRoomView_HeadsCandidatesUnlikeWinners(t *testing.T) {
 func TestRoomView_BallotGivesItsRule(t *testing.T) {
 	t.Parallel()
 	story.Open(t, story.Counting(5, 5, 3)).
-		WantRoom("ballot", "Chọn 2 trên 3", "Điều kiện: đạt trên 1/2 tổng số đơn vị thành viên")
+		WantRoom("ballot", "Chọn 2 trong 3", "Điều kiện: đạt trên 1/2 tổng số đơn vị thành viên")
 }
 
 func TestRoomView_TitleSlideNamesParentOrganisation(t *testing.T) {
@@ -37,5 +37,5 @@ func TestRoomView_HeadsHaveNumberOfDecisionAndOffices(t *testing.T) {
 	}
 	story.Open(t, append(story.Begun(5, 5), meeting.HeadsAnnounced{Heads: heads})).WantRoom("heads",
 		"Quyết định số 12/QĐ-BTN", "Trưởng Cụm năm 2021", "Lê Hà", "Chánh Văn phòng",
-		"Phó Trưởng Cụm: Vũ Khoa, Vụ trưởng")
+		"Phó Trưởng Cụm năm 2021", "Vũ Khoa", "Vụ trưởng")
 }

@@ -39,7 +39,7 @@ func TestNominations_ShownFromStartOfItem(t *testing.T) {
 }
 
 func TestPledge_ShownFromStartOfItem(t *testing.T) {
-	story.Open(t, withItem(story.Begun(5, 5), meeting.Pledging)).WantRoom("pledge", "0 trên 5 đơn vị đã ký")
+	story.Open(t, withItem(story.Begun(5, 5), meeting.Pledging)).WantRoom("pledge", "Ký giao ước thi đua năm 2021")
 }
 
 func TestHeads_ShownOnceSaved(t *testing.T) {
@@ -52,7 +52,7 @@ func TestHeads_ShownOnceSaved(t *testing.T) {
 		Deputies: []meeting.Person{{Name: "Lê Thị Thử"}},
 	}
 	story.Open(t, append(begun, meeting.HeadsAnnounced{Heads: heads})).
-		WantRoom("heads", "Trưởng Cụm năm 2021", "Trần Văn Mẫu", "Phó Trưởng Cụm: Lê Thị Thử")
+		WantRoom("heads", "Trưởng Cụm năm 2021", "Trần Văn Mẫu", "Phó Trưởng Cụm năm 2021", "Lê Thị Thử")
 }
 
 func TestHeading_SaysProposedUnlessMeetingDecides(t *testing.T) {
@@ -95,7 +95,9 @@ func TestHeading_SaysProposedOnEverySlide(t *testing.T) {
 	for _, v := range story.RoomScenarios(t) {
 		p, _ := v.Open(t, lang.Vietnamese).App.RoomPicture()
 		qualified := 0
-		for _, prefix := range []string{"Đề nghị tặng ", "Đề cử: ", "Bỏ phiếu: ", "Kiểm phiếu: "} {
+		for _, prefix := range []string{
+			"Đề nghị tặng ", "Đề cử: ", "Danh sách đã chốt: ", "Bỏ phiếu: ", "Kiểm phiếu: ", "Bằng phiếu: ",
+		} {
 			qualified += strings.Count(p.String(), prefix+"Cờ thi đua")
 		}
 		if strings.Count(p.String(), "Cờ thi đua") != qualified {

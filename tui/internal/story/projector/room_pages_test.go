@@ -159,9 +159,12 @@ func TestPledge_ShowsItsTermsPageByPage(t *testing.T) {
 		s.Info.Pledge = "1. Đoàn kết\n" + strings.Repeat("- Thi đua\n", 7) + "2. Tiết kiệm"
 	})
 	s := story.OpenMirrored(t, bodies).Press("f4")
-	s.WantRoomOnTop("pledge", "1. Đoàn kết", "0 trên 5 đơn vị đã ký")
-	s.Press("pgdown").WantRoomOnTop("pledge", "2. Tiết kiệm", "0 trên 5 đơn vị đã ký")
+	s.WantRoomOnTop("pledge", "1. Đoàn kết")
+	s.Press("pgdown").WantRoomOnTop("pledge", "2. Tiết kiệm")
+	s.Press("pgdown").WantRoomOnTop("pledge", "LỄ KÝ KẾT", "Giao ước thi đua năm 2021")
 	s.Press("pgdown").WantRoomOnTop("pledge", "1. Đoàn kết")
+	s.Press("pgdown", "ctrl+a").WantRoomOnTop("pledge", "LỄ KÝ KẾT", "5/5 đơn vị đã ký")
+	s.Press("pgup").WantRoomOnTop("pledge", "2. Tiết kiệm")
 }
 
 func TestReading_JoinsShortItemsAndOmitsBlankClosingTime(t *testing.T) {

@@ -45,7 +45,7 @@ func TestRollCall_ReportsNoQuorumOnlyAfterCalling(t *testing.T) {
 	away := meeting.UnitsMarked{
 		Units: []meeting.ID{story.MemberID(3), story.MemberID(4), story.MemberID(5)}, Status: meeting.Absent,
 	}
-	story.Open(t, append(story.Begun(5, 2), away)).WantRoom("roll", "Có mặt 2 trên 5", "Cần thêm 2 đơn vị để họp")
+	story.Open(t, append(story.Begun(5, 2), away)).WantRoom("roll", "Có mặt 2/5", "Cần thêm 2 đơn vị để họp")
 
 	vote := meeting.NewItem{ID: "i9", Name: "Biểu quyết quy chế", Part: meeting.Other}
 	s = story.Open(t, append(story.Begun(5, 2), meeting.ItemInserted{NewItem: vote}, meeting.ItemBegun{Item: vote.ID}))
@@ -83,15 +83,15 @@ func TestSpeaker_ShowsRepresentativeButNoOvertime(t *testing.T) {
 	s.WantRoom("member", "Lê Thị Thử", story.MemberNames[0], "còn 4:32")
 	s.WaitMinutes(20)
 	p, _ := s.App.RoomPicture()
-	s.Assert(p.String() == "Lê Thị Thử\nHết giờ\n"+story.MemberNames[0], "slide:\n%s", p)
+	s.Assert(p.String() == "Bà\nLê Thị Thử\nHết giờ\n"+story.MemberNames[0], "slide:\n%s", p)
 }
 
 // The visibility is chosen when the vote opens. The record stores that totals
 // are hidden, so that another computer can continue without showing them.
 func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 	for presses, want := range [][]string{
-		{"counting", "1 " + story.MemberNames[0] + " 1", "Đã kiểm 1 trên 5 phiếu, ngưỡng đạt 3 phiếu"},
-		{"sealed", "Đang kiểm phiếu", "1 trên 5 phiếu"},
+		{"counting", "1 " + story.MemberNames[0] + " 1", "Đã kiểm 1/5 phiếu, ngưỡng đạt 3 phiếu"},
+		{"sealed", "Đang kiểm phiếu", "1/5 phiếu"},
 		{"unseen", "Đang kiểm phiếu"},
 	} {
 		s := story.Open(t, story.Nominated(5, 5, 3)).Press("5", "enter", "up").
@@ -171,7 +171,7 @@ func TestDescribe_HeadsAnnouncedInOldFormat(t *testing.T) {
 func TestResult_CombinesWinnersOfTwoRounds(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")).Press("5", "enter")
 	s.Declare()
-	s.Press("enter").WantRoom("tie", "= "+story.MemberNames[1])
+	s.Press("enter").WantRoom("tie", "= "+story.MemberNames[1]+" 3")
 	s.Press("enter", "enter", "ctrl+s", "enter", "enter")
 	s.EnterPapers("1", "1", "1", "2", "2")
 	s.WantRoom("counting", "Kiểm phiếu: Cờ thi đua Ngành · lần 2")

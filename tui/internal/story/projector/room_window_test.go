@@ -104,7 +104,7 @@ func TestRoomWindow_ShowsItsFeed(t *testing.T) {
 	for _, e := range events {
 		send(roomview.FeedItem{Event: e})
 	}
-	shows("12 trên 13")
+	shows("12/13")
 	raw, err := json.Marshal(roomview.ViewState{Lang: "en", Now: now.Now().Add(-time.Hour), SentAt: now.Now()})
 	if err != nil {
 		t.Fatal(err)

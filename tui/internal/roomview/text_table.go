@@ -1,0 +1,189 @@
+package roomview
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+
+	"thuky/tui/internal/roomview/canvas"
+	"thuky/tui/internal/widget"
+)
+
+// The columns of a table are measured here, in characters of a page, so that they are
+// the same on every page and every display.
+
+// cellPadding is the space between the texts of two cells, in characters.
+const cellPadding = 2
+
+// A tableColumn describes a column of a table. Its widths include cellPadding.
+type tableColumn struct {
+	index     int // of its cell in a row
+	width     int
+	fullWidth int // at which no cell wraps
+	isNumber  bool
+}
+
+// tableLines returns a point for the titles, unless they are blank, and for each row. A
+// table that is too wide for a page becomes several, which repeat the columns that name a row.
+func tableLines(titles []string, rows [][]string) (lines []outlineLine) {
+	rows = append([][]string{titles}, rows...)
+	for _, columns := range groupColumns(measureColumns(rows)) {
+		widenColumns(columns)
+		first := len(lines)
+		for i, row := range rows {
+			if point := tableRow(row, columns); point.Text != "" {
+				point.IsHeading = i == 0
+				lines = append(lines, outlineLine{Point: point, startsTable: len(lines) == first})
+			}
+		}
+	}
+	return lines
+}
+
+// cellWidth returns the characters that s needs, in a terminal and in bold type alike.
+func cellWidth(s string) int {
+	return max(widget.Width(s), int(math.Ceil(canvas.Width(s, canvas.Bold)*pageWidth/pageEms)))
+}
+
+// measureColumns returns the columns of rows, of which the first has the titles. Each
+// is as narrow as its longest word and cells of a few lines allow.
+func measureColumns(rows [][]string) (columns []tableColumn) {
+	const fewLines, maxNeed = 3, pageWidth / 3
+	for i, row := range rows {
+		for j, cell := range row {
+			if j == len(columns) {
+				columns = append(columns, tableColumn{index: j, isNumber: true})
+			}
+			c, full := &columns[j], cellWidth(cell)
+			need := max(1, full/fewLines)
+			for word := range strings.FieldsSeq(cell) {
+				need = max(need, cellWidth(word))
+			}
+			c.width, c.fullWidth = max(c.width, min(need+cellPadding, maxNeed)), max(c.fullWidth, full+cellPadding)
+			c.isNumber = c.isNumber && (i == 0 || !strings.ContainsFunc(cell, unicode.IsLetter))
+		}
+	}
+	return columns
+}
+
+// groupColumns divides columns into groups that fit a page. Each group starts with the
+// first column, and with the second too if the first only numbers the rows.
+func groupColumns(columns []tableColumn) (groups [][]tableColumn) {
+	naming := min(1, len(columns))
+	if len(columns) > 1 && columns[0].isNumber && !columns[1].isNumber {
+		naming = 2
+	}
+	var group []tableColumn
+	for _, c := range columns {
+		if totalWidth(group)+c.width > pageWidth {
+			groups, group = append(groups, group), slices.Clone(columns[:naming])
+		}
+		group = append(group, c)
+	}
+	return append(groups, group)
+}
+
+func totalWidth(columns []tableColumn) (width int) {
+	for _, c := range columns {
+		width += c.width
+	}
+	return width
+}
+
+// widenColumns shares the rest of the page among columns, the most cramped first.
+func widenColumns(columns []tableColumn) {
+	for len(columns) > 0 && totalWidth(columns) < pageWidth {
+		cramped := &columns[0]
+		for i, c := range columns {
+			if c.fullWidth*cramped.width > cramped.fullWidth*c.width {
+				cramped = &columns[i]
+			}
+		}
+		cramped.width++
+	}
+}
+
+// tableRow returns the point with the cells of row that are in the given columns.
+func tableRow(row []string, columns []tableColumn) (point Point) {
+	var texts []string
+	for _, c := range columns {
+		cell := Cell{Share: float64(c.width) / pageWidth, IsNumber: c.isNumber}
+		if c.index < len(row) {
+			cell.Text, texts = wrapCell(row[c.index], c.width-cellPadding), append(texts, row[c.index])
+		}
+		point.Cells = append(point.Cells, cell)
+	}
+	point.Text = strings.Join(nonBlank(texts...), " ")
+	return point
+}
+
+// wrapCell returns s with line breaks, so that no line's [cellWidth] exceeds width.
+func wrapCell(s string, width int) string {
+	var lines []string
+	for word := range strings.FieldsSeq(s) {
+		if last := len(lines) - 1; last >= 0 && cellWidth(lines[last]+" "+word) <= width {
+			lines[last] += " " + word
+			continue
+		}
+		if cellWidth(word) > width {
+			lines = append(lines, widget.Wrap(word, max(1, width/2))...) // a letter is at most twice as wide
+		} else {
+			lines = append(lines, word)
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// addRow adds a row of a table. A new page repeats the table's titles, and a row is
+// divided only if it is too tall for a page.
+func (p *paginator) addRow(line outlineLine) {
+	if line.startsTable {
+		p.titles = nil
+	}
+	row := line.Point
+	if lineCount(row) > p.free && !p.endsWithTitles() {
+		p.continueTable()
+	}
+	for lineCount(row) > p.free {
+		var first Point
+		first, row = cutRow(row, p.free)
+		p.put(first)
+		p.continueTable()
+	}
+	p.put(row)
+	if row.IsHeading && lineCount(line.Point) < p.linesPerPage()/2 {
+		p.titles = []Point{row}
+	}
+}
+
+// endsWithTitles reports whether the last page ends with the titles of the current table,
+// and has space below them.
+func (p *paginator) endsWithTitles() bool {
+	if p.titles == nil || p.free == 0 {
+		return false
+	}
+	points := p.pages[len(p.pages)-1].points
+	return points[len(points)-1].IsHeading
+}
+
+// continueTable starts a page with the titles of the current table, if it has any.
+func (p *paginator) continueTable() {
+	p.startPage()
+	p.put(p.titles...)
+}
+
+// cutRow divides each cell of row after n lines.
+func cutRow(row Point, n int) (first, rest Point) {
+	first.IsHeading, rest.IsHeading = row.IsHeading, row.IsHeading
+	add := func(part *Point, cell Cell, lines []string) {
+		cell.Text = strings.Join(lines, "\n")
+		part.Cells, part.Text = append(part.Cells, cell), strings.TrimSpace(part.Text+" "+strings.Join(lines, " "))
+	}
+	for _, cell := range row.Cells {
+		lines := strings.Split(cell.Text, "\n")
+		add(&first, cell, lines[:min(n, len(lines))])
+		add(&rest, cell, lines[min(n, len(lines)):])
+	}
+	return first, rest
+}

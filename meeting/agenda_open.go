@@ -12,7 +12,7 @@ import (
 // is empty, the meeting's items become its first headings instead.
 //
 // Such a meeting has adopted no agenda, so nothing counts as added to it or as
-// taken out of order. Its items are numbered 1, 2, 3 as they stand.
+// taken out of order. Its items are numbered 1, 2, 3 as they stand, unless AsTyped is set.
 type AgendaLeftOpen struct {
 	Item    ID   `json:"item"`
 	AsTyped bool `json:"as_typed,omitempty"` // see Meeting.PrintsAsTyped
@@ -35,6 +35,7 @@ func (b AgendaLeftOpen) check(m *Meeting, _ time.Time) error {
 
 func (b AgendaLeftOpen) apply(m *Meeting, _ Event) {
 	m.hasOpenAgenda, m.printsAsTyped = true, b.AsTyped
+	m.Unnumbered = m.Unnumbered || b.AsTyped
 	if b.Item != "" {
 		m.Items = []*Item{{NewItem: NewItem{ID: b.Item, Part: Other}, Level: 1}}
 		m.renameItem(m.Items[0], "")
@@ -42,6 +43,7 @@ func (b AgendaLeftOpen) apply(m *Meeting, _ Event) {
 	for _, it := range m.Items {
 		it.Written = true
 	}
+	m.numberItems()
 }
 
 // HasOpenAgenda reports whether the meeting started without an agenda. See
@@ -79,6 +81,7 @@ func (m *Meeting) recurringAgenda() *Meeting {
 		return m.Prepared()
 	}
 	headed := *m
+	headed.Unnumbered = true
 	approval := &Item{NewItem: NewItem{ID: "approval", Part: LastTime}, Level: 1}
 	headed.Items = append([]*Item{approval}, filter(m.Items, func(it *Item) bool {
 		approvesMinutes := it.Part == LastTime || (it.Part == Other && PartOf(it.Name) == LastTime)
@@ -111,4 +114,36 @@ func (m *Meeting) itemsAhead() []*Item {
 		}
 	}
 	return m.Items
+}
+
+// UnderItem returns a view of m in which new business belongs to the given item, as it
+// would once that item had begun. Use the view only to check or describe such business.
+func (m *Meeting) UnderItem(item ID) *Meeting {
+	view := *m
+	view.chosenItem = item
+	return &view
+}
+
+// StartsBusiness reports whether b starts something that is minuted under the current
+// item. An amendment or a submitted motion already has its item.
+func (m *Meeting) StartsBusiness(b Body) bool {
+	isSubmitted := func(ids ...ID) bool { return len(m.submittedMotionsByID(ids)) > 0 }
+	switch b := b.(type) {
+	case RoundOpened:
+		return b.Amends == "" && !isSubmitted(b.ID) && !isSubmitted(b.Together...)
+	case ResultStated:
+		return b.Round == "" && b.Amends == "" && !isSubmitted(b.ID)
+	case TitleAdded, Nominated, NominatedAll, UnopposedDeclared, ElectionsPostponed, MembershipChanged,
+		InterestDeclared, ChairTaken, SpeechBegun, DecisionMade, DirectiveGiven:
+		return true
+	}
+	return false
+}
+
+// resumesItemFor reports whether the event s only resumed an item of a page for the
+// business that next starts. The two were then recorded together.
+func (m *Meeting) resumesItemFor(s, next Step) bool {
+	_, begins := s.Body.(ItemBegun)
+	resumes := m.printsAsTyped && begins && s.Event.Seq != m.opening.seq
+	return resumes && next.Event.Seq == s.Event.Seq+1 && next.Event.At.Equal(s.Event.At) && m.StartsBusiness(next.Body)
 }

@@ -238,6 +238,9 @@ func isPartOfDate(word string) bool {
 // happens now. This is the item in progress or, between items, the item that
 // ran last. It returns "" if no item has begun.
 func (m *Meeting) currentItemID() ID {
+	if m.chosenItem != "" {
+		return m.chosenItem
+	}
 	var last *Item
 	for _, it := range m.Items {
 		switch {

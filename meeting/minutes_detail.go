@@ -23,6 +23,13 @@ const (
 	ChairDetail     Detail = "chair"
 	SecretaryDetail Detail = "secretary"
 	NextDateDetail  Detail = "next"
+
+	// A line of a page states each of these in DetailLine.Value.
+	TitleDetail        Detail = "title"
+	OrganisationDetail Detail = "organisation"
+	DateDetail         Detail = "date" // YYYY-MM-DD
+	TimeDetail         Detail = "time" // HH:MM
+	PlaceDetail        Detail = "place"
 )
 
 var details = []Detail{PresentDetail, ExcusedDetail, AbsentDetail, ChairDetail, SecretaryDetail, NextDateDetail}
@@ -34,7 +41,7 @@ func (d Detail) Key(id ID) EntryKey { return TypedTextKey(ID(d) + "/" + id) }
 // it is any other entry.
 func (k EntryKey) Detail() Detail {
 	detail, _, found := strings.Cut(string(idAfterPrefix(string(k), textPrefix)), "/")
-	if !found || !slices.Contains(details, Detail(detail)) {
+	if !found || (!slices.Contains(details, Detail(detail)) && !Detail(detail).HasValue()) {
 		return ""
 	}
 	return Detail(detail)
@@ -55,6 +62,9 @@ type DetailLine struct {
 	People []NamedPerson `json:"people,omitempty"`
 	Next   NextDate      `json:"next,omitzero"`
 	More   bool          `json:"more,omitempty"` // the line also has words that name nobody
+
+	Value string     `json:"value,omitempty"` // see Detail.HasValue
+	Count TypedCount `json:"count,omitzero"`
 }
 
 // A NamedPerson is a member or an officer in a [DetailLine]. An unknown ID adds one.
@@ -76,14 +86,15 @@ type writtenMark struct {
 // line, so that they outlast a line that repeats or replaces them.
 type unwrittenDetails struct {
 	next     NextDate
-	officers []ID // never modified in place
+	values   map[Detail]string // never modified in place
+	officers []ID              // never modified in place
 }
 
 func (l DetailLine) check() error {
 	_, isDate := l.Next.Start(time.Time{})
 	detail := l.Key.Detail()
 	for _, p := range l.People {
-		fits := p.ID.valid() && detail != NextDateDetail
+		fits := p.ID.valid() && detail != NextDateDetail && !detail.HasValue()
 		if err := firstError(refuseIf(!fits, ErrUnknown, p.ID), checkNotBlank(p.Person.Name)); err != nil {
 			return err
 		}
@@ -91,16 +102,22 @@ func (l DetailLine) check() error {
 	fitsDate := isDate && l.Next.Words == "" && detail == NextDateDetail
 	return firstError(
 		l.Key.check(),
+		l.checkValue(),
+		checkPeopleCount(l.Count.Present, l.Count.Members),
 		refuseIf(detail == "", ErrUnknown, l.Key),
 		refuseIf(l.Next != NextDate{} && !fitsDate, ErrRange, l.Next.Date),
 	)
 }
 
 // IsEmpty reports whether l states nothing.
-func (l DetailLine) IsEmpty() bool { return len(l.People) == 0 && l.Next == NextDate{} }
+func (l DetailLine) IsEmpty() bool {
+	return len(l.People) == 0 && l.Next == NextDate{} && l.Value == "" && l.Count == TypedCount{}
+}
 
 // changes reports whether l differs from what its line states in m.
-func (l DetailLine) changes(m *Meeting) bool { return !reflect.DeepEqual(l, m.DetailLine(l.Key)) }
+func (l DetailLine) changes(m *Meeting) bool {
+	return !reflect.DeepEqual(l, m.DetailLine(l.Key)) || m.HasOtherValue(l)
+}
 
 // status returns the attendance that l gives the person p.
 func (l DetailLine) status(p NamedPerson) Status {
@@ -143,7 +160,9 @@ func (m *Meeting) applyDetailLines(lines []DetailLine, e Event) {
 	m.detailLines = stated
 	for _, old := range replaced {
 		m.withdrawDetail(old, e)
+		m.withdrawValue(old)
 	}
+	m.addUpTypedCounts()
 }
 
 // stateDetail records what l states and its earlier version, old, did not. It returns
@@ -155,6 +174,7 @@ func (m *Meeting) stateDetail(l, old DetailLine, e Event) DetailLine {
 		}
 		m.NextDate = l.Next
 	}
+	m.stateValue(l)
 	l.People = slices.Clone(l.People)
 	for i, p := range l.People {
 		switch {
@@ -292,7 +312,8 @@ func (m *Meeting) agreesWith(l DetailLine) bool {
 		o := findByID(m.Officers, p.ID)
 		return o.Role != Role(l.Key.Detail()) || !name.Equal(o.Person.Name, p.Person.Name)
 	}
-	return !slices.ContainsFunc(l.People, differs) && (l.Next == NextDate{} || l.Next == m.NextDate)
+	hasSameNext := l.Next == NextDate{} || l.Next == m.NextDate
+	return !slices.ContainsFunc(l.People, differs) && hasSameNext && !m.HasOtherValue(l)
 }
 
 // IsStatedByLines reports whether typed lines say all that the record has about the
@@ -300,7 +321,7 @@ func (m *Meeting) agreesWith(l DetailLine) bool {
 // attendance count as one. Without an agenda, a member who is unmarked needs no mention.
 func (m *Meeting) IsStatedByLines(d Detail) bool {
 	lines := m.detailLinesInOrder(func(x Detail) bool { return x == d || (x.IsAttendance() && d.IsAttendance()) })
-	lines = filter(lines, func(l DetailLine) bool { _, exists := m.Text(l.Key); return exists })
+	lines = filter(lines, m.isPrintedLine)
 	named := map[ID]bool{}
 	for _, l := range lines {
 		if !m.agreesWith(l) {
@@ -314,10 +335,27 @@ func (m *Meeting) IsStatedByLines(d Detail) bool {
 	if d.IsAttendance() {
 		saysMore = m.HeadCount() != HeadCount{} || slices.ContainsFunc(m.Units, func(u *Unit) bool {
 			isOnlySuggested := m.hasOpenAgenda && u.Status == Unmarked
+			if m.printsAsTyped { // remarks and new members have sentences of their own
+				return !named[u.ID] && !isOnlySuggested && u.Joined == nil
+			}
 			return (!named[u.ID] && !isOnlySuggested) || m.hasAttendanceRemarks(u)
 		})
 	}
 	return len(lines) > 0 && !saysMore
+}
+
+// isPrintedLine reports whether l comes from a typed line that is in the minutes. On a
+// page, that may be the line of another detail, as in "Present: Ann Lee (chair)".
+func (m *Meeting) isPrintedLine(l DetailLine) bool {
+	if _, exists := m.Text(l.Key); exists || !m.printsAsTyped {
+		return exists
+	}
+	hosts := map[Detail]Detail{
+		ChairDetail: PresentDetail, SecretaryDetail: PresentDetail, DateDetail: TimeDetail, TimeDetail: DateDetail,
+	}
+	host := m.DetailLine(hosts[l.Key.Detail()].KeyWithin(l.Key))
+	_, exists := m.Text(host.Key)
+	return exists && (host.IsEmpty() || host.More || m.agreesWith(host))
 }
 
 // IsReportedInstead reports whether the minutes print a generated sentence in place of

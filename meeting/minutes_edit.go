@@ -111,11 +111,19 @@ type minutesEdits struct {
 
 // Kind returns the name and version of the event in the record.
 func (b MinutesEdited) Kind() string {
-	if b.editsFrame() {
-		return "minutes-edited/3"
-	}
 	hasFact := func(e EntryEdit) bool { return e.Fact != Fact{} }
-	return versionedKind("minutes-edited", slices.ContainsFunc(b.Entries, hasFact))
+	kind := versionedKind("minutes-edited", slices.ContainsFunc(b.Entries, hasFact))
+	if b.editsFrame() {
+		kind = "minutes-edited/3"
+	}
+	return eventKindWithFeatures(kind, pageFeature.asSliceIf(b.usesPageFeature()))
+}
+
+func (b MinutesEdited) usesPageFeature() bool {
+	hasLabel := func(h HeadingEdit) bool { return h.Relabels || h.Label != "" }
+	hasValue := func(l DetailLine) bool { return l.Key.Detail().HasValue() || l.Count != TypedCount{} }
+	editsStationery := b.indexOfEntry(LetterheadKey) >= 0 || b.indexOfEntry(SignaturesKey) >= 0
+	return slices.ContainsFunc(b.Headings, hasLabel) || slices.ContainsFunc(b.Details, hasValue) || editsStationery
 }
 
 // check validates an edit of the minutes, but does not require its entries and

@@ -25,6 +25,13 @@ const (
 	listedPrefix   = "listed/"
 )
 
+// The keys of the letterhead and the signature blocks of the minutes. They are in no
+// section, and can only be omitted.
+const (
+	LetterheadKey = "head/letterhead"
+	SignaturesKey = "end/signatures"
+)
+
 // TypedTextKey returns the key that identifies a passage that the secretary typed
 // into the minutes. Each new passage needs an id that has not been used before.
 func TypedTextKey(id ID) EntryKey { return EntryKey(textPrefix + id) }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"unicode/utf8"
 
 	"thuky/meeting/lang"
 )
@@ -19,6 +20,11 @@ type HeadingEdit struct {
 	Name    string `json:"name,omitempty"`  // empty makes the item untitled
 	After   ID     `json:"after,omitempty"` // the item above a new item; empty at the top
 	Removed bool   `json:"removed,omitempty"`
+
+	// Label is the secretary's own number, such as "4." or "24/117". It replaces the
+	// item's label only if Relabels is set.
+	Label    string `json:"label,omitempty"`
+	Relabels bool   `json:"relabels,omitempty"`
 }
 
 // errHeadingNeeded refuses to delete the heading of an item that the record
@@ -29,7 +35,11 @@ var errHeadingNeeded = newUserError("the item has recorded business", lang.Text{
 })
 
 func (h HeadingEdit) check() error {
-	return firstError(refuseIf(!h.Item.valid(), ErrUnknown, h.Item), refuseIf(hasLineBreak(h.Name), ErrText))
+	return firstError(
+		refuseIf(!h.Item.valid(), ErrUnknown, h.Item),
+		refuseIf(hasLineBreak(h.Name+h.Label), ErrText),
+		refuseIf(utf8.RuneCountInString(h.Label) > MaxLabel, ErrItemLabel, MaxLabel),
+	)
 }
 
 // changes reports whether h would change the agenda of m.
@@ -44,7 +54,7 @@ func (h HeadingEdit) changes(m *Meeting) bool {
 	case it.Untitled:
 		return h.Name != ""
 	}
-	return h.Name != it.Name
+	return h.Name != it.Name || (h.Relabels && h.Label != it.Label)
 }
 
 func (h HeadingEdit) apply(m *Meeting, e Event) {
@@ -53,10 +63,18 @@ func (h HeadingEdit) apply(m *Meeting, e Event) {
 	case h.Removed:
 		m.mergeItemIntoNeighbour(m.Item(h.Item))
 	case m.Item(h.Item) == nil:
-		m.renameItem(m.insertWrittenItem(h, e), h.Name)
+		h.rewrite(m, m.insertWrittenItem(h, e))
 	default:
-		m.renameItem(m.Item(h.Item), h.Name)
+		h.rewrite(m, m.Item(h.Item))
 	}
+}
+
+// rewrite gives the item the name and any label of h.
+func (h HeadingEdit) rewrite(m *Meeting, it *Item) {
+	if h.Relabels {
+		it.Label = h.Label
+	}
+	m.renameItem(it, h.Name)
 }
 
 // insertWrittenItem adds the item of a new heading, and returns it. Below the running

@@ -83,7 +83,7 @@ func (b nextMeetingBuilder) eventsToCopyAgendaNesting(agenda []NewItem, newIDByO
 	for _, n := range agenda {
 		outline.Items = append(outline.Items, OutlineItem{Item: n.ID, Level: 1})
 	}
-	needed := outline.Unnumbered
+	needed := outline.Unnumbered && !b.last.hasOpenAgenda // a page is unnumbered already
 	for _, it := range b.prepared.Items {
 		at := slices.IndexFunc(agenda, func(n NewItem) bool { return n.ID == newIDByOldID[it.ID] })
 		if at < 0 {

@@ -209,7 +209,7 @@ func (m *Meeting) IsEnteredLaterWithoutAttendance() bool {
 // lacksAttendance reports whether the record says nothing of who was present. If
 // a whole membership is marked as away, it says that nobody was.
 func (m *Meeting) lacksAttendance() bool {
-	if m.Came() > 0 || m.HeadCount() != (HeadCount{}) {
+	if m.Came() > 0 || m.typedCount.Present > 0 || m.HeadCount() != (HeadCount{}) {
 		return false
 	}
 	isProposed := m.Footing(DefaultMembership, "") == OnlyProposed

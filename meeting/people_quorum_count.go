@@ -73,8 +73,21 @@ func (q Quorum) Err() error {
 }
 
 // Quorum returns the current quorum. It excludes members who have declared a
-// conflict of interest in the business under discussion.
-func (m *Meeting) Quorum() Quorum { return m.quorumExcludingMembers(m.Interested()) }
+// conflict of interest in the business under discussion. It is undecided in a write-up
+// that lists only people who were away.
+func (m *Meeting) Quorum() Quorum {
+	q := m.quorumExcludingMembers(m.Interested())
+	if !q.Met && m.IsEnteredAfterMeeting() && m.listsOnlyAbsentees() {
+		q.Needed, q.Undecided = 0, true
+	}
+	return q
+}
+
+// listsOnlyAbsentees reports whether the member list has only people who were away, and
+// so is not the membership.
+func (m *Meeting) listsOnlyAbsentees() bool {
+	return m.Counted(Unmarked) == 0 && len(m.Units) > 0 && m.lacksAttendance()
+}
 
 // Voting returns the quorum that would apply to a vote opened now. It excludes
 // members who declared a conflict of interest in the current agenda item.
@@ -142,10 +155,11 @@ func (m *Meeting) calculateQuorumOfMembers(
 	present := t.Present - barredHere
 	q := rule.Of(max(t.Members-barred, present), present) // a head count may include those whom the list has as absent
 	q.Group, q.Unknown, q.Stated = headCount.Group, t.Unknown, headCount.Finding != NoFinding
+	lacksTotal := t.Unknown.Members || (headCount.Members+headCount.GroupSize == 0 && m.listsOnlyTypedPeople())
 	switch {
 	case q.Stated:
 		q.Met, q.Needed, q.Undecided = headCount.Finding == FoundQuorum, 0, false
-	case t.Unknown.Present, t.Unknown.Members && rule.Share.Num > 0:
+	case t.Unknown.Present, lacksTotal && rule.Share.Num > 0:
 		q.Met, q.Needed, q.Undecided = false, 0, true
 	}
 	return q

@@ -1,6 +1,11 @@
 package meeting
 
-import "time"
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting/name"
+)
 
 // Turnout holds how many members have a vote and how many of them are present.
 // It includes members who were counted but are not on the member list.
@@ -96,5 +101,41 @@ func (m *Meeting) turnoutWithHeadCount(h TimedHeadCount, attendanceOf attendance
 		})
 		present = max(present, h.Present-left)
 	}
-	return Turnout{max(members, present), present, h.UnknownTotals()}
+	t := Turnout{max(members, present), present, h.UnknownTotals()}
+	if m.printsAsTyped && !h.ReplacesRollCall() {
+		return m.turnoutOfPage(t, h.Members > 0)
+	}
+	return t
+}
+
+// turnoutOfPage completes t, the turnout by the member list, from the lines of a page.
+// The number present is unknown unless they count or name everyone who may vote.
+func (m *Meeting) turnoutOfPage(t Turnout, knowsMembers bool) Turnout {
+	typed := m.typedCount
+	isInformal := m.Info.QuorumRule().IsNone() || m.listsOnlyTypedPeople()
+	switch {
+	case typed.Present > 0 && typed.Present >= t.Present && !typed.Partial:
+		t.Present = max(t.Present, typed.Present-m.Counted(Left))
+	case m.Came() == 0, typed.Partial, isInformal && m.hasUnlistedOfficer():
+		t.Unknown.Present = true
+	default:
+		return t
+	}
+	t.Members, t.Unknown.Members = max(t.Members, t.Present, typed.Members), !knowsMembers && typed.Members == 0
+	return t
+}
+
+// hasUnlistedOfficer reports whether a chair or a secretary is not on the member list.
+// Nobody has then said whether they vote.
+func (m *Meeting) hasUnlistedOfficer() bool {
+	return slices.ContainsFunc(m.With(Chair, Secretary), func(o Officer) bool {
+		return m.nameCounts[name.Recorded(o.Person.Name)] == 0
+	})
+}
+
+// listsOnlyTypedPeople reports whether the members of a page are only those whom its
+// lines happen to name, so that the size of the membership is unknown.
+func (m *Meeting) listsOnlyTypedPeople() bool {
+	isFromForm := func(u *Unit) bool { return u.Joined == nil && (u.written == nil || !u.written.added) }
+	return m.printsAsTyped && m.typedCount.Members == 0 && !slices.ContainsFunc(m.Units, isFromForm)
 }

@@ -170,6 +170,10 @@ func (m *Meeting) allowedBeforeSigning(b Body) bool {
 func (m *Meeting) changesOnlyWording(b InfoChanged) bool {
 	old, updated := m.Info, b.Info
 	old.Form.AbsentUnnamed = updated.Form.AbsentUnnamed
+	if b.Given != "" { // nobody chose the date or language of a page before it opened
+		old.Year, old.Start, old.Locale = updated.Year, updated.Start, updated.Locale
+		old = m.ChangeInfo(old).Info
+	}
 	sameDates := old.Year == updated.Year && old.Start.Equal(updated.Start)
 	sameSettings := old.Quorum == updated.Quorum && old.Locale == updated.Locale && old.Form == updated.Form
 	// The names of these posts identify who was elected to them.

@@ -49,12 +49,16 @@ const classifiedFeature feature = "classified"
 // [Info.Submitter].
 const designatedFeature feature = "designated"
 
+// pageFeature marks an event that dates a page, numbers a written heading, states a
+// title, place or count in a line, or leaves out a letterhead or the signatures.
+const pageFeature feature = "page"
+
 // isKnown reports whether this version of the program supports the feature f. A
 // feature, such as "weighted", is stored as a suffix on the name of an event
 // type.
 func (f feature) isKnown() bool {
 	switch f {
-	case designatedFeature, amendedFeature, winnersFeature, joinedFeature,
+	case pageFeature, designatedFeature, amendedFeature, winnersFeature, joinedFeature,
 		weightedFeature, numberedFeature, questionsFeature, detailedFeature, classifiedFeature,
 		listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature, lateFeature:
 		return true

@@ -72,6 +72,9 @@ type Meeting struct {
 
 	hasOpenAgenda bool                    // see AgendaLeftOpen
 	printsAsTyped bool                    // see Meeting.PrintsAsTyped
+	opening       pageOpening             // zero unless hasOpenAgenda is set
+	typedCount    TypedCount              // the sum of the lines about who was present
+	chosenItem    ID                      // set only in a view from UnderItem
 	detailLines   map[EntryKey]DetailLine // the details from typed lines; never modified in place
 	unwritten     unwrittenDetails
 
@@ -283,7 +286,7 @@ func (m *Meeting) NextStep(b Body, now, occurred time.Time, seat string) (Step, 
 		}
 		now = last
 	}
-	if m.IsEnteredAfterMeeting() {
+	if m.writeUp.seq > 0 {
 		occurred = m.writeUp.orderingTimestampForEvent(m.history.last.Seq + 1)
 	}
 	b = m.withDerivedFields(b)

@@ -18,6 +18,12 @@ func (s Step) isUndoneWithPreviousEvent() bool {
 	return ok && b.isUndoneWithPreviousEvent()
 }
 
+// areOneUserAction reports whether the event next is undone together with s, which
+// precedes it.
+func (m *Meeting) areOneUserAction(s, next Step) bool {
+	return next.isUndoneWithPreviousEvent() || m.resumesItemFor(s, next)
+}
+
 // Undone undoes the last user action (Ctrl+Z).
 type Undone struct {
 	Seq uint64 `json:"seq"` // the first event of the user action
@@ -124,7 +130,7 @@ func (m *Meeting) lastActionStart(match func(Event) bool) int {
 // startsUserAction reports whether the step at index i in history.done is the first
 // of a user action.
 func (m *Meeting) startsUserAction(i int) bool {
-	return i <= 1 || !m.history.done[i].isUndoneWithPreviousEvent()
+	return i <= 1 || !m.areOneUserAction(m.history.done[i-1], m.history.done[i])
 }
 
 // userActionRange returns the range in history.done of the user action that
@@ -218,7 +224,8 @@ func (b Redone) checkCanApplyOnLoad(m *Meeting) error {
 
 func (b Redone) apply(m *Meeting, _ Event) {
 	done, undone := m.history.done, m.history.undone
-	for first := true; len(undone) > 0 && (first || undone[len(undone)-1].isUndoneWithPreviousEvent()); first = false {
+	continues := func() bool { return m.areOneUserAction(done[len(done)-1], undone[len(undone)-1]) }
+	for first := true; len(undone) > 0 && (first || continues()); first = false {
 		done, undone = append(done, undone[len(undone)-1]), undone[:len(undone)-1]
 	}
 	m.history.undone = undone
@@ -417,6 +424,9 @@ func (m *Meeting) Prepared() *Meeting {
 	before := &Meeting{history: m.history}
 	before.history.facts.changes = filter(m.history.facts.changes, func(c factChange) bool { return c.revision != nil })
 	before.rebuild(slices.Clip(m.history.done[:begun]))
+	if m.takesGivenTimes() { // a page gets its title and date after it opens
+		before.Info = m.Info
+	}
 	for _, s := range m.history.done[begun:] {
 		if b, ok := s.Body.(MotionCorrected); ok {
 			b.correctMotionInEarlierAgenda(before, m)

@@ -18,26 +18,29 @@ type Moment struct {
 // DayAndTimeToDisplay converts a stored time, such as [Round.Opened], to the
 // day and time to display. Always use it before showing a time to anyone.
 //
-// If m was recorded live, or is nil, the stored time is the real one.
+// If m was recorded live, or is nil, the stored time is the real one, unless the
+// secretary gave another time on a page.
 //
 // If m was entered after it took place, stored times are artificial and only
 // put the events in order. An event then has a time of day only if the
 // secretary supplied one with [EventTimeEntered]. Other events get only a day:
 // that of the last earlier event with a time, or else the day of the meeting.
 func (m *Meeting) DayAndTimeToDisplay(storedTime time.Time) Moment {
-	switch {
-	case m == nil:
+	if m == nil {
 		return Moment{storedTime, true}
-	case !m.IsEnteredAfterMeeting() || storedTime.IsZero():
+	}
+	if given, ok := m.givenTime(storedTime); ok {
+		return Moment{given, true}
+	}
+	isTypedAhead := m.opening.isDated && storedTime.Equal(m.opening.at) && storedTime.Before(m.Info.startOfMeetingDay())
+	if storedTime.IsZero() || (!m.IsEnteredAfterMeeting() && !isTypedAhead) {
 		return Moment{storedTime.In(m.Info.Locale.Zone()), true}
 	}
 	day := m.Info.startOfMeetingDay()
 	moment := Moment{Time: day}
 	for _, given := range m.writeUp.given {
-		switch at := m.writeUp.orderingTimestampForEvent(given.Seq); {
-		case at.Equal(storedTime):
-			return Moment{given.absoluteTime(day), true}
-		case at.Before(storedTime) && !storedTime.After(m.writeUp.orderingTimestampForEvent(m.history.last.Seq)):
+		follows := m.storedTimeOfEvent(given.Seq).Before(storedTime)
+		if follows && !storedTime.After(m.storedTimeOfEvent(m.history.last.Seq)) {
 			moment.Time = day.AddDate(0, 0, given.Day)
 		}
 	}
@@ -65,7 +68,8 @@ func (m *Meeting) TimeOfCorrection(correction Amendment) Moment {
 
 // IsEnteredAfterMeeting reports whether the secretary is entering the meeting
 // after it took place, instead of recording it live. See [EnteredAfterMeeting].
-func (m *Meeting) IsEnteredAfterMeeting() bool { return m.writeUp.seq > 0 }
+// So she is on a page that she has given an earlier date.
+func (m *Meeting) IsEnteredAfterMeeting() bool { return m.writeUp.seq > 0 || m.isBackdated() }
 
 // IsPast reports whether the day for which the meeting is planned has ended.
 func (i Info) IsPast(now time.Time) bool { return !now.Before(i.startOfMeetingDay().AddDate(0, 0, 1)) }
@@ -78,7 +82,7 @@ func (i Info) startOfMeetingDay() time.Time {
 }
 
 // writeUp holds the times given for a meeting that is entered after it took
-// place. It is zero for a meeting that is recorded as it happens.
+// place, or on a page. It is zero for any other meeting.
 type writeUp struct {
 	EnteredAfterMeeting
 	seq   uint64             // the number of the EnteredAfterMeeting event
@@ -151,7 +155,7 @@ func (b EnteredAfterMeeting) check(m *Meeting, eventTime time.Time) error {
 }
 
 func (b EnteredAfterMeeting) apply(m *Meeting, e Event) {
-	m.writeUp = writeUp{EnteredAfterMeeting: b, seq: e.Seq}
+	m.writeUp = writeUp{EnteredAfterMeeting: b, seq: e.Seq, given: m.writeUp.given}
 	m.endTimesOfItemsBy(b.orderingTimestampForEvent(e.Seq))
 }
 
@@ -183,7 +187,7 @@ func NewEventTimePayload(info Info, seq uint64, t time.Time) EventTimeEntered {
 func (EventTimeEntered) Kind() string { return "time-given/1" }
 
 // check returns an error if b cannot set the time of an earlier event. Times
-// can be set only in a meeting that is typed in after it took place. The event
+// can be set only on a page, or in a meeting that is typed in afterwards. The event
 // and the time must be valid, and b must change something. The times of all
 // events must stay in order.
 func (b EventTimeEntered) check(m *Meeting, _ time.Time) error {
@@ -195,7 +199,7 @@ func (b EventTimeEntered) check(m *Meeting, _ time.Time) error {
 		return x.absoluteTime(day).Compare(y.absoluteTime(day))
 	})
 	return firstError(
-		refuseIf(!m.IsEnteredAfterMeeting(), ErrNotWrittenUp),
+		refuseIf(!m.IsEnteredAfterMeeting() && !m.takesGivenTimes(), ErrNotWrittenUp),
 		refuseIf(!m.mayHaveGivenTime(b.Seq) || b.Seq > m.history.last.Seq, ErrUnknown, b.Seq),
 		refuseIf(!valid || b.Day > maxGivenDay, ErrRange, b.Time),
 		refuseIf(b.Day < 0 || !inOrder, ErrTimeOrder),
@@ -206,6 +210,9 @@ func (b EventTimeEntered) check(m *Meeting, _ time.Time) error {
 // mayHaveGivenTime reports whether the event numbered seq follows
 // [EnteredAfterMeeting], or is the opening. A meeting without an agenda can open first.
 func (m *Meeting) mayHaveGivenTime(seq uint64) bool {
+	if m.takesGivenTimes() {
+		return m.opening.seq > 0 && seq >= m.opening.seq
+	}
 	if seq > m.writeUp.seq {
 		return true
 	}
@@ -215,6 +222,9 @@ func (m *Meeting) mayHaveGivenTime(seq uint64) bool {
 
 func (b EventTimeEntered) apply(m *Meeting, _ Event) {
 	m.writeUp.given = m.writeUp.enteredTimesAfterApplying(b)
+	if m.takesGivenTimes() && b.Seq == m.opening.seq && b.Day == 0 && b.Time != "" {
+		m.Info.Start = b.absoluteTime(m.Info.startOfMeetingDay()).UTC()
+	}
 }
 
 // absoluteTime converts the day offset and time of day in b to a full date and
@@ -244,7 +254,7 @@ func (w writeUp) enteredTimesAfterApplying(b EventTimeEntered) []EventTimeEntere
 func (m *Meeting) EventsWithEditableTime() []Step {
 	return filter(m.history.done, func(s Step) bool {
 		_, givesTime := s.Body.(EventTimeEntered)
-		return m.IsEnteredAfterMeeting() && m.mayHaveGivenTime(s.Event.Seq) && !givesTime
+		return (m.IsEnteredAfterMeeting() || m.takesGivenTimes()) && m.mayHaveGivenTime(s.Event.Seq) && !givesTime
 	})
 }
 

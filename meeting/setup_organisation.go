@@ -90,7 +90,7 @@ func (m *Meeting) ChangeInfo(i Info) InfoChanged {
 	if m.hasOpenAgenda && i.Locale.Lang() != m.Info.Locale.Lang() {
 		i = i.WithOpenAgendaTerms()
 	}
-	b := InfoChanged{Info: i.withUpdatedDefaults(m.Info)}
+	b := InfoChanged{Info: i.withUpdatedDefaults(m.Info), Given: m.startGivenBy(i)}
 	reworded := m.Info.agendaRewriter(b.Info)
 	for _, it := range m.Items {
 		n := it.NewItem

@@ -256,8 +256,8 @@ func (m *Meeting) checkTellersAppointed(method Method) error {
 // vote.
 func (m *Meeting) checkQuorum() error {
 	q := m.Voting()
-	if q.IsKnownNotMet() && m.Counted(Unmarked) == 0 && len(m.Units) > 0 && m.lacksAttendance() {
-		return refuse(ErrNoAttendance) // a list of absentees is not the membership
+	if q.IsKnownNotMet() && m.listsOnlyAbsentees() {
+		return refuse(ErrNoAttendance)
 	}
 	return q.Err()
 }

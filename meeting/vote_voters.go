@@ -230,7 +230,7 @@ func (r *Round) updateUnlistedMemberCounts(m *Meeting) {
 // requires a majority of the members present needs to know how many are
 // present.
 func (m *Meeting) checkAttendanceKnownForRule(rule *Rule) error {
-	if rule == nil || rule.Method == Consensus || len(m.HeadCounts) == 0 {
+	if rule == nil || rule.Method == Consensus || (len(m.HeadCounts) == 0 && !m.printsAsTyped) {
 		return nil
 	}
 	trial := Round{Method: rule.Method}

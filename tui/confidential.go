@@ -115,7 +115,8 @@ func (a *App) isWorkingOnConfidentialItem(c *ui.Context) bool {
 	if screen, ok := a.screens.current().(ui.Selector); ok && secrets.IsConfidential(screen.Selection(c)) {
 		return true
 	}
-	return c.Meeting.InClosedSession() || secrets.HasItem(a.selectedAgendaItemID(c))
+	return c.Meeting.InClosedSession() || secrets.HasItem(a.selectedAgendaItemID(c)) ||
+		secrets.HasItem(ui.OrZero(c.CursorItem).ID)
 }
 
 // mustHideFromAudience reports whether the text s is too confidential for the

@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"slices"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -336,4 +338,24 @@ func (a *App) resumeEditingActions() []ui.Action {
 		a.switchScreen(a.minutes.home, "")
 		return nil
 	}, "esc")}
+}
+
+// itemAtCursor returns the item that takes new business on a running page: the one in
+// which the secretary left the cursor. It returns nil in any other meeting.
+func (a *App) itemAtCursor() *meeting.Item {
+	m := a.ledger.M
+	if !a.inMeeting() || a.minutes.Editor == nil || !m.HasOpenAgenda() || m.Phase() != meeting.Running {
+		return nil
+	}
+	return a.minutes.ItemForNewBusiness(a.meetingVisibleOnThisDevice())
+}
+
+// underCursorItem returns bodies after the event that resumes the cursor's item, if they
+// start new business. Moving the cursor or cancelling a form therefore records nothing.
+func (a *App) underCursorItem(bodies []meeting.Body) []meeting.Body {
+	it := a.itemAtCursor()
+	if it == nil || it.State() == meeting.ItemRunning || !slices.ContainsFunc(bodies, a.ledger.M.StartsBusiness) {
+		return bodies
+	}
+	return append([]meeting.Body{meeting.ItemBegun{Item: it.ID}}, bodies...)
 }

@@ -19,9 +19,9 @@ type WriteUpData struct {
 
 // clearUnrecordedTimes returns the export data d without the times that nobody
 // supplied. Times can be unknown if the meeting m was typed in after it took
-// place.
+// place. On a page, the secretary's times replace those of the clock.
 func clearUnrecordedTimes(d Data, m *meeting.Meeting) Data {
-	if !m.IsEnteredAfterMeeting() {
+	if !m.IsEnteredAfterMeeting() && !m.HasOpenAgenda() {
 		return d
 	}
 	replaceTimes(reflect.ValueOf(&d).Elem(), func(t time.Time) time.Time {
@@ -35,7 +35,10 @@ func clearUnrecordedTimes(d Data, m *meeting.Meeting) Data {
 			d.Amendments[i].At = made.Time.UTC()
 		}
 	}
-	d.WrittenUp = &WriteUpData{m.DayAndTimeToDisplay(m.Info.Start).Time.Format(time.DateOnly), !m.Signing.IsZero()}
+	if m.IsEnteredAfterMeeting() {
+		day := m.DayAndTimeToDisplay(m.Info.Start).Time
+		d.WrittenUp = &WriteUpData{day.Format(time.DateOnly), !m.Signing.IsZero()}
+	}
 	return d
 }
 

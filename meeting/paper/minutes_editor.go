@@ -283,3 +283,23 @@ func ToldUnder(m *meeting.Meeting, d *meeting.Decision) (agendaItem meeting.ID) 
 func PhrasesOmittedByConciseMinutes(m *meeting.Meeting) (phraseKeys []string) {
 	return minutes.PhrasesOmittedByConciseMinutes(m)
 }
+
+// A Fixture is a standard line of the minutes, which the secretary can type over.
+type Fixture = minutes.Fixture
+
+// The fixtures. Typing over one of the last three changes that detail of a page.
+const (
+	NoFixture       = minutes.NoFixture
+	SentenceFixture = minutes.SentenceFixture // the opening, the close or an officer
+	TitleFixture    = minutes.TitleFixture
+	DateFixture     = minutes.DateFixture
+	PlaceFixture    = minutes.PlaceFixture
+)
+
+// MinutesStationery returns a document with only the letterhead and the signature blocks
+// of the minutes of m. Neither is among the [MinutesSections].
+func MinutesStationery(m *meeting.Meeting) Document {
+	d := minutes.Stationery(m)
+	d.Signatures = rowNamed("minutes").signatures(m, d.Signatures)
+	return d
+}

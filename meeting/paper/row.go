@@ -84,6 +84,9 @@ func (r row) signatures(m *meeting.Meeting, usual []Signature) []Signature {
 	if r.signers == nil && r.signedAs == "" {
 		return usual
 	}
+	if cmp.Or(r.signedAs, r.name) == "minutes" && m.Wording(meeting.SignaturesKey).Omit {
+		return nil
+	}
 	if r.signedFor != nil {
 		m = r.signedFor(m)
 	}

@@ -46,6 +46,8 @@ type Buffer struct {
 	departed       map[string]*entry           // by their words; see rememberFact
 	speechNotes    map[meeting.EntryKey]string // see AllowEditingNotes
 
+	stationery Stationery // see ShowStationery
+
 	checker *spelling.Checker // nil if spelling is not checked
 }
 

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 	"strconv"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -82,6 +83,9 @@ func (b *Buffer) entryStates(startRow, endRow int, bases map[meeting.EntryKey]st
 		e := paper.EntryState{Key: first.key, Omit: first.omit}
 		if first.origin != generated {
 			e.Lines = linesToSave(b.rows[startRow:end])
+		}
+		if first.origin == reworded && first.isFixture() && strings.TrimSpace(strings.Join(e.Lines, "")) == "" {
+			e.Lines, e.Omit = nil, true
 		}
 		if first.isFact() && !first.onlyRepeats() {
 			s := first.statement(e.Lines)

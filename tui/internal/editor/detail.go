@@ -15,6 +15,9 @@ import (
 // finished above the row.
 func (b *Buffer) entryForDetail(index int, line label.Line, belowHeading bool) *entry {
 	r := b.rows[index]
+	if d := label.HeadDetail(r.text); d != "" && line.Kind == label.Text && !belowHeading && b.canStateHead(index, d) {
+		return &entry{key: d.Key(b.newID()), section: r.section}
+	}
 	if !r.canBecomeFact() || line.Words == "" || line.Kind < label.Present {
 		return nil
 	}
@@ -29,6 +32,34 @@ func (b *Buffer) entryForDetail(index int, line label.Line, belowHeading bool) *
 	return &entry{key: label.Detail(b.rows[labelled].text).Key(b.newID()), section: r.section}
 }
 
+// canStateHead reports whether the row at index, which has the label of d, gives the date,
+// time or place of a page. It must be the first such line, and be above every heading and
+// all business. Further down, it describes some other event.
+func (b *Buffer) canStateHead(index int, d meeting.Detail) bool {
+	title := b.rows[0].read
+	if title == nil || title.Fixture != paper.TitleFixture || !b.rows[index].canBecomeFact() {
+		return false
+	}
+	return !slices.ContainsFunc(b.rows[:index], func(r row) bool {
+		isBusiness := r.isFact() || label.Read(r.text).Kind.IsFact() || (r.isHeading() && !r.isTitle())
+		isOwn := r.origin != generated
+		statesDate := r.isFixture() && r.read.Fixture == paper.DateFixture && r.text != "" && d == meeting.DateDetail
+		return isBusiness || (isOwn && (statesDate || label.HeadDetail(r.text) == d))
+	})
+}
+
+// headLines returns what the entry with the state want says about the title, date or place
+// of m, if its text differs from that of saved, which may be nil.
+func headLines(m *meeting.Meeting, saved *paper.Entry, want paper.EntryState) []meeting.DetailLine {
+	switch {
+	case saved == nil:
+		return label.ReadHead(m, paper.Entry{EntryState: want}, want.Lines)
+	case slices.Equal(want.Lines, saved.Lines), saved.Lines == nil && slices.Equal(want.Lines, saved.GeneratedLines):
+		return nil
+	}
+	return label.ReadHead(m, *saved, want.Lines)
+}
+
 // detailLines returns what the changed and deleted lines of c state about the meeting
 // m. A line under a confidential item states nothing, because the details are public.
 func (c MinutesChange) detailLines(m *meeting.Meeting, idPrefix meeting.ID) (lines []meeting.DetailLine) {
@@ -38,7 +69,10 @@ func (c MinutesChange) detailLines(m *meeting.Meeting, idPrefix meeting.ID) (lin
 		isPublic := c.isPublic(m, s.ID.AgendaItemID())
 		for _, e := range s.Entries {
 			wanted[e.Key] = true
-			isDetail := e.Key.Detail() != "" && isPublic && len(e.Lines) > 0
+			if isPublic {
+				lines = append(lines, headLines(m, read[e.Key], e)...)
+			}
+			isDetail := e.Key.Detail() != "" && !e.Key.Detail().HasValue() && isPublic && len(e.Lines) > 0
 			if isDetail && !slices.Equal(e.Lines, lastSavedLines(read[e.Key])) {
 				lines = append(lines, label.ReadDetail(m, e.Key, e.Lines[0], newID))
 				lines = append(lines, label.ReadOfficers(m, e.Key, e.Lines[0], newID)...)
@@ -48,14 +82,18 @@ func (c MinutesChange) detailLines(m *meeting.Meeting, idPrefix meeting.ID) (lin
 	for _, s := range c.read {
 		isChanged := slices.ContainsFunc(c.want, func(w paper.SectionState) bool { return w.ID == s.ID })
 		for _, e := range s.Entries {
-			if isChanged && e.Key.Detail() != "" && !wanted[e.Key] {
+			switch {
+			case !isChanged || wanted[e.Key]:
+			case e.Key.Detail().HasValue():
+				lines = append(lines, label.ReadHead(m, e, nil)...)
+			case e.Key.Detail() != "":
 				lines = append(lines, meeting.DetailLine{Key: e.Key})
 				lines = append(lines, label.ReadOfficers(m, e.Key, "", newID)...)
 			}
 		}
 	}
 	return slices.DeleteFunc(lines, func(l meeting.DetailLine) bool {
-		return reflect.DeepEqual(l, m.DetailLine(l.Key))
+		return reflect.DeepEqual(l, m.DetailLine(l.Key)) && !m.HasOtherValue(l)
 	})
 }
 
@@ -74,4 +112,29 @@ func (c MinutesChange) isPublic(m *meeting.Meeting, item meeting.ID) bool {
 func withPeopleOf(m *meeting.Meeting, lines []meeting.DetailLine) *meeting.Meeting {
 	preview, _ := label.Preview(m, lines) // saving reports any refusal
 	return preview
+}
+
+// RereadDates returns the edit that reads the dates in the typed lines of m again, now that
+// the meeting is no longer on the day of was. "By Friday" then means another day. A due
+// date that did not come from its line stays.
+func RereadDates(m *meeting.Meeting, was meeting.Info) (edit meeting.MinutesEdited) {
+	earlier := *m
+	earlier.Info = was
+	for _, key := range m.EditedEntryKeys() {
+		switch w := m.Wording(key); {
+		case len(w.Lines) == 0:
+		case key.ActionID() != "":
+			_, old := detailsIn(&earlier, w.Fact.Text)
+			if _, due := detailsIn(m, w.Fact.Text); due != old && due != "" && w.Fact.Due == old {
+				w.Fact.Due = due
+				edit.Entries = append(edit.Entries, meeting.EntryEdit{Key: key, EntryWording: w})
+			}
+		case key.Detail() == meeting.NextDateDetail && !m.Secrets().IsEntryConfidential(key):
+			old := m.DetailLine(key).Next
+			if l := label.ReadDetail(m, key, w.Lines[0], nil); l.Next != old && old == m.NextDate {
+				edit.Details = append(edit.Details, l)
+			}
+		}
+	}
+	return edit
 }

@@ -119,6 +119,9 @@ func (v view) labelsAndWarningsForLine(at screenLine) (above, below []string) {
 	if startsEntry {
 		above = v.linesAboveEntry(at.row)
 	}
+	if at == (screenLine{}) {
+		above = append(v.stationeryLines(text.StationeryLetterhead, v.stationery.Letterhead), above...)
+	}
 	endsRow := at.line == len(v.wrappedLinesOfRow(at.row))-1
 	if g := v.gridOfRow(at.row); g != nil {
 		if at.line == 0 && !v.areInSameTable(at.row, at.row-1) {
@@ -130,6 +133,9 @@ func (v view) labelsAndWarningsForLine(at screenLine) (above, below []string) {
 	}
 	if endsRow && (at.row+1 == len(v.rows) || v.rows[at.row+1].entry != r.entry) {
 		below = append(below, v.warningAndOriginalTextLines(r.entry)...)
+	}
+	if endsRow && v.precedesSignatures(at.row) {
+		below = append(below, v.stationeryLines(text.StationerySignatures, v.stationery.Signatures)...)
 	}
 	if endsRow && v.endsPageWithoutHeadings(at.row) {
 		below = append(below, v.pageExamples()...)
@@ -195,7 +201,8 @@ func (v view) warningAndOriginalTextLines(e *entry) (lines []string) {
 	if warning := e.warning(); warning != paper.NoWarning {
 		lines = widget.StyleLines(v.f.Theme.Warn, widget.Wrap(v.f.T(text.EntryWarnings[warning]), v.textWidth))
 	}
-	comparing := e.replacesRecord() && (e == v.cursorRow().entry || lines != nil)
+	setsRecord := e.read.Fixture > paper.SentenceFixture
+	comparing := e.replacesRecord() && ((e == v.cursorRow().entry && !setsRecord) || lines != nil)
 	if comparing && len(e.read.GeneratedLines) > 0 {
 		record := strings.Join(markup.PlainLines(e.read.GeneratedLines), " ")
 		wrapped := widget.FirstLines(v.f.T(text.EntryRecordSays, record), v.textWidth, min(maxRecordLines, 1+v.f.H/4))

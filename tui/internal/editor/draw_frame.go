@@ -4,7 +4,9 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 // statesDetail reports whether e was loaded as a line that states a detail of the
@@ -39,7 +41,7 @@ func (v view) frameTag(index int) string {
 	}
 	if r.heads != "" {
 		number := ""
-		if it := v.loadedItem(r.heads); it != nil {
+		if it := v.loadedItem(r.heads); it != nil && it.Label == "" {
 			number = it.ShownNumber()
 		}
 		return strings.TrimSpace(v.f.T(text.TagItem, number))
@@ -47,13 +49,14 @@ func (v view) frameTag(index int) string {
 	if !r.statesDetail() {
 		return ""
 	}
-	if detail := r.key.Detail(); !detail.IsAttendance() {
+	count := max(len(r.read.States.People), r.read.States.Count.Present)
+	if detail := r.key.Detail(); !detail.IsAttendance() || count == 0 {
 		return v.f.T(text.DetailTags[detail])
 	}
 	if r.key.Detail() == meeting.PresentDetail {
-		return v.f.T(text.TagPresent, len(r.read.States.People))
+		return v.f.T(text.TagPresent, count)
 	}
-	return v.f.T(text.TagAway, len(r.read.States.People))
+	return v.f.T(text.TagAway, count)
 }
 
 // endsPageWithoutHeadings reports whether the row at index ends the only item of the
@@ -73,4 +76,29 @@ func (v view) pageExamples() []string {
 		lines = append(lines, strings.Repeat(" ", gutterWidth)+v.hint(strings.TrimSuffix(example, "\n")))
 	}
 	return lines
+}
+
+// Stationery holds the words that the minutes print above and below their text.
+type Stationery struct{ Letterhead, Signatures string }
+
+// ShowStationery sets the letterhead and the signature blocks to draw around the text.
+func (b *Buffer) ShowStationery(s Stationery) { b.stationery = s }
+
+// stationeryLines returns the lines that show words under the given caption, or nil if
+// there are no words.
+func (v view) stationeryLines(caption lang.Text, words string) (lines []string) {
+	const maxLines = 2
+	if words == "" {
+		return nil
+	}
+	for _, line := range widget.FirstLines(v.f.T(caption, words), v.textWidth-1, maxLines) {
+		lines = append(lines, v.f.Theme.Rule.Render("│")+strings.Repeat(" ", gutterWidth-1)+v.hint(line))
+	}
+	return lines
+}
+
+// precedesSignatures reports whether the row at index is the last before any annexes.
+func (v view) precedesSignatures(index int) bool {
+	isLast := index+1 == len(v.rows) || v.isInSection(index+1, meeting.AnnexSection)
+	return isLast && !v.isInSection(index, meeting.AnnexSection)
 }

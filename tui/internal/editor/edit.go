@@ -17,6 +17,9 @@ func (b *Buffer) InsertTypedText(s string) {
 		b.insert(s)
 		b.dropRedundantListMarker()
 		b.separateFromEndedList()
+		if s == " " {
+			b.offerHeadingNumber()
+		}
 	})
 	if strings.HasSuffix(s, " ") {
 		b.history.endGroup() // undo reverses one word at a time
@@ -86,6 +89,9 @@ func (b *Buffer) openOwnWords() {
 	b.openFacts()
 	b.openSpeechNote()
 	b.openPreparedHeading()
+	if col := b.cursor.col; b.HasSelection() || (col > 0 && col < len(b.cursorRow().text)) {
+		b.openFixtures() // at either end of the line, a letter still starts a paragraph
+	}
 }
 
 // moveOutOfReadOnlyText moves the cursor to a blank line below the current
@@ -284,7 +290,7 @@ func (b *Buffer) selectedTextExcept(skip func(index int) bool) string {
 // clipboard. It does so if the record would still print the entry, as with a vote, so
 // that pasting it would minute it twice.
 func (b *Buffer) staysWhenCut(index int) bool {
-	if r := b.rows[index]; !r.replacesRecord() || r.isHeading() {
+	if r := b.rows[index]; !r.replacesRecord() || r.isHeading() || r.isFixture() {
 		return r.origin == generated
 	}
 	first, end := b.rowRangeOfEntry(index)
@@ -297,7 +303,8 @@ func (b *Buffer) staysWhenCut(index int) bool {
 func (b *Buffer) CutLeavesRecordedText() bool {
 	from, to := b.selection()
 	for i := from.row; i <= to.row && from.row < to.row; i++ {
-		if start, end := b.selectedBytesInRow(i); start < end && !b.rows[i].isFact() && b.staysWhenCut(i) {
+		isOwn := b.rows[i].isFact() || b.rows[i].isFixture()
+		if start, end := b.selectedBytesInRow(i); start < end && !isOwn && b.staysWhenCut(i) {
 			return true
 		}
 	}
@@ -351,6 +358,9 @@ func (b *Buffer) makeSelectionBold() {
 			start, end := b.selectedBytesInRow(i)
 			r := &b.rows[i]
 			_, item := markup.CutMarker(r.text)
+			if markup.IsHeading(r.text) {
+				_, item, _ = strings.Cut(r.text, " ")
+			}
 			start = min(max(start, len(r.text)-len(item)), end)
 			words := strings.TrimSpace(r.text[start:end])
 			if words != "" && r.origin != generated && !r.private {

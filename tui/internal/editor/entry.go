@@ -203,3 +203,19 @@ func (b *Buffer) AddAnnex(lines []string) {
 	b.placeCursor(b.endOfRow(from))
 	b.top = screenLine{row: from}
 }
+
+// isFixture reports whether e is a standard line, such as the title or the closing
+// sentence. The secretary can type over it, and emptying it leaves it out of the minutes.
+func (e *entry) isFixture() bool { return e.read != nil && e.read.Fixture != paper.NoFixture }
+
+// openFixtures makes the fixtures editable that have the cursor, or selected text.
+func (b *Buffer) openFixtures() {
+	from, to := b.selection()
+	for i := from.row; i <= to.row; i++ {
+		start, end := b.selectedBytesInRow(i)
+		isTouched := from == to || start < end
+		if r := b.rows[i]; isTouched && r.isFixture() && r.canReword() && !r.omit {
+			b.openEntryAt(i)
+		}
+	}
+}

@@ -246,14 +246,21 @@ func (b *Buffer) openFacts() {
 		if r.origin != generated || !r.isFact() || r.omit {
 			continue
 		}
-		first, _ := b.rowRangeOfEntry(i)
-		for _, p := range []*position{&b.cursor, &b.anchor} {
-			if p.row < len(b.rows) && b.rows[p.row].entry == r.entry {
-				p.col = offsetInMarkup(r.read.GeneratedLines[p.row-first], b.rows[p.row].text, p.col)
-			}
-		}
-		b.makeEntryEditableAtRow(i)
+		b.openEntryAt(i)
 	}
+}
+
+// openEntryAt makes the generated passage at index editable. The cursor and the
+// selection stay on their words.
+func (b *Buffer) openEntryAt(index int) {
+	r := b.rows[index]
+	first, _ := b.rowRangeOfEntry(index)
+	for _, p := range []*position{&b.cursor, &b.anchor} {
+		if p.row < len(b.rows) && b.rows[p.row].entry == r.entry {
+			p.col = offsetInMarkup(r.read.GeneratedLines[p.row-first], b.rows[p.row].text, p.col)
+		}
+	}
+	b.makeEntryEditableAtRow(index)
 }
 
 // offsetInMarkup converts an offset in plain to one in marked, which is the same

@@ -56,7 +56,8 @@ func (r row) readsDifferently() bool {
 	old.text = r.was
 	was, is := label.Read(old.textToSave()), label.Read(r.textToSave())
 	joinsList := is.Kind == label.Text && label.IsListItem(r.text) && !label.IsListItem(r.was)
-	changesLabel := was.Kind != is.Kind || label.Detail(r.was) != label.Detail(r.text)
+	changesLabel := was.Kind != is.Kind || label.Detail(r.was) != label.Detail(r.text) ||
+		label.HeadDetail(r.was) != label.HeadDetail(r.text)
 	return changesLabel || joinsList || (was.Words == "" && is.Words != "")
 }
 
@@ -170,7 +171,8 @@ func (b *Buffer) giveRowsTheirEntries(marks []rowMark) {
 // AwaitsFinishing reports whether the cursor's line has a label that has not been read.
 func (b *Buffer) AwaitsFinishing() bool {
 	r := b.cursorRow()
-	return r.fresh && r.canHaveLabel() && b.readRows(b.cursor.row, b.cursor.row)[0].Kind != label.Text
+	return r.fresh && r.canHaveLabel() &&
+		(b.readRows(b.cursor.row, b.cursor.row)[0].Kind != label.Text || label.HeadDetail(r.text) != "")
 }
 
 // HasPrematureLabel reports whether a line that the secretary has just changed looks like

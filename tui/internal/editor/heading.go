@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/parse/numbering"
 )
 
 // headingMark starts the line that is the heading of an agenda item.
@@ -33,12 +34,12 @@ func withoutWrittenHeading(s paper.Section) []paper.Entry {
 	return s.Entries
 }
 
-// writtenName returns the name in the heading of the item, or "" if it has none.
+// writtenName returns the heading of the item, with any number that was typed, or "" if it has none.
 func writtenName(it *meeting.Item) string {
 	if it.Untitled {
 		return ""
 	}
-	return it.Name
+	return strings.TrimSpace(it.Label + " " + it.Name)
 }
 
 // writtenHeadingRows returns the row of the written heading of s, if it has one.
@@ -46,7 +47,7 @@ func writtenHeadingRows(s paper.Section) []row {
 	if !hasWrittenHeading(s) || s.Item.Untitled {
 		return nil
 	}
-	return []row{{entry: newEntryForHeading(s.ID, s.ID), text: headingMark + s.Item.Name}}
+	return []row{{entry: newEntryForHeading(s.ID, s.ID), text: headingMark + writtenName(s.Item)}}
 }
 
 // newEntryForHeading returns the entry for the written heading of the section own.
@@ -249,7 +250,7 @@ func (b *Buffer) headingEdits() (edits []meeting.HeadingEdit) {
 		}
 		s, known := loaded[r.section]
 		delete(loaded, r.section)
-		if hasWrittenHeading(s) && r.text == headingMark+s.Item.Name {
+		if hasWrittenHeading(s) && r.text == headingMark+writtenName(s.Item) {
 			above = item
 			continue
 		}
@@ -260,10 +261,10 @@ func (b *Buffer) headingEdits() (edits []meeting.HeadingEdit) {
 		switch isRetyping := r.heads != "" && edit.Name == ""; {
 		case !known && (r.heads != "" || !r.isHeading()):
 			edit.After = above
-			edits = append(edits, edit)
+			edits = append(edits, withOwnNumber(edit, ""))
 		case !hasWrittenHeading(s) || isRetyping:
 		case edit.Name != writtenName(s.Item):
-			edits = append(edits, edit)
+			edits = append(edits, withOwnNumber(edit, s.Item.Label))
 		}
 		above = item
 	}
@@ -275,6 +276,18 @@ func (b *Buffer) headingEdits() (edits []meeting.HeadingEdit) {
 	return edits
 }
 
+// withOwnNumber moves the number that starts the name in edit, if any, to its label. The
+// item has had oldLabel until now, which a form may have given any shape.
+func withOwnNumber(edit meeting.HeadingEdit, oldLabel string) meeting.HeadingEdit {
+	if name, kept := strings.CutPrefix(edit.Name, oldLabel+" "); kept {
+		edit.Label, edit.Name = oldLabel, name
+	} else {
+		edit.Label, edit.Name = numbering.CutHeading(edit.Name)
+	}
+	edit.Relabels = edit.Label != oldLabel
+	return edit
+}
+
 // withHeadings returns sections as they would be after the edits. New items have no
 // entries.
 func withHeadings(sections []paper.Section, edits []meeting.HeadingEdit) []paper.Section {
@@ -284,6 +297,7 @@ func withHeadings(sections []paper.Section, edits []meeting.HeadingEdit) []paper
 	}
 	for _, e := range edits {
 		it := &meeting.Item{NewItem: meeting.NewItem{ID: e.Item, Name: e.Name}, Written: true, Untitled: e.Name == ""}
+		it.Label = e.Label
 		switch at := index(e.Item); {
 		case at < 0 && !e.Removed:
 			added := paper.Section{ID: meeting.ItemSection(e.Item), Item: it}
@@ -309,3 +323,59 @@ func (b *Buffer) entryForHeading(r row, line label.Line) *entry {
 
 // IsOnWrittenHeading reports whether the cursor's line is the written heading of an item.
 func (b *Buffer) IsOnWrittenHeading() bool { return b.cursorRow().heads != "" }
+
+// offerHeadingNumber continues the secretary's own numbers on a heading that she has just
+// started. If she types a number after the offered one, hers replaces it. Call it after
+// she types a space.
+func (b *Buffer) offerHeadingNumber() {
+	r := &b.rows[b.cursor.row]
+	words, isHeading := strings.CutPrefix(r.text, headingMark)
+	if !isHeading || !r.canHaveLabel() || b.cursor.col < len(r.text) {
+		return
+	}
+	switch next, typed := b.nextHeadingNumber(), strings.Fields(words); {
+	case next == "":
+	case words == "":
+		r.text += next + " "
+	case len(typed) == 2 && typed[0] == next && numbering.IsHeadingNumber(typed[1]):
+		r.text = headingMark + typed[1] + " "
+	}
+	b.placeCursor(b.endOfRow(b.cursor.row))
+}
+
+// nextHeadingNumber returns the number that follows those of the written headings above
+// the cursor. It returns "" if the nearest has none.
+func (b *Buffer) nextHeadingNumber() string {
+	var numbers []string
+	for _, r := range b.rows[:b.cursor.row] {
+		if r.heads == "" {
+			continue
+		}
+		number, _ := numbering.CutHeading(label.Read(r.text).Words)
+		numbers = append(numbers, number)
+		if number == "" {
+			numbers = nil
+		}
+	}
+	return numbering.NextHeading(b.language, numbers)
+}
+
+// selectOnlyHeadingWords takes the mark or the generated number of a heading out of a
+// selection within that line, so that replacing the words keeps the item.
+// It leaves the mark if replacement, the text about to be typed, brings its own.
+func (b *Buffer) selectOnlyHeadingWords(replacement string) {
+	from, to := b.selection()
+	r := b.rows[from.row]
+	if to == (position{row: from.row + 1}) && from.col < len(r.text) {
+		to = b.endOfRow(from.row)
+	}
+	it, prefix := b.preparedItem(r)
+	if r.heads != "" && !strings.HasPrefix(replacement, "#") {
+		prefix = headingMark
+	} else if it == nil || r.origin != generated {
+		return
+	}
+	if from != to && from.row == to.row && to.col > len(prefix) {
+		b.anchor, b.cursor = position{from.row, max(from.col, len(prefix))}, to
+	}
+}

@@ -89,6 +89,7 @@ func (b *Buffer) handlePaste(f widget.Frame, content string) request.Request {
 		return dialog.PasteRejected{Reason: lang.Errorf(nil, text.PasteHasTooManyItems, n, MaxPastedItems)}
 	}
 	if clean != "" {
+		b.selectOnlyHeadingWords(clean)
 		b.openOwnWords()
 		b.InsertPastedText(clean)
 	}
@@ -99,6 +100,7 @@ func (b *Buffer) handlePaste(f widget.Frame, content string) request.Request {
 // characters.
 func (b *Buffer) handleTypedText(f widget.Frame, typed string) {
 	if clean := repairVietnameseLetters(f, dialog.CleanTypedText(typed)); clean != "" {
+		b.selectOnlyHeadingWords(clean)
 		b.openOwnWords()
 		b.InsertTypedText(clean)
 	}
@@ -121,6 +123,9 @@ func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
 	}
 	if target, ok := deletions[key]; ok {
 		b.openOwnWords()
+		if to := target(b); to.row == b.cursor.row && to != b.cursor {
+			b.openFixtures()
+		}
 		return errorRequest(b.deleteSelectionOrTextUpTo(target(b))), true
 	}
 	if b.handleMovementKey(key) {

@@ -154,7 +154,7 @@ func (b *Buffer) findCursorEntryAfterReload(oldRowsAbove, oldRows []row) (at int
 		e.origin = reworded
 	case stillRewording && !e.isFact() && (words == "" || words == strings.Join(e.read.GeneratedLines, "\n")):
 		e.origin = reworded // the record does not store words that equal its own
-		e.renames = oldRows[0].renames
+		e.renames, e.omit = oldRows[0].renames, e.omit && (oldRows[0].omit || words != "")
 		if oldRows[0].note != nil {
 			e.note = b.noteIn(&e)
 		}

@@ -44,6 +44,9 @@ func (l *layout) shapeOfRow(index int) shape {
 		return shape{literal: true}
 	case r.heads != "":
 		mark := min(len(headingMark), len(r.text))
+		if it := l.loadedItem(r.heads); it != nil && it.Label != "" { // her number is part of the text
+			return shape{mark: mark, words: mark}
+		}
 		return shape{mark: mark, words: mark, lead: l.itemNumber(r.heads)}
 	case r.origin != generated && len(r.text) > 1 && r.text[0] == '\\':
 		return shape{mark: 1, literal: true}

@@ -36,6 +36,10 @@ var (
 		meeting.ChairDetail:     {"chủ trì", "chair"},
 		meeting.SecretaryDetail: {"thư ký", "secretary"},
 		meeting.NextDateDetail:  {"lần sau", "next date"},
+		meeting.PresentDetail:   {"có mặt", "present"},
+		meeting.DateDetail:      {"ngày họp", "date"},
+		meeting.TimeDetail:      {"giờ họp", "time"},
+		meeting.PlaceDetail:     {"nơi họp", "place"},
 	}
 )
 
@@ -151,4 +155,32 @@ var (
 		"Các dòng khác được giữ nguyên. Mở rồi vẫn sửa được mọi dòng.",
 		"All other lines stay as text. You can edit everything on the page.",
 	}
+)
+
+// Texts about the item under which a form records its business.
+var (
+	GoesUnderItem       = lang.Text{"Ghi vào mục “%s”.", "This goes under “%s”."}
+	GoesUnderClosedItem = lang.Text{"Ghi vào mục họp kín “%s”.", "This goes under “%s”, which is confidential."}
+	GoesUnderPublicItem = lang.Text{
+		"Ghi vào mục công khai “%s” và kết thúc họp kín.",
+		"This goes under “%s” in public, and ends the closed session.",
+	}
+)
+
+// Texts about what the minutes print around the secretary's text.
+var (
+	StationeryLetterhead = lang.Text{"Đầu văn bản (Ctrl+E để bỏ): %s", "Letterhead (Ctrl+E to remove): %s"}
+	StationerySignatures = lang.Text{"Chỗ ký (Ctrl+E để bỏ): %s", "Signatures (Ctrl+E to remove): %s"}
+	LetterheadOmit       = lang.Text{"Bỏ phần đầu văn bản", "Remove the letterhead"}
+	LetterheadPrint      = lang.Text{"In lại phần đầu văn bản", "Restore the letterhead"}
+	SignaturesOmit       = lang.Text{"Bỏ chỗ ký", "Remove the signature blocks"}
+	SignaturesPrint      = lang.Text{"In lại chỗ ký", "Restore the signature blocks"}
+	PageDated            = lang.Text{
+		"Ngày họp: %s. Có thể sửa đến khi ký biên bản.", "Meeting date: %s. You can change it until signing.",
+	}
+	PageDateUnread = lang.Text{
+		"Chưa đọc được ngày họp. Hãy ghi rõ ngày, tháng, ví dụ %s.",
+		"That line has no date. Give the day and month, as in %s.",
+	}
+	PageStartHint = lang.Text{"Thêm giờ nếu muốn in, ví dụ %s", "Add a time if you want it printed, as in %s"}
 )

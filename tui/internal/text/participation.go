@@ -77,14 +77,15 @@ var (
 		"The rule is %s. Without the numbers, the minutes say only what you choose.",
 	}
 
-	PresentOnSheet  = lang.Text{"Có mặt theo danh sách ký tên", "Present as on the sign-in sheet"}
-	PresentCounted  = lang.Text{"Có mặt: %d", "Present: %d"}
-	PresentOfTotal  = lang.Text{"Có mặt: %d/%d", "Present: %d of %d"}
-	GroupCounted    = lang.Text{"%s: có mặt %d", "%s: %d present"}
-	GroupOfTotal    = lang.Text{"%s: có mặt %d/%d", "%s: %d of %d present"}
-	QuorumLacking   = lang.Text{"Chưa đủ điều kiện", "No quorum"}
-	QuorumUndecided = lang.Text{"Chưa ghi điều kiện họp", "Quorum not stated"}
-	HeadCountEmpty  = lang.Text{
+	PresentUncounted = lang.Text{"Không đếm số người có mặt", "Those present are not counted"}
+	PresentOnSheet   = lang.Text{"Có mặt theo danh sách ký tên", "Present as on the sign-in sheet"}
+	PresentCounted   = lang.Text{"Có mặt: %d", "Present: %d"}
+	PresentOfTotal   = lang.Text{"Có mặt: %d/%d", "Present: %d of %d"}
+	GroupCounted     = lang.Text{"%s: có mặt %d", "%s: %d present"}
+	GroupOfTotal     = lang.Text{"%s: có mặt %d/%d", "%s: %d of %d present"}
+	QuorumLacking    = lang.Text{"Chưa đủ điều kiện", "No quorum"}
+	QuorumUndecided  = lang.Text{"Chưa ghi điều kiện họp", "Quorum not stated"}
+	HeadCountEmpty   = lang.Text{
 		"Nhấn Enter để sửa số đếm, hoặc + để ghi tên một người.",
 		"Press Enter to change the count, or + to name someone.",
 	}
@@ -106,7 +107,7 @@ var QuorumFindings = map[meeting.QuorumFinding]lang.Text{
 func DescribeTurnout(t meeting.Turnout) lang.Text {
 	switch {
 	case t.Unknown.Present:
-		return PresentOnSheet
+		return PresentUncounted
 	case t.Unknown.Members:
 		return PresentCounted.With(t.Present)
 	}

@@ -20,7 +20,8 @@ func (w *Writer) IsMembershipSizeUnknown() bool {
 // IsNumberPresentUnstated reports whether nobody is recorded as present only because
 // the attendance was never entered. Documents must not give it as zero.
 func (w *Writer) IsNumberPresentUnstated() bool {
-	if w.M.Came() > 0 || slices.ContainsFunc(w.M.HeadCounts, meeting.TimedHeadCount.ReplacesRollCall) {
+	isCounted := w.hasTypedCount() || slices.ContainsFunc(w.M.HeadCounts, meeting.TimedHeadCount.ReplacesRollCall)
+	if w.M.Came() > 0 || isCounted {
 		return false
 	}
 	listsWholeMembership := !w.IsMembershipSizeUnknown() && !w.M.HasOpenAgenda() && !w.M.HasPartialMemberList()
@@ -34,11 +35,16 @@ func (w *Writer) HasUnlistedMembers() bool {
 	return w.M.HeadCount().ReplacesRollCall() || w.M.HeadCount().Members > 0
 }
 
+// hasTypedCount reports whether a line of a page counts more people than it names.
+func (w *Writer) hasTypedCount() bool {
+	return w.M.PrintsAsTyped() && w.M.Turnout().Present > w.M.Came()
+}
+
 // OverallTurnout returns the number of members with a vote who attended at any time,
 // and the size of the membership.
 func (w *Writer) OverallTurnout() meeting.Turnout {
 	voters := w.M.WithVotersOnly()
-	if !w.HasUnlistedMembers() {
+	if !w.HasUnlistedMembers() && !w.hasTypedCount() {
 		unknown := meeting.UnknownFigures{Members: w.IsMembershipSizeUnknown()}
 		return meeting.Turnout{Members: len(voters.Units), Present: voters.Came(), Unknown: unknown}
 	}
@@ -56,6 +62,8 @@ func (w *Writer) OverallTurnout() meeting.Turnout {
 // sign-in sheet instead.
 func (w *Writer) DescribeTurnout(t meeting.Turnout) string {
 	switch {
+	case t.Unknown.Present && w.lacksSignInSheet():
+		return w.Localise(lang.Text{"không đếm số người", "not counted"})
 	case t.Unknown.Present:
 		return w.Localise(lang.Text{"theo danh sách ký tên", "as on the sign-in sheet"})
 	case t.Unknown.Members:
@@ -65,10 +73,20 @@ func (w *Writer) DescribeTurnout(t meeting.Turnout) string {
 		w.FormatCount(t.Present), w.FormatCount(t.Members))
 }
 
+// lacksSignInSheet reports whether the meeting is a page that mentions no sign-in sheet.
+// Only there can the number present be unknown without one.
+func (w *Writer) lacksSignInSheet() bool {
+	return w.M.PrintsAsTyped() &&
+		!slices.ContainsFunc(w.M.HeadCounts, func(h meeting.TimedHeadCount) bool { return h.Sheet })
+}
+
 // TurnoutSentence returns a sentence such as "35 of 48 members attended." It
 // leaves out the total if that is unknown. If the number present is unknown, it
 // refers to the sign-in sheet instead.
 func (w *Writer) TurnoutSentence(t meeting.Turnout) string {
+	if t.Unknown.Present && w.lacksSignInSheet() {
+		return w.Localise(lang.Text{"Không đếm số người có mặt.", "Those present were not counted."})
+	}
 	if t.Unknown.Present {
 		return w.Localise(lang.Text{"Số có mặt theo danh sách ký tên.", "Attendance was as on the sign-in sheet."})
 	}

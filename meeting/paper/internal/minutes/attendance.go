@@ -389,7 +389,7 @@ func (w *writer) writeOfficersInRole(key string, role meeting.Role) {
 			return showsRole && name.Equal(attendee.Name, o.Person.Name)
 		})
 	})
-	inCallToOrder := role == meeting.Chair && w.American() && !w.M.Began().IsZero()
+	inCallToOrder := role == meeting.Chair && w.hasCallToOrder()
 	// Minutes for reading aloud have no attendance list, only a count.
 	inAttendanceList := len(officers) > 0 && len(unlisted) == 0 && !w.forReading
 	alreadyNamed := inCallToOrder || inAttendanceList

@@ -151,6 +151,11 @@ func (w *writer) writeClosedSession(it *meeting.Item) {
 		spans = slices.Clone(spans)
 		spans[0].From = cmp.Or(w.timeGivenForClosing(it), spans[0].From)
 	}
+	if w.M.PrintsAsTyped() { // returning to a heading resumes its item, at no known time
+		spans = slices.CompactFunc(slices.Clone(spans), func(a, b meeting.Span) bool {
+			return w.closedSessionSentence(a) == w.closedSessionSentence(b)
+		})
+	}
 	for _, span := range spans {
 		w.WriteParagraph(w.closedSessionSentence(span))
 	}

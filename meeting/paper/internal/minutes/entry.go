@@ -57,6 +57,10 @@ type Entry struct {
 	// or the zero Fact if there is none.
 	Reports meeting.Fact
 	States  meeting.DetailLine // what a typed line says about the meeting, if anything
+	// Fixture says which standard line of the minutes the entry is, if any. The secretary
+	// can type over such a line, or delete it.
+	Fixture Fixture
+	InTitle bool // the entry is printed in the document's heading, and not in its body
 
 	// Generated is the passage that was generated from the meeting record.
 	// GeneratedLines is the same passage in the grammar of package markup, as
@@ -71,9 +75,10 @@ type Entry struct {
 	Printed []document.Block
 	Warning Warning
 
-	wording meeting.EntryWording // the secretary's wording, as the record stores it
-	note    []string             // the lines of the agenda item's note, if this entry is that note
-	hidden  bool                 // not printed, although the secretary did not omit it
+	wording   meeting.EntryWording // the secretary's wording, as the record stores it
+	note      []string             // the lines of the agenda item's note, if this entry is that note
+	agreement agreement            // of the title, date or place that Lines states
+	hidden    bool                 // not printed, although the secretary did not omit it
 
 	linesInOtherStyle []string // GeneratedLines in the other style of minutes; set only if e is reworded
 	onlyInOtherStyle  bool     // Generated comes from the other style, because this one omits the entry
@@ -139,12 +144,14 @@ func (w *writer) buildSections() []Section {
 // sections, and decides what each entry prints.
 func (w *writer) applySecretaryEditsToSections(generated []Section) []Section {
 	sections := w.applySecretaryOrderAndWording(generated)
+	w.moveRemarksBelowTypedAttendance(sections)
 	w.hideUnreachedItems(sections)
 	w.discardRewordingThatQuotesSecrets(sections)
 	w.hideActionsListedInTable(sections)
 	for i := range sections {
 		w.fillPrintedTextOfSection(&sections[i])
 	}
+	w.markTitleEntries(sections[0].Entries)
 	w.hideEmptyHeadings(sections)
 	raiseItemHeadingsWithoutParent(sections)
 	dropEndOfDocumentMarkIfNotLast(sections)

@@ -88,6 +88,10 @@ func (w *writer) entryWithSecretaryWording(key meeting.EntryKey, e Entry) (_ Ent
 	}
 	generated := e.Key != ""
 	e.Key, e.wording = key, w.M.Wording(key)
+	if w.M.PrintsAsTyped() && fixtures[key] > SentenceFixture {
+		e.wording, e.agreement = w.currentHeadWording(e)
+	}
+	e.Fixture = w.fixtureOf(key)
 	e.Locked = e.round != nil && e.round.State == meeting.Open
 	if !key.IsTypedText() {
 		if !e.Locked && e.placement != placeAsSummary {

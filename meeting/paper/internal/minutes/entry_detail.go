@@ -1,6 +1,12 @@
 package minutes
 
-import "thuky/meeting"
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/paper/internal/prose"
+)
 
 // isLeftToSecretary reports whether the generated entry with the given key is not
 // written, because the secretary's own lines state the same. A meeting without an agenda
@@ -11,14 +17,16 @@ func (w *writer) isLeftToSecretary(key meeting.EntryKey) bool {
 		return !w.reports(meeting.PresentDetail)
 	case "head/participants":
 		return !w.reports(meeting.PresentDetail) && len(w.M.Guests) == 0
-	case "head/chairs":
+	case chairsKey:
 		return !w.reports(meeting.ChairDetail)
-	case "head/secretaries":
+	case secretariesKey:
 		return !w.reports(meeting.SecretaryDetail)
 	case "end/next-date":
 		return !w.reports(meeting.NextDateDetail)
-	case "head/place":
-		return w.M.HasOpenAgenda() && w.M.Info.Place == ""
+	case closingKey:
+		return w.printsAsTyped() && !w.IsTimeOfDayKnown(w.M.Adjourned) && !w.isTypedOver(key)
+	case placeKey:
+		return w.M.HasOpenAgenda() && (w.M.Info.Place == "" || w.isStatedOutside(key, meeting.PlaceDetail))
 	case proceedingsHeadingKey:
 		return w.M.HasOpenAgenda() && !w.dividesMinutesIntoNumberedParts()
 	}
@@ -47,6 +55,7 @@ func (w *writer) withDetail(e Entry) Entry {
 	}
 	e.States = w.M.DetailLine(e.Key)
 	e.hidden = !e.States.IsEmpty() && !e.States.More && w.M.IsReportedInstead(e.States)
+	e.agreement = w.agreementOf(e.Key)
 	return e
 }
 
@@ -58,4 +67,44 @@ func (e *Entry) warnIfRepeats(attendance *Entry) Warning {
 		return AttendanceRepeated
 	}
 	return NoWarning
+}
+
+// writeRemarksOnTypedAttendance writes what the typed attendance of a page leaves out,
+// such as that someone left early. Joining and resigning are reported under their item.
+func (w *writer) writeRemarksOnTypedAttendance() {
+	if !w.M.PrintsAsTyped() || !w.M.IsStatedByLines(meeting.PresentDetail) {
+		return
+	}
+	for _, u := range w.M.Units {
+		if !prose.HasAttended(u) || u.Joined != nil || u.Resigned != nil {
+			continue
+		}
+		if remarks := w.attendanceRemarks(u); len(remarks) > 0 {
+			w.WriteParagraph(prose.AsSentence(w.memberName(u) + ": " + strings.Join(remarks, "; ")))
+		}
+	}
+}
+
+// remarksKey identifies the remarks on the typed attendance of a page.
+const remarksKey = "head/remarks"
+
+// moveRemarksBelowTypedAttendance puts the remarks after the first run of typed lines about
+// attendance, unless the secretary has placed them.
+func (w *writer) moveRemarksBelowTypedAttendance(sections []Section) {
+	head, e := FindEntry(sections[:1], remarksKey)
+	if e == nil || e.Generated == nil || w.M.SectionOf(remarksKey) != "" {
+		return
+	}
+	remarks, isAttendance := *e, func(e Entry) bool { return e.Key.Detail().IsAttendance() }
+	in := slices.IndexFunc(sections, func(s Section) bool { return slices.ContainsFunc(s.Entries, isAttendance) })
+	if in < 0 {
+		return
+	}
+	head.Entries = slices.DeleteFunc(head.Entries, func(e Entry) bool { return e.Key == remarksKey })
+	entries := sections[in].Entries
+	at := slices.IndexFunc(entries, isAttendance)
+	for at < len(entries) && isAttendance(entries[at]) {
+		at++
+	}
+	sections[in].Entries = slices.Insert(entries, at, remarks)
 }

@@ -100,6 +100,9 @@ func (e *Entry) warnIfEditsDisagreeWithRecord(ignoredPhrases *regexp.Regexp) War
 	case e.Omit && e.round != nil && !e.repeats:
 		return VoteOmitted
 	case e.Omit || len(e.Lines) == 0 || e.isUneditedNote():
+	case e.agreement == agrees && !e.hasLostItsSourceEvent():
+	case e.agreement == disagrees && e.isPrinted() && !e.wording.Confirmed:
+		return RecordChanged
 	case e.Kind == TextEntry:
 		if len(e.note) > 0 && len(was) > 0 && !slices.Equal(was, e.note) {
 			return RecordChanged

@@ -133,7 +133,7 @@ func (w *writer) hideUnreachedItems(sections []Section) {
 		}
 	}
 	// In a write-up, an item that was not entered may still have taken place.
-	if len(notReached) > 0 && w.M.Phase() == meeting.Ended && !w.M.IsEnteredAfterMeeting() {
+	if len(notReached) > 0 && w.M.Phase() == meeting.Ended && !w.M.IsEnteredAfterMeeting() && !w.printsAsTyped() {
 		_, e := FindEntry(sections, notReachedKey)
 		e.Generated = w.CaptureBlocks(func() {
 			w.WritePhrase("minutes.left", "nội dung", prose.JoinSemicolons(notReached))
@@ -150,8 +150,18 @@ func (w *writer) isPrintedRegardlessOfSubItems(s Section) bool {
 		return false
 	case len(s.Item.Spans) > 0:
 		return !w.forReading || s.needsHeading()
+	case w.M.PrintsAsTyped() && w.M.Phase() != meeting.Planned && w.wasTypedAsHeading(s.Item):
+		return true
 	}
 	return s.Item.Skipped || s.hasSecretaryEdits()
+}
+
+// wasTypedAsHeading reports whether the secretary typed or retyped the item's heading.
+func (w *writer) wasTypedAsHeading(it *meeting.Item) bool {
+	return slices.ContainsFunc(w.M.Trail(), func(s meeting.Step) bool {
+		edit, _ := s.Body.(meeting.MinutesEdited)
+		return slices.ContainsFunc(edit.Headings, func(h meeting.HeadingEdit) bool { return h.Item == it.ID })
+	})
 }
 
 // isProposedItem reports whether the agenda item is still only a proposal.
@@ -224,7 +234,7 @@ func (w *writer) hideItemEntries(s Section, printed bool) {
 // minutes with items taken out of order, which refer to them by number.
 func (w *writer) omitsItemNumbers() bool {
 	fullConferenceMinutes := !w.Settings.Persons && !w.forReading
-	if !w.IsVietnamese() || fullConferenceMinutes || w.M.HasCustomAgendaNumbering() {
+	if !w.IsVietnamese() || fullConferenceMinutes || w.M.PrintsAsTyped() || w.M.HasCustomAgendaNumbering() {
 		return false
 	}
 	isOmitted := func(it *meeting.Item) bool {

@@ -25,15 +25,13 @@ func Minutes(m *meeting.Meeting) document.Document {
 
 func (w *writer) buildMinutes() document.Document {
 	m, sections := w.M, w.buildSections()
-	title, annexes := sections[0].Entries[0], sections[len(sections)-1]
-	sections[0].Entries = sections[0].entriesAfterHeading()
+	title, annexes := cutTitle(&sections[0]), sections[len(sections)-1]
 	w.Body = printedBlocks(sections[:len(sections)-1]...)
 	d := w.NewDocument(w.Phrase("names.minutes"))
 	d.File = prose.Slug(w.Localise(lang.Text{"biên bản Hội nghị", "minutes"}))
-	setTitleFromBlocks(&d, title.Printed)
+	setTitleFromBlocks(&d, title)
 	d.Draft = m.Phase() != meeting.Ended
-	d.Letterhead.Number = w.ReferenceLine(m.Info.Number, m.Info.Symbol)
-	d.Letterhead.PlaceDate = w.MinutesPlaceDateLine()
+	w.setLetterhead(&d)
 	d.Signatures = w.minutesSignatures()
 	// Minutes need not be sent to anybody. Before the meeting, they are a form with blanks.
 	if len(m.Info.Receiver) > 0 || m.Phase() == meeting.Planned {
@@ -85,7 +83,11 @@ const proceedingsHeadingKey = "head/course"
 func (w *writer) minutesEntriesBeforeAgenda() []Entry {
 	heading, subject := w.Phrase("names.minutes"), w.SubjectLines()
 	entries := w.vietnameseOpeningEntries
+	var below []Entry
 	switch {
+	case !w.IsVietnamese() && w.M.PrintsAsTyped():
+		heading, _ = w.englishHeading(heading)
+		subject, below, entries = subject[1:], w.englishDateAndPlaceEntries(), w.englishOpeningEntries
 	case !w.IsVietnamese():
 		heading, subject = w.englishHeading(heading)
 		entries = w.englishOpeningEntries
@@ -97,7 +99,7 @@ func (w *writer) minutesEntriesBeforeAgenda() []Entry {
 		title = append(title, document.Paragraph{Runs: []document.Run{{Text: line}}, Center: true})
 	}
 	company := w.newEntryWithFixedPosition("head/company", w.writeCompany)
-	return append([]Entry{headingEntry(meeting.HeadSection, title...), company}, entries()...)
+	return slices.Concat([]Entry{headingEntry(meeting.HeadSection, title...)}, below, []Entry{company}, entries())
 }
 
 // decisionsSection returns the list of decisions in Vietnamese minutes. In short
@@ -113,7 +115,7 @@ func (w *writer) decisionsSection() Section {
 	entries := []Entry{headingEntry(meeting.DecisionsSection, heading...)}
 	gathered := w.listsDecisionsAtEnd()
 	repeated := w.IsVietnamese() && !w.usesShortMinutes() && !w.forReading // listeners have heard each under its item
-	if gathered || (repeated && !w.conclusionsAddNothing()) {
+	if gathered || (repeated && !w.printsAsTyped() && !w.conclusionsAddNothing()) {
 		entries = append(entries, w.minutesEntriesForDecisionList()...)
 	}
 	for _, d := range w.M.Directives {
@@ -141,7 +143,7 @@ func (w *writer) conclusionsAddNothing() bool {
 // minutesEntriesAfterAgenda returns the entries at the end of the minutes: the
 // closing time, the list of attachments and the formal corrections.
 func (w *writer) minutesEntriesAfterAgenda() []Entry {
-	closing := w.newEntryWithFixedPosition("end/time", w.writeClosingTime)
+	closing := w.newEntryWithFixedPosition(closingKey, w.writeClosingTime)
 	nextDate := w.newEntryWithFixedPosition("end/next-date", w.writeNextMeetingDate)
 	attachments := w.newEntryWithFixedPosition("end/attachments", w.writeAttachments)
 	if w.IsVietnamese() {
@@ -193,8 +195,8 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 				w.WriteHeading(1, "I. THỜI GIAN, ĐỊA ĐIỂM, THÀNH PHẦN")
 			}
 		}),
-		w.newEntryWithFixedPosition("head/time", w.writeOpeningTime),
-		w.newEntryWithFixedPosition("head/place", func() {
+		w.newEntryWithFixedPosition(openingKey, w.writeOpeningTime),
+		w.newEntryWithFixedPosition(placeKey, func() {
 			w.writeNumberedField("minutes.place",
 				prose.AsSentence(markup.CapitaliseFirstWord(prose.TextOrBlankField(w.M.Info.Place))))
 		}),
@@ -207,13 +209,14 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 		}),
 		w.newEntryWithFixedPosition("head/guests", w.writeGuests),
 		w.newEntryWithFixedPosition(attendanceKey, w.writeVietnameseAttendance),
+		w.newEntryWithFixedPosition(remarksKey, w.writeRemarksOnTypedAttendance),
 		w.newEntryWithFixedPosition("head/groups", w.writeOtherAttendeeGroups),
 		w.newEntryWithFixedPosition("head/proxies", w.attendance.WriteProxyList),
 	}
 	panels := []Entry{
-		w.newEntryWithFixedPosition("head/chairs", officers("minutes.chairs", meeting.Chair)),
+		w.newEntryWithFixedPosition(chairsKey, officers("minutes.chairs", meeting.Chair)),
 		w.newEntryWithFixedPosition("head/handovers", w.writeChairsByItem),
-		w.newEntryWithFixedPosition("head/secretaries", officers("minutes.secretaries", meeting.Secretary)),
+		w.newEntryWithFixedPosition(secretariesKey, officers("minutes.secretaries", meeting.Secretary)),
 		w.newEntryWithFixedPosition("head/credentials", func() {
 			w.writePanelMembers("Ban thẩm tra tư cách đại biểu", w.OfficerNames(meeting.Credentials))
 		}),
@@ -241,6 +244,10 @@ func (w *writer) minutesEntriesForAgendaAdoption() []Entry {
 }
 
 func (w *writer) writeOpeningTime() {
+	if w.M.PrintsAsTyped() {
+		w.writeVietnameseStartOfPage()
+		return
+	}
 	begun := w.BlankTime() + ", " + w.FormatDate(w.M.Info.Start)
 	if t := w.M.Began(); !t.IsZero() {
 		begun = w.FormatDateTime(t)
@@ -298,14 +305,15 @@ func (w *writer) englishOpeningEntries() []Entry {
 		writeQuorum = w.writeBriefQuorum
 	}
 	return []Entry{
-		w.newEntryWithFixedPosition("head/time", w.writeCallToOrder),
-		w.newEntryWithFixedPosition("head/chairs", func() { w.writeOfficersInRole("minutes.chairs", meeting.Chair) }),
+		w.newEntryWithFixedPosition(openingKey, w.writeCallToOrder),
+		w.newEntryWithFixedPosition(chairsKey, func() { w.writeOfficersInRole("minutes.chairs", meeting.Chair) }),
 		w.newEntryWithFixedPosition("head/handovers", w.writeChairsByItem),
-		w.newEntryWithFixedPosition("head/secretaries", func() {
+		w.newEntryWithFixedPosition(secretariesKey, func() {
 			w.writeOfficersInRole("minutes.secretaries", meeting.Secretary)
 		}),
 		w.newEntryWithFixedPosition(attendanceKey, w.writeMembers),
 		w.newEntryWithFixedPosition("head/guests", w.writeGuests),
+		w.newEntryWithFixedPosition(remarksKey, w.writeRemarksOnTypedAttendance),
 		w.newEntryWithFixedPosition("head/groups", w.writeOtherAttendeeGroups),
 		w.newEntryWithFixedPosition("head/proxies", w.attendance.WriteProxyList),
 		w.newEntryWithFixedPosition("head/tellers", w.writeEnglishTellers),
@@ -313,10 +321,18 @@ func (w *writer) englishOpeningEntries() []Entry {
 	}
 }
 
+// hasCallToOrder reports whether the minutes begin with the American call to order. On a
+// page, they do only if that sentence has a time to report.
+func (w *writer) hasCallToOrder() bool {
+	_, clock := w.unstatedStart(openingKey)
+	isWanted := !w.printsAsTyped() || clock != "" || w.isTypedOver(openingKey)
+	return w.American() && !w.M.Began().IsZero() && isWanted
+}
+
 // writeCallToOrder writes the first sentence of American minutes, once the
 // meeting has begun.
 func (w *writer) writeCallToOrder() {
-	if !w.American() || w.M.Began().IsZero() {
+	if !w.hasCallToOrder() {
 		return
 	}
 	presiding := ""

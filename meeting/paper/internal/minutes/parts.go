@@ -29,7 +29,7 @@ func (w *writer) writeSectionHeading(key string) {
 // items herself prevents it too, because her labels may also be Roman numerals.
 func (w *writer) dividesMinutesIntoNumberedParts() bool {
 	hasOwnLabel := func(it *meeting.Item) bool { return it.Level == 1 && it.Label != "" }
-	numbersItems := !w.M.Unnumbered && !slices.ContainsFunc(w.M.Items, hasOwnLabel)
+	numbersItems := !w.M.Unnumbered && !w.M.PrintsAsTyped() && !slices.ContainsFunc(w.M.Items, hasOwnLabel)
 	return w.concise && w.IsVietnamese() && !w.usesShortMinutes() && numbersItems
 }
 

@@ -145,9 +145,9 @@ func (w *writer) usesShortMinutes() bool {
 // listsDecisionsAtEnd reports whether the minutes list all decisions and
 // actions at the end, instead of under their agenda items. Short minutes do so,
 // unless the agenda is unnumbered, has sub-items or has custom labels such as
-// "a)".
+// "a)". On a page, a vote stays under its heading.
 func (w *writer) listsDecisionsAtEnd() bool {
-	return w.usesShortMinutes() && !w.M.HasCustomAgendaNumbering()
+	return w.usesShortMinutes() && !w.M.HasCustomAgendaNumbering() && !w.M.PrintsAsTyped()
 }
 
 // concisePhrases replaces, for each language, the standard phrases that are

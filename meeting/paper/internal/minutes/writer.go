@@ -50,6 +50,9 @@ func newMinutesWriter(m *meeting.Meeting, style meeting.MinutesStyle) *writer {
 func newWriterInMode(m *meeting.Meeting, mode mode) *writer {
 	w := &writer{mode: mode, sharedChannel: commonAttendanceChannel(m)}
 	w.writeTo(prose.NewWriter(m))
+	if w.isMinutes {
+		w.OmitsClockTimes = w.printsAsTyped()
+	}
 	if w.concise {
 		w.OwnPhrases = w.shorterPhrases()
 	}

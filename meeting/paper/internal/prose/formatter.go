@@ -20,6 +20,8 @@ type Formatter struct {
 	isPlain     bool             // Vietnamese documents have no masthead
 	IsParty     bool             // documents have the Party's masthead
 	times       *meeting.Meeting // says which times are known; if nil, all are
+
+	OmitsClockTimes bool // a time is known only if the secretary gave it
 }
 
 // NewFormatter returns the Formatter for the documents of m.
@@ -29,6 +31,8 @@ func NewFormatter(m *meeting.Meeting) Formatter {
 	}
 	s.IsParty = s.IsVietnamese() && m.HouseStyle.Masthead == meeting.PartyMasthead
 	s.isPlain = s.IsVietnamese() && m.HouseStyle.Masthead == meeting.PlainMasthead
+	isScheduled := m.Phase() == meeting.Planned && len(m.Items) > 0 && !m.Items[0].Untitled
+	s.OmitsClockTimes = m.PrintsAsTyped() && !isScheduled
 	return s
 }
 

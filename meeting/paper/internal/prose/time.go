@@ -12,8 +12,11 @@ import (
 
 // IsTimeOfDayKnown reports whether documents may print the time of day of t. If a
 // meeting is written up afterwards, only the times that the secretary typed are
-// known.
+// known. So it is on a page, except in its full record.
 func (s Formatter) IsTimeOfDayKnown(t time.Time) bool {
+	if s.OmitsClockTimes && s.times != nil {
+		return s.times.IsTimeGiven(t)
+	}
 	return s.times.DayAndTimeToDisplay(t).TimeKnown
 }
 

@@ -55,7 +55,7 @@ func linesInEditor(s paper.Section, e *paper.Entry) []string {
 	case s.Item.Untitled:
 		return nil
 	}
-	return []string{"# " + s.Item.Name}
+	return []string{"# " + strings.TrimSpace(s.Item.Label+" "+s.Item.Name)}
 }
 
 // setSources gives each line its source, if there is exactly one for each.

@@ -322,3 +322,22 @@ func TestParseCorrectedTime_TakesHalfOfDayFromMeeting(t *testing.T) {
 		}
 	}
 }
+
+func TestFindStart_ReadsOnlyClearDatesAndTimes(t *testing.T) {
+	now := time.Date(2026, time.December, 28, 10, 0, 0, 0, time.UTC)
+	for line, want := range map[string]string{
+		"held in Room 2 on Tuesday 10th November at 7.30pm": "2026-11-10 19:30",
+		"8 giờ 30 phút, ngày 07 tháng 12 năm 2026.":         "2026-12-07 08:30",
+		"từ 8h00-9h30, 07-12-2026":                          "2026-12-07 08:00",
+		"November 10, 2026, 7:00 p.m.":                      "2026-11-10 19:00",
+		"10 Nov 2026, 7.10 to 9 pm":                         "2026-11-10 19:10",
+		"2 January, 7.30":                                   "2027-01-02 ",
+		"19.30":                                             " 19:30",
+		"tháng 12/2026, tầng 2":                             " ",
+		"last Tuesday":                                      " ",
+	} {
+		if got := dates.FindStart(meeting.Locale{}, line, now); got.Date+" "+got.Time != want {
+			t.Errorf("%q gives %+v, want %q", line, got, want)
+		}
+	}
+}

@@ -162,3 +162,61 @@ func ParseDateTimeNear(locale meeting.Locale, s string, near time.Time) (time.Ti
 	}
 	return around(near).parseDayAndTime(locale, s, near)
 }
+
+// A Start is the day and the time of a meeting, as a line gives them.
+type Start struct {
+	Date string   // YYYY-MM-DD, or empty
+	Time string   // HH:MM, or empty
+	Rest []string // the other words of the line
+}
+
+// FindStart finds the first date and the first time of day among the words of s. A date
+// without a year is the latest such date up to a week after now. Figures that may be
+// something else, such as "8" or "7.12", are neither.
+func FindStart(locale meeting.Locale, s string, now time.Time) (found Start) {
+	w := upTo(now.AddDate(0, 0, 7))
+	readDay := func(s string) bool {
+		day, err := w.parseDay(locale, s)
+		isAmount := isFigure(strings.Replace(strings.Replace(s, "-", ".", 1), ".", "", 1))
+		if err != nil || found.Date != "" || isAmount || endsWithWeekday(s) {
+			return false
+		}
+		found.Date = day.Format(time.DateOnly)
+		return true
+	}
+	for s = strings.TrimSpace(s); s != ""; {
+		if day, rest := CutLeading(s, readDay); day != "" {
+			s = rest
+		} else if clock, rest := cutTimeOfDay(s); clock != "" && found.Time == "" {
+			found.Time, s = clock, rest
+		} else {
+			word, rest, _ := strings.Cut(s, " ")
+			found.Rest, s = append(found.Rest, word), rest
+		}
+	}
+	return found
+}
+
+// cutTimeOfDay returns the time that starts s, as HH:MM, and the words after it. Of a
+// period, such as "7.30 - 9 pm", it returns the start. clock is empty if there is none.
+func cutTimeOfDay(s string) (clock, rest string) {
+	isTime := func(s string) bool { _, ok := parseTimeOfDay(strings.TrimRight(s, "'’")); return ok }
+	first, others, _ := strings.Cut(s, " ") // a later hyphen may belong to a date
+	s = strings.Replace(first, "-", " - ", 1) + " " + others
+	s = strings.NewReplacer("–", " - ", " to ", " - ", "a.m.", "am", "p.m.", "pm").Replace(s)
+	typed, rest := CutLeading(s, isTime)
+	t, _ := parseTimeOfDay(strings.TrimRight(typed, "'’"))
+	if after, isPeriod := strings.CutPrefix(rest, "- "); isPeriod && typed != "" {
+		until, _ := CutLeading(after, isTime)
+		if end, ok := parseTimeOfDay(until); ok {
+			if mayBeOn12HourClock(typed, t) && t.Add(halfDay).Before(end) {
+				t = t.Add(halfDay)
+			}
+			return t.Format(meeting.NextDateTimeLayout), rest
+		}
+	}
+	if isFigure(strings.ReplaceAll(typed, ".", "")) && (isFigure(typed) || mayBeOn12HourClock(typed, t)) {
+		return "", s
+	}
+	return t.Format(meeting.NextDateTimeLayout), rest
+}

@@ -32,6 +32,9 @@ var details = map[Kind]meeting.Detail{
 // CanState reports whether line can state the detail d: it has that label, or is a
 // list item without a label.
 func CanState(line string, d meeting.Detail) bool {
+	if d.HasValue() {
+		return HeadDetail(line) == d
+	}
 	return Detail(line) == d || (Read(line).Kind == Text && IsListItem(line))
 }
 
@@ -40,12 +43,14 @@ func CanState(line string, d meeting.Detail) bool {
 func ReadDetail(m *meeting.Meeting, key meeting.EntryKey, line string, newID func() meeting.ID) meeting.DetailLine {
 	read, stated := Read(line), meeting.DetailLine{Key: key}
 	switch detail := key.Detail(); {
-	case !CanState(line, detail):
+	case !CanState(line, detail), detail.HasValue():
 	case detail == meeting.NextDateDetail:
 		stated.Next, stated.More = readNextDate(m, read.Words)
 	default:
 		stated.People, stated.More = readPeople(m, detail, splitNames(line, detail))
 		identify(m, &stated, newID)
+		stated.Count = readCount(m, stated, line)
+		stated.More = stated.More || stated.Count != meeting.TypedCount{}
 	}
 	stated.More = stated.More && !stated.IsEmpty()
 	return stated
@@ -54,7 +59,7 @@ func ReadDetail(m *meeting.Meeting, key meeting.EntryKey, line string, newID fun
 // NotPeople returns the parts of line that name nobody in m, such as an office or a new
 // name without capitals. It returns nil unless the line can state the people of d.
 func NotPeople(m *meeting.Meeting, d meeting.Detail, line string) (missed []string) {
-	if d == "" || d == meeting.NextDateDetail || !CanState(line, d) {
+	if d == "" || d.HasValue() || d == meeting.NextDateDetail || !CanState(line, d) {
 		return nil
 	}
 	for _, part := range splitNames(line, d) {

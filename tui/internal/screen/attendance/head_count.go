@@ -125,6 +125,9 @@ func editHeadCountOnEnterActions(c *ui.Context) []ui.Action {
 // whether there is a quorum without counting.
 func headCountSummary(c *ui.Context, q meeting.Quorum) widget.Summary {
 	summary := widget.Summary{Text: c.T(text.DescribeTurnout(c.Meeting.Turnout()))}
+	if c.Meeting.HeadCount().UnknownTotals().Present {
+		summary.Text = c.T(text.PresentOnSheet)
+	}
 	switch {
 	case q.Group == "" || q.Unknown.Present:
 	case q.Unknown.Members:

@@ -61,13 +61,16 @@ func memberPicker(
 // interest of u in the current or a later agenda item.
 func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	items := slices.DeleteFunc(slices.Clone(c.Meeting.Items), func(it *meeting.Item) bool {
-		return !c.Meeting.Ahead(it)
+		return !c.AtCursor().Ahead(it)
 	})
 	heading := func(it *meeting.Item) string { return text.ItemHeadingWithParents(c.Meeting, it) }
 	names := dialog.NumberDuplicateLabels(ui.Labels(items, heading))
 	// Preselect the current item or, between items, the next one.
 	betweenItems := c.Meeting.RunningItem() == nil && len(c.Meeting.OpenRounds()) == 0
 	selected := max(0, slices.IndexFunc(items, func(it *meeting.Item) bool {
+		if c.CursorItem != nil {
+			return it == c.CursorItem
+		}
 		return (len(it.Spans) == 0) == betweenItems
 	}))
 	declared := ui.OrZero(c.Meeting.Interest(items[selected].ID, u.ID))
@@ -129,5 +132,5 @@ func resignForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	return c.NewForm(text.Capitalise(c.T(text.MemberResign))+": "+u.Name, fields,
 		func(v []string) (meeting.Body, error) {
 			return meeting.MembershipChanged{Unit: u.ID, How: meeting.Resigned, Reason: v[0]}, nil
-		})
+		}).WithSubject(c.CursorItemNotice())
 }

@@ -108,6 +108,11 @@ func newActionDescriber(c *ui.Context, before func() *meeting.Meeting) describer
 // summariseAction returns the summary of the user action that starts with the
 // event s.
 func (d describer) summariseAction(s *meeting.Step) string {
+	if _, begins := s.Body.(meeting.ItemBegun); begins {
+		if together := d.m.Together(s); len(together) > 1 && d.m.StartsBusiness(together[1].Body) {
+			return d.summarise(together[1]) // the item was resumed only for this business
+		}
+	}
 	details, trail := d.detailsOf(*s), d.m.Trail()
 	if details.targetSeq > 0 && details.targetSeq <= uint64(len(trail)) { // s undoes, redoes or retimes an event
 		target := trail[details.targetSeq-1]

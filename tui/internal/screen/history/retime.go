@@ -14,7 +14,7 @@ import (
 
 // RetimeAction returns the action that corrects the time of a recent event.
 func RetimeAction(c *ui.Context) ui.Action {
-	if c.Meeting.IsEnteredAfterMeeting() {
+	if c.Meeting.IsEnteredAfterMeeting() || len(c.Meeting.EventsWithEditableTime()) > 0 {
 		return giveTimeAction(c)
 	}
 	disabledReason := func() error {
@@ -37,7 +37,7 @@ func RetimeAction(c *ui.Context) ui.Action {
 }
 
 // giveTimeAction returns the action that gives a time to an event of a meeting
-// that is written up. Times can be given until the minutes are signed.
+// that is written up, or of a page. Times can be given until the minutes are signed.
 func giveTimeAction(c *ui.Context) ui.Action {
 	disabledReason := func() error {
 		switch {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
@@ -41,7 +42,7 @@ func CloseAction(c *ui.Context) ui.Action {
 func confirmClosingRequest(begun []meeting.Body) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		lines := slices.Concat(
-			[]string{c.T(text.CloseMeetingLine), factCountLine(c)}, labelledTextReminderLines(c),
+			[]string{c.T(text.CloseMeetingLine), factCountLine(c)}, pageDateLines(c), labelledTextReminderLines(c),
 			privateNoteReminderLines(c),
 			unfinishedBusiness(c).withHeading(c.T(text.Missing)),
 			warningList(c).withHeading(c.T(text.WarningsHeading)),
@@ -56,7 +57,7 @@ func confirmClosingRequest(begun []meeting.Body) request.Request {
 // confirmSigning returns a dialog that asks whether to mark the minutes as signed.
 func confirmSigning(c *ui.Context) dialog.Dialog {
 	lines := slices.Concat(
-		[]string{c.T(text.SignLine)}, privateNoteReminderLines(c),
+		[]string{c.T(text.SignLine)}, pageDateLines(c), privateNoteReminderLines(c),
 		warningList(c).withHeading(c.T(text.WarningsHeading)),
 		omissionList(c).withHeading(c.T(text.MissingHeading)),
 		untidyTextReminderLines(c))
@@ -76,10 +77,28 @@ func recordAfter(c *ui.Context, begun []meeting.Body, body meeting.Body) request
 	}
 }
 
-// askForOrganisation returns a request that asks for the name of the organisation,
-// if a meeting that started with an empty page has just closed without one.
+// pageDateLines returns the line that shows the date of a page, which nobody may have
+// chosen. It returns nil for any other meeting.
+func pageDateLines(c *ui.Context) []string {
+	m := c.Meeting
+	if !m.HasOpenAgenda() {
+		return nil
+	}
+	day := m.DayAndTimeToDisplay(m.Began()).Time
+	return []string{c.T(text.PageDated, text.FormatDateWithWeekday(c.Lang, c.Locale, day))}
+}
+
+// askForOrganisation returns a request that asks for the heading of a page that has just
+// closed, if it lacks an organisation. A Vietnamese page that began empty is also offered
+// a masthead.
 func askForOrganisation(c *ui.Context) request.Request {
-	if m := c.Meeting; m.HasOpenAgenda() && m.Finishing() && m.Info.LacksOrganisation() {
+	m := c.Meeting
+	if !m.HasOpenAgenda() || !m.Finishing() {
+		return nil
+	}
+	isUntitled := func(it *meeting.Item) bool { return it.Untitled }
+	isPlain := c.Locale.Lang() == lang.Vietnamese && !hasOfficialLetterhead(c)
+	if m.Info.LacksOrganisation() || (isPlain && slices.ContainsFunc(m.Prepared().Items, isUntitled)) {
 		return ui.OpenDialog{Dialog: setup.OrganisationForm(c)}
 	}
 	return nil
@@ -109,7 +128,7 @@ func (l bulletList) withHeading(heading string) []string {
 func unfinishedBusiness(c *ui.Context) (l bulletList) {
 	pending := 0
 	for _, it := range c.Meeting.Items {
-		if c.Meeting.IsWaiting(it) && !it.Written { // a heading on the page need not begin
+		if c.Meeting.IsWaiting(it) && !it.Written && !c.IsWrittenUnder(it) { // neither need begin
 			pending++
 		}
 	}

@@ -205,7 +205,7 @@ func (s *Screen) firstVisibleEntry(c *ui.Context) ui.EditMinutes {
 	}
 	for _, section := range paper.MinutesSections(c.Meeting.Public()) { // the preview has no confidential text
 		for _, e := range section.Entries {
-			hiddenBlocks -= bodyBlocks(section, e)
+			hiddenBlocks -= bodyBlocks(e)
 			if hiddenBlocks < 0 {
 				return ui.EditMinutes{Section: section.ID, Entry: e.Key}
 			}

@@ -46,16 +46,16 @@ func blocksBefore(sections []paper.Section, key meeting.EntryKey) (n int, found 
 			if e.Key == key {
 				return n, true
 			}
-			n += bodyBlocks(section, e)
+			n += bodyBlocks(e)
 		}
 	}
 	return 0, false
 }
 
-// bodyBlocks returns the number of blocks that the entry e of section adds to
-// the body of the minutes. The title is not part of the body.
-func bodyBlocks(section paper.Section, e paper.Entry) int {
-	if section.ID == meeting.HeadSection && e.Kind == paper.HeadingEntry {
+// bodyBlocks returns the number of blocks that the entry e adds to the body of the
+// minutes. The title is not part of the body.
+func bodyBlocks(e paper.Entry) int {
+	if e.InTitle {
 		return 0
 	}
 	return len(e.Printed)

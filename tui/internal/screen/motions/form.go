@@ -1,6 +1,7 @@
 package motions
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -29,7 +30,7 @@ func motionFormAction(c *ui.Context, name lang.Text, resultOnly bool) ui.Action 
 	action := ui.DialogAction([]string{"f5"}, name, c.CheckFunc(probe), func() dialog.Dialog {
 		x := x.withLastMotionRule(c)
 		x.Question, x.resultOnly = "", x.resultOnly || resultOnly
-		if item := c.Meeting.RunningItem(); item != nil {
+		if item := cmp.Or(c.CursorItem, c.Meeting.RunningItem()); item != nil {
 			x.Question = ItemMotionText(c, item)
 		}
 		hint := c.T(text.QuestionHint, c.InMeetingLanguage(text.QuestionExample))
@@ -82,7 +83,7 @@ func newMotionForm(c *ui.Context, initial motionInput, hint string) dialog.Dialo
 	}
 	return formToOpenVoteOnMotion(c, text.MotionOpen, questions, initial).
 		WithChoiceKey("f5", at, resultOnly, result).
-		WithTitleFunc(title)
+		WithTitleFunc(title).WithSubject(c.CursorItemNotice())
 }
 
 // formToOpenVoteOnMotion returns a form that asks the given questions about a
@@ -97,7 +98,7 @@ func formToOpenVoteOnMotion(
 		case err != nil:
 			return nil, err
 		case !answered.resultOnly:
-			if err := c.Meeting.CheckAttendanceForVote(); err != nil {
+			if err := c.AtCursor().CheckAttendanceForVote(); err != nil {
 				return nil, err
 			}
 			return c.CheckedRecord(answered.openedEvent(), show)

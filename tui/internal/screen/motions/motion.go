@@ -2,6 +2,7 @@ package motions
 
 import (
 	"cmp"
+	"slices"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -47,6 +48,7 @@ func defaultMotion(c *ui.Context) motionInput {
 	}
 	if c.Meeting.Turnout().Unknown.HasUnknownTotal(x.rule.Base) {
 		x.rule.Base, x.rule.Source = tally.Cast, ""
+		x.customRule = !slices.ContainsFunc(selectableMotionRules(c), x.hasSameMajorityRule)
 	}
 	return x
 }

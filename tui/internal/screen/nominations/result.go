@@ -160,7 +160,7 @@ func winnerNamesForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 			nominations, result.Winners = append(nominations, b), append(result.Winners, b.ID)
 		}
 		return ui.OpenDialog{Dialog: howWinnersWereChosenPicker(c, t, result, nominations...)}, nil
-	})
+	}).WithSubject(c.CursorItemNotice())
 }
 
 // howWinnersWereChosenPicker returns a dialog that asks how the winners of the

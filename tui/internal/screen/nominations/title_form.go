@@ -65,14 +65,17 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		answer, _ := parse(values) // saving reports the error
 		return answer.Office == meeting.Award
 	}
-	fields := append(ui.Fields(questions), verb)
+	fields, notice := append(ui.Fields(questions), verb), ""
+	if t == nil {
+		notice = c.CursorItemNotice()
+	}
 	return dialog.NewForm(c.T(name), fields, c.Explain, func(values []string) (request.Request, error) {
 		answer, err := parse(values)
 		if err != nil {
 			return nil, err
 		}
 		return recordTitle(c, t, answer, values[len(questions)])
-	})
+	}).WithSubject(notice)
 }
 
 // latestTitle returns the election or award that was voted on last, or else the

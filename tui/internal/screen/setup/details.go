@@ -228,10 +228,7 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 	var form *dialog.Form
 	submit := func(v []string) (request.Request, error) {
 		i, err := ui.ParseAnswers(questions, v, c.Meeting.Info)
-		if i.Form.Every != meeting.Yearly { // only a yearly meeting can review another year
-			i.Year = i.Start.In(i.Locale.Zone()).Year()
-		}
-		b := c.Meeting.ChangeInfo(i)
+		b := changeDetails(c, i, questions, v)
 		if err == nil && reason.ShowIf(v) {
 			b.Reason = v[reasonIndex]
 			if b.Reason == "" && !c.Meeting.IsEnteredAfterMeeting() {
@@ -245,11 +242,7 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 		if form.HasVisited(quorumIndex) && isQuorumUnconfirmed(c) {
 			marks.Confirmed = []meeting.Default{meeting.DefaultQuorum}
 		}
-		var then request.Request
-		if startClock(i) != startClock(c.Meeting.Info) {
-			then = ui.WithContext(openPageAtStart)
-		}
-		return c.CheckedRecordWithDefaults(b, marks, writeUpIfBackdated(then))
+		return c.CheckedRecordWithDefaults(b, marks)
 	}
 	form = dialog.NewForm(c.T(text.InfoName), ui.Fields(questions), c.Explain, submit)
 	return form.AcceptUnchanged(len(labels) > 0)
@@ -259,38 +252,6 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 func isQuorumUnconfirmed(c *ui.Context) bool {
 	footing := c.Meeting.Footing(meeting.DefaultQuorum, "")
 	return footing == meeting.OnlyProposed || footing == meeting.ReliedOn
-}
-
-// writeUpIfBackdated returns a request that turns a meeting into a write-up, if it
-// started with an empty page and now has an earlier date. Its minutes then give that
-// date, and none of the times at which they were typed. then follows in either case.
-func writeUpIfBackdated(then request.Request) ui.WithContext {
-	return func(c *ui.Context) request.Request {
-		if m := c.Meeting; m.HasOpenAgenda() && !m.IsEnteredAfterMeeting() && m.Info.IsPast(m.Began()) {
-			return ui.Record{Body: meeting.EventToMarkEnteredAfterMeeting(m.Info), Then: then}
-		}
-		return then
-	}
-}
-
-// startClock returns the time of day at which the meeting starts, in its time zone.
-func startClock(i meeting.Info) string { return i.Start.In(i.Locale.Zone()).Format("15:04") }
-
-// openPageAtStart returns a request that moves the opening of a meeting without an
-// agenda to the start in its details. Such a meeting opened when its page did, and the
-// minutes print the opening. It returns nil for any other meeting.
-func openPageAtStart(c *ui.Context) request.Request {
-	m := c.Meeting
-	steps := m.InForce()
-	at := slices.IndexFunc(steps, func(s meeting.Step) bool { _, ok := s.Body.(meeting.ItemBegun); return ok })
-	if !m.HasOpenAgenda() || at < 0 {
-		return nil
-	}
-	opening := steps[at].Event.Seq
-	if m.IsEnteredAfterMeeting() {
-		return ui.Record{Body: meeting.NewEventTimePayload(m.Info, opening, m.Info.Start)}
-	}
-	return ui.Record{Body: meeting.Retimed{Seq: opening, Occurred: m.Info.Start.UTC()}}
 }
 
 // questionIndex returns the index of the question with the given label, or -1.
@@ -308,12 +269,14 @@ var personLabels = map[lang.Text]lang.Text{text.NewEmulationGroup: text.NewOrgan
 func adaptToMeeting(c *ui.Context, questions []ui.Question[meeting.Info]) []ui.Question[meeting.Info] {
 	hasAwards, closed := c.Meeting.Awards(), c.Meeting.Phase() == meeting.Ended
 	hasNotice := closed && c.Meeting.Info.Form.Concludes() // the notice of conclusions
+	isDateFixed := closed && !c.Meeting.HasOpenAgenda()
 	needsSigner := hasAwards || hasNotice
 	hidden := map[lang.Text]bool{
 		text.NewYear:         closed || c.Meeting.Info.Form.Every != meeting.Yearly,
-		text.NewStart:        closed,
-		text.NewClock:        closed,
-		text.NewLanguage:     closed,
+		text.NewStart:        isDateFixed,
+		text.DateOnlyLabel:   isDateFixed,
+		text.NewClock:        isDateFixed,
+		text.NewLanguage:     isDateFixed,
 		text.NewPledge:       !c.Meeting.About(meeting.Pledging),
 		text.ProposalNo:      !hasAwards,
 		text.ProposalDate:    !hasAwards,
@@ -332,6 +295,9 @@ func adaptToMeeting(c *ui.Context, questions []ui.Question[meeting.Info]) []ui.Q
 	for i := range questions {
 		q := &questions[i]
 		q.Hidden = hidden[q.Label]
+		if (q.Label == text.NewStart || q.Label == text.DateOnlyLabel) && isOpenedPage(c.Meeting) {
+			*q = pageStartQuestion(c)
+		}
 		if q.Label == text.NewEmulationGroup {
 			q.Interpret = func(s string) string { return DescribeCouncil(c.Frame, c.Meeting.Info.WithOrganisation(s)) }
 		}
@@ -381,20 +347,6 @@ func PledgeForm(c *ui.Context) dialog.Dialog {
 // PlaceForm returns a form that edits where the meeting is held.
 func PlaceForm(c *ui.Context) dialog.Dialog {
 	return SingleDetailForm(c, dialog.Field{Label: text.NewPlace}, func(i *meeting.Info) *string { return &i.Place })
-}
-
-// OrganisationForm returns a form that edits the name of the organisation, and the
-// meeting's title. It starts in its last field, the organisation, where Enter saves.
-func OrganisationForm(c *ui.Context) dialog.Dialog {
-	fields := []dialog.Field{
-		{Label: text.NewTitleLabel, Value: c.Meeting.Info.Title, SkipInitialFocus: true},
-		{Label: text.NewOrganisation, Value: c.Meeting.Info.Organisation()},
-	}
-	return c.NewForm(c.T(text.NewOrganisation), fields, func(v []string) (meeting.Body, error) {
-		info := c.Meeting.Info
-		info.Title = v[0]
-		return meeting.InfoChanged{Info: info.WithOrganisation(v[1])}, nil
-	})
 }
 
 // NumberForm returns a form that edits the document number of the minutes.

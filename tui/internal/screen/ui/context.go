@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"slices"
 	"time"
 
 	"thuky/meeting"
@@ -20,6 +21,10 @@ type Context struct {
 	Meeting   *meeting.Meeting // the open meeting, or nil
 	MeetingID string           // empty if no meeting is open
 	Now       time.Time        // the time at which the Context was built
+
+	// CursorItem is the item that takes new business on a running page. It is nil in any
+	// other meeting.
+	CursorItem *meeting.Item
 
 	// Machine names this machine. It is empty unless several share the record.
 	Machine string
@@ -75,10 +80,42 @@ func (c *Context) MeetingTime() time.Time {
 	return c.Now
 }
 
+// AtCursor returns the meeting as new business would find it. On a page, the current item
+// is then that of the cursor.
+func (c *Context) AtCursor() *meeting.Meeting {
+	if c.CursorItem == nil {
+		return c.Meeting
+	}
+	return c.Meeting.UnderItem(c.CursorItem.ID)
+}
+
+// CursorItemNotice returns a sentence for a form, which says where its business goes on a
+// page. It returns "" in any other meeting, or if the page has no headings.
+func (c *Context) CursorItemNotice() string {
+	switch it := c.CursorItem; {
+	case it == nil:
+	case c.AtCursor().InClosedSession():
+		return c.T(text.GoesUnderClosedItem, it.Heading())
+	case c.Meeting.InClosedSession():
+		return c.T(text.GoesUnderPublicItem, it.Heading())
+	case !it.Untitled:
+		return c.T(text.GoesUnderItem, it.Heading())
+	}
+	return ""
+}
+
+// check returns an error if the meeting would reject b at the given time.
+func (c *Context) check(b meeting.Body, at time.Time) error {
+	if c.CursorItem != nil && c.Meeting.StartsBusiness(b) {
+		return c.AtCursor().Check(b, at)
+	}
+	return c.Meeting.Check(b, at)
+}
+
 // RefusalText returns the message that explains why the meeting rejects b, or
 // "" if b is allowed.
 func (c *Context) RefusalText(b meeting.Body) string {
-	if err := c.Meeting.Check(b, c.Now); err != nil {
+	if err := c.check(b, c.Now); err != nil {
 		return c.Explain(err)
 	}
 	return ""
@@ -95,9 +132,16 @@ func (c *Context) LastEventIsLocal() bool {
 // event payload b now. Use it as an [Action.DisabledReason].
 func (c *Context) CheckFunc(b meeting.Body) func() error {
 	return FirstReason(func() error { return meeting.MayEnter(c.Station, b) }, func() error {
-		return c.Meeting.Check(b, c.Now)
+		return c.check(b, c.Now)
 	})
 }
 
 // Explain returns the message for err in the user's language.
 func (c *Context) Explain(err error) string { return text.Explain(c, err) }
+
+// IsWrittenUnder reports whether the minutes print text that the secretary typed under the
+// item's heading. The item was then taken, even if it never began.
+func (c *Context) IsWrittenUnder(it *meeting.Item) bool {
+	s, _ := paper.FindEntry(c.Entries(), meeting.HeadingKey(meeting.ItemSection(it.ID)))
+	return s != nil && slices.ContainsFunc(s.Entries[1:], func(e paper.Entry) bool { return e.Printed != nil })
+}

@@ -54,7 +54,7 @@ func (c *Context) CheckedRecord(b meeting.Body, then ...request.Request) (reques
 	if last := c.Meeting.Head().At; now.Before(last) {
 		now = last
 	}
-	if err := c.Meeting.Check(b, now); err != nil {
+	if err := c.check(b, now); err != nil {
 		return nil, err
 	}
 	r := Record{Body: b}

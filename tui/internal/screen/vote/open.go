@@ -95,7 +95,7 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 			return nil, err
 		}
 		return OpenRound(c, t, body, visibilities[slices.Index(visibilityField.Choices, val[0])]), nil
-	}).WithSubject(weightingNotice(c, t.Rule))
+	}).WithSubject(ui.JoinParts(c.CursorItemNotice(), weightingNotice(c, t.Rule)))
 }
 
 // weightingNotice returns what the user should know before opening a vote under the

@@ -96,7 +96,7 @@ func describeTurnoutInOpenVotes(
 // or is absent but still counts.
 func describeTurnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round, u *meeting.Unit) string {
 	if r.Unknown.Present {
-		return f.T(text.PresentOnSheet)
+		return f.T(text.PresentUncounted)
 	}
 	if r.Method == meeting.Poll {
 		return describePollTurnout(f, m, r)

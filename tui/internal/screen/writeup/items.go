@@ -15,14 +15,17 @@ import (
 // receives the event payloads that confirm and begin the ticked items, and returns
 // the next request.
 //
-// The question is only for a past meeting that is being entered afterwards. If
+// The question is only for a past meeting that is being entered afterwards, and
+// is not a page. An item with text under its heading took place. If
 // there is nothing to ask, onAnswer is called at once with nil.
 func AskWhichItemsTookPlace(
 	c *ui.Context, onAnswer func(beginItemEvents []meeting.Body) request.Request,
 ) request.Request {
 	m := c.Meeting
-	items := slices.DeleteFunc(slices.Clone(m.Items), func(it *meeting.Item) bool { return !m.IsWaiting(it) })
-	if !m.IsEnteredAfterMeeting() || m.Phase() != meeting.Running || len(items) == 0 {
+	items := slices.DeleteFunc(slices.Clone(m.Items), func(it *meeting.Item) bool {
+		return !m.IsWaiting(it) || c.IsWrittenUnder(it)
+	})
+	if !m.IsEnteredAfterMeeting() || m.HasOpenAgenda() || m.Phase() != meeting.Running || len(items) == 0 {
 		return onAnswer(nil)
 	}
 	group := dialog.Group{Name: text.WriteUpItemsHint, Optional: true, Checked: make([]bool, len(items))}

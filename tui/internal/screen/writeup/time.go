@@ -48,10 +48,11 @@ func eventTimeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 		},
 	}}
 	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
-		switch v[0] {
-		case current:
+		isOnlyProposed := current != "" && !c.Meeting.IsTimeGiven(e.Occurred) // by the clock of a page
+		switch {
+		case v[0] == current && !isOnlyProposed, v[0] == "" && isOnlyProposed:
 			return request.Call(func() {}), nil // a nil request would mean that the user cancelled
-		case "":
+		case v[0] == "":
 			return c.CheckedRecord(meeting.EventTimeEntered{Seq: e.Seq})
 		}
 		at, err := parseEventTime(c, e.Seq, v[0])

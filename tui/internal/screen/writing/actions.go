@@ -42,7 +42,7 @@ func (e *Editor) handleInput(c *ui.Context, msg tea.Msg) (_ request.Request, use
 // textActions returns the commands that are available while the text has the focus.
 // Those that are most needed now come first, so that a narrow footer has them.
 func (s *Screen) textActions(c *ui.Context) []ui.Action {
-	actions := s.editor.withVoteAtCursor(c, s.editor.withSpellingHint(c, s.editor.actions(c)))
+	actions := s.editor.withSpellingHint(c, s.editor.actions(c))
 	pane := s.enterPaneAction(c)
 	if awaitsOpening(c.Meeting) {
 		actions = slices.Insert(actions, 0, pane, s.openMeetingAction(c))

@@ -1,6 +1,7 @@
 package writing
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -133,6 +134,7 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 	if changedByForm || slices.ContainsFunc(steps, e.isEditMadeOutsideThisEditor) {
 		e.buffer.ClearUndoHistory()
 	}
+	e.buffer.ShowStationery(stationery(c.Meeting))
 	e.buffer.ReadLabels(readsLabels(c.Meeting))
 	e.buffer.AllowEditingNotes(c.Meeting.Speeches)
 	e.buffer.GuardHeadings(headingGuard(c.Meeting))
@@ -141,6 +143,9 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 	isOwnAction := func(s meeting.Step) bool {
 		_, isEdit := s.Body.(meeting.MinutesEdited)
 		_, machine := s.Event.EnteredBy()
+		if _, isUndo := s.Body.(meeting.Undone); isUndo && c.Meeting.HasOpenAgenda() {
+			return false // on a page, moving the cursor would redirect her second attempt
+		}
 		return !isEdit && machine == c.Machine
 	}
 	if e.editing && slices.ContainsFunc(steps, isOwnAction) {
@@ -219,4 +224,16 @@ func (e *Editor) MoveVoteResultBelowDebate(round meeting.ID, then request.Reques
 // cursor, or nil if the cursor is in another section.
 func (e *Editor) AgendaItemAtCursor(m *meeting.Meeting) *meeting.Item {
 	return m.Item(e.buffer.MinutesEntryAtCursor().Section.AgendaItemID())
+}
+
+// ItemForNewBusiness returns the item in which the secretary left the cursor. It returns
+// the running item if the cursor is in none, or could not follow an item that has begun on
+// another screen.
+func (e *Editor) ItemForNewBusiness(m *meeting.Meeting) *meeting.Item {
+	running := m.RunningItem()
+	beginsRunning := func(s meeting.Step) bool { return s.Body == meeting.ItemBegun{Item: ui.OrZero(running).ID} }
+	if e.buffer == nil || slices.ContainsFunc(m.Trail()[min(e.loaded.seq, m.Head().Seq):], beginsRunning) {
+		return running
+	}
+	return cmp.Or(e.AgendaItemAtCursor(m), running)
 }

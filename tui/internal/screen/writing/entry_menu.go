@@ -21,7 +21,8 @@ func (e *Editor) minutesEntryMenuAction(c *ui.Context) ui.Action {
 	return ui.DialogAction([]string{"ctrl+e"}, text.EntryMenu, nil, func() dialog.Dialog {
 		entry := e.buffer.MinutesEntryAtCursor()
 		options := slices.Concat(e.rewordOrOmitOptions(c, entry), motionCorrectionMenuOptions(c, entry.Key),
-			e.tickOptions(c), e.moveEntryOptions(c, entry), showOptions(c, entry), e.publishOptions(c, entry))
+			e.tickOptions(c), e.moveEntryOptions(c, entry), showOptions(c, entry), e.publishOptions(c, entry),
+			stationeryOptions(c))
 		return dialog.NewPick(c.T(text.EntryMenuTitle), options, nil).StartAtEnabled()
 	})
 }

@@ -5,10 +5,14 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
 
@@ -16,7 +20,7 @@ import (
 func writtenHeadings(m *meeting.Meeting) (items []meeting.NewItem) {
 	for _, it := range m.Items {
 		if it.Written {
-			items = append(items, meeting.NewItem{ID: it.ID, Name: it.Name})
+			items = append(items, meeting.NewItem{ID: it.ID, Name: it.Label + it.Name})
 		}
 	}
 	return items
@@ -63,7 +67,7 @@ func warnOfUnrecordedPeople(c *ui.Context, edit meeting.MinutesEdited) request.R
 	}
 	for _, e := range edit.Entries {
 		missed := label.NotPeople(c.Meeting, e.Key.Detail(), strings.Join(e.Lines, " "))
-		if len(missed) == 0 {
+		if len(missed) == 0 || c.Meeting.DetailLine(e.Key).Count.Present > 0 {
 			continue
 		}
 		message := text.NotAName
@@ -71,6 +75,21 @@ func warnOfUnrecordedPeople(c *ui.Context, edit meeting.MinutesEdited) request.R
 			message = text.NotAMember
 		}
 		return ui.Warn{Text: c.T(message, "…"), PrivateText: c.T(message, strings.Join(missed, ", "))}
+	}
+	return nil
+}
+
+// warnOfUnreadDate returns a request that warns if the saved edit has a line for the date
+// of a page in which there is no date or time. Other documents then keep the old date.
+func warnOfUnreadDate(c *ui.Context, edit meeting.MinutesEdited) request.Request {
+	m := c.Meeting
+	for _, e := range edit.Entries {
+		_, entry := paper.FindEntry(c.Entries(), e.Key)
+		isForDate := e.Key.Detail() == meeting.DateDetail || ui.OrZero(entry).Fixture == paper.DateFixture
+		lacks := func(d meeting.Detail) bool { return m.DetailLine(d.KeyWithin(e.Key)).IsEmpty() }
+		if isForDate && len(e.Lines) > 0 && lacks(meeting.DateDetail) && lacks(meeting.TimeDetail) {
+			return ui.Warn{Text: c.T(text.PageDateUnread, c.FormatDate(m.Info.Start))}
+		}
 	}
 	return nil
 }
@@ -95,4 +114,64 @@ func (e *Editor) moveItemByHeading(key string) request.Request {
 		}
 		return ui.Record{Body: move}
 	}))
+}
+
+// stationery returns the words of the letterhead and the signature blocks of the minutes.
+func stationery(m *meeting.Meeting) editor.Stationery {
+	d := paper.MinutesStationery(m)
+	head, masthead := d.Letterhead, ""
+	switch {
+	case d.Lang != lang.Vietnamese || d.Plain || head == paper.Letterhead{}:
+	case d.Party:
+		masthead = paper.PartyName
+	default:
+		masthead = paper.StateName
+	}
+	signers := ui.Labels(d.Signatures, func(s paper.Signature) string {
+		return strings.TrimSpace(s.Office + " " + s.Name)
+	})
+	return editor.Stationery{
+		Letterhead: name.Normalize(ui.JoinParts(head.Superior, head.Agency, masthead, head.Number, head.PlaceDate)),
+		Signatures: ui.JoinParts(signers...),
+	}
+}
+
+// stationeryOptions returns the menu options that remove or restore the letterhead and the
+// signature blocks, for a secretary who types her own.
+func stationeryOptions(c *ui.Context) (options []dialog.Option) {
+	offer := func(key meeting.EntryKey, words string, label, restore lang.Text) {
+		isOmitted := c.Meeting.Wording(key).Omit
+		if isOmitted {
+			label = restore
+		}
+		if isOmitted || words != "" {
+			change := meeting.EntryEdit{Key: key, EntryWording: meeting.EntryWording{Omit: !isOmitted}}
+			edit := meeting.MinutesEdited{Entries: []meeting.EntryEdit{change}}
+			options = append(options, dialog.Option{Label: c.T(label), Result: ui.Record{Body: edit}})
+		}
+	}
+	printed := stationery(c.Meeting)
+	offer(meeting.LetterheadKey, printed.Letterhead, text.LetterheadOmit, text.LetterheadPrint)
+	offer(meeting.SignaturesKey, printed.Signatures, text.SignaturesOmit, text.SignaturesPrint)
+	return options
+}
+
+// RereadDatesIfRedated returns the request to handle once a change to m is saved. If that
+// change moves a page to another day, the request reads the dates in its lines again. It
+// ends with then.
+func RereadDatesIfRedated(m *meeting.Meeting, then request.Request) request.Request {
+	if !m.HasOpenAgenda() {
+		return then
+	}
+	was := m.Info
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		if c.Meeting.Info.Start.Equal(was.Start) {
+			return then
+		}
+		edit := editor.RereadDates(c.Meeting, was)
+		if c.Meeting.Check(edit, c.Now) != nil { // no date differs
+			return then
+		}
+		return ui.Record{Body: edit, DraftKey: ui.MinutesDraftKey, Then: then} // see Editor.IsPartOfSave
+	})
 }

@@ -113,7 +113,9 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 		if next == nil { // a question would get in the way of her command
 			next = askIfClosedSessionEnded(c, added)
 		}
-		return request.Batch{next, warnOfUnrecordedPeople(c, edit), reportConflicts(c, conflicts)}
+		return request.Batch{
+			next, warnOfUnreadDate(c, edit), warnOfUnrecordedPeople(c, edit), reportConflicts(c, conflicts),
+		}
 	}
 	rebuild := func(m *meeting.Meeting) (meeting.Body, error) {
 		edit, conflicts = change.ToMinutesEditedEvent(m, id, earlier...)

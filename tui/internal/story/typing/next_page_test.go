@@ -40,8 +40,8 @@ func TestNextMeeting_ConfirmsOnlyTickedPeople(t *testing.T) {
 
 func TestNextMeeting_FollowsWritingUnderOfferedHeadings(t *testing.T) {
 	s := kit.HoldNextPage(t).Press("f4", "ctrl+a", "enter", "ctrl+r", "down", "down", "down", "Rents stay.", "f5")
+	s.Press("That they stay", "f5", "ctrl+s")
 	s.Assert(kit.LastMeeting(s).RunningItem().Name == "Rents", "the motion is under another item")
-	s.Press("esc")
 	s.Assert(strings.Contains(s.NextStepLine(), "Spring tidy"), "F4 goes back to a heading that was passed")
 }
 

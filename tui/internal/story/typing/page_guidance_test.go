@@ -61,7 +61,7 @@ func TestPage_ReadsOfficersInBrackets(t *testing.T) {
 		return all
 	}
 	s.Assert(fmt.Sprint(officers()) == "[chair Ann Reed secretary Dev Shah]", "the officers are %q", officers())
-	s.WantRow("Chair:", "Ann Reed")
+	s.WantNot("Chair:")
 	s.Press("ctrl+f", "(Chair", "esc", "backspace")
 	s.Assert(fmt.Sprint(officers()) == "[secretary Dev Shah]", "after an edit, they are %q", officers())
 	s.Press("ctrl+a", "backspace")
@@ -110,7 +110,7 @@ func TestPage_FillsWindowAfterRestart(t *testing.T) {
 
 func TestPage_AsksForTitleBesideOrganisation(t *testing.T) {
 	s := kit.TypeOnEmptyPage(t, lang.English, "Rents stay.").Press("f4", "enter")
-	s.Press("up", "May meeting", "enter", "enter")
+	s.Press("up", "up", "May meeting", "enter", "enter", "enter")
 	info := kit.LastMeeting(s).Info
 	s.Assert(info.Title == "May meeting" && info.LacksOrganisation(), "the details are %+v", info)
 	s.Restart(story.StartAtHome, func(o *tui.Options) { o.Lang = lang.English })

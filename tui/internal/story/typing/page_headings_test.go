@@ -65,12 +65,12 @@ func restartOnPage(s *story.Story) {
 
 func TestHeading_IsAddedRenamedAndRemoved(t *testing.T) {
 	s := typePage(t, "# Water", "leak", "pump", "# Rents", "## Full plots", "rise")
-	wantItems(s, "1. Water: leak pump", "2. Rents: ## Full plots rise")
-	s.WantRow("   2. Rents", "item 2")
+	wantItems(s, "Water: leak pump", "Rents: ## Full plots rise")
+	s.WantRow("   Rents", "item")
 
 	goToText(s, "pump")
 	s.Press("# Pump", "enter")
-	wantItems(s, "1. Water: leak", "2. Pump: pump", "3. Rents: ## Full plots rise")
+	wantItems(s, "Water: leak", "Pump: pump", "Rents: ## Full plots rise")
 	printed := printedPage(s)
 	s.Assert(!strings.Contains(printed, "Taken before") && !strings.Contains(printed, "Added"), "%s", printed)
 
@@ -78,16 +78,16 @@ func TestHeading_IsAddedRenamedAndRemoved(t *testing.T) {
 	s.Press("end", " supply")
 	goToText(s, "Rents")
 	s.Press("delete", "delete")
-	wantItems(s, "1. Water supply: leak", "2. Pump: pump Rents ## Full plots rise")
+	wantItems(s, "Water supply: leak", "Pump: pump Rents ## Full plots rise")
 	s.Press("ctrl+z")
-	wantItems(s, "1. Water supply: leak", "2. Pump: pump", "3. Rents: ## Full plots rise")
+	wantItems(s, "Water supply: leak", "Pump: pump", "Rents: ## Full plots rise")
 }
 
 func TestHeading_UndoMakesItText(t *testing.T) {
 	s := typePage(t, "Present: Ann Reed", "# Water", "").Press("ctrl+z")
 	wantItems(s, "Business: Present: Ann Reed # Water")
 	s.Press("ctrl+y")
-	wantItems(s, "1. Water: ")
+	wantItems(s, "Water: ")
 }
 
 func TestHeading_MovesByCutAndPaste(t *testing.T) {
@@ -96,13 +96,13 @@ func TestHeading_MovesByCutAndPaste(t *testing.T) {
 	s.Press("shift+down", "shift+end", "ctrl+x")
 	goToText(s, "Water")
 	s.Paste("# Rents\nrise\n")
-	wantItems(s, "1. Rents: rise", "2. Water: leak", "3. Tidy: skip")
+	wantItems(s, "Rents: rise", "Water: leak", "Tidy: skip")
 }
 
 func TestHeading_MovesItsItem(t *testing.T) {
 	s := typePage(t, "# Water", "leak", "# Rents", "rise")
 	s.Press("up", "ctrl+up", "end", " due")
-	wantItems(s, "1. Rents due: rise", "2. Water: leak")
+	wantItems(s, "Rents due: rise", "Water: leak")
 }
 
 func TestHeading_KeepsConfidentialTextPrivate(t *testing.T) {
@@ -154,10 +154,11 @@ func TestHeader_IsTheAttendance(t *testing.T) {
 	s.Assert(strings.Count(printed, "Dev Shah") == 1 && strings.Count(printed, "Chair") == 1, "%s", printed)
 }
 
-func TestHeader_GivesWayToLaterChange(t *testing.T) {
+func TestHeader_GainsRemarkOnLaterChange(t *testing.T) {
 	s := typePage(t, "Present: Ann Reed, Dev Shah", "# Water", "").Press("esc", "2", "-")
 	printed := printedPage(s)
-	s.Assert(strings.Count(printed, "Ann Reed") == 1 && strings.Contains(printed, "Ann Reed (left"), "%s", printed)
+	s.Assert(strings.Count(printed, "Dev Shah") == 1 && strings.Contains(printed, "Shah\nAnn Reed: left"),
+		"%s", printed)
 }
 
 func TestPage_SurvivesPowerCutBeforeSave(t *testing.T) {
@@ -167,7 +168,7 @@ func TestPage_SurvivesPowerCutBeforeSave(t *testing.T) {
 	s.Backend.Fail()
 	restartOnPage(s)
 	s.Press(" again")
-	wantItems(s, "1. Water: ", "2. Rents: rise again")
+	wantItems(s, "Water: ", "Rents: rise again")
 	m := pageMeeting(s)
 	s.Assert(len(m.Directives) == 1 && m.Directives[0].Owner == "Ann Reed", "the actions are %+v", m.Directives)
 }

@@ -32,15 +32,15 @@ func TestNotes_NeedPastDateAndConsent(t *testing.T) {
 func TestNotes_ContinueOnPageAndSurviveRestart(t *testing.T) {
 	s := pasteNotes(t, "// n1\nw1\n# H2\n// n2\nAgreed: w3\n//\tn3\n# H4\nw5").Press("3/11/2020", "enter")
 	s.Want("Private notes: 3")
-	s.Press("enter").Want("// n1", "1. H2")
+	s.Press("enter").Want("// n1", "H2")
 	goToText(s, "w5")
 	s.Press("end", " w6")
-	wantItems(s, "1. H2: ", "2. H4: w5 w6")
+	wantItems(s, "H2: ", "H4: w5 w6")
 	restartOnPage(s)
 	s.Resize(100, 60)
 	s.Press("ctrl+home")
 	rest := s.Screen()
-	for _, line := range []string{"// n1", "w1", "1. H2", "// n2", "Agreed: w3", "// n3", "2. H4", "w5 w6"} {
+	for _, line := range []string{"// n1", "w1", "H2", "// n2", "Agreed: w3", "// n3", "H4", "w5 w6"} {
 		_, after, found := strings.Cut(rest, line)
 		s.Assert(found && !strings.Contains(after, line), "%q is missing, doubled or out of order", line)
 		rest = after

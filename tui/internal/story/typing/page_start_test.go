@@ -79,7 +79,7 @@ func TestTakeMinutesNow_AllowsElection(t *testing.T) {
 	s := typePage(t, "Present: Ann Reed, Dev Shah, Sue Lamb", "# Officers", "")
 	s.Find("add an election")
 	s.Press("Treasurer", "ctrl+s", "Dev offered.")
-	wantItems(s, "1. Officers: Dev offered.")
+	wantItems(s, "Officers: Dev offered.")
 	s.Assert(len(pageMeeting(s).Titles) == 1, "there is no election")
 
 	s.Press("f4", "Dev Shah", "enter", "f4", "f4", "f4", "f4").Want("Elected unopposed: Dev Shah", "Close the meeting")

@@ -1,0 +1,150 @@
+package label
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+	"thuky/meeting/name"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/parse/dates"
+)
+
+// headLabels maps the labels of a page's date, time and place to their details. They have
+// no [Kind], because under a heading they are ordinary words about some other event.
+var headLabels = map[string]meeting.Detail{
+	"date": meeting.DateDetail, "date and time": meeting.DateDetail, "date/time": meeting.DateDetail,
+	"date & time": meeting.DateDetail, "meeting date": meeting.DateDetail, "when": meeting.DateDetail,
+	"thời gian": meeting.DateDetail, "thời gian họp": meeting.DateDetail, "thời gian bắt đầu": meeting.DateDetail,
+	"ngày": meeting.DateDetail, "ngày họp": meeting.DateDetail,
+	"time": meeting.TimeDetail, "giờ": meeting.TimeDetail, "giờ họp": meeting.TimeDetail,
+	"place": meeting.PlaceDetail, "venue": meeting.PlaceDetail, "location": meeting.PlaceDetail,
+	"where": meeting.PlaceDetail, "địa điểm": meeting.PlaceDetail, "địa điểm họp": meeting.PlaceDetail,
+}
+
+// HeadDetail returns the detail that line labels, if it is a date, a time or a place.
+// Otherwise it returns "".
+func HeadDetail(line string) meeting.Detail {
+	detail, _ := cutHeadLabel(line)
+	return detail
+}
+
+// cutHeadLabel returns the result of [HeadDetail], and the words of line after any such label.
+func cutHeadLabel(line string) (_ meeting.Detail, words string) {
+	_, item := markup.CutMarker(strings.TrimSpace(line))
+	if colon := strings.IndexByte(item, ':'); colon < 0 || colon > maxLabelEnd || item[0] == '\\' {
+		return "", line
+	}
+	label, rest, _ := strings.Cut(plain(item), ":")
+	if detail := headLabels[name.Fold(label)]; detail != "" {
+		return detail, strings.TrimSpace(rest)
+	}
+	return "", line
+}
+
+// ReadHead returns what lines state about the title, date and place of the page m. They
+// are the new text of e, which is a line with such a label, or a fixture that was typed
+// over. A DetailLine is empty if the lines do not state its detail. The result is nil for
+// any other entry.
+func ReadHead(m *meeting.Meeting, e paper.Entry, lines []string) (stated []meeting.DetailLine) {
+	isLabelled := e.Key.Detail().HasValue()
+	if !isLabelled && e.Fixture <= paper.SentenceFixture {
+		return nil
+	}
+	_, words := cutHeadLabel(strings.Join(lines, " "))
+	words = plain(words)
+	more := len(lines) > 1
+	state := func(d meeting.Detail, value string) {
+		l := meeting.DetailLine{Key: d.KeyWithin(e.Key)}
+		if value != "" && len(value) <= meeting.MaxText {
+			l.Value, l.More = value, more
+		}
+		stated = append(stated, l)
+	}
+	if e.Fixture == paper.PlaceFixture || e.Key.Detail() == meeting.PlaceDetail {
+		state(meeting.PlaceDetail, strings.TrimRight(words, ". "))
+		return stated
+	}
+	if e.Fixture == paper.TitleFixture {
+		t := readTitle(lines)
+		words, more = t.when, t.when != "" || len(lines) != len(e.GeneratedLines)
+		state(meeting.TitleDetail, t.title)
+		state(meeting.OrganisationDetail, t.organisation)
+	}
+	start := dates.FindStart(m.Info.Locale, words, m.Head().At)
+	more = more || slices.ContainsFunc(start.Rest, func(word string) bool {
+		return !slices.Contains([]string{"held", "on", "at", "lúc", "vào", "hồi"}, word)
+	})
+	state(meeting.DateDetail, start.Date)
+	state(meeting.TimeDetail, start.Time)
+	return stated
+}
+
+// A typedTitle holds the parts of the title of the minutes.
+type typedTitle struct {
+	organisation string // the line above the one that says "Minutes"
+	title        string // the name of the meeting
+	when         string // the words that may give its date
+}
+
+// readTitle divides lines such as "Chess Club", "Minutes of the AGM held on 3 May".
+func readTitle(typed []string) (t typedTitle) {
+	var lines [][]string
+	for _, line := range typed {
+		if words := strings.Fields(plain(strings.TrimLeft(line, "#"))); len(words) > 0 {
+			lines = append(lines, words)
+		}
+	}
+	at := slices.IndexFunc(lines, func(words []string) bool { return len(withoutMinutesOf(words)) < len(words) })
+	if at > 0 {
+		t.organisation = strings.Join(lines[at-1], " ")
+	}
+	for _, words := range lines[max(0, at):] {
+		if t.title == "" && t.when == "" {
+			words = withoutMinutesOf(words)
+			end := slices.IndexFunc(append(slices.Clip(words), "held"), introducesDate)
+			t.title, words = markup.CapitaliseFirstWord(strings.Join(words[:end], " ")), words[end:]
+		}
+		t.when = strings.TrimSpace(t.when + " " + strings.Join(words, " "))
+	}
+	return t
+}
+
+// introducesDate reports whether word ends the name of a meeting in a title. A date without
+// such a word may be the meeting's subject, as in "Họp chuẩn bị ngày 20/11".
+func introducesDate(word string) bool { return strings.EqualFold(word, "held") }
+
+// withoutMinutesOf returns words without the name of the document, such as "Minutes of the".
+func withoutMinutesOf(words []string) []string {
+	for _, prefix := range []string{"minutes of the", "minutes of a", "minutes of", "minutes", "biên bản"} {
+		if n := strings.Count(prefix, " ") + 1; len(words) >= n && name.Equal(strings.Join(words[:n], " "), prefix) {
+			return words[n:]
+		}
+	}
+	if last := len(words) - 1; strings.EqualFold(words[last], "minutes") {
+		return words[:last]
+	}
+	return words
+}
+
+// readCount returns what line says of the number present on a page, as in "Present: 14 of
+// 20" or "Có mặt: 4/5". stated holds the people whom it names.
+func readCount(m *meeting.Meeting, stated meeting.DetailLine, line string) meeting.TypedCount {
+	const most = 1_000_000
+	if !m.PrintsAsTyped() || stated.Key.Detail() != meeting.PresentDetail {
+		return meeting.TypedCount{}
+	}
+	read := Read(line)
+	figures, _, _ := strings.Cut(strings.NewReplacer(" of ", "/", " trên ", "/", " / ", "/").Replace(read.Words), " ")
+	part, whole, _ := strings.Cut(strings.TrimRight(figures, ".,;:"), "/")
+	present, _ := strconv.Atoi(part) // 0 if it is no number
+	members, _ := strconv.Atoi(whole)
+	isCount := read.Kind == Present && present > 0 && max(present, members) <= most
+	agrees := len(stated.People) == 0 || len(stated.People) == present || members > 0
+	if isCount && agrees && (members == 0 || members >= present) {
+		return meeting.TypedCount{Present: present, Members: members}
+	}
+	return meeting.TypedCount{Partial: len(NotPeople(m, meeting.PresentDetail, line)) > 0}
+}

@@ -109,26 +109,37 @@ func (open nestedLists) isInSeries(marker Marker, followingLines []string) bool 
 	return startsNestedList || isNext || listContinuesWith((openList{last: marker}).markerForNextItem(), followingLines)
 }
 
-// continuedBy returns the lists that an item with the given marker can join or nest
-// under, below precedingLines. A number nests under a bullet only if it starts a list,
-// directly below that bullet or after a colon. A part such as "II." nests only under
-// capital letters.
-func (open nestedLists) continuedBy(marker Marker, precedingLines []string) nestedLists {
+// listsContinuedBy returns the lists that an item with the given marker can join or nest
+// under, below precedingLines. A number does not nest under a bullet after an empty line,
+// unless a colon introduces it, nor if it resumes a list that a paragraph interrupted. A
+// part such as "II." that resumes its list nests only under capital letters.
+func (p *Parser) listsContinuedBy(marker Marker, precedingLines []string) nestedLists {
 	if marker == "" || marker.IsBullet() {
-		return open
+		return p.open
 	}
-	style := open.firstMarkerInSameStyle(marker, nil)
-	isOpen, isFirst := open.indexOfListWithMarkerStyle(style) >= 0, marker == style
-	if isOpen || (isFirst && !endsWithBreak(precedingLines)) {
-		return open
+	style := p.open.firstMarkerInSameStyle(marker, nil)
+	isOpen, resumes := p.open.indexOfListWithMarkerStyle(style) >= 0, p.interrupted[style] == marker
+	if isOpen || (!resumes && !endsWithBreak(precedingLines)) {
+		return p.open
 	}
-	isLaterPart := style.numberOrLetter() == "I" && !isFirst
-	for i, l := range slices.Backward(open) {
-		if !l.style.IsBullet() && (!isLaterPart || l.style.numberOrLetter() == "A") {
-			return open[:i+1]
+	isPart := resumes && style.numberOrLetter() == "I"
+	for i, l := range slices.Backward(p.open) {
+		if !l.style.IsBullet() && (!isPart || l.style.numberOrLetter() == "A") {
+			return p.open[:i+1]
 		}
 	}
 	return nil
+}
+
+// interruptLists ends the open lists, and remembers how each would go on.
+func (p *Parser) interruptLists() {
+	for _, l := range p.open {
+		if p.interrupted == nil {
+			p.interrupted = map[Marker]Marker{}
+		}
+		p.interrupted[l.style] = l.markerForNextItem()
+	}
+	p.open = nil
 }
 
 // endsWithBreak reports whether lines end with an empty line, below text that does not
@@ -210,14 +221,11 @@ func (l openList) markerForNextItem() Marker {
 	return l.last.withNumberOrLetter(strings.ToUpper(series[at+1]))
 }
 
-// unfinishedListsAtEndOf returns the nested lists that a further line could
-// continue, outermost first. For example, after the lines "1. A" and "a) B", it
-// returns both the "1." list and the "a)" list. A paragraph or heading ends all
-// lists.
-func unfinishedListsAtEndOf(lines []string) nestedLists {
-	var p Parser
+// parserAfter returns a Parser that has read lines.
+func parserAfter(lines []string) *Parser {
+	p := new(Parser)
 	p.Parse(lines)
-	return p.open
+	return p
 }
 
 // Indent nests the list item on line one level deeper, by changing its bullet
@@ -228,7 +236,7 @@ func unfinishedListsAtEndOf(lines []string) nestedLists {
 // deeper, Indent returns it unchanged.
 func Indent(precedingLines []string, line string) string {
 	marker, text := CutMarker(line)
-	open := unfinishedListsAtEndOf(precedingLines).continuedBy(marker, precedingLines)
+	open := parserAfter(precedingLines).listsContinuedBy(marker, precedingLines)
 	depth := 0
 	if marker != "" {
 		depth = new(slices.Clone(open)).addItem(marker, nil)
@@ -249,7 +257,7 @@ func Indent(precedingLines []string, line string) string {
 // item becomes a plain paragraph.
 func Outdent(precedingLines []string, line string) string {
 	marker, text := CutMarker(line)
-	open := unfinishedListsAtEndOf(precedingLines).continuedBy(marker, precedingLines)
+	open := parserAfter(precedingLines).listsContinuedBy(marker, precedingLines)
 	if marker == "" {
 		return line
 	}

@@ -52,7 +52,10 @@ func Parse(lines []string) []Block { return new(Parser).Parse(lines) }
 
 // A Parser parses texts that follow one another, so that a list can continue
 // from one text into the next. The zero value has no list in progress.
-type Parser struct{ open nestedLists }
+type Parser struct {
+	open        nestedLists
+	interrupted map[Marker]Marker // the next marker of the last list that ended, by style
+}
 
 // Parse converts lines of markup to blocks, such as paragraphs and list items.
 // If the text of the previous call ended in a list, these lines can continue
@@ -80,15 +83,18 @@ func (p *Parser) Parse(lines []string) []Block {
 			block.Kind, block.Spans = Quotation, ParseInline(line[len("> "):])
 		case marker != "" && !p.open.isQuantity(marker, item, lines[i+1:]):
 			block.Kind, block.Spans, block.Marker = ListItem, ParseInline(item), string(marker)
-			p.open = p.open.continuedBy(marker, lines[:i])
+			p.open = p.listsContinuedBy(marker, lines[:i])
 			block.Level = p.open.addItem(marker, lines[i+1:])
 		case IsHeading(line):
 			_, heading, _ := strings.Cut(line, " ")
-			block.Kind, block.Spans, p.open = Heading, ParseInline(heading), nil
+			block.Kind, block.Spans = Heading, ParseInline(heading)
 		case len(line) > 1 && line[0] == '\\':
-			block.Spans, p.open = []Span{{Text: line[1:]}}, nil
+			block.Spans = []Span{{Text: line[1:]}}
 		default:
-			block.Spans, p.open = ParseInline(line), nil
+			block.Spans = ParseInline(line)
+		}
+		if block.Kind == Paragraph || block.Kind == Heading {
+			p.interruptLists()
 		}
 		blocks = append(blocks, block)
 	}

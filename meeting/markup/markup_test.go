@@ -231,7 +231,8 @@ func TestParse_LaterListDoesNotHangUnderBullet(t *testing.T) {
 		"I. A|1. B|Text|2. C|- D|II. E": {1, 2, 0, 1, 2, 1},
 		"1. A|Text|- B|2. C":            {1, 0, 1, 1},
 		"I. A|- B||1. C":                {1, 2, 2},
-		"B. A|- B|III. C":               {1, 2, 2},
+		"I. A|Text|B. B|- C|II. D":      {1, 0, 1, 2, 2},
+		"- A|9. B":                      {1, 2},
 		"- A:|1. B|2. C":                {1, 2, 2},
 	} {
 		var got []int

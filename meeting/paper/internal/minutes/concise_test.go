@@ -233,7 +233,7 @@ func TestMinutes_ConciseReportsGuestsDirectionsOnce(t *testing.T) {
 		At(8, 11, meeting.SpeechQueued{NewSpeech: speech}, meeting.SpeechBegun{Speech: "s"}).
 		At(8, 15, direct("d1", "Nâng cao nhận thức"), direct("d2", "Nhân rộng điển hình."),
 			meeting.SpeechEnded{Speech: "s"}).
-		WantMinutes("Dự và chỉ đạo: Đồng chí Mai Văn Tý, Thứ trưởng.\n", "Ý kiến chỉ đạo của "+guest+":",
+		WantMinutes("Dự và chỉ đạo: Đồng chí Mai Văn Tý, Thứ trưởng.\n", "“Phát biểu chỉ đạo”.\nÝ kiến chỉ đạo:",
 			"Nâng cao nhận thức\n", "Nhân rộng điển hình.\n").
 		WantNotInMinutes("Thứ trưởng, phát biểu chỉ đạo")
 }

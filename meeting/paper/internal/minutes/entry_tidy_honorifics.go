@@ -18,9 +18,9 @@ import (
 const vietnameseHonorifics = `ông|bà|thầy|cô|đồng chí`
 
 // nameStartPattern matches the text before a place where a Vietnamese sentence
-// names someone in full: at the start of a paragraph, or in a list of names such
+// names someone in full: at the start of a line, or in a list of names such
 // as "gồm ông An; bà Bình". Its group is the honorific that is there, if any.
-var nameStartPattern = lazy.Regexp(`(?:^\\?|gồm |; )((?i:` + vietnameseHonorifics + `) )?`)
+var nameStartPattern = lazy.Regexp(`(?:^(?:- )?\\?|gồm |; )((?i:` + vietnameseHonorifics + `) )?`)
 
 // printedHonorifics holds the honorifics that documents give to the officers,
 // guests and representatives of a meeting.
@@ -72,7 +72,7 @@ func (h printedHonorifics) applyToLine(line string) string {
 		if !ok || strings.EqualFold(typed, honorific) || (typed != "" && !h.replacesTyped) {
 			continue
 		}
-		if startsLine := strings.TrimPrefix(line[:start], `\`) == ""; startsLine {
+		if startsLine := strings.Trim(line[:start], `- \`) == ""; startsLine {
 			honorific = prose.UpperFirst(honorific)
 		}
 		out.WriteString(line[copied:start] + strings.TrimPrefix(honorific+" ", " "))

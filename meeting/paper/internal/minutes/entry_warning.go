@@ -137,13 +137,19 @@ func (e *Entry) generatedWordsMatch(lines []string) bool {
 var honorificBeforeNamePattern = lazy.Regexp(`(?:^|\PL)((?i:` + vietnameseHonorifics + `) )\p{Lu}`)
 
 // isSameButForAddedHonorifics reports whether the text now equals was, apart from
-// honorifics before names that have none in was.
+// honorifics before names that have none in was, or that became "đồng chí", which
+// suits anyone.
 func isSameButForAddedHonorifics(was, now string) bool {
 	compared := 0
 	for _, at := range honorificBeforeNamePattern().FindAllStringSubmatchIndex(now, -1) {
 		rest, same := strings.CutPrefix(was, now[compared:at[2]])
 		if !same {
 			return false
+		}
+		if strings.EqualFold(now[at[2]:at[3]], "đồng chí ") {
+			if old := honorificBeforeNamePattern().FindStringSubmatchIndex(rest); old != nil && old[2] == 0 {
+				rest = rest[old[3]:]
+			}
 		}
 		was, compared = strings.TrimPrefix(rest, now[at[2]:at[3]]), at[3]
 	}

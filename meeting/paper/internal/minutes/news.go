@@ -76,7 +76,7 @@ func (w *writer) writeReportsInNews() {
 func (w *writer) writePledgeInNews() {
 	if signed := w.M.Signed(); signed > 0 {
 		w.WriteParagraph(w.Localise(lang.Text{
-			"Đại diện %s đơn vị đã ký giao ước thi đua năm %d.", "%s member(s) signed the pledge for %d.",
+			"Có %s đơn vị đã ký giao ước thi đua năm %d.", "%s member(s) signed the pledge for %d.",
 		}, w.FormatCount(signed), w.M.Info.Year+1))
 	}
 }

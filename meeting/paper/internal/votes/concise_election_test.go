@@ -30,3 +30,5 @@ func TestMinutes_ConciseStatesDifferentRuleUnderItsElection(t *testing.T) {
 type minutesWithoutAnnexes struct{ votes.Minutes }
 
 func (minutesWithoutAnnexes) ListNeedsAnnex(int) bool { return false }
+
+func (minutesWithoutAnnexes) WriteCandidatesBeforeVote(*meeting.Round) {}

@@ -68,8 +68,7 @@ func (w *Writer) adoptedProposalSentence(r *meeting.Round) string {
 		return ""
 	}
 	manner, support := w.mannerAndSupport(r)
-	sentence := w.StyleForDecisions().Localise(lang.Text{"Hội nghị %s", "The meeting %s"},
-		strings.TrimSpace(manner+" "+prose.LowerFirst(prose.AsClause(proposal))))
+	sentence := w.withMeetingAsSubject(strings.TrimSpace(manner + " " + prose.LowerFirst(prose.AsClause(proposal))))
 	if elected != "" {
 		elected = " gồm " + elected
 	}
@@ -82,6 +81,11 @@ func (w *Writer) adoptedProposalSentence(r *meeting.Round) string {
 		sentence += " (" + support + ")" + elected
 	}
 	return prose.AsSentence(sentence)
+}
+
+// withMeetingAsSubject returns predicate after the word for the meeting that decides.
+func (w *Writer) withMeetingAsSubject(predicate string) string {
+	return w.StyleForDecisions().Localise(lang.Text{"Hội nghị %s", "The meeting %s"}, predicate)
 }
 
 // mannerAndSupport returns the Vietnamese words for how the motion r was carried, and

@@ -45,6 +45,7 @@ func (w *Writer) motionDecisionText(r *meeting.Round) string {
 // follows its outcome.
 func (w *Writer) vietnameseMotionDecision(r *meeting.Round) string {
 	subject := motionClause(r)
+	_, _, isProposal := w.M.CutProposal(r)
 	switch {
 	case !HasPassed(r) && r.Stated != nil:
 		return vietnameseVerbForUncountedOutcome(*r.Stated) + " " + quotedMotion(r)
@@ -52,6 +53,8 @@ func (w *Writer) vietnameseMotionDecision(r *meeting.Round) string {
 		return "không thông qua " + quotedMotion(r)
 	case hasOwnResultWord(r):
 		return vietnameseVerbForUncountedOutcome(*r.Stated) + ": " + subject
+	case isProposal && w.IsNews:
+		return w.withMeetingAsSubject(prose.LowerFirst(subject))
 	case isQuestion(r), w.IsNews:
 		return "thông qua " + quotedMotion(r)
 	case r.Stated != nil && r.Stated.Assent == meeting.Unanimous:

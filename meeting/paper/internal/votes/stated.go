@@ -79,8 +79,8 @@ func englishLevelOfSupportClause(s meeting.Statement) string {
 // reports the motion r, which was decided without counting votes. If shortName
 // is not empty, the sentence uses it instead of the motion's text.
 func (w *Writer) vietnameseUncountedMotionSentence(r *meeting.Round, shortName string) string {
-	outcome := w.StyleForDecisions().Localise(lang.Text{"Hội nghị %s", "The meeting %s"},
-		statedMethods[r.Stated.By][lang.Vietnamese]+vietnameseVerbForUncountedOutcome(*r.Stated))
+	outcome := w.withMeetingAsSubject(
+		statedMethods[r.Stated.By][lang.Vietnamese] + vietnameseVerbForUncountedOutcome(*r.Stated))
 	var sentence string
 	switch {
 	case shortName != "":

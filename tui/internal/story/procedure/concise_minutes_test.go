@@ -65,6 +65,14 @@ func TestConciseMinutes_OnlyProposedMotionHasClerksSentence(t *testing.T) {
 	s.WantMinutes("biểu quyết về nội dung “Thông qua Văn phòng để gửi giấy mời”")
 }
 
+func TestNews_ProposedMotionIsOneSentence(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, conferenceDuring(meeting.Other, "Thông qua kế hoạch"))
+	s.Press("f4").CountHands("5 0 0")
+	news := export.Text(paper.News(s.M())[0])
+	s.Assert(strings.Contains(news, "Hội nghị thông qua kế hoạch."), "the news item reads %s", news)
+}
+
 func TestGuests_IntroductionFillsItsItem(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Introducing()).Press("f4", "enter", "f4", "enter")
@@ -132,4 +140,20 @@ func TestHonorifics_OneFormIsProposedIfMixed(t *testing.T) {
 	}), meeting.Closed{Draft: true}))
 	s.WantText(text.DueHonorifics)
 	s.Press("f4", "enter").WantMinutes("Đồng chí Vũ Thị Thử")
+}
+
+func TestHonorifics_ReachSpeechesThatWereTidiedEarlier(t *testing.T) {
+	t.Parallel()
+	guest := meeting.Guest{ID: "g9", Person: meeting.Person{Honorific: "bà", Name: "Vũ Thị Thử"}}
+	s := story.Open(t, slices.Concat(
+		conferenceDuring(meeting.Discussion, "Thảo luận", meeting.GuestAdded{Guest: guest}),
+		speechWithNote("s1", "Vũ Thị Thử", "nêu ý kiến"), speechWithNote("s2", "Vũ Thị Thử", "nói thêm")))
+	tidy := []string{"f2", "soat chu hoa", "enter", "enter", "esc"}
+	s.Press(tidy...).WantMinutes("Bà Vũ Thị Thử phát biểu: Nói thêm.")
+	s.Backend.Record(t, story.MeetingID, s.Clock,
+		meeting.HouseStyleSet{HouseStyle: meeting.HouseStyle{Address: meeting.Comrades}})
+	s.Restart()
+	warned := paper.EntriesWithWarnings(paper.MinutesSections(s.M()))
+	s.Assert(warned == nil, "there are warnings: %v", warned)
+	s.Press(tidy...).WantMinutes("Đồng chí Vũ Thị Thử phát biểu: Nói thêm.")
 }

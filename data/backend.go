@@ -20,6 +20,7 @@ import (
 	"thuky/data/textfile"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/phrase"
 	units "thuky/meeting/roster"
 )
@@ -64,6 +65,15 @@ func (be Backend) Export(
 		return paths, logoWarning{logoErr}
 	}
 	return paths, errors.Join(err, logoWarning{logoErr})
+}
+
+// ExportDocument writes a document that belongs to no single meeting, in a folder named
+// after its subject, and returns the file paths. The error may be only a warning, as for
+// [Backend.Export].
+func (be Backend) ExportDocument(d paper.Document, formats []string) ([]string, error) {
+	office := export.Office{Spreadsheet: true, FontDirs: export.SystemFontDirs()}
+	folder := export.Slug(d.File + " " + strings.Join(d.Subject, " "))
+	return office.Document(d, filepath.Join(be.exportDir(), folder), formats)
 }
 
 // A logoWarning reports why documents were written without the logo.

@@ -25,6 +25,11 @@ func (h Inheritance) Next(actions []CarriedFollowUp, local *time.Location, id fu
 	return h.builder(local, id).build(actions)
 }
 
+// NextTitle returns the title of h.Last, with its month and years brought up to date.
+func (h Inheritance) NextTitle() string {
+	return h.builder(time.UTC, nil).advanceDates(h.Last.Info.Title)
+}
+
 // builder returns a builder that reads only the public content of the meetings.
 func (h Inheritance) builder(local *time.Location, id func() ID) nextMeetingBuilder {
 	last, resigned := h.Last.Public(), func(u *Unit) bool { return u.Resigned != nil }

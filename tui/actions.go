@@ -114,7 +114,7 @@ func (a *App) screenStepper(by int) func() tea.Cmd {
 func (a *App) nextMeetingAction() ui.Action {
 	act := appAction(text.AfterName, a.wrapToLeaveMeeting(func() tea.Cmd {
 		id := a.ledger.ID
-		return tea.Batch(a.leaveMeeting(), a.home.StartNextMeeting(id, a.backend.NewID))
+		return tea.Batch(a.leaveMeeting(), a.handle(a.home.StartNextMeeting(id)))
 	}))
 	if a.ledger.M.Phase() != meeting.Ended {
 		act.DisabledReason = ui.FixedReason(meeting.ErrNotHeld)
@@ -126,8 +126,11 @@ func (a *App) nextMeetingAction() ui.Action {
 func (a *App) homeActions() []ui.Action {
 	switchLanguage := appAction(text.LanguageName, a.switchLanguage, "ctrl+l")
 	switchLanguage.HideFromHelp = true // the header already names it
+	palette := appAction(text.PaletteName, a.openPalette, "f2", "ctrl+p")
+	palette.Rare = true // the footer always ends with it
 	return append(a.home.Actions(a.screenContext()),
 		appAction(text.HelpName, a.openHelp, helpKey, "?"),
+		palette,
 		switchLanguage,
 		appAction(text.QuitName, func() tea.Cmd { return tea.Quit }, "ctrl+c", "ctrl+q"),
 	)

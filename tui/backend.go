@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/phrase"
 	"thuky/meeting/returned"
 	"thuky/meeting/roster"
@@ -40,6 +41,9 @@ type Backend interface {
 	// their paths. It calls progress with the number of files written and the
 	// total.
 	Export(m *meeting.Meeting, papers, formats []string, progress func(done, all int)) ([]string, error)
+	// ExportDocument writes a document that belongs to no single meeting, and returns the
+	// paths of its files.
+	ExportDocument(d paper.Document, formats []string) ([]string, error)
 	// Phrases reads the organisation's own wording for documents and returns it
 	// with the path of its file. If the file does not exist, Phrases creates it
 	// with the standard wording, reads nothing and sets made.

@@ -34,16 +34,6 @@ func (a *App) clerk() book.Clerk {
 	return book.Clerk{Store: a.backend, Device: a.eventSource(""), NewID: a.backend.NewID, Now: now}
 }
 
-// findInBook reads the meeting with the given ID from shelf. It returns nil if the meeting
-// or the list of meetings cannot be read.
-func findInBook(shelf *book.Shelf, id string) *book.Meeting {
-	library, err := shelf.Read()
-	if err != nil || library.Meeting(id) == nil || library.Meeting(id).Book == nil {
-		return nil
-	}
-	return library.Meeting(id)
-}
-
 // mayFollow reports whether the open meeting has others to be compared with.
 func (a *App) mayFollow() bool {
 	isOther := func(s meeting.Summary) bool { return s.ID != a.ledger.ID }
@@ -105,7 +95,7 @@ func (a *App) afterFollowing(next ui.AfterFollowing) tea.Cmd {
 func (a *App) compareWithBook(next request.Request) tea.Cmd {
 	shelf, id := a.home.Shelf, a.ledger.ID
 	return func() tea.Msg {
-		m := findInBook(shelf, id)
+		m := shelf.Find(id)
 		return request.Call(func() {
 			if a.ledger.ID == id {
 				a.follow.waiting = append(a.follow.waiting, func() tea.Cmd { return a.recordRevision(m, next) })

@@ -30,6 +30,8 @@ func (a *App) footerLines(c *ui.Context) []string {
 	var above []string
 	beside, below := a.Theme.Dim.Render(a.undoHintIn(c, width)), a.keyHintLine(c, hints)
 	switch line := a.editedLineStatus(c); {
+	case message == "" && !a.inMeeting() && a.dialogs.Top() == nil && len(a.home.Meetings) > 0:
+		beside = c.Clickable("key ctrl+n", a.renderKeyHint("ctrl+n", a.t(text.HomePage)))
 	case message == "" && line != "":
 		beside = a.Theme.Text.Render(widget.Truncate(line, width))
 	case message == "":

@@ -18,14 +18,10 @@ import (
 func (a *App) headerLines(c *ui.Context) []string {
 	style, sentence := a.systemWarning()
 	sentences := widget.Indent(widget.StyleLines(style, widget.FirstLines(sentence, a.W-2, maxWarningLines)), 1)
-	switch {
-	case a.inMeeting():
+	if a.inMeeting() {
 		return a.withBandStyle(append(a.meetingHeader(c), sentences...)...)
-	case a.dialogs.Top() != nil: // an open dialog cannot change its language
-		return append([]string{""}, sentences...)
 	}
-	language := widget.JoinLeftRight("", a.renderKeyHint("ctrl+l", a.t(text.OtherLanguage))+" ", a.W)
-	return append([]string{language}, sentences...)
+	return a.withBandStyle(append([]string{a.startHeader(c)}, sentences...)...)
 }
 
 const (

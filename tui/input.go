@@ -13,7 +13,7 @@ import (
 func (a *App) receiveKey(key tea.KeyPressMsg) tea.Cmd {
 	letter := a.keyboard.composer.LetterToRestore(key)
 	cmd := a.receiveUnlessHeld(key)
-	if letter == 0 || !a.isInDialogOrEditor() {
+	if letter == 0 || (a.inMeeting() && !a.isInDialogOrEditor()) {
 		return cmd
 	}
 	return tea.Batch(cmd, a.receiveUnlessHeld(tea.KeyPressMsg{Code: letter, Text: string(letter)}))
@@ -99,6 +99,8 @@ func (a *App) routeInput(msg tea.Msg) tea.Cmd {
 		return nil
 	case a.dialogs.Top() != nil:
 		return a.sendToDialog(msg)
+	case !a.inMeeting() && a.home.Type(msg):
+		return nil
 	case a.startsNote(msg):
 		return a.takeNote(msg)
 	case !pressed:

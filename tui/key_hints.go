@@ -98,7 +98,7 @@ func (a *App) keyHintLine(c *ui.Context, hints []keyHint) string {
 		return strings.Join(parts, hintGap)
 	}
 	var last []keyHint
-	if top == nil && a.inMeeting() && a.opts.Station == nil {
+	if top == nil && a.opts.Station == nil {
 		last = append(last, keyHint{key: "f2", label: a.t(text.PaletteName)})
 	}
 	if i := slices.IndexFunc(hints, func(h keyHint) bool { return h.key == helpKey }); i >= 0 { // a dialog's own help

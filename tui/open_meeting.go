@@ -61,7 +61,7 @@ func (a *App) openMeeting(req home.OpenMeeting) tea.Cmd {
 	backend, shelf, clerk, isLatest := a.backend, a.home.Shelf, a.clerk(), a.home.beginOpening()
 	a.status.show(a.t(text.MeetingReading))
 	return func() tea.Msg {
-		followed := findInBook(shelf, req.ID)
+		followed := shelf.Find(req.ID)
 		if followed != nil && clerk.Follow(followed) != nil {
 			followed = nil // the open meeting tries again, and reports the error
 		}
@@ -80,8 +80,8 @@ func (a *App) openMeeting(req home.OpenMeeting) tea.Cmd {
 // the request asked for. It does nothing if the user has moved on in the
 // meantime.
 func (a *App) finishOpening(loaded loadedMeeting, req home.OpenMeeting) {
-	over, found := req.Origin, req.Found
-	if a.ledger.M != nil || a.dialogs.Top() != over {
+	found := req.Found
+	if a.ledger.M != nil || a.dialogs.Top() != nil {
 		return
 	}
 	a.status.clear()
@@ -92,6 +92,9 @@ func (a *App) finishOpening(loaded loadedMeeting, req home.OpenMeeting) {
 	a.resumeMeeting(loaded)
 	if loaded.followed != nil {
 		a.reportRevision(loaded.followed)
+	}
+	if req.OnPage && !a.isEditingMinutes() && !a.isVisibleToRoom() {
+		a.startEditingMinutes(ui.EditMinutes{Section: a.sectionToResumeIn()})
 	}
 	if req.Round != "" {
 		a.switchScreen(ui.VoteScreen, req.Round)
@@ -125,11 +128,15 @@ func (a *App) resumeTypingOnPage() {
 	if !m.HasOpenAgenda() || m.Phase() == meeting.Ended || a.currentEditorScreen() == nil {
 		return
 	}
-	section := a.sectionForNotes()
-	if first := m.NextItem(); first != nil && m.Phase() == meeting.Planned {
-		section = meeting.ItemSection(first.ID)
+	a.minutes.StartEditing(a.screenContext(), ui.EditMinutes{Section: a.sectionToResumeIn()})
+}
+
+// sectionToResumeIn returns the section of the minutes in which typing continues.
+func (a *App) sectionToResumeIn() meeting.SectionID {
+	if m := a.ledger.M; m.Phase() == meeting.Planned && m.NextItem() != nil {
+		return meeting.ItemSection(m.NextItem().ID)
 	}
-	a.minutes.StartEditing(a.screenContext(), ui.EditMinutes{Section: section})
+	return a.sectionForNotes()
 }
 
 // enterMeeting makes m the open meeting and creates its screens.

@@ -22,7 +22,7 @@ import (
 // apply to the running item. Otherwise a note on a closed session could go under a
 // public item.
 func (a *App) openPalette() tea.Cmd {
-	if !a.screens.shows(ui.AgendaScreen) && a.ledger.M.RunningItem() != nil {
+	if a.inMeeting() && !a.screens.shows(ui.AgendaScreen) && a.ledger.M.RunningItem() != nil {
 		a.screens.agenda.SelectCurrent(a.ledger.M)
 	}
 	var opts []dialog.Option
@@ -60,6 +60,18 @@ func (a *App) openPalette() tea.Cmd {
 			opts = append(opts, o)
 		}
 	}
+	a.listCommands(add)
+	a.dialogs.Open(dialog.NewPick(text.Capitalise(a.t(text.PaletteName)), opts, nil))
+	return nil
+}
+
+// listCommands calls add with the actions of each screen. The screen is -1 for actions
+// that need none.
+func (a *App) listCommands(add func(screen int, actions []ui.Action)) {
+	if !a.inMeeting() {
+		add(-1, a.homeActions())
+		return
+	}
 	c := a.screenContext()
 	add(a.screens.index, a.screens.current().Actions(c)) // the current tab comes first
 	add(a.screens.index, ui.AllActions(a.screens.current(), c))
@@ -69,8 +81,6 @@ func (a *App) openPalette() tea.Cmd {
 			add(i, ui.AllActions(s, c))
 		}
 	}
-	a.dialogs.Open(dialog.NewPick(text.Capitalise(a.t(text.PaletteName)), opts, nil))
-	return nil
 }
 
 // actsImmediately reports whether act changes the record or ends something as

@@ -3,7 +3,13 @@ package tui
 import (
 	"time"
 
+	tea "charm.land/bubbletea/v2"
+
 	"thuky/tui/internal/screen/home"
+	"thuky/tui/internal/screen/newmeeting"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
 )
 
 // startScreen is the list of meetings, together with the state of reading them.
@@ -30,4 +36,29 @@ func (s *startScreen) beginRefresh(now time.Time) bool {
 	}
 	s.refreshedAt = now
 	return true
+}
+
+// readBook returns a command that reads the records for the start screen, if it needs them.
+func (a *App) readBook() tea.Cmd {
+	if a.ledger.M != nil {
+		return nil
+	}
+	return a.home.ReadIfNeeded()
+}
+
+// startHeader returns the top line of the start screen. It offers the other language
+// unless a dialog is open, which could not change its own.
+func (a *App) startHeader(c *ui.Context) string {
+	if a.dialogs.Top() != nil {
+		return a.home.Title(a.NewFrame(a.opts.Lang))
+	}
+	language := c.Clickable("key ctrl+l", a.renderKeyHint("ctrl+l", a.t(text.OtherLanguage)))
+	return a.home.Header(a.consoleFrame(), language)
+}
+
+// openNewMeetingForm opens the form for a new meeting, once it can inherit from the book.
+func (a *App) openNewMeetingForm(r newmeeting.Start) tea.Cmd {
+	return a.handle(a.home.OnceRead(func(c *ui.Context) request.Request {
+		return ui.OpenDialog{Dialog: a.home.NewMeetingForm(c, r.Plan)}
+	}))
 }

@@ -3,6 +3,7 @@ package tui
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/phrase"
 	"thuky/meeting/returned"
 	"thuky/meeting/roster"
@@ -72,6 +73,10 @@ func (stationBackend) Backup(string) error                  { return nil }
 func (stationBackend) ChooseSecondPlace(string) error       { return errNotAllowedAtStation }
 func (stationBackend) Delete(string) (string, error)        { return "", errNotAllowedAtStation }
 func (stationBackend) Path() string                         { return "" }
+
+func (stationBackend) ExportDocument(paper.Document, []string) ([]string, error) {
+	return nil, errNotAllowedAtStation
+}
 
 func (stationBackend) Export(*meeting.Meeting, []string, []string, func(done, all int)) ([]string, error) {
 	return nil, errNotAllowedAtStation

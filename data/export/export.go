@@ -148,6 +148,24 @@ func (o Office) Meeting(
 	return to.paths, lacking, nil
 }
 
+// Document writes d to the folder dir in the wanted formats, and returns the paths of the
+// files. It treats edited files and errors as [Office.Meeting] does.
+func (o Office) Document(d paper.Document, dir string, wantFormats []string) ([]string, error) {
+	if err := checkKnownNames("format", wantFormats, Formats()); err != nil {
+		return nil, err
+	}
+	to := openExportFolder(dir, d.Lang)
+	defer to.saveManifest()
+	o.fonts = typeface.NewFontSet(o.FontDirs...)
+	if err := o.writeDocument(to, d, wantFormats); err != nil || !isSelected(wantFormats, "pdf") {
+		return to.paths, err
+	}
+	if missing := missingGlyphs(d, o.fonts); len(missing) > 0 {
+		return to.paths, &GlyphError{Missing: missing}
+	}
+	return to.paths, nil
+}
+
 // selectedDocuments returns m's documents of type k, apart from those that
 // o.Only leaves out.
 func (o Office) selectedDocuments(m *meeting.Meeting, k paper.Kind) []paper.Document {

@@ -103,7 +103,7 @@ func TestDemo_IsOfferedWhileAnotherMeetingRuns(t *testing.T) {
 	fixture.Must(t, err)
 	app, err := tui.New(data.Backend{Keeper: keeper, Lang: lang.English}, opts)
 	fixture.Must(t, err)
-	if screen := teatest.Start(t, app, 80, 24).Screen(); !strings.Contains(screen, "Annual General Meeting") {
+	if screen := teatest.Start(t, app, 100, 24).Screen(); !strings.Contains(screen, "Annual General Meeting") {
 		t.Errorf("the club is not offered:\n%s", screen)
 	}
 }

@@ -211,23 +211,3 @@ func (l *layout) renderFooter() string {
 	}
 	return widget.JoinLeftRight(" "+l.Theme.Dim.Render(l.Footer.Meeting), right, l.W)
 }
-
-// LargeText draws s on one line in the largest letters that fit f. It returns
-// nil if no size fits.
-func LargeText(f widget.Frame, s string) (lines []string) {
-	l := newLayout(f, Picture{}, 0)
-	for _, size := range slices.Backward(letters.Sizes()) {
-		typeset, ok := size.Typeset(s)
-		if ok && typeset.Width <= f.W*l.dotsPerCell && typeset.Ascent+typeset.Descent <= l.height {
-			rows := make([]screenRow, (typeset.Ascent+typeset.Descent+1)/2)
-			for x, y := range typeset.Dots() {
-				l.toggleDot(rows, x, typeset.Ascent+y, "")
-			}
-			for _, r := range rows {
-				lines = append(lines, strings.TrimRight(ansi.Strip(l.renderRow(r)), " "))
-			}
-			break
-		}
-	}
-	return lines
-}

@@ -16,6 +16,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/phrase"
 	"thuky/meeting/roster"
 )
@@ -30,6 +31,7 @@ type Backend struct {
 	Settings map[string][]byte
 
 	Exported   []*meeting.Meeting // the meeting of each call to Export
+	Documents  []paper.Document   // the document of each call to ExportDocument
 	ExportArgs []string           // the documents, then the formats, of the last export
 	Opened     []string           // the path of each call to Open
 	Backups    []string           // the reason of each call to Backup
@@ -191,6 +193,12 @@ func (b *Backend) Export(m *meeting.Meeting, documents, formats []string, progre
 	b.ExportArgs = append(documents, formats...)
 	progress(1, 2)
 	return []string{"giấy/bien-ban.docx", "giấy/bien-ban.pdf"}, b.ExportErr
+}
+
+// ExportDocument adds d to Documents, and returns a made-up path.
+func (b *Backend) ExportDocument(d paper.Document, formats []string) ([]string, error) {
+	b.Documents = append(b.Documents, d)
+	return []string{"giấy/" + d.File + "." + formats[0]}, b.ExportErr
 }
 
 // Phrases returns CustomPhrases and a fixed path. If CustomPhrases is nil, it

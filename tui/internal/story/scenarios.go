@@ -33,7 +33,7 @@ func HomeScenarios() []Scenario {
 		{"search", ThreeYears(), []string{"ctrl+f", "thanh tra"}},
 		{"search-person", ThreeYears(), []string{"ctrl+f", "quoc an"}},
 		{"search-none", ThreeYears(), []string{"ctrl+f", "xqz"}},
-		{"unit-years", ThreeYears(), []string{"ctrl+f", "phap luat quoc te", "enter"}},
+		{"unit-years", ThreeYears(), []string{"ctrl+f", "phap luat quoc te"}},
 		{"delete", ThreeYears(), []string{"down", "delete"}},
 		{"delete-wrong", ThreeYears(), []string{"down", "delete", "Cum 1", "enter"}},
 		{"deleted", ThreeYears(), []string{"down", "delete", "Cụm thi đua số 1", "enter"}},

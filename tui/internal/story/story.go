@@ -181,7 +181,7 @@ func (s *Story) Fill(values ...string) {
 // everything except its title and organisation.
 func (s *Story) CreateMeeting(title, organisation string) {
 	s.T.Helper()
-	s.Press("enter", "enter")
+	s.Press("+", "enter")
 	s.Fill(organisation, title)
 }
 

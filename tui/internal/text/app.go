@@ -204,20 +204,11 @@ var (
 
 // Texts of the list of meetings and of the form for a new meeting.
 var (
-	Program       = lang.Text{"THƯ KÝ", "THUKY"}
 	OtherLanguage = lang.Text{"English", "Tiếng Việt"} // names the other language in that language
 	HomeTitle     = lang.Text{"Thư ký hội nghị", "Meeting secretary"}
-	HomeMotto     = lang.Text{"từ điểm danh đến biên bản", "from attendance to minutes"}
-	HomeEmpty     = lang.Text{"Chưa có hội nghị nào.", "No meetings yet."}
-	HomeWelcome   = lang.Text{
-		"Thuky điểm danh, kiểm phiếu trước cả phòng họp, và bế mạc xong là có biên bản để ký. Nhấn F4 để xem thử.",
-		"Thuky takes attendance, counts votes in front of the room, and has the minutes ready to sign when you close. Press F4 to try it.",
-	}
-	HomeYours = lang.Text{"Hội nghị của bạn", "Your meetings"}
-	HomeOr    = lang.Text{"Hoặc", "Or"}
-	HomeToday = lang.Text{"hôm nay, %s", "today, %s"}
-	HomeIn    = lang.Text{"sau %s", "in %s"}
-	HomeDemo  = lang.Text{
+	HomeEmpty     = lang.Text{"Chưa có hội nghị nào", "No meetings yet"}
+	HomeToday     = lang.Text{"hôm nay, %s", "today, %s"}
+	HomeDemo      = lang.Text{
 		"Xem bản minh họa: hội nghị năm 2020 của Cụm thi đua số 1", "Try the demo: a club's annual meeting",
 	}
 	DemoBadge  = lang.Text{"XEM THỬ", "DEMO"}

@@ -7,13 +7,19 @@ import (
 
 // Texts of the search across all meetings.
 var (
-	SearchName    = lang.Text{"tìm trong mọi hội nghị", "search all meetings"}
-	SearchReading = lang.Text{"đang đọc hội nghị %d/%d…", "reading meeting %d of %d…"}
-	SearchCount   = lang.Text{"%d kết quả trong %d hội nghị", "%d result(s) in %d meeting(s)"}
-	SearchUnread  = lang.Text{"%d hội nghị không đọc được", "%d meeting(s) cannot be read"}
-	SearchItem    = lang.Text{"mục chương trình", "agenda item"}
-	SearchText    = lang.Text{"trong biên bản", "in the minutes"}
-	SearchHint    = lang.Text{
+	SearchName       = lang.Text{"tìm trong mọi hội nghị", "search all meetings"}
+	SearchUnread     = lang.Text{"%d hội nghị không đọc được", "%d meeting(s) cannot be read"}
+	SearchPrompt     = lang.Text{"Gõ để tìm", "Type to search"}
+	SearchNone       = lang.Text{"Không thấy", "No match"}
+	SearchClear      = lang.Text{"thôi tìm", "clear the search"}
+	SearchClosed     = lang.Text{"tìm cả trong phần họp kín", "search confidential items too"}
+	SearchClosedOn   = lang.Text{"Có cả phần họp kín", "With confidential items"}
+	SearchClosedSeen = lang.Text{
+		"Phòng họp có thể đang thấy màn hình này. Hãy tắt máy chiếu trước.",
+		"The room may be able to see this screen. Turn off the projector first.",
+	}
+	SearchItem = lang.Text{"mục chương trình", "agenda item"}
+	SearchHint = lang.Text{
 		"Tìm theo tên đơn vị, người, danh hiệu, quyết định, ý kiến chỉ đạo, tên mục hoặc chữ trong biên bản. Có thể thêm năm, như “thanh tra 2020”.",
 		"Search names, elections, awards, resolutions, actions, agenda items and minutes. Add a year to narrow the search, as in “treasurer 2025”.",
 	}
@@ -48,10 +54,7 @@ var Outcomes = map[meeting.Outcome]lang.Text{
 
 // Texts of a member's history over the years.
 var (
-	UnitYears      = lang.Text{"%s qua các năm", "%s over the years"}
-	YearMeeting    = lang.Text{"%d · %s", "%d · %s"}
 	YearCalled     = lang.Text{"Tên khi ấy", "Name at the time"}
-	YearAttended   = lang.Text{"Tham dự", "Attended"}
 	YearBy         = lang.Text{"%s: %s", "%s: %s"}
 	YearInPlaceOf  = lang.Text{" (dự thay %s)", " (in place of %s)"}
 	YearLate       = lang.Text{"đến muộn", "arrived late"}
@@ -62,8 +65,6 @@ var (
 	YearNominated  = lang.Text{"Đề cử", "Nominated"}
 	YearAgreed     = lang.Text{"nhất trí", "by general consent"}
 	YearHeads      = lang.Text{"Trưởng, Phó", "Offices held"}
-	YearDirectives = lang.Text{"Phải làm", "Actions"}
-	YearDue        = lang.Text{", hạn %s", ", due %s"}
 	YearPledge     = lang.Text{"Giao ước", "Pledge"}
 	YearSigned     = lang.Text{"đã ký: %s", "signed: %s"}
 )
@@ -124,5 +125,120 @@ var (
 	FollowUnrecorded = lang.Text{
 		"Chỉ các văn bản này được cập nhật. Muốn ghi vào hồ sơ, hãy mở cuộc họp.",
 		"Only these documents were updated. To update the record, open the meeting.",
+	}
+)
+
+// Texts of the minute book on the start screen.
+var (
+	BookMeetings    = lang.Text{"Các lần họp", "Meetings"}
+	BookActions     = lang.Text{"Việc được giao", "Actions"}
+	BookDecisions   = lang.Text{"Quyết định", "Decisions"}
+	BookPeople      = lang.Text{"Thành viên", "People"}
+	BookNoActions   = lang.Text{"Ai phải làm gì, hạn khi nào.", "Who owes what, and by when."}
+	BookNoDecisions = lang.Text{"Mọi điều đã thống nhất, kèm ngày.", "What you agreed, with its date."}
+	BookNoPeople    = lang.Text{"Ai đã dự họp, bao nhiêu lần.", "Who came, and how often."}
+	BookNoHistory   = lang.Text{"Chưa dự lần họp nào.", "Nothing is recorded yet."}
+	BookAll         = lang.Text{"Mọi tổ chức", "All organisations"}
+	BookUnnamed     = lang.Text{"Chưa ghi tổ chức", "No organisation"}
+	BookSwitch      = lang.Text{"chọn tổ chức khác", "switch organisation"}
+	BookNextPane    = lang.Text{"ô kế", "next pane"}
+	BookPlanned     = lang.Text{"sắp họp", "planned"}
+	BookStartsIn    = lang.Text{"sau %s", "in %s"}
+	BookSigned      = lang.Text{"đã ký", "signed"}
+	BookDraft       = lang.Text{"dự thảo", "draft"}
+	BookUnread      = lang.Text{"! %d bị lỗi", "! %d unreadable"}
+	BookDamaged     = lang.Text{
+		"Không đọc được hồ sơ này, nên các ô khác thiếu nội dung của nó. Muốn biết nguyên nhân, hãy nhấn Enter.",
+		"This record cannot be read, so the other panes leave it out. To see why, press Enter.",
+	}
+	BookOpen       = lang.Text{"còn %d", "%d open"}
+	BookLate       = lang.Text{"%d quá hạn", "%d late"}
+	BookOwes       = lang.Text{"%d việc", "%d to do"}
+	BookProposals  = lang.Text{"%d đề nghị", "%d proposed"}
+	BookResigned   = lang.Text{"đã thôi", "resigned"}
+	BookCame       = lang.Text{"dự họp", "came"}
+	BookAttended   = lang.Text{"Dự họp %d/%d lần", "Attended %d of %d"}
+	BookToDo       = lang.Text{"Phải làm", "To do"}
+	BookDone       = lang.Text{"Đã làm xong", "Done"}
+	BookSince      = lang.Text{"giao từ %s", "since %s"}
+	BookOwner      = lang.Text{"Người làm", "Who"}
+	BookWith       = lang.Text{"Phối hợp", "With"}
+	BookDue        = lang.Text{"Thời hạn", "Due"}
+	BookOrigin     = lang.Text{"Lần họp", "From"}
+	BookCorrected  = lang.Text{"! Đính chính: %s", "! Correction: %s"}
+	BookAtApproval = lang.Text{"! Khi thông qua (%s): %s", "! At approval (%s): %s"}
+	BookTicked     = lang.Text{"Đã ghi vào lần họp tới: %s, %s.", "Recorded for the next meeting: %s, %s."}
+	DeleteTicks    = lang.Text{
+		"%d việc đã đánh dấu ở đây sẽ trở lại như trước.",
+		"You will also lose the ticks on %d action(s) from earlier meetings.",
+	}
+)
+
+// Texts of the tables of a minute book.
+var (
+	BookExport     = lang.Text{"xuất sổ", "export"}
+	BookTables     = lang.Text{"Bảng việc, quyết định, điểm danh: %s", "Actions, decisions and attendance: %s"}
+	BookFile       = lang.Text{"so-theo-doi", "minute-book"}
+	BookHeading    = lang.Text{"SỔ THEO DÕI", "Minute book"}
+	BookAttendance = lang.Text{"Điểm danh", "Attendance"}
+	BookWording    = lang.Text{"Nội dung", "Text"}
+	BookState      = lang.Text{"Tình trạng", "Status"}
+	BookRemark     = lang.Text{"Ghi chú", "Remark"}
+	BookName       = lang.Text{"Tên", "Name"}
+	BookCorrects   = lang.Text{"về biên bản: %s", "about the minutes of: %s"}
+)
+
+// Texts about what a new meeting takes from the minute book.
+var (
+	PageContinues = lang.Text{"Ghi biên bản cho cuộc họp nào?", "Take minutes for which meeting?"}
+	PagePlanned   = lang.Text{
+		"Mở cuộc họp đã lập, giữ nguyên ngày giờ.", "Opens this meeting, which keeps its date.",
+	}
+	PageNew        = lang.Text{"mới, hôm nay", "new, today"}
+	PageBlank      = lang.Text{"Tổ chức khác, hoặc không có", "Another organisation, or none"}
+	PageWithOthers = lang.Text{"%s, kèm mọi việc chưa xong", "%s, with all open actions"}
+	PageInherits   = lang.Text{
+		"Tiếp nối %s: %d đơn vị, %d việc.", "Continues from %s: %d member(s), %d action(s).",
+	}
+	NotesContinue = lang.Text{"Tiếp nối", "Continues"}
+	NewContinues  = lang.Text{
+		"Lấy danh sách, thể thức và việc chưa xong của %s.", "Takes the people, style and open actions of %s.",
+	}
+	OtherActions      = lang.Text{"Việc khác", "Other actions"}
+	OtherActionsLeave = lang.Text{"không đưa vào", "leave them out"}
+	OtherActionsCarry = lang.Text{"đưa vào", "carry them over"}
+	OtherActionsHint  = lang.Text{
+		"Việc chưa xong của các cuộc họp mang tên khác, có thể khác thành phần dự.",
+		"Open actions from meetings with another title, which other people may attend.",
+	}
+)
+
+// Texts of the start screen before there is a meeting. An example has a title, and then
+// lines with a tag after "|".
+var (
+	HomeStart   = lang.Text{"Bắt đầu", "Start"}
+	StartTyping = lang.Text{
+		"Cứ gõ là có biên bản\nCó mặt: Hà, Hùng|2 có mặt\n# Quỹ của tổ|một mục\nKết luận: Mua loa mới.|quyết định\n" +
+			"Phân công: Hà hỏi giá.|giao việc\n// nhắc riêng Hùng|ghi riêng",
+		"Just type\nPresent: Ada, Ben|2 present\n# The roof|item\nAgreed: to get quotes.|decision\n" +
+			"Action: Ben to ring.|action\n// ask about the grant|private",
+	}
+	StartFormal = lang.Text{
+		"Hoặc điều hành hội nghị\nSoạn chương trình|giấy mời\nĐiểm danh|đủ số\nBiểu quyết, bầu cử|kiểm phiếu\n" +
+			"Công bố kết quả|máy chiếu\nBế mạc|biên bản",
+		"Or run a formal meeting\nSend the agenda|notice\nTake attendance|quorum\nVote and elect|count\n" +
+			"Show the results|projector\nClose and sign|minutes",
+	}
+	StartSaves = lang.Text{
+		"Gõ đến đâu, thuky lưu đến đó và tự điền các ô bên trái. Biên bản xuất ra Word hoặc PDF.",
+		"thuky saves as you go, and fills the lists on the left. Send the minutes as a Word file or a PDF.",
+	}
+	// StartLabels holds the label in the list of each way to start that has its own.
+	StartLabels = map[lang.Text]lang.Text{
+		HomeAdd:      {"Lập hội nghị mới", "Plan a meeting or an AGM"},
+		HomeFile:     {"Lập từ tệp danh sách", "Import a list of members"},
+		HomeNotes:    {"Dán, mở bản ghi chép", "Paste or open notes"},
+		HomeTakeOver: {"Nhận bàn giao", "Take over from a secretary"},
+		HomeDemo:     {"Xem bản minh họa", "Try the demo"},
 	}
 )

@@ -26,8 +26,8 @@ var (
 	HandOverName  = lang.Text{"bàn giao cho thư ký sau", "hand over to the next secretary"}
 	HandedOver    = lang.Text{"Tệp bàn giao", "Handover file"}
 	HandedOverHow = lang.Text{
-		"Hãy chép tệp này cho thư ký kế nhiệm. Tệp gồm hồ sơ, văn bản đã xuất, điểm, việc chưa xong, câu chữ và thể lệ của cơ quan. Người nhận mở Thuky rồi chọn “Nhận bàn giao từ thư ký khác”.",
-		"Give this file to the next secretary. It contains the meeting, its documents, scores, open actions, and your wording and rules. They open Thuky and choose “Take over a meeting from another secretary”.",
+		"Hãy chép tệp này cho thư ký kế nhiệm. Tệp gồm hồ sơ, văn bản đã xuất, điểm, việc chưa xong, câu chữ và thể lệ của cơ quan. Người nhận mở Thuky, nhấn F2 rồi chọn “Nhận bàn giao từ thư ký khác”.",
+		"Give this file to the next secretary. It contains the meeting, its documents, scores, open actions, and your wording and rules. They open Thuky, press F2 and choose “Take over a meeting from another secretary”.",
 	}
 	HomeTakeOver = lang.Text{"nhận bàn giao từ thư ký khác", "take over a meeting from another secretary"}
 	TakeOverPick = lang.Text{

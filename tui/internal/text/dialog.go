@@ -97,7 +97,6 @@ var (
 	KeyKind            = lang.Text{"loại việc", "type"}
 	KeyAccept          = lang.Text{"lấy", "import"}
 	KeyMore            = lang.Text{"thêm", "more"}
-	KeyYears           = lang.Text{"các năm", "history by year"}
 	KeyImportRow       = lang.Text{"lấy dòng", "include row"}
 	KeyLeaveRow        = lang.Text{"bỏ dòng %d", "skip row %d"}
 	KeyCheck           = lang.Text{"chỗ cần xem", "next problem"}

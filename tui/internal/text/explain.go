@@ -59,6 +59,10 @@ var (
 	ErrHandsOnly      = errors.New("the hands against are missing")
 	ErrNoMeetings     = errors.New("there is no meeting yet")
 	ErrNotOne         = errors.New("no meeting is under the cursor")
+
+	ErrNoActionSelected   = errors.New("no action is under the cursor")
+	ErrActionGone         = errors.New("the action is no longer in the book")
+	ErrTickInClosedSearch = errors.New("the search includes confidential items")
 )
 
 // Errors of the minutes editor.
@@ -267,8 +271,17 @@ var errorSentences = map[error]lang.Text{
 		"Chưa biết số có mặt. Hãy gõ cả số tán thành và số không tán thành, như “12 3”.",
 		"The number present is unknown. Type the hands both for and against, such as “12 3”.",
 	},
-	ErrNoMeetings: {"Chưa có hội nghị nào.", "There are no meetings yet."},
-	ErrNotOne:     {"Chọn một hội nghị trong danh sách trước.", "Select a meeting first."},
+	ErrNoMeetings:       {"Chưa có hội nghị nào.", "There are no meetings yet."},
+	ErrNotOne:           {"Chọn một hội nghị trong danh sách trước.", "Select a meeting first."},
+	ErrNoActionSelected: {"Hãy nhấn Tab để chọn một việc trước.", "Press Tab and select an action first."},
+	ErrActionGone: {
+		"Việc này vừa bị bỏ hoặc không đọc được. Hãy xem lại danh sách.",
+		"This action has just been removed, or cannot be read. Check the list.",
+	},
+	ErrTickInClosedSearch: {
+		"Đang tìm cả phần họp kín. Hãy nhấn Enter để đánh dấu ngay trong cuộc họp ấy.",
+		"This search includes confidential items. Press Enter to tick the action in its own meeting.",
+	},
 	ErrByHand: {
 		"Không ghi việc này bằng chuột được. Hãy nhấn phím.",
 		"You cannot record this with the mouse. Press the key instead.",

@@ -70,16 +70,11 @@ var Outdated = map[meeting.Outdated]lang.Text{
 
 // Texts for creating a meeting from an earlier meeting or from a file.
 var (
-	HomeAfter = lang.Text{
-		"Lập cuộc họp kế tiếp: năm sau, tháng sau, tuần sau", "Schedule the next meeting",
-	}
 	AfterName = lang.Text{"Lập cuộc họp kế tiếp", "Schedule the next meeting"}
 	HomeFile  = lang.Text{
 		"Lập hội nghị từ tệp danh sách đơn vị (Excel, ODS, Word, CSV)",
 		"New meeting from a list of members (Excel, ODS, Word, CSV)",
 	}
-	AfterPick = lang.Text{"Kế tiếp cuộc họp nào?", "Which meeting does it follow?"}
-	AfterNone = lang.Text{"Chưa có cuộc họp nào đã họp để tiếp nối.", "No meeting has been held yet."}
 	AfterMade = lang.Text{
 		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d danh hiệu, %d việc cần theo dõi.",
 		"Copied from the last meeting: %d member(s), %d item(s), %d election(s), %d action(s).",

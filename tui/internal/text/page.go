@@ -7,8 +7,7 @@ import (
 
 // Texts about a meeting that starts with an empty page.
 var (
-	HomePage    = lang.Text{"ghi biên bản ngay", "take minutes now"}
-	HomePageRow = lang.Text{"Ghi biên bản ngay (Ctrl+N)", "Take minutes now (Ctrl+N)"}
+	HomePage = lang.Text{"ghi biên bản ngay", "take minutes now"}
 )
 
 // PageExamples appears below the cursor until the minutes have a heading.
@@ -132,7 +131,6 @@ var (
 // Texts about opening notes that were written elsewhere.
 var (
 	HomeNotes    = lang.Text{"mở bản ghi chép có sẵn", "open notes written elsewhere"}
-	HomeNotesRow = lang.Text{"Dán hoặc mở bản ghi chép (Ctrl+O)", "Paste or open notes (Ctrl+O)"}
 	NotesTitle   = lang.Text{"Biên bản từ bản ghi chép", "Minutes from your notes"}
 	NotesDayHint = lang.Text{"Họp vào ngày nào? Ví dụ: %s", "On which day was it held? For example: %s"}
 	NotesFailed  = lang.Text{"Không dùng được bản ghi chép", "The notes could not be used"}

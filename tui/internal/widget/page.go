@@ -5,6 +5,9 @@ import "thuky/tui/internal/widget/theme"
 // A Page describes the content of a screen: a summary, a list, and details of
 // the row under the cursor. Draw decides where each part appears.
 type Page struct {
+	// Panes, if set, fills the page in place of every other part.
+	Panes *Panes
+
 	Tabs []string // names of the screen's sections, if it has several; "" is omitted
 	Tab  int      // index of the selected tab
 
@@ -12,9 +15,6 @@ type Page struct {
 	Intro   []Passage // text above the list
 
 	List Table
-	// Pinned follows List and stays visible however long List is. A cursor
-	// beyond the last row of List selects a row of Pinned.
-	Pinned Table
 	// DrawBody, if set, draws content that is not a list, such as a ballot
 	// paper, in place of the list.
 	DrawBody   func(Frame) []string
@@ -54,7 +54,6 @@ type Passage struct {
 	ReadAloud string   // text to read aloud: never cut or dimmed, one sentence per line
 	Figure    []string // lines of large digits, drawn beside the text
 	Lines     []Span
-	Links     []Link
 	WideOnly  bool    // show only in the side panel of a wide window
 	Repeats   RowPart // show only if the list does not show this part of the cursor row in full
 }
@@ -68,9 +67,6 @@ const (
 	RowNamePart
 	SecondLinePart
 )
-
-// A Link is a part of a Passage's line. A click on Text presses Key.
-type Link struct{ Text, Key string }
 
 // A RoomPreview draws a small copy of the room view in a corner of a Page. If
 // Draw is nil, there is no preview.

@@ -27,6 +27,9 @@ const (
 // Draw lays out p in at most f.H lines. It also returns the number of pages
 // that its text is split into; see Page.TextPage.
 func (p Page) Draw(f Frame) (lines []string, pageCount int) {
+	if p.Panes != nil {
+		return p.Panes.Draw(f), 1
+	}
 	if !p.HasSidePanel(f.W) {
 		return p.drawSingleColumn(f.WithSize(p.BodyWidth(f.W), f.H))
 	}
@@ -129,14 +132,11 @@ func (p Page) drawSidePanel(f Frame) (lines []string, pageCount int) {
 // if the list leaves space for them. It also returns the layout of the list.
 func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (_ []string, pageCount int, _ tableLayout) {
 	tabs, summary, intro := p.drawTabs(f), p.Summary.draw(f), drawPassages(f, p.Intro, false)
-	pinnedTable := p.Pinned
-	pinnedTable.Cursor = p.List.Cursor - p.List.Len
 	remarks := drawPassages(f, []Passage{NewPassage(p.Remarks...)}, false)
 	if len(remarks) > f.H/2 {
 		remarks = append(remarks[:f.H/2-1], indent+"…")
 	}
-	footer := append(pinnedTable.Draw(f), remarks...)
-	rows, footerHeight := p.List.Len+p.List.extraLines(), len(footer)
+	rows, footerHeight := p.List.Len+p.List.extraLines(), len(remarks)
 	if p.DrawBody != nil {
 		rows = max(p.BodyHeight, minListRows)
 	}
@@ -182,7 +182,7 @@ func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (_ []st
 		list = p.DrawBody(f.WithSize(f.W, space))
 	}
 	return slices.Concat(
-		top, tabs, overSummary, summary, overIntro, intro, overList, list, overFooter, footer, overDetail, detail,
+		top, tabs, overSummary, summary, overIntro, intro, overList, list, overFooter, remarks, overDetail, detail,
 	), pageCount, layout
 }
 
@@ -309,11 +309,6 @@ func (p Passage) draw(f Frame) (lines []string) {
 	for _, span := range p.Lines {
 		if span.Text != "" {
 			lines = append(lines, StyleLines(f.Style(span.Tone), Wrap(span.Text, f.W))...)
-		}
-	}
-	for _, link := range p.Links {
-		for i, line := range lines {
-			lines[i] = strings.Replace(line, link.Text, f.Clickable("key "+link.Key, link.Text), 1)
 		}
 	}
 	if figureWidth > 0 {

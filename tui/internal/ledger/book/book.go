@@ -97,6 +97,15 @@ func (l *Library) WithConfidential() *Library { return derive(l.records, withCon
 // Meeting returns the meeting with the given ID, or nil if there is none.
 func (l *Library) Meeting(id string) *Meeting { return l.byID[id] }
 
+// Summaries returns the summary of each meeting, in order of creation.
+func (l *Library) Summaries() []meeting.Summary {
+	summaries := make([]meeting.Summary, len(l.records))
+	for i, r := range l.records {
+		summaries[i] = r.Summary
+	}
+	return summaries
+}
+
 // Named returns the book of the named organisation, or nil if there is none. It ignores
 // case, punctuation and years, but never guesses at a spelling.
 func (l *Library) Named(organisation string) *Book {

@@ -46,7 +46,8 @@ func passagesOf(m *meeting.Meeting) (passages []Passage) {
 		case meeting.FoundItem:
 			passages = append(passages, Passage{Finding: f, Text: name.Normalize(f.Name)})
 		case meeting.FoundText:
-			if _, entry := paper.FindEntry(sections, f.Entry); entry != nil || !m.IsRedacted() {
+			isOmitted := m.Wording(f.Entry).Omit
+			if _, entry := paper.FindEntry(sections, f.Entry); (entry != nil || !m.IsRedacted()) && !isOmitted {
 				passages = append(passages, Passage{Finding: f, Text: f.Name})
 			}
 		default:

@@ -13,6 +13,7 @@ type Person struct {
 	Name        string       // the latest name
 	Memberships []Membership // oldest first; never empty
 	Actions     []*Action
+	Proposals   int // the number of times that they were proposed for an award
 
 	keys      []string // the words of every name
 	searchKey string
@@ -72,6 +73,7 @@ func (b *Book) tracePeople() {
 	for _, m := range b.Meetings {
 		if !m.superseded {
 			b.People = append(b.People, r.addMembers(m)...)
+			r.countProposals(m.View)
 		}
 	}
 	for _, p := range b.People {
@@ -110,6 +112,16 @@ func (r register) addMembers(m *Meeting) (added []*Person) {
 		r.enter(p, m, u)
 	}
 	return added
+}
+
+func (r register) countProposals(m *meeting.Meeting) {
+	for _, t := range m.Titles {
+		for _, e := range m.Endings(t) {
+			if p := r.byID[e.Nominee.Unit]; p != nil && e.Outcome == meeting.Proposed {
+				p.Proposals++
+			}
+		}
+	}
 }
 
 func (r register) enter(p *Person, m *Meeting, u member) {

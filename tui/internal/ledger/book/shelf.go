@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/ledger"
+	"thuky/tui/internal/text"
 )
 
 // A Source gives read access to the records of a database.
@@ -25,6 +26,7 @@ type Shelf struct {
 	source    Source
 	forgotten sync.Map // the IDs that were passed to Forget
 
+	ticking sync.Mutex // held during Toggle
 	mu      sync.Mutex
 	library *Library
 }
@@ -58,6 +60,31 @@ func (s *Shelf) Read() (*Library, error) {
 		s.library = derive(records, publicOnly)
 	}
 	return s.library, nil
+}
+
+// Find reads the library and returns one meeting. It returns nil if the meeting, or the
+// list of meetings, cannot be read.
+func (s *Shelf) Find(id string) *Meeting {
+	library, err := s.Read()
+	if err != nil || library.Meeting(id) == nil || library.Meeting(id).Book == nil {
+		return nil
+	}
+	return library.Meeting(id)
+}
+
+// Toggle is like [Clerk.Tick] for the opposite of the state that the user saw. It reads the
+// book again first, so that two quick ticks do not each schedule a meeting.
+func (s *Shelf) Toggle(c Clerk, seen *Action) (meeting.Info, error) {
+	s.ticking.Lock()
+	defer s.ticking.Unlock()
+	if from := s.Find(seen.From.ID); from != nil {
+		for _, a := range from.Book.Actions {
+			if a.From == from && a.ID == seen.ID {
+				return c.Tick(a, !seen.Done)
+			}
+		}
+	}
+	return meeting.Info{}, text.ErrActionGone
 }
 
 func (s *Shelf) readRecord(summary meeting.Summary) *record {
@@ -99,6 +126,16 @@ func (c Clerk) Follow(meetings ...*Meeting) (err error) {
 		}
 	}
 	return err
+}
+
+// PassOn withholds the confidential text of m from the other meetings of its book. Call it
+// before deleting m, which may be nil.
+func (c Clerk) PassOn(m *Meeting) error {
+	if m == nil {
+		return nil
+	}
+	isClear := func(other *Meeting) bool { return other == m || !slices.Contains(other.secretsOf, m) }
+	return c.Follow(slices.DeleteFunc(slices.Clone(m.Book.Meetings), isClear)...)
 }
 
 // Tick marks a public action as done, or as open again, in the meeting that will review

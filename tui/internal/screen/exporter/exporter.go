@@ -27,6 +27,7 @@ import (
 type Files interface {
 	Papers() (documents, formats []string)
 	Export(m *meeting.Meeting, documents, formats []string, progress func(done, total int)) ([]string, error)
+	ExportDocument(d paper.Document, formats []string) ([]string, error)
 	SignedFiles() []string
 	HandOver(id string, progress func(done, total int)) (path string, err error)
 	KeepSigned(m *meeting.Meeting, path string) (meeting.SignedCopyKept, error)
@@ -322,4 +323,17 @@ func isWarning(err error) bool {
 	}
 	warning, ok := err.(interface{ Warning() bool })
 	return ok && warning.Warning()
+}
+
+// ExportDocument returns a request that writes a document of no single meeting in the
+// background, and reports its files.
+func (x *Exporter) ExportDocument(d paper.Document, formats []string) request.Request {
+	x.startProgress()
+	return request.Background(func() tea.Msg {
+		paths, err := x.files.ExportDocument(d, formats)
+		return ui.WithContext(func(c *ui.Context) request.Request {
+			x.busy = false
+			return x.reportResult(c, nil, paths, err)
+		})
+	})
 }

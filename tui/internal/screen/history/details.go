@@ -1,6 +1,8 @@
 package history
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/tui/internal/text"
 )
@@ -24,6 +26,9 @@ type eventDetails struct {
 // The extra text is computed on demand, because the label of the undo key is
 // rebuilt after every event and needs only the summary.
 func (d describer) detailsOf(s meeting.Step) eventDetails {
+	if (d.brief || !d.private) && d.mayQuoteWithheldText(s) {
+		return eventDetails{}
+	}
 	for _, describe := range []func(describer, meeting.Step) *eventDetails{
 		describer.meetingEventDetails,
 		describer.agendaEventDetails,
@@ -42,4 +47,20 @@ func (d describer) detailsOf(s meeting.Step) eventDetails {
 		subject: d.defaultSubject(s.Body),
 		extra:   func() string { return d.formatLabelled(text.Reason, stringField(s.Body, "Reason")) },
 	}
+}
+
+// mayQuoteWithheldText reports whether s could quote carried business that has since been
+// withheld as confidential.
+func (d describer) mayQuoteWithheldText(s meeting.Step) bool {
+	switch s.Body.(type) {
+	case meeting.ItemNoted, meeting.MotionSubmitted:
+	default:
+		if !quotesAction(s.Body) {
+			return false
+		}
+	}
+	return slices.ContainsFunc(d.current.Trail(), func(later meeting.Step) bool {
+		revision, _ := later.Body.(meeting.CarriedRevised)
+		return later.Event.Seq > s.Event.Seq && len(revision.Withheld)+len(revision.Cleared) > 0
+	})
 }

@@ -16,16 +16,20 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
+// minWidthToOfferDeletion is the width below which the footer needs its space for other keys.
+const minWidthToOfferDeletion = 108
+
 // deleteAction returns the action that deletes the selected meeting. The user
 // must type its name, and a backup is made first.
 func (l *List) deleteAction(c *ui.Context) ui.Action {
 	act := ui.Action{Keys: []string{"delete"}, Name: text.DeleteName, Do: func() request.Request {
 		return request.Batch{ui.Notify{Text: c.T(text.MeetingReading)}, request.Background(l.loadAndConfirmDeletion())}
 	}}
-	if l.cursor == pageRow || l.cursor >= len(l.Meetings) {
+	act.Rare = c.W < minWidthToOfferDeletion
+	if l.focus != meetingsPane || l.selected().meeting == nil || l.selected().passage != nil {
 		act.DisabledReason = ui.FixedReason(text.ErrNotOne)
 	} else {
-		act.Row = l.sorted[l.cursor].Title
+		act.Row = l.selected().meeting.Title
 	}
 	return act
 }
@@ -34,9 +38,13 @@ func (l *List) deleteAction(c *ui.Context) ui.Action {
 // asks for confirmation. A meeting that cannot be read is not deleted, because
 // the user could not be told what would be lost.
 func (l *List) loadAndConfirmDeletion() tea.Cmd {
-	records, id := l.records, l.sorted[l.cursor].ID
+	records, id := l.records, l.selected().meeting.ID
 	return func() tea.Msg {
 		m, err := LoadMeeting(records, id)
+		ticks := 0
+		if inBook := l.Shelf.Find(id); inBook != nil {
+			ticks = inBook.Ticks()
+		}
 		return ui.Reply{Do: func(c *ui.Context) request.Request {
 			f := c.Frame
 			if err != nil {
@@ -44,14 +52,14 @@ func (l *List) loadAndConfirmDeletion() tea.Cmd {
 					ui.Notify{}, ui.OpenDialog{Dialog: dialog.NewMessage(f.T(text.Failed), text.Explain(f.Lang, err))},
 				}
 			}
-			return request.Batch{ui.Notify{}, ui.OpenDialog{Dialog: l.deletionDialog(f, id, m)}}
+			return request.Batch{ui.Notify{}, ui.OpenDialog{Dialog: l.deletionDialog(f, id, m, ticks)}}
 		}}
 	}
 }
 
 // deletionDialog returns a dialog that describes what deleting m would lose and
 // asks for its title or the name of its organisation.
-func (l *List) deletionDialog(f widget.Frame, id string, m *meeting.Meeting) dialog.Dialog {
+func (l *List) deletionDialog(f widget.Frame, id string, m *meeting.Meeting, ticks int) dialog.Dialog {
 	lines := []string{
 		m.Info.Title,
 		f.T(text.DeleteState, m.Info.Year, f.T(text.States[string(m.Phase())])),
@@ -59,6 +67,9 @@ func (l *List) deletionDialog(f widget.Frame, id string, m *meeting.Meeting) dia
 		f.T(text.DeleteLoses, summariseContents(f, m)),
 		f.T(text.DeleteBackup, l.records.Path()),
 		f.T(text.DeleteForGood),
+	}
+	if ticks > 0 {
+		lines = slices.Insert(lines, 3, f.T(text.DeleteTicks, ticks))
 	}
 	matches := func(typed string) bool {
 		return name.Equal(typed, m.Info.Title) || name.Equal(typed, m.Info.Cluster)
@@ -88,8 +99,12 @@ func summariseContents(f widget.Frame, m *meeting.Meeting) string {
 // blocks input until it finishes.
 func (l *List) deleteMeeting(f widget.Frame, id, title string) request.Request {
 	records, notice := l.records, dialog.NewBusyNotice(title, f.T(text.DeleteUnder))
+	clerk := l.Clerk()
 	run := func() tea.Msg {
-		backup, err := records.Delete(id)
+		backup, err := "", clerk.PassOn(l.Shelf.Find(id))
+		if err == nil {
+			backup, err = records.Delete(id)
+		}
 		return ui.Reply{Dialog: notice, Do: func(*ui.Context) request.Request {
 			return request.Batch{
 				ui.CloseDialog{Dialog: notice}, ui.OpenDialog{Dialog: l.finishDeletion(f, id, title, backup, err)},
@@ -106,8 +121,7 @@ func (l *List) finishDeletion(f widget.Frame, id, title, backup string, err erro
 	if backup == "" {
 		return dialog.NewMessage(f.T(text.Failed), text.Explain(f.Lang, err))
 	}
-	l.setMeetings(slices.DeleteFunc(l.Meetings, func(s meeting.Summary) bool { return s.ID == id }))
-	l.cursor = min(l.cursor, len(l.Meetings)+1)
+	l.showOutline(slices.DeleteFunc(l.Meetings, func(s meeting.Summary) bool { return s.ID == id }))
 	archive := id + ".jsonl"
 	lines := []string{
 		title, "", f.T(text.DeletedBackup), backup, "", f.T(text.DeletedBack),

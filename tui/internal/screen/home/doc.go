@@ -1,9 +1,9 @@
 // Package home implements the start screen, which appears while no meeting is
 // open.
 //
-// [List] shows the stored meetings. From it the user can open, delete or search
-// them, create a meeting from a meeting type or from an earlier meeting, and
-// take over a meeting from another computer. It reads them through [Records].
+// [List] shows an organisation's minute book in four panes, which typing filters. The
+// room may see it, so it draws only from the public views of package book. From it the
+// user can tick an action, and open, create, delete or take over a meeting.
 //
 // It may import the meeting packages, ui, the screen packages and the packages
 // that draw. It must not import tui or the data packages.

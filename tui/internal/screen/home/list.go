@@ -3,19 +3,16 @@ package home
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/ledger/book"
-	"thuky/tui/internal/screen/history"
-	"thuky/tui/internal/screen/nextstep"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -44,7 +41,7 @@ type (
 	// screen that the user last had open.
 	OpenMeeting struct {
 		ID     string
-		Origin dialog.Dialog // the dialog that sent the request; nil for the list
+		OnPage bool // put the cursor in the minutes
 		Round  meeting.ID
 		Found  meeting.Finding
 	}
@@ -63,39 +60,47 @@ func (OpenDemo) IsRequest() {}
 // IsRequest implements [request.Request].
 func (LeaveDemo) IsRequest() {}
 
-// List is the start screen. It shows the stored meetings above a menu for
-// starting a new one. The menu is always present, so the screen is never empty.
+// List is the start screen: an organisation's minute book or, until there is a meeting,
+// the ways to start one.
 type List struct {
-	Shelf       *book.Shelf
 	Meetings    []meeting.Summary // oldest first
 	InDemo      bool              // the meetings are those of the demo
 	TemplateKey string            // the type of the next new meeting; if empty, the user is asked
 	English     meeting.Language  // the user's variant of English; if empty, the time zone decides
-	promotedID  string            // see Promote
-	records     Records
-	now         func() time.Time
-	sorted      []meeting.Summary // Meetings in display order; see setMeetings
-	cursor      int               // an index into sorted, continuing into the menu items; or pageRow
+	Shelf       *book.Shelf
+	Clerk       func() book.Clerk
+	Export      func(d paper.Document, formats []string) request.Request
 
-	details        map[string]*rowDetails // by meeting ID
-	takeOverPrompt dialog.Dialog          // the dialog opened after the last takeover
+	records        Records
+	now            func() time.Time
+	promotedID     string            // see Promote
+	sorted         []meeting.Summary // Meetings in display order; see setMeetings
+	takeOverPrompt dialog.Dialog     // the dialog opened after the last takeover
+
+	library      *book.Library // only an outline until isRead
+	isRead       bool
+	isReading    bool // the outline's records have been asked for
+	readings     int  // counts the readings that have begun
+	shownReading int  // the result of an earlier reading is out of date
+	startCursor  int  // selects a way to start while there is no meeting
+
+	view
 }
 
 // Load returns a start screen that lists the stored meetings. The result is
 // usable even if there is an error.
 func Load(records Records, now func() time.Time) (*List, error) {
 	summaries, err := records.Summaries()
-	l := &List{Shelf: book.NewShelf(records), records: records, now: now}
-	l.setMeetings(summaries)
-	l.resetRowDetails()
+	l := &List{Shelf: book.NewShelf(records), records: records, now: now, startCursor: planRow}
+	l.showOutline(summaries)
 	return l, err
 }
 
 // Promote moves the meeting with the given ID up the list, among the upcoming
-// meetings, as if it were planned for today.
+// meetings, as if it were planned for today. It lists every organisation.
 func (l *List) Promote(id string) {
-	l.promotedID = id
-	l.setMeetings(l.Meetings)
+	l.promotedID, l.view = id, view{showsAll: true}
+	l.showOutline(l.Meetings)
 }
 
 // setMeetings replaces the meetings and sorts them for display. Running
@@ -132,90 +137,70 @@ func (l *List) isRunningOrToday(s meeting.Summary) bool {
 	return s.State == meeting.Running
 }
 
-// rowDetails holds what a row of the meeting list shows beyond the fields of
-// meeting.Summary.
-type rowDetails struct {
-	today     bool          // the meeting is planned for today
-	forked    bool          // two computers continued the record separately
-	loaded    bool          // the fields below are set
-	pending   []meeting.Due // the preparations that a meeting of today still needs
-	lastEvent lang.Text     // the last event of a forked record, with its time
+// showOutline lists the given meetings until their records have been read. It drops the
+// library, which may have text that has just become confidential.
+func (l *List) showOutline(summaries []meeting.Summary) {
+	l.readings++
+	l.library, l.confidential = book.Outline(summaries), nil
+	l.isRead, l.isReading, l.shownReading = len(summaries) == 0, false, l.readings
+	l.setMeetings(summaries)
+	l.refresh()
 }
 
-// resetRowDetails discards the cached details of every row in the meeting list.
-// It then marks the meetings that are planned for today, and those that two
-// computers continued separately.
-func (l *List) resetRowDetails() {
-	l.details = make(map[string]*rowDetails, len(l.Meetings))
-	for _, s := range l.Meetings {
-		l.details[s.ID] = &rowDetails{today: s.State == meeting.Planned && l.isRunningOrToday(s)}
+// ReadIfNeeded returns a command that reads the records, or nil if that is done or under way.
+func (l *List) ReadIfNeeded() tea.Cmd {
+	if l.isRead || l.isReading {
+		return nil
 	}
-	for id, d := range l.details {
-		// A fork has the ID of the original, followed by a number.
-		original, numbered := strings.CutSuffix(strings.TrimRight(id, "0123456789"), "-")
-		if other := l.details[original]; numbered && other != nil {
-			d.forked, other.forked = true, true
-		}
-	}
+	return l.Reload()
 }
 
-// detailsOf returns the details of a meeting's row. It reads the record on
-// first use, so that rows that are never visible cost nothing.
-func (l *List) detailsOf(id string) rowDetails {
-	d := l.details[id]
-	if d == nil {
-		return rowDetails{}
-	}
-	needsRecord := d.today || d.forked
-	if d.loaded || !needsRecord {
-		return *d
-	}
-	d.loaded = true
-	m, err := LoadMeeting(l.records, id)
-	if err != nil { // Opening the meeting reports the error.
-		d.forked = false
-		return *d
-	}
-	if d.today {
-		d.pending = slices.DeleteFunc(m.Dues(meeting.AskMembers), func(due meeting.Due) bool { return !due.Prepares() })
-	}
-	if d.forked {
-		for _, language := range []lang.Lang{lang.Vietnamese, lang.English} {
-			f := widget.Frame{Lang: language}.ForMeeting(m)
-			d.lastEvent[language] = history.DescribeEvent(f, m, int(m.Head().Seq))
-		}
-	}
-	return *d
-}
+// Reload returns a command that reads the records that have changed, as when other
+// machines write too. The cursors stay on their rows.
+func (l *List) Reload() tea.Cmd { return l.readThen(nil) }
 
-// selectMeeting moves the cursor to the meeting with the given ID, or to the
-// top if there is none.
-func (l *List) selectMeeting(id string) {
-	l.cursor = max(0, slices.IndexFunc(l.sorted, func(s meeting.Summary) bool { return s.ID == id }))
-}
-
-// Reload returns a command that reads the list again, for use when other
-// machines can create meetings too. The cursor stays on the same meeting or
-// menu item.
-func (l *List) Reload() tea.Cmd {
-	records := l.records
+// readThen returns a command that reads the library, and then carries out next.
+func (l *List) readThen(next request.Request) tea.Cmd {
+	l.readings++
+	l.isReading = true
+	reading, isFirst := l.readings, !l.isRead
 	return func() tea.Msg {
-		summaries, err := records.Summaries()
-		return request.Call(func() {
-			if err != nil { // Opening a meeting reports the error.
-				return
-			}
-			previous := l.sorted
-			l.setMeetings(summaries)
-			switch {
-			case l.cursor == pageRow:
-			case l.cursor < len(previous):
-				l.selectMeeting(previous[l.cursor].ID)
-			default:
-				l.cursor += len(summaries) - len(previous)
-			}
-		})
+		library, err := l.Shelf.Read()
+		switch {
+		case err == nil:
+			return request.Batch{request.Call(func() { l.show(library, reading) }), next}
+		case isFirst:
+			return request.Batch{request.Error{Err: err}, next}
+		}
+		return next // opening a meeting reports the error
 	}
+}
+
+// show shows the library from the given reading, unless something newer is shown.
+func (l *List) show(library *book.Library, reading int) {
+	if reading < l.shownReading || library == l.library {
+		return
+	}
+	wasOutline := !l.isRead
+	l.library, l.confidential, l.isRead, l.shownReading = library, nil, true, reading
+	l.setMeetings(library.Summaries())
+	if wasOutline && l.query != "" {
+		l.applyQuery()
+	} else {
+		l.refresh()
+	}
+}
+
+// OnceRead returns a request that calls do as soon as the records have been read.
+func (l *List) OnceRead(do func(*ui.Context) request.Request) request.Request {
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		if l.isRead {
+			return do(c)
+		}
+		notice := c.T(text.MeetingReading)
+		next := request.Batch{ui.ClearNotification{Text: notice}, ui.Reply{Do: do}}
+		return request.Batch{ui.Notify{Text: notice}, request.Background(l.readThen(next))}
+	})
 }
 
 // LoadMeeting reads all events of a meeting and returns its current state.
@@ -236,9 +221,9 @@ func (l *List) UpdateMeeting(id string, m *meeting.Meeting) {
 		l.Meetings = append(l.Meetings, meeting.Summarize(id, m))
 	}
 	l.Shelf.Forget(id)
-	l.setMeetings(l.Meetings)
-	l.selectMeeting(id)
-	l.resetRowDetails()
+	l.view = view{anchor: id, showsAll: l.InDemo}
+	l.showOutline(l.Meetings)
+	l.panes[meetingsPane].selectKey(rowKey{meeting: id})
 }
 
 // RunningMeetingID returns the ID of the running meeting. It returns "" unless
@@ -256,138 +241,7 @@ func (l *List) RunningMeetingID() string {
 	return found
 }
 
-// Actions returns the key bindings of the start screen.
-func (l *List) Actions(c *ui.Context) []ui.Action {
-	n := len(l.Meetings) + len(l.menuItems(c))
-	step := func(key string, name lang.Text, by int) ui.Action {
-		return ui.Action{
-			Keys:         []string{key},
-			Name:         name,
-			HideFromHelp: true,
-			Do:           func() request.Request { l.moveCursor(by, n); return nil },
-		}
-	}
-	next := l.nextStepAction(c)
-	open := ui.Action{
-		Keys: []string{"enter"}, Name: text.HomeOpen, Do: func() request.Request { return l.openSelected(c) },
-	}
-	if l.cursor != pageRow && l.cursor == slices.IndexFunc(l.sorted, isUnfinished) {
-		open.Name = next.Name // so that the footer offers it only once
-	}
-	actions := []ui.Action{
-		open,
-		{Keys: []string{pageKey}, Name: text.HomePage, Do: func() request.Request { return l.takeMinutesNow(c) }},
-		{
-			Keys: []string{"+"},
-			Name: text.HomeAdd,
-			Do:   func() request.Request { return request.Background(l.chooseMeetingType()) },
-		},
-		next,
-		step("up", text.Up, -1),
-		step("down", text.Down, 1),
-		step("home", text.First, -n),
-		step("end", text.Last, n),
-		l.searchAction(),
-		{Keys: []string{notesKey}, Name: text.HomeNotes, Do: l.chooseNotes},
-		l.deleteAction(c),
-	}
-	if l.InDemo {
-		actions = append(actions,
-			ui.Action{Keys: []string{"esc"}, Name: text.HomeOwn, Do: func() request.Request { return LeaveDemo{} }})
-	}
-	return actions
-}
-
-// moveCursor moves the cursor by a number of rows, in a list that has the given number
-// of rows. Only a single step goes above the first row, to pageRow.
-func (l *List) moveCursor(by, rows int) {
-	first := 0
-	if by == -1 {
-		first = pageRow
-	}
-	l.cursor = min(max(first, l.cursor+by), rows-1)
-}
-
-// openSelected returns the request for the meeting or menu item under the
-// cursor.
-func (l *List) openSelected(c *ui.Context) request.Request {
-	if l.cursor == pageRow {
-		return l.takeMinutesNow(c)
-	}
-	if i := l.cursor - len(l.Meetings); i >= 0 {
-		items := l.menuItems(c)
-		return items[min(i, len(items)-1)].do() // the menu shrinks if another machine deletes a meeting
-	}
-	return OpenMeeting{ID: l.sorted[l.cursor].ID}
-}
-
-// nextStepAction returns the action of F4, the key that proposes the next step.
-// The action opens the first meeting that has not closed. If all have closed,
-// it starts a new meeting based on an earlier one. If there are no meetings, it
-// runs the last menu item, which is normally the demo.
-func (l *List) nextStepAction(c *ui.Context) ui.Action {
-	next := menuItem{name: text.HomeAfter, do: func() request.Request { return l.choosePreviousMeeting(c) }}
-	if at := slices.IndexFunc(l.sorted, isUnfinished); at >= 0 {
-		s := l.sorted[at]
-		next = menuItem{name: text.HomeGoTo.With(s.Title), do: func() request.Request { return OpenMeeting{ID: s.ID} }}
-	} else if len(l.sorted) == 0 {
-		items := l.menuItems(c)
-		next = items[len(items)-1]
-	}
-	return ui.Action{Keys: nextstep.Keys, Name: next.name, Do: next.do}
-}
-
 // isUnfinished reports whether the meeting s has yet to close.
 func isUnfinished(s meeting.Summary) bool {
 	return s.State == meeting.Planned || s.State == meeting.Running
-}
-
-// hasBegun reports whether the meeting s is running or closed, so that the next
-// one can be based on it.
-func hasBegun(s meeting.Summary) bool { return s.State == meeting.Running || s.State == meeting.Ended }
-
-// A menuItem is an entry of the menu below the meetings.
-type menuItem struct {
-	icon string
-	name lang.Text
-	do   func() request.Request
-}
-
-func (l *List) menuItems(c *ui.Context) []menuItem {
-	items := []menuItem{
-		{"+", text.HomeNew, func() request.Request { return request.Background(l.chooseMeetingType()) }},
-		{"+", text.HomeFile, func() request.Request { return ui.ImportRoster{} }},
-	}
-	if slices.ContainsFunc(l.Meetings, hasBegun) {
-		items = append(items,
-			menuItem{"+", text.HomeAfter, func() request.Request { return l.choosePreviousMeeting(c) }})
-	}
-	if len(l.Meetings) > 0 {
-		items = append(items, menuItem{"›", text.SearchName, func() request.Request { return l.openSearch("") }})
-	}
-	if l.InDemo { // There is no takeover: a real meeting must not be imported into the demo.
-		return append(items, menuItem{"‹", text.HomeOwn, func() request.Request { return LeaveDemo{} }})
-	}
-	return append(items, menuItem{"+", text.HomeTakeOver, l.chooseHandoverFile},
-		menuItem{"›", text.HomeDemo, func() request.Request { return OpenDemo{} }})
-}
-
-// countMembers returns the number of members that the event payloads of a new
-// meeting add. It reads all payloads, because a very long member list is split
-// across several.
-func countMembers(bodies []meeting.Body) int {
-	members := map[meeting.ID]bool{}
-	for _, body := range bodies {
-		switch body := body.(type) {
-		case meeting.Created:
-			for _, u := range body.Units {
-				members[u.ID] = true
-			}
-		case meeting.RosterTaken:
-			for _, u := range body.Units {
-				members[u.ID] = true
-			}
-		}
-	}
-	return len(members)
 }

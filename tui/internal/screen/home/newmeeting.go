@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/ledger/book"
 	"thuky/tui/internal/screen/newmeeting"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -135,6 +137,9 @@ func (l *List) planFromTemplate(c *ui.Context, t meeting.Template) newmeeting.Pl
 // place of a new meeting. It asks for confirmation if the organisation already
 // has a meeting for the same year.
 func (l *List) NewMeetingForm(c *ui.Context, plan newmeeting.Plan) dialog.Dialog {
+	if plan.Estate == nil {
+		plan = l.withBooks(c, plan)
+	}
 	return newmeeting.Form(c, plan, func(create ui.CreateMeeting) request.Request {
 		duplicate := meeting.SameYear(create.Bodies[0].(meeting.Created).Info, l.Meetings)
 		if duplicate == nil {
@@ -146,4 +151,27 @@ func (l *List) NewMeetingForm(c *ui.Context, plan newmeeting.Plan) dialog.Dialog
 			Dialog: dialog.NewConfirm(c.Clock, c.T(text.AfterTwinTitle), lines, c.T(text.AfterTwinYes), create),
 		}
 	})
+}
+
+// withBooks returns plan with the means to inherit from the organisation that the user
+// names. It proposes the organisation that is shown, if the meeting type suits it.
+func (l *List) withBooks(c *ui.Context, plan newmeeting.Plan) newmeeting.Plan {
+	plan.Estate = func(organisation, title string, start time.Time) *book.Estate {
+		if !l.isRead {
+			return nil
+		}
+		return l.library.Named(organisation).EstateFor(title, start)
+	}
+	for _, b := range l.library.Books {
+		if b.Name != "" {
+			plan.Organisations = append(plan.Organisations, b.Name)
+		}
+	}
+	if b := l.currentBook(); b != nil && plan.Organisation == "" && len(b.Held()) > 0 {
+		info, last := plan.Setup("", c.Now.Year()).Info, b.Meetings[len(b.Meetings)-1]
+		if info.Form.Persons == last.Form.Persons && info.Locale.Lang() == last.Locale.Lang() {
+			plan.Organisation = b.Name
+		}
+	}
+	return plan
 }

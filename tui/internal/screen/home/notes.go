@@ -24,6 +24,8 @@ type notes struct {
 	content  string
 	dropped  lang.Text // a sentence about what was lost in reading a file; may be empty
 	language meeting.Language
+	sequels  []newmeeting.Sequel // the meetings that the notes may continue
+	chosen   int                 // an index into sequels, or its length for none
 }
 
 // chooseNotes returns a request that lets the user choose a file of notes, and offers
@@ -53,8 +55,12 @@ func (l *List) notesReader() ui.TextFileReader {
 // describes, previews what the text records, and opens it as a page. dropped is a
 // sentence about anything that was lost in reading a file.
 func (l *List) offerNotes(content string, dropped lang.Text) request.Request {
-	return ui.WithContext(func(c *ui.Context) request.Request {
-		return notes{strings.TrimSpace(content), dropped, l.pageLanguage(c)}.askForDate(c, "")
+	return l.OnceRead(func(c *ui.Context) request.Request {
+		n := notes{content: strings.TrimSpace(content), dropped: dropped, language: l.pageLanguage(c)}
+		for _, b := range l.booksToContinue() {
+			n.sequels = append(n.sequels, newmeeting.Sequels(b)...)
+		}
+		return n.askForDate(c, "")
 	})
 }
 
@@ -66,11 +72,21 @@ func (n notes) askForDate(c *ui.Context, answer string) request.Request {
 		Label: text.DateOnlyLabel, Value: answer,
 		Hint: c.T(text.NotesDayHint, dates.DateExample(locale, c.Now.Year())),
 	}
-	submit := func(v []string) (request.Request, error) {
-		day, err := dates.ParsePastDate(locale, v[0], c.Now)
-		return ui.WithContext(func(c *ui.Context) request.Request { return n.preview(c, day, v[0]) }), err
+	labels := ui.Labels(n.sequels, func(s newmeeting.Sequel) string { return s.Label(c) })
+	labels = dialog.NumberDuplicateLabels(append(labels, c.T(text.PageBlank)))
+	fields := []dialog.Field{field}
+	if n.sequels != nil {
+		fields = append(fields, dialog.Field{Label: text.NotesContinue, Choices: labels, Value: labels[n.chosen]})
 	}
-	form := dialog.NewForm(c.T(text.NotesTitle), []dialog.Field{field}, c.Explain, submit)
+	submit := func(v []string) (request.Request, error) {
+		n.chosen = max(0, slices.Index(labels, v[len(v)-1]))
+		day, err := dates.ParsePastDate(locale, v[0], c.Now)
+		if err != nil {
+			return nil, &dialog.FieldError{Err: err}
+		}
+		return ui.WithContext(func(c *ui.Context) request.Request { return n.preview(c, day, v[0]) }), nil
+	}
+	form := dialog.NewForm(c.T(text.NotesTitle), fields, c.Explain, submit)
 	return ui.OpenDialog{Dialog: form.InLocale(locale).Required()}
 }
 
@@ -96,6 +112,10 @@ type notesPage struct {
 // read returns the meeting on the given day whose page is n.
 func (n notes) read(c *ui.Context, day time.Time) (notesPage, error) {
 	create, m := newmeeting.WrittenUpPage(c, n.language, day), &meeting.Meeting{}
+	var carry []meeting.Body
+	if n.chosen < len(n.sequels) {
+		create.Bodies, carry = n.sequels[n.chosen].AddToPage(c, create.Bodies)
+	}
 	for _, body := range create.Bodies {
 		if err := apply(m, body, c.Now); err != nil {
 			return notesPage{}, err
@@ -111,6 +131,7 @@ func (n notes) read(c *ui.Context, day time.Time) (notesPage, error) {
 	case !errors.Is(err, meeting.ErrNoChange): // the notes may all be private
 		return notesPage{}, err
 	}
+	create.Bodies = append(create.Bodies, carry...)
 	var then request.Batch
 	for _, note := range private {
 		below := cmp.Or(note.After, meeting.HeadingKey(note.Section))

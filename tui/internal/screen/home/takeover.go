@@ -89,5 +89,5 @@ func (l *List) afterHandoverDialog(c *ui.Context, id string, m *meeting.Meeting,
 	}
 	lines = append(lines, c.T(text.TakenOver, last.Seq, last.Hash.Fingerprint()), "", c.T(text.TakenOverNext))
 	return dialog.NewConfirm(c.Clock, c.T(text.TakenOverTitle), lines, c.T(text.AfterName),
-		request.Background(l.StartNextMeeting(id, c.NewID)))
+		l.StartNextMeeting(id))
 }

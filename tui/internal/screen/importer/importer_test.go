@@ -41,7 +41,7 @@ func TestChooseFile_OpensOnlyOnePicker(t *testing.T) {
 func TestImport_DropsLateFileAfterOpeningMeeting(t *testing.T) {
 	s := story.Open(t, story.Created(3), story.StartAtHome)
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster(story.RosterHeader, []string{"1", "Đơn vị lạ", "", "", "", ""}))
-	s.Press("down", "down", "enter")
+	s.Find("tu tep")
 	s.HoldCommands()
 	s.Press("enter") // Import into a new meeting.
 	s.AllowNewCommands()
@@ -99,7 +99,7 @@ func TestNewMeeting_IsAtomic(t *testing.T) {
 			s.Press("down", "enter", "enter", "enter", "Cụm 2")
 		}, "ctrl+s", func(m *meeting.Meeting) bool { p, ok := m.Total(m.Units[0].ID); return ok && p == 9700 }},
 		{"from last year", closedMeeting, func(s *story.Story) {
-			s.Press("down", "down", "down", "enter", "enter")
+			s.Press("f4")
 			s.WantText(text.NewPlace)
 		}, "ctrl+s", func(m *meeting.Meeting) bool { return len(m.Directives) == 1 }},
 	} {
@@ -347,7 +347,7 @@ func TestPreview_CursorStaysVisibleInWideList(t *testing.T) {
 			}
 			s.Want("thẩm định", "0 không lấy", "Lấy (Enter)")
 			s.Press("f1")
-			s.Resize(size[0], 70)
+			s.Resize(min(size[0], 80), 90) // the dialog covers the start screen
 			read := strings.Join(strings.Fields(strings.ReplaceAll(s.Screen(), "│", " ")), " ")
 			for _, c := range wideRoster(10, 2).Columns[3:] {
 				s.Assert(strings.Contains(read, c.Title), "the summary omits %q", c.Title)
@@ -409,7 +409,7 @@ func TestImport_EnglishPlurals(t *testing.T) {
 			},
 			meeting.Closed{}),
 		english, story.StartAtHome)
-	s.Press("down", "down", "down", "enter", "enter", "ctrl+s")
+	s.Press("f4", "ctrl+s")
 	s.Want("1 member, 6 items, 2 elections, 1 action.")
 }
 

@@ -2,11 +2,14 @@ package newmeeting
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/ledger/book"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -21,17 +24,21 @@ type Plan struct {
 	// Setup returns the proposed meeting for an organisation and a year.
 	Setup func(organisation string, year int) meeting.Setup
 
-	MinutesStyle  meeting.MinutesStyle // empty for concise minutes
-	Settings      []meeting.Body       // part of the creation, so they cannot be undone
-	ExtraEvents   []meeting.Body       // recorded after the meeting is created
-	Organisation  string               // empty if the user has yet to enter it
-	Year          int                  // the year that the meeting is about; 0 for the current one
-	PendingTopics []meeting.Topic      // the parts to review after creation
-	Then          request.Request      // handled after creation; may be nil
+	Settings      []meeting.Body  // part of the creation, so they cannot be undone
+	ExtraEvents   []meeting.Body  // recorded after the meeting is created
+	Organisation  string          // empty if the user has yet to enter it
+	Year          int             // the year that the meeting is about; 0 for the current one
+	PendingTopics []meeting.Topic // the parts to review after creation
+	Then          request.Request // handled after creation; may be nil
 
 	// PreviousStart is when the preceding meeting began, or zero if there is
 	// none. A meeting that follows another takes its organisation and year.
 	PreviousStart time.Time
+
+	// Estate returns what a meeting inherits from its organisation's book, or nil if there
+	// is nothing. start is zero while it is unknown.
+	Estate        func(organisation, title string, start time.Time) *book.Estate
+	Organisations []string // the names to suggest
 }
 
 // Start is a request to open the [Form] for a plan and create the meeting.
@@ -91,6 +98,8 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 	questions := plan.questions(f, i)
 	for j := range questions { // use the terms of the new meeting's type
 		questions[j].Label = lang.Same(f.T(questions[j].Label))
+		// The organisation of a book is only a guess, so the user starts there.
+		questions[j].SkipInitialFocus = j != organisationIndex && slices.Contains(plan.Organisations, plan.Organisation)
 	}
 	title := text.HomeNew
 	if !plan.PreviousStart.IsZero() {
@@ -98,7 +107,8 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 	}
 	explain := func(err error) string { return text.Explain(f, err) }
 	var own userSuppliedAgenda
-	form := dialog.NewForm(text.Capitalise(f.T(title)), ui.Fields(questions), explain,
+	others := plan.otherActionsField(f)
+	form := dialog.NewForm(text.Capitalise(f.T(title)), append(ui.Fields(questions), others), explain,
 		func(v []string) (request.Request, error) {
 			answers, err := ui.ParseAnswers(questions, v, i)
 			if err == nil && answers.Cluster == "" && !i.Form.Persons { // a group of organisations has a name
@@ -121,10 +131,11 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 				// Only a yearly meeting can review another year.
 				info.Year = info.Start.In(info.Locale.Zone()).Year()
 			}
-			bodies := meeting.NewMeetingEvents(s, cmp.Or(plan.MinutesStyle, meeting.ConciseMinutes), plan.Settings...)
+			bodies := meeting.NewMeetingEvents(s, meeting.ConciseMinutes, plan.Settings...)
 			bodies = append(bodies, plan.ExtraEvents...)
 			create := ui.CreateMeeting{Bodies: bodies, PendingTopics: plan.PendingTopics, Then: plan.Then}
-			if err := own.appendAgendaEvents(c, &create); err != nil {
+			withOthers := v[len(questions)] != others.Value
+			if err := plan.complete(c, &create, &own, withOthers); err != nil {
 				return nil, err
 			}
 			return done(create), nil
@@ -135,17 +146,26 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 	return form
 }
 
+// The positions of some of the form's questions.
+const organisationIndex, titleIndex, superiorIndex, yearIndex, placeIndex = 0, 1, 2, 3, 5
+
 // questions returns the questions about the organisation and the meeting's
 // title, time and place. i supplies the defaults.
 func (p Plan) questions(f widget.Frame, i meeting.Info) []ui.Question[meeting.Info] {
-	const organisationIndex, superiorIndex, yearIndex, placeIndex = 0, 2, 3, 5 // positions in the result
 	hasPrevious, vietnamese := !p.PreviousStart.IsZero(), i.Locale.Lang() == lang.Vietnamese
 	organisation := ui.TextQuestion(text.NewEmulationGroup, p.Organisation, f.T(text.EmulationGroupTip),
 		func(i *meeting.Info) *string { return &i.Cluster })
 	if i.Form.Persons {
 		organisation.Label, organisation.Hint = text.NewOrganisation, f.T(text.OrganisationTip)
 	}
-	organisation.Interpret = func(typed string) string { return setup.DescribeCouncil(f, i.WithOrganisation(typed)) }
+	organisation.KnownNames = p.Organisations
+	organisation.Interpret = func(typed string) string {
+		council := setup.DescribeCouncil(f, i.WithOrganisation(typed))
+		if e := p.Estate(typed, i.Title, time.Time{}); e != nil {
+			return strings.TrimSpace(f.T(text.NewContinues, e.From.Book.Name) + " " + council)
+		}
+		return council
+	}
 	organisation.Hidden = hasPrevious
 	if hasPrevious {
 		organisation.Value = i.Cluster

@@ -44,8 +44,7 @@ func TestFooter_OffersEachActionOnce(t *testing.T) {
 				seen[key], seen[label], last = true, true, position
 			}
 			if s.App.Controls().Dialog() == nil {
-				s.Assert(seen["F1"] && seen["F2"] == (s.App.Controls().NextStep() != ""),
-					"%s: F1 or F2 is missing", v.Name)
+				s.Assert(seen["F1"] && seen["F2"], "%s: F1 or F2 is missing", v.Name)
 			} else {
 				s.Assert(!seen["F2"] && strings.Contains(s.Footer(), "Esc"), "%s: these are not the dialog's keys",
 					v.Name)

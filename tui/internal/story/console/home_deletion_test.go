@@ -34,8 +34,8 @@ func TestDelete_RequiresTitleAndMakesBackup(t *testing.T) {
 		s.MeetingIDs())
 	s.Assert(slices.Equal(s.Backend.Backups, []string{"deleting"}), "the backups are %v", s.Backend.Backups)
 	s.Press("esc")
-	s.WantNot("Hội nghị tổng kết thi đua năm 2020")
-	s.WantRow("Hội nghị tổng kết thi đua năm 2019", "▸")
+	s.WantNot("2020  Hội nghị")
+	s.Want("▸2019")
 }
 
 func TestDelete_AcceptsOrganisationName(t *testing.T) {
@@ -46,7 +46,7 @@ func TestDelete_AcceptsOrganisationName(t *testing.T) {
 
 func TestDelete_EscCancels(t *testing.T) {
 	s := story.Open(t, story.ThreeYears()).Press("delete", "Cụm thi đua số 1", "esc")
-	s.WantText(text.HomeMotto)
+	s.WantText(text.BookActions)
 	s.Assert(len(s.MeetingIDs()) == 3, "the remaining meetings are %v", s.MeetingIDs())
 }
 
@@ -68,7 +68,7 @@ func TestDelete_AbortsIfBackupFails(t *testing.T) {
 	s.Want(story.ErrDisk.Error())
 	s.Assert(len(s.MeetingIDs()) == 3, "the remaining meetings are %v", s.MeetingIDs())
 	s.Press("esc")
-	s.Want("Hội nghị tổng kết thi đua năm 2019")
+	s.Want("▸2021  Hội nghị")
 }
 
 func TestDelete_BlocksInputWhileRunning(t *testing.T) {

@@ -14,12 +14,10 @@ import (
 
 func TestList_FirstRunOffersDemoAndNewMeeting(t *testing.T) {
 	s := story.Open(t, nil)
-	s.WantText(text.HomeEmpty)
-	s.WantText(text.HomeNew)
-	s.Want("› " + story.Truncate(text.HomeDemo[lang.Vietnamese], 20))
+	s.Want("Chưa có hội nghị nào", "Cứ gõ", "điều hành hội nghị", "Xem bản minh họa")
 	s.WantRow("▸", text.HomeNew[lang.Vietnamese])
-	s.WantText(text.HomeFile)
-	s.WantNot(story.Truncate(text.HomeAfter[lang.Vietnamese], 24)) // there is no meeting to follow
+	s.WantText(text.StartLabels[text.HomeFile])
+	s.WantNot(story.Truncate(text.AfterName[lang.Vietnamese], 24)) // there is no meeting to follow
 	s.Press("end", "enter")
 	s.Assert(s.Ended() && s.App.ExitAction() == tui.OpenDemo, "the program did not end to open the demo")
 }
@@ -27,13 +25,13 @@ func TestList_FirstRunOffersDemoAndNewMeeting(t *testing.T) {
 // Esc, the menu and a command all leave the demo. The demo is labelled, so that
 // its meetings are not mistaken for the user's own.
 func TestList_LeavesDemo(t *testing.T) {
-	for _, keys := range [][]string{{"esc"}, {"end", "enter"}} {
+	for _, keys := range [][]string{{"esc"}, {"f2", "cua minh", "enter"}} {
 		s := story.Open(t, story.Begun(5, 5), func(o *tui.Options) { o.Demo = true }).Press("ctrl+q")
 		s.Want(story.Truncate(text.QuitDemo[lang.Vietnamese], 40))
 		s.Press("esc")
 		s.Find("danh sach hoi nghi")
 		s.Want(story.Truncate(text.HomeInDemo[lang.Vietnamese], 30))
-		s.Want("‹ " + text.Capitalise(text.HomeOwn[lang.Vietnamese]))
+		s.Want("Esc " + text.HomeOwn[lang.Vietnamese])
 		s.WantNot(text.HomeDemo[lang.Vietnamese])
 		s.Press(keys...)
 		wantDemoLeft(s)
@@ -62,11 +60,11 @@ func TestList_ShowsAndOpensMeetings(t *testing.T) {
 	s.Restart(story.StartAtHome) // Two meetings are running, so neither opens automatically.
 	s.WantRow("▸", text.States["running"][lang.Vietnamese])
 	s.WantText(text.HomeUnits, 6)
-	s.WantRow("hôm nay, 14:00", text.States["planned"][lang.Vietnamese])
+	s.Want("hôm nay, 14:00")
 	s.Press("enter")
 	s.Want("▶ 1 · Ổn định")
 	s.Find("danh sach hoi nghi")
-	s.WantText(text.HomeMotto)
+	s.WantText(text.BookActions)
 	s.Press("down", "down", "enter")
 	s.WantText(text.MeetingOpen)
 	s.Find("danh sach hoi nghi")
@@ -78,7 +76,7 @@ func TestList_ShowsAndOpensMeetings(t *testing.T) {
 func TestList_ShowsOrganisationOfSelectedMeeting(t *testing.T) {
 	meetingOf := func(organisation string) []meeting.Body {
 		created := story.Conference(5)
-		created.Info.Cluster = organisation
+		created.Info.Cluster, created.Units = organisation, nil
 		return []meeting.Body{created}
 	}
 	s := story.Open(t, meetingOf("Chi bộ 1"), story.StartAtHome)
@@ -87,9 +85,10 @@ func TestList_ShowsOrganisationOfSelectedMeeting(t *testing.T) {
 	s.Restart(story.StartAtHome)
 	s.Press("home")
 	s.Want("Chi bộ 2")
-	s.Press("down", "down")
+	s.Press("left")
 	s.Want("Chi bộ 1")
 	s.WantNot("Chi bộ 2")
+	s.Press("left").WantText(text.BookAll)
 }
 
 func TestQuit_ConfirmsIfMeetingIsOpen(t *testing.T) {
@@ -117,12 +116,12 @@ func TestList_ToleratesDamagedMeeting(t *testing.T) {
 	s.Backend.Record(t, "2019-thu", s.Clock, story.Created(6)...)
 	s.Backend.Records["2019-thu"][0].Kind = "created/2" // Damage the record.
 	s.Restart(story.StartAtHome)
-	s.Want("2019-thu", "năm 2020")
+	s.Want("2019-thu", "Hội nghị tổng kết")
 	s.WantRow("2019-thu", text.States["unreadable"][lang.Vietnamese])
 	open2019Meeting(s)
 	s.WantText(text.Failed)
 	s.Press("esc")
-	s.WantText(text.HomeMotto)
+	s.WantText(text.BookActions)
 }
 
 // open2019Meeting moves the cursor to the meeting of 2019 and opens it.
@@ -136,18 +135,14 @@ func open2019Meeting(s *story.Story) {
 	s.Press("enter")
 }
 
-func TestList_MenuStaysVisibleBelowManyMeetings(t *testing.T) {
+func TestList_PanesStayVisibleBelowManyMeetings(t *testing.T) {
 	s := story.Open(t, nil)
 	for i := range 30 {
 		s.Backend.Record(t, fmt.Sprintf("20%02d-thu", i), s.Clock, story.Created(5)...)
 	}
 	s.Restart(story.StartAtHome)
 	s.Resize(60, 18)
-	for range 2 {
-		s.Want("+ "+text.HomeNew[lang.Vietnamese], "› Xem bản minh họa")
-		s.Press("end", "up", "up", "up", "up", "up")
-	}
-	s.WantRow("▸", "Hội nghị tổng kết")
+	s.Press("end").Want("▸Hội nghị", "↑ ", "Việc được giao", "Quyết định", "Thành viên")
 }
 
 func TestNextMeeting_RequiresClosedMeeting(t *testing.T) {

@@ -2,7 +2,10 @@ package console_test
 
 import (
 	"strconv"
+	"strings"
 	"testing"
+
+	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/tui"
@@ -20,24 +23,13 @@ func (c readCounter) Events(id string) ([]meeting.Event, error) {
 	return c.Backend.Events(id)
 }
 
-func TestList_ReadsOnlyVisibleRows(t *testing.T) {
-	const meetings = 200
-	s := story.Open(t, nil)
-	for i := range meetings {
-		s.Backend.Record(t, "today"+strconv.Itoa(i), &story.Clock{}, story.Created(3)...)
-	}
+func TestList_DrawsFirstFrameWithoutReadingRecords(t *testing.T) {
+	s := story.Open(t, story.ThreeYears())
 	desk := readCounter{s.Backend, map[string]bool{}}
-	s.Run(desk, tui.Options{Now: s.Now})
-	s.App.View()
-	firstScreen := len(desk.read)
-	if firstScreen == 0 || firstScreen > meetings/4 {
-		t.Fatalf("%d of %d records were read for the first screen", firstScreen, meetings)
-	}
-	s.Press("end")
-	s.App.View()
-	if len(desk.read) == firstScreen {
-		t.Error("no record was read for the rows that became visible")
-	}
+	app, err := tui.New(desk, tui.Options{Now: s.Now})
+	s.Assert(err == nil, "%v", err)
+	app.Update(tea.WindowSizeMsg{Width: 80, Height: 24})
+	s.Assert(strings.Contains(app.View().Content, "2019") && len(desk.read) == 0, "%v were read", desk.read)
 }
 
 // BenchmarkNextMeetingOnScreen creates the next meeting from the start screen,
@@ -55,7 +47,7 @@ func BenchmarkNextMeetingOnScreen(b *testing.B) {
 				b.StopTimer()
 				s := story.Open(b, bodies, story.StartAtHome)
 				b.StartTimer()
-				s.Press("f4", "enter", "ctrl+s")
+				s.Press("f4", "ctrl+s")
 				s.App.View()
 				s.Assert(len(s.MeetingIDs()) == 2, "the next meeting was not made")
 			}

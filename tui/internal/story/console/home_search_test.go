@@ -11,36 +11,42 @@ import (
 	"thuky/tui/internal/text"
 )
 
+// openThreeYears shows the start screen in a window where no row is cut.
+func openThreeYears(t *testing.T) *story.Story {
+	s := story.Open(t, story.ThreeYears())
+	s.Resize(200, 50)
+	return s
+}
+
 func TestSearch_CoversAllMeetings(t *testing.T) {
-	s := story.Open(t, story.ThreeYears()).Press("ctrl+f")
-	s.Want(story.Truncate(text.SearchHint[lang.Vietnamese], 20))
+	s := openThreeYears(t).Press("ctrl+f")
 	s.Type("thanh tra co thi dua nganh")
-	s.WantRow("18/12/2020  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
-	s.WantRow("18/12/2019  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["not-proposed"][lang.Vietnamese])
+	s.WantRow("2020  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
+	s.WantRow("2019  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["not-proposed"][lang.Vietnamese])
 	s.Press("ctrl+u", "co thi dua nganh 2019 to chuc")
-	s.WantRow("18/12/2019  Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
-	s.WantNot("18/12/2020")
+	s.WantRow("2019  Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
+	s.WantNot("2020  ")
 	s.Press("ctrl+u", "quy che cham diem")
-	s.WantRow("Rà soát quy chế chấm điểm", text.Outcomes["done"][lang.Vietnamese])
+	s.Want("[✓] Rà soát quy chế chấm điểm")
 	s.Press("ctrl+u", "tran thi hoa")
 	s.WantRow("bà Trần Thị Hoa", "đại diện")
 	s.Press("ctrl+u", "benh thanh tich")
 	s.WantRow("Đại diện Thanh tra Bộ", text.Outcomes["did-not-speak"][lang.Vietnamese])
 	s.Press("ctrl+u", "xqz")
-	s.WantText(text.SearchCount, 0, 3)
+	s.Want(text.SearchNone[lang.Vietnamese], story.Truncate(text.SearchHint[lang.Vietnamese], 20))
 	s.Press("enter", "esc")
-	s.WantText(text.HomeMotto)
+	s.WantText(text.BookActions)
 }
 
 func TestSearch_MatchesOutcome(t *testing.T) {
-	s := story.Open(t, story.ThreeYears()).Press("ctrl+f", "xin rut")
+	s := openThreeYears(t).Press("ctrl+f", "xin rut")
 	s.WantRow("Vụ Tổ chức cán bộ", text.Outcomes["withdrawn"][lang.Vietnamese])
 	s.Press("ctrl+u", "de nghi tang 2020")
-	s.WantRow("18/12/2020  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
+	s.WantRow("2020  Thanh tra Bộ · Cờ thi đua N", text.Outcomes["proposed"][lang.Vietnamese])
 }
 
 func TestSearch_OpensMeetingAtResult(t *testing.T) {
-	s := story.Open(t, story.ThreeYears()).Press("ctrl+f", "2019 thanh tra co thi dua", "enter")
+	s := openThreeYears(t).Press("ctrl+f", "2019 thanh tra co thi dua khong duoc", "enter")
 	s.Want("Hội nghị tổng kết thi đua năm 2019")
 	s.WantTab("Cờ thi đua Ngành")
 	s.WantRow("Vụ Tổ chức cán bộ", text.Standings["withdrawn"][lang.Vietnamese])
@@ -60,7 +66,7 @@ func TestSearch_OpensMeetingAtResult(t *testing.T) {
 // A meeting loads in the background. If the user opens something else first,
 // the meeting does not open.
 func TestOpen_DropsLateResult(t *testing.T) {
-	s := story.Open(t, story.ThreeYears())
+	s := openThreeYears(t)
 	s.HoldCommands()
 	s.Press("enter")
 	s.WantText(text.MeetingReading)
@@ -72,20 +78,15 @@ func TestOpen_DropsLateResult(t *testing.T) {
 }
 
 func TestMemberHistory_ListsEveryYear(t *testing.T) {
-	s := story.Open(t, story.ThreeYears())
-	s.Resize(100, 40)
-	s.Press("ctrl+f", "thanh tra bo", "enter")
-	s.WantText(text.UnitYears, "Thanh tra Bộ")
-	s.Want("2021 · Hội nghị", text.Statuses[""][lang.Vietnamese],
-		"2020 · Hội nghị", "bà Trần Thị Hoa, Phó Chánh Thanh tra (dự thay Đại diện",
-		"Cờ thi đua Ngành: đề nghị tặng, 11 phiếu (84,62%)",
-		"2019 · Hội nghị", "99 điểm, thứ 1/5 đơn vị",
+	s := openThreeYears(t)
+	s.Press("thanh tra bo")
+	s.Want("Dự họp 2/2 lần", "bà Trần Thị Hoa, Phó Chánh Thanh tra (dự thay Đại diện",
+		"2020  Cờ thi đua Ngành: đề nghị tặng, 11 phiếu (84,62%)",
+		"2019  99 điểm, thứ 1/5 đơn vị",
 		"Phòng Tổng hợp: Cờ thi đua Ngành (đăng ký, bị loại: chưa đủ hai năm)",
-		"Cờ thi đua Ngành: không được đề nghị, 3 phiếu", "Rà soát quy chế chấm điểm (đã làm xong, hạn 31/03/2020)",
+		"Cờ thi đua Ngành: không được đề nghị, 3 phiếu", "[✓] Rà soát quy chế chấm điểm",
 		"đã ký: Đại diện Thanh tra Bộ")
-	s.Press("esc")
-	s.Want("› thanh tra bo") // The search is still open.
-	s.Press("ctrl+u", "to chuc can bo 2019", "enter")
+	s.Press("ctrl+u", "to chuc can bo")
 	s.Want("96 điểm, thứ 3/5 đơn vị (bằng điểm)", "Cờ thi đua Ngành: xin rút, nhường đơn vị bạn")
 }
 
@@ -102,51 +103,26 @@ func TestMemberHistory_FollowsRenames(t *testing.T) {
 	s.WantText(text.FormerlyTip)
 	s.Press("ctrl+s")
 	s.Find("danh sach hoi nghi")
-	s.Resize(100, 40)
-	s.Press("ctrl+f", "thanh tra bo tu phap 2021", "enter")
-	s.WantText(text.UnitYears, "Thanh tra Bộ Tư pháp")
-	s.Want("2021 · Hội nghị", "2020 · Hội nghị", "2019 · Hội nghị")
-	s.WantRow(text.YearCalled[lang.Vietnamese], "Thanh tra Bộ")
+	s.Resize(200, 50)
+	s.Press("thanh tra bo tu phap").Want("▸Thanh tra Bộ Tư pháp", "Tên khi ấy", "2019  Thanh tra Bộ")
 	s.Want("99 điểm, thứ 1/5 đơn vị")
 }
 
 func TestSearch_UsableWhileLoading(t *testing.T) {
-	s := story.Open(t, story.ThreeYears())
+	s := openThreeYears(t).Press("delete", "Cụm thi đua số 1")
 	s.HoldCommands()
-	s.Press("ctrl+f")
-	s.WantText(text.SearchReading, 1, 3)
-	s.Type("thanh tra bo")
-	s.RunNextHeld()
-	s.WantText(text.SearchReading, 2, 3)
-	s.WantRow("18/12/2021  Thanh tra Bộ", "▸")
-	s.WantNot("18/12/2020")
-	s.Press("enter") // The history covers only the meetings loaded so far.
-	s.Want("2021 · Hội nghị")
-	s.WantNot("2020 · Hội nghị")
-	s.RunNextHeld()
-	s.Want("2020 · Hội nghị")
-	s.Press("esc", "down")
-	s.WantRow("18/12/2020  Thanh tra Bộ", "▸")
+	s.Press("enter").RunNextHeld() // after a deletion, the book is read again
+	s.Press("esc", "thanh tra bo").Want("› thanh tra bo", text.MeetingReading[lang.Vietnamese])
 	s.ReleaseCommands()
-	s.WantText(text.SearchCount, 15, 3)
-	s.WantRow("18/12/2020  Thanh tra Bộ", "▸") // The cursor has not moved.
-}
-
-func TestSearch_StopsLoadingWhenClosed(t *testing.T) {
-	s := story.Open(t, story.ThreeYears())
-	s.HoldCommands()
-	s.Press("ctrl+f", "esc")
-	s.RunNextHeld()
-	s.WantText(text.HomeMotto)
-	s.Assert(!s.RunNextHeld(), "the closed search continued to load meetings")
+	s.Want("▸Thanh tra Bộ")
 }
 
 func TestSearch_SkipsUnreadableMeeting(t *testing.T) {
-	s := story.Open(t, story.ThreeYears())
+	s := openThreeYears(t)
 	s.Backend.Records["2020-thu"][0].Kind = "created/9"
-	s.Press("ctrl+f", "thanh tra bo")
-	s.WantText(text.SearchUnread, 1)
-	s.WantRow("18/12/2019  Thanh tra Bộ", text.Statuses["present"][lang.Vietnamese])
+	s.Restart()
+	s.Press("thanh tra bo").WantText(text.BookUnread, 1)
+	s.Want("2019  99 điểm")
 }
 
 func TestList_SearchAndDeleteNeedAMeeting(t *testing.T) {
@@ -155,7 +131,7 @@ func TestList_SearchAndDeleteNeedAMeeting(t *testing.T) {
 	s.Press("delete")
 	s.WantError(text.ErrNotOne)
 	s = story.Open(t, story.ThreeYears(), func(o *tui.Options) { o.Lang = lang.English }).
-		Press("end", "down", "down", "down", "delete")
+		Press("tab", "delete")
 	s.Want("Select a meeting first")
 }
 
@@ -177,25 +153,18 @@ func TestSearch_FindsItemsAndText(t *testing.T) {
 			label      lang.Text
 			opened     string
 		}{
-			{"boiler", "The boiler was inspected", text.SearchText, "▸    The boiler was inspected"},
-			{"hedges", "Hedges were cut", text.SearchText, "Hedges were cut"},
+			{"boiler", "The boiler was inspected", lang.Text{}, "▸    The boiler was inspected"},
+			{"hedges", "Hedges were cut", lang.Text{}, "Hedges were cut"},
 			{"thao luan", "Thảo luận", text.SearchItem, "▸    3 Thảo luận"},
-			{"pavilion", "Sale of the pavilion", text.SearchText, "Sale of the pavilion"},
+			{"pavilion", "Sale of the pavilion", lang.Text{}, "Sale of the pavilion"},
 		} {
 			s := story.OpenIn(t, l, bodies)
 			s.Find(text.HomeName[l])
 			s.Press("ctrl+f", test.query)
-			s.WantRow(test.row, test.label[l])
+			s.Want(test.row, test.label[l])
 			s.Press("enter").Want(test.opened)
 		}
 	}
-}
-
-func TestSearch_IsInStartMenu(t *testing.T) {
-	s := story.Open(t, story.ThreeYears())
-	s.Want("› Tìm trong mọi hội nghị")
-	s.Press("end", "up", "up", "enter")
-	s.Want(story.Truncate(text.SearchHint[lang.Vietnamese], 20))
 }
 
 // longPassage returns an edit that adds 200 numbered lines to item 2.
@@ -221,7 +190,12 @@ func TestSearch_OpensOnLineOfLongPassage(t *testing.T) {
 			bodies := append(append(story.Begun(5, 5), longPassage()), last...)
 			s := story.Open(t, bodies)
 			s.Find(text.HomeName[lang.Vietnamese])
-			s.Press("ctrl+f", "p120", "enter")
+			s.Press("p120")
+			if name == "confidential" {
+				s.WantNot("Plot")
+				s.Find("hop kin")
+			}
+			s.Press("enter")
 			s.WantRow("Plot p120", "▸")
 			s.Want("Plot p118")
 			s.WantNot("Plot p110")

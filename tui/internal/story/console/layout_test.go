@@ -30,10 +30,10 @@ func TestLongMotion_IsPagedWithPgDn(t *testing.T) {
 // console.
 func TestStartScreen_OffersDemoAndNewMeeting(t *testing.T) {
 	s := story.Open(t, nil)
-	s.Want("▌", "F4  "+text.HomeDemo[lang.Vietnamese])
+	s.Want("╭─ Bắt đầu", "F4  "+text.HomeDemo[lang.Vietnamese])
 	s.App.WindowsConsole = true
-	s.Assert(strings.Contains(s.Screen(), "█") && !strings.ContainsAny(s.Screen(), "▘▖▝▞▛▗▚▙▐▜▟"),
-		"the logo is missing or uses glyphs that the console lacks")
+	s.Assert(strings.Contains(s.Screen(), "┌") && !strings.ContainsAny(s.Screen(), "╭╯▸"),
+		"the frame is missing or uses glyphs that the console lacks")
 	s.Press("+").WantText(text.MeetingTypePick)
 	s.Press("esc", "f4")
 	s.Assert(s.Ended() && s.App.ExitAction() == tui.OpenDemo, "the demo was not requested")
@@ -49,7 +49,8 @@ func TestStartScreen_ListsTodaysMeetingFirst(t *testing.T) {
 			made.Info.Start = s.Now().Add(5 * time.Hour)
 		})...)
 	s.Restart(story.StartAtHome)
-	s.WantRow("▸", "Họp hôm nay", "hôm nay, 14:", "sau 35 phút")
+	s.WantRow("▸", "Họp hôm nay", "hôm nay, 14:")
+	s.Want("sau 35 phút")
 	s.Want("! Chưa ghi: thư ký", "F4  Mở: Họp hôm nay")
 	s.Press("f4").Want("Chưa khai mạc", "F4  Ghi thư ký")
 }

@@ -36,7 +36,7 @@ func TestLanguage_IsOfferedOnStartScreenAndSaved(t *testing.T) {
 	s := story.Open(t, nil, saved.install)
 	s.WantRow("Ctrl+L", "English")
 	s.Press("ctrl+l")
-	s.Want("Ctrl+L Tiếng Việt", text.HomeNew[lang.English])
+	s.Want("Ctrl+L Tiếng Việt", text.HomeAdd[lang.English])
 	s.Assert(saved.last() == "en dark", "the saved preferences are %q", saved.last())
 	s.Press("enter")
 	s.WantNot("Ctrl+L") // an open dialog cannot change its language

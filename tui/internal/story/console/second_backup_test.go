@@ -114,6 +114,8 @@ func TestTakeOver_DistinguishesDivergedRecords(t *testing.T) {
 			continue
 		}
 		s.WantNot(text.GoOnTitle[lang.Vietnamese])
+		s.Want("Ghi phiếu 1", "Ghi phiếu 2")
+		s.Resize(140, 40)
 		s.Want("Ghi phiếu 1: Cờ thi đua Ngành · 14:0", "Ghi phiếu 2: Cờ thi đua Ngành · 14:0")
 	}
 }

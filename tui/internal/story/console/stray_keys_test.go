@@ -99,8 +99,7 @@ func TestLetter_IsIgnoredByOpenVote(t *testing.T) {
 
 func TestLetter_SearchesFromStartScreen(t *testing.T) {
 	s := story.Open(t, story.Created(5), story.StartAtHome).Press("Xu 2")
-	s.Want(text.Capitalise(text.SearchName[lang.Vietnamese]))
-	s.Want("Xu 2")
+	s.Want("› Xu 2")
 }
 
 func TestNominate_IsAlikeWithPlusNextStepAndLetter(t *testing.T) {

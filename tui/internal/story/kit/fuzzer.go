@@ -161,12 +161,15 @@ func (p *Fuzzer) DialogOpeners() [][]tea.Msg {
 		for _, keys := range [][]string{
 			{"enter"},
 			{"delete"},
-			{"ctrl+f"},
 			{"f1"},
+			{"f2"},
+			{"f7"},
+			{"+"},
+			{"ctrl+n"},
 			{"end", "up", "enter"},
 			{"end", "up", "up", "enter"},
 			{"end", "up", "up", "up", "enter"},
-			{"end", "up", "up", "up", "up", "enter"},
+			{"f2", "k", "e", "space", "t", "i", "enter"},
 		} {
 			var way []tea.Msg
 			for _, k := range keys {

@@ -52,13 +52,17 @@ func TestClosedSession_MirroredScreenHidesMarker(t *testing.T) {
 	s.Assert(len(s.M().OpenRounds()) == 1, "the motion is not open")
 }
 
-func TestClosedSession_SearchHidesMarkerOnlyIfMirrored(t *testing.T) {
+func TestClosedSession_SearchHidesMarkerUntilAsked(t *testing.T) {
 	events := append(kit.AfterClosedSession(), meeting.Closed{})
 	s := story.Open(t, events, story.StartAtHome).Press("khien")
+	s.WantNot("Zqx")
+	s.Find("hop kin")
 	s.Want("Zqx khiển trách")
 	s = story.OpenMirrored(t, events, story.StartAtHome)
 	kit.PressWatched(s, "ctrl+f khien ctrl+u mua")
 	s.Want("Mua bàn")
+	s.Find("hop kin")
+	s.Want(story.Truncate(text.SearchClosedSeen[lang.Vietnamese], 30))
 }
 
 func TestClosedSession_DevicesNeverShowMarker(t *testing.T) {

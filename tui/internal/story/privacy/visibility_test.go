@@ -23,9 +23,8 @@ func TestPalette_FindsCommandsOfHiddenTabs(t *testing.T) {
 }
 
 func TestStartScreen_HintsOnlyWorkingKeys(t *testing.T) {
-	for _, key := range []string{"f1", "ctrl+l", "enter"} {
+	for _, key := range []string{"f1", "f2", "ctrl+l", "enter"} {
 		s := story.Open(t, nil)
-		s.WantNot("F2") // there are no commands to find
 		s.Press(key)
 		s.WantNot("không có tác dụng ở đây", "does nothing here")
 	}

@@ -108,7 +108,10 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 
 	successor := story.Open(t, nil)
 	successor.Backend.Handovers = s.Backend.Handovers
-	successor.Press("down", "down", "enter")
+	for range 100 { // real IDs are random, but each fake computer counts from 1
+		successor.Backend.NewID()
+	}
+	successor.Press("end", "up", "enter")
 	successor.WantText(text.TakeOverPick)
 	successor.Press("enter")
 	successor.WantText(text.TakenOverTitle)

@@ -84,8 +84,8 @@ func TestNextMeeting_FollowsWeeklyMeeting(t *testing.T) {
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "Gửi báo cáo quý"}},
 		meeting.Closed{},
 	}, story.StartAtHome)
-	s.WantRow("Họp giao ban", "18/12/2020", "đã kết thúc") // the date distinguishes it
-	s.Press("end", "up", "up", "up", "enter", "enter")
+	s.WantRow("18/12  Họp giao ban", "đã ký") // the date distinguishes it
+	s.Press("f4")
 	s.WantText(text.AfterName)
 	s.Want("25/12/2020", "Tên cuộc họp")
 	s.Press("ctrl+s")
@@ -97,7 +97,7 @@ func TestNextMeeting_FollowsWeeklyMeeting(t *testing.T) {
 	s.Assert(len(m.FollowUps()) == 1 && m.Items[1].Part == meeting.FollowUp && len(m.Units) == 2, "it begins with %+v",
 		m.FollowUps())
 	s.Find("danh sach cuoc hop")
-	s.Press("end", "up", "up", "up", "enter", "end", "enter", "ctrl+s") // create the same meeting again
+	s.Press("f2", "ke tiep", "enter", "ctrl+s") // create the same meeting again
 	s.WantText(text.AfterTwin, "Ngày 25/12/2020", "Họp giao ban", text.States["planned"][lang.Vietnamese])
 }
 

@@ -80,7 +80,7 @@ func TestNewMeeting_CancelLeavesNothing(t *testing.T) {
 	s := story.Open(t, nil).Press("enter", "enter", "ctrl+s")
 	s.WantError(meeting.ErrEmpty) // the suggested "Cụm thi đua số" is not a whole name
 	s.Press("Cụm 2", "esc", "esc")
-	s.WantText(text.HomeMotto)
+	s.WantText(text.BookActions)
 	s.Assert(len(s.MeetingIDs()) == 0, "there is a meeting")
 }
 
@@ -100,7 +100,6 @@ func TestNewMeeting_ConfirmsSecondInSameYear(t *testing.T) {
 	s := story.Open(t, nil)
 	kit.CreateMeeting(s, "Cụm 2")
 	s.Find("danh sach hoi nghi")
-	s.Press("down")
 	s.CreateMeeting("Hội nghị B", "Cụm 2")
 	s.WantText(text.AfterTwinTitle)
 	s.Press("esc")
@@ -168,7 +167,7 @@ func TestNewMeeting_CityFollowsOrganisation(t *testing.T) {
 	i := kit.LastMeeting(s).Info
 	s.Assert(i.City == "Hòa Bình" && i.Superior == "Sở Nội vụ tỉnh Hòa Bình", "got %+v", i)
 	s.Find("danh sach cuoc hop")
-	s.Press("down", "enter", "giao ban tuan", "enter")
+	s.Press("+", "giao ban tuan", "enter")
 	s.WantRow(city, "Hòa Bình")
 	s.Type("Sở Y tế thành phố Cần Thơ")
 	s.WantRow(city, "Cần Thơ")
@@ -183,7 +182,7 @@ func TestNewMeeting_OpensBelowStartupWarnings(t *testing.T) {
 	s.Press("esc")
 	s.Want("the backup")
 	s.Press("enter")
-	s.WantRow("▸", text.NewOrganisation[lang.Vietnamese])
+	s.WantRow("▸ ", text.NewOrganisation[lang.Vietnamese])
 	s.Want("Họp giao ban")
 }
 

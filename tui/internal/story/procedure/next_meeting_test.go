@@ -28,9 +28,7 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 			NewDirective: meeting.NewDirective{ID: "k1", Text: "Kiện toàn Hội đồng", Owner: "Các đơn vị"},
 		},
 		meeting.Closed{})
-	s := story.Open(t, events, story.StartAtHome).Press("down", "down", "down", "enter")
-	s.WantText(text.AfterPick)
-	s.Press("enter")
+	s := story.Open(t, events, story.StartAtHome).Press("f4")
 	s.WantText(text.AfterName)
 	s.Want("năm 2021", "14:00 ngày 17/12/2021")
 	s.Press("ctrl+s")
@@ -63,7 +61,7 @@ func TestNextMeeting_AdjustsForSummerTime(t *testing.T) {
 	events := append([]meeting.Body{setup}, story.Begun(3, 3)[1:]...)
 	s := story.Open(t, append(events, meeting.Closed{}))
 	s.Restart(story.StartAtHome, func(o *tui.Options) { o.Now = func() time.Time { return s.Now().In(london) } })
-	s.Press("end", "up", "up", "up", "enter", "enter", "tab", "ctrl+u", "7 pm 1 June 2021", "ctrl+s")
+	s.Press("f4", "tab", "ctrl+u", "7 pm 1 June 2021", "ctrl+s")
 	i := s.Backend.Replay(t, s.MeetingIDs()[1]).Info
 	s.Assert(i.Locale.Offset == 60 && i.Start.Equal(time.Date(2021, time.June, 1, 18, 0, 0, 0, time.UTC)),
 		"it begins at %v, %+v", i.Start, i.Locale)
@@ -72,7 +70,7 @@ func TestNextMeeting_AdjustsForSummerTime(t *testing.T) {
 func TestNextMeeting_ConfirmsDuplicateYear(t *testing.T) {
 	s := story.Open(t, append(story.Begun(3, 3), meeting.Closed{}), story.StartAtHome)
 	next := func() {
-		s.Press("end", "up", "up", "up", "enter", "end", "enter")
+		s.Find("ke tiep")
 	}
 	next()
 	s.Press("ctrl+s")
@@ -110,20 +108,20 @@ func TestCurrentHeads_AreListedAndEditable(t *testing.T) {
 
 func TestNextMeeting_NeedsClosedMeeting(t *testing.T) {
 	s := story.Open(t, story.Created(5), story.StartAtHome)
-	s.WantText(text.HomeFile)
-	s.WantNot(story.Truncate(text.HomeAfter[lang.Vietnamese], 24))
+	s.Press("f2").WantText(text.HomeNew)
+	s.WantNot(story.Truncate(text.AfterName[lang.Vietnamese], 24))
 }
 
 // The user opens the help while last year's meeting is still loading.
 func TestNextMeeting_IsAbandonedIfUserMovesOn(t *testing.T) {
 	s := story.Open(t, append(story.Begun(3, 3), meeting.Closed{}), story.StartAtHome)
 	s.HoldCommands()
-	s.Press("down", "down", "down", "enter", "enter", "f1")
+	s.Press("f4", "f1")
 	s.ReleaseCommands()
 	s.WantText(text.HelpTitle)
 	s.Press("esc")
 	s.WantNot(text.NewPlace[lang.Vietnamese])
-	s.WantText(text.HomeMotto)
+	s.WantText(text.BookActions)
 }
 
 func TestImportRoster_CreatesMeetingAfterPreview(t *testing.T) {
@@ -217,7 +215,7 @@ func TestImportRoster_AsksForUndetectedEncoding(t *testing.T) {
 
 func TestNextMeeting_CityFollowsVenue(t *testing.T) {
 	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{}), story.StartAtHome)
-	s.Press("end", "up", "up", "up", "enter", "enter", "tab", "tab", "ctrl+u")
+	s.Press("f4", "tab", "tab", "ctrl+u")
 	s.Type("Nhà văn hóa, Sơn La")
 	s.WantRow(text.NewCity[lang.Vietnamese], "Sơn La")
 	s.Press("ctrl+s")

@@ -57,12 +57,12 @@ func TestMouse_OpensPageAndNotesFromStartScreen(t *testing.T) {
 	t.Parallel()
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		s := story.OpenIn(t, l, nil)
-		kit.ClickText(s, text.HomePageRow[l])
+		kit.ClickText(s, text.Capitalise(text.HomePage[l]))
 		s.Assert(len(s.MeetingIDs()) == 1, "the click opened no page")
 		wantPageText(s.Press("Hello"), "Hello")
 
 		s = story.OpenIn(t, l, nil)
-		kit.ClickText(s, text.HomeNotesRow[l])
+		kit.ClickText(s, text.StartLabels[text.HomeNotes][l])
 		s.Assert(s.Screen() == story.OpenIn(t, l, nil).Press("ctrl+o").Screen(), "the click is not Ctrl+O")
 	}
 }

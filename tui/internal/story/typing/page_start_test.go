@@ -29,7 +29,7 @@ func TestTakeMinutesNow_OpensEmptyPage(t *testing.T) {
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		for _, keys := range [][]string{{"ctrl+n"}, {"up", "enter"}} {
 			s := story.OpenIn(t, l, nil)
-			s.Want(text.HomePageRow[l])
+			s.Want(text.Capitalise(text.HomePage[l]))
 			s.Press(keys...)
 			s.Press("ctrl+z", "Hello", "esc")
 			m := pageMeeting(s)

@@ -225,7 +225,7 @@ func TestMotion_PostponedReturnsAtNextMeeting(t *testing.T) {
 		append(story.Committee(5), meeting.RoundOpened{ID: "m1", Question: moved, Rule: &rule},
 			meeting.MotionLeft{Round: "m1", State: meeting.PutOff}, meeting.Closed{}),
 		story.StartAtHome)
-	s.Press("down", "down", "down", "enter", "enter", "ctrl+s", "2", "ctrl+a", "1", "enter", "enter", "down", "enter")
+	s.Press("f4", "ctrl+s", "2", "ctrl+a", "1", "enter", "enter", "down", "enter")
 	s.WantRow("▶", "Postponed motion")
 	s.Press("f5")
 	s.WantRow(moved, text.Question[0])

@@ -1,0 +1,93 @@
+package book
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/text"
+)
+
+// Tables returns a document with the actions, decisions and attendance of b, in the
+// language of its latest meeting.
+func (b *Book) Tables() paper.Document {
+	locale := b.Meetings[len(b.Meetings)-1].Locale
+	l := locale.Lang()
+	d := paper.Document{
+		File: text.BookFile[l], Heading: text.BookHeading[l], Lang: l, Landscape: true, Plain: true,
+		Letter: locale.American(),
+	}
+	if b.Name != "" {
+		d.Subject = []string{b.Name}
+	}
+	for _, t := range []paper.Table{b.actionTable(locale), b.decisionTable(l), b.attendanceTable(l)} {
+		d.Body = append(d.Body, t)
+	}
+	return d
+}
+
+func newTable(l lang.Lang, caption lang.Text, titles ...lang.Text) paper.Table {
+	t := paper.Table{Caption: caption[l]}
+	for _, title := range titles {
+		t.Columns = append(t.Columns, paper.Column{Title: text.Capitalise(title[l])})
+	}
+	return t
+}
+
+func (b *Book) actionTable(locale meeting.Locale) paper.Table {
+	l := locale.Lang()
+	t := newTable(l, text.BookActions, text.BookWording, text.BookOwner, text.BookDue, text.BookOrigin, text.BookState)
+	for _, a := range b.Actions {
+		t.Rows = append(t.Rows, []string{
+			text.PlainTextOnOneLine(a.Text), name.Normalize(a.Owner), text.FormatISODate(locale, a.Due),
+			name.Normalize(a.Origin), text.Outcomes[a.Outcome()][l],
+		})
+	}
+	return t
+}
+
+func (b *Book) decisionTable(l lang.Lang) paper.Table {
+	t := newTable(l, text.BookDecisions, text.BookOrigin, text.BookWording, text.BookRemark)
+	for _, p := range b.Decisions {
+		remark := ""
+		if p.Corrects != nil {
+			remark = text.BookCorrects.In(l, p.Corrects.origin)
+		} else if p.Outcome == meeting.StruckOut {
+			remark = text.Outcomes[p.Outcome][l]
+		}
+		t.Rows = append(t.Rows, []string{p.In.origin, p.Text, remark})
+	}
+	return t
+}
+
+// attendanceTable counts each person's meetings by status. A spreadsheet also gets a column
+// for each meeting.
+func (b *Book) attendanceTable(l lang.Lang) paper.Table {
+	titles, held := []lang.Text{text.BookName}, b.Held()
+	statuses := []meeting.Status{meeting.Present, meeting.Left, meeting.Excused, meeting.Absent, meeting.Unmarked}
+	for _, status := range statuses {
+		titles = append(titles, text.Statuses[status])
+	}
+	t, full := newTable(l, text.BookAttendance, titles...), newTable(l, text.BookAttendance, titles...)
+	for _, m := range held {
+		full.Columns = append(full.Columns, paper.Column{Title: m.origin})
+	}
+	for _, p := range b.People {
+		counts, marks, row := map[meeting.Status]int{}, make([]string, len(held)), []string{p.Name}
+		for i, m := range held {
+			if u := p.In(m); u != nil {
+				counts[u.Status]++
+				marks[i] = text.Statuses[u.Status][l]
+			}
+		}
+		for _, status := range statuses {
+			row = append(row, strconv.Itoa(counts[status]))
+		}
+		t.Rows, full.Rows = append(t.Rows, row), append(full.Rows, slices.Concat(row, marks))
+	}
+	t.Data = &full
+	return t
+}

@@ -1,0 +1,28 @@
+package home
+
+import (
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// exportAction returns the action of F7, which writes the shown book to files.
+func (l *List) exportAction() ui.Action {
+	return requestAction(text.BookExport, l.OnceRead(l.openExportMenu), "f7")
+}
+
+func (l *List) openExportMenu(c *ui.Context) request.Request {
+	b := l.currentBook()
+	if b == nil || !l.isRead {
+		return request.Error{Err: text.ErrNoMeetings}
+	}
+	var options []dialog.Option
+	for _, format := range []string{"docx", "xlsx", "pdf", "csv"} {
+		write := func(*ui.Context) request.Request { return l.Export(b.Tables(), []string{format}) }
+		options = append(options, dialog.Option{
+			Label: c.T(text.BookTables, c.T(text.FormatNames[format])), Result: ui.WithContext(write),
+		})
+	}
+	return ui.OpenDialog{Dialog: dialog.NewPick(ui.JoinParts(c.T(text.BookExport), b.Name), options, nil)}
+}

@@ -1,0 +1,220 @@
+package home
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// The panes of the book, from the top.
+const (
+	meetingsPane = iota
+	actionsPane
+	decisionsPane
+	peoplePane
+	paneCount
+)
+
+// view is the part of the library that the start screen shows, and the place in it.
+type view struct {
+	anchor   string // the ID of a meeting in the chosen book
+	showsAll bool   // the user chose every organisation
+
+	input        *dialog.SearchInput // nil unless the user is searching
+	query        string              // name.Search of the input
+	searchesAll  bool                // the search covers every organisation
+	confidential *book.Library       // replaces the library while the search includes closed items
+
+	books  []*book.Book // those that the panes list
+	panes  [paneCount]pane
+	focus  int
+	scroll int // see widget.Panes.Scroll
+	drawn  drawnPreview
+}
+
+// A pane is the rows of one list.
+type pane struct {
+	rows   []row
+	cursor int
+}
+
+// A row is a meeting, or else the one passage, action or person that is set.
+type row struct {
+	meeting *book.Meeting // the one that Enter opens
+	passage *book.Passage
+	action  *book.Action
+	person  *book.Person
+	rank    int // how well it matches the query; lower is better
+}
+
+// A rowKey identifies a row from one reading of the library to the next.
+type rowKey struct {
+	meeting string
+	found   meeting.Finding
+}
+
+// found returns what to show of the row's meeting when it opens.
+func (r row) found() meeting.Finding {
+	switch {
+	case r.passage != nil:
+		return r.passage.Finding
+	case r.action != nil:
+		return meeting.Finding{Kind: meeting.FoundDirective, ID: r.action.ID}
+	case r.person != nil:
+		return meeting.Finding{Kind: meeting.FoundUnit, ID: r.person.Latest().ID}
+	}
+	return meeting.Finding{}
+}
+
+func (r row) key() rowKey { return rowKey{r.meeting.ID, r.found()} }
+
+func (p *pane) moveTo(index int) { p.cursor = max(0, min(index, len(p.rows)-1)) }
+
+// selectKey moves the cursor to the row with the given key, if there is one.
+func (p *pane) selectKey(key rowKey) {
+	if at := slices.IndexFunc(p.rows, func(r row) bool { return r.key() == key }); at >= 0 {
+		p.cursor = at
+	}
+}
+
+// setRows replaces the rows with those of the given ones that match, best first. The cursor
+// stays on its row if that remains.
+func (p *pane) setRows(rows []row) {
+	old := *p
+	p.rows = nil
+	for rank := phraseRank; rank <= name.Scattered; rank++ {
+		for _, r := range rows {
+			if r.rank >= 0 && max(r.rank, phraseRank) == rank {
+				p.rows = append(p.rows, r)
+			}
+		}
+	}
+	p.moveTo(old.cursor)
+	if len(old.rows) > 0 {
+		p.selectKey(old.rows[old.cursor].key())
+	}
+}
+
+// phraseRank is the weakest [name.Rank] of a text that has the query as a phrase. All such
+// matches are equally good, and so stay in order of time.
+const phraseRank = 2
+
+// selected returns the row under the cursor, or the zero row if its pane is empty.
+func (v *view) selected() row {
+	if p := v.panes[v.focus]; len(p.rows) > 0 {
+		return p.rows[p.cursor]
+	}
+	return row{}
+}
+
+// currentBook returns the public book of the selected row, or else the chosen one. It
+// returns nil if there is no book.
+func (l *List) currentBook() *book.Book {
+	if m := l.selected().meeting; m != nil && m.Book != nil {
+		return l.library.Meeting(m.ID).Book
+	}
+	return l.chosenBook(l.library)
+}
+
+// chosenBook returns the book that the user chose, or else that of the most pressing
+// meeting. It returns nil if there is no book.
+func (l *List) chosenBook(library *book.Library) *book.Book {
+	if m := library.Meeting(l.anchor); m != nil && m.Book != nil {
+		return m.Book
+	}
+	for _, s := range l.sorted {
+		if b := library.Meeting(s.ID).Book; b != nil {
+			return b
+		}
+	}
+	return nil
+}
+
+// refresh fills the panes. A search that finds nothing in the chosen book covers them all.
+func (l *List) refresh() {
+	library := cmp.Or(l.confidential, l.library)
+	if chosen := l.chosenBook(library); chosen != nil && !l.showsAll && !l.searchesAll {
+		l.fill(library, []*book.Book{chosen})
+		if len(library.Books) == 1 || slices.ContainsFunc(l.panes[:], func(p pane) bool { return len(p.rows) > 0 }) {
+			return
+		}
+	}
+	l.fill(library, library.Books)
+}
+
+func (l *List) fill(library *book.Library, books []*book.Book) {
+	var actions, decisions, people []row
+	for _, b := range books {
+		for _, a := range slices.Backward(b.Actions) {
+			actions = append(actions, row{meeting: a.From, action: a, rank: a.Rank(l.query)})
+		}
+		for _, p := range slices.Backward(b.Decisions) {
+			decisions = append(decisions, row{meeting: p.In, passage: p, rank: p.Rank(l.query)})
+		}
+		for _, p := range b.People {
+			people = append(people, row{meeting: p.Latest().In, person: p, rank: p.Rank(l.query)})
+		}
+	}
+	slices.SortStableFunc(actions, func(a, b row) int { return strings.Compare(urgency(a.action), urgency(b.action)) })
+	l.books = books
+	for i, rows := range [paneCount][]row{l.meetingRows(library), actions, decisions, people} {
+		l.panes[i].setRows(rows)
+	}
+}
+
+// urgency returns a key that sorts open actions by their dates, before those that are done.
+func urgency(a *book.Action) string {
+	switch {
+	case a.Done:
+		return "z"
+	case len(a.Due) != len(time.DateOnly) || a.Due > "9":
+		return "y"
+	}
+	return a.Due
+}
+
+// meetingRows returns the meetings of the listed books, and any that are damaged. In a
+// search, each is followed by its passages that match.
+func (l *List) meetingRows(library *book.Library) (rows []row) {
+	for _, s := range l.sorted {
+		m := library.Meeting(s.ID)
+		switch {
+		case m.Book != nil && !slices.Contains(l.books, m.Book):
+		case l.query == "":
+			rows = append(rows, row{meeting: m})
+		default:
+			about := name.Search(m.Title + " " + m.Locale.Date(m.Start) + " " + strconv.Itoa(m.Year))
+			rows = append(rows, row{meeting: m, rank: name.RankSearched(about, l.query)})
+			for _, p := range m.Passages {
+				if rank := p.Rank(l.query); rank >= 0 {
+					rows = append(rows, row{meeting: m, passage: p, rank: rank})
+				}
+			}
+		}
+	}
+	return rows
+}
+
+// chooseBook shows the book with the given index, or all books if it is their number.
+func (l *List) chooseBook(index int) {
+	l.showsAll, l.searchesAll = index >= len(l.library.Books), false
+	if !l.showsAll {
+		l.anchor = l.library.Books[index].Meetings[0].ID
+	}
+	l.applyQuery()
+}
+
+// bookIndex returns the argument of chooseBook that shows the present books.
+func (l *List) bookIndex() int {
+	if l.showsAll || l.searchesAll {
+		return len(l.library.Books)
+	}
+	return slices.Index(l.library.Books, l.chosenBook(l.library))
+}

@@ -1,0 +1,58 @@
+package preview
+
+import (
+	"strings"
+	"time"
+
+	"thuky/meeting/markup"
+	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// IsLate reports whether an action is still open after the day on which it was due.
+func IsLate(a *book.Action, now time.Time) bool {
+	if a.Done || a.Due == "" {
+		return false
+	}
+	_, err := time.Parse(time.DateOnly, a.Due)
+	return err == nil && a.Due < now.Format(time.DateOnly)
+}
+
+// ActionLine returns an action with its checkbox and the date on which it is due.
+func ActionLine(f widget.Frame, a *book.Action, now time.Time) widget.Line {
+	words := markup.CapitaliseFirstWord(strings.TrimSuffix(text.PlainTextOnOneLine(a.Text), "."))
+	if a.Done {
+		return widget.Line{Label: f.Theme.Good.Render("[✓] "), Text: widget.Faint.Span(words)}
+	}
+	line := widget.Line{Label: f.Theme.Dim.Render("[ ] "), Text: widget.Plain.Span(words)}
+	if due, err := time.Parse(time.DateOnly, a.Due); err == nil {
+		day := strings.TrimSpace(ShortDate(f.ForMeeting(a.From.View), due, !IsNear(due, now)))
+		line.Tag = f.Theme.Dim.Render(day)
+		if IsLate(a, now) {
+			line.Tag = f.Theme.Warn.Render("! " + day)
+		}
+	}
+	return line
+}
+
+// Action returns the preview of an action: its present details, and the item under which
+// it was assigned.
+func Action(f widget.Frame, a *book.Action) widget.Preview {
+	m := a.From.View
+	s := newSheet(f, m, text.Capitalise(f.T(text.TagAction)))
+	s.Note = f.Theme.Dim.Render(f.T(text.Outcomes[a.Outcome()]))
+	s.say(widget.Strong, markup.CapitaliseFirstWord(text.PlainTextOnOneLine(a.Text)))
+	s.gap()
+	s.fact(text.BookOwner, a.Owner)
+	s.fact(text.BookWith, a.With)
+	s.fact(text.BookDue, text.FormatISODate(m.Info.Locale, a.Due))
+	s.fact(text.BookOrigin, a.Origin)
+	s.gap()
+	for _, d := range m.Directives {
+		if d.ID == a.ID {
+			s.Lines = append(s.Lines, Item(f, m, d.Item).Lines...)
+		}
+	}
+	return s.Preview
+}

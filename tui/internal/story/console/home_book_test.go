@@ -1,0 +1,216 @@
+package console_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+)
+
+// A club is a story in English, whose first meeting was typed on a page and closed.
+type club struct{ *story.Story }
+
+func newClub(t *testing.T) club {
+	t.Helper()
+	c := club{kit.TypeOnEmptyPage(t, lang.English,
+		"Present: Alma Reed (chair), Boris Quill (minute taker), Cleo Marsh",
+		"# Roof", "It leaks.", "Agreed: to spend £48.", "Action: Cleo to pay 400", "Action: Alma to ring the builder.",
+		"// ask about the grant", "# Staff", "A complaint was heard.", "Action: Boris to dismiss the caretaker.", "")}
+	c.Press("f8", "enter", "Garden Club", "ctrl+s")
+	c.home()
+	return c
+}
+
+// home starts the program again, on the start screen.
+func (c club) home() {
+	c.Restart(story.StartAtHome, func(o *tui.Options) { o.Lang = lang.English })
+	c.Resize(140, 40)
+}
+
+func (c club) meeting(index int) *meeting.Meeting {
+	return c.Backend.Replay(c.T, c.MeetingIDs()[index])
+}
+
+// change records events in a meeting while the program is not running.
+func (c club) change(index int, bodies ...meeting.Body) {
+	c.Backend.Record(c.T, c.MeetingIDs()[index], c.Clock, bodies...)
+	c.home()
+}
+
+func (c club) scheduleNext() {
+	c.Press("f4", "ctrl+s").Want("Copied from")
+	c.home()
+}
+
+// concealStaff opens the first meeting, and makes its last item confidential.
+func (c club) concealStaff() {
+	c.Press("complaint", "enter", "ctrl+n", "ctrl+f", "complaint", "esc").Find("closed session")
+	c.Press("staffing", "ctrl+s")
+}
+
+func (c club) wantCarried(index int, words ...string) {
+	c.T.Helper()
+	has := func(d *meeting.Directive, word string) bool { return strings.Contains(d.Text, word) }
+	carried := c.meeting(index).Carried()
+	c.Assert(slices.EqualFunc(carried, words, has), "the meeting carries %d actions, want %q", len(carried), words)
+}
+
+func TestBook_NextMeetingWithholdsConfidentialAction(t *testing.T) {
+	c := newClub(t)
+	c.scheduleNext()
+	c.Want("caretaker")
+	c.concealStaff()
+	c.Find("list of meetings")
+	for _, key := range []string{"home", "down", "tab", "tab", "tab", "down"} {
+		c.Press(key).WantNot("caretaker", "complaint", "grant")
+	}
+	c.Press("f4").Want("now confidential")
+	c.wantCarried(1, "400", "builder")
+	c.Press("ctrl+z").WantNot("caretaker")
+	c.Press("ctrl+y").WantNot("caretaker")
+}
+
+func TestBook_NamesSignedMeetingWithConfidentialAction(t *testing.T) {
+	c := newClub(t)
+	c.scheduleNext()
+	c.change(1, meeting.ItemBegun{Item: c.meeting(1).Items[0].ID}, meeting.Closed{Draft: true}, meeting.MinutesSigned{})
+	c.concealStaff()
+	c.Want("The signed minutes of")
+	c.wantCarried(1, "400", "builder", "caretaker")
+}
+
+func TestBook_DeletedSourceStillWithholds(t *testing.T) {
+	c := newClub(t)
+	c.scheduleNext()
+	c.concealStaff()
+	c.home()
+	c.Press("down", "delete", "Garden Club", "enter")
+	c.wantCarried(0, "400", "builder")
+}
+
+func TestBook_NextMeetingFollowsCorrections(t *testing.T) {
+	c := newClub(t)
+	c.scheduleNext()
+	c.Press("leaks", "enter", "ctrl+n", "ctrl+f", "pay 400", "esc", "end", "backspace", "enter")
+	c.Press("Action: Cleo to book the hall.", "enter", "ctrl+f", "ring the", "esc", "end", "ctrl+u", "esc")
+	c.home()
+	c.Press("enter").Want("Changed: “Cleo to pay 40”", "Added: “Cleo to book", "Removed: “Alma")
+	c.wantCarried(1, "pay 40", "caretaker", "hall")
+}
+
+func TestBook_ResumedMeetingFollows(t *testing.T) {
+	c := newClub(t)
+	c.Press("ctrl+n", "enter")
+	c.change(0, meeting.DirectiveStruck{Directive: c.meeting(0).Directives[0].ID})
+	c.wantCarried(1, "builder", "caretaker")
+}
+
+func TestBook_TicksBetweenMeetings(t *testing.T) {
+	c := newClub(t)
+	before := c.meeting(0).Head().Seq
+	c.Press("cleo").Want("To do", "[ ] Cleo to pay 400", "Attended 1 of 1")
+	c.Press("esc", "pay", "ctrl+k").Want("▸[✓] Cleo to pay 400", "Recorded for the next meeting")
+	c.Press("esc", "builder", "ctrl+k", "esc", "cleo").WantNot("To do", "[ ] Cleo")
+	c.Assert(len(c.MeetingIDs()) == 2 && c.meeting(0).Head().Seq == before, "the ticks went to the wrong meeting")
+	c.Press("esc", "delete").Want("ticks on 2 actions")
+}
+
+func TestBook_ShowsCorrectionBesideDecision(t *testing.T) {
+	c := newClub(t)
+	c.Press("ctrl+n", "enter", "Approved with one correction: £46.", "esc").Find("list of meetings")
+	c.Press("roof").Want("To spend £48", "At approval", "£46")
+}
+
+func TestBook_NewPageContinuesOrganisation(t *testing.T) {
+	c := newClub(t)
+	c.Press("ctrl+n").Want("Garden Club · Meeting", "3 members, 3 actions")
+	c.Press("enter", "Hello", "esc")
+	m := c.meeting(1)
+	c.Assert(m.Phase() == meeting.Running && m.ItemText(m.Items[0]) == "Hello", "the text is missing")
+	c.Assert(m.Units[0].ID == c.meeting(0).Units[0].ID && len(m.Officers) == 2, "the people are missing")
+	c.wantCarried(1, "400", "builder", "caretaker")
+}
+
+func TestBook_NewPageOffersPlannedMeetingOrNone(t *testing.T) {
+	c := newClub(t)
+	c.scheduleNext()
+	c.Press("ctrl+n", "enter", "Hello", "esc")
+	c.Assert(c.meeting(1).ItemText(c.meeting(1).Items[0]) == "Hello", "the planned meeting lacks the text")
+	c.Find("list of meetings")
+	c.Press("ctrl+n", "none", "enter", "Hello", "esc").Find("list of meetings")
+	c.wantCarried(2)
+	c.Want("No organisation")
+	c.Press("leaks").Want("All organisations", "It leaks")
+}
+
+func TestBook_NotesInherit(t *testing.T) {
+	c := newClub(t)
+	c.Send(tea.PasteMsg{Content: "Present: Alma Reed\n# Hedge\nIt was cut."})
+	c.Press("18/12/2020", "ctrl+s", "enter")
+	c.Assert(len(c.meeting(1).Units) == 3 && c.meeting(1).Info.Cluster == "Garden Club", "nothing was inherited")
+	c.wantCarried(1, "400", "builder", "caretaker")
+}
+
+func TestBook_AnnualMeetingCarriesOtherActionsOnlyIfChosen(t *testing.T) {
+	c := newClub(t)
+	c.concealStaff()
+	c.home()
+	c.Press("+", "annual", "enter").Want("open actions of Garden Club", "Other actions")
+	c.Press("ctrl+s")
+	m := c.meeting(1)
+	c.Assert(len(m.Units) == 3 && len(m.Officers) == 2 && m.HouseStyle.Equal(c.meeting(0).HouseStyle), "it is bare")
+	c.wantCarried(1)
+	c.home()
+	c.Press("+", "annual", "enter", "shift+tab", "right", "ctrl+s", "enter")
+	c.wantCarried(2, "400", "builder")
+}
+
+func TestBook_ElectedSecretaryTakesNextMinutes(t *testing.T) {
+	c := newClub(t)
+	c.Press("ctrl+n", "enter", "Present: Alma Reed, Boris Quill, Cleo Marsh", "enter").Find("add an election")
+	c.Press("Secretary", "ctrl+s")
+	title := c.meeting(1).Titles[0].ID
+	cleo := meeting.NewNominee{ID: "cleo", Unit: c.meeting(1).Units[2].ID}
+	c.change(1, meeting.Nominated{Title: title, NewNominee: cleo}, meeting.NominationsClosed{Title: title})
+	for range 8 {
+		if m := c.meeting(1); len(m.Winners(m.Titles[0])) == 0 {
+			c.Press("f4")
+		}
+	}
+	c.change(1, meeting.Closed{Draft: true})
+	c.Press("+", "annual", "enter", "ctrl+s")
+	secretaries := c.meeting(2).With(meeting.Secretary)
+	c.Assert(len(secretaries) == 1 && secretaries[0].Person.Name == "Cleo Marsh", "the secretaries are %v", secretaries)
+}
+
+func TestBook_ExportsPublicTables(t *testing.T) {
+	c := newClub(t)
+	c.concealStaff()
+	c.home()
+	c.Find("confidential")
+	c.Want("caretaker")
+	c.Press("f7", "enter")
+	tables := fmt.Sprint(c.Backend.Documents)
+	for word, want := range map[string]bool{"pay 400": true, "£48": true, "Boris Quill 1 0": true, "caretaker": false} {
+		c.Assert(strings.Contains(tables, word) == want, "%q is wrong in %s", word, tables)
+	}
+	c.Press("esc", "esc").WantNot("caretaker")
+}
+
+func TestBook_ClickSelectsAndThenOpens(t *testing.T) {
+	c := newClub(t)
+	kit.ClickText(c.Story, "To spend")
+	c.Want("▸18 Dec 2020  To spend")
+	c.Wait(1)
+	kit.ClickText(c.Story, "▸18 Dec")
+	c.Assert(c.App.Controls().Screen() == ui.DecisionsScreen, "the decision did not open")
+}

@@ -34,6 +34,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
+	"thuky/meeting/seeded"
 )
 
 // TestMain lets the scripts run the program and two helpers as separate
@@ -99,6 +100,8 @@ func TestScripts(t *testing.T) {
 		},
 		Condition: func(name string) (bool, error) {
 			switch name {
+			case "exhaustive":
+				return seeded.Exhaustive(), nil
 			case "superuser": // file permissions do not apply
 				return os.Geteuid() == 0, nil
 			case "vietnam": // this machine's keyboard or time zone suggests Vietnamese

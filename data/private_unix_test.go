@@ -19,6 +19,7 @@ import (
 	"thuky/data/fault"
 	"thuky/data/live"
 	"thuky/data/place"
+	"thuky/meeting/seeded"
 )
 
 // Everything that the program writes is private, even with a umask of 0.
@@ -46,9 +47,13 @@ func TestPermissions_EveryFileIsPrivate(t *testing.T) {
 	must(t, be.Backup(backup.Placing))
 	m, err := Fold(s, demo.ID)
 	must(t, err)
-	_, err = be.Export(m, nil, nil, func(int, int) {})
+	documents := []string{"minutes", "signin"}
+	if seeded.Exhaustive() {
+		documents = nil // all of them
+	}
+	_, err = be.Export(m, documents, nil, func(int, int) {})
 	must(t, err)
-	_, _, err = export.Office{}.Meeting(m, filepath.Join(home, "papers", "of", "2020"), nil, nil, nil)
+	_, _, err = export.Office{}.Meeting(m, filepath.Join(home, "papers", "of", "2020"), documents, nil, nil)
 	must(t, err)
 	for _, variable := range []string{"XDG_DATA_HOME", "HOME"} {
 		t.Setenv(variable, filepath.Join(home, "chosen"))

@@ -11,6 +11,7 @@ import (
 	"thuky/data/archive"
 	"thuky/data/demo"
 	"thuky/meeting"
+	"thuky/meeting/seeded"
 	_ "thuky/meeting/seeded"
 )
 
@@ -99,7 +100,7 @@ func TestRestore_RoundTripsAnySession(t *testing.T) {
 		longest = max(longest, len(events))
 	})
 	t.Logf("%d kinds of events, up to %d a session", len(kinds), longest)
-	if len(kinds) < 15 {
+	if seeded.Exhaustive() && len(kinds) < 15 {
 		t.Errorf("too few event types were generated: %v", kinds)
 	}
 }

@@ -2,12 +2,15 @@ package meeting
 
 import (
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"thuky/meeting/seeded"
 )
 
 // DumpPapers returns the text of every type of document, by name, and of the
@@ -207,9 +210,9 @@ func TestAfter_KeepsRecurringItemConfidential(t *testing.T) {
 // The stored scenarios have the counts, ties and amendments that random events
 // rarely reach.
 func TestPublic_SplitsEveryScenario(t *testing.T) {
-	for name, record := range goldenRecords {
+	for _, name := range seeded.Sample(slices.Sorted(maps.Keys(goldenRecords))) {
 		r := newHarness(t)
-		record(r)
+		goldenRecords[name](r)
 		for _, it := range r.m.Items {
 			if len(it.Spans) == 0 {
 				continue

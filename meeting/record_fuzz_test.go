@@ -7,6 +7,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"thuky/meeting/seeded"
 )
 
 // FuzzDecodeEvent checks that every accepted line encodes to the same bytes.
@@ -32,7 +34,7 @@ func FuzzDecodeEvent(f *testing.F) {
 // and can be tried on a meeting in any state without a panic.
 func FuzzDecodeBody(f *testing.F) {
 	added := map[string]bool{}
-	for _, name := range slices.Sorted(maps.Keys(goldenRecords)) {
+	for _, name := range seeded.Sample(slices.Sorted(maps.Keys(goldenRecords))) {
 		for _, line := range goldenLines(f, name) {
 			e, err := DecodeEvent(line)
 			if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"thuky/data/ballots"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 )
 
 // countWithLayout counts a table, and returns the winners and the reading as text,
@@ -180,7 +181,7 @@ func TestCount_ChecksRowsOfRankGrid(t *testing.T) {
 // TestCount_ShapesAgreeOrAreRefused writes the same random ballot papers in each shape,
 // with other columns around them. No table may give other votes than the standard one.
 func TestCount_ShapesAgreeOrAreRefused(t *testing.T) {
-	const seeds = 200
+	seeds := seeded.SampleSize(200)
 	names, counted := []string{"Ann", "Ben", "Cara", "Dev"}, 0
 	firstChoices := func(table string) (string, error) {
 		r, err := countUnderRule(runOff, table)

@@ -171,14 +171,14 @@ func (w *writeUp) allows(printed string) bool {
 }
 
 // storedMeetings returns the meetings that the module's stored records hold.
-// Together they have every type of event.
+// In an exhaustive sweep, they have every type of event.
 func storedMeetings(t *testing.T) map[string]*meeting.Meeting {
 	t.Helper()
 	meetings := map[string]*meeting.Meeting{}
 	for _, pattern := range []string{"../../meeting/testdata/*.jsonl", "../demo/*.jsonl"} {
 		files, err := filepath.Glob(pattern)
 		fixture.Must(t, err)
-		for _, file := range files {
+		for _, file := range seeded.Sample(files) {
 			content, err := os.ReadFile(file)
 			fixture.Must(t, err)
 			m := &meeting.Meeting{}

@@ -17,6 +17,7 @@ import (
 	"thuky/data/fault"
 	"thuky/data/pages"
 	"thuky/meeting"
+	"thuky/meeting/seeded"
 )
 
 // A sampleDatabase is a medium-sized database for tests to corrupt.
@@ -116,7 +117,7 @@ func TestOpen_DetectsBitRotWithoutPanic(t *testing.T) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(rot)) {
 		noticed, harmless, slowest := 0, 0, time.Duration(0)
-		for range iterations(20, 3000) {
+		for range seeded.SampleSize(iterations(20, 3000)) {
 			b := slices.Clone(r.bytes)
 			rot[name](b)
 			writeFile(t, r.path, b)
@@ -234,7 +235,7 @@ func TestSalvage_RecoversReadableEvents(t *testing.T) {
 	}
 	// After random damage, every salvaged event is genuine, and a record with
 	// missing events reports gaps.
-	for range iterations(20, 1000) {
+	for range seeded.SampleSize(iterations(20, 1000)) {
 		b := slices.Clone(r.bytes)
 		for range 1 + random.IntN(30) {
 			b[random.IntN(len(b))] = byte(random.Uint32())

@@ -18,6 +18,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 )
 
 // cachedStore is a database that is large enough to have a summary cache.
@@ -160,7 +161,7 @@ func TestOverviews_RepairsDamagedCache(t *testing.T) {
 	swapped := bytes.Replace(good, []byte(`"m0"`), []byte(`"x"`), 1)
 	swapped = bytes.Replace(swapped, []byte(`"planned"`), []byte(`"m0"`), 1)
 	damaged := [][]byte{nil, []byte("null"), []byte(`{"m0":""}`), []byte(`[1]`), good[:len(good)/2], swapped}
-	for at := 0; at < len(good); at += len(good) / 7 {
+	for at := 0; at < len(good); at += len(good) / seeded.SampleSize(7) {
 		flipped := slices.Clone(good)
 		flipped[at] ^= 1
 		damaged = append(damaged, flipped)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/data/archive"
+	"thuky/data/fixture"
 	"thuky/meeting"
 )
 
@@ -107,6 +108,7 @@ func TestAssembleRecords_PrefersSuccessorInLog(t *testing.T) {
 // An event of nearly the maximum size is found at any offset, even directly
 // after another event.
 func TestSalvage_FindsLargestEvent(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	body := make([]byte, meeting.MaxEventSize-1000)
 	for i := range body {

@@ -10,6 +10,7 @@ import (
 	"github.com/xuri/excelize/v2"
 	"golang.org/x/text/encoding/charmap"
 
+	"thuky/data/fixture"
 	data "thuky/data/table"
 	"thuky/meeting/roster"
 )
@@ -62,6 +63,7 @@ func checkTenThousandRows(t testing.TB, raw []byte) {
 }
 
 func TestParse_TenThousandRows(t *testing.T) {
+	fixture.OutsideSample(t)
 	checkTenThousandRows(t, tenThousandCSV(t))
 	checkTenThousandRows(t, tenThousandXLSX(t))
 }

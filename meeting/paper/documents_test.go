@@ -14,6 +14,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
 	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
 )
 
@@ -112,7 +113,7 @@ func TestKinds_UseTermsOfEachMeetingType(t *testing.T) {
 	}
 	foreign["board"], foreign["owners"], foreign["chung-cu"] = foreign["annual"], foreign["annual"], foreign["can-bo"]
 	foreign["xep-loai"], foreign["chi-bo"] = foreign["can-bo"], foreign["can-bo"]
-	for _, k := range append(meeting.Templates(), meeting.EnglishTemplates()...) {
+	for _, k := range seeded.Sample(append(meeting.Templates(), meeting.EnglishTemplates()...)) {
 		words := foreign[k.Key]
 		if words == nil {
 			words = conferenceTermPattern

@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/paper/internal/papertest"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/phrase"
+	"thuky/meeting/seeded"
 	_ "thuky/meeting/seeded"
 	"thuky/meeting/tally"
 )
@@ -136,6 +137,9 @@ func TestDocuments_EveryWordInEverySlot(t *testing.T) {
 	} {
 		c.Word, c.Grantor, c.Group = meeting.WordAgreed, meeting.ByPrimeMinister, meeting.OwnGroup
 		for i := range suggestiveWords {
+			if !seeded.InSample(i) {
+				continue
+			}
 			words := slices.Concat(suggestiveWords[i:], suggestiveWords[:i])[:slotCount]
 			if got, want := firstChangeBeyondWords(t, c, words); got != want {
 				t.Errorf("got  %s\nwant %s", got, want)

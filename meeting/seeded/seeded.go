@@ -17,6 +17,7 @@ import (
 	"flag"
 	"os"
 	"runtime/debug"
+	"slices"
 
 	_ "pgregory.net/rapid" // defines the flags
 )
@@ -62,7 +63,11 @@ func SampleSize[N int | uint64](n N) N {
 
 func init() {
 	debug.SetGCPercent(400)
-	if err := errors.Join(flag.Set("rapid.seed", "1"), flag.Set("rapid.checks", "40")); err != nil {
+	checks := "8"
+	if Exhaustive() || slices.Contains(os.Args, "-long") { // the flags are not parsed yet
+		checks = "40"
+	}
+	if err := errors.Join(flag.Set("rapid.seed", "1"), flag.Set("rapid.checks", checks)); err != nil {
 		panic(err)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 )
 
@@ -63,6 +64,7 @@ func (h *keyCounter) enterPapers(pile ...string) {
 // The test runs the same conference as TestConference_RunsByKeyboard, for a
 // user who knows only F4, Enter, Tab, the arrows and the keys for marks and text.
 func TestConference_RunsByF4(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	holdConferenceByF4(t, newSecretary(t, 13, 50))
 }

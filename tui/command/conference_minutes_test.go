@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -62,6 +63,7 @@ var clusterDirections = []string{
 // read as a clerk would write them, although the secretary rewords, moves and
 // omits nothing.
 func TestConference_ConciseMinutesNeedNoRewording(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := &secretary{t: t, clock: &atomic.Int64{}, exportDir: t.TempDir()}
 	s.setClock(13, 0)

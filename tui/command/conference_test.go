@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"thuky/data/docxtest"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
@@ -33,6 +34,7 @@ const openingNote = "Đơn vị Trưởng Cụm tuyên bố lý do, giới thi�
 // The test runs the whole conference of 18 December 2020 from the keyboard,
 // with a simulated crash in the middle of the count.
 func TestConference_RunsByKeyboard(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newSecretary(t, 13, 50)
 

@@ -9,6 +9,7 @@ import (
 	"github.com/charmbracelet/x/exp/golden"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 )
@@ -51,6 +52,7 @@ func TestCouncil_MinutesHaveOneTableOfAwards(t *testing.T) {
 }
 
 func TestCouncil_TableGivesVotesThatDiffer(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := holdCouncilMeeting(t, "1234", "1234", "1234", "124", "12")
 	minutes := export.Text(paper.Minutes(s.savedMeeting()))

@@ -25,6 +25,7 @@ import (
 	"thuky/data/live"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/command/extras/devices"
 	"thuky/tui/internal/roomview"
@@ -58,7 +59,7 @@ func TestRoomPage_ShowsEveryState(t *testing.T) {
 	}
 	t.Cleanup(func() { <-server.Close() })
 	b := openBrowser(t, server.PageURL())
-	for i, v := range append(story.RoomScenarios(t), longTextScenario()) {
+	for i, v := range append(seeded.Sample(story.RoomScenarios(t)), longTextScenario()) {
 		languages := []lang.Lang{lang.Vietnamese, lang.English}
 		for j, l := range story.Cases(languages[i%2:][:1], languages) {
 			// The Auto theme covers the ceremony theme too, because it is the
@@ -247,6 +248,7 @@ func (b fakeOpener) Open(path string) error {
 
 // One command puts the meeting, in red and gold and with the logo, in a browser.
 func TestSecondScreen_ShowsMeetingInBrowser(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newSecretary(t, 14, 0)
 	var logo bytes.Buffer

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -26,6 +27,7 @@ const (
 // A club's annual meeting has an item 0, linked reports, a late arrival, and posts
 // that are filled unopposed once their other nominees have taken other posts.
 func TestMinutes_ClubAGM(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newMinuteTaker(t, lang.English, time.Date(2031, time.February, 11, 18, 0, 0, 0, time.UTC))
 	prepareClubAGM(s)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -15,6 +16,7 @@ import (
 // An emulation cluster's secretary writes up a conference that decided everything
 // by agreement: a rating, two awards and next year's heads.
 func TestMinutes_EmulationCluster(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newMinuteTaker(t, lang.Vietnamese, time.Date(2031, time.December, 2, 9, 0, 0, 0, meeting.Zone))
 	prepareCluster(s)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -17,6 +18,7 @@ import (
 // A parish council's clerk writes up its annual meeting from her notebook, three
 // months later, over two days and without any times.
 func TestMinutes_ParishCouncil(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newMinuteTaker(t, lang.English, time.Date(2031, time.August, 20, 10, 0, 0, 0, time.UTC))
 	prepareParishCouncil(s)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -15,6 +16,7 @@ import (
 // A Party cell (chi bộ) grades four officers by secret ballot. They are in two
 // groups, because the cell only proposes the grades of its leaders.
 func TestMinutes_PartyCell(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newMinuteTaker(t, lang.Vietnamese, time.Date(2031, time.June, 27, 15, 0, 0, 0, meeting.Zone))
 	preparePartyCell(s)

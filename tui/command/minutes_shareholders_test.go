@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -15,6 +16,7 @@ import (
 // A company's annual meeting counts four matters on one card, one of them with and without
 // an interested holder, and elects a director by shares.
 func TestMinutes_ShareholdersMeeting(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newMinuteTaker(t, lang.Vietnamese, time.Date(2031, time.April, 18, 8, 0, 0, 0, meeting.Zone))
 	prepareShareholdersMeeting(s)

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
@@ -13,6 +14,7 @@ import (
 // A student society has no member list. It refers to a sign-in sheet, its quorum
 // counts only the committee, and nobody counts a vote.
 func TestMinutes_StudentSocietyAGM(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newMinuteTaker(t, lang.English, time.Date(2031, time.October, 17, 17, 0, 0, 0, time.UTC))
 	prepareSocietyAGM(s)

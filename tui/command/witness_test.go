@@ -53,11 +53,7 @@ type nominee struct{ name, by, withdrew string }
 // The minutes, resolutions, tellers' report and JSON export must have exactly
 // the names and numbers in the witness's notes.
 func TestDocuments_MatchRandomMeetings(t *testing.T) {
-	meetings := 12
-	if *story.Long {
-		meetings = 600
-	}
-	for seed := range meetings {
+	for seed := range int(story.Repeats(12, 600)) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			w := &witness{
 				Story:  story.Open(t, story.Created(5+seed%5)),

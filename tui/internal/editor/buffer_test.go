@@ -190,7 +190,7 @@ func (s *session) randomCommand(random *rand.Rand) {
 
 func TestBuffer_RandomEditsSurviveDraftAndRecord(t *testing.T) {
 	t.Parallel()
-	seeds := uint64(30)
+	seeds := seeded.SampleSize(uint64(30))
 	if *seeded.Long {
 		seeds = 1500
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 )
 
 // randomOutline returns headings and points of random lengths, in which no word repeats.
@@ -33,7 +34,7 @@ func randomOutline(random *rand.Rand) (lines []outlineLine) {
 }
 
 func TestPaginateText_KeepsEveryWordInOrderOnShortPages(t *testing.T) {
-	for seed := range uint64(300) {
+	for seed := range seeded.SampleSize(uint64(300)) {
 		lines := randomOutline(rand.New(rand.NewPCG(seed, 0)))
 		var want, got []string
 		for _, line := range lines {
@@ -76,7 +77,7 @@ func TestPaginateText_KeepsEveryLetterAmongUnusualSpaces(t *testing.T) {
 		strings.Repeat("m", 60), strings.Repeat("\u00a0", 50),
 	}
 	letters := func(s string) string { return strings.Join(strings.Fields(s), "") }
-	for seed := range uint64(500) {
+	for seed := range seeded.SampleSize(uint64(500)) {
 		random, long, got := rand.New(rand.NewPCG(seed, 0)), "a", ""
 		for range random.IntN(80) {
 			long += parts[random.IntN(len(parts))]

@@ -14,6 +14,7 @@ import (
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 )
 
 // firstMissingRune returns the first character that occurs more often in want
@@ -33,13 +34,13 @@ func firstMissingRune(got, want string) (rune, bool) {
 }
 
 func FuzzPDF(f *testing.F) {
-	for _, s := range []string{
+	for _, s := range seeded.Sample([]string{
 		"", "Hội nghị", "a & b < c > d \"e\" 'f' (g) \\h", "\x00\x01\xff\xfe", "dòng 1\ndòng 2\r\n\n\ttab\u2028",
 		"  giữ   khoảng trắng  ",
 		"\u202eđảo", "😀", "☐ đồng ý ☑ không☒", "Ho\u0301a", strings.Repeat("CỤM ", 300), strings.Repeat("Ư", 2000),
 		strings.Repeat("dài ", 1000),
 		strings.Repeat("\n", 200), "số\u00a01", "-", strings.Repeat("☐", 300),
-	} {
+	}) {
 		f.Add(s, len(s)%9)
 	}
 	f.Fuzz(func(t *testing.T, s string, n int) {

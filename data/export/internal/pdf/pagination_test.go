@@ -15,6 +15,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 )
 
 func TestFitToOnePage_ShortDocuments(t *testing.T) {
@@ -131,7 +132,7 @@ func TestPDF_LastPageIsNotEmpty(t *testing.T) {
 	for _, p := range paper.Kinds() {
 		documents = append(documents, p.Build(kit.FinishedMeeting())...)
 	}
-	for _, d := range documents {
+	for _, d := range seeded.Sample(documents) {
 		var pages []string
 		for _, part := range strings.Split(string(kit.UncompressedPDF(t, d)), "endstream") {
 			if text := strings.TrimSpace(kit.ExtractPDFText([]byte(part))); text != "" {

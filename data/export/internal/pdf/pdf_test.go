@@ -19,11 +19,12 @@ import (
 	"thuky/data/export/internal/pdf"
 	"thuky/data/fixture"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 )
 
 func TestPDF_MatchesText(t *testing.T) {
 	t.Parallel()
-	documents := slices.Concat(kit.AllSamples(), kit.DemoDocuments())
+	documents := slices.Concat(kit.AllSamples(), seeded.Sample(kit.DemoDocuments()))
 	if *fixture.Long {
 		documents = append(documents, kit.EnglishDocuments()...)
 	}
@@ -56,7 +57,7 @@ func TestPDF_ExtractedWordsAreSeparate(t *testing.T) {
 
 func TestPDF_PagesFollowDecree30(t *testing.T) {
 	t.Parallel()
-	for _, d := range slices.DeleteFunc(append(kit.DecreeSamples(), kit.DemoDocuments()...),
+	for _, d := range slices.DeleteFunc(append(kit.DecreeSamples(), seeded.Sample(kit.DemoDocuments())...),
 		layout.IsBallotSheetOrNamePlate) {
 		var book struct {
 			Pages []kit.PrintedPage `xml:"body>doc>page"`
@@ -89,7 +90,7 @@ func TestPDF_PagesFollowDecree30(t *testing.T) {
 
 func TestPDF_IsReproducible(t *testing.T) {
 	t.Parallel()
-	for _, d := range kit.AllSamples() {
+	for _, d := range seeded.Sample(kit.AllSamples()) {
 		var again bytes.Buffer
 		if err := export.PDF(&again, d); err != nil {
 			t.Fatal(err)

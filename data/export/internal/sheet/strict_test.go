@@ -13,6 +13,7 @@ import (
 	"thuky/data/export/internal/kit"
 	"thuky/data/export/internal/sheet"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 )
 
 // worksheetOrder is the required order of a worksheet's elements (ECMA-376,
@@ -27,7 +28,7 @@ var worksheetOrder = strings.Fields(`sheetPr dimension sheetViews sheetFormatPr 
 // page.
 func TestXLSX_IsValidAndReadyToPrint(t *testing.T) {
 	t.Parallel()
-	for _, d := range append(kit.AllSamples(), kit.DemoDocuments()...) {
+	for _, d := range append(kit.AllSamples(), seeded.Sample(kit.DemoDocuments())...) {
 		if len(sheet.Tables(d)) == 0 {
 			continue
 		}

@@ -13,6 +13,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 )
 
 // Word reports "unreadable content" for mistakes that other readers accept.
@@ -20,12 +21,12 @@ import (
 // and after the meeting.
 func TestDOCX_PassesStrictChecks(t *testing.T) {
 	t.Parallel()
-	documents := append(append(kit.AllSamples(), kit.DemoDocuments()...), paper.Document{})
+	documents := append(append(kit.AllSamples(), seeded.Sample(kit.DemoDocuments())...), paper.Document{})
 	m := kit.Must(meeting.Fold(kit.Must(demo.Planned())))
 	for _, k := range paper.Kinds() {
 		documents = append(documents, k.Build(m)...)
 	}
-	documents = append(documents, kit.EnglishDocuments()...)
+	documents = append(documents, seeded.Sample(kit.EnglishDocuments())...)
 	for i, d := range documents {
 		kit.CheckDOCXStrictly(t, fmt.Sprintf("%d. %s", i+1, d.File), kit.DOCXParts(t, d))
 	}

@@ -13,7 +13,7 @@ import (
 func NewClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 	t.Helper()
 	h := &Meeting{
-		t, &meeting.Meeting{}, time.Date(2026, time.March, 3, 0, 0, 0, 0, time.UTC), proofreadEnglish,
+		t, &meeting.Meeting{}, time.Date(2026, time.March, 3, 0, 0, 0, 0, time.UTC), proofreadSample,
 		map[string]bool{},
 	}
 	seats := tally.Default(tally.Cast)
@@ -144,7 +144,7 @@ func ClosedClub(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 func ClosedAmericanBoard(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 	t.Helper()
 	day := time.Date(2026, time.March, 10, 0, 0, 0, 0, time.FixedZone("", -5*60*60))
-	h := &Meeting{t, &meeting.Meeting{}, day, proofreadEnglish, map[string]bool{}}
+	h := &Meeting{t, &meeting.Meeting{}, day, proofreadSample, map[string]bool{}}
 	s := meeting.Setup{
 		Info: meeting.Info{
 			Title:   "Regular Meeting of the Board of Directors",

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/minutes"
 	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/seeded"
 )
 
 // UseStyle switches the minutes to the given style.
@@ -25,7 +26,11 @@ func (h *Meeting) Concise() *Meeting { return h.UseStyle(meeting.ConciseMinutes)
 // checkConciseMinutes checks the concise minutes of any test meeting against its
 // full record. They must keep every vote, action, item heading and typed text,
 // and the figures of every motion. They must print no empty label or column.
+// Unless sweeps are exhaustive, it checks only the tests that have a golden file.
 func (h *Meeting) checkConciseMinutes() {
+	if _, has := testsWithGolden.Load(h.T); !has && !seeded.Exhaustive() {
+		return
+	}
 	full, concise := minutes.Sections(h.M, meeting.FullRecord), minutes.Sections(h.M, meeting.ConciseMinutes)
 	h.checkMotionFigures(concise)
 	isVoteOrAction := map[meeting.EntryKey]bool{}

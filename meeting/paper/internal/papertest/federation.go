@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
 )
 
@@ -19,7 +20,7 @@ import (
 func NewFederation(t *testing.T, change ...func(*meeting.Setup)) *Meeting {
 	t.Helper()
 	h := &Meeting{
-		t, &meeting.Meeting{}, time.Date(2026, time.May, 5, 0, 0, 0, 0, time.FixedZone("", 60*60)), proofreadEnglish,
+		t, &meeting.Meeting{}, time.Date(2026, time.May, 5, 0, 0, 0, 0, time.FixedZone("", 60*60)), proofreadSample,
 		map[string]bool{},
 	}
 	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
@@ -113,13 +114,23 @@ func (h *Meeting) ReplayAsAmerican() {
 	proofreadEnglish(h)
 }
 
+// proofreadSample calls proofreadEnglish if the last event is in the sample.
+func proofreadSample(h *Meeting) {
+	h.T.Helper()
+	if seeded.InSample(int(h.M.Head().Seq)) {
+		proofreadEnglish(h)
+	}
+}
+
+var fileNamePattern = regexp.MustCompile(`^[a-z0-9-]+$`)
+
 // proofreadEnglish checks every document of an English meeting for Vietnamese
 // text, typos and the wrong spelling.
 func proofreadEnglish(h *Meeting) {
 	h.T.Helper()
 	for _, k := range paper.Kinds() {
 		for _, d := range k.Build(h.M) {
-			validName := regexp.MustCompile(`^[a-z0-9-]+$`).MatchString(d.File)
+			validName := fileNamePattern.MatchString(d.File)
 			if !validName || d.Lang != lang.English || d.Letter != h.M.Info.Locale.American() {
 				h.T.Errorf("%s is in %v, on Letter: %v", d.File, d.Lang, d.Letter)
 			}

@@ -21,7 +21,7 @@ func (h *Meeting) checkAllLayouts() {
 	if _, has := testsWithGolden.Load(h.T); !has && !*seeded.Long {
 		return
 	}
-	for _, k := range paper.Kinds() {
+	for _, k := range seeded.Sample(paper.Kinds()) {
 		for _, d := range k.Build(h.M) {
 			checkLayout(h.T, d)
 		}

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"thuky/meeting"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/story/teatest"
@@ -108,7 +109,7 @@ func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
 			rt.Fatalf("%s changed more than the record", seat)
 		}
 	})
-	if entered == 0 {
+	if seeded.Exhaustive() && entered == 0 {
 		t.Error("no event was entered, so nothing was tested")
 	}
 }

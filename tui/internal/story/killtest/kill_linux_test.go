@@ -16,6 +16,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
 )
@@ -37,7 +38,7 @@ func TestCount_ResumesAfterRandomKills(t *testing.T) {
 	const seed = 20201218
 	random := rand.New(rand.NewPCG(seed, 3))
 	kills, counts := 0, 0
-	for kills < times(8, 300) {
+	for kills < seeded.SampleSize(times(8, 300)) {
 		c := &countFixture{t: t, program: program, db: filepath.Join(t.TempDir(), "thuky.db")}
 		c.prepareDatabase()
 		c.attachStick()
@@ -62,7 +63,7 @@ func (c *countFixture) enterPileWithKills(random *rand.Rand) (kills int) {
 			at = c.awaitResumed(x)
 		}
 		keys := nextKeys(at, 1+random.IntN(3))
-		enough := kills >= times(8, 300) // if so, finish the pile with few restarts
+		enough := kills >= seeded.SampleSize(times(8, 300)) // if so, finish the pile with few restarts
 		if enough {
 			keys = nextKeys(at, 16)
 		}

@@ -17,7 +17,7 @@ import (
 // Each path also covers everything below it.
 var importRules = []struct {
 	in      string   // the folder or file that the rule applies to; empty for the whole module
-	notIn   string   // a folder or file that is exempt, if any
+	notIn   []string // the folders and files that are exempt
 	imports []string // the forbidden imports
 	except  string   // an import that is allowed despite imports
 	calls   []string // the forbidden functions, as package.Function
@@ -25,7 +25,7 @@ var importRules = []struct {
 }{
 	{
 		in:    "meeting",
-		notIn: "meeting/paper/internal/papertest", // only tests import it
+		notIn: []string{"meeting/paper/internal/papertest", "meeting/seeded"}, // only tests import them
 		imports: []string{
 			"os", "net", "syscall", "io/ioutil", "path/filepath", "log", "math/rand", "crypto/rand", "thuky/data",
 			"thuky/tui",
@@ -50,7 +50,7 @@ var importRules = []struct {
 	},
 	{
 		in:      "tui",
-		notIn:   "tui/command",
+		notIn:   []string{"tui/command", "tui/internal/story/kit"}, // stories read exported files
 		imports: []string{"thuky/data", "go.etcd.io"},
 		reason:  "the UI saves through its own Backend interface",
 	},
@@ -63,19 +63,26 @@ var importRules = []struct {
 	},
 	{
 		in:      "tui",
-		notIn:   "tui/command",
+		notIn:   []string{"tui/command"},
 		imports: []string{"thuky/tui/command"},
 		reason:  "the command line starts everything else",
 	},
 	{
-		notIn:   "main.go",
+		notIn:   []string{"main.go"},
 		imports: []string{"thuky/tui/command/extras/devices", "thuky/data/etcd"},
 		reason:  "optional features must stay removable",
 	},
 	{
-		notIn:   "tui",
+		notIn:   []string{"tui"},
 		imports: []string{"charm.land/bubbletea", "charm.land/bubbles", "github.com/charmbracelet/bubbletea"},
 		reason:  "only tui may import Bubble Tea",
+	},
+	{
+		notIn: []string{
+			"data/export/internal/kit", "data/fixture", "meeting/paper/internal/papertest", "tui/internal/story",
+		},
+		imports: []string{"thuky/meeting/seeded", "thuky/tui/internal/story"},
+		reason:  "only tests and their helpers may import test helpers",
 	},
 }
 
@@ -128,7 +135,8 @@ func listSourceFiles(root string) ([]string, error) {
 func findImportViolations(file string, parsed *ast.File) []string {
 	var found []string
 	for _, rule := range importRules {
-		if !isWithin(file, rule.in) || (rule.notIn != "" && isWithin(file, rule.notIn)) {
+		exempt := slices.ContainsFunc(rule.notIn, func(p string) bool { return isWithin(file, p) })
+		if exempt || !isWithin(file, rule.in) {
 			continue
 		}
 		for _, spec := range parsed.Imports {

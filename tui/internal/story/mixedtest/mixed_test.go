@@ -12,7 +12,7 @@ import (
 
 var (
 	onlySeed     = flag.Uint64("seed", 0, "hold only the meeting with this seed or, with -meetings, begin there")
-	meetingCount = flag.Uint64("meetings", 0, "how many meetings to hold (default: 16, or 2000 with -long)")
+	meetingCount = flag.Uint64("meetings", 0, "how many meetings to hold (default: 2; exhaustive: 16; -long: 2000)")
 )
 
 // A check is one property of the program. It may be checked after each key,

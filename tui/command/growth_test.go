@@ -170,10 +170,10 @@ func TestManyMeetings_CommandsDoNotReplay(t *testing.T) {
 		count  int
 	}{"finished": {finished, 40}, "planned": {finished[:1], 300}} {
 		t.Run(name, func(t *testing.T) {
-if name != "finished" {
-fixture.OutsideSample(t)
-}
-fixture.UseCacheDir(t)
+			if name != "finished" {
+				fixture.OutsideSample(t)
+			}
+			fixture.UseCacheDir(t)
 			db := newDatabase(t, test.record, test.count)
 			limit := countAllocations(func() { mustRun(t, db, "verify") }) / 5
 			check := func(what string, do func()) {

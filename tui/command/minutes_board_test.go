@@ -14,7 +14,7 @@ import (
 // A foundation's board has lettered sub-items, empty items, a resolution of several
 // paragraphs, and two reports that are attached in full.
 func TestMinutes_FoundationBoard(t *testing.T) {
-fixture.OutsideSample(t)
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newMinuteTaker(t, lang.English, time.Date(2031, time.April, 16, 14, 50, 0, 0, time.UTC))
 	prepareFoundationBoard(s)

@@ -91,9 +91,9 @@ func TestPage_GivesItsFactsAndPDF(t *testing.T) {
 		} {
 			t.Run(page.lang.String()+"-"+how, func(t *testing.T) {
 				if how == "typed" && page.lang == lang.English {
-fixture.OutsideSample(t)
-}
-t.Parallel()
+					fixture.OutsideSample(t)
+				}
+				t.Parallel()
 				s := newMinuteTaker(t, page.lang, time.Date(2026, time.December, 8, 19, 0, 0, 0, page.zone))
 				s.keys("ctrl+n") // six keys in all, besides the page and the name
 				enter(s, strings.TrimSpace(string(notes)))
@@ -112,4 +112,3 @@ t.Parallel()
 		}
 	}
 }
-

@@ -16,6 +16,7 @@ import (
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 	"thuky/meeting/returned"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/editor/review"
 )
 
@@ -276,7 +277,7 @@ func TestResolve_GuessedVersionHasNoPlainChanges(t *testing.T) {
 func TestCompare_RandomEditsAreListedAndLandInPlace(t *testing.T) {
 	t.Parallel()
 	random, applied := rand.New(rand.NewPCG(7, 2)), 0
-	rounds := fixture.Times(40, 1000)
+	rounds := seeded.SampleSize(fixture.Times(40, 1000))
 	for round := range rounds {
 		l := lang.Lang(round % 2)
 		typed, _ := correctedText(corrections[l])
@@ -351,6 +352,7 @@ func longMinutes(tb testing.TB, paragraphs int) *minutes {
 
 // Long texts are matched in another way than short ones.
 func TestCompare_LongMinutesWithManyChanges(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	for _, every := range []int{1, 7} {
 		x := longMinutes(t, 300)

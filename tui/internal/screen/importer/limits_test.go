@@ -6,11 +6,13 @@ import (
 	"strconv"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/story"
 )
 
 func TestPreview_RefusesColumnThatExceedsLimit(t *testing.T) {
+	fixture.OutsideSample(t)
 	// The list is just within the limit until the second column is imported too.
 	headings := []string{"Đơn vị", "Cột lạ"}
 	for len(headings) < roster.MaxColumns {

@@ -61,7 +61,7 @@ func TestScreens_FitEveryWidthAndHeight(t *testing.T) {
 // Some letters have no precomposed form, so they are several runes even in NFC.
 func TestScreens_NeverSplitCombiningSequence(t *testing.T) {
 	t.Parallel()
-	for i := range 4 {
+	for i := range seeded.SampleSize(4) {
 		bodies := story.Begun(5, 4)
 		setup := bodies[0].(meeting.Created) //nolint:forcetypeassert // the first event creates the meeting
 		name := norm.NFC.String(strings.Repeat("o", i+1) + strings.Repeat(" Q̣uản tr̂̃ị M̃ẫu g̃", 4))

@@ -219,3 +219,17 @@ func (m *Meeting) hasMinutesContent(it *Item) bool {
 		return !m.isTyped(key) || len(m.Wording(key).Lines) > 0
 	})
 }
+
+// partInfix separates the key of a long text from the ID of one of its later parts.
+const partInfix = "/part/"
+
+// Part returns the key for a further part of the typed text that k belongs to. An edit
+// stores its whole entry, so a long text is cheaper to edit as several entries.
+func (k EntryKey) Part(id ID) EntryKey { return k.Whole() + partInfix + EntryKey(id) }
+
+// Whole returns the key of the text that k is a part of. It returns k unless k comes from
+// [EntryKey.Part].
+func (k EntryKey) Whole() EntryKey {
+	whole, _, _ := strings.Cut(string(k), partInfix)
+	return EntryKey(whole)
+}

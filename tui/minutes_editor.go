@@ -61,7 +61,9 @@ func (a *App) newMinutesEditor() *writing.Editor {
 // its passages of text. The result is cached until the meeting record changes.
 func (a *App) cachedMinutesSections() []paper.Section {
 	if head := a.ledger.M.Head().Hash; a.minutes.entries == nil || a.minutes.entriesHead != head {
-		a.minutes.entries, a.minutes.entriesHead = paper.MinutesSections(a.meetingVisibleOnThisDevice()), head
+		m := a.meetingVisibleOnThisDevice()
+		a.minutes.entries, a.minutes.entriesHead = paper.MinutesSections(m), head
+		editor.WarnOfDifferingActions(m, a.minutes.entries)
 	}
 	return a.minutes.entries
 }

@@ -204,6 +204,12 @@ func (b *Buffer) rowRangeOfEntry(index int) (from, to int) {
 	return b.matchingRowRange(index, func(r row) bool { return r.entry == e })
 }
 
+// rowRangeOfWhole is like rowRangeOfEntry, but includes the other parts of a long text.
+func (b *Buffer) rowRangeOfWhole(index int) (from, to int) {
+	whole, section := b.rows[index].key.Whole(), b.rows[index].section
+	return b.matchingRowRange(index, func(r row) bool { return r.key.Whole() == whole && r.section == section })
+}
+
 // rowRangeOfSection returns the range of rows of the section that contains the row
 // at index.
 func (b *Buffer) rowRangeOfSection(index int) (from, to int) {

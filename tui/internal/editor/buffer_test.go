@@ -18,6 +18,7 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/editor/review"
 	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
@@ -77,6 +78,7 @@ func (s *session) record(bodies ...meeting.Body) {
 func (s *session) save() {
 	s.t.Helper()
 	s.ids++
+	s.DivideLongTexts()
 	edit, _ := s.EditsSinceLoad().ToMinutesEditedEvent(s.m, meeting.ID(fmt.Sprint("c", s.ids)))
 	if err := s.m.Check(edit, testTime); !errors.Is(err, meeting.ErrNoChange) {
 		s.record(edit)
@@ -321,5 +323,26 @@ func TestDraw_ContinuesListInRewordedEntry(t *testing.T) {
 	got, _, _ := strings.Cut(ansi.Strip(b.Draw(testFrame(34, 10), false)[1]), "+ Action")
 	if widget.Width(got) != gutterWidth+levelIndent {
 		t.Errorf("the action is indented by %q", got)
+	}
+}
+
+func TestApplyEdits_ReadsLinesAsIfTyped(t *testing.T) {
+	t.Parallel()
+	s := newPageSession(t)
+	s.press("It leaks.")
+	s.save()
+	lines := []string{"// stays visible", "Họp lần sau: 5/4/2031", "Actions:", "- Ring", "# Roof"}
+	place := review.Place{Key: s.cursorRow().key}
+	s.ApplyEdits([]review.Edit{{Place: place, Old: "It leaks.", New: lines, Inserts: true, ReadsLabels: true}})
+	summary := func() string {
+		s.save()
+		return fmt.Sprintf("%d items, %d actions, next %s", len(s.m.Items), len(s.m.Directives), s.m.NextDate.Date)
+	}
+	if got := summary(); got != "4 items, 1 actions, next 2031-04-05" || s.EncodePrivateNotes() != "" {
+		t.Errorf("got %s, and the notes %s", got, s.EncodePrivateNotes())
+	}
+	s.Undo()
+	if got := summary(); got != "3 items, 0 actions, next " {
+		t.Errorf("after one undo: %s", got)
 	}
 }

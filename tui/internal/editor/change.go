@@ -17,7 +17,7 @@ type MinutesChange struct {
 	seq  uint64               // the last event that read reflects
 	want []paper.SectionState // only the sections that differ from read
 	// bases holds, for each action whose line has changed, the words that its
-	// owner and due date go with. See withDetailsFrom.
+	// owner and due date go with. See ReviseAction.
 	bases    map[meeting.EntryKey]string
 	headings []meeting.HeadingEdit
 	// ends holds the unchanged entries that want leaves out. See withUnchangedEnds.
@@ -149,7 +149,7 @@ func (c MinutesChange) wantWithDetailsFrom(m *meeting.Meeting) []paper.SectionSt
 		want[i].Entries = slices.Clone(want[i].Entries)
 		for j, e := range want[i].Entries {
 			if basis, changed := c.bases[e.Key]; changed {
-				want[i].Entries[j].Fact = withDetailsFrom(m, e.Fact, basis)
+				want[i].Entries[j].Fact = ReviseAction(m, e.Fact, basis)
 			}
 		}
 	}

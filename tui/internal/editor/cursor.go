@@ -115,7 +115,7 @@ func (b *Buffer) documentEnd() position    { return b.endOfRow(len(b.rows) - 1) 
 // selectCursorEntry selects the whole passage of the minutes that contains the
 // cursor.
 func (b *Buffer) selectCursorEntry() {
-	from, to := b.rowRangeOfEntry(b.cursor.row)
+	from, to := b.rowRangeOfWhole(b.cursor.row)
 	b.placeCursor(b.endOfRow(to - 1))
 	b.anchor, b.selecting = position{row: from}, true
 }

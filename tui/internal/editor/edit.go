@@ -383,7 +383,10 @@ func (b *Buffer) selectedOrPastedRowRange() (from, to int) {
 		first, last := b.selection()
 		from, to = first.row, last.row+1
 	}
-	if to-from < 2 || b.rows[from].entry != b.rows[to-1].entry || b.rows[from].origin == generated {
+	if to-from < 2 || b.rows[from].origin == generated {
+		return 0, 0
+	}
+	if _, end := b.rowRangeOfWhole(from); to > end {
 		return 0, 0
 	}
 	return from, to

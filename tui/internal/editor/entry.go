@@ -54,7 +54,7 @@ func (e EntryInfo) IsReadOnly() bool { return e.Recorded != nil && !e.Reworded }
 // CursorEntryLines returns the lines of the passage of the minutes that contains the
 // cursor.
 func (b *Buffer) CursorEntryLines() []string {
-	from, to := b.rowRangeOfEntry(b.cursor.row)
+	from, to := b.rowRangeOfWhole(b.cursor.row)
 	return rowTexts(b.rows[from:to])
 }
 
@@ -100,7 +100,7 @@ func (b *Buffer) TypedParagraphAtCursor() string {
 // replaceCursorEntryRows replaces the passage of the minutes that contains the
 // cursor with the given rows.
 func (b *Buffer) replaceCursorEntryRows(rows []row) {
-	from, to := b.rowRangeOfEntry(b.cursor.row)
+	from, to := b.rowRangeOfWhole(b.cursor.row)
 	b.replaceRows(from, to, rows)
 }
 

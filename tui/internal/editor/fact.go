@@ -7,7 +7,6 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting"
-	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/label"
 )
@@ -151,42 +150,6 @@ func (e *entry) withoutAddedSentences(text string) string {
 	return text
 }
 
-// withDetailsFrom returns the action f with the owner and due date that its text
-// gives in the meeting m. It keeps an owner or date unless the words about it
-// differ from those in basis, because the secretary may have chosen it.
-func withDetailsFrom(m *meeting.Meeting, f meeting.Fact, basis string) meeting.Fact {
-	owner, due := detailsIn(m, f.Text)
-	ownerBefore, dueBefore := detailsIn(m, basis)
-	if owner != ownerBefore {
-		f.Owner = owner
-	}
-	if due != dueBefore {
-		f.Due = due
-	}
-	return withMentions(f, owner, due)
-}
-
-// withMentions returns f, noting whether its owner and due date are those that
-// its text gives.
-func withMentions(f meeting.Fact, ownerInText, dueInText string) meeting.Fact {
-	named := f.Owner == ownerInText || strings.HasPrefix(f.Text, f.Owner)
-	f.Mentions = meeting.Mentions{
-		Owner: f.Owner != "" && named,
-		Due:   f.Due != "" && (f.Due == dueInText || strings.Contains(f.Text, f.Due)),
-	}
-	return f
-}
-
-// detailsIn returns the owner and due date in the text of an action of m.
-func detailsIn(m *meeting.Meeting, text string) (owner, due string) {
-	first, _, _ := strings.Cut(text, "\n")
-	if first == "" {
-		return "", ""
-	}
-	words := markup.Text(markup.ParseInline(first))
-	return strings.Join(label.Owners(m, words), ", "), label.Due(m.Info.Locale, words, m.Info.Start)
-}
-
 // FactAtCursor returns the kind of the cursor's line: label.Action,
 // label.Decision, label.Private or label.Text. For an action or a decision of the
 // meeting m, it also returns the fact. It counts a line that is not finished yet.
@@ -200,7 +163,7 @@ func (b *Buffer) FactAtCursor(m *meeting.Meeting) (label.Kind, meeting.Fact) {
 		s = statement{Fact: meeting.Fact{Text: label.CutLabel(r.text)}, reread: kind == label.Action}
 	}
 	if s.reread {
-		return kind, withDetailsFrom(m, s.Fact, s.basis)
+		return kind, ReviseAction(m, s.Fact, s.basis)
 	}
 	return kind, s.Fact
 }

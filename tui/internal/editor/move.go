@@ -72,7 +72,7 @@ func (b *Buffer) moveRowsToAdjacentSection(from, to, direction int) error {
 // section of the minutes. It does nothing for a heading, or if there is no such
 // section.
 func (b *Buffer) MoveEntryTo(section meeting.SectionID) {
-	from, to := b.rowRangeOfEntry(b.cursor.row)
+	from, to := b.rowRangeOfWhole(b.cursor.row)
 	if start := b.firstRowOfSection(section); start >= 0 && !b.rows[from].isHeading() {
 		_, target := b.sectionBodyRange(start)
 		b.moveRows(from, to, target, section)

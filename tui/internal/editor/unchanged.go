@@ -2,8 +2,12 @@ package editor
 
 import (
 	"slices"
+	"strings"
 
+	"thuky/meeting"
+	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/parse/label"
 )
 
 // unchangedEnds holds the saved entries at the start and at the end of a section
@@ -73,4 +77,46 @@ func (c MinutesChange) withUnchangedEnds() MinutesChange {
 	}
 	c.want, c.ends = want, nil
 	return c
+}
+
+// partSize is the length, in bytes, of the parts into which a long text is divided.
+const partSize = 3000
+
+// DivideLongTexts divides each long text that was saved before and has now changed into
+// parts. The record stores an entry whole whenever it changes, so later edits then cost
+// only their own part. The minutes print the same. Call it before saving.
+func (b *Buffer) DivideLongTexts() {
+	for from := 0; from < len(b.rows); {
+		_, to := b.rowRangeOfEntry(from)
+		r := b.rows[from]
+		// Each entry among the annexes has a title, and an item has only one note.
+		isDivisible := r.isText() && r.section != meeting.AnnexSection && r.key.ItemIDOfNote() == ""
+		if isDivisible && r.read != nil && !areAsSaved(b.rows[from:to], r.read) {
+			b.divideText(b.rows[from:to])
+		}
+		from = to
+	}
+}
+
+// divideText assigns the rows of one entry to parts of at least partSize.
+func (b *Buffer) divideText(rows []row) {
+	part, size, rest := rows[0].entry, 0, 0
+	for _, r := range rows {
+		rest += len(r.text)
+	}
+	for i := range rows {
+		if min(size, rest) >= partSize && rows[i].canStartPartBelow(rows[i-1]) {
+			part, size = &entry{key: part.key.Part(b.newID()), section: part.section}, 0
+			b.revision++
+		}
+		rows[i].entry = part
+		size, rest = size+len(rows[i].text), rest-len(rows[i].text)
+	}
+}
+
+// canStartPartBelow reports whether a text prints the same if it is divided between above
+// and r. A blank line at the edge of an entry is not saved, and so cannot end a list.
+func (r row) canStartPartBelow(above row) bool {
+	startsList := label.IsListItem(r.text) && strings.TrimSpace(above.textToSave()) == ""
+	return strings.TrimSpace(r.textToSave()) != "" && !markup.IsTableRow(r.text) && !startsList
 }

@@ -165,7 +165,12 @@ func chosenEntries(sections []paper.Section, s Scene) (entries []paper.Entry) {
 	if first := section.Entries[0]; section.Item != nil && first.Kind == paper.HeadingEntry && first.Key != entry.Key {
 		entries = append(entries, first)
 	}
-	return append(entries, *entry)
+	for _, e := range section.Entries {
+		if e.Key.Whole() == entry.Key.Whole() {
+			entries = append(entries, e)
+		}
+	}
+	return entries
 }
 
 // withSubItems returns the section with the given ID and those of its sub-items. It returns

@@ -137,6 +137,21 @@ var (
 	}
 )
 
+// Texts about a corrected name.
+var (
+	NameCorrectedElsewhere = lang.Text{
+		"Đã sửa thành “%s” cả ở những chỗ khác trong hồ sơ.", "The rest of the record now says “%s” too.",
+	}
+	NameLeftInText = lang.Text{
+		"Lời văn của bạn vẫn còn “%s”. Muốn thay, nhấn Ctrl+F trong biên bản.",
+		"Your own text still has “%s”. To replace it, press Ctrl+F in the minutes.",
+	}
+)
+
+// ActionDiffers warns that the line of an action gives another owner or due date than the
+// action list. The editor adds it, because package paper never interprets typed words.
+const ActionDiffers paper.Warning = -1
+
 // EntryWarnings explains each warning below its entry in the editor.
 var EntryWarnings = map[paper.Warning]lang.Text{
 	paper.RecordChanged: {
@@ -159,6 +174,10 @@ var EntryWarnings = map[paper.Warning]lang.Text{
 		"Biên bản còn in điểm danh theo hồ sơ, có thể khác dòng này. Hãy sửa lại, hoặc nhấn Ctrl+E để không in.",
 		"The record's attendance is printed too, and may differ. Correct this line, or press Ctrl+E to leave it out.",
 	},
+	ActionDiffers: {
+		"Danh sách việc ghi người làm hoặc thời hạn khác dòng này. Hãy sửa lại, hoặc nhấn Ctrl+E để giữ.",
+		"The action list has another owner or due date. Correct this line, or press Ctrl+E to keep it.",
+	},
 	paper.VoteOmitted: {"Lần biểu quyết này đã bị bỏ khỏi biên bản.", "This vote is left out of the minutes."},
 }
 
@@ -172,6 +191,7 @@ var WarningSummaries = map[paper.Warning]lang.Text{
 	paper.StyleChanged:  {"%s: đoạn viết lại cho dạng biên bản kia", "%s: reworded for the other style of minutes"},
 	paper.VoteOmitted:   {"%s: một lần biểu quyết bị bỏ khỏi biên bản", "%s: a vote is left out"},
 
+	ActionDiffers: {"%s: một việc ghi khác với danh sách việc", "%s: an action differs from the action list"},
 	paper.AttendanceRepeated: {
 		"%s: điểm danh được in hai lần, có thể khác nhau", "%s: the attendance is printed twice, and may differ",
 	},

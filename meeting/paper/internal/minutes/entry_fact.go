@@ -72,6 +72,8 @@ func (e *Entry) wordingAfterFactEdit(edited EntryState, lines []string) (_ meeti
 		return meeting.EntryWording{}, false
 	case fact.Removed || (e.Kind == TextEntry && len(lines) == 0):
 		return meeting.EntryWording{Fact: meeting.Fact{Removed: true}}, true
+	case fact == e.wording.Fact && edited.Omit == e.Omit && slices.Equal(lines, e.wording.Lines):
+		return e.wording, true // a dismissed warning stays dismissed
 	}
 	return meeting.EntryWording{Lines: lines, Omit: edited.Omit, Fact: fact}, len(lines) > 0 || fact != e.Reports
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/tui/internal/editor"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
@@ -170,9 +171,19 @@ func carryOverPayload(n meeting.NewDirective, origin string) meeting.FollowUpsCa
 	return meeting.FollowUpsCarried{FollowUps: []meeting.CarriedFollowUp{{NewDirective: n, Origin: origin}}}
 }
 
-// editDirectiveForm returns a form that edits the directive (assigned work) x.
+// editDirectiveForm returns a form that edits the directive (assigned work) x. If x is
+// a typed line, its owner and due date follow its words, as they do on the page.
 func editDirectiveForm(c *ui.Context, x *meeting.Directive) dialog.Dialog {
-	return c.NewForm(c.T(text.DirectiveEdit), directiveFields(c, x.NewDirective, x.With),
+	const ownerIndex, dueIndex = 1, 3 // positions in fields
+	fields := directiveFields(c, x.NewDirective, x.With)
+	if typed := c.Meeting.Wording(meeting.ActionKey(x.ID)).Fact; typed.Text != "" {
+		revised := func(v []string) meeting.Fact {
+			return editor.ReviseAction(c.Meeting, meeting.Fact{Text: v[0], Owner: x.Owner, Due: x.Due}, typed.Text)
+		}
+		fields[ownerIndex].DeriveValue = func(v []string) string { return revised(v).Owner }
+		fields[dueIndex].DeriveValue = func(v []string) string { return text.FormatISODate(c.Locale, revised(v).Due) }
+	}
+	return c.NewForm(c.T(text.DirectiveEdit), fields,
 		func(v []string) (meeting.Body, error) {
 			n, err := parseDirective(c, x.NewDirective, v)
 			return meeting.DirectiveChanged{NewDirective: n, With: v[2]}, err

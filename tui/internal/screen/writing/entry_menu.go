@@ -59,7 +59,7 @@ func (e *Editor) rewordOrOmitOptions(c *ui.Context, entry editor.EntryInfo) (opt
 	nothingToKeep := []paper.Warning{paper.NoWarning, paper.VoteOmitted, paper.AttendanceRepeated}
 	if read != nil && !slices.Contains(nothingToKeep, read.Warning) {
 		options = append(options,
-			dialog.Option{Label: c.T(text.EntryKeepMine), Result: ui.Record{Body: paper.KeepSecretaryWording(*read)}})
+			dialog.Option{Label: c.T(text.EntryKeepMine), Result: ui.Record{Body: editor.KeepWording(*read)}})
 	}
 	if entry.Recorded == nil {
 		addIf(entry.Fact, text.LineUnmark, e.buffer.UnmarkLine)

@@ -79,6 +79,7 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 		return afterSave
 	}
 	e.buffer.CloseRenamedHeadings(c.Meeting)
+	e.buffer.DivideLongTexts()
 	change, first := e.changeToSave(c)
 	revision := e.buffer.Revision()
 	e.attempted, e.modifiedAt, e.saveAtOnce = revision, c.Now, false
@@ -102,7 +103,7 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 		return showRejectedTextAndSaveDraft(c, change.ChangedText(), cmp.Or(c.CheckMinutesEditable(), err))
 	}
 	e.attempts = append(slices.Clip(earlier), edit)
-	added := addedItems(c.Meeting, edit)
+	added, names := addedItems(c.Meeting, edit), namesByID(c.Meeting)
 	saved := func(c *ui.Context) request.Request {
 		if len(conflicts) == 0 {
 			e.ownSeq = c.Meeting.Head().Seq
@@ -113,9 +114,10 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 		if next == nil { // a question would get in the way of her command
 			next = askIfClosedSessionEnded(c, added)
 		}
-		return request.Batch{
+		next = request.Batch{
 			next, warnOfUnreadDate(c, edit), warnOfUnrecordedPeople(c, edit), reportConflicts(c, conflicts),
 		}
+		return e.followRenames(c, names, next)
 	}
 	rebuild := func(m *meeting.Meeting) (meeting.Body, error) {
 		edit, conflicts = change.ToMinutesEditedEvent(m, id, earlier...)

@@ -69,6 +69,9 @@ func (e *Editor) addFormEditToUndoHistory(steps []meeting.Step) {
 		e.buffer.BeginUndoStep()
 		e.ownSeq, e.formEdit = steps[at].Event.Seq, nil
 	}
+	if len(steps) == 1 && reflect.DeepEqual(steps[0].Body, e.ownerEdit) { // it is undone with the typing before it
+		e.ownSeq, e.ownerEdit = steps[0].Event.Seq, nil
+	}
 }
 
 // WouldUndoTyping reports whether the undo key would undo typed text rather

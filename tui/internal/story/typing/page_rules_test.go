@@ -1,11 +1,14 @@
 package typing_test
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
+	"thuky/meeting/lang"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
 )
 
 // wantOwners fails the test unless the saved page has one action for each of the owners.
@@ -83,4 +86,60 @@ func TestNotes_RefuseTooManyItems(t *testing.T) {
 	t.Parallel()
 	s := pasteNotes(t, strings.Repeat("# Plot\nWeeds.\n", editor.MaxPastedItems+1))
 	s.Press("3/11/2020", "enter").Want("the limit is")
+}
+
+func TestAction_WarnsWhileLineAndListDiffer(t *testing.T) {
+	t.Parallel()
+	const warning = "The action list has another"
+	s := pastePage(t, "Action: Boris to call the bank by 6 April.")
+	s.Press("esc", "6", "right", "enter", "tab", "ctrl+u", "Dev Stone", "ctrl+s", "7", "ctrl+n")
+	goToText(s, "call the bank")
+	s.Want(warning)
+	s.Press("ctrl+e", "enter", "down", "More.", "f2", "esc").WantNot(warning)
+	s.Press("up", "ctrl+d").Fill("Cleo Marsh", "6 April")
+	s.Want(warning)
+	s.Press("ctrl+f", "Boris to", "tab", "Cleo to", "ctrl+a").WantNot(warning)
+	wantOwners(s, "Cleo Marsh")
+}
+
+func TestAction_OwnerFollowsWordsInForm(t *testing.T) {
+	t.Parallel()
+	s := pastePage(t, "Action: Boris to call the bank by 6 April.")
+	s.Press("esc", "6", "right", "enter", "ctrl+u", "Dev to call by 9 April.", "ctrl+s")
+	wantOwners(s, "Dev Stone")
+	s.Assert(strings.HasSuffix(savedPage(s).Directives[0].Due, "04-09"), "the due date is the old one")
+}
+
+func TestCorrectedName_ReachesActions(t *testing.T) {
+	t.Parallel()
+	s := typePage(t, "Present: Alma Reed, Cleo Marsj", "# Clocks", "Action: Cleo and Alma to order them.", "")
+	goToText(s, "Marsj")
+	s.Press("end", "backspace", "h", "ctrl+end")
+	wantOwners(s, "Cleo Marsh, Alma Reed")
+	s.Press("ctrl+z").Want("Alma Reed, Cleo Marsj")
+	wantOwners(s, "Cleo Marsj, Alma Reed")
+}
+
+func TestCorrectedName_InFormReachesMotionAndAction(t *testing.T) {
+	t.Parallel()
+	s := pastePage(t, "# Lawn", "Action: Boris to mow.")
+	s.Press("f5", "That we buy a mower", "tab", "Boris Quill", "ctrl+s").CountHands("3 1")
+	s.Press("esc", "2", "home", "down")
+	s.Find(text.UnitEdit[lang.English])
+	s.Press("ctrl+u", "Boris Quince", "ctrl+s").Want("still has “Boris Quill”")
+	wantOwners(s, "Boris Quince")
+	s.Assert(savedPage(s).Rounds[0].Mover == "Boris Quince", "the mover keeps the old name")
+}
+
+func BenchmarkOpenNotes(b *testing.B) {
+	for _, items := range []int{500, editor.MaxPastedItems, 5000} {
+		b.Run(strconv.Itoa(items), func(b *testing.B) {
+			for b.Loop() {
+				s := story.OpenIn(b, lang.English, nil)
+				s.Paste(strings.Repeat("# Plot\nIt has weeds.\nAgreed: to clear it.\n", items))
+				s.Press("3/11/2020", "enter", "enter")
+				s.Assert((len(s.MeetingIDs()) == 1) == (items <= editor.MaxPastedItems), "the limit does not apply")
+			}
+		})
+	}
 }

@@ -1,0 +1,93 @@
+package editor
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/markup"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/text"
+)
+
+// An action that the secretary typed has its owner and due date twice: in her words, which
+// the minutes print, and as details, which the action list prints. Changing the words
+// changes the details, on the page and in a form alike. Changing a detail leaves her words
+// alone, so the line gets a warning until it agrees.
+
+// ReviseAction returns the action f with the owner and due date that its text
+// gives in the meeting m. It keeps an owner or date unless the words about it
+// differ from those in basis, because the secretary may have chosen it.
+func ReviseAction(m *meeting.Meeting, f meeting.Fact, basis string) meeting.Fact {
+	owner, due := detailsIn(m, f.Text)
+	ownerBefore, dueBefore := detailsIn(m, basis)
+	if owner != ownerBefore {
+		f.Owner = owner
+	}
+	if due != dueBefore {
+		f.Due = due
+	}
+	return withMentions(f, owner, due)
+}
+
+// withMentions returns f, noting whether its owner and due date are those that
+// its text gives.
+func withMentions(f meeting.Fact, ownerInText, dueInText string) meeting.Fact {
+	named := f.Owner == ownerInText || strings.HasPrefix(f.Text, f.Owner)
+	f.Mentions = meeting.Mentions{
+		Owner: f.Owner != "" && named,
+		Due:   f.Due != "" && (f.Due == dueInText || strings.Contains(f.Text, f.Due)),
+	}
+	return f
+}
+
+// detailsIn returns the owner and due date in the text of an action of m.
+func detailsIn(m *meeting.Meeting, text string) (owner, due string) {
+	first, _, _ := strings.Cut(text, "\n")
+	if first == "" {
+		return "", ""
+	}
+	words := markup.Text(markup.ParseInline(first))
+	return strings.Join(label.Owners(m, words), ", "), label.Due(m.Info.Locale, words, m.Info.Start)
+}
+
+// WarnOfDifferingActions sets [text.ActionDiffers] on each entry of the unsigned minutes
+// of m whose words give another owner or due date than its action has.
+func WarnOfDifferingActions(m *meeting.Meeting, minutes []paper.Section) {
+	for _, s := range minutes {
+		for i := range s.Entries {
+			e := &s.Entries[i]
+			isOpen := m.Signing.IsZero() && e.Warning == paper.NoWarning && !e.Omit
+			if isOpen && wordsDiffer(m, e.Fact) && !slices.Equal(m.Wording(e.Key).Was, detailsAsLines(e.Fact)) {
+				e.Warning = text.ActionDiffers
+			}
+		}
+	}
+}
+
+// wordsDiffer reports whether the text of the action f contradicts its owner or due date.
+func wordsDiffer(m *meeting.Meeting, f meeting.Fact) bool {
+	ownerChosen, dueChosen := f.Owner != "" && !f.Mentions.Owner, f.Due != "" && !f.Mentions.Due
+	if !ownerChosen && !dueChosen {
+		return false
+	}
+	owner, due := detailsIn(m, f.Text)
+	agrees := withMentions(f, owner, due).Mentions
+	return (ownerChosen && owner != "" && !agrees.Owner) || (dueChosen && due != "" && !agrees.Due)
+}
+
+// detailsAsLines returns the owner and due date of f, for [meeting.EntryWording.Was].
+func detailsAsLines(f meeting.Fact) []string {
+	return []string{strings.TrimSpace(f.Owner + " " + f.Due)}
+}
+
+// KeepWording returns the event payload that dismisses the warning about e. For an action,
+// the warning returns if its words or details change again.
+func KeepWording(e paper.Entry) meeting.MinutesEdited {
+	edit := paper.KeepSecretaryWording(e)
+	if e.Warning == text.ActionDiffers {
+		edit.Entries[0].Fact, edit.Entries[0].Was = e.Fact, detailsAsLines(e.Fact)
+	}
+	return edit
+}

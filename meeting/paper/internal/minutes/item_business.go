@@ -91,8 +91,10 @@ func (w *writer) entriesForItemExceptSpeechesAndNote(item meeting.ID) []Entry {
 		w.minutesEntriesForPostponements(item), w.minutesEntriesForVacancies(item), w.minutesEntriesForVotes(item))
 	gathered := w.listsDecisionsAtEnd()
 	for _, d := range w.M.Decisions {
-		isInPlace := (!gathered || w.onlyApprovesMinutes(d)) && !w.isPrintedOnlyInConclusions(d)
-		if d.Round == "" && ToldUnder(w.M, d) == item && isInPlace && !w.isTypedLine(meeting.DecisionKey(d.ID)) {
+		if d.Round != "" || ToldUnder(w.M, d) != item || w.isTypedLine(meeting.DecisionKey(d.ID)) {
+			continue
+		}
+		if (!gathered || w.onlyApprovesMinutes(d)) && !w.isPrintedOnlyInConclusions(d) {
 			entries = append(entries,
 				w.newMinutesEntry(meeting.DecisionKey(d.ID), entrySource{at: d.At}, func() {
 					w.writeDecisionWithoutVote(d)

@@ -127,3 +127,10 @@ func TestRoomPages_NameTheirKeyWhilePagesRemain(t *testing.T) {
 		s.Press("pgdown", "pgdown").WantNot("PgDn trang sau")
 	}
 }
+
+func TestDirections_HidePrivateNoteWhenRevealed(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
+	s.Press("// zqx", "f4", "ctrl+r").WantStrip("// …")
+	s.WantNot("zq")
+}

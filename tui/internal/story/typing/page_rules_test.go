@@ -1,6 +1,7 @@
 package typing_test
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 	"testing"
@@ -142,4 +143,13 @@ func BenchmarkOpenNotes(b *testing.B) {
 			}
 		})
 	}
+}
+
+func TestLongText_IsShownWholeAfterEdit(t *testing.T) {
+	t.Parallel()
+	s, picture := story.OpenWithRoom(t, committeeInSession())
+	s.Press("space").Paste("Opening words.\n" + strings.Repeat("The north tap has leaked again.\n", 250))
+	s.Press("f2", "esc", "More.", "ctrl+e", "chieu doan", "enter")
+	s.Assert(len(s.M().EditedEntryKeys()) > 1, "the text was not divided")
+	s.Assert(strings.Contains(fmt.Sprint(picture()), "Opening words."), "the room sees %v", picture())
 }

@@ -74,7 +74,9 @@ func wordsDiffer(m *meeting.Meeting, f meeting.Fact) bool {
 	}
 	owner, due := detailsIn(m, f.Text)
 	agrees := withMentions(f, owner, due).Mentions
-	return (ownerChosen && owner != "" && !agrees.Owner) || (dueChosen && due != "" && !agrees.Due)
+	ownerDiffers := ownerChosen && owner != "" && !agrees.Owner
+	dueDiffers := dueChosen && due != "" && !agrees.Due
+	return ownerDiffers || dueDiffers
 }
 
 // detailsAsLines returns the owner and due date of f, for [meeting.EntryWording.Was].

@@ -13,7 +13,9 @@ import (
 	"thuky/data/export"
 	"thuky/data/export/internal/kit"
 	"thuky/data/export/internal/pdf"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 func TestDOCXAndMarkdown_RejectMalformedDocument(t *testing.T) {
@@ -196,5 +198,45 @@ func TestSpreadsheets_TablesWithoutHeaderAndInAnnexes(t *testing.T) {
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestFormats_SetDecisionsAndActionsApart(t *testing.T) {
+	t.Parallel()
+	d := paper.Document{File: "roles", Lang: lang.English, Body: []paper.Block{
+		paper.Paragraph{Runs: []paper.Run{{Text: "Mend it."}}, Role: document.DecisionRole, Level: 1},
+		paper.Item{Runs: []paper.Run{{Text: "Ann:", Bold: true}, {Text: " ring."}}, Role: document.ActionRole},
+	}}
+	kit.CheckDOCXStrictly(t, d.File, kit.DOCXParts(t, d))
+	files := renderAllFormats(t, d)
+	files["roles.pdf"] = string(kit.UncompressedPDF(t, d))
+	for name, wants := range map[string][]string{
+		"roles.docx, word/document.xml": {`"Decision"/><w:ind w:left="480"`, `<w:pStyle w:val="Action"/>`},
+		"roles.html":                    {`<p class="decision" style="margin-left:24.0pt">`, `<li class="action">`},
+		"roles.md":                      {"**Mend it.**", "- **Ann:** ring."},
+		"roles.pdf":                     {"0.929 g", "0.600 g"},
+	} {
+		for _, want := range wants {
+			if !strings.Contains(files[name], want) {
+				t.Errorf("%s lacks %s", name, want)
+			}
+		}
+	}
+}
+
+func TestPages_BreakNoAmount(t *testing.T) {
+	t.Parallel()
+	const amount = "10,001.50"
+	for _, l := range []lang.Lang{lang.English, lang.Vietnamese} {
+		for n := 5; n < 15; n++ {
+			table := paper.Table{
+				Columns: slices.Repeat([]paper.Column{{Title: "Month", Width: 1}}, n+1),
+				Rows:    [][]string{append([]string{"Hall hire and cleaning"}, slices.Repeat([]string{amount}, n)...)},
+			}
+			text := strings.Join(export.Pages(paper.Document{Lang: l, Body: []paper.Block{table}}), " ")
+			if strings.Count(text, amount) != n {
+				t.Errorf("%d amounts print as %q", n, text)
+			}
+		}
 	}
 }

@@ -84,7 +84,10 @@ func (p *paragraphReader) noteText(text string, f runFormat, isLink bool) {
 	if isLink { // Word itself makes links blue and underlined
 		f.colour, f.underline = "", ""
 	}
-	shading := cmp.Or(f.shading, p.properties.child("shd").attr("fill"))
+	shading := f.shading
+	if p.properties.child("pBdr") == nil { // some programs copy the bar and shading of a decision from its style
+		shading = cmp.Or(shading, p.properties.child("shd").attr("fill"))
+	}
 	switch {
 	case p.lastMark == unmarked && strings.TrimSpace(text) == "":
 	case isVisible(f.highlight), isVisible(shading), isVisible(f.underline) && f.underline != p.style.run.underline:

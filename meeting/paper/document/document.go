@@ -89,7 +89,20 @@ type Paragraph struct {
 	Runs   []Run
 	Center bool
 	Quote  bool // a quotation, indented as a whole
+	Role   Role
+	Level  int // the level of the list item whose indent the paragraph keeps, or 0
 }
+
+// A Role says what a paragraph or list item records. English documents set
+// decisions and actions apart from the other text.
+type Role int
+
+// The roles.
+const (
+	NoRole Role = iota
+	DecisionRole
+	ActionRole
+)
 
 // Item is a list item.
 type Item struct {
@@ -99,6 +112,7 @@ type Item struct {
 	// usual bullet of the language.
 	Marker string
 	Level  int // from 1 to 4; 0 is the same as 1
+	Role   Role
 }
 
 // Run is a stretch of text in one style.
@@ -200,3 +214,14 @@ func Text(s string) Paragraph { return Paragraph{Runs: []Run{{Text: s}}} }
 
 // Dash returns a list Item of plain text.
 func Dash(s string) Item { return Item{Runs: []Run{{Text: s}}} }
+
+// RoleOf returns the role of a paragraph or list item, and NoRole for any other block.
+func RoleOf(b Block) Role {
+	switch b := b.(type) {
+	case Paragraph:
+		return b.Role
+	case Item:
+		return b.Role
+	}
+	return NoRole
+}

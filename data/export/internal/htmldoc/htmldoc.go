@@ -21,7 +21,7 @@ func Write(w io.Writer, d paper.Document) error {
 	if err := layout.CheckDocument(d); err != nil {
 		return err
 	}
-	h := writer{bufio.NewWriter(w), layout.TypographyOf(d), headingLevels(d.Body)}
+	h := writer{bufio.NewWriter(w), layout.PageOf(d), layout.TypographyOf(d), headingLevels(d.Body)}
 	h.writeDocument(d)
 	return h.Flush()
 }
@@ -29,6 +29,7 @@ func Write(w io.Writer, d paper.Document) error {
 // An writer writes HTML. Write errors are returned by Flush.
 type writer struct {
 	*bufio.Writer
+	page layout.Page
 
 	typography *layout.Typography
 	levels     []int // the heading levels that the document uses, in ascending order
@@ -58,7 +59,7 @@ func (h writer) writeRawf(format string, args ...any) { _, _ = fmt.Fprintf(h, fo
 
 // writeEscaped writes s as HTML text, with <br> for each line break.
 func (h writer) writeEscaped(s string) {
-	h.writeRaw(strings.ReplaceAll(html.EscapeString(typeface.CleanText(s)), "\n", "<br>"))
+	h.writeRaw(strings.ReplaceAll(html.EscapeString(layout.JoinAmounts(typeface.CleanText(s))), "\n", "<br>"))
 }
 
 // writeElement writes s inside an element with the given tag and class. It
@@ -149,6 +150,7 @@ var styleClasses = map[string]string{
 	layout.StylePlaceDate: "place", layout.StyleSubject: "subject", layout.StyleNotice: "notice",
 	layout.StyleOffice: "office", layout.StyleHint: "hint", layout.StyleSigner: "signer", layout.StyleRecipientsHeading: "to",
 	layout.StyleMark: "mark", layout.StylePlainOffice: "plain-office",
+	layout.StyleCentred: "centred", layout.StyleDecision: "decision", layout.StyleAction: "action",
 }
 
 // writeLines writes those of the given lines that have text. It skips
@@ -211,16 +213,25 @@ func (h writer) writeBlock(b paper.Block) {
 }
 
 func (h writer) writeParagraph(p paper.Paragraph) {
-	tag, class := "p", ""
-	switch layout.ParagraphStyleID(p) {
-	case layout.StyleQuote:
+	tag := "p"
+	if p.Quote {
 		tag = "blockquote"
-	case layout.StyleCentred:
-		class = "centred"
 	}
-	h.openTag(tag, class)
+	h.writeRaw("<", tag)
+	h.writeClassOf(p)
+	if indent := layout.ParagraphIndent(p); indent > 0 {
+		h.writeRawf(` style="margin-left:%.1fpt"`, indent)
+	}
+	h.writeRaw(">")
 	h.writeRuns(p.Runs)
 	h.writeRaw("</", tag, ">\n")
+}
+
+// writeClassOf writes the class attribute of a paragraph or list item, if it has one.
+func (h writer) writeClassOf(b paper.Block) {
+	if class := styleClasses[h.typography.StyleOf(b)]; class != "" {
+		h.writeRaw(` class="`, class, `"`)
+	}
 }
 
 // writeItem writes a list item. Its marker is text, because a CSS list marker
@@ -228,6 +239,7 @@ func (h writer) writeParagraph(p paper.Paragraph) {
 func (h writer) writeItem(it paper.Item) {
 	l := h.typography.LayOutListItem(it)
 	h.writeRaw("<li")
+	h.writeClassOf(it)
 	if level := layout.ListItemLevel(it); level > 1 {
 		h.writeRawf(` aria-level="%d"`, level)
 	}

@@ -29,7 +29,26 @@ func documentCSS(d paper.Document) string {
 		size(layout.StyleNotice), size(layout.StyleTableText), wide.Size, size(layout.StyleHint),
 		p.Typography.Style(layout.StyleSigner).Before, size(layout.StyleRecipientsHeading),
 		size(layout.StyleRecipients))
-	return printPageCSS(d, p) + article + base + extraCSS(d) + pageTextCSS(d) + ballotSheetCSS(d) + namePlateCSS(d)
+	return printPageCSS(d, p) + article + base + barCSS(p.Typography) +
+		extraCSS(d) + pageTextCSS(d) + ballotSheetCSS(d) + namePlateCSS(d)
+}
+
+// barCSS returns the rules for the styles of t that have a bar. A box behind the
+// text draws the bar and the background, and reaches up to a block of the same style.
+func barCSS(t *layout.Typography) (css string) {
+	const rules = `.%[1]s { position: relative; z-index: 0; }
+.%[1]s::before { content: ""; position: absolute; z-index: -1; inset: -1.5pt 0 -1.5pt -%[2]dpt;
+  border-left: %[3]dpt solid #%[4]s; background: #%[5]s; print-color-adjust: exact; }
+.%[1]s + .%[1]s::before, .%[1]s + ul > .%[1]s:first-child::before { top: -%[6]dpt; }
+`
+	const white = 255
+	for _, s := range t.CustomStyles {
+		if s.Bar != 0 {
+			css += fmt.Sprintf(rules, styleClasses[s.ID], layout.BarGap+layout.BarWidth, layout.BarWidth,
+				s.Bar.Hex(), cmp.Or(s.Shade, white).Hex(), layout.ParagraphGap)
+		}
+	}
+	return css
 }
 
 // extraCSS returns the CSS rules for annexes, quotations and other features
@@ -160,7 +179,7 @@ caption { font-size: %[2]dpt; font-weight: bold; padding: 6pt 0 4pt; break-after
 th, td { border: .5pt solid; padding: 2pt 4.25pt; overflow-wrap: anywhere; }
 td { text-align: left; }
 td.centre { text-align: center; }
-td.right { text-align: right; }
+td.right { text-align: right; overflow-wrap: normal; }
 thead { display: table-header-group; break-after: avoid; }
 tr { break-inside: avoid; }
 hr.page { border: 0; margin: 0; break-after: page; }

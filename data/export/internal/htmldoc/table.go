@@ -15,6 +15,9 @@ func (h writer) writeTable(t paper.Table) {
 	if len(t.Columns) >= layout.WideTableColumns {
 		class = "wide"
 	}
+	if _, cell := h.page.TableStyles(t); cell.ID == layout.StyleDenseTableText {
+		class = "dense"
+	}
 	h.openTag("table", class)
 	h.writeRaw("\n")
 	h.writeElement("caption", "", t.Caption)

@@ -75,6 +75,7 @@ var wordAttributes = map[string]map[string]string{
 	"tcPr":                    {},
 	"tblBorders":              {},
 	"tcBorders":               {},
+	"shd":                     {"val": "clear", "color": "auto", "fill": "[0-9A-F]{6}"},
 	"pBdr":                    {},
 	"tabs":                    {},
 	"tblCellMar":              {},

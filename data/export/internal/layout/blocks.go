@@ -31,18 +31,6 @@ func TextRunsOf(b paper.Block) []paper.Run {
 	return nil
 }
 
-// ParagraphStyleID returns the ID of the named style in which p is exported:
-// quotation, centred or body text.
-func ParagraphStyleID(p paper.Paragraph) string {
-	switch {
-	case p.Quote:
-		return StyleQuote
-	case p.Center:
-		return StyleCentred
-	}
-	return StyleBody
-}
-
 // HeadingLevel returns the level of h, from 1 to paper.MaxHeadingLevel.
 func HeadingLevel(h paper.Heading) int { return min(max(h.Level, 1), paper.MaxHeadingLevel) }
 

@@ -3,6 +3,7 @@ package layout
 import (
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"thuky/data/export/internal/typeface"
@@ -53,7 +54,7 @@ func SplitWords(fonts *typeface.FontSet, runs []paper.Run, size float64) []Word 
 	}
 	for _, r := range runs {
 		b.face, b.link = typeface.FaceFor(r), SafeLinkURL(r)
-		b.addRun(typeface.CleanText(r.Text))
+		b.addRun(JoinAmounts(typeface.CleanText(r.Text)))
 	}
 	return b.finish()
 }
@@ -264,4 +265,33 @@ func (w Word) EndsWithFallbackGlyph() bool {
 	}
 	last := w.Pieces[len(w.Pieces)-1]
 	return last.Glyph != nil || last.IsTickBox
+}
+
+// JoinAmounts returns s with a no-break space in place of each space inside an
+// amount, as in "£ 420" or "1 250 000 €".
+func JoinAmounts(s string) string {
+	var joined strings.Builder
+	done := 0
+	for i := 1; i < len(s)-1; i++ {
+		if s[i] == ' ' && (isDigit(s[i-1]) || isDigit(s[i+1])) && formOneAmount(s[:i], s[i+1:]) {
+			joined.WriteString(s[done:i] + "\u00a0")
+			done = i + 1
+		}
+	}
+	return joined.String() + s[done:]
+}
+
+func isDigit(b byte) bool { return b >= '0' && b <= '9' }
+
+// formOneAmount reports whether the end of before and the start of after, one of
+// which is a digit, are a currency sign and a number, or groups of thousands.
+func formOneAmount(before, after string) bool {
+	const digits, group = "0123456789", 3
+	last, _ := utf8.DecodeLastRuneInString(before)
+	first, size := utf8.DecodeRuneInString(after)
+	if unicode.Is(unicode.Sc, first) {
+		return size == len(after) || !isDigit(after[size]) // otherwise it starts the next amount
+	}
+	left, right := len(before)-len(strings.TrimRight(before, digits)), len(after)-len(strings.TrimLeft(after, digits))
+	return unicode.Is(unicode.Sc, last) || (left > 0 && left <= group && right == group)
 }

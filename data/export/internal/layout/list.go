@@ -18,7 +18,7 @@ const (
 // An ListItem holds the marker (bullet or number) of a list item and its
 // indents. Lengths are in points.
 type ListItem struct {
-	Marker    string  // includes the space before the text, unless tabbed is set
+	Marker    string  // may end with the space before the text
 	Tabbed    bool    // the text starts at the indent left, whatever the width of the marker
 	Left      float64 // indent of the lines after the first
 	FirstLine float64 // indent of the first line from left; negative if it hangs
@@ -67,7 +67,7 @@ func (t *Typography) LayOutListItem(it paper.Item) ListItem {
 	if level%2 == 0 {
 		marker = t.evenBullet
 	}
-	return ListItem{Marker: marker, Left: indent + width(marker), FirstLine: -width(marker)}
+	return ListItem{Marker: marker, Tabbed: true, Left: indent + listStep, FirstLine: -listStep}
 }
 
 // HasDefaultListIndents reports whether the paragraph style for list items
@@ -80,8 +80,14 @@ func (t *Typography) HasDefaultListIndents(l ListItem) bool {
 // MarkerWithSpace returns the list item's bullet or number, followed by a
 // space.
 func (l ListItem) MarkerWithSpace() string {
-	if l.Tabbed {
+	if l.Marker == strings.TrimSpace(l.Marker) {
 		return l.Marker + " "
 	}
 	return l.Marker
+}
+
+// ParagraphIndent returns the left indent, in points, that puts p below the text
+// of its list item. It is 0 for a paragraph that belongs to no item.
+func ParagraphIndent(p paper.Paragraph) float64 {
+	return float64(min(max(p.Level, 0), markup.MaxLevel)) * listStep
 }

@@ -2,10 +2,12 @@ package layout
 
 import (
 	"cmp"
+	"fmt"
 	"strconv"
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // Style identifiers. Word shows users a style's name instead, and translates
@@ -19,6 +21,10 @@ const (
 	StyleCaption           = "Caption"
 	StyleQuote             = "Quote"
 	StyleAnnexTitle        = "AnnexTitle"
+	StyleDecision          = "Decision"
+	StyleAction            = "Action"
+	StyleDenseTableHead    = "DenseTableHead"
+	StyleDenseTableText    = "DenseTableText"
 	StyleLink              = "Hyperlink"
 	StyleCentred           = "Centred"
 	StyleNewPage           = "NewPage"
@@ -77,6 +83,44 @@ type Style struct {
 	RightIndent   int
 	Inset         int  // indent of all lines, on both sides
 	Tabs          bool // set tab stops at the centre and right of the text area
+	Bar           Grey // of a bar to the left of the text
+	Shade         Grey // of the background
+}
+
+// A Grey is a colour from 1, nearly black, to 255, white. Zero means no colour.
+// Documents use no other colours, so they look the same from any printer.
+type Grey int
+
+// Hex returns g as six hexadecimal digits.
+func (g Grey) Hex() string { return fmt.Sprintf("%06X", int(g)*0x010101) }
+
+// The width of a style's bar and its distance from the text, in points. The bar
+// hangs to the left, so that the text stays aligned with its neighbours.
+const (
+	BarWidth = 3
+	BarGap   = 6
+)
+
+// StyleOf returns the ID of the style of a paragraph or list item.
+func (t *Typography) StyleOf(b paper.Block) string {
+	p, isParagraph := b.(paper.Paragraph)
+	role := document.RoleOf(b)
+	if t.FollowsDecree30 {
+		role = document.NoRole
+	}
+	switch {
+	case p.Center && !p.Quote:
+		return StyleCentred
+	case role == document.DecisionRole:
+		return StyleDecision
+	case role == document.ActionRole:
+		return StyleAction
+	case p.Quote:
+		return StyleQuote
+	case isParagraph:
+		return StyleBody
+	}
+	return StyleItem
 }
 
 // Style returns the style with the given identifier, including the properties

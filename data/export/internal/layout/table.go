@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"unicode"
 
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
@@ -23,6 +24,10 @@ const WideTableColumns = 6
 
 // TableStyles returns the styles for the header row and the cells of t.
 func (p Page) TableStyles(t paper.Table) (head, cell Style) {
+	const denseTableColumns = 10 // such as accounts by month
+	if len(t.Columns) >= denseTableColumns && !p.Landscape() && !p.Typography.FollowsDecree30 {
+		return p.Typography.Style(StyleDenseTableHead), p.Typography.Style(StyleDenseTableText)
+	}
 	if len(t.Columns) >= WideTableColumns && !p.Landscape() {
 		return p.Typography.Style(StyleWideTableHead), p.Typography.Style(StyleWideTableText)
 	}
@@ -70,7 +75,7 @@ func FitTablesToPage(d paper.Document) paper.Document {
 			switch t, isTable := b.(paper.Table); {
 			case !isTable || !isRectangularTable(t):
 				fitted = append(fitted, b)
-			case page.needsColumnFitting(t):
+			case page.needsColumnFitting(t), page.breaksFigure(page.widenNarrowColumns(t)):
 				fitted = append(fitted, page.fitTable(t)...)
 			default:
 				fitted = append(fitted, page.widenNarrowColumns(t))
@@ -103,7 +108,7 @@ func (p Page) widenNarrowColumns(t paper.Table) paper.Table {
 	breaksWord := false
 	for i, width := range widths {
 		word := min(extents[i].word*float64(cell.Size)+2*CellPaddingX, MMToPoints(p.TextWidth())/4)
-		breaksWord = breaksWord || word*TwipsPerPoint > float64(width)
+		breaksWord = breaksWord || (word+2*BorderWidth)*TwipsPerPoint > float64(width)
 		least[i] = (word + WidthSlack) * TwipsPerPoint
 		lacking, spare = lacking+max(0, least[i]-float64(width)), spare+max(0, float64(width)-least[i])
 	}
@@ -115,6 +120,32 @@ func (p Page) widenNarrowColumns(t paper.Table) paper.Table {
 		t.Columns[i].Width = int(math.Round(least[i] + max(0, float64(width)-least[i])*(1-lacking/spare)))
 	}
 	return t
+}
+
+// breaksFigure reports whether a column of t is too narrow for one of its numbers,
+// such as an amount.
+func (p Page) breaksFigure(t paper.Table) bool {
+	_, cell := p.TableStyles(t)
+	size := float64(cell.Size)
+	for i, width := range ColumnWidths(t.Columns, MMToTwips(p.TextWidth())) {
+		room := float64(width)/TwipsPerPoint - 2*CellPaddingX
+		for _, row := range t.Rows {
+			for word := range strings.FieldsFuncSeq(JoinAmounts(row[i]), typeface.IsBreakingSpace) {
+				if isFigure(word) && typeface.TimesRegular.Width(word, size) > room {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+// isFigure reports whether word is a number, perhaps with a sign or a short unit.
+func isFigure(word string) bool {
+	const maxUnitBytes = 4
+	number := strings.TrimFunc(word, unicode.IsLetter)
+	return len(word)-len(number) <= maxUnitBytes && strings.ContainsFunc(number, unicode.IsDigit) &&
+		!strings.ContainsFunc(number, unicode.IsLetter)
 }
 
 // needsColumnFitting reports whether the column widths of t must be calculated
@@ -178,7 +209,7 @@ func measureColumns(t paper.Table) []columnExtent {
 	measure := func(row []string, font typeface.Metrics) {
 		for i, text := range row {
 			cell := 0.0
-			for word := range strings.FieldsFuncSeq(typeface.CleanText(text), typeface.IsBreakingSpace) {
+			for word := range strings.FieldsFuncSeq(JoinAmounts(typeface.CleanText(text)), typeface.IsBreakingSpace) {
 				width := font.Width(word, 1)
 				extents[i].word = max(extents[i].word, width)
 				cell += width + font.Width(" ", 1)

@@ -143,6 +143,8 @@ func compactStyle(s Style) Style {
 	switch s.ID {
 	case StyleTableText, StyleWideTableText, StyleWideTableHead:
 		s.Size = max(s.Size-2, minFontSize)
+	case "Heading1", "Heading2", "Heading3":
+		s.Before = min(s.Before, 10)
 	case StyleSigner:
 		s.Before = s.Before * 3 / 4
 	case StyleTitle, StyleNotice, StyleCaption:

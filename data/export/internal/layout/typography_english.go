@@ -24,10 +24,11 @@ var british = Typography{
 	FrameStyleName:     "Frame",
 	SignatureAlign:     "bottom",
 	CSS: `article h1 { margin: 14pt 0 3pt; font-size: 16pt; text-wrap: balance; }
-article .level1 { margin: 14pt 0 4pt; font-size: 13pt; }
-article .level2 { margin: 10pt 0 3pt; }
-article .level3 { margin: 6pt 0 3pt; }
-article li { margin-bottom: 4pt; padding-left: 10.2pt; text-indent: -10.2pt; }
+article .level1 { margin: 18pt 0 6pt; font-size: 14pt; }
+article .level2 { margin: 16pt 0 6pt; font-size: 13pt; }
+article .level3 { margin: 10pt 0 4pt; }
+article li { margin-bottom: 6pt; padding-left: 24pt; text-indent: -24pt; }
+article .marker { display: inline-block; text-indent: 0; white-space: pre; }
 article .subject { font-weight: normal; }
 article .ruled { margin-bottom: 18pt; }
 article .draft { width: fit-content; margin-bottom: 12pt; border: .75pt solid; padding: 2pt 6pt; font-weight: bold; }
@@ -36,6 +37,7 @@ article .letterhead p { margin: 0; }
 article .superior { font-size: 11pt; }
 article .letterhead .agency { margin-bottom: 6pt; font-weight: bold; }
 article caption { padding-top: 8pt; font-size: 11pt; text-align: left; }
+article table.dense { font-size: 8pt; }
 article th { text-align: left; }
 article th.centre { text-align: center; }
 article th.right { text-align: right; }
@@ -47,15 +49,15 @@ article .receivers .to { margin-top: 14pt; font-style: normal; }
 	BodySize: 12,
 	BuiltInStyles: []Style{
 		{ID: StyleBody, Name: "Body Text", After: ParagraphGap},
-		{ID: StyleItem, Name: "List Paragraph", Base: StyleBody, After: 4, Hanging: true},
+		{ID: StyleItem, Name: "List Paragraph", Base: StyleBody, Hanging: true},
 		{
 			ID:       "Heading1",
 			Name:     "heading 1",
 			Next:     StyleBody,
-			Size:     13,
+			Size:     14,
 			Bold:     true,
-			Before:   14,
-			After:    4,
+			Before:   18,
+			After:    6,
 			KeepNext: true,
 			Outline:  1,
 		},
@@ -63,9 +65,10 @@ article .receivers .to { margin-top: 14pt; font-style: normal; }
 			ID:       "Heading2",
 			Name:     "heading 2",
 			Next:     StyleBody,
+			Size:     13,
 			Bold:     true,
-			Before:   10,
-			After:    3,
+			Before:   16,
+			After:    6,
 			KeepNext: true,
 			Outline:  2,
 		},
@@ -75,8 +78,8 @@ article .receivers .to { margin-top: 14pt; font-style: normal; }
 			Next:     StyleBody,
 			Bold:     true,
 			Italic:   true,
-			Before:   6,
-			After:    3,
+			Before:   10,
+			After:    4,
 			KeepNext: true,
 			Outline:  3,
 		},
@@ -96,6 +99,8 @@ article .receivers .to { margin-top: 14pt; font-style: normal; }
 		{ID: StyleFooter, Name: "footer", Size: 10, Tabs: true},
 	},
 	CustomStyles: []Style{
+		{ID: StyleDecision, Name: "Decision", Base: StyleBody, Next: StyleBody, Bar: 0x22, Shade: 0xED},
+		{ID: StyleAction, Name: "Action", Base: StyleBody, Next: StyleBody, Bar: 0x99},
 		{ID: StyleDraft, Name: "Draft", Bold: true, After: 12, KeepNext: true, Border: "box"},
 		{ID: StyleSuperior, Name: "Parent organisation", Size: 11, Align: "center", KeepNext: true},
 		{ID: StyleAgency, Name: "Body", Bold: true, Align: "center", After: 6, KeepNext: true},
@@ -106,6 +111,8 @@ article .receivers .to { margin-top: 14pt; font-style: normal; }
 		{ID: StyleTableHead, Name: "Table head", Base: StyleTableText, Bold: true, KeepNext: true},
 		{ID: StyleWideTableText, Name: "Wide table text", Base: StyleTableText, Size: 10},
 		{ID: StyleWideTableHead, Name: "Wide table head", Base: StyleTableHead, Size: 10},
+		{ID: StyleDenseTableText, Name: "Dense table text", Base: StyleTableText, Size: 8},
+		{ID: StyleDenseTableHead, Name: "Dense table head", Base: StyleTableHead, Size: 8},
 		{ID: StyleAfterTable, Name: "After a table", Size: 2, LineHeight: ParagraphGap},
 		{ID: StyleEnd, Name: "End of text", Size: 2, LineHeight: 1},
 		{ID: StyleCentred, Name: "Centred text", Next: StyleBody, Align: "center", After: ParagraphGap},

@@ -12,6 +12,7 @@ import (
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/lazy"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 )
 
 // Write writes d to w as GitHub Flavored Markdown.
@@ -38,13 +39,32 @@ func (m writer) writeDocument(d paper.Document) {
 	}
 	m.writeLetterhead(layout.LetterheadRows(d))
 	m.writeLines(layout.TitleLines(d))
-	m.writeBody(d.Body)
+	m.writeBody(withUnlabelledRolesInBold(d.Body))
 	m.writeSignaturesAndRecipients(d)
 	for _, annex := range d.Annexes {
 		m.writeBlock(paper.Break{})
 		m.writeBlock(paper.Heading{Level: 1, Text: annex.Title})
 		m.writeBody(annex.Body)
 	}
+}
+
+// withUnlabelledRolesInBold returns blocks with each decision or action in bold,
+// unless a bold label already introduces it. Markdown has no paragraph styles.
+func withUnlabelledRolesInBold(blocks []paper.Block) []paper.Block {
+	labelled := document.NoRole // the role that the latest label introduced
+	return layout.MapSlice(blocks, func(b paper.Block) paper.Block {
+		role, runs := document.RoleOf(b), layout.TextRunsOf(b)
+		if role == document.NoRole || role == labelled || len(runs) == 0 || runs[0].Bold {
+			labelled = role
+			return b
+		}
+		labelled, runs = document.NoRole, layout.MapSlice(runs, layout.Style{Bold: true}.ApplyTo)
+		if it, isItem := b.(paper.Item); isItem {
+			it.Runs = runs
+			return it
+		}
+		return paper.Paragraph{Runs: runs, Quote: isQuote(b)}
+	})
 }
 
 // writeBody writes blocks. It groups consecutive items into one list, and

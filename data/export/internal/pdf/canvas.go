@@ -34,6 +34,9 @@ type canvas struct {
 
 	fonts *typeface.FontSet // for characters that the main font lacks
 	type3 type3Fonts
+
+	lastBand       band
+	lastBandBottom float64
 }
 
 // newPage starts a page.
@@ -217,4 +220,32 @@ func (s *canvas) drawHorizontalRule(x, y, maxWidth, length float64) {
 	side := (maxWidth - min(length, maxWidth)) / 2
 	s.SetLineWidth(thickness)
 	s.Line(x+side, y, x+maxWidth-side, y)
+}
+
+// A band is the bar and the background of a decision or an action.
+type band struct {
+	bar, shade  layout.Grey
+	left, right float64 // of the text
+	page        int
+}
+
+// drawBand draws b behind one line of text. It continues an equal band that ends
+// just above, as Word does between paragraphs of one style.
+func (s *canvas) drawBand(b band, top, bottom float64) {
+	const padding, overlap = 1.5, 0.5 // the overlap hides the seams that viewers draw
+	top -= padding
+	if b == s.lastBand && top-s.lastBandBottom < layout.ParagraphGap {
+		top = s.lastBandBottom - overlap
+	}
+	s.lastBand, s.lastBandBottom = b, bottom+padding
+	fill := func(grey layout.Grey, left, right float64) {
+		s.SetFillColor(int(grey), int(grey), int(grey))
+		s.Rect(left, top, right-left, s.lastBandBottom-top, "F")
+	}
+	edge := b.left - layout.BarGap
+	if b.shade != 0 {
+		fill(b.shade, edge, b.right)
+	}
+	fill(b.bar, edge-layout.BarWidth, edge)
+	s.SetFillColor(0, 0, 0)
 }

@@ -18,6 +18,7 @@ type paragraph struct {
 	left, maxWidth        float64 // the column; a maxWidth of 0 means the whole text area
 	before, after         float64
 	keepNext              bool
+	bar, shade            layout.Grey       // see layout.Style
 	onFirstLine           func(top float64) // called with the position of the first line
 }
 
@@ -32,6 +33,8 @@ func (p *renderer) styledParagraph(id string, runs ...paper.Run) paragraph {
 		before:     float64(s.Before),
 		after:      float64(s.After),
 		keepNext:   s.KeepNext,
+		bar:        s.Bar,
+		shade:      s.Shade,
 		insetLeft:  float64(s.Inset),
 		insetRight: float64(s.Inset),
 	}
@@ -47,7 +50,7 @@ func (p *renderer) styledParagraph(id string, runs ...paper.Run) paragraph {
 // itemParagraph returns the paragraph of a list item, with its marker.
 func (p *renderer) itemParagraph(it paper.Item) paragraph {
 	l := p.page.Typography.LayOutListItem(it)
-	t := p.styledParagraph(layout.StyleItem, it.Runs...)
+	t := p.styledParagraph(p.page.Typography.StyleOf(it), it.Runs...)
 	t.insetLeft, t.indent = l.Left, l.FirstLine
 	if l.Tabbed {
 		t.marker = l.MarkerWithSpace()
@@ -101,6 +104,10 @@ func (p *renderer) lineBoxes(t paragraph) []box {
 			x, width = x+t.indent, width-t.indent
 		}
 		boxes[i] = box{height: typeface.LineHeight * t.size, draw: func(top float64) {
+			if t.bar != 0 {
+				p.canvas.drawBand(band{t.bar, t.shade, min(left, markerLeft), right, p.canvas.PageNo()},
+					top, top+typeface.LineHeight*t.size)
+			}
 			if i == 0 && t.onFirstLine != nil {
 				t.onFirstLine(top)
 			}

@@ -7,6 +7,7 @@ package pdf
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"hash"
 	"io"
@@ -155,7 +156,9 @@ func (p *renderer) addBlock(b paper.Block, keepNext bool) {
 		}
 		p.addHeading(layout.HeadingStyle(b), b.Text, depth)
 	case paper.Paragraph:
-		p.addParagraph(p.styledParagraph(layout.ParagraphStyleID(b), b.Runs...).withKeepNext(keepNext))
+		t := p.styledParagraph(p.page.Typography.StyleOf(b), b.Runs...)
+		t.insetLeft = cmp.Or(layout.ParagraphIndent(b), t.insetLeft)
+		p.addParagraph(t.withKeepNext(keepNext))
 	case paper.Item:
 		p.addParagraph(p.itemParagraph(b).withKeepNext(keepNext))
 	case paper.Table:

@@ -68,7 +68,8 @@ func (x *writer) writeBlock(b paper.Block, keepNext bool) {
 	case paper.Heading:
 		x.writePlainParagraph(paragraphProps{style: layout.HeadingStyle(b)}, b.Text) // the style sets KeepNext
 	case paper.Paragraph:
-		x.writeParagraph(paragraphProps{style: layout.ParagraphStyleID(b), keepNext: keepNext}, b.Runs...)
+		left := int(layout.ParagraphIndent(b) * layout.TwipsPerPoint)
+		x.writeParagraph(paragraphProps{style: x.page.Typography.StyleOf(b), keepNext: keepNext, left: left}, b.Runs...)
 	case paper.Item:
 		x.writeItem(b, keepNext)
 	case paper.Table:

@@ -107,7 +107,7 @@ func (lists *wordLists) place(it paper.Item, indents layout.ListItem) *wordList 
 // as the next block.
 func (x *writer) writeItem(it paper.Item, keepNext bool) {
 	indents := x.page.Typography.LayOutListItem(it)
-	p := paragraphProps{style: layout.StyleItem, keepNext: keepNext, indents: &indents}
+	p := paragraphProps{style: x.page.Typography.StyleOf(it), keepNext: keepNext, indents: &indents}
 	list := x.lists.place(it, indents)
 	if list == nil {
 		x.writeParagraph(p, append([]paper.Run{{Text: indents.MarkerWithSpace()}}, it.Runs...)...)

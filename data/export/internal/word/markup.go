@@ -115,7 +115,7 @@ func (m wordMLWriter) writeRun(r paper.Run) {
 		m.writeRaw(`<w:rPr>` + props + `</w:rPr>`)
 	}
 	needsBreak := false
-	for s := range strings.SplitSeq(typeface.CleanText(r.Text), "\n") {
+	for s := range strings.SplitSeq(layout.JoinAmounts(typeface.CleanText(r.Text)), "\n") {
 		if needsBreak {
 			m.writeRaw(`<w:br/>`)
 		}

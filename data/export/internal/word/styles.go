@@ -68,6 +68,13 @@ func (x *writer) writeStyle(s layout.Style, custom string) {
 		x.writeRaw(`<w:keepNext/>`)
 	}
 	x.writeBorder(s.Border)
+	if s.Bar != 0 { // Word measures borders in eighths of a point
+		x.writeRawf(`<w:pBdr><w:left w:val="single" w:sz="%d" w:space="%d" w:color="%s"/></w:pBdr>`,
+			8*layout.BarWidth, layout.BarGap, s.Bar.Hex())
+	}
+	if s.Shade != 0 {
+		x.writeRawf(`<w:shd w:val="clear" w:color="auto" w:fill="%s"/>`, s.Shade.Hex())
+	}
 	if s.Tabs {
 		textWidth := layout.MMToTwips(x.page.TextWidth())
 		x.writeRawf(`<w:tabs><w:tab w:val="center" w:pos="%d"/><w:tab w:val="right" w:pos="%d"/></w:tabs>`,

@@ -51,7 +51,7 @@ func FollowUps(m *meeting.Meeting) []document.Document {
 
 // actionTextForTable returns the text of the action d for a table cell.
 func (w *writer) actionTextForTable(d *meeting.Directive) string {
-	return w.UpperFirstUnlessName(prose.AsClause(name.NormalizeText(d.Text)), d.Owner, d.With)
+	return w.UpperFirstUnlessName(prose.AsClause(prose.WithoutMarkup(name.NormalizeText(d.Text))), d.Owner, d.With)
 }
 
 // actionOwnerAndAssistant names who is responsible for the action d, and who

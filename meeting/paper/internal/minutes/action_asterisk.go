@@ -22,7 +22,7 @@ func (w *writer) writeActionKeepingAsterisksInNames(d *meeting.Directive, write 
 	for _, field := range []*string{&protected.Owner, &protected.With, &protected.Due} {
 		*field = hideAsterisksFromMarkup(*field)
 	}
-	w.writeThenUnescapeAsterisks(func() { write(&protected) })
+	w.writeThenUnescapeAsterisks(func() { w.WriteAndFormatEmphasis(d.Text, func() { write(&protected) }) })
 }
 
 // hideAsterisksFromMarkup replaces each asterisk in s with a placeholder

@@ -32,6 +32,7 @@ func (w *writer) actionSentence(d *meeting.Directive, status string) string {
 func (w *writer) actionSentences(actions []*meeting.Directive) []string {
 	sentences := make([]string, len(actions))
 	for i, d := range withoutMentionedDetails(actions) {
+		d.Text = prose.WithoutMarkup(d.Text)
 		status := ""
 		if d.Origin != "" {
 			status = w.Localise(actionStatus(d))

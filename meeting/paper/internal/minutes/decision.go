@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 )
 
@@ -39,12 +40,12 @@ func (w *writer) writeDecision(number string, d *meeting.Decision) {
 	case w.isTypedOnSeveralLines(d):
 		w.writeNumberedDecisionText(number, text, true)
 		w.WriteParagraph(void)
-		w.WriteParagraph(action)
+		w.writeActionOfDecision(d)
 	case !w.hasTypedWording(d):
 		w.WriteParagraph(number + text + void + action)
 	case prose.IsMultiline(text):
 		w.writeNumberedDecisionText(number, text+void, false)
-		w.WriteParagraph(action)
+		w.writeActionOfDecision(d)
 	default:
 		w.writeThenUnescapeAsterisks(func() {
 			w.writeNumberedDecisionText(number, text+void+hideAsterisksFromMarkup(action), false)
@@ -106,6 +107,11 @@ func (w *writer) decisionActionSentence(d *meeting.Decision) string {
 	return w.ChooseByLanguage(" ", " Action: ") + assignment
 }
 
+// writeActionOfDecision writes who carries out the decision d, if anybody does.
+func (w *writer) writeActionOfDecision(d *meeting.Decision) {
+	w.WriteInRole(document.ActionRole, func() { w.WriteParagraph(w.decisionActionSentence(d)) })
+}
+
 // WriteActionsUnderMotion writes who carries out the decision that the motion r
 // made. Vietnamese minutes leave that to their list of decisions, if the
 // decision is listed there.
@@ -130,7 +136,7 @@ func (w *writer) WriteActionsAfterBriefResult(r *meeting.Round) {
 func (w *writer) writeActionsAssignedByVote(r *meeting.Round) {
 	for _, d := range w.M.Decisions {
 		if d.Round == r.ID {
-			w.WriteParagraph(strings.TrimSpace(w.decisionActionSentence(d)))
+			w.writeActionOfDecision(d)
 		}
 	}
 }

@@ -2,7 +2,6 @@ package minutes
 
 import (
 	"slices"
-	"strings"
 
 	"thuky/meeting"
 )
@@ -38,8 +37,8 @@ func (w *writer) printTasksOfTypedDecisions(entries []Entry) {
 		if e.Kind != TextEntry || e.Printed == nil || w.M.Task(e.Key.DecisionID()) == nil {
 			continue
 		}
-		sentence := strings.TrimSpace(w.decisionActionSentence(w.M.Decision(e.Key.DecisionID())))
-		e.Printed = append(e.Printed, w.CaptureBlocks(func() { w.WriteParagraph(sentence) })...)
+		d := w.M.Decision(e.Key.DecisionID())
+		e.Printed = append(e.Printed, w.CaptureBlocks(func() { w.writeActionOfDecision(d) })...)
 	}
 }
 

@@ -47,6 +47,7 @@ func (w *writer) fillPrintedTextOfSection(s *Section) {
 	}
 	w.setPrintedTextOfTypedEntries(typed, level+1)
 	w.printTasksOfTypedDecisions(s.Entries)
+	w.styleEntries(s)
 }
 
 // rewordingInGeneratedLayout returns the secretary's wording of a speech or action, with

@@ -10,15 +10,13 @@ import (
 // minutesSignatures returns the usual signature blocks of the minutes. Vietnamese
 // minutes follow the official form (Mẫu 1.9), with the secretary on the left
 // and the chair on the right. British minutes are signed by the chair and the
-// secretary, and American ones by the secretary alone. English minutes have no
-// block for a chair if the meeting closed without one.
+// secretary, and American ones by the secretary alone. So are any English minutes
+// of a meeting that closed without a chair.
 func (w *writer) minutesSignatures() []document.Signature {
 	hadNoChair := !w.IsVietnamese() && w.M.Phase() == meeting.Ended && len(w.M.With(meeting.Chair)) == 0
 	switch {
-	case w.American(), hadNoChair && !w.Settings.Persons:
+	case w.American(), hadNoChair:
 		return []document.Signature{w.SecretarySignature()}
-	case hadNoChair:
-		return nil
 	case w.Settings.Persons && !w.IsVietnamese(): // the chair alone signs, once the next meeting approves them
 		return w.ChairSignatures()
 	}

@@ -1,6 +1,7 @@
 package prose
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -137,6 +138,30 @@ func (w *BlockWriter) WriteNote(s string) {
 			w.WriteBlocks(document.Text(PunctuateTypedSentence(item)))
 		default:
 			w.WriteBlocks(document.Dash(PunctuateTypedListItem(item)))
+		}
+	}
+}
+
+// WriteInRole calls write, and gives role to the text that it writes. Vietnamese
+// documents have no roles, because their form is prescribed.
+func (w *BlockWriter) WriteInRole(role document.Role, write func()) {
+	start := len(w.Body)
+	write()
+	if !w.IsVietnamese() {
+		SetRole(w.Body[start:], role)
+	}
+}
+
+// SetRole gives role to each paragraph and list item in blocks that has none.
+func SetRole(blocks []document.Block, role document.Role) {
+	for i, b := range blocks {
+		switch b := b.(type) {
+		case document.Paragraph:
+			b.Role = cmp.Or(b.Role, role)
+			blocks[i] = b
+		case document.Item:
+			b.Role = cmp.Or(b.Role, role)
+			blocks[i] = b
 		}
 	}
 }

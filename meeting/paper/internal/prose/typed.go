@@ -216,3 +216,17 @@ func (w *Writer) WriteTypedText(text string, isMarkup bool) {
 		w.WriteAndFormatEmphasis(text, func() { w.WriteNote(text) })
 	}
 }
+
+// WithoutMarkup returns typed text for a place that has no formatting, such as a
+// table cell. It keeps the lines and their list markers.
+func WithoutMarkup(text string) string {
+	lines := slices.DeleteFunc(SplitLines(text), markup.IsHeaderRule)
+	for i, line := range lines {
+		if marker, _ := markup.CutMarker(line); i == 0 || marker != "" {
+			lines[i] = RunsText(withAsterisksAsBoldOrItalic([]document.Run{{Text: line}}))
+		} else {
+			lines[i] = strings.Join(markup.PlainLines([]string{line}), " ")
+		}
+	}
+	return strings.Join(lines, "\n")
+}

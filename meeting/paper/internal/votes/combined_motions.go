@@ -26,7 +26,7 @@ func DecidedMotionsOnSamePaper(m *meeting.Meeting, r *meeting.Round) []*meeting.
 // comes first, unless the document already has it.
 func (w *Writer) writeCombinedBallotMotionOutcome(r *meeting.Round) {
 	w.writeCombinedBallotResultsTable(r)
-	w.WriteParagraphf("%s %s %s %s", w.motionDecisionText(r), w.terms.MoverSentence(r),
+	w.writeResult(r, w.motionDecisionText(r), w.terms.MoverSentence(r),
 		w.explainMotionResultOnCombinedPaper(r), w.attendingSharesSentence(r))
 	w.writeVoteCountDiscrepancies(r)
 	w.Minutes.WriteActionsUnderMotion(r)

@@ -133,22 +133,22 @@ func (w *Writer) writeConciseElection(r *meeting.Round) {
 	isShort := names == 1 || (previous != nil && names <= maxNamesInSentence)
 	switch {
 	case r.Method == meeting.Consensus:
-		w.WriteParagraphf("%s %s", opening, w.conciseElectionOutcomeText(r, false))
+		w.writeResult(r, opening, w.conciseElectionOutcomeText(r, false))
 	case w.Minutes.ListNeedsAnnex(names):
 		title := w.Localise(lang.Text{"kết quả %s", "%s"}, w.terms.VoteName(r))
 		reference := w.Minutes.AddAnnex(meeting.VoteKey(r.ID), "result", title,
 			func() { w.writeResultTableSortedByVotes(r) })
 		w.WriteParagraphf("%s %s", opening, w.seeAnnexForResultSentence(r, reference))
-		w.WriteParagraph(w.conciseElectionOutcomeText(r, true))
+		w.writeResult(r, w.conciseElectionOutcomeText(r, true))
 	case !w.IsVietnamese() && (w.Settings.Persons || isShort) && !w.hasDetailedResult(r):
 		w.WriteParagraphf("%s Votes: %s.", opening, w.englishVotesPerCandidateText(r))
-		w.WriteParagraph(w.conciseElectionOutcomeText(r, false))
+		w.writeResult(r, w.conciseElectionOutcomeText(r, false))
 	case isShort && !w.hasDetailedResult(r):
 		w.WriteParagraphf("%s %s %s", opening, w.votesPerCandidateSentence(r), w.conciseElectionOutcomeText(r, false))
 	default:
 		w.WriteParagraph(opening)
 		w.writeResultTableSortedByVotes(r)
-		w.WriteParagraph(w.conciseElectionOutcomeText(r, true))
+		w.writeResult(r, w.conciseElectionOutcomeText(r, true))
 	}
 	w.writeVoteCountDiscrepancies(r)
 	w.writeCorrectionsAndRecount(r)
@@ -159,7 +159,7 @@ func (w *Writer) writeConciseElection(r *meeting.Round) {
 			reference))
 	}
 	if s := r.Settlement; s != nil {
-		w.WriteParagraph(w.DescribeDecisionOnUnfilledSeats(r, *s))
+		w.WriteInRole(document.DecisionRole, func() { w.WriteParagraph(w.DescribeDecisionOnUnfilledSeats(r, *s)) })
 	}
 	w.writeOverallResult(r)
 }

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/papertest"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/votes"
@@ -32,3 +33,24 @@ type minutesWithoutAnnexes struct{ votes.Minutes }
 func (minutesWithoutAnnexes) ListNeedsAnnex(int) bool { return false }
 
 func (minutesWithoutAnnexes) WriteCandidatesBeforeVote(*meeting.Round) {}
+
+func TestMinutes_UncontestedElectionsMakeOneList(t *testing.T) {
+	t.Parallel()
+	h := papertest.NewClub(t).Concise()
+	for _, u := range h.M.Units {
+		h.At(19, 30, meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Present})
+	}
+	h.At(19, 30, meeting.ItemBegun{Item: "elections"})
+	for i, office := range []meeting.ID{"chair", "committee"} {
+		h.Now(meeting.Nominated{
+			Title:      office,
+			NewNominee: meeting.NewNominee{ID: office + "-n", Unit: h.M.Units[i].ID},
+		},
+			meeting.NominationsClosed{Title: office}, meeting.UnopposedDeclared{ID: office + "-r", Title: office})
+	}
+	h.WantMinutes("Chair: Member K was elected unopposed.", "Committee: Member L was elected unopposed.")
+	printed := h.Entry(meeting.VoteKey("chair-r")).Printed
+	if item, _ := printed[0].(paper.Item); len(printed) != 1 || item.Role != document.DecisionRole {
+		t.Errorf("the election prints as %+v", printed)
+	}
+}

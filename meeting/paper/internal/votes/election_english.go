@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/name"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/attendance"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/terms"
@@ -83,10 +84,9 @@ func (w *Writer) writeEnglishWinners(r *meeting.Round) {
 		w.WriteParagraph(w.voidedVoteSentence(r))
 	case r.Method == meeting.Consensus && len(r.Verdict.Elected) > 0:
 		unopposed := w.winnersByConsentSentence(r)
-		w.WriteParagraphf("%s%s %s", prose.UpperFirst(unopposed), w.unfilledSeatsSentence(r),
-			w.presentAtVoteSentence(r))
+		w.writeResult(r, prose.UpperFirst(unopposed)+w.unfilledSeatsSentence(r), w.presentAtVoteSentence(r))
 	default:
-		w.WriteParagraph(w.candidateVoteOutcomeText(r))
+		w.writeResult(r, w.candidateVoteOutcomeText(r))
 	}
 }
 
@@ -144,3 +144,47 @@ func (w *Writer) englishVotesPerCandidateText(r *meeting.Round) string {
 // ambiguousNamePattern matches a name that cannot be followed directly by a
 // number, because it contains a comma or ends with a digit.
 var ambiguousNamePattern = lazy.Regexp(`,|\d$`)
+
+// isInUncontestedList reports whether concise English minutes give r one line of
+// a list, because it and a vote beside it are uncontested elections under one item.
+// An election that the secretary reworded in its longer form keeps that form, so that
+// her words do not seem outdated.
+func (w *Writer) isInUncontestedList(r *meeting.Round) bool {
+	if !w.Concise || w.IsVietnamese() || w.ForReading || !w.isUncontested(r) {
+		return false
+	}
+	if was := w.M.Wording(meeting.VoteKey(r.ID)).Was; len(was) > 0 {
+		return strings.HasPrefix(was[0], "- ")
+	}
+	at := slices.Index(w.M.Rounds, r)
+	return slices.ContainsFunc(w.M.Rounds[max(0, at-1):min(at+2, len(w.M.Rounds))], func(x *meeting.Round) bool {
+		return x != r && x.Item == r.Item && w.isUncontested(x)
+	})
+}
+
+// isUncontested reports whether r is the first round of an election, and elected
+// all its candidates without a count.
+func (w *Writer) isUncontested(r *meeting.Round) bool {
+	isUncounted := r.Method == meeting.Consensus || r.Stated != nil
+	electsAll := r.State == meeting.Declared && len(r.Verdict.Elected) == len(r.Standing())
+	return isUncounted && electsAll && r.Number == 1 && w.terms.IsElection(r)
+}
+
+// asLineOfList returns blocks, the report of the election r, as a list item that
+// starts with the office instead of a heading. A report that has a list or table of
+// its own is returned unchanged.
+func (w *Writer) asLineOfList(r *meeting.Round, blocks []document.Block) []document.Block {
+	var sentences []string
+	for _, b := range blocks {
+		switch b := b.(type) {
+		case document.Heading:
+		case document.Paragraph:
+			sentences = append(sentences, prose.RunsText(b.Runs))
+		default:
+			return blocks
+		}
+	}
+	office := document.Run{Text: prose.UpperFirst(w.terms.OfficeOrAwardName(r)) + ": ", Bold: true}
+	runs := []document.Run{office, {Text: strings.Join(sentences, " ")}}
+	return []document.Block{document.Item{Runs: runs, Role: w.RoleOfResult(r)}}
+}

@@ -138,8 +138,7 @@ func (w *Writer) writeUncountedElection(r *meeting.Round) {
 		w.WriteParagraph(w.Localise(lang.Text{"Số phiếu phát ra: %s.", "Ballot papers issued: %s."},
 			w.FormatCount(*r.Issued)))
 	}
-	w.WriteParagraphf("%s %s%s %s", w.describeNomineeHistory(r), w.uncountedElectionWinnersSentence(r),
-		w.unfilledSeatsSentence(r),
+	w.writeResult(r, w.describeNomineeHistory(r), w.uncountedElectionWinnersSentence(r)+w.unfilledSeatsSentence(r),
 		w.attendance.RecusedMembersSentence(r))
 	if r.State == meeting.Void {
 		w.WriteParagraph(w.voidedVoteSentence(r))

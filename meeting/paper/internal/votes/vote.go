@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
+	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/terms"
 	"thuky/meeting/tally"
@@ -22,7 +23,11 @@ func (w *Writer) WriteVote(r *meeting.Round) {
 		typed += amendment.Subject
 	}
 	w.WriteAndFormatEmphasis(typed, func() {
-		w.writeVoteAsPlainText(r)
+		blocks := w.CaptureBlocks(func() { w.writeVoteAsPlainText(r) })
+		if w.isInUncontestedList(r) {
+			blocks = w.asLineOfList(r, blocks)
+		}
+		w.WriteBlocks(blocks...)
 		for _, x := range append(w.M.AmendmentsTo(r), r) {
 			w.writeRemarksOnCount(x)
 		}
@@ -99,14 +104,34 @@ func (w *Writer) writeMotion(r *meeting.Round) {
 		w.WriteMotionAsMoved(r)
 	}
 	w.writeAmendments(amendments)
-	if w.writeMultipartMotion(r) {
-		return
+	w.WriteInRole(w.RoleOfResult(r), func() {
+		switch {
+		case w.writeMultipartMotion(r):
+		case w.IsVietnamese():
+			w.writeVietnameseMotion(r)
+		default:
+			w.writeEnglishMotion(r)
+		}
+	})
+}
+
+// RoleOfResult returns the role of the text that gives the result of r. That is a
+// decision if r carried a motion or chose a candidate, and is still in force.
+func (w *Writer) RoleOfResult(r *meeting.Round) document.Role {
+	decides := len(r.Verdict.Elected) > 0
+	if r.Title == "" {
+		decides = HasPassed(r) && r.Amends == ""
 	}
-	if w.IsVietnamese() {
-		w.writeVietnameseMotion(r)
-	} else {
-		w.writeEnglishMotion(r)
+	d := w.M.Decision(r.ID)
+	if r.State != meeting.Declared || !decides || (d != nil && d.Struck != "") {
+		return document.NoRole
 	}
+	return document.DecisionRole
+}
+
+// writeResult writes sentences that give the result of r, as one paragraph.
+func (w *Writer) writeResult(r *meeting.Round, sentences ...string) {
+	w.WriteInRole(w.RoleOfResult(r), func() { w.WriteParagraph(strings.Join(sentences, " ")) })
 }
 
 // writeVietnameseElection writes a vote on candidates in full Vietnamese

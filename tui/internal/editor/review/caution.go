@@ -35,7 +35,7 @@ func (r *Review) caution(i int, outcomes []Outcome) Caution {
 	switch {
 	case slices.ContainsFunc(old, line.isFact), slices.ContainsFunc(sources, hasFactLabel), r.changesListOfFacts(c):
 		return Fact
-	case r.changesClause(c), slices.ContainsFunc(old, line.isItemName):
+	case r.changesClause(c), slices.ContainsFunc(old, line.namesDetail):
 		return Fact
 	case slices.ContainsFunc(old, isReworded):
 		return Recorded

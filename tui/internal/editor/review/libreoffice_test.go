@@ -30,7 +30,7 @@ const deleted = "(deleted)"
 
 var corrections = map[lang.Lang][]correction{
 	lang.English: {
-		{macro: `Swap "Annual General", "Yearly General"`, state: "change generated"},
+		{macro: `Swap "GARDEN CLUB", "FLOWER CLUB"`, state: "change generated"},
 		{
 			typed: "The roof was **badly** damaged in the storm.", macro: `Swap "in the storm", "in the autumn gales"`,
 			state: "change plain", result: "The roof was **badly** damaged in the autumn gales.",

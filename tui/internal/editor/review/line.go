@@ -42,8 +42,10 @@ func linesOf(sections []paper.Section) (lines []line) {
 }
 
 // isRetypable reports whether e is generated from words that the secretary can
-// type over: a heading, the title or the place.
-func isRetypable(e *paper.Entry) bool { return e.Kind == paper.HeadingEntry || e.Key == "head/place" }
+// type over: a heading, the title, the place, or the date of a page.
+func isRetypable(e *paper.Entry) bool {
+	return e.Kind == paper.HeadingEntry || e.Key == "head/place" || e.Fixture == paper.DateFixture
+}
 
 // linesInEditor returns the lines that the editor has for e, an entry of s.
 func linesInEditor(s paper.Section, e *paper.Entry) []string {
@@ -160,6 +162,10 @@ func (l line) isOwn() bool { return l.index >= 0 }
 
 // isTyped reports whether the secretary wrote all the words of l.
 func (l line) isTyped() bool { return len(l.entry.Lines) > 0 || l.isItemName() }
+
+// namesDetail reports whether typing over l changes the name of an item, or the
+// title, date or place of a page.
+func (l line) namesDetail() bool { return l.isItemName() || l.entry.Fixture > paper.SentenceFixture }
 
 // isItemName reports whether l is the heading that prints the name of an agenda item.
 func (l line) isItemName() bool {

@@ -157,6 +157,7 @@ func TestResolve_OneChange(t *testing.T) {
 			lines{"~+only"},
 			nil, "change plain", "| **Total** | Two rooms only |",
 		},
+		{"sub-heading", "## Old tools\n" + parking, "Old", lines{"~>New"}, nil, "change plain", "## New tools"},
 		{"new action", sample, kitchen, lines{"~", brushes}, nil, "insertion fact", brushes + "\n" + parking},
 		{
 			"text below an action", brushes + "\n" + parking, "brushes",

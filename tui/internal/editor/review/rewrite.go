@@ -139,7 +139,13 @@ func (m model) format(u unit, replaces bool) string {
 	if u.isRow() {
 		return markup.FormatTable([][]string{u.Cells}, false)[0]
 	}
-	return markup.Format([]markup.Block{m.block(u, replaces)})[0]
+	b := m.block(u, replaces)
+	source := markup.Format([]markup.Block{b})[0]
+	hadOneMark := replaces && strings.HasPrefix(m.source, "# ")
+	if b.Kind == markup.Heading && !hadOneMark { // a single mark would start an agenda item
+		return "#" + source
+	}
+	return source
 }
 
 // block converts the paragraph u to a block of markup.
@@ -162,6 +168,10 @@ func (m model) block(u unit, replaces bool) markup.Block {
 	for i, s := range b.Spans {
 		b.Spans[i].Bold = s.Bold && !styleIsBold && !u.Heading
 		b.Spans[i].Italic = s.Italic && !styleIsItalic && !u.Heading
+	}
+	labelIsStyled := m.sent.hasBoldLabel() && len(was.Spans) > 0 && !was.Spans[0].Bold
+	if labelIsStyled && len(b.Spans) > 0 && (replaces || u.hasBoldLabel()) {
+		b.Spans[0].Bold = false
 	}
 	if b.Kind == markup.ListItem {
 		b.Marker = string(marker)

@@ -177,3 +177,27 @@ func TestDialog_RenamesTypedHeading(t *testing.T) {
 		saved(s).Items[0].Name)
 	r.Press("ctrl+z").Want("1 of 1 left")
 }
+
+func TestDialog_KeepsPrintedBoldOutOfHerText(t *testing.T) {
+	t.Parallel()
+	r := reviewDraft(t, typeMinutes(t, "Action: Ring the plumber.\n"), func(f wordFile) {
+		f.replace(t, body, "Ring", "Pay")
+	})
+	r.Press("+")
+	r.wantText("Action: Pay the plumber.")
+}
+
+func TestDialog_CorrectsTitleAndPlaceOfPage(t *testing.T) {
+	t.Parallel()
+	s := kit.TypeOnEmptyPage(t, lang.English, "It leaks.").Press("esc")
+	info := saved(s).Info
+	info.Title, info.Place = "Spring Meeting", "Old Barn"
+	s.Backend.Record(t, s.Backend.Order[0], s.Clock, meeting.InfoChanged{Info: info})
+	r := reviewDraft(t, s, func(f wordFile) {
+		f.replace(t, body, "Spring", "Autumn")
+		f.replace(t, body, "Old", "New")
+	})
+	r.Press("+", "+").Want("0 of 2 left")
+	info = saved(s).Info
+	r.Assert(info.Title == "Autumn Meeting" && info.Place == "New Barn", "it is %q in %q", info.Title, info.Place)
+}

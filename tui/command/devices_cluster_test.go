@@ -5,11 +5,19 @@ import (
 	"os/exec"
 	"sync/atomic"
 	"testing"
+	"time"
 
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/data"
 	"thuky/data/demo"
 	"thuky/data/etcd"
 	"thuky/data/etcd/etcdtest"
+	"thuky/data/fixture"
 	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui"
+	"thuky/tui/internal/story/teatest"
 )
 
 // A device that one machine has admitted enters ballot papers into the record
@@ -43,5 +51,34 @@ func TestDevices_CountOnCluster(t *testing.T) {
 	last := s.savedMeeting().Head()
 	if seat, machine := last.EnteredBy(); seat != meeting.CountSeat || machine != "lan" {
 		t.Errorf("the paper was entered by %s", last.Seat)
+	}
+}
+
+func TestBook_FollowsChangeOnClusterBeforeExport(t *testing.T) {
+	t.Parallel()
+	w := newChainWriter(t, etcdtest.Start(t, 1).URL())
+	t.Cleanup(func() { _ = w.Close() })
+	for _, id := range []string{"first", "second"} {
+		w.hold()
+		w.saveAndSchedule(id)
+	}
+	app, err := tui.New(w.Backend, tui.Options{Now: time.Now, Lang: lang.English, Peers: w.Keeper.(tui.Peers)})
+	fixture.Must(t, err)
+	term := teatest.NewTerminal(t, 140, 40)
+	term.Run(app)
+	term.Want("8 open")
+	term.Type("\r")
+	term.Want("minutes not signed")
+
+	first, err := data.Fold(w.Source(), "first")
+	fixture.Must(t, err)
+	w.m = first
+	w.record(time.Now(), meeting.ConfidentialitySet{Item: "boats", Confidential: true})
+	fixture.Must(t, w.Append("first", w.m.Head()))
+	term.Send(tea.KeyPressMsg{Code: tea.KeyF7})
+	term.Want("now confidential")
+	second, err := data.Fold(w.Source(), "second")
+	if err != nil || len(second.Carried()) > 0 {
+		t.Errorf("the actions were not withheld: %v", err)
 	}
 }

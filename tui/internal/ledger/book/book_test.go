@@ -285,3 +285,13 @@ func TestShelf_ReadsOnlyChangedRecords(t *testing.T) {
 		t.Errorf("%d records were read", c.reads)
 	}
 }
+
+func TestBook_NewNamesakeDoesNotTakeOverHistory(t *testing.T) {
+	c := twoMeetings(t)
+	renamed := meeting.NewUnit{ID: c.get("b").Record.Units[1].ID, Name: "Ben Otter (senior)"}
+	newcomer := meeting.NewUnit{ID: "junior", Name: "Ben Otter"}
+	c.do("b", meeting.UnitChanged{NewUnit: renamed}, meeting.UnitAdded{NewUnit: newcomer})
+	if p := c.read().Books[0].People; len(p) != 3 || len(p[1].Actions) != 1 || len(p[2].Memberships) != 1 {
+		t.Errorf("the people are %+v", p)
+	}
+}

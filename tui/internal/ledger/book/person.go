@@ -134,12 +134,14 @@ func (r register) enter(p *Person, m *Meeting, u member) {
 }
 
 // findByName returns the only person who can be the member u of m, or nil. Among
-// namesakes, the office must match too.
+// namesakes, the office must match too. A name alone does not bring back one who resigned.
 func (r register) findByName(m *Meeting, u member) *Person {
 	for _, key := range u.keys {
 		isShared := len(r.byName[key]) > 1 || m.namesakes[key] > 1
 		matches := slices.DeleteFunc(slices.Clone(r.byName[key]), func(p *Person) bool {
-			return p.Latest().In == m || (isShared && p.Latest().Representative != m.View.Unit(u.id).Representative)
+			latest := p.Latest()
+			hasOtherOffice := isShared && latest.Representative != m.View.Unit(u.id).Representative
+			return latest.In == m || latest.Resigned != nil || hasOtherOffice
 		})
 		if len(matches) == 1 {
 			return matches[0]

@@ -121,6 +121,7 @@ func (l *List) finishDeletion(f widget.Frame, id, title, backup string, err erro
 	if backup == "" {
 		return dialog.NewMessage(f.T(text.Failed), text.Explain(f.Lang, err))
 	}
+	l.stayInBookWithout(id)
 	l.showOutline(slices.DeleteFunc(l.Meetings, func(s meeting.Summary) bool { return s.ID == id }))
 	archive := id + ".jsonl"
 	lines := []string{

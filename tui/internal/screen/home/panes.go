@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -209,6 +210,15 @@ func (l *List) chooseBook(index int) {
 		l.anchor = l.library.Books[index].Meetings[0].ID
 	}
 	l.applyQuery()
+}
+
+// stayInBookWithout keeps the shown book chosen after one of its meetings is deleted.
+func (l *List) stayInBookWithout(deleted string) {
+	for _, m := range ui.OrZero(l.currentBook()).Meetings {
+		if m.ID != deleted {
+			l.anchor = m.ID
+		}
+	}
 }
 
 // bookIndex returns the argument of chooseBook that shows the present books.

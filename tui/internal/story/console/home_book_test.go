@@ -2,6 +2,7 @@ package console_test
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -213,4 +214,40 @@ func TestBook_ClickSelectsAndThenOpens(t *testing.T) {
 	c.Wait(1)
 	kit.ClickText(c.Story, "▸18 Dec")
 	c.Assert(c.App.Controls().Screen() == ui.DecisionsScreen, "the decision did not open")
+}
+
+func TestBook_SurvivesRandomKeysAtEverySize(t *testing.T) {
+	c, random := newClub(t), rand.New(rand.NewPCG(1, 0))
+	c.scheduleNext()
+	c.concealStaff()
+	c.Backend.AddMeetings(t, c.Clock, story.ThreeYears()...)
+	c.home()
+	keys := strings.Fields("tab shift+tab up down down end pgdown pgup left right esc esc c a backspace ctrl+f ctrl+l")
+	for range story.Repeats(150, 5000) {
+		c.Resize(60+random.IntN(90), 18+random.IntN(25))
+		c.Press(keys[random.IntN(len(keys))]).WantNot("caretaker", "complaint", "grant", "runtime error")
+		c.Assert(c.App.Controls().Dialog() == nil, "a dialog opened")
+	}
+}
+
+func TestBook_WheelAndPageKeysScrollPreview(t *testing.T) {
+	c := newClub(t)
+	c.Resize(60, 18)
+	wheel := kit.PointerAt(c.Story, "Friday")
+	wheel.Button = tea.MouseWheelDown
+	c.Send(tea.MouseWheelMsg(wheel))
+	c.WantNot("Friday")
+	c.Press("pgup").Want("Friday")
+	c.Press("pgdown", "pgdown").Want("caretaker")
+}
+
+func TestBook_SameTypeOfMeetingContinuesSeries(t *testing.T) {
+	c := club{story.OpenIn(t, lang.English, nil)}
+	c.Press("+", "board", "enter", "Chess Club", "ctrl+s")
+	safety := meeting.NewItem{ID: "safety", Name: "Safety", Part: meeting.Other}
+	c.change(0, meeting.ItemInserted{NewItem: safety, Planned: true}, meeting.ItemBegun{Item: "safety"},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "k1", Text: "Order clocks"}}, meeting.Closed{})
+	c.Wait(3600)
+	c.Press("+", "board", "enter", "ctrl+s").Want("Safety")
+	c.wantCarried(1, "clocks")
 }

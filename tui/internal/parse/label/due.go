@@ -1,6 +1,7 @@
 package label
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -17,7 +18,18 @@ var deadlinePhrases = []string{
 // Due returns the due date in the words of an action as YYYY-MM-DD, or "" if there
 // is none. A due date follows a word such as "by" or "trước". A missing year, or the
 // date of a weekday, is chosen from the day of the meeting, as by [dates.ParseDate].
+//
+// A deadline with a label, as in "(due: spring)", comes first. If it is no date, Due
+// returns it as typed.
 func Due(locale meeting.Locale, words string, meetingDay time.Time) string {
+	if _, due := labelledDetails(words); due != "" {
+		day, _ := dates.ParseDate(locale, due, meetingDay) // empty if due is not just a date
+		return cmp.Or(day, dateAfterDeadlinePhrase(locale, "due "+due, meetingDay), due)
+	}
+	return dateAfterDeadlinePhrase(locale, words, meetingDay)
+}
+
+func dateAfterDeadlinePhrase(locale meeting.Locale, words string, meetingDay time.Time) string {
 	var day string
 	isDate := func(s string) bool {
 		day, _ = dates.ParseDate(locale, s, meetingDay) // empty if s is no date

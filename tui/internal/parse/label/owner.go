@@ -112,22 +112,64 @@ func newDirectory(m *meeting.Meeting) directory {
 //
 // A given name can also be an ordinary word, as in "Mark the pitch". It counts only
 // with an honorific, beside another name, on its own, or before a word such as "to".
+//
+// Owners with a label, as in "(owner: the caretaker)", come first, and need not be known.
 func Owners(m *meeting.Meeting, words string) []string {
 	d, tokens := newDirectory(m), tokenize(words)
+	if list, _ := labelledDetails(words); list != "" {
+		return d.fullNames(m, list)
+	}
 	if first := d.cutNames(tokens); first.isClear() && len(first.names) > 0 {
 		return first.names
 	}
 	return d.namesInFinalBrackets(tokens)
 }
 
-// PossibleOwner returns the full name of the person of m whose name is the first word of
-// an action, if that is too little for [Owners]. Otherwise it returns "".
+// fullNames returns the owners in a list, with the full name of each who is known in m. If
+// none is known, the list is one owner, such as "Parks and Gardens".
+func (d directory) fullNames(m *meeting.Meeting, list string) (names []string) {
+	parts := splitList(list, true)
+	for _, part := range parts {
+		if l := d.cutNames(tokenize(part)); len(l.rest) == 0 && len(l.names) > 0 && !l.isAmbiguous {
+			names = append(names, l.names...)
+		} else {
+			names = append(names, cmp.Or(holderOf(m, part), part))
+		}
+	}
+	if slices.Equal(names, parts) && len(d.cutNames(tokenize(list)).names) == 0 {
+		return []string{list}
+	}
+	return names
+}
+
+// holderOf returns the name of the only chair or secretary of m, if office is a label of
+// that officer. Otherwise it returns "".
+func holderOf(m *meeting.Meeting, office string) (holder string) {
+	kind, _ := cutLabel(office + ":")
+	for _, o := range m.Officers {
+		if (kind == Chair && o.Role == meeting.Chair) || (kind == Secretary && o.Role == meeting.Secretary) {
+			if holder != "" {
+				return ""
+			}
+			holder = o.Person.Name
+		}
+	}
+	return holder
+}
+
+// PossibleOwner returns the full name of the person of m whom the words of an action hint
+// at, if that is too little for [Owners]: by a name or an office as the first word, or by
+// initials as the last. Otherwise it returns "".
 func PossibleOwner(m *meeting.Meeting, words string) string {
 	d, tokens := newDirectory(m), tokenize(words)
-	if first := d.cutNames(tokens); !first.isClear() && d.namesInFinalBrackets(tokens) == nil {
-		return cmp.Or(first.names...)
+	if len(tokens) == 0 || Owners(m, words) != nil {
+		return ""
 	}
-	return ""
+	hinted := append(d.cutNames(tokens).names, holderOf(m, tokens[0].typed))
+	if last := tokens[len(tokens)-1:]; last[0].typed == strings.ToUpper(last[0].typed) {
+		hinted = append(hinted, d.cutNames(last).names...)
+	}
+	return cmp.Or(hinted...)
 }
 
 // namesInFinalBrackets returns the people who are named in the brackets that end tokens.
@@ -152,6 +194,7 @@ func (d directory) namesInFinalBrackets(tokens []token) []string {
 type nameList struct {
 	names       []string
 	typed, rest []token // the tokens up to the end of the last name, and after it
+	isAmbiguous bool    // a name was left out because it fits several people
 }
 
 // isClear reports whether the names of l cannot be an ordinary word.
@@ -176,6 +219,7 @@ func (d directory) cutNames(tokens []token) nameList {
 			l.names = append(l.names, found[0])
 		}
 		at += length
+		l.isAmbiguous = l.isAmbiguous || len(found) > 1
 		l.typed, l.rest = tokens[:at], tokens[at:]
 		for at < len(tokens) && slices.Contains(conjunctions, tokens[at].folded) {
 			at++

@@ -40,7 +40,9 @@ func TestWindowsConsole_ReplacesMissingSymbols(t *testing.T) {
 		}
 		return nil
 	}
-	for _, folder := range []string{"../../../testdata", "../../roomview/testcard/testdata"} {
+	for _, folder := range []string{
+		"../../story/console/testdata/TestFrames", "../../story/projector/testdata", "../../roomview/testcard/testdata",
+	} {
 		if err := filepath.WalkDir(folder, check); err != nil {
 			t.Fatal(err)
 		}

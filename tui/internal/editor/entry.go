@@ -219,3 +219,30 @@ func (b *Buffer) openFixtures() {
 		}
 	}
 }
+
+// pasteSparingHead is like InsertPastedText. But if s goes into the title, date or place
+// of a page, only its first line or short opening block does. The rest becomes text.
+func (b *Buffer) pasteSparingHead(s string) {
+	const maxTitleLines = 4
+	from, _ := b.selection()
+	r := b.rows[from.row]
+	if r.origin != reworded || !r.isFixture() || r.read.Fixture == paper.SentenceFixture {
+		b.InsertPastedText(s)
+		return
+	}
+	head, rest, _ := strings.Cut(s, "\n\n")
+	if !r.isTitle() || strings.Count(head, "\n") >= maxTitleLines {
+		head, rest, _ = strings.Cut(s, "\n")
+	}
+	b.InsertPastedText(head)
+	if strings.TrimSpace(rest) == "" {
+		return
+	}
+	for b.rows[b.cursor.row+1].isFixture() { // the section ends with text
+		b.placeCursor(position{row: b.cursor.row + 1})
+	}
+	b.editWithUndo(separate, func() {
+		b.moveToBlankLineBelowEntry()
+		b.insert(rest)
+	})
+}

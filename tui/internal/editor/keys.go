@@ -91,7 +91,7 @@ func (b *Buffer) handlePaste(f widget.Frame, content string) request.Request {
 	if clean != "" {
 		b.selectOnlyHeadingWords(clean)
 		b.openOwnWords()
-		b.InsertPastedText(clean)
+		b.pasteSparingHead(clean)
 	}
 	return nil
 }

@@ -180,5 +180,9 @@ var (
 		"Chưa đọc được ngày họp. Hãy ghi rõ ngày, tháng, ví dụ %s.",
 		"That line has no date. Give the day and month, as in %s.",
 	}
+	PageClosingHint = lang.Text{
+		"Ghi giờ thì máy thêm câu kết thúc. Nếu đã tự gõ câu ấy, hãy để trống.",
+		"A time adds a closing sentence. Leave it empty if you typed your own.",
+	}
 	PageStartHint = lang.Text{"Thêm giờ nếu muốn in, ví dụ %s", "Add a time if you want it printed, as in %s"}
 )

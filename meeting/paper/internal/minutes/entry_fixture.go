@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
@@ -85,7 +86,10 @@ func (w *writer) unstatedStart(key meeting.EntryKey) (day, clock string) {
 }
 
 func (w *writer) writeVietnameseStartOfPage() {
-	if day, clock := w.unstatedStart(openingKey); day+clock != "" {
+	switch day, clock := w.unstatedStart(openingKey); {
+	case day != "" && w.isStatedOutside(openingKey, meeting.TimeDetail): // her line has the usual label
+		w.WriteLabelled("Ngày họp", prose.AsSentence(day))
+	case day+clock != "":
 		w.writeNumberedField("minutes.begun", prose.AsSentence(strings.Trim(clock+", "+day, ", ")))
 	}
 }
@@ -195,18 +199,20 @@ func cutTitle(head *Section) (title []document.Block) {
 }
 
 // setLetterhead completes the letterhead of the minutes d, or removes it if the secretary
-// did. An organisation that she typed above the title is printed once.
+// did. An organisation that she typed in the title of a page is printed once.
 func (w *writer) setLetterhead(d *document.Document) {
 	d.Letterhead.Number = w.ReferenceLine(w.M.Info.Number, w.M.Info.Symbol)
 	d.Letterhead.PlaceDate = w.MinutesPlaceDateLine()
-	typed := w.M.DetailLine(meeting.OrganisationDetail.KeyWithin(titleKey)).Value
+	isIssuer := func(line string) bool { return name.Equal(line, prose.IssuerName(w.M.Info)) }
+	isInTitle := w.isTypedOver(titleKey) &&
+		slices.ContainsFunc(markup.PlainLines(w.M.Wording(titleKey).Lines), isIssuer)
 	switch {
 	case w.M.Wording(meeting.LetterheadKey).Omit:
 		d.Letterhead = document.Letterhead{}
-	case !w.isTypedOver(titleKey) || !name.Equal(typed, prose.IssuerName(w.M.Info)):
+	case !w.M.PrintsAsTyped() || !isInTitle:
 	case !w.IsVietnamese() || d.Plain:
 		d.Letterhead.Agency = ""
-	case name.Equal(d.Heading, typed) && len(d.Subject) > 0: // the official form has a place for it
+	case isIssuer(d.Heading) && len(d.Subject) > 0: // the official form has a place for it
 		d.Heading, d.Subject = d.Subject[0], d.Subject[1:]
 	}
 }

@@ -79,7 +79,26 @@ func ReadHead(m *meeting.Meeting, e paper.Entry, lines []string) (stated []meeti
 	})
 	state(meeting.DateDetail, start.Date)
 	state(meeting.TimeDetail, start.Time)
+	if e.Fixture == paper.DateFixture {
+		stated = append(stated, rereadTitle(m, words)...)
+	}
 	return stated
+}
+
+// rereadTitle returns what the retyped title of m states, if the line below it turns out to
+// name the document, as in "Minutes of the meeting held on 3 May". The title's own line is
+// then the organisation. Otherwise it returns nil.
+func rereadTitle(m *meeting.Meeting, below string) []meeting.DetailLine {
+	key := meeting.HeadingKey(meeting.HeadSection)
+	above := m.Wording(key).Lines
+	t := readTitle(append(slices.Clip(above), below))
+	if t.organisation == readTitle(above).organisation {
+		return nil
+	}
+	return []meeting.DetailLine{
+		{Key: meeting.TitleDetail.KeyWithin(key), Value: t.title, More: true},
+		{Key: meeting.OrganisationDetail.KeyWithin(key), Value: t.organisation, More: true},
+	}
 }
 
 // A typedTitle holds the parts of the title of the minutes.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -47,6 +48,9 @@ func eventTimeForm(c *ui.Context, e meeting.Event, title string) dialog.Dialog {
 			return text.FormatDateTime(c.Locale, at)
 		},
 	}}
+	if c.Meeting.PrintsAsTyped() && e.Occurred.Equal(c.Meeting.Adjourned) {
+		fields[0].Hint, fields[0].NotPrinted = c.T(text.PageClosingHint), lang.Text{}
+	}
 	return dialog.NewForm(title, fields, c.Explain, func(v []string) (request.Request, error) {
 		isOnlyProposed := current != "" && !c.Meeting.IsTimeGiven(e.Occurred) // by the clock of a page
 		switch {

@@ -74,6 +74,27 @@ func TestPage_PutsElectionUnderCursor(t *testing.T) {
 	wantPrinted(t, s, 0, "Una Vale")
 }
 
+func TestPage_DeclaresInterestUnderCursor(t *testing.T) {
+	t.Parallel()
+	s := pastePage(t, "# Roof", "# Show")
+	goToText(s, "Roof")
+	s.Find(text.InterestName[lang.English])
+	s.Press("Dev", "enter", "ctrl+s")
+	moveAndCount(s, "That we mend it", "3 0 0")
+	m := kit.LastMeeting(s)
+	s.Assert(m.Rounds[0].Item == m.Items[0].ID && m.Rounds[0].Present == 3, "the vote is %+v", m.Rounds[0])
+}
+
+func TestPage_HidesConfidentialMotionFromProjector(t *testing.T) {
+	t.Parallel()
+	s := pageWithClosedItem(t)
+	s.UseOneScreen()
+	s.Press("f5", "That he be dismissed").WantNot("dismissed")
+	s.Press("ctrl+s").WantNot("dismissed")
+	m := kit.LastMeeting(s)
+	s.Assert(len(m.Rounds) == 1 && len(m.Public().Rounds) == 0, "the motion is missing or public")
+}
+
 func TestPage_CountsVotesWithoutMemberList(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -98,7 +119,6 @@ func TestPage_CountsVotesWithoutMemberList(t *testing.T) {
 		s.Assert(strings.Index(printed, "Printer") < strings.Index(printed, "Show"), "%s", printed)
 		wantPrinted(t, s, 1, "Printer")
 		wantPrinted(t, s, 0, "sign-in", "ký tên", "quorum", "điều kiện", "……")
-		t.Log(printed)
 	}
 }
 

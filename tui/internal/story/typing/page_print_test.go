@@ -138,6 +138,21 @@ func TestPage_StoresRetypedTitleAndDate(t *testing.T) {
 	wantPrinted(t, s, 1, "March", "held on Wednesday 4 March 2020 at 7.00 pm")
 }
 
+func TestPage_ReadsOrganisationAboveTitle(t *testing.T) {
+	t.Parallel()
+	const held = "Minutes of the AGM held on 3 March 2020"
+	byLine, pasted := takeMinutesNow(t, lang.English), takeMinutesNow(t, lang.English)
+	typeOverLine(byLine, "Minutes of", "CHESS CLUB")
+	typeOverLine(byLine, "held on", held)
+	byLine.Press("# Clocks", "enter")
+	pasted.Press("ctrl+home", "shift+down", "shift+end").Paste("CHESS CLUB\n" + held + "\n\n# Clocks\n")
+	for _, s := range []*story.Story{byLine, pasted} {
+		info := savedPage(s).Info
+		s.Assert(info.Title == "AGM" && info.Cluster == "CHESS CLUB", "%q of %q", info.Title, info.Cluster)
+		wantPrinted(t, s, 1, "CHESS CLUB", "2020", held, "### Clocks")
+	}
+}
+
 func TestPage_PrintsLabelledDateAndPlaceOnce(t *testing.T) {
 	t.Parallel()
 	for l, lines := range map[lang.Lang][]string{

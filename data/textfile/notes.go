@@ -80,19 +80,18 @@ func convertWordNotes(d docx.Document) (Text, error) {
 	return Text{Lines: text.Lines, Dropped: text.Dropped, gaps: text.gaps}, err
 }
 
-// headingLines returns the line for each heading. The top-level ones lose their
-// automatic numbers, because the page numbers its items.
+// headingLines returns the line for each heading, with any number that Word gave it.
 func (n *wordNotes) headingLines() (lines []string) {
 	if len(n.headings) == 0 {
 		return nil
 	}
 	top := slices.MinFunc(n.headings, func(a, b wordHeading) int { return a.depth - b.depth }).depth
 	for _, h := range n.headings {
+		mark := "## "
 		if h.depth == top {
-			lines = append(lines, "# "+h.text)
-		} else {
-			lines = append(lines, "## "+strings.TrimSpace(h.number+" "+h.text))
+			mark = "# "
 		}
+		lines = append(lines, mark+strings.TrimSpace(h.number+" "+h.text))
 	}
 	return lines
 }

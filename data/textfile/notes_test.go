@@ -68,3 +68,10 @@ func TestReadNotes_Word(t *testing.T) {
 		}
 	}
 }
+
+func TestHeadingLines_KeepNumbersFromWord(t *testing.T) {
+	n := wordNotes{headings: []wordHeading{{1, "4.", "Roof"}, {2, "4.1", "Tiles"}}}
+	if got := n.headingLines(); got[0] != "# 4. Roof" || got[1] != "## 4.1 Tiles" {
+		t.Errorf("the headings are %q", got)
+	}
+}

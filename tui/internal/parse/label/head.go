@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/markup"
@@ -73,7 +74,7 @@ func ReadHead(m *meeting.Meeting, e paper.Entry, lines []string) (stated []meeti
 		state(meeting.TitleDetail, t.title)
 		state(meeting.OrganisationDetail, t.organisation)
 	}
-	start := dates.FindStart(m.Info.Locale, words, m.Head().At)
+	start := dates.FindStart(m.Info.Locale, words, latestLikelyDay(m))
 	more = more || slices.ContainsFunc(start.Rest, func(word string) bool {
 		return !slices.Contains([]string{"held", "on", "at", "lúc", "vào", "hồi"}, word)
 	})
@@ -83,6 +84,12 @@ func ReadHead(m *meeting.Meeting, e paper.Entry, lines []string) (stated []meeti
 		stated = append(stated, rereadTitle(m, words)...)
 	}
 	return stated
+}
+
+// latestLikelyDay returns the day from which a typed date without a year is counted back.
+// That is today, unless the secretary has already dated the page long before.
+func latestLikelyDay(m *meeting.Meeting) time.Time {
+	return slices.MinFunc([]time.Time{m.Head().At, m.Info.Start.AddDate(0, 11, 0)}, time.Time.Compare)
 }
 
 // rereadTitle returns what the retyped title of m states, if the line below it turns out to

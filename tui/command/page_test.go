@@ -14,10 +14,10 @@ import (
 
 // pageFacts holds what each page in testdata/page must give, as describePage writes it.
 var pageFacts = map[lang.Lang]string{
-	lang.English: `item 1. Water supply
-item 2. Plot rents
-item 3. Spring tidy
-item 4. Any other business
+	lang.English: `item Water supply
+item Plot rents
+item Spring tidy
+item Any other business
 present Ann Reed
 present Dev Shah
 present Sue Lamb
@@ -34,9 +34,9 @@ action, item 3: Sue and Dev to order a skip by 6 March | Sue Lamb, Dev Shah | 20
 action, item 3: Put a notice on the gate (Priya) | Priya Nair | 
 action, item 3: Return the borrowed strimmer to Ann |  | 
 next 2027-02-09 19:30, 0 votes`,
-	lang.Vietnamese: `item 1. Quỹ của tổ
-item 2. Liên hoan cuối năm
-item 3. Việc khác
+	lang.Vietnamese: `item Quỹ của tổ
+item Liên hoan cuối năm
+item Việc khác
 present Nguyễn Thị Lan
 present Phạm Văn Hùng
 present Lê Thu Hà

@@ -58,7 +58,7 @@ func TestMinutes_OmitUnusedHeadingsOfLastPage(t *testing.T) {
 	s.Press("enter")
 	wantHeadingsPrinted(s, kit.MinutesAsMarkdown(t, kit.LastMeeting(s)), map[string]bool{
 		"Minutes of 18": false, "book the hall": true, "Water": false,
-		"2. Rents": true, "Spring tidy": false,
+		"# Rents": true, "Spring tidy": false,
 	})
 	s.Resize(80, 60)
 	s.Press("1", "ctrl+n").Want("// ask Dev")

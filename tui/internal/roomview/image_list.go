@@ -46,11 +46,14 @@ func (l *imageLayout) list(height float64) (p panel, ok bool) {
 			best = newTable(rows, style, size, l.width)
 		}
 	}
-	body, top := best.panel(height), 0.0
+	body, left, top := best.panel(height), 0.0, 0.0
 	if l.State != "nominees" { // a list that grows keeps its place
 		top = (height - body.height) * .4
+		if best.columns == 1 && best.values == 0 && !best.valuesBelow {
+			left = (l.width - body.width) / 2
+		}
 	}
-	p.place(body, 0, top)
+	p.place(body, left, top)
 	return p, best.size > 0
 }
 
@@ -98,6 +101,7 @@ func newTable(rows []Row, style tableStyle, size, width float64) table {
 	bold := textStyle{size: size, weight: canvas.Bold}
 	for _, r := range rows {
 		t.marks, t.names = max(t.marks, bold.widthOf(r.Mark)), max(t.names, bold.widthOf(r.Name))
+		t.names = max(t.names, t.noteStyle().widthOf(r.Note))
 		t.values = max(t.values, bold.widthOf(r.Value), bold.widthOf(r.Widest))
 	}
 	t.marks, t.values = t.marks+min(t.marks, size*.5), t.values+min(t.values, size*.5)
@@ -106,6 +110,8 @@ func newTable(rows []Row, style tableStyle, size, width float64) table {
 	}
 	return t
 }
+
+func (t table) noteStyle() textStyle { return textStyle{size: math.Round(t.size * .72), ink: inkFaint} }
 
 // panel lays out the table. It spreads the rows towards the given height, which
 // may be 0.
@@ -175,7 +181,7 @@ func (t table) entry(r Row) (p panel) {
 	} else {
 		p.put(r.Value, style, t.width-style.widthOf(r.Value), 0)
 	}
-	name.write(r.Note, textStyle{size: math.Round(t.size * .72), ink: inkFaint})
+	name.write(r.Note, t.noteStyle())
 	p.place(name, t.marks, 0)
 	if !t.wraps && r.Note == "" {
 		p.height = t.size * tightLineHeight

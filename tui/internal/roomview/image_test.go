@@ -509,3 +509,11 @@ func TestLayOutImage_BarsStayClearOfLongNames(t *testing.T) {
 		}
 	}
 }
+
+func TestWrap_LeavesNoWordAlone(t *testing.T) {
+	style := textStyle{size: 1}
+	got := style.wrap("thi đua khen thưởng", style.widthOf("thi đua khen th"))
+	if !slices.Equal(got, []string{"thi đua", "khen thưởng"}) {
+		t.Errorf("the lines are %q", got)
+	}
+}

@@ -106,8 +106,11 @@ func (s textStyle) wrap(paragraph string, width float64) []string {
 		width = math.Inf(1)
 	}
 	lines := s.fillLines(words, width)
-	if len(lines) < 2 || (s.weight == canvas.Regular && !s.centred) {
+	if len(lines) < 2 {
 		return lines
+	}
+	if s.weight == canvas.Regular && !s.centred {
+		return s.withoutLoneWord(lines, width)
 	}
 	if at := slices.IndexFunc(words, endsWithDash) + 1; at > 0 {
 		parts := slices.Concat(s.fillLines(words[:at], width), s.fillLines(words[at:], width))
@@ -122,6 +125,18 @@ func (s textStyle) wrap(paragraph string, width float64) []string {
 			break
 		}
 		lines = next
+	}
+	return lines
+}
+
+// withoutLoneWord moves a word down if the last of several lines has only one, and both
+// fit the given width. It modifies lines.
+func (s textStyle) withoutLoneWord(lines []string, width float64) []string {
+	last := len(lines) - 1
+	at := strings.LastIndex(lines[last-1], " ")
+	longer := lines[last-1][at+1:] + " " + lines[last]
+	if at > 0 && !strings.Contains(lines[last], " ") && s.widthOf(longer) <= width {
+		lines[last-1], lines[last] = lines[last-1][:at], longer
 	}
 	return lines
 }

@@ -47,6 +47,8 @@ func (Backend) Papers() (papers, formats []string) { return export.Papers(), exp
 // done and the total. The error may be only a warning, about placeholders (see
 // [export.GlyphError]) or about a logo that was left out. Such an error has a
 // Warning method that returns true.
+//
+// An entry of papers in the form "ballot/FILE" selects one document of that type.
 func (be Backend) Export(
 	m *meeting.Meeting, papers, formats []string, progress func(done, total int),
 ) ([]string, error) {
@@ -55,6 +57,7 @@ func (be Backend) Export(
 		office.Logo, logoErr = templates.OwnLogo(be.databaseDir())
 	}
 	be.createMeetingFolder(m)
+	papers, office.Only = splitFileNames(papers)
 	paths, _, err := office.Meeting(m, be.exportDir(), papers, formats, func(_ string, done, total int) {
 		progress(done, total)
 	})
@@ -74,6 +77,20 @@ func (be Backend) ExportDocument(d paper.Document, formats []string) ([]string, 
 	office := export.Office{Spreadsheet: true, FontDirs: export.SystemFontDirs()}
 	folder := export.Slug(d.File + " " + strings.Join(d.Subject, " "))
 	return office.Document(d, filepath.Join(be.exportDir(), folder), formats)
+}
+
+// splitFileNames returns the types of document in papers, and the file names to which
+// entries in the form "TYPE/FILE" limit them.
+func splitFileNames(papers []string) (kinds []string, only map[string][]string) {
+	only = map[string][]string{}
+	for _, entry := range papers {
+		kind, file, limited := strings.Cut(entry, "/")
+		kinds = append(kinds, kind)
+		if limited {
+			only[kind] = append(only[kind], file)
+		}
+	}
+	return kinds, only
 }
 
 // A logoWarning reports why documents were written without the logo.

@@ -10,7 +10,6 @@ func (m *Meeting) currentSpeechDues() (dues dueList) {
 	}
 	// Suggest this while the room view still shows the speaker.
 	dues.addIf(m.awaitsAction(), Due{Duty: NoteDirective, Item: m.RunningItem()})
-	dues.addIf(speech.Note == "" && !m.isItemTypeRunning(Directing), Due{Duty: NoteSpeech, Speech: speech})
 	return append(dues, Due{Duty: EndSpeech, Speech: speech})
 }
 

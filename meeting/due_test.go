@@ -82,8 +82,6 @@ func (d generator) eventForDue(due Due) Body {
 		return AttendanceCounted{HeadCount{Present: 8}}
 	case EndSpeech:
 		return SpeechEnded{due.Speech.ID}
-	case NoteSpeech:
-		return SpeechNoted{Speech: due.Speech.ID, Note: "Nhất trí."}
 	case InviteSpeaker:
 		return SpeechBegun{due.Speech.ID}
 	case CloseList:

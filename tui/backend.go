@@ -39,7 +39,7 @@ type Backend interface {
 	Papers() (papers, formats []string)
 	// Export writes the given documents of m in the given formats and returns
 	// their paths. It calls progress with the number of files written and the
-	// total.
+	// total. A document is a type, or one file of it, as in "ballot/FILE".
 	Export(m *meeting.Meeting, papers, formats []string, progress func(done, all int)) ([]string, error)
 	// ExportDocument writes a document that belongs to no single meeting, and returns the
 	// paths of its files.

@@ -5,7 +5,6 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/meeting"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -34,15 +33,16 @@ func (a *App) warnOfChangedBallotPapers() {
 	}
 }
 
-// markBallotPapersPrinted notes that the ballot papers of m have been exported, and
-// withdraws any notice to print them again. It does nothing if m is not a state of
+// markBallotPapersPrinted notes that ballot papers have been exported, and
+// withdraws any notice to print them again. It does nothing if they are not those of
 // the open meeting, because the user may have left during the export.
-func (a *App) markBallotPapersPrinted(m *meeting.Meeting) tea.Cmd {
+func (a *App) markBallotPapersPrinted(r ui.BallotPapersExported) tea.Cmd {
+	m := r.Meeting
 	if !a.inMeeting() || a.ledger.M.Trail()[0].Event.Hash != m.Trail()[0].Event.Hash {
 		return nil
 	}
 	a.status.retractNotice(a.t(text.ReprintNotice))
-	a.printedBallots.MarkPrinted(m)
-	a.skipBallotsSteps(m)
+	a.printedBallots.MarkPrinted(m, r.Only...)
+	a.skipBallotsSteps(m, r.Only)
 	return a.autosave()
 }

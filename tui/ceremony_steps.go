@@ -1,7 +1,7 @@
 package tui
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 
 	tea "charm.land/bubbletea/v2"
@@ -44,24 +44,40 @@ func prepareDirectionsStep(c *ui.Context, due meeting.Due) *optionalStep {
 	}
 }
 
-// printBallotsStep returns the step that offers to print the ballot papers of a list
-// of candidates that has just become final. It returns nil if there is no such list.
-// A rehearsal exports nothing, and a confidential vote has no printed ballot paper.
+// printBallotsStep returns the step that offers to print a ballot paper that has just
+// become final, or nil if there is none. A rehearsal exports nothing, and a
+// confidential vote has no printed ballot paper.
 func (a *App) printBallotsStep(c *ui.Context, due meeting.Due) *optionalStep {
 	m := c.Meeting
-	t := electionWithNewBallotPaper(m, due)
-	if t == nil || a.rehearsal != nil || m.Secrets().IsConfidential(t.ID) {
+	id, subject := voteWithNewBallotPaper(m, due)
+	if id == "" || a.rehearsal != nil || m.Secrets().IsConfidential(id) {
 		return nil
 	}
-	export := request.Request(request.Run(a.exportBallotPapers))
-	if !t.Closed {
-		export = ui.Record{Body: meeting.NominationsClosed{Title: t.ID}, Then: export}
+	var export request.Request = ui.WithContext(func(c *ui.Context) request.Request {
+		return a.exporter.ExportBallotPaper(c, id)
+	})
+	if t := m.Title(id); t != nil && !t.Closed {
+		export = ui.Record{Body: meeting.NominationsClosed{Title: id}, Then: export}
 	}
-	label := c.Literal(text.DueBallots, t.Name)
-	return &optionalStep{key: ballotsStepKey(m, t), name: label, open: ui.BuildDialog(func() dialog.Dialog {
+	label := c.Literal(text.DueBallots, text.PlainTextOnOneLine(subject))
+	return &optionalStep{key: ballotsStepKey(m, id), name: label, open: ui.BuildDialog(func() dialog.Dialog {
 		options := []dialog.Option{{Label: c.T(text.BallotsPrintNow), Result: export}}
 		return dialog.NewPick(c.T(label), options, nil).Skippable()
 	})}
+}
+
+// voteWithNewBallotPaper returns the election, award or motion whose ballot paper has
+// just become final, or "" if there is none. That of a motion or a further round is
+// final only once the vote has opened.
+func voteWithNewBallotPaper(m *meeting.Meeting, due meeting.Due) (id meeting.ID, subject string) {
+	if t := electionWithNewBallotPaper(m, due); t != nil {
+		return t.ID, t.Name
+	}
+	handsOut := due.Duty == meeting.IssuePapers && !m.IsEnteredAfterMeeting()
+	if r := due.Round; handsOut && (r.Title == "" || r.Number > 1) {
+		return cmp.Or(r.Title, r.ID), r.Subject
+	}
+	return "", ""
 }
 
 // electionWithNewBallotPaper returns the election or award whose ballot paper has
@@ -81,18 +97,30 @@ func electionWithNewBallotPaper(m *meeting.Meeting, due meeting.Due) *meeting.Ti
 	return t
 }
 
-// ballotsStepKey returns the key of the step that prints the ballot papers of t.
-func ballotsStepKey(m *meeting.Meeting, t *meeting.Title) string {
-	return fmt.Sprint("ballots ", electionStage(m, t))
+// ballotsStepKey returns the key of the step that prints the ballot paper of an
+// election, award or motion. A round has the same key before and after it opens.
+func ballotsStepKey(m *meeting.Meeting, id meeting.ID) string {
+	if t := m.Title(id); t != nil {
+		return "ballots " + electionStage(m, t)
+	}
+	return "ballots " + string(id)
 }
 
 // skipBallotsSteps stops F4 from offering to print the ballot papers that are final
-// in m, because they have been exported.
-func (a *App) skipBallotsSteps(m *meeting.Meeting) {
+// in m, because they have been exported. If only is not nil, it has their IDs.
+func (a *App) skipBallotsSteps(m *meeting.Meeting, only []string) {
+	skip := func(id meeting.ID) {
+		if only == nil || slices.Contains(only, string(id)) {
+			a.nextStep.skip(keyInPhase(m, ballotsStepKey(m, id)))
+		}
+	}
 	for _, t := range m.Titles {
 		if t.Closed {
-			a.nextStep.skip(keyInPhase(m, ballotsStepKey(m, t)))
+			skip(t.ID)
 		}
+	}
+	for _, r := range m.OpenRounds() {
+		skip(r.ID)
 	}
 }
 

@@ -3,6 +3,7 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -26,11 +27,24 @@ func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 			return nil
 		}
 	}
-	_, isForm := top.(*dialog.Form)
+	form, isForm := top.(*dialog.Form)
+	if isForm && a.savesUnreadText(form, key.String()) {
+		a.status.showError(a.t(text.ReadBeforeSaving))
+		return nil
+	}
 	viaNextKey := isForm && a.inMeeting() && isNextStepKey(key.String())
 	return a.dialogs.Dispatch(a.dialogFrame(), msg, func(answer request.Request, left bool) tea.Cmd {
 		return a.handle(a.chainNextStep(top, answer, left, viaNextKey))
 	})
+}
+
+// savesUnreadText reports whether key would record prepared text in form while the
+// control strip hides it.
+func (a *App) savesUnreadText(form *dialog.Form, key string) bool {
+	if _, field := form.Focused(); !field.MustBeRead || !form.IsSavedBy(key) {
+		return false
+	}
+	return a.focusedPrivateInput() != privateInput{} && !a.room.strip.isRevealing()
 }
 
 // forwardKey handles a key again after the dialog that received it has closed.

@@ -146,7 +146,7 @@ func (a *App) stepKey(d meeting.Due) string {
 }
 
 // electionStage identifies the election t and how far it has come. The result changes
-// with each vote and each reopening of nominations, so that a step which was skipped
+// when a vote ends and when nominations reopen, so that a step which was skipped
 // at one stage is offered again at the next.
 func electionStage(m *meeting.Meeting, t *meeting.Title) string {
 	reopenings := 0
@@ -155,7 +155,11 @@ func electionStage(m *meeting.Meeting, t *meeting.Title) string {
 			reopenings++
 		}
 	}
-	return fmt.Sprint(t.ID, " ", len(m.RoundsOn(t)), " ", reopenings)
+	ended := len(m.RoundsOn(t))
+	if last := m.LastRound(t); last != nil && last.State == meeting.Open {
+		ended--
+	}
+	return fmt.Sprint(t.ID, " ", ended, " ", reopenings)
 }
 
 // suggestedAction returns the action that performs the meeting's next pending
@@ -200,6 +204,8 @@ func (a *App) trackStep(due meeting.Due) {
 		a.trackStepDialog(top, due)
 	case a.status.isError && !isMandatory(due):
 		a.nextStep.markRefused(a.stepKey(due), a.ledger.M.Head().Seq)
+	case due.Duty == meeting.HonourGuest: // if she undoes the speech, F4 must move on
+		a.nextStep.skip(a.stepKey(due))
 	default:
 		a.nextStep.markReviewed(due.Topic) // showing a topic counts as reviewing it
 	}

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -9,17 +10,9 @@ import (
 	"thuky/meeting"
 )
 
-// A keyCounter is a secretary that records the keys it presses. Text typed into
-// fields does not count.
+// A keyCounter is a secretary who follows F4, and whose effort is checked.
 type keyCounter struct {
 	*secretary
-	keys []string
-}
-
-func (h *keyCounter) press(keys ...string) {
-	h.t.Helper()
-	h.keys = append(h.keys, keys...)
-	h.secretary.press(keys...)
 }
 
 // pressF4 presses the next-step key the given number of times.
@@ -49,16 +42,6 @@ func (h *keyCounter) voteOnMotion(votes string) {
 	h.pressF4(1) // accept the suggested wording
 	h.typeText(votes)
 	h.declareResult()
-}
-
-func (h *keyCounter) enterPapers(pile ...string) {
-	h.t.Helper()
-	for _, paper := range pile {
-		for _, name := range paper {
-			h.press(string(name))
-		}
-		h.press("enter")
-	}
 }
 
 // The test runs the same conference as TestConference_RunsByKeyboard, for a
@@ -111,14 +94,13 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	} {
 		h.press([]string{"f4", "+"}[i])
 		h.typeText(speaker[0])
-		h.press("enter")
+		h.press("tab")
 		h.fillForm(speaker[1])
 	}
 	h.pressF4(1)
 	h.advanceClock(4 * time.Minute)
-	h.pressF4(1)
 	h.fillForm("Phong trào thi đua chưa đều.")
-	h.pressF4(2)
+	h.pressF4(1)
 	h.advanceClock(2 * time.Minute)
 	h.press("space")
 	h.advanceClock(time.Minute)
@@ -170,7 +152,6 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.pressF4(2)
 	h.setClock(16, 24)
 	h.pressF4(2) // the Deputy Minister is suggested as the speaker
-	h.press("enter")
 	h.pressF4(1)
 	h.typeText("Phát hiện và nhân rộng các điển hình tiên tiến")
 	h.press("tab") // to add an owner and a date
@@ -184,13 +165,13 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.pressF4(1)
 	h.press("enter") // this record has no scores; leave that for later
 	h.pressF4(1)
+	h.press("enter") // one form of address, because the demo mixes them
+	h.pressF4(1)
 	h.press("enter") // export the documents to sign
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 
-	t.Logf("%d keys: %s", len(h.keys), strings.Join(h.keys, " "))
-	t.Logf("%d keys and %d dialogs: %q", h.effort.keys, len(h.effort.dialogs), h.effort.dialogs)
-	if most := 212; len(h.keys) > most {
-		t.Errorf("%d keys, more than %d", len(h.keys), most)
+	if keys, dialogs := h.effort.keys, h.effort.dialogs; keys > 210 || len(dialogs) > 32 {
+		t.Errorf("the conference has grown to %d keys and %d dialogs: %q", keys, len(dialogs), dialogs)
 	}
 	m := h.savedMeeting()
 	nominees, action := len(m.Titles[0].Nominees), m.Directives[0]
@@ -209,8 +190,10 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 func (h *keyCounter) nominate(query, by string) {
 	h.t.Helper()
 	h.typeText(query)
-	h.press("enter")
-	h.typeText(by)
+	if by != "" {
+		h.press("tab")
+		h.typeText(by)
+	}
 	h.press("enter")
 }
 
@@ -237,9 +220,14 @@ func (h *keyCounter) holdElection(pile ...string) {
 	h.enterPapers(pile...)
 }
 
-func (h *keyCounter) pressTimes(n int, key string) {
-	h.t.Helper()
-	for range n {
-		h.press(key)
+func TestBallotPaper_F4WritesOnlyThatOfNextVote(t *testing.T) {
+	t.Parallel()
+	s := newSecretary(t, 14, 0)
+	s.press("f4", "2", "ctrl+a", "4")
+	s.nominate("dan su", "")
+	s.press("space", "f4", "enter")
+	files, _ := filepath.Glob(filepath.Join(s.exportDir, "*", "*.docx"))
+	if len(files) != 1 || !strings.Contains(files[0], "nganh-tu-phap") {
+		t.Errorf("the files are %q\n%s", files, s.term.Screen())
 	}
 }

@@ -158,7 +158,7 @@ func (s *minuteTaker) nominate(members ...string) {
 	s.t.Helper()
 	s.keys("+")
 	for _, member := range members {
-		s.keys(member, "enter", "enter")
+		s.keys(member, "enter")
 	}
 	s.keys("esc")
 }

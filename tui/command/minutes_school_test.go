@@ -41,13 +41,13 @@ func TestMinutes_SubjectGroup(t *testing.T) {
 	s.nextItem("Hoạt động khác", `- Dựng gian hàng "Chợ quê xưa" trong hội xuân của trường.`)
 
 	s.waitUntil(15, 10)
-	chooseSpeaker := func(query, label string) {
-		s.keys(query, "enter", "shift+tab", "ctrl+u", label, "ctrl+s")
+	chooseSpeaker := func(query, key, label string) {
+		s.keys(query, key, "shift+tab", "ctrl+u", label, "ctrl+s")
 		s.keys("enter", "ctrl+s") // keep the name, although it is not as in the list
 	}
 	speak := func(query, label, note string) {
 		s.keys("3", "+")
-		chooseSpeaker(query, label)
+		chooseSpeaker(query, "tab", label)
 		s.keys("enter", "ctrl+n", note, "ctrl+s", "enter")
 	}
 	s.nextItem("Buổi học ngoài lớp")
@@ -68,7 +68,7 @@ func TestMinutes_SubjectGroup(t *testing.T) {
 
 	s.keys("ctrl+home", "ctrl+f", "Nên ra bến đò cũ", "esc")
 	s.pickFromList("f2", text.LateSpeechAdd[lang.Vietnamese])
-	chooseSpeaker("cuc", "Cô Hoa Thị Cúc (Lịch sử)")
+	chooseSpeaker("cuc", "enter", "Cô Hoa Thị Cúc (Lịch sử)")
 	s.keys("Khối 6 còn nhỏ, mỗi lớp cần thêm hai phụ huynh đi cùng.", "ctrl+s")
 	s.keys("ctrl+home", "ctrl+f", "Khối 6 còn nhỏ", "esc", "ctrl+up")
 	s.makeListItem(meeting.SpeechKey(s.savedMeeting().Speeches[2].ID)) // the only speech on its topic

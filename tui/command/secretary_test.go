@@ -45,14 +45,18 @@ type effort struct {
 	last    dialog.Dialog
 }
 
-// noteDialog counts the open dialog if it is a new one.
+// noteDialog counts the open dialog if it is a new one. A list of names that stays
+// on screen for the next name counts once.
 func (s *secretary) noteDialog() {
 	if s.app == nil {
 		return
 	}
-	if top := s.app.Controls().Dialog(); top != nil && top != s.effort.last {
+	top, last := s.app.Controls().Dialog(), s.effort.last
+	s.effort.last = top
+	staysOpen := top == last || (dialog.TakesName(top) && dialog.TakesName(last))
+	if top != nil && !staysOpen {
 		title := dialog.ControlStripFor(top, s.app.Controls().Frame()).Title
-		s.effort.last, s.effort.dialogs = top, append(s.effort.dialogs, title)
+		s.effort.dialogs = append(s.effort.dialogs, title)
 	}
 }
 
@@ -232,13 +236,17 @@ func (s *secretary) carryMotion(question, votes string) {
 
 func (s *secretary) addSpeaker(query, topic string) {
 	s.t.Helper()
-	s.pickFromList("+", query)
-	s.fillForm(topic)
+	s.press("+")
+	s.term.Type(query)
+	s.press("tab")
+	s.fillForm(topic, "5")
 }
 
 func (s *secretary) nominate(query, by string) {
 	s.t.Helper()
-	s.pickFromList("+", query)
+	s.press("+")
+	s.term.Type(query)
+	s.press("tab")
 	s.typeText(by)
 	s.press("enter", "esc") // the picker reopens for the next name
 }

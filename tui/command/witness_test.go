@@ -269,7 +269,7 @@ func (w *witness) nominateCandidates() {
 	w.performStep("Đề cử Cờ thi đua Ngành", "4", "home", "+")
 	for _, i := range w.random.Perm(len(w.members))[:3+w.random.IntN(3)] {
 		n := nominee{name: w.members[i].name, by: w.randomPresentMember()}
-		w.Press(n.name, "enter")
+		w.Press(n.name, "tab")
 		w.Fill(n.by)
 		w.nominees = append(w.nominees, n)
 	}

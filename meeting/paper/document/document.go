@@ -35,6 +35,10 @@ type Document struct {
 	// contains a Sheet or a Plate.
 	PageHeader, PageFooter []string
 
+	// Decides has the IDs of the elections, awards or opened motions on a ballot
+	// paper. It is nil for any other document.
+	Decides []string
+
 	// Recorded is when the latest event of the meeting was recorded. It is the
 	// date in the properties of a PDF, which has no date if Recorded is zero.
 	Recorded time.Time

@@ -21,6 +21,8 @@ type Note struct {
 	Draft    string // replaces Recorded as the initial text, unless it is empty
 	// VisibleToRoom masks the private notes, because the audience can see the screen.
 	VisibleToRoom bool
+	// EndSpeech, if not nil, is the request that follows a save with F4.
+	EndSpeech request.Request
 	// Submit returns the request that records the edited text, or the reason why
 	// it cannot be recorded. The request then, which may be nil, follows the save.
 	Submit func(edited string, then request.Request) (request.Request, error)
@@ -86,12 +88,9 @@ func (d *NoteDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result requ
 	wasRefused := d.refusal != nil
 	d.refusal = nil
 	d.buffer.ScrollToCursor(d.noteTextArea(f))
-	var then request.Request
 	switch key.String() {
-	case "f2", "f5":
-		then = request.ForwardKey{Key: key}
-		fallthrough
-	case "esc", "ctrl+s":
+	case "esc", "ctrl+s", "ctrl+b", "f2", "f4", "f5":
+		then := d.requestAfterSaving(key)
 		edited := name.NormalizeText(d.Text())
 		if edited == d.note.Recorded || (wasRefused && key.String() == "esc") {
 			return true, then
@@ -107,6 +106,17 @@ func (d *NoteDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result requ
 	}
 	d.buffer.ScrollToCursor(d.noteTextArea(f))
 	return false, result
+}
+
+// requestAfterSaving returns what key does besides saving the note, or nil.
+func (d *NoteDialog) requestAfterSaving(key tea.KeyPressMsg) request.Request {
+	switch key.String() {
+	case "f2", "f5":
+		return request.ForwardKey{Key: key}
+	case "f4": // not Ctrl+B, which may be meant as bold
+		return d.note.EndSpeech
+	}
+	return nil
 }
 
 // noteTextArea returns the area in which the dialog shows the note's text, given
@@ -146,11 +156,15 @@ func (d *NoteDialog) bufferToDraw(f widget.Frame) *Buffer {
 
 // Keys implements [dialog.Dialog]. It returns all the keys shown in the note
 // dialog's hints. The result named next is Ctrl+S, which saves the note. F4
-// (next step) also saves it.
+// (next step) also saves it, and ends a speech that is in progress.
 func (d *NoteDialog) Keys() (next dialog.Key, all []dialog.Key) {
 	next = dialog.Key{Name: "ctrl+s", Description: text.FormSave}
+	save := next
+	if d.note.EndSpeech != nil {
+		next = dialog.Key{Description: text.NoteEndsSpeech}
+	}
 	return next, []dialog.Key{
-		next,
+		save,
 		{Name: "esc", Description: text.FormSave},
 		{Name: "tab", Description: text.EditorLevel},
 		{Name: "ctrl+z", Description: text.UndoTyping},

@@ -24,6 +24,10 @@ var (
 		"Mỗi ý kiến một dòng. Tab: ghi ai làm, thời hạn cho dòng cuối.",
 		"Type one on each line. To give the last an owner and a due date, press Tab.",
 	}
+	ReadBeforeSaving = lang.Text{
+		"Nội dung đang ẩn. Nhấn Ctrl+R để đọc lại trước khi ghi; phòng họp cũng sẽ thấy.",
+		"The text is hidden. Press Ctrl+R to read it before you save; the room sees it too.",
+	}
 	PrintedOnceRecorded = lang.Text{
 		"Chưa in, chưa chiếu cho đến khi ghi tại hội nghị.",
 		"This is not printed or projected until you record it in the meeting.",

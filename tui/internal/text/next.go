@@ -38,7 +38,6 @@ var (
 	DueAttendance     = lang.Text{"Điểm danh", "Take attendance"}
 	DueAll            = lang.Text{"Cả %d đơn vị có mặt", "Mark all %d present"}
 	DueMotion         = lang.Text{"Biểu quyết: %s", "Put the motion: %s"}
-	DueSpeechNote     = lang.Text{"Ghi ý kiến của %s", "Note what %s says"}
 	DueSpeechEnd      = lang.Text{"Kết thúc phát biểu: %s", "End the speech by %s"}
 	DueSpeech         = lang.Text{"Mời %s phát biểu", "Invite %s to speak"}
 	DueNominate       = lang.Text{"Đề cử %s", "Nominate for %s"}

@@ -20,13 +20,8 @@ var (
 		"Tự đăng ký thì ghi chính tên ấy. Không rõ thì để trống.",
 		"Optional. For a self-nomination, enter the candidate's name.",
 	}
-	ProposerAsk       = lang.Text{"Ai đề cử %s?", "Who nominated %s?"}
-	ProposerAskOrSkip = lang.Text{"Ai đề cử %s? Enter để bỏ qua", "Who nominated %s? Press Enter to skip"}
-	ProposerLabel     = lang.Text{"Người đề cử %s", "Proposer of %s"}
-	ProposerHint      = lang.Text{
-		"Đừng gõ tên tiếp theo ở đây. Tự đăng ký thì ghi chính tên ấy.",
-		"Not the next candidate. For a self-nomination, enter their own name.",
-	}
+	ProposerAsk     = lang.Text{"Ai đề cử %s?", "Who nominated %s?"}
+	ProposerKey     = lang.Text{"người đề cử", "nominator"}
 	NomineeEdit     = lang.Text{"sửa đề cử", "correct the nomination"}
 	NominationsEdit = lang.Text{"sửa đề cử, danh hiệu", "edit the nomination or the rule"}
 	ColNominee      = lang.Text{"Đơn vị, cá nhân được đề cử", "Candidate"}

@@ -130,6 +130,7 @@ var (
 	SpeechAdd      = lang.Text{"đăng ký phát biểu", "add speaker"}
 	SpeechBegin    = lang.Text{"mời phát biểu", "give the floor"}
 	SpeechEnd      = lang.Text{"kết thúc phát biểu", "end speech"}
+	NoteEndsSpeech = lang.Text{"Ghi và kết thúc phát biểu", "Save and end the speech"}
 	SpeechPause    = lang.Text{"tạm dừng đồng hồ", "pause timer"}
 	SpeechResume   = lang.Text{"chạy tiếp đồng hồ", "resume timer"}
 	SpeechNote     = lang.Text{"ghi nội dung", "note what is said"}
@@ -142,6 +143,7 @@ var (
 	}
 	Speaker      = lang.Text{"Người phát biểu", "Speaker"}
 	Topic        = lang.Text{"Chủ đề", "Topic"}
+	TopicKey     = lang.Text{"chủ đề, thời gian", "topic and limit"}
 	LimitMinutes = lang.Text{"Thời gian (phút)", "Limit (minutes)"}
 	LimitHint    = lang.Text{"Nhập 0 nếu không giới hạn.", "Enter 0 for no limit."}
 	ColLimit     = lang.Text{"Giới hạn", "Limit"}

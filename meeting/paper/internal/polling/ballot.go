@@ -208,6 +208,9 @@ func Ballots(m *meeting.Meeting, draftMark lang.Text) []document.Document {
 		d.File = s.fileName(used, prefix)
 		d.Letterhead, d.Notice = document.Letterhead{}, "" // each ballot paper has its own heading
 		d.Name, d.Body = name, s.printedPages()
+		for _, t := range s.electionsAndAwards() {
+			d.Decides = append(d.Decides, string(t.ID))
+		}
 		d.Draft, d.Blank, d.Unpaged = s.isDraft(), s.hasNoCandidates(), true
 		out = append(out, d)
 	}

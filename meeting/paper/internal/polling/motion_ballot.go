@@ -24,11 +24,16 @@ func motionBallotPapers(m *meeting.Meeting, fileNames prose.FileNamer) (out []do
 		})
 		switch {
 		case r.Title != "" || !r.Method.Secret() || !stands || r != onPaper[0]:
+			continue
 		case r.Rule.Weighted || r.IsMotionOnCombinedPaper():
 			out = append(out,
 				newWriter(m).buildMultiMotionBallot(r, r.Rule, meeting.Names(m.Pile(r).Candidates), fileNames))
 		default:
 			out = append(out, newWriter(m).buildMotionBallot(r.Subject, fileNames))
+		}
+		d := &out[len(out)-1]
+		for _, motion := range onPaper {
+			d.Decides = append(d.Decides, string(motion.ID))
 		}
 	}
 	if m.Phase() == meeting.Ended {

@@ -1,6 +1,7 @@
 package reprint
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -25,6 +26,7 @@ type voteKey string
 type uncountedVote struct {
 	numbering
 	key     voteKey
+	id      meeting.ID // of the election, award or open motion
 	subject string
 	final   bool // the ballot paper is no longer a draft
 	open    bool
@@ -45,7 +47,7 @@ func openVotes(m *meeting.Meeting) (votes []uncountedVote) {
 		if !r.Method.Secret() || r.Counted() {
 			continue
 		}
-		v := uncountedVote{subject: r.Subject, final: true, open: true}
+		v := uncountedVote{id: cmp.Or(r.Title, r.ID), subject: r.Subject, final: true, open: true}
 		sheet := m.OnSheet(r)
 		for _, above := range sheet[:slices.Index(sheet, r)] {
 			v.Offset += len(above.Candidates)
@@ -71,7 +73,7 @@ func comingElections(m *meeting.Meeting) (votes []uncountedVote) {
 		if !t.Rule.Method.Secret() || len(lines) == 0 {
 			continue
 		}
-		v := uncountedVote{key: electionKey(m, t), subject: t.Name, final: final}
+		v := uncountedVote{id: t.ID, key: electionKey(m, t), subject: t.Name, final: final}
 		v.Names = meeting.Names(lines)
 		sheet := m.SheetOf(t)
 		for i, other := range sheet {

@@ -12,6 +12,7 @@ package reprint
 import (
 	"encoding/json"
 	"maps"
+	"slices"
 
 	"thuky/meeting"
 )
@@ -47,8 +48,12 @@ func (w *Watch) Encode() string {
 }
 
 // MarkPrinted notes that the ballot papers of m have been printed, drafts included.
-func (w *Watch) MarkPrinted(m *meeting.Meeting) {
+// If only has IDs of elections, awards or open motions, the other papers have not.
+func (w *Watch) MarkPrinted(m *meeting.Meeting, only ...string) {
 	for _, v := range uncountedVotes(m) {
+		if only != nil && !slices.Contains(only, string(v.id)) {
+			continue
+		}
 		w.printed[v.key] = v.numbering
 		delete(w.seen, v.key)
 	}

@@ -42,6 +42,7 @@ func PreparedDirectionsForm(c *ui.Context) dialog.Dialog {
 func directionsForm(c *ui.Context, lines []string, first []meeting.Body) *dialog.Form {
 	field := directionsField(c, lines)
 	field.Hint, field.Writing = c.T(text.DirectionsTabHint), true
+	field.MustBeRead = len(lines) > 0
 	save := func(v []string) (request.Request, error) {
 		bodies := append(first, directionPayloads(c, splitDirections(v[0]))...)
 		if len(bodies) == 0 {

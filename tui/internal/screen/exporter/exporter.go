@@ -205,6 +205,12 @@ func (x *Exporter) setProgress(done, total int) {
 // writeDocuments returns a request that exports the selected documents in the
 // background. It works on a snapshot of m, so the meeting can continue.
 func (x *Exporter) writeDocuments(m *meeting.Meeting, sel selection) request.Request {
+	return x.writeFiles(m, sel, sel.Documents, nil)
+}
+
+// writeFiles is like writeDocuments, but passes files to [Files.Export]. If these are
+// not all the ballot papers, votes has the IDs of the votes on them.
+func (x *Exporter) writeFiles(m *meeting.Meeting, sel selection, files, votes []string) request.Request {
 	x.startProgress()
 	events := make([]meeting.Event, 0, len(m.Trail()))
 	for _, s := range m.Trail() {
@@ -216,13 +222,13 @@ func (x *Exporter) writeDocuments(m *meeting.Meeting, sel selection) request.Req
 		m, err := meeting.Fold(events)
 		if err == nil {
 			copies = copiesToPrint(m, sel.Documents)
-			paths, err = x.files.Export(m, sel.Documents, sel.Formats, x.setProgress)
+			paths, err = x.files.Export(m, files, sel.Formats, x.setProgress)
 		}
 		return ui.WithContext(func(c *ui.Context) request.Request {
 			x.busy = false
 			report := x.reportResult(c, copies, paths, err)
 			if sel.printsBallotPapers() && (err == nil || isWarning(err)) {
-				return request.Batch{report, ui.BallotPapersExported{Meeting: m}}
+				return request.Batch{report, ui.BallotPapersExported{Meeting: m, Only: votes}}
 			}
 			return report
 		})

@@ -81,6 +81,18 @@ func (x *Exporter) ExportConclusions(c *ui.Context) request.Request {
 	return x.writeDocuments(c.Meeting, selection{[]string{conclusionsKind}, x.documentFormats(c.Meeting)})
 }
 
+// ExportBallotPaper is like ExportBallotPapers, for only the election, award or open
+// motion with the given ID.
+func (x *Exporter) ExportBallotPaper(c *ui.Context, vote meeting.ID) request.Request {
+	for _, d := range paper.Ballots(c.Meeting) {
+		if slices.Contains(d.Decides, string(vote)) && !x.busy {
+			sel := selection{[]string{ballotKind}, x.documentFormats(c.Meeting)}
+			return x.writeFiles(c.Meeting, sel, []string{ballotKind + "/" + d.File}, d.Decides)
+		}
+	}
+	return x.ExportBallotPapers(c)
+}
+
 // ExportBallotPapers returns a request that exports only the ballot papers, or says
 // why there are none. It returns nil if an export is already running.
 func (x *Exporter) ExportBallotPapers(c *ui.Context) request.Request {

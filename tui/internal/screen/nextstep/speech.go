@@ -16,9 +16,14 @@ func queueSpeakerStep(s situation) (lang.Text, handler) {
 	return text.DueSpeaker, requestHandler(request.Batch{ui.GoTo{Screen: ui.SpeakersScreen}, pick})
 }
 
-// honourGuestStep returns the step that offers the floor to a guest.
+// honourGuestStep returns the step that offers the floor to a guest. It asks who
+// speaks only if there are several.
 func honourGuestStep(s situation) (lang.Text, handler) {
 	guests := s.c.Meeting.GuestsFor(s.due.Item)
+	if len(guests) == 1 {
+		return s.c.Literal(text.DueSpeech, guests[0].Person.Called()),
+			func() request.Request { return speakers.BeginGuestSpeech(s.c, guests[0]) }
+	}
 	return s.c.Literal(text.DueGuest, guests[0].Person.Called()),
 		dialogHandler(func() dialog.Dialog { return speakers.GuestPicker(s.c, guests) })
 }
@@ -27,12 +32,6 @@ func honourGuestStep(s situation) (lang.Text, handler) {
 func inviteSpeakerStep(s situation) (lang.Text, handler) {
 	return s.c.Literal(text.DueSpeech, s.due.Speech.Speaker),
 		recordHandler(meeting.SpeechBegun{Speech: s.due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
-}
-
-// noteSpeechStep returns the step that notes what the speaker says.
-func noteSpeechStep(s situation) (lang.Text, handler) {
-	return s.c.Literal(text.DueSpeechNote, s.due.Speech.Speaker),
-		dialogHandler(func() dialog.Dialog { return speakers.NoteDialog(s.c, s.due.Speech) })
 }
 
 // endSpeechStep returns the step that ends the speech in progress.

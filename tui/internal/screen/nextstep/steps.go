@@ -44,7 +44,6 @@ var stepForDue = map[meeting.Duty]step{
 	meeting.CountHeads:      formStep(text.DueHeadCount, attendance.HeadCountForm),
 	meeting.MeetQuorum:      noQuorumStep,
 	meeting.PutMotion:       putMotionStep,
-	meeting.NoteSpeech:      noteSpeechStep,
 	meeting.EndSpeech:       endSpeechStep,
 	meeting.InviteSpeaker:   inviteSpeakerStep,
 	meeting.HonourGuest:     honourGuestStep,

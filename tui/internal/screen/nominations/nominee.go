@@ -140,13 +140,17 @@ func eligibilityActions(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) [
 // name is typed, for t. It opens again after each nomination is saved.
 func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 	var opts []dialog.Option
+	nominate := func(nom meeting.NewNominee) request.Request {
+		return ui.Record{Body: meeting.Nominated{Title: t.ID, NewNominee: nom}, Then: nominateAnother(t.ID)}
+	}
 	scored := scores.RankingByMember(c.Meeting)
 	for _, u := range c.Meeting.Units {
 		nom := meeting.NewNominee{ID: c.NewID(), Unit: u.ID}
 		opts = append(opts, dialog.Option{
 			Label: u.Name, Detail: nomineePickerDetail(c, t, scored, u.ID), PrivateDetail: people.NamesakeDetail(c, u),
 			DisabledReason: c.RefusalText(meeting.Nominated{Title: t.ID, NewNominee: nom}),
-			Result:         ui.BuildDialog(func() dialog.Dialog { return proposerForm(c, t, nom, u.Name) }),
+			Result:         nominate(nom),
+			Note:           OfficeHolderWarning(c, t, meeting.Candidate{Name: u.Name, Unit: u.ID}),
 		})
 	}
 	title := c.T(text.Nominate) + ": " + t.Name
@@ -154,7 +158,11 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 		title += " · " + c.T(text.NominatedSoFar, n, c.Meeting.NomineeName(t.Nominees[n-1]))
 	}
 	picker := dialog.NewPick(title, opts, func(typed string) request.Request {
-		return ui.OpenDialog{Dialog: proposerForm(c, t, meeting.NewNominee{ID: c.NewID(), Name: typed}, typed)}
+		return nominate(meeting.NewNominee{ID: c.NewID(), Name: typed})
+	}).WithDetails(text.ProposerKey, func(chosen request.Request) *dialog.Form {
+		record, _ := chosen.(ui.Record)
+		nomination, _ := record.Body.(meeting.Nominated)
+		return proposerForm(c, t, nomination.NewNominee)
 	}).WarnIfNotMember().StartAtEnabled().OnList(func(rows []string) request.Request {
 		return ui.OpenDialog{Dialog: nomineeListForm(c, t, rows)}
 	})
@@ -180,24 +188,18 @@ func nomineeListForm(c *ui.Context, t *meeting.Title, rows []string) dialog.Dial
 	}).WithWarningFunc(people.MemberListWarning(c))
 }
 
-// proposerForm returns a form that asks who proposes a nominee for the election
-// or award t, and records the nomination. The label is the nominee's name. The
-// field repeats it, because users who watch only the cursor would otherwise type
-// the next nominee. The form warns if the nominee has already won another office.
-func proposerForm(c *ui.Context, t *meeting.Title, nom meeting.NewNominee, label string) dialog.Dialog {
+// proposerForm returns the field for who proposes a nominee for the election or
+// award t. Saving it records the nomination. It warns if the nominee has already won
+// another office.
+func proposerForm(c *ui.Context, t *meeting.Title, nom meeting.NewNominee) *dialog.Form {
+	label := c.Meeting.NomineeName(&meeting.Nominee{NewNominee: nom})
 	warning := OfficeHolderWarning(c, t, meeting.Candidate{Name: label, Unit: nom.Unit})
-	field := dialog.Field{Label: c.Literal(text.ProposerLabel, label), Hint: cmp.Or(warning, c.T(text.ProposerHint))}
+	field := dialog.Field{Label: text.NominatedBy, Hint: cmp.Or(warning, c.T(text.NominatedByHint))}
 	fields := []dialog.Field{people.PresentMemberField(c, field)}
-	title := func(v []string) string {
-		if v[0] == "" {
-			return c.T(text.ProposerAskOrSkip, label)
-		}
-		return c.T(text.ProposerAsk, label)
-	}
 	return c.NewForm(c.T(text.ProposerAsk, label), fields, func(v []string) (meeting.Body, error) {
 		nom.By = v[0]
 		return meeting.Nominated{Title: t.ID, NewNominee: nom}, nil
-	}, nominateAnother(t.ID)).WithTitleFunc(title)
+	}, nominateAnother(t.ID))
 }
 
 // nominateAnother returns the request that asks for a further nominee for the

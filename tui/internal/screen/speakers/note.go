@@ -41,7 +41,11 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
 		if _, private := editor.CutPrivateLines(typed, sp.Note); private != nil && c.Station != "" {
 			return nil, dialog.ErrNoPrivateNotes
 		}
+		_, records := then.(ui.Record)
 		typed, then = SetPrivateLinesAside(c, sp, typed, then)
+		if typed == original && records { // that event deletes the draft
+			return then, nil
+		}
 		if typed == original {
 			return request.Batch{ui.SaveDraft{Key: ui.NoteDraftKey(id)}, then}, nil
 		}
@@ -60,8 +64,17 @@ func NoteDialog(c *ui.Context, sp *meeting.Speech) *editor.NoteDialog {
 	}
 	return editor.NewNoteDialog(editor.Note{
 		Title: sp.Speaker, Recorded: original, Submit: submit, VisibleToRoom: c.VisibleToRoom,
-		DraftKey: ui.NoteDraftKey(id), Draft: c.AutosavedNoteDraft(id, original),
+		DraftKey: ui.NoteDraftKey(id), Draft: c.AutosavedNoteDraft(id, original), EndSpeech: endIfDue(c, sp),
 	})
+}
+
+// endIfDue returns the request that ends the speech sp, or nil unless that is the
+// secretary's next step.
+func endIfDue(c *ui.Context, sp *meeting.Speech) request.Request {
+	if due := c.Meeting.Dues()[0]; c.Station != "" || due.Duty != meeting.EndSpeech || due.Speech.ID != sp.ID {
+		return nil
+	}
+	return ui.Record{Body: meeting.SpeechEnded{Speech: sp.ID}}
 }
 
 // SetPrivateLinesAside returns typed, a new note of the speech sp, without its

@@ -56,8 +56,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		add,
 		ui.DialogAction([]string{"ctrl+n"}, text.SpeechNote, canEdit, func() dialog.Dialog {
 			return NoteDialog(c, sp)
-		}).
-			AsStep(meeting.Due{Duty: meeting.NoteSpeech, Speech: sp}),
+		}),
 		c.RecordAction([]string{"-"}, text.SpeechWithdraw, meeting.SpeechWithdrawn{Speech: sp.ID}).OnRow(sp.Speaker),
 		ui.DialogAction([]string{"ctrl+e"}, text.SpeechEdit, canEdit,
 			func() dialog.Dialog { return speechForm(c, sp.NewSpeech, true) }),
@@ -136,8 +135,12 @@ func (s *Screen) pauseOrResumeAction(c *ui.Context, sp *meeting.Speech) ui.Actio
 
 // Picker returns a dialog that adds a speaker to the queue.
 func Picker(c *ui.Context) *dialog.Pick {
-	return speakerPicker(c, c.T(text.SpeechAdd), func(n meeting.NewSpeech) dialog.Dialog {
-		return speechForm(c, n, false)
+	return speakerPicker(c, c.T(text.SpeechAdd), func(n meeting.NewSpeech) request.Request {
+		return ui.Record{Body: meeting.SpeechQueued{NewSpeech: n}}
+	}).WithDetails(text.TopicKey, func(chosen request.Request) *dialog.Form {
+		record, _ := chosen.(ui.Record)
+		queued, _ := record.Body.(meeting.SpeechQueued)
+		return speechForm(c, queued.NewSpeech, false)
 	}).OnList(func(rows []string) request.Request { return ui.OpenDialog{Dialog: speakerListForm(c, rows)} })
 }
 
@@ -155,31 +158,39 @@ func speakerListForm(c *ui.Context, rows []string) dialog.Dialog {
 	}).WithWarningFunc(people.MemberListWarning(c))
 }
 
-// defaultSeconds is the usual limit of a speech, five minutes.
-const defaultSeconds = 300
+// usualSeconds returns the time limit of the last speaker who is not a guest. It is 0
+// until the secretary sets a limit.
+func usualSeconds(m *meeting.Meeting) int {
+	for _, sp := range slices.Backward(m.Speeches) {
+		if m.GuestCalled(sp.Speaker) == nil && sp.Added.IsZero() {
+			return sp.Seconds
+		}
+	}
+	return 0
+}
 
 // speechByName returns a new speech by the named speaker. A guest has no time limit.
 func speechByName(c *ui.Context, speaker string) meeting.NewSpeech {
-	n := meeting.NewSpeech{ID: c.NewID(), Speaker: speaker, Seconds: defaultSeconds}
+	n := meeting.NewSpeech{ID: c.NewID(), Speaker: speaker, Seconds: usualSeconds(c.Meeting)}
 	if c.Meeting.GuestCalled(speaker) != nil {
 		n.Seconds = 0
 	}
 	return n
 }
 
-// speakerPicker returns a dialog that asks for a speaker and then opens a form
-// for their speech. It offers the members, or their substitutes, and the
+// speakerPicker returns a dialog that asks for a speaker and passes their speech
+// to result. It offers the members, or their substitutes, and the
 // guests. It also accepts any typed name.
-func speakerPicker(c *ui.Context, title string, form func(meeting.NewSpeech) dialog.Dialog) *dialog.Pick {
+func speakerPicker(c *ui.Context, title string, result func(meeting.NewSpeech) request.Request) *dialog.Pick {
 	var opts []dialog.Option
 	addOption := func(label, detail, phone string, n meeting.NewSpeech) {
-		out := ui.BuildDialog(func() dialog.Dialog { return form(n) })
 		opts = append(opts, dialog.Option{
-			Label: label, Keywords: detail + phone, Detail: detail, PrivateDetail: phone, Result: out,
+			Label: label, Keywords: detail + phone, Detail: detail, PrivateDetail: phone, Result: result(n),
 		})
 	}
+	seconds := usualSeconds(c.Meeting)
 	for _, u := range c.Meeting.Units {
-		n, detail := meeting.NewSpeech{ID: c.NewID(), Unit: u.ID, Speaker: u.Name, Seconds: defaultSeconds}, ""
+		n, detail := meeting.NewSpeech{ID: c.NewID(), Unit: u.ID, Speaker: u.Name, Seconds: seconds}, ""
 		attendee, phone := u.Attendee(), ""
 		switch {
 		case !c.Form.Persons:
@@ -195,33 +206,35 @@ func speakerPicker(c *ui.Context, title string, form func(meeting.NewSpeech) dia
 		addOption(g.Person.Called(), g.Person.Office, "", meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()})
 	}
 	return dialog.NewPick(title, opts, func(typed string) request.Request {
-		return ui.OpenDialog{Dialog: form(speechByName(c, typed))}
+		return result(speechByName(c, typed))
 	}).WarnIfNotMember()
 }
 
-// GuestPicker returns a dialog for choosing a guest to speak. Guests have no time
-// limit, and no topic unless the secretary types one later.
+// GuestPicker returns a dialog for choosing a guest to speak.
 func GuestPicker(c *ui.Context, guests []meeting.Guest) dialog.Dialog {
 	var opts []dialog.Option
 	for _, g := range guests {
-		n := meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()}
-		queueAndBegin := ui.RecordAll{
-			Bodies: []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}},
-		}
-		opts = append(opts, dialog.Option{Label: text.Capitalise(g.Person.String()), Result: queueAndBegin})
+		opts = append(opts, dialog.Option{Label: text.Capitalise(g.Person.String()), Result: BeginGuestSpeech(c, g)})
 	}
 	return dialog.NewPick(c.T(text.GuestWho), opts, nil)
+}
+
+// BeginGuestSpeech returns a request that gives the floor to g. Guests have no time
+// limit, and no topic unless the secretary types one later.
+func BeginGuestSpeech(c *ui.Context, g meeting.Guest) request.Request {
+	n := meeting.NewSpeech{ID: c.NewID(), Speaker: g.Person.String()}
+	return ui.RecordAll{Bodies: []meeting.Body{meeting.SpeechQueued{NewSpeech: n}, meeting.SpeechBegun{Speech: n.ID}}}
 }
 
 // speechForm returns a form for the speaker, topic and time limit of the speech
 // n. If the editing flag is set, the form changes the existing speech.
 // Otherwise it adds n to the queue.
-func speechForm(c *ui.Context, n meeting.NewSpeech, editing bool) dialog.Dialog {
-	title := text.SpeechAdd
+func speechForm(c *ui.Context, n meeting.NewSpeech, editing bool) *dialog.Form {
+	title := c.T(text.SpeechAdd) + ": " + n.Speaker
 	if editing {
-		title = text.SpeechEdit
+		title = c.T(text.SpeechEdit)
 	}
-	return c.NewForm(c.T(title), []dialog.Field{
+	return c.NewForm(title, []dialog.Field{
 		people.KnownNameField(c, dialog.Field{Label: text.Speaker, Value: n.Speaker}),
 		{Label: text.Topic, Value: n.Topic},
 		{

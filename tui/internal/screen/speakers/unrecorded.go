@@ -47,7 +47,7 @@ func askItemOfMissedSpeechDialog(c *ui.Context) dialog.Dialog {
 // recorded during the given agenda item. It asks for the speaker, the topic,
 // and what was said.
 func unrecordedSpeechSpeakerPicker(c *ui.Context, item meeting.ID) dialog.Dialog {
-	return speakerPicker(c, c.T(text.LateSpeechWho), func(chosen meeting.NewSpeech) dialog.Dialog {
+	form := func(chosen meeting.NewSpeech) dialog.Dialog {
 		fields := []dialog.Field{
 			people.KnownNameField(c, dialog.Field{Label: text.Speaker, Value: chosen.Speaker}), {Label: text.Topic},
 		}
@@ -55,6 +55,9 @@ func unrecordedSpeechSpeakerPicker(c *ui.Context, item meeting.ID) dialog.Dialog
 			n := meeting.NewSpeech{ID: chosen.ID, Unit: memberForSpeaker(c, chosen, v[0]), Speaker: v[0], Topic: v[1]}
 			return meeting.SpeechAdded{NewSpeech: n, Item: item}, nil
 		}, openSpeechNoteRequest(chosen.ID))
+	}
+	return speakerPicker(c, c.T(text.LateSpeechWho), func(chosen meeting.NewSpeech) request.Request {
+		return ui.BuildDialog(func() dialog.Dialog { return form(chosen) })
 	})
 }
 

@@ -206,7 +206,10 @@ type DocumentsExported struct{ Notice bool }
 
 // BallotPapersExported reports that an export has written the ballot papers. Meeting
 // is the state from which they were made.
-type BallotPapersExported struct{ Meeting *meeting.Meeting }
+type BallotPapersExported struct {
+	Meeting *meeting.Meeting
+	Only    []string // the IDs of the elections, awards or motions on them; nil for all
+}
 
 // HandOver is a request to write the handover file for the next secretary.
 type HandOver struct{}

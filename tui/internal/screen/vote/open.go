@@ -56,6 +56,8 @@ func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, as
 			Hint:    hint,
 			Hidden:  !further,
 			Private: true,
+
+			ValueIsDefault: true,
 		},
 		{
 			Label:  text.AdaptToVotingMethod(t.Rule.Method, text.WrittenLabel),

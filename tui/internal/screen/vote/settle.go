@@ -161,7 +161,8 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 			Label: text.SettleSeat.With(i + 1), Choices: choices, Value: names[i], Hint: c.T(text.SettleHint),
 		})
 	}
-	fields = append(fields, dialog.Field{Label: text.Reason, Private: true, Value: reason})
+	fields = append(fields,
+		dialog.Field{Label: text.Reason, Private: true, Value: reason, ValueIsDefault: reason != ""})
 	if w == meeting.Lot {
 		fields = append(fields, people.OwnersField(c, dialog.Field{Label: text.SettleWitness}))
 	}

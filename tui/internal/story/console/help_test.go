@@ -74,7 +74,6 @@ func TestPalette_SwitchesToScreenOfCommand(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Find("dang ky phat bieu")
 	s.Press("thanh tra", "enter")
-	s.Fill()
 	s.Assert(len(s.M().Speeches) == 1, "nobody is in the queue")
 	s.WantRow("Thanh tra Bộ", text.SpeechStates[meeting.SpeechQueuedUp][lang.Vietnamese])
 	s.Restart()

@@ -121,16 +121,16 @@ func TestNominate_IsAlikeWithPlusNextStepAndLetter(t *testing.T) {
 
 func TestQuickEnter_KeepsNextNameOutOfForm(t *testing.T) {
 	for _, pause := range []time.Duration{0, 60 * time.Millisecond, 150 * time.Millisecond, 240 * time.Millisecond} {
-		enter := func(s *story.Story, times int) {
-			for range times {
-				s.Advance(max(pause, time.Duration(times-2)*110*time.Millisecond)) // three faster taps are a held key
+		enterTwice := func(s *story.Story) {
+			for range 2 {
+				s.Advance(pause)
 				s.Program.Press("enter")
 			}
 		}
 		s := story.Open(t, kit.OpenNominations(1)).Press("4")
 		for _, u := range s.M().Units[1:3] {
 			s.Type(u.Name)
-			enter(s, 2)
+			enterTwice(s)
 		}
 		want := []meeting.ID{s.M().Units[0].ID, s.M().Units[1].ID, s.M().Units[2].ID}
 		s.Assert(slices.Equal(kit.NomineeIDs(s), want), "after %v, the nominees are %v", pause, kit.NomineeIDs(s))
@@ -138,7 +138,7 @@ func TestQuickEnter_KeepsNextNameOutOfForm(t *testing.T) {
 		s.Press("esc", "3")
 		for _, u := range s.M().Units[:2] {
 			s.Type(u.Name)
-			enter(s, 3)
+			enterTwice(s)
 		}
 		s.Assert(len(s.M().Speeches) == 2 && s.M().Speeches[0].Topic == "", "after %v, a speaker is missing", pause)
 	}
@@ -149,7 +149,7 @@ func TestQuickNextStep_KeepsNextNameOutOfForm(t *testing.T) {
 		s := story.Open(t, kit.OpenNominations(1)).Press("4", "f4")
 		for _, u := range s.M().Units[1:4] {
 			s.Type(u.Name)
-			for range 3 { // the third press is one too many, and must not close the picker
+			for range 2 { // the second press is one too many, and must not close the picker
 				s.Advance(pause)
 				s.Program.Press("f4")
 			}
@@ -198,7 +198,7 @@ func TestExtraEnter_ChoosesNobodyUnseen(t *testing.T) {
 }
 
 func TestHeldEnter_DoesNotSaveFormItOpened(t *testing.T) {
-	s := story.Open(t, kit.OpenNominations(1)).Press("4", "Zed Quill", "enter") // warns of a stranger
+	s := story.Open(t, kit.OpenNominations(1)).Press("4", "+")
 	s.Advance(time.Second)
 	s.WantNoEvents(func() {
 		s.Advance(500 * time.Millisecond)
@@ -207,7 +207,7 @@ func TestHeldEnter_DoesNotSaveFormItOpened(t *testing.T) {
 			s.Advance(33 * time.Millisecond)
 		}
 	})
-	s.WantText(text.ProposerLabel, "Zed Quill")
+	s.WantText(text.NominatedBy)
 }
 
 func TestRemovalKeys_ActOnRowThatFooterNames(t *testing.T) {

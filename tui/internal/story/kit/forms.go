@@ -27,7 +27,7 @@ func (p FormPath) Open(s *story.Story) (form *dialog.Form, picker bool) {
 	if picker {
 		choose(p.Row)
 	}
-	form, _ = s.App.Controls().Dialog().(*dialog.Form)
+	form = dialog.FormIn(s.App.Controls().Dialog())
 	return form, picker
 }
 

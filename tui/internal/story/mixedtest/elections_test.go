@@ -77,12 +77,13 @@ func (s *session) nominate(e *election) bool {
 		return false
 	}
 	n := &nominee{name: oneOf(s.dice, free...).name, round: len(e.rounds)}
-	s.pick(n.name)
+	s.paste(n.name)
 	if !s.plan.unlisted && s.chance(70) {
 		n.by = oneOf(s.dice, s.presentMembers()...).name
+		s.press("tab")
 		s.write("%s", n.by)
 	}
-	s.pressToRecord("ctrl+s", meeting.Nominated{})
+	s.pressToRecord("enter", meeting.Nominated{})
 	e.nominees = append(e.nominees, n)
 	s.note(nominated, n.by, n.name)
 	return true

@@ -220,7 +220,6 @@ func (s *session) queueSpeaker() bool {
 	s.goTo(ui.SpeakersScreen)
 	s.press("+")
 	s.pick(s.speaker)
-	s.press("ctrl+s")
 	s.closeDialogs()
 	for s.record.Speaking() == nil {
 		s.takeNextStep()
@@ -232,11 +231,6 @@ func (s *session) inviteSpeaker(args []string) {
 	s.expect(args[0] == s.speaker, honestF4, "F4 invites %s instead of %s", args[0], s.speaker)
 	s.recordWithF4(meeting.SpeechBegun{})
 	s.note(spoke, s.speaker, "")
-}
-
-func (s *session) noteSpeech([]string) {
-	openWithF4[dialog.TextDialog](s)
-	s.typeSpeechNote()
 }
 
 // typeDuringSpeech types a sentence on the screen of the speakers, perhaps after
@@ -262,6 +256,10 @@ func (s *session) typeSpeechNote() {
 }
 
 func (s *session) endSpeech([]string) {
+	if s.chance(70) {
+		s.goTo(ui.SpeakersScreen)
+		s.typeSpeechNote()
+	}
 	s.recordWithF4(meeting.SpeechEnded{})
 	s.speaker = ""
 }

@@ -31,7 +31,6 @@ func steps() []step {
 		{text.DueAttendance, (*session).showAttendance},
 		{text.DueQuorum, (*session).restoreQuorum},
 		{text.DueSpeech, (*session).inviteSpeaker},
-		{text.DueSpeechNote, (*session).noteSpeech},
 		{text.DueSpeechEnd, (*session).endSpeech},
 		{text.DueMotion, (*session).putProposedMotion},
 		{text.DueMore, (*session).takeNominations},

@@ -7,7 +7,6 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
-	"thuky/tui/internal/text"
 )
 
 func TestOfficerForm_KeepsNameIfPositionFollowsWarning(t *testing.T) {
@@ -42,12 +41,10 @@ func TestMinutesEditor_EscOnSpeakersDoesNotReopenNotes(t *testing.T) {
 	s.Assert(s.ItemText(0) == "Ghi chép", "the notes are %q", s.ItemText(0))
 }
 
-func TestNominate_EnterAlwaysAsksForProposer(t *testing.T) {
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "+", "thanh tra", "enter")
-	s.WantText(text.ProposerLabel, "Thanh tra Bộ")
-	s.Press("enter", "to chuc", "enter", "cong nghe", "enter")
+func TestNominate_NextNameNeverBecomesProposer(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "thanh tra", "enter", "to chuc", "enter")
 	nominees := s.M().Titles[0].Nominees
-	s.Assert(len(nominees) == 2 && nominees[0].By == "" && nominees[1].By != "", "there are %d nominees", len(nominees))
+	s.Assert(len(nominees) == 2 && nominees[0].By == "", "there are %d nominees", len(nominees))
 }
 
 func TestStrip_ShowsWholeHintForShowOfHands(t *testing.T) {

@@ -185,14 +185,10 @@ func TestStrip_NamesRoleOfNewOfficer(t *testing.T) {
 }
 
 func TestStrip_AsksWhoNominatedCandidate(t *testing.T) {
-	s := story.OpenMirrored(t, kit.OpenNominations(1)).Press("4", "to chuc", "enter")
-	question := []string{
-		"Ai đề cử Vụ Tổ chức cán bộ? Enter để bỏ qua", "Người đề cử Vụ Tổ chức cán bộ", "Đừng gõ tên tiếp",
-	}
-	s.WantStrip(question...)
-	s.Press("f9").Want(question...)
-	s.Press("f9", "thanh tra").WantStrip("Ai đề cử Vụ Tổ chức cán bộ?", "Người đề cử Vụ Tổ chức cán bộ › thanh tra")
-	s.WantNot("bỏ qua")
+	s := story.OpenMirrored(t, kit.OpenNominations(1)).Press("4", "to chuc")
+	s.WantStrip("Tab người đề cử")
+	s.Press("tab", "f9").Want("› Vụ Tổ chức cán bộ", "Đề cử bởi")
+	s.Press("f9", "thanh tra").WantStrip("Ai đề cử Vụ Tổ chức cán bộ?", "Đề cử bởi › thanh tra")
 }
 
 func TestStrip_DoesNotCallUnlistedPersonUnknown(t *testing.T) {

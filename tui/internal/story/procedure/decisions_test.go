@@ -237,7 +237,7 @@ func TestActions_AddCommitmentsAndCarriedOver(t *testing.T) {
 func TestConclusions_IncludeVotesOfAnyItem(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s")
 	s.CountHands("5 0")
-	s.Press("4", "+", "Thanh tra Bộ", "enter", "ctrl+s", "esc", "space", "5", "home", "enter")
+	s.Press("4", "+", "Thanh tra Bộ", "tab", "ctrl+s", "esc", "space", "5", "home", "enter")
 	s.Fill("0")
 	s.Press("enter")
 	s.Fill("5")

@@ -67,7 +67,7 @@ func TestNameList_RecognisesMembersAndNamesStrangers(t *testing.T) {
 
 func TestNameList_AsksWhichNameIfOnlyOneFits(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "thanh tra", "enter")
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "thanh tra", "tab")
 	s.Paste("- Lê Văn An\n- Văn phòng Bộ")
 	s.WantText(text.NameListChoose)
 	by := s.Press("down", "enter", "f4").M().Titles[0].Nominees[0].By

@@ -51,7 +51,7 @@ func TestPalette_RecordsOnlyCommandTypedByName(t *testing.T) {
 }
 
 func TestNamePicker_PrefersExactMatch(t *testing.T) {
-	s := story.Open(t, meetingOfProvinces()).Press("4", "+", "sơn la", "enter", "son la", "enter")
+	s := story.Open(t, meetingOfProvinces()).Press("4", "+", "sơn la", "tab", "son la", "enter")
 	n := s.M().Title(story.MinistryAward).Nominees
 	s.Assert(len(n) == 1 && n[0].Unit == story.MemberID(2) && n[0].By == "Sơn La", "the nominees are %+v", n)
 
@@ -167,7 +167,7 @@ func TestSpeakerPicker_FindsSubstituteByEitherName(t *testing.T) {
 // both.
 func TestNamePicker_KeepsNamesWithDifferentDiacriticsApart(t *testing.T) {
 	s := story.Open(t, kit.MeetingOfPeople("Nguyễn Thị Hoa", "Phạm Khánh", "Đỗ Long", "Lê Hà", "Vũ Yến")).
-		Press("4", "+", "Nguyễn Thị Hòa", "enter")
+		Press("4", "+", "Nguyễn Thị Hòa", "tab")
 	s.WantText(text.PickNearly, "Nguyễn Thị Hoa")
 	s.Press("enter", "enter", "+", "nguyen thi hoa", "enter", "enter")
 	n := s.M().Title(story.MinistryAward).Nominees
@@ -215,8 +215,8 @@ func TestNameField_PreviewsAmbiguityThatEnterReports(t *testing.T) {
 	for _, open := range []func(testing.TB, []meeting.Body, ...func(*tui.Options)) *story.Story{
 		story.Open, story.OpenMirrored,
 	} {
-		s := open(t, story.Begun(13, 13)).Press("4", "thanh tra", "enter", "quoc te")
-		s.Want("Có 2 tên khớp", "→ Vụ Hợp tác", "Vụ Pháp luật quốc tế")
+		s := open(t, story.Begun(13, 13)).Press("4", "thanh tra", "tab", "quoc te")
+		s.Want("Có 2 tên khớp", "→ Vụ Hợp tác", "· Vụ Pháp", "luật quốc tế")
 		s.WantRefused("enter", text.ErrSeveral, "quoc te", 2)
 		s.Press("hop tac").Want("Enter Vụ Hợp tác quốc tế")
 		s.WantNot("tên khớp")

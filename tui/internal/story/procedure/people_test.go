@@ -56,7 +56,7 @@ func TestStaffMeeting_TreatsMembersAsPeople(t *testing.T) {
 	savePicture(s, "room-roll")
 	s.Press("f9")
 
-	s.Press("3", "+", "hanh", "enter", "ctrl+s", "enter", "f9")
+	s.Press("3", "+", "hanh", "tab", "ctrl+s", "enter", "f9")
 	s.Want("Nguyễn Thị Hạnh", "Trưởng phòng Tổ chức")
 	savePicture(s, "room-speaker")
 	s.Press("f9")
@@ -188,7 +188,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				if *story.Long {
 					checkScreens("before")
 				}
-				s.Press("2", "ctrl+a", "1", "enter", "3", "+", "Person B", "enter", "ctrl+s", "enter", "enter", "f5")
+				s.Press("2", "ctrl+a", "1", "enter", "3", "+", "Person B", "tab", "ctrl+s", "enter", "enter", "f5")
 				s.Fill("X")
 				s.Press("4 1", "ctrl+s", "enter", "enter", "enter")
 				votes := 1

@@ -11,7 +11,7 @@ import (
 )
 
 func TestSpeakers_AddReorderAndWithdraw(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("3", "+", "hop tac", "enter")
+	s := story.Open(t, story.Begun(5, 5)).Press("3", "+", "hop tac", "tab")
 	s.Fill(story.Keep, "Hội nhập quốc tế", "7,5")
 	sp := s.M().Speeches[0]
 	s.Assert(sp.Unit == story.MemberID(3) && sp.Seconds == 450 && sp.Topic == "Hội nhập quốc tế",
@@ -21,7 +21,6 @@ func TestSpeakers_AddReorderAndWithdraw(t *testing.T) {
 	s.Press("+")
 	s.Type("Đại diện Sở Tư pháp") // neither a member nor a guest
 	s.Press("enter", "enter")
-	s.Fill()
 	s.Assert(len(s.M().Speeches) == 2 && s.M().Speeches[1].Unit == "", "no guest speaker")
 	s.Press("end", "ctrl+up")
 	s.Assert(s.M().Speeches[0].Speaker == "Đại diện Sở Tư pháp", "the queue was not changed")
@@ -35,9 +34,9 @@ func TestSpeakers_AddReorderAndWithdraw(t *testing.T) {
 // entered.
 func TestSpeakers_RoomViewHidesClockForGuest(t *testing.T) {
 	for name, keys := range map[string]func(s *story.Story){
-		"found by the office": func(s *story.Story) { s.Type("thu truong"); s.Press("enter"); s.Fill() },
+		"found by the office": func(s *story.Story) { s.Type("thu truong"); s.Press("enter") },
 		"typed": func(s *story.Story) {
-			s.Press("Thứ trưởng Phan Chí Hiếu", "enter")
+			s.Press("Thứ trưởng Phan Chí Hiếu", "tab")
 			s.Fill(story.Keep, "", "5")
 		},
 	} {

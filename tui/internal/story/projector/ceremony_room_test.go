@@ -70,9 +70,9 @@ func TestDirections_AreShownWithOneKey(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
 	s.WantStrip("Ctrl+D ghi và chiếu")
-	s.Press("ctrl+d").WantRoomOnTop("text", "• Đổi mới thi đua.")
+	s.Press("ctrl+r", "ctrl+d").WantRoomOnTop("text", "• Đổi mới thi đua.")
 
-	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4", "f4", "6", "left")
+	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4", "ctrl+r", "f4", "6", "left")
 	s.WantNot("mới thi đua")
 	s.WantStrip("Ctrl+D chiếu")
 	s.Press("ctrl+d").WantRoomOnTop("text", "• Đổi mới thi đua.")

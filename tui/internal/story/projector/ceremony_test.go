@@ -22,9 +22,9 @@ func beforeClosingList() []meeting.Body {
 
 // wantOnlyBallotsExported fails the test unless the last export wrote the ballot papers
 // and no other document.
-func wantOnlyBallotsExported(s *story.Story) {
+func wantOnlyBallotsExported(s *story.Story, papers string) {
 	s.T.Helper()
-	s.Assert(slices.Equal(s.Backend.ExportArgs, []string{"ballot", "docx", "pdf"}), "exported %q", s.Backend.ExportArgs)
+	s.Assert(slices.Equal(s.Backend.ExportArgs, []string{papers, "docx", "pdf"}), "exported %q", s.Backend.ExportArgs)
 }
 
 func TestBallots_AreOfferedWhenListCloses(t *testing.T) {
@@ -32,7 +32,7 @@ func TestBallots_AreOfferedWhenListCloses(t *testing.T) {
 	s := story.OpenMirrored(t, beforeClosingList()).Press("f4", "esc", "f4")
 	s.WantText(text.DueBallots, "Cờ thi đua Ngành")
 	s.Press("f4", "enter")
-	wantOnlyBallotsExported(s)
+	wantOnlyBallotsExported(s, "ballot/phieu-binh-xet-co-thi-dua-nganh")
 	s.Press("esc").WantText(text.DueVote, "Cờ thi đua Ngành")
 }
 
@@ -58,7 +58,7 @@ func TestBallots_ListOfWinnersIsClosedBeforePrinting(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 4, slices.Repeat([]string{"aadd"}, 5)...)).Press("5", "f4", "enter")
 	s.WantText(text.DueBallots, "Cờ thi đua Chính phủ")
 	s.Press("f4", "enter")
-	wantOnlyBallotsExported(s)
+	wantOnlyBallotsExported(s, "ballot/phieu-binh-xet-co-thi-dua-chinh-phu")
 	s.Assert(s.Backend.Exported[0].Title(story.GovernmentAward).Closed, "the ballot paper was printed as a draft")
 	s.Press("esc").WantText(text.DueVote, "Cờ thi đua Chính phủ")
 }
@@ -71,7 +71,7 @@ func TestPalette_FindsPrintingOfBallotsFirst(t *testing.T) {
 		for _, bodies := range [][]meeting.Body{story.Created(5), story.Nominated(5, 5, 4), story.Counting(5, 5, 4)} {
 			s := story.OpenIn(t, l, bodies)
 			s.Find(typed)
-			wantOnlyBallotsExported(s)
+			wantOnlyBallotsExported(s, "ballot")
 		}
 	}
 }
@@ -106,7 +106,7 @@ func TestCeremony_IsPreparedByNextStep(t *testing.T) {
 	s.Assert(s.M().Heads == nil && len(s.M().Directives) == 0, "preparing recorded a fact")
 }
 
-func TestCeremony_StaysHiddenUntilRecordedWithTwoKeys(t *testing.T) {
+func TestCeremony_StaysHiddenUntilRecorded(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, withCeremony(story.Begun(5, 5)))
 	isPrinted := func(words string) bool { return strings.Contains(kit.PrintedMinutes(s), words) }
@@ -134,7 +134,8 @@ func TestCeremony_StaysHiddenUntilRecordedWithTwoKeys(t *testing.T) {
 	s.Press("f4", "f4", "enter").WantText(text.DueDirectionsReady, 2)
 	s.Press("f4")
 	wantHidden("mới thi đua")
-	s.Press("f4")
+	s.WantNoEvents(func() { s.Press("f4").Want("Ctrl+R để đọc lại") })
+	s.Press("ctrl+r", "f4")
 	s.Assert(isPrinted("mới thi đua") && isPrinted("rộng điển hình"), "the minutes lack a direction")
 	s.Assert(len(s.M().Directives) == 2 && s.M().Directives[1].By != "", "the actions are %q", directionTexts(s))
 	s.WantNot("đã chuẩn bị")
@@ -162,7 +163,8 @@ func atDirections(prepared ...string) []meeting.Body {
 
 func TestDirections_FurtherOneIsFurtherLine(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, atDirections("Một")).Press("f4", "enter", "f4", "Hai", "enter", "enter", "Ba", "f4")
+	s := story.OpenMirrored(t, atDirections("Một")).Press("f4", "enter", "f4", "ctrl+r")
+	s.Press("Hai", "enter", "enter", "Ba", "f4")
 	s.Press("6", "right", "right", "+", "Bốn", "enter", "Năm", "f4")
 	s.Assert(slices.Equal(directionTexts(s), strings.Fields("Một Hai Ba Bốn Năm")), "recorded %q", directionTexts(s))
 }

@@ -58,7 +58,7 @@ func TestClosing_ShowsFieldForNextDate(t *testing.T) {
 func TestHands_RefusedFigureBlocksUntilCorrected(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f4")
-	s.WantNoEvents(func() { s.Press("44", "enter", "1", "enter", "0") })
+	s.WantNoEvents(func() { s.Press("44", "ctrl+s", "1", "ctrl+s", "0") })
 	s.WantRow("In favour", "44")
 	s.Want("Backspace")
 	s.Press("backspace", " 1 0", "enter")

@@ -97,7 +97,7 @@ func withoutMemberList() []meeting.Body {
 func TestNextStep_LeavesNominationsWithoutMemberList(t *testing.T) {
 	counted := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 9, Present: 9}}
 	s := story.OpenIn(t, lang.English, append(withoutMemberList(), counted))
-	s.Press("f4", "Amy Ash", "f4", "f4", "Cai Cedar", "f4", "f4", "f4")
+	s.Press("f4", "Amy Ash", "f4", "Cai Cedar", "f4", "f4")
 	s.Want("F4  Close nominations for Chair: 2 candidates")
 	s.Press("f4").SkipBallotPrinting().Want("F4  Open the vote on Chair")
 }

@@ -15,7 +15,6 @@ func TestNominations_AddCloseAndReopen(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "enter")
 	s.Fill("Thanh tra Bộ")
 	s.Press("+", "to chuc", "enter")
-	s.Fill("")
 	nominees := s.M().Title(story.MinistryAward).Nominees
 	s.Assert(len(nominees) == 2 && nominees[0].By == "Thanh tra Bộ" && nominees[1].Unit == story.MemberID(2),
 		"the nominees are %+v", nominees)

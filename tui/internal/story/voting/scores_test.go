@@ -194,7 +194,7 @@ func TestNominations_TopScorersExcludeStruckOut(t *testing.T) {
 		"the nominees are %+v", nominees)
 	s.Press("+", "to chuc can bo")
 	s.WantRow("Vụ Tổ chức cán bộ", "bị loại khi đăng ký: chậm nộp")
-	s.Press("enter")
+	s.Press("tab")
 	s.Fill("")
 	s.Press("esc", "end")
 	s.Want("Bị loại khi đăng ký: chậm nộp báo cáo quá 30 ngày")

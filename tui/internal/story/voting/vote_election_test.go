@@ -54,7 +54,7 @@ func openElection(t *testing.T, l lang.Lang, nobody meeting.Nobody, seats int, c
 
 // countNextBallot opens the next ballot with F4 and enters papers.
 func countNextBallot(s *story.Story, papers ...string) {
-	s.SkipBallotPrinting().Press("f4", "ctrl+s", "f4", "ctrl+s")
+	s.SkipBallotPrinting().Press("f4", "ctrl+s").SkipBallotPrinting().Press("f4", "ctrl+s")
 	s.EnterPapers(papers...)
 }
 
@@ -173,7 +173,7 @@ func TestElection_WarnsOfSecondOffice(t *testing.T) {
 		s.Press("f4", "enter", "4", "right", "+", "Ada")
 		warning := text.AlreadyElected.In(l, s.M().Titles[0].Name)
 		s.Want(warning)
-		s.Press("enter")
+		s.Press("tab")
 		s.Want("Ada Brook " + warning)
 		s.Press("ctrl+s", "esc", "space")
 		if l == lang.Vietnamese { // a Vietnamese meeting votes even on an unopposed candidate

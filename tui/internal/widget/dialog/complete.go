@@ -90,6 +90,9 @@ func (nm *nameMatcher) matchOne(typed string) nameMatch {
 		return noMatch
 	}
 	matches := name.Meant(nm.known, nm.searchKeys(), typed)
+	if len(matches) == 0 {
+		matches = nm.withInitials(name.Search(typed))
+	}
 	isMember := func(i int) bool { return i < nm.memberCount }
 	if slices.ContainsFunc(matches, isMember) {
 		matches = slices.DeleteFunc(slices.Clone(matches), func(i int) bool { return !isMember(i) })
@@ -115,6 +118,31 @@ func (nm *nameMatcher) matchOne(typed string) nameMatch {
 		m.certain = nm.membersArePersons || !isMember(matches[0]) || !looksLikeGivenName(typed)
 	}
 	return m
+}
+
+// withInitials returns the indexes of the known names for which [hasInitials] is true.
+func (nm *nameMatcher) withInitials(query string) (matches []int) {
+	for i, key := range nm.searchKeys() {
+		if hasInitials(key, query) {
+			matches = append(matches, i)
+		}
+	}
+	return matches
+}
+
+// hasInitials reports whether query is the initials of consecutive words of key, as
+// "cntt" is of "cuc cong nghe thong tin". Both are results of [name.Search]. A short
+// query with a vowel may be somebody's name, and never counts as initials.
+func hasInitials(key, query string) bool {
+	const fewest, fewestWithVowel = 3, 5
+	if len(query) < fewest || (len(query) < fewestWithVowel && strings.ContainsAny(query, "aeiouy")) {
+		return false
+	}
+	var initials []byte
+	for word := range strings.FieldsSeq(key) {
+		initials = append(initials, word[0])
+	}
+	return strings.Contains(string(initials), query)
 }
 
 // isLowerCasePartOf reports whether the typed text is in lower case and equals

@@ -82,7 +82,7 @@ func HasUndraftedInput(d Dialog) bool {
 		isDrafted := d.encodeDraft != nil || (d.draftKey != "" && len(d.fields) == 1)
 		return d.isChanged() && !isDrafted
 	case *Pick:
-		return d.freeText != nil && d.filter.value() != ""
+		return d.details.form != nil || (d.freeText != nil && d.filter.value() != "")
 	case *Confirm:
 		return d.isFormChanged()
 	}

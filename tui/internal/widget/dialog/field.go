@@ -46,6 +46,9 @@ type Field struct {
 	// Private is true if the audience must not read the value, as for a note, a
 	// reason, a correction, a telephone number or a pasted list.
 	Private bool
+	// MustBeRead is true if saving the form records Value as something that was said.
+	// While the control strip hides that value, the form cannot be saved.
+	MustBeRead bool
 	// Writing marks a private value that is text for the public minutes. The
 	// audience reads it if the secretary lets them see her writing.
 	Writing bool

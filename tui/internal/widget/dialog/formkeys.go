@@ -18,6 +18,12 @@ func (fm *Form) enterSubmits() bool {
 	return fm.onLastField() && fm.fields[fm.focus].Lines <= 1 && !fm.hasNextFigure()
 }
 
+// IsSavedBy reports whether the named key submits the form or hands its values over.
+func (fm *Form) IsSavedBy(key string) bool {
+	saves := key != "" && slices.Contains([]string{"ctrl+s", "f4", "ctrl+b", fm.saveKey.Name}, key)
+	return saves || fm.handovers[key] != nil || (key == "enter" && fm.enterSubmits())
+}
+
 // onLastField reports whether no visible field follows the focused one.
 func (fm *Form) onLastField() bool {
 	return !slices.ContainsFunc(fm.fields[fm.focus+1:], func(fd Field) bool { return !fd.Hidden })

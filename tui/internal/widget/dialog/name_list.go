@@ -31,7 +31,7 @@ func (p *Pick) OnList(result func(rows []string) request.Request) *Pick {
 // TakesNames reports whether the input that has the focus in d is one line for a
 // name, or for several. d may be nil.
 func TakesNames(d Dialog) bool {
-	switch d := d.(type) {
+	switch d := focusedIn(d).(type) {
 	case *Pick:
 		return d.listsMembers
 	case *Form:
@@ -49,7 +49,7 @@ func pastedList(d Dialog, msg tea.Msg) []string {
 		return nil
 	}
 	content := cleanPaste(paste.Content)
-	if p, ok := d.(*Pick); ok && p.openedByLetter { // on the Windows console, that letter began the paste
+	if p, ok := focusedIn(d).(*Pick); ok && p.openedByLetter { // on Windows, that letter began the paste
 		content = p.filter.state().value + content
 	}
 	separator := "\n"
@@ -73,10 +73,10 @@ func offerList(d Dialog, rows []string) (done bool, _ request.Request) {
 	if err := checkSize(strings.Join(rows, "\n"), maxListChars); err != nil {
 		return false, PasteRejected{err}
 	}
-	if p, ok := d.(*Pick); ok {
+	if p, ok := focusedIn(d).(*Pick); ok {
 		return p.offerList(rows)
 	}
-	return d.(*Form).offerList(rows) // TakesNames admits no other dialog
+	return FormIn(d).offerList(rows) // TakesNames admits no other dialog
 }
 
 func (p *Pick) offerList(rows []string) (done bool, _ request.Request) {

@@ -65,8 +65,9 @@ type Pick struct {
 	openedByLetter  bool                                // see WithQuery
 	onList          func(rows []string) request.Request // may be nil; see OnList
 	alternatives    map[string]request.Request          // see WithAlternative
-	cancelPending   bool                                // Esc has warned that it would discard the filter text
-	moved           bool                                // the user has moved the cursor
+	details         pickDetails
+	cancelPending   bool // Esc has warned that it would discard the filter text
+	moved           bool // the user has moved the cursor
 }
 
 // NewPick returns a dialog that lists options. If freeText is not nil, the user
@@ -202,7 +203,7 @@ func (p *Pick) matchRank(i int, query string) int {
 	switch rank := name.RankSearched(p.labelKeys()[i], query); {
 	case isStrong(rank):
 		return rank
-	case isStrong(name.RankSearched(p.keywordKeys()[i], query)):
+	case isStrong(name.RankSearched(p.keywordKeys()[i], query)), hasInitials(p.labelKeys()[i], query):
 		return keywordRank
 	case isStrong(name.RankSearched(p.translationKeys()[i], query)):
 		return translationRank
@@ -306,6 +307,9 @@ func (p *Pick) PrivateText() *Pick {
 
 // Update implements [Dialog].
 func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	if p.details.form != nil {
+		return p.updateDetails(f, msg)
+	}
 	key, _ := msg.(tea.KeyPressMsg) // the zero key for a paste
 	if key.String() == "ctrl+z" && p.reopened && p.filter.value() == "" {
 		return true, request.ForwardKey{Key: key}
@@ -343,12 +347,11 @@ func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	case "pgdown":
 		p.moveCursor(page)
 	case "enter":
-		typed, warning := p.filter.value(), p.warning(f)
-		if warning != "" && p.warnedAbout != typed { // A second Enter goes ahead.
-			p.warnedAbout, p.errText = typed, warning
-			return false, nil
+		return p.accept(f, "enter")
+	case "tab":
+		if p.details.build != nil {
+			return p.accept(f, "tab")
 		}
-		return p.chooseSelected()
 	case "f4", "ctrl+b": // These arrive only if they cannot choose; see Keys.
 		p.warnedAbout, p.errText = p.filter.value(), p.warning(f)
 	default:
@@ -503,6 +506,9 @@ func (p *Pick) preferredWidth(limit int) int {
 // list of members that the user has not touched, F4 continues without choosing
 // anyone.
 func (p *Pick) Keys() (next Key, all []Key) {
+	if p.details.form != nil {
+		return p.details.form.Keys()
+	}
 	choose := Key{"enter", text.KeyChoose}
 	switch interacted := p.filter.value() != "" || p.moved; {
 	case interacted && p.warning(widget.Frame{}) == "":
@@ -515,6 +521,9 @@ func (p *Pick) Keys() (next Key, all []Key) {
 		next = Key{Description: text.PickFirst}
 	}
 	all = []Key{choose, CancelKey, MoveKey}
+	if p.details.build != nil {
+		all = slices.Insert(all, 2, Key{"tab", p.details.label})
+	}
 	if p.canKeepText() {
 		all = slices.Insert(all, 2, Key{keepTextKey, text.PickKeep})
 	}
@@ -524,6 +533,9 @@ func (p *Pick) Keys() (next Key, all []Key) {
 // View implements [Dialog]. It draws the filter, the matching options and a
 // remark on the option under the cursor.
 func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
+	if p.details.form != nil {
+		return p.viewWithDetails(f)
+	}
 	const maxHeight = 30 // in lines; a longer list scrolls
 	noteLines := 1
 	hasNote := func(o Option) bool { return o.Note != "" || o.DisabledReason != "" }

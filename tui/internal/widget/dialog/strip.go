@@ -219,6 +219,9 @@ func (p *Pick) ToControlStrip(f widget.Frame) widget.ControlStrip {
 	if p.private {
 		return controlStripForHiddenDialog(f)
 	}
+	if p.details.form != nil {
+		return p.details.form.ToControlStrip(f)
+	}
 	s := widget.ControlStrip{
 		Title: p.title, TitleIsQuestion: p.freeText == nil, Input: newControlStripInput("", p.filter),
 		HasRowOfOptions: true,

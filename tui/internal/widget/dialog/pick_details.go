@@ -1,0 +1,87 @@
+package dialog
+
+import (
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// An entry of a picker may have optional details, such as who made a nomination.
+// Enter records the entry without them, and Tab moves on to their fields.
+
+// WithDetails gives the picker optional fields, which label names in the list of
+// keys. The function fields receives the result of the chosen entry, and returns a
+// form whose result replaces it. WithDetails returns p.
+func (p *Pick) WithDetails(label lang.Text, fields func(chosen request.Request) *Form) *Pick {
+	p.details = pickDetails{label: label, build: fields}
+	return p
+}
+
+// pickDetails holds the optional fields of a [Pick].
+type pickDetails struct {
+	label lang.Text
+	build func(chosen request.Request) *Form // nil if the picker has no details
+	form  *Form                              // nil unless the details have the focus
+}
+
+// focusedIn returns the details of the picker d if they have the focus, and otherwise d.
+func focusedIn(d Dialog) Dialog {
+	if p, ok := d.(*Pick); ok && p.details.form != nil {
+		return p.details.form
+	}
+	return d
+}
+
+// FormIn returns the form that has the focus in d, which may be d itself. It returns
+// nil if there is none.
+func FormIn(d Dialog) *Form {
+	form, _ := focusedIn(d).(*Form)
+	return form
+}
+
+// accept handles Enter or Tab. Enter also moves to the details if the user has not
+// touched the list, because the control strip has not named its first entry.
+func (p *Pick) accept(f widget.Frame, key string) (bool, request.Request) {
+	typed, warning := p.filter.value(), p.warning(f)
+	if warning != "" && p.warnedAbout != typed { // A second press goes ahead.
+		p.warnedAbout, p.errText = typed, warning
+		return false, nil
+	}
+	done, chosen := p.chooseSelected()
+	untouched := typed == "" && !p.moved
+	if done && p.details.build != nil && (key == "tab" || untouched) {
+		p.details.form = p.details.build(chosen)
+		return false, nil
+	}
+	return done, chosen
+}
+
+// updateDetails passes msg to the details. Cancelling them returns to the list.
+func (p *Pick) updateDetails(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	done, result := p.details.form.Update(f, msg)
+	if done && result == nil {
+		p.details.form = nil
+		return false, nil
+	}
+	return done, result
+}
+
+// viewWithDetails draws the chosen entry, with the details in place of the list.
+func (p *Pick) viewWithDetails(f widget.Frame) (string, *tea.Cursor) {
+	f = dialogFrame(f, p.preferredWidth(f.W), f.H)
+	chosen := p.filter.value()
+	if len(p.shown) > 0 {
+		chosen = p.options[p.shown[p.cursor]].Label
+	}
+	above := []string{f.Theme.Key.Render("› ") + f.Theme.Strong.Render(widget.Truncate(chosen, f.W-6)), ""}
+	fields := p.details.form.drawFieldsWrapped(f, 1)
+	if fields.cursor != nil { // allow for the border and its padding
+		fields.cursor.X, fields.cursor.Y = fields.cursor.X+2, fields.cursor.Y+len(above)+1
+	}
+	lines := slices.Concat(above, fields.lines, p.details.form.footerLines(f))
+	return widget.Box(f.WithSize(f.W, min(f.H, len(lines)+2)), p.title, lines), fields.cursor
+}

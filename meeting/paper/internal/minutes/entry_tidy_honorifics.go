@@ -10,17 +10,14 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/internal/prose"
 )
 
-// vietnameseHonorifics is a regular expression for the honorifics of the house
-// styles.
-const vietnameseHonorifics = `ông|bà|thầy|cô|đồng chí`
-
 // nameStartPattern matches the text before a place where a Vietnamese sentence
 // names someone in full: at the start of a line, or in a list of names such
-// as "gồm ông An; bà Bình". Its group is the honorific that is there, if any.
-var nameStartPattern = lazy.Regexp(`(?:^(?:- )?\\?|gồm |; )((?i:` + vietnameseHonorifics + `) )?`)
+// as "gồm ông An; bà Bình".
+var nameStartPattern = lazy.Regexp(`(?:^(?:- )?\\?|gồm |; )`)
 
 // printedHonorifics holds the honorifics that documents give to the officers,
 // guests and representatives of a meeting.
@@ -62,13 +59,10 @@ func (h printedHonorifics) applyToLine(line string) string {
 	}
 	var out strings.Builder
 	copied := 0
-	for _, at := range nameStartPattern().FindAllStringSubmatchIndex(line, -1) {
-		start, nameStart := at[1], at[1]
-		if at[2] >= 0 {
-			start = at[2]
-		}
-		honorific, ok := h.forNameAtStartOf(line[nameStart:])
-		typed := strings.TrimSpace(line[start:nameStart])
+	for _, at := range nameStartPattern().FindAllStringIndex(line, -1) {
+		typed, rest := name.VietnameseHonorifics.Cut(line[at[1]:])
+		start, nameStart := at[1], len(line)-len(rest)
+		honorific, ok := h.forNameAtStartOf(rest)
 		if !ok || strings.EqualFold(typed, honorific) || (typed != "" && !h.replacesTyped) {
 			continue
 		}

@@ -5,11 +5,14 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
+	"thuky/meeting/name"
 	"thuky/meeting/paper/internal/attendance"
 )
 
@@ -132,28 +135,34 @@ func (e *Entry) generatedWordsMatch(lines []string) bool {
 	return same(e.GeneratedLines) || slices.ContainsFunc(e.linesInOtherLists, same)
 }
 
-// honorificBeforeNamePattern matches a Vietnamese honorific and the capital letter that
-// starts the name after it. Its group is the honorific, with its space.
-var honorificBeforeNamePattern = lazy.Regexp(`(?:^|\PL)((?i:` + vietnameseHonorifics + `) )\p{Lu}`)
+// cutHonorificBeforeName is like [name.Honorifics.Cut] for a Vietnamese honorific that a
+// capital letter follows.
+func cutHonorificBeforeName(text string) (honorific, rest string) {
+	honorific, rest = name.VietnameseHonorifics.Cut(text)
+	if initial, _ := utf8.DecodeRuneInString(rest); !unicode.IsUpper(initial) {
+		return "", text
+	}
+	return honorific, rest
+}
 
 // isSameButForAddedHonorifics reports whether the text now equals was, apart from
 // honorifics before names that have none in was, or that became "đồng chí", which
 // suits anyone.
 func isSameButForAddedHonorifics(was, now string) bool {
-	compared := 0
-	for _, at := range honorificBeforeNamePattern().FindAllStringSubmatchIndex(now, -1) {
-		rest, same := strings.CutPrefix(was, now[compared:at[2]])
-		if !same {
+	for isWordStart := true; was != now; {
+		if added, rest := cutHonorificBeforeName(now); added != "" && isWordStart {
+			if old, oldRest := cutHonorificBeforeName(was); old == added || added == "đồng chí" {
+				was = oldRest
+			}
+			now = rest
+		}
+		next, size := utf8.DecodeRuneInString(now)
+		if size == 0 || !strings.HasPrefix(was, now[:size]) {
 			return false
 		}
-		if strings.EqualFold(now[at[2]:at[3]], "đồng chí ") {
-			if old := honorificBeforeNamePattern().FindStringSubmatchIndex(rest); old != nil && old[2] == 0 {
-				rest = rest[old[3]:]
-			}
-		}
-		was, compared = strings.TrimPrefix(rest, now[at[2]:at[3]]), at[3]
+		was, now, isWordStart = was[size:], now[size:], !unicode.IsLetter(next)
 	}
-	return was == now[compared:]
+	return true
 }
 
 // withoutHeaderRules returns lines of markup without the rules below the headers

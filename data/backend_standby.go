@@ -109,7 +109,7 @@ func (be Backend) Ahead() (files []string) {
 		if err != nil || !backup.IsPlace(filepath.Dir(path)) {
 			continue
 		}
-		id, _ := be.localIDFor(a)
+		id, _ := localIDFor(be, a)
 		local, _ := be.Events(id)
 		relevant := len(local) > 0 || id != a.ID || filepath.Dir(path) == programDir
 		if len(local) < len(a.Events) && relevant {
@@ -123,10 +123,10 @@ func (be Backend) Ahead() (files []string) {
 // this database. That is normally the archive's own ID. If the local meeting
 // with that ID has diverged from the archive, the ID gets a suffix such as
 // "-2", and the second result describes the divergence.
-func (be Backend) localIDFor(a archive.Archive) (id string, apart *meeting.ApartError) {
+func localIDFor(into importer, a archive.Archive) (id string, apart *meeting.ApartError) {
 	id = a.ID
 	for n := 2; ; n++ {
-		local, _ := be.Events(id)
+		local, _ := into.Events(id)
 		common := commonPrefixLen(local, a.Events)
 		if common == 0 || common == min(len(local), len(a.Events)) {
 			return id, apart

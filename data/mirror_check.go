@@ -349,6 +349,6 @@ func (m *Mirror) Resolve(id string, status meeting.CopyStatus) (holder string, e
 		return id, m.be.Import(id, events)
 	}
 	m.dismissCopy(id, status.Other) // even if saving fails: the stick retains that record, and recording must resume
-	holder, _ = m.be.localIDFor(archive.Archive{ID: id, Events: events})
+	holder, _ = localIDFor(m.be, archive.Archive{ID: id, Events: events})
 	return holder, m.be.Import(holder, events)
 }

@@ -51,3 +51,10 @@ func (*CopyError) Sentence() lang.Text {
 			"Ask the secretary to answer the question on the main screen, then try again.",
 	}
 }
+
+// An ImportedCopy reports how the copy of a record in a file compared with the local one.
+// If each had events that the other lacked, they had diverged, and both are kept.
+type ImportedCopy struct {
+	Summary         // of the copy in the file, with the ID that it has here
+	Here, There int // the number of events that only the local copy had, and only the file
+}

@@ -77,6 +77,7 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	}
 	out = append(out, minutes.DetailActions(c)...)
 	out = append(out, minutes.TidyPunctuationAction(c), corrections.OpenAction(c, a.backend, a.minutes.Editor))
+	out = append(out, a.handOverActions(c)...)
 	out = append(out, a.spellingActions(c)...)
 	out = append(out, a.confidentialActions(c)...)
 	out = append(out, setup.HouseStyleActions(c)...)

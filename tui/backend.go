@@ -86,6 +86,11 @@ type Backend interface {
 	// TakeOver verifies a file written by HandOver and imports its meeting. If
 	// it returns both an ID and an error, the meeting record was imported.
 	TakeOver(path string) (id string, err error)
+	// HandOverBook is like HandOver for several meetings, without their documents.
+	HandOverBook(ids []string) (path string, err error)
+	// TakeOverBook imports all the meetings of a file written by HandOverBook. It
+	// returns nil, nil for any other file.
+	TakeOverBook(path string) ([]meeting.ImportedCopy, error)
 	// HandoverFiles lists files that HandOver may have written.
 	HandoverFiles() []string
 	// KeepSigned copies a file of signed minutes next to the meeting's

@@ -113,3 +113,9 @@ func (stationBackend) HandOver(string, func(done, all int)) (string, error) {
 func (stationBackend) KeepSigned(*meeting.Meeting, string) (meeting.SignedCopyKept, error) {
 	return meeting.SignedCopyKept{}, errNotAllowedAtStation
 }
+
+func (stationBackend) HandOverBook([]string) (string, error) { return "", errNotAllowedAtStation }
+
+func (stationBackend) TakeOverBook(string) ([]meeting.ImportedCopy, error) {
+	return nil, errNotAllowedAtStation
+}

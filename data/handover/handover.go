@@ -4,7 +4,7 @@
 // A handover file is a ZIP. It holds the meeting record, the exported
 // documents, and the organisation's own meeting types, rules and phrases.
 // [Write] creates one. [Unpack] and [Rules] extract everything but the record,
-// which archive.ReadFile reads.
+// which archive.ReadFile reads. A file from [WriteBook] has several records instead.
 //
 // The package knows nothing about databases and does not parse the documents.
 // It may import archive, disk, fault, regular and templates under data.
@@ -93,21 +93,8 @@ func WriteWith(
 ) (skipped, err error) {
 	fill := func(f *os.File) error {
 		z := zip.NewWriter(f)
-		w, err := z.Create(archive.Packed)
-		if err == nil {
-			err = a.Write(w)
-		}
-		if w, rulesErr := z.Create(savedRulesEntry); rulesErr == nil {
-			_, rulesErr = w.Write(rules)
-			err = errors.Join(err, rulesErr)
-		}
-		for name := range templateValidators {
-			from := filepath.Join(templateDir, name)
-			if !fileExists(from) {
-				from += notepadSuffix
-			}
-			skipped = errors.Join(skipped, addFile(z, name, from))
-		}
+		err := errors.Join(addArchive(z, archive.Packed, a), addContent(z, savedRulesEntry, rules))
+		skipped = addTemplates(z, templateDir)
 		entries, readErr := os.ReadDir(documentDir)
 		skipped = errors.Join(skipped, readErr)
 		for _, e := range entries {
@@ -119,6 +106,34 @@ func WriteWith(
 	}
 	err = fault.Writing(to, disk.Write(to, fill, rename))
 	return skipped, err
+}
+
+func addArchive(z *zip.Writer, name string, a archive.Archive) error {
+	w, err := z.Create(name)
+	if err != nil {
+		return err
+	}
+	return a.Write(w)
+}
+
+func addContent(z *zip.Writer, name string, content []byte) error {
+	w, err := z.Create(name)
+	if err == nil {
+		_, err = w.Write(content)
+	}
+	return err
+}
+
+// addTemplates copies the templates in templateDir into z, and reports any that it cannot.
+func addTemplates(z *zip.Writer, templateDir string) (skipped error) {
+	for name := range templateValidators {
+		from := filepath.Join(templateDir, name)
+		if !fileExists(from) {
+			from += notepadSuffix
+		}
+		skipped = errors.Join(skipped, addFile(z, name, from))
+	}
+	return skipped
 }
 
 func fileExists(path string) bool {
@@ -156,6 +171,11 @@ func addFile(z *zip.Writer, name, from string) (err error) {
 // files that are invalid or cannot be written, reports them in the error, and
 // extracts the rest. For a plain archive it does nothing.
 func Unpack(from, documentDir, templateDir string) error {
+	return unpack(from, map[string]string{documentsDir: documentDir}, templateDir)
+}
+
+// unpack implements [Unpack]. documentDirs maps folders of the ZIP file to folders on disk.
+func unpack(from string, documentDirs map[string]string, templateDir string) error {
 	z, err := zip.OpenReader(from)
 	if errors.Is(err, zip.ErrFormat) {
 		return nil
@@ -168,6 +188,7 @@ func Unpack(from, documentDir, templateDir string) error {
 	for _, f := range z.File {
 		dir, name := path.Split(f.Name)
 		validate, isTemplate := templateValidators[name]
+		documentDir, hasDocuments := documentDirs[dir]
 		to := filepath.Join(documentDir, name)
 		switch {
 		case !filepath.IsLocal(name) || strings.ContainsAny(name, `\:`):
@@ -177,7 +198,7 @@ func Unpack(from, documentDir, templateDir string) error {
 			if fileExists(to + notepadSuffix) {
 				continue
 			}
-		case dir != documentsDir || !isDocument(name):
+		case !hasDocuments || !isDocument(name):
 			continue
 		}
 		content, err := readEntry(f, min(MaxPaper, budget))

@@ -9,7 +9,9 @@ import (
 	"thuky/data"
 	"thuky/data/archive"
 	"thuky/data/fault"
+	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
 )
 
 // restoreCommand returns the command that imports an archive into the database.
@@ -40,6 +42,10 @@ func (p *program) restoreCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if imported, err := data.RestoreBook(path, args[0]); imported != nil || err != nil {
+				p.printImportedBook(path, imported)
+				return err
+			}
 			id, err := data.Restore(path, args[0])
 			doubted := errors.Is(err, fault.ErrDoubted)
 			if err == nil || doubted || archive.Partial(err) { // a salvaged record is imported up to its first gap
@@ -50,5 +56,16 @@ func (p *program) restoreCommand() *cobra.Command {
 			}
 			return err
 		},
+	}
+}
+
+// printImportedBook prints a line for each meeting of a book that is now in the database at
+// path. It describes them on standard error.
+func (p *program) printImportedBook(path string, imported []meeting.ImportedCopy) {
+	for _, c := range imported {
+		p.out.printLine(path, c.ID)
+	}
+	for _, line := range text.DescribeImportedBook(imported) {
+		fmt.Fprintln(p.errOut, p.translate(line))
 	}
 }

@@ -274,6 +274,29 @@ func (b *Backend) TakeOver(path string) (string, error) {
 	return id, b.Import(id, b.Handovers[id])
 }
 
+// BookFile is the path of the simulated handover file that has every record in Handovers.
+const BookFile = "giấy/sổ.thuky"
+
+// HandOverBook copies the records of the meetings to Handovers, and returns [BookFile].
+func (b *Backend) HandOverBook(ids []string) (string, error) {
+	for _, id := range ids {
+		b.Handovers[id] = slices.Clone(b.Records[id])
+	}
+	return BookFile, nil
+}
+
+// TakeOverBook imports every record in Handovers if path is [BookFile].
+func (b *Backend) TakeOverBook(path string) (imported []meeting.ImportedCopy, err error) {
+	if path != BookFile {
+		return nil, nil
+	}
+	for _, id := range slices.Sorted(maps.Keys(b.Handovers)) {
+		imported = append(imported, meeting.ImportedCopy{Summary: meeting.Summary{ID: id}, There: len(b.Handovers[id])})
+		err = errors.Join(err, b.Import(id, b.Handovers[id]))
+	}
+	return imported, err
+}
+
 // KeepSigned pretends to store the file at the given path as the signed
 // minutes. It returns the event for that, with a fixed checksum, and copies
 // nothing.

@@ -1,6 +1,8 @@
 package text
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
 )
@@ -146,3 +148,53 @@ var (
 	AbsentStyles = map[bool]lang.Text{false: {"nêu tên", "by name"}, true: {"chỉ ghi số lượng", "number only"}}
 	AbsentHint   = lang.Text{"Trong biên bản, cả những lần họp sau.", "Applies to these minutes and later ones."}
 )
+
+// Texts for handing over a whole minute book.
+var (
+	HandOverMeeting = lang.Text{"Chỉ hội nghị này", "Only this meeting"}
+	HandOverBook    = lang.Text{"bàn giao cả sổ biên bản", "hand over the whole minute book"}
+	HandOverWrite   = lang.Text{"ghi tệp", "write the file"}
+	BookFileHolds   = lang.Text{
+		"Tệp gồm %d hồ sơ (%d chưa ký), bản quét biên bản đã ký, câu chữ và thể lệ của cơ quan. Tệp không có ghi chú riêng.",
+		"The file has %d record(s) (%d unsigned), scans of signed minutes, and your wording and rules. It has no private notes.",
+	}
+	BookFileSecrets = lang.Text{
+		"Tệp có cả phần họp kín của %d hồ sơ, và không mã hóa.",
+		"It includes the confidential items of %d record(s), and is not encrypted.",
+	}
+	BookFileDamaged = lang.Text{"Tệp không có %d hồ sơ bị hỏng.", "It leaves out %d damaged record(s)."}
+	BookFileHow     = lang.Text{
+		"Hãy chép tệp này cho thư ký kế nhiệm. Người nhận bấm đúp vào tệp để nhận sổ.",
+		"Give this file to the next secretary, who double-clicks it to import the book.",
+	}
+	BookTakenOver = lang.Text{"Đã nhận sổ biên bản", "Minute book imported"}
+	bookImported  = lang.Text{
+		"Đã kiểm tra %d hồ sơ, trong đó %d hồ sơ có nội dung mới.", "Checked %d record(s), of which %d had something new.",
+	}
+	bookKeptNewer = lang.Text{
+		"“%s” (%s): bản ở máy này mới hơn nên được giữ nguyên.", "“%s” (%s): your copy is newer, and was kept.",
+	}
+	bookDiverged = lang.Text{
+		"“%s” (%s): hai máy đã ghi khác nhau. Cả hai bản đều còn; hãy xóa bản không dùng.",
+		"“%s” (%s): the two copies differ, and both were kept. Delete the one that you do not need.",
+	}
+)
+
+// DescribeImportedBook returns sentences that count the imported meetings, and name those
+// whose local copy is newer or has diverged. It returns nil if there are no meetings.
+func DescribeImportedBook(imported []meeting.ImportedCopy) (lines []lang.Text) {
+	if len(imported) == 0 {
+		return nil
+	}
+	changed := 0
+	for _, c := range imported {
+		sentence := bookKeptNewer
+		if c.There > 0 {
+			sentence, changed = bookDiverged, changed+1
+		}
+		if c.Here > 0 {
+			lines = append(lines, sentence.With(c.Title, FormatDate(c.Locale, c.Start)))
+		}
+	}
+	return slices.Insert(lines, 0, bookImported.With(len(imported), changed))
+}

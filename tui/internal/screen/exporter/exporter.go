@@ -30,6 +30,7 @@ type Files interface {
 	ExportDocument(d paper.Document, formats []string) ([]string, error)
 	SignedFiles() []string
 	HandOver(id string, progress func(done, total int)) (path string, err error)
+	HandOverBook(ids []string) (path string, err error)
 	KeepSigned(m *meeting.Meeting, path string) (meeting.SignedCopyKept, error)
 	Open(path string) error
 	Setting(key string) ([]byte, error)

@@ -37,7 +37,7 @@ func (l *List) Actions(c *ui.Context) []ui.Action {
 		nextPane := action(text.BookNextPane, func() { l.focusOn(l.focus + 1) }, "tab")
 		starts[0].Rare = true // the footer has it beside F4
 		actions = append(actions, l.tickAction(), starts[0], nextPane, starts[planRow], l.exportAction(),
-			l.nextMeetingAction(), l.organisationAction(c))
+			l.nextMeetingAction(), l.organisationAction(c), l.handOverAction())
 		starts = starts[planRow+1:]
 	}
 	actions = append(append(actions, starts...), l.nextStepAction(c), l.deleteAction(c))

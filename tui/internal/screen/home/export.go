@@ -24,5 +24,17 @@ func (l *List) openExportMenu(c *ui.Context) request.Request {
 			Label: c.T(text.BookTables, c.T(text.FormatNames[format])), Result: ui.WithContext(write),
 		})
 	}
+	handOver := dialog.Option{Label: text.Capitalise(c.T(text.HandOverBook)), Result: l.HandOver(l.library, b)}
+	options = append(options, handOver)
 	return ui.OpenDialog{Dialog: dialog.NewPick(ui.JoinParts(c.T(text.BookExport), b.Name), options, nil)}
+}
+
+// handOverAction returns the action that packs the shown book for the next secretary.
+func (l *List) handOverAction() ui.Action {
+	return requestAction(text.HandOverBook, l.OnceRead(func(*ui.Context) request.Request {
+		if b := l.currentBook(); b != nil && l.isRead {
+			return l.HandOver(l.library, b)
+		}
+		return request.Error{Err: text.ErrNoMeetings}
+	}))
 }

@@ -29,6 +29,7 @@ type Records interface {
 	Setting(key string) ([]byte, error)
 	SaveSetting(key string, value []byte) error
 	TakeOver(path string) (id string, err error)
+	TakeOverBook(path string) ([]meeting.ImportedCopy, error)
 	HandoverFiles() []string
 	TextFiles() []string
 	ReadNotes(path string) (lines []string, dropped lang.Text, err error)
@@ -70,6 +71,7 @@ type List struct {
 	Shelf       *book.Shelf
 	Clerk       func() book.Clerk
 	Export      func(d paper.Document, formats []string) request.Request
+	HandOver    func(*book.Library, *book.Book) request.Request
 
 	records        Records
 	now            func() time.Time

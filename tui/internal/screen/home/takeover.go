@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/history"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -35,6 +36,9 @@ func (l *List) chooseHandoverFile() request.Request {
 func (l *List) TakeOver(path string) tea.Cmd {
 	records := l.records
 	return func() tea.Msg {
+		if imported, err := records.TakeOverBook(path); imported != nil || err != nil {
+			return ui.WithContext(func(c *ui.Context) request.Request { return l.reportImportedBook(c, imported, err) })
+		}
 		id, err := records.TakeOver(path)
 		var m *meeting.Meeting
 		if id != "" {
@@ -46,8 +50,7 @@ func (l *List) TakeOver(path string) tea.Cmd {
 		}
 		return ui.WithContext(func(c *ui.Context) request.Request {
 			if m == nil {
-				message := text.Explain(c, err)
-				return ui.Report{Line: message, IsError: true, Dialog: dialog.NewMessage(c.T(text.Failed), message)}
+				return reportFailure(c, err)
 			}
 			l.UpdateMeeting(id, m)
 			if c.MeetingID != "" { // The user has opened another meeting in the meantime.
@@ -63,6 +66,25 @@ func (l *List) TakeOver(path string) tea.Cmd {
 			return request.Batch{ui.ReloadProfiles{}, closePrevious, ui.OpenDialog{Dialog: l.takeOverPrompt}}
 		})
 	}
+}
+
+func reportFailure(c *ui.Context, err error) request.Request {
+	message := text.Explain(c, err)
+	return ui.Report{Line: message, IsError: true, Dialog: dialog.NewMessage(c.T(text.Failed), message)}
+}
+
+// reportImportedBook returns a request that shows the imported meetings and describes them.
+// A non-nil err describes what could not be imported.
+func (l *List) reportImportedBook(c *ui.Context, imported []meeting.ImportedCopy, err error) request.Request {
+	if imported == nil {
+		return reportFailure(c, err)
+	}
+	title, message := c.T(text.BookTakenOver), lang.Join(text.DescribeImportedBook(imported), "\n").In(c.Lang)
+	if err != nil {
+		message += "\n" + text.ExplainAll(c, err)
+	}
+	report := ui.Report{Line: title, IsError: err != nil, Dialog: dialog.NewMessage(title, message)}
+	return request.Batch{ui.ReloadProfiles{}, request.Background(l.readThen(report))}
 }
 
 // afterHandoverDialog returns the dialog that offers the next step after m has

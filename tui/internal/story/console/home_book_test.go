@@ -251,3 +251,22 @@ func TestBook_SameTypeOfMeetingContinuesSeries(t *testing.T) {
 	c.Press("+", "board", "enter", "ctrl+s").Want("Safety")
 	c.wantCarried(1, "clocks")
 }
+
+func TestBook_OneFileHandsOverEveryMeeting(t *testing.T) {
+	c := newClub(t)
+	c.scheduleNext()
+	c.concealStaff()
+	c.Find("hand over to")
+	c.Want("Only this meeting")
+	c.Press("down", "enter").Want("2 records (2 unsigned)", "confidential items of 1 record")
+	c.Press("enter").Want("Handover file")
+	c.home()
+	c.Press("f7", "hand over", "enter").Want("2 records")
+
+	successor := club{story.Open(t, nil)}
+	successor.Backend.Handovers = c.Backend.Handovers
+	successor.Restart(func(o *tui.Options) { o.Lang, o.ImportFiles = lang.English, []string{story.BookFile} })
+	successor.Want("Minute book imported", "Checked 2 records")
+	successor.Press("esc").Want("Garden Club", "Cleo")
+	successor.WantNot("caretaker")
+}

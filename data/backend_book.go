@@ -1,0 +1,159 @@
+package data
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"thuky/data/archive"
+	"thuky/data/disk"
+	"thuky/data/export"
+	"thuky/data/fault"
+	"thuky/data/handover"
+	"thuky/data/table"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+// HandOverBook packs the meetings with the given IDs into one handover file, with the
+// scans of their signed minutes, and returns its path. If it returns both a path and
+// an error, the error describes what the file lacks.
+func (be Backend) HandOverBook(ids []string) (path string, err error) {
+	var records []archive.Archive
+	var scanErr error
+	scans := map[string]string{}
+	for _, id := range ids {
+		events, err := be.Events(id)
+		if err != nil {
+			return "", err
+		}
+		v, err := archive.Verify(id, events) // the recipient would refuse the whole file
+		if err != nil {
+			return "", err
+		}
+		records, path = append(records, archive.Archive{ID: id, Events: events}), be.bookPath(v.Meeting.Info)
+		if scan := v.Meeting.SignedCopy.File; scan != "" {
+			folder := be.meetingFolder(v.Meeting)
+			scans[id] = filepath.Join(folder, filepath.Base(scan))
+			scanErr = errors.Join(scanErr, checkSignedCopy(v.Meeting, folder))
+		}
+	}
+	rules, err := be.Setting(meeting.ProfilesKey)
+	if err != nil {
+		return "", err
+	}
+	if err := disk.MakeFolder(be.exportDir()); err != nil {
+		return "", fault.MakingFolder(be.exportDir(), err)
+	}
+	skipped, err := handover.WriteBook(path, records, scans, be.databaseDir(), rules)
+	if err != nil {
+		return "", err
+	}
+	return path, errors.Join(skipped, scanErr)
+}
+
+// bookPath returns an unused path for the book of the organisation in info. An earlier
+// file is never replaced, because it may have a meeting that was deleted since.
+func (be Backend) bookPath(info meeting.Info) string {
+	title := lang.Text{"sổ biên bản ", "minute book "}.In(info.Locale.Lang()) + info.Cluster
+	stem := filepath.Join(be.exportDir(), export.Slug(title))
+	path := stem + handover.Extension
+	for n := 2; ; n++ {
+		if _, err := os.Lstat(path); err != nil {
+			return path
+		}
+		path = fmt.Sprintf("%s-%d%s", stem, n, handover.Extension)
+	}
+}
+
+// TakeOverBook imports every meeting in a file from HandOverBook, as TakeOver imports
+// one. If any part of the file is damaged, it imports nothing. It returns nil, nil if
+// path is not such a file. An error beside some meetings describes what is missing.
+func (be Backend) TakeOverBook(path string) ([]meeting.ImportedCopy, error) {
+	path = table.Pasted(path)
+	records, err := readBook(path)
+	if records == nil {
+		return nil, err
+	}
+	imported, err := importBook(withoutMirrorCheck(be.Keeper), records)
+	scanned := slices.DeleteFunc(records, func(r bookRecord) bool { return r.Meeting.SignedCopy.File == "" })
+	folders := map[string]string{}
+	for _, r := range scanned {
+		folders[r.ID] = be.meetingFolder(r.Meeting)
+	}
+	err = errors.Join(err, handover.UnpackBook(path, folders, be.databaseDir()))
+	for _, r := range scanned {
+		err = errors.Join(err, checkSignedCopy(r.Meeting, folders[r.ID]))
+	}
+	return imported, errors.Join(err, be.mergeSavedRules(handover.Rules(path)))
+}
+
+// RestoreBook is like [Backend.TakeOverBook], but imports only the records, into the
+// database at path.
+func RestoreBook(path, bookPath string) ([]meeting.ImportedCopy, error) {
+	records, err := readBook(bookPath)
+	if records == nil {
+		return nil, err
+	}
+	into, err := openForImport(path)
+	if err != nil {
+		return nil, err
+	}
+	imported, err := importBook(into, records)
+	return imported, errors.Join(err, into.Close())
+}
+
+// A bookRecord is a verified record from the file of a book.
+type bookRecord struct {
+	archive.Verified
+	events []meeting.Event
+}
+
+// readBook reads and verifies every record in the file of a book. It returns nil, nil if
+// path is not such a file.
+func readBook(path string) (records []bookRecord, err error) {
+	archives, err := handover.ReadBook(path)
+	if err != nil {
+		return nil, bookRefusal(path, err)
+	}
+	for _, a := range archives {
+		v, err := a.Verify(path)
+		if err != nil {
+			return nil, bookRefusal(path, err)
+		}
+		records = append(records, bookRecord{v, a.Events})
+	}
+	return records, nil
+}
+
+func bookRefusal(path string, cause error) error {
+	sentence, _ := lang.Sentence(cause)
+	return lang.Errorf(cause, lang.Text{
+		"Chưa nhận hồ sơ nào, vì một phần của tệp %s không đọc được. Hãy xin lại tệp. Nguyên nhân: %s",
+		"Nothing was imported, because part of %s cannot be read. Ask for the file again. The cause: %s",
+	}, filepath.Base(path), cmp.Or(sentence, lang.Same(cause.Error())))
+}
+
+// importBook imports the records in order, and stops at the first that cannot be saved.
+func importBook(into importer, records []bookRecord) (imported []meeting.ImportedCopy, err error) {
+	for _, r := range records {
+		id, apart := localIDFor(into, archive.Archive{ID: r.ID, Events: r.events})
+		local, _ := into.Events(id) // empty if the meeting is new here
+		shared := commonPrefixLen(local, r.events)
+		c := meeting.ImportedCopy{Here: len(local) - shared, There: len(r.events) - shared}
+		if c.There > 0 {
+			if err := into.Import(id, r.events); err != nil {
+				return imported, err
+			}
+		}
+		if apart != nil {
+			c.Here, c.There = apart.Here, apart.There
+		}
+		c.Summary = meeting.Summarize(id, r.Meeting)
+		imported = append(imported, c)
+	}
+	return imported, nil
+}

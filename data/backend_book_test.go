@@ -1,0 +1,106 @@
+package data
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/data/archive"
+	"thuky/data/backup"
+	"thuky/data/demo"
+	"thuky/data/fault"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+func newBookBackend(t *testing.T) Backend {
+	t.Helper()
+	return Backend{Keeper: backup.NewKeeper(newStore(t)), Out: t.TempDir()}
+}
+
+// appendTo records one more event in the meeting id.
+func appendTo(t *testing.T, be Backend, id string, body meeting.Body) {
+	t.Helper()
+	events, err := be.Events(id)
+	must(t, err)
+	more, err := meeting.Continue(events, []meeting.Body{body}, time.Now(), meeting.SecretarySeat)
+	must(t, err)
+	must(t, be.Append(id, more[0]))
+}
+
+func amendment(words string) meeting.Body {
+	return meeting.Amended{Amendment: meeting.Amendment{Text: words, Reason: "a slip", By: "the chair"}}
+}
+
+func TestTakeOverBook_KeepsNewerAndDivergedRecords(t *testing.T) {
+	t.Parallel()
+	events, err := demo.Finished()
+	must(t, err)
+	from, to, ids := newBookBackend(t), newBookBackend(t), []string{"new", "newer", "apart"}
+	for _, id := range ids {
+		must(t, from.Import(id, events))
+	}
+	for _, id := range ids[1:] {
+		must(t, to.Import(id, events))
+		appendTo(t, to, id, amendment("here"))
+	}
+	appendTo(t, from, "apart", amendment("there"))
+	m, err := meeting.Fold(events)
+	must(t, err)
+	scan := filepath.Join(t.TempDir(), "scan.pdf")
+	writeFile(t, scan, []byte("signed"))
+	kept, err := from.KeepSigned(m, scan)
+	must(t, err)
+	appendTo(t, from, "new", kept)
+	file, err := from.HandOverBook(ids)
+	must(t, err)
+
+	for _, added := range []int{len(events) + 1, 0} {
+		imported, err := to.TakeOverBook(file)
+		must(t, err)
+		got := ""
+		for _, c := range imported {
+			got += fmt.Sprintf("%s %d %d;", c.ID, c.Here, c.There)
+		}
+		stored, _ := to.IDs()
+		if want := fmt.Sprintf("new 0 %d;newer 1 0;apart-2 1 1;", added); got != want || len(stored) != 4 {
+			t.Errorf("imported %s as %v, want %s", got, stored, want)
+		}
+	}
+	if got := readFile(t, filepath.Join(to.meetingFolder(m), kept.File)); string(got) != "signed" {
+		t.Errorf("the scan is %q", got)
+	}
+	if _, err := archive.ReadFile(file); !errors.Is(err, fault.ErrNotArchive) {
+		t.Errorf("the reader of one meeting returned %v", err)
+	}
+}
+
+const storedBook = "handover/testdata/book.thuky"
+
+func TestRestoreBook_OpensStoredFile(t *testing.T) {
+	t.Parallel()
+	imported, err := RestoreBook(filepath.Join(t.TempDir(), "x.db"), storedBook)
+	if err != nil || len(imported) != 2 || imported[0].There != 3 || imported[1].There != 5 {
+		t.Errorf("imported %+v, %v", imported, err)
+	}
+}
+
+func TestTakeOverBook_DamagedFileImportsNothing(t *testing.T) {
+	t.Parallel()
+	whole, to, file := readFile(t, storedBook), newBookBackend(t), filepath.Join(t.TempDir(), "book.thuky")
+	last := []byte("meetings/second.jsonl")
+	for _, at := range []int{bytes.Index(whole, last) + 200, bytes.LastIndex(whole, last) + 10} { // content, name
+		damaged := bytes.Clone(whole)
+		damaged[at] ^= 1
+		writeFile(t, file, damaged)
+		_, err := to.TakeOverBook(file)
+		sentence, _ := lang.Sentence(err)
+		if stored, _ := to.IDs(); len(stored) > 0 || !strings.Contains(sentence[lang.English], "second.jsonl") {
+			t.Errorf("damage at byte %d: imported %v, %v", at, stored, err)
+		}
+	}
+}

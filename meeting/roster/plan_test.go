@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
@@ -170,6 +171,7 @@ func TestNewPlan_UnusedColumnAddsNoCriterion(t *testing.T) {
 
 // No event may exceed 1 MiB, and one undo must reverse the whole import.
 func TestBodies_SplitsLongListWithinOneAction(t *testing.T) {
+	fixture.OutsideSample(t)
 	h := newTestMeeting(t, "Vụ A")
 	rows := [][]string{
 		{"Unit", "Position", "Tiêu chí 1", "Tiêu chí 2", "Tiêu chí 3", "Tiêu chí 4", "Tiêu chí 5", "Tiêu chí 6"},

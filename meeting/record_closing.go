@@ -126,8 +126,8 @@ func (m *Meeting) Finishing() bool { return !m.Adjourned.IsZero() && m.Signing.I
 // corrected.
 func (m *Meeting) allowedBeforeSigning(b Body) bool {
 	switch b := b.(type) {
-	case InfoChanged:
-		return m.changesOnlyWording(b)
+	case InfoChanged: // its own check refuses invalid details, and can tell that a newer version wrote them
+		return m.changesOnlyWording(b) || (b.Given != "" && b.Info.check() != nil)
 	case UnitChanged: // attendance is fixed, but spelling can be corrected
 		u := m.Unit(b.ID)
 		return u != nil && isSpellingCorrection(u.Name, b.Name) &&

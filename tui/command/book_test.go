@@ -167,7 +167,7 @@ func (w *chainWriter) timeFirstSearch(b *testing.B) (toFrame, toSearch time.Dura
 	app.View()
 	toFrame = time.Since(start)
 	app.Update(tea.KeyPressMsg{Code: 'w', Text: "water"})
-	app.Update(read())
+	runToEnd(app, read)
 	if !strings.Contains(app.View().Content, "▸") {
 		b.Fatal("nothing was found")
 	}
@@ -178,4 +178,20 @@ func (w *chainWriter) timeFirstSearch(b *testing.B) (toFrame, toSearch time.Dura
 	runtime.KeepAlive(app)
 	b.ReportMetric(float64(memory.HeapAlloc>>20), "live-MB")
 	return toFrame, toSearch
+}
+
+// runToEnd runs cmd, which may be nil, and every command that follows from it.
+func runToEnd(app *tui.App, cmd tea.Cmd) {
+	if cmd == nil {
+		return
+	}
+	msg := cmd()
+	batch, isBatch := msg.(tea.BatchMsg)
+	if !isBatch {
+		_, next := app.Update(msg)
+		batch = tea.BatchMsg{next}
+	}
+	for _, next := range batch {
+		runToEnd(app, next)
+	}
 }

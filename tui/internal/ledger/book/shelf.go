@@ -3,6 +3,8 @@ package book
 import (
 	"cmp"
 	"errors"
+	"fmt"
+	"runtime"
 	"slices"
 	"sync"
 	"time"
@@ -46,16 +48,7 @@ func (s *Shelf) Read() (*Library, error) {
 	if err != nil {
 		return nil, err
 	}
-	records := make([]*record, len(summaries))
-	for i, summary := range summaries {
-		_, isForgotten := s.forgotten.LoadAndDelete(summary.ID)
-		known := s.library.Meeting(summary.ID)
-		if known != nil && known.Err == nil && known.Events == summary.Events && !isForgotten {
-			records[i] = known.record
-		} else {
-			records[i] = s.readRecord(summary)
-		}
-	}
+	records := s.readRecords(summaries)
 	if !slices.Equal(records, s.library.records) {
 		s.library = derive(records, publicOnly)
 	}
@@ -87,15 +80,52 @@ func (s *Shelf) Toggle(c Clerk, seen *Action) (meeting.Info, error) {
 	return meeting.Info{}, text.ErrActionGone
 }
 
-func (s *Shelf) readRecord(summary meeting.Summary) *record {
-	events, readErr := s.source.Events(summary.ID)
-	m, err := meeting.Fold(events)
-	if readErr == nil && err == nil && len(events) > 0 {
-		return newRecord(summary.ID, m)
+// readRecords returns the record of each meeting. It reads one at a time, and replays them
+// on every processor.
+func (s *Shelf) readRecords(summaries []meeting.Summary) []*record {
+	var replays sync.WaitGroup
+	records, slots := make([]*record, len(summaries)), make(chan struct{}, runtime.GOMAXPROCS(0))
+	for i, summary := range summaries {
+		_, isForgotten := s.forgotten.LoadAndDelete(summary.ID)
+		known := s.library.Meeting(summary.ID)
+		if known != nil && known.Err == nil && known.Events == summary.Events && !isForgotten {
+			records[i] = known.record
+			continue
+		}
+		events, err := s.source.Events(summary.ID)
+		if err != nil {
+			records[i] = damagedRecord(summary, err)
+			continue
+		}
+		slots <- struct{}{}
+		replays.Go(func() {
+			records[i] = replay(summary, events)
+			<-slots
+		})
 	}
+	replays.Wait()
+	return records
+}
+
+// replay returns the record that has the given events. A panic marks only that record as
+// damaged, because the program could otherwise never get past its start screen.
+func replay(summary meeting.Summary, events []meeting.Event) (r *record) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			r = damagedRecord(summary, fmt.Errorf("%w: %v", meeting.ErrEventForm, cause))
+		}
+	}()
+	m, err := meeting.Fold(events)
+	if err != nil || len(events) == 0 {
+		return damagedRecord(summary, cmp.Or(err, meeting.ErrNotCreated))
+	}
+	return newRecord(summary.ID, m)
+}
+
+func damagedRecord(summary meeting.Summary, err error) *record {
 	summary.State = meeting.Unreadable
 	r := outlineRecord(summary)
-	r.Err = cmp.Or(readErr, err, meeting.ErrNotCreated)
+	r.Err = err
 	return r
 }
 

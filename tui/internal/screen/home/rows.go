@@ -63,8 +63,9 @@ func (p painter) note(index int) string {
 		}
 	}
 	note := p.Theme.Dim.Render(p.T(text.BookOpen, open))
-	if late > 0 {
-		note += p.Theme.Dim.Render(" · ") + p.Theme.Warn.Render(p.T(text.BookLate, late))
+	both := note + p.Theme.Dim.Render(" · ") + p.Theme.Warn.Render(p.T(text.BookLate, late))
+	if late > 0 && widget.Width(both) <= p.W/2 {
+		return both
 	}
 	return note
 }

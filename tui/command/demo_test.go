@@ -23,7 +23,7 @@ func TestReadme_TourTakesMinutes(t *testing.T) {
 	t.Parallel()
 	s, _ := startDemo(t, lang.English, "")
 	s.followGuide("../../README.md", "## Take minutes now")
-	wantPassages(t, s.finalMinutes("minutes-draft"),
+	wantPassages(t, s.finalMinutes("minutes"),
 		"GARDEN CLUB", "Agreed: to hold a show in May.", "Action: Gus to book the hall by 6 March.")
 	s.press("esc")
 	s.term.Want("3 present", "  decision", "  action")
@@ -155,6 +155,8 @@ func (s *secretary) followTableRow(row string) {
 				}
 				s.press(strings.ToLower(key))
 			}
+		case key == "↓":
+			s.press("down")
 		case regexp.MustCompile(`^(F\d+|Space|Esc|Tab|Ctrl\+[A-Z])$`).MatchString(key):
 			s.press(strings.ToLower(key))
 		default:

@@ -113,3 +113,13 @@ func TestOpenMenu_StartsWithTheDocumentThatIsDue(t *testing.T) {
 		s.Assert(got == want+" docx pdf", "after %d events, requested %s", events, got)
 	}
 }
+
+func TestOpenMenuOfSets_NextStepPrintsTheMinutesToSign(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, append(story.InEnglish(t, story.Committee(5)), meeting.Closed{Draft: true}))
+	s.Press("f4", "esc") // name no secretary
+	s.Backend.ExtraDocuments = []string{"draft"}
+	s.Want("Print the minutes")
+	got := strings.Join(s.Press("f4", "enter").Backend.ExportArgs, " ")
+	s.Assert(got == "minutes docx pdf", "requested %s", got)
+}

@@ -112,6 +112,15 @@ func (x *Exporter) ExportBallotPapers(c *ui.Context) request.Request {
 // document that is due, the sets, the checklist of documents, and the details that
 // the minutes still lack. OpenMenu returns nil if an export is already running.
 func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
+	return x.openMenu(c, dueDocuments(c.Meeting))
+}
+
+// OpenMenuOfSets is like OpenMenu, but starts with the sets. It serves the steps
+// that promise to print ballot papers, or the minutes to sign.
+func (x *Exporter) OpenMenuOfSets(c *ui.Context) request.Request { return x.openMenu(c, nil) }
+
+// openMenu opens the export menu with the documents in due above the sets.
+func (x *Exporter) openMenu(c *ui.Context, due []string) request.Request {
 	if x.busy {
 		return nil
 	}
@@ -125,7 +134,7 @@ func (x *Exporter) OpenMenu(c *ui.Context) request.Request {
 			Result: ui.BuildDialog(func() dialog.Dialog { return setup.NoticeForm(c) }),
 		})
 	}
-	for _, document := range dueDocuments(c.Meeting) {
+	for _, document := range due {
 		if slices.Contains(available, document) {
 			options = append(options, x.documentOption(c, document, formats))
 		}

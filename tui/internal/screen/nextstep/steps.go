@@ -38,7 +38,7 @@ var stepForDue = map[meeting.Duty]step{
 	meeting.ReplaceTeller:   replaceTellerStep,
 	meeting.WritePledge:     formStep(text.DuePledgeText, setup.PledgeForm),
 	meeting.PlanItem:        requestStep(text.DuePlan, ui.GoTo{Screen: ui.AgendaScreen, PressKey: "+"}),
-	meeting.PrintPapers:     requestStep(text.DuePrintDocuments, ui.ExportDocuments{}),
+	meeting.PrintPapers:     requestStep(text.DuePrintDocuments, ui.ExportDocuments{Sets: true}),
 	meeting.BeginItem:       beginItemStep,
 	meeting.MarkAttendance:  whoIsHereStep,
 	meeting.CountHeads:      formStep(text.DueHeadCount, attendance.HeadCountForm),
@@ -66,7 +66,7 @@ var stepForDue = map[meeting.Duty]step{
 	meeting.CloseMeeting:    closingStep(text.DueClose),
 	meeting.NameAddressee:   formStep(text.DueAddressee, setup.AwardProposalForm),
 	meeting.PrintNotice:     formStep(text.DueNotice, setup.NoticeForm),
-	meeting.PrintMinutes:    requestStep(text.DueMinutes, ui.ExportDocuments{}),
+	meeting.PrintMinutes:    requestStep(text.DueMinutes, ui.ExportDocuments{Sets: true}),
 	meeting.SignMinutes:     closingStep(text.DueSign),
 	meeting.HandOver:        closingStep(text.DueHandOver),
 }

@@ -198,7 +198,10 @@ type ImportRoster struct{}
 
 // ExportDocuments is a request to export documents that the user chooses or, if
 // Notice is true, only the notice of conclusions (Thông báo kết luận).
-type ExportDocuments struct{ Notice bool }
+type ExportDocuments struct {
+	Notice bool
+	Sets   bool // the menu starts with the sets to print, and not with a single document
+}
 
 // DocumentsExported reports that an export has started. Notice is true if it
 // contains only the notice of conclusions.

@@ -151,6 +151,7 @@ var (
 
 // Texts for handing over a whole minute book.
 var (
+	HandOverEarly   = lang.Text{"bàn giao cho người kế nhiệm", "hand over to your successor"}
 	HandOverMeeting = lang.Text{"Chỉ hội nghị này", "Only this meeting"}
 	HandOverBook    = lang.Text{"bàn giao cả sổ biên bản", "hand over the whole minute book"}
 	HandOverWrite   = lang.Text{"ghi tệp", "write the file"}

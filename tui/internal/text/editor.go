@@ -335,7 +335,7 @@ var (
 
 // Texts of the command that tidies capitals and full stops.
 var (
-	TidyName    = lang.Text{"soát chữ hoa, dấu chấm, xưng hô", "tidy capitals and full stops"}
+	TidyName    = lang.Text{"soát chữ hoa, dấu chấm", "tidy capitals and full stops"}
 	TidyCount   = lang.Text{"Có %d dòng sẽ được sửa.", "%d line(s) would change."}
 	TidyBefore  = lang.Text{"Trước: %s", "Before: %s"}
 	TidyAfter   = lang.Text{"Sau: %s", "After: %s"}

@@ -117,7 +117,7 @@ func (w *markerChooser) unusedListMarkerStyle(marker Marker, parents nestedLists
 	for _, choice := range choices {
 		style := w.open.firstMarkerInSameStyle(choice, nil)
 		inSeries := style == choice || w.open.indexOfListWithMarkerStyle(style) >= 0
-		if inSeries && parents.indexOfListWithMarkerStyle(style) < 0 && markerPattern().MatchString(string(choice)) {
+		if inSeries && parents.indexOfListWithMarkerStyle(style) < 0 && choice.isValid() {
 			return choice
 		}
 	}

@@ -6,8 +6,6 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
-
-	"thuky/meeting/lazy"
 )
 
 // MaxLevel is the deepest level of a list.
@@ -24,20 +22,53 @@ type Marker string
 // bullets are the bullet markers in the order in which deeper levels use them.
 var bullets = []Marker{"-", "+", "*", "•", "–"}
 
-const ordinal = `(?:\d{1,3}|\pL|[ivx]{2,6}|[IVX]{2,6})`
+// isValid reports whether m has one of the forms that [Marker] lists.
+func (m Marker) isValid() bool {
+	const longest = len("100.10.10.10.")
+	word, last := string(m), len(m)-1
+	switch {
+	case m.IsBullet():
+		return true
+	case word == "" || len(word) > longest:
+		return false
+	case word[0] == '(':
+		return word[last] == ')' && isOrdinal(word[1:last])
+	}
+	return (strings.ContainsAny(word[last:], ".)/") && isOrdinal(word[:last])) || isDottedNumber(word)
+}
 
-var markerPattern = lazy.Regexp(
-	`^(?:[-+*•–]|\d{1,3}(?:\.\d{1,2}){1,3}\.?|` + ordinal + `[.)/]|\(` + ordinal + `\))$`)
+const decimalDigits = "0123456789"
+
+// isOrdinal reports whether s is a letter, a Roman numeral or up to three digits.
+func isOrdinal(s string) bool {
+	first, size := utf8.DecodeRuneInString(s)
+	isLetter := size == len(s) && unicode.IsLetter(first)
+	return isLetter || consistsOf(s, decimalDigits, 3) || consistsOf(s, "ivx", 6) || consistsOf(s, "IVX", 6)
+}
+
+// isDottedNumber reports whether s is like "8.1" or "8.1.2.".
+func isDottedNumber(s string) bool {
+	first, rest, _ := strings.Cut(strings.TrimSuffix(s, "."), ".")
+	for part := range strings.SplitSeq(rest, ".") {
+		if !consistsOf(part, decimalDigits, 2) {
+			return false
+		}
+	}
+	return consistsOf(first, decimalDigits, 3) && strings.Count(rest, ".") < MaxLevel-1
+}
+
+// consistsOf reports whether s has from 1 to most bytes, all of which are in set.
+func consistsOf(s, set string, most int) bool {
+	return s != "" && len(s) <= most && strings.Trim(s, set) == ""
+}
 
 // CutMarker splits a list item into its marker and its text. It returns an empty
 // marker and the whole line if line is not a list item.
 func CutMarker(line string) (marker Marker, text string) {
-	const longest = len("100.10.10.10.")
-	word, text, found := strings.Cut(line, " ")
-	if !found || len(word) > longest || !markerPattern().MatchString(word) {
-		return "", line
+	if prefix := Scan(line); prefix.Kind == ListItem {
+		return prefix.Marker(), line[prefix.End:]
 	}
-	return Marker(word), strings.TrimLeft(text, " ")
+	return "", line
 }
 
 // IsBullet reports whether m is a bullet, such as "-", and not a number or

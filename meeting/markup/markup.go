@@ -44,6 +44,38 @@ type Block struct {
 	Table  *Table // set if Kind is TableBlock
 }
 
+// A Prefix is the markup at the start of a line, which decides the kind of its block.
+type Prefix struct {
+	Kind Kind
+	Mark string // such as "##", ">" or "a)"; empty for a paragraph or a table row
+	End  int    // the offset of the line's text
+}
+
+// Scan returns the prefix of line, which must not be indented. It sees only that line, so it
+// takes a quantity such as "1.5" for a list marker, where [Parse] may not.
+func Scan(line string) Prefix {
+	switch mark, text, found := strings.Cut(line, " "); {
+	case IsTableRow(line):
+		return Prefix{Kind: TableBlock}
+	case !found:
+	case mark == ">":
+		return Prefix{Quotation, mark, len(line) - len(text)}
+	case mark == "#", mark == "##", mark == "###":
+		return Prefix{Heading, mark, len(line) - len(text)}
+	case Marker(mark).isValid():
+		return Prefix{ListItem, mark, len(line) - len(strings.TrimLeft(text, " "))}
+	}
+	return Prefix{}
+}
+
+// Marker returns the marker of a list item, or "" for any other line.
+func (p Prefix) Marker() Marker {
+	if p.Kind != ListItem {
+		return ""
+	}
+	return Marker(p.Mark)
+}
+
 // Parse converts lines of markup to blocks, such as paragraphs, list items and
 // tables. It skips empty lines. A list ends at the next paragraph or heading,
 // but continues past a table, a quotation or an empty line. An empty line does
@@ -64,12 +96,12 @@ func (p *Parser) Parse(lines []string) []Block {
 	var blocks []Block
 	for i := 0; i < len(lines); i++ {
 		line := strings.TrimSpace(lines[i])
-		block := Block{Line: i}
-		marker, item := CutMarker(line)
+		block, prefix := Block{Line: i}, Scan(line)
+		marker, item := prefix.Marker(), line[prefix.End:]
 		switch {
 		case line == "":
 			continue
-		case IsTableRow(line):
+		case prefix.Kind == TableBlock:
 			end := i + 1
 			for end < len(lines) && IsTableRow(lines[end]) {
 				end++
@@ -79,15 +111,12 @@ func (p *Parser) Parse(lines []string) []Block {
 			if block.Table == nil {
 				continue
 			}
-		case strings.HasPrefix(line, "> "):
-			block.Kind, block.Spans = Quotation, ParseInline(line[len("> "):])
+		case prefix.Kind == Quotation, prefix.Kind == Heading:
+			block.Kind, block.Spans = prefix.Kind, ParseInline(item)
 		case marker != "" && !p.open.isQuantity(marker, item, lines[i+1:]):
 			block.Kind, block.Spans, block.Marker = ListItem, ParseInline(item), string(marker)
 			p.open = p.listsContinuedBy(marker, lines[:i])
 			block.Level = p.open.addItem(marker, lines[i+1:])
-		case IsHeading(line):
-			_, heading, _ := strings.Cut(line, " ")
-			block.Kind, block.Spans = Heading, ParseInline(heading)
 		case len(line) > 1 && line[0] == '\\':
 			block.Spans = []Span{{Text: line[1:]}}
 		default:
@@ -103,10 +132,7 @@ func (p *Parser) Parse(lines []string) []Block {
 
 // IsHeading reports whether line is a sub-heading. There is only one level, but
 // "## " and "### " are accepted too, because people know them from Markdown.
-func IsHeading(line string) bool {
-	mark, _, found := strings.Cut(line, " ")
-	return found && (mark == "#" || mark == "##" || mark == "###")
-}
+func IsHeading(line string) bool { return Scan(line).Kind == Heading }
 
 // PlainLines returns the words of a text without markers and styles: one line
 // for each block, or for each row of a table.

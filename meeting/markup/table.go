@@ -18,12 +18,11 @@ type Table struct {
 // so belongs to a table.
 func IsTableRow(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), "|") }
 
-// headerRule matches the row below a header, such as |---|:-:|.
-var headerRule = lazy.Regexp(`^\|[-|: ]*---[-|: ]*$`)
-
 // IsHeaderRule reports whether line is the rule below the header of a table, such
 // as |---|:-:|.
-func IsHeaderRule(line string) bool { return headerRule().MatchString(strings.TrimSpace(line)) }
+func IsHeaderRule(line string) bool {
+	return IsTableRow(line) && strings.Contains(line, "---") && strings.Trim(strings.TrimSpace(line), "-|: ") == ""
+}
 
 // ContinuedTableRows counts the table rows at the start of lines that continue
 // an earlier table. The parameter above holds the text just before lines. The

@@ -43,7 +43,7 @@ func TestMinutes_ParishCouncil(t *testing.T) {
 	agree(s, "That the minutes of 10 March 2031 be approved")
 	s.takeItem("7.", "- The duck pond has been dredged. One price has come in for a new jetty.",
 		"- The stile in Gander Lane is still loose.")
-	s.keys("ctrl+d", "Write to the landowner again", "tab", "The Clerk", "ctrl+s")
+	s.keys("enter", "ctrl+d", "Write to the landowner again", "tab", "The Clerk", "ctrl+s")
 	s.write("- The swifts are back, so work on the bus shelter roof must wait until autumn.")
 	s.takeItem("8.1", "Two allotments are free. They will be offered on the notice board and let in July.")
 	s.takeItem("8.2", "- The lease of the Apple Store has been renewed for five years.",
@@ -148,7 +148,7 @@ func takeParishFinance(s *minuteTaker) {
 	s.write("The internal audit was complete.")
 	agree(s, "That the accounts for 2030–31 be adopted")
 	s.write("The auditor asked for a list of what the council owns.")
-	s.keys("ctrl+d", "Draw up the list", "tab", "The Clerk", "ctrl+s")
+	s.keys("enter", "ctrl+d", "Draw up the list", "tab", "The Clerk", "ctrl+s")
 	agree(s, "That the governance statement be approved and signed")
 }
 

@@ -63,6 +63,7 @@ type row struct {
 	marker   markup.Marker // the list marker that the editor added to text, if any
 	offered  bool          // Enter added the marker
 	endsList bool          // Enter ended a list by clearing the row
+	inList   bool          // in the list that an action or a decision introduces; see gatherLists
 	fresh    bool          // changed, and not yet read for a label; see FinishLines
 	was      string        // text before the current edit, or "" if the edit wrote the row; see markChangedRows
 }

@@ -7,9 +7,10 @@
 // until she rewords it, and no key deletes it.
 //
 // An action or a decision is an entry whose text is also that of the fact. A line
-// becomes one when she finishes it with a label; see [Buffer.FinishLines]. One
-// from a form is generated, but can be edited and deleted like a typed one. A
-// [PrivateNote] is an entry that is never recorded.
+// becomes one when she finishes it with a label; see [Buffer.FinishLines]. She
+// can also mark any words as one, with [Buffer.Mark]. One from a form is generated,
+// but can be edited and deleted like a typed one. A [PrivateNote] is an entry that
+// is never recorded.
 //
 // A [Buffer] holds the minutes as rows, one for each line of each entry. A row
 // is a paragraph, which wraps into one or more screen lines. A Buffer records

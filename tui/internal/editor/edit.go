@@ -325,6 +325,8 @@ func (b *Buffer) handleTabKey(direction int) error {
 		b.moveToPreviousTableCell()
 	case direction < 0:
 		b.changeListLevel(markup.Outdent)
+	case r.offered && r.text == string(r.marker+" "+r.marker):
+		b.separateWords()
 	case r.unambiguousListMarker() != "" || b.isAtLineStart():
 		b.changeListLevel(markup.Indent)
 	case b.endsFirstCellOfNewRow():
@@ -357,11 +359,7 @@ func (b *Buffer) makeSelectionBold() {
 		for i := from.row; i <= to.row; i++ {
 			start, end := b.selectedBytesInRow(i)
 			r := &b.rows[i]
-			_, item := markup.CutMarker(r.text)
-			if markup.IsHeading(r.text) {
-				_, item, _ = strings.Cut(r.text, " ")
-			}
-			start = min(max(start, len(r.text)-len(item)), end)
+			start = min(max(start, markup.Scan(r.text).End), end)
 			words := strings.TrimSpace(r.text[start:end])
 			if words != "" && r.origin != generated && !r.private {
 				r.text = r.text[:start] + strings.Replace(r.text[start:], words, "**"+words+"**", 1)

@@ -180,24 +180,26 @@ func (b *Buffer) ActionAboveBlankLine(m *meeting.Meeting) (_ meeting.Fact, found
 	return fact, kind == label.Action
 }
 
-// AssignAction sets the owner and due date of the action at the cursor, which
-// belongs to m. It does nothing on any other entry.
+// AssignAction sets the owner and due date of the action of m that is at the cursor, or
+// above its blank line. It does nothing on any other entry.
 func (b *Buffer) AssignAction(m *meeting.Meeting, owner, due string) {
-	e := *b.cursorRow().entry
+	at := b.cursor.row
+	if _, found := b.ActionAboveBlankLine(m); found && b.cursorRow().kind() != label.Action {
+		at--
+	}
+	e := *b.rows[at].entry
 	if e.kind() != label.Action {
 		return
 	}
-	lines := b.CursorEntryLines()
+	from, to := b.rowRangeOfEntry(at)
+	lines := rowTexts(b.rows[from:to])
 	if s := e.statement(lines); s.lines != nil {
 		e.fact, e.factLines = s.Fact, lines
 	}
 	e.fact.Owner, e.fact.Due = owner, due
 	ownerInText, dueInText := detailsIn(m, e.fact.Text)
 	e.fact = withMentions(e.fact, ownerInText, dueInText)
-	b.editWithUndo(separate, func() {
-		from, _ := b.rowRangeOfEntry(b.cursor.row)
-		b.moveRemainingRowsToEntry(from, &e)
-	})
+	b.editWithUndo(separate, func() { b.moveRemainingRowsToEntry(from, &e) })
 }
 
 // openFacts makes the actions and decisions from forms editable, if they have the

@@ -57,7 +57,8 @@ func (r row) readsDifferently() bool {
 	was, is := label.Read(old.textToSave()), label.Read(r.textToSave())
 	joinsList := is.Kind == label.Text && label.IsListItem(r.text) && !label.IsListItem(r.was)
 	changesLabel := was.Kind != is.Kind || label.Detail(r.was) != label.Detail(r.text) ||
-		label.HeadDetail(r.was) != label.HeadDetail(r.text)
+		label.HeadDetail(r.was) != label.HeadDetail(r.text) ||
+		len(label.InnerLabels(r.text)) > len(label.InnerLabels(r.was))
 	return changesLabel || joinsList || (was.Words == "" && is.Words != "")
 }
 
@@ -94,9 +95,18 @@ func (b *Buffer) kindOfRow(index int) label.Kind {
 // says, so that a single undo makes them text again. It reports whether any became a
 // heading or a detail of the meeting.
 func (b *Buffer) FinishLines(all bool) (changesFrame bool) {
-	marks := b.readFreshRows(all)
-	if len(marks) > 0 {
-		b.editWithUndo(separate, func() { b.giveRowsTheirEntries(marks) })
+	var marks []rowMark
+	finished := b.takeFreshRows(all)
+	if slices.ContainsFunc(finished, func(i int) bool { return b.innerLabels(i) != nil }) {
+		b.editWithUndo(separate, func() {
+			marks = b.marksFor(b.splitAtLabels(finished))
+			b.giveRowsTheirEntries(marks)
+		})
+	} else {
+		marks = b.marksFor(finished)
+		if len(marks) > 0 {
+			b.editWithUndo(separate, func() { b.giveRowsTheirEntries(marks) })
+		}
 	}
 	return slices.ContainsFunc(marks, func(m rowMark) bool { return !m.entry.isFact() })
 }
@@ -107,17 +117,51 @@ type rowMark struct {
 	entry *entry
 }
 
-// readFreshRows returns the marks for the fresh rows, in order. It skips the cursor's
+// takeFreshRows returns the indexes of the fresh rows, in order. It skips the cursor's
 // row unless all is true. The rows cease to be fresh, so that an undo does not read
 // them again.
-func (b *Buffer) readFreshRows(all bool) (marks []rowMark) {
-	var finished []int
+func (b *Buffer) takeFreshRows(all bool) (finished []int) {
 	for i := range b.rows {
 		if r := &b.rows[i]; r.fresh && (all || i != b.cursor.row) {
 			r.fresh, finished = false, append(finished, i)
 			b.reopenListBelow(i)
 		}
 	}
+	return finished
+}
+
+// innerLabels returns the offsets of the labels that follow a sentence in the row at index,
+// and are to start paragraphs of their own. A paragraph must not cut a list off from its label.
+func (b *Buffer) innerLabels(index int) []int {
+	r := b.rows[index]
+	isLabelled := r.origin == typed && (r.isFact() || r.key.Detail() != "")
+	if (!r.canHaveLabel() && !isLabelled) || (!b.readsLabels && label.Detail(r.text) == "") {
+		return nil
+	}
+	offsets := label.InnerLabels(r.text)
+	if offsets != nil && !markup.Scan(r.text).Marker().IsBullet() && b.readRows(index, index)[0].Listed {
+		return nil
+	}
+	return offsets
+}
+
+// splitAtLabels splits the rows with the given indexes, which must be in order, at their
+// inner labels. It returns the indexes of all the parts.
+func (b *Buffer) splitAtLabels(finished []int) (parts []int) {
+	for n, index := range finished {
+		index += len(parts) - n
+		parts = append(parts, index)
+		for _, offset := range slices.Backward(b.innerLabels(index)) {
+			if b.splitRow(index, offset) {
+				parts = append(parts, parts[len(parts)-1]+1)
+			}
+		}
+	}
+	return parts
+}
+
+// marksFor returns the marks for the rows with the given indexes, which must be in order.
+func (b *Buffer) marksFor(finished []int) (marks []rowMark) {
 	if len(finished) == 0 {
 		return nil
 	}
@@ -154,7 +198,7 @@ func (b *Buffer) reopenListBelow(index int) {
 			continue
 		}
 		if !r.isText() {
-			r.entry = b.newEntryForTypedText(r.section)
+			b.makeText(index + i)
 			b.revision++
 		}
 		r.fresh = true
@@ -171,6 +215,9 @@ func (b *Buffer) giveRowsTheirEntries(marks []rowMark) {
 // AwaitsFinishing reports whether the cursor's line has a label that has not been read.
 func (b *Buffer) AwaitsFinishing() bool {
 	r := b.cursorRow()
+	if r.fresh && b.innerLabels(b.cursor.row) != nil {
+		return true
+	}
 	return r.fresh && r.canHaveLabel() &&
 		(b.readRows(b.cursor.row, b.cursor.row)[0].Kind != label.Text || label.HeadDetail(r.text) != "")
 }
@@ -218,7 +265,7 @@ func (b *Buffer) newEntryForFact(r row, kind label.Kind) *entry {
 // If its words come back, as after a paste, they are the same action or decision.
 func (b *Buffer) rememberFact(index int) {
 	r := b.rows[index]
-	if !r.isFact() || r.origin == generated || !r.canStateFact() {
+	if !r.isFact() || r.origin == generated || r.inList || !r.canStateFact() {
 		return
 	}
 	e := *r.entry
@@ -230,7 +277,7 @@ func (b *Buffer) rememberFact(index int) {
 			return
 		}
 	}
-	for _, line := range append([]string{r.text}, e.factLines...) {
+	for _, line := range append([]string{r.text}, e.factLines[:min(1, len(e.factLines))]...) {
 		b.departed[label.Read(line).Words] = &e
 	}
 }
@@ -266,16 +313,18 @@ func (b *Buffer) giveRowItsOwnEntry(index int, e *entry) {
 	case isSplit && b.rows[index+1].entry == old:
 		b.moveRemainingRowsToEntry(index+1, b.newEntryForTypedText(e.section))
 	}
-	b.rows[index].entry, b.rows[index].fresh = e, false
+	r := &b.rows[index]
+	r.entry, r.fresh, r.inList = e, false, false
 }
 
 // isolateLines restores the rule that a typed action, decision, heading, detail or
-// private note is one row, in an entry of its own. Call it after an edit.
+// private note is one row, in an entry of its own. Only the list of a fact shares its
+// entry. Call it after an edit.
 func (b *Buffer) isolateLines() {
 	for i := 0; i < len(b.rows); i++ {
 		if r := b.rows[i]; r.private {
 			b.isolateNote(i)
-		} else if r.origin == typed && !r.isText() {
+		} else if r.origin == typed && !r.isText() && (i == 0 || b.rows[i-1].entry != r.entry) {
 			b.isolateEntry(i)
 		}
 	}
@@ -292,26 +341,29 @@ func (b *Buffer) isolateEntry(index int) {
 	e := b.rows[index].entry
 	_, end := b.rowRangeOfEntry(index)
 	rows := b.rows[index:end]
-	keep := slices.IndexFunc(rows, func(r row) bool { return len(e.factLines) == 1 && r.text == e.factLines[0] })
+	keep := slices.IndexFunc(rows, func(r row) bool { return len(e.factLines) > 0 && r.text == e.factLines[0] })
 	if keep < 0 { // prefer the old line to one that was pasted above it
 		keep = slices.IndexFunc(rows, func(r row) bool { return !r.fresh && r.fitsItsEntry() })
 	}
 	if keep < 0 {
 		keep = slices.IndexFunc(rows, row.fitsItsEntry)
 	}
-	if keep == 0 && len(rows) == 1 && !b.isLastRowOfSection(index) {
-		b.rows[index].fresh = false
+	isWhole := len(rows) == 1 || (e.isFact() && end <= b.endOfFact(index))
+	if keep == 0 && isWhole && !b.isLastRowOfSection(end-1) {
+		rows[0].fresh = rows[0].fresh && b.innerLabels(index) != nil
 		return
 	}
 	if keep < 0 {
 		b.rememberFact(index)
 	}
+	awaitsSplit := keep >= 0 && rows[keep].fresh && b.innerLabels(index+keep) != nil
 	for i := range rows { // none of them was left as text on purpose
 		rows[i].fresh = true
 	}
-	b.moveRemainingRowsToEntry(index, b.newEntryForTypedText(e.section))
+	b.makeText(index)
 	if keep >= 0 {
 		b.giveRowItsOwnEntry(index+keep, e)
+		b.rows[index+keep].fresh = awaitsSplit
 	}
 }
 
@@ -319,6 +371,8 @@ func (b *Buffer) isolateEntry(index int) {
 // decision, heading or detail.
 func (r row) fitsItsEntry() bool {
 	switch {
+	case r.inList:
+		return false
 	case r.heads != "":
 		return canBeHeading(r.text)
 	case r.key.Detail() != "":
@@ -326,43 +380,4 @@ func (r row) fitsItsEntry() bool {
 	}
 	kind := label.Read(r.text).Kind
 	return r.canStateFact() && (kind == r.kind() || (!r.labelled && !kind.IsFact()))
-}
-
-// ParagraphKind returns the kind of the paragraph at the cursor or, if the cursor
-// is on a blank line, of the one above. canMark reports whether it is text that
-// [Buffer.MarkParagraph] can mark.
-func (b *Buffer) ParagraphKind() (kind label.Kind, canMark bool) {
-	r := b.rows[b.currentParagraphRow()]
-	return r.kind(), r.canBecomeFact()
-}
-
-// PointsAtAction reports whether the cursor's line is text that the secretary
-// means as an action: it has that label, or some of its words are selected.
-func (b *Buffer) PointsAtAction() bool {
-	from, to := b.selection()
-	isSelected := from != to && from.row == to.row
-	return b.cursorRow().canBecomeFact() && (isSelected || b.readRows(to.row, to.row)[0].Kind == label.Action)
-}
-
-// MarkParagraph makes the paragraph of [Buffer.ParagraphKind] an action or a
-// decision, and moves the cursor below it. The paragraph must be markable. Its own
-// label, or that of its list, overrides kind.
-func (b *Buffer) MarkParagraph(kind label.Kind) {
-	b.editWithUndo(separate, func() {
-		at := b.currentParagraphRow()
-		if own := b.readRows(at, at)[0].Kind; own.IsFact() {
-			kind = own
-		}
-		b.giveRowItsOwnEntry(at, b.newEntryForFact(b.rows[at], kind))
-		if at == b.cursor.row {
-			b.moveToBlankLineBelowEntry()
-		}
-	})
-}
-
-// UnmarkLine makes the typed action or decision at the cursor ordinary text.
-func (b *Buffer) UnmarkLine() {
-	if r := b.cursorRow(); r.origin == typed && r.isFact() {
-		b.editWithUndo(separate, func() { b.rows[b.cursor.row].entry = b.newEntryForTypedText(r.section) })
-	}
 }

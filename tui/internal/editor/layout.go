@@ -198,8 +198,8 @@ func (l *layout) listLevel(rowIndex int) int {
 		return level
 	}
 	from, to := l.rangeOfMatchingRowsAround(rowIndex, func(r row) bool {
-		marker, _ := markup.CutMarker(r.text)
-		inList := marker != "" || r.text == "" || markup.IsTableRow(r.text) || strings.HasPrefix(r.text, "> ")
+		kind := markup.Scan(r.text).Kind
+		inList := r.text == "" || (kind != markup.Paragraph && kind != markup.Heading)
 		return inList && r.canContinueListWith(l.rows[rowIndex].entry)
 	})
 	markers := make([]string, to-from)

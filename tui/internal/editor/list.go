@@ -4,18 +4,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"thuky/meeting"
-	"thuky/meeting/lazy"
 	"thuky/meeting/markup"
 	"thuky/tui/internal/parse/numbering"
-)
-
-// These list markers can also be the first word of a sentence, as in "A. Smith"
-// and "1.5 million".
-var (
-	initialPattern = lazy.Regexp(`^\p{Lu}\.$`)
-	decimalPattern = lazy.Regexp(`^\d+\.\d+$`)
 )
 
 // isEmptyListItem reports whether r has only a bullet or an item number, and no
@@ -34,7 +28,7 @@ func (r row) isEmptyListItem() bool {
 // also returns "" for a typed marker that may be the first word of a sentence.
 func (r row) unambiguousListMarker() markup.Marker {
 	marker, _ := markup.CutMarker(r.text)
-	if marker != r.marker && (looksLikeNameInitial(marker) || decimalPattern().MatchString(string(marker))) {
+	if marker != r.marker && (looksLikeNameInitial(marker) || looksLikeDecimal(marker)) {
 		return ""
 	}
 	return marker
@@ -100,11 +94,11 @@ func (b *Buffer) nextListMarker() markup.Marker {
 // mayBeQuantity reports whether m could be a figure, as in "7.30 PM", and not the number
 // of a point. A point is the first of its series, or lines has the one before it.
 func mayBeQuantity(m markup.Marker, lines []string) bool {
-	if !decimalPattern().MatchString(string(m)) {
+	if !looksLikeDecimal(m) {
 		return false
 	}
 	whole, part, _ := strings.Cut(string(m), ".")
-	n, _ := strconv.Atoi(part) // the pattern matched digits
+	n, _ := strconv.Atoi(part) // a decimal has only digits
 	previous := whole + "." + strconv.Itoa(n-1) + " "
 	follows := slices.ContainsFunc(lines, func(line string) bool { return strings.HasPrefix(line, previous) })
 	return part != "1" && !follows
@@ -112,7 +106,15 @@ func mayBeQuantity(m markup.Marker, lines []string) bool {
 
 // looksLikeNameInitial reports whether the list marker m, such as "A.", could
 // be the initial of a person's name.
-func looksLikeNameInitial(m markup.Marker) bool { return initialPattern().MatchString(string(m)) }
+func looksLikeNameInitial(m markup.Marker) bool {
+	first, size := utf8.DecodeRuneInString(string(m))
+	return unicode.IsUpper(first) && m[size:] == "."
+}
+
+// looksLikeDecimal reports whether the list marker m could be a figure, as in "1.5 million".
+func looksLikeDecimal(m markup.Marker) bool {
+	return strings.Count(string(m), ".") == 1 && !strings.HasSuffix(string(m), ".")
+}
 
 // clearLine removes all text from the cursor's line.
 func (b *Buffer) clearLine() {
@@ -146,12 +148,26 @@ func (b *Buffer) separateFromEndedList() {
 func (b *Buffer) dropRedundantListMarker() {
 	r := &b.rows[b.cursor.row]
 	own, found := strings.CutPrefix(r.text[:b.cursor.col], string(r.marker)+" ")
+	if words, repeats := cutRepeatedNumber(own, r.marker); found && r.offered && repeats {
+		own = string(r.marker) + " " + words
+	}
 	marker, words := markup.CutMarker(own)
-	justTyped := words == "" || len(own) <= len("# ") || own == "## "
+	isRepeated := r.offered && marker == r.marker
+	justTyped := words == "" || isRepeated || len(own) <= len("# ") || own == "## "
 	if r.marker != "" && found && justTyped && shouldReplaceAutoListMarker(own, r.marker) {
 		r.text, r.marker, r.offered = own+r.text[b.cursor.col:], marker, false
 		b.placeCursor(position{b.cursor.row, len(own)})
 	}
+}
+
+// cutRepeatedNumber returns typed without the offered number, if it starts with that number
+// in a form that is no list marker: without a space, as in "2.Roof", or in bold.
+func cutRepeatedNumber(typed string, offered markup.Marker) (words string, repeats bool) {
+	plain := strings.TrimLeft(typed, "*")
+	rest, found := strings.CutPrefix(plain, string(offered))
+	next, _ := utf8.DecodeRuneInString(rest)
+	repeats = found && !offered.IsBullet() && (next == ' ' || unicode.IsUpper(next))
+	return strings.TrimSuffix(typed, plain) + strings.TrimLeft(rest, " "), repeats
 }
 
 // shouldReplaceAutoListMarker reports whether to remove the bullet or number
@@ -167,11 +183,10 @@ func shouldReplaceAutoListMarker(line string, added markup.Marker) bool {
 	switch {
 	case looksLikeNameInitial(marker):
 		return marker == added
-	case decimalPattern().MatchString(string(marker)):
+	case looksLikeDecimal(marker):
 		return !added.IsBullet()
 	}
-	return marker != "" || markup.IsHeading(line) || strings.HasPrefix(line, "> ") ||
-		strings.HasPrefix(line, "|")
+	return markup.Scan(line).Kind != markup.Paragraph
 }
 
 // changeListLevel changes the list level of the cursor's line by replacing its

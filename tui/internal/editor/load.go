@@ -87,9 +87,9 @@ func entryRows(section meeting.SectionID, state paper.EntryState, loaded *paper.
 	switch {
 	case state.Key.IsTypedText() && !state.Omit:
 		return rowsFromLines(e, state.Lines)
-	case len(e.factLines) == 1 && (loaded == nil || loaded.Kind == paper.TextEntry) && !state.Omit:
+	case isTypedFact(e.factLines) && (loaded == nil || loaded.Kind == paper.TextEntry) && !state.Omit:
 		e.labelled = label.Read(state.Lines[0]).Kind == e.kind()
-		return rowsFromLines(e, state.Lines)
+		return factRows(e)
 	case len(state.Lines) > 0:
 		e.origin = reworded
 		return rowsFromLines(e, state.Lines)

@@ -81,9 +81,9 @@ func (b *Buffer) MoveEntryTo(section meeting.SectionID) {
 
 // rowRangeThatMovesTogether returns the range of rows that move together when the user moves
 // the row at index up or down. A row that the secretary added moves alone. A
-// passage that the program generated moves as a whole.
+// passage that the program generated moves as a whole, and a fact takes its list.
 func (b *Buffer) rowRangeThatMovesTogether(index int) (from, to int) {
-	if b.rows[index].origin == typed {
+	if r := b.rows[index]; r.origin == typed && (r.inList || !r.isFact()) {
 		return index, index + 1
 	}
 	return b.rowRangeOfEntry(index)
@@ -99,6 +99,12 @@ func (b *Buffer) rowsToJumpOverWhenMoving(neighbourRow, movingRow int) (from, to
 		return b.matchingRowRange(neighbourRow, func(other row) bool {
 			return other.entry == r.entry && isTypedTableRow(other)
 		})
+	}
+	if r := b.rows[neighbourRow]; r.isFact() && r.entry != b.rows[movingRow].entry {
+		return b.rowRangeOfEntry(neighbourRow)
+	}
+	if b.rows[movingRow].inList && b.rows[neighbourRow].isFact() {
+		return neighbourRow, neighbourRow + 1
 	}
 	return b.rowRangeThatMovesTogether(neighbourRow)
 }

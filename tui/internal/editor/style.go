@@ -38,7 +38,7 @@ type shape struct {
 // shapeOfRow returns the shape of the row at index.
 func (l *layout) shapeOfRow(index int) shape {
 	r := l.rows[index]
-	marker, words := markup.CutMarker(r.text)
+	prefix := markup.Scan(r.text)
 	switch {
 	case r.origin == generated && strings.HasPrefix(l.markedText(index), `\`):
 		return shape{literal: true}
@@ -51,15 +51,14 @@ func (l *layout) shapeOfRow(index int) shape {
 	case r.origin != generated && len(r.text) > 1 && r.text[0] == '\\':
 		return shape{mark: 1, literal: true}
 	case r.isHeading():
-	case marker != "" && l.listLevel(index) > 0:
+	case prefix.Kind == markup.ListItem && l.listLevel(index) > 0:
 		indent := levelIndent * (l.listLevel(index) - 1)
-		return shape{words: len(r.text) - len(words), indent: indent, hang: widget.Width(string(marker)) + 1}
-	case strings.HasPrefix(r.text, "> "):
-		return shape{mark: len("> "), words: len("> "), indent: quotationIndent, hang: len("> "), ruled: true}
-	case markup.IsHeading(r.text):
-		mark := strings.IndexByte(r.text, ' ') + 1
-		return shape{mark: mark, words: mark}
-	case markup.IsTableRow(r.text):
+		return shape{words: prefix.End, indent: indent, hang: widget.Width(prefix.Mark) + 1}
+	case prefix.Kind == markup.Quotation:
+		return shape{mark: prefix.End, words: prefix.End, indent: quotationIndent, hang: prefix.End, ruled: true}
+	case prefix.Kind == markup.Heading:
+		return shape{mark: prefix.End, words: prefix.End}
+	case prefix.Kind == markup.TableBlock:
 		return shape{hang: len("| "), literal: true}
 	}
 	return shape{}

@@ -53,7 +53,7 @@ func (b *Buffer) columnsAboveCursor() (columns int) {
 // below a table.
 func (b *Buffer) endsFirstCellOfNewRow() bool {
 	r := b.cursorRow()
-	isPlain := r.isText() && label.Read(r.text).Kind == label.Text && !markup.IsHeading(r.text)
+	isPlain := r.isText() && label.Read(r.text).Kind == label.Text
 	return isPlain && b.cursor.col == len(r.text) && b.columnsAboveCursor() > 0
 }
 

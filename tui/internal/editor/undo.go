@@ -50,8 +50,9 @@ func (b *Buffer) editWithUndo(g undoGrouping, edit func()) {
 	b.markChangedRows(edit)
 	b.isolateLines()
 	if g == complete {
-		b.giveRowsTheirEntries(b.readFreshRows(true))
+		b.giveRowsTheirEntries(b.marksFor(b.splitAtLabels(b.takeFreshRows(true))))
 	}
+	b.gatherLists()
 	b.refusal = b.regroupItems()
 	if b.refusal != nil {
 		b.Undo()

@@ -65,6 +65,53 @@ type Line struct {
 	None bool
 	// Listed is set for a list item that takes its kind from a label above it.
 	Listed bool
+	// Box is the tick box that starts the line, and makes it an action.
+	Box Box
+}
+
+// A Box is the state of a tick box.
+type Box int
+
+// The states of a tick box.
+const (
+	NoBox Box = iota
+	EmptyBox
+	TickedBox
+)
+
+// boxes lists the ways to write a tick box.
+var boxes = []struct {
+	typed, toggled string
+	state          Box
+}{
+	{"[ ]", "[x]", EmptyBox},
+	{"[]", "[x]", EmptyBox},
+	{"☐", "☒", EmptyBox},
+	{"[x]", "[ ]", TickedBox},
+	{"[X]", "[ ]", TickedBox},
+	{"☒", "☐", TickedBox},
+	{"☑", "☐", TickedBox},
+}
+
+// cutBox returns the tick box that starts item, if any, and the text after it.
+func cutBox(item string) (_ Box, rest string) {
+	for _, box := range boxes {
+		if rest, found := strings.CutPrefix(item, box.typed); found && strings.HasPrefix(rest, " ") {
+			return box.state, strings.TrimLeft(rest, " ")
+		}
+	}
+	return NoBox, item
+}
+
+// ToggleBox returns line with its tick box ticked, or cleared if it was ticked.
+func ToggleBox(line string) string {
+	_, item := markup.CutMarker(strings.TrimSpace(line))
+	for _, box := range boxes {
+		if strings.HasPrefix(item, box.typed) {
+			return strings.Replace(line, box.typed, box.toggled, 1)
+		}
+	}
+	return line
 }
 
 // IsFact reports whether l is a decision or an action, with words.
@@ -86,19 +133,25 @@ func IsPrivate(line string) bool {
 // a backslash has no label.
 func Read(line string) Line {
 	line = strings.TrimSpace(line)
-	if markup.IsHeading(line) {
-		mark, heading, _ := strings.Cut(line, " ")
-		if mark == "#" {
-			return Line{Kind: Item, Words: plain(heading)}
-		}
-		return Line{Kind: Subheading, Words: plain(heading)}
+	switch prefix := markup.Scan(line); {
+	case prefix.Mark == "#":
+		return Line{Kind: Item, Words: plain(line[prefix.End:])}
+	case prefix.Kind == markup.Heading:
+		return Line{Kind: Subheading, Words: plain(line[prefix.End:])}
 	}
 	_, item := markup.CutMarker(line)
 	if IsPrivate(line) {
 		return Line{Kind: Private, Words: strings.TrimSpace(item[len("//"):])}
 	}
+	box, item := cutBox(item)
 	words := plain(item)
 	kind, rest := cutLabel(words)
+	if box != NoBox {
+		if kind == Action {
+			words = rest
+		}
+		return Line{Kind: Action, Words: words, Box: box}
+	}
 	if kind == Text || strings.HasPrefix(item, `\`) {
 		return Line{Words: words}
 	}
@@ -109,11 +162,11 @@ func Read(line string) Line {
 }
 
 // CutLabel returns the text of the action or decision on a line: the line without
-// any heading mark, list marker or such label. Unlike Line.Words, it keeps emphasis.
+// any heading mark, list marker, box or such label. Unlike Line.Words, it keeps emphasis.
 func CutLabel(line string) string {
 	line = strings.TrimSpace(line)
-	if markup.IsHeading(line) {
-		_, line, _ = strings.Cut(line, " ")
+	if prefix := markup.Scan(line); prefix.Kind == markup.Heading {
+		line = line[prefix.End:]
 	}
 	_, item := markup.CutMarker(line + " ")
 	read := Read(line)
@@ -123,9 +176,10 @@ func CutLabel(line string) string {
 		}
 		return name.Normalize(item)
 	}
+	_, item = cutBox(item)
 	label, rest, _ := strings.Cut(item, ":")
 	emphasis := strings.TrimSuffix(label, strings.TrimLeft(label, "*")) // it may close after the colon
-	for _, text := range []string{rest, strings.TrimPrefix(rest, emphasis)} {
+	for _, text := range []string{rest, strings.TrimPrefix(rest, emphasis), item} {
 		if plain(text) == read.Words {
 			return name.Normalize(text)
 		}
@@ -167,6 +221,10 @@ func coverList(lines []string, read []Line) {
 			return
 		}
 		item := &read[block.Line]
+		if item.Box != NoBox && !read[0].Kind.IsFact() { // a ticked name is no action
+			*item = Line{Words: item.Words}
+			continue
+		}
 		if block.Level == blocks[0].Level+1 && item.Kind == Text && item.Words != "" && !isNone(item.Words) {
 			item.Kind, item.Listed = read[0].Kind, true
 		}

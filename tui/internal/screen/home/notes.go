@@ -125,9 +125,10 @@ func (n notes) read(c *ui.Context, day time.Time) (notesPage, error) {
 	if err != nil {
 		return notesPage{}, err
 	}
+	ticks := editor.Ticks(m, edit)
 	switch err := apply(m, edit, c.Now); {
 	case err == nil:
-		create.Bodies = append(create.Bodies, edit)
+		create.Bodies = append(append(create.Bodies, edit), ticks...)
 	case !errors.Is(err, meeting.ErrNoChange): // the notes may all be private
 		return notesPage{}, err
 	}

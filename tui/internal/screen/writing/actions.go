@@ -33,6 +33,11 @@ func (e *Editor) handleInput(c *ui.Context, msg tea.Msg) (_ request.Request, use
 		return act.Do(), true
 	}
 	e.finishLines(true)
+	if e.buffer.HasSelection() && e.hasTextToMark(c.Meeting) { // saving first could end the selection
+		if act, found := ui.FindAction(e.markActions(c), key.String()); found && act.Err() == nil {
+			return act.Do(), true
+		}
+	}
 	if key.String() == "ctrl+b" { // users of Word expect bold
 		return ui.Warn{Text: c.T(text.NextStepNotBold)}, false
 	}
@@ -69,8 +74,11 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 	if !e.buffer.CanJoinLines() {
 		join.DisabledReason = ui.FixedReason(text.ErrNothingToJoin)
 	}
-	return slices.Concat([]ui.Action{
-		stop, e.paragraphToDecisionAction(c), motions.OpenAction(c), e.minutesEntryMenuAction(c), e.assignWorkAction(c),
+	first, second := []ui.Action{motions.OpenAction(c), e.minutesEntryMenuAction(c)}, e.markActions(c)
+	if e.hasTextToMark(c.Meeting) {
+		first, second = second, first
+	}
+	return slices.Concat([]ui.Action{stop}, first, second, []ui.Action{
 		{Keys: []string{"ctrl+o"}, Name: text.IncludeFile, Do: func() request.Request {
 			return e.chooseFileToInsert(c)
 		}},
@@ -131,8 +139,6 @@ func (e *Editor) moveParagraphAction(c *ui.Context, key string, name lang.Text, 
 func (e *Editor) actionsThatNeedNoSave(c *ui.Context) []ui.Action {
 	actions := []ui.Action{
 		{Keys: []string{"ctrl+f"}, Name: text.EditorFind, Do: e.openFindBar},
-		// The user is already editing, so this key does nothing.
-		{Keys: []string{"ctrl+n"}, Name: text.ItemNote, HideFromHelp: true, Do: asActionFunc(func() {})},
 	}
 	if e.WouldUndoTyping(c) {
 		actions = append(actions, e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo))

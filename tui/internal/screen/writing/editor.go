@@ -41,6 +41,7 @@ type Editor struct {
 	ownSeq    uint64       // the last event that Save recorded, or that addFormEditToUndoHistory found
 	formEdit  meeting.Body // the edit that a form is recording; see WithEditUndoableLikeTyping
 	ownerEdit meeting.Body // the edit that follows a name that she retyped; see followRenames
+	ticks     tickRun
 
 	modifiedAt time.Time               // when the text became modified, or a save last began
 	typedIn    meeting.EntryKey        // the entry of the last change

@@ -103,7 +103,7 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 		return showRejectedTextAndSaveDraft(c, change.ChangedText(), cmp.Or(c.CheckMinutesEditable(), err))
 	}
 	e.attempts = append(slices.Clip(earlier), edit)
-	added, names := addedItems(c.Meeting, edit), namesByID(c.Meeting)
+	added, names, ticks := addedItems(c.Meeting, edit), namesByID(c.Meeting), editor.Ticks(c.Meeting, edit)
 	saved := func(c *ui.Context) request.Request {
 		if len(conflicts) == 0 {
 			e.ownSeq = c.Meeting.Head().Seq
@@ -117,7 +117,7 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 		next = request.Batch{
 			next, warnOfUnreadDate(c, edit), warnOfUnrecordedPeople(c, edit), reportConflicts(c, conflicts),
 		}
-		return e.followRenames(c, names, next)
+		return e.followRenames(c, names, e.recordTicks(c, ticks, next))
 	}
 	rebuild := func(m *meeting.Meeting) (meeting.Body, error) {
 		edit, conflicts = change.ToMinutesEditedEvent(m, id, earlier...)

@@ -2,6 +2,7 @@ package writing
 
 import (
 	"cmp"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/tui/internal/parse/label"
@@ -14,6 +15,9 @@ import (
 // date. Otherwise it says if the meeting has not opened, or returns "". The audience
 // must not see the result.
 func (e *Editor) LineStatus(c *ui.Context) string {
+	if owner, _ := e.offeredOwner(c.Meeting); owner != "" {
+		return c.T(text.OwnerOffer, owner)
+	}
 	switch kind, fact := e.buffer.FactAtCursor(c.Meeting); kind {
 	case label.Private:
 		return c.T(text.LinePrivate)
@@ -30,6 +34,21 @@ func (e *Editor) LineStatus(c *ui.Context) string {
 		return c.T(text.NotOpenYet)
 	}
 	return ""
+}
+
+// offeredOwner returns the possible owner, and the due date, of an action without an owner
+// that is at the cursor or above its blank line. owner is empty if there is nobody to offer.
+func (e *Editor) offeredOwner(m *meeting.Meeting) (owner, due string) {
+	kind, fact := e.buffer.FactAtCursor(m)
+	found := kind == label.Action
+	if !found {
+		fact, found = e.buffer.ActionAboveBlankLine(m)
+	}
+	if !found || fact.Owner != "" {
+		return "", ""
+	}
+	first, _, _ := strings.Cut(fact.Text, "\n")
+	return label.PossibleOwner(m, label.Read(first).Words), fact.Due
 }
 
 // describeAssignment returns the owner and due date of an action, or says which it lacks.

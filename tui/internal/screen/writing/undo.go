@@ -79,11 +79,7 @@ func (e *Editor) addFormEditToUndoHistory(steps []meeting.Step) {
 // recent.
 func (e *Editor) WouldUndoTyping(c *ui.Context) bool {
 	typedAfter, ok := e.buffer.LastEventSeqBeforeTyping()
-	if !ok {
-		return false
-	}
-	action, err := c.Meeting.LastActionAt(c.Machine)
-	return err != nil || typedAfter >= action.Event.Seq
+	return ok && typedAfter >= e.lastCommandSeq(c)
 }
 
 // wouldRedoTyping reports whether the redo key would redo typing, as opposed to an

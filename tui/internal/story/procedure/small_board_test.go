@@ -72,9 +72,8 @@ func TestEditor_MakesResolutionOfTypedParagraph(t *testing.T) {
 	const agreed = "Agreed that the fee stays at £10."
 	for _, ending := range [][]string{nil, {"enter"}} {
 		s := openBritish(t, "board").Press("1", "The fee was discussed.", "enter")
-		s.Assert(!strings.Contains(s.KeyHints(), "Ctrl+K"), "a plain note is offered as a resolution")
 		s.Press(agreed).Press(ending...)
-		s.Assert(strings.Contains(s.KeyHints(), "Ctrl+K make resolution"), "the hints are %q", s.KeyHints())
+		s.Assert(strings.Contains(s.KeyHints(), "Ctrl+K decision"), "the hints are %q", s.KeyHints())
 		s.Press("ctrl+k")
 		s.Want(text.ResolutionMade[lang.English])
 		s.Press("Thanks were given.", "esc")

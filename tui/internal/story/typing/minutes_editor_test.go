@@ -51,7 +51,7 @@ func TestEditor_TextAndDecisionsAlternate(t *testing.T) {
 	s.Type("Trước")
 	carryMotion(s, "Thông qua báo cáo")
 	s.Type("Giữa")
-	s.Press("ctrl+d", "Gửi báo cáo lên Bộ", "ctrl+s")
+	s.Press("enter", "ctrl+d", "Gửi báo cáo lên Bộ", "ctrl+s")
 	s.Type("Sau")
 	s.Find(text.DirectiveAdd[lang.Vietnamese])
 	s.Press("esc", " cùng", "esc")
@@ -140,7 +140,7 @@ func TestEditor_UndoTakesNewestOfTypingAndAction(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, kit.AtReport())
 	s.Type("Một hai")
-	s.Press("ctrl+d", "Gửi báo cáo", "ctrl+s", "Ba")
+	s.Press("enter", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Ba")
 	s.WantText(text.UndoTyping)
 	s.Press("ctrl+z")
 	s.WantNot(text.UndoTyping[lang.Vietnamese], "Ba ")
@@ -400,7 +400,7 @@ func TestEditor_AddsActionUnderItemWithCursor(t *testing.T) {
 	t.Parallel()
 	for _, events := range [][]meeting.Body{kit.AtReport(), append(kit.AtReport(), meeting.Closed{Draft: true})} {
 		s := story.Open(t, events)
-		s.Press("1", "end", "up", "Trước", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Sau", "esc")
+		s.Press("1", "end", "up", "Trước", "enter", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Sau", "esc")
 		kit.WantEntries(s, meeting.ItemSection(story.ItemID(4)), "Trước", "[action]", "Sau")
 	}
 }

@@ -409,7 +409,8 @@ func TestLabelledLines_RandomKeysKeepPageAndRecordInStep(t *testing.T) {
 	keys := []string{
 		"Action: Joan x", "Agreed: y", "z ", "- ", "Actions:", "enter", "enter", "enter", "up", "up", "down", "home",
 		"end", "backspace", "delete", "ctrl+u", "ctrl+w", "shift+up", "shift+down", "ctrl+up", "ctrl+down", "ctrl+z",
-		"ctrl+z", "ctrl+y", "ctrl+k", "// n", "left", "ctrl+x",
+		"ctrl+z", "ctrl+y", "ctrl+k", "// n", "left", "ctrl+x", "shift+left", "ctrl+n", ". Agreed: w",
+		"Agreed: to:|enter|- p|enter|q", "Agreed: to:|enter|- p|enter|q",
 	}
 	form := meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "v1", Text: "Fix it", Owner: "Joan Whitby"}}
 	for seed := range story.Repeats(40, 400) {
@@ -417,7 +418,7 @@ func TestLabelledLines_RandomKeysKeepPageAndRecordInStep(t *testing.T) {
 		var pressed []string
 		for range 60 {
 			pressed = append(pressed, keys[r.IntN(len(keys))])
-			s.Press(pressed[len(pressed)-1])
+			s.Press(strings.Split(pressed[len(pressed)-1], "|")...)
 		}
 		s.Press("esc")
 		m, facts := s.M(), 0
@@ -427,7 +428,7 @@ func TestLabelledLines_RandomKeysKeepPageAndRecordInStep(t *testing.T) {
 					continue
 				}
 				facts++
-				stated := e.Kind != paper.TextEntry || strings.Contains(e.Lines[0], e.Reports.Text)
+				stated := e.Kind != paper.TextEntry || strings.Contains(strings.Join(e.Lines, "\n"), e.Reports.Text)
 				s.Assert(stated, "seed %d: %q states %q after %q", seed, e.Lines, e.Reports.Text, pressed)
 			}
 		}

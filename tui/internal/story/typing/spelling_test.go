@@ -137,7 +137,7 @@ func TestSpelling_EnglishNeedsAListAndDoesNotWaitForIt(t *testing.T) {
 	s.Assert(slices.Contains(underlinedWords(s), "sentt"), "the list is not read at the start")
 }
 
-func TestSpelling_RightClickOffersCorrectionsAndElsewherePastes(t *testing.T) {
+func TestSpelling_RightClickOffersCorrectionsOrPaste(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, kit.AtReport(), func(o *tui.Options) {
 		o.Clipboard = func() (string, error) { return " chung", nil }
@@ -152,7 +152,7 @@ func TestSpelling_RightClickOffersCorrectionsAndElsewherePastes(t *testing.T) {
 	rightClick("ngiệp")
 	s.Want("“ngiệp” (1/2)")
 	s.Press("enter", "esc")
-	rightClick("vụ và")
-	s.Press("esc")
-	kit.WantEntries(s, kit.ReportItem, "Về nghiệp vụ và hoatj động chung")
+	rightClick(" và hoatj")
+	s.Press("enter", "esc")
+	kit.WantEntries(s, kit.ReportItem, "Về nghiệp vụ chung và hoatj động")
 }

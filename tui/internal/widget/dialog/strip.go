@@ -153,6 +153,9 @@ func (fm *Form) showFocusedChoiceInStrip(f widget.Frame, stripBelowSlide *widget
 	if field.ChoiceNotes != nil {
 		hint = field.ChoiceNotes[chosen]
 	}
+	if field.Private {
+		choice = widget.FormatPosition(chosen, len(field.Choices))
+	}
 	stripBelowSlide.Line = f.RenderTone(widget.Plain, label) + f.Theme.Key.Render(" ◂ ") +
 		f.RenderTone(widget.Strong, choice) +
 		f.Theme.Key.Render(" ▸")

@@ -311,6 +311,8 @@ func TestParseCorrectedTime_TakesHalfOfDayFromMeeting(t *testing.T) {
 		{"19:30", "7.35 am", "18 07:35"},
 		{"19:30", "07:35", "18 07:35"},
 		{"07:30", "7.35", "18 07:35"},
+		{"06:05", "5h55", "18 05:55"},
+		{"07:30", "5.00", "18 17:00"},
 		{"09:00", "4.30", "18 16:30"},
 		{"14:00", "8:05", "18 08:05"},
 		{"23:00", "12.15", "19 00:15"},
@@ -334,10 +336,32 @@ func TestFindStart_ReadsOnlyClearDatesAndTimes(t *testing.T) {
 		"2 January, 7.30":                                   "2027-01-02 ",
 		"19.30":                                             " 19:30",
 		"tháng 12/2026, tầng 2":                             " ",
+		"7h30":                                              " 07:30",
+		"2h30":                                              " ",
 		"last Tuesday":                                      " ",
 	} {
 		if got := dates.FindStart(meeting.Locale{}, line, now); got.Date+" "+got.Time != want {
 			t.Errorf("%q gives %+v, want %q", line, got, want)
+		}
+	}
+}
+
+func TestFindStart_InventsNoMorningMeeting(t *testing.T) {
+	for line, want := range map[string]string{
+		"at 7:30": "", "7:30 - 9:15": "", "from 7:30 until 9 pm": "", "at 10-12 Mill Lane": "",
+		"at 8-10 Mill Lane, 7 pm": "19:00", "7:30 - 9 am": "07:30", "07:30": "07:30", "10:00": "10:00",
+	} {
+		if got := dates.FindStart(meeting.Locale{Language: meeting.Britain}, line, today); got.Time != want {
+			t.Errorf("%q gives %+v, want %q", line, got, want)
+		}
+	}
+}
+
+func TestParseNextDate_KeepsDayAndBareHourApart(t *testing.T) {
+	for _, s := range []string{"6 April at 10", "on 6 April, 10", "April 6 at 10", "10 on April 6", "6/4 at 10"} {
+		got, err := dates.ParseNextDate(meeting.Locale{Language: meeting.Britain}, s, today)
+		if err != nil || got != (meeting.NextDate{Date: "2021-04-06", Time: "10:00"}) {
+			t.Errorf("%q is read as %+v, %v", s, got, err)
 		}
 	}
 }

@@ -239,17 +239,17 @@ func hasWord(s string) bool {
 
 // CutLeading returns the longest run of words at the start of s that isDate accepts,
 // and the words after it. The date is empty if there is none. A weekday is no date
-// if the next word qualifies it, as in "Friday week" or "Friday 30 February".
+// if the next words qualify it, as in "Friday week" or "Friday 30 February".
 func CutLeading(s string, isDate func(string) bool) (date, rest string) {
 	const longest = 14 // 14 giờ 30 phút, thứ Ba, ngày 12 tháng 1 năm 2027
 	words := strings.Fields(s)
 	for n := min(longest, len(words)); n > 0; n-- {
 		date = strings.Trim(strings.Join(words[:n], " "), ".,;:!?()[]")
 		last := strings.ToLower(words[n-1])
-		if last == "of" || last == "the" || !isDate(date) {
+		if slices.Contains([]string{"of", "the", "-", "–"}, last) || !isDate(date) {
 			continue
 		}
-		if endsWithWeekday(date) && !strings.HasSuffix(last, ".") && n < len(words) && qualifiesWeekday(words[n]) {
+		if endsWithWeekday(date) && !strings.HasSuffix(last, ".") && n < len(words) && qualifiesWeekday(words[n:]) {
 			break
 		}
 		return date, strings.Join(words[n:], " ")
@@ -267,16 +267,29 @@ func endsWithWeekday(s string) bool {
 	return false
 }
 
-// qualifiesWeekday reports whether word, after a weekday, may mean another day than
+// qualifiesWeekday reports whether words, after a weekday, may mean another day than
 // the next such one, or may make the weekday part of a name.
-func qualifiesWeekday(word string) bool {
-	word = strings.Trim(word, ".,;:()")
+func qualifiesWeekday(words []string) bool {
+	const reach = 3 // in two weeks
+	if slices.ContainsFunc(words[:min(reach, len(words))], namesWeekOrMonth) {
+		return true
+	}
+	word := strings.Trim(words[0], ".,;:()")
 	if _, isTime := parseTimeOfDay(word); isTime && !isFigure(word) {
 		return false
 	}
 	first, _ := utf8.DecodeRuneInString(word)
-	qualifiers := strings.Fields("week fortnight next after before of the school tuần ngày đầu cuối hàng hằng")
+	qualifiers := strings.Fields("next after before of or the school hoặc ngày đầu cuối hàng hằng")
 	return unicode.IsDigit(first) || unicode.IsUpper(first) || slices.Contains(qualifiers, word)
+}
+
+// namesWeekOrMonth reports whether word is "week", "month", or the name of a month.
+func namesWeekOrMonth(word string) bool {
+	word = strings.Trim(word, ".,;:()")
+	if t, err := time.Parse("January", word); err == nil {
+		return word == t.Month().String() // "may" is a verb
+	}
+	return slices.Contains(strings.Fields("week weeks fortnight month months tuần tháng"), word)
 }
 
 func isFigure(s string) bool { return strings.Trim(s, "0123456789") == "" }

@@ -25,6 +25,9 @@ var unseparatedTime = lazy.Regexp(`^\s*(\d\d?)(\d\d)(\s*[ap]\.?m)`)
 // parseTimeOfDay parses a time such as "14:00", "14h05", "14 giờ 5" or "2.05
 // pm".
 func parseTimeOfDay(s string) (time.Time, bool) {
+	if hour, rest, _ := strings.Cut(strings.TrimSpace(s), " "); isFigure(hour) && rest != "" && isFigure(rest[:1]) {
+		return time.Time{}, false // "1 2pm" is not noon
+	}
 	s = unseparatedTime().ReplaceAllString(strings.ToLower(s), "$1:$2$3")
 	s = strings.TrimSuffix(timeNormaliser.Replace(s), ":")
 	s = strings.NewReplacer(":a", "a", ":p", "p").Replace(s)
@@ -51,7 +54,10 @@ func ParseTime(locale meeting.Locale, s string, near time.Time) (time.Time, erro
 	return time.Date(near.Year(), near.Month(), near.Day(), t.Hour(), t.Minute(), t.Second(), 0, locale.Zone()), nil
 }
 
-const halfDay = 12 * time.Hour
+const (
+	halfDay = 12 * time.Hour
+	dawn    = 6 // the hour before which few meetings are held
+)
 
 // mayBeOn12HourClock reports whether the time t, which was typed as s, may mean
 // twelve hours later. "7.35" may, but "07:35" and "7.35 am" may not.
@@ -64,7 +70,7 @@ func mayBeOn12HourClock(s string, t time.Time) bool {
 // or in the hours after it. "7.35" is in the evening if near is 19:30, and "4.30"
 // is in the afternoon if near is 9:00. A date is read as by [ParseDateTimeNear].
 func ParseTimeNear(locale meeting.Locale, s string, near time.Time) (time.Time, error) {
-	const early, late, dawn = -3 * time.Hour, 4 * time.Hour, 6
+	const early, late = -3 * time.Hour, 4 * time.Hour
 	t, hourErr := ParseTime(locale, s, near)
 	if hourErr != nil {
 		t, err := ParseDateTimeNear(locale, s, near)
@@ -74,7 +80,7 @@ func ParseTimeNear(locale meeting.Locale, s string, near time.Time) (time.Time, 
 		return t, err
 	}
 	gap := t.Add(halfDay).Sub(near)
-	isAtNight := t.Hour() < dawn && near.In(locale.Zone()).Hour() >= dawn
+	isAtNight := t.Hour() < dawn && near.In(locale.Zone()).Hour() >= dawn && near.Sub(t) > time.Hour
 	if mayBeOn12HourClock(s, t) && (isAtNight || (gap >= early && gap <= late)) {
 		return t.Add(halfDay), nil
 	}
@@ -121,8 +127,16 @@ func (w window) parseDayAndTime(locale meeting.Locale, s string, usual time.Time
 	if err != nil {
 		return time.Time{}, err
 	}
+	if _, rest, hasWeekday := cutWeekday(dateWords(s)); hasWeekday { // as in "Tuesday at 7pm, 6 April"
+		if t, err := w.parseDayAndTime(locale, strings.Join(rest, " "), usual); err == nil {
+			return t, nil
+		}
+	}
 	words, failure := dateTimeWords(s), parseErrorWithExample(locale, ErrStart, s)
 	for i := range words {
+		if i == 1 && startsWithDayAndMonth(locale, s) {
+			continue // "6 April at 7" is not six o'clock on April 7
+		}
 		first, last := strings.Join(words[:i], " "), strings.Join(words[i:], " ")
 		for _, parts := range [][2]string{{first, last}, {last, first}} {
 			_, isWeekday := parseWeekday(parts[1])
@@ -138,6 +152,16 @@ func (w window) parseDayAndTime(locale meeting.Locale, s string, usual time.Time
 		}
 	}
 	return time.Time{}, failure
+}
+
+// startsWithDayAndMonth reports whether s starts with a figure and the name of a month.
+func startsWithDayAndMonth(locale meeting.Locale, s string) bool {
+	words := strings.Fields(strings.TrimPrefix(strings.ToLower(s), "on "))
+	if len(words) < 2 || !isFigure(words[0]) {
+		return false
+	}
+	_, err := parseCalendarDate(locale, words[0]+" "+words[1])
+	return err == nil
 }
 
 // dateTimeWords splits a typed date and time into words. It drops commas and
@@ -172,7 +196,7 @@ type Start struct {
 
 // FindStart finds the first date and the first time of day among the words of s. A date
 // without a year is the latest such date up to a week after now. Figures that may be
-// something else, such as "8" or "7.12", are neither.
+// something else, such as "8", "8-10" or "7.12", are neither.
 func FindStart(locale meeting.Locale, s string, now time.Time) (found Start) {
 	w := upTo(now.AddDate(0, 0, 7))
 	readDay := func(s string) bool {
@@ -184,10 +208,15 @@ func FindStart(locale meeting.Locale, s string, now time.Time) (found Start) {
 		found.Date = day.Format(time.DateOnly)
 		return true
 	}
+	isUnclear := false // any later time is then not the start
 	for s = strings.TrimSpace(s); s != ""; {
 		if day, rest := CutLeading(s, readDay); day != "" {
 			s = rest
-		} else if clock, rest := cutTimeOfDay(s); clock != "" && found.Time == "" {
+			continue
+		}
+		clock, rest := cutTimeOfDay(locale, s)
+		isUnclear = isUnclear || clock == unclearTime
+		if clock != "" && found.Time == "" && !isUnclear {
 			found.Time, s = clock, rest
 		} else {
 			word, rest, _ := strings.Cut(s, " ")
@@ -197,9 +226,20 @@ func FindStart(locale meeting.Locale, s string, now time.Time) (found Start) {
 	return found
 }
 
+// unclearTime is the result of cutTimeOfDay for a time that may be in either half of the day.
+const unclearTime = "?"
+
+// mayBeAfterNoon reports whether the time t, which was typed as s, is so early for a meeting
+// that it may well mean twelve hours later. Vietnamese offices do meet at seven.
+func mayBeAfterNoon(locale meeting.Locale, s string, t time.Time) bool {
+	const earliestInEnglish = 9
+	isEarly := t.Hour() < dawn || (locale.Lang() == lang.English && t.Hour() < earliestInEnglish)
+	return isEarly && mayBeOn12HourClock(s, t)
+}
+
 // cutTimeOfDay returns the time that starts s, as HH:MM, and the words after it. Of a
 // period, such as "7.30 - 9 pm", it returns the start. clock is empty if there is none.
-func cutTimeOfDay(s string) (clock, rest string) {
+func cutTimeOfDay(locale meeting.Locale, s string) (clock, rest string) {
 	isTime := func(s string) bool { _, ok := parseTimeOfDay(strings.TrimRight(s, "'’")); return ok }
 	first, others, _ := strings.Cut(s, " ") // a later hyphen may belong to a date
 	s = strings.Replace(first, "-", " - ", 1) + " " + others
@@ -208,15 +248,22 @@ func cutTimeOfDay(s string) (clock, rest string) {
 	t, _ := parseTimeOfDay(strings.TrimRight(typed, "'’"))
 	if after, isPeriod := strings.CutPrefix(rest, "- "); isPeriod && typed != "" {
 		until, _ := CutLeading(after, isTime)
-		if end, ok := parseTimeOfDay(until); ok {
+		if end, ok := parseTimeOfDay(until); ok && !isFigure(typed+until) {
+			if mayBeAfterNoon(locale, typed, t) && mayBeOn12HourClock(until, end) {
+				return unclearTime, s
+			}
 			if mayBeOn12HourClock(typed, t) && t.Add(halfDay).Before(end) {
 				t = t.Add(halfDay)
 			}
 			return t.Format(meeting.NextDateTimeLayout), rest
 		}
 	}
-	if isFigure(strings.ReplaceAll(typed, ".", "")) && (isFigure(typed) || mayBeOn12HourClock(typed, t)) {
+	mayBeAmount := isFigure(strings.ReplaceAll(typed, ".", "")) && mayBeOn12HourClock(typed, t)
+	switch {
+	case isFigure(typed) || mayBeAmount:
 		return "", s
+	case mayBeAfterNoon(locale, typed, t):
+		return unclearTime, s
 	}
 	return t.Format(meeting.NextDateTimeLayout), rest
 }

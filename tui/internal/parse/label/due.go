@@ -43,7 +43,9 @@ func dateAfterDeadlinePhrase(locale meeting.Locale, words string, meetingDay tim
 		}
 		date, rest := dates.CutLeading(strings.Join(fields[i+1:], " "), isDate)
 		mayBeShare := strings.HasSuffix(before, " by") && mayBeFraction(date, rest)
-		if date != "" && !isAmount(date) && !mayBeShare {
+		isOffset := i > 0 && word == "before" && // as in "two weeks before 6 March"
+			slices.Contains([]string{"day", "week", "month"}, strings.TrimSuffix(fields[i-1], "s"))
+		if date != "" && !isAmount(date) && !mayBeShare && !isOffset {
 			return day
 		}
 	}

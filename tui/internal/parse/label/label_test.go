@@ -145,6 +145,17 @@ func FuzzReadAll(f *testing.F) {
 	})
 }
 
+func TestDue_IgnoresQualifiedDay(t *testing.T) {
+	for _, words := range []string{
+		"nộp trước thứ Sáu của tuần sau", "nộp trước thứ 6 tháng sau", "ring by Friday in two weeks",
+		"ring by Friday or Monday", "ring two weeks before 6 March",
+	} {
+		if got := Due(meeting.Locale{}, words, meetingDay); got != "" {
+			t.Errorf("%s: the due date is %s", words, got)
+		}
+	}
+}
+
 func TestOwners_NeedGoodEvidence(t *testing.T) {
 	club := committee(meeting.Britain, "Mark Vale", "May", "Councillor Boris Quill", "Katherine (Kitty) Lowell")
 	office := committee(meeting.Vietnam, "Đỗ Văn Lập", "Tạ Đức Lưu")

@@ -16,7 +16,7 @@ import (
 type listPart struct {
 	text string
 	// isApart is set if the line's label may not apply to the part, because the part
-	// says that someone is away, or follows another label or sentence.
+	// contradicts it, or follows another label or sentence.
 	isApart bool
 }
 
@@ -35,7 +35,8 @@ func splitNames(line string, detail meeting.Detail) (parts []listPart) {
 		_, beforeRemark = anyHonorific.Cut(beforeRemark)
 		isPresent := detail == meeting.PresentDetail
 		hasEnded = hasEnded || strings.Contains(beforeRemark, ":") || (isPresent && saysAway(beforeRemark))
-		parts = append(parts, listPart{text, hasEnded || (isPresent && saysAway(text))})
+		contradicts := (isPresent && saysAway(text)) || (!isPresent && detail.IsAttendance() && saysLate(text))
+		parts = append(parts, listPart{text, hasEnded || contradicts})
 	}
 	if later != "" {
 		parts = append(parts, listPart{later, true})
@@ -61,7 +62,8 @@ func columnsToCommas(line string) string {
 }
 
 // cutSentence splits s after its first sentence. A full stop after an initial or another
-// short word, as in "J. Roy" and "St. John", ends no sentence unless a label follows.
+// short word, as in "J. Roy" and "St. John", ends no sentence unless a label follows. Nor does
+// one after a title that starts a name, as in "Capt. Jo Ash".
 func cutSentence(s string) (first, rest string) {
 	const longestAbbreviation = 3
 	words, depth := strings.Fields(s), 0
@@ -72,13 +74,27 @@ func cutSentence(s string) (first, rest string) {
 			continue
 		}
 		rest = strings.Join(words[i+1:], " ")
+		next, _, _ := strings.Cut(rest, " ")
 		honorific, _ := anyHonorific.Cut(strings.TrimSuffix(stem, "s"))
 		isShort := utf8.RuneCountInString(stem) <= longestAbbreviation || strings.Contains(stem, ".")
-		if (!isShort && honorific == "") || Read(rest).Kind != Text {
+		startsName := i == 0 || strings.TrimRight(words[i-1], ",;") != words[i-1] ||
+			slices.Contains(conjunctions, words[i-1])
+		isTitle := honorific != "" || (startsName && startsWithName(rest))
+		if (!isShort && !isTitle) || Read(rest).Kind != Text || strings.HasSuffix(next, ":") {
 			return strings.Join(words[:i+1], " "), rest
 		}
 	}
 	return s, ""
+}
+
+// startsWithName reports whether the first part of list is written like a person's name.
+func startsWithName(list string) bool {
+	parts := splitList(list, true)
+	if len(parts) == 0 {
+		return false
+	}
+	p, _ := readPerson(parts[0])
+	return isName(p.Name)
 }
 
 // splitList splits a list of people at semicolons, at "and" and perhaps at commas,
@@ -108,11 +124,24 @@ func splitList(list string, splitsAtComma bool) (parts []string) {
 var awayWords = strings.Fields("absent apology apologies excused regrets away unable except not ill sick leave " +
 	"vắng nghỉ ốm phép trừ")
 
-// saysAway reports whether s has one of awayWords, other than in "not voting".
+// phrasesOfAttendees removes the phrases that have one of awayWords and still describe
+// someone who came: a late arrival or early departure, a retired member, or a licensing office.
+var phrasesOfAttendees = strings.NewReplacer(
+	"not voting", "", "to leave", "", "called away", "", "apologies for lateness", "",
+	"phép về sớm", "", "phép đến muộn", "", "nghỉ hưu", "", "cấp phép", "", "giấy phép", "",
+)
+
+// saysAway reports whether s has one of awayWords, outside phrasesOfAttendees.
 func saysAway(s string) bool {
-	s = strings.ReplaceAll(name.Fold(s), "not voting", "")
+	s = phrasesOfAttendees.Replace(name.Fold(s))
 	words := strings.FieldsFunc(s, func(r rune) bool { return !unicode.IsLetter(r) })
 	return slices.ContainsFunc(words, func(word string) bool { return slices.Contains(awayWords, word) })
+}
+
+// saysLate reports whether s says that someone came late, and so was not away.
+func saysLate(s string) bool {
+	isInText := func(phrase string) bool { return strings.Contains(name.Fold(s), phrase) }
+	return slices.ContainsFunc([]string{"lateness", "late arrival", "arrived late", "đến muộn"}, isInText)
 }
 
 // withoutPluralTitle removes a plural title that heads a list, such as "Councillors" or
@@ -173,6 +202,8 @@ func isName(s string) bool {
 	words, capitals := strings.Fields(s), 0
 	for i, word := range words {
 		switch isOuter := i == 0 || i == len(words)-1; {
+		case word == "The" && !isOuter, word == "Đủ" && i > 1: // Nguyen The Anh, Lê Văn Đủ
+			capitals++
 		case slices.Contains(notNames, name.Fold(word)), strings.ContainsAny(word, "0123456789/:@=|?!<>[]"):
 			return false
 		case strings.ContainsFunc(word, unicode.IsUpper):

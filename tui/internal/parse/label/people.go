@@ -48,6 +48,7 @@ func ReadDetail(m *meeting.Meeting, key meeting.EntryKey, line string, newID fun
 		stated.Next, stated.More = readNextDate(m, read.Words)
 	default:
 		stated.People, stated.More = readPeople(m, detail, splitNames(line, detail))
+		withdrawDeniedExcuses(&stated, line)
 		identify(m, &stated, newID)
 		stated.Count = readCount(m, stated, line)
 		stated.More = stated.More || stated.Count != meeting.TypedCount{}
@@ -77,8 +78,16 @@ func readNextDate(m *meeting.Meeting, words string) (next meeting.NextDate, more
 		next, _ = dates.ParseNextDate(m.Info.Locale, s, m.Info.Start) // zero if s is invalid
 		return next.Date != ""
 	})
-	if date == "" {
+	if date == "" || (isAmount(date) && rest != "") { // as in "2-3 weeks"
 		return meeting.NextDate{}, false
+	}
+	// A bare figure before other words need not be the hour, as in "6 April, 12 Mill Lane".
+	shorter := strings.TrimRight(date, "0123456789")
+	isBare := strings.HasSuffix(shorter, " ") && !strings.HasSuffix(shorter, " at ")
+	if isBare && strings.HasPrefix(words, date+" ") {
+		if day, _ := readNextDate(m, shorter); day == (meeting.NextDate{Date: next.Date}) {
+			return day, true
+		}
 	}
 	return next, rest != ""
 }
@@ -115,6 +124,25 @@ func readPeople(m *meeting.Meeting, detail meeting.Detail, parts []listPart) (pe
 func isExcuse(m *meeting.Meeting, detail meeting.Detail, remark string) bool {
 	reasonExcuses := detail == meeting.AbsentDetail && m.Info.Locale.Lang() == lang.Vietnamese
 	return detail == meeting.ExcusedDetail || (reasonExcuses && !roster.IsOffice(remark))
+}
+
+// withdrawDeniedExcuses removes the excuse of each absentee in l who had no reason or no
+// leave, according to the label of line or to the remark itself.
+func withdrawDeniedExcuses(l *meeting.DetailLine, line string) {
+	label, _, _ := strings.Cut(line, ":")
+	for i, p := range l.People {
+		if l.Key.Detail() == meeting.AbsentDetail && p.Excuse != "" && deniesExcuse(label+": "+p.Excuse) {
+			l.People[i].Excuse, l.More = "", true
+		}
+	}
+}
+
+// deniesExcuse reports whether the Vietnamese text s says "without a reason" or "without leave".
+func deniesExcuse(s string) bool {
+	s = strings.NewReplacer("chưa ", "không ", "có ", "", "rõ ", "", "xin ", "").Replace(name.Fold(s))
+	return slices.ContainsFunc([]string{"lý do", "lí do", "phép", "báo"}, func(lacking string) bool {
+		return strings.Contains(s, "không "+lacking)
+	})
 }
 
 // memberCalled returns the member who has the given name or is represented by someone

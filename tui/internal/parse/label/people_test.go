@@ -28,6 +28,23 @@ func TestReadDetail_PeopleAndDates(t *testing.T) {
 		"Có mặt: Các đ/c: Lê An, chị Hà, vắng Lê Bình":      "[new:đồng chí Lê An new:chị Hà] more",
 		"Next meeting: Tuesday 6th April":                   "[] 2027-04-06",
 		"Next meeting: 6 April at 7.30 in the hall":         "[] 2027-04-0619:30 more",
+		"Present: Al Roy, Capt. Jo Ash, Xu Li":              "[new:Al Roy new:Capt. Jo Ash new:Xu Li]",
+		"Present: Al Roy, Mary. Jo Ash sent a note":         "[new:Al Roy new:Mary] more",
+		"Present: Al Roy (had to leave at 8)":               "[new:Al Roy] more",
+		"Present: Nguyen The Anh, Lê Văn Đủ":                "[new:Nguyen The Anh new:Lê Văn Đủ]",
+		"Có mặt: Lê An (xin phép về sớm), Lê Hà (phép)":     "[new:Lê An] more",
+		"Có mặt: Lê An - Trưởng phòng Cấp phép":             "[new:Lê An, Trưởng phòng Cấp phép]",
+		"Next meeting: 6 April, 12 Mill Lane":               "[] 2027-04-06 more",
+		"Next meeting: 6 April 2028 Town Hall":              "[] 2028-04-06 more",
+		"Next meeting: Tuesday at 7pm, 6 April":             "[] 2027-04-0619:00",
+		"Họp lần sau: thứ Hai, 14h ngày 5/4":                "[] 2027-04-0514:00",
+		"Next meeting: 6 April at 7 in the hall":            "[] 2027-04-0619:00 more",
+		"Next meeting: 6 April 1 - 2pm":                     "[] 2027-04-06 more",
+		"Next meeting: Tuesday, probably 6 April":           "[]",
+		"Next meeting: 2-3 weeks":                           "[]",
+		"Apologies: Ann (for lateness), Al Roy":             "[new:Al Roy] more",
+		"Present: Ann (apologies for lateness)":             "[ann:Ann Reed] more",
+		"Present: Al Roy. Guests: Jo Ash, Xu Li":            "[new:Al Roy] more",
 		"Present: everyone":                                 "[]",
 		"Present: Cllrs Drury (Chair), Newton":              "[new:Cllr Drury new:Newton] more",
 		"Present: Councillors Xu Li and Mrs Roy":            "[new:Xu Li new:Mrs Roy]",
@@ -66,6 +83,21 @@ func TestReadDetail_VietnameseReasonExcusesButOfficeDoesNot(t *testing.T) {
 	people := ReadDetail(m, Detail(line).Key("k"), line, func() meeting.ID { return "new" }).People
 	if len(people) != 2 || people[0].Excuse != "ốm, có xin phép" || people[1].Excuse != "" {
 		t.Errorf("the people are %+v", people)
+	}
+}
+
+func TestReadDetail_DeniedReasonExcusesNobody(t *testing.T) {
+	for line, want := range map[string]string{
+		"Vắng: Lê Hà (không phép)":                     "",
+		"Vắng: Lê Hà (không có lý do)":                 "",
+		"Vắng: Lê Hà (chưa rõ lý do)":                  "",
+		"Vắng không lý do: Lê Hà (lần thứ hai)":        "",
+		"Vắng: Lê Hà (không khỏe), Lê An (không phép)": "không khỏe",
+	} {
+		l := ReadDetail(committee(meeting.Vietnam), Detail(line).Key("k"), line, func() meeting.ID { return "new" })
+		if len(l.People) == 0 || l.People[0].Excuse != want || !l.More {
+			t.Errorf("%s: got %+v, want the excuse %q", line, l, want)
+		}
 	}
 }
 

@@ -71,7 +71,8 @@ func (be Backend) bookPath(info meeting.Info) string {
 
 // TakeOverBook imports every meeting in a file from HandOverBook, as TakeOver imports
 // one. If any part of the file is damaged, it imports nothing. It returns nil, nil if
-// path is not such a file. An error beside some meetings describes what is missing.
+// path is not such a file. An error beside some meetings describes what is missing
+// or breaks a current rule.
 func (be Backend) TakeOverBook(path string) ([]meeting.ImportedCopy, error) {
 	path = table.Pasted(path)
 	records, err := readBook(path)
@@ -79,6 +80,7 @@ func (be Backend) TakeOverBook(path string) ([]meeting.ImportedCopy, error) {
 		return nil, err
 	}
 	imported, err := importBook(withoutMirrorCheck(be.Keeper), records)
+	err = errors.Join(err, doubtsOf(records))
 	scanned := slices.DeleteFunc(records, func(r bookRecord) bool { return r.Meeting.SignedCopy.File == "" })
 	folders := map[string]string{}
 	for _, r := range scanned {
@@ -92,7 +94,7 @@ func (be Backend) TakeOverBook(path string) ([]meeting.ImportedCopy, error) {
 }
 
 // RestoreBook is like [Backend.TakeOverBook], but imports only the records, into the
-// database at path.
+// database at path. It returns fault.ErrDoubted only if every record was imported.
 func RestoreBook(path, bookPath string) ([]meeting.ImportedCopy, error) {
 	records, err := readBook(bookPath)
 	if records == nil {
@@ -103,13 +105,21 @@ func RestoreBook(path, bookPath string) ([]meeting.ImportedCopy, error) {
 		return nil, err
 	}
 	imported, err := importBook(into, records)
-	return imported, errors.Join(err, into.Close())
+	return imported, cmp.Or(errors.Join(err, into.Close()), doubtsOf(records))
 }
 
 // A bookRecord is a verified record from the file of a book.
 type bookRecord struct {
 	archive.Verified
 	events []meeting.Event
+}
+
+// doubtsOf returns a warning for each record that breaks a current rule, or nil.
+func doubtsOf(records []bookRecord) (warnings error) {
+	for _, r := range records {
+		warnings = errors.Join(warnings, r.Doubted())
+	}
+	return warnings
 }
 
 // readBook reads and verifies every record in the file of a book. It returns nil, nil if

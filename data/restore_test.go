@@ -121,4 +121,11 @@ func TestRestore_WarnsAboutRuleBreach(t *testing.T) {
 			t.Error(messages[l])
 		}
 	}
+
+	book, err := Backend{Keeper: backup.NewKeeper(s), Out: t.TempDir()}.HandOverBook([]string{"m"})
+	must(t, err)
+	_, err = newBookBackend(t).TakeOverBook(book)
+	checkError(t, err, fault.ErrDoubted)
+	_, err = RestoreBook(filepath.Join(t.TempDir(), "thuky.db"), book)
+	checkError(t, err, fault.ErrDoubted)
 }

@@ -44,6 +44,9 @@ func (p *program) restoreCommand() *cobra.Command {
 			}
 			if imported, err := data.RestoreBook(path, args[0]); imported != nil || err != nil {
 				p.printImportedBook(path, imported)
+				if errors.Is(err, fault.ErrDoubted) {
+					_, err = fmt.Fprintln(p.errOut, text.ExplainAll(p.lang, err))
+				}
 				return err
 			}
 			id, err := data.Restore(path, args[0])

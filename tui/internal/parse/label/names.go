@@ -35,7 +35,8 @@ func splitNames(line string, detail meeting.Detail) (parts []listPart) {
 		_, beforeRemark = anyHonorific.Cut(beforeRemark)
 		isPresent := detail == meeting.PresentDetail
 		hasEnded = hasEnded || strings.Contains(beforeRemark, ":") || (isPresent && saysAway(beforeRemark))
-		contradicts := (isPresent && saysAway(text)) || (!isPresent && detail.IsAttendance() && saysLate(text))
+		cameLate := !isPresent && detail.IsAttendance() && saysLate(text)
+		contradicts := cameLate || (isPresent && saysAway(text))
 		parts = append(parts, listPart{text, hasEnded || contradicts})
 	}
 	if later != "" {

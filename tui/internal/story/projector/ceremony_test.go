@@ -106,7 +106,7 @@ func TestCeremony_IsPreparedByNextStep(t *testing.T) {
 	s.Assert(s.M().Heads == nil && len(s.M().Directives) == 0, "preparing recorded a fact")
 }
 
-func TestCeremony_StaysHiddenUntilRecorded(t *testing.T) {
+func TestCeremony_StaysHiddenUntilAnnounced(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, withCeremony(story.Begun(5, 5)))
 	isPrinted := func(words string) bool { return strings.Contains(kit.PrintedMinutes(s), words) }
@@ -128,7 +128,8 @@ func TestCeremony_StaysHiddenUntilRecorded(t *testing.T) {
 
 	kit.PressNextUntil(s, text.DueHeads[lang.Vietnamese])
 	wantHidden("Bạch Quốc An")
-	s.Press("f4", "enter")
+	s.Press("f4").Want("Bạch Quốc An") // she reads the name before she confirms it
+	s.Press("enter")
 	s.Assert(isPrinted("Bạch Quốc An"), "the minutes lack the head")
 
 	s.Press("f4", "f4", "enter").WantText(text.DueDirectionsReady, 2)

@@ -145,3 +145,6 @@ func (c Controls) IsInEditor() bool {
 
 // ShowsDocuments reports whether the screen that previews documents is selected.
 func (c Controls) ShowsDocuments() bool { return c.app.screens.shows(ui.MinutesScreen) }
+
+// SlideHeight returns the number of rows for which the slide is laid out.
+func (c Controls) SlideHeight() int { return c.app.H - c.app.reservedStripHeight() }

@@ -163,7 +163,7 @@ const parishFacts = `
 **Apologies from others:** L. Fogglesby, District Councillor.
 # 1. Election of the Chair
 Cllr H. Thistlewaite was proposed and seconded.
-Cllr H. Thistlewaite was elected unopposed.
+**Cllr H. Thistlewaite was elected unopposed.**
 # 2. Acceptance of office
 The Chair signed the declaration.
 # 3. Apologies
@@ -172,7 +172,7 @@ None from parish councillors.
 None was declared.
 # 5. Election of the Vice-Chair
 Cllr R. Dunnockby was proposed and seconded.
-Cllr R. Dunnockby was elected unopposed.
+**Cllr R. Dunnockby was elected unopposed.**
 # 6. Minutes
 …the minutes of 10 March 2031 be approved…
 # 7. Matters arising

@@ -22,8 +22,9 @@ func TestDemo_OffersBothAndResumes(t *testing.T) {
 	inOrder := func(language, first, second string) *terminal {
 		x := startOnTerminal(t, program, "--db", db, "--lang", language, "demo")
 		x.await("both demos", func(screen string) bool {
-			_, rest, _ := strings.Cut(screen, "▸ "+first)
-			return strings.Contains(rest, second)
+			_, rest, _ := strings.Cut(screen, "▸")
+			selected, rest, _ := strings.Cut(rest, "\n")
+			return strings.Contains(selected, first) && strings.Contains(rest, second)
 		})
 		return x
 	}

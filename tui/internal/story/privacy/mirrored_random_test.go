@@ -433,7 +433,7 @@ func TestMirroredMode_SealedCountsLookAlike(t *testing.T) {
 func imagesShowPicture(s *story.Story, r *roomview.Renderer, rows int) bool {
 	p, _ := s.App.RoomPicture()
 	same := func(a, b tea.Image) bool { return a.Key == b.Key && a.X == b.X && a.Y == b.Y }
-	return slices.ContainsFunc([]int{s.App.H - s.App.Controls().StripHeight(), rows}, func(height int) bool {
+	return slices.ContainsFunc([]int{s.App.Controls().SlideHeight(), rows}, func(height int) bool {
 		f := widget.Frame{W: s.App.W, H: height, Theme: s.App.Theme}
 		return slices.EqualFunc(s.View().Images, r.DrawAbove(f, p, 0, rows).Images, same)
 	})

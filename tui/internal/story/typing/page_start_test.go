@@ -82,7 +82,7 @@ func TestTakeMinutesNow_AllowsElection(t *testing.T) {
 	wantItems(s, "Officers: Dev offered.")
 	s.Assert(len(pageMeeting(s).Titles) == 1, "there is no election")
 
-	s.Press("f4", "Dev Shah", "enter", "f4", "f4", "f4", "f4").Want("Elected unopposed: Dev Shah", "Close the meeting")
+	s.Press("f4", "Dev Shah", "enter", "f4", "f4", "f4").Want("Elected unopposed: Dev Shah", "Close the meeting")
 }
 
 func TestTakeMinutesNow_MastheadCanChange(t *testing.T) {

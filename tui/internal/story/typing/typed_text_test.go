@@ -206,18 +206,22 @@ var unrecordedFields = []string{
 	"Tên hội nghị (1 of 4)", "Địa điểm (3 of 4)", "Địa danh trên văn bản (4 of 4)",
 }
 
+func hasFocus(s *story.Story, form *dialog.Form) bool {
+	return dialog.FormIn(s.App.Controls().Dialog()) == form
+}
+
 // pasteTwoNames pastes two lines into the focused name field of form. The field must
 // keep them apart, or they must be offered as a list.
 func pasteTwoNames(s *story.Story, form *dialog.Form, field string) {
 	s.T.Helper()
 	before := form.AllText()
 	s.Paste("One\nTwo")
-	if s.App.Controls().Dialog() == form {
+	if hasFocus(s, form) {
 		s.Assert(strings.Contains(form.AllText(), "One, Two"), "%s: the names run together", field)
 		return
 	}
 	s.Want("One", "Two")
-	for presses := 0; s.App.Controls().Dialog() != form; presses++ {
+	for presses := 0; !hasFocus(s, form); presses++ {
 		s.Assert(presses < 2, "%s: Esc does not return to the form", field)
 		s.Press("esc")
 	}
@@ -232,14 +236,14 @@ func pasteTwoLines(s *story.Story, form *dialog.Form, field string) {
 	before := form.AllText()
 	s.Paste("One\nTwo")
 	message := s.App.Controls().Dialog()
-	if message == form {
+	if hasFocus(s, form) {
 		s.Assert(strings.Contains(form.AllText(), "One Two"), "%s: a paste was refused in silence", field)
 		return
 	}
 	s.Press("x", "ctrl+s")
 	s.Assert(s.App.Controls().Dialog() == message, "%s: the refusal of a paste did not need dismissing", field)
 	s.Press("esc")
-	s.Assert(s.App.Controls().Dialog() == form && form.AllText() == before,
+	s.Assert(hasFocus(s, form) && form.AllText() == before,
 		"%s: a refused paste changed the form", field)
 }
 
@@ -252,7 +256,7 @@ func keepsRefusing(s *story.Story, form *dialog.Form, events int, field, want st
 	for _, keys := range [][]string{nil, {"f4"}, {"f4"}, {"enter", "f4"}, {"enter", "enter", "enter", "f4"}} {
 		for _, key := range keys {
 			s.Press(key)
-			open, recorded := s.App.Controls().Dialog() == form, len(s.M().Trail()) > events
+			open, recorded := hasFocus(s, form), len(s.M().Trail()) > events
 			s.Assert(open != recorded, "%s: after %s, open is %t and recorded is %t", field, key, open, recorded)
 			if recorded {
 				return false

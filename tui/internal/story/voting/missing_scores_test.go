@@ -50,7 +50,7 @@ func TestMissingScores_DroppedFromItemAndMotion(t *testing.T) {
 	t.Parallel()
 	s := adoptAndClose(story.Open(t, beforeScores(t)))
 	s.Press("f4", "khong xet", "enter").WantText(text.DueMinutes)
-	s.WantMinutes("“Thông qua báo cáo tổng kết năm")
+	s.WantMinutes("nhất trí thông qua báo cáo tổng kết năm")
 	s.Assert(!strings.Contains(s.MinutesText(), "bảng điểm"), "the minutes read:\n%s", s.MinutesText())
 }
 

@@ -65,18 +65,14 @@ func PrepareHeadsForm(c *ui.Context) dialog.Dialog {
 }
 
 // AnnounceHeadsDialog returns the dialog that announces next year's heads. If they
-// are prepared, Enter records them, and the audience cannot read their names before
-// that. Otherwise it is a form.
+// are prepared, it shows their names, and Enter records them. Otherwise it is a form.
 func AnnounceHeadsDialog(c *ui.Context) dialog.Dialog {
 	if c.Meeting.Ceremony.Heads == nil || c.Meeting.Heads != nil {
 		return nextHeadsForm(c)
 	}
 	heads := *c.Meeting.Ceremony.Heads
 	heads.ID = c.NewID()
-	names := ""
-	if !c.VisibleToRoom {
-		names = ui.JoinNames(append([]meeting.Person{heads.Head}, heads.Deputies...), meeting.Person.Called)
-	}
+	names := ui.JoinNames(append([]meeting.Person{heads.Head}, heads.Deputies...), meeting.Person.Called)
 	return dialog.NewPick(text.Capitalise(c.T(text.HeadsAnnounce)), []dialog.Option{
 		{
 			Label: c.T(text.HeadsAsPrepared), Detail: names, Note: heads.Number,

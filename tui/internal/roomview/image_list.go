@@ -212,7 +212,7 @@ func (p *panel) drawBar(b widget.Bar, x, y, w, h, overhang float64) {
 	if b.Good {
 		ink = inkGood
 	}
-	p.fill(inkTrack, x, y, w, h)
+	p.Boxes = append(p.Boxes, canvas.Box{X: x, Y: y, W: w, H: h, Ink: inkTrack, IsLive: true})
 	p.fill(ink, x, y, length(b.Votes), h)
 	if b.Need > 0 {
 		tick := max(3, h/6)

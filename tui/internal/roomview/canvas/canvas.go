@@ -41,6 +41,10 @@ type Box struct {
 	Ink        Ink
 	Picture    image.Image // cropped to the proportions of the box
 	Rays       int         // if not 0, the ink fills only this many rays from the middle of the bottom edge
+
+	// IsLive is true if the box and the shapes to its right change often. They get
+	// narrow tiles, so that a change sends few pixels.
+	IsLive bool
 }
 
 // bounds returns the pixels that b covers. Boxes of equal height cover equally

@@ -15,9 +15,11 @@ const shades = 4
 // A Painter paints drawings. It remembers the letters and the pictures that it
 // has scaled. The zero value is ready for use.
 type Painter struct {
-	sheet  image.Paletted // index 0 is transparent
-	stamps map[stampKey]*image.Alpha
-	scaled map[Box]*image.RGBA
+	sheet   image.Paletted // index 0 is transparent
+	stamps  map[stampKey]*image.Alpha
+	scaled  map[Box]*image.RGBA
+	images  map[string]image.Image // the tiles of the last drawing, by key
+	scratch []uint8
 }
 
 // colours returns a transparent colour, followed by the shades of each ink.

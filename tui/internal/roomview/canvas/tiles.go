@@ -7,6 +7,7 @@ import (
 	"image"
 	"image/draw"
 	"slices"
+	"strconv"
 
 	tea "charm.land/bubbletea/v2"
 )
@@ -40,7 +41,7 @@ func (g Grid) IsUsable() bool {
 // is a whole number of cells and of sixel stripes.
 func (g Grid) tileSize() image.Point {
 	const maxFewTiles = 9
-	columns, rows := 4, 2
+	columns, rows := 6, 2
 	if g.FewTiles {
 		columns, rows = g.Columns, ceilDiv(g.Rows, maxFewTiles)
 	}
@@ -48,6 +49,29 @@ func (g Grid) tileSize() image.Point {
 		rows++
 	}
 	return image.Pt(columns*g.Cell.X, rows*g.Cell.Y)
+}
+
+// divide returns the untrimmed tiles of g for a drawing with the given boxes.
+func (g Grid) divide(boxes []Box) (tiles []image.Rectangle) {
+	const liveColumns = 2
+	bounds, size := g.Bounds(), g.tileSize()
+	var live image.Rectangle
+	for _, b := range boxes {
+		if b.IsLive && !g.FewTiles {
+			live = live.Union(b.bounds())
+			live.Max.X = bounds.Max.X
+		}
+	}
+	for y := 0; y < bounds.Max.Y; y += size.Y {
+		for x := 0; x < bounds.Max.X; {
+			tile := image.Rect(x, y, x+size.X, y+size.Y)
+			if tile.Overlaps(live) {
+				tile.Max.X = x + liveColumns*g.Cell.X
+			}
+			tiles, x = append(tiles, tile.Intersect(bounds)), tile.Max.X
+		}
+	}
+	return tiles
 }
 
 // cellsAround returns the pixels of the fewest cells of tile that show all of
@@ -72,35 +96,38 @@ func ceilDiv(a, b int) int { return (a + b - 1) / b }
 // They cover only the inked cells of g. Images that look alike have the same Key.
 // [Drawing.CanPaint] and [Grid.IsUsable] must be true.
 func (p *Painter) Tiles(d Drawing, palette Palette, g Grid) (tiles []tea.Image) {
-	bounds, size := g.Bounds(), g.tileSize()
-	p.paint(d, palette, bounds)
-	colours := fmt.Sprint(palette)
+	p.paint(d, palette, g.Bounds())
+	colours := maphash.String(tileSeed, fmt.Sprint(palette))
 	pictures := slices.DeleteFunc(append([]Box{d.Background}, d.Boxes...), func(b Box) bool { return b.Picture == nil })
-	for y := 0; y < bounds.Max.Y; y += size.Y {
-		for x := 0; x < bounds.Max.X; x += size.X {
-			tile := image.Rect(x, y, x+size.X, y+size.Y).Intersect(bounds)
-			var pictured image.Rectangle
-			for _, b := range pictures {
-				pictured = pictured.Union(b.bounds().Intersect(tile))
-			}
-			inked := p.inkedArea(tile).Union(pictured)
-			if inked.Empty() {
-				continue
-			}
-			area := g.cellsAround(inked, tile)
-			part := p.cut(area)
-			img, pixels := image.Image(part), part.Pix
-			if !pictured.Empty() {
-				full := p.withPictures(part, d, palette)
-				img, pixels = full, full.Pix
-			}
-			tiles = append(tiles, tea.Image{
-				Image: img, Key: tileKey(colours, area.Dx(), pixels), Fit: tea.FitStretch,
-				X: area.Min.X / g.Cell.X, Y: area.Min.Y / g.Cell.Y,
-				Width: area.Dx() / g.Cell.X, Height: area.Dy() / g.Cell.Y,
-			})
+	images := make(map[string]image.Image, len(p.images))
+	for _, tile := range g.divide(d.Boxes) {
+		var pictured image.Rectangle
+		for _, b := range pictures {
+			pictured = pictured.Union(b.bounds().Intersect(tile))
 		}
+		inked := p.inkedArea(tile).Union(pictured)
+		if inked.Empty() {
+			continue
+		}
+		area := g.cellsAround(inked, tile)
+		part := p.cut(area)
+		key := tileKey(colours, area.Dx(), part.Pix)
+		img := p.images[key]
+		if !pictured.Empty() {
+			full := p.withPictures(&part, d, palette)
+			img, key = full, tileKey(colours, area.Dx(), full.Pix)
+		} else if img == nil {
+			part.Pix = slices.Clone(part.Pix)
+			img = new(part)
+		}
+		images[key] = img
+		tiles = append(tiles, tea.Image{
+			Image: img, Key: key, Fit: tea.FitStretch,
+			X: area.Min.X / g.Cell.X, Y: area.Min.Y / g.Cell.Y,
+			Width: area.Dx() / g.Cell.X, Height: area.Dy() / g.Cell.Y,
+		})
 	}
+	p.images = images
 	return tiles
 }
 
@@ -118,13 +145,13 @@ func (p *Painter) inkedArea(tile image.Rectangle) (inked image.Rectangle) {
 	return inked
 }
 
-// cut returns a copy of an area of the sheet.
-func (p *Painter) cut(area image.Rectangle) *image.Paletted {
-	part := image.NewPaletted(area, p.sheet.Palette)
+// cut returns a copy of an area of the sheet. Its pixels are valid until the next call.
+func (p *Painter) cut(area image.Rectangle) image.Paletted {
+	p.scratch = p.scratch[:0]
 	for y := area.Min.Y; y < area.Max.Y; y++ {
-		copy(part.Pix[part.PixOffset(area.Min.X, y):], p.row(area, y))
+		p.scratch = append(p.scratch, p.row(area, y)...)
 	}
-	return part
+	return image.Paletted{Pix: p.scratch, Stride: area.Dx(), Rect: area, Palette: p.sheet.Palette}
 }
 
 // withPictures returns a part of the sheet between the background of d and its other
@@ -150,6 +177,6 @@ func (p *Painter) withPictures(part *image.Paletted, d Drawing, palette Palette)
 var tileSeed = maphash.MakeSeed()
 
 // tileKey returns a text that identifies the appearance of a tile.
-func tileKey(colours string, width int, pixels []uint8) string {
-	return fmt.Sprintf("%x %d %x", maphash.String(tileSeed, colours), width, maphash.Bytes(tileSeed, pixels))
+func tileKey(colours uint64, width int, pixels []uint8) string {
+	return strconv.FormatUint(colours^maphash.Bytes(tileSeed, pixels), 16) + " " + strconv.Itoa(width)
 }

@@ -144,7 +144,9 @@ func compactStyle(s Style) Style {
 	case StyleTableText, StyleWideTableText, StyleWideTableHead:
 		s.Size = max(s.Size-2, minFontSize)
 	case "Heading1", "Heading2", "Heading3":
-		s.Before = min(s.Before, 10)
+		if s.Before > ParagraphGap {
+			s.Before, s.After = s.Before/2, s.After/2
+		}
 	case StyleSigner:
 		s.Before = s.Before * 3 / 4
 	case StyleTitle, StyleNotice, StyleCaption:

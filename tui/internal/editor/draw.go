@@ -245,6 +245,9 @@ func (v view) drawLine(at screenLine, showCursor bool) string {
 	}
 	if kind := v.taggedKind(at.row); at.line == 0 && kind != label.Text {
 		tag := cmp.Or(v.frameTag(at.row), v.f.T(kindTags[kind]))
+		if v.rows[at.row].inList { // it only continues the fact above
+			tag = "│"
+		}
 		gap := gutterWidth + v.textWidth - 1 - widget.Width(out.String()) - widget.Width(tag)
 		out.WriteString(strings.Repeat(" ", max(0, gap)) + v.f.Theme.Key.Render(tag))
 	}

@@ -179,6 +179,18 @@ func (b *Buffer) IsOnTable() bool { return b.cursorRow().isOwnTableRow() }
 
 func (r row) isOwnTableRow() bool { return r.canHaveLabel() && markup.IsTableRow(r.text) }
 
+// IsAtTableOfActions reports whether the paragraph of [Buffer.ParagraphKind] is in a table
+// with a column for owners.
+func (b *Buffer) IsAtTableOfActions() bool {
+	at := b.currentParagraphRow()
+	if !b.rows[at].isOwnTableRow() {
+		return false
+	}
+	first, _ := b.matchingRowRange(at, row.isOwnTableRow)
+	t, ok := label.ReadActionTable([]string{b.rows[first].text})
+	return ok && t.Owner != label.NoColumn
+}
+
 // rowRangeOfTable returns the range of rows of the table at the cursor.
 func (b *Buffer) rowRangeOfTable() (from, to int) {
 	section := b.cursorRow().section

@@ -18,6 +18,9 @@ var (
 	TableRowIsHeader = lang.Text{"là tiêu đề", "headings"}
 	TableRowIsAction = lang.Text{"là một việc", "an action"}
 	TableHint        = lang.Text{"Các ô còn lại được ghi sau công việc.", "Any other cells are added to the action."}
+	TableOffer       = lang.Text{
+		"Muốn ghi thành việc, nhấn Ctrl+D trong bảng.", "To record actions, press Ctrl+D in the table.",
+	}
 	TableColumnTwice = lang.Text{
 		"Một cột được chọn hai lần. Hãy chọn cột khác.", "One column is chosen twice. Choose another.",
 	}

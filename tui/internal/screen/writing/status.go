@@ -12,8 +12,8 @@ import (
 
 // LineStatus returns the text for the status line. It describes a private note or an
 // action at the cursor, or an action that was just finished without an owner or a due
-// date. Otherwise it says if the meeting has not opened, or returns "". The audience
-// must not see the result.
+// date. Otherwise it says if the meeting has not opened, offers to mark a table, or
+// returns "". The audience must not see the result.
 func (e *Editor) LineStatus(c *ui.Context) string {
 	if owner, _ := e.offeredOwner(c.Meeting); owner != "" {
 		return c.T(text.OwnerOffer, owner)
@@ -32,6 +32,9 @@ func (e *Editor) LineStatus(c *ui.Context) string {
 	}
 	if awaitsOpening(c.Meeting) {
 		return c.T(text.NotOpenYet)
+	}
+	if e.buffer.IsAtTableOfActions() {
+		return c.T(text.TableOffer)
 	}
 	return ""
 }

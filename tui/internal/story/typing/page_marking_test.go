@@ -112,6 +112,7 @@ func TestFact_IncludesItsList(t *testing.T) {
 	s := typePage(t, "Present: Alma Reed, Boris Quill", "# Garden", "Resolved: to:", "a) sell the mower", "dig", "",
 		"Action: Boris to buy:", "- two brooms", "// cheap ones", "a bucket", "", "It rained.")
 	wantPageFacts(s, "to:\na) sell the mower\nb) dig", action)
+	s.Assert(!strings.Contains(s.LineWith("mower"), "decision"), "a clause is tagged as another decision")
 	m := savedPage(s)
 	wantNeverRecorded(s, m, "cheap")
 	next, err := meeting.After(m, s.Backend.NewID)
@@ -136,6 +137,13 @@ func TestMark_TableWithChosenColumns(t *testing.T) {
 	wantPageFacts(s, "Mend the gate – £30 (owner: Dev)|Dev Stone|", "Mow (owner: the warden)|the warden|")
 	wantPageFacts(s.Press("ctrl+z"))
 	wantParagraphs(s, table)
+}
+
+func TestMark_TableOfActionsIsOffered(t *testing.T) {
+	t.Parallel()
+	s := pastePage(t, "Actions:", "| Job | Who |", "|---|---|", "| Mow | Dev |")
+	s.Want("press Ctrl+D in the table")
+	wantPageFacts(s.Press("up", "ctrl+d", "f4"), "Mow (owner: Dev)|Dev Stone|")
 }
 
 func TestMark_ShowsRoomNothing(t *testing.T) {

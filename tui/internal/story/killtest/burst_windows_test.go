@@ -21,7 +21,7 @@ import (
 func TestConsole_BurstsOfKeysReachTheMinutes(t *testing.T) {
 	exe := os.Getenv("THUKY_EXE")
 	if exe == "" {
-		t.Skip("set THUKY_EXE to the path of thuky.exe")
+		t.Skip("needs Wine, and the path of thuky.exe in THUKY_EXE")
 	}
 	if os.Getenv(ownConsoleVariable) == "" {
 		rerunInOwnConsole(t)
@@ -31,9 +31,9 @@ func TestConsole_BurstsOfKeysReachTheMinutes(t *testing.T) {
 	t.Setenv("THUKY_LANG", "en")
 	t.Setenv("THUKY_CONSOLE", "none") // a burst must count as typing, however quick it is
 	c := startOnConsole(t, exec.Command(exe, "--db", "x.db"))
-	c.waitForText("Take minutes now")
-	c.press("\x0e") // Ctrl+N
-	c.waitForText("For example")
+	c.waitForText("F1")        // it ends the frame, whose start Wine scrolls away
+	c.press("\x0e")            // Ctrl+N
+	c.waitForText("\x1b[?25h") // the editor shows the cursor
 	want := slices.Concat(c.typeLines(), c.pasteLines())
 	c.quit()
 

@@ -214,6 +214,12 @@ func (Backend) ReadNotes(path string) (lines []string, dropped lang.Text, err er
 	return text.Lines, text.DescribeLostContent(), err
 }
 
+// ConvertNotes is like ReadNotes for pasted text.
+func (Backend) ConvertNotes(pasted string) (lines []string, dropped lang.Text, err error) {
+	text, err := textfile.ConvertNotes(pasted)
+	return text.Lines, text.DescribeLostContent(), err
+}
+
 // TextFiles returns the files that ReadText may accept, newest first. It searches
 // the same folders as RosterFiles.
 func (be Backend) TextFiles() []string { return be.findUserFiles(".docx", ".md", ".txt") }

@@ -71,6 +71,8 @@ type Backend interface {
 	// ReadNotes is like ReadText, but returns the lines as the secretary would
 	// have typed them, with their headings, labels and private notes.
 	ReadNotes(path string) (lines []string, dropped lang.Text, err error)
+	// ConvertNotes is like ReadNotes for pasted text.
+	ConvertNotes(pasted string) (lines []string, dropped lang.Text, err error)
 	// ReadReturned reads a Word file of the minutes of m that a reviewer has sent
 	// back, and pairs it with the version that was sent.
 	ReadReturned(m *meeting.Meeting, path string) (returned.Copy, error)

@@ -102,6 +102,10 @@ func (stationBackend) ReadNotes(string) ([]string, lang.Text, error) {
 	return nil, lang.Text{}, errNotAllowedAtStation
 }
 
+func (stationBackend) ConvertNotes(string) ([]string, lang.Text, error) {
+	return nil, lang.Text{}, errNotAllowedAtStation
+}
+
 func (stationBackend) ReadReturned(*meeting.Meeting, string) (returned.Copy, error) {
 	return returned.Copy{}, errNotAllowedAtStation
 }

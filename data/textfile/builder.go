@@ -18,9 +18,10 @@ type builder struct {
 	blocks         []markup.Block
 	ambiguousItems []int // indexes of list items that may really be paragraphs; see couldBeFootnoteOrAmount
 	dropped        Dropped
-	gaps           []int // see Text.gaps
-	cells          int   // number of cells in all tables, with short rows filled up
-	addressBytes   int   // total length of the links' addresses so far
+	gaps           []int  // see Text.gaps
+	cells          int    // number of cells in all tables, with short rows filled up
+	addressBytes   int    // total length of the links' addresses so far
+	notes          *notes // nil unless the file is read as notes
 }
 
 // leaveOut adds one to count, a field of b.dropped, for content of the block that is
@@ -39,6 +40,12 @@ const maxLine = meeting.MaxText - 20
 // addBlock normalises the text of block and appends it, unless it is empty. Text that
 // is too long for one line loses its emphasis and continues in further paragraphs.
 func (b *builder) addBlock(block markup.Block) {
+	if b.notes != nil && block.Kind == markup.Paragraph {
+		if line := markup.Text(block.Spans); strings.Contains(line, "\t") && startsWithLabel(line) {
+			b.addVerbatim(line) // the tabs may separate names
+			return
+		}
+	}
 	block.Spans = normalizeSpans(block.Spans)
 	if len(block.Spans) == 0 {
 		return
@@ -176,6 +183,8 @@ func (b *builder) finish() (Text, error) {
 	switch {
 	case words > MaxWords || characters > MaxCharacters || b.addressBytes > maxAddressBytes || b.cells > maxCells:
 		return Text{}, fault.ErrReportLong
+	case b.notes != nil && len(lines)+len(b.notes.verbatim) > 0:
+		return Text{Lines: b.linesOfNotes(lines), Dropped: b.dropped, gaps: b.gaps}, nil
 	case len(lines) == 0:
 		return Text{}, fault.ErrReportEmpty
 	}
@@ -187,25 +196,36 @@ func (b *builder) finish() (Text, error) {
 // lines lack these details because the minutes cannot store them.
 func (b *builder) restoreHeadingAndListLevels(lines []string) []string {
 	lines = slices.Clone(lines)
-	at := 0 // index of the block's first line
-	for _, block := range b.blocks {
-		if lines[at] == "" { // between two tables
-			at++
-		}
+	for i, at := range b.firstLines(lines) {
+		block := b.blocks[i]
 		marker, text, _ := strings.Cut(lines[at], " ")
 		switch block.Kind {
 		case markup.Heading:
-			const deepest = 6 // as in Markdown
-			lines[at] = strings.Repeat("#", min(max(1, block.Level), deepest)) + " " + text
+			lines[at] = strings.Repeat("#", min(max(1, block.Level), deepestHeading)) + " " + text
 		case markup.ListItem:
 			if block.Marker != "" && !markup.Marker(block.Marker).IsBullet() {
 				marker = block.Marker
 			}
 			lines[at] = strings.Repeat("  ", max(0, block.Level-1)) + marker + " " + text
-		case markup.TableBlock:
+		}
+	}
+	return lines
+}
+
+const deepestHeading = 6 // as in Markdown
+
+// firstLines returns the index of each block's first line among the formatted lines.
+func (b *builder) firstLines(lines []string) (starts []int) {
+	at := 0
+	for _, block := range b.blocks {
+		if lines[at] == "" { // between two tables
+			at++
+		}
+		starts = append(starts, at)
+		if block.Kind == markup.TableBlock {
 			at += len(markup.Format([]markup.Block{block})) - 1
 		}
 		at++
 	}
-	return lines
+	return starts
 }

@@ -28,8 +28,7 @@ func (c *documentConverter) addDocument(d docx.Document) {
 type documentConverter struct {
 	*builder
 
-	indents []int      // indent of each open level of the current list, outermost first
-	notes   *wordNotes // nil unless the document is read by ReadNotes
+	indents []int // indent of each open level of the current list, outermost first
 }
 
 func (c *documentConverter) addBlocks(blocks []docx.Block) {
@@ -40,7 +39,7 @@ func (c *documentConverter) addBlocks(blocks []docx.Block) {
 		case docx.Table:
 			c.addWordTable(block)
 		}
-		c.placePrivateNotes()
+		c.placePrivateLines(0)
 	}
 }
 
@@ -55,7 +54,9 @@ func isHeading(p docx.Paragraph) bool {
 func (c *documentConverter) addParagraph(p docx.Paragraph) {
 	spans := c.paragraphSpans(p)
 	switch {
-	case c.notes != nil && c.addParagraphOfNotes(p, spans):
+	case c.notes != nil && plainText(spans) == "": // a list item that was private leaves no number behind
+	case c.notes != nil && p.IsTitle: // it is no item
+		c.addBlock(markup.Block{Spans: []markup.Span{{Text: plainText(spans), Bold: true}}})
 	case isHeading(p):
 		title := unstyledSpans(p.Marker + " " + markup.Text(spans))
 		c.addBlock(markup.Block{Kind: markup.Heading, Level: p.Heading, Spans: title})
@@ -76,6 +77,9 @@ func (c *documentConverter) addParagraph(p docx.Paragraph) {
 func (c *documentConverter) addLine(p docx.Paragraph, line []markup.Span) {
 	marker, rest := cutListMarker(line)
 	switch {
+	case c.notes != nil && markup.IsHeading(plainText(line)):
+		mark, heading, _ := strings.Cut(plainText(line), " ")
+		c.addBlock(markup.Block{Kind: markup.Heading, Level: len(mark), Spans: unstyledSpans(heading)})
 	case p.Quote:
 		c.addBlock(markup.Block{Kind: markup.Quotation, Spans: line})
 	case marker == "":
@@ -130,7 +134,7 @@ func (c *documentConverter) paragraphSpans(p docx.Paragraph) (spans []markup.Spa
 		}
 	}
 	if c.notes != nil {
-		return c.notes.takePrivateLines(spans)
+		return c.notes.takePrivateSpans(spans)
 	}
 	return spans
 }

@@ -27,6 +27,9 @@ func (b *builder) addMarkdown(markdown string) {
 		b.leaveOut(&b.dropped.Headers)
 		markdown = markdown[len(settings):]
 	}
+	if b.notes != nil {
+		markdown = b.notes.takePrivateLines(markdown)
+	}
 	c := markdownConverter{builder: b, source: []byte(markdown)}
 	extensions := goldmark.WithExtensions(extension.Table, extension.Strikethrough, extension.Footnote)
 	c.addChildren(goldmark.New(extensions).Parser().Parse(text.NewReader(c.source)))
@@ -48,6 +51,7 @@ func (c markdownConverter) addChildren(parent ast.Node) {
 }
 
 func (c markdownConverter) addNode(n ast.Node) {
+	c.placePrivateLines(n.Pos())
 	switch n := n.(type) {
 	case *ast.Heading:
 		title := unstyledSpans(markup.Text(c.inlineSpans(n)))
@@ -210,7 +214,7 @@ func (c markdownConverter) textWithLineBreak(n *ast.Text) string {
 		value = unescapeMarkdown(n.Value(c.source))
 	}
 	switch {
-	case n.HardLineBreak():
+	case n.HardLineBreak(), n.SoftLineBreak() && c.notes != nil && isDeliberateBreak(c.linesAround(n.Segment.Stop)):
 		return value + "\n"
 	case n.SoftLineBreak() && letteredLine().Match(c.source[n.Segment.Stop:]):
 		return value + "\n"
@@ -218,6 +222,13 @@ func (c markdownConverter) textWithLineBreak(n *ast.Text) string {
 		return value + " "
 	}
 	return strings.ReplaceAll(value, "\n", " ") // in a code span
+}
+
+// linesAround returns the line of the source that has the given offset, and the next line.
+func (c markdownConverter) linesAround(offset int) (line, next string) {
+	first, rest, _ := bytes.Cut(c.source[bytes.LastIndexByte(c.source[:offset], '\n')+1:], []byte("\n"))
+	second, _, _ := bytes.Cut(rest, []byte("\n"))
+	return string(first), string(second)
 }
 
 // letteredLine matches a line break followed by a list marker such as "a)" or
@@ -238,7 +249,7 @@ func unescapeMarkdown(source []byte) string {
 
 // htmlMarkup matches a comment, a style sheet, a script or a common tag. Other text
 // in angle brackets, such as <name>, is more likely meant to be read.
-var htmlMarkup = lazy.Regexp(`(?is)<!--.*?-->|<style\b.*?</style>|<script\b.*?</script>|` +
+var htmlMarkup = lazy.Regexp(`(?is)<!--.*?(?:-->|\z)|<style\b.*?</style>|<script\b.*?</script>|` +
 	`</?(a|b|blockquote|br|center|code|details|div|em|font|h[1-6]|hr|i|img|li|ol|p|pre|span|strong|sub|summary|sup|` +
 	`table|tbody|td|th|thead|tr|u|ul)(?:\s[^<>]*)?/?>`)
 

@@ -1,107 +1,95 @@
 package textfile
 
 import (
+	"math"
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"thuky/data/fault"
-	"thuky/data/internal/docx"
 	"thuky/meeting/markup"
 )
 
 // ReadNotes is like [Read] for the secretary's own notes. It returns the lines as
 // she would have typed them, and no outline.
 //
-// A text or Markdown file keeps its lines, which are not joined, escaped or
-// normalised. In a Word document, the top-level headings get "#" and the others
-// "##". A private line, which starts with "//", gets a plain line of its own.
+// The top-level headings get "#", the next level "##", and so on. A private line, which
+// starts with "//", is unchanged. A line with a label, such as "Present:", keeps its tabs
+// and is not joined to the line above. In a text file, only wrapped lines change.
 func ReadNotes(path string) (Text, error) { return readAndConvert(path, convertNotes) }
+
+// ConvertNotes is like [ReadNotes] for pasted text, which may be Markdown.
+func ConvertNotes(pasted string) (Text, error) {
+	if strings.Count(pasted, "\r") == 2*strings.Count(pasted, "\r\r") && strings.Contains(pasted, "\t") {
+		pasted = strings.ReplaceAll(pasted, "\r\r", "\r") // tmux's form of "\r\n"
+	}
+	pasted = lineBreaks.Replace(pasted)
+	if len(pasted) > MaxTextSize || !looksLikeMarkdown(pasted) {
+		return plainNotes(pasted), nil
+	}
+	text, err := convertNotes([]byte(pasted), ".md")
+	if err != nil {
+		return Text{}, &fault.Error{Kind: toUserFacingError(err), Path: "Markdown", Cause: err} // a paste has no name
+	}
+	return text, nil
+}
+
+// looksLikeMarkdown reports whether text has markup that the minutes lack, or sets a
+// heading apart as Markdown does.
+func looksLikeMarkdown(text string) bool {
+	has := func(mark string) bool { return strings.Contains(text, mark) }
+	first, rest, _ := strings.Cut(text, "\n")
+	return slices.ContainsFunc([]string{"](", "<!--", "\n#### ", "\n```", "\n===", `\#`}, has) ||
+		(markup.IsHeading(first) && strings.HasPrefix(rest, "\n") && !has("\t"))
+}
 
 // convertNotes converts the content of notes with the given extension.
 func convertNotes(raw []byte, extension string) (Text, error) {
+	b := builder{notes: &notes{}}
 	document, text, err := decode(raw, extension)
 	switch {
 	case err != nil:
 		return Text{}, err
 	case document != nil:
-		return convertWordNotes(*document)
+		(&documentConverter{builder: &b}).addDocument(*document)
 	case strings.TrimSpace(text) == "":
 		return Text{}, fault.ErrReportEmpty
 	case isMarkdown(extension):
-		return Text{Lines: closeUpLists(strings.Split(text, "\n"))}, nil
+		b.addMarkdown(text)
+	default:
+		return plainNotes(text), nil
 	}
-	return Text{Lines: strings.Split(text, "\n")}, nil
+	b.placePrivateLines(math.MaxInt)
+	return b.finish()
 }
 
-// closeUpLists removes the blank lines that Markdown allows above a list item. On
-// the page, they would separate a list from its label.
-func closeUpLists(lines []string) (closed []string) {
-	for _, line := range lines {
-		marker, _ := markup.CutMarker(strings.TrimSpace(line))
-		for marker != "" && len(closed) > 0 && strings.TrimSpace(closed[len(closed)-1]) == "" {
-			closed = closed[:len(closed)-1]
-		}
-		closed = append(closed, line)
-	}
-	return closed
+// plainNotes converts plain text, whose markup is already that of the minutes.
+func plainNotes(text string) Text { return Text{Lines: strings.Split(joinWrappedLines(text), "\n")} }
+
+// notes holds the lines that bypass the formatting of a report. Escaping or joining a
+// private line would make it public.
+type notes struct {
+	private  []placedLine // not placed yet; at is an offset in the Markdown source, or 0
+	verbatim []placedLine // at is the index of the following block
 }
 
-// privateMark starts a private line. Alone, it holds the place of such a line while
-// the others are formatted, because escaping the line would make it public.
-const privateMark = "//"
-
-// wordNotes holds the lines of a Word document that bypass the formatting of a report.
-type wordNotes struct {
-	private  []string // in order
-	placed   int      // how many private lines have a place among the blocks
-	headings []wordHeading
+// A placedLine is a line with its position.
+type placedLine struct {
+	at   int
+	text string
 }
 
-// A wordHeading is a heading of a Word document.
-type wordHeading struct {
-	depth        int
-	number, text string // number is Word's automatic numbering, if any
+func isPrivate(line string) bool {
+	_, item := markup.CutPastedMarker(strings.TrimSpace(line))
+	return strings.HasPrefix(item, "//")
 }
 
-// convertWordNotes converts notes that were written in Word.
-func convertWordNotes(d docx.Document) (Text, error) {
-	c := documentConverter{builder: &builder{}, notes: &wordNotes{}}
-	c.addDocument(d)
-	text, err := c.finish()
-	private, headings := c.notes.private, c.notes.headingLines()
-	for i, line := range text.Lines {
-		switch {
-		case line == privateMark && len(private) > 0:
-			text.Lines[i], private = private[0], private[1:]
-		case markup.IsHeading(line) && len(headings) > 0:
-			text.Lines[i], headings = headings[0], headings[1:]
-		}
-	}
-	return Text{Lines: text.Lines, Dropped: text.Dropped, gaps: text.gaps}, err
-}
-
-// headingLines returns the line for each heading, with any number that Word gave it.
-func (n *wordNotes) headingLines() (lines []string) {
-	if len(n.headings) == 0 {
-		return nil
-	}
-	top := slices.MinFunc(n.headings, func(a, b wordHeading) int { return a.depth - b.depth }).depth
-	for _, h := range n.headings {
-		mark := "## "
-		if h.depth == top {
-			mark = "# "
-		}
-		lines = append(lines, mark+strings.TrimSpace(h.number+" "+h.text))
-	}
-	return lines
-}
-
-// takePrivateLines moves the private lines of a paragraph to n, and returns the rest.
-func (n *wordNotes) takePrivateLines(spans []markup.Span) (rest []markup.Span) {
+// takePrivateSpans moves the private lines of a paragraph to n, and returns the rest.
+func (n *notes) takePrivateSpans(spans []markup.Span) (rest []markup.Span) {
 	for _, line := range splitLines(spans) {
-		text := plainText(line)
-		if _, item := markup.CutMarker(text); strings.HasPrefix(item, privateMark) {
-			n.private = append(n.private, text)
+		if text := plainText(line); isPrivate(text) {
+			n.private = append(n.private, placedLine{text: text})
 			continue
 		}
 		if len(rest) > 0 {
@@ -112,48 +100,95 @@ func (n *wordNotes) takePrivateLines(spans []markup.Span) (rest []markup.Span) {
 	return rest
 }
 
-// placePrivateNotes holds a place for each private line of the paragraph or table that
-// was just added. It does nothing in a report.
-func (c *documentConverter) placePrivateNotes() {
-	for ; c.notes != nil && c.notes.placed < len(c.notes.private); c.notes.placed++ {
-		c.addBlock(markup.Block{Spans: unstyledSpans(privateMark)})
-	}
-}
-
-// addParagraphOfNotes appends p, whose public text is spans, if notes treat it
-// differently from a report. It reports whether they do. The title of the document
-// is not an item, and a "#" that the author typed makes a heading.
-func (c *documentConverter) addParagraphOfNotes(p docx.Paragraph, spans []markup.Span) bool {
-	text := plainText(spans)
-	switch {
-	case text == "": // a list item that was private leaves no number behind
-	case p.IsTitle:
-		c.addBlock(markup.Block{Spans: []markup.Span{{Text: text, Bold: true}}})
-	case isHeading(p):
-		c.addHeadingOfNotes(wordHeading{p.Heading, p.Marker, text})
-	case p.Bullet || p.Marker != "":
-		return false
-	default:
-		for _, line := range splitLines(spans) {
-			c.addLineOfNotes(p, line)
+// takePrivateLines moves the private lines of markdown to n, and returns the rest.
+func (n *notes) takePrivateLines(markdown string) string {
+	var rest strings.Builder
+	inTable := false
+	for line := range strings.Lines(markdown) {
+		if !isPrivate(line) {
+			rest.WriteString(line)
+			inTable = markup.IsTableRow(line)
+			continue
+		}
+		n.private = append(n.private, placedLine{rest.Len(), strings.TrimSpace(line)})
+		if strings.Contains(line, "-->") && strings.Count(rest.String(), "<!--") > strings.Count(rest.String(), "-->") {
+			rest.WriteString("-->")
+		}
+		if !inTable {
+			rest.WriteString("\n")
 		}
 	}
-	return true
+	return rest.String()
 }
 
-// addLineOfNotes appends one line of the paragraph p, which has no automatic number.
-func (c *documentConverter) addLineOfNotes(p docx.Paragraph, line []markup.Span) {
-	text := plainText(line)
-	if markup.IsHeading(text) {
-		mark, heading, _ := strings.Cut(text, " ")
-		c.addHeadingOfNotes(wordHeading{depth: len(mark), text: heading})
-	} else {
-		c.addLine(p, line)
+// placePrivateLines appends the private lines up to the given offset of the source. It
+// does nothing in a report.
+func (b *builder) placePrivateLines(offset int) {
+	for n := b.notes; n != nil && len(n.private) > 0 && n.private[0].at <= offset; n.private = n.private[1:] {
+		b.addVerbatim(n.private[0].text)
 	}
 }
 
-// addHeadingOfNotes appends h. Its line is written once all depths are known.
-func (c *documentConverter) addHeadingOfNotes(h wordHeading) {
-	c.notes.headings = append(c.notes.headings, h)
-	c.blocks = append(c.blocks, markup.Block{Kind: markup.Heading, Spans: unstyledSpans(h.text)})
+func (b *builder) addVerbatim(line string) {
+	b.notes.verbatim = append(b.notes.verbatim, placedLine{len(b.blocks), line})
+}
+
+// linesOfNotes returns the formatted lines with the depths of their headings, and with the
+// verbatim lines among them.
+func (b *builder) linesOfNotes(formatted []string) (lines []string) {
+	top := deepestHeading
+	for _, block := range b.blocks {
+		if block.Kind == markup.Heading {
+			top = min(top, block.Level)
+		}
+	}
+	verbatim, starts := b.notes.verbatim, append(b.firstLines(formatted), len(formatted))
+	for i, start := range starts {
+		for ; len(verbatim) > 0 && verbatim[0].at == i; verbatim = verbatim[1:] {
+			lines = append(lines, verbatim[0].text)
+		}
+		if i == len(b.blocks) {
+			break
+		}
+		if block := b.blocks[i]; block.Kind == markup.Heading {
+			formatted[start] = strings.Repeat("#", min(block.Level, deepestHeading)-top) + formatted[start]
+		}
+		lines = append(lines, formatted[start:starts[i+1]]...)
+	}
+	return lines
+}
+
+// startsWithLabel reports whether line starts with a tick box, or with a few words and a colon.
+func startsWithLabel(line string) bool {
+	const mostWords = 4
+	line = strings.TrimLeft(line, " \t>*_")
+	label, rest, found := strings.Cut(line, ":")
+	words := len(strings.Fields(label))
+	isLabel := found && words <= mostWords && (words == 1 || startsWithCapital(label)) &&
+		strings.TrimLeft(rest, "/0123456789") == rest && !strings.ContainsAny(label, ".[")
+	hasBox := func(box string) bool { return strings.HasPrefix(line, box+" ") }
+	return isLabel || slices.ContainsFunc([]string{"[ ]", "[x]", "[X]", "☐", "☑", "☒"}, hasBox)
+}
+
+func startsWithCapital(s string) bool {
+	first, _ := utf8.DecodeRuneInString(strings.TrimLeft(s, " \t>*_"))
+	return unicode.IsUpper(first)
+}
+
+// isDeliberateBreak reports whether the author of notes meant the break between two lines
+// of one Markdown paragraph. People often leave out the empty line that Markdown needs.
+func isDeliberateBreak(line, next string) bool {
+	line = strings.TrimSpace(line)
+	lastWord := line[strings.LastIndexByte(line, ' ')+1:]
+	isUnfinished := strings.HasSuffix(line, ",") ||
+		slices.Contains(strings.Fields("a and at by for from in of on the to with và của cho với"), lastWord)
+	switch width := lineWidth(line); {
+	case startsWithLabel(next):
+		return true
+	case isUnfinished, continuesSentence(line, next):
+		return false
+	default:
+		isLabelledSentence := startsWithLabel(line) && startsWithCapital(next)
+		return isLabelledSentence || width < narrowestWrap || width > widestWrap || strings.HasSuffix(line, "**")
+	}
 }

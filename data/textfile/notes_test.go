@@ -20,11 +20,16 @@ func readNotesContent(t *testing.T, file string, content []byte) (string, error)
 	return strings.Join(text.Lines, "\n"), err
 }
 
-func TestReadNotes_KeepsLinesOfText(t *testing.T) {
+func TestReadNotes_TextAndMarkdown(t *testing.T) {
 	for _, c := range []struct{ file, content, want string }{
-		{"a.txt", wrapped, wrapped},
+		{"a.txt", wrapped, strings.NewReplacer("was\n", "was ", "we\n ", "we").Replace(wrapped)},
 		{"a.txt", "\xef\xbb\xbf# Water\r\n// *a* note", "# Water\n// *a* note"},
-		{"a.md", "leak\n// note\n---\nActions:\n\n- one\n\n- two", "leak\n// note\n---\nActions:\n- one\n- two"},
+		{"a.md", "leak\n// note\n---\nActions:\n\n- one\n\n- two", "leak\n// note\nActions:\n- one\n- two"},
+		{"a.md", "## A\n<!--\nAgreed: no\n-->\n#### B \\#2\n<!-- unclosed", "# A\n### B #2"},
+		{"a.md", "Chair: A\nPresent:\tA\tB", "Chair: A\nPresent:\tA\tB"},
+		{"a.md", "Action: ask the\nCouncil\nIt rained.", "Action: ask the Council\nIt rained."},
+		{"a.md", "- a\n  - b\n  // *c*\n  - d", "- a\n+ b\n// *c*\n+ d"},
+		{"a.md", "// a | b", "// a | b"},
 	} {
 		if got, err := readNotesContent(t, c.file, []byte(c.content)); err != nil || got != c.want {
 			t.Errorf("%q gave %q, %v", c.content, got, err)
@@ -56,6 +61,8 @@ func TestReadNotes_Word(t *testing.T) {
 	title := paragraph(`<w:pStyle w:val="T"/>`, run("Minutes"))
 	for body, want := range map[string]string{
 		title + heading("1", "Water") + heading("2", "Taps"):                 "**Minutes**\n# Water\n## Taps",
+		heading("0", "A") + heading("2", "B"):                                "# A\n### B",
+		paragraph("", run("Present: C")+`<w:r><w:tab/></w:r>`+run("D")):      "Present: C\tD",
 		plain("# Water") + plain("## Taps"):                                  "# Water\n## Taps",
 		paragraph("", `<w:r><w:rPr><w:i/></w:rPr><w:t>// aside</w:t></w:r>`): "// aside",
 		plain("// *an* aside") + heading("0", "// another"):                  "// *an* aside\n// another",
@@ -66,12 +73,5 @@ func TestReadNotes_Word(t *testing.T) {
 		if got, err := readNotesContent(t, "a.docx", fixture.DOCX(t, body, styles, "")); err != nil || got != want {
 			t.Errorf("got %q, %v, want %q", got, err, want)
 		}
-	}
-}
-
-func TestHeadingLines_KeepNumbersFromWord(t *testing.T) {
-	n := wordNotes{headings: []wordHeading{{1, "4.", "Roof"}, {2, "4.1", "Tiles"}}}
-	if got := n.headingLines(); got[0] != "# 4. Roof" || got[1] != "## 4.1 Tiles" {
-		t.Errorf("the headings are %q", got)
 	}
 }

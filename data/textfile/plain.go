@@ -35,11 +35,13 @@ func (b *builder) addPlainText(text string) {
 	}
 }
 
+// The widths at which text may have been wrapped.
+const narrowestWrap, widestWrap = 40, 120
+
 // joinWrappedLines rejoins the lines of each paragraph if the text was wrapped
 // at a fixed width, as in an email. It assumes so if at least half of the lines
 // that reach that width end in the middle of a sentence.
 func joinWrappedLines(text string) string {
-	const narrowest, widest = 40, 120
 	lines, width := strings.Split(text, "\n"), 0
 	for _, line := range lines {
 		if isProse(line) && !strings.Contains(line, "://") { // an address cannot be wrapped
@@ -55,7 +57,7 @@ func joinWrappedLines(text string) string {
 			}
 		}
 	}
-	if width < narrowest || width > widest || midSentence < 2 || 2*midSentence < full {
+	if width < narrowestWrap || width > widestWrap || midSentence < 2 || 2*midSentence < full {
 		return text
 	}
 	// Without empty lines between paragraphs, a full stop may be the end of one.
@@ -94,12 +96,13 @@ func isProse(line string) bool {
 // second line would make the first nearly that wide. Wrapping by hand is not
 // exact, so a shorter line also counts if it ends in the middle of a sentence.
 func looksWrapped(line, next string, width int) bool {
-	if !isProse(line) || !isProse(next) {
+	endsBlock := markup.IsHeading(line) || (isPrivate(line) && !continuesSentence(line, next))
+	if !isProse(line) || !isProse(next) || endsBlock {
 		return false
 	}
 	word := strings.Fields(next)[0]
 	marker, _ := markup.CutMarker(word + " text")
-	startsBlock := marker != "" || word == ">"
+	startsBlock := marker != "" || word == ">" || markup.IsHeading(next) || isPrivate(next) || startsWithLabel(next)
 	needed := width * 9 / 10
 	if continuesSentence(line, next) {
 		needed = width * 4 / 5

@@ -126,3 +126,33 @@ func TestNotes_OpenAsPage(t *testing.T) {
 		}
 	}
 }
+
+func TestNotes_ReadStructureAndNotMarkup(t *testing.T) {
+	for name, c := range map[string]struct{ source, notes, want, unprinted string }{
+		"comment": {"md", "# Staff\n\nNothing.\n\n<!--\nAgreed: to dismiss him.\n-->", "item Staff\nnext", "dismiss"},
+		"markup": {
+			"paste", "# Hall\n\nSee [it](https://example.org) in \\#2.\n\n#### Lamps\n\n" +
+				"Action: write about the\nlamp by 3 July.",
+			"write about the lamp by 3 July. |  | 2027-07-03", `\]\(|####|\\#`,
+		},
+		"title": {
+			"docx", "# Minutes of the Club\n## Present\n- Alma Reed\n## Hall\nSound.\n## Actions\n- Alma to sweep",
+			"item Hall\nitem Actions\npresent Alma Reed\naction, item 2: Alma to sweep | Alma Reed", "#",
+		},
+		"tabs": {
+			"txt", "Present:\tAlma Reed\tBoris Quill\nAbsent: N/A\n# Hall",
+			"present Alma Reed\npresent Boris Quill\nnext", `\|`,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newMinuteTaker(t, lang.English, time.Date(2026, time.December, 9, 9, 0, 0, 0, time.UTC))
+			s.openNotes(c.source, c.notes)
+			s.keys("8/12", "enter", "enter")
+			m := s.savedMeeting()
+			printed := strings.Join(typedLines(m), "\n")
+			s.assert(strings.Contains(describePage(m), c.want), "the notes gave:\n%s", describePage(m))
+			s.assert(!regexp.MustCompile(c.unprinted).MatchString(printed), "the minutes are:\n%s", printed)
+		})
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
@@ -83,7 +84,7 @@ func (b *Buffer) handlePaste(f widget.Frame, content string) request.Request {
 	if n := utf8.RuneCountInString(content); n > MaxPaste {
 		return dialog.PasteRejected{Reason: &meeting.Refusal{Why: text.ErrPasteSize, Details: []any{n, MaxPaste}}}
 	}
-	content = withoutTabsInLabelledLines(content)
+	content = label.WithoutTabs(content)
 	clean := repairVietnameseLetters(f, dialog.ConvertPasteToMarkup(content))
 	if n := strings.Count("\n"+clean, "\n"+headingMark); n > MaxPastedItems {
 		return dialog.PasteRejected{Reason: lang.Errorf(nil, text.PasteHasTooManyItems, n, MaxPastedItems)}

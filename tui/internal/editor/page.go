@@ -1,48 +1,110 @@
 package editor
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/parse/notestext"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
 )
 
-// ReadPage returns what pasting page into the first item of m would record, and the
-// private notes of the page. It does not change m, which must have begun. It returns
-// an error if page is too long.
-func ReadPage(
-	f widget.Frame, m *meeting.Meeting, page string, newID func() meeting.ID,
-) (_ meeting.MinutesEdited, private []PrivateNote, _ error) {
+// A Page is what notes from another program would record.
+type Page struct {
+	Edit    meeting.MinutesEdited
+	Private []PrivateNote
+	Lines   map[int]PlacedLine // by [notestext.PageLine.From]
+}
+
+// A PlacedLine is a line of a [Page], with the key of its entry.
+type PlacedLine struct {
+	Key  meeting.EntryKey
+	Text string
+}
+
+// ReadPage returns what m would record if lines were pasted into its first item, and marked
+// with their roles. It does not change m, which must have begun. It returns an error if the
+// lines are too long.
+func ReadPage(f widget.Frame, m *meeting.Meeting, lines []notestext.PageLine, newID func() meeting.ID) (Page, error) {
 	b := New(newID())
 	b.ReadLabels(true)
 	b.Load(paper.MinutesSections(m), m.Head().Seq)
+	lines = b.fillFixture(paper.TitleFixture, lines, notestext.Title)
+	lines = b.fillFixture(paper.DateFixture, lines, notestext.Date)
 	b.GoToSection(meeting.ItemSection(m.Items[0].ID))
-	if rejected, ok := b.handlePaste(f.ForMeeting(m), page).(dialog.PasteRejected); ok {
-		return meeting.MinutesEdited{}, nil, rejected.Reason
+	var content strings.Builder
+	for _, l := range lines {
+		content.WriteString(l.Text + "\n")
 	}
+	start := b.cursor.row
+	if rejected, ok := b.handlePaste(f.ForMeeting(m), strings.TrimSpace(content.String())).(dialog.PasteRejected); ok {
+		return Page{}, rejected.Reason
+	}
+	lines = slices.DeleteFunc(lines, func(l notestext.PageLine) bool { return l.Text == "" })
+	placed := b.markByRoles(start, lines)
 	b.FinishLines(true)
 	edit, _ := b.EditsSinceLoad().ToMinutesEditedEvent(m, newID()) // nobody else has edited m
-	return edit, DecodePrivateNotes(b.EncodePrivateNotes()), nil
+	return Page{edit, DecodePrivateNotes(b.EncodePrivateNotes()), placed}, nil
 }
 
-// withoutTabsInLabelledLines replaces the tabs within the labelled and private lines
-// of a paste with spaces. Such a line would otherwise become a row of a table, and a
-// private one would be printed.
-func withoutTabsInLabelledLines(pasted string) string {
-	var b strings.Builder
-	for part := range strings.SplitAfterSeq(pasted, "\n") {
-		for line := range strings.SplitAfterSeq(part, "\r") {
-			words := strings.TrimLeft(line, " \t")
-			if spaced := strings.ReplaceAll(words, "\t", " "); spaced != words {
-				if kind := label.Read(spaced).Kind; kind != label.Text && kind != label.Item {
-					line = line[:len(line)-len(words)] + spaced
-				}
-			}
-			b.WriteString(line)
+// fillFixture replaces the text of a fixture with the lines that have the given role, and
+// returns the other lines. It returns all lines if the page has no such fixture.
+func (b *Buffer) fillFixture(
+	fixture paper.Fixture, lines []notestext.PageLine, role notestext.Role,
+) (others []notestext.PageLine) {
+	at := slices.IndexFunc(b.rows, func(r row) bool { return r.isFixture() && r.read.Fixture == fixture })
+	var texts []string
+	for _, l := range lines {
+		if l.Role == role && at >= 0 {
+			texts = append(texts, l.Text)
+		} else {
+			others = append(others, l)
 		}
 	}
-	return b.String()
+	if texts != nil {
+		b.editWithUndo(separate, func() {
+			b.makeEntryEditableAtRow(at)
+			from, to := b.rowRangeOfEntry(at)
+			b.rows = slices.Replace(b.rows, from, to, rowsFromLines(b.rows[at].entry, texts)...)
+			b.placeCursor(position{})
+		})
+	}
+	return others
+}
+
+// markByRoles finishes the rows that lines were pasted as, from the index start. A role
+// overrules a label. Only text with an inner label is left to be finished.
+func (b *Buffer) markByRoles(start int, lines []notestext.PageLine) map[int]PlacedLine {
+	var indexes []int
+	for i := start; i < len(b.rows) && len(indexes) < len(lines); i++ {
+		if b.rows[i].text != "" && b.rows[i].origin == typed {
+			indexes = append(indexes, i)
+		}
+	}
+	byLabel := map[int]*entry{}
+	for _, m := range b.marksFor(indexes) {
+		byLabel[m.index] = m.entry
+	}
+	var marks []rowMark
+	placed := map[int]PlacedLine{}
+	for n, i := range indexes {
+		r, e := &b.rows[i], byLabel[i]
+		switch role := lines[n].Role; {
+		case role == notestext.Decision && r.canBecomeFact():
+			e = b.newEntryForFact(*r, label.Decision)
+		case role == notestext.Action && r.canBecomeFact():
+			e = b.newEntryForFact(*r, label.Action)
+		case role != notestext.Item && !role.IsRecorded():
+			e = nil
+		}
+		r.fresh = e == nil && b.innerLabels(i) != nil
+		if e != nil {
+			marks, placed[lines[n].From] = append(marks, rowMark{i, e}), PlacedLine{e.key, r.text}
+		}
+	}
+	b.editWithUndo(separate, func() { b.giveRowsTheirEntries(marks) })
+	return placed
 }

@@ -455,6 +455,11 @@ func (b *Backend) ReadNotes(path string) (lines []string, dropped lang.Text, err
 	return b.ReadText(path)
 }
 
+// ConvertNotes returns the lines of pasted unchanged.
+func (*Backend) ConvertNotes(pasted string) (lines []string, dropped lang.Text, err error) {
+	return strings.Split(pasted, "\n"), dropped, nil
+}
+
 // ReadText simulates reading a file. It returns the lines that b.Reports holds
 // for the path, or [ErrDisk] if it has none.
 func (b *Backend) ReadText(path string) (lines []string, dropped lang.Text, err error) {

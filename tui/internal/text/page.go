@@ -3,6 +3,7 @@ package text
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/parse/notestext"
 )
 
 // Texts about a meeting that starts with an empty page.
@@ -137,21 +138,52 @@ var (
 	NotesOpen    = lang.Text{"mở thành biên bản", "open as minutes"}
 	NotesRedate  = lang.Text{"sửa ngày họp", "change the date"}
 
-	NotesPresent   = lang.Text{"Có mặt", "Present"}
-	NotesAway      = lang.Text{"Vắng", "Away"}
-	NotesChair     = lang.Text{"Chủ trì", "Chair"}
-	NotesSecretary = lang.Text{"Thư ký", "Minute taker"}
-	NotesNextDate  = lang.Text{"Họp lần sau", "Next date"}
-	NotesDecision  = lang.Text{"Kết luận", "Decision"}
-	NotesAction    = lang.Text{"Phân công", "Action"}
+	NotesChair          = lang.Text{"Chủ trì", "Chair"}
+	NotesRecordedColumn = lang.Text{"ghi nhận", "recorded"}
+	NotesNumberPresent  = lang.Text{"có mặt: %d", "present: %d"}
+	NotesNotCounted     = lang.Text{"Không tính: %s", "Not counted: %s"}
+	NotesOnlyText       = lang.Text{"Chỉ in, không ghi nhận gì.", "It is only printed."}
+	NotesMayBeItem      = lang.Text{"Có thể là một mục.", "It may be an item."}
+	NotesEmpty          = lang.Text{"Không có chữ nào. Hãy chọn bản khác.", "There are no words. Choose other notes."}
+	NotesOtherDay       = lang.Text{
+		"Máy dùng ngày trong bản ghi chép. Để giữ ngày đã gõ, nhấn 4 ở dòng ấy.",
+		"The date in the notes is used. To keep yours, press 4 on its line.",
+	}
+
+	NotesRoles = map[notestext.Role]lang.Text{
+		notestext.Text:       {"chữ", "text"},
+		notestext.LeftOut:    {"bỏ qua", "left out"},
+		notestext.Private:    {"ghi riêng", "private"},
+		notestext.Title:      {"tên", "title"},
+		notestext.Date:       {"ngày họp", "date"},
+		notestext.Item:       {"mục", "item"},
+		notestext.Subheading: {"mục nhỏ", "subhead"},
+		notestext.Label:      {"nhãn", "label"},
+		notestext.Decision:   {"kết luận", "decision"},
+		notestext.Action:     {"phân công", "action"},
+		notestext.Present:    {"có mặt", "present"},
+		notestext.Away:       {"vắng", "away"},
+		notestext.Detail:     {"thông tin", "detail"},
+	}
+	NotesRoleHints = []lang.Text{
+		{"1 mục", "1 item"},
+		{"2 mục nhỏ", "2 subhead"},
+		{"4 chữ", "4 text"},
+		{"5 kết luận", "5 decision"},
+		{"6 phân công", "6 action"},
+		{"7 có mặt", "7 present"},
+		{"8 vắng", "8 away"},
+		{"9 tên", "9 title"},
+		{"0 bỏ qua", "0 left out"},
+	}
 
 	NotesCounts = lang.Text{
 		"Mục: %d · Người: %d · Kết luận: %d · Phân công: %d · Ghi chú riêng: %d",
 		"Items: %d · People: %d · Decisions: %d · Actions: %d · Private notes: %d",
 	}
-	NotesRest = lang.Text{
-		"Các dòng khác được giữ nguyên. Mở rồi vẫn sửa được mọi dòng.",
-		"All other lines stay as text. You can edit everything on the page.",
+	NotesProse = lang.Text{
+		"Kết luận, phân công trong lời văn cần tự đánh dấu, ở đây hoặc sau khi mở.",
+		"Decisions and actions in prose are for you to mark, here or on the page.",
 	}
 )
 

@@ -20,6 +20,8 @@ import (
 // preview is a dialog that shows each line of a pasted or imported agenda with
 // its role. The user corrects the roles, and then accepts the agenda.
 type preview struct {
+	sheetview.Roles
+
 	draft   agendatext.Draft
 	known   []*meeting.Item // the agenda so far, whose items may keep their types
 	dropped lang.Text       // a sentence about what was lost in reading a file
@@ -29,8 +31,6 @@ type preview struct {
 	agenda agendatext.Agenda // the items that lines make
 	types  []meeting.Part    // the type of each item
 	err    error             // why the agenda cannot be accepted
-
-	cursor, anchor int // indexes into lines; the selection runs from one to the other
 }
 
 var _ dialog.TextDialog = (*preview)(nil)
@@ -73,7 +73,7 @@ func (p *preview) appendText(content string) error {
 	if at < 0 {
 		at = slices.IndexFunc(added, func(l agendatext.Line) bool { return l.Role == agendatext.AsItem })
 	}
-	p.moveTo(start + max(0, at))
+	p.MoveTo(start + max(0, at))
 	return nil
 }
 
@@ -130,23 +130,18 @@ func (p *preview) Update(_ widget.Frame, msg tea.Msg) (done bool, _ request.Requ
 			if p.changeRoles(key) {
 				p.refresh()
 			} else {
-				p.moveCursor(key)
+				p.Navigate(key, len(p.lines), func(i int) bool { return agendatext.StartsDoubt(p.lines, i) })
 			}
 		}
 	}
 	return false, nil
 }
 
-// selection returns the indexes of the first and last selected lines.
-func (p *preview) selection() (first, last int) {
-	return min(p.cursor, p.anchor), max(p.cursor, p.anchor)
-}
-
 // changeRoles applies a key to the selected lines, and reports whether the key
 // is one that changes them.
 func (p *preview) changeRoles(key string) bool {
-	first, last := p.selection()
-	isLeftOut := p.lines[p.cursor].Role == agendatext.LeftOut
+	first, last := p.Selection()
+	isLeftOut := p.lines[p.Cursor].Role == agendatext.LeftOut
 	switch {
 	case key == "1", key == "2", key == "3":
 		p.draft.SetLevel(first, last, int(key[0]-'0'))
@@ -166,33 +161,6 @@ func (p *preview) changeRoles(key string) bool {
 		return false
 	}
 	return true
-}
-
-// moveCursor applies a key that moves the cursor or extends the selection.
-func (p *preview) moveCursor(key string) {
-	move, extends := strings.CutPrefix(key, "shift+")
-	switch {
-	case key == "n":
-		p.selectNextDoubt()
-	case key == "ctrl+a":
-		p.anchor, p.cursor = len(p.lines)-1, 0
-	case extends:
-		p.cursor = sheetview.Move(move, p.cursor, len(p.lines))
-	default:
-		p.moveTo(sheetview.Move(move, p.cursor, len(p.lines)))
-	}
-}
-
-func (p *preview) moveTo(index int) { p.cursor, p.anchor = index, index }
-
-// selectNextDoubt moves the cursor to the next doubt. It wraps around.
-func (p *preview) selectNextDoubt() {
-	for step := range p.lines {
-		if at := (p.cursor + 1 + step) % len(p.lines); agendatext.StartsDoubt(p.lines, at) {
-			p.moveTo(at)
-			return
-		}
-	}
 }
 
 // Keys implements [dialog.Dialog].

@@ -13,7 +13,6 @@ import (
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/sheetview"
-	"thuky/tui/internal/widget/theme"
 )
 
 // A previewColumn is a column that follows the text of the items.
@@ -27,15 +26,11 @@ type previewColumn struct {
 // View implements [dialog.Dialog]. It draws each line after its role, and then
 // the selected line as it was written.
 func (p *preview) View(f widget.Frame) (string, *tea.Cursor) {
-	const roleWidth = 11
-	inner := sheetview.Inner(f)
-	label := func(t lang.Text) sheetview.Cell { return sheetview.Cell{Text: f.T(t), Style: f.Theme.Key} }
-	sheet := sheetview.Sheet{
-		Title: f.T(text.AgendaPasteTitle), Notes: []string{f.T(text.AgendaPasteHint)},
-		Widths: []int{roleWidth, inner.W - sheetview.Margin - roleWidth - sheetview.Gap},
-		Labels: []sheetview.Cell{label(text.AgendaRoleColumn), label(text.AgendaTextColumn)},
-		Len:    len(p.lines), Cursor: p.cursor, Footer: p.footerLines(inner),
-	}
+	sheet := p.Sheet(f, len(p.lines))
+	sheet.Title, sheet.Notes = f.T(text.AgendaPasteTitle), []string{f.T(text.AgendaPasteHint)}
+	sheet.Footer = p.Footer(f, p.describe(f, p.Cursor), sheetview.Summary{
+		Counts: text.AgendaTally(f, p.lines), Warning: p.dropped[f.Lang], Err: p.err, Hints: text.AgendaRoleHints,
+	})
 	var columns []previewColumn
 	for _, c := range p.columns(f) {
 		width := 0
@@ -47,8 +42,7 @@ func (p *preview) View(f widget.Frame) (string, *tea.Cursor) {
 		if isEmpty || sheet.Widths[1]-width-sheetview.Gap < c.minText {
 			continue
 		}
-		sheet.Widths[1] -= width + sheetview.Gap
-		sheet.Widths, sheet.Labels = append(sheet.Widths, width), append(sheet.Labels, label(c.label))
+		sheet.AddColumn(f, c.label, width)
 		columns = append(columns, c)
 	}
 	sheet.Row = func(index int) (int, []sheetview.Cell) { return p.lines[index].Number, p.cells(f, index, columns) }
@@ -96,24 +90,14 @@ func (p *preview) itemAt(line int) int {
 // cells returns the row for the line with the given index.
 func (p *preview) cells(f widget.Frame, index int, columns []previewColumn) []sheetview.Cell {
 	line, item := p.lines[index], p.itemAt(index)
-	role, style, mark := f.Theme.Key, f.Theme.Text, "  "
-	if line.Role == agendatext.LeftOut || line.Role == agendatext.AsColumns {
-		role, style = f.Theme.Dim, f.Theme.Dim
-	}
-	if line.Doubt != agendatext.NoDoubt {
-		role, mark = f.Theme.Warn, "? "
-	}
-	if first, last := p.selection(); index >= first && index <= last {
-		role, style = f.Theme.Selected, style.Underline(true)
-	}
-	cells := []sheetview.Cell{{Text: mark + f.T(text.AgendaRole(line)), Style: role}, {Text: line.Source, Style: style}}
+	cells := p.Cells(f, index, p.describe(f, index))
 	switch line.Role {
 	case agendatext.AsText:
 		cells[1].Text = strings.Repeat("  ", p.agenda.Items[item].Level) + "¶ " + line.Source
 	case agendatext.AsItem:
 		cells[1].Text = strings.Repeat("  ", line.Level-1) + ItemHeading(p.agenda.Items[item])
 		for _, c := range columns {
-			cells = append(cells, sheetview.Cell{Text: c.cell(item), Style: style})
+			cells = append(cells, sheetview.Cell{Text: c.cell(item), Style: cells[1].Style})
 		}
 	}
 	return cells
@@ -125,38 +109,15 @@ func ItemHeading(it agendatext.Item) string {
 	return strings.Join(append([]string{name.Normalize(it.Label + " " + it.Name)}, it.Text[:it.RowText]...), " ¶ ")
 }
 
-// footerLines returns the lines below the rows. They quote the selected line,
-// give any warning, count the roles, and list the keys that change a role.
-func (p *preview) footerLines(f widget.Frame) (footer []string) {
-	add := func(style theme.Style, s string, maxLines int) {
-		if s != "" {
-			footer = append(footer, widget.StyleLines(style, widget.FirstLines(s, f.W, maxLines))...)
-		}
+// describe returns the line with the given index as it was written, with any doubt or type.
+func (p *preview) describe(f widget.Frame, index int) sheetview.RoleLine {
+	l := p.lines[index]
+	line := sheetview.RoleLine{
+		Number: l.Number, Role: text.AgendaRole(l), Text: l.Source, Doubt: f.T(text.AgendaDoubt[l.Doubt]),
+		Faint: l.Role == agendatext.LeftOut || l.Role == agendatext.AsColumns,
 	}
-	line, prefix := p.lines[p.cursor], text.AgendaLineIs
-	about, remark := f.T(text.AgendaLine, line.Number, line.Source), ""
-	if line.Role == agendatext.AsItem && p.typeName(f, p.itemAt(p.cursor)) != "" {
-		remark = f.T(text.AgendaItemType, p.typeName(f, p.itemAt(p.cursor)))
+	if l.Role == agendatext.AsItem && p.typeName(f, p.itemAt(index)) != "" {
+		line.Remark = f.T(text.AgendaItemType, p.typeName(f, p.itemAt(index)))
 	}
-	if first, last := p.selection(); last > first {
-		about, prefix = f.T(text.AgendaSelected, last-first+1), text.AgendaLinesAre
-	}
-	add(f.Theme.Text, about, 2)
-	if line.Doubt != agendatext.NoDoubt {
-		add(f.Theme.Warn, "? "+f.T(text.AgendaDoubt[line.Doubt]), 2)
-	} else {
-		add(f.Theme.Dim, remark, 1)
-	}
-	const steadyHeight = 3 // so that the rows stay in place as the cursor moves
-	footer = append(footer, make([]string, max(0, steadyHeight-len(footer)))...)
-	add(f.Theme.Strong, text.AgendaTally(f, p.lines), 2)
-	add(f.Theme.Warn, p.dropped[f.Lang], 2)
-	if p.err != nil {
-		add(f.Theme.Bad, "! "+text.Explain(f, p.err), 3)
-	}
-	var hints []string
-	for _, hint := range text.AgendaRoleHints {
-		hints = append(hints, f.T(hint))
-	}
-	return append(footer, sheetview.KeyHints(f, f.T(prefix), hints)...)
+	return line
 }

@@ -33,6 +33,7 @@ type Records interface {
 	HandoverFiles() []string
 	TextFiles() []string
 	ReadNotes(path string) (lines []string, dropped lang.Text, err error)
+	ConvertNotes(pasted string) (lines []string, dropped lang.Text, err error)
 }
 
 // Requests that the start screen sends to the application.

@@ -7,11 +7,14 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/parse/dates"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/parse/notestext"
 	"thuky/tui/internal/screen/newmeeting"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -21,7 +24,7 @@ import (
 
 // notes holds the text of a meeting that was written in another program.
 type notes struct {
-	content  string
+	draft    *notestext.Draft
 	dropped  lang.Text // a sentence about what was lost in reading a file; may be empty
 	language meeting.Language
 	sequels  []newmeeting.Sequel // the meetings that the notes may continue
@@ -41,14 +44,16 @@ func (l *List) OpenPastedNotes(pasted string) request.Request {
 	if !strings.ContainsAny(pasted, "\r\n") && slices.Contains([]string{".docx", ".md", ".txt"}, extension) {
 		return l.notesReader().Read(pasted)
 	}
-	return l.offerNotes(pasted, lang.Text{})
+	reader := l.notesReader()
+	reader.Convert = l.records.ConvertNotes
+	return reader.Read(pasted)
 }
 
 func (l *List) notesReader() ui.TextFileReader {
 	offer := func(content string, dropped lang.Text) (request.Request, error) {
 		return l.offerNotes(content, dropped), nil
 	}
-	return ui.TextFileReader{Convert: l.records.ReadNotes, OnRead: offer}
+	return ui.TextFileReader{Convert: l.records.ReadNotes, OnRead: offer, OnText: l.OpenPastedNotes}
 }
 
 // offerNotes returns a request that asks for the date of the meeting that content
@@ -56,12 +61,24 @@ func (l *List) notesReader() ui.TextFileReader {
 // sentence about anything that was lost in reading a file.
 func (l *List) offerNotes(content string, dropped lang.Text) request.Request {
 	return l.OnceRead(func(c *ui.Context) request.Request {
-		n := notes{content: strings.TrimSpace(content), dropped: dropped, language: l.pageLanguage(c)}
+		if size := utf8.RuneCountInString(content); size > editor.MaxPaste {
+			return refuseNotes(c, &meeting.Refusal{Why: text.ErrPasteSize, Details: []any{size, editor.MaxPaste}})
+		}
+		n := notes{dropped: dropped, language: l.pageLanguage(c)}
+		locale := meeting.LocaleAt(n.language, c.Now)
+		n.draft = notestext.Read(dialog.ConvertPasteToMarkup(label.WithoutTabs(content)), locale, c.Now)
+		if len(n.draft.Lines) == 0 {
+			return refuseNotes(c, lang.Errorf(nil, text.NotesEmpty))
+		}
 		for _, b := range l.booksToContinue() {
 			n.sequels = append(n.sequels, newmeeting.Sequels(b)...)
 		}
-		return n.askForDate(c, "")
+		return n.askForDate(c, text.FormatISODate(locale, n.draft.Day))
 	})
+}
+
+func refuseNotes(c *ui.Context, err error) request.Request {
+	return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.NotesFailed), c.Explain(err))}
 }
 
 // askForDate returns a request that opens the form for the day of the meeting, with
@@ -93,20 +110,21 @@ func (n notes) askForDate(c *ui.Context, answer string) request.Request {
 // preview returns a request that shows what n would record for a meeting on the given
 // day, which the user typed as answer.
 func (n notes) preview(c *ui.Context, day time.Time, answer string) request.Request {
-	page, err := n.read(c, day)
+	read := func() (notesPage, error) { return n.read(c, day) }
+	page, err := read()
 	if err != nil {
-		return ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.NotesFailed), c.Explain(err))}
+		return refuseNotes(c, err)
 	}
 	back := ui.WithContext(func(c *ui.Context) request.Request { return n.askForDate(c, answer) })
-	return ui.OpenDialog{Dialog: newNotesPreview(c, page, back)}
+	return ui.OpenDialog{Dialog: &notesPreview{notes: n, day: day, read: read, back: back, page: page}}
 }
 
 // A notesPage is a meeting that was read from notes, and is not saved yet.
 type notesPage struct {
-	create       ui.CreateMeeting // saves the meeting and opens its page
-	m            *meeting.Meeting // as create would leave it
-	privateNotes int
-	dropped      lang.Text
+	editor.Page
+
+	create ui.CreateMeeting // saves the meeting and opens its page
+	m      *meeting.Meeting // as create would leave it
 }
 
 // read returns the meeting on the given day whose page is n.
@@ -121,25 +139,25 @@ func (n notes) read(c *ui.Context, day time.Time) (notesPage, error) {
 			return notesPage{}, err
 		}
 	}
-	edit, private, err := editor.ReadPage(c.Frame, m, n.content, c.NewID)
+	page, err := editor.ReadPage(c.Frame, m, n.draft.Page(m.Info.Locale.Lang()), c.NewID)
 	if err != nil {
 		return notesPage{}, err
 	}
-	ticks := editor.Ticks(m, edit)
-	switch err := apply(m, edit, c.Now); {
+	ticks := editor.Ticks(m, page.Edit)
+	switch err := apply(m, page.Edit, c.Now); {
 	case err == nil:
-		create.Bodies = append(append(create.Bodies, edit), ticks...)
+		create.Bodies = append(append(create.Bodies, page.Edit), ticks...)
 	case !errors.Is(err, meeting.ErrNoChange): // the notes may all be private
 		return notesPage{}, err
 	}
 	create.Bodies = append(create.Bodies, carry...)
 	var then request.Batch
-	for _, note := range private {
+	for _, note := range page.Private {
 		below := cmp.Or(note.After, meeting.HeadingKey(note.Section))
 		then = append(then, ui.KeepPrivateNotes{Below: below, Lines: []string{note.Text}})
 	}
 	create.Then = append(then, ui.EditMinutes{Section: meeting.HeadSection}) // she reads from the top
-	return notesPage{create, m, len(private), n.dropped}, nil
+	return notesPage{page, create, m}, nil
 }
 
 // apply validates an event payload and applies it to m, without saving it.

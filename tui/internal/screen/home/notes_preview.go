@@ -4,136 +4,146 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
-	"thuky/meeting/markup"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/parse/notestext"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
+	"thuky/tui/internal/widget/sheetview"
 )
 
-// notesPreview is a dialog that lists the items, people, decisions and actions in
-// notes, and asks whether to open the notes as a page.
+// notesPreview is a dialog that shows each line of notes with its role and what it would
+// record. The user corrects the roles, and then opens the notes as a page.
 type notesPreview struct {
-	*dialog.Reader
+	sheetview.Roles
 
-	accept, back request.Request
+	notes notes
+	day   time.Time // as the user gave it
+	read  func() (notesPage, error)
+	back  request.Request // the result of Esc
+
+	page notesPage // the latest that could be read
+	err  error     // why the present roles cannot be read
 }
 
-// newNotesPreview returns the preview of page. Esc closes it with the request back.
-func newNotesPreview(c *ui.Context, page notesPage, back request.Request) *notesPreview {
-	info := page.m.Info
-	title := ui.JoinParts(c.T(text.NotesTitle), text.FormatDateWithWeekday(c.Lang, info.Locale, info.Start))
-	return &notesPreview{dialog.NewReader(title, page.lines), page.create, back}
+// roleKeys maps each key to the role that it gives. The keys 0 to 4 are as for an agenda.
+var roleKeys = map[string]notestext.Role{
+	"1": notestext.Item, "2": notestext.Subheading, "3": notestext.Subheading, "4": notestext.Text,
+	"5": notestext.Decision, "ctrl+k": notestext.Decision, "6": notestext.Action, "ctrl+d": notestext.Action,
+	"7": notestext.Present, "8": notestext.Away, "9": notestext.Title,
+	"0": notestext.LeftOut, "-": notestext.LeftOut, "delete": notestext.LeftOut,
 }
 
 // Update implements [dialog.Dialog].
 func (p *notesPreview) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Request) {
-	switch key, _ := msg.(tea.KeyPressMsg); key.String() {
-	case "enter", "ctrl+s":
-		return true, p.accept
-	case "esc":
+	press, isKey := msg.(tea.KeyPressMsg)
+	key := press.String()
+	switch role, isRole := roleKeys[key]; {
+	case !isKey:
+	case key == "esc":
 		return true, p.back
+	case (key == "enter" || key == "ctrl+s") && p.err == nil:
+		return true, p.page.create
+	case isRole:
+		p.setRole(role)
+	default:
+		p.Navigate(key, len(p.notes.draft.Lines), func(i int) bool { return p.describe(f, i).Doubt != "" })
 	}
-	p.Reader.Update(f, msg) // scrolls
 	return false, nil
+}
+
+// setRole gives a role to the selected lines, and reads the page again.
+func (p *notesPreview) setRole(role notestext.Role) {
+	first, last := p.Selection()
+	p.notes.draft.SetRole(first, last, role)
+	page, err := p.read()
+	if err == nil {
+		p.page = page
+	}
+	p.err = err
 }
 
 // Keys implements [dialog.Dialog].
 func (*notesPreview) Keys() (next dialog.Key, all []dialog.Key) {
 	accept := dialog.Key{Name: "enter", Description: text.NotesOpen}
-	return accept, []dialog.Key{accept, {Name: "esc", Description: text.NotesRedate}}
+	return accept, []dialog.Key{
+		accept,
+		{Name: "esc", Description: text.NotesRedate},
+		{Name: "Shift+↑↓", Description: text.KeyAgendaSelect},
+		{Name: "n", Description: text.KeyCheck},
+	}
 }
 
-// lines returns the text of the preview: the counts, the people, and then each item
-// with its decisions and actions.
-func (p notesPage) lines(f widget.Frame) []string {
-	m := p.m
+// View implements [dialog.Dialog].
+func (p *notesPreview) View(f widget.Frame) (string, *tea.Cursor) {
+	info, sheet := p.page.m.Info, p.Sheet(f, len(p.notes.draft.Lines))
+	sheet.Title = ui.JoinParts(f.T(text.NotesTitle), text.FormatDateWithWeekday(f.Lang, info.Locale, info.Start))
+	sheet.Notes = []string{f.T(text.NotesProse)}
+	sheet.Footer = p.Footer(f, p.describe(f, p.Cursor), p.summary(f))
+	sheet.AddColumn(f, text.NotesRecordedColumn, sheet.Widths[1]*2/5)
+	sheet.Row = func(index int) (int, []sheetview.Cell) {
+		line := p.describe(f, index)
+		cells := p.Cells(f, index, line)
+		if reading := cmp.Or(line.Remark, line.Doubt); reading != "" {
+			cells = append(cells, sheetview.Cell{Text: reading, Style: f.Theme.Dim})
+		}
+		return line.Number, cells
+	}
+	return sheet.Draw(f), nil
+}
+
+// summary counts what the page records. It warns if the notes overrule the user's date.
+func (p *notesPreview) summary(f widget.Frame) sheetview.Summary {
+	m, warning := p.page.m, p.notes.dropped[f.Lang]
+	if m.Info.Locale.Date(m.Info.Start) != m.Info.Locale.Date(p.day) {
+		warning = strings.TrimSpace(f.T(text.NotesOtherDay) + " " + warning)
+	}
 	titled := slices.DeleteFunc(slices.Clone(m.Items), func(it *meeting.Item) bool { return it.Untitled })
-	counts := f.T(text.NotesCounts, len(titled), len(m.Units), len(m.Decisions), len(m.Directives), p.privateNotes)
-	lines := toneLines(f, widget.Strong, counts)
-	lines = append(lines, toneLines(f, widget.Warning, p.dropped[f.Lang])...)
-	lines = append(lines, p.detailLines(f)...)
-	for _, it := range m.Items {
-		if !it.Untitled {
-			lines = append(lines, toneLines(f, widget.Strong, it.Heading())...)
-		}
-		lines = append(lines, p.factLines(f, it.ID)...)
+	return sheetview.Summary{
+		Counts: f.T(text.NotesCounts,
+			len(titled), len(m.Units), len(m.Decisions), len(m.Directives), len(p.page.Private)),
+		Warning: warning, Err: p.err, Hints: text.NotesRoleHints,
 	}
-	lines = append(lines, p.factLines(f, "")...)
-	return append(lines, toneLines(f, widget.Faint, f.T(text.NotesRest))...)
 }
 
-// detailLines returns the lines for the people and the next date.
-func (p notesPage) detailLines(f widget.Frame) []string {
-	var present, away []string
-	for _, u := range p.m.Units {
-		if u.Status == meeting.Present {
-			present = append(present, u.Name)
-		} else if u.Status != meeting.Unmarked {
-			away = append(away, u.Name)
-		}
+// describe returns the line with the given index, with what the page records for it.
+func (p *notesPreview) describe(f widget.Frame, index int) sheetview.RoleLine {
+	l, m, placed := p.notes.draft.Lines[index], p.page.m, p.page.Lines[index]
+	line := sheetview.RoleLine{
+		Number: index + 1, Role: text.NotesRoles[l.Role], Text: l.Words(),
+		Faint: l.Role == notestext.LeftOut || l.Role == notestext.Private, Remark: recordedAs(f, m, placed.Key),
 	}
-	officers := func(role meeting.Role) string {
-		var names []string
-		for _, o := range p.m.With(role) {
-			names = append(names, o.Person.Name)
-		}
-		return strings.Join(names, ", ")
+	switch missed := label.NotPeople(m, placed.Key.Detail(), placed.Text); {
+	case l.MayBeItem:
+		line.Doubt = f.T(text.NotesMayBeItem)
+	case missed != nil:
+		line.Doubt = f.T(text.NotesNotCounted, strings.Join(missed, "; "))
+	case l.Role.IsRecorded() && line.Remark == "" && placed.Key.DecisionID() == "":
+		line.Doubt = f.T(text.NotesOnlyText)
 	}
-	next := p.m.NextDate
-	return slices.Concat(
-		labelledLines(f, text.NotesPresent, strings.Join(present, ", ")),
-		labelledLines(f, text.NotesAway, strings.Join(away, ", ")),
-		labelledLines(f, text.NotesChair, officers(meeting.Chair)),
-		labelledLines(f, text.NotesSecretary, officers(meeting.Secretary)),
-		labelledLines(f, text.NotesNextDate, text.FormatISODate(p.m.Info.Locale, next.Date)+" "+next.Time+next.Words))
+	return line
 }
 
-// factLines returns the lines for the decisions and actions of an item, or for those
-// outside every item if item is empty.
-func (p notesPage) factLines(f widget.Frame, item meeting.ID) (lines []string) {
-	for _, d := range p.m.Decisions {
-		if d.Item == item {
-			lines = append(lines, labelledLines(f, text.NotesDecision, withoutEmphasis(d.Text))...)
+// recordedAs returns the people, dates or place that m records for the entry with the given
+// key, or "" if there are none.
+func recordedAs(f widget.Frame, m *meeting.Meeting, key meeting.EntryKey) string {
+	date := func(day string) string { return text.FormatISODate(m.Info.Locale, day) }
+	for _, d := range m.Directives {
+		if meeting.ActionKey(d.ID) == key {
+			return ui.JoinParts(cmp.Or(d.Owner, f.T(text.LineNoOwner)), date(d.Due))
 		}
 	}
-	for _, d := range p.m.Directives {
-		if d.Item != item {
-			continue
-		}
-		parts := []string{withoutEmphasis(d.Text), cmp.Or(d.Owner, f.T(text.LineNoOwner))}
-		if d.Due != "" {
-			parts = append(parts, f.T(text.LineDue, text.FormatISODate(p.m.Info.Locale, d.Due)))
-		}
-		lines = append(lines, labelledLines(f, text.NotesAction, ui.JoinParts(parts...))...)
+	stated := m.DetailLine(key)
+	names := ui.Labels(stated.People, func(p meeting.NamedPerson) string { return p.Person.Name })
+	if stated.Count.Present > 0 && len(names) == 0 {
+		return f.T(text.NotesNumberPresent, stated.Count.Present)
 	}
-	return lines
-}
-
-func withoutEmphasis(line string) string { return markup.Text(markup.ParseInline(line)) }
-
-// toneLines wraps s to the frame and styles it. It returns nil if s is empty.
-func toneLines(f widget.Frame, tone widget.Tone, s string) []string {
-	if s == "" {
-		return nil
-	}
-	return widget.StyleLines(f.Style(tone), widget.Wrap(s, f.W))
-}
-
-// labelledLines wraps value beside its label. It returns nil if value is blank.
-func labelledLines(f widget.Frame, label lang.Text, value string) []string {
-	const labelWidth = 14
-	lines := toneLines(f.WithSize(max(1, f.W-labelWidth), f.H), widget.Plain, strings.TrimSpace(value))
-	margin := " " + f.T(label)
-	for i, line := range lines {
-		lines[i] = f.RenderTone(widget.Faint, widget.Fit(margin, labelWidth)) + line
-		margin = ""
-	}
-	return lines
+	return ui.JoinParts(strings.Join(names, ", "), date(stated.Value), date(stated.Next.Date), stated.Next.Time)
 }

@@ -221,3 +221,11 @@ func (l *List) examples(f widget.Frame) widget.Preview {
 	p.Lines = append(p.Lines, toneLines(f, widget.Faint, f.T(closing))...)
 	return p
 }
+
+// toneLines wraps s to the frame and styles it. It returns nil if s is empty.
+func toneLines(f widget.Frame, tone widget.Tone, s string) []string {
+	if s == "" {
+		return nil
+	}
+	return widget.StyleLines(f.Style(tone), widget.Wrap(s, f.W))
+}

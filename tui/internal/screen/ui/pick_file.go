@@ -14,7 +14,7 @@ import (
 // choose function returns the request to run for the chosen path.
 func FilePicker(
 	c *Context, title, emptyTitle lang.Text, paths []string, choose func(path string) request.Request,
-) dialog.Dialog {
+) *dialog.Pick {
 	var options []dialog.Option
 	for _, path := range paths {
 		options = append(options, dialog.Option{

@@ -19,6 +19,7 @@ type TextFileReader struct {
 	Below     dialog.Dialog // the dialog that stays open meanwhile; nil for none
 	Convert   func(path string) (lines []string, dropped lang.Text, err error)
 	OnRead    ReadTextFile
+	OnText    func(pasted string) request.Request // takes text in place of a file; may be nil
 
 	// Title and EmptyTitle head the list of files, if Convert accepts other formats.
 	Title, EmptyTitle lang.Text
@@ -31,7 +32,7 @@ func (r TextFileReader) Choose(list func() []string) request.Request {
 		paths := list()
 		return Reply{MeetingID: r.MeetingID, Dialog: r.Below, Do: func(c *Context) request.Request {
 			title, emptyTitle := cmp.Or(r.Title, text.IncludePick), cmp.Or(r.EmptyTitle, text.IncludePickNone)
-			return OpenDialog{Dialog: FilePicker(c, title, emptyTitle, paths, r.Read)}
+			return OpenDialog{Dialog: FilePicker(c, title, emptyTitle, paths, r.Read).OnText(r.OnText)}
 		}}
 	})
 }

@@ -49,7 +49,8 @@ func TestNotes_ContinueOnPageAndSurviveRestart(t *testing.T) {
 
 func TestNotes_WithoutHeadingsOrPublicText(t *testing.T) {
 	s := pasteNotes(t, "Present:\tAnn Reed\nAction: Ann to ring").Press("3/11/2020", "enter")
-	s.Want("Items: 0", "Ann to ring · Ann Reed")
+	s.Want("Items: 0", "Actions: 1")
+	s.Assert(strings.Count(s.Press("down").Screen(), "Ann Reed") == 4, "the owner is not shown in the row and below")
 	m := pageMeeting(s.Press("enter"))
 	s.Assert(len(m.Directives) == 1 && m.Units[0].Status == meeting.Present, "the facts are missing")
 
@@ -61,7 +62,36 @@ func TestNotes_WithoutHeadingsOrPublicText(t *testing.T) {
 }
 
 func TestNotes_RefusedIfTooLong(t *testing.T) {
-	s := pasteNotes(t, strings.Repeat("a\n", editor.MaxPaste)).Press("3/11/2020", "enter")
+	s := pasteNotes(t, strings.Repeat("a\n", editor.MaxPaste))
 	s.Want(text.NotesFailed[lang.English])
 	s.Assert(len(s.MeetingIDs()) == 0, "a meeting was created")
+}
+
+func TestNotes_PastedIntoFileListGiveTitleAndDate(t *testing.T) {
+	s := story.OpenIn(t, lang.English, nil).Press("ctrl+o")
+	s.Paste("Chess Club\nMinutes of the AGM\n3 November 2020\n1. Boards\nWorn.\n2. Clocks\nSlow.")
+	s.Press("enter").Want("Items: 2", "Tuesday, 3 November 2020", "for you to mark")
+	s.WantNot("To keep yours")
+	s.Press("esc", "4/11/2020", "enter").Want("To keep yours")
+	s.Press("down", "down", "4").Want("Wednesday, 4 November 2020")
+	info := pageMeeting(s.Press("enter")).Info
+	s.Assert(info.Title == "AGM" && info.Cluster == "Chess Club", "the meeting is %q of %q", info.Title, info.Cluster)
+}
+
+func TestNotes_OneKeyChangesRole(t *testing.T) {
+	s := pasteNotes(t, "Ann Reed, the caretaker\nRoof - it leaks\nAnn will ring\nAgreed: last year\nPage 1\n"+
+		"// aside\nWe shall buy:\n- tiles\n- nails").Press("3/11/2020", "enter")
+	s.Press("7").Want("Not counted: the caretaker")
+	s.Press("down", "1", "down", "down", "6", "down", "4", "down", "0", "down", "4", "down", "5")
+	s.Want("Items: 1 · People: 1 · Decisions: 1 · Actions: 1 · Private notes: 1")
+	m := pageMeeting(s.Press("enter"))
+	s.WantNot("Page 1")
+	s.Assert(m.Directives[0].Owner == "Ann Reed", "the action is %v", m.Directives[0])
+	s.Assert(len(m.Decisions) == 1 && strings.Contains(m.Decisions[0].Text, "nails"), "decided %v", m.Decisions[0])
+}
+
+func TestNotes_TickedActionIsDone(t *testing.T) {
+	s := pasteNotes(t, "Present: Ann Reed\nActions:\n- [x] Pay the rent\n- [ ] Ann to sweep")
+	actions := pageMeeting(s.Press("3/11/2020", "enter", "enter")).Directives
+	s.Assert(actions[0].Done && !actions[1].Done && actions[1].Owner == "Ann Reed", "the actions are %v", actions)
 }

@@ -121,6 +121,8 @@ func TakesRows(d Dialog) bool {
 	switch d := d.(type) {
 	case *Grid, TextDialog:
 		return true
+	case *Pick:
+		return d.onText != nil
 	case *Form:
 		return d.fields[d.focus].Lines > 1 || d.fields[d.focus].Markup
 	}

@@ -64,6 +64,7 @@ type Pick struct {
 	reopened        bool                                // see Reopened
 	openedByLetter  bool                                // see WithQuery
 	onList          func(rows []string) request.Request // may be nil; see OnList
+	onText          func(pasted string) request.Request // may be nil; see OnText
 	alternatives    map[string]request.Request          // see WithAlternative
 	details         pickDetails
 	cancelPending   bool // Esc has warned that it would discard the filter text
@@ -137,6 +138,20 @@ func (p *Pick) WithAlternative(key string, alternative request.Request) *Pick {
 	}
 	p.alternatives[key] = alternative
 	return p
+}
+
+// OnText sets the result of a picker of files if text is pasted in place of a file's
+// name. It returns p.
+func (p *Pick) OnText(result func(pasted string) request.Request) *Pick {
+	p.onText = result
+	return p
+}
+
+// isProse reports whether pasted has several lines, a label or a whole sentence.
+func isProse(pasted string) bool {
+	pasted = strings.TrimSpace(pasted)
+	isSentence := strings.Contains(pasted, " ") && strings.HasSuffix(pasted, ".")
+	return strings.ContainsAny(pasted, "\r\n") || strings.Contains(pasted, ": ") || isSentence
 }
 
 // StartAtEnabled puts the cursor on the first option that is not disabled. It
@@ -309,6 +324,9 @@ func (p *Pick) PrivateText() *Pick {
 func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	if p.details.form != nil {
 		return p.updateDetails(f, msg)
+	}
+	if paste, ok := msg.(tea.PasteMsg); ok && p.onText != nil && isProse(paste.Content) {
+		return true, p.onText(paste.Content)
 	}
 	key, _ := msg.(tea.KeyPressMsg) // the zero key for a paste
 	if key.String() == "ctrl+z" && p.reopened && p.filter.value() == "" {

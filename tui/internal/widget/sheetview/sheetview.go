@@ -1,6 +1,6 @@
 // Package sheetview draws the preview of an import: the rows of a file, each
-// after its number, with thuky's reading of them. The previews of member lists
-// and agendas share it.
+// after its number, with thuky's reading of them. The previews of member lists,
+// agendas and notes share it.
 package sheetview
 
 import (

@@ -1,0 +1,50 @@
+package notestext
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+)
+
+func read(notes string) *Draft {
+	now := time.Date(2026, time.December, 8, 9, 0, 0, 0, time.UTC)
+	return Read(notes, meeting.LocaleAt(meeting.Britain, now), now)
+}
+
+func TestRead_ProposesRolesFromStructure(t *testing.T) {
+	const letters = ".0/TdIsLDAPWi" // in the order of the roles
+	for notes, want := range map[string]string{
+		"# Club\n## Present\n\n- Ann Reed\n## Hall\n### Roof\n## Actions\n- Sweep": "TLPIsIA",
+		"# Minutes of last time\nSigned.\n# Hall\nChair: thanks":                   "I.I.",
+		"# Club\n## Agenda\n### Hall\n### Pond":                                    "TsII",
+		"TỔ 5\nBIÊN BẢN\nHọp tổ\nNgày 7/12/2026\nI. NỘI DUNG\n1. Quỹ: đủ\n2/ Tết":  "TTTd.I.I",
+		"1. Hall\n1. roof\n2. door\nWet.\n2. Pond\nDry.\n3. Gate":                  "I...I.I",
+		"We need:\n1. tiles\n2. nails":                                             "...",
+		"Present - Ann Reed\nApologies\nBo Quill, Cy Marsh\n**Hall**\n// aside":    "PWI/",
+		"It was agreed on 3 May 2026 to sweep. Action: sweep":                      ".A",
+	} {
+		got := ""
+		for _, l := range read(notes).Lines {
+			got += string(letters[l.Role])
+		}
+		if got != want {
+			t.Errorf("%q has the roles %s, want %s", notes, got, want)
+		}
+	}
+}
+
+func TestPage_KeepsHeaderForRowsThatStayText(t *testing.T) {
+	d := read("| Job | Who |\n|---|---|\n| Sweep | Ann |\n| Rest | Bo |")
+	d.SetRole(2, 2, Text)
+	var lines []string
+	for _, l := range d.Page(lang.English) {
+		lines = append(lines, l.Text)
+	}
+	const want = "Action: Sweep (owner: Ann)\n| Job | Who |\n|---|---|\n| Rest | Bo |"
+	if got := strings.Join(lines, "\n"); got != want {
+		t.Errorf("the page is:\n%s", got)
+	}
+}

@@ -27,12 +27,25 @@ func (b *builder) addMarkdown(markdown string) {
 		b.leaveOut(&b.dropped.Headers)
 		markdown = markdown[len(settings):]
 	}
+	markdown = withoutAttributeLines(markdown)
 	if b.notes != nil {
 		markdown = b.notes.takePrivateLines(markdown)
 	}
 	c := markdownConverter{builder: b, source: []byte(markdown)}
 	extensions := goldmark.WithExtensions(extension.Table, extension.Strikethrough, extension.Footnote)
 	c.addChildren(goldmark.New(extensions).Parser().Parse(text.NewReader(c.source)))
+}
+
+// withoutAttributeLines removes lines such as "{: .note}", which style the block above them
+// on a web site.
+func withoutAttributeLines(markdown string) string {
+	var kept strings.Builder
+	for line := range strings.Lines(markdown) {
+		if words := strings.Trim(line, "> \n"); !strings.HasPrefix(words, "{:") || !strings.HasSuffix(words, "}") {
+			kept.WriteString(line)
+		}
+	}
+	return kept.String()
 }
 
 // A markdownConverter adds the nodes of a Markdown document to a builder.

@@ -164,8 +164,9 @@ func startsWithLabel(line string) bool {
 	line = strings.TrimLeft(line, " \t>*_")
 	label, rest, found := strings.Cut(line, ":")
 	words := len(strings.Fields(label))
-	isLabel := found && words <= mostWords && (words == 1 || startsWithCapital(label)) &&
-		strings.TrimLeft(rest, "/0123456789") == rest && !strings.ContainsAny(label, ".[")
+	isName := words == 1 || (words <= mostWords && startsWithCapital(label))
+	isTimeOrAddress := strings.TrimLeft(rest, "/0123456789") != rest || strings.ContainsAny(label, ".[")
+	isLabel := found && isName && !isTimeOrAddress
 	hasBox := func(box string) bool { return strings.HasPrefix(line, box+" ") }
 	return isLabel || slices.ContainsFunc([]string{"[ ]", "[x]", "[X]", "☐", "☑", "☒"}, hasBox)
 }
@@ -182,7 +183,8 @@ func isDeliberateBreak(line, next string) bool {
 	lastWord := line[strings.LastIndexByte(line, ' ')+1:]
 	isUnfinished := strings.HasSuffix(line, ",") ||
 		slices.Contains(strings.Fields("a and at by for from in of on the to with và của cho với"), lastWord)
-	switch width := lineWidth(line); {
+	width := lineWidth(line)
+	switch {
 	case startsWithLabel(next):
 		return true
 	case isUnfinished, continuesSentence(line, next):

@@ -29,6 +29,7 @@ func TestReadNotes_TextAndMarkdown(t *testing.T) {
 		{"a.md", "Chair: A\nPresent:\tA\tB", "Chair: A\nPresent:\tA\tB"},
 		{"a.md", "Action: ask the\nCouncil\nIt rained.", "Action: ask the Council\nIt rained."},
 		{"a.md", "- a\n  - b\n  // *c*\n  - d", "- a\n+ b\n// *c*\n+ d"},
+		{"a.md", "# A\n{: .wide}\nb", "# A\nb"},
 		{"a.md", "// a | b", "// a | b"},
 	} {
 		if got, err := readNotesContent(t, c.file, []byte(c.content)); err != nil || got != c.want {

@@ -102,7 +102,8 @@ func looksWrapped(line, next string, width int) bool {
 	}
 	word := strings.Fields(next)[0]
 	marker, _ := markup.CutMarker(word + " text")
-	startsBlock := marker != "" || word == ">" || markup.IsHeading(next) || isPrivate(next) || startsWithLabel(next)
+	isMarked := marker != "" || word == ">" || markup.IsHeading(next)
+	startsBlock := isMarked || isPrivate(next) || startsWithLabel(next)
 	needed := width * 9 / 10
 	if continuesSentence(line, next) {
 		needed = width * 4 / 5

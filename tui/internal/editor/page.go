@@ -97,6 +97,10 @@ func (b *Buffer) markByRoles(start int, lines []notestext.PageLine) map[int]Plac
 			e = b.newEntryForFact(*r, label.Decision)
 		case role == notestext.Action && r.canBecomeFact():
 			e = b.newEntryForFact(*r, label.Action)
+		case role == notestext.Present && e == nil && r.canBecomeFact():
+			e = &entry{key: meeting.PresentDetail.Key(b.newID()), section: r.section}
+		case role == notestext.Away && e == nil && r.canBecomeFact():
+			e = &entry{key: meeting.AbsentDetail.Key(b.newID()), section: r.section}
 		case role != notestext.Item && !role.IsRecorded():
 			e = nil
 		}

@@ -145,7 +145,11 @@ var (
 	NotesOnlyText       = lang.Text{"Chỉ in, không ghi nhận gì.", "It is only printed."}
 	NotesMayBeItem      = lang.Text{"Có thể là một mục.", "It may be an item."}
 	NotesEmpty          = lang.Text{"Không có chữ nào. Hãy chọn bản khác.", "There are no words. Choose other notes."}
-	NotesOtherDay       = lang.Text{
+	NotesOnePerson      = lang.Text{
+		"Máy hiểu là một người và chức vụ. Nếu là nhiều người, nhấn 7 hoặc 8.",
+		"This is one person and an office. If it lists several, press 7 or 8.",
+	}
+	NotesOtherDay = lang.Text{
 		"Máy dùng ngày trong bản ghi chép. Để giữ ngày đã gõ, nhấn 4 ở dòng ấy.",
 		"The date in the notes is used. To keep yours, press 4 on its line.",
 	}

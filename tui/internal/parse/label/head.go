@@ -131,7 +131,8 @@ func readTitle(typed []string) (t typedTitle) {
 		if t.title == "" && t.when == "" {
 			words = withoutMinutesOf(words)
 			end := slices.IndexFunc(append(slices.Clip(words), "held"), introducesDate)
-			t.title, words = markup.CapitaliseFirstWord(strings.Join(words[:end], " ")), words[end:]
+			t.title = markup.CapitaliseFirstWord(strings.Trim(strings.Join(words[:end], " "), " -–—"))
+			words = words[end:]
 		}
 		t.when = strings.TrimSpace(t.when + " " + strings.Join(words, " "))
 	}

@@ -53,6 +53,8 @@ type Line struct {
 	depth    int    // of a heading, from 1; 0 for any other line
 	afterGap bool   // an empty line precedes it
 	rule     string // the rule that follows the header of a table
+
+	listsSeveral bool // its commas separate people, although it is a list item
 }
 
 // Words returns the text of l without emphasis.
@@ -107,13 +109,15 @@ func splitAtLabels(source string) (lines []Line) {
 }
 
 // SetRole gives a role to the lines from the index first to last. Any text after the heading
-// of an item gets a line of its own. A private line stays private.
+// of an item gets a line of its own. A private line stays private. If a listed person is
+// given the same role again, the commas of the line separate people instead of offices.
 func (d *Draft) SetRole(first, last int, role Role) {
 	for i := last; i >= first; i-- {
 		l := &d.Lines[i]
 		if l.Role == Private {
 			continue
 		}
+		l.listsSeveral = l.Role == role && strings.Contains(l.Source, ",")
 		l.Role, l.MayBeItem = role, false
 		switch {
 		case role == Action && l.rule != "":
@@ -178,7 +182,8 @@ var attendanceLabels = map[Role]lang.Text{Present: {"Có mặt: ", "Present: "},
 // format returns the markup that gives l its role, below a label that gives the role covering.
 func (l Line) format(language lang.Lang, covering Role) string {
 	read := label.Read(l.Source)
-	switch own := labelRoles[read.Kind]; l.Role {
+	own := labelRoles[read.Kind]
+	switch l.Role {
 	case Title:
 		return l.Words()
 	case Item:
@@ -197,8 +202,10 @@ func (l Line) format(language lang.Lang, covering Role) string {
 			return label.CutLabel(l.Source)
 		}
 	case Present, Away:
-		if cmp.Or(own, covering) != l.Role {
-			return attendanceLabels[l.Role][language] + read.Words
+		isListedName := own == Text && l.isListed() && cmp.Or(covering, l.Role) == l.Role && !l.listsSeveral
+		if own != l.Role && !isListedName {
+			marker, _ := markup.CutMarker(l.Source)
+			return strings.TrimSpace(string(marker) + " " + attendanceLabels[l.Role][language] + read.Words)
 		}
 	}
 	return l.Source

@@ -22,6 +22,8 @@ func TestRead_ProposesRolesFromStructure(t *testing.T) {
 		"# Club\n## Agenda\n### Hall\n### Pond":                                    "TsII",
 		"TỔ 5\nBIÊN BẢN\nHọp tổ\nNgày 7/12/2026\nI. NỘI DUNG\n1. Quỹ: đủ\n2/ Tết":  "TTTd.I.I",
 		"1. Hall\n1. roof\n2. door\nWet.\n2. Pond\nDry.\n3. Gate":                  "I...I.I",
+		"## Present\n- Present: Ann\n- Observing: Bo\n- Chair: Ann\n## Hall":       "sP.iI",
+		"MINUTES OF\nTHE BOARD\nPresent\nA Reed, B Quill and\nC Marsh, D Fenn":     "TTP",
 		"We need:\n1. tiles\n2. nails":                                             "...",
 		"Present - Ann Reed\nApologies\nBo Quill, Cy Marsh\n**Hall**\n// aside":    "PWI/",
 		"It was agreed on 3 May 2026 to sweep. Action: sweep":                      ".A",

@@ -32,6 +32,10 @@ func Read(content string, locale meeting.Locale, now time.Time) *Draft {
 		}
 	}
 	d.proposeDetails(findDate)
+	for i, l := range d.Lines {
+		isNumbered := strings.TrimLeft(l.Words(), "0123456789") != l.Words()
+		d.Lines[i].MayBeItem = l.MayBeItem || (l.Role == Text && l.isBold() && isNumbered)
+	}
 	return d
 }
 
@@ -73,6 +77,7 @@ func (d *Draft) completeAttendanceLabels() {
 		if !isAttendance(l.labelKind()) || label.IsListItem(l.Words()) {
 			continue
 		}
+		d.joinWrappedNames(i + 1)
 		end := i + 1
 		for end < len(d.Lines) && d.Lines[end].mayHoldNames() && (end == i+1 || !d.Lines[end].afterGap) {
 			end++
@@ -88,14 +93,27 @@ func (d *Draft) completeAttendanceLabels() {
 	}
 }
 
+// joinWrappedNames appends the following lines to the line at index while its list of names
+// is unfinished.
+func (d *Draft) joinWrappedNames(index int) {
+	for index+1 < len(d.Lines) && d.Lines[index].mayHoldNames() && d.Lines[index+1].mayHoldNames() {
+		l := &d.Lines[index]
+		if !strings.HasSuffix(l.Source, ",") && !strings.HasSuffix(l.Source, " and") {
+			return
+		}
+		l.Source += " " + d.Lines[index+1].Source
+		d.Lines = slices.Delete(d.Lines, index+1, index+2)
+	}
+}
+
 // mayHoldNames reports whether l is a plain paragraph in which most words have capitals.
 func (l Line) mayHoldNames() bool {
 	words := strings.Fields(l.Source)
 	capitalised := slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == strings.ToLower(w) })
-	isPlain := l.depth == 0 && !l.isListed() && !l.isRow() && !l.isBold() && !label.IsPrivate(l.Source)
-	isLabelled := strings.Contains(l.Source, ":") || l.labelKind() != label.Text
-	return isPlain && !isLabelled && len(words) > 1 && 2*len(capitalised) > len(words) &&
-		l.Source != strings.ToUpper(l.Source)
+	isPlain := l.depth == 0 && !l.isListed() && !l.isRow() && !l.isBold()
+	isLabelled := strings.Contains(l.Source, ":") || l.labelKind() != label.Text || label.IsPrivate(l.Source)
+	hasCapitals := len(words) > 1 && 2*len(capitalised) > len(words) && l.Source != strings.ToUpper(l.Source)
+	return isPlain && !isLabelled && hasCapitals
 }
 
 // proposeLabels gives roles to the labelled lines, and to the list below a label. Such a
@@ -108,7 +126,8 @@ func (d *Draft) proposeLabels() {
 		if l.afterGap {
 			written = append(written, "")
 		}
-		if (kind.IsFact() || isAttendance(kind)) && i+1 < len(d.Lines) && d.Lines[i+1].isListed() {
+		hasList := i+1 < len(d.Lines) && d.Lines[i+1].isListed() && label.Detail(d.Lines[i+1].Source) == ""
+		if (kind.IsFact() || isAttendance(kind)) && hasList {
 			l.Source, d.Lines[i+1].afterGap = strings.TrimSuffix(l.Words(), ":")+":", false
 		} else if l.depth > 0 {
 			l.Source = "# " + l.Source
@@ -168,10 +187,12 @@ func (d *Draft) proposeTitle(findDate func(Line) dates.Start) {
 		standsOut := i == first && (l.depth > 0 || l.isBold())
 		isDated := findDate(l).Date != ""
 		hasPeople := len(below) > 0 && (below[0].Role == Present || below[0].Role == Label)
+		isAboveAll := hasParts && !hasPeer
+		isOutsideItems := last == i-1 || d.Lines[first].depth == 0 || i == first
 		switch {
-		case l.namesDocument() && !hasPeer && (last == i-1 || d.Lines[first].depth == 0 || i == first),
-			standsOut && (isDated || hasPeople || (hasParts && !hasPeer)),
-			last == i-1 && i > first && name.Equal(d.Lines[last].Words(), "biên bản"):
+		case l.namesDocument() && !hasPeer && isOutsideItems,
+			standsOut && (isDated || hasPeople || isAboveAll),
+			last == i-1 && i > first && d.Lines[last].leavesTitleOpen():
 			last = i
 			d.SetRole(first, last, Title)
 		case !isShort(l.Source), strings.HasSuffix(l.Source, "."):
@@ -180,10 +201,17 @@ func (d *Draft) proposeTitle(findDate func(Line) dates.Start) {
 	}
 }
 
+// leavesTitleOpen reports whether the title must continue below l.
+func (l Line) leavesTitleOpen() bool {
+	words := name.Fold(l.Words())
+	return words == "biên bản" || strings.HasSuffix(words, " of") || strings.HasSuffix(words, " of the")
+}
+
 // canBeInHead reports whether l is free to be the title or the date.
 func (l Line) canBeInHead() bool {
 	number, _ := numbering.CutHeading(l.Words())
-	return l.Role == Text && !l.isRow() && !l.isListed() && number == "" && label.HeadDetail(l.Source) == ""
+	isPlain := !l.isRow() && !l.isListed() && number == ""
+	return l.Role == Text && isPlain && label.HeadDetail(l.Source) == "" && l.labelKind() == label.Text
 }
 
 // proposeDate finds a date with a year in the title, or in the line that follows it. Without
@@ -233,7 +261,7 @@ func (l Line) holdsBusiness() bool {
 	_, words := numbering.CutHeading(strings.TrimSuffix(l.Words(), ":"))
 	return slices.Contains([]string{
 		"agenda", "agenda items", "minutes", "meeting minutes", "notes", "meeting notes", "discussion", "topics",
-		"nội dung", "nội dung cuộc họp",
+		"content", "nội dung", "nội dung cuộc họp",
 	}, name.Fold(words))
 }
 
@@ -249,7 +277,8 @@ func (d *Draft) proposeHeadings() {
 		switch {
 		case itemDepth > 0 && l.depth > itemDepth:
 			d.Lines[i].Role = Subheading
-		case l.holdsBusiness() && next >= 0 && below[next].depth > l.depth:
+		case l.labelKind() == label.Present && !label.IsListItem(l.Source),
+			l.holdsBusiness() && next >= 0 && below[next].depth > l.depth:
 			d.Lines[i].Role, itemDepth = Subheading, 0
 		default:
 			d.Lines[i].Role, itemDepth = Item, l.depth

@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/meeting/roster"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/parse/notestext"
 	"thuky/tui/internal/screen/ui"
@@ -125,10 +126,21 @@ func (p *notesPreview) describe(f widget.Frame, index int) sheetview.RoleLine {
 		line.Doubt = f.T(text.NotesMayBeItem)
 	case missed != nil:
 		line.Doubt = f.T(text.NotesNotCounted, strings.Join(missed, "; "))
+	case mayHideNames(m.DetailLine(placed.Key), placed.Text):
+		line.Doubt = f.T(text.NotesOnePerson)
 	case l.Role.IsRecorded() && line.Remark == "" && placed.Key.DecisionID() == "":
 		line.Doubt = f.T(text.NotesOnlyText)
 	}
 	return line
+}
+
+// mayHideNames reports whether a list item was read as one person with an unfamiliar office,
+// which may really be further names.
+func mayHideNames(stated meeting.DetailLine, line string) bool {
+	hasOddOffice := func(p meeting.NamedPerson) bool {
+		return p.Person.Office != "" && !roster.IsOffice(p.Person.Office)
+	}
+	return label.Detail(line) == "" && strings.Contains(line, ",") && slices.ContainsFunc(stated.People, hasOddOffice)
 }
 
 // recordedAs returns the people, dates or place that m records for the entry with the given

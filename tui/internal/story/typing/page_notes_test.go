@@ -95,3 +95,10 @@ func TestNotes_TickedActionIsDone(t *testing.T) {
 	actions := pageMeeting(s.Press("3/11/2020", "enter", "enter")).Directives
 	s.Assert(actions[0].Done && !actions[1].Done && actions[1].Owner == "Ann Reed", "the actions are %v", actions)
 }
+
+func TestNotes_AskAboutSeveralNamesInListItem(t *testing.T) {
+	s := pasteNotes(t, "Attendees:\n- Ann, Boris, Cleo\nAlso there:\n- Dev Shah").Press("3/11/2020", "enter")
+	s.Press("n").Want("People: 1", "If it lists several")
+	s.Press("7", "end", "7").Want("People: 4")
+	s.Press("enter").WantNot("Present: Dev")
+}

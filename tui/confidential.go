@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/agenda"
+	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -99,8 +100,11 @@ func (a *App) selectedAgendaItemID(c *ui.Context) meeting.ID {
 
 // confidentialActions returns the commands that control whether the selected
 // agenda item is confidential, meaning that it is discussed in a closed
-// session.
+// session. If a decision or an action is selected, they act on its item.
 func (a *App) confidentialActions(c *ui.Context) []ui.Action {
+	if screen, ok := a.screens.current().(*decisions.Screen); ok && screen.Selection(c) != "" {
+		return agenda.ConfidentialActions(c, screen.ItemOfSelection(c))
+	}
 	return agenda.ConfidentialActions(c, a.selectedAgendaItemID(c))
 }
 

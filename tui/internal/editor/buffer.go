@@ -41,6 +41,7 @@ type Buffer struct {
 
 	readsLabels    bool                        // see ReadLabels
 	checkRemovable func(item meeting.ID) error // see GuardHeadings
+	offered        meeting.ID                  // see MarkOffered
 	isConfidential func(item meeting.ID) bool  // see MarkConfidential; may be nil
 	refusal        error                       // why the last edit was undone; see Update
 	departed       map[string]*entry           // by their words; see rememberFact

@@ -40,7 +40,12 @@ func (b *Buffer) canStateHead(index int, d meeting.Detail) bool {
 	if title == nil || title.Fixture != paper.TitleFixture || !b.rows[index].canBecomeFact() {
 		return false
 	}
-	return !slices.ContainsFunc(b.rows[:index], func(r row) bool {
+	return !b.isHeadClosedAbove(index, d)
+}
+
+// isHeadClosedAbove reports whether a row above index is business, or already states d.
+func (b *Buffer) isHeadClosedAbove(index int, d meeting.Detail) bool {
+	return slices.ContainsFunc(b.rows[:index], func(r row) bool {
 		isBusiness := r.isFact() || label.Read(r.text).Kind.IsFact() || (r.isHeading() && !r.isTitle())
 		isOwn := r.origin != generated
 		statesDate := r.isFixture() && r.read.Fixture == paper.DateFixture && r.text != "" && d == meeting.DateDetail

@@ -58,6 +58,14 @@ var (
 		"Chưa nhận ra họ tên: “%s”. Hãy viết hoa họ tên, và ghi chức vụ trong ngoặc.",
 		"Not counted: “%s”. Give names capitals, and put offices in brackets.",
 	}
+	SimilarName = lang.Text{
+		"Đã thêm tên mới “%s”. Nếu đó là %s, hãy sửa lại dòng vừa gõ.",
+		"“%s” is a new name. If you meant %s, correct the line.",
+	}
+	ItemStillPublic = lang.Text{
+		"Tên mục không giấu được nội dung. Tại mục đó, nhấn F2 rồi gõ “họp kín”.",
+		"That item is still public. To hide it, press F2 there and type “confidential”.",
+	}
 	NotAMember = lang.Text{
 		"Không có trong danh sách nên không tính: “%s”. Hãy thêm ở màn hình 2.",
 		"Not on the list, so not counted: “%s”. Add them on screen 2.",

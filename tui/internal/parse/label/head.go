@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
 
 	"thuky/meeting"
 	"thuky/meeting/markup"
@@ -137,6 +138,43 @@ func readTitle(typed []string) (t typedTitle) {
 		t.when = strings.TrimSpace(t.when + " " + strings.Join(words, " "))
 	}
 	return t
+}
+
+// IsTitle reports whether line is a title for the minutes, such as "Minutes of the
+// Spring Meeting". A sentence about minutes is not, nor is a mention of earlier ones.
+func IsTitle(line string) bool {
+	folded := name.Fold(plain(line))
+	starts := func(prefix string) bool { return strings.HasPrefix(folded, prefix) }
+	if !IsCaption(line) || !slices.ContainsFunc([]string{"minutes of ", "biên bản "}, starts) {
+		return false
+	}
+	words := strings.Fields(name.Fold(readTitle([]string{line}).title))
+	if len(words) == 0 || hasAnyWord(folded, "last", "previous", "were", "approved", "trước", "được", "thông qua") {
+		return false
+	}
+	return hasAnyWord(words[len(words)-1], "meeting", "agm", "committee", "board", "council") ||
+		hasAnyWord(strings.Join(words[:min(2, len(words))], " "), "họp", "hội", "sinh hoạt")
+}
+
+// IsCaption reports whether line is a few words that are no sentence, and have no label or marker.
+func IsCaption(line string) bool {
+	const maxWords = 20
+	read := Read(line)
+	isPlain := read.Kind == Text && !IsListItem(line) && !markup.IsTableRow(line) && !strings.HasPrefix(line, `\`)
+	isSentence := strings.TrimRight(read.Words, ".!?:;") != read.Words || strings.Contains(read.Words, ": ")
+	return isPlain && !isSentence && read.Words != "" && len(strings.Fields(line)) <= maxWords
+}
+
+// SaysConfidential reports whether heading describes its item as confidential.
+func SaysConfidential(heading string) bool {
+	return hasAnyWord(heading, "confidential", "in camera", "closed session", "executive session", "họp kín")
+}
+
+// hasAnyWord reports whether s has one of the lower-case phrases as whole words.
+func hasAnyWord(s string, phrases ...string) bool {
+	words := strings.FieldsFunc(name.Fold(s), func(r rune) bool { return !unicode.IsLetter(r) && r != '-' })
+	spaced := " " + strings.Join(words, " ") + " "
+	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(spaced, " "+phrase+" ") })
 }
 
 // introducesDate reports whether word ends the name of a meeting in a title. A date without

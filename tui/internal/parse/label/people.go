@@ -187,6 +187,17 @@ func identify(m *meeting.Meeting, l *meeting.DetailLine, newID func() meeting.ID
 	}
 }
 
+// SimilarMember returns an unmarked member of m whose name p may be a misspelling of, or
+// nil if there is none.
+func SimilarMember(m *meeting.Meeting, p meeting.NamedPerson) *meeting.Unit {
+	for _, u := range m.Units {
+		if u.ID != p.ID && u.Status == meeting.Unmarked && isRespelling(u.Name, p.Person.Name) {
+			return u
+		}
+	}
+	return nil
+}
+
 // isRespelling reports whether two names differ in at most one letter in five.
 func isRespelling(old, updated string) bool {
 	old, updated = name.Search(old), name.Search(updated)

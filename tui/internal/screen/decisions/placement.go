@@ -85,3 +85,17 @@ func recordAtEndOfMinutesSection(
 		First: meeting.MinutesEdited{Orders: []meeting.SectionOrder{order}}, Body: payload, Then: afterSave,
 	}, nil
 }
+
+// ItemOfSelection returns the agenda item to which the selected decision or action
+// belongs, or "" if there is none.
+func (d *Screen) ItemOfSelection(c *ui.Context) meeting.ID {
+	m, id := c.Meeting, d.Selection(c)
+	key, recordedUnder := meeting.DecisionKey(id), ui.OrZero(m.Decision(id)).Item
+	if id != "" && d.tabs.Index == directivesTab {
+		key, recordedUnder = meeting.ActionKey(id), m.Directives[d.directives.Index].Item
+	}
+	if section := m.SectionOf(key); section != "" {
+		return section.AgendaItemID()
+	}
+	return recordedUnder
+}

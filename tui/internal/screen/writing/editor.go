@@ -140,6 +140,7 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 	e.buffer.ReadLabels(readsLabels(c.Meeting))
 	e.buffer.AllowEditingNotes(c.Meeting.Speeches)
 	e.buffer.GuardHeadings(headingGuard(c.Meeting))
+	e.buffer.MarkOffered(offeredFirstItem(c.Meeting))
 	e.buffer.MarkConfidential(c.Meeting.Secrets().HasItem)
 	e.buffer.Load(e.withoutUnusedSections(c.Meeting, e.loaded.sections), seq)
 	isOwnAction := func(s meeting.Step) bool {

@@ -8,6 +8,7 @@ import (
 // finishLines acts on the labels of the lines that the secretary has just typed or
 // pasted. It spares the cursor's line unless all is true.
 func (e *Editor) finishLines(all bool) {
+	e.saveAtOnce = e.buffer.RaiseHeadLines(all) || e.saveAtOnce
 	e.saveAtOnce = e.buffer.FinishLines(all) || e.saveAtOnce
 }
 

@@ -26,6 +26,19 @@ func writtenHeadings(m *meeting.Meeting) (items []meeting.NewItem) {
 	return items
 }
 
+// offeredFirstItem returns the first item of m if it is public and was only proposed, as one
+// copied from the last meeting is. Otherwise it returns "".
+func offeredFirstItem(m *meeting.Meeting) meeting.ID {
+	if len(m.Items) == 0 {
+		return ""
+	}
+	id := m.Items[0].ID
+	if m.Footing(meeting.DefaultAgenda, id) != meeting.OnlyProposed || m.OutermostConfidentialItem(id) != nil {
+		return ""
+	}
+	return id
+}
+
 // headingGuard returns the function that says why an item of m must keep its heading.
 // It lets a heading go that has not been saved yet.
 func headingGuard(m *meeting.Meeting) func(meeting.ID) error {
@@ -75,6 +88,42 @@ func warnOfUnrecordedPeople(c *ui.Context, edit meeting.MinutesEdited) request.R
 			message = text.NotAMember
 		}
 		return ui.Warn{Text: c.T(message, "…"), PrivateText: c.T(message, strings.Join(missed, ", "))}
+	}
+	return nil
+}
+
+// warnOfSimilarMember returns a request that warns if the saved edit added a member whose
+// name is nearly that of another. known holds the people from before the edit.
+func warnOfSimilarMember(c *ui.Context, edit meeting.MinutesEdited, known map[meeting.ID]string) request.Request {
+	for _, l := range edit.Details {
+		for _, p := range l.People {
+			if known[p.ID] != "" || !l.Key.Detail().IsAttendance() {
+				continue
+			}
+			if u := label.SimilarMember(c.Meeting, p); u != nil && known[u.ID] != "" {
+				message := text.SimilarName
+				return ui.Warn{Text: c.T(message, "…", "…"), PrivateText: c.T(message, p.Person.Name, u.Name)}
+			}
+		}
+	}
+	return nil
+}
+
+// warnOfPublicItem returns a request that warns if the saved edit wrote in a public item
+// whose heading calls it confidential. Those words alone hide nothing.
+func warnOfPublicItem(c *ui.Context, edit meeting.MinutesEdited) request.Request {
+	m := c.Meeting
+	var items []meeting.ID
+	for _, h := range edit.Headings {
+		items = append(items, h.Item)
+	}
+	for _, o := range edit.Orders {
+		items = append(items, o.Section.AgendaItemID())
+	}
+	for _, id := range items {
+		if label.SaysConfidential(ui.OrZero(m.Item(id)).Name) && m.OutermostConfidentialItem(id) == nil {
+			return ui.Warn{Text: c.T(text.ItemStillPublic)}
+		}
 	}
 	return nil
 }

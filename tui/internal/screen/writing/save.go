@@ -115,7 +115,8 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 			next = askIfClosedSessionEnded(c, added)
 		}
 		next = request.Batch{
-			next, warnOfUnreadDate(c, edit), warnOfUnrecordedPeople(c, edit), reportConflicts(c, conflicts),
+			next, warnOfUnreadDate(c, edit), warnOfSimilarMember(c, edit, names), warnOfUnrecordedPeople(c, edit),
+			warnOfPublicItem(c, edit), reportConflicts(c, conflicts),
 		}
 		return e.followRenames(c, names, e.recordTicks(c, ticks, next))
 	}

@@ -171,6 +171,75 @@ func TestPage_PrintsLabelledDateAndPlaceOnce(t *testing.T) {
 	}
 }
 
+func TestPage_TakesTitleFromFirstLines(t *testing.T) {
+	t.Parallel()
+	const page = "Chess Club\nMinutes of the Spring Meeting\nDate: 3 March 2020\n# Clocks\n"
+	typed, pasted := takeMinutesNow(t, lang.English), takeMinutesNow(t, lang.English)
+	typed.Type(page)
+	pasted.Paste(page)
+	for _, s := range []*story.Story{typed, pasted} {
+		info := savedPage(s).Info
+		s.Assert(info.Title == "Spring Meeting" && info.Cluster == "Chess Club", "%q of %q", info.Title, info.Cluster)
+		wantPrinted(t, s, 1, "Minutes of", "Chess Club", "2020", "### Clocks")
+	}
+	s := takeMinutesNow(t, lang.Vietnamese).Press("BIÊN BẢN HỌP TỔ CỜ", "enter")
+	s.Assert(savedPage(s).Info.Title == "HỌP TỔ CỜ", "the title was not read")
+	wantPrinted(t, s, 1, "BIÊN BẢN", "HỌP TỔ CỜ")
+}
+
+func TestPage_KeepsTitleForOtherLinesAndAfterUndo(t *testing.T) {
+	t.Parallel()
+	for _, keys := range [][]string{
+		{"Minutes of the last meeting", "enter"},
+		{"Minutes of the May meeting agreed", "enter"},
+		{"Minutes of the Spring Meeting", "enter", "ctrl+z"},
+	} {
+		s := takeMinutesNow(t, lang.English).Press(keys...)
+		s.Assert(savedPage(s).Info.Title == "Meeting", "%q changed the title", keys)
+		wantPrinted(t, s, 1, "Minutes of the Meeting", keys[0])
+	}
+}
+
+func TestNextPage_ReadsHeadWhereCursorStarts(t *testing.T) {
+	t.Parallel()
+	s := pastePage(t, "Place: Hall B", "# Roof", "It leaks.").Press("f8", "enter", "Garden Club", "enter")
+	s.Find("list of meetings")
+	s.Press("ctrl+n", "enter").Want("Hall B")
+	s.Type("Minutes of the Spring Meeting\nPresent: Alma\nPlace: Pier\nDate: 17 December 2020\nA fair.\nTime: 9 am\n")
+	info := savedPage(s).Info
+	s.Assert(info.Title == "Spring Meeting" && info.Place == "Pier", "%q at %q", info.Title, info.Place)
+	s.Assert(strings.HasPrefix(startOf(s), "2020-12-17") && !strings.HasSuffix(startOf(s), "09:00"), "%s", startOf(s))
+	wantPrinted(t, s, 1, "Place:", "17 December", "A fair.")
+	wantPrinted(t, s, 0, "Hall B", "held on")
+}
+
+func TestNextPage_WarnsOfMisspeltMember(t *testing.T) {
+	t.Parallel()
+	s := pastePage(t, "# Roof", "It leaks.").Press("f8", "enter", "Garden Club", "enter")
+	s.Find("list of meetings")
+	s.Press("ctrl+n", "enter", "Present: Boris Quil", "enter").Want("meant Boris Quill")
+	typeOverLine(s, "Present: Boris", "Present: Boris Quill")
+	s.Assert(len(savedPage(s).Units) == 4, "the misspelt member remains")
+}
+
+func TestPage_WarnsThatHeadingHidesNothing(t *testing.T) {
+	t.Parallel()
+	s := takeMinutesNow(t, lang.English).Press("# Confidentiality policy", "enter")
+	s.WantNot("still public")
+	s.Press("# Complaint (confidential)", "enter").Want("still public")
+}
+
+func TestConfidential_HidesItemOfSelectedDecisionOrAction(t *testing.T) {
+	t.Parallel()
+	for _, keys := range [][]string{{"esc", "6"}, {"esc", "6", "right"}} {
+		s := pastePage(t, "# Roof", "It leaks.", "# Rent", "Agreed: to sue.", "Action: Dev to evict.", "# Fair", "Fun.")
+		s.Press(keys...).Find("item confidential")
+		s.Press("ctrl+s")
+		wantPrinted(t, s, 0, "to sue", "to evict")
+		wantPrinted(t, s, 1, "It leaks.", "Fun.")
+	}
+}
+
 func TestPage_WarnsOfUnreadDate(t *testing.T) {
 	t.Parallel()
 	takeMinutesNow(t, lang.English).Press("Date: last week", "enter").Want("has no date")

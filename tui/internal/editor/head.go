@@ -1,0 +1,112 @@
+package editor
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/parse/label"
+)
+
+// The cursor of a new page starts in its first item. A secretary who begins there with her
+// own title, date or place means them for the head, which would otherwise contradict them.
+
+// MarkOffered sets the item whose heading the page started with, and which the secretary
+// has not changed. It is "" if there is none.
+func (b *Buffer) MarkOffered(item meeting.ID) { b.offered = item }
+
+// RaiseHeadLines moves a title, date, time or place that was just typed at the start of the
+// first item to the head of the page. Each move can be undone. It spares the cursor's line
+// unless all is true, and reports whether any line moved. Call it before [Buffer.FinishLines].
+func (b *Buffer) RaiseHeadLines(all bool) (moved bool) {
+	if len(b.rows) == 0 || !b.rows[0].isFixture() || b.rows[0].read.Fixture != paper.TitleFixture {
+		return false
+	}
+	for b.raiseNextHeadLine(all) {
+		moved = true
+	}
+	return moved
+}
+
+// raiseNextHeadLine moves one line for [Buffer.RaiseHeadLines], and reports whether there was one.
+func (b *Buffer) raiseNextHeadLine(all bool) bool {
+	_, first := b.rowRangeOfSection(0)
+	if first == len(b.rows) {
+		return false
+	}
+	section := b.rows[first].section
+	isOffered := b.rows[first].isHeading() && section == meeting.ItemSection(b.offered)
+	if isOffered {
+		first++
+	} else if !b.isUntitled(first) {
+		return false
+	}
+	for i := first; b.isInSection(i, section); i++ {
+		r := b.rows[i]
+		isFinished := r.fresh && r.canBecomeFact() && (all || i != b.cursor.row)
+		switch d := label.HeadDetail(r.text); {
+		case isFinished && b.canBecomeTitle(first, i):
+			b.raiseTitle(first, i)
+			return true
+		case isFinished && isOffered && d != "" && !b.isHeadClosedAbove(first-1, d):
+			b.raiseDetail(i, d)
+			return true
+		case r.origin != typed, r.text == "", i == first && label.IsCaption(r.text):
+		case label.Detail(r.text) == "", label.Detail(r.text) == meeting.NextDateDetail:
+			return false // the business has begun
+		}
+	}
+	return false
+}
+
+// canBecomeTitle reports whether the rows from index first to last are a title, with at most
+// an organisation above it, and the page still has its generated title.
+func (b *Buffer) canBecomeTitle(first, last int) bool {
+	above := b.rows[first]
+	fits := first == last || (first+1 == last && above.isText() && label.IsCaption(above.text))
+	return fits && b.rows[0].canReword() && !b.rows[0].omit && label.IsTitle(b.rows[last].text)
+}
+
+// raiseTitle replaces the generated title with the rows from index first to last.
+func (b *Buffer) raiseTitle(first, last int) {
+	title := *b.rows[0].entry
+	title.origin = reworded
+	_, end := b.rowRangeOfEntry(0)
+	b.raiseRows(first, last, &title, 0, end)
+}
+
+// raiseDetail moves the row at index to the end of the head, where it states d.
+func (b *Buffer) raiseDetail(index int, d meeting.Detail) {
+	_, end := b.rowRangeOfSection(0)
+	if start, _ := b.rowRangeOfEntry(end - 1); b.rows[start].isBlankText() {
+		end = start
+	}
+	b.raiseRows(index, index, &entry{key: d.Key(b.newID()), section: meeting.HeadSection}, end, end)
+}
+
+// raiseRows makes the rows from index first to last the entry e, which replaces the
+// half-open range of rows between from and to, further up. The cursor stays in its section.
+func (b *Buffer) raiseRows(first, last int, e *entry, from, to int) {
+	b.rows[last].fresh = false // so that it stays put after an undo
+	b.editWithUndo(separate, func() {
+		raised := rowsFromLines(e, rowTexts(b.rows[first:last+1]))
+		if b.isLastRowOfSection(last) {
+			b.insertBlankRow(last+1, b.rows[last].section)
+		}
+		b.spliceRows(first, last+1, nil)
+		b.spliceRows(from, to, raised)
+	})
+}
+
+// spliceRows replaces a half-open range of rows. The cursor keeps its row if that remains,
+// and otherwise goes to the start of the range.
+func (b *Buffer) spliceRows(from, to int, rows []row) {
+	b.rows = slices.Replace(b.rows, from, to, rows...)
+	for _, p := range []*position{&b.cursor, &b.anchor} {
+		if p.row >= to {
+			p.row += len(rows) - (to - from)
+		} else if p.row >= from {
+			*p = position{row: from}
+		}
+	}
+}

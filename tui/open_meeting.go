@@ -55,18 +55,38 @@ func loadMeeting(backend Backend, id string) loadedMeeting {
 	return loaded
 }
 
+// followAndLoad is like loadMeeting, but first brings the meeting up to date with earlier ones.
+func followAndLoad(backend Backend, shelf *book.Shelf, clerk book.Clerk, id string) loadedMeeting {
+	followed := shelf.Find(id)
+	if followed != nil && clerk.Follow(followed) != nil {
+		followed = nil // the open meeting tries again, and reports the error
+	}
+	loaded := loadMeeting(backend, id)
+	loaded.followed = followed
+	return loaded
+}
+
+// resumeAtStart opens a meeting before the first frame, which the room may see. It waits
+// for the book only if the meeting has text that an earlier one may have made confidential.
+func (a *App) resumeAtStart(id string) error {
+	loaded := loadMeeting(a.backend, id)
+	hasOthers := a.opts.Station == nil && len(a.home.Meetings) > 1
+	if loaded.err == nil && hasOthers && book.MayHaveToWithhold(loaded.m) {
+		loaded = followAndLoad(a.backend, a.home.Shelf, a.clerk(), id)
+	}
+	if loaded.err == nil {
+		a.resumeMeeting(loaded)
+	}
+	return loaded.err
+}
+
 // openMeeting brings a meeting up to date with earlier ones in the background, and then
 // shows it.
 func (a *App) openMeeting(req home.OpenMeeting) tea.Cmd {
 	backend, shelf, clerk, isLatest := a.backend, a.home.Shelf, a.clerk(), a.home.beginOpening()
 	a.status.show(a.t(text.MeetingReading))
 	return func() tea.Msg {
-		followed := shelf.Find(req.ID)
-		if followed != nil && clerk.Follow(followed) != nil {
-			followed = nil // the open meeting tries again, and reports the error
-		}
-		loaded := loadMeeting(backend, req.ID)
-		loaded.followed = followed
+		loaded := followAndLoad(backend, shelf, clerk, req.ID)
 		return request.Run(func() tea.Cmd {
 			if isLatest() {
 				a.finishOpening(loaded, req)
@@ -90,9 +110,6 @@ func (a *App) finishOpening(loaded loadedMeeting, req home.OpenMeeting) {
 		return
 	}
 	a.resumeMeeting(loaded)
-	if loaded.followed != nil {
-		a.reportRevision(loaded.followed)
-	}
 	if req.OnPage && !a.isEditingMinutes() && !a.isVisibleToRoom() {
 		a.startEditingMinutes(ui.EditMinutes{Section: a.sectionToResumeIn()})
 	}
@@ -119,6 +136,9 @@ func (a *App) resumeMeeting(loaded loadedMeeting) {
 	a.restoreIntros()
 	a.minutes.recovery = a.minutes.RecoverDrafts(a.screenContext())
 	a.resumeTypingOnPage()
+	if loaded.followed != nil {
+		a.reportRevision(loaded.followed)
+	}
 }
 
 // resumeTypingOnPage puts the cursor back in the minutes of a meeting that has no

@@ -9,6 +9,18 @@ import (
 	"thuky/meeting/name"
 )
 
+// MayHaveToWithhold reports whether m is unsigned and has text that can have come from an
+// earlier meeting. Only the book can tell whether that text is now confidential.
+func MayHaveToWithhold(m *meeting.Meeting) bool {
+	if len(m.Trail()) == 0 || !m.Signing.IsZero() {
+		return false
+	}
+	r := &record{Record: m, public: m.Public(), created: m.Trail()[0].Event.At}
+	r.readActions()
+	r.readMatters()
+	return len(r.carried) > 0 || slices.ContainsFunc(r.inherited, r.publishes)
+}
+
 // withholdAction adds to the revision of m whatever hides its copy c of the confidential
 // action a. A copy that was removed is withheld too, because an undo could restore it.
 func (m *Meeting) withholdAction(a *Action, c *actionCopy) {
@@ -131,10 +143,10 @@ func (m *Meeting) withholdMatters(secrets map[string]*Meeting) {
 	}
 }
 
-// publishes reports whether the public view of m has the matter x. An item counts only
+// publishes reports whether the public view of r has the matter x. An item counts only
 // if it is a postponed motion or a sub-item, because any other heading is always public.
-func (m *Meeting) publishes(x matter) bool {
-	it := m.public.Item(x.id)
+func (r *record) publishes(x matter) bool {
+	it := r.public.Item(x.id)
 	isMainHeading := it != nil && !x.isNote && it.Level == 1 && it.Name == x.text
-	return !isMainHeading && slices.Contains(presentMatters(m.public), x)
+	return !isMainHeading && slices.Contains(presentMatters(r.public), x)
 }

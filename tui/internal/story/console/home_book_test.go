@@ -115,6 +115,19 @@ func TestBook_ResumedMeetingFollows(t *testing.T) {
 	c.wantCarried(1, "builder", "caretaker")
 }
 
+func TestBook_ResumedMeetingWithholdsBeforeFirstFrame(t *testing.T) {
+	c := newClub(t)
+	c.Press("ctrl+n", "enter")
+	conceal := meeting.ConfidentialitySet{Item: c.meeting(0).Directives[2].Item, Confidential: true}
+	c.Backend.Record(t, c.MeetingIDs()[0], c.Clock, conceal)
+	app, err := tui.New(c.Backend, tui.Options{Now: c.Now, Lang: lang.English})
+	c.Assert(err == nil, "the program did not start: %v", err)
+	app.Update(tea.WindowSizeMsg{Width: 140, Height: 40}) // no background command runs
+	frame := app.View().Content
+	c.Assert(strings.Contains(frame, "builder") && !strings.Contains(frame, "caretaker"), "the frame is\n%s", frame)
+	c.Assert(strings.Contains(frame, "confidential"), "the change is not reported in\n%s", frame)
+}
+
 func TestBook_TicksBetweenMeetings(t *testing.T) {
 	c := newClub(t)
 	before := c.meeting(0).Head().Seq

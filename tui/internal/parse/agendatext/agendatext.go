@@ -55,6 +55,10 @@ var (
 	errManyItems = lang.Errorf(ErrUnusable, lang.Text{
 		"Chương trình có hơn 500 mục. Hãy bỏ bớt dòng.", "The agenda has more than 500 items. Leave some lines out.",
 	})
+	privateNote = lang.Text{
+		"Dòng %d có phần ghi riêng (//), mà chương trình thì được in. Hãy bỏ phần đó ra rồi thử lại.",
+		"Line %d has a private note (//), and an agenda is printed. Remove the note and try again.",
+	}
 	longItem = lang.Text{
 		"Mục ở dòng %d dài hơn 20.000 ký tự. Hãy bỏ bớt phần chữ của mục.",
 		"The item on line %d has more than 20,000 characters. Leave some of its text out.",

@@ -182,3 +182,13 @@ func FuzzAgenda(f *testing.F) {
 		}
 	})
 }
+
+func TestAppend_RefusesPrivateNote(t *testing.T) {
+	for _, line := range []string{"// rude", "  - //rude", "2. // rude", "**// rude**", "2\tRoof\t// rude"} {
+		d := read(t, "1. Welcome, at https://club.example")
+		err := d.Append("Apologies\n" + line)
+		if !errors.Is(err, ErrUnusable) || strings.Contains(err.Error(), "rude") || len(d.Lines()) != 1 {
+			t.Errorf("%q gives %v, and the lines %v", line, err, d.Lines())
+		}
+	}
+}

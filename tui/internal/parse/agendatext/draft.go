@@ -6,6 +6,8 @@ import (
 	"unicode/utf8"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
+	linelabel "thuky/tui/internal/parse/label"
 )
 
 // A Role is the part that a line plays in the agenda.
@@ -58,7 +60,8 @@ type Draft struct {
 }
 
 // Append adds the lines of text, and proposes their roles. It changes nothing
-// if it returns an error, which means that the text is empty or too long.
+// if it returns an error, which means that the text is empty or too long, or has
+// a private note.
 func (d *Draft) Append(text string) error {
 	text = strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(text)
 	characters, filled := d.characters, len(d.rows)
@@ -74,6 +77,9 @@ func (d *Draft) Append(text string) error {
 	case filled > maxLines:
 		return errManyLines
 	}
+	if at := slices.IndexFunc(strings.Split(text, "\n"), hasPrivateNote); at >= 0 {
+		return lang.Errorf(ErrUnusable, privateNote, at+1)
+	}
 	rows := readRows(text, d.lines+1)
 	if len(rows) == 0 {
 		return errNoItems
@@ -85,6 +91,15 @@ func (d *Draft) Append(text string) error {
 	d.nestNewItems()
 	doubtDurations(rows)
 	return nil
+}
+
+// hasPrivateNote reports whether line, or any of its cells, is a private note.
+func hasPrivateNote(line string) bool {
+	endsCell := func(r rune) bool { return r == '\t' || r == '|' }
+	cells := strings.FieldsFunc(strings.ReplaceAll(line, cellBreak, "\t"), endsCell)
+	return slices.ContainsFunc(cells, func(cell string) bool {
+		return linelabel.IsPrivate(strings.TrimLeft(cell, `#*_" `))
+	})
 }
 
 // Lines returns every line of the text that has more than punctuation, in order.

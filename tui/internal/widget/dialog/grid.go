@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/request"
@@ -84,7 +85,7 @@ func (g *Grid) InputToAutosave() (key, text string) {
 		for j, c := range g.spec.Cols {
 			value := g.cells[i][j]
 			if g.editor != nil && i == g.row && j == g.col {
-				if typed := g.editor.value(); typed != "" && g.spec.Check(i, j, typed) == nil {
+				if typed := g.editor.value(); typed != "" && g.check(i, j, typed) == nil {
 					value = typed
 				}
 			}
@@ -219,7 +220,7 @@ func (g *Grid) handleEditKey(key tea.KeyPressMsg) (done bool) {
 	}
 	value := g.editor.value()
 	if value != "" {
-		if err := g.spec.Check(g.row, g.col, value); err != nil {
+		if err := g.check(g.row, g.col, value); err != nil {
 			g.errText = g.spec.Explain(err)
 			return false
 		}
@@ -227,6 +228,14 @@ func (g *Grid) handleEditKey(key tea.KeyPressMsg) (done bool) {
 	g.editor = nil
 	g.setCells(map[[2]int]string{{g.row, g.col}: value})
 	return true
+}
+
+// check validates the value of a cell. It refuses a private note without quoting it.
+func (g *Grid) check(row, col int, value string) error {
+	if label.IsPrivate(value) {
+		return ErrNoPrivateNotes
+	}
+	return g.spec.Check(row, col, value)
 }
 
 // setCells changes cells, given by row and column, as a single undo step.
@@ -275,7 +284,7 @@ func (g *Grid) paste(content string) error {
 			case row >= len(g.spec.Rows) || col >= len(g.spec.Cols):
 				return text.ErrOutside
 			case value != "":
-				if err := g.spec.Check(row, col, value); err != nil {
+				if err := g.check(row, col, value); err != nil {
 					return err
 				}
 			}

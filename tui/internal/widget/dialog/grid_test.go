@@ -270,3 +270,16 @@ func TestGrid_SavesAndRestoresDraft(t *testing.T) {
 		t.Error("two presses of Esc did not cancel the grid")
 	}
 }
+
+func TestGrid_RefusesAndHidesPrivateNote(t *testing.T) {
+	g, f := newTestGrid(""), frame
+	if err := g.paste("1\t// rude"); !errors.Is(err, ErrNoPrivateNotes) {
+		t.Errorf("the paste gives %v", err)
+	}
+	f.HidesNotes = true
+	g.Update(f, tea.KeyPressMsg{Code: '/', Text: "// rude"})
+	g.Update(f, tea.KeyPressMsg{Code: tea.KeyEnter})
+	if view, _ := g.View(f); strings.Contains(view, "rude") || !strings.Contains(view, hiddenNote) {
+		t.Errorf("the grid shows\n%s", view)
+	}
+}

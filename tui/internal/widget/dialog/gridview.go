@@ -4,6 +4,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/x/ansi"
 
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -103,6 +104,9 @@ func (g *Grid) drawRow(f widget.Frame, i int, name string, left, right, columnWi
 			style = f.Theme.Selected
 			if g.editor != nil {
 				typed := g.editor.value()
+				if f.HidesNotes && label.IsPrivate(typed) {
+					typed = hiddenNote
+				}
 				value = ansi.TruncateLeft(typed, max(0, widget.Width(typed)-columnWidth+1), "") + " "
 			}
 		}

@@ -50,6 +50,9 @@ func wrapPublicLines(in widget.StripInput, width int) (lines []string, cursorLin
 	return lines, cursorLine
 }
 
+// hiddenNote is drawn in place of a private note that the audience could see.
+const hiddenNote = "// …"
+
 // ErrNoPrivateNotes refuses a private note in a text that cannot keep it private.
 var ErrNoPrivateNotes = lang.Errorf(nil, text.NoteNotPrivateHere)
 
@@ -71,15 +74,14 @@ func (fd Field) hasPrivateNote(value string) bool {
 
 // withoutPrivateWords returns the state s of the field with only a mark for each note.
 func (fd Field) withoutPrivateWords(s inputState) inputState {
-	const mark = "// …"
 	lines := strings.Split(s.value, "\n")
 	for i, line := range lines {
 		if !fd.isPrivateNote(line) {
 			continue
 		}
-		lines[i] = mark
+		lines[i] = hiddenNote
 		if i == s.row && s.col > 0 {
-			s.col = len([]rune(mark))
+			s.col = len([]rune(hiddenNote))
 		}
 	}
 	s.value = strings.Join(lines, "\n")

@@ -45,6 +45,21 @@ func TestHistory_RestoresVersionsOfDeletedText(t *testing.T) {
 	wantFirstItemText(s, "The boiler leaks.\nA plumber will call.")
 }
 
+func TestHistory_RestoresDividedTextWhole(t *testing.T) {
+	item, part := story.ItemID(1), meeting.TypedTextKey("t1").Part("p2")
+	divided, deleted := kit.TypedText(item, "First."), kit.TypedText(item)
+	divided.Orders[0].Keys = append(divided.Orders[0].Keys, part)
+	divided.Entries = append(divided.Entries, meeting.EntryEdit{Key: part})
+	divided.Entries[1].Lines = []string{"Second.", "Third."}
+	deleted.Entries = append(deleted.Entries, meeting.EntryEdit{Key: part})
+	s := story.OpenIn(t, lang.English,
+		append(story.Committee(5), kit.TypedText(item, "First.", "Second."), divided, deleted))
+	s.Press("f3", "enter", "enter")
+	wantFirstItemText(s, "First.\nSecond.\nThird.")
+	s.Press("f3", "down", "down", "down", "enter", "enter")
+	wantFirstItemText(s, "First.\nSecond.")
+}
+
 func TestHistory_AsksWhichTextToRestore(t *testing.T) {
 	note := meeting.EntryEdit{Key: meeting.NoteKey(story.ItemID(1))}
 	note.Omit, note.Was = true, []string{"An old note."}

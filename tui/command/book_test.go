@@ -115,6 +115,29 @@ func TestExport_WithholdsActionThatBecameConfidential(t *testing.T) {
 	}
 }
 
+func TestExport_WarnsIfActionDiffersFromList(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "club.db")
+	w := newChainWriter(t, path)
+	w.hold()
+	line := meeting.EntryEdit{Key: meeting.ActionKey("oars")}
+	line.Lines = []string{"Action: Ada Otter to buy oars"}
+	line.Fact = meeting.Fact{Text: "Ada Otter to buy oars", Owner: "Ben Otter"}
+	w.saveAndSchedule("first", meeting.MinutesEdited{
+		Entries: []meeting.EntryEdit{line},
+		Orders:  []meeting.SectionOrder{{Section: meeting.ItemSection("boats"), Keys: []meeting.EntryKey{line.Key}}},
+	})
+	fixture.Must(t, w.Close())
+	for document, want := range map[string]bool{"minutes": true, "action-list": true, "agenda": false} {
+		var paths, said strings.Builder
+		status := Run([]string{
+			"--lang", "en", "--db", path, "export", "--out", t.TempDir(), "--paper", document, "--format", "md",
+		}, &paths, &said)
+		if status != 0 || strings.Contains(said.String(), "Boats: an action differs") != want {
+			t.Errorf("exporting the %s ended with %d and said %s", document, status, &said)
+		}
+	}
+}
+
 func TestBookTables_ReachEveryFormat(t *testing.T) {
 	w := newChainWriter(t, filepath.Join(t.TempDir(), "club.db"))
 	w.hold()

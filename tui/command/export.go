@@ -64,6 +64,7 @@ func (p *program) exportCommand() *cobra.Command {
 					return err
 				}
 				p.warnOfUnrecordedTyping(source, id, m)
+				p.warnOfDifferingActions(m.Public(), kinds)
 				p.warnOfUnknownWords(source, m, kinds)
 				return nil
 			})
@@ -215,6 +216,28 @@ func (p *program) warnOfUnrecordedTyping(source data.Source, id string, m *meeti
 	}
 	if ok && slices.ContainsFunc(ui.MinutesDraftKeys(m), hasDraft) {
 		fmt.Fprintln(p.errOut, p.translate(text.ExportLacksTyping))
+	}
+}
+
+// warnOfDifferingActions names each section of the minutes of m that gives an action another
+// owner or due date than the action list, if either is among the exported documents.
+func (p *program) warnOfDifferingActions(m *meeting.Meeting, documents []string) {
+	isExported := includesMinutes(documents) || slices.Contains(documents, "draft") ||
+		slices.Contains(documents, "follow-ups")
+	if !isExported || len(m.Directives) == 0 {
+		return
+	}
+	sections := paper.MinutesSections(m)
+	editor.WarnOfDifferingActions(m, sections)
+	for _, s := range sections {
+		if !slices.ContainsFunc(s.Entries, func(e paper.Entry) bool { return e.Warning == text.ActionDiffers }) {
+			continue
+		}
+		heading := p.translate(text.SectionNames[s.ID])
+		if s.Item != nil {
+			heading = s.Item.Heading()
+		}
+		fmt.Fprintln(p.errOut, p.translate(text.WarningSummaries[text.ActionDiffers], heading))
 	}
 }
 

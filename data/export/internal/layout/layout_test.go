@@ -147,7 +147,7 @@ func TestFitTables_SplitsTooManyColumnsWithWidths(t *testing.T) {
 
 func TestJoinAmounts_JoinsOnlyPartsOfOneAmount(t *testing.T) {
 	t.Parallel()
-	const want = "Pay £_420 and 1_250_000_€ on 3 May 2026 100 times, item 4 £12"
+	const want = "Pay £_420, £2_million and 1_250_000_€ on 3 May 2026 100 times, item 4 £12"
 	got := layout.JoinAmounts(strings.ReplaceAll(want, "_", " "))
 	if strings.ReplaceAll(got, "\u00a0", "_") != want {
 		t.Errorf("got %q", got)

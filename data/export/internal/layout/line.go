@@ -284,9 +284,13 @@ func JoinAmounts(s string) string {
 func isDigit(b byte) bool { return b >= '0' && b <= '9' }
 
 // formOneAmount reports whether the end of before and the start of after, one of
-// which is a digit, are a currency sign and a number, or groups of thousands.
+// which is a digit, are a currency sign and a number, groups of thousands, or a
+// number and "million" or "billion".
 func formOneAmount(before, after string) bool {
 	const digits, group = "0123456789", 3
+	if strings.HasPrefix(after, "million") || strings.HasPrefix(after, "billion") {
+		return true
+	}
 	last, _ := utf8.DecodeLastRuneInString(before)
 	first, size := utf8.DecodeRuneInString(after)
 	if unicode.Is(unicode.Sc, first) {

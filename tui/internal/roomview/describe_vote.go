@@ -407,11 +407,16 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 	v := DisplayVerdict(r, r.Verdict, true)
 	p := Picture{State: "result", Heading: n.voteHeading(r), Rows: n.candidateRows(r, v, ResultOrder(r, v))}
-	if HasUnsettledTie(r) && r.Title != "" {
+	nobodyWon := len(DeclaredWinners(r)) == 0 && !r.RatesEveryCandidate()
+	switch {
+	case r.Title == "":
+	case HasUnsettledTie(r):
 		p.Heading = n.T(text.RoomTieFor, VoteHeading(n.Frame, r))
+	case nobodyWon: // Under the heading of the award, the names would read as its winners.
+		p.Heading = n.T(text.RoomResultFor, VoteHeading(n.Frame, r))
 	}
 	papers := ""
-	if len(DeclaredWinners(r)) == 0 && v.Status != tally.Tied && !r.RatesEveryCandidate() {
+	if nobodyWon && v.Status != tally.Tied {
 		p.Details = []string{strings.TrimSuffix(n.T(text.ElectedNone), ".")}
 	}
 	if len(r.Declined) > 0 {

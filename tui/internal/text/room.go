@@ -163,6 +163,7 @@ var (
 	RoomCountFor       = lang.Text{"Kiểm phiếu: %s", "Count: %s"}
 	RoomClosedList     = lang.Text{"Danh sách đã chốt: %s", "Final list: %s"}
 	RoomWithdrawn      = lang.Text{"%s (xin rút)", "%s (withdrawn)"}
+	RoomResultFor      = lang.Text{"Kết quả: %s", "Result: %s"}
 	RoomTieFor         = lang.Text{"Bằng phiếu: %s", "Tie: %s"}
 	RoomRules          = lang.Text{"Thể lệ bỏ phiếu", "Voting rules"}
 	RoomRule           = lang.Text{"Điều kiện: %s", "Rule: %s"}

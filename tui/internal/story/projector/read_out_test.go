@@ -98,6 +98,11 @@ func TestReadOut_LeadsToSettlingTie(t *testing.T) {
 		"Bằng phiếu, chọn "+winner3+" theo cách: chủ trì kết luận")
 }
 
+func TestReadOut_ProposesNoAwardIfNobodyWon(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 3, "a--", "a--", "-a-", "-a-", "--a"))
+	s.Press("5", "enter", "ctrl+r", "enter", "enter").WantRoom("result", "Kết quả: "+awardName, "Không đơn vị nào đạt")
+}
+
 func TestReadOut_ShowsSingleWinnerBeforeTie(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa")).
 		Press("5", "enter", "ctrl+r", "enter", "enter")

@@ -154,8 +154,10 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 		})
 	}
 	title := c.T(text.Nominate) + ": " + t.Name
-	if n := len(t.Nominees); n > 0 {
-		title += " · " + c.T(text.NominatedSoFar, n, c.Meeting.NomineeName(t.Nominees[n-1]))
+	hasWithdrawn := func(n *meeting.Nominee) bool { return n.Standing == meeting.Withdrawn }
+	remaining := slices.DeleteFunc(slices.Clone(t.Nominees), hasWithdrawn)
+	if n := len(remaining); n > 0 {
+		title += " · " + c.T(text.NominatedSoFar, n, c.Meeting.NomineeName(remaining[n-1]))
 	}
 	picker := dialog.NewPick(title, opts, func(typed string) request.Request {
 		return nominate(meeting.NewNominee{ID: c.NewID(), Name: typed})

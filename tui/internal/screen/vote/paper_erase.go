@@ -46,6 +46,8 @@ func (v *Screen) eraseActions(c *ui.Context, r *meeting.Round, p meeting.Paper) 
 		return nil
 	case entry.Amounts:
 		erase = v.eraseLastAmount
+	case v.entry.earlier != nil && len(v.entry.history) == 0:
+		erase = v.eraseLowestMark
 	}
 	do := func() request.Request { return erase(c, r, p) }
 	return []ui.Action{{Keys: []string{"backspace"}, Name: text.MarkUndo, Rare: true, Do: do}}
@@ -61,6 +63,20 @@ func (v *Screen) restorePreviousMarks(c *ui.Context, r *meeting.Round, p meeting
 	p.Marks, v.entry.Index, v.entry.keptBlank = before.Marks, before.Line, before.KeptBlank
 	v.entry.history, v.entry.typedTen = v.entry.history[:last], v.entry.typedTen && last > 0
 	return v.saveMarks(c, r, p)
+}
+
+// eraseLowestMark returns a request that clears the last marked line of the recorded
+// ballot paper p. The record does not say in which order its marks were typed.
+func (v *Screen) eraseLowestMark(c *ui.Context, r *meeting.Round, p meeting.Paper) request.Request {
+	untyped := paperKeys(c, r).Untyped
+	p.Marks = slices.Clone(p.Marks)
+	for i, mark := range slices.Backward(p.Marks) {
+		if mark != untyped && mark != tally.None {
+			p.Marks[i], v.entry.Index = untyped, i
+			return v.saveMarks(c, r, p)
+		}
+	}
+	return ui.Notify{Text: c.T(text.NoMarkToUndo)}
 }
 
 // eraseLastAmount returns a request that clears the last line of p that has votes.

@@ -93,6 +93,34 @@ func TestBackspace_TakesBackLastMarkOnEveryPaper(t *testing.T) {
 	}
 }
 
+func TestBackspace_ErasesLowestMarkOfRecordedPaper(t *testing.T) {
+	t.Parallel()
+	for keys, want := range map[string]string{
+		"backspace 2":                     "aad",
+		"backspace backspace backspace 2": "dad",
+		"2 backspace backspace":           "add",
+	} {
+		s := story.OpenMirrored(t, story.Counting(5, 5, 3, "ada")).Press("5", "enter", "pgup")
+		s.WantNoEvents(func() { s.Press(strings.Fields(keys)...) })
+		got := s.Press("enter", "gõ nhầm", "enter").M().Round("r1").Papers[0].Marks
+		s.Assert(slices.Equal(got, story.Marks(want)), "%s gives %v, want %s", keys, got, want)
+	}
+}
+
+func TestNomineePicker_FindsLastTwoWordsByInitials(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "qt", "enter")
+	m := s.M()
+	nominees := m.Titles[0].Nominees
+	s.Assert(len(nominees) == 1 && m.NomineeName(nominees[0]) == "Vụ Hợp tác quốc tế", "the nominees are %v", nominees)
+}
+
+func TestNomineePicker_DoesNotCountWithdrawal(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "+", "thanh tra", "enter", "hop tac", "enter")
+	s.Press("-", "nhường đơn vị khác", "enter", "+").WantText(text.NominatedSoFar, 1, "Thanh tra Bộ")
+}
+
 func TestNomineePicker_HintedKeysApplyToItsElection(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "=")

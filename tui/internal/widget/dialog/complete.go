@@ -121,7 +121,11 @@ func (nm *nameMatcher) matchOne(typed string) nameMatch {
 }
 
 // withInitials returns the indexes of the known names for which [hasInitials] is true.
+// Two letters match nothing, because a form replaces the typed text with its match.
 func (nm *nameMatcher) withInitials(query string) (matches []int) {
+	if len(query) <= minQueryLength {
+		return nil
+	}
 	for i, key := range nm.searchKeys() {
 		if hasInitials(key, query) {
 			matches = append(matches, i)
@@ -132,15 +136,19 @@ func (nm *nameMatcher) withInitials(query string) (matches []int) {
 
 // hasInitials reports whether query is the initials of consecutive words of key, as
 // "cntt" is of "cuc cong nghe thong tin". Both are results of [name.Search]. A short
-// query with a vowel may be somebody's name, and never counts as initials.
+// query with a vowel may be somebody's name, and never counts as initials. Two
+// letters must stand for the last two words, which often name a place.
 func hasInitials(key, query string) bool {
-	const fewest, fewestWithVowel = 3, 5
+	const fewest, fewestWithVowel = 2, 5
 	if len(query) < fewest || (len(query) < fewestWithVowel && strings.ContainsAny(query, "aeiouy")) {
 		return false
 	}
 	var initials []byte
 	for word := range strings.FieldsSeq(key) {
 		initials = append(initials, word[0])
+	}
+	if len(query) == fewest {
+		return strings.HasSuffix(string(initials), query)
 	}
 	return strings.Contains(string(initials), query)
 }

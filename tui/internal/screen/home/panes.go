@@ -86,17 +86,11 @@ func (p *pane) selectKey(key rowKey) {
 }
 
 // setRows replaces the rows with those of the given ones that match, best first. The cursor
-// stays on its row if that remains.
+// stays on its row if that remains. It reuses the slice.
 func (p *pane) setRows(rows []row) {
 	old := *p
-	p.rows = nil
-	for rank := phraseRank; rank <= name.Scattered; rank++ {
-		for _, r := range rows {
-			if r.rank >= 0 && max(r.rank, phraseRank) == rank {
-				p.rows = append(p.rows, r)
-			}
-		}
-	}
+	p.rows = slices.DeleteFunc(rows, func(r row) bool { return r.rank < 0 || r.rank > name.Scattered })
+	slices.SortStableFunc(p.rows, func(a, b row) int { return max(a.rank, phraseRank) - max(b.rank, phraseRank) })
 	p.moveTo(old.cursor)
 	if len(old.rows) > 0 {
 		p.selectKey(old.rows[old.cursor].key())
@@ -153,6 +147,7 @@ func (l *List) refresh() {
 func (l *List) fill(library *book.Library, books []*book.Book) {
 	var actions, decisions, people []row
 	for _, b := range books {
+		actions, decisions = slices.Grow(actions, len(b.Actions)), slices.Grow(decisions, len(b.Decisions))
 		for _, a := range slices.Backward(b.Actions) {
 			actions = append(actions, row{meeting: a.From, action: a, rank: a.Rank(l.query)})
 		}
@@ -183,7 +178,12 @@ func urgency(a *book.Action) string {
 
 // meetingRows returns the meetings of the listed books, and any that are damaged. In a
 // search, each is followed by its passages that match.
-func (l *List) meetingRows(library *book.Library) (rows []row) {
+func (l *List) meetingRows(library *book.Library) []row {
+	most := len(l.sorted)
+	for _, s := range l.sorted {
+		most += len(library.Meeting(s.ID).Passages)
+	}
+	rows := make([]row, 0, most) // growing it would cost megabytes for each key
 	for _, s := range l.sorted {
 		m := library.Meeting(s.ID)
 		switch {

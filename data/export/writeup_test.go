@@ -70,6 +70,9 @@ func (w *writeUp) enter(t *testing.T, original *meeting.Meeting, language meetin
 			b.Info.Locale = meeting.Locale{Language: language, Offset: offset}
 			s.Body = b
 		case meeting.InfoChanged:
+			if b.Given == meeting.TimeGiven { // its time is typed
+				continue
+			}
 			b.Info.Locale = w.m.Info.Locale
 			s.Body = b
 		case meeting.EventTimeEntered, meeting.EnteredAfterMeeting, meeting.NextDateSet: // their times are typed

@@ -182,6 +182,9 @@ func (s *session) editLine(l *pageLine) {
 
 func (s *session) deleteLine(l *pageLine) {
 	s.press(oneOf(s.dice, []string{"ctrl+u"}, []string{"shift+home", "delete"})...)
+	if l.label == label.Private && isOpen[*dialog.Confirm](s) { // deleting a selected note asks first
+		s.press("enter")
+	}
 	if s.keepsTyping() {
 		s.removeLine(l)
 	}

@@ -192,6 +192,8 @@ var dateWords = strings.Fields("january february march april may june july augus
 // seriesKey returns a meeting's title without case, punctuation and dates.
 func seriesKey(title string) string {
 	return strings.Join(slices.DeleteFunc(words(title), func(word string) bool {
-		return strings.ContainsFunc(word, unicode.IsDigit) || slices.Contains(dateWords, word)
+		at := strings.IndexFunc(word, unicode.IsDigit) // "12th" and "Q3" change, but "U14" is a name
+		isSerial := at >= 0 && slices.Contains([]string{"", "q", "h", "fy", "t", "w", "no"}, word[:at])
+		return isSerial || slices.Contains(dateWords, word)
 	}), " ")
 }

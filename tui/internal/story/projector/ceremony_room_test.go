@@ -78,10 +78,12 @@ func TestDirections_AreShownWithOneKey(t *testing.T) {
 	s.Press("ctrl+d").WantRoomOnTop("text", "• Đổi mới thi đua.")
 }
 
-func TestCeremony_HidesHeadsUntilTheyAreAnnounced(t *testing.T) {
+func TestCeremony_HidesHeadsWhileTheyAreCorrected(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, append(withPreparedCeremony(), meeting.ItemBegun{Item: story.ItemID(2)}))
-	for _, key := range strings.Fields("f4 down enter tab tab tab tab tab tab tab tab tab tab") {
+	s.WantNot("Quốc An", "Thu Vân")
+	s.Press("f4", "down")
+	for _, key := range strings.Fields("enter tab tab tab tab tab tab tab tab tab tab") {
 		s.Press(key).WantNot("Quốc An", "Thu Vân")
 	}
 	s.Press("f4").Want("Quốc An")

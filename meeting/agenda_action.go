@@ -30,6 +30,8 @@ type Directive struct {
 	Decision ID     // the decision that it carries out; see TaskGiven
 	With     string // the owner's assistant
 	Mentions Mentions
+
+	tickedSinceEdit bool // Done has changed since the last edit of its line in the minutes
 }
 
 // DirectiveGiven records a new action: work that is assigned to someone.
@@ -112,7 +114,10 @@ func (b DirectiveDone) check(m *Meeting, _ time.Time) error {
 	return refuseIf(d.Done == b.Done, ErrNoChange)
 }
 
-func (b DirectiveDone) apply(m *Meeting, _ Event) { m.findAction(b.Directive).Done = b.Done }
+func (b DirectiveDone) apply(m *Meeting, _ Event) {
+	d := m.findAction(b.Directive)
+	d.Done, d.tickedSinceEdit = b.Done, true
+}
 
 // Kind returns the name and version of the event in the record.
 func (DirectiveStruck) Kind() string { return "directive-struck/1" }

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"thuky/meeting/markup"
 )
 
 // A Fact is the decision or action that an entry of the minutes states. In an
@@ -175,6 +177,7 @@ func (c factChange) apply(m *Meeting) {
 	case c.key.ActionID() != "":
 		d := m.findAction(id)
 		d.Text, d.Owner, d.Due, d.Mentions = c.Text, c.Owner, c.Due, c.Mentions
+		d.tickedSinceEdit = false
 	default:
 		d := m.Decision(id)
 		matter := m.decisionCategory(d)
@@ -219,6 +222,7 @@ func (m *Meeting) currentWording(key EntryKey, stored EntryWording) EntryWording
 	if now == (Fact{}) {
 		return EntryWording{}
 	}
+	stored.Lines = m.linesWithCurrentBox(key, stored)
 	stored.Fact = now
 	if now.Text == old {
 		return stored
@@ -229,6 +233,20 @@ func (m *Meeting) currentWording(key EntryKey, stored EntryWording) EntryWording
 	}
 	stored.Lines = strings.Split(corrected, "\n")
 	return stored
+}
+
+// linesWithCurrentBox returns the lines of stored, the wording of the entry with the given
+// key, with any tick box showing a later change of the action's status.
+// A box that is part of the action's own text stays as it is.
+func (m *Meeting) linesWithCurrentBox(key EntryKey, stored EntryWording) []string {
+	if len(stored.Lines) == 0 || key.ActionID() == "" {
+		return stored.Lines
+	}
+	_, _, isInText := markup.CutBox(stored.Fact.Text)
+	if d := m.findAction(key.ActionID()); d != nil && d.tickedSinceEdit && !isInText {
+		return append([]string{markup.SetBox(stored.Lines[0], d.Done)}, stored.Lines[1:]...)
+	}
+	return stored.Lines
 }
 
 // arrangeTypedLines puts each action and decision that was typed as a line under

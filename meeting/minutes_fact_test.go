@@ -155,3 +155,20 @@ func TestClosed_MayPrecedeTypingOfDecision(t *testing.T) {
 		t.Errorf("closing at %v, before a decision was typed at %v: %v", ended, r.m.Decision("d9").At, err)
 	}
 }
+
+func TestWording_BoxFollowsTickAndItsUndo(t *testing.T) {
+	for text, ticked := range map[string]string{"Gọi thợ": "- [x] Gọi thợ", "[ ] Gọi thợ": "- [ ] Gọi thợ"} {
+		r, key := newHarnessAt(t, "item"), ActionKey("v9")
+		edit := typeLine(key, Fact{Text: text})
+		edit.Entries[0].Lines = []string{"- [ ] Gọi thợ"}
+		r.do(edit, DirectiveDone{"v9", true})
+		if got := r.m.Wording(key).Lines[0]; got != ticked {
+			t.Errorf("the line of %q is %q, want %q", text, got, ticked)
+		}
+		r.undo()
+		if got := r.m.Wording(key).Lines[0]; got != "- [ ] Gọi thợ" {
+			t.Errorf("after an undo, the line of %q is %q", text, got)
+		}
+		r.checkConsistent()
+	}
+}

@@ -313,3 +313,37 @@ func listContinuesWith(marker Marker, lines []string) bool {
 	}
 	return false
 }
+
+// boxes lists the ways to write a tick box.
+var boxes = []struct{ empty, ticked string }{
+	{"[ ] ", "[x] "}, {"[ ] ", "[X] "}, {"[] ", "[x] "}, {"☐ ", "☒ "}, {"☐ ", "☑ "},
+}
+
+// CutBox returns text without the tick box that starts it, such as "[x]". If there is
+// none, it returns text, false, false.
+func CutBox(text string) (rest string, ticked, found bool) {
+	for _, box := range boxes {
+		for _, typed := range []string{box.empty, box.ticked} {
+			if rest, found := strings.CutPrefix(text, typed); found {
+				return strings.TrimLeft(rest, " "), typed == box.ticked, true
+			}
+		}
+	}
+	return text, false, false
+}
+
+// SetBox ticks or clears the box that starts line, after any list marker. It returns line
+// unchanged if there is no box.
+func SetBox(line string, ticked bool) string {
+	_, item := CutMarker(strings.TrimSpace(line))
+	for _, box := range boxes {
+		from, to := box.ticked, box.empty
+		if ticked {
+			from, to = to, from
+		}
+		if strings.HasPrefix(item, from) {
+			return strings.Replace(line, from, to, 1)
+		}
+	}
+	return line
+}

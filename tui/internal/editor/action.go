@@ -18,7 +18,8 @@ import (
 
 // ReviseAction returns the action f with the owner and due date that its text
 // gives in the meeting m. It keeps an owner or date unless the words about it
-// differ from those in basis, because the secretary may have chosen it.
+// differ from those in basis, because the secretary may have chosen it. The
+// text loses any final brackets that only give those details with their labels.
 func ReviseAction(m *meeting.Meeting, f meeting.Fact, basis string) meeting.Fact {
 	owner, due := detailsIn(m, f.Text)
 	ownerBefore, dueBefore := detailsIn(m, basis)
@@ -28,7 +29,27 @@ func ReviseAction(m *meeting.Meeting, f meeting.Fact, basis string) meeting.Fact
 	if due != dueBefore {
 		f.Due = due
 	}
+	return withoutLabelledDetails(m, withMentions(f, owner, due))
+}
+
+// withoutLabelledDetails returns the action f of m without final brackets such as "(owner:
+// Ann)" in its text, because lists of actions print those details anyway. Its line keeps them.
+func withoutLabelledDetails(m *meeting.Meeting, f meeting.Fact) meeting.Fact {
+	task, details := label.CutDetails(f.Text)
+	if details == "" || strings.Contains(f.Text, "\n") || label.HasRemarkOnDue(m.Info.Locale, details, m.Info.Start) {
+		return f
+	}
+	f.Text = task
+	owner, due := detailsIn(m, task)
 	return withMentions(f, owner, due)
+}
+
+// withLabelledDetails reverses withoutLabelledDetails for the action f, which lines state.
+func withLabelledDetails(f meeting.Fact, lines []string) meeting.Fact {
+	if _, details := label.CutDetails(strings.Join(lines, "\n")); details != "" {
+		f.Text, f.Mentions = strings.TrimSuffix(f.Text, details)+details, meeting.Mentions{}
+	}
+	return f
 }
 
 // withMentions returns f, noting whether its owner and due date are those that
@@ -59,7 +80,8 @@ func WarnOfDifferingActions(m *meeting.Meeting, minutes []paper.Section) {
 		for i := range s.Entries {
 			e := &s.Entries[i]
 			isOpen := m.Signing.IsZero() && e.Warning == paper.NoWarning && !e.Omit
-			if isOpen && wordsDiffer(m, e.Fact) && !slices.Equal(m.Wording(e.Key).Was, detailsAsLines(e.Fact)) {
+			differs := isOpen && e.Fact.Text != "" && wordsDiffer(m, withLabelledDetails(e.Fact, e.Lines))
+			if differs && !slices.Equal(m.Wording(e.Key).Was, detailsAsLines(e.Fact)) {
 				e.Warning = text.ActionDiffers
 			}
 		}

@@ -129,8 +129,9 @@ func RereadDates(m *meeting.Meeting, was meeting.Info) (edit meeting.MinutesEdit
 		switch w := m.Wording(key); {
 		case len(w.Lines) == 0:
 		case key.ActionID() != "":
-			_, old := detailsIn(&earlier, w.Fact.Text)
-			if _, due := detailsIn(m, w.Fact.Text); due != old && due != "" && w.Fact.Due == old {
+			words := withLabelledDetails(w.Fact, w.Lines).Text
+			_, old := detailsIn(&earlier, words)
+			if _, due := detailsIn(m, words); due != old && due != "" && w.Fact.Due == old {
 				w.Fact.Due = due
 				edit.Entries = append(edit.Entries, meeting.EntryEdit{Key: key, EntryWording: w})
 			}

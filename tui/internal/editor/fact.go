@@ -198,7 +198,7 @@ func (b *Buffer) AssignAction(m *meeting.Meeting, owner, due string) {
 	}
 	e.fact.Owner, e.fact.Due = owner, due
 	ownerInText, dueInText := detailsIn(m, e.fact.Text)
-	e.fact = withMentions(e.fact, ownerInText, dueInText)
+	e.fact = withoutLabelledDetails(m, withMentions(e.fact, ownerInText, dueInText))
 	b.editWithUndo(separate, func() { b.moveRemainingRowsToEntry(from, &e) })
 }
 

@@ -226,7 +226,7 @@ func (b *Buffer) BoxAtCursor() label.Box {
 func (b *Buffer) ToggleBox() {
 	first, _ := b.rowRangeOfEntry(b.cursor.row)
 	b.editWithUndo(separate, func() {
-		b.rows[first].text = label.ToggleBox(b.rows[first].text)
+		b.rows[first].text = markup.SetBox(b.rows[first].text, b.BoxAtCursor() == label.EmptyBox)
 		b.placeCursor(b.endOfRow(b.cursor.row))
 	})
 }

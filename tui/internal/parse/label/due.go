@@ -29,6 +29,19 @@ func Due(locale meeting.Locale, words string, meetingDay time.Time) string {
 	return dateAfterDeadlinePhrase(locale, words, meetingDay)
 }
 
+// HasRemarkOnDue reports whether other words follow the date of a labelled deadline, as in
+// "(due: 30 Nov if dry)". [Due] leaves them out.
+func HasRemarkOnDue(locale meeting.Locale, words string, meetingDay time.Time) bool {
+	_, typed := labelledDetails(words)
+	due := Due(locale, words, meetingDay)
+	for rest := typed; rest != ""; _, rest, _ = strings.Cut(rest, " ") {
+		if day, _ := dates.ParseDate(locale, rest, meetingDay); cmp.Or(day, rest) == due {
+			return false
+		}
+	}
+	return typed != ""
+}
+
 func dateAfterDeadlinePhrase(locale meeting.Locale, words string, meetingDay time.Time) string {
 	var day string
 	isDate := func(s string) bool {

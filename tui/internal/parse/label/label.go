@@ -49,6 +49,7 @@ var kinds = map[string]Kind{
 	"excused": Away, "apologies for absence": Away, "vắng có lý do": Away, "vắng không lý do": Away,
 	"in the chair": Chair, "chairman": Chair, "chairwoman": Chair, "chairperson": Chair, "presiding": Chair,
 	"secretary": Secretary, "clerk": Secretary, "lần họp tiếp theo": NextMeeting,
+	"members absent": Away, "members excused": Away, "not present": Away,
 	"next meeting": NextMeeting, "họp lần sau": NextMeeting,
 }
 
@@ -79,39 +80,15 @@ const (
 	TickedBox
 )
 
-// boxes lists the ways to write a tick box.
-var boxes = []struct {
-	typed, toggled string
-	state          Box
-}{
-	{"[ ]", "[x]", EmptyBox},
-	{"[]", "[x]", EmptyBox},
-	{"☐", "☒", EmptyBox},
-	{"[x]", "[ ]", TickedBox},
-	{"[X]", "[ ]", TickedBox},
-	{"☒", "☐", TickedBox},
-	{"☑", "☐", TickedBox},
-}
-
 // cutBox returns the tick box that starts item, if any, and the text after it.
-func cutBox(item string) (_ Box, rest string) {
-	for _, box := range boxes {
-		if rest, found := strings.CutPrefix(item, box.typed); found && strings.HasPrefix(rest, " ") {
-			return box.state, strings.TrimLeft(rest, " ")
-		}
+func cutBox(item string) (Box, string) {
+	switch rest, ticked, found := markup.CutBox(item); {
+	case ticked:
+		return TickedBox, rest
+	case found:
+		return EmptyBox, rest
 	}
 	return NoBox, item
-}
-
-// ToggleBox returns line with its tick box ticked, or cleared if it was ticked.
-func ToggleBox(line string) string {
-	_, item := markup.CutMarker(strings.TrimSpace(line))
-	for _, box := range boxes {
-		if strings.HasPrefix(item, box.typed) {
-			return strings.Replace(line, box.typed, box.toggled, 1)
-		}
-	}
-	return line
 }
 
 // IsFact reports whether l is a decision or an action, with words.
@@ -225,10 +202,24 @@ func coverList(lines []string, read []Line) {
 			*item = Line{Words: item.Words}
 			continue
 		}
+		if block.Level == blocks[0].Level+1 && headsOppositeList(lines[0], lines[block.Line]) {
+			return
+		}
 		if block.Level == blocks[0].Level+1 && item.Kind == Text && item.Words != "" && !isNone(item.Words) {
 			item.Kind, item.Listed = read[0].Kind, true
 		}
 	}
+}
+
+// headsOppositeList reports whether item, in the list below head, introduces the people with
+// the opposite attendance, as "Directors absent" does below "Present:".
+func headsOppositeList(head, item string) bool {
+	const mostWords = 3
+	_, words := markup.CutMarker(strings.TrimSpace(item))
+	isBare := len(strings.Fields(words)) <= mostWords && !strings.ContainsAny(words, ":,(-–")
+	first, _, _ := strings.Cut(words, " ")
+	namesGroup := contradicts(Detail(head), first) || strings.Contains(name.Fold(words), "s ")
+	return (OpensList(words) || (isBare && namesGroup)) && contradicts(Detail(head), words)
 }
 
 // IsListItem reports whether line starts with a list marker.

@@ -167,6 +167,8 @@ func TestOwners_NeedGoodEvidence(t *testing.T) {
 		{club, "May fair posters to be printed", "", "May"},
 		{club, "Mark the pitch (May)", "May", ""},
 		{club, "Mark Vale books the hall", "Mark Vale", ""},
+		{club, "Mark, may we have a key?", "", "Mark Vale"},
+		{office, "Đ/c Lưu, lập danh sách", "Tạ Đức Lưu", ""},
 		{club, "Mark will ring", "Mark Vale", ""},
 		{club, "MV books the hall", "Mark Vale", ""},
 		{club, "Mark and May book the hall", "Mark Vale, May", ""},

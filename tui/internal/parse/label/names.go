@@ -33,16 +33,35 @@ func splitNames(line string, detail meeting.Detail) (parts []listPart) {
 		beforeRemark, _, _ := strings.Cut(dashesToCommas.Replace(withoutPluralTitle(text)), "(")
 		beforeRemark, _, _ = strings.Cut(beforeRemark, ",")
 		_, beforeRemark = anyHonorific.Cut(beforeRemark)
-		isPresent := detail == meeting.PresentDetail
-		hasEnded = hasEnded || strings.Contains(beforeRemark, ":") || (isPresent && saysAway(beforeRemark))
-		cameLate := !isPresent && detail.IsAttendance() && saysLate(text)
-		contradicts := cameLate || (isPresent && saysAway(text))
-		parts = append(parts, listPart{text, hasEnded || contradicts})
+		turns := contradicts(detail, beforeRemark)
+		if last := len(parts) - 1; turns && last >= 0 && sharesVerb(list, parts[last].text, text) {
+			parts[last].isApart = true
+		}
+		hasEnded = hasEnded || turns || strings.Contains(beforeRemark, ":")
+		cameLate := detail != meeting.PresentDetail && detail.IsAttendance() && saysLate(text)
+		parts = append(parts, listPart{text, hasEnded || cameLate || contradicts(detail, text)})
 	}
 	if later != "" {
 		parts = append(parts, listPart{later, true})
 	}
 	return parts
+}
+
+// contradicts reports whether s says the opposite of the attendance that detail states.
+func contradicts(detail meeting.Detail, s string) bool {
+	if detail == meeting.PresentDetail {
+		return saysAway(s)
+	}
+	return detail.IsAttendance() && hasPhrase(s, presentPhrases) && !saysAway(s)
+}
+
+// sharesVerb reports whether the words after the name in second may also describe first, the
+// part of list before it, as in "Tom and Mark sent apologies".
+func sharesVerb(list, first, second string) bool {
+	_, person := anyHonorific.Cut(second)
+	given, _, _ := strings.Cut(person, " ")
+	joins := func(word string) bool { return strings.Contains(list, first+" "+word+" "+second) }
+	return isName(given) && slices.ContainsFunc(conjunctions, joins)
 }
 
 // columnsToCommas puts a comma wherever a tab or a wide gap separates two names.
@@ -121,23 +140,30 @@ func splitList(list string, splitsAtComma bool) (parts []string) {
 	return slices.DeleteFunc(parts, func(part string) bool { return part == "" })
 }
 
-// awayWords say that someone did not attend. They are as name.Fold returns them.
-var awayWords = strings.Fields("absent apology apologies excused regrets away unable except not ill sick leave " +
-	"vắng nghỉ ốm phép trừ")
+// These phrases say whether someone attended. They are as name.Fold returns them.
+var (
+	awayPhrases = strings.Split("absent,apology,apologies,excused,regrets,away,unable,except,not,cannot,ill,sick,"+
+		"unwell,leave,on holiday,on vacation,no show,vắng,nghỉ,ốm,phép,trừ,bận,đi công tác,đi học,đi họp,nằm viện,"+
+		"không dự,không tham dự,không đến,không có mặt,không thể", ",")
+	presentPhrases = strings.Split("present,in attendance,attendees,có mặt", ",")
+)
 
-// phrasesOfAttendees removes the phrases that have one of awayWords and still describe
+// hasPhrase reports whether s has one of phrases as whole words.
+func hasPhrase(s string, phrases []string) bool {
+	words := strings.FieldsFunc(name.Fold(s), func(r rune) bool { return !unicode.IsLetter(r) })
+	s = " " + strings.Join(words, " ") + " "
+	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(s, " "+phrase+" ") })
+}
+
+// phrasesOfAttendees removes the phrases that have one of awayPhrases and still describe
 // someone who came: a late arrival or early departure, a retired member, or a licensing office.
 var phrasesOfAttendees = strings.NewReplacer(
 	"not voting", "", "to leave", "", "called away", "", "apologies for lateness", "",
-	"phép về sớm", "", "phép đến muộn", "", "nghỉ hưu", "", "cấp phép", "", "giấy phép", "",
+	"phép về sớm", "", "phép đến muộn", "", "đi họp thay", "", "nghỉ hưu", "", "cấp phép", "", "giấy phép", "",
 )
 
-// saysAway reports whether s has one of awayWords, outside phrasesOfAttendees.
-func saysAway(s string) bool {
-	s = phrasesOfAttendees.Replace(name.Fold(s))
-	words := strings.FieldsFunc(s, func(r rune) bool { return !unicode.IsLetter(r) })
-	return slices.ContainsFunc(words, func(word string) bool { return slices.Contains(awayWords, word) })
-}
+// saysAway reports whether s has one of awayPhrases, outside phrasesOfAttendees.
+func saysAway(s string) bool { return hasPhrase(phrasesOfAttendees.Replace(name.Fold(s)), awayPhrases) }
 
 // saysLate reports whether s says that someone came late, and so was not away.
 func saysLate(s string) bool {
@@ -194,6 +220,7 @@ func readPerson(s string) (_ meeting.Person, remark string) {
 
 // notNames are words that a list of people may have in capitals, and that no name has.
 var notNames = strings.Fields("all everyone everybody none nil nobody others various tbc tba tbd unknown " +
+	"welcome welcomed hello thanks thank morning afternoon evening yes noted agreed vacant " +
 	"members public staff guests residents present absent apologies received the of for from by via không đủ vắng")
 
 // isName reports whether s is written like one person's name: a few words of letters,

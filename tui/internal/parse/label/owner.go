@@ -212,7 +212,7 @@ func (d directory) cutNames(tokens []token) nameList {
 	l := nameList{rest: tokens}
 	for at := 0; ; {
 		found, length := d.match(tokens[at:], false)
-		if length == 0 {
+		if length == 0 || (length == 1 && isOrdinaryWord(tokens, at)) {
 			return l
 		}
 		if len(found) == 1 && !slices.Contains(l.names, found[0]) {
@@ -228,6 +228,17 @@ func (d directory) cutNames(tokens []token) nameList {
 			return l
 		}
 	}
+}
+
+// isOrdinaryWord reports whether the token at index only resembles a further name, as in
+// "Tom, will you ring?". It lacks the capital of the name before it, and is assigned nothing.
+func isOrdinaryWord(tokens []token, index int) bool {
+	if index < 2 || index == len(tokens)-1 {
+		return false
+	}
+	next := tokens[index+1].folded
+	lacksCapital := isCapitalised(tokens[index-2].typed) && !isCapitalised(tokens[index].typed)
+	return lacksCapital && !slices.Contains(assigningWords, next) && !slices.Contains(conjunctions, next)
 }
 
 // match returns everyone whom the longest name at the start of tokens fits, and

@@ -45,6 +45,14 @@ func TestReadDetail_PeopleAndDates(t *testing.T) {
 		"Apologies: Ann (for lateness), Al Roy":             "[new:Al Roy] more",
 		"Present: Ann (apologies for lateness)":             "[ann:Ann Reed] more",
 		"Present: Al Roy. Guests: Jo Ash, Xu Li":            "[new:Al Roy] more",
+		"Chairman: Welcome":                                 "[]",
+		"Có mặt: Lê An (đi công tác), Lê Hà":                "[new:Lê Hà] more",
+		"Có mặt: Lê An - Phòng Công tác sinh viên":          "[new:Lê An, Phòng Công tác sinh viên]",
+		"Absent: Ann, present Tom, Mark":                    "[ann:Ann Reed] more",
+		"Absent: Ann (present from 8), Al (not present)":    "[new:Al] more",
+		"Vắng: Lê An, có mặt Lê Hà, Lê Tú":                  "[new:Lê An] more",
+		"Present: Ann, Tom and Mark sent apologies":         "[ann:Ann Reed] more",
+		"Present: Ann and apologies from Mark":              "[ann:Ann Reed] more",
 		"Present: everyone":                                 "[]",
 		"Present: Cllrs Drury (Chair), Newton":              "[new:Cllr Drury new:Newton] more",
 		"Present: Councillors Xu Li and Mrs Roy":            "[new:Xu Li new:Mrs Roy]",
@@ -132,6 +140,16 @@ func TestDetail_ReadsLabelsThatDocumentsPrint(t *testing.T) {
 			if got := Detail(label + ": Lê An"); got != want {
 				t.Errorf("%q states %q, want %q", label, got, want)
 			}
+		}
+	}
+}
+
+func TestReadAll_AbsenteesEndListOfThosePresent(t *testing.T) {
+	for item, want := range map[string]Kind{
+		"- Directors Absent": Text, "- Apologies:": Text, "- Jo absent": Present, "- Absent: Jo": Present,
+	} {
+		if got := ReadAll([]string{"Present:", "- Al Roy", item, "- Xu Li"})[3].Kind; got != want {
+			t.Errorf("the name below %q has the kind %v, want %v", item, got, want)
 		}
 	}
 }

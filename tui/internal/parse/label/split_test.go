@@ -74,3 +74,10 @@ func TestActionTable_KeepsEveryCell(t *testing.T) {
 		t.Errorf("the owners are %q, and the due date is %q", owners, due)
 	}
 }
+
+func TestActionTable_OriginIsNoOwnerOrDeadline(t *testing.T) {
+	table, _ := ReadActionTable([]string{"| Date raised | Job | Assigned by | Lead |", "| 9 Jan | Dig | Sue | Ann |"})
+	if table.Due != NoColumn || table.Owner != 3 {
+		t.Errorf("the columns are %+v", table)
+	}
+}

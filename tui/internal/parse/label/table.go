@@ -27,6 +27,10 @@ var (
 	ownerHeadings = strings.Split("owner,who,whom,responsible,responsibility,assigned,assignee,lead,action by,"+
 		"chủ trì,phụ trách,người thực hiện,đơn vị thực hiện,người làm", ",")
 	taskHeadings = strings.Split("task,action,job,what,description,nhiệm vụ,việc,nội dung", ",")
+
+	// historyHeadings resemble those above, but give the origin or progress of an action.
+	historyHeadings = strings.Split("date raised,when raised,who raised,date added,date assigned,assigned by,"+
+		"meeting date,date of meeting,start date,date completed,thời gian giao,bắt đầu,mức độ,tỷ lệ", ",")
 )
 
 // The labels in the line that a row becomes.
@@ -70,8 +74,8 @@ func (t ActionTable) columnHeaded(phrases []string) int {
 	for _, phrase := range phrases {
 		for i, heading := range t.Rows[0] {
 			words := strings.FieldsFunc(name.Fold(heading), func(r rune) bool { return !unicode.IsLetter(r) })
-			hasPhrase := strings.Contains(" "+strings.Join(words, " ")+" ", " "+phrase+" ")
-			if hasPhrase && len(words) <= mostWords && t.isSpare(i) && !t.isSerial(i) {
+			fits := hasPhrase(heading, []string{phrase}) && !hasPhrase(heading, historyHeadings)
+			if fits && len(words) <= mostWords && t.isSpare(i) && !t.isSerial(i) {
 				return i
 			}
 		}
@@ -163,6 +167,18 @@ func labelledDetails(words string) (owner, due string) {
 		}
 	}
 	return strings.TrimSpace(owner), strings.TrimSpace(due)
+}
+
+// CutDetails splits a line before the final brackets that give an owner or a due date with
+// its label. details is empty if there are none.
+func CutDetails(line string) (task, details string) {
+	for _, label := range slices.Concat(ownerLabel[:], dueLabel[:]) {
+		task, rest, _ := strings.Cut(line, " ("+label)
+		if rest == untilClosingBracket(rest)+")" {
+			return task, line[len(task):]
+		}
+	}
+	return line, ""
 }
 
 // untilClosingBracket returns s up to the first bracket that it closes without having opened

@@ -13,8 +13,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
 )
 
 // wantPageFacts fails the test unless the saved page has these decisions and actions, in any
@@ -134,7 +136,7 @@ func TestMark_TableWithChosenColumns(t *testing.T) {
 	s := pastePage(t, "# Jobs", table).Press("up", "ctrl+d", "tab", "right", "ctrl+s")
 	s.Want("chosen twice")
 	s.Press("right", "ctrl+s")
-	wantPageFacts(s, "Mend the gate – £30 (owner: Dev)|Dev Stone|", "Mow (owner: the warden)|the warden|")
+	wantPageFacts(s, "Mend the gate – £30|Dev Stone|", "Mow|the warden|")
 	wantPageFacts(s.Press("ctrl+z"))
 	wantParagraphs(s, table)
 }
@@ -143,7 +145,31 @@ func TestMark_TableOfActionsIsOffered(t *testing.T) {
 	t.Parallel()
 	s := pastePage(t, "Actions:", "| Job | Who |", "|---|---|", "| Mow | Dev |")
 	s.Want("press Ctrl+D in the table")
-	wantPageFacts(s.Press("up", "ctrl+d", "f4"), "Mow (owner: Dev)|Dev Stone|")
+	wantPageFacts(s.Press("up", "ctrl+d", "f4"), "Mow|Dev Stone|")
+}
+
+func TestMark_TableDetailsStayOnlyInTheLine(t *testing.T) {
+	t.Parallel()
+	const dig = "Dig (owner: Dev; due: 6 March if dry)|Dev Stone|03-06"
+	s := pastePage(t, "# Jobs", "| Job | Who | When |", "| Dig | Dev | 6 March if dry |", "| Mow | Dev | by 6 March |")
+	wantPageFacts(s.Press("up", "ctrl+d", "f4"), dig, "Mow|Dev Stone|03-06")
+	wantParagraphs(s, "Action: Mow (owner: Dev; due: by 6 March)")
+	clickBefore(s, "6 March)")
+	wantPageFacts(s.Press("1"), dig, "Mow|Dev Stone|03-16")
+	wantPageFacts(s.Press("ctrl+z"), dig, "Mow|Dev Stone|03-06")
+
+	wantPageFacts(s.Press("ctrl+d", "ctrl+u", "Cleo Marsh", "ctrl+s"), dig, "Mow|Cleo Marsh|03-06")
+	m, warnings := savedPage(s), 0
+	sections := paper.MinutesSections(m)
+	editor.WarnOfDifferingActions(m, sections)
+	for _, section := range sections {
+		for _, e := range section.Entries {
+			if e.Warning == text.ActionDiffers {
+				warnings++
+			}
+		}
+	}
+	s.Assert(warnings == 1, "%d lines differ from their actions, want 1", warnings)
 }
 
 func TestMark_ShowsRoomNothing(t *testing.T) {
@@ -165,6 +191,14 @@ func TestTickBox_IsActionAndItsStatus(t *testing.T) {
 	wantParagraphs(s, "- [x] Boris to order")
 	wantPageFacts(s.Press("ctrl+z"), paid, ordered)
 	wantParagraphs(s, "- [ ] Boris to order")
+}
+
+func TestTickBox_FollowsListOfActions(t *testing.T) {
+	t.Parallel()
+	s := pastePage(t, "# Hall", "- [ ] Boris to order").Press("esc", "6", "right")
+	wantPageFacts(s.Press("space"), "Boris to order|Boris Quill||done")
+	wantParagraphs(s, "- [x] Boris to order")
+	wantParagraphs(s.Press("space"), "- [ ] Boris to order")
 }
 
 func TestOwner_IsOfferedAndAccepted(t *testing.T) {
@@ -278,8 +312,8 @@ func TestMarking_ParishMinutes(t *testing.T) {
 		"Clerk to place the order by 20 November.|Clerk|11-20",
 		"Cllr Baines offered to take the old timetable board down first.|S Baines|",
 		"Tenants will need a letter. ACTION RV|R Venn|",
-		"Fill the grit bins (owner: Cllr Odell; due: 30 Nov)|J Odell|11-30",
-		"Lag the pavilion tap (owner: Chairman; due: before the frosts)|M Thackray|before the frosts")
+		"Fill the grit bins|J Odell|11-30",
+		"Lag the pavilion tap|M Thackray|before the frosts")
 	m.Assert(savedPage(m.Story).NextDate.Date == "2027-01-12", "the next meeting has no date")
 }
 
@@ -308,7 +342,7 @@ func TestMarking_VietnameseStaffMeeting(t *testing.T) {
 		"Tủ sách cũ chuyển cho nhà văn hóa thôn Đông, không thanh lý.",
 		"Giao đ/c Uyên xây dựng kịch bản, xong trước ngày 25/12.|Mạc Thu Uyên|12-25",
 		"Đ/c Toản liên hệ bên âm thanh.|Hà Đức Toản|",
-		"Kiểm kê tài sản (thực hiện: Đ/c Toản, đ/c Sáng; thời hạn: 20/12)|Hà Đức Toản, Kiều Văn Sáng|12-20",
-		"Dự thảo báo cáo tổng kết (thực hiện: Đ/c Nhung; thời hạn: 15/12)|Tạ Thị Nhung|12-15",
+		"Kiểm kê tài sản|Hà Đức Toản, Kiều Văn Sáng|12-20",
+		"Dự thảo báo cáo tổng kết|Tạ Thị Nhung|12-15",
 		"Tổ bảo vệ lên lịch trực Tết, chậm nhất 31/12.|Tổ bảo vệ|12-31")
 }

@@ -65,7 +65,10 @@ func convertNotes(raw []byte, extension string) (Text, error) {
 }
 
 // plainNotes converts plain text, whose markup is already that of the minutes.
-func plainNotes(text string) Text { return Text{Lines: strings.Split(joinWrappedLines(text), "\n")} }
+func plainNotes(text string) Text {
+	text = strings.Join(joinWrappedPrivateLines(joinWrappedLines(text)), "")
+	return Text{Lines: strings.Split(text, "\n")}
+}
 
 // notes holds the lines that bypass the formatting of a report. Escaping or joining a
 // private line would make it public.
@@ -104,7 +107,7 @@ func (n *notes) takePrivateSpans(spans []markup.Span) (rest []markup.Span) {
 func (n *notes) takePrivateLines(markdown string) string {
 	var rest strings.Builder
 	inTable := false
-	for line := range strings.Lines(markdown) {
+	for _, line := range joinWrappedPrivateLines(markdown) {
 		if !isPrivate(line) {
 			rest.WriteString(line)
 			inTable = markup.IsTableRow(line)
@@ -119,6 +122,23 @@ func (n *notes) takePrivateLines(markdown string) string {
 		}
 	}
 	return rest.String()
+}
+
+// joinWrappedPrivateLines returns the lines of text, with their line breaks. A long private
+// line takes in the rest of its sentence, which would otherwise be printed.
+func joinWrappedPrivateLines(text string) (lines []string) {
+	above := ""
+	for line := range strings.Lines(text) {
+		last, words := len(lines)-1, strings.TrimSpace(line)
+		mayWrap := lineWidth(above) >= narrowestWrap && isPrivate(lines[last])
+		if mayWrap && looksWrapped(above, words, narrowestWrap) && continuesSentence(above, words) {
+			lines[last] = strings.TrimSpace(lines[last]) + " " + strings.TrimLeft(line, " ")
+		} else {
+			lines = append(lines, line)
+		}
+		above = words
+	}
+	return lines
 }
 
 // placePrivateLines appends the private lines up to the given offset of the source. It
@@ -167,8 +187,8 @@ func startsWithLabel(line string) bool {
 	isName := words == 1 || (words <= mostWords && startsWithCapital(label))
 	isTimeOrAddress := strings.TrimLeft(rest, "/0123456789") != rest || strings.ContainsAny(label, ".[")
 	isLabel := found && isName && !isTimeOrAddress
-	hasBox := func(box string) bool { return strings.HasPrefix(line, box+" ") }
-	return isLabel || slices.ContainsFunc([]string{"[ ]", "[x]", "[X]", "☐", "☑", "☒"}, hasBox)
+	_, _, hasBox := markup.CutBox(line)
+	return isLabel || hasBox
 }
 
 func startsWithCapital(s string) bool {

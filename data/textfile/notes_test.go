@@ -76,3 +76,13 @@ func TestReadNotes_Word(t *testing.T) {
 		}
 	}
 }
+
+func TestConvertNotes_WrappedPrivateLineStaysPrivate(t *testing.T) {
+	const start, rest = "// Ask the treasurer in private whether the roofer is", "her cousin."
+	for _, head := range []string{"", "# Roof\n\n"} {
+		got, err := ConvertNotes(head + start + "\n" + rest + "\nIt leaks.")
+		if err != nil || !strings.Contains(strings.Join(got.Lines, "\n"), start+" "+rest+"\n") {
+			t.Errorf("below %q, got %q, %v", head, got.Lines, err)
+		}
+	}
+}

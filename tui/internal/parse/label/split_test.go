@@ -81,3 +81,10 @@ func TestActionTable_OriginIsNoOwnerOrDeadline(t *testing.T) {
 		t.Errorf("the columns are %+v", table)
 	}
 }
+
+func TestActionTable_KeepsFirstRowThatIsNoHeader(t *testing.T) {
+	table, _ := ReadActionTable([]string{"| Fix lead flashing | Ann |", "| Mow the verge | Dev |"})
+	if lines := table.Lines(lang.English); len(lines) != 2 || lines[0] != "Action: Fix lead flashing – Ann" {
+		t.Errorf("the lines are %q", lines)
+	}
+}

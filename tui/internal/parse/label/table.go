@@ -56,11 +56,21 @@ func ReadActionTable(lines []string) (t ActionTable, ok bool) {
 	t.Due = t.columnHeaded(dueHeadings)
 	t.Owner = t.columnHeaded(ownerHeadings)
 	t.Task = t.columnHeaded(taskHeadings)
-	t.HasHeader = t.HasHeader || t.Owner != NoColumn || t.Due != NoColumn
+	// One such word proves little: "Fix lead flashing" is a task.
+	headed := slices.DeleteFunc([]int{t.Task, t.Owner, t.Due}, func(column int) bool { return column == NoColumn })
+	t.HasHeader = t.HasHeader || len(headed) > 1 || slices.ContainsFunc(t.Rows[0], isWholeHeading)
+	if !t.HasHeader {
+		t.Task, t.Owner, t.Due = NoColumn, NoColumn, NoColumn
+	}
 	if t.Task == NoColumn {
 		t.Task = t.longestColumn()
 	}
 	return t, true
+}
+
+// isWholeHeading reports whether cell is the heading of an owner or a due date, and nothing else.
+func isWholeHeading(cell string) bool {
+	return slices.Contains(ownerHeadings, name.Fold(cell)) || slices.Contains(dueHeadings, name.Fold(cell))
 }
 
 // isSpare reports whether the column is none of the task, the owner and the due date.

@@ -205,7 +205,7 @@ Nothing was found apart from the stile (item 7).
 The internal audit was complete.
 …the accounts for 2030–31 be adopted…
 The auditor asked for a list of what the council owns.
-- The Clerk: Draw up the list.
+- **The Clerk:** Draw up the list.
 …the governance statement be approved and signed…
 # 10. Correspondence
 ## 10.1 Verges

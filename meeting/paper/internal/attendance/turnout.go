@@ -46,6 +46,7 @@ func (w *Writer) OverallTurnout() meeting.Turnout {
 	voters := w.M.WithVotersOnly()
 	if !w.HasUnlistedMembers() && !w.hasTypedCount() {
 		unknown := meeting.UnknownFigures{Members: w.IsMembershipSizeUnknown()}
+		unknown.Present = w.M.PrintsAsTyped() && w.M.Turnout().Unknown.Present
 		return meeting.Turnout{Members: len(voters.Units), Present: voters.Came(), Unknown: unknown}
 	}
 	t := w.M.Turnout()

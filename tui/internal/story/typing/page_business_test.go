@@ -143,3 +143,12 @@ func TestNextPage_TakesItemsWithTextAndHasNoTimes(t *testing.T) {
 	s.Press("Agreed: to buy a board.", "enter", "f8").Want("Close the meeting?")
 	wantPrinted(t, s.Press("enter", "enter"), 1, "Spring tidy", "to buy a board")
 }
+
+func TestPage_ResolutionsDoNotCountPartOfThosePresent(t *testing.T) {
+	t.Parallel()
+	s := takeMinutesNow(t, lang.English)
+	s.Paste("Present: Alma Reed, Boris Quill and several others\n# Fund\nAgreed: to buy a printer.\n")
+	s.Press("esc")
+	printed := fmt.Sprint(paper.Resolution(kit.LastMeeting(s)))
+	s.Assert(strings.Contains(printed, "not counted") && !strings.Contains(printed, "2 members"), "%s", printed)
+}

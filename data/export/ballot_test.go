@@ -136,7 +136,7 @@ func checkBallotGrid(t *testing.T, what string, page kit.PrintedPage, s paper.Sh
 			t.Errorf("%s: %q runs over the edge of its paper", what, w.Text)
 		}
 		ballots[[2]int{i, j}] = append(ballots[[2]int{i, j}],
-			kit.PrintedWord{w.XMin - x, w.XMax - x, w.YMin - y, w.YMax - y, w.Text})
+			kit.PrintedWord{XMin: w.XMin - x, XMax: w.XMax - x, YMin: w.YMin - y, YMax: w.YMax - y, Text: w.Text})
 	}
 	for _, ws := range ballots {
 		slices.SortFunc(ws, func(a, b kit.PrintedWord) int {

@@ -19,7 +19,10 @@ type Metrics struct {
 }
 
 // TimesRegular and TimesBold measure text in those faces of Times New Roman.
-var TimesRegular, TimesBold = Metrics{horn: 42}, Metrics{bold: true, horn: 50}
+var (
+	TimesRegular = Metrics{horn: 42}
+	TimesBold    = Metrics{bold: true, horn: 50}
+)
 
 // Width returns the width of s, in points. A character that is neither ASCII
 // nor Vietnamese counts as a digit. A character that needs a fallback counts as

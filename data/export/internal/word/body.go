@@ -16,7 +16,7 @@ func (x *writer) writeDocument() {
 	}
 	x.writeLogo()
 	x.writeLetterhead()
-	x.writeTextColumn(layout.TextColumn{x.page.TextWidth(), layout.TitleLines(x.doc)})
+	x.writeTextColumn(layout.TextColumn{Width: x.page.TextWidth(), Lines: layout.TitleLines(x.doc)})
 	x.writeBodyAndSignatures()
 	for _, annex := range x.doc.Annexes {
 		x.writeAnnex(annex)

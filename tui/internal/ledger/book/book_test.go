@@ -103,10 +103,10 @@ func (c *club) do(id string, bodies ...meeting.Body) {
 }
 
 // found creates a meeting that inherits nothing, and begins its item "roof".
-func (c *club) found(id, organisation, title string, members ...string) {
+func (c *club) found(id, organisation string, members ...string) {
 	template := meeting.Template{Language: meeting.Britain, Form: meeting.Form{Persons: true, Every: meeting.Monthly}}
 	s := template.Setup(2025, firstStart, c.newID)
-	s.Info.Cluster, s.Info.Title, s.Info.Start = organisation, title, firstStart
+	s.Info.Cluster, s.Info.Title, s.Info.Start = organisation, "Committee", firstStart
 	s.Items = []meeting.NewItem{
 		{ID: "last", Name: "Minutes", Part: meeting.LastTime},
 		{ID: "roof", Name: "Roof", Part: meeting.Other},
@@ -152,7 +152,7 @@ var closeDraft = meeting.Closed{Draft: true}
 // planned meeting "b" carries it.
 func twoMeetings(t *testing.T) *club {
 	c := newClub(t)
-	c.found("a", "Rowing Club", "Committee", "Ada Finch", "Ben Otter")
+	c.found("a", "Rowing Club", "Ada Finch", "Ben Otter")
 	c.do("a", assign("pay", "Pay the caretaker"), closeDraft)
 	c.schedule("b", "a", true)
 	return c
@@ -176,8 +176,8 @@ func TestLibrary_GroupsOnlyEqualNames(t *testing.T) {
 		{"Cụm thi đua số I", "Cụm thi đua số II"}:               2,
 	} {
 		c := newClub(t)
-		c.found("a", names[0], "Committee", "Ada Finch")
-		c.found("b", names[1], "Committee", "Ada Finch")
+		c.found("a", names[0], "Ada Finch")
+		c.found("b", names[1], "Ada Finch")
 		if got := len(c.read().Books); got != want {
 			t.Errorf("%q make %d books", names, got)
 		}
@@ -196,7 +196,7 @@ func TestRevision_WithholdsFromRenamedOrganisation(t *testing.T) {
 
 func TestRevision_WithholdsRewordedActionNoteAndMotion(t *testing.T) {
 	c := newClub(t)
-	c.found("a", "Rowing Club", "Committee", "Ben Otter")
+	c.found("a", "Rowing Club", "Ben Otter")
 	motion := meeting.Submission{ID: "m", Question: "To dismiss the caretaker", Rule: meeting.MotionRule()}
 	c.do("a", assign("pay", "Pay the caretaker"), meeting.ItemNoted{Item: "staff", Note: "The caretaker is late"},
 		meeting.MotionSubmitted{Item: "staff", Submission: motion}, closeDraft)
@@ -265,7 +265,7 @@ func TestBook_CountsForkOnce(t *testing.T) {
 
 func TestBook_KeepsNamesakesApart(t *testing.T) {
 	c := newClub(t)
-	c.found("a", "Rowing Club", "Committee", "Ben Otter (North)", "Ben Otter (South)")
+	c.found("a", "Rowing Club", "Ben Otter (North)", "Ben Otter (South)")
 	action := assign("pay", "Pay")
 	action.Owner = "Ben Otter (South)"
 	c.do("a", action, assign("ring", "Ring"), closeDraft)

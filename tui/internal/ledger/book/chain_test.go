@@ -150,7 +150,7 @@ func holdChains(t *testing.T, firstSeed, lastSeed uint64) {
 	for seed := firstSeed; seed < lastSeed; seed++ {
 		t.Run(fmt.Sprint("seed", seed), func(t *testing.T) {
 			c := chain{club: newClub(t), random: rand.New(rand.NewPCG(seed, 0))}
-			c.found("a", "Rowing Club", "Committee", "Ben Otter")
+			c.found("a", "Rowing Club", "Ben Otter")
 			c.advance()
 			for range 30 {
 				c.step()

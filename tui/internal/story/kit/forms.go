@@ -62,7 +62,7 @@ func SaveForm(s *story.Story, form *dialog.Form, target int) bool {
 		if _, asks := s.App.Controls().Dialog().(*dialog.Confirm); asks {
 			s.Press("enter")
 		}
-		if s.App.Controls().Dialog() != form {
+		if dialog.FormIn(s.App.Controls().Dialog()) != form {
 			return true
 		}
 		if at, field := form.Focused(); !filled[at] && field.Value == "" {

@@ -133,7 +133,7 @@ func TestHeading_AsksIfClosedSessionEnded(t *testing.T) {
 			s.Press("ctrl+s").WantRow("║  The caretaker")
 			s.Want("confidential")
 			s.Press("# Spring show", "enter").Want("Has the closed session ended?")
-			s.Clock.Wait(1)
+			s.Wait(1)
 			s.Press(c.answer...).Type("Hold it in May.")
 			s.Assert(strings.Contains(s.LineWith("Hold it in May."), "║") != c.isPublic, "the margin is wrong")
 			public := fmt.Sprint(paper.Minutes(savedPage(s)))

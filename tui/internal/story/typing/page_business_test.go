@@ -149,6 +149,6 @@ func TestPage_ResolutionsDoNotCountPartOfThosePresent(t *testing.T) {
 	s := takeMinutesNow(t, lang.English)
 	s.Paste("Present: Alma Reed, Boris Quill and several others\n# Fund\nAgreed: to buy a printer.\n")
 	s.Press("esc")
-	printed := fmt.Sprint(paper.Resolution(kit.LastMeeting(s)))
+	printed := fmt.Sprint(paper.Conclusions(kit.LastMeeting(s)))
 	s.Assert(strings.Contains(printed, "not counted") && !strings.Contains(printed, "2 members"), "%s", printed)
 }

@@ -42,7 +42,7 @@ type Box struct {
 	Picture    image.Image // cropped to the proportions of the box
 	Rays       int         // if not 0, the ink fills only this many rays from the middle of the bottom edge
 
-	// IsLive is true if the box and the shapes to its right change often. They get
+	// IsLive is true if the box and the digits of its drawing change often. They get
 	// narrow tiles, so that a change sends few pixels.
 	IsLive bool
 }

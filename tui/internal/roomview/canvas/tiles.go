@@ -8,6 +8,7 @@ import (
 	"image/draw"
 	"slices"
 	"strconv"
+	"unicode"
 
 	tea "charm.land/bubbletea/v2"
 )
@@ -51,27 +52,57 @@ func (g Grid) tileSize() image.Point {
 	return image.Pt(columns*g.Cell.X, rows*g.Cell.Y)
 }
 
-// divide returns the untrimmed tiles of g for a drawing with the given boxes.
-func (g Grid) divide(boxes []Box) (tiles []image.Rectangle) {
-	const liveColumns = 2
-	bounds, size := g.Bounds(), g.tileSize()
-	var live image.Rectangle
-	for _, b := range boxes {
-		if b.IsLive && !g.FewTiles {
-			live = live.Union(b.bounds())
-			live.Max.X = bounds.Max.X
+// liveAreas returns the parts of d that change often: its live boxes and, if it has
+// any, every digit.
+func (d Drawing) liveAreas() (areas []image.Rectangle) {
+	for _, b := range d.Boxes {
+		if b.IsLive {
+			areas = append(areas, b.bounds())
 		}
 	}
-	for y := 0; y < bounds.Max.Y; y += size.Y {
-		for x := 0; x < bounds.Max.X; {
-			tile := image.Rect(x, y, x+size.X, y+size.Y)
-			if tile.Overlaps(live) {
-				tile.Max.X = x + liveColumns*g.Cell.X
+	if areas == nil {
+		return nil
+	}
+	for _, t := range d.Texts {
+		letter := Box{X: t.X, Y: t.Y - t.Size, H: t.Size}
+		for _, r := range t.Text {
+			letter.X, letter.W = letter.X+letter.W, glyphFor(r, t.Weight).advance*t.Size
+			if unicode.IsDigit(r) {
+				areas = append(areas, letter.bounds())
 			}
-			tiles, x = append(tiles, tile.Intersect(bounds)), tile.Max.X
+		}
+	}
+	return areas
+}
+
+// divide returns the untrimmed tiles of the painted sheet. Encoding a tile costs time for
+// each pixel, so tiles in the live areas are two cells wide. Each tile also costs time in
+// every frame, so the plain stretches of a bar stay whole.
+func (p *Painter) divide(g Grid, live []image.Rectangle) (tiles []image.Rectangle) {
+	bounds, size := g.Bounds(), g.tileSize()
+	for y := 0; y < bounds.Max.Y; y += size.Y {
+		for x := 0; x < bounds.Max.X; x += size.X {
+			tile := image.Rect(x, y, x+size.X, y+size.Y).Intersect(bounds)
+			if g.FewTiles || !slices.ContainsFunc(live, tile.Overlaps) || p.hasPlainRows(tile) {
+				tiles = append(tiles, tile)
+				continue
+			}
+			for left := x; left < tile.Max.X; left += 2 * g.Cell.X {
+				tiles = append(tiles, image.Rect(left, y, left+2*g.Cell.X, tile.Max.Y).Intersect(tile))
+			}
 		}
 	}
 	return tiles
+}
+
+// hasPlainRows reports whether each row of pixels in area has only one colour.
+func (p *Painter) hasPlainRows(area image.Rectangle) bool {
+	for y := area.Min.Y; y < area.Max.Y; y++ {
+		if row := p.row(area, y); !bytes.Equal(row[1:], row[:len(row)-1]) {
+			return false
+		}
+	}
+	return true
 }
 
 // cellsAround returns the pixels of the fewest cells of tile that show all of
@@ -100,7 +131,7 @@ func (p *Painter) Tiles(d Drawing, palette Palette, g Grid) (tiles []tea.Image) 
 	colours := maphash.String(tileSeed, fmt.Sprint(palette))
 	pictures := slices.DeleteFunc(append([]Box{d.Background}, d.Boxes...), func(b Box) bool { return b.Picture == nil })
 	images := make(map[string]image.Image, len(p.images))
-	for _, tile := range g.divide(d.Boxes) {
+	for _, tile := range p.divide(g, d.liveAreas()) {
 		var pictured image.Rectangle
 		for _, b := range pictures {
 			pictured = pictured.Union(b.bounds().Intersect(tile))
@@ -132,17 +163,22 @@ func (p *Painter) Tiles(d Drawing, palette Palette, g Grid) (tiles []tea.Image) 
 }
 
 // inkedArea returns the smallest rectangle that holds the ink within tile.
-func (p *Painter) inkedArea(tile image.Rectangle) (inked image.Rectangle) {
+func (p *Painter) inkedArea(tile image.Rectangle) image.Rectangle {
 	const transparent = "\x00"
-	for y := tile.Min.Y; y < tile.Max.Y; y++ {
-		row := p.row(tile, y)
-		if bytes.Count(row, []byte(transparent)) < len(row) {
-			left := tile.Max.X - len(bytes.TrimLeft(row, transparent))
-			right := tile.Min.X + len(bytes.TrimRight(row, transparent))
-			inked = inked.Union(image.Rect(left, y, right, y+1))
-		}
+	isBlank := func(y int) bool { return bytes.Count(p.row(tile, y), []byte(transparent)) == tile.Dx() }
+	for tile.Dy() > 0 && isBlank(tile.Min.Y) {
+		tile.Min.Y++
 	}
-	return inked
+	for tile.Dy() > 0 && isBlank(tile.Max.Y-1) {
+		tile.Max.Y--
+	}
+	left, right := tile.Dx(), 0
+	for y := tile.Min.Y; y < tile.Max.Y && right-left < tile.Dx(); y++ {
+		row := p.row(tile, y)
+		left -= len(bytes.TrimLeft(row[:left], transparent))
+		right += len(bytes.TrimRight(row[right:], transparent))
+	}
+	return image.Rect(tile.Min.X+left, tile.Min.Y, tile.Min.X+right, tile.Max.Y)
 }
 
 // cut returns a copy of an area of the sheet. Its pixels are valid until the next call.

@@ -241,7 +241,9 @@ func (w *writeUp) check(t *testing.T, scanner lineScanner, label string) (times 
 func TestJSON_OfWriteUpLeavesMeetingUnchanged(t *testing.T) {
 	t.Parallel()
 	w := &writeUp{m: &meeting.Meeting{}, random: rand.New(rand.NewPCG(1, 1)), now: firstEntryDay}
-	w.enter(t, storedMeetings(t)["every-chair.jsonl"], meeting.Britain, 0)
+	original, err := meeting.Fold(loadRecord(t, "every-chair.jsonl"))
+	fixture.Must(t, err)
+	w.enter(t, original, meeting.Britain, 0)
 	d := export.DataOf(w.m)
 	if d.WrittenUp == nil || d.WrittenUp.Date != "2020-12-18" || d.Began != nil || !d.Handovers[0].At.IsZero() {
 		t.Errorf("the data is %+v", d)

@@ -33,6 +33,7 @@ var councilAwards = [][2]string{
 // database. Its minutes number the members, tell the discussion as running text,
 // and have one table of the units and persons with their awards.
 func TestCouncil_MinutesHaveOneTableOfAwards(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := holdCouncilMeeting(t, "1234", "1234", "1234", "1234", "1234")
 	s.completeCouncilMinutes()

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -13,6 +14,7 @@ import (
 // A school's subject group (tổ chuyên môn) has an outline of three levels, a table
 // between two points, and a speech that is added after the close.
 func TestMinutes_SubjectGroup(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newMinuteTaker(t, lang.Vietnamese, time.Date(2031, time.January, 9, 14, 0, 0, 0, meeting.Zone))
 	prepareSubjectGroup(s)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/data"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
@@ -41,6 +42,7 @@ var annualMeetingKeys = []string{
 }
 
 func TestAnnualMeeting_RunsInMirroredMode(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s, record := startDemo(t, lang.English, "annual")
 	s.press("f4") // open the demo

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"thuky/data/fault"
+	"thuky/data/fixture"
 	"thuky/data/internal/powercut"
 	"thuky/data/store"
 	"thuky/meeting"
@@ -216,6 +217,7 @@ func TestPowerCut_LeavesValidDatabase(t *testing.T) {
 // This tests the simulation itself: with the syncs removed from the trace, it
 // must find data loss.
 func TestPowerCut_DetectsMissingSync(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	calls, root := cachedSessionTrace(t)
 	changes := sessionSteps()

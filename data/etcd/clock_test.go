@@ -5,10 +5,13 @@ import (
 	"net/http/httptest"
 	"testing"
 	"time"
+
+	"thuky/data/fixture"
 )
 
 // One server with a wrong clock must not affect the result.
 func TestMeasureClockOffset_UsesMedianServer(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	ahead := func(by time.Duration) string {
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

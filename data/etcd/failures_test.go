@@ -138,6 +138,7 @@ func TestImport_HidesUncommittedEvents(t *testing.T) {
 // Appending one event must not discard another machine's import of thousands
 // that is in progress.
 func TestAppend_WaitsForLargeImport(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	cluster := etcdtest.Start(t, 1)
 	importer, appender := openMachine(t, cluster.URL(), "much"), openMachine(t, cluster.URL(), "little")

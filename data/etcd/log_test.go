@@ -12,6 +12,7 @@ import (
 
 // A reader sees the old record, the new one or none, but never a damaged one.
 func TestEvents_IsConsistentDuringReplacement(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	url := etcdtest.Start(t, 1).URL()
 	reader, writer := openMachine(t, url, "reader"), openMachine(t, url, "writer")

@@ -23,6 +23,7 @@ import (
 // A device that one machine has admitted enters ballot papers into the record
 // that the cluster shares.
 func TestDevices_CountOnCluster(t *testing.T) {
+	fixture.OutsideSample(t)
 	if _, err := exec.LookPath("etcd"); err != nil {
 		t.Skip("etcd is not installed")
 	}
@@ -55,6 +56,7 @@ func TestDevices_CountOnCluster(t *testing.T) {
 }
 
 func TestBook_FollowsChangeOnClusterBeforeExport(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	w := newChainWriter(t, etcdtest.Start(t, 1).URL())
 	t.Cleanup(func() { _ = w.Close() })

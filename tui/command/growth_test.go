@@ -162,6 +162,7 @@ func BenchmarkManyMeetings(b *testing.B) {
 func countAllocations(do func()) float64 { return testing.AllocsPerRun(1, do) }
 
 func TestManyMeetings_CommandsDoNotReplay(t *testing.T) {
+	fixture.OutsideSample(t)
 	finished, err := demo.Conference(lang.English).Finished()
 	fixture.Must(t, err)
 	list := writeShortList(t)

@@ -90,7 +90,7 @@ func TestPage_GivesItsFactsAndPDF(t *testing.T) {
 			"typed": (*minuteTaker).write, "pasted": (*minuteTaker).paste,
 		} {
 			t.Run(page.lang.String()+"-"+how, func(t *testing.T) {
-				if how == "typed" && page.lang == lang.English {
+				if how == "typed" {
 					fixture.OutsideSample(t)
 				}
 				t.Parallel()

@@ -36,7 +36,8 @@ func TestImports_FollowDocumentedOrder(t *testing.T) {
 		for _, path := range pkg.Imports {
 			sibling, isSibling := strings.CutPrefix(path, internalPath+"screen/")
 			isApplication := path == "thuky/tui" || path == internalPath+"ledger"
-			if isApplication || isSibling && !slices.Contains(order[:i], sibling) {
+			isListedLater := isSibling && !slices.Contains(order[:i], sibling)
+			if isApplication || isListedLater {
 				t.Errorf("package %s must not import %s: see doc.go", name, path)
 			}
 		}

@@ -31,8 +31,8 @@ func TestDemo_OffersBothAndResumes(t *testing.T) {
 	inOrder("vi", "Hội nghị tổng kết", club).kill()
 	x := inOrder("en", club, "2020 Emulation Conference")
 	x.press("\r")
-	x.awaitText("Attendance and apologies")
-	x.press("\r") // the first item
+	x.awaitText("Not yet opened") // the start screen already shows the agenda
+	x.press("\r")                 // the first item
 	x.awaitText("Is there a projector?")
 	x.press("no pro\r")
 	x.awaitText("Take attendance")

@@ -202,7 +202,7 @@ var ExportDelegatesHint = lang.Text{
 	"The minutes refer to a list of delegates. To export it, add --paper delegates.",
 }
 
-// DocumentPurposes tells the versions of the minutes apart in the export menu.
+// DocumentPurposes describes each version of the minutes in the export menu.
 var DocumentPurposes = map[string]lang.Text{
 	"draft":   {"gửi đi xin góp ý", "to be checked"},
 	"minutes": {"bản chính thức", "final"},

@@ -171,7 +171,7 @@ func (l Line) namesDocument() bool {
 	return isName && (!strings.HasSuffix(words, ".") || strings.Contains(words, " held "))
 }
 
-// proposeTitle finds the title: a first heading that stands above all others, or the first
+// proposeTitle finds the title: a first heading that outranks all others, or the first
 // few lines if they end with the name of the document.
 func (d *Draft) proposeTitle(findDate func(Line) dates.Start) {
 	const mostLines = 3

@@ -155,7 +155,7 @@ func pledge(f widget.Frame, y year) []string {
 	return []string{f.T(text.YearSigned, y.Unit.SignedBy)}
 }
 
-// Outcome returns the label for what became of a passage, such as the result of a vote or
+// Outcome returns the label for the fate of a passage, such as the result of a vote or
 // a person's role. It returns "" for plain text and a decision that is in force.
 func Outcome(f widget.Frame, p *book.Passage) string {
 	f = f.ForMeeting(p.In.View)

@@ -34,66 +34,119 @@ func (a *App) globalActions(c *ui.Context) []ui.Action {
 	if a.opts.Station != nil {
 		return a.stationActions(c)
 	}
-	onVoteScreen := a.screens.shows(ui.VoteScreen)
-	out := []ui.Action{
-		appAction(text.HelpName, a.openHelp, helpKey, "?"),
-		a.nextStepAction(c),
-		appAction(text.PaletteName, a.openPalette, "f2", "ctrl+p"),
-		a.undoAction(c), history.RedoAction(c, a.screens.vote, onVoteScreen), history.RetimeAction(c),
-		history.OpenAction(c),
-		motions.OpenAction(c), vote.RecordResultWithoutCountAction(c, a.screens.vote, onVoteScreen),
-		setup.AmendAction(c),
-		a.disableInRehearsal(appAction(text.ExportName, a.openExportMenu, "f7")),
-		a.disableInRehearsal(appAction(text.BallotsPrint, a.exportBallotPapers)),
-		minutes.CloseAction(c),
+	return a.groupedGlobalActions(c).all()
+}
+
+// groupedGlobalActions returns the secretary's global actions, by their group in the menu.
+func (a *App) groupedGlobalActions(c *ui.Context) groupedActions {
+	stateResult := vote.RecordResultWithoutCountAction(c, a.screens.vote, a.screens.shows(ui.VoteScreen))
+	groups := groupedActions{
+		meetingGroup:   a.meetingActions(c),
+		agendaGroup:    slices.Concat(a.screenActions(c, agendaGroup), a.confidentialActions(c)),
+		peopleGroup:    slices.Concat(a.screenActions(c, peopleGroup), attendance.PaletteActions(c)),
+		votesGroup:     append([]ui.Action{motions.OpenAction(c), stateResult}, a.screenActions(c, votesGroup)...),
+		minutesGroup:   a.minutesActions(c),
+		projectorGroup: append(a.roomActions(c), appAction(text.SlideThemeName, a.chooseSlideTheme)),
+		documentsGroup: a.documentActions(c),
+		programGroup:   a.programActions(),
 	}
-	forward, back := []string{"tab"}, []string{"shift+tab"}
+	groups[peopleGroup] = append(groups[peopleGroup], minutes.ChangeChairAction(c))
+	for _, act := range a.opts.Devices.Actions(c) {
+		groups[projectorGroup] = append(groups[projectorGroup], a.disableInRehearsal(act))
+	}
+	return groups
+}
+
+// meetingActions returns the actions that concern the open meeting as a whole.
+func (a *App) meetingActions(c *ui.Context) []ui.Action {
+	actions := []ui.Action{
+		setup.DetailsAction(c), a.nextStepAction(c), minutes.CloseAction(c),
+		a.undoAction(c), history.RedoAction(c, a.screens.vote, a.screens.shows(ui.VoteScreen)),
+		history.RetimeAction(c), history.OpenAction(c),
+		appAction(a.leaveMeetingLabel(), a.wrapToLeaveMeeting(a.leaveMeeting)),
+		a.disableInRehearsal(appAction(text.SearchName, a.wrapToLeaveMeeting(a.searchAllMeetings))),
+		minutes.NextMeetingDateAction(c), a.disableInRehearsal(a.nextMeetingAction()),
+		a.disableInRehearsal(appAction(text.RehearseName, a.wrapToLeaveMeeting(a.startRehearsal))),
+	}
+	if c.Meeting.Phase() == meeting.Planned && !c.Meeting.IsEnteredAfterMeeting() {
+		actions = append(actions, writeup.EnterPastMeetingAction(c))
+	}
+	if a.opts.Demo {
+		actions = append(actions, ui.Action{Name: text.HomeOwn, Do: func() request.Request { return home.LeaveDemo{} }})
+	}
+	return append(actions, a.handOverActions(c)...)
+}
+
+// searchAllMeetings leaves the open meeting for the search of the start screen.
+func (a *App) searchAllMeetings() tea.Cmd {
+	cmd := a.leaveMeeting()
+	a.home.SearchAll()
+	return cmd
+}
+
+// minutesActions returns the global actions that concern the content of the minutes.
+func (a *App) minutesActions(c *ui.Context) []ui.Action {
+	return slices.Concat(a.resumeEditingActions(), a.screenActions(c, minutesGroup), a.spellingActions(c),
+		[]ui.Action{
+			setup.AmendAction(c), minutes.TidyPunctuationAction(c),
+			corrections.OpenAction(c, a.backend, a.minutes.Editor),
+		})
+}
+
+// documentActions returns the actions that export documents or set their style.
+func (a *App) documentActions(c *ui.Context) []ui.Action {
+	exportAgenda := func() tea.Cmd { return a.exportUnlessRehearsing(a.exporter.ExportAgenda) }
+	exports := []ui.Action{
+		a.disableInRehearsal(appAction(text.ExportName, a.openExportMenu, "f7")),
+		a.disableInRehearsal(appAction(text.AgendaSend, exportAgenda)),
+		a.disableInRehearsal(appAction(text.BallotsPrint, a.exportBallotPapers)),
+	}
+	return append(slices.Concat(exports, minutes.DetailActions(c), setup.HouseStyleActions(c)),
+		a.disableInRehearsal(setup.PhrasesAction(c, a.backend)))
+}
+
+// programActions returns the actions that do not concern the open meeting.
+func (a *App) programActions() []ui.Action {
+	forward := appAction(text.ScreenOn, a.screenStepper(1), "tab")
+	back := appAction(text.ScreenBack, a.screenStepper(-1), "shift+tab")
+	forward.HideFromHelp, back.HideFromHelp = true, true
 	// These screens have no tabs for the arrows to select.
 	if a.screens.shows(ui.AgendaScreen) || a.screens.shows(ui.SpeakersScreen) {
-		forward, back = append(forward, "right"), append(back, "left")
+		forward.Keys, back.Keys = append(forward.Keys, "right"), append(back.Keys, "left")
 	}
-	out = append(out, appAction(text.ScreenOn, a.screenStepper(1), forward...),
-		appAction(text.ScreenBack, a.screenStepper(-1), back...))
-	voting := a.voteCapturesDigits(c)
+	return []ui.Action{
+		appAction(text.HelpName, a.openHelp, helpKey, "?"), a.menuAction(), forward, back,
+		appAction(text.LanguageName, a.switchLanguage, "ctrl+l"),
+		appAction(text.ThemeName, a.chooseTheme),
+		appAction(a.toggleMouseLabel(), a.toggleMouse),
+		a.disableInRehearsal(appAction(text.SecondBackupName, a.askSecondBackupDir)),
+		appAction(text.QuitName, a.confirmQuit, "ctrl+q", "ctrl+c"),
+	}
+}
+
+// menuAction returns the action that opens the menu.
+func (a *App) menuAction() ui.Action {
+	act := appAction(text.MenuName, a.openMenu, "f2", "ctrl+p")
+	act.HideFromHelp = true // the footer always ends with it
+	return act
+}
+
+// screenActions returns the actions that show the screens of a group.
+func (a *App) screenActions(c *ui.Context, group menuGroup) (actions []ui.Action) {
 	for i, name := range ui.ScreenNames {
+		if screenGroups[i] != group {
+			continue
+		}
 		show := appAction(text.ScreenGo.With(name), func() tea.Cmd {
 			a.switchScreen(i, a.screens.vote.CurrentOpenRound(a.ledger.M))
 			return nil
 		})
-		if !voting {
+		if !a.voteCapturesDigits(c) {
 			show.Keys = []string{strconv.Itoa(i + 1)}
 		}
-		out = append(out, show)
+		actions = append(actions, show)
 	}
-	out = append(out, a.resumeEditingActions()...)
-	out = append(out, a.roomActions(c)...)
-	for _, act := range a.opts.Devices.Actions(c) {
-		out = append(out, a.disableInRehearsal(act))
-	}
-	out = append(out, setup.DetailsAction(c))
-	out = append(out, attendance.PaletteActions(c)...)
-	if c.Meeting.Phase() == meeting.Planned && !c.Meeting.IsEnteredAfterMeeting() {
-		out = append(out, writeup.EnterPastMeetingAction(c))
-	}
-	out = append(out, minutes.DetailActions(c)...)
-	out = append(out, minutes.TidyPunctuationAction(c), corrections.OpenAction(c, a.backend, a.minutes.Editor))
-	out = append(out, a.handOverActions(c)...)
-	out = append(out, a.spellingActions(c)...)
-	out = append(out, a.confidentialActions(c)...)
-	out = append(out, setup.HouseStyleActions(c)...)
-	if a.opts.Demo {
-		out = append(out, ui.Action{Name: text.HomeOwn, Do: func() request.Request { return home.LeaveDemo{} }})
-	}
-	return append(out,
-		appAction(text.LanguageName, a.switchLanguage, "ctrl+l"),
-		appAction(text.ThemeName, a.chooseTheme), appAction(text.SlideThemeName, a.chooseSlideTheme),
-		appAction(a.toggleMouseLabel(), a.toggleMouse),
-		a.disableInRehearsal(appAction(text.RehearseName, a.wrapToLeaveMeeting(a.startRehearsal))),
-		a.disableInRehearsal(appAction(text.SecondBackupName, a.askSecondBackupDir)),
-		a.disableInRehearsal(setup.PhrasesAction(c, a.backend)), a.disableInRehearsal(a.nextMeetingAction()),
-		appAction(a.leaveMeetingLabel(), a.wrapToLeaveMeeting(a.leaveMeeting)),
-		appAction(text.QuitName, a.confirmQuit, "ctrl+c", "ctrl+q"),
-	)
+	return actions
 }
 
 // screenStepper returns a function that switches to a neighbouring tab. Pass 1
@@ -125,16 +178,25 @@ func (a *App) nextMeetingAction() ui.Action {
 
 // homeActions returns the actions of the start screen.
 func (a *App) homeActions() []ui.Action {
-	switchLanguage := appAction(text.LanguageName, a.switchLanguage, "ctrl+l")
-	switchLanguage.HideFromHelp = true // the header already names it
-	palette := appAction(text.PaletteName, a.openPalette, "f2", "ctrl+p")
-	palette.Rare = true // the footer always ends with it
-	return append(a.home.Actions(a.screenContext()),
-		appAction(text.HelpName, a.openHelp, helpKey, "?"),
-		palette,
-		switchLanguage,
-		appAction(text.QuitName, func() tea.Cmd { return tea.Quit }, "ctrl+c", "ctrl+q"),
-	)
+	return append(a.home.Actions(a.screenContext()), a.groupedHomeActions().all()...)
+}
+
+// groupedHomeActions returns the actions that App adds to the start screen, by their group
+// in the menu. They include commands that people look for before they open a meeting.
+func (a *App) groupedHomeActions() groupedActions {
+	needsMeeting := func(name lang.Text) ui.Action {
+		return ui.Action{Name: name, DisabledReason: ui.FixedReason(lang.Errorf(nil, text.MenuNeedsMeeting))}
+	}
+	return groupedActions{
+		meetingGroup:   {needsMeeting(text.InfoName)},
+		votesGroup:     {needsMeeting(text.MotionOpen), needsMeeting(text.Nominate)},
+		documentsGroup: append(a.home.ExportActions(), needsMeeting(text.AgendaSend)),
+		programGroup: {
+			appAction(text.HelpName, a.openHelp, helpKey, "?"), a.menuAction(),
+			appAction(text.LanguageName, a.switchLanguage, "ctrl+l"),
+			appAction(text.QuitName, func() tea.Cmd { return tea.Quit }, "ctrl+q", "ctrl+c"),
+		},
+	}
 }
 
 // voteCapturesDigits reports whether digit keys enter votes instead of

@@ -66,30 +66,34 @@ func (c Controls) Refusal() string {
 	return c.app.status.text
 }
 
-// CommandNames returns the names of the commands that the palette now offers.
-func (c Controls) CommandNames() []string {
-	return c.commandNames(func(ui.Action) bool { return true })
+// A MenuEntry describes a command of the menu.
+type MenuEntry struct {
+	Group   string // the label of its group
+	Name    string // its label, without the name of the selected row
+	Label   string
+	Enabled bool
 }
 
-// EnabledCommandNames is like CommandNames, but omits disabled commands.
-func (c Controls) EnabledCommandNames() []string {
-	return c.commandNames(func(act ui.Action) bool { return act.Err() == nil })
-}
-
-func (c Controls) commandNames(include func(ui.Action) bool) []string {
-	ctx := c.app.screenContext()
-	actions := c.app.globalActions(ctx)
-	for _, s := range c.app.screens.all {
-		actions = append(append(actions, s.Actions(ctx)...), ui.AllActions(s, ctx)...)
-	}
-	seen := map[string]bool{}
-	var names []string
-	for _, act := range actions {
-		if name := text.Capitalise(c.app.t(act.Name)); !act.HideFromHelp && !seen[name] && include(act) {
-			seen[name], names = true, append(names, name)
+// Menu returns the commands that the menu now has, in the order of its groups.
+func (c Controls) Menu() (entries []MenuEntry) {
+	commands := c.app.listCommands()
+	for _, g := range c.app.groupsOfMenu(commands) {
+		for _, i := range g.Options {
+			cmd := commands[i]
+			name := text.Capitalise(c.app.t(cmd.Name))
+			entries = append(entries, MenuEntry{g.Label, name, cmd.label, cmd.refusal == nil})
 		}
 	}
-	return names
+	return entries
+}
+
+// TaughtKeys returns the keys that the help teaches, with those that move around.
+func (Controls) TaughtKeys() []string {
+	keys := slices.Clone(plainKeys)
+	for _, k := range taughtKeys {
+		keys = append(keys, k.key)
+	}
+	return keys
 }
 
 // ConflictingKeys returns the keys that have one action on the current screen

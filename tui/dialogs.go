@@ -4,6 +4,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -18,7 +19,7 @@ func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 		return a.confirmQuit()
 	}
 	if name, keys := dialogHelp(top); key.String() == helpKey && keys != nil {
-		a.openHelpFor(a.t(name), keys, nil)
+		a.openHelpPages(a.t(name), func(f widget.Frame) []string { return keySection(f, text.HelpHere, keys) })
 		return nil
 	}
 	if d, ok := top.(dialog.Recorder); ok && d.RecordsAtOnce(key.String()) {

@@ -18,32 +18,36 @@ import (
 // footerLines returns the two rows at the bottom of the screen. The first shows
 // the suggested next step, followed by the latest status message, the details of
 // the edited line, the screen's introduction or what Ctrl+Z would undo. The second
-// lists the keys. An error or a lasting notice that is too long for the first row
-// gets extra lines above it. Any other long message replaces the keys until the
-// next key press, because its end often matters most.
+// lists the keys. A passing message that is too long for the first row replaces
+// the keys until the next key press. Any other long text gets extra lines above.
 func (a *App) footerLines(c *ui.Context) []string {
 	step, hints := a.footerOffers(c)
 	step = widget.JoinCells(step, a.nextPageHint())
 	width := a.W - widget.Width(step) - footerGap
 	style, message := a.statusText()
 	fits := !strings.Contains(message, "\n") && widget.Width(message) <= width
+	start, rest := splitMessage(name.Normalize(message), width, a.W-2)
 	var above []string
-	beside, below := a.Theme.Dim.Render(a.undoHintIn(c, width)), a.keyHintLine(c, hints)
+	beside, below := a.Theme.Dim.Render(leadingPhrases(a.undoHint(c), min(width, a.W*3/5))), a.keyHintLine(c, hints)
 	switch line := a.editedLineStatus(c); {
 	case message == "" && !a.inMeeting() && a.dialogs.Top() == nil && len(a.home.Meetings) > 0:
 		beside = c.Clickable("key ctrl+n", a.renderKeyHint("ctrl+n", a.t(text.HomePage)))
+		if widget.Width(beside) > width {
+			beside, below = "", a.keyHintLine(c, slices.Insert(hints, 0, keyHint{key: "ctrl+n", name: text.HomePage}))
+		}
+	case message == "" && widget.Width(line) > width:
+		above = widget.StyleLines(a.Theme.Text, widget.FirstLines(line, a.W-2, a.H/4))
 	case message == "" && line != "":
-		beside = a.Theme.Text.Render(widget.Truncate(line, width))
+		beside = a.Theme.Text.Render(line)
 	case message == "":
 		if intro := leadingSentences(a.introText(), width); intro != "" {
 			beside = a.Theme.Dim.Render(intro)
 		}
 	case fits:
 		beside = style.Render(message)
-	case a.status.isError, a.status.text == "" && a.status.hasNotice(a.opts.Now()):
+	case widget.Width(rest) > a.W-2, a.status.isError, a.status.text == "" && a.status.hasNotice(a.opts.Now()):
 		above = widget.StyleLines(style, widget.FirstLines(message, a.W-2, a.H/4))
 	default:
-		start, rest := splitMessage(name.Normalize(message), width, a.W-2)
 		if start != "" {
 			beside = style.Render(start)
 		}
@@ -66,15 +70,37 @@ func leadingSentences(s string, width int) string {
 	return s
 }
 
+// leadingPhrases returns s without as many of its closing details as do not fit in the
+// given width. A detail follows a colon or a middle dot, or is in brackets or quotation
+// marks. It returns "" if even the first phrase does not fit.
+func leadingPhrases(s string, width int) string {
+	if widget.Width(s) <= width {
+		return s
+	}
+	end, depth := 0, 0
+	for i, r := range widget.Truncate(s, max(1, width)) {
+		startsDetail := func(mark string) bool { return strings.HasPrefix(s[i:], mark) }
+		switch {
+		case r == '(' || r == '“':
+			depth++
+		case r == ')' || r == '”':
+			depth--
+		case depth <= 0 && slices.ContainsFunc([]string{": ", " · ", " (", " “"}, startsDetail):
+			end = i
+		}
+	}
+	return s[:end]
+}
+
 // splitMessage divides a one-line message between the footer's rows, which have
 // the given widths. start is "" if the second row can hold the whole message.
-// rest is truncated if both rows together cannot.
+// rest is too wide if both rows together cannot.
 func splitMessage(message string, firstWidth, secondWidth int) (start, rest string) {
 	if widget.Width(message) > secondWidth {
 		head := widget.Truncate(message, firstWidth)
 		start = head[:max(0, strings.LastIndex(head, " "))]
 	}
-	return start, widget.Truncate(strings.TrimSpace(message[len(start):]), secondWidth)
+	return start, strings.TrimSpace(message[len(start):])
 }
 
 // withHelpKeys returns a footer row that has left, followed by the hints for F2
@@ -97,7 +123,7 @@ func (a *App) footerOffers(c *ui.Context) (step string, hints []keyHint) {
 	case a.inMeeting() && a.opts.Station != nil:
 		step, hints = " "+a.Theme.Strong.Render(a.stationLabel()), a.dialogKeyHints(top)
 		if top == nil {
-			hints = a.actionKeyHints(a.screens.current().Actions(c), ui.Action{})
+			hints = a.actionKeyHints(c, a.screens.current().Actions(c), ui.Action{})
 		}
 		return step, hints
 	case top != nil:
@@ -112,7 +138,7 @@ func (a *App) footerOffers(c *ui.Context) (step string, hints []keyHint) {
 		next, _ = ui.FindAction(actions, nextstep.Keys[0])
 	}
 	step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, next.Name)
-	return c.Clickable("key "+nextstep.Keys[0], step), a.actionKeyHints(actions, next)
+	return c.Clickable("key "+nextstep.Keys[0], step), a.actionKeyHints(c, actions, next)
 }
 
 // dialogOffers returns the footer's F4 label and key hints while the dialog d
@@ -143,8 +169,9 @@ func (a *App) dialogOffers(d dialog.Dialog) (step string, hints []keyHint) {
 // renderStep returns the key name "F4" followed by the label of the next step,
 // each in its given style.
 func (a *App) renderStep(keyStyle, labelStyle theme.Style, label lang.Text) string {
+	step := text.Capitalise(name.Normalize(a.t(label)))
 	return " " + keyStyle.Render(keyName(nextstep.Keys[0])) + " " +
-		labelStyle.Render(text.Capitalise(name.Normalize(a.t(label))))
+		labelStyle.Render(cmp.Or(leadingPhrases(step, a.W-len("  F4  ")-footerGap), step))
 }
 
 // statusText returns the most urgent message for the footer, and its style. The
@@ -167,18 +194,6 @@ func (a *App) statusText() (theme.Style, string) {
 		return a.Theme.Warn, progress
 	}
 	return a.Theme.Dim, ""
-}
-
-// undoHintIn returns the description of what Ctrl+Z would undo, shortened to
-// the given width and to three fifths of the terminal's width. It returns "" if
-// too little of the text would be left.
-func (a *App) undoHintIn(c *ui.Context, width int) string {
-	const minWidth = 22 // cells for the key, the verb and the start of the event
-	hint := a.undoHint(c)
-	if width < min(minWidth, widget.Width(hint)) {
-		return ""
-	}
-	return widget.Truncate(hint, min(width, a.W*3/5))
 }
 
 // undoHint describes what Ctrl+Z would undo, in words that the audience may

@@ -16,7 +16,7 @@ func (a *App) handOverActions(c *ui.Context) []ui.Action {
 	if !c.Meeting.Signing.IsZero() {
 		return nil
 	}
-	handOver := ui.Action{Name: text.HandOverEarly, Do: func() request.Request { return ui.HandOver{} }}
+	handOver := ui.Action{Name: text.HandOverName, Do: func() request.Request { return ui.HandOver{} }}
 	return []ui.Action{a.disableInRehearsal(handOver)}
 }
 

@@ -208,25 +208,24 @@ func (a *App) controlStripKeyRow(c *ui.Context, s widget.ControlStrip) (row stri
 // below the audience's slide.
 //
 // step is the label of F4, the key for the next step. It is "" if F4 does
-// nothing in the open dialog. hints lists the other keys. Their labels omit the
-// name of the selected row, because that name already appears just above them.
+// nothing in the open dialog. hints lists the other keys.
 func (a *App) controlStripNextStepAndHints(c *ui.Context) (step string, hints []keyHint) {
 	top := a.dialogs.Top()
 	if top == nil {
 		next := a.nextStepAction(c)
-		hints = a.actionKeyHints(a.screens.current().Actions(c), next)
+		hints = a.actionKeyHints(c, a.screens.current().Actions(c), next)
 		for i, h := range hints {
 			hints[i] = keyHint{key: h.key, name: cmp.Or(text.ShortLabels[h.name], h.name)}
 		}
 		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.nextStepLabelForAudience(c, next.Name))
-		return step, append(hints, keyHint{key: "f2", name: text.PaletteName})
+		return step, append(hints, keyHint{key: "f2", name: text.MenuName})
 	}
 	next, _ := top.Keys()
 	if next.Name != "" {
 		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.audienceSafeSubmitLabel(c, next.Description))
 	}
 	return step, slices.DeleteFunc(a.dialogKeyHints(top), func(h keyHint) bool {
-		return h.key == "f12" || (h.name == next.Description && h.key != "enter")
+		return h.name == next.Description && h.key != "enter"
 	})
 }
 

@@ -144,7 +144,7 @@ func (s *Story) FirstField() {
 		s.Assert(presses < 100, "the dialog has no first field")
 		lines := strings.Split(s.Screen(), "\n")
 		row := slices.IndexFunc(lines, func(l string) bool { return strings.Contains(l, "│ ▸ ") })
-		if row < 0 && strings.Contains(s.Screen(), "Ctrl+S") { // a multi-line text area has the focus
+		if row < 0 && s.App.Controls().Dialog() != nil { // a text area, or a form within the page, has the focus
 			return
 		}
 		s.Assert(row > 0, "there is no form")
@@ -421,7 +421,8 @@ func (s *Story) Footer() string { return strings.Join(s.lastLines(2), "\n") }
 // from its first row to its second.
 func (s *Story) WantMessage(message string) {
 	s.T.Helper()
-	s.Assert(strings.Contains(strings.Join(strings.Fields(s.Footer()), " "), message), "the footer lacks %q", message)
+	footer := strings.Join(s.lastLines(4), "\n") // a long message is above its two rows
+	s.Assert(strings.Contains(strings.Join(strings.Fields(footer), " "), message), "the footer lacks %q", message)
 }
 
 // lastLines returns the last n lines of the screen, without colours.

@@ -20,7 +20,6 @@ var (
 	ScreenBack       = lang.Text{"màn hình trước", "previous screen"}
 	ScreenGo         = lang.Text{"màn hình: %s", "screen: %s"}
 	HelpName         = lang.Text{"trợ giúp", "help"}
-	PaletteName      = lang.Text{"tìm lệnh", "commands"}
 	UndoName         = lang.Text{"hoàn tác", "undo"}
 	RedoName         = lang.Text{"làm lại", "redo"}
 	RetimeName       = lang.Text{"sửa giờ của việc vừa ghi", "correct the time of an event"}

@@ -25,7 +25,7 @@ var (
 		"The minutes become a draft that you can edit again. If the printed copy is signed, press Esc.",
 	}
 	UnsignYes     = lang.Text{"ghi là chưa ký", "mark as unsigned"}
-	HandOverName  = lang.Text{"bàn giao cho thư ký sau", "hand over to the next secretary"}
+	HandOverName  = lang.Text{"bàn giao cho người kế nhiệm", "hand over to your successor"}
 	HandedOver    = lang.Text{"Tệp bàn giao", "Handover file"}
 	HandedOverHow = lang.Text{
 		"Hãy chép tệp này cho thư ký kế nhiệm. Tệp gồm hồ sơ, văn bản đã xuất, điểm, việc chưa xong, câu chữ và thể lệ của cơ quan. Người nhận mở Thuky, nhấn F2 rồi chọn “Nhận bàn giao từ thư ký khác”.",
@@ -151,7 +151,6 @@ var (
 
 // Texts for handing over a whole minute book.
 var (
-	HandOverEarly   = lang.Text{"bàn giao cho người kế nhiệm", "hand over to your successor"}
 	HandOverMeeting = lang.Text{"Chỉ hội nghị này", "Only this meeting"}
 	HandOverBook    = lang.Text{"bàn giao cả sổ biên bản", "hand over the whole minute book"}
 	HandOverWrite   = lang.Text{"ghi tệp", "write the file"}

@@ -61,7 +61,6 @@ var (
 
 // Texts of the secretary's controls for the room view.
 var (
-	RoomHideKey        = lang.Text{"hiện trang tiêu đề", "title slide"}
 	RoomWouldSee       = lang.Text{"F9: %s", "F9: %s"}
 	RoomPane           = lang.Text{"F9 phòng xem", "F9 room view"}
 	RoomSees           = lang.Text{"phòng: %s", "room: %s"}

@@ -49,12 +49,14 @@ var Synonyms = map[lang.Text]lang.Text{
 	PileEnter:           {"cả xấp, hàng loạt, tất cả đồng ý", "pile, batch, rest"},
 	TitleAdd:            {"bầu cử, chức vụ, chỉ tiêu", "office, ballot, post, position, seats"},
 	TitleEdit:           {"bầu cử, chỉ tiêu, tỷ lệ", "office, ballot, majority, threshold, seats, unopposed, method"},
-	LetterheadAmend:     {"sửa thông tin, số văn bản, ngày, địa điểm", "details, number, date, heads, copies, papers"},
+	LetterheadAmend: {
+		"sửa thông tin, số văn bản, ngày, địa điểm, gộp sổ", "details, number, date, heads, copies, papers, merge",
+	},
 	InfoName: {
 		"điều kiện họp, túc số, đủ số, địa điểm, ngày giờ, ngôn ngữ, múi giờ, sửa tên, phần đầu, nơi nhận, người ký, " +
-			"số biên bản, bỏ số",
+			"số biên bản, bỏ số, gộp sổ, hợp nhất",
 		"meeting's details, quorum, venue, place, date, time zone, language, name, data, organisation, club, " +
-			"letterhead, signatures, reference number",
+			"letterhead, signatures, reference number, merge books",
 	},
 	ParticipationName: {
 		"điện thoại, trực tuyến, từ xa, đảng viên dự bị, không biểu quyết, không có quyền biểu quyết, nhóm",
@@ -134,6 +136,12 @@ var Synonyms = map[lang.Text]lang.Text{
 	DirectiveAdd:       {"giao việc, quên", "task, to do, owner, forgotten"},
 	DecisionAdd:        {"quên, không biểu quyết", "decision, without a vote, forgotten"},
 	LateSpeechAdd:      {"quên, tham luận", "speaker, late, earlier, missed"},
+	AgendaSend:         {"gửi chương trình, gửi giấy mời, thông báo họp", "send agenda, send the agenda, circulate"},
+	SearchName:         {"tìm kiếm, tra cứu", "find, look up"},
+	HomeName:           {"màn hình đầu, trang chủ", "start screen, home"},
+	HandOverName:       {"bàn giao cho thư ký sau", "handover, hand over to the next secretary"},
+	HandOverBook:       {"người kế nhiệm", "handover, successor"},
+	EditorFind:         {"thay thế", "search the text"},
 	ScreenGo.With(AttendanceName): {
 		"điều kiện họp, túc số, đủ số, đại biểu",
 		"quorum, roll call, everybody, apologies, members, attendance",

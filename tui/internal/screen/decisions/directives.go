@@ -337,7 +337,7 @@ func (d *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 		s.Line = c.RenderTone(widget.Faint, c.T(text.StripAddDirective))
 	}
 	if d.tabs.Index == directivesTab && c.Meeting.Speaking() != nil {
-		s.Keys = []string{"+", showKey}
+		s.Keys = []string{"+", "f2"}
 	}
 	return s
 }

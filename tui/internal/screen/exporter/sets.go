@@ -81,6 +81,15 @@ func (x *Exporter) ExportConclusions(c *ui.Context) request.Request {
 	return x.writeDocuments(c.Meeting, selection{[]string{conclusionsKind}, x.documentFormats(c.Meeting)})
 }
 
+// ExportAgenda returns a request that exports only the agenda. It returns nil if an
+// export is already running.
+func (x *Exporter) ExportAgenda(c *ui.Context) request.Request {
+	if x.busy {
+		return nil
+	}
+	return x.writeDocuments(c.Meeting, selection{[]string{"programme"}, x.documentFormats(c.Meeting)})
+}
+
 // ExportBallotPaper is like ExportBallotPapers, for only the election, award or open
 // motion with the given ID.
 func (x *Exporter) ExportBallotPaper(c *ui.Context, vote meeting.ID) request.Request {

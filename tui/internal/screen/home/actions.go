@@ -36,11 +36,11 @@ func (l *List) Actions(c *ui.Context) []ui.Action {
 	if len(l.Meetings) > 0 {
 		nextPane := action(text.BookNextPane, func() { l.focusOn(l.focus + 1) }, "tab")
 		starts[0].Rare = true // the footer has it beside F4
-		actions = append(actions, l.tickAction(), starts[0], nextPane, starts[planRow], l.exportAction(),
-			l.nextMeetingAction(), l.organisationAction(c), l.handOverAction())
+		actions = append(actions, l.tickAction(), starts[0], nextPane, starts[planRow],
+			l.nextMeetingAction(), l.organisationAction(c))
 		starts = starts[planRow+1:]
 	}
-	actions = append(append(actions, starts...), l.nextStepAction(c), l.deleteAction(c))
+	actions = append(append(actions, starts...), l.handOverAction(), l.nextStepAction(c), l.deleteAction(c))
 	if l.input != nil { // the search takes the character
 		actions = slices.DeleteFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "+") })
 	}

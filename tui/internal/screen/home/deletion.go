@@ -16,16 +16,12 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// minWidthToOfferDeletion is the width below which the footer needs its space for other keys.
-const minWidthToOfferDeletion = 108
-
 // deleteAction returns the action that deletes the selected meeting. The user
 // must type its name, and a backup is made first.
 func (l *List) deleteAction(c *ui.Context) ui.Action {
 	act := ui.Action{Keys: []string{"delete"}, Name: text.DeleteName, Do: func() request.Request {
 		return request.Batch{ui.Notify{Text: c.T(text.MeetingReading)}, request.Background(l.loadAndConfirmDeletion())}
 	}}
-	act.Rare = c.W < minWidthToOfferDeletion
 	if l.focus != meetingsPane || l.selected().meeting == nil || l.selected().passage != nil {
 		act.DisabledReason = ui.FixedReason(text.ErrNotOne)
 	} else {

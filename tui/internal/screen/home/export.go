@@ -7,9 +7,12 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// exportAction returns the action of F7, which writes the shown book to files.
-func (l *List) exportAction() ui.Action {
-	return requestAction(text.BookExport, l.OnceRead(l.openExportMenu), "f7")
+// ExportActions returns the command that exports the current book, or nil if there is none.
+func (l *List) ExportActions() []ui.Action {
+	if len(l.Meetings) == 0 {
+		return nil
+	}
+	return []ui.Action{requestAction(text.BookExport, l.OnceRead(l.openExportMenu), "f7")}
 }
 
 func (l *List) openExportMenu(c *ui.Context) request.Request {
@@ -31,6 +34,9 @@ func (l *List) openExportMenu(c *ui.Context) request.Request {
 
 // handOverAction returns the action that packs the shown book for the next secretary.
 func (l *List) handOverAction() ui.Action {
+	if len(l.Meetings) == 0 {
+		return ui.Action{Name: text.HandOverBook, DisabledReason: ui.FixedReason(text.ErrNoMeetings)}
+	}
 	return requestAction(text.HandOverBook, l.OnceRead(func(*ui.Context) request.Request {
 		if b := l.currentBook(); b != nil && l.isRead {
 			return l.HandOver(l.library, b)

@@ -48,12 +48,15 @@ func (l *List) applyQuery() {
 	}
 }
 
+// SearchAll starts a search of every book, or widens the current search.
+func (l *List) SearchAll() {
+	l.input, l.searchesAll = cmp.Or(l.input, dialog.NewSearchInput()), true
+	l.applyQuery()
+}
+
 // searchActions returns the actions that widen and end a search.
 func (l *List) searchActions(c *ui.Context) []ui.Action {
-	all := action(text.SearchName, func() {
-		l.input, l.searchesAll = cmp.Or(l.input, dialog.NewSearchInput()), true
-		l.applyQuery()
-	}, "ctrl+f")
+	all := action(text.SearchName, l.SearchAll, "ctrl+f")
 	all.Rare = l.input == nil || len(l.books) == len(l.library.Books)
 	closed := ui.Action{Name: text.SearchClosed, Do: func() request.Request { return l.OnceRead(l.includeClosedItems) }}
 	if c.VisibleToRoom {

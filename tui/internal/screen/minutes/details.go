@@ -19,14 +19,11 @@ func DetailActions(c *ui.Context) []ui.Action {
 	canEdit := c.CheckFunc(meeting.InfoChanged{Info: changed})
 	return append([]ui.Action{
 		minutesStyleAction(c),
-		ui.DialogAction(nil, text.ChairHand, c.CheckFunc(meeting.ChairTaken{Who: c.Meeting.Presiding() + "?"}),
-			func() dialog.Dialog { return changeChairForm(c) }),
 		ui.DialogAction(nil, text.AttachedName, canEdit, func() dialog.Dialog {
 			return setup.SingleDetailForm(c, dialog.Field{Label: text.Attached, Lines: 5},
 				func(i *meeting.Info) *string { return &i.Attached })
 		}),
 		ui.DialogAction(nil, text.AbsentName, canEdit, func() dialog.Dialog { return absenteeNamingForm(c) }),
-		setNextMeetingDateAction(c),
 	}, attachReportsActions(c)...)
 }
 
@@ -38,6 +35,12 @@ func attachReportsActions(c *ui.Context) []ui.Action {
 	}
 	confirmed := meeting.DefaultsMarked{Confirmed: []meeting.Default{meeting.DefaultAttachments}}
 	return []ui.Action{c.RecordAction(nil, text.AttachReports, confirmed)}
+}
+
+// ChangeChairAction returns the command that passes the chair to someone else.
+func ChangeChairAction(c *ui.Context) ui.Action {
+	return ui.DialogAction(nil, text.ChairHand, c.CheckFunc(meeting.ChairTaken{Who: c.Meeting.Presiding() + "?"}),
+		func() dialog.Dialog { return changeChairForm(c) })
 }
 
 // changeChairForm returns a form that records who takes over the chair.

@@ -12,9 +12,9 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// setNextMeetingDateAction returns the action that sets or clears the date of
+// NextMeetingDateAction returns the action that sets or clears the date of
 // the next meeting.
-func setNextMeetingDateAction(c *ui.Context) ui.Action {
+func NextMeetingDateAction(c *ui.Context) ui.Action {
 	probe := meeting.NextDateSet{NextDate: meeting.NextDate{Date: "9999-12-31"}}
 	return ui.DialogAction(nil, text.NextDateName, c.CheckFunc(probe), func() dialog.Dialog {
 		return nextMeetingDateForm(c)

@@ -74,7 +74,9 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	t := n.SelectedTitle(c.Meeting)
 	if t == nil {
 		newTitle.Keys = []string{"+", "ctrl+o"}
-		return []ui.Action{newTitle, ui.FindRowAction(c, &n.cursor, nil, c.Meeting.NomineeName)}
+		nominate := newTitle // a nomination needs an election first
+		nominate.Keys, nominate.Name = nil, text.Nominate
+		return []ui.Action{newTitle, nominate, ui.FindRowAction(c, &n.cursor, nil, c.Meeting.NomineeName)}
 	}
 	probe := meeting.Nominated{Title: t.ID, NewNominee: meeting.NewNominee{ID: "probe", Name: "?"}}
 	moves := append(n.cursor.MoveActions(c, len(t.Nominees)), n.tabs.MoveActions(titleNames(c.Meeting))...)
@@ -205,7 +207,7 @@ func (n *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 	p := n.Page(c)
 	s := p.ToControlStrip(c.Frame, c.T(ui.ScreenNames[ui.NominationsScreen]))
 	if p.List.Len > 0 {
-		s.Position, s.Keys = "", []string{"enter", "delete", "+", "-", "space", "f2"}
+		s.Position, s.Keys = "", []string{"enter", "+", "f2"}
 	}
 	return s
 }

@@ -17,7 +17,7 @@ type Action struct {
 	Name lang.Text
 	// Row is the name of the selected row, for an action that removes or
 	// excludes it. Every action for the Del or - key on a list sets it, so that
-	// the footer can show which row is affected.
+	// the menu can show which row is affected.
 	Row string
 	// Step is the suggested step that the action performs, if any. A nil field
 	// matches any value. The footer omits the action while F4 offers that step.

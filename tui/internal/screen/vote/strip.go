@@ -111,7 +111,7 @@ func (v *Screen) addBallotPaperToControlStrip(c *ui.Context, r *meeting.Round, s
 		return
 	}
 	// Only these keys are available whatever the marks are.
-	s.Keys = []string{"enter", "ctrl+x", "pgup", "ctrl+k"}
+	s.Keys = []string{"enter", "ctrl+x", "pgup", "f2"}
 	if !isCountProgressHidden(c, r) {
 		s.Position = c.T(text.StripPaper, p.Number, *r.Issued)
 		if r.Recounting() || v.entry.earlier != nil {

@@ -195,3 +195,6 @@ func (bar *findBar) draw(f widget.Frame) []string {
 		field(text.FindLabel, bar.query, !bar.replacing), field(text.ReplaceLabel, bar.replacement, bar.replacing),
 	}
 }
+
+// IsFinding reports whether the find bar is open.
+func (e *Editor) IsFinding() bool { return e.find != nil }

@@ -200,6 +200,6 @@ func (s *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 				return hasConfidentialEntry(c.Meeting, []editor.EntryInfo{entry})
 			})
 		}
-		return widget.ControlStrip{Title: title, Input: input, Keys: []string{"esc", "f5"}}
+		return widget.ControlStrip{Title: title, Input: input, Keys: []string{"esc", "f2"}}
 	}
 }

@@ -48,17 +48,6 @@ func TestMeetingTypes_AreFoundByEverydayWords(t *testing.T) {
 	story.Open(t, nil).Press("enter", "hang tuan").WantRow("│ ▸", "giao ban tuần")
 }
 
-func TestPalette_ListsDisabledCommandOnlyInSearch(t *testing.T) {
-	s := story.Open(t, story.Created(5))
-	s.Resize(100, 40)
-	s.Press("f2")
-	s.Want("F7")
-	s.WantNot("F8")
-	s.Type(text.CloseMeetingName[lang.Vietnamese])
-	s.WantRow("│ ▸", "F8")
-	s.WantError(meeting.ErrNotRunning)
-}
-
 func TestMemberList_AppointsChairAndSecretary(t *testing.T) {
 	s := newBoard(t, "Ann Lee, Treasurer\nMs Ruth Pemberton, Hon. Secretary\nTom Fletcher, Chair")
 	s.Want("Tom Fletcher", "will take the minutes")

@@ -56,7 +56,7 @@ func TestFooter_OffersEachActionOnce(t *testing.T) {
 func TestFooter_OmitsKeyThatRepeatsNextStep(t *testing.T) {
 	listed := story.Nominated(5, 5, 3)
 	s := story.Open(t, listed[:len(listed)-1]).Press("4")
-	s.Want("F4  Đề cử thêm", "Space chốt")
+	s.Want("F4  Đề cử thêm")
 	s.WantNot("+ đề cử")
 	s.Press("f4", "esc").Want("F4  Chốt danh sách", "+ đề cử")
 	s.WantNot("Space")
@@ -96,16 +96,15 @@ func TestFooter_IntroStaysInFirstRow(t *testing.T) {
 	}
 }
 
-func TestFooter_LongMessageKeepsTwoRows(t *testing.T) {
+func TestFooter_LongMessageIsWhole(t *testing.T) {
 	for words := 1; words <= 30; words++ {
 		s := story.Open(t, story.Begun(5, 5)).Press("3")
 		page, step, keys := pageText(s), "F4  "+s.App.Controls().NextStep(), s.KeyHints()
 		s.Send(ui.Notify{Text: strings.Repeat("chữ ", words) + "hết."})
-		s.Assert(pageText(s) == page, "the footer has more than two rows")
+		s.Assert(words > 20 || pageText(s) == page, "the footer has more than two rows")
 		s.Want(step)
-		whole := strings.Count(s.Footer(), "chữ") == words && strings.Contains(s.Footer(), "hết.")
-		truncated := words > 20 && strings.Contains(s.KeyHints(), "…")
-		s.Assert(whole || truncated, "a message of %d words is cut", words)
+		whole := strings.Count(s.Screen(), "chữ") == words && strings.Contains(s.Screen(), "hết.")
+		s.Assert(whole, "a message of %d words is cut", words)
 		s.Press("f1")
 		help := strings.TrimSuffix(s.Screen(), s.Footer())
 		s.Assert(strings.Contains(help, "hết."), "the help does not repeat the message")

@@ -18,18 +18,20 @@ func TestHelp_ListsAvailableKeys(t *testing.T) {
 	for _, key := range []string{"f1", "?"} {
 		s.Press(key)
 		s.Resize(120, 68)
+		s.Want("thuky.db")
+		s.Press("right")
 		s.WantText(text.HelpHere)
 		s.WantText(text.HelpEverywhere)
 		s.WantRow(text.Capitalise(text.ItemNote[lang.Vietnamese]), "Space", "Ctrl+N")
 		s.WantNot(text.Capitalise(text.UndoName[lang.Vietnamese]), "F8") // neither can be used yet
-		s.Want("thuky.db")
 		s.Press("esc")
 		s.WantNot(text.HelpHere[lang.Vietnamese])
 		s.Resize(80, 24)
 	}
-	s.Press("2", "?")
+	s.Press("2", "?", "right")
 	s.Want(text.Capitalise(text.MarkRest[lang.Vietnamese]))
-	s.Press("end")
+	s.Resize(80, 20)
+	s.Press("left", "end")
 	s.Want("thuky.db")
 	s.Press("down", "pgdown", "end", "up")
 	s.WantNot("thuky.db") // scrolling past the end does not accumulate
@@ -201,5 +203,5 @@ func TestPalette_PreselectsSearchedRole(t *testing.T) {
 func TestHelp_ShowsEveryKeyOfAnAction(t *testing.T) {
 	s := kit.OpenEditorIn(t, lang.English)
 	s.Resize(80, 50)
-	s.Press("f1").WantRow("Copy, cut, paste", "Ctrl+C, Ctrl+X, Ctrl+V")
+	s.Press("f1", "right").WantRow("Copy, cut, paste", "Ctrl+C, Ctrl+X, Ctrl+V")
 }

@@ -29,7 +29,7 @@ func TestHistory_DescribesAndFiltersEvents(t *testing.T) {
 }
 
 func TestUndo_HelpAndPaletteNameTheEvent(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 3)).Press("f1", "pgdown")
+	s := story.Open(t, story.Begun(5, 3)).Press("f1", "right", "pgdown")
 	s.Want("Hoàn tác điểm danh, có mặt: Văn phòng Bộ")
 	s.Press("esc", "ctrl+z", "f2", "lam lai")
 	s.Want("Làm lại điểm danh, có mặt: Văn phòng Bộ")

@@ -35,7 +35,7 @@ func TestMouse_KeepsSavedChoice(t *testing.T) {
 	kit.ClickText(s, " F4  ")
 	s.Want("▶ 2 · Báo cáo tổng kết")
 	kit.ClickText(s, "F1")
-	s.Press("end")
+	s.Press("right", "end")
 	s.Want("giữ Shift rồi kéo")
 }
 
@@ -61,9 +61,9 @@ func TestMouse_CannotRecordDecisions(t *testing.T) {
 	s.Press("enter")
 	s.WantNoEvents(func() { kit.ClickText(s, " F4  "); kit.ClickText(s, "Enter") })
 
-	s = story.Open(t, story.Created(5))
+	s = story.Open(t, withTwoOfEverything()).Press("6", "left")
 	s.Resize(120, 30)
-	s.WantNoEvents(func() { kit.ClickText(s, "Del xóa mục") })
+	s.WantNoEvents(func() { kit.ClickText(s, "Space") })
 	s.WantError(text.ErrByHand)
 	s.Press("f9")
 	before := s.Screen()

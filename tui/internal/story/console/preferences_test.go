@@ -69,7 +69,7 @@ func TestPalette_FindsCommandsBySynonym(t *testing.T) {
 			"in":       {text.ExportName},
 			"pdf":      {text.ExportName},
 			"phiếu":    {text.RoundOpen, text.MotionOpen, text.VoteName, text.BallotsPrint},
-			"bầu cử":   {text.TitleAdd, text.TitleEdit, text.RoundOpen, text.NominationsName},
+			"bầu cử":   {text.OfficeChange, text.TitleAdd, text.TitleEdit, text.RoundOpen, text.NominationsName},
 			"túc số":   {text.AttendanceName, text.MarkRest, text.InfoName},
 			"ngôn ngữ": {text.LanguageName},
 			"theme":    {text.ThemeName},
@@ -104,8 +104,8 @@ func TestPalette_FindsCommandsBySynonym(t *testing.T) {
 // for programmers.
 func TestHelp_IncludesHandbook(t *testing.T) {
 	s := story.Open(t, nil).Press("f1")
-	s.Want("→ " + text.HandbookName[lang.Vietnamese])
-	s.Press("tab")
+	s.Want("→ " + text.HelpMore[lang.Vietnamese])
+	s.Press("tab", "tab")
 	s.Want("Sổ tay thư ký")
 	s.Press("right")
 	s.Want("Sổ tay · ")

@@ -87,7 +87,7 @@ func statesWithForms() [][]meeting.Body {
 // it does not. It skips those that are known to. start opens the meeting.
 func tryEveryField(start func() *story.Story, printed map[string]bool) {
 	const rows = 3
-	for command := range kit.PaletteLength(start()) {
+	for command := range kit.MenuLength(start()) {
 		for row, picker := 0, true; picker && row < rows; row++ {
 			var form *dialog.Form
 			path, s := kit.FormPath{Command: command, Row: row}, start()

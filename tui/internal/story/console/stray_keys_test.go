@@ -80,8 +80,7 @@ func TestLetter_SearchSelectsRow(t *testing.T) {
 	for reach, row := range map[string]string{"6": "Mua bàn", "6 left": "Gửi thư"} {
 		s := story.Open(t, withTwoOfEverything()).Press(strings.Fields(reach)...).Press("end")
 		s.WantNoEvents(func() { s.Press(row, "enter") })
-		s.Assert(s.App.Controls().Dialog() == nil && strings.Contains(s.KeyHints(), ": "+row),
-			"%s is not selected", row)
+		s.WantForSelection(": " + row)
 	}
 }
 
@@ -210,7 +209,7 @@ func TestHeldEnter_DoesNotSaveFormItOpened(t *testing.T) {
 	s.WantText(text.NominatedBy)
 }
 
-func TestRemovalKeys_ActOnRowThatFooterNames(t *testing.T) {
+func TestRemovalKeys_ActOnRowThatMenuNames(t *testing.T) {
 	full := withTwoOfEverything()
 	for name, list := range map[string]struct {
 		bodies     []meeting.Body
@@ -239,7 +238,7 @@ func TestRemovalKeys_ActOnRowThatFooterNames(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := story.Open(t, list.bodies).Press(strings.Fields(list.reach)...).Press("home", "down")
 			before := list.rows(s.M())
-			s.Assert(strings.Contains(s.KeyHints(), ": "+story.Truncate(before[1], 10)), "%q is not named", before[1])
+			s.WantForSelection(": " + before[1])
 			s.Press(list.key)
 			after := list.rows(s.M())
 			s.Assert(slices.Equal(after, slices.Delete(before, 1, 2)), "the remaining rows are %q", after)

@@ -32,8 +32,8 @@ func TestTerminal_RepaintsOverBroadcast(t *testing.T) {
 		app                 tea.Model
 		last, open, repaint string
 	}{
-		{s.App, "F2 tìm lệnh", "", "\x1b[21~"},                                       // a screen, and F10
-		{story.Open(t, story.Created(5)).App, "F2 tìm lệnh", "\x1b[15~", "\x1b[21~"}, // a dialog
+		{s.App, "F2 bảng lệnh", "", "\x1b[21~"},                                       // a screen, and F10
+		{story.Open(t, story.Created(5)).App, "F2 bảng lệnh", "\x1b[15~", "\x1b[21~"}, // a dialog
 		{window, "chờ chương trình", "", " "},
 	} {
 		const broadcast = "The system will reboot at 14:00"
@@ -53,7 +53,7 @@ func TestTerminal_RepaintsOverBroadcast(t *testing.T) {
 // A window that grows during a scroll keeps its old scrolling region, which
 // would leave its last lines empty.
 func TestTerminal_RepaintsAfterGrowing(t *testing.T) {
-	term := onTerminal(t, story.Open(t, story.Created(5)).App, "F2 tìm lệnh")
+	term := onTerminal(t, story.Open(t, story.Created(5)).App, "F2 bảng lệnh")
 	term.Resize(80, 50)
 	term.Type("\x1bOP") // F1: all lines are full
 	term.Want("Trợ giúp")
@@ -72,7 +72,7 @@ func TestTerminal_RepaintsAfterGrowing(t *testing.T) {
 // terminal's colours.
 func TestTerminal_IsRestoredOnExit(t *testing.T) {
 	term := onTerminal(t, story.Open(t, story.Begun(5, 5), func(o *tui.Options) { o.Theme = "light" }).App,
-		"F2 tìm lệnh")
+		"F2 bảng lệnh")
 	term.Type("\x1b[15~") // F5
 	term.Want("╭─")
 	term.Type("Thông qua")

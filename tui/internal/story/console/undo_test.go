@@ -137,7 +137,7 @@ func TestUndo_HintIncludesDetails(t *testing.T) {
 	s.Want("Ctrl+Z hoàn tác bắt đầu mục: Báo cáo tổng kết (kết thúc mục Ổn định tổ chức, điểm danh)")
 	s = story.Open(t, story.Begun(13, 12))
 	s.Resize(160, 45)
-	s.Want("Ctrl+Z hoàn tác điểm danh, có mặt: 12 đơn vị (Văn phòng Bộ, ")
+	s.Want("Ctrl+Z hoàn tác điểm danh, có mặt: 12 đơn vị")
 	s = story.Open(t, append(story.Created(5), meeting.UnitRemoved{Unit: story.MemberID(1)}))
 	s.Want("Ctrl+Z hoàn tác xóa đơn vị: Văn phòng Bộ")
 	s = story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter")

@@ -62,7 +62,7 @@ func TestHangUp_LosesNothing(t *testing.T) {
 	x.press("2\x01")
 	x.awaitText("13/13")
 	x.press("1 ")
-	x.awaitText(text.ShortLabels[text.EntryMenu][lang.Vietnamese])
+	x.awaitText("Ctrl+D")
 	x.press("Đại biểu đến đủ")
 	x.awaitText("Đại biểu đến đủ")
 	x.hangUp()
@@ -97,7 +97,7 @@ func TestResize_DrawsLastOfManySizes(t *testing.T) {
 	}
 	x.resize(width, height)
 	x.await("the last size", func(screen string) bool {
-		return strings.Contains(screen, "Thông qua biên bản, bế mạc") && strings.Contains(screen, "F2 tìm lệnh")
+		return strings.Contains(screen, "Thông qua biên bản, bế mạc") && strings.Contains(screen, "F2 bảng lệnh")
 	})
 }
 

@@ -8,38 +8,28 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// A FormPath leads to a form: the index of a command in the palette, and of a
+// A FormPath leads to a form: the index of an enabled command in the menu, and of a
 // row in the picker that the command may open.
 type FormPath struct{ Command, Row int }
 
 // Open follows the path and returns the form, or nil if it leads to none. It
 // also reports whether the command opened a picker.
 func (p FormPath) Open(s *story.Story) (form *dialog.Form, picker bool) {
-	choose := func(index int) {
-		s.Program.Press(slices.Repeat([]string{"down"}, index)...)
-		s.Press("enter")
-	}
 	s.Press("f2")
-	palette := s.App.Controls().Dialog()
-	choose(p.Command)
+	menu := s.App.Controls().Dialog()
+	s.ChooseEntry(s.EnabledCommands()[p.Command])
 	_, picker = s.App.Controls().Dialog().(*dialog.Pick)
-	picker = picker && s.App.Controls().Dialog() != palette
+	picker = picker && s.App.Controls().Dialog() != menu
 	if picker {
-		choose(p.Row)
+		s.Program.Press(slices.Repeat([]string{"down"}, p.Row)...)
+		s.Press("enter")
 	}
 	form = dialog.FormIn(s.App.Controls().Dialog())
 	return form, picker
 }
 
-// PaletteLength opens the command palette and returns the number of its rows.
-func PaletteLength(s *story.Story) (rows int) {
-	s.Press("f2")
-	for previous, shown := "", s.Screen(); shown != previous; previous, shown = shown, s.Screen() {
-		rows++
-		s.Program.Press("down")
-	}
-	return rows
-}
+// MenuLength opens the menu and returns the number of its enabled commands.
+func MenuLength(s *story.Story) int { return len(s.Press("f2").EnabledCommands()) }
 
 // VisibleFields returns the fields of form in the order that Tab visits them,
 // and leaves the focus where it was.

@@ -179,7 +179,7 @@ func (p *Fuzzer) DialogOpeners() [][]tea.Msg {
 		}
 		return ways
 	}
-	for _, command := range p.App.Controls().CommandNames() {
+	for _, command := range story.CommandNames(p.App.Controls().Menu()) {
 		ways = append(ways, []tea.Msg{teatest.Key("f2"), tea.PasteMsg{Content: command}, teatest.Key("enter")})
 	}
 	return ways

@@ -274,7 +274,7 @@ func commandsToTry(s *story.Story) []string {
 		text.RoomCover, text.RoomHide, text.ProjectorUseNone, text.ProjectorUseSecond, text.HomeName, text.AfterName,
 		text.QuitName, text.RehearseName, text.WritingShow,
 	}
-	return slices.DeleteFunc(s.App.Controls().EnabledCommandNames(), func(name string) bool {
+	return slices.DeleteFunc(story.CommandNames(s.EnabledCommands()), func(name string) bool {
 		return slices.ContainsFunc(leaving, func(t lang.Text) bool {
 			return strings.EqualFold(t[lang.Vietnamese], name)
 		})

@@ -108,8 +108,7 @@ func TestCurrentHeads_AreListedAndEditable(t *testing.T) {
 
 func TestNextMeeting_NeedsClosedMeeting(t *testing.T) {
 	s := story.Open(t, story.Created(5), story.StartAtHome)
-	s.Press("f2").WantText(text.HomeNew)
-	s.WantNot(story.Truncate(text.AfterName[lang.Vietnamese], 24))
+	s.Choose(text.AfterName).WantError(meeting.ErrNotHeld)
 }
 
 // The user opens the help while last year's meeting is still loading.

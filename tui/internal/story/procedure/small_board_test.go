@@ -110,7 +110,9 @@ func TestElection_IsRemovedWithDelete(t *testing.T) {
 	for _, screen := range []string{"4", "5"} {
 		s := openBritish(t, "agm").Press(screen)
 		before := len(s.M().Titles)
-		s.Assert(screen == "4" || strings.Contains(s.KeyHints(), "Del remove"), "the hints are %q", s.KeyHints())
+		if screen == "5" {
+			s.WantForSelection("Remove")
+		}
 		s.Press("delete", "enter")
 		s.Assert(len(s.M().Titles) == before-1, "screen %s: %d of %d elections remain", screen, len(s.M().Titles),
 			before)

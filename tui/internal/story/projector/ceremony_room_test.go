@@ -74,7 +74,6 @@ func TestDirections_AreShownWithOneKey(t *testing.T) {
 
 	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4", "ctrl+r", "f4", "6", "left")
 	s.WantNot("mới thi đua")
-	s.WantStrip("Ctrl+D chiếu")
 	s.Press("ctrl+d").WantRoomOnTop("text", "• Đổi mới thi đua.")
 }
 

@@ -99,7 +99,7 @@ func TestTyping_InPickerIsDiscardedOnlyOnPurpose(t *testing.T) {
 func TestTyping_SpeechNoteIsSavedBeforeMotionOrCommand(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, duringSpeech()).Press("3", "Ý một.", "f5", "Mua ghế", "f5", "f4")
-	s.Press("Ý hai.", "f2").Want(text.Capitalise(text.PaletteName[lang.Vietnamese]))
+	s.Press("Ý hai.", "f2").Want(text.Capitalise(text.MenuName[lang.Vietnamese]))
 	m := s.M()
 	s.Assert(m.Speeches[0].Note == "Ý một.\nÝ hai.", "the note is %q", m.Speeches[0].Note)
 	s.Assert(len(m.Rounds) == 1 && m.Rounds[0].Subject == "Mua ghế", "F5 did not open the form for a motion")

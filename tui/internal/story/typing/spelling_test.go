@@ -47,7 +47,7 @@ func TestSpelling_UnderlinesFinishedWordsAndChangesNothing(t *testing.T) {
 	wantUnderlined(s, "")
 	s.Press(" vụ cuả 5 kg.")
 	wantUnderlined(s, "ngiệp cuả")
-	s.Assert(strings.Contains(s.KeyHints(), "Shift+F7"), "the footer is %q", s.KeyHints())
+	s.WantForSelection(text.Capitalise(text.SpellingName[lang.Vietnamese]))
 	s.Press("enter", "// ghi chuj riêng", "enter")
 	wantUnderlined(s, "ngiệp cuả")
 	s.Press("esc")

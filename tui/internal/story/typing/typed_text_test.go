@@ -53,7 +53,7 @@ type fieldPath struct {
 // that start opens. It skips those in seen, and adds the others to it.
 func findFields(start func() *story.Story, seen map[string]bool) (paths []fieldPath) {
 	const rows, columns, leastFields = 3, 5, 8
-	for command := range kit.PaletteLength(start()) {
+	for command := range kit.MenuLength(start()) {
 		if len(paths) >= leastFields && !seeded.InSample(command) {
 			continue
 		}

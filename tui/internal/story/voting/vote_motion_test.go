@@ -67,7 +67,7 @@ func TestMotion_WithdrawnOrPostponed(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	for way := range 2 {
 		s.Press("f5", "Đổi tên Cụm", "ctrl+s", "esc")
-		s.Want("Del rút, hoãn")
+		s.WantForSelection(text.Capitalise(text.MotionLeave[lang.Vietnamese]))
 		s.Press("delete")
 		if way == 1 {
 			s.Press("right", "tab", "Hội nghị sơ kết")

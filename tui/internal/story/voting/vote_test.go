@@ -295,7 +295,7 @@ func TestVote_NeedsQuorumTellersAndClosedNominations(t *testing.T) {
 // Declaring is still possible, but its label warns of the missing papers.
 func TestDeclare_WarnsOfMissingPapers(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter", "ctrl+r")
-	s.Want("Esc nhập phiếu ", "Enter công bố dù thiếu")
+	s.Want("Esc về nhập phiếu ", "Enter công bố dù còn thiếu")
 	s.Press("enter")
 	s.WantText(text.DeclareFewer, 2, 5)
 }

@@ -255,7 +255,7 @@ func TestTurnout_LateArrivalIsOfferedBallotPaper(t *testing.T) {
 	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin đến: Ctrl+N để phát phiếu")
 	s.Resize(140, 24)
-	s.Want("Ctrl+N phát phiếu cho Cục Công nghệ")
+	s.WantForSelection("Phát phiếu cho Cục Công nghệ")
 	s.Press("ctrl+n")
 	toggleAttendance(s, 4)
 	s.Want("Thanh tra Bộ về: vẫn được tính; cần 3/5")

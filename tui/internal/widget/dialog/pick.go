@@ -1,7 +1,6 @@
 package dialog
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -67,8 +66,9 @@ type Pick struct {
 	onText          func(pasted string) request.Request // may be nil; see OnText
 	alternatives    map[string]request.Request          // see WithAlternative
 	details         pickDetails
-	cancelPending   bool // Esc has warned that it would discard the filter text
-	moved           bool // the user has moved the cursor
+	menu            *menu // nil unless the picker is from NewMenu
+	cancelPending   bool  // Esc has warned that it would discard the filter text
+	moved           bool  // the user has moved the cursor
 }
 
 // NewPick returns a dialog that lists options. If freeText is not nil, the user
@@ -167,145 +167,6 @@ func (p *Pick) StartAt(index int) *Pick {
 	return p
 }
 
-// applyFilter lists the options that match the filter text, best match first,
-// and moves the cursor to the top.
-func (p *Pick) applyFilter() {
-	defer p.sortMatches()
-	p.shown, p.cursor, p.options = p.shown[:0], 0, p.options[:p.optionCount]
-	p.ranks = map[int]int{}
-	typed := p.filter.value()
-	if p.freeText != nil && strings.ContainsAny(typed, `/\`) { // A path must not match the listed file names.
-		return
-	}
-	if typed == "" {
-		for i := range p.options {
-			if !p.options[i].Unlisted {
-				p.shown = append(p.shown, i)
-			}
-		}
-		return
-	}
-	var byRank [scatteredRank + 1][]int
-	worst := scatteredRank
-	if p.freeText != nil { // Letters scattered through a label must not win over free text.
-		worst--
-	}
-	query := name.Search(typed)
-	for i := range p.optionCount {
-		r := p.matchRank(i, query)
-		if r >= 0 && r <= worst {
-			byRank[r], p.ranks[i] = append(byRank[r], i), r
-		}
-	}
-	p.shown = append(p.shown, slices.Concat(byRank[:]...)...)
-	if p.freeText != nil {
-		p.offerTypedText(typed, query)
-	}
-}
-
-// The ranks of the weaker matches in a [Pick], best first. Stronger matches have
-// the ranks of [name.RankSearched].
-const (
-	keywordRank = name.Scattered - 1 + iota
-	translationRank
-	scatteredRank // the letters occur in the label, but not together
-)
-
-// matchRank returns how well the option at index i matches query, which must be
-// a result of [name.Search]. Lower is better, and -1 means no match.
-func (p *Pick) matchRank(i int, query string) int {
-	isStrong := func(rank int) bool { return rank >= 0 && rank < name.Scattered }
-	switch rank := name.RankSearched(p.labelKeys()[i], query); {
-	case isStrong(rank):
-		return rank
-	case isStrong(name.RankSearched(p.keywordKeys()[i], query)), hasInitials(p.labelKeys()[i], query):
-		return keywordRank
-	case isStrong(name.RankSearched(p.translationKeys()[i], query)):
-		return translationRank
-	case rank == name.Scattered:
-		return scatteredRank
-	}
-	return -1
-}
-
-// offerTypedText handles filter text that may be a misspelling of an option, in
-// its letters or only in its diacritics. It lists the text itself first,
-// followed by the similar options.
-func (p *Pick) offerTypedText(typed, query string) {
-	if len(p.shown) == 0 {
-		for i, label := range p.labelKeys() {
-			if name.Slipped(label, query) {
-				p.shown = append(p.shown, i)
-			}
-		}
-	} else {
-		matchesDiacritics := name.Marked(typed)
-		if slices.ContainsFunc(p.shown, func(i int) bool { return matchesDiacritics(p.options[i].searchText()) }) {
-			return
-		}
-	}
-	if len(p.shown) > 0 {
-		p.options = append(p.options, Option{Label: "“" + typed + "”", Result: p.freeText(typed)})
-		p.shown = slices.Insert(p.shown, 0, len(p.options)-1)
-	}
-}
-
-// sortMatches sorts the listed options into groups, keeping the order within
-// each.
-func (p *Pick) sortMatches() {
-	typed := p.filter.value()
-	query, matchesDiacritics := name.Search(typed), name.Marked(typed)
-	groups := make(map[int]matchGroup, len(p.shown))
-	for _, i := range p.shown {
-		switch o := p.options[i]; {
-		case i >= p.optionCount, name.Equal(o.Label, typed):
-			groups[i] = exactMatch
-		case o.Verb != "" && o.isNamedBy(query):
-			groups[i] = verbMatch
-		case o.Verb != "":
-			groups[i] = quotationMatch
-		case !matchesDiacritics(o.searchText()):
-			groups[i] = otherDiacriticsMatch
-		case o.Demoted && !o.isNamedBy(query):
-			groups[i] = demotedMatch
-		case p.ranks[i] == scatteredRank:
-			groups[i] = scatteredMatch
-		default:
-			groups[i] = ordinaryMatch
-		}
-	}
-	slices.SortStableFunc(p.shown, func(a, b int) int { return cmp.Compare(groups[a], groups[b]) })
-}
-
-// A matchGroup is a part of the list of a [Pick].
-type matchGroup int
-
-// The groups of matches, in the order in which they are listed.
-const (
-	exactMatch matchGroup = iota
-	ordinaryMatch
-	verbMatch            // the filter text starts with Option.Verb
-	scatteredMatch       // see scatteredRank
-	otherDiacriticsMatch // the diacritics differ from those typed
-	demotedMatch         // see Option.Demoted
-	quotationMatch       // an option with a Verb that the filter text lacks
-)
-
-// isNamedBy reports whether the search text matches at least half of the
-// option's name. The name is the part of the label before any colon. An option
-// with a verb is named only by that verb. query must be a result of [name.Search].
-func (o Option) isNamedBy(query string) bool {
-	if o.Verb != "" {
-		return strings.HasPrefix(query, name.Search(o.Verb))
-	}
-	label, _, _ := strings.Cut(o.Label, ": ")
-	label = name.Search(label)
-	return strings.Contains(" "+label, " "+query) && 2*len(query) >= len(label)
-}
-
-// searchText returns the label and keywords that the filter matches against.
-func (o Option) searchText() string { return o.Label + " " + o.Keywords }
-
 // Private marks the whole list as confidential, so that none of it appears
 // below the slide while the audience can see this terminal. It returns p.
 func (p *Pick) Private() *Pick {
@@ -347,6 +208,9 @@ func (p *Pick) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	page := max(1, f.H-7)
 	switch key.String() {
 	case "esc":
+		if p.leaveGroup() {
+			break
+		}
 		p.errText = p.discardWarning(f)
 		p.cancelPending = p.errText != ""
 		return cancelPending || !p.cancelPending, nil
@@ -492,30 +356,10 @@ func (p *Pick) chooseSelected() (bool, request.Request) {
 		p.errText = o.DisabledReason
 		return false, nil
 	}
-	return true, o.Result
-}
-
-// tableRow returns the option as a row of w cells. If label and detail do not
-// both fit, the detail gets at most half of the width.
-func (o Option) tableRow(f widget.Frame, w int) widget.Row {
-	detail := widget.Truncate(widget.JoinCells(o.PrivateDetail, o.Detail), max(w/2, w-widget.Width(o.Label)-2))
-	line := widget.JoinLeftRight(o.Label, f.RenderTone(widget.Faint, detail), w)
-	return widget.Row{Cells: []string{line}, Dim: o.DisabledReason != ""}
-}
-
-// preferredWidth returns the width of a dialog that shows every option whole,
-// whatever the filter. A width above limit may be understated.
-func (p *Pick) preferredWidth(limit int) int {
-	const usualWidth, padding = 84, 9 // the padding is the border, the cursor and the gaps
-	width := usualWidth
-	for _, o := range p.options {
-		if width >= limit {
-			break
-		}
-		row := o.Label + widget.JoinCells(o.PrivateDetail, o.Detail)
-		width = max(width, widget.Width(widget.RoughTruncate(row, limit))+padding)
+	if p.enterGroup(p.shown[p.cursor]) {
+		return false, nil
 	}
-	return width
+	return true, o.Result
 }
 
 // Keys implements [Dialog]. The next-step key, F4, chooses an option only if
@@ -539,6 +383,9 @@ func (p *Pick) Keys() (next Key, all []Key) {
 		next = Key{Description: text.PickFirst}
 	}
 	all = []Key{choose, CancelKey, MoveKey}
+	if p.showsGroup() {
+		all[1].Description = text.MenuBack
+	}
 	if p.details.build != nil {
 		all = slices.Insert(all, 2, Key{"tab", p.details.label})
 	}
@@ -546,59 +393,4 @@ func (p *Pick) Keys() (next Key, all []Key) {
 		all = slices.Insert(all, 2, Key{keepTextKey, text.PickKeep})
 	}
 	return next, all
-}
-
-// View implements [Dialog]. It draws the filter, the matching options and a
-// remark on the option under the cursor.
-func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
-	if p.details.form != nil {
-		return p.viewWithDetails(f)
-	}
-	const maxHeight = 30 // in lines; a longer list scrolls
-	noteLines := 1
-	hasNote := func(o Option) bool { return o.Note != "" || o.DisabledReason != "" }
-	if p.noMatchRemark != "" || slices.ContainsFunc(p.options, hasNote) {
-		noteLines = 2
-	}
-	f = dialogFrame(f, p.preferredWidth(f.W), min(maxHeight, max(1, len(p.options))+5+noteLines))
-	inner := f.WithSize(f.W-4, f.H-5-noteLines)
-	count := f.T(text.PickType)
-	if len(p.shown) > inner.H && (p.moved || p.filter.value() != "") {
-		count = f.T(text.PickCount, p.cursor+1, len(p.shown))
-	} else if p.filter.value() != "" {
-		count = ""
-	}
-	input, cursor := p.filter.view(inner.WithSize(inner.W-2-widget.Width(count)-1, 1))
-	row := func(i int) widget.Row { return p.options[p.shown[i]].tableRow(f, inner.W-3) }
-	list := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, Cursor: p.cursor}.Draw(inner)
-	remark := p.remark(f)
-	lines := []string{widget.JoinLeftRight(f.Theme.Key.Render("› ")+input[0], f.Theme.Dim.Render(count), inner.W), ""}
-	lines = append(append(lines, list...), make([]string, max(0, inner.H-len(list))+1)...)
-	if cursor != nil {
-		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
-	}
-	remarkLines := widget.FirstLines(remark.Text, inner.W, noteLines)
-	lines = append(lines, widget.StyleLines(f.Style(remark.Tone), remarkLines)...)
-	return widget.Box(f, p.title, lines), cursor
-}
-
-// remark returns the error that the last key press caused, if any. Otherwise it
-// returns a note about the option under the cursor, or says that nothing
-// matches.
-func (p *Pick) remark(f widget.Frame) widget.Span {
-	switch {
-	case p.errText != "":
-		return widget.Bad.Span("! " + p.errText)
-	case len(p.shown) > 0 && p.options[p.shown[p.cursor]].DisabledReason != "":
-		return widget.Warning.Span("· " + p.options[p.shown[p.cursor]].DisabledReason)
-	case p.dropped != "":
-		return widget.Warning.Span("! " + f.T(text.PickDropped, p.dropped))
-	case len(p.shown) > 0:
-		return widget.Plain.Span(p.options[p.shown[p.cursor]].Note)
-	case p.noMatchRemark != "":
-		return widget.Warning.Span(p.noMatchRemark)
-	case p.freeText != nil && p.filter.value() != "":
-		return widget.Faint.Span(f.T(text.PickFree))
-	}
-	return widget.Faint.Span(f.T(text.PickNone))
 }

@@ -135,7 +135,7 @@ func (r *Reader) Keys() (next Key, all []Key) {
 	all = []Key{next, CloseKey}
 	switch {
 	case len(r.pages) > 1 && r.pageIndex == 0:
-		return next, append(all, Key{"right", text.HandbookName}, Key{"left", text.KeyTrouble})
+		return next, append(all, Key{"right", text.HelpMore}, Key{"left", text.KeyTrouble})
 	case len(r.pages) > 1:
 		return next, append(all, Key{"←→", text.KeyPages})
 	}

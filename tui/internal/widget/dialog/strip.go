@@ -226,7 +226,7 @@ func (p *Pick) ToControlStrip(f widget.Frame) widget.ControlStrip {
 		return p.details.form.ToControlStrip(f)
 	}
 	s := widget.ControlStrip{
-		Title: p.title, TitleIsQuestion: p.freeText == nil, Input: newControlStripInput("", p.filter),
+		Title: p.currentTitle(), TitleIsQuestion: p.freeText == nil, Input: newControlStripInput("", p.filter),
 		HasRowOfOptions: true,
 	}
 	s.Input.Private = p.hidesText()

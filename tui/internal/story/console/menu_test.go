@@ -1,0 +1,131 @@
+package console_test
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// inEveryState calls check with a story for each of a range of states, with no dialog open.
+func inEveryState(t *testing.T, check func(s *story.Story, l lang.Lang)) {
+	t.Helper()
+	t.Parallel()
+	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+		for _, s := range []*story.Story{
+			story.OpenIn(t, l, nil), story.OpenIn(t, l, kit.ClosedPage(), story.StartAtHome),
+			story.OpenIn(t, l, story.Created(5)), kit.TypeOnEmptyPage(t, l, "Abc."),
+			story.OpenIn(t, l, story.Counting(5, 5, 3)).Press("5", "enter"),
+			story.OpenIn(t, l, append(story.Begun(5, 5), meeting.Closed{Draft: true}, meeting.MinutesSigned{})),
+		} {
+			check(s, l)
+		}
+		for _, v := range seeded.Sample(story.Scenarios()) {
+			if s := v.Open(t, l); s.App.Controls().Dialog() == nil {
+				check(s, l)
+			}
+		}
+	}
+}
+
+func TestMenu_OpensOnTwelveRowsAndListsEachCommandOnce(t *testing.T) {
+	inEveryState(t, func(s *story.Story, _ lang.Lang) {
+		firstPage, listed := s.Press("f2").Listed(), map[string]int{}
+		s.Assert(len(firstPage) <= 12, "the menu opens on %d rows", len(firstPage))
+		for _, row := range firstPage {
+			if strings.HasSuffix(row, "›") {
+				for _, label := range s.Press("enter").Listed() {
+					listed[label]++
+				}
+				s.Press("esc")
+			}
+			s.Press("down")
+		}
+		for _, e := range s.App.Controls().Menu() {
+			s.Assert(listed[e.Label] == 1, "%q is in %d groups", e.Label, listed[e.Label])
+		}
+	})
+}
+
+func TestMenu_GroupDoesNotDependOnScreen(t *testing.T) {
+	s, groups := story.Open(t, withTwoOfEverything()), map[string]string{}
+	for _, key := range strings.Fields("1 2 3 4 5 6 7 a") {
+		for _, e := range s.Press(key).App.Controls().Menu() {
+			earlier := cmp.Or(groups[e.Label], e.Group)
+			s.Assert(earlier == e.Group, "%q moved from %s to %s", e.Label, earlier, e.Group)
+			groups[e.Label] = e.Group
+		}
+	}
+}
+
+func TestMenu_SaysWhyCommandIsUnavailable(t *testing.T) {
+	s := story.Open(t, story.Created(5))
+	s.WantNoEvents(func() { s.Choose(text.CloseMeetingName) })
+	s.WantError(meeting.ErrNotRunning)
+	story.Open(t, nil).Choose(text.Nominate).WantText(text.MenuNeedsMeeting)
+}
+
+func TestMenu_SearchesAllGroupsFromOne(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Created(5)).Press("f2")
+	s.ChooseRow("Projector ›")
+	s.Press("add guest", "enter").Want("─ Add guest")
+}
+
+func TestMenu_FindsEverydayWordsInEveryState(t *testing.T) {
+	inEveryState(t, func(s *story.Story, l lang.Lang) {
+		s.Press("f2")
+		for typed, commands := range map[lang.Text][]lang.Text{
+			{"đề cử", "nominate"}:               {text.Nominate},
+			{"gửi chương trình", "send agenda"}: {text.AgendaSend},
+			{"gộp", "merge"}:                    {text.InfoName, text.LetterheadAmend},
+			{"tìm kiếm", "search"}:              {text.SearchName},
+			{"bàn giao", "hand over"}:           {text.HandOverName, text.HandOverBook, text.DueHandOver},
+		} {
+			found := append(s.Press("ctrl+u", typed[l]).Listed(), "nothing")[0]
+			isFound := func(name lang.Text) bool { return strings.EqualFold(found, s.App.Controls().Frame().T(name)) }
+			if !slices.ContainsFunc(commands, isFound) {
+				t.Errorf("%q finds %q", typed[l], found)
+			}
+		}
+	})
+}
+
+func TestMenu_SendsAgendaAndSearchesFromMeeting(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Created(5))
+	s.Choose(text.AgendaSend)
+	s.Assert(s.Backend.ExportArgs[0] == "programme", "exported %q", s.Backend.ExportArgs)
+	s.Press("esc").Choose(text.SearchName).Press("thanh tra").WantRow("▸", "Thanh tra Bộ")
+}
+
+func TestFooter_OffersOnlyTaughtKeysAndCutsNothing(t *testing.T) {
+	inEveryState(t, func(s *story.Story, _ lang.Lang) {
+		controls := s.App.Controls()
+		for _, width := range []int{60, 80, 140} {
+			s.Resize(width, 24)
+			s.Assert(!strings.Contains(s.NextStepLine(), "…"), "the footer cuts a phrase")
+		}
+		if controls.Screen() == ui.VoteScreen && len(s.M().OpenRounds()) > 0 {
+			return
+		}
+		for _, key := range controls.Keys() {
+			s.Assert(slices.Contains(controls.TaughtKeys(), key), "the footer offers %s", key)
+		}
+	})
+}
+
+func TestHelp_StartsWithTaughtKeysAndThoseOfCount(t *testing.T) {
+	s := story.OpenIn(t, lang.English, story.Counting(5, 5, 3))
+	s.Resize(100, 50)
+	s.Press("1", "f1").WantRow("Ctrl+K", "decision")
+	s.WantNot("Ctrl+E", "Ctrl+X", "F5")
+	s.Press("esc", "5", "enter", "f1").WantRow("Ctrl+X", "nvalid")
+	s.WantNot("Ctrl+O", "F5")
+}

@@ -1,0 +1,49 @@
+package text
+
+import "thuky/meeting/lang"
+
+// The groups of the menu, each with a summary of its commands.
+var (
+	MenuMeeting        = lang.Text{"Cuộc họp", "Meeting"}
+	MenuMeetingAbout   = lang.Text{"thông tin, kết thúc, lần họp sau", "details, closing, the next one"}
+	MenuAgenda         = lang.Text{"Chương trình", "Agenda"}
+	MenuAgendaAbout    = lang.Text{"các mục, phát biểu, họp kín", "items, speakers, closed sessions"}
+	MenuPeople         = lang.Text{"Thành phần", "People"}
+	MenuPeopleAbout    = lang.Text{"điểm danh, khách mời, ủy quyền", "attendance, guests, proxies"}
+	MenuVotes          = lang.Text{"Biểu quyết", "Votes"}
+	MenuVotesAbout     = lang.Text{"giơ tay, đề cử, bỏ phiếu", "motions, nominations, ballots"}
+	MenuMinutes        = lang.Text{"Biên bản", "Minutes"}
+	MenuMinutesAbout   = lang.Text{"lời văn, kết luận, giao việc", "text, decisions, actions"}
+	MenuProjector      = lang.Text{"Máy chiếu", "Projector"}
+	MenuProjectorAbout = lang.Text{"hình chiếu, máy khác", "slides, other devices"}
+	MenuDocuments      = lang.Text{"Văn bản", "Documents"}
+	MenuDocumentsAbout = lang.Text{"xuất, in, thể thức", "export, print, house style"}
+	MenuProgram        = lang.Text{"Phần mềm", "Program"}
+	MenuProgramAbout   = lang.Text{"ngôn ngữ, sao lưu, thoát", "language, backups, quit"}
+)
+
+// Other texts of the menu.
+var (
+	MenuName         = lang.Text{"bảng lệnh", "menu"}
+	MenuBack         = lang.Text{"quay lại", "back"}
+	MenuNeedsMeeting = lang.Text{"Hãy mở một cuộc họp trước.", "Open a meeting first."}
+	AgendaSend       = lang.Text{"xuất chương trình để gửi", "export the agenda to send"}
+)
+
+// The meanings of the keys that the help teaches.
+var (
+	TaughtNextStep  = lang.Text{"làm việc tiếp theo", "take the next step"}
+	TaughtMenu      = lang.Text{"mở bảng lệnh, nơi có mọi lệnh", "open the menu of all commands"}
+	TaughtEnter     = lang.Text{"chọn hoặc xác nhận", "choose or confirm"}
+	TaughtAdd       = lang.Text{"thêm vào danh sách", "add to the list"}
+	TaughtTick      = lang.Text{"đánh dấu hoặc bỏ dấu một dòng", "tick or untick a row"}
+	TaughtDecision  = lang.Text{"ghi một câu thành quyết định", "mark text as a decision"}
+	TaughtAction    = lang.Text{"ghi một câu thành việc được giao", "mark text as an action"}
+	TaughtNew       = lang.Text{"mở mục mới, hoặc trang biên bản mới", "start a new item, or a new page"}
+	TaughtDocuments = lang.Text{"xuất văn bản", "export documents"}
+	TaughtRoom      = lang.Text{"bật hoặc tắt hình chiếu", "switch to the slides and back"}
+	TaughtMove      = lang.Text{"di chuyển", "move around"}
+	HelpCount       = lang.Text{"Phím kiểm phiếu", "Keys of this count"}
+	HelpShortcuts   = lang.Text{"Phím tắt và cách gõ", "Shortcuts and typing"}
+	HelpMore        = lang.Text{"phím tắt, sổ tay", "shortcuts, handbook"}
+)

@@ -1,0 +1,152 @@
+package dialog
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting/name"
+)
+
+// applyFilter lists the options that match the filter text, best match first,
+// and moves the cursor to the top.
+func (p *Pick) applyFilter() {
+	p.shown, p.cursor, p.options = p.shown[:0], 0, p.options[:p.optionCount]
+	p.ranks = map[int]int{}
+	typed := p.filter.value()
+	if p.menu != nil && typed == "" {
+		p.shown = append(p.shown, p.menu.rows()...)
+		return
+	}
+	defer p.sortMatches()
+	if p.freeText != nil && strings.ContainsAny(typed, `/\`) { // A path must not match the listed file names.
+		return
+	}
+	if typed == "" {
+		for i := range p.options {
+			if !p.options[i].Unlisted {
+				p.shown = append(p.shown, i)
+			}
+		}
+		return
+	}
+	var byRank [scatteredRank + 1][]int
+	worst := scatteredRank
+	if p.freeText != nil { // Letters scattered through a label must not win over free text.
+		worst--
+	}
+	query := name.Search(typed)
+	for i := range p.optionCount {
+		r := p.matchRank(i, query)
+		if r >= 0 && r <= worst && p.groupAt(i) == nil {
+			byRank[r], p.ranks[i] = append(byRank[r], i), r
+		}
+	}
+	p.shown = append(p.shown, slices.Concat(byRank[:]...)...)
+	if p.freeText != nil {
+		p.offerTypedText(typed, query)
+	}
+}
+
+// The ranks of the weaker matches in a [Pick], best first. Stronger matches have
+// the ranks of [name.RankSearched].
+const (
+	keywordRank = name.Scattered - 1 + iota
+	translationRank
+	scatteredRank // the letters occur in the label, but not together
+)
+
+// matchRank returns how well the option at index i matches query, which must be
+// a result of [name.Search]. Lower is better, and -1 means no match.
+func (p *Pick) matchRank(i int, query string) int {
+	isStrong := func(rank int) bool { return rank >= 0 && rank < name.Scattered }
+	switch rank := name.RankSearched(p.labelKeys()[i], query); {
+	case isStrong(rank):
+		return rank
+	case isStrong(name.RankSearched(p.keywordKeys()[i], query)), hasInitials(p.labelKeys()[i], query):
+		return keywordRank
+	case isStrong(name.RankSearched(p.translationKeys()[i], query)):
+		return translationRank
+	case rank == name.Scattered:
+		return scatteredRank
+	}
+	return -1
+}
+
+// offerTypedText handles filter text that may be a misspelling of an option, in
+// its letters or only in its diacritics. It lists the text itself first,
+// followed by the similar options.
+func (p *Pick) offerTypedText(typed, query string) {
+	if len(p.shown) == 0 {
+		for i, label := range p.labelKeys() {
+			if name.Slipped(label, query) {
+				p.shown = append(p.shown, i)
+			}
+		}
+	} else {
+		matchesDiacritics := name.Marked(typed)
+		if slices.ContainsFunc(p.shown, func(i int) bool { return matchesDiacritics(p.options[i].searchText()) }) {
+			return
+		}
+	}
+	if len(p.shown) > 0 {
+		p.options = append(p.options, Option{Label: "“" + typed + "”", Result: p.freeText(typed)})
+		p.shown = slices.Insert(p.shown, 0, len(p.options)-1)
+	}
+}
+
+// sortMatches sorts the listed options into groups, keeping the order within
+// each.
+func (p *Pick) sortMatches() {
+	typed := p.filter.value()
+	query, matchesDiacritics := name.Search(typed), name.Marked(typed)
+	groups := make(map[int]matchGroup, len(p.shown))
+	for _, i := range p.shown {
+		switch o := p.options[i]; {
+		case i >= p.optionCount, name.Equal(o.Label, typed):
+			groups[i] = exactMatch
+		case o.Verb != "" && o.isNamedBy(query):
+			groups[i] = verbMatch
+		case o.Verb != "":
+			groups[i] = quotationMatch
+		case !matchesDiacritics(o.searchText()):
+			groups[i] = otherDiacriticsMatch
+		case o.Demoted && !o.isNamedBy(query):
+			groups[i] = demotedMatch
+		case p.ranks[i] == scatteredRank:
+			groups[i] = scatteredMatch
+		default:
+			groups[i] = ordinaryMatch
+		}
+	}
+	slices.SortStableFunc(p.shown, func(a, b int) int { return cmp.Compare(groups[a], groups[b]) })
+}
+
+// A matchGroup is a part of the list of a [Pick].
+type matchGroup int
+
+// The groups of matches, in the order in which they are listed.
+const (
+	exactMatch matchGroup = iota
+	ordinaryMatch
+	verbMatch            // the filter text starts with Option.Verb
+	scatteredMatch       // see scatteredRank
+	otherDiacriticsMatch // the diacritics differ from those typed
+	demotedMatch         // see Option.Demoted
+	quotationMatch       // an option with a Verb that the filter text lacks
+)
+
+// isNamedBy reports whether the search text matches at least half of the
+// option's name. The name is the part of the label before any colon. An option
+// with a verb is named only by that verb. query must be a result of [name.Search].
+func (o Option) isNamedBy(query string) bool {
+	if o.Verb != "" {
+		return strings.HasPrefix(query, name.Search(o.Verb))
+	}
+	label, _, _ := strings.Cut(o.Label, ": ")
+	label = name.Search(label)
+	return strings.Contains(" "+label, " "+query) && 2*len(query) >= len(label)
+}
+
+// searchText returns the label and keywords that the filter matches against.
+func (o Option) searchText() string { return o.Label + " " + o.Keywords }

@@ -1,0 +1,157 @@
+package tui
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/tui/internal/screen/nextstep"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// maxSelectionCommands is the number of rows that the menu's first page has for the selection.
+const maxSelectionCommands = 3
+
+// openMenu opens the menu of all commands. Its first page has the commands for the
+// selection, followed by the groups. A search also matches synonyms, and names in the
+// other language.
+//
+// On other screens the user cannot see the agenda's cursor, so the agenda's actions
+// apply to the running item. Otherwise a note on a closed session could go under a
+// public item.
+func (a *App) openMenu() tea.Cmd {
+	if a.inMeeting() && !a.screens.shows(ui.AgendaScreen) && a.ledger.M.RunningItem() != nil {
+		a.screens.agenda.SelectCurrent(a.ledger.M)
+	}
+	commands := a.listCommands()
+	options := make([]dialog.Option, len(commands))
+	for i, cmd := range commands {
+		options[i] = a.menuOption(cmd)
+	}
+	title := text.Capitalise(a.t(text.MenuName))
+	a.dialogs.Open(dialog.NewMenu(title, options, firstPageOfMenu(commands), a.groupsOfMenu(commands)))
+	return nil
+}
+
+// menuOption returns the row of the menu that runs cmd.
+func (a *App) menuOption(cmd command) dialog.Option {
+	o := dialog.Option{
+		Label: cmd.label, Demoted: actsImmediately(cmd.Action), Verb: a.undoOrRedoVerb(cmd.Action),
+		Result: request.Run(func() tea.Cmd { return a.runOnScreen(cmd.screen, cmd.Action) }),
+	}
+	if !o.Demoted {
+		synonyms := text.Synonyms[cmd.Name]
+		o.Keywords, o.Translations = strings.Join(synonyms[:], ", "), text.AllNames(cmd.Name)
+	}
+	if len(cmd.Keys) > 0 && (cmd.isInView || cmd.screen == anyScreen) { // elsewhere the key means something else
+		o.Detail = keyName(cmd.Keys[0])
+	}
+	if cmd.refusal != nil {
+		o.DisabledReason = text.Explain(a.consoleFrame(), cmd.refusal)
+	}
+	return o
+}
+
+// firstPageOfMenu returns the indexes of the commands that precede the menu's groups.
+func firstPageOfMenu(commands []command) []int {
+	first := indexesWhere(commands, func(cmd command) bool {
+		return cmd.isInView && cmd.refusal == nil && len(cmd.Keys) > 0
+	})
+	slices.SortStableFunc(first, func(i, j int) int {
+		return cmp.Compare(commands[i].rankForSelection(), commands[j].rankForSelection())
+	})
+	first = first[:min(len(first), maxSelectionCommands)]
+	slices.SortStableFunc(first, func(i, j int) int { // the cursor must not start on a removal
+		return cmp.Compare(commands[i].Row, commands[j].Row)
+	})
+	return first
+}
+
+// rankForSelection orders the commands of the current screen for the menu's first page,
+// lowest first. Those that change the selected row lead, and those in the footer come last.
+func (cmd command) rankForSelection() int {
+	switch {
+	case cmd.Rare, isTaught(cmd.Keys[0], cmd.Name):
+		return 3
+	case cmd.Keys[0] == "ctrl+e":
+		return 0
+	case cmd.Row != "":
+		return 1
+	}
+	return 2
+}
+
+// groupsOfMenu returns the groups that have any of the commands.
+func (a *App) groupsOfMenu(commands []command) (groups []dialog.MenuGroup) {
+	for g, names := range groupNames {
+		members := indexesWhere(commands, func(cmd command) bool { return cmd.group == menuGroup(g) })
+		slices.SortStableFunc(members, func(i, j int) int {
+			return cmp.Compare(commands[i].rankInGroup(), commands[j].rankInGroup())
+		})
+		if len(members) > 0 { // the labels are the same for every type of meeting
+			groups = append(groups, dialog.MenuGroup{
+				Label: names.label[a.opts.Lang], Summary: a.t(names.summary), Options: members,
+			})
+		}
+	}
+	return groups
+}
+
+// rankInGroup orders the commands of a group, lowest first. The first row never acts
+// at once, because the Enter that opens the group may be pressed twice.
+func (cmd command) rankInGroup() int {
+	switch {
+	case cmd.refusal != nil:
+		return 3
+	case cmd.leadsGroup:
+		return 0
+	case len(cmd.Keys) > 0: // only common commands have a key
+		return 1
+	}
+	return 2
+}
+
+// indexesWhere returns the indexes of the commands that satisfy keep.
+func indexesWhere(commands []command, keep func(command) bool) (indexes []int) {
+	for i, cmd := range commands {
+		if keep(cmd) {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
+}
+
+// actsImmediately reports whether act changes the record or ends something as
+// soon as it is chosen. A search finds such an action only by its name and
+// lists it last, so that Enter does not run it by accident.
+func actsImmediately(act ui.Action) bool {
+	return act.RecordsAtOnce || slices.ContainsFunc(act.Keys, func(k string) bool {
+		return slices.Contains([]string{nextstep.Keys[0], "ctrl+z", "ctrl+y", "ctrl+w", "delete", "-"}, k)
+	})
+}
+
+// undoOrRedoVerb returns the word "undo" or "redo" if act does either, and
+// otherwise "". The rest of such an action's name quotes another command.
+func (a *App) undoOrRedoVerb(act ui.Action) string {
+	switch {
+	case slices.Contains(act.Keys, "ctrl+z"):
+		return a.t(text.UndoName)
+	case slices.Contains(act.Keys, "ctrl+y"):
+		return a.t(text.RedoName)
+	}
+	return ""
+}
+
+// runOnScreen switches to the screen at index and runs act. It does not switch
+// if index is anyScreen or a ballot paper is being marked.
+func (a *App) runOnScreen(index int, act ui.Action) tea.Cmd {
+	if index != anyScreen && !a.isMarkingPaper(a.screenContext()) {
+		a.leaveEditorTemporarily(interruptedByCommand, func() { a.screens.index = index })
+	}
+	return a.handle(act.Do())
+}

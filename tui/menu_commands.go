@@ -1,0 +1,153 @@
+package tui
+
+import (
+	"slices"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+)
+
+// A menuGroup is one of the groups into which the menu divides the commands.
+type menuGroup int
+
+const (
+	meetingGroup menuGroup = iota
+	agendaGroup
+	peopleGroup
+	votesGroup
+	minutesGroup
+	projectorGroup
+	documentsGroup
+	programGroup
+	groupCount
+)
+
+var groupNames = [groupCount]struct{ label, summary lang.Text }{
+	meetingGroup:   {text.MenuMeeting, text.MenuMeetingAbout},
+	agendaGroup:    {text.MenuAgenda, text.MenuAgendaAbout},
+	peopleGroup:    {text.MenuPeople, text.MenuPeopleAbout},
+	votesGroup:     {text.MenuVotes, text.MenuVotesAbout},
+	minutesGroup:   {text.MenuMinutes, text.MenuMinutesAbout},
+	projectorGroup: {text.MenuProjector, text.MenuProjectorAbout},
+	documentsGroup: {text.MenuDocuments, text.MenuDocumentsAbout},
+	programGroup:   {text.MenuProgram, text.MenuProgramAbout},
+}
+
+// searchOrder decides between commands that match a search equally well.
+var searchOrder = [groupCount]menuGroup{
+	votesGroup, documentsGroup, meetingGroup, minutesGroup, agendaGroup, projectorGroup, peopleGroup, programGroup,
+}
+
+// screenGroups holds the group of each screen's actions, indexed by screen number.
+var screenGroups = [len(ui.ScreenNames)]menuGroup{
+	ui.AgendaScreen:      agendaGroup,
+	ui.AttendanceScreen:  peopleGroup,
+	ui.SpeakersScreen:    agendaGroup,
+	ui.NominationsScreen: votesGroup,
+	ui.VoteScreen:        votesGroup,
+	ui.DecisionsScreen:   minutesGroup,
+	ui.MinutesScreen:     minutesGroup,
+	ui.ScoresScreen:      votesGroup,
+}
+
+// groupedActions holds actions by their group in the menu.
+type groupedActions [groupCount][]ui.Action
+
+// all returns the actions of every group.
+func (g groupedActions) all() []ui.Action { return slices.Concat(g[:]...) }
+
+// anyScreen is the screen of a command that runs wherever the user is.
+const anyScreen = -1
+
+// A command is an action as the menu lists it.
+type command struct {
+	ui.Action
+	label      string
+	refusal    error // why it cannot run now, or nil
+	screen     int   // the screen on which it runs, or anyScreen
+	group      menuGroup
+	isInView   bool // it belongs to the list or text that is shown
+	leadsGroup bool // it is listed first in its group
+}
+
+// listCommands returns every command once, starting with those of the current screen.
+func (a *App) listCommands() []command {
+	c, list := a.screenContext(), commandList{app: a, indexes: map[string]int{}}
+	if !a.inMeeting() {
+		list.add(command{screen: anyScreen, group: meetingGroup, isInView: true}, a.home.Actions(c))
+		list.addGlobal(a.groupedHomeActions())
+		return list.commands
+	}
+	current := command{screen: a.screens.index, group: screenGroups[a.screens.index], isInView: true}
+	if a.currentEditorScreen() != nil && a.minutes.IsEditing() {
+		current.group = minutesGroup
+	}
+	list.add(current, a.screens.current().Actions(c))
+	list.add(command{screen: a.screens.index}, ui.AllActions(a.screens.current(), c))
+	list.addGlobal(a.groupedGlobalActions(c))
+	for i, s := range a.screens.all {
+		if i == a.screens.index || ui.OffersScreen(a.ledger.M, i) {
+			list.add(command{screen: i, group: screenGroups[i]}, ui.AllActions(s, c))
+		}
+	}
+	return list.commands
+}
+
+// A commandList collects commands. If several have one label, the first is kept. It goes
+// in the group of the global one, or else of the last, so that its place does not depend on
+// the current screen.
+type commandList struct {
+	app      *App
+	commands []command
+	indexes  map[string]int // by label
+	global   map[int]bool   // by index
+}
+
+// add adds a copy of template for each action that is not hidden, and returns the
+// indexes of their commands.
+func (l *commandList) add(template command, actions []ui.Action) (added []int) {
+	for _, act := range actions {
+		switch {
+		case act.Variants != nil:
+			added = append(added, l.add(template, act.Variants)...)
+		case !act.HideFromHelp:
+			template.Action = act
+			added = append(added, l.addCommand(template))
+		}
+	}
+	return added
+}
+
+// addCommand adds cmd unless its label is taken, and returns the index of that label's command.
+func (l *commandList) addCommand(cmd command) int {
+	cmd.label = text.Capitalise(l.app.t(cmd.Name))
+	if cmd.Row != "" {
+		cmd.label += ": " + name.Normalize(cmd.Row)
+	}
+	i, exists := l.indexes[cmd.label]
+	switch {
+	case !exists:
+		i, cmd.refusal = len(l.commands), cmd.Err()
+		l.indexes[cmd.label], l.commands = i, append(l.commands, cmd)
+	case !l.global[i]:
+		l.commands[i].group = cmd.group
+	}
+	return i
+}
+
+// addGlobal adds actions that need no particular screen. The first of each group that
+// can run leads it.
+func (l *commandList) addGlobal(groups groupedActions) {
+	l.global = map[int]bool{}
+	for _, g := range searchOrder {
+		hasLeader := false
+		for _, i := range l.add(command{screen: anyScreen, group: g}, groups[g]) {
+			l.global[i] = true
+			if cmd := &l.commands[i]; !hasLeader && cmd.refusal == nil && !actsImmediately(cmd.Action) {
+				cmd.leadsGroup, hasLeader = true, true
+			}
+		}
+	}
+}

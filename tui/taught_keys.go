@@ -1,0 +1,68 @@
+package tui
+
+import (
+	"slices"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+)
+
+// A taughtKey is one of the few keys that a secretary needs. All other keys are
+// shortcuts for commands of the menu, and the footer does not offer them.
+type taughtKey struct {
+	key     string
+	meaning lang.Text
+	// actions lists the actions that have this meaning, if the key is also a shortcut
+	// for others. It is nil if the key has no other meaning.
+	actions []lang.Text
+}
+
+// taughtKeys is in the order of the help.
+var taughtKeys = []taughtKey{
+	{key: "f4", meaning: text.TaughtNextStep},
+	{key: "f2", meaning: text.TaughtMenu},
+	{key: "enter", meaning: text.TaughtEnter},
+	{key: "esc", meaning: text.MenuBack},
+	{key: "+", meaning: text.TaughtAdd},
+	{key: "space", meaning: text.TaughtTick, actions: []lang.Text{
+		text.MarkPresent, text.MarkUnmarked, text.PanePresent, text.PaneUnmark, text.PledgeSign, text.PledgeUnsign,
+		text.DirectiveFinish, text.DirectiveReopen, text.LineTick,
+	}},
+	{key: "ctrl+z", meaning: text.UndoName},
+	{key: "ctrl+k", meaning: text.TaughtDecision, actions: []lang.Text{text.ResolutionMake}},
+	{key: "ctrl+d", meaning: text.TaughtAction, actions: []lang.Text{
+		text.MarkAction, text.MarkTable, text.ActionAdd, text.LineAssign,
+	}},
+	{key: "ctrl+n", meaning: text.TaughtNew, actions: []lang.Text{text.MarkItem, text.HomePage}},
+	{key: "f7", meaning: text.TaughtDocuments},
+	{key: "f9", meaning: text.TaughtRoom},
+}
+
+// plainKeys need no teaching: they move around, or type.
+var plainKeys = []string{"up", "down", "left", "right", "tab", ui.AnyLetter}
+
+// isTaught reports whether the named action is what the help teaches for key.
+func isTaught(key string, action lang.Text) bool {
+	return slices.Contains(plainKeys, key) || slices.ContainsFunc(taughtKeys, func(k taughtKey) bool {
+		return k.key == key && (k.actions == nil || slices.Contains(k.actions, action))
+	})
+}
+
+// isCountKey reports whether key, on the screen of an open vote, serves to enter the
+// count. The other keys there are shortcuts, such as for amending or cancelling the vote.
+func isCountKey(key string) bool {
+	return !slices.Contains([]string{"ctrl+d", "ctrl+e", "ctrl+k", "ctrl+n", "ctrl+o", "ctrl+u", "delete", "f5"}, key)
+}
+
+// offeredKey returns the key that the footer shows for act, or "" if act is left to the menu.
+func (a *App) offeredKey(c *ui.Context, act ui.Action) string {
+	hasNoMenu := a.opts.Station != nil || (a.isEditingMinutes() && a.minutes.IsFinding())
+	counting := a.inMeeting() && a.voteCapturesDigits(c)
+	for _, key := range act.Keys {
+		if hasNoMenu || isTaught(key, act.Name) || (counting && isCountKey(key)) {
+			return key
+		}
+	}
+	return ""
+}

@@ -34,7 +34,7 @@ func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 		return nil
 	}
 	viaNextKey := isForm && a.inMeeting() && isNextStepKey(key.String())
-	return a.dialogs.Dispatch(a.dialogFrame(), msg, func(answer request.Request, left bool) tea.Cmd {
+	return a.dialogs.Dispatch(a.dialogFrame(key), msg, func(answer request.Request, left bool) tea.Cmd {
 		return a.handle(a.chainNextStep(top, answer, left, viaNextKey))
 	})
 }

@@ -19,6 +19,7 @@ type followState struct {
 	isStarted, isDone bool             // the first comparison since the meeting opened
 	head              meeting.Hash     // the event at which secrets was counted
 	secrets           int              // see countSecrets
+	inBook            *book.Meeting    // the open meeting at the last comparison, or nil
 	waiting           []func() tea.Cmd // finish comparisons, once no save is in progress
 }
 
@@ -108,6 +109,7 @@ func (a *App) compareWithBook(next request.Request) tea.Cmd {
 // out next. m is nil if the book could not be read.
 func (a *App) recordRevision(m *book.Meeting, next request.Request) tea.Cmd {
 	a.status.retract(a.t(text.MeetingReading))
+	a.follow.inBook = m
 	done := request.Batch{next, request.Call(func() { a.reportRevision(m) })}
 	switch {
 	case m == nil:

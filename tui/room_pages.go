@@ -169,7 +169,7 @@ func (a *App) turnablePage() (p roomview.Picture, ok bool) {
 	if !isFree || !a.inMeeting() || a.opts.Station != nil || !isWatched {
 		return p, false
 	}
-	p, _ = a.RoomPicture()
+	p = a.roomPictureOfFrame()
 	return p, p.IsText() || p.Page.Of > 0
 }
 

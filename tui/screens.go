@@ -19,6 +19,7 @@ type screenSet struct {
 	all      []ui.Screen // indexed by screen number
 	index    int         // the number of the current screen
 	textPage int         // how many times PgDn has paged a long text
+	drawn    drawCache
 
 	// These screens are also in all, where they may be wrapped.
 	agenda      *agenda.Screen

@@ -209,7 +209,7 @@ func (v view) warningAndOriginalTextLines(e *entry) (lines []string) {
 		lines = append(lines, widget.StyleLines(v.f.Theme.Dim, wrapped)...)
 	}
 	for i, line := range lines {
-		lines[i] = v.f.Theme.Rule.Render("│") + strings.Repeat(" ", gutterWidth-1) + line
+		lines[i] = v.f.Theme.Rule.Render(" │ ") + line
 	}
 	return lines
 }
@@ -337,7 +337,7 @@ func (v view) rowStyle(index int) theme.Style {
 }
 
 // leftMargin returns the left margin of a screen line. The margin of a passage that
-// the program generated has a vertical bar. The bar is followed by "!" for a
+// the program generated has a vertical bar. The bar follows "!" for a
 // warning, "-" if the passage will not be printed, or "*" if the secretary has
 // reworded it. Every line of a confidential item has a double bar.
 func (v view) leftMargin(at screenLine) string {
@@ -353,13 +353,13 @@ func (v view) leftMargin(at screenLine) string {
 		return strings.Repeat(" ", gutterWidth)
 	}
 	if v.isInClosedItem(at.row) {
-		return v.f.Theme.Warn.Render("║") + style.Render(mark) + " "
+		return style.Render(mark) + v.f.Theme.Warn.Render("║") + " "
 	}
 	bar := v.f.Theme.Rule
 	if r.entry == v.cursorRow().entry {
 		bar = v.f.Theme.Key
 	}
-	return bar.Render("│") + style.Render(mark) + " "
+	return style.Render(mark) + bar.Render("│") + " "
 }
 
 // InputFieldForControlStrip returns an input field that holds the passage of the

@@ -92,7 +92,7 @@ func (v view) stationeryLines(caption lang.Text, words string) (lines []string) 
 		return nil
 	}
 	for _, line := range widget.FirstLines(v.f.T(caption, words), v.textWidth-1, maxLines) {
-		lines = append(lines, v.f.Theme.Rule.Render("│")+strings.Repeat(" ", gutterWidth-1)+v.hint(line))
+		lines = append(lines, v.f.Theme.Rule.Render(" │ ")+v.hint(line))
 	}
 	return lines
 }

@@ -45,11 +45,11 @@ func Capitalise(s string) string {
 
 // WithoutMarkup converts the formatted text of a motion, decision or action to
 // plain text. Each paragraph, list item and table row stays on its own line,
-// and list items keep their markers. As in the minutes, a one-line text is
-// never treated as markup.
+// and list items keep their markers. A one-line text is never a list item or a
+// heading, and loses only its emphasis.
 func WithoutMarkup(s string) string {
 	if !strings.Contains(s, "\n") {
-		return s
+		return WithoutEmphasis(s)
 	}
 	var lines []string
 	for _, block := range markup.Parse(strings.Split(s, "\n")) {
@@ -66,6 +66,24 @@ func WithoutMarkup(s string) string {
 	return strings.Join(lines, "\n")
 }
 
+// WithoutEmphasis returns s without the asterisks that mark bold and italic words.
+func WithoutEmphasis(s string) string {
+	if !strings.Contains(s, "*") {
+		return s
+	}
+	lines := strings.Split(s, "\n")
+	for i, line := range lines {
+		lines[i] = markup.Text(markup.ParseInline(line))
+	}
+	return strings.Join(lines, "\n")
+}
+
 // PlainTextOnOneLine converts the formatted text s to plain text on a single line, for a
 // title or a row of a list.
 func PlainTextOnOneLine(s string) string { return strings.ReplaceAll(WithoutMarkup(s), "\n", " ") }
+
+// DetailPane is the title of the pane beside a list, if the selected row does not name it.
+var DetailPane = lang.Text{"Chi tiết", "Details"}
+
+// MemberPane is the title of the pane with a member's actions, awards and attendance.
+var MemberPane = lang.Text{"Quá trình tham gia", "Participation"}

@@ -85,34 +85,31 @@ func Wrap(s string, w int) []string {
 		return nil
 	}
 	var out []string
-	for _, paragraph := range strings.Split(s, "\n") {
-		out = append(out, wrapParagraph(paragraph, w)...)
+	for paragraph := range strings.SplitSeq(s, "\n") {
+		out = appendWrapped(out, paragraph, w)
 	}
 	return out
 }
 
-func wrapParagraph(s string, w int) []string {
-	indent := s[:len(s)-len(strings.TrimLeft(s, " "))]
-	lines, used := []string{indent}, len(indent)
-	atLineStart := true // the line contains only the indent
-	for _, word := range strings.FieldsFunc(s, func(r rune) bool { return unicode.IsSpace(r) && r != '\u00a0' }) {
-		last, wordWidth := &lines[len(lines)-1], Width(word)
-		switch remaining := w - used; {
-		case atLineStart && wordWidth <= remaining:
-			*last += word
-			used += wordWidth
-		case !atLineStart && wordWidth+1 <= remaining:
-			*last += " " + word
-			used += 1 + wordWidth
-		case wordWidth <= w:
-			lines, used = append(lines, word), wordWidth
-		default:
-			lines = append(lines, strings.Split(ansi.Hardwrap(word, w, false), "\n")...)
-			used = Width(lines[len(lines)-1])
+// appendWrapped appends the lines of the paragraph s to lines.
+func appendWrapped(lines []string, s string, w int) []string {
+	used := len(s) - len(strings.TrimLeft(s, " "))
+	line, gap := append(make([]byte, 0, 256), s[:used]...), ""
+	for word := range strings.FieldsFuncSeq(s, func(r rune) bool { return unicode.IsSpace(r) && r != '\u00a0' }) {
+		width := Width(word)
+		if used+len(gap)+width > w {
+			lines = append(lines, string(line))
+			line, used, gap = line[:0], 0, ""
 		}
-		atLineStart = false
+		if width > w {
+			parts := strings.Split(ansi.Hardwrap(word, w, false), "\n")
+			lines, word = append(lines, parts[:len(parts)-1]...), parts[len(parts)-1]
+			width = Width(word)
+		}
+		line = append(append(line, gap...), word...)
+		used, gap = used+len(gap)+width, " "
 	}
-	return lines
+	return append(lines, string(line))
 }
 
 // StyleLines returns lines with style applied to each.
@@ -183,19 +180,13 @@ func Center(lines []string, w int) []string {
 	return out
 }
 
-// Box draws a border and a title around lines. The box fills the frame.
+// Box draws the border and title of a dialog around lines. The box fills the frame.
 func Box(f Frame, title string, lines []string) string {
-	iw, ih := max(0, f.W-4), max(0, f.H-2)
-	title = text.Capitalise(title)
-	b := f.Theme.Rule
-	title = ansi.Truncate(title, max(0, iw-2), "…")
-	top := b.Render("╭─ ") + f.Theme.Title.Render(title) +
-		b.Render(" "+strings.Repeat("─", max(0, f.W-5-Width(title)))+"╮")
-	out, side := []string{top}, b.Render("│")
-	for _, l := range strings.Split(FitBlock(lines, iw, ih), "\n") {
-		out = append(out, side+" "+l+" "+side)
+	inside := make([]string, min(len(lines), Inside(f).H))
+	for i := range inside {
+		inside[i] = " " + Truncate(lines[i], Inside(f).W)
 	}
-	return strings.Join(append(out, b.Render("╰"+strings.Repeat("─", max(0, f.W-2))+"╯")), "\n")
+	return strings.Join(Border{Title: text.Capitalise(title), Focused: true}.Draw(f, inside), "\n")
 }
 
 // FirstLines wraps s to w cells and returns at most maxLines lines. The last

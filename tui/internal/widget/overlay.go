@@ -13,10 +13,11 @@ import (
 // but are restyled with the backdrop style. If half of a wide character is
 // covered, the other half becomes a space.
 func Overlay(backdrop theme.Style, background, foreground string, x int) string {
-	plain, end := strings.TrimRight(ansi.Strip(background), " "), x+Width(foreground)
-	left, right := ansi.Truncate(plain, x, ""), ""
+	plain, end := strings.TrimRight(Strip(background), " "), x+Width(foreground)
+	left, _ := cutAtCell(plain, x)
+	right := ""
 	if rest := Width(plain) - end; rest > 0 {
-		right = ansi.TruncateLeft(plain, end, "")
+		_, right = cutAtCell(plain, end)
 		if Width(right) > rest {
 			right = " " + ansi.TruncateLeft(plain, end+1, "")
 		}

@@ -1,6 +1,9 @@
 package widget
 
-import "thuky/tui/internal/widget/theme"
+import (
+	"thuky/meeting"
+	"thuky/tui/internal/widget/theme"
+)
 
 // A Page describes the content of a screen: a summary, a list, and details of
 // the row under the cursor. Draw decides where each part appears.
@@ -8,8 +11,9 @@ type Page struct {
 	// Panes, if set, fills the page in place of every other part.
 	Panes *Panes
 
-	Tabs []string // names of the screen's sections, if it has several; "" is omitted
-	Tab  int      // index of the selected tab
+	Title string   // names the main pane, unless there are Tabs
+	Tabs  []string // names of the screen's sections, if it has several; "" is omitted
+	Tab   int      // index of the selected tab
 
 	Summary Summary
 	Intro   []Passage // text above the list
@@ -29,11 +33,22 @@ type Page struct {
 	RowName      string
 	Detail       []Passage // shown below the list, or beside it in a wide window
 	DetailHeight int       // lines reserved for Detail below a long list, so that rows do not jump
-	DetailBelow  bool      // Detail adds too little to the row to need a side panel of its own
+
+	// Subject is the agenda item, member, decision or action under the cursor, if any.
+	// The application derives Preview from it.
+	Subject meeting.ID
+	// Preview, if set, describes the row under the cursor in a wide window.
+	Preview PreviewFunc
+	// Overviews fill the space that a wide window has left, the most useful first.
+	Overviews []PreviewFunc
 
 	RoomPreview RoomPreview
 	TextPage    int // index of the page to show of a text that is too long to fit
 }
+
+// A PreviewFunc returns a preview for the inside of a pane. It may leave out the lines
+// that do not fit. A preview without lines gets no pane.
+type PreviewFunc func(Frame) Preview
 
 // A Summary is the line at the top of a Page that gives its most important
 // fact, such as the number of members present.
@@ -48,13 +63,16 @@ type Summary struct {
 	WarningIsPublic bool
 }
 
-// A Passage is a block of text on a Page, with an optional title.
+// A Passage is a block of text on a Page, with an optional title. Beside the list, a
+// passage with a title has a pane of its own.
 type Passage struct {
 	Title     string
 	ReadAloud string   // text to read aloud: never cut or dimmed, one sentence per line
 	Figure    []string // lines of large digits, drawn beside the text
 	Lines     []Span
 	WideOnly  bool    // show only in the side panel of a wide window
+	InPreview bool    // leave out if the Preview of the page is shown
+	Focused   bool    // the passage takes the keys, instead of the main pane
 	Repeats   RowPart // show only if the list does not show this part of the cursor row in full
 }
 

@@ -7,6 +7,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"thuky/meeting/lazy"
 )
 
@@ -24,33 +26,40 @@ const (
 	indent      = "  "
 )
 
-// Draw lays out p in at most f.H lines. It also returns the number of pages
-// that its text is split into; see Page.TextPage.
+// Draw lays out p in panes, on f.H lines. The outer borders take the window's margins,
+// so each line is two cells wider than f. It also returns the number of pages that its
+// text is split into; see Page.TextPage.
 func (p Page) Draw(f Frame) (lines []string, pageCount int) {
 	if p.Panes != nil {
 		return p.Panes.Draw(f), 1
 	}
+	if f.W < twoColumnWidth {
+		p.Overviews = nil
+	}
+	body := f.WithSize(p.BodyWidth(f.W), f.H-borderSize)
 	if !p.HasSidePanel(f.W) {
-		return p.drawSingleColumn(f.WithSize(p.BodyWidth(f.W), f.H))
+		main := p.drawSingleColumn(body)
+		lines, _ = main.drawAbove(f.WithSize(f.W+borderSize, f.H), p.Overviews)
+		return lines, main.pageCount
 	}
-	left := f.WithSize(p.BodyWidth(f.W), f.H)
-	right := f.WithSize(f.W-left.W-2, f.H)
-	lines, pageCount, layout := p.drawMainColumn(left, nil, 0)
-	p.Detail = p.detailNotShownBy(layout)
-	panel, panelPageCount := p.drawSidePanel(right)
-	lines, panel = append(lines, make([]string, f.H)...), append(panel, make([]string, f.H)...)
-	separator := " " + f.Theme.Rule.Render("│")
-	for y := 1; y < f.H; y++ {
-		lines[y] = Fit(lines[y], left.W) + separator + panel[y]
-	}
-	return lines[:f.H], max(pageCount, panelPageCount)
+	main := p.drawMainColumn(body, nil, 0)
+	lines, p.Overviews = main.drawAbove(f.WithSize(body.W+borderSize, f.H), p.Overviews)
+	p.Detail = p.detailNotShownBy(main.list)
+	panel, pageCount := p.drawSidePanel(f.WithSize(f.W-body.W, f.H), main.list.cutsName(p.List.Cursor))
+	return joinColumns(lines, panel), max(main.pageCount, pageCount)
+}
+
+// A mainPane is the pane of a page that has its list.
+type mainPane struct {
+	pane
+	list      tableLayout
+	pageCount int // of its text
 }
 
 // HasSidePanel reports whether the page p is drawn in two columns at the given
 // width.
 func (p Page) HasSidePanel(width int) bool {
-	hasDetail := !p.DetailBelow && (p.RowName != "" || p.Detail != nil)
-	return width >= twoColumnWidth && (hasDetail || p.RoomPreview.Draw != nil)
+	return width >= twoColumnWidth && (p.RowName != "" || p.Detail != nil || p.RoomPreview.Draw != nil)
 }
 
 // detailNotShownBy returns the detail without the passages that repeat a part of the
@@ -73,33 +82,32 @@ func (p Page) BodyWidth(width int) int {
 
 // drawSingleColumn draws the layout in which the detail follows the list. The
 // detail starts with the name of the cursor row if the list truncates that name.
-func (p Page) drawSingleColumn(f Frame) (lines []string, pageCount int) {
+func (p Page) drawSingleColumn(f Frame) (main mainPane) {
 	p.Detail = slices.DeleteFunc(slices.Clone(p.Detail), func(x Passage) bool { return x.WideOnly })
 	repeats := func(x Passage) bool { return x.Repeats != NoRowPart }
 	detail, reserved := slices.DeleteFunc(slices.Clone(p.Detail), repeats), p.DetailHeight
-	var layout tableLayout
-	draw := func() { lines, pageCount, layout = p.drawMainColumn(f, p.drawDetailBelow(f, detail), reserved) }
+	draw := func() { main = p.drawMainColumn(f, p.drawDetailBelow(f, detail), reserved) }
 	draw()
-	if len(detail) < len(p.Detail) && len(layout.rows) == p.List.Len {
+	if len(detail) < len(p.Detail) && len(main.list.rows) == p.List.Len {
 		reserved = 0 // a list that does not scroll can use the lines to show its rows in full
 		draw()
 	}
 	// A passage takes lines from the list, which may then cut another part of the row.
-	for len(p.detailNotShownBy(layout)) > len(detail) {
-		detail = p.detailNotShownBy(layout)
+	for len(p.detailNotShownBy(main.list)) > len(detail) {
+		detail = p.detailNotShownBy(main.list)
 		draw()
 	}
-	if layout.cutsName(p.List.Cursor) && p.RowName != "" {
+	if main.list.cutsName(p.List.Cursor) && p.RowName != "" {
 		detail = append([]Passage{NewPassage(Plain.Span(p.RowName))}, detail...)
 		draw()
 	}
-	return lines, pageCount
+	return main
 }
 
 // drawDetailBelow draws the passages that follow the list. Blank lines separate
 // them if the whole page then fits.
 func (p Page) drawDetailBelow(f Frame, detail []Passage) []string {
-	const headerHeight = 6 // lines of the tabs and the summary, including spacing
+	const headerHeight = 4 // lines of the summary, including spacing
 	spaced := drawPassages(f, detail, true)
 	if headerHeight+len(drawPassages(f, p.Intro, false))+max(p.List.Len, p.BodyHeight)+len(spaced) <= f.H {
 		return spaced
@@ -107,31 +115,14 @@ func (p Page) drawDetailBelow(f Frame, detail []Passage) []string {
 	return drawPassages(f, detail, false)
 }
 
-// drawSidePanel draws the right column of the two-column layout: the detail,
-// and below it the room preview if the detail leaves enough space.
-func (p Page) drawSidePanel(f Frame) (lines []string, pageCount int) {
-	const minHeight = 23 // for the preview: the page height in a 27-line window
-	detail := drawPassages(f, append([]Passage{NewPassage(Strong.Span(p.RowName))}, p.Detail...), true)
-	lines, pageCount = Paginate(f, detail, f.H-1, p.TextPage)
-	lines = append([]string{""}, lines...)
-	box := f.WithSize(f.W-1, min(f.H-len(lines)-1, max(minPreviewHeight+4, f.H*2/5)))
-	if p.RoomPreview.Draw == nil || f.H < minHeight || box.H < minPreviewHeight || box.W < minPreviewWidth {
-		return lines, pageCount
-	}
-	lines = append(lines, make([]string, f.H-len(lines)-box.H)...)
-	preview := Box(box, p.RoomPreview.Title, p.RoomPreview.Draw(box.WithSize(box.W-4, box.H-2)))
-	for l := range strings.SplitSeq(preview, "\n") {
-		lines = append(lines, " "+l)
-	}
-	return lines, pageCount
-}
-
 // drawMainColumn draws the page's tabs, summary, introduction and list,
 // followed by the given lines of detail about the selected row. It reserves at
 // least detailHeight lines for that detail. Blank lines separate the parts only
-// if the list leaves space for them. It also returns the layout of the list.
-func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (_ []string, pageCount int, _ tableLayout) {
-	tabs, summary, intro := p.drawTabs(f), p.Summary.draw(f), drawPassages(f, p.Intro, false)
+// if the list leaves space for them.
+func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (main mainPane) {
+	main.Title, main.pageCount = p.drawTitle(f), 1
+	main.Focused = !slices.ContainsFunc(p.Detail, func(x Passage) bool { return x.Focused })
+	summary, intro := p.Summary.draw(f), drawPassages(f, p.Intro, false)
 	remarks := drawPassages(f, []Passage{NewPassage(p.Remarks...)}, false)
 	if len(remarks) > f.H/2 {
 		remarks = append(remarks[:f.H/2-1], indent+"…")
@@ -141,26 +132,28 @@ func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (_ []st
 		rows = max(p.BodyHeight, minListRows)
 	}
 	detailHeight = max(detailHeight, len(detail))
-	if len(tabs) > 0 && len(summary) == 1 && len(tabs)+1+len(intro)+rows+footerHeight+detailHeight+2 > f.H {
-		tabs, summary = p.mergeTabsAndSummary(f, tabs, summary)
+	if len(summary) == 1 && 1+len(intro)+rows+footerHeight+detailHeight > f.H {
+		main.Note = p.Summary.noteBeside(f, main.Title)
 	}
-	free := f.H - len(tabs) - len(summary) - footerHeight - min(rows, minListRows+p.List.extraLines())
-	pageCount = 1
+	if main.Note != "" {
+		summary = nil
+	}
+	free := f.H - len(summary) - footerHeight - min(rows, minListRows+p.List.extraLines())
 	if len(intro)+len(detail) > free {
 		if 2*len(intro) > free {
 			intro, detail, detailHeight = append(intro, detail...), nil, 0
-			intro, pageCount = Paginate(f, intro, free, p.TextPage)
+			intro, main.pageCount = Paginate(f, intro, free, p.TextPage)
 		} else {
-			detail, pageCount = Paginate(f, detail, free-len(intro), p.TextPage)
+			detail, main.pageCount = Paginate(f, detail, free-len(intro), p.TextPage)
 		}
 	}
 	detailHeight = min(detailHeight, max(0, free-len(intro)))
 	// The list and the blank lines share this space. A list that fits
 	// completely gives up no row for a blank line.
-	space := f.H - len(tabs) - len(summary) - len(intro) - footerHeight - detailHeight
+	space := f.H - len(summary) - len(intro) - footerHeight - detailHeight
 	listHeight := rows
 	if rows > space {
-		listHeight = max(minListRows+p.List.extraLines(), space-2)
+		listHeight = max(minListRows+p.List.extraLines(), space-1)
 	}
 	blankLine := func(wanted bool) []string {
 		if !wanted || space <= listHeight {
@@ -171,30 +164,29 @@ func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (_ []st
 	}
 	// The blank lines are allocated in order of importance.
 	overDetail := blankLine(detailHeight > 0 && rows > 0)
-	overList := blankLine(rows+footerHeight > 0 && len(tabs)+len(summary)+len(intro) > 0)
+	overList := blankLine(rows+footerHeight > 0 && len(summary)+len(intro) > 0)
 	overFooter := blankLine(footerHeight > 0 && rows > 0)
-	overIntro := blankLine(len(intro) > 0 && len(tabs)+len(summary) > 0)
-	top := blankLine(true)
-	overSummary := blankLine(len(tabs) > 0 && len(summary) > 0)
-	layout := p.List.layOut(f.WithSize(f.W, space))
-	list := p.List.draw(f, layout)
+	overIntro := blankLine(len(intro) > 0 && len(summary) > 0)
+	main.list = p.List.layOut(f.WithSize(f.W, space))
+	main.Foot = hiddenLabel(main.list.from, p.List.Len-main.list.from-len(main.list.rows))
+	list := p.List.draw(f, main.list)
 	if p.DrawBody != nil {
 		list = p.DrawBody(f.WithSize(f.W, space))
 	}
-	return slices.Concat(
-		top, tabs, overSummary, summary, overIntro, intro, overList, list, overFooter, remarks, overDetail, detail,
-	), pageCount, layout
+	main.lines = slices.Concat(summary, overIntro, intro, overList, list, overFooter, remarks, overDetail, detail)
+	return main
 }
 
-// mergeTabsAndSummary moves a short form of the summary onto the line of the
-// tabs. It returns its arguments unchanged if both do not fit on one line.
-func (p Page) mergeTabsAndSummary(f Frame, tabs, summary []string) (_, _ []string) {
-	brief := p.Summary
-	brief.Bar, brief.Extra = Bar{}, ""
-	if line := brief.line(f); Width(tabs[0]+line)+2 <= f.W {
-		return []string{JoinLeftRight(tabs[0], line, f.W)}, nil
+// noteBeside returns a short form of the summary for a border that has the given title.
+// It returns "" if both do not fit.
+func (s Summary) noteBeside(f Frame, title string) string {
+	const rules = 7 // cells of the border around and between them
+	for _, s.Extra = range []string{s.Extra, ""} {
+		if line := s.line(f); Width(title+line)+rules <= f.W {
+			return line
+		}
 	}
-	return tabs, summary
+	return ""
 }
 
 // Paginate splits text into pages of the given height. It returns the page at
@@ -211,11 +203,12 @@ func Paginate(f Frame, text []string, height, index int) (shown []string, pageCo
 	return slices.Concat(pages[page], padding, []string{indent + hint}), len(pages)
 }
 
-// drawTabs draws the tab bar. If the tabs do not all fit, it scrolls so that
-// the selected tab is visible.
-func (p Page) drawTabs(f Frame) []string {
+// drawTitle returns the tab bar, or the title if there are no tabs. If the tabs do not
+// all fit, it scrolls so that the selected tab is visible.
+func (p Page) drawTitle(f Frame) string {
+	const reserved = 7 // cells for the arrows and the border
 	if len(p.Tabs) == 0 {
-		return nil
+		return p.Title
 	}
 	parts := make([]string, len(p.Tabs))
 	for i, name := range p.Tabs {
@@ -226,13 +219,13 @@ func (p Page) drawTabs(f Frame) []string {
 		}
 	}
 	from, arrows := 0, f.Theme.Key.Render("←→")
-	for from < p.Tab && Width(strings.Join(parts[from:p.Tab+1], ""))+4 > f.W {
+	for from < p.Tab && Width(strings.Join(parts[from:p.Tab+1], ""))+reserved > f.W {
 		from++
 	}
 	if len(p.Tabs) == 1 {
 		arrows = ""
 	}
-	return []string{" " + Truncate(strings.Join(parts[from:], ""), f.W-4) + arrows}
+	return ansi.ResetStyle + Truncate(strings.Join(parts[from:], ""), f.W-reserved) + arrows
 }
 
 // line formats the summary without its bar, as a single line of any width.
@@ -271,7 +264,7 @@ func (s Summary) draw(f Frame) []string {
 // line separates them.
 func drawPassages(f Frame, passages []Passage, spaced bool) (lines []string) {
 	for _, p := range passages {
-		drawn := p.draw(f.WithSize(min(f.W-len(indent), MaxTextWidth), f.H))
+		drawn := p.draw(f.WithSize(min(f.W-len(indent)-1, MaxTextWidth), f.H))
 		spaceBefore := spaced || (p.Title != "" && f.H > 20)
 		if len(drawn) > 0 && len(lines) > 0 && spaceBefore {
 			lines = append(lines, "")

@@ -20,6 +20,11 @@ type Border struct {
 	Focused bool   // the pane takes the keys
 }
 
+const (
+	borderSize  = 2 // cells that a border takes of a pane's width, and lines of its height
+	titleMargin = 7 // cells of a border's first line that its title cannot use
+)
+
 // Inside returns the area for text in a pane that fills f.
 func Inside(f Frame) Frame { return f.WithSize(f.W-4, f.H-2) }
 
@@ -32,10 +37,10 @@ func (b Border) Draw(f Frame, lines []string) []string {
 	}
 	rule := func(from, left, right, to string) string {
 		if right != "" {
-			right = " " + Truncate(right, f.W/2) + " "
+			right = " " + Truncate(right, max(f.W/2, f.W-titleMargin-2-Width(left))) + " "
 		}
 		if left != "" {
-			left = " " + title.Render(Truncate(left, max(0, f.W-7-Width(right)))) + " "
+			left = " " + title.Render(Truncate(left, max(0, f.W-titleMargin-Width(right)))) + " "
 		}
 		fill := strings.Repeat("─", max(0, f.W-4-Width(left+right)))
 		return edge.Render(from+"─") + left + edge.Render(fill) + right + edge.Render("─"+to)
@@ -44,8 +49,13 @@ func (b Border) Draw(f Frame, lines []string) []string {
 		return []string{rule("─", b.Title, b.Note, "─")}
 	}
 	drawn, side := []string{rule("╭", b.Title, b.Note, "╮")}, edge.Render("│")
-	for _, line := range slices.Concat(lines, make([]string, f.H))[:f.H-2] {
-		drawn = append(drawn, side+Fit(line, f.W-2)+side)
+	drawn = slices.Grow(drawn, f.H)
+	for _, line := range lines[:min(len(lines), f.H-borderSize)] {
+		line, unused := truncateAndMeasure(line, max(0, f.W-borderSize))
+		drawn = append(drawn, side+line+strings.Repeat(" ", unused)+side)
+	}
+	for blank := side + Fit("", f.W-borderSize) + side; len(drawn) < f.H-1; {
+		drawn = append(drawn, blank)
 	}
 	return append(drawn, rule("╰", "", f.RenderTone(Faint, b.Foot), "╯"))
 }
@@ -85,17 +95,19 @@ const (
 	PreviewTarget = "preview"
 )
 
-// SplitColumns returns the areas of the lists and the preview of [Panes] that fill f.
+// SplitColumns returns the areas of the lists and the preview of [Panes] that fill f
+// and the margin on each side of it.
 func SplitColumns(f Frame) (lists, preview Frame) {
 	const maxListWidth = 84
+	f.W += borderSize
 	width := f.W * 53 / 100
-	if f.W >= twoColumnWidth {
+	if f.W >= twoColumnWidth+borderSize {
 		width = min(f.W*47/100, maxListWidth)
 	}
 	return f.WithSize(width, f.H), f.WithSize(f.W-width, f.H)
 }
 
-// Draw returns the lines of the panes, which fill f.
+// Draw returns the lines of the panes, which fill f and its margins.
 func (p Panes) Draw(f Frame) (lines []string) {
 	left, right := SplitColumns(f)
 	for i, height := range p.heights(left) {

@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/charmbracelet/x/ansi"
 )
 
 // A Table is a scrolling list of rows in columns, with a cursor. Only the
@@ -101,7 +99,7 @@ func (t Table) drawRow(f Frame, l tableLayout, index int) (lines []string) {
 	for y := range r.height {
 		drawn := t.formatRow(f, l.widths, r.line(y))
 		if selected {
-			drawn = ansi.Strip(drawn)
+			drawn = Strip(drawn)
 		}
 		lines, cursor = append(lines, StyleNested(style, Fit(cursor+drawn, f.W))), "  "
 	}

@@ -28,25 +28,73 @@ var singleCellRunes = sync.OnceValue(func() *[0x2718]bool {
 // directly and falls back to the much slower grapheme segmentation for the
 // rest.
 func Width(s string) (cells int) {
+	const spaces, rule = "        ", "────" // most of a screen is padding and borders
 	singleCell := singleCellRunes()
-	for i := 0; i < len(s); {
-		if ' ' <= s[i] && s[i] <= '~' {
-			cells, i = cells+1, i+1
-		} else if r, size := utf8.DecodeRuneInString(s[i:]); int(r) < len(singleCell) && singleCell[r] {
-			cells, i = cells+1, i+size
-		} else if size := styleSequenceLen(s[i:]); size > 0 {
-			i += size
-		} else {
-			return ansi.StringWidth(s)
+	for rest := s; rest != ""; {
+		switch c := rest[0]; {
+		case c == ' ' && len(rest) >= len(spaces) && rest[:len(spaces)] == spaces:
+			cells, rest = cells+len(spaces), rest[len(spaces):]
+		case ' ' <= c && c <= '~':
+			cells, rest = cells+1, rest[1:]
+		case c == ansi.ESC:
+			size := styleSequenceLen(rest)
+			if size == 0 {
+				return ansi.StringWidth(s)
+			}
+			rest = rest[size:]
+		case len(rest) >= len(rule) && rest[:len(rule)] == rule && singleCell['─']:
+			cells, rest = cells+len(rule)/len("─"), rest[len(rule):]
+		default:
+			r, size := utf8.DecodeRuneInString(rest)
+			if int(r) >= len(singleCell) || !singleCell[r] {
+				return ansi.StringWidth(s)
+			}
+			cells, rest = cells+1, rest[size:]
 		}
 	}
 	return cells
 }
 
+// Strip returns s without escape sequences. It is faster than [ansi.Strip] if they only
+// set styles.
+func Strip(s string) string {
+	var plain strings.Builder
+	plain.Grow(len(s))
+	for {
+		at := strings.IndexByte(s, ansi.ESC)
+		if at < 0 {
+			plain.WriteString(s)
+			return plain.String()
+		}
+		size := styleSequenceLen(s[at:])
+		if size == 0 {
+			return plain.String() + ansi.Strip(s)
+		}
+		plain.WriteString(s[:at])
+		s = s[at+size:]
+	}
+}
+
+// cutAtCell splits plain text before cell x. A wide character that straddles the cut goes
+// into after.
+func cutAtCell(plain string, x int) (before, after string) {
+	singleCell, cells := singleCellRunes(), 0
+	for i, r := range plain {
+		if r > '~' && (int(r) >= len(singleCell) || !singleCell[r]) {
+			return ansi.Truncate(plain, x, ""), ansi.TruncateLeft(plain, x, "")
+		}
+		if cells == x {
+			return plain[:i], plain[i:]
+		}
+		cells++
+	}
+	return plain, ""
+}
+
 // styleSequenceLen returns the length in bytes of the colour or weight (SGR)
 // escape sequence at the start of s, or 0 if there is none.
 func styleSequenceLen(s string) int {
-	if !strings.HasPrefix(s, "\x1b[") {
+	if len(s) < 2 || s[:2] != "\x1b[" {
 		return 0
 	}
 	for i := 2; i < len(s); i++ {

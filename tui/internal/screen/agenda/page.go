@@ -2,7 +2,6 @@ package agenda
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 	"time"
 
@@ -30,6 +29,7 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 	}
 	it := c.Meeting.Items[a.cursor.Index]
 	p.List, p.RowName, p.Detail = itemTable(c, a.cursor.Index), it.Name, a.itemDetail(c, it)
+	p.Subject = it.ID
 	return p
 }
 
@@ -56,7 +56,7 @@ func itemTable(c *ui.Context, cursor int) widget.Table {
 			name += " " + c.T(text.ConfidentialMark)
 		}
 		numberColumn.Width = max(numberColumn.Width, widget.Width(number))
-		mark := stateMark(m, it)
+		mark := ui.ItemMark(m, it)
 		rows[i] = widget.Row{
 			Cells: []string{mark, number, name, it.Who, start, formatItemMinutes(c, it)},
 			Dim:   m.Phase() == meeting.Ended || (mark != "" && it.State() != meeting.ItemRunning),
@@ -86,24 +86,6 @@ func leadColumn(rows []widget.Row, index int) widget.Column {
 // durationColumn returns the column for the cells at index, which hold durations.
 func durationColumn(rows []widget.Row, index int) widget.Column {
 	return widget.Column{Width: widget.FitColumn(rows, index).Width, AlignRight: true}
-}
-
-// stateMark returns the symbol for the progress of an item, or "" if it is still
-// to come. A heading is done once all its sub-items are.
-func stateMark(m *meeting.Meeting, it *meeting.Item) string {
-	isUnfinished := func(x *meeting.Item) bool { return m.IsWaiting(x) || x.State() == meeting.ItemRunning }
-	switch state := it.State(); {
-	case state == meeting.ItemRunning:
-		return "▶"
-	case m.IsOmittedFromMinutes(it):
-		return "✗"
-	case state == meeting.ItemSkippedOver:
-		return "–"
-	case state == meeting.ItemDone,
-		!m.EarliestStartOfItemOrSubItems(it).IsZero() && !slices.ContainsFunc(m.ItemWithSubItems(it), isUnfinished):
-		return "✓"
-	}
-	return ""
 }
 
 // formatItemMinutes returns how long an item is planned to take or, unless the
@@ -232,9 +214,11 @@ func textPassage(c *ui.Context, it *meeting.Item) widget.Passage {
 		lines = append([]string{"…"}, lines[len(lines)-maxLines+1:]...)
 	}
 	for i, line := range lines {
-		lines[i] = widget.Truncate(line, maxCells)
+		lines[i] = widget.Truncate(text.WithoutEmphasis(line), maxCells)
 	}
-	return c.NotePassage(strings.Join(lines, "\n"))
+	passage := c.NotePassage(strings.Join(lines, "\n"))
+	passage.InPreview = true
+	return passage
 }
 
 // nextItemStart returns when the next pending item is expected to begin: at the

@@ -60,7 +60,7 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	u := c.Meeting.Units[a.members.Index]
 	contact := widget.NewPassage(widget.Plain.Span(ui.JoinParts(describeCardAndVotingPower(c, u), attendeeLabel(c, u),
 		people.PhoneLabel(c, u))))
-	p.RowName, p.DetailHeight = u.Label(), 1
+	p.RowName, p.DetailHeight, p.Subject = u.Label(), 1, u.ID
 	p.Detail = []widget.Passage{contact, unmarkedMembersPassage(c), quorumScript(c), enterTotalMembersHint(c)}
 	return p
 }
@@ -95,15 +95,15 @@ func quorumSummary(c *ui.Context) widget.Summary {
 // does not depend on colour alone.
 var statusSymbols = map[meeting.Status]widget.Span{
 	meeting.Unmarked: widget.Warning.Span("?"),
-	meeting.Present:  widget.Faint.Span("✓"),
-	meeting.Excused:  widget.Plain.Span("○"),
+	meeting.Present:  widget.Good.Span("✓"),
+	meeting.Excused:  widget.Faint.Span("○"),
 	meeting.Absent:   widget.Bad.Span("✗"),
 	meeting.Left:     widget.Warning.Span("→"),
 }
 
 // memberRow returns the table row of u, the member at index i. The row is
-// dimmed if u counts as present. If the late flag is set, the row shows the
-// time of arrival.
+// dimmed unless u counts as present. If the late flag is set, the row shows
+// the time of arrival.
 func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 	times, symbol := "", statusSymbols[u.Status]
 	switch {
@@ -129,7 +129,7 @@ func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 		label, symbol, counted = text.InterestStatus, widget.Plain.Span("–"), false
 	}
 	cells := []string{strconv.Itoa(i + 1), who, times, c.RenderTone(symbol.Tone, symbol.Text+" "+c.T(label))}
-	return widget.Row{Cells: cells, SecondLine: attendeeLabel(c, u), Dim: counted}
+	return widget.Row{Cells: cells, SecondLine: attendeeLabel(c, u), Dim: !counted}
 }
 
 // attendeeLabel returns the name of the substitute or representative who

@@ -290,7 +290,7 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 	facts := ui.JoinParts(x.Owner, x.With, text.FormatISODate(c.Locale, x.Due), formatDirectiveSource(c, x))
 	p.List = widget.NewTable(columns, rows, d.directives.Index)
 	p.Detail = []widget.Passage{fullTextPassage(x.Text), widget.NewPassage(widget.Plain.Span(facts))}
-	p.DetailHeight, p.DetailBelow = 4, true
+	p.DetailHeight, p.Subject = 4, x.ID
 	return p
 }
 

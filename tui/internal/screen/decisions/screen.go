@@ -196,7 +196,7 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 		Row:     row,
 		Cursor:  d.decisions.Index,
 	}
-	p.DetailHeight, p.DetailBelow = 4, true
+	p.DetailHeight, p.Subject = 4, x.ID
 	p.Detail = []widget.Passage{
 		fullTextPassage(paper.DecisionText(c.Meeting, x)),
 		{Lines: []widget.Span{widget.Plain.Span(secondLine(x))}, Repeats: widget.SecondLinePart},

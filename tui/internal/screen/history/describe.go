@@ -57,7 +57,7 @@ func describeAllEvents(c *ui.Context) []describedEvent {
 			row.full = d.T(text.About, row.full, rows[details.targetSeq-1].full)
 		}
 		if details.extra != nil {
-			row.full = ui.JoinParts(row.full, details.extra())
+			row.full = ui.JoinParts(row.full, text.WithoutEmphasis(details.extra()))
 		}
 		rows = append(rows, row)
 	})

@@ -21,11 +21,11 @@ func IsLate(a *book.Action, now time.Time) bool {
 
 // ActionLine returns an action with its checkbox and the date on which it is due.
 func ActionLine(f widget.Frame, a *book.Action, now time.Time) widget.Line {
-	words := markup.CapitaliseFirstWord(strings.TrimSuffix(text.PlainTextOnOneLine(a.Text), "."))
+	line := openActionLine(f, a.Text)
 	if a.Done {
-		return widget.Line{Label: f.Theme.Good.Render("[✓] "), Text: widget.Faint.Span(words)}
+		line.Label, line.Text.Tone = f.Theme.Good.Render("[✓] "), widget.Faint
+		return line
 	}
-	line := widget.Line{Label: f.Theme.Dim.Render("[ ] "), Text: widget.Plain.Span(words)}
 	if due, err := time.Parse(time.DateOnly, a.Due); err == nil {
 		day := strings.TrimSpace(ShortDate(f.ForMeeting(a.From.View), due, !IsNear(due, now)))
 		line.Tag = f.Theme.Dim.Render(day)
@@ -34,6 +34,12 @@ func ActionLine(f widget.Frame, a *book.Action, now time.Time) widget.Line {
 		}
 	}
 	return line
+}
+
+// openActionLine returns the words of an action after an empty checkbox.
+func openActionLine(f widget.Frame, words string) widget.Line {
+	words = markup.CapitaliseFirstWord(strings.TrimSuffix(text.PlainTextOnOneLine(words), "."))
+	return widget.Line{Label: f.Theme.Dim.Render("[ ] "), Text: widget.Plain.Span(words)}
 }
 
 // Action returns the preview of an action: its present details, and the item under which

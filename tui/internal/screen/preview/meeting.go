@@ -91,8 +91,7 @@ func (s *sheet) addAttendance(m *meeting.Meeting) {
 	}
 }
 
-// addSection adds what the minutes print in a section, below the heading of its item. Of
-// the head, it adds only typed prose, because the preview has its own details.
+// addSection adds what the minutes print in a section, below the heading of its item.
 func (s *sheet) addSection(m *meeting.Meeting, section paper.Section, found meeting.Finding) {
 	s.gap()
 	if it := section.Item; it != nil && !it.Untitled {
@@ -101,6 +100,12 @@ func (s *sheet) addSection(m *meeting.Meeting, section paper.Section, found meet
 		}
 		s.heading(name.Normalize(it.Heading()))
 	}
+	s.addEntries(m, section, found)
+}
+
+// addEntries adds the entries of a section. Of the head, it adds only typed prose, because
+// the preview has its own details.
+func (s *sheet) addEntries(m *meeting.Meeting, section paper.Section, found meeting.Finding) {
 	for _, e := range section.Entries {
 		listsPeople := len(e.States.People) > 0 && !e.States.More
 		isDetail := listsPeople || (section.ID == meeting.HeadSection && e.Kind != paper.TextEntry)
@@ -109,6 +114,9 @@ func (s *sheet) addSection(m *meeting.Meeting, section paper.Section, found meet
 		}
 		isFound, tag := isEntryOf(m, e.Key, found), s.tagOf(e.Key)
 		for i, block := range e.Printed {
+			if s.isFull() {
+				return
+			}
 			from := len(s.Lines)
 			s.addBlock(block, tag)
 			if isFound && (i == 0 || name.Match(ansi.Strip(strings.Join(s.Lines[from:], " ")), found.Name)) {

@@ -25,14 +25,9 @@ func Person(f widget.Frame, p *book.Person, now time.Time) widget.Preview {
 		s.Note = f.RenderTone(widget.Faint, name.Normalize(latest.Representative.Office))
 	}
 	s.addActions(text.BookToDo, p.Owes(), now)
-	years := yearsOf(p)
-	s.addTopic(text.YearNominated, years, candidacies)
-	s.addTopic(text.YearScore, years, score)
-	s.addTopic(text.YearRegistered, years, registrations)
-	s.addTopic(text.YearHeads, years, headships)
+	years := yearsOf(p.Memberships)
 	attended, marked := p.Attendance()
-	s.addTopic(text.BookAttended.With(attended, marked), years, attendance)
-	s.addTopic(text.YearPledge, years, pledge)
+	s.addYears(years, text.BookAttended.With(attended, marked))
 	s.addTopic(text.YearCalled, years, func(_ widget.Frame, y year) []string {
 		return slices.DeleteFunc([]string{y.Unit.Name}, func(called string) bool { return name.Equal(called, p.Name) })
 	})
@@ -75,33 +70,50 @@ func (s *sheet) addActions(title lang.Text, actions []*book.Action, now time.Tim
 // A year is what one meeting records about a member.
 type year struct {
 	*meeting.UnitYear
-	in *book.Meeting
+	in *meeting.Meeting
 }
 
-// yearsOf returns what each meeting records about p, newest first.
-func yearsOf(p *book.Person) (years []year) {
-	for _, entry := range slices.Backward(p.Memberships) {
+// yearsOf returns what the meeting of each membership records, newest first.
+func yearsOf(memberships []book.Membership) (years []year) {
+	for _, entry := range slices.Backward(memberships) {
 		m := entry.In.View
 		y := &meeting.UnitYear{Unit: entry.Unit, Late: m.Late(entry.Unit)}
 		if len(m.Titles)+len(m.Criteria)+len(m.Headships()) > 0 { // most meetings need no search
-			if full := m.UnitYear(entry.Name); full != nil && full.Unit.ID == entry.ID {
-				y = full
-			}
+			y = searchYear(m, entry.Unit)
 		}
-		years = append(years, year{y, entry.In})
+		years = append(years, year{y, m})
 	}
 	return years
+}
+
+// searchYear returns all that m records about u, or only their attendance if the search
+// finds a namesake.
+func searchYear(m *meeting.Meeting, u *meeting.Unit) *meeting.UnitYear {
+	if y := m.UnitYear(u.Name); y != nil && y.Unit.ID == u.ID {
+		return y
+	}
+	return &meeting.UnitYear{Unit: u, Late: m.Late(u)}
+}
+
+// addYears adds a member's awards, offices and attendance in the given years.
+func (s *sheet) addYears(years []year, attendanceTitle lang.Text) {
+	s.addTopic(text.YearNominated, years, candidacies)
+	s.addTopic(text.YearScore, years, score)
+	s.addTopic(text.YearRegistered, years, registrations)
+	s.addTopic(text.YearHeads, years, headships)
+	s.addTopic(attendanceTitle, years, attendance)
+	s.addTopic(text.YearPledge, years, pledge)
 }
 
 // addTopic adds a heading and the dated facts of each year, unless there are none.
 func (s *sheet) addTopic(title lang.Text, years []year, facts func(widget.Frame, year) []string) {
 	before := len(s.Lines)
 	for _, y := range years {
-		for _, fact := range facts(s.ForMeeting(y.in.View), y) {
+		for _, fact := range facts(s.ForMeeting(y.in), y) {
 			if len(s.Lines) == before {
 				s.heading(s.T(title))
 			}
-			when := s.Theme.Dim.Render(When(s.Frame, y.in, true)) + "  "
+			when := s.Theme.Dim.Render(formatWhen(s.ForMeeting(y.in), y.in.Info.Year, y.in.Info.Start, true)) + "  "
 			s.add(widget.Line{Label: when, Text: widget.Plain.Span(name.Normalize(fact))})
 		}
 	}
@@ -124,7 +136,7 @@ func score(f widget.Frame, y year) []string {
 
 func registrations(f widget.Frame, y year) []string {
 	return ui.Labels(y.Registered, func(r *meeting.Registration) string {
-		s := y.in.View.Title(r.Title).Name
+		s := y.in.Title(r.Title).Name
 		if r.Name != "" {
 			s = r.Name + ": " + s
 		}
@@ -142,7 +154,7 @@ func headships(_ widget.Frame, y year) []string {
 }
 
 func attendance(f widget.Frame, y year) []string {
-	if y.in.State == meeting.Planned {
+	if y.in.Phase() == meeting.Planned {
 		return nil
 	}
 	return []string{describeAttendance(f, y.UnitYear)}

@@ -19,15 +19,21 @@ import (
 type sheet struct {
 	widget.Frame
 	widget.Preview
+	isClipped bool // lines below the frame are never shown
 }
 
 func newSheet(f widget.Frame, m *meeting.Meeting, title string) *sheet {
-	return &sheet{f.ForMeeting(m), widget.Preview{Title: name.Normalize(title)}}
+	return &sheet{Frame: f.ForMeeting(m), Preview: widget.Preview{Title: name.Normalize(title)}}
 }
+
+// isFull reports whether no further line could be seen.
+func (s *sheet) isFull() bool { return s.isClipped && len(s.Lines) > s.H }
 
 // add adds a line, wrapped in full.
 func (s *sheet) add(line widget.Line) {
-	s.Lines = append(s.Lines, line.Draw(s.Frame, meeting.MaxText)...)
+	if !s.isFull() {
+		s.Lines = append(s.Lines, line.Draw(s.Frame, meeting.MaxText)...)
+	}
 }
 
 // say adds a paragraph, unless it is empty.
@@ -77,8 +83,13 @@ func IsNear(t, now time.Time) bool {
 
 // When returns the date of m or, for a yearly meeting of organisations, its year.
 func When(f widget.Frame, m *book.Meeting, withYear bool) string {
-	if m.Form.Every == meeting.Yearly && !m.Form.Persons {
-		return strconv.Itoa(m.Year)
+	return formatWhen(f.ForMeeting(m.View), m.Year, m.Start, withYear)
+}
+
+// formatWhen is like When for the meeting of f, given its year and its start.
+func formatWhen(f widget.Frame, year int, start time.Time, withYear bool) string {
+	if f.Form.Every == meeting.Yearly && !f.Form.Persons {
+		return strconv.Itoa(year)
 	}
-	return ShortDate(f.ForMeeting(m.View), m.Start.In(m.Locale.Zone()), withYear)
+	return ShortDate(f, start.In(f.Locale.Zone()), withYear)
 }

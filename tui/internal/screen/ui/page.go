@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"slices"
 	"strconv"
 
 	"thuky/meeting"
@@ -18,12 +19,12 @@ func (c *Context) NotePassage(note string) widget.Passage {
 
 // PrivateNote hides a note from the audience. It returns a placeholder if the
 // note is not empty and the audience can see this screen. Otherwise it returns
-// the note unchanged.
+// the note without its marks of emphasis.
 func (c *Context) PrivateNote(note string) string {
 	if c.VisibleToRoom && note != "" {
 		return c.T(text.NoteSaved)
 	}
-	return note
+	return text.WithoutEmphasis(note)
 }
 
 // EmptyPage returns p with a message that describes its empty state.
@@ -50,3 +51,21 @@ func NumberColumn(n int) widget.Column {
 
 // MarkerColumn is a one-cell column for a status symbol before a name.
 var MarkerColumn = widget.Column{Width: 1}
+
+// ItemMark returns the symbol for the progress of an item, or "" if it is still
+// to come. A heading is done once all its sub-items are.
+func ItemMark(m *meeting.Meeting, it *meeting.Item) string {
+	isUnfinished := func(x *meeting.Item) bool { return m.IsWaiting(x) || x.State() == meeting.ItemRunning }
+	switch state := it.State(); {
+	case state == meeting.ItemRunning:
+		return "▶"
+	case m.IsOmittedFromMinutes(it):
+		return "✗"
+	case state == meeting.ItemSkippedOver:
+		return "–"
+	case state == meeting.ItemDone,
+		!m.EarliestStartOfItemOrSubItems(it).IsZero() && !slices.ContainsFunc(m.ItemWithSubItems(it), isUnfinished):
+		return "✓"
+	}
+	return ""
+}

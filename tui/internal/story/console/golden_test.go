@@ -23,14 +23,16 @@ func TestPictures(t *testing.T) {
 	}
 	for _, v := range story.AllScenarios(t) {
 		for _, th := range theme.Names()[1:] {
-			for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
-				s := v.Open(t, lang, func(o *tui.Options) { o.Theme = th })
-				for _, size := range [][2]int{{80, 24}, {100, 30}, {120, 33}, {160, 45}, {200, 50}} {
-					s.Resize(size[0], size[1])
-					s.WriteSVG(filepath.Join(*kit.PicturesDir,
-						fmt.Sprintf("%s-%s-%s-%d.svg", v.Name, th, lang, size[0])))
+			t.Run(v.Name+"/"+string(th), func(t *testing.T) {
+				for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
+					s := v.Open(t, lang, func(o *tui.Options) { o.Theme = th })
+					for _, size := range [][2]int{{60, 18}, {80, 24}, {110, 30}, {140, 40}, {200, 50}} {
+						s.Resize(size[0], size[1])
+						s.WriteSVG(filepath.Join(*kit.PicturesDir,
+							fmt.Sprintf("%s-%s-%s-%d.svg", v.Name, th, lang, size[0])))
+					}
 				}
-			}
+			})
 		}
 	}
 }

@@ -2,6 +2,7 @@ package teatest
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -38,4 +39,63 @@ func CheckFrame(lines []string, w, h int) error {
 		}
 	}
 	return nil
+}
+
+// withoutPaneBorders returns view without colours, and with spaces in place of all borders
+// but that of a dialog.
+func withoutPaneBorders(view string) string {
+	plain := ansi.Strip(view)
+	if !strings.Contains(plain, "\n╭") {
+		return plain
+	}
+	lines := strings.Split(plain, "\n")
+	left, right := -1, -1 // the cells beside the dialog; negative above and below it
+	for y, styled := range strings.Split(view, "\n") {
+		line := []rune(lines[y])
+		if left < 0 {
+			left, right = dialogMargins(line, styled)
+		}
+		if left < 0 || left+right >= len(line) {
+			blankBorders(line, 0, len(line))
+		} else {
+			blankBorders(line, 0, left)
+			blankBorders(line, len(line)-right, len(line))
+			if line[left] == '╰' {
+				left = -1
+			}
+		}
+		lines[y] = string(line)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// dialogMargins returns the number of cells on each side of a dialog that starts in line,
+// or -1 if none does. A dialog is centred, and follows a backdrop even if that is empty.
+func dialogMargins(line []rune, styled string) (left, right int) {
+	for x, r := range slices.Backward(line) {
+		if r == '╮' {
+			right = len(line) - 1 - x
+		}
+		if r == '╭' && (right == x || right == x+1) {
+			if before, _, _ := strings.Cut(styled, "╭"); x > 0 || strings.Contains(before, ansi.ResetStyle) {
+				return x, right
+			}
+		}
+	}
+	return -1, -1
+}
+
+// blankBorders replaces the borders of panes in line[from:to] with spaces. The side of a
+// pane is at the edge of the window, or touches another pane.
+func blankBorders(line []rune, from, to int) {
+	hasCorner := slices.ContainsFunc(line[from:to], func(r rune) bool { return '╭' <= r && r <= '╰' })
+	for x := from; x < to; x++ {
+		switch r := line[x]; {
+		case r < '─' || r > '╰':
+		case x > 0 && x+1 < to && strings.ContainsRune("│╮╯", r) && strings.ContainsRune("│╭╰", line[x+1]):
+			line[x], line[x+1] = ' ', ' '
+		case r >= '╭', r == '─' && hasCorner, r == '│' && (x == 0 || x == len(line)-1):
+			line[x] = ' '
+		}
+	}
 }

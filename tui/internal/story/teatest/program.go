@@ -241,8 +241,14 @@ func (p *Program) LinesAtSize(width, height int) []string {
 	return strings.Split(p.View().Content, "\n")
 }
 
-// Screen returns the current view without colours or trailing spaces.
+// Screen is like Framed, but has spaces in place of the borders of panes, so that a test
+// can read across them. A dialog keeps its border.
 func (p *Program) Screen() string {
+	return trimTrailingSpaces(withoutPaneBorders(p.View().Content))
+}
+
+// Framed returns the current view without colours or trailing spaces.
+func (p *Program) Framed() string {
 	return trimTrailingSpaces(ansi.Strip(p.View().Content))
 }
 
@@ -304,7 +310,7 @@ func (p *Program) WantNot(texts ...string) {
 // go test -update to write the file.
 func (p *Program) Golden(name string) {
 	p.t.Helper()
-	golden.RequireEqual(suffixedTest{p.t, name}, p.Screen()+"\n")
+	golden.RequireEqual(suffixedTest{p.t, name}, p.Framed()+"\n")
 }
 
 // suffixedTest adds an element to a test's name, from which package golden

@@ -50,8 +50,8 @@ func (a *App) previewOf(c *ui.Context, subject meeting.ID) widget.PreviewFunc {
 	})
 }
 
-// overviews returns the agenda and the attendance, apart from any that is empty or is the
-// current screen. A helper's device has neither.
+// overviews returns the agenda, the attendance and the meeting's details, apart from any that
+// is empty or is the current screen. A helper's device has none.
 func (a *App) overviews(c *ui.Context) (overviews []widget.PreviewFunc) {
 	if a.opts.Station != nil {
 		return nil
@@ -64,5 +64,6 @@ func (a *App) overviews(c *ui.Context) (overviews []widget.PreviewFunc) {
 		people := func(f widget.Frame) widget.Preview { return preview.Attendance(f, c.Meeting) }
 		overviews = append(overviews, a.cachedIn(&a.screens.drawn.people, "", people))
 	}
-	return overviews
+	details := func(f widget.Frame) widget.Preview { return preview.Details(f, c.Meeting) }
+	return append(overviews, a.cachedIn(&a.screens.drawn.details, "", details))
 }

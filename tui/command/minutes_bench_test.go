@@ -94,7 +94,7 @@ func openWithActions(b *testing.B, words, items int) *teatest.Program {
 	program := teatest.Start(b, app, 160, 45)
 	program.Press("ctrl+n")
 	program.Paste(strings.Join(page, ""))
-	program.Want(strings.ToUpper(text.PaneActions.In(lang.English, words/40)))
+	program.Want(text.PaneActions.In(lang.English, words/40))
 	return program
 }
 

@@ -82,8 +82,9 @@ func WithoutEmphasis(s string) string {
 // title or a row of a list.
 func PlainTextOnOneLine(s string) string { return strings.ReplaceAll(WithoutMarkup(s), "\n", " ") }
 
-// DetailPane is the title of the pane beside a list, if the selected row does not name it.
-var DetailPane = lang.Text{"Chi tiết", "Details"}
-
-// MemberPane is the title of the pane with a member's actions, awards and attendance.
-var MemberPane = lang.Text{"Quá trình tham gia", "Participation"}
+// Titles and headings of the panes beside a list.
+var (
+	DetailPane       = lang.Text{"Chi tiết", "Details"}
+	MeetingPane      = lang.Text{"Thông tin chung", "Meeting"}
+	MemberAttendance = lang.Text{"Dự họp", "Attendance"}
+)

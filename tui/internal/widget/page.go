@@ -23,6 +23,8 @@ type Page struct {
 	// paper, in place of the list.
 	DrawBody   func(Frame) []string
 	BodyHeight int // preferred number of lines for DrawBody
+	// BodyPosition, if set, says which part of its content DrawBody has just drawn.
+	BodyPosition func() string
 	// Remarks are totals or problems shown below the list. They take priority
 	// over the other parts, and use up to half of the page.
 	Remarks      []Span

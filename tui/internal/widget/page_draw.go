@@ -10,6 +10,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting/lazy"
+	"thuky/tui/internal/text"
 )
 
 // Page dimensions, in cells and lines.
@@ -152,7 +153,7 @@ func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (main m
 	// completely gives up no row for a blank line.
 	space := f.H - len(summary) - len(intro) - footerHeight - detailHeight
 	listHeight := rows
-	if rows > space {
+	if rows > space && p.DrawBody == nil {
 		listHeight = max(minListRows+p.List.extraLines(), space-1)
 	}
 	blankLine := func(wanted bool) []string {
@@ -167,13 +168,19 @@ func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (main m
 	overList := blankLine(rows+footerHeight > 0 && len(summary)+len(intro) > 0)
 	overFooter := blankLine(footerHeight > 0 && rows > 0)
 	overIntro := blankLine(len(intro) > 0 && len(summary) > 0)
+	underTabs := blankLine(len(p.Tabs) > 0)
 	main.list = p.List.layOut(f.WithSize(f.W, space))
 	main.Foot = hiddenLabel(main.list.from, p.List.Len-main.list.from-len(main.list.rows))
 	list := p.List.draw(f, main.list)
 	if p.DrawBody != nil {
 		list = p.DrawBody(f.WithSize(f.W, space))
 	}
-	main.lines = slices.Concat(summary, overIntro, intro, overList, list, overFooter, remarks, overDetail, detail)
+	if p.BodyPosition != nil {
+		main.Foot = p.BodyPosition()
+	}
+	main.lines = slices.Concat(
+		underTabs, summary, overIntro, intro, overList, list, overFooter, remarks, overDetail, detail,
+	)
 	return main
 }
 
@@ -264,7 +271,7 @@ func (s Summary) draw(f Frame) []string {
 // line separates them.
 func drawPassages(f Frame, passages []Passage, spaced bool) (lines []string) {
 	for _, p := range passages {
-		drawn := p.draw(f.WithSize(min(f.W-len(indent)-1, MaxTextWidth), f.H))
+		drawn := p.draw(f.WithSize(min(f.W-len(indent), MaxTextWidth), f.H))
 		spaceBefore := spaced || (p.Title != "" && f.H > 20)
 		if len(drawn) > 0 && len(lines) > 0 && spaceBefore {
 			lines = append(lines, "")
@@ -310,7 +317,7 @@ func (p Passage) draw(f Frame) (lines []string) {
 		lines = strings.Split(JoinHorizontal(figure, strings.Join(lines, "\n")), "\n")
 	}
 	if p.Title != "" && lines != nil {
-		lines = append([]string{bar + f.Theme.Title.Render(strings.ToUpper(p.Title))}, lines...)
+		lines = append([]string{bar + f.Theme.Title.Render(text.Capitalise(p.Title))}, lines...)
 	}
 	return lines
 }

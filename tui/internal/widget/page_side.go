@@ -28,11 +28,14 @@ func (s stack) height() (total int) {
 	return total
 }
 
-// draw returns the lines of the panes, which fill f. They share the spare lines.
+// draw returns the lines of the panes, which fill f. The last takes the spare lines.
 func (s stack) draw(f Frame) (lines []string) {
-	spare := f.H - s.height()
 	for i, p := range s {
-		lines = append(lines, p.Draw(f.WithSize(f.W, p.height()+(spare+i)/len(s)), p.lines)...)
+		height := p.height()
+		if i == len(s)-1 {
+			height = f.H - len(lines)
+		}
+		lines = append(lines, p.Draw(f.WithSize(f.W, height), p.lines)...)
 	}
 	return lines
 }
@@ -76,7 +79,7 @@ func (p pane) drawAbove(f Frame, overviews []PreviewFunc) (lines []string, rest 
 func overviewHeight(f Frame) int { return f.H * 45 / 100 }
 
 // drawSidePanel fills f with the right column of a wide page: the detail and the preview,
-// above the room view or an overview if they leave space for one.
+// above the room view and any overviews for which they leave space.
 func (p Page) drawSidePanel(f Frame, isNameCut bool) (lines []string, pageCount int) {
 	if isNameCut || Width(p.RowName) > f.W-titleMargin {
 		p.Detail, p.RowName = slices.Insert(p.Detail, 0, NewPassage(Strong.Span(p.RowName))), ""
@@ -85,10 +88,13 @@ func (p Page) drawSidePanel(f Frame, isNameCut bool) (lines []string, pageCount 
 	if p.Preview != nil {
 		preview = p.Preview.paneIn(f)
 	}
+	if len(preview.lines) > 0 && preview.Title == p.RowName {
+		p.RowName = ""
+	}
 	p.Detail = slices.DeleteFunc(p.Detail, func(x Passage) bool { return x.InPreview && len(preview.lines) > 0 })
 	panes := p.detailPanes(f, len(preview.lines) > 0)
 	if panes.height() > f.H {
-		detail := drawPassages(f.WithSize(f.W-1, f.H), p.Detail, true)
+		detail := drawPassages(f.WithSize(f.W-borderSize, f.H), p.Detail, true)
 		lines, pageCount = Paginate(f, detail, f.H-borderSize, p.TextPage)
 		return Border{Title: p.detailTitle(f)}.Draw(f, lines), pageCount
 	}
@@ -99,9 +105,13 @@ func (p Page) drawSidePanel(f Frame, isNameCut bool) (lines []string, pageCount 
 		}
 		panes = append(panes, preview)
 	}
-	area := f.WithSize(f.W, overviewHeight(f))
-	if bottom == nil && len(p.Overviews) > 0 && area.H >= minOverviewHeight && panes.height()+area.H <= f.H {
-		bottom = stack{p.Overviews[0].paneIn(area)}.draw(area)
+	for _, describe := range p.Overviews {
+		free := f.WithSize(f.W, f.H-len(bottom))
+		area := f.WithSize(f.W, overviewHeight(free))
+		if area.H < minOverviewHeight || panes.height()+area.H > free.H {
+			break
+		}
+		bottom = append(stack{describe.paneIn(area)}.draw(area), bottom...)
 	}
 	return append(panes.draw(f.WithSize(f.W, f.H-len(bottom))), bottom...), 1
 }

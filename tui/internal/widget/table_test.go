@@ -80,16 +80,17 @@ func TestPage_ShowsAllReadAloudText(t *testing.T) {
 			var lines []string
 			lines, pageCount = p.Draw(f)
 			screen := ansi.Strip(strings.Join(lines, "\n"))
+			isRagged := func(l string) bool { return ansi.StringWidth(l) != f.W+borderSize }
 			switch {
-			case len(lines) > f.H, slices.ContainsFunc(lines, func(l string) bool { return ansi.StringWidth(l) > f.W }):
-				t.Fatalf("more than %d×%d:\n%s", f.W, f.H, screen)
-			case strings.Count(screen, ";") < min(minListRows, p.List.Len), len(cursorLines(lines)) != 1:
+			case len(lines) != f.H, slices.ContainsFunc(lines, isRagged):
+				t.Fatalf("does not fill %d×%d:\n%s", f.W, f.H, screen)
+			case strings.Count(screen, ";") < min(minListRows, p.List.Len), strings.Count(screen, "│▸") != 1:
 				t.Fatalf("list rows or the cursor are missing:\n%s", screen)
 			case pageCount > 1 && !strings.Contains(screen, fmt.Sprintf("PgDn %d/%d", p.TextPage+1, pageCount)):
 				t.Fatalf("page %d of %d has no page number:\n%s", p.TextPage+1, pageCount, screen)
 			}
 			isOther := func(w string) bool { return w[0] != 'W' }
-			seen = append(seen, slices.DeleteFunc(strings.Fields(screen), isOther)...)
+			seen = append(seen, slices.DeleteFunc(strings.Fields(strings.ReplaceAll(screen, "│", " ")), isOther)...)
 		}
 		if !slices.Equal(seen, words) {
 			t.Fatalf("the pages show %d of %d words, or in the wrong order", len(seen), len(words))

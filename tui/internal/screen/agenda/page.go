@@ -213,8 +213,9 @@ func textPassage(c *ui.Context, it *meeting.Item) widget.Passage {
 	if len(lines) > maxLines {
 		lines = append([]string{"…"}, lines[len(lines)-maxLines+1:]...)
 	}
+	lines = strings.Split(text.WithoutMarkup(strings.Join(lines, "\n")), "\n")
 	for i, line := range lines {
-		lines[i] = widget.Truncate(text.WithoutEmphasis(line), maxCells)
+		lines[i] = widget.Truncate(line, maxCells)
 	}
 	passage := c.NotePassage(strings.Join(lines, "\n"))
 	passage.InPreview = true

@@ -60,6 +60,7 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	u := c.Meeting.Units[a.members.Index]
 	contact := widget.NewPassage(widget.Plain.Span(ui.JoinParts(describeCardAndVotingPower(c, u), attendeeLabel(c, u),
 		people.PhoneLabel(c, u))))
+	contact.InPreview = contact.Lines[0].Text == attendeeLabel(c, u) && u.Status == meeting.Present
 	p.RowName, p.DetailHeight, p.Subject = u.Label(), 1, u.ID
 	p.Detail = []widget.Passage{contact, unmarkedMembersPassage(c), quorumScript(c), enterTotalMembersHint(c)}
 	return p

@@ -74,7 +74,7 @@ func (s *Screen) updateCache(c *ui.Context) {
 // linesFor returns the lines of the selected document at the width of f,
 // rendering them if needed. It also updates visibleLines, and hitLines for found.
 func (d *previewCache) linesFor(f widget.Frame, found hit) []string {
-	d.visibleLines = f.H - 1
+	d.visibleLines = f.H
 	f.H = 0 // a change of height needs no new rendering
 	if d.lines == nil || d.frame != f {
 		d.frame = f
@@ -257,7 +257,11 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 				}
 				shown = append(shown, mark+lines[i])
 			}
-			return append(shown, widget.DividerRight(f, c.T(text.LinesOf, from+1, to, len(lines))))
+			return shown
+		},
+		BodyPosition: func() string {
+			from := s.firstVisibleLine()
+			return c.T(text.LinesOf, from+1, min(len(d.lines), from+d.visibleLines), len(d.lines))
 		},
 	}
 	omissions := widget.Passage{Title: c.T(text.StillMissing), WideOnly: true}

@@ -29,6 +29,7 @@ func Meeting(f widget.Frame, m *meeting.Meeting, found meeting.Finding, warnings
 		s.say(widget.Warning, warning)
 	}
 	s.gap()
+	s.addOfficers(m)
 	s.addAttendance(m)
 	for _, section := range paper.MinutesSections(m) {
 		s.addSection(m, section, found)
@@ -76,12 +77,15 @@ func Corrections(f widget.Frame, m *book.Meeting) []string {
 	})
 }
 
-func (s *sheet) addAttendance(m *meeting.Meeting) {
+func (s *sheet) addOfficers(m *meeting.Meeting) {
 	officers := func(role meeting.Role) string {
 		return strings.Join(ui.Labels(m.With(role), func(o meeting.Officer) string { return o.Person.Called() }), ", ")
 	}
 	s.fact(text.NotesChair, officers(meeting.Chair))
 	s.fact(text.Roles[meeting.Secretary], officers(meeting.Secretary))
+}
+
+func (s *sheet) addAttendance(m *meeting.Meeting) {
 	names := map[meeting.Status][]string{}
 	for _, u := range m.Units {
 		names[u.Status] = append(names[u.Status], u.Name)

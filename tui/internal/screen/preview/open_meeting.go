@@ -45,7 +45,7 @@ func MinutesAround(f widget.Frame, m *meeting.Meeting, minutes []paper.Section, 
 // from the book of inBook, which is nil if there are none.
 func Member(f widget.Frame, m *meeting.Meeting, u *meeting.Unit, inBook *book.Meeting) widget.Preview {
 	const maxSearched = 100 // members; with more, the search would slow the arrow keys
-	s := newSheet(f, m, f.T(text.MemberPane))
+	s := newSheet(f, m, u.Name)
 	y := &meeting.UnitYear{Unit: u}
 	if len(m.Units) <= maxSearched {
 		y = searchYear(m, u)
@@ -60,7 +60,7 @@ func Member(f widget.Frame, m *meeting.Meeting, u *meeting.Unit, inBook *book.Me
 		s.add(line)
 	}
 	years := append([]year{{y, m}}, otherYears(inBook, u.ID, f.H)...)
-	s.addYears(years, text.AttendanceName)
+	s.addYears(years, text.MemberAttendance)
 	return s.Preview
 }
 
@@ -109,5 +109,16 @@ func Attendance(f widget.Frame, m *meeting.Meeting) widget.Preview {
 		}
 		s.add(widget.Line{Label: mark + " ", Text: tone.Span(name.Normalize(u.Name))})
 	}
+	return s.Preview
+}
+
+// Details returns the title, organisation, date, place and officers of m.
+func Details(f widget.Frame, m *meeting.Meeting) widget.Preview {
+	s, info := newSheet(f, m, f.T(text.MeetingPane)), m.Info
+	s.say(widget.Plain, info.Title)
+	s.say(widget.Faint, info.Organisation())
+	s.say(widget.Faint, ui.JoinParts(text.FormatDateWithWeekday(f.Lang, info.Locale, info.Start), info.Place))
+	s.gap()
+	s.addOfficers(m)
 	return s.Preview
 }

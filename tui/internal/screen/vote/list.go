@@ -153,6 +153,7 @@ func describeListItem(c *ui.Context, item listItem) (name string, state widget.S
 	switch r.State {
 	case meeting.Open:
 		state = widget.Warning.Span("▶ " + roundStateLabel(c, r))
+		detail = append(detail, rulePassage(c, r))
 		if r.Method == meeting.SecretPapers && r.Issued != nil {
 			state.Text += "  " + c.T(text.PapersOf, len(r.Papers), *r.Issued)
 		}

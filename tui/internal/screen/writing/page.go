@@ -62,7 +62,7 @@ func (s *Screen) editorPage(c *ui.Context) widget.Page {
 	p, current := s.editor.buildEditorPage(c), s.editor.AgendaItemAtCursor(c.Meeting)
 	if !p.HasSidePanel(c.W) {
 		if s.pane.focused {
-			lists := s.pane.passages(c.WithSize(min(c.W-margin, widget.MaxTextWidth), c.H-1), ui.OrZero(current).ID)
+			lists := s.pane.passages(c.WithSize(min(c.W-margin, widget.MaxTextWidth), c.H-2), ui.OrZero(current).ID)
 			return widget.Page{Intro: lists}
 		}
 		return p

@@ -30,7 +30,8 @@ func TestLongMotion_IsPagedWithPgDn(t *testing.T) {
 // console.
 func TestStartScreen_OffersDemoAndNewMeeting(t *testing.T) {
 	s := story.Open(t, nil)
-	s.Want("╭─ Bắt đầu", "F4  "+text.HomeDemo[lang.Vietnamese])
+	s.Assert(strings.Contains(s.Framed(), "╭─ Bắt đầu"), "the list has no frame")
+	s.Want("F4  " + text.HomeDemo[lang.Vietnamese])
 	s.App.WindowsConsole = true
 	s.Assert(strings.Contains(s.Screen(), "┌") && !strings.ContainsAny(s.Screen(), "╭╯▸"),
 		"the frame is missing or uses glyphs that the console lacks")
@@ -57,7 +58,7 @@ func TestStartScreen_ListsTodaysMeetingFirst(t *testing.T) {
 
 func TestRoomPreview_NeedsProjectorAndLargeWindow(t *testing.T) {
 	s := story.Open(t, story.Nominated(5, 5, 3)).Press("1")
-	pane := "╭─ " + text.RoomPane[lang.Vietnamese]
+	pane := "│   " + text.RoomPane[lang.Vietnamese]
 	s.Resize(200, 50)
 	s.WantNot(pane, "F9")
 	s.UseSecondScreen()

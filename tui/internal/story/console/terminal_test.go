@@ -40,7 +40,7 @@ func TestTerminal_RepaintsOverBroadcast(t *testing.T) {
 		term := onTerminal(t, x.app, x.last)
 		term.Type(x.open)
 		if x.open != "" {
-			term.Want("╭─")
+			term.Want("╭─ Biểu quyết một nội dung")
 		}
 		before := term.Screen()
 		_, _ = term.Write([]byte("\r\n" + broadcast))
@@ -74,7 +74,7 @@ func TestTerminal_IsRestoredOnExit(t *testing.T) {
 	term := onTerminal(t, story.Open(t, story.Begun(5, 5), func(o *tui.Options) { o.Theme = "light" }).App,
 		"F2 bảng lệnh")
 	term.Type("\x1b[15~") // F5
-	term.Want("╭─")
+	term.Want("╭─ Biểu quyết một nội dung")
 	term.Type("Thông qua")
 	term.Want("Thông qua")
 	if slices.Contains(term.ChangedSettings(), "no cursor") {

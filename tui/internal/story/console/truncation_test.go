@@ -22,7 +22,7 @@ var writtenEllipses = strings.NewReplacer("……", "", "– …", "", "? …", 
 // that its rows do not jump.
 func wantNoCutBesideSpace(s *story.Story) {
 	s.T.Helper()
-	const headerLines, footerLines, reservedLines = 2, 2, 4
+	const headerLines, footerLines, reservedLines = 2, 3, 4 // the footer includes the border
 	lines := strings.Split(strings.TrimSuffix(s.Screen(), "\n"), "\n")
 	page := lines[headerLines : len(lines)-footerLines]
 	hasSpace := strings.Trim(strings.Join(page[len(page)-reservedLines:], ""), " │") == ""
@@ -77,7 +77,9 @@ func TestDecisions_RepeatsOnlyWordsThatTheRowCuts(t *testing.T) {
 		for _, size := range [][2]int{{160, 45}, {80, 24}} {
 			s.Resize(size[0], size[1])
 			page, _, _ := strings.Cut(s.Screen(), " F4 ")
-			s.Assert(strings.Count(page, words) == 1, "%q does not appear exactly once at %v", words, size)
+			list, _ := splitColumns(page)
+			isOnce := strings.Count(list, words) == 1 && !strings.Contains(page, "▌ "+words)
+			s.Assert(isOnce, "%q does not appear exactly once at %v", words, size)
 		}
 	}
 	s.Press("6", "home")
@@ -130,10 +132,9 @@ func TestActions_BreakNoOwnersName(t *testing.T) {
 	t.Parallel()
 	const surname = "Featherstonehaugh-Brown"
 	s := openActions(t, "Alexandra "+surname, "Book the hall.", strings.Repeat("Paint the gate. ", 8)+"Soon.")
-	for _, width := range []int{80, 120} {
+	for width, times := range map[int]int{80: 3, 120: 4} { // a wide window also quotes the minutes
 		s.Resize(width, 30)
-		s.Assert(strings.Count(s.Screen(), surname) == 3, "the name is not whole in both rows and the detail")
-		s.WantNot("│  Alexandra")
+		s.Assert(strings.Count(s.Screen(), surname) == times, "the name is not whole in both rows and the detail")
 	}
 }
 

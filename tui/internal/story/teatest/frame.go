@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/charmbracelet/x/ansi"
 	"golang.org/x/text/unicode/norm"
@@ -55,12 +56,13 @@ func withoutPaneBorders(view string) string {
 		if left < 0 {
 			left, right = dialogMargins(line, styled)
 		}
-		if left < 0 || left+right >= len(line) {
+		if left < 0 {
 			blankBorders(line, 0, len(line))
 		} else {
-			blankBorders(line, 0, left)
-			blankBorders(line, len(line)-right, len(line))
-			if line[left] == '╰' {
+			from := utf8.RuneCountInString(ansi.Truncate(lines[y], left, ""))
+			blankBorders(line, 0, from)
+			blankBorders(line, max(from, len(line)-right), len(line))
+			if slices.Index(line, '╰') == from {
 				left = -1
 			}
 		}
@@ -74,26 +76,29 @@ func withoutPaneBorders(view string) string {
 func dialogMargins(line []rune, styled string) (left, right int) {
 	for x, r := range slices.Backward(line) {
 		if r == '╮' {
-			right = len(line) - 1 - x
+			right = ansi.StringWidth(string(line[x+1:]))
 		}
-		if r == '╭' && (right == x || right == x+1) {
-			if before, _, _ := strings.Cut(styled, "╭"); x > 0 || strings.Contains(before, ansi.ResetStyle) {
-				return x, right
-			}
+		if r != '╭' {
+			continue
+		}
+		left = ansi.StringWidth(string(line[:x]))
+		before, _, _ := strings.Cut(styled, "╭")
+		if (right == left || right == left+1) && (x > 0 || strings.Contains(before, ansi.ResetStyle)) {
+			return left, right
 		}
 	}
 	return -1, -1
 }
 
 // blankBorders replaces the borders of panes in line[from:to] with spaces. The side of a
-// pane is at the edge of the window, or touches another pane.
+// pane is at the edge of the window, or touches another pane. Between two panes, one rule remains.
 func blankBorders(line []rune, from, to int) {
 	hasCorner := slices.ContainsFunc(line[from:to], func(r rune) bool { return '╭' <= r && r <= '╰' })
 	for x := from; x < to; x++ {
 		switch r := line[x]; {
 		case r < '─' || r > '╰':
 		case x > 0 && x+1 < to && strings.ContainsRune("│╮╯", r) && strings.ContainsRune("│╭╰", line[x+1]):
-			line[x], line[x+1] = ' ', ' '
+			line[x], line[x+1] = '│', ' '
 		case r >= '╭', r == '─' && hasCorner, r == '│' && (x == 0 || x == len(line)-1):
 			line[x] = ' '
 		}

@@ -125,7 +125,7 @@ func TestUndo_OffersNoteThatWasJustSaved(t *testing.T) {
 func TestAgenda_PreviewShowsResolutions(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "f4", "1")
-	s.Want("FOR THE MINUTES", "buy a shed")
+	s.Want("For the minutes", "buy a shed")
 }
 
 func TestChairScript_HandsOverOnlyToNamedLead(t *testing.T) {
@@ -133,6 +133,6 @@ func TestChairScript_HandsOverOnlyToNamedLead(t *testing.T) {
 	report := meeting.NewItem{ID: "report", Name: "Finance", Part: meeting.Report}
 	s := story.OpenIn(t, lang.English, append(story.Committee(5),
 		meeting.ItemInserted{NewItem: report}, meeting.ItemBegun{Item: report.ID}))
-	s.Want("THE CHAIR SAYS")
+	s.Want("The chair says")
 	s.WantNot("Over to")
 }

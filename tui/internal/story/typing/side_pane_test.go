@@ -25,7 +25,7 @@ func openPane(t *testing.T, width, height int) *story.Story {
 
 func TestPane_ListsAgendaActionsAndPeopleInWideWindow(t *testing.T) {
 	s := openPane(t, 160, 45)
-	s.Want("AGENDA", "ACTIONS · 2 OPEN", "[ ] Priya Nair: book the hall", "PEOPLE · 2 OF 5 PRESENT",
+	s.Want("Agenda", "Actions · 2 open", "[ ] Priya Nair: book the hall", "People · 2 of 5 present",
 		"[✓] Ruth Pemberton", "[ ] Joan Whitby")
 	s.Resize(80, 24)
 	s.WantNot("book the hall")
@@ -35,10 +35,10 @@ func TestPane_TicksAndJumpsAtAnyWidth(t *testing.T) {
 	for _, size := range [][2]int{{160, 45}, {110, 24}, {80, 24}} {
 		s := openPane(t, size[0], size[1])
 		s.Press("ctrl+r", "tab", "down", "space")
-		s.Want("▸ [✓] Priya Nair: renew", "ACTIONS · 1 OPEN")
+		s.Want("▸ [✓] Priya Nair: renew", "Actions · 1 open")
 		s.Assert(!s.M().Directives[0].Done && s.M().Directives[1].Done, "the wrong action is done")
 		s.Press("ctrl+z")
-		s.Want("ACTIONS · 2 OPEN")
+		s.Want("Actions · 2 open")
 
 		s.Press("end", "space", "up", "-")
 		units := s.M().Units
@@ -68,7 +68,7 @@ func TestPane_KeepsSelectedRowOfLongListVisible(t *testing.T) {
 	s.Resize(120, 24)
 	s.Press("1", "ctrl+n", "ctrl+r", "tab")
 	for _, words := range texts {
-		s.Want("▸ [ ] Priya Nair: "+words, "AGENDA", "PEOPLE")
+		s.Want("▸ [ ] Priya Nair: "+words, "Agenda", "People")
 		s.WantNot("PgDn")
 		s.Press("down")
 	}
@@ -129,5 +129,5 @@ func TestPane_ShowsLongRowInFullIfThereIsSpace(t *testing.T) {
 	carried := kit.CarriedActions(strings.Repeat("ask the roofer for a quote and ", 5) + "report by Michaelmas")
 	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
 	s.Resize(120, 45)
-	s.Press("1", "ctrl+n").Want("ACTIONS · 1 OPEN", "Michaelmas")
+	s.Press("1", "ctrl+n").Want("Actions · 1 open", "Michaelmas")
 }

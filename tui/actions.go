@@ -9,7 +9,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/attendance"
-	"thuky/tui/internal/screen/corrections"
 	"thuky/tui/internal/screen/history"
 	"thuky/tui/internal/screen/home"
 	"thuky/tui/internal/screen/minutes"
@@ -62,7 +61,7 @@ func (a *App) meetingActions(c *ui.Context) []ui.Action {
 	actions := []ui.Action{
 		setup.DetailsAction(c), a.nextStepAction(c), minutes.CloseAction(c),
 		a.undoAction(c), history.RedoAction(c, a.screens.vote, a.screens.shows(ui.VoteScreen)),
-		history.RetimeAction(c), history.OpenAction(c),
+		history.RetimeAction(c), history.OpenAction(c), a.openFileAction(),
 		appAction(a.leaveMeetingLabel(), a.wrapToLeaveMeeting(a.leaveMeeting)),
 		a.disableInRehearsal(appAction(text.SearchName, a.wrapToLeaveMeeting(a.searchAllMeetings))),
 		minutes.NextMeetingDateAction(c), a.disableInRehearsal(a.nextMeetingAction()),
@@ -89,7 +88,7 @@ func (a *App) minutesActions(c *ui.Context) []ui.Action {
 	return slices.Concat(a.resumeEditingActions(), a.screenActions(c, minutesGroup), a.spellingActions(c),
 		[]ui.Action{
 			setup.AmendAction(c), minutes.TidyPunctuationAction(c),
-			corrections.OpenAction(c, a.backend, a.minutes.Editor),
+			ui.FileShortcut(ui.ReturnedFile, text.CorrectionsName),
 		})
 }
 
@@ -188,7 +187,7 @@ func (a *App) groupedHomeActions() groupedActions {
 		return ui.Action{Name: name, DisabledReason: ui.FixedReason(lang.Errorf(nil, text.MenuNeedsMeeting))}
 	}
 	return groupedActions{
-		meetingGroup:   {needsMeeting(text.InfoName)},
+		meetingGroup:   {a.openFileAction(), needsMeeting(text.InfoName)},
 		votesGroup:     {needsMeeting(text.MotionOpen), needsMeeting(text.Nominate)},
 		documentsGroup: append(a.home.ExportActions(), needsMeeting(text.AgendaSend)),
 		programGroup: {

@@ -76,6 +76,10 @@ type Backend interface {
 	// ReadReturned reads a Word file of the minutes of m that a reviewer has sent
 	// back, and pairs it with the version that was sent.
 	ReadReturned(m *meeting.Meeting, path string) (returned.Copy, error)
+	// MatchMinutes returns a function that reports whether the Word file at path was
+	// exported as the minutes of a meeting, of which it needs only the first event. It
+	// returns nil if the file cannot be read or is not marked as minutes.
+	MatchMinutes(path string) func(*meeting.Meeting) bool
 	// TextFiles lists files that ReadText may accept.
 	TextFiles() []string
 	// Encodings lists the encodings that Roster accepts, starting with automatic

@@ -148,46 +148,45 @@ func (a *App) saveStatus(c *ui.Context) string {
 }
 
 // tabLine returns the row of screen names. If the terminal is narrow, it separates
-// them with rules instead of spaces, and then shows only the numbers of the other screens.
+// them with rules instead of spaces, and then omits those farthest from the current one.
 func (a *App) tabLine(c *ui.Context) string {
-	labels, rule := a.tabLabels(c, " ", false), a.Theme.Rule.Render("│")
-	for _, gap := range []string{"   ", "  ", rule} {
+	labels, current := a.tabLabels(c)
+	for _, gap := range []string{"   ", "  "} {
 		if line := " " + strings.Join(labels, gap); widget.Width(line) <= a.W {
 			return line
 		}
 	}
-	if line := strings.Join(a.tabLabels(c, "", false), rule); widget.Width(line) <= a.W {
-		return strings.Repeat(" ", min(1, a.W-widget.Width(line))) + line
+	before, after := " ", ""
+	for {
+		line := before + strings.Join(labels, a.Theme.Rule.Render("│")) + after
+		switch {
+		case widget.Width(line) <= a.W || len(labels) == 1:
+			return line
+		case 2*current >= len(labels):
+			labels, current, before = labels[1:], current-1, a.Theme.Dim.Render(" … ")
+		default:
+			labels, after = labels[:len(labels)-1], a.Theme.Dim.Render(" …")
+		}
 	}
-	return " " + strings.Join(a.tabLabels(c, " ", true), "  ")
 }
 
-// tabLabels returns a styled label for each tab, such as "1 Agenda". gap is the
-// text between the number and the name. If numbersOnly is true, only the
-// current tab includes its name.
-func (a *App) tabLabels(c *ui.Context, gap string, numbersOnly bool) (labels []string) {
-	digitsTaken := a.dialogs.Top() != nil || a.voteCapturesDigits(c)
-	for i, tab := range ui.ScreenNames {
-		number, name := strconv.Itoa(i+1), gap+a.t(tab)
-		add := func(label string) {
-			if a.dialogs.Top() == nil {
-				label = c.Clickable("screen "+strconv.Itoa(i), label)
-			}
-			labels = append(labels, label)
+// tabLabels returns a styled label for each tab, and the index of the current one.
+func (a *App) tabLabels(c *ui.Context) (labels []string, current int) {
+	for i := range ui.ScreenNames {
+		if !a.showsTab(i) {
+			continue
 		}
-		switch {
-		case !a.showsTab(i):
-		case i == a.screens.index:
-			add(a.Theme.Tab.Render(number + name))
-		case numbersOnly:
-			add(a.Theme.Dim.Render(number))
-		case digitsTaken:
-			add(a.Theme.Dim.Render(number + name))
-		default:
-			add(a.Theme.Key.Render(number) + a.Theme.Dim.Render(name))
+		style := a.Theme.Dim
+		if a.screens.shows(i) {
+			style, current = a.Theme.Tab, len(labels)
 		}
+		label := style.Render(a.t(ui.ScreenName(c.Meeting, i)))
+		if a.dialogs.Top() == nil {
+			label = c.Clickable("screen "+strconv.Itoa(i), label)
+		}
+		labels = append(labels, label)
 	}
-	return labels
+	return labels, current
 }
 
 // showsTab reports whether the screen at index has a tab. A screen that the

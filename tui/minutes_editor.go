@@ -276,9 +276,8 @@ func (a *App) refreshMinutesEditor(c *ui.Context) {
 // perhaps hidden behind a slide. The next keys would then be typed into the
 // minutes.
 func (a *App) stopEditingOnSpeakerOrNomineeChange(c *ui.Context) {
-	listsNames := a.screens.shows(ui.SpeakersScreen) || a.screens.shows(ui.NominationsScreen)
 	switch {
-	case !listsNames, a.minutes.interruption == interruptedByCommand:
+	case !a.showsListOfNames(), a.isPageHome(), a.minutes.interruption == interruptedByCommand:
 		a.minutes.listOpenedAt = 0
 	case a.minutes.listOpenedAt == 0:
 		a.minutes.listOpenedAt = c.Meeting.Head().Seq
@@ -303,43 +302,87 @@ func (a *App) returnToScreenBeforeEditor() {
 
 // returnToEditorAfterInterruption switches back to the minutes editor once the
 // user has finished the task that took them to another screen. The task is
-// finished when its dialog closes, or when the motion is decided.
+// finished when its dialog closes, or when the motion is decided. A page also
+// returns after an election.
 //
 // Cancelling the form for counting a show of hands also switches back, so that
 // the user can type up the discussion.
 func (a *App) returnToEditorAfterInterruption() {
-	if !a.inMeeting() || a.minutes.interruption == notInterrupted || a.saves.inProgress() {
+	if !a.inMeeting() || a.saves.inProgress() {
 		return
 	}
-	hadDialog := a.minutes.hadDialog
-	a.minutes.hadDialog = a.dialogs.Top() != nil
-	if a.minutes.hadDialog {
-		return
-	}
-	over := a.minutes.interruption == interruptedByCommand
-	if a.screens.shows(ui.VoteScreen) {
-		r := a.ledger.M.Round(a.screens.vote.CurrentRound())
-		isMotion := r != nil && r.Title == ""
-		uncounted := isMotion && r.Method == meeting.ShowOfHands && r.Totals == nil && r.Consensus == nil
-		countCancelled := uncounted && hadDialog
-		over = countCancelled || (isMotion && r.State != meeting.Open)
-	}
-	if over {
+	hadDialog, isInterrupted := a.minutes.hadDialog, a.minutes.interruption != notInterrupted
+	a.minutes.hadDialog = isInterrupted && a.dialogs.Top() != nil
+	if isInterrupted && !a.minutes.hadDialog && a.isInterruptionOver(hadDialog) {
 		a.switchScreen(a.minutes.home, "")
 	}
 }
 
+// isInterruptionOver reports whether the task on the current screen is finished. No
+// dialog is open, and hadDialog says whether one has just closed.
+func (a *App) isInterruptionOver(hadDialog bool) bool {
+	switch r := a.screens.shownVote(a.ledger.M); {
+	case r == nil:
+		ranCommand := a.minutes.interruption == interruptedByCommand && !a.screens.shows(ui.VoteScreen)
+		return ranCommand || (hadDialog && a.isPageHome() && !a.showsListOfNames())
+	case r.Title == "":
+		uncounted := r.Method == meeting.ShowOfHands && r.Totals == nil && r.Consensus == nil
+		return r.State != meeting.Open || (uncounted && hadDialog)
+	case r.State == meeting.Open || !a.isPageHome():
+		return false
+	}
+	due := a.nextDue(a.screenContext()) // an election may leave a tie or a seat to settle
+	return due.Round == nil && due.Title == nil
+}
+
+// showsListOfNames reports whether the speakers or the candidates are shown.
+func (a *App) showsListOfNames() bool {
+	return a.screens.shows(ui.SpeakersScreen) || a.screens.shows(ui.NominationsScreen)
+}
+
+// isPageHome reports whether the meeting is a page to which the secretary returns from
+// every other screen. It is false while a slide could hide that she is back in the text.
+func (a *App) isPageHome() bool {
+	m := a.ledger.M
+	return m.HasOpenAgenda() && m.Signing.IsZero() && a.opts.Station == nil && !a.isVisibleToRoom()
+}
+
+// returnToPage shows the page, with the cursor where it was left.
+func (a *App) returnToPage() {
+	a.minutes.opener = nil
+	if !a.minutes.IsEditing() {
+		a.minutes.ResumeEditing(a.screenContext(), a.sectionToResumeIn())
+	}
+	a.switchScreen(ui.AgendaScreen, "")
+}
+
+// showEditor shows the minutes editor, at its cursor if the user was editing, and
+// otherwise at the selected or current item.
+func (a *App) showEditor() {
+	switch screen := a.currentEditorScreen(); {
+	case a.minutes.IsEditing():
+		a.switchScreen(a.minutes.home, "")
+	case screen != nil:
+		a.startEditingMinutes(screen.EditTarget(a.screenContext()))
+	default:
+		a.startEditingMinutes(ui.EditMinutes{Section: a.sectionForNotes()})
+	}
+}
+
 // resumeEditingActions returns the action that goes back to the minutes editor
-// from another screen. It returns nil unless the user left the editor in the
-// middle of editing.
+// from another screen. Unless the meeting is a page, it returns nil if the user had
+// stopped editing.
 func (a *App) resumeEditingActions() []ui.Action {
-	if !a.minutes.IsEditing() || a.currentEditorScreen() != nil {
+	name, resume := text.EditorResume, a.showEditor
+	switch {
+	case a.minutes.IsEditing() && a.currentEditorScreen() != nil:
+		return nil
+	case a.isPageHome():
+		name, resume = text.PaneLeave, a.returnToPage
+	case !a.minutes.IsEditing():
 		return nil
 	}
-	return []ui.Action{appAction(text.EditorResume, func() tea.Cmd {
-		a.switchScreen(a.minutes.home, "")
-		return nil
-	}, "esc")}
+	return []ui.Action{{Keys: []string{"esc"}, Name: name, Do: func() request.Request { return request.Call(resume) }}}
 }
 
 // itemAtCursor returns the item that takes new business on a running page: the one in

@@ -88,10 +88,12 @@ func (a *App) openMeeting(req home.OpenMeeting) tea.Cmd {
 	return func() tea.Msg {
 		loaded := followAndLoad(backend, shelf, clerk, req.ID)
 		return request.Run(func() tea.Cmd {
-			if isLatest() {
-				a.finishOpening(loaded, req)
+			if !isLatest() {
+				return a.autosaveMinutes()
 			}
-			return a.autosaveMinutes()
+			a.finishOpening(loaded, req)
+			then := ui.Reply{MeetingID: req.ID, Do: func(*ui.Context) request.Request { return req.Then }}
+			return tea.Batch(a.autosaveMinutes(), a.handle(then))
 		})
 	}
 }

@@ -1,6 +1,7 @@
 package tui
 
 import (
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -18,8 +19,9 @@ import (
 
 // spellingState holds the spelling check for the open meeting.
 type spellingState struct {
-	checker  spelling.Checker
-	language meeting.Language // the language that checker has, or is waiting for
+	checker   spelling.Checker
+	language  meeting.Language // the language that checker has, or is waiting for
+	lacksList bool             // no word list was found for language
 }
 
 // restoreAddedWords reads the words that the user has added. If that fails, they
@@ -44,7 +46,7 @@ func (a *App) followMeetingLanguage() tea.Cmd {
 	if language == a.spelling.language {
 		return nil
 	}
-	a.spelling.language = language
+	a.spelling.language, a.spelling.lacksList = language, false
 	if language == meeting.Vietnam {
 		a.spelling.checker.SetLanguage(spelling.Vietnamese)
 		return nil
@@ -71,8 +73,23 @@ func (a *App) loadWordList(done func(path string) request.Request) tea.Cmd {
 				return nil
 			}
 			a.spelling.checker.SetLanguage(english)
+			a.spelling.lacksList = words == ""
 			return a.handle(done(path))
 		})
+	}
+}
+
+// reportMissingWordList says once on each page that its spelling is not checked. It waits
+// until the status line is free.
+func (a *App) reportMissingWordList() {
+	const intro = "spelling"
+	if !a.spelling.lacksList || !a.isEditingMinutes() || slices.Contains(a.intro.seen, intro) {
+		return
+	}
+	isEnglish := a.ledger.M.Info.Locale.Lang() == lang.English
+	if isEnglish && a.isPageHome() && a.status.text == "" && !a.status.hasNotice(a.opts.Now()) {
+		a.intro.seen = append(a.intro.seen, intro)
+		a.status.show(a.t(text.PageWithoutSpelling))
 	}
 }
 

@@ -123,3 +123,6 @@ func (stationBackend) HandOverBook([]string) (string, error) { return "", errNot
 func (stationBackend) TakeOverBook(string) ([]meeting.ImportedCopy, error) {
 	return nil, errNotAllowedAtStation
 }
+
+// MatchMinutes recognises no file.
+func (stationBackend) MatchMinutes(string) func(*meeting.Meeting) bool { return nil }

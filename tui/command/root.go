@@ -75,10 +75,10 @@ func (p *program) rootCommand() *cobra.Command {
 			switch inUse := errors.Is(err, fault.ErrInUse); {
 			case inUse && len(args) == 1:
 				return lang.Errorf(err, lang.Text{
-					"Thuky đang mở. Hãy chọn “Nhận bàn giao từ thư ký khác” trong danh sách hội nghị, " +
+					"Thuky đang mở. Hãy chọn “Mở tệp” ở cửa sổ đó, " +
 						"hoặc đóng thuky rồi mở lại tệp này.",
-					"Thuky is already open. Choose “Take over a meeting from another secretary” " +
-						"in its list of meetings, or close it and open this file again.",
+					"Thuky is already open. Choose “Open a file” " +
+						"in that window, or close it and open this file again.",
 				})
 			case inUse && startedByDoubleClick():
 				return p.runRoomView(c, nil)

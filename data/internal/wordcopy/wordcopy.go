@@ -49,6 +49,20 @@ func Read(m *meeting.Meeting, path, exportFolder string) (returned.Copy, error) 
 	return c, nil
 }
 
+// Match returns a function that reports whether the file at path was exported from a
+// meeting. It returns nil if the file cannot be read or has no origin.
+func Match(path string) func(*meeting.Meeting) bool {
+	raw, err := readBytes(table.Pasted(path))
+	if err != nil {
+		return nil
+	}
+	f, err := parse(raw)
+	if err != nil || f.origin == (origin.Origin{}) {
+		return nil
+	}
+	return func(m *meeting.Meeting) bool { return f.origin.Meeting == origin.MeetingOf(m) }
+}
+
 // readBytes returns the content of a regular file, up to one byte more than the
 // limit of a report.
 func readBytes(path string) ([]byte, error) {

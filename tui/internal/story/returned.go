@@ -10,3 +10,6 @@ import (
 func (*Backend) ReadReturned(*meeting.Meeting, string) (returned.Copy, error) {
 	return returned.Copy{}, ErrDisk
 }
+
+// MatchMinutes recognises no file.
+func (*Backend) MatchMinutes(string) func(*meeting.Meeting) bool { return nil }

@@ -235,10 +235,7 @@ var (
 	}
 	// StartLabels holds the label in the list of each way to start that has its own.
 	StartLabels = map[lang.Text]lang.Text{
-		HomeAdd:      {"Lập hội nghị mới", "Plan a meeting or an AGM"},
-		HomeFile:     {"Lập từ tệp danh sách", "Import a list of members"},
-		HomeNotes:    {"Dán, mở bản ghi chép", "Paste or open notes"},
-		HomeTakeOver: {"Nhận bàn giao", "Take over from a secretary"},
-		HomeDemo:     {"Xem bản minh họa", "Try the demo"},
+		HomeAdd:  {"Lập hội nghị mới", "Plan a meeting or an AGM"},
+		HomeDemo: {"Xem bản minh họa", "Try the demo"},
 	}
 )

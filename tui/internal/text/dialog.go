@@ -208,3 +208,6 @@ var Defaults = map[meeting.Default]lang.Text{
 	meeting.DefaultPapersReturned: {"số phiếu thu về", "ballot papers returned"},
 	meeting.DefaultSecrecy:        SecretBallot,
 }
+
+// FormMore names the row of a form behind which its rarer fields are folded.
+var FormMore = lang.Text{"Thông tin khác", "More"}

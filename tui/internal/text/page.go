@@ -8,10 +8,15 @@ import (
 
 // Texts about a meeting that starts with an empty page.
 var (
-	HomePage = lang.Text{"ghi biên bản ngay", "take minutes now"}
+	HomePage            = lang.Text{"ghi biên bản ngay", "take minutes now"}
+	PageName            = lang.Text{"Trang ghi", "Page"}
+	PageWithoutSpelling = lang.Text{
+		"Chưa soát chính tả vì máy thiếu danh sách từ tiếng Anh.",
+		"Spelling is not checked: this computer has no English word list.",
+	}
 )
 
-// PageExamples appears below the cursor until the minutes have a heading.
+// PageExamples appears below the cursor until the secretary has written a line.
 var PageExamples = lang.Text{
 	"Ví dụ:\n" +
 		"Có mặt: Lê Thu Hà, Phạm Văn Hùng           người dự\n" +

@@ -58,6 +58,11 @@ func PreviewOpener(known []*meeting.Item, accept AcceptFunc) ui.ReadTextFile {
 	}
 }
 
+// ReplacementOpener returns the [PreviewOpener] that replaces the agenda of the open meeting.
+func ReplacementOpener(c *ui.Context) ui.ReadTextFile {
+	return PreviewOpener(c.Meeting.Items, replaceAgendaFunc(c))
+}
+
 // appendText adds the lines of content to the preview. The cursor moves to the
 // first doubt about them, or else to their first item. It changes nothing if it
 // returns an error.

@@ -60,8 +60,7 @@ func (a *Screen) Actions(c *ui.Context) []ui.Action {
 	moves := a.cursor.MoveActions(c, len(c.Meeting.Items))
 	planned := c.Meeting.Phase() == meeting.Planned
 	if planned {
-		choose := func() request.Request { return PreviewOpener(c.Meeting.Items, replaceAgendaFunc(c)) }
-		moves = append(moves, ui.Action{Name: text.AgendaImport, Do: choose})
+		moves = append(moves, ui.FileShortcut(ui.AgendaFile, text.AgendaImport))
 	}
 	if len(c.Meeting.Items) == 0 {
 		return append([]ui.Action{a.actionToInsertAgendaItem(c, nil)}, moves...)

@@ -30,6 +30,10 @@ func (backend) ReadReturned(m *meeting.Meeting, path string) (returned.Copy, err
 	return data.Backend{}.ReadReturned(m, path)
 }
 
+func (backend) MatchMinutes(path string) func(*meeting.Meeting) bool {
+	return data.Backend{}.MatchMinutes(path)
+}
+
 // A sample is the secretary's text in one language, and the chair's edits of it.
 type sample struct {
 	events []meeting.Body
@@ -257,4 +261,25 @@ func TestDialog_IsHiddenFromMirroredProjector(t *testing.T) {
 		r.Press(key)
 		r.WantNot("drips", "cleaned", "Which insurer", "Joan Whitby")
 	}
+}
+
+func TestOpenFile_RecognisesReturnedMinutes(t *testing.T) {
+	r := newRoundTrip(t, lang.English)
+	open := func() { r.Choose(text.OpenFileName).ChooseRow("back.docx") }
+	for _, id := range []string{story.MeetingID, ""} {
+		r.restart()
+		if id == "" {
+			r.Choose(text.HomeName)
+		}
+		open()
+		r.Want("drips badly")
+	}
+
+	r.Backend.Record(t, "other", r.Clock, story.InEnglish(t, story.Created(3))...)
+	r.options.MeetingID = "other"
+	r.restart()
+	open()
+	r.ChooseRow("Corrected minutes")
+	r.WantText(text.FileOfOtherMeeting)
+	r.Press("enter").Want("drips badly")
 }

@@ -7,7 +7,6 @@ package corrections
 
 import (
 	"path/filepath"
-	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -23,33 +22,15 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// Files finds and reads the files that may have come back. It is a subset of
+// Files reads the files that may have come back. It is a subset of
 // tui.Backend.
 type Files interface {
-	TextFiles() []string
 	ReadReturned(m *meeting.Meeting, path string) (returned.Copy, error)
 }
 
-// OpenAction returns the command that asks for a Word file and opens its review.
-func OpenAction(c *ui.Context, files Files, editor *writing.Editor) ui.Action {
-	id := c.MeetingID
-	read := func(path string) request.Request {
-		return ui.WithContext(func(c *ui.Context) request.Request { return readFile(c, files, editor, path) })
-	}
-	choose := func() tea.Msg {
-		paths := slices.DeleteFunc(files.TextFiles(), func(path string) bool {
-			return !strings.EqualFold(filepath.Ext(path), ".docx")
-		})
-		return ui.Reply{MeetingID: id, Do: func(c *ui.Context) request.Request {
-			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.CorrectionsPick, text.CorrectionsPickNone, paths, read)}
-		}}
-	}
-	return ui.Action{Name: text.CorrectionsName, Do: func() request.Request { return request.Background(choose) }}
-}
-
-// readFile returns a request that compares the file at path with a snapshot of the
+// Review returns a request that compares the file at path with a snapshot of the
 // meeting, in the background, and shows the result.
-func readFile(c *ui.Context, files Files, editor *writing.Editor, path string) request.Request {
+func Review(c *ui.Context, files Files, editor *writing.Editor, path string) request.Request {
 	var events []meeting.Event
 	for _, s := range c.Meeting.Trail() {
 		events = append(events, s.Event)

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/screen/nextstep"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -44,7 +45,18 @@ func (l *List) Actions(c *ui.Context) []ui.Action {
 	if l.input != nil { // the search takes the character
 		actions = slices.DeleteFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "+") })
 	}
-	return append(actions, l.moveActions(c)...)
+	return slices.Concat(actions, l.fileShortcuts(), l.moveActions(c))
+}
+
+// fileShortcuts returns the commands that open one type of file.
+func (l *List) fileShortcuts() []ui.Action {
+	actions := []ui.Action{
+		ui.FileShortcut(ui.MembersFile, text.HomeFile), ui.FileShortcut(ui.NotesFile, text.HomeNotes, notesKey),
+	}
+	if l.InDemo { // a real meeting must not be imported into the demo
+		return actions
+	}
+	return append(actions, ui.FileShortcut(ui.HandoverFile, text.HomeTakeOver))
 }
 
 // planRow is the index in startActions of the action that plans a formal meeting.
@@ -54,17 +66,15 @@ const planRow = 1
 func (l *List) startActions() []ui.Action {
 	actions := []ui.Action{
 		requestAction(text.HomePage, l.OnceRead(l.takeMinutesNow), pageKey),
-		requestAction(text.HomeAdd, request.Background(l.chooseMeetingType()), "+"),
-		requestAction(text.HomeFile, ui.ImportRoster{}),
-		{Keys: []string{notesKey}, Name: text.HomeNotes, Do: l.chooseNotes},
+		requestAction(text.HomeAdd, request.Background(l.chooseMeetingType(agendatext.Agenda{})), "+"),
+		requestAction(text.OpenFileName, ui.OpenFile{}),
 	}
-	if l.InDemo { // a real meeting must not be imported into the demo
+	if l.InDemo {
 		leave := requestAction(text.HomeOwn, LeaveDemo{}, "esc")
 		leave.Rare = l.input != nil
 		return append(actions, leave)
 	}
-	takeOver := ui.Action{Name: text.HomeTakeOver, Do: l.chooseHandoverFile}
-	return append(actions, takeOver, requestAction(text.HomeDemo, OpenDemo{}))
+	return append(actions, requestAction(text.HomeDemo, OpenDemo{}))
 }
 
 // moveActions returns the keys that move within and between the panes and the books.

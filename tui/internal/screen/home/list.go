@@ -30,8 +30,6 @@ type Records interface {
 	SaveSetting(key string, value []byte) error
 	TakeOver(path string) (id string, err error)
 	TakeOverBook(path string) ([]meeting.ImportedCopy, error)
-	HandoverFiles() []string
-	TextFiles() []string
 	ReadNotes(path string) (lines []string, dropped lang.Text, err error)
 	ConvertNotes(pasted string) (lines []string, dropped lang.Text, err error)
 }
@@ -43,7 +41,8 @@ type (
 	// screen that the user last had open.
 	OpenMeeting struct {
 		ID     string
-		OnPage bool // put the cursor in the minutes
+		OnPage bool            // put the cursor in the minutes
+		Then   request.Request // handled once the meeting is open; may be nil
 		Round  meeting.ID
 		Found  meeting.Finding
 	}

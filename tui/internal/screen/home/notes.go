@@ -3,7 +3,6 @@ package home
 import (
 	"cmp"
 	"errors"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -31,18 +30,17 @@ type notes struct {
 	chosen   int                 // an index into sequels, or its length for none
 }
 
-// chooseNotes returns a request that lets the user choose a file of notes, and offers
-// to open it as a page.
-func (l *List) chooseNotes() request.Request { return l.notesReader().Choose(l.records.TextFiles) }
+// OpenNotes returns a request that offers to open the file at path as a page.
+func (l *List) OpenNotes(path string) request.Request { return l.notesReader().Read(path) }
 
 // OpenPastedNotes returns a request that offers to open pasted text as a page. If
 // the text is the path of a document, as when a file is dragged onto the window,
 // it offers that document.
 func (l *List) OpenPastedNotes(pasted string) request.Request {
 	pasted = strings.TrimSpace(pasted)
-	extension := strings.ToLower(filepath.Ext(strings.Trim(pasted, `'"`)))
-	if !strings.ContainsAny(pasted, "\r\n") && slices.Contains([]string{".docx", ".md", ".txt"}, extension) {
-		return l.notesReader().Read(pasted)
+	extension := ui.FileExtension(pasted)
+	if !strings.ContainsAny(pasted, "\r\n") && slices.Contains([]string{".docx", ".md", ".txt", ".thuky"}, extension) {
+		return ui.OpenFile{As: ui.NotesFile, Path: pasted}
 	}
 	reader := l.notesReader()
 	reader.Convert = l.records.ConvertNotes
@@ -53,7 +51,7 @@ func (l *List) notesReader() ui.TextFileReader {
 	offer := func(content string, dropped lang.Text) (request.Request, error) {
 		return l.offerNotes(content, dropped), nil
 	}
-	return ui.TextFileReader{Convert: l.records.ReadNotes, OnRead: offer, OnText: l.OpenPastedNotes}
+	return ui.TextFileReader{Convert: l.records.ReadNotes, OnRead: offer}
 }
 
 // offerNotes returns a request that asks for the date of the meeting that content

@@ -15,20 +15,6 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// chooseHandoverFile returns a request that lets the user pick a handover file
-// and imports it. A handover file contains a meeting that another secretary
-// exported.
-func (l *List) chooseHandoverFile() request.Request {
-	records := l.records
-	return request.Background(func() tea.Msg {
-		paths := records.HandoverFiles()
-		return ui.Reply{Do: func(c *ui.Context) request.Request {
-			open := func(path string) request.Request { return request.Background(l.TakeOver(path)) }
-			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.TakeOverPick, text.TakeOverPickNone, paths, open)}
-		}}
-	})
-}
-
 // TakeOver returns a command that imports a meeting from a handover file
 // written on another computer. It then offers to continue the meeting or, if
 // its minutes are signed, to start the next one. The outcome is reported even

@@ -2,7 +2,7 @@
 // representatives and their scores from a file, into the open meeting or a new
 // one.
 //
-// ChooseFile starts an import. The user picks a file, which is read through
+// Preview starts an import. The file that the user has chosen is read through
 // [Files], checks and adjusts a row-by-row preview, and then confirms. Package
 // meeting/roster interprets the rows and plans the changes.
 //

@@ -22,12 +22,11 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// Files is the file access that an import needs: it finds and reads member
+// Files is the file access that an import needs: it reads member
 // lists and stores settings. It is a subset of tui.Backend, which documents the
 // methods.
 type Files interface {
 	Roster(path, encoding, sheet string) (roster.Roster, error)
-	RosterFiles() []string
 	Encodings() []string
 	Agendas() ([]meeting.Template, error)
 	Setting(key string) ([]byte, error)
@@ -50,27 +49,9 @@ type importFile struct {
 	addsAwards            bool               // the import adds the awards that the meeting lacks
 }
 
-// ChooseFile returns a command that lists the files that may contain members
-// and opens a dialog for choosing one to import.
-func ChooseFile(c *ui.Context, files Files) tea.Cmd {
-	f := importFile{Files: files, meetingID: c.MeetingID}
-	return func() tea.Msg {
-		paths := files.RosterFiles()
-		return ui.Reply{
-			MeetingID: f.meetingID,
-			Do:        func(c *ui.Context) request.Request { return ui.OpenDialog{Dialog: f.filePicker(c, paths)} },
-		}
-	}
-}
-
-// filePicker returns a dialog that offers the given files and reads the one
-// that the user chooses.
-func (f importFile) filePicker(c *ui.Context, paths []string) dialog.Dialog {
-	readFile := func(path string) request.Request {
-		f.path = path
-		return f.readAndPreview(c.Frame, "", "")
-	}
-	return ui.FilePicker(c, text.RosterPick, text.RosterPickNone, paths, readFile)
+// Preview returns a request that reads the list of members at path and opens its preview.
+func Preview(c *ui.Context, files Files, path string) request.Request {
+	return importFile{Files: files, meetingID: c.MeetingID, path: path}.readAndPreview(c.Frame, "", "")
 }
 
 // displayName returns the base name of the file, safe to show on screen.

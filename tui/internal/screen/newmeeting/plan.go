@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -30,6 +31,9 @@ type Plan struct {
 	Year          int             // the year that the meeting is about; 0 for the current one
 	PendingTopics []meeting.Topic // the parts to review after creation
 	Then          request.Request // handled after creation; may be nil
+
+	// Agenda replaces the proposed agenda, if it has items.
+	Agenda agendatext.Agenda
 
 	// PreviousStart is when the preceding meeting began, or zero if there is
 	// none. A meeting that follows another takes its organisation and year.
@@ -106,7 +110,7 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 		title = text.AfterName
 	}
 	explain := func(err error) string { return text.Explain(f, err) }
-	var own userSuppliedAgenda
+	own := userSuppliedAgenda{accepted: plan.Agenda}
 	others := plan.otherActionsField(f)
 	form := dialog.NewForm(text.Capitalise(f.T(title)), append(ui.Fields(questions), others), explain,
 		func(v []string) (request.Request, error) {

@@ -8,15 +8,12 @@ import (
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/widget/request"
 )
 
 // ImportAction returns the action that imports members, their attendees and
 // their scores from a file. It is disabled once the meeting has closed.
 func ImportAction(c *ui.Context) ui.Action {
-	a := ui.Action{
-		Keys: []string{"ctrl+o"}, Name: text.RosterImport, Do: func() request.Request { return ui.ImportRoster{} },
-	}
+	a := ui.FileShortcut(ui.MembersFile, text.RosterImport, "ctrl+o")
 	if !c.Meeting.About(meeting.Scores) {
 		a.Name = text.RosterMembers
 	}

@@ -209,6 +209,8 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 	if len(labels) > 0 { // few need to change the quorum, so a short form ends with it
 		at := questionIndex(questions, text.NewQuorum)
 		questions = slices.Concat(questions[:at], questions[at+1:], questions[at:at+1])
+	} else {
+		questions = withRestUnderMore(questions)
 	}
 
 	// Changing the quorum of a running meeting needs a reason. In a write-up, a
@@ -218,7 +220,7 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 	reason := ui.ParsedQuestion(text.QuorumWhy, "", c.T(text.QuorumWhyHint), func(*meeting.Info, string) error {
 		return nil
 	})
-	reason.Private = true
+	reason.Private, reason.UnderMore = true, questions[quorumIndex].UnderMore
 	reason.ShowIf = func(v []string) bool {
 		r, ok := parseQuorum(v[quorumIndex])
 		return ok && r != c.Meeting.Info.QuorumRule() && c.Meeting.Phase() == meeting.Running
@@ -246,6 +248,25 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 	}
 	form = dialog.NewForm(c.T(text.InfoName), ui.Fields(questions), c.Explain, submit)
 	return form.AcceptUnchanged(len(labels) > 0)
+}
+
+// mainDetails lists the labels for the title, organisation, date and place.
+var mainDetails = []lang.Text{
+	text.NewTitleLabel, text.NewEmulationGroup, text.NewOrganisation, text.NewStart, text.DateOnlyLabel, text.NewPlace,
+}
+
+// withRestUnderMore returns questions with the main details first, and the rest folded away.
+func withRestUnderMore(questions []ui.Question[meeting.Info]) []ui.Question[meeting.Info] {
+	var first, rest []ui.Question[meeting.Info]
+	for _, q := range questions {
+		q.UnderMore = !slices.Contains(mainDetails, q.Label)
+		if q.UnderMore {
+			rest = append(rest, q)
+		} else {
+			first = append(first, q)
+		}
+	}
+	return append(first, rest...)
 }
 
 // isQuorumUnconfirmed reports whether the quorum is still that of the meeting type.

@@ -2,12 +2,51 @@ package ui
 
 import (
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
+
+// A FileKind says what a file holds.
+type FileKind int
+
+// The types of file that the user can open.
+const (
+	AnyFile FileKind = iota // not known yet
+	MembersFile
+	AgendaFile
+	ReportFile
+	NotesFile
+	ReturnedFile // minutes that a reviewer has corrected
+	HandoverFile
+)
+
+// Accepts reports whether the name of the file at path allows it to be of type k. An unknown
+// format is left for the reader to explain.
+func (k FileKind) Accepts(path string) bool {
+	switch extension := FileExtension(path); k {
+	case ReturnedFile:
+		return extension == ".docx"
+	case ReportFile, NotesFile:
+		return !slices.Contains([]string{".xlsx", ".ods", ".csv"}, extension)
+	}
+	return true
+}
+
+// FileExtension returns the extension of path in lower case. The path may be quoted, as a
+// terminal pastes it.
+func FileExtension(path string) string {
+	return strings.ToLower(filepath.Ext(strings.Trim(path, `'" `)))
+}
+
+// FileShortcut returns an action that opens a file without asking what it is.
+func FileShortcut(kind FileKind, label lang.Text, keys ...string) Action {
+	return Action{Keys: keys, Name: label, Do: func() request.Request { return OpenFile{As: kind} }}
+}
 
 // FilePicker returns a dialog that lists the given files by name and also
 // accepts a typed path. If there are no files, its title is emptyTitle. The

@@ -192,9 +192,11 @@ type SaveProfile struct{ Profile meeting.Profile }
 // ReloadProfiles is a request to read the saved voting rules again.
 type ReloadProfiles struct{}
 
-// ImportRoster is a request to import members and scores from a file that the
-// user chooses.
-type ImportRoster struct{}
+// OpenFile is a request to read a file and show its preview.
+type OpenFile struct {
+	As   FileKind // applies unless the file is recognised as something else
+	Path string   // empty to let the user choose
+}
 
 // ExportDocuments is a request to export documents that the user chooses or, if
 // Notice is true, only the notice of conclusions (Thông báo kết luận).
@@ -287,7 +289,7 @@ func (SaveProfile) IsRequest() {}
 func (ReloadProfiles) IsRequest() {}
 
 // IsRequest implements [request.Request].
-func (ImportRoster) IsRequest() {}
+func (OpenFile) IsRequest() {}
 
 // IsRequest implements [request.Request].
 func (ExportDocuments) IsRequest() {}

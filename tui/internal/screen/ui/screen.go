@@ -33,6 +33,15 @@ var ScreenNames = [...]lang.Text{
 	ScoresScreen:      text.ScoresName,
 }
 
+// ScreenName returns the label that a screen has in m. A meeting without a planned
+// agenda has its page on the first screen.
+func ScreenName(m *meeting.Meeting, screen int) lang.Text {
+	if screen == AgendaScreen && m.HasOpenAgenda() {
+		return text.PageName
+	}
+	return ScreenNames[screen]
+}
+
 // ScreenIntros holds a short introduction to each screen, indexed by screen
 // number.
 var ScreenIntros = [...]lang.Text{

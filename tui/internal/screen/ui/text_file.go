@@ -1,7 +1,6 @@
 package ui
 
 import (
-	"cmp"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -19,22 +18,6 @@ type TextFileReader struct {
 	Below     dialog.Dialog // the dialog that stays open meanwhile; nil for none
 	Convert   func(path string) (lines []string, dropped lang.Text, err error)
 	OnRead    ReadTextFile
-	OnText    func(pasted string) request.Request // takes text in place of a file; may be nil
-
-	// Title and EmptyTitle head the list of files, if Convert accepts other formats.
-	Title, EmptyTitle lang.Text
-}
-
-// Choose returns a request that lets the user choose a file, and reads it. list
-// returns the paths to suggest.
-func (r TextFileReader) Choose(list func() []string) request.Request {
-	return request.Background(func() tea.Msg {
-		paths := list()
-		return Reply{MeetingID: r.MeetingID, Dialog: r.Below, Do: func(c *Context) request.Request {
-			title, emptyTitle := cmp.Or(r.Title, text.IncludePick), cmp.Or(r.EmptyTitle, text.IncludePickNone)
-			return OpenDialog{Dialog: FilePicker(c, title, emptyTitle, paths, r.Read).OnText(r.OnText)}
-		}}
-	})
 }
 
 // Read returns a request that reads the file at path, or shows why it cannot.

@@ -79,9 +79,7 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 		first, second = second, first
 	}
 	return slices.Concat([]ui.Action{stop}, first, second, []ui.Action{
-		{Keys: []string{"ctrl+o"}, Name: text.IncludeFile, Do: func() request.Request {
-			return e.chooseFileToInsert(c)
-		}},
+		ui.FileShortcut(ui.ReportFile, text.IncludeFile, "ctrl+o"),
 	}, e.actionsThatNeedNoSave(c), []ui.Action{
 		e.moveParagraphAction(c, "ctrl+up", text.EditorMoveUp, -1),
 		e.moveParagraphAction(c, "ctrl+down", text.EditorMoveDown, 1),

@@ -13,12 +13,11 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// Files finds and reads the documents on disk that can be inserted into the
-// minutes. TextFiles lists their paths. ReadText returns the lines of one
+// Files reads the documents on disk that can be inserted into the
+// minutes. ReadText returns the lines of one
 // document, and a sentence about any content that it could not read. ReadOutline
 // also keeps the depth of headings. Files is a subset of tui.Backend.
 type Files interface {
-	TextFiles() []string
 	ReadText(path string) (lines []string, dropped lang.Text, err error)
 	ReadOutline(path string) (lines []string, dropped lang.Text, err error)
 }
@@ -87,6 +86,15 @@ func (e *Editor) StartEditing(c *ui.Context, cursorTarget ui.EditMinutes) {
 	if c.VisibleToRoom {
 		e.buffer.StartNewLineIfAtSentenceEnd()
 	}
+}
+
+// ResumeEditing starts editing where the cursor was left, or in the given section if the
+// cursor is in no agenda item.
+func (e *Editor) ResumeEditing(c *ui.Context, section meeting.SectionID) {
+	if e.buffer != nil && e.AgendaItemAtCursor(c.Meeting) != nil {
+		section = ""
+	}
+	e.StartEditing(c, ui.EditMinutes{Section: section})
 }
 
 // loadBuffer creates the buffer if there is none yet, and brings it up to date.

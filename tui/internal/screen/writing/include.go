@@ -26,23 +26,10 @@ type insertedFile struct {
 	dropped  lang.Text // a sentence about what the lines lack; may be empty
 }
 
-// chooseFileToInsert returns a request that lists the files that can be inserted into
-// the minutes, and asks the user to choose one.
-func (e *Editor) chooseFileToInsert(c *ui.Context) request.Request {
-	id, files := c.MeetingID, e.files
-	return request.Background(func() tea.Msg {
-		paths := files.TextFiles()
-		return ui.Reply{MeetingID: id, Do: func(c *ui.Context) request.Request {
-			read := func(path string) request.Request { return e.readFileToInsert(id, path) }
-			return ui.OpenDialog{Dialog: ui.FilePicker(c, text.IncludePick, text.IncludePickNone, paths, read)}
-		}}
-	})
-}
-
-// readFileToInsert returns a request that reads a file in the background, and asks
+// IncludeFile returns a request that reads a file in the background, and asks
 // the user where in the minutes to insert it. If the file cannot be read, the
 // request shows the reason and changes nothing.
-func (e *Editor) readFileToInsert(meetingID, path string) request.Request {
+func (e *Editor) IncludeFile(meetingID, path string) request.Request {
 	files := e.files
 	return request.Background(func() tea.Msg {
 		lines, dropped, err := files.ReadText(path)

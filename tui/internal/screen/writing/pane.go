@@ -162,6 +162,37 @@ func (s *Screen) rowActions(c *ui.Context, r paneRow) []ui.Action {
 	return []ui.Action{goThere}
 }
 
+// The click targets of the pane. Each is followed by a space and the ID of a row.
+const (
+	RowTarget = "side-row"
+	BoxTarget = "side-box"
+)
+
+// ClickPane handles a click on the row of the pane with the given ID. A click on an item
+// goes to its text, and one on a box ticks it without moving the focus. Any other click
+// selects the row.
+func (s *Screen) ClickPane(c *ui.Context, target string, id meeting.ID) request.Request {
+	isClicked := func(r paneRow) bool { return r.id == id }
+	at := slices.IndexFunc(s.pane.rows, isClicked)
+	if at < 0 {
+		return nil
+	}
+	switch r := s.pane.rows[at]; {
+	case r.list == agendaList:
+		s.jumpTo(c, r)
+	case target == BoxTarget:
+		tick, _ := ui.FindAction(s.rowActions(c, r), "space")
+		if err := tick.Err(); err != nil {
+			return request.Error{Err: err}
+		}
+		return tick.Do()
+	default:
+		s.editor.find = nil
+		s.pane.focus(c, isClicked)
+	}
+	return nil
+}
+
 // jumpTo returns the focus to the text, at the place where the secretary would write
 // about the row r.
 func (s *Screen) jumpTo(c *ui.Context, r paneRow) {

@@ -153,8 +153,9 @@ func (r paneRow) draw(f widget.Frame, current meeting.ID, selected bool) (lines 
 	width := f.W - widget.Width(indent+mark+box)
 	for i, line := range widget.FirstLines(words.Text, width, max(1, f.H)) {
 		lead := indent
+		line = f.Clickable(RowTarget+" "+string(r.id), line)
 		if i == 0 {
-			line = mark + box + line
+			line = mark + f.Clickable(BoxTarget+" "+string(r.id), box) + line
 		} else {
 			lead += strings.Repeat(" ", widget.Width(mark+box))
 		}

@@ -118,12 +118,13 @@ func (s *Screen) AllActions(c *ui.Context) []ui.Action {
 			return s.editor.openFindBar()
 		},
 	}
-	include := ui.Action{Name: text.IncludeFile, DisabledReason: disabledReason, Do: func() request.Request {
-		s.editor.StartEditing(c, s.browse.EditTarget(c))
-		return s.editor.chooseFileToInsert(c)
-	}}
+	include := ui.FileShortcut(ui.ReportFile, text.IncludeFile)
+	include.DisabledReason = disabledReason
 	return append(s.browse.Actions(c), typeLetter, find, include)
 }
+
+// EditTarget returns the part of the minutes that the wrapped screen shows or selects.
+func (s *Screen) EditTarget(c *ui.Context) ui.EditMinutes { return s.browse.EditTarget(c) }
 
 // SelectTab implements [ui.Tabbed]. It does nothing, because there are no tabs.
 func (*Screen) SelectTab(int) {}
@@ -182,7 +183,7 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 // that are shown while the audience sees the screen. The passage being edited
 // is marked private, so it stays hidden unless the user reveals it.
 func (s *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
-	title := c.T(ui.ScreenNames[s.number])
+	title := c.T(ui.ScreenName(c.Meeting, s.number))
 	switch e := s.editor; {
 	case !e.editing:
 		return s.browse.Page(c).ToControlStrip(c.Frame, title)

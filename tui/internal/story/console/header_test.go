@@ -78,22 +78,26 @@ func TestTabs_HiddenUnlessUsedOrOpen(t *testing.T) {
 		got := strings.Join(strings.Fields(strings.Split(s.Screen(), "\n")[1]), " ")
 		s.Assert(got == want, "the tabs are %q, not %q", got, want)
 	}
-	const usual = "1 Agenda 2 People 5 Vote 6 Decisions 7 Minutes"
+	const usual = "Agenda People Vote Decisions Minutes"
 	wantTabs(usual)
 	s.Press("tab", "tab").WantText(lang.Same(story.Truncate(text.VotesNone[lang.English], 20)))
 	s.Press("4")
-	wantTabs("1 Agenda 2 People 4 Candidates 5 Vote 6 Decisions 7 Minutes")
+	wantTabs("Agenda People Candidates Vote Decisions Minutes")
 	s.Find("screen: scores")
-	wantTabs(usual + " 8 Scores")
+	wantTabs(usual + " Scores")
 	s.Press("3", "+", "Ann", "enter", "enter", "ctrl+s", "1")
-	wantTabs("1 Agenda 2 People 3 Speakers 5 Vote 6 Decisions 7 Minutes")
+	wantTabs("Agenda People Speakers Vote Decisions Minutes")
 }
 
 func TestTabs_HaveRulesWhenCrowded(t *testing.T) {
 	s := story.Open(t, story.WithScores(story.Begun(5, 5)))
-	s.Want("1Chương trình│2Điểm danh│3Phát biểu│4Đề cử│5Bỏ phiếu│6Quyết định│7Biên bản│8Điểm")
+	s.Resize(60, 18)
+	s.Want("Chương trình│Điểm danh│", " …")
+	s.Press("8").Want("… ", "│Biên bản│Điểm")
+	s.Resize(76, 24)
+	s.Want("Chương trình│Điểm danh│Phát biểu│Đề cử│Bỏ phiếu│Quyết định│Biên bản│Điểm")
 	s.Resize(120, 30)
-	s.Want("1 Chương trình   2 Điểm danh")
+	s.Want("Chương trình   Điểm danh")
 }
 
 func TestPalette_FindsCommandByFormerName(t *testing.T) {

@@ -16,7 +16,7 @@ func TestList_FirstRunOffersDemoAndNewMeeting(t *testing.T) {
 	s := story.Open(t, nil)
 	s.Want("Chưa có hội nghị nào", "Cứ gõ", "điều hành hội nghị", "Xem bản minh họa")
 	s.WantRow("▸", text.HomeNew[lang.Vietnamese])
-	s.WantText(text.StartLabels[text.HomeFile])
+	s.Want("Mở tệp")
 	s.WantNot(story.Truncate(text.AfterName[lang.Vietnamese], 24)) // there is no meeting to follow
 	s.Press("end", "enter")
 	s.Assert(s.Ended() && s.App.ExitAction() == tui.OpenDemo, "the program did not end to open the demo")

@@ -62,7 +62,7 @@ func TestMouse_WheelScrollsMinutesWithoutMovingCursor(t *testing.T) {
 func TestMouse_ClickOutsideTextFinishesLine(t *testing.T) {
 	s := kit.OpenEditorIn(t, lang.English)
 	s.Type("Action: mend the roof")
-	kit.ClickText(s, "2 People")
+	kit.ClickText(s, "People")
 	s.Assert(len(s.M().Directives) == 1, "there are %d actions", len(s.M().Directives))
 }
 

@@ -25,7 +25,7 @@ func TestNotes_NeedPastDateAndConsent(t *testing.T) {
 	s.Press("1/1/2099", "enter").Want("still to come")
 	s.Press("3/11/2020", "enter").Want("Items: 1", "3 November 2020")
 	s.Press("esc", "4/11/2020", "enter").Want("4 November 2020")
-	s.Press("esc", "esc").Want(text.StartLabels[text.HomeNotes][lang.English])
+	s.Press("esc", "esc").Want("Open a file")
 	s.Assert(len(s.MeetingIDs()) == 0, "a meeting was created")
 }
 

@@ -62,8 +62,8 @@ func TestMouse_OpensPageAndNotesFromStartScreen(t *testing.T) {
 		wantPageText(s.Press("Hello"), "Hello")
 
 		s = story.OpenIn(t, l, nil)
-		kit.ClickText(s, text.StartLabels[text.HomeNotes][l])
-		s.Assert(s.Screen() == story.OpenIn(t, l, nil).Press("ctrl+o").Screen(), "the click is not Ctrl+O")
+		kit.ClickText(s, text.Capitalise(text.OpenFileName[l]))
+		s.WantText(text.OpenFilePick)
 	}
 }
 

@@ -75,6 +75,9 @@ type Field struct {
 	ValueIsDefault bool
 	// Hidden hides the field. It keeps its value in case it is shown again.
 	Hidden bool
+	// UnderMore folds the field away behind a row named "More", until the focus moves to
+	// such a field. These fields must come last.
+	UnderMore bool
 
 	// NameWarning, if set, returns a warning about a known name, or nil. Setting
 	// it also makes the form warn about a name that is not in KnownNames.

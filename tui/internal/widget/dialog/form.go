@@ -28,6 +28,7 @@ type Form struct {
 	visited   []bool         // the field has had the focus
 
 	focus         int
+	showsMore     bool      // see Field.UnderMore
 	failure       formError // the error or warning being shown
 	cancelPending bool      // Esc was pressed once in a changed form
 	selected      bool      // the focused value is selected; see overwritesSelectedText
@@ -133,7 +134,7 @@ func (fm *Form) updateDerivedValues() {
 //
 // It also sets skipLabel if the initial values cannot be saved.
 func (fm *Form) focusInitialField() {
-	canStartAt := func(fd Field) bool { return !fd.Hidden && !fd.SkipInitialFocus }
+	canStartAt := func(fd Field) bool { return !fd.Hidden && !fd.SkipInitialFocus && !fd.UnderMore }
 	fm.focusField(max(0, slices.IndexFunc(fm.fields, canStartAt)))
 	switch _, err := fm.submit(fm.values()); {
 	case errors.Is(err, meeting.ErrNoChange):
@@ -171,6 +172,7 @@ func (fm *Form) focusField(at int) {
 		in.setFocus(false)
 	}
 	fm.focus, fm.selected, fm.rejected, fm.visited[at] = at, false, false, true
+	fm.showsMore = fm.showsMore || fm.fields[at].UnderMore
 	if in := fm.inputs[at]; in != nil {
 		in.setFocus(true)
 		fd := fm.fields[at]
@@ -178,6 +180,9 @@ func (fm *Form) focusField(at int) {
 		fm.selected = in.value() != "" && (fd.Lines <= 1 || isDefault)
 	}
 }
+
+// shows reports whether the field fd is neither hidden nor folded away.
+func (fm *Form) shows(fd Field) bool { return !fd.Hidden && (fm.showsMore || !fd.UnderMore) }
 
 // HasVisited reports whether the field at the given index has had the focus. It
 // reports false for a nil form, so a submit function may call it while the form is

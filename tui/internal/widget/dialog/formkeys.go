@@ -26,7 +26,7 @@ func (fm *Form) IsSavedBy(key string) bool {
 
 // onLastField reports whether no visible field follows the focused one.
 func (fm *Form) onLastField() bool {
-	return !slices.ContainsFunc(fm.fields[fm.focus+1:], func(fd Field) bool { return !fd.Hidden })
+	return !slices.ContainsFunc(fm.fields[fm.focus+1:], fm.shows)
 }
 
 // enterLeavesTextArea reports whether Enter should move from a multi-line field

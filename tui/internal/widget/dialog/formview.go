@@ -84,6 +84,10 @@ func (fm *Form) drawFieldsWrapped(f widget.Frame, valueLines int) scrollBox {
 		if fd.Hidden {
 			continue
 		}
+		if !fm.shows(fd) {
+			p.lines = append(p.lines, f.Theme.Key.Render("↓ ")+f.Theme.Dim.Render(f.T(text.FormMore)))
+			break
+		}
 		mark, style := " ", f.Theme.Dim
 		if i == fm.focus {
 			mark, style, p.focusStart = "▸", f.Theme.Key, len(p.lines)

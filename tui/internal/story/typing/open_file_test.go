@@ -1,0 +1,90 @@
+package typing_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// openFileAs opens a file that could be of any type, and answers the question about it.
+func openFileAs(s *story.Story, answer string) {
+	s.T.Helper()
+	s.Backend.Reports = map[string]string{"any.txt": "1. Gutters\n2. Drains\n3. Fences"}
+	s.SetRosterFile("any.txt", story.Roster([]string{"Name"}, []string{"Zed Quill"}))
+	s.Choose(text.OpenFileName).ChooseRow("any.txt")
+	s.Want("What is any.txt?")
+	s.ChooseRow(answer)
+}
+
+func TestOpenFile_EveryAnswerLeadsSomewhere(t *testing.T) {
+	const leave, include, notes = "Leave this meeting?", "annex", "Minutes from your notes"
+	answers := []string{"A list of members", "An agenda", "A report", "Notes"}
+	for state, c := range map[string]struct {
+		bodies []meeting.Body
+		want   []string // for each answer, the screens that Enter leads through
+	}{
+		"start screen": {nil, []string{"Zed Quill", "Gutters", "no meeting yet", notes}},
+		"planned":      {story.Committee(5)[:1], []string{"Zed Quill", "Gutters", include, leave + ">" + notes}},
+		"running":      {story.Committee(5), []string{"Zed Quill", leave + ">Gutters", include, leave + ">" + notes}},
+		"closed":       {kit.ClosedPage(), []string{leave + ">Zed Quill", leave + ">Gutters", include, leave + ">" + notes}},
+	} {
+		for i, answer := range answers {
+			t.Run(state+"/"+answer, func(t *testing.T) {
+				s := story.OpenIn(t, lang.English, c.bodies)
+				openFileAs(s, answer)
+				for want := range strings.SplitSeq(c.want[i], ">") {
+					if strings.Contains(s.Screen(), text.MeetingTypePick[lang.English]) {
+						s.Press("enter")
+					}
+					s.Want(want)
+					s.Press("enter")
+				}
+			})
+		}
+	}
+}
+
+func TestOpenFile_IsOnEveryScreen(t *testing.T) {
+	s := kit.InCommittee(t)
+	for screen := range strings.SplitSeq("12345678", "") {
+		s.Press(screen).Choose(text.OpenFileName).WantText(text.OpenFilePick)
+		s.Press("esc")
+	}
+	s.Press("7", "ctrl+o").WantText(text.OpenFilePick)
+	s.Press("list.xlsx", "enter")
+	s.Assert(slices.Equal(s.Listed(), []string{"A list of members", "An agenda"}), "the answers are %q", s.Listed())
+}
+
+func TestOpenFile_PlansMeetingWithAgenda(t *testing.T) {
+	s := story.OpenIn(t, lang.English, nil)
+	openFileAs(s, "An agenda")
+	s.Press("enter", "board", "enter")
+	kit.FocusField(s, "Organisation")
+	s.Press("Elm Club", "ctrl+s")
+	items := kit.LastMeeting(s).Items
+	s.Assert(len(items) == 3 && items[1].Name == "Drains", "the agenda is %v", items)
+}
+
+func TestOpenFile_AsksWhichMeetingTakesReport(t *testing.T) {
+	s := kit.InCommittee(t).Choose(text.HomeName)
+	openFileAs(s, "A report")
+	s.WantText(text.FileWhichMeeting)
+	s.Press("enter", "enter").WantMinutes("Drains")
+}
+
+func TestOpenFile_RecognisesHandoverAndSavesPageFirst(t *testing.T) {
+	s := kit.TypeOnEmptyPage(t, lang.English, "Half a sentence")
+	page := s.MeetingIDs()[0]
+	s.Backend.Handovers["theirs"] = kit.InCommittee(t).Backend.Records[story.MeetingID]
+	s.Choose(text.OpenFileName).ChooseRow("theirs.thuky")
+	s.WantText(text.FileIsHandover)
+	s.Press("enter").WantText(text.GoOnTitle)
+	saved := kit.MinutesAsMarkdown(t, s.Backend.Replay(t, page))
+	s.Assert(strings.Contains(saved, "Half a sentence"), "the page has %q", saved)
+}

@@ -1,0 +1,116 @@
+package typing_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+func startRoofPage(t *testing.T) *story.Story {
+	t.Helper()
+	return kit.TypeOnEmptyPage(t, lang.English,
+		"Present: Ann Reed (chair), Dev Shah, Bo Lund", "# Roof", "Action: Dev to ring", "# Drains", "")
+}
+
+// wantTypingUnder checks that typed words go under the item of the page with the given index.
+func wantTypingUnder(s *story.Story, item int, words string) {
+	s.T.Helper()
+	s.Type(words + "\n")
+	s.Press("f2", "esc") // saves
+	m := kit.LastMeeting(s)
+	texts := m.TypedTextsInSection(meeting.ItemSection(m.Items[item].ID))
+	s.Assert(slices.ContainsFunc(texts, func(t meeting.Text) bool { return slices.Contains(t.Lines, words) }),
+		"the item has %v, without %q", texts, words)
+}
+
+func TestPage_HasOwnTabAmongUnnumberedTabs(t *testing.T) {
+	startRoofPage(t).Want(" Page   People   Vote   Decisions   Minutes")
+}
+
+func TestPage_ReturnsOnEscOrClickFromEveryScreen(t *testing.T) {
+	s := startRoofPage(t)
+	for screen := range strings.SplitSeq("1234567", "") {
+		s.Press("esc", screen, "esc")
+		wantTypingUnder(s, 1, screen+" came back")
+	}
+	kit.ClickText(s.Press("esc", "2"), "Page")
+	wantTypingUnder(s, 1, "2 clicks")
+}
+
+func TestPage_ReturnsAfterDialogAndMotion(t *testing.T) {
+	s := startRoofPage(t)
+	s.Choose(text.GuestAdd).Press("Cy Moor", "ctrl+s")
+	wantTypingUnder(s, 1, "1 guest came")
+	s.Choose(text.MotionOpen).Press("To dig", "ctrl+s", "3", "enter", "0", "enter", "0", "enter")
+	finishVote(s)
+	wantTypingUnder(s, 1, "2 spades are needed")
+}
+
+// finishVote takes the next step until the first vote has ended.
+func finishVote(s *story.Story) {
+	s.T.Helper()
+	for presses := 0; ; presses++ {
+		if rounds := kit.LastMeeting(s).Rounds; len(rounds) > 0 && rounds[0].State != meeting.Open {
+			return
+		}
+		s.Assert(presses < 8, "the vote does not end")
+		s.T.Log(s.Screen())
+		s.Press("f4")
+	}
+}
+
+func TestPage_ReturnsAfterElection(t *testing.T) {
+	s := startRoofPage(t)
+	s.Choose(text.TitleAdd).Press("Treasurer", "ctrl+s")
+	s.T.Log(s.Screen())
+	s.Choose(text.Nominate).Press("Dev", "enter")
+	s.T.Log(s.Screen())
+	s.Press("esc")
+	finishVote(s)
+	wantTypingUnder(s, 1, "3 cheers")
+}
+
+func TestPane_TakesClicks(t *testing.T) {
+	s := startRoofPage(t)
+	s.Resize(140, 40)
+	s.Press("f2", "esc")
+	kit.ClickText(s, "[ ]")
+	s.Assert(kit.LastMeeting(s).Directives[0].Done, "the action is not ticked")
+	wantTypingUnder(s, 1, "Still here")
+
+	s = openPane(t, 160, 45)
+	kit.ClickText(s, "[ ] Joan Whitby")
+	s.Want("▸ [ ] Joan Whitby")
+	s.Resize(80, 24) // the pane has the whole window
+	kit.ClickText(s, s.M().Items[2].Name)
+	wantTypingUnder(s, 2, "Went there")
+}
+
+func TestDetailsForm_FoldsRareFieldsUnderMore(t *testing.T) {
+	s := startRoofPage(t).Choose(text.InfoName)
+	s.Want("↓ More")
+	s.WantNot("Quorum")
+	s.Press("Spring meeting", "enter", "Elm Club", "enter", "enter", "The barn", "enter")
+	info := kit.LastMeeting(s).Info
+	s.Assert(info.Title == "Spring meeting" && info.Organisation() == "Elm Club" && info.Place == "The barn",
+		"the details are %+v", info)
+	s.Choose(text.InfoName).Press("down", "down", "down", "down").Want("Quorum")
+	s.WantNot("↓ More")
+}
+
+func TestPage_ReportsMissingWordListOnce(t *testing.T) {
+	const notice = "no English word list"
+	story.OpenIn(t, lang.English, nil, withWords(new("roof"))).Press("ctrl+n").WantNot(notice)
+	s := story.OpenIn(t, lang.English, nil, withWords(new(""))).Press("ctrl+n")
+	s.Want(notice)
+	s.Press("Roof", "esc", "2", "esc").WantNot(notice)
+	s.Restart(withWords(new("")))
+	s.Want("Roof")
+	s.WantNot(notice)
+}

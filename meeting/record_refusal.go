@@ -99,8 +99,8 @@ var (
 		})
 	ErrUnitsFixed = newUserError("the units are fixed once the meeting has begun",
 		lang.Text{
-			"Đã khai mạc. Ở màn hình 2, hãy nhấn + để bổ sung hoặc Del để ghi thôi làm thành viên.",
-			"The meeting has opened. On screen 2, press + if a member joins or Del if one resigns.",
+			"Đã khai mạc. Ở màn hình Điểm danh, hãy nhấn + để bổ sung hoặc Del để ghi thôi làm thành viên.",
+			"The meeting has opened. On the People screen, press + if a member joins or Del if one resigns.",
 		})
 	ErrUnitAway    = newUserError("the unit is not present", lang.Text{"%v không có mặt.", "%v is not present."})
 	ErrStillNeeded = newUserError("something else depends on it",
@@ -237,7 +237,7 @@ var (
 			"Có bao nhiêu không đồng ý? Kết quả còn tùy số ấy.", "How many were against? The result depends on it.",
 		})
 	ErrStruck = newUserError("the decision no longer holds",
-		lang.Text{"Quyết định này không còn hiệu lực.", "This resolution is no longer in force."})
+		lang.Text{"Quyết định này không còn hiệu lực.", "This decision is no longer in force."})
 	ErrSeconder = newUserError("who moves a motion cannot second it",
 		lang.Text{
 			"%v là người đề xuất: người tán thành phải là người khác.",
@@ -245,8 +245,8 @@ var (
 		})
 	ErrOfDecision = newUserError("a task says what its decision says",
 		lang.Text{
-			"Việc này theo lời văn của quyết định: sửa ở mục Quyết định.",
-			"This action uses the text of its resolution. Edit the resolution instead.",
+			"Nhiệm vụ này theo lời văn của quyết định: sửa ở mục Quyết định.",
+			"This action uses the text of its decision. Edit the decision instead.",
 		})
 	ErrBallot = newUserError("not who stands, or not the rule, as the title has them now",
 		lang.Text{

@@ -46,8 +46,8 @@ func (p *program) addAgenda(b *data.Beginning, file *agendaFile) error {
 	}
 	if b.Known {
 		return usageError(lang.Text{
-			"--agenda chỉ dùng được khi lập hội nghị mới. Hãy dùng --into new, hoặc lấy chương trình ở màn hình 1.",
-			"--agenda works only for a new meeting. Use --into new, or import the agenda on screen 1.",
+			"--agenda chỉ dùng được khi lập hội nghị mới. Hãy dùng --into new, hoặc chọn “Mở tệp”.",
+			"--agenda works only for a new meeting. Use --into new, or choose “Open a file”.",
 		})
 	}
 	events, err := meeting.Begin(b.Bodies, time.Now(), meeting.SecretarySeat)
@@ -111,7 +111,7 @@ func (file *agendaFile) check() error {
 		return nil
 	}
 	return fmt.Errorf("%w: %w", errCheckFailed, lang.Errorf(nil, lang.Text{
-		"Số chỗ cần xem trong chương trình: %d. Muốn sửa, hãy mở hội nghị rồi lấy lại tệp ở màn hình 1.",
-		"Points to check in the agenda: %d. To correct them, open the meeting and import the file again on screen 1.",
+		"Số chỗ cần xem trong chương trình: %d. Muốn sửa, hãy mở hội nghị rồi chọn “Mở tệp”.",
+		"Points to check in the agenda: %d. To correct them, open the meeting and choose “Open a file”.",
 	}, doubts))
 }

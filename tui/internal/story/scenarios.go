@@ -45,7 +45,7 @@ func ImportScenarios() []Scenario {
 	return []Scenario{
 		{"roster-files", inProgress(), []string{"2", "ctrl+o"}},
 		{"roster-preview", inProgress(), []string{"2", "ctrl+o", "enter"}},
-		{"roster-new", nil, []string{"down", "enter", "enter"}},
+		{"roster-new", nil, []string{"down", "enter", "enter", "enter"}},
 	}
 }
 

@@ -52,8 +52,8 @@ var (
 	HoursMinutes   = lang.Text{"%d giờ %02d phút", "%d h %02d min"}
 	OtherDay       = lang.Text{"dự kiến ngày %s", "scheduled for %s"}
 	ItemActions    = lang.Text{
-		"Có %d việc. Đánh dấu việc đã xong ở màn hình 6, phần Ý kiến chỉ đạo.",
-		"%d action(s). To mark them as done, go to Actions on screen 6.",
+		"Có %d nhiệm vụ. Đánh dấu nhiệm vụ đã xong ở màn hình Quyết định, phần Ý kiến chỉ đạo.",
+		"%d action(s). To mark them as done, go to Actions on the Decisions screen.",
 	}
 	SkippedBecause = lang.Text{"Bỏ qua: %s", "Skipped: %s"}
 )
@@ -149,16 +149,16 @@ var agendaEventNames = map[string]lang.Text{
 var (
 	ItemLossTitle = lang.Text{"Xóa mục đã có nội dung?", "Remove an item with text or motions?"}
 	ItemTextMoves = lang.Text{
-		"Mục “%s” sẽ bị xóa. Phần đã ghi ở mục này vẫn còn trong biên bản, sau mục cuối cùng (màn hình 7).",
-		"“%s” will be removed. Its text stays in the minutes, after the last item (screen 7).",
+		"Mục “%s” sẽ bị xóa. Phần đã ghi ở mục này vẫn còn trong biên bản, sau mục cuối cùng (màn hình Biên bản).",
+		"“%s” will be removed. Its text stays in the minutes, after the last item (Minutes screen).",
 	}
 	ItemLosesNote   = lang.Text{"Mục “%s” sẽ bị xóa cùng ghi chú.", "“%s” will be removed with its note."}
 	ItemLosesMotion = lang.Text{
 		"Mục “%s” sẽ bị xóa cùng nội dung biểu quyết “%s”.", "“%s” will be removed with its motion “%s”.",
 	}
 	ItemLossAdvice = lang.Text{
-		"Muốn đổi tên mục mà giữ nội dung, hãy chọn mục đó ở màn hình 1 rồi nhấn Ctrl+E.",
-		"To rename an item and keep its text, select it on screen 1 and press Ctrl+E.",
+		"Muốn đổi tên mục mà giữ nội dung, hãy chọn mục đó ở màn hình Chương trình rồi nhấn Ctrl+E.",
+		"To rename an item and keep its text, select it on the Agenda screen and press Ctrl+E.",
 	}
 )
 

@@ -230,7 +230,7 @@ var (
 	NewEmulationGroup = lang.Text{"Tên cụm, khối", "Organisation"}
 	YearOf            = lang.Text{"Năm", "Year in the title"}
 	NewYear           = lang.Text{"Năm tổng kết", "Year under review"}
-	NewPlace          = lang.Text{"Địa điểm", "Venue"}
+	NewPlace          = lang.Text{"Địa điểm", "Place"}
 	NewCity           = lang.Text{"Địa danh trên văn bản", "Town on documents"}
 	NewCityHint       = lang.Text{
 		"In trước ngày của văn bản. Biên bản mặc định không in; muốn in thì nhấn F2, gõ “thể thức”.",
@@ -347,7 +347,7 @@ var (
 		"F4 takes you through each vote. To undo a ballot paper, press Ctrl+Z.",
 	}
 	DecisionsIntro = lang.Text{
-		"Quyết định và việc đã giao đều vào biên bản. + thêm, → sang phần bên cạnh.",
+		"Quyết định và nhiệm vụ đã giao đều vào biên bản. + thêm, → sang phần bên cạnh.",
 		"Decisions and actions go in the minutes. + adds one, → shows the next tab.",
 	}
 	MinutesIntro = lang.Text{

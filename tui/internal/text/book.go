@@ -21,7 +21,7 @@ var (
 	SearchItem = lang.Text{"mục chương trình", "agenda item"}
 	SearchHint = lang.Text{
 		"Tìm theo tên đơn vị, người, danh hiệu, quyết định, ý kiến chỉ đạo, tên mục hoặc chữ trong biên bản. Có thể thêm năm, như “thanh tra 2020”.",
-		"Search names, elections, awards, resolutions, actions, agenda items and minutes. Add a year to narrow the search, as in “treasurer 2025”.",
+		"Search names, elections, awards, decisions, actions, agenda items and minutes. Add a year to narrow the search, as in “treasurer 2025”.",
 	}
 )
 
@@ -41,7 +41,7 @@ var Outcomes = map[meeting.Outcome]lang.Text{
 	meeting.NotEligible:  {"không đủ điều kiện", "not eligible"},
 	meeting.Done:         {"đã làm xong", "done"},
 	meeting.ToDo:         {"chưa làm xong", "not done"},
-	meeting.InForce:      {"quyết định", "resolution"},
+	meeting.InForce:      {"quyết định", "decision"},
 	meeting.StruckOut:    {"không còn hiệu lực", "no longer in force"},
 	meeting.OnRegister:   {"đã đăng ký", "entered"},
 	meeting.OffRegister:  {"đăng ký, bị loại", "ruled out"},
@@ -76,7 +76,7 @@ var (
 	MeetingReading = lang.Text{"đang đọc hội nghị…", "reading the meeting…"}
 	DeleteEvents   = lang.Text{"%d việc đã ghi", "%d event(s)"}
 	DeletePapers   = lang.Text{"%d phiếu đã nhập", "%d ballot paper(s)"}
-	DeleteDecided  = lang.Text{"%d quyết định", "%d resolution(s)"}
+	DeleteDecided  = lang.Text{"%d quyết định", "%d decision(s)"}
 	DeleteLoses    = lang.Text{
 		"Sẽ mất: %s. Văn bản đã xuất ra tệp thì còn, nhưng không xuất lại được nữa.",
 		"You will lose %s. Documents already exported are kept, but cannot be exported again.",
@@ -119,7 +119,7 @@ var (
 		"The signed minutes of “%s” still have text that is now confidential. Check them before you share them.",
 	}
 	FollowFailed = lang.Text{
-		"Không đọc được các lần họp trước. Hãy xem lại các việc chuyển sang trước khi gửi văn bản.",
+		"Không đọc được các lần họp trước. Hãy xem lại các nhiệm vụ chuyển sang trước khi gửi văn bản.",
 		"Earlier meetings could not be read. Check the actions carried over before you share a document.",
 	}
 	FollowUnrecorded = lang.Text{
@@ -131,7 +131,7 @@ var (
 // Texts of the minute book on the start screen.
 var (
 	BookMeetings    = lang.Text{"Các lần họp", "Meetings"}
-	BookActions     = lang.Text{"Việc được giao", "Actions"}
+	BookActions     = lang.Text{"Nhiệm vụ", "Actions"}
 	BookDecisions   = lang.Text{"Quyết định", "Decisions"}
 	BookPeople      = lang.Text{"Thành viên", "People"}
 	BookNoActions   = lang.Text{"Ai phải làm gì, hạn khi nào.", "Who owes what, and by when."}
@@ -169,7 +169,7 @@ var (
 	BookAtApproval = lang.Text{"! Khi thông qua (%s): %s", "! At approval (%s): %s"}
 	BookTicked     = lang.Text{"Đã ghi vào lần họp tới: %s, %s.", "Recorded for the next meeting: %s, %s."}
 	DeleteTicks    = lang.Text{
-		"%d việc đã đánh dấu ở đây sẽ trở lại như trước.",
+		"%d nhiệm vụ đã đánh dấu ở đây sẽ trở lại như trước.",
 		"You will also lose the ticks on %d action(s) from earlier meetings.",
 	}
 )
@@ -177,7 +177,7 @@ var (
 // Texts of the tables of a minute book.
 var (
 	BookExport     = lang.Text{"xuất sổ", "export"}
-	BookTables     = lang.Text{"Bảng việc, quyết định, điểm danh: %s", "Actions, decisions and attendance: %s"}
+	BookTables     = lang.Text{"Bảng nhiệm vụ, quyết định, điểm danh: %s", "Actions, decisions and attendance: %s"}
 	BookFile       = lang.Text{"so-theo-doi", "minute-book"}
 	BookHeading    = lang.Text{"SỔ THEO DÕI", "Minute book"}
 	BookAttendance = lang.Text{"Điểm danh", "Attendance"}
@@ -196,19 +196,19 @@ var (
 	}
 	PageNew        = lang.Text{"mới, hôm nay", "new, today"}
 	PageBlank      = lang.Text{"Tổ chức khác, hoặc không có", "Another organisation, or none"}
-	PageWithOthers = lang.Text{"%s, kèm mọi việc chưa xong", "%s, with all open actions"}
+	PageWithOthers = lang.Text{"%s, kèm mọi nhiệm vụ chưa xong", "%s, with all open actions"}
 	PageInherits   = lang.Text{
-		"Tiếp nối %s: %d đơn vị, %d việc.", "Continues from %s: %d member(s), %d action(s).",
+		"Tiếp nối %s: %d đơn vị, %d nhiệm vụ.", "Continues from %s: %d member(s), %d action(s).",
 	}
 	NotesContinue = lang.Text{"Tiếp nối", "Continues"}
 	NewContinues  = lang.Text{
-		"Lấy danh sách, thể thức và việc chưa xong của %s.", "Takes the people, style and open actions of %s.",
+		"Lấy danh sách, thể thức và nhiệm vụ chưa xong của %s.", "Takes the people, style and open actions of %s.",
 	}
-	OtherActions      = lang.Text{"Việc khác", "Other actions"}
+	OtherActions      = lang.Text{"Nhiệm vụ khác", "Other actions"}
 	OtherActionsLeave = lang.Text{"không đưa vào", "leave them out"}
 	OtherActionsCarry = lang.Text{"đưa vào", "carry them over"}
 	OtherActionsHint  = lang.Text{
-		"Việc chưa xong của các cuộc họp mang tên khác, có thể khác thành phần dự.",
+		"Nhiệm vụ chưa xong của các cuộc họp mang tên khác, có thể khác thành phần dự.",
 		"Open actions from meetings with another title, which other people may attend.",
 	}
 )
@@ -219,7 +219,7 @@ var (
 	HomeStart   = lang.Text{"Bắt đầu", "Start"}
 	StartTyping = lang.Text{
 		"Cứ gõ là có biên bản\nCó mặt: Hà, Hùng|2 có mặt\n# Quỹ của tổ|một mục\nKết luận: Mua loa mới.|quyết định\n" +
-			"Phân công: Hà hỏi giá.|giao việc\n// nhắc riêng Hùng|ghi riêng",
+			"Phân công: Hà hỏi giá.|nhiệm vụ\n// nhắc riêng Hùng|ghi riêng",
 		"Just type\nPresent: Ada, Ben|2 present\n# The roof|item\nAgreed: to get quotes.|decision\n" +
 			"Action: Ben to ring.|action\n// ask about the grant|private",
 	}

@@ -72,7 +72,7 @@ func ConfidentialNotCarriedOverWarning(speaker lang.Speaker, left meeting.LeftBe
 		return ""
 	}
 	return speaker.T(lang.Text{
-		"Phần họp kín không được chuyển sang (việc chưa xong: %d; nội dung còn lại: %d). " +
+		"Phần họp kín không được chuyển sang (nhiệm vụ chưa xong: %d; nội dung còn lại: %d). " +
 			"Hãy xem “Biên bản họp kín” của lần trước, rồi ghi lại những gì còn cần vào một mục họp kín.",
 		"Confidential business is not carried over (open actions: %d; other matters: %d). " +
 			"See the last “Confidential minutes”, and enter what is still needed under a confidential item.",

@@ -104,7 +104,7 @@ var (
 	}
 
 	CorrectionFact = lang.Text{
-		"Chỗ này sửa cả kết luận, việc được giao hoặc thông tin cuộc họp.",
+		"Chỗ này sửa cả quyết định, nhiệm vụ hoặc thông tin cuộc họp.",
 		"This also changes a decision, an action or a detail of the meeting.",
 	}
 	CorrectionRecorded = lang.Text{

@@ -8,19 +8,19 @@ import (
 // Texts about resolutions, the pledge and actions.
 var (
 	DecisionsName     = lang.Text{"Quyết định", "Decisions"}
-	DecisionsSection  = lang.Text{"Quyết định", "Resolutions"}
+	DecisionsSection  = lang.Text{"Quyết định", "Decisions"}
 	PledgeSection     = lang.Text{"Giao ước thi đua", "Pledge"}
 	DirectivesSection = lang.Text{"Ý kiến chỉ đạo", "Actions"}
-	DecisionAdd       = lang.Text{"thêm quyết định", "add resolution"}
+	DecisionAdd       = lang.Text{"thêm quyết định", "add decision"}
 	DecisionEdit      = lang.Text{"sửa lời văn", "reword"}
 	DecisionStrike    = lang.Text{"bỏ quyết định", "strike out"}
 	DecisionText      = lang.Text{"Nội dung", "Text"}
 	DecisionsPlanned  = lang.Text{
-		"Quyết định được ghi sau khi khai mạc.", "You can record resolutions once the meeting has opened.",
+		"Quyết định được ghi sau khi khai mạc.", "You can record decisions once the meeting has opened.",
 	}
 	DecisionsNone = lang.Text{
 		"Chưa có quyết định nào. Kết quả đã công bố sẽ tự hiện ở đây.",
-		"No resolutions yet. Declared results appear here automatically.",
+		"No decisions yet. Declared results appear here automatically.",
 	}
 	ActionAssign      = lang.Text{"giao việc", "assign"}
 	ActionHelpers     = lang.Text{"Phối hợp", "Assisted by"}
@@ -73,7 +73,7 @@ var (
 	SortCarried        = lang.Text{"việc Hội nghị trước để lại", "carried over from an earlier meeting"}
 	DirectiveOrigin    = lang.Text{"Của Hội nghị", "From meeting"}
 	DirectiveOriginTip = lang.Text{
-		"Chỉ ghi khi là việc Hội nghị trước để lại.", "Only for an action that is carried over.",
+		"Chỉ ghi khi là nhiệm vụ Hội nghị trước để lại.", "Only for an action that is carried over.",
 	}
 	DirectivesNone = lang.Text{
 		"Chưa có ý kiến chỉ đạo, cam kết nào. Nhấn + để thêm.",
@@ -88,9 +88,9 @@ var (
 
 // decisionEventNames names the event types of resolutions and actions.
 var decisionEventNames = map[string]lang.Text{
-	"decision-made":      {"thêm quyết định", "resolution"},
-	"decision-changed":   {"sửa quyết định", "resolution reworded"},
-	"decision-struck":    {"bỏ quyết định", "resolution struck out"},
+	"decision-made":      {"thêm quyết định", "decision"},
+	"decision-changed":   {"sửa quyết định", "decision reworded"},
+	"decision-struck":    {"bỏ quyết định", "decision struck out"},
 	"heads-announced":    {"công bố Trưởng, Phó năm sau", "next year's leaders announced"},
 	"ceremony-prepared":  {"chuẩn bị trước phần nghi thức", "ceremony prepared"},
 	"pledge-signed":      {"ký giao ước", "pledge signed"},
@@ -98,9 +98,9 @@ var decisionEventNames = map[string]lang.Text{
 	"task-given":         {"giao việc", "action assigned"},
 	"directive-given":    {"ý kiến chỉ đạo", "action"},
 	"directive-changed":  {"sửa ý kiến chỉ đạo", "action edited"},
-	"mentions-carried":   {"việc đã nêu người làm, thời hạn", "actions that name their owner or date"},
+	"mentions-carried":   {"nhiệm vụ đã nêu người làm, thời hạn", "actions that name their owner or date"},
 	"carried-revised":    {"cập nhật theo hội nghị trước", "updated from an earlier meeting"},
-	"follow-ups-carried": {"việc các hội nghị trước để lại", "actions carried over"},
+	"follow-ups-carried": {"nhiệm vụ các hội nghị trước để lại", "actions carried over"},
 	"pledge-given":       {"nội dung giao ước", "pledge commitment"},
 	"directive-struck":   {"bỏ ý kiến chỉ đạo", "action removed"},
 	"directive-done":     {"tình trạng ý kiến chỉ đạo", "action's status changed"},

@@ -175,7 +175,7 @@ var EntryWarnings = map[paper.Warning]lang.Text{
 		"The record's attendance is printed too, and may differ. Correct this line, or press Ctrl+E to leave it out.",
 	},
 	ActionDiffers: {
-		"Danh sách việc ghi người làm hoặc thời hạn khác dòng này. Hãy sửa lại, hoặc nhấn Ctrl+E để giữ.",
+		"Danh sách nhiệm vụ ghi người làm hoặc thời hạn khác dòng này. Hãy sửa lại, hoặc nhấn Ctrl+E để giữ.",
 		"The action list has another owner or due date. Correct this line, or press Ctrl+E to keep it.",
 	},
 	paper.VoteOmitted: {"Lần biểu quyết này đã bị bỏ khỏi biên bản.", "This vote is left out of the minutes."},
@@ -191,7 +191,7 @@ var WarningSummaries = map[paper.Warning]lang.Text{
 	paper.StyleChanged:  {"%s: đoạn viết lại cho dạng biên bản kia", "%s: reworded for the other style of minutes"},
 	paper.VoteOmitted:   {"%s: một lần biểu quyết bị bỏ khỏi biên bản", "%s: a vote is left out"},
 
-	ActionDiffers: {"%s: một việc ghi khác với danh sách việc", "%s: an action differs from the action list"},
+	ActionDiffers: {"%s: một nhiệm vụ ghi khác với danh sách nhiệm vụ", "%s: an action differs from the action list"},
 	paper.AttendanceRepeated: {
 		"%s: điểm danh được in hai lần, có thể khác nhau", "%s: the attendance is printed twice, and may differ",
 	},
@@ -281,8 +281,8 @@ var (
 
 // Texts for turning a typed paragraph into a decision.
 var (
-	ResolutionMake = lang.Text{"ghi đoạn này thành quyết định", "make this a resolution"}
-	ResolutionMade = lang.Text{"Đã ghi vào màn hình 6.", "Now listed on screen 6."}
+	ResolutionMake = lang.Text{"ghi đoạn này thành quyết định", "make this a decision"}
+	ResolutionMade = lang.Text{"Đã ghi vào màn hình Quyết định.", "Now listed on the Decisions screen."}
 )
 
 // Texts that wait for the user's own editor.
@@ -368,22 +368,23 @@ var (
 	ListingAgenda  = lang.Text{"Chương trình họp", "The agenda"}
 	ListingPresent = lang.Text{"Những người có mặt, kèm chỗ ký tên", "Those present, with spaces to sign"}
 	ListingElected = lang.Text{"Những người trúng cử", "Those elected"}
-	ListingActions = lang.Text{"Bảng việc được giao, thay cho danh sách", "The actions as a table, instead of a list"}
-	RecapAsList    = lang.Text{"Nhắc lại việc được giao: danh sách", "A recap of the actions: list"}
-	RecapAsTable   = lang.Text{"Nhắc lại việc được giao: bảng phân công", "A recap of the actions: table"}
+	ListingActions = lang.Text{"Bảng nhiệm vụ, thay cho danh sách", "The actions as a table, instead of a list"}
+	RecapAsList    = lang.Text{"Nhắc lại nhiệm vụ: danh sách", "A recap of the actions: list"}
+	RecapAsTable   = lang.Text{"Nhắc lại nhiệm vụ: bảng phân công", "A recap of the actions: table"}
 
 	ListingNoItems = lang.Text{
-		"Chương trình chưa có mục nào. Hãy thêm ở màn hình 1.", "The agenda has no items yet. Add them on screen 1.",
+		"Chương trình chưa có mục nào. Hãy thêm ở màn hình Chương trình.",
+		"The agenda has no items yet. Add them on the Agenda screen.",
 	}
 	ListingNobodyPresent = lang.Text{
-		"Chưa có ai được điểm danh. Hãy điểm danh ở màn hình 2.",
-		"Nobody is marked present yet. Take attendance on screen 2.",
+		"Chưa có ai được điểm danh. Hãy điểm danh ở màn hình Điểm danh.",
+		"Nobody is marked present yet. Take attendance on the People screen.",
 	}
 	ListingNobodyElected = lang.Text{
 		"Chưa có ai trúng cử. Hãy ghi kết quả bầu trước.", "Nobody has been elected yet. Record a result first.",
 	}
 	ListingNoActions = lang.Text{
-		"Biên bản chưa có việc nào được giao. Nhấn Ctrl+D để giao việc.",
+		"Biên bản chưa có nhiệm vụ nào được giao. Nhấn Ctrl+D để giao việc.",
 		"The minutes have no actions yet. Press Ctrl+D to add one.",
 	}
 )

@@ -106,8 +106,8 @@ var errorSentences = map[error]lang.Text{
 		"This entry comes from the record. To reword it or leave it out, press Ctrl+E.",
 	},
 	ErrHeadingFixed: {
-		"Không chuyển được tiêu đề. Muốn chuyển cả mục, hãy nhấn Esc rồi Ctrl+↑ hoặc Ctrl+↓ ở màn hình 1.",
-		"A heading cannot be moved. To move its item, press Esc, then Ctrl+↑ or Ctrl+↓ on screen 1.",
+		"Không chuyển được tiêu đề. Muốn chuyển cả mục, hãy nhấn Esc rồi Ctrl+↑ hoặc Ctrl+↓ ở màn hình Chương trình.",
+		"A heading cannot be moved. To move its item, press Esc, then Ctrl+↑ or Ctrl+↓ on the Agenda screen.",
 	},
 	ErrNoSelection: {
 		"Chưa chọn chữ nào. Hãy giữ Shift và nhấn phím mũi tên. Muốn thoát, hãy nhấn Ctrl+Q.",
@@ -174,8 +174,8 @@ var errorSentences = map[error]lang.Text{
 		"%v is a candidate in this vote. Press Enter again to keep the name.",
 	},
 	ErrNotThere: {
-		"%v chưa được điểm danh có mặt (màn hình 2). Enter lần nữa thì giữ nguyên.",
-		"%v is not marked present on screen 2. Press Enter again to keep the name.",
+		"%v chưa được điểm danh có mặt (màn hình Điểm danh). Enter lần nữa thì giữ nguyên.",
+		"%v is not marked present on the People screen. Press Enter again to keep the name.",
 	},
 	ErrYear: {
 		"“%v” không phải là năm: viết đủ bốn chữ số, như 2026.", "“%v” is not a year. Enter four digits, such as 2026.",
@@ -240,10 +240,11 @@ var errorSentences = map[error]lang.Text{
 		"The pasted cells do not fit, so nothing changed. Select the first cell and paste again.",
 	},
 	ErrNoCriteria: {
-		"Chưa có tiêu chí: thêm ở màn hình 8, phần Tiêu chí.", "No criteria yet. Add them under Criteria on screen 8.",
+		"Chưa có tiêu chí: thêm ở màn hình Điểm, phần Tiêu chí.",
+		"No criteria yet. Add them under Criteria on the Scores screen.",
 	},
-	ErrNoUnits:  {"Chưa có đơn vị nào: thêm ở màn hình 2.", "No members yet. Add them on screen 2."},
-	ErrUnscored: {"Chưa có điểm: nhập ở màn hình 8.", "No scores yet. Enter them on screen 8."},
+	ErrNoUnits:  {"Chưa có đơn vị nào: thêm ở màn hình Điểm danh.", "No members yet. Add them on the People screen."},
+	ErrUnscored: {"Chưa có điểm: nhập ở màn hình Điểm.", "No scores yet. Enter them on the Scores screen."},
 	ErrMarked: {
 		"%v đã có mặt. Nhầm thì Ctrl+Z; về sớm thì nhấn -.",
 		"%v is already present. Press Ctrl+Z to undo, or - if they have left.",
@@ -258,7 +259,10 @@ var errorSentences = map[error]lang.Text{
 		"Dòng %v chưa đúng: “%v”. Viết số phút | nội dung | người phụ trách, như 10 | Báo cáo | Thư ký.",
 		"Line %v is not valid: “%v”. Use duration | title | lead, such as 10 | Report | Secretary.",
 	},
-	ErrNoTitles: {"Chưa có danh hiệu nào: thêm ở màn hình 4.", "No elections or awards yet. Add one on screen 4."},
+	ErrNoTitles: {
+		"Chưa có danh hiệu nào: thêm ở màn hình Đề cử.",
+		"No elections or awards yet. Add one on the Candidates screen.",
+	},
 	ErrUnit: {
 		"“%v” không phải là đơn vị của Hội nghị: chọn từ danh sách, hoặc để trống.",
 		"“%v” is not a member. Choose from the list, or leave it empty.",
@@ -273,9 +277,9 @@ var errorSentences = map[error]lang.Text{
 	},
 	ErrNoMeetings:       {"Chưa có hội nghị nào.", "There are no meetings yet."},
 	ErrNotOne:           {"Chọn một hội nghị trong danh sách trước.", "Select a meeting first."},
-	ErrNoActionSelected: {"Hãy nhấn Tab để chọn một việc trước.", "Press Tab and select an action first."},
+	ErrNoActionSelected: {"Hãy nhấn Tab để chọn một nhiệm vụ trước.", "Press Tab and select an action first."},
 	ErrActionGone: {
-		"Việc này vừa bị bỏ hoặc không đọc được. Hãy xem lại danh sách.",
+		"Nhiệm vụ này vừa bị bỏ hoặc không đọc được. Hãy xem lại danh sách.",
 		"This action has just been removed, or cannot be read. Check the list.",
 	},
 	ErrTickInClosedSearch: {
@@ -301,8 +305,8 @@ var errorSentences = map[error]lang.Text{
 	ErrRehearsal: {"Hãy kết thúc diễn tập trước.", "End the rehearsal first."},
 
 	meeting.ErrNotRunning: {
-		"Hội nghị chưa khai mạc. Hãy nhấn Enter ở màn hình 1.",
-		"The meeting has not opened. To open it, press Enter on screen 1.",
+		"Hội nghị chưa khai mạc. Hãy nhấn Enter ở màn hình Chương trình.",
+		"The meeting has not opened. To open it, press Enter on the Agenda screen.",
 	},
 	meeting.ErrAdjourned: {
 		"Hội nghị đã bế mạc: việc này chỉ còn có thể đính chính (F6).",
@@ -314,23 +318,23 @@ var errorSentences = map[error]lang.Text{
 	},
 	meeting.ErrNoDuty: {
 		"Không giao việc từ kết quả bình xét được. Nhấn + để thêm quyết định riêng.",
-		"An award cannot be assigned. Press + to add a separate resolution.",
+		"An award cannot be assigned. Press + to add a separate decision.",
 	},
 	meeting.ErrPlanFixed: {
 		"Đã khai mạc nên không xóa mục được. Nhấn - để bỏ qua mục.",
 		"Items cannot be removed after the meeting opens. Press - to skip one.",
 	},
 	meeting.ErrNominationsClosed: {
-		"Danh sách đã chốt. Muốn mở lại, hãy nhấn Space ở màn hình 4.",
-		"Nominations are closed. To reopen them, press Space on screen 4.",
+		"Danh sách đã chốt. Muốn mở lại, hãy nhấn Space ở màn hình Đề cử.",
+		"Nominations are closed. To reopen them, press Space on the Candidates screen.",
 	},
 	meeting.ErrNominationsOpen: {
-		"Danh sách đề cử %v chưa chốt. Nhấn Space ở màn hình 4.",
-		"Nominations for %v are still open. To close them, press Space on screen 4.",
+		"Danh sách đề cử %v chưa chốt. Nhấn Space ở màn hình Đề cử.",
+		"Nominations for %v are still open. To close them, press Space on the Candidates screen.",
 	},
 	meeting.ErrNoTellers: {
-		"Chưa có Tổ kiểm phiếu. Hãy thêm ở màn hình 2, phần Điều hành.",
-		"No tellers yet. Add them under Officers on screen 2.",
+		"Chưa có Tổ kiểm phiếu. Hãy thêm ở màn hình Điểm danh, phần Điều hành.",
+		"No tellers yet. Add them under Officers on the People screen.",
 	},
 	tally.ErrSecretRecusal: {
 		"Phiếu kín không cho biết ai bỏ, nên không thể loại đơn vị khỏi việc bỏ phiếu cho chính mình.",

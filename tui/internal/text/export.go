@@ -55,19 +55,19 @@ var (
 var emptyDocumentTexts = map[paper.Lack]struct{ reason, remedy lang.Text }{
 	paper.NoPile: {
 		lang.Text{"chưa có phiếu kín nào được nhập từng phiếu", "no ballot papers have been entered individually"},
-		lang.Text{"bỏ phiếu ở màn hình 5", "vote on screen 5"},
+		lang.Text{"bỏ phiếu ở màn hình Bỏ phiếu", "vote on the Vote screen"},
 	},
 	paper.NoBallot: {
 		lang.Text{"chưa có lần bỏ phiếu kín nào kết thúc", "no secret ballot has ended"},
-		lang.Text{"bỏ phiếu ở màn hình 5", "vote on screen 5"},
+		lang.Text{"bỏ phiếu ở màn hình Bỏ phiếu", "vote on the Vote screen"},
 	},
 	paper.NoTitle: {
 		lang.Text{"chưa có danh hiệu bỏ phiếu kín", "nothing is to be decided by secret ballot"},
-		lang.Text{"thêm ở màn hình 4", "add one on screen 4"},
+		lang.Text{"thêm ở màn hình Đề cử", "add one on the Candidates screen"},
 	},
 	paper.NoProposed: {
 		lang.Text{"chưa có ai được đề nghị khen thưởng", "nobody has been chosen for an award"},
-		lang.Text{"công bố kết quả ở màn hình 5", "declare a result on screen 5"},
+		lang.Text{"công bố kết quả ở màn hình Bỏ phiếu", "declare a result on the Vote screen"},
 	},
 	paper.NoPledge: {
 		lang.Text{"chưa có nội dung giao ước", "the pledge has no text"},
@@ -77,54 +77,57 @@ var emptyDocumentTexts = map[paper.Lack]struct{ reason, remedy lang.Text }{
 		},
 	},
 	paper.NoDirective: {
-		lang.Text{"chưa có việc cần theo dõi", "there are no actions"},
-		lang.Text{"thêm ở màn hình 6", "add it on screen 6"},
+		lang.Text{"chưa có nhiệm vụ cần theo dõi", "there are no actions"},
+		lang.Text{"thêm ở màn hình Quyết định", "add it on the Decisions screen"},
 	},
 	paper.NoUnits: {
 		lang.Text{"chưa có đơn vị", "there are no members"},
-		lang.Text{"thêm ở màn hình 2", "add them on screen 2"},
+		lang.Text{"thêm ở màn hình Điểm danh", "add them on the People screen"},
 	},
 	paper.NoWeights: {
 		lang.Text{"danh sách chưa có cổ phần, diện tích hay số phiếu", "the members have no weighted votes"},
-		lang.Text{"F2, gõ “co phan”, rồi ghi ở màn hình 2", "F2, type “weighted”, then enter them on screen 2"},
+		lang.Text{
+			"F2, gõ “co phan”, rồi ghi ở màn hình Điểm danh",
+			"F2, type “weighted”, then enter them on the People screen",
+		},
 	},
 	paper.NoRegister: {
 		lang.Text{"chưa có đăng ký thi đua", "there are no entries"},
-		lang.Text{"thêm ở màn hình 8", "add it on screen 8"},
+		lang.Text{"thêm ở màn hình Điểm", "add it on the Scores screen"},
 	},
 	paper.NoScores: {
 		lang.Text{"không có đơn vị nào được chấm điểm", "nobody is scored"},
 		lang.Text{
-			"thêm đơn vị ở màn hình 2, mục về bảng điểm ở màn hình 1",
-			"add members on screen 2, an item for scores on screen 1",
+			"thêm đơn vị ở màn hình Điểm danh, mục về bảng điểm ở màn hình Chương trình",
+			"add members on the People screen, an item for scores on the Agenda screen",
 		},
 	},
 	paper.NoDecision: {
 		lang.Text{"chưa có quyết định nào", "nothing has been decided"},
-		lang.Text{"ghi ở màn hình 6", "record it on screen 6"},
+		lang.Text{"ghi ở màn hình Quyết định", "record it on the Decisions screen"},
 	},
 	paper.NotHeld: {
 		lang.Text{"hội nghị chưa họp", "the meeting has not been held"},
-		lang.Text{"khai mạc ở màn hình 1", "open it on screen 1"},
+		lang.Text{"khai mạc ở màn hình Chương trình", "open it on the Agenda screen"},
 	},
 	paper.NoCongress: {
 		lang.Text{
 			"chỉ có ở đại hội, khi đã điểm danh và có quyết định",
-			"it needs a Vietnamese congress with attendance and resolutions",
+			"it needs a Vietnamese congress with attendance and decisions",
 		},
-		lang.Text{"tiến hành theo màn hình 1", "open the meeting on screen 1"},
+		lang.Text{"tiến hành theo màn hình Chương trình", "open the meeting on the Agenda screen"},
 	},
 	paper.NoClosedSession: {
 		lang.Text{"không có nội dung họp kín", "no item is confidential"},
-		lang.Text{"chọn nội dung ở màn hình 1 rồi nhấn F2", "select one on screen 1 and press F2"},
+		lang.Text{"chọn nội dung ở màn hình Chương trình rồi nhấn F2", "select one on the Agenda screen and press F2"},
 	},
 	paper.NoDraft: {
 		lang.Text{"chưa có, hoặc đã ký", "there are none yet, or they are signed"},
-		lang.Text{"khai mạc ở màn hình 1", "open it on screen 1"},
+		lang.Text{"khai mạc ở màn hình Chương trình", "open it on the Agenda screen"},
 	},
 	paper.NoItems: {
 		lang.Text{"chưa có chương trình", "there is no agenda"},
-		lang.Text{"thêm ở màn hình 1", "add it on screen 1"},
+		lang.Text{"thêm ở màn hình Chương trình", "add it on the Agenda screen"},
 	},
 }
 

@@ -37,7 +37,7 @@ var (
 	DetailMembers  = lang.Text{"%d đơn vị (%s)", "%d member(s) (%s)"}
 	DetailNames    = lang.Text{"%d tên (%s)", "%d name(s) (%s)"}
 	DetailCriteria = lang.Text{"%d tiêu chí (%s)", "%d criteria (%s)"}
-	DetailActions  = lang.Text{"%d việc (%s)", "%d action(s) (%s)"}
+	DetailActions  = lang.Text{"%d nhiệm vụ (%s)", "%d action(s) (%s)"}
 	DetailPhrases  = lang.Text{"%d câu", "%d phrase(s)"}
 	DetailSetup    = lang.Text{"%d đơn vị, %d mục, %d danh hiệu", "%d member(s), %d item(s), %d election(s)"}
 	DetailPlain    = lang.Text{"%d đơn vị, %d mục", "%d member(s), %d item(s)"}
@@ -111,7 +111,7 @@ var eventGroups = []struct {
 	{lang.Text{"đề cử", "nominations"}, nominationEventNames},
 	{lang.Text{"chấm điểm", "scores"}, scoreEventNames},
 	{lang.Text{"bỏ phiếu", "votes"}, voteEventNames},
-	{lang.Text{"quyết định", "resolutions"}, decisionEventNames},
+	{lang.Text{"quyết định", "decisions"}, decisionEventNames},
 	{lang.Text{"việc khác", "other"}, meetingEventNames},
 }
 

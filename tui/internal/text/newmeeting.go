@@ -76,11 +76,11 @@ var (
 		"New meeting from a list of members (Excel, ODS, Word, CSV)",
 	}
 	AfterMade = lang.Text{
-		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d danh hiệu, %d việc cần theo dõi.",
+		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d danh hiệu, %d nhiệm vụ.",
 		"Copied from the last meeting: %d member(s), %d item(s), %d election(s), %d action(s).",
 	}
 	AfterPlain = lang.Text{ // for a meeting without elections or awards
-		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d việc cần theo dõi.",
+		"Đã lấy từ hội nghị trước: %d đơn vị, %d mục, %d nhiệm vụ.",
 		"Copied from the last meeting: %d member(s), %d item(s), %d action(s).",
 	}
 	RosterTitle = lang.Text{"Lấy từ tệp %s", "Import from %s"}

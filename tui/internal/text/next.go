@@ -8,7 +8,7 @@ import (
 // Labels for the next step that the program suggests to the secretary.
 var (
 	NotEntered     = lang.Text{"Chưa ghi: %s", "Not yet entered: %s"}
-	DuePlace       = lang.Text{"Ghi địa điểm họp", "Add the venue"}
+	DuePlace       = lang.Text{"Ghi địa điểm họp", "Add the place"}
 	DueChair       = lang.Text{"Ghi người chủ trì", "Name the chair"}
 	DueSecretary   = lang.Text{"Ghi thư ký", "Name the secretary"}
 	DueCredentials = lang.Text{"Ghi Ban thẩm tra tư cách đại biểu", "Name the credentials committee"}
@@ -83,7 +83,7 @@ var (
 		string(meeting.NameSecretary): {"thư ký", "secretary"},
 		string(meeting.NameTellers):   {"kiểm phiếu", "tellers"},
 		string(meeting.WritePledge):   {"giao ước", "pledge"},
-		string(meeting.NamePlace):     {"địa điểm", "venue"},
+		string(meeting.NamePlace):     {"địa điểm", "place"},
 	}
 )
 

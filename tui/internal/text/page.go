@@ -21,9 +21,9 @@ var PageExamples = lang.Text{
 	"Ví dụ:\n" +
 		"Có mặt: Lê Thu Hà, Phạm Văn Hùng           người dự\n" +
 		"# Quỹ của tổ                               một mục\n" +
-		"Kết luận: Mỗi người đóng 50.000 đồng.      một kết luận\n" +
-		"Phân công: Hà thu tiền trước 15/01         một việc được giao\n" +
-		"// nhắc riêng hai người                    ghi chú riêng, không in",
+		"Kết luận: Mỗi người đóng 50.000 đồng.      một quyết định\n" +
+		"Phân công: Hà thu tiền trước 15/01         một nhiệm vụ\n" +
+		"// nhắc riêng hai người                    ghi riêng, không in",
 	"For example:\n" +
 		"Present: Ann Reed, Dev Shah                who came\n" +
 		"# Water supply                             an item\n" +
@@ -44,14 +44,14 @@ var (
 		meeting.PresentDetail:   {"có mặt", "present"},
 		meeting.DateDetail:      {"ngày họp", "date"},
 		meeting.TimeDetail:      {"giờ họp", "time"},
-		meeting.PlaceDetail:     {"nơi họp", "place"},
+		meeting.PlaceDetail:     {"địa điểm", "place"},
 	}
 )
 
 // AttendanceFixed warns that a typed line did not change the attendance.
 var AttendanceFixed = lang.Text{
-	"Đã có biểu quyết nên dòng này không đổi điểm danh. Hãy ghi người đến, người về ở màn hình 2.",
-	"A vote has been held, so this line changes no attendance. Record arrivals on screen 2.",
+	"Đã có biểu quyết nên dòng này không đổi điểm danh. Hãy ghi người đến, người về ở màn hình Điểm danh.",
+	"A vote has been held, so this line changes no attendance. Record arrivals on the People screen.",
 }
 
 // EditHeading describes an edit of the minutes that adds, renames or removes an item.
@@ -72,25 +72,25 @@ var (
 		"That item is still public. To hide it, press F2 there and type “confidential”.",
 	}
 	NotAMember = lang.Text{
-		"Không có trong danh sách nên không tính: “%s”. Hãy thêm ở màn hình 2.",
-		"Not on the list, so not counted: “%s”. Add them on screen 2.",
+		"Không có trong danh sách nên không tính: “%s”. Hãy thêm ở màn hình Điểm danh.",
+		"Not on the list, so not counted: “%s”. Add them on the People screen.",
 	}
 )
 
 // Texts of the pane beside the minutes, and of the business left by the last meeting.
 var (
-	PaneEnter      = lang.Text{"sang chương trình, việc, người dự", "go to agenda, actions and people"}
+	PaneEnter      = lang.Text{"sang chương trình, nhiệm vụ, người dự", "go to agenda, actions and people"}
 	PaneLeave      = lang.Text{"về trang", "back to the page"}
 	PaneNextList   = lang.Text{"danh sách khác", "next list"}
 	PaneGoTo       = lang.Text{"đến chỗ đó", "go there"}
 	PaneComment    = lang.Text{"ghi tình hình", "comment"}
 	PanePresent    = lang.Text{"có mặt", "present"}
 	PaneUnmark     = lang.Text{"bỏ đánh dấu", "untick"}
-	PaneActions    = lang.Text{"Việc · còn mở %d", "Actions · %d open"}
+	PaneActions    = lang.Text{"Nhiệm vụ · còn mở %d", "Actions · %d open"}
 	PanePeople     = lang.Text{"Người dự · có mặt %d / %d", "People · %d of %d present"}
 	PaneMoreRows   = lang.Text{"… còn %d dòng", "… %d more"}
 	WhoIsHere      = lang.Text{"Ai có mặt?", "Who is here?"}
-	DueOpenActions = lang.Text{"Xem lại %d việc còn mở", "Review %d open action(s)"}
+	DueOpenActions = lang.Text{"Xem lại %d nhiệm vụ còn mở", "Review %d open action(s)"}
 	ApprovalHint   = lang.Text{
 		"Ctrl+S để lưu. Biên bản cần sửa thì nhấn F6.", "Ctrl+S saves. To approve them with a correction, press F6.",
 	}
@@ -98,7 +98,7 @@ var (
 
 // The words in the editor's margin that say what a line is.
 var (
-	TagAction   = lang.Text{"giao việc", "action"}
+	TagAction   = lang.Text{"nhiệm vụ", "action"}
 	TagDecision = lang.Text{"quyết định", "decision"}
 	TagPrivate  = lang.Text{"ghi riêng", "private"}
 )
@@ -111,15 +111,15 @@ var (
 	LinePrivate = lang.Text{"Ghi riêng: không in, không chiếu", "Private: never printed or projected"}
 	LineAssign  = lang.Text{"sửa người làm, thời hạn", "change owner or due date"}
 	LineUnmark  = lang.Text{"Đổi thành lời văn thường", "Make this ordinary text"}
-	LineIsTask  = lang.Text{"Dòng này đã là một việc được giao.", "This line is already an action."}
+	LineIsTask  = lang.Text{"Dòng này đã là một nhiệm vụ.", "This line is already an action."}
 
-	GrammarAction   = lang.Text{"đầu dòng: một việc được giao", "first on a line: an action"}
+	GrammarAction   = lang.Text{"đầu dòng: một nhiệm vụ", "first on a line: an action"}
 	GrammarDecision = lang.Text{"đầu dòng: một quyết định", "first on a line: a decision"}
 	GrammarPrivate  = lang.Text{"đầu dòng: ghi riêng, không in", "first on a line: a private note"}
 	LabelAction     = lang.Text{"Phân công:", "Action:"}
 	LabelDecision   = lang.Text{"Kết luận:", "Agreed:"}
 
-	FactCounts        = lang.Text{"Đã ghi %d quyết định, %d việc được giao.", "Recorded: %d decision(s), %d action(s)."}
+	FactCounts        = lang.Text{"Đã ghi %d quyết định, %d nhiệm vụ.", "Recorded: %d decision(s), %d action(s)."}
 	PrivateNotesMoved = lang.Text{
 		"Dòng // đã chuyển thành ghi riêng trong biên bản.", "The // lines are now private notes in the minutes.",
 	}
@@ -176,8 +176,8 @@ var (
 		notestext.Item:       {"mục", "item"},
 		notestext.Subheading: {"mục nhỏ", "subhead"},
 		notestext.Label:      {"nhãn", "label"},
-		notestext.Decision:   {"kết luận", "decision"},
-		notestext.Action:     {"phân công", "action"},
+		notestext.Decision:   {"quyết định", "decision"},
+		notestext.Action:     {"nhiệm vụ", "action"},
 		notestext.Present:    {"có mặt", "present"},
 		notestext.Away:       {"vắng", "away"},
 		notestext.Detail:     {"thông tin", "detail"},
@@ -186,8 +186,8 @@ var (
 		{"1 mục", "1 item"},
 		{"2 mục nhỏ", "2 subhead"},
 		{"4 chữ", "4 text"},
-		{"5 kết luận", "5 decision"},
-		{"6 phân công", "6 action"},
+		{"5 quyết định", "5 decision"},
+		{"6 nhiệm vụ", "6 action"},
 		{"7 có mặt", "7 present"},
 		{"8 vắng", "8 away"},
 		{"9 tên", "9 title"},
@@ -195,11 +195,11 @@ var (
 	}
 
 	NotesCounts = lang.Text{
-		"Mục: %d · Người: %d · Kết luận: %d · Phân công: %d · Ghi chú riêng: %d",
+		"Mục: %d · Người: %d · Kết luận: %d · Phân công: %d · Ghi riêng: %d",
 		"Items: %d · People: %d · Decisions: %d · Actions: %d · Private notes: %d",
 	}
 	NotesProse = lang.Text{
-		"Kết luận, phân công trong lời văn cần tự đánh dấu, ở đây hoặc sau khi mở.",
+		"Quyết định, nhiệm vụ trong lời văn cần tự đánh dấu, ở đây hoặc sau khi mở.",
 		"Decisions and actions in prose are for you to mark, here or on the page.",
 	}
 )

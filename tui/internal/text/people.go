@@ -78,15 +78,15 @@ var (
 	OfficerEdit    = lang.Text{"sửa tên, nhiệm vụ", "edit name or role"}
 	OfficerReplace = lang.Text{"cử người khác: %s", "name another %s"}
 	OfficerAway    = lang.Text{
-		"%s (%s) vắng mặt. Muốn cử người khác, chọn dòng ấy ở màn hình 2 rồi nhấn %s",
-		"%s (%s) is absent. To replace them, select them on screen 2 and press %s",
+		"%s (%s) vắng mặt. Muốn cử người khác, chọn dòng ấy ở màn hình Điểm danh rồi nhấn %s",
+		"%s (%s) is absent. To replace them, select them on the People screen and press %s",
 	}
 	OfficerRemove = lang.Text{"bỏ khỏi danh sách", "remove"}
 	OfficersNone  = lang.Text{
 		"Chưa có chủ trì, thư ký, Tổ kiểm phiếu. Nhấn + để thêm.",
 		"No officers yet. Press + to add the chair, secretary or a teller.",
 	}
-	Role = lang.Text{"Nhiệm vụ", "Role"}
+	Role = lang.Text{"Vai trò", "Role"}
 )
 
 // Statuses names each attendance status of a member.
@@ -138,8 +138,8 @@ var (
 	SpeechEdit     = lang.Text{"sửa đăng ký", "edit"}
 	SpeechesWait   = lang.Text{"Chưa có ai phát biểu.", "Nobody has spoken yet."}
 	SpeechesNone   = lang.Text{
-		"Chưa có ai đăng ký. Gõ tên để thêm, hoặc nhấn 1 để ghi biên bản.",
-		"No speakers yet. Type a name to add one, or press 1 to write the minutes.",
+		"Chưa có ai đăng ký. Gõ tên để thêm, hoặc ghi ở màn hình Chương trình.",
+		"No speakers yet. Type a name to add one, or write on the Agenda screen.",
 	}
 	Speaker      = lang.Text{"Người phát biểu", "Speaker"}
 	Topic        = lang.Text{"Chủ đề", "Topic"}

@@ -19,7 +19,7 @@ var (
 	MatterLabel     = lang.Text{"Thuộc về", "Category"}
 	MatterHint      = lang.Text{
 		"Thủ tục của cuộc họp không ghi vào thông báo kết luận.",
-		"Procedure is not listed among the resolutions.",
+		"Procedure is not listed among the decisions.",
 	}
 	MotionSubmit  = lang.Text{"ghi sẵn nội dung biểu quyết", "add a motion for later"}
 	MotionAnother = lang.Text{"Thêm một nội dung", "Another motion"}
@@ -41,8 +41,8 @@ var (
 	MajorityOther   = lang.Text{"thể lệ khác", "another rule"}
 	AmendmentOpen   = lang.Text{"đề nghị sửa đổi", "move an amendment"}
 	AmendmentKey    = lang.Text{
-		"Muốn sửa đổi nội dung đang chờ, chọn ở màn hình 5 rồi Ctrl+E.",
-		"To amend the open motion, select it on screen 5 and press Ctrl+E.",
+		"Sửa đổi nội dung đang chờ: Ctrl+E ở màn hình Bỏ phiếu.",
+		"To amend the open motion, select it on the Vote screen and press Ctrl+E.",
 	}
 	AmendedText = lang.Text{"Nội dung sau khi sửa", "Motion as amended"}
 	AmendedHint = lang.Text{

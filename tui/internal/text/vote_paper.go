@@ -181,8 +181,8 @@ var (
 	LevelReasonHint = lang.Text{"Lý do được ghi vào biên bản.", "The reason appears in the minutes."}
 	DueLevels       = lang.Text{"Quyết định mức còn lại: %s", "Decide the remaining levels: %s"}
 	MissingLevels   = lang.Text{
-		"%s còn tên chưa có mức. Hãy nhấn Enter ở màn hình 5.",
-		"%s has names without a level. Press Enter on screen 5 to decide.",
+		"%s còn tên chưa có mức. Hãy nhấn Enter ở màn hình Bỏ phiếu.",
+		"%s has names without a level. Press Enter on the Vote screen to decide.",
 	}
 
 	TotalsConfirm = lang.Text{"Số liệu đúng như vậy?", "Are these totals right?"}

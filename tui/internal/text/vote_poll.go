@@ -101,8 +101,8 @@ var (
 	PollVoters       = lang.Text{"%d thẻ, %s/%s phiếu", "%d card(s) with %s of %s vote(s)"}
 	TurnoutPoll      = lang.Text{"%s phiếu tham gia biểu quyết", "%s vote(s) in the poll"}
 	TurnoutPollFixed = lang.Text{
-		"cuộc biểu quyết vẫn giữ các thẻ cũ; nhấn Ctrl+N ở màn hình 5 để cập nhật",
-		"the poll keeps its cards; to update them, press Ctrl+N on screen 5",
+		"cuộc biểu quyết vẫn giữ các thẻ cũ; nhấn Ctrl+N ở màn hình Bỏ phiếu để cập nhật",
+		"the poll keeps its cards; to update them, press Ctrl+N on the Vote screen",
 	}
 	RoomCardsCounted = lang.Text{"đã ghi %d/%d thẻ", "%d of %d card(s) counted"}
 	RoomCards        = lang.Text{"Mời giơ thẻ biểu quyết", "Please show your voting cards"}

@@ -130,7 +130,7 @@ var (
 		"The meeting has closed, so open seats stay unfilled. " +
 			"Leave them to the next meeting, or minute how they were settled.",
 	}
-	TaskLapses = lang.Text{"Việc đã giao cho %s sẽ bị bỏ.", "The action assigned to %s will be removed."}
+	TaskLapses = lang.Text{"Nhiệm vụ đã giao cho %s sẽ bị bỏ.", "The action assigned to %s will be removed."}
 
 	RoomCorrecting = lang.Text{"Đang sửa số liệu nhập sai", "A wrong entry is being corrected"}
 	RoomCorrected  = lang.Text{"Số liệu đã được sửa", "The count has been corrected"}

@@ -29,8 +29,8 @@ var (
 		"Phiếu biểu quyết: phát ra %s · thu về %s · hợp lệ %s", "Votes: issued %s · returned %s · valid %s",
 	}
 	CountsHeadsNotice = lang.Text{
-		"Lần này tính theo đầu người. Muốn tính theo số phiếu, hãy sửa thể lệ ở màn hình 4.",
-		"This vote counts heads. To count votes, edit its rule on screen 4.",
+		"Lần này tính theo đầu người. Muốn tính theo số phiếu, hãy sửa thể lệ ở màn hình Đề cử.",
+		"This vote counts heads. To count votes, edit its rule on the Candidates screen.",
 	}
 	TotalsOnlyHere        = lang.Text{"số tờ đã kiểm; số phiếu chỉ hiện ở đây", "progress only; totals appear here"}
 	NoRunningTotalsNotice = lang.Text{

@@ -10,8 +10,8 @@ var (
 	WeightingName = lang.Text{"biểu quyết theo cổ phần, diện tích", "weighted votes"}
 	MeasureLabel  = lang.Text{"Số phiếu tính theo", "Votes follow"}
 	MeasureHint   = lang.Text{
-		"Để ghi số của từng người, hãy lấy danh sách từ tệp hoặc nhấn Ctrl+E ở màn hình 2.",
-		"To enter each member's figure, import a list or press Ctrl+E on screen 2.",
+		"Để ghi số của từng người, hãy lấy danh sách từ tệp hoặc nhấn Ctrl+E ở màn hình Điểm danh.",
+		"To enter each member's figure, import a list or press Ctrl+E on the People screen.",
 	}
 	RoundingLabel   = lang.Text{"Phần lẻ", "Fractions"}
 	KnownTotalLabel = lang.Text{"Tổng đã biết", "Known total"}
@@ -94,7 +94,8 @@ var (
 	HolderHere      = lang.Text{"đã có mặt", "is here"}
 	HolderExpected  = lang.Text{"chưa đến", "has not arrived yet"}
 	HolderHereHint  = lang.Text{
-		"Khi người này đến, hãy nhấn Ctrl+D ở màn hình 2.", "When they arrive, press Ctrl+D on screen 2.",
+		"Khi người này đến, hãy nhấn Ctrl+D ở màn hình Điểm danh.",
+		"When they arrive, press Ctrl+D on the People screen.",
 	}
 	InstructedLabel  = lang.Text{"Cách biểu quyết", "How to vote"}
 	HolderChooses    = lang.Text{"người nhận tự quyết định", "the holder chooses"}

@@ -8,6 +8,7 @@ import (
 	"go/token"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -114,19 +115,62 @@ var bannedTerms = map[string]string{
 	`mend(ed)?|put it right`:         "correct",
 	`spoilt`:                         "invalid",
 	`(go|goes) on`:                   "continue",
+	`resolutions?`:                   "decision",
+	`directions?|to-dos?`:            "action",
+	`nominees?`:                      "candidate",
+	`venues?`:                        "place",
+	`screen \d`:                      "the name of the screen",
 }
 
 // allowedPhrases matches placeholders, and phrases in which a banned term is
-// correct.
+// correct, such as the titles of documents.
 var allowedPhrases = regexp.MustCompile(
-	`(?i)\{\w+\}|--\w+|“unit”|the cluster %s|ballot papers?|(attendance|sign-in|tally) sheet`)
+	`(?i)\{\w+\}|--\w+|“unit”|the cluster %s|ballot papers?|(attendance|sign-in|tally) sheet|` +
+		`(special|ordinary|congress's) resolution|^Resolution of the congress$|^Resolutions and actions$`)
 
 // exemptTexts names the declarations that keep old terms on purpose: words that
 // users may type, stored keys, and rows that scripts read.
 var exemptTexts = []string{"Synonyms", "kindsByDevice", "fingerprintRow", "rowStates"}
 
+// exemptFiles names the files of texts whose terms are not checked.
+var exemptFiles = []string{"room.go", "ceremony.go", "closing.go", "page_marking.go", "short_labels.go", "menu.go"}
+
+// checkedTexts returns the texts that must follow the glossary.
+func checkedTexts(t *testing.T) []namedText {
+	t.Helper()
+	return slices.DeleteFunc(screenTexts(t), func(n namedText) bool {
+		return slices.Contains(exemptTexts, n.name) || slices.Contains(exemptFiles, filepath.Base(n.file))
+	})
+}
+
+// Most Vietnamese terms have other meanings, so each is ruled out only as the translation
+// of an English one. The meeting type decides between "nhiệm vụ" and "ý kiến chỉ đạo".
+func TestTexts_UseOneVietnameseTerm(t *testing.T) {
+	// These are verbs, labels that the secretary types, and names of documents.
+	withoutAllowed := strings.NewReplacer(
+		"giao việc", "", "phân công:", "", "bảng phân công", "", "kết luận:", "", "thông báo kết luận", "").Replace
+	texts := checkedTexts(t)
+	for _, term := range []struct{ english, banned, instead string }{
+		{"action", "việc|phân công", "nhiệm vụ"},
+		{"decision", "kết luận|nghị quyết", "quyết định"},
+		{"private note", "ghi chú riêng", "ghi riêng"},
+		{"place", "nơi họp", "địa điểm"},
+		{"chair", "chủ tọa", "chủ trì"},
+		{"candidate", "ứng cử viên", "ứng viên"},
+		{"screen", `màn hình \d`, "the name of the screen"},
+	} {
+		english, banned := regexp.MustCompile(`(?i)\b`+term.english), regexp.MustCompile(term.banned)
+		for _, n := range texts {
+			found := banned.FindString(withoutAllowed(strings.ToLower(n.text[lang.Vietnamese])))
+			if found != "" && path.Dir(n.file) == "tui/internal/text" && english.MatchString(n.text[lang.English]) {
+				t.Errorf("%s: %s says %q; use %s", n.file, n.name, found, term.instead)
+			}
+		}
+	}
+}
+
 func TestTexts_UseGlossaryTerms(t *testing.T) {
-	texts := slices.DeleteFunc(screenTexts(t), func(n namedText) bool { return slices.Contains(exemptTexts, n.name) })
+	texts := checkedTexts(t)
 	for term, instead := range bannedTerms {
 		pattern := regexp.MustCompile(`(?i)\b(` + term + `)\b`)
 		for _, n := range texts {

@@ -280,6 +280,6 @@ func TestOpenFile_RecognisesReturnedMinutes(t *testing.T) {
 	r.restart()
 	open()
 	r.ChooseRow("Corrected minutes")
-	r.WantText(text.FileOfOtherMeeting)
+	r.Want(text.FileOfOtherMeeting[lang.English])
 	r.Press("enter").Want("drips badly")
 }

@@ -14,7 +14,7 @@ func TestImport_ProposesLetterheadAndAddsAwards(t *testing.T) {
 		[]string{"Bộ Mẫu"}, []string{"Cụm thi đua số 9"}, []string{"Danh sách năm 2019"}, []string{"Địa điểm: Nhà B"},
 		[]string{"STT", "Đơn vị", "Đăng ký danh hiệu"}, []string{"1", "Vụ A", "Cúp Sen"},
 	))
-	s.Press("down", "enter", "enter")
+	s.Press("down", "enter", "enter", "enter")
 	s.WantText(text.RosterAwardsKey, "Cúp Sen")
 	s.Press("ctrl+o")
 	s.WantText(text.RosterNewAwards, "Cúp Sen")

@@ -32,7 +32,7 @@ func TestChooseFile_OpensOnlyOnePicker(t *testing.T) {
 	s.HoldCommands()
 	s.Press("down", "enter", "enter")
 	s.ReleaseCommands()
-	s.WantText(text.RosterPick)
+	s.WantText(text.OpenFilePick)
 	s.Press("esc")
 	s.WantNot(story.Truncate(text.RosterPick[lang.Vietnamese], 10))
 	s.WantText(text.HomeEmpty)
@@ -96,7 +96,7 @@ func TestNewMeeting_IsAtomic(t *testing.T) {
 		{"from a list", nil, func(s *story.Story) {
 			s.SetRosterFile("/nhà/a.xlsx",
 				story.Roster(story.RosterHeader, []string{"1", "Văn phòng Bộ", "", "", "", "97"}))
-			s.Press("down", "enter", "enter", "enter", "Cụm 2")
+			s.Press("down", "enter", "enter", "enter", "enter", "Cụm 2")
 		}, "ctrl+s", func(m *meeting.Meeting) bool { p, ok := m.Total(m.Units[0].ID); return ok && p == 9700 }},
 		{"from last year", closedMeeting, func(s *story.Story) {
 			s.Press("f4")
@@ -336,7 +336,7 @@ func TestPreview_CursorStaysVisibleInWideList(t *testing.T) {
 			s := story.Open(t, nil)
 			s.SetRosterFile("/nhà/rộng.csv", wideRoster(10, 2))
 			s.Resize(size[0], size[1])
-			s.Press("down", "enter", "enter")
+			s.Press("down", "enter", "enter", "enter")
 			for _, row := range []string{"7", "8", "7"} {
 				s.Want("✗ Vụ "+row, "12 điểm vượt mức tối đa 10", "8 dòng: 6 lấy, 2 bỏ (có lỗi)", "0 không lấy",
 					"Lấy (Enter)")
@@ -377,7 +377,7 @@ func TestImport_ReportsSkippedRows(t *testing.T) {
 	s = story.Open(t, nil) // a new meeting
 	s.SetRosterFile("/nhà/rộng.csv", wideRoster(1, 1))
 	s.Resize(60, 18)
-	s.Press("down", "enter", "enter", "enter", "enter", "Cụm 2", "ctrl+s")
+	s.Press("down", "enter", "enter", "enter", "enter", "enter", "Cụm 2", "ctrl+s")
 	s.WantMessage("Đã lấy 6 đơn vị mới, cập nhật 0. Không lấy: 2 dòng có lỗi.")
 	s.Press("1")
 	s.WantNot("Không lấy: 2 dòng có lỗi")
@@ -387,7 +387,7 @@ func TestImport_EnglishPlurals(t *testing.T) {
 	english := func(o *tui.Options) { o.Lang = lang.English }
 	s := story.Open(t, nil, english)
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster(story.RosterHeader, []string{"1", "Thanh tra Bộ", "", "", "", ""}))
-	s.Press("down", "enter", "enter", "enter", "Riverside", "ctrl+s")
+	s.Press("down", "enter", "enter", "enter", "enter", "Riverside", "ctrl+s")
 	s.Want("Added 1 member, updated 0.")
 
 	s = story.Open(t, story.Created(1), english)

@@ -34,7 +34,7 @@ func TestImport_RegistrationsFromAssignedColumn(t *testing.T) {
 	award := meeting.Templates()[0].Setup(2020, story.StartTime, func() meeting.ID { return "t" }).Titles[0].Name
 	s := story.Open(t, nil)
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"STT", "Đơn vị", "Phấn đấu"}, []string{"1", "Báo Mẫu", award}))
-	s.Press("down", "enter", "enter", "right")
+	s.Press("down", "enter", "enter", "enter", "right")
 	s.Want("d đăng ký")
 	s.Press("d")
 	s.Want("đăng ký: " + award)

@@ -13,6 +13,7 @@ import (
 
 func TestForm_UnfocusedLinesUseThemeColour(t *testing.T) {
 	s := story.Open(t, []meeting.Body{story.Conference(5)}).Press("f2", "sua thong tin hoi nghi", "enter")
+	s.Press("up", "tab") // opens More
 	styled := theme.New(theme.Dark, true, theme.TrueColour).Text.Render("x")
 	want := styled[:strings.Index(styled, "x")]
 	found := false

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"unicode"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/text"
@@ -109,6 +111,9 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 				s.Assert(showsText(s, message), "it does not say %q", message)
 				for _, key := range strings.Fields(h.press) {
 					named := strings.Contains(message+s.KeyHints(), s.App.Controls().KeyName(key))
+					if n, err := strconv.Atoi(key); err == nil {
+						named = named || strings.Contains(message, ui.ScreenNames[n-1][l])
+					}
 					s.Assert(message == "" || named, "neither %q nor the footer names %s", message, key)
 				}
 				s.Press(strings.Fields(h.prepare)...).Press(strings.Fields(h.press)...)

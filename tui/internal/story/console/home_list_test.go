@@ -106,7 +106,7 @@ func TestList_EscDoesNotQuit(t *testing.T) {
 	s := story.Open(t, nil).Press("f1", "esc", "esc", "esc")
 	s.WantText(text.HomeEmpty)
 	s.Press("down", "enter")
-	s.WantText(text.RosterPick)
+	s.WantText(text.OpenFilePick)
 	s.Press("esc", "ctrl+q")
 	s.Assert(s.Ended(), "the program did not quit")
 }
@@ -142,7 +142,7 @@ func TestList_PanesStayVisibleBelowManyMeetings(t *testing.T) {
 	}
 	s.Restart(story.StartAtHome)
 	s.Resize(60, 18)
-	s.Press("end").Want("▸Hội nghị", "↑ ", "Việc được giao", "Quyết định", "Thành viên")
+	s.Press("end").Want("▸Hội nghị", "↑ ", "Nhiệm vụ", "Quyết định", "Thành viên")
 }
 
 func TestNextMeeting_RequiresClosedMeeting(t *testing.T) {

@@ -24,7 +24,7 @@ func TestDetails_ExplainQuorumAndHideIssuer(t *testing.T) {
 	}))
 	s.Resize(100, 40)
 	s.Find("meeting's details")
-	s.Want("Chair's title")
+	s.Press("up").Want("Chair's title")
 	s.WantNot("Issued by")
 	for i := 0; i < 20 && !strings.Contains(s.Screen(), "▸ Quorum"); i++ {
 		s.Press("tab")

@@ -157,7 +157,7 @@ func TestMeetingDetails_ChangeLanguageAndTimeZone(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.Find("mui gio")
 	s.FirstField()
-	s.Press("tab", "tab", "tab", "tab", "+01:00", "tab", "right", "ctrl+s")
+	s.Press("tab", "tab", "tab", "tab", "tab", "+01:00", "tab", "right", "ctrl+s")
 	i := s.M().Info
 	s.Assert(i.Locale == meeting.Locale{Language: meeting.Britain, Offset: 60}, "its locale is %+v", i.Locale)
 	s.Assert(i.Start.Equal(story.StartTime.Add(6*3600e9)), "it begins at %v, want the same hour in the new zone",

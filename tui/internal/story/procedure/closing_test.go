@@ -112,8 +112,8 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 		successor.Backend.NewID()
 	}
 	successor.Press("end", "up", "enter")
-	successor.WantText(text.TakeOverPick)
-	successor.Press("enter")
+	successor.WantText(text.OpenFilePick)
+	successor.Press("thuky", "enter")
 	successor.WantText(text.TakenOverTitle)
 	successor.Want("kiểm tra đủ", m.Head().Hash.Fingerprint())
 	successor.Press("enter", "ctrl+s")

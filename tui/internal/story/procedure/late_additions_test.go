@@ -32,7 +32,7 @@ func TestForgottenBusiness_AddedUntilSigning(t *testing.T) {
 			s.Press("7").Find("forgotten speech")
 			s.Press("enter", "down", "enter", "ctrl+s", "esc")
 			s.Press("6", "+", "To mend the gate", "tab", "right", "right", "ctrl+s")
-			s.Press("7").Find("add resolution")
+			s.Press("7").Find("add decision")
 			s.Press("To paint it", "ctrl+s")
 			s.Press("7").Find("add action")
 			s.Press("Order paint", "shift+tab", "right", "ctrl+s")

@@ -106,7 +106,7 @@ func TestImportRoster_AsksMeetingTypeForPeople(t *testing.T) {
 	s.SetRosterFile("/nhà/phòng.xlsx",
 		story.Roster([]string{"Họ và tên", "Chức vụ"}, []string{"Nguyễn Văn An", "Giám đốc"},
 			[]string{"Lê Thị Bình", "Chánh Văn phòng"}))
-	s.Press("down", "enter", "enter")
+	s.Press("down", "enter", "enter", "enter")
 	s.WantText(text.MeetingTypeOfList)
 	s.Press("giao ban", "enter", "enter", "Sở Nội vụ", "f4")
 	ids, err := s.Backend.IDs()
@@ -122,7 +122,7 @@ func TestBoard_FollowsConventionsOfCountry(t *testing.T) {
 	s.Press("Lakeside Library", "f4")
 	s.Want("Roll call")
 	s.Find("meeting's details")
-	s.Want("> 1/2")
+	s.Press("up").Want("> 1/2")
 	for !strings.Contains(s.Screen(), "▸ "+text.NewHeadTerm[lang.English]) {
 		s.Press("tab")
 	}

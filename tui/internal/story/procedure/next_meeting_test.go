@@ -131,7 +131,7 @@ func TestImportRoster_CreatesMeetingAfterPreview(t *testing.T) {
 		[]string{"3", "Vụ Tổ chức cán bộ", "", "", "", "98"}))
 	s.Press("down", "enter")
 	s.Want("danh sách.xlsx")
-	s.Press("enter")
+	s.Press("enter", "enter")
 	s.WantText(text.RosterCount, 3, 2)
 	s.WantText(text.RosterOut, 1, text.RosterInvalid)
 	s.Want("✗ Thanh tra Bộ", "“abc”", "E3", "“chín”", "F3")

@@ -20,7 +20,7 @@ func TestEditor_InsertsRecapOfActions(t *testing.T) {
 	}
 	s.Press("space")
 	insert()
-	s.Want("chưa có việc nào")
+	s.Want("chưa có nhiệm vụ nào")
 	s.Press("esc")
 	s.Press("ctrl+d", "Gửi báo cáo", "tab", "Tổ Mẫu", "ctrl+s", "Phân công:")
 	insert()

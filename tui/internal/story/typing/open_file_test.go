@@ -53,10 +53,10 @@ func TestOpenFile_EveryAnswerLeadsSomewhere(t *testing.T) {
 func TestOpenFile_IsOnEveryScreen(t *testing.T) {
 	s := kit.InCommittee(t)
 	for screen := range strings.SplitSeq("12345678", "") {
-		s.Press(screen).Choose(text.OpenFileName).WantText(text.OpenFilePick)
+		s.Press(screen).Choose(text.OpenFileName).Want(text.OpenFilePick[lang.English])
 		s.Press("esc")
 	}
-	s.Press("7", "ctrl+o").WantText(text.OpenFilePick)
+	s.Press("7", "ctrl+o").Want(text.OpenFilePick[lang.English])
 	s.Press("list.xlsx", "enter")
 	s.Assert(slices.Equal(s.Listed(), []string{"A list of members", "An agenda"}), "the answers are %q", s.Listed())
 }
@@ -74,7 +74,7 @@ func TestOpenFile_PlansMeetingWithAgenda(t *testing.T) {
 func TestOpenFile_AsksWhichMeetingTakesReport(t *testing.T) {
 	s := kit.InCommittee(t).Choose(text.HomeName)
 	openFileAs(s, "A report")
-	s.WantText(text.FileWhichMeeting)
+	s.Want(text.FileWhichMeeting[lang.English])
 	s.Press("enter", "enter").WantMinutes("Drains")
 }
 
@@ -83,8 +83,8 @@ func TestOpenFile_RecognisesHandoverAndSavesPageFirst(t *testing.T) {
 	page := s.MeetingIDs()[0]
 	s.Backend.Handovers["theirs"] = kit.InCommittee(t).Backend.Records[story.MeetingID]
 	s.Choose(text.OpenFileName).ChooseRow("theirs.thuky")
-	s.WantText(text.FileIsHandover)
-	s.Press("enter").WantText(text.GoOnTitle)
+	s.Want(text.FileIsHandover[lang.English])
+	s.Press("enter").Want(text.GoOnTitle[lang.English])
 	saved := kit.MinutesAsMarkdown(t, s.Backend.Replay(t, page))
 	s.Assert(strings.Contains(saved, "Half a sentence"), "the page has %q", saved)
 }

@@ -48,31 +48,15 @@ func TestPage_ReturnsAfterDialogAndMotion(t *testing.T) {
 	s.Choose(text.GuestAdd).Press("Cy Moor", "ctrl+s")
 	wantTypingUnder(s, 1, "1 guest came")
 	s.Choose(text.MotionOpen).Press("To dig", "ctrl+s", "3", "enter", "0", "enter", "0", "enter")
-	finishVote(s)
+	s.Press("f4", "enter")
+	s.Assert(kit.LastMeeting(s).Rounds[0].Carried(), "the motion is not carried")
 	wantTypingUnder(s, 1, "2 spades are needed")
-}
-
-// finishVote takes the next step until the first vote has ended.
-func finishVote(s *story.Story) {
-	s.T.Helper()
-	for presses := 0; ; presses++ {
-		if rounds := kit.LastMeeting(s).Rounds; len(rounds) > 0 && rounds[0].State != meeting.Open {
-			return
-		}
-		s.Assert(presses < 8, "the vote does not end")
-		s.T.Log(s.Screen())
-		s.Press("f4")
-	}
 }
 
 func TestPage_ReturnsAfterElection(t *testing.T) {
 	s := startRoofPage(t)
 	s.Choose(text.TitleAdd).Press("Treasurer", "ctrl+s")
-	s.T.Log(s.Screen())
-	s.Choose(text.Nominate).Press("Dev", "enter")
-	s.T.Log(s.Screen())
-	s.Press("esc")
-	finishVote(s)
+	s.Press("f4", "Dev Shah", "enter", "f4", "f4", "f4").Want("Dev Shah was elected")
 	wantTypingUnder(s, 1, "3 cheers")
 }
 

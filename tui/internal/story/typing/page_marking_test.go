@@ -82,7 +82,7 @@ func TestMark_ItemFromRightClickMenu(t *testing.T) {
 	at := kit.PointerAt(s, "Lawn")
 	at.Button = tea.MouseRight
 	s.Send(tea.MouseClickMsg(at))
-	s.Want("Paste", "Make this a resolution", "Make this an action", "Make this line an item")
+	s.Want("Paste", "Make this a decision", "Make this an action", "Make this line an item")
 	s.Press("item", "enter")
 	wantItems(s, "Roof: It leaks.", "Lawn: It is long. We wait.")
 	wantItems(s.Press("ctrl+z"), "Roof: It leaks. Lawn - It is long. We wait.")

@@ -63,7 +63,7 @@ func TestMouse_OpensPageAndNotesFromStartScreen(t *testing.T) {
 
 		s = story.OpenIn(t, l, nil)
 		kit.ClickText(s, text.Capitalise(text.OpenFileName[l]))
-		s.WantText(text.OpenFilePick)
+		s.Want(text.OpenFilePick[l])
 	}
 }
 

@@ -82,7 +82,7 @@ func TestTakeMinutesNow_AllowsElection(t *testing.T) {
 	wantItems(s, "Officers: Dev offered.")
 	s.Assert(len(pageMeeting(s).Titles) == 1, "there is no election")
 
-	s.Press("f4", "Dev Shah", "enter", "f4", "f4", "f4").Want("Elected unopposed: Dev Shah", "Close the meeting")
+	s.Press("f4", "Dev Shah", "enter", "f4", "f4", "f4").Want("Dev Shah was elected unopposed", "Close the meeting")
 }
 
 func TestTakeMinutesNow_MastheadCanChange(t *testing.T) {
@@ -98,7 +98,7 @@ func TestTakeMinutesNow_MastheadCanChange(t *testing.T) {
 func TestTakeMinutesNow_LanguageCanChange(t *testing.T) {
 	s := takeMinutesNow(t, lang.Vietnamese)
 	s.Find(text.InfoName[lang.Vietnamese])
-	s.Press("tab", "tab", "tab", "tab", "right", "ctrl+s")
+	s.Press("tab", "tab", "tab", "tab", "tab", "right", "ctrl+s")
 	printed := printedPage(s)
 	s.Assert(strings.Contains(printed, "Minutes of the Meeting") && !strings.Contains(printed, "họp"), "%s", printed)
 }

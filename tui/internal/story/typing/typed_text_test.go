@@ -202,7 +202,7 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 var unrecordedFields = []string{
 	"Message (1 of 1)", "Text to show (2 of 2)", // shown to the room
 	"Folder (1 of 1)", "Rule name (1 of 1)", // settings
-	"Title (1 of 3)", "Venue (3 of 3)", // the next meeting
+	"Title (1 of 3)", "Place (3 of 3)", // the next meeting
 	"Tên hội nghị (1 of 4)", "Địa điểm (3 of 4)", "Địa danh trên văn bản (4 of 4)",
 }
 

@@ -122,7 +122,7 @@ func (e *Editor) Refresh(c *ui.Context) {
 		return
 	}
 	e.reloadMinutes(c)
-	e.buffer.ScrollToCursor(e.textAreaFrame(c.WithSize(e.emptyPage(c).BodyWidth(c.W), c.H-1)))
+	e.buffer.ScrollToCursor(e.textAreaFrame(c.WithSize(e.emptyPage(c).BodyWidth(c.W), c.H-2)))
 }
 
 // reloadMinutes updates the editor's text to match the meeting record. It does nothing

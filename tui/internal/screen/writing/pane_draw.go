@@ -29,6 +29,7 @@ func (p *pane) passages(f widget.Frame, current meeting.ID) (passages []widget.P
 	for i, height := range shareLines(lengths, f.H+1-titleHeight*len(lists)) {
 		passages = append(passages, widget.Passage{
 			Title: p.title(f, lists[i]), Lines: p.drawList(f.WithSize(f.W, height), lists[i], current), WideOnly: true,
+			Focused: p.focused && p.selected().list == lists[i],
 		})
 	}
 	return passages

@@ -21,7 +21,7 @@ func TestPalette_FindsLetterheadBeforeSigning(t *testing.T) {
 		t.Run(c.typed, func(t *testing.T) {
 			s := story.OpenIn(t, c.language, story.Begun(5, 5))
 			s.Find(c.typed)
-			s.Press("up", "tab").Want(text.NewAgency.In(c.language), text.NewReceivers.In(c.language))
+			s.Press("up").Want(text.NewAgency.In(c.language), text.NewReceivers.In(c.language))
 		})
 	}
 }

@@ -197,7 +197,8 @@ func (a *App) isForOpenMeeting(kind ui.FileKind) bool {
 // previewFile returns a request that reads the file as r.As and opens its preview. If the
 // open meeting cannot take the file, the request offers to leave for the start screen.
 func (a *App) previewFile(r ui.OpenFile) request.Request {
-	switch c := a.screenContext(); {
+	c := a.screenContext()
+	switch {
 	case r.As == ui.AnyFile:
 		return a.askWhatFileIs(c, r.Path, ui.OpenFile{As: ui.ReturnedFile, Path: r.Path})
 	case r.As == ui.HandoverFile && a.opts.Demo:

@@ -28,7 +28,8 @@ const (
 // Accepts reports whether the name of the file at path allows it to be of type k. An unknown
 // format is left for the reader to explain.
 func (k FileKind) Accepts(path string) bool {
-	switch extension := FileExtension(path); k {
+	extension := FileExtension(path)
+	switch k {
 	case ReturnedFile:
 		return extension == ".docx"
 	case ReportFile, NotesFile:

@@ -44,10 +44,25 @@ var partsByMatter = map[Matter][]Part{
 }
 
 // MatterOf proposes the category of a motion or decision from its text. The
-// proposal is the default in dialogs, and applies if the record stores no
-// choice. A text that merely mentions the agenda, the tellers or some
-// minutes gets the category Business.
+// proposal is the default in dialogs. A text that merely mentions the agenda, the
+// tellers or some minutes gets the category Business.
 func MatterOf(text string) Matter {
+	matter := impliedMatter(text)
+	switch {
+	case matter == ChoosingTellers && !onlyChoosesTellersPattern().MatchString(text):
+		return Business
+	case !matter.approvesMinutes():
+		return matter
+	case !onlyApprovesMinutesPattern().MatchString(text), strings.Contains(name.Search(text), " va "):
+		return Business // "và" (and) may add a second decision
+	}
+	return matter
+}
+
+// impliedMatter returns the category of a text that was recorded without one. Its results
+// must never change, because they number the decisions in signed minutes. Improve
+// [MatterOf] instead.
+func impliedMatter(text string) Matter {
 	words := name.Search(text)
 	mentions := func(word string) bool { return strings.Contains(words, word) }
 	switch {
@@ -62,7 +77,7 @@ func MatterOf(text string) Matter {
 		return OtherProcedure
 	case tellersChosenPattern().MatchString(text):
 		return ChoosingTellers
-	case !minutesApprovedPattern().MatchString(text), mentions(" va "): // "và" (and) may add a second decision
+	case !minutesApprovedPattern().MatchString(text):
 		return Business
 	case PartOf(text) == LastTime:
 		return LastMinutes
@@ -90,14 +105,12 @@ var (
 	tellersChosenPattern = lazy.Regexp(`(?i)` +
 		`^(?:(?:hội nghị|nhất trí|thống nhất) )*(?:thông qua|bầu|cử|chọn) (?:[^.;]* (?:làm|vào) )?` +
 		`(?:(?:danh sách|thành viên|tổ trưởng|trưởng|\d+) )*(?:(?:tổ|ban) kiểm phiếu|ban bầu cử)` +
-		`|\bbe (?:appointed |elected )?(?:as )?(?:the )?(?:head )?(?:tellers?|scrutineers?)` +
-		`(?: for (?:the|this) \w+|,? (?:and|with) .* (?:tellers?|scrutineers?))?\.?$`)
+		`|\bbe (?:appointed |elected )?(?:as )?(?:the )?(?:head )?(?:tellers?|scrutineers?)\b`)
 	minutesApprovedPattern = lazy.Regexp(`(?i)` +
 		`^(?:(?:hội nghị|nhất trí|thống nhất) )*thông qua (?:dự thảo )?biên bản` +
 		`(?: (?:họp|hội nghị|đại hội|cuộc họp|phiên họp|kỳ họp|lần trước|ngày)(?: [^.;]*)?)?\.?$` +
-		`|^(?:that )?the minutes(?: of (?:the (?:last|previous|annual|meeting|conference)|\d).*)? (?:be|were) ` +
-		`(?:(?:\w+ly|hereby|now|not|(?:taken as read|read|received|amended|corrected) and) )*` +
-		`(?:approved|accepted|adopted|confirmed)(?:$|[.,:]| (?:as|with|without|subject|unanimously|and signed)\b)`)
+		`|^(?:that )?the minutes (?:of the (?:last|previous|annual|meeting|conference)|of \d|be|were)\b` +
+		`.* (?:approved|accepted|adopted|confirmed)\b`)
 	agendaAdoptedPattern = lazy.Regexp(motionPrefix + `thong qua (?:chuong trinh|nghi trinh)(?: lam viec| nghi su)?` +
 		`(?:(?: va)? quy che(?: lam viec)?)?(?:(?: cua)? ` + meetingNoun + `)?(?: kem theo)?$` +
 		`|^(?:that )?the agenda (?:as \w+ )?be (?:approved|accepted|adopted|agreed)(?: as \w+)?$`)
@@ -110,8 +123,20 @@ var (
 		`|^to adjourn$`)
 )
 
+// These patterns narrow the English matches of tellersChosenPattern and minutesApprovedPattern
+// to the texts that decide nothing else. They accept every Vietnamese match.
+var (
+	onlyChoosesTellersPattern = lazy.Regexp(`(?i)kiểm phiếu|bầu cử` +
+		`|\bbe (?:appointed |elected )?(?:as )?(?:the )?(?:head )?(?:tellers?|scrutineers?)` +
+		`(?: for (?:the|this) \w+|,? (?:and|with) .* (?:tellers?|scrutineers?))?\.?$`)
+	onlyApprovesMinutesPattern = lazy.Regexp(`(?i)biên bản` +
+		`|^(?:that )?the minutes(?: of (?:the (?:last|previous|annual|meeting|conference)|\d).*)? (?:be|were) ` +
+		`(?:(?:\w+ly|hereby|now|not|(?:taken as read|read|received|amended|corrected) and) )*` +
+		`(?:approved|accepted|adopted|confirmed)(?:$|[.,:]| (?:as|with|without|subject|unanimously|and signed)\b)`)
+)
+
 // matter returns the category of the vote r: the stored choice, or else the
-// proposal for its text. An election or award is always Business.
+// one that its text implies. An election or award is always Business.
 func (r *Round) matter() Matter {
 	switch {
 	case r.Title != "":
@@ -120,14 +145,14 @@ func (r *Round) matter() Matter {
 		return r.About
 	}
 	// A record that lacks the later categories stores the nearest earlier one.
-	if proposed := MatterOf(r.Subject); r.About == "" || proposed.isAddedLater() {
+	if proposed := impliedMatter(r.Subject); r.About == "" || proposed.isAddedLater() {
 		return proposed
 	}
 	return r.About
 }
 
 // Matter returns the category of the vote or decision with the given ID: the
-// stored choice, or else the proposal of [MatterOf]. It returns Business if there
+// stored choice, or else the one that its text implies. It returns Business if there
 // is no such vote or decision.
 func (m *Meeting) Matter(id ID) Matter {
 	if r := m.Round(id); r != nil {
@@ -160,7 +185,7 @@ func (m *Meeting) decisionCategory(d *Decision) Matter {
 	if d.matter != "" {
 		return d.matter
 	}
-	return MatterOf(d.Text)
+	return impliedMatter(d.Text)
 }
 
 // VotedUnder returns the agenda item under which the minutes report the vote r.

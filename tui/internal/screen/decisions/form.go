@@ -58,15 +58,22 @@ func (f matterField) choice(values []string) meeting.Classified {
 	return b
 }
 
+// mustBeStored reports whether the form showed the category, or the record would imply
+// another one from the text alone.
+func (f matterField) mustBeStored(values []string) bool {
+	unclassified := meeting.Meeting{Decisions: []*meeting.Decision{{ID: f.decision, Text: values[0]}}}
+	return f.ShowIf(values) || (f.c.Station == "" && unclassified.Matter(f.decision) != meeting.Business)
+}
+
 // recordAfter extends req, which records the decision's text, so that it also
-// stores the category. It returns req unchanged if the form did not show the
-// category, or if that is already stored.
+// stores the category. It returns req unchanged if the category is already stored,
+// or need not be.
 func (f matterField) recordAfter(req request.Request, values []string) request.Request {
 	record, ok := req.(ui.Record)
 	choice := f.choice(values)
 	choice.With = true
 	switch {
-	case !ok, !f.ShowIf(values), errors.Is(f.c.CheckFunc(choice)(), meeting.ErrNoChange):
+	case !ok, !f.mustBeStored(values), errors.Is(f.c.CheckFunc(choice)(), meeting.ErrNoChange):
 		return req
 	case record.First == nil:
 		record.First, record.Body = record.Body, choice

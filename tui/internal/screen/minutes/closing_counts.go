@@ -9,12 +9,12 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// factCountLine states how many decisions and actions the meeting has. A zero shows
-// the secretary that she has labelled no line.
+// factCountLine states how many decisions of substance and actions the meeting has. A zero
+// shows the secretary that she has labelled no line.
 func factCountLine(c *ui.Context) string {
 	decisions, actions := 0, 0
 	for _, d := range c.Meeting.Decisions {
-		if d.Number > 0 && d.Struck == "" {
+		if d.Number > 0 && d.Struck == "" && !c.Meeting.Procedural(d) {
 			decisions++
 		}
 	}

@@ -120,3 +120,18 @@ func TestCouncil_ProposalCanBeChangedAfterTheClose(t *testing.T) {
 	s.Press("left", "ctrl+s")
 	s.Assert(s.M().Info.Council == meeting.NoCouncil, "the choice is %q", s.M().Info.Council)
 }
+
+func TestDecision_StricterProposalLeavesStoredDecisionsAlone(t *testing.T) {
+	t.Parallel()
+	for _, words := range []string{
+		"Thông qua biên bản họp và đăng lên trang tin",
+		"That the minutes be published on the website once approved",
+		"That staff be appointed as tellers at all future meetings",
+	} {
+		s := story.Open(t, append(story.Begun(5, 5), meeting.DecisionMade{ID: "old", Text: words}))
+		m := s.Press("6", "+", words, "ctrl+s").M()
+		s.Assert(m.Procedural(m.Decisions[0]), "the stored decision %q became business", words)
+		s.Assert(!m.Procedural(m.Decisions[1]), "the new decision %q is procedural", words)
+		s.Press("f8").WantText(text.FactCounts, 1, 0)
+	}
+}

@@ -28,8 +28,51 @@ func drawBlockLetters(f widget.Frame, p Picture, shown time.Duration, covered in
 	}
 	l := newLayout(f.WithSize(f.W, f.H-1), p, shown)
 	l.sizes, l.covered = letters.Sizes(), 2*max(0, covered-1)
-	lines = l.paint(append(l.render(l.arrangeBlocks()), l.renderFooter()))
-	return lines, l.pageLabel
+	lines = append(l.render(l.arrangeBlocks()), l.renderFooter())
+	if l.Theme.SlideFill != nil && f.Theme.SlideName(p.Colours) == theme.Ceremony {
+		l.addFrame(lines)
+	}
+	return l.paint(lines), l.pageLabel
+}
+
+// addFrame draws the double frame of a ceremony on lines, in place. Block letters need
+// every row, so the frame takes only the margins and the gaps in the first and last lines.
+func (l *layout) addFrame(lines []string) {
+	gold := l.toneStyle(Honour).Bold(false)
+	side := gold.Render("║")
+	for i, line := range lines {
+		inner := ansi.Cut(widget.Fit(line, l.W), 1, l.W-1)
+		switch i {
+		case 0:
+			lines[i] = gold.Render("╔") + ruleAround(inner, gold) + gold.Render("╗")
+		case len(lines) - 1:
+			lines[i] = gold.Render("╚") + ruleBetween(inner, gold) + gold.Render("╝")
+		default:
+			lines[i] = side + inner + side
+		}
+	}
+}
+
+// ruleAround returns line with a double rule in the space before and after its text.
+func ruleAround(line string, style theme.Style) string {
+	plain, width := ansi.Strip(line), widget.Width(line)
+	before, after := len(plain)-len(strings.TrimLeft(plain, " ")), len(plain)-len(strings.TrimRight(plain, " "))
+	return withRule(withRule(line, 0, before-1, style), width-after+1, width, style)
+}
+
+// ruleBetween returns line with a double rule in its first wide gap.
+func ruleBetween(line string, style theme.Style) string {
+	left, right, _ := strings.Cut(ansi.Strip(line), "    ")
+	return withRule(line, widget.Width(left)+1, widget.Width(line)-widget.Width(strings.TrimLeft(right, " "))-1, style)
+}
+
+// withRule returns line with a double rule in the cells from start up to end, if any.
+func withRule(line string, start, end int, style theme.Style) string {
+	if start >= end {
+		return line
+	}
+	rule := style.Render(strings.Repeat("═", end-start))
+	return ansi.Truncate(line, start, "") + rule + ansi.TruncateLeft(line, end, "")
 }
 
 // DrawPreview is like Draw, but uses ordinary text and omits the footer. It is

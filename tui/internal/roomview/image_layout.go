@@ -25,6 +25,7 @@ type imageLayout struct {
 
 	width, height float64 // within the margins
 	unit          float64 // a hundredth of the height of a slide of ordinary proportions
+	cell          float64 // the width of a terminal cell
 	pageLabel     string  // such as "Page 1/3"; empty unless a list has several pages
 }
 
@@ -59,8 +60,9 @@ func layOutImage(f widget.Frame, p Picture, art Artwork, size image.Point, shown
 	// A low, wide slide keeps larger type than its height alone would give it.
 	unit := min(max(h, min(w*.4, h*1.6)), w*.6) / 100
 	inset := max(math.Round(unit), canvas.SixelHeight)
-	left, top := inset+w*.035, inset+unit*2
-	l := &imageLayout{Picture: p, frame: f, art: art, shown: shown, width: w - 2*left, unit: unit}
+	cell := float64(max(1, size.X/max(1, f.W)))
+	left, top := roundTo(inset+w*.035, cell), inset+unit*2
+	l := &imageLayout{Picture: p, frame: f, art: art, shown: shown, width: w - 2*left, unit: unit, cell: cell}
 	l.height = h - 2*top - l.size(footerLogoSize)*.9
 	slide, ok := l.content()
 	slide.place(l.footer(), 0, l.height)
@@ -88,6 +90,9 @@ func (l *imageLayout) decoration(area canvas.Box) canvas.Drawing {
 	p.outline(area, l.size(.35)*2, l.size(.15))
 	return p.Drawing
 }
+
+// roundTo returns the multiple of step that is nearest to x.
+func roundTo(x, step float64) float64 { return math.Round(x/step) * step }
 
 // size returns the given number of units in whole pixels.
 func (l *imageLayout) size(units float64) float64 { return max(1, math.Round(units*l.unit)) }
@@ -188,7 +193,7 @@ func (l *imageLayout) stackStatement(main textStyle) panel {
 		stack.skip(main.size * .1)
 	}
 	if len(l.Rows) > 0 {
-		rows := newTable(l.Rows, tableStyle{columns: 1}, math.Round(caption*smallScale), l.width).panel(0)
+		rows := l.newTable(l.Rows, tableStyle{columns: 1}, math.Round(caption*smallScale)).panel(0)
 		stack.place(rows, (l.width-rows.width)/2, stack.height+caption*.3)
 	}
 	if details := l.details(caption); details.height > 0 {
@@ -256,6 +261,7 @@ func (l *imageLayout) listDetails(size float64) panel {
 		details = strings.Join(l.Details, "\n")
 	}
 	p.write(details, style)
+	p.setLive(l.State == "counting")
 	return p
 }
 

@@ -40,10 +40,10 @@ func (l *imageLayout) list(height float64) (p panel, ok bool) {
 	for _, style := range l.tableStyles() {
 		least := max(l.size(minSize), best.size*clearlyLarger)
 		_, size := largestFit(least, l.size(maxRowSize), height, func(size float64) panel {
-			return newTable(rows, style, size, l.width).panel(0)
+			return l.newTable(rows, style, size).panel(0)
 		})
 		if size > 0 {
-			best = newTable(rows, style, size, l.width)
+			best = l.newTable(rows, style, size)
 		}
 	}
 	body, left, top := best.panel(height), 0.0, 0.0
@@ -66,7 +66,7 @@ func (l *imageLayout) listPages(height float64) (pages [][]Row) {
 	}
 	tooLong := func(rows []Row) bool {
 		return !slices.ContainsFunc(l.tableStyles(), func(style tableStyle) bool {
-			p := newTable(rows, style, size, l.width).panel(0)
+			p := l.newTable(rows, style, size).panel(0)
 			return p.fits(height)
 		})
 	}
@@ -87,6 +87,7 @@ type table struct {
 	rows                 []Row
 	size                 float64
 	width                float64 // of a column
+	cell                 float64 // the width of a terminal cell
 	marks, names, values float64 // the widest of each, with the gap beside a mark or value
 	valuesBelow          bool    // each value has a line of its own
 }
@@ -94,10 +95,10 @@ type table struct {
 // columnGap is the space between two columns, in ems.
 const columnGap = 1.3
 
-// newTable measures rows for a table of at most the given width.
-func newTable(rows []Row, style tableStyle, size, width float64) table {
-	t := table{tableStyle: style, rows: rows, size: size}
-	t.width = (width+size*columnGap)/float64(style.columns) - size*columnGap
+// newTable measures rows for a table of at most the slide's width.
+func (l *imageLayout) newTable(rows []Row, style tableStyle, size float64) table {
+	t := table{tableStyle: style, rows: rows, size: size, cell: l.cell}
+	t.width = (l.width+size*columnGap)/float64(style.columns) - size*columnGap
 	bold := textStyle{size: size, weight: canvas.Bold}
 	for _, r := range rows {
 		t.marks, t.names = max(t.marks, bold.widthOf(r.Mark)), max(t.names, bold.widthOf(r.Name))
@@ -173,14 +174,15 @@ func (t table) entry(r Row) (p panel) {
 	if r.Tone == "" {
 		mark.ink = inkFaint
 	}
-	p.put(r.Mark, mark, t.marks-t.size*.5-mark.widthOf(r.Mark), 0)
 	name := panel{width: t.width - t.marks - t.values}
 	name.write(r.Name, style)
 	if t.valuesBelow {
 		name.write(r.Value, textStyle{size: t.size * .8, ink: inkFaint})
 	} else {
 		p.put(r.Value, style, t.width-style.widthOf(r.Value), 0)
+		p.setLive(r.Bar.Total > 0)
 	}
+	p.put(r.Mark, mark, t.marks-t.size*.5-mark.widthOf(r.Mark), 0)
 	name.write(r.Note, t.noteStyle())
 	p.place(name, t.marks, 0)
 	if !t.wraps && r.Note == "" {
@@ -192,11 +194,11 @@ func (t table) entry(r Row) (p panel) {
 		if t.columns > 1 {               // a long list has little height to spare
 			above, bar, below = .08, .32, .12
 		}
-		p.drawBar(r.Bar, t.marks, p.height+t.size*above, t.width-t.marks, t.size*bar, 0)
+		t.drawBar(&p, r.Bar, t.marks, p.height+t.size*above, t.width-t.marks, t.size*bar, 0)
 		p.height += t.size * (above + bar + below)
 	case r.Bar.Total > 0:
 		x := t.marks + t.names + t.size*.6
-		p.drawBar(r.Bar, x, t.size*.3, t.width-t.values-x, t.size*.66, t.size*.11)
+		t.drawBar(&p, r.Bar, x, t.size*.3, t.width-t.values-x, t.size*.66, t.size*.11)
 		p.overflows = p.overflows || t.width-t.values-x < t.width*minBarShare
 	case t.wraps:
 		p.height += t.size * .25 // sets a wrapped name apart from the next
@@ -204,16 +206,25 @@ func (t table) entry(r Row) (p panel) {
 	return p
 }
 
-// drawBar draws b in the given rectangle, with a tick at the votes needed. The tick
+// drawBar draws b on p in the given rectangle, with a tick at the votes needed. The tick
 // extends beyond the bar by overhang, above and below.
-func (p *panel) drawBar(b widget.Bar, x, y, w, h, overhang float64) {
-	length := func(votes int) float64 { return w * min(1, float64(votes)/float64(b.Total)) }
+//
+// If each vote is at least two cells wide, the bar ends at the nearest edge of a cell. Its
+// tiles then look alike, so that a vote sends few new pixels.
+func (t table) drawBar(p *panel, b widget.Bar, x, y, w, h, overhang float64) {
+	length := func(votes int) float64 {
+		exact := w * min(1, float64(votes)/float64(b.Total))
+		if votes > 0 && votes < b.Total && w/float64(b.Total) >= 2*t.cell {
+			return roundTo(x+exact, t.cell) - x
+		}
+		return exact
+	}
 	ink := inkBar
 	if b.Good {
 		ink = inkGood
 	}
-	p.Boxes = append(p.Boxes, canvas.Box{X: x, Y: y, W: w, H: h, Ink: inkTrack, IsLive: true})
-	p.fill(ink, x, y, length(b.Votes), h)
+	p.fill(inkTrack, x, y, w, h)
+	p.Boxes = append(p.Boxes, canvas.Box{X: x, Y: y, W: length(b.Votes), H: h, Ink: ink, Reach: w})
 	if b.Need > 0 {
 		tick := max(3, h/6)
 		p.fill(inkText, x+length(b.Need)-tick, y-overhang, tick, h+2*overhang)

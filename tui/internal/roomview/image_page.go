@@ -51,7 +51,7 @@ func (l *imageLayout) points(size, gap float64) (p panel) {
 			style = mark
 		}
 		words := panel{width: l.width - x, height: gap / 2}
-		words.write(point.Text, style)
+		words.write(preventBadBreaks(point.Text), style)
 		words.skip(gap / 2)
 		p.place(words, x, p.height)
 	}

@@ -517,3 +517,14 @@ func TestWrap_LeavesNoWordAlone(t *testing.T) {
 		t.Errorf("the lines are %q", got)
 	}
 }
+
+func TestPreventBadBreaks_JoinsAmountsAndCompounds(t *testing.T) {
+	for _, want := range []string{
+		"thưởng~2~triệu~đồng cho mỗi đơn~vị", "chi~500.000~đồng, đồng ý", "“Cờ~thi~đua” năm~2020, 2021~– hết", "",
+	} {
+		got := preventBadBreaks(strings.ReplaceAll(want, "~", " "))
+		if got != strings.ReplaceAll(want, "~", noBreak) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

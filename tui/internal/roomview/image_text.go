@@ -62,6 +62,13 @@ func (p *panel) write(text string, s textStyle) {
 	}
 }
 
+// setLive notes whether the digits that the panel has so far change often.
+func (p *panel) setLive(isLive bool) {
+	for i := range p.Texts {
+		p.Texts[i].IsLive = isLive
+	}
+}
+
 // fill adds a rectangle. The panel does not grow.
 func (p *panel) fill(ink canvas.Ink, x, y, w, h float64) {
 	p.Boxes = append(p.Boxes, canvas.Box{X: x, Y: y, W: w, H: h, Ink: ink})

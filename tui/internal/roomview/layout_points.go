@@ -87,7 +87,7 @@ func (l *layout) typesetPoints(size letters.Size) (entries [][]line) {
 		if point.Mark != "" {
 			indent += mark.Width + gap
 		}
-		lines := l.wrap(size, point.Text, point.tone(), max(1, l.width-indent))
+		lines := l.wrap(size, preventBadBreaks(point.Text), point.tone(), max(1, l.width-indent))
 		if len(lines) == 0 || (size.XHeight > 0 && !lines[0].runs[0].large) {
 			return nil
 		}

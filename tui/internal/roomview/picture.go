@@ -3,8 +3,10 @@ package roomview
 import (
 	"slices"
 	"strings"
+	"sync"
+	"unicode"
+	"unicode/utf8"
 
-	"thuky/meeting/lazy"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
 )
@@ -211,12 +213,44 @@ const compoundWords = "hội nghị|hội đồng|đại hội|đơn vị|thi đ
 	"đề cử|danh sách|quy chế|kế hoạch|bế mạc|khai mạc|thành viên|đề nghị|cờ thi đua|bằng khen|giấy khen|" +
 	"đại diện|văn phòng|phó trưởng cụm|trưởng cụm"
 
-var unbreakablePattern = lazy.Regexp(`(?i)[^,·] \d| [-–—·]|` + compoundWords)
+// numberWords lists the words that belong to the number before them, as in "2 triệu đồng".
+var numberWords = []string{"nghìn", "ngàn", "triệu", "tỷ", "tỉ", "đồng", "thousand", "million", "billion"}
 
-// preventBadBreaks puts no-break spaces inside compound words, and before
+// compoundPairs holds each pair of neighbouring syllables in compoundWords.
+var compoundPairs = sync.OnceValue(func() map[[2]string]bool {
+	pairs := map[[2]string]bool{}
+	for word := range strings.SplitSeq(compoundWords, "|") {
+		for syllables := strings.Fields(word); len(syllables) > 1; syllables = syllables[1:] {
+			pairs[[2]string(syllables)] = true
+		}
+	}
+	return pairs
+})
+
+// preventBadBreaks puts no-break spaces inside compound words and amounts, and before
 // numbers and dashes.
 func preventBadBreaks(s string) string {
-	return unbreakablePattern().ReplaceAllStringFunc(s, withNoBreakSpaces)
+	var out strings.Builder
+	previous, inAmount := "", false
+	for i, word := range strings.Split(s, " ") {
+		lower := strings.ToLower(word)
+		syllable := strings.TrimRightFunc(lower, unicode.IsPunct)
+		first, _ := utf8.DecodeRuneInString(word)
+		last, _ := utf8.DecodeLastRuneInString(previous)
+		followsNumber := unicode.IsDigit(last) || (inAmount && unicode.IsLetter(last))
+		inAmount = followsNumber && slices.Contains(numberWords, syllable)
+		switch {
+		case i == 0:
+		case inAmount, strings.ContainsRune("-–—·", first), unicode.IsDigit(first) && last != ',' && last != '·',
+			compoundPairs()[[2]string{strings.TrimLeftFunc(previous, unicode.IsPunct), syllable}]:
+			out.WriteString(noBreak)
+		default:
+			out.WriteByte(' ')
+		}
+		out.WriteString(word)
+		previous = lower
+	}
+	return out.String()
 }
 
 // keepPartsWhole inserts no-break spaces into a postal address, so that it

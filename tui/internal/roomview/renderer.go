@@ -65,6 +65,7 @@ func (s DrawnSlide) usesRowsFrom(row int) bool {
 // above returns the part of s above the given row.
 func (s DrawnSlide) above(row int) DrawnSlide {
 	part := DrawnSlide{Lines: s.Lines[:min(len(s.Lines), row)], PageLabel: s.PageLabel}
+	part.Images = slices.Grow(part.Images, len(s.Images))
 	for _, tile := range s.Images {
 		if tile.Y+tile.Height > row {
 			tile.Clip = new(image.Rect(tile.X, 0, tile.X+tile.Width, row))

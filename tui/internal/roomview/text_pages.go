@@ -220,7 +220,7 @@ func lineCount(point Point) (lines int) {
 	if point.Mark != "" {
 		width -= indent
 	}
-	start := strings.ToValidUTF8(point.Text[:min(len(point.Text), maxPageBytes)], "")
+	start := preventBadBreaks(strings.ToValidUTF8(point.Text[:min(len(point.Text), maxPageBytes)], ""))
 	inType := textStyle{size: 1}.wrap(start, float64(width)*pageEms/pageWidth)
 	return max(len(inType), len(widget.Wrap(strings.TrimSpace(start), width)))
 }

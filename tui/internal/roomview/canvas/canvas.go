@@ -33,6 +33,7 @@ type Text struct {
 	Size   float64 // of an em, in pixels
 	Weight Weight
 	Ink    Ink
+	IsLive bool // its digits change often, and so get small tiles
 }
 
 // A Box is a rectangle that is filled with its Picture, or else with its Ink.
@@ -42,9 +43,9 @@ type Box struct {
 	Picture    image.Image // cropped to the proportions of the box
 	Rays       int         // if not 0, the ink fills only this many rays from the middle of the bottom edge
 
-	// IsLive is true if the box and the digits of its drawing change often. They get
-	// narrow tiles, so that a change sends few pixels.
-	IsLive bool
+	// Reach is the width to which the box may grow, or 0 if it stays as it is. That area
+	// gets small tiles, so that a change sends few pixels.
+	Reach float64
 }
 
 // bounds returns the pixels that b covers. Boxes of equal height cover equally

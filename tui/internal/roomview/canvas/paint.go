@@ -78,12 +78,15 @@ func (p *Painter) paint(d Drawing, palette Palette, bounds image.Rectangle) {
 
 func (p *Painter) fill(area image.Rectangle, ink Ink) {
 	area = area.Intersect(p.sheet.Rect)
-	solid := ink.shade(shades)
-	for y := area.Min.Y; y < area.Max.Y; y++ {
-		row := p.row(area, y)
-		for x := range row {
-			row[x] = solid
-		}
+	if area.Empty() {
+		return
+	}
+	first := p.row(area, area.Min.Y)
+	for x := range first {
+		first[x] = ink.shade(shades)
+	}
+	for y := area.Min.Y + 1; y < area.Max.Y; y++ {
+		copy(p.row(area, y), first)
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"image/draw"
 	"slices"
 	"strconv"
-	"unicode"
 
 	tea "charm.land/bubbletea/v2"
 )
@@ -52,59 +51,6 @@ func (g Grid) tileSize() image.Point {
 	return image.Pt(columns*g.Cell.X, rows*g.Cell.Y)
 }
 
-// liveAreas returns the parts of d that change often: its live boxes and, if it has
-// any, every digit.
-func (d Drawing) liveAreas() (areas []image.Rectangle) {
-	for _, b := range d.Boxes {
-		if b.IsLive {
-			areas = append(areas, b.bounds())
-		}
-	}
-	if areas == nil {
-		return nil
-	}
-	for _, t := range d.Texts {
-		letter := Box{X: t.X, Y: t.Y - t.Size, H: t.Size}
-		for _, r := range t.Text {
-			letter.X, letter.W = letter.X+letter.W, glyphFor(r, t.Weight).advance*t.Size
-			if unicode.IsDigit(r) {
-				areas = append(areas, letter.bounds())
-			}
-		}
-	}
-	return areas
-}
-
-// divide returns the untrimmed tiles of the painted sheet. Encoding a tile costs time for
-// each pixel, so tiles in the live areas are two cells wide. Each tile also costs time in
-// every frame, so the plain stretches of a bar stay whole.
-func (p *Painter) divide(g Grid, live []image.Rectangle) (tiles []image.Rectangle) {
-	bounds, size := g.Bounds(), g.tileSize()
-	for y := 0; y < bounds.Max.Y; y += size.Y {
-		for x := 0; x < bounds.Max.X; x += size.X {
-			tile := image.Rect(x, y, x+size.X, y+size.Y).Intersect(bounds)
-			if g.FewTiles || !slices.ContainsFunc(live, tile.Overlaps) || p.hasPlainRows(tile) {
-				tiles = append(tiles, tile)
-				continue
-			}
-			for left := x; left < tile.Max.X; left += 2 * g.Cell.X {
-				tiles = append(tiles, image.Rect(left, y, left+2*g.Cell.X, tile.Max.Y).Intersect(tile))
-			}
-		}
-	}
-	return tiles
-}
-
-// hasPlainRows reports whether each row of pixels in area has only one colour.
-func (p *Painter) hasPlainRows(area image.Rectangle) bool {
-	for y := area.Min.Y; y < area.Max.Y; y++ {
-		if row := p.row(area, y); !bytes.Equal(row[1:], row[:len(row)-1]) {
-			return false
-		}
-	}
-	return true
-}
-
 // cellsAround returns the pixels of the fewest cells of tile that show all of
 // the area inked, even without an incomplete stripe.
 func (g Grid) cellsAround(inked, tile image.Rectangle) image.Rectangle {
@@ -131,7 +77,7 @@ func (p *Painter) Tiles(d Drawing, palette Palette, g Grid) (tiles []tea.Image) 
 	colours := maphash.String(tileSeed, fmt.Sprint(palette))
 	pictures := slices.DeleteFunc(append([]Box{d.Background}, d.Boxes...), func(b Box) bool { return b.Picture == nil })
 	images := make(map[string]image.Image, len(p.images))
-	for _, tile := range p.divide(g, d.liveAreas()) {
+	for _, tile := range p.divide(g, d) {
 		var pictured image.Rectangle
 		for _, b := range pictures {
 			pictured = pictured.Union(b.bounds().Intersect(tile))

@@ -30,7 +30,7 @@ func TestTiles_LoseNoPixel(t *testing.T) {
 			x, y := rapid.IntRange(0, right-1).Draw(t, "x"), rapid.IntRange(0, bottom-1).Draw(t, "y")
 			w, h := rapid.IntRange(1, 200).Draw(t, "w"), rapid.IntRange(1, bottom-y).Draw(t, "h")
 			d.Boxes = append(d.Boxes, Box{X: float64(x), Y: float64(y), W: float64(w), H: float64(h)})
-			d.Boxes[len(d.Boxes)-1].IsLive = w%4 == 0
+			d.Boxes[len(d.Boxes)-1].Reach = float64(w % 3 * w)
 			draw.Draw(want, image.Rect(x, y, x+w, y+h), image.White, image.Point{}, draw.Src)
 		}
 		tiles := new(Painter).Tiles(d, whiteOnBlack, g)

@@ -167,6 +167,27 @@ func TestRealType_DropsAndReordersNoKey(t *testing.T) {
 	}
 }
 
+// The time to show a paper follows the pixels that must be encoded for it.
+func TestRealType_CountedPaperHasFewNewPixels(t *testing.T) {
+	t.Parallel()
+	const papers, maxPixelsEach = 4, 16_000
+	s := openCountOf13(t, 14)
+	s.Resize(120, 30)
+	s.Send(kit.SixelImages)
+	s.Press("1 ", "enter") // the first paper brings up the bars
+	pixels := 0
+	for paper := range papers {
+		keys, _ := markPaper(paper)
+		encoded := slices.Clone(s.View().Images)
+		for _, tile := range s.Press(keys, "enter").View().Images {
+			if !slices.ContainsFunc(encoded, func(old tea.Image) bool { return old.Key == tile.Key }) {
+				encoded, pixels = append(encoded, tile), pixels+tile.Image.Bounds().Dx()*tile.Image.Bounds().Dy()
+			}
+		}
+	}
+	s.Assert(pixels > 0 && pixels <= papers*maxPixelsEach, "%d papers have %d new pixels", papers, pixels)
+}
+
 // BenchmarkCountedPaper measures the time from Enter until the new totals are on a
 // virtual terminal of 120×30 cells, with and without images. Each count has 13
 // candidates and 13 ballot papers of four marks. The two take turns, so that other

@@ -26,6 +26,7 @@ func TestDraw_EveryState(t *testing.T) {
 			s.Resize(size[0], size[1])
 			p, _ := s.App.RoomPicture()
 			s.Assert(len(p.Rows) > 4 || strings.ContainsAny(s.Screen(), "█▀▄"), "%s has no large letters", v.Name)
+			s.Assert(strings.Contains(s.Screen(), "╔"), "%s has no frame", v.Name)
 		}
 		if size, ok := goldenSizes[v.Name]; ok {
 			s.Resize(size[0], size[1])

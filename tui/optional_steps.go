@@ -59,7 +59,7 @@ func (a *App) introduceGuestStep(c *ui.Context, due meeting.Due) *optionalStep {
 	return &optionalStep{
 		key:  "introductions",
 		name: c.Literal(text.GuestIntroduce, c.Meeting.Guests[next].Person.Called()),
-		open: ui.BuildDialog(func() dialog.Dialog { return nextstep.GuestIntroductionPicker(c, next, note) }),
+		open: ui.WithContext(func(c *ui.Context) request.Request { return nextstep.IntroduceGuest(c, next, note) }),
 	}
 }
 
@@ -127,9 +127,10 @@ func adoptsOwnMinutes(m *meeting.Meeting, due meeting.Due) bool {
 
 // missingScoresStep returns the step that asks about a table of scores that the
 // agenda adopts and the meeting lacks. It returns nil if no table is missing, or
-// unless due [preparesDocuments].
+// unless due [preparesDocuments] before the meeting. Afterwards, the dialog that
+// exports the minutes lists the missing table.
 func missingScoresStep(c *ui.Context, due meeting.Due) *optionalStep {
-	if !preparesDocuments(due) {
+	if !preparesDocuments(due) || due.Duty == meeting.PrintMinutes {
 		return nil
 	}
 	it := c.Meeting.ItemAdoptingMissingScores()

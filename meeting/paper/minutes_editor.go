@@ -217,6 +217,11 @@ func ProposeTidying(m *meeting.Meeting, sections []Section) (proposals []Tidying
 	return minutes.ProposeTidying(m, sections)
 }
 
+// ProposeCapitals is like [ProposeTidying], but only adds capitals and full stops.
+func ProposeCapitals(m *meeting.Meeting, sections []Section) []Tidying {
+	return minutes.ProposeCapitals(m, sections)
+}
+
 // A Warning tells the secretary that a passage of the minutes may not match the
 // meeting's recorded events. Signed minutes have no warnings.
 type Warning = minutes.Warning

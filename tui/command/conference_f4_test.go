@@ -70,10 +70,8 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.pressF4(1)
 	h.press("enter") // the late member stays unmarked
 	h.pressF4(1)
-	if s.mirrored { // with a projector, F4 first offers to show each guest
-		for range s.savedMeeting().Guests {
-			s.press("f4", "enter")
-		}
+	if s.mirrored { // with a projector, F4 first offers to show the guest
+		h.pressF4(1)
 	}
 	h.typeText(openingNote)
 	h.press("esc")
@@ -142,7 +140,9 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.holdElection("23", "23", "12", "23", "24", "23", "23", "14", "23", "3", "12", "23")
 	h.declareResult()
 	h.wantElected(quocTe, danSu)
-	h.pressF4(2) // reveal the second winner, then show both
+	if s.mirrored {
+		h.pressF4(2) // reveal the second winner, then show both
+	}
 
 	h.setClock(16, 11)
 	h.pressF4(2)
@@ -163,14 +163,12 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.pressF4(1)
 	h.press("enter")
 	h.pressF4(1)
-	h.press("enter") // this record has no scores; leave that for later
-	h.pressF4(1)
 	h.press("enter") // one form of address, because the demo mixes them
 	h.pressF4(1)
 	h.press("enter") // export the documents to sign
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 
-	if keys, dialogs := h.effort.keys, h.effort.dialogs; keys > 210 || len(dialogs) > 32 {
+	if keys, dialogs := h.effort.keys, h.effort.dialogs; keys > 207 || len(dialogs) > 30 {
 		t.Errorf("the conference has grown to %d keys and %d dialogs: %q", keys, len(dialogs), dialogs)
 	}
 	m := h.savedMeeting()

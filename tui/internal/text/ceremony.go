@@ -13,12 +13,13 @@ var (
 var (
 	HeadsPrepare         = lang.Text{"chuẩn bị trước Trưởng, Phó năm sau", "prepare next year's leaders"}
 	DuePrepareHeads      = lang.Text{"Chuẩn bị trước Quyết định cử Trưởng, Phó", "Prepare next year's leaders"}
-	DuePrepareDirections = lang.Text{"Chuẩn bị trước ý kiến chỉ đạo", "Prepare the directions"}
+	DuePrepareDirections = lang.Text{"Chuẩn bị trước ý kiến chỉ đạo", "Prepare the actions"}
 	HeadsAsPrepared      = lang.Text{"Công bố như đã chuẩn bị", "Announce as prepared"}
+	HeadsReadFirst       = lang.Text{"Xem tên (phòng họp cũng thấy)", "Read the names (the room sees them too)"}
 	HeadsChangeFirst     = lang.Text{"Sửa trước khi công bố", "Edit before announcing"}
-	DirectionsPrepare    = lang.Text{"chuẩn bị trước ý kiến chỉ đạo", "prepare the directions"}
-	DueDirectionsReady   = lang.Text{"Ghi %d ý kiến chỉ đạo đã chuẩn bị", "Record %d prepared direction(s)"}
-	DirectionsLabel      = lang.Text{"Các ý kiến", "Directions"}
+	DirectionsPrepare    = lang.Text{"chuẩn bị trước ý kiến chỉ đạo", "prepare the actions"}
+	DueDirectionsReady   = lang.Text{"Ghi %d ý kiến chỉ đạo đã chuẩn bị", "Record %d prepared action(s)"}
+	DirectionsLabel      = lang.Text{"Các ý kiến", "Actions"}
 	DirectionsHint       = lang.Text{"Mỗi ý kiến một dòng.", "Type one on each line."}
 	DirectionsTabHint    = lang.Text{
 		"Mỗi ý kiến một dòng. Tab: ghi ai làm, thời hạn cho dòng cuối.",
@@ -43,8 +44,14 @@ var (
 		"Đã chuẩn bị, chưa công bố: Trưởng, Phó năm %d", "Prepared but not announced: the leaders for %d",
 	}
 	DirectionsPrepared = lang.Text{
-		"Đã chuẩn bị, chưa ghi: %d ý kiến chỉ đạo", "Prepared but not recorded: %d direction(s)",
+		"Đã chuẩn bị, chưa ghi: %d ý kiến chỉ đạo", "Prepared but not recorded: %d action(s)",
 	}
 	DirectionsRecordAndShow = lang.Text{"ghi và chiếu", "save and show"}
 	RoomNextPage            = lang.Text{"trang sau", "next page"}
 )
+
+// MissingAppointment warns of blanks in the sentence that announces next year's heads.
+var MissingAppointment = lang.Text{
+	"Quyết định cử Trưởng, Phó còn thiếu số, ngày hoặc người ký",
+	"the appointment of next year's leaders lacks its number, date or signer",
+}

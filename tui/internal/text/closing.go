@@ -28,8 +28,8 @@ var (
 	HandOverName  = lang.Text{"bàn giao cho người kế nhiệm", "hand over to your successor"}
 	HandedOver    = lang.Text{"Tệp bàn giao", "Handover file"}
 	HandedOverHow = lang.Text{
-		"Hãy chép tệp này cho thư ký kế nhiệm. Tệp gồm hồ sơ, văn bản đã xuất, điểm, việc chưa xong, câu chữ và thể lệ của cơ quan. Người nhận mở Thuky, nhấn F2 rồi chọn “Nhận bàn giao từ thư ký khác”.",
-		"Give this file to the next secretary. It contains the meeting, its documents, scores, open actions, and your wording and rules. They open Thuky, press F2 and choose “Take over a meeting from another secretary”.",
+		"Hãy chép tệp này cho thư ký kế nhiệm. Tệp gồm hồ sơ, văn bản đã xuất, điểm, nhiệm vụ chưa xong, câu chữ và thể lệ của cơ quan. Người nhận mở Thuky, nhấn F2 rồi chọn “Mở tệp”.",
+		"Give this file to the next secretary. It contains the meeting, its documents, scores, open actions, and your wording and rules. They open Thuky, press F2 and choose “Open a file”.",
 	}
 	HomeTakeOver = lang.Text{"nhận bàn giao từ thư ký khác", "take over a meeting from another secretary"}
 	TakeOverPick = lang.Text{
@@ -79,31 +79,31 @@ var (
 	}
 	MissingSecretary    = lang.Text{"chưa có thư ký", "no secretary"}
 	MissingNumber       = lang.Text{"biên bản chưa có số", "the minutes have no number"}
-	MissingPlace        = lang.Text{"chưa ghi địa điểm", "no venue"}
+	MissingPlace        = lang.Text{"chưa ghi địa điểm", "no place"}
 	MissingOrganisation = lang.Text{"chưa ghi tên cơ quan, tổ chức", "no organisation name"}
 	MissingSignatures   = lang.Text{
-		"%d/%d đơn vị có mặt đã ký giao ước. Xem ở màn hình 6.",
-		"Only %d of %d members present signed the pledge. See Pledge on screen 6.",
+		"%d/%d đơn vị có mặt đã ký giao ước. Xem ở màn hình Quyết định.",
+		"Only %d of %d members present signed the pledge. See Pledge on the Decisions screen.",
 	}
 	MissingItems = lang.Text{
-		"%d mục chưa diễn ra. Muốn bỏ qua, chọn mục ở màn hình 1 rồi nhấn -.",
-		"%d item(s) not reached. To skip one, select it on screen 1 and press -.",
+		"%d mục chưa diễn ra. Muốn bỏ qua, chọn mục ở màn hình Chương trình rồi nhấn -.",
+		"%d item(s) not reached. To skip one, select it on the Agenda screen and press -.",
 	}
 	MissingMarks = lang.Text{
-		"%d đơn vị chưa điểm danh. Hãy điểm danh ở màn hình 2.",
-		"%d member(s) not marked. Take attendance on screen 2.",
+		"%d đơn vị chưa điểm danh. Hãy điểm danh ở màn hình Điểm danh.",
+		"%d member(s) not marked. Take attendance on the People screen.",
 	}
 	MissingVote = lang.Text{
-		"%s đã chốt danh sách, chưa bỏ phiếu. Hãy bỏ phiếu ở màn hình 5.",
-		"%s: nominations closed without a vote. Vote on screen 5.",
+		"%s đã chốt danh sách, chưa bỏ phiếu. Hãy bỏ phiếu ở màn hình Bỏ phiếu.",
+		"%s: nominations closed without a vote. Vote on the Vote screen.",
 	}
 	MissingDecision = lang.Text{
-		"%s: chưa biểu quyết. Hãy biểu quyết ở màn hình 5.", "%s: not voted on. Vote on screen 5.",
+		"%s: chưa biểu quyết. Hãy biểu quyết ở màn hình Bỏ phiếu.", "%s: not voted on. Vote on the Vote screen.",
 	}
 	MissingMotion = lang.Text{"%s: chưa biểu quyết. Hãy nhấn Esc rồi F4.", "%s: not voted on. Press Esc, then F4."}
 	MissingSeats  = lang.Text{
-		"%d chỉ tiêu còn lại của %s chưa xử lý. Hãy nhấn Enter ở màn hình 5.",
-		"%d seat(s) unfilled for %s. Press Enter on screen 5 to settle this.",
+		"%d chỉ tiêu còn lại của %s chưa xử lý. Hãy nhấn Enter ở màn hình Bỏ phiếu.",
+		"%d seat(s) unfilled for %s. Press Enter on the Vote screen to settle this.",
 	}
 )
 
@@ -155,7 +155,7 @@ var (
 	HandOverBook    = lang.Text{"bàn giao cả sổ biên bản", "hand over the whole minute book"}
 	HandOverWrite   = lang.Text{"ghi tệp", "write the file"}
 	BookFileHolds   = lang.Text{
-		"Tệp gồm %d hồ sơ (%d chưa ký), bản quét biên bản đã ký, câu chữ và thể lệ của cơ quan. Tệp không có ghi chú riêng.",
+		"Tệp gồm %d hồ sơ (%d chưa ký), bản quét biên bản đã ký, câu chữ và thể lệ của cơ quan. Tệp không có ghi riêng.",
 		"The file has %d record(s) (%d unsigned), scans of signed minutes, and your wording and rules. It has no private notes.",
 	}
 	BookFileSecrets = lang.Text{

@@ -178,3 +178,12 @@ var GroupRoles = map[meeting.GroupRole]lang.Text{
 	meeting.AbsentGroup:  {"là người vắng không lý do", "those absent without an apology"},
 	meeting.AwayGroup:    {"là mọi người vắng", "everybody who is absent"},
 }
+
+// Texts about the changes that tidying proposes once the capitals and full stops are right.
+var (
+	TidyRestName = lang.Text{"soát xưng hô, dấu cách, gạch đầu dòng", "tidy spaces and bullets"}
+	TidyRestLeft = lang.Text{
+		"Đã sửa; Ctrl+Z để hoàn tác. Soát lần nữa để xem xưng hô, dấu cách, gạch đầu dòng.",
+		"Tidied; Ctrl+Z undoes it. Tidy again to check spaces and bullets.",
+	}
+)

@@ -11,7 +11,7 @@ var (
 	RoomSigningOf   = lang.Text{"Giao ước thi đua năm %d", "The pledge for %d"}
 	RoomItem        = lang.Text{"Mục %s/%d", "Item %s of %d"}
 	RoomLead        = lang.Text{"Phụ trách: %s", "Led by: %s"}
-	RoomDecision    = lang.Text{"Quyết định số %d", "Resolution %d"}
+	RoomDecision    = lang.Text{"Quyết định số %d", "Decision %d"}
 	RoomOfficeYear  = lang.Text{"%s năm %d", "%s for %d"}
 	RoomBreak       = lang.Text{"Giải lao", "Break"}
 	RoomBack        = lang.Text{"Mời vào họp", "Please take your seats"}
@@ -32,7 +32,7 @@ var (
 	RoomPledge      = lang.Text{"Ký giao ước thi đua năm %d", "Signing the pledge for %d"}
 	RoomSigned      = lang.Text{"%d/%d đơn vị đã ký", "Signed by %d of %d"}
 	RoomSignedLast  = lang.Text{"Vừa ký: %s", "Just signed: %s"}
-	RoomActions     = lang.Text{"Việc đã giao kỳ trước", "Actions from earlier meetings"}
+	RoomActions     = lang.Text{"Nhiệm vụ đã giao kỳ trước", "Actions from earlier meetings"}
 	RoomScores      = lang.Text{"Bảng điểm", "Scores"}
 	RoomVoting      = lang.Text{"Mời các đơn vị bỏ phiếu", "Please cast your votes"}
 	RoomCounting    = lang.Text{"Đang kiểm phiếu", "Counting the votes"}
@@ -130,9 +130,9 @@ var (
 	SceneHands      = lang.Text{"biểu quyết", "a vote"}
 	SceneResult     = lang.Text{"kết quả", "the result"}
 	SceneTable      = lang.Text{"bảng kết quả", "the results table"}
-	SceneDecision   = lang.Text{"quyết định", "a resolution"}
+	SceneDecision   = lang.Text{"quyết định", "a decision"}
 	SceneScores     = lang.Text{"bảng điểm", "the scores"}
-	SceneActions    = lang.Text{"việc đã giao", "the actions"}
+	SceneActions    = lang.Text{"nhiệm vụ đã giao", "the actions"}
 	ScenePledge     = lang.Text{"ký giao ước", "the pledge"}
 	SceneMessage    = lang.Text{"thông báo", "a message"}
 	SceneBreak      = lang.Text{"giải lao", "a break"}

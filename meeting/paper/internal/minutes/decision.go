@@ -14,11 +14,7 @@ import (
 // its agenda item. Vietnamese minutes show a void decision only in their list
 // of decisions, and concise minutes omit it.
 func (w *writer) writeDecisionWithoutVote(d *meeting.Decision) {
-	switch h := w.M.Heads; {
-	case d.Struck != "" && (w.IsVietnamese() || w.concise):
-	case d.Heads && w.concise && w.IsVietnamese() && prose.AsClause(h.Number+h.Date+h.Signer) == "":
-		w.writeNextYearsLeaders(h)
-	default:
+	if d.Struck == "" || (!w.IsVietnamese() && !w.concise) {
 		w.writeDecision("", d)
 	}
 }
@@ -160,17 +156,4 @@ func (w *writer) voidDecisionNote(d *meeting.Decision) string {
 		return w.Localise(lang.Text{" (Không còn hiệu lực.)", " (Void.)"})
 	}
 	return w.Localise(lang.Text{" (Không còn hiệu lực. Lý do: %s.)", " (Void: %s.)"}, prose.ReasonClause(d.Struck))
-}
-
-// writeNextYearsLeaders writes who will lead the organisation next year, in
-// Vietnamese, with a line for each head or deputy.
-func (w *writer) writeNextYearsLeaders(h *meeting.Heads) {
-	posts, lines := w.M.Info.Head, []string{w.AppointeeClause(w.PersonForDocument(h.Head), w.M.Info.Head)}
-	for _, p := range h.Deputies {
-		posts, lines = w.M.Info.Head+", "+w.M.Info.Deputy, append(lines,
-			w.AppointeeClause(w.PersonForDocument(p), w.M.Info.Deputy))
-	}
-	w.WriteParagraph(w.Localise(lang.Text{"Hội nghị nghe công bố %s năm %d:", "Announced as %s for %d:"}, posts,
-		h.Year))
-	w.WriteList(lines)
 }

@@ -5,17 +5,18 @@ import (
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/votes"
 )
 
 // minutesEntriesForDecisionList returns the entries that form the numbered list
-// of the meeting's decisions, which excludes announcements. A void decision
+// of the meeting's decisions. A void decision
 // keeps its number and shows the reason.
 //
 // Short minutes (see usesShortMinutes) report each vote in full in this list,
 // instead of under its agenda item. In other concise minutes, the list has only
-// substantive decisions.
+// substantive decisions, followed by next year's heads.
 func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 	for _, d := range w.M.Decisions {
 		r, number := w.M.Round(d.Round), w.decisionNumberPrefix(d)
@@ -31,7 +32,29 @@ func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 		from := entrySource{round: r, repeats: !w.listsDecisionsAtEnd()}
 		entries = append(entries, w.newMinutesEntry(meeting.DecisionListEntryKey(d.ID), from, write))
 	}
+	if len(entries) > 0 && w.listsOnlyMajorDecisions() {
+		entries = append(entries, w.minutesEntriesForAnnouncedHeads()...)
+	}
 	return entries
+}
+
+// minutesEntriesForAnnouncedHeads returns the Vietnamese conclusion that names next year's
+// heads, or nil if none were announced. It has no number, because the meeting did not decide it.
+func (w *writer) minutesEntriesForAnnouncedHeads() []Entry {
+	h := w.M.Heads
+	if h == nil || w.M.Decision(h.ID) == nil {
+		return nil
+	}
+	return []Entry{w.newMinutesEntry(meeting.DecisionListEntryKey(h.ID), entrySource{repeats: true}, func() {
+		appointee := func(p meeting.Person, post string) string { // the agenda item gives their offices
+			return prose.LowerHonorific(w.PersonForDocument(p).Called()) + " làm " + post
+		}
+		heads := []string{appointee(h.Head, w.M.Info.Head)}
+		for _, p := range h.Deputies {
+			heads = append(heads, appointee(p, w.M.Info.Deputy))
+		}
+		w.WriteParagraph(w.Localise(lang.Same("Hội nghị nghe công bố %s năm %d."), prose.JoinSemicolons(heads), h.Year))
+	})}
 }
 
 // writeNumberedVote writes the vote r as a numbered item in the list of

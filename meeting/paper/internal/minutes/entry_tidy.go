@@ -26,7 +26,34 @@ type Tidying struct {
 // that text and in motions, it also proposes the honorific that the rest of the
 // minutes give to a person. It skips annexes.
 func ProposeTidying(m *meeting.Meeting, sections []Section) (proposals []Tidying) {
-	honorifics, notes := honorificsInDocuments(m), map[meeting.EntryKey]string{}
+	honorifics := honorificsInDocuments(m)
+	return proposeChanges(m, sections, func(_, tidied string) string { return honorifics.applyToLine(tidied) })
+}
+
+// ProposeCapitals is like [ProposeTidying], but only adds capitals and full stops.
+func ProposeCapitals(m *meeting.Meeting, sections []Section) []Tidying {
+	return proposeChanges(m, sections, withOnlyCapitalAndFullStop)
+}
+
+// withOnlyCapitalAndFullStop returns line with the first capital and the final full stop
+// of its tidied form. It keeps the marker, spaces and other punctuation of line.
+func withOnlyCapitalAndFullStop(line, tidied string) string {
+	if line == tidied {
+		return line
+	}
+	_, words := markup.CutMarker(strings.TrimSpace(line))
+	line = line[:strings.LastIndex(line, words)] + markup.CapitaliseFirstWord(words)
+	if strings.HasSuffix(tidied, ".") && !strings.HasSuffix(line, ".") {
+		return line + "."
+	}
+	return line
+}
+
+// proposeChanges returns the entries that change if each of the secretary's lines is
+// replaced by the result of revise, which receives the line and its tidied form.
+func proposeChanges(m *meeting.Meeting, sections []Section, revise func(line, tidied string) string) []Tidying {
+	var proposals []Tidying
+	notes := map[meeting.EntryKey]string{}
 	scope := markup.SentencesOnly
 	if m.Info.Locale.Lang() == lang.Vietnamese {
 		scope = markup.EveryLine
@@ -40,10 +67,10 @@ func ProposeTidying(m *meeting.Meeting, sections []Section) (proposals []Tidying
 		}
 		for _, t := range s.withTidyPunctuation(scope) {
 			for i, line := range t.After {
+				t.After[i] = revise(t.Before[i], line)
 				if i == 0 {
-					line = capitaliseSpeechNote(line, notes[t.Key])
+					t.After[i] = capitaliseSpeechNote(t.After[i], notes[t.Key])
 				}
-				t.After[i] = honorifics.applyToLine(line)
 			}
 			if !slices.Equal(t.Before, t.After) {
 				proposals = append(proposals, t)

@@ -1,9 +1,11 @@
 package minutes_test
 
 import (
+	"slices"
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/papertest"
 )
 
@@ -39,5 +41,15 @@ func TestProposeTidying_DoesNotGuessBetweenNamesakes(t *testing.T) {
 			s.Units[1].Representative.Name, s.Units[bare].Representative.Honorific = "Lê A", ""
 		}).CallRoll().Now(meeting.ItemBegun{Item: "talk"})
 		h.Write(meeting.ItemSection("talk"), "Lê A trình bày.").WantTidied()
+	}
+}
+
+func TestProposeCapitals_ChangesNothingElse(t *testing.T) {
+	h := papertest.NewMeeting(t).CallRoll().Now(meeting.ItemBegun{Item: "talk"})
+	h.Write(meeting.ItemSection("talk"), "tổ gồm Lê A", "- tồn tại:", "- thiếu máy ; thiếu kho;", "- ít người")
+	want := []string{"Tổ gồm Lê A.", "- Tồn tại:", "- Thiếu máy ; thiếu kho;", "- Ít người."}
+	got := paper.ProposeCapitals(h.M, paper.MinutesSections(h.M))
+	if len(got) != 1 || !slices.Equal(got[0].After, want) {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -92,15 +92,21 @@ func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 	switch {
 	case prose.AsClause(note) == "":
 		write(prose.AsSentence(lead))
-	case s.Markup && len(typed) == 1 && prose.StartsWithParagraph(typed):
-		write(w.ChooseByLanguage(lead+":", prose.AsSentence(lead)),
-			append([]document.Run{{Text: " "}}, prose.RunsOfBlock(typed[0])...)...)
-	case s.Markup && asListItem:
+	case s.Markup:
+		if prose.StartsWithParagraph(typed) {
+			write(w.ChooseByLanguage(lead+":", prose.AsSentence(lead)),
+				append([]document.Run{{Text: " "}}, prose.RunsOfBlock(typed[0])...)...)
+			typed = typed[1:]
+		} else {
+			write(lead + ":")
+		}
+		if asListItem {
+			typed = prose.IndentListItems(typed)
+		}
+		w.WriteBlocks(typed...)
+	case prose.IsMultiline(note):
 		write(lead + ":")
-		w.WriteMarkupUnderListItem(note)
-	case s.Markup || prose.IsMultiline(note):
-		write(lead + ":")
-		w.WriteTypedText(note, s.Markup)
+		w.WriteTypedText(note, false)
 	default:
 		write(w.Localise(lang.Text{"%s: %s", "%s. %s"}, lead,
 			prose.AsSentence(w.ChooseByLanguage(note, prose.UpperFirst(note)))))

@@ -96,7 +96,7 @@ func (w *BlockWriter) WriteMarkedListItem(marker, s string, isLast bool) {
 	switch {
 	case more != "":
 		w.WriteBlocks(document.Item{Runs: runsFromSpans(markup.ParseInline(s + ":")), Marker: marker})
-		w.WriteMarkupUnderListItem(ReplacePastedBullets(more))
+		w.WriteBlocks(IndentListItems(BlocksFromMarkup(SplitLines(ReplacePastedBullets(more))))...)
 		return
 	case !isLast && !endsWithAddressPattern().MatchString(s):
 		s += ";"

@@ -159,18 +159,16 @@ func withAsterisksAsBoldOrItalic(runs []document.Run) (styled []document.Run) {
 	return styled
 }
 
-// WriteMarkupUnderListItem parses text as markup and writes the resulting
-// paragraphs and other blocks. It indents each list item in text by one more
-// level, so that the item is nested under the list item written just before
-// this call.
-func (w *BlockWriter) WriteMarkupUnderListItem(text string) {
-	for _, b := range BlocksFromMarkup(SplitLines(text)) {
+// IndentListItems indents each list item in blocks by one more level, in place, so
+// that it is nested under a list item that precedes the blocks. It returns blocks.
+func IndentListItems(blocks []document.Block) []document.Block {
+	for i, b := range blocks {
 		if item, ok := b.(document.Item); ok {
 			item.Level = min(item.Level+1, markup.MaxLevel)
-			b = item
+			blocks[i] = item
 		}
-		w.WriteBlocks(b)
 	}
+	return blocks
 }
 
 // StartsWithParagraph reports whether the first of blocks is a paragraph other

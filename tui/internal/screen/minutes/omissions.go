@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
@@ -75,6 +76,8 @@ func MissingDetails(c *ui.Context) []Omission {
 	lacking := c.LackingHonorific()
 	honorificsPicker := func() dialog.Dialog { return setup.HonorificsPicker(c, lacking) }
 	addIf(len(lacking) > 0, honorificsPicker, text.MissingHonorifics, len(lacking))
+	headsForm := func() dialog.Dialog { return decisions.AnnounceHeadsDialog(c) }
+	addIf(citesAppointmentWithBlanks(c), headsForm, text.MissingAppointment)
 	scores := c.Meeting.ItemAdoptingMissingScores()
 	addIf(scores != nil, func() dialog.Dialog { return setup.MissingScoresPicker(c, scores) }, text.MissingScores)
 	for _, u := range c.Meeting.Units {
@@ -90,6 +93,14 @@ func MissingDetails(c *ui.Context) []Omission {
 	lacksCompany := c.Meeting.MustIdentifyCompany() && (company.HeadOffice == "" || company.Code == "")
 	addIf(lacksCompany, func() dialog.Dialog { return setup.CompanyForm(c) }, text.MissingCompany)
 	return omissions
+}
+
+// citesAppointmentWithBlanks reports whether the minutes leave a blank in the decision that
+// appoints next year's heads. Vietnamese minutes cite it if any of its details is known.
+func citesAppointmentWithBlanks(c *ui.Context) bool {
+	h := ui.OrZero(c.Meeting.Heads)
+	isCited := c.Locale.Lang() == lang.Vietnamese && h.Number+h.Date+h.Signer != ""
+	return isCited && (h.Number == "" || h.Date == "" || h.Signer == "")
 }
 
 // screenForLack maps the reason why a document is empty, such as having no

@@ -55,10 +55,10 @@ func itemForIntroducingGuests(m *meeting.Meeting) (first *meeting.Item) {
 	return first
 }
 
-// GuestIntroductionPicker returns a dialog for choosing the guest to introduce.
-// Choosing a guest displays their name to the audience, calls onShown, and names
+// IntroduceGuest returns a request that asks which guest to introduce, unless there is
+// only one. It then displays the guest's name to the audience, calls onShown, and names
 // the guest in the minutes.
-func GuestIntroductionPicker(c *ui.Context, selectedIndex int, onShown func(guest meeting.ID)) dialog.Dialog {
+func IntroduceGuest(c *ui.Context, selectedIndex int, onShown func(guest meeting.ID)) request.Request {
 	var options []dialog.Option
 	for _, g := range c.Meeting.Guests {
 		show := ui.ShowScene{
@@ -67,7 +67,10 @@ func GuestIntroductionPicker(c *ui.Context, selectedIndex int, onShown func(gues
 		introduce := ui.WithContext(func(c *ui.Context) request.Request { return minuteIntroduction(c, g, show) })
 		options = append(options, dialog.Option{Label: text.Capitalise(g.Person.String()), Result: introduce})
 	}
-	return dialog.NewPick(c.T(text.GuestIntroduceWho), options, nil).StartAt(selectedIndex)
+	if len(options) == 1 {
+		return options[0].Result
+	}
+	return ui.OpenDialog{Dialog: dialog.NewPick(c.T(text.GuestIntroduceWho), options, nil).StartAt(selectedIndex)}
 }
 
 // minuteIntroduction returns a request that names the guest g in the minutes of the

@@ -1,6 +1,9 @@
 package writing
 
 import (
+	"reflect"
+
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/ui"
@@ -9,8 +12,8 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// OfferToTidyPunctuation returns a request that proposes corrections to the
-// capital letters and full stops in the minutes. The corrections are saved if
+// OfferToTidyPunctuation returns a request that proposes the corrections of
+// [nextTidying] for the minutes. The corrections are saved if
 // the secretary accepts them. The audience sees only the number of corrections.
 //
 // showEditor runs just before the corrections are applied. It must open a
@@ -20,7 +23,7 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, showEditor request.Reques
 	if err := c.CheckMinutesEditable(); err != nil {
 		return request.Error{Err: err}
 	}
-	proposals := paper.ProposeTidying(c.Meeting, c.Entries())
+	proposals, name, done := nextTidying(c)
 	changes := minutes.LinesChangedByTidying(proposals)
 	if len(changes) == 0 {
 		return ui.Notify{Text: c.T(text.TidyNothing)}
@@ -33,9 +36,22 @@ func (e *Editor) OfferToTidyPunctuation(c *ui.Context, showEditor request.Reques
 	apply := ui.WithContext(func(c *ui.Context) request.Request {
 		e.loadBuffer(c)
 		e.buffer.ApplyTidying(proposals)
-		return e.Save(c, ui.Notify{Text: c.T(text.TidyDone)})
+		return e.Save(c, ui.Notify{Text: c.T(done)})
 	})
-	title := text.Capitalise(c.T(text.TidyName)) + "?"
+	title := text.Capitalise(c.T(name)) + "?"
 	confirm := dialog.NewConfirm(c.Clock, title, lines, c.T(text.TidyAccept), request.Batch{showEditor, apply})
 	return ui.OpenDialog{Dialog: confirm.WithPublicLines(summary + " " + c.T(text.TidyNeedsF9))}
+}
+
+// nextTidying returns the changes to propose, their name, and the notice to show once they are
+// made. Capitals and full stops come first and alone, so that accepting them changes nothing else.
+func nextTidying(c *ui.Context) (proposals []paper.Tidying, name, done lang.Text) {
+	capitals, all := paper.ProposeCapitals(c.Meeting, c.Entries()), paper.ProposeTidying(c.Meeting, c.Entries())
+	switch {
+	case capitals == nil:
+		return all, text.TidyRestName, text.TidyDone
+	case reflect.DeepEqual(capitals, all):
+		return capitals, text.TidyName, text.TidyDone
+	}
+	return capitals, text.TidyName, text.TidyRestLeft
 }

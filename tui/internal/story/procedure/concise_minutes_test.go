@@ -34,7 +34,7 @@ func TestConciseMinutes_ReportWithdrawal(t *testing.T) {
 	s := story.Open(t, conferenceDuring(meeting.Nomination, "Đề cử",
 		meeting.Nominated{Title: story.Conference(5).Titles[0].ID, NewNominee: nominee}))
 	s.Press("4", "-", "nhường đơn vị bạn", "enter")
-	s.WantMinutes("Phòng Lan (đề cử: Phòng Sen) xin rút (lý do: nhường đơn vị bạn).")
+	s.WantMinutes("Phòng Lan (do Phòng Sen đề cử) xin rút (lý do: nhường đơn vị bạn).")
 }
 
 func TestConciseMinutes_AmericanMotionHasAbstentionsAndExtract(t *testing.T) {
@@ -156,4 +156,23 @@ func TestHonorifics_ReachSpeechesThatWereTidiedEarlier(t *testing.T) {
 	warned := paper.EntriesWithWarnings(paper.MinutesSections(s.M()))
 	s.Assert(warned == nil, "there are warnings: %v", warned)
 	s.Press(tidy...).WantMinutes("Đồng chí Vũ Thị Thử phát biểu: Nói thêm.")
+}
+
+func TestSpeech_FirstLineIsBesideItsSpeaker(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, slices.Concat(conferenceDuring(meeting.Discussion, "Thảo luận"),
+		speechWithNote("s1", "Ông Lê Mẫu", "Có hai đề nghị:\n- mua máy in;\n- sửa kho.")))
+	minutes := export.Text(paper.Minutes(s.M()))
+	s.Assert(strings.Contains(minutes, "Lê Mẫu phát biểu: Có hai đề nghị:\n"), "the minutes are %s", minutes)
+}
+
+func TestHeads_EndConclusionsAndMissingSignerIsReported(t *testing.T) {
+	t.Parallel()
+	heads := meeting.Heads{ID: "h", Year: 2021, Head: meeting.Person{Name: "Lê Mẫu"}, Number: "5/QĐ", Date: "1/12/2020"}
+	s := story.Open(t, conferenceDuring(meeting.NewHeads, "Công bố", meeting.HeadsAnnounced{Heads: heads},
+		meeting.DecisionMade{ID: "d", Text: "Mua máy in."}, meeting.Closed{Draft: true}))
+	s.WantMinutes("1. Mua máy in. Hội nghị nghe công bố Lê Mẫu làm Trưởng Cụm năm 2021.")
+	s.Press("f7", "thieu so, ngay", "enter").FirstField()
+	s.Fill(append(slices.Repeat([]string{story.Keep}, 9), "Bộ trưởng")...)
+	s.WantMinutes("của Bộ trưởng cử")
 }

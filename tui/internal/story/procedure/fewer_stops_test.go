@@ -56,3 +56,13 @@ func TestRunOff_ShowsItsReasonAndOffersOnlyItsPaper(t *testing.T) {
 	s.Press("f4", "enter", "esc").WantStrip("Phát phiếu")
 	s.Assert(strings.HasSuffix(s.Backend.ExportArgs[0], "lan-2"), "it exported %q", s.Backend.ExportArgs)
 }
+
+func TestGuests_OnlyGuestNeedsNoQuestionAndCanBeUndone(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.WithSetup(story.Introducing(), func(s *meeting.Setup) { s.Guests = s.Guests[:1] }))
+	s.Press("f4").WantRoomOnTop("guest", "Phan Chí Hiếu")
+	item := s.M().RunningItem()
+	s.Assert(strings.Contains(s.M().ItemText(item), "Phan Chí Hiếu"), "the minutes lack the guest")
+	s.Press("ctrl+z", "f4").WantRoomOnTop("item", "Báo cáo tổng kết")
+	s.Assert(s.M().ItemText(item) == "", "the item still reads %q", s.M().ItemText(item))
+}

@@ -47,7 +47,7 @@ func TestHonorifics_ComradesReachStoredSentencesBeforePrinting(t *testing.T) {
 	s.Press("enter").WantText(text.TidyOption, 2)
 	s.Press("f4", "enter").WantText(text.DueMinutes)
 	s.WantMinutes("Đồng chí Trần Thị Ất", "Đồng chí Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày",
-		"gồm đồng chí Vũ Văn Kỷ (Tổ trưởng); đồng chí Ngô Thị Canh", "Đồng chí Đỗ Thị Bính")
+		"gồm đồng chí Vũ Văn Kỷ (Tổ trưởng); đồng chí Ngô Thị Canh", "đồng chí Đỗ Thị Bính")
 	s.Press("f7").WantNot("xưng hô")
 }
 

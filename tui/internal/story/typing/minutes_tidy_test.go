@@ -72,19 +72,22 @@ func TestTidy_ShowsChangesAndUndoesThemAtOnce(t *testing.T) {
 			typeUntidyReport(s)
 			s.Press(leave...).Press("f2", "soat chu hoa", "enter")
 			before := minutesWords(s)
-			s.Want("Có 7 dòng", "Trước: - có 24 sáng kiến", "Sau: - Có 24 sáng kiến.")
+			s.Want("Có 6 dòng", "Trước: - có 24 sáng kiến", "Sau: - Có 24 sáng kiến.")
 			s.WantNoEvents(func() { s.Press("esc") })
 
 			s.Press("f2", "soat chu hoa", "enter", "enter")
 			wantWords(s, "Có 24 sáng kiến.", "giữa các đơn vị.", "phát biểu: Đề nghị bình xét cùng đợt cuối năm.",
 				"nhận thức về thi đua.", "Đổi mới nội dung thi đua.")
+			wantWords(s, "\n- Tồn tại:")
+			s.Press("f2", "soat chu hoa", "enter").Want("Soát xưng hô", "Có 1 dòng")
+			s.Press("enter")
 			s.Assert(strings.Contains(s.ItemText(1), "\nTồn tại:\n- Phong"), "no lead-in in %q", s.ItemText(1))
 			entries := paper.MinutesSections(s.M())
 			left := paper.ProposeTidying(s.M(), entries)
 			s.Assert(left == nil, "this is left to tidy: %q", left)
 			s.Assert(paper.EntriesWithWarnings(entries) == nil, "tidying caused a warning")
 
-			s.Press("ctrl+z", "esc")
+			s.Press("ctrl+z", "ctrl+z", "esc")
 			s.Assert(minutesWords(s) == before, "after undo:\n%s\nwant:\n%s", minutesWords(s), before)
 		})
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/text"
@@ -30,10 +31,16 @@ func adoptAndClose(s *story.Story) *story.Story {
 	return s.Press("f8", "enter")
 }
 
+// askAboutScores chooses the missing table in the dialog that exports the minutes.
+func askAboutScores(s *story.Story) *story.Story {
+	return s.Press("f4", text.MissingScores[lang.Vietnamese], "enter")
+}
+
 func TestMissingScores_AreNotAskedForOnceEntered(t *testing.T) {
 	t.Parallel()
 	s := adoptAndClose(story.Open(t, story.WithScores(beforeScores(t))))
-	s.WantText(text.DueMinutes)
+	s.Press("f4").WantNot(text.MissingScores[lang.Vietnamese])
+	s.Press("esc")
 	s.WantMinutes("Thông qua báo cáo tổng kết và bảng điểm năm")
 }
 
@@ -41,7 +48,7 @@ func TestMissingScores_PrintedTableBecomesAttachment(t *testing.T) {
 	t.Parallel()
 	s := adoptAndClose(story.Open(t, beforeScores(t)))
 	s.Press("f7").WantText(text.MissingScores)
-	s.Press("esc", "f4").WantNot("Nhập điểm") // the meeting has closed
+	askAboutScores(s.Press("esc")).WantNot("Nhập điểm") // the meeting has closed
 	s.Press("ban in", "enter").WantText(text.DueMinutes)
 	s.WantMinutes("Danh sách đại biểu; bảng điểm.")
 }
@@ -49,7 +56,7 @@ func TestMissingScores_PrintedTableBecomesAttachment(t *testing.T) {
 func TestMissingScores_DroppedFromItemAndMotion(t *testing.T) {
 	t.Parallel()
 	s := adoptAndClose(story.Open(t, beforeScores(t)))
-	s.Press("f4", "khong xet", "enter").WantText(text.DueMinutes)
+	askAboutScores(s).Press("khong xet", "enter").WantText(text.DueMinutes)
 	s.WantMinutes("nhất trí thông qua báo cáo tổng kết năm")
 	s.Assert(!strings.Contains(s.MinutesText(), "bảng điểm"), "the minutes read:\n%s", s.MinutesText())
 }
@@ -57,7 +64,7 @@ func TestMissingScores_DroppedFromItemAndMotion(t *testing.T) {
 func TestMissingScores_EnterAloneRecordsNothing(t *testing.T) {
 	t.Parallel()
 	s := adoptAndClose(story.Open(t, beforeScores(t)))
-	s.WantNoEvents(func() { s.Press("f4", "enter").WantText(text.DueMinutes) })
+	s.WantNoEvents(func() { askAboutScores(s).Press("enter").WantText(text.DueMinutes) })
 }
 
 func TestMissingScores_TableIsListedOnce(t *testing.T) {
@@ -71,7 +78,7 @@ func TestMissingScores_OtherAttachmentsDoNotReplaceTable(t *testing.T) {
 	for _, attached := range []string{"Bảng điểm danh", "Quy chế chấm điểm"} {
 		bodies := story.WithSetup(beforeScores(t), func(s *meeting.Setup) { s.Info.Attached = attached })
 		adoptAndClose(story.Open(t, story.WithScores(slices.Clone(bodies)))).WantMinutes("bảng điểm; " + attached)
-		adoptAndClose(story.Open(t, bodies)).WantText(text.DueScores)
+		adoptAndClose(story.Open(t, bodies)).Press("f4").WantText(text.MissingScores)
 	}
 }
 
@@ -80,7 +87,7 @@ func TestMissingScores_NotDroppedIfWordsDescribeTable(t *testing.T) {
 	bodies := story.WithSetup(beforeScores(t), func(s *meeting.Setup) {
 		s.Items[2].Name = "Thông qua báo cáo và bảng điểm của các đơn vị"
 	})
-	s := adoptAndClose(story.Open(t, bodies)).Press("f4")
+	s := askAboutScores(adoptAndClose(story.Open(t, bodies)))
 	s.WantText(text.ScoresOnPaper)
 	s.WantNot("Không xét") // that would adopt the members' reports instead
 }
@@ -90,7 +97,7 @@ func TestMissingScores_DroppedFromRepeatedMotion(t *testing.T) {
 	s := story.Open(t, beforeScores(t)).Press("f4", "f4")
 	s.CountHands("1 4")
 	s.Press("f5", s.M().Rounds[0].AsMoved, "ctrl+s").CountHands("5")
-	s.Press("f8", "enter", "f4", "khong xet", "enter")
+	askAboutScores(s.Press("f8", "enter")).Press("khong xet", "enter")
 	s.Assert(len(s.M().Rounds) == 2, "%d votes were held", len(s.M().Rounds))
 	s.Assert(!strings.Contains(s.MinutesText(), "bảng điểm"), "the minutes read:\n%s", s.MinutesText())
 }

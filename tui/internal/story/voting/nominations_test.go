@@ -77,7 +77,7 @@ func TestNominations_FrozenOnceVotingOpens(t *testing.T) {
 func TestNominations_Corrected(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3)).Press("4", "down", "ctrl+e")
 	s.Fill("Thanh tra Bộ")
-	s.WantMinutes("Vụ Tổ chức cán bộ (đề cử: Thanh tra Bộ)")
+	s.WantMinutes("Vụ Tổ chức cán bộ (do Thanh tra Bộ đề cử)")
 	s.Press("ctrl+z")
 	s.Assert(s.M().Title(story.MinistryAward).Nominees[1].By != "Thanh tra Bộ", "the correction was not undone")
 
@@ -89,7 +89,7 @@ func TestNominations_Corrected(t *testing.T) {
 	s.Press("enter", "hop tac", "ctrl+s")
 	n := s.M().Title(story.MinistryAward).Nominees[0]
 	s.Assert(n.Unit == story.MemberID(3) && n.Name == "", "the nominee is %+v", n)
-	s.WantMinutes("Vụ Hợp tác quốc tế (đề cử: tự ứng cử)")
+	s.WantMinutes("Vụ Hợp tác quốc tế (tự ứng cử)")
 	s.Press("4", "ctrl+e", "down", "enter") // the same key also edits the award
 	s.WantText(text.TitleNameLabel)
 }

@@ -83,11 +83,11 @@ var (
 	MissingOrganisation = lang.Text{"chưa ghi tên cơ quan, tổ chức", "no organisation name"}
 	MissingSignatures   = lang.Text{
 		"%d/%d đơn vị có mặt đã ký giao ước. Xem ở màn hình Quyết định.",
-		"Only %d of %d members present signed the pledge. See Pledge on the Decisions screen.",
+		"%d of %d members present signed the pledge. See the Decisions screen.",
 	}
 	MissingItems = lang.Text{
-		"%d mục chưa diễn ra. Muốn bỏ qua, chọn mục ở màn hình Chương trình rồi nhấn -.",
-		"%d item(s) not reached. To skip one, select it on the Agenda screen and press -.",
+		"%d mục chưa diễn ra. Muốn bỏ qua, nhấn - ở màn hình Chương trình.",
+		"%d item(s) not reached. To skip one, press - on the Agenda screen.",
 	}
 	MissingMarks = lang.Text{
 		"%d đơn vị chưa điểm danh. Hãy điểm danh ở màn hình Điểm danh.",
@@ -98,7 +98,7 @@ var (
 		"%s: nominations closed without a vote. Vote on the Vote screen.",
 	}
 	MissingDecision = lang.Text{
-		"%s: chưa biểu quyết. Hãy biểu quyết ở màn hình Bỏ phiếu.", "%s: not voted on. Vote on the Vote screen.",
+		"%s: chưa biểu quyết. Hãy mở màn hình Bỏ phiếu.", "%s: not voted on. Vote on the Vote screen.",
 	}
 	MissingMotion = lang.Text{"%s: chưa biểu quyết. Hãy nhấn Esc rồi F4.", "%s: not voted on. Press Esc, then F4."}
 	MissingSeats  = lang.Text{

@@ -108,7 +108,7 @@ func TestTidy_KeepsIndentsOfSpeeches(t *testing.T) {
 		return items
 	}
 	before := bullets()
-	s.Press("f2", "soat chu hoa", "enter", "enter").WantMinutes("Mua thêm máy in", "Nhất trí với báo cáo.")
+	s.Press("f2", "soat chu hoa", "enter", "enter").WantMinutes("Mua thêm máy in;", "Nhất trí với báo cáo.")
 	s.Assert(reflect.DeepEqual(before, bullets()), "the bullets %v became %v", before, bullets())
 }
 

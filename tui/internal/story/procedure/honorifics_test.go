@@ -62,7 +62,7 @@ func TestHonorifics_EachPersonIsAskedOnce(t *testing.T) {
 	s.Press("f4", "esc") // the guest stays "đồng chí"
 	s.Press("f4", "enter").WantText(text.DueMinutes)
 	s.WantMinutes("Bà Trần Thị Ất", "Ông Lê Văn Giáp, Chánh Văn phòng Bộ, trình bày",
-		"gồm ông Vũ Văn Kỷ (Tổ trưởng); bà Ngô Thị Canh", "Bà Đỗ Thị Bính, Vụ trưởng", "Đồng chí Phan Văn Mẫu")
+		"gồm ông Vũ Văn Kỷ (Tổ trưởng); bà Ngô Thị Canh", "bà Đỗ Thị Bính, Vụ trưởng", "Đồng chí Phan Văn Mẫu")
 }
 
 func TestHonorifics_DecliningRecordsNothing(t *testing.T) {

@@ -1,6 +1,7 @@
 package typing_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -165,4 +166,21 @@ func TestPresenter_EscSkipsForGood(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("f4", "esc") })
 	s.Press("f4")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(3) && s.ItemText(1) == "", "the step was not skipped")
+}
+
+func TestTidy_PrintedMinutesDifferOnlyInCapitalsAndFullStops(t *testing.T) {
+	t.Parallel()
+	for _, style := range [][]meeting.Body{nil, {kit.ConciseStyle}} {
+		bodies := append(kit.AtReport(), style...)
+		for id, words := range []string{"mua máy in;", "sửa kho ; thay khóa;", "Gửi báo cáo"} {
+			action := meeting.NewDirective{ID: meeting.ID(fmt.Sprint("d", id)), Text: words}
+			bodies = append(bodies, meeting.DirectiveGiven{NewDirective: action})
+		}
+		s := story.Open(t, bodies)
+		typeUntidyReport(s)
+		before := kit.PrintedMinutes(s.Press("esc"))
+		after := kit.PrintedMinutes(s.Press("f2", "soat chu hoa", "enter", "enter"))
+		sameWords := strings.EqualFold(strings.ReplaceAll(before, ".", ""), strings.ReplaceAll(after, ".", ""))
+		s.Assert(before != after && sameWords, "the minutes\n%s\nbecame\n%s", before, after)
+	}
 }

@@ -28,7 +28,7 @@ func (a *App) footerLines(c *ui.Context) []string {
 	fits := !strings.Contains(message, "\n") && widget.Width(message) <= width
 	start, rest := splitMessage(name.Normalize(message), width, a.W-2)
 	var above []string
-	beside, below := a.Theme.Dim.Render(leadingPhrases(a.undoHint(c), min(width, a.W*3/5))), a.keyHintLine(c, hints)
+	beside, below := a.Theme.Dim.Render(a.undoHintIn(c, width)), a.keyHintLine(c, hints)
 	switch line := a.editedLineStatus(c); {
 	case message == "" && !a.inMeeting() && a.dialogs.Top() == nil && len(a.home.Meetings) > 0:
 		beside = c.Clickable("key ctrl+n", a.renderKeyHint("ctrl+n", a.t(text.HomePage)))
@@ -194,6 +194,16 @@ func (a *App) statusText() (theme.Style, string) {
 		return a.Theme.Warn, progress
 	}
 	return a.Theme.Dim, ""
+}
+
+// undoHintIn returns as much of the description of what Ctrl+Z would undo as fits in
+// the given width, and in three fifths of the terminal's width.
+func (a *App) undoHintIn(c *ui.Context, width int) string {
+	hint, verb := a.undoHint(c), keyName("ctrl+z")+" "+a.t(text.UndoName)
+	if hint == "" {
+		return ""
+	}
+	return cmp.Or(leadingPhrases(hint, min(width, a.W*3/5)), leadingPhrases(verb, width))
 }
 
 // undoHint describes what Ctrl+Z would undo, in words that the audience may

@@ -98,7 +98,7 @@ func TestClosing_NeedsConfirmationAndRunningMeeting(t *testing.T) {
 // message takes the place of the hint. Ctrl+Z must then undo exactly that.
 func TestUndo_EveryScreenNamesTheEvent(t *testing.T) {
 	t.Parallel()
-	hintPattern := regexp.MustCompile(`Ctrl\+Z (?:hoàn tác )?([^─\n]*?)…?(?: ──| +\n|  | · )`)
+	hintPattern := regexp.MustCompile(`Ctrl\+Z (?:hoàn tác\b ??)?([^─\n]*?)…?(?: ──| +\n|  | · )`)
 	// These hints, which may be truncated, concern the ballot paper being
 	// entered. Undoing its marks shows no message.
 	silentUndo := regexp.MustCompile(`^(dấu (phiếu \d+|p\S*)|về phiếu đ.*)$`)

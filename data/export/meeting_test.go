@@ -16,6 +16,7 @@ import (
 	"thuky/data/export/internal/kit"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/seeded"
 )
 
 // exportFileNames exports a meeting and returns the names of the files.
@@ -136,6 +137,9 @@ func TestOfficeMeeting_WritesTableFilesOnlyWithTables(t *testing.T) {
 		if len(got) == 0 || filepath.Ext(got[0]) != "."+f {
 			t.Errorf("%q", got)
 		}
+	}
+	if !seeded.Exhaustive() { // the script of the export command also writes every file
+		return
 	}
 	allNames := names(nil, nil)
 	slices.Sort(allNames)

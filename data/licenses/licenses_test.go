@@ -6,6 +6,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"thuky/meeting/seeded"
 )
 
 // Every module that the program is built from, on any system, has a notice.
@@ -18,7 +20,7 @@ func TestWrite_CoversEveryDependency(t *testing.T) {
 	if err := Write(&output); err != nil {
 		t.Fatal(err)
 	}
-	for _, system := range []string{"linux", "windows", "darwin"} {
+	for _, system := range seeded.Sample([]string{"windows", "linux", "darwin"}) {
 		const format = "{{with .Module}}{{if not .Main}}{{.Path}}{{end}}{{end}}"
 		list := exec.Command("go", "list", "-deps", "-f", format, "thuky")
 		list.Env = append(list.Environ(), "GOOS="+system, "CGO_ENABLED=0")

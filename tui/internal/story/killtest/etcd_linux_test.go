@@ -29,6 +29,7 @@ func newClusterCount(t *testing.T) (*countFixture, *etcdtest.Cluster) {
 // One machine dies in the middle of a ballot paper. The next machine opens the
 // meeting in progress and resumes at that paper.
 func TestCluster_AnotherMachineResumesSamePaper(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	c, _ := newClusterCount(t)
 	first := c.startOnNewMachine()

@@ -1,4 +1,4 @@
-package importer_test
+package procedure_test
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package corrections_test
+package typing_test
 
 import (
 	"path/filepath"

@@ -1,4 +1,4 @@
-package exporter_test
+package console_test
 
 import (
 	"errors"

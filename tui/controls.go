@@ -87,13 +87,20 @@ func (c Controls) Menu() (entries []MenuEntry) {
 	return entries
 }
 
-// TaughtKeys returns the keys that the help teaches, with those that move around.
-func (Controls) TaughtKeys() []string {
-	keys := slices.Clone(plainKeys)
-	for _, k := range taughtKeys {
-		keys = append(keys, k.key)
+// IsTaught reports whether key now does what the help teaches, or enters a count.
+func (c Controls) IsTaught(key string) bool {
+	if c.Dialog() != nil {
+		return isTaught(key, lang.Text{})
 	}
-	return keys
+	ctx := c.app.screenContext()
+	var act ui.Action
+	if c.app.inMeeting() {
+		act, _ = ui.FindAction(c.app.screens.current().Actions(ctx), key)
+	} else {
+		act, _ = ui.FindAction(c.app.homeActions(), key)
+	}
+	act.Keys = []string{key}
+	return ui.IsLetter(key) || c.app.offeredKey(ctx, act) != ""
 }
 
 // ConflictingKeys returns the keys that have one action on the current screen

@@ -133,6 +133,9 @@ func (a *App) footerOffers(c *ui.Context) (step string, hints []keyHint) {
 	var next ui.Action
 	if a.inMeeting() {
 		actions, next = a.screens.current().Actions(c), a.nextStepAction(c)
+		if _, goesBack := ui.FindAction(actions, "esc"); !goesBack {
+			actions = append(actions, a.resumeEditingActions()...)
+		}
 	} else {
 		actions = a.homeActions()
 		next, _ = ui.FindAction(actions, nextstep.Keys[0])

@@ -101,7 +101,7 @@ func (a *App) audienceLabel() (label string, least int) {
 		label = a.roomViewLabel()
 		return a.Theme.Dim.Render(label), min(widget.Width(label), minRoomWidth)
 	case a.shouldOfferProjectorSetup():
-		label = a.renderKeyHint(projectorKey, a.t(text.ProjectorChoose))
+		label = a.renderKeyHint("f2", a.t(text.ProjectorChoose))
 		return label, widget.Width(label)
 	}
 	return "", 0

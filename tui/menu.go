@@ -48,7 +48,7 @@ func (a *App) menuOption(cmd command) dialog.Option {
 		synonyms := text.Synonyms[cmd.Name]
 		o.Keywords, o.Translations = strings.Join(synonyms[:], ", "), text.AllNames(cmd.Name)
 	}
-	if len(cmd.Keys) > 0 && (cmd.isInView || cmd.screen == anyScreen) { // elsewhere the key means something else
+	if len(cmd.Keys) > 0 && (cmd.isInView || cmd.screen == anyScreen) && !cmd.isShadowed {
 		o.Detail = keyName(cmd.Keys[0])
 	}
 	if cmd.refusal != nil {
@@ -57,10 +57,11 @@ func (a *App) menuOption(cmd command) dialog.Option {
 	return o
 }
 
-// firstPageOfMenu returns the indexes of the commands that precede the menu's groups.
+// firstPageOfMenu returns the indexes of the commands that precede the menu's groups:
+// those for the selection, and the one that opens a file.
 func firstPageOfMenu(commands []command) []int {
 	first := indexesWhere(commands, func(cmd command) bool {
-		return cmd.isInView && cmd.refusal == nil && len(cmd.Keys) > 0
+		return cmd.isInView && !cmd.SearchOnly && cmd.refusal == nil && len(cmd.Keys) > 0
 	})
 	slices.SortStableFunc(first, func(i, j int) int {
 		return cmp.Compare(commands[i].rankForSelection(), commands[j].rankForSelection())
@@ -69,7 +70,7 @@ func firstPageOfMenu(commands []command) []int {
 	slices.SortStableFunc(first, func(i, j int) int { // the cursor must not start on a removal
 		return cmp.Compare(commands[i].Row, commands[j].Row)
 	})
-	return first
+	return append(first, indexesWhere(commands, func(cmd command) bool { return cmd.Name == text.OpenFileName })...)
 }
 
 // rankForSelection orders the commands of the current screen for the menu's first page,
@@ -89,7 +90,9 @@ func (cmd command) rankForSelection() int {
 // groupsOfMenu returns the groups that have any of the commands.
 func (a *App) groupsOfMenu(commands []command) (groups []dialog.MenuGroup) {
 	for g, names := range groupNames {
-		members := indexesWhere(commands, func(cmd command) bool { return cmd.group == menuGroup(g) })
+		members := indexesWhere(commands, func(cmd command) bool {
+			return cmd.group == menuGroup(g) && !cmd.SearchOnly
+		})
 		slices.SortStableFunc(members, func(i, j int) int {
 			return cmp.Compare(commands[i].rankInGroup(), commands[j].rankInGroup())
 		})

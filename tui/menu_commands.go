@@ -69,12 +69,13 @@ type command struct {
 	screen     int   // the screen on which it runs, or anyScreen
 	group      menuGroup
 	isInView   bool // it belongs to the list or text that is shown
+	isShadowed bool // the current screen uses its key for something else
 	leadsGroup bool // it is listed first in its group
 }
 
 // listCommands returns every command once, starting with those of the current screen.
 func (a *App) listCommands() []command {
-	c, list := a.screenContext(), commandList{app: a, indexes: map[string]int{}}
+	c, list := a.screenContext(), commandList{app: a, indexes: map[string]int{}, usedKeys: map[string]bool{}}
 	if !a.inMeeting() {
 		list.add(command{screen: anyScreen, group: meetingGroup, isInView: true}, a.home.Actions(c))
 		list.addGlobal(a.groupedHomeActions())
@@ -103,6 +104,7 @@ type commandList struct {
 	commands []command
 	indexes  map[string]int // by label
 	global   map[int]bool   // by index
+	usedKeys map[string]bool // the keys of the current screen
 }
 
 // add adds a copy of template for each action that is not hidden, and returns the
@@ -115,6 +117,9 @@ func (l *commandList) add(template command, actions []ui.Action) (added []int) {
 		case !act.HideFromHelp:
 			template.Action = act
 			added = append(added, l.addCommand(template))
+		}
+		for _, key := range act.Keys {
+			l.usedKeys[key] = l.usedKeys[key] || template.isInView
 		}
 	}
 	return added
@@ -130,6 +135,7 @@ func (l *commandList) addCommand(cmd command) int {
 	switch {
 	case !exists:
 		i, cmd.refusal = len(l.commands), cmd.Err()
+		cmd.isShadowed = len(cmd.Keys) > 0 && l.usedKeys[cmd.Keys[0]]
 		l.indexes[cmd.label], l.commands = i, append(l.commands, cmd)
 	case !l.global[i]:
 		l.commands[i].group = cmd.group

@@ -27,7 +27,7 @@ var taughtKeys = []taughtKey{
 	{key: "+", meaning: text.TaughtAdd},
 	{key: "space", meaning: text.TaughtTick, actions: []lang.Text{
 		text.MarkPresent, text.MarkUnmarked, text.PanePresent, text.PaneUnmark, text.PledgeSign, text.PledgeUnsign,
-		text.DirectiveFinish, text.DirectiveReopen, text.LineTick,
+		text.DirectiveFinish, text.DirectiveReopen,
 	}},
 	{key: "ctrl+z", meaning: text.UndoName},
 	{key: "ctrl+k", meaning: text.TaughtDecision, actions: []lang.Text{text.ResolutionMake}},

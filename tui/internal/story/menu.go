@@ -1,6 +1,7 @@
 package story
 
 import (
+	tea "charm.land/bubbletea/v2"
 	"slices"
 	"strings"
 
@@ -68,4 +69,20 @@ func (s *Story) WantForSelection(part string) {
 	rows := s.Press("f2").Listed()
 	s.Assert(strings.Contains(strings.Join(rows, "\n"), part), "the menu opens on %q, without %q", rows, part)
 	s.Press("esc")
+}
+
+// AllowOnlyTaughtKeys returns a function for [teatest.Program.OnKey]. It fails the test
+// on a search of the menu, and on any key that is not taught, typed text or part of a count.
+func AllowOnlyTaughtKeys(t testing.TB, app *tui.App) func(tea.KeyPressMsg) {
+	return func(key tea.KeyPressMsg) {
+		t.Helper()
+		controls := app.Controls()
+		if picker, ok := controls.Dialog().(*dialog.Pick); ok && picker.IsMenu() && key.Text != "" {
+			t.Fatalf("%q searches the menu", key)
+		}
+		isText := key.Text != "" && (controls.Dialog() != nil || controls.IsInEditor())
+		if !isText && !controls.IsTaught(key.String()) {
+			t.Fatalf("%q is not taught with this meaning", key)
+		}
+	}
 }

@@ -157,8 +157,8 @@ var (
 		"Mục “%s” sẽ bị xóa cùng nội dung biểu quyết “%s”.", "“%s” will be removed with its motion “%s”.",
 	}
 	ItemLossAdvice = lang.Text{
-		"Muốn đổi tên mục mà giữ nội dung, hãy chọn mục đó ở màn hình Chương trình rồi nhấn Ctrl+E.",
-		"To rename an item and keep its text, select it on the Agenda screen and press Ctrl+E.",
+		"Muốn đổi tên mục mà giữ nội dung, hãy chọn mục đó ở màn hình Chương trình rồi nhấn F2.",
+		"To rename an item and keep its text, select it on the Agenda screen and press F2.",
 	}
 )
 

@@ -187,8 +187,8 @@ var (
 	HelpHere       = lang.Text{"Phím ở màn hình này", "Keys on this screen"}
 	HelpEverywhere = lang.Text{"Phím ở mọi màn hình", "Keys on every screen"}
 	HelpRehearsal  = lang.Text{
-		"Đang diễn tập nên không có gì được lưu. Muốn thoát, nhấn F2 rồi chọn “Kết thúc diễn tập”.",
-		"This is a rehearsal, so nothing is saved. To leave, press F2 and choose “End the rehearsal”.",
+		"Đang diễn tập nên không có gì được lưu. Muốn thoát, chọn F2 › Cuộc họp › Kết thúc diễn tập.",
+		"This is a rehearsal, so nothing is saved. To leave, choose F2 › Meeting › End the rehearsal.",
 	}
 	HelpData      = lang.Text{"Dữ liệu được ghi tại: %s", "Data is saved in: %s"}
 	HelpDemoClock = lang.Text{
@@ -217,8 +217,8 @@ var (
 	}
 	HomeOwn  = lang.Text{"về các hội nghị của mình", "leave the demo for your own meetings"}
 	QuitDemo = lang.Text{
-		"Mọi việc đã được ghi. Muốn về các hội nghị của mình, hãy nhấn Esc, F2 rồi gõ “cua minh”.",
-		"Everything is saved. To open your own meetings instead, press Esc, then F2, and type “own”.",
+		"Mọi việc đã được ghi. Muốn về các hội nghị của mình, hãy nhấn Esc rồi xem F2 › Cuộc họp.",
+		"Everything is saved. To open your own meetings instead, press Esc and see F2 › Meeting.",
 	}
 	HomeNew           = lang.Text{"Lập hội nghị mới", "New meeting"}
 	HomeGoOn          = lang.Text{"Tiếp tục hội nghị đang lập dở", "Continue setting up your new meeting"}
@@ -233,8 +233,8 @@ var (
 	NewPlace          = lang.Text{"Địa điểm", "Place"}
 	NewCity           = lang.Text{"Địa danh trên văn bản", "Town on documents"}
 	NewCityHint       = lang.Text{
-		"In trước ngày của văn bản. Biên bản mặc định không in; muốn in thì nhấn F2, gõ “thể thức”.",
-		"Printed before the date of a document. To add it to the minutes, press F2 and type “house style”.",
+		"In trước ngày của văn bản. Biên bản mặc định không in; muốn in thì xem F2 › Văn bản › Thể thức.",
+		"Printed before the date of a document. To add it to the minutes, see F2 › Documents › House style.",
 	}
 	SuchAs          = lang.Text{"Ví dụ: %s.", "Such as %s."}
 	NewStart        = lang.Text{"Bắt đầu", "Starts"}
@@ -331,16 +331,16 @@ var (
 		"▶ marks the current item and ▌ the chair's script. F4 takes the next step.",
 	}
 	AttendanceIntro = lang.Text{
-		"Ctrl+A ghi tất cả có mặt. Space ghi từng dòng. Gõ vài chữ của tên để tìm.",
-		"Ctrl+A marks everyone present. Space marks one person. Type to find a name.",
+		"Space ghi có mặt. Enter ghi vắng. Gõ vài chữ của tên để tìm.",
+		"Space marks someone present. Enter records an absence. Type to find a name.",
 	}
 	SpeakersIntro = lang.Text{
 		"Gõ tên để đăng ký. Enter mời nói; nội dung ghi tại đây sẽ vào biên bản.",
 		"Type a name to add a speaker. Enter gives the floor. Notes go in the minutes.",
 	}
 	NominationsIntro = lang.Text{
-		"Gõ tên để đề cử. Ai xin rút thì nhấn - ở dòng ấy. Space chốt danh sách.",
-		"Type a name to nominate. Press - to withdraw one, Space to close nominations.",
+		"Gõ tên để đề cử. Ai xin rút thì nhấn F2 ở dòng ấy. F4 chốt danh sách.",
+		"Type a name to nominate. Press F2 to withdraw one, F4 to close nominations.",
 	}
 	VoteIntro = lang.Text{
 		"F4 dẫn từng bước đến kết quả. Nhập nhầm một phiếu thì nhấn Ctrl+Z.",

@@ -34,8 +34,8 @@ var (
 	}
 	ReportedOutcomeLabel = lang.Text{"Kết quả công bố", "Reported outcome"}
 	ReportedOutcomeHint  = lang.Text{
-		"In trong biên bản công khai. Có thể ghi sau: F2, gõ “họp kín”.",
-		"Printed in the public minutes. To add it later, press F2 and type “closed”.",
+		"In trong biên bản công khai. Có thể ghi sau: F2 › Chương trình.",
+		"Printed in the public minutes. To add it later, see F2 › Agenda.",
 	}
 	ConfidentialSaved = lang.Text{
 		"Phần họp kín chỉ in trong “Biên bản họp kín” (F7).",

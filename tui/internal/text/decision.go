@@ -12,8 +12,8 @@ var (
 	PledgeSection     = lang.Text{"Giao ước thi đua", "Pledge"}
 	DirectivesSection = lang.Text{"Ý kiến chỉ đạo", "Actions"}
 	DecisionAdd       = lang.Text{"thêm quyết định", "add decision"}
-	DecisionEdit      = lang.Text{"sửa lời văn", "reword"}
-	DecisionStrike    = lang.Text{"bỏ quyết định", "strike out"}
+	DecisionEdit      = lang.Text{"sửa lời văn quyết định", "reword decision"}
+	DecisionStrike    = lang.Text{"bỏ quyết định", "strike out decision"}
 	DecisionText      = lang.Text{"Nội dung", "Text"}
 	DecisionsPlanned  = lang.Text{
 		"Quyết định được ghi sau khi khai mạc.", "You can record decisions once the meeting has opened.",
@@ -54,9 +54,9 @@ var (
 	ActionsOpen        = lang.Text{"Còn mở %d / %d việc", "%d of %d open"}
 	ActionsUnowned     = lang.Text{"%d việc chưa rõ ai làm", "%d with no owner"}
 	ActionsUndated     = lang.Text{"%d việc chưa có hạn", "%d with no due date"}
-	DirectiveEdit      = lang.Text{"sửa", "edit"}
+	DirectiveEdit      = lang.Text{"sửa nhiệm vụ", "edit action"}
 	DirectiveFinish    = lang.Text{"ghi đã làm xong", "mark as done"}
-	DirectiveRemove    = lang.Text{"bỏ", "remove"}
+	DirectiveRemove    = lang.Text{"bỏ nhiệm vụ", "remove action"}
 	DirectiveReopen    = lang.Text{"ghi chưa xong", "mark as not done"}
 	DirectiveText      = lang.Text{"Nội dung", "Action"}
 	DirectiveTextHint  = lang.Text{"Với cơ quan khác viết “Đề nghị”, không viết “Giao”.", "What needs to be done."}

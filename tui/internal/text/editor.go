@@ -94,8 +94,8 @@ var (
 var (
 	NotePublish      = lang.Text{"Đưa dòng ghi riêng này vào biên bản", "Print this private note in the minutes"}
 	NoteStaysPrivate = lang.Text{
-		"Dòng này vẫn là ghi riêng. Muốn đưa vào biên bản, nhấn Ctrl+E.",
-		"This note stays private. To print it, press Ctrl+E.",
+		"Dòng này vẫn là ghi riêng. Muốn đưa vào biên bản, nhấn F2.",
+		"This note stays private. To print it, press F2.",
 	}
 	NoteNotPrivateHere = lang.Text{
 		"Ở đây không ghi riêng được. Hãy xóa dòng bắt đầu bằng // rồi ghi vào biên bản.",
@@ -128,8 +128,8 @@ var (
 // Texts for cutting and pasting in the minutes.
 var (
 	CutLeftRecordedText = lang.Text{
-		"Đoạn lấy từ hồ sơ vẫn ở chỗ cũ. Muốn chuyển, nhấn Ctrl+E trên đoạn đó.",
-		"Text from the record stays in place. To move it, press Ctrl+E on it.",
+		"Đoạn lấy từ hồ sơ vẫn ở chỗ cũ. Muốn chuyển, nhấn F2 trên đoạn đó.",
+		"Text from the record stays in place. To move it, press F2 on it.",
 	}
 	PasteHasTooManyItems = lang.Text{
 		"Văn bản có %d mục, mà tối đa là %d. Hãy chia nhỏ văn bản, hoặc dùng ## cho đề mục nhỏ.",
@@ -155,28 +155,28 @@ const ActionDiffers paper.Warning = -1
 // EntryWarnings explains each warning below its entry in the editor.
 var EntryWarnings = map[paper.Warning]lang.Text{
 	paper.RecordChanged: {
-		"Hồ sơ đã thay đổi sau khi bạn viết lại đoạn này. Hãy đối chiếu rồi nhấn Ctrl+E.",
-		"The record has changed since you reworded this. Compare them, then press Ctrl+E.",
+		"Hồ sơ đã thay đổi sau khi bạn viết lại đoạn này. Hãy đối chiếu rồi nhấn F2.",
+		"The record has changed since you reworded this. Compare them, then press F2.",
 	},
 	paper.FiguresDiffer: {
-		"Đoạn này có con số không có trong hồ sơ. Hãy sửa lại, hoặc nhấn Ctrl+E để giữ.",
-		"A figure here is not in the record. Correct it, or press Ctrl+E to keep it.",
+		"Đoạn này có con số không có trong hồ sơ. Hãy sửa lại, hoặc nhấn F2 để giữ.",
+		"A figure here is not in the record. Correct it, or press F2 to keep it.",
 	},
 	paper.RecordGone: {
-		"Hồ sơ không còn nội dung này nên đoạn này không được in. Nhấn Ctrl+E để giữ hoặc bỏ.",
-		"This is no longer in the record, so it is not printed. Press Ctrl+E to keep or discard it.",
+		"Hồ sơ không còn nội dung này nên đoạn này không được in. Nhấn F2 để giữ hoặc bỏ.",
+		"This is no longer in the record, so it is not printed. Press F2 to keep or discard it.",
 	},
 	paper.StyleChanged: {
-		"Bạn viết lại đoạn này cho dạng biên bản kia. Hãy đối chiếu rồi nhấn Ctrl+E.",
-		"You reworded this for the other style of minutes. Compare them, then press Ctrl+E.",
+		"Bạn viết lại đoạn này cho dạng biên bản kia. Hãy đối chiếu rồi nhấn F2.",
+		"You reworded this for the other style of minutes. Compare them, then press F2.",
 	},
 	paper.AttendanceRepeated: {
-		"Biên bản còn in điểm danh theo hồ sơ, có thể khác dòng này. Hãy sửa lại, hoặc nhấn Ctrl+E để không in.",
-		"The record's attendance is printed too, and may differ. Correct this line, or press Ctrl+E to leave it out.",
+		"Biên bản còn in điểm danh theo hồ sơ, có thể khác dòng này. Hãy sửa lại, hoặc nhấn F2 để không in.",
+		"The record's attendance is printed too, and may differ. Correct this line, or press F2 to leave it out.",
 	},
 	ActionDiffers: {
-		"Danh sách nhiệm vụ ghi người làm hoặc thời hạn khác dòng này. Hãy sửa lại, hoặc nhấn Ctrl+E để giữ.",
-		"The action list has another owner or due date. Correct this line, or press Ctrl+E to keep it.",
+		"Danh sách nhiệm vụ ghi người làm hoặc thời hạn khác dòng này. Hãy sửa lại, hoặc nhấn F2 để giữ.",
+		"The action list has another owner or due date. Correct this line, or press F2 to keep it.",
 	},
 	paper.VoteOmitted: {"Lần biểu quyết này đã bị bỏ khỏi biên bản.", "This vote is left out of the minutes."},
 }
@@ -297,9 +297,8 @@ var (
 
 // Texts of the footer below the minutes.
 var (
-	NotOpenYet = lang.Text{"Chưa khai mạc. F8 để khai mạc.", "Meeting not open. F8 opens it."}
+	NotOpenYet = lang.Text{"Chưa khai mạc. Lệnh khai mạc ở F2.", "Meeting not open. To open it, press F2."}
 	LineAbove  = lang.Text{"Việc trên: %s", "Above: %s"}
-	LineTick   = lang.Text{"ghi đã xong", "mark done"}
 	LineDone   = lang.Text{"đã xong", "done"}
 )
 
@@ -361,8 +360,8 @@ var (
 		"It follows later changes to the record, and omits confidential matter.",
 	}
 	ListingExists = lang.Text{
-		"Biên bản đã có phần này, ngay trên con trỏ. Muốn chuyển, hãy chọn nó rồi nhấn Ctrl+E.",
-		"The minutes already have this, just above the cursor. To move it, press Ctrl+E on it.",
+		"Biên bản đã có phần này, ngay trên con trỏ. Muốn chuyển, hãy chọn nó rồi nhấn F2.",
+		"The minutes already have this, just above the cursor. To move it, press F2 on it.",
 	}
 
 	ListingAgenda  = lang.Text{"Chương trình họp", "The agenda"}

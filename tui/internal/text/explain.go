@@ -102,8 +102,8 @@ var errorSentences = map[error]lang.Text{
 		"This field is a choice: change it with ← and →. To paste, press Tab to go to a text field.",
 	},
 	ErrEntryRecorded: {
-		"Câu này lấy từ hồ sơ. Muốn viết lại hoặc bỏ đi, hãy nhấn Ctrl+E.",
-		"This entry comes from the record. To reword it or leave it out, press Ctrl+E.",
+		"Câu này lấy từ hồ sơ. Muốn viết lại hoặc bỏ đi, hãy nhấn F2.",
+		"This entry comes from the record. To reword it or leave it out, press F2.",
 	},
 	ErrHeadingFixed: {
 		"Không chuyển được tiêu đề. Muốn chuyển cả mục, hãy nhấn Esc rồi Ctrl+↑ hoặc Ctrl+↓ ở màn hình Chương trình.",
@@ -125,8 +125,8 @@ var errorSentences = map[error]lang.Text{
 		"Not replaced: this text belongs to a vote that is still open.",
 	},
 	ErrMinutesSigned: {
-		"Biên bản đã ký nên không sửa được. Muốn đính chính, hãy nhấn F6.",
-		"The minutes are signed and cannot be edited. To record a correction, press F6.",
+		"Biên bản đã ký nên không sửa được. Muốn đính chính, xem F2 › Biên bản.",
+		"The minutes are signed and cannot be edited. To record a correction, see F2 › Minutes.",
 	},
 	ErrCorrectionManual: {
 		"Góp ý này không tự sửa được. Hãy nhấn Enter để sửa tay.",
@@ -309,12 +309,12 @@ var errorSentences = map[error]lang.Text{
 		"The meeting has not opened. To open it, press Enter on the Agenda screen.",
 	},
 	meeting.ErrAdjourned: {
-		"Hội nghị đã bế mạc: việc này chỉ còn có thể đính chính (F6).",
-		"The meeting is closed. To record a correction, press F6.",
+		"Hội nghị đã bế mạc: việc này chỉ còn có thể đính chính (F2 › Biên bản).",
+		"The meeting is closed. To record a correction, see F2 › Minutes.",
 	},
 	meeting.ErrDeclaredFinal: {
-		"Kết quả đã công bố: chỉ có thể sửa số liệu (Ctrl+K), đính chính (F6) hoặc hủy.",
-		"A declared result can only be corrected (its count: Ctrl+K; otherwise F6) or voided.",
+		"Kết quả đã công bố: chỉ có thể sửa số liệu, đính chính hoặc hủy (F2).",
+		"A declared result can only be corrected or voided. To do so, press F2.",
 	},
 	meeting.ErrNoDuty: {
 		"Không giao việc từ kết quả bình xét được. Nhấn + để thêm quyết định riêng.",
@@ -325,12 +325,12 @@ var errorSentences = map[error]lang.Text{
 		"Items cannot be removed after the meeting opens. Press - to skip one.",
 	},
 	meeting.ErrNominationsClosed: {
-		"Danh sách đã chốt. Muốn mở lại, hãy nhấn Space ở màn hình Đề cử.",
-		"Nominations are closed. To reopen them, press Space on the Candidates screen.",
+		"Danh sách đã chốt. Muốn mở lại, xem F2 › Biểu quyết.",
+		"Nominations are closed. To reopen them, see F2 › Votes.",
 	},
 	meeting.ErrNominationsOpen: {
-		"Danh sách đề cử %v chưa chốt. Nhấn Space ở màn hình Đề cử.",
-		"Nominations for %v are still open. To close them, press Space on the Candidates screen.",
+		"Danh sách đề cử %v chưa chốt. Muốn chốt, xem F2 › Biểu quyết.",
+		"Nominations for %v are still open. To close them, see F2 › Votes.",
 	},
 	meeting.ErrNoTellers: {
 		"Chưa có Tổ kiểm phiếu. Hãy thêm ở màn hình Điểm danh, phần Điều hành.",

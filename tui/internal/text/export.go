@@ -72,8 +72,8 @@ var emptyDocumentTexts = map[paper.Lack]struct{ reason, remedy lang.Text }{
 	paper.NoPledge: {
 		lang.Text{"chưa có nội dung giao ước", "the pledge has no text"},
 		lang.Text{
-			"nhập trước khi ký biên bản: F2, gõ “giao uoc”",
-			"enter it before the minutes are signed: F2, type “pledge”",
+			"nhập trước khi ký biên bản: F2 › Biên bản",
+			"enter it before the minutes are signed: F2 › Minutes",
 		},
 	},
 	paper.NoDirective: {
@@ -87,8 +87,8 @@ var emptyDocumentTexts = map[paper.Lack]struct{ reason, remedy lang.Text }{
 	paper.NoWeights: {
 		lang.Text{"danh sách chưa có cổ phần, diện tích hay số phiếu", "the members have no weighted votes"},
 		lang.Text{
-			"F2, gõ “co phan”, rồi ghi ở màn hình Điểm danh",
-			"F2, type “weighted”, then enter them on the People screen",
+			"F2 › Thành phần › Biểu quyết theo cổ phần, rồi ghi ở màn hình Điểm danh",
+			"F2 › People › Weighted votes, then enter them on the People screen",
 		},
 	},
 	paper.NoRegister: {

@@ -13,7 +13,7 @@ var (
 	MenuVotes          = lang.Text{"Biểu quyết", "Votes"}
 	MenuVotesAbout     = lang.Text{"giơ tay, đề cử, bỏ phiếu", "motions, nominations, ballots"}
 	MenuMinutes        = lang.Text{"Biên bản", "Minutes"}
-	MenuMinutesAbout   = lang.Text{"lời văn, kết luận, giao việc", "text, decisions, actions"}
+	MenuMinutesAbout   = lang.Text{"lời văn, quyết định, giao việc", "text, decisions, actions"}
 	MenuProjector      = lang.Text{"Máy chiếu", "Projector"}
 	MenuProjectorAbout = lang.Text{"hình chiếu, máy khác", "slides, other devices"}
 	MenuDocuments      = lang.Text{"Văn bản", "Documents"}
@@ -38,7 +38,7 @@ var (
 	TaughtAdd       = lang.Text{"thêm vào danh sách", "add to the list"}
 	TaughtTick      = lang.Text{"đánh dấu hoặc bỏ dấu một dòng", "tick or untick a row"}
 	TaughtDecision  = lang.Text{"ghi một câu thành quyết định", "mark text as a decision"}
-	TaughtAction    = lang.Text{"ghi một câu thành việc được giao", "mark text as an action"}
+	TaughtAction    = lang.Text{"ghi một câu thành nhiệm vụ", "mark text as an action"}
 	TaughtNew       = lang.Text{"mở mục mới, hoặc trang biên bản mới", "start a new item, or a new page"}
 	TaughtDocuments = lang.Text{"xuất văn bản", "export documents"}
 	TaughtRoom      = lang.Text{"bật hoặc tắt hình chiếu", "switch to the slides and back"}
@@ -46,4 +46,14 @@ var (
 	HelpCount       = lang.Text{"Phím kiểm phiếu", "Keys of this count"}
 	HelpShortcuts   = lang.Text{"Phím tắt và cách gõ", "Shortcuts and typing"}
 	HelpMore        = lang.Text{"phím tắt, sổ tay", "shortcuts, handbook"}
+)
+
+// The commands that reorder a list, and the nouns that complete them.
+var (
+MoveRowUp = lang.Text{"chuyển lên: %s", "move %s up"}
+MoveRowDown = lang.Text{"chuyển xuống: %s", "move %s down"}
+GuestRow = lang.Text{"khách", "guest"}
+OfficerRow = lang.Text{"người điều hành", "officer"}
+CriterionRow = lang.Text{"tiêu chí", "criterion"}
+SpeakerRow = lang.Text{"người phát biểu", "speaker"}
 )

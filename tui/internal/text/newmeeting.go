@@ -37,7 +37,7 @@ var (
 		"Mỗi dòng một người: họ tên, sau dấu phẩy là chức vụ. Có thể dán thẳng các cột từ Excel. Ctrl+O: lấy từ tệp.",
 		"One per line, such as “Ann Smith, Treasurer”. You can also paste from a spreadsheet, or press Ctrl+O to import.",
 	}
-	MembersList = lang.Text{"danh sách đơn vị", "members"}
+	MembersList = lang.Text{"danh sách đơn vị", "list of members"}
 	ListLeft    = lang.Text{"Không lấy: %s.", "Left out: %s."}
 	RuleN       = lang.Text{"Thể lệ", "Rule"}
 	RuleYear    = lang.Text{"văn bản năm %d", "a %d regulation"}
@@ -221,8 +221,8 @@ var MeetingTypeKeywords = map[string]lang.Text{
 // Texts for preparing the agenda.
 var (
 	AgendaEditKeys = lang.Text{
-		"Ctrl+E sửa · + thêm · Del xóa · Ctrl+↑↓ đổi chỗ · hoặc dán cả chương trình",
-		"Ctrl+E edit · + add · Del remove · Ctrl+↑↓ move · or paste a whole agenda",
+		"+ thêm mục · F2 sửa, xóa, đổi chỗ · hoặc dán cả chương trình",
+		"+ add an item · F2 edit, remove, move · or paste a whole agenda",
 	}
 	TextFileFailed = lang.Text{"Không dùng được tệp", "The file could not be used"}
 	AgendaResume   = lang.Text{"mở chương trình đang soạn dở", "resume the unsaved agenda"}

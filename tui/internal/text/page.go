@@ -68,8 +68,8 @@ var (
 		"“%s” is a new name. If you meant %s, correct the line.",
 	}
 	ItemStillPublic = lang.Text{
-		"Tên mục không giấu được nội dung. Tại mục đó, nhấn F2 rồi gõ “họp kín”.",
-		"That item is still public. To hide it, press F2 there and type “confidential”.",
+		"Tên mục không giấu được nội dung. Tại mục đó, chọn F2 › Chương trình › Họp kín.",
+		"That item is still public. To hide it, choose F2 › Agenda › Make this item confidential.",
 	}
 	NotAMember = lang.Text{
 		"Không có trong danh sách nên không tính: “%s”. Hãy thêm ở màn hình Điểm danh.",
@@ -92,7 +92,7 @@ var (
 	WhoIsHere      = lang.Text{"Ai có mặt?", "Who is here?"}
 	DueOpenActions = lang.Text{"Xem lại %d nhiệm vụ còn mở", "Review %d open action(s)"}
 	ApprovalHint   = lang.Text{
-		"Ctrl+S để lưu. Biên bản cần sửa thì nhấn F6.", "Ctrl+S saves. To approve them with a correction, press F6.",
+		"F4 để lưu. Biên bản cần sửa thì nhấn F6.", "F4 saves. To approve them with a correction, press F6.",
 	}
 )
 
@@ -216,8 +216,8 @@ var (
 
 // Texts about what the minutes print around the secretary's text.
 var (
-	StationeryLetterhead = lang.Text{"Đầu văn bản (Ctrl+E để bỏ): %s", "Letterhead (Ctrl+E to remove): %s"}
-	StationerySignatures = lang.Text{"Chỗ ký (Ctrl+E để bỏ): %s", "Signatures (Ctrl+E to remove): %s"}
+	StationeryLetterhead = lang.Text{"Đầu văn bản (F2 để bỏ): %s", "Letterhead (F2 to remove): %s"}
+	StationerySignatures = lang.Text{"Chỗ ký (F2 để bỏ): %s", "Signatures (F2 to remove): %s"}
 	LetterheadOmit       = lang.Text{"Bỏ phần đầu văn bản", "Remove the letterhead"}
 	LetterheadPrint      = lang.Text{"In lại phần đầu văn bản", "Restore the letterhead"}
 	SignaturesOmit       = lang.Text{"Bỏ chỗ ký", "Remove the signature blocks"}

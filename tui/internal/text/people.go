@@ -134,8 +134,8 @@ var (
 	SpeechPause    = lang.Text{"tạm dừng đồng hồ", "pause timer"}
 	SpeechResume   = lang.Text{"chạy tiếp đồng hồ", "resume timer"}
 	SpeechNote     = lang.Text{"ghi nội dung", "note what is said"}
-	SpeechWithdraw = lang.Text{"thôi phát biểu", "withdraw"}
-	SpeechEdit     = lang.Text{"sửa đăng ký", "edit"}
+	SpeechWithdraw = lang.Text{"thôi phát biểu", "withdraw speaker"}
+	SpeechEdit     = lang.Text{"sửa đăng ký", "edit speaker"}
 	SpeechesWait   = lang.Text{"Chưa có ai phát biểu.", "Nobody has spoken yet."}
 	SpeechesNone   = lang.Text{
 		"Chưa có ai đăng ký. Gõ tên để thêm, hoặc ghi ở màn hình Chương trình.",

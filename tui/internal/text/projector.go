@@ -10,8 +10,8 @@ var (
 	ProjectorSecond   = lang.Text{"Màn hình thứ hai (nên dùng)", "Second screen (recommended)"}
 	ProjectorMirror   = lang.Text{"Máy chiếu lặp lại màn hình này", "Mirrors this screen"}
 	ProjectorNoneNote = lang.Text{
-		"Chỉ mình bạn thấy màn hình này. Muốn đổi lại, nhấn F2 và gõ “máy chiếu”.",
-		"Only you see this screen. To change your answer later, press F2 and type “projector”.",
+		"Chỉ mình bạn thấy màn hình này. Muốn đổi lại, xem F2 › Máy chiếu.",
+		"Only you see this screen. To change your answer later, see F2 › Projector.",
 	}
 	ProjectorSecondNote = lang.Text{
 		"Màn hình phòng họp mở trong trình duyệt để bạn kéo sang máy chiếu. Màn hình này chỉ mình bạn thấy.",
@@ -115,9 +115,9 @@ var (
 	}
 	NoRealType = lang.Text{
 		"Cửa sổ này không hiện được ảnh nên tên dài, danh sách và trang văn bản có chữ nhỏ. " +
-			"Chiếu bằng trình duyệt trên màn hình thứ hai sẽ rõ hơn: trong hội nghị, nhấn F2 và gõ “màn hình thứ hai”.",
+			"Chiếu bằng trình duyệt trên màn hình thứ hai sẽ rõ hơn: trong hội nghị, xem F2 › Máy chiếu.",
 		"This terminal cannot show images, so long names, lists and pages of text have small letters. " +
-			"A second screen with the browser page is better: in a meeting, press F2 and type “second screen”.",
+			"A second screen with the browser page is better: in a meeting, see F2 › Projector.",
 	}
 	ProjectorMirrorSmallNote = lang.Text{
 		"Ghi chép được che đi. Cửa sổ này không hiện được ảnh nên tên dài và văn bản có chữ nhỏ: " +
@@ -126,8 +126,8 @@ var (
 			"“Second screen”, with the browser page, is better here.",
 	}
 	PreferSecondScreen = lang.Text{
-		"Tên dài và văn bản sẽ nhỏ. Chiếu bằng trình duyệt rõ hơn: nhấn F2, gõ “màn hình thứ hai”.",
-		"Long names and texts are small. The browser is better: press F2, type “second screen”.",
+		"Tên dài và văn bản sẽ nhỏ. Chiếu bằng trình duyệt rõ hơn: xem F2 › Máy chiếu.",
+		"Long names and texts are small. The browser is better: see F2 › Projector.",
 	}
 	CardSlideKeys = lang.Text{
 		"Space: giao diện khác · PgUp: bảng thử · Esc: đóng", "Space: next theme · PgUp: test card · Esc: close",

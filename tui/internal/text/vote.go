@@ -10,8 +10,8 @@ var (
 	VoteName  = lang.Text{"Bỏ phiếu", "Vote"}
 	VotesHead = lang.Text{"Các nội dung bỏ phiếu, biểu quyết", "Votes"}
 	VotesNone = lang.Text{
-		"Chưa có nội dung nào. Nhấn F5 để biểu quyết, hoặc thêm danh hiệu ở màn hình Đề cử.",
-		"No votes yet. Press F5 to put a motion, or add an election on the Candidates screen.",
+		"Chưa có nội dung nào. Muốn biểu quyết hoặc thêm danh hiệu, xem F2 › Biểu quyết.",
+		"No votes yet. To put a motion or add an election, see F2 › Votes.",
 	}
 	VotesOver     = lang.Text{"đã xong %d / %d", "%d of %d decided"}
 	NotDeclared   = lang.Text{"Chưa công bố", "Not declared yet"}

@@ -41,8 +41,8 @@ var (
 	MajorityOther   = lang.Text{"thể lệ khác", "another rule"}
 	AmendmentOpen   = lang.Text{"đề nghị sửa đổi", "move an amendment"}
 	AmendmentKey    = lang.Text{
-		"Sửa đổi nội dung đang chờ: Ctrl+E ở màn hình Bỏ phiếu.",
-		"To amend the open motion, select it on the Vote screen and press Ctrl+E.",
+		"Sửa đổi nội dung đang chờ: F2 ở màn hình Bỏ phiếu.",
+		"To amend the open motion, select it on the Vote screen and press F2.",
 	}
 	AmendedText = lang.Text{"Nội dung sau khi sửa", "Motion as amended"}
 	AmendedHint = lang.Text{

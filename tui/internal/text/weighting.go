@@ -10,8 +10,8 @@ var (
 	WeightingName = lang.Text{"biểu quyết theo cổ phần, diện tích", "weighted votes"}
 	MeasureLabel  = lang.Text{"Số phiếu tính theo", "Votes follow"}
 	MeasureHint   = lang.Text{
-		"Để ghi số của từng người, hãy lấy danh sách từ tệp hoặc nhấn Ctrl+E ở màn hình Điểm danh.",
-		"To enter each member's figure, import a list or press Ctrl+E on the People screen.",
+		"Để ghi số của từng người, hãy lấy danh sách từ tệp hoặc nhấn F2 ở màn hình Điểm danh.",
+		"To enter each member's figure, import a list or press F2 on the People screen.",
 	}
 	RoundingLabel   = lang.Text{"Phần lẻ", "Fractions"}
 	KnownTotalLabel = lang.Text{"Tổng đã biết", "Known total"}
@@ -42,8 +42,8 @@ var (
 		"The list has %s, %s more than the known total of %s. Check the figures.",
 	}
 	StakesMissing = lang.Text{
-		"Còn %d đơn vị chưa có số phiếu. Hãy nhấn Ctrl+E để ghi.",
-		"No votes yet for %d member(s). Press Ctrl+E to enter them.",
+		"Còn %d đơn vị chưa có số phiếu. Hãy nhấn F2 để ghi.",
+		"No votes yet for %d member(s). Press F2 to enter them.",
 	}
 	StakesTypedTip = lang.Text{"Ghi %s ở cuối dòng, sau dấu |.", "End each line with | and the %s."}
 	StakesChanged  = lang.Text{"số phiếu của %d đơn vị", "the votes of %d member(s)"}

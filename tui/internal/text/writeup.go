@@ -53,11 +53,11 @@ var (
 		"The minutes leave out the items that you do not tick. Ctrl+A ticks all.",
 	}
 	WriteUpMembersTip = lang.Text{
-		"Còn người không có trong danh sách? Nhấn F2, gõ “tổng số” hoặc “ủy quyền”.",
-		"Are there more members than these? Press F2 and type “head count” or “postal”.",
+		"Còn người không có trong danh sách? Hãy ghi tổng số ở F2 › Thành phần.",
+		"Are there more members than these? Give a head count in F2 › People.",
 	}
 	WriteUpMembersOnly = lang.Text{
-		"Biểu quyết coi %d người có mặt là toàn bộ. Nếu còn người khác, hãy nhấn Esc, F2 rồi gõ “tổng số”.",
-		"Votes count the %d present as the whole membership. To give the total, press Esc, then F2, and type “head count”.",
+		"Biểu quyết coi %d người có mặt là toàn bộ. Nếu còn người khác, hãy nhấn Esc rồi xem F2 › Thành phần.",
+		"Votes count the %d present as the whole membership. To give the total, press Esc and see F2 › People.",
 	}
 )

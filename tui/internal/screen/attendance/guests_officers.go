@@ -32,7 +32,8 @@ func (a *Screen) guestActions(c *ui.Context) []ui.Action {
 	canEdit := c.CheckFunc(meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: probePerson}})
 	edit := ui.DialogAction([]string{"ctrl+e"}, text.GuestEdit, canEdit,
 		func() dialog.Dialog { return editGuestForm(c, g) })
-	reorder := a.guests.ReorderActions(c, len(c.Meeting.Guests), id, func(before meeting.ID) meeting.Body {
+	n := len(c.Meeting.Guests)
+reorder := a.guests.ReorderActions(c, text.GuestRow, n, id, func(before meeting.ID) meeting.Body {
 		return meeting.GuestMoved{Guest: g.ID, Before: before}
 	})
 	return slices.Concat([]ui.Action{add, remove, edit}, reorder, moves)
@@ -104,7 +105,7 @@ func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 		c.RecordAction([]string{"-"}, text.OfficerRemove, meeting.OfficerRemoved{Officer: o.ID}).
 			OnRow(o.Person.Called()),
 	}, decisions.CurrentHeadsActions(c),
-		a.officers.ReorderActions(c, len(sorted), id, func(before meeting.ID) meeting.Body {
+		a.officers.ReorderActions(c, text.OfficerRow, len(sorted), id, func(before meeting.ID) meeting.Body {
 			return meeting.OfficerMoved{Officer: o.ID, Before: before}
 		}), moves)
 }

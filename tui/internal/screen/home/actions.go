@@ -212,7 +212,7 @@ func (l *List) organisationAction(c *ui.Context) ui.Action {
 // tickAction returns the action that marks the selected action as done, or as open again.
 func (l *List) tickAction() ui.Action {
 	a := l.selected().action
-	tick := ui.Action{Keys: []string{"ctrl+k"}, Name: text.LineTick, RecordsAtOnce: true}
+	tick := ui.Action{Keys: []string{"ctrl+k"}, Name: text.DirectiveFinish, RecordsAtOnce: true}
 	tick.Do = func() request.Request { return l.tick(a) }
 	switch {
 	case a == nil:

@@ -35,7 +35,7 @@ func (s *Screen) criteriaActions(c *ui.Context) []ui.Action {
 	remove := c.RecordAction([]string{"-", "delete"}, text.CriterionRemove,
 		meeting.CriteriaSet{Criteria: slices.Delete(slices.Clone(c.Meeting.Criteria), index, index+1)})
 	id := func(i int) meeting.ID { return c.Meeting.Criteria[i].ID }
-	reorder := s.criteria.ReorderActions(c, n, id, func(before meeting.ID) meeting.Body {
+	reorder := s.criteria.ReorderActions(c, text.CriterionRow, n, id, func(before meeting.ID) meeting.Body {
 		return meeting.CriteriaSet{Criteria: moveCriterion(c.Meeting.Criteria, index, before)}
 	})
 	return slices.Concat([]ui.Action{add, edit, remove.OnRow(c.Meeting.Criteria[index].Name)}, reorder, moves)

@@ -37,6 +37,8 @@ type Action struct {
 	HideFromHelp bool
 	// Rare omits the action from the footer only. The help and the palette list it.
 	Rare bool
+	// SearchOnly omits the action from the menu's lists. Its keys and a search still run it.
+	SearchOnly bool
 	// RecordsAtOnce marks an action that records an event without confirmation.
 	// Such an action ignores a key that is held down, or that was probably
 	// meant for the previous action.

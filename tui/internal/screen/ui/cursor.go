@@ -82,9 +82,9 @@ func (cu *Cursor) MoveActions(c *Context, n int) []Action {
 // ReorderActions returns the actions that move the selected row up or down by
 // one in a list of n rows. The body function returns the event payload that
 // puts the row before the given ID, or last if the ID is empty. [Cursor.Sync]
-// then makes the cursor follow the row.
+// then makes the cursor follow the row. noun says what a row is, such as "guest".
 func (cu *Cursor) ReorderActions(
-	c *Context, n int, id func(int) meeting.ID, body func(before meeting.ID) meeting.Body,
+	c *Context, noun lang.Text, n int, id func(int) meeting.ID, body func(before meeting.ID) meeting.Body,
 ) []Action {
 	move := func(key string, name lang.Text, by int) Action {
 		before, ok := moveTarget(n, cu.Index, by, id)
@@ -95,7 +95,7 @@ func (cu *Cursor) ReorderActions(
 		}
 		return a
 	}
-	return []Action{move("up", text.MoveUp, -1), move("down", text.MoveDown, 1)}
+	return []Action{move("up", text.MoveRowUp.With(noun), -1), move("down", text.MoveRowDown.With(noun), 1)}
 }
 
 // moveTarget works out where a row goes when it moves by one place in a list of

@@ -46,7 +46,7 @@ func FileExtension(path string) string {
 
 // FileShortcut returns an action that opens a file without asking what it is.
 func FileShortcut(kind FileKind, label lang.Text, keys ...string) Action {
-	return Action{Keys: keys, Name: label, Do: func() request.Request { return OpenFile{As: kind} }}
+	return Action{Keys: keys, Name: label, SearchOnly: true, Do: func() request.Request { return OpenFile{As: kind} }}
 }
 
 // FilePicker returns a dialog that lists the given files by name and also

@@ -64,12 +64,12 @@ func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
 	}
 	for _, divide := range motions.DivideActions(c, r) {
 		if divide.Err() == nil {
-			p.Lines = append(p.Lines, widget.Faint.Span("Ctrl+D "+c.T(divide.Name)))
+			p.Lines = append(p.Lines, widget.Faint.Span("F2 › "+c.T(divide.Name)))
 		}
 	}
 	for _, demand := range demandPollActions(c, r) {
 		if demand.Err() == nil {
-			p.Lines = append(p.Lines, widget.Faint.Span("Ctrl+O "+c.T(demand.Name)))
+			p.Lines = append(p.Lines, widget.Faint.Span("F2 › "+c.T(demand.Name)))
 		}
 	}
 	return p
@@ -177,7 +177,7 @@ func (v *Screen) resultPage(c *ui.Context, r *meeting.Round) widget.Page {
 		widget.Warning.Span(tooManyWinnersWarning(c, r)), widget.Warning.Span(unsettledSeatsWarning(c, r, verdict)))
 	for _, interested := range actionsToRecordConflictedVotes(c, r) {
 		if interested.Err() == nil {
-			p.Remarks = append(p.Remarks, widget.Faint.Span("Ctrl+U "+c.T(interested.Name)))
+			p.Remarks = append(p.Remarks, widget.Faint.Span("F2 › "+c.T(interested.Name)))
 		}
 	}
 	p.Intro = append(p.Intro, resultBasisPassage(c, r, verdict))

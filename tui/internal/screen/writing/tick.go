@@ -30,7 +30,7 @@ func (e *Editor) recordedActionAtCursor(m *meeting.Meeting) *meeting.Directive {
 
 // tickAction returns the command that marks the action d as done, or as open again.
 func tickAction(c *ui.Context, key string, d *meeting.Directive) ui.Action {
-	name := text.LineTick
+	name := text.DirectiveFinish
 	if d.Done {
 		name = text.DirectiveReopen
 	}
@@ -87,7 +87,7 @@ func (e *Editor) tickAtCursorAction(c *ui.Context) (_ ui.Action, ok bool) {
 	}
 	// The key saves a new line first, and then finds the recorded action.
 	kind, _ := e.buffer.FactAtCursor(c.Meeting)
-	unsaved := ui.Action{Keys: []string{key}, Name: text.LineTick, Do: asActionFunc(func() {})}
+	unsaved := ui.Action{Keys: []string{key}, Name: text.DirectiveFinish, Do: asActionFunc(func() {})}
 	return unsaved, kind == label.Action
 }
 

@@ -106,6 +106,7 @@ func TestMenu_SendsAgendaAndSearchesFromMeeting(t *testing.T) {
 }
 
 func TestFooter_OffersOnlyTaughtKeysAndCutsNothing(t *testing.T) {
+taught := strings.Fields("enter esc + space ctrl+z ctrl+k ctrl+d ctrl+n f7 f9 tab left right a…z")
 	inEveryState(t, func(s *story.Story, _ lang.Lang) {
 		controls := s.App.Controls()
 		for _, width := range []int{60, 80, 140} {
@@ -116,7 +117,7 @@ func TestFooter_OffersOnlyTaughtKeysAndCutsNothing(t *testing.T) {
 			return
 		}
 		for _, key := range controls.Keys() {
-			s.Assert(slices.Contains(controls.TaughtKeys(), key), "the footer offers %s", key)
+			s.Assert(slices.Contains(taught, key), "the footer offers %s", key)
 		}
 	})
 }

@@ -30,6 +30,8 @@ type Program struct {
 	// LargeText, if set, returns the text that the screen shows in large
 	// letters, so that Want and WantNot can search it.
 	LargeText func() string
+	// OnKey, if set, is called before the model receives each key press.
+	OnKey func(tea.KeyPressMsg)
 
 	t        testing.TB
 	model    tea.Model
@@ -70,6 +72,9 @@ func (p *Program) Send(msgs ...tea.Msg) {
 	}
 	p.catchUp()
 	for _, msg := range msgs {
+if key, ok := msg.(tea.KeyPressMsg); ok && p.OnKey != nil {
+p.OnKey(key)
+}
 		p.update(msg)
 	}
 	p.runCommands()

@@ -88,3 +88,18 @@ func TestOpenFile_RecognisesHandoverAndSavesPageFirst(t *testing.T) {
 	saved := kit.MinutesAsMarkdown(t, s.Backend.Replay(t, page))
 	s.Assert(strings.Contains(saved, "Half a sentence"), "the page has %q", saved)
 }
+
+func TestMenu_ListsOneCommandForFiles(t *testing.T) {
+	for _, bodies := range [][]meeting.Body{nil, story.Committee(5)[:1]} {
+		listed := story.CommandNames(story.OpenIn(t, lang.English, bodies).App.Controls().Menu())
+		for _, name := range []lang.Text{
+			text.OpenFileName, text.HomeFile, text.HomeNotes, text.HomeTakeOver, text.RosterMembers,
+			text.AgendaImport, text.IncludeFile, text.CorrectionsName,
+		} {
+			label := text.Capitalise(name[lang.English])
+			if got := slices.Contains(listed, label); got != (name == text.OpenFileName) {
+				t.Errorf("%q is listed: %v", label, got)
+			}
+		}
+	}
+}

@@ -39,14 +39,14 @@ func TestPage_KeepsFactsTypedBeforeOpening(t *testing.T) {
 func TestPage_TicksActionAtCursor(t *testing.T) {
 	for _, s := range []*story.Story{scheduleNextPage(t), kit.HoldNextPage(t)} {
 		s.Press("ctrl+f", "book the hall", "esc")
-		s.WantForSelection(text.Capitalise(text.LineTick[lang.English]))
+		s.WantForSelection(text.Capitalise(text.DirectiveFinish[lang.English]))
 		s.Press("ctrl+k")
 		s.Assert(kit.LastMeeting(s).Directives[0].Done, "Ctrl+K did not tick the action")
 		s.Press("ctrl+e", "not done", "enter")
 		s.Assert(!kit.LastMeeting(s).Directives[0].Done, "Ctrl+E did not reopen the action")
 	}
 	s := kit.TypeOnEmptyPage(t, lang.English, "Action: ring the council")
-	s.WantForSelection(text.Capitalise(text.LineTick[lang.English]))
+	s.WantForSelection(text.Capitalise(text.DirectiveFinish[lang.English]))
 	s.Press("ctrl+k").Want("no due date · done")
 }
 

@@ -101,3 +101,6 @@ func (p *Pick) preferredRows() int {
 	}
 	return max(len(p.menu.firstPage), len(p.menu.rows()))
 }
+
+// IsMenu reports whether p was made by [NewMenu].
+func (p *Pick) IsMenu() bool { return p.menu != nil }

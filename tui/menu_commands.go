@@ -102,8 +102,8 @@ func (a *App) listCommands() []command {
 type commandList struct {
 	app      *App
 	commands []command
-	indexes  map[string]int // by label
-	global   map[int]bool   // by index
+	indexes  map[string]int  // by label
+	global   map[int]bool    // by index
 	usedKeys map[string]bool // the keys of the current screen
 }
 

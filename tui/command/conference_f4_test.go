@@ -8,11 +8,32 @@ import (
 
 	"thuky/data/fixture"
 	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/text"
 )
 
 // A keyCounter is a secretary who follows F4, and whose effort is checked.
 type keyCounter struct {
 	*secretary
+	taughtOnly bool // she knows no shortcut, and never searches the menu
+}
+
+// watchKeys makes the test fail if she presses a key that she does not know.
+func (h *keyCounter) watchKeys() {
+	if h.taughtOnly {
+		h.term.OnKey = story.AllowOnlyTaughtKeys(h.t, h.app)
+	}
+}
+
+// run runs a command with its shortcut, or from the menu if she knows none.
+func (h *keyCounter) run(shortcut string, command lang.Text) {
+	h.t.Helper()
+	if !h.taughtOnly {
+		h.press(shortcut)
+		return
+	}
+	story.ChooseFromMenu(h.t, h.app, h.press, command)
 }
 
 // pressF4 presses the next-step key the given number of times.
@@ -45,18 +66,19 @@ func (h *keyCounter) voteOnMotion(votes string) {
 }
 
 // The test runs the same conference as TestConference_RunsByKeyboard, for a
-// user who knows only F4, Enter, Tab, the arrows and the keys for marks and text.
+// user who knows only the taught keys, the arrows and the menu.
 func TestConference_RunsByF4(t *testing.T) {
 	fixture.OutsideSample(t)
 	t.Parallel()
-	holdConferenceByF4(t, newSecretary(t, 13, 50))
+	holdConferenceByF4(t, &keyCounter{secretary: newSecretary(t, 13, 50), taughtOnly: true})
 }
 
 // holdConferenceByF4 runs the conference from the roll call to the exported
 // minutes, and checks its record.
-func holdConferenceByF4(t *testing.T, s *secretary) {
+func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	t.Helper()
-	h := &keyCounter{secretary: s}
+	s := h.secretary
+	h.watchKeys()
 	s.effort = effort{}
 
 	// In the roll call, one member is excused and one has not arrived yet.
@@ -100,9 +122,9 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.fillForm("Phong trào thi đua chưa đều.")
 	h.pressF4(1)
 	h.advanceClock(2 * time.Minute)
-	h.press("space")
+	h.run("space", text.SpeechPause)
 	h.advanceClock(time.Minute)
-	h.press("space")
+	h.run("space", text.SpeechResume)
 	h.advanceClock(4 * time.Minute)
 	h.press("enter")
 
@@ -119,7 +141,8 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.nominate("hop tac quoc te", "")
 	h.nominate("khen thuong", "Thanh tra Bộ")
 	h.nominate("van de chung", "Vụ Tổ chức cán bộ")
-	h.press("esc", "-")
+	h.press("esc")
+	h.run("-", text.NomineeWithdraw)
 	h.typeText("để tập trung suy tôn các đơn vị khác")
 	h.press("enter")
 	h.pressF4(1)
@@ -133,6 +156,7 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.setClock(15, 27)
 	h.holdElection("1235", "1235", "2345", "1235", "123")
 	h.secretary = h.crashAndRestart()
+	h.watchKeys()
 	h.enterPapers("235", "1235", "12345", "1234", "1234", "1235", "1245")
 	h.declareResult()
 	h.wantElected(keHoach, quocTe, danSu, khenThuong)
@@ -168,7 +192,7 @@ func holdConferenceByF4(t *testing.T, s *secretary) {
 	h.press("enter") // export the documents to sign
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 
-	if keys, dialogs := h.effort.keys, h.effort.dialogs; keys > 207 || len(dialogs) > 30 {
+	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 207 || len(dialogs) > 30) {
 		t.Errorf("the conference has grown to %d keys and %d dialogs: %q", keys, len(dialogs), dialogs)
 	}
 	m := h.savedMeeting()

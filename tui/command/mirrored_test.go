@@ -20,7 +20,7 @@ func TestConference_RunsInMirroredMode(t *testing.T) {
 	t.Parallel()
 	s := newSecretary(t, 13, 50)
 	s.mirror(lang.Vietnamese)
-	holdConferenceByF4(t, s)
+	holdConferenceByF4(t, &keyCounter{secretary: s})
 }
 
 // annualMeetingKeys holds the keys of the club's whole annual meeting, in the

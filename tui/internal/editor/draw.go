@@ -137,7 +137,7 @@ func (v view) labelsAndWarningsForLine(at screenLine) (above, below []string) {
 	if endsRow && v.precedesSignatures(at.row) {
 		below = append(below, v.stationeryLines(text.StationerySignatures, v.stationery.Signatures)...)
 	}
-	if endsRow && v.endsPageWithoutHeadings(at.row) {
+	if endsRow && v.endsPageWithoutHeadings(at.row) && !v.hasWrittenLine() {
 		below = append(below, v.pageExamples()...)
 	}
 	return above, below

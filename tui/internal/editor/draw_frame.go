@@ -69,6 +69,16 @@ func (v view) endsPageWithoutHeadings(index int) bool {
 	return v.isInSection(afterHead, v.rows[index].section) && v.endOfItems() == index+1
 }
 
+// hasWrittenLine reports whether the secretary has typed a line other than the cursor's.
+func (v view) hasWrittenLine() bool {
+	for i, r := range v.rows {
+		if i != v.cursor.row && r.origin == typed && !r.isHeading() && strings.TrimSpace(r.text) != "" {
+			return true
+		}
+	}
+	return false
+}
+
 // pageExamples returns the lines that show how to write on an empty page.
 func (v view) pageExamples() []string {
 	lines := []string{""}

@@ -1,9 +1,11 @@
 package story
 
 import (
-	tea "charm.land/bubbletea/v2"
 	"slices"
 	"strings"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
 	"thuky/tui"
@@ -11,44 +13,74 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// Choose runs the named command from the menu with the arrows and Enter, without searching.
-func (s *Story) Choose(command lang.Text) *Story {
-	s.T.Helper()
-	s.Press("f2")
-	name, menu := text.Capitalise(s.App.Controls().Frame().T(command)), s.App.Controls().Menu()
+// A menuUser chooses rows of pickers with the arrows and Enter.
+type menuUser struct {
+	t     testing.TB
+	app   *tui.App
+	press func(keys ...string)
+}
+
+// ChooseFromMenu runs the named command from the menu of app, without searching. It sends
+// its keys to press.
+func ChooseFromMenu(t testing.TB, app *tui.App, press func(keys ...string), command lang.Text) {
+	t.Helper()
+	press("f2")
+	name, menu := text.Capitalise(app.Controls().Frame().T(command)), app.Controls().Menu()
 	i := slices.IndexFunc(menu, func(e tui.MenuEntry) bool { return e.Name == name })
-	s.Assert(i >= 0, "the menu has no %q", name)
-	s.ChooseEntry(menu[i])
-	return s
-}
-
-// ChooseEntry chooses e in the menu, which must have just opened.
-func (s *Story) ChooseEntry(e tui.MenuEntry) {
-	s.T.Helper()
-	if !slices.Contains(s.Listed(), e.Label) {
-		s.ChooseRow(e.Group + " ›")
+	if i < 0 {
+		t.Fatalf("the menu has no %q", name)
 	}
-	s.ChooseRow(e.Label)
+	menuUser{t, app, press}.chooseEntry(menu[i])
 }
 
-// ChooseRow moves from the top of the open picker to the row with the given label, and presses Enter.
-func (s *Story) ChooseRow(label string) {
-	s.T.Helper()
-	row := slices.Index(s.Listed(), label)
-	s.Assert(row >= 0, "%q is not among %q", label, s.Listed())
-	s.Press(slices.Repeat([]string{"down"}, row)...).Press("enter")
+func (u menuUser) chooseEntry(e tui.MenuEntry) {
+	u.t.Helper()
+	if !slices.Contains(u.listed(), e.Label) {
+		u.chooseRow(e.Group + " ›")
+	}
+	u.chooseRow(e.Label)
 }
 
-// Listed returns the labels of the rows of the open picker.
-func (s *Story) Listed() (labels []string) {
-	s.T.Helper()
-	picker, ok := s.App.Controls().Dialog().(*dialog.Pick)
-	s.Assert(ok, "no picker is open")
+func (u menuUser) chooseRow(label string) {
+	u.t.Helper()
+	row := slices.Index(u.listed(), label)
+	if row < 0 {
+		u.t.Fatalf("%q is not among %q", label, u.listed())
+	}
+	u.press(append(slices.Repeat([]string{"down"}, row), "enter")...)
+}
+
+func (u menuUser) listed() (labels []string) {
+	u.t.Helper()
+	picker, ok := u.app.Controls().Dialog().(*dialog.Pick)
+	if !ok {
+		u.t.Fatalf("no picker is open\n%s", u.app.View().Content)
+	}
 	for _, o := range picker.Listed() {
 		labels = append(labels, o.Label)
 	}
 	return labels
 }
+
+func (s *Story) menuUser() menuUser {
+	return menuUser{s.T, s.App, func(keys ...string) { s.Press(keys...) }}
+}
+
+// Choose runs the named command from the menu, without searching.
+func (s *Story) Choose(command lang.Text) *Story {
+	s.T.Helper()
+	ChooseFromMenu(s.T, s.App, s.menuUser().press, command)
+	return s
+}
+
+// ChooseEntry chooses e in the menu, which must have just opened.
+func (s *Story) ChooseEntry(e tui.MenuEntry) { s.T.Helper(); s.menuUser().chooseEntry(e) }
+
+// ChooseRow moves from the top of the open picker to the row with the given label, and presses Enter.
+func (s *Story) ChooseRow(label string) { s.T.Helper(); s.menuUser().chooseRow(label) }
+
+// Listed returns the labels of the rows of the open picker.
+func (s *Story) Listed() []string { s.T.Helper(); return s.menuUser().listed() }
 
 // EnabledCommands returns the commands of the menu that can run now.
 func (s *Story) EnabledCommands() []tui.MenuEntry {

@@ -50,10 +50,10 @@ var (
 
 // The commands that reorder a list, and the nouns that complete them.
 var (
-MoveRowUp = lang.Text{"chuyển lên: %s", "move %s up"}
-MoveRowDown = lang.Text{"chuyển xuống: %s", "move %s down"}
-GuestRow = lang.Text{"khách", "guest"}
-OfficerRow = lang.Text{"người điều hành", "officer"}
-CriterionRow = lang.Text{"tiêu chí", "criterion"}
-SpeakerRow = lang.Text{"người phát biểu", "speaker"}
+	MoveRowUp    = lang.Text{"chuyển lên: %s", "move %s up"}
+	MoveRowDown  = lang.Text{"chuyển xuống: %s", "move %s down"}
+	GuestRow     = lang.Text{"khách", "guest"}
+	OfficerRow   = lang.Text{"người điều hành", "officer"}
+	CriterionRow = lang.Text{"tiêu chí", "criterion"}
+	SpeakerRow   = lang.Text{"người phát biểu", "speaker"}
 )

@@ -132,14 +132,11 @@ var allowedPhrases = regexp.MustCompile(
 // users may type, stored keys, and rows that scripts read.
 var exemptTexts = []string{"Synonyms", "kindsByDevice", "fingerprintRow", "rowStates"}
 
-// exemptFiles names the files of texts whose terms are not checked.
-var exemptFiles = []string{"room.go", "ceremony.go", "closing.go", "page_marking.go", "short_labels.go", "menu.go"}
-
 // checkedTexts returns the texts that must follow the glossary.
 func checkedTexts(t *testing.T) []namedText {
 	t.Helper()
 	return slices.DeleteFunc(screenTexts(t), func(n namedText) bool {
-		return slices.Contains(exemptTexts, n.name) || slices.Contains(exemptFiles, filepath.Base(n.file))
+		return slices.Contains(exemptTexts, n.name)
 	})
 }
 

@@ -33,7 +33,7 @@ func (a *Screen) guestActions(c *ui.Context) []ui.Action {
 	edit := ui.DialogAction([]string{"ctrl+e"}, text.GuestEdit, canEdit,
 		func() dialog.Dialog { return editGuestForm(c, g) })
 	n := len(c.Meeting.Guests)
-reorder := a.guests.ReorderActions(c, text.GuestRow, n, id, func(before meeting.ID) meeting.Body {
+	reorder := a.guests.ReorderActions(c, text.GuestRow, n, id, func(before meeting.ID) meeting.Body {
 		return meeting.GuestMoved{Guest: g.ID, Before: before}
 	})
 	return slices.Concat([]ui.Action{add, remove, edit}, reorder, moves)

@@ -62,7 +62,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 			func() dialog.Dialog { return speechForm(c, sp.NewSpeech, true) }),
 	}
 	reorder := s.cursor.ReorderActions(c, text.SpeakerRow, len(c.Meeting.Speeches),
-func(i int) meeting.ID { return speechID(c, i) },
+		func(i int) meeting.ID { return speechID(c, i) },
 		func(before meeting.ID) meeting.Body { return meeting.SpeechMoved{Speech: sp.ID, Before: before} })
 	return slices.Concat(actions, reorder, []ui.Action{otherAdd}, moves)
 }

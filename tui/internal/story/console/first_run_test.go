@@ -94,7 +94,7 @@ func TestImportRoster_AppointsChairOfNewMeeting(t *testing.T) {
 
 func TestAgenda_IsEditedAsList(t *testing.T) {
 	s := newBoard(t, "Tom Fletcher, Chair\nRuth Pemberton, Secretary")
-	s.Want("Fri 18 Dec 2020, ", "Ctrl+E")
+	s.Want("Fri 18 Dec 2020, ", "F2 edit")
 	s.WantRow("Attendance and apologies", "Secretary", "5 min")
 	s.Press("ctrl+e")
 	s.Fill("Welcome", "Ruth", "15")

@@ -11,6 +11,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
@@ -54,7 +55,6 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 	noUnits := createdWith(func(s *meeting.Setup) { s.Units = nil })
 	bare := createdWith(func(s *meeting.Setup) { s.Guests, s.Officers = nil, nil })
 	closed := append(story.Begun(5, 5), meeting.Closed{Draft: true})
-	hands := append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: "Mua máy tính", Rule: story.HandsRule()})
 	pledging := story.WithSetup(begun, func(s *meeting.Setup) { s.Items[1].Part = meeting.Pledging })
 	listed := story.Nominated(5, 5, 2)
 	again := append(story.Tied(t), meeting.RecountBegun{Round: "r1", Teller: "Lan"})
@@ -62,7 +62,6 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 		again = append(again, meeting.PaperRecounted{Round: "r1", Marks: story.Marks(paper)})
 	}
 	noTellers := append(listed, meeting.OfficerRemoved{Officer: "o2"})
-	motionsOnly := story.WithSetup(begun, func(s *meeting.Setup) { s.Titles = nil })
 	recounted := append(again, meeting.RecountEnded{Round: "r1"})
 	unscored := story.WithScores(story.Begun(5, 5))[:4]
 	for name, h := range map[string]hintCase{
@@ -71,15 +70,10 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 		"officers":              {bare, "2 left", text.OfficersNone, "", "+", lang.Text{}, text.Role},
 		"speakers":              {begun, "3", text.SpeechesNone, "", "+", lang.Text{}, text.SpeechAdd},
 		"titles":                {noTitles, "4", text.TitlesNone, "", "+", lang.Text{}, text.TitleAdd},
-		"titles to vote on":     {noTitles, "5", text.VotesNone, "", "4", lang.Text{}, text.TitlesNone},
 		"titles to enter for":   {noTitles, "8 left +", text.ErrNoTitles, "", "4", lang.Text{}, text.TitlesNone},
 		"nominations":           {begun, "4", text.NomineesNone, "", "+", lang.Text{}, text.Nominate},
-		"an open list":          {listed[:len(listed)-1], "5 enter", meeting.ErrNominationsOpen, "", "4 space", lang.Text{}, text.ListClosed},
-		"a closed list":         {listed, "4 +", meeting.ErrNominationsClosed, "", "4 space", lang.Text{}, text.ListOpen},
 		"tellers":               {noTellers, "2 left 5 enter", meeting.ErrNoTellers, "", "2", lang.Text{}, text.Roles[meeting.Chair]},
 		"a motion":              {begun[:1], "f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.ItemFinish},
-		"a motion alone":        {motionsOnly, "5", text.VotesNone, "", "f5", lang.Text{}, text.Question},
-		"an amendment":          {hands, "f5", text.AmendmentKey, "esc 5 end", "ctrl+e", lang.Text{}, text.AmendmentOpen},
 		"all papers":            {story.Tied(t), "5 enter", text.PaperAll, "", "enter", lang.Text{}, text.Declare},
 		"a second count":        {again, "5 enter", text.RecountAll, "", "enter", lang.Text{}, text.DifferHead},
 		"two counts":            {recounted, "5 enter", text.DifferHead, "", "enter", lang.Text{}, text.DifferFirst},
@@ -93,8 +87,6 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 		"criteria":              {begun, "8", text.ScoresFirst, "", "right +", lang.Text{}, text.CriterionMax},
 		"criteria to score by":  {begun, "8 enter", text.ErrNoCriteria, "right", "8", lang.Text{}, text.CriteriaNone},
 		"entries":               {begun, "8 left", text.RegisterNone, "", "+", lang.Text{}, text.RegisterNames},
-		"a closed meeting":      {closed, "2 space", meeting.ErrAdjourned, "", "f6", lang.Text{}, text.AmendText},
-		"a declared result":     {story.Tied(t), "5 enter ctrl+r enter enter ctrl+z", meeting.ErrDeclaredFinal, "", "f6", lang.Text{}, text.AmendText},
 		"the pledge's text":     {closed, "", nil, "", "f2", lang.Text{"giao uoc", "pledge"}, text.NewPledge},
 		"a meeting's details":   {begun, "", nil, "", "f2", lang.Text{"thong tin", "details"}, text.InfoName},
 	} {
@@ -124,6 +116,40 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 			})
 		}
 	}
+}
+
+func TestHints_NameGroupThatHasCommand(t *testing.T) {
+	noTitles := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) { s.Titles = nil })
+	listed := story.Nominated(5, 5, 2)
+	for _, h := range []struct {
+		bodies  []meeting.Body
+		reach   string
+		command lang.Text
+	}{
+		{noTitles, "5", text.TitleAdd},
+		{noTitles, "5", text.MotionOpen},
+		{listed[:len(listed)-1], "5 enter", text.NominationsClose},
+		{listed, "4 +", text.NominationsReopen},
+		{append(story.Begun(5, 5), meeting.Closed{Draft: true}), "2 space", text.AmendName},
+	} {
+		for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+			s := story.OpenIn(t, l, h.bodies).Press(strings.Fields(h.reach)...)
+			s.Assert(slices.ContainsFunc(s.EnabledCommands(), func(e tui.MenuEntry) bool {
+				return strings.EqualFold(e.Name, h.command[l]) && showsText(s, "F2 › "+e.Group)
+			}), "no hint leads to %q", h.command[l])
+		}
+	}
+}
+
+func TestHints_NameMenuForCommandsOfVote(t *testing.T) {
+	open := append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: "Mua máy tính", Rule: story.HandsRule()})
+	s := story.Open(t, open).Press("f5")
+	s.Assert(showsText(s, text.AmendmentKey[lang.Vietnamese]), "the form has no hint about amending")
+	s.Press("esc", "5", "end").WantForSelection(text.Capitalise(text.AmendmentOpen[lang.Vietnamese]))
+
+	s = story.Open(t, story.Tied(t)).Press("5", "enter", "ctrl+r", "enter", "enter", "ctrl+z")
+	s.WantError(meeting.ErrDeclaredFinal)
+	s.WantForSelection(text.Capitalise(text.RoundVoid[lang.Vietnamese]))
 }
 
 func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {

@@ -160,7 +160,7 @@ func TestMinutes_ListMissingDetailsOnce(t *testing.T) {
 	})).Press("7")
 	for _, width := range []int{100, 160} {
 		s.Resize(width, 30)
-		s.Assert(strings.Count(s.Screen(), "no venue") == 1, "the warning does not appear exactly once")
+		s.Assert(strings.Count(s.Screen(), "no place") == 1, "the warning does not appear exactly once")
 	}
 }
 

@@ -272,9 +272,13 @@ func (w *twinSession) fillForm(form *dialog.Form) {
 func commandsToTry(s *story.Story) []string {
 	leaving := []lang.Text{
 		text.RoomCover, text.RoomHide, text.ProjectorUseNone, text.ProjectorUseSecond, text.HomeName, text.AfterName,
-		text.QuitName, text.RehearseName, text.WritingShow,
+		text.QuitName, text.RehearseName, text.WritingShow, text.SearchName, text.OpenFileName,
 	}
-	return slices.DeleteFunc(story.CommandNames(s.EnabledCommands()), func(name string) bool {
+	names := story.CommandNames(s.EnabledCommands())
+	if s.M().Signing.IsZero() { // these open a file without leaving
+		names = append(names, text.IncludeFile[lang.Vietnamese], text.RosterMembers[lang.Vietnamese])
+	}
+	return slices.DeleteFunc(names, func(name string) bool {
 		return slices.ContainsFunc(leaving, func(t lang.Text) bool {
 			return strings.EqualFold(t[lang.Vietnamese], name)
 		})

@@ -72,9 +72,9 @@ func (p *Program) Send(msgs ...tea.Msg) {
 	}
 	p.catchUp()
 	for _, msg := range msgs {
-if key, ok := msg.(tea.KeyPressMsg); ok && p.OnKey != nil {
-p.OnKey(key)
-}
+		if key, ok := msg.(tea.KeyPressMsg); ok && p.OnKey != nil {
+			p.OnKey(key)
+		}
 		p.update(msg)
 	}
 	p.runCommands()

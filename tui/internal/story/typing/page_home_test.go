@@ -98,3 +98,11 @@ func TestPage_ReportsMissingWordListOnce(t *testing.T) {
 	s.Want("Roof")
 	s.WantNot(notice)
 }
+
+func TestPage_HidesExamplesOnceLineIsWritten(t *testing.T) {
+	for _, line := range []string{"We met.", "Present: Bo Lund", "Agreed: to dig.", "// ask"} {
+		s := kit.TypeOnEmptyPage(t, lang.English, line)
+		s.Want("For example")
+		s.Press("enter").WantNot("For example")
+	}
+}

@@ -1,11 +1,26 @@
 package typing_test
 
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
 // A club's secretary holds two meetings with the taught keys, the arrows and the menu.
 func TestTaughtKeys_HoldTwoCommitteeMeetings(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, nil)
 	s.OnKey = story.AllowOnlyTaughtKeys(t, s.App)
-	s.Press("enter", "Present: Ada (chair), Ben, Gus", "enter")
+	s.Press("ctrl+n", "Present: Ada (chair), Ben, Gus", "enter")
 	s.Press("Spring show", "ctrl+n", "enter", "The show will be in May.", "ctrl+k", "enter")
 	s.Press("Gus to book the hall by 6 March.", "ctrl+d", "enter")
 	s.Choose(text.MotionOpen).Press("That entry be free", "f4", "2 1", "f4", "enter", "enter")
@@ -29,7 +44,7 @@ func wantExportedMinutes(s *story.Story, parts ...string) {
 	s.T.Helper()
 	m := kit.LastMeeting(s)
 	s.Assert(m.Phase() == meeting.Ended && slices.Contains(s.Backend.ExportArgs, "minutes"),
-"exported %q", s.Backend.ExportArgs)
+		"exported %q", s.Backend.ExportArgs)
 	s.Backend.ExportArgs = nil
 	for _, part := range parts {
 		s.Assert(strings.Contains(fmt.Sprint(paper.Minutes(m).Body), part), "the minutes lack %q", part)

@@ -72,7 +72,7 @@ func TestClauses_VotedOnSeparately(t *testing.T) {
 	s := story.Open(t, asAmerican(story.Committee(5))).Press("f5")
 	s.Paste(motionWithClauses)
 	s.Press("tab", "Priya Nair", "ctrl+s")
-	s.Want("Ctrl+D biểu quyết từng khoản")
+	s.Want("F2 › biểu quyết từng khoản")
 	s.Press("ctrl+d", "Helen", "enter")
 	s.CountHands("1 4")
 	for range 2 {

@@ -56,7 +56,7 @@ type RoleLine struct {
 
 // Sheet returns a sheet of n rows that fills f, with columns for the role and the text.
 func (r *Roles) Sheet(f widget.Frame, n int) Sheet {
-	const roleWidth = 11
+	const roleWidth = 12
 	return Sheet{
 		Widths: []int{roleWidth, Inner(f).W - Margin - roleWidth - Gap}, Len: n, Cursor: r.Cursor,
 		Labels: []Cell{{f.T(text.AgendaRoleColumn), f.Theme.Key}, {f.T(text.AgendaTextColumn), f.Theme.Key}},

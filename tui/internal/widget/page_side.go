@@ -81,14 +81,14 @@ func overviewHeight(f Frame) int { return f.H * 45 / 100 }
 // drawSidePanel fills f with the right column of a wide page: the detail and the preview,
 // above the room view and any overviews for which they leave space.
 func (p Page) drawSidePanel(f Frame, isNameCut bool) (lines []string, pageCount int) {
-	if isNameCut || Width(p.RowName) > f.W-titleMargin {
+	if isNameCut {
 		p.Detail, p.RowName = slices.Insert(p.Detail, 0, NewPassage(Strong.Span(p.RowName))), ""
 	}
 	var preview pane
 	if p.Preview != nil {
 		preview = p.Preview.paneIn(f)
 	}
-	if len(preview.lines) > 0 && preview.Title == p.RowName {
+	if Width(p.RowName) > f.W-titleMargin || (len(preview.lines) > 0 && preview.Title == p.RowName) {
 		p.RowName = ""
 	}
 	p.Detail = slices.DeleteFunc(p.Detail, func(x Passage) bool { return x.InPreview && len(preview.lines) > 0 })
@@ -104,6 +104,9 @@ func (p Page) drawSidePanel(f Frame, isNameCut bool) (lines []string, pageCount 
 			preview.lines, preview.Foot = preview.lines[:free], "↓"
 		}
 		panes = append(panes, preview)
+	}
+	if last := len(p.Overviews) - 1; last >= 0 && panes.height() == borderSize { // the only pane is empty
+		panes, p.Overviews = stack{p.Overviews[last].paneIn(f.WithSize(f.W, f.H-len(bottom)))}, p.Overviews[:last]
 	}
 	for _, describe := range p.Overviews {
 		free := f.WithSize(f.W, f.H-len(bottom))

@@ -20,7 +20,9 @@ func MinutesAround(f widget.Frame, m *meeting.Meeting, minutes []paper.Section, 
 	const entriesAbove = 2
 	s := newSheet(f, m, f.T(text.MinutesName))
 	s.isClipped = true
-	reports := func(e paper.Entry) bool { return e.Key.ActionID() == id || e.Key.DecisionID() == id }
+	reports := func(e paper.Entry) bool {
+		return e.Key.ActionID() == id || e.Key.DecisionID() == id || e.Key == meeting.VoteKey(id)
+	}
 	for _, section := range minutes {
 		at := slices.IndexFunc(section.Entries, reports)
 		isSubject := section.Item != nil && section.Item.ID == id
@@ -86,11 +88,12 @@ func Agenda(f widget.Frame, m *meeting.Meeting) widget.Preview {
 	for _, it := range m.Items[first:min(len(m.Items), first+f.H+1)] {
 		mark, tone := ui.ItemMark(m, it), widget.Faint
 		if it == running {
-			tone = widget.Plain
+			tone, s.Focus = widget.Plain, len(s.Lines)
 		}
 		label := f.RenderTone(tone, widget.Fit(mark, 2*it.Level))
 		s.add(widget.Line{Label: label, Text: tone.Span(name.Normalize(it.Heading()))})
 	}
+	s.Lines = s.Lines[s.Top(f.H, 0):]
 	return s.Preview
 }
 

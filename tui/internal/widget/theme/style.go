@@ -2,6 +2,7 @@ package theme
 
 import (
 	"strings"
+	"sync"
 
 	"charm.land/lipgloss/v2"
 )
@@ -11,15 +12,17 @@ import (
 // margins and colours again for each.
 type Style struct {
 	*lipgloss.Style
-	prefix, suffix string // the output before and after the text
-	wrapsText      bool   // the text itself is unchanged; false for underlining
-	boldToggled    *Style // the same style with bold toggled
+	prefix, suffix string       // the output before and after the text
+	wrapsText      bool         // the text itself is unchanged; false for underlining
+	boldToggled    *Style       // the same style with bold toggled
+	reversed       func() Style // the same style with reverse video toggled
 }
 
 func newStyle(s lipgloss.Style) Style {
 	cache := func(s lipgloss.Style) *Style {
 		prefix, suffix, wrapsText := strings.Cut(s.Render("x y"), "x y")
-		return &Style{Style: &s, prefix: prefix, suffix: suffix, wrapsText: wrapsText}
+		reversed := sync.OnceValue(func() Style { return newStyle(s.Reverse(!s.GetReverse())) })
+		return &Style{Style: &s, prefix: prefix, suffix: suffix, wrapsText: wrapsText, reversed: reversed}
 	}
 	style, toggled := cache(s), cache(s.Bold(!s.GetBold()))
 	style.boldToggled, toggled.boldToggled = toggled, style
@@ -47,7 +50,7 @@ func (s Style) Reverse(on bool) Style {
 	if s.GetReverse() == on {
 		return s
 	}
-	return newStyle(s.Style.Reverse(on))
+	return s.reversed()
 }
 
 // Underline returns s with underlining turned on or off.

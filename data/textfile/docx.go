@@ -54,7 +54,7 @@ func isHeading(p docx.Paragraph) bool {
 func (c *documentConverter) addParagraph(p docx.Paragraph) {
 	spans := c.paragraphSpans(p)
 	switch {
-	case c.notes != nil && plainText(spans) == "": // a list item that was private leaves no number behind
+	case plainText(spans) == "" && (c.notes != nil || isPrivate(p.Text())): // a private item leaves no number
 	case c.notes != nil && p.IsTitle: // it is no item
 		c.addBlock(markup.Block{Spans: []markup.Span{{Text: plainText(spans), Bold: true}}})
 	case isHeading(p):
@@ -122,7 +122,7 @@ func (c *documentConverter) listLevel(p docx.Paragraph) int {
 
 // paragraphSpans converts the Word paragraph p to spans of plain, bold or
 // italic text. It converts text in legacy fonts to Unicode, and adds each
-// link's URL after the link's text. In notes, it sets the private lines aside.
+// link's URL after the link's text. It sets the private lines aside.
 func (c *documentConverter) paragraphSpans(p docx.Paragraph) (spans []markup.Span) {
 	label := 0 // index of the first span with the current link
 	for i, run := range p.Runs {
@@ -133,10 +133,7 @@ func (c *documentConverter) paragraphSpans(p docx.Paragraph) (spans []markup.Spa
 			label = len(spans)
 		}
 	}
-	if c.notes != nil {
-		return c.notes.takePrivateSpans(spans)
-	}
-	return spans
+	return c.takePrivateSpans(spans)
 }
 
 // addWordTable appends the Word table t to the converted document. If t has

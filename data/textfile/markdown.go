@@ -27,10 +27,7 @@ func (b *builder) addMarkdown(markdown string) {
 		b.leaveOut(&b.dropped.Headers)
 		markdown = markdown[len(settings):]
 	}
-	markdown = withoutAttributeLines(markdown)
-	if b.notes != nil {
-		markdown = b.notes.takePrivateLines(markdown)
-	}
+	markdown = b.takePrivateLines(withoutAttributeLines(markdown))
 	c := markdownConverter{builder: b, source: []byte(markdown)}
 	extensions := goldmark.WithExtensions(extension.Table, extension.Strikethrough, extension.Footnote)
 	c.addChildren(goldmark.New(extensions).Parser().Parse(text.NewReader(c.source)))

@@ -66,8 +66,7 @@ func convertNotes(raw []byte, extension string) (Text, error) {
 
 // plainNotes converts plain text, whose markup is already that of the minutes.
 func plainNotes(text string) Text {
-	text = strings.Join(joinWrappedPrivateLines(joinWrappedLines(text)), "")
-	return Text{Lines: strings.Split(text, "\n")}
+	return Text{Lines: strings.Split(joinWrappedLines(text), "\n")}
 }
 
 // notes holds the lines that bypass the formatting of a report. Escaping or joining a
@@ -88,11 +87,28 @@ func isPrivate(line string) bool {
 	return strings.HasPrefix(item, "//")
 }
 
-// takePrivateSpans moves the private lines of a paragraph to n, and returns the rest.
-func (n *notes) takePrivateSpans(spans []markup.Span) (rest []markup.Span) {
-	for _, line := range splitLines(spans) {
+// setAside keeps a private line of notes for later, and leaves one of a report out as a comment.
+func (b *builder) setAside(line placedLine) {
+	if b.notes == nil {
+		b.dropped.Comments++
+		return
+	}
+	b.notes.private = append(b.notes.private, line)
+}
+
+// takePrivateSpans sets the private lines of a paragraph aside, and returns the rest.
+func (b *builder) takePrivateSpans(spans []markup.Span) (rest []markup.Span) {
+	if !strings.Contains(markup.Text(spans), "//") {
+		return spans
+	}
+	lines := splitLines(spans)
+	for i := 0; i < len(lines); i++ {
+		line := lines[i]
 		if text := plainText(line); isPrivate(text) {
-			n.private = append(n.private, placedLine{text: text})
+			for ; i+1 < len(lines) && continuesNote(plainText(lines[i]), plainText(lines[i+1]), 0); i++ {
+				text += " " + plainText(lines[i+1])
+			}
+			b.setAside(placedLine{text: text})
 			continue
 		}
 		if len(rest) > 0 {
@@ -103,8 +119,8 @@ func (n *notes) takePrivateSpans(spans []markup.Span) (rest []markup.Span) {
 	return rest
 }
 
-// takePrivateLines moves the private lines of markdown to n, and returns the rest.
-func (n *notes) takePrivateLines(markdown string) string {
+// takePrivateLines sets the private lines of Markdown or plain text aside, and returns the rest.
+func (b *builder) takePrivateLines(markdown string) string {
 	var rest strings.Builder
 	inTable := false
 	for _, line := range joinWrappedPrivateLines(markdown) {
@@ -113,7 +129,7 @@ func (n *notes) takePrivateLines(markdown string) string {
 			inTable = markup.IsTableRow(line)
 			continue
 		}
-		n.private = append(n.private, placedLine{rest.Len(), strings.TrimSpace(line)})
+		b.setAside(placedLine{rest.Len(), strings.TrimSpace(line)})
 		if strings.Contains(line, "-->") && strings.Count(rest.String(), "<!--") > strings.Count(rest.String(), "-->") {
 			rest.WriteString("-->")
 		}
@@ -125,13 +141,12 @@ func (n *notes) takePrivateLines(markdown string) string {
 }
 
 // joinWrappedPrivateLines returns the lines of text, with their line breaks. A long private
-// line takes in the rest of its sentence, which would otherwise be printed.
+// line takes in the lines that continue it, which would otherwise be printed.
 func joinWrappedPrivateLines(text string) (lines []string) {
-	above := ""
+	above, width := "", wrappingWidth(strings.Split(text, "\n"))
 	for line := range strings.Lines(text) {
 		last, words := len(lines)-1, strings.TrimSpace(line)
-		mayWrap := lineWidth(above) >= narrowestWrap && isPrivate(lines[last])
-		if mayWrap && looksWrapped(above, words, narrowestWrap) && continuesSentence(above, words) {
+		if last >= 0 && isPrivate(lines[last]) && continuesNote(above, words, width) {
 			lines[last] = strings.TrimSpace(lines[last]) + " " + strings.TrimLeft(line, " ")
 		} else {
 			lines = append(lines, line)
@@ -139,6 +154,21 @@ func joinWrappedPrivateLines(text string) (lines []string) {
 		above = words
 	}
 	return lines
+}
+
+// continuesNote reports whether next may continue a line of a private note, in a text that is
+// wrapped at the given width, or at 0 if that is unknown. In doubt it does, because the secretary
+// can still print a note, but cannot recall a printed one.
+func continuesNote(line, next string, width int) bool {
+	marker, _ := markup.CutPastedMarker(next)
+	isMarked := marker != "" || markup.Scan(next).Kind != markup.Paragraph || strings.HasPrefix(next, "####")
+	startsBlock := isMarked || isPrivate(next) || startsWithLabel(next)
+	if startsBlock || !isProse(next) || lineWidth(line) < narrowestWrap {
+		return false
+	}
+	isFull := width > 0 && lineWidth(line)+1+lineWidth(strings.Fields(next)[0]) > width
+	isUnfinished := strings.TrimRight(line, ".!?") == line
+	return continuesSentence(line, next) || (lineWidth(line) <= widestWrap && (isFull || isUnfinished))
 }
 
 // placePrivateLines appends the private lines up to the given offset of the source. It

@@ -86,3 +86,24 @@ func TestConvertNotes_WrappedPrivateLineStaysPrivate(t *testing.T) {
 		}
 	}
 }
+
+func TestPrivateLine_IsNeverText(t *testing.T) {
+	const note = "// Ask the treasurer in private about the roofer and Mr\nZebra, her cousin."
+	word := fixture.DOCX(t, expand("<p>{Roof}</p><p>{// Zebra}</p><p>{It leaks.}</p>"), "", "")
+	text := []byte("Roof\n\n" + note + "\nIt leaks.\n- // Zebra")
+	for extension, raw := range map[string][]byte{".txt": text, ".md": text, ".docx": word} {
+		report, err := convertFileContent(raw, extension)
+		if err != nil || strings.Join(report.Lines, " ") != "Roof It leaks." || report.Dropped.Comments == 0 {
+			t.Errorf("the %s report is %+v, %v", extension, report, err)
+		}
+		notes, err := convertNotes(raw, extension)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, line := range notes.Lines {
+			if strings.Contains(line, "Zebra") != isPrivate(line) {
+				t.Errorf("the %s notes have the line %q", extension, line)
+			}
+		}
+	}
+}

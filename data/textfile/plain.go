@@ -14,7 +14,7 @@ import (
 // quotations, and tables whose columns are separated by tabs or "|". All other
 // text is taken literally.
 func (b *builder) addPlainText(text string) {
-	lines := strings.Split(markup.ConvertPastedText(joinWrappedLines(text)), "\n")
+	lines := strings.Split(markup.ConvertPastedText(joinWrappedLines(b.takePrivateLines(text))), "\n")
 	for i, line := range lines {
 		lines[i] = name.Normalize(line)
 	}
@@ -38,11 +38,10 @@ func (b *builder) addPlainText(text string) {
 // The widths at which text may have been wrapped.
 const narrowestWrap, widestWrap = 40, 120
 
-// joinWrappedLines rejoins the lines of each paragraph if the text was wrapped
-// at a fixed width, as in an email. It assumes so if at least half of the lines
-// that reach that width end in the middle of a sentence.
-func joinWrappedLines(text string) string {
-	lines, width := strings.Split(text, "\n"), 0
+// wrappingWidth returns the fixed width at which lines were wrapped, as in an email, or 0 if
+// they were not. At least half of the lines that reach that width must end in the middle of a
+// sentence.
+func wrappingWidth(lines []string) (width int) {
 	for _, line := range lines {
 		if isProse(line) && !strings.Contains(line, "://") { // an address cannot be wrapped
 			width = max(width, lineWidth(line))
@@ -58,8 +57,19 @@ func joinWrappedLines(text string) string {
 		}
 	}
 	if width < narrowestWrap || width > widestWrap || midSentence < 2 || 2*midSentence < full {
+		return 0
+	}
+	return width
+}
+
+// joinWrappedLines rejoins the lines of each paragraph, if the text was wrapped at a fixed width.
+func joinWrappedLines(text string) string {
+	width := wrappingWidth(strings.Split(text, "\n"))
+	text = strings.Join(joinWrappedPrivateLines(text), "")
+	if width == 0 {
 		return text
 	}
+	lines := strings.Split(text, "\n")
 	// Without empty lines between paragraphs, a full stop may be the end of one.
 	spaced := slices.ContainsFunc(lines[1:len(lines)-1], func(line string) bool {
 		return strings.TrimSpace(line) == ""
@@ -68,7 +78,7 @@ func joinWrappedLines(text string) string {
 	for i, line := range lines {
 		switch {
 		case i == 0:
-		case looksWrapped(lines[i-1], line, width) && (spaced || !endsSentence(lines[i-1])):
+		case !isPrivate(lines[i-1]) && looksWrapped(lines[i-1], line, width) && (spaced || !endsSentence(lines[i-1])):
 			joined.WriteByte(' ')
 			line = strings.TrimSpace(line)
 		default:

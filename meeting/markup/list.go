@@ -224,7 +224,17 @@ func (open nestedLists) firstMarkerInSameStyle(marker Marker, followingLines []s
 	return letters
 }
 
-var romanNumerals = strings.Fields("i ii iii iv v vi vii viii ix x xi xii xiii xiv xv xvi xvii xviii xix xx")
+var romanNumerals = strings.Fields("i ii iii iv v vi vii viii ix x xi xii xiii xiv xv xvi xvii xviii xix xx " +
+	"xxi xxii xxiii xxiv xxv xxvi xxvii xxviii xxix xxx")
+
+// RomanValue returns the value of a Roman numeral in capitals, from I to XXX. It returns 0 for
+// any other text.
+func RomanValue(numeral string) int {
+	if numeral != strings.ToUpper(numeral) {
+		return 0
+	}
+	return 1 + slices.Index(romanNumerals, strings.ToLower(numeral))
+}
 
 // markerForNextItem returns the marker for the next item of the list, such as "c)"
 // after "b)". It repeats a bullet, or any other marker whose successor it does

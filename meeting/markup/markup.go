@@ -130,8 +130,8 @@ func (p *Parser) Parse(lines []string) []Block {
 	return blocks
 }
 
-// IsHeading reports whether line is a sub-heading. There is only one level, but
-// "## " and "### " are accepted too, because people know them from Markdown.
+// IsHeading reports whether line is a sub-heading. It starts with "# ", "## " or
+// "### ". The minutes print the last of those one level below the others.
 func IsHeading(line string) bool { return Scan(line).Kind == Heading }
 
 // PlainLines returns the words of a text without markers and styles: one line

@@ -29,9 +29,6 @@ var labelShape = lazy.Regexp(`^((?:((?:\pL+\.? ){0,2})#?(?:\p{Lu}{1,4}[/.-]?)?\d
 
 const alphabet = "abcdefghijklmnopqrstuvwxyz"
 
-var romanNumerals = strings.Fields("i ii iii iv v vi vii viii ix x xi xii xiii xiv xv xvi xvii xviii xix xx " +
-	"xxi xxii xxiii xxiv xxv xxvi xxvii xxviii xxix xxx")
-
 // cutBullet splits s into its bullet and its text. Any symbol is a bullet. It
 // returns 0 and s if there is none.
 func cutBullet(s string) (bullet rune, rest string) {
@@ -92,8 +89,8 @@ func newLabel(text, rest string) label {
 	}
 	lower := strings.ToLower(letters)
 	number := 1 + strings.Index(alphabet, strings.ReplaceAll(lower, "đ", "e"))
-	if at := slices.Index(romanNumerals, lower); at >= 0 && len(l.numbers) == 0 {
-		number, style = at+1, "i"
+	if value := markup.RomanValue(strings.ToUpper(letters)); value > 0 && len(l.numbers) == 0 {
+		number, style = value, "i"
 	}
 	if lower != letters {
 		style = strings.ToUpper(style)

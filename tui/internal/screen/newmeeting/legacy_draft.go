@@ -157,7 +157,7 @@ func (e wizardAnswers) applyPeople(c *ui.Context, s *meeting.Setup) {
 	for field, role := range []meeting.Role{meeting.Chair, meeting.Secretary, meeting.HeadTeller} {
 		for _, line := range ui.NonBlankLines(e.answer(peopleStep, field)) {
 			s.Officers = append(s.Officers, meeting.Officer{
-				ID: c.NewID(), Role: role, Person: roster.Person(ui.ListPrefix().ReplaceAllString(line, "")),
+				ID: c.NewID(), Role: role, Person: roster.Person(ui.TrimListMarker(line)),
 			})
 			if role == meeting.HeadTeller {
 				role = meeting.Teller
@@ -166,7 +166,7 @@ func (e wizardAnswers) applyPeople(c *ui.Context, s *meeting.Setup) {
 	}
 	for _, line := range ui.NonBlankLines(e.answer(peopleStep, 3)) {
 		s.Guests = append(s.Guests,
-			meeting.Guest{ID: c.NewID(), Person: roster.Person(ui.ListPrefix().ReplaceAllString(line, ""))})
+			meeting.Guest{ID: c.NewID(), Person: roster.Person(ui.TrimListMarker(line))})
 	}
 }
 

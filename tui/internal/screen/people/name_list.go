@@ -17,7 +17,7 @@ import (
 // Treasurer", without their numbers or bullets.
 func linesOfList(rows []string) []string {
 	return ui.Labels(rows, func(row string) string {
-		row = ui.ListPrefix().ReplaceAllString(strings.TrimLeft(row, " |"), "")
+		row = ui.TrimListMarker(strings.TrimLeft(row, " |"))
 		return strings.Join(ui.NonBlankLines(strings.ReplaceAll(row, "|", "\n")), ", ")
 	})
 }

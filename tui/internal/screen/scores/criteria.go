@@ -94,7 +94,7 @@ func criterionForm(c *ui.Context, at int) dialog.Dialog {
 		}
 		for i, line := range names {
 			x := meeting.Criterion{ID: old.ID + meeting.ID("-"+strconv.Itoa(i)), Kind: kind}
-			x.Name, x.Max = parseCriterionLine(ui.ListPrefix().ReplaceAllString(line, ""), maxPoints)
+			x.Name, x.Max = parseCriterionLine(ui.TrimListMarker(line), maxPoints)
 			criteria = append(criteria, x)
 		}
 		return meeting.CriteriaSet{Criteria: criteria}, nil

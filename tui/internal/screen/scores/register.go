@@ -145,7 +145,7 @@ func registrationForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		}
 		var b meeting.Registered
 		for _, n := range names {
-			n = ui.ListPrefix().ReplaceAllString(n, "")
+			n = ui.TrimListMarker(n)
 			b.Registrations = append(b.Registrations,
 				meeting.NewRegistration{ID: c.NewID(), Title: title, Unit: unit, Name: n})
 		}

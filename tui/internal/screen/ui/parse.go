@@ -4,9 +4,11 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
 	"thuky/tui/internal/text"
 )
 
@@ -24,9 +26,21 @@ func ParseInt(s string) (int, error) {
 // the cells of a typed or pasted line.
 var ColumnSeparator = lazy.Regexp(`\s*[|\t]\s*`)
 
-// ListPrefix matches the number or bullet at the start of a line of a pasted
-// list.
-var ListPrefix = lazy.Regexp(`^(\d{1,3}\s*[.)|/\t-]\s*|[-•*+]\s+)`)
+// TrimListMarker returns a line of a pasted list of names without its number or bullet. It
+// accepts figures that are typed loosely, as in "1.Ann" and "2 - Bo". It keeps a single letter,
+// which may be an initial.
+func TrimListMarker(line string) string {
+	afterFigures := strings.TrimLeft(line, "0123456789")
+	figures, rest := strings.TrimSuffix(line, afterFigures), strings.TrimLeft(afterFigures, " ")
+	if markup.Scan(figures+". ").Kind == markup.ListItem && strings.IndexAny(rest, ".)|/\t-") == 0 {
+		return strings.TrimSpace(rest[1:])
+	}
+	marker, rest := markup.CutPastedMarker(line)
+	if strings.ContainsFunc(string(marker), unicode.IsLetter) && utf8.RuneCountInString(string(marker)) == len("A.") {
+		return line
+	}
+	return rest
+}
 
 // LooksLikeReason reports whether text typed into a field for a reason is
 // plausible. It must contain a letter and not start with "+". This rejects keys

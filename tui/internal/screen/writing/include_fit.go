@@ -149,7 +149,7 @@ func inSentenceCase(heading string, spellings map[wordPair]wordPair) string {
 	words := slices.Clone(capitals)
 	for i, word := range capitals {
 		bare := strings.TrimFunc(word, unicode.IsPunct)
-		if syllable.IsPossible(strings.ToLower(bare)) && !slices.Contains(romanNumerals, bare) {
+		if syllable.IsPossible(strings.ToLower(bare)) && markup.RomanValue(bare) == 0 {
 			words[i] = strings.ToLower(word)
 		}
 	}
@@ -212,9 +212,6 @@ func markerOf(b markup.Block) markup.Marker {
 // labelOf returns the number or letter of a marker, without what follows it.
 func labelOf(marker markup.Marker) string { return strings.TrimRight(string(marker), ".)/") }
 
-// romanNumerals holds the numbers that the parts of a report can have.
-var romanNumerals = strings.Fields("I II III IV V VI VII VIII IX X XI XII XIII XIV XV XVI XVII XVIII XIX XX")
-
 // relabelRomanParts returns a copy of lines in which the parts I, II and so on are
 // a), b) and so on. If the report already uses letters, they are (I), (II)
 // instead. newLabel returns the label for the part with a given index. It is nil if
@@ -227,14 +224,18 @@ func relabelRomanParts(lines []string) (relabelled []string, newLabel func(part 
 	if !hasLabel("I") || !hasLabel("II") {
 		return lines, nil
 	}
-	newLabel = func(part int) string { return string([]rune("abcdđeghiklmnopqrstu")[part]) + ")" }
+	letters := []rune("abcdđeghiklmnopqrstu")
+	numerals := map[int]string{0: "I", 1: "II"} // the others are added as they occur
+	newLabel = func(part int) string { return string(letters[part]) + ")" }
 	if hasLabel("A") || hasLabel("a") {
-		newLabel = func(part int) string { return "(" + romanNumerals[part] + ")" }
+		newLabel = func(part int) string { return "(" + numerals[part] + ")" }
 	}
 	relabelled = slices.Clone(lines)
 	for _, b := range blocks {
 		marker := markerOf(b)
-		if part := slices.Index(romanNumerals, labelOf(marker)); part >= 0 && b.Kind != markup.Quotation {
+		part := markup.RomanValue(labelOf(marker)) - 1
+		if part >= 0 && part < len(letters) && b.Kind != markup.Quotation {
+			numerals[part] = labelOf(marker)
 			relabelled[b.Line] = strings.Replace(lines[b.Line], string(marker), newLabel(part), 1)
 		}
 	}

@@ -30,6 +30,14 @@ func (b *Buffer) CanMark() bool {
 	return from == to && b.rows[b.currentParagraphRow()].canBecomeFact()
 }
 
+// WouldMarkSeveralSentences reports whether nothing is selected, and the paragraph of
+// [Buffer.ParagraphKind] has more than one sentence.
+func (b *Buffer) WouldMarkSeveralSentences() bool {
+	line := b.rows[b.currentParagraphRow()].text
+	_, end := label.Widen(line, 0, 0)
+	return !b.HasSelection() && end < len(line)
+}
+
 func (b *Buffer) hasSelectionToMark(index int) bool {
 	start, end := b.selectedBytesInRow(index)
 	return start < end && b.rows[index].canBecomeFact()

@@ -4,22 +4,32 @@ import "thuky/meeting/lang"
 
 // Texts for marking the secretary's own words.
 var (
-	MarkAction  = lang.Text{"ghi đoạn này thành việc được giao", "make this an action"}
+	MarkAction  = lang.Text{"ghi đoạn này thành nhiệm vụ", "make this an action"}
 	MarkItem    = lang.Text{"ghi dòng này thành mục", "make this line an item"}
-	MarkTable   = lang.Text{"ghi mỗi hàng thành một việc", "make each row an action"}
+	MarkTable   = lang.Text{"ghi mỗi hàng thành một nhiệm vụ", "make each row an action"}
 	OwnerOffer  = lang.Text{"Chưa rõ ai làm. Nếu là %s, nhấn Ctrl+N.", "No owner yet. If it is %s, press Ctrl+N."}
 	OwnerAccept = lang.Text{"nhận người làm", "accept owner"}
 
-	TableTask        = lang.Text{"Cột công việc", "Action column"}
+	MarkSentenceHint = lang.Text{
+		"Đã ghi cả đoạn. Muốn ghi một câu: Ctrl+Z, rồi chọn một từ trong câu đó.",
+		"Paragraph marked. For one sentence, press Ctrl+Z and select a word in it.",
+	}
+	PersonDoubtful = lang.Text{
+		"Đã tính là một người: “%s”. Nếu sai, hãy sửa dòng đó.",
+		"Counted as one person: “%s”. If that is wrong, change the line.",
+	}
+	TableConfirm = lang.Text{"Nhấn 6 để xác nhận các cột.", "Press 6 to confirm the columns."}
+
+	TableTask        = lang.Text{"Cột nhiệm vụ", "Action column"}
 	TableOwner       = lang.Text{"Cột người làm", "Owner column"}
 	TableDue         = lang.Text{"Cột thời hạn", "Due date column"}
 	TableNoColumn    = lang.Text{"không có", "none"}
 	TableFirstRow    = lang.Text{"Hàng đầu", "First row"}
 	TableRowIsHeader = lang.Text{"là tiêu đề", "headings"}
-	TableRowIsAction = lang.Text{"là một việc", "an action"}
-	TableHint        = lang.Text{"Các ô còn lại được ghi sau công việc.", "Any other cells are added to the action."}
+	TableRowIsAction = lang.Text{"là một nhiệm vụ", "an action"}
+	TableHint        = lang.Text{"Các ô còn lại được ghi sau nhiệm vụ.", "Any other cells are added to the action."}
 	TableOffer       = lang.Text{
-		"Muốn ghi thành việc, nhấn Ctrl+D trong bảng.", "To record actions, press Ctrl+D in the table.",
+		"Muốn ghi thành nhiệm vụ, nhấn Ctrl+D trong bảng.", "To record actions, press Ctrl+D in the table.",
 	}
 	TableColumnTwice = lang.Text{
 		"Một cột được chọn hai lần. Hãy chọn cột khác.", "One column is chosen twice. Choose another.",

@@ -2,10 +2,13 @@ package minutes
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/markup"
 	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
 )
 
 // A RecapLayout is a [Listing] that repeats the actions, as a list or as a table.
@@ -69,4 +72,64 @@ func (w *writer) tableOfActions(actions []*meeting.Directive, withAssigner bool)
 		})
 	}
 	return t
+}
+
+// printRowsAsTablesOfActions prints as one table each run of typed actions that came from the
+// rows of a table. The first entry of the run prints all of it.
+func (w *writer) printRowsAsTablesOfActions(entries []Entry) {
+	var run []*Entry
+	for i := range entries {
+		e := &entries[i]
+		if len(e.Printed) == 0 {
+			continue
+		}
+		isRow := canBeRow(e)
+		if len(run) > 0 && (!isRow || !w.areEquallyConfidential(run[0], e)) {
+			w.printAsTableOfActions(run)
+			run = nil
+		}
+		if isRow {
+			run = append(run, e)
+		}
+	}
+	w.printAsTableOfActions(run)
+}
+
+// canBeRow reports whether e is a typed action whose line is like those that rows become. Its
+// owner and due date, if it has any, are in final brackets.
+func canBeRow(e *Entry) bool {
+	if e.Kind != TextEntry || e.Key.ActionID() == "" || len(e.Lines) != 1 {
+		return false
+	}
+	isBare := e.Fact.Owner == "" && e.Fact.Due == "" && strings.HasSuffix(e.Lines[0], ": "+e.Fact.Text)
+	return isBare || hasDetailsApart(e)
+}
+
+// hasDetailsApart reports whether the line of the action e ends with brackets that its text lacks.
+func hasDetailsApart(e *Entry) bool {
+	return strings.Contains(e.Lines[0], e.Fact.Text+" (") && !strings.HasSuffix(e.Lines[0], e.Fact.Text)
+}
+
+// printAsTableOfActions replaces the printed lines of rows with a table. It does nothing unless
+// one of them has its details apart.
+func (w *writer) printAsTableOfActions(rows []*Entry) {
+	if !slices.ContainsFunc(rows, hasDetailsApart) {
+		return
+	}
+	var actions []*meeting.Directive
+	for _, e := range rows {
+		at := slices.IndexFunc(w.M.Directives, func(d *meeting.Directive) bool { return d.ID == e.Key.ActionID() })
+		if at < 0 {
+			return
+		}
+		actions = append(actions, w.M.Directives[at])
+	}
+	table := w.tableOfActions(actions, false)
+	for i, e := range rows {
+		if marker, _ := markup.CutMarker(e.Lines[0]); marker != "" && !marker.IsBullet() {
+			table.Rows[i][0] = string(marker) + " " + table.Rows[i][0]
+		}
+		e.Printed = []document.Block{}
+	}
+	rows[0].Printed = []document.Block{prose.WithoutEmptyColumns(table)}
 }

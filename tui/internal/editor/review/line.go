@@ -74,6 +74,8 @@ func entryLines(e *paper.Entry) []line {
 	switch {
 	case e.Printed == nil:
 		return nil
+	case isInTableOfActions(e):
+		return printedLines(e.Printed)
 	case len(e.Lines) > 0 && e.Kind != paper.HeadingEntry:
 		return sourceLines(e.Lines)
 	}
@@ -88,6 +90,13 @@ func entryLines(e *paper.Entry) []line {
 		}
 	}
 	return lines
+}
+
+// isInTableOfActions reports whether e is a typed action that prints as a generated row. The
+// first such entry prints the whole table.
+func isInTableOfActions(e *paper.Entry) bool {
+	isProse := func(b paper.Block) bool { _, isTable := b.(paper.Table); return !isTable }
+	return e.Kind == paper.TextEntry && e.Key.ActionID() != "" && !slices.ContainsFunc(e.Printed, isProse)
 }
 
 // sourceLines returns those lines of markup that print something.

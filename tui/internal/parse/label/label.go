@@ -50,6 +50,8 @@ var kinds = map[string]Kind{
 	"in the chair": Chair, "chairman": Chair, "chairwoman": Chair, "chairperson": Chair, "presiding": Chair,
 	"secretary": Secretary, "clerk": Secretary, "lần họp tiếp theo": NextMeeting,
 	"members absent": Away, "members excused": Away, "not present": Away,
+	"apologies from": Away, "apologies received": Away, "apologies received from": Away,
+	"apologies were received from": Away, "apologies for absence were received from": Away,
 	"next meeting": NextMeeting, "họp lần sau": NextMeeting,
 }
 

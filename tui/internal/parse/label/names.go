@@ -24,7 +24,8 @@ type listPart struct {
 func splitNames(line string, detail meeting.Detail) (parts []listPart) {
 	read := Read(columnsToCommas(line))
 	list, later := cutSentence(read.Words)
-	splitsAtComma := read.Kind != Text && detail.IsAttendance() && !strings.Contains(list, ";")
+	listsSeveral := read.Kind != Text || listsOnlyNames(list)
+	splitsAtComma := listsSeveral && detail.IsAttendance() && !strings.Contains(list, ";")
 	if first, _, _ := strings.Cut(list, ","); withoutPluralTitle(first) != first {
 		splitsAtComma = !strings.Contains(list, ";")
 	}
@@ -45,6 +46,16 @@ func splitNames(line string, detail meeting.Detail) (parts []listPart) {
 		parts = append(parts, listPart{later, true})
 	}
 	return parts
+}
+
+// listsOnlyNames reports whether the commas of a list item separate people, and not a person
+// from an office. Two parts are too few to tell, as in "Ann Reed, Acme Homes".
+func listsOnlyNames(item string) bool {
+	parts := splitList(item, true)
+	return len(parts) > 2 && !slices.ContainsFunc(parts, func(part string) bool {
+		p, _ := readPerson(part)
+		return !isName(p.Name) || p.Office != "" || roster.IsOffice(p.Name)
+	})
 }
 
 // contradicts reports whether s says the opposite of the attendance that detail states.
@@ -145,6 +156,8 @@ var (
 	awayPhrases = strings.Split("absent,apology,apologies,excused,regrets,away,unable,except,not,cannot,ill,sick,"+
 		"unwell,leave,on holiday,on vacation,no show,vắng,nghỉ,ốm,phép,trừ,bận,đi công tác,đi học,đi họp,nằm viện,"+
 		"không dự,không tham dự,không đến,không có mặt,không thể", ",")
+	mannerPhrases = strings.Split("late,lateness,early,left,leave,arrived,joined,item,part,online,remote,remotely,"+
+		"video,phone,zoom,teams,in person,voting,minutes,guest,muộn,về sớm,trực tuyến,thay", ",")
 	presentPhrases = strings.Split("present,in attendance,attendees,có mặt", ",")
 )
 

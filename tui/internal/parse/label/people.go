@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -60,7 +61,7 @@ func ReadDetail(m *meeting.Meeting, key meeting.EntryKey, line string, newID fun
 // NotPeople returns the parts of line that name nobody in m, such as an office or a new
 // name without capitals. It returns nil unless the line can state the people of d.
 func NotPeople(m *meeting.Meeting, d meeting.Detail, line string) (missed []string) {
-	if d == "" || d.HasValue() || d == meeting.NextDateDetail || !CanState(line, d) {
+	if !canName(line, d) {
 		return nil
 	}
 	for _, part := range splitNames(line, d) {
@@ -110,13 +111,64 @@ func readPeople(m *meeting.Meeting, detail meeting.Detail, parts []listPart) (pe
 			named.ID, named.Person.Name = u.ID, u.Name
 		}
 		isOffice := p.Honorific == "" && p.Office == "" && roster.IsOffice(p.Name)
-		isPerson := named.ID != "" || (canBeNew && isName(p.Name) && !isOffice)
+		isNewName := isName(p.Name) && !isOffice && !mayBeSpeech(m, detail, p)
+		isPerson := named.ID != "" || (canBeNew && isNewName)
 		if isPerson {
 			people = append(people, named)
 		}
 		more = more || !isPerson || remark != ""
 	}
 	return people, more
+}
+
+// mayBeSpeech reports whether p, after the label of an officer, may be a word that the officer
+// said, as in "Chair: Congratulations". It is one bare word, longer than a Vietnamese syllable or
+// a short given name, and no member's name has it.
+func mayBeSpeech(m *meeting.Meeting, detail meeting.Detail, p meeting.Person) bool {
+	const longestGivenName = 6
+	return isUnknownWord(m, detail, p) && utf8.RuneCountInString(p.Name) > longestGivenName
+}
+
+// isUnknownWord reports whether the officer p is one bare word that is in no name of a member.
+func isUnknownWord(m *meeting.Meeting, detail meeting.Detail, p meeting.Person) bool {
+	isBare := p.Honorific == "" && p.Office == "" && !strings.ContainsAny(p.Name, " .")
+	return !detail.IsAttendance() && isBare && !slices.ContainsFunc(m.Units, func(u *meeting.Unit) bool {
+		return hasAnyWord(u.Name+" "+u.Attendee().Name, name.Fold(p.Name))
+	})
+}
+
+// Doubtful returns the parts of line that each count as one person of d, but may mean something
+// else: someone present with an unfamiliar remark, an office that may be a second name, or an
+// officer who is one unknown word.
+func Doubtful(m *meeting.Meeting, d meeting.Detail, line string) (doubts []string) {
+	if !canName(line, d) {
+		return nil
+	}
+	for _, part := range splitNames(line, d) {
+		if people, _ := readPeople(m, d, []listPart{part}); people == nil {
+			continue
+		}
+		p, remark := readPerson(part.text)
+		hasOddRemark := d == meeting.PresentDetail && (!isFamiliar(p.Office) || !isFamiliar(remark))
+		mayBeTwo := d.IsAttendance() && isName(p.Office) && !isFamiliar(p.Office)
+		if hasOddRemark || mayBeTwo || isUnknownWord(m, d, p) {
+			doubts = append(doubts, part.text)
+		}
+	}
+	return doubts
+}
+
+// isFamiliar reports whether a remark on a person is empty, or gives only offices and ways to attend.
+func isFamiliar(remark string) bool {
+	return !slices.ContainsFunc(strings.Split(remark, ","), func(s string) bool {
+		s = strings.TrimSpace(s)
+		return s != "" && !roster.IsOffice(s) && Read(s+":").Kind == Text && !hasPhrase(s, mannerPhrases)
+	})
+}
+
+// canName reports whether d is about people, and line can state it.
+func canName(line string, d meeting.Detail) bool {
+	return d != "" && !d.HasValue() && d != meeting.NextDateDetail && CanState(line, d)
 }
 
 // isExcuse reports whether the remark on someone in a line of the given detail excuses

@@ -124,7 +124,7 @@ func (t ActionTable) longestColumn() int {
 
 // Lines returns a line in the language l for each row that is not empty, such as
 // "Action: Fill the bins (owner: Ann; due: 30 Nov)". Other cells follow the task, each with
-// its heading. A row without a task gets no label.
+// its heading. A row without a task gets no label, and a finished row gets a ticked box.
 func (t ActionTable) Lines(l lang.Lang) (lines []string) {
 	for i, row := range t.Rows {
 		if isHeader := i == 0 && t.HasHeader; !isHeader && slices.ContainsFunc(row, isFilled) {
@@ -132,6 +132,34 @@ func (t ActionTable) Lines(l lang.Lang) (lines []string) {
 		}
 	}
 	return lines
+}
+
+// The words of a table that mark an action as done, as name.Fold returns them.
+var (
+	doneCells = strings.Split("done,complete,completed,closed,finished,xong,đã xong,hoàn thành,đã hoàn thành,"+
+		"hoàn tất,đã hoàn tất,đã thực hiện,đã làm", ",")
+	tickCells      = strings.Split("yes,y,x,[x],✓,✔,✅,☑,☒,100%,có,rồi", ",")
+	statusHeadings = strings.Split("status,state,progress,update,trạng thái,tình trạng,tình hình,tiến độ", ",")
+	goalHeadings   = strings.Split("target,goal,expected,mục tiêu,yêu cầu,dự kiến,cần đạt", ",")
+)
+
+// isDone reports whether a cell of row says only that its action is done. A tick
+// counts only under a heading such as "Done" or "Status".
+func (t ActionTable) isDone(row []string) bool {
+	for i, cell := range row {
+		heading := ""
+		if t.HasHeader {
+			heading = t.Rows[0][i]
+		}
+		cell = name.Fold(cell)
+		isTick := slices.Contains(tickCells, cell) &&
+			(hasPhrase(heading, doneCells) || (hasPhrase(heading, statusHeadings) && cell != "x"))
+		words := strings.Trim(strings.TrimPrefix(cell, "status:"), " .!✓✔✅")
+		if i != t.Task && !hasPhrase(heading, goalHeadings) && (isTick || slices.Contains(doneCells, words)) {
+			return true
+		}
+	}
+	return false
 }
 
 func isFilled(cell string) bool { return strings.Trim(cell, "-–— ") != "" }
@@ -158,6 +186,9 @@ func (t ActionTable) line(l lang.Lang, row []string) string {
 	}
 	if t.Due != NoColumn && isFilled(row[t.Due]) {
 		details = append(details, dueLabel.In(l)+row[t.Due])
+	}
+	if isFilled(row[t.Task]) && t.isDone(row) {
+		marker += "[x] "
 	}
 	line := marker + strings.Join(parts, " – ")
 	if details != nil {

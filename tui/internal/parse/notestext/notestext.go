@@ -55,6 +55,9 @@ type Line struct {
 	rule     string // the rule that follows the header of a table
 
 	listsSeveral bool // its commas separate people, although it is a list item
+	isNested     bool // it is a sub-heading within another
+
+	confirmed *label.ActionTable // the table that it starts, once the secretary has chosen the columns
 }
 
 // Words returns the text of l without emphasis.
@@ -192,6 +195,9 @@ func (l Line) format(language lang.Lang, covering Role) string {
 		}
 		return "# " + l.Source
 	case Subheading:
+		if l.isNested {
+			return "### " + l.Source
+		}
 		return "## " + l.Source
 	case Label:
 		if read.Kind == label.Text {
@@ -220,8 +226,41 @@ func (d *Draft) endOfTable(first int) int {
 	return end
 }
 
-// actionTable proposes the columns of a table. ok is false unless each line is one row of t.
+// TableAt returns the table whose first row is at index. ok is false if no table starts there.
+func (d *Draft) TableAt(index int) (_ label.ActionTable, ok bool) {
+	l := d.Lines[index]
+	if !l.isRow() || (index > 0 && d.Lines[index-1].isRow() && !l.afterGap) {
+		return label.ActionTable{}, false
+	}
+	return actionTable(d.Lines[index:d.endOfTable(index)])
+}
+
+// ConfirmTable makes actions of the rows that have a task, unless they are left out. t is the
+// result of [Draft.TableAt] for index, with the chosen columns.
+func (d *Draft) ConfirmTable(index int, t label.ActionTable) {
+	d.Lines[index].confirmed = &t
+	for i, row := range t.Rows {
+		switch l := &d.Lines[index+i]; {
+		case i == 0 && t.HasHeader:
+			l.Role = Label
+		case l.Role == LeftOut:
+		case row[t.Task] == "":
+			l.Role = Text
+		default:
+			l.Role = Action
+		}
+	}
+}
+
+// HasProposedColumns reports whether l heads a table of actions whose columns are not confirmed.
+func (l Line) HasProposedColumns() bool { return l.Role == Label && l.isRow() && l.confirmed == nil }
+
+// actionTable returns a table with its confirmed or proposed columns.
+// ok is false unless each line is one row of t.
 func actionTable(rows []Line) (t label.ActionTable, ok bool) {
+	if rows[0].confirmed != nil {
+		return *rows[0].confirmed, true
+	}
 	var lines []string
 	for _, row := range rows {
 		lines = append(lines, row.Source)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/parse/label"
@@ -268,6 +269,7 @@ func (l Line) holdsBusiness() bool {
 // proposeHeadings makes an item of each heading that is not within another item.
 func (d *Draft) proposeHeadings() {
 	itemDepth := 0 // of the current item; 0 if there is none
+	subDepth := 0  // of its last sub-heading that is not nested
 	for i, l := range d.Lines {
 		if l.depth == 0 || l.Role != Text {
 			continue
@@ -275,13 +277,15 @@ func (d *Draft) proposeHeadings() {
 		below := d.Lines[i+1:]
 		next := slices.IndexFunc(below, func(b Line) bool { return b.depth > 0 })
 		switch {
+		case itemDepth > 0 && subDepth > 0 && l.depth > subDepth:
+			d.Lines[i].Role, d.Lines[i].isNested = Subheading, true
 		case itemDepth > 0 && l.depth > itemDepth:
-			d.Lines[i].Role = Subheading
+			d.Lines[i].Role, subDepth = Subheading, l.depth
 		case l.labelKind() == label.Present && !label.IsListItem(l.Source),
 			l.holdsBusiness() && next >= 0 && below[next].depth > l.depth:
 			d.Lines[i].Role, itemDepth = Subheading, 0
 		default:
-			d.Lines[i].Role, itemDepth = Item, l.depth
+			d.Lines[i].Role, itemDepth, subDepth = Item, l.depth, 0
 		}
 	}
 }
@@ -292,15 +296,13 @@ type serial struct {
 	value int
 }
 
-var romanNumerals = strings.Fields("I II III IV V VI VII VIII IX X XI XII XIII XIV XV XVI XVII XVIII XIX XX")
-
 // serial returns the number that starts l, such as "4.", "IV." or "24/117". Its value is 0
 // if there is none.
 func (l Line) serial() serial {
 	number, _ := numbering.CutHeading(l.Words())
 	number = strings.TrimRight(number, ".)/:")
-	if at := slices.Index(romanNumerals, number); at >= 0 {
-		return serial{"I", at + 1}
+	if value := markup.RomanValue(number); value > 0 {
+		return serial{"I", value}
 	}
 	at := strings.LastIndexByte(number, '/') + 1
 	value, _ := strconv.Atoi(number[at:]) // 0 for "a" or "6.1"

@@ -53,17 +53,33 @@ func (p *notesPreview) Update(f widget.Frame, msg tea.Msg) (done bool, _ request
 	case (key == "enter" || key == "ctrl+s") && p.err == nil:
 		return true, p.page.create
 	case isRole:
-		p.setRole(role)
+		return false, p.setRole(role)
 	default:
 		p.Navigate(key, len(p.notes.draft.Lines), func(i int) bool { return p.describe(f, i).Doubt != "" })
 	}
 	return false, nil
 }
 
-// setRole gives a role to the selected lines, and reads the page again.
-func (p *notesPreview) setRole(role notestext.Role) {
+// setRole gives a role to the selected lines. To make actions from the first row of a table, it
+// instead returns a request that asks for the columns.
+func (p *notesPreview) setRole(role notestext.Role) request.Request {
 	first, last := p.Selection()
+	if table, ok := p.notes.draft.TableAt(first); ok && role == notestext.Action {
+		accept := func(chosen label.ActionTable) request.Request {
+			return request.Call(func() {
+				p.notes.draft.ConfirmTable(first, chosen)
+				p.reread()
+			})
+		}
+		return ui.WithContext(func(c *ui.Context) request.Request { return ui.ConfirmColumns(c, table, accept) })
+	}
 	p.notes.draft.SetRole(first, last, role)
+	p.reread()
+	return nil
+}
+
+// reread reads the page with the present roles.
+func (p *notesPreview) reread() {
 	page, err := p.read()
 	if err == nil {
 		p.page = page
@@ -121,6 +137,7 @@ func (p *notesPreview) describe(f widget.Frame, index int) sheetview.RoleLine {
 		Number: index + 1, Role: text.NotesRoles[l.Role], Text: l.Words(),
 		Faint: l.Role == notestext.LeftOut || l.Role == notestext.Private, Remark: recordedAs(f, m, placed.Key),
 	}
+	doubts := label.Doubtful(m, placed.Key.Detail(), placed.Text)
 	switch missed := label.NotPeople(m, placed.Key.Detail(), placed.Text); {
 	case l.MayBeItem:
 		line.Doubt = f.T(text.NotesMayBeItem)
@@ -128,6 +145,10 @@ func (p *notesPreview) describe(f widget.Frame, index int) sheetview.RoleLine {
 		line.Doubt = f.T(text.NotesNotCounted, strings.Join(missed, "; "))
 	case mayHideNames(m.DetailLine(placed.Key), placed.Text):
 		line.Doubt = f.T(text.NotesOnePerson)
+	case doubts != nil:
+		line.Doubt = f.T(text.PersonDoubtful, strings.Join(doubts, "; "))
+	case l.HasProposedColumns():
+		line.Doubt = f.T(text.TableConfirm)
 	case l.Role.IsRecorded() && line.Remark == "" && placed.Key.DecisionID() == "":
 		line.Doubt = f.T(text.NotesOnlyText)
 	}

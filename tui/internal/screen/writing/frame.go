@@ -71,7 +71,7 @@ const closingTimeKey = "end/time"
 
 // warnOfUnrecordedPeople returns a request that warns if the saved edit has a line about
 // people that the record could not follow, because a vote has opened or because part
-// of the line names nobody.
+// of the line names nobody. Otherwise it warns of anyone who was counted in doubt.
 func warnOfUnrecordedPeople(c *ui.Context, edit meeting.MinutesEdited) request.Request {
 	isAttendance := func(l meeting.DetailLine) bool { return l.Key.Detail().IsAttendance() }
 	isTooLate := len(c.Meeting.Rounds) > 0 && slices.ContainsFunc(edit.Details, isAttendance)
@@ -88,6 +88,12 @@ func warnOfUnrecordedPeople(c *ui.Context, edit meeting.MinutesEdited) request.R
 			message = text.NotAMember
 		}
 		return ui.Warn{Text: c.T(message, "…"), PrivateText: c.T(message, strings.Join(missed, ", "))}
+	}
+	for _, e := range edit.Entries {
+		if doubts := label.Doubtful(c.Meeting, e.Key.Detail(), strings.Join(e.Lines, " ")); doubts != nil {
+			message := text.PersonDoubtful
+			return ui.Warn{Text: c.T(message, "…"), PrivateText: c.T(message, strings.Join(doubts, "; "))}
+		}
 	}
 	return nil
 }

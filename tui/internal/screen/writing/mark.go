@@ -1,9 +1,6 @@
 package writing
 
 import (
-	"cmp"
-	"slices"
-	"strconv"
 	"strings"
 
 	"thuky/meeting"
@@ -27,6 +24,20 @@ func (e *Editor) hasTextToMark(m *meeting.Meeting) bool {
 	return readsLabels(m) && (e.buffer.CanMark() || e.buffer.IsOnTable())
 }
 
+// mark returns a request that marks the selection or the paragraph, and ends with report. After a
+// paragraph of several sentences, it says how to mark just one instead, unless an owner is on offer.
+func (e *Editor) mark(c *ui.Context, kind label.Kind, report request.Request) request.Request {
+	if e.buffer.CanMark() && e.buffer.WouldMarkSeveralSentences() && !c.VisibleToRoom {
+		report = ui.WithContext(func(c *ui.Context) request.Request {
+			if owner, _ := e.offeredOwner(c.Meeting); owner != "" {
+				return nil
+			}
+			return ui.Notify{Text: c.T(text.MarkSentenceHint)}
+		})
+	}
+	return e.editAndSave(func() { e.buffer.Mark(kind) }, report)
+}
+
 // markDecisionAction returns the command that marks the selection, or else the paragraph
 // at the cursor, as a decision of the meeting.
 func (e *Editor) markDecisionAction(c *ui.Context) ui.Action {
@@ -39,7 +50,7 @@ func (e *Editor) markDecisionAction(c *ui.Context) ui.Action {
 		return made
 	}
 	act.Do = func() request.Request {
-		return e.editAndSave(func() { e.buffer.Mark(label.Decision) }, ui.WithContext(report))
+		return e.mark(c, label.Decision, ui.WithContext(report))
 	}
 	switch kind := e.buffer.ParagraphKind(); {
 	case e.buffer.CanMark():
@@ -70,7 +81,7 @@ func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 		return ui.Action{Keys: keys, Name: text.MarkTable, Do: func() request.Request { return e.askForColumns(c) }}
 	default:
 		return ui.Action{Keys: keys, Name: text.MarkAction, Do: func() request.Request {
-			return e.editAndSave(func() { e.buffer.Mark(label.Action) }, nil)
+			return e.mark(c, label.Action, nil)
 		}}
 	}
 	section := e.buffer.MinutesEntryAtCursor().Section
@@ -103,32 +114,9 @@ func (e *Editor) askForColumns(c *ui.Context) request.Request {
 	if !ok {
 		return request.Error{Err: text.ErrNoParagraph}
 	}
-	columns := make([]string, len(t.Rows[0]))
-	for i, cell := range t.Rows[0] {
-		columns[i] = strconv.Itoa(i+1) + ". " + cmp.Or(cell, "…")
-	}
-	optional := append(slices.Clip(columns), c.T(text.TableNoColumn))
-	choice := func(column int) string { return optional[(column+len(optional))%len(optional)] }
-	roles := []string{c.T(text.TableRowIsHeader), c.T(text.TableRowIsAction)}
-	role := roles[1]
-	if t.HasHeader {
-		role = roles[0]
-	}
-	fields := []dialog.Field{
-		{Label: text.TableTask, Choices: columns, Value: columns[t.Task], Private: true, Hint: c.T(text.TableHint)},
-		{Label: text.TableOwner, Choices: optional, Value: choice(t.Owner), Private: true},
-		{Label: text.TableDue, Choices: optional, Value: choice(t.Due), Private: true},
-		{Label: text.TableFirstRow, Choices: roles, Value: role},
-	}
-	mark := func(v []string) (request.Request, error) {
-		t.Task, t.Owner, t.Due = slices.Index(columns, v[0]), slices.Index(columns, v[1]), slices.Index(columns, v[2])
-		t.HasHeader = v[3] == roles[0]
-		if t.Task == t.Owner || t.Task == t.Due || (t.Owner == t.Due && t.Due != label.NoColumn) {
-			return nil, lang.Errorf(nil, text.TableColumnTwice)
-		}
-		return e.editAndSave(func() { e.buffer.MarkTable(t, c.Meeting.Info.Locale.Lang()) }, nil), nil
-	}
-	return ui.OpenDialog{Dialog: dialog.NewForm(text.Capitalise(c.T(text.MarkTable)), fields, c.Explain, mark)}
+	return ui.ConfirmColumns(c, t, func(t label.ActionTable) request.Request {
+		return e.editAndSave(func() { e.buffer.MarkTable(t, c.Meeting.Info.Locale.Lang()) }, nil)
+	})
 }
 
 // MenuAt places the cursor at p, unless text is selected. It returns a request that offers to

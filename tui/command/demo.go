@@ -1,11 +1,14 @@
 package command
 
 import (
+	"slices"
+
 	"github.com/spf13/cobra"
 
 	"thuky/data"
 	"thuky/data/demo"
 	"thuky/data/place"
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
 )
@@ -17,6 +20,9 @@ type demoOptions struct {
 	kind     string
 	finished bool // load the meeting as it was when it closed
 	again    bool // discard any progress and start again
+	// nominations restarts the demo just before its first nomination. Without a
+	// kind, it selects the conference.
+	nominations bool
 }
 
 // demoCommand returns the command that opens a sample meeting.
@@ -36,7 +42,7 @@ func (p *program) demoCommand() *cobra.Command {
 				"Without a terminal, it creates the database and prints its path and the meeting's ID. " +
 				"The default is then the conference.",
 		}),
-		Example: "thuky demo\nthuky demo --kind annual\nthuky --db demo.db demo --finished",
+		Example: "thuky demo\nthuky demo --nominations\nthuky demo --kind annual\nthuky --db demo.db demo --finished",
 		Args:    argsBetween(0, 0),
 		RunE:    func(*cobra.Command, []string) error { return p.openDemo(p.db, flags) },
 	}
@@ -49,6 +55,9 @@ func (p *program) demoCommand() *cobra.Command {
 		p.translate(lang.Text{"mở hội nghị đã bế mạc", "open the completed meeting"}))
 	c.Flags().BoolVar(&flags.again, "again", false,
 		p.translate(lang.Text{"làm lại từ đầu", "restart the demo"}))
+	c.Flags().BoolVar(&flags.nominations, "nominations", false, p.translate(lang.Text{
+		"làm lại từ phần đề cử (mặc định: hội nghị năm 2020)", "restart at the nominations (default: the conference)",
+	}))
 	return c
 }
 
@@ -102,7 +111,7 @@ func (p *program) defaultDemoOptions() demoOptions { return demoOptions{kind: de
 func (d demoOptions) prepareDemos(keeper data.Keeper, opts tui.Options, l lang.Lang) (tui.Options, error) {
 	kinds := demo.Kinds(l)
 	opts.MeetingID, opts.Offered = "", nil
-	if d.kind != "" {
+	if d.kind != "" || d.nominations {
 		kinds, opts.MeetingID = []string{d.kind}, string(demo.Of(d.kind, l))
 	}
 	for _, kind := range kinds {
@@ -116,17 +125,30 @@ func (d demoOptions) prepareDemos(keeper data.Keeper, opts tui.Options, l lang.L
 }
 
 // importDemo saves record in the database. It replaces an existing copy only if
-// d.finished or d.again is set.
+// a flag says where the demo should start.
 func (d demoOptions) importDemo(keeper data.Keeper, record demo.Record) error {
-	events, err := record.Planned()
-	if d.finished {
-		events, err = record.Finished()
-	}
+	events, err := d.startingEvents(record)
 	if err == nil {
 		events, err = record.AddSampleContentToDemo(events)
 	}
 	if err != nil {
 		return err
 	}
-	return keeper.Put(string(record), events, d.finished || d.again)
+	return keeper.Put(string(record), events, d.finished || d.again || d.nominations)
 }
+
+// startingEvents returns the events of record that have happened when the demo
+// opens. If several flags name a start, the latest start applies.
+func (d demoOptions) startingEvents(record demo.Record) ([]meeting.Event, error) {
+	if !d.finished && !d.nominations {
+		return record.Planned()
+	}
+	events, err := record.Finished()
+	if first := slices.IndexFunc(events, isNomination); first >= 0 && !d.finished {
+		events = events[:first]
+	}
+	return events, err
+}
+
+func isNomination(e meeting.Event) bool { return e.Kind == meeting.Nominated{}.Kind() }
+

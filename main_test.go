@@ -336,6 +336,8 @@ func TestImport_LargestListsFitInOneGigabyte(t *testing.T) {
 
 // BenchmarkImportWideList measures "thuky new --from" with a list of 3,000 rows
 // and 200 columns, and with a tenth of its rows or of its columns.
+// Ten times the cells should take at most twenty times as long. The limits on a list
+// should keep one import under 1 GB of memory.
 func BenchmarkImportWideList(b *testing.B) {
 	for _, format := range []string{"csv", "xlsx"} {
 		for _, size := range []struct{ rows, columns int }{{300, 200}, {3_000, 20}, {3_000, 200}} {

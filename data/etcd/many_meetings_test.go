@@ -47,6 +47,7 @@ func paddedConference(t testing.TB, year, events int) []meeting.Event {
 // BenchmarkManyMeetings measures listing meetings, opening one and summarising
 // a year's proposals, with up to 1,000 meetings from ten years, or 10,000 with
 // -long.
+// The long run needs several gigabytes of memory for each server.
 func BenchmarkManyMeetings(b *testing.B) {
 	const years, events, writers = 10, 300, 4
 	cluster := etcdtest.Start(b, 1, "--quota-backend-bytes", fmt.Sprint(8<<30))

@@ -92,6 +92,7 @@ func startUp(tb testing.TB, db, id string) {
 
 // BenchmarkNextMeeting measures "thuky new --after", and opening the meeting
 // that it makes.
+// Ten times the members should take at most twenty times as long.
 func BenchmarkNextMeeting(b *testing.B) {
 	fixture.UseCacheDir(b)
 	for _, members := range []int{2_000, 20_000} {
@@ -129,6 +130,7 @@ func writeShortList(tb testing.TB) string {
 
 // BenchmarkManyMeetings measures start-up, "list" and "new" beside "verify",
 // which replays every meeting. "first-list" starts without a summary cache.
+// With a full cache, each should take at most a fifth as long as "verify".
 func BenchmarkManyMeetings(b *testing.B) {
 	record, err := demo.Conference(lang.English).Finished()
 	fixture.Must(b, err)

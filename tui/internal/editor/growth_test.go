@@ -70,6 +70,9 @@ func TestDivideLongTexts_PrintsTheSame(t *testing.T) {
 	}
 }
 
+// BenchmarkHourInPassage measures what an hour's typing adds to the record. A passage
+// of 20,000 words should add at most twice as much as one of 2,000. An annex costs
+// more, because it is always stored whole.
 func BenchmarkHourInPassage(b *testing.B) {
 	for b.Loop() {
 		short := float64(newSessionWithPassage(b, 2000).typeForMinutes(60))

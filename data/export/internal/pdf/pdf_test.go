@@ -166,6 +166,8 @@ func TestPDF_ReportsErrorIfNotWritten(t *testing.T) {
 	}
 }
 
+// BenchmarkPDF300Pages writes 300 pages of minutes. Most of its allocations come from
+// fpdf, which creates a new compressor for every page.
 func BenchmarkPDF300Pages(b *testing.B) {
 	d := kit.LongDocument()
 	b.ReportAllocs()

@@ -123,6 +123,7 @@ func BenchmarkKey(b *testing.B) {
 
 // BenchmarkKeyWithWeights measures the same keys in a meeting of 5,000 members,
 // with one vote each and with shares. In both, 500 members have given a proxy.
+// The ratio should be at most 1.2.
 func BenchmarkKeyWithWeights(b *testing.B) {
 	const members, proxies = 5000, 500
 	plain := largeCongress(members, members+20)[:2] // the set-up and the first item

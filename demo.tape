@@ -1,7 +1,7 @@
-# Films a page of minutes as it is typed. Run it through .ci/film, which builds thuky, sets FILM_HOME, and appends
-# the printed minutes and a projected count.
+# Films a page of minutes as it is typed. Put thuky on your PATH, and run "vhs demo.tape".
+# vhs does not record slides in real type, so .ci/film makes the README's film in xterm.
 #
-# Ctrl+B is F4. thuky ignores a second F4 within 0.7 seconds.
+# Ctrl+P is F2.
 Output film.gif
 Require thuky
 
@@ -19,7 +19,7 @@ Set Theme "Builtin Dark"
 Hide
 # Until the alternate screen has been left once, it keeps lines that scroll off, and Wait reads the wrong rows.
 Type "tput smcup; tput rmcup" Enter
-Type "HOME=${FILM_HOME:?} XDG_CACHE_HOME= XDG_DATA_HOME= COLORTERM=truecolor thuky --lang en" Enter
+Type "HOME=$(mktemp -d) XDG_CACHE_HOME= XDG_DATA_HOME= COLORTERM=truecolor thuky --lang en" Enter
 Wait+Screen /Take minutes now/ Sleep 750ms
 Ctrl+N Wait+Screen /For example/
 
@@ -34,15 +34,13 @@ Type "Action: Gus to book the hall by 6 March." Enter Sleep 900ms
 Type "# Accounts" Enter
 Type "Agreed: to keep the subscription at £12." Enter
 Type "Action: Ben to send reminders by 1 February." Enter Sleep 2s
-Screenshot typing.png Sleep 500ms
 
 # The meeting closes, and another screen lists its actions.
 Hide
-Escape Sleep 750ms
-Ctrl+B Wait+Screen /F4  Press Enter to confirm/ Sleep 750ms
+Ctrl+P Sleep 500ms Type "close the meeting" Enter Wait+Screen /F4  Press Enter to confirm/ Sleep 750ms
 Enter Wait+Screen /Organisation/ Sleep 500ms
 Type "Sampleton Garden Club" Enter Wait+Screen /F4  Name the secretary/ Sleep 750ms
-Type "6" Sleep 750ms Right Sleep 1500ms
+Escape Sleep 750ms Type "6" Sleep 750ms Right Sleep 1500ms
 Show
 Sleep 2500ms
 

@@ -1,12 +1,11 @@
-# Functions with which .ci/film drives thuky in a real xterm, which shows the images that vhs does not record.
+# Functions with which .ci/film drives thuky in a real xterm, which shows slides in real type.
 # They keep their files in the current folder, which is also thuky's home.
-
-frames=0
 
 # start ARGUMENT... runs thuky on a display of its own, until the calling shell exits.
 start() {
+  rm -f display printer
   mkfifo display
-  Xvfb -displayfd 3 -screen 0 1920x1080x24 -nolisten tcp 3>display 2>xterm.log &
+  Xvfb -displayfd 3 -screen 0 1400x900x24 -nolisten tcp 3>display 2>xterm.log &
   trap 'kill $(jobs -p) 2>/dev/null; wait' EXIT
   read -r number <display
   export DISPLAY=:$number LC_ALL=C.UTF-8
@@ -19,7 +18,7 @@ start() {
     -xrm '*disallowedWindowOps: 20,21' -xrm '*printerCommand: cat >printer' -xrm '*printerAutoClose: true' \
     -xrm '*printAttributes: 0' -xrm '*VT100.translations: #override <Key>Print: print()' -e thuky "$@" 2>>xterm.log &
   window=$(timeout 60 xdotool search --sync --onlyvisible --class xterm)
-  xdotool mousemove 1919 1079 windowfocus --sync "$window"
+  xdotool mousemove 1399 899 windowfocus --sync "$window"
   await F4
 }
 
@@ -40,21 +39,32 @@ await() {
   return 1
 }
 
-# press KEY... presses keys by their X names. It pauses, because thuky ignores a second F4 within 0.7 seconds.
-press() {
-  for key; do
-    xdotool key "$key"
-    sleep 1
+# settle waits until the text below the top row, in which a timer runs, has stopped changing and is saved.
+settle() {
+  local previous='' current=none
+  until [[ $current == "$previous" && ! $current =~ saving…|đang\ (lưu|ghi)… ]]; do
+    sleep 0.2
+    previous=$current current=$(screen | tail -n +2)
   done
 }
 
-# write TEXT types the text. xdotool lends a key to each accented letter for a moment, and a busy xterm misses the
-# letter unless it is typed slowly.
-write() {
-  local delay=80
-  [[ $1 != *[![:ascii:]]* ]] || delay=700
-  xdotool type --delay "$delay" -- "$1"
+# press KEY... presses keys by their X names, and waits up to ten seconds for each to change the screen.
+press() {
+  local key before
+  for key; do
+    before=$(screen | tail -n +2)
+    xdotool key "$key"
+    for _ in {1..50}; do
+      [[ $(screen | tail -n +2) == "$before" ]] || break
+      sleep 0.2
+    done
+    settle
+    [[ $key != F4 ]] || sleep 0.5 # thuky ignores a second F4 within 0.7 seconds
+  done
 }
+
+# write TEXT types the text, which must be ASCII, because a busy xterm misses other letters.
+write() { xdotool type --delay 40 -- "$1" && settle; }
 
 # enter TEXT... types each text, and presses Enter after it.
 enter() {
@@ -64,28 +74,21 @@ enter() {
   done
 }
 
-# advance LABEL presses F4 until the next step begins with the label.
+# advance TEXT presses F4 until the screen has the text.
 advance() {
-  for _ in {1..20}; do
-    shows " F4  $1" && return
+  for _ in {1..12}; do
+    shows "$1" && return
     press F4
   done
-  await " F4  $1"
+  await "$1"
 }
 
-# shot FILE saves a screenshot once two in a row agree. It ignores the top row, in which a timer runs.
+# shot FILE saves a screenshot as a PPM file, once two in a row agree below the top row.
 shot() {
   local previous='' current=none
   until [[ $current == "$previous" ]]; do
-    sleep 0.5
-    import -silent -window "$window" "$1"
-    previous=$current current=$(convert "$1" -chop 0x30 rgb:- | cksum)
+    sleep 0.3
+    import -silent -depth 8 -window "$window" "$1"
+    previous=$current current=$(tail -c +120000 "$1" | cksum)
   done
-}
-
-# frame SECONDS adds a screenshot to frames.txt, which is a playlist for ffmpeg.
-frame() {
-  local file=frame-$((++frames)).png
-  shot "$file"
-  printf 'file %s\nduration %s\n' "$file" "$1" >>frames.txt
 }

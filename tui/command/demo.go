@@ -151,4 +151,3 @@ func (d demoOptions) startingEvents(record demo.Record) ([]meeting.Event, error)
 }
 
 func isNomination(e meeting.Event) bool { return e.Kind == meeting.Nominated{}.Kind() }
-

@@ -3,7 +3,6 @@ package command
 import (
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -16,54 +15,55 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story/teatest"
-	"thuky/tui/internal/text"
 )
 
 func TestReadme_TourTakesMinutes(t *testing.T) {
 	t.Parallel()
-	s, _ := startDemo(t, lang.English, "")
-	s.followGuide("../../README.md", "## Take minutes now")
+	s := startDemo(t, lang.English, demoOptions{again: true})
+	for _, row := range guideRows(t, "../../README.md", "## Take everyday minutes") {
+		s.followTableRow(row)
+	}
 	wantPassages(t, s.finalMinutes("minutes"),
 		"GARDEN CLUB", "Agreed: to hold a show in May.", "Action: Gus to book the hall by 6 March.")
 	s.press("esc")
 	s.term.Want("3 present", "  decision", "  action")
 }
 
-func TestReadme_TourCountsVote(t *testing.T) {
+func TestReadme_TourLeadsFromNominationToPDF(t *testing.T) {
 	t.Parallel()
-	s, record := startDemo(t, lang.English, "annual")
-	s.followGuide("../../README.md", "## Count a vote")
-	m, err := data.Fold(s.store, string(record))
-	fixture.Must(t, err)
-	winners := meeting.Names(m.Winners(m.Titles[0]))
-	if _, projected := s.app.RoomPicture(); !projected || !slices.Equal(winners, []string{"Eve Elder"}) {
-		t.Errorf("the winners are %q, or the room view is not shown:\n%s", winners, s.term.Screen())
+	for l, tour := range map[lang.Lang]struct{ page, heading, file, result string }{
+		lang.English:    {"../../README.md", "## From a nomination to the PDF", "minutes-draft", "92.31"},
+		lang.Vietnamese: {"../docs/vi/bat-dau/xem-thu.md", "# Năm phút xem thử", "bien-ban-hoi-nghi", "92,31"},
+	} {
+		t.Run(l.String(), func(t *testing.T) {
+			s := startDemo(t, l, demoOptions{nominations: true})
+			rows := guideRows(t, tour.page, tour.heading)
+			for i, row := range rows {
+				s.followTableRow(row)
+				_, projected := s.app.RoomPicture()
+				leftEarly := !projected && i < len(rows)-1
+				if strings.Contains(row, "*") || leftEarly {
+					t.Fatalf("%s hides keys, or leaves the room view:\n%s", row, s.term.Screen())
+				}
+			}
+			m, err := data.Fold(s.store, demo.Conference(l).ID())
+			fixture.Must(t, err)
+			winners := meeting.Names(m.Winners(m.Titles[0]))
+			files, _ := filepath.Glob(filepath.Join(s.exportDir, "*", tour.file+".*"))
+			if len(winners) != 4 || len(files) != 2 || filepath.Ext(files[1]) != ".pdf" {
+				t.Fatalf("the winners are %q, and the files %q:\n%s", winners, files, s.term.Screen())
+			}
+			wantPassages(t, docxText(t, files[0]), append(winners, tour.result)...)
+		})
 	}
 }
 
-func TestDemo_VietnameseGuideLeadsToMinutes(t *testing.T) {
-	t.Parallel()
-	s, record := startDemo(t, lang.Vietnamese, "")
-	s.followGuide("../docs/vi/bat-dau/xem-thu.md", "# Năm phút xem thử")
-	m, err := data.Fold(s.store, string(record))
-	closed := err == nil && m.Phase() == meeting.Ended
-	if !closed || len(m.Winners(m.Titles[0])) == 0 || len(m.Winners(m.Titles[1])) == 0 {
-		t.Fatalf("the meeting has not closed with both results (%v):\n%s", err, s.term.Screen())
-	}
-	s.term.WantNot(text.StatusDraft[lang.Vietnamese])
-	wantPassages(t, s.finalMinutes("bien-ban-hoi-nghi"),
-		"Vụ Pháp luật quốc tế; Vụ Pháp luật dân sự - kinh tế",
-		"Kết quả năm 2020", "Cụm hoàn thành kế hoạch năm.", "Sơ kết sáu tháng.", "Thư ký: Hoàn thiện báo cáo")
-}
-
-// followGuide presses exactly the keys that the page lists under heading.
-func (s *secretary) followGuide(page, heading string) {
-	s.t.Helper()
-	_, section, _ := strings.Cut(string(fixture.Read(s.t, page)), heading)
+// guideRows returns the keys in each table row that the page has under heading.
+func guideRows(t *testing.T, page, heading string) []string {
+	t.Helper()
+	_, section, _ := strings.Cut(string(fixture.Read(t, page)), heading)
 	section, _, _ = strings.Cut(section, "\n## ")
-	for _, row := range keyCells(section) {
-		s.followTableRow(row)
-	}
+	return keyCells(section)
 }
 
 // finalMinutes returns the text of the minutes that were exported under name.
@@ -108,14 +108,13 @@ func TestDemo_IsOfferedWhileAnotherMeetingRuns(t *testing.T) {
 	}
 }
 
-// startDemo starts the program as "thuky demo" does, and also returns the demo
-// that it offers first.
-func startDemo(t *testing.T, l lang.Lang, kind string) (*secretary, demo.Record) {
+// startDemo starts the program as "thuky demo" does with the given flags.
+func startDemo(t *testing.T, l lang.Lang, flags demoOptions) *secretary {
 	t.Helper()
 	s := &secretary{t: t, meetingID: demo.ID, clock: &atomic.Int64{}, exportDir: t.TempDir()}
 	s.openDatabase(filepath.Join(t.TempDir(), "demo.db"))
 	keeper := backup.Keep(s.store)
-	opts, err := demoOptions{kind: kind}.prepareDemos(keeper, tui.Options{Demo: true, Lang: l, Now: s.now}, l)
+	opts, err := flags.prepareDemos(keeper, tui.Options{Demo: true, Lang: l, Now: s.now}, l)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -123,13 +122,13 @@ func startDemo(t *testing.T, l lang.Lang, kind string) (*secretary, demo.Record)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.clock.Store(m.Info.Start.Unix())
+	s.clock.Store(max(m.Info.Start.Unix(), m.Head().At.Unix()))
 	app, err := tui.New(data.Backend{Keeper: keeper, Out: s.exportDir, Lang: l}, opts)
 	if err != nil {
 		t.Fatal(err)
 	}
 	s.app, s.term = app, teatest.Start(t, app, 80, 24)
-	return s, demo.Record(opts.Offered[0])
+	return s
 }
 
 // keyCells returns the first cell of each table row in page that starts with a
@@ -143,11 +142,13 @@ func keyCells(page string) (cells []string) {
 
 // followTableRow presses the keys in a row of a guide's table. If italic text
 // follows a key, it repeats the key until the footer offers that text. ↵ means
-// Enter.
+// Enter. It follows a path in the menu with the arrows.
 func (s *secretary) followTableRow(row string) {
 	s.t.Helper()
 	for _, step := range regexp.MustCompile("`([^`]+)`(?:[^`*]*\\*([^*]+)\\*)?").FindAllStringSubmatch(row, -1) {
 		switch key, until := step[1], step[2]; {
+		case menuPath.MatchString(step[0]):
+			s.followMenuPath(step[0])
 		case until != "":
 			for n := 0; !s.offers(until); n++ {
 				if n == 16 {

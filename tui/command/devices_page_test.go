@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"flag"
 	"fmt"
 	"image"
 	"image/png"
@@ -30,11 +29,10 @@ import (
 	"thuky/tui/command/extras/devices"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/widget/theme"
 )
-
-var screenshotDir = flag.String("pictures", "", "folder for screenshots of the room page in every state")
 
 // In every state, the page shows all the text of the room view, in order and
 // within the viewport, with the main text largest and the footer whole.
@@ -166,12 +164,12 @@ func (b *browser) wantHeadingNotSmallest(p roomview.Picture, seen pageState) {
 // saveScreenshot writes a screenshot to the folder that -pictures names, if
 // any.
 func (b *browser) saveScreenshot(name string) {
-	if *screenshotDir == "" {
+	if *kit.PicturesDir == "" {
 		return
 	}
 	var shot struct{ Data []byte }
 	b.call("Page.captureScreenshot", nil, &shot)
-	if err := os.WriteFile(filepath.Join(*screenshotDir, name), shot.Data, 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(*kit.PicturesDir, name), shot.Data, 0o600); err != nil {
 		b.t.Fatal(err)
 	}
 }

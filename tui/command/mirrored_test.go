@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/data"
+	"thuky/data/demo"
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -44,7 +45,7 @@ var annualMeetingKeys = []string{
 func TestAnnualMeeting_RunsInMirroredMode(t *testing.T) {
 	fixture.OutsideSample(t)
 	t.Parallel()
-	s, record := startDemo(t, lang.English, "annual")
+	s, record := startDemo(t, lang.English, demoOptions{kind: "annual"}), demo.Club
 	s.press("f4") // open the demo
 	s.mirror(lang.English)
 	for _, row := range annualMeetingKeys {

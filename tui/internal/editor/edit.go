@@ -381,7 +381,7 @@ func (b *Buffer) selectedOrPastedRowRange() (from, to int) {
 		first, last := b.selection()
 		from, to = first.row, last.row+1
 	}
-	if to-from < 2 || b.rows[from].origin == generated {
+	if from < 0 || to-from < 2 || b.rows[from].origin == generated { // saving may have removed pasted rows
 		return 0, 0
 	}
 	if _, end := b.rowRangeOfWhole(from); to > end {

@@ -376,7 +376,7 @@ func (s *session) countAgain() bool {
 	v := pile[0]
 	isCounted := v.rule.method == meeting.SecretPapers && v.cards != nil && len(cardsLeft(v)) == 0
 	tooLate := v.declared || v.recounted || v.lots != nil
-	if !isCounted || tooLate || s.papersInARow == 0 {
+	if !isCounted || tooLate || v.combined || s.papersInARow == 0 {
 		return false
 	}
 	s.press("ctrl+k")

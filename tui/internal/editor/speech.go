@@ -37,16 +37,18 @@ func (b *Buffer) noteIn(e *entry) *speechNote {
 	if withoutFinalStop(note) == "" || len(lines) == 0 {
 		return nil
 	}
-	if len(lines) > 1 {
-		return &speechNote{lines[0] + "\n", note}
-	}
+	opening, _, _ := strings.Cut(strings.TrimSpace(note), "\n")
+	blocks := markup.Parse([]string{opening})
+	isParagraph := len(blocks) == 1 && blocks[0].Kind == markup.Paragraph
 	// The minutes may have given a plain note its capital and full stop.
-	line := withoutFinalStop(lines[0])
-	start := len(line) - len(withoutFinalStop(note))
-	if start <= 0 || !strings.EqualFold(line[start:], withoutFinalStop(note)) {
-		return nil
+	line, opening := withoutFinalStop(lines[0]), withoutFinalStop(opening)
+	switch start := len(line) - len(opening); {
+	case opening != "" && start > 0 && strings.EqualFold(line[start:], opening):
+		return &speechNote{line[:start], note}
+	case len(lines) > 1 && (!isParagraph || strings.EqualFold(withoutFinalStop(lines[1]), opening)):
+		return &speechNote{lines[0] + "\n", note} // the note starts below its speaker
 	}
-	return &speechNote{line[:start], note}
+	return nil
 }
 
 // covers reports whether p, a position within the marked lines of n's entry, is in the
@@ -99,7 +101,8 @@ func (b *Buffer) EditedNote() (_ NoteEdit, ok bool) {
 			lines := linesToSave(b.rows[from:to])
 			edited, hasLead := strings.CutPrefix(strings.Join(lines, "\n"), r.note.lead)
 			if hasLead && !slices.Equal(lines, r.read.GeneratedLines) {
-				now := r.note.withOwnMarkers(edited, r.read.GeneratedLines[1:])
+				shown := strings.TrimPrefix(strings.Join(r.read.GeneratedLines, "\n"), r.note.lead)
+				now := r.note.withOwnMarkers(edited, strings.Split(shown, "\n"))
 				return NoteEdit{r.key, r.note.text, name.NormalizeText(now)}, true
 			}
 		}

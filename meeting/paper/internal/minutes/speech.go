@@ -93,7 +93,7 @@ func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 	case prose.AsClause(note) == "":
 		write(prose.AsSentence(lead))
 	case s.Markup:
-		if len(typed) == 1 && prose.StartsWithParagraph(typed) {
+		if prose.StartsWithParagraph(typed) {
 			write(w.ChooseByLanguage(lead+":", prose.AsSentence(lead)),
 				append([]document.Run{{Text: " "}}, prose.RunsOfBlock(typed[0])...)...)
 			typed = typed[1:]

@@ -158,6 +158,14 @@ func TestHonorifics_ReachSpeechesThatWereTidiedEarlier(t *testing.T) {
 	s.Press(tidy...).WantMinutes("Đồng chí Vũ Thị Thử phát biểu: Nói thêm.")
 }
 
+func TestSpeech_FirstLineIsBesideItsSpeaker(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, slices.Concat(conferenceDuring(meeting.Discussion, "Thảo luận"),
+		speechWithNote("s1", "Ông Lê Mẫu", "Có hai đề nghị:\n- mua máy in;\n- sửa kho.")))
+	minutes := export.Text(paper.Minutes(s.M()))
+	s.Assert(strings.Contains(minutes, "Lê Mẫu phát biểu: Có hai đề nghị:\n"), "the minutes are %s", minutes)
+}
+
 func TestHeads_EndConclusionsAndMissingSignerIsReported(t *testing.T) {
 	t.Parallel()
 	heads := meeting.Heads{ID: "h", Year: 2021, Head: meeting.Person{Name: "Lê Mẫu"}, Number: "5/QĐ", Date: "1/12/2020"}

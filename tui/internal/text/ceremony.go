@@ -15,7 +15,6 @@ var (
 	DuePrepareHeads      = lang.Text{"Chuẩn bị trước Quyết định cử Trưởng, Phó", "Prepare next year's leaders"}
 	DuePrepareDirections = lang.Text{"Chuẩn bị trước ý kiến chỉ đạo", "Prepare the actions"}
 	HeadsAsPrepared      = lang.Text{"Công bố như đã chuẩn bị", "Announce as prepared"}
-	HeadsReadFirst       = lang.Text{"Xem tên (phòng họp cũng thấy)", "Read the names (the room sees them too)"}
 	HeadsChangeFirst     = lang.Text{"Sửa trước khi công bố", "Edit before announcing"}
 	DirectionsPrepare    = lang.Text{"chuẩn bị trước ý kiến chỉ đạo", "prepare the actions"}
 	DueDirectionsReady   = lang.Text{"Ghi %d ý kiến chỉ đạo đã chuẩn bị", "Record %d prepared action(s)"}

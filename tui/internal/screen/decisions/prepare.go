@@ -65,37 +65,24 @@ func PrepareHeadsForm(c *ui.Context) dialog.Dialog {
 }
 
 // AnnounceHeadsDialog returns the dialog that announces next year's heads. If they
-// are prepared, Enter records them. Otherwise it is a form.
+// are prepared, it shows their names, and Enter records them. Otherwise it is a form.
 func AnnounceHeadsDialog(c *ui.Context) dialog.Dialog {
 	if c.Meeting.Ceremony.Heads == nil || c.Meeting.Heads != nil {
 		return nextHeadsForm(c)
 	}
-	return preparedHeadsPicker(c, !c.VisibleToRoom)
-}
-
-// preparedHeadsPicker returns the dialog that announces the prepared heads. Unless
-// showsNames is true, it gives only the number of their appointment, and offers the names.
-func preparedHeadsPicker(c *ui.Context, showsNames bool) dialog.Dialog {
 	heads := *c.Meeting.Ceremony.Heads
 	heads.ID = c.NewID()
-	options := []dialog.Option{
+	names := ui.JoinNames(append([]meeting.Person{heads.Head}, heads.Deputies...), meeting.Person.Called)
+	return dialog.NewPick(text.Capitalise(c.T(text.HeadsAnnounce)), []dialog.Option{
 		{
-			Label: c.T(text.HeadsAsPrepared), Detail: heads.Number,
+			Label: c.T(text.HeadsAsPrepared), Detail: names, Note: heads.Number,
 			Result: ui.Record{Body: meeting.HeadsAnnounced{Heads: heads}},
 		},
 		{
 			Label:  c.T(text.HeadsChangeFirst),
 			Result: ui.BuildDialog(func() dialog.Dialog { return nextHeadsForm(c).Required() }),
 		},
-	}
-	if showsNames {
-		names := ui.JoinNames(append([]meeting.Person{heads.Head}, heads.Deputies...), meeting.Person.Called)
-		options[0].Detail, options[0].Note = names, heads.Number
-	} else {
-		reveal := ui.BuildDialog(func() dialog.Dialog { return preparedHeadsPicker(c, true) })
-		options = append(options, dialog.Option{Label: c.T(text.HeadsReadFirst), Result: reveal})
-	}
-	return dialog.NewPick(text.Capitalise(c.T(text.HeadsAnnounce)), options, nil)
+	}, nil)
 }
 
 // notifyPrepared returns a request that says how to record what was just prepared.

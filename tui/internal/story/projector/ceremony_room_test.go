@@ -135,11 +135,3 @@ func TestDirections_HidePrivateNoteWhenRevealed(t *testing.T) {
 	s.Press("// zqx", "f4", "ctrl+r").WantStrip("// …")
 	s.WantNot("zq")
 }
-
-func TestCeremony_StripNamesPreparedHeadsOnlyOnRequest(t *testing.T) {
-	t.Parallel()
-	s := story.OpenMirrored(t, append(withPreparedCeremony(), meeting.ItemBegun{Item: story.ItemID(2)}))
-	s.Press("f4").WantNot("Quốc An", "Thu Vân")
-	s.WantNoEvents(func() { s.Press("down", "down", "enter").WantStrip("Quốc An") })
-	s.Press("enter").WantRoomOnTop("heads", "Bạch Quốc An")
-}

@@ -170,11 +170,14 @@ func (a *App) dialogOffers(d dialog.Dialog) (step string, hints []keyHint) {
 }
 
 // renderStep returns the key name "F4" followed by the label of the next step,
-// each in its given style.
+// each in its given style. It leaves out details that do not fit.
 func (a *App) renderStep(keyStyle, labelStyle theme.Style, label lang.Text) string {
-	step := text.Capitalise(name.Normalize(a.t(label)))
+	step, width := text.Capitalise(name.Normalize(a.t(label))), a.W-footerGap
+	if a.isConsoleCovered() {
+		width = a.stripStepWidth()
+	}
 	return " " + keyStyle.Render(keyName(nextstep.Keys[0])) + " " +
-		labelStyle.Render(cmp.Or(leadingPhrases(step, a.W-len("  F4  ")-footerGap), step))
+		labelStyle.Render(cmp.Or(leadingPhrases(step, width-len("  F4  ")), step))
 }
 
 // statusText returns the most urgent message for the footer, and its style. The

@@ -182,7 +182,7 @@ func (a *App) controlStripStatus(footer roomview.Footer, pageLabel string) strin
 // separately, to be shown above the strip.
 func (a *App) controlStripKeyRow(c *ui.Context, s widget.ControlStrip) (row string, overflow widget.Span) {
 	step, hints := a.controlStripNextStepAndHints(c)
-	step = widget.JoinCells(a.nextPageHint(), widget.Truncate(step, c.W*3/5))
+	step = widget.JoinCells(a.nextPageHint(), widget.Truncate(step, a.stripStepWidth()))
 	width := c.W - widget.Width(step) - 1
 	left := a.formatControlStripKeyHints(s, hints, width)
 	style, report := a.statusText()
@@ -203,6 +203,9 @@ func (a *App) controlStripKeyRow(c *ui.Context, s widget.ControlStrip) (row stri
 	}
 	return widget.JoinLeftRight(left, step, c.W), overflow
 }
+
+// stripStepWidth returns the most cells that the next step takes in the control strip.
+func (a *App) stripStepWidth() int { return a.W * 2 / 3 }
 
 // controlStripNextStepAndHints returns the key hints that the secretary sees
 // below the audience's slide.

@@ -250,7 +250,7 @@ func DescribeOfficerAppointments(l lang.Lang, payloads []meeting.Body) (sentence
 // Texts about the date of the next meeting.
 var (
 	NextDateName  = lang.Text{"ngày họp lần sau", "date to meet again"}
-	NextDateLabel = lang.Text{"Ngày, giờ", "Date and time"}
+	NextDateLabel = lang.Text{"Lần họp sau", "Next meeting"}
 	NextDateHint  = lang.Text{
 		"Như %s; có thể thêm giờ, hoặc ghi bằng lời.", "Such as %s, with a time if you like, or in words.",
 	}

@@ -470,6 +470,9 @@ func (s *session) checkPaperOnScreen(v *vote, marks []int) {
 	s.expect(strings.Contains(screen, s.say(text.PaperNext, len(v.ballots)+1)), sameFigures,
 		"the screen does not show ballot paper %d", len(v.ballots)+1)
 	for i, name := range v.names {
+		if v.election == nil { // the only line, which may wrap
+			name = ""
+		}
 		s.expect(strings.Contains(screen, "[✓] "+name) == (marks[i] == inFavour), sameFigures,
 			"the screen has the wrong mark for %s", name)
 	}

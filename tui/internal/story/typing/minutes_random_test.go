@@ -41,7 +41,7 @@ const typistFooterLines = 4
 // printedWords returns the typed words in the minutes that would be exported.
 func (t *typist) printedWords() []string {
 	d := paper.Minutes(t.M())
-	return typedMarkerPattern.FindAllString(fmt.Sprint(d.Body, d.Annexes), -1)
+	return typedMarkerPattern.FindAllString(fmt.Sprint(d.Heading, d.Subject, d.Body, d.Annexes), -1)
 }
 
 // printsAll reports whether the export has the given words. It may lack those in the

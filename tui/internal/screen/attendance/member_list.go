@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/lazy"
+	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/screen/ui"
@@ -234,7 +235,10 @@ func cutListNumber(line []string) (number string, rest []string) {
 	if len(line) > 1 && numberCellPattern().MatchString(first) {
 		return strings.Trim(first, "(). "), line[1:]
 	}
-	mark := listPrefixPattern().FindString(first)
+	mark := strings.TrimSuffix(first, ui.TrimListMarker(first))
+	if prefix := markup.Scan(first); markup.RomanValue(strings.TrimRight(prefix.Mark, ".)")) > 0 {
+		mark = first[:prefix.End]
+	}
 	return strings.Trim(mark, "()./-•*+ "), append([]string{first[len(mark):]}, line[1:]...)
 }
 
@@ -244,8 +248,6 @@ var (
 	numberCellPattern = lazy.Regexp(`^(\(?\d{1,3}\)?|[IVXLC]{1,6})?[.)]?$`)
 	// stakePattern matches the start of a number, but not of a telephone number.
 	stakePattern = lazy.Regexp(`^(?:[1-9]|0[.,])`)
-	// listPrefixPattern matches a list number or bullet at the start of a cell.
-	listPrefixPattern = lazy.Regexp(`^(\d{1,3}\s*[.)/-]\s*|[IVXLC]{1,6}[.)]\s+|[-•*+]\s+)`)
 )
 
 // parseRepresentative extracts a member's representative and telephone number

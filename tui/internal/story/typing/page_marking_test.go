@@ -287,7 +287,7 @@ func TestMarking_ParishMinutes(t *testing.T) {
 	t.Parallel()
 	m := markPage(t, lang.English, "parish-en.txt")
 	m.at(" - Cllrs", "delete", "delete", ":").at(" 12th January", ":")
-	m.at("In attendance", "end", "enter").add("Apologies: T Lusby")
+	m.at(" Cllr T Lusby", ":")
 	m.report("5 people and the next date")
 
 	m.on("Apologies were", "ctrl+n")

@@ -141,7 +141,11 @@ func (a *App) footerOffers(c *ui.Context) (step string, hints []keyHint) {
 		next, _ = ui.FindAction(actions, nextstep.Keys[0])
 	}
 	step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, next.Name)
-	return c.Clickable("key "+nextstep.Keys[0], step), a.actionKeyHints(c, actions, next)
+	hints = a.actionKeyHints(c, actions, next)
+	if _, usesTab := ui.FindAction(actions, "tab"); a.inMeeting() && !usesTab && !a.showsEditor() {
+		hints = append(hints, keyHint{key: "tab", name: text.ScreenOn, isSpare: true})
+	}
+	return c.Clickable("key "+nextstep.Keys[0], step), hints
 }
 
 // dialogOffers returns the footer's F4 label and key hints while the dialog d

@@ -17,6 +17,8 @@ type keyHint struct {
 	key   string
 	name  lang.Text // the action
 	label string    // name in the user's language, possibly shortened
+	// isSpare marks a hint for which no other label is shortened.
+	isSpare bool
 }
 
 // leadingKeys come first in the footer, and always in this order.
@@ -101,7 +103,7 @@ func (a *App) keyHintLine(c *ui.Context, hints []keyHint) string {
 
 // labelAndFitKeyHints returns the footer's key hints that fit in the given
 // width, with translated labels and in display order. It uses short labels if
-// a key would not fit otherwise.
+// a key would not fit otherwise, and in the editor, whose keys change during typing.
 func (a *App) labelAndFitKeyHints(hints []keyHint, width int) []keyHint {
 	var distinct []keyHint
 	for _, h := range hints {
@@ -110,7 +112,9 @@ func (a *App) labelAndFitKeyHints(hints []keyHint, width int) []keyHint {
 			distinct = append(distinct, h)
 		}
 	}
-	if shown := selectKeyHintsThatFit(distinct, width); len(shown) == len(distinct) {
+	shown := selectKeyHintsThatFit(distinct, width)
+	isMissed := func(h keyHint) bool { return !h.isSpare && !slices.Contains(shown, h) }
+	if !slices.ContainsFunc(distinct, isMissed) && !a.isEditingMinutes() {
 		return shown
 	}
 	for i, h := range distinct {

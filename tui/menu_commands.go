@@ -82,7 +82,7 @@ func (a *App) listCommands() []command {
 		return list.commands
 	}
 	current := command{screen: a.screens.index, group: screenGroups[a.screens.index], isInView: true}
-	if a.currentEditorScreen() != nil && a.minutes.IsEditing() {
+	if a.showsEditor() {
 		current.group = minutesGroup
 	}
 	list.add(current, a.screens.current().Actions(c))

@@ -98,9 +98,12 @@ func (a *App) currentEditorScreen() *writing.Screen {
 	return screen
 }
 
+// showsEditor reports whether the current screen shows the editor, perhaps behind a dialog.
+func (a *App) showsEditor() bool { return a.currentEditorScreen() != nil && a.minutes.IsEditing() }
+
 // isEditingMinutes reports whether keys go to the text of the minutes.
 func (a *App) isEditingMinutes() bool {
-	return a.currentEditorScreen() != nil && a.minutes.IsEditing() && a.dialogs.Top() == nil
+	return a.showsEditor() && a.dialogs.Top() == nil
 }
 
 // editedLineStatus returns the editor's text for the status line, if the secretary is
@@ -116,7 +119,7 @@ func (a *App) editedLineStatus(c *ui.Context) string {
 // editor and has unsaved text. This is taken as a sign that she is typing up
 // the discussion instead of keeping a list of speakers.
 func (a *App) hasUnsavedDiscussionText() bool {
-	return a.currentEditorScreen() != nil && a.minutes.IsEditing() && a.minutes.HasUnsavedText()
+	return a.showsEditor() && a.minutes.HasUnsavedText()
 }
 
 // undoAction returns the action for Ctrl+Z when the secretary is not typing in
@@ -252,7 +255,7 @@ func (a *App) autosaveMinutes() (cmd tea.Cmd) {
 // remembers reason. The App can then return to the editor when that
 // interruption is over.
 func (a *App) leaveEditorTemporarily(reason interruption, switchScreen func()) {
-	wasEditing := a.minutes.interruption != notInterrupted || (a.currentEditorScreen() != nil && a.minutes.IsEditing())
+	wasEditing := a.minutes.interruption != notInterrupted || a.showsEditor()
 	switchScreen()
 	if wasEditing && a.currentEditorScreen() == nil {
 		a.minutes.interruption = reason

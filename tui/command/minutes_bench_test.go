@@ -21,6 +21,8 @@ import (
 // BenchmarkMinutesKey measures a key in the minutes editor: the update, saving the
 // draft in a real database, and drawing. Each iteration presses one key in minutes
 // of 1,000 words and one in minutes of 20,000, so that both see the same load.
+// The ratio should be at most 2. A key that leaves a changed passage also records
+// it, and costs more.
 func BenchmarkMinutesKey(b *testing.B) {
 	for _, items := range []int{1, 10} {
 		b.Run(fmt.Sprint("items=", items), func(b *testing.B) {

@@ -154,7 +154,7 @@ func (c *comparison) edit() {
 			c.t.Fatalf("the clipboard has %q, want %q", copied.Text, want)
 		}
 		c.clipboard = copied.Text
-	case n <= 3 && c.clipboard != "":
+	case n <= 3 && c.clipboard != "" && c.clipboard != "//": // a mark alone is no note
 		written, c.clipboard = c.clipboard, ""
 		c.InsertPastedText(written)
 	case n <= 4:

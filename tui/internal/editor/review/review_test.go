@@ -293,11 +293,18 @@ func TestCompare_RandomEditsAreListedAndLandInPlace(t *testing.T) {
 		if slices.ContainsFunc(x.resolve(r), isHard) { // a fact is printed in other places too
 			continue
 		}
+		d := paper.Minutes(x.m)
+		titleLines := append([]string{d.Heading}, d.Subject...)
 		x.acceptAll(r)
 		applied++
 		back.Seq, back.Sent = x.m.Head().Seq, x.send().Sent
 		for _, c := range review.Compare(x.m, back).Changes {
 			if c.Before+"/." == c.After { // the mark "./." goes when text follows it
+				continue
+			}
+			// A line of the title is bold, and the demo's notice stays directly below it.
+			editsTitle := slices.Contains(titleLines, r.Changes[0].Before)
+			if editsTitle && strings.Trim(c.Before, "*") == c.After {
 				continue
 			}
 			t.Errorf("round %d: after accepting %q for %q, the export has %q, and the reviewer %q",

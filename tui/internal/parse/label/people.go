@@ -122,10 +122,10 @@ func readPeople(m *meeting.Meeting, detail meeting.Detail, parts []listPart) (pe
 }
 
 // mayBeSpeech reports whether p, after the label of an officer, may be a word that the officer
-// said, as in "Chair: Congratulations". It is one bare word, longer than a Vietnamese syllable or
-// a short given name, and no member's name has it.
+// said, as in "Chair: Congratulations". It is one bare word, longer than a usual given
+// name, and no member's name has it.
 func mayBeSpeech(m *meeting.Meeting, detail meeting.Detail, p meeting.Person) bool {
-	const longestGivenName = 6
+	const longestGivenName = len("Christopher")
 	return isUnknownWord(m, detail, p) && utf8.RuneCountInString(p.Name) > longestGivenName
 }
 

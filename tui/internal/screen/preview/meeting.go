@@ -111,12 +111,13 @@ func (s *sheet) addSection(m *meeting.Meeting, section paper.Section, found meet
 // the preview has its own details.
 func (s *sheet) addEntries(m *meeting.Meeting, section paper.Section, found meeting.Finding) {
 	for _, e := range section.Entries {
-		listsPeople := len(e.States.People) > 0 && !e.States.More
+		isFound, tag := isEntryOf(m, e.Key, found), s.tagOf(e.Key)
+		needsRemarks := e.States.More && (isFound || section.ID != meeting.HeadSection)
+		listsPeople := len(e.States.People) > 0 && !needsRemarks
 		isDetail := listsPeople || (section.ID == meeting.HeadSection && e.Kind != paper.TextEntry)
 		if isDetail || e.Locked || (section.Item != nil && e.Kind == paper.HeadingEntry) {
 			continue
 		}
-		isFound, tag := isEntryOf(m, e.Key, found), s.tagOf(e.Key)
 		for i, block := range e.Printed {
 			if s.isFull() {
 				return

@@ -192,6 +192,7 @@ func TestRealType_CountedPaperHasFewNewPixels(t *testing.T) {
 // virtual terminal of 120×30 cells, with and without images. Each count has 13
 // candidates and 13 ballot papers of four marks. The two take turns, so that other
 // work on the machine slows both alike.
+// The ratio should be at most 2.
 func BenchmarkCountedPaper(b *testing.B) {
 	const papers, rest = 13, 60 * time.Millisecond // longer than a frame
 	var times [2][]time.Duration

@@ -420,7 +420,7 @@ func (w *witness) checkDocuments() {
 
 	var listed []string
 	for _, x := range w.nominees {
-		want := x.name + " (do " + x.by + " đề cử)"
+		want := x.name + " (đề cử: " + x.by + ")"
 		if x.by == x.name {
 			want = x.name + " (tự đăng ký)"
 		}
@@ -429,7 +429,7 @@ func (w *witness) checkDocuments() {
 		}
 		listed = append(listed, want)
 	}
-	wantSame("nominations", findSubmatches(`^- (.* \((?:do .* đề cử|tự đăng ký)\).*)[;.]$`, minutes), listed)
+	wantSame("nominations", findSubmatches(`^- (.* \((?:đề cử: .*|tự đăng ký)\).*)[;.]$`, minutes), listed)
 
 	won, tied := w.expectedResult()
 	var table, numbers []string

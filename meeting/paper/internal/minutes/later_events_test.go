@@ -53,7 +53,7 @@ func TestConciseMinutes_ListNomineesAsTheyWereThen(t *testing.T) {
 				meeting.NomineeRuled{Title: "flag", Nominee: "n-d", Standing: meeting.Withdrawn},
 				meeting.NominationsClosed{Title: "flag"}).Concise()
 		want := [][]string{
-			lang.Vietnamese: {"gồm 04 ", "Sở D.", "Bỏ phiếu", "Giới thiệu thêm Sở E (do Sở C đề cử)", "Sở D xin rút"},
+			lang.Vietnamese: {"gồm 04 ", "Sở D.", "Bỏ phiếu", "Giới thiệu thêm Sở E (đề cử: Sở C)", "Sở D xin rút"},
 			lang.English:    {"Nominations for", "Sở D.", "Bỏ phiếu", "Sở E (nominated by Sở C)", "Sở D (withdrawn)"},
 		}[l]
 		h.WantMinutes(want...).WantNotInMinutes("Mở lại danh sách", "were reopened")

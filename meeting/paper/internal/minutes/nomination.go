@@ -3,7 +3,6 @@ package minutes
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -126,19 +125,9 @@ func (w *writer) nominatorClause(t *meeting.Title, n *meeting.Nominee) string {
 		return w.Localise(lang.Text{"tự ứng cử", "self-nominated"})
 	case name.Equal(nominator, w.M.NomineeName(n)):
 		return w.Localise(lang.Text{"tự đăng ký", "self-nominated"})
-	case w.IsVietnamese() && isNominationClause(nominator):
-		return nominator
 	default:
-		return w.Localise(lang.Text{"do %s đề cử", "nominated by %s"}, nominator)
+		return w.Localise(lang.Text{"đề cử: %s", "nominated by %s"}, nominator)
 	}
-}
-
-// isNominationClause reports whether the secretary typed a whole Vietnamese clause,
-// such as "tự ứng cử", in place of a nominator's name.
-func isNominationClause(typed string) bool {
-	endsWith := func(verb string) bool { return strings.HasSuffix(strings.ToLower(typed), verb) }
-	return strings.HasPrefix(typed, "do ") || strings.HasPrefix(typed, "theo ") ||
-		slices.ContainsFunc([]string{"đề cử", "ứng cử", "tự đăng ký", "giới thiệu"}, endsWith)
 }
 
 // writeCandidatesFromWinners explains that the candidates for the election or

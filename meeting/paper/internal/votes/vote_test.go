@@ -14,7 +14,7 @@ import (
 func TestMinutes_SecretBallotFromNomineesToResult(t *testing.T) {
 	h := papertest.MeetingReadyToVote(t).EnterBallots(9, "r", "1100", "1100", "1010", "1110", "....")
 	h.WantMinutes("### Bỏ phiếu kín đề nghị tặng Cờ thi đua", "Cờ thi đua: có 04 đơn vị được giới thiệu:",
-		"- Sở B (do Sở E đề cử);",
+		"- Sở B (đề cử: Sở E);",
 		"Bắt đầu lúc 09 giờ 00.", "có mặt khi bỏ phiếu: 05. Tổ kiểm phiếu đang kiểm phiếu.").
 		WantNotInMinutes("hợp lệ: 0", "Kết luận", "| 3 |")
 	h.Declare(9, 30, "r", "").WantMinutes(
@@ -159,7 +159,7 @@ func TestMinutes_NominationsUnderTheirItem(t *testing.T) {
 			meeting.NominationsClosed{Title: "state"}, meeting.RoundOpened{ID: "s", Title: "state"})
 	h.WantMinutes("## 2. Thảo luận", "Cờ thi đua: có 05 đơn vị được giới thiệu:", "- Sở E (tự đăng ký), xin rút;",
 		"- Sở A;",
-		"- Sở B (do Sở E đề cử);", "- Sở D.", "Hội nghị chốt danh sách gồm 04 đơn vị.",
+		"- Sở B (đề cử: Sở E);", "- Sở D.", "Hội nghị chốt danh sách gồm 04 đơn vị.",
 		"## 3. Bỏ phiếu", "### Bỏ phiếu kín đề nghị tặng Cờ thi đua của Chính phủ",
 		"Danh sách bỏ phiếu gồm các đơn vị đã được chọn để đề nghị tặng Cờ thi đua.",
 		"- Sở B, không đủ điều kiện (lý do: chưa đủ hai năm).")

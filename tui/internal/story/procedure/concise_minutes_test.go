@@ -34,7 +34,7 @@ func TestConciseMinutes_ReportWithdrawal(t *testing.T) {
 	s := story.Open(t, conferenceDuring(meeting.Nomination, "Đề cử",
 		meeting.Nominated{Title: story.Conference(5).Titles[0].ID, NewNominee: nominee}))
 	s.Press("4", "-", "nhường đơn vị bạn", "enter")
-	s.WantMinutes("Phòng Lan (do Phòng Sen đề cử) xin rút (lý do: nhường đơn vị bạn).")
+	s.WantMinutes("Phòng Lan (đề cử: Phòng Sen) xin rút (lý do: nhường đơn vị bạn).")
 }
 
 func TestConciseMinutes_AmericanMotionHasAbstentionsAndExtract(t *testing.T) {

@@ -128,9 +128,7 @@ func TestCeremony_StaysHiddenUntilAnnounced(t *testing.T) {
 
 	kit.PressNextUntil(s, text.DueHeads[lang.Vietnamese])
 	wantHidden("Bạch Quốc An")
-	s.Press("f4")
-	wantHidden("Bạch Quốc An")
-	s.Press("down", "down", "enter").Want("Bạch Quốc An") // she can read the name before she confirms it
+	s.Press("f4").Want("Bạch Quốc An") // she reads the name before she confirms it
 	s.Press("enter")
 	s.Assert(isPrinted("Bạch Quốc An"), "the minutes lack the head")
 

@@ -77,7 +77,7 @@ func TestNominations_FrozenOnceVotingOpens(t *testing.T) {
 func TestNominations_Corrected(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3)).Press("4", "down", "ctrl+e")
 	s.Fill("Thanh tra Bộ")
-	s.WantMinutes("Vụ Tổ chức cán bộ (do Thanh tra Bộ đề cử)")
+	s.WantMinutes("Vụ Tổ chức cán bộ (đề cử: Thanh tra Bộ)")
 	s.Press("ctrl+z")
 	s.Assert(s.M().Title(story.MinistryAward).Nominees[1].By != "Thanh tra Bộ", "the correction was not undone")
 

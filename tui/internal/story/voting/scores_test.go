@@ -177,7 +177,7 @@ func TestNominations_TopScorersIncludeTies(t *testing.T) {
 	s.Assert(nominees[0].By == text.ByScore[lang.Vietnamese], "the nominator is wrong: %+v", nominees[0])
 	s.WantRow("Vụ Tổ chức cán bộ", "97", "1")
 	s.WantRow("Văn phòng Bộ", "97", "1")
-	s.WantMinutes("Văn phòng Bộ (do chủ trì căn cứ kết quả chấm điểm đề cử)")
+	s.WantMinutes("Văn phòng Bộ (đề cử: chủ trì căn cứ kết quả chấm điểm)")
 	s.Press("4", "ctrl+z")
 	s.Assert(len(s.M().Title(story.MinistryAward).Nominees) == 0, "a single undo left some nominees")
 	s.Press("+")

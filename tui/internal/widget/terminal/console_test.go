@@ -54,7 +54,7 @@ func TestWindowsConsole_ReplacesMissingSymbols(t *testing.T) {
 
 // wgl4 lists the symbols of Windows Glyph List 4 that the program uses. Every
 // console font has them.
-const wgl4 = "\u00a0·×–—‘’“”•…′›»−≤≥←↑→↓─│├┤┬┴┼═║┌┐└┘▀▄█▌■□▪►◄○●◦√"
+const wgl4 = "\u00a0·×–—‘’“”•…′›»−≤≥←↑→↓─│├┤┬┴┼═║╔╗╚╝┌┐└┘▀▄█▌■□▪►◄○●◦√"
 
 // quadrantBlocks appear only in large letters, which are drawn without them in
 // the Windows console.

@@ -42,7 +42,7 @@ func (a *App) groupedGlobalActions(c *ui.Context) groupedActions {
 	groups := groupedActions{
 		meetingGroup:   a.meetingActions(c),
 		agendaGroup:    slices.Concat(a.screenActions(c, agendaGroup), a.confidentialActions(c)),
-		peopleGroup:    slices.Concat(a.screenActions(c, peopleGroup), attendance.PaletteActions(c)),
+		peopleGroup:    slices.Concat(a.screenActions(c, peopleGroup), attendance.GlobalActions(c)),
 		votesGroup:     append([]ui.Action{motions.OpenAction(c), stateResult}, a.screenActions(c, votesGroup)...),
 		minutesGroup:   a.minutesActions(c),
 		projectorGroup: append(a.roomActions(c), appAction(text.SlideThemeName, a.chooseSlideTheme)),
@@ -132,11 +132,11 @@ func (a *App) menuAction() ui.Action {
 
 // screenActions returns the actions that show the screens of a group.
 func (a *App) screenActions(c *ui.Context, group menuGroup) (actions []ui.Action) {
-	for i, name := range ui.ScreenNames {
+	for i := range ui.ScreenNames {
 		if screenGroups[i] != group {
 			continue
 		}
-		show := appAction(text.ScreenGo.With(name), func() tea.Cmd {
+		show := appAction(text.ScreenGo.With(ui.ScreenName(c.Meeting, i)), func() tea.Cmd {
 			a.switchScreen(i, a.screens.vote.CurrentOpenRound(a.ledger.M))
 			return nil
 		})

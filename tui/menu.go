@@ -105,18 +105,20 @@ func (a *App) groupsOfMenu(commands []command) (groups []dialog.MenuGroup) {
 	return groups
 }
 
-// rankInGroup orders the commands of a group, lowest first. The first row never acts
-// at once, because the Enter that opens the group may be pressed twice.
+// rankInGroup orders the commands of a group, lowest first. One that acts at once
+// does not lead, because the Enter that opens the group may be pressed twice.
 func (cmd command) rankInGroup() int {
 	switch {
 	case cmd.refusal != nil:
-		return 3
+		return 4
 	case cmd.leadsGroup:
 		return 0
+	case actsImmediately(cmd.Action):
+		return 2
 	case len(cmd.Keys) > 0: // only common commands have a key
 		return 1
 	}
-	return 2
+	return 3
 }
 
 // indexesWhere returns the indexes of the commands that satisfy keep.

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
 )
 
 // A menuGroup is one of the groups into which the menu divides the commands.
@@ -96,13 +97,13 @@ func (a *App) listCommands() []command {
 	return list.commands
 }
 
-// A commandList collects commands. If several have one label, the first is kept. It goes
+// A commandList collects commands. If several have one name, the first is kept. It goes
 // in the group of the global one, or else of the last, so that its place does not depend on
 // the current screen.
 type commandList struct {
 	app      *App
 	commands []command
-	indexes  map[string]int  // by label
+	indexes  map[string]int  // by name
 	global   map[int]bool    // by index
 	usedKeys map[string]bool // the keys of the current screen
 }
@@ -125,22 +126,40 @@ func (l *commandList) add(template command, actions []ui.Action) (added []int) {
 	return added
 }
 
-// addCommand adds cmd unless its label is taken, and returns the index of that label's command.
+// addCommand adds cmd unless its name is taken, and returns the index of that name's command.
 func (l *commandList) addCommand(cmd command) int {
 	cmd.label = text.Capitalise(l.app.t(cmd.Name))
-	if cmd.Row != "" {
-		cmd.label += ": " + name.Normalize(cmd.Row)
-	}
 	i, exists := l.indexes[cmd.label]
 	switch {
 	case !exists:
-		i, cmd.refusal = len(l.commands), cmd.Err()
+		i = len(l.commands)
 		cmd.isShadowed = len(cmd.Keys) > 0 && l.usedKeys[cmd.Keys[0]]
-		l.indexes[cmd.label], l.commands = i, append(l.commands, cmd)
+		l.indexes[cmd.label], l.commands = i, append(l.commands, l.app.forSelection(cmd))
 	case !l.global[i]:
 		l.commands[i].group = cmd.group
 	}
 	return i
+}
+
+// forSelection returns cmd with the name of its row, and any reason why it cannot run. A
+// command never acts on a row that is out of view: it shows the list instead. The agenda is
+// an exception, because its cursor follows the current item.
+func (a *App) forSelection(cmd command) command {
+	if cmd.NeedsRow && !cmd.isInView && cmd.screen != ui.AgendaScreen {
+		screen, tab, label := cmd.screen, cmd.Tab, cmd.label
+		cmd.Do = func() request.Request {
+			a.switchScreen(screen, "")
+			ui.SelectTab(a.screens.current(), tab)
+			return ui.Notify{Text: a.t(text.MenuNeedsRow, label)}
+		}
+		cmd.screen, cmd.isShadowed = anyScreen, true
+		return cmd
+	}
+	if cmd.Row != "" && (!a.isVisibleToRoom() || !a.quotesConfidentialText(cmd.Row)) {
+		cmd.label += ": " + name.Normalize(cmd.Row)
+	}
+	cmd.refusal = cmd.Err()
+	return cmd
 }
 
 // addGlobal adds actions that need no particular screen. The first of each group that

@@ -46,7 +46,7 @@ type interruption int
 const (
 	notInterrupted       interruption = iota
 	interruptedByStep                 // a step, such as a motion, continues on another screen
-	interruptedByCommand              // a command of another screen was chosen in the palette
+	interruptedByCommand              // a command of another screen was chosen in the menu
 )
 
 // newMinutesEditor returns the editor for a meeting that is being opened.
@@ -376,16 +376,19 @@ func (a *App) showEditor() {
 // from another screen. Unless the meeting is a page, it returns nil if the user had
 // stopped editing.
 func (a *App) resumeEditingActions() []ui.Action {
-	name, resume := text.EditorResume, a.showEditor
+	name, key, resume := text.EditorResume, "esc", a.showEditor
 	switch {
 	case a.minutes.IsEditing() && a.currentEditorScreen() != nil:
 		return nil
 	case a.isPageHome():
 		name, resume = text.PaneLeave, a.returnToPage
+		if a.screens.shows(ui.AgendaScreen) { // Esc has just left the text, and may be pressed twice
+			key = ui.AnyLetter
+		}
 	case !a.minutes.IsEditing():
 		return nil
 	}
-	return []ui.Action{{Keys: []string{"esc"}, Name: name, Do: func() request.Request { return request.Call(resume) }}}
+	return []ui.Action{{Keys: []string{key}, Name: name, Do: func() request.Request { return request.Call(resume) }}}
 }
 
 // itemAtCursor returns the item that takes new business on a running page: the one in

@@ -105,7 +105,7 @@ func (b *builder) takePrivateSpans(spans []markup.Span) (rest []markup.Span) {
 	for i := 0; i < len(lines); i++ {
 		line := lines[i]
 		if text := plainText(line); isPrivate(text) {
-			for ; i+1 < len(lines) && continuesNote(plainText(lines[i]), plainText(lines[i+1]), 0); i++ {
+			for ; i+1 < len(lines) && continuesNote(plainText(lines[i]), plainText(lines[i+1]), 0, b.notes != nil); i++ {
 				text += " " + plainText(lines[i+1])
 			}
 			b.setAside(placedLine{text: text})
@@ -123,7 +123,7 @@ func (b *builder) takePrivateSpans(spans []markup.Span) (rest []markup.Span) {
 func (b *builder) takePrivateLines(markdown string) string {
 	var rest strings.Builder
 	inTable := false
-	for _, line := range joinWrappedPrivateLines(markdown) {
+	for _, line := range joinWrappedPrivateLines(markdown, b.notes != nil) {
 		if !isPrivate(line) {
 			rest.WriteString(line)
 			inTable = markup.IsTableRow(line)
@@ -142,11 +142,11 @@ func (b *builder) takePrivateLines(markdown string) string {
 
 // joinWrappedPrivateLines returns the lines of text, with their line breaks. A long private
 // line takes in the lines that continue it, which would otherwise be printed.
-func joinWrappedPrivateLines(text string) (lines []string) {
+func joinWrappedPrivateLines(text string, isKept bool) (lines []string) {
 	above, width := "", wrappingWidth(strings.Split(text, "\n"))
 	for line := range strings.Lines(text) {
 		last, words := len(lines)-1, strings.TrimSpace(line)
-		if last >= 0 && isPrivate(lines[last]) && continuesNote(above, words, width) {
+		if last >= 0 && isPrivate(lines[last]) && continuesNote(above, words, width, isKept) {
 			lines[last] = strings.TrimSpace(lines[last]) + " " + strings.TrimLeft(line, " ")
 		} else {
 			lines = append(lines, line)
@@ -157,9 +157,9 @@ func joinWrappedPrivateLines(text string) (lines []string) {
 }
 
 // continuesNote reports whether next may continue a line of a private note, in a text that is
-// wrapped at the given width, or at 0 if that is unknown. In doubt it does, because the secretary
-// can still print a note, but cannot recall a printed one.
-func continuesNote(line, next string, width int) bool {
+// wrapped at the given width, or at 0 if that is unknown. If the note is kept, a doubtful line
+// does, because the secretary can still print it. A report drops its notes, and must lose no text.
+func continuesNote(line, next string, width int, isKept bool) bool {
 	marker, _ := markup.CutPastedMarker(next)
 	isMarked := marker != "" || markup.Scan(next).Kind != markup.Paragraph || strings.HasPrefix(next, "####")
 	startsBlock := isMarked || isPrivate(next) || startsWithLabel(next)
@@ -167,7 +167,7 @@ func continuesNote(line, next string, width int) bool {
 		return false
 	}
 	isFull := width > 0 && lineWidth(line)+1+lineWidth(strings.Fields(next)[0]) > width
-	isUnfinished := strings.TrimRight(line, ".!?") == line
+	isUnfinished := isKept && strings.TrimRight(line, ".!?") == line
 	return continuesSentence(line, next) || (lineWidth(line) <= widestWrap && (isFull || isUnfinished))
 }
 

@@ -1,8 +1,10 @@
 package textfile
 
 import (
+	"bytes"
 	"errors"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -92,7 +94,7 @@ func TestPrivateLine_IsNeverText(t *testing.T) {
 	word := fixture.DOCX(t, expand("<p>{Roof}</p><p>{// Zebra}</p><p>{It leaks.}</p>"), "", "")
 	text := []byte("Roof\n\n" + note + "\nIt leaks.\n- // Zebra")
 	for extension, raw := range map[string][]byte{".txt": text, ".md": text, ".docx": word} {
-		report, err := convertFileContent(raw, extension)
+		report, err := convertFileContent(bytes.Replace(raw, []byte(" and Mr\n"), []byte("\nand Mr "), 1), extension)
 		if err != nil || strings.Join(report.Lines, " ") != "Roof It leaks." || report.Dropped.Comments == 0 {
 			t.Errorf("the %s report is %+v, %v", extension, report, err)
 		}
@@ -105,5 +107,13 @@ func TestPrivateLine_IsNeverText(t *testing.T) {
 				t.Errorf("the %s notes have the line %q", extension, line)
 			}
 		}
+	}
+}
+
+func TestPrivateLine_TakesNoSentenceOutOfReport(t *testing.T) {
+	const sentence = "The club holds 4,200 pounds in the bank."
+	report, err := convertFileContent([]byte("// check these figures with Bob before the meeting\n"+sentence), ".txt")
+	if err != nil || !slices.Equal(report.Lines, []string{sentence}) {
+		t.Errorf("the report is %+v, %v", report, err)
 	}
 }

@@ -65,7 +65,7 @@ func wrappingWidth(lines []string) (width int) {
 // joinWrappedLines rejoins the lines of each paragraph, if the text was wrapped at a fixed width.
 func joinWrappedLines(text string) string {
 	width := wrappingWidth(strings.Split(text, "\n"))
-	text = strings.Join(joinWrappedPrivateLines(text), "")
+	text = strings.Join(joinWrappedPrivateLines(text, true), "")
 	if width == 0 {
 		return text
 	}

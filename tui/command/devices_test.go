@@ -62,7 +62,7 @@ func (s *secretary) startSharingWith(keeper data.Keeper, others tui.Peers) *devi
 	return server
 }
 
-func TestPalette_FindsInviteInEnglish(t *testing.T) {
+func TestMenu_FindsInviteInEnglish(t *testing.T) {
 	t.Parallel()
 	s := newSecretary(t, 14, 0)
 	s.startDeviceServer(backup.Keep(s.store), nil)

@@ -68,7 +68,7 @@ func TestAnnualMeeting_RunsInMirroredMode(t *testing.T) {
 		"The show drew 140 visitors.", "Spending", "That the accounts be adopted", "Gus Gorse: Order the bulbs")
 }
 
-// mirror turns on mirrored mode from the palette, whose language is l.
+// mirror turns on mirrored mode from the menu, whose language is l.
 func (s *secretary) mirror(l lang.Lang) {
 	s.t.Helper()
 	s.pickFromList("f2", text.ProjectorUseMirror[l])

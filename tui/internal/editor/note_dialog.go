@@ -81,7 +81,7 @@ func (d *NoteDialog) InputToAutosave() (key, text string) {
 }
 
 // Update implements [dialog.Dialog]. Esc and Ctrl+S save the text in the
-// meeting record. F2 and F5 save it too, and then open the command palette or the
+// meeting record. F2 and F5 save it too, and then open the menu or the
 // form for a motion. If the text is rejected, a second Esc discards it.
 func (d *NoteDialog) Update(f widget.Frame, msg tea.Msg) (done bool, result request.Request) {
 	key, _ := msg.(tea.KeyPressMsg)

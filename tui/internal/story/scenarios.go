@@ -50,7 +50,7 @@ func ImportScenarios() []Scenario {
 }
 
 // AppScenarios returns the scenarios of creating a meeting, and of features
-// that all screens share, such as help and the command palette.
+// that all screens share, such as help and the menu.
 func AppScenarios() []Scenario {
 	return []Scenario{
 		{"new-kind", nil, []string{"enter"}},

@@ -188,7 +188,7 @@ func (s *Story) CreateMeeting(title, organisation string) {
 // Keep is the value that makes [Story.Fill] leave a field unchanged.
 const Keep = "\x00"
 
-// Find searches the command palette for query and runs the first match.
+// Find searches the menu for query and runs the first match.
 func (s *Story) Find(query string) {
 	s.T.Helper()
 	s.Press("f2")

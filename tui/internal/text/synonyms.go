@@ -8,7 +8,7 @@ import (
 )
 
 // Synonyms maps an action's name to other terms, in both languages, that find
-// it in the command palette (F2).
+// it in the menu (F2).
 var Synonyms = map[lang.Text]lang.Text{
 	WriteUpName: {
 		"nhập sau, nhập lại, ghi bù, hồi cứu, sổ tay", "afterwards, type up, notebook, backdate, already held",
@@ -139,6 +139,8 @@ var Synonyms = map[lang.Text]lang.Text{
 	DecisionAdd:        {"quên, không biểu quyết", "add resolution, without a vote, forgotten"},
 	LateSpeechAdd:      {"quên, tham luận", "speaker, late, earlier, missed"},
 	AgendaSend:         {"gửi chương trình, gửi giấy mời, thông báo họp", "send agenda, send the agenda, circulate"},
+	DirectionsPrepare:  {"chỉ đạo", "prepare the directions"},
+	PaneEnter:          {"việc, khung bên", "side pane, lists"},
 	SearchName:         {"tìm kiếm, tra cứu", "find, look up"},
 	HomeName:           {"màn hình đầu, trang chủ", "start screen, home"},
 	HandOverName:       {"bàn giao cho thư ký sau", "handover, hand over to the next secretary"},

@@ -113,7 +113,7 @@ func hasDetailsApart(e *Entry) bool {
 // printAsTableOfActions replaces the printed lines of rows with a table. It does nothing unless
 // one of them has its details apart.
 func (w *writer) printAsTableOfActions(rows []*Entry) {
-	if !slices.ContainsFunc(rows, hasDetailsApart) {
+	if len(rows) < 2 || !slices.ContainsFunc(rows, hasDetailsApart) {
 		return
 	}
 	var actions []*meeting.Directive

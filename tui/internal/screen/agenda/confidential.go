@@ -8,7 +8,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// ConfidentialActions returns the command palette actions that make the agenda
+// ConfidentialActions returns the menu actions that make the agenda
 // item with the given ID confidential, or public again. For a sub-item of a
 // confidential item, they act on that item. It returns nil for an unknown ID.
 func ConfidentialActions(c *ui.Context, item meeting.ID) []ui.Action {

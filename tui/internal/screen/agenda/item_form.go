@@ -102,7 +102,7 @@ func (a *Screen) actionToInsertAgendaItem(c *ui.Context, selected *meeting.Item)
 	}).AsStep(meeting.Due{Duty: meeting.PlanItem})
 }
 
-// addSubItemAction returns the command palette action that appends a sub-item
+// addSubItemAction returns the menu action that appends a sub-item
 // to the given agenda item.
 func addSubItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 	reason := newItemInsertionCheck(c)

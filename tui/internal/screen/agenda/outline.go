@@ -40,7 +40,7 @@ func actionsToRearrangeAgenda(c *ui.Context, it *meeting.Item) []ui.Action {
 	}, slices.Concat(numberingActions(c), restoreElectionsActions(c))...)
 }
 
-// numberingActions returns the command palette actions that switch the
+// numberingActions returns the menu actions that switch the
 // automatic numbering of agenda items on or off. If any item has a typed label,
 // a further action removes all labels.
 func numberingActions(c *ui.Context) []ui.Action {

@@ -31,7 +31,7 @@ func (a *Screen) guestActions(c *ui.Context) []ui.Action {
 		OnRow(g.Person.Called())
 	canEdit := c.CheckFunc(meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: probePerson}})
 	edit := ui.DialogAction([]string{"ctrl+e"}, text.GuestEdit, canEdit,
-		func() dialog.Dialog { return editGuestForm(c, g) })
+		func() dialog.Dialog { return editGuestForm(c, g) }).OnSelection()
 	n := len(c.Meeting.Guests)
 	reorder := a.guests.ReorderActions(c, text.GuestRow, n, id, func(before meeting.ID) meeting.Body {
 		return meeting.GuestMoved{Guest: g.ID, Before: before}
@@ -101,7 +101,7 @@ func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 			[]string{"enter", "ctrl+e"}, text.OfficerEdit,
 			c.CheckFunc(meeting.OfficerChanged{Officer: meeting.Officer{ID: o.ID, Role: o.Role, Person: probePerson}}),
 			func() dialog.Dialog { return EditOfficerForm(c, o) },
-		),
+		).OnSelection(),
 		c.RecordAction([]string{"-"}, text.OfficerRemove, meeting.OfficerRemoved{Officer: o.ID}).
 			OnRow(o.Person.Called()),
 	}, decisions.CurrentHeadsActions(c),

@@ -79,7 +79,7 @@ func optionalNumberQuestion(
 
 // headCountAction returns a command that opens the form for entering attendance
 // as numbers instead of names. keys are its keyboard shortcuts. If there are
-// none, the command is available only in the command palette.
+// none, the command is available only in the menu.
 func headCountAction(c *ui.Context, keys ...string) ui.Action {
 	return ui.DialogAction(keys, text.HeadCountName, canChangeAttendanceFunc(c), func() dialog.Dialog {
 		return HeadCountForm(c)

@@ -31,7 +31,7 @@ func (a *Screen) markActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 		// The cursor did not advance, so this press is probably one too many.
 		toggle = mark(text.MarkPresent, meeting.Present, "space")
 		toggle.DisabledReason = ui.FixedReason(&meeting.Refusal{Why: text.ErrMarked, Details: []any{u.Name}})
-		return []ui.Action{toggle, left.OnRow(u.Name)}
+		return []ui.Action{toggle.OnRow(u.Name), left.OnRow(u.Name)}
 	case last != nil:
 		toggle = c.RecordAction([]string{"space"}, text.MarkUnmarked, meeting.Undone{Seq: last.Event.Seq})
 	case u.Status != meeting.Present:
@@ -45,7 +45,7 @@ func (a *Screen) markActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 	default:
 		toggle = mark(text.MarkUnmarked, meeting.Unmarked, "space")
 	}
-	return []ui.Action{toggle, left.OnRow(u.Name)}
+	return []ui.Action{toggle.OnRow(u.Name), left.OnRow(u.Name)}
 }
 
 // confirmLeftDialog returns a dialog that asks whether the member u has left.

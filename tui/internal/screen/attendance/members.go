@@ -105,7 +105,7 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 
 // removeMemberAction returns the action that removes u from the member list.
 // During the meeting, the action records a resignation instead. If it is then
-// run from the command palette, it first asks which member resigns.
+// run from the menu, it first asks which member resigns.
 func removeMemberAction(c *ui.Context, u *meeting.Unit) ui.Action {
 	keys := []string{"delete"}
 	if c.Meeting.Phase() != meeting.Running {

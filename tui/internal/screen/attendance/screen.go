@@ -95,12 +95,12 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 		[]string{"enter"}, text.MarkOther,
 		c.CheckFunc(meeting.SubstituteNamed{Unit: u.ID, Person: probePerson}),
 		func() dialog.Dialog { return statusPicker(c, u) },
-	)
+	).OnSelection()
 	edit := ui.DialogAction(
 		[]string{"ctrl+e"}, text.UnitEdit,
 		c.CheckFunc(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: u.ID, Name: u.Name + "."}}),
 		func() dialog.Dialog { return memberForm(c, u) },
-	)
+	).OnSelection()
 	var door []ui.Action
 	if c.Meeting.IsWeighted() || len(c.Meeting.Holdings) > 0 {
 		door = append(door, DoorRegistrationAction(c, "ctrl+d"))
@@ -155,10 +155,10 @@ func (a *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
 	}
 }
 
-// PaletteActions returns the attendance commands that the command palette (F2)
+// GlobalActions returns the attendance commands that the menu (F2)
 // offers on every screen. They have no keys, because most meetings do not need
 // them.
-func PaletteActions(c *ui.Context) []ui.Action {
+func GlobalActions(c *ui.Context) []ui.Action {
 	isOpen := canChangeAttendanceFunc(c)
 	// The form cannot make this group, so the probe always differs from the record.
 	canSetGroups := c.CheckFunc(meeting.GroupsSet{

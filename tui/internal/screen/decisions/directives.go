@@ -57,8 +57,8 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 	moves = append(showDirectionsActions(c), moves...)
 	return append([]ui.Action{
 		add,
-		ui.DialogAction([]string{"enter", "ctrl+e"}, text.DirectiveEdit, canEdit, form),
-		done,
+		ui.DialogAction([]string{"enter", "ctrl+e"}, text.DirectiveEdit, canEdit, form).OnSelection(),
+		done.OnSelection(),
 		c.RecordAction([]string{"-"}, text.DirectiveRemove, meeting.DirectiveStruck{Directive: x.ID}).OnRow(x.Text),
 	}, moves...)
 }

@@ -89,7 +89,7 @@ func (d *Screen) AllActions(c *ui.Context) []ui.Action {
 	if c.Meeting.About(meeting.Pledging) {
 		pledge = d.pledgeActions(c)
 	} else if !c.Form.Persons {
-		// The pledge has no tab yet, so it can be written only from the palette.
+		// The pledge has no tab yet, so it can be written only from the menu.
 		write := setup.PledgeAction(c)
 		write.Keys = nil
 		decisions = append(decisions, write)
@@ -140,9 +140,9 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 	canAssign := c.CheckFunc(assignmentProbe(c, x))
 	canStrike := c.CheckFunc(meeting.DecisionStruck{Decision: x.ID, Reason: "?"})
 	actions = append(actions,
-		editDecisionAction(c, x), c.ChangeMatterAction(x.ID),
+		editDecisionAction(c, x).OnSelection(), c.ChangeMatterAction(x.ID).OnSelection(),
 		ui.DialogAction([]string{"enter"}, text.ActionAssign, canAssign,
-			func() dialog.Dialog { return assignDecisionForm(c, x) }),
+			func() dialog.Dialog { return assignDecisionForm(c, x) }).OnSelection(),
 		ui.DialogAction([]string{"-"}, text.DecisionStrike, canStrike,
 			func() dialog.Dialog { return strikeDecisionForm(c, x) }).OnRow(paper.DecisionText(c.Meeting, x)),
 	)
@@ -249,7 +249,7 @@ func (d *Screen) pledgeActions(c *ui.Context) []ui.Action {
 	}
 	signRest := c.BulkRecordAction(len(unsigned), []string{"ctrl+a"}, text.PledgeRest,
 		meeting.PledgeSigned{Units: unsigned}).AsStep(meeting.Due{Duty: meeting.SignPledge})
-	return append([]ui.Action{sign, signRest, setup.PledgeAction(c)}, moves...)
+	return append([]ui.Action{sign.OnSelection(), signRest, setup.PledgeAction(c)}, moves...)
 }
 
 // pledgePage returns p with the list of members and whether each has signed the

@@ -10,7 +10,7 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// DetailActions returns the command palette actions for details that few
+// DetailActions returns the menu actions for details that few
 // minutes need: their style, a change of chair, attachments, whether absent
 // members are named, and the date of the next meeting.
 func DetailActions(c *ui.Context) []ui.Action {

@@ -6,7 +6,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// MarkAsAmendedAction returns the palette command that notes that the motion r was
+// MarkAsAmendedAction returns the menu command that notes that the motion r was
 // amended, without saying how, or removes that note.
 func MarkAsAmendedAction(c *ui.Context, r *meeting.Round) ui.Action {
 	label := text.AmendedAdd

@@ -9,7 +9,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// CombinedPaperAction returns the palette command that puts several
+// CombinedPaperAction returns the menu command that puts several
 // motions to a secret vote on one ballot paper.
 func CombinedPaperAction(c *ui.Context) ui.Action {
 	probe := defaultMotion(c)

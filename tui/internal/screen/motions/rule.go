@@ -231,7 +231,7 @@ func majorityTotalLabelFunc(c *ui.Context) func(tally.Base) string {
 	return func(base tally.Base) string { return paper.NameOfTotalForMajority(c, base) }
 }
 
-// RuleActions returns the palette command that sets the meeting's default
+// RuleActions returns the menu command that sets the meeting's default
 // voting rule for new motions. It returns nil if each member has one vote and
 // the meeting has no such rule.
 func RuleActions(c *ui.Context) []ui.Action {

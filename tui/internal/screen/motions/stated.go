@@ -19,7 +19,7 @@ func (x motionInput) uncountedResultPayload() meeting.ResultStated {
 	}
 }
 
-// StateResultAction returns the palette command that asks for a new motion and
+// StateResultAction returns the menu command that asks for a new motion and
 // its outcome, such as "agreed", without counting votes.
 func StateResultAction(c *ui.Context) ui.Action {
 	action := motionFormAction(c, text.StateResult, true)

@@ -23,7 +23,7 @@ func SubmissionActions(c *ui.Context, item *meeting.Item) []ui.Action {
 	})
 	submit.TakesText = true
 	if len(item.Submissions) == 0 {
-		// Keep the key and the palette command, but stay out of the help line.
+		// Keep the key and the menu command, but stay out of the help line.
 		command := ui.Action{Name: submit.Name, DisabledReason: submit.DisabledReason, Do: submit.Do}
 		key := command
 		key.Keys, key.HideFromHelp = submit.Keys, true

@@ -144,7 +144,7 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 			}
 			return done(create), nil
 		}).Required().InLocale(i.Locale)
-	if plan.PreviousStart.IsZero() { // otherwise items may carry motions, which screen 1 asks about
+	if plan.PreviousStart.IsZero() { // otherwise items may carry motions, which the agenda asks about
 		form.AcceptPastedOrLoadedText(own.pasteOrImportAgendaControl(c))
 	}
 	return form

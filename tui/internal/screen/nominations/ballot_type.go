@@ -91,7 +91,7 @@ func ballotTypeAndOptionQuestions(c *ui.Context, r meeting.Rule) []TitleQuestion
 	return append([]TitleQuestion{ballotTypeQuestion(c, r)}, ballotOptionQuestions(c, r.Rule, 0)...)
 }
 
-// setBallotTypeAction returns the palette command that sets the type of ballot
+// setBallotTypeAction returns the menu command that sets the type of ballot
 // paper, and its options, for the election or award t.
 func setBallotTypeAction(c *ui.Context, t *meeting.Title) ui.Action {
 	return ui.DialogAction(nil, text.MarkingSet, canEditTitleFunc(c, t),

@@ -35,7 +35,7 @@ func followGrantorProposal(c *ui.Context, q *dialog.Field, t *meeting.Title, pro
 	}
 }
 
-// classifyActions returns the palette commands that change whether t is an
+// classifyActions returns the menu commands that change whether t is an
 // election or an award, who grants it, and the verb that reports its winners.
 // They work after the vote too.
 func classifyActions(c *ui.Context, t *meeting.Title) []ui.Action {

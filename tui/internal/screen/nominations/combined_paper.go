@@ -10,7 +10,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// CombinedPaperActions returns the command palette action that chooses which
+// CombinedPaperActions returns the menu action that chooses which
 // elections share a combined ballot paper. It returns nil if fewer than two
 // could, or the meeting has closed.
 func CombinedPaperActions(c *ui.Context) []ui.Action {

@@ -13,7 +13,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// groupNomineesActions returns the command palette action that puts nominees for the
+// groupNomineesActions returns the menu action that puts nominees for the
 // election or award t in a named group. It returns nil unless t has nominees
 // and its vote gives each of them a grade.
 func (n *Screen) groupNomineesActions(c *ui.Context, t *meeting.Title) []ui.Action {

@@ -132,7 +132,7 @@ func eligibilityActions(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) [
 	}
 	return []ui.Action{
 		ruling([]string{"-"}, text.NomineeWithdraw, meeting.Withdrawn).OnRow(c.Meeting.NomineeName(nom)),
-		ruling([]string{"enter"}, text.NomineeBar, meeting.Ineligible),
+		ruling([]string{"enter"}, text.NomineeBar, meeting.Ineligible).OnSelection(),
 	}
 }
 

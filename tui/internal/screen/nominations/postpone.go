@@ -10,7 +10,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// postponementActions returns the palette commands that postpone an election, and that
+// postponementActions returns the menu commands that postpone an election, and that
 // cancel the postponement of the selected one. It omits a command that has no election
 // to act on.
 func postponementActions(c *ui.Context, selected *meeting.Title) (actions []ui.Action) {

@@ -43,7 +43,7 @@ func DropWinnersFromNomineesActions(c *ui.Context, label lang.Text, b meeting.Wi
 	return []ui.Action{c.RecordAction([]string{"ctrl+d"}, label, b)}
 }
 
-// MarkAsSecondedAction returns the palette command that marks a motion or nomination
+// MarkAsSecondedAction returns the menu command that marks a motion or nomination
 // as seconded (supported by a second person). If b.Seconded is false, the
 // command removes that mark.
 func MarkAsSecondedAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
@@ -97,7 +97,7 @@ func RecordWinnersWithoutCountAction(c *ui.Context, t *meeting.Title) ui.Action 
 		})
 }
 
-// EndByNamingWinnersAction returns the palette command that ends the open election
+// EndByNamingWinnersAction returns the menu command that ends the open election
 // r by recording who won it, without any vote counts.
 func EndByNamingWinnersAction(c *ui.Context, r *meeting.Round) ui.Action {
 	next := meeting.Next{Candidates: r.Standing(), Seats: r.Rule.Quota}

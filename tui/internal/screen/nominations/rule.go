@@ -198,7 +198,7 @@ func bothBoxesQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 		ui.LabelFunc(c, labels), func(n *meeting.NewTitle, b tally.Both) { n.Rule.Both = b })
 }
 
-// singleQuestionAction returns a command palette action that edits one setting
+// singleQuestionAction returns a menu action that edits one setting
 // of the voting rule of t, in a form with only that question.
 func singleQuestionAction(
 	c *ui.Context, t *meeting.Title, name lang.Text, question func(*ui.Context, meeting.Rule) TitleQuestion,

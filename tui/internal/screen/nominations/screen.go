@@ -125,7 +125,7 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 }
 
 // RemoveTitleAction returns the action that removes an election or award with
-// its nominations. It asks first. Without keys, it is only in the palette.
+// its nominations. It asks first. Without keys, it is only in the menu.
 func RemoveTitleAction(c *ui.Context, t *meeting.Title, keys ...string) ui.Action {
 	removed := meeting.TitleRemoved{Title: t.ID}
 	var losses []string

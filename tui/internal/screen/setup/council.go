@@ -10,7 +10,7 @@ import (
 
 var councils = []meeting.CouncilType{meeting.NoCouncil, meeting.OrdinaryCouncil, meeting.AwardsCouncil}
 
-// councilAction returns the palette command that sets whether the organisation is
+// councilAction returns the menu command that sets whether the organisation is
 // a council.
 func councilAction(c *ui.Context) ui.Action {
 	probe := c.Meeting.Info

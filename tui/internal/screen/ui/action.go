@@ -11,14 +11,18 @@ import (
 )
 
 // An Action is a command that the user can run with a key, or by name from the
-// command palette.
+// menu.
 type Action struct {
-	Keys []string // as Bubble Tea names them; empty for a palette command
+	Keys []string // as Bubble Tea names them; empty for a menu command
 	Name lang.Text
 	// Row is the name of the selected row, for an action that removes or
 	// excludes it. Every action for the Del or - key on a list sets it, so that
 	// the menu can show which row is affected.
 	Row string
+	// NeedsRow is true if the action concerns the selected row of a list.
+	NeedsRow bool
+	// Tab is the index of the tab to which the action belongs. [Tabs.MergeActions] sets it.
+	Tab int
 	// Step is the suggested step that the action performs, if any. A nil field
 	// matches any value. The footer omits the action while F4 offers that step.
 	Step meeting.Due
@@ -32,10 +36,10 @@ type Action struct {
 	// It is called only when needed. If it is nil, the action can always run.
 	DisabledReason func() error
 
-	// HideFromHelp omits the action from the help line and the palette. It is
+	// HideFromHelp omits the action from the help line and the menu. It is
 	// set for navigation keys.
 	HideFromHelp bool
-	// Rare omits the action from the footer only. The help and the palette list it.
+	// Rare omits the action from the footer only. The help and the menu list it.
 	Rare bool
 	// SearchOnly omits the action from the menu's lists. Its keys and a search still run it.
 	SearchOnly bool
@@ -48,7 +52,7 @@ type Action struct {
 	// user types ahead, which would otherwise run commands.
 	TakesText bool
 	// Variants lists the options of an action that starts by offering a choice.
-	// The command palette shows them in place of the action.
+	// The menu shows them in place of the action.
 	Variants []Action
 }
 
@@ -86,6 +90,12 @@ func (a Action) Err() error {
 // row that it affects.
 func (a Action) OnRow(row string) Action {
 	a.Row = row
+	return a.OnSelection()
+}
+
+// OnSelection returns a copy of the action with [Action.NeedsRow] set.
+func (a Action) OnSelection() Action {
+	a.NeedsRow = true
 	return a
 }
 

@@ -93,7 +93,7 @@ func (cu *Cursor) ReorderActions(
 		if !ok {
 			a.DisabledReason = FixedReason(text.ErrEdge)
 		}
-		return a
+		return a.OnSelection()
 	}
 	return []Action{move("up", text.MoveRowUp.With(noun), -1), move("down", text.MoveRowDown.With(noun), 1)}
 }

@@ -27,7 +27,7 @@ func MatterQuestion[T any](c *Context, words string, current meeting.Matter, set
 	return q
 }
 
-// ChangeMatterAction returns the palette command that changes the category of
+// ChangeMatterAction returns the menu command that changes the category of
 // the motion or decision with the given ID.
 func (c *Context) ChangeMatterAction(id meeting.ID) Action {
 	probe := meeting.Classified{Of: id, Matter: meeting.Business}

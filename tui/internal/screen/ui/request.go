@@ -183,8 +183,8 @@ type OpenStepDialog struct {
 // F4 key opened last.
 type SkipStep struct{}
 
-// OpenPalette is a request to open the command palette.
-type OpenPalette struct{}
+// OpenMenu is a request to open the menu.
+type OpenMenu struct{}
 
 // SaveProfile is a request to save a voting rule for use in other meetings.
 type SaveProfile struct{ Profile meeting.Profile }
@@ -280,7 +280,7 @@ func (OpenStepDialog) IsRequest() {}
 func (SkipStep) IsRequest() {}
 
 // IsRequest implements [request.Request].
-func (OpenPalette) IsRequest() {}
+func (OpenMenu) IsRequest() {}
 
 // IsRequest implements [request.Request].
 func (SaveProfile) IsRequest() {}

@@ -36,7 +36,7 @@ func (s *Tabs) MoveActions(names []lang.Text) []Action {
 type Tabbed interface {
 	// SelectTab shows the tab with the given index, counted from 0.
 	SelectTab(index int)
-	// AllActions returns the actions of every tab, for the command palette.
+	// AllActions returns the actions of every tab, for the menu.
 	AllActions(*Context) []Action
 }
 
@@ -55,6 +55,7 @@ func (s *Tabs) MergeActions(tabs ...[]Action) []Action {
 	for i, actions := range tabs {
 		for _, act := range actions {
 			do := act.Do
+			act.Tab = i
 			act.Do = func() request.Request { s.Index = i; return do() }
 			out = append(out, act)
 		}

@@ -229,7 +229,7 @@ func rankTiedByScore(c *ui.Context, r *meeting.Round) (names []string, reason st
 
 // declineSeatActions returns, for each office that has a winner, the action
 // that records that a winner declines it. The last office comes first. This is
-// rare, so the actions have no keys and appear only in the command palette.
+// rare, so the actions have no keys and appear only in the menu.
 func declineSeatActions(c *ui.Context) (actions []ui.Action) {
 	for _, t := range slices.Backward(c.Meeting.Titles) {
 		if t.Office != meeting.Award && len(c.Meeting.Winners(t)) > 0 {

@@ -5,7 +5,7 @@ import (
 	"thuky/tui/internal/screen/ui"
 )
 
-// RecordResultWithoutCountAction returns the palette command that records a
+// RecordResultWithoutCountAction returns the menu command that records a
 // motion's outcome, such as "agreed", without counting votes. If the vote
 // screen v is showing an open motion, the command applies to that motion.
 // Otherwise it asks for a new one. onVoteScreen is true if v is the current

@@ -99,7 +99,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 }
 
 // AllActions implements [ui.Tabbed]. It returns the commands of the wrapped
-// screen, so that the command palette also offers them while the user is
+// screen, so that the menu also offers them while the user is
 // editing.
 func (s *Screen) AllActions(c *ui.Context) []ui.Action {
 	disabledReason := c.CheckMinutesEditable

@@ -100,7 +100,7 @@ func TestTabs_HaveRulesWhenCrowded(t *testing.T) {
 	s.Want("Chương trình   Điểm danh")
 }
 
-func TestPalette_FindsCommandByFormerName(t *testing.T) {
+func TestMenu_FindsCommandByFormerName(t *testing.T) {
 	t.Parallel()
 	story.Open(t, story.Created(5)).Press("f2", "lay nghi trinh").Want("chương trình từ tệp")
 }

@@ -44,7 +44,7 @@ func TestFooter_LabelsFollowMeetingState(t *testing.T) {
 	s.Want("Enter "+text.ItemFinish[lang.Vietnamese], "F1", "F2")
 }
 
-func TestPalette_IgnoresDiacritics(t *testing.T) {
+func TestMenu_IgnoresDiacritics(t *testing.T) {
 	for typed, want := range map[string]lang.Text{
 		"bo phieu":    text.VoteName,
 		"BIỂU QUYẾT":  text.MotionOpen,
@@ -72,7 +72,7 @@ func TestPalette_IgnoresDiacritics(t *testing.T) {
 	}
 }
 
-func TestPalette_SwitchesToScreenOfCommand(t *testing.T) {
+func TestMenu_SwitchesToScreenOfCommand(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Find("dang ky phat bieu")
 	s.Press("thanh tra", "enter")
@@ -82,7 +82,7 @@ func TestPalette_SwitchesToScreenOfCommand(t *testing.T) {
 	s.WantRow("Thanh tra Bộ", text.SpeechStates[meeting.SpeechQueuedUp][lang.Vietnamese]) // it reopens on that screen
 }
 
-func TestPalette_ExplainsDisabledCommand(t *testing.T) {
+func TestMenu_ExplainsDisabledCommand(t *testing.T) {
 	s := story.Open(t, story.Created(5)).Press("f2", "be mac")
 	s.WantError(meeting.ErrNotRunning)
 	s.WantNoEvents(func() { s.Press("enter") })
@@ -126,14 +126,14 @@ func TestSmallWindow_ShowsWarningAndKeepsInput(t *testing.T) {
 	s.Assert(s.ItemText(0) == "Diễn biến", "the note is %q", s.ItemText(0))
 }
 
-func TestPalette_FindsTellers(t *testing.T) {
+func TestMenu_FindsTellers(t *testing.T) {
 	s := story.Open(t, story.Begun(13, 12))
 	s.Find("to kiem phieu")
 	s.Want("Thêm " + text.Roles[meeting.HeadTeller][lang.Vietnamese])
 }
 
 // The label of undo includes the last action's name, so a search matches both.
-func TestPalette_NeverListsUndoFirst(t *testing.T) {
+func TestMenu_NeverListsUndoFirst(t *testing.T) {
 	s := story.Open(t, story.Created(5))
 	s.Find("thong tin")
 	s.Fill("Hội nghị khác")
@@ -175,7 +175,7 @@ func TestKeys_DoNotConflictWithGlobalKeys(t *testing.T) {
 	}
 }
 
-func TestPalette_SearchByTopicRecordsNothing(t *testing.T) {
+func TestMenu_SearchByTopicRecordsNothing(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Begun(5, 5)).Press("2", "space", "1")
 	s.WantNoEvents(func() { s.Find("attend") })
 	s.WantTab("Members")
@@ -187,7 +187,7 @@ func TestPalette_SearchByTopicRecordsNothing(t *testing.T) {
 	s.WantNoEvents(func() { s.Find("present to") })
 }
 
-func TestPalette_PreselectsSearchedRole(t *testing.T) {
+func TestMenu_PreselectsSearchedRole(t *testing.T) {
 	for typed, role := range map[string]meeting.Role{
 		"tổ kiểm phiếu":         meeting.HeadTeller,
 		"thu ky":                meeting.Secretary,

@@ -28,7 +28,7 @@ func TestHistory_DescribesAndFiltersEvents(t *testing.T) {
 	s.WantNot("Nhật ký")
 }
 
-func TestUndo_HelpAndPaletteNameTheEvent(t *testing.T) {
+func TestUndo_HelpAndMenuNameTheEvent(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 3)).Press("f1", "right", "pgdown")
 	s.Want("Hoàn tác điểm danh, có mặt: Văn phòng Bộ")
 	s.Press("esc", "ctrl+z", "f2", "lam lai")

@@ -60,7 +60,7 @@ func TestScreens_UseOneLanguage(t *testing.T) {
 	}
 }
 
-func TestPaletteCommands_UseOneLanguage(t *testing.T) {
+func TestMenuCommands_UseOneLanguage(t *testing.T) {
 	sights := story.Cases([]string{"paper"}, []string{"agenda-planned", "agenda", "paper", "declared", "adjourned"})
 	for _, name := range sights {
 		v := story.Scenarios()[slices.IndexFunc(story.Scenarios(), func(v story.Scenario) bool {

@@ -130,3 +130,11 @@ func TestHelp_StartsWithTaughtKeysAndThoseOfCount(t *testing.T) {
 	s.Press("esc", "5", "enter", "f1").WantRow("Ctrl+X", "nvalid")
 	s.WantNot("Ctrl+O", "F5")
 }
+
+func TestMenu_ShowsListInsteadOfActingOnHiddenRow(t *testing.T) {
+	s := kit.TypeOnEmptyPage(t, lang.English, "Action: Ann to paint", "Action: Bob to sweep", "")
+	s.Choose(text.DirectiveFinish).Want("Select a row")
+	s.Press("end").Choose(text.DirectiveFinish)
+	actions := kit.LastMeeting(s).Directives
+	s.Assert(!actions[0].Done && actions[1].Done, "the wrong action is done")
+}

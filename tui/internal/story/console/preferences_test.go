@@ -63,7 +63,7 @@ func TestRoomView_UsesMeetingLanguage(t *testing.T) {
 	story.OpenIn(t, lang.English, story.Begun(5, 5)).WantRoom("roll", "Có mặt 5/5")
 }
 
-func TestPalette_FindsCommandsBySynonym(t *testing.T) {
+func TestMenu_FindsCommandsBySynonym(t *testing.T) {
 	for l, words := range map[lang.Lang]map[string][]lang.Text{
 		lang.Vietnamese: {
 			"in":       {text.ExportName},

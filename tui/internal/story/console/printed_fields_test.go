@@ -18,7 +18,7 @@ import (
 )
 
 // TestForms_PrintEveryFieldOrSayTheyDoNot saves different values in every field
-// that the command palette leads to. If the records differ, so must a document,
+// that the menu leads to. If the records differ, so must a document,
 // at once or when the meeting has ended. Otherwise the field must say that it is
 // not printed. The test finds the fields itself, so it covers a new one too. Without
 // -long, it tries only the forms for a motion and a decision.

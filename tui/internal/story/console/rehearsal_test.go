@@ -75,7 +75,7 @@ func TestRehearsal_CannotBeNested(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Find("dien tap")
 	s.Press("f2", "dien tap", "enter")
-	s.Want("! ", "▸") // the palette says why not
+	s.Want("! ", "▸") // the menu says why not
 }
 
 // A handover exports documents, which would overwrite the real ones.

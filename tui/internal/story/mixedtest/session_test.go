@@ -212,7 +212,7 @@ func (s *session) pick(query string) {
 	s.press("enter")
 }
 
-// command opens the dialog of the palette's first match for query. Finding a
+// command opens the dialog of the menu's first match for query. Finding a
 // command must not change the record.
 func (s *session) command(query lang.Text) {
 	events := s.Backend.EventCount()

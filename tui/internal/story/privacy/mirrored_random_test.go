@@ -267,7 +267,7 @@ func (w *twinSession) fillForm(form *dialog.Form) {
 	}
 }
 
-// commandsToTry returns the enabled commands of the palette that keep the
+// commandsToTry returns the enabled commands of the menu that keep the
 // program in its mode and in the meeting.
 func commandsToTry(s *story.Story) []string {
 	leaving := []lang.Text{
@@ -285,7 +285,7 @@ func commandsToTry(s *story.Story) []string {
 	})
 }
 
-// runCommand runs a command from the palette.
+// runCommand runs a command from the menu.
 func (w *twinSession) runCommand(name string) {
 	w.mirrored.T.Helper()
 	w.press("f2")

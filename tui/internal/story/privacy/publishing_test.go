@@ -99,7 +99,7 @@ func TestPublishing_StripShowsQuestionWithoutSecret(t *testing.T) {
 	s.WantStrip(text.PublishAsk[lang.Vietnamese], text.ConfidentialEndYes[lang.Vietnamese])
 }
 
-func TestPalette_UndoAndRedoFollowCommandThatTheyQuote(t *testing.T) {
+func TestMenu_UndoAndRedoFollowCommandThatTheyQuote(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Begun(5, 5))
 	closeSession := func() {

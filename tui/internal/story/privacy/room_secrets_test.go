@@ -13,7 +13,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// After random keys, no slide shows a note, an input, the palette, a key hint or
+// After random keys, no slide shows a note, an input, the menu, a key hint or
 // the totals of a sealed count. TestMirroredMode_KeepsItsPromises checks the
 // strip.
 func TestRoomView_ShowsNoSecrets(t *testing.T) {
@@ -57,7 +57,7 @@ func findLeak(m *meeting.Meeting, frame string) string {
 		"what was typed": kit.Secret,
 		"a help line":    "f1 ",
 		"the undo hint":  "ctrl+z",
-		"the palette":    "esc ",
+		"the menu":       "esc ",
 		"overtime":       "(quá",
 	} {
 		if strings.Contains(lower, words) && !kit.IsPublic(m, words) {

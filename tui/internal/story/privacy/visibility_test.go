@@ -9,7 +9,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestPalette_FindsCommandsOfHiddenTabs(t *testing.T) {
+func TestMenu_FindsCommandsOfHiddenTabs(t *testing.T) {
 	for _, want := range []lang.Text{
 		text.GuestAdd, text.OfficerName.With(text.Roles[meeting.Chair]), text.PledgeSign, text.PledgeRest,
 		text.DirectiveAdd, text.DecisionAdd, text.HeadsAnnounce,

@@ -35,7 +35,7 @@ func TestNextStep_NeverMarksRemainingMembersPresent(t *testing.T) {
 	s.Assert(s.M().Counted(meeting.Present) == 2, "%d are present", s.M().Counted(meeting.Present))
 }
 
-func TestPalette_RecordsOnlyCommandTypedByName(t *testing.T) {
+func TestMenu_RecordsOnlyCommandTypedByName(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(story.Created(5), meeting.ItemBegun{Item: story.ItemID(1)}))
 	for _, at := range []string{"1", "2", "3", "4", "6"} {
 		for _, typed := range []string{"", "quorum", "roll call", "everybody", "present members", "election"} {

@@ -94,7 +94,7 @@ func TestWriteUp_AsksAboutMembersWhoAreNotListed(t *testing.T) {
 	s.Want("coi 5 người có mặt là toàn bộ")
 }
 
-func TestPalette_FindsMemberWithoutVote(t *testing.T) {
+func TestMenu_FindsMemberWithoutVote(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5))
 	s.Find("khong bieu quyet")

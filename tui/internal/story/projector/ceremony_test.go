@@ -63,7 +63,7 @@ func TestBallots_ListOfWinnersIsClosedBeforePrinting(t *testing.T) {
 	s.Press("esc").WantText(text.DueVote, "Cờ thi đua Chính phủ")
 }
 
-func TestPalette_FindsPrintingOfBallotsFirst(t *testing.T) {
+func TestMenu_FindsPrintingOfBallotsFirst(t *testing.T) {
 	t.Parallel()
 	for typed, l := range map[string]lang.Lang{
 		"in phiếu": lang.Vietnamese, "in phieu": lang.Vietnamese, "print ballots": lang.English,

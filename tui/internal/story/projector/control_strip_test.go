@@ -198,7 +198,7 @@ func TestStrip_WarnsThatUSBCopyIsBehind(t *testing.T) {
 	s.WantStrip(text.StickBehindBadge[lang.Vietnamese])
 }
 
-func TestStrip_RunsPaletteAndReportsExport(t *testing.T) {
+func TestStrip_RunsMenuAndReportsExport(t *testing.T) {
 	s := story.OpenMirrored(t, append(story.Begun(5, 5), meeting.Closed{})).Press("f2", "xuat")
 	s.WantStrip("› xuat", "["+text.Capitalise(text.ExportName[lang.Vietnamese]), "F7")
 	s.Press("enter", "enter").WantStrip(text.Exported[lang.Vietnamese],

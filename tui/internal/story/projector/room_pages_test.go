@@ -14,7 +14,7 @@ import (
 const reportText = "## Kết quả\n- Hoàn thành kế hoạch\n+ Vượt hai chỉ tiêu\n" +
 	"// zqx riêng\n## Hạn chế\n1. Báo cáo còn chậm"
 
-// showText shows the running item with the command of the palette.
+// showText shows the running item with the command of the menu.
 func showText(s *story.Story) {
 	s.T.Helper()
 	s.Find(text.ShowText[lang.Vietnamese])

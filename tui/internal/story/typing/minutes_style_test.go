@@ -12,7 +12,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// switchMinutesStyle chooses the other style of minutes in the palette.
+// switchMinutesStyle chooses the other style of minutes in the menu.
 func switchMinutesStyle(s *story.Story) {
 	s.T.Helper()
 	s.Press("f2", "bien ban gon", "enter", "right", "ctrl+s")

@@ -112,7 +112,7 @@ func TestTyping_GoesToRunningItemAfterRedo(t *testing.T) {
 	s.Assert(s.ItemText(1) == sentence, "the running item reads %q", s.ItemText(1))
 }
 
-func TestPalette_WritesUnderRunningItemFromOtherScreen(t *testing.T) {
+func TestMenu_WritesUnderRunningItemFromOtherScreen(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(story.Begun(5, 5), kit.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)}))
 	s.Press("1", "home", "2").Find(text.ItemNote[lang.Vietnamese])

@@ -49,7 +49,7 @@ type fieldPath struct {
 	column int  // the cell of the line, from 0, if the field is a table
 }
 
-// findFields returns the text fields that the palette leads to in the meeting
+// findFields returns the text fields that the menu leads to in the meeting
 // that start opens. It skips those in seen, and adds the others to it.
 func findFields(start func() *story.Story, seen map[string]bool) (paths []fieldPath) {
 	const rows, columns, leastFields = 3, 5, 8
@@ -91,7 +91,7 @@ func storedText(steps []meeting.Step) string {
 }
 
 // TestForms_StoreAndPrintWhatWasTyped enters random text in every text field
-// that the command palette leads to. The form must refuse the text as
+// that the menu leads to. The form must refuse the text as
 // keepsRefusing and pasteTwoLines require, or the record and every document that
 // prints it must have it whole. In a field that is a table, each column is tried.
 func TestForms_StoreAndPrintWhatWasTyped(t *testing.T) {

@@ -121,7 +121,7 @@ func TestGraded_MeetingChangesLevel(t *testing.T) {
 		s.M().Rounds[0].CandidateGrades())
 }
 
-func TestGraded_PaletteFindsCorrection(t *testing.T) {
+func TestGraded_MenuFindsCorrection(t *testing.T) {
 	for l, query := range map[lang.Lang]string{lang.Vietnamese: "sua phieu", lang.English: "correct ballot paper"} {
 		s := story.OpenIn(t, l, story.Counting(5, 5, 2, "a-"))
 		s.Press("5", "enter", "f2").Type(query)

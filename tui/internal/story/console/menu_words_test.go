@@ -8,7 +8,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-func TestPalette_FindsLetterheadBeforeSigning(t *testing.T) {
+func TestMenu_FindsLetterheadBeforeSigning(t *testing.T) {
 	for _, c := range []struct {
 		language lang.Lang
 		typed    string
@@ -26,7 +26,7 @@ func TestPalette_FindsLetterheadBeforeSigning(t *testing.T) {
 	}
 }
 
-func TestPalette_FindsWaysOfTakingPart(t *testing.T) {
+func TestMenu_FindsWaysOfTakingPart(t *testing.T) {
 	for typed, want := range map[lang.Text]lang.Text{
 		{"điện thoại", "telephone"}:           text.EveryMember,
 		{"dự bị", "associate"}:                text.EveryMember,
@@ -44,7 +44,7 @@ func TestPalette_FindsWaysOfTakingPart(t *testing.T) {
 	}
 }
 
-func TestPalette_FindsFileFormats(t *testing.T) {
+func TestMenu_FindsFileFormats(t *testing.T) {
 	for _, format := range []string{"markdown", "word", "pdf"} {
 		s := story.Open(t, story.Begun(5, 5)).Press("f2", format)
 		s.Want(text.Capitalise(text.ExportName[lang.Vietnamese]))
@@ -52,7 +52,7 @@ func TestPalette_FindsFileFormats(t *testing.T) {
 	}
 }
 
-func TestPalette_ListsProjectorBeforeBrowser(t *testing.T) {
+func TestMenu_ListsProjectorBeforeBrowser(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Find("chieu")
 	s.WantStrip()
@@ -64,7 +64,7 @@ func TestTownHint_LeadsToPlaceDateLine(t *testing.T) {
 	s.WantText(text.PlaceDateLine)
 }
 
-func TestPalette_FindsCommandByNameInOtherLanguage(t *testing.T) {
+func TestMenu_FindsCommandByNameInOtherLanguage(t *testing.T) {
 	for typed, want := range map[string]lang.Text{"who signs": text.HouseStyleKept, "house style": text.PlaceDateLine} {
 		s := story.Open(t, story.Begun(5, 5))
 		s.Find(typed)

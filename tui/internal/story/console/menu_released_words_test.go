@@ -13,7 +13,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// wantFound fails the test unless the palette lists the command for the typed
+// wantFound fails the test unless the menu lists the command for the typed
 // words. It compares only the start of the name, because the rest may be cut.
 func wantFound(s *story.Story, typed, command string) {
 	s.T.Helper()
@@ -27,7 +27,7 @@ func wantFound(s *story.Story, typed, command string) {
 // The first handbooks told people to type these words after F2. They must keep
 // working when a command is renamed. The words that invite other devices are
 // tested in package command, which provides that feature.
-func TestPalette_FindsWordsOfFirstHandbooks(t *testing.T) {
+func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 	begun := story.Begun(5, 5)
 	closed := append(story.Begun(5, 5), meeting.Closed{})
 	twoVotes := story.WithSetup(begun, func(s *meeting.Setup) { s.Titles[1].From = "" })

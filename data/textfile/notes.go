@@ -101,11 +101,11 @@ func (b *builder) takePrivateSpans(spans []markup.Span) (rest []markup.Span) {
 	if !strings.Contains(markup.Text(spans), "//") {
 		return spans
 	}
-	lines := splitLines(spans)
+	lines, isKept := splitLines(spans), b.notes != nil
 	for i := 0; i < len(lines); i++ {
 		line := lines[i]
 		if text := plainText(line); isPrivate(text) {
-			for ; i+1 < len(lines) && continuesNote(plainText(lines[i]), plainText(lines[i+1]), 0, b.notes != nil); i++ {
+			for ; i+1 < len(lines) && continuesNote(plainText(lines[i]), plainText(lines[i+1]), 0, isKept); i++ {
 				text += " " + plainText(lines[i+1])
 			}
 			b.setAside(placedLine{text: text})

@@ -111,7 +111,7 @@ func hasDetailsApart(e *Entry) bool {
 }
 
 // printAsTableOfActions replaces the printed lines of rows with a table. It does nothing unless
-// one of them has its details apart.
+// there are several, and one of them has its details apart.
 func (w *writer) printAsTableOfActions(rows []*Entry) {
 	if len(rows) < 2 || !slices.ContainsFunc(rows, hasDetailsApart) {
 		return

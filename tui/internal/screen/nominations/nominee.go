@@ -127,7 +127,7 @@ func eligibilityActions(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) [
 	if nom.Standing != meeting.Eligible {
 		return []ui.Action{
 			c.RecordAction([]string{"enter"}, text.NomineeRestore,
-				meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: meeting.Eligible}),
+				meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: meeting.Eligible}).OnSelection(),
 		}
 	}
 	return []ui.Action{

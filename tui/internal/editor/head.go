@@ -2,6 +2,7 @@ package editor
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -43,12 +44,12 @@ func (b *Buffer) raiseNextHeadLine(all bool) bool {
 	}
 	for i := first; b.isInSection(i, section); i++ {
 		r := b.rows[i]
-		isFinished := r.fresh && r.canBecomeFact() && (all || i != b.cursor.row)
+		isFinished := r.fresh && r.canHaveLabel() && (all || i != b.cursor.row)
 		switch d := label.HeadDetail(r.text); {
 		case isFinished && b.canBecomeTitle(first, i):
 			b.raiseTitle(first, i)
 			return true
-		case isFinished && isOffered && d != "" && !b.isHeadClosedAbove(first-1, d):
+		case isFinished && r.canStateFact() && isOffered && d != "" && !b.isHeadClosedAbove(first-1, d):
 			b.raiseDetail(i, d)
 			return true
 		case r.origin != typed, r.text == "", i == first && label.IsCaption(r.text):
@@ -90,6 +91,7 @@ func (b *Buffer) raiseRows(first, last int, e *entry, from, to int) {
 	b.rows[last].fresh = false // so that it stays put after an undo
 	b.editWithUndo(separate, func() {
 		raised := rowsFromLines(e, rowTexts(b.rows[first:last+1]))
+		raised[last-first].text = strings.TrimLeft(raised[last-first].text, "# ")
 		if b.isLastRowOfSection(last) {
 			b.insertBlankRow(last+1, b.rows[last].section)
 		}

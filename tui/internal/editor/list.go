@@ -153,7 +153,7 @@ func (b *Buffer) dropRedundantListMarker() {
 	}
 	marker, words := markup.CutMarker(own)
 	isRepeated := r.offered && marker == r.marker
-	justTyped := words == "" || isRepeated || len(own) <= len("# ") || own == "## "
+	justTyped := words == "" || isRepeated || len(own) <= len("# ") || strings.TrimLeft(own, "#") == " "
 	if r.marker != "" && found && justTyped && shouldReplaceAutoListMarker(own, r.marker) {
 		r.text, r.marker, r.offered = own+r.text[b.cursor.col:], marker, false
 		b.placeCursor(position{b.cursor.row, len(own)})

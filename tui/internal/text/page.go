@@ -225,6 +225,10 @@ var (
 	PageDated            = lang.Text{
 		"Ngày họp: %s. Có thể sửa đến khi ký biên bản.", "Meeting date: %s. You can change it until signing.",
 	}
+	PageNobodyPresent = lang.Text{
+		"Chưa có tên ai có mặt. Có thể ghi bằng dòng “Có mặt:”.",
+		"Nobody is named as present. You can name them after “Present:”.",
+	}
 	PageDateUnread = lang.Text{
 		"Chưa đọc được ngày họp. Hãy ghi rõ ngày, tháng, ví dụ %s.",
 		"That line has no date. Give the day and month, as in %s.",

@@ -83,10 +83,10 @@ func (w *Writer) lacksSignInSheet() bool {
 
 // TurnoutSentence returns a sentence such as "35 of 48 members attended." It
 // leaves out the total if that is unknown. If the number present is unknown, it
-// refers to the sign-in sheet instead.
+// refers to the sign-in sheet instead, or returns "" if there is none.
 func (w *Writer) TurnoutSentence(t meeting.Turnout) string {
 	if t.Unknown.Present && w.lacksSignInSheet() {
-		return w.Localise(lang.Text{"Không đếm số người có mặt.", "Those present were not counted."})
+		return ""
 	}
 	if t.Unknown.Present {
 		return w.Localise(lang.Text{"Số có mặt theo danh sách ký tên.", "Attendance was as on the sign-in sheet."})

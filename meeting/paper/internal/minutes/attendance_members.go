@@ -14,11 +14,11 @@ import (
 // writeAttendanceCount writes how many of the members at the roll call
 // attended. It writes nothing if the attendance was never entered.
 func (w *writer) writeAttendanceCount() {
-	if w.attendance.IsNumberPresentUnstated() {
+	turnout := w.attendance.TurnoutSentence(w.attendance.TurnoutAtRollCall())
+	if w.attendance.IsNumberPresentUnstated() || turnout == "" {
 		return
 	}
-	w.WriteParagraph(w.attendance.TurnoutSentence(w.attendance.TurnoutAtRollCall()) +
-		w.attendance.DescribeOtherVoters() + w.attendance.JoinedLaterSentence())
+	w.WriteParagraph(turnout + w.attendance.DescribeOtherVoters() + w.attendance.JoinedLaterSentence())
 }
 
 // writeMembers lists the members at the roll call, followed by those who joined

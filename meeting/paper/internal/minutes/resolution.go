@@ -113,10 +113,11 @@ func timeOfWin(win meeting.Win) time.Time {
 func (w *writer) writeResolutionPreamble() {
 	met := prose.WithCommaAfterOffice(prose.AsClause(w.M.Info.Title)) + " họp " +
 		w.FormatDate(prose.MeetingDay(w.M)) + "," + w.placeClause()
-	if w.attendance.IsNumberPresentUnstated() {
+	turnout := w.attendance.TurnoutSentence(w.attendance.OverallTurnout())
+	if w.attendance.IsNumberPresentUnstated() || turnout == "" {
 		w.WriteParagraph(strings.TrimSuffix(met, ",") + ".")
 	} else {
-		attendance := prose.LowerFirst(prose.AsClause(w.attendance.TurnoutSentence(w.attendance.OverallTurnout())))
+		attendance := prose.LowerFirst(prose.AsClause(turnout))
 		w.WriteParagraphf("%s %s.%s", met, attendance, w.attendance.DescribeOtherVoters())
 	}
 	var reports []string

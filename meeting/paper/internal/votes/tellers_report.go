@@ -30,7 +30,7 @@ func (w *Writer) WriteRoundInTellersReport(r *meeting.Round, several bool) {
 		attendance = w.attendance.TurnoutSentence(
 			meeting.Turnout{Present: r.Present, Members: r.Members, Unknown: unknown})
 	}
-	if !w.hasDescribedCombinedPaper(r) {
+	if attendance != "" && !w.hasDescribedCombinedPaper(r) {
 		w.WriteField("count.units",
 			attendance+w.attendance.DescribeProxyTurnoutAndQuorum(r)+w.attendance.LateMembersSentence(r)+
 				w.attendance.MissedVoteSentences(r)+w.attendance.RecusedMembersSentence(r)+

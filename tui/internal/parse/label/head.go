@@ -131,7 +131,7 @@ func readTitle(typed []string) (t typedTitle) {
 	for _, words := range lines[max(0, at):] {
 		if t.title == "" && t.when == "" {
 			words = withoutMinutesOf(words)
-			end := slices.IndexFunc(append(slices.Clip(words), "held"), introducesDate)
+			end := startOfDate(words)
 			t.title = markup.CapitaliseFirstWord(strings.Trim(strings.Join(words[:end], " "), " -–—"))
 			words = words[end:]
 		}
@@ -140,16 +140,22 @@ func readTitle(typed []string) (t typedTitle) {
 	return t
 }
 
-// IsTitle reports whether line is a title for the minutes, such as "Minutes of the
-// Spring Meeting". A sentence about minutes is not, nor is a mention of earlier ones.
+// IsTitle reports whether line is a title for the minutes, such as "Minutes of the Spring
+// Meeting" or "Board Meeting – 3 May 2026". A sentence about minutes is not, nor is a mention
+// of another meeting. After a heading's mark, "Minutes of" starts the item that approves them.
 func IsTitle(line string) bool {
-	folded := name.Fold(plain(line))
-	starts := func(prefix string) bool { return strings.HasPrefix(folded, prefix) }
-	if !IsCaption(line) || !slices.ContainsFunc([]string{"minutes of ", "biên bản "}, starts) {
+	caption := strings.TrimLeft(line, "# ")
+	if !IsCaption(caption) {
 		return false
 	}
-	words := strings.Fields(name.Fold(readTitle([]string{line}).title))
-	if len(words) == 0 || hasAnyWord(folded, "last", "previous", "were", "approved", "trước", "được", "thông qua") {
+	folded, t := name.Fold(plain(caption)), readTitle([]string{caption})
+	words := strings.Fields(name.Fold(t.title))
+	isOther := hasAnyWord(folded, "last", "previous", "next", "were", "approved", "trước", "sau", "được", "thông qua")
+	saysMinutesOf := strings.HasPrefix(folded, "minutes of ")
+	switch {
+	case len(words) == 0, isOther, saysMinutesOf && strings.HasPrefix(line, "#"):
+		return false
+	case !saysMinutesOf && !strings.HasPrefix(folded, "biên bản ") && !isFullDate(strings.TrimLeft(t.when, "-–— ")):
 		return false
 	}
 	return hasAnyWord(words[len(words)-1], "meeting", "agm", "committee", "board", "council") ||
@@ -177,9 +183,31 @@ func hasAnyWord(s string, phrases ...string) bool {
 	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(spaced, " "+phrase+" ") })
 }
 
-// introducesDate reports whether word ends the name of a meeting in a title. A date without
-// such a word may be the meeting's subject, as in "Họp chuẩn bị ngày 20/11".
-func introducesDate(word string) bool { return strings.EqualFold(word, "held") }
+// startOfDate returns the index of the word that ends the name of a meeting in a title: "held",
+// or a dash before a date. It returns len(words) if there is none. Any other date may be the
+// meeting's subject, as in "Họp chuẩn bị ngày 20/11".
+func startOfDate(words []string) int {
+	for i, word := range words {
+		isDash := strings.Trim(word, "-–—") == ""
+		if strings.EqualFold(word, "held") || (isDash && isFullDate(strings.Join(words[i+1:], " "))) {
+			return i
+		}
+	}
+	return len(words)
+}
+
+// isFullDate reports whether s is little more than a date with its year, with either the
+// day or the month first.
+func isFullDate(s string) bool {
+	const maxOtherWords = 2
+	return slices.ContainsFunc([]meeting.Language{meeting.Britain, meeting.America}, func(l meeting.Language) bool {
+		in := func(year int) dates.Start {
+			return dates.FindStart(meeting.Locale{Language: l}, s, time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC))
+		}
+		found := in(2030)
+		return found.Date != "" && len(found.Rest) <= maxOtherWords && found.Date == in(2032).Date
+	})
+}
 
 // withoutMinutesOf returns words without the name of the document, such as "Minutes of the".
 func withoutMinutesOf(words []string) []string {

@@ -49,7 +49,7 @@ var kinds = map[string]Kind{
 	"excused": Away, "apologies for absence": Away, "vắng có lý do": Away, "vắng không lý do": Away,
 	"in the chair": Chair, "chairman": Chair, "chairwoman": Chair, "chairperson": Chair, "presiding": Chair,
 	"secretary": Secretary, "clerk": Secretary, "lần họp tiếp theo": NextMeeting,
-	"members absent": Away, "members excused": Away, "not present": Away,
+	"thành viên tham dự": Present, "members absent": Away, "members excused": Away, "not present": Away,
 	"apologies from": Away, "apologies received": Away, "apologies received from": Away,
 	"apologies were received from": Away, "apologies for absence were received from": Away,
 	"next meeting": NextMeeting, "họp lần sau": NextMeeting,

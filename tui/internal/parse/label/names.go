@@ -24,6 +24,7 @@ type listPart struct {
 func splitNames(line string, detail meeting.Detail) (parts []listPart) {
 	read := Read(columnsToCommas(line))
 	list, later := cutSentence(read.Words)
+	list = separateAtHonorifics(list)
 	listsSeveral := read.Kind != Text || listsOnlyNames(list)
 	splitsAtComma := listsSeveral && detail.IsAttendance() && !strings.Contains(list, ";")
 	if first, _, _ := strings.Cut(list, ","); withoutPluralTitle(first) != first {
@@ -46,6 +47,31 @@ func splitNames(line string, detail meeting.Detail) (parts []listPart) {
 		parts = append(parts, listPart{later, true})
 	}
 	return parts
+}
+
+// separateAtHonorifics puts a comma before each English honorific that follows a name with
+// its own, as in "Cllr Ann Lee (Chair) Cllr Bob Day". A Vietnamese one may be part of a name.
+func separateAtHonorifics(list string) string {
+	words, depth, named := strings.Fields(list), 0, false
+	isHonorific := func(word string) bool {
+		honorific, _ := name.EnglishHonorifics.Cut(word)
+		return honorific != ""
+	}
+	endsName := func(word string) bool { return !isHonorific(word) && (isName(word) || strings.HasSuffix(word, ")")) }
+	for i, word := range words {
+		switch {
+		case depth > 0:
+		case isHonorific(word) && named && endsName(words[i-1]) && i+1 < len(words) && words[i+1][0] != '(':
+			words[i-1] += ","
+		case isHonorific(word):
+			named = true
+		}
+		depth += strings.Count(word, "(") - strings.Count(word, ")")
+		if depth == 0 && (strings.TrimRight(word, ",;") != word || slices.Contains(conjunctions, word)) {
+			named = false
+		}
+	}
+	return strings.Join(words, " ")
 }
 
 // listsOnlyNames reports whether the commas of a list item separate people, and not a person

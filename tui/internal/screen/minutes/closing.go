@@ -42,7 +42,7 @@ func CloseAction(c *ui.Context) ui.Action {
 func confirmClosingRequest(begun []meeting.Body) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		lines := slices.Concat(
-			[]string{c.T(text.CloseMeetingLine), factCountLine(c)}, pageDateLines(c), labelledTextReminderLines(c),
+			[]string{c.T(text.CloseMeetingLine), factCountLine(c)}, pageHeadLines(c), labelledTextReminderLines(c),
 			privateNoteReminderLines(c),
 			unfinishedBusiness(c).withHeading(c.T(text.Missing)),
 			warningList(c).withHeading(c.T(text.WarningsHeading)),
@@ -57,7 +57,7 @@ func confirmClosingRequest(begun []meeting.Body) request.Request {
 // confirmSigning returns a dialog that asks whether to mark the minutes as signed.
 func confirmSigning(c *ui.Context) dialog.Dialog {
 	lines := slices.Concat(
-		[]string{c.T(text.SignLine)}, pageDateLines(c), privateNoteReminderLines(c),
+		[]string{c.T(text.SignLine)}, pageHeadLines(c), privateNoteReminderLines(c),
 		warningList(c).withHeading(c.T(text.WarningsHeading)),
 		omissionList(c).withHeading(c.T(text.MissingHeading)),
 		untidyTextReminderLines(c))
@@ -77,15 +77,19 @@ func recordAfter(c *ui.Context, begun []meeting.Body, body meeting.Body) request
 	}
 }
 
-// pageDateLines returns the line that shows the date of a page, which nobody may have
-// chosen. It returns nil for any other meeting.
-func pageDateLines(c *ui.Context) []string {
+// pageHeadLines returns the lines that show the date of a page, which nobody may have
+// chosen, and say if it names nobody. It returns nil for any other meeting.
+func pageHeadLines(c *ui.Context) []string {
 	m := c.Meeting
 	if !m.HasOpenAgenda() {
 		return nil
 	}
 	day := m.DayAndTimeToDisplay(m.Began()).Time
-	return []string{c.T(text.PageDated, text.FormatDateWithWeekday(c.Lang, c.Locale, day))}
+	lines := []string{c.T(text.PageDated, text.FormatDateWithWeekday(c.Lang, c.Locale, day))}
+	if m.Came() == 0 && len(m.HeadCounts) == 0 {
+		lines = append(lines, c.T(text.PageNobodyPresent))
+	}
+	return lines
 }
 
 // askForOrganisation returns a request that asks for the heading of a page that has just

@@ -112,7 +112,7 @@ func (s *sheet) addSection(m *meeting.Meeting, section paper.Section, found meet
 func (s *sheet) addEntries(m *meeting.Meeting, section paper.Section, found meeting.Finding) {
 	for _, e := range section.Entries {
 		isFound, tag := isEntryOf(m, e.Key, found), s.tagOf(e.Key)
-		needsRemarks := e.States.More && (isFound || section.ID != meeting.HeadSection)
+		needsRemarks := e.States.More && (isFound || section.ID != meeting.HeadSection || e.States.Count.Partial)
 		listsPeople := len(e.States.People) > 0 && !needsRemarks
 		isDetail := listsPeople || (section.ID == meeting.HeadSection && e.Kind != paper.TextEntry)
 		if isDetail || e.Locked || (section.Item != nil && e.Kind == paper.HeadingEntry) {

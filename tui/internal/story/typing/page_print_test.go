@@ -297,3 +297,39 @@ func TestHeading_KeepsItemWhenRetypedOrBold(t *testing.T) {
 	isSame := func(a, b *meeting.Item) bool { return a.ID == b.ID }
 	s.Assert(slices.EqualFunc(before, savedPage(s).Items, isSame), "an item was made anew")
 }
+
+func TestPage_TakesFirstCaptionAsTitleAndDate(t *testing.T) {
+	for _, c := range []struct {
+		l                 lang.Lang
+		line, title, date string
+	}{
+		{lang.English, "Trustee Meeting - 19 October 2019", "Trustee Meeting", "2019-10-19"},
+		{lang.Vietnamese, "### Họp nhóm — 26/07/2020", "Họp nhóm", "2020-07-26"},
+		{lang.Vietnamese, "# BIÊN BẢN HỌP TUẦN 02", "HỌP TUẦN 02", "2020-12-18"},
+		{lang.English, "# Minutes of the AGM", "Meeting", "2020-12-18"},
+		{lang.English, "Planning Committee - 3 May", "Meeting", "2020-12-18"},
+	} {
+		s := kit.TypeOnEmptyPage(t, c.l, c.line, "Abc.").Press("esc")
+		info := kit.LastMeeting(s).Info
+		date := info.Start.In(info.Locale.Zone()).Format(time.DateOnly)
+		s.Assert(info.Title == c.title && date == c.date, "%q gives %q on %s", c.line, info.Title, date)
+	}
+}
+
+func TestPage_SeparatesNamesAtHonorifics(t *testing.T) {
+	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Cllr Ann Lee (Chair) Cllr Bob Day Cllr Mrs Eve Fox", "")
+	s.Assert(kit.LastMeeting(s.Press("esc")).Came() == 3, "three people are not present")
+}
+
+func TestPage_SubheadingEndsList(t *testing.T) {
+	s := kit.TypeOnEmptyPage(t, lang.English, "- roof", "### Finances", "").Press("esc")
+	s.Assert(!strings.Contains(fmt.Sprint(paper.Minutes(kit.LastMeeting(s)).Body), "#"), "the marks are printed")
+}
+
+func TestPage_SaysNothingOfUnknownTurnout(t *testing.T) {
+	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Ann, Bob and the Clerk", "Agreed: to paint.", "").Press("esc")
+	for _, k := range paper.Kinds() {
+		s.Assert(!strings.Contains(fmt.Sprint(k.Build(kit.LastMeeting(s))), "not counted"), "%s invents a fact", k.Name)
+	}
+	kit.TypeOnEmptyPage(t, lang.English, "Agreed: to paint.").Press("f8").WantText(text.PageNobodyPresent)
+}

@@ -2,7 +2,11 @@ package meeting
 
 import (
 	"slices"
+	"strings"
 	"time"
+
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
 )
 
 // NewDirective holds the details of an action (ý kiến chỉ đạo): work that is
@@ -99,8 +103,23 @@ func (b DirectiveChanged) check(m *Meeting, _ time.Time) error {
 
 func (b DirectiveChanged) apply(m *Meeting, _ Event) {
 	d := m.findAction(b.ID)
-	d.Mentions = Mentions{Owner: d.Mentions.Owner && d.Owner == b.Owner, Due: d.Mentions.Due && d.Due == b.Due}
+	// The text "Peter to order it" still names its owner if only his surname is corrected.
+	sameOwner := d.Owner == b.Owner || (m.correctsSurname(d.Owner, b.Owner) && !strings.Contains(b.Text, d.Owner))
+	d.Mentions = Mentions{Owner: d.Mentions.Owner && sameOwner, Due: d.Mentions.Due && d.Due == b.Due}
 	d.NewDirective, d.With = b.NewDirective, b.With
+}
+
+// correctsSurname reports whether the full name now is a respelling of old with the same given name.
+func (m *Meeting) correctsSurname(old, now string) bool {
+	before, after := strings.Fields(old), strings.Fields(now)
+	if len(before) < 2 || len(before) != len(after) {
+		return false
+	}
+	given := 0
+	if m.Info.Locale.Lang() == lang.Vietnamese {
+		given = len(before) - 1
+	}
+	return before[given] == after[given] && name.Slips(name.Search(old), name.Search(now)) <= 1
 }
 
 // Kind returns the name and version of the event in the record.

@@ -75,10 +75,8 @@ func annexOptions(c *ui.Context, annexes []paper.Entry) (options []dialog.Option
 // returns nil without an audience or a public report. It also returns nil once anything else
 // is recorded, so that F4 never shows the notes that the secretary takes during the item.
 func (a *App) showReportStep(c *ui.Context, _ meeting.Due) *optionalStep {
-	trail := c.Meeting.Trail()
-	_, hasJustBegun := trail[len(trail)-1].Body.(meeting.ItemBegun)
 	hasAudience := a.hasProjector() || a.isConsoleCovered()
-	if !hasJustBegun || !hasAudience || c.Meeting.IsEnteredAfterMeeting() {
+	if !hasItemJustBegun(c.Meeting) || !hasAudience || c.Meeting.IsEnteredAfterMeeting() {
 		return nil
 	}
 	m := c.Meeting.Public()
@@ -91,6 +89,17 @@ func (a *App) showReportStep(c *ui.Context, _ meeting.Due) *optionalStep {
 		return nil
 	}
 	return &optionalStep{key: "report " + string(it.ID), name: text.ShowReport, open: ui.ShowText{Scene: scene}}
+}
+
+// hasItemJustBegun reports whether nothing but attendance has been recorded since an item began.
+func hasItemJustBegun(m *meeting.Meeting) bool {
+	for _, step := range slices.Backward(m.Trail()) {
+		if _, isAttendance := step.Body.(meeting.UnitsMarked); !isAttendance {
+			_, begins := step.Body.(meeting.ItemBegun)
+			return begins
+		}
+	}
+	return false
 }
 
 // hasReport reports whether the text of the item has a heading or a table, or several

@@ -161,6 +161,7 @@ func (w *writeUp) allows(printed string) bool {
 	for _, at := range w.given {
 		forms := []string{
 			at.UTC().Format(time.RFC3339), at.Format("15 giờ 04"), at.Format("3.04 pm"),
+			at.UTC().Format("02T150405")[1:], // a page starts when it opens
 			strings.NewReplacer("am", "a.m.", "pm", "p.m.").Replace(at.Format("3:04 pm")),
 		}
 		if slices.Contains(forms, printed) {

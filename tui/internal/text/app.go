@@ -339,8 +339,8 @@ var (
 		"Type a name to add a speaker. Enter gives the floor. Notes go in the minutes.",
 	}
 	NominationsIntro = lang.Text{
-		"Gõ tên để đề cử. Ai xin rút thì nhấn F2 ở dòng ấy. F4 chốt danh sách.",
-		"Type a name to nominate. Press F2 to withdraw one, F4 to close nominations.",
+		"Gõ tên để đề cử. Ai xin rút thì nhấn F2 ở dòng ấy.",
+		"Type a name to nominate. To withdraw one, press F2.",
 	}
 	VoteIntro = lang.Text{
 		"F4 dẫn từng bước đến kết quả. Nhập nhầm một phiếu thì nhấn Ctrl+Z.",

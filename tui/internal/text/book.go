@@ -202,7 +202,7 @@ var (
 	}
 	NotesContinue = lang.Text{"Tiếp nối", "Continues"}
 	NewContinues  = lang.Text{
-		"Lấy danh sách, thể thức và nhiệm vụ chưa xong của %s.", "Takes the people, style and open actions of %s.",
+		"Lấy danh sách và thể thức của %s.", "Takes the people and style of %s.",
 	}
 	OtherActions      = lang.Text{"Nhiệm vụ khác", "Other actions"}
 	OtherActionsLeave = lang.Text{"không đưa vào", "leave them out"}

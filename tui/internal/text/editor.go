@@ -140,7 +140,8 @@ var (
 // Texts about a corrected name.
 var (
 	NameCorrectedElsewhere = lang.Text{
-		"Đã sửa thành “%s” cả ở những chỗ khác trong hồ sơ.", "The rest of the record now says “%s” too.",
+		"Đã sửa thành “%s” trong lần họp này. Các lần họp trước không đổi.",
+		"This meeting now says “%s”. Earlier meetings are unchanged.",
 	}
 	NameLeftInText = lang.Text{
 		"Lời văn của bạn vẫn còn “%s”. Muốn thay, nhấn Ctrl+F trong biên bản.",
@@ -297,7 +298,7 @@ var (
 
 // Texts of the footer below the minutes.
 var (
-	NotOpenYet = lang.Text{"Chưa khai mạc. Lệnh khai mạc ở F2.", "Meeting not open. To open it, press F2."}
+	NotOpenYet = lang.Text{"Chưa khai mạc.", "The meeting has not opened."}
 	LineAbove  = lang.Text{"Việc trên: %s", "Above: %s"}
 	LineDone   = lang.Text{"đã xong", "done"}
 )

@@ -27,7 +27,7 @@ var (
 	}
 	DueDirective      = lang.Text{"Ghi ý kiến chỉ đạo", "Add an action"}
 	DueMore           = lang.Text{"Đề cử thêm: %s", "Nominate another: %s"}
-	DuePrintDocuments = lang.Text{"In phiếu, danh sách ký", "Print ballot papers, attendance sheet"}
+	DuePrintDocuments = lang.Text{"In văn bản chuẩn bị", "Print documents for the meeting"}
 	DueQuorum         = lang.Text{"Chưa đủ số để họp", "No quorum"}
 	DueAgain          = lang.Text{"Bỏ phiếu lại: %s", "Vote again: %s"}
 	DueAgainMark      = lang.Text{"%s (nhắc lại)", "%s (reminder)"}

@@ -51,6 +51,10 @@ var (
 		"Khi nhập phiếu này, có phím không được nhận. Hãy đối chiếu với lá phiếu; nhấn Esc để sửa.",
 		"A key was not accepted for this ballot paper. Check the entry; press Esc to correct it.",
 	}
+	PaperAllHidden = lang.Text{
+		"Đã nhập đủ %d phiếu. Kết quả ẩn đến khi công bố.",
+		"Entered all %d ballot paper(s). The result is hidden until declared.",
+	}
 	PaperAll = lang.Text{
 		"Đã nhập đủ %d phiếu. Nhấn Enter để xem kết quả.",
 		"Entered all %d ballot paper(s). Press Enter for the result.",

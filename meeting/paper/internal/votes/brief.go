@@ -11,6 +11,10 @@ import (
 // reading aloud. English motions do not need it, because they are already
 // short.
 func (w *Writer) writeBriefResult(r *meeting.Round) {
+	round := ""
+	if r.Number > 1 {
+		round = prose.UpperFirst(w.terms.RoundLabel(r.Number)) + ": "
+	}
 	switch v := r.Verdict; {
 	case r.Title == "":
 		w.writeBriefMotionDecision(r)
@@ -21,10 +25,10 @@ func (w *Writer) writeBriefResult(r *meeting.Round) {
 				w.votesNotInFavourClause(r, v.Names[0]))
 		}
 	case len(v.Elected) == 0, r.Uncounted(), !ballot.UsesMajority(r.Rule):
-		w.WriteParagraph(w.describeVotePurposeAndOutcome(r))
+		w.WriteParagraph(round + w.describeVotePurposeAndOutcome(r))
 	default:
-		w.WriteParagraphf("%s%s%s", w.terms.VotePurposePrefix(r), w.terms.WinnersSentence(r, w.winnersWithVotes(r)),
-			w.unfilledSeatsSentence(r))
+		w.WriteParagraphf("%s%s%s%s", round, w.terms.VotePurposePrefix(r),
+			w.terms.WinnersSentence(r, w.winnersWithVotes(r)), w.unfilledSeatsSentence(r))
 	}
 	w.writeHowUnfilledSeatsWereDecided(r)
 	w.writeOverallResult(r)

@@ -197,19 +197,34 @@ func formatSpan(c *ui.Context, s meeting.Span) string {
 	return cmp.Or(from, "…") + " – " + cmp.Or(to, "…")
 }
 
-// textPassage returns a preview of the last few lines that the secretary wrote
-// in the minutes for the given agenda item, followed by its resolutions.
-func textPassage(c *ui.Context, it *meeting.Item) widget.Passage {
-	const maxLines, maxCells = 4, 150
-	var lines []string
-	for _, t := range c.Meeting.TypedTextsInSection(meeting.ItemSection(it.ID)) {
-		lines = append(lines, t.Lines...)
+// writtenLines returns the lines that the secretary typed under an item, in their order,
+// followed by the item's other decisions.
+func writtenLines(m *meeting.Meeting, it *meeting.Item) (lines []string) {
+	keys := m.EntryOrderInSection(meeting.ItemSection(it.ID))
+	if note := meeting.NoteKey(it.ID); m.SectionOf(note) == "" {
+		keys = append(keys, note)
 	}
-	for _, d := range c.Meeting.Decisions {
-		if d.Item == it.ID && d.Struck == "" {
-			lines = append(lines, text.PlainTextOnOneLine(paper.DecisionText(c.Meeting, d)))
+	for _, key := range keys {
+		switch typed, isText := m.Text(key); {
+		case key.IsTypedText() && isText && (typed.Plain || !m.Wording(key).Omit):
+			lines = append(lines, typed.Lines...)
+		case m.Wording(key).Fact.Text != "":
+			lines = append(lines, m.Wording(key).Lines...)
 		}
 	}
+	for _, d := range m.Decisions {
+		if d.Item == it.ID && d.Struck == "" && m.Wording(meeting.DecisionKey(d.ID)).Fact.Text == "" {
+			lines = append(lines, text.PlainTextOnOneLine(paper.DecisionText(m, d)))
+		}
+	}
+	return lines
+}
+
+// textPassage returns a preview of the last few lines that the secretary wrote
+// in the minutes for the given agenda item.
+func textPassage(c *ui.Context, it *meeting.Item) widget.Passage {
+	const maxLines, maxCells = 4, 150
+	lines := writtenLines(c.Meeting, it)
 	if len(lines) > maxLines {
 		lines = append([]string{"…"}, lines[len(lines)-maxLines+1:]...)
 	}

@@ -236,9 +236,6 @@ func cutListNumber(line []string) (number string, rest []string) {
 		return strings.Trim(first, "(). "), line[1:]
 	}
 	mark := strings.TrimSuffix(first, ui.TrimListMarker(first))
-	if strings.ContainsFunc(mark, unicode.IsLetter) { // it may be part of the name
-		mark = ""
-	}
 	if prefix := markup.Scan(first); markup.RomanValue(strings.TrimRight(prefix.Mark, ".)")) > 0 {
 		mark = first[:prefix.End]
 	}

@@ -4,7 +4,6 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"thuky/meeting"
 	"thuky/meeting/lazy"
@@ -27,8 +26,8 @@ func ParseInt(s string) (int, error) {
 var ColumnSeparator = lazy.Regexp(`\s*[|\t]\s*`)
 
 // TrimListMarker returns a line of a pasted list of names without its number or bullet. It
-// accepts figures that are typed loosely, as in "1.Ann" and "2 - Bo". It keeps a single letter,
-// which may be an initial.
+// accepts figures that are typed loosely, as in "1.Ann" and "2 - Bo". It keeps letters, which
+// may be initials.
 func TrimListMarker(line string) string {
 	afterFigures := strings.TrimLeft(line, "0123456789")
 	figures, rest := strings.TrimSuffix(line, afterFigures), strings.TrimLeft(afterFigures, " ")
@@ -36,7 +35,7 @@ func TrimListMarker(line string) string {
 		return strings.TrimSpace(rest[1:])
 	}
 	marker, rest := markup.CutPastedMarker(line)
-	if strings.ContainsFunc(string(marker), unicode.IsLetter) && utf8.RuneCountInString(string(marker)) == len("A.") {
+	if strings.ContainsFunc(string(marker), unicode.IsLetter) {
 		return line
 	}
 	return rest

@@ -74,7 +74,7 @@ func (v *Screen) finishShortCountAction(c *ui.Context, due meeting.Due, currentS
 		return ui.Action{Name: text.DueEndRecount, Do: ask}, len(r.Second.Papers) > 0 && end.Err() == nil
 	}
 	declare, label := v.declareAction(c, r), text.DueResultShort
-	if v.showingResult && awaitsDrawingOfLots(r) { // during the count, the missing papers matter more
+	if awaitsDrawingOfLots(r) {
 		label = text.LotDue
 	}
 	ask := func() request.Request { return yieldingToNextEntry(declare.Do()) }

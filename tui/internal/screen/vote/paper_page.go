@@ -129,6 +129,8 @@ func (v *Screen) paperHeading(c *ui.Context, r *meeting.Round, p meeting.Paper) 
 		return c.T(text.PaperElsewhere, teller)
 	case allPapersEntered(r, p) && c.Station != "":
 		return c.T(text.StationAll, *r.Issued)
+	case allPapersEntered(r, p) && r.Sealed && c.VisibleToRoom:
+		return c.T(text.PaperAllHidden, *r.Issued)
 	case allPapersEntered(r, p):
 		return c.T(text.PaperAll, *r.Issued)
 	}

@@ -91,6 +91,9 @@ func (s *session) enterVotes(args []string) {
 // showCount presses F4, which shows the current count and records nothing. If F4
 // has asked for an entry in vain, the count is shown already.
 func (s *session) showCount() {
+	if _, offers := match(s.say(text.DueBallots), s.controls().NextStep(), true); offers {
+		s.press("f4", "f4") // another list has just closed
+	}
 	if _, asked := match(s.say(text.DueResultShort), s.controls().NextStep(), true); asked {
 		return
 	}

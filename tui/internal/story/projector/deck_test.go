@@ -77,9 +77,10 @@ func TestSlide_ShowsWithdrawalUntilListCloses(t *testing.T) {
 
 func TestReport_IsOfferedAtItsItemAndShowsTable(t *testing.T) {
 	const table = "| Chỉ tiêu | Năm trước |\n|---|---|\n| Hồ sơ | 412 |\n| Sáng kiến | 57 |"
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "down", "space")
+	s := story.OpenMirrored(t, story.Begun(5, 4)).Press("1", "down", "space")
 	s.Send(tea.PasteMsg{Content: table})
-	s.Press("esc", "f4").WantText(text.ShowReport)
+	s.Press("esc", "enter", "enter").WantText(text.ShowReport)
+	s.Press("2", "end", "space").WantText(text.ShowReport) // a member arrives late
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.WantRoom("text", "Chỉ tiêu Năm trước", "Hồ sơ 412", "Sáng kiến 57")
 	s.WantNot(text.ShowReport[lang.Vietnamese])

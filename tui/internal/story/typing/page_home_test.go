@@ -35,7 +35,7 @@ func TestPage_HasOwnTabAmongUnnumberedTabs(t *testing.T) {
 
 func TestPage_ReturnsOnEscOrClickFromEveryScreen(t *testing.T) {
 	s := startRoofPage(t)
-	for screen := range strings.SplitSeq("1234567", "") {
+	for screen := range strings.SplitSeq("234567", "") {
 		s.Press("esc", screen, "esc")
 		wantTypingUnder(s, 1, screen+" came back")
 	}
@@ -105,4 +105,16 @@ func TestPage_HidesExamplesOnceLineIsWritten(t *testing.T) {
 		s.Want("For example")
 		s.Press("enter").WantNot("For example")
 	}
+}
+
+func TestPage_SecondEscStaysOutOfText(t *testing.T) {
+	s := startRoofPage(t).Press("esc")
+	s.Want("a…z " + text.PaneLeave[lang.English])
+	s.WantNoEvents(func() { s.Press("esc", "2").WantTab("Members") })
+}
+
+func TestAgenda_PreviewsTypedLinesInOrder(t *testing.T) {
+	s := kit.TypeOnEmptyPage(t, lang.English, "# Roof", "Agreed: to mend it.", "Action: buy tiles.", "It leaks.")
+	shown := strings.Join(strings.Fields(s.Press("esc").Screen()), " ")
+	s.Assert(strings.Contains(shown, "Agreed: to mend it. Action: buy tiles. It leaks."), "the preview differs")
 }

@@ -331,5 +331,5 @@ func TestPage_SaysNothingOfUnknownTurnout(t *testing.T) {
 	for _, k := range paper.Kinds() {
 		s.Assert(!strings.Contains(fmt.Sprint(k.Build(kit.LastMeeting(s))), "not counted"), "%s invents a fact", k.Name)
 	}
-	kit.TypeOnEmptyPage(t, lang.English, "Agreed: to paint.").Press("f8").WantText(text.PageNobodyPresent)
+	kit.TypeOnEmptyPage(t, lang.English, "Agreed: to paint.").Press("f8").Want(text.PageNobodyPresent[lang.English])
 }

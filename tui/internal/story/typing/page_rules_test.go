@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/text"
 )
 
@@ -152,4 +153,13 @@ func TestLongText_IsShownWholeAfterEdit(t *testing.T) {
 	s.Press("f2", "esc", "More.", "ctrl+e", "chieu doan", "enter")
 	s.Assert(len(s.M().EditedEntryKeys()) > 1, "the text was not divided")
 	s.Assert(strings.Contains(fmt.Sprint(picture()), "Opening words."), "the room sees %v", picture())
+}
+
+func TestCorrectedName_IsNotDoubledInCarriedAction(t *testing.T) {
+	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Peter Wrigth", "Action: Peter to order it.", "")
+	s.Press("f4", "enter", "Club", "enter")
+	kit.CreateNext(s, lang.English, "")
+	s.Press("esc", "2", "ctrl+e", "ctrl+u", "Peter Wright", "ctrl+s")
+	d := kit.LastMeeting(s).Directives[0]
+	s.Assert(d.Owner == "Peter Wright" && d.Mentions.Owner, "the action is %+v", d)
 }

@@ -89,7 +89,7 @@ func TestNominations_Corrected(t *testing.T) {
 	s.Press("enter", "hop tac", "ctrl+s")
 	n := s.M().Title(story.MinistryAward).Nominees[0]
 	s.Assert(n.Unit == story.MemberID(3) && n.Name == "", "the nominee is %+v", n)
-	s.WantMinutes("Vụ Hợp tác quốc tế (tự ứng cử)")
+	s.WantMinutes("Vụ Hợp tác quốc tế (đề cử: tự ứng cử)")
 	s.Press("4", "ctrl+e", "down", "enter") // the same key also edits the award
 	s.WantText(text.TitleNameLabel)
 }

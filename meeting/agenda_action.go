@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"thuky/meeting/lang"
 	"thuky/meeting/name"
 )
 
@@ -104,22 +103,18 @@ func (b DirectiveChanged) check(m *Meeting, _ time.Time) error {
 func (b DirectiveChanged) apply(m *Meeting, _ Event) {
 	d := m.findAction(b.ID)
 	// The text "Peter to order it" still names its owner if only his surname is corrected.
-	sameOwner := d.Owner == b.Owner || (m.correctsSurname(d.Owner, b.Owner) && !strings.Contains(b.Text, d.Owner))
+	sameOwner := d.Owner == b.Owner || respellsOutside(b.Text, d.Owner, b.Owner)
 	d.Mentions = Mentions{Owner: d.Mentions.Owner && sameOwner, Due: d.Mentions.Due && d.Due == b.Due}
 	d.NewDirective, d.With = b.NewDirective, b.With
 }
 
-// correctsSurname reports whether the full name now is a respelling of old with the same given name.
-func (m *Meeting) correctsSurname(old, now string) bool {
-	before, after := strings.Fields(old), strings.Fields(now)
-	if len(before) < 2 || len(before) != len(after) {
-		return false
+// respellsOutside reports whether the name now is a respelling of old, in words that text lacks.
+func respellsOutside(text, old, now string) bool {
+	isChangedInText := func(word string) bool {
+		return !slices.Contains(strings.Fields(now), word) && name.Match(text, word)
 	}
-	given := 0
-	if m.Info.Locale.Lang() == lang.Vietnamese {
-		given = len(before) - 1
-	}
-	return before[given] == after[given] && name.Slips(name.Search(old), name.Search(now)) <= 1
+	return name.Slips(name.Search(old), name.Search(now)) <= 1 &&
+		!slices.ContainsFunc(strings.Fields(old), isChangedInText)
 }
 
 // Kind returns the name and version of the event in the record.

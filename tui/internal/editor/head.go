@@ -45,11 +45,12 @@ func (b *Buffer) raiseNextHeadLine(all bool) bool {
 	for i := first; b.isInSection(i, section); i++ {
 		r := b.rows[i]
 		isFinished := r.fresh && r.canHaveLabel() && (all || i != b.cursor.row)
+		mayBeDetail := isFinished && isOffered && r.canStateFact()
 		switch d := label.HeadDetail(r.text); {
 		case isFinished && b.canBecomeTitle(first, i):
 			b.raiseTitle(first, i)
 			return true
-		case isFinished && r.canStateFact() && isOffered && d != "" && !b.isHeadClosedAbove(first-1, d):
+		case mayBeDetail && d != "" && !b.isHeadClosedAbove(first-1, d):
 			b.raiseDetail(i, d)
 			return true
 		case r.origin != typed, r.text == "", i == first && label.IsCaption(r.text):

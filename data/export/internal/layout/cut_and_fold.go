@@ -75,6 +75,7 @@ func BallotCopies(s paper.Sheet) [][]paper.Block {
 type PlateText struct {
 	Runs   []paper.Run
 	Size   int
+	Lines  int     // how many lines the text is expected to take
 	Width  float64 // width at which the text wraps into balanced lines
 	Gap    int     // space above and below
 	height float64 // including both gaps
@@ -134,8 +135,8 @@ func wrapNamePlateText(r paper.Run, size int, length float64) (t PlateText, fits
 	}
 	r.Text = typeface.CleanText(r.Text)
 	lines, widest := metrics.MeasureWrapped(r.Text, fontSize, maxWidth)
-	t = PlateText{Runs: []paper.Run{r}, Size: size, Width: length, height: float64(lines) * typeface.LineHeight *
-		fontSize}
+	t = PlateText{Runs: []paper.Run{r}, Size: size, Lines: lines, Width: length}
+	t.height = float64(lines) * typeface.LineHeight * fontSize
 	if lines > 1 {
 		t.Width = metrics.NarrowestWidthForSameLineCount(r.Text, fontSize, maxWidth) + 2*columnPadding
 	}

@@ -64,11 +64,7 @@ func (p *renderer) addNamePlate(b paper.Plate) {
 		at := y + (maxHeight-height)/2
 		for _, t := range texts {
 			at += float64(t.Gap)
-			paragraph := paragraph{
-				runs: t.Runs, size: float64(t.Size), align: paper.Center,
-				left: x + (length-t.Width)/2, maxWidth: t.Width,
-			}
-			for _, l := range p.lineBoxes(paragraph) {
+			for _, l := range p.namePlateLines(t, x, length) {
 				l.draw(at)
 				at += l.height
 			}
@@ -84,4 +80,18 @@ func (p *renderer) addNamePlate(b paper.Plate) {
 		p.canvas.SetDashPattern([]float64{}, 0)
 		side(90, fold+layout.MMToPoints(paper.SheetEdge), bottom)
 	}})
+}
+
+// namePlateLines returns the lines of t, centred on a side that starts at x. Words that are kept
+// together may need more lines than were planned, which would run off the page. The text then
+// takes the whole length, and smaller type if necessary.
+func (p *renderer) namePlateLines(t layout.PlateText, x, length float64) []box {
+	text := paragraph{
+		runs: t.Runs, size: float64(t.Size), align: paper.Center, left: x + (length-t.Width)/2, maxWidth: t.Width,
+	}
+	lines := p.lineBoxes(text)
+	for text.left, text.maxWidth = x, length; len(lines) > t.Lines && text.size > float64(t.Size)/2; text.size-- {
+		lines = p.lineBoxes(text)
+	}
+	return lines
 }

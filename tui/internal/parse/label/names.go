@@ -59,9 +59,10 @@ func separateAtHonorifics(list string) string {
 	}
 	endsName := func(word string) bool { return !isHonorific(word) && (isName(word) || strings.HasSuffix(word, ")")) }
 	for i, word := range words {
+		hasName := i+1 < len(words) && words[i+1][0] != '('
 		switch {
 		case depth > 0:
-		case isHonorific(word) && named && endsName(words[i-1]) && i+1 < len(words) && words[i+1][0] != '(':
+		case isHonorific(word) && named && endsName(words[i-1]) && hasName:
 			words[i-1] += ","
 		case isHonorific(word):
 			named = true

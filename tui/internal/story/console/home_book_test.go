@@ -178,7 +178,7 @@ func TestBook_AnnualMeetingCarriesOtherActionsOnlyIfChosen(t *testing.T) {
 	c := newClub(t)
 	c.concealStaff()
 	c.home()
-	c.Press("+", "annual", "enter").Want("open actions of Garden Club", "Other actions")
+	c.Press("+", "annual", "enter").Want("people and style of Garden Club", "Other actions")
 	c.Press("ctrl+s")
 	m := c.meeting(1)
 	c.Assert(len(m.Units) == 3 && len(m.Officers) == 2 && m.HouseStyle.Equal(c.meeting(0).HouseStyle), "it is bare")

@@ -1,6 +1,7 @@
 package mixedtest
 
 import (
+	"errors"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -97,6 +98,9 @@ func (s *session) wantRefused(err error, mistake func()) {
 	}
 	s.require(s.Backend.EventCount() == events, workingKeys, "a mistake is recorded, want %v", err)
 	_, ok := s.matchError(err, message)
+	if !ok && errors.Is(err, meeting.ErrNoQuorum) { // it has a second wording
+		_, ok = s.matchError(meeting.ErrTooFewCounted, message)
+	}
 	s.expect(ok, workingKeys, "the refusal is %q, want %v", message, err)
 	s.closeDialogs()
 	s.mayBeRefused = false

@@ -89,6 +89,10 @@ func (w *twinSession) step(name string, do func(*story.Story)) {
 	if name == "ctrl+n" && w.plain.App.Controls().IsInEditor() {
 		return // it makes a heading only without a projector, which would show her hidden text
 	}
+	d, asks := w.plain.App.Controls().Dialog().(*dialog.Confirm)
+	if frame := w.plain.App.Controls().Frame(); asks && d.ToControlStrip(frame).Title == frame.T(text.FileLeave) {
+		name, do = "esc", func(s *story.Story) { s.Press("esc") } // stay in the meeting
+	}
 	w.trail = append(w.trail, name)
 	do(w.mirrored)
 	do(w.plain)
@@ -272,7 +276,7 @@ func (w *twinSession) fillForm(form *dialog.Form) {
 func commandsToTry(s *story.Story) []string {
 	leaving := []lang.Text{
 		text.RoomCover, text.RoomHide, text.ProjectorUseNone, text.ProjectorUseSecond, text.HomeName, text.AfterName,
-		text.QuitName, text.RehearseName, text.WritingShow, text.SearchName, text.OpenFileName,
+		text.QuitName, text.RehearseName, text.WritingShow, text.SearchName,
 	}
 	names := story.CommandNames(s.EnabledCommands())
 	if s.M().Signing.IsZero() { // these open a file without leaving

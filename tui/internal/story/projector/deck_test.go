@@ -79,7 +79,7 @@ func TestReport_IsOfferedAtItsItemAndShowsTable(t *testing.T) {
 	const table = "| Chỉ tiêu | Năm trước |\n|---|---|\n| Hồ sơ | 412 |\n| Sáng kiến | 57 |"
 	s := story.OpenMirrored(t, story.Begun(5, 4)).Press("1", "down", "space")
 	s.Send(tea.PasteMsg{Content: table})
-	s.Press("esc", "enter", "enter").WantText(text.ShowReport)
+	s.Press("esc", "enter").WantText(text.ShowReport)
 	s.Press("2", "end", "space").WantText(text.ShowReport) // a member arrives late
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.WantRoom("text", "Chỉ tiêu Năm trước", "Hồ sơ 412", "Sáng kiến 57")

@@ -28,7 +28,8 @@
 // meeting.MayEnter decides which events it may record.
 //
 // actions.go and station.go bind the keys that work on every screen. A screen binds
-// its own in its package, and an open dialog handles every key itself.
+// its own in its package, and an open dialog handles every key itself. The menu lists
+// all of these actions (menu_commands.go). The footer offers only those in taught_keys.go.
 //
 // The package uses these terms:
 //

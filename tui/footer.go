@@ -206,7 +206,7 @@ func (a *App) statusText() (theme.Style, string) {
 	return a.Theme.Dim, ""
 }
 
-// undoHintIn returns as much of the description of what Ctrl+Z would undo as fits in
+// undoHintIn returns as much of the hint for Ctrl+Z as fits in
 // the given width, and in three fifths of the terminal's width.
 func (a *App) undoHintIn(c *ui.Context, width int) string {
 	hint, verb := a.undoHint(c), keyName("ctrl+z")+" "+a.t(text.UndoName)

@@ -42,7 +42,7 @@ var taughtKeys = []taughtKey{
 // plainKeys need no teaching: they move around, or type.
 var plainKeys = []string{"up", "down", "left", "right", "tab", ui.AnyLetter}
 
-// isTaught reports whether the named action is what the help teaches for key.
+// isTaught reports whether the help teaches key for the named action.
 func isTaught(key string, action lang.Text) bool {
 	return slices.Contains(plainKeys, key) || slices.ContainsFunc(taughtKeys, func(k taughtKey) bool {
 		return k.key == key && (k.actions == nil || slices.Contains(k.actions, action))

@@ -98,7 +98,7 @@ func TestImports_FollowRules(t *testing.T) {
 		t.Fatalf("the module was not found: %v", files)
 	}
 	for _, file := range files {
-		parsed, err := parser.ParseFile(token.NewFileSet(), filepath.Join("..", file), nil, 0)
+		parsed, err := parser.ParseFile(token.NewFileSet(), filepath.Join("..", file), nil, parser.SkipObjectResolution)
 		if err != nil {
 			t.Error(err)
 			continue

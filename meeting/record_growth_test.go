@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"thuky/meeting/seeded"
 )
 
 func TestNameIndex_MatchesMembers(t *testing.T) {
@@ -60,6 +62,9 @@ func TestUpdateVotersAfterAnswer_MatchesFullUpdate(t *testing.T) {
 }
 
 func TestAfter_SplitsMembersWhoExceedOneEvent(t *testing.T) {
+	if !seeded.Exhaustive() {
+		t.Skip("its input is huge; set", seeded.SlowVariable)
+	}
 	t.Parallel()
 	const members, perEvent = 600, 100
 	office := strings.Repeat("x", MaxEventSize/500)

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"thuky/data/fault"
+	"thuky/data/fixture"
 	"thuky/data/store"
 	"thuky/meeting"
 )
@@ -193,6 +194,7 @@ func TestSecondLocation_MayVanish(t *testing.T) {
 // The backups of the last declared result and of closing the meeting survive
 // any number of restarts.
 func TestBackup_KeepsMilestonesAcrossRestarts(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	d := NewKeeper(newStore(t))
 	for i, e := range makeChain(meeting.Event{}, 3, "") {

@@ -14,6 +14,7 @@ import (
 	"thuky/data/demo"
 	"thuky/data/export"
 	"thuky/data/export/internal/kit"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
@@ -41,6 +42,7 @@ func exportFileNames(t *testing.T, events []meeting.Event, papers, formats []str
 }
 
 func TestOfficeMeeting_WritesFilesOnlyWithContent(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	planned, err := demo.Planned()
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 
 	"thuky/data/archive"
 	"thuky/data/fault"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	_ "thuky/meeting/seeded"
 )
@@ -89,6 +90,7 @@ func TestAppend_IsIdempotentAndRejectsInvalidEvents(t *testing.T) {
 }
 
 func TestAppend_SavesLargeEvent(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newStore(t)
 	payload := []byte(`"` + strings.Repeat("đ", 1<<20) + `"`)

@@ -148,6 +148,7 @@ func (h badSectorFile) ReadAt(p []byte, off int64) (int, error) {
 }
 
 func TestSalvage_SkipsOnlyUnreadableSector(t *testing.T) {
+	fixture.OutsideSample(t)
 	r := newSampleDatabase(t)
 	size := int64(len(r.bytes))
 	whole := len(scanEvents(bytesAt(r.bytes), size))

@@ -6,10 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"thuky/data/fixture"
 	data "thuky/data/table"
 )
 
 func TestParse_RefusesWorkbookBeyondLimits(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	const farCell = `<row><c r="GR1"><v>1</v></c></row>`
 	const shortRow = `<row><c><v>1</v></c></row>`

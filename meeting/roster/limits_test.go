@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"thuky/meeting/roster"
+	"thuky/meeting/seeded"
 )
 
 // wideSheet returns a full-width worksheet with one cell more than
@@ -29,6 +30,9 @@ func wideSheet(heading string) roster.Sheet {
 }
 
 func TestFind_LimitsImportedCells(t *testing.T) {
+	if !seeded.Exhaustive() {
+		t.Skip("its input is huge; set", seeded.SlowVariable)
+	}
 	t.Parallel()
 	s := wideSheet("Criterion %d (maximum 10)")
 	_, err := roster.Find([]roster.Sheet{s}, "")
@@ -42,6 +46,9 @@ func TestFind_LimitsImportedCells(t *testing.T) {
 }
 
 func TestFind_DoesNotCountIgnoredColumns(t *testing.T) {
+	if !seeded.Exhaustive() {
+		t.Skip("its input is huge; set", seeded.SlowVariable)
+	}
 	t.Parallel()
 	if _, err := roster.Find([]roster.Sheet{wideSheet("Question %d")}, ""); err != nil {
 		t.Error(err)

@@ -37,6 +37,7 @@ import (
 // In every state, the page shows all the text of the room view, in order and
 // within the viewport, with the main text largest and the footer whole.
 func TestRoomPage_ShowsEveryState(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	news := make(chan roomview.FeedItem)
 	server := devices.New(devices.Options{

@@ -11,6 +11,7 @@ import (
 
 	"thuky/data/backup"
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
@@ -279,6 +280,7 @@ func TestDevices_AdmissionWaitsForVote(t *testing.T) {
 // A disconnected device gets its terminal modes back, and a message in the
 // secretary's language.
 func TestDevices_DisconnectRestoresTerminal(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	for name, c := range map[string]struct {
 		disconnect func(*secretary, *devices.Server)

@@ -15,6 +15,7 @@ import (
 	"thuky/data"
 	"thuky/data/backup"
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/data/live"
 	"thuky/meeting"
 	"thuky/tui"
@@ -149,6 +150,7 @@ func (s *secretary) admitDevice(server *devices.Server, seat, name string) *devi
 // Two tellers in another room count and recount the same ballot papers on their
 // own devices, while the agenda continues.
 func TestDevices_TwoTellersCountAndRecount(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newSecretary(t, 14, 0)
 	server := s.startSharing()

@@ -216,6 +216,7 @@ func TestList_ReportsDamageDespiteCache(t *testing.T) {
 }
 
 func TestNewAfter_GrowsLinearly(t *testing.T) {
+	fixture.OutsideSample(t)
 	fixture.UseCacheDir(t)
 	allocated := func(members int) uint64 {
 		db := newDatabase(t, largeMeeting(t, members), 1)

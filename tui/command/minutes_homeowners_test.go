@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
@@ -12,6 +13,7 @@ import (
 // A homeowners' special meeting is written up afterwards. Seven of 48 owners
 // attend, most votes come by mail or proxy, and the quorum counts the votes cast.
 func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newMinuteTaker(t, lang.English, time.Date(2031, time.October, 12, 9, 0, 0, 0, time.UTC))
 	prepareHomeownersMeeting(s)

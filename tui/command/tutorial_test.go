@@ -12,6 +12,7 @@ import (
 
 // The test presses exactly the keys that each tutorial lists.
 func TestTutorial_LeadsToMinutesAndNextMeeting(t *testing.T) {
+	fixture.OutsideSample(t)
 	for _, c := range []struct {
 		l        lang.Lang
 		page     string

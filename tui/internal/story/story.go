@@ -192,7 +192,8 @@ const Keep = "\x00"
 func (s *Story) Find(query string) {
 	s.T.Helper()
 	s.Press("f2")
-	s.Type(query)
+	s.Letters += len([]rune(query))
+	s.Paste(query) // typing would filter the menu again for each letter
 	s.Press("enter")
 }
 

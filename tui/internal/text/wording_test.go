@@ -71,7 +71,8 @@ func joinedLiterals(e ast.Expr) (string, bool) {
 // namedTextsIn returns the text literals of a file in source order.
 func namedTextsIn(t *testing.T, file string) (texts []namedText) {
 	t.Helper()
-	source, err := parser.ParseFile(token.NewFileSet(), filepath.Join(moduleRoot, file), nil, 0)
+	source, err := parser.ParseFile(token.NewFileSet(), filepath.Join(moduleRoot, file), nil,
+		parser.SkipObjectResolution)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -168,11 +169,19 @@ func TestTexts_UseOneVietnameseTerm(t *testing.T) {
 
 func TestTexts_UseGlossaryTerms(t *testing.T) {
 	texts := checkedTexts(t)
+	checked := make([]string, len(texts))
+	for i, n := range texts {
+		checked[i] = strings.ToLower(allowedPhrases.ReplaceAllString(n.text[lang.English], ""))
+	}
 	for term, instead := range bannedTerms {
 		pattern := regexp.MustCompile(`(?i)\b(` + term + `)\b`)
-		for _, n := range texts {
+		start, _ := regexp.MustCompile(term).LiteralPrefix() // rules out most texts quickly
+		for i, n := range texts {
+			if !strings.Contains(checked[i], strings.ToLower(start)) {
+				continue
+			}
 			english := n.text[lang.English]
-			if found := pattern.FindString(allowedPhrases.ReplaceAllString(english, "")); found != "" {
+			if found := pattern.FindString(checked[i]); found != "" {
 				t.Errorf("%s: %s: %q says %q; use %s", n.file, n.name, english, found, instead)
 			}
 		}
@@ -234,7 +243,8 @@ func identifierUses(t *testing.T) map[string][]string {
 		if err != nil || !strings.HasSuffix(file, ".go") || strings.HasSuffix(file, "_test.go") {
 			return err
 		}
-		source, err := parser.ParseFile(token.NewFileSet(), filepath.Join(moduleRoot, file), nil, 0)
+		source, err := parser.ParseFile(token.NewFileSet(), filepath.Join(moduleRoot, file), nil,
+			parser.SkipObjectResolution)
 		if err != nil {
 			return err
 		}

@@ -15,13 +15,13 @@ import (
 var testsWithGolden sync.Map
 
 // checkAllLayouts checks the page layout of every document of the meeting. It
-// runs at the end of each test that has a golden file, or of every test with
+// runs in exhaustive sweeps after each test that has a golden file, or after every test with
 // -long.
 func (h *Meeting) checkAllLayouts() {
-	if _, has := testsWithGolden.Load(h.T); !has && !*seeded.Long {
+	if _, has := testsWithGolden.Load(h.T); !seeded.Exhaustive() || (!has && !*seeded.Long) {
 		return
 	}
-	for _, k := range seeded.Sample(paper.Kinds()) {
+	for _, k := range paper.Kinds() {
 		for _, d := range k.Build(h.M) {
 			checkLayout(h.T, d)
 		}

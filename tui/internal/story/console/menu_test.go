@@ -19,7 +19,7 @@ import (
 func inEveryState(t *testing.T, check func(s *story.Story, l lang.Lang)) {
 	t.Helper()
 	t.Parallel()
-	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
+	for _, l := range seeded.Sample([]lang.Lang{lang.Vietnamese, lang.English}) {
 		for _, s := range []*story.Story{
 			story.OpenIn(t, l, nil), story.OpenIn(t, l, kit.ClosedPage(), story.StartAtHome),
 			story.OpenIn(t, l, story.Created(5)), kit.TypeOnEmptyPage(t, l, "Abc."),

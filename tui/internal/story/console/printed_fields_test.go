@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/text"
@@ -87,7 +88,10 @@ func statesWithForms() [][]meeting.Body {
 // it does not. It skips those that are known to. start opens the meeting.
 func tryEveryField(start func() *story.Story, printed map[string]bool) {
 	const rows = 3
-	for command := range kit.MenuLength(start()) {
+	for command, entry := range start().Press("f2").EnabledCommands() {
+		if !seeded.Exhaustive() && !strings.EqualFold(entry.Name, text.DecisionAdd[lang.Vietnamese]) {
+			continue
+		}
 		for row, picker := 0, true; picker && row < rows; row++ {
 			var form *dialog.Form
 			path, s := kit.FormPath{Command: command, Row: row}, start()

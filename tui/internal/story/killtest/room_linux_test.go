@@ -8,6 +8,7 @@ import (
 
 	"thuky/data"
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
@@ -17,6 +18,7 @@ import (
 // keeps its picture while that program is down, and reconnects when it returns.
 // After its own restart, it shows the same picture.
 func TestRoomView_SurvivesRestartOfEitherProcess(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	program, db := testBinary(t), filepath.Join(t.TempDir(), "thuky.db")
 	window := startOnTerminal(t, program, "--db", db, "room") // before there is anything to show
@@ -88,6 +90,7 @@ func TestHangUp_LosesNothing(t *testing.T) {
 
 // After a burst of size changes, the screen must be drawn for the last size.
 func TestResize_DrawsLastOfManySizes(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	program, db := testBinary(t), filepath.Join(t.TempDir(), "thuky.db")
 	x := startOnTerminal(t, program, "--db", db, "demo", "--kind", conferenceKind)

@@ -11,6 +11,7 @@ import (
 	"thuky/data/archive"
 	"thuky/data/backup"
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
@@ -55,6 +56,7 @@ func (c *countFixture) checkStickCopy() *meeting.Meeting {
 // the next ballot paper. Back on the first laptop, opening the file on the
 // stick imports the papers counted since.
 func TestStick_AnotherLaptopResumesCount(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	first, second := t.TempDir(), t.TempDir()
 	dbPath := func(home string) string { return filepath.Join(home, "thuky", "thuky.db") }

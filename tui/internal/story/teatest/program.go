@@ -41,6 +41,8 @@ type Program struct {
 	holding  bool
 	ended    bool
 
+	lastView, lastScreen string // the latest result of Screen, with its source
+
 	outside []string     // see Start
 	arrived chan tea.Msg // results of the outside commands
 }
@@ -249,7 +251,10 @@ func (p *Program) LinesAtSize(width, height int) []string {
 // Screen is like Framed, but has spaces in place of the borders of panes, so that a test
 // can read across them. A dialog keeps its border.
 func (p *Program) Screen() string {
-	return trimTrailingSpaces(withoutPaneBorders(p.View().Content))
+	if view := p.View().Content; view != p.lastView {
+		p.lastView, p.lastScreen = view, trimTrailingSpaces(withoutPaneBorders(view))
+	}
+	return p.lastScreen
 }
 
 // Framed returns the current view without colours or trailing spaces.

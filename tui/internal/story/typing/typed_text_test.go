@@ -104,7 +104,7 @@ func TestForms_StoreAndPrintWhatWasTyped(t *testing.T) {
 			meeting.Closed{Draft: true}),
 		"signed": append(story.Begun(5, 5), meeting.Closed{}),
 	}
-	for _, language := range []lang.Lang{lang.Vietnamese, lang.English} {
+	for _, language := range seeded.Sample([]lang.Lang{lang.Vietnamese, lang.English}) {
 		t.Run(language.String(), func(t *testing.T) {
 			t.Parallel()
 			random, tried, stored := rand.New(rand.NewPCG(1, uint64(language))), map[string]bool{}, 0
@@ -114,7 +114,7 @@ func TestForms_StoreAndPrintWhatWasTyped(t *testing.T) {
 					bodies = story.InEnglish(t, bodies)
 				}
 				start := func() *story.Story { return story.OpenIn(t, language, bodies) }
-				for _, path := range findFields(start, tried) {
+				for _, path := range seeded.Sample(findFields(start, tried)) {
 					for range story.Repeats(1, 3) {
 						e := entry{randomText(random, language), random.IntN(2) == 0}
 						if enterRandomText(t, start(), path, e, random) {

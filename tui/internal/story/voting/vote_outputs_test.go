@@ -9,6 +9,7 @@ import (
 
 	"thuky/data/archive"
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
@@ -307,6 +308,7 @@ func (o *outputTour) wantNo(pattern string) {
 }
 
 func TestOutputs_SuitDecimalWeights(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	for _, l := range seeded.Sample([]lang.Lang{lang.Vietnamese, lang.English}) {
 		t.Run(l.String(), func(t *testing.T) {

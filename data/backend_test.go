@@ -13,6 +13,7 @@ import (
 	"thuky/data/backup"
 	"thuky/data/demo"
 	"thuky/data/export"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 )
@@ -62,6 +63,7 @@ func TestBackendExport_DamagedLogoIsOnlyWarning(t *testing.T) {
 // A handover brings the record, documents, rules and signed minutes. Importing
 // it a second time is not an error.
 func TestHandOver_RoundTrip(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	events, err := demo.Finished()
 	must(t, err)

@@ -16,6 +16,7 @@ import (
 	"thuky/data/archive"
 	"thuky/data/export"
 	"thuky/data/fault"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 )
@@ -127,6 +128,7 @@ func TestExport_AdvisesAnotherLocationForReadOnlyFolder(t *testing.T) {
 }
 
 func TestOpen_ReportsPermissionErrors(t *testing.T) {
+	fixture.OutsideSample(t)
 	base := t.TempDir()
 	must(t, os.Chmod(filepath.Dir(base), 0o755))
 	for name, c := range map[string]struct {

@@ -14,6 +14,7 @@ import (
 
 	"thuky/data/demo"
 	"thuky/data/fault"
+	"thuky/data/fixture"
 	"thuky/data/store"
 	"thuky/meeting"
 )
@@ -168,6 +169,7 @@ func TestDelete_RefusesDamagedRecord(t *testing.T) {
 // Backups made for deletions are displaced only by later deletions, not by
 // backups made for other reasons.
 func TestDelete_RotatesItsBackupsSeparately(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	d, _, _ := newKeeperWithTwoMeetings(t, nil)
 	first, err := d.Delete("old")

@@ -21,6 +21,7 @@ import (
 var morning = time.Date(2020, 12, 18, 8, 0, 0, 0, time.FixedZone("+07", 7*3600))
 
 func TestBackupFile_IsConsistentDuringWrites(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newStore(t)
 	events := makeChain(meeting.Event{}, 200, "")
@@ -56,6 +57,7 @@ func TestBackupFile_IsConsistentDuringWrites(t *testing.T) {
 }
 
 func TestBackupFile_ReplacesOnlyOlderCopy(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	dir := t.TempDir()
 	s := newStore(t)

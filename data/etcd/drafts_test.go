@@ -26,6 +26,7 @@ func (x *testMachine) checkDraft(t testing.TB, want string) {
 // The drafts of closed and crashed machines are taken over, each by one
 // machine. A running machine keeps its own.
 func TestDraft_IsTakenOverFromAbsentMachine(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	url := etcdtest.Start(t, 1).URL()
 	closed, killed, here := openMachine(t, url, "closed"), openMachine(t, url, "killed"), openMachine(t, url, "here")
@@ -82,6 +83,7 @@ func TestDraft_IsRecordedByOneMachine(t *testing.T) {
 // A machine must answer a ping that comes immediately after it registers.
 // Otherwise its drafts would be taken over.
 func TestRegisterMachine_AnswersImmediatePing(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	cluster := etcdtest.Start(t, 1)
 	for i := range fixture.Times(40, 200) {

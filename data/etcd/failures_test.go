@@ -105,6 +105,7 @@ func TestAppend_ContinuesWhileServersFail(t *testing.T) {
 
 // The writer is killed as soon as the first batch of its import is stored.
 func TestImport_HidesUncommittedEvents(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	cluster := etcdtest.Start(t, 1)
 	s := openMachine(t, cluster.URL(), "reader")

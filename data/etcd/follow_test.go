@@ -81,6 +81,7 @@ func compactHistory(t testing.TB, client *clientv3.Client) {
 // A follower reports an outage and the recovery, then delivers new events. It
 // stops when its store is closed.
 func TestFollow_ReportsUnreachableCluster(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	cluster := etcdtest.Start(t, 1)
 	reader, writer := openMachine(t, cluster.URL(), "reader"), openMachine(t, cluster.URL(), "writer")
@@ -106,6 +107,7 @@ func TestFollow_ReportsUnreachableCluster(t *testing.T) {
 
 // A follower reports a damaged event, and continues once it is repaired.
 func TestFollow_ReportsDamagedEvent(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	cluster := etcdtest.Start(t, 1)
 	reader := openMachine(t, cluster.URL(), "reader")

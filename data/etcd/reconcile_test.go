@@ -32,6 +32,7 @@ func rollBackCluster(t *testing.T, c *etcdtest.Cluster, id string, events []meet
 }
 
 func TestKeeper_RestoresEventsThatClusterLost(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	c, home, events := etcdtest.Start(t, 1), t.TempDir(), fixture.Chain(meeting.Event{}, 20, "")
 	d := openTestKeeper(t, c, home)
@@ -63,6 +64,7 @@ func TestKeeper_RestoresEventsThatClusterLost(t *testing.T) {
 }
 
 func TestKeeper_BacksUpDivergedRecord(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	c, home, events := etcdtest.Start(t, 1), t.TempDir(), fixture.Chain(meeting.Event{}, 12, "")
 	d := openTestKeeper(t, c, home)
@@ -90,6 +92,7 @@ func TestKeeper_BacksUpDivergedRecord(t *testing.T) {
 // A restarted demo, or a meeting that was deleted and restored, must not be
 // treated as lost events.
 func TestKeeper_AcceptsRecreatedMeeting(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	c, events := etcdtest.Start(t, 1), fixture.Chain(meeting.Event{}, 12, "")
 	here := openTestKeeper(t, c, t.TempDir())

@@ -13,6 +13,7 @@ import (
 	"thuky/data/export/internal/kit"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
+	"thuky/data/fixture"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 )
@@ -22,6 +23,7 @@ func missingChars(fonts *typeface.FontSet, s string) string {
 }
 
 func TestPDF_PrintsAnyText(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	for _, c := range []struct{ name, text, want, missing string }{
 		{"non-breaking hyphen", "COVID\u201119", "COVID-19", ""},

@@ -13,6 +13,7 @@ import (
 	"thuky/data/export"
 	"thuky/data/export/internal/kit"
 	"thuky/data/export/internal/layout"
+	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -75,6 +76,7 @@ func checkPageTextPrinted(t *testing.T, d paper.Document, file string) {
 }
 
 func TestPDF_PrintsPageTextOnEveryPage(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	for _, d := range pageTextSamples() {
 		checkPageTextPrinted(t, d, kit.PDFFile(t, d))

@@ -15,6 +15,7 @@ import (
 
 	"thuky/data/archive"
 	"thuky/data/fault"
+	"thuky/data/fixture"
 	"thuky/data/pages"
 	"thuky/meeting"
 	"thuky/meeting/seeded"
@@ -186,6 +187,7 @@ func TestOpen_RecoversFromLostMetaPage(t *testing.T) {
 }
 
 func TestDraft_DamageLeavesRecordUsable(t *testing.T) {
+	fixture.OutsideSample(t)
 	r := newSampleDatabase(t)
 	name, key := []byte(draftPrefix+"m"), []byte("paper")
 	kept := append(slices.Clone(key), addChecksum(name, key, []byte("draft"))...)

@@ -156,6 +156,7 @@ func TestOverviews_IgnoresEntriesOfAnotherBuild(t *testing.T) {
 }
 
 func TestOverviews_RepairsDamagedCache(t *testing.T) {
+	fixture.OutsideSample(t)
 	s := newCachedStore(t)
 	good := readFile(t, s.cacheFile)
 	swapped := bytes.Replace(good, []byte(`"m0"`), []byte(`"x"`), 1)

@@ -46,6 +46,7 @@ func TestSalvage_RenamesDeletedMeeting(t *testing.T) {
 // If both meta pages are lost, the newest tree in the file still assigns the
 // events around a gap to their meeting.
 func TestLocateLogs_UsesNewestTreeWithoutMetaPages(t *testing.T) {
+	fixture.OutsideSample(t)
 	m, other := makeChain(meeting.Event{}, 120, "m"), makeChain(meeting.Event{}, 60, "other")
 	s := newStore(t)
 	must(t, s.Import("gone", makeChain(meeting.Event{}, 80, "gone")))

@@ -12,6 +12,7 @@ import (
 	"go.etcd.io/bbolt"
 
 	"thuky/data/fault"
+	"thuky/data/fixture"
 	"thuky/meeting"
 )
 
@@ -129,6 +130,7 @@ func TestOpen_InitialisesEmptyFile(t *testing.T) {
 }
 
 func TestOpen_RejectsTruncatedFile(t *testing.T) {
+	fixture.OutsideSample(t)
 	s := newStore(t)
 	appendAll(t, s, "m", makeChain(meeting.Event{}, 200, ""))
 	must(t, s.Close())

@@ -61,6 +61,7 @@ func startCountWithTeller(t *testing.T, papers string) (s *secretary, server *de
 // If a second vote opens during a count, the teller finishes the first count
 // before moving on.
 func TestDevices_NewVoteDoesNotInterruptTeller(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s, _, teller := startCountWithTeller(t, "2")
 	teller.typeKeys("1\r")
@@ -89,6 +90,7 @@ func TestDevices_NewVoteDoesNotInterruptTeller(t *testing.T) {
 // Before declaring a result, the secretary is prompted to check with the
 // teller. A correction that arrives during the prompt counts.
 func TestDevices_ResultIncludesLateCorrection(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s, _, teller := startCountWithTeller(t, "2")
 	teller.typeKeys("1\r")
@@ -155,6 +157,7 @@ func TestDevices_DisconnectAllListsTellersAndAsksFirst(t *testing.T) {
 // The invitation explains how to make ssh forget an old host key for this
 // address, and the secretary is notified of a wrong code.
 func TestDevices_WrongCodeIsReported(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newSecretary(t, 14, 0)
 	command, _ := s.startSharing().SSHCommand()
@@ -311,6 +314,7 @@ func TestDevices_DisconnectRestoresTerminal(t *testing.T) {
 // After a crash, a teller reconnects with the code on their screen, and the
 // room page keeps its path.
 func TestDevices_ReconnectAfterRestart(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	s := newSecretary(t, 14, 0)
 	s.hostKeyFile = filepath.Join(t.TempDir(), "key")

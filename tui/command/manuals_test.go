@@ -63,6 +63,7 @@ func findCommands(pages map[string]string, programs string) (commands []string) 
 // they find no terminal; tui/internal/story/killtest covers those.
 // TestEtcdManual_SetsUpCluster covers the cluster commands.
 func TestManuals_ThukyCommandsWork(t *testing.T) {
+	fixture.OutsideSample(t)
 	pages, root := readManuals(t)
 	useTempHome(t)
 	t.Chdir(t.TempDir())

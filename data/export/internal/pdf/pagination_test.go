@@ -201,6 +201,7 @@ func TestAnnexes_LeaveNoPageEmpty(t *testing.T) {
 }
 
 func TestPDF_PrintsAwkwardTablesInFull(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	for _, d := range kit.AwkwardTables() {
 		kit.CheckAllWordsPrinted(t, d, kit.PDFFile(t, d))

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/data/demo"
+	"thuky/data/fixture"
 	"thuky/meeting/lang"
 )
 
@@ -42,6 +43,7 @@ func TestDemo_OffersBothAndResumes(t *testing.T) {
 
 // The hint is for a person, so the test needs a terminal.
 func TestExport_SaysHowToGetListOfDelegates(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	program, db := testBinary(t), filepath.Join(t.TempDir(), "thuky.db")
 	must(t, exec.Command(program, "--db", db, "--lang", "vi", "demo", "--finished").Run())

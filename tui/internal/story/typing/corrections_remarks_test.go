@@ -72,6 +72,7 @@ func reviewDraft(t *testing.T, s *story.Story, edit func(wordFile)) roundTrip {
 }
 
 func TestDialog_ListsEveryMarkAtItsPlace(t *testing.T) {
+	fixture.OutsideSample(t)
 	t.Parallel()
 	after := func(xml string) string { return "content" + between("<w:r>"+xml+"</w:r>") }
 	const red = `<w:color w:val="FF0000"/>`

@@ -1,4 +1,4 @@
-package reprint_test
+package voting_test
 
 import (
 	"encoding/json"
@@ -36,8 +36,8 @@ func (s *session) record(bodies ...meeting.Body) (reported []string) {
 	return reported
 }
 
-// election returns an election by secret ballot for one seat.
-func election(id meeting.ID, shared bool) meeting.NewTitle {
+// electionToPrint returns an election by secret ballot for one seat.
+func electionToPrint(id meeting.ID, shared bool) meeting.NewTitle {
 	rule := story.Conference(5).Titles[1].Rule
 	return meeting.NewTitle{ID: id, Name: string(id), Office: meeting.DeputyOffice, Rule: rule, Shared: shared}
 }
@@ -48,7 +48,7 @@ func withClosedLists(t *testing.T, shared bool) *session {
 	t.Helper()
 	s := &session{t: t, m: &meeting.Meeting{}, watch: reprint.Restore("")}
 	bodies := story.WithSetup(story.Begun(5, 5), func(setup *meeting.Setup) {
-		setup.Titles = []meeting.NewTitle{election("a", shared), election("b", shared)}
+		setup.Titles = []meeting.NewTitle{electionToPrint("a", shared), electionToPrint("b", shared)}
 	})
 	for _, title := range []meeting.ID{"a", "b"} {
 		for i := 1; i <= 3; i++ {
@@ -69,7 +69,7 @@ func whileReopened(change meeting.Body) []meeting.Body {
 }
 
 func TestWatch_ReportsEveryChangeToClosedList(t *testing.T) {
-	withNobody, renamed := election("a", false), story.Conference(5).Units[0]
+	withNobody, renamed := electionToPrint("a", false), story.Conference(5).Units[0]
 	withNobody.Rule.Nobody, renamed.Name = meeting.Reopen, "Another name"
 	withdraw := meeting.NomineeRuled{Title: "a", Nominee: "a1", Standing: meeting.Withdrawn}
 	remove := meeting.NomineeRemoved{Title: "a", Nominee: "a2"}
@@ -92,7 +92,7 @@ func TestWatch_ReportsEveryChangeToClosedList(t *testing.T) {
 			meeting.WinnersDropped{Nominees: []meeting.ListedNominee{{Title: "b", Nominee: "b1"}}},
 		}},
 		"papers combined": {want: []string{"b"}, events: []meeting.Body{
-			meeting.TitleChanged{NewTitle: election("a", true)}, meeting.TitleChanged{NewTitle: election("b", true)},
+			meeting.TitleChanged{NewTitle: electionToPrint("a", true)}, meeting.TitleChanged{NewTitle: electionToPrint("b", true)},
 		}},
 		"list above changed": {shared: true, events: whileReopened(withdraw), want: []string{"a", "b"}},
 		"opened alone": {
@@ -162,7 +162,7 @@ func TestRestore_IgnoresUnreadableDraft(t *testing.T) {
 
 func TestWatch_NumbersLinesAsBallotPaperDoes(t *testing.T) {
 	s := withClosedLists(t, true)
-	withNobody := election("a", true)
+	withNobody := electionToPrint("a", true)
 	withNobody.Rule.Nobody = meeting.NoneOfThese
 	s.record(meeting.TitleChanged{NewTitle: withNobody})
 	s.watch.MarkPrinted(s.m)

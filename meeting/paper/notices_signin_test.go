@@ -1,4 +1,4 @@
-package notices_test
+package paper_test
 
 import (
 	"slices"

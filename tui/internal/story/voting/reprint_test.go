@@ -36,8 +36,8 @@ func (s *session) record(bodies ...meeting.Body) (reported []string) {
 	return reported
 }
 
-// electionToPrint returns an election by secret ballot for one seat.
-func electionToPrint(id meeting.ID, shared bool) meeting.NewTitle {
+// newTitle returns an election by secret ballot for one seat.
+func newTitle(id meeting.ID, shared bool) meeting.NewTitle {
 	rule := story.Conference(5).Titles[1].Rule
 	return meeting.NewTitle{ID: id, Name: string(id), Office: meeting.DeputyOffice, Rule: rule, Shared: shared}
 }
@@ -48,7 +48,7 @@ func withClosedLists(t *testing.T, shared bool) *session {
 	t.Helper()
 	s := &session{t: t, m: &meeting.Meeting{}, watch: reprint.Restore("")}
 	bodies := story.WithSetup(story.Begun(5, 5), func(setup *meeting.Setup) {
-		setup.Titles = []meeting.NewTitle{electionToPrint("a", shared), electionToPrint("b", shared)}
+		setup.Titles = []meeting.NewTitle{newTitle("a", shared), newTitle("b", shared)}
 	})
 	for _, title := range []meeting.ID{"a", "b"} {
 		for i := 1; i <= 3; i++ {
@@ -69,7 +69,7 @@ func whileReopened(change meeting.Body) []meeting.Body {
 }
 
 func TestWatch_ReportsEveryChangeToClosedList(t *testing.T) {
-	withNobody, renamed := electionToPrint("a", false), story.Conference(5).Units[0]
+	withNobody, renamed := newTitle("a", false), story.Conference(5).Units[0]
 	withNobody.Rule.Nobody, renamed.Name = meeting.Reopen, "Another name"
 	withdraw := meeting.NomineeRuled{Title: "a", Nominee: "a1", Standing: meeting.Withdrawn}
 	remove := meeting.NomineeRemoved{Title: "a", Nominee: "a2"}
@@ -92,7 +92,7 @@ func TestWatch_ReportsEveryChangeToClosedList(t *testing.T) {
 			meeting.WinnersDropped{Nominees: []meeting.ListedNominee{{Title: "b", Nominee: "b1"}}},
 		}},
 		"papers combined": {want: []string{"b"}, events: []meeting.Body{
-			meeting.TitleChanged{NewTitle: electionToPrint("a", true)}, meeting.TitleChanged{NewTitle: electionToPrint("b", true)},
+			meeting.TitleChanged{NewTitle: newTitle("a", true)}, meeting.TitleChanged{NewTitle: newTitle("b", true)},
 		}},
 		"list above changed": {shared: true, events: whileReopened(withdraw), want: []string{"a", "b"}},
 		"opened alone": {
@@ -162,7 +162,7 @@ func TestRestore_IgnoresUnreadableDraft(t *testing.T) {
 
 func TestWatch_NumbersLinesAsBallotPaperDoes(t *testing.T) {
 	s := withClosedLists(t, true)
-	withNobody := electionToPrint("a", true)
+	withNobody := newTitle("a", true)
 	withNobody.Rule.Nobody = meeting.NoneOfThese
 	s.record(meeting.TitleChanged{NewTitle: withNobody})
 	s.watch.MarkPrinted(s.m)

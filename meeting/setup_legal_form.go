@@ -89,11 +89,14 @@ func (m *Meeting) lacksCredentialsPanel(it *Item) bool {
 func (m *Meeting) tellerWhoIsCandidate() (*Officer, *Title) {
 	for _, o := range m.With(HeadTeller, Teller) {
 		for _, t := range m.Titles {
+			if !m.Info.conventions().tellersMayNotStand || m.LastRound(t) != nil {
+				continue
+			}
 			stands := slices.ContainsFunc(m.Candidates(t), func(c Candidate) bool {
 				called, _, _ := strings.Cut(c.Name, ",") // an office may follow the name
 				return name.Equal(called, o.Person.Name) || name.Equal(called, o.Person.Called())
 			})
-			if stands && m.Info.conventions().tellersMayNotStand && m.LastRound(t) == nil {
+			if stands {
 				return &o, t
 			}
 		}

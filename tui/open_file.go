@@ -93,7 +93,7 @@ func (a *App) agendaReader(onRead ui.ReadTextFile) ui.TextFileReader {
 }
 
 // pickFile returns a command that opens the list of files over the dialog below, which
-// may be nil. Where notes may be chosen on the start screen, they may also be pasted.
+// may be nil. If the start screen asks for notes, the user may also paste them.
 func (a *App) pickFile(kind ui.FileKind, below dialog.Dialog, choose func(path string) request.Request) tea.Cmd {
 	backend, id, titles := a.backend, a.screenContext().MeetingID, filePickerTitles[kind]
 	return func() tea.Msg {

@@ -79,7 +79,7 @@ func (a *App) loadWordList(done func(path string) request.Request) tea.Cmd {
 	}
 }
 
-// reportMissingWordList says once on each page that its spelling is not checked. It waits
+// reportMissingWordList warns once on each page that its spelling is not checked. It waits
 // until the status line is free.
 func (a *App) reportMissingWordList() {
 	const intro = "spelling"

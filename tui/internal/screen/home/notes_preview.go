@@ -60,7 +60,7 @@ func (p *notesPreview) Update(f widget.Frame, msg tea.Msg) (done bool, _ request
 	return false, nil
 }
 
-// setRole gives a role to the selected lines. To make actions from the first row of a table, it
+// setRole assigns a role to the selected lines. To make actions from the first row of a table, it
 // instead returns a request that asks for the columns.
 func (p *notesPreview) setRole(role notestext.Role) request.Request {
 	first, last := p.Selection()

@@ -82,7 +82,7 @@ func (cu *Cursor) MoveActions(c *Context, n int) []Action {
 // ReorderActions returns the actions that move the selected row up or down by
 // one in a list of n rows. The body function returns the event payload that
 // puts the row before the given ID, or last if the ID is empty. [Cursor.Sync]
-// then makes the cursor follow the row. noun says what a row is, such as "guest".
+// then makes the cursor follow the row. noun names the type of row, such as "guest".
 func (cu *Cursor) ReorderActions(
 	c *Context, noun lang.Text, n int, id func(int) meeting.ID, body func(before meeting.ID) meeting.Body,
 ) []Action {

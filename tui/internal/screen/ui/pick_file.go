@@ -11,7 +11,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// A FileKind says what a file holds.
+// A FileKind is the type of a file's content.
 type FileKind int
 
 // The types of file that the user can open.

@@ -98,7 +98,7 @@ func (s *session) wantRefused(err error, mistake func()) {
 	}
 	s.require(s.Backend.EventCount() == events, workingKeys, "a mistake is recorded, want %v", err)
 	_, ok := s.matchError(err, message)
-	if !ok && errors.Is(err, meeting.ErrNoQuorum) { // it has a second wording
+	if !ok && errors.Is(err, meeting.ErrNoQuorum) { // a head count words this refusal differently
 		_, ok = s.matchError(meeting.ErrTooFewCounted, message)
 	}
 	s.expect(ok, workingKeys, "the refusal is %q, want %v", message, err)

@@ -5,7 +5,7 @@ import "slices"
 // A MenuGroup is a row of a menu that leads to a list of options.
 type MenuGroup struct {
 	Label   string
-	Summary string // what the group contains
+	Summary string // the subjects of the group's options
 	Options []int  // indexes of the menu's options, in display order
 }
 

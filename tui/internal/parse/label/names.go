@@ -25,8 +25,7 @@ func splitNames(line string, detail meeting.Detail) (parts []listPart) {
 	read := Read(columnsToCommas(line))
 	list, later := cutSentence(read.Words)
 	list = separateAtHonorifics(list)
-	listsSeveral := read.Kind != Text || listsOnlyNames(list)
-	splitsAtComma := listsSeveral && detail.IsAttendance() && !strings.Contains(list, ";")
+	splitsAtComma := read.Kind != Text && detail.IsAttendance() && !strings.Contains(list, ";")
 	if first, _, _ := strings.Cut(list, ","); withoutPluralTitle(first) != first {
 		splitsAtComma = !strings.Contains(list, ";")
 	}
@@ -73,16 +72,6 @@ func separateAtHonorifics(list string) string {
 		}
 	}
 	return strings.Join(words, " ")
-}
-
-// listsOnlyNames reports whether the commas of a list item separate people, and not a person
-// from an office. Two parts are too few to tell, as in "Ann Reed, Acme Homes".
-func listsOnlyNames(item string) bool {
-	parts := splitList(item, true)
-	return len(parts) > 2 && !slices.ContainsFunc(parts, func(part string) bool {
-		p, _ := readPerson(part)
-		return !isName(p.Name) || p.Office != "" || roster.IsOffice(p.Name)
-	})
 }
 
 // contradicts reports whether s says the opposite of the attendance that detail states.

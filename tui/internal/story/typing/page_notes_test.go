@@ -97,8 +97,8 @@ func TestNotes_TickedActionIsDone(t *testing.T) {
 }
 
 func TestNotes_AskAboutSeveralNamesInListItem(t *testing.T) {
-	s := pasteNotes(t, "Attendees:\n- Ann, Boris\nAlso there:\n- Dev Shah").Press("3/11/2020", "enter")
+	s := pasteNotes(t, "Attendees:\n- Ann, Boris, Cleo\nAlso there:\n- Dev Shah").Press("3/11/2020", "enter")
 	s.Press("n").Want("People: 1", "If it lists several")
-	s.Press("7", "end", "7").Want("People: 3")
+	s.Press("7", "end", "7").Want("People: 4")
 	s.Press("enter").WantNot("Present: Dev")
 }

@@ -35,6 +35,7 @@ func TestAttendance_ShowsDoubts(t *testing.T) {
 	typePage(t, "Present: Ann Reed (treasurer), Bo Ash (in Spain)", "").Want("one person: “Bo Ash (in Spain)”")
 	typePage(t, "Present:", "- Ann Reed, Bo Ash", "").Want("Counted as one person")
 	typePage(t, "Chair: Sorry", "").Want("Counted as one person")
-	s := typePage(t, "Present:", "- Ann Reed, Bo Ash, Cy Fox", "Di Roy, Treasurer, North Ward", "")
-	s.Assert(len(savedPage(s).Units) == 4, "want 4 members")
+	s := typePage(t, "Present:", "- Ann Reed, Acme Homes, Leeds", "")
+	s.Want("Counted as one person")
+	s.Assert(len(savedPage(s).Units) == 1, "a firm or a town became a member")
 }

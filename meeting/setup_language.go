@@ -103,6 +103,7 @@ func (f Form) termReplacementPairs(l lang.Lang) []string {
 	if l == lang.English {
 		member, called := cmp.Or(f.Member, "member"), cmp.Or(f.Called, "meeting")
 		return append(pairs,
+			"› Meeting", "› Meeting", // the menu's groups have the same names in every meeting
 			"member", member, "Member", capitalise(member),
 			"meeting", called, "Meeting", capitalise(called),
 		)

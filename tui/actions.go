@@ -125,7 +125,7 @@ func (a *App) programActions() []ui.Action {
 
 // menuAction returns the action that opens the menu.
 func (a *App) menuAction() ui.Action {
-	act := appAction(text.MenuName, a.openMenu, "f2", "ctrl+p")
+	act := appAction(text.MenuName, a.openMenu, menuKeys...)
 	act.HideFromHelp = true // the footer always ends with it
 	return act
 }

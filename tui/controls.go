@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -50,7 +49,7 @@ func (c Controls) NextStep() string {
 }
 
 // Keys returns the keys that the footer offers if it is wide enough, as Bubble
-// Tea names them.
+// Tea names them. It includes the keys of the commands that it names after F2.
 func (c Controls) Keys() (keys []string) {
 	_, hints := c.app.footerOffers(c.app.screenContext())
 	for _, h := range hints {
@@ -91,7 +90,7 @@ func (c Controls) Menu() (entries []MenuEntry) {
 // IsTaught reports whether key now does what the help teaches, or enters a count.
 func (c Controls) IsTaught(key string) bool {
 	if c.Dialog() != nil {
-		return isTaught(key, lang.Text{})
+		return isTaughtInDialog(key)
 	}
 	ctx := c.app.screenContext()
 	var act ui.Action
@@ -151,6 +150,9 @@ func (c Controls) StripHeight() int { return c.app.drawControlStrip(roomview.Foo
 
 // IsInEditor reports whether keys go to the text of the minutes or of a note.
 func (c Controls) IsInEditor() bool {
+	if !c.app.inMeeting() {
+		return false
+	}
 	in := c.app.unredactedControlStrip(c.app.screenContext()).Input
 	return in != nil && in.DrawEditor != nil
 }

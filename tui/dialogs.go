@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"slices"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/text"
@@ -10,8 +12,8 @@ import (
 )
 
 // sendToDialog passes a key press or paste to the top dialog and handles the
-// resulting request. F1 opens the dialog's help instead, if it has any, and Ctrl+Q
-// asks whether to quit.
+// resulting request. F1 and F2 open the dialog's help and menu instead, if it has them,
+// and Ctrl+Q asks whether to quit.
 func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 	top := a.dialogs.Top()
 	key, _ := msg.(tea.KeyPressMsg)
@@ -20,6 +22,9 @@ func (a *App) sendToDialog(msg tea.Msg) tea.Cmd {
 	}
 	if name, keys := dialogHelp(top); key.String() == helpKey && keys != nil {
 		a.openHelpPages(a.t(name), func(f widget.Frame) []string { return keySection(f, text.HelpHere, keys) })
+		return nil
+	}
+	if slices.Contains(menuKeys, key.String()) && a.openDialogMenu(top) {
 		return nil
 	}
 	if d, ok := top.(dialog.Recorder); ok && d.RecordsAtOnce(key.String()) {

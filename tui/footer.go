@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/tui/internal/screen/home"
 	"thuky/tui/internal/screen/nextstep"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -31,9 +32,10 @@ func (a *App) footerLines(c *ui.Context) []string {
 	beside, below := a.Theme.Dim.Render(a.undoHintIn(c, width)), a.keyHintLine(c, hints)
 	switch line := a.editedLineStatus(c); {
 	case message == "" && !a.inMeeting() && a.dialogs.Top() == nil && len(a.home.Meetings) > 0:
-		beside = c.Clickable("key ctrl+n", a.renderKeyHint("ctrl+n", a.t(text.HomePage)))
+		path := lang.Same("› " + text.Capitalise(a.t(text.HomePage)))
+		beside = c.Clickable("key "+home.PageKey, a.renderKeyHint(menuKeys[0], a.t(path)))
 		if widget.Width(beside) > width {
-			beside, below = "", a.keyHintLine(c, slices.Insert(hints, 0, keyHint{key: "ctrl+n", name: text.HomePage}))
+			beside, below = "", a.keyHintLine(c, slices.Insert(hints, 0, keyHint{key: menuKeys[0], name: path}))
 		}
 	case message == "" && widget.Width(line) > width:
 		above = widget.StyleLines(a.Theme.Text, widget.FirstLines(line, a.W-2, a.H/4))

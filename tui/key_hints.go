@@ -19,6 +19,8 @@ type keyHint struct {
 	label string    // name in the user's language, possibly shortened
 	// isSpare marks a hint for which no other label is shortened.
 	isSpare bool
+	// inMenu marks a command that is named after F2, without its own key.
+	inMenu bool
 }
 
 // leadingKeys come first in the footer, and always in this order.
@@ -43,12 +45,14 @@ func (a *App) dialogKeyHints(d dialog.Dialog) (hints []keyHint) {
 	if d == nil {
 		return nil
 	}
-	next, keys := d.Keys()
+	_, keys := d.Keys()
 	for _, k := range keys {
-		shortcutForF4 := k.Name == next.Name && !isTaught(k.Name, k.Description)
-		if !shortcutForF4 || a.opts.Station != nil { // an assistant's footer does not offer F4
+		if isTaughtInDialog(k.Name) || a.opts.Station != nil { // an assistant's footer has neither F2 nor F4
 			hints = append(hints, keyHint{key: k.Name, name: k.Description})
 		}
+	}
+	for _, k := range a.dialogCommands(d) {
+		hints = append(hints, keyHint{key: k.Name, name: k.Description, inMenu: true})
 	}
 	return hints
 }
@@ -88,17 +92,47 @@ func (a *App) keyHintLine(c *ui.Context, hints []keyHint) string {
 		return strings.Join(parts, hintGap)
 	}
 	var last []keyHint
-	if top == nil && a.opts.Station == nil {
-		last = append(last, keyHint{key: "f2", label: a.t(text.MenuName)})
+	hints, commands := splitMenuHints(hints)
+	if commands != nil || (top == nil && a.opts.Station == nil) {
+		last = append(last, keyHint{key: menuKeys[0], label: a.t(text.MenuName)})
 	}
 	if i := slices.IndexFunc(hints, func(h keyHint) bool { return h.key == helpKey }); i >= 0 { // a dialog's own help
 		last, hints = append(last, keyHint{key: helpKey, label: a.t(hints[i].name)}), slices.Delete(hints, i, i+1)
 	} else if _, helpKeys := dialogHelp(top); top == nil || helpKeys != nil {
 		last = append(last, keyHint{key: helpKey, label: a.t(text.HelpName)})
 	}
-	right := render(last) + " "
-	return widget.JoinLeftRight(" "+render(a.labelAndFitKeyHints(hints, a.W-widget.Width(right)-1-len(hintGap))), right,
-		a.W)
+	free := a.W - widget.Width(render(last)) - 2 - len(hintGap)
+	left := render(a.labelAndFitKeyHints(hints, free))
+	if commands != nil {
+		last[0].label += a.commandsThatFit(commands, free-widget.Width(left))
+	}
+	return widget.JoinLeftRight(" "+left, render(last)+" ", a.W)
+}
+
+// splitMenuHints separates the hints that show their key from the commands of the menu.
+func splitMenuHints(hints []keyHint) (keys, commands []keyHint) {
+	for _, h := range hints {
+		if h.inMenu {
+			commands = append(commands, h)
+		} else {
+			keys = append(keys, h)
+		}
+	}
+	return keys, commands
+}
+
+// commandsThatFit returns a colon and the names of as many of the first commands as fit
+// in the given width, or "" if none does.
+func (a *App) commandsThatFit(commands []keyHint, width int) (names string) {
+	separator := ": "
+	for _, h := range commands {
+		longer := names + separator + a.t(h.name)
+		if widget.Width(longer) > width {
+			break
+		}
+		names, separator = longer, ", "
+	}
+	return names
 }
 
 // labelAndFitKeyHints returns the footer's key hints that fit in the given

@@ -14,6 +14,9 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
+// menuKeys holds the taught key that opens the menu, and one for terminals that take it.
+var menuKeys = []string{"f2", "ctrl+p"}
+
 // maxSelectionCommands is the number of rows that the menu's first page has for the selection.
 const maxSelectionCommands = 3
 
@@ -74,9 +77,11 @@ func firstPageOfMenu(commands []command) []int {
 }
 
 // rankForSelection orders the commands of the current screen for the menu's first page,
-// lowest first. Those that change the selected row lead, and those in the footer come last.
+// lowest first. Those that change the selected row come early, and those in the footer come last.
 func (cmd command) rankForSelection() int {
 	switch {
+	case cmd.LeadsMenu:
+		return -1
 	case cmd.Rare, isTaught(cmd.Keys[0], cmd.Name):
 		return 3
 	case cmd.Keys[0] == "ctrl+e":

@@ -123,8 +123,9 @@ func (a *App) handleShowTextAndPageDownKeys(key string) (used bool) {
 // hidePrivateTextIfUnfocused hides the private text that the user revealed,
 // once the focus leaves its field or agenda item. Otherwise the next private
 // note or telephone number would appear without the user asking to see it.
+// A field keeps the focus while the menu of its dialog is open.
 func (a *App) hidePrivateTextIfUnfocused() {
-	if a.room.strip.isRevealing() && a.room.strip.revealed != a.focusedPrivateInput() {
+	if a.room.strip.isRevealing() && a.dialogBelowMenu() == nil && a.room.strip.revealed != a.focusedPrivateInput() {
 		a.room.strip.revealed = privateInput{}
 	}
 }
@@ -221,7 +222,7 @@ func (a *App) controlStripNextStepAndHints(c *ui.Context) (step string, hints []
 			hints[i] = keyHint{key: h.key, name: cmp.Or(text.ShortLabels[h.name], h.name)}
 		}
 		step = a.renderStep(a.Theme.NextKey, a.Theme.Strong, a.nextStepLabelForAudience(c, next.Name))
-		return step, append(hints, keyHint{key: "f2", name: text.MenuName})
+		return step, append(hints, keyHint{key: menuKeys[0], name: text.MenuName})
 	}
 	next, _ := top.Keys()
 	if next.Name != "" {
@@ -243,6 +244,9 @@ func (a *App) formatControlStripKeyHints(s widget.ControlStrip, hints []keyHint,
 		hints = slices.DeleteFunc(hints, func(h keyHint) bool { return !slices.Contains(s.Keys, h.key) })
 		rank := func(h keyHint) int { return slices.Index(s.Keys, h.key) }
 		slices.SortFunc(hints, func(x, y keyHint) int { return cmp.Compare(rank(x), rank(y)) })
+	}
+	if keys, commands := splitMenuHints(hints); commands != nil {
+		hints = slices.Insert(keys, min(2, len(keys)), keyHint{key: menuKeys[0], name: text.MenuName})
 	}
 	if i := slices.IndexFunc(hints, isMoveHint); i >= 0 && s.HasRowOfOptions {
 		hints[i] = keyHint{key: "←→", name: text.StripMove}

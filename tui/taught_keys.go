@@ -2,6 +2,7 @@ package tui
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
@@ -34,9 +35,9 @@ var taughtKeys = []taughtKey{
 	{key: "ctrl+d", meaning: text.TaughtAction, actions: []lang.Text{
 		text.MarkAction, text.MarkTable, text.ActionAdd, text.LineAssign,
 	}},
-	{key: "ctrl+n", meaning: text.TaughtNew, actions: []lang.Text{text.MarkItem, text.HomePage}},
+	{key: "ctrl+n", meaning: text.TaughtItem, actions: []lang.Text{text.MarkItem}},
 	{key: "f7", meaning: text.TaughtDocuments},
-	{key: "f9", meaning: text.TaughtRoom},
+	{key: "f9", meaning: text.RoomCover},
 }
 
 // plainKeys need no teaching: they move around, or type.
@@ -47,6 +48,12 @@ func isTaught(key string, action lang.Text) bool {
 	return slices.Contains(plainKeys, key) || slices.ContainsFunc(taughtKeys, func(k taughtKey) bool {
 		return k.key == key && (k.actions == nil || slices.Contains(k.actions, action))
 	})
+}
+
+// isTaughtInDialog reports whether the footer may show key while a dialog is open. A
+// dialog may name several arrows as one key.
+func isTaughtInDialog(key string) bool {
+	return isTaught(key, lang.Text{}) || key == "space" || key == helpKey || strings.ContainsAny(key, "↑←")
 }
 
 // isCountKey reports whether key, on the screen of an open vote, serves to enter the

@@ -180,7 +180,7 @@ func table() []row {
 			build: notices.NamePlates, lack: NoUnits, asked: true, neededIf: never,
 		},
 		{
-			name: "conclusions", title: lang.Text{"Thông báo kết luận", "Resolutions and actions"},
+			name: "conclusions", title: lang.Text{"Thông báo kết luận", "Decisions and actions"},
 			file:  fileNames{"thong-bao-ket-luan", "resolutions"},
 			build: minutes.Conclusions, lack: NoDecision, asked: true,
 			signers: officersSign,

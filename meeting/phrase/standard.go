@@ -32,7 +32,7 @@ var minutesPhrases = []Phrase{
 	{Key: "names.programme", Text: lang.Text{"CHƯƠNG TRÌNH", "Agenda"}},
 	{Key: "names.runsheet", Text: lang.Text{"CHƯƠNG TRÌNH ĐIỀU HÀNH", "Running order"}},
 	{Key: "names.invitation", Text: lang.Text{"GIẤY MỜI", "Notice"}},
-	{Key: "names.conclusions", Text: lang.Text{"THÔNG BÁO", "Resolutions and actions"}},
+	{Key: "names.conclusions", Text: lang.Text{"THÔNG BÁO", "Decisions and actions"}},
 	{Key: "names.extract", Text: lang.Text{"TRÍCH SAO", "Certified extract"}},
 	{Key: "names.tally", Text: lang.Text{"PHIẾU KIỂM", "Tally sheet"}},
 

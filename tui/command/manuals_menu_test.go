@@ -56,8 +56,10 @@ func menuPaths(t *testing.T, l lang.Lang) map[menuPlace]bool {
 			places[menuPlace{e.Group, name}] = true
 		}
 	}
-	for _, name := range story.OpenIn(t, l, story.Created(5)).Press("f2").Listed() {
-		places[menuPlace{"", name}] = true
+	for _, events := range [][]meeting.Body{nil, story.Created(5)} {
+		for _, name := range story.OpenIn(t, l, events).Press("f2").Listed() {
+			places[menuPlace{"", name}] = true
+		}
 	}
 	for _, name := range []lang.Text{text.RemoteName, text.RemoteEnd} { // an optional feature adds these
 		places[menuPlace{text.MenuProjector[l], text.Capitalise(name[l])}] = true
@@ -101,6 +103,7 @@ func menuStates(t *testing.T, l lang.Lang) []*story.Story {
 		open(counted, "5", "enter"),
 		open(counted, "5", "enter", "ctrl+r", "enter", "enter"),
 		open(append(kit.MeetingOfFlatOwners(meeting.RoundDown), motion), "5", "end", "enter"),
+		open(kit.MeetingOfFlatOwners(meeting.RoundDown), "f5", "Abc", "f4", "9", "-"),
 		open(story.Begun(5, 5), "f5", "Abc", "f5", "f4", "5", "end"),
 		open(append(kit.AtReport(), kit.SecondItemHidden)),
 		ofType("co-dong", "Ann Reed | 10"),

@@ -40,14 +40,14 @@ func (p *program) rootCommand() *cobra.Command {
 			"Điều hành hội nghị, kiểm phiếu và lập biên bản", "Run a meeting, count its votes and write its minutes",
 		}),
 		Long: p.translate(lang.Text{
-			"Nếu không kèm lệnh, thuky mở hội nghị đang diễn ra hoặc danh sách hội nghị.\n" +
+			"Nếu không kèm lệnh, thuky mở hội nghị đang diễn ra hoặc màn hình đầu.\n" +
 				"Văn bản dùng ngôn ngữ của hội nghị. " +
 				"Dữ liệu chuyển sang tệp hoặc chương trình khác dùng tiếng Việt, " +
 				"trừ khi có --lang en hoặc THUKY_LANG=en.\n" +
 				"Mã kết thúc: 0 thành công; 1 thất bại; 2 sai cách dùng hoặc dữ liệu vào; " +
 				"3 kiểm tra không đạt hoặc có dữ liệu bị bỏ qua; 4 cơ sở dữ liệu đang được mở; " +
 				"5 tệp khôi phục không đầy đủ.",
-			"Without a command, thuky opens the meeting in progress, or the list of meetings.\n" +
+			"Without a command, thuky opens the meeting in progress, or the start screen.\n" +
 				"Documents use their meeting's language. " +
 				"To get English when you send output to a file or a script, add --lang en or set THUKY_LANG=en.\n" +
 				"Exit status: 0 success; 1 failure; 2 invalid usage or input; 3 a check failed, " +

@@ -31,8 +31,8 @@ var (
 	NoteSaved     = lang.Text{"có ghi chép", "has notes"}
 	ForTheMinutes = lang.Text{"Ghi vào biên bản", "For the minutes"}
 	NoteHint      = lang.Text{
-		"Sẽ in trong biên bản. Enter để xuống dòng, Ctrl+S để lưu.",
-		"Appears in the minutes. Enter starts a new line, Ctrl+S saves.",
+		"Sẽ in trong biên bản. Enter để xuống dòng, F4 để lưu.",
+		"Appears in the minutes. Enter starts a new line, F4 saves.",
 	}
 	Reason         = lang.Text{"Lý do", "Reason"}
 	ItemNameLabel  = lang.Text{"Tên mục", "Item"}
@@ -198,7 +198,8 @@ var (
 			"Any text, votes and sub-items under it will still be printed.",
 	}
 	ItemLeaveOutAdvice = lang.Text{
-		"Muốn đưa lại, hãy chọn mục ấy rồi nhấn Del lần nữa.", "To put the item back, select it and press Del again.",
+		"Muốn đưa lại, hãy chọn mục ấy rồi xem F2 › Chương trình.",
+		"To put the item back, select it and see F2 › Agenda.",
 	}
 )
 

@@ -24,7 +24,7 @@ var (
 
 	AgendaRoleColumn    = lang.Text{"hiểu là", "read as"}
 	AgendaTextColumn    = lang.Text{"nội dung", "text"}
-	AgendaLeadColumn    = lang.Text{"phụ trách", "lead"}
+	AgendaLeadColumn    = lang.Text{"phụ trách", "led by"}
 	AgendaMinutesColumn = lang.Text{"thời gian", "time"}
 	AgendaTypeColumn    = lang.Text{"loại mục", "type"}
 	AgendaSourceColumn  = lang.Text{"bản gốc", "as written"}

@@ -29,7 +29,7 @@ var (
 	LanguageName     = lang.Text{"ngôn ngữ: English", "language: Tiếng Việt"}
 	ThemeName        = lang.Text{"giao diện: sáng, tối, tương phản", "theme: light, dark, contrast"}
 	QuitName         = lang.Text{"thoát", "quit"}
-	HomeName         = lang.Text{"về danh sách Hội nghị", "back to the list of meetings"}
+	HomeName         = lang.Text{"về màn hình đầu", "back to the start screen"}
 	RehearseName     = lang.Text{"diễn tập trên bản sao", "rehearse on a copy"}
 
 	Rehearsal         = lang.Text{"DIỄN TẬP · không ghi vào hồ sơ", "REHEARSAL · not in the record"}
@@ -237,7 +237,7 @@ var (
 		"Printed before the date of a document. To add it to the minutes, see F2 › Documents › House style.",
 	}
 	SuchAs          = lang.Text{"Ví dụ: %s.", "Such as %s."}
-	NewStart        = lang.Text{"Bắt đầu", "Starts"}
+	NewStart        = lang.Text{"Ngày giờ họp", "Date and time"}
 	NewLanguage     = lang.Text{"Ngôn ngữ", "Language"}
 	NewLanguageHint = lang.Text{
 		"Dùng cho màn hình phòng họp và văn bản. Nhấn ← hoặc → để chọn.",

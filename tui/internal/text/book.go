@@ -148,21 +148,21 @@ var (
 	BookDraft       = lang.Text{"dự thảo", "draft"}
 	BookUnread      = lang.Text{"! %d bị lỗi", "! %d unreadable"}
 	BookDamaged     = lang.Text{
-		"Không đọc được hồ sơ này, nên các ô khác thiếu nội dung của nó. Muốn biết nguyên nhân, hãy nhấn Enter.",
-		"This record cannot be read, so the other panes leave it out. To see why, press Enter.",
+		"Không đọc được cuộc họp này, nên các ô khác thiếu nội dung của nó. Muốn biết nguyên nhân, hãy nhấn Enter.",
+		"This meeting cannot be read, so the other panes leave it out. To see why, press Enter.",
 	}
 	BookOpen       = lang.Text{"còn %d", "%d open"}
 	BookLate       = lang.Text{"%d quá hạn", "%d late"}
-	BookOwes       = lang.Text{"%d việc", "%d to do"}
+	BookOwes       = lang.Text{"%d việc", "%d open"}
 	BookProposals  = lang.Text{"%d đề nghị", "%d proposed"}
 	BookResigned   = lang.Text{"đã thôi", "resigned"}
-	BookCame       = lang.Text{"dự họp", "came"}
+	BookCame       = lang.Text{"dự họp", "present"}
 	BookAttended   = lang.Text{"Dự họp %d/%d lần", "Attended %d of %d"}
-	BookToDo       = lang.Text{"Phải làm", "To do"}
+	BookToDo       = lang.Text{"Phải làm", "Open actions"}
 	BookDone       = lang.Text{"Đã làm xong", "Done"}
 	BookSince      = lang.Text{"giao từ %s", "since %s"}
-	BookOwner      = lang.Text{"Người làm", "Who"}
-	BookWith       = lang.Text{"Phối hợp", "With"}
+	BookOwner      = lang.Text{"Người làm", "Owner"}
+	BookWith       = lang.Text{"Phối hợp", "Assisted by"}
 	BookDue        = lang.Text{"Thời hạn", "Due"}
 	BookOrigin     = lang.Text{"Lần họp", "From"}
 	BookCorrected  = lang.Text{"! Đính chính: %s", "! Correction: %s"}
@@ -235,7 +235,7 @@ var (
 	}
 	// StartLabels holds the label in the list of each way to start that has its own.
 	StartLabels = map[lang.Text]lang.Text{
-		HomeAdd:  {"Lập hội nghị mới", "Plan a meeting or an AGM"},
+		HomeAdd:  {"Lập hội nghị mới", "New meeting, such as an AGM"},
 		HomeDemo: {"Xem bản minh họa", "Try the demo"},
 	}
 )

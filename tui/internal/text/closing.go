@@ -86,8 +86,8 @@ var (
 		"%d of %d members present signed the pledge. See the Decisions screen.",
 	}
 	MissingItems = lang.Text{
-		"%d mục chưa diễn ra. Muốn bỏ qua, nhấn - ở màn hình Chương trình.",
-		"%d item(s) not reached. To skip one, press - on the Agenda screen.",
+		"%d mục chưa diễn ra. Muốn bỏ qua, chọn mục ở màn hình Chương trình rồi nhấn F2.",
+		"%d item(s) not reached. To skip one, select it on the Agenda screen and press F2.",
 	}
 	MissingMarks = lang.Text{
 		"%d đơn vị chưa điểm danh. Hãy điểm danh ở màn hình Điểm danh.",
@@ -155,21 +155,21 @@ var (
 	HandOverBook    = lang.Text{"bàn giao cả sổ biên bản", "hand over the whole minute book"}
 	HandOverWrite   = lang.Text{"ghi tệp", "write the file"}
 	BookFileHolds   = lang.Text{
-		"Tệp gồm %d hồ sơ (%d chưa ký), bản quét biên bản đã ký, câu chữ và thể lệ của cơ quan. Tệp không có ghi riêng.",
-		"The file has %d record(s) (%d unsigned), scans of signed minutes, and your wording and rules. It has no private notes.",
+		"Tệp gồm %d cuộc họp (%d chưa ký), bản quét biên bản đã ký, câu chữ và thể lệ của cơ quan. Tệp không có ghi riêng.",
+		"The file has %d meeting(s) (%d unsigned), scans of signed minutes, and your wording and rules. It has no private notes.",
 	}
 	BookFileSecrets = lang.Text{
-		"Tệp có cả phần họp kín của %d hồ sơ, và không mã hóa.",
-		"It includes the confidential items of %d record(s), and is not encrypted.",
+		"Tệp có cả phần họp kín của %d cuộc họp, và không mã hóa.",
+		"It includes the confidential items of %d meeting(s), and is not encrypted.",
 	}
-	BookFileDamaged = lang.Text{"Tệp không có %d hồ sơ bị hỏng.", "It leaves out %d damaged record(s)."}
+	BookFileDamaged = lang.Text{"Tệp không có %d cuộc họp bị hỏng.", "It leaves out %d damaged meeting(s)."}
 	BookFileHow     = lang.Text{
 		"Hãy chép tệp này cho thư ký kế nhiệm. Người nhận bấm đúp vào tệp để nhận sổ.",
 		"Give this file to the next secretary, who double-clicks it to import the book.",
 	}
 	BookTakenOver = lang.Text{"Đã nhận sổ biên bản", "Minute book imported"}
 	bookImported  = lang.Text{
-		"Đã kiểm tra %d hồ sơ, trong đó %d hồ sơ có nội dung mới.", "Checked %d record(s), of which %d had something new.",
+		"Đã kiểm tra %d cuộc họp, trong đó %d cuộc họp có nội dung mới.", "Checked %d meeting(s), of which %d had something new.",
 	}
 	bookKeptNewer = lang.Text{
 		"“%s” (%s): bản ở máy này mới hơn nên được giữ nguyên.", "“%s” (%s): your copy is newer, and was kept.",

@@ -7,9 +7,11 @@ import (
 
 // The commands and the form for a confidential agenda item.
 var (
-	ClosedSessionName   = lang.Text{"họp kín", "closed session"}
-	ConfidentialName    = lang.Text{"họp kín nội dung này", "make this item confidential"}
-	ConfidentialEdit    = lang.Text{"họp kín: lý do, kết quả công bố", "closed session: reason, reported outcome"}
+	ClosedSessionName = lang.Text{"họp kín", "confidential item"}
+	ConfidentialName  = lang.Text{"họp kín nội dung này", "make this item confidential"}
+	ConfidentialEdit  = lang.Text{
+		"họp kín: lý do, kết quả công bố", "confidential item: reason, reported outcome",
+	}
 	ConfidentialEnd     = lang.Text{"công khai lại nội dung họp kín", "make the confidential item public again"}
 	ConfidentialEndAsk  = lang.Text{"Công khai “%s”?", "Make “%s” public?"}
 	ConfidentialEndLine = lang.Text{
@@ -59,7 +61,7 @@ var (
 	}
 	ConfidentialStation = lang.Text{
 		"Đang họp kín. Máy này dùng lại được khi nội dung công khai tiếp theo bắt đầu.",
-		"This is a closed session. You can continue when the next public item begins.",
+		"This item is confidential. You can continue when the next public item begins.",
 	}
 )
 

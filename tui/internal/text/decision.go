@@ -60,7 +60,7 @@ var (
 	DirectiveReopen    = lang.Text{"ghi chưa xong", "mark as not done"}
 	DirectiveText      = lang.Text{"Nội dung", "Action"}
 	DirectiveTextHint  = lang.Text{"Với cơ quan khác viết “Đề nghị”, không viết “Giao”.", "What needs to be done."}
-	DirectiveOwner     = lang.Text{"Thực hiện", "Owner"}
+	DirectiveOwner     = lang.Text{"Người làm", "Owner"}
 	DirectiveOwnerHint = lang.Text{"Người hoặc đơn vị chịu trách nhiệm.", "The person responsible."}
 	DirectiveDue       = lang.Text{"Thời hạn", "Due"}
 	DirectiveDueHint   = lang.Text{

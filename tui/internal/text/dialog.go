@@ -87,7 +87,7 @@ var (
 	KeyClose           = lang.Text{"đóng", "close"}
 	KeyOn              = lang.Text{"nhận", "continue"}
 	KeyTick            = lang.Text{"đánh dấu", "tick"}
-	KeyGroup           = lang.Text{"cả nhóm", "whole group"}
+	KeyGroup           = lang.Text{"đánh dấu cả nhóm", "tick the whole group"}
 	KeyRight           = lang.Text{"sang phải", "right"}
 	KeyPaste           = lang.Text{"dán", "paste"}
 	KeyEmpty           = lang.Text{"xóa ô", "clear"}
@@ -100,9 +100,10 @@ var (
 	KeyImportRow       = lang.Text{"lấy dòng", "include row"}
 	KeyLeaveRow        = lang.Text{"bỏ dòng %d", "skip row %d"}
 	KeyCheck           = lang.Text{"chỗ cần xem", "next problem"}
-	KeyHeadings        = lang.Text{"dòng tên cột", "header row"}
+	KeyHeadings        = lang.Text{"lấy dòng này làm tên cột", "use this row as headings"}
+	KeyAddAwards       = lang.Text{"thêm các danh hiệu chưa có", "add the missing awards"}
 	KeyWorksheet       = lang.Text{"trang khác", "worksheet"}
-	KeyEncoding        = lang.Text{"bảng mã", "encoding"}
+	KeyEncoding        = lang.Text{"thử bảng mã khác", "try another encoding"}
 )
 
 // Descriptions of the keys of dialogs, as shown in the help.
@@ -136,8 +137,8 @@ var (
 // Texts for a sentence that is typed on a list or into a picker.
 var (
 	PickLeave = lang.Text{
-		"Chưa ghi. Nhấn Ctrl+N để đưa vào biên bản, hoặc Esc lần nữa để bỏ.",
-		"Not saved. Press Ctrl+N to keep it as a note, or Esc again to discard it.",
+		"Chưa ghi. Nhấn F2 để đưa vào biên bản, hoặc Esc lần nữa để bỏ.",
+		"Not saved. Press F2 to keep it as a note, or Esc again to discard it.",
 	}
 	PickKeep       = lang.Text{"đưa vào biên bản", "keep as a note"}
 	SpeechNoteHint = lang.Text{

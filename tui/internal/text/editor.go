@@ -37,7 +37,7 @@ var (
 	GrammarEmphasis = lang.Text{"chữ đậm, chữ nghiêng", "bold, italics"}
 	GrammarTable    = lang.Text{"đầu dòng: một hàng của bảng", "first on a line: a table row"}
 	GrammarHint     = lang.Text{
-		"Gõ ở đây   # mục   - ý   **đậm**   | bảng", "Type here   # item   - list   **bold**   | table",
+		"Gõ ở đây   # mục   - ý   | bảng", "Type here   # item   - list   | table",
 	}
 	NextStepNotBold = lang.Text{
 		"Ctrl+B là bước tiếp theo; Ctrl+Z để hoàn tác. Muốn in đậm, hãy chọn chữ trước hoặc gõ **chữ**.",
@@ -74,7 +74,7 @@ var SectionNames = map[meeting.SectionID]lang.Text{
 
 // Texts of the menu for an entry of the minutes.
 var (
-	EntryMenu       = lang.Text{"sửa lời, bỏ, chuyển", "reword, omit, move"}
+	EntryMenu       = lang.Text{"sửa lời, bỏ, chuyển", "reword, leave out, move"}
 	EntryMenuTitle  = lang.Text{"Đoạn này", "This entry"}
 	EntryReword     = lang.Text{"Viết lại bằng lời của tôi", "Use my own words"}
 	EntryEditMine   = lang.Text{"Sửa tiếp lời của tôi", "Edit my words"}
@@ -116,13 +116,15 @@ var (
 // Texts for the confidential items of a page.
 var (
 	TagConfidential      = lang.Text{"họp kín", "confidential"}
-	ClosedSessionEndAsk  = lang.Text{"Đã họp kín xong chưa?", "Has the closed session ended?"}
+	ClosedSessionEndAsk  = lang.Text{"Đã họp kín xong chưa?", "Has the confidential part ended?"}
 	ClosedSessionEndLine = lang.Text{
 		"Nếu đã xong, mục mới và nội dung bên dưới sẽ được công khai. Nếu chưa, bạn cứ gõ tiếp.",
 		"If so, the new item and the text below it will be public. If not, carry on typing.",
 	}
-	ClosedSessionEndYes  = lang.Text{"kết thúc họp kín", "end the closed session"}
-	ClosedSessionEndHere = lang.Text{"Kết thúc họp kín trước mục này", "End the closed session before this item"}
+	ClosedSessionEndYes  = lang.Text{"kết thúc họp kín", "end the confidential part"}
+	ClosedSessionEndHere = lang.Text{
+		"Kết thúc họp kín trước mục này", "End the confidential part before this item",
+	}
 )
 
 // Texts for cutting and pasting in the minutes.
@@ -144,8 +146,8 @@ var (
 		"This meeting now says “%s”. Earlier meetings are unchanged.",
 	}
 	NameLeftInText = lang.Text{
-		"Lời văn của bạn vẫn còn “%s”. Muốn thay, nhấn Ctrl+F trong biên bản.",
-		"Your own text still has “%s”. To replace it, press Ctrl+F in the minutes.",
+		"Lời văn của bạn vẫn còn “%s”. Muốn thay, nhấn F2 trong biên bản và chọn “Tìm và thay”.",
+		"Your own text still has “%s”. In the minutes, press F2 and choose “Find and replace”.",
 	}
 )
 
@@ -313,7 +315,7 @@ var (
 	SpellingAdded     = lang.Text{"Đã thêm vào từ điển.", "Added to the dictionary."}
 	SpellingCorrected = lang.Text{"Đã sửa.", "Corrected."}
 	SpellingReworded  = lang.Text{"Chỉ sửa trong biên bản (dấu *).", "Corrected in the minutes only (marked *)."}
-	SpellingRemain    = lang.Text{"Còn %d từ lạ (Shift+F7).", "Unknown words left: %d (Shift+F7)."}
+	SpellingRemain    = lang.Text{"Còn %d từ lạ.", "Unknown words left: %d."}
 	SpellingNothing   = lang.Text{"Biên bản không có từ lạ.", "The minutes have no unknown words."}
 	SpellingOption    = lang.Text{"Soát lỗi gõ (%d từ lạ)", "Check spelling (%d unknown word(s))"}
 	SpellingRemove    = lang.Text{"xóa từ đã thêm vào từ điển", "remove a word from the dictionary"}
@@ -323,8 +325,8 @@ var (
 		"Not corrected: the text has changed, or its vote is open. Try again later.",
 	}
 	SpellingExported = lang.Text{
-		"Biên bản còn %d từ lạ. Để soát lại, hãy mở hội nghị và nhấn Shift+F7.",
-		"Unknown words in the minutes: %d. To check them, open the meeting and press Shift+F7.",
+		"Biên bản còn %d từ lạ. Để soát lại, hãy mở hội nghị và nhấn F7.",
+		"Unknown words in the minutes: %d. To check them, open the meeting and press F7.",
 	}
 	SpellingNoList  = lang.Text{"Chưa có danh sách từ tiếng Anh", "No English word list"}
 	SpellingPutList = lang.Text{

@@ -106,8 +106,8 @@ var errorSentences = map[error]lang.Text{
 		"This entry comes from the record. To reword it or leave it out, press F2.",
 	},
 	ErrHeadingFixed: {
-		"Không chuyển được tiêu đề. Muốn chuyển cả mục, hãy nhấn Esc rồi Ctrl+↑ hoặc Ctrl+↓ ở màn hình Chương trình.",
-		"A heading cannot be moved. To move its item, press Esc, then Ctrl+↑ or Ctrl+↓ on the Agenda screen.",
+		"Không chuyển được tiêu đề. Muốn chuyển cả mục, hãy nhấn Esc rồi xem F2 › Chương trình.",
+		"A heading cannot be moved. To move its item, press Esc and see F2 › Agenda.",
 	},
 	ErrNoSelection: {
 		"Chưa chọn chữ nào. Hãy giữ Shift và nhấn phím mũi tên. Muốn thoát, hãy nhấn Ctrl+Q.",
@@ -246,14 +246,14 @@ var errorSentences = map[error]lang.Text{
 	ErrNoUnits:  {"Chưa có đơn vị nào: thêm ở màn hình Điểm danh.", "No members yet. Add them on the People screen."},
 	ErrUnscored: {"Chưa có điểm: nhập ở màn hình Điểm.", "No scores yet. Enter them on the Scores screen."},
 	ErrMarked: {
-		"%v đã có mặt. Nhầm thì Ctrl+Z; về sớm thì nhấn -.",
-		"%v is already present. Press Ctrl+Z to undo, or - if they have left.",
+		"%v đã có mặt. Nhầm thì Ctrl+Z; về sớm thì nhấn F2.",
+		"%v is already present. Press Ctrl+Z to undo, or F2 if they have left.",
 	},
 	ErrAllOn: {"Không còn ai để đề cử.", "There is nobody left to nominate."},
 	ErrPhone: {"“%v” không phải là số điện thoại.", "“%v” is not a phone number."},
 	ErrSubItemEdge: {
-		"Mục con chỉ đổi chỗ trong mục chứa nó. Muốn đưa ra ngoài, hãy nhấn Ctrl+← trước.",
-		"A sub-item moves only within its item. To take it out, press Ctrl+← first.",
+		"Mục con chỉ đổi chỗ trong mục chứa nó. Muốn đưa lên cấp trên, xem F2 › Chương trình.",
+		"A sub-item moves only within its item. To outdent it, see F2 › Agenda.",
 	},
 	ErrItemLine: {
 		"Dòng %v chưa đúng: “%v”. Viết số phút | nội dung | người phụ trách, như 10 | Báo cáo | Thư ký.",
@@ -321,8 +321,8 @@ var errorSentences = map[error]lang.Text{
 		"An award cannot be assigned. Press + to add a separate decision.",
 	},
 	meeting.ErrPlanFixed: {
-		"Đã khai mạc nên không xóa mục được. Nhấn - để bỏ qua mục.",
-		"Items cannot be removed after the meeting opens. Press - to skip one.",
+		"Đã khai mạc nên không xóa mục được. Muốn bỏ qua mục, nhấn F2.",
+		"Items cannot be removed after the meeting opens. To skip one, press F2.",
 	},
 	meeting.ErrNominationsClosed: {
 		"Danh sách đã chốt. Muốn mở lại, xem F2 › Biểu quyết.",

@@ -168,11 +168,11 @@ var (
 
 // EditedSections names the sections of the minutes other than agenda items.
 var EditedSections = map[meeting.SectionID]lang.Text{
-	meeting.HeadSection:        {"phần đầu", "the opening"},
-	meeting.OtherSection:       {"nội dung khác", "other business"},
+	meeting.HeadSection:        {"phần đầu", "the opening details"},
+	meeting.OtherSection:       {"nội dung ngoài chương trình", "outside the agenda"},
 	meeting.ConclusionsSection: {"kết luận", "the conclusions"},
 	meeting.DecisionsSection:   {"các quyết định", "the decisions"},
-	meeting.EndSection:         {"phần cuối", "the ending"},
+	meeting.EndSection:         {"phần cuối", "the closing details"},
 	meeting.AnnexSection:       {"phụ lục", "the annexes"},
 }
 

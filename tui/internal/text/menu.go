@@ -7,7 +7,7 @@ var (
 	MenuMeeting        = lang.Text{"Cuộc họp", "Meeting"}
 	MenuMeetingAbout   = lang.Text{"thông tin, kết thúc, lần họp sau", "details, closing, the next one"}
 	MenuAgenda         = lang.Text{"Chương trình", "Agenda"}
-	MenuAgendaAbout    = lang.Text{"các mục, phát biểu, họp kín", "items, speakers, closed sessions"}
+	MenuAgendaAbout    = lang.Text{"các mục, phát biểu, họp kín", "items, speakers, confidential"}
 	MenuPeople         = lang.Text{"Thành phần", "People"}
 	MenuPeopleAbout    = lang.Text{"điểm danh, khách mời, ủy quyền", "attendance, guests, proxies"}
 	MenuVotes          = lang.Text{"Biểu quyết", "Votes"}
@@ -17,7 +17,7 @@ var (
 	MenuProjector      = lang.Text{"Máy chiếu", "Projector"}
 	MenuProjectorAbout = lang.Text{"hình chiếu, máy khác", "slides, other devices"}
 	MenuDocuments      = lang.Text{"Văn bản", "Documents"}
-	MenuDocumentsAbout = lang.Text{"xuất, in, thể thức", "export, print, house style"}
+	MenuDocumentsAbout = lang.Text{"xuất để in, thể thức", "export to print, house style"}
 	MenuProgram        = lang.Text{"Phần mềm", "Program"}
 	MenuProgramAbout   = lang.Text{"ngôn ngữ, sao lưu, thoát", "language, backups, quit"}
 )
@@ -40,9 +40,8 @@ var (
 	TaughtTick      = lang.Text{"đánh dấu hoặc bỏ dấu một dòng", "tick or untick a row"}
 	TaughtDecision  = lang.Text{"ghi một câu thành quyết định", "mark text as a decision"}
 	TaughtAction    = lang.Text{"ghi một câu thành nhiệm vụ", "mark text as an action"}
-	TaughtNew       = lang.Text{"mở mục mới, hoặc trang biên bản mới", "start a new item, or a new page"}
+	TaughtItem      = lang.Text{"ghi một dòng thành mục", "mark a line as an item"}
 	TaughtDocuments = lang.Text{"xuất văn bản", "export documents"}
-	TaughtRoom      = lang.Text{"bật hoặc tắt hình chiếu", "switch to the slides and back"}
 	TaughtMove      = lang.Text{"di chuyển", "move around"}
 	HelpCount       = lang.Text{"Phím kiểm phiếu", "Keys of this count"}
 	HelpShortcuts   = lang.Text{"Phím tắt và cách gõ", "Shortcuts and typing"}

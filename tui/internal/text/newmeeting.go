@@ -30,12 +30,12 @@ var (
 		"Printed above the organisation's name. Leave empty for none.",
 	}
 	UnitsTip = lang.Text{
-		"Mỗi dòng một đơn vị. Có thể thêm người đại diện, điện thoại sau dấu | hoặc dán thẳng các cột từ Excel. Ctrl+O: lấy từ tệp.",
-		"One per line: name | representative | phone. You can also paste from a spreadsheet, or press Ctrl+O to import.",
+		"Mỗi dòng một đơn vị. Có thể thêm người đại diện, điện thoại sau dấu | hoặc dán thẳng các cột từ Excel. F2 để mở tệp.",
+		"One per line: name | representative | phone. You can also paste from a spreadsheet, or press F2 to open a file.",
 	}
 	MembersTip = lang.Text{
-		"Mỗi dòng một người: họ tên, sau dấu phẩy là chức vụ. Có thể dán thẳng các cột từ Excel. Ctrl+O: lấy từ tệp.",
-		"One per line, such as “Ann Smith, Treasurer”. You can also paste from a spreadsheet, or press Ctrl+O to import.",
+		"Mỗi dòng một người: họ tên, sau dấu phẩy là chức vụ. Có thể dán thẳng các cột từ Excel. F2 để mở tệp.",
+		"One per line, such as “Ann Smith, Treasurer”. You can also paste from a spreadsheet, or press F2 to open a file.",
 	}
 	MembersList = lang.Text{"danh sách đơn vị", "list of members"}
 	ListLeft    = lang.Text{"Không lấy: %s.", "Left out: %s."}

@@ -27,7 +27,7 @@ var (
 	}
 	DueDirective      = lang.Text{"Ghi ý kiến chỉ đạo", "Add an action"}
 	DueMore           = lang.Text{"Đề cử thêm: %s", "Nominate another: %s"}
-	DuePrintDocuments = lang.Text{"In văn bản chuẩn bị", "Print documents for the meeting"}
+	DuePrintDocuments = lang.Text{"Xuất văn bản chuẩn bị", "Export documents for the meeting"}
 	DueQuorum         = lang.Text{"Chưa đủ số để họp", "No quorum"}
 	DueAgain          = lang.Text{"Bỏ phiếu lại: %s", "Vote again: %s"}
 	DueAgainMark      = lang.Text{"%s (nhắc lại)", "%s (reminder)"}
@@ -56,8 +56,8 @@ var (
 	DueUnsigned       = lang.Text{"Giao ước: %d đơn vị chưa ký", "Pledge: %d member(s) yet to sign"}
 	DueAbsent         = lang.Text{"%d đơn vị chưa điểm danh", "%d member(s) not marked yet"}
 	DueClose          = lang.Text{"Bế mạc", "Close the meeting"}
-	DueNotice         = lang.Text{"In thông báo kết luận để ký", "Print the conclusions to sign"}
-	DueMinutes        = lang.Text{"In biên bản để ký (PDF, Word)", "Print the minutes (PDF, Word)"}
+	DueNotice         = lang.Text{"Xuất thông báo kết luận để ký", "Export the decisions and actions to sign"}
+	DueMinutes        = lang.Text{"Xuất biên bản để ký (PDF, Word)", "Export the minutes (PDF, Word)"}
 	DueSign           = lang.Text{"Biên bản đã ký", "Mark the minutes as signed"}
 	DueHandOver       = lang.Text{"Bàn giao", "Hand over"}
 )
@@ -99,5 +99,7 @@ var (
 // Texts for reading the draft minutes before they are adopted.
 var (
 	DueReadMinutes  = lang.Text{"Đọc dự thảo biên bản", "Read the draft minutes"}
-	ReadMinutesHint = lang.Text{"PgDn đọc tiếp; F7 in bản để đọc.", "PgDn reads on; F7 prints a copy to read out."}
+	ReadMinutesHint = lang.Text{
+		"PgDn đọc tiếp; F7 xuất một bản để đọc.", "PgDn reads on; F7 exports a copy to read out.",
+	}
 )

@@ -158,7 +158,9 @@ var ListPostponed = lang.Text{"đã hoãn bầu cử", "election postponed"}
 var (
 	NobodyStood       = lang.Text{"không có ai ứng cử", "nobody stood"}
 	NobodyStoodRemove = lang.Text{"bỏ ghi “không có ai ứng cử”", "remove “nobody stood”"}
-	NobodyStoodTip    = lang.Text{"Không có ai ứng cử? Nhấn - để ghi lại.", "Nobody stood? Press - to record that."}
+	NobodyStoodTip    = lang.Text{
+		"Không có ai ứng cử? Hãy ghi ở F2 › Biểu quyết.", "Nobody stood? Record that in F2 › Votes.",
+	}
 )
 
 // Texts for a motion that was amended in words that were not recorded.

@@ -36,7 +36,7 @@ var PageExamples = lang.Text{
 var (
 	TagItem    = lang.Text{"mục %s", "item %s"}
 	TagPresent = lang.Text{"%d có mặt", "%d present"}
-	TagAway    = lang.Text{"%d vắng", "%d away"}
+	TagAway    = lang.Text{"%d vắng", "%d absent"}
 	DetailTags = map[meeting.Detail]lang.Text{
 		meeting.ChairDetail:     {"chủ trì", "chair"},
 		meeting.SecretaryDetail: {"thư ký", "secretary"},
@@ -61,7 +61,7 @@ var EditHeading = lang.Text{"sửa tên mục", "heading"}
 var (
 	NotAName = lang.Text{
 		"Chưa nhận ra họ tên: “%s”. Hãy viết hoa họ tên, và ghi chức vụ trong ngoặc.",
-		"Not counted: “%s”. Give names capitals, and put offices in brackets.",
+		"Not counted: “%s”. Give names capitals, and put positions in brackets.",
 	}
 	SimilarName = lang.Text{
 		"Đã thêm tên mới “%s”. Nếu đó là %s, hãy sửa lại dòng vừa gõ.",
@@ -79,20 +79,21 @@ var (
 
 // Texts of the pane beside the minutes, and of the business left by the last meeting.
 var (
-	PaneEnter      = lang.Text{"sang chương trình, nhiệm vụ, người dự", "go to agenda, actions and people"}
-	PaneLeave      = lang.Text{"về trang", "back to the page"}
-	PaneNextList   = lang.Text{"danh sách khác", "next list"}
-	PaneGoTo       = lang.Text{"đến chỗ đó", "go there"}
-	PaneComment    = lang.Text{"ghi tình hình", "comment"}
-	PanePresent    = lang.Text{"có mặt", "present"}
-	PaneUnmark     = lang.Text{"bỏ đánh dấu", "untick"}
-	PaneActions    = lang.Text{"Nhiệm vụ · còn mở %d", "Actions · %d open"}
-	PanePeople     = lang.Text{"Người dự · có mặt %d / %d", "People · %d of %d present"}
-	PaneMoreRows   = lang.Text{"… còn %d dòng", "… %d more"}
-	WhoIsHere      = lang.Text{"Ai có mặt?", "Who is here?"}
-	DueOpenActions = lang.Text{"Xem lại %d nhiệm vụ còn mở", "Review %d open action(s)"}
-	ApprovalHint   = lang.Text{
-		"F4 để lưu. Biên bản cần sửa thì nhấn F6.", "F4 saves. To approve them with a correction, press F6.",
+	PaneEnter       = lang.Text{"sang chương trình, nhiệm vụ, người dự", "go to agenda, actions and people"}
+	PaneLeave       = lang.Text{"về trang", "back to the page"}
+	PaneNextList    = lang.Text{"danh sách khác", "next list"}
+	PaneGoTo        = lang.Text{"đến chỗ đó", "go there"}
+	PaneComment     = lang.Text{"ghi tình hình", "comment"}
+	PanePresent     = lang.Text{"có mặt", "present"}
+	PaneUnmark      = lang.Text{"bỏ đánh dấu", "unmark"}
+	PaneActions     = lang.Text{"Nhiệm vụ · còn mở %d", "Actions · %d open"}
+	PanePeople      = lang.Text{"Người dự · có mặt %d / %d", "People · %d of %d present"}
+	PaneMoreRows    = lang.Text{"… còn %d dòng", "… %d more"}
+	WhoIsHere       = lang.Text{"Ai có mặt?", "Who is here?"}
+	DueOpenActions  = lang.Text{"Xem lại %d nhiệm vụ còn mở", "Review %d open action(s)"}
+	ApprovalCorrect = lang.Text{"thông qua kèm đính chính", "approve with a correction"}
+	ApprovalHint    = lang.Text{
+		"F4 để lưu. Biên bản cần sửa thì nhấn F2.", "F4 saves. To approve them with a correction, press F2.",
 	}
 )
 
@@ -160,7 +161,7 @@ var (
 	NotesEmpty          = lang.Text{"Không có chữ nào. Hãy chọn bản khác.", "There are no words. Choose other notes."}
 	NotesOnePerson      = lang.Text{
 		"Máy hiểu là một người và chức vụ. Nếu là nhiều người, nhấn 7 hoặc 8.",
-		"This is one person and an office. If it lists several, press 7 or 8.",
+		"This is one person and a position. If it lists several, press 7 or 8.",
 	}
 	NotesOtherDay = lang.Text{
 		"Máy dùng ngày trong bản ghi chép. Để giữ ngày đã gõ, nhấn 4 ở dòng ấy.",
@@ -179,7 +180,7 @@ var (
 		notestext.Decision:   {"quyết định", "decision"},
 		notestext.Action:     {"nhiệm vụ", "action"},
 		notestext.Present:    {"có mặt", "present"},
-		notestext.Away:       {"vắng", "away"},
+		notestext.Away:       {"vắng", "absent"},
 		notestext.Detail:     {"thông tin", "detail"},
 	}
 	NotesRoleHints = []lang.Text{
@@ -189,7 +190,7 @@ var (
 		{"5 quyết định", "5 decision"},
 		{"6 nhiệm vụ", "6 action"},
 		{"7 có mặt", "7 present"},
-		{"8 vắng", "8 away"},
+		{"8 vắng", "8 absent"},
 		{"9 tên", "9 title"},
 		{"0 bỏ qua", "0 left out"},
 	}
@@ -210,7 +211,7 @@ var (
 	GoesUnderClosedItem = lang.Text{"Ghi vào mục họp kín “%s”.", "This goes under “%s”, which is confidential."}
 	GoesUnderPublicItem = lang.Text{
 		"Ghi vào mục công khai “%s” và kết thúc họp kín.",
-		"This goes under “%s” in public, and ends the closed session.",
+		"This goes under “%s” in public, and ends the confidential part.",
 	}
 )
 

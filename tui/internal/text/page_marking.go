@@ -4,10 +4,12 @@ import "thuky/meeting/lang"
 
 // Texts for marking the secretary's own words.
 var (
-	MarkAction  = lang.Text{"ghi đoạn này thành nhiệm vụ", "make this an action"}
-	MarkItem    = lang.Text{"ghi dòng này thành mục", "make this line an item"}
-	MarkTable   = lang.Text{"ghi mỗi hàng thành một nhiệm vụ", "make each row an action"}
-	OwnerOffer  = lang.Text{"Chưa rõ ai làm. Nếu là %s, nhấn Ctrl+N.", "No owner yet. If it is %s, press Ctrl+N."}
+	MarkAction = lang.Text{"ghi đoạn này thành nhiệm vụ", "make this an action"}
+	MarkItem   = lang.Text{"ghi dòng này thành mục", "make this line an item"}
+	MarkTable  = lang.Text{"ghi mỗi hàng thành một nhiệm vụ", "make each row an action"}
+	OwnerOffer = lang.Text{
+		"Chưa rõ ai làm. Nếu là %s, nhấn F2 để nhận.", "No owner yet. To accept %s, press F2.",
+	}
 	OwnerAccept = lang.Text{"nhận người làm", "accept owner"}
 
 	MarkSentenceHint = lang.Text{

@@ -46,8 +46,8 @@ var (
 		"If you have no list, leave it empty: a head count will do.",
 	}
 	TotalMembersTip = lang.Text{
-		"Danh sách chỉ có người đến dự? Nhấn Ctrl+K để ghi tổng số.",
-		"Listed only those who came? Press Ctrl+K to give the total number.",
+		"Danh sách chỉ có người đến dự? Ghi tổng số ở F2 › Thành phần.",
+		"Listed only those who came? Give a head count in F2 › People.",
 	}
 	CountPresentLabel = lang.Text{"Số có mặt", "Number present"}
 	CountPresentHint  = lang.Text{

@@ -78,8 +78,8 @@ var (
 	OfficerEdit    = lang.Text{"sửa tên, nhiệm vụ", "edit name or role"}
 	OfficerReplace = lang.Text{"cử người khác: %s", "name another %s"}
 	OfficerAway    = lang.Text{
-		"%s (%s) vắng mặt. Muốn cử người khác, chọn dòng ấy ở màn hình Điểm danh rồi nhấn %s",
-		"%s (%s) is absent. To replace them, select them on the People screen and press %s",
+		"%s (%s) vắng mặt. Muốn cử người khác, chọn dòng ấy ở màn hình Điểm danh rồi nhấn F2",
+		"%s (%s) is absent. To replace them, select them on the People screen and press F2",
 	}
 	OfficerRemove = lang.Text{"bỏ khỏi danh sách", "remove"}
 	OfficersNone  = lang.Text{

@@ -19,7 +19,7 @@ var (
 	RoomMinutesLeft = lang.Text{"còn %d phút", "%d minute(s) left"}
 	RoomTimeLeft    = lang.Text{"còn %s", "%s left"}
 	RoomTimeUp      = lang.Text{"Hết giờ", "Time is up"}
-	RoomRoll        = lang.Text{"Điểm danh", "Roll call"}
+	RoomRoll        = lang.Text{"Điểm danh", "Attendance"}
 	RoomHere        = lang.Text{"Có mặt %d/%d", "%d of %d present"}
 	RoomQuorum      = lang.Text{"✓ Đủ số đơn vị để họp", "✓ A quorum is present"}
 	RoomNoQuorum    = lang.Text{"Cần thêm %d đơn vị để họp", "%d more needed for a quorum"}
@@ -47,7 +47,7 @@ var (
 	RoomMotion      = lang.Text{"Đang biểu quyết", "Now voting on"}
 	RoomElected     = lang.Text{"Trúng cử: %s", "Elected: %s"}
 	RoomCarried     = lang.Text{"Đã thông qua", "Carried"}
-	RoomLost        = lang.Text{"Không thông qua", "Not carried"}
+	RoomLost        = lang.Text{"Không thông qua", "Lost"}
 	RoomNext        = lang.Text{"Tiếp theo, biểu quyết: %s", "Next, the motion as it now reads: %s"}
 	RoomFor         = lang.Text{"%d/%d đơn vị đồng ý", "%d of %d in favour"}
 	RoomInFavour    = lang.Text{"%d đồng ý", "%d in favour"}
@@ -82,7 +82,7 @@ var (
 	RoomTextHint = lang.Text{
 		"Phòng họp sẽ thấy lời nhắn khi bạn lưu.", "The room sees the message when you save it.",
 	}
-	RoomMinutes      = lang.Text{"Số phút", "Minutes"}
+	RoomMinutes      = lang.Text{"Số phút", "Duration (min)"}
 	RoomBreakText    = lang.Text{"Nội dung hiển thị", "Text to show"}
 	RoomBehindSlide  = lang.Text{"F12", "F12"}
 	RoomDisconnected = lang.Text{"chờ chương trình", "waiting for thuky"}
@@ -121,7 +121,7 @@ var CountVisibilities = map[string]lang.Text{
 var (
 	SceneSlide      = lang.Text{"trang tiêu đề", "title slide"}
 	SceneItem       = lang.Text{"mục đang diễn ra", "the current item"}
-	SceneRoll       = lang.Text{"điểm danh", "the roll call"}
+	SceneRoll       = lang.Text{"điểm danh", "the attendance"}
 	SceneSpeaker    = lang.Text{"người phát biểu", "the speaker"}
 	SceneGuest      = lang.Text{"đại biểu", "a guest"}
 	SceneCandidates = lang.Text{"danh sách đề cử", "the candidates"}

@@ -132,7 +132,7 @@ func RosterHeader(l lang.Speaker, p roster.Plan, maxNames int) []string {
 var (
 	RosterNewAwards = lang.Text{"Thêm danh hiệu mới: %s", "New awards: %s"}
 	RosterAwardsKey = lang.Text{
-		"Nhấn Ctrl+O để thêm các danh hiệu chưa có: %s.", "Press Ctrl+O to add the missing awards: %s.",
+		"Nhấn F2 để thêm các danh hiệu chưa có: %s.", "Press F2 to add the missing awards: %s.",
 	}
 	RosterAwardsFlag = lang.Text{
 		"Dùng --add-awards để thêm các danh hiệu chưa có: %s.", "Use --add-awards to add the missing awards: %s.",

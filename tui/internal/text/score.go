@@ -19,8 +19,8 @@ var (
 		"Chưa có điểm.", "No scores yet.",
 	}
 	ScoresFirst = lang.Text{
-		"Chưa có tiêu chí: nhấn → rồi + để thêm, hoặc Ctrl+O lấy điểm từ tệp.",
-		"No criteria yet. Press → then + to add one, or Ctrl+O to import.",
+		"Chưa có tiêu chí: nhấn → rồi + để thêm, hoặc F2 để mở tệp.",
+		"No criteria yet. Press → then + to add one, or F2 to open a file.",
 	}
 	ScoresUsed = lang.Text{
 		"Lấy điểm thẩm định, nếu chưa có thì lấy điểm tự chấm. Tổng đã tính điểm thưởng, điểm trừ.",

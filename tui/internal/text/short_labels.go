@@ -72,7 +72,7 @@ var ShortLabels = map[lang.Text]lang.Text{
 	MarkItem:        {"mục", "item"},
 	MarkTable:       {"nhiệm vụ", "actions"},
 	HeadCountName:   {"đếm số", "head count"},
-	EditorStop:      {"xong", "done"},
+	EditorStop:      {"thôi", "stop"},
 	EntryMenu:       {"sửa đoạn", "edit entry"},
 	IncludeFile:     {"chèn tệp", "add file"},
 	EditorFind:      {"tìm", "find"},

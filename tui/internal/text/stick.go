@@ -28,13 +28,13 @@ var (
 		"USB có thêm %d bản ghi, sau cùng: %s.", "The USB stick has %d event(s) since, ending with: %s.",
 	}
 	StickApartChoice = lang.Text{
-		"Cả hai bản được giữ trong danh sách Hội nghị, không trộn. Hãy ghi lại những gì bản được chọn còn thiếu.",
-		"Both stay in the list of meetings, and nothing is merged. Enter again whatever your choice lacks.",
+		"Cả hai bản được giữ ở màn hình đầu, không trộn. Hãy ghi lại những gì bản được chọn còn thiếu.",
+		"Both stay on the start screen, and nothing is merged. Enter again whatever your choice lacks.",
 	}
 	StickUseTheirs = lang.Text{"dùng bản trên USB", "use the stick's record"}
 	StickUseOurs   = lang.Text{"dùng bản ở máy này", "use this computer's record"}
 	StickSavedBoth = lang.Text{
-		"Bản của máy kia nằm trong danh sách Hội nghị.", "The other computer's record is in the list of meetings.",
+		"Bản của máy kia nằm ở màn hình đầu.", "The other computer's record is on the start screen.",
 	}
 
 	StickDoubtTitle = lang.Text{"Máy khác có họp tiếp không?", "Has another computer carried on?"}

@@ -79,7 +79,7 @@ var Synonyms = map[lang.Text]lang.Text{
 	ConfidentialName: {
 		"bí mật, nội bộ, không công khai", "closed session, private, in camera, executive session, exempt, exclude",
 	},
-	ConfidentialEdit: {"bí mật, nội bộ", "confidential, private, in camera, executive session"},
+	ConfidentialEdit: {"bí mật, nội bộ", "closed session, private, in camera, executive session"},
 	HeadCountName: {
 		"danh sách ký tên, số có mặt, tổng số, không có danh sách, túc số, điều kiện họp của nhóm",
 		"number present, total membership, no roll, quorum of a group",
@@ -143,10 +143,16 @@ var Synonyms = map[lang.Text]lang.Text{
 	PaneEnter:          {"việc, khung bên", "side pane, lists"},
 	UnitEdit:           {"đổi tên, sai tên", "rename, correct a name, misspelt"},
 	SearchName:         {"tìm kiếm, tra cứu", "find, look up"},
-	HomeName:           {"màn hình đầu, trang chủ, cuộc họp mới", "start screen, home, new meeting"},
-	HandOverName:       {"bàn giao cho thư ký sau", "handover, hand over to the next secretary"},
-	HandOverBook:       {"người kế nhiệm", "handover, successor"},
-	EditorFind:         {"thay thế", "search the text"},
+	HomeName: {
+		"về danh sách hội nghị, về danh sách cuộc họp, trang chủ, cuộc họp mới",
+		"back to the list of meetings, home, new meeting",
+	},
+	AmendmentOpen: {"bổ sung", "move an amendment"},
+	MoversEdit:    {"người tán thành", "edit mover and seconder"},
+	EntryMenu:     {"không in", "omit"},
+	HandOverName:  {"bàn giao cho thư ký sau", "handover, hand over to the next secretary"},
+	HandOverBook:  {"người kế nhiệm", "handover, successor"},
+	EditorFind:    {"thay thế", "search the text"},
 	ScreenGo.With(AttendanceName): {
 		"điều kiện họp, túc số, đủ số, đại biểu",
 		"quorum, roll call, everybody, apologies, members, attendance",

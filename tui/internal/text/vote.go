@@ -68,7 +68,7 @@ var (
 	TurnoutNeeded   = lang.Text{"cần %d/%d", "%d of %d needed"}
 	TurnoutStays    = lang.Text{"vẫn được tính", "still counts"}
 	TurnoutLate     = lang.Text{"không được tính", "does not count"}
-	TurnoutUnserved = lang.Text{"%s để phát phiếu", "press %s to issue a ballot paper"}
+	TurnoutUnserved = lang.Text{"F2 để phát phiếu", "press F2 to issue a ballot paper"}
 	TurnoutUncalled = lang.Text{"gọi tên thì mới tính", "counts once called"}
 	PaperHand       = lang.Text{"phát phiếu cho %s", "issue a ballot paper to %s"}
 	LeftBefore      = lang.Text{
@@ -101,7 +101,7 @@ var voteEventNames = map[string]lang.Text{
 	"motion-divided":     {"tách nội dung biểu quyết", "motion divided"},
 	"motion-left":        {"kết thúc nội dung, không biểu quyết", "motion ended without a vote"},
 	"motion-corrected":   {"sửa lỗi gõ trong nội dung biểu quyết", "motion corrected"},
-	"movers-corrected":   {"sửa người đề xuất, tán thành", "mover and seconder corrected"},
+	"movers-corrected":   {"sửa người đề xuất, tán thành", "proposer and seconder corrected"},
 	"casting-vote-given": {"chủ trì quyết định", "casting vote"},
 	"unopposed-declared": {"công bố trúng cử, không bỏ phiếu", "elected without a vote"},
 	"result-stated":      {"kết quả không có số liệu", "result without figures"},

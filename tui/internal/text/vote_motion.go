@@ -12,9 +12,9 @@ var (
 	QuestionHint = lang.Text{"Viết như trong biên bản: %s", "As it should appear in the minutes: %s"}
 	// QuestionExample is shown in the meeting's language.
 	QuestionExample = lang.Text{"Thông qua chương trình Hội nghị.", "That the accounts be approved."}
-	MovedBy         = lang.Text{"Đề xuất", "Moved by"}
+	MovedBy         = lang.Text{"Đề xuất", "Proposed by"}
 	SecondedBy      = lang.Text{"Tán thành", "Seconded by"}
-	MoversEdit      = lang.Text{"sửa người đề xuất", "edit mover and seconder"}
+	MoversEdit      = lang.Text{"sửa người đề xuất", "edit proposer and seconder"}
 	MajorityLabel   = lang.Text{"Thể lệ", "Majority"}
 	MatterLabel     = lang.Text{"Thuộc về", "Category"}
 	MatterHint      = lang.Text{
@@ -31,15 +31,15 @@ var (
 	MotionsInTurn       = lang.Text{"Biểu quyết lần lượt từng nội dung", "One motion at a time"}
 	MotionsTogether     = lang.Text{"biểu quyết chung một lần cả %d nội dung", "all %d motions in one vote"}
 	MotionsTogetherHint = lang.Text{
-		"Muốn biểu quyết riêng một nội dung, hãy nhấn Ctrl+D.",
-		"To vote on one of them separately, press Ctrl+D.",
+		"Sau đó vẫn tách riêng được một nội dung ở F2 › Biểu quyết.",
+		"You can then still take one out, in F2 › Votes.",
 	}
 	MotionDivide    = lang.Text{"biểu quyết từng khoản", "vote clause by clause"}
 	MotionTakeOut   = lang.Text{"tách riêng một nội dung", "vote on one motion separately"}
 	DivideBy        = lang.Text{"Theo đề nghị của", "Requested by"}
 	MajorityCasting = lang.Text{"%s; bằng nhau: chủ trì", "%s, with the Chair’s casting vote"}
 	MajorityOther   = lang.Text{"thể lệ khác", "another rule"}
-	AmendmentOpen   = lang.Text{"đề nghị sửa đổi", "move an amendment"}
+	AmendmentOpen   = lang.Text{"đề nghị sửa đổi", "propose an amendment"}
 	AmendmentKey    = lang.Text{
 		"Sửa đổi nội dung đang chờ: F2 ở màn hình Bỏ phiếu.",
 		"To amend the open motion, select it on the Vote screen and press F2.",
@@ -79,7 +79,7 @@ var (
 // MotionEnds names the ways in which a motion ends without a vote.
 var MotionEnds = map[meeting.RoundState]lang.Text{
 	meeting.Void:    VoteStop,
-	meeting.Dropped: {"người đề xuất rút", "withdrawn by its mover"},
+	meeting.Dropped: {"người đề xuất rút", "withdrawn by its proposer"},
 	meeting.PutOff:  {"hoãn lại", "postponed"},
 }
 

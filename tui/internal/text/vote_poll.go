@@ -23,8 +23,7 @@ var (
 	MotionRuleHint = lang.Text{"Tỷ lệ mặc định theo %s.", "The default majority follows %s."}
 
 	HandsCountHeads = lang.Text{
-		"Đang đếm theo đầu người. Để đếm theo số phiếu, nhấn Ctrl+O.",
-		"This counts heads. To count votes, press Ctrl+O.",
+		"Đang đếm theo đầu người. Để đếm theo số phiếu, nhấn F2.", "This counts heads. To count votes, press F2.",
 	}
 
 	PollDemand      = lang.Text{"chuyển sang biểu quyết bằng thẻ", "demand a poll"}
@@ -49,12 +48,12 @@ var (
 		"Type a card's number, then press Enter (for), - (against), Space (abstaining) or / (split).",
 	}
 	PollShortcutsHint = lang.Text{
-		"Còn lại tán thành: nhấn *. Nhập số tổng: Ctrl+K.", "If the rest are for, press *. For totals, press Ctrl+K.",
+		"Còn lại tán thành: nhấn *. Nhập số tổng: F2.", "If the rest are for, press *. For totals, press F2.",
 	}
 	PollWaiting      = lang.Text{"chưa ghi", "not entered"}
 	PollTotalledHint = lang.Text{
-		"Đây là số tổng của tổ kiểm phiếu. Nhấn Ctrl+K để sửa.",
-		"These are the tellers' totals. Press Ctrl+K to correct them.",
+		"Đây là số tổng của tổ kiểm phiếu. Nhấn F2 để sửa.",
+		"These are the tellers' totals. Press F2 to correct them.",
 	}
 	PollCardTyped = lang.Text{"Thẻ số %s", "Card %s"}
 	PollRemaining = lang.Text{"còn %d thẻ, %s phiếu", "%d card(s) with %s vote(s) to go"}
@@ -101,8 +100,8 @@ var (
 	PollVoters       = lang.Text{"%d thẻ, %s/%s phiếu", "%d card(s) with %s of %s vote(s)"}
 	TurnoutPoll      = lang.Text{"%s phiếu tham gia biểu quyết", "%s vote(s) in the poll"}
 	TurnoutPollFixed = lang.Text{
-		"cuộc biểu quyết vẫn giữ các thẻ cũ; nhấn Ctrl+N ở màn hình Bỏ phiếu để cập nhật",
-		"the poll keeps its cards; to update them, press Ctrl+N on the Vote screen",
+		"cuộc biểu quyết vẫn giữ các thẻ cũ; nhấn F2 ở màn hình Bỏ phiếu để cập nhật",
+		"the poll keeps its cards; to update them, press F2 on the Vote screen",
 	}
 	RoomCardsCounted = lang.Text{"đã ghi %d/%d thẻ", "%d of %d card(s) counted"}
 	RoomCards        = lang.Text{"Mời giơ thẻ biểu quyết", "Please show your voting cards"}

@@ -170,11 +170,11 @@ var (
 	StateResult     = lang.Text{"ghi kết quả không có số liệu", "record a result without figures"}
 	StateWinners    = lang.Text{"ghi tên được chọn, không có số liệu", "name the winners without figures"}
 	StateWinnersTip = lang.Text{
-		"Không bỏ phiếu, hoặc không có số phiếu? Nhấn = để ghi tên được chọn.",
-		"No ballot, or no figures? Press = to name the winners.",
+		"Không có số phiếu? Hãy ghi tên được chọn ở F2 › Biểu quyết.",
+		"No ballot, or no figures? Name the winners in F2 › Votes.",
 	}
 	StatedWordingTip = lang.Text{
-		"Chỉ thống nhất, không biểu quyết? Nhấn F5 lần nữa.", "Simply agreed, with no vote? Press F5 again.",
+		"Chỉ thống nhất, không biểu quyết? Nhấn F2.", "Simply agreed, with no vote? Press F2.",
 	}
 	StatedKey     = lang.Text{"chỉ ghi kết quả", "result only"}
 	StatedRecords = lang.Text{
@@ -184,7 +184,7 @@ var (
 	DueDecide     = lang.Text{"Ghi kết quả: %s", "Record the result: %s"}
 	DecideByVote  = lang.Text{"Nhập số phiếu: %s", "Enter the figures: %s"}
 	StatedMethod  = lang.Text{"chỉ ghi kết quả, không có số liệu", "result only, without figures"}
-	StatedKeyHint = lang.Text{"Để chỉ ghi kết quả, hãy nhấn F5.", "To record only the result, press F5."}
+	StatedKeyHint = lang.Text{"Để chỉ ghi kết quả, hãy nhấn F2.", "To record only the result, press F2."}
 	StatedWord    = lang.Text{"Kết quả", "Result"}
 	StatedHint    = lang.Text{
 		"Biên bản không ghi số phiếu.", "The minutes will give no count.",
@@ -228,7 +228,7 @@ var StatedMethods = map[meeting.StatedMethod]lang.Text{
 var (
 	DropWinners     = lang.Text{"rút khỏi các danh sách khác", "drop from the other lists"}
 	DropWinnersHere = lang.Text{"rút người đã trúng cử", "drop those already elected"}
-	TookOtherPost   = lang.Text{"đã nhận chức danh khác", "took another post"}
+	TookOtherPost   = lang.Text{"đã nhận chức danh khác", "took another office"}
 )
 
 // The verb of a recommendation.

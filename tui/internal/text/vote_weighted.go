@@ -74,8 +74,8 @@ var (
 	AmountsEnter = lang.Text{"ghi số phiếu bầu", "enter votes given"}
 	AmountsTitle = lang.Text{"Phiếu số %d: được bầu tối đa %s phiếu", "Ballot paper %d: up to %s vote(s)"}
 	AmountsHint  = lang.Text{
-		"Để trống nếu không bầu. Dấu * là tất cả số phiếu còn lại. Ctrl+S khi xong.",
-		"Leave it empty for no votes. Type * for all the remaining votes. Press Ctrl+S when done.",
+		"Để trống nếu không bầu. Dấu * là tất cả số phiếu còn lại. F4 khi xong.",
+		"Leave it empty for no votes. Type * for all the remaining votes. Press F4 when done.",
 	}
 	AmountsUnfinished = lang.Text{"chưa nhập xong: nhấn Enter để nhập tiếp", "unfinished: press Enter to continue"}
 	AmountsGiven      = lang.Text{"đã bầu %s/%s", "gives %s of %s"}
@@ -105,8 +105,8 @@ var (
 		"Mỗi dòng một nội dung. Thể lệ của từng nội dung: %s.", "Type one motion per line. The rule for each is: %s.",
 	}
 	QuestionsTooFew = lang.Text{
-		"Cần ít nhất hai nội dung. Hãy thêm nội dung, hoặc nhấn F5 để biểu quyết một nội dung.",
-		"At least two motions are needed. Add another, or press F5 to put a single motion.",
+		"Cần ít nhất hai nội dung. Hãy thêm nội dung, hoặc nhấn Esc rồi biểu quyết riêng.",
+		"At least two motions are needed. Add another, or press Esc and put the motion by itself.",
 	}
 	QuestionsNote = lang.Text{"Mỗi nội dung có kết quả riêng.", "Each motion has its own result."}
 )

@@ -52,7 +52,7 @@ var (
 // Texts about registration at the door, and the details of a proxy.
 var (
 	DoorName   = lang.Text{"đón tiếp, đăng ký dự họp", "registration at the door"}
-	DoorKeyTip = lang.Text{"Ctrl+D đón tiếp", "Ctrl+D registers arrivals"}
+	DoorKeyTip = lang.Text{"Đón tiếp: F2 › Thành phần", "Arrivals: F2 › People"}
 	DoorStep   = lang.Text{"Đón tiếp từng người", "Register arrivals"}
 	DoorTitle  = lang.Text{"Đón tiếp: %s", "Door: %s"}
 	DoorHint   = lang.Text{"Nhấn Enter để ghi có mặt.", "Press Enter to register them."}
@@ -94,8 +94,7 @@ var (
 	HolderHere      = lang.Text{"đã có mặt", "is here"}
 	HolderExpected  = lang.Text{"chưa đến", "has not arrived yet"}
 	HolderHereHint  = lang.Text{
-		"Khi người này đến, hãy nhấn Ctrl+D ở màn hình Điểm danh.",
-		"When they arrive, press Ctrl+D on the People screen.",
+		"Khi người này đến, hãy đón tiếp ở F2 › Thành phần.", "When they arrive, register them in F2 › People.",
 	}
 	InstructedLabel  = lang.Text{"Cách biểu quyết", "How to vote"}
 	HolderChooses    = lang.Text{"người nhận tự quyết định", "the holder chooses"}
@@ -105,7 +104,7 @@ var (
 	}
 	InstructedFor     = lang.Text{"tán thành", "for"}
 	InstructedAgainst = lang.Text{"không tán thành", "against"}
-	InstructedNeither = lang.Text{"không có ý kiến", "withheld"}
+	InstructedNeither = lang.Text{"không có ý kiến", "abstaining"}
 )
 
 // Measures holds the label for each thing that can decide a member's number of

@@ -120,6 +120,13 @@ var bannedTerms = map[string]string{
 	`directions?|to-dos?`:            "action",
 	`nominees?`:                      "candidate",
 	`venues?`:                        "place",
+	`closed sessions?`:               "confidential item",
+	`moved by|movers?`:               "proposed by or proposer",
+	`list of meetings`:               "start screen",
+	`^print (the minutes|documents)`: "export",
+	`(^|\d |d )away$`:                "absent",
+	`d record\(s`:                    "meeting(s)",
+	`^not carried$`:                  "lost",
 	`screen \d`:                      "the name of the screen",
 }
 
@@ -127,7 +134,7 @@ var bannedTerms = map[string]string{
 // correct, such as the titles of documents.
 var allowedPhrases = regexp.MustCompile(
 	`(?i)\{\w+\}|--\w+|“unit”|the cluster %s|ballot papers?|(attendance|sign-in|tally) sheet|` +
-		`(special|ordinary|congress's) resolution|^Resolution of the congress$|^Resolutions and actions$`)
+		`(special|ordinary|congress's) resolution|^Resolution of the congress$`)
 
 // exemptTexts names the declarations that keep old terms on purpose: words that
 // users may type, stored keys, and rows that scripts read.
@@ -183,6 +190,33 @@ func TestTexts_UseGlossaryTerms(t *testing.T) {
 			english := n.text[lang.English]
 			if found := pattern.FindString(checked[i]); found != "" {
 				t.Errorf("%s: %s: %q says %q; use %s", n.file, n.name, english, found, instead)
+			}
+		}
+	}
+}
+
+// A text leads to a command through the menu, so that it teaches no further key, and no
+// second meaning of a taught one.
+func TestTexts_NameOnlyTaughtKeys(t *testing.T) {
+	allowedIn := map[string][]string{
+		// These mark text, as the help teaches.
+		"Ctrl+K": {"LineTooEarly", "LabelledTextsLeft"},
+		"Ctrl+D": {"ListingNoActions", "TableOffer"},
+		// These answer a shortcut that the user has just pressed.
+		"Ctrl+B": {"NextStepNotBold", "BoldOrClose"},
+		"Ctrl+U": {"DeletedNotUnderlined"},
+		"Ctrl+Q": {"errorSentences"}, // after Ctrl+C in the editor
+		"F12":    {"RoomBehindSlide"},
+		// This is a key of a count.
+		"Ctrl+A": {"MotionPaperUnmarked", "CardPileHint"},
+		// This shows hidden text to the room, which no everyday key may do.
+		"Ctrl+R": {"ReadBeforeSaving", "ConfidentialCurtain"},
+	}
+	shortcut := regexp.MustCompile(`Ctrl\+[^Z]|Shift\+F\d|\bF([3568]|1\d)\b|\bDel\b`)
+	for _, n := range screenTexts(t) {
+		for _, key := range shortcut.FindAllString(strings.Join(n.text[:], " "), -1) {
+			if path.Dir(n.file) == "tui/internal/text" && !slices.Contains(allowedIn[key], n.name) {
+				t.Errorf("%s: %s names %s; lead to the command through F2", n.file, n.name, key)
 			}
 		}
 	}

@@ -18,8 +18,8 @@ var (
 		"Biên bản ghi ngày giờ theo đồng hồ của máy.", "The minutes take the date and times from the clock.",
 	}
 	WriteUpStarted = lang.Text{
-		"Hãy nhập các việc theo thứ tự đã diễn ra. Ctrl+T để ghi giờ.",
-		"Enter things in the order in which they happened. To give a time, press Ctrl+T.",
+		"Hãy nhập các việc theo thứ tự đã diễn ra. Ghi giờ ở F2 › Cuộc họp.",
+		"Enter things in the order in which they happened. To give a time, see F2 › Meeting.",
 	}
 	WriteUpBadge = lang.Text{"ghi lại · %s", "write-up · %s"}
 )
@@ -28,13 +28,15 @@ var (
 var (
 	WriteUpOpened  = lang.Text{"Hội nghị khai mạc lúc mấy giờ?", "When did the meeting open?"}
 	WriteUpClosed  = lang.Text{"Hội nghị kết thúc lúc mấy giờ?", "When did the meeting close?"}
-	WriteUpTimeTip = lang.Text{"Nếu biết giờ, hãy nhấn Ctrl+T.", "If you know the time, press Ctrl+T."}
-	GiveTimeName   = lang.Text{"ghi giờ", "enter a time"}
-	GiveTimeLabel  = lang.Text{"Giờ", "Time"}
-	GiveTimeHint   = lang.Text{"Để trống nếu không biết giờ.", "Leave it empty if you do not know."}
-	DateOnlyLabel  = lang.Text{"Ngày họp", "Date"}
-	DateOnlyHint   = lang.Text{
-		"Chỉ ghi ngày. Giờ khai mạc ghi bằng Ctrl+T.", "The date only. To give the opening time, use Ctrl+T.",
+	WriteUpTimeTip = lang.Text{
+		"Nếu biết giờ, hãy ghi ở F2 › Cuộc họp.", "If you know the time, enter it in F2 › Meeting.",
+	}
+	GiveTimeName  = lang.Text{"ghi giờ", "enter a time"}
+	GiveTimeLabel = lang.Text{"Giờ", "Time"}
+	GiveTimeHint  = lang.Text{"Để trống nếu không biết giờ.", "Leave it empty if you do not know."}
+	DateOnlyLabel = lang.Text{"Ngày họp", "Date"}
+	DateOnlyHint  = lang.Text{
+		"Chỉ ghi ngày. Giờ khai mạc ghi ở F2 › Cuộc họp.", "The date only. To give the opening time, see F2 › Meeting.",
 	}
 )
 
@@ -49,8 +51,8 @@ var (
 var (
 	WriteUpItemsAsk  = lang.Text{"Những mục nào cũng đã diễn ra?", "Which of these items also took place?"}
 	WriteUpItemsHint = lang.Text{
-		"Biên bản không nhắc đến mục không đánh dấu. Ctrl+A chọn tất cả.",
-		"The minutes leave out the items that you do not tick. Ctrl+A ticks all.",
+		"Biên bản không nhắc đến mục không đánh dấu. Muốn chọn tất cả, nhấn F2.",
+		"The minutes leave out the items that you do not tick. To tick all, press F2.",
 	}
 	WriteUpMembersTip = lang.Text{
 		"Còn người không có trong danh sách? Hãy ghi tổng số ở F2 › Thành phần.",

@@ -122,11 +122,13 @@ func replaceOfficerActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 		return nil
 	}
 	changed := meeting.Officer{ID: o.ID, Role: o.Role, Person: probePerson}
-	return []ui.Action{ui.DialogAction(
-		[]string{strings.ToLower(people.ReplaceOfficerKey)}, text.OfficerReplace.With(text.Roles[o.Role]),
+	replace := ui.DialogAction(
+		[]string{"ctrl+k"}, text.OfficerReplace.With(text.Roles[o.Role]),
 		c.CheckFunc(meeting.OfficerChanged{Officer: changed}),
 		func() dialog.Dialog { return ReplaceOfficerForm(c, o) },
-	)}
+	)
+	replace.LeadsMenu = true
+	return []ui.Action{replace}
 }
 
 // ReplaceOfficerForm returns a form that names another person for the role of

@@ -60,7 +60,8 @@ func memberListFormWith(c *ui.Context, rows []string) dialog.Dialog {
 				return ui.Notify{Text: strings.Join(append([]string{importSummary(c, plan, r.Left)}, messages...), " ")}
 			}
 			return ui.RecordAll{Bodies: append(bodies, appointments...), Then: ui.WithContext(report)}, nil
-		}).WithDraft(ui.MembersDraftKey, initial).WithAlternative("ctrl+o", ui.OpenFile{As: ui.MembersFile})
+		}).WithDraft(ui.MembersDraftKey, initial).WithAlternative("ctrl+o", ui.OpenFile{As: ui.MembersFile}).
+		WithCommand("ctrl+o", text.OpenFileName)
 }
 
 // importSummary returns a message that says how many members an import added

@@ -36,7 +36,6 @@ func (l *List) Actions(c *ui.Context) []ui.Action {
 	actions, starts := append([]ui.Action{open}, l.searchActions(c)...), l.startActions()
 	if len(l.Meetings) > 0 {
 		nextPane := action(text.BookNextPane, func() { l.focusOn(l.focus + 1) }, "tab")
-		starts[0].Rare = true // the footer has it beside F4
 		actions = append(actions, l.tickAction(), starts[0], nextPane, starts[planRow],
 			l.nextMeetingAction(), l.organisationAction(c))
 		starts = starts[planRow+1:]
@@ -51,7 +50,7 @@ func (l *List) Actions(c *ui.Context) []ui.Action {
 // fileShortcuts returns the commands that open one type of file.
 func (l *List) fileShortcuts() []ui.Action {
 	actions := []ui.Action{
-		ui.FileShortcut(ui.MembersFile, text.HomeFile), ui.FileShortcut(ui.NotesFile, text.HomeNotes, notesKey),
+		ui.FileShortcut(ui.MembersFile, text.HomeFile), ui.FileShortcut(ui.NotesFile, text.HomeNotes, "ctrl+o"),
 	}
 	if l.InDemo { // a real meeting must not be imported into the demo
 		return actions
@@ -65,7 +64,7 @@ const planRow = 1
 // startActions returns the ways to start, which are the rows of an empty start screen.
 func (l *List) startActions() []ui.Action {
 	actions := []ui.Action{
-		requestAction(text.HomePage, l.OnceRead(l.takeMinutesNow), pageKey),
+		requestAction(text.HomePage, l.OnceRead(l.takeMinutesNow), PageKey),
 		requestAction(text.HomeAdd, request.Background(l.chooseMeetingType(agendatext.Agenda{})), "+"),
 		requestAction(text.OpenFileName, ui.OpenFile{}),
 	}
@@ -213,6 +212,9 @@ func (l *List) organisationAction(c *ui.Context) ui.Action {
 func (l *List) tickAction() ui.Action {
 	a := l.selected().action
 	tick := ui.Action{Keys: []string{"ctrl+k"}, Name: text.DirectiveFinish, RecordsAtOnce: true}
+	if l.input == nil { // a search takes the space
+		tick.Keys = slices.Insert(tick.Keys, 0, "space")
+	}
 	tick.Do = func() request.Request { return l.tick(a) }
 	switch {
 	case a == nil:

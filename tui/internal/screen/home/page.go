@@ -186,7 +186,7 @@ func lastEvent(f widget.Frame, m *book.Meeting) string {
 // startPane returns the list of the ways to start.
 func (l *List) startPane(f widget.Frame) widget.ListPane {
 	actions := l.startActions()
-	keys := map[string]string{pageKey: "Ctrl+N", notesKey: "Ctrl+O", "+": "+", "esc": "Esc"}
+	keys := map[string]string{"+": "+", "esc": "Esc"}
 	draw := func(f widget.Frame, i int) []string {
 		label := cmp.Or(text.StartLabels[actions[i].Name], actions[i].Name)
 		line := widget.Line{Text: widget.Plain.Span(text.Capitalise(f.T(label)))}

@@ -459,6 +459,9 @@ func (v *preview) meaningHints(f widget.Frame, unused bool) (hints []string) {
 func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 	next = dialog.Key{Name: "enter", Description: text.KeyAccept}
 	all = []dialog.Key{next, dialog.CancelKey}
+	if v.row < len(v.lines) && len(v.plan.MissingAwards) > 0 {
+		all = append(all, dialog.Key{Name: "ctrl+o", Description: text.KeyAddAwards})
+	}
 	if v.row < len(v.lines) {
 		all = append(all, dialog.Key{Name: "+", Description: text.KeyImportRow},
 			dialog.Key{Name: "-", Description: text.KeyLeaveRow.With(v.lines[v.row].Number)})

@@ -82,7 +82,7 @@ func newMotionForm(c *ui.Context, initial motionInput, hint string) dialog.Dialo
 		return c.T(text.MotionOpen)
 	}
 	return formToOpenVoteOnMotion(c, text.MotionOpen, questions, initial).
-		WithChoiceKey("f5", at, resultOnly, result).
+		WithChoiceKey("f5", at, resultOnly, result).WithCommand("f5", text.StateResult).
 		WithTitleFunc(title).WithSubject(c.CursorItemNotice())
 }
 

@@ -168,10 +168,10 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 	}).WarnIfNotMember().StartAtEnabled().OnList(func(rows []string) request.Request {
 		return ui.OpenDialog{Dialog: nomineeListForm(c, t, rows)}
 	})
-	for _, key := range []string{ResultWithoutCountKey, "-"} { // the screen behind the picker has hints for these
+	for _, key := range []string{ResultWithoutCountKey, "-"} { // shortcuts of the screen behind the picker
 		picker.WithAlternative(key, ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID, PressKey: key})
 	}
-	return picker
+	return picker.WithAlternative("f2", ui.OpenMenu{})
 }
 
 // nomineeListForm returns a form that nominates everyone in the rows of a pasted

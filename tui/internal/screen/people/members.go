@@ -59,10 +59,6 @@ func AbsentOfficer(m *meeting.Meeting, u *meeting.Unit) *meeting.Officer {
 	return nil
 }
 
-// ReplaceOfficerKey is the display name of the key that replaces an absent
-// officer.
-const ReplaceOfficerKey = "Ctrl+K"
-
 // MemberByName finds a member by its own name or by the name of the person who
 // attends for it. It returns nil if there is none.
 func MemberByName(m *meeting.Meeting, wanted string) *meeting.Unit {

@@ -55,7 +55,7 @@ func (s *sheet) heading(title string) {
 
 // fact adds a few lines of value beside a label, unless value is empty.
 func (s *sheet) fact(label lang.Text, value string) {
-	const labelWidth, maxLines = 10, 5
+	const labelWidth, maxLines = 11, 5
 	margin := text.Capitalise(s.T(label))
 	margin = s.Theme.Dim.Render(widget.Fit(margin, max(labelWidth, widget.Width(margin)))) + " "
 	line := widget.Line{Label: margin, Text: widget.Plain.Span(name.Normalize(value))}

@@ -41,6 +41,9 @@ type Action struct {
 	HideFromHelp bool
 	// Rare omits the action from the footer only. The help and the menu list it.
 	Rare bool
+	// LeadsMenu puts the action at the top of the menu, because a message tells the user
+	// to press F2 for it.
+	LeadsMenu bool
 	// SearchOnly omits the action from the menu's lists. Its keys and a search still run it.
 	SearchOnly bool
 	// RecordsAtOnce marks an action that records an event without confirmation.

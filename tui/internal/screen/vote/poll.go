@@ -69,8 +69,10 @@ func (v *Screen) pollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 			p.selectCardActions(c, r))
 	}
 	if !r.ByName {
-		actions = append(actions, ui.DialogAction([]string{"ctrl+k"}, text.PollTotals, nil,
-			func() dialog.Dialog { return v.pollTotalsForm(c, r) }))
+		totals := ui.DialogAction([]string{"ctrl+k"}, text.PollTotals, nil,
+			func() dialog.Dialog { return v.pollTotalsForm(c, r) })
+		totals.LeadsMenu = true
+		actions = append(actions, totals)
 	}
 	actions = append(actions, v.showResultAction(r, "ctrl+r"), voidAction(c, r), updatePollCardsAction(c, r))
 	if len(r.Candidates) > 1 {

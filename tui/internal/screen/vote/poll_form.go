@@ -76,7 +76,7 @@ func updatePollCardsAction(c *ui.Context, r *meeting.Round) ui.Action {
 		return dialog.NewConfirm(c.Clock, c.T(text.PollUpdateQuestion), lines, c.T(text.PollUpdate),
 			ui.Record{Body: body})
 	})
-	action.Rare = true
+	action.LeadsMenu = true
 	return action
 }
 
@@ -95,9 +95,11 @@ func demandPollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		return nil
 	}
 	body := meeting.PollDemanded{Round: r.ID}
-	return []ui.Action{ui.DialogAction([]string{"ctrl+o"}, text.PollDemand, c.CheckFunc(body), func() dialog.Dialog {
+	demand := ui.DialogAction([]string{"ctrl+o"}, text.PollDemand, c.CheckFunc(body), func() dialog.Dialog {
 		return demandPollForm(c, r.ID, c.T(text.PollDemandsHint))
-	})}
+	})
+	demand.LeadsMenu = c.Meeting.IsWeighted()
+	return []ui.Action{demand}
 }
 
 // demandPollForm returns the form that replaces a show of hands with a poll,

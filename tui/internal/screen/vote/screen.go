@@ -221,9 +221,9 @@ func (v *Screen) viewActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	case r.Method == meeting.Consensus:
 		return append(v.consensusActions(c, r), back)
 	case r.Method == meeting.SecretPapers && r.Issued != nil:
-		return withLatePaperAction(c, r, v.firstCountActions(c, r, back))
+		return append(v.firstCountActions(c, r, back), LatePaperActions(c, r)...)
 	}
-	return append(withLatePaperAction(c, r, v.totalsEntryActions(c, r)), back)
+	return slices.Concat(v.totalsEntryActions(c, r), LatePaperActions(c, r), []ui.Action{back})
 }
 
 // backAction returns the action for Esc on the vote r. From the result of an

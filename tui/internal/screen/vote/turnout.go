@@ -45,7 +45,7 @@ func DescribeTurnoutChange(f widget.Frame, m *meeting.Meeting, b meeting.Body, a
 	var parts []string
 	for _, id := range marked.Units {
 		if o := people.AbsentOfficer(m, m.Unit(id)); o != nil {
-			parts = append(parts, f.T(text.OfficerAway, o.Person.Name, text.Roles[o.Role], people.ReplaceOfficerKey))
+			parts = append(parts, f.T(text.OfficerAway, o.Person.Name, text.Roles[o.Role]))
 		}
 	}
 	if votes := describeTurnoutInOpenVotes(f, m, marked, alreadyNamed); votes != "" {
@@ -109,7 +109,7 @@ func describeTurnout(f widget.Frame, m *meeting.Meeting, r *meeting.Round, u *me
 	}
 	switch {
 	case present && slices.Contains(m.Unserved(r), u):
-		return f.T(text.TurnoutUnserved, latePaperKey)
+		return f.T(text.TurnoutUnserved)
 	case present == isVoter:
 		return summary
 	case isVoter: // u already has a ballot paper, has answered or was counted
@@ -133,10 +133,6 @@ func votesNeeded(r *meeting.Round) int {
 	return r.Rule.Needed(base)
 }
 
-// latePaperKey is the key that hands a ballot paper to a late arrival, as it is
-// written in messages.
-const latePaperKey = "Ctrl+N"
-
 // LatePaperActions returns the action that records giving a ballot paper to a
 // member who arrived after the ballot papers were handed out. It picks the
 // first such member in the given votes, and returns nil if there is none.
@@ -144,25 +140,12 @@ func LatePaperActions(c *ui.Context, rounds ...*meeting.Round) []ui.Action {
 	for _, r := range rounds {
 		if late := c.Meeting.Unserved(r); len(late) > 0 {
 			name := c.Literal(text.PaperHand, late[0].Name)
-			return []ui.Action{
-				c.RecordAction([]string{strings.ToLower(latePaperKey)}, name,
-					meeting.PaperHanded{Round: r.ID, Unit: late[0].ID}),
-			}
+			hand := c.RecordAction([]string{"ctrl+n"}, name, meeting.PaperHanded{Round: r.ID, Unit: late[0].ID})
+			hand.LeadsMenu = true
+			return []ui.Action{hand}
 		}
 	}
 	return nil
-}
-
-// withLatePaperAction adds the action that gives a ballot paper to a late
-// arrival (see [LatePaperActions]). Until counting begins, it goes near the
-// front of the list, so that the help line shows it.
-func withLatePaperAction(c *ui.Context, r *meeting.Round, actions []ui.Action) []ui.Action {
-	const leadingActions = 3 // these keep their usual positions
-	at := len(actions)
-	if !r.Counted() {
-		at = min(at, leadingActions)
-	}
-	return slices.Insert(actions, at, LatePaperActions(c, r)...)
 }
 
 // departedVotersNote returns a note that names the voters who have left the

@@ -95,7 +95,7 @@ func (e *Editor) assignWorkAction(c *ui.Context) ui.Action {
 func (e *Editor) markItemAction(c *ui.Context) ui.Action {
 	action := func(name lang.Text, change func()) ui.Action {
 		do := func() request.Request { return e.editAndSave(change, nil) }
-		return ui.Action{Keys: []string{"ctrl+n"}, Name: name, Do: do}
+		return ui.Action{Keys: []string{"ctrl+n"}, Name: name, Do: do, LeadsMenu: name == text.OwnerAccept}
 	}
 	switch owner, due := e.offeredOwner(c.Meeting); {
 	case c.VisibleToRoom:

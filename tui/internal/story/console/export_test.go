@@ -119,7 +119,7 @@ func TestOpenMenuOfSets_NextStepPrintsTheMinutesToSign(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(story.InEnglish(t, story.Committee(5)), meeting.Closed{Draft: true}))
 	s.Press("f4", "esc") // name no secretary
 	s.Backend.ExtraDocuments = []string{"draft"}
-	s.Want("Print the minutes")
+	s.Want("Export the minutes")
 	got := strings.Join(s.Press("f4", "enter").Backend.ExportArgs, " ")
 	s.Assert(got == "minutes docx pdf", "requested %s", got)
 }

@@ -46,8 +46,7 @@ func TestFooter_OffersEachActionOnce(t *testing.T) {
 			if s.App.Controls().Dialog() == nil {
 				s.Assert(seen["F1"] && seen["F2"], "%s: F1 or F2 is missing", v.Name)
 			} else {
-				s.Assert(!seen["F2"] && strings.Contains(s.Footer(), "Esc"), "%s: these are not the dialog's keys",
-					v.Name)
+				s.Assert(strings.Contains(s.Footer(), "Esc"), "%s: these are not the dialog's keys", v.Name)
 			}
 		}
 	}

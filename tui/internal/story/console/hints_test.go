@@ -81,7 +81,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 		"resolutions":           {begun, "6", text.DecisionsNone, "", "+", lang.Text{}, text.DecisionText},
 		"actions":               {begun, "6 left", text.DirectivesNone, "", "+", lang.Text{}, text.DirectiveOwner},
 		"a pledge to be signed": {pledging, "1 down enter f8", text.MissingSignatures, "esc", "6", lang.Text{}, text.PledgeSection},
-		"items left":            {begun, "f8", text.MissingItems, "esc 1 down", "1 -", lang.Text{}, text.Reason},
+		"items left":            {begun, "f8", text.MissingItems, "esc 1 down", "f2", text.ItemSkip, text.Reason},
 		"a missing detail":      {begun, "f8", text.AddMissingHint, "", "esc f7", lang.Text{}, text.MissingSecretary},
 		"scores":                {unscored, "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresCrossed},
 		"criteria":              {begun, "8", text.ScoresFirst, "", "right +", lang.Text{}, text.CriterionMax},
@@ -129,6 +129,7 @@ func TestHints_NameGroupThatHasCommand(t *testing.T) {
 		{noTitles, "5", text.TitleAdd},
 		{noTitles, "5", text.MotionOpen},
 		{listed[:len(listed)-1], "5 enter", text.NominationsClose},
+		{listed[:len(listed)-1], "4", text.StateWinners},
 		{listed, "4 +", text.NominationsReopen},
 		{append(story.Begun(5, 5), meeting.Closed{Draft: true}), "2 space", text.AmendName},
 	} {

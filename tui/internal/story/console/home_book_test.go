@@ -131,11 +131,19 @@ func TestBook_ResumedMeetingWithholdsBeforeFirstFrame(t *testing.T) {
 func TestBook_TicksBetweenMeetings(t *testing.T) {
 	c := newClub(t)
 	before := c.meeting(0).Head().Seq
-	c.Press("cleo").Want("To do", "[ ] Cleo to pay 400", "Attended 1 of 1")
+	c.Press("cleo").Want("Open actions", "[ ] Cleo to pay 400", "Attended 1 of 1")
 	c.Press("esc", "pay", "ctrl+k").Want("▸[✓] Cleo to pay 400", "Recorded for the next meeting")
-	c.Press("esc", "builder", "ctrl+k", "esc", "cleo").WantNot("To do", "[ ] Cleo")
+	c.Press("esc", "builder", "ctrl+k", "esc", "cleo").WantNot("Open actions", "[ ] Cleo")
 	c.Assert(len(c.MeetingIDs()) == 2 && c.meeting(0).Head().Seq == before, "the ticks went to the wrong meeting")
 	c.Press("esc", "delete").Want("ticks on 2 actions")
+}
+
+func TestBook_NeedsOnlyTaughtKeys(t *testing.T) {
+	c := newClub(t)
+	c.OnKey = story.AllowOnlyTaughtKeys(t, c.App)
+	c.WantNot("Ctrl+N")
+	c.Press("tab", "space").Want("▸[✓]", "Recorded for the next meeting")
+	c.Press("f2", "enter").Want("Take minutes for which meeting?")
 }
 
 func TestBook_ShowsCorrectionBesideDecision(t *testing.T) {
@@ -271,15 +279,15 @@ func TestBook_OneFileHandsOverEveryMeeting(t *testing.T) {
 	c.concealStaff()
 	c.Find("hand over to")
 	c.Want("Only this meeting")
-	c.Press("down", "enter").Want("2 records (2 unsigned)", "confidential items of 1 record")
+	c.Press("down", "enter").Want("2 meetings (2 unsigned)", "confidential items of 1 meeting")
 	c.Press("enter").Want("Handover file")
 	c.home()
-	c.Press("f7", "hand over", "enter").Want("2 records")
+	c.Press("f7", "hand over", "enter").Want("2 meetings")
 
 	successor := club{story.Open(t, nil)}
 	successor.Backend.Handovers = c.Backend.Handovers
 	successor.Restart(func(o *tui.Options) { o.Lang, o.ImportFiles = lang.English, []string{story.BookFile} })
-	successor.Want("Minute book imported", "Checked 2 records")
+	successor.Want("Minute book imported", "Checked 2 meetings")
 	successor.Press("esc").Want("Garden Club", "Cleo")
 	successor.WantNot("caretaker")
 }

@@ -128,7 +128,7 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 // replacement. If it is ignored, the dialog that closes the meeting repeats it.
 func TestOfficers_AbsentChairIsReplaced(t *testing.T) {
 	s := story.Open(t, story.StaffMeeting(t)).Press("1", "enter", "2", "home", "enter", "down", "enter")
-	s.WantMessage(text.OfficerAway.In(lang.Vietnamese, "Trần Văn An", "Chủ trì", "Ctrl+K"))
+	s.WantMessage(text.OfficerAway.In(lang.Vietnamese, "Trần Văn An", "Chủ trì"))
 	s.Press("f8")
 	s.Want("Sau khi kết thúc vẫn bổ sung được vào biên bản:")
 	s.WantText(text.MissingPresence, "Trần Văn An")

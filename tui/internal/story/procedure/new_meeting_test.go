@@ -60,7 +60,7 @@ func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
 	s.Want("▸ Chức danh đứng đầu", text.NewQuorum[lang.Vietnamese])
 	s.Press("f4", "1").WantText(text.DuePrepareHeads)
 	kit.PressNextUntil(s, text.DuePrintDocuments[lang.Vietnamese])
-	s.Want("Chưa ghi: giao ước", "F4  In văn bản chuẩn bị")
+	s.Want("Chưa ghi: giao ước", "F4  Xuất văn bản chuẩn bị")
 	s.WantNot("giao ước,")
 	t.Logf("all of it: %d keys, %d letters typed, and one paste", s.Presses, s.Letters)
 
@@ -253,7 +253,7 @@ func TestMembersForm_CtrlOImportsFile(t *testing.T) {
 	s := story.Open(t, nil)
 	kit.CreateMeeting(s, "Cụm 2")
 	s.Press("f4")
-	s.Want("Ctrl+O:")
+	s.WantForSelection("Mở tệp")
 	s.Press("ctrl+o")
 	s.WantText(text.RosterPick)
 }

@@ -73,7 +73,7 @@ func TestNextStep_SuggestsPrintingOnceBeforeMeeting(t *testing.T) {
 	tomorrow.Info.Start = story.StartTime.AddDate(0, 0, 1)
 	s := story.Open(t, []meeting.Body{tomorrow})
 	s.Press("f4", "esc") // no secretary is named
-	s.Want("F4  In văn bản chuẩn bị")
+	s.Want("F4  Xuất văn bản chuẩn bị")
 	s.Press("f4", "enter", "esc")
 	s.Want("F4  Bắt đầu mục 1")
 }

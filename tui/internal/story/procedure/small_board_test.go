@@ -100,10 +100,10 @@ func TestEditor_RecoveryNoticeLeavesKeyHints(t *testing.T) {
 
 func TestAttendance_PointsToTotalMembership(t *testing.T) {
 	s := openBritish(t, "board").Press("2")
-	s.Want("Press Ctrl+K to give the total")
+	s.Want("Give a head count")
 	s.Press("ctrl+k", "tab", "tab", "3", "ctrl+s")
 	s.Assert(s.M().HeadCount().Members == 3, "the head count is %+v", s.M().HeadCount())
-	s.WantNot("Press Ctrl+K")
+	s.WantNot("Give a head count")
 }
 
 func TestElection_IsRemovedWithDelete(t *testing.T) {

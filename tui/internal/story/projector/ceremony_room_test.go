@@ -69,8 +69,11 @@ func TestDirections_StayHiddenIfPreparedOrConfidential(t *testing.T) {
 func TestDirections_AreShownWithOneKey(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
-	s.WantStrip("Ctrl+D ghi và chiếu")
 	s.Press("ctrl+r", "ctrl+d").WantRoomOnTop("text", "• Đổi mới thi đua.")
+
+	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
+	s.Press("f2", "enter").WantNot("mới thi đua") // she has not read it yet
+	s.Press("ctrl+r", "f2", "enter").WantRoomOnTop("text", "• Đổi mới thi đua.")
 
 	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4", "ctrl+r", "f4", "6", "left")
 	s.WantNot("mới thi đua")

@@ -110,9 +110,9 @@ func TestRoomWindow_ShowsItsFeed(t *testing.T) {
 		t.Fatal(err)
 	}
 	send(roomview.FeedItem{View: raw})
-	shows("Roll call")
+	shows("Attendance")
 	send(roomview.FeedItem{View: []byte(`"of a later version"`)})
-	shows("Roll call")
+	shows("Attendance")
 	send(roomview.FeedItem{Event: events[1]}) // out of sequence
 	shows("12 of 13")
 	send(roomview.FeedItem{Reset: true})

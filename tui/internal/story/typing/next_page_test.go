@@ -86,7 +86,8 @@ func TestNextMeeting_AfterPageAsksOnlyIfProjectorIsInUse(t *testing.T) {
 
 func TestApproval_OffersCorrection(t *testing.T) {
 	s := kit.HoldNextPage(t).Press("f4", "ctrl+a", "enter", "f4")
-	s.Want("approved as a correct record", "with a correction, press F6")
+	s.Want("approved as a correct record", "with a correction, press F2")
+	s.WantForSelection("Approve with a correction")
 	s.Press("f6", "the rent is £35.", "ctrl+s")
 	m := kit.LastMeeting(s)
 	want := text.MinutesCorrected(m.Info.Locale, m.Items[0].Name) + "the rent is £35."

@@ -41,7 +41,7 @@ func TestPage_PutsMotionUnderCursor(t *testing.T) {
 	moveAndCount(s, "That he be dismissed", "3 1 0")
 	wantPrinted(t, s, 0, "dismissed")
 	wantPrinted(t, s, 1, "closed session")
-	s.Press("ctrl+end", "f5").Want("“Show” in public, and ends the closed session")
+	s.Press("ctrl+end", "f5").Want("“Show” in public, and ends the confidential part")
 }
 
 func TestPage_UndoesBusinessAtCursorInOneStep(t *testing.T) {

@@ -140,7 +140,7 @@ func TestHeading_InPlannedMeetingAddsItem(t *testing.T) {
 
 func TestHeader_IsTheAttendance(t *testing.T) {
 	s := typePage(t, "Present:", "- Ann Red", "Dev Shah", "", "Absent: Sue Lamb", "Chair: Ann Reed", "# Water", "")
-	s.WantRow("Sue Lamb", "1 away")
+	s.WantRow("Sue Lamb", "1 absent")
 	goToText(s, "Ann Red")
 	s.Press("end", "left", "e")
 	goToText(s, "Absent")

@@ -205,7 +205,8 @@ func TestOwner_IsOfferedAndAccepted(t *testing.T) {
 	t.Parallel()
 	s := pastePage(t, "# Hall").Press("Dev rings by 6 March.", "ctrl+d")
 	wantPageFacts(s, "Dev rings by 6 March.||03-06")
-	s.Want("If it is Dev Stone, press Ctrl+N.")
+	s.Want("To accept Dev Stone, press F2.")
+	s.WantForSelection("Accept owner")
 	wantPageFacts(s.Press("ctrl+n"), "Dev rings by 6 March.|Dev Stone|03-06")
 }
 

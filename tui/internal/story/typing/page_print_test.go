@@ -103,7 +103,7 @@ func TestPage_KeepsGivenTimesWhenRedatedAfterClosing(t *testing.T) {
 	s := pastePage(t, "# Roof", "Action: Dev to ring by Monday.").Press("f8", "enter", "Garden Club", "enter")
 	s.Press("ctrl+t", "closed", "enter", "11:15", "enter")
 	s.Find("meeting details")
-	kit.FocusField(s, "Starts")
+	kit.FocusField(s, "Date and time")
 	s.Press("3 March", "ctrl+s")
 	wantPrinted(t, s, 1, "Tuesday 3 March 2020", "closed at 11.15 am")
 	s.Assert(kit.LastMeeting(s).Directives[0].Due == "2020-03-09", "the due date was not read again")
@@ -133,7 +133,7 @@ func TestPage_StoresRetypedTitleAndDate(t *testing.T) {
 	s.Assert(strings.Contains(agenda, "Spring Meeting") && strings.Contains(agenda, "3 March 2020"), "%s", agenda)
 
 	s.Find("meeting details")
-	kit.FocusField(s, "Starts")
+	kit.FocusField(s, "Date and time")
 	s.Press("4 March 2020 7pm", "ctrl+s")
 	wantPrinted(t, s, 1, "March", "held on Wednesday 4 March 2020 at 7.00 pm")
 }

@@ -125,7 +125,7 @@ func TestHeading_AsksIfClosedSessionEnded(t *testing.T) {
 	}{
 		"yes":       {[]string{"enter"}, true},
 		"typing on": {},
-		"later":     {[]string{"esc", "ctrl+e", "end the closed", "enter", "enter"}, true},
+		"later":     {[]string{"esc", "ctrl+e", "end the confidential", "enter", "enter"}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -133,7 +133,7 @@ func TestHeading_AsksIfClosedSessionEnded(t *testing.T) {
 			s.Find(text.ClosedSessionName[lang.English])
 			s.Press("ctrl+s").WantRow("║ The caretaker")
 			s.Want("confidential")
-			s.Press("# Spring show", "enter").Want("Has the closed session ended?")
+			s.Press("# Spring show", "enter").Want("Has the confidential part ended?")
 			s.Wait(1)
 			s.Press(c.answer...).Type("Hold it in May.")
 			s.Assert(strings.Contains(s.LineWith("Hold it in May."), "║") != c.isPublic, "the margin is wrong")

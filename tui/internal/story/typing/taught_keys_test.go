@@ -20,7 +20,7 @@ func TestTaughtKeys_HoldTwoCommitteeMeetings(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, nil)
 	s.OnKey = story.AllowOnlyTaughtKeys(t, s.App)
-	s.Press("ctrl+n", "Present: Ada (chair), Ben, Gus", "enter")
+	s.Choose(text.HomePage).Press("Present: Ada (chair), Ben, Gus", "enter")
 	s.Press("Spring show", "ctrl+n", "enter", "The show will be in May.", "ctrl+k", "enter")
 	s.Press("Gus to book the hall by 6 March.", "ctrl+d", "enter")
 	s.Choose(text.MotionOpen).Press("That entry be free", "f4", "2 1", "f4", "enter", "enter")

@@ -16,7 +16,7 @@ func TestStated_IsOfferedForOpenMotion(t *testing.T) {
 	t.Parallel()
 	for _, keys := range [][]string{{"="}, {"f5"}, {"esc", "="}} {
 		s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua máy tính")
-		s.Want("Nhấn F5 lần nữa")
+		s.WantForSelection(text.Capitalise(text.StateResult[0]))
 		s.Press("ctrl+s").Press(keys...).Press("ctrl+s")
 		s.WantMinutes("Hội nghị thống nhất: Mua máy tính.")
 		s.Assert(s.M().Rounds[0].Method == "", "%v records a method", keys)

@@ -253,7 +253,7 @@ func TestRollCall_CursorReturnsAfterCorrection(t *testing.T) {
 func TestTurnout_LateArrivalIsOfferedBallotPaper(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 4, 3))
 	toggleAttendance(s, 5)
-	s.Want("Cục Công nghệ thông tin đến: Ctrl+N để phát phiếu")
+	s.Want("Cục Công nghệ thông tin đến: F2 để phát phiếu")
 	s.Resize(140, 24)
 	s.WantForSelection("Phát phiếu cho Cục Công nghệ")
 	s.Press("ctrl+n")

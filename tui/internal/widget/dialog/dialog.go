@@ -2,6 +2,7 @@ package dialog
 
 import (
 	"slices"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -20,7 +21,7 @@ type Dialog interface {
 	// View draws the dialog as a box of at most f.W × f.H cells. The cursor, if
 	// any, is relative to the box.
 	View(f widget.Frame) (box string, cursor *tea.Cursor)
-	// Keys returns the keys to list at the foot of the screen. The next-step
+	// Keys returns the keys for the footer and the menu. The next-step
 	// key (F4 or Ctrl+B) acts as next. If next has no Name, its description is
 	// only a hint and the next-step key reaches Update unchanged.
 	Keys() (next Key, all []Key)
@@ -56,12 +57,18 @@ var (
 	MoveKey   = Key{"↑↓", text.KeyMove}
 )
 
-// keyPressMsg returns the message for a press of k. It supports only Enter, Esc
-// and Ctrl+S.
-func (k Key) keyPressMsg() tea.KeyPressMsg {
-	return map[string]tea.KeyPressMsg{
-		"enter": {Code: tea.KeyEnter}, "esc": {Code: tea.KeyEscape}, "ctrl+s": {Code: 's', Mod: tea.ModCtrl},
-	}[k.Name]
+// Press returns the message for a press of k. It returns the zero message unless k is a
+// character, Ctrl with a letter, Enter, Esc, Del, F5 or F6.
+func (k Key) Press() tea.KeyPressMsg {
+	switch letter, withCtrl := strings.CutPrefix(k.Name, "ctrl+"); {
+	case len(letter) == 1 && withCtrl:
+		return tea.KeyPressMsg{Code: rune(letter[0]), Mod: tea.ModCtrl}
+	case len(letter) == 1:
+		return tea.KeyPressMsg{Code: rune(letter[0]), Text: letter}
+	}
+	return tea.KeyPressMsg{Code: map[string]rune{
+		"enter": tea.KeyEnter, "esc": tea.KeyEscape, "delete": tea.KeyDelete, "f5": tea.KeyF5, "f6": tea.KeyF6,
+	}[k.Name]}
 }
 
 // TakesText reports whether text can be typed or pasted into d, which may be nil.

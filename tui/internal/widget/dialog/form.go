@@ -38,6 +38,7 @@ type Form struct {
 
 	confirm         func(result request.Request) request.Request // see ConfirmWith
 	alternatives    map[string]request.Request                   // see WithAlternative
+	commands        []Key                                        // see WithCommand
 	handovers       map[string]func([]string) request.Request    // see WithHandover
 	saveKey         saveKey                                      // see WithSaveKey
 	choiceKey       choiceKey                                    // see WithChoiceKey
@@ -295,6 +296,13 @@ func (fm *Form) WithAlternative(key string, alternative request.Request) *Form {
 		fm.alternatives = map[string]request.Request{}
 	}
 	fm.alternatives[key] = alternative
+	return fm
+}
+
+// WithCommand lists a shortcut, which another method has added, among the form's keys.
+// It returns fm.
+func (fm *Form) WithCommand(key string, name lang.Text) *Form {
+	fm.commands = append(fm.commands, Key{key, name})
 	return fm
 }
 

@@ -70,7 +70,7 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 	switch k := key.String(); {
 	case k != "" && k == fm.choiceKey.key:
 		fm.pressChoiceKey()
-	case fm.alternatives[k] != nil && (fm.draftKey != "" || !fm.isChanged()):
+	case fm.alternatives[k] != nil && fm.canSwitch():
 		return true, fm.alternatives[k]
 	case k != "" && k == fm.saveKey.Name:
 		return fm.pressSaveKey()
@@ -107,6 +107,9 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 	}
 	return false, nil
 }
+
+// canSwitch reports whether an alternative can close the form without losing input.
+func (fm *Form) canSwitch() bool { return fm.draftKey != "" || !fm.isChanged() }
 
 // cycleChoice selects the next (1) or previous (-1) choice of the focused
 // field, wrapping around.
@@ -212,6 +215,11 @@ func (fm *Form) Keys() (nextStepKey Key, all []Key) {
 	}
 	if len(fm.fields) > 1 {
 		all = append(all, Key{"tab", text.KeyField})
+	}
+	for _, k := range fm.commands {
+		if fm.alternatives[k.Name] == nil || fm.canSwitch() {
+			all = append(all, k)
+		}
 	}
 	if fm.attachment != nil {
 		all = append(all, Key{attachKey, fm.attachment.Label})

@@ -156,7 +156,7 @@ func (s *Stack) TakeCancelledDraftKey() (key string) {
 func translateNextKey(d Dialog, msg tea.Msg) tea.Msg {
 	if key, ok := msg.(tea.KeyPressMsg); ok && (key.String() == "f4" || key.String() == "ctrl+b") {
 		if next, _ := d.Keys(); next.Name != "" {
-			return next.keyPressMsg()
+			return next.Press()
 		}
 	}
 	return msg

@@ -1,0 +1,79 @@
+package console_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// Every other key of a dialog is in its menu, which presses exactly that key.
+func TestFooter_ShowsOnlyTaughtKeysOfDialog(t *testing.T) {
+	t.Parallel()
+	commands := 0
+	for _, sc := range story.ScreenScenarios() {
+		s := sc.Open(t, lang.English)
+		controls := s.App.Controls()
+		if controls.Dialog() == nil {
+			continue
+		}
+		s.Resize(200, 40)
+		for _, key := range controls.Keys() {
+			if !controls.IsTaught(key) {
+				commands++
+				s.Assert(!strings.Contains(s.KeyHints(), " "+controls.KeyName(key)+" "), "%s shows %s", sc.Name, key)
+				s.Assert(menuPresses(s, key), "%s: the menu lacks %s", sc.Name, key)
+			}
+		}
+	}
+	if commands == 0 {
+		t.Error("no dialog has a command")
+	}
+}
+
+// menuPresses reports whether the menu of the open dialog has a command that presses key.
+func menuPresses(s *story.Story, key string) bool {
+	defer s.Press("esc")
+	return slices.ContainsFunc(s.Press("f2").App.Controls().Dialog().(*dialog.Pick).Listed(), func(o dialog.Option) bool {
+		return o.Result.(request.ForwardKey).Key.String() == key
+	})
+}
+
+func TestDialogMenu_KeepsTypedText(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5))
+	s.OnKey = story.AllowOnlyTaughtKeys(t, s.App)
+	s.Choose(text.MotionOpen).Press("Mua máy", "f2", "esc", " tính", "f2", "enter", "f4")
+	s.WantMinutes("Hội nghị thống nhất: Mua máy tính.")
+}
+
+func TestDialogMenu_OffersPollBeforeAndAfterHandsAreTyped(t *testing.T) {
+	t.Parallel()
+	motion := meeting.RoundOpened{ID: "m", Question: "Abc", Rule: story.HandsRule()}
+	for _, keys := range [][]string{{"f4"}, {"f4", "30 9"}} {
+		s := story.Open(t, append(kit.MeetingOfFlatOwners(meeting.RoundDown), motion)).Press(keys...)
+		s.Press("f2", "enter").WantText(text.PollDemandedBy)
+	}
+}
+
+func TestHints_ThatSayF2LeadToFirstPage(t *testing.T) {
+	t.Parallel()
+	for keys, command := range map[string]lang.Text{"1 down": text.ItemSkip, "2": text.MarkLeft} {
+		s := story.Open(t, story.Begun(5, 5)).Press(strings.Fields(keys)...)
+		s.WantForSelection(text.Capitalise(command[lang.Vietnamese]))
+	}
+}
+
+func TestHints_KeepNameOfMeetingGroup(t *testing.T) {
+	hint := meeting.Form{Called: "conference"}.Say(lang.English, text.WriteUpTimeTip)
+	if !strings.Contains(hint, "F2 › "+text.MenuMeeting[lang.English]) {
+		t.Errorf("the hint is %q", hint)
+	}
+}

@@ -135,7 +135,8 @@ func (a *App) mustHideFromAudience(c *ui.Context, s string) bool {
 // text if s quotes anything confidential, or if the secretary is working on a
 // confidential item. The key hints remain.
 func (a *App) redactControlStrip(c *ui.Context, s widget.ControlStrip) widget.ControlStrip {
-	if !a.hasConfidentialItem() || dialog.IsNeverRedacted(a.dialogs.Top()) {
+	hasFixedTexts := dialog.IsNeverRedacted(a.dialogs.Top()) || a.dialogBelowMenu() != nil
+	if !a.hasConfidentialItem() || hasFixedTexts {
 		return s
 	}
 	parts := []string{s.Title, s.Line}

@@ -3,6 +3,8 @@ package tui
 import (
 	"slices"
 
+	tea "charm.land/bubbletea/v2"
+
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
@@ -11,8 +13,8 @@ import (
 // A dialog may have keys that are not taught, such as the one that skips a row of a
 // list. The footer does not show them. F2 lists them as the commands of that dialog.
 
-// dialogCommands returns the keys of d that its menu offers. It returns nil if d gives F2
-// to the main menu, and on an assistant's device, which has no menu.
+// dialogCommands returns the keys of d that its menu offers. It returns nil if F2 opens
+// the main menu from d, and on an assistant's device, which has no menu.
 func (a *App) dialogCommands(d dialog.Dialog) (commands []dialog.Key) {
 	_, keys := d.Keys()
 	opensMainMenu := slices.ContainsFunc(keys, func(k dialog.Key) bool { return k.Name == menuKeys[0] })
@@ -28,7 +30,6 @@ func (a *App) dialogCommands(d dialog.Dialog) (commands []dialog.Key) {
 }
 
 // openDialogMenu opens a menu of the commands of d, and reports whether it has any.
-// Choosing a command presses its key in d.
 func (a *App) openDialogMenu(d dialog.Dialog) bool {
 	var options []dialog.Option
 	var rows []int
@@ -36,13 +37,23 @@ func (a *App) openDialogMenu(d dialog.Dialog) bool {
 		rows = append(rows, i)
 		options = append(options, dialog.Option{
 			Label: text.Capitalise(a.t(k.Description)), Translations: text.AllNames(k.Description),
-			Detail: keyName(k.Name), Result: request.ForwardKey{Key: k.Press()},
+			Detail: shortcutLabel(k.Name, k.Description),
+			Result: request.Run(func() tea.Cmd { return a.runDialogCommand(k) }),
 		})
 	}
 	if options != nil {
 		a.dialogs.Open(dialog.NewMenu(text.Capitalise(a.t(text.MenuName)), options, rows, nil))
 	}
 	return options != nil
+}
+
+// runDialogCommand presses k in the dialog whose menu has just closed. The key that chose the
+// command stays the current one, so that pressing it twice does not also answer the dialog.
+func (a *App) runDialogCommand(k dialog.Key) tea.Cmd {
+	chosenWith, menu := a.keyboard.current.key, a.keyboard.receiver
+	cmd := a.forwardKey(request.ForwardKey{Key: k.Press()})
+	a.keyboard.current.key, a.keyboard.receiver = chosenWith, menu
+	return cmd
 }
 
 // dialogBelowMenu returns the dialog whose menu is open, or nil if there is none.

@@ -14,7 +14,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// menuKeys holds the taught key that opens the menu, and one for terminals that take it.
+// menuKeys holds the keys that open the menu. Ctrl+P is for terminals that intercept F2.
 var menuKeys = []string{"f2", "ctrl+p"}
 
 // maxSelectionCommands is the number of rows that the menu's first page has for the selection.
@@ -52,7 +52,7 @@ func (a *App) menuOption(cmd command) dialog.Option {
 		o.Keywords, o.Translations = strings.Join(synonyms[:], ", "), text.AllNames(cmd.Name)
 	}
 	if len(cmd.Keys) > 0 && (cmd.isInView || cmd.screen == anyScreen) && !cmd.isShadowed {
-		o.Detail = keyName(cmd.Keys[0])
+		o.Detail = shortcutLabel(cmd.Keys[0], cmd.Name)
 	}
 	if cmd.refusal != nil {
 		o.DisabledReason = text.Explain(a.consoleFrame(), cmd.refusal)
@@ -77,7 +77,8 @@ func firstPageOfMenu(commands []command) []int {
 }
 
 // rankForSelection orders the commands of the current screen for the menu's first page,
-// lowest first. Those that change the selected row come early, and those in the footer come last.
+// lowest first. Those that a message points to lead, followed by those that change the
+// selected row. Those in the footer come last.
 func (cmd command) rankForSelection() int {
 	switch {
 	case cmd.LeadsMenu:

@@ -112,7 +112,7 @@ func (a *App) handleShowTextAndPageDownKeys(key string) (used bool) {
 		return false
 	}
 	focused := a.focusedPrivateInput()
-	if focused == a.room.strip.revealed {
+	if a.room.strip.isRevealing() {
 		a.room.strip.revealed = privateInput{}
 	} else {
 		a.room.strip.revealed = focused
@@ -125,7 +125,10 @@ func (a *App) handleShowTextAndPageDownKeys(key string) (used bool) {
 // note or telephone number would appear without the user asking to see it.
 // A field keeps the focus while the menu of its dialog is open.
 func (a *App) hidePrivateTextIfUnfocused() {
-	if a.room.strip.isRevealing() && a.dialogBelowMenu() == nil && a.room.strip.revealed != a.focusedPrivateInput() {
+	if a.isConsoleCovered() && a.dialogBelowMenu() != nil {
+		return
+	}
+	if a.room.strip.isRevealing() && a.room.strip.revealed != a.focusedPrivateInput() {
 		a.room.strip.revealed = privateInput{}
 	}
 }

@@ -50,6 +50,15 @@ func isTaught(key string, action lang.Text) bool {
 	})
 }
 
+// shortcutLabel returns the name of key to show beside an action in a menu. It returns ""
+// if the help teaches another meaning for that key.
+func shortcutLabel(key string, action lang.Text) string {
+	if !isTaught(key, action) && slices.ContainsFunc(taughtKeys, func(k taughtKey) bool { return k.key == key }) {
+		return ""
+	}
+	return keyName(key)
+}
+
 // isTaughtInDialog reports whether the footer may show key while a dialog is open. A
 // dialog may name several arrows as one key.
 func isTaughtInDialog(key string) bool {

@@ -214,7 +214,7 @@ var fieldTexts = map[Field]lang.Text{
 	Unit:           {"đơn vị", "member"},
 	Representative: {"người đại diện", "representative"},
 	Honorific:      {"danh xưng", "honorific"},
-	Office:         {"chức vụ", "office"},
+	Office:         {"chức vụ", "position"},
 	Phone:          {"điện thoại", "phone"},
 	Score:          {"điểm", "score"},
 	Sum:            {"tổng", "total"},

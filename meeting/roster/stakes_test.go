@@ -141,7 +141,7 @@ func TestNewPlan_DoesNotMixUnitsOfStakes(t *testing.T) {
 }
 
 func TestColumnRole_UnitIsFlatOnlyIfVotesAreWeighted(t *testing.T) {
-	for key, want := range map[string]string{"chung-cu": "flat", "dai-hoi": "office"} {
+	for key, want := range map[string]string{"chung-cu": "flat", "dai-hoi": "position"} {
 		_, plan := importStakes(t, key, nil, "Name|Unit", "Alma Reed|A12", "Ben Roy|B7")
 		if got := plan.Roster.Columns[1].Role()[lang.English]; got != want {
 			t.Errorf("%s: the column is imported as %q, want %q", key, got, want)

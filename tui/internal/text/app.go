@@ -63,9 +63,7 @@ var (
 		"Mọi việc đã được ghi. Lần sau mở lại đúng chỗ này.",
 		"Everything is saved. You will continue from here next time.",
 	}
-	RehearseEnd = lang.Text{
-		"kết thúc diễn tập, về danh sách Hội nghị", "end the rehearsal",
-	}
+	RehearseEnd      = lang.Text{"kết thúc diễn tập", "end the rehearsal"}
 	SecondBackupName = lang.Text{"nơi sao lưu thứ hai", "second backup location"}
 	BackupFolder     = lang.Text{"Thư mục", "Folder"}
 	BackupHint       = lang.Text{

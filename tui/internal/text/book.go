@@ -158,7 +158,7 @@ var (
 	BookResigned   = lang.Text{"đã thôi", "resigned"}
 	BookCame       = lang.Text{"dự họp", "present"}
 	BookAttended   = lang.Text{"Dự họp %d/%d lần", "Attended %d of %d"}
-	BookToDo       = lang.Text{"Phải làm", "Open actions"}
+	BookToDo       = lang.Text{"Nhiệm vụ chưa xong", "Open actions"}
 	BookDone       = lang.Text{"Đã làm xong", "Done"}
 	BookSince      = lang.Text{"giao từ %s", "since %s"}
 	BookOwner      = lang.Text{"Người làm", "Owner"}

@@ -86,8 +86,8 @@ var (
 		"%d of %d members present signed the pledge. See the Decisions screen.",
 	}
 	MissingItems = lang.Text{
-		"%d mục chưa diễn ra. Muốn bỏ qua, chọn mục ở màn hình Chương trình rồi nhấn F2.",
-		"%d item(s) not reached. To skip one, select it on the Agenda screen and press F2.",
+		"%d mục chưa diễn ra. Muốn bỏ qua, nhấn F2 ở màn hình Chương trình.",
+		"%d item(s) not reached. To skip one, press F2 on the Agenda screen.",
 	}
 	MissingMarks = lang.Text{
 		"%d đơn vị chưa điểm danh. Hãy điểm danh ở màn hình Điểm danh.",

@@ -87,7 +87,7 @@ var (
 	KeyClose           = lang.Text{"đóng", "close"}
 	KeyOn              = lang.Text{"nhận", "continue"}
 	KeyTick            = lang.Text{"đánh dấu", "tick"}
-	KeyGroup           = lang.Text{"đánh dấu cả nhóm", "tick the whole group"}
+	KeyGroup           = lang.Text{"chọn hoặc bỏ cả nhóm", "tick or untick the group"}
 	KeyRight           = lang.Text{"sang phải", "right"}
 	KeyPaste           = lang.Text{"dán", "paste"}
 	KeyEmpty           = lang.Text{"xóa ô", "clear"}

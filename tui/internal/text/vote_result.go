@@ -181,12 +181,11 @@ var (
 		"Enter ghi kết quả này, không kèm số phiếu. Ctrl+Z hoàn tác.",
 		"Enter records this result, with no count. Ctrl+Z undoes it.",
 	}
-	DueDecide     = lang.Text{"Ghi kết quả: %s", "Record the result: %s"}
-	DecideByVote  = lang.Text{"Nhập số phiếu: %s", "Enter the figures: %s"}
-	StatedMethod  = lang.Text{"chỉ ghi kết quả, không có số liệu", "result only, without figures"}
-	StatedKeyHint = lang.Text{"Để chỉ ghi kết quả, hãy nhấn F2.", "To record only the result, press F2."}
-	StatedWord    = lang.Text{"Kết quả", "Result"}
-	StatedHint    = lang.Text{
+	DueDecide    = lang.Text{"Ghi kết quả: %s", "Record the result: %s"}
+	DecideByVote = lang.Text{"Nhập số phiếu: %s", "Enter the figures: %s"}
+	StatedMethod = lang.Text{"chỉ ghi kết quả, không có số liệu", "result only, without figures"}
+	StatedWord   = lang.Text{"Kết quả", "Result"}
+	StatedHint   = lang.Text{
 		"Biên bản không ghi số phiếu.", "The minutes will give no count.",
 	}
 	StatedAssent      = lang.Text{"Ý kiến chung", "Support"}

@@ -463,8 +463,11 @@ func (v *preview) Keys() (next dialog.Key, all []dialog.Key) {
 		all = append(all, dialog.Key{Name: "ctrl+o", Description: text.KeyAddAwards})
 	}
 	if v.row < len(v.lines) {
-		all = append(all, dialog.Key{Name: "+", Description: text.KeyImportRow},
-			dialog.Key{Name: "-", Description: text.KeyLeaveRow.With(v.lines[v.row].Number)})
+		toggle := dialog.Key{Name: "space", Description: text.KeyImportRow}
+		if line := v.lines[v.row].Number; v.isImported(line) {
+			toggle.Description = text.KeyLeaveRow.With(line)
+		}
+		all = append(all, toggle)
 	}
 	if len(visibleSheets(v.plan.Roster)) > 1 {
 		all = append(all, dialog.Key{Name: "tab", Description: text.KeyWorksheet})

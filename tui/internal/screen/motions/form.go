@@ -54,7 +54,7 @@ func newMotionForm(c *ui.Context, initial motionInput, hint string) dialog.Dialo
 	questions := motionQuestions(c, initial, hint, proposerQuestionsIfCustomary(c, initial.Motion))
 	at := slices.IndexFunc(questions, func(q ui.Question[motionInput]) bool { return q.Label == text.MethodLabel })
 	resultOnly, method := c.T(text.StatedMethod), &questions[at]
-	method.Choices, method.Hint = append(method.Choices, resultOnly), c.T(text.StatedKeyHint)
+	method.Choices = append(method.Choices, resultOnly)
 	if initial.resultOnly {
 		method.Value = resultOnly
 	}

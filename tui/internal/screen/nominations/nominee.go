@@ -171,7 +171,7 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 	for _, key := range []string{ResultWithoutCountKey, "-"} { // shortcuts of the screen behind the picker
 		picker.WithAlternative(key, ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID, PressKey: key})
 	}
-	return picker.WithAlternative("f2", ui.OpenMenu{})
+	return picker.WithAlternative("f2", ui.OpenMenu{}).WithAlternative("ctrl+p", ui.OpenMenu{})
 }
 
 // nomineeListForm returns a form that nominates everyone in the rows of a pasted

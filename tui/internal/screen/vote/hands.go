@@ -55,7 +55,7 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		Inline(func(typed dialog.InlineState) widget.Page { return voteInputPage(c, r, typed) }).
 		Required().
 		KeepRefused(r.Title == "").
-		WithAlternative("f2", ui.OpenMenu{}).WithCommand("f2", text.MenuName)
+		WithAlternative("f2", ui.OpenMenu{}).WithAlternative("ctrl+p", ui.OpenMenu{}).WithCommand("f2", text.MenuName)
 	if r.Title == "" && !r.Counted() {
 		state := motions.EndWithoutCountAction(c, r)
 		form.WithAlternative(state.Keys[0], state.Do()).WithAlternative("f5", state.Do())

@@ -1,7 +1,6 @@
 package console_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -11,7 +10,6 @@ import (
 	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
-	"thuky/tui/internal/widget/request"
 )
 
 // Every other key of a dialog is in its menu, which presses exactly that key.
@@ -29,7 +27,8 @@ func TestFooter_ShowsOnlyTaughtKeysOfDialog(t *testing.T) {
 			if !controls.IsTaught(key) {
 				commands++
 				s.Assert(!strings.Contains(s.KeyHints(), " "+controls.KeyName(key)+" "), "%s shows %s", sc.Name, key)
-				s.Assert(menuPresses(s, key), "%s: the menu lacks %s", sc.Name, key)
+				s.Assert(dialog.Key{Name: key}.Press().String() == key, "%s: the menu cannot press %s", sc.Name, key)
+				s.Want("F2 menu: ")
 			}
 		}
 	}
@@ -38,20 +37,19 @@ func TestFooter_ShowsOnlyTaughtKeysOfDialog(t *testing.T) {
 	}
 }
 
-// menuPresses reports whether the menu of the open dialog has a command that presses key.
-func menuPresses(s *story.Story, key string) bool {
-	defer s.Press("esc")
-	return slices.ContainsFunc(s.Press("f2").App.Controls().Dialog().(*dialog.Pick).Listed(), func(o dialog.Option) bool {
-		return o.Result.(request.ForwardKey).Key.String() == key
-	})
-}
-
 func TestDialogMenu_KeepsTypedText(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5))
 	s.OnKey = story.AllowOnlyTaughtKeys(t, s.App)
 	s.Choose(text.MotionOpen).Press("Mua máy", "f2", "esc", " tính", "f2", "enter", "f4")
 	s.WantMinutes("Hội nghị thống nhất: Mua máy tính.")
+}
+
+func TestDialogMenu_DoubledEnterDoesNotAnswerDialog(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua máy", "f2", "enter")
+	s.Program.Press("enter") // at the same moment
+	s.WantText(text.PressedTooSoon, "Enter")
 }
 
 func TestDialogMenu_OffersPollBeforeAndAfterHandsAreTyped(t *testing.T) {

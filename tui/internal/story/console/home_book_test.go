@@ -141,7 +141,8 @@ func TestBook_TicksBetweenMeetings(t *testing.T) {
 func TestBook_NeedsOnlyTaughtKeys(t *testing.T) {
 	c := newClub(t)
 	c.OnKey = story.AllowOnlyTaughtKeys(t, c.App)
-	c.WantNot("Ctrl+N")
+	c.Press("f2").WantNot("Ctrl+N")
+	c.Press("esc").WantNot("Ctrl+N")
 	c.Press("tab", "space").Want("▸[✓]", "Recorded for the next meeting")
 	c.Press("f2", "enter").Want("Take minutes for which meeting?")
 }

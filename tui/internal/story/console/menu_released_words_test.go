@@ -42,6 +42,8 @@ func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 		keys    []string
 	}{
 		{lang.Text{"", "print"}, text.ExportName, begun, nil},
+		{lang.Text{"in bien ban", "print the minutes"}, text.ExportName, closed, nil},
+		{lang.Text{"ve danh sach", "list of meetings"}, text.HomeName, begun, nil},
 		{lang.Text{"bieu quyet", ""}, text.MotionOpen, begun, nil},
 		{lang.Text{"be mac", ""}, text.CloseMeetingName, begun, nil},
 		{lang.Text{"cua minh", "own"}, text.HomeOwn, begun, nil},

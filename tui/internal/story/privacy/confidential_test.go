@@ -34,6 +34,19 @@ func TestClosedSession_SetAndLiftedByKeys(t *testing.T) {
 	s.Assert(!kit.HasMarker(minutes()), "the item is public after the undo")
 }
 
+func TestClosedSession_DialogMenuShowsOnlyItsCommands(t *testing.T) {
+	events := append(kit.ClosedSessionEvents(), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+	s := story.OpenMirrored(t, events).Press("f5", "Zebra", "f2")
+	s.WantStrip("Ghi kết quả")
+	s.Press("Quokka").WantNot("Zebra", "Quokka")
+	for _, hide := range [][]string{{"ctrl+r"}, {"f9", "f9"}} {
+		s.Press("esc").WantNot("Zebra")
+		s.Press("ctrl+r").Want("Zebra")
+		s.Press("f2").Press(hide...)
+	}
+	s.Press("esc").WantNot("Zebra")
+}
+
 func TestClosedSession_MirroredScreenHidesMarker(t *testing.T) {
 	during := append(kit.ClosedSessionEvents(), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
 	for _, events := range [][]meeting.Body{during, kit.AfterClosedSession()} {

@@ -93,5 +93,5 @@ func TestReprint_WarnsIfPrintedDraftChanges(t *testing.T) {
 
 func TestReprint_NamesNoElectionToAudience(t *testing.T) {
 	s := story.OpenMirrored(t, story.Nominated(5, 5, 3)).Press("4", "space", "home", "delete", "space")
-	s.Want("Mẫu phiếu đã đổi. Nếu đã in, nhấn F7 để in lại.")
+	s.Want("Mẫu phiếu đã đổi. Nếu đã in, nhấn F7 để xuất lại.")
 }

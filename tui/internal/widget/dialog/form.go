@@ -299,8 +299,9 @@ func (fm *Form) WithAlternative(key string, alternative request.Request) *Form {
 	return fm
 }
 
-// WithCommand lists a shortcut, which another method has added, among the form's keys.
-// It returns fm.
+// WithCommand offers a shortcut in the form's menu. [Form.WithAlternative],
+// [Form.WithHandover] or [Form.WithChoiceKey] gives the shortcut its effect. WithCommand
+// returns fm.
 func (fm *Form) WithCommand(key string, name lang.Text) *Form {
 	fm.commands = append(fm.commands, Key{key, name})
 	return fm

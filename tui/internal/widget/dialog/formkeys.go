@@ -217,7 +217,8 @@ func (fm *Form) Keys() (nextStepKey Key, all []Key) {
 		all = append(all, Key{"tab", text.KeyField})
 	}
 	for _, k := range fm.commands {
-		if fm.alternatives[k.Name] == nil || fm.canSwitch() {
+		isChosen := k.Name == fm.choiceKey.key && fm.chosen[fm.choiceKey.field] == fm.choiceKey.choice
+		if !isChosen && (fm.alternatives[k.Name] == nil || fm.canSwitch()) {
 			all = append(all, k)
 		}
 	}

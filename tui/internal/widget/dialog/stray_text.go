@@ -31,7 +31,9 @@ func (p *Pick) hasStrayText() bool {
 }
 
 // hidesText reports whether the audience must not read the filter text.
-func (p *Pick) hidesText() bool { return p.privateText || (p.openedByLetter && p.hasStrayText()) }
+func (p *Pick) hidesText() bool {
+	return p.privateText || ((p.openedByLetter || p.IsMenu()) && p.hasStrayText())
+}
 
 // canKeepText reports whether the filter text can become a note.
 func (p *Pick) canKeepText() bool { return (p.openedByLetter || p.listsMembers) && p.hasStrayText() }

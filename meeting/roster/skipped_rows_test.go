@@ -306,11 +306,11 @@ func TestFind_ReportsMismatchedTotalRow(t *testing.T) {
 	const scored = "STT;Đơn vị;Số người;Điểm\n1;Vụ A;5;90\n2;Vụ B;7;80,5\n"
 	const subtotals = scored + ";Cộng khối I;;170,5\n3;Vụ C;;70\n;Cộng khối II;;70\n"
 	for list, want := range map[string]string{
-		scored + ";Tổng cộng;;300":                                          "row 4, column 4: the total is 300, but the rows above add up to 170.5",
-		scored + ";Tổng cộng;12;170,5":                                      "",
-		scored + ";Trung bình;;85,25":                                       "",
-		subtotals + ";Tổng cộng;;240,5":                                     "",
-		subtotals + ";Tổng cộng;;250":                                       "row 7, column 4: the total is 250",
+		scored + ";Tổng cộng;;300":      "row 4, column 4: the total is 300, but the rows above add up to 170.5",
+		scored + ";Tổng cộng;12;170,5":  "",
+		scored + ";Trung bình;;85,25":   "",
+		subtotals + ";Tổng cộng;;240,5": "",
+		subtotals + ";Tổng cộng;;250":   "row 7, column 4: the total is 250",
 		"Đơn vị;Điểm\nVụ A;33,3333\nVụ B;33,3333\nVụ C;33,3333\nTổng;100":   "",
 		"Name;Mobile\nAl Kelly;07700 900001\nAnn Lee;07700 900002\nTotal;5": "row 4, column 2: the total is 5",
 		"Name;Mobile\nAl Kelly;07700 900001\nAnn Lee;07700 900002\nTotal;2": "",

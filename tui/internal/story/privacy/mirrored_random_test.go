@@ -35,6 +35,7 @@ type twinSession struct {
 	showsWriting    bool               // the audience may read the editors
 	trail           []string           // the steps so far
 	markers         int                // how many markers have been typed
+	typedAsNames    []string           // markers that were entered in an open list of names
 	privateNotes    []string           // the words typed after "//"
 	seen            map[string]bool    // the markers that any frame has shown
 	savedPrivately  map[string]int     // how many markers were saved under each private key
@@ -162,6 +163,10 @@ func (w *twinSession) checkRecord() {
 			if key == "lines" && strings.Contains(privateValuePattern.ReplaceAllString(record, ""), marker) {
 				continue
 			}
+			// The room may read a name as it is typed, even if the secretary then keeps it as a note.
+			if slices.Contains(w.typedAsNames, marker) {
+				continue
+			}
 			w.assert(!w.seen[marker], "the audience has read the %s %q", key, marker)
 			w.savedPrivately[key]++
 		}
@@ -213,6 +218,9 @@ func (w *twinSession) enterMarker() {
 		if _, field := form.Focused(); field.Label == text.Phone {
 			marker = fmt.Sprintf("0987%06d", w.markers)
 		}
+	}
+	if d := w.mirrored.App.Controls().Dialog(); dialog.TakesName(d) && dialog.FormIn(d) == nil {
+		w.typedAsNames = append(w.typedAsNames, marker)
 	}
 	if w.rand.IntN(2) == 0 {
 		w.step("paste "+marker, func(s *story.Story) { s.Paste(marker) })

@@ -190,6 +190,9 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 	if field.Tabular && strings.Contains(stored, "meeting.Person{") { // a comma separates a name from an office
 		want = strings.TrimSuffix(want, ",")
 	}
+	if strings.Contains(stored, "meeting.GroupsSet{") { // a colon separates a group from its number
+		want = strings.TrimSuffix(want, ":")
+	}
 	if !strings.Contains(stored, want) {
 		t.Errorf("%s: %q was stored as %s", path.label, want, stored)
 	}

@@ -10,8 +10,8 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// A dialog may have keys that are not taught, such as the one that skips a row of a
-// list. The footer does not show them. F2 lists them as the commands of that dialog.
+// A dialog may have keys that are not taught, such as the one that reads a file in another
+// encoding. The footer does not show them. F2 lists them as the commands of that dialog.
 
 // dialogCommands returns the keys of d that its menu offers. It returns nil if F2 opens
 // the main menu from d, and on an assistant's device, which has no menu.
@@ -42,7 +42,8 @@ func (a *App) openDialogMenu(d dialog.Dialog) bool {
 		})
 	}
 	if options != nil {
-		a.dialogs.Open(dialog.NewMenu(text.Capitalise(a.t(text.MenuName)), options, rows, nil))
+		a.dialogMenu = dialog.NewMenu(text.Capitalise(a.t(text.MenuName)), options, rows, nil)
+		a.dialogs.Open(a.dialogMenu)
 	}
 	return options != nil
 }
@@ -59,7 +60,7 @@ func (a *App) runDialogCommand(k dialog.Key) tea.Cmd {
 // dialogBelowMenu returns the dialog whose menu is open, or nil if there is none.
 func (a *App) dialogBelowMenu() dialog.Dialog {
 	open := a.dialogs.All()
-	if top, ok := a.dialogs.Top().(*dialog.Pick); ok && top.IsMenu() && len(open) > 1 {
+	if len(open) > 1 && a.dialogs.Top() == a.dialogMenu {
 		return open[len(open)-2]
 	}
 	return nil

@@ -51,7 +51,7 @@ var winnerWording = newWording(
 var attributions = []attribution{
 	{"mover", newWording(`Người đề xuất: (@)`, `Proposed by (@)`), did(moved)},
 	{"seconder", newWording(`người tán thành: (@)`, `[Ss]econded by (@)`), did(seconded)},
-	{"nominator", newWording(`(@) \(do (@) đề cử\)`, `(@) \(nominated by (@)\)`), wasDoneBy(nominated)},
+	{"nominator", newWording(`(@) \(đề cử: (@)\)`, `(@) \(nominated by (@)\)`), wasDoneBy(nominated)},
 	{
 		"volunteer", newWording(`(@) \(tự (?:ứng cử|đăng ký)\)`, `(@) \(self-nominated\)`),
 		func(s *session, st statement) bool { return slices.Contains(s.acts, act{nominated, st.who, st.who}) },

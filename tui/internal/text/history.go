@@ -54,7 +54,7 @@ var (
 	DetailAgree   = lang.Text{"%s: %d đồng ý, không đếm %d", "%s: %d in favour, %d not counted"}
 	DetailScore   = lang.Text{"%s, %s (%s): %s", "%s, %s (%s): %s"}
 	ActionDone    = lang.Text{"đã xong", "done"}
-	ActionNotDone = lang.Text{"chưa xong", "not done"}
+	ActionNotDone = lang.Text{"chưa xong", "open"}
 )
 
 // DeviceRoles names the role of each device that can enter events.

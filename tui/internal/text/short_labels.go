@@ -50,7 +50,7 @@ var ShortLabels = map[lang.Text]lang.Text{
 	VoteStop:        {"hủy", "cancel vote"},
 	BackToEntry:     {"nhập phiếu", "count"},
 	BackToVotes:     {"về", "back"},
-	CastingFor:      {"chủ trì: có", "Chair: for"},
+	CastingFor:      {"chủ trì: có", "Chair: in favour"},
 	CastingAgainst:  {"chủ trì: không", "Chair: against"},
 	PaperSeal:       {"ghi phiếu", "record"},
 	PaperSpoil:      {"hỏng", "invalid"},

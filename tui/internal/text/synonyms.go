@@ -46,7 +46,7 @@ var Synonyms = map[lang.Text]lang.Text{
 	RoundOpen:           {"bầu cử, phiếu kín", "open the ballot, voting, election, secret, poll"},
 	CombinedPaperChoose: {"một phiếu, gộp phiếu, nhiều danh hiệu", "sheet, several, together, combined, same paper"},
 	QuestionsOpen:       {"phiếu biểu quyết, các tờ trình, phiếu chung", "voting card, poll card, questions, resolutions"},
-	PileEnter:           {"cả xấp, hàng loạt, tất cả đồng ý", "pile, batch, rest"},
+	PileEnter:           {"cả xấp, hàng loạt, tất cả đồng ý", "pile, batch, rest, all remaining cards for"},
 	TitleAdd:            {"bầu cử, chức vụ, chỉ tiêu", "office, ballot, post, position, seats"},
 	TitleEdit:           {"bầu cử, chỉ tiêu, tỷ lệ", "office, ballot, majority, threshold, seats, unopposed, method"},
 	LetterheadAmend: {

@@ -45,10 +45,10 @@ var (
 var (
 	PollHint = lang.Text{
 		"Gõ số thẻ, rồi nhấn Enter (tán thành), - (không), Space (không có ý kiến) hoặc / (chia phiếu).",
-		"Type a card's number, then press Enter (for), - (against), Space (abstaining) or / (split).",
+		"Type a card's number, then press Enter (in favour), - (against), Space (abstaining) or / (split).",
 	}
 	PollShortcutsHint = lang.Text{
-		"Còn lại tán thành: nhấn *. Nhập số tổng: F2.", "If the rest are for, press *. For totals, press F2.",
+		"Còn lại tán thành: nhấn *. Nhập số tổng: F2.", "If the rest are in favour, press *. For totals, press F2.",
 	}
 	PollWaiting      = lang.Text{"chưa ghi", "not entered"}
 	PollTotalledHint = lang.Text{
@@ -136,7 +136,7 @@ var ErrSplit = lang.Errorf(tally.ErrTotals, lang.Text{
 // PollRests holds the labels for counting all voting cards that were not
 // entered as for or as against, and for cancelling that.
 var PollRests = map[tally.Mark]lang.Text{
-	tally.Agree:    {"còn lại tán thành", "the rest are for"},
+	tally.Agree:    {"còn lại tán thành", "the rest are in favour"},
 	tally.Disagree: {"còn lại không tán thành", "the rest are against"},
 	tally.None:     {"thôi tính số còn lại", "stop calculating the rest"},
 }
@@ -144,7 +144,7 @@ var PollRests = map[tally.Mark]lang.Text{
 // PollSides holds the labels for the three answers in a vote by voting cards:
 // for, against and abstaining.
 var PollSides = map[tally.Mark]lang.Text{
-	tally.Agree:    {"tán thành", "for"},
+	tally.Agree:    {"tán thành", "in favour"},
 	tally.Disagree: {"không tán thành", "against"},
 	tally.None:     {"không có ý kiến", "abstaining"},
 }

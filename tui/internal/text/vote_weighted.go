@@ -45,7 +45,7 @@ var (
 
 // Texts for a pile of ballot papers that all have the same marks.
 var (
-	PileEnter      = lang.Text{"các thẻ còn lại tán thành, trừ…", "all remaining cards for, except…"}
+	PileEnter      = lang.Text{"các thẻ còn lại tán thành, trừ…", "all remaining cards in favour, except…"}
 	PileExcept     = lang.Text{"Trừ các thẻ số", "Except cards"}
 	PileExceptHint = lang.Text{
 		"Các thẻ không thu về hoặc đánh dấu khác, như 17 23. Không cần ghi thẻ đã nhập.",

@@ -102,7 +102,7 @@ var (
 	InstructedHint   = lang.Text{
 		"Phiếu đã dặn được tính khi biểu quyết theo số phiếu.", "In a poll, these votes are counted as instructed.",
 	}
-	InstructedFor     = lang.Text{"tán thành", "for"}
+	InstructedFor     = lang.Text{"tán thành", "in favour"}
 	InstructedAgainst = lang.Text{"không tán thành", "against"}
 	InstructedNeither = lang.Text{"không có ý kiến", "abstaining"}
 )

@@ -47,7 +47,11 @@ func openActionLine(f widget.Frame, words string) widget.Line {
 func Action(f widget.Frame, a *book.Action) widget.Preview {
 	m := a.From.View
 	s := newSheet(f, m, text.Capitalise(f.T(text.TagAction)))
-	s.Note = f.Theme.Dim.Render(f.T(text.Outcomes[a.Outcome()]))
+	status := text.ActionNotDone
+	if a.Done {
+		status = text.ActionDone
+	}
+	s.Note = f.Theme.Dim.Render(f.T(status))
 	s.say(widget.Strong, markup.CapitaliseFirstWord(text.PlainTextOnOneLine(a.Text)))
 	s.gap()
 	s.fact(text.BookOwner, a.Owner)

@@ -160,3 +160,18 @@ func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
 	s.Press("enter", "enter")
 	s.WantText(text.RecountPaper, 1, "Lan")
 }
+
+func TestHints_ThatSayF2LeadToFirstPage(t *testing.T) {
+	t.Parallel()
+	for keys, command := range map[string]lang.Text{"1 down": text.ItemSkip, "2": text.MarkLeft} {
+		s := story.Open(t, story.Begun(5, 5)).Press(strings.Fields(keys)...)
+		s.WantForSelection(text.Capitalise(command[lang.Vietnamese]))
+	}
+}
+
+func TestHints_KeepNameOfMeetingGroup(t *testing.T) {
+	hint := meeting.Form{Called: "conference"}.Say(lang.English, text.WriteUpTimeTip)
+	if !strings.Contains(hint, "F2 › "+text.MenuMeeting[lang.English]) {
+		t.Errorf("the hint is %q", hint)
+	}
+}

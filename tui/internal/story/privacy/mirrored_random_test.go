@@ -164,7 +164,7 @@ func (w *twinSession) checkRecord() {
 				continue
 			}
 			// The room may read a name as it is typed, even if the secretary then keeps it as a note.
-			if slices.Contains(w.typedAsNames, marker) {
+			if (key == "lines" || key == "note") && slices.Contains(w.typedAsNames, marker) {
 				continue
 			}
 			w.assert(!w.seen[marker], "the audience has read the %s %q", key, marker)

@@ -72,7 +72,7 @@ func TestDirections_AreShownWithOneKey(t *testing.T) {
 	s.Press("ctrl+r", "ctrl+d").WantRoomOnTop("text", "• Đổi mới thi đua.")
 
 	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
-	s.Press("f2", "enter").WantNot("mới thi đua") // she has not read it yet
+	s.Press("f2", "enter").WantNot("mới thi đua") // the form refuses to save hidden text
 	s.Press("ctrl+r", "f2", "enter").WantRoomOnTop("text", "• Đổi mới thi đua.")
 
 	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4", "ctrl+r", "f4", "6", "left")

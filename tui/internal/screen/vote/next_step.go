@@ -91,24 +91,18 @@ func yieldingToNextEntry(req request.Request) request.Request {
 	return req
 }
 
-// SettleSeats returns a request that shows the declared vote r. If r is already shown,
-// or the room sees the screen, the request asks how to decide the seats or levels
-// that r left open. currentScreen is the number of the screen that is shown.
-func (v *Screen) SettleSeats(c *ui.Context, currentScreen int, r *meeting.Round) request.Request {
+// SettleSeats returns a request that shows the declared vote r, and asks how to
+// decide the seats or levels that r left open.
+func (v *Screen) SettleSeats(c *ui.Context, r *meeting.Round) request.Request {
 	settle, found := ui.FindAction(v.settleSeatsActions(c, r), "enter")
 	show := ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}
-	isShown := currentScreen == ui.VoteScreen && v.isShowing(r)
-	// Behind a slide, showing the result would change nothing that the user can see.
-	if !found || (!isShown && !c.VisibleToRoom) {
+	if !found {
 		return show
 	}
 	if err := settle.Err(); err != nil {
 		return request.Error{Err: err}
 	}
-	if !isShown {
-		return request.Batch{show, settle.Do()}
-	}
-	return settle.Do()
+	return request.Batch{show, settle.Do()}
 }
 
 // continueRound returns a request that shows the vote r. If r is already shown,

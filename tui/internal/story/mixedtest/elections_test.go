@@ -254,11 +254,8 @@ func (s *session) settleSeats(args []string) {
 	e := s.electionNamed(args[0])
 	s.require(len(e.rounds) > 0 && !e.settled, honestF4, "F4 settles the seats of %s, which has none open", e.name)
 	last := e.rounds[len(e.rounds)-1]
-	if s.shownResult == last { // F4 has no screen to show first
-		s.pressF4()
-		s.expect(s.dialog() != nil, honestF4, "F4 does something else than settle the seats")
-	}
-	openWithF4[*dialog.Pick](s)
+	s.pressF4()
+	s.require(isOpen[*dialog.Pick](s), honestF4, "F4 does not ask how to settle the seats")
 	way := meeting.LeaveOpen
 	switch {
 	case len(e.rounds) < 3 && s.chance(60):

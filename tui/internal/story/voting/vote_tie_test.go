@@ -22,6 +22,14 @@ func TestNextStep_SettlesTieOutsideAgendaOrder(t *testing.T) {
 	s.Assert(strings.Contains(s.NextStepLine(), "Xử lý chỉ tiêu còn lại"), "the next step is %q", s.NextStepLine())
 }
 
+func TestNextStep_AsksHowToSettleTieFromAnotherScreen(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Tied(t)).Press("5", "enter")
+	s.Declare()
+	s.Press("tab", "1", "Chủ trì hội ý").Want("Xử lý chỉ tiêu còn lại")
+	s.Press("f4", "boc tham", "enter").WantText(text.SettleHint)
+}
+
 func TestLot_LeavesOutTiedCandidateWhoWithdrew(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Tied(t)).Press("5", "enter")

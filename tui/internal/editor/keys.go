@@ -75,7 +75,7 @@ func (b *Buffer) handleInput(f widget.Frame, msg tea.Msg) (_ request.Request, us
 			b.handleTypedText(f, msg.Text)
 			return nil, true
 		}
-		return b.handleKey(msg.String())
+		return b.handleKey(f, msg.String())
 	}
 	return nil, false
 }
@@ -123,7 +123,7 @@ func repairVietnameseLetters(f widget.Frame, s string) string {
 	return s
 }
 
-func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
+func (b *Buffer) handleKey(f widget.Frame, key string) (_ request.Request, used bool) {
 	if key == "ctrl+u" { // one undo restores exactly the deleted text
 		b.history.endGroup()
 		defer b.history.endGroup()
@@ -141,6 +141,7 @@ func (b *Buffer) handleKey(key string) (_ request.Request, used bool) {
 	var err error
 	switch key {
 	case "enter":
+		b.skipToEndOfHiddenNote(f)
 		b.handleEnterKey()
 	case "shift+enter", "ctrl+j":
 		b.breakLine()

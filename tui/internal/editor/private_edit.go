@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 // Typing the mark makes a line a private note. From then on its entry says so, and no
@@ -131,6 +132,15 @@ func (b *Buffer) insertAtNote(s string) {
 	default:
 		b.cursor.col = max(b.cursor.col, noteMarkEnd(r.text))
 		b.splice(strings.TrimPrefix(s, noteMark+" "))
+	}
+}
+
+// skipToEndOfHiddenNote moves a cursor that is in a private note to the end of the note,
+// if f hides it. Enter then ends the note, instead of splitting it at a point that the
+// secretary cannot see.
+func (b *Buffer) skipToEndOfHiddenNote(f widget.Frame) {
+	if r := b.cursorRow(); f.HidesNotes && r.private && !b.HasSelection() {
+		b.placeCursor(position{row: b.cursor.row, col: len(r.text)})
 	}
 }
 

@@ -1,6 +1,7 @@
 package privacy_test
 
 import (
+	"strings"
 	"testing"
 
 	"thuky/meeting/lang"
@@ -32,6 +33,27 @@ func TestWriting_FinishedPrivateNoteLeavesNoTrace(t *testing.T) {
 	s.Assert(s.Screen() == without.Screen(), "without the note, the screen is\n%s", without.Screen())
 	s.Press("esc", "f8").WantText(text.FactCounts, 0, 0)
 	s.WantNot(text.TagPrivate[lang.Vietnamese])
+}
+
+func TestPrivateNote_EndsWithEnterWhereverItsCursorIsHidden(t *testing.T) {
+	t.Parallel()
+	for editor, open := range map[string][]string{"minutes": {"1", "space"}, "speech": {"3", "ctrl+n"}} {
+		for _, move := range []string{"up", "home", "ctrl+left"} {
+			t.Run(editor+"/"+move, func(t *testing.T) {
+				t.Parallel()
+				s := story.OpenMirrored(t, story.SpeakersQueued()).Press(open...).Press("// hỏi lại zqx")
+				if move == "up" {
+					s.Press("enter", "Trước")
+				}
+				s.Press(move).WantStrip(text.PrivateNoteStrip[lang.Vietnamese])
+				s.Press("enter", "Công khai", "esc")
+				record := kit.RecordText(s)
+				s.Assert(strings.Contains(record, "Công khai"), "the text after the note is not recorded")
+				s.Assert(!strings.Contains(record, "zqx"), "the note is recorded")
+				s.Assert(strings.Contains(savedNotes(s), `"// hỏi lại zqx"`), "the notes are %s", savedNotes(s))
+			})
+		}
+	}
 }
 
 func TestNextStep_SavesMirroredNoteWithoutShowingIt(t *testing.T) {

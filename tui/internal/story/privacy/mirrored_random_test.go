@@ -97,11 +97,36 @@ func (w *twinSession) step(name string, do func(*story.Story)) {
 	if name == "f4" && c.Dialog() == nil && strings.EqualFold(c.NextStep(), c.Frame().T(text.DueBook)) {
 		return // stay in the meeting, because the start screen has no slide
 	}
+	if (name == "esc" || name == "enter") && w.isInHiddenNote() {
+		// Mirrored mode ignores Esc here, and Enter acts at the end of the note.
+		name, do = "end the note", func(s *story.Story) { s.Press("end", "enter") }
+	}
+	if _, picks := c.Dialog().(*dialog.Pick); picks && name == "ctrl+n" {
+		w.forgetTypedName()
+	}
 	w.trail = append(w.trail, name)
 	do(w.mirrored)
 	do(w.plain)
 	w.checkFrame()
 	w.checkRecord()
+}
+
+// isInHiddenNote reports whether the cursor of the mirrored program is in a private note.
+func (w *twinSession) isInHiddenNote() bool {
+	return strings.Contains(w.mirrored.Screen(), w.mirrored.App.Controls().Frame().T(text.PrivateNoteStrip))
+}
+
+// forgetTypedName treats the markers in the field for a new speaker's name as unread. That
+// field is public, but the secretary can move its text to the minutes. Later frames must hide it.
+func (w *twinSession) forgetTypedName() {
+	controls := w.mirrored.App.Controls()
+	strip := dialog.ControlStripFor(controls.Dialog(), controls.Frame())
+	if !strings.EqualFold(strip.Title, controls.Frame().T(text.SpeechAdd)) {
+		return
+	}
+	for _, marker := range markerPattern.FindAllString(strip.Input.Text, -1) {
+		delete(w.seen, marker)
+	}
 }
 
 // asksToLeaveSlides reports whether the mirrored program warns that the room would see a correction.
@@ -336,6 +361,27 @@ func (w *twinSession) randomStep() {
 	}
 }
 
+// tryCommand runs a command, answers its dialogs and takes random steps. The number
+// variant selects the language, and whether the audience may read the editors.
+func (w *twinSession) tryCommand(command string, variant int) {
+	w.mirrored.T.Helper()
+	if variant%4 < 2 {
+		w.showWriting()
+	}
+	w.runCommand(command)
+	w.answerDialog()
+	if variant%2 == 0 {
+		w.press("esc", "ctrl+l")
+	}
+	for range fixture.Times(3, 30) {
+		// Keys that turn the audience's pages have another meaning without a projector.
+		if picture, _ := w.mirrored.App.RoomPicture(); picture.IsText() {
+			break
+		}
+		w.randomStep()
+	}
+}
+
 // Every command is run in mirrored mode and answered with markers, and random
 // keys follow, in either language, with her writing hidden or shown.
 // See twinSession for what is checked after each.
@@ -355,7 +401,8 @@ func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
 		"tied":     story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "a--"),
 		"ended":    append(story.Begun(5, 5), meeting.Closed{}),
 	}
-	steps, private, done := fixture.Times(3, 30), map[string]int{}, map[string]bool{}
+	private, done := map[string]int{}, map[string]bool{}
+	var cases, finished int
 	for at, name := range slices.Sorted(maps.Keys(states)) {
 		for i, command := range commandsToTry(story.OpenMirrored(t, states[name])) {
 			if done[command] && !*story.Long {
@@ -365,31 +412,23 @@ func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
 			if !seeded.InSample(len(done)) {
 				continue
 			}
-			w := newTwinSession(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), states[name], images)
-			w.trail = append(w.trail, name)
-			if i%4 < 2 {
-				w.showWriting()
-			}
-			w.runCommand(command)
-			w.answerDialog()
-			if i%2 == 0 {
-				w.press("esc", "ctrl+l")
-			}
-			for range steps {
-				// Keys that turn the audience's pages have another meaning without a projector.
-				if picture, _ := w.mirrored.App.RoomPicture(); picture.IsText() {
-					break
+			cases++
+			t.Run(name+"/"+command, func(t *testing.T) {
+				w := newTwinSession(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), states[name], images)
+				w.tryCommand(command, i)
+				for key, n := range w.savedPrivately {
+					private[key] += n
 				}
-				w.randomStep()
-			}
-			for key, n := range w.savedPrivately {
-				private[key] += n
-			}
+				finished++
+			})
 		}
+	}
+	if finished < cases || !seeded.Exhaustive() {
+		return // only the whole sweep reaches every private field
 	}
 	t.Logf("markers in private fields: %v", private)
 	for _, key := range []string{"note", "reason", "phone", "text", "lines"} {
-		if private[key] == 0 && seeded.Exhaustive() {
+		if private[key] == 0 {
 			t.Errorf("no marker was saved as a %s", key)
 		}
 	}

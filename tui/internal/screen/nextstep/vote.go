@@ -141,6 +141,6 @@ func settleSeatsStep(s situation) (lang.Text, handler) {
 		label = text.DueLevels
 	}
 	return s.c.Literal(label, s.due.Title.Name), func() request.Request {
-		return s.voting.SettleSeats(s.c, s.due.Round)
+		return s.voting.SettleSeats(s.c, s.screen, s.due.Round)
 	}
 }

@@ -92,8 +92,9 @@ func yieldingToNextEntry(req request.Request) request.Request {
 }
 
 // SettleSeats returns a request that shows the declared vote r, and asks how to
-// decide the seats or levels that r left open.
-func (v *Screen) SettleSeats(c *ui.Context, r *meeting.Round) request.Request {
+// decide the seats or levels that r left open. currentScreen is the number of the
+// screen that is shown.
+func (v *Screen) SettleSeats(c *ui.Context, currentScreen int, r *meeting.Round) request.Request {
 	settle, found := ui.FindAction(v.settleSeatsActions(c, r), "enter")
 	show := ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}
 	if !found {
@@ -101,6 +102,9 @@ func (v *Screen) SettleSeats(c *ui.Context, r *meeting.Round) request.Request {
 	}
 	if err := settle.Err(); err != nil {
 		return request.Error{Err: err}
+	}
+	if currentScreen == ui.VoteScreen && v.isShowing(r) {
+		return settle.Do() // showing r again would leave the selected stage of its count
 	}
 	return request.Batch{show, settle.Do()}
 }

@@ -97,16 +97,18 @@ func (w *twinSession) step(name string, do func(*story.Story)) {
 	if name == "f4" && c.Dialog() == nil && strings.EqualFold(c.NextStep(), c.Frame().T(text.DueBook)) {
 		return // stay in the meeting, because the start screen has no slide
 	}
-	if (name == "esc" || name == "enter") && w.isInHiddenNote() {
-		// Mirrored mode ignores Esc here, and Enter acts at the end of the note.
-		name, do = "end the note", func(s *story.Story) { s.Press("end", "enter") }
-	}
 	if _, picks := c.Dialog().(*dialog.Pick); picks && name == "ctrl+n" {
 		w.forgetTypedName()
 	}
 	w.trail = append(w.trail, name)
+	switch {
+	case name == "esc" && w.isInHiddenNote(): // the mirrored program must ignore it
+	case name == "enter" && w.isInHiddenNote():
+		w.plain.Press("end", "enter")
+	default:
+		do(w.plain)
+	}
 	do(w.mirrored)
-	do(w.plain)
 	w.checkFrame()
 	w.checkRecord()
 }

@@ -35,10 +35,10 @@ func TestWriting_FinishedPrivateNoteLeavesNoTrace(t *testing.T) {
 	s.WantNot(text.TagPrivate[lang.Vietnamese])
 }
 
-func TestPrivateNote_EndsWithEnterWhereverItsCursorIsHidden(t *testing.T) {
+func TestHiddenNote_EndsWithEnterFromAnyPosition(t *testing.T) {
 	t.Parallel()
 	for editor, open := range map[string][]string{"minutes": {"1", "space"}, "speech": {"3", "ctrl+n"}} {
-		for _, move := range []string{"up", "home", "ctrl+left"} {
+		for _, move := range []string{"up", "home", "ctrl+left", "shift+left"} {
 			t.Run(editor+"/"+move, func(t *testing.T) {
 				t.Parallel()
 				s := story.OpenMirrored(t, story.SpeakersQueued()).Press(open...).Press("// hỏi lại zqx")

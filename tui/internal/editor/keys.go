@@ -144,6 +144,7 @@ func (b *Buffer) handleKey(f widget.Frame, key string) (_ request.Request, used 
 		b.skipToEndOfHiddenNote(f)
 		b.handleEnterKey()
 	case "shift+enter", "ctrl+j":
+		b.skipToEndOfHiddenNote(f)
 		b.breakLine()
 	case "tab":
 		err = b.handleTabKey(1)

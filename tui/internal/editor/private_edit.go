@@ -136,8 +136,8 @@ func (b *Buffer) insertAtNote(s string) {
 }
 
 // skipToEndOfHiddenNote moves a cursor that is in a private note to the end of the note,
-// if f hides notes. Enter then ends the note, instead of splitting it at a point that the
-// secretary cannot see. A selection is kept only if it contains a whole note.
+// if f hides notes. A line break then ends the note, instead of splitting it at a point that
+// the secretary cannot see. A selection is kept only if it contains a whole note.
 func (b *Buffer) skipToEndOfHiddenNote(f widget.Frame) {
 	r := b.cursorRow()
 	if f.HidesNotes && r.private && b.NotesReplacedBy(tea.KeyPressMsg{Code: tea.KeyEnter}) == 0 {

@@ -38,7 +38,9 @@ func TestWriting_FinishedPrivateNoteLeavesNoTrace(t *testing.T) {
 func TestHiddenNote_EndsWithEnterFromAnyPosition(t *testing.T) {
 	t.Parallel()
 	for editor, open := range map[string][]string{"minutes": {"1", "space"}, "speech": {"3", "ctrl+n"}} {
-		for _, move := range []string{"up", "home", "ctrl+left", "shift+left"} {
+		for move, enter := range map[string]string{
+			"up": "enter", "home": "enter", "ctrl+left": "enter", "shift+left": "enter", "left": "ctrl+j",
+		} {
 			t.Run(editor+"/"+move, func(t *testing.T) {
 				t.Parallel()
 				s := story.OpenMirrored(t, story.SpeakersQueued()).Press(open...).Press("// hỏi lại zqx")
@@ -46,7 +48,7 @@ func TestHiddenNote_EndsWithEnterFromAnyPosition(t *testing.T) {
 					s.Press("enter", "Trước")
 				}
 				s.Press(move).WantStrip(text.PrivateNoteStrip[lang.Vietnamese])
-				s.Press("enter", "Công khai", "esc")
+				s.Press(enter, "Công khai", "esc")
 				record := kit.RecordText(s)
 				s.Assert(strings.Contains(record, "Công khai"), "the text after the note is not recorded")
 				s.Assert(!strings.Contains(record, "zqx"), "the note is recorded")

@@ -104,7 +104,7 @@ func (v *Screen) SettleSeats(c *ui.Context, currentScreen int, r *meeting.Round)
 		return request.Error{Err: err}
 	}
 	if currentScreen == ui.VoteScreen && v.isShowing(r) {
-		return settle.Do() // showing r again would leave the selected stage of its count
+		return settle.Do() // showing r again would reset the selected stage of its count
 	}
 	return request.Batch{show, settle.Do()}
 }

@@ -41,6 +41,8 @@ type reading struct {
 	formColumns            int // the number of leading columns that an online form added
 	titles                 []roster.Line
 	ruleLine               int // the line of a Markdown separator below the headings, or 0
+
+	doubt lang.Text // a notice that the headings may be a ballot paper; may be empty
 }
 
 // An election is a set of columns that together hold one vote.
@@ -132,9 +134,6 @@ func (s sample) read(given Layout, system *system, weighted bool) (r reading, er
 	default:
 		r.election, err = newSurvey(s).findRankedElection(r.election, s.checkStandardHeader() == nil)
 	}
-	if err == nil && r.shape == ColumnPerCandidate {
-		err = s.checkCandidateHeadings(r.columns, system, weighted)
-	}
 	return r, err
 }
 
@@ -221,6 +220,9 @@ func (r reading) describe(names []string) []lang.Text {
 		lines = append(lines, lang.Text{
 			"Bỏ qua dòng %d, là đường kẻ dưới dòng tên cột.", "Ignored line %d, a separator below the headings.",
 		}.With(r.ruleLine))
+	}
+	if r.doubt != noProblem {
+		lines = append(lines, r.doubt)
 	}
 	return lines
 }

@@ -97,7 +97,7 @@ func (s survey) readChosenColumns(e election) (election, error) {
 	if e.shape == ColumnPerChoice {
 		e.columns = s.sortByRank(e.columns)
 	}
-	return e, s.checkHasHeadings(e)
+	return e, nil
 }
 
 // sortByRank returns columns in the order of the ranks in their headings. It keeps
@@ -157,7 +157,8 @@ func (s survey) findDoubtfulColumns(e election, open []int) (doubtful []int) {
 	mayCount := func(cell string) bool {
 		_, err := strconv.ParseFloat(cell, 64)
 		isScientific := err == nil && strings.ContainsAny(cell, "eE")
-		return answers[cell] || isNumber(cell) || isRank(cell) || isScientific
+		isCandidate := answers[cell] && e.shape != ColumnPerCandidate
+		return isCandidate || isNumber(cell) || isRank(cell) || isScientific
 	}
 	isDoubtful := func(column int) bool {
 		if !slices.Contains(e.columns, column) {
@@ -233,6 +234,9 @@ func (s survey) checkRanking(e election, isShapeGiven bool) error {
 		return clashes > 1 && 2*clashes > all
 	}
 	for _, answer := range slices.Sorted(maps.Keys(s.answersIn(e.columns))) {
+		if e.shape == ColumnPerCandidate && !isRank(answer) {
+			return nil // the count refuses the word, and names its cell
+		}
 		if problem := checkScannerWord(answer); problem != noProblem {
 			return s.fileError(lang.Same("%s"), problem)
 		}
@@ -261,7 +265,7 @@ func (s survey) checkRanking(e election, isShapeGiven bool) error {
 				"If they are, add “--shape %s”",
 		}, formatColumns(e.columns), string(e.shape))
 	}
-	return s.checkHasHeadings(e)
+	return nil
 }
 
 // ordersDiffer reports whether two voters put two names in opposite orders. The
@@ -283,28 +287,4 @@ func (s survey) ordersDiffer(e election) bool {
 		}
 	}
 	return false
-}
-
-// checkHasHeadings returns an error if the first row is a ballot paper, which would
-// not be counted.
-func (s survey) checkHasHeadings(e election) error {
-	answers := map[string]bool{}
-	for _, counts := range s.answers {
-		for cell := range counts {
-			answers[cell] = true
-		}
-	}
-	for cell := range s.answers[e.columns[0]] {
-		for _, choice := range e.choices([]string{cell}) {
-			answers[choice] = true
-		}
-	}
-	first := e.choices([]string{s.header.Cells[e.columns[0]]})[0]
-	if e.shape == ColumnPerCandidate || !answers[first] {
-		return nil
-	}
-	return s.headingError(e.columns[0], lang.Text{
-		"dòng này có vẻ là một phiếu. Hãy chèn một dòng tiêu đề cột lên trên",
-		"this row looks like a ballot paper. Insert a row of headings above it",
-	})
 }

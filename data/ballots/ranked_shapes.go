@@ -20,11 +20,26 @@ func (s survey) proposeElections(open []int) []election {
 // columnsWithRanks returns the columns that mostly hold ranks, or share a rank with
 // a column that does. Their other cells are mistakes, which the count reports.
 func (s survey) columnsWithRanks(columns []int) []int {
-	ranks := s.answersIn(slices.DeleteFunc(slices.Clone(columns), func(c int) bool { return !s.mostly(c, isRank) }))
+	ranks := s.answersIn(slices.DeleteFunc(slices.Clone(columns), func(column int) bool {
+		return !s.mostly(column, isRank) && !s.hasRanksAmongFillers(column, len(columns))
+	}))
 	return slices.DeleteFunc(slices.Clone(columns), func(column int) bool {
 		shared, _ := s.countAnswers(column, func(cell string) bool { return ranks[cell] && isRank(cell) })
 		return shared == 0
 	})
+}
+
+// hasRanksAmongFillers reports whether a column has ranks up to last, and otherwise only a
+// word or two, such as "Pass", for the voters who gave none.
+func (s survey) hasRanksAmongFillers(column, last int) bool {
+	const maxFillers = 2
+	ranks := 0
+	for cell := range s.answers[column] {
+		if m, ok := parseRank(cell); ok && m <= rankMark(last) && wordsAfterRank(cell) == "" {
+			ranks++
+		}
+	}
+	return ranks > 0 && len(s.answers[column])-ranks <= maxFillers && !namesChoice(s.header.Cells[column])
 }
 
 // findGrids returns the elections with a column for each candidate. The columns of

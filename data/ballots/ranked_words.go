@@ -75,7 +75,7 @@ func rankMark(rank int) tally.Mark {
 // isUnranked reports whether a cell says that the voter made no choice.
 func isUnranked(cell string) bool {
 	return isAbstention(cell) ||
-		slices.Contains([]string{"0", "-", "n/a", "no preference", "unranked"}, name.Fold(cell))
+		slices.Contains([]string{"0", "-", "n/a", "no opinion", "no preference", "unranked"}, name.Fold(cell))
 }
 
 // wordsBeforeRank is the set of words, converted by name.Search, that may precede

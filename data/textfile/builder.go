@@ -201,7 +201,7 @@ func (b *builder) restoreHeadingAndListLevels(lines []string) []string {
 		marker, text, _ := strings.Cut(lines[at], " ")
 		switch block.Kind {
 		case markup.Heading:
-			lines[at] = strings.Repeat("#", min(max(1, block.Level), deepestHeading)) + " " + text
+			lines[at] = markup.HeadingMark(block.Level) + " " + text
 		case markup.ListItem:
 			if block.Marker != "" && !markup.Marker(block.Marker).IsBullet() {
 				marker = block.Marker

@@ -163,7 +163,7 @@ func joinWrappedPrivateLines(text string, isKept bool) (lines []string) {
 // does, because the secretary can still print it. A report drops its notes, and must lose no text.
 func continuesNote(line, next string, width int, isKept bool) bool {
 	marker, _ := markup.CutPastedMarker(next)
-	isMarked := marker != "" || markup.Scan(next).Kind != markup.Paragraph || strings.HasPrefix(next, "####")
+	isMarked := marker != "" || markup.Scan(next).Kind != markup.Paragraph
 	startsBlock := isMarked || isPrivate(next) || startsWithLabel(next)
 	if startsBlock || !isProse(next) || lineWidth(line) < narrowestWrap {
 		return false

@@ -51,6 +51,14 @@ type Prefix struct {
 	End  int    // the offset of the line's text
 }
 
+const deepestHeadingMark = "######" // as in Markdown
+
+// HeadingMark returns the number signs that start a heading of the given depth, which it
+// limits to the range from 1 to 6.
+func HeadingMark(depth int) string {
+	return deepestHeadingMark[:min(max(depth, 1), len(deepestHeadingMark))]
+}
+
 // Scan returns the prefix of line, which must not be indented. It sees only that line, so it
 // takes a quantity such as "1.5" for a list marker, where [Parse] may not.
 func Scan(line string) Prefix {
@@ -60,7 +68,7 @@ func Scan(line string) Prefix {
 	case !found:
 	case mark == ">":
 		return Prefix{Quotation, mark, len(line) - len(text)}
-	case mark == "#", mark == "##", mark == "###":
+	case mark != "" && strings.HasPrefix(deepestHeadingMark, mark):
 		return Prefix{Heading, mark, len(line) - len(text)}
 	case Marker(mark).isValid():
 		return Prefix{ListItem, mark, len(line) - len(strings.TrimLeft(text, " "))}
@@ -130,8 +138,8 @@ func (p *Parser) Parse(lines []string) []Block {
 	return blocks
 }
 
-// IsHeading reports whether line is a sub-heading. It starts with "# ", "## " or
-// "### ". The minutes print the last of those one level below the others.
+// IsHeading reports whether line is a sub-heading. It starts with one to six number
+// signs and a space.
 func IsHeading(line string) bool { return Scan(line).Kind == Heading }
 
 // PlainLines returns the words of a text without markers and styles: one line

@@ -60,7 +60,7 @@ var parseTests = map[string]string{
 	"A. a⏎IV. b⏎V. c":                    "L1[A.] a ⏎ L2[IV.] b ⏎ L2[V.] c",
 	"8. A⏎8.1 B⏎8.1.1 C⏎8.2. D":          "L1[8.] A ⏎ L2[8.1] B ⏎ L3[8.1.1] C ⏎ L2[8.2.] D",
 	"A. Smith spoke":                     "L1[A.] Smith spoke",
-	"## Two⏎#### Four":                   "H Two ⏎ #### Four",
+	"## Two⏎###### Six⏎####### No":       "H Two ⏎ H Six ⏎ ####### No",
 	"2026. A good year⏎#3⏎>50%":          "2026. A good year ⏎ #3 ⏎ >50%",
 	"2*3*4⏎_x_⏎a * b * c⏎*open":          "2*3*4 ⏎ _x_ ⏎ a * b * c ⏎ *open",
 	"- Hedges⏎The clerk will write⏎+ B":  "L1[-] Hedges ⏎ The clerk will write ⏎ L1[+] B",

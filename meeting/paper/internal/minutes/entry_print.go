@@ -46,9 +46,7 @@ func (w *writer) fillPrintedTextOfSection(s *Section) {
 		}
 	}
 	w.setPrintedTextOfTypedEntries(typed, level+1)
-	if s.ID != meeting.AnnexSection { // the title of an annex is a heading without a mark
-		lowerNestedSubheadings(s.Entries)
-	}
+	nestSubheadings(s.ID, s.Entries)
 	w.printRowsAsTablesOfActions(s.Entries)
 	w.printTasksOfTypedDecisions(s.Entries)
 	w.styleEntries(s)
@@ -101,31 +99,6 @@ func (w *writer) setPrintedTextOfTypedEntries(entries []*Entry, headingLevel int
 		e.Printed = withHeadingLevel(prose.BlocksFromParsedMarkup(parser.Parse(lines[i])), headingLevel)
 		if len(lines[i]) == 0 {
 			e.Printed = []document.Block{}
-		}
-	}
-}
-
-// lowerNestedSubheadings prints each "###" heading of the typed entries one level deeper, if a
-// higher sub-heading precedes it.
-func lowerNestedSubheadings(entries []Entry) {
-	hasParent := false
-	for _, e := range entries {
-		lines := e.Lines
-		for i, b := range e.Printed {
-			heading, isHeading := b.(document.Heading)
-			if !isHeading || e.Kind != TextEntry {
-				continue
-			}
-			at := slices.IndexFunc(lines, markup.IsHeading)
-			if at < 0 {
-				break
-			}
-			isNested := markup.Scan(lines[at]).Mark == "###"
-			if isNested && hasParent {
-				heading.Level = min(heading.Level+1, document.MaxHeadingLevel)
-				e.Printed[i] = heading
-			}
-			hasParent, lines = hasParent || !isNested, lines[at+1:]
 		}
 	}
 }

@@ -141,11 +141,13 @@ func (m model) format(u unit, replaces bool) string {
 	}
 	b := m.block(u, replaces)
 	source := markup.Format([]markup.Block{b})[0]
-	hadOneMark := replaces && strings.HasPrefix(m.source, "# ")
-	if b.Kind == markup.Heading && !hadOneMark { // a single mark would start an agenda item
-		return "#" + source
+	switch {
+	case b.Kind != markup.Heading:
+		return source
+	case replaces && markup.IsHeading(m.source):
+		return markup.Scan(m.source).Mark + strings.TrimPrefix(source, "#")
 	}
-	return source
+	return "#" + source // a single mark would start an agenda item
 }
 
 // block converts the paragraph u to a block of markup.

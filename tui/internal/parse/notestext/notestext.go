@@ -55,7 +55,7 @@ type Line struct {
 	rule     string // the rule that follows the header of a table
 
 	listsSeveral bool // its commas separate people, although it is a list item
-	isNested     bool // it is a sub-heading within another
+	nesting      int  // how much deeper it is than the highest sub-heading above it
 
 	confirmed *label.ActionTable // the table that it starts, once the secretary has chosen the columns
 }
@@ -197,10 +197,7 @@ func (l Line) format(language lang.Lang, covering Role) string {
 		}
 		return "# " + l.Source
 	case Subheading:
-		if l.isNested {
-			return "### " + l.Source
-		}
-		return "## " + l.Source
+		return markup.HeadingMark(len("##")+l.nesting) + " " + l.Source
 	case Label:
 		if read.Kind == label.Text {
 			return l.Source + ":"

@@ -281,7 +281,7 @@ func (d *Draft) proposeHeadings() {
 		next := slices.IndexFunc(below, func(b Line) bool { return b.depth > 0 })
 		switch {
 		case itemDepth > 0 && subDepth > 0 && l.depth > subDepth:
-			d.Lines[i].Role, d.Lines[i].isNested = Subheading, true
+			d.Lines[i].Role, d.Lines[i].nesting = Subheading, l.depth-subDepth
 		case itemDepth > 0 && l.depth > itemDepth:
 			d.Lines[i].Role, subDepth = Subheading, l.depth
 		case l.labelKind() == label.Present && !label.IsListItem(l.Source),

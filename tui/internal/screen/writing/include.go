@@ -37,7 +37,7 @@ func (e *Editor) IncludeFile(meetingID, path string) request.Request {
 		r := insertedFile{fileName: fileName, lines: lines, dropped: dropped}
 		// The lengths differ only if the file has changed in between.
 		if outline, _, _ := files.ReadOutline(path); len(outline) == len(lines) {
-			r.title = titleLength(lines, outline)
+			r.lines, r.title = withHeadingDepths(lines, outline), titleLength(lines, outline)
 		}
 		return ui.Reply{MeetingID: meetingID, Do: func(c *ui.Context) request.Request {
 			if err != nil {
@@ -64,7 +64,7 @@ func (e *Editor) insertionPointPicker(c *ui.Context, r insertedFile) dialog.Dial
 	}
 	if changes != "" {
 		options = append(options, option(text.IncludeUnchanged, c.T(text.IncludeUnchangedNote),
-			func() { e.buffer.InsertLines(r.lines) }, r.summary(c, r.lines)))
+			func() { e.buffer.InsertLines(rankHeadings(r.lines)) }, r.summary(c, r.lines)))
 	}
 	return dialog.NewPick(r.fileName, options, nil)
 }
@@ -94,7 +94,7 @@ func (r insertedFile) fittedLines(c *ui.Context) (lines []string, changes string
 		}
 		notes = append(notes, c.T(format, strings.Join(words, " ")))
 	}
-	lines, closing := cutClosingBlock(r.lines[r.title:], startsWithLetterhead(r.lines))
+	lines, closing := cutClosingBlock(rankHeadings(r.lines[r.title:]), startsWithLetterhead(r.lines))
 	noteOmission(text.IncludeWithoutTitle, r.lines[:r.title])
 	noteOmission(text.IncludeWithoutClosing, closing)
 	if c.Meeting.Info.Locale.Lang() == lang.Vietnamese {
@@ -116,8 +116,8 @@ func (r insertedFile) annexLines() []string {
 	if blocks := markup.Parse(r.lines[:1]); len(blocks) > 0 {
 		title, kind := markup.Text(blocks[0].Spans), blocks[0].Kind
 		if kind == markup.Heading || (kind == markup.Paragraph && len(strings.Fields(title)) <= maxTitleWords) {
-			return append([]string{title}, r.lines[1:]...)
+			return append([]string{title}, rankHeadings(r.lines[1:])...)
 		}
 	}
-	return append([]string{strings.TrimSuffix(r.fileName, filepath.Ext(r.fileName))}, r.lines...)
+	return append([]string{strings.TrimSuffix(r.fileName, filepath.Ext(r.fileName))}, rankHeadings(r.lines)...)
 }

@@ -98,6 +98,47 @@ func closingLength(blocks []markup.Block) int {
 	return len(blocks)
 }
 
+// headingDepth returns the number of signs that start a heading, or 0 for any other line.
+func headingDepth(line string) int {
+	if !markup.IsHeading(line) {
+		return 0
+	}
+	return len(markup.Scan(line).Mark)
+}
+
+// withHeadingDepths returns a copy of lines that has the headings of outline.
+func withHeadingDepths(lines, outline []string) []string {
+	lines = slices.Clone(lines)
+	for i, line := range outline {
+		if markup.IsHeading(line) {
+			lines[i] = line
+		}
+	}
+	return lines
+}
+
+// rankHeadings returns a copy of a report whose highest headings start with "#". The lower
+// ranks continue from "###", because the minutes print "##" like "#".
+func rankHeadings(lines []string) []string {
+	var depths []int
+	for _, line := range lines {
+		if depth := headingDepth(line); depth > 0 && !slices.Contains(depths, depth) {
+			depths = append(depths, depth)
+		}
+	}
+	slices.Sort(depths)
+	ranked := slices.Clone(lines)
+	for i, line := range lines {
+		switch rank := slices.Index(depths, headingDepth(line)); {
+		case rank == 0:
+			ranked[i] = "#" + strings.TrimLeft(line, "#")
+		case rank > 0:
+			ranked[i] = markup.HeadingMark(len("##")+rank) + strings.TrimLeft(line, "#")
+		}
+	}
+	return ranked
+}
+
 // demoteHeadings returns a copy of a Vietnamese report in which the numbered lines in bold
 // are sub-headings, and no heading is in capitals. Either would look at least as
 // important as the heading of the agenda item.
@@ -113,7 +154,8 @@ func demoteHeadings(lines []string) []string {
 		if isInCapitals(b) {
 			words = inSentenceCase(words, spellings)
 		}
-		demoted[b.Line] = "# " + strings.TrimSpace(string(marker)+" "+words)
+		mark := markup.HeadingMark(headingDepth(lines[b.Line]))
+		demoted[b.Line] = mark + " " + strings.TrimSpace(string(marker)+" "+words)
 	}
 	return demoted
 }
@@ -186,8 +228,7 @@ func headingStyle(b markup.Block, outline []string) style {
 	if b.Kind != markup.Heading {
 		return style{bold: isBold(b), capitals: isInCapitals(b)}
 	}
-	line := outline[b.Line]
-	return style{depth: len(line) - len(strings.TrimLeft(line, "#"))}
+	return style{depth: headingDepth(outline[b.Line])}
 }
 
 func isBold(b markup.Block) bool {

@@ -44,7 +44,8 @@ func rankBelowItem(lines []string) []string {
 			case number == "":
 				open = nil
 			case seriesOf(number) == subheadings, number.IsBullet():
-				open, ranked[b.Line] = nil, "### "+words
+				depth := max(len("###"), headingDepth(lines[b.Line]))
+				open, ranked[b.Line] = nil, markup.HeadingMark(depth)+" "+words
 			default:
 				ranked[b.Line] = open.dashFor(b) + " *" + markup.Escape(words) + "*"
 			}

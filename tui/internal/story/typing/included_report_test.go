@@ -36,8 +36,8 @@ func TestIncludedReport_FitsIntoItem(t *testing.T) {
 		"1. **CNTT Ở BỘ TƯ PHÁP**\nCả Bộ Tư pháp dùng.": "# a) CNTT ở Bộ Tư pháp\nCả Bộ Tư pháp dùng.",
 
 		"|BỘ|CỘNG HÒA|\nBÁO CÁO\nĐã xong.":             "Đã xong.",
-		"# Báo cáo\n## Thu\nĐủ.\n## Chi\nHết.":         "## Thu\nĐủ.\n## Chi\nHết.",
-		"# Báo cáo\nMở đầu.\n## Thu\nĐủ.":              "Mở đầu.\n## Thu\nĐủ.",
+		"# Báo cáo\n## Thu\nĐủ.\n## Chi\nHết.":         "# Thu\nĐủ.\n# Chi\nHết.",
+		"# Báo cáo\nMở đầu.\n## Thu\nĐủ.":              "Mở đầu.\n# Thu\nĐủ.",
 		"A. Năm nay\nI. Thu\nII. Chi":                  "a) Năm nay\n- Thu\n- Chi",
 		"# Thu\nĐủ.\n# Chi\nHết.":                      "# Thu\nĐủ.\n# Chi\nHết.",
 		"# Chỉ có tên":                                 "# Chỉ có tên",

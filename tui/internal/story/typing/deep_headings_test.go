@@ -1,0 +1,22 @@
+package typing_test
+
+import (
+	"testing"
+
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+)
+
+func TestHeadings_KeepTheirRankAtEveryDepth(t *testing.T) {
+	t.Parallel()
+	const report = "Leaks.\n#### Roof\nOld.\n##### Tiles\nFew.\n###### Nails\nNone.\n#### Gate\nSound."
+	for _, s := range []*story.Story{
+		pastePage(t, "# Hall\n"+report),
+		pasteNotes(t, "# Hall\n"+report+"\n# Jobs\nNone.").Press("3/11/2020", "enter", "enter"),
+		chooseReport(story.Open(t, kit.AtReport()), report).Press("enter", "esc"),
+	} {
+		wantPrinted(t, s, 1, "\n#### Roof", "\n##### Tiles", "\n###### Nails", "\n#### Gate")
+	}
+	annex := chooseReport(story.Open(t, kit.AtReport()), report).Press("down", "enter", "esc")
+	wantPrinted(t, annex, 1, "\n### Roof", "\n#### Tiles", "\n##### Nails", "\n### Gate")
+}

@@ -1,6 +1,7 @@
 package data
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -44,12 +45,6 @@ func checkSignedCopy(m *meeting.Meeting, folder string) error {
 // payload that records the copy.
 func (be Backend) KeepSigned(m *meeting.Meeting, path string) (meeting.SignedCopyKept, error) {
 	path = table.Pasted(path)
-	if !slices.Contains(scanExtensions, strings.ToLower(filepath.Ext(path))) {
-		return meeting.SignedCopyKept{}, lang.Errorf(nil, lang.Text{
-			"%s không phải là bản quét hay ảnh chụp. Hãy chọn tệp PDF, JPG hoặc PNG.",
-			"%s is not a scan or a photograph. Choose a PDF, JPG or PNG file.",
-		}, filepath.Base(path))
-	}
 	f, err := regular.Open(path)
 	if err != nil {
 		return meeting.SignedCopyKept{}, fault.Reading(path, err, fault.ErrNoFile)
@@ -61,19 +56,39 @@ func (be Backend) KeepSigned(m *meeting.Meeting, path string) (meeting.SignedCop
 	if len(content) > handover.MaxPaper { // too large for a handover file
 		return meeting.SignedCopyKept{}, &fault.Error{Kind: fault.ErrTooLarge, Path: path}
 	}
+	extension := scanExtension(path, content)
+	if !slices.Contains(scanExtensions, extension) {
+		return meeting.SignedCopyKept{}, lang.Errorf(nil, lang.Text{
+			"%s không phải là bản quét hay ảnh chụp. Hãy chọn tệp PDF, JPG hoặc PNG.",
+			"%s is not a scan or a photograph. Choose a PDF, JPG or PNG file.",
+		}, filepath.Base(path))
+	}
 	sum := sha256.Sum256(content)
 	scan := meeting.SignedCopyKept{Sum: hex.EncodeToString(sum[:])}
-	fileName := signedCopyName.In(m.Info.Locale.Lang()) + "-" + scan.Sum[:8] + strings.ToLower(filepath.Ext(path))
+	fileName := signedCopyName.In(m.Info.Locale.Lang()) + "-" + scan.Sum[:8] + extension
 	path, err = export.Write(be.createMeetingFolder(m), fileName,
 		func(w io.Writer) error { _, err := w.Write(content); return err })
 	scan.File = filepath.Base(path)
 	return scan, err
 }
 
+// scanExtension returns the extension that suits the content of a scan, or else that of path.
+func scanExtension(path string, content []byte) string {
+	for signature, extension := range map[string]string{"%PDF-": ".pdf", "\x89PNG": ".png", "\xff\xd8\xff": ".jpg"} {
+		isSynonym := extension == ".jpg" && strings.EqualFold(filepath.Ext(path), ".jpeg")
+		if bytes.HasPrefix(content, []byte(signature)) && !isSynonym {
+			return extension
+		}
+	}
+	return strings.ToLower(filepath.Ext(path))
+}
+
 var signedCopyName = lang.Text{"bien-ban-da-ky", "signed-minutes"}
 
 // SignedFiles returns the PDF and image files in the folders that RosterFiles
 // searches, newest first.
-func (be Backend) SignedFiles() []string { return be.findUserFiles(scanExtensions...) }
+func (be Backend) SignedFiles() []string {
+	return be.findUserFiles(append([]string{".jfif", ".webp", ".gif", ".bmp"}, scanExtensions...)...)
+}
 
 var scanExtensions = []string{".pdf", ".jpg", ".jpeg", ".png"}

@@ -3,7 +3,9 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/tui/internal/screen/importer"
 	"thuky/tui/internal/screen/openfile"
+	"thuky/tui/internal/screen/scores"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -21,6 +23,10 @@ func (a *App) addOpenFileHandlers(t handlerTable) {
 	onRun(t, func(r ui.OpenFile) tea.Cmd { return a.handle(openfile.Open(current(), r)) })
 	onRun(t, func(r ui.ReadTextFile) tea.Cmd { return a.handle(openfile.ChooseAgenda(current(), r)) })
 	onRun(t, func(r openfile.WithContext) tea.Cmd { return a.handle(r(current())) })
+	onRun(t, func(r scores.ImportTable) tea.Cmd {
+		c := current()
+		return a.handle(importer.PreviewPasted(c.Context, c.Files, r.Table))
+	})
 	onRun(t, func(r openfile.LeaveMeeting) tea.Cmd {
 		return a.wrapToLeaveMeeting(func() tea.Cmd { return tea.Batch(a.leaveMeeting(), a.handle(r.Then)) })()
 	})

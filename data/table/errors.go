@@ -34,7 +34,7 @@ var (
 	ErrArchive      = errors.New("table: a zip archive")
 	ErrPage         = errors.New("table: a web page or XML under another name")
 	ErrPDF          = errors.New("table: a PDF")
-	ErrPicture      = errors.New("table: a picture")
+	ErrPicture      = roster.ErrPicture
 	ErrDamaged      = errors.New("table: a damaged workbook")
 	ErrNotText      = errors.New("table: neither text nor a workbook")
 	ErrUndetected   = roster.ErrUndetected

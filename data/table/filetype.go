@@ -37,9 +37,7 @@ func checkFirstBytes(raw []byte) error {
 		return ErrOldBook
 	case strings.HasPrefix(head, "%pdf-"):
 		return ErrPDF
-	case slices.ContainsFunc([]string{"\x89PNG\r\n", "\xff\xd8\xff", "GIF87a", "GIF89a", "II*\x00", "MM\x00*"},
-		func(magic string) bool { return bytes.HasPrefix(raw, []byte(magic)) }),
-		bytes.HasPrefix(raw, []byte("RIFF")) && strings.HasPrefix(head[min(len(head), 8):], "webp"):
+	case isPicture(raw):
 		return ErrPicture
 	case strings.HasPrefix(head, "pk\x05\x06"), strings.HasPrefix(head, "rar!"), strings.HasPrefix(head, "7z\xbc\xaf"),
 		strings.HasPrefix(head, "\x1f\x8b"):
@@ -51,6 +49,17 @@ func checkFirstBytes(raw []byte) error {
 		return ErrDocument
 	}
 	return nil
+}
+
+// isPicture reports whether raw starts like a PNG, JPEG, GIF, TIFF, WebP, BMP, HEIC or AVIF file.
+func isPicture(raw []byte) bool {
+	hasAt := func(offset int, signatures ...string) bool {
+		rest := raw[min(offset, len(raw)):]
+		return slices.ContainsFunc(signatures, func(s string) bool { return bytes.HasPrefix(rest, []byte(s)) })
+	}
+	isWebP, isBMP := hasAt(0, "RIFF") && hasAt(8, "WEBP"), hasAt(0, "BM") && hasAt(6, "\x00\x00\x00\x00")
+	return isWebP || isBMP || hasAt(4, "ftypheic", "ftypavif") ||
+		hasAt(0, "\x89PNG\r\n", "\xff\xd8\xff", "GIF87a", "GIF89a", "II*\x00", "MM\x00*")
 }
 
 // oleFileError returns the sentinel error for the content of an OLE container.

@@ -5,14 +5,18 @@ import (
 	"cmp"
 	"errors"
 	"image"
-	_ "image/jpeg" // a logo may be a JPEG
+	_ "image/gif"  // see pictureFormats
+	_ "image/jpeg" // see pictureFormats
 	"image/png"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
+	_ "golang.org/x/image/bmp" // see pictureFormats
 	"golang.org/x/image/draw"
+	_ "golang.org/x/image/webp" // see pictureFormats
 
 	"thuky/data/disk"
 	"thuky/data/regular"
@@ -26,6 +30,9 @@ const (
 	MaxLogoPixels = 25_000_000
 	MaxLogoSide   = 16_000 // pixels
 )
+
+// pictureFormats lists the formats that are read. Other packages register more.
+var pictureFormats = []string{"png", "jpeg", "gif", "bmp", "webp"}
 
 // A pictureUse describes one use of a picture in the organisation's folder.
 type pictureUse struct {
@@ -49,15 +56,15 @@ var (
 
 func (u pictureUse) bytesError() error {
 	return lang.Errorf(ErrRange, lang.Text{
-		"tệp lớn hơn %d MiB nên %s. Hãy lưu ảnh nhỏ hơn hoặc xóa tệp.",
-		"the file is larger than %d MiB, so %s. Save a smaller picture, or delete the file.",
+		"tệp lớn hơn %d MiB nên %s. Hãy dùng một bản nhỏ hơn của ảnh.",
+		"the file is larger than %d MiB, so %s. Use a smaller copy of the picture.",
 	}, MaxLogoBytes>>20, u.loss)
 }
 
 func (u pictureUse) formatError() error {
 	return lang.Errorf(nil, lang.Text{
-		"thuky không đọc được tệp này như ảnh PNG hay JPEG nên %s. Hãy mở ảnh rồi lưu lại dưới dạng PNG.",
-		"thuky cannot read the file as a PNG or JPEG picture, so %s. " +
+		"thuky không đọc được tệp này như ảnh PNG, JPEG, WebP, GIF hay BMP nên %s. Hãy mở ảnh rồi lưu lại dưới dạng PNG.",
+		"thuky cannot read the file as a PNG, JPEG, WebP, GIF or BMP picture, so %s. " +
 			"Open the picture and save it again as PNG.",
 	}, u.loss)
 }
@@ -65,13 +72,13 @@ func (u pictureUse) formatError() error {
 func (u pictureUse) sizeError(size image.Config) error {
 	return lang.Errorf(ErrRange, lang.Text{
 		"ảnh có %d × %d điểm ảnh, vượt giới hạn %d điểm ảnh mỗi cạnh hoặc %d triệu điểm ảnh tất cả, " +
-			"nên %s. Hãy lưu ảnh nhỏ hơn hoặc xóa tệp.",
+			"nên %s. Hãy dùng một bản nhỏ hơn của ảnh.",
 		"the picture is %d × %d pixels and the limit is %d on each side and %d million in all, " +
-			"so %s. Save a smaller picture, or delete the file.",
+			"so %s. Use a smaller copy of the picture.",
 	}, size.Width, size.Height, MaxLogoSide, MaxLogoPixels/1_000_000, u.loss)
 }
 
-// OwnLogo returns the organisation's logo (logo.png, logo.jpg or logo.jpeg in
+// OwnLogo returns the organisation's logo (logo.png, logo.jpg or the like in
 // folder) as an upright, opaque PNG that every format can hold. It returns nil
 // if there is no such file.
 //
@@ -89,7 +96,7 @@ func OwnLogo(folder string) ([]byte, error) {
 }
 
 // OwnSlidePictures returns the organisation's pictures for slides: its logo, which keeps
-// its transparency, and its background (background.png, .jpg or .jpeg in folder). The
+// its transparency, and its background (background.png or the like in folder). The
 // pictures of [SetSlideEmblem] and [SetSlideBackground] take precedence.
 //
 // A picture is nil if there is no such file, or if it is refused as [OwnLogo] describes.
@@ -104,7 +111,7 @@ func OwnSlidePictures(folder string) (logo, background image.Image, err error) {
 // is none.
 func (u pictureUse) load(folder string) (image.Image, error) {
 	for _, name := range u.names {
-		for _, extension := range []string{".png", ".jpg", ".jpeg"} {
+		for _, extension := range []string{".png", ".jpg", ".jpeg", ".jfif", ".webp", ".gif", ".bmp"} {
 			f, err := regular.Open(filepath.Join(folder, name+extension))
 			if err == nil {
 				return u.decodeAndClose(f)
@@ -174,11 +181,11 @@ func (u pictureUse) read(f *os.File) ([]byte, error) {
 	return file, err
 }
 
-// decode converts a PNG or JPEG file to an upright picture, with no more pixels
+// decode converts the content of a file to an upright picture, with no more pixels
 // than its use needs.
 func (u pictureUse) decode(file []byte) (image.Image, error) {
 	size, format, err := image.DecodeConfig(bytes.NewReader(file))
-	supported := format == "png" || format == "jpeg" // other packages register more formats
+	supported := slices.Contains(pictureFormats, format)
 	if err != nil || !supported || size.Width < 1 || size.Height < 1 {
 		return nil, u.formatError()
 	}

@@ -4,12 +4,17 @@ import (
 	"bytes"
 	"errors"
 	"image"
+	"image/gif"
 	"image/jpeg"
 	"image/png"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"golang.org/x/image/bmp"
+
+	"thuky/data/table"
 )
 
 func TestOwnLogo_ScalesJPEGAndRejectsTruncatedFile(t *testing.T) {
@@ -58,6 +63,29 @@ func TestOwnSlidePictures_KeepsTransparentLogoBesideBadBackground(t *testing.T) 
 		isExplained := err != nil && strings.Contains(err.Error(), "the slides have no background picture")
 		if !errors.Is(err, c.want) || isExplained != (background == nil) {
 			t.Errorf("%+v: %v", c, err)
+		}
+	}
+}
+
+func TestSetSlideEmblem_ReadsPictureByContent(t *testing.T) {
+	const webP = "RIFF\x1a\x00\x00\x00WEBPVP8L\x0d\x00\x00\x00\x2f\x00\x00\x00\x10\x07\x10\x11\x11\x88\x88\xfe\x07\x00"
+	var asGIF, asBMP, asJPEG bytes.Buffer
+	dot := image.NewGray(image.Rect(0, 0, 1, 1))
+	err := errors.Join(gif.Encode(&asGIF, dot, nil), bmp.Encode(&asBMP, dot), jpeg.Encode(&asJPEG, dot, nil))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, content := range map[string][]byte{
+		"a.png": []byte(webP), "a.jpg": asGIF.Bytes(), "a": asBMP.Bytes(), "a.txt": asJPEG.Bytes(),
+	} {
+		folder := t.TempDir()
+		path := filepath.Join(folder, name)
+		err := errors.Join(os.WriteFile(path, content, 0o600), SetSlideEmblem(folder, path))
+		if logo, _, _ := OwnSlidePictures(folder); logo == nil || err != nil {
+			t.Errorf("%s was not read: %v", name, err)
+		}
+		if _, err := table.Read(path, table.Auto); !errors.Is(err, table.ErrPicture) {
+			t.Errorf("%s is not recognised as a picture: %v", name, err)
 		}
 	}
 }

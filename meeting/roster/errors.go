@@ -123,3 +123,6 @@ func describeSkippedLines(left []Left) lang.Text {
 	}
 	return lang.Join(lines, "; ")
 }
+
+// ErrPicture is wrapped by the error for a file whose content is a picture, and not a table.
+var ErrPicture = errors.New("table: a picture")

@@ -34,6 +34,7 @@ const (
 	NoAward       Kind = "no-award"       // the meeting has no award named Text
 	OthersAward   Kind = "others-award"   // the award Text is for people and the member is not one, or vice versa
 
+	otherMaximum   Kind = "other-maximum"     // the mark is not out of Other, as the rest of its column is
 	noStake        Kind = "no-stake"          // the cell for the member's shares or the like is empty
 	sharedStake    Kind = "shared-stake"      // that cell is merged with the one above
 	splitName      Kind = "split-name"        // the text was split into the name Other and an office
@@ -124,6 +125,10 @@ var problemTexts = map[Kind]lang.Text{
 	sumOfRowsBelow: {
 		"“%[1]s” bằng tổng %[2]s dòng bên dưới: nếu là dòng tổng, hãy bỏ dòng này",
 		"“%[1]s” equals the sum of the %[2]s rows below: if it is a total, skip or delete the row",
+	},
+	otherMaximum: {
+		"“%[1]s” không theo thang điểm %[2]s của cột này: hãy quy đổi điểm",
+		"“%[1]s” is not out of %[2]s, as its column is: convert the score",
 	},
 	OverMaximum: {
 		"%[1]s điểm vượt mức tối đa %[2]s: hãy sửa điểm hoặc mức tối đa",

@@ -44,7 +44,6 @@ var (
 	ErrEdge           = errors.New("at the end of the list")
 	ErrSubItemEdge    = errors.New("at the end of the sub-items")
 	ErrOutside        = errors.New("a pasted block that is larger than the table")
-	ErrNoCriteria     = errors.New("no criteria to score by")
 	ErrNoUnits        = errors.New("no units yet")
 	ErrUnscored       = errors.New("no scores yet")
 	ErrAllOn          = errors.New("all of them are nominated")
@@ -238,10 +237,6 @@ var ErrorSentences = map[error]lang.Text{
 	ErrOutside: {
 		"Phần dán vào rộng hơn bảng nên chưa ô nào thay đổi. Hãy chọn ô đầu rồi dán lại.",
 		"The pasted cells do not fit, so nothing changed. Select the first cell and paste again.",
-	},
-	ErrNoCriteria: {
-		"Chưa có tiêu chí: thêm ở màn hình Điểm, phần Tiêu chí.",
-		"No criteria yet. Add them under Criteria on the Scores screen.",
 	},
 	ErrNoUnits:  {"Chưa có đơn vị nào: thêm ở màn hình Điểm danh.", "No members yet. Add them on the People screen."},
 	ErrUnscored: {"Chưa có điểm: nhập ở màn hình Điểm.", "No scores yet. Enter them on the Scores screen."},

@@ -11,6 +11,8 @@ var (
 	FileQuestion     = lang.Text{"Tệp %s là gì?", "What is %s?"}
 	FileMembers      = lang.Text{"Danh sách đơn vị", "A list of members"}
 	FileMembersNote  = lang.Text{"Thêm hoặc cập nhật danh sách.", "Adds to the list, or updates it."}
+	FileScores       = lang.Text{"Bảng điểm", "A table of scores"}
+	FileScoresNote   = lang.Text{"Ghi điểm theo tên đơn vị.", "Gives each member its scores, by name."}
 	FileAgenda       = lang.Text{"Chương trình", "An agenda"}
 	FileAgendaNote   = lang.Text{"Thay cho chương trình hiện có.", "Replaces the present agenda."}
 	FileReport       = lang.Text{"Báo cáo", "A report"}

@@ -235,7 +235,7 @@ func RosterDoubts(l lang.Speaker, p roster.Plan, maxNames int) []string {
 			bare = append(bare, e.Unit)
 		}
 	}
-	var lines []string
+	lines := RosterUnreviewed(l, p, maxNames)
 	if len(bare) > 0 {
 		lines = append(lines, l.T(RosterBare, len(bare), joinAtMost(l, bare, maxNames, "; ")))
 	}
@@ -252,6 +252,21 @@ func RosterDoubts(l lang.Speaker, p roster.Plan, maxNames int) []string {
 		}
 	}
 	return lines
+}
+
+// RosterUnreviewed returns a line that names the members who will rank on their own scores,
+// or nil if there are none.
+func RosterUnreviewed(l lang.Speaker, p roster.Plan, maxNames int) []string {
+	var names []string
+	for _, e := range p.Entries {
+		if e.Unreviewed {
+			names = append(names, e.Unit)
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return []string{l.T(ScoresUnreviewedNames, joinAtMost(l, names, maxNames, "; "))}
 }
 
 // joinAtMost joins up to maxNames names with separator, followed by the number

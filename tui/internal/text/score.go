@@ -16,11 +16,20 @@ var (
 	ScoresCrossed   = lang.Text{"nhập điểm thẩm định", "enter verified scores"}
 	ScoresSelf      = lang.Text{"nhập điểm tự chấm", "enter self-assessed scores"}
 	ScoresNone      = lang.Text{
-		"Chưa có điểm.", "No scores yet.",
+		"Chưa có điểm. Nhấn Enter để gõ, hoặc dán bảng điểm vào đây.",
+		"No scores yet. Press Enter to type them, or paste them here.",
 	}
-	ScoresFirst = lang.Text{
-		"Chưa có tiêu chí: nhấn → rồi + để thêm, hoặc F2 để mở tệp.",
-		"No criteria yet. Press → then + to add one, or F2 to open a file.",
+	ScoresTotal           = lang.Text{"Tổng điểm", "Total score"}
+	ScoresMember          = lang.Text{"Đơn vị", "Member"}
+	ScoresPasted          = lang.Text{"bảng vừa dán", "the pasted table"}
+	ScoresOwn             = lang.Text{"chưa thẩm định", "not verified"}
+	ScoresUnreviewed      = lang.Text{"%d xếp hạng theo điểm tự chấm", "%d ranked by self-assessment"}
+	ScoresUnreviewedNames = lang.Text{
+		"Xếp hạng theo điểm tự chấm vì chưa có điểm thẩm định: %s",
+		"Ranked by self-assessment, for lack of a verified score: %s",
+	}
+	ScoreOffScale = lang.Text{
+		"“%s” không theo thang điểm %s. Hãy sửa hoặc quy đổi điểm.", "“%s” is not a score out of %s. Correct or convert it.",
 	}
 	ScoresUsed = lang.Text{
 		"Lấy điểm thẩm định, nếu chưa có thì lấy điểm tự chấm. Tổng đã tính điểm thưởng, điểm trừ.",

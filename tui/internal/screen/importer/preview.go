@@ -411,8 +411,9 @@ func (v *preview) footerLines(f widget.Frame) (footer []string) {
 	if len(counts) > 0 {
 		add(f.Theme.Strong, strings.Join(counts, " · "))
 	}
-	const maxAwards = 3
-	if offer := text.RosterAwardOffer(f, v.plan, text.RosterAwardsKey, maxAwards); offer != "" {
+	const maxNames = 3
+	add(f.Theme.Warn, text.RosterUnreviewed(f, v.plan, maxNames)...)
+	if offer := text.RosterAwardOffer(f, v.plan, text.RosterAwardsKey, maxNames); offer != "" {
 		add(f.Theme.Warn, offer)
 	}
 	at := slices.IndexFunc(v.plan.LeftOut, func(c roster.LeftColumn) bool {

@@ -1,6 +1,7 @@
 package openfile
 
 import (
+	"errors"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/meeting/roster"
 	"thuky/tui/internal/screen/home"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -64,9 +66,30 @@ func findSourceMeeting(files Files, path string, ids []string) string {
 	return ""
 }
 
-// askWhatFileIs returns a request that offers the types that the file at path may have.
-// review is the result of the answer that it has corrections to the minutes.
+// askWhatFileIs returns a request that looks into the file at path, and offers the types that
+// it may have. review is the result of the answer that it has corrections to the minutes.
 func askWhatFileIs(c Context, path string, review request.Request) request.Request {
+	return request.Await(func() tea.Msg {
+		list, err := c.Files.Roster(path, "", "") // the reader of the chosen type reports any other error
+		return reply(c, nil, func(c Context) request.Request {
+			if errors.Is(err, roster.ErrPicture) {
+				return c.Projector.AskWhatPictureIs(c.Context, path)
+			}
+			return offerFileTypes(c, path, mayHaveScores(c, list), review)
+		})
+	})
+}
+
+// mayHaveScores reports whether list has a column of scores. In a meeting that deals with
+// scores, a doubtful column is enough.
+func mayHaveScores(c Context, list roster.Roster) bool {
+	isScore := func(column roster.Column) bool { return column.Field == roster.Score }
+	expectsScores := c.InMeeting && c.Meeting.About(meeting.Scores)
+	return slices.ContainsFunc(list.Columns, isScore) || (expectsScores && len(list.LeftOut) > 0)
+}
+
+// offerFileTypes returns a request that asks what a document or a table contains.
+func offerFileTypes(c Context, path string, hasScores bool, review request.Request) request.Request {
 	var options []dialog.Option
 	offer := func(kind ui.FileKind, label, note lang.Text) {
 		if !isForOpenMeeting(c, kind) && (kind == ui.MembersFile || kind == ui.AgendaFile) {
@@ -76,6 +99,9 @@ func askWhatFileIs(c Context, path string, review request.Request) request.Reque
 			preview := previewLater(ui.OpenFile{As: kind, Path: path})
 			options = append(options, dialog.Option{Label: c.T(label), Note: c.T(note), Result: preview})
 		}
+	}
+	if hasScores {
+		offer(ui.MembersFile, text.FileScores, text.FileScoresNote)
 	}
 	offer(ui.MembersFile, text.FileMembers, text.FileMembersNote)
 	offer(ui.AgendaFile, text.FileAgenda, text.FileAgendaNote)

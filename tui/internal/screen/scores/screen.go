@@ -11,7 +11,6 @@ import (
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
-	"thuky/tui/internal/widget/request"
 )
 
 // Screen is the scores screen. Its tabs show the members' ranking, the scoring
@@ -80,12 +79,13 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 // scores.
 func (s *Screen) rankingActions(c *ui.Context) []ui.Action {
 	canEnter := func() error { return checkCanEnterScores(c) }
-	enter := func(key string, name lang.Text, stage meeting.Stage) ui.Action {
-		return ui.DialogAction([]string{key}, name, canEnter, func() dialog.Dialog { return scoreGrid(c, name, stage) })
+	enter := func(key string, stage meeting.Stage) ui.Action {
+		open := func() dialog.Dialog { return newScoreGrid(c, stage) }
+		return ui.DialogAction([]string{key}, gridTitles[stage], canEnter, open)
 	}
 	return append([]ui.Action{
-		enter("enter", text.ScoresCrossed, meeting.CrossChecked),
-		enter("ctrl+e", text.ScoresSelf, meeting.SelfScored),
+		enter("enter", meeting.CrossChecked),
+		enter("ctrl+e", meeting.SelfScored),
 		people.ImportAction(c),
 		ui.TypeToSearchAction(text.FindRow, func() *dialog.Pick {
 			return ui.RowPicker(c, &s.ranking, membersByRank(c.Meeting, c.Meeting.Ranking()), (*meeting.Unit).Label)
@@ -109,133 +109,6 @@ func membersByRank(m *meeting.Meeting, ranking []meeting.Ranked) []*meeting.Unit
 		}
 	}
 	return units
-}
-
-// checkCanEnterScores returns the reason why scores cannot be entered now, or
-// nil if they can.
-func checkCanEnterScores(c *ui.Context) error {
-	switch {
-	case len(c.Meeting.Units) == 0:
-		return text.ErrNoUnits
-	case len(c.Meeting.Criteria) == 0:
-		return text.ErrNoCriteria
-	}
-	points := meeting.Points(0)
-	probe := meeting.Score{
-		Unit: c.Meeting.Units[0].ID, Criterion: c.Meeting.Criteria[0].ID, Stage: meeting.SelfScored, Points: &points,
-	}
-	if old, ok := c.Meeting.Score(probe.Unit, probe.Criterion, probe.Stage); ok && old == 0 {
-		probe.Points = nil // the probe must differ from the stored score
-	}
-	return c.Meeting.Check(meeting.ScoresEntered{Scores: []meeting.Score{probe}}, c.Now)
-}
-
-// scoresDraftKey returns the key under which unfinished input in the score grid
-// is autosaved. Each stage of scoring has its own key.
-func scoresDraftKey(stage meeting.Stage) string { return "scores/" + string(stage) }
-
-// DraftKeys returns the keys under which unfinished input in the score grids is
-// autosaved.
-func DraftKeys() []string {
-	return []string{scoresDraftKey(meeting.SelfScored), scoresDraftKey(meeting.CrossChecked)}
-}
-
-// scoreGrid returns a grid, with a row per member and a column per criterion,
-// in which the scores of one stage are entered. It checks each score as it is
-// typed and records all changes as one event.
-func scoreGrid(c *ui.Context, name lang.Text, stage meeting.Stage) dialog.Dialog {
-	m := c.Meeting
-	sheet := storedScoresTable(c, stage)
-	// Identify members and criteria by key, not by position, because another
-	// machine may reorder them while the grid is open.
-	score := func(row, col int, value string) (meeting.Score, error) {
-		out := meeting.Score{
-			Unit: meeting.ID(sheet.Rows[row].Key), Criterion: meeting.ID(sheet.Cols[col].Key), Stage: stage,
-		}
-		if value == "" {
-			return out, nil
-		}
-		p, err := meeting.ParsePoints(value)
-		out.Points = &p
-		return out, err
-	}
-	sheet.Check = func(row, col int, value string) error {
-		s, err := score(row, col, value)
-		if err != nil {
-			return err
-		}
-		if old, ok := m.Score(s.Unit, s.Criterion, stage); ok && old == *s.Points {
-			return nil
-		}
-		return m.Check(meeting.ScoresEntered{Scores: []meeting.Score{s}}, c.Now)
-	}
-	sheet.Sum = func(row int, cells []string) string {
-		total, ok := m.Sum(func(criterion meeting.ID) (meeting.Points, bool) {
-			col := slices.IndexFunc(sheet.Cols, func(a dialog.GridHeader) bool { return a.Key == string(criterion) })
-			if col >= 0 {
-				if p, err := meeting.ParsePoints(cells[col]); err == nil {
-					return p, true
-				}
-			}
-			if stage == meeting.CrossChecked {
-				return m.Score(meeting.ID(sheet.Rows[row].Key), criterion, meeting.SelfScored)
-			}
-			return 0, false
-		})
-		return formatOptionalPoints(c, total, ok)
-	}
-	clock := c.Clock
-	sheet.Submit = func(cells [][]string) (request.Request, error) {
-		var b meeting.ScoresEntered
-		for i, row := range cells {
-			for j, value := range row {
-				if value == sheet.Cells[i][j] {
-					continue
-				}
-				s, err := score(i, j, value)
-				if err != nil {
-					return nil, err
-				}
-				b.Scores = append(b.Scores, s)
-			}
-		}
-		if len(b.Scores) == 0 {
-			return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
-		}
-		return ui.Record{Body: b}, m.Check(b, clock())
-	}
-	return dialog.NewGrid(c.T(name), sheet, scoresDraftKey(stage), c.Draft(scoresDraftKey(stage)))
-}
-
-// storedScoresTable returns the rows, columns and initial cells of the grid in
-// which the scores of the given stage are entered.
-func storedScoresTable(c *ui.Context, stage meeting.Stage) dialog.GridSpec {
-	m := c.Meeting
-	sheet := dialog.GridSpec{SumHeading: text.ColTotal, Explain: c.Explain}
-	for i, x := range m.Criteria {
-		hint := c.T(text.MaxOf, x.Name+" ("+c.T(text.CriterionKinds[x.Kind])+")", formatMaxPoints(c, x))
-		sheet.Cols = append(sheet.Cols,
-			dialog.GridHeader{Key: string(x.ID), Name: hint, ShortName: criterionHeader(i, x)})
-	}
-	for _, u := range m.Units {
-		sheet.Rows = append(sheet.Rows, dialog.GridHeader{Key: string(u.ID), Name: u.Name})
-		var cells []string
-		for _, x := range m.Criteria {
-			cell := ""
-			if p, ok := m.Score(u.ID, x.ID, stage); ok {
-				cell = text.FormatPoints(c.Lang, p)
-			}
-			cells = append(cells, cell)
-		}
-		sheet.Cells = append(sheet.Cells, cells)
-	}
-	return sheet
-}
-
-// criterionHeader returns a short column header for the criterion c at index i:
-// its number, and a sign if it is a bonus or a penalty.
-func criterionHeader(i int, c meeting.Criterion) string {
-	return strconv.Itoa(i+1) + map[meeting.CriterionKind]string{meeting.Bonus: " (+)", meeting.Penalty: " (−)"}[c.Kind]
 }
 
 // formatOptionalPoints formats p, or returns a dot if ok is false.
@@ -269,16 +142,13 @@ func FormatRank(c *ui.Context, r meeting.Ranked) string {
 // points for each criterion.
 func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 	ranking := c.Meeting.Ranking()
-	switch {
-	case len(c.Meeting.Criteria) == 0:
-		return c.EmptyPage(p, text.ScoresFirst)
-	case len(ranking) == 0:
+	if len(ranking) == 0 {
 		return c.EmptyPage(p, text.ScoresNone)
 	}
 	scored, units := RankingByMember(c.Meeting), membersByRank(c.Meeting, ranking)
 	p.Summary.Text = c.T(text.ScoresOf, len(ranking), len(units))
-	if len(ranking) < len(units) {
-		p.Summary.Outcome = widget.Warning.Span("! " + c.T(text.ScoresLack, len(units)-len(ranking)))
+	if gaps := describeGaps(c, ranking); gaps != "" {
+		p.Summary.Outcome = widget.Warning.Span("! " + gaps)
 	}
 	points := func(head lang.Text) widget.Column {
 		return widget.Column{Header: c.T(head), Width: 8, AlignRight: true}
@@ -291,10 +161,14 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 		if r, ok := scored[u.ID]; ok {
 			rank = FormatRank(c, r)
 		}
+		label := u.Name
+		if ranksOnOwnScore(c.Meeting, u) {
+			label += " " + c.RenderTone(widget.Warning, "("+c.T(text.ScoresOwn)+")")
+		}
 		self, hasSelf := c.Meeting.SelfTotal(u.ID)
 		total, hasTotal := c.Meeting.Total(u.ID)
 		return widget.Row{Cells: []string{
-			rank, u.Name, formatOptionalPoints(c, self, hasSelf), formatOptionalPoints(c, total, hasTotal),
+			rank, label, formatOptionalPoints(c, self, hasSelf), formatOptionalPoints(c, total, hasTotal),
 		}}
 	}}
 	u := units[s.ranking.Index]
@@ -304,6 +178,29 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 		{Lines: []widget.Span{widget.Faint.Span(c.T(text.ScoresUsed))}, WideOnly: true},
 	}
 	return p
+}
+
+// describeGaps counts the members who have no score, and those who rank on their own. It
+// returns "" if there are none.
+func describeGaps(c *ui.Context, ranking []meeting.Ranked) string {
+	var gaps []string
+	if missing := len(c.Meeting.Units) - len(ranking); missing > 0 {
+		gaps = append(gaps, c.T(text.ScoresLack, missing))
+	}
+	isReviewed := func(r meeting.Ranked) bool { return !ranksOnOwnScore(c.Meeting, r.Unit) }
+	if own := slices.DeleteFunc(slices.Clone(ranking), isReviewed); len(own) > 0 {
+		gaps = append(gaps, c.T(text.ScoresUnreviewed, len(own)))
+	}
+	return ui.JoinParts(gaps...)
+}
+
+// ranksOnOwnScore reports whether the total of u includes a score that nobody has reviewed.
+func ranksOnOwnScore(m *meeting.Meeting, u *meeting.Unit) bool {
+	return slices.ContainsFunc(m.Criteria, func(x meeting.Criterion) bool {
+		_, hasOwn := u.Score(x.ID, meeting.SelfScored)
+		_, isReviewed := u.Score(x.ID, meeting.CrossChecked)
+		return hasOwn && !isReviewed
+	})
 }
 
 // formatPointsByCriterion lists the points of the member u for each scored

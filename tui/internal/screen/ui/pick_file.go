@@ -26,13 +26,15 @@ const (
 	PictureFile // the emblem or the background of slides
 )
 
+var pictureExtensions = []string{".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".heic", ".svg"}
+
 // Accepts reports whether the name of the file at path allows it to be of type k. An unknown
 // format is left for the reader to explain.
 func (k FileKind) Accepts(path string) bool {
 	extension := FileExtension(path)
 	switch k {
 	case PictureFile:
-		return slices.Contains([]string{".png", ".jpg", ".jpeg", ".gif", ".bmp", ".webp", ".heic", ".svg"}, extension)
+		return slices.Contains(pictureExtensions, extension)
 	case ReturnedFile:
 		return extension == ".docx"
 	case ReportFile, NotesFile:

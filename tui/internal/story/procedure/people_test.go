@@ -105,7 +105,7 @@ func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
 		kit.CheckNoMatch(t, conference, "the parts of an agenda", part)
 	}
 	s.Press("esc", "esc", "+", "Chấm điểm thi đua", "ctrl+s", "8")
-	s.WantText(text.ScoresFirst)
+	s.WantText(text.ScoresNone)
 }
 
 // setupWithFivePeople returns a meeting of the given type with five individual

@@ -13,8 +13,7 @@ import (
 // Criteria are pasted as a list, each with its own maximum, and the scores typed down a column.
 func TestScores_TypedInGrid(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("8")
-	s.WantText(text.ScoresFirst)
-	s.WantRefused("enter", text.ErrNoCriteria)
+	s.WantText(text.ScoresNone)
 	s.Press("right", "+")
 	s.Paste("1. Chuyên môn (tối đa 60 điểm)\n2\tĐoàn thể\t40\n")
 	s.Press("ctrl+s")
@@ -270,4 +269,50 @@ func TestTie_SettledByHigherScore(t *testing.T) {
 
 	s = settle(story.WithScores(story.Tied(t)))
 	s.WantError(meeting.ErrScoreOrder, meeting.Points(9700), meeting.Points(9700))
+}
+
+func TestScores_GoInWithoutCriteria(t *testing.T) {
+	const first, second = "Văn phòng Bộ", "Vụ Tổ chức cán bộ"
+	paste := func(content, confirm string, before ...string) func(*story.Story) {
+		return func(s *story.Story) {
+			s.Press(before...).Paste(content)
+			s.Press(confirm)
+		}
+	}
+	for way, enter := range map[string]func(*story.Story){
+		"typed":             func(s *story.Story) { s.Press("enter", "95/100", "enter", "90,5", "ctrl+s") },
+		"figures":           paste("95\n90,5\n", "ctrl+s"),
+		"names":             paste("1\t"+second+"\t90,5\n2\t"+first+"\t95", "enter"),
+		"lines":             paste(second+": 90,5 điểm\n"+first+" 95/100", "enter"),
+		"table in the grid": paste("Đơn vị\tĐiểm\n"+second+"\t90,5\n"+first+"\t95", "enter", "enter"),
+		"file": func(s *story.Story) {
+			s.SetRosterFile("/nhà/a.xlsx",
+				story.Roster([]string{"Đơn vị", "Điểm"}, []string{first, "95/100"}, []string{second, "90,5/100"}))
+			s.Choose(text.OpenFileName).Press("enter").WantText(text.FileScoresNote)
+			s.Press("enter", "enter")
+		},
+	} {
+		t.Run(way, func(t *testing.T) {
+			s := story.Open(t, story.Begun(2, 2)).Press("8")
+			enter(s)
+			s.WantRow(first, "95")
+			s.WantRow(second, "90,5")
+			s.Assert(len(s.M().Ranking()) == 2, "the scores were not recorded")
+			s.Press("ctrl+z")
+			s.Assert(len(s.M().Criteria) == 0, "one undo left %+v", s.M().Criteria)
+		})
+	}
+}
+
+func TestScores_PointOutUnreviewedMember(t *testing.T) {
+	s := story.Open(t, story.Begun(2, 2)).Press("8")
+	s.Paste("Đơn vị\tTự chấm\tThẩm định\nVăn phòng Bộ\t99\t\nVụ Tổ chức cán bộ\t98\t95")
+	s.WantText(text.ScoresUnreviewedNames, "Văn phòng Bộ")
+	s.Press("enter").WantText(text.ScoresUnreviewed, 1)
+	s.WantRow("Văn phòng Bộ", "chưa thẩm định", "99")
+}
+
+func TestScoreGrid_RefusesMarkOnAnotherScale(t *testing.T) {
+	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("8", "enter", "9/10", "enter")
+	s.WantText(text.ScoreOffScale, "9/10", "60")
 }

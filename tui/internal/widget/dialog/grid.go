@@ -22,6 +22,10 @@ type GridSpec struct {
 	Check      func(row, col int, value string) error // validates a cell; never called for an empty value
 	Submit     func(cells [][]string) (request.Request, error)
 	Explain    func(error) string
+
+	// Import may take over a paste into an unchanged grid, which then closes. It returns nil
+	// to leave the paste to the grid. Import may be nil.
+	Import func(pasted string) request.Request
 }
 
 // A GridHeader names a row or a column of a [GridSpec].
@@ -112,6 +116,11 @@ func (g *Grid) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 	cancelPending := g.cancelPending
 	g.cancelPending = false
 	if paste, ok := msg.(tea.PasteMsg); ok {
+		if _, draft := g.InputToAutosave(); draft == "" && g.spec.Import != nil {
+			if result := g.spec.Import(paste.Content); result != nil {
+				return true, result
+			}
+		}
 		if err := g.paste(paste.Content); err != nil {
 			return false, PasteRejected{err}
 		}

@@ -8,3 +8,12 @@ func ReportKey(id ID) EntryKey { return TypedTextKey("report/" + id) }
 
 // IsReport reports whether k comes from [ReportKey], or is a part of such a text.
 func (k EntryKey) IsReport() bool { return strings.HasPrefix(string(k), string(ReportKey(""))) }
+
+// RenumberedReportKey is like [ReportKey] for a report that the minutes print with numbers that
+// rank below its agenda item's. The stored text keeps its own numbers, and so do its slides.
+func RenumberedReportKey(id ID) EntryKey { return ReportKey("renumbered/" + id) }
+
+// IsRenumberedReport reports whether k comes from [RenumberedReportKey], or is a part of such a text.
+func (k EntryKey) IsRenumberedReport() bool {
+	return strings.HasPrefix(string(k), string(RenumberedReportKey("")))
+}

@@ -150,7 +150,15 @@ func (b *Buffer) RestoreGeneratedText() {
 // InsertLines inserts an included report below the cursor's line, each line as a
 // paragraph. There must be at least one line. An empty line keeps a table among
 // them apart from a table above or below.
-func (b *Buffer) InsertLines(lines []string) {
+func (b *Buffer) InsertLines(lines []string) { b.insertReport(lines, meeting.ReportKey) }
+
+// InsertLinesToRenumber is like InsertLines for a report that the minutes print with numbers
+// that rank below its item's.
+func (b *Buffer) InsertLinesToRenumber(lines []string) {
+	b.insertReport(lines, meeting.RenumberedReportKey)
+}
+
+func (b *Buffer) insertReport(lines []string, newKey func(meeting.ID) meeting.EntryKey) {
 	b.editWithUndo(separate, func() {
 		b.placeCursor(b.cursor)
 		if !b.cursorRow().isText() {
@@ -170,7 +178,7 @@ func (b *Buffer) InsertLines(lines []string) {
 			lines = append([]string{""}, lines...)
 		}
 		b.rows = slices.Replace(b.rows, from, to, rowsFromLines(b.cursorRow().entry, lines)...)
-		b.makeReport(from, from+len(lines))
+		b.makeReport(from, from+len(lines), newKey)
 		b.placeCursor(b.endOfRow(from + len(lines) - 1))
 	})
 }

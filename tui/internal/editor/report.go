@@ -8,7 +8,7 @@ import (
 
 // makeReport moves a range of typed rows into an entry of their own, which marks them
 // as an included report. An annex stays one entry.
-func (b *Buffer) makeReport(from, to int) {
+func (b *Buffer) makeReport(from, to int, newKey func(meeting.ID) meeting.EntryKey) {
 	around := b.rows[from].entry
 	if around.section == meeting.AnnexSection {
 		return
@@ -16,7 +16,7 @@ func (b *Buffer) makeReport(from, to int) {
 	if to < len(b.rows) && b.rows[to].entry == around {
 		b.moveRemainingRowsToEntry(to, b.newEntryForTypedText(around.section))
 	}
-	b.moveRemainingRowsToEntry(from, &entry{key: meeting.ReportKey(b.newID()), section: around.section})
+	b.moveRemainingRowsToEntry(from, &entry{key: newKey(b.newID()), section: around.section})
 }
 
 // leaveReport starts a new entry if the cursor is on a new line at the end of an included

@@ -26,7 +26,9 @@ func (l outlineLine) hasSameText(other outlineLine) bool { return l.Text == othe
 const bullet = "•"
 
 // minorHeadingLevel is the level of a bold paragraph, which is below every other heading.
-const minorHeadingLevel = document.MaxHeadingLevel + 1
+const minorHeadingLevel = document.MaxHeadingLevel + deepestHeading + 1
+
+const deepestHeading = len("######")
 
 // outlineOf returns the headings and points of the blocks of a document. Each row of a
 // table becomes a point.
@@ -53,13 +55,20 @@ func outlineOf(blocks []paper.Block) (lines []outlineLine) {
 	return withoutBlankLines(lines)
 }
 
-// outlineOfTypedText is like outlineOf for a text that is no part of the minutes.
-func outlineOfTypedText(blocks []markup.Block) (lines []outlineLine) {
-	for _, b := range blocks {
+// outlineOfTypedText is like outlineOf for a text as it was typed. Its headings rank below
+// those of the minutes, in the order that the minutes would give them.
+func outlineOfTypedText(typed []string) (lines []outlineLine) {
+	ranked := markup.RankBelowItem(typed)
+	for _, b := range markup.Parse(typed) {
 		words := markup.Text(b.Spans)
 		switch b.Kind {
 		case markup.Heading:
-			lines = append(lines, headingLine(words, 1))
+			prefix := markup.Scan(ranked[b.Line])
+			depth := len(prefix.Mark)
+			if prefix.Kind != markup.Heading { // it is too low for a heading of the minutes
+				depth = deepestHeading
+			}
+			lines = append(lines, headingLine(words, document.MaxHeadingLevel+depth))
 		case markup.ListItem:
 			lines = append(lines, listLine(markup.Marker(b.Marker), words, b.Level))
 		case markup.TableBlock:

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/text"
 )
@@ -80,7 +79,7 @@ func (n pictureBuilder) defaultHeading(s Scene) string {
 func (n pictureBuilder) outline(s Scene) []outlineLine {
 	switch s.Kind {
 	case Pledge:
-		return outlineOfTypedText(markup.Parse(strings.Split(n.M.Info.Pledge, "\n")))
+		return outlineOfTypedText(strings.Split(n.M.Info.Pledge, "\n"))
 	case Directions:
 		if recap := paper.ActionRecap(n.M, paper.RecapList); recap != nil {
 			return outlineOf(recap.Printed)
@@ -142,11 +141,15 @@ func outlineOfEntries(m *meeting.Meeting, s Scene) []outlineLine {
 	if !HasText(sections, s) {
 		return nil
 	}
-	var blocks []paper.Block
+	var lines []outlineLine
 	for _, e := range chosenEntries(sections, s) {
-		blocks = append(blocks, e.Printed...)
+		if e.Key.IsRenumberedReport() && len(e.Printed) > 0 { // its speaker reads out its own numbers
+			lines = append(lines, outlineOfTypedText(e.Lines)...)
+		} else {
+			lines = append(lines, outlineOf(e.Printed)...)
+		}
 	}
-	return outlineOf(blocks)
+	return lines
 }
 
 // chosenEntries returns the entries of the section s and of its sub-items, or the passage s

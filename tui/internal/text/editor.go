@@ -399,6 +399,6 @@ var (
 	IncludeWithoutClosing = lang.Text{"Không lấy phần cuối: “%s”.", "Its closing block is left out: “%s”."}
 	IncludeDemoted        = lang.Text{"Đề mục thành đề mục nhỏ, chữ thường.", "Its headings become sub-headings."}
 	IncludeRenumbered     = lang.Text{
-		"Các phần thành a), b); cấp dưới bỏ số.", "Its parts become a), b), and lower levels lose their numbers.",
+		"Khi in, các phần thành a), b); cấp dưới bỏ số.", "Its parts print as a), b), and lower levels without numbers.",
 	}
 )

@@ -17,6 +17,7 @@ func (w *writer) fillPrintedTextOfSection(s *Section) {
 	s.Entries = slices.DeleteFunc(s.Entries, func(e Entry) bool { return e.Generated == nil && len(e.Lines) == 0 })
 	w.setPrintedTextOfActions(s.Entries)
 	level := w.headingLevel(*s)
+	restoreNumbers := renumberReports(s.Entries)
 	var typed []*Entry
 	for i := range s.Entries {
 		e := &s.Entries[i]
@@ -47,6 +48,7 @@ func (w *writer) fillPrintedTextOfSection(s *Section) {
 	}
 	w.setPrintedTextOfTypedEntries(typed, level+1)
 	nestSubheadings(s.ID, s.Entries)
+	restoreNumbers()
 	w.printRowsAsTablesOfActions(s.Entries)
 	w.printTasksOfTypedDecisions(s.Entries)
 	w.styleEntries(s)

@@ -48,3 +48,27 @@ func (open *openHeadings) nest(lines []string, blocks []document.Block, top int)
 		blocks[i], lines, *open = heading, lines[at+1:], append(parents, depth)
 	}
 }
+
+// renumberReports gives the lines of each report that asks for it the numbers with which they
+// print. A report may be in several parts. restore puts the stored lines back, for the editor.
+func renumberReports(entries []Entry) (restore func()) {
+	stored, reports := map[int][]string{}, map[meeting.EntryKey][]string{}
+	for i, e := range entries {
+		if e.Key.IsRenumberedReport() {
+			stored[i], reports[e.Key.Whole()] = e.Lines, append(reports[e.Key.Whole()], e.Lines...)
+		}
+	}
+	for key, lines := range reports {
+		lines = markup.RankBelowItem(lines)
+		for i, e := range entries {
+			if e.Key.Whole() == key {
+				entries[i].Lines, lines = lines[:len(e.Lines)], lines[len(e.Lines):]
+			}
+		}
+	}
+	return func() {
+		for i, lines := range stored {
+			entries[i].Lines = lines
+		}
+	}
+}

@@ -56,9 +56,13 @@ func (e *Editor) insertionPointPicker(c *ui.Context, r insertedFile) dialog.Dial
 		return dialog.Option{Label: c.T(label), Note: note, Result: e.editAndSave(include, ui.Notify{Text: summary})}
 	}
 	fitted, changes := r.fittedLines(c)
+	insert := e.buffer.InsertLines
+	if needsRenumbering(c, fitted) {
+		insert = e.buffer.InsertLinesToRenumber
+	}
 	options := []dialog.Option{
 		option(text.IncludeHere, cmp.Or(changes, c.T(text.IncludeHereNote)),
-			func() { e.buffer.InsertLines(fitted) }, r.summary(c, fitted)),
+			func() { insert(fitted) }, r.summary(c, fitted)),
 		option(text.IncludeAnnex, c.T(text.IncludeAnnexNote),
 			func() { e.buffer.AddAnnex(r.annexLines()) }, r.summary(c, r.lines)),
 	}
@@ -95,17 +99,23 @@ func (r insertedFile) fittedLines(c *ui.Context) (lines []string, changes string
 		notes = append(notes, c.T(format, strings.Join(words, " ")))
 	}
 	lines, closing := cutClosingBlock(rankHeadings(r.lines[r.title:]), startsWithLetterhead(r.lines))
+	lines, formula := cutClosingFormula(lines)
 	noteOmission(text.IncludeWithoutTitle, r.lines[:r.title])
-	noteOmission(text.IncludeWithoutClosing, closing)
+	noteOmission(text.IncludeWithoutClosing, append(formula, closing...))
 	if c.Meeting.Info.Locale.Lang() == lang.Vietnamese {
 		if demoted := demoteHeadings(lines); !slices.Equal(demoted, lines) {
 			lines, notes = demoted, append(notes, c.T(text.IncludeDemoted))
 		}
-		if ranked := rankBelowItem(lines); !slices.Equal(ranked, lines) {
-			lines, notes = ranked, append(notes, c.T(text.IncludeRenumbered))
-		}
+	}
+	if needsRenumbering(c, lines) {
+		notes = append(notes, c.T(text.IncludeRenumbered))
 	}
 	return lines, strings.Join(notes, " ")
+}
+
+// needsRenumbering reports whether the numbers of a report would outrank that of its item.
+func needsRenumbering(c *ui.Context, lines []string) bool {
+	return c.Meeting.Info.Locale.Lang() == lang.Vietnamese && !slices.Equal(markup.RankBelowItem(lines), lines)
 }
 
 // annexLines returns the file's text as an annex to the minutes, starting with

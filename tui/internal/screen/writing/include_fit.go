@@ -6,12 +6,13 @@ import (
 	"unicode"
 
 	"thuky/meeting/markup"
+	"thuky/meeting/name"
 	"thuky/meeting/syllable"
 	"thuky/tui/internal/text"
 )
 
 // This file fits a report that was written as a document of its own into an item of
-// the minutes. It goes by the layout of the report, and not by its words.
+// the minutes. It goes mainly by the layout of the report.
 
 // titleLength returns the number of lines at the start of a report that form its
 // letterhead and title. outline holds the same lines with the depth of their headings.
@@ -34,7 +35,7 @@ func titleLength(lines, outline []string) int {
 	isPeer := func(b markup.Block) bool {
 		return isUnnumberedHeading(b) && headingStyle(b, outline) == headingStyle(last, outline)
 	}
-	if !opensNumberedPart(blocks[end]) && slices.ContainsFunc(blocks[end:len(blocks)-1], isPeer) {
+	if !blocks[end].IsNumbered() && slices.ContainsFunc(blocks[end:len(blocks)-1], isPeer) {
 		end--
 	}
 	if end == start {
@@ -81,12 +82,25 @@ func cutClosingBlock(lines []string, hasLetterhead bool) (body, closing []string
 	return body, append([]string{endMark}, lines[from:to]...)
 }
 
+// cutClosingFormula returns a report without a last paragraph that only says that the
+// report ends there, and that paragraph. An annex may follow it.
+func cutClosingFormula(lines []string) (body, formula []string) {
+	blocks := markup.Parse(lines)
+	for i, b := range slices.Backward(blocks) {
+		isLast := i == len(blocks)-1 || strings.HasPrefix(name.Fold(markup.Text(blocks[i+1].Spans)), "phụ lục")
+		if i > 0 && isLast && b.Kind == markup.Paragraph && strings.HasPrefix(markup.Text(b.Spans), "Trên đây là") {
+			return slices.Concat(lines[:b.Line], lines[b.Line+1:]), []string{lines[b.Line]}
+		}
+	}
+	return lines, nil
+}
+
 // closingLength returns how many of the blocks after a report's end mark hold its
 // recipients and signer. They are one table, or a few short lines that end the file.
 func closingLength(blocks []markup.Block) int {
 	const maxLines, maxWords = 12, 12
 	isContent := func(b markup.Block) bool {
-		return b.Table != nil || b.Kind == markup.Heading || opensNumberedPart(b) ||
+		return b.Table != nil || b.Kind == markup.Heading || b.IsNumbered() ||
 			len(strings.Fields(markup.Text(b.Spans))) > maxWords
 	}
 	switch {
@@ -146,7 +160,7 @@ func demoteHeadings(lines []string) []string {
 	demoted, blocks := slices.Clone(lines), markup.Parse(lines)
 	spellings := spellingsWithinSentences(blocks)
 	for _, b := range blocks {
-		isSetOff := b.Kind != markup.Quotation && b.Kind != markup.Heading && opensNumberedPart(b) && isBold(b)
+		isSetOff := b.Kind != markup.Quotation && b.Kind != markup.Heading && b.IsNumbered() && isBold(b)
 		if !isSetOff && (b.Kind != markup.Heading || !isInCapitals(b)) {
 			continue
 		}
@@ -208,14 +222,11 @@ func inSentenceCase(heading string, spellings map[wordPair]wordPair) string {
 // isUnnumberedHeading reports whether b is a heading without a number, or a paragraph
 // that is set off like one, in bold or in capitals.
 func isUnnumberedHeading(b markup.Block) bool {
-	if markerOf(b) != "" {
+	if b.LeadingMarker() != "" {
 		return false
 	}
 	return b.Kind == markup.Heading || (b.Kind == markup.Paragraph && (isBold(b) || isInCapitals(b)))
 }
-
-// opensNumberedPart reports whether b starts with a number or letter.
-func opensNumberedPart(b markup.Block) bool { return markerOf(b) != "" && !markerOf(b).IsBullet() }
 
 // A style is the look of a heading, which is the same for headings of equal rank.
 type style struct {
@@ -238,14 +249,4 @@ func isBold(b markup.Block) bool {
 func isInCapitals(b markup.Block) bool {
 	words := markup.Text(b.Spans)
 	return words == strings.ToUpper(words) && words != strings.ToLower(words)
-}
-
-// markerOf returns the bullet or number that starts b, even if b is a heading or a
-// paragraph in bold. It returns "" if there is none.
-func markerOf(b markup.Block) markup.Marker {
-	if b.Marker != "" {
-		return markup.Marker(b.Marker)
-	}
-	marker, _ := markup.CutMarker(markup.Text(b.Spans))
-	return marker
 }

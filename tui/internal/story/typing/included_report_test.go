@@ -5,7 +5,11 @@ import (
 	"testing"
 
 	"thuky/data/export"
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/text"
@@ -33,6 +37,10 @@ func TestIncludedReport_FitsIntoItem(t *testing.T) {
 		"Xong./.\n|Nơi nhận|TRƯỞNG CỤM|\n# Phụ lục\nThêm.": "Xong.\n# Phụ lục\nThêm.",
 		"|BỘ|CỘNG HÒA|\nBÁO CÁO\nXong.\n|Nơi nhận|Ký|":     "Xong.",
 
+		"Xong.\nTrên đây là báo cáo./.\nNơi nhận:": "Xong.",
+		"Xong.\nTrên đây là báo cáo.":              "Xong.",
+		"Xong.\nTrên đây là số thu.\nCòn nữa.":     "Xong.\nTrên đây là số thu.\nCòn nữa.",
+
 		"1. **CNTT Ở BỘ TƯ PHÁP**\nCả Bộ Tư pháp dùng.": "# a) CNTT ở Bộ Tư pháp\nCả Bộ Tư pháp dùng.",
 
 		"|BỘ|CỘNG HÒA|\nBÁO CÁO\nĐã xong.":             "Đã xong.",
@@ -44,7 +52,8 @@ func TestIncludedReport_FitsIntoItem(t *testing.T) {
 		"Mở đầu.\nI. Chỉ một phần\nV. Không phải phần": "Mở đầu.\nI. Chỉ một phần\nV. Không phải phần",
 	} {
 		s := chooseReport(story.Open(t, kit.AtReport()), content).Press("enter", "esc")
-		s.Assert(s.ItemText(1) == want, "%q became %q", content, s.ItemText(1))
+		got := strings.Join(markup.RankBelowItem(strings.Split(s.ItemText(1), "\n")), "\n")
+		s.Assert(got == want, "%q became %q", content, got)
 	}
 }
 
@@ -85,4 +94,17 @@ func TestIncludedReport_IsNamedButNotReadOut(t *testing.T) {
 		s.Assert(strings.Contains(read, "Không ai hỏi thêm."), "%v: her own words are not read: %s", keys, read)
 		s.Assert(strings.Contains(export.Text(paper.Minutes(s.M())), "Còn chậm"), "the minutes lack the report")
 	}
+}
+
+func TestIncludedReport_SlidesKeepItsOwnNumbers(t *testing.T) {
+	t.Parallel()
+	s := chooseReport(story.Open(t, kit.AtReport()), "# I. Thu\n# 1. Phí\na) Đủ\n# II. Chi\nHết.").Press("enter", "esc")
+	wantPrinted(t, s, 1, "\n#### a) Thu", "\n##### Phí", "- Đủ", "\n#### b) Chi")
+	m := s.M()
+	choice := roomview.PinScene(m, roomview.SectionScene(meeting.ItemSection(m.RunningItem().ID)))
+	var slides string
+	for choice.Page = 1; choice.Page <= 3; choice.Page++ {
+		slides += roomview.Describe(lang.Vietnamese, roomview.State{M: m, Choice: choice}).String() + "\n"
+	}
+	s.Assert(strings.Contains(slides, "I. Thu\n1. Phí\na) Đủ") && strings.Contains(slides, "II. Chi"), "%s", slides)
 }

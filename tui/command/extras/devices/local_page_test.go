@@ -1,6 +1,7 @@
 package devices
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"image"
@@ -87,5 +88,20 @@ func TestLocalPage_KeepsAddressIfPortIsFree(t *testing.T) {
 	moved := mustServe(t, newIdleLocalPage(t, nil), "http://"+busy.Addr().String()+"/0123456789")
 	if strings.Contains(moved, busy.Addr().String()+"/") || strings.HasSuffix(moved, "0123456789") {
 		t.Errorf("with its port in use, the page is at %s", moved)
+	}
+}
+
+func TestEncodeBackground_KeepsTransparency(t *testing.T) {
+	area := image.Rect(0, 0, 1, 1)
+	for want, picture := range map[uint32]image.Image{0: image.NewRGBA(area), 0xffff: image.NewGray(area)} {
+		var file bytes.Buffer
+		encodeErr := encodeBackground(&file, picture)
+		sent, _, err := image.Decode(&file)
+		if err != nil {
+			t.Fatal(encodeErr, err)
+		}
+		if _, _, _, alpha := sent.At(0, 0).RGBA(); alpha != want {
+			t.Errorf("the opacity is %d, want %d", alpha, want)
+		}
 	}
 }

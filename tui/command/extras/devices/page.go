@@ -11,6 +11,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"hash/crc32"
+	"image"
 	"image/jpeg"
 	"image/png"
 	"net"
@@ -159,13 +160,22 @@ func (p *webPage) loadArtwork(opts PageOptions) error {
 		err = cmp.Or(err, png.Encode(&logo, art.Logo))
 	}
 	if art.Background != nil {
-		err = cmp.Or(err, jpeg.Encode(&background, art.Background, &jpeg.Options{Quality: 92}))
+		err = cmp.Or(err, encodeBackground(&background, art.Background))
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.artwork = map[string][]byte{logoFile: logo.Bytes(), backgroundFile: background.Bytes()}
 	p.pictures, p.artworkSum = art, crc32.ChecksumIEEE(logo.Bytes())^crc32.ChecksumIEEE(background.Bytes())
 	return err
+}
+
+// encodeBackground writes a picture as a JPEG, which is small, unless it has transparent parts.
+// Browsers go by the type that artworkHandler sends, and not by the name.
+func encodeBackground(out *bytes.Buffer, picture image.Image) error {
+	if p, ok := picture.(interface{ Opaque() bool }); ok && p.Opaque() {
+		return jpeg.Encode(out, picture, &jpeg.Options{Quality: 92})
+	}
+	return png.Encode(out, picture)
 }
 
 // artworkHandler returns a handler that sends a picture, or status 404 if there is none.

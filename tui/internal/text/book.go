@@ -223,9 +223,9 @@ var (
 var (
 	HomeStart   = lang.Text{"Bắt đầu", "Start"}
 	StartTyping = lang.Text{
-		"Cứ gõ là có biên bản\nCó mặt: Hà, Hùng|2 có mặt\n# Quỹ của tổ|một mục\nKết luận: Mua loa mới.|quyết định\n" +
+		"Chọn “Ghi biên bản ngay” rồi gõ\nCó mặt: Hà, Hùng|2 có mặt\n# Quỹ của tổ|một mục\nKết luận: Mua loa mới.|quyết định\n" +
 			"Phân công: Hà hỏi giá.|nhiệm vụ\n// nhắc riêng Hùng|ghi riêng",
-		"Just type\nPresent: Ada, Ben|2 present\n# The roof|item\nAgreed: to get quotes.|decision\n" +
+		"Choose “Take minutes now” and type\nPresent: Ada, Ben|2 present\n# The roof|item\nAgreed: to get quotes.|decision\n" +
 			"Action: Ben to ring.|action\n// ask about the grant|private",
 	}
 	StartFormal = lang.Text{

@@ -22,7 +22,7 @@ var (
 	ScoresTotal           = lang.Text{"Tổng điểm", "Total score"}
 	ScoresMember          = lang.Text{"Đơn vị", "Member"}
 	ScoresPasted          = lang.Text{"bảng vừa dán", "the pasted table"}
-	ScoresOwn             = lang.Text{"chưa thẩm định", "not verified"}
+	ScoresOwn             = lang.Text{"chưa thẩm định xong", "not fully verified"}
 	ScoresUnreviewed      = lang.Text{"%d xếp hạng theo điểm tự chấm", "%d ranked by self-assessment"}
 	ScoresUnreviewedNames = lang.Text{
 		"Xếp hạng theo điểm tự chấm vì chưa có điểm thẩm định: %s",

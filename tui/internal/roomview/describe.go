@@ -46,6 +46,12 @@ func Describe(l lang.Lang, s State) Picture {
 	for i, line := range p.Details {
 		p.Details[i] = preventBadBreaks(line)
 	}
+	if r := n.M.Round(scene.ID); r != nil && r.Title != "" {
+		p.subject = r.Subject
+		if p.State == "winner" {
+			p.allWinners = DeclaredWinners(r)
+		}
+	}
 	p.Colours = s.Theme
 	p.Footer.Time = n.FormatTime(s.Now)
 	if !p.IsBackdrop {

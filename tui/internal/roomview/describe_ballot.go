@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
 )
 
 // undecidedLabels has, for each state of a slide that lists the names in an open vote,
@@ -28,10 +29,23 @@ func (n pictureBuilder) openVotePicture(r *meeting.Round) Picture {
 	if p.State == "ballot" {
 		p.Details = append(p.Details, n.ruleLines(r.Parts())...)
 	}
+	if p.State == "motion" {
+		p.support = n.supportFor(r)
+	}
 	if p.State == "motion" || p.State == "question" {
 		return n.withListInMotion(p, r)
 	}
 	return p
+}
+
+// supportFor returns the bar of the open motion r, or the zero Bar if nothing has been counted.
+func (n pictureBuilder) supportFor(r *meeting.Round) widget.Bar {
+	v, err := r.Count()
+	if err != nil || !r.Counted() || len(v.Names) == 0 {
+		return widget.Bar{}
+	}
+	v = DisplayVerdict(r, v, false)
+	return n.candidateRows(r, v, v.Names)[0].Bar
 }
 
 // withListInMotion returns p, the slide for the motion r, with the agenda or the tellers that
@@ -79,11 +93,8 @@ func (n pictureBuilder) nominationsPicture(t *meeting.Title) Picture {
 	}
 	var withdrawn []string
 	for _, nominee := range t.Nominees {
-		name := n.M.NomineeName(nominee)
 		if hasWithdrawnInPublic(t, nominee) {
-			withdrawn = append(withdrawn, name)
-		} else if isJustNominated(t, nominee) {
-			p.Latest = "+ " + name
+			withdrawn = append(withdrawn, n.M.NomineeName(nominee))
 		}
 	}
 	if withdrawn != nil {
@@ -99,15 +110,6 @@ func hasWithdrawnInPublic(t *meeting.Title, nominee *meeting.Nominee) bool {
 		ruled, ok := c.Body.(meeting.NomineeRuled)
 		return ok && ruled.Nominee == nominee.ID && ruled.Standing == meeting.Withdrawn
 	})
-}
-
-// isJustNominated reports whether the last change to the list of t added the nominee.
-func isJustNominated(t *meeting.Title, nominee *meeting.Nominee) bool {
-	if len(t.Course) == 0 || nominee.Standing != meeting.Eligible {
-		return false
-	}
-	added, ok := t.Course[len(t.Course)-1].Body.(meeting.Nominated)
-	return ok && added.ID == nominee.ID
 }
 
 // comingBallots returns the elections and awards whose secret vote has not begun.

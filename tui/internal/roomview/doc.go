@@ -8,7 +8,7 @@
 // It has text of the public minutes only if the secretary has chosen that text.
 // Its content is decided once (describe*.go, text_*.go). The files image_*.go place it
 // on a grid, in a ceremonial or a working layout, for the Renderer and for [DrawForWeb].
-// A terminal without images gets block letters ([Draw]).
+// A terminal without images gets block letters (layout*.go, [Draw]).
 //
 // [Privacy] decides when the room view covers the secretary's own console. In
 // mirrored mode, a projector copies her terminal, so the audience sees either.

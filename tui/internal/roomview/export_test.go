@@ -11,7 +11,7 @@ import (
 )
 
 // ReadSlide returns the text that an audience can read on the first page of p,
-// and whether there are more pages. It counts a run of the layout only if the
+// and whether there are more pages. It counts a piece of the layout only if the
 // result of Draw contains all its characters, or all its dots.
 func ReadSlide(f widget.Frame, p Picture) (readable string, paged bool) {
 	var cells [][]rune
@@ -20,26 +20,22 @@ func ReadSlide(f widget.Frame, p Picture) (readable string, paged bool) {
 		cells = append(cells, []rune(ansi.Strip(s)))
 	}
 	plain := ansi.Strip(strings.Join(lines, "\n"))
-	l := newLayout(f.WithSize(f.W, f.H-1), p, 0)
-	l.sizes = letters.Sizes()
-	for _, b := range l.arrangeBlocks() {
-		for _, ln := range b.lines {
-			for _, r := range ln.runs {
-				drawn := strings.Contains(plain, r.text)
-				if r.large {
-					drawn = l.containsDots(cells, r.Line)
-				}
-				if drawn {
-					readable += r.text + " "
-				}
-			}
+	l := newLayout(f, p, 0)
+	slide := l.arrange()
+	for _, piece := range slide.pieces {
+		drawn := strings.Contains(plain, piece.text)
+		if piece.letters != nil {
+			drawn = l.containsDots(cells, *piece.letters)
+		}
+		if drawn {
+			readable += piece.text + " "
 		}
 	}
-	return withPlainSpaces(readable), l.pageLabel != ""
+	return readable, slide.pageLabel != ""
 }
 
 // containsDots reports whether all the dots of text appear somewhere in cells.
-func (l *layout) containsDots(cells [][]rune, text letters.Line) bool {
+func (l layout) containsDots(cells [][]rune, text letters.Line) bool {
 	isSet := func(x, y int) bool {
 		if x < 0 || y < 0 || y/2 >= len(cells) || x/l.dotsPerCell >= len(cells[y/2]) {
 			return false

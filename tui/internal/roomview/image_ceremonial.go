@@ -79,8 +79,21 @@ func (l *imageLayout) crown() (p panel, caption string) {
 }
 
 // statement centres the names or the sentence between the caption and the details, in the
-// largest size of the scale that fits the given height.
+// largest size of the scale that fits the given height. It is no larger than on the other
+// slides of the series.
 func (l *imageLayout) statement(caption string, height float64) panel {
+	size := float64(displaySize)
+	for _, p := range l.series() {
+		other := *l
+		other.Picture = p
+		_, size = other.statementUpTo(size, caption, height)
+	}
+	p, _ := l.statementUpTo(size, caption, height)
+	return p
+}
+
+// statementUpTo lays out a statement in at most the given size, and returns the size used.
+func (l *imageLayout) statementUpTo(size float64, caption string, height float64) (panel, float64) {
 	lines := nonBlank(append(slices.Clone(l.Names), l.Sentence)...)
 	main := bold(displaySize, l.Tone.ink()).inCentre().steppedDown(l.width, lines...)
 	if l.isCeremonial() {
@@ -90,7 +103,7 @@ func (l *imageLayout) statement(caption string, height float64) panel {
 	if isProse || l.Lead != "" || len(l.Names) > 1 {
 		main.size = headingSize
 	}
-	for ; ; main.size = smaller(main.size) {
+	for main.size = min(main.size, size); ; main.size = smaller(main.size) {
 		p := panel{width: l.width}
 		p.write(caption, regular(bodySize, inkText).inCentre())
 		p.add(0, l.Lead, bold(displaySize, main.ink).inCentre())
@@ -100,7 +113,7 @@ func (l *imageLayout) statement(caption string, height float64) panel {
 		}
 		l.addDetails(&p)
 		if p.fits(height) || main.size == captionSize {
-			return p
+			return p, main.size
 		}
 	}
 }

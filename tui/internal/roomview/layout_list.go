@@ -2,138 +2,112 @@ package roomview
 
 import (
 	"slices"
-	"strconv"
 	"strings"
-
-	"thuky/tui/internal/roomview/letters"
-	"thuky/tui/internal/widget"
 )
 
-// largeColumns sets the rows in two columns of large letters of the given size. It
-// returns an empty block if they do not fit the width, or a letter has no glyph.
-func (l *layout) largeColumns(size letters.Size) block {
-	gap := textRun{Line: letters.Line{Width: 3 * size.XHeight}, large: true}
-	column := l.typesetter
-	column.width = (l.width - gap.Width) / 2
-	entries := column.typesetTable(size, l.Rows)
-	all := block{lines: slices.Concat(entries...)}
-	hasPlainText := slices.ContainsFunc(all.lines, func(ln line) bool {
-		return slices.ContainsFunc(ln.runs, func(r textRun) bool { return !r.large })
-	})
-	wraps := len(all.lines) > len(entries) && size.XHeight > l.sizes[0].XHeight
-	if len(entries) < 2 || hasPlainText || wraps {
-		return block{}
-	}
-	left := 1 // the number of entries in the left column
-	for left < len(entries)-1 && 2*len(slices.Concat(entries[:left]...)) < len(all.lines) {
-		left++
-	}
-	gap.x = all.width()
-	return block{sideBySide([][]line{slices.Concat(entries[:left]...), slices.Concat(entries[left:]...)}, gap), true}
-}
+const (
+	factsWidth     = 24
+	columnGap      = 2
+	minListWidth   = 44 // beside the facts
+	minColumnWidth = 24
+)
 
-// A spacing is a number of blank lines, which follow each group of entries of a list.
-type spacing struct{ blanks, group int }
-
-var doubleSpacing = spacing{blanks: 1, group: 1}
-
-// apply returns the lines of entries, which are ordinary text, with the blank lines.
-func (s spacing) apply(entries [][]line) (spaced block) {
-	var blank line
-	blank.addRun(textRun{Line: letters.Line{Ascent: 2}}, 0)
-	for i, e := range entries {
-		if i > 0 && i%s.group == 0 {
-			spaced.lines = append(spaced.lines, slices.Repeat([]line{blank}, s.blanks)...)
-		}
-		spaced.lines = append(spaced.lines, e...)
+// arrangeList lays out the rows in the most generous form in which they all fit. The facts
+// are on cards beside them, unless that would cost the rows their form.
+func (l layout) arrangeList() arrangedSlide {
+	forms := []rowForm{blockLetterRow, threeLineRow, twoLineRow, oneLineRow}
+	if l.isPreview {
+		forms = []rowForm{oneLineRow}
 	}
-	return spaced
-}
-
-// spreadOut returns the lines of entries with the widest spacing that fits the given
-// height. A preview has double spacing or none.
-func (l *layout) spreadOut(entries [][]line, height int) []line {
-	spacings := []spacing{{3, 1}, {2, 1}, doubleSpacing, {1, 2}, {1, 3}, {1, 5}}
-	if len(l.sizes) == 0 {
-		spacings = []spacing{doubleSpacing}
+	withoutCards := l
+	withoutCards.Picture = l.withFactsAsDetails()
+	variants := []layout{withoutCards}
+	if len(l.Facts) > 0 && !l.isPreview && l.width >= minListWidth+columnGap+factsWidth {
+		variants = []layout{l, withoutCards}
 	}
-	for _, s := range spacings {
-		if spaced := s.apply(entries); spaced.height() <= height {
-			return spaced.lines
+	for _, form := range forms {
+		for _, variant := range variants {
+			if s, ok := variant.arrangeRows(form); ok {
+				return s
+			}
 		}
 	}
-	return slices.Concat(entries...)
+	return withoutCards.arrangeLongList()
 }
 
-// arrangePeople sets the names of people in the largest letters that fit, with their roles
-// and offices as ordinary text. It returns nil if none fit, or the slide has no such names.
-func (l *layout) arrangePeople() []block {
-	people := l.People
-	if slices.ContainsFunc(l.Rows, func(r Row) bool { return r.Note != "" }) {
-		for _, r := range l.Rows {
-			people = append(people, Row{Name: strings.TrimSpace(r.Mark + " " + r.Name), Note: r.Note})
-		}
+// arrangeRows lays out the rows in one column, and reports whether they fit.
+func (l layout) arrangeRows(form rowForm) (s arrangedSlide, ok bool) {
+	width, available := l.width, l.maxBodyHeight()
+	if len(l.Rows)*int(form) > available {
+		return s, false
 	}
-	plain := func(lines ...string) block {
-		return block{lines: l.wrap(plainSize, strings.Join(lines, "\n"), "", l.width)}
+	if len(l.Facts) > 0 {
+		width -= columnGap + factsWidth
 	}
-	for _, size := range slices.Backward(l.sizes) {
-		blocks, fits := []block{plain(l.Overline, l.Heading)}, len(people) > 0
-		for i := 0; fits && i < len(people); i++ {
-			name := block{lines: l.wrap(size, people[i].Name, l.Tone, l.width)}
-			blocks = append(blocks, plain(people[i].Mark), name, plain(people[i].Note))
-			fits = len(name.lines) == 1 && name.hasLargeLetters()
-		}
-		blocks = withoutEmptyBlocks(append(blocks, plain(l.Details...)))
-		if _, end := stackBlocks(blocks, 0); fits && end <= l.height {
-			return blocks
-		}
+	rows := l.newRowLayout(form, width)
+	entries, cards := rows.entries(), l.factCards()
+	needed := stack(rows.minGap(), entries...)
+	if !needed.fits(available) || !cards.fits(available) {
+		return s, false
 	}
-	return nil
+	clearance := 0
+	if form <= twoLineRow { // a question in the control strip may cover the last row
+		clearance = 1
+	}
+	band := l.bandAbove(max(needed.height+clearance, cards.height))
+	list := spreadOver(max(needed.height, l.heightBelow(band)-1), min(int(form), 2), entries)
+	body := block{height: max(list.height, cards.height)}
+	body.place(list, 0, (body.height-list.height)/2)
+	body.place(cards, width+columnGap, (body.height-cards.height)/2)
+	return l.compose(band, body, PageNumber{}), true
 }
 
-func withoutEmptyBlocks(blocks []block) []block {
-	return slices.DeleteFunc(blocks, func(b block) bool { return len(b.lines) == 0 })
-}
-
-// arrangeScoreboard sets the totals of a vote in tall digits, for names that do not fit in
-// large letters. It returns nil if the rows are not plain totals, or do not fit.
-func (l *layout) arrangeScoreboard(captions []caption) []block {
-	if len(l.sizes) == 0 || !l.isList() || len(l.Rows) == 0 {
-		return nil
+// arrangeLongList lays out the rows in two columns if that saves pages, and otherwise in one.
+func (l layout) arrangeLongList() arrangedSlide {
+	const gap = 2 * columnGap
+	height, width := l.maxBodyHeight(), (l.width-gap)/2
+	pages := paginate(l.newRowLayout(oneLineRow, l.width).entries(), height, 1)
+	if width < minColumnWidth {
+		return l.composePage(pages)
 	}
-	var entries [][]line
-	for _, r := range l.Rows {
-		entry := l.typesetScore(r)
-		if entry == nil {
-			return nil
+	var paired []block
+	for columns := range slices.Chunk(paginate(l.newRowLayout(oneLineRow, width).entries(), height, 2), 2) {
+		var page block
+		for i, column := range columns {
+			page.place(column, i*(width+gap), 0)
 		}
-		entries = append(entries, entry)
+		paired = append(paired, page)
 	}
-	return l.withCaptions(block{l.spreadOut(entries, l.heightLeftBy(captions)), true}, captions, 0)
+	if len(paired) < len(pages) {
+		pages = paired
+	}
+	return l.composePage(pages)
 }
 
-// typesetScore returns the lines of r on a scoreboard: its name above its bar, and its total
-// beside them. It returns nil if the value of r is not one small total, or its name is too long.
-func (l *layout) typesetScore(r Row) []line {
-	const maxTotal, digitWidth, markWidth = 999, 4, 3
-	votes := strconv.Itoa(r.Bar.Votes)
-	isOneTotal := strings.HasPrefix(r.Value+" ", votes+" ") && !strings.Contains(r.Value, figureSeparator)
-	left := markWidth * l.dotsPerCell
-	width := l.width - left - (digitWidth*len(strconv.Itoa(r.Bar.Total))+1)*l.dotsPerCell
-	name := l.typesetRun(plainSize, r.Name, r.Tone)
-	if r.Bar.Total == 0 || r.Bar.Total > maxTotal || !isOneTotal || name.Width > width {
-		return nil
+// factCards lays out a card for each fact, one below the other.
+func (l layout) factCards() (cards block) {
+	const inner = factsWidth - 2
+	for _, fact := range l.Facts {
+		gap, size := 0, l.sizes[0]
+		if len(l.Facts) == 1 {
+			gap, size = 1, l.sizes[min(2*(l.dotsPerCell-1), len(l.sizes)-1)]
+		}
+		words := stack(gap,
+			l.wrap(plainFace, fact.Label, inkText, inner),
+			l.wrap(faceFor(size, fact.Figure), fact.Figure, inkAccent, inner),
+			l.wrap(plainFace, strings.Join(fact.Lines, "\n"), inkText, inner))
+		card := l.card(factsWidth, words.height+2*gap)
+		card.place(words.centred(factsWidth), 0, 1+gap)
+		cards.add(card, 0)
 	}
-	digits := widget.BigDigits(votes, 1)
-	lines := make([]line, len(digits))
-	mark := l.typesetRun(plainSize, r.Mark, r.Tone)
-	lines[0].addRun(mark, max(0, left-l.dotsPerCell-mark.Width))
-	lines[0].addRun(name, left)
-	lines[1].addRun(textRun{Line: letters.Line{Width: width}, bar: r.Bar, tone: r.Tone}, left)
-	for i, row := range digits {
-		total := l.typesetRun(plainSize, row, r.Tone)
-		lines[i].addRun(total, l.width-total.Width)
+	return cards
+}
+
+// card returns a panel for the given number of lines, with half a row above and below them.
+func (l layout) card(width, lines int) block {
+	if !l.Theme.CanFillSlides() {
+		return block{width: width, height: lines + 2}
 	}
-	return lines
+	edge := func(glyph string) block { return shape(inkPanel, strings.Repeat(glyph, max(1, width))) }
+	return stack(0, edge("▄"), area(inkPanel, width, lines), edge("▀"))
 }

@@ -1,64 +1,67 @@
 package roomview
 
 import (
+	"image"
 	"slices"
 	"strings"
 	"testing"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"thuky/tui/internal/widget"
 )
 
-func TestLayout_LongListTakesTwoColumnsOfLargeLetters(t *testing.T) {
-	large, _ := typesetText(testFrame(120, 48, false), countOf(14, 3))
-	if strings.Count(large, "Phòng") != 14 {
-		t.Errorf("only this is in large letters: %q", large)
-	}
-}
-
-func TestLayout_PlainListFillsSlide(t *testing.T) {
-	for _, f := range []widget.Frame{testFrame(120, 27, false), testFrame(120, 24, false), testFrame(80, 21, true)} {
-		lines := Draw(f.WithSize(f.W, f.H+1), unitCount(9), 0)
-		shown := ansi.Strip(strings.Join(lines, "\n"))
-		first := strings.Index(shown, unitNames[0])
-		rows, row := strings.Count(strings.TrimSpace(shown), "\n")+1, strings.Split(shown[first:], "\n")[0]
-		if rows < f.H*9/10 || widget.Width(strings.TrimSpace(row)) < f.W*9/10 {
-			t.Errorf("the list leaves much of the slide empty:\n%s", shown)
-		}
-	}
-}
-
 const longName = "Trường Cán bộ Quản lý Nông nghiệp và Phát triển Nông thôn miền Trung"
 
-func TestLayout_HeadingIsNoLargerThanPlainBody(t *testing.T) {
-	for _, p := range []Picture{
-		{State: "nominees", Rows: slices.Repeat([]Row{{Mark: "1", Name: longName}}, 6), Details: []string{"Chọn 3"}},
-		{State: "winners", Names: slices.Repeat([]string{longName}, 3)},
-		{State: textState, Points: slices.Repeat([]Point{{Mark: "1.", Text: longName}}, 4)},
+func TestLayout_NamesGetBlockLettersBeforeHeading(t *testing.T) {
+	long, pictures := unitCount(9), samplePictures()
+	long.Heading, long.Rows = "Cờ thi đua", long.Rows[:5]
+	for want, p := range map[string]Picture{
+		"Cờ thi đua Phòng 01 0 Phòng 02 4 ":    countOf(2, 4),
+		"Cờ thi đua ":                          long,
+		"Bà Lê Thị Thử Ông Trần Văn Mẫu ":      pictures["heads"],
+		strings.Repeat(unitNames[2]+" 08 ", 4): pictures["votes"],
 	} {
-		p.Heading = "Đề nghị tặng Cờ thi đua"
-		f := testFrame(120, 28, false)
-		large, _ := typesetText(f, p)
-		shown := strings.TrimSpace(ansi.Strip(strings.Join(Draw(f, p, 0), "\n")))
-		fills := strings.Count(shown, "\n") >= f.H*2/5 && strings.Contains(shown, strings.Repeat("═", f.W-2))
-		if large != "" || !fills || strings.Count(shown, longName) < 3 {
-			t.Errorf("%s has %q in large letters:\n%s", p.State, large, shown)
+		if large, _ := typesetText(testFrame(120, 27, false), p); large != want {
+			t.Errorf("%q is in block letters, want %q", large, want)
+		}
+	}
+	if _, all := typesetText(testFrame(80, 21, false), long); !strings.Contains(all, widget.BigDigits("9", 1)[1]) {
+		t.Errorf("long names have small totals: %q", all)
+	}
+}
+
+func TestLayout_CountHasBarsAndMovesNothing(t *testing.T) {
+	places := func(f widget.Frame, p Picture) (found []image.Point) {
+		for _, piece := range newLayout(f, p, 0).arrange().pieces {
+			if strings.HasPrefix(piece.text, "Phòng") || piece.text == "│" {
+				found = append(found, image.Pt(piece.x, piece.y))
+			}
+		}
+		return found
+	}
+	for _, size := range []image.Point{{80, 21}, {100, 25}, {120, 27}, {170, 45}} {
+		for _, names := range []int{1, 3, 5, 8, 13, 24} {
+			for _, coarse := range []bool{false, true} {
+				f, first := testFrame(size.X, size.Y, coarse), countOf(names, 1)
+				first.Details = []string{"Đã kiểm 1/13 phiếu"}
+				before, after := places(f, first), places(f, countOf(names, 12))
+				if len(before) != 2*names || !slices.Equal(before, after) {
+					t.Errorf("%d names at %v: the names and pass marks are at %v, then %v", names, size, before, after)
+				}
+			}
 		}
 	}
 }
 
-func TestLayout_SizeGoesToNamesAndNumbers(t *testing.T) {
-	f, nominees, count := testFrame(120, 27, false), samplePictures()["many"], unitCount(9)
-	nominees.Latest, count.Rows = "Thanh tra Bộ", count.Rows[:7]
-	if large, _ := typesetText(f, nominees); large != "Thanh tra Bộ " {
-		t.Errorf("the nominations have %q in large letters", large)
+func TestLayout_WinnersShareOneSize(t *testing.T) {
+	winners := []string{"Thanh tra", unitNames[4]}
+	sizes := func(name string, all []string) [2]float64 {
+		f, p := testFrame(120, 27, false), Picture{Tone: Honour, Names: []string{name}, allWinners: all}
+		d, _, _ := layOutImage(f, p, Artwork{}, image.Pt(gridWidth, gridHeight), 0)
+		return [2]float64{sizeOf(d, name[:4]), float64(newLayout(f, p, 0).arrange().xHeight)}
 	}
-	if large, _ := typesetText(f, samplePictures()["heads"]); large != "Bà Lê Thị Thử Ông Trần Văn Mẫu " {
-		t.Errorf("the heads have %q in large letters", large)
-	}
-	if large, all := typesetText(f, count); large != "" || !strings.Contains(all, widget.BigDigits("9", 1)[1]) {
-		t.Errorf("the count has a large heading or small totals: %q", all)
+	short, long := sizes(winners[0], winners), sizes(winners[1], winners)
+	if alone := sizes(winners[0], nil); short != long || alone == short {
+		t.Errorf("the short name has the sizes %v, or %v alone, and the long one %v", short, alone, long)
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 	"pgregory.net/rapid"
 
 	_ "thuky/meeting/seeded"
-	"thuky/tui/internal/roomview/letters"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
 )
@@ -24,19 +23,14 @@ func testFrame(w, h int, coarse bool) widget.Frame {
 // pages: first the part in large letters, then all of it.
 func typesetText(f widget.Frame, p Picture) (large, all string) {
 	for page := 0; ; page++ {
-		l := newLayout(f.WithSize(f.W, f.H-1), p, time.Duration(page)*pageTime)
-		l.sizes = letters.Sizes()
-		for _, b := range l.arrangeBlocks() {
-			for _, ln := range b.lines {
-				for _, r := range ln.runs {
-					all += r.text + " "
-					if r.large {
-						large += r.text + " "
-					}
-				}
+		slide := newLayout(f, p, time.Duration(page)*pageTime).arrange()
+		for _, piece := range slide.pieces {
+			all += piece.text + " "
+			if piece.letters != nil {
+				large += piece.text + " "
 			}
 		}
-		if l.pageLabel == "" || strings.HasSuffix(l.pageLabel, fmt.Sprintf("/%d", page+1)) {
+		if slide.pageLabel == "" || strings.HasSuffix(slide.pageLabel, fmt.Sprintf("/%d", page+1)) {
 			return withPlainSpaces(large), withPlainSpaces(all)
 		}
 	}
@@ -77,7 +71,7 @@ func TestDraw_KeepsMainContentAtEverySize(t *testing.T) {
 		lines := Draw(f, p, 0)
 		shown := ansi.Strip(strings.Join(lines, "\n"))
 		tooWide := slices.ContainsFunc(lines, func(l string) bool { return ansi.StringWidth(l) > f.W })
-		forbiddenQuadrants := f.NoQuadrants && strings.ContainsAny(shown, "▘▝▌▞▛▗▚▐▜▙▟")
+		forbiddenQuadrants := f.NoQuadrants && strings.ContainsAny(shown, "▘▝▌▞▛▗▚▐▜▙▟▆")
 		if len(lines) != f.H || tooWide || !strings.Contains(shown, "MINH HỌA") || forbiddenQuadrants {
 			t.Fatalf("wrong size, missing notice or unsupported characters:\n%s", shown)
 		}
@@ -92,10 +86,10 @@ func TestDraw_KeepsMainContentAtEverySize(t *testing.T) {
 	})
 }
 
-func TestLayout_OnlyLineWithUnknownLetterIsPlain(t *testing.T) {
+func TestLayout_UnknownLetterMakesAllNamesPlain(t *testing.T) {
 	names := []string{"Zoë François", "Ông 中村", "Jürgen Müller"}
 	drawn, all := typesetText(testFrame(120, 33, false), Picture{Names: names})
-	if drawn != "Zoë François Jürgen Müller " || !strings.Contains(all, "Ông 中村") {
+	if drawn != "" || !strings.Contains(all, "Ông 中村") {
 		t.Errorf("large text is %q; all text is %q", drawn, all)
 	}
 }
@@ -128,7 +122,7 @@ func TestLayout_ListShrinksBeforeTurningPages(t *testing.T) {
 			firstRow, _, _ := strings.Cut(rest, "\n")
 			between, _, _ := strings.Cut(rest, "Phòng 02")
 			arranged := strings.Count(between, "\n") == c.rowsApart && 1+strings.Count(firstRow, "Phòng") == c.columns
-			if !arranged || strings.Contains(shown, "Trang 1/") != c.paged || !strings.Contains(shown, "▄") {
+			if !arranged || strings.Contains(shown, "Trang 1/") != c.paged || !strings.Contains(shown, "│") {
 				t.Errorf("want %+v, with bars:\n%s", c, shown)
 			}
 		}

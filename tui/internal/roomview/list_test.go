@@ -129,3 +129,16 @@ func TestDraw_OnePageListShowsEveryCandidate(t *testing.T) {
 		check(roomview.PinScene(m, roomview.Scene{Kind: roomview.ResultTable, ID: "r1"}), names)
 	})
 }
+
+func TestDraw_MotionHasBarOnceVotesAreCounted(t *testing.T) {
+	m, f := &meeting.Meeting{}, widget.Frame{W: 80, H: 21, Theme: theme.New(theme.Dark, true, theme.NoColour)}
+	record(t, m, votingOnAward(lang.English)...)
+	rule := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
+	record(t, m, meeting.RoundOpened{ID: "r1", Question: "To mend the roof", Rule: &rule},
+		meeting.PapersIssued{Round: "r1", Issued: 5},
+		meeting.PaperSealed{Round: "r1", Marks: tally.Marks{tally.Agree}})
+	shown := strings.Join(roomview.Draw(f, roomview.Describe(lang.English, roomview.State{M: m}), 0), "\n")
+	if !strings.Contains(shown, "│") || !strings.Contains(shown, "·····") {
+		t.Errorf("there is no bar with a pass mark:\n%s", shown)
+	}
+}

@@ -47,6 +47,13 @@ type Picture struct {
 	// allPages holds every page of that text, so that block letters can give them one size.
 	allPages []textPage
 
+	// allWinners holds the winners who are announced one at a time, so that they get one size.
+	allWinners []string
+	// subject is the name of the election or award with which Heading may end.
+	subject string
+	// support shows the votes in favour of a motion that is being counted in public.
+	support widget.Bar
+
 	Facts    []Fact `json:"facts,omitempty"`    // beside a list
 	Footnote string `json:"footnote,omitempty"` // the source of the content; it replaces Footer.Meeting
 
@@ -58,8 +65,6 @@ type Picture struct {
 	// IsBackdrop is true for a slide that stands behind a ceremony. It names the
 	// organisation in place of a banner.
 	IsBackdrop bool `json:"backdrop,omitempty"`
-	// Latest repeats the row that has just changed, for a display whose rows are small.
-	Latest string `json:"-"`
 
 	Colours theme.Name `json:"-"` // the theme in a terminal; empty for the terminal's own
 }
@@ -193,13 +198,21 @@ func (p Picture) inLines() Picture {
 	return p
 }
 
-// maxColumns returns the number of columns that the rows of p may take in block letters.
-func (p Picture) maxColumns() int {
-	const maxRowsInOneColumn = 13
-	if len(p.Rows) > maxRowsInOneColumn {
-		return 2
+// series returns the slides whose main text has one size with that of p: the pages of its
+// text, or the winners of its vote. It returns nil if p stands alone.
+func (p Picture) series() (slides []Picture) {
+	for _, page := range p.allPages {
+		if len(page.points) > 0 && len(p.Points) > 0 {
+			slides = append(slides, page.picture(p.State))
+		}
 	}
-	return 1
+	p.Rows = nil
+	for _, name := range p.allWinners {
+		p.Names = []string{name}
+		slides = append(slides, p)
+		p.Rows = append(p.Rows, Row{Mark: "✓", Name: name})
+	}
+	return slides
 }
 
 // withCrowdAsList returns p with its names or people as rows, if they are too many

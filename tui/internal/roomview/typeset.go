@@ -6,148 +6,185 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"thuky/tui/internal/roomview/canvas"
 	"thuky/tui/internal/roomview/letters"
 	"thuky/tui/internal/widget"
 )
 
-// Text is set in lines, and lines are grouped in blocks. All measurements are
-// in dots. A cell is two dots high. It is two dots wide if the terminal has
-// quadrant characters, and otherwise one.
+// Positions and sizes are in cells. Block letters are made of dots. A cell is two dots high. It
+// is two dots wide if the terminal has quadrant characters, and otherwise one.
+
+// A piece is a line of text, or an area of colour.
+type piece struct {
+	x, y, width, height int
+
+	text    string // empty for an area
+	ink     canvas.Ink
+	isShape bool // the text is a bar, an edge or a line of tall digits
+
+	letters *letters.Line // nil unless the text is in block letters
+	ascent  int           // the dots above the baseline of block letters
+}
+
+// A block is a group of pieces that move together.
+type block struct {
+	pieces        []piece
+	width, height int
+	overflows     bool // some text could not be set
+}
+
+func blockOf(p piece) block { return block{pieces: []piece{p}, width: p.width, height: p.height} }
+
+// area returns a rectangle that colours the background of later pieces.
+func area(ink canvas.Ink, width, height int) block {
+	return blockOf(piece{ink: ink, width: width, height: height})
+}
+
+// shape returns a drawing that is made of the given lines.
+func shape(ink canvas.Ink, lines ...string) (b block) {
+	for _, s := range lines {
+		b.add(blockOf(piece{text: s, ink: ink, isShape: true, width: widget.Width(s), height: 1}), 0)
+	}
+	return b
+}
+
+// place puts other into b, which grows as needed.
+func (b *block) place(other block, x, y int) {
+	for _, p := range other.pieces {
+		p.x, p.y = p.x+x, p.y+y
+		b.pieces = append(b.pieces, p)
+	}
+	if other.height > 0 {
+		b.width, b.height = max(b.width, x+other.width), max(b.height, y+other.height)
+	}
+	b.overflows = b.overflows || other.overflows
+}
+
+// add puts other below the content of b.
+func (b *block) add(other block, x int) { b.place(other, x, b.height) }
+
+func (b block) fits(height int) bool { return !b.overflows && b.height <= height }
+
+// rows returns at most n rows of a block of ordinary text, starting at the given one.
+func (b block) rows(from, n int) block {
+	part := block{width: b.width, height: max(0, min(n, b.height-from))}
+	for _, p := range b.pieces {
+		p.y -= from
+		if p.y >= 0 && p.y < n {
+			part.pieces = append(part.pieces, p)
+		}
+	}
+	return part
+}
+
+// centred returns b, which has one piece on each line, with those centred in the given width.
+func (b block) centred(width int) block {
+	b.pieces, b.width = slices.Clone(b.pieces), width
+	for i, p := range b.pieces {
+		b.pieces[i].x = (width - p.width) / 2
+	}
+	return b
+}
+
+// stack returns the entries from top to bottom, with gap rows between those that are not empty.
+func stack(gap int, entries ...block) (b block) {
+	for _, e := range entries {
+		b.place(e, 0, b.height+gap*min(b.height, 1))
+	}
+	return b
+}
+
+// spreadOver stacks the entries with the widest gap, up to maxGap, that fits the given height.
+func spreadOver(height, maxGap int, entries []block) block {
+	for gap := maxGap; ; gap-- {
+		if b := stack(gap, entries...); b.height <= height || gap == 0 {
+			return b
+		}
+	}
+}
 
 // plainSize, the zero Size, stands for the terminal's ordinary text.
 var plainSize letters.Size
 
-// A textRun is a piece of text at a position in its line.
-type textRun struct {
-	letters.Line // measurements; has no dots for ordinary text
-	text         string
-	large        bool // set in large letters
-	x            int
-	tone         Tone
-	bar          widget.Bar // if set, drawn instead of text
+// A face is a size of letters, with the line height that a group of texts needs in it.
+type face struct {
+	letters.Size
+	ascent, descent int // in dots
+	height          int
 }
 
-// A line is a group of runs on one baseline.
-type line struct {
-	runs                   []textRun
-	width, ascent, descent int
-}
+var plainFace = face{height: 1}
 
-func (l *line) addRun(r textRun, x int) {
-	r.x = x
-	l.runs = append(l.runs, r)
-	l.width = max(l.width, x+r.Width)
-	l.ascent, l.descent = max(l.ascent, r.Ascent), max(l.descent, r.Descent)
-}
-
-// A block is a group of evenly spaced lines.
-type block struct {
-	lines     []line
-	alignLeft bool // otherwise each line is centred
-}
-
-// lineSpacing returns the distance between baselines. Lines of ordinary text
-// need no extra gap.
-func (b block) lineSpacing() int {
-	spacing := 2
-	for i := 1; i < len(b.lines) && b.hasLargeLetters(); i++ {
-		spacing = max(spacing, b.lines[i-1].descent+b.lines[i].ascent+1)
+// faceFor returns the face in which all the texts have one baseline and line height.
+func faceFor(size letters.Size, texts ...string) face {
+	if size.XHeight == 0 {
+		return plainFace
 	}
-	return spacing
+	ascent, descent := 0, 0
+	for _, s := range texts {
+		line, _ := size.Typeset(s) // a missing letter is reported when the text is set
+		ascent, descent = max(ascent, line.Ascent), max(descent, line.Descent)
+	}
+	descent = max(1, descent)
+	return face{size, ascent, descent, (ascent + descent + 1) / 2}
 }
 
-func (b block) hasLargeLetters() bool {
-	return slices.ContainsFunc(b.lines, func(l line) bool { return l.runs[0].large })
-}
+func (f face) isPlain() bool { return f.XHeight == 0 }
 
-// stackBlocks stacks blocks of text vertically, with the given gap in dots
-// between them. It returns the y position of each block's top and of the last
-// block's bottom. A block of ordinary text is aligned to a terminal row.
-func stackBlocks(blocks []block, gap int) (tops []int, end int) {
-	for i, b := range blocks {
-		if i > 0 {
-			end += gap
-		}
-		if !b.hasLargeLetters() {
-			end += end % 2
-		}
-		tops, end = append(tops, end), end+b.height()
-	}
-	return tops, end
-}
-
-// width returns the width of the widest line.
-func (b block) width() (widest int) {
-	for _, ln := range b.lines {
-		widest = max(widest, ln.width)
-	}
-	return widest
-}
-
-func (b block) height() int {
-	if len(b.lines) == 0 {
-		return 0
-	}
-	last := b.lines[len(b.lines)-1]
-	if !last.runs[0].large && b.hasLargeLetters() { // ordinary text may move down to a terminal row
-		last.descent++
-	}
-	return b.lines[0].ascent + (len(b.lines)-1)*b.lineSpacing() + last.descent
-}
+// middle returns the row of a line on which ordinary text beside it is set.
+func (f face) middle() int { return max(0, f.ascent-f.XHeight/2-2) / 2 }
 
 // A typesetter sets text in lines for one terminal.
 type typesetter struct {
-	dotsPerCell int            // horizontal dots per cell: 1 or 2
-	width       int            // maximum width of a line
-	sizes       []letters.Size // smallest first
+	dotsPerCell int // across: 1 or 2
 }
 
-// typesetRun lays out text on one line in letters of the given size. It falls
-// back to the terminal's ordinary text if a letter has no glyph.
-func (s typesetter) typesetRun(size letters.Size, text string, tone Tone) textRun {
-	if size.XHeight > 0 {
-		if l, ok := size.Typeset(text); ok {
-			return textRun{Line: l, text: text, large: true, tone: tone}
-		}
+// line sets text on one line. The block overflows if the face lacks one of its letters.
+func (s typesetter) line(f face, text string, ink canvas.Ink) block {
+	if text == "" {
+		return block{}
 	}
-	bounds := letters.Line{Width: widget.Width(text) * s.dotsPerCell, Ascent: 2}
-	return textRun{Line: bounds, text: withPlainSpaces(text), tone: tone}
+	p := piece{text: withPlainSpaces(text), ink: ink, width: widget.Width(text), height: f.height, ascent: f.ascent}
+	if !f.isPlain() {
+		line, ok := f.Typeset(text)
+		if !ok {
+			return block{overflows: true}
+		}
+		p.letters, p.width = &line, (line.Width+s.dotsPerCell-1)/s.dotsPerCell
+	}
+	return blockOf(p)
 }
 
-// wrap breaks text into the fewest lines that fit the given width, and balances
-// their lengths. It returns nil if a word is too wide in the given letter size.
-func (s typesetter) wrap(size letters.Size, text string, tone Tone, width int) (lines []line) {
+// wrap sets text in the fewest lines that fit the given width, and balances their lengths.
+// The block overflows if a word is too wide in block letters.
+func (s typesetter) wrap(f face, text string, ink canvas.Ink, width int) (b block) {
+	width = max(1, width)
 	for paragraph := range strings.Lines(text) {
-		parts := []string{strings.TrimSpace(paragraph)}
-		unbroken := s.typesetRun(size, parts[0], tone)
-		if unbroken.Width > width {
-			breakSize := size
-			if !unbroken.large {
-				breakSize = plainSize
-			}
-			parts = s.breakLines(breakSize, parts[0], width)
-			if parts == nil {
-				return nil
-			}
+		paragraph = strings.TrimSpace(paragraph)
+		if whole := s.line(f, paragraph, ink); whole.width <= width {
+			b.add(whole, 0)
+			continue
 		}
-		for _, part := range nonBlank(parts...) {
-			var l line
-			switch {
-			case len(parts) == 1:
-				l.addRun(unbroken, 0)
-			case unbroken.large:
-				l.addRun(s.typesetRun(size, part, tone), 0)
-			default:
-				l.addRun(s.typesetRun(plainSize, part, tone), 0)
-			}
-			lines = append(lines, l)
+		lines := s.breakLines(f.Size, paragraph, width*s.dotsPerCell)
+		b.overflows = b.overflows || lines == nil
+		for _, line := range lines {
+			b.add(s.line(f, line, ink), 0)
 		}
 	}
-	return lines
+	return b
+}
+
+// dotsAcross returns the width of text in dots.
+func (s typesetter) dotsAcross(size letters.Size, text string) int {
+	if size.XHeight == 0 {
+		return widget.Width(text) * s.dotsPerCell
+	}
+	line, _ := size.Typeset(text)
+	return line.Width
 }
 
 // breakLines splits text that is too wide for one line into lines of similar
-// length.
+// length. The width is in dots.
 func (s typesetter) breakLines(size letters.Size, text string, width int) []string {
 	words, widths := s.splitWords(size, text, " ", width)
 	space := s.dotsPerCell
@@ -183,8 +220,8 @@ func (s typesetter) breakLines(size letters.Size, text string, width int) []stri
 // anywhere. If a word is still too wide, splitWords returns nil.
 func (s typesetter) splitWords(size letters.Size, text, separator string, width int) (words []string, widths []int) {
 	for _, word := range nonBlank(strings.Split(text, separator)...) {
-		parts, partWidths := []string{word}, []int{s.typesetRun(size, word, "").Width}
-		switch smallest := size.XHeight == 0 || size.XHeight == s.sizes[0].XHeight; {
+		parts, partWidths := []string{word}, []int{s.dotsAcross(size, word)}
+		switch smallest := size.XHeight <= letters.Sizes()[0].XHeight; {
 		case partWidths[0] <= width:
 		case smallest && separator == " ":
 			parts, partWidths = s.splitWords(size, word, noBreak, width)
@@ -200,77 +237,6 @@ func (s typesetter) splitWords(size letters.Size, text, separator string, width 
 		words, widths = append(words, parts...), append(widths, partWidths...)
 	}
 	return words, widths
-}
-
-// typesetTable lays out rows in three columns: a number or symbol, a name and a
-// value. In the terminal's ordinary text, a bar may appear between the name and
-// the value. Names wrap as needed, and a long value gets its own line. It
-// returns nil if the rows do not fit in the given letter size.
-func (s typesetter) typesetTable(size letters.Size, rows []Row) (entries [][]line) {
-	gap := max(size.XHeight*5/4, s.dotsPerCell)
-	columnWidth := func(field func(Row) string) (width int) {
-		for _, r := range rows {
-			if text := field(r); text != "" {
-				width = max(width, s.typesetRun(size, text, "").Width+gap)
-			}
-		}
-		return width
-	}
-	marks, names := columnWidth(func(r Row) string { return r.Mark }), columnWidth(func(r Row) string { return r.Name })
-	values := columnWidth(func(r Row) string {
-		if widget.Width(r.Value) > widget.Width(r.Widest) {
-			return r.Value
-		}
-		return strings.Map(digitAsZero, r.Widest)
-	})
-	valueOnOwnLine := marks+names+values > s.width && values > s.width/3
-	if valueOnOwnLine {
-		values = 0
-	}
-	const minBarWidth = 8 // in cells
-	bar := s.width - marks - names - values - 2*gap
-	if size.XHeight > 0 || len(rows) == 0 || rows[0].Bar.Total == 0 || bar < minBarWidth*s.dotsPerCell {
-		bar = 0
-	}
-	end := min(s.width, marks+names+bar+values+2*gap)
-	for _, r := range rows {
-		lines := s.wrap(size, r.Name, r.Tone, s.width-marks-values)
-		if lines == nil {
-			return nil
-		}
-		rowSize := size // for the row's mark and value
-		if !lines[0].runs[0].large {
-			rowSize = plainSize
-		}
-		if valueOnOwnLine {
-			lines = append(lines, s.wrap(rowSize, r.Value, Faint, s.width-marks)...)
-		}
-		note := s.wrap(rowSize, r.Note, Faint, s.width-marks)
-		if note == nil && r.Note != "" {
-			return nil
-		}
-		lines = append(lines, note...)
-		for i, l := range lines { // indent continuation lines, so that they do not look like more names
-			lines[i] = line{}
-			lines[i].addRun(l.runs[0], marks+min(i, 1)*min(2*gap, s.width-marks-l.width))
-		}
-		if r.Mark != "" {
-			mark := s.typesetRun(rowSize, r.Mark, r.Tone)
-			lines[0].addRun(mark, marks-gap-mark.Width)
-		}
-		if bar > 0 {
-			lines[0].addRun(textRun{Line: letters.Line{Width: bar}, bar: r.Bar, tone: r.Tone}, marks+names+gap)
-		}
-		if values > 0 {
-			value := s.typesetRun(rowSize, r.Value, r.Tone)
-			if r.Tone == Honour { // Honour applies to the name only
-				value.tone = Faint
-			}
-			lines[0].addRun(value, end-value.Width)
-		}
-		entries = append(entries, lines)
-	}
-	return entries
 }
 
 // digitAsZero replaces a digit with the widest one, and returns any other character unchanged.

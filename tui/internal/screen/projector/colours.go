@@ -3,6 +3,7 @@ package projector
 import (
 	"slices"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -15,15 +16,17 @@ import (
 // secretary has chosen a theme for slides, it returns her choice. Otherwise the
 // slides match her own screen.
 //
-// A Vietnamese meeting defaults to [theme.Ceremony] instead, unless her screen
-// is light or high-contrast. Those two themes are kept because they are chosen
-// for a bright room or a weak projector.
+// A Vietnamese meeting defaults to [theme.Ceremony] instead, as does a conference
+// that signs a pledge in any language, unless her screen is light or high-contrast.
+// Those two themes are kept because they are chosen for a bright room or a weak projector.
 func (p *Projector) Colours(c Context) theme.Name {
 	if slices.Contains(theme.SlideNames(), p.colours) {
 		return p.colours
 	}
 	forLegibility := c.Theme == theme.Light || c.Theme == theme.Contrast
-	if c.Meeting.Info.Locale.Lang() == lang.Vietnamese && !forLegibility {
+	isCeremonial := c.Meeting.Info.Locale.Lang() == lang.Vietnamese ||
+		slices.ContainsFunc(c.Meeting.Items, func(it *meeting.Item) bool { return it.Part == meeting.Pledging })
+	if isCeremonial && !forLegibility {
 		return theme.Ceremony
 	}
 	return c.Theme.Resolve(c.DarkBackground)

@@ -25,8 +25,8 @@ func TestDraw_EveryState(t *testing.T) {
 		for _, size := range [][2]int{{120, 33}, {200, 50}} {
 			s.Resize(size[0], size[1])
 			p, _ := s.App.RoomPicture()
-			s.Assert(len(p.Rows) > 4 || strings.ContainsAny(s.Screen(), "█▀▄"), "%s has no large letters", v.Name)
-			s.Assert(strings.Contains(s.Screen(), "╔"), "%s has no frame", v.Name)
+			s.Assert(len(p.Rows) > 4 || strings.ContainsAny(s.Screen(), "█▌▐"), "%s has no large letters", v.Name)
+			s.Assert(strings.Contains(s.Screen(), strings.Repeat("▀", size[0])), "%s has no band", v.Name)
 		}
 		if size, ok := goldenSizes[v.Name]; ok {
 			s.Resize(size[0], size[1])

@@ -7,6 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 	"github.com/charmbracelet/colorprofile"
 
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
@@ -54,4 +55,10 @@ func TestSlideTheme_NeedsMoreThanSixteenColours(t *testing.T) {
 	s.Assert(hasRedBackground(s), "the slide is not red in 256 colours")
 	s.Send(tea.ColorProfileMsg{Profile: colorprofile.ANSI})
 	s.Assert(!hasRedBackground(s), "the slide is red in 16 colours")
+}
+
+func TestSlideTheme_EnglishConferenceIsRed(t *testing.T) {
+	pledge := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "pledge", Name: "Pledge", Part: meeting.Pledging}}
+	s := story.Open(t, append(story.InEnglish(t, story.Begun(5, 5)), pledge)).Press("f9")
+	s.Assert(hasRedBackground(s), "the slide is not red")
 }

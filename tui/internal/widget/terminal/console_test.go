@@ -56,6 +56,6 @@ func TestWindowsConsole_ReplacesMissingSymbols(t *testing.T) {
 // console font has them.
 const wgl4 = "\u00a0·×–—‘’“”•…′›»−≤≥←↑→↓─│├┤┬┴┼═║╔╗╚╝┌┐└┘▀▄█▌■□▪►◄○●◦√"
 
-// quadrantBlocks appear only in large letters, which are drawn without them in
+// quadrantBlocks appear only in large letters and bars, which are drawn without them in
 // the Windows console.
-const quadrantBlocks = "▘▖▝▞▛▗▚▙▐▜▟"
+const quadrantBlocks = "▘▖▝▞▛▗▚▙▐▜▟▆"

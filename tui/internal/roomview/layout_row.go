@@ -1,0 +1,250 @@
+package roomview
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/tui/internal/roomview/canvas"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
+)
+
+// A rowForm is a way to set the rows of a list. Its value is the least height of a row.
+type rowForm int
+
+const (
+	oneLineRow   rowForm = iota + 1 // the bar is beside the name
+	twoLineRow                      // the bar is beneath the name
+	threeLineRow                    // the total has tall digits, and a row without a bar is on a card
+	blockLetterRow
+)
+
+// A rowLayout holds the columns that the rows of a list share. They allow for the widest
+// totals that a count can reach, so that nothing moves meanwhile.
+type rowLayout struct {
+	layout
+	form rowForm
+	face face
+
+	hasBars        bool
+	hasTallTotals  bool
+	hasTotalsBelow bool // the totals are too wide to be beside the names
+
+	markWidth, nameLeft, nameWidth int
+	barEnd, totalEnd               int
+}
+
+func (l layout) newRowLayout(form rowForm, width int) rowLayout {
+	r := rowLayout{layout: l, form: form, face: plainFace}
+	r.hasBars = slices.ContainsFunc(l.Rows, func(row Row) bool { return row.Bar.Total > 0 })
+	r.hasTallTotals = form == threeLineRow && !slices.ContainsFunc(l.Rows, func(row Row) bool {
+		figure, _ := row.atWidest().splitTotal()
+		return len(figure) > len("999") || strings.Trim(figure, "0") != ""
+	})
+	if form == blockLetterRow {
+		var words []string
+		for _, row := range l.Rows {
+			figure, _ := row.atWidest().splitTotal()
+			words = append(words, row.Name, figure)
+		}
+		r.face = faceFor(l.sizes[0], words...)
+	}
+	r.setColumns(width)
+	return r
+}
+
+// setColumns divides the given width among the marks, names, bars and totals.
+func (r *rowLayout) setColumns(width int) {
+	names, figures, notes, gap := 0, 0, 0, min(int(r.form), columnGap)
+	for _, row := range r.Rows {
+		figure, note := r.total(row.atWidest())
+		names = max(names, widget.Width(row.Name))
+		figures, notes = max(figures, widthWithGap(figure.width, gap)), max(notes, widthWithGap(note.width, 1))
+		r.markWidth = max(r.markWidth, widthWithGap(widget.Width(row.Mark), 2))
+	}
+	r.nameLeft, r.totalEnd = widthWithGap(r.markWidth, gap), width-notes
+	r.barEnd = r.totalEnd - figures
+	isPlainTotal := r.face.isPlain() && !r.hasTallTotals
+	if isPlainTotal && figures > width/3 && r.nameLeft+names > r.barEnd {
+		r.hasTotalsBelow, r.barEnd = true, width
+	}
+	r.nameWidth = r.barEnd - r.nameLeft
+	switch {
+	case r.isOnCard():
+		r.nameWidth -= 2 * cardPadding
+	case r.form == oneLineRow && r.hasBars:
+		r.nameWidth = min(names, r.nameWidth*3/4)
+	case r.form <= twoLineRow && !r.hasBars: // nothing else leads the eye to the total
+		r.totalEnd = min(r.totalEnd, r.nameLeft+names+columnGap+figures)
+	}
+}
+
+// widthWithGap returns the space that a column takes, which is none if it is empty.
+func widthWithGap(width, gap int) int { return width + gap*min(width, 1) }
+
+const cardPadding = 1
+
+func (r rowLayout) isOnCard() bool { return r.form == threeLineRow && !r.hasBars }
+
+// minGap returns the number of blank rows that must separate the entries.
+func (r rowLayout) minGap() int {
+	if r.form == blockLetterRow && r.hasBars {
+		return 1
+	}
+	return 0
+}
+
+// atWidest returns r with a value that is as wide as any that it can have.
+func (r Row) atWidest() Row {
+	if widget.Width(r.Widest) >= widget.Width(r.Value) {
+		r.Value = r.Widest
+	}
+	r.Value = strings.Map(digitAsZero, r.Value)
+	return r
+}
+
+// splitTotal returns the figure of r, and the small lines beside it, such as "votes" and a share.
+func (r Row) splitTotal() (figure, notes string) {
+	figure, unit, _ := strings.Cut(r.Value, " ")
+	if strings.Contains(r.Value, figureSeparator) {
+		figure, unit = r.Value, ""
+	}
+	return figure, strings.Join(nonBlank(unit, r.Share, r.Round), "\n")
+}
+
+// total lays out the total of a row, and the notes that follow it.
+func (r rowLayout) total(row Row) (figure, notes block) {
+	ink := inkText
+	if row.Tone == Good {
+		ink = r.passInk()
+	}
+	digits, words := row.splitTotal()
+	notes = r.wrap(plainFace, words, inkFaint, r.width)
+	switch {
+	case row.Value == "":
+		return block{}, block{}
+	case r.hasTallTotals:
+		return shape(ink, widget.BigDigits(digits, 1)...), notes
+	case r.face.isPlain():
+		return r.line(plainFace, row.figures(), ink), block{}
+	}
+	return r.line(r.face, digits, ink), notes
+}
+
+func (r rowLayout) entries() []block {
+	entries := make([]block, len(r.Rows))
+	for i, row := range r.Rows {
+		entries[i] = r.entry(row)
+	}
+	return entries
+}
+
+// entry lays out a row: its label, its bar and its total.
+func (r rowLayout) entry(row Row) block {
+	b, totalTop := r.label(row), 0
+	switch {
+	case r.isOnCard():
+		label := b
+		b = r.card(r.barEnd, label.height)
+		b.place(label, cardPadding, 1)
+		if !r.hasTallTotals {
+			totalTop = 1
+		}
+	case r.form == oneLineRow:
+		left := r.nameLeft + r.nameWidth + 1
+		b.place(r.bar(row.Bar, r.barGlyph(), r.barEnd-left), left, 0)
+	default:
+		b.add(r.bar(row.Bar, r.barGlyph(), r.nameWidth), r.nameLeft)
+	}
+	if !r.hasTotalsBelow {
+		figure, notes := r.total(row)
+		b.place(figure, r.totalEnd-figure.width, totalTop)
+		b.place(notes, r.totalEnd+1, r.face.middle())
+	}
+	b.height = max(b.height, int(r.form))
+	return b
+}
+
+// label lays out the boxed mark and the name of a row, with the small lines below the name.
+func (r rowLayout) label(row Row) (b block) {
+	if row.Mark != "" {
+		b.place(area(inkFaint, r.markWidth, 1), 0, r.face.middle())
+		mark := r.line(plainFace, row.Mark, inkText)
+		b.place(mark, r.markWidth-1-mark.width, r.face.middle())
+	}
+	ink := row.Tone.ink()
+	if row.Tone == Good && r.State == "counting" { // nobody has won yet
+		ink = inkText
+	}
+	b.place(r.wrap(r.face, row.Name, ink, r.nameWidth), r.nameLeft, 0)
+	b.add(r.wrap(plainFace, row.Note, inkFaint, r.nameWidth), r.nameLeft)
+	if r.hasTotalsBelow {
+		b.add(r.wrap(plainFace, row.figures(), inkText, r.nameWidth), r.nameLeft)
+	}
+	return b
+}
+
+// bar lays out a bar of the given width. It is pale while it is short of its pass mark.
+func (l layout) bar(bar widget.Bar, glyph string, width int) (b block) {
+	if bar.Total == 0 || width < 1 {
+		return b
+	}
+	type look struct {
+		glyph string
+		ink   canvas.Ink
+	}
+	vote, track := look{glyph, l.passInk()}, look{glyph, inkTrack}
+	if bar.Votes < bar.Need {
+		vote.ink = inkBar
+	}
+	if !l.Theme.CanFillSlides() {
+		track.glyph = "·"
+	}
+	looks := map[rune]look{'█': vote, '·': track, '│': {"│", inkText}}
+	cells := barCells(bar, width)
+	for from, to := 0, 0; from < len(cells); from = to {
+		for to < len(cells) && cells[to] == cells[from] {
+			to++
+		}
+		if look, isDrawn := looks[cells[from]]; isDrawn {
+			b.place(shape(look.ink, strings.Repeat(look.glyph, to-from)), from, 0)
+		}
+	}
+	return b
+}
+
+// passInk returns the ink for votes that are enough. It is gold, except in the light theme,
+// whose red accent would suggest a defeat.
+func (l layout) passInk() canvas.Ink {
+	if l.Theme.SlideName(l.Colours) == theme.Light {
+		return inkGood
+	}
+	return inkAccent
+}
+
+// barCells returns the cells of a bar without their colours: █ for a vote, · for the rest,
+// and │ for the pass mark.
+func barCells(bar widget.Bar, width int) []rune {
+	edge := func(votes int) int { return min(width, max(min(votes, 1), votes*(width+1)/bar.Total)) }
+	cells := []rune(strings.Repeat("█", edge(bar.Votes)) + strings.Repeat("·", width-edge(bar.Votes)))
+	for vote := 1; vote < bar.Total && bar.Total <= (width+1)/2; vote++ {
+		cells[edge(vote)-1] = ' '
+	}
+	if bar.Need > 0 {
+		cells[edge(bar.Need)-1] = '│'
+	}
+	return cells
+}
+
+// barGlyph returns the character of a bar, which must stay clear of the next row's name.
+func (r rowLayout) barGlyph() string {
+	switch {
+	case r.form == blockLetterRow:
+		return "█"
+	case r.form == twoLineRow:
+		return "▀"
+	case r.NoQuadrants:
+		return "▄"
+	}
+	return "▆"
+}

@@ -1,0 +1,120 @@
+package roomview
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/tui/internal/roomview/canvas"
+	"thuky/tui/internal/roomview/letters"
+)
+
+// arrangeStatement centres a sentence or a few names. If they fit in block letters, they grow
+// into the space that the band and one large caption leave.
+func (l layout) arrangeStatement() arrangedSlide {
+	sizes := l.bodySizes()
+	if len(sizes) == 0 {
+		return l.composeEntries(l.statementEntries(plainSize, plainSize))
+	}
+	size, captionSize := sizes[0], plainSize
+	smallest := stack(0, l.statementEntries(size, captionSize)...)
+	if !smallest.fits(l.maxBodyHeight()) {
+		return l.composeEntries(l.statementEntries(plainSize, plainSize))
+	}
+	band := l.bandAbove(smallest.height)
+	height := l.heightBelow(band)
+	fits := func(size, captionSize letters.Size) bool {
+		return stack(1, l.statementEntries(size, captionSize)...).fits(height)
+	}
+	// A winner's votes must not outshine the award, nor a changing total move the motion.
+	isWinner, isCount := l.Tone == Honour && l.subject != "", l.support.Total > 0
+	if !isWinner && !isCount && fits(size, sizes[0]) {
+		captionSize = sizes[0]
+	}
+	for _, larger := range sizes[1:] {
+		if l.Lead != "" || !fits(larger, captionSize) { // a title must not outgrow its first words
+			break
+		}
+		size = larger
+	}
+	s := l.compose(band, spreadOver(height, 1, l.statementEntries(size, captionSize)), PageNumber{})
+	s.xHeight = size.XHeight
+	return s
+}
+
+// statementEntries lays out the main text in the given size, followed by its captions. A name
+// may wrap only if it is alone, and no larger than the heading.
+func (l layout) statementEntries(size, captionSize letters.Size) (entries []block) {
+	people, words, ink := slices.Clone(l.People), []string{l.Sentence}, l.Tone.ink()
+	for _, name := range l.Names {
+		people = append(people, Row{Name: name})
+	}
+	for _, person := range people {
+		words = append(words, person.Name)
+	}
+	if l.Lead != "" {
+		ink = inkText
+	}
+	f := faceFor(size, words...)
+	mayWrap := f.isPlain() || (len(people) == 1 && size.XHeight == l.sizes[0].XHeight)
+	for _, person := range people {
+		name := l.centre(f, person.Name, ink)
+		name.overflows = name.overflows || (name.height > f.height && !mayWrap)
+		role, office := l.centre(plainFace, person.Mark, inkText), l.centre(plainFace, person.Note, inkText)
+		entries = append(entries, stack(0, role, name, office))
+	}
+	entries = append(entries, l.centre(f, l.Sentence, ink), l.bar(l.support, "█", l.width))
+	if l.IsBackdrop {
+		return entries
+	}
+	return append(entries, l.captions(captionSize)...)
+}
+
+// captions lays out the details of a statement, the winners who were announced earlier, and
+// the clock. The clock, or else the first detail, has the given size.
+func (l layout) captions(size letters.Size) (entries []block) {
+	for i, line := range l.Details {
+		switch {
+		case i == 0 && l.Tone == Urgent:
+			entries = append(entries, l.urgentCaption(size, line))
+		case i == 0 && l.Clock == "":
+			entries = append(entries, l.caption(size, line, inkFaint))
+		default:
+			entries = append(entries, l.centre(plainFace, line, inkText))
+		}
+	}
+	var earlier []string
+	for _, r := range l.Rows {
+		earlier = append(earlier, withNoBreakSpaces(r.Mark+" "+r.Name+" "))
+	}
+	return append(entries, l.centre(plainFace, strings.Join(earlier, " "), inkFaint), l.caption(size, l.Clock, inkText))
+}
+
+// caption centres s as ordinary text, or on one line of block letters in the given ink.
+func (l layout) caption(size letters.Size, s string, ink canvas.Ink) block {
+	f := faceFor(size, s)
+	if f.isPlain() {
+		return l.centre(f, s, inkText)
+	}
+	b := l.centre(f, s, ink)
+	b.overflows = !b.fits(f.height)
+	return b
+}
+
+// urgentCaption centres s in a box.
+func (l layout) urgentCaption(size letters.Size, s string) (b block) {
+	f := faceFor(size, s)
+	if !f.isPlain() {
+		f.ascent, f.height = f.ascent+1, f.height+1
+	}
+	const padding = 2
+	words := l.wrap(f, s, inkText, l.width-2*padding)
+	left := (l.width - words.width) / 2
+	b.place(area(inkAccent, words.width+2*padding, words.height), left-padding, 0)
+	b.place(words, left, 0)
+	return b
+}
+
+// centre wraps s, and centres each line on the slide.
+func (l layout) centre(f face, s string, ink canvas.Ink) block {
+	return l.wrap(f, s, ink, l.width).centred(l.width)
+}

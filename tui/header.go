@@ -74,7 +74,7 @@ func (a *App) heading(c *ui.Context) (heading, state string) {
 		overtimeHidden := elapsed > planned && c.VisibleToRoom
 		isUntimed := c.Meeting.IsEnteredAfterMeeting() || (it.Written && planned == 0)
 		if !overtimeHidden && !isUntimed {
-			state = "  " + a.Theme.Text.Render(text.FormatDuration(elapsed)+" / "+text.FormatDuration(planned))
+			state = "  " + a.Theme.Dim.Render(text.FormatDuration(elapsed)+" / "+text.FormatDuration(planned))
 		}
 		if c.Meeting.InClosedSession() {
 			state = " " + a.Theme.Warn.Render(a.t(text.ConfidentialMark)) + state
@@ -99,7 +99,7 @@ func (a *App) audienceLabel() (label string, least int) {
 		label = a.t(text.StationReturn, a.opts.Station.ReconnectCode)
 		return a.Theme.Text.Render(label), widget.Width(label)
 	case a.room.IsInUse(a.ledger.M), chosen:
-		label = a.room.Label(a.consoleFrame(), a.ledger.M)
+		label = a.room.Label(a.consoleFrame(), a.publicMeeting())
 		return a.Theme.Dim.Render(label), min(widget.Width(label), minRoomWidth)
 	case a.isPlanningAgenda() && a.room.OffersSetup(a.ledger.M):
 		label = keyhelp.Render(a.Theme, "f2", a.t(text.ProjectorChoose))
@@ -141,9 +141,9 @@ func (a *App) saveStatus(c *ui.Context) string {
 	case a.opts.Demo && c.Meeting.Info.Notice == "":
 		right = a.Theme.Badge.Render(a.t(text.DemoBadge)) + " " + right
 	case sample && a.W < wide:
-		right = a.Theme.Badge.Render(a.t(text.IllustrationShort)) + " " + right
+		right = a.Theme.Warn.Bold(true).Render(a.t(text.IllustrationShort)) + "  " + right
 	case sample:
-		right = a.Theme.Badge.Render(a.t(text.Illustration)) + " " + right
+		right = a.Theme.Warn.Bold(true).Render(a.t(text.Illustration)) + "  " + right
 	}
 	return right
 }
@@ -154,12 +154,13 @@ func (a *App) tabLine(c *ui.Context) string {
 	if s := a.screens.correction; s != nil {
 		return s.Banner(c)
 	}
-	labels, current := a.tabLabels(c)
-	for _, gap := range []string{"   ", "  "} {
-		if line := " " + strings.Join(labels, gap); widget.Width(line) <= a.W {
+	labels, _ := a.tabLabels(c, " ")
+	for _, gap := range []string{" ", ""} {
+		if line := strings.Join(labels, gap); widget.Width(line) <= a.W {
 			return line
 		}
 	}
+	labels, current := a.tabLabels(c, "")
 	before, after := " ", ""
 	for {
 		line := before + strings.Join(labels, a.Theme.Rule.Render("│")) + after
@@ -174,8 +175,9 @@ func (a *App) tabLine(c *ui.Context) string {
 	}
 }
 
-// tabLabels returns a styled label for each tab, and the index of the current one.
-func (a *App) tabLabels(c *ui.Context) (labels []string, current int) {
+// tabLabels returns a styled label for each tab, with padding on both sides, and the index
+// of the current tab.
+func (a *App) tabLabels(c *ui.Context, padding string) (labels []string, current int) {
 	for position := range ui.ScreenNames {
 		i := (position + ui.ChecklistScreen) % len(ui.ScreenNames)
 		if !a.showsTab(i) {
@@ -185,7 +187,7 @@ func (a *App) tabLabels(c *ui.Context) (labels []string, current int) {
 		if a.screens.shows(i) {
 			style, current = a.Theme.Tab, len(labels)
 		}
-		label := style.Render(a.t(ui.ScreenName(c.Meeting, i)))
+		label := style.Render(padding + a.t(ui.ScreenName(c.Meeting, i)) + padding)
 		if a.dialogs.Top() == nil {
 			label = c.Clickable("screen "+strconv.Itoa(i), label)
 		}

@@ -1,69 +1,119 @@
 package tui
 
 import (
+	"slices"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/preview"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
 )
 
-// A cachedPreview is a preview, and the values from which it was made.
-type cachedPreview struct {
-	inputs  previewInputs
-	preview widget.Preview
-}
+// The panes around the main pane are described once for each change of the record, and
+// not for each frame.
 
-type previewInputs struct {
+// paneInputs holds the values from which a pane was made.
+type paneInputs struct {
 	head          meeting.Hash
-	subject       meeting.ID
-	inBook        *book.Meeting
 	theme         *theme.Theme
 	lang          lang.Lang
+	isPublic      bool
+	item          meeting.ID
 	width, height int
 }
 
-// cachedIn returns a function that calls describe only if cache is out of date.
-func (a *App) cachedIn(cache *cachedPreview, subject meeting.ID, describe widget.PreviewFunc) widget.PreviewFunc {
-	return func(f widget.Frame) widget.Preview {
-		inputs := previewInputs{a.ledger.M.Head().Hash, subject, a.follow.InBook(), f.Theme, f.Lang, f.W, f.H}
-		if cache.inputs != inputs {
-			*cache = cachedPreview{inputs, describe(f)}
-		}
-		return cache.preview
-	}
+type cachedSidebar struct {
+	inputs paneInputs
+	widget.Sidebar
 }
 
-// previewOf returns the preview of the subject of a page, which may be empty. It quotes
-// unread minutes and a member's history, so it is nil unless only the secretary sees it.
-func (a *App) previewOf(c *ui.Context, subject meeting.ID) widget.PreviewFunc {
-	if subject == "" || c.VisibleToRoom || a.opts.Station != nil {
-		return nil
-	}
-	return a.cachedIn(&a.screens.drawn.subject, subject, func(f widget.Frame) widget.Preview {
-		if u := c.Meeting.Unit(subject); u != nil {
-			return preview.Member(f, c.Meeting, u, a.follow.InBook())
-		}
-		return preview.MinutesAround(f, c.Meeting, c.Entries(), subject)
-	})
+type cachedView struct {
+	of, view *meeting.Meeting
+	head     meeting.Hash
 }
 
-// overviews returns the agenda, the attendance and the meeting's details, apart from any that
-// is empty or is the current screen. A helper's device has none.
-func (a *App) overviews(c *ui.Context) (overviews []widget.PreviewFunc) {
-	if a.opts.Station != nil {
+type cachedMinutes struct {
+	inputs paneInputs
+	lines  []string
+}
+
+// headBeforePapers returns the hash of the latest event of m that does not enter a ballot
+// paper. Neither the sidebar nor the minutes report a count before it ends.
+func headBeforePapers(m *meeting.Meeting) (head meeting.Hash) {
+	trail := m.Trail()
+	for i := range slices.Backward(trail) {
+		switch trail[i].Body.(type) {
+		case meeting.PaperSealed, meeting.PaperRecounted:
+		default:
+			return trail[i].Event.Hash
+		}
+	}
+	return head
+}
+
+// publicMeeting returns the public view of the open meeting, or nil if none is open. It
+// computes that view once for each change of the record.
+func (a *App) publicMeeting() *meeting.Meeting {
+	m, cache := a.ledger.M, &a.screens.drawn.public
+	if m == nil {
 		return nil
 	}
-	if len(c.Meeting.Items) > 0 && !a.screens.shows(ui.AgendaScreen) {
-		agenda := func(f widget.Frame) widget.Preview { return preview.Agenda(f, c.Meeting) }
-		overviews = append(overviews, a.cachedIn(&a.screens.drawn.agenda, "", agenda))
+	if cache.of != m || cache.head != m.Head().Hash {
+		*cache = cachedView{m, m.Public(), m.Head().Hash}
 	}
-	if len(c.Meeting.Units) > 0 && !a.screens.shows(ui.AttendanceScreen) {
-		people := func(f widget.Frame) widget.Preview { return preview.Attendance(f, c.Meeting) }
-		overviews = append(overviews, a.cachedIn(&a.screens.drawn.people, "", people))
+	return cache.view
+}
+
+// sidebar returns the sidebar beside page. If the audience can see the screen, it describes
+// the public view of the meeting.
+func (a *App) sidebar(c *ui.Context, page widget.Page) widget.Sidebar {
+	cache := &a.screens.drawn.sidebar
+	inputs := paneInputs{head: headBeforePapers(a.ledger.M), theme: c.Theme, lang: c.Lang, isPublic: c.VisibleToRoom}
+	if cache.inputs != inputs {
+		m := c.Meeting
+		if c.VisibleToRoom {
+			m = a.publicMeeting()
+		}
+		*cache = cachedSidebar{inputs, preview.Sidebar(c.Frame, m)}
 	}
-	details := func(f widget.Frame) widget.Preview { return preview.Details(f, c.Meeting) }
-	return append(overviews, a.cachedIn(&a.screens.drawn.details, "", details))
+	s := cache.Sidebar
+	s.Note, s.Focused = preview.ExpectedEnd(c), page.FocusesSidebar
+	if page.AdaptSidebar != nil {
+		page.AdaptSidebar(&s)
+	}
+	return s
+}
+
+// drawLeftColumn fills f with the sidebar and, if there is a second screen, a small copy of
+// the room view.
+func (a *App) drawLeftColumn(c *ui.Context, f widget.Frame, page widget.Page) []string {
+	const roomHeight, minWindowHeight = 8, 27
+	hasSecondScreen := c.HasProjector && !a.room.IsMirrored() && a.opts.Station == nil
+	if !hasSecondScreen || a.H < minWindowHeight {
+		return a.sidebar(c, page).Draw(f)
+	}
+	inside := a.roomFrame().WithSize(f.W-2, roomHeight-2)
+	slide := roomview.DrawPreview(inside, a.roomPictureOfFrame(), c.Now.Sub(a.room.ShownSince()))
+	room := widget.Border{Title: a.t(text.RoomPane)}.Draw(f.WithSize(f.W, roomHeight), slide)
+	return append(a.sidebar(c, page).Draw(f.WithSize(f.W, f.H-roomHeight)), room...)
+}
+
+// drawLiveMinutes fills f with the pane that has the latest lines of the minutes. The caller
+// must not modify the result.
+func (a *App) drawLiveMinutes(c *ui.Context, f widget.Frame) []string {
+	cache, item := &a.screens.drawn.minutes, ui.OrZero(c.CursorItem).ID
+	inputs := paneInputs{
+		head: headBeforePapers(a.ledger.M), theme: f.Theme, lang: f.Lang, item: item, width: f.W, height: f.H,
+	}
+	if cache.inputs != inputs {
+		const margin = 2
+		p := preview.LatestMinutes(f.WithSize(f.W-2-2*margin, f.H-2), c.Meeting, c.Entries(), item)
+		border := widget.Border{Title: p.Title, Note: p.Note}
+		*cache = cachedMinutes{inputs, border.Draw(f, widget.Indent(p.Lines, margin))}
+	}
+	return cache.lines
 }

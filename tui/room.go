@@ -38,7 +38,7 @@ func savedProjector(drafts map[string]string) projector.Saved {
 
 func (a *App) roomContext() projector.Context {
 	return projector.Context{
-		Meeting: a.ledger.M, Now: a.clock.now(), Dialog: a.dialogs.Top(),
+		Meeting: a.publicMeeting(), Now: a.clock.now(), Dialog: a.dialogs.Top(),
 		Theme: a.ThemeName, DarkBackground: a.DarkBackground,
 	}
 }

@@ -122,8 +122,8 @@ func (d *NoteDialog) requestAfterSaving(key tea.KeyPressMsg) request.Request {
 // noteTextArea returns the area in which the dialog shows the note's text, given
 // the space f that is available to the whole dialog.
 func (d *NoteDialog) noteTextArea(f widget.Frame) widget.Frame {
-	const maxWidth, maxHeight = 96, 24
-	return f.WithSize(min(f.W-2, maxWidth)-4, min(f.H, maxHeight)-2)
+	const maxHeight = 16
+	return f.WithSize(f.W-4, min(f.H, maxHeight)-2)
 }
 
 // lastSaveErrorMessage returns the message that says why the last attempt to

@@ -138,7 +138,7 @@ func (s *Story) Type(input string) {
 }
 
 // FirstField moves the focus to the first field of the open form. It recognises
-// that field by the border or blank line above it.
+// the fields above the focus by their indent.
 func (s *Story) FirstField() {
 	s.T.Helper()
 	for presses := 0; ; presses++ {
@@ -149,7 +149,12 @@ func (s *Story) FirstField() {
 			return
 		}
 		s.Assert(row > 0, "there is no form")
-		if above := strings.Trim(lines[row-1], " │"); above == "" || strings.Contains(above, "╭─") {
+		box := s.App.DialogBounds()
+		isField := func(line string) bool {
+			inside := ansi.Cut(line, box.Min.X+1, box.Max.X-1)
+			return strings.HasPrefix(inside, "   ") && strings.TrimSpace(inside) != ""
+		}
+		if !slices.ContainsFunc(lines[min(row, box.Min.Y):row], isField) {
 			return
 		}
 		s.Press("shift+tab")
@@ -406,8 +411,9 @@ func (s *Story) Declare() { s.Press("ctrl+r", "enter", "enter") }
 // WantTab fails the test unless the tab with this name is selected.
 func (s *Story) WantTab(name string) {
 	s.T.Helper()
-	style, _, _ := strings.Cut(s.App.Theme.Tab.Render(" "+name), name)
-	s.Assert(strings.Contains(s.App.View().Content, style+name), "the selected tab is not %s", name)
+	style, _, _ := strings.Cut(s.App.Theme.Title.Render(name), name)
+	_, body, _ := strings.Cut(s.App.View().Content, "╭")
+	s.Assert(strings.Contains(body, style+name), "the selected tab is not %s", name)
 }
 
 // KeyHints returns the last line of the screen, which lists the keys.

@@ -34,13 +34,12 @@ var (
 	TitlesNone = lang.Text{
 		"Chưa có danh hiệu nào. Nhấn + để thêm.", "No elections or awards yet. Press + to add one.",
 	}
-	ListOpen     = lang.Text{"danh sách đang mở", "nominations open"}
-	Standing     = lang.Text{"%d đề cử", "%d candidate(s)"}
-	ScoreAndRank = lang.Text{"%s điểm, hạng %s", "%s points, rank %s"}
-	StandingFor  = lang.Text{"%d đề cử, chọn %d", "%d candidate(s), %d seat(s)"}
-	ListClosed   = lang.Text{"✓ danh sách đã chốt", "✓ nominations closed"}
-	ListFrozen   = lang.Text{"■ đã khóa vì đã bỏ phiếu", "■ locked: voting has opened"}
-	CueList      = lang.Text{
+	ListOpen    = lang.Text{"danh sách đang mở", "nominations open"}
+	Standing    = lang.Text{"%d đề cử", "%d candidate(s)"}
+	StandingFor = lang.Text{"%d đề cử, chọn %d", "%d candidate(s), %d seat(s)"}
+	ListClosed  = lang.Text{"✓ danh sách đã chốt", "✓ nominations closed"}
+	ListFrozen  = lang.Text{"■ đã khóa vì đã bỏ phiếu", "■ locked: voting has opened"}
+	CueList     = lang.Text{
 		"Còn đề cử thêm hoặc xin rút không? Nếu không, đề nghị chốt danh sách %d đề cử.",
 		"Are there any more nominations or withdrawals? If not, nominations close with %d candidate(s).",
 	}

@@ -22,10 +22,8 @@ var (
 		"Chưa có đơn vị nào. Nhấn Enter để gõ hoặc dán danh sách, hoặc + để thêm từng tên.",
 		"No members yet. Press Enter to type or paste a list, or + to add one.",
 	}
-	FindName     = lang.Text{"tìm tên", "find a name"}
-	NotMarkedYet = lang.Text{"Chưa điểm danh", "Not marked yet"}
-	StillMissing = lang.Text{"Còn thiếu", "Still missing"}
-	CueQuorum    = lang.Text{
+	FindName  = lang.Text{"tìm tên", "find a name"}
+	CueQuorum = lang.Text{
 		"Có mặt %d/%d đơn vị, đủ điều kiện tiến hành Hội nghị.",
 		"%d of %d members are present: we have a quorum.",
 	}

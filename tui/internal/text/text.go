@@ -83,8 +83,4 @@ func WithoutEmphasis(s string) string {
 func PlainTextOnOneLine(s string) string { return strings.ReplaceAll(WithoutMarkup(s), "\n", " ") }
 
 // Titles and headings of the panes beside a list.
-var (
-	DetailPane       = lang.Text{"Chi tiết", "Details"}
-	MeetingPane      = lang.Text{"Thông tin chung", "Meeting"}
-	MemberAttendance = lang.Text{"Dự họp", "Attendance"}
-)
+var ()

@@ -1,6 +1,10 @@
 package widget
 
-import "strings"
+import (
+	"strings"
+
+	"thuky/tui/internal/widget/theme"
+)
 
 // eighthBlocks holds the characters that end a bar, indexed by eighths of a
 // cell.
@@ -24,18 +28,6 @@ func ThickBar(value, total, w int) string {
 	return bar + strings.Repeat("·", w-filled)
 }
 
-// ThinBar is like ThickBar, but half a line high and accurate to half a cell.
-func ThinBar(value, total, w int) string {
-	if w <= 0 {
-		return ""
-	}
-	n := 0
-	if total > 0 {
-		n = min(value, total) * w * 2 / total
-	}
-	return strings.Repeat("▄", n/2) + strings.Repeat("▖", n%2) + strings.Repeat("·", w-n/2-n%2)
-}
-
 // A Bar is a progress bar for a number of votes, with a marker at the number
 // needed.
 type Bar struct {
@@ -45,24 +37,78 @@ type Bar struct {
 	Good  bool `json:"-"`              // use the theme's Good style
 }
 
-// Draw draws b as a thin bar of w cells.
-func (b Bar) Draw(f Frame, w int) string {
-	votes, need, total, style := b.Votes, b.Need, b.Total, f.Theme.Bar
-	if b.Good {
-		style = f.Theme.Good
+// A BarStyle holds the characters and the styles of a [Bar].
+type BarStyle struct {
+	Block, Empty      string // a cell of the filled part, and a cell of the rest
+	Fill, Track, Mark theme.Style
+}
+
+// The characters of which bars are made.
+const (
+	InlineBlock = "■" // beside text
+	ThinBlock   = "▀" // between two lines of text
+	ThickBlock  = "▆" // above a blank line
+
+	dottedTrack = "·"
+)
+
+// NewBarStyle returns the theme's style for a bar that is made of block. Without colour,
+// the empty part is dotted.
+func NewBarStyle(f Frame, block string, good bool) BarStyle {
+	if block == ThickBlock && f.NoQuadrants {
+		block = "▄"
 	}
-	cells := []rune(ThinBar(votes, total, w))
-	renderSegment := func(cells []rune) string {
-		filled := strings.TrimRight(string(cells), "·")
-		return style.Render(filled) + f.Theme.Rule.Render(string(cells)[len(filled):])
+	s := BarStyle{block, block, f.Theme.Bar, f.Theme.Track, f.Theme.Strong}
+	if good {
+		s.Fill = f.Theme.Good
 	}
-	at := (min(need, total)*w+total-1)/total - 1
-	if at < 0 {
-		return renderSegment(cells)
+	if !f.Theme.HasColour() {
+		s.Empty = dottedTrack
 	}
-	mark := "│"
-	if votes >= need {
-		mark = "█"
+	return s
+}
+
+// Draw draws b in w cells, for a line that also has text.
+func (b Bar) Draw(f Frame, w int) string { return b.DrawStyled(w, NewBarStyle(f, InlineBlock, b.Good)) }
+
+// DrawStyled draws b in w cells, with one block for each vote and a line at the number
+// needed. The bar is solid if the blocks do not fit.
+func (b Bar) DrawStyled(w int, s BarStyle) string { return b.DrawPartly(w, s, float64(b.Votes)) }
+
+// DrawPartly is like DrawStyled, but fills the bar up to the given number of votes, which
+// has a fraction while the bar grows.
+func (b Bar) DrawPartly(w int, s BarStyle, votes float64) string {
+	if w <= 0 || b.Total <= 0 {
+		return Fit("", w)
 	}
-	return renderSegment(cells[:at]) + f.Theme.Strong.Render(mark) + renderSegment(cells[at+1:])
+	cells, filled := make([]string, w), min(w, b.cellsFor(votes, w))
+	for x := range cells {
+		cells[x] = s.Empty
+		if x < filled {
+			cells[x] = s.Block
+		}
+	}
+	for vote := 1; vote < b.Total && b.Total <= (w+1)/2; vote++ {
+		cells[b.cellsFor(float64(vote), w)-1] = " "
+	}
+	render := func(from, to int) string {
+		end := min(max(from, filled), to)
+		return s.Fill.Render(strings.Join(cells[from:end], "")) + s.Track.Render(strings.Join(cells[end:to], ""))
+	}
+	if mark := b.MarkCell(w); mark >= 0 {
+		return render(0, mark) + s.Mark.Render("│") + render(mark+1, w)
+	}
+	return render(0, w)
+}
+
+// MarkCell returns the cell of the line in a bar of w cells, or -1 if it has none.
+func (b Bar) MarkCell(w int) int { return min(w, b.cellsFor(float64(b.Need), w)) - 1 }
+
+// cellsFor returns the cells that votes take in a bar of w cells, with the gap that follows
+// them. Even the smallest share takes a cell.
+func (b Bar) cellsFor(votes float64, w int) int {
+	if votes <= 0 {
+		return 0
+	}
+	return max(1, int(votes*float64(w+1)/float64(max(1, b.Total))))
 }

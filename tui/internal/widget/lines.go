@@ -189,6 +189,14 @@ func Box(f Frame, title string, lines []string) string {
 	return strings.Join(Border{Title: text.Capitalise(title), Focused: true}.Draw(f, inside), "\n")
 }
 
+// Heighten adds blank lines to the bottom of the lines of a [Box], until it fills f.
+func Heighten(f Frame, box []string) []string {
+	if len(box) >= f.H {
+		return box
+	}
+	return append(box[:len(box)-1], Border{Focused: true}.Draw(f, nil)[len(box)-1:]...)
+}
+
 // FirstLines wraps s to w cells and returns at most maxLines lines. The last
 // line ends with an ellipsis if text was dropped.
 func FirstLines(s string, w, maxLines int) []string {

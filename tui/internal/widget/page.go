@@ -12,6 +12,7 @@ type Page struct {
 	Panes *Panes
 
 	Title string   // names the main pane, unless there are Tabs
+	Note  string   // at the right of the title
 	Tabs  []string // names of the screen's sections, if it has several; "" is omitted
 	Tab   int      // index of the selected tab
 
@@ -27,30 +28,26 @@ type Page struct {
 	BodyPosition func() string
 	// Remarks are totals or problems shown below the list. They take priority
 	// over the other parts, and use up to half of the page.
-	Remarks      []Span
-	MinListWidth int // minimum width of the list's column, in cells
+	Remarks []Span
 
-	// RowName is the full name of the row under the cursor. In a narrow window
-	// it appears only if the row truncates the name.
+	// RowName is the full name of the row under the cursor. It starts the detail,
+	// but only if the row truncates the name.
 	RowName      string
-	Detail       []Passage // shown below the list, or beside it in a wide window
+	Detail       []Passage // shown at the foot of the pane
 	DetailHeight int       // lines reserved for Detail below a long list, so that rows do not jump
 
 	// Subject is the agenda item, member, decision or action under the cursor, if any.
-	// The application derives Preview from it.
 	Subject meeting.ID
-	// Preview, if set, describes the row under the cursor in a wide window.
-	Preview PreviewFunc
-	// Overviews fill the space that a wide window has left, the most useful first.
-	Overviews []PreviewFunc
 
-	RoomPreview RoomPreview
-	TextPage    int // index of the page to show of a text that is too long to fit
+	// AdaptSidebar, if set, adds the screen's cursor or lists to the sidebar. It must not
+	// modify the elements of its rows.
+	AdaptSidebar func(*Sidebar)
+	// FocusesSidebar is true if the sidebar takes the keys. In a narrow window, the sidebar
+	// then replaces the main pane.
+	FocusesSidebar bool
+
+	TextPage int // index of the page to show of a text that is too long to fit
 }
-
-// A PreviewFunc returns a preview for the inside of a pane. It may leave out the lines
-// that do not fit. A preview without lines gets no pane.
-type PreviewFunc func(Frame) Preview
 
 // A Summary is the line at the top of a Page that gives its most important
 // fact, such as the number of members present.
@@ -65,16 +62,14 @@ type Summary struct {
 	WarningIsPublic bool
 }
 
-// A Passage is a block of text on a Page, with an optional title. Beside the list, a
-// passage with a title has a pane of its own.
+// A Passage is a block of text on a Page, with an optional title.
 type Passage struct {
 	Title     string
 	ReadAloud string   // text to read aloud: never cut or dimmed, one sentence per line
 	Figure    []string // lines of large digits, drawn beside the text
 	Lines     []Span
-	WideOnly  bool    // show only in the side panel of a wide window
+	WideOnly  bool    // show only if it takes no lines from the list
 	InPreview bool    // leave out if the Preview of the page is shown
-	Focused   bool    // the passage takes the keys, instead of the main pane
 	Repeats   RowPart // show only if the list does not show this part of the cursor row in full
 }
 
@@ -87,13 +82,6 @@ const (
 	RowNamePart
 	SecondLinePart
 )
-
-// A RoomPreview draws a small copy of the room view in a corner of a Page. If
-// Draw is nil, there is no preview.
-type RoomPreview struct {
-	Title string
-	Draw  func(Frame) []string
-}
 
 // A Span is a piece of text with a [Tone], such as Warning, that selects its
 // style.
@@ -115,6 +103,7 @@ const (
 	Good         // a successful outcome
 	Warning      // something is missing
 	Bad
+	Current // the business that is under way
 )
 
 // Span returns text as a Span in the tone t.
@@ -125,7 +114,9 @@ func NewPassage(lines ...Span) Passage { return Passage{Lines: lines} }
 
 // Style returns the theme's style for the tone t.
 func (f Frame) Style(t Tone) theme.Style {
-	return [...]theme.Style{f.Theme.Text, f.Theme.Strong, f.Theme.Dim, f.Theme.Good, f.Theme.Warn, f.Theme.Bad}[t]
+	return [...]theme.Style{
+		f.Theme.Text, f.Theme.Strong, f.Theme.Dim, f.Theme.Good, f.Theme.Warn, f.Theme.Bad, f.Theme.Title.Bold(false),
+	}[t]
 }
 
 // RenderTone returns text styled in the tone t, for example for a table cell.

@@ -15,52 +15,31 @@ import (
 
 // Page dimensions, in cells and lines.
 const (
-	// twoColumnWidth is the width from which the detail appears beside the
-	// list. It corresponds to a window of 110 cells.
-	twoColumnWidth = 108
 	// MaxTextWidth is the maximum width of wrapped text.
 	MaxTextWidth = 76
 
-	minPreviewWidth, minPreviewHeight = 36, 8 // minimum size of the room preview
-
 	minListRows = 3 // list rows that stay visible beside a long text
+	footHeight  = 3 // a rule, and the two lines that are reserved for the detail
 	indent      = "  "
 )
 
-// Draw lays out p in panes, on f.H lines. The outer borders take the window's margins,
-// so each line is two cells wider than f. It also returns the number of pages that its
-// text is split into; see Page.TextPage.
+// Draw returns the lines of the main pane, which fill f. It also returns the number of
+// pages that its text is split into; see Page.TextPage.
 func (p Page) Draw(f Frame) (lines []string, pageCount int) {
 	if p.Panes != nil {
-		return p.Panes.Draw(f), 1
+		return p.Panes.Draw(f.WithSize(f.W-borderSize, f.H))[:f.H], 1
 	}
-	if f.W < twoColumnWidth {
-		p.Overviews = nil
-	}
-	body := f.WithSize(p.BodyWidth(f.W), f.H-borderSize)
-	if !p.HasSidePanel(f.W) {
-		main := p.drawSingleColumn(body)
-		lines, _ = main.drawAbove(f.WithSize(f.W+borderSize, f.H), p.Overviews)
-		return lines, main.pageCount
-	}
-	main := p.drawMainColumn(body, nil, 0)
-	lines, p.Overviews = main.drawAbove(f.WithSize(body.W+borderSize, f.H), p.Overviews)
-	p.Detail = p.detailNotShownBy(main.list)
-	panel, pageCount := p.drawSidePanel(f.WithSize(f.W-body.W, f.H), main.list.cutsName(p.List.Cursor))
-	return joinColumns(lines, panel), max(main.pageCount, pageCount)
+	const minHeight = 4 // a lower pane shows the top of this layout
+	main := p.layOut(f.WithSize(f.W-borderSize, max(minHeight, f.H-borderSize)))
+	return main.Draw(f, main.lines), main.pageCount
 }
 
-// A mainPane is the pane of a page that has its list.
+// A mainPane is a page that has been laid out.
 type mainPane struct {
-	pane
+	Border
+	lines     []string
 	list      tableLayout
 	pageCount int // of its text
-}
-
-// HasSidePanel reports whether the page p is drawn in two columns at the given
-// width.
-func (p Page) HasSidePanel(width int) bool {
-	return width >= twoColumnWidth && (p.RowName != "" || p.Detail != nil || p.RoomPreview.Draw != nil)
 }
 
 // detailNotShownBy returns the detail without the passages that repeat a part of the
@@ -70,118 +49,119 @@ func (p Page) detailNotShownBy(l tableLayout) []Passage {
 	return slices.DeleteFunc(slices.Clone(p.Detail), isShown)
 }
 
-// BodyWidth returns the width of the page's main content, given the width of
-// the whole page. The main content is its list, or whatever DrawBody draws.
-// A list grows beyond its usual share if its rows need the space.
-func (p Page) BodyWidth(width int) int {
-	if !p.HasSidePanel(width) {
-		return p.List.preferredWidth(min(width, twoColumnWidth), width)
-	}
-	most := min(width*2/3, width-minPreviewWidth-11)
-	return p.List.preferredWidth(max(p.MinListWidth, min(width*55/100, most)), most)
-}
-
-// drawSingleColumn draws the layout in which the detail follows the list. The
-// detail starts with the name of the cursor row if the list truncates that name.
-func (p Page) drawSingleColumn(f Frame) (main mainPane) {
-	p.Detail = slices.DeleteFunc(slices.Clone(p.Detail), func(x Passage) bool { return x.WideOnly })
-	repeats := func(x Passage) bool { return x.Repeats != NoRowPart }
-	detail, reserved := slices.DeleteFunc(slices.Clone(p.Detail), repeats), p.DetailHeight
-	draw := func() { main = p.drawMainColumn(f, p.drawDetailBelow(f, detail), reserved) }
-	draw()
-	if len(detail) < len(p.Detail) && len(main.list.rows) == p.List.Len {
-		reserved = 0 // a list that does not scroll can use the lines to show its rows in full
-		draw()
-	}
+// layOut fills f, the area within the border. The detail starts with the name of the
+// cursor row if the list truncates that name.
+func (p Page) layOut(f Frame) mainPane {
+	detail := slices.DeleteFunc(slices.Clone(p.Detail), func(x Passage) bool { return x.Repeats != NoRowPart })
+	main := p.layOutWith(f, detail)
 	// A passage takes lines from the list, which may then cut another part of the row.
 	for len(p.detailNotShownBy(main.list)) > len(detail) {
 		detail = p.detailNotShownBy(main.list)
-		draw()
+		main = p.layOutWith(f, detail)
 	}
 	if main.list.cutsName(p.List.Cursor) && p.RowName != "" {
-		detail = append([]Passage{NewPassage(Plain.Span(p.RowName))}, detail...)
-		draw()
+		return p.layOutWith(f, slices.Insert(detail, 0, NewPassage(Plain.Span(p.RowName))))
 	}
 	return main
 }
 
-// drawDetailBelow draws the passages that follow the list. Blank lines separate
-// them if the whole page then fits.
-func (p Page) drawDetailBelow(f Frame, detail []Passage) []string {
-	const headerHeight = 4 // lines of the summary, including spacing
-	spaced := drawPassages(f, detail, true)
-	if headerHeight+len(drawPassages(f, p.Intro, false))+max(p.List.Len, p.BodyHeight)+len(spaced) <= f.H {
-		return spaced
+// bodyLines returns the number of lines that the list or the body needs.
+func (p Page) bodyLines() int {
+	if p.DrawBody != nil {
+		return max(p.BodyHeight, minListRows)
 	}
-	return drawPassages(f, detail, false)
+	return p.List.Len + p.List.extraLines()
 }
 
-// drawMainColumn draws the page's tabs, summary, introduction and list,
-// followed by the given lines of detail about the selected row. It reserves at
-// least detailHeight lines for that detail. Blank lines separate the parts only
-// if the list leaves space for them.
-func (p Page) drawMainColumn(f Frame, detail []string, detailHeight int) (main mainPane) {
-	main.Title, main.pageCount = p.drawTitle(f), 1
-	main.Focused = !slices.ContainsFunc(p.Detail, func(x Passage) bool { return x.Focused })
-	summary, intro := p.Summary.draw(f), drawPassages(f, p.Intro, false)
-	remarks := drawPassages(f, []Passage{NewPassage(p.Remarks...)}, false)
+// drawFoot draws the detail below a rule, given the lines that the rest of the page leaves
+// spare. It gives up its rule and its reserved lines if the whole list then fits, or if the
+// pane is very low.
+func (p Page) drawFoot(f Frame, detail []Passage, spare int) []string {
+	const minPaneHeight = 16
+	lines := drawPassages(f, slices.DeleteFunc(slices.Clone(detail), func(x Passage) bool { return x.WideOnly }))
+	isTight := len(lines) <= spare && spare < max(footHeight, len(lines)+1)
+	if len(detail) == 0 || isTight || f.H < minPaneHeight {
+		return lines
+	}
+	if slices.ContainsFunc(detail, func(x Passage) bool { return x.WideOnly }) {
+		if all := drawPassages(f, detail); len(all) < max(footHeight, spare) {
+			lines = all
+		}
+	}
+	if len(lines) == 0 {
+		return make([]string, footHeight)
+	}
+	return slices.Concat([]string{footRule(f)}, lines, make([]string, max(0, footHeight-1-len(lines))))
+}
+
+// footRule returns the line above the foot of a pane, given the area within its border.
+func footRule(f Frame) string {
+	return indent + f.Theme.Track.Render(strings.Repeat("─", max(0, f.W-2*len(indent))))
+}
+
+// layOutWith fills f with the summary, the introduction, the list and the remarks, above
+// the given detail. Blank lines separate the parts only if the list leaves space for them.
+func (p Page) layOutWith(f Frame, detail []Passage) (main mainPane) {
+	main.Border = Border{Title: p.drawTitle(f), Note: f.RenderTone(Faint, p.Note), Focused: !p.FocusesSidebar}
+	summary, intro, rows := p.Summary.draw(f), drawPassages(f, p.Intro), p.bodyLines()
+	remarks := drawPassages(f, []Passage{NewPassage(p.Remarks...)})
 	if len(remarks) > f.H/2 {
 		remarks = append(remarks[:f.H/2-1], indent+"…")
 	}
-	rows, footerHeight := p.List.Len+p.List.extraLines(), len(remarks)
-	if p.DrawBody != nil {
-		rows = max(p.BodyHeight, minListRows)
-	}
-	detailHeight = max(detailHeight, len(detail))
-	if len(summary) == 1 && 1+len(intro)+rows+footerHeight+detailHeight > f.H {
-		main.Note = p.Summary.noteBeside(f, main.Title)
-	}
-	if main.Note != "" {
-		summary = nil
-	}
-	free := f.H - len(summary) - footerHeight - min(rows, minListRows+p.List.extraLines())
-	if len(intro)+len(detail) > free {
-		if 2*len(intro) > free {
-			intro, detail, detailHeight = append(intro, detail...), nil, 0
-			intro, main.pageCount = Paginate(f, intro, free, p.TextPage)
-		} else {
-			detail, main.pageCount = Paginate(f, detail, free-len(intro), p.TextPage)
+	spare := f.H - len(summary) - len(intro) - rows - len(remarks)
+	foot := p.drawFoot(f, detail, spare)
+	if len(summary) == 1 && len(foot) > spare {
+		if note := p.Summary.noteBeside(f, main.Title); note != "" {
+			main.Note, summary = note, nil
 		}
 	}
-	detailHeight = min(detailHeight, max(0, free-len(intro)))
-	// The list and the blank lines share this space. A list that fits
-	// completely gives up no row for a blank line.
-	space := f.H - len(summary) - len(intro) - footerHeight - detailHeight
-	listHeight := rows
-	if rows > space && p.DrawBody == nil {
-		listHeight = max(minListRows+p.List.extraLines(), space-1)
-	}
+	space := f.H - len(summary) - len(remarks)
+	intro, foot, main.pageCount = p.fitTexts(f, intro, foot, space-min(rows, minListRows+p.List.extraLines()))
+	space -= len(intro) + len(foot)
 	blankLine := func(wanted bool) []string {
-		if !wanted || space <= listHeight {
+		if !wanted || space <= rows {
 			return nil
 		}
 		space--
 		return []string{""}
 	}
 	// The blank lines are allocated in order of importance.
-	overDetail := blankLine(detailHeight > 0 && rows > 0)
-	overList := blankLine(rows+footerHeight > 0 && len(summary)+len(intro) > 0)
-	overFooter := blankLine(footerHeight > 0 && rows > 0)
+	overList := blankLine(rows+len(remarks) > 0 && len(summary)+len(intro) > 0 && !p.List.hasHeader())
+	overRemarks := blankLine(len(remarks) > 0 && rows > 0)
 	overIntro := blankLine(len(intro) > 0 && len(summary) > 0)
-	underTabs := blankLine(len(p.Tabs) > 0)
-	main.list = p.List.layOut(f.WithSize(f.W, space))
-	main.Foot = hiddenLabel(main.list.from, p.List.Len-main.list.from-len(main.list.rows))
-	list := p.List.draw(f, main.list)
-	if p.DrawBody != nil {
-		list = p.DrawBody(f.WithSize(f.W, space))
+	body := p.drawBody(f.WithSize(f.W, space), &main)
+	padding := make([]string, max(0, space-len(body)))
+	main.lines = slices.Concat(summary, overIntro, intro, overList, body, overRemarks, remarks, padding, foot)
+	return main
+}
+
+// fitTexts returns the parts of the introduction and the foot to show in the given number
+// of lines, and the number of pages into which they are split.
+func (p Page) fitTexts(f Frame, intro, foot []string, height int) (above, below []string, pageCount int) {
+	if len(intro)+len(foot) > height {
+		rule := footRule(f)
+		foot = slices.DeleteFunc(foot, func(line string) bool { return line == "" || line == rule })
 	}
+	if len(intro)+len(foot) > height && 2*len(intro) > height {
+		above, pageCount = Paginate(f, append(intro, foot...), height, p.TextPage)
+		return above, nil, pageCount
+	}
+	below, pageCount = Paginate(f, foot, height-len(intro), p.TextPage)
+	return intro, below, pageCount
+}
+
+// drawBody draws the list or the body in f, and notes in main which part is visible.
+func (p Page) drawBody(f Frame, main *mainPane) []string {
+	if p.DrawBody == nil {
+		main.list = p.List.layOut(f)
+		main.Foot = hiddenLabel(main.list.from, p.List.Len-main.list.from-len(main.list.rows))
+		return p.List.draw(f, main.list)
+	}
+	lines := p.DrawBody(f)
 	if p.BodyPosition != nil {
 		main.Foot = p.BodyPosition()
 	}
-	main.lines = slices.Concat(
-		underTabs, summary, overIntro, intro, overList, list, overFooter, remarks, overDetail, detail,
-	)
-	return main
+	return lines
 }
 
 // noteBeside returns a short form of the summary for a border that has the given title.
@@ -220,9 +200,9 @@ func (p Page) drawTitle(f Frame) string {
 	parts := make([]string, len(p.Tabs))
 	for i, name := range p.Tabs {
 		if i == p.Tab {
-			parts[i] = f.Theme.Tab.Render(" "+name+" ") + " "
+			parts[i] = f.Theme.Title.Render(name) + "   "
 		} else if name != "" {
-			parts[i] = f.Theme.Text.Render(" "+name+" ") + " "
+			parts[i] = f.Theme.Dim.Render(name) + "   "
 		}
 	}
 	from, arrows := 0, f.Theme.Key.Render("←→")
@@ -244,7 +224,7 @@ func (s Summary) line(f Frame) string {
 	parts := []string{
 		badge,
 		f.RenderTone(Strong, s.Text),
-		f.RenderTone(Plain, s.Extra),
+		f.RenderTone(Faint, s.Extra),
 		f.RenderTone(s.Outcome.Tone, s.Outcome.Text),
 	}
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "   ")
@@ -258,38 +238,23 @@ func (s Summary) draw(f Frame) []string {
 	case s == Summary{}:
 		return nil
 	case free >= minBarWidth && s.Bar.Total > 0:
-		return []string{indent + s.line(f) + "   " + s.Bar.Draw(f, min(free, maxBarWidth))}
+		left, right := Summary{Badge: s.Badge, Text: s.Text}, Summary{Extra: s.Extra, Outcome: s.Outcome}
+		bar := s.Bar.Draw(f, min(free, maxBarWidth, 2*s.Bar.Total-1))
+		return []string{JoinLeftRight(indent+left.line(f)+"   "+bar, right.line(f)+" ", f.W)}
 	case free >= -3 || s.Extra == "":
 		return []string{indent + s.line(f)}
 	}
-	extra := drawPassages(f, []Passage{NewPassage(Plain.Span(s.Extra))}, false)
+	extra := drawPassages(f, []Passage{NewPassage(Plain.Span(s.Extra))})
 	s.Extra = ""
 	return append(s.draw(f), extra...)
 }
 
-// drawPassages draws passages one below another. If spaced is true, a blank
-// line separates them.
-func drawPassages(f Frame, passages []Passage, spaced bool) (lines []string) {
+// drawPassages draws passages one below another.
+func drawPassages(f Frame, passages []Passage) (lines []string) {
 	for _, p := range passages {
-		drawn := p.draw(f.WithSize(min(f.W-len(indent), MaxTextWidth), f.H))
-		spaceBefore := spaced || (p.Title != "" && f.H > 20)
-		if len(drawn) > 0 && len(lines) > 0 && spaceBefore {
-			lines = append(lines, "")
-		}
-		for _, l := range drawn {
-			lines = append(lines, indent+l)
-		}
+		lines = append(lines, Indent(p.draw(f.WithSize(min(f.W-len(indent), MaxTextWidth), f.H)), len(indent))...)
 	}
 	return lines
-}
-
-// Height returns the number of lines that p takes below another passage, at the
-// width of f.
-func (p Passage) Height(f Frame) int {
-	if lines := p.draw(f); len(lines) > 0 {
-		return 1 + len(lines)
-	}
-	return 0
 }
 
 func (p Passage) draw(f Frame) (lines []string) {

@@ -33,7 +33,7 @@ func Inside(f Frame) Frame { return f.WithSize(f.W-4, f.H-2) }
 func (b Border) Draw(f Frame, lines []string) []string {
 	edge, title := f.Theme.Rule, f.Theme.Strong
 	if b.Focused {
-		edge, title = f.Theme.Title.Bold(false), f.Theme.Title
+		edge, title = f.Theme.Focus, f.Theme.Title
 	}
 	rule := func(from, left, right, to string) string {
 		if right != "" {
@@ -101,7 +101,7 @@ func SplitColumns(f Frame) (lists, preview Frame) {
 	const maxListWidth = 84
 	f.W += borderSize
 	width := f.W * 53 / 100
-	if f.W >= twoColumnWidth+borderSize {
+	if f.W >= sidebarFrom {
 		width = min(f.W*47/100, maxListWidth)
 	}
 	return f.WithSize(width, f.H), f.WithSize(f.W-width, f.H)

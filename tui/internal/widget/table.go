@@ -26,7 +26,7 @@ type Column struct {
 	Width        int    // usual width in cells
 	WidthDivisor int    // width as a fraction of the table: 4 means a quarter
 	AlignRight   bool
-	Bar          bool // the column shows each row's Bar
+	Bar          bool // the column shows each row's Bar, unless the bars fit beneath the names
 	Optional     bool // hide the column if the names would be cramped
 	// SameAsSecondLine says that the rows' second lines repeat this column, and
 	// are needed only if it is hidden.
@@ -103,6 +103,10 @@ func (t Table) drawRow(f Frame, l tableLayout, index int) (lines []string) {
 		}
 		lines, cursor = append(lines, StyleNested(style, Fit(cursor+drawn, f.W))), "  "
 	}
+	if l.barsBelow {
+		x := t.nameOffset(l.widths)
+		lines = append(lines, Fit("", x)+r.Bar.DrawStyled(f.W-x-1, NewBarStyle(f, ThinBlock, r.Bar.Good)))
+	}
 	for _, line := range Indent(r.below, t.nameOffset(l.widths)) {
 		lines = append(lines, secondStyle.Render(Fit(line, f.W)))
 	}
@@ -177,7 +181,9 @@ func (t Table) formatRow(f Frame, widths []int, r Row) string {
 		case widths[i] == 0:
 			continue
 		case c.Bar && r.Bar.Total > 0:
-			b.WriteString(r.Bar.Draw(f, widths[i]))
+			style := NewBarStyle(f, InlineBlock, r.Bar.Good)
+			style.Empty = dottedTrack // the cursor row has only one colour
+			b.WriteString(r.Bar.DrawStyled(widths[i], style))
 		case c.AlignRight:
 			b.WriteString(FitRight(cell, widths[i]))
 		default:

@@ -18,6 +18,7 @@ type tableLayout struct {
 	rows   []wrappedRow
 	spaced bool // blank lines separate the rows
 
+	barsBelow       bool // each row has a line for its bar
 	secondLineWidth int
 }
 
@@ -37,6 +38,10 @@ func (t Table) layOut(f Frame) (l tableLayout) {
 		return l
 	}
 	height := max(1, f.H-t.headingLines())
+	if i := slices.IndexFunc(t.Columns, func(c Column) bool { return c.Bar }); i >= 0 && 2*t.Len <= height {
+		t.Columns = slices.Clone(t.Columns)
+		t.Columns[i].hidden, l.barsBelow, height = true, true, height-t.Len
+	}
 	secondLines := t.showsSecondLines(f.W, height)
 	expanded := t.ExpandCursorRow && !secondLines
 	if expanded {

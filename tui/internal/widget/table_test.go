@@ -63,9 +63,8 @@ func TestPage_ShowsAllReadAloudText(t *testing.T) {
 			words[i] = "W" + strconv.Itoa(i) + rapid.SampledFrom([]string{"", "", "", "", "ngắn.", "?"}).Draw(t, "end")
 		}
 		p := Page{
-			List:         randomTable(t, 30),
-			Summary:      Summary{Text: "12 / 13"},
-			DetailHeight: rapid.IntRange(0, 4).Draw(t, "below"),
+			List:    randomTable(t, 30),
+			Summary: Summary{Text: "12 / 13"},
 		}
 		passages := []Passage{{Title: "lời", ReadAloud: strings.Join(words, " ")}}
 		p.Detail = passages
@@ -80,7 +79,7 @@ func TestPage_ShowsAllReadAloudText(t *testing.T) {
 			var lines []string
 			lines, pageCount = p.Draw(f)
 			screen := ansi.Strip(strings.Join(lines, "\n"))
-			isRagged := func(l string) bool { return ansi.StringWidth(l) != f.W+borderSize }
+			isRagged := func(l string) bool { return ansi.StringWidth(l) != f.W }
 			switch {
 			case len(lines) != f.H, slices.ContainsFunc(lines, isRagged):
 				t.Fatalf("does not fill %d×%d:\n%s", f.W, f.H, screen)

@@ -48,7 +48,7 @@ func (t Table) usualWidths(w int) (_ []int, unused int) {
 func (t Table) contentWidths(rows []Row, limit int) []int {
 	content := make([]int, len(t.Columns))
 	for i, c := range t.Columns {
-		content[i] = max(1, Width(c.Header))
+		content[i] = Width(c.Header)
 		for _, r := range rows {
 			if i < len(r.Cells) {
 				content[i] = max(content[i], Width(RoughTruncate(r.Cells[i], limit)))
@@ -68,10 +68,12 @@ func (t Table) columnWidths(w int, content []int) []int {
 	for i, c := range t.Columns {
 		switch {
 		case widths[i] == 0:
+		case content[i] == 0 && c.Width == 1 && i > t.nameColumn(): // a placeholder
+			unused, widths[i] = unused+1+t.gapAfter(i), 0
 		case content[i] > widths[i]:
 			narrow = append(narrow, i)
 		case !c.Bar && i >= t.nameColumn():
-			spare[i] = widths[i] - content[i]
+			spare[i] = widths[i] - max(1, content[i])
 		}
 	}
 	lack := func(i int) int { return content[i] - widths[i] }
@@ -115,21 +117,4 @@ func longestWord(rows []Row, column, limit int) (width int) {
 		}
 	}
 	return width
-}
-
-// preferredWidth returns the smallest width from least to most at which the
-// table's first rows fit their columns. It returns most if there is none, but
-// never less than least.
-func (t Table) preferredWidth(least, most int) int {
-	if t.Len == 0 || most <= least {
-		return least
-	}
-	content := t.contentWidths(t.buildRows(0, maxMeasuredRows), most)
-	for w := least; w < most; w++ {
-		fits := func(width, needed int) bool { return width == 0 || width >= needed }
-		if slices.EqualFunc(t.columnWidths(w, content), content, fits) {
-			return w
-		}
-	}
-	return most
 }

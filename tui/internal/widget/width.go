@@ -75,22 +75,6 @@ func Strip(s string) string {
 	}
 }
 
-// cutAtCell splits plain text before cell x. A wide character that straddles the cut goes
-// into after.
-func cutAtCell(plain string, x int) (before, after string) {
-	singleCell, cells := singleCellRunes(), 0
-	for i, r := range plain {
-		if r > '~' && (int(r) >= len(singleCell) || !singleCell[r]) {
-			return ansi.Truncate(plain, x, ""), ansi.TruncateLeft(plain, x, "")
-		}
-		if cells == x {
-			return plain[:i], plain[i:]
-		}
-		cells++
-	}
-	return plain, ""
-}
-
 // styleSequenceLen returns the length in bytes of the colour or weight (SGR)
 // escape sequence at the start of s, or 0 if there is none.
 func styleSequenceLen(s string) int {

@@ -35,18 +35,11 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	if len(c.Meeting.Units) == 0 {
 		return c.EmptyPage(p, text.UnitsNone)
 	}
-	columns := []widget.Column{ui.NumberColumn(len(c.Meeting.Units)), {}, {Width: 1}, {Width: 16}}
+	columns := []widget.Column{ui.NumberColumn(len(c.Meeting.Units)), {}, {Width: 16}}
 	rollCallEnd := c.Meeting.RollCalled() // Meeting.Late would scan all members for each row
 	isLate := func(u *meeting.Unit) bool {
 		cameOnJoining := u.Joined != nil && !u.Arrived().After(u.Joined.At)
 		return !rollCallEnd.IsZero() && u.Arrived().After(rollCallEnd) && !cameOnJoining
-	}
-	needsTimes := slices.ContainsFunc(c.Meeting.Units, func(u *meeting.Unit) bool {
-		return isLate(u) || u.Status == meeting.Left
-	})
-	if needsTimes {
-		columns[2] = widget.Column{Width: 5 + text.TimeWidth(c.Locale), Optional: true}
-		p.MinListWidth = min(76, c.W-40)
 	}
 	row := func(i int) widget.Row { return memberRow(c, i, c.Meeting.Units[i], isLate(c.Meeting.Units[i])) }
 	p.Summary = quorumSummary(c)
@@ -58,11 +51,10 @@ func (a *Screen) memberPage(c *ui.Context, p widget.Page) widget.Page {
 	}
 
 	u := c.Meeting.Units[a.members.Index]
-	contact := widget.NewPassage(widget.Plain.Span(ui.JoinParts(describeCardAndVotingPower(c, u), attendeeLabel(c, u),
+	contact := widget.NewPassage(widget.Faint.Span(ui.JoinParts(describeCardAndVotingPower(c, u), attendeeLabel(c, u),
 		people.PhoneLabel(c, u))))
-	contact.InPreview = contact.Lines[0].Text == attendeeLabel(c, u) && u.Status == meeting.Present
-	p.RowName, p.DetailHeight, p.Subject = u.Label(), 1, u.ID
-	p.Detail = []widget.Passage{contact, unmarkedMembersPassage(c), quorumScript(c), enterTotalMembersHint(c)}
+	p.RowName, p.Subject = row(a.members.Index).Cells[1], u.ID
+	p.Detail = []widget.Passage{contact, quorumScript(c), enterTotalMembersHint(c)}
 	return p
 }
 
@@ -115,7 +107,7 @@ func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 	case c.Meeting.Phase() == meeting.Planned && u.Status == meeting.Unmarked: // no warning before the meeting
 		symbol = widget.Faint.Span("·")
 	}
-	who := ui.JoinParts(u.Label(), participationLabel(c, u.ID))
+	who := ui.JoinParts(u.Label(), times, participationLabel(c, u.ID))
 	if h := usableProxyOrPostalVote(c.Meeting, u); h != nil {
 		who = ui.JoinParts(who, proxyOrPostalVoteNote(c, u, h))
 		if u.Status == meeting.Unmarked { // the member is accounted for
@@ -129,7 +121,7 @@ func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 	case counted && slices.Contains(c.Meeting.Interested(), u.ID):
 		label, symbol, counted = text.InterestStatus, widget.Plain.Span("–"), false
 	}
-	cells := []string{strconv.Itoa(i + 1), who, times, c.RenderTone(symbol.Tone, symbol.Text+" "+c.T(label))}
+	cells := []string{strconv.Itoa(i + 1), who, c.RenderTone(symbol.Tone, symbol.Text+" "+c.T(label))}
 	return widget.Row{Cells: cells, SecondLine: attendeeLabel(c, u), Dim: !counted}
 }
 
@@ -146,20 +138,6 @@ func attendeeLabel(c *ui.Context, u *meeting.Unit) string {
 	return u.Attendee().String()
 }
 
-// unmarkedMembersPassage lists the members who are expected but not marked,
-// once the roll call has started and only a few remain.
-func unmarkedMembersPassage(c *ui.Context) widget.Passage {
-	const maxListed = 6
-	p := widget.Passage{Title: c.T(text.NotMarkedYet), WideOnly: true}
-	started := c.Meeting.Counted(meeting.Unmarked) < len(c.Meeting.Units)
-	if expected := c.Meeting.ExpectedMembers(); started && len(expected) <= maxListed {
-		for _, u := range expected {
-			p.Lines = append(p.Lines, widget.Warning.Span("? "+u.Name))
-		}
-	}
-	return p
-}
-
 // quorumScript returns the words with which the chair announces the quorum. The
 // passage is empty outside the roll call and if there is no quorum to announce.
 func quorumScript(c *ui.Context) widget.Passage {
@@ -171,7 +149,7 @@ func quorumScript(c *ui.Context) widget.Passage {
 		return widget.Passage{}
 	}
 	script := c.ChairScript(c.InMeetingLanguage(text.CueQuorum, q.Present, q.Members))
-	script.WideOnly = c.H < len(c.Meeting.Units)+6 // the member list has priority for space
+	script.WideOnly = true
 	return script
 }
 

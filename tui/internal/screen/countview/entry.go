@@ -58,7 +58,8 @@ func (e *PaperEntry) RowPrefix(f widget.Frame, i int, nameStyle theme.Style) (st
 		}
 		return nameStyle.Render("▸ " + number + "[" + mark + "] "), nameStyle
 	}
-	return nameStyle.Render("  "+number+"[") + style.Render(mark) + nameStyle.Render("] "), nameStyle
+	box := f.Theme.Dim.Render("[") + style.Bold(true).Render(mark) + f.Theme.Dim.Render("] ")
+	return "  " + f.Theme.Key.Underline(false).Render(number) + box, nameStyle
 }
 
 // markSymbol returns the symbol and style for the mark box of candidate i.

@@ -205,8 +205,7 @@ func (h *Dialog) open(f widget.Frame, r eventRow) request.Request {
 
 // View draws the list and the details of the selected event.
 func (h *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
-	box := f.WithSize(f.W-2, f.H)
-	inner := box.WithSize(box.W-4, box.H-2)
+	inner := widget.Inside(f)
 	input, cursor := h.search.View(inner.WithSize(inner.W-2, 1))
 	group := f.Theme.Tab.Render(text.Capitalise(f.T(h.groups[h.group])))
 	count := f.T(text.HistoryCount, len(h.matches), len(h.rows))
@@ -230,7 +229,7 @@ func (h *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
 	if cursor != nil {
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
 	}
-	return widget.Box(box, f.T(text.HistoryName), lines), cursor
+	return widget.Box(f, f.T(text.HistoryName), lines), cursor
 }
 
 // Keys returns the keys to show in the footer.

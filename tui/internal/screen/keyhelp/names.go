@@ -62,5 +62,5 @@ func joinKeyNames(keys []string) string {
 
 // Render returns the name of key followed by label.
 func Render(t *theme.Theme, key, label string) string {
-	return t.Key.Render(Name(key)) + " " + t.Text.Render(label)
+	return t.Key.Render(Name(key)) + " " + t.Dim.Render(label)
 }

@@ -135,7 +135,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 			return nil
 		}}
 	}
-	page := max(1, c.H-5)
+	page := max(1, s.cache.visibleLines-1)
 	switchAction := func(key string, name lang.Text, by int) ui.Action {
 		return ui.Action{
 			Keys: []string{key}, Name: name, Do: func() request.Request { s.switchDocument(c, by); return nil },
@@ -236,9 +236,8 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 		label += c.T(text.DocumentPosition, d.doc+1, len(d.docs))
 	}
 	p := widget.Page{
-		Tabs:         []string{label, ""},
-		MinListWidth: 78,
-		BodyHeight:   c.H,
+		Tabs:       []string{label, ""},
+		BodyHeight: c.H,
 		DrawBody: func(f widget.Frame) (shown []string) {
 			lines := d.linesFor(f, s.hit)
 			from, to := s.firstVisibleLine(), min(len(lines), s.firstVisibleLine()+d.visibleLines)
@@ -256,21 +255,18 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 			return c.T(text.LinesOf, from+1, min(len(d.lines), from+d.visibleLines), len(d.lines))
 		},
 	}
-	omissions := widget.Passage{Title: c.T(text.StillMissing), WideOnly: true}
-	var descriptions []string
+	var omissions []string
 	if n := countWarnedPassages(c); n > 0 {
-		descriptions = append(descriptions, c.T(text.WarningCount, n))
-		omissions.Lines = append(omissions.Lines, widget.Warning.Span("! "+descriptions[0]))
+		omissions = append(omissions, c.T(text.WarningCount, n))
 	}
 	for _, x := range MissingDetails(c) {
-		descriptions = append(descriptions, x.Description)
-		omissions.Lines = append(omissions.Lines, widget.Warning.Span("! "+x.Description))
+		omissions = append(omissions, x.Description)
+	}
+	if len(omissions) > 0 {
+		lines := widget.FirstLines("! "+strings.Join(omissions, ", "), min(c.W-2, widget.MaxTextWidth), max(1, c.H/8))
+		p.Detail = []widget.Passage{widget.NewPassage(widget.Warning.Span(strings.Join(lines, "\n")))}
 	}
 	fingerprint := widget.Faint.Span(c.T(text.Fingerprint, c.Meeting.Head().Seq, c.Meeting.Head().Hash.Fingerprint()))
-	p.Detail = []widget.Passage{omissions, {Lines: []widget.Span{fingerprint}, WideOnly: true}}
-	if len(omissions.Lines) > 0 && !p.HasSidePanel(c.W) {
-		p.Summary.Outcome = widget.Warning.Span(widget.Truncate("! "+strings.Join(descriptions, ", "),
-			max(20, 68-widget.Width(label))))
-	}
+	p.Detail = append(p.Detail, widget.Passage{Lines: []widget.Span{fingerprint}, WideOnly: true})
 	return p
 }

@@ -159,6 +159,7 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 			Label: u.Name, Detail: nomineePickerDetail(c, t, scored, u.ID), PrivateDetail: people.NamesakeDetail(c, u),
 			DisabledReason: c.RefusalText(meeting.Nominated{Title: t.ID, NewNominee: nom}),
 			Result:         nominate(nom),
+			Chosen:         isCandidate(t, u.ID),
 			Note:           OfficeHolderWarning(c, t, meeting.Candidate{Name: u.Name, Unit: u.ID}),
 		})
 	}

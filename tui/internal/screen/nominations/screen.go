@@ -171,6 +171,9 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 		cue = c.ChairScript(paper.Cue(c.Meeting,
 			meeting.Due{Item: &meeting.Item{NewItem: meeting.NewItem{Part: meeting.Nomination}}}))
 	}
+	if cue.ReadAloud != "" && candidates > 0 {
+		rule.Lines = nil
+	}
 	if RecordWinnersWithoutCountAction(c, t).Err() == nil && c.Meeting.LastRound(t) == nil {
 		rule.Lines = append(rule.Lines, widget.Faint.Span(c.T(text.StateWinnersTip)))
 	}
@@ -180,12 +183,12 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	if len(t.Nominees) == 0 && c.Meeting.Vacancy(t) == nil && nobodyStoodAction(c, t).Err() == nil {
 		rule.Lines = append(rule.Lines, widget.Faint.Span(c.T(text.NobodyStoodTip)))
 	}
-	if t.Rule.Method.Secret() { // the tellers' report states these rules
+	if t.Rule.Method.Secret() && cue.ReadAloud == "" { // the tellers' report states these rules
 		validity := paper.MarkWords(c, t.Rule.Rule, strconv.Itoa)
 		rule.Lines = append(rule.Lines, widget.Faint.Span(text.Capitalise(validity)))
 	}
-	rule.WideOnly = cue.ReadAloud != "" && len(t.Nominees)+9 > c.H
-	p.Detail = []widget.Passage{cue, rule}
+	rule.WideOnly = true
+	p.Detail = []widget.Passage{rule, cue}
 	switch source := c.Meeting.Title(t.From); {
 	case source != nil && len(t.Nominees) == 0:
 		return c.EmptyPage(p, text.NomineesWait, source.Name)
@@ -215,14 +218,14 @@ func (n *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 // nomineeTable returns the table of the nominees for t, with their status and
 // any scores. Only candidates have numbers, which are those of the slide.
 func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
-	scored, statusWidth := scores.RankingByMember(c.Meeting), 0
+	scored, statusWidth := scores.RankingByMember(c.Meeting), 1
 	var rows []widget.Row
 	numbers := map[meeting.ID]string{}
 	for i, x := range c.Meeting.Candidates(t) {
 		numbers[x.ID] = strconv.Itoa(i + 1)
 	}
 	for _, x := range t.Nominees {
-		status, score := c.RenderTone(widget.Good, "✓ "+c.T(text.Standings[x.Standing])), ""
+		var status, points, rank string
 		if x.TookOtherPost && c.Meeting.NomineeHoldsOtherOffice(t, x) {
 			status = "✗ " + c.T(text.TookOtherPost)
 		} else if x.Standing != meeting.Eligible {
@@ -233,19 +236,28 @@ func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
 			status = "✗ " + c.T(text.Outcomes[meeting.Declined])
 		}
 		if r, ok := scored[x.Unit]; ok {
-			score = c.T(text.ScoreAndRank, text.FormatPoints(c.Lang, r.Total), scores.FormatRank(c, r))
+			points, rank = text.FormatPoints(c.Lang, r.Total), c.RenderTone(widget.Faint, scores.FormatRank(c, r))
 		}
 		statusWidth = max(statusWidth, widget.Width(status))
 		rows = append(rows, widget.Row{
-			Cells: []string{numbers[x.ID], c.Meeting.NomineeName(x), status, score},
+			Cells: []string{numbers[x.ID], c.Meeting.NomineeName(x), status, points, rank},
 			Dim:   x.Standing != meeting.Eligible,
 		})
 	}
 	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {Width: statusWidth}}
 	if len(scored) > 0 {
-		columns = append(columns, widget.Column{Width: 20, AlignRight: true, Optional: true})
+		columns = append(columns,
+			widget.Column{Header: c.T(text.PointsHeader), Width: 6, AlignRight: true, Optional: true},
+			widget.Column{Header: c.T(text.RankHeader), Width: 4, AlignRight: true, Optional: true})
 	}
 	return widget.NewTable(addGroupColumn(t, columns, rows), rows, n.cursor.Index)
+}
+
+// isCandidate reports whether the member stands for the election t.
+func isCandidate(t *meeting.Title, member meeting.ID) bool {
+	return slices.ContainsFunc(t.Nominees, func(x *meeting.Nominee) bool {
+		return x.Unit == member && x.Standing == meeting.Eligible
+	})
 }
 
 // nomineeDetail returns the detail line for x: other offices that x has won,

@@ -124,9 +124,6 @@ func (s *sheet) addEntries(m *meeting.Meeting, section paper.Section, found meet
 			continue
 		}
 		for i, block := range e.Printed {
-			if s.isFull() {
-				return
-			}
 			from := len(s.Lines)
 			s.addBlock(block, tag)
 			if isFound && (i == 0 || name.Match(ansi.Strip(strings.Join(s.Lines[from:], " ")), found.Name)) {

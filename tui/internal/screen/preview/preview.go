@@ -19,21 +19,15 @@ import (
 type sheet struct {
 	widget.Frame
 	widget.Preview
-	isClipped bool // lines below the frame are never shown
 }
 
 func newSheet(f widget.Frame, m *meeting.Meeting, title string) *sheet {
 	return &sheet{Frame: f.ForMeeting(m), Preview: widget.Preview{Title: name.Normalize(title)}}
 }
 
-// isFull reports whether no further line could be seen.
-func (s *sheet) isFull() bool { return s.isClipped && len(s.Lines) > s.H }
-
 // add adds a line, wrapped in full.
 func (s *sheet) add(line widget.Line) {
-	if !s.isFull() {
-		s.Lines = append(s.Lines, line.Draw(s.Frame, meeting.MaxText)...)
-	}
+	s.Lines = append(s.Lines, line.Draw(s.Frame, meeting.MaxText)...)
 }
 
 // say adds a paragraph, unless it is empty.

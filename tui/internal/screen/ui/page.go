@@ -40,7 +40,7 @@ func (c *Context) ChairScript(words string) widget.Passage {
 	if c.VisibleToRoom || c.Station != "" || c.Meeting.Phase() == meeting.Ended || c.Meeting.IsEnteredAfterMeeting() {
 		return widget.Passage{}
 	}
-	return widget.Passage{Title: c.T(text.ChairSays), ReadAloud: words}
+	return widget.Passage{ReadAloud: words}
 }
 
 // NumberColumn returns a right-aligned column that is wide enough to number n
@@ -68,4 +68,19 @@ func ItemMark(m *meeting.Meeting, it *meeting.Item) string {
 		return "✓"
 	}
 	return ""
+}
+
+// RenderMark styles a symbol of progress, such as that of [ItemMark], in one cell.
+func RenderMark(f widget.Frame, mark string) string {
+	switch mark {
+	case "":
+		return " "
+	case "✓":
+		return f.RenderTone(widget.Good, mark)
+	case "▶":
+		return f.RenderTone(widget.Current, mark)
+	case "!", "?":
+		return f.RenderTone(widget.Warning, mark)
+	}
+	return f.RenderTone(widget.Faint, mark)
 }

@@ -32,82 +32,112 @@ func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 	if remoteTellerName(c, r) != "" {
 		entry = nil
 	}
-	rule := rulePassageForRow(c, r, v.entry.Index)
-	rule.WideOnly = true
-	// A motion has already been read out, so the ballot paper gets the space.
-	const maxHeadingLines = 2
-	heading := widget.FirstLines(roomview.VoteHeading(c.Frame, r), min(c.W, 75)-2, maxHeadingLines)
-	subject := widget.NewPassage(widget.Strong.Span(strings.Join(heading, "\n")))
-	return widget.Page{
-		Intro:        []widget.Passage{subject},
-		Detail:       []widget.Passage{rule},
-		MinListWidth: 75,
-		BodyHeight:   c.H - 1,
-		DrawBody: func(f widget.Frame) []string {
-			top := v.paperPageHeader(c, f, r, p, verdict)
-			rest := f.WithSize(f.W-1, f.H-len(top))
-			figures := func() roomview.VoteResultTable { return roomview.NewVoteResultTable(f, r, verdict) }
-			switch {
-			case err != nil:
-				return append(top, c.Theme.Bad.Render(text.Explain(c, err)))
-			case !roomview.TotalsHidden(r) && !ballot.UsesMajority(r.Rule) && figures().Detailed:
-				return append(top, countview.DrawCandidateVoteCounts(rest, figures(), entry)...)
-			case !roomview.TotalsHidden(r):
-				return append(top, countview.DrawTally(rest, r, verdict, entry, c.Animation)...)
-			case entry != nil:
-				return append(top, drawPaperWithoutTally(rest, r, entry)...)
-			}
-			return top
-		},
+	page := titledCountPage(c, r)
+	page.Detail = []widget.Passage{countStatusPassage(c, r, verdict), briefRulePassage(c, r, v.entry.Index)}
+	page.BodyHeight = progressHeight + len(r.Candidates)
+	page.DrawBody = func(f widget.Frame) []string {
+		top := v.paperPageHeader(c, f, r, p, verdict)
+		rest := f.WithSize(f.W, f.H-len(top))
+		figures := func() roomview.VoteResultTable { return roomview.NewVoteResultTable(f, r, verdict) }
+		switch {
+		case err != nil:
+			return append(top, c.Theme.Bad.Render(text.Explain(c, err)))
+		case !roomview.TotalsHidden(r) && !ballot.UsesMajority(r.Rule) && figures().Detailed:
+			return append(top, countview.DrawCandidateVoteCounts(rest.WithSize(f.W-1, rest.H), figures(), entry)...)
+		case !roomview.TotalsHidden(r):
+			return append(top, countview.DrawTally(rest, r, verdict, entry, c.Animation)...)
+		case entry != nil:
+			return append(top, drawPaperWithoutTally(rest, r, entry)...)
+		}
+		return top
 	}
+	return page
 }
 
-// paperPageHeader draws the lines above the candidates: the number of the
-// current ballot paper p, whether it is valid, and the progress of the count.
+// progressHeight is the height of the large digits that count the ballot papers.
+const progressHeight = 3
+
+// titledCountPage returns an empty page whose border names the vote r. A heading that is
+// too long for the border takes two lines at most, because it has already been read out.
+func titledCountPage(c *ui.Context, r *meeting.Round) (p widget.Page) {
+	const maxHeadingLines, rules = 2, 7
+	heading, width := roomview.VoteHeading(c.Frame, r), min(c.W-2, widget.MaxTextWidth)
+	title := c.T(text.About, c.T(ui.ScreenNames[ui.VoteScreen]), heading)
+	if widget.Width(title)+rules > width {
+		lines := widget.FirstLines(heading, width, maxHeadingLines)
+		return widget.Page{Intro: []widget.Passage{widget.NewPassage(widget.Strong.Span(strings.Join(lines, "\n")))}}
+	}
+	fillsSeats := r.Title != "" && len(r.Parts()) == 1 && r.Rule.Quota > 0
+	note := c.T(text.StandingFor, len(r.Candidates), r.Rule.Quota)
+	if !fillsSeats || r.RatesEveryCandidate() || widget.Width(title+note)+rules > width {
+		note = ""
+	}
+	return widget.Page{Title: title, Note: note}
+}
+
+// briefRulePassage returns the rule for the given row of the ballot paper of r. Of a long
+// rule, it gives only the majority.
+func briefRulePassage(c *ui.Context, r *meeting.Round, row int) widget.Passage {
+	rule := text.Capitalise(text.FormatRuleShort(c, r.Method, r.Rule)) + "."
+	if len(r.Parts()) > 1 {
+		rule = rulePassageForRow(c, r, row).Lines[0].Text
+	} else if majority, _, found := strings.Cut(rule, "; "); found && widget.Width(rule) > widget.MaxTextWidth {
+		rule = majority + "."
+	}
+	return widget.Passage{Lines: []widget.Span{widget.Faint.Span(rule)}, WideOnly: true}
+}
+
+// paperPageHeader draws the lines above the candidates: the state of the current ballot
+// paper p beside the progress of the count, below a line for an alert.
 func (v *Screen) paperPageHeader(
 	c *ui.Context, f widget.Frame, r *meeting.Round, p meeting.Paper, verdict tally.Verdict,
-) []string {
+) (lines []string) {
 	entered := verdict.Returned
 	if r.Recounting() {
 		entered = len(r.Second.Papers)
 	}
-	progress := widget.BigDigits(strconv.Itoa(entered)+"/"+strconv.Itoa(*r.Issued), 1)
-	heading, entry := v.paperHeading(c, r, p), paperKeys(c, r)
-	isFirst := p.Number == 1 && entered == 0
-	left := []string{c.Theme.Strong.Render(heading), paperValidityLine(c, r, p), countStatusLine(c, r, verdict)}
-	switch {
+	if alert := v.invalidPaperAlert(c, r, p); alert != "" {
+		lines = []string{" " + widget.RenderAlert(f, alert, f.W-1)}
+	} else if progressHeight+len(r.Candidates) < f.H { // reserve its line, so that no row moves
+		lines = []string{""}
+	}
+	done, issued := widget.BigDigits(strconv.Itoa(entered), 1), widget.BigDigits("/"+strconv.Itoa(*r.Issued), 1)
+	state := make([]string, progressHeight)
+	copy(state, v.paperState(c, r, p, entered, f.W-widget.Width(done[0]+issued[0])-5))
+	for i, line := range state {
+		digits := f.Theme.Strong.Render(done[i]) + " " + f.Theme.Dim.Render(issued[i]) + " "
+		lines = append(lines, widget.JoinLeftRight("  "+line, digits, f.W))
+	}
+	return lines
+}
+
+// paperState returns lines of the given width that identify the current ballot paper p, and
+// say whether it is valid and what to type. entered is the number of ballot papers so far.
+func (v *Screen) paperState(c *ui.Context, r *meeting.Round, p meeting.Paper, entered, width int) []string {
+	heading, keys := v.paperHeading(c, r, p), paperKeys(c, r)
+	validity, hint, sum := "", c.Theme.Dim.Render(c.T(keys.Hint)), describeVotesUsed(c, r, p)
+	switch isFirst := p.Number == 1 && entered == 0; {
 	case remoteTellerName(c, r) != "":
-		// There may be several tellers with long names, so allow two lines.
-		left[1] = ""
-		for i, line := range widget.FirstLines(heading, f.W-widget.Width(progress[0])-4, 2) {
-			left[i] = c.Theme.Strong.Render(line)
-		}
+		return widget.StyleLines(c.Theme.Strong, widget.FirstLines(heading, width, progressHeight))
 	case v.unfinishedAmounts(c, r) != nil:
-		left[1] = c.Theme.Warn.Render(c.T(text.AmountsUnfinished))
+		hint, sum = c.Theme.Warn.Render(c.T(text.AmountsUnfinished)), ""
 	case v.isCountComplete(r, p):
-		left[1] = ""
+		hint = ""
 	case needsCardNumberOrVoteCount(r, p):
-		left[1] = v.typedCardNumberLine(c, r)
-	case isUnmarked(p) && (isFirst || entry.Remind):
-		left[1] = c.Theme.Warn.Render(c.T(entry.Hint))
+		hint = v.typedCardNumberLine(c, r)
+	case isUnmarked(p) && (isFirst || keys.Remind):
+		hint = c.Theme.Warn.Render(c.T(keys.Hint))
+	default:
+		validity = paperValidityLine(c, r, p)
 	}
-	if sum := describeVotesUsed(c, r, p); sum != "" && v.unfinishedAmounts(c, r) == nil {
-		left[2] = c.Theme.Strong.Render(sum)
+	heading, sum = c.Theme.Strong.Render(heading), c.RenderTone(widget.Strong, sum)
+	if validity == "" {
+		return []string{heading, hint, sum}
 	}
-	var lines []string
-	for i, digits := range progress {
-		lines = append(lines, widget.JoinLeftRight("  "+left[i], c.Theme.Strong.Render(digits)+" ", f.W))
+	if both := heading + "   " + validity; widget.Width(both) <= width {
+		return []string{both, hint, sum}
 	}
-	if votes := issuedAndReturnedVotesLine(c, r, verdict); votes != "" && !roomview.TotalsHidden(r) {
-		lines = append(lines, "  "+c.Theme.Text.Render(widget.Fit(votes, f.W-2)))
-	}
-	if alert := v.invalidPaperAlert(c, r, p); alert != "" { // in place of the divider, so that no row moves
-		return append(lines, " "+widget.RenderAlert(f, alert, f.W-1))
-	}
-	if len(r.Candidates) > f.H-len(lines)-1 { // drop the divider to fit more candidates
-		return lines
-	}
-	return append(lines, widget.Divider(f, ""))
+	return []string{heading, validity, sum}
 }
 
 // paperHeading returns the line that identifies the current ballot paper p, or
@@ -137,17 +167,18 @@ func (v *Screen) paperHeading(c *ui.Context, r *meeting.Round, p meeting.Paper) 
 	return ui.JoinParts(c.T(text.PaperNext, p.Number), votes)
 }
 
-// countStatusLine returns a styled line with the numbers of issued, returned,
-// valid and invalid ballot papers of r. If the figures do not balance or must
-// stay hidden, the line says so instead.
-func countStatusLine(c *ui.Context, r *meeting.Round, verdict tally.Verdict) string {
-	switch {
-	case !verdict.Balanced:
-		return c.Theme.Bad.Render("! " + text.FormatImbalances(c.Lang, verdict.Problems))
-	case roomview.TotalsHidden(r):
-		return c.Theme.Text.Render(c.T(text.SealedNote))
+// countStatusPassage returns the numbers of issued, returned, valid and invalid ballot
+// papers of r. If the figures do not balance or must stay hidden, it says so instead.
+func countStatusPassage(c *ui.Context, r *meeting.Round, verdict tally.Verdict) widget.Passage {
+	status := widget.Faint.Span(c.T(text.PileLine, *r.Issued, verdict.Returned, verdict.Valid, verdict.Invalid))
+	votes := issuedAndReturnedVotesLine(c, r, verdict)
+	if roomview.TotalsHidden(r) {
+		status, votes = widget.Plain.Span(c.T(text.SealedNote)), ""
 	}
-	return c.Theme.Text.Render(c.T(text.PileLine, *r.Issued, verdict.Returned, verdict.Valid, verdict.Invalid))
+	if !verdict.Balanced {
+		status = widget.Bad.Span("! " + text.FormatImbalances(c.Lang, verdict.Problems))
+	}
+	return widget.NewPassage(status, widget.Faint.Span(votes))
 }
 
 // paperValidityLine returns a styled line that says whether p would be valid as
@@ -160,7 +191,7 @@ func paperValidityLine(c *ui.Context, r *meeting.Round, p meeting.Paper) string 
 	if spoiled := describeInvalidPart(c, r, p); spoiled != "" {
 		return c.Theme.Bad.Render("✗ " + spoiled)
 	}
-	return c.Theme.Good.Render("✓ ") + c.Theme.Text.Render(r.BallotType().Summary(c, p.ForCounting()))
+	return c.Theme.Good.Render("✓ " + r.BallotType().Summary(c, p.ForCounting()))
 }
 
 // drawPaperWithoutTally draws the candidates of r with their marks on the
@@ -170,7 +201,7 @@ func drawPaperWithoutTally(f widget.Frame, r *meeting.Round, entry *countview.Pa
 	for _, cand := range r.Candidates {
 		names = append(names, cand.Name)
 	}
-	nameWidth := f.W - entry.PrefixWidth()
+	nameWidth := f.W - entry.PrefixWidth() - 1
 	for i, name := range widget.TruncateDistinct(names, nameWidth) {
 		head, style := entry.RowPrefix(f, i, f.Theme.Text)
 		lines = append(lines, head+style.Render(widget.Fit(name, nameWidth)))

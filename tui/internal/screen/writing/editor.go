@@ -126,7 +126,7 @@ func (e *Editor) Refresh(c *ui.Context) {
 	}
 	e.reloadMinutes(c)
 	e.followCursor()
-	e.buffer.ScrollToCursor(e.textAreaFrame(c.WithSize(e.emptyPage(c).BodyWidth(c.W), c.H-2)))
+	e.buffer.ScrollToCursor(e.textAreaFrame(bodyFrame(c)))
 }
 
 // reloadMinutes updates the editor's text to match the meeting record. It does nothing

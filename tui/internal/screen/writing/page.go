@@ -1,26 +1,24 @@
 package writing
 
 import (
-	"thuky/meeting"
-	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
-// textWidth is the minimum width of the editor's text, in columns, when a wide
-// window also shows the pane beside it.
-const textWidth = 78
+// maxTextWidth is the greatest width of the editor's text, in cells.
+const maxTextWidth = 118
 
-// emptyPage returns the page layout of the minutes editor, without any content.
-func (e *Editor) emptyPage(c *ui.Context) widget.Page {
-	return widget.Page{MinListWidth: textWidth, BodyHeight: c.H, Detail: []widget.Passage{}}
+// bodyFrame returns the area within the border of the editor.
+func bodyFrame(c *ui.Context) widget.Frame {
+	return c.WithSize(widget.NewGrid(c.Frame).WithoutMinutes().MainWidth-2, c.H-2)
 }
 
 // textAreaFrame returns the area in which the editor shows its text: the given
 // area, less any suggestion, and the find bar if that is open.
 func (e *Editor) textAreaFrame(body widget.Frame) widget.Frame {
-	body.H -= len(e.suggestionLines(body))
+	body = body.WithSize(min(body.W, maxTextWidth), max(1, body.H-len(e.suggestionLines(body))))
 	if e.find != nil {
 		return body.WithSize(body.W, body.H-findBarHeight)
 	}
@@ -39,7 +37,7 @@ func (e *Editor) bufferToDraw(c *ui.Context) *editor.Buffer {
 // buildEditorPage returns the layout and content of the minutes editor, without
 // its pane.
 func (e *Editor) buildEditorPage(c *ui.Context) widget.Page {
-	p := e.emptyPage(c)
+	p := widget.Page{BodyHeight: c.H}
 	p.DrawBody = func(body widget.Frame) []string {
 		f := e.textAreaFrame(body)
 		lines := e.bufferToDraw(c).Draw(f, e.find == nil)
@@ -50,37 +48,20 @@ func (e *Editor) buildEditorPage(c *ui.Context) widget.Page {
 		if below == nil {
 			return lines
 		}
-		return append(append(lines, make([]string, f.H-len(lines))...), below...)
+		return append(append(lines, make([]string, max(0, f.H-len(lines)))...), below...)
 	}
 	return p
 }
 
-// editorPage returns the page of the editor with its pane. A wide window also shows
-// the words that the chair is to say, if the meeting has a planned agenda.
+// editorPage returns the page of the editor, whose pane is in the sidebar.
 func (s *Screen) editorPage(c *ui.Context) widget.Page {
-	const margin = 4 // the columns around the text of the pane
-	p, current := s.editor.buildEditorPage(c), s.editor.AgendaItemAtCursor(c.Meeting)
-	if !p.HasSidePanel(c.W) {
-		if s.pane.focused {
-			lists := s.pane.passages(c.WithSize(min(c.W-margin, widget.MaxTextWidth), c.H-2), ui.OrZero(current).ID)
-			return widget.Page{Intro: lists}
-		}
-		return p
-	}
-	f := c.WithSize(min(c.W-p.BodyWidth(c.W)-margin, widget.MaxTextWidth), c.H-1)
+	p, current := s.editor.buildEditorPage(c), ui.OrZero(s.editor.AgendaItemAtCursor(c.Meeting)).ID
+	p.Note, p.FocusesSidebar = c.T(text.LiveMinutesDraft), s.pane.focused
+	p.AdaptSidebar = func(sidebar *widget.Sidebar) { s.pane.adapt(sidebar, current) }
 	if s.pane.focused {
-		p.DrawBody = func(body widget.Frame) []string { return s.editor.bufferToDraw(c).Draw(body, false) }
-		p.Detail = s.pane.passages(f, ui.OrZero(current).ID)
-		return p
+		p.DrawBody = func(body widget.Frame) []string {
+			return s.editor.bufferToDraw(c).Draw(s.editor.textAreaFrame(body), false)
+		}
 	}
-	var script widget.Passage
-	if current != nil && current == c.Meeting.RunningItem() && !c.Meeting.HasOpenAgenda() {
-		script = c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Item: current}))
-	}
-	if c.HasProjector && !c.VisibleToRoom { // leave space for the preview of the room view
-		f.H -= f.H / 3
-	}
-	f.H -= script.Height(f)
-	p.Detail = append(s.pane.passages(f, ui.OrZero(current).ID), script)
 	return p
 }

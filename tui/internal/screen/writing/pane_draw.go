@@ -15,31 +15,50 @@ import (
 // its list does not fit.
 const crowdedRowLines = 3
 
-// passages returns the lists of the pane that have rows, shortened to fit in f.
-// current is the ID of the item that has the text cursor, or empty.
-func (p *pane) passages(f widget.Frame, current meeting.ID) (passages []widget.Passage) {
-	const titleHeight = 2 // with the blank line above it
+// adapt adds the pane's cursor, click targets and lists to the sidebar. current is the ID
+// of the item that has the text cursor, or empty.
+func (p *pane) adapt(s *widget.Sidebar, current meeting.ID) {
+	if p.focused && p.selected().list == agendaList {
+		current, s.HasCursor = p.selected().id, true
+	}
+	rows := slices.Clone(s.Rows)
+	if at := slices.IndexFunc(rows, func(r widget.SidebarRow) bool { return r.Item == current }); at >= 0 {
+		s.Anchor, rows[at].Text.Tone = at, widget.Strong
+	}
+	s.Rows, s.Lists = rows, p.drawLists
+	s.Target = func(i int) string { return RowTarget + " " + string(rows[i].Item) }
+}
+
+// drawLists returns the actions and the people in the spare lines of f, or nil if those are
+// too few. While the pane has the focus, the lists may take over half of f.
+func (p *pane) drawLists(f widget.Frame, spare int) (lines []string) {
+	const minLinesPerList = 5
 	var lists []paneList
 	var lengths []int
-	for list := range peopleList + 1 {
+	for _, list := range []paneList{actionList, peopleList} {
 		if from, to := p.bounds(list); to > from {
-			lists, lengths = append(lists, list), append(lengths, totalHeight(p.rowHeights(f, list, current), f.H))
+			lists, lengths = append(lists, list), append(lengths, totalHeight(p.rowHeights(f, list), f.H))
 		}
 	}
-	for i, height := range shareLines(lengths, f.H+1-titleHeight*len(lists)) {
-		passages = append(passages, widget.Passage{
-			Title: p.title(f, lists[i]), Lines: p.drawList(f.WithSize(f.W, height), lists[i], current), WideOnly: true,
-			Focused: p.focused && p.selected().list == lists[i],
-		})
+	if p.focused {
+		spare = max(spare, f.H*3/5)
+	} else if spare < len(lists)+totalHeight(lengths, minLinesPerList) {
+		return nil
 	}
-	return passages
+	for i, height := range shareLines(lengths, spare-len(lists)) {
+		lines = append(lines, " "+f.Theme.Strong.Render(p.title(f, lists[i])))
+		for _, line := range p.drawList(f.WithSize(f.W, height), lists[i]) {
+			lines = append(lines, f.RenderTone(line.Tone, line.Text))
+		}
+	}
+	return lines
 }
 
 // rowHeights returns the number of lines that each row of a list needs, up to f.H.
 // It stops once the rows cannot fit in f.
-func (p *pane) rowHeights(f widget.Frame, list paneList, current meeting.ID) (heights []int) {
+func (p *pane) rowHeights(f widget.Frame, list paneList) (heights []int) {
 	for i, to := p.bounds(list); i < to && totalHeight(heights, crowdedRowLines) <= f.H; i++ {
-		heights = append(heights, len(p.rows[i].draw(f, current, false)))
+		heights = append(heights, len(p.rows[i].draw(f, false)))
 	}
 	return heights
 }
@@ -111,19 +130,17 @@ func (p *pane) peopleTitle(f widget.Frame, ticked, listed int) string {
 }
 
 // drawList returns at most f.H lines of a list. They include the selected row, or else the
-// current item or the first open action.
-func (p *pane) drawList(f widget.Frame, list paneList, current meeting.ID) (lines []widget.Span) {
+// first open action.
+func (p *pane) drawList(f widget.Frame, list paneList) (lines []widget.Span) {
 	from, to := p.bounds(list)
-	anchor := from + slices.IndexFunc(p.rows[from:to], func(r paneRow) bool {
-		return r.id == current || r.isOpenAction()
-	})
+	anchor := from + slices.IndexFunc(p.rows[from:to], paneRow.isOpenAction)
 	if p.focused && p.selected().list == list {
 		anchor = p.cursor.Index
 	}
 	anchor = max(from, anchor)
-	rowFrame := f.WithSize(f.W, linesPerRow(p.rowHeights(f, list, current), f.H))
+	rowFrame := f.WithSize(f.W, linesPerRow(p.rowHeights(f, list), f.H))
 	draw := func(i int) []widget.Span {
-		return p.rows[i].draw(rowFrame, current, p.focused && i == p.cursor.Index)
+		return p.rows[i].draw(rowFrame, p.focused && i == p.cursor.Index)
 	}
 	first, end, lines := anchor, anchor+1, draw(anchor)
 	fits := func(row []widget.Span) bool {
@@ -152,26 +169,20 @@ func (p *pane) drawList(f widget.Frame, list paneList, current meeting.ID) (line
 }
 
 // draw returns the lines of the row, wrapped to fit in f.
-func (r paneRow) draw(f widget.Frame, current meeting.ID, selected bool) (lines []widget.Span) {
-	words, indent, mark := r.format(f, current), "", "  "
-	if it := r.item; it != nil {
-		indent = strings.Repeat("  ", it.Level-1)
-		if it.State() == meeting.ItemRunning {
-			mark = "▶ "
-		}
-	}
+func (r paneRow) draw(f widget.Frame, selected bool) (lines []widget.Span) {
+	words, mark := r.format(f), "  "
 	if selected {
 		mark = "▸ "
 	}
 	box := r.checkbox()
-	width := f.W - widget.Width(indent+mark+box)
+	width := f.W - widget.Width(mark+box)
 	for i, line := range widget.FirstLines(words.Text, width, max(1, f.H)) {
-		lead := indent
+		lead := ""
 		line = f.Clickable(RowTarget+" "+string(r.id), line)
 		if i == 0 {
 			line = mark + f.Clickable(BoxTarget+" "+string(r.id), box) + line
 		} else {
-			lead += strings.Repeat(" ", widget.Width(mark+box))
+			lead = strings.Repeat(" ", widget.Width(mark+box))
 		}
 		if selected {
 			lines = append(lines, widget.Plain.Span(lead+f.Theme.Selected.Render(line)))
@@ -183,7 +194,7 @@ func (r paneRow) draw(f widget.Frame, current meeting.ID, selected bool) (lines 
 }
 
 // format returns the words of the row and their tone.
-func (r paneRow) format(f widget.Frame, current meeting.ID) widget.Span {
+func (r paneRow) format(f widget.Frame) widget.Span {
 	switch r.list {
 	case actionList:
 		line := describeAction(r.action)
@@ -200,9 +211,6 @@ func (r paneRow) format(f widget.Frame, current meeting.ID) widget.Span {
 			return widget.Faint.Span(line)
 		}
 		return widget.Faint.Span(ui.JoinParts(line, f.T(text.Statuses[r.member.Status])))
-	}
-	if r.id == current {
-		return widget.Strong.Span(r.item.Heading())
 	}
 	return widget.Faint.Span(r.item.Heading())
 }
@@ -231,7 +239,7 @@ func describeAction(d *meeting.Directive) string {
 // words of an action are the secretary's own, so it hides them.
 func (p *pane) controlStrip(f widget.Frame) widget.ControlStrip {
 	r := p.selected()
-	line := r.format(f, "").Text
+	line := r.format(f).Text
 	if d := r.action; d != nil {
 		line = ui.JoinParts(d.Owner, f.T(text.StripHidden, len(strings.Fields(d.Text))))
 	}

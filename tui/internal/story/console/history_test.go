@@ -56,7 +56,7 @@ func TestHistory_ShowsEventDetails(t *testing.T) {
 	s.Press("esc")
 	s.Want(text.HistoryName[lang.Vietnamese]) // back in the list
 	s.WantNot(text.EventNumber.In(lang.Vietnamese, 3))
-	s.Resize(240, 30)
+	s.Resize(300, 30)
 	s.Want("Văn phòng Bộ, Vụ Tổ chức cán bộ, Vụ Hợp tác quốc tế, Thanh tra Bộ, " +
 		"Cục Công nghệ thông tin, Vụ Pháp luật hình sự")
 }

@@ -21,7 +21,7 @@ func TestLongMotion_IsPagedWithPgDn(t *testing.T) {
 	s.WantNot("▌ Báo cáo lại")
 	s.Press("pgdown").Want("▌ Báo cáo lại vào kỳ sau.", "PgDn 2/2", "3_")
 	s.Press("pgdown").Want("PgDn 1/2")
-	s.Resize(120, 40)
+	s.Resize(120, 48)
 	s.Want("▌ Báo cáo lại vào kỳ sau.")
 	s.WantNot("PgDn")
 }
@@ -58,7 +58,7 @@ func TestStartScreen_ListsTodaysMeetingFirst(t *testing.T) {
 
 func TestRoomPreview_NeedsProjectorAndLargeWindow(t *testing.T) {
 	s := story.Open(t, story.Nominated(5, 5, 3)).Press("1")
-	pane := "│   " + text.RoomPane[lang.Vietnamese]
+	pane := "\n   " + text.RoomPane[lang.Vietnamese]
 	s.Resize(200, 50)
 	s.WantNot(pane, "F9")
 	s.UseSecondScreen()

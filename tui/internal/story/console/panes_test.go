@@ -8,17 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
 )
-
-// splitColumns returns the text on each side of the rule between the panes of screen.
-func splitColumns(screen string) (left, right string) {
-	for line := range strings.SplitSeq(screen, "\n") {
-		before, after, _ := strings.Cut(line, "│")
-		left, right = left+before+"\n", right+after+"\n"
-	}
-	return left, right
-}
 
 func TestScreens_AreFramedAtEverySize(t *testing.T) {
 	t.Parallel()
@@ -48,27 +38,28 @@ func openEmphasised(t *testing.T) *story.Story {
 	return s
 }
 
-func TestPreviews_DescribeSelectionToSecretaryOnly(t *testing.T) {
+func TestLiveMinutes_AreForSecretaryOnly(t *testing.T) {
 	t.Parallel()
 	s := openEmphasised(t)
 	for _, isShown := range []bool{true, false} {
-		for screen, words := range map[string]string{"1": "leaks badly", "2": "[ ] Book the hall", "6": "leaks badly"} {
-			_, side := splitColumns(s.Press(screen, "home").Screen())
-			s.Assert(strings.Contains(side, words) == isShown, "%q is shown: %v", words, !isShown)
+		for _, width := range []int{80, 120, 170} {
+			s.Resize(width, 40)
+			s.Assert(strings.Contains(s.Press("2").Screen(), "leaks badly") == isShown, "shown: %v", !isShown)
 		}
 		s.UseOneScreen()
-		s.Resize(140, 40)
 	}
 }
 
-func TestPreview_FollowsClicksAndEvents(t *testing.T) {
+func TestLiveMinutes_FollowRecordAndUndo(t *testing.T) {
 	t.Parallel()
-	s := openEmphasised(t).Press("2", "home")
-	s.Want("[ ] Book the hall")
-	kit.ClickText(s, story.MemberNames[2])
-	s.WantNot("[ ] Book the hall")
-	s.Press("home").Want("[ ] Book the hall")
-	s.Press("6", "left", "space", "2").WantNot("[ ] Book the hall")
+	s := story.Open(t, story.Begun(5, 4))
+	s.Resize(120, 30)
+	s.Press("1", "ctrl+n", "First", "enter", "Second", "enter", "Third", "enter", "Fourth", "esc", "2")
+	s.Want("Third", "Fourth")
+	s.WantNot("First")
+	s.Resize(170, 30)
+	s.Want("First", "Fourth")
+	s.Press("1", "ctrl+n", "ctrl+z", "esc", "2").WantNot("Fourth")
 }
 
 func TestEmphasis_IsMarkedOnlyInEditedLine(t *testing.T) {

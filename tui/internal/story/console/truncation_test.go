@@ -17,18 +17,14 @@ import (
 // to fill in, so that those that remain mark a cut.
 var writtenEllipses = strings.NewReplacer("……", "", "– …", "", "? …", "", "Dr…", "", ", …)", "")
 
-// wantNoCutBesideSpace fails if the page between the header and the footer cuts
-// a text although it ends with empty lines. A page may keep a few lines free so
-// that its rows do not jump.
+// wantNoCutBesideSpace fails if the main pane cuts a text although it has many empty lines.
+// It may keep a few lines free so that its rows do not jump.
 func wantNoCutBesideSpace(s *story.Story) {
 	s.T.Helper()
-	const headerLines, footerLines, reservedLines = 2, 3, 4 // the footer includes the border
-	lines := strings.Split(strings.TrimSuffix(s.Screen(), "\n"), "\n")
-	page := lines[headerLines : len(lines)-footerLines]
-	hasSpace := strings.Trim(strings.Join(page[len(page)-reservedLines:], ""), " │") == ""
-	for _, line := range page {
-		s.Assert(!hasSpace || !strings.Contains(writtenEllipses.Replace(line), "…"), "this line is cut: %s", line)
-	}
+	const reservedLines = 4
+	pane := s.MainPane()
+	hasSpace := strings.Contains(pane, strings.Repeat("\n", reservedLines+1))
+	s.Assert(!hasSpace || !strings.Contains(writtenEllipses.Replace(pane), "…"), "a line is cut")
 }
 
 func TestScreens_CutNothingWhileThereIsSpace(t *testing.T) {
@@ -38,13 +34,13 @@ func TestScreens_CutNothingWhileThereIsSpace(t *testing.T) {
 			t.Parallel()
 			for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 				s := scenario.Open(t, l)
-				if !strings.Contains(s.Screen(), "╭") { // a dialog that fills the width cannot grow
+				if !strings.Contains(s.Screen(), "╭") { // a dialog has the width of the main column
 					wantNoCutBesideSpace(s)
 					s.Resize(120, 40)
 					wantNoCutBesideSpace(s)
+					s.Resize(160, 45)
+					wantNoCutBesideSpace(s)
 				}
-				s.Resize(160, 45)
-				wantNoCutBesideSpace(s)
 			}
 		})
 	}
@@ -76,9 +72,8 @@ func TestDecisions_RepeatsOnlyWordsThatTheRowCuts(t *testing.T) {
 		t.Helper()
 		for _, size := range [][2]int{{160, 45}, {80, 24}} {
 			s.Resize(size[0], size[1])
-			page, _, _ := strings.Cut(s.Screen(), " F4 ")
-			list, _ := splitColumns(page)
-			isOnce := strings.Count(list, words) == 1 && !strings.Contains(page, "▌ "+words)
+			page := s.MainPane()
+			isOnce := strings.Count(page, words) == 1 && !strings.Contains(page, "▌ "+words)
 			s.Assert(isOnce, "%q does not appear exactly once at %v", words, size)
 		}
 	}
@@ -132,9 +127,9 @@ func TestActions_BreakNoOwnersName(t *testing.T) {
 	t.Parallel()
 	const surname = "Featherstonehaugh-Brown"
 	s := openActions(t, "Alexandra "+surname, "Book the hall.", strings.Repeat("Paint the gate. ", 8)+"Soon.")
-	for width, times := range map[int]int{80: 3, 120: 4} { // a wide window also quotes the minutes
+	for _, width := range []int{80, 120} {
 		s.Resize(width, 30)
-		s.Assert(strings.Count(s.Screen(), surname) == times, "the name is not whole in both rows and the detail")
+		s.Assert(strings.Count(s.MainPane(), surname) == 3, "the name is not whole in both rows and the detail")
 	}
 }
 

@@ -12,20 +12,21 @@ import (
 
 func TestAttendance_MarkingUpdatesQuorum(t *testing.T) {
 	s := story.Open(t, story.Created(5)).Press("2")
-	quorum := func(present int) string {
-		return text.QuorumLine.In(lang.Vietnamese, present, 5) + "   cần 4 (2/3)   "
+	wantQuorum := func(present int, outcome string) {
+		t.Helper()
+		s.WantRow(text.QuorumLine.In(lang.Vietnamese, present, 5), "cần 4 (2/3)", outcome)
 	}
-	s.Want(quorum(0) + text.QuorumMissing.In(lang.Vietnamese, 4))
+	wantQuorum(0, text.QuorumMissing.In(lang.Vietnamese, 4))
 	s.Press("space", "space", "space") // each press moves to the next member
-	s.Want(quorum(3) + text.QuorumMissing.In(lang.Vietnamese, 1))
+	wantQuorum(3, text.QuorumMissing.In(lang.Vietnamese, 1))
 	s.Press("ctrl+a")
-	s.Want(quorum(5) + text.QuorumMet[lang.Vietnamese])
+	wantQuorum(5, text.QuorumMet[lang.Vietnamese])
 	s.Assert(s.M().Present() == 5, "not all are present")
 	s.WantRefused("ctrl+a", meeting.ErrNoChange)
 
 	s.Press("home", "space") // before the meeting, Space just clears the mark
 	s.Assert(s.M().Units[0].Status == meeting.Unmarked, "the first member is %q", s.M().Units[0].Status)
-	s.Want(quorum(4) + text.QuorumMet[lang.Vietnamese])
+	wantQuorum(4, text.QuorumMet[lang.Vietnamese])
 }
 
 func TestAttendance_ExcusesMember(t *testing.T) {

@@ -2,6 +2,7 @@ package procedure_test
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -62,7 +63,7 @@ func TestResultBars_ShareOneScale(t *testing.T) {
 		columns := map[int]bool{}
 		lines := s.LinesAtSize(size[0], size[1])
 		for _, l := range lines {
-			if before, _, ok := strings.Cut(ansi.Strip(l), "·│"); ok {
+			if before := regexp.MustCompile(`^.*[·■▀]│`).FindString(ansi.Strip(l)); before != "" {
 				columns[ansi.StringWidth(before)] = true
 			}
 		}

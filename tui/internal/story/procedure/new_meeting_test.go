@@ -130,7 +130,7 @@ func TestOfficers_AreSuggestedFromMembers(t *testing.T) {
 func TestNewMeeting_CityFollowsOrganisation(t *testing.T) {
 	s := story.Open(t, nil).Press("enter", "giao ban tuan", "enter")
 	city := text.NewCity[lang.Vietnamese]
-	s.WantRow(city, "....")
+	s.Want(city + "          ") // the field is empty
 	s.Type("Văn phòng Sở Nội vụ")
 	s.WantNot("Hà Nội")
 	s.Press("tab", "tab", "Sở Nội vụ tỉnh Hòa Bình")

@@ -97,7 +97,7 @@ func TestWriteUp_StaysMirroredUntilStopped(t *testing.T) {
 // chair's script or the day of entry, whatever has been entered or undone.
 func TestWriteUp_ScreensShowOnlyGivenTimes(t *testing.T) {
 	t.Parallel()
-	forbidden := regexp.MustCompile(`\d:\d\d|\d giờ \d|2077|07/07|(?i:` + text.ChairSays[0] + `)`)
+	forbidden := regexp.MustCompile(`\d:\d\d|\d giờ \d|2077|07/07|▌ (Kính mời|Mời|Đề nghị|Xin)`)
 	states := kit.StartingStates()
 	for _, name := range seeded.Sample(slices.Sorted(maps.Keys(states))) {
 		bodies := states[name]

@@ -11,32 +11,27 @@ import (
 	"thuky/tui/internal/story"
 )
 
-// longestBar returns the number of filled cells in the longest bar on screen.
-// The threshold mark may interrupt a bar.
-func longestBar(screen string) int {
-	most := 0
-	for _, bar := range barPattern.FindAllString(screen, -1) {
-		most = max(most, strings.Count(bar, "█"))
+// filledCells returns the number of filled cells in the bars that are short of the pass mark.
+func filledCells(s *story.Story) (cells int) {
+	fill, _, _ := strings.Cut(s.App.Theme.Bar.Render("x"), "x")
+	for _, bar := range regexp.MustCompile(regexp.QuoteMeta(fill)+`[▆ ]+`).FindAllString(s.View().Content, -1) {
+		cells += strings.Count(bar, "▆")
 	}
-	return most
+	return cells
 }
-
-// barPattern matches the filled part of a bar. Large digits use the same
-// blocks, but no dot follows them.
-var barPattern = regexp.MustCompile(`[█│]*█[█│]*[▏▎▍▌▋▊▉]?│?·`)
 
 // A bar reaches its new length within 200 ms, and keys work meanwhile.
 func TestVoteBar_GrowsSmoothly(t *testing.T) {
 	s := story.Open(t, story.Counting(13, 13, 2, "a-", "a-"))
 	s.Restart(s.ManualTimers)
 	s.Press("5", "enter")
-	before := longestBar(s.Screen())
+	before := filledCells(s)
 	s.Press("1", "enter")
-	lengths := []int{longestBar(s.Screen())}
+	lengths := []int{filledCells(s)}
 	for range 8 {
 		s.Advance(50 * time.Millisecond)
 		s.FireTimers()
-		lengths = append(lengths, longestBar(s.Screen()))
+		lengths = append(lengths, filledCells(s))
 	}
 	after := lengths[len(lengths)-1]
 	if after <= before || lengths[0] >= after || !slices.IsSorted(lengths) {
@@ -46,7 +41,7 @@ func TestVoteBar_GrowsSmoothly(t *testing.T) {
 	s.Assert(len(s.M().Rounds[0].Papers) == 4, "a key was lost: %d papers", len(s.M().Rounds[0].Papers))
 
 	s.Restart(s.ManualTimers, func(o *tui.Options) { o.NoAnimation = true })
-	before = longestBar(s.Screen())
+	before = filledCells(s)
 	s.Press("1", "enter")
-	s.Assert(longestBar(s.Screen()) > before, "without animation the bar is still %d cells long", before)
+	s.Assert(filledCells(s) > before, "without animation the bar is still %d cells long", before)
 }

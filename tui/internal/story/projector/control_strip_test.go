@@ -244,7 +244,7 @@ func TestStrip_RepeatsVotesOnMotionBeforeDeclaring(t *testing.T) {
 func TestStrip_OmitsOvertimeUndoHintAndScript(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("1")
 	s.WaitMinutes(25)
-	secretaryOnly := []string{"/ 10:00", "chậm", "Ctrl+Z", "Chủ trì nói"}
+	secretaryOnly := []string{"/ 10:00", "chậm", "Ctrl+Z", "▌ Kính mời"}
 	s.Want(secretaryOnly...)
 	s.Press("f9").WantNot(secretaryOnly...)
 }

@@ -2,6 +2,7 @@ package teatest
 
 import (
 	"fmt"
+	"image"
 	"slices"
 	"strings"
 	"unicode"
@@ -43,61 +44,36 @@ func CheckFrame(lines []string, w, h int) error {
 }
 
 // withoutPaneBorders returns view without colours, and with spaces in place of all borders
-// but that of a dialog.
-func withoutPaneBorders(view string) string {
+// but those within the bounds of a dialog.
+func withoutPaneBorders(view string, dialog image.Rectangle) string {
 	plain := ansi.Strip(view)
 	if !strings.Contains(plain, "\n╭") {
 		return plain
 	}
 	lines := strings.Split(plain, "\n")
-	left, right := -1, -1 // the cells beside the dialog; negative above and below it
-	for y, styled := range strings.Split(view, "\n") {
+	for y := range lines {
 		line := []rune(lines[y])
-		if left < 0 {
-			left, right = dialogMargins(line, styled)
-		}
-		if left < 0 {
-			blankBorders(line, 0, len(line))
+		if y < dialog.Min.Y || y >= dialog.Max.Y {
+			blankBorders(line)
 		} else {
-			from := utf8.RuneCountInString(ansi.Truncate(lines[y], left, ""))
-			blankBorders(line, 0, from)
-			blankBorders(line, max(from, len(line)-right), len(line))
-			if slices.Index(line, '╰') == from {
-				left = -1
-			}
+			runesBefore := func(x int) int { return utf8.RuneCountInString(ansi.Truncate(lines[y], x, "")) }
+			left, right := line[:runesBefore(dialog.Min.X)], line[runesBefore(dialog.Max.X):]
+			blankBorders(left)
+			blankBorders(right)
 		}
 		lines[y] = string(line)
 	}
 	return strings.Join(lines, "\n")
 }
 
-// dialogMargins returns the number of cells on each side of a dialog that starts in line,
-// or -1 if none does. A dialog is centred, and follows a backdrop even if that is empty.
-func dialogMargins(line []rune, styled string) (left, right int) {
-	for x, r := range slices.Backward(line) {
-		if r == '╮' {
-			right = ansi.StringWidth(string(line[x+1:]))
-		}
-		if r != '╭' {
-			continue
-		}
-		left = ansi.StringWidth(string(line[:x]))
-		before, _, _ := strings.Cut(styled, "╭")
-		if (right == left || right == left+1) && (x > 0 || strings.Contains(before, ansi.ResetStyle)) {
-			return left, right
-		}
-	}
-	return -1, -1
-}
-
-// blankBorders replaces the borders of panes in line[from:to] with spaces. The side of a
+// blankBorders replaces the borders of panes in line with spaces. The side of a
 // pane is at the edge of the window, or touches another pane. Between two panes, one rule remains.
-func blankBorders(line []rune, from, to int) {
-	hasCorner := slices.ContainsFunc(line[from:to], func(r rune) bool { return '╭' <= r && r <= '╰' })
-	for x := from; x < to; x++ {
+func blankBorders(line []rune) {
+	hasCorner := slices.ContainsFunc(line, func(r rune) bool { return '╭' <= r && r <= '╰' })
+	for x := range line {
 		switch r := line[x]; {
 		case r < '─' || r > '╰':
-		case x > 0 && x+1 < to && strings.ContainsRune("│╮╯", r) && strings.ContainsRune("│╭╰", line[x+1]):
+		case x > 0 && x+1 < len(line) && strings.ContainsRune("│╮╯", r) && strings.ContainsRune("│╭╰", line[x+1]):
 			line[x], line[x+1] = '│', ' '
 		case r >= '╭', r == '─' && hasCorner, r == '│' && (x == 0 || x == len(line)-1):
 			line[x] = ' '

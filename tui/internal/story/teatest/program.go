@@ -9,6 +9,7 @@ package teatest
 
 import (
 	"errors"
+	"image"
 	"reflect"
 	"regexp"
 	"runtime"
@@ -252,7 +253,11 @@ func (p *Program) LinesAtSize(width, height int) []string {
 // can read across them. A dialog keeps its border.
 func (p *Program) Screen() string {
 	if view := p.View().Content; view != p.lastView {
-		p.lastView, p.lastScreen = view, trimTrailingSpaces(withoutPaneBorders(view))
+		var dialog image.Rectangle
+		if m, ok := p.model.(interface{ DialogBounds() image.Rectangle }); ok {
+			dialog = m.DialogBounds()
+		}
+		p.lastView, p.lastScreen = view, trimTrailingSpaces(withoutPaneBorders(view, dialog))
 	}
 	return p.lastScreen
 }

@@ -133,6 +133,6 @@ func TestChairScript_HandsOverOnlyToNamedLead(t *testing.T) {
 	report := meeting.NewItem{ID: "report", Name: "Finance", Part: meeting.Report}
 	s := story.OpenIn(t, lang.English, append(story.Committee(5),
 		meeting.ItemInserted{NewItem: report}, meeting.ItemBegun{Item: report.ID}))
-	s.Want("The chair says")
+	s.WantRow("▌", "Finance")
 	s.WantNot("Over to")
 }

@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/charmbracelet/x/ansi"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
@@ -80,14 +78,10 @@ func TestPane_ShowsRoomNothingConfidentialOrPrivate(t *testing.T) {
 	s.Resize(160, 45)
 	s.Press("1", "ctrl+n", "f9")
 	s.Press("ctrl+r", "ctrl+r") // the first lifts the notice that hides the console
-	s.Want("▸ 5. Bế mạc")
+	s.WantRow("▸", "5 Bế mạc")
 	s.Press("home")
 	for range 20 {
-		for _, line := range strings.Split(s.Screen(), "\n") {
-			const paneColumn = 88
-			pane := ansi.TruncateLeft(line, paneColumn, "")
-			s.Assert(!kit.HasMarker(pane), "the pane shows %q", pane)
-		}
+		s.Assert(!kit.HasMarker(s.Sidebar()), "the sidebar shows a secret")
 		s.Press("down")
 	}
 	s.Press("shift+tab")

@@ -176,6 +176,8 @@ func TestNextStep_LeadsThroughWholeMeeting(t *testing.T) {
 					s.Press("enter")
 				case strings.Contains(step, "Declare elected") && strings.Contains(s.Screen(), "╭─"):
 					s.Press("enter") // the candidate already holds an office
+				case strings.Contains(s.Screen(), "╭─ Declare the result"):
+					s.Press("enter")
 				case strings.Contains(s.Screen(), "Against"), strings.Contains(s.Screen(), "* 2"):
 					s.Press("5 0 0", "enter", "enter", "enter")
 				case strings.Contains(step, "Put ") && strings.Contains(s.Screen(), "╭─"):

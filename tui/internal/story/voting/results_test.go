@@ -41,7 +41,7 @@ func TestPledge_FitsThirteenMembersAt80x24(t *testing.T) {
 }
 
 // passMarkPattern matches the tick at the end of a successful candidate's bar.
-var passMarkPattern = regexp.MustCompile(`[·█▄] ✓`)
+var passMarkPattern = regexp.MustCompile(`(?m) ✓ +\d+$`)
 
 func TestCount_TicksNoMoreCandidatesThanSeats(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))

@@ -94,7 +94,7 @@ func TestMotion_ChairHasCastingVote(t *testing.T) {
 	s.Assert(r.Verdict.Names[0].Passes && r.Verdict.Names[0].Agree == 2, "the motion is %+v", r.Verdict)
 	s.WantMinutes("Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: đồng ý. Hội nghị thông qua.")
 	s.Press("f5") // the next motion defaults to the same rule
-	s.Want("bằng nhau: chủ trì ◂ ▸")
+	s.WantRow("bằng nhau: chủ trì  ", "◂ ▸")
 }
 
 func TestHands_VisibleMajorityWithoutCount(t *testing.T) {
@@ -277,7 +277,7 @@ func TestMotion_SuggestedByItemWithOfficers(t *testing.T) {
 	it.Name = "Khai mạc; bầu Tổ kiểm phiếu, phổ biến thể lệ; thông qua chương trình"
 	s := story.Open(t, append(story.Begun(5, 5), meeting.ItemChanged{NewItem: it}, meeting.ItemBegun{Item: it.ID})).
 		Press("f5")
-	s.Want("Bầu Tổ kiểm phiếu gồm Đại diện Thanh tra Bộ (Tổ trưởng) ..")
+	s.Want("Bầu Tổ kiểm phiếu gồm Đại diện Thanh tra Bộ (Tổ trưởng)   ")
 	s.Press("ctrl+s")
 	s.CountHands("5")
 	s.Press("f5")

@@ -232,7 +232,7 @@ func TestRanked_EqualFirstChoicesAreNotATie(t *testing.T) {
 	s.Declare()
 	s.Want("“None of these” won.")
 	wantInBothMinutes(s, "unfilled, as “None of these” won.")
-	s.Press("enter", "enter").Want("Open the vote", "1 seat unfilled ...")
+	s.Press("enter", "enter").Want("Open the vote", "1 seat unfilled    ")
 }
 
 func TestRanked_EntersNumbersInOrder(t *testing.T) {

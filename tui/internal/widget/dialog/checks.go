@@ -121,7 +121,6 @@ func (c *Checks) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
 // View implements [Dialog]. It lists the groups vertically and scrolls to keep
 // the cursor visible.
 func (c *Checks) View(f widget.Frame) (string, *tea.Cursor) {
-	f = dialogFrame(f, 76, f.H)
 	var lines []string
 	cursorLine, n := 0, 0
 	for _, g := range c.groups {

@@ -12,14 +12,14 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// A Dialog is a modal box over a screen. It receives all keys while it is open.
+// A Dialog is a box below the main pane. It receives all keys while it is open.
 type Dialog interface {
 	// Update handles a key or a paste. If done is true, the dialog closes. A
 	// non-nil result is a request for the application to carry out; closing
 	// without one means that the user cancelled.
 	Update(f widget.Frame, msg tea.Msg) (done bool, result request.Request)
-	// View draws the dialog as a box of at most f.W × f.H cells. The cursor, if
-	// any, is relative to the box.
+	// View draws the dialog as a box f.W cells wide and at most f.H lines high. The
+	// cursor, if any, is relative to the box.
 	View(f widget.Frame) (box string, cursor *tea.Cursor)
 	// Keys returns the keys for the footer and the menu. The next-step
 	// key (F4 or Ctrl+B) acts as next. If next has no Name, its description is
@@ -136,7 +136,9 @@ func TakesRows(d Dialog) bool {
 	return false
 }
 
-// dialogFrame returns a frame of w × h cells for a dialog, reduced to fit in f.
-func dialogFrame(f widget.Frame, w, h int) widget.Frame {
-	return f.WithSize(min(w, f.W-2), min(h, f.H))
+// modestHeight returns the number of lines of f that a dialog can take and still leave
+// the list above it in view.
+func modestHeight(f widget.Frame) int {
+	const least = 14
+	return min(f.H, max(least, f.H*5/8))
 }

@@ -11,7 +11,7 @@ import (
 // A Field describes one input of a [Form].
 type Field struct {
 	Label lang.Text
-	Hint  string // shown under the field while it has the focus
+	Hint  string // shown at the foot of the form while the field has the focus
 	Value string // the initial value
 	Lines int    // if above 1, the height of a text area with word wrap
 

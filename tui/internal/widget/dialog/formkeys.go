@@ -54,7 +54,7 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 	if fm.fields[fm.focus].Markup {
 		msg = fm.adaptKeyOrPasteForFormattedField(msg)
 	}
-	_, _, inner := fm.layOutLabels(dialogFrame(f, formWidth, f.H))
+	_, _, inner := fm.layOutLabels(f)
 	if in, ok := fm.inputs[fm.focus].(*areaInput); ok {
 		in.resize(inner)
 	}

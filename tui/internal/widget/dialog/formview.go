@@ -2,6 +2,7 @@ package dialog
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
@@ -12,35 +13,51 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-const formWidth = 92
-
 // View implements [Dialog]. It draws the labels on the left and marks the
-// focused field.
+// focused field. Hints and errors take the last two lines, or more if they must.
 func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
-	f = dialogFrame(f, formWidth, f.H)
+	const reservedLines, maxSubjectLines = 2, 4
 	var header []string
+	if fm.subject != "" {
+		header = append(widget.StyleLines(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, maxSubjectLines)), "")
+	}
 	footer := fm.footerLines(f)
 	if warning := fm.currentWarning(); warning != "" {
 		footer = append(widget.StyleLines(f.Theme.Warn, widget.Wrap("! "+warning, f.W-4)), footer...)
 	}
-	if fm.subject != "" {
-		const maxSubjectLines = 4
-		header = append(widget.StyleLines(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, maxSubjectLines)), "")
+	footer = slices.Concat([]string{fm.footRule(f)}, footer, make([]string, max(0, reservedLines-len(footer))))
+	footer = footer[:min(len(footer), max(1, f.H-3-len(header)))] // the focused field keeps a line
+	p := fm.drawFields(f, f.H-2-len(header)-len(footer))
+	if around := 2 + len(header) + 1 + reservedLines; around+fm.spacedHeight() <= modestHeight(f) {
+		p = p.spacedWithin(f.H - 2 - len(header) - len(footer))
 	}
-	const frameHeight = 3 // the border and the status line
-	p := fm.drawFields(f, f.H-frameHeight-len(header)-len(footer))
 	p.title, p.header, p.footer = fm.currentTitle(), header, footer
 	return p.draw(f)
 }
 
-// selectionNotice returns a warning that typing will replace the focused
-// field's value, or "" if it will not. The warning is needed because the
-// highlight on the value may not be visible.
-func (fm *Form) selectionNotice(f widget.Frame) string {
-	if !fm.typingReplacesValue() {
-		return ""
+// spacedHeight returns the usual number of lines of the fields, with blank lines around them.
+func (fm *Form) spacedHeight() int {
+	height := 1
+	for _, fd := range fm.fields {
+		if fd.Hidden {
+			continue
+		}
+		if !fm.shows(fd) {
+			return height + 1 // for "More"
+		}
+		height += max(1, fd.Lines) + 1
 	}
-	return f.Theme.Text.Render(widget.Fit(f.T(text.FormSelected), f.W-4))
+	return height
+}
+
+// footRule returns the line below the fields. It warns if typing will replace the focused
+// field's value, because the highlight on that value may not be visible.
+func (fm *Form) footRule(f widget.Frame) string {
+	notice := ""
+	if fm.typingReplacesValue() {
+		notice = " " + f.Theme.Dim.Render(f.T(text.FormSelected))
+	}
+	return f.Theme.Track.Render(strings.Repeat("─", max(0, f.W-4-widget.Width(notice)))) + notice
 }
 
 // labelPadding is the width of the focus mark before a label plus the gap after
@@ -78,7 +95,7 @@ func (fm *Form) drawFields(f widget.Frame, height int) scrollBox {
 // drawFieldsWrapped is like drawFields, but gives at most valueLines to each value
 // that does not have the focus.
 func (fm *Form) drawFieldsWrapped(f widget.Frame, valueLines int) scrollBox {
-	p := scrollBox{status: fm.selectionNotice(f)}
+	var p scrollBox
 	names, labelWidth, inner := fm.layOutLabels(f)
 	for i, fd := range fm.fields {
 		if fd.Hidden {
@@ -90,7 +107,7 @@ func (fm *Form) drawFieldsWrapped(f widget.Frame, valueLines int) scrollBox {
 		}
 		mark, style := " ", f.Theme.Dim
 		if i == fm.focus {
-			mark, style, p.focusStart = "▸", f.Theme.Key, len(p.lines)
+			mark, style, p.focusStart = "▸", f.Theme.Title, len(p.lines)
 		}
 		value, cur := fm.drawValue(inner, i, valueLines)
 		for j, v := range value {
@@ -98,12 +115,11 @@ func (fm *Form) drawFieldsWrapped(f widget.Frame, valueLines int) scrollBox {
 			if j == 0 {
 				name = names[i]
 			}
-			if in := fm.inputs[i]; in != nil && (in.height() > 1 || j == len(value)-1) {
-				v = padWithDots(inner, v)
-			}
-			p.lines = append(p.lines, style.Render(mark+" "+widget.Fit(name, labelWidth))+"  "+v)
+			label := style.Render(mark + " " + widget.Fit(name, labelWidth))
+			p.lines = append(p.lines, label+" "+fm.shadeValue(inner, i, v))
 			mark = " "
 		}
+		p.fieldEnds = append(p.fieldEnds, len(p.lines))
 		if i != fm.focus {
 			continue
 		}
@@ -112,18 +128,17 @@ func (fm *Form) drawFieldsWrapped(f widget.Frame, valueLines int) scrollBox {
 			c.X, c.Y = c.X+labelWidth+labelPadding, c.Y+p.focusStart
 			p.cursor = &c
 		}
-		for _, h := range fm.hintLines(inner, fd) {
-			p.lines = append(p.lines, strings.Repeat(" ", labelWidth+labelPadding)+h)
-		}
 		p.focusEnd = len(p.lines)
 	}
 	return p
 }
 
-// hintLines returns the lines under the focused field fd: the names that match,
+// hintLines returns the remark on the focused field fd: the names that match,
 // the full text of a value that does not fit, or else the field's hint.
 func (fm *Form) hintLines(f widget.Frame, fd Field) []string {
 	const maxPreviewLines = 2
+	_, _, field := fm.layOutLabels(f)
+	f = widget.Inside(f)
 	if preview := fm.ambiguityPreview(f.WithSize(maxPreviewLines*f.W, f.H)); preview != "" {
 		return widget.StyleLines(f.Theme.Warn, widget.FirstLines(preview, f.W, maxPreviewLines))
 	}
@@ -136,7 +151,7 @@ func (fm *Form) hintLines(f widget.Frame, fd Field) []string {
 		return []string{f.Theme.Key.Render(key) + " " + f.Theme.Text.Render(widget.Fit(full, f.W-1-widget.Width(key)))}
 	}
 	// Show an overlong value in full so that it can be checked before saving.
-	if in := fm.inputs[fm.focus]; in != nil && in.height() == 1 && widget.Width(in.value()) >= f.W {
+	if in := fm.inputs[fm.focus]; in != nil && in.height() == 1 && widget.Width(in.value()) >= field.W {
 		const maxValueLines = 10
 		return widget.StyleLines(f.Theme.Text, widget.FirstLines(in.value(), f.W, maxValueLines))
 	}
@@ -180,17 +195,17 @@ func (fm *Form) drawValue(f widget.Frame, i, maxLines int) ([]string, *tea.Curso
 		}
 		return []string{style.Render(value)}, cursor
 	}
-	const arrows = " ◂ ▸" // never truncated
+	const arrows = " ◂ ▸ " // never truncated
 	chosen, width := fm.fields[i].Choices[fm.chosen[i]], f.W-widget.Width(arrows)
 	lines, style, arrowStyle := widget.Wrap(chosen, width), f.Theme.Strong, f.Theme.Key
 	if i != fm.focus { // the focused choice is always shown in full
-		style, arrowStyle = f.Theme.Text, f.Theme.Rule
+		style, arrowStyle = f.Theme.Text, f.Theme.Dim
 		if len(lines) > maxLines {
 			lines = []string{truncateMiddle(chosen, width)}
 		}
 	}
 	lines = widget.StyleLines(style, lines)
-	lines[0] += arrowStyle.Render(arrows)
+	lines[0] = widget.Fit(lines[0], width) + arrowStyle.Render(arrows)
 	return lines, nil
 }
 
@@ -205,14 +220,13 @@ func truncateMiddle(s string, w int) string {
 	return ansi.Truncate(s, head, "") + ansi.TruncateLeft(s, width-(w-head-1), "…")
 }
 
-// padWithDots fills the rest of a field's line with dots, as on a printed form,
-// to show where the user can type.
-func padWithDots(f widget.Frame, line string) string {
-	w := widget.Width(strings.TrimRight(ansi.Strip(line), " "))
-	if w > 0 {
-		w++
+// shadeValue returns a line of the value of field i on the background that shows where the
+// user can type. The background starts one cell before the value.
+func (fm *Form) shadeValue(f widget.Frame, i int, line string) string {
+	if i == fm.focus && fm.inputs[i] == nil {
+		return f.Theme.Selected.Render(" " + widget.Fit(widget.Strip(line), f.W))
 	}
-	return ansi.Truncate(line+" ", min(w, f.W), "") + f.Theme.Rule.Render(strings.Repeat(".", max(0, f.W-w)))
+	return widget.StyleNested(f.Theme.Field, " "+widget.Fit(ansi.Truncate(line, f.W, ""), f.W))
 }
 
 // wrapWithPrefix wraps s to w cells. It puts prefix before the first line and
@@ -227,7 +241,7 @@ func wrapWithPrefix(prefix, s string, w int) []string {
 }
 
 // footerLines returns the form's error and the prompt to press Esc again, if
-// either applies.
+// either applies, followed by the hint.
 func (fm *Form) footerLines(f widget.Frame) []string {
 	var footer []string
 	if fm.failure.message != "" {
@@ -236,5 +250,5 @@ func (fm *Form) footerLines(f widget.Frame) []string {
 	if fm.cancelPending {
 		footer = append(footer, f.Theme.Warn.Render(f.T(text.FormLeave)))
 	}
-	return footer
+	return append(footer, fm.hintLines(f, fm.fields[fm.focus])...)
 }

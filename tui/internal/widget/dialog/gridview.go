@@ -24,10 +24,9 @@ func (g *Grid) View(f widget.Frame) (string, *tea.Cursor) {
 		sumWidth = gridColumnWidth + 1
 	}
 	fixedWidth := 2 + sumWidth + 4 // with the cursor's mark and the border
-	columnWidth := g.columnWidth(f.W - 2 - fixedWidth)
+	columnWidth := g.columnWidth(f.W - fixedWidth)
 	otherWidth := fixedWidth + (columnWidth+1)*len(g.spec.Cols)
 	labelWidth := g.labelWidth(f.W, otherWidth)
-	f = dialogFrame(f, labelWidth+otherWidth, f.H)
 	visibleCols := max(1, (f.W-labelWidth-fixedWidth)/(columnWidth+1))
 	left := min(max(0, g.col-visibleCols/2), max(0, len(g.spec.Cols)-visibleCols))
 	right := min(left+visibleCols, len(g.spec.Cols))

@@ -78,7 +78,6 @@ func (p *Pick) updateDetails(f widget.Frame, msg tea.Msg) (bool, request.Request
 
 // viewWithDetails draws the chosen entry, with the details in place of the list.
 func (p *Pick) viewWithDetails(f widget.Frame) (string, *tea.Cursor) {
-	f = dialogFrame(f, p.preferredWidth(f.W), f.H)
 	chosen := p.filter.value()
 	if len(p.shown) > 0 {
 		chosen = p.options[p.shown[p.cursor]].Label

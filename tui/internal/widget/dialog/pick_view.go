@@ -2,6 +2,7 @@ package dialog
 
 import (
 	"slices"
+	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -15,32 +16,59 @@ func (p *Pick) View(f widget.Frame) (string, *tea.Cursor) {
 	if p.details.form != nil {
 		return p.viewWithDetails(f)
 	}
-	const maxHeight = 30 // in lines; a longer list scrolls
-	noteLines := 1
+	inner, remark := widget.Inside(f), p.remark(f)
+	remarks := widget.StyleLines(f.Style(remark.Tone), widget.FirstLines(remark.Text, inner.W, max(2, f.H/3)))
+	height := max(1, p.preferredRows()) + max(len(remarks), p.reservedRemarkLines())
+	if p.menu == nil {
+		inner.H = modestHeight(f) - 2
+	}
+	var lines []string
+	var cursor *tea.Cursor
+	if p.showsFilter() {
+		lines, cursor = p.drawFilter(inner, len(p.shown) > inner.H-1-len(remarks))
+	}
+	height = max(1, min(height, inner.H-len(lines))-len(remarks))
+	hasTicks := slices.ContainsFunc(p.options, func(o Option) bool { return o.Chosen })
+	row := func(i int) widget.Row { return p.options[p.shown[i]].tableRow(f, inner.W-3, hasTicks) }
+	table := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, Cursor: p.cursor}
+	list := table.Draw(f.WithSize(inner.W, height))
+	lines = slices.Concat(lines, list, make([]string, height-len(list)), remarks)
+	return widget.Box(f.WithSize(f.W, min(f.H, len(lines)+2)), p.currentTitle(), lines), cursor
+}
+
+// reservedRemarkLines returns the number of lines that stay free for a remark, so that the
+// rows keep still as the cursor moves.
+func (p *Pick) reservedRemarkLines() int {
 	hasNote := func(o Option) bool { return o.Note != "" || o.DisabledReason != "" }
 	if p.noMatchRemark != "" || slices.ContainsFunc(p.options, hasNote) {
-		noteLines = 2
+		return 2
 	}
-	f = dialogFrame(f, p.preferredWidth(f.W), min(maxHeight, max(1, p.preferredRows())+5+noteLines))
-	inner := f.WithSize(f.W-4, f.H-5-noteLines)
-	count := f.T(text.PickType)
-	if len(p.shown) > inner.H && (p.moved || p.filter.value() != "") {
-		count = f.T(text.PickCount, p.cursor+1, len(p.shown))
-	} else if p.filter.value() != "" {
-		count = ""
+	return 1
+}
+
+// showsFilter reports whether the picker has a line for typing. A short list gets one only
+// once the user types, unless it also takes other text.
+func (p *Pick) showsFilter() bool {
+	const minRows = 8
+	return len(p.options) >= minRows || p.freeText != nil || p.filter.value() != ""
+}
+
+// drawFilter returns the line for typing, and its cursor in the box. If the list scrolls,
+// the line ends with the position in it.
+func (p *Pick) drawFilter(f widget.Frame, scrolls bool) ([]string, *tea.Cursor) {
+	position := ""
+	if scrolls {
+		position = f.Theme.Dim.Render(f.T(text.PickCount, p.cursor+1, len(p.shown)) + " ")
 	}
-	input, cursor := p.filter.view(inner.WithSize(inner.W-2-widget.Width(count)-1, 1))
-	row := func(i int) widget.Row { return p.options[p.shown[i]].tableRow(f, inner.W-3) }
-	list := widget.Table{Columns: []widget.Column{{}}, Len: len(p.shown), Row: row, Cursor: p.cursor}.Draw(inner)
-	remark := p.remark(f)
-	lines := []string{widget.JoinLeftRight(f.Theme.Key.Render("› ")+input[0], f.Theme.Dim.Render(count), inner.W), ""}
-	lines = append(append(lines, list...), make([]string, max(0, inner.H-len(list))+1)...)
-	if cursor != nil {
+	input, cursor := p.filter.view(f.WithSize(f.W-3-widget.Width(position), 1))
+	if p.filter.value() == "" {
+		input[0] = f.Theme.Dim.Render("  " + f.T(text.PickType))
+	}
+	if cursor != nil { // allow for the border, its padding and the prompt
 		cursor.X, cursor.Y = cursor.X+4, cursor.Y+1
 	}
-	remarkLines := widget.FirstLines(remark.Text, inner.W, noteLines)
-	lines = append(lines, widget.StyleLines(f.Style(remark.Tone), remarkLines)...)
-	return widget.Box(f, p.currentTitle(), lines), cursor
+	line := widget.JoinLeftRight(f.Theme.Key.Render("› ")+input[0], position, f.W)
+	return []string{widget.StyleNested(f.Theme.Field, line)}, cursor
 }
 
 // remark returns the error that the last key press caused, if any. Otherwise it
@@ -65,27 +93,18 @@ func (p *Pick) remark(f widget.Frame) widget.Span {
 }
 
 // tableRow returns the option as a row of w cells. If label and detail do not
-// both fit, the detail gets at most half of the width.
-func (o Option) tableRow(f widget.Frame, w int) widget.Row {
+// both fit, the detail gets at most half of the width. If the list has ticks, the
+// row starts with a column for them.
+func (o Option) tableRow(f widget.Frame, w int, hasTicks bool) widget.Row {
+	if o.Chosen {
+		o.Label = f.Theme.Good.Render("✓ ") + o.Label
+	} else if hasTicks {
+		o.Label = "  " + o.Label
+	}
 	detail := widget.Truncate(widget.JoinCells(o.PrivateDetail, o.Detail), max(w/2, w-widget.Width(o.Label)-2))
+	if at := strings.LastIndex(detail, " · "); at > 0 && o.PrivateDetail == "" && widget.Width(o.Label+detail) >= w {
+		detail = detail[:at] // the name matters more than the last fact
+	}
 	line := widget.JoinLeftRight(o.Label, f.RenderTone(widget.Faint, detail), w)
 	return widget.Row{Cells: []string{line}, Dim: o.DisabledReason != ""}
-}
-
-// preferredWidth returns the width of a dialog that shows every option whole,
-// whatever the filter. A width above limit may be understated.
-func (p *Pick) preferredWidth(limit int) int {
-	const usualWidth, padding = 84, 9 // the padding is the border, the cursor and the gaps
-	width := usualWidth
-	if p.menu != nil { // one command may quote a whole sentence
-		return width
-	}
-	for _, o := range p.options {
-		if width >= limit {
-			break
-		}
-		row := o.Label + widget.JoinCells(o.PrivateDetail, o.Detail)
-		width = max(width, widget.Width(widget.RoughTruncate(row, limit))+padding)
-	}
-	return width
 }

@@ -36,7 +36,7 @@ func (n *PrivateNote) Update(_ widget.Frame, msg tea.Msg) (bool, request.Request
 
 // View implements [Dialog].
 func (n *PrivateNote) View(f widget.Frame) (string, *tea.Cursor) {
-	f = dialogFrame(f, 78, 3)
+	f = f.WithSize(f.W, 3)
 	lines, cursor := n.line.view(f.WithSize(f.W-4-len(widget.NoteMark), 1))
 	if f.HidesNotes {
 		lines, cursor = []string{" " + f.Theme.Dim.Render(f.T(text.PrivateNoteHidden))}, tea.NewCursor(0, 0)

@@ -1,6 +1,8 @@
 package dialog
 
 import (
+	"slices"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/widget"
@@ -12,7 +14,7 @@ type scrollBox struct {
 	title      string
 	header     []string
 	lines      []string
-	status     string // a line above the footer, reserved even if empty
+	fieldEnds  []int // the index in lines that follows each field
 	footer     []string
 	cursor     *tea.Cursor // relative to lines
 	focusStart int         // the first line that must be visible
@@ -22,7 +24,7 @@ type scrollBox struct {
 // draw renders the box f.W cells wide and as tall as needed, up to f.H lines.
 // The returned cursor is relative to the box.
 func (b scrollBox) draw(f widget.Frame) (string, *tea.Cursor) {
-	height := max(1, f.H-2-len(b.header)-len(b.footer)-1)
+	height := max(1, f.H-2-len(b.header)-len(b.footer))
 	lines, from := b.lines, 0
 	if len(lines) > height {
 		around := max(0, height-(b.focusEnd-b.focusStart)) // split evenly above and below the focus
@@ -39,6 +41,21 @@ func (b scrollBox) draw(f widget.Frame) (string, *tea.Cursor) {
 		cursor = &c
 	}
 	all := append(append([]string(nil), b.header...), lines...)
-	all = append(append(all, b.status), b.footer...)
+	all = append(all, b.footer...)
 	return widget.Box(f.WithSize(f.W, len(all)+2), b.title, all), cursor
+}
+
+// spacedWithin returns b with a blank line at the top and after each field, unless it would
+// then be taller than height.
+func (b scrollBox) spacedWithin(height int) scrollBox {
+	if len(b.lines)+len(b.fieldEnds)+1 > height {
+		return b
+	}
+	for _, y := range slices.Backward(append([]int{0}, b.fieldEnds...)) {
+		b.lines = slices.Insert(b.lines, y, "")
+		if b.cursor != nil && y <= b.focusStart {
+			b.cursor.Y++
+		}
+	}
+	return b
 }

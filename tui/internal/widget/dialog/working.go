@@ -20,7 +20,7 @@ func (*BusyNotice) Update(widget.Frame, tea.Msg) (bool, request.Request) { retur
 
 // View implements [Dialog].
 func (w *BusyNotice) View(f widget.Frame) (string, *tea.Cursor) {
-	f = dialogFrame(f, 60, 3)
+	f = f.WithSize(f.W, 3)
 	return widget.Box(f, w.title, []string{f.Theme.Warn.Render(w.message)}), nil
 }
 

@@ -40,7 +40,7 @@ type Sheet struct {
 }
 
 // Inner returns the frame inside the box of a preview that is drawn in f.
-func Inner(f widget.Frame) widget.Frame { return f.WithSize(f.W-6, f.H-2) }
+func Inner(f widget.Frame) widget.Frame { return widget.Inside(f) }
 
 // Draw returns the preview as a box that fits in f.
 func (s Sheet) Draw(f widget.Frame) string {
@@ -63,7 +63,7 @@ func (s Sheet) Draw(f widget.Frame) string {
 		position = widget.FormatPosition(s.Cursor, s.Len)
 	}
 	lines = append(append(lines, widget.DividerRight(inner, position)), s.Footer...)
-	return widget.Box(f.WithSize(f.W-2, len(lines)+2), s.Title, lines)
+	return widget.Box(f.WithSize(f.W, len(lines)+2), s.Title, lines)
 }
 
 func (s Sheet) drawRow(f widget.Frame, number string, cells []Cell) string {

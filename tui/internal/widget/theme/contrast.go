@@ -69,6 +69,7 @@ func (p palette) textColourPairs() []colourPair {
 		{"selected", p.selFg, p.selBg},
 		{"badge", p.badgeFg, p.warn},
 		{"next", p.badgeFg, p.key},
+		{"text on a shade", p.text, p.shade},
 		{"dim on the band", p.dim, p.band},
 		{"key on the band", p.key, p.band},
 	}

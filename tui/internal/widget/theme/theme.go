@@ -7,6 +7,7 @@
 package theme
 
 import (
+	"cmp"
 	"image/color"
 	"slices"
 	"sync"
@@ -24,7 +25,7 @@ type Theme struct {
 	Text     Style // ordinary text
 	Strong   Style // the most important text
 	Dim      Style // secondary text
-	Rule     Style // dividers, and the empty part of a bar
+	Rule     Style // borders and dividers
 	Key      Style // names of keys
 	Selected Style // the row under the cursor
 	Good     Style // present, passed, elected
@@ -35,7 +36,10 @@ type Theme struct {
 	Tab      Style // the open screen's name
 	NextKey  Style // only for the key that performs the next step
 	Band     Style // background of the header and footer lines
-	Backdrop Style // the page around a dialog, which need not be legible
+	Focus    Style // the border of the pane that takes the keys
+	Shade    Style // background of the running agenda item
+	Field    Style // background of an input; underlining with 16 colours or fewer
+	Track    Style // the empty part of a bar, and dividers within a pane
 
 	// Background and Foreground apply to the whole terminal. They are nil if
 	// the terminal keeps its own colours.
@@ -46,8 +50,9 @@ type Theme struct {
 	// terminal's.
 	SlideFill *Style
 
-	name  Name // never Auto
-	depth Depth
+	name      Name // never Auto
+	depth     Depth
+	unfocused *Theme
 }
 
 // A Name identifies a theme.
@@ -118,11 +123,26 @@ func New(n Name, dark bool, d Depth) *Theme {
 	if !ok {
 		built := buildTheme(n, dark, d)
 		built.name, built.depth = n.Resolve(dark), d
+		built.unfocused = built.withoutFocus()
 		cached, _ = themeCache.LoadOrStore(key, *built)
 	}
 	t, _ := cached.(Theme)
 	return &t
 }
+
+// Unfocused returns the theme for panes that do not take the keys, because a dialog does.
+func (t *Theme) Unfocused() *Theme { return cmp.Or(t.unfocused, t) }
+
+// withoutFocus returns a copy of t in which no border, title or cursor has the accent colour.
+func (t *Theme) withoutFocus() *Theme {
+	quiet := *t
+	quiet.Focus, quiet.Title, quiet.Key = t.Rule, t.Strong, t.Dim
+	quiet.Selected = newStyle(t.Text.Background(t.Shade.GetBackground()))
+	return &quiet
+}
+
+// HasColour reports whether the terminal shows any colours.
+func (t *Theme) HasColour() bool { return t.depth != NoColour }
 
 // ForSlides returns the theme named n, adapted to the same terminal as t, for
 // drawing slides. It returns t itself if n is not one of [SlideNames], or if
@@ -182,6 +202,7 @@ func buildTheme(n Name, dark bool, d Depth) *Theme {
 		return themeFromPalette(sixteenColourPalette(n.Resolve(dark) == Light), func(t *Theme) {
 			t.Selected, t.Tab, t.Badge = boldReversed(t.Text), boldReversed(t.Text), boldReversed(t.Warn).Padded(1)
 			t.NextKey, t.Band = boldReversed(t.Text).Padded(1), newStyle(lipgloss.NewStyle())
+			t.Field = t.Text.Underline(true)
 			t.Key, t.Bad, t.Warn = t.Key.Underline(true), t.Bad.Bold(true), t.Warn.Bold(true)
 		})
 	}
@@ -202,7 +223,7 @@ func buildTheme(n Name, dark bool, d Depth) *Theme {
 // green, warnings amber and errors red. The Ceremony theme is the exception: it
 // has only gold for honours and white for the rest.
 type palette struct {
-	back, band, backdrop, text, strong, dim, rule, bar, accent, key, good, bad, warn, selFg, selBg, badgeFg string
+	back, band, shade, track, text, strong, dim, rule, bar, accent, key, good, bad, warn, selFg, selBg, badgeFg string
 }
 
 func themePalette(n Name, dark bool) palette {
@@ -212,6 +233,8 @@ func themePalette(n Name, dark bool) palette {
 		return palette{
 			back:    red,
 			band:    red,
+			shade:   "52",
+			track:   "52",
 			text:    white,
 			strong:  white,
 			dim:     "224", // a pale pink, which sets captions apart from the main text
@@ -228,60 +251,63 @@ func themePalette(n Name, dark bool) palette {
 		}
 	case Contrast:
 		return palette{
-			back:     "#000000",
-			band:     "233",
-			backdrop: "243",
-			text:     "231",
-			strong:   "231",
-			dim:      "249",
-			rule:     "231",
-			bar:      "152",
-			accent:   "#66D9FF",
-			key:      "#E0B3FF",
-			good:     "47",
-			bad:      "#FF9999",
-			warn:     "#FFD000",
-			selFg:    "16",
-			selBg:    "#FFFFFF",
-			badgeFg:  "#000000",
+			back:    "#000000",
+			band:    "233",
+			shade:   "236",
+			track:   "240",
+			text:    "231",
+			strong:  "231",
+			dim:     "249",
+			rule:    "231",
+			bar:     "152",
+			accent:  "#66D9FF",
+			key:     "#E0B3FF",
+			good:    "47",
+			bad:     "#FF9999",
+			warn:    "#FFD000",
+			selFg:   "16",
+			selBg:   "#FFFFFF",
+			badgeFg: "#000000",
 		}
 	case Light:
 		return palette{
-			back:     "#FFFFFF",
-			band:     "255",
-			backdrop: "250",
-			text:     "234",
-			strong:   "16",
-			dim:      "239",
-			rule:     "245",
-			bar:      "67",
-			accent:   "#0B2A75",
-			key:      "#6A1B78",
-			good:     "22",
-			bad:      "#9B1010",
-			warn:     "#6B2F00",
-			selFg:    "16",
-			selBg:    "#D5E3F3",
-			badgeFg:  "#FFFFFF",
+			back:    "#FFFFFF",
+			band:    "255",
+			shade:   "254",
+			track:   "252",
+			text:    "234",
+			strong:  "16",
+			dim:     "239",
+			rule:    "245",
+			bar:     "67",
+			accent:  "#0B2A75",
+			key:     "#6A1B78",
+			good:    "22",
+			bad:     "#9B1010",
+			warn:    "#6B2F00",
+			selFg:   "16",
+			selBg:   "#D5E3F3",
+			badgeFg: "#FFFFFF",
 		}
 	}
 	return palette{
-		back:     "#0C1117",
-		band:     "#141B25",
-		backdrop: "239",
-		text:     "254",
-		strong:   "231",
-		dim:      "248",
-		rule:     "242",
-		bar:      "67",
-		accent:   "#8CC8FF",
-		key:      "#D2B8FF",
-		good:     "114",
-		bad:      "#FF9C8F",
-		warn:     "#F2C14E",
-		selFg:    "231",
-		selBg:    "24",
-		badgeFg:  "#000000",
+		back:    "#0C1117",
+		band:    "#141B25",
+		shade:   "236",
+		track:   "238",
+		text:    "254",
+		strong:  "231",
+		dim:     "248",
+		rule:    "242",
+		bar:     "67",
+		accent:  "#8CC8FF",
+		key:     "#D2B8FF",
+		good:    "114",
+		bad:     "#FF9C8F",
+		warn:    "#F2C14E",
+		selFg:   "231",
+		selBg:   "24",
+		badgeFg: "#000000",
 	}
 }
 
@@ -291,13 +317,14 @@ func themePalette(n Name, dark bool) palette {
 // uses the text colour and relies on bold.
 func sixteenColourPalette(light bool) palette {
 	if light {
-		return palette{backdrop: "8", rule: "8", bar: "8", accent: "4"}
+		return palette{track: "8", rule: "8", bar: "8", accent: "4"}
 	}
-	return palette{backdrop: "8", strong: "15", dim: "7", rule: "8", bar: "7", accent: "14", good: "10", warn: "11"}
+	return palette{track: "8", strong: "15", dim: "7", rule: "8", bar: "7", accent: "14", good: "10", warn: "11"}
 }
 
 func themeFromPalette(p palette, finish func(*Theme)) *Theme {
 	fg := func(c string) Style { return newStyle(lipgloss.NewStyle().Foreground(parseColour(c))) }
+	bg := func(c string) Style { return newStyle(lipgloss.NewStyle().Background(parseColour(c))) }
 	boldOn := func(fg, bg string) Style {
 		return newStyle(lipgloss.NewStyle().Foreground(parseColour(fg)).Background(parseColour(bg)).Bold(true))
 	}
@@ -316,8 +343,11 @@ func themeFromPalette(p palette, finish func(*Theme)) *Theme {
 		Badge:    boldOn(p.badgeFg, p.warn).Padded(1),
 		Tab:      boldOn(p.selFg, p.selBg),
 		NextKey:  boldOn(p.badgeFg, p.key).Padded(1),
-		Band:     newStyle(lipgloss.NewStyle().Background(parseColour(p.band))),
-		Backdrop: fg(p.backdrop),
+		Band:     bg(p.band),
+		Focus:    fg(p.accent),
+		Shade:    bg(p.shade),
+		Field:    bg(p.shade),
+		Track:    fg(p.track),
 	}
 	finish(t)
 	return t
@@ -343,7 +373,10 @@ func monochromeTheme() *Theme {
 		Tab:      boldReversed(bold),
 		NextKey:  boldReversed(bold).Padded(1),
 		Band:     text,
-		Backdrop: newStyle(lipgloss.NewStyle().Faint(true)),
+		Focus:    bold,
+		Shade:    text,
+		Field:    text.Underline(true),
+		Track:    text,
 	}
 }
 

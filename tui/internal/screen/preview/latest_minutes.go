@@ -1,0 +1,85 @@
+package preview
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// LatestMinutes returns the last lines of the minutes of m, up to the end of the given
+// item. If item is empty, it takes the item that began last. A tall frame also shows
+// the earlier items, dimmed.
+func LatestMinutes(f widget.Frame, m *meeting.Meeting, minutes []paper.Section, item meeting.ID) widget.Preview {
+	const minHeightForEarlier = 8
+	p := widget.Preview{Title: f.T(text.MinutesName)}
+	if m.Signing.IsZero() {
+		p.Note = f.Theme.Dim.Render(f.T(text.LiveMinutesDraft))
+	}
+	last := meeting.ItemSection(cmp.Or(item, lastBegunItem(m)))
+	end := slices.IndexFunc(minutes, func(s paper.Section) bool { return s.ID == last })
+	for _, section := range slices.Backward(minutes[:end+1]) {
+		if section.Item == nil {
+			continue
+		}
+		if section.ID == last {
+			p.Lines = sectionEnd(f, m, section)
+		} else if free := f.H - len(p.Lines) - 1; free < 2 || f.H < minHeightForEarlier {
+			break
+		} else if lines := sectionEnd(f.WithSize(f.W, free), m, section); len(lines) > 1 {
+			p.Lines = slices.Concat(lines[:1], dimmed(f, lines[1:]), []string{""}, p.Lines)
+		}
+		if _, isClosed := m.ClosedSession(section.Item.ID); isClosed {
+			p.Note = f.RenderTone(widget.Warning, f.T(text.ConfidentialMark))
+		}
+	}
+	if len(p.Lines) == 0 {
+		p.Lines = widget.StyleLines(f.Theme.Dim, widget.Wrap(f.T(text.LiveMinutesNone), f.W))
+	}
+	return p
+}
+
+// lastBegunItem returns the running item of m, or else the item that ran last. It returns
+// "" if none has begun.
+func lastBegunItem(m *meeting.Meeting) (item meeting.ID) {
+	if it := m.RunningItem(); it != nil {
+		return it.ID
+	}
+	var latest time.Time
+	for _, it := range m.Items {
+		if n := len(it.Spans); n > 0 && !it.Spans[n-1].From.Before(latest) {
+			item, latest = it.ID, it.Spans[n-1].From
+		}
+	}
+	return item
+}
+
+// sectionEnd returns the heading of an item's section on one line, followed by as many of
+// its last lines as fit in f. It lays out only the entries that are in view.
+func sectionEnd(f widget.Frame, m *meeting.Meeting, section paper.Section) []string {
+	var heading, lines []string
+	if it := section.Item; !it.Untitled {
+		heading = []string{f.RenderTone(widget.Current, widget.Truncate(name.Normalize(it.Heading()), f.W))}
+	}
+	entries, height := section.Entries, max(0, f.H-len(heading))
+	for i := len(entries) - 1; i >= 0 && len(lines) < height; i-- {
+		s := newSheet(f, m, "")
+		section.Entries = entries[i : i+1]
+		s.addEntries(m, section, meeting.Finding{})
+		lines = append(s.Lines, lines...)
+	}
+	return append(heading, lines[max(0, len(lines)-height):]...)
+}
+
+// dimmed replaces the styles of lines with the dim one, in place.
+func dimmed(f widget.Frame, lines []string) []string {
+	for i, line := range lines {
+		lines[i] = f.Theme.Dim.Render(widget.Strip(line))
+	}
+	return lines
+}

@@ -1,0 +1,94 @@
+package preview
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// Sidebar returns the agenda of m, above the totals of its people and actions.
+func Sidebar(f widget.Frame, m *meeting.Meeting) widget.Sidebar {
+	s := widget.Sidebar{Border: widget.Border{Title: f.T(text.AgendaName)}, Empty: f.T(text.SidebarNoItems)}
+	numberWidth, current := 2, lastBegunItem(m)
+	for _, it := range m.Items {
+		if it.Level <= 1 {
+			numberWidth = max(numberWidth, widget.Width(it.ShownNumber()))
+		}
+	}
+	for _, it := range m.Items {
+		if it.ID == current {
+			s.Anchor = len(s.Rows)
+		}
+		s.Rows = append(s.Rows, itemRow(f, m, it, numberWidth))
+	}
+	total := func(label lang.Text, value string) string {
+		const labelWidth = 9
+		return f.Theme.Dim.Render(widget.Fit(f.T(label), labelWidth)) + value
+	}
+	s.Totals = []string{total(text.PanePeopleUncounted, turnout(f, m)), total(text.SidebarActions, openActions(f, m))}
+	return s
+}
+
+// itemRow returns the row of an agenda item. The number of a sub-item is part of its text.
+func itemRow(f widget.Frame, m *meeting.Meeting, it *meeting.Item, numberWidth int) widget.SidebarRow {
+	number, title := it.ShownNumber(), it.Name
+	if it.Level > 1 {
+		number, title = "", it.Heading()
+	}
+	if _, isClosed := m.ClosedSession(it.ID); isClosed {
+		title = f.T(text.ConfidentialMark) + " " + title
+	}
+	r, numberTone := widget.SidebarRow{Item: it.ID, Text: widget.Faint.Span(name.Normalize(title))}, widget.Faint
+	if it.State() == meeting.ItemRunning {
+		r.Shaded, r.Text.Tone, numberTone = true, widget.Strong, widget.Current
+	}
+	r.Label = ui.RenderMark(f, ui.ItemMark(m, it)) + f.RenderTone(numberTone, widget.FitRight(number, numberWidth+1)) +
+		" " + strings.Repeat("  ", max(0, it.Level-2))
+	return r
+}
+
+// turnout returns the styled number of members who are present, with a tick if they make a quorum.
+func turnout(f widget.Frame, m *meeting.Meeting) string {
+	t := m.Turnout()
+	switch {
+	case t.Unknown.Present, t.Present+t.Members == 0:
+		return f.Theme.Dim.Render("–")
+	case t.Unknown.Members:
+		return f.Theme.Text.Render(f.T(text.TagPresent, t.Present))
+	}
+	count := f.Theme.Text.Render(f.T(text.SidebarPresent, t.Present, t.Members))
+	if !f.Form.Concludes() && !m.HasOpenAgenda() && m.Quorum().Met {
+		count += "  " + f.Theme.Good.Render(f.T(text.SidebarQuorum))
+	}
+	return count
+}
+
+// openActions returns the styled number of the actions of m that are not done.
+func openActions(f widget.Frame, m *meeting.Meeting) string {
+	open := 0
+	for _, d := range m.Directives {
+		if !d.Done {
+			open++
+		}
+	}
+	if len(m.Directives) == 0 {
+		return f.Theme.Text.Render(f.T(text.SidebarNoActions))
+	}
+	return f.Theme.Text.Render(f.T(text.SidebarOpenActions, open))
+}
+
+// ExpectedEnd returns a styled note of when the open meeting will end. It returns "" unless
+// that meeting is running to a timetable.
+func ExpectedEnd(c *ui.Context) string {
+	m := c.Meeting
+	hasTimetable := !m.IsEnteredAfterMeeting() && !m.HasOpenAgenda() && c.FormatTime(m.Info.Start) != ""
+	if m.Phase() != meeting.Running || !hasTimetable {
+		return ""
+	}
+	return c.Theme.Dim.Render(c.T(text.SidebarEnds, c.FormatTime(m.ExpectedEnd(c.Now))))
+}

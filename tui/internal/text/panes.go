@@ -1,0 +1,20 @@
+package text
+
+import "thuky/meeting/lang"
+
+// The sidebar, the live minutes, and the headers of the main pane.
+var (
+	SidebarEnds        = lang.Text{"xong khoảng %s", "ends about %s"}
+	SidebarNoItems     = lang.Text{"Chưa có mục nào.", "No items yet."}
+	SidebarPresent     = lang.Text{"%d / %d", "%d of %d"}
+	SidebarQuorum      = lang.Text{"✓ đủ số", "✓ quorum"}
+	SidebarActions     = lang.Text{"Nhiệm vụ", "Actions"}
+	SidebarNoActions   = lang.Text{"chưa có", "none"}
+	SidebarOpenActions = lang.Text{"còn mở %d", "%d open"}
+
+	LiveMinutesDraft = lang.Text{"dự thảo", "draft"}
+	LiveMinutesNone  = lang.Text{"Ghi đến đâu, biên bản hiện ở đây đến đó.", "The minutes appear here as you record."}
+
+	PointsHeader = lang.Text{"Điểm", "Points"}
+	RankHeader   = lang.Text{"Hạng", "Rank"}
+)

@@ -1,0 +1,98 @@
+package widget
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+)
+
+// A Sidebar is the pane on the left of every screen of a meeting. It has the agenda, above
+// the totals of people and actions.
+type Sidebar struct {
+	Border
+	Rows      []SidebarRow
+	Empty     string // says how to start, if there are no rows
+	Anchor    int    // the index of the row that stays in view
+	HasCursor bool   // the row at Anchor is selected
+	// Target, if set, returns the click target of a row.
+	Target func(index int) string
+
+	Totals []string // styled
+	// Lists, if set, returns lines that replace Totals, or nil to keep them. The rows
+	// leave the given number of lines of f spare.
+	Lists func(f Frame, spare int) []string
+}
+
+// A SidebarRow is an agenda item, or a piece of business below one.
+type SidebarRow struct {
+	Item   meeting.ID
+	Label  string // styled: the mark, the number and any indent
+	Text   Span
+	Shaded bool
+}
+
+// Draw returns the lines of the pane, which fill f.
+func (s Sidebar) Draw(f Frame) []string {
+	inside, foot := Inside(f), Indent(s.Totals, 1)
+	if s.Lists != nil {
+		if lists := s.Lists(inside, inside.H-len(s.Rows)-1); lists != nil {
+			foot = lists
+		}
+	}
+	if len(foot) > 0 {
+		foot = append([]string{footRule(f.WithSize(f.W-borderSize, 1))}, Indent(foot, 1)...)
+	}
+	height := max(1, inside.H-len(foot))
+	from := max(0, min(s.Anchor-height/2, len(s.Rows)-height))
+	visible := s.Rows[from:min(len(s.Rows), from+height)]
+	lines := make([]string, 0, f.H)
+	for i, title := range fitTitles(visible, inside.W, height) {
+		lines = append(lines, s.drawRow(f, from+i, title)...)
+	}
+	if len(s.Rows) == 0 {
+		lines = Indent(StyleLines(f.Theme.Dim, FirstLines(s.Empty, inside.W-2, height)), 2)
+	}
+	s.Foot = hiddenLabel(from, len(s.Rows)-from-len(visible))
+	if Width(s.Title+s.Note)+titleMargin+2 > f.W {
+		s.Note = ""
+	}
+	return s.Border.Draw(f, slices.Concat(lines, make([]string, height-len(lines)), foot))
+}
+
+// fitTitles returns the lines of the text of each row. The texts wrap only if all of them
+// then fit in the given height.
+func fitTitles(rows []SidebarRow, width, height int) [][]string {
+	titles, spare := make([][]string, len(rows)), height-len(rows)
+	for i, r := range rows {
+		titles[i] = []string{r.Text.Text}
+		if free := max(1, width-Width(r.Label)); spare >= 0 && Width(r.Text.Text) > free {
+			titles[i] = Wrap(r.Text.Text, free)
+			spare -= len(titles[i]) - 1
+		}
+	}
+	for i := 0; spare < 0 && i < len(rows); i++ {
+		titles[i] = []string{Truncate(rows[i].Text.Text, max(1, width-Width(rows[i].Label)))}
+	}
+	return titles
+}
+
+// drawRow draws the row at index, given the lines of its text, for a pane that fills f.
+func (s Sidebar) drawRow(f Frame, index int, title []string) (lines []string) {
+	r, cursor := s.Rows[index], "▸"
+	for _, words := range title {
+		line := r.Label + f.RenderTone(r.Text.Tone, words)
+		if s.HasCursor && index == s.Anchor {
+			line = f.Theme.Selected.Render(Fit(cursor+Strip(line), f.W-borderSize))
+		} else if r.Shaded {
+			line = StyleNested(f.Theme.Shade, Fit(" "+line, f.W-borderSize))
+		} else {
+			line = " " + line
+		}
+		if f.MarkClicks && s.Target != nil {
+			line = f.Clickable(s.Target(index), Fit(line, f.W-borderSize))
+		}
+		lines, cursor, r.Label = append(lines, line), " ", strings.Repeat(" ", Width(r.Label))
+	}
+	return lines
+}

@@ -91,15 +91,36 @@ func Write(to string, a archive.Archive, documentDir, templateDir string, rules 
 func WriteWith(
 	to string, a archive.Archive, documentDir, templateDir string, rules []byte, rename func(from, to string) error,
 ) (skipped, err error) {
+	return contents{a, documentDir, templateDir, rules, nil}.write(to, rename)
+}
+
+// WriteExcept creates a handover file as [Write] does, without the documents that have the file
+// names in omitted.
+func WriteExcept(
+	to string, a archive.Archive, documentDir, templateDir string, rules []byte, omitted []string,
+) (skipped, err error) {
+	return contents{a, documentDir, templateDir, rules, omitted}.write(to, disk.Rename)
+}
+
+// contents describes what goes into a handover file.
+type contents struct {
+	record                   archive.Archive
+	documentDir, templateDir string
+	rules                    []byte
+	omitted                  []string // file names in documentDir
+}
+
+func (c contents) write(to string, rename func(from, to string) error) (skipped, err error) {
 	fill := func(f *os.File) error {
 		z := zip.NewWriter(f)
-		err := errors.Join(addArchive(z, archive.Packed, a), addContent(z, savedRulesEntry, rules))
-		skipped = addTemplates(z, templateDir)
-		entries, readErr := os.ReadDir(documentDir)
+		err := errors.Join(addArchive(z, archive.Packed, c.record), addContent(z, savedRulesEntry, c.rules))
+		skipped = addTemplates(z, c.templateDir)
+		entries, readErr := os.ReadDir(c.documentDir)
 		skipped = errors.Join(skipped, readErr)
 		for _, e := range entries {
-			if e.Type().IsRegular() && isDocument(e.Name()) {
-				skipped = errors.Join(skipped, addFile(z, documentsDir+e.Name(), filepath.Join(documentDir, e.Name())))
+			if e.Type().IsRegular() && isDocument(e.Name()) && !slices.Contains(c.omitted, e.Name()) {
+				from := filepath.Join(c.documentDir, e.Name())
+				skipped = errors.Join(skipped, addFile(z, documentsDir+e.Name(), from))
 			}
 		}
 		return errors.Join(err, z.Close())

@@ -193,7 +193,7 @@ func (b MinutesEdited) apply(m *Meeting, ev Event) {
 		}
 	}
 	edits.storeSectionOrders(b.Orders)
-	if slices.ContainsFunc(m.history.undone, func(s Step) bool { return s.Body == Body(MinutesSigned{}) }) {
+	if slices.ContainsFunc(m.history.undone, signs) {
 		m.history.undone = nil // a redo would date the signature before this edit
 	}
 }

@@ -107,6 +107,27 @@ func (m *Meeting) Replay(visit func(before *Meeting, s Step)) {
 	}
 }
 
+// ReplayCorrections is like [Meeting.Replay], but visits only [Revised], [Retracted] and
+// [CountReopened], and also gives the state after each.
+func (m *Meeting) ReplayCorrections(visit func(before, after *Meeting, s Step)) {
+	state, applied := &Meeting{}, 0
+	for i, s := range m.history.trail {
+		switch s.Body.(type) {
+		case Revised, Retracted, CountReopened:
+			for _, earlier := range m.history.trail[applied:i] {
+				state.applyStep(earlier)
+			}
+			before := *state
+			if _, changesInPlace := s.Body.(CountReopened); changesInPlace {
+				before.rebuild(before.history.done)
+			}
+			state.applyStep(s)
+			applied = i + 1
+			visit(&before, state, s)
+		}
+	}
+}
+
 // WithoutLast returns the state that undoing the last user action would
 // produce. It does not change m.
 func (m *Meeting) WithoutLast() *Meeting {

@@ -216,6 +216,11 @@ func (r *Round) takesPlaceOf(removed *Round) bool {
 	return r.Item == removed.Item && name.Equal(r.Subject, removed.Subject)
 }
 
+// completesRemoval reports whether c removed a result that r takes the place of.
+func (r *Round) completesRemoval(c ResultChange) bool {
+	return c.isRemoval() && r.takesPlaceOf(c.Before)
+}
+
 // ResultChangesSince compares the declared results of m with those of an earlier state.
 // Only the fields Before and After are set. Results that earlier lacks are not included.
 func (m *Meeting) ResultChangesSince(earlier *Meeting) (changes []ResultChange) {
@@ -246,8 +251,11 @@ func (m *Meeting) logResultChanges(before *Meeting, cause ResultChange) {
 	}
 	known := before.results()
 	for _, r := range m.results() {
-		isNew := !slices.ContainsFunc(known, r.isSameCountAs)
-		if isNew && !m.replaceRemovedResult(r, false) && (cause.AfterClose || m.precedesAnyClosing(r)) {
+		if slices.ContainsFunc(known, r.isSameCountAs) {
+			continue
+		}
+		m.rememberDeclaration(r, cause.Seq)
+		if !m.replaceRemovedResult(r, false) && (cause.AfterClose || m.precedesAnyClosing(r)) {
 			log(nil, r)
 		}
 	}
@@ -257,8 +265,7 @@ func (m *Meeting) logResultChanges(before *Meeting, cause ResultChange) {
 // if it has been reopened since.
 func (m *Meeting) precedesAnyClosing(r *Round) bool {
 	return slices.ContainsFunc(m.history.trail, func(s Step) bool {
-		_, closes := s.Body.(Closed)
-		return closes && r.Opened.Before(s.Event.Occurred)
+		return closes(s) && r.Opened.Before(s.Event.Occurred)
 	})
 }
 
@@ -266,7 +273,7 @@ func (m *Meeting) precedesAnyClosing(r *Round) bool {
 // and reports whether there is one. If the results are the same, it drops the change.
 func (m *Meeting) replaceRemovedResult(r *Round, redeclared bool) bool {
 	changes := slices.Clone(m.history.resultChanges)
-	i := slices.IndexFunc(changes, func(c ResultChange) bool { return c.isRemoval() && r.takesPlaceOf(c.Before) })
+	i := slices.IndexFunc(changes, r.completesRemoval)
 	if i < 0 {
 		return false
 	}
@@ -286,15 +293,26 @@ func (m *Meeting) applyAndFollowResults(s Step) {
 	}
 	_, revises := s.Body.(Revised) // it logs its own changes
 	if revises || !slices.ContainsFunc(m.history.resultChanges, ResultChange.isRemoval) {
-		s.Body.apply(m, s.Event)
+		m.applyAndRememberWords(s)
 		return
 	}
 	known := copyAndModifyEach(m.results(), func(*Round) {})
-	s.Body.apply(m, s.Event)
+	m.applyAndRememberWords(s)
 	for _, r := range m.results() {
 		if !slices.ContainsFunc(known, r.isSameCountAs) {
 			m.replaceRemovedResult(r, declaresResult(s))
 		}
+	}
+}
+
+// applyAndRememberWords applies s to m, and saves the words of any result that it declares.
+func (m *Meeting) applyAndRememberWords(s Step) {
+	s.Body.apply(m, s.Event)
+	if !declaresResult(s) {
+		return
+	}
+	if r := m.RoundOf(s.Body); r != nil && len(r.CountCorrections) == 0 {
+		m.rememberDeclaration(r, s.Event.Seq)
 	}
 }
 

@@ -39,8 +39,8 @@ func (m *Meeting) NewRevision() Revision {
 }
 
 // Revise returns the event payload for r, without a reason. Entries that store a rule,
-// candidates or a verdict get them again from the corrected meeting. The error is a
-// [MisfitError] if an entry is no longer valid.
+// candidates, a card's votes or a verdict get them again from the corrected meeting. The error
+// is a [MisfitError] if an entry is no longer valid.
 func (m *Meeting) Revise(r Revision) (Revised, error) {
 	r, err := m.carryForward(r)
 	if err != nil {
@@ -170,17 +170,20 @@ func (b Revised) check(m *Meeting, at time.Time) error {
 		refuseIf(b.Shift.Until > b.Head, ErrRange, b.Shift.Until),
 		refuseIf(b.Shift.Minutes != 0 && hasGivenTimes, ErrWrittenUp),
 		m.checkNoCorrectionPending(Closed{}),
-		b.checkCanApplyOnLoad(m),
 	)
 	if err != nil {
 		return err
 	}
-	return firstError(b.checkEntries(m, at), b.checkOutcome(m))
+	corrected, err := b.replay(m)
+	if err != nil {
+		return err
+	}
+	return firstError(b.checkEntries(m, at), b.checkOutcome(m, corrected))
 }
 
 // checkEntries returns an error unless the rules allow each corrected entry in its place.
 func (b Revised) checkEntries(m *Meeting, now time.Time) error {
-	entries, _ := b.correctedEntries(m) // checkCanApplyOnLoad reports any error
+	entries, _ := b.correctedEntries(m) // replay reports any error
 	was, latest := m.circumstances(), latestTime(now, m.Head().At)
 	_, err := m.replayCorrected(b.Shift.steps(entries), b.Shift, func(before *Meeting, i int, s *Step) error {
 		return firstError(was[entries[i].origin].check(before, *s, b.AsHeld),
@@ -190,10 +193,10 @@ func (b Revised) checkEntries(m *Meeting, now time.Time) error {
 }
 
 // checkOutcome returns an error if b would publish something confidential, or change a
-// declared result without a reason.
-func (b Revised) checkOutcome(m *Meeting) error {
+// declared result without a reason. corrected is the result of b.replay.
+func (b Revised) checkOutcome(m, corrected *Meeting) error {
 	after, seq := *m, m.Head().Seq+1
-	b.apply(&after, Event{Seq: seq})
+	b.adopt(&after, corrected, Event{Seq: seq})
 	lacksReason := func(c ResultChange) bool { return c.Seq == seq && c.LacksReason() }
 	return firstError(
 		refuseIf(b.Rehearsal && len(after.Rounds) > 0, ErrRoundsOpen),
@@ -314,7 +317,7 @@ func (m *Meeting) deriveAgain(b Body, original *Meeting) Body {
 	case fieldDeriver:
 		return b.withDerivedFields(m)
 	}
-	return nil
+	return m.weighAgain(b, original)
 }
 
 // deriveBallotAgain returns b with the rule and the names that its election has in m. Marks

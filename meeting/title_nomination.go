@@ -32,6 +32,7 @@ type Nominee struct {
 	Standing Standing
 	Reason   string
 	Group    NomineeGroup // see NomineesGrouped
+	Position string       // see NomineePositionSet
 
 	Seconded      bool // see SecondingNoted
 	TookOtherPost bool // withdrawn by WinnersDropped
@@ -537,7 +538,7 @@ func (t *Title) chooseAwardOrOfficeOutcome(award, office Outcome) Outcome {
 // round of voting. It returns Undecided if they are in a tie that has not been
 // settled.
 func (t *Title) losingOutcome(e Ending) Outcome {
-	tied, settled := slices.Contains(e.Round.Verdict.Tied, e.Result.Name), e.Round.Settlement
+	tied, settled := e.Round.PlacingOf(e.Round.Verdict, e.Result) == StillTied, e.Round.Settlement
 	switch {
 	case e.Round.RatesEveryCandidate():
 		return outcomeIf(e.Level == "" && e.Round.GradeNames() != nil, Undecided, Rated)

@@ -3,6 +3,7 @@ package name
 import (
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // Slips returns the smallest edit distance between query and any substring of
@@ -77,4 +78,16 @@ func differByOneTypo(a, b []rune) bool {
 		return a[0] == b[1] && a[1] == b[0]
 	}
 	return len(a) <= 1 && len(b) <= 1
+}
+
+// IsRespelling reports whether two names have the same digits, and otherwise differ only in
+// case, diacritics, punctuation and the typing errors that [Slipped] allows. One wrong, missing
+// or extra letter is allowed even in a short name.
+func IsRespelling(old, updated string) bool {
+	old, updated = Search(old), Search(updated)
+	isNotDigit := func(r rune) bool { return !unicode.IsDigit(r) }
+	if !slices.Equal(strings.FieldsFunc(old, isNotDigit), strings.FieldsFunc(updated, isNotDigit)) {
+		return false
+	}
+	return differByOneTypo([]rune(old), []rune(updated)) || (Slipped(old, updated) && Slipped(updated, old))
 }

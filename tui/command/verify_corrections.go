@@ -22,6 +22,7 @@ type verifyReport struct {
 	Results      int                `json:"results"`
 	Fingerprint  string             `json:"fingerprint"`
 	Corrections  []listedCorrection `json:"corrections"`
+	Alterations  []listedAlteration `json:"alterations"`
 	ChangedSince []changedResult    `json:"changed_since,omitzero"` // set only with --fingerprint
 }
 
@@ -57,30 +58,40 @@ func (p *program) verifyAsJSON(target string) error {
 }
 
 func newVerifyReport(v archive.Verified) verifyReport {
-	report := verifyReport{v.ID, v.Events, v.Results, v.Head.Fingerprint(), []listedCorrection{}, nil}
-	for _, s := range v.Meeting.Trail() {
-		switch s.Body.(type) {
-		case meeting.Revised, meeting.Retracted, meeting.CountReopened:
-			report.Corrections = append(report.Corrections, listCorrection(v.Meeting, s))
-		}
+	return verifyReport{
+		ID: v.ID, Events: v.Events, Results: v.Results, Fingerprint: v.Head.Fingerprint(),
+		Corrections: listCorrections(v.Meeting), Alterations: listAlterations(v.Meeting),
 	}
-	return report
 }
 
-// listCorrection describes the correction s of m. Its reason is the one that public documents print.
-func listCorrection(m *meeting.Meeting, s meeting.Step) listedCorrection {
-	seq := s.Event.Seq
-	before, after := m.AsOf(seq-1), m.AsOf(seq)
+// listCorrections describes the corrections of m, with the reasons that public documents print.
+func listCorrections(m *meeting.Meeting) []listedCorrection {
+	reasons, changes := map[uint64]string{}, map[uint64][]meeting.ResultChange{}
+	for _, c := range m.Public().ResultChanges() {
+		reasons[c.Seq] = c.Reason
+	}
+	for _, c := range m.ResultChanges() {
+		changes[c.Seq] = append(changes[c.Seq], c)
+	}
+	list := []listedCorrection{}
+	m.ReplayCorrections(func(before, after *meeting.Meeting, s meeting.Step) {
+		listed := listCorrection(m, before, after, changes[s.Event.Seq])
+		listed.Reason = reasons[s.Event.Seq]
+		list = append(list, listed)
+	})
+	return list
+}
+
+// listCorrection describes the correction of m that led from before to after. logged holds its
+// changes to results, as later events have completed them.
+func listCorrection(m, before, after *meeting.Meeting, logged []meeting.ResultChange) listedCorrection {
+	seq := after.Head().Seq
+	s := m.Trail()[seq-1]
 	listed := listedCorrection{Event: seq, At: s.Event.At, Kind: s.Event.Kind, body: s.Body}
 	changes := after.ResultChangesSince(before)
 	for _, c := range after.ResultChanges() {
 		if c.Seq == seq && c.Before == nil {
 			changes = append(changes, c)
-		}
-	}
-	for _, c := range m.Public().ResultChanges() {
-		if c.Seq == seq {
-			listed.Reason = c.Reason
 		}
 	}
 	isInForce := func(seq uint64) bool {
@@ -92,7 +103,7 @@ func listCorrection(m *meeting.Meeting, s meeting.Step) listedCorrection {
 		listed.Undone = !isInForce(seq)
 	case meeting.Retracted:
 		listed.Undone = isInForce(b.Seq)
-		changes = slices.DeleteFunc(m.ResultChanges(), func(c meeting.ResultChange) bool { return c.Seq != seq })
+		changes = logged
 	case meeting.CountReopened:
 		changes = []meeting.ResultChange{{Before: before.Round(b.Round), After: m.Round(b.Round)}}
 	}
@@ -101,7 +112,7 @@ func listCorrection(m *meeting.Meeting, s meeting.Step) listedCorrection {
 }
 
 // changedSince returns the results that m had after the event numbered seq and that differ now,
-// and those that were added to the closed meeting since. Here the spelling of a winner's name counts too.
+// and those that were added to the closed meeting since. Here the spelling of a result's words counts too.
 func changedSince(m *meeting.Meeting, seq uint64) []changedResult {
 	printed := m.AsOf(seq)
 	changes := m.ResultChangesSince(printed)
@@ -113,8 +124,10 @@ func changedSince(m *meeting.Meeting, seq uint64) []changedResult {
 	for _, was := range printed.Rounds {
 		now := m.Round(was.ID)
 		isListed := slices.ContainsFunc(changes, func(c meeting.ResultChange) bool { return c.Vote().ID == was.ID })
-		isElection := was.Title != "" && was.State == meeting.Declared
-		if isElection && !isListed && !slices.Equal(was.Winners(), now.Winners()) {
+		if was.State != meeting.Declared || isListed {
+			continue
+		}
+		if now.Subject != was.Subject || !slices.Equal(was.Winners(), now.Winners()) {
 			changes = append(changes, meeting.ResultChange{Before: was, After: now})
 		}
 	}
@@ -128,7 +141,7 @@ func describeChanges(changes []meeting.ResultChange, states ...*meeting.Meeting)
 		if r == nil || r.State != meeting.Declared {
 			return nil
 		}
-		return &r.Verdict
+		return new(r.Verdict)
 	}
 	results := []changedResult{}
 	for _, c := range changes {
@@ -150,7 +163,7 @@ func describeChanges(changes []meeting.ResultChange, states ...*meeting.Meeting)
 
 // printCorrections lists the corrections of v on standard error, so that piped rows keep their form.
 func (p *program) printCorrections(v archive.Verified) {
-	for _, c := range newVerifyReport(v).Corrections {
+	for _, c := range listCorrections(v.Meeting) {
 		at := text.FormatDateTime(v.Meeting.Info.Locale, c.At)
 		line := p.translate(lang.Text{"Bản ghi số %d của hồ sơ %s (%s): %s.", "Event %d of meeting %s (%s): %s."},
 			c.Event, v.ID, at, p.summariseCorrection(v.Meeting, c.body))
@@ -199,7 +212,8 @@ func (p *program) printChangedSince(report verifyReport) {
 func (p *program) nameResults(results []changedResult) string {
 	names := make([]string, len(results))
 	for i, r := range results {
-		names[i] = cmp.Or(r.Subject, p.translate(lang.Text{"một nội dung họp kín", "a confidential vote"}))
+		names[i] = cmp.Or(r.Subject,
+			p.translate(lang.Text{"một nội dung họp kín (%s)", "a confidential vote (%s)"}, r.Vote))
 	}
 	return strings.Join(names, "; ")
 }

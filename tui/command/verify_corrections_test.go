@@ -4,19 +4,28 @@ import (
 	"bytes"
 	"encoding/json"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"thuky/data/archive"
+	"thuky/data/demo"
 	"thuky/meeting"
+	"thuky/tui/internal/ledger/revise"
 )
 
 // correctedArchive returns an archive in which one result was declared again, and another was
 // corrected after the closing. It also returns the fingerprint at that closing.
 func correctedArchive(t *testing.T) (path, printed string) {
 	t.Helper()
-	var events []meeting.Event
-	for line := range bytes.Lines(readFile(t, "../../meeting/testdata/every-revised.jsonl")) {
+	path, events := storedRecordAsArchive(t, "every-revised")
+	return path, "23 " + events[22].Hash.Fingerprint()
+}
+
+func storedRecordAsArchive(t *testing.T, record string) (path string, events []meeting.Event) {
+	t.Helper()
+	for line := range bytes.Lines(readFile(t, "../../meeting/testdata/"+record+".jsonl")) {
 		e, err := meeting.DecodeEvent(bytes.TrimSpace(line))
 		if err != nil {
 			t.Fatal(err)
@@ -27,7 +36,7 @@ func correctedArchive(t *testing.T) (path, printed string) {
 	if err := archive.WriteFile(path, "corrected", events); err != nil {
 		t.Fatal(err)
 	}
-	return path, "23 " + events[22].Hash.Fingerprint()
+	return path, events
 }
 
 func TestVerify_ListsCorrectionsApartFromItsRow(t *testing.T) {
@@ -56,5 +65,62 @@ func TestVerify_NamesResultsChangedSinceFingerprint(t *testing.T) {
 	changed := reports[0].ChangedSince
 	if len(changed) != 1 || len(changed[0].Before.Elected) != 1 || len(changed[0].After.Elected) != 0 {
 		t.Errorf("the changed results are %+v", changed)
+	}
+}
+
+func TestVerify_ListsRewordedMotionAndUndoneSigning(t *testing.T) {
+	path, _ := storedRecordAsArchive(t, "every-rewording")
+	var out, errOut strings.Builder
+	status := Run([]string{"verify", "--lang", "en", path}, &out, &errOut)
+	for _, want := range []string{"Was: “Thông qua r1”. Now: “Bác bỏ r1”.", "The signing of the minutes was undone."} {
+		if status != exitOK || !strings.Contains(errOut.String(), want) {
+			t.Errorf("status %d: %q lacks %q", status, &errOut, want)
+		}
+	}
+	report, _ := runThuky(t, "verify", "--json", path)
+	if !strings.Contains(report, `"kind": "wording"`) || !strings.Contains(report, `"kind": "signing-undone"`) {
+		t.Errorf("the report is %s", report)
+	}
+}
+
+// conferenceWithCorrections returns the sample conference, whose first ballot paper has been
+// corrected the given number of times.
+func conferenceWithCorrections(b *testing.B, corrections int) []meeting.Event {
+	b.Helper()
+	events, _ := demo.Finished()
+	m, _ := meeting.Fold(events)
+	for !m.Signing.IsZero() {
+		m = m.AsOf(m.Head().Seq - 1)
+	}
+	events = slices.Clone(events[:m.Head().Seq])
+	for range corrections {
+		r := m.NewRevision()
+		first := &r.Entries[slices.IndexFunc(r.Entries, revise.Is[meeting.PaperSealed])]
+		sealed := first.Body.(meeting.PaperSealed)
+		sealed.Marks = slices.Clone(sealed.Marks)
+		slices.Reverse(sealed.Marks)
+		first.Body = sealed
+		revised, _ := m.Revise(r) // Decide refuses it after an error
+		revised.Reason = "Misread"
+		e, err := m.Decide(revised, m.Head().At, m.Head().At, meeting.SecretarySeat)
+		if err != nil || m.Apply(e) != nil {
+			b.Fatal(err)
+		}
+		events = append(events, e)
+	}
+	return events
+}
+
+func BenchmarkVerifyWithCorrections(b *testing.B) {
+	for _, corrections := range []int{0, 10, 100} {
+		events := conferenceWithCorrections(b, corrections)
+		b.Run(strconv.Itoa(corrections), func(b *testing.B) {
+			for b.Loop() {
+				v, err := archive.Verify("demo", events)
+				if err != nil || len(newVerifyReport(v).Corrections) != corrections {
+					b.Fatal(err)
+				}
+			}
+		})
 	}
 }

@@ -295,7 +295,7 @@ func (n pictureBuilder) candidateRows(r *meeting.Round, v tally.Verdict, names [
 		case !declared, r.RatesEveryCandidate():
 		case IsSuccessful(r, x):
 			row.Mark, row.Tone = "✓", Good
-		case slices.Contains(v.Tied, x.Name):
+		case r.PlacingOf(v, x) == meeting.StillTied:
 			row.Mark = "="
 		case len(DeclaredWinners(r)) > 0:
 			row.Tone = Faint

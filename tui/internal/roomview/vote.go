@@ -72,7 +72,11 @@ func HasUnsettledTie(r *meeting.Round) bool {
 // by the settlement of a tie. For a motion it reports whether the motion was
 // carried.
 func IsSuccessful(r *meeting.Round, n tally.NameResult) bool {
-	electedByVote := n.Elected && len(r.Declined) == 0 && !r.RatesEveryCandidate()
+	placing := r.PlacingOf(r.Verdict, n)
+	if placing == meeting.Unplaced {
+		return false
+	}
+	electedByVote := placing == meeting.WonVote && len(r.Declined) == 0 && !r.RatesEveryCandidate()
 	motionCarried := r.Title == "" && n.Passes
 	return electedByVote || slices.Contains(r.Winners(), n.Name) || motionCarried
 }

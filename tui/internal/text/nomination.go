@@ -69,6 +69,7 @@ var nominationEventNames = map[string]lang.Text{
 	"nominated":            {"đề cử", "nomination"},
 	"nominee-ruled":        {"tư cách người được đề cử", "candidate's status changed"},
 	"nominee-removed":      {"xóa đề cử", "nomination removed"},
+	"nominee-position-set": {"chức vụ của người được đề cử", "candidate's position"},
 	"nominees-grouped":     {"chia nhóm", "names grouped"},
 	"nominee-changed":      {"sửa đề cử", "nomination corrected"},
 	"nominations-closed":   {"chốt danh sách", "nominations closed"},

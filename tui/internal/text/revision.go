@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/parse/label"
 )
 
 // The commands that correct earlier entries.
@@ -47,6 +48,11 @@ var (
 	WrongVoters       = lang.Text{"Ai có mặt khi biểu quyết", "Who was present at the vote"}
 	WrongStay         = lang.Text{"Giờ đến, giờ về", "Arrival or departure time"}
 	WrongName         = lang.Text{"Tên, chức vụ", "Name or position"}
+	WrongStake        = lang.Text{"%s (số phiếu biểu quyết)", "%s (the number of votes)"}
+	WrongProxies      = lang.Text{"Ủy quyền, gửi qua bưu điện", "Proxies or postal votes"}
+	WrongScores       = lang.Text{"Điểm thẩm định", "The verified scores"}
+	WrongOwnScores    = lang.Text{"Điểm tự chấm", "The self-assessed scores"}
+	WrongTitleName    = lang.Text{"Tên danh hiệu, chức danh", "The name of the election or award"}
 	WrongNominee      = lang.Text{"Chọn nhầm tên khác", "Someone else was nominated"}
 	NomineeInstead    = lang.Text{"Ai được đề cử thay cho %s?", "Who was nominated instead of %s?"}
 	WrongNomination   = lang.Text{"Cách viết tên, người đề cử", "The spelling, or who proposed them"}
@@ -157,6 +163,14 @@ var (
 		"Một đoạn bị ảnh hưởng đã được viết lại bằng lời của bạn. Hãy kiểm tra đoạn đó.",
 		"You reworded a passage that this affects. Check your wording.",
 	}
+	ReviewKeepsCard = lang.Text{
+		"Thẻ số %d (%s) nay có %s, nhưng số đã nhập cho thẻ vẫn giữ nguyên. Hãy kiểm tra: %s",
+		"Card %d (%s) now has %s, but the figures entered for it stay as they are. Check: %s",
+	}
+	ReviewKeepsTotals = lang.Text{
+		"Số tổng đã nhập không tự đổi theo số phiếu biểu quyết mới. Hãy kiểm tra: %s",
+		"The totals that you typed cannot follow the corrected votes. Check: %s",
+	}
 	ReviewKeepsText = lang.Text{
 		"Phần bạn gõ trong biên bản vẫn còn. Hãy xóa chỗ gõ thử.", "Text that you typed in the minutes stays. Delete any practice text.",
 	}
@@ -171,6 +185,31 @@ var (
 		"A later meeting already exists. Check the names in its lists too.",
 	}
 )
+
+// Texts that compare reworded results with the record before the minutes are signed.
+var (
+	SignReworded = lang.Text{"Hãy đối chiếu các kết quả đã viết lại:", "Compare these reworded results:"}
+	SignRecorded = lang.Text{"Đã công bố: %s", "Declared: %s"}
+	SignPrinted  = lang.Text{"Biên bản ghi: %s", "In the minutes: %s"}
+)
+
+// NameLeftUnclear reports the copies of a corrected name that may be someone else's.
+var NameLeftUnclear = lang.Text{
+	"“%s” vẫn còn ở: %s. Nếu là cùng một người, hãy sửa cả ở đó.",
+	"“%s” stays in: %s. If that is the same person, correct it there too.",
+}
+
+// MentionPlaces names the parts of a meeting that hold copies of names.
+var MentionPlaces = map[label.Place]lang.Text{
+	label.InOfficers:    {"điều hành", "officers"},
+	label.InHeads:       {"Trưởng, Phó", "heads"},
+	label.InAgenda:      {"chương trình", "agenda"},
+	label.InNominations: {"đề cử", "nominations"},
+	label.InMotions:     {"biểu quyết", "motions"},
+	label.InSpeeches:    {"phát biểu", "speeches"},
+	label.InActions:     {"ý kiến chỉ đạo", "actions"},
+	label.InProxies:     {"ủy quyền", "proxies"},
+}
 
 // Texts that describe a saved correction.
 var (

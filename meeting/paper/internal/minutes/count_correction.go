@@ -21,16 +21,43 @@ func (w *writer) withHiddenCountCorrections(entries []Entry) (all []Entry) {
 		r, source := e.round, e.entrySource
 		source.repeats = true
 		all = append(all, w.newMinutesEntry(meeting.EntryKey("corrected/"+r.ID), source, func() {
+			if w.predatesCorrection(e.Key, r) {
+				w.writeCorrectedResult(r)
+				return
+			}
 			if r.Title == "" { // the passage may be printed apart from the motion
 				w.WriteMarkup(w.Localise(lang.Text{"Nội dung biểu quyết:", "Motion:"}), r.Subject)
 			}
 			w.votes.WriteCountCorrections(r)
 		}))
-		all[len(all)-1].Locked = slices.ContainsFunc(w.M.NetResultChanges(), func(c meeting.ResultChange) bool {
-			return cmp.Or(c.Vote().Amends, c.Vote().ID) == r.ID
+		all[len(all)-1].Locked = slices.ContainsFunc(append(w.M.AmendmentsTo(r), r), func(x *meeting.Round) bool {
+			return len(votes.ChangesTo(w.M, x))+len(votes.NotedRewordings(w.M, x)) > 0
 		})
 	}
 	return all
+}
+
+// predatesCorrection reports whether the secretary's own words for the passage with the given key
+// are older than a correction of the vote r. They are until she has both edited and confirmed them.
+func (w *writer) predatesCorrection(key meeting.EntryKey, r *meeting.Round) bool {
+	wording := w.M.Wording(key)
+	if len(wording.Lines) == 0 || !w.M.PrintsFullNotes() {
+		return false
+	}
+	var typed uint64
+	for _, v := range slices.Backward(w.M.WordingHistory(key)) {
+		if slices.Equal(v.Lines, wording.Lines) {
+			typed = v.Event.Seq
+		}
+	}
+	isLater := func(c meeting.ResultChange) bool { return c.Seq > typed }
+	return w.lacksCountCorrections(wording.Was, r) || slices.ContainsFunc(votes.ChangesTo(w.M, r), isLater)
+}
+
+// writeCorrectedResult writes the whole report of r, to follow words that a correction has outdated.
+func (w *writer) writeCorrectedResult(r *meeting.Round) {
+	w.WriteParagraph(w.Localise(lang.Text{"Kết quả sau khi đính chính:", "As corrected, the result is:"}))
+	w.votes.WriteVote(r)
 }
 
 // minutesEntriesForUnreportedChanges returns an entry for each change to a result that the
@@ -90,7 +117,12 @@ func (w *writer) writeCountCorrectionsMissingFrom(lines []string, d *meeting.Dec
 		rounds = w.M.DeclaredOn(w.M.Title(decided.Title))
 	}
 	for _, r := range rounds {
-		if w.lacksCountCorrections(lines, r) {
+		isOutdated := func(key meeting.EntryKey) bool { return w.predatesCorrection(key, r) }
+		switch {
+		case !w.lacksCountCorrections(lines, r):
+		case slices.ContainsFunc(w.M.PassagesOn(r), isOutdated):
+			w.writeCorrectedResult(r)
+		default:
 			w.votes.WriteCountCorrections(r)
 		}
 	}

@@ -96,7 +96,7 @@ func TestMinutes_VoidRounds(t *testing.T) {
 		WantNotInMinutes("Kết luận", "Cần trên")
 	h.EnterBallots(10, "r2", "1100", "1100", "1100", "1100", "1100").Declare(10, 30, "r2", "").
 		At(10, 40, meeting.RoundVoided{Round: "r2", Reason: "sai danh sách."}).
-		WantMinutes("lần 2", "Lần này thay lần 1 đã bị hủy.", "1 | Sở A | 5 | 0 | 0 | 100% | Đạt",
+		WantMinutes("lần 2", "Lần này thay lần 1 đã bị hủy.", "1 | Sở A | 5 | 0 | 0 | 100% | –",
 			"Kết quả lần này bị hủy (lúc 10 giờ 40). Lý do: sai danh sách.",
 			"1. Đề nghị tặng Cờ thi đua cho 02 đơn vị: Sở A; Sở B. (Không còn hiệu lực. Lý do: sai danh sách.)").
 		WantNotInMinutes("Kết luận")

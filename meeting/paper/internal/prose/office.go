@@ -114,12 +114,19 @@ func (w *Writer) officeHolderName(office string) string {
 	return ""
 }
 
-// CandidateWithOffice returns the candidate c as a Person. The office comes
-// from the meeting's lists of people. If c is not listed there, it is the
+// CandidateWithOffice returns the candidate c as a Person. The office comes from the
+// nomination or the meeting's lists of people. If c is not listed there, it is the
 // organisation under which c registered for the award, if that is known.
 func (w *Writer) CandidateWithOffice(c meeting.Candidate) meeting.Person {
 	if u := w.M.Unit(c.Unit); u != nil && w.Settings.Persons {
 		return w.PersonWithoutOrganisation(u.Sent())
+	}
+	for _, t := range w.M.Titles {
+		for _, n := range t.Nominees {
+			if n.ID == c.ID && n.Unit == "" && n.Position != "" {
+				return meeting.Person{Name: c.Name, Office: n.Position}
+			}
+		}
 	}
 	if listed, ok := w.M.FindParticipantByName(c.Name); ok && c.Unit == "" {
 		return w.M.PersonAsNamedInDocuments(listed)

@@ -383,17 +383,17 @@ func (w *Writer) writeResultTableSortedByVotes(r *meeting.Round) {
 // conciseResultLabel returns the label that says whether the candidate n won,
 // for the result table of the vote r. It returns "" if the vote is void.
 func (w *Writer) conciseResultLabel(r *meeting.Round, n tally.NameResult) string {
-	isTied, next := slices.Contains(r.Verdict.Tied, n.Name), w.nextRound(r)
+	placing, next := r.PlacingOf(r.Verdict, n), w.nextRound(r)
 	switch {
-	case r.State == meeting.Void:
+	case placing == meeting.Unplaced:
 		return ""
 	case !w.IsVietnamese() || r.IsNobody(n.Name):
-	case n.Elected:
+	case placing == meeting.WonVote:
 		return prose.UpperFirst(w.vietnameseWordsForWinning(r))
-	case isTied && next != nil:
+	case placing == meeting.StillTied && next != nil && slices.Contains(meeting.Names(next.Candidates), n.Name):
 		return prose.UpperFirst(w.Localise(terms.NounForVotingMethod(next.Method))) + " " +
 			w.terms.RoundLabel(next.Number)
-	case n.Passes && !isTied:
+	case placing == meeting.NoSeatLeft:
 		return "Không " + w.vietnameseWordsForWinning(r)
 	}
 	return w.candidateResultLabel(r, n)

@@ -1,7 +1,6 @@
 package votes
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -175,7 +174,12 @@ func (w *Writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 			return formatCountWithPercentage(result.Rows[i], column)
 		})
 	}
-	outcome := func(i int) string { return cmp.Or(result.Rows[i].Outcome, w.candidateResultLabel(r, results[i])) }
+	outcome := func(i int) string {
+		if own := result.Rows[i].Outcome; own != "" && r.PlacingOf(r.Verdict, results[i]) != meeting.Unplaced {
+			return own
+		}
+		return w.candidateResultLabel(r, results[i])
+	}
 	if !ballot.UsesMajority(r.Rule) { // the type's own figures explain the outcome
 		if !r.RatesEveryCandidate() {
 			add(prose.ResultColumn, 6, outcome)
@@ -214,22 +218,26 @@ func abstentionLabel(m meeting.Method) lang.Text {
 // candidateResultLabel returns the result of the candidate n for the table. If
 // n had enough votes but did not win, it says why.
 func (w *Writer) candidateResultLabel(r *meeting.Round, n tally.NameResult) string {
+	placing, isCongress := r.PlacingOf(r.Verdict, n), w.MeetingType.IsCongress && w.terms.IsElection(r)
 	switch {
-	case r.IsNobody(n.Name):
+	case placing == meeting.Unplaced, r.IsNobody(n.Name):
 		return "–"
-	case w.MeetingType.IsCongress && w.terms.IsElection(r) && n.Elected:
+	case isCongress && placing == meeting.WonVote:
 		return "Trúng cử"
-	case w.MeetingType.IsCongress && w.terms.IsElection(r) && !slices.Contains(r.Verdict.Tied, n.Name):
+	case isCongress && (placing == meeting.TooFewVotes || placing == meeting.NoSeatLeft):
 		return "Không trúng cử"
-	case !n.Passes:
+	case placing == meeting.TooFewVotes:
 		return w.Localise(lang.Text{"Không đạt", "Too few votes"})
-	case n.Elected:
+	case placing == meeting.WonVote:
 		return w.Localise(lang.Text{"Đạt", prose.UpperFirst(w.verbForWinningVote(r)[lang.English])})
-	case !slices.Contains(r.Verdict.Tied, n.Name):
+	case placing == meeting.NoSeatLeft:
 		return w.Localise(lang.Text{"Đạt, ngoài số lượng", "Not " + w.verbForWinningVote(r)[lang.English]})
-	case r.Settlement == nil || len(r.Settlement.Names) == 0:
+	case placing == meeting.LeftTie:
+		return prose.UpperFirst(w.Localise(lang.Text{"%s, xin rút", "%s, then withdrew"},
+			terms.TiedAdjective(r.Method)))
+	case placing == meeting.StillTied:
 		return prose.UpperFirst(w.Localise(terms.TiedAdjective(r.Method)))
-	case slices.Contains(r.Settlement.Names, n.Name):
+	case placing == meeting.WonTie:
 		return prose.UpperFirst(w.Localise(lang.Same("%s, %s"), w.verbForWinningVote(r),
 			terms.TieBreakLabels[r.Settlement.Way]))
 	}

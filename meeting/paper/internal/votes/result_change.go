@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/terms"
+	"thuky/meeting/tally"
 )
 
 // ChangesTo returns the changes that led to the present result of r, oldest first.
@@ -30,6 +31,7 @@ func (w *Writer) writeResultChanges(r *meeting.Round) {
 	for _, c := range ChangesTo(w.M, r) {
 		w.WriteResultChange(c)
 	}
+	w.writeRewordings(r)
 	isKept := func(id meeting.ID) bool { return id == r.ID || id == r.Sheet }
 	if slices.ContainsFunc(w.M.VotesKeptAsHeld(), isKept) {
 		w.WriteParagraph(w.Localise(lang.Text{
@@ -37,6 +39,40 @@ func (w *Writer) writeResultChanges(r *meeting.Round) {
 			"This vote is recorded as it was held. It relied on earlier entries that have since been corrected.",
 		}))
 	}
+}
+
+// NotedRewordings returns the changes to the words of the result of r that documents disclose.
+func NotedRewordings(m *meeting.Meeting, r *meeting.Round) []meeting.Rewording {
+	return slices.DeleteFunc(m.Rewordings(r), func(c meeting.Rewording) bool {
+		return c.IsSpelling || !m.PrintsFullNotes()
+	})
+}
+
+// writeRewordings writes a paragraph on the [NotedRewordings] of r, if it has any. It never quotes
+// a motion's earlier words, which may have been removed because they were private.
+func (w *Writer) writeRewordings(r *meeting.Round) {
+	var sentences []string
+	for _, c := range NotedRewordings(w.M, r) {
+		note := lang.Text{"“%s” lúc đầu được ghi là “%s”.", "“%s” was first recorded as “%s”."}.With(c.Now, c.Was)
+		switch {
+		case r.Amends != "":
+			note = lang.Text{
+				"Câu chữ của đề nghị sửa đổi đã được sửa sau khi biểu quyết.",
+				"The wording of the amendment was corrected after the vote.",
+			}
+		case r.Title == "":
+			note = lang.Text{
+				"Câu chữ của nội dung này đã được sửa sau khi biểu quyết.",
+				"The wording of the motion was corrected after the vote.",
+			}
+		case c.Was == "":
+			note = lang.Text{
+				"Tên “%s” đã được sửa sau khi công bố kết quả.", "The name “%s” was corrected after the vote.",
+			}.With(c.Now)
+		}
+		sentences = append(sentences, w.Localise(note))
+	}
+	w.WriteParagraph(strings.Join(sentences, " "))
 }
 
 // WriteResultChange writes a paragraph that says how and why a declared result changed, and
@@ -49,7 +85,8 @@ func (w *Writer) WriteResultChange(c meeting.ResultChange) {
 		}
 	} else {
 		sentences = append(sentences, w.SentenceWithReason(w.changeStatement(c), c.Reason),
-			w.replacedRuleSentence(c), w.replacedPapersSentence(c), w.replacedFiguresSentence(c))
+			w.replacedRuleSentence(c), w.replacedPapersSentence(c), w.replacedFiguresSentence(c),
+			w.replacedBaseSentence(c))
 	}
 	sentences = append(sentences, w.replacedOutcomeSentence(c))
 	w.WriteParagraph(strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " "))
@@ -134,10 +171,26 @@ func (w *Writer) replacedPapersSentence(c meeting.ResultChange) string {
 		strings.Join(parts, ", "))
 }
 
+// replacedBaseSentence returns a sentence with the number from which the majority had been
+// calculated. It returns "" unless c changed that number, and it is not a sum of the votes.
+func (w *Writer) replacedBaseSentence(c meeting.ResultChange) string {
+	if c.Before == nil || c.After == nil || !w.M.PrintsFullNotes() {
+		return ""
+	}
+	r, was := c.Before, c.Before.Verdict.Names[0].Base
+	countsVoters := !r.Uncounted() && (r.Rule.Base == tally.Present || r.Rule.Base == tally.Members)
+	if !countsVoters || !haveSameThreshold(r.Verdict.Names) || was == c.After.Verdict.Names[0].Base {
+		return ""
+	}
+	return w.Localise(
+		lang.Text{"Trước khi sửa, tỷ lệ được tính trên %s %s.", "The majority had been calculated on %s %s."},
+		w.terms.VoteCountFormatter(r)(was), terms.MajorityBaseNoun(r.Method, terms.PrintedRule(r)))
+}
+
 // replacedOutcomeSentence returns a sentence with the earlier outcome, or one that says that
-// it did not change. It returns "" for a result that was added.
+// it did not change. It returns "" for a result that was added, or whose winners were only renamed.
 func (w *Writer) replacedOutcomeSentence(c meeting.ResultChange) string {
-	if c.Before == nil {
+	if c.Before == nil || (c.OnlyRenames() && w.M.PrintsFullNotes()) {
 		return ""
 	}
 	if !c.ChangesOutcome() {

@@ -2,7 +2,6 @@ package revise
 
 import (
 	"cmp"
-	"maps"
 	"reflect"
 	"slices"
 
@@ -24,9 +23,7 @@ func (d *Draft) Enter(past *meeting.Meeting, bodies ...meeting.Body) (*meeting.M
 		if err != nil {
 			return nil, err
 		}
-		names, saved := NamesOf(past), NamesOf(d.m) // only a saved name can have been copied
-		maps.DeleteFunc(names, func(id meeting.ID, _ string) bool { return saved[id] == "" })
-		if d.Rename(FindRenames(names, after)...) {
+		if d.Rename(NamesOf(d.m).renames(NamesOf(past), after)...) {
 			if after, err = d.Past(); err != nil {
 				return nil, err
 			}
@@ -51,6 +48,10 @@ func (d *Draft) place(past *meeting.Meeting, b meeting.Body) {
 		}
 	case meeting.NomineeRemoved:
 		d.removeFrom(d.at, refersTo(b.Nominee))
+	case meeting.NomineePositionSet:
+		d.removeFrom(d.at, func(e meeting.Entry) bool {
+			return Is[meeting.NomineePositionSet](e) && refersTo(b.Nominee)(e)
+		})
 	case meeting.InfoChanged:
 		d.followDate(past.Info, b.Info)
 	}

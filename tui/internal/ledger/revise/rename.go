@@ -2,70 +2,17 @@ package revise
 
 import (
 	"bytes"
-	"maps"
 	"reflect"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"thuky/meeting"
-	"thuky/meeting/name"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/text"
 )
-
-// A Rename is a name before and after its correction.
-type Rename struct{ Old, New string }
-
-// Names maps the IDs in a meeting to names. Representatives and heads lack IDs, so they use
-// keys such as "head/0".
-type Names map[meeting.ID]string
-
-// NamesOf returns the names of the members, representatives, officers, guests, nominees and
-// next heads of m.
-func NamesOf(m *meeting.Meeting) Names {
-	names := Names{}
-	for _, u := range m.Units {
-		names[u.ID], names[u.ID+"/representative"] = u.Name, u.Representative.Name
-	}
-	for _, o := range m.Officers {
-		names[o.ID] = o.Person.Name
-	}
-	for _, g := range m.Guests {
-		names[g.ID] = g.Person.Name
-	}
-	for _, t := range m.Titles {
-		for _, n := range t.Nominees {
-			names[n.ID] = n.Name
-		}
-	}
-	if m.Heads != nil {
-		for i, p := range append([]meeting.Person{m.Heads.Head}, m.Heads.Deputies...) {
-			names[meeting.ID("head/"+strconv.Itoa(i))] = p.Name
-		}
-	}
-	maps.DeleteFunc(names, func(_ meeting.ID, name string) bool { return name == "" })
-	return names
-}
-
-// FindRenames compares the names in m with earlier ones, and returns the corrections, sorted.
-// Unless it is a member's, a name that differs in more than one letter may be someone else's,
-// and is left out.
-func FindRenames(before Names, m *meeting.Meeting) (found []Rename) {
-	for id, now := range NamesOf(m) {
-		old := before[id]
-		hasOldName := func(u *meeting.Unit) bool { return u.Name == old }
-		if old == "" || old == now || slices.ContainsFunc(m.Units, hasOldName) {
-			continue
-		}
-		a, b := name.Search(old), name.Search(now)
-		if m.Unit(id) != nil || max(name.Slips(a, b), name.Slips(b, a)) <= 1 {
-			found = append(found, Rename{old, now})
-		}
-	}
-	slices.SortFunc(found, func(a, b Rename) int { return strings.Compare(a.Old, b.Old) })
-	return slices.Compact(found)
-}
 
 // These fields of event payloads hold names. The first hold only a name, and the second may
 // add a title or list several people.
@@ -76,11 +23,14 @@ var (
 	}
 )
 
-// Rename corrects the names wherever an entry copied them, but not in the secretary's own
+// Rename corrects the copies that clearly name the same people, but not the secretary's own
 // words. If nothing copied them, it changes no entry and reports false.
 func (d *Draft) Rename(renames ...Rename) (changed bool) {
 	for _, r := range renames {
 		d.Renames = append(slices.Clip(d.Renames), r)
+		if r.reach == noCopies {
+			continue
+		}
 		entries, copies := d.renamedEntries(r)
 		member := d.typedMemberNamed(r)
 		if copies > 1 || (member != nil && copies > 0) { // one of them gave the name
@@ -121,7 +71,7 @@ func (d *Draft) keepFormerName(before []meeting.Entry, r Rename) {
 
 // renamedEntries returns the entries with the name corrected, and the number of values that had it.
 func (d *Draft) renamedEntries(r Rename) (entries []meeting.Entry, copies int) {
-	others := append(slices.Collect(maps.Values(NamesOf(d.m))), r.New)
+	others := append(NamesOf(d.m).all(), r.New)
 	entries = slices.Clone(d.Entries)
 	start, _, _ := strings.Cut(r.Old, `"`) // the rest is escaped in JSON
 	for i, e := range entries {
@@ -130,7 +80,7 @@ func (d *Draft) renamedEntries(r Rename) (entries []meeting.Entry, copies int) {
 		if !isOwn || !bytes.Contains(raw, []byte(start)) {
 			continue
 		}
-		entries[i].Body = edited(e.Body, func(field string, v reflect.Value) {
+		correct := func(field string, v reflect.Value) {
 			if v.Type() != reflect.TypeFor[string]() {
 				return
 			}
@@ -144,9 +94,27 @@ func (d *Draft) renamedEntries(r Rename) (entries []meeting.Entry, copies int) {
 			if v.String() != old {
 				copies++
 			}
-		})
+		}
+		entries[i].Body = edited(e.Body, r.within(correct))
 	}
 	return entries, copies
+}
+
+// within returns a visitor that applies correct only to the values that r reaches.
+func (r Rename) within(correct func(field string, v reflect.Value)) func(string, reflect.Value) {
+	if r.reach == allCopies {
+		return correct
+	}
+	return func(_ string, v reflect.Value) {
+		isRow := func(field string) bool { return v.FieldByName(field).Equal(reflect.ValueOf(r.row)) }
+		if v.Kind() == reflect.Struct && (isRow("ID") || isRow("Unit")) {
+			visitValues(v, "", func(field string, v reflect.Value) {
+				if field == "Name" || field == "Speaker" {
+					correct(field, v)
+				}
+			})
+		}
+	}
 }
 
 // isProposal reports whether b opens a motion in words that the program proposed.
@@ -211,9 +179,27 @@ func standsWhole(before, after string) bool {
 	return !isInWord && !unicode.IsUpper(nextWord)
 }
 
-// IsLeftInText reports whether the secretary's own words in m, which are never changed for
+// Warnings returns the sentences that tell the secretary where m still has the old name.
+func (r Rename) Warnings(l lang.Speaker, m *meeting.Meeting) (warnings []string) {
+	var places []string
+	others := NamesOf(m).all()
+	for _, x := range label.Mentions(m) {
+		if !r.ReachesAll() && r.replaceIn(x.Name, others) != x.Name {
+			places = append(places, l.T(text.MentionPlaces[x.Place]))
+		}
+	}
+	if places != nil {
+		warnings = append(warnings, l.T(text.NameLeftUnclear, r.Old, strings.Join(slices.Compact(places), ", ")))
+	}
+	if r.reach != noCopies && r.isLeftInText(m) {
+		warnings = append(warnings, l.T(text.NameLeftInText, r.Old))
+	}
+	return warnings
+}
+
+// isLeftInText reports whether the secretary's own words in m, which are never changed for
 // her, still have the old name.
-func (r Rename) IsLeftInText(m *meeting.Meeting) bool {
+func (r Rename) isLeftInText(m *meeting.Meeting) bool {
 	var texts []string
 	for _, key := range m.EditedEntryKeys() {
 		texts = append(texts, m.Wording(key).Lines...)

@@ -103,6 +103,16 @@ func newDirectory(m *meeting.Meeting) directory {
 	for _, g := range m.Guests {
 		add(g.Person.Name, true)
 	}
+	for _, other := range Mentions(m) { // they need their whole name, so that they cannot replace a newcomer
+		if seen[other.Name] || other.Place == InAgenda || !strings.Contains(other.Name, " ") {
+			continue
+		}
+		tokens := tokenize(other.Name)
+		if _, length := d.match(tokens, false); length < min(2, len(tokens)) {
+			add(other.Name, false)
+		}
+		seen[other.Name] = true
+	}
 	return d
 }
 

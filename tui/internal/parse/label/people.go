@@ -226,7 +226,7 @@ func identify(m *meeting.Meeting, l *meeting.DetailLine, newID func() meeting.ID
 	})
 	for i, p := range l.People {
 		at := slices.IndexFunc(earlier, func(old meeting.NamedPerson) bool {
-			return isRespelling(old.Person.Name, p.Person.Name)
+			return name.IsRespelling(old.Person.Name, p.Person.Name)
 		})
 		switch {
 		case p.ID != "":
@@ -243,15 +243,9 @@ func identify(m *meeting.Meeting, l *meeting.DetailLine, newID func() meeting.ID
 // nil if there is none.
 func SimilarMember(m *meeting.Meeting, p meeting.NamedPerson) *meeting.Unit {
 	for _, u := range m.Units {
-		if u.ID != p.ID && u.Status == meeting.Unmarked && isRespelling(u.Name, p.Person.Name) {
+		if u.ID != p.ID && u.Status == meeting.Unmarked && name.IsRespelling(u.Name, p.Person.Name) {
 			return u
 		}
 	}
 	return nil
-}
-
-// isRespelling reports whether two names differ in at most one letter in five.
-func isRespelling(old, updated string) bool {
-	old, updated = name.Search(old), name.Search(updated)
-	return max(name.Slips(old, updated), name.Slips(updated, old)) <= max(1, len(old)/5)
 }

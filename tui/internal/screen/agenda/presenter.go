@@ -17,7 +17,7 @@ import (
 // names the presenter is then added at the start of the item's minutes.
 func PresenterForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	expected, _ := c.Meeting.ExpectedPresenter(it)
-	field := people.KnownNameField(c, dialog.Field{
+	field := people.NameField(c, dialog.Field{
 		Label: text.Presenter, Value: expected.Name, ValueIsDefault: true, Hint: c.T(text.PresenterHint),
 	})
 	return c.FieldForm(it.Name, field, func(presenter string) (request.Request, error) {

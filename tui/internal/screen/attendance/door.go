@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -48,7 +49,7 @@ func doorRegistrationPicker(c *ui.Context, lastArrivalNote string) *dialog.Pick 
 		return ui.BuildDialog(func() dialog.Dialog { return proxyGiverPicker(c, meeting.Party{Name: typed}) })
 	}
 	title := c.T(text.DoorTitle, ui.JoinParts(summary.Text, summary.Outcome.Text))
-	return dialog.NewPick(title, options, newHolder).WarnIfNotMember()
+	return dialog.NewPick(title, options, newHolder).ForNames(people.NomineeField(c, dialog.Field{}))
 }
 
 // memberArrivalOption returns the picker option that marks the member u as

@@ -209,7 +209,7 @@ func officerForm(
 		func(o *meeting.Officer, r meeting.Role) { o.Role = r })
 	role.SkipInitialFocus = true
 	person := people.PersonQuestions(c, o.Person, func(o *meeting.Officer) *meeting.Person { return &o.Person })
-	person.Name.Field = people.OfficerField(c, person.Name.Field)
+	person.ExpectKnownPerson()
 	if title == text.OfficerAdd {
 		chosenRole := ui.FromAnswers(func(o meeting.Officer) meeting.Role { return o.Role }, role)
 		person.Name.OnList = func(v, rows []string) request.Request {

@@ -9,10 +9,10 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// proxyAndPostalVotesDialog returns a dialog that lists the proxies and postal
+// ProxiesDialog returns a dialog that lists the proxies and postal
 // votes of absent members. The user can add or withdraw one. If there are none,
 // it returns the form that adds one.
-func proxyAndPostalVotesDialog(c *ui.Context) dialog.Dialog {
+func ProxiesDialog(c *ui.Context) dialog.Dialog {
 	// Owners and shareholders often send their forms in days ahead.
 	start := proxyOrPostalAnswers{holderExpected: c.Meeting.IsWeighted() && c.Meeting.Phase() == meeting.Planned}
 	if len(c.Meeting.Holdings) == 0 {

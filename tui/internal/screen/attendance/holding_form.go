@@ -137,12 +137,7 @@ func proxyHolderQuestion(c *ui.Context, initialHolder meeting.Party) holdingQues
 			h.Holder = memberOrOutsiderNamed(c.Meeting, s)
 			return nil
 		})
-	q.Field = people.KnownNameField(c, q.Field)
-	for _, h := range c.Meeting.Holdings {
-		if h.Holder.Name != "" && !slices.Contains(q.KnownNames[q.MemberCount:], h.Holder.Name) {
-			q.KnownNames = append(slices.Clip(q.KnownNames), h.Holder.Name)
-		}
-	}
+	q.Field = people.NameField(c, q.Field)
 	return q
 }
 
@@ -170,8 +165,9 @@ func absentVoterNamesQuestion(c *ui.Context, initialAnswer meeting.Party) holdin
 			}
 			return nil
 		})
-	q.Field = people.KnownNameField(c, q.Field)
+	q.Field = people.NameField(c, q.Field)
 	q.MultipleNames = !c.Meeting.HasPartialMemberList()
+	q.OnlyKnownNames = q.MultipleNames && len(c.Meeting.Units) > 0
 	return q
 }
 

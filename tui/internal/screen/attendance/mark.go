@@ -1,13 +1,13 @@
 package attendance
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
-	"thuky/tui/internal/screen/people"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -198,11 +198,48 @@ func excuseForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 }
 
 // substituteForm returns a form that names a substitute for u and the document
-// that authorises them.
+// that authorises them. A substitute who arrives during the meeting makes u present.
 func substituteForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	type named = meeting.SubstituteNamed
 	person := people.PersonQuestions(c, u.Substitute, func(b *named) *meeting.Person { return &b.Person })
 	questions := append(person.All(), ui.TextQuestion(text.Authority, u.Authority, c.T(text.AuthorityHint),
 		func(b *named) *string { return &b.Authority }))
-	return ui.EventForm(c, c.T(text.SubstituteName)+": "+u.Name, questions, named{Unit: u.ID}, ui.AsPayload)
+	submit := func(b named) (request.Request, error) {
+		present := meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Present}
+		arrives := !b.Person.IsZero() && (u.Substitute.IsZero() || u.Status == meeting.Unmarked)
+		if arrives && c.Meeting.Phase() == meeting.Running && c.Meeting.Check(present, c.Clock()) == nil {
+			return requestToSaveEventsIfValid(c, []meeting.Body{b, present}, nil)
+		}
+		return c.CheckedRecord(b)
+	}
+	return ui.QuestionForm(c.Explain, c.T(text.SubstituteName)+": "+u.Name, questions, named{Unit: u.ID}, submit)
+}
+
+// MarkRest returns a request that records mark for the members who are still expected. Before the
+// first vote, marking them present finishes the roll call, so that they are not late.
+func MarkRest(mark meeting.UnitsMarked) request.Request {
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		hasBegun := c.Meeting.Counted(meeting.Unmarked) < len(c.Meeting.Units)
+		wouldBeLate := mark.Status == meeting.Present && hasBegun && !c.Meeting.RollCalled().IsZero()
+		if wouldBeLate && len(c.Meeting.Rounds) == 0 && !c.IsPast {
+			if record, err := markAtRollCall(c, mark); err == nil {
+				return record
+			}
+		}
+		return ui.Record{Body: mark}
+	})
+}
+
+// markAtRollCall returns a request that adds mark to the first roll call.
+func markAtRollCall(c *ui.Context, mark meeting.UnitsMarked) (request.Request, error) {
+	d := c.NewCorrection()
+	d.GoToRollCall()
+	past, err := d.Past()
+	if err == nil {
+		_, err = d.Enter(past, mark)
+	}
+	if err = cmp.Or(err, c.CheckCorrectable()); err != nil {
+		return nil, err
+	}
+	return c.CheckedCorrection(d)
 }

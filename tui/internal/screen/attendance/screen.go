@@ -91,9 +91,10 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 	find.HideFromHelp = false // it is the quickest way through a roll call
 
 	u := c.Meeting.Units[a.members.Index]
-	expected := people.MemberIDs(c.Meeting.ExpectedMembers())
-	markRest := c.BulkRecordAction(len(expected), []string{"ctrl+a"}, text.MarkRest,
-		meeting.UnitsMarked{Units: expected, Status: meeting.Present}).AsStep(meeting.Due{Duty: meeting.MarkAttendance})
+	rest := meeting.UnitsMarked{Units: people.MemberIDs(c.Meeting.ExpectedMembers()), Status: meeting.Present}
+	markRest := c.BulkRecordAction(len(rest.Units), []string{"ctrl+a"}, text.MarkRest, rest).
+		AsStep(meeting.Due{Duty: meeting.MarkAttendance})
+	markRest.Do = func() request.Request { return MarkRest(rest) }
 	chooseStatus := ui.DialogAction(
 		[]string{"enter"}, text.MarkOther,
 		c.CheckFunc(meeting.SubstituteNamed{Unit: u.ID, Person: probePerson}),
@@ -187,7 +188,7 @@ func GlobalActions(c *ui.Context) []ui.Action {
 		ui.DialogAction(nil, text.OtherPersonAdd, isOpen, func() dialog.Dialog { return addNonMemberForm(c) }),
 		ui.DialogAction(nil, text.GroupsName, canSetGroups, func() dialog.Dialog { return attendeeGroupsForm(c) }),
 		headCountAction(c),
-		ui.DialogAction(nil, text.HoldingsName, isOpen, func() dialog.Dialog { return proxyAndPostalVotesDialog(c) }),
+		ui.DialogAction(nil, text.HoldingsName, isOpen, func() dialog.Dialog { return ProxiesDialog(c) }),
 		ui.DialogAction(nil, text.WeightingName, isOpen, func() dialog.Dialog { return voteWeightSettingsForm(c) }),
 		DoorRegistrationAction(c),
 		ui.DialogAction(nil, text.QuorumBasisName, isOpen, func() dialog.Dialog { return quorumBasisPicker(c) }),

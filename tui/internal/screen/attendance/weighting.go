@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"cmp"
 	"slices"
 
 	"thuky/meeting"
@@ -76,6 +77,17 @@ func stakeField(c *ui.Context, u *meeting.Unit) dialog.Field {
 	return dialog.Field{
 		Label: lang.Same(label), Value: formatStake(c.Frame, ui.OrZero(u).Stake), Hidden: !c.Meeting.IsWeighted(),
 	}
+}
+
+// StakeForm returns a form for the amount, such as shares, that decides how many votes u has.
+func StakeForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
+	return c.FieldEventForm(u.Name, stakeField(c, u), func(typed string) (meeting.Body, error) {
+		change, err := stakeChangePayload(c, u.ID, typed)
+		if change == nil {
+			return nil, cmp.Or(err, meeting.ErrNoChange)
+		}
+		return *change, nil
+	})
 }
 
 // stakeChangePayload returns the event payload that sets a member's stake to

@@ -162,12 +162,6 @@ func InvalidReasonsText(f widget.Frame, v tally.Verdict) string {
 // seats.
 func IsTied(v tally.Verdict, name string) bool { return slices.Contains(v.Tied, name) }
 
-// inUnsettledTie reports whether name is tied and no winner of the tie has been
-// named.
-func inUnsettledTie(r *meeting.Round, v tally.Verdict, name string) bool {
-	return IsTied(v, name) && (r.Settlement == nil || len(r.Settlement.Names) == 0)
-}
-
 // TopResultLines returns at most n lines with the votes of the leading names.
 // If some names do not fit, the last line gives their number. It returns nil if
 // one number of votes does not explain a name's result.

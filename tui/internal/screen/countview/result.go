@@ -40,7 +40,7 @@ func ResultTable(
 		fullScale = max(fullScale, x.Base, x.Agree+x.Disagree+x.None+x.Uncounted)
 	}
 	bar := func(x tally.NameResult) widget.Bar {
-		passes := x.Passes && !inUnsettledTie(r, v, x.Name)
+		passes := x.Passes && r.PlacingOf(v, x) != meeting.StillTied
 		return widget.Bar{Votes: x.Agree, Need: x.Needed, Total: fullScale, Good: passes}
 	}
 	votes := widget.Column{Width: max(2, len(r.FormatVotes(f.Lang, fullScale))+r.Weighting.Decimals), AlignRight: true}
@@ -102,7 +102,7 @@ func outcomeSymbol(r *meeting.Round, v tally.Verdict, x tally.NameResult) widget
 	case r.RatesEveryCandidate(): // the outcome is in words
 	case roomview.IsSuccessful(r, x):
 		return widget.Good.Span("✓")
-	case inUnsettledTie(r, v, x.Name):
+	case r.PlacingOf(v, x) == meeting.StillTied:
 		return widget.Warning.Span("=")
 	}
 	return widget.Span{}
@@ -125,7 +125,7 @@ func arithmeticText(f widget.Frame, r *meeting.Round, v tally.Verdict, x tally.N
 	if _, same := roomview.CommonThreshold(v); !same && x.Needed > 0 {
 		sentences = append(sentences, text.Capitalise(f.T(text.OfNeeded, r.FormatVotes(f.Lang, x.Needed)))+".")
 	}
-	if final && inUnsettledTie(r, v, x.Name) {
+	if final && r.PlacingOf(v, x) == meeting.StillTied {
 		sentences = append(sentences, f.T(text.AdaptToVotingMethod(r.Method, text.TiedName)))
 	}
 	sentences = append(sentences, otherVotesText(f, r, v, x))

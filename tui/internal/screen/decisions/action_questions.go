@@ -70,13 +70,15 @@ func (q actionQuestions) all() []actionQuestion {
 // ownerQuestion returns the question about the owners of an action.
 func ownerQuestion(c *ui.Context, owner string) actionQuestion {
 	field := dialog.Field{Label: text.DirectiveOwner, Value: owner, Hint: c.T(text.DirectiveOwnerHint)}
-	return ui.TextFieldQuestion(people.OwnersField(c, field), func(a *actionAnswers) *string { return &a.owner })
+	field.MultipleNames = true
+	return ui.TextFieldQuestion(people.NameField(c, field), func(a *actionAnswers) *string { return &a.owner })
 }
 
 // helpersQuestion returns the question about who helps the owners of an action.
 func helpersQuestion(c *ui.Context, helpers string) actionQuestion {
 	field := dialog.Field{Label: text.ActionHelpers, Value: helpers, Hint: c.T(text.ActionHelpersHint)}
-	return ui.TextFieldQuestion(people.OwnersField(c, field), func(a *actionAnswers) *string { return &a.helpers })
+	field.MultipleNames = true
+	return ui.TextFieldQuestion(people.NameField(c, field), func(a *actionAnswers) *string { return &a.helpers })
 }
 
 // dueDateQuestion returns the question about a due date. The initial value is given

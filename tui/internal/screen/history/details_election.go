@@ -70,6 +70,9 @@ func (d describer) electionEventDetails(s meeting.Step) *eventDetails {
 		return new(d.noteDetails(ui.OrZero(d.before().Title(b.Title)).Name, b.NobodyStood))
 	case meeting.PostponementRemoved:
 		return &eventDetails{subject: ui.OrZero(d.before().Title(b.Title)).Name}
+	case meeting.NomineePositionSet:
+		nominee := meeting.ListedNominee{Title: b.Title, Nominee: b.Nominee}
+		return &eventDetails{subject: d.listedNomineeName(nominee), extra: func() string { return b.Position }}
 	case meeting.NomineesGrouped:
 		return &eventDetails{
 			subject: b.Group.Name, extra: func() string { return d.describeNomineeGroup(b) },

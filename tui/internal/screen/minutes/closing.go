@@ -59,6 +59,7 @@ func confirmClosingRequest(begun []meeting.Body) request.Request {
 func confirmSigning(c *ui.Context) dialog.Dialog {
 	lines := slices.Concat(
 		[]string{c.T(text.SignLine)}, pageHeadLines(c), privateNoteReminderLines(c),
+		rewordedResults(c).withHeading(c.T(text.SignReworded)),
 		warningList(c).withHeading(c.T(text.WarningsHeading)),
 		omissionList(c).withHeading(c.T(text.MissingHeading)),
 		untidyTextReminderLines(c))
@@ -66,7 +67,7 @@ func confirmSigning(c *ui.Context) dialog.Dialog {
 	if edit, needed := paper.OrderToSign(c.Meeting); needed {
 		order = append(order, edit)
 	}
-	name, record := c.T(text.SignName), recordAfter(c, order, meeting.MinutesSigned{})
+	name, record := c.T(text.SignName), recordAfter(c, order, c.Meeting.Sign())
 	return dialog.NewConfirm(text.Capitalise(name)+"?", lines, name, record).Guarded()
 }
 

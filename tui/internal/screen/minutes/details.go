@@ -45,7 +45,7 @@ func ChangeChairAction(c *ui.Context) ui.Action {
 
 // changeChairForm returns a form that records who takes over the chair.
 func changeChairForm(c *ui.Context) dialog.Dialog {
-	field := people.KnownNameField(c, dialog.Field{Label: text.ChairWho, Hint: c.T(text.ChairHint)})
+	field := people.NameField(c, dialog.Field{Label: text.ChairWho, Hint: c.T(text.ChairHint)})
 	return c.FieldEventForm(text.Capitalise(c.T(text.ChairHand)), field, func(who string) (meeting.Body, error) {
 		return meeting.ChairTaken{Who: who}, nil
 	})

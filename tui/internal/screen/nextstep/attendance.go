@@ -39,7 +39,7 @@ func attendanceStep(s situation) (lang.Text, handler) {
 func markRestPicker(c *ui.Context, rest []*meeting.Unit) dialog.Dialog {
 	names := ui.JoinNames(rest, func(u *meeting.Unit) string { return u.Name })
 	mark := func(label lang.Text, status meeting.Status) dialog.Option {
-		marked := ui.Record{Body: meeting.UnitsMarked{Units: people.MemberIDs(rest), Status: status}}
+		marked := attendance.MarkRest(meeting.UnitsMarked{Units: people.MemberIDs(rest), Status: status})
 		return dialog.Option{Label: c.T(label, len(rest)), Note: names, Result: marked}
 	}
 	options := []dialog.Option{

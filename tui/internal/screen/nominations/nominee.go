@@ -3,17 +3,18 @@ package nominations
 import (
 	"cmp"
 	"slices"
-
-	"thuky/meeting/lang"
-	"thuky/tui/internal/screen/scores"
-	"thuky/tui/internal/widget/request"
+	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/meeting/roster"
 	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/scores"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // editAction returns the action that edits the selected nomination or, before
@@ -62,7 +63,7 @@ func (n *Screen) editAction(c *ui.Context, t *meeting.Title) ui.Action {
 // nominations are open, it can also change who was nominated.
 func EditNomineeForm(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) dialog.Dialog {
 	oldName := c.Meeting.NomineeName(nom)
-	type answers struct{ proposer, reason, name string }
+	type answers struct{ proposer, reason, name, position string }
 	proposer := ui.TextQuestion(text.NominatedBy, nom.By, c.T(text.NominatedByHint),
 		func(a *answers) *string { return &a.proposer })
 	proposer.Field = people.PresentMemberField(c, proposer.Field)
@@ -73,11 +74,16 @@ func EditNomineeForm(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) dial
 		questions = append(questions, ui.TextFieldQuestion(reason, func(a *answers) *string { return &a.reason }))
 	}
 	if !listClosed {
-		nominee := people.KnownNameField(c, dialog.Field{Label: text.ColNominee, Value: oldName})
+		nominee := people.NomineeField(c, dialog.Field{Label: text.ColNominee, Value: oldName})
 		questions = append(questions, ui.TextFieldQuestion(nominee, func(a *answers) *string { return &a.name }))
 	}
+	if nom.Unit == "" && nom.Position != "" {
+		questions = append(questions,
+			ui.TextQuestion(text.Office, nom.Position, "", func(a *answers) *string { return &a.position }))
+	}
 	title := text.Capitalise(c.T(text.NomineeEdit)) + ": " + oldName
-	return ui.EventForm(c, title, questions, answers{name: oldName}, func(a answers) (meeting.Body, error) {
+	start := answers{name: oldName, position: nom.Position}
+	return ui.QuestionForm(c.Explain, title, questions, start, func(a answers) (request.Request, error) {
 		b := meeting.NomineeChanged{Title: t.ID, NewNominee: nom.NewNominee, Reason: nom.Reason}
 		b.By = a.proposer
 		if !eligible {
@@ -86,7 +92,15 @@ func EditNomineeForm(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) dial
 		if a.name != oldName {
 			b.Unit, b.Name = memberOrName(c.Meeting, a.name)
 		}
-		return b, nil
+		if a.position == nom.Position {
+			return c.CheckedRecord(b)
+		}
+		position := meeting.NomineePositionSet{Title: t.ID, Nominee: nom.ID, Position: a.position}
+		if b.NewNominee == nom.NewNominee && b.Reason == nom.Reason {
+			return c.CheckedRecord(position)
+		}
+		position.With = true
+		return ui.RecordAll{Bodies: []meeting.Body{b, position}}, c.Meeting.Check(b, c.Now)
 	})
 }
 
@@ -175,7 +189,7 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 		record, _ := chosen.(ui.Record)
 		nomination, _ := record.Body.(meeting.Nominated)
 		return proposerForm(c, t, nomination.NewNominee)
-	}).WarnIfNotMember().StartAtEnabled().OnList(func(rows []string) request.Request {
+	}).ForNames(people.NomineeField(c, dialog.Field{})).StartAtEnabled().OnList(func(rows []string) request.Request {
 		return ui.OpenDialog{Dialog: nomineeListForm(c, t, rows)}
 	})
 	for _, key := range []string{ResultWithoutCountKey, "-"} { // shortcuts of the screen behind the picker
@@ -188,16 +202,48 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 // list for t.
 func nomineeListForm(c *ui.Context, t *meeting.Title, rows []string) dialog.Dialog {
 	return people.NameListForm(c, c.T(text.Nominate)+": "+t.Name, rows, func(lines []string) []meeting.Body {
-		b := meeting.NominatedAll{Title: t.ID}
-		for _, line := range lines {
-			nominee := meeting.NewNominee{ID: c.NewID(), Name: line}
-			if u := people.MemberOfLine(c.Meeting, line); u != nil {
-				nominee.Unit, nominee.Name = u.ID, ""
-			}
-			b.Nominees = append(b.Nominees, nominee)
-		}
-		return []meeting.Body{b}
+		return nominationsOfLines(c, t, lines)
 	}).WithWarningFunc(people.MemberListWarning(c))
+}
+
+// nominationsOfLines returns the event payloads that nominate the people in the lines of a list
+// for t. A position stays out of the name, unless it is needed to tell namesakes apart.
+func nominationsOfLines(c *ui.Context, t *meeting.Title, lines []string) []meeting.Body {
+	uses := map[string]int{}
+	for _, n := range t.Nominees {
+		uses[name.Fold(c.Meeting.NomineeName(n))]++
+	}
+	for _, line := range lines {
+		called, _ := cutPosition(line)
+		uses[name.Fold(called)]++
+	}
+	all := meeting.NominatedAll{Title: t.ID}
+	var positions []meeting.Body
+	for _, line := range lines {
+		called, position := cutPosition(line)
+		n := meeting.NewNominee{ID: c.NewID(), Name: called}
+		if u := people.MemberOfLine(c.Meeting, line); u != nil {
+			n.Unit, n.Name = u.ID, ""
+		} else if position != "" {
+			positions = append(positions,
+				meeting.NomineePositionSet{Title: t.ID, Nominee: n.ID, Position: position, With: true})
+			if uses[name.Fold(called)] > 1 {
+				n.Name += " (" + position + ")"
+			}
+		}
+		all.Nominees = append(all.Nominees, n)
+	}
+	return append([]meeting.Body{all}, positions...)
+}
+
+// cutPosition splits a line such as "Amy Ash, Teacher". It returns the whole line and "" if the
+// comma belongs to the name, as in "Ash, Amy" or the name of a department.
+func cutPosition(line string) (called, position string) {
+	called, position, _ = strings.Cut(line, ",")
+	if roster.Person(called).Name == "" || strings.Contains(roster.Row{Unit: line}.Person().Unit, ",") {
+		return line, ""
+	}
+	return strings.TrimSpace(called), strings.TrimSpace(position)
 }
 
 // proposerForm returns the field for who proposes a nominee for the election or

@@ -139,7 +139,7 @@ func chooseWinnersDialog(
 // award t, which has no nominees. The names are recorded as nominees together
 // with the result.
 func winnerNamesForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
-	field := people.KnownNameField(c, dialog.Field{Label: text.StatedWinners})
+	field := people.NameField(c, dialog.Field{Label: text.StatedWinners})
 	if t.Rule.Quota != 1 {
 		field.Lines, field.Hint = 5, c.T(text.StatedWinnersHint)
 	}

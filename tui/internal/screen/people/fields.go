@@ -3,9 +3,12 @@ package people
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/meeting/roster"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -30,50 +33,68 @@ func resolvePerson(c *ui.Context, previous meeting.Person, typedName string) mee
 	return previous
 }
 
-// KnownNames returns the names of all members and known persons, without
-// duplicates, for completion.
-func KnownNames(c *ui.Context) []string {
-	var out []string
-	isMember := map[string]bool{} // so that a person who is a member is listed once
-	for _, u := range c.Meeting.Units {
-		out = append(out, u.Name)
-		isMember[u.Name] = true
+// NameField returns the form field fd for a name. It completes from everybody whom the meeting has
+// named in public business, and accepts a new name. Set MultipleNames in fd to allow a list.
+func NameField(c *ui.Context, fd dialog.Field) dialog.Field {
+	return withNames(c, fd, c.Meeting.Units, meeting.Person.Called)
+}
+
+// NomineeField is like [NameField], but completes names without their honorifics.
+func NomineeField(c *ui.Context, fd dialog.Field) dialog.Field {
+	return withNames(c, fd, c.Meeting.Units, bareName)
+}
+
+func bareName(p meeting.Person) string { return p.Name }
+
+// withNames returns fd with the names to complete: the given members, the [KnownPersons] as call
+// names them, and then the names that were typed elsewhere.
+func withNames(c *ui.Context, fd dialog.Field, members []*meeting.Unit, call func(meeting.Person) string) dialog.Field {
+	var names []string
+	isListed := map[string]bool{}
+	for _, u := range members {
+		names, isListed[u.Name] = append(names, u.Name), true
 	}
-	for _, p := range KnownPersons(c) {
-		if !isMember[p.Name] {
-			out = append(out, p.Called())
+	persons := KnownPersons(c)
+	for _, p := range persons {
+		if !isListed[p.Name] {
+			names = append(names, call(p))
 		}
 	}
-	return uniqueNames(out)
-}
-
-// NameField returns the form field fd with auto-completion for the names of
-// members and other known persons.
-func NameField(c *ui.Context, fd dialog.Field) dialog.Field {
-	fd.KnownNames, fd.IsName = KnownNames(c), true
-	fd.MemberCount, fd.MembersArePersons = len(c.Meeting.Units), c.Meeting.Info.Form.Persons
+	isEdited := func(s string) bool { return s == fd.Value } // its correction is no near miss
+	typed := slices.DeleteFunc(typedNames(c.Meeting.Public(), persons), isEdited)
+	fd.KnownNames, fd.SuggestedCount, fd.IsName = append(uniqueNames(names), typed...), len(typed), true
+	fd.MemberCount, fd.MembersArePersons = len(members), c.Meeting.Info.Form.Persons
 	return fd
 }
 
-// KnownNameField is like [NameField], but asks for confirmation of an unknown
-// name if all members are listed. Use it for names that the audience will see,
-// where an unknown name is usually a typing error.
-func KnownNameField(c *ui.Context, fd dialog.Field) dialog.Field {
-	fd = NameField(c, fd)
-	if listsEveryMember(c.Meeting) {
-		fd.NameWarning = func(string) error { return nil }
+// typedNames returns the names in the business of m, apart from those of its members and of the
+// listed people.
+func typedNames(m *meeting.Meeting, listed []meeting.Person) (names []string) {
+	isListed := map[string]bool{}
+	for _, u := range m.Units {
+		isListed[u.Name] = true
 	}
-	return fd
+	for _, p := range listed {
+		isListed[cmp.Or(p.Name, p.Office)], isListed[p.Called()] = true, true
+	}
+	for _, x := range label.Mentions(m) {
+		bare := roster.Person(x.Name).Name
+		isRole := x.Place == label.InAgenda && (!strings.Contains(bare, " ") || roster.IsOffice(x.Name))
+		if !isRole && !isListed[x.Name] && (bare == "" || !isListed[bare]) {
+			names = append(names, x.Name)
+		}
+	}
+	return uniqueNames(names)
 }
 
 // listsEveryMember reports whether m has a full member list. If not, an unknown
 // name is no sign of a mistake.
 func listsEveryMember(m *meeting.Meeting) bool { return len(m.Units) > 0 && !m.HasPartialMemberList() }
 
-// PresentMemberField is like [KnownNameField]. If the members are individuals,
+// PresentMemberField is like [NameField]. If the members are individuals,
 // the field also asks for confirmation when the named member is not present.
 func PresentMemberField(c *ui.Context, fd dialog.Field) dialog.Field {
-	fd = KnownNameField(c, fd)
+	fd = NameField(c, fd)
 	if !c.Form.Persons || !listsEveryMember(c.Meeting) {
 		return fd
 	}
@@ -88,42 +109,11 @@ func PresentMemberField(c *ui.Context, fd dialog.Field) dialog.Field {
 	return fd
 }
 
-// OfficerField configures the form field fd for the name of an officer, such as
-// the chair, who need not be a member. Typing part of a known name selects that
-// person. The user must confirm an unknown name, unless the member list
-// contains no personal names, as in a list of organisations only.
-func OfficerField(c *ui.Context, fd dialog.Field) dialog.Field {
-	fd.MemberCount, fd.MembersArePersons, fd.MayBeOutsider = len(fd.KnownNames), true, true
-	hasName := func(u *meeting.Unit) bool { return u.Attendee().Name != "" }
-	if slices.ContainsFunc(c.Meeting.Units, hasName) && listsEveryMember(c.Meeting) {
-		fd.NameWarning = func(string) error { return nil }
-	}
-	return fd
-}
-
-// OwnersField is like [NameField], but accepts several names, such as those of
-// the people who are responsible for a task.
-func OwnersField(c *ui.Context, fd dialog.Field) dialog.Field {
-	fd = NameField(c, fd)
-	fd.MultipleNames = true
-	return fd
-}
-
-// knownPersonNames returns the distinct names of the [KnownPersons], without
-// honorifics or offices.
-func knownPersonNames(c *ui.Context) []string {
-	var out []string
-	for _, p := range KnownPersons(c) {
-		out = append(out, p.Name)
-	}
-	return uniqueNames(out)
-}
-
-// KnownPersons returns the meeting's guests, then its officers, then the person
+// KnownPersons returns the meeting's heads, guests and officers, then the person
 // who attends for each member. If the member is an organisation, its name is
 // added to that person's job title.
 func KnownPersons(c *ui.Context) []meeting.Person {
-	var out []meeting.Person
+	out := label.Heads(c.Meeting.Public())
 	for _, g := range c.Meeting.Guests {
 		out = append(out, g.Person)
 	}
@@ -145,3 +135,6 @@ func uniqueNames(names []string) []string {
 		return duplicate
 	})
 }
+
+// KnownNames returns the names that a [NameField] completes.
+func KnownNames(c *ui.Context) []string { return NameField(c, dialog.Field{}).KnownNames }

@@ -19,6 +19,12 @@ type Questions[T any] struct {
 // All returns the questions in the order in which a form must ask them.
 func (q Questions[T]) All() []ui.Question[T] { return []ui.Question[T]{q.Honorific, q.Name, q.Office} }
 
+// ExpectKnownPerson lets any part of a listed person's name select them. Otherwise a capitalised
+// part is taken for a new name, unless the members are people.
+func (q *Questions[T]) ExpectKnownPerson() {
+	q.Name.MemberCount, q.Name.MembersArePersons = len(q.Name.KnownNames)-q.Name.SuggestedCount, true
+}
+
 // PersonQuestions returns the form questions for the honorific, name and office of p.
 // Entering a known name fills in that person's office. The target function returns
 // a pointer to the person who receives the answers.
@@ -31,6 +37,9 @@ func PersonQuestions[T any](c *ui.Context, p meeting.Person, target func(*T) *me
 			*typed = splitName(p, meeting.Person{Honorific: typed.Honorific, Name: typed.Name, Office: office})
 			return nil
 		}),
+	}
+	if c.Form.Persons {
+		q.ExpectKnownPerson()
 	}
 	q.Honorific.SkipInitialFocus = true
 	q.Honorific.Check = func(v []string) error { // an honorific without a name would be dropped
@@ -54,8 +63,9 @@ func HeadQuestions[T any](c *ui.Context, p meeting.Person, target func(*T) *meet
 			members = append(members, u.Name)
 		}
 	}
-	q.Name.KnownNames = uniqueNames(append(q.Name.KnownNames, members...))
-	q.Name.Field = OfficerField(c, q.Name.Field)
+	listed := len(q.Name.KnownNames) - q.Name.SuggestedCount
+	q.Name.KnownNames = uniqueNames(slices.Insert(q.Name.KnownNames, listed, members...))
+	q.ExpectKnownPerson()
 	for _, detail := range []*ui.Question[T]{&q.Honorific, &q.Office} {
 		ofPerson := detail.DeriveValue
 		detail.DeriveValue = func(v []string) string {
@@ -71,16 +81,16 @@ func HeadQuestions[T any](c *ui.Context, p meeting.Person, target func(*T) *meet
 // personNameField returns the form field for the name of p, which completes the
 // names of known persons.
 func personNameField(c *ui.Context, p meeting.Person) dialog.Field {
-	field := dialog.Field{Label: text.PersonName, Value: p.Name, KnownNames: knownPersonNames(c), IsName: true}
+	field := withNames(c, dialog.Field{Label: text.PersonName, Value: p.Name}, nil, bareName)
 	attends := func(u *meeting.Unit) bool { return u.Name == p.Name || u.Attendee().Name == p.Name }
 	if !slices.ContainsFunc(c.Meeting.Units, attends) { // completion must not restore the spelling that she corrects
-		field.KnownNames = slices.DeleteFunc(field.KnownNames, func(s string) bool { return s == p.Name })
+		listed := field.KnownNames[:len(field.KnownNames)-field.SuggestedCount]
+		if i := slices.Index(listed, p.Name); i >= 0 {
+			field.KnownNames = slices.Delete(field.KnownNames, i, i+1)
+		}
 	}
 	field.ExtractName = func(typed string) string {
 		return splitName(meeting.Person{}, meeting.Person{Name: typed}).Name
-	}
-	if c.Form.Persons { // part of a name is enough to select a person
-		field.MemberCount, field.MembersArePersons = len(field.KnownNames), true
 	}
 	return field
 }

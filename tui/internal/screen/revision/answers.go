@@ -97,6 +97,9 @@ func (a *answers) addSubject(s ui.Subject) (name string) {
 		a.addElection(t)
 		return cmp.Or(name, t.Name)
 	}
+	if s.Scores {
+		a.addScores()
+	}
 	if s.Passage != "" {
 		return a.addPassage(s.Passage)
 	}
@@ -166,6 +169,11 @@ func (a *answers) addEverything() {
 	a.addDateAndTimes()
 	a.addHeads()
 	a.addSigners()
+	a.addScores()
+	a.addStakes()
+	if len(a.Meeting.Rounds) > 0 {
+		a.addProxies(a.Meeting.Rounds[0])
+	}
 	if a.Meeting.Phase() != meeting.Planned {
 		a.addList(a.T(text.WrongForgotten), func(list *answers) {
 			for _, it := range a.Meeting.Items {

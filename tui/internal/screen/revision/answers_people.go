@@ -9,6 +9,7 @@ import (
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/history"
 	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -107,6 +108,9 @@ func (a *answers) addMember(u *meeting.Unit) {
 		a.add(text.WrongAttendance, rollCall(u.ID).start)
 	}
 	a.add(text.WrongName, editPerson(u.ID).start)
+	if a.Meeting.IsWeighted() {
+		a.add(a.stakeLabel(), editStake(u.ID).start)
+	}
 	if !u.Arrived().IsZero() && !a.Meeting.IsEnteredAfterMeeting() {
 		form := func(past *ui.Context) dialog.Dialog { return attendance.StayForm(past, past.Meeting.Unit(u.ID)) }
 		a.add(text.WrongStay, visit{
@@ -190,9 +194,15 @@ func otherNomineePicker(past *ui.Context, t *meeting.Title, n *meeting.Nominee) 
 			Label: u.Name, DisabledReason: past.RefusalText(b), Result: ui.Record{Body: b},
 		})
 	}
-	typed := func(name string) request.Request { return ui.Record{Body: change("", name)} }
+	typed := func(name string) request.Request {
+		bodies := []meeting.Body{change("", name)}
+		if n.Position != "" {
+			bodies = append(bodies, meeting.NomineePositionSet{Title: t.ID, Nominee: n.ID, With: true})
+		}
+		return ui.RecordAll{Bodies: bodies}
+	}
 	title := past.T(text.NomineeInstead, past.Meeting.NomineeName(n))
-	return dialog.NewPick(title, options, typed).WarnIfNotMember().StartAtEnabled()
+	return dialog.NewPick(title, options, typed).ForNames(people.NomineeField(past, dialog.Field{})).StartAtEnabled()
 }
 
 // enterAt returns a step that enters one event in the past, and shows the preview.

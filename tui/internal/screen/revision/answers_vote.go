@@ -48,6 +48,8 @@ func (a *answers) addVote(r *meeting.Round) {
 		a.add(text.WrongSettlement, a.retype(i).start)
 	}
 	a.add(text.WrongVoters, attendanceAt(r, "").start)
+	a.addStakes()
+	a.addProxies(r)
 	a.addTime(text.WrongTime, opening)
 	a.add(text.WrongVote, strikeVote(r.ID))
 	a.addReasons(func(c meeting.ResultChange) bool { return c.Vote().ID == r.ID })
@@ -167,7 +169,7 @@ func (a *answers) addElection(t *meeting.Title) {
 	}
 }
 
-// addRuleAndList adds the answers for the seats, the rule and the nominations of t.
+// addRuleAndList adds the answers for the seats, the rule, the nominations and the name of t.
 func (a *answers) addRuleAndList(t *meeting.Title) {
 	if !a.isInDraft(t.ID) {
 		return
@@ -180,6 +182,21 @@ func (a *answers) addRuleAndList(t *meeting.Title) {
 	a.add(text.WrongRule, visit{when: detailsOf(t.ID), screen: screen, form: form}.start)
 	whileOpen := func(d *revise.Draft) { d.GoBefore(d.Last(about[meeting.NominationsClosed]("Title", t.ID))) }
 	a.add(text.WrongList, visit{when: whileOpen, screen: screen, stays: true}.start)
+	rename := func(past *ui.Context) dialog.Dialog { return titleNameForm(past, past.Meeting.Title(t.ID)) }
+	a.add(text.WrongTitleName, visit{when: detailsOf(t.ID), screen: screen, form: rename}.start)
+}
+
+// titleNameForm returns the form for the name of t, and for its name in documents if it has another.
+func titleNameForm(past *ui.Context, t *meeting.Title) dialog.Dialog {
+	type changed = meeting.TitleChanged
+	questions := []ui.Question[changed]{
+		ui.TextQuestion(text.TitleNameLabel, t.Name, "", func(b *changed) *string { return &b.Name }),
+	}
+	if t.Official != "" {
+		questions = append(questions,
+			ui.TextQuestion(text.OfficialName, t.Official, "", func(b *changed) *string { return &b.Official }))
+	}
+	return ui.EventForm(past, t.Name, questions, changed{NewTitle: t.NewTitle}, ui.AsPayload)
 }
 
 // seatsAnswer holds the answers of the form for the number of seats.

@@ -118,7 +118,7 @@ func wrapSpans(f widget.Frame, spans []widget.Span) (lines []string) {
 // previewLines returns the changed results, then what she must check herself, and then the
 // changed lines of the minutes.
 func (s *Session) previewLines(c *ui.Context, after *meeting.Meeting) []widget.Span {
-	lines := resultLines(c, c.Meeting, after)
+	lines := append(resultLines(c, c.Meeting, after), unweighedLines(c, after)...)
 	changed, touchesRewording := minutesDiff(c.Entries(), paper.MinutesSections(after))
 	warnIf := func(applies bool, warning lang.Text, args ...any) {
 		if applies {
@@ -126,7 +126,9 @@ func (s *Session) previewLines(c *ui.Context, after *meeting.Meeting) []widget.S
 		}
 	}
 	for _, r := range s.draft.Renames {
-		warnIf(r.IsLeftInText(after), text.NameLeftInText, r.Old)
+		for _, warning := range r.Warnings(c, after) {
+			lines = append(lines, widget.Warning.Span("! "+warning))
+		}
 	}
 	for _, u := range after.Units {
 		neverCame := wasMarkedPresent(c.Meeting.Unit(u.ID)) && !wasMarkedPresent(u)
@@ -161,7 +163,8 @@ func resultLines(c *ui.Context, before, after *meeting.Meeting) []widget.Span {
 			changes = append(changes, meeting.ResultChange{After: r})
 		}
 	}
-	if changes == nil {
+	reworded := rewordedLines(c, before, after)
+	if changes == nil && reworded == nil {
 		return []widget.Span{widget.Good.Span(c.T(text.ReviewNoResult))}
 	}
 	outcome := func(m *meeting.Meeting, r *meeting.Round) string {
@@ -173,18 +176,60 @@ func resultLines(c *ui.Context, before, after *meeting.Meeting) []widget.Span {
 	var outcomes, figures []widget.Span
 	for _, change := range changes {
 		heading, now := widget.Strong.Span(roomview.VoteHeading(c.Frame, change.Vote())), outcome(after, change.After)
-		if change.ChangesOutcome() {
+		switch {
+		case change.OnlyRenames(): // rewordedLines has it
+		case change.ChangesOutcome():
 			was := widget.Plain.Span(c.T(text.ReviewWas, outcome(before, change.Before)))
 			outcomes = append(outcomes, heading, was, widget.Warning.Span(c.T(text.ReviewNow, now)))
-		} else {
+		default:
 			figures = append(figures, heading, widget.Good.Span(c.T(text.ReviewSame)))
 		}
 	}
-	return append(outcomes, figures...)
+	return slices.Concat(outcomes, reworded, figures)
 }
 
-// minutesDiff returns the generated lines that only one version of the minutes has, passage by
-// passage. It also reports whether the secretary has reworded any of those passages.
+// rewordedLines describes the results whose motion, office or winners' names differ between two
+// states of the meeting.
+func rewordedLines(c *ui.Context, before, after *meeting.Meeting) (lines []widget.Span) {
+	for _, now := range after.Rounds {
+		was := before.Round(now.ID)
+		if was == nil || was.State != meeting.Declared {
+			continue
+		}
+		add := func(old, corrected string) {
+			if old != corrected {
+				lines = append(lines, widget.Strong.Span(roomview.VoteHeading(c.Frame, now)),
+					widget.Plain.Span(c.T(text.ReviewWas, text.PlainTextOnOneLine(old))),
+					widget.Warning.Span(c.T(text.ReviewNow, text.PlainTextOnOneLine(corrected))))
+			}
+		}
+		add(was.Subject, now.Subject)
+		if t := after.Title(now.Title); t != nil {
+			add(before.Title(was.Title).Official, t.Official)
+		}
+		change := meeting.ResultChange{Before: was, After: now}
+		for i, old := range was.Candidates {
+			if line := change.LineAfter(i); line >= 0 && change.OnlyRenames() {
+				add(old.Name, now.Candidates[line].Name)
+			}
+		}
+	}
+	return lines
+}
+
+// printedLines returns the lines that the minutes print for e.
+func printedLines(e paper.Entry) []string {
+	switch {
+	case e.Printed == nil:
+		return nil
+	case len(e.Lines) > 0:
+		return e.Lines
+	}
+	return e.GeneratedLines
+}
+
+// minutesDiff returns the printed lines that only one version of the minutes has, passage by
+// passage. It also reports whether the facts have changed behind a passage that she reworded.
 func minutesDiff(before, after []paper.Section) (lines []widget.Span, touchesRewording bool) {
 	var keys []meeting.EntryKey
 	index := func(sections []paper.Section) map[meeting.EntryKey]paper.Entry {
@@ -197,15 +242,17 @@ func minutesDiff(before, after []paper.Section) (lines []widget.Span, touchesRew
 		return entries
 	}
 	add := func(tone widget.Tone, sign string, e, other paper.Entry) {
-		for _, line := range e.GeneratedLines {
-			if e.Printed != nil && line != "" && !slices.Contains(other.GeneratedLines, line) {
+		for _, line := range printedLines(e) {
+			if line != "" && !slices.Contains(printedLines(other), line) {
 				lines = append(lines, tone.Span(sign+text.PlainTextOnOneLine(strings.Trim(line, "-#| "))))
-				touchesRewording = touchesRewording || (e.Kind != paper.TextEntry && len(e.Lines) > 0)
 			}
 		}
 	}
 	now, was := index(after), index(before)
 	for _, key := range keys {
+		if e := was[key]; e.Kind != paper.TextEntry && len(e.Lines) > 0 && e.Printed != nil {
+			touchesRewording = touchesRewording || !slices.Equal(e.GeneratedLines, now[key].GeneratedLines)
+		}
 		add(widget.Faint, "- ", was[key], now[key])
 		add(widget.Plain, "+ ", now[key], was[key])
 		delete(was, key)

@@ -211,7 +211,7 @@ func speakerPicker(c *ui.Context, title string, result func(meeting.NewSpeech) r
 	}
 	return dialog.NewPick(title, opts, func(typed string) request.Request {
 		return result(speechByName(c, typed))
-	}).WarnIfNotMember()
+	}).ForNames(people.NameField(c, dialog.Field{}))
 }
 
 // GuestPicker returns a dialog for choosing a guest to speak.
@@ -237,7 +237,7 @@ type speechAnswers struct{ speaker, topic, minutes string }
 // given initial answers.
 func speechQuestions(c *ui.Context, speaker, topic string) []ui.Question[speechAnswers] {
 	return []ui.Question[speechAnswers]{
-		ui.TextFieldQuestion(people.KnownNameField(c, dialog.Field{Label: text.Speaker, Value: speaker}),
+		ui.TextFieldQuestion(people.NameField(c, dialog.Field{Label: text.Speaker, Value: speaker}),
 			func(a *speechAnswers) *string { return &a.speaker }),
 		ui.TextQuestion(text.Topic, topic, "", func(a *speechAnswers) *string { return &a.topic }),
 	}

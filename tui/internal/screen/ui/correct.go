@@ -20,6 +20,7 @@ type Subject struct {
 	Title   meeting.ID       // the election on whose list ID is, if any
 	Passage meeting.EntryKey // a passage of the minutes
 	Event   uint64           // a row of the history
+	Scores  bool             // the table of scores
 }
 
 // A SubjectScreen is a [Screen] that knows its subject better than [Selector] can say.

@@ -37,7 +37,7 @@ func drawnLotForm(c *ui.Context, r *meeting.Round, draw ballot.Draw, hint string
 	drawn.Private = roomview.TotalsHidden(r) // the names reveal who has equal votes
 	by := ui.TextFieldQuestion(people.NameField(c, dialog.Field{Label: text.LotBy}),
 		func(b *meeting.LotDrawn) *string { return &b.By })
-	witnesses := ui.TextFieldQuestion(people.OwnersField(c, dialog.Field{Label: text.SettleWitness}),
+	witnesses := ui.TextFieldQuestion(people.NameField(c, dialog.Field{Label: text.SettleWitness, MultipleNames: true}),
 		func(b *meeting.LotDrawn) *string { return &b.Witnesses })
 	payload := func(b meeting.LotDrawn) (meeting.Body, error) {
 		switch {

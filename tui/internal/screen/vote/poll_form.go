@@ -106,7 +106,7 @@ func demandPollActions(c *ui.Context, r *meeting.Round) []ui.Action {
 // which counts all the votes on each voting card. It asks who demanded the
 // poll.
 func demandPollForm(c *ui.Context, round meeting.ID, hint string) dialog.Dialog {
-	field := dialog.Field{Label: text.PollDemandedBy, Hint: hint, KnownNames: people.KnownNames(c)}
+	field := people.NameField(c, dialog.Field{Label: text.PollDemandedBy, Hint: hint, MultipleNames: true})
 	return c.FieldEventForm(text.Capitalise(c.T(text.PollDemand)), field, func(by string) (meeting.Body, error) {
 		return meeting.PollDemanded{Round: round, By: by}, nil
 	}, ui.GoTo{Screen: ui.VoteScreen, Round: round})

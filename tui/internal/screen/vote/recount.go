@@ -30,8 +30,7 @@ func (v *Screen) beginRecountAction(c *ui.Context, r *meeting.Round) ui.Action {
 		if t := c.Meeting.With(meeting.HeadTeller, meeting.Teller); len(t) > 0 {
 			teller = t[len(t)-1].Person.Called()
 		}
-		tellerField := people.OfficerField(c,
-			people.NameField(c, dialog.Field{Label: text.RecountTeller, Value: teller}))
+		tellerField := people.NameField(c, dialog.Field{Label: text.RecountTeller, Value: teller})
 		tellerField.NameWarning = func(typed string) error {
 			isTeller := func(x meeting.Candidate) bool { return name.Equal(x.Name, typed) }
 			if slices.ContainsFunc(r.Candidates, isTeller) {

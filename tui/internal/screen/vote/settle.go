@@ -174,7 +174,7 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 	reasonField := dialog.Field{Label: text.Reason, Private: true, Value: reason, ValueIsDefault: reason != ""}
 	questions = append(questions, ui.TextFieldQuestion(reasonField, func(a *answers) *string { return &a.Reason }))
 	if w == meeting.Lot {
-		witnesses := people.OwnersField(c, dialog.Field{Label: text.SettleWitness})
+		witnesses := people.NameField(c, dialog.Field{Label: text.SettleWitness, MultipleNames: true})
 		questions = append(questions, ui.TextFieldQuestion(witnesses, func(a *answers) *string { return &a.Witnesses }))
 	}
 	title := c.T(text.AdaptToVotingMethod(r.Method, text.Ways[w]))

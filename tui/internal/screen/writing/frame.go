@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
+	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -100,13 +101,13 @@ func warnOfUnrecordedPeople(c *ui.Context, edit meeting.MinutesEdited) request.R
 
 // warnOfSimilarMember returns a request that warns if the saved edit added a member whose
 // name is nearly that of another. known holds the people from before the edit.
-func warnOfSimilarMember(c *ui.Context, edit meeting.MinutesEdited, known map[meeting.ID]string) request.Request {
+func warnOfSimilarMember(c *ui.Context, edit meeting.MinutesEdited, known revise.Names) request.Request {
 	for _, l := range edit.Details {
 		for _, p := range l.People {
-			if known[p.ID] != "" || !l.Key.Detail().IsAttendance() {
+			if known.Has(p.ID) || !l.Key.Detail().IsAttendance() {
 				continue
 			}
-			if u := label.SimilarMember(c.Meeting, p); u != nil && known[u.ID] != "" {
+			if u := label.SimilarMember(c.Meeting, p); u != nil && known.Has(u.ID) {
 				message := text.SimilarName
 				return ui.Warn{Text: c.T(message, "…", "…"), PrivateText: c.T(message, p.Person.Name, u.Name)}
 			}

@@ -29,7 +29,7 @@ func (e *Editor) FollowCorrectedNames(m *meeting.Meeting, bodies []meeting.Body,
 func mayCorrectName(body meeting.Body) bool {
 	switch body.(type) {
 	case meeting.UnitChanged, meeting.RosterTaken, meeting.OfficerChanged, meeting.GuestChanged,
-		meeting.Undone, meeting.Redone, meeting.Revised:
+		meeting.SubstituteNamed, meeting.Undone, meeting.Redone, meeting.Revised:
 		return true
 	}
 	return false
@@ -43,7 +43,9 @@ func (r renames) in(list string) string {
 	const comma = ", "
 	list = comma + list + comma
 	for _, x := range r {
-		list = strings.ReplaceAll(list, comma+x.Old+comma, comma+x.New+comma)
+		if x.ReachesAll() {
+			list = strings.ReplaceAll(list, comma+x.Old+comma, comma+x.New+comma)
+		}
 	}
 	return list[len(comma) : len(list)-len(comma)]
 }
@@ -85,12 +87,12 @@ func (r renames) otherPayloads(m *meeting.Meeting) (bodies []meeting.Body) {
 	return bodies
 }
 
-// warnOfOldName returns a request that warns if the secretary's own words have one of the old
+// warnOfOldName returns a request that warns if the meeting still has one of the old
 // names. Otherwise it returns nil.
 func (r renames) warnOfOldName(c *ui.Context) request.Request {
 	for _, x := range r {
-		if x.IsLeftInText(c.Meeting) {
-			return ui.Warn{Text: c.T(text.NameLeftInText, x.Old)}
+		if warnings := x.Warnings(c, c.Meeting); warnings != nil {
+			return ui.Warn{Text: strings.Join(warnings, " ")}
 		}
 	}
 	return nil
@@ -100,7 +102,7 @@ func (r renames) warnOfOldName(c *ui.Context) request.Request {
 // from before, and then handles the request then. If that would change a declared result, the
 // secretary decides.
 func (e *Editor) followRenames(c *ui.Context, before revise.Names, then request.Request) request.Request {
-	r := append(retypedSurname(before, c.Meeting), revise.FindRenames(before, c.Meeting)...)
+	r := renames(revise.FindRenames(before, c.Meeting))
 	if len(r) == 0 {
 		return then
 	}

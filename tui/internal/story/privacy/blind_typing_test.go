@@ -27,7 +27,7 @@ func TestHeadsForms_CompleteAndCheckNames(t *testing.T) {
 	for _, open := range [][]string{{"2", "left", "ctrl+o"}, {"6", "ctrl+o"}} {
 		s := story.Open(t, bodies).Press(open...)
 		s.Press("Vũ Văn K", "enter").Want("Vũ Văn Khoa")
-		s.Press("tab", "tab", "Quách Thị Mơ", "enter").Want("Chưa thấy ai")
+		s.Press("tab", "tab", "Vũ Văn Khao", "enter").Want("Chưa thấy ai")
 	}
 }
 

@@ -36,8 +36,10 @@ func TestNominate_DoublePressConfirmsNoDoubtfulName(t *testing.T) {
 				s := story.OpenMirrored(t, story.Begun(13, 13)).Press("4", "+")
 				s.WantNoEvents(func() { typeBlind(s, typed, key, pause) })
 				s.WantText(warning)
-				s.WantNoEvents(func() { typeBlind(s, "cong nghe", key, pause) })
 				s.Want(typed, "Ctrl+Y")
+				s.Press("cong nghe", "enter")
+				names := meeting.Names(s.M().Candidates(s.M().Titles[0]))
+				s.Assert(len(names) == 1 && names[0] == "Cục Công nghệ thông tin", "the nominees are %q", names)
 			}
 		}
 	}
@@ -191,11 +193,12 @@ func TestStrip_AsksWhoNominatedCandidate(t *testing.T) {
 func TestStrip_DoesNotCallUnlistedPersonUnknown(t *testing.T) {
 	s := story.OpenMirrored(t, story.StaffMeeting(t))
 	s.Find("them thu ky")
+	s.Press("Quách Thị Ma", "f4").Find("them thu ky")
 	s.WantNoEvents(func() { s.Press("Quách Thị Mơ", "f4") })
 	s.WantNot("Chưa thấy ai")
 	s.WantStrip("Quách Thị Mơ", "Ctrl+Y")
 	s.Press("f9").WantError(text.ErrNoMember, "Quách Thị Mơ")
-	s.Press("f9", "f4")
+	s.Press("f9", "ctrl+y")
 	named := s.M().With(meeting.Secretary)
 	s.Assert(len(named) > 0 && named[len(named)-1].Person.Name == "Quách Thị Mơ", "the secretaries are %+v", named)
 }

@@ -24,11 +24,11 @@ func TestStaffMeeting_BeginsAfterFewKeys(t *testing.T) {
 	s.Paste("Nguyễn Văn An, Giám đốc\r\nbà Lê Thị Bình, Trưởng phòng Tổ chức\r\n" +
 		"Trần Văn Cường\tTrưởng phòng Hành chính\t024 1080")
 	s.Press("f4")
-	s.Press("f4", "Đỗ Thị Dung", "f4", "enter", "enter") // the director is not asked for again as chair
+	s.Press("f4", "Đỗ Thị Dung", "f4") // the director is not asked for again as chair
 	s.WantNot("đơn vị", "Hội nghị", "năm 20")
 	s.Press("2", "ctrl+a", "1", "enter", "enter") // no projector
 	t.Logf("a staff meeting runs after %d keys, %d letters typed, and one paste", s.Presses, s.Letters)
-	s.Assert(s.Presses <= 14, "it took %d keys", s.Presses)
+	s.Assert(s.Presses <= 12, "it took %d keys", s.Presses)
 
 	m := kit.LastMeeting(s)
 	s.Assert(m.Phase() == meeting.Running && m.Info.Form.Persons && m.Info.Form.Every == meeting.Weekly &&

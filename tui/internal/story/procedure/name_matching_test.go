@@ -67,7 +67,7 @@ func TestNamePicker_PrefersExactMatch(t *testing.T) {
 	}
 }
 
-// The audience will see the name, so it must be a member's or be confirmed.
+// The audience will see the name, so a near miss or a failed search must be confirmed.
 func TestNamePicker_ConfirmsUnknownName(t *testing.T) {
 	s := story.Open(t, meetingOfProvinces())
 	for screen, none := range map[string]func() bool{
@@ -92,12 +92,12 @@ func TestNamePicker_ConfirmsUnknownName(t *testing.T) {
 // F4 saves a form, but not a value that has a warning.
 func TestForm_NeedsEnterToAcceptWarning(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(5))
-	s.Press("f5", "That the rent be raised", "tab", "Ruth", "tab", "bar")
+	s.Press("f5", "That the rent be raised", "tab", "Ruth", "tab", "Nari")
 	s.WantNoEvents(func() { s.Press("f4", "f4") })
-	s.Want("“bar” is not in the list")
+	s.Want("“Nari” is not in the list")
 	s.Press("up") // leaving the field does not clear the warning
 	s.WantNoEvents(func() { s.Press("f4") })
-	s.Want("“bar” is not in the list")
+	s.Want("“Nari” is not in the list")
 	s.Press("nair", "f4")
 	r := s.M().Rounds[0]
 	s.Assert(r.Mover == "Ruth Pemberton" && r.Seconder == "Priya Nair", "moved by %q, seconded by %q", r.Mover,

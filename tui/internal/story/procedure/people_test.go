@@ -250,7 +250,7 @@ func TestOfficer_CorrectionStartsAtName(t *testing.T) {
 }
 
 func TestNonMember_HintNamesKeyThatAccepts(t *testing.T) {
-	kit.InCommittee(t).Press("4", "Zed Quux").Want(text.PickStranger[lang.English])
+	kit.InCommittee(t).Press("4", "zed quux").Want(text.PickStranger[lang.English])
 }
 
 func TestLatecomer_MenuNamesKeyThatMarks(t *testing.T) {

@@ -71,8 +71,6 @@ func TestOfficerForm_NextStepKeyAcceptsNonMember(t *testing.T) {
 	s := story.Open(t, story.StaffMeeting(t))
 	s.Find("them thu ky")
 	s.Press("Quách Thị Mơ", "f4")
-	s.WantError(text.ErrNoMember, "Quách Thị Mơ")
-	s.Press("f4")
 	named := s.M().With(meeting.Secretary)
 	s.Assert(len(named) > 0 && named[len(named)-1].Person.Name == "Quách Thị Mơ", "the secretaries are %+v", named)
 }

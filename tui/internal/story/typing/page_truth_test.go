@@ -79,9 +79,10 @@ func TestPane_CountsPeopleAsThePageDoes(t *testing.T) {
 	}
 }
 
-func TestPage_RetypedSurnameReachesOwner(t *testing.T) {
+func TestPage_OtherSurnameLeavesOwnerAndSaysSo(t *testing.T) {
 	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed, Dev Stone", "# Roof", "Action: Dev to ring.", "")
-	s.Press("ctrl+f", "Dev Stone", "esc", "end", "ctrl+w", "Moor", "ctrl+end", "esc")
+	s.Press("ctrl+f", "Dev Stone", "esc", "end", "ctrl+w", "Moor", "ctrl+end").Want("“Dev Stone” stays in: actions.")
+	s.Press("esc")
 	owner := kit.LastMeeting(s).Directives[0].Owner
-	s.Assert(owner == "Dev Moor", "the owner is %q", owner)
+	s.Assert(owner == "Dev Stone", "the owner is %q", owner)
 }

@@ -38,7 +38,13 @@ type entries struct {
 	nextHead     string
 	extraSpeech  bool
 	extraMotion  bool
+	delegate     string // attends for the third member; the second sends the namesake
+	award        string
+	score        meeting.Points
 }
+
+// namesake attends for the second member, and owns an action.
+const namesake = "Nguyễn Văn Hùng"
 
 var englishInVietnam = meeting.Locale{Language: meeting.Britain, Offset: 7 * 60}
 
@@ -51,6 +57,7 @@ func rightEntries(random *rand.Rand) entries {
 		absent: 7, firstMember: "Phòng Mây", chair: "Lê Văn Mẫu", inFavour: 4 + random.IntN(2),
 		outcome: meeting.WordAgreed, lastNominee: 4, seats: 2, passMark: tally.Fraction{Num: 1, Den: 2},
 		papers: []string{"aa--", "aa--", "aa--", "aa--", "a-a-"}, runnerUp: random.IntN(2), nextHead: "Trần Thị Thử",
+		delegate: "Nguyễn Văn Dũng", award: "Cờ thi đua Ngành", score: 900,
 	}
 	e.papers = append(e.papers, []string{"a-a-", "aaa-", "---a", "----"}[random.IntN(4)])
 	return e
@@ -90,6 +97,7 @@ func (e entries) events(tb testing.TB) (events []meeting.Event) {
 	start := story.StartTime.Add(e.clockError)
 	r := recorder{tb, &meeting.Meeting{}, start.Add(-time.Hour)}
 	r.add(e.created())
+	r.add(e.scores()...)
 	if e.writtenUp {
 		r.add(meeting.EventToMarkEnteredAfterMeeting(r.m.Info))
 	}
@@ -112,10 +120,19 @@ func (e entries) created() meeting.Created {
 	c.Info.Locale = e.locale
 	c.Units[0].Name, c.Officers[0].Person.Name = e.firstMember, e.chair
 	c.Titles[0].Rule.Quota, c.Titles[0].Rule.Marks, c.Titles[0].Rule.Threshold = e.seats, e.seats, e.passMark
+	c.Units[1].Representative.Name, c.Units[2].Representative.Name, c.Titles[0].Name = namesake, e.delegate, e.award
 	c.Titles[1].Rule.Method = meeting.SecretTotals
 	secretary := meeting.Officer{ID: "o3", Role: meeting.Secretary, Person: meeting.Person{Name: "Thư"}}
 	c.Officers = append(c.Officers, secretary)
 	return c
+}
+
+func (e entries) scores() []meeting.Body {
+	score := meeting.Score{Unit: story.MemberID(1), Criterion: "c1", Stage: meeting.CrossChecked, Points: &e.score}
+	return []meeting.Body{
+		meeting.CriteriaSet{Criteria: []meeting.Criterion{{ID: "c1", Name: "Work", Max: 1000}}},
+		meeting.ScoresEntered{Scores: []meeting.Score{score}},
+	}
 }
 
 func (e entries) rollCall() []meeting.Body {
@@ -179,6 +196,8 @@ func (e entries) closing() []meeting.Body {
 	heads := meeting.Heads{ID: "heads", Year: 2021, Head: meeting.Person{Name: e.nextHead}}
 	action := meeting.NewDirective{ID: "d1", Text: "Send the report", Owner: e.firstMember, By: e.chair}
 	bodies := []meeting.Body{meeting.HeadsAnnounced{Heads: heads}, meeting.DirectiveGiven{NewDirective: action}}
+	action = meeting.NewDirective{ID: "d2", Text: "Book the hall", Owner: namesake, By: e.chair}
+	bodies = append(bodies, meeting.DirectiveGiven{NewDirective: action})
 	if e.closed {
 		bodies = append(bodies, meeting.Closed{Draft: true})
 	}

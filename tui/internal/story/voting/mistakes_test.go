@@ -55,6 +55,15 @@ func mistakesIn(right entries) []mistake {
 			"apologies|enter|up|space|f4", false,
 		},
 		{"member's name", func(e *entries) { e.firstMember = "Phòng Mấy" }, "2|home", "name", "Phòng Mây|f4", false},
+		{
+			"namesake", func(e *entries) { e.delegate = namesake }, "2|home|down|down", "name",
+			"tab|tab|Nguyễn Văn Dũng|f4|ctrl+y", false,
+		},
+		{
+			"award's name", func(e *entries) { e.award = "Giấy khen Ngành" }, firstBallot, "name of the election",
+			"Cờ thi đua Ngành|f4", false,
+		},
+		{"score", func(e *entries) { e.score = 100 }, "8", "verified scores", "9|f4", false},
 		{"next head", func(e *entries) { e.nextHead = "Trần Thị Thứ" }, "6|end", "heads", "Trần Thị Thử|f4", false},
 		{"extra speech", func(e *entries) { e.extraSpeech = true }, "3|end", "strike", "", false},
 		{"time", func(e *entries) { e.openingDelay = 4 * time.Minute }, "1|home", "its time", "14:00|enter", false},
@@ -107,7 +116,8 @@ func (x mistake) correct(s *story.Story) {
 
 // The documents of a corrected meeting may differ from the right ones in only these ways.
 var allowedDifference = regexp.MustCompile(strings.Join([]string{
-	`.*` + reasonGiven + `.*`,                             // the note on a changed result
+	`.*` + reasonGiven + `.*`, // the note on a changed result
+	`.*(was first recorded as|lúc đầu được ghi là|was corrected after the vote|đã được sửa sau khi công bố).*`,
 	`(?m:^(Corrections|Đính chính:?)$)`,                   // its heading, if the vote is gone
 	` \((declared at|công bố lúc) .*?\)`,                  // nobody declared the corrected figures
 	`\d+ (events, code|sự kiện, mã đối chiếu) [0-9a-f ]+`, // the record's length and fingerprint
@@ -134,7 +144,12 @@ func wantDocumentsOf(t *testing.T, s *story.Story, e entries) {
 	t.Helper()
 	m, err := meeting.Fold(e.events(t))
 	s.Assert(err == nil, "%v", err)
-	got, want := append(linesOfDocuments(s.M()), "the end"), append(linesOfDocuments(m), "the end")
+	wantSameDocuments(t, s.M(), m)
+}
+
+func wantSameDocuments(t *testing.T, corrected, right *meeting.Meeting) {
+	t.Helper()
+	got, want := append(linesOfDocuments(corrected), "the end"), append(linesOfDocuments(right), "the end")
 	for i := range min(len(got), len(want)) {
 		if got[i] != want[i] {
 			t.Fatalf("the documents have\n%s\ninstead of\n%s", got[i], want[i])

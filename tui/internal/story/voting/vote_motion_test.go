@@ -190,19 +190,16 @@ func TestMotion_MoverAndSeconderMatchMembers(t *testing.T) {
 		"moved by %q, seconded by %q", r.Mover, r.Seconder)
 }
 
-// A name that matches no member is usually a typing error, so the form suggests
-// a member. The user can still confirm the name, because a guest may move a
-// motion. An absent member causes a warning too.
-func TestMotion_WarnsOfUnknownOrAbsentMover(t *testing.T) {
+// A near miss or an absent member causes a warning. A new name does not, because a guest may
+// move a motion.
+func TestMotion_WarnsOfMisspeltOrAbsentMover(t *testing.T) {
 	s := story.Open(t, story.Committee(4)).
 		Press("f5", "That the rent be raised", "tab", "Peter Ahsdown", "tab", "whitby")
 	s.WantNoEvents(func() { s.Press("ctrl+s") }) // the mover is checked even though the focus has moved on
 	s.Want("Chưa thấy ai tên “Peter Ahsdown”", "→ Peter Ashdown")
 	s.Press("right")
 	s.WantRefused("ctrl+s", text.ErrNotThere, "Joan Whitby")
-	s.Press("ctrl+u", "The Mayor")
-	s.WantNoEvents(func() { s.Press("ctrl+s", "ctrl+s", "f4") })
-	s.Press("ctrl+y")
+	s.Press("ctrl+u", "The Mayor", "ctrl+s")
 	r := s.M().Rounds[0]
 	s.Assert(r.Mover == "Peter Ashdown" && r.Seconder == "The Mayor",
 		"moved by %q, seconded by %q", r.Mover, r.Seconder)
@@ -211,7 +208,7 @@ func TestMotion_WarnsOfUnknownOrAbsentMover(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.Want("→ Priya Nair")
 	s.Type("Whitby Harbour Board") // typing replaces the rejected name
-	s.Press("enter", "ctrl+y")
+	s.Press("enter")
 	by := s.M().Titles[0].Nominees[0].By
 	s.Assert(by == "Whitby Harbour Board", "nominated by %q", by)
 }

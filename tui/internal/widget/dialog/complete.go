@@ -27,6 +27,7 @@ const minQueryLength = 2
 type nameMatcher struct {
 	known             []string
 	memberCount       int             // the number of members at the start of known
+	listedCount       int             // the number of names before those that are only suggested
 	membersArePersons bool            // members are people, so a capitalised part of a name identifies one
 	isName            bool            // see Field.IsName; a new person's name is typed with capitals
 	multipleNames     bool            // the field may contain a list of names
@@ -51,7 +52,7 @@ func newNameMatcher(f Field) *nameMatcher {
 	keys := lazySearchKeys(len(known), func(i int) string { return known[i] })
 	return &nameMatcher{
 		known: known, memberCount: f.MemberCount, membersArePersons: f.MembersArePersons,
-		multipleNames: f.MultipleNames, isName: f.IsName, searchKeys: keys,
+		multipleNames: f.MultipleNames, isName: f.IsName, searchKeys: keys, listedCount: len(known) - f.SuggestedCount,
 	}
 }
 
@@ -73,7 +74,7 @@ func lazySearchKeys(n int, nameAt func(int) string) func() []string {
 func (nm *nameMatcher) match(typed string) nameMatch {
 	if typed != nm.lastQuery {
 		nm.lastQuery = typed
-		if nm.multipleNames && (nameSeparator().MatchString(typed) || nm.separateJoinedNames(typed) != typed) {
+		if nm.multipleNames && nameSeparator().MatchString(typed) {
 			nm.lastMatch = nm.matchList(typed)
 		} else {
 			nm.lastMatch = nm.matchOne(typed)
@@ -82,28 +83,36 @@ func (nm *nameMatcher) match(typed string) nameMatch {
 	return nm.lastMatch
 }
 
-// matchOne resolves a single name. Members take priority over other known
-// names.
-func (nm *nameMatcher) matchOne(typed string) nameMatch {
-	noMatch := nameMatch{unknown: []string{typed}}
+// candidates returns the indexes of the known names that a single typed name may mean. Members
+// take priority over other listed names, and those over the suggested ones.
+func (nm *nameMatcher) candidates(typed string) []int {
 	if utf8.RuneCountInString(typed) < minQueryLength && !slices.Contains(nm.known, typed) {
-		return noMatch
+		return nil
 	}
 	matches := name.Meant(nm.known, nm.searchKeys(), typed)
 	if len(matches) == 0 {
 		matches = nm.withInitials(name.Search(typed))
 	}
-	isMember := func(i int) bool { return i < nm.memberCount }
-	if slices.ContainsFunc(matches, isMember) {
-		matches = slices.DeleteFunc(slices.Clone(matches), func(i int) bool { return !isMember(i) })
+	for _, limit := range []int{nm.memberCount, nm.listedCount} {
+		if len(matches) > 0 && slices.Min(matches) < limit {
+			matches = slices.DeleteFunc(matches, func(i int) bool { return i >= limit })
+		}
 	}
+	return matches
+}
+
+// matchOne resolves a single name.
+func (nm *nameMatcher) matchOne(typed string) nameMatch {
+	matches := nm.candidates(typed)
 	if len(matches) == 0 {
-		return noMatch
+		return nameMatch{unknown: []string{typed}}
 	}
 	m := nameMatch{completed: nm.known[matches[0]]}
 	switch {
 	case len(matches) == 1 && name.Equal(m.completed, typed):
 		m.certain = true
+	case matches[0] >= nm.listedCount:
+		m.certain = len(matches) == 1 && nm.searchKeys()[matches[0]] == typed
 	case nm.memberCount == 0: // The user may be naming somebody new.
 		key := nm.searchKeys()[matches[0]]
 		wholeName := key == name.Search(typed)
@@ -115,7 +124,7 @@ func (nm *nameMatcher) matchOne(typed string) nameMatch {
 			m.rivals = append(m.rivals, nm.known[i])
 		}
 	default:
-		m.certain = nm.membersArePersons || !isMember(matches[0]) || !looksLikeGivenName(typed)
+		m.certain = nm.membersArePersons || matches[0] >= nm.memberCount || !looksLikeGivenName(typed)
 	}
 	return m
 }
@@ -162,31 +171,6 @@ func isLowerCasePartOf(typed, searchKey string) bool {
 // nameSeparator matches the punctuation or conjunction between names in a list.
 var nameSeparator = lazy.Regexp(`(?i)\s*[,;]\s*|\s+(?:và|and|&)\s+`)
 
-// separateJoinedNames inserts commas between known names that were typed
-// without a separator.
-func (nm *nameMatcher) separateJoinedNames(typed string) string {
-	isKnown := func(s string) bool { return slices.Contains(nm.searchKeys(), name.Search(s)) }
-	if isKnown(typed) {
-		return typed
-	}
-	for at, first := range typed {
-		head, rest := typed[:at], strings.TrimSpace(typed[at:])
-		if head == "" || rest == "" || !isKnown(head) {
-			continue
-		}
-		joined := unicode.IsUpper(first) && !strings.HasSuffix(head, " ")
-		separated := nm.separateJoinedNames(rest)
-		restIsKnown := separated != rest || isKnown(rest)
-		if !restIsKnown && joined {
-			restIsKnown = nm.matchOne(rest).certain
-		}
-		if restIsKnown {
-			return strings.TrimSpace(head) + ", " + separated
-		}
-	}
-	return typed
-}
-
 // matchList resolves a list of names. It completes each name whose match is
 // certain and leaves the others as typed.
 func (nm *nameMatcher) matchList(typed string) (result nameMatch) {
@@ -205,9 +189,6 @@ func (nm *nameMatcher) matchList(typed string) (result nameMatch) {
 		}
 		sep, part := separators[end], typed[from:separators[end][0]]
 		m := nm.matchOne(part)
-		if separated := nm.separateJoinedNames(part); separated != part {
-			m = nm.matchList(separated)
-		}
 		if result.ambiguity == nil {
 			result.ambiguity, result.rivals = m.ambiguity, m.rivals
 		}
@@ -280,8 +261,7 @@ func (fm *Form) suggestionIsAutomatic() bool {
 // warnAboutName shows a warning if the name typed in the field at the given
 // index looks wrong, and reports whether it did. key is the key with which the
 // user tried to leave the field or save the form. Pressing [YesKey] after the
-// warning accepts the name, unless the name has no letters. Trying again also
-// accepts it if the field has MayBeOutsider and the name resembles no known one.
+// warning accepts the name, unless the name has no letters.
 func (fm *Form) warnAboutName(at int, key string) bool {
 	matcher := fm.matchers[at]
 	if matcher == nil || fm.fields[at].Hidden || fm.values()[at] == fm.fields[at].Value {
@@ -299,11 +279,6 @@ func (fm *Form) warnAboutName(at int, key string) bool {
 		return false
 	}
 	unknown := errors.Is(warning, text.ErrNoMember)
-	isOutsider := fm.fields[at].MayBeOutsider && unknown && fm.suggestion() == ""
-	if isOutsider && matcher.warnedAbout == typed {
-		matcher.accepted = typed
-		return false
-	}
 	if at != fm.focus {
 		fm.focusField(at)
 	}
@@ -312,8 +287,7 @@ func (fm *Form) warnAboutName(at int, key string) bool {
 	if !errors.Is(warning, text.ErrLetters) {
 		fm.failure.warnedKey = key
 	}
-	fm.failure.heldBack = key == "enter" && fm.fields[at].MayBeOutsider && unknown && !fm.onLastField()
-	fm.selected, fm.rejected = false, !isOutsider && !fm.failure.heldBack
+	fm.selected, fm.rejected = false, true
 	return true
 }
 
@@ -326,22 +300,6 @@ func (fm *Form) keepDoubtfulName(msg tea.Msg) tea.Msg {
 	matcher := fm.matchers[fm.focus]
 	matcher.accepted, fm.rejected = matcher.warnedAbout, false
 	return Key{Name: fm.failure.warnedKey}.Press()
-}
-
-// continueAfterNameWarning keeps an outsider's name and moves to the next field,
-// if msg is text that follows the warning about that name. The user has pressed
-// Enter, so the text is the next value. A space continues the name instead.
-func (fm *Form) continueAfterNameWarning(msg tea.Msg) {
-	key, _ := msg.(tea.KeyPressMsg)
-	if !fm.failure.heldBack || !insertsText(msg) || key.Text == " " {
-		return
-	}
-	matcher := fm.matchers[fm.focus]
-	if fm.suggestion() == "" { // a likely misspelling is queried again when the form is saved
-		matcher.accepted = matcher.warnedAbout
-	}
-	matcher.warnedAbout = ""
-	fm.moveFocus(1)
 }
 
 // warnAboutAnyName shows a warning about the first doubtful name that the user
@@ -358,9 +316,8 @@ func (fm *Form) warnAboutAnyName() bool {
 
 // nameWarning returns the warning for a name typed in the field at the given
 // index, or nil. It warns if the name is ambiguous, has no letters, or is a
-// misspelling of a known name, which then becomes the suggestion. If the field
-// has a NameWarning function, an unknown name also causes a warning, and a
-// known name is checked by that function.
+// misspelling of a known name, which then becomes the suggestion. Otherwise it
+// applies the field's own rules.
 func (fm *Form) nameWarning(at int, typed string) error {
 	matcher, fd := fm.matchers[at], fm.fields[at]
 	match := matcher.match(typed)
@@ -378,7 +335,7 @@ func (fm *Form) nameWarning(at int, typed string) error {
 			return &meeting.Refusal{Why: text.ErrLetters, Details: []any{unknown}}
 		}
 		corrected := matcher.correctTypo(unknown)
-		if corrected == "" && fd.NameWarning == nil {
+		if corrected == "" && !fd.OnlyKnownNames {
 			continue
 		}
 		if corrected != "" {
@@ -393,7 +350,21 @@ func (fm *Form) nameWarning(at int, typed string) error {
 	case match.certain:
 		return fd.NameWarning(match.completed)
 	}
-	return &meeting.Refusal{Why: text.ErrNoMember, Details: []any{typed}}
+	return fd.NameWarning(typed)
+}
+
+// newNameHint returns a hint if the focused field has a name that is not known, and otherwise "".
+func (fm *Form) newNameHint(f widget.Frame) string {
+	matcher, fd, typed := fm.matchers[fm.focus], fm.fields[fm.focus], fm.values()[fm.focus]
+	isTyped := typed != fd.Value && utf8.RuneCountInString(typed) >= minQueryLength
+	takesNewName := matcher != nil && fd.IsName && !fd.OnlyKnownNames
+	if !takesNewName || !isTyped || fd.Lines > 1 {
+		return ""
+	}
+	if slices.ContainsFunc(matcher.match(typed).unknown, func(s string) bool { return s != "" }) {
+		return f.T(text.NewName)
+	}
+	return ""
 }
 
 // correctTypo returns the first known name that the typed text seems to be a

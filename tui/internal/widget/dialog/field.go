@@ -26,14 +26,16 @@ type Field struct {
 	// MemberCount is the number of members at the start of KnownNames. If it is
 	// positive, an unambiguous match is accepted without pressing Right.
 	MemberCount int
+	// SuggestedCount is the number of names at the end of KnownNames that need Right unless they
+	// are typed in full, so that they cannot replace a newcomer's name.
+	SuggestedCount int
 	// MultipleNames allows a list of names, separated by commas.
 	MultipleNames bool
 	// IsName is true if the value names a member or a person. The form then
 	// requires letters and warns about a misspelling of a known name.
 	IsName bool
-	// MayBeOutsider is true if the name is often not a known one. After the warning
-	// about such a name, saving the form again or typing the next value accepts it.
-	MayBeOutsider bool
+	// OnlyKnownNames makes the form warn about any name that is not in KnownNames.
+	OnlyKnownNames bool
 
 	// Choices, if not nil, makes the field a selection that is changed with the
 	// arrow keys. Value is the initial choice. The form identifies a choice by its
@@ -81,8 +83,7 @@ type Field struct {
 	// such a field. These fields must come last.
 	UnderMore bool
 
-	// NameWarning, if set, returns a warning about a known name, or nil. Setting
-	// it also makes the form warn about a name that is not in KnownNames.
+	// NameWarning, if set, returns a warning about the typed name, or nil.
 	NameWarning func(name string) error
 	// OnList, if set, returns the form's result if a list is pasted into this field
 	// for a name. Each row has its cells separated by " | ". By default, the user

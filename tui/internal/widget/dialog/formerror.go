@@ -32,8 +32,6 @@ type formError struct {
 	// unknownName is true if the message says that nobody has the typed name.
 	// The audience must not read that, because the person may be in the room.
 	unknownName bool
-	// heldBack is true if only this warning kept Enter from moving to the next field.
-	heldBack bool
 	// warnedKey is the key that a warning about a name refused, if the name may be kept.
 	warnedKey string
 }

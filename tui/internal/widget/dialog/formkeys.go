@@ -47,7 +47,6 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 		return false, attach
 	}
 	msg = fm.keepDoubtfulName(msg)
-	fm.continueAfterNameWarning(msg)
 	if fm.refuseTyping(f, msg) {
 		return false, nil
 	}

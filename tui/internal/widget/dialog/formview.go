@@ -159,7 +159,7 @@ func (fm *Form) hintLines(f widget.Frame, fd Field) []string {
 	if fd.ChoiceNotes != nil {
 		hint = fd.ChoiceNotes[fm.chosen[fm.focus]]
 	}
-	hint = cmp.Or(fm.interpretation(), hint)
+	hint = cmp.Or(fm.interpretation(), fm.newNameHint(f), hint)
 	if fd.NotPrinted != (lang.Text{}) {
 		hint = strings.TrimSpace(hint + " " + f.T(fd.NotPrinted))
 	}

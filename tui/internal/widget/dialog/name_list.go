@@ -61,7 +61,9 @@ func pastedList(d Dialog, msg tea.Msg) []string {
 		rows[i] = name.Normalize(row)
 	}
 	rows = slices.DeleteFunc(rows, func(row string) bool { return strings.Trim(row, " |") == "" })
-	if len(rows) < 2 {
+	_, isPicker := focusedIn(d).(*Pick)
+	hasColumns := isPicker && strings.Contains(strings.TrimSpace(content), "\t")
+	if len(rows) < 2 && !hasColumns {
 		return nil
 	}
 	return rows

@@ -48,7 +48,7 @@ func FormIn(d Dialog) *Form {
 func (p *Pick) accept(f widget.Frame, key string) (bool, request.Request) {
 	insists := p.IsMenu() && p.warnedKey != ""
 	if warning := p.warning(f); warning != "" && !insists {
-		p.warnedKey, p.errText = key, warning
+		p.warnedKey, p.errText, p.isRefused = key, warning, true
 		return false, nil
 	}
 	return p.choose(key)

@@ -12,13 +12,13 @@ import (
 // and moves the cursor to the top.
 func (p *Pick) applyFilter() {
 	p.shown, p.cursor, p.options = p.shown[:0], 0, p.options[:p.optionCount]
-	p.ranks = map[int]int{}
+	p.ranks, p.isNearMiss = map[int]int{}, false
 	typed := p.filter.value()
 	if p.menu != nil && typed == "" {
 		p.shown = append(p.shown, p.menu.rows()...)
 		return
 	}
-	scores := make([]float64, p.optionCount+1) // offerTypedText may add an option
+	scores := make([]float64, p.optionCount)
 	if p.menu != nil {
 		scores = p.wordScores(typed)
 	}
@@ -50,7 +50,7 @@ func (p *Pick) applyFilter() {
 		}
 	}
 	p.shown = append(p.shown, slices.Concat(byRank[:]...)...)
-	if p.freeText != nil {
+	if p.freeText != nil && !p.offerOtherNames(typed) {
 		p.offerTypedText(typed, query)
 	}
 }
@@ -93,15 +93,32 @@ func (p *Pick) offerTypedText(typed, query string) {
 				p.shown = append(p.shown, i)
 			}
 		}
+		if len(p.shown) == 0 && p.listsMembers {
+			p.offerName(p.otherNames.correctTypo(typed))
+		}
 	} else {
-		matchesDiacritics := name.Marked(typed)
+		matchesDiacritics := diacriticsMatcher(typed)
 		if slices.ContainsFunc(p.shown, func(i int) bool { return matchesDiacritics(p.options[i].searchText()) }) {
 			return
 		}
 	}
 	if len(p.shown) > 0 {
-		p.options = append(p.options, Option{Label: "“" + typed + "”", Result: p.freeText(typed)})
-		p.shown = slices.Insert(p.shown, 0, len(p.options)-1)
+		p.isNearMiss = true
+		p.offerFirst(typed)
+	}
+}
+
+// offerFirst lists the typed text itself above the other rows.
+func (p *Pick) offerFirst(typed string) {
+	p.options = append(p.options, Option{Label: "“" + typed + "”", Result: p.freeText(typed)})
+	p.shown = slices.Insert(p.shown, 0, len(p.options)-1)
+}
+
+// diacriticsMatcher is like [name.Marked], but also accepts a name of which typed is the initials.
+func diacriticsMatcher(typed string) func(known string) bool {
+	isMarked, query := name.Marked(typed), name.Search(typed)
+	return func(known string) bool {
+		return isMarked(known) || (!strings.Contains(query, " ") && hasInitials(name.Search(known), query))
 	}
 }
 
@@ -109,7 +126,7 @@ func (p *Pick) offerTypedText(typed, query string) {
 // the typed words, which orders the options that have only some of them.
 func (p *Pick) sortMatches(scores []float64) {
 	typed := p.filter.value()
-	query, matchesDiacritics := name.Search(typed), name.Marked(typed)
+	query, matchesDiacritics := name.Search(typed), diacriticsMatcher(typed)
 	groups := make(map[int]matchGroup, len(p.shown))
 	for _, i := range p.shown {
 		o, isMenu := p.options[i], p.menu != nil

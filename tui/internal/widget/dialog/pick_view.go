@@ -85,7 +85,7 @@ func (p *Pick) remark(f widget.Frame) widget.Span {
 	case p.noMatchRemark != "":
 		return widget.Warning.Span(p.noMatchRemark)
 	case p.checksMembers() && p.freeText != nil && p.filter.value() != "":
-		return widget.Faint.Span(f.T(text.PickStranger))
+		return widget.Faint.Span(p.unlistedNameHint(f))
 	case p.freeText != nil && p.filter.value() != "":
 		return widget.Faint.Span(f.T(text.PickFree))
 	}

@@ -1,0 +1,129 @@
+package meeting
+
+import (
+	"slices"
+	"strconv"
+)
+
+// An Alteration is something done after a declaration that an auditor should know of, although
+// no figure changed. For changed figures, see [ResultChange].
+type Alteration struct {
+	Kind     AlterationKind
+	Vote     ID     // empty for SigningUndone
+	Seq      uint64 // the event that did it; set for AddedAfterReopening and SigningUndone
+	Subject  string // the motion, office or award; empty if the vote is confidential
+	Was, Now string // the words or the number that changed; empty if they may be confidential
+}
+
+// An AlterationKind is the type of an [Alteration]. Programs read these values.
+type AlterationKind string
+
+// The types of alteration.
+const (
+	WordingAltered       AlterationKind = "wording" // of the motion, office or award
+	NameAltered          AlterationKind = "name"
+	NumberPresentAltered AlterationKind = "number-present"
+	PutInOwnWords        AlterationKind = "own-words"
+	LeftOutOfMinutes     AlterationKind = "left-out"
+	MadeConfidential     AlterationKind = "made-confidential"
+	AddedAfterReopening  AlterationKind = "added-after-reopening"
+	SigningUndone        AlterationKind = "signing-undone"
+)
+
+// Alterations returns the alterations of each result in the order of the votes, and then each
+// signing that was undone. Anyone may read them.
+func (m *Meeting) Alterations() (all []Alteration) {
+	m = m.unredacted()
+	secrets := m.Secrets()
+	wasPublic := m.declaredInPublic(filter(m.Rounds, func(r *Round) bool { return secrets.IsConfidential(r.ID) }))
+	for _, r := range m.Rounds {
+		found := m.alterationsOf(r)
+		if wasPublic[r.ID] {
+			found = append(found, Alteration{Kind: MadeConfidential})
+		}
+		for _, a := range found {
+			a.Vote, a.Subject = r.ID, r.Subject
+			if secrets.IsConfidential(r.ID) {
+				a = Alteration{Kind: a.Kind, Vote: r.ID, Seq: a.Seq}
+			}
+			all = append(all, a)
+		}
+	}
+	for _, s := range filter(m.history.trail, m.undoesSigning) {
+		all = append(all, Alteration{Kind: SigningUndone, Seq: s.Event.Seq})
+	}
+	return slices.Compact(all)
+}
+
+// alterationsOf returns the alterations of the result of r, apart from its confidentiality.
+func (m *Meeting) alterationsOf(r *Round) (found []Alteration) {
+	first, isDeclared := m.declarationOf(r)
+	if !isDeclared {
+		return nil
+	}
+	addIf := func(applies bool, a Alteration) {
+		if applies {
+			found = append(found, a)
+		}
+	}
+	addIf(m.followsReopening(first.seq), Alteration{Kind: AddedAfterReopening, Seq: first.seq})
+	for _, c := range m.Rewordings(r) {
+		addIf(c.IsName, Alteration{Kind: NameAltered, Was: c.Was, Now: c.Now})
+		addIf(!c.IsName, Alteration{Kind: WordingAltered, Was: c.Was, Now: c.Now})
+	}
+	addIf(first.present != r.Present && !r.Uncounted(),
+		Alteration{Kind: NumberPresentAltered, Was: strconv.Itoa(first.present), Now: strconv.Itoa(r.Present)})
+	for _, key := range m.PassagesOn(r) {
+		w := m.Wording(key)
+		addIf(w.Omit, Alteration{Kind: LeftOutOfMinutes})
+		addIf(!w.Omit && len(w.Lines) > 0, Alteration{Kind: PutInOwnWords})
+	}
+	return found
+}
+
+// PassagesOn returns the keys of the passages in which the minutes may report the vote r.
+func (m *Meeting) PassagesOn(r *Round) []EntryKey {
+	keys := []EntryKey{MotionKey(r.ID), VoteKey(r.ID)}
+	for _, d := range m.Decisions {
+		if d.Round == r.ID {
+			keys = append(keys, DecisionListEntryKey(d.ID))
+		}
+	}
+	return keys
+}
+
+// declaredInPublic reports, for each of the votes, whether it was public when it was first declared.
+func (m *Meeting) declaredInPublic(votes []*Round) map[ID]bool {
+	declaredBy, wasPublic := map[uint64][]ID{}, map[ID]bool{}
+	for _, r := range votes {
+		if first, found := m.declarationOf(r); found {
+			declaredBy[first.seq] = append(declaredBy[first.seq], r.ID)
+		}
+	}
+	if len(declaredBy) > 0 {
+		m.Replay(func(then *Meeting, _ Step) {
+			for _, id := range declaredBy[then.Head().Seq] {
+				wasPublic[id] = then.Round(id) != nil && !then.Secrets().IsConfidential(id)
+			}
+		})
+	}
+	return wasPublic
+}
+
+// followsReopening reports whether the event numbered seq was recorded while the meeting was open
+// again after a closing.
+func (m *Meeting) followsReopening(seq uint64) bool {
+	isStillClosed := slices.ContainsFunc(m.history.done[:indexOfSeq(m.history.done, seq)], closes)
+	return !isStillClosed && m.wasClosedBy(seq)
+}
+
+// undoesSigning reports whether s undoes the signing of the minutes.
+func (m *Meeting) undoesSigning(s Step) bool {
+	switch b := s.Body.(type) {
+	case Undone:
+		return signs(m.history.trail[b.Seq-1])
+	case UndoneAlone:
+		return signs(m.history.trail[b.Seq-1])
+	}
+	return false
+}

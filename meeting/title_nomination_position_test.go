@@ -1,0 +1,32 @@
+package meeting
+
+import "testing"
+
+func init() {
+	goldenRecords["every-nominee-position"] = func(r *harness) { r.nominateTeacher(); r.do(Closed{}) }
+	sampleBodies = append(sampleBodies,
+		func(*harness) Body { return NomineePositionSet{Title: "head", Nominee: "n9", Position: "Giáo viên"} })
+	outcomeTable = append(outcomeTable, "nominee-position-set/1 +   Unknown planned unbalanced asked")
+	randomBodies["nominee-position-set/1"] = func(d generator) Body {
+		b := NomineePositionSet{Title: d.title(), Position: d.text()}
+		if t := d.r.m.Title(b.Title); t != nil && len(t.Nominees) > 0 {
+			b.Nominee = t.Nominees[0].ID
+		}
+		return b
+	}
+}
+
+func (r *harness) nominateTeacher() {
+	r.do(Created{defaultSetup()}, ItemBegun{"i1"}, Nominated{"flag", NewNominee{ID: "n1", Name: "Lê Thị Mẫu"}},
+		NomineePositionSet{"flag", "n1", "Giáo viên", true})
+}
+
+func TestNomineePositionSet_IsUndoneWithNomination(t *testing.T) {
+	r := newHarness(t)
+	r.nominateTeacher()
+	r.wantRefusal(NomineePositionSet{"flag", "n1", "Giáo viên", false}, ErrNoChange)
+	r.undo()
+	if nominees := r.m.Title("flag").Nominees; len(nominees) > 0 {
+		t.Errorf("the nominees are %+v", nominees)
+	}
+}

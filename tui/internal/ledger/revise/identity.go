@@ -1,0 +1,171 @@
+package revise
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+)
+
+// A person is a row of the attendance. Officers, heads, movers and owners are stored as text, so
+// this file decides whose name such a copy is.
+
+// A Rename is a name before and after its correction.
+type Rename struct {
+	Old, New string
+
+	reach reach
+	row   meeting.ID // set if reach is linkedCopies
+}
+
+// A reach says which copies of a name follow its correction.
+type reach int
+
+const (
+	allCopies    reach = iota
+	linkedCopies       // there is a namesake, so only the copies that have the ID of the row
+	noCopies           // someone else may have taken the person's place
+)
+
+// ReachesAll reports whether every copy of the old name is known to be the same person's.
+func (r Rename) ReachesAll() bool { return r.reach == allCopies }
+
+// Names holds the people of a meeting.
+type Names map[rowKey]row
+
+// A rowKey identifies a row. A member's representative and substitute share its ID, and so do all heads.
+type rowKey struct {
+	id    meeting.ID
+	index int
+}
+
+type row struct {
+	name, office string
+	organisation string // the member for which they attend, if any
+	attends      bool   // it is a row of the attendance, and not a copy
+}
+
+// NamesOf returns the members, representatives, substitutes, guests, officers, nominees and next
+// heads of m.
+func NamesOf(m *meeting.Meeting) Names {
+	names := Names{}
+	for _, u := range m.Units {
+		names[rowKey{id: u.ID}] = row{name: u.Name, attends: true}
+		for i, p := range []meeting.Person{u.Representative, u.Substitute} {
+			if p.Name != "" && p.Name != u.Name {
+				names[rowKey{u.ID, i + 1}] = row{p.Name, p.Office, u.Name, true}
+			}
+		}
+	}
+	for _, g := range m.Guests {
+		names[rowKey{id: g.ID}] = row{name: g.Person.Name, office: g.Person.Office, attends: true}
+	}
+	for _, o := range m.Officers {
+		names[rowKey{id: o.ID}] = row{name: o.Person.Name, office: o.Person.Office}
+	}
+	for _, t := range slices.Backward(m.Titles) { // a nominee's first list has their position
+		for _, n := range t.Nominees {
+			names[rowKey{id: n.ID}] = row{name: n.Name, office: n.Position}
+		}
+	}
+	if m.Heads != nil {
+		for i, p := range append([]meeting.Person{m.Heads.Head}, m.Heads.Deputies...) {
+			names[rowKey{"/heads", i}] = row{name: p.Name, office: p.Office}
+		}
+	}
+	maps.DeleteFunc(names, func(_ rowKey, r row) bool { return r.name == "" })
+	return names
+}
+
+// Has reports whether somebody with the given ID has a name.
+func (names Names) Has(id meeting.ID) bool { return names[rowKey{id: id}].name != "" }
+
+func (names Names) all() (all []string) {
+	for _, r := range names {
+		all = append(all, r.name)
+	}
+	return all
+}
+
+// called returns the rows that have the given name.
+func (names Names) called(wanted string) (rows []row) {
+	for _, r := range names {
+		if r.name == wanted {
+			rows = append(rows, r)
+		}
+	}
+	return rows
+}
+
+// hasNamesakes reports whether the rows with the given name may be different people.
+func (names Names) hasNamesakes(wanted string) bool {
+	rows := names.called(wanted)
+	for i, a := range rows {
+		isOther := func(b row) bool { return (a.attends && b.attends) || (!a.fitsOffice(b) && !b.fitsOffice(a)) }
+		if slices.ContainsFunc(rows[:i], isOther) {
+			return true
+		}
+	}
+	return false
+}
+
+// fitsOffice reports whether the office of other includes that of r, or its organisation.
+func (r row) fitsOffice(other row) bool {
+	office := name.Search(other.office)
+	namesOrganisation := r.organisation != "" && strings.Contains(office, name.Search(r.organisation))
+	return namesOrganisation || strings.Contains(office, name.Search(r.office))
+}
+
+// FindRenames compares the names in m with earlier ones, and returns the corrections, sorted.
+func FindRenames(before Names, m *meeting.Meeting) []Rename { return before.renames(before, m) }
+
+// renames is like [FindRenames] for a moment in the past. It looks for namesakes among names,
+// which may have people who came later. It ignores a row that names lacks, which has no copies.
+func (names Names) renames(before Names, m *meeting.Meeting) (found []Rename) {
+	after := NamesOf(m)
+	for key, was := range before {
+		now := after[key].name
+		if was.name == now || names[key].name == "" {
+			continue
+		}
+		r, isMember := Rename{Old: was.name, New: now}, key.index == 0 && m.Unit(key.id) != nil
+		isSamePerson := isMember || (now != "" && isCorrectionOf(was.name, now))
+		switch {
+		case !was.attends && (!isSamePerson || names.isOtherChoice(m, r)):
+			continue
+		case now == "" && len(after) < len(before): // they were removed, and not retyped
+			continue
+		case !isSamePerson:
+			r.reach = noCopies
+		case names.hasNamesakes(was.name):
+			r.reach, r.row = linkedCopies, key.id
+		}
+		found = append(found, r)
+	}
+	slices.SortFunc(found, func(a, b Rename) int {
+		return cmp.Or(cmp.Compare(a.Old, b.Old), cmp.Compare(a.New, b.New), cmp.Compare(a.row, b.row))
+	})
+	return slices.Compact(found)
+}
+
+// isOtherChoice reports whether r, made in a copy, chooses another person: a member of m keeps
+// the old name, or both names are in the attendance.
+func (names Names) isOtherChoice(m *meeting.Meeting, r Rename) bool {
+	attends := func(s string) bool {
+		return slices.ContainsFunc(names.called(s), func(x row) bool { return x.attends })
+	}
+	hasOldName := func(u *meeting.Unit) bool { return u.Name == r.Old }
+	return slices.ContainsFunc(m.Units, hasOldName) || (attends(r.Old) && attends(r.New))
+}
+
+// isCorrectionOf reports whether one name is a respelling or a fuller form of the other.
+func isCorrectionOf(old, now string) bool {
+	isFuller := func(full, short string) bool {
+		rank := name.Rank(full, short)
+		return rank >= 0 && rank < name.Scattered
+	}
+	return name.IsRespelling(old, now) || isFuller(now, old) || isFuller(old, now)
+}

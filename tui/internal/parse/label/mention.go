@@ -1,0 +1,84 @@
+package label
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"thuky/meeting"
+)
+
+// A Place is a part of a meeting that stores names as text.
+type Place int
+
+// The places in which a meeting names people, apart from its attendance.
+const (
+	InOfficers Place = iota
+	InHeads
+	InAgenda
+	InNominations
+	InMotions
+	InSpeeches
+	InActions
+	InProxies
+)
+
+// A Mention is a name as it was typed, perhaps with an honorific or an office.
+type Mention struct {
+	Name  string
+	Place Place
+}
+
+// Mentions returns the names in m that no ID links to a member, in the order of their places.
+func Mentions(m *meeting.Meeting) (mentions []Mention) {
+	add := func(place Place, names ...string) {
+		for _, s := range names {
+			if strings.ContainsFunc(s, unicode.IsLetter) {
+				mentions = append(mentions, Mention{s, place})
+			}
+		}
+	}
+	for _, o := range m.Officers {
+		add(InOfficers, o.Person.Name)
+	}
+	for _, h := range m.Handovers {
+		add(InOfficers, h.Who)
+	}
+	for _, p := range Heads(m) {
+		add(InHeads, p.Name)
+	}
+	for _, it := range m.Items {
+		add(InAgenda, it.Who)
+	}
+	for _, t := range m.Titles {
+		for _, n := range t.Nominees {
+			add(InNominations, n.Name, n.By)
+		}
+	}
+	for _, r := range m.Rounds {
+		add(InMotions, r.Mover, r.Seconder)
+	}
+	for _, s := range m.Speeches {
+		if s.Unit == "" {
+			add(InSpeeches, s.Speaker)
+		}
+	}
+	for _, d := range m.Directives {
+		add(InActions, slices.Concat(strings.Split(d.Owner, ", "), strings.Split(d.With, ", "), []string{d.By})...)
+	}
+	for _, h := range m.Holdings {
+		add(InProxies, h.Holder.Name, h.Principal.Name)
+	}
+	return mentions
+}
+
+// Heads returns this year's head and deputies, and then next year's, as far as m knows them.
+func Heads(m *meeting.Meeting) (heads []meeting.Person) {
+	if h := m.ClusterHeads; h != nil {
+		heads = append(append(heads, h.Head), h.Deputies...)
+	}
+	if h := m.Heads; h != nil {
+		heads = append(append(heads, h.Head), h.Deputies...)
+	}
+	return heads
+}

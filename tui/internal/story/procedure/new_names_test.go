@@ -1,0 +1,89 @@
+package procedure_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// nomineesOf returns the names on the first list of nominees.
+func nomineesOf(s *story.Story) string {
+	return strings.Join(meeting.Names(s.M().Candidates(s.M().Titles[0])), "; ")
+}
+
+func TestNameField_NewNameIsTypedOnce(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(5))
+	s.Press("3", "+", "Zed Quillon").Want("New name")
+	s.Press("enter", "esc", "4", "+", "Zed", "right", "enter", "Zed Quill", "enter")
+	s.Assert(nomineesOf(s) == "Zed Quillon; Zed Quill", "the nominees are %s", nomineesOf(s))
+
+	s.Press("esc").Choose(text.ChairHand).Press("Yan Ode").Want("New name")
+	s.Press("enter").Choose(text.ChairHand).Press("Zed Quilon", "enter").Want("Zed Quillon")
+	s.Press("right", "enter")
+	chairs := s.M().Handovers
+	s.Assert(len(chairs) == 2 && chairs[0].Who == "Yan Ode" && chairs[1].Who == "Zed Quillon", "%+v", chairs)
+}
+
+func TestNameField_OffersNobodyFromConfidentialBusiness(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, append(story.Committee(5), meeting.ItemBegun{Item: story.ItemID(2)},
+		meeting.ConfidentialitySet{Item: story.ItemID(2), Confidential: true},
+		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: "Sue", Owner: "Zed Quillon"}},
+		meeting.ItemBegun{Item: story.ItemID(3)}))
+	s.Press("4", "+", "Zed").WantNot("Quillon")
+}
+
+func TestNameField_TakesInitialsAndReplacesRefusedName(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.WithSetup(story.Begun(3, 3), func(s *meeting.Setup) {
+		s.Units[0].Name, s.Units[1].Name, s.Units[2].Name = "Phòng Mây", "Phòng Gió", "Phòng Thi đua - Khen thưởng"
+	}))
+	kit.PickEach(s.Press("4", "+"), "tđkt", "phong", "gio", "gio", "Phòng Mâyy", "may")
+	s.Assert(nomineesOf(s) == "Phòng Thi đua - Khen thưởng; Phòng Gió; Phòng Mây", "%s", nomineesOf(s))
+}
+
+func TestNameField_PastedPositionStaysOutOfTheName(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "+")
+	s.Paste("Đỗ Thị Mẫu\tGiáo viên\nTạ Văn Thử\tKế toán\nTạ Văn Thử\tBảo vệ\nPhòng Tổ chức, Vụ Mây")
+	s.Press("ctrl+s")
+	want := "Đỗ Thị Mẫu; Tạ Văn Thử (Kế toán); Tạ Văn Thử (Bảo vệ); Phòng Tổ chức, Vụ Mây"
+	s.Assert(nomineesOf(s) == want, "the nominees are %s", nomineesOf(s))
+	m := s.M().AsOf(s.M().Head().Seq)
+	kit.TryToRecord(m, meeting.NominationsClosed{Title: story.MinistryAward},
+		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{m.Titles[0].Nominees[0].ID}})
+	list := kit.MarkdownText(t, paper.AwardList(m)[0])
+	s.Assert(strings.Contains(list, "| Giáo viên"), "the list lacks the position:\n%s", list)
+}
+
+func TestRollCall_SubstituteMakesMemberPresent(t *testing.T) {
+	t.Parallel()
+	for status, bodies := range map[meeting.Status][]meeting.Body{
+		meeting.Present: story.Begun(5, 4), meeting.Unmarked: story.Created(5),
+	} {
+		s := story.Open(t, bodies).Press("2", "end", "enter", "dự thay", "enter", "Lê Văn Na", "ctrl+s")
+		u := s.M().Units[4]
+		s.Assert(u.Status == status && u.Substitute.Name == "Lê Văn Na", "the member is %+v", u)
+	}
+}
+
+func TestRollCall_RestAreLateOnlyAfterFirstVote(t *testing.T) {
+	t.Parallel()
+	vote := meeting.ResultStated{ID: "r1", Question: "Mua bàn", Statement: meeting.Statement{Word: meeting.WordAgreed}}
+	for _, business := range [][]meeting.Body{nil, {vote}} {
+		s := story.Open(t, append(story.Begun(9, 6), business...))
+		s.WaitMinutes(5)
+		s.Press("1", "home", "down", "enter").WaitMinutes(5)
+		m := s.Press("2", "end", "space", "ctrl+a").M()
+		s.Assert(m.Present() == 9 && m.Late(m.Units[8]), "the member who came alone is not late")
+		s.Assert(m.Late(m.Units[7]) == (business != nil), "wrong after %d votes", len(business))
+		s.Assert(s.Press("ctrl+z").M().Present() == 7, "one undo did not unmark the rest")
+	}
+}

@@ -1,0 +1,115 @@
+package voting_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+const wordingNote = "The wording of the motion was corrected after the vote."
+
+// rewordMotion corrects the words of the motion that query finds.
+func rewordMotion(s *story.Story, query, words string) {
+	s.Press("1", "5", query, "enter").Choose(text.CorrectThis).Press("wording", "enter", "ctrl+u", words, "ctrl+s")
+}
+
+func TestMistakes_RewordedMotionIsNotedUnlessOnlyRespelt(t *testing.T) {
+	t.Parallel()
+	for _, thing := range []string{"desks", "chairs"} {
+		s := closedConference(t)
+		rewordMotion(s, thing, "BUY "+thing+"!")
+		kit.WantNotInMinutes(s, wordingNote)
+		rewordMotion(s, thing, "Bury "+thing)
+		s.WantMinutes("Bury "+thing, wordingNote)
+		kit.WantNotInMinutes(s, "Buy "+thing)
+
+		earlier := s.M().AsOf(s.M().Head().Seq)
+		(&recorder{t, earlier, earlier.Head().At}).add(meeting.MinutesSigned{})
+		s.Assert(!strings.Contains(plainText(paper.Minutes(earlier)), wordingNote), "signed minutes gained a note")
+
+		s.Press("f8").Want("Declared: Buy "+thing, "In the minutes: Bury "+thing)
+		s.Press("ctrl+y").WantMinutes(wordingNote)
+		s.Assert(!s.M().Signing.IsZero(), "the minutes are not signed")
+	}
+}
+
+func TestMistakes_FullerNameAnnulsNoElection(t *testing.T) {
+	t.Parallel()
+	s := closedConference(t).Press("2", "home").Choose(text.CorrectThis)
+	s.Press("name", "enter", "Phòng Mây Trắng", "f4").Want("Was: Phòng Mây", "Now: Phòng Mây Trắng")
+	s.Press("enter", reasonGiven, "enter").WantMinutes("“Phòng Mây Trắng” was first recorded as “Phòng Mây”.")
+	kit.WantNotInMinutes(s, "no longer applies")
+}
+
+// withOwnWords returns a closed conference whose vote on the desks is in the secretary's words.
+func withOwnWords(t *testing.T, words string) *story.Story {
+	t.Helper()
+	s := closedConference(t)
+	m := s.M().AsOf(s.M().Head().Seq)
+	_, passage := paper.FindEntry(paper.MinutesSections(m), meeting.VoteKey("m1"))
+	own := meeting.EntryEdit{Key: passage.Key}
+	own.Lines, own.Was = []string{words}, passage.GeneratedLines
+	(&recorder{t, m, m.Head().At}).add(meeting.MinutesEdited{Entries: []meeting.EntryEdit{own}})
+	s.Assert(s.Backend.Append(story.MeetingID, m.Head()) == nil, "the words were not saved")
+	s.Restart(withEnglishScreens)
+	return s
+}
+
+func TestMistakes_OwnWordsAreComparedBeforeSigning(t *testing.T) {
+	t.Parallel()
+	withOwnWords(t, "No desks, then.").Press("f8").
+		Want("Declared: The motion is carried.", "In the minutes: No desks, then.")
+}
+
+func TestMistakes_CorrectedResultFollowsOlderOwnWords(t *testing.T) {
+	t.Parallel()
+	s := withOwnWords(t, "Desks were agreed.").Press("5", "desks", "enter").Choose(text.CorrectThis)
+	s.Press("figures", "enter", "1 5 0", "enter").Want("+ As corrected, the result is:", "Lost,", "Check your wording")
+	s.WantNot("- Carried")
+	s.Press("enter", reasonGiven, "enter").WantMinutes("Desks were agreed.", "As corrected", "Lost,", reasonGiven)
+}
+
+func TestMistakes_NoteGivesEarlierNumberPresent(t *testing.T) {
+	t.Parallel()
+	e := plainEntries()
+	e.inFavour = 6
+	s := e.open(t).Press("2", "end").Choose(text.CorrectThis)
+	s.Press("from the start", "enter", "present", "enter", "f4", "enter", reasonGiven, "enter")
+	s.WantMinutes("The majority had been calculated on 6 members present.")
+	kit.WantNotInMinutes(s, "The earlier figures")
+}
+
+func TestMistakes_NamesakeAndUnclearCopyStay(t *testing.T) {
+	t.Parallel()
+	wrong := plainEntries()
+	wrong.delegate = namesake
+	s := wrong.open(t).Press("2", "home", "down", "down", "ctrl+e", "tab", "tab", "Nguyễn Văn Dũng", "ctrl+s", "ctrl+y")
+	s.Want("“" + namesake + "” stays in: actions.")
+	wantDocumentsOf(t, s, plainEntries())
+}
+
+func TestPlacing_WithdrawnOrVoidCandidateGoesNoFurther(t *testing.T) {
+	t.Parallel()
+	for _, style := range []meeting.MinutesStyle{meeting.ConciseMinutes, meeting.FullRecord} {
+		m := kit.BuildMeeting(t, story.Tied(t))
+		kit.TryToRecord(m, meeting.MinutesStyleSet{Style: style})
+		r := recorder{t, m, m.Head().At}
+		r.add(meeting.RoundDeclared{Round: "r1"},
+			meeting.CandidateWithdrew{Round: "r1", Candidate: m.Round("r1").Candidates[0].ID},
+			meeting.RoundOpened{ID: "r2", Title: story.MinistryAward, Reason: "Bầu lại"})
+		kit.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, "Bằng phiếu, xin rút")
+	}
+	m, _ := meeting.Fold(plainEntries().events(t))
+	placings := func() int { return strings.Count(strings.Join(linesOfDocuments(m), ""), "Too few votes") }
+	declared := placings()
+	(&recorder{t, m, m.Head().At}).add(meeting.RoundVoided{Round: "r2", Reason: "Wrong papers"},
+		meeting.RoundVoided{Round: "r1", Reason: "Wrong papers"})
+	if declared == 0 || placings() > 0 {
+		t.Errorf("%d of %d placings remain in the void rounds", placings(), declared)
+	}
+}

@@ -78,9 +78,13 @@ func (m *Meeting) hasSpeech(it *Item) bool {
 }
 
 // awaitsAction reports whether the running item is for a leader's instructions,
-// and either has no action yet or has prepared ones waiting.
+// and either needs a first action from a form or has prepared ones waiting.
 func (m *Meeting) awaitsAction() bool {
-	return m.isItemTypeRunning(Directing) && (len(m.Ceremony.Directions) > 0 || !m.hasAssignedAction(m.RunningItem()))
+	if !m.isItemTypeRunning(Directing) {
+		return false
+	}
+	it := m.RunningItem()
+	return len(m.Ceremony.Directions) > 0 || (!m.TakesDirections(it) && !m.hasAssignedAction(it))
 }
 
 // hasAssignedAction reports whether an action (work for someone to do) was

@@ -204,7 +204,7 @@ func (b nextMeetingBuilder) actionsToCarryOver() (out []CarriedFollowUp) {
 		if d.Done && f.Done && (f.Origin != "" || !yearly) {
 			continue
 		}
-		f.Origin = cmp.Or(f.Origin, origin)
+		f.Origin, f.By = cmp.Or(f.Origin, origin), b.last.AssignerOf(d)
 		f.ID = b.newID()
 		out = append(out, f)
 	}

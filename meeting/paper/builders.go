@@ -120,10 +120,9 @@ func Minutes(m *meeting.Meeting) Document {
 // minutes are signed.
 func Draft(m *meeting.Meeting) []Document { return rowNamed("draft").documents(m) }
 
-// Reading returns the minutes shortened for reading aloud: the number present,
-// the text, the decisions and the actions. Lists of names, times, speeches,
-// rules and tables appear only in the full minutes, which are the ones that are
-// signed. It returns nil before the meeting begins.
+// Reading returns the minutes shortened for reading aloud. It has no sentences of its own, but
+// leaves out lists of names, rules, the notes on a discussion, included reports, annexes, and
+// the losers in a table of results. It returns nil before the meeting begins.
 func Reading(m *meeting.Meeting) []Document { return rowNamed("reading").documents(m) }
 
 // UnabridgedMinutes returns the unabridged minutes, even if the meeting
@@ -135,8 +134,8 @@ func Reading(m *meeting.Meeting) []Document { return rowNamed("reading").documen
 func UnabridgedMinutes(m *meeting.Meeting) []Document { return rowNamed("full-record").documents(m) }
 
 // NamePlates returns a name plate for every guest, every member's attendee, and
-// every other officer. The second line is the member's name or the person's
-// office. It returns nil if there is nobody.
+// every other officer. The second line has the person's office and the
+// member's name. It returns nil if there is nobody.
 func NamePlates(m *meeting.Meeting) []Document { return rowNamed("name-plates").documents(m) }
 
 // News returns a short report of the meeting, to paste into a website or a

@@ -147,9 +147,11 @@ func TestReading_NamesBaseThatIsNotBallotPapers(t *testing.T) {
 	papertest.WantInOrder(t, paper.Reading(m)[0], " phiếu trên tổng số 05 ủy viên")
 }
 
-func TestReading_NamesAnnexes(t *testing.T) {
+func TestReading_LeavesOutAnnexes(t *testing.T) {
 	h := papertest.NewMeeting(t).CallRoll().Write(meeting.AnnexSection, "Báo cáo tài chính", "Thu đủ.")
-	papertest.WantInOrder(t, paper.Reading(h.M)[0], "Phụ lục kèm theo: Báo cáo tài chính.")
+	if text := papertest.DumpDocument(paper.Reading(h.M)[0]); strings.Contains(text, "tài chính") {
+		t.Error(text)
+	}
 }
 
 func TestDelegates_OfficeOmitsMemberNameIfItCan(t *testing.T) {

@@ -301,7 +301,7 @@ func TestPledge_SignsInRowsOfThreeAboveWitnessAndChair(t *testing.T) {
 		if !slices.Equal(got, want) {
 			t.Errorf("%d units: rows of %v, not %v", count, got, want)
 		}
-		if namesItself := strings.Contains(d.SignatureCaption, d.Heading); namesItself != (count == 13) {
+		if namesItself := strings.Contains(d.SignatureCaption, "KÝ GIAO ƯỚC\nCụm"); namesItself != (count == 13) {
 			t.Errorf("%d units: the caption of the signatures is %q", count, d.SignatureCaption)
 		}
 	}

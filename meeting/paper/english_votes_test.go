@@ -456,7 +456,7 @@ func TestRunSheet_CueForEveryItemType(t *testing.T) {
 	})
 	d := paper.RunSheet(h.M)[0]
 	papertest.CheckGolden(t, "english/running-order-of-every-item", d)
-	timetable, _ := d.Body[len(d.Body)-2].(paper.Table)
+	timetable, _ := d.Body[len(d.Body)-1].(paper.Table)
 	d.Body = []paper.Block{*timetable.Data}
 	papertest.CheckGoldenText(t, "english/running-order-as-spreadsheet", papertest.DumpDocument(d))
 }

@@ -25,3 +25,7 @@ const (
 // [DiffMinutes]. From then on it follows the record. Marking it as omitted
 // removes it from the section, unless the secretary has reworded it.
 func ListingEntry(m *meeting.Meeting, l Listing) *Entry { return minutes.ListingEntry(m, l) }
+
+// Directions returns what a leader told the meeting in a closing address, as the public minutes
+// word it. It returns nil if there are no directions.
+func Directions(m *meeting.Meeting) []Block { return minutes.Directions(m) }

@@ -104,10 +104,14 @@ func signatureCaption(m *meeting.Meeting, d Document) string {
 	if len(SignatureRows(d.Signatures)) <= rowsKeptWithText {
 		return ""
 	}
-	f := prose.NewFormatter(m)
+	f := prose.NewWriter(m)
 	occasion := f.FormatDate(prose.MeetingDay(m))
 	if organisation := prose.AsClause(prose.OrganisationName(m.Info)); organisation != "" {
 		occasion = organisation + ", " + occasion
+	}
+	textNamesParties := !f.IsVietnamese() || f.HasCustomPhrase("signatures.units")
+	if d.Signatures[0].InGrid && !textNamesParties {
+		return f.Phrase("signatures.units") + "\n" + occasion
 	}
 	return f.Localise(lang.Text{"Phần ký của %s", "Signatures to “%s”"}, cmp.Or(d.Heading, d.Name)) + "\n" + occasion
 }

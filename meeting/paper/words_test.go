@@ -160,13 +160,16 @@ func firstChangeBeyondWords(t *testing.T, c storedChoices, words []string) (got,
 	wantLines := strings.Split(strings.NewReplacer(pairs...).Replace(allDocumentsText(t, c, neutral))+"end", "\n")
 	gotLines := strings.Split(allDocumentsText(t, c, words)+"end", "\n")
 	for i := range min(len(gotLines), len(wantLines)) {
-		got, want = gotLines[i], wantLines[i]
+		got, want = withoutTitleNoun(gotLines[i]), withoutTitleNoun(wantLines[i])
 		if got != want && seamPattern.ReplaceAllString(got, "$1") != seamPattern.ReplaceAllString(want, "$1") {
 			return got, want
 		}
 	}
 	return "", ""
 }
+
+// withoutTitleNoun removes the noun that Vietnamese needs before the few titles that the law defines.
+var withoutTitleNoun = strings.NewReplacer("ặng danh hiệu ", "ặng ", "ẶNG DANH HIỆU ", "ẶNG ").Replace
 
 // meaninglessWords returns a text for the slot that has the shape of words, so
 // that ballot papers have the same layout.

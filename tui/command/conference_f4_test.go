@@ -179,9 +179,9 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.pressF4(2)
 	h.setClock(16, 24)
 	h.pressF4(2) // the Deputy Minister is suggested as the speaker
-	h.pressF4(1)
+	h.press("+") // an action with an owner and a date
 	h.typeText("Phát hiện và nhân rộng các điển hình tiên tiến")
-	h.press("tab") // to add an owner and a date
+	h.press("tab")
 	h.fillForm("Các đơn vị thuộc Cụm", "", "31/3/2021")
 	h.setClock(16, 40)
 	h.pressF4(2)

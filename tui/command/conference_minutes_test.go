@@ -76,7 +76,8 @@ func TestConference_ConciseMinutesNeedNoRewording(t *testing.T) {
 
 	m := s.savedMeeting()
 	for _, key := range m.EditedEntryKeys() {
-		if wording := m.Wording(key); !key.IsTypedText() && (len(wording.Lines) > 0 || wording.Omit) {
+		isTyped := key.IsTypedText() || m.IsTypedLine(key)
+		if wording := m.Wording(key); !isTyped && (len(wording.Lines) > 0 || wording.Omit) {
 			t.Errorf("%s is reworded or omitted", key)
 		}
 	}

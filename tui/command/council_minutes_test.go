@@ -58,7 +58,8 @@ func TestCouncil_TableGivesVotesThatDiffer(t *testing.T) {
 	s := holdCouncilMeeting(t, "1234", "1234", "1234", "124", "12")
 	minutes := export.Text(paper.Minutes(s.savedMeeting()))
 	for _, row := range []string{
-		"Chiến sĩ thi đua cấp Bộ\t03/05\t60%\tKhông đạt", "Bằng khen của Bộ trưởng\t04/05\t80%\tĐược đề nghị",
+		"Số phiếu (trên 05)",
+		"Chiến sĩ thi đua cấp Bộ\t03\t60%\tKhông đạt", "Bằng khen của Bộ trưởng\t04\t80%\tĐược đề nghị",
 	} {
 		if !strings.Contains(minutes, row) {
 			t.Errorf("%q is missing from\n%s", row, minutes)

@@ -18,6 +18,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/screen/exporter"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -181,6 +182,9 @@ func (p *program) exportMeeting(
 		err = nil
 	}
 	p.warnOfUnusedPhrases(m, documents)
+	if exporter.NeedsAchievementReports(m, paths) {
+		fmt.Fprintln(p.errOut, p.translate(text.AchievementReports))
+	}
 	if len(documents) == 0 && len(paths) > 0 {
 		p.suggestDelegateList(m)
 		lacking = slices.DeleteFunc(lacking, func(k paper.Kind) bool { return !k.AppliesTo(m) })

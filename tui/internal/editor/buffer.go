@@ -45,6 +45,7 @@ type Buffer struct {
 	keyCount  int
 
 	readsLabels    bool                        // see ReadLabels
+	directing      []meeting.SectionID         // see ReadDirections
 	checkRemovable func(item meeting.ID) error // see GuardHeadings
 	offered        meeting.ID                  // see MarkOffered
 	isConfidential func(item meeting.ID) bool  // see MarkConfidential; may be nil

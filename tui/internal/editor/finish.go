@@ -87,6 +87,9 @@ func (b *Buffer) kindOfRow(index int) label.Kind {
 	if line := b.readRows(index, index)[0]; line.IsFact() {
 		return line.Kind
 	}
+	if b.isDirection(r) {
+		return label.Action
+	}
 	return label.Text
 }
 
@@ -216,7 +219,7 @@ func (b *Buffer) giveRowsTheirEntries(marks []rowMark) {
 // AwaitsFinishing reports whether the cursor's line has a label that has not been read.
 func (b *Buffer) AwaitsFinishing() bool {
 	r := b.cursorRow()
-	if r.fresh && (b.innerLabels(b.cursor.row) != nil || b.unwrappedRow(b.cursor.row) != "") {
+	if r.fresh && (b.innerLabels(b.cursor.row) != nil || b.unwrappedRow(b.cursor.row) != "" || b.isDirection(r)) {
 		return true
 	}
 	return r.fresh && r.canHaveLabel() &&
@@ -247,7 +250,7 @@ func (b *Buffer) entryForLine(r row, line label.Line) *entry {
 	if line.IsFact() {
 		return b.newEntryForFact(r, line.Kind)
 	}
-	return nil
+	return b.entryForDirection(r)
 }
 
 // newEntryForFact returns the entry for a new action or decision, whose line is r.

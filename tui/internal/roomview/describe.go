@@ -147,7 +147,7 @@ func (n pictureBuilder) itemPicture(it *meeting.Item) Picture {
 	case meeting.MatterOf(n.M.Proposed(it)) == meeting.OwnAgenda:
 		p = n.agendaPicture(p.State)
 	case it.Who != "": // without its label, the lead could be read as the end of the item's name
-		p.Details = []string{n.T(text.RoomLead, it.Who)}
+		p.Details = []string{n.T(text.RoomLead, n.M.LeadOf(it))}
 	}
 	return n.withInterestedMembers(p, n.M.Interested())
 }

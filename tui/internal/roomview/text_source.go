@@ -81,6 +81,9 @@ func (n pictureBuilder) outline(s Scene) []outlineLine {
 	case Pledge:
 		return outlineOfTypedText(strings.Split(n.M.Info.Pledge, "\n"))
 	case Directions:
+		if directions := paper.Directions(n.M); directions != nil {
+			return outlineOf(directions)
+		}
 		if recap := paper.ActionRecap(n.M, paper.RecapList); recap != nil {
 			return outlineOf(recap.Printed)
 		}

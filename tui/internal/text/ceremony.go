@@ -22,6 +22,9 @@ var (
 		"Mỗi ý kiến một dòng. Tab: ghi ai làm, thời hạn cho dòng cuối.",
 		"Type one on each line. To give the last an owner and a due date, press Tab.",
 	}
+	DirectionsTypeHint = lang.Text{
+		"Cứ gõ: mỗi đoạn là một ý kiến chỉ đạo.", "Start typing. Each paragraph becomes an action.",
+	}
 	ReadBeforeSaving = lang.Text{
 		"Nội dung đang ẩn. Nhấn Ctrl+R để đọc lại trước khi ghi; phòng họp cũng sẽ thấy.",
 		"The text is hidden. Press Ctrl+R to read it before you save; the room sees it too.",
@@ -52,3 +55,14 @@ var MissingAppointment = lang.Text{
 	"Quyết định cử Trưởng, Phó còn thiếu số, ngày hoặc người ký",
 	"the appointment of next year's leaders lacks its number, date or signer",
 }
+
+// Texts about what the award proposal needs.
+var (
+	PrepareHead        = lang.Text{"Trưởng, Phó năm nay", "This year's leaders"}
+	DueHead            = lang.Text{"Ghi Trưởng, Phó năm nay", "Name this year's leaders"}
+	PrepareNoHead      = lang.Text{"Tờ trình chưa có người ký", "the proposal has no signer"}
+	AchievementReports = lang.Text{
+		"Hãy gửi kèm Tờ trình Báo cáo thành tích của từng tập thể, cá nhân (Điều 84 Luật Thi đua, khen thưởng).",
+		"Send each winner's report of achievements (Báo cáo thành tích) with the proposal, as the law on awards requires.",
+	}
+)

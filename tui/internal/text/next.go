@@ -11,7 +11,7 @@ var (
 	DueCredentials = lang.Text{"Ghi Ban thẩm tra tư cách đại biểu", "Name the credentials committee"}
 	DueTellers     = lang.Text{"Ghi Tổ kiểm phiếu", "Name the tellers"}
 	DueMoreTellers = lang.Text{"Ghi thêm người vào Tổ kiểm phiếu", "Name another teller"}
-	DueAddressee   = lang.Text{"Ghi Tờ trình kính gửi ai", "Enter the proposal's addressee"}
+	DueAddressee   = lang.Text{"Ghi nơi nhận Tờ trình", "Enter the proposal's addressee"}
 	DueStanding    = lang.Text{"Thay người kiểm phiếu đang là ứng viên: %s", "Replace a teller who is a candidate: %s"}
 	DueTeller      = lang.Text{"Thay người kiểm phiếu vắng mặt: %s", "Replace an absent teller: %s"}
 	DuePledgeText  = lang.Text{"Ghi nội dung giao ước", "Write the pledge"}

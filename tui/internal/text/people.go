@@ -17,7 +17,7 @@ var (
 	QuorumFixed     = lang.Text{"cần %d", "quorum %d"}
 	QuorumNeeds     = lang.Text{"cần %d (%v)", "quorum %d (%v)"}
 	QuorumMet       = lang.Text{"✓ đủ để họp", "✓ quorum met"}
-	QuorumMissing   = lang.Text{"! thiếu %d", "! %d more needed"}
+	QuorumMissing   = lang.Text{"! cần thêm %d", "! %d more needed"}
 	UnitsNone       = lang.Text{
 		"Chưa có đơn vị nào. Nhấn Enter để gõ hoặc dán danh sách, hoặc + để thêm từng tên.",
 		"No members yet. Press Enter to type or paste a list, or + to add one.",

@@ -24,7 +24,7 @@ var ShortLabels = map[lang.Text]lang.Text{
 	DeclareShort:    {"công bố dù thiếu", "declare anyway"},
 	MarkPresent:     {"có mặt", "present"},
 	MarkLeft:        {"về sớm", "left"},
-	MarkUnmarked:    {"bỏ dấu", "unmark"},
+	MarkUnmarked:    {"bỏ đánh dấu", "unmark"},
 	MarkOther:       {"vắng, thay…", "absent…"},
 	MarkRest:        {"còn lại", "all others"},
 	UnitEdit:        {"sửa", "edit"},

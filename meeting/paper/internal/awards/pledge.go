@@ -77,7 +77,7 @@ func (w *Writer) pledgeSignature(u *meeting.Unit) document.Signature {
 }
 
 // witnessAndChairSignatures returns the signature blocks of the guest of honour, if
-// there is one, and of the chairs, with their offices.
+// there is one, and of the chairs, with their offices. The organisation's head signs as such.
 func (w *Writer) witnessAndChairSignatures() (signatures []document.Signature) {
 	if guests := w.GuestsOfChair(); len(guests) > 0 {
 		witness := guests[0].Person
@@ -87,6 +87,9 @@ func (w *Writer) witnessAndChairSignatures() (signatures []document.Signature) {
 	chairs := w.M.With(meeting.Chair)
 	for i, s := range w.ChairSignatures() {
 		if i < len(chairs) && s.Post == "" {
+			if w.IsHead(chairs[i].Person) && !w.HasCustomPhrase("signatures.chair") {
+				s = w.NewSignature(w.M.Info.Head, s.Name)
+			}
 			s = withOffice(s, w.PersonForDocument(chairs[i].Person).Office)
 		}
 		signatures = append(signatures, s)

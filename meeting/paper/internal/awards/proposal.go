@@ -93,7 +93,7 @@ func (w *Writer) proposalSubject(titles []*meeting.Title) string {
 	if subject := w.awardProposalSubjectLine(titles); subject != "" {
 		return subject
 	}
-	awards := w.joinAwardNames(titles)
+	awards := w.AwardAsObject("proposal.subject", w.joinAwardNames(titles))
 	return w.Phrase("proposal.subject", "danh hiệu", awards, "năm", strconv.Itoa(w.M.Info.Year))
 }
 
@@ -103,7 +103,8 @@ func (w *Writer) proposalRecipients() []string {
 	addressee := w.proposalAddressee()
 	others := slices.DeleteFunc(w.RecipientLines(), func(s string) bool {
 		line := prose.AsClause(s)
-		namesAddressee := name.Equal(line, addressee) || name.Equal(name.Bare(line), addressee)
+		namesAddressee := name.Equal(line, addressee) || name.Equal(line, prose.AsClause(w.M.Info.Addressee)) ||
+			name.Equal(name.Bare(line), addressee)
 		return s == prose.AttendeesRecipient || namesAddressee
 	})
 	if !w.IsVietnamese() {

@@ -3,9 +3,11 @@ package awards
 import (
 	"cmp"
 	"strconv"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/internal/polling"
 	"thuky/meeting/paper/internal/prose"
@@ -70,7 +72,8 @@ func (w *Writer) writeMeetingDateAndAttendance(awards []*meeting.Title) {
 		if w.awardProposalSubjectLine(awards) != "" {
 			purpose = "xét "
 		}
-		meetingName = "phiên họp " + purpose + w.joinAwardNames(awards) + " năm " + strconv.Itoa(info.Year)
+		meetingName = "phiên họp " + purpose + w.AwardAsObject(key, w.joinAwardNames(awards)) +
+			" năm " + strconv.Itoa(info.Year)
 	}
 	w.WritePhrase(key,
 		"ngày", prose.UpperFirst(w.FormatDate(prose.MeetingDay(w.M))), "cụm", prose.AsClause(prose.OrganisationName(info)),
@@ -107,10 +110,18 @@ func (w *Writer) awardRequestLine(t *meeting.Title) string {
 		return prose.UpperFirst(prose.WithoutRepeat("kính đề nghị", request)) + ":" // the introduction has these words
 	case t.VerbForAwardResult() != "":
 		return w.Localise(lang.Text{"%s: %s", "For %s, the meeting %s:"}, award, t.VerbForAwardResult())
-	case grantor != "":
-		return w.Phrase("proposal.title-higher", "cấp trên", grantor, "danh hiệu", award, "số", count, "loại", noun)
+	case grantor == "":
+		return w.Phrase("proposal.title", "danh hiệu", w.AwardAsObject("proposal.title", award),
+			"số", count, "loại", noun)
 	}
-	return w.Phrase("proposal.title", "danh hiệu", award, "số", count, "loại", noun)
+	const key = "proposal.title-higher"
+	line := w.Phrase(key, "cấp trên", grantor, "danh hiệu", w.AwardAsObject(key, award), "số", count, "loại", noun)
+	if w.finalAwardDecisionMaker() != "" && !w.HasCustomPhrase(key, "proposal.grounds") {
+		// The introduction already ends with "trình" (to submit to).
+		return strings.NewReplacer("Trình Thủ tướng", "Đề nghị Thủ tướng", "đề nghị Chủ tịch", "trình Chủ tịch").
+			Replace(line)
+	}
+	return line
 }
 
 // higherAwardingAuthority returns the higher authority that must grant the
@@ -160,11 +171,15 @@ func (w *Writer) proposalSubmitter() string {
 	return w.ShortOrganisationName()
 }
 
-// proposalAddressee returns to whom the award proposal is addressed, or a blank
-// to fill in by hand if that is not set.
+// proposalAddressee returns to whom the award proposal is addressed, for a sentence. It omits the
+// office through which the proposal is sent. It returns a blank if there is no addressee.
 func (w *Writer) proposalAddressee() string {
-	return cmp.Or(prose.AsClause(name.Normalize(w.M.Info.Addressee)), prose.BlankField+prose.BlankField)
+	addressee := routingPattern().ReplaceAllString(prose.AsClause(name.Normalize(w.M.Info.Addressee)), "")
+	return cmp.Or(addressee, prose.BlankField+prose.BlankField)
 }
+
+// routingPattern matches the office through which a document is sent, such as " (qua Vụ Tổ chức)".
+var routingPattern = lazy.Regexp(`(?i) ?\((?:thông )?qua [^)]*\)|, (?:thông )?qua [^;]*`)
 
 // finalAwardDecisionMaker returns the authority that has the last word on
 // awards. A proposal for awards may be addressed to a council that only

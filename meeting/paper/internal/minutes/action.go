@@ -72,7 +72,7 @@ func (w *writer) actionOwnerAndAssistant(d *meeting.Directive) string {
 // meeting, that meeting.
 func (w *writer) describeWhoAssignedAction(d *meeting.Directive) string {
 	var parts []string
-	if by := prose.AsName(name.Normalize(d.By)); by != "" {
+	if by := prose.AsName(name.Normalize(w.M.AssignerOf(d))); by != "" {
 		parts = append(parts, by)
 	}
 	switch {

@@ -52,14 +52,23 @@ func (w *writer) writeActionGroup(group []*meeting.Directive) {
 // Before the first action, it writes an introductory line that says who
 // assigned the actions.
 func (w *writer) writeActionWithIntroIfFirst(list actionList, i int) {
-	switch by := prose.AsName(list.actions[i].By); {
+	switch {
 	case i > 0:
-	case by != "" && !list.afterSpeech:
-		w.WritePhrase("minutes.directed-by", "người", prose.LowerHonorific(w.NameForSentence(by)))
+	case list.afterSpeech:
+		w.writeAssigner("")
 	default:
-		w.WritePhrase("minutes.directed")
+		w.writeAssigner(list.actions[i].By)
 	}
 	w.writeActionListItem(list, i)
+}
+
+// writeAssigner writes the line that introduces the actions from one person, whose name may be empty.
+func (w *writer) writeAssigner(typedName string) {
+	if by := prose.AsName(typedName); by != "" {
+		w.WritePhrase("minutes.directed-by", "người", prose.LowerHonorific(w.NameForSentence(by)))
+	} else {
+		w.WritePhrase("minutes.directed")
+	}
 }
 
 // writeActionListItem writes the assigned task at index i of list. If all the
@@ -102,7 +111,7 @@ func (w *writer) actionMarker(list actionList, i int) string {
 // goes in its first entry.
 func (w *writer) setPrintedTextOfActions(entries []Entry) {
 	var list []*Entry
-	var previous *meeting.Speech // the speech directly above the list, if any
+	var previous *meeting.Speech // the speech above the list, with at most its typed directions between
 	for i := range entries {
 		e := &entries[i]
 		if !e.isPrinted() {
@@ -114,7 +123,7 @@ func (w *writer) setPrintedTextOfActions(entries []Entry) {
 		}
 		if e.action != nil {
 			list = append(list, e)
-		} else {
+		} else if previous == nil || !w.M.GivesDirections(previous) || !w.isTypedLine(e.Key) {
 			previous = e.speech
 		}
 	}

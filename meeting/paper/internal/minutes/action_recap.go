@@ -64,7 +64,7 @@ func (w *writer) tableOfActions(actions []*meeting.Directive, withAssigner bool)
 	for _, d := range actions {
 		assigner := ""
 		if withAssigner {
-			assigner = d.By
+			assigner = w.M.AssignerOf(d)
 		}
 		t.Rows = append(t.Rows, []string{
 			w.withDoneRemark(w.actionTextForTable(d), d),

@@ -20,12 +20,14 @@ func (w *writer) writeVietnameseAttendance() {
 	w.writeTotalsWithNonVoters()
 	suitsTable := len(w.M.Units) <= maxAttendanceRows && !w.attendance.HasUnlistedMembers() &&
 		!w.attendance.IsMembershipSizeUnknown()
-	if w.Settings.Persons || w.forReading || w.concise || !suitsTable {
+	if w.Settings.Persons || w.concise || !suitsTable {
 		w.writeMembers()
 		return
 	}
 	w.writeNumberedField("minutes.members", w.fork(w.attendance.MeetingAtRollCall()).attendanceTotals())
-	w.WriteBlocks(w.attendanceTable())
+	if !w.forReading {
+		w.WriteBlocks(w.attendanceTable())
+	}
 	w.writeMembersWithoutVote()
 }
 
@@ -245,7 +247,7 @@ func (w *writer) writeMembersByStatus() {
 	default:
 		w.writeMembersPresent(present)
 	}
-	if w.forReading || w.omitsTimesOfArrival() {
+	if w.IsVietnamese() && w.omitsTimesOfArrival() {
 		w.WriteParagraph(strings.TrimSpace(w.attendance.MissedAnyVoteSentence(w.votes.NamedAsMissingVotes()...)))
 	}
 	w.writeAbsentees(w.Localise(attendance.RepresentedLabel), meeting.Excused, represented)
@@ -386,12 +388,11 @@ func (w *writer) writeOfficersInRole(key string, role meeting.Role) {
 		return slices.ContainsFunc(w.M.Units, func(u *meeting.Unit) bool {
 			attendee := u.Attendee()
 			showsRole := name.Equal(attendee.Office, label) || name.Equal(attendee.Name, label)
-			return showsRole && name.Equal(attendee.Name, o.Person.Name)
+			return showsRole && prose.HasAttended(u) && name.Equal(attendee.Name, o.Person.Name)
 		})
 	})
 	inCallToOrder := role == meeting.Chair && w.hasCallToOrder()
-	// Minutes for reading aloud have no attendance list, only a count.
-	inAttendanceList := len(officers) > 0 && len(unlisted) == 0 && !w.forReading
+	inAttendanceList := len(officers) > 0 && len(unlisted) == 0 && w.namesAttendeesInHead()
 	alreadyNamed := inCallToOrder || inAttendanceList
 	if w.concise && len(officers) == 0 {
 		return

@@ -239,23 +239,26 @@ func (w *writer) hasAbsenteesFor(role meeting.GroupRole) bool {
 const directingGuestsLabel = "Dự và chỉ đạo"
 
 // isListedAsGuestGivingDirections reports whether the minutes list g among the
-// senior guests who came to instruct the meeting. A guest qualifies by
-// assigning a task, or by speaking under the agenda item for such instructions.
+// senior guests who came to instruct the meeting.
 //
 // Only concise Vietnamese minutes have this list. It is not used if the
 // secretary has chosen her own heading for guests.
 func (w *writer) isListedAsGuestGivingDirections(g meeting.Guest) bool {
 	hasOwnLabel := w.HasCustomPhrase("minutes.guests") || w.headingForUngroupedGuests() != w.Phrase("minutes.guests")
-	if !w.concise || !w.IsVietnamese() || hasOwnLabel {
-		return false
-	}
+	return w.concise && w.IsVietnamese() && !hasOwnLabel && w.gaveDirections(g)
+}
+
+// gaveDirections reports whether the guest g assigned an action, or spoke under the agenda
+// item for directions.
+func (w *writer) gaveDirections(g meeting.Guest) bool {
 	isGuest := func(typed string) bool {
 		p, ok := w.M.FindParticipantByName(typed)
 		return ok && p.Person == g.Person
 	}
 	assigned := func(d *meeting.Directive) bool { return d.Own() && isGuest(d.By) }
 	spoke := func(s *meeting.Speech) bool {
-		return w.IsForGuestsDirections(w.M.Item(s.Item)) && s.WasMade() && isGuest(s.Speaker)
+		isAddress := w.IsForGuestsDirections(w.M.Item(s.Item)) || w.introducesTypedDirections(s)
+		return isAddress && s.WasMade() && isGuest(s.Speaker)
 	}
 	return slices.ContainsFunc(w.M.Directives, assigned) || slices.ContainsFunc(w.M.Speeches, spoke)
 }

@@ -228,7 +228,7 @@ func (w *writer) remainingQuorumSentence(q meeting.Quorum) string {
 // writeMembersPresent writes the names of the members who attended, or refers
 // the reader to an attached list of them.
 func (w *writer) writeMembersPresent(names []string) {
-	label, isLong := w.membersPresentLabel(), w.ListNeedsAnnex(len(names))
+	label, isLong := w.membersPresentLabel(), w.attendeesNeedAnnex(len(names))
 	switch {
 	case w.hasDelegateList() && (w.MeetingType.IsCongress || isLong):
 		w.WriteLabelled(label, "có danh sách kèm theo.")
@@ -245,6 +245,49 @@ func (w *writer) writeMembersPresent(names []string) {
 	default:
 		w.writeNameList(label, names)
 	}
+}
+
+// maxEnglishNamesInHead is the largest number of attendees whom concise English minutes name in
+// their text. Unlike a Vietnamese name, an English one seldom comes with an office.
+const maxEnglishNamesInHead = 40
+
+// attendeesNeedAnnex reports whether the given number of attendees belongs in an annex.
+func (w *writer) attendeesNeedAnnex(count int) bool {
+	return w.ListNeedsAnnex(count) && (w.IsVietnamese() || count > maxEnglishNamesInHead)
+}
+
+// namesAttendeesInHead reports whether the head of the minutes names the members who attended.
+func (w *writer) namesAttendeesInHead() bool {
+	isLong := w.attendeesNeedAnnex(w.M.Came()) || w.M.Came() > MaxListedAttendees
+	return !isLong && !w.forReading && !w.M.Wording(attendanceKey).Omit
+}
+
+// addAttendanceIfEmpty adds a sentence to s if it is a finished item for attendance, under which
+// English minutes would print nothing.
+func (w *writer) addAttendanceIfEmpty(s *Section) {
+	it := s.Item
+	isTaken := it.Part == meeting.RollCall && it.State() == meeting.ItemDone && !w.omitsConfidentialItem(it)
+	if !isTaken || w.IsVietnamese() || w.M.PrintsAsTyped() || w.isPassedProposal(it) {
+		return
+	}
+	key := meeting.EntryKey("roll-call/turnout/" + it.ID)
+	hasContent := s.needsHeading() || w.M.HasTypedText(it) || len(w.M.SubItems(it)) > 0
+	if !hasContent || w.isTypedOver(key) {
+		s.Entries = append(s.Entries,
+			w.newMinutesEntry(key, entrySource{placement: placeFixed}, w.writeTurnoutAndApologies))
+	}
+}
+
+// writeTurnoutAndApologies writes, in English, how many members attended and how many were excused.
+func (w *writer) writeTurnoutAndApologies() {
+	text := w.attendance.TurnoutSentence(w.attendance.TurnoutAtRollCall())
+	if text == "" || w.attendance.IsNumberPresentUnstated() {
+		text = "The number present was not recorded."
+	}
+	if excused := w.M.Counted(meeting.Excused); excused > 0 {
+		text += " " + w.absenceLabel(meeting.Excused) + ": " + w.FormatMemberCount(excused) + "."
+	}
+	w.WriteParagraph(text)
 }
 
 // attendeeForDocument returns the person who attends for the member u, with the

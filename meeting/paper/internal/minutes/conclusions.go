@@ -19,7 +19,7 @@ import (
 // if there are none. The organisation's head or an authorised person signs it,
 // and often that is not the chair.
 func Conclusions(m *meeting.Meeting) []document.Document {
-	w := newWriter(m)
+	w := newWriterInMode(m, mode{citesList: true})
 	decisions := slices.DeleteFunc(slices.Clone(m.Decisions), func(d *meeting.Decision) bool {
 		return d.Struck != "" || w.M.Procedural(d)
 	})
@@ -65,7 +65,12 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 		held = "đã diễn ra "
 	}
 	opening := prose.UpperFirst(w.FormatDate(day)) + "," + w.placeClause() + " " + held + meetingName + "."
-	attendees := prose.JoinSemicolons(w.attendeesForConclusionsNotice())
+	directing, others := w.guestsInNotice()
+	if len(directing) > 0 {
+		opening += w.Localise(lang.Text{" Dự và chỉ đạo Hội nghị có %s.", " The meeting was addressed by %s."},
+			prose.JoinSemicolons(directing))
+	}
+	attendees := prose.JoinSemicolons(w.attendeesForConclusionsNotice(others))
 	if attendees != "" && w.M.Came() > 0 { // otherwise the roll was never called
 		opening += " Tham dự có " + attendees + "." + w.attendance.DescribeOtherVoters(w.votesOn(decisions))
 	}
@@ -73,20 +78,10 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 		meetingName += " (ngày " + w.Date(day) + ")"
 	}
 	subject := "Kết luận của " + meetingName
-	concludes := w.StyleForDecisions().Localise(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
-	isAnnouncement := func(d *meeting.Decision) bool { return w.M.Heads != nil && d.ID == w.M.Heads.ID }
-	if slices.ContainsFunc(decisions, w.isMotionNotCarried) || slices.ContainsFunc(decisions, isAnnouncement) {
-		concludes = w.StyleForDecisions().Localise(lang.Text{"Hội nghị kết luận như sau:", "The meeting concluded:"})
-	}
 	if w.MeetingType.IsStaffMeeting {
-		reports := ""
-		if len(w.heldItemsOfType(meeting.Report)) > 0 {
-			reports = "báo cáo"
-		}
 		if len(chairs) > 0 {
 			subject = "Kết luận của " + chairNames + " tại " + meetingName
 		}
-		concludes = w.appendWhoConcluded(w.afterHearingReportsClause(reports)) + " kết luận như sau:"
 		day = w.M.DayAndTimeToDisplay(cmp.Or(w.M.Adjourned, prose.StartTime(w.M))).Time
 	}
 	signed := w.BlankDate()
@@ -96,16 +91,44 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 		signed = w.FormatDate(day)
 	}
 	closing := w.ShortOrganisationName() + " thông báo để biết, thực hiện./."
-	d.Body = slices.Concat([]document.Block{document.Text(opening), document.Text(concludes)}, d.Body,
-		[]document.Block{document.Text(closing)})
+	d.Body = slices.Concat([]document.Block{document.Text(opening)}, d.Body, []document.Block{document.Text(closing)})
 	d.Letterhead.Number = w.ReferenceLine(info.Conclusions.Number, prose.ReferenceSuffix("TB", info))
 	d.Letterhead.PlaceDate = w.PlaceDateLine(signed)
-	d.Subject, d.Receivers = []string{prose.KeepNamesTogether(w.M, subject)}, w.RecipientLines()
+	d.Subject = []string{prose.KeepNamesTogether(w.M, subject)}
+	d.Receivers = newMinutesWriter(w.M, w.M.MinutesStyle()).minutesRecipients()
 	hasActions := slices.ContainsFunc(d.Body, func(b document.Block) bool { _, ok := b.(document.Table); return ok })
 	// Some of those who have an action may not have attended.
 	if i := slices.Index(d.Receivers, prose.AttendeesRecipient); i >= 0 && hasActions {
 		d.Receivers = slices.Insert(d.Receivers, i+1, "Các tập thể, cá nhân được giao nhiệm vụ")
 	}
+}
+
+// conclusionsIntroduction returns the Vietnamese words that lead to the given decisions in the notice.
+func (w *writer) conclusionsIntroduction(decisions []*meeting.Decision) string {
+	if w.MeetingType.IsStaffMeeting {
+		reports := ""
+		if len(w.heldItemsOfType(meeting.Report)) > 0 {
+			reports = "báo cáo"
+		}
+		return w.appendWhoConcluded(w.afterHearingReportsClause(reports)) + " kết luận như sau:"
+	}
+	if slices.ContainsFunc(decisions, func(d *meeting.Decision) bool { return d.Heads || w.isMotionNotCarried(d) }) {
+		return w.StyleForDecisions().Localise(lang.Text{"Hội nghị kết luận như sau:", "The meeting concluded:"})
+	}
+	return w.StyleForDecisions().Localise(lang.Text{"Hội nghị thống nhất như sau:", "The meeting agreed:"})
+}
+
+// guestsInNotice returns the names of the guests who gave directions, and of the other guests.
+func (w *writer) guestsInNotice() (directing, others []string) {
+	for _, g := range w.M.GuestsAttending() {
+		guest := w.nameInNotice(w.GuestForDocument(g))
+		if w.gaveDirections(g) {
+			directing = append(directing, guest)
+		} else {
+			others = append(others, guest)
+		}
+	}
+	return directing, others
 }
 
 // votesOn returns the votes that made the decisions.
@@ -125,10 +148,10 @@ func (w *writer) isMotionNotCarried(d *meeting.Decision) bool {
 	return r != nil && r.Title == "" && !r.Carried()
 }
 
-// attendeesForConclusionsNotice returns the attendees other than the chair, as
+// attendeesForConclusionsNotice returns the given guests and the members other than the chair, as
 // the notice of conclusions lists them. If the members would take more than a
 // few lines, it gives their number instead.
-func (w *writer) attendeesForConclusionsNotice() (attendees []string) {
+func (w *writer) attendeesForConclusionsNotice(guests []string) (attendees []string) {
 	const maxNamed = 15
 	for _, u := range w.M.Units {
 		isChair := slices.ContainsFunc(w.M.With(meeting.Chair), func(o meeting.Officer) bool {
@@ -145,10 +168,6 @@ func (w *writer) attendeesForConclusionsNotice() (attendees []string) {
 		attendees = []string{w.attendance.DescribeTurnout(w.attendance.OverallTurnout())}
 	case len(attendees) > 0 && !w.Settings.Persons && w.Settings.Member == "":
 		attendees[0] = w.Localise(lang.Same("đại diện các đơn vị: %s"), attendees[0])
-	}
-	var guests []string
-	for _, g := range w.M.GuestsAttending() {
-		guests = append(guests, w.nameInNotice(w.GuestForDocument(g)))
 	}
 	if w.MeetingType.IsStaffMeeting { // guests at a staff meeting are not superiors, so they come last
 		return append(attendees, guests...)
@@ -214,48 +233,96 @@ func (w *writer) appendWhoConcluded(lead string) string {
 	return prose.UpperFirst(lead + "chủ trì cuộc họp")
 }
 
-// writeConclusionsAndActions writes the two parts of a Vietnamese notice of
-// conclusions: what was concluded, and which tasks were assigned. An
-// instruction from the chair that has no owner or deadline counts as a
-// conclusion.
+// writeConclusionsAndActions writes the body of a Vietnamese notice of conclusions: what was
+// concluded, the pledge, a leader's directions, and which tasks were assigned.
 func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
-	type point struct {
-		text    string
-		asTyped bool
-		isPlain bool // has no markup
-	}
-	var conclusions []point
 	var actions []meeting.Directive
+	concluded := w.CaptureBlocks(func() { actions = w.writeConclusions(decisions) })
+	ceremony := w.CaptureBlocks(func() {
+		w.writePledgeTotal()
+		w.writeDirections()
+	})
+	assigned := w.CaptureBlocks(func() { w.writeAssignments(actions) })
+	if len(concluded) > 0 || (len(ceremony) == 0 && len(assigned) > 0) {
+		w.WriteParagraph(w.conclusionsIntroduction(decisions))
+	}
+	w.WriteBlocks(slices.Concat(concluded, ceremony, assigned)...)
+}
+
+// writeConclusions writes the decisions with their numbers in the minutes. An instruction from
+// the chair that has no owner or deadline counts as a further conclusion. It returns the actions
+// that remain to be listed.
+func (w *writer) writeConclusions(decisions []*meeting.Decision) (actions []meeting.Directive) {
+	if w.MeetingType.IsStaffMeeting {
+		w.writeChairsRemarks()
+	}
 	labels := w.itemLabels(decisions)
-	for i, d := range decisions {
-		conclusions = append(conclusions,
-			point{labels[d.ID] + w.decisionWithReasons(d), w.isTypedOnSeveralLines(d), !w.hasTypedWording(d)})
-		if t := w.M.Task(d.ID); t != nil {
+	write := func(number string, d *meeting.Decision) {
+		text := labels[d.ID] + w.decisionWithReasons(d)
+		if w.hasTypedWording(d) {
+			w.writeNumberedDecisionText(number, text, w.isTypedOnSeveralLines(d))
+		} else {
+			w.WriteParagraph(number + text)
+		}
+	}
+	numbered, unnumbered, last := w.numberConclusions(decisions)
+	for _, c := range numbered {
+		write(strconv.Itoa(c.number)+". ", c.Decision)
+		if t := w.M.Task(c.ID); t != nil {
 			actions = append(actions, *t)
-			actions[len(actions)-1].Text = "Thực hiện kết luận số " + strconv.Itoa(i+1)
+			actions[len(actions)-1].Text = "Thực hiện kết luận số " + strconv.Itoa(c.number)
 		}
 	}
 	for _, d := range w.M.Directives {
 		switch {
-		case !d.Own():
+		case !d.Own(), w.isGivenInFullByDirections(d):
 		case d.Owner+d.With+d.Due+w.assignerRemark(*d) == "":
-			conclusions = append(conclusions,
-				point{w.votes.TypedDecisionText(d.Text), prose.IsMultiline(d.Text), false})
+			last++
+			w.writeNumberedDecisionText(strconv.Itoa(last)+". ", w.votes.TypedDecisionText(d.Text),
+				prose.IsMultiline(d.Text))
 		default:
 			actions = append(actions, *d)
+			actions[len(actions)-1].By = w.M.AssignerOf(d)
 		}
 	}
-	if w.MeetingType.IsStaffMeeting {
-		w.writeChairsRemarks()
+	for _, d := range unnumbered {
+		write("", d)
 	}
-	for i, p := range conclusions {
-		number := strconv.Itoa(i+1) + ". "
-		if p.isPlain {
-			w.WriteParagraph(number + p.text)
-		} else {
-			w.writeNumberedDecisionText(number, p.text, p.asTyped)
+	return actions
+}
+
+// A conclusion is a decision with its number in the notice.
+type conclusion struct {
+	*meeting.Decision
+	number int
+}
+
+// numberConclusions gives the decisions their numbers in the minutes, and returns the highest number
+// in use. Typed lines that the minutes do not number take the next numbers. Anything else that their
+// list omits, such as a lost motion or an announcement, has none.
+func (w *writer) numberConclusions(
+	decisions []*meeting.Decision,
+) (numbered []conclusion, unnumbered []*meeting.Decision, last int) {
+	for _, d := range w.M.Decisions {
+		last = max(last, w.decisionNumberInMinutes(d))
+	}
+	for _, d := range decisions {
+		switch number := w.decisionNumberInMinutes(d); {
+		case number > 0:
+			numbered = append(numbered, conclusion{d, number})
+		case w.isPrintedOnlyAsTyped(d):
+			last++
+			numbered = append(numbered, conclusion{d, last})
+		default:
+			unnumbered = append(unnumbered, d)
 		}
 	}
+	slices.SortFunc(numbered, func(a, b conclusion) int { return a.number - b.number })
+	return numbered, unnumbered, last
+}
+
+// writeAssignments writes the table of actions under its heading.
+func (w *writer) writeAssignments(actions []meeting.Directive) {
 	heading := "Nhiệm vụ cụ thể:"
 	if assigner := w.commonAssignerRemark(actions); assigner != "" { // name them once instead of in every row
 		heading = "Nhiệm vụ do " + prose.LowerHonorific(assigner) + ":"

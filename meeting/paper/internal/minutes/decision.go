@@ -11,10 +11,11 @@ import (
 )
 
 // writeDecisionWithoutVote writes a decision that was made without a vote, under
-// its agenda item. Vietnamese minutes show a void decision only in their list
-// of decisions, and concise minutes omit it.
+// its agenda item. Concise minutes omit a void decision. So do others, if their list of
+// decisions shows it.
 func (w *writer) writeDecisionWithoutVote(d *meeting.Decision) {
-	if d.Struck == "" || (!w.IsVietnamese() && !w.concise) {
+	listsVoid := w.IsVietnamese() && !w.listsOnlyMajorDecisions()
+	if d.Struck == "" || (!listsVoid && !w.concise) {
 		w.writeDecision("", d)
 	}
 }
@@ -116,14 +117,6 @@ func (w *writer) WriteActionsUnderMotion(r *meeting.Round) {
 	d := w.M.Decision(r.ID)
 	isUnlisted := d != nil && w.listsOnlyMajorDecisions() && !w.isMajorDecision(d)
 	if isUnlisted || !w.IsVietnamese() {
-		w.writeActionsAssignedByVote(r)
-	}
-}
-
-// WriteActionsAfterBriefResult writes who carries out the decisions that the
-// vote r made, unless the conclusions list them.
-func (w *writer) WriteActionsAfterBriefResult(r *meeting.Round) {
-	if !w.isListedInConclusions(r) {
 		w.writeActionsAssignedByVote(r)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/votes"
 )
@@ -19,18 +18,20 @@ import (
 // substantive decisions, followed by next year's heads.
 func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 	for _, d := range w.M.Decisions {
-		r, number := w.M.Round(d.Round), w.decisionNumberPrefix(d)
+		r, number, key := w.M.Round(d.Round), w.decisionNumberPrefix(d), meeting.DecisionListEntryKey(d.ID)
 		write := func() { w.writeDecision(number, d) }
 		switch {
 		case w.isPrintedOnlyAsTyped(d), w.onlyApprovesMinutes(d), r != nil && w.isPrintedAtEndOfMinutes(r):
 			continue
 		case w.listsDecisionsAtEnd() && r != nil && d.Struck == "":
 			write = func() { w.writeNumberedVote(number, r, d) }
-		case w.decisionNumberInMinutes(d) == 0:
+		case w.decisionNumberInMinutes(d) == 0 && (!w.forDisputes || d.Heads || !w.isTypedOver(key)):
 			continue
+		case r != nil && w.hasManyWinnersInTable(r):
+			write = func() { w.writeAwardTotal(number, r) }
 		}
 		from := entrySource{round: r, repeats: !w.listsDecisionsAtEnd()}
-		entries = append(entries, w.newMinutesEntry(meeting.DecisionListEntryKey(d.ID), from, write))
+		entries = append(entries, w.newMinutesEntry(key, from, write))
 	}
 	if len(entries) > 0 && w.listsOnlyMajorDecisions() {
 		entries = append(entries, w.minutesEntriesForAnnouncedHeads()...)
@@ -38,8 +39,21 @@ func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 	return entries
 }
 
+// hasManyWinnersInTable reports whether a council's table names more winners of the vote r than
+// its list of decisions should repeat.
+func (w *writer) hasManyWinnersInTable(r *meeting.Round) bool {
+	return len(r.Verdict.Elected) > prose.MaxNameLines && w.votes.AwardVotesReportedInSameTable(r) != nil
+}
+
+// writeAwardTotal writes the Vietnamese decision on the award of the vote r, with the number of
+// its winners instead of their names.
+func (w *writer) writeAwardTotal(number string, r *meeting.Round) {
+	result := w.terms.WinnersResultPhrase(r, meeting.Names(w.M.Winners(w.M.Title(r.Title))))
+	w.WriteParagraphf("%s%s (theo bảng kết quả ở trên).", number, prose.UpperFirst(result))
+}
+
 // minutesEntriesForAnnouncedHeads returns the Vietnamese conclusion that names next year's
-// heads, or nil if none were announced. It has no number, because the meeting did not decide it.
+// heads, or nil if none were announced. It has no number. The agenda item says how they were chosen.
 func (w *writer) minutesEntriesForAnnouncedHeads() []Entry {
 	h := w.M.Heads
 	if h == nil || w.M.Decision(h.ID) == nil {
@@ -53,7 +67,7 @@ func (w *writer) minutesEntriesForAnnouncedHeads() []Entry {
 		for _, p := range h.Deputies {
 			heads = append(heads, appointee(p, w.M.Info.Deputy))
 		}
-		w.WriteParagraph(w.Localise(lang.Same("Hội nghị nghe công bố %s năm %d."), prose.JoinSemicolons(heads), h.Year))
+		w.WriteParagraphf("Năm %d, %s.", h.Year, prose.JoinSemicolons(heads))
 	})}
 }
 
@@ -99,18 +113,31 @@ func (w *writer) isMajorDecision(d *meeting.Decision) bool {
 		return true
 	case r.Title == "":
 		return votes.HasPassed(r)
-	case w.votes.AwardVotesReportedInSameTable(r) != nil &&
-		w.M.Task(d.ID) == nil: // the table is the council's conclusion
+	case w.wasSignedWithoutListing(d):
 		return false
 	default:
 		return len(w.M.Winners(w.M.Title(r.Title))) > 0 || r.Settlement != nil || r.RatesEveryCandidate()
 	}
 }
 
+// wasSignedWithoutListing reports whether d is an award in a council's table, in minutes that were
+// signed when their list omitted such awards. Those minutes must keep their numbers. In minutes
+// that list the award, [OrderToSign] has stored its place.
+func (w *writer) wasSignedWithoutListing(d *meeting.Decision) bool {
+	if !w.groupsByType || w.M.SectionOf(meeting.DecisionListEntryKey(d.ID)) != "" || w.M.Task(d.ID) != nil {
+		return false
+	}
+	concise := votes.NewWriter(w.Writer, votes.Options{Concise: true})
+	return concise.AwardVotesReportedInSameTable(w.M.Round(d.Round)) != nil
+}
+
 // listsOnlyMajorDecisions reports whether the minutes' list of decisions omits
 // minor ones, such as procedural or void decisions. Concise minutes omit them,
 // unless that list is the only place where decisions appear.
-func (w *writer) listsOnlyMajorDecisions() bool { return w.concise && !w.listsDecisionsAtEnd() }
+func (w *writer) listsOnlyMajorDecisions() bool {
+	isConcise := w.concise || (w.citesList && w.M.MinutesStyle() == meeting.ConciseMinutes)
+	return isConcise && !w.listsDecisionsAtEnd()
+}
 
 // decisionNumberInMinutes returns the number of d in the list of decisions, or 0 if it is
 // not listed.
@@ -149,7 +176,7 @@ func (w *writer) isPrintedOnlyAsTyped(d *meeting.Decision) bool {
 // However, if the secretary has reworded the decision, it also stays under the
 // first of those items, and the result is false.
 func (w *writer) isPrintedOnlyInConclusions(d *meeting.Decision) bool {
-	isListed := w.listsOnlyMajorDecisions() && w.IsVietnamese() && !w.forReading && w.isMajorDecision(d)
+	isListed := w.listsOnlyMajorDecisions() && w.IsVietnamese() && w.concise && w.isMajorDecision(d)
 	duringMeeting := d.At.After(w.M.Began()) && (w.M.Adjourned.IsZero() || !d.At.After(w.M.Adjourned))
 	covers := func(s meeting.Span) bool { return !d.At.Before(s.From) && (s.To.IsZero() || !d.At.After(s.To)) }
 	duringItem := slices.ContainsFunc(w.M.Items, func(it *meeting.Item) bool {

@@ -8,7 +8,7 @@
 //   - minutes.go, writer.go, style.go, parts.go: the whole, and its modes
 //   - attendance*.go, quorum.go, chairs.go, tellers.go: who attended
 //   - item*.go, speech.go, nomination.go, vote.go, awards.go: an agenda item
-//   - decision*.go, action*.go: decisions and actions
+//   - decision*.go, action*.go, directions.go: decisions and actions
 //   - next_date.go, corrections.go, attachments.go, signatures.go, annex.go: the
 //     end
 //   - entry*.go: entries, and the secretary's edits

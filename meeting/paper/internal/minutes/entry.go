@@ -109,7 +109,6 @@ type placement int
 
 const (
 	placeAtEnd        placement = iota // goes after the entries that the secretary arranged
-	placeAsSummary                     // like placeAtEnd, but replaces several entries, so it ignores rewording
 	placeAsPostscript                  // like placeAtEnd, but does not make the section's heading appear
 	placeFixed                         // stays after the generated entry that precedes it
 	placeWithHeading                   // like placeFixed, but is omitted with its agenda item's heading
@@ -150,7 +149,7 @@ func (w *writer) applySecretaryEditsToSections(generated []Section) []Section {
 	w.hideActionsListedInTable(sections)
 	for i := range sections {
 		if w.forReading {
-			w.nameReports(&sections[i])
+			w.shortenForReading(&sections[i])
 		}
 		w.fillPrintedTextOfSection(&sections[i])
 	}

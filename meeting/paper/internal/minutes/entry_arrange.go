@@ -94,7 +94,7 @@ func (w *writer) entryWithSecretaryWording(key meeting.EntryKey, e Entry) (_ Ent
 	e.Fixture = w.fixtureOf(key)
 	e.Locked = e.Locked || (e.round != nil && e.round.State == meeting.Open)
 	if !key.IsTypedText() {
-		if !e.Locked && e.placement != placeAsSummary {
+		if !e.Locked {
 			e.Lines, e.Omit, e.Fact = e.wording.Lines, e.wording.Omit, e.wording.Fact
 			e.Reports = w.factReportedBy(e)
 		}

@@ -109,9 +109,6 @@ func (w *writer) otherBusinessSection() Section {
 		}
 	}
 	entries = append(entries, w.minutesEntriesForUnfilledOffices("", placeAsPostscript)...)
-	if w.forReading {
-		entries = append(entries, w.annexTitlesEntry())
-	}
 	return Section{ID: meeting.OtherSection, Entries: entries}
 }
 

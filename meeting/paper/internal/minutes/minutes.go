@@ -55,6 +55,9 @@ func (w *writer) buildMinutes() document.Document {
 func (w *writer) generateSections() []Section {
 	head := Section{ID: meeting.HeadSection, Entries: w.minutesEntriesBeforeAgenda()}
 	items := w.agendaItemSections()
+	for i := range items {
+		w.addAttendanceIfEmpty(&items[i])
+	}
 	closing := len(items)
 	for w.listsDecisionsAtEnd() && closing > 0 && items[closing-1].Item.Part == meeting.Closing {
 		closing--
@@ -119,7 +122,7 @@ func (w *writer) decisionsSection() Section {
 	})
 	entries := []Entry{headingEntry(meeting.DecisionsSection, heading...)}
 	gathered := w.listsDecisionsAtEnd()
-	repeated := w.IsVietnamese() && !w.usesShortMinutes() && !w.forReading // listeners have heard each under its item
+	repeated := w.IsVietnamese() && !w.usesShortMinutes()
 	if gathered || (repeated && !w.printsAsTyped() && !w.conclusionsAddNothing()) {
 		entries = append(entries, w.minutesEntriesForDecisionList()...)
 	}

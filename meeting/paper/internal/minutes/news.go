@@ -26,12 +26,16 @@ func News(m *meeting.Meeting) []document.Document {
 	} else {
 		w.WriteParagraphf("%s held %s on %s.", organisation, prose.WithDefiniteArticle(title), day)
 	}
+	directions := w.CaptureBlocks(w.writeDirections)
+	w.WriteBlocks(directions...)
 	w.writeAttendanceCount()
-	if len(m.GuestsAttending()) > 0 {
-		var guests []string
-		for _, g := range m.GuestsAttending() {
+	var guests []string
+	for _, g := range m.GuestsAttending() {
+		if len(directions) == 0 || !w.gaveDirections(g) { // otherwise they are already named
 			guests = append(guests, prose.LowerHonorific(w.GuestForDocument(g).String()))
 		}
+	}
+	if len(guests) > 0 {
 		w.WriteParagraph(
 			w.Localise(lang.Text{"Tới dự Hội nghị có %s", "Also present: %s"}, prose.AsSentence(w.JoinNames(guests))))
 	}
@@ -43,8 +47,7 @@ func News(m *meeting.Meeting) []document.Document {
 		}
 	}
 	w.writeDecisionsInNews()
-	w.writePledgeInNews()
-	w.writeDirectionsInNews()
+	w.writePledgeTotal()
 	d := w.NewDocument(name.Normalize(m.Info.Title))
 	d.Letterhead = document.Letterhead{}
 	d.Name = w.Localise(lang.Text{"Tin ngắn", "News item"})
@@ -56,7 +59,8 @@ func News(m *meeting.Meeting) []document.Document {
 func (w *writer) writeReportsInNews() {
 	var reports []string
 	for _, it := range w.heldItemsOfType(meeting.Report) {
-		if _, confidential := w.M.ClosedSession(it.ID); !confidential && !w.isPassedProposal(it) {
+		isPart := w.M.Parent(it) != nil && w.M.Parent(it).Part == meeting.Report
+		if _, confidential := w.M.ClosedSession(it.ID); !confidential && !w.isPassedProposal(it) && !isPart {
 			reports = append(reports, "“"+prose.AsClause(it.Name)+"”")
 		}
 	}
@@ -72,25 +76,12 @@ func (w *writer) writeReportsInNews() {
 	w.WriteParagraph(w.Localise(format, w.JoinNames(reports)))
 }
 
-// writePledgeInNews writes how many members signed the pledge, if any did.
-func (w *writer) writePledgeInNews() {
+// writePledgeTotal writes how many members signed the pledge, if any did.
+func (w *writer) writePledgeTotal() {
 	if signed := w.M.Signed(); signed > 0 {
 		w.WriteParagraph(w.Localise(lang.Text{
-			"Có %s đơn vị đã ký giao ước thi đua năm %d.", "%s member(s) signed the pledge for %d.",
-		}, w.FormatCount(signed), w.M.Info.Year+1))
-	}
-}
-
-// writeDirectionsInNews writes the actions that were given in the concluding address
-// of a conference of organisations. Any other action is internal business.
-func (w *writer) writeDirectionsInNews() {
-	isDirection := func(d *meeting.Directive) bool {
-		it := w.M.Item(d.Item)
-		isInAddress := it != nil && it.Part == meeting.Directing && !w.Settings.Persons
-		return isInAddress && !w.M.Wording(meeting.ActionKey(d.ID)).Omit
-	}
-	for _, group := range w.actionsByAssigner(isDirection) {
-		w.writeActionGroup(group)
+			"%s/%s đơn vị đã ký giao ước thi đua năm %d.", "%s of %s member(s) signed the pledge for %d.",
+		}, w.FormatCount(signed), w.FormatCount(len(w.M.Signatories())), w.M.Info.Year+1))
 	}
 }
 
@@ -121,5 +112,5 @@ func (w *writer) newsWinnersSentence(r *meeting.Round, names []string) string {
 	}
 	result := prose.LowerFirst(w.terms.WinnersResultPhrase(r, names))
 	return w.StyleForDecisions().Localise(lang.Text{"Hội nghị %s: %s.", "The meeting %s: %s."}, result,
-		w.JoinNames(w.NamesForSentence(names)))
+		w.JoinNames(w.terms.WinnersForSentence(r, names)))
 }

@@ -3,6 +3,7 @@ package minutes
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"thuky/meeting"
@@ -75,7 +76,7 @@ func (w *writer) writeNominees(t *meeting.Title) {
 			removedEarlier[b.Nominee] = b.Standing != meeting.Eligible && w.isNomineeChangeReportedSeparately(t, i)
 		}
 	}
-	list = slices.DeleteFunc(list, func(n *meeting.Nominee) bool { return removedEarlier[n.ID] })
+	list = slices.DeleteFunc(list, func(n *meeting.Nominee) bool { return removedEarlier[n.ID] || isNobody(n) })
 	if len(list) == 0 {
 		return
 	}
@@ -268,6 +269,15 @@ func replayNominations(t *meeting.Title, changes []meeting.ListChange) (list []*
 	return list, closed
 }
 
+// isNobody reports whether n is an option such as "Re-open nominations" that was entered like a name.
+func isNobody(n *meeting.Nominee) bool {
+	letters := func(s string) string { return strings.ReplaceAll(name.Search(name.Bare(s)), " ", "") }
+	return slices.ContainsFunc(meeting.Nobodies(), func(option meeting.Nobody) bool {
+		label := option.Name()
+		return letters(n.Name) == letters(label[lang.English]) || name.Equal(n.Name, label[lang.Vietnamese])
+	})
+}
+
 // countEligible returns how many of the nominees are still candidates.
 func countEligible(list []*meeting.Nominee) int {
 	n := 0
@@ -353,7 +363,7 @@ func (w *writer) writeNomineesConcisely(t *meeting.Title, subject string) {
 	var names, removals []string
 	for _, current := range t.Nominees { // in ballot paper order
 		switch n := listed[current.ID]; {
-		case n == nil:
+		case n == nil, isNobody(n):
 		case w.nomineeStatus(n) == "":
 			names = append(names, w.nomineeListLine(n, w.nominatorClause(t, n)))
 		default:
@@ -362,7 +372,7 @@ func (w *writer) writeNomineesConcisely(t *meeting.Title, subject string) {
 	}
 	noun, purpose := w.terms.NomineeNoun(t), w.terms.ElectionOrAwardPurpose(t)
 	switch {
-	case len(list) == 0:
+	case len(names)+len(removals) == 0:
 	case len(removals) == 0, len(names) > 0 && w.HasCustomPhrase("minutes.nominated"):
 		// An organisation's own phrase may call this the ballot list, so it counts only those who remain.
 		lead := w.Phrase("minutes.nominated",
@@ -411,6 +421,9 @@ func (w *writer) nomineeNames(t *meeting.Title, subject string, names []string) 
 func (w *writer) WriteCandidatesBeforeVote(r *meeting.Round) {
 	t := w.M.Title(r.Title)
 	if t == nil || w.votes.FirstRound(t) != r || (w.concise && !w.nomineesAddToResult(t, r)) {
+		return
+	}
+	if w.forReading {
 		return
 	}
 	if r.RatesEveryCandidate() && len(t.Nominees) == len(r.Candidates) {

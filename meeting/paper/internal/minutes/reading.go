@@ -5,15 +5,13 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/markup"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 )
 
-// Reading returns the minutes shortened for reading aloud: the number present,
-// the text, the decisions and the actions. Lists of names, times, speeches,
-// rules, tables and included reports appear only in the full minutes, which are
-// the ones that are signed. It returns nil before the meeting begins.
+// Reading returns the minutes shortened for reading aloud. It has no sentences of its own, but
+// leaves out lists of names, rules, the notes on a discussion, included reports, annexes, and
+// the losers in a table of results. It returns nil before the meeting begins.
 func Reading(m *meeting.Meeting) []document.Document {
 	if m.Began().IsZero() {
 		return nil
@@ -28,43 +26,37 @@ func Reading(m *meeting.Meeting) []document.Document {
 	return []document.Document{d}
 }
 
-// speechCountEntry returns an entry that says only how many speeches were made,
-// for minutes that are read aloud. It has the position of the first speech.
-func (w *writer) speechCountEntry(speeches []*meeting.Speech) Entry {
-	text := w.Localise(lang.Text{"Có %s ý kiến phát biểu.", "There were %s contributions."},
-		w.FormatCount(len(speeches)))
-	first := speeches[0]
-	return w.newMinutesEntry(meeting.SpeechKey(first.ID),
-		entrySource{placement: placeAsSummary, at: speechStartTime(first)},
-		func() { w.WriteParagraph(text) })
-}
-
-// nameReports replaces the included reports of s with a sentence that names them, for
-// minutes that are read aloud.
-func (w *writer) nameReports(s *Section) {
-	title, isNamed := w.Localise(lang.Text{"Báo cáo", "Report"}), false
-	if s.Item != nil && s.Item.Part == meeting.Report {
-		title = prose.AsClause(s.Item.Name)
-	}
-	sentence := w.Localise(lang.Text{"%s: toàn văn có trong biên bản.", "%s: the full text is in the minutes."}, title)
+// shortenForReading hides the included reports of s, and the losers in its tables of results. It
+// also hides the list of a full record, which repeats every vote, except where it assigns work.
+func (w *writer) shortenForReading(s *Section) {
 	for i := range s.Entries {
-		if e := &s.Entries[i]; e.Key.IsReport() && e.isPrinted() {
-			e.Lines, e.hidden, isNamed = []string{markup.Escape(sentence)}, isNamed, true
+		e := &s.Entries[i]
+		onlyRepeats := e.repeats && !w.concise && w.M.Task(e.Key.DecisionID()) == nil
+		e.hidden = e.hidden || e.Key.IsReport() || onlyRepeats
+		if e.round != nil && e.round.Title != "" && !e.round.RatesEveryCandidate() {
+			e.Generated = w.withoutLosers(e.Generated, e.round)
 		}
 	}
 }
 
-// annexTitlesEntry returns an entry that names the secretary's annexes, for minutes that
-// are read aloud.
-func (w *writer) annexTitlesEntry() Entry {
-	var titles []string
-	for _, annex := range w.M.TypedTextsInSection(meeting.AnnexSection) {
-		titles = slices.Concat(titles, markup.PlainLines(annex.Lines[:1]))
+// withoutLosers returns the report of the vote r with only the winners in its table of results.
+// A table without winners is left out. A table of several awards stays whole.
+func (w *writer) withoutLosers(report []document.Block, r *meeting.Round) (shortened []document.Block) {
+	if w.votes.AwardVotesReportedInSameTable(r) != nil {
+		return report
 	}
-	return w.newMinutesEntry("other/annexes", entrySource{placement: placeAsPostscript}, func() {
-		if len(titles) > 0 {
-			w.WriteLabelled(w.Localise(lang.Text{"Phụ lục kèm theo", "Annexed"}),
-				prose.AsSentence(prose.JoinSemicolons(titles)))
+	isResult := func(c document.Column) bool { return c.Title == w.Localise(prose.ResultColumn) }
+	isWinner := func(cell string) bool { return slices.Contains(r.Verdict.Elected, cell) }
+	lacksWinner := func(row []string) bool { return !slices.ContainsFunc(row, isWinner) }
+	for _, b := range report {
+		if t, isTable := b.(document.Table); isTable && slices.ContainsFunc(t.Columns, isResult) {
+			t.Rows, t.Headings, t.Data = slices.DeleteFunc(slices.Clone(t.Rows), lacksWinner), nil, nil
+			if len(t.Rows) == 0 {
+				continue
+			}
+			b = t
 		}
-	})
+		shortened = append(shortened, b)
+	}
+	return shortened
 }

@@ -13,17 +13,13 @@ import (
 )
 
 // minutesEntriesForSpeeches returns a passage of the minutes for each speech
-// made during an agenda item. If the minutes are for reading aloud and there
-// were several speeches, one passage only says how many.
+// made during an agenda item.
 func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
 	speeches := slices.DeleteFunc(w.speechesDuringItem(item), w.speechOnlyRepeatsAssignedTasks)
-	if w.forReading && len(speeches) > 1 {
-		return []Entry{w.speechCountEntry(speeches)}
-	}
 	for _, s := range speeches {
 		entries = append(entries,
 			w.newMinutesEntry(meeting.SpeechKey(s.ID), entrySource{at: speechStartTime(s), speech: s}, func() {
-				w.writeSpeech(s, len(speeches) > 1)
+				w.writeSpeech(s, len(speeches) > 1 && !w.introducesTypedDirections(s))
 			}))
 	}
 	return entries
@@ -35,7 +31,7 @@ func (w *writer) minutesEntriesForSpeeches(item meeting.ID) (entries []Entry) {
 //
 // A speech with a note or a topic is never omitted.
 func (w *writer) speechOnlyRepeatsAssignedTasks(s *meeting.Speech) bool {
-	addsNothing := prose.AsClause(s.Note) == "" && prose.AsClause(s.Topic) == ""
+	addsNothing := prose.AsClause(s.Note) == "" && prose.AsClause(s.Topic) == "" && !w.introducesTypedDirections(s)
 	return w.concise && addsNothing && !w.listsDecisionsAtEnd() &&
 		slices.ContainsFunc(w.M.Directives, func(d *meeting.Directive) bool {
 			return d.Own() && d.Item == s.Item && name.Equal(d.By, s.Speaker)
@@ -77,7 +73,7 @@ func wasSpeechTimedByMistake(s *meeting.Speech) bool {
 
 // writeSpeech writes the speaker, the topic and the secretary's note. It writes
 // a list item if asListItem is set. The minutes do not say whether the speaker
-// kept to the time limit.
+// kept to the time limit. If they are read aloud, a list has only speakers and topics.
 func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 	write := func(text string, more ...document.Run) {
 		runs := append([]document.Run{{Text: w.NormaliseProse(text)}}, more...)
@@ -90,7 +86,9 @@ func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 	lead, note := w.speechIntroduction(s), strings.TrimSpace(s.Note)
 	typed := prose.BlocksFromMarkup(prose.SplitLines(note))
 	switch {
-	case prose.AsClause(note) == "":
+	case prose.AsClause(note) == "" && w.introducesTypedDirections(s):
+		write(lead + ":")
+	case prose.AsClause(note) == "", w.forReading && asListItem && !w.M.GivesDirections(s):
 		write(prose.AsSentence(lead))
 	case s.Markup:
 		if prose.StartsWithParagraph(typed) {
@@ -116,7 +114,7 @@ func (w *writer) writeSpeech(s *meeting.Speech, asListItem bool) {
 // speechIntroduction returns a clause such as "Ann spoke on “Fees”". In the
 // full (not concise) minutes of a Vietnamese conference, the clause also says
 // how long the speech lasted. A duration under a minute is left out, because
-// the timer cannot have run for the whole speech.
+// the timer cannot have run for the whole speech. Directions are never timed.
 func (w *writer) speechIntroduction(s *meeting.Speech) string {
 	lead := w.speakerName(s)
 	if strings.Contains(lead, ", ") && !strings.HasSuffix(lead, ")") { // the speaker's office needs a closing comma
@@ -126,8 +124,11 @@ func (w *writer) speechIntroduction(s *meeting.Speech) string {
 		lead += w.Localise(lang.Text{" đang phát biểu", " is speaking"})
 	} else {
 		lead += w.Localise(lang.Text{" phát biểu", " spoke"})
+		if w.IsVietnamese() && w.introducesTypedDirections(s) {
+			lead += " chỉ đạo"
+		}
 		took := s.Elapsed(time.Time{}) // the speech is over, so no current time is needed
-		timed := took >= time.Minute && !w.M.IsEnteredAfterMeeting()
+		timed := took >= time.Minute && !w.M.IsEnteredAfterMeeting() && !w.M.GivesDirections(s)
 		if timed && w.IsVietnamese() && !w.Settings.Persons && !w.concise {
 			lead += " trong " + w.FormatDuration(took)
 		}

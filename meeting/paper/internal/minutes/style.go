@@ -25,7 +25,7 @@ func UnabridgedMinutes(m *meeting.Meeting) []document.Document {
 	if m.Began().IsZero() {
 		return nil
 	}
-	w := newWriterInMode(m, mode{isMinutes: true, forDisputes: true})
+	w := newWriterInMode(m, mode{isMinutes: true, forDisputes: true, citesList: true})
 	d := w.buildMinutes()
 	d.File += w.Localise(lang.Text{"-day-du", "-full-record"})
 	d.Subject = append(d.Subject, w.Localise(lang.Text{"(Bản ghi đầy đủ diễn biến)", "(full record)"}))

@@ -16,15 +16,14 @@ import (
 // the agenda item that appoints them. It writes nothing for any other item, or
 // if the item's entries and typed text already name them all.
 func (w *writer) writeTellersIfUnnamed(item meeting.ID, entries []Entry) {
-	namedAtTop := w.forReading && w.IsVietnamese()
-	if item == "" || w.itemAbout(meeting.Tellers) != item || namedAtTop {
+	if item == "" || w.itemAbout(meeting.Tellers) != item {
 		return
 	}
 	w.writeTellersUnlessNamedIn(item, entries)
 }
 
 // writeTellersUnlessNamedIn writes the tellers' names, unless the entries and typed
-// text of an agenda item name them all.
+// text of an agenda item name them all, or the minutes are read aloud.
 func (w *writer) writeTellersUnlessNamedIn(item meeting.ID, entries []Entry) {
 	var written strings.Builder
 	for _, e := range entries {
@@ -44,7 +43,7 @@ func (w *writer) writeTellersUnlessNamedIn(item meeting.ID, entries []Entry) {
 		teller := cmp.Or(o.Person.Name, prose.RepresentedName(o.Person.Office))
 		return !strings.Contains(text, spacedWords(teller))
 	}
-	if slices.ContainsFunc(w.M.With(meeting.HeadTeller, meeting.Teller), isUnnamed) {
+	if slices.ContainsFunc(w.M.With(meeting.HeadTeller, meeting.Teller), isUnnamed) && !w.forReading {
 		w.writeNameList(w.Phrase("minutes.tellers"), w.TellerNames())
 	}
 }
@@ -61,7 +60,7 @@ func spacedWords(text string) string {
 // of at the top.
 func (w *writer) putsTellersUnderAgendaItem() bool {
 	hasPlace := w.itemAbout(meeting.Tellers) != "" || w.votes.FirstCountedVoteOnCandidates() != nil
-	return w.concise && w.IsVietnamese() && !w.forReading && hasPlace
+	return w.concise && w.IsVietnamese() && hasPlace
 }
 
 // withTellerNamesBeforeFirstElection returns entries, the minutes of one agenda

@@ -32,6 +32,7 @@ type mode struct {
 	concise     bool // the minutes give outcomes, not steps
 	forDisputes bool // the minutes print the record's words beside the secretary's; see UnabridgedMinutes
 	isExtract   bool // the document copies one passage, which must stand alone
+	citesList   bool // the document lists and numbers decisions as the meeting's own minutes do
 	isNews      bool // the document is a news item, which reports resolutions in prose
 }
 

@@ -1,6 +1,7 @@
 package notices
 
 import (
+	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -38,8 +39,8 @@ func (w *writer) writeSubmittedMotions() {
 
 // Invitation returns the invitation with the agenda (Giấy mời, NĐ
 // 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.7), which in English is the notice of the
-// meeting. The invitee's name is written by hand, so that one document serves
-// everyone. It returns nil if there are no items, unless the agenda is left open.
+// meeting. One document serves everyone who is invited.
+// It returns nil if there are no items, unless the agenda is left open.
 func Invitation(m *meeting.Meeting) []document.Document {
 	m = m.Prepared()
 	w := newWriter(m)
@@ -48,8 +49,7 @@ func Invitation(m *meeting.Meeting) []document.Document {
 		return nil
 	}
 	if w.IsVietnamese() {
-		w.WriteParagraphf("%s trân trọng kính mời:", prose.IssuerName(m.Info))
-		w.WriteBlankLine()
+		w.writeInvitees()
 		w.WriteParagraphf("Tới dự %s.", w.MeetingName(m.Info.Title))
 		if !w.MeetingType.IsCongress { // a congress has yet to elect its chairs
 			w.WriteField("minutes.chairs",
@@ -70,12 +70,41 @@ func Invitation(m *meeting.Meeting) []document.Document {
 		d.Letterhead.Number = w.ReferenceLine("", prose.ReferenceSuffix("GM", m.Info))
 		d.Letterhead.PlaceDate = w.PlaceDateLine(w.BlankDate())
 		d.Signatures = []document.Signature{w.HeadSignature()}
-		d.Receivers, d.Subject = w.RecipientLines(), w.SubjectLines()[:1] // the first line already names the host
+		d.Receivers, d.Subject = w.invitationRecipients(), w.SubjectLines()[:1] // the first line already names the host
 	} else {
 		d.Heading, d.Subject = w.englishNoticeHeading(d.Heading)
 		d.Signatures = []document.Signature{w.SecretarySignature()}
 	}
 	return []document.Document{d}
+}
+
+// writeInvitees writes the Vietnamese sentence that invites each guest, and the members as a group.
+// It leaves a line to fill in if the meeting has no list of members.
+func (w *writer) writeInvitees() {
+	var invitees []string
+	for _, g := range w.M.Guests {
+		invitees = append(invitees, w.guestWithOffice(g))
+	}
+	members := lang.Text{"đại diện các đơn vị thành viên", "the members' representatives"}
+	if w.Settings.Persons {
+		members = lang.Text{"các đơn vị thành viên", "the members"}
+	}
+	if len(w.M.Units) > 0 {
+		invitees = append(invitees, w.Localise(members)+".")
+	}
+	w.WriteParagraphf("%s trân trọng kính mời: %s", prose.IssuerName(w.M.Info), strings.Join(invitees, "; "))
+	if len(w.M.Units) == 0 {
+		w.WriteBlankLine()
+	}
+}
+
+// invitationRecipients returns the meeting's recipients, with "Như trên" (as above) for those who attend.
+func (w *writer) invitationRecipients() []string {
+	lines := w.RecipientLines()
+	if at := slices.Index(lines, prose.AttendeesRecipient); at >= 0 {
+		lines[at] = "Như trên"
+	}
+	return lines
 }
 
 // englishNoticeHeading returns the heading and subject of an English notice,

@@ -11,13 +11,17 @@ import (
 )
 
 // NamePlates returns a name plate for every guest, every member's attendee, and
-// every other officer. The second line is the member's name or the person's
-// office. It returns nil if there is nobody.
+// every other officer. The second line has the person's office and the
+// member's name. It returns nil if there is nobody.
 func NamePlates(m *meeting.Meeting) []document.Document {
 	w := newWriter(m)
 	seated := map[string]bool{}
 	addPlate := func(p meeting.Person, member string) {
-		below := prose.UpperFirst(name.Normalize(cmp.Or(member, p.Office)))
+		below := cmp.Or(member, p.Office)
+		if p.Name != "" && p.Office != "" {
+			below = m.WithOrganisationInJobTitle(meeting.Participant{Person: p, Unit: member}).Office
+		}
+		below = prose.UpperFirst(name.Normalize(below))
 		plate := document.Plate{Name: prose.UpperFirst(name.Normalize(p.Called())), Below: below}
 		if p.Name == "" {
 			plate = document.Plate{Name: below}

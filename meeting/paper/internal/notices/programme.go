@@ -70,7 +70,7 @@ func (w *writer) agendaTable(brief bool) (t document.Table, end time.Time) {
 		if !hasTimes && len(t.Rows) > 0 {
 			when = "" // only the start of the meeting is known
 		}
-		row := []string{s.item.ShownNumber(), when, itemNameForAgendaTable(s.item), name.Normalize(s.item.Who)}
+		row := []string{s.item.ShownNumber(), when, itemNameForAgendaTable(s.item), name.Normalize(w.M.LeadOf(s.item))}
 		t.Rows = append(t.Rows, row[:len(t.Columns)])
 	}
 	if !hasTimes {

@@ -13,14 +13,6 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// laptopFailureAdvice explains how to continue if the computer fails. It is
-// printed, because the screen is then unavailable.
-var laptopFailureAdvice = lang.Text{
-	"Máy tính hỏng: cắm USB của máy ấy vào máy khác, mở thuky.exe hoặc tệp hội nghị trên đó, nhấn Enter. Hội nghị tiếp tục từ sau việc ghi cuối cùng.",
-	"If the laptop fails: plug its USB stick into another one, open thuky.exe or the meeting's file there, and press Enter. " +
-		"The meeting goes on after the last thing recorded.",
-}
-
 // RunSheet returns the chair's script (Chương trình điều hành), with a passage for each
 // agenda item and then the timetable. It returns nil if no item has a name. No
 // regulation prescribes this form.
@@ -50,7 +42,6 @@ func RunSheet(m *meeting.Meeting) []document.Document {
 	timetable.Data = new(w.runSheetData(slots, types))
 	w.WriteHeading(2, w.Localise(lang.Text{"Thời gian dự kiến", "Timetable"}))
 	w.WriteBlocks(timetable)
-	w.WriteItalic(w.Localise(laptopFailureAdvice))
 	d := w.NewDocument(w.Phrase("names.runsheet"))
 	// A private document needs no official letterhead. The English one has only
 	// the organisation's name, so it stays.
@@ -67,7 +58,7 @@ func (w *writer) writePassageHeading(s timeSlot, hasTime bool) {
 	if start := w.formatTimeSlot(timeSlot{from: s.from, to: s.from}); start != "" && hasTime {
 		heading = start + " – " + heading
 	}
-	if who := name.Normalize(s.item.Who); who != "" {
+	if who := name.Normalize(w.M.LeadOf(s.item)); who != "" {
 		heading += " (" + who + ")"
 	}
 	w.WriteHeading(2, heading)
@@ -87,8 +78,8 @@ func (w *writer) runSheetData(slots []timeSlot, types []meeting.Template) docume
 	m, hasTimes := w.M, hasItemDurations(w.M)
 	for i, s := range slots {
 		row := []string{
-			s.item.ShownNumber(), w.formatTimeSlot(s), itemNameForAgendaTable(s.item), name.Normalize(s.item.Who), "",
-			w.cueForItem(s.item, standardMotion(m, s.item, types)), "",
+			s.item.ShownNumber(), w.formatTimeSlot(s), itemNameForAgendaTable(s.item), name.Normalize(m.LeadOf(s.item)),
+			"", w.cueForItem(s.item, standardMotion(m, s.item, types)), "",
 		}
 		if m.IsOnlyHeadingForSubItems(s.item) {
 			row[5] = ""

@@ -128,7 +128,7 @@ func TestEntries_SpeechNoteWithMarkup(t *testing.T) {
 	h := clubAtAccounts(t).Now(speech("s1", "Ann", "too **dear**")...).WantMinutes("\nAnn spoke. too dear\n")
 	h.Reword("speech/s1", "Ann objected").Now(speech("s2", "Ben", "- rent\n+ hall")...).
 		WantMinutes("Ann objected\n- Ben spoke:\n  - rent\n    + hall\n").WantWarning("speech/s1", paper.NoWarning)
-	papertest.WantInOrder(t, paper.Reading(h.M)[0], "There were 2 contributions.")
+	papertest.WantInOrder(t, paper.Reading(h.M)[0], "Ann objected\n- Ben spoke.\n")
 }
 
 func TestEntries_HeadCanBeRewordedOmittedAndMoved(t *testing.T) {

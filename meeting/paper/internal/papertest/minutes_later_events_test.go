@@ -121,10 +121,14 @@ func TestShortDocuments_SayThatTheTotalIncludesThoseWhoLeft(t *testing.T) {
 		}[l]
 		h.At(8, 6, meeting.ItemBegun{Item: "vote"}).Vote("m", "Abc", 5, 0).
 			Now(meeting.UnitsMarked{Units: []meeting.ID{"e"}, Status: meeting.Left}).Concise().WantNotInMinutes(want)
-		h.NominateFour().EnterBallots(9, "r", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "").WantMinutes(want)
-		for _, d := range slices.Concat(
-			paper.Reading(h.M), paper.News(h.M), paper.Conclusions(h.M),
-		) {
+		h.NominateFour().EnterBallots(9, "r", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "")
+		documents := slices.Concat(paper.News(h.M), paper.Conclusions(h.M))
+		if l == lang.English {
+			h.WantNotInMinutes(want)
+		} else {
+			documents = append(documents, paper.Minutes(h.M), paper.Reading(h.M)[0])
+		}
+		for _, d := range documents {
 			papertest.WantInOrder(t, d, want)
 		}
 	})

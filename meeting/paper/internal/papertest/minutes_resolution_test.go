@@ -157,15 +157,6 @@ func TestTallySheets_UseStrokesForManyMembers(t *testing.T) {
 	papertest.WantInDocument(t, paper.TallySheets(h.M)[0], "thì ghi một vạch")
 }
 
-func TestReading_DoesNotRepeatMotionInHeading(t *testing.T) {
-	h := papertest.NewCongress(t, "đại hội")
-	h.M.Item("vote").Name = "Thông qua Báo cáo của Ban Chấp hành khóa IV"
-	text := papertest.DumpDocument(paper.Reading(h.M)[0])
-	if strings.Count(text, "Ban Chấp hành khóa IV") != 1 || !strings.Contains(text, "Đại hội thông qua.") {
-		t.Error(text)
-	}
-}
-
 func TestResolution_ReportsOpenSeat(t *testing.T) {
 	h := papertest.NewCongress(t, "đại hội")
 	h.M.Titles[0].Rule.Quota = 3

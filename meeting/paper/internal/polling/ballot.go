@@ -270,12 +270,28 @@ func (s ballotPaper) contentBlocks(g pageGrid) []document.Block {
 // ballotPaperHead returns the top of a ballot paper: a space for the stamp, beside
 // the heading and the instructions.
 func (w *writer) ballotPaperHead(heading, instructions string) document.Table {
+	above, inside := w.stampCaption()
 	return document.Table{
 		Columns: []document.Column{
-			{Title: w.Phrase("ballot.stamp"), Width: stampWidth, Align: document.Center},
+			{Title: above, Width: stampWidth, Align: document.Center},
 			{Title: heading, Width: instructionsWidth},
 		},
-		Rows: [][]string{{"", instructions}}, Tall: stampLines,
+		Rows: [][]string{{inside, instructions}}, Tall: stampLines,
+	}
+}
+
+// stampCaption returns the words above and inside the space for the stamp. Vietnamese tellers have
+// no seal, so their ballot papers name the organisation, whose seal goes over that name. A long
+// name goes inside, where it takes no height from the candidates.
+func (w *writer) stampCaption() (above, inside string) {
+	const maxLettersAbove = 32
+	switch organisation := prose.NormaliseUpper(prose.IssuerName(w.M.Info)); {
+	case !w.IsVietnamese() || w.HasCustomPhrase("ballot.stamp"):
+		return w.Phrase("ballot.stamp"), ""
+	case len([]rune(organisation)) > maxLettersAbove:
+		return "", organisation
+	default:
+		return organisation, ""
 	}
 }
 

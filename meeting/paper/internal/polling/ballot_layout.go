@@ -117,9 +117,11 @@ func (s ballotPaper) heightEstimator(g pageGrid, width int) func(rowHeight float
 		h += line + 2 + below
 	}
 	const headerWidth = stampWidth + instructionsWidth
-	h += row(max(lines(s.newWriter().Phrase("ballot.stamp"), stampWidth, headerWidth, wide),
+	above, inside := s.newWriter().stampCaption()
+	h += row(max(lines(above, stampWidth, headerWidth, wide),
 		lines(s.heading(), instructionsWidth, headerWidth, wide)))
-	h += row(max(stampLines, lines(s.instructions(), instructionsWidth, headerWidth, letter))) + below
+	h += row(max(stampLines, lines(inside, stampWidth, headerWidth, wide),
+		lines(s.instructions(), instructionsWidth, headerWidth, letter))) + below
 	columns := s.columnWidths(g)
 	totalWidth := 0
 	for _, share := range columns {

@@ -1,7 +1,6 @@
 package prose
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -20,11 +19,20 @@ var (
 		`^(?i)(?:$|(?:phó )?chủ tịch(?: thường trực)?(?:$| hội đồng| hđ)|ủy viên|thư ký)`)
 )
 
-// officeOutsideCouncil returns the first of p's offices that is not a position
-// on a council, or "" if there is none.
+// officeOutsideCouncil returns the office under which p signs, apart from any position on a
+// council. Of several, that is the one that leads an organisation. It returns "" if there is
+// no such office, or if the choice would be a guess.
 func officeOutsideCouncil(p meeting.Person) string {
-	offices := strings.Split(name.Normalize(p.Office), ", ")
-	return cmp.Or(slices.DeleteFunc(offices, councilOfficePattern().MatchString)...)
+	offices := slices.DeleteFunc(strings.Split(name.Normalize(p.Office), ", "), func(office string) bool {
+		return councilOfficePattern().MatchString(office) || officeWithoutUnit(", "+office) == ""
+	})
+	if len(offices) > 1 {
+		offices = slices.DeleteFunc(offices, func(s string) bool { return !leaderOfficePattern().MatchString(s) })
+	}
+	if len(offices) != 1 {
+		return ""
+	}
+	return offices[0]
 }
 
 // officeOutsideCouncilByName returns the office that the person called fullName

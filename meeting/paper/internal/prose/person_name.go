@@ -6,6 +6,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
 )
 
 // Every person in a document is named through the functions in this file. They
@@ -16,7 +18,37 @@ import (
 // fills in missing details from the meeting's lists of people, and applies the
 // organisation's preferred honorific.
 func (w *Writer) PersonForDocument(p meeting.Person) meeting.Person {
-	return w.M.PersonAsNamedInDocuments(w.M.LookUpParticipant(p))
+	p = w.M.PersonAsNamedInDocuments(w.M.LookUpParticipant(p))
+	if strings.EqualFold(p.Honorific, comrade) && severalNamesPattern().MatchString(p.Name) {
+		p.Name = nameSeparatorPattern().ReplaceAllString(p.Name, "${0}"+comrade+" ")
+	}
+	return p
+}
+
+// comrade is the only Vietnamese honorific that implies no gender, and so fits everyone in a list.
+const comrade = "đồng chí"
+
+const capitalisedWords, nameSeparator = `\p{Lu}\p{Ll}*(?: \p{Lu}\p{Ll}*)+`, `(?:[,;]| và) `
+
+// severalNamesPattern matches the full names of several people that were typed in one field.
+var (
+	severalNamesPattern  = lazy.Regexp(`^` + capitalisedWords + `(?:` + nameSeparator + capitalisedWords + `)+$`)
+	nameSeparatorPattern = lazy.Regexp(nameSeparator)
+)
+
+// PeopleForSentence is like NamesForSentence, for names that are all those of people. If it calls
+// any of them "đồng chí", it does so for everyone who has no other honorific.
+func (w *Writer) PeopleForSentence(names []string) []string {
+	people := w.NamesForSentence(names)
+	if !slices.ContainsFunc(people, func(p string) bool { return strings.HasPrefix(p, comrade+" ") }) {
+		return people
+	}
+	for i, p := range people {
+		if honorific, _ := name.VietnameseHonorifics.Cut(p); honorific == "" && name.LeadingAcademicTitles(p) == "" {
+			people[i] = comrade + " " + p
+		}
+	}
+	return people
 }
 
 // GuestForDocument returns the guest g as documents name them, with the organisation's

@@ -100,6 +100,11 @@ func (w *Writer) isCouncilHead(p meeting.Person) bool {
 	return name.Equal(p.Name, cmp.Or(w.headName(), w.officeHolderName(w.M.Info.Head)))
 }
 
+// IsHead reports whether the record shows that p is the organisation's head.
+func (w *Writer) IsHead(p meeting.Person) bool {
+	return p.Name != "" && name.Equal(p.Name, w.headName())
+}
+
 // headName returns the name of the organisation's head, or "" if the record
 // does not show it. A council is headed by the leader of its parent
 // organisation, if that person chaired the meeting.

@@ -81,7 +81,7 @@ func (w *Writer) FormatVotePurpose(isElection bool, title string) string {
 	if isElection {
 		return w.Phrase("votes.purpose-office", "chức vụ", title)
 	}
-	return w.Phrase("votes.purpose", "danh hiệu", title)
+	return w.Phrase("votes.purpose", "danh hiệu", w.AwardAsObject("votes.purpose", title))
 }
 
 // VotePurposePrefix returns the purpose of the vote r and a colon, such as

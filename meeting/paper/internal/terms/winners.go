@@ -20,7 +20,8 @@ func (w *Writer) WinnersResultPhrase(r *meeting.Round, winners []string) string 
 	subject := w.OfficeOrAwardName(r)
 	switch {
 	case !w.IsElection(r):
-		text = w.Phrase("votes.result", "danh hiệu", subject, "số", w.FormatCount(n), "loại", noun)
+		text = w.Phrase("votes.result", "danh hiệu", w.AwardAsObject("votes.result", subject),
+			"số", w.FormatCount(n), "loại", noun)
 	case w.MayElectCommittee(w.M.Title(r.Title)) && !w.HasCustomPhrase("votes.result-office"):
 		text = "bầu " + subject
 		if seats := w.M.Title(r.Title).Rule.Quota; n < seats { // the winners are not the whole group
@@ -56,7 +57,15 @@ func (w *Writer) WinnersSentence(r *meeting.Round, names []string) string {
 	if s := w.EnglishAwardRecommendationSentence(r, names, ""); s != "" {
 		return s
 	}
-	return w.WinnersAnnouncementSentence(w.WinnersResultPhrase(r, names), names)
+	return w.WinnersAnnouncementSentence(w.WinnersResultPhrase(r, names), w.WinnersForSentence(r, names))
+}
+
+// WinnersForSentence returns the names of the winners of the vote r as a sentence gives them.
+func (w *Writer) WinnersForSentence(r *meeting.Round, names []string) []string {
+	if noun := w.WinnersNoun(r, names); noun == prose.IndividualsNoun || noun == prose.ComradesNoun {
+		return w.PeopleForSentence(names)
+	}
+	return w.NamesForSentence(names)
 }
 
 // WinnersAnnouncementSentence joins the winners' names and a result, such as

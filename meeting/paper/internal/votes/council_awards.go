@@ -22,7 +22,7 @@ import (
 // It returns nil if r is in no such table, for example because one vote was
 // tied and needs its own explanation.
 func (w *Writer) AwardVotesReportedInSameTable(r *meeting.Round) []*meeting.Round {
-	usesTable := w.Concise && w.MeetingType.IsCouncil && !w.ForReading
+	usesTable := w.Concise && w.MeetingType.IsCouncil
 	if !usesTable || r.Sheet == "" || r.IsMotionOnCombinedPaper() || r.Rule.Weighted {
 		return nil
 	}
@@ -54,13 +54,17 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 		{Title: w.Localise(prose.ResultColumn), Width: 6, Align: document.Center},
 	}}
 	first, allAlike := awardVotes[0].Verdict.Names[0], true
+	sharedBase := w.sharedBase(awardVotes)
+	if sharedBase != "" {
+		t.Columns[3].Title, t.Columns[3].Width = "Số phiếu (trên "+sharedBase+")", 6
+	}
 	for _, r := range awardVotes {
 		w.Minutes.WriteCandidatesBeforeVote(r)
 		for _, n := range w.resultsByDescendingVotes(r) {
 			allAlike = allAlike && n.Elected && n.Agree == first.Agree && n.Base == first.Base
-			votes := w.FormatCount(n.Agree) + "/" + w.FormatCount(n.Base)
-			if baseDiffersFromPapers(r, n) {
-				votes = w.Localise(lang.Same("%s %s"), votes, terms.MajorityBaseNoun(r.Method, terms.PrintedRule(r)))
+			votes := w.FormatCount(n.Agree)
+			if sharedBase == "" {
+				votes += "/" + w.formatBase(r, n)
 			}
 			t.Rows = append(t.Rows, []string{
 				strconv.Itoa(len(t.Rows) + 1), prose.UpperFirst(w.NameForSentence(n.Name)), w.M.Title(r.Title).
@@ -89,4 +93,25 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 	w.WriteParagraphf("%s %s %s", w.paperAndVoteCountSentences(&wholePaper), w.attendanceAtVoteSentences(awardVotes[0]),
 		outcome)
 	w.WriteBlocks(t)
+}
+
+// formatBase formats the total of which the candidate n needed a share in the vote r. It says
+// what the total counts, unless that is the ballot papers.
+func (w *Writer) formatBase(r *meeting.Round, n tally.NameResult) string {
+	if !baseDiffersFromPapers(r, n) {
+		return w.FormatCount(n.Base)
+	}
+	return w.Localise(lang.Same("%s %s"), w.FormatCount(n.Base), terms.MajorityBaseNoun(r.Method, terms.PrintedRule(r)))
+}
+
+// sharedBase returns the result of formatBase if it is the same for all candidates in the
+// votes, and otherwise "".
+func (w *Writer) sharedBase(votes []*meeting.Round) string {
+	shared := w.formatBase(votes[0], votes[0].Verdict.Names[0])
+	for _, r := range votes {
+		if slices.ContainsFunc(r.Verdict.Names, func(n tally.NameResult) bool { return w.formatBase(r, n) != shared }) {
+			return ""
+		}
+	}
+	return shared
 }

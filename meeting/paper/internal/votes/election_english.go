@@ -150,7 +150,7 @@ var ambiguousNamePattern = lazy.Regexp(`,|\d$`)
 // An election that the secretary reworded in its longer form keeps that form, so that
 // her words do not seem outdated.
 func (w *Writer) isInUncontestedList(r *meeting.Round) bool {
-	if !w.Concise || w.IsVietnamese() || w.ForReading || !w.isUncontested(r) {
+	if !w.Concise || w.IsVietnamese() || !w.isUncontested(r) {
 		return false
 	}
 	if was := w.M.Wording(meeting.VoteKey(r.ID)).Was; len(was) > 0 {

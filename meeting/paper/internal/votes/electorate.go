@@ -149,7 +149,7 @@ func (w *Writer) turnoutIfChanged(r *meeting.Round) string {
 func (w *Writer) NamedAsMissingVotes() (named []*meeting.Unit) {
 	for _, r := range w.M.Rounds {
 		switch {
-		case w.ForReading, r.State != meeting.Declared, w.M.Wording(meeting.VoteKey(r.ID)).Omit:
+		case r.State != meeting.Declared, w.M.Wording(meeting.VoteKey(r.ID)).Omit:
 		case w.absenceCouldChangeResult(r):
 			named = append(named, w.attendance.OutOfRoomAt(r)...)
 		case w.IsVietnamese():

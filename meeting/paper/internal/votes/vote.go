@@ -38,10 +38,6 @@ func (w *Writer) WriteVote(r *meeting.Round) {
 // the motion has one line, it does not convert its asterisks to bold or
 // italics.
 func (w *Writer) writeVoteAsPlainText(r *meeting.Round) {
-	if w.ForReading && r.State == meeting.Declared && (r.Title != "" || w.IsVietnamese()) {
-		w.writeBriefResult(r)
-		return
-	}
 	if parts := w.AwardVotesReportedInSameTable(r); parts != nil {
 		if r == parts[0] {
 			w.writeAwardsInOneTable(parts)
@@ -353,7 +349,7 @@ func (w *Writer) writeOverallResult(r *meeting.Round) {
 	}
 	changed := len(winners) > 1 && len(r.Declined) > 0 && (w.IsVietnamese() || len(w.M.DeclaredOn(t)) > 1)
 	isConciseAward := w.Concise && !w.terms.IsElection(r)
-	inConclusions := isConciseAward && w.IsVietnamese() && !w.ForReading && !w.HasCustomPhrase("votes.total")
+	inConclusions := isConciseAward && w.IsVietnamese() && !w.HasCustomPhrase("votes.total")
 	if (len(winners) > len(alreadyNamed) && !inConclusions) || changed {
 		w.WriteParagraph(cmp.Or(w.terms.EnglishAwardRecommendationSentence(r, winners, ""),
 			w.Phrase("votes.total", "kết quả", w.terms.WinnersResultPhrase(r, winners), "tên", w.JoinNames(winners))))

@@ -23,7 +23,7 @@ type Writer struct {
 // step and figure, as the tellers' documents do.
 type Options struct {
 	Concise          bool // give outcomes, not steps
-	ForReading       bool // give only what is read aloud
+	ForReading       bool // leave out the rule and who was present
 	OmitsCorrections bool // leave out the tellers' entry mistakes
 	IsNews           bool // report resolutions in prose
 	IsExtract        bool // each report must stand alone
@@ -46,9 +46,6 @@ type Minutes interface {
 	// WriteActionsUnderMotion writes who carries out the motion r, unless the
 	// minutes say so elsewhere.
 	WriteActionsUnderMotion(r *meeting.Round)
-	// WriteActionsAfterBriefResult does the same for any vote r, in minutes that
-	// are read aloud.
-	WriteActionsAfterBriefResult(r *meeting.Round)
 	// ListNeedsAnnex reports whether a list of the given length belongs in an
 	// annex.
 	ListNeedsAnnex(rows int) bool

@@ -111,6 +111,10 @@ func (r *record) readActions() {
 		reader.readEdit(s)
 	}
 	for _, d := range m.Directives {
+		if by := m.AssignerOf(d); by != d.By {
+			d = new(*d)
+			d.By = by
+		}
 		c := reader.add(asCarried(d))
 		c.now = d
 		c.edit(asCarried(d))

@@ -72,7 +72,7 @@ func rowsOf(c *ui.Context) []row {
 	return slices.Concat(
 		[]row{timeAndPlaceRow(c), membersRow(c)}, officerRows(c), []row{guestsRow(c)}, addressRows(c),
 		[]row{agendaRow(c)}, reportRows(c), scoreRows(c), electionRows(c), ceremonyRows(c),
-		[]row{letterheadRow(c)}, venueRows(c), openingRows(c),
+		headRows(c), []row{letterheadRow(c)}, venueRows(c), openingRows(c),
 	)
 }
 

@@ -66,8 +66,8 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 // meeting, if any, it was carried over.
 func formatDirectiveSource(c *ui.Context, x *meeting.Directive) string {
 	var parts []string
-	if x.By != "" {
-		parts = append(parts, x.By)
+	if by := c.Meeting.AssignerOf(x); by != "" {
+		parts = append(parts, by)
 	}
 	if x.Pledge {
 		parts = append(parts, c.T(text.PledgeSection))
@@ -77,6 +77,9 @@ func formatDirectiveSource(c *ui.Context, x *meeting.Directive) string {
 	}
 	return strings.Join(parts, "; ")
 }
+
+// AddDirectiveForm returns a form that adds an action, with every detail.
+func AddDirectiveForm(c *ui.Context) dialog.Dialog { return directiveForm(c, "", "", nil) }
 
 // NewPlacedDirectiveForm returns a form that adds an action at the end of a section
 // of the minutes: an instruction, a commitment, or work from an earlier meeting.
@@ -195,11 +198,14 @@ func NewAssignmentForm(
 // unfinished ones that have no owner or no due date, unless the audience can see
 // the screen and would take that for criticism of the speaker.
 func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
-	prepared := preparedDirectionsPassages(c)
-	p.Intro = append(p.Intro, prepared...)
+	intro := preparedDirectionsPassages(c)
+	if intro == nil && awaitsDirections(c) {
+		intro = []widget.Passage{widget.NewPassage(widget.Plain.Span(c.T(text.DirectionsTypeHint)))}
+	}
+	p.Intro = append(p.Intro, intro...)
 	switch {
 	case len(c.Meeting.Directives) > 0:
-	case prepared != nil:
+	case intro != nil:
 		return p
 	default:
 		return c.EmptyPage(p, text.DirectivesNone)
@@ -279,6 +285,9 @@ func (d *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 	s := p.ToControlStrip(c.Frame, c.T(ui.ScreenNames[ui.DecisionsScreen]))
 	if d.tabs.Index == directivesTab && len(c.Meeting.Directives)+len(c.Meeting.Ceremony.Directions) == 0 {
 		s.Line = c.RenderTone(widget.Faint, c.T(text.StripAddDirective))
+	}
+	if d.tabs.Index == directivesTab && len(c.Meeting.Ceremony.Directions) == 0 && awaitsDirections(c) {
+		s.Line = c.RenderTone(widget.Faint, c.T(text.DirectionsTypeHint))
 	}
 	if d.tabs.Index == directivesTab && c.Meeting.Speaking() != nil {
 		s.Keys = []string{"+", "f2"}

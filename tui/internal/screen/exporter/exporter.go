@@ -295,6 +295,9 @@ func (x *Exporter) reportResult(c *ui.Context, copies map[string]int, paths []st
 	options := []dialog.Option{
 		{Label: text.Capitalise(f.T(text.OpenFolder)), Note: folder, Result: show(filepath.Dir(paths[0]))},
 	}
+	if c.Meeting != nil && NeedsAchievementReports(c.Meeting, paths) {
+		options[0].Note = f.T(text.AchievementReports) // the status line has the folder too
+	}
 	for _, p := range paths {
 		o := dialog.Option{Label: filepath.Base(p), Result: show(p)}
 		if n := copies[strings.TrimSuffix(o.Label, filepath.Ext(p))]; n > 1 {

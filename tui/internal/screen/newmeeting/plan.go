@@ -191,17 +191,13 @@ func (p Plan) questions(f widget.Frame, i meeting.Info) detailQuestions {
 		year.Label = text.YearOf
 	}
 	year.Hidden = hasPrevious || i.Form.Every != meeting.Yearly
-	if !year.Hidden {
-		title.DeriveValue = func(v []string) string {
-			if n, err := setup.ParseYear(year.Text(v)); err == nil {
-				return p.Setup(organisation.Text(v), n).Info.Title
-			}
-			return i.Title
-		}
-	}
 	start := setup.StartQuestion(f, i)
 	if i.Form.Every != meeting.Yearly {
 		title.DeriveValue = func(v []string) string { return p.titleOn(i, start.Text(v)) }
+	} else if !hasPrevious {
+		setup.FollowDate(i, start, &year, &title, func(year int, v []string) string {
+			return p.Setup(organisation.Text(v), year).Info.Title
+		})
 	}
 	place := ui.TextQuestion(text.NewPlace, i.Place, "", func(i *meeting.Info) *string { return &i.Place })
 	city := ui.TextQuestion(text.NewCity, i.City, f.T(text.NewCityHint),

@@ -34,8 +34,13 @@ func inviteSpeakerStep(s situation) (lang.Text, handler) {
 		recordHandler(meeting.SpeechBegun{Speech: s.due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
 }
 
-// endSpeechStep returns the step that ends the speech in progress.
+// endSpeechStep returns the step that ends the speech in progress. After an address, it
+// shows the directions that were recorded.
 func endSpeechStep(s situation) (lang.Text, handler) {
+	show := ui.GoTo{Screen: ui.SpeakersScreen}
+	if s.c.Meeting.GivesDirections(s.due.Speech) {
+		show = ShowActions
+	}
 	return s.c.Literal(text.DueSpeechEnd, s.due.Speech.Speaker),
-		recordHandler(meeting.SpeechEnded{Speech: s.due.Speech.ID}, ui.GoTo{Screen: ui.SpeakersScreen})
+		recordHandler(meeting.SpeechEnded{Speech: s.due.Speech.ID}, show)
 }

@@ -127,7 +127,7 @@ func score(f widget.Frame, y year) []string {
 	if y.Rank == nil {
 		return nil
 	}
-	s := f.T(text.YearRank, y.Rank.Total, y.Rank.Rank, y.Scored)
+	s := f.T(text.YearRank, text.FormatPoints(f.Lang, y.Rank.Total), y.Rank.Rank, y.Scored)
 	if y.Rank.Tied {
 		s += f.T(text.YearTied)
 	}

@@ -8,10 +8,14 @@ import (
 )
 
 // CompanyForm returns a form for the address and code with which the minutes
-// identify the company.
+// identify the company. It starts at the code if only that is missing.
 func CompanyForm(c *ui.Context) dialog.Dialog {
-	return documentSettingsForm(c, text.CompanyName, companyQuestions(c.Meeting.HouseStyle.Company)).
-		WithSubject(c.T(text.HouseStyleKept))
+	company := c.Meeting.HouseStyle.Company
+	questions := companyQuestions(company)
+	if company.HeadOffice != "" && company.Code == "" {
+		questions = startingAt(text.CompanyCode, questions)
+	}
+	return documentSettingsForm(c, text.CompanyName, questions).WithSubject(c.T(text.HouseStyleKept))
 }
 
 func companyQuestions(company meeting.Company) []documentQuestion {

@@ -233,6 +233,7 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 			questions[i].Hidden = true
 		}
 	}
+	followDateInDetails(c.Meeting.Info, questions)
 
 	if len(labels) > 0 { // few need to change the quorum, so a short form ends with it
 		at := questionIndex(questions, text.NewQuorum)
@@ -260,6 +261,7 @@ func DetailsForm(c *ui.Context, labels ...lang.Text) dialog.Dialog {
 	var form *dialog.Form
 	submit := func(a detailAnswers) (request.Request, error) {
 		b := changeDetails(c, a)
+		b.Items = withProposedItemsIn(b.Info.Year, c.Meeting, b.Items)
 		if needsReason(a.info.QuorumRule()) {
 			b.Reason = a.quorumReason
 			if b.Reason == "" && !c.Meeting.IsEnteredAfterMeeting() {
@@ -304,6 +306,14 @@ func isQuorumUnconfirmed(c *ui.Context) bool {
 // questionIndex returns the index of the question with the given label, or -1.
 func questionIndex[T any](questions []ui.Question[T], label lang.Text) int {
 	return slices.IndexFunc(questions, func(q ui.Question[T]) bool { return q.Label == label })
+}
+
+// startingAt makes a form of the questions start at the one with the given label, and returns them.
+func startingAt[T any](label lang.Text, questions []ui.Question[T]) []ui.Question[T] {
+	for i := range questionIndex(questions, label) {
+		questions[i].SkipInitialFocus = true
+	}
+	return questions
 }
 
 // personLabels holds replacement labels for form questions, keyed by the usual

@@ -17,7 +17,10 @@ import (
 // proposes the award winners for approval (Tờ trình). The details include its
 // addressee, legal basis and signer. Once the minutes are signed, some details
 // can be changed only by a formal amendment, so the form hides them.
-func AwardProposalForm(c *ui.Context) dialog.Dialog {
+func AwardProposalForm(c *ui.Context) dialog.Dialog { return AwardProposalFormAt(c, text.Addressee) }
+
+// AwardProposalFormAt is like [AwardProposalForm], but starts at the field with the given label.
+func AwardProposalFormAt(c *ui.Context, label lang.Text) dialog.Dialog {
 	info, signed := c.Meeting.Info, !c.Meeting.Signing.IsZero()
 	letterhead := ui.NestQuestions(LetterheadQuestions(c.Frame, info),
 		func(s *documentSettings) *meeting.Info { return &s.Info })
@@ -44,7 +47,7 @@ func AwardProposalForm(c *ui.Context) dialog.Dialog {
 			detail(text.ProposalNo, signed && info.ProposalNumber != ""),
 			detail(text.ProposalDate, signed && info.ProposalDate != ""),
 		})
-	return documentSettingsForm(c, text.ProposalDetailsName, questions)
+	return documentSettingsForm(c, text.ProposalDetailsName, startingAt(label, questions))
 }
 
 // withProposedDecider makes the question about who decides follow the proposal for

@@ -23,12 +23,26 @@ func NotePayload(speech meeting.ID, note string) meeting.SpeechNoted {
 }
 
 // SpeechToNote returns the speech that is running or paused, if this device may take
-// a note on it. Otherwise it returns nil.
+// a note on it. It returns nil otherwise, and for directions, which are typed in the minutes.
 func SpeechToNote(c *ui.Context) *meeting.Speech {
-	if sp := c.Meeting.Speaking(); sp != nil && canEditFunc(c, sp)() == nil {
+	if sp := c.Meeting.Speaking(); sp != nil && canEditFunc(c, sp)() == nil && !isTypedInMinutes(c, sp) {
 		return sp
 	}
 	return nil
+}
+
+// isTypedInMinutes reports whether this device types the speech sp in the minutes, and not in a note.
+func isTypedInMinutes(c *ui.Context, sp *meeting.Speech) bool {
+	return c.Meeting.GivesDirections(sp) && sp.Item == ui.OrZero(c.Meeting.RunningItem()).ID && canAppendToItem(c, sp)
+}
+
+// AwaitsDirections reports whether a letter on the screen with the given number starts a
+// paragraph under the running address, instead of a search.
+func AwaitsDirections(c *ui.Context, screen int) bool {
+	if sp := c.Meeting.Speaking(); sp != nil {
+		return isTypedInMinutes(c, sp)
+	}
+	return screen == ui.DecisionsScreen && c.Station == "" && c.Meeting.TakesDirections(c.Meeting.RunningItem())
 }
 
 // canEditFunc returns a function that checks whether this device may change sp.
@@ -99,7 +113,8 @@ func endIfDue(c *ui.Context, sp *meeting.Speech) request.Request {
 func MoveLabelledLines(
 	c *ui.Context, sp *meeting.Speech, typed string, then request.Request,
 ) (note string, _ request.Request) {
-	if said, actions := cutActions(typed, sp.Note); actions != "" && canAppendToItem(c, sp) {
+	areDirections := isTypedInMinutes(c, sp) && sp == c.Meeting.Speaking() && sp.Note == ""
+	if said, actions := cutActions(typed, sp.Note, areDirections); actions != "" && canAppendToItem(c, sp) {
 		typed, then = said, ui.AppendToMinutes{Section: meeting.ItemSection(sp.Item), Text: actions, Then: then}
 	}
 	return setPrivateLinesAside(c, sp, typed, then)
@@ -118,11 +133,14 @@ func canAppendToItem(c *ui.Context, sp *meeting.Speech) bool {
 
 // cutActions separates the actions in typed from the speaker's words. Lines that are already
 // in recorded stay. So do labelled decisions, because a speaker's conclusion is not the meeting's.
-func cutActions(typed, recorded string) (said, actions string) {
+// If areDirections is true, every line but a private note counts as an action.
+func cutActions(typed, recorded string, areDirections bool) (said, actions string) {
 	var kept, cut []string
 	stored := strings.Split(recorded, "\n")
 	for line := range strings.SplitSeq(typed, "\n") {
-		if read := label.Read(line); read.Kind == label.Action && read.Words != "" && !slices.Contains(stored, line) {
+		read := label.Read(line)
+		isAction := (read.Kind == label.Action && read.Words != "") || (areDirections && !label.IsPrivate(line))
+		if isAction && !slices.Contains(stored, line) {
 			cut = append(cut, line)
 		} else {
 			kept = append(kept, line)

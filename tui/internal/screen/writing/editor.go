@@ -150,6 +150,7 @@ func (e *Editor) reloadMinutes(c *ui.Context) {
 	}
 	e.buffer.ShowStationery(stationery(c.Meeting))
 	e.buffer.ReadLabels(readsLabels(c.Meeting))
+	e.buffer.ReadDirections(c.Meeting)
 	e.buffer.AllowEditingNotes(c.Meeting.Speeches)
 	e.buffer.GuardHeadings(headingGuard(c.Meeting))
 	e.buffer.MarkOffered(offeredFirstItem(c.Meeting))

@@ -30,6 +30,7 @@ func (e *Editor) RecoverDrafts(c *ui.Context) request.Request {
 	e.buffer.RestoreUnsavedChange(change)
 	e.restorePrivateNotes(c)
 	e.buffer.ReadLabels(readsLabels(c.Meeting))
+	e.buffer.ReadDirections(c.Meeting)
 	e.buffer.GuardHeadings(headingGuard(c.Meeting))
 	e.finishLines(true)
 	resume := func(c *ui.Context) request.Request {

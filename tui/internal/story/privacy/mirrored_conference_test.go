@@ -51,15 +51,15 @@ func TestTellers_FormReopensAfterEveryName(t *testing.T) {
 	}
 }
 
-func TestDirections_StripSaysHowToAddAnother(t *testing.T) {
+func TestDirections_StripSaysHowToTypeThem(t *testing.T) {
 	t.Parallel()
 	bodies := append(kit.AtItemOfType(meeting.Directing, "Phát biểu chỉ đạo"), meeting.GuestAdded{
 		Guest: meeting.Guest{ID: "g9", Person: meeting.Person{Name: "Đặng Văn Mẫu", Office: "Thứ trưởng Bộ Tư pháp"}},
 	})
 	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Items[1].Who = "Thứ trưởng" })
-	s := story.OpenMirrored(t, bodies).Press("f4", "f4", "enter", "f4", "Đổi mới thi đua", "f4", "down")
-	s.Assert(strings.HasPrefix(s.KeyHints(), " + thêm ý kiến"), "the keys are %q", s.KeyHints())
-	s.Press("+", "Nhân rộng điển hình", "f4")
+	s := story.OpenMirrored(t, bodies).Press("f4", "f4", "enter")
+	s.Press("down").WantStrip("Cứ gõ: mỗi đoạn là một ý kiến")
+	s.Press("Đổi mới thi đua", "enter", "Nhân rộng điển hình", "esc").WantNot("mới thi đua", "điển hình")
 	s.Assert(len(s.M().Directives) == 2 && s.M().Speaking() != nil, "the actions are %v", s.M().Directives)
 }
 

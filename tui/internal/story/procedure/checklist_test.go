@@ -32,6 +32,7 @@ func TestChecklist_LeadsThroughMissingRows(t *testing.T) {
 		s.Assert(showsChecklist(s.Press("f4")), "saving %q did not return to the list", answer)
 	}
 	s.Press("f4", "enter", "f4", "down", "enter", "f4", "Cùng thi đua.", "f4") // address, scores, pledge
+	s.Press("f4", "Trần Văn Tùng", "f4")                                       // this year's head
 	s.WantText(text.PrepareReady)
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.Golden("ready")

@@ -124,7 +124,7 @@ func TestDirections_DoNotRepeatSpeakerAndReachNews(t *testing.T) {
 	}))
 	s.WantMinutes("Thứ trưởng, phát biểu: Chúc mừng Cụm. Ý kiến chỉ đạo:")
 	news := strings.Join(strings.Fields(export.Text(paper.News(s.M())[0])), " ")
-	for _, want := range []string{"đã nghe “Báo cáo năm”", "Lê Mẫu", "02 đơn vị đã ký", guest, "Đổi mới thi đua"} {
+	for _, want := range []string{"đã nghe “Báo cáo năm”", "Lê Mẫu", "02/05 đơn vị đã ký", guest, "Đổi mới thi đua"} {
 		s.Assert(strings.Contains(news, want), "the news item lacks %q: %s", want, news)
 	}
 }
@@ -171,7 +171,7 @@ func TestHeads_EndConclusionsAndMissingSignerIsReported(t *testing.T) {
 	heads := meeting.Heads{ID: "h", Year: 2021, Head: meeting.Person{Name: "Lê Mẫu"}, Number: "5/QĐ", Date: "1/12/2020"}
 	s := story.Open(t, conferenceDuring(meeting.NewHeads, "Công bố", meeting.HeadsAnnounced{Heads: heads},
 		meeting.DecisionMade{ID: "d", Text: "Mua máy in."}, meeting.Closed{Draft: true}))
-	s.WantMinutes("1. Mua máy in. Hội nghị nghe công bố Lê Mẫu làm Trưởng Cụm năm 2021.")
+	s.WantMinutes("1. Mua máy in. Năm 2021, Lê Mẫu làm Trưởng Cụm.")
 	s.Press("f7", "thieu so, ngay", "enter").FirstField()
 	s.Fill(append(slices.Repeat([]string{story.Keep}, 9), "Bộ trưởng")...)
 	s.WantMinutes("của Bộ trưởng cử")

@@ -271,6 +271,6 @@ func TestMeetingTypes_StartWithAFewInUsersLanguage(t *testing.T) {
 	s.Want("English (UK)", "English (US)", "Year-end conference")
 
 	s = story.Open(t, nil, story.StartAtHome).Press("+")
-	s.Want("Tổng kết năm", "Họp giao ban tháng", "Các loại khác")
+	s.Want("Tổng kết cụm, khối thi đua", "Họp giao ban tháng", "Các loại khác")
 	s.WantNot("Đại hội đồng cổ đông")
 }

@@ -165,7 +165,7 @@ func TestDirections_FurtherOneIsFurtherLine(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, atDirections("Một")).Press("f4", "enter", "f4", "ctrl+r")
 	s.Press("Hai", "enter", "enter", "Ba", "f4")
-	s.Press("6", "right", "right", "+", "Bốn", "enter", "Năm", "f4")
+	s.Press("6", "right", "right", "Bốn", "enter", "Năm", "f4")
 	s.Assert(slices.Equal(directionTexts(s), strings.Fields("Một Hai Ba Bốn Năm")), "recorded %q", directionTexts(s))
 }
 
@@ -179,7 +179,7 @@ func TestDirections_UnfinishedLinesSurviveRestart(t *testing.T) {
 
 func TestDirections_TabGivesLastLineAnOwner(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, atDirections()).Press("f4", "enter", "f4", "Một", "enter", "Hai", "tab", "Thanh tra Bộ", "f4")
+	s := story.Open(t, atDirections("Một")).Press("f4", "enter", "f4", "Hai", "tab", "Thanh tra Bộ", "f4")
 	s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "recorded %q", directionTexts(s))
 	s.Assert(s.M().Directives[1].Owner == "Thanh tra Bộ", "the owner is %q", s.M().Directives[1].Owner)
 }

@@ -256,7 +256,7 @@ func TestStrip_OmitsRemindersForSecretary(t *testing.T) {
 		keys     []string
 		reminder string
 	}{
-		{story.Created(5), []string{"2"}, "! thiếu"},
+		{story.Created(5), []string{"2"}, "! cần thêm"},
 		{story.WithScores(story.Begun(13, 13)), []string{"8"}, "! thiếu"},
 		{story.Begun(5, 5), []string{"7"}, "! chưa có thư ký"},
 		{story.Begun(5, 5), []string{"6", "left"}, "Chưa có ý kiến"},
@@ -270,7 +270,7 @@ func TestStrip_OmitsRemindersForSecretary(t *testing.T) {
 
 func TestStrip_ReportsMissingQuorumOnceMeetingRuns(t *testing.T) {
 	t.Parallel()
-	story.OpenMirrored(t, story.Begun(5, 1)).Press("2").WantStrip("1 / 5 có mặt", "! thiếu")
+	story.OpenMirrored(t, story.Begun(5, 1)).Press("2").WantStrip("1 / 5 có mặt", "! cần thêm")
 }
 
 func TestStrip_NamesNoWinnerBeforeSlide(t *testing.T) {

@@ -67,7 +67,7 @@ func TestSpeaker_GuestIntroducedAtTheirItem(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.WantRoom("item")
 	s.Press("enter").WantRoom("guest", "Phát biểu chỉ đạo", "Đồng chí", "Trần Văn Mẫu", "Thứ trưởng")
-	s.WantText(text.DueDirective) // the action is noted while the guest is on screen
+	s.Press("Trồng cây.", "enter").WantRoom("guest", "Trần Văn Mẫu") // the guest stays on screen
 
 	at(meeting.NewItem{Name: "Chào mừng", Who: "Chủ tịch Công đoàn", Part: meeting.Other}).Press("f4", "enter").
 		WantRoom("guest", "Lê Thị Thử")

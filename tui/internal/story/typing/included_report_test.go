@@ -90,7 +90,7 @@ func TestIncludedReport_IsNamedButNotReadOut(t *testing.T) {
 		s := chooseReport(story.Open(t, kit.AtReport()), annualReport).Press("enter")
 		s.Press(keys...).Press("Không ai hỏi thêm.", "esc")
 		read := export.Text(paper.Reading(s.M())[0])
-		s.Assert(!strings.Contains(read, "Còn chậm") && strings.Contains(read, "toàn văn"), "%v: %s", keys, read)
+		s.Assert(!strings.Contains(read, "Còn chậm") && strings.Contains(read, "Báo cáo"), "%v: %s", keys, read)
 		s.Assert(strings.Contains(read, "Không ai hỏi thêm."), "%v: her own words are not read: %s", keys, read)
 		s.Assert(strings.Contains(export.Text(paper.Minutes(s.M())), "Còn chậm"), "the minutes lack the report")
 	}

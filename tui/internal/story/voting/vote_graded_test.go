@@ -171,7 +171,7 @@ func TestGraded_ScoresFromTotalsInEnglish(t *testing.T) {
 	s.Declare()
 	wantInDocuments(t, []paper.Document{paper.Minutes(s.M())},
 		"[1 Barn 1 2 0 0 1 1 10 2.50 Rank 2]", "[2 Mill 4 1 0 0 0 0 19 3.80 Rank 1]")
-	wantInDocuments(t, paper.Reading(s.M()), "Mill: 19 points, mean 3.80.")
+	wantInDocuments(t, paper.Reading(s.M()), "[2 Mill 4 1 0 0 0 0 19 3.80 Rank 1]")
 	wantNotInDocuments(t, s.M(), "elected", "chosen", "Needed", "Seats", "Too few")
 }
 

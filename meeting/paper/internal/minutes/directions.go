@@ -1,0 +1,148 @@
+package minutes
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
+)
+
+// This file copies a leader's directions from the minutes, for the notice of conclusions,
+// the news item and the slide.
+
+// An address holds the directions of one speaker.
+type address struct {
+	speaker string // empty if nobody was named
+	blocks  []document.Block
+}
+
+// Directions returns the directions in the public minutes of m, without their speakers. It
+// returns nil if there are none.
+func Directions(m *meeting.Meeting) (blocks []document.Block) {
+	for _, a := range addresses(m) {
+		blocks = append(blocks, a.blocks...)
+	}
+	return blocks
+}
+
+// writeDirections writes the directions, each speaker's after a line with their name.
+func (w *writer) writeDirections() {
+	for _, a := range addresses(w.M) {
+		w.writeAssigner(a.speaker)
+		w.WriteBlocks(a.blocks...)
+	}
+}
+
+// addresses returns the directions in the public minutes of m, in printed order.
+func addresses(m *meeting.Meeting) (all []address) {
+	if !slices.ContainsFunc(m.Items, m.TakesDirections) {
+		return nil
+	}
+	w := newMinutesWriter(m.Public(), m.MinutesStyle())
+	for _, s := range w.buildSections() {
+		for entries := w.entriesWithDirections(s); len(entries) > 0; {
+			var next address
+			next, entries = w.cutDirections(entries)
+			if last := len(all) - 1; last >= 0 && all[last].speaker == next.speaker {
+				all[last].blocks = append(all[last].blocks, next.blocks...)
+			} else {
+				all = append(all, next)
+			}
+		}
+	}
+	return all
+}
+
+// entriesWithDirections returns the entries of s that hold directions: actions, typed text and
+// the note on the address.
+func (w *writer) entriesWithDirections(s Section) (entries []Entry) {
+	if !w.M.TakesDirections(s.Item) {
+		return nil
+	}
+	for _, e := range s.Entries {
+		isTyped := e.Kind == TextEntry && e.Key.DecisionID() == "" && e.Key.Detail() == "" && len(e.Printed) > 0
+		isNote := e.speech != nil && w.M.GivesDirections(e.speech) && (e.speech.Note != "" || e.isReworded())
+		if !e.Omit && (isTyped || isNote || e.action != nil) {
+			entries = append(entries, e)
+		}
+	}
+	return w.withoutReply(entries)
+}
+
+// withoutReply returns entries without the ordinary text that follows the last direction, such
+// as the chair's reply. A direction that the secretary unmarked stays. If nothing was ever marked,
+// all the text stays.
+func (w *writer) withoutReply(entries []Entry) []Entry {
+	for i, e := range slices.Backward(entries) {
+		if !e.Key.IsTypedText() {
+			return entries[:i+1]
+		}
+		for j, line := range slices.Backward(e.Lines) {
+			if w.M.WasAction(line) {
+				e.Printed = prose.BlocksFromMarkup(e.Lines[:j+1])
+				return append(entries[:i], e)
+			}
+		}
+	}
+	return entries
+}
+
+// cutDirections returns the directions that start entries, and the remaining entries. It takes
+// one entry, or a whole list of actions from forms.
+func (w *writer) cutDirections(entries []Entry) (_ address, rest []Entry) {
+	switch e := entries[0]; {
+	case e.speech != nil && e.isReworded(): // her words name the speaker
+		return address{"", e.Printed}, entries[1:]
+	case e.speech != nil:
+		note := w.CaptureBlocks(func() { w.WriteTypedText(e.speech.Note, e.speech.Markup) })
+		return address{e.speech.Speaker, note}, entries[1:]
+	case e.action == nil:
+		return address{w.speakerOfTypedEntry(e.Key), e.Printed}, entries[1:]
+	}
+	var actions []*meeting.Directive
+	for _, e := range entries {
+		if e.action == nil || e.action.By != entries[0].action.By {
+			break
+		}
+		actions = append(actions, e.action)
+	}
+	list := w.newActionList(actions)
+	list.fullStops = true
+	return address{actions[0].By, w.CaptureBlocks(func() {
+		for i := range actions {
+			w.writeActionListItem(list, i)
+		}
+	})}, entries[len(actions):]
+}
+
+// speakerOfTypedEntry returns who gave the direction in the typed entry with the given key.
+func (w *writer) speakerOfTypedEntry(key meeting.EntryKey) string {
+	for _, d := range w.M.Directives {
+		if d.ID == key.ActionID() {
+			return w.M.AssignerOf(d)
+		}
+	}
+	return w.M.SpeakerOfDirection(key)
+}
+
+// isGivenInFullByDirections reports whether writeDirections prints all that is known of the action d.
+func (w *writer) isGivenInFullByDirections(d *meeting.Directive) bool {
+	key, item := meeting.ActionKey(d.ID), d.Item
+	if movedTo := w.M.SectionOf(key); movedTo != "" {
+		item = movedTo.AgendaItemID()
+	}
+	hasDetailsApart := w.isTypedLine(key) && d.Owner+d.With+d.Due != ""
+	return w.M.TakesDirections(w.M.Item(item)) && !hasDetailsApart && (w.isTypedLine(key) || !w.listsDecisionsAtEnd())
+}
+
+// introducesTypedDirections reports whether the speech s is an address, and the secretary has
+// typed directly below it.
+func (w *writer) introducesTypedDirections(s *meeting.Speech) bool {
+	if !w.M.GivesDirections(s) {
+		return false
+	}
+	order := w.M.EntryOrderInSection(meeting.ItemSection(s.Item))
+	at := slices.Index(order, meeting.SpeechKey(s.ID))
+	return at >= 0 && at+1 < len(order) && (order[at+1].IsTypedText() || w.isTypedLine(order[at+1]))
+}

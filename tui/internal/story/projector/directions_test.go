@@ -1,0 +1,115 @@
+package projector_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+const (
+	guestOfHonour = "Mai Văn Tý, Thứ trưởng"
+	praise        = "Văn phòng Bộ đã làm tốt."
+	direction     = "Trồng thêm cây."
+)
+
+// beforeAddress returns a conference whose only guest is about to give directions.
+func beforeAddress(prepared ...string) []meeting.Body {
+	return story.WithSetup(append(atDirections(prepared...), kit.ConciseStyle), func(s *meeting.Setup) {
+		guest := meeting.Person{Honorific: "đồng chí", Name: "Mai Văn Tý", Office: "Thứ trưởng"}
+		s.Guests = []meeting.Guest{{ID: "g", Person: guest}}
+	})
+}
+
+// wantDirections fails the test unless the notice and the news item give the guest's
+// directions, each once.
+func wantDirections(t *testing.T, m *meeting.Meeting, directions ...string) {
+	t.Helper()
+	for _, documents := range [][]paper.Document{paper.Conclusions(m), paper.News(m)} {
+		kit.WantOnceInDocument(t, documents, append(directions, "Ý kiến chỉ đạo của đồng chí "+guestOfHonour+":")...)
+	}
+}
+
+func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, beforeAddress()).Press("6", "left")
+	s.WantRoomOnTop("item", "Phụ trách: Thứ trưởng Mai Văn Tý")
+	s.Press("f4", praise, "enter", direction)
+	s.Clock.WaitMinutes(3)
+	m := s.Press("f4").M()
+	s.Assert(m.Speaking() == nil && m.Dues()[0].Duty != meeting.NoteDirective, "the next step is %v", m.Dues()[0])
+	s.Assert(slices.Equal(directionTexts(s), []string{praise, direction}), "recorded %q", directionTexts(s))
+
+	said := guestOfHonour + ", phát biểu chỉ đạo: " + praise + " " + direction
+	kit.WantDocument(t, []paper.Document{paper.Minutes(m)}, said)
+	kit.WantDocument(t, paper.Reading(m), said)
+	kit.WantDocument(t, paper.UnabridgedMinutes(m), said)
+	wantDirections(t, m, praise, direction)
+	kit.WantDocument(t, paper.Conclusions(m), "Dự và chỉ đạo Hội nghị có đồng chí "+guestOfHonour+".",
+		guestOfHonour+" (để báo cáo)")
+	s.Press("ctrl+d").WantRoomOnTop("text", praise, direction)
+}
+
+func TestDirections_AreFollowedUpUnlessUnmarked(t *testing.T) {
+	t.Parallel()
+	const reply = "Chủ trì xin tiếp thu."
+	s := story.Open(t, beforeAddress()).Press("f4", "Văn phòng Bộ trồng cây.", "enter", praise, "ctrl+e")
+	s.ChooseRow(text.LineUnmark[lang.Vietnamese])
+	s.Press("f4", reply, "esc").WantMinutes(praise + " " + reply)
+	m := s.M()
+	wantDirections(t, m, "trồng cây", praise)
+	s.Assert(!strings.Contains(kit.MarkdownText(t, paper.Conclusions(m)[0]), reply), "the reply is a direction")
+
+	kit.TryToRecord(m, meeting.Closed{})
+	bodies, err := meeting.After(m, s.Backend.NewID)
+	s.Assert(err == nil, "no next meeting: %v", err)
+	carried := kit.BuildMeeting(t, bodies).Carried()
+	s.Assert(len(carried) == 1, "carried %v", carried)
+	s.Assert(carried[0].Owner == "" && strings.HasSuffix(carried[0].By, guestOfHonour), "carried %+v", carried[0])
+}
+
+func TestDirections_AreRecordedWhereverSheTypes(t *testing.T) {
+	t.Parallel()
+	for _, keys := range [][]string{{"f4", "3"}, {"f4", "3", "ctrl+n"}, {"6", "left"}} {
+		s := story.Open(t, beforeAddress()).Press(keys...).Press("Đề nghị:", "enter", "- Một", "enter", "Hai", "f4")
+		s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "%v recorded %q", keys, directionTexts(s))
+		wantDirections(t, s.M(), "Đề nghị:", "Một", "Hai")
+	}
+}
+
+func TestDirections_HalfTypedOneSurvivesRestart(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, beforeAddress()).Press("f4", "// zqx", "enter", direction)
+	s.Restart()
+	s.Assert(slices.Equal(directionTexts(s), []string{direction}), "recorded %q", directionTexts(s))
+}
+
+func TestDirections_TypedOnesFollowPreparedOnes(t *testing.T) {
+	t.Parallel()
+	s := story.Open(t, beforeAddress(praise)).Press("f4", "f4", "f4", direction, "f4")
+	wantDirections(t, s.M(), praise, direction)
+}
+
+func TestDirections_StayOutOfDocumentsIfConfidential(t *testing.T) {
+	t.Parallel()
+	closed := append(beforeAddress(), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true})
+	s := story.Open(t, closed).Press("f4", direction, "f4")
+	m := s.M()
+	s.Assert(len(m.Directives) == 1 && paper.Directions(m) == nil, "the slide has %v", paper.Directions(m))
+	for _, d := range append(paper.Conclusions(m), paper.News(m)...) {
+		s.Assert(!strings.Contains(kit.MarkdownText(t, d), direction), "%s has the direction", d.File)
+	}
+}
+
+func TestDirections_IncludeStoredNoteOnAddress(t *testing.T) {
+	t.Parallel()
+	speech := meeting.NewSpeech{ID: "s", Speaker: "đồng chí " + guestOfHonour}
+	wantDirections(t, kit.BuildMeeting(t, append(beforeAddress(), meeting.SpeechQueued{NewSpeech: speech},
+		meeting.SpeechBegun{Speech: "s"}, meeting.SpeechNoted{Speech: "s", Note: direction, Markup: true})), direction)
+}

@@ -152,7 +152,7 @@ func (a *App) screenActions(c *ui.Context, group menu.Group) (actions []ui.Actio
 			a.switchScreen(i, a.screens.vote.CurrentOpenRound(a.ledger.M))
 			return nil
 		})
-		if !a.voteCapturesDigits(c) && i != ui.ChecklistScreen {
+		if a.digitsSwitchScreens(c) && i != ui.ChecklistScreen {
 			show.Keys = []string{strconv.Itoa(i + 1)}
 		}
 		actions = append(actions, show)

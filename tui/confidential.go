@@ -12,7 +12,6 @@ import (
 	"thuky/meeting/name"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/decisions"
-	"thuky/tui/internal/screen/projector"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -131,7 +130,8 @@ func (a *App) isWorkingOnConfidentialItem(c *ui.Context) bool {
 // screen that the audience sees. That is so if s quotes a confidential text, or
 // if the secretary is working on a confidential agenda item.
 func (a *App) mustHideFromAudience(c *ui.Context, s string) bool {
-	return s != "" && (a.isWorkingOnConfidentialItem(c) || a.quotesConfidentialText(s))
+	isWarningOfLeak := s == a.t(text.UndoWouldPublish) || s == a.t(text.SlashesNotPrivate) // neither quotes anything
+	return s != "" && !isWarningOfLeak && (a.isWorkingOnConfidentialItem(c) || a.quotesConfidentialText(s))
 }
 
 // redactControlStrip removes confidential text from s, the secretary's controls
@@ -231,22 +231,16 @@ func (a *App) drawPrivacyNotice(notice lang.Text) string {
 	return widget.FitBlock(widget.Indent(lines, 2), a.W, a.H)
 }
 
-// handlePrivacyNoticeInput reports whether the caller should discard the input
-// msg. Input is discarded while a full-screen notice hides confidential text.
-//
-// On the secretary's device, Ctrl+R removes the notice. The confidential text
-// then stays visible until slides are next shown to the audience. On an
-// assistant's device, Ctrl+Q is not discarded, so it still quits.
-func (a *App) handlePrivacyNoticeInput(msg tea.Msg) (discarded bool) {
+// isPrivacyNoticeInput reports whether msg goes to a full-screen notice that hides confidential
+// text. The notice discards it, except that the secretary's Ctrl+R removes the notice until
+// slides are next shown. On an assistant's device, Ctrl+Q still quits.
+func (a *App) isPrivacyNoticeInput(msg tea.Msg) bool {
 	if _, shown := a.privacyNotice(); !shown {
 		return false
 	}
 	key, _ := msg.(tea.KeyPressMsg)
 	if a.opts.Station != nil {
 		return key.String() != "ctrl+q"
-	}
-	if key.String() == projector.RevealKey {
-		a.room.LiftNotice(a.dialogs.All())
 	}
 	return key.Code != tea.KeyEscape || a.room.HiddenPreview(a.dialogs.All()) == nil
 }

@@ -15,7 +15,8 @@ import (
 )
 
 // addCorrectionHandlers adds the requests that correct earlier entries. While a correction is
-// under way, it is the current screen, and the console is not covered by a slide.
+// under way, it is the current screen, and the console is not covered by a slide unless it would
+// show the room winners that are yet to be revealed.
 func (a *App) addCorrectionHandlers(t handlerTable) {
 	onRun(t, func(r ui.Correct) tea.Cmd { return a.handle(revision.Ask(a.screenContext(), a.screens.correction, r)) })
 	onRun(t, func(r ui.ReviewCorrection) tea.Cmd { return a.handle(revision.Review(r.Draft)) })
@@ -27,7 +28,8 @@ func (a *App) addCorrectionHandlers(t handlerTable) {
 		})
 		a.screens.correction, wasCovered = r.Session, a.isConsoleCovered()
 		a.dialogs.Clear()
-		if wasCovered {
+		isAnnouncing := a.room.Choice().VisibleScene(a.ledger.M) == a.room.Choice().Scene
+		if wasCovered && (!isAnnouncing || !a.room.WithholdsWinners(a.ledger.M)) {
 			a.room.ToggleCover()
 		}
 	})

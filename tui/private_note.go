@@ -1,10 +1,12 @@
 package tui
 
 import (
+	"slices"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/meeting"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/projector"
 	"thuky/tui/internal/screen/ui"
@@ -16,7 +18,7 @@ import (
 
 // This file decides, before any screen or dialog sees a key, whether it starts a private
 // note, and whether it may come from a speaker's presentation remote. An editor keeps a note
-// as one of its lines. Anywhere else, the note opens over the secretary's work.
+// that starts a line as that line. Anywhere else, the note opens over the secretary's work.
 
 // A pendingSlash is a "/" that the next key may turn into the mark of a private note.
 // The zero value means that there is none.
@@ -24,7 +26,7 @@ type pendingSlash struct {
 	isPending bool
 	undo      request.Request // undoes its effect on a count; nil if the key has not been handled yet
 
-	isMisplaced bool // the focused line has the mark after other words
+	isMisplaced bool // the focused line has slashes that will print
 }
 
 // A countScreen is a screen on which "/" may mark a ballot paper or divide a card's votes.
@@ -43,54 +45,102 @@ func (a *App) routeUnlessPrivate(msg tea.Msg) tea.Cmd {
 	slash, isSlash := a.slash, key.Text == ui.PrivateNoteKey
 	a.slash = pendingSlash{}
 	words, isNote := strings.CutPrefix(strings.TrimSpace(paste.Content), widget.NoteMark)
-	before, ownsSlashes := "", true
-	if (isSlash || isNote) && a.inMeeting() {
-		before, ownsSlashes = a.typedLine()
+	var line typedLine
+	if isSlash || isNote {
+		line = a.focusedLine()
 	}
-	mayOpen := !ownsSlashes && !strings.Contains(before, ui.PrivateNoteKey) && label.IsPrivate(before+widget.NoteMark)
+	mayOpen := line.opensNoteAtStart()
 	switch {
 	case slash.isPending && isSlash, isNote && !strings.ContainsAny(words, "\r\n") && mayOpen:
-		a.status.clear()
-		undo := a.handle(slash.undo)
-		a.dialogs.Open(a.minutes.PrivateNoteDialog(a.screenContext(), a.sectionForNotes()))
-		return tea.Batch(undo, a.sendToDialog(tea.PasteMsg{Content: words}))
+		return tea.Batch(a.handle(slash.undo), a.openPrivateNote(words))
 	case slash.isPending && slash.undo == nil:
 		a.keyboard.Insert(msg)
 		return a.routeInput(dialog.Key{Name: ui.PrivateNoteKey}.Press())
 	case isSlash && mayOpen:
 		return a.takeFirstSlash(key)
+	case isSlash && line.endsWithFirstSlash():
+		return tea.Batch(a.routeInput(tea.KeyPressMsg{Code: tea.KeyBackspace}), a.openPrivateNote(""))
 	case isSlash, slash.isMisplaced, strings.Contains(paste.Content, widget.NoteMark):
-		defer a.warnOfMisplacedMark()
+		defer a.warnOfMisplacedMark(paste.Content)
 	}
 	return a.routeInput(msg)
 }
 
-// warnOfMisplacedMark shows a warning while the focused line contains "//" after other words,
-// where it does not start a private note.
-func (a *App) warnOfMisplacedMark() {
-	if !a.inMeeting() {
-		return
+// openPrivateNote opens a private note that starts with words.
+func (a *App) openPrivateNote(words string) tea.Cmd {
+	a.status.clear()
+	if a.isEditingMinutes() {
+		a.dialogs.Open(a.minutes.PrivateNoteDialogAtCursor())
+	} else {
+		a.dialogs.Open(a.minutes.PrivateNoteDialog(a.screenContext(), a.sectionForNotes()))
 	}
-	before, _ := a.typedLine()
-	a.slash.isMisplaced = strings.Contains(before, " "+widget.NoteMark) && !label.IsPrivate(before)
-	if a.slash.isMisplaced {
+	return a.sendToDialog(tea.PasteMsg{Content: words})
+}
+
+// warnOfMisplacedMark shows a warning if the focused line, or the text just pasted, has a "//"
+// that will print.
+func (a *App) warnOfMisplacedMark(pasted string) {
+	line := a.focusedLine()
+	a.slash.isMisplaced = line.takesNotes && label.PrintsSlashes(line.before)
+	pastedLines := strings.Split(strings.ReplaceAll(pasted, "\r", "\n"), "\n")
+	wasPasted := line.takesNotes && slices.ContainsFunc(pastedLines, label.PrintsSlashes)
+	if a.slash.isMisplaced || wasPasted {
 		a.status.showError(a.t(text.SlashesNotPrivate))
 	}
 }
 
-// typedLine returns the part of the focused line that typing would follow. ownsSlashes
-// reports whether that line is a file's path, or belongs to an editor.
-func (a *App) typedLine() (before string, ownsSlashes bool) {
+// thenWarnOfPrintedSlashes returns then, followed by a warning if bodies add a line with such a
+// "//" to the minutes. The line may come from a file, or have been typed without looking.
+func (a *App) thenWarnOfPrintedSlashes(bodies []meeting.Body, then request.Request) request.Request {
+	for _, b := range bodies {
+		edit, _ := b.(meeting.MinutesEdited)
+		for _, e := range edit.Entries {
+			addsSlashes := func(line string) bool {
+				return label.PrintsSlashes(line) && !slices.Contains(a.ledger.M.Wording(e.Key).Lines, line)
+			}
+			if slices.ContainsFunc(e.Lines, addsSlashes) {
+				return request.Batch{then, ui.Warn{Text: a.t(text.SlashesNotPrivate)}}
+			}
+		}
+	}
+	return then
+}
+
+// A typedLine describes the line that has the focus. A list counts as an empty line.
+type typedLine struct {
+	before     string // the part that typing would follow
+	takesNotes bool   // false outside a meeting, and for the path of a file
+	inEditor   bool
+}
+
+// opensNoteAtStart reports whether "//" would be the start of l, and no editor would keep the note.
+func (l typedLine) opensNoteAtStart() bool {
+	isAtStart := !strings.Contains(l.before, ui.PrivateNoteKey) && label.IsPrivate(l.before+widget.NoteMark)
+	return l.takesNotes && !l.inEditor && isAtStart
+}
+
+// endsWithFirstSlash reports whether one more slash would start a note that interrupts l.
+func (l typedLine) endsWithFirstSlash() bool {
+	words, hasSlash := strings.CutSuffix(l.before, ui.PrivateNoteKey)
+	isNoteItself := label.IsPrivate(l.before) || (l.inEditor && label.IsPrivate(words+widget.NoteMark))
+	return l.takesNotes && hasSlash && !isNoteItself && label.StartsNoteAfter(words)
+}
+
+// focusedLine returns the line of the top dialog or of the minutes that has the focus.
+func (a *App) focusedLine() typedLine {
+	if !a.inMeeting() {
+		return typedLine{}
+	}
 	c := a.screenContext()
 	if top := a.dialogs.Top(); top != nil {
 		_, isEditor := top.(dialog.TextDialog)
 		before, isPath := dialog.TextBeforeCursor(top, c.Frame)
-		return before, isPath || isEditor
+		return typedLine{before: before, takesNotes: !isPath, inEditor: isEditor}
 	}
 	if in := a.unredactedControlStrip(c).Input; in != nil && a.isEditingMinutes() {
-		return in.BeforeCursor(), in.DrawEditor != nil
+		return typedLine{before: in.BeforeCursor(), takesNotes: true, inEditor: in.DrawEditor != nil}
 	}
-	return "", false
+	return typedLine{takesNotes: true}
 }
 
 // takeFirstSlash keeps key back until the next one shows what it means. If a count has its

@@ -43,16 +43,10 @@ func (a *App) roomContext() projector.Context {
 	}
 }
 
-// handleRoomKey offers a key or paste to the projector, even while a dialog is open or a
-// save is running. It reports whether the projector consumed msg.
-func (a *App) handleRoomKey(msg tea.Msg) (done bool) {
-	if !a.inMeeting() || a.opts.Station != nil {
-		return false
-	}
+// isRoomInput reports whether the key or paste msg goes to the projector.
+func (a *App) isRoomInput(msg tea.Msg) bool {
 	key, _ := msg.(tea.KeyPressMsg)
-	closeDialog, done := a.room.HandleKey(key.String(), a.dialogs.Top())
-	a.handle(closeDialog)
-	return done
+	return a.inMeeting() && a.opts.Station == nil && a.room.TakesKey(key.String())
 }
 
 // saveSetting returns a command that saves a setting and reports any error.
@@ -90,7 +84,7 @@ func (a *App) updateRoomView() {
 	}
 	a.showError(a.room.Follow(a.roomContext(), work))
 	keepsFocus := a.isConsoleCovered() && a.dialogBelowMenu() != nil // a field, while its dialog's menu is open
-	if a.room.Strip().IsRevealing() && !keepsFocus {
+	if a.room.Strip().MayReveal() && !keepsFocus {
 		a.room.Strip().FollowFocus(a.focusedPrivateInput())
 	}
 }

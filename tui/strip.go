@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/internal/editor"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/keyhelp"
 	"thuky/tui/internal/screen/nextstep"
@@ -21,14 +23,39 @@ func (a *App) focusedPrivateInput() projector.PrivateInput {
 	if !a.isConsoleCovered() {
 		return projector.PrivateInput{}
 	}
-	s := a.secretaryControlsBelowSlide(a.screenContext())
-	switch top := a.dialogs.Top(); {
+	c := a.screenContext()
+	s := a.secretaryControlsBelowSlide(c)
+	switch top, item := a.dialogs.Top(), a.itemOfPublicWriting(c); {
 	case !s.HasPrivateInput():
 		return projector.PrivateInput{}
+	case item != "":
+		return projector.PrivateInput{Item: item}
 	case top != nil:
 		return projector.PrivateInput{Dialog: top, Label: s.Input.Label, Part: s.Input.Part}
 	}
 	return projector.PrivateInput{Screen: a.screens.index + 1, Label: s.Input.Label, Part: s.Input.Part}
+}
+
+// itemOfPublicWriting returns the item in whose minutes or speeches the secretary is writing. It
+// returns "" if she is anywhere else, or if the text is confidential.
+func (a *App) itemOfPublicWriting(c *ui.Context) meeting.ID {
+	note, inNote := a.dialogs.Top().(*editor.NoteDialog)
+	if !inNote && !a.isEditingMinutes() {
+		return ""
+	}
+	if in := a.redactControlStrip(c, a.unredactedControlStrip(c)).Input; in == nil || in.DrawEditor == nil {
+		return ""
+	}
+	if !inNote {
+		return ui.OrZero(a.minutes.AgendaItemAtCursor(c.Meeting)).ID
+	}
+	key, _ := note.InputToAutosave()
+	for _, speech := range c.Meeting.Speeches {
+		if ui.NoteDraftKey(speech.ID) == key {
+			return speech.Item
+		}
+	}
+	return ""
 }
 
 // secretaryControlsBelowSlide returns the content of the control strip, the

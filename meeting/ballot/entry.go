@@ -52,7 +52,7 @@ type Entry struct {
 	// among the Keys.
 	ByNumber Edit
 	// NoRepeats means that typing a marked line's number again is a slip. It is
-	// refused, unless an earlier paper is being corrected.
+	// refused instead of ignored, because the order of the numbers matters.
 	NoRepeats bool
 	// Spaced means that the numbers are typed with spaces between them. Space then
 	// only ends a number, and "10" is always the tenth line.

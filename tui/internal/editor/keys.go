@@ -188,8 +188,11 @@ func (b *Buffer) handleMovementKey(key string) (used bool) {
 }
 
 // copySelection returns a request that copies the selection. If cut is true, it
-// also deletes the selection.
+// also deletes the selection. Copying nothing offers to quit, as Ctrl+C does elsewhere.
 func (b *Buffer) copySelection(cut bool) request.Request {
+	if !b.HasSelection() && !cut {
+		return OfferToQuit()
+	}
 	if !b.HasSelection() {
 		return request.Error{Err: text.ErrNoSelection}
 	}
@@ -207,6 +210,11 @@ func (b *Buffer) copySelection(cut bool) request.Request {
 	}
 	b.editWithUndo(separate, func() { b.deleteSelectionExcept(b.staysWhenCut) })
 	return copied
+}
+
+// OfferToQuit returns a request that asks whether to quit.
+func OfferToQuit() request.Request {
+	return request.ForwardKey{Key: dialog.Key{Name: "ctrl+q"}.Press()}
 }
 
 // errorRequest returns a request that shows err, or nil if err is nil.

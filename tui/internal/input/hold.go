@@ -12,19 +12,37 @@ const (
 	minRepeatInterval, maxRepeatInterval = 10 * time.Millisecond, 100 * time.Millisecond
 	// releasePause ends a hold. A busy computer delivers the repeats unevenly.
 	releasePause = 250 * time.Millisecond
-	// These many short intervals prove a hold. One does not, because a tap that is
-	// delivered late shortens the interval after it.
+	// These many short intervals prove that a key is still held. One does not, because a
+	// tap that is delivered late shortens the interval after it.
 	intervalsAfterDelay, intervalsWithoutDelay = 2, 8
+	// A key that is let go after two repeats has only one interval. That counts as a hold
+	// if it follows a whole delay, and is shorter than anybody can tap.
+	minWholeDelay, minTapInterval = 240 * time.Millisecond, 60 * time.Millisecond
 )
 
 // A run is a series of presses of one key at short intervals. Either all are repeats of
 // a held key, or none is.
 type run struct {
-	missing int  // how many more short intervals prove a hold
-	isOver  bool // no further press can join the run
+	missing     int           // how many more short intervals prove a hold
+	lastPause   time.Duration // before the latest press
+	isShortHold bool          // the presses so far are the two repeats of a short hold
+	isOver      bool          // no further press can join the run
 }
 
-// isHeld reports whether r, which may be nil, comes from a held key.
+// add adds a press that came after pause.
+func (r *run) add(pause time.Duration) {
+	isInterval := pause >= minRepeatInterval
+	if isInterval {
+		r.missing--
+	}
+	r.isShortHold = isInterval && pause < minTapInterval && r.lastPause >= minWholeDelay
+	r.lastPause = pause
+}
+
+// hasRepeats reports whether the presses of r, which may be nil, are known to be repeats.
+func (r *run) hasRepeats() bool { return r.isHeld() || (r != nil && r.isOver && r.isShortHold) }
+
+// isHeld reports whether r, which may be nil, comes from a key that keeps repeating.
 func (r *run) isHeld() bool { return r != nil && r.missing <= 0 }
 
 // isInDoubt reports whether r, which may be nil, can still prove to be a held key.
@@ -37,30 +55,27 @@ type holdDetector struct {
 	run *run      // its run; nil if it cannot be a repeat
 }
 
-// arrive returns the run of a key press, or nil if the press cannot be a repeat.
-func (h *holdDetector) arrive(key string, now time.Time) *run {
+// arrive finds the run of a key press.
+func (h *holdDetector) arrive(key string, now time.Time) {
 	again, pause := key == h.key, now.Sub(h.at).Abs()
 	h.key, h.at = key, now
 	continues := (h.run.isHeld() && pause < releasePause) || (h.run.isInDoubt() && pause < maxRepeatInterval)
 	if again && continues {
-		if pause >= minRepeatInterval {
-			h.run.missing--
-		}
-		return h.run
+		h.run.add(pause)
+		return
 	}
 	h.endDoubt()
 	switch {
 	case !again, pause < minRepeatInterval, pause >= maxRepeatDelay:
 		h.run = nil
 	case pause >= minRepeatDelay:
-		h.run = &run{missing: intervalsAfterDelay}
+		h.run = &run{missing: intervalsAfterDelay, lastPause: pause}
 	default:
 		h.run = &run{missing: intervalsWithoutDelay}
 	}
-	return h.run
 }
 
-// endDoubt makes the presses that are in doubt count.
+// endDoubt ends the run, and so settles whether its presses count.
 func (h *holdDetector) endDoubt() {
 	if h.run != nil {
 		h.run.isOver = true

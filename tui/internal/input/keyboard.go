@@ -11,12 +11,17 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 	"thuky/tui/internal/widget/terminal"
 )
 
 // Focus describes the screen or dialog that would receive a key.
 type Focus struct {
+	Dialog dialog.Dialog // nil for a screen
+
+	EditsText    bool // characters and Backspace change a text
+	UndoesTyping bool // the key, if it is undo or redo, concerns only typing
 	PastesAsKeys bool // the terminal sends a paste as key presses
 	TakesText    bool // a line of text may be pasted
 	TakesAccents bool // Backspace may follow a combining mark
@@ -25,6 +30,9 @@ type Focus struct {
 	TakesNames   bool // a list may be pasted in place of one name
 	MayBeCommand bool // the key is more likely a command typed ahead than a part of a paste
 }
+
+// A FocusFunc returns the present Focus for msg.
+type FocusFunc func(msg tea.Msg) Focus
 
 // A Queue is input that has not been handled.
 type Queue []entry
@@ -36,8 +44,9 @@ type entry struct {
 
 // A handledKey is a key that [Keyboard.Next] has returned.
 type handledKey struct {
-	name                               string
-	isRepeat, isDecisive, asksForAgain bool
+	name                    string
+	dialog                  dialog.Dialog // that received it, or nil
+	mayRepeat, asksForAgain bool
 }
 
 // A Keyboard holds input between its arrival and its handling.
@@ -46,6 +55,7 @@ type Keyboard struct {
 	after terminal.Timer
 
 	queue             Queue
+	urgent            Queue // see Bypass
 	arrived           int   // counts the input; identifies the pause after each
 	burst             burst // the keys at the end of queue that may be a paste
 	hold              holdDetector
@@ -61,26 +71,50 @@ func NewKeyboard(now func() time.Time, after terminal.Timer) Keyboard {
 	return Keyboard{now: now, after: after, reboundAt: map[string]time.Time{}}
 }
 
-// Receive queues a key press, a paste or a gesture. Call [Keyboard.Next] now, and again
-// after each request that the returned command produces.
-func (k *Keyboard) Receive(msg tea.Msg, focus Focus) (timers tea.Cmd) {
+// Arrive notes the time of a key press, a paste or a gesture. Pass msg to [Keyboard.Enqueue] or
+// [Keyboard.Bypass] next. Input may become ready with each request that a timer produces.
+func (k *Keyboard) Arrive(msg tea.Msg) (timer tea.Cmd) {
 	k.arrived++
 	key, isKey := msg.(tea.KeyPressMsg)
 	if !isKey || k.after == nil {
 		k.stopTiming()
-		k.queue = append(k.queue, entry{msg: msg})
 		return nil
 	}
-	if k.burst.add(key, focus) {
-		timers = k.afterPause(k.burst.pause(), k.endBurst)
+	k.hold.arrive(key.String(), k.now())
+	if !k.hold.run.isInDoubt() {
+		return nil
+	}
+	return k.afterPause(maxRepeatInterval, k.hold.endDoubt)
+}
+
+// Enqueue queues the input that has just arrived for [Keyboard.Next].
+func (k *Keyboard) Enqueue(msg tea.Msg, focus Focus) (timer tea.Cmd) {
+	if key, isKey := msg.(tea.KeyPressMsg); isKey && k.after != nil && k.burst.add(key, focus) {
+		timer = k.afterPause(k.burst.pause(), k.endBurst)
 	} else {
 		k.endBurst()
 	}
-	k.queue = append(k.queue, entry{key, k.hold.arrive(key.String(), k.now())})
-	if k.hold.run.isInDoubt() {
-		timers = tea.Batch(timers, k.afterPause(maxRepeatInterval, k.hold.endDoubt))
+	k.queue = append(k.queue, entry{msg, k.hold.run})
+	return timer
+}
+
+// Bypass queues the input that has just arrived for [Keyboard.NextUrgent].
+func (k *Keyboard) Bypass(msg tea.Msg) {
+	k.endBurst()
+	k.composer.reset()
+	k.urgent = append(k.urgent, entry{msg, k.hold.run})
+}
+
+// NextUrgent removes and returns the oldest input from [Keyboard.Bypass], or nil if none is
+// ready. Such input never repeats, and waits only while it may be a repeat.
+func (k *Keyboard) NextUrgent() tea.Msg {
+	k.urgent = slices.DeleteFunc(k.urgent, func(e entry) bool { return e.run.hasRepeats() })
+	if len(k.urgent) == 0 || k.urgent[0].run.isInDoubt() {
+		return nil
 	}
-	return timers
+	first := k.urgent[0]
+	k.urgent = k.urgent[1:]
+	return first.msg
 }
 
 // afterPause returns a command that calls do unless more input arrives within pause.
@@ -111,11 +145,10 @@ func (k *Keyboard) stopTiming() {
 	k.hold = holdDetector{}
 }
 
-// Flush ends any series of keys. Call it for input that bypasses the queue.
+// Flush ends any series of keys. Call it for input that is not queued, such as a click.
 func (k *Keyboard) Flush() {
 	k.stopTiming()
 	k.composer.reset()
-	k.current.isRepeat = false
 }
 
 // IsEmpty reports whether no input is queued.
@@ -125,18 +158,18 @@ func (k *Keyboard) IsEmpty() bool { return len(k.queue) == 0 }
 // arrives. The caller must then put off slow work, such as drawing, which would make
 // buffered keys arrive at the intervals of a held key.
 func (k *Keyboard) IsTiming() bool {
-	return k.burst.keys > 0 || (!k.IsEmpty() && k.hold.run.isInDoubt())
+	return k.burst.keys > 0 || (len(k.queue)+len(k.urgent) > 0 && k.hold.run.isInDoubt())
 }
 
 // IsReady reports whether the oldest input need wait no longer. It drops any repeats of a
 // held key that come first.
-func (k *Keyboard) IsReady(focus Focus) bool {
+func (k *Keyboard) IsReady(focusFor FocusFunc) bool {
 	for ; len(k.queue) > k.burst.keys && k.reads == 0; k.queue = k.queue[1:] {
 		first := k.queue[0]
-		if key, _ := first.msg.(tea.KeyPressMsg); !k.countsOnce(key.String(), focus) {
+		if key, _ := first.msg.(tea.KeyPressMsg); first.run == nil || !k.actsOnce(key, focusFor(key)) {
 			return true
 		}
-		if !first.run.isHeld() {
+		if !first.run.hasRepeats() {
 			return !first.run.isInDoubt()
 		}
 	}
@@ -144,33 +177,22 @@ func (k *Keyboard) IsReady(focus Focus) bool {
 }
 
 // Next removes and returns the oldest input, or nil if none is ready.
-func (k *Keyboard) Next(focus Focus) tea.Msg {
-	if !k.IsReady(focus) {
+func (k *Keyboard) Next(focusFor FocusFunc) tea.Msg {
+	if !k.IsReady(focusFor) {
 		return nil
 	}
 	first := k.queue[0]
 	key, _ := first.msg.(tea.KeyPressMsg)
 	k.queue = k.queue[1:]
-	k.previous, k.current = k.current, handledKey{name: key.String(), isRepeat: first.run.isHeld()}
+	focus := focusFor(key)
+	k.previous = k.current
+	k.current = handledKey{name: key.String(), dialog: focus.Dialog, mayRepeat: mayRepeat(key, focus)}
 	if letter := k.composer.letterToRestore(key); letter != 0 && focus.TakesAccents {
 		k.composer.restoring = true
 		k.Insert(tea.KeyPressMsg{Code: letter, Text: string(letter)})
 	}
 	return first.msg
 }
-
-// countsOnce reports whether the repeats of key are dropped while it is held down.
-func (k *Keyboard) countsOnce(key string, focus Focus) bool {
-	answers := key == "enter" && !focus.TakesLines
-	hasDecided := k.current.isDecisive && k.current.name == key
-	return answers || hasDecided || slices.Contains([]string{"esc", "f4", "ctrl+b"}, key)
-}
-
-// MarkDecisive makes the current key count only once while it is held down.
-func (k *Keyboard) MarkDecisive() { k.current.isDecisive = true }
-
-// IsRepeat reports whether the current key is a repeat of a held key.
-func (k *Keyboard) IsRepeat() bool { return k.current.isRepeat }
 
 // AskForAgain notes that the current key only asked to be pressed again.
 func (k *Keyboard) AskForAgain() { k.current.asksForAgain = true }

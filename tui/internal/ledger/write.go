@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger/disclosure"
+	"thuky/tui/internal/text"
 )
 
 // A Draft is unfinished input that is saved separately from the meeting record.
@@ -173,7 +175,8 @@ func (w *Write) buildEvents(m *meeting.Meeting, knownSeq uint64) error {
 }
 
 // checkNothingIsDisclosed returns a DisclosureError if steps would make
-// confidential content of m public.
+// confidential content of m public. It refuses an undo or redo outright, because the
+// key for redo would also answer the question.
 func checkNothingIsDisclosed(m *meeting.Meeting, steps []meeting.Step) error {
 	if !disclosure.IsPossible(m) {
 		return nil
@@ -182,8 +185,21 @@ func checkNothingIsDisclosed(m *meeting.Meeting, steps []meeting.Step) error {
 	if err != nil {
 		return err
 	}
+	switch steps[0].Body.(type) {
+	case meeting.Undone, meeting.UndoneAlone, meeting.Retracted, meeting.Redone:
+		return CheckUndoIsPrivate(m, after)
+	}
 	if found := disclosure.Between(m, after); found != nil {
 		return &DisclosureError{*found}
+	}
+	return nil
+}
+
+// CheckUndoIsPrivate returns an error if an undo or redo from before to after would make
+// confidential content public.
+func CheckUndoIsPrivate(before, after *meeting.Meeting) error {
+	if disclosure.HasContent(before, after) {
+		return lang.Errorf(nil, text.UndoWouldPublish)
 	}
 	return nil
 }

@@ -435,6 +435,7 @@ func AvailableScenes(m *meeting.Meeting) []Scene {
 // WasCorrected reports whether the result of r has changed since it was first declared.
 func WasCorrected(m *meeting.Meeting, r *meeting.Round) bool {
 	return len(r.CountCorrections) > 0 || slices.ContainsFunc(m.ResultChanges(), func(c meeting.ResultChange) bool {
-		return c.Before != nil && c.Before.ID == r.ID && !c.IsDecisionOnSeats()
+		isReplaced := c.Before != nil && c.After != nil // an undone declaration corrects nothing yet
+		return isReplaced && c.Before.ID == r.ID && !c.IsDecisionOnSeats()
 	})
 }

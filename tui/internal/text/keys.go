@@ -24,10 +24,41 @@ var (
 	PrivateNoteEnd    = lang.Text{"kết thúc ghi riêng", "end the note"}
 	PrivateNoteHidden = lang.Text{"(đang ẩn)", "(hidden)"}
 	SlashesNotPrivate = lang.Text{
-		"Không phải ghi riêng: // phải ở đầu dòng.", "Not private: // must start the line.",
+		"Chữ sau // này sẽ được in. Muốn ghi riêng, gõ dấu cách rồi //.",
+		"Not private: this // will print. For a note, type a space and //.",
 	}
 	SlashAgain       = lang.Text{"Gõ / lần nữa để ghi riêng.", "Type / again for a private note."}
 	RemoteKeyIgnored = lang.Text{
 		"Chữ đang ẩn: hãy chọn lệnh bằng F2.", "Text is hidden: use F2 for commands.",
+	}
+)
+
+// Texts about keys that may have been pressed by mistake.
+var (
+	HowToQuit = lang.Text{"Muốn thoát, hãy nhấn Ctrl+Q.", "To quit, press Ctrl+Q."}
+	LoneQ     = lang.Text{
+		"Muốn thoát, hãy nhấn Ctrl+Q. Muốn viết “q”, cứ gõ tiếp.", "To quit, press Ctrl+Q. To write “q”, carry on typing.",
+	}
+	PaperResumed = lang.Text{
+		"Phiếu đang gõ dở. Gõ tiếp, hoặc Ctrl+Z để xóa.", "Half typed. Carry on, or clear it with Ctrl+Z.",
+	}
+	PaperRetype      = lang.Text{"Gõ số sẽ thay mọi dấu của phiếu này.", "Typing numbers replaces all its marks."}
+	UndoWouldPublish = lang.Text{
+		"Hoàn tác và làm lại không công khai điều đang giữ kín. Muốn công khai: F2 › Công khai lại nội dung họp kín.",
+		"Undo and redo never publish. To publish, choose F2 › Make the confidential item public again.",
+	}
+	EmptyClosedSession = lang.Text{
+		"Nội dung họp kín này chưa ghi gì, và nội dung tiếp theo là công khai. Muốn ở lại, bạn cứ gõ tiếp.",
+		"Nothing is recorded in this confidential item, and the next item is public. To stay, carry on typing.",
+	}
+	RehearsalClears = lang.Text{
+		"Mọi diễn biến sẽ bị xóa, chỉ giữ phần chuẩn bị.", "Everything that happened will be removed. The preparation stays.",
+	}
+	RehearsalFigures = lang.Text{
+		"Điểm danh: %d · phát biểu: %d · biểu quyết: %d · quyết định: %d",
+		"Attendance: %d · speeches: %d · votes: %d · decisions: %d",
+	}
+	RehearsalCleared = lang.Text{
+		"Đã xóa phần tập dượt. %s. Muốn lấy lại, nhấn Ctrl+Z.", "Rehearsal cleared. %s. To restore it, press Ctrl+Z.",
 	}
 )

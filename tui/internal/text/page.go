@@ -118,7 +118,7 @@ var (
 
 	GrammarAction   = lang.Text{"đầu dòng: một nhiệm vụ", "first on a line: an action"}
 	GrammarDecision = lang.Text{"đầu dòng: một quyết định", "first on a line: a decision"}
-	GrammarPrivate  = lang.Text{"đầu dòng: ghi riêng, không in", "first on a line: a private note"}
+	GrammarPrivate  = lang.Text{"ghi riêng, không in", "start a private note"}
 	LabelAction     = lang.Text{"Phân công:", "Action:"}
 	LabelDecision   = lang.Text{"Kết luận:", "Agreed:"}
 

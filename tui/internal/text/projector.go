@@ -67,18 +67,22 @@ var (
 	SecondScreenSteps = lang.Text{
 		"1. Trên Windows, nhấn Win+P và chọn Extend (Mở rộng).\n" +
 			"2. Kéo cửa sổ trình duyệt sang máy chiếu.\n" +
-			"3. Bấm đúp vào trang để mở toàn màn hình.",
+			"3. Bấm đúp vào trang để mở toàn màn hình.\n" +
+			"4. Bấm vào cửa sổ này để thuky nhận phím trở lại.",
 		"1. On Windows, press Win+P and choose Extend.\n" +
 			"2. Drag the browser's window to the projector.\n" +
-			"3. Double-click the page to fill the screen.",
+			"3. Double-click the page to fill the screen.\n" +
+			"4. Click this window, so that your keys reach thuky again.",
 	}
 	SecondScreenTerminal = lang.Text{
 		"1. Trên Windows, nhấn Win+P và chọn Extend (Mở rộng).\n" +
 			"2. Gõ “thuky room” ở một cửa sổ dòng lệnh khác.\n" +
-			"3. Kéo cửa sổ ấy sang máy chiếu và mở toàn màn hình.",
+			"3. Kéo cửa sổ ấy sang máy chiếu và mở toàn màn hình.\n" +
+			"4. Bấm vào cửa sổ này để thuky nhận phím trở lại.",
 		"1. On Windows, press Win+P and choose Extend.\n" +
 			"2. Run “thuky room” in another terminal.\n" +
-			"3. Drag that window to the projector and make it full screen.",
+			"3. Drag that window to the projector and make it full screen.\n" +
+			"4. Click this window, so that your keys reach thuky again.",
 	}
 )
 

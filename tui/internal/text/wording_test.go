@@ -205,7 +205,7 @@ func TestTexts_NameOnlyTaughtKeys(t *testing.T) {
 		// These answer a shortcut that the user has just pressed.
 		"Ctrl+B": {"NextStepNotBold", "BoldOrClose"},
 		"Ctrl+U": {"DeletedNotUnderlined"},
-		"Ctrl+Q": {"ErrorSentences"}, // after Ctrl+C in the editor
+		"Ctrl+Q": {"ErrorSentences", "HowToQuit", "LoneQ"}, // after Ctrl+X or q, which quit other programs
 		"F12":    {"RoomBehindSlide"},
 		// This is a key of a count.
 		"Ctrl+A": {"MotionPaperUnmarked", "CardPileHint"},

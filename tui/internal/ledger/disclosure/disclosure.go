@@ -54,6 +54,23 @@ func Between(before, after *meeting.Meeting) *Disclosure {
 			return &Disclosure{Item: it}
 		}
 	}
+	return findContent(before, after)
+}
+
+// HasContent reports whether anything that was recorded or prepared in confidence in before is
+// public in after. Unlike [Between], it ignores an item that has nothing to hide.
+func HasContent(before, after *meeting.Meeting) bool {
+	found := Between(before, after)
+	if found == nil || found.Item == nil {
+		return found != nil
+	}
+	harmless := append(after.ConfidentialTexts(), found.Item.Who) // the agenda named its presenter
+	return findContent(before, after) != nil || len(without(before.ConfidentialTexts(), harmless)) > 0
+}
+
+// findContent returns a fact or text that is confidential in before and public in after, or nil.
+func findContent(before, after *meeting.Meeting) *Disclosure {
+	was, is := before.Secrets(), after.Secrets()
 	for id, label := range facts(after) {
 		if was.IsConfidential(id) && !is.IsConfidential(id) {
 			return &Disclosure{Excerpt: label}

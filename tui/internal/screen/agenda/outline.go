@@ -22,7 +22,6 @@ func actionsToRearrangeAgenda(c *ui.Context, it *meeting.Item) []ui.Action {
 	}
 	move := func(direction string, name lang.Text, b meeting.Body, edge *meeting.Item) ui.Action {
 		action := arrow(direction, name, b)
-		action.RecordsAtOnce = false // holding the key down keeps moving the item
 		switch {
 		case it == edge && it.Level > 1:
 			action.DisabledReason = ui.FixedReason(text.ErrSubItemEdge)

@@ -35,6 +35,9 @@ func (l *List) Type(msg tea.Msg) bool {
 	return true
 }
 
+// HasSearch reports whether the search line is open.
+func (l *List) HasSearch() bool { return l.input != nil }
+
 // applyQuery fills the panes afresh, and selects the best match. Among equal matches, a
 // person is the likeliest answer, then a decision, then an action.
 func (l *List) applyQuery() {

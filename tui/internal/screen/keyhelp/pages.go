@@ -10,12 +10,14 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// TaughtLines returns the taught keys with their meanings, and a blank line.
+// TaughtLines returns the taught keys and the key that quits, with their meanings, and a blank line.
 func TaughtLines(f widget.Frame) []string {
 	var keys []ui.Action
 	for _, k := range taughtKeys {
 		keys = append(keys, ui.Action{Keys: []string{k.key}, Name: k.meaning})
 	}
+	const afterMenu = 2 // a small window cuts off the end of the list
+	keys = slices.Insert(keys, afterMenu, ui.Action{Keys: []string{"ctrl+q"}, Name: text.QuitName})
 	keys = append(keys, ui.Action{Keys: []string{"↑ ↓ ← →", "tab"}, Name: text.TaughtMove})
 	return append(keyHelpLines(f, keys), "")
 }

@@ -40,7 +40,7 @@ func beginItemStep(s situation) (lang.Text, handler) {
 	})
 	start := c.Meeting.Info.Start
 	if c.Meeting.Phase() != meeting.Planned || start.Sub(c.Now) <= earlyOpeningMargin {
-		return label, requestHandler(begin)
+		return label, func() request.Request { return askIfClosedSessionIsEmpty(c, item, begin) }
 	}
 	return label, func() request.Request {
 		title := text.Capitalise(c.T(text.MeetingOpen)) + "?"

@@ -21,7 +21,7 @@ func (p *Projector) CoversConsole(top dialog.Dialog) bool {
 func (p *Projector) FillsTerminal() bool { return p.privacy.ShowsSlide(p.IsShownElsewhere()) }
 
 // HasRefusedInput reports whether the last input was ignored because of that slide.
-func (p *Projector) HasRefusedInput() bool { return p.privacy.InputRefused }
+func (p *Projector) HasRefusedInput() bool { return p.privacy.InputRefused && p.FillsTerminal() }
 
 // ToggleCover switches this terminal between the slide and the console.
 func (p *Projector) ToggleCover() {
@@ -29,9 +29,15 @@ func (p *Projector) ToggleCover() {
 	p.privacy.ToggleCover(p.IsShownElsewhere())
 }
 
-// HandleKey handles F9 and F12, which switch the audience's view. F9 also ends the test slide.
-// While the title slide fills this terminal, every other key counts as used.
-func (p *Projector) HandleKey(key string, top dialog.Dialog) (r request.Request, used bool) {
+// TakesKey reports whether key is for [Projector.HandleKey]. While the title slide fills this
+// terminal, every key is.
+func (p *Projector) TakesKey(key string) bool {
+	return key == "f9" || key == "ctrl+g" || key == "f12" || p.FillsTerminal()
+}
+
+// HandleKey handles F9 and F12, which switch the audience's view, and refuses any other key.
+// F9 also ends the test slide.
+func (p *Projector) HandleKey(key string, top dialog.Dialog) (r request.Request) {
 	switch key {
 	case "f9", "ctrl+g":
 		if isTestSlide(top) {
@@ -40,12 +46,12 @@ func (p *Projector) HandleKey(key string, top dialog.Dialog) (r request.Request,
 		if p.CoversConsole(top) == p.CoversConsole(nil) {
 			p.ToggleCover()
 		}
-		return r, true
 	case "f12":
 		p.privacy.ToggleSlide(p.IsShownElsewhere())
-		return nil, true
+	default:
+		p.privacy.RefuseInput(p.IsShownElsewhere())
 	}
-	return nil, p.privacy.RefuseInput(p.IsShownElsewhere())
+	return r
 }
 
 // HidesSecrets reports whether a notice must hide a console that has confidential text.

@@ -104,6 +104,7 @@ func New(opts Options) (*Projector, error) {
 // Enter prepares for the meeting with the given ID. In a rehearsal, no setting is saved.
 func (p *Projector) Enter(id string, saved Saved, isRehearsal bool) {
 	p.privacy.Restore(saved.View)
+	p.strip.revealed, p.strip.shownItem = PrivateInput{}, ""
 	p.open = openMeeting{Saved: saved, id: id, isRehearsal: isRehearsal, setupBefore: p.setup}
 }
 

@@ -65,8 +65,8 @@ type Work struct {
 // Follow brings the slide up to date on every display. Call it after each update.
 func (p *Projector) Follow(c Context, work Work) error {
 	m, choice := c.Meeting, &p.privacy.Choice
-	if choice.WinnersRead != 0 && work.Vote != choice.Scene.ID {
-		p.ShowScene(m, ui.ShowScene{}) // leaving a result ends the reading of its winners
+	if choice.WinnersRead != 0 && work.Vote != choice.Scene.ID && !p.WithholdsWinners(m) {
+		p.ShowScene(m, ui.ShowScene{}) // leaving a result ends a reading that is complete
 	}
 	if work.Nominating != "" {
 		*choice = choice.WhileNominating(m, work.Nominating)
@@ -77,12 +77,24 @@ func (p *Projector) Follow(c Context, work Work) error {
 	}
 	p.privacy.Follow(m, c.Now)
 	p.strip.restOnNewSlide(m, *choice)
+	p.strip.followAgenda(m)
 	p.open.showsSecrets = p.open.showsSecrets && p.IsMirrored() && !p.CoversConsole(c.Dialog)
 	p.open.pageTimer.Update(m, *choice, c.Now)
 	return p.publish(c, roomview.ViewState{
 		Choice: p.privacy.PublicChoice(), Visibility: p.CountVisibility(),
 		Rehearsal: p.open.isRehearsal, RehearsalEvents: work.RehearsalEvents,
 	})
+}
+
+// WithholdsWinners reports whether the secretary has yet to finish revealing the winners of a vote.
+// That stays true if she undoes or reopens the result, because it may be declared again.
+func (p *Projector) WithholdsWinners(m *meeting.Meeting) bool {
+	read, r := p.Choice().WinnersRead, m.Round(p.Choice().Scene.ID)
+	if r == nil || read == 0 {
+		return false
+	}
+	winners := len(roomview.DeclaredWinners(r))
+	return r.State == meeting.Open || (winners > 0 && read <= winners)
 }
 
 // Label returns the header text that says which scene the audience

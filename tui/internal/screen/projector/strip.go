@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
@@ -18,6 +19,8 @@ const maxMessageRows = 8
 // A Strip is the state of the control strip, the secretary's three rows below the slide.
 type Strip struct {
 	revealed    PrivateInput    // the input whose text is shown; zero if there is none
+	shownItem   meeting.ID      // the item whose public writing is shown whenever it has the focus
+	runningItem meeting.ID      // at the last call of followAgenda
 	messagePage int             // how many times PgDn has paged a long message
 	activeUntil time.Time       // until then, the strip shows the row at which the secretary works
 	slide       roomview.Choice // with the scene that was last visible
@@ -25,6 +28,9 @@ type Strip struct {
 
 // A PrivateInput identifies a place in which the user types private text.
 type PrivateInput struct {
+	// Item alone is set for the public minutes and speeches of an item, which count as one input.
+	Item meeting.ID
+
 	Dialog      dialog.Dialog // nil on a screen
 	Screen      int           // the number of that screen, from 1
 	Label, Part string        // see [widget.StripInput]
@@ -35,18 +41,38 @@ func (st *Strip) IsRevealing() bool { return st.revealed != PrivateInput{} }
 
 // ToggleReveal shows the text of the focused input, or hides the text that is shown.
 func (st *Strip) ToggleReveal(focused PrivateInput) {
+	if focused.Item != "" && st.IsRevealing() {
+		st.shownItem = ""
+	} else if focused.Item != "" {
+		st.shownItem = focused.Item
+	}
 	if st.IsRevealing() {
 		focused = PrivateInput{}
 	}
 	st.revealed = focused
 }
 
+// MayReveal reports whether [Strip.FollowFocus] has anything to show or hide.
+func (st *Strip) MayReveal() bool { return st.IsRevealing() || st.shownItem != "" }
+
 // FollowFocus hides revealed text once the focus has left its input. Otherwise the next private
-// note or telephone number would appear unasked.
+// note or telephone number would appear unasked. Only an item's writing is shown again.
 func (st *Strip) FollowFocus(focused PrivateInput) {
-	if st.revealed != focused {
+	switch {
+	case focused.Item != "" && focused.Item == st.shownItem:
+		st.revealed = focused
+	case st.revealed != focused:
 		st.revealed = PrivateInput{}
 	}
+}
+
+// followAgenda hides all writing once m has moved to another item.
+func (st *Strip) followAgenda(m *meeting.Meeting) {
+	running := ui.OrZero(m.RunningItem()).ID
+	if running != st.runningItem && running != st.shownItem {
+		st.revealed, st.shownItem = PrivateInput{}, ""
+	}
+	st.runningItem = running
 }
 
 // TurnMessage shows the next page of a long message.

@@ -52,6 +52,9 @@ func review(c *ui.Context, s *Session) request.Request {
 	if err != nil {
 		return s.fail(c, err)
 	}
+	if b.Rehearsal {
+		return open(clearRehearsalQuestion(c, after, s.run(save(b))))
+	}
 	private, public := s.previewLines(c, after), publicPreviewLines(c, after)
 	reader := dialog.NewReader(c.T(text.ReviewTitle), func(f widget.Frame) []string {
 		if f.HidesNotes {
@@ -77,7 +80,7 @@ func save(b meeting.Revised) step {
 		}
 		saved := request.Batch{End{}, ui.Notify{Text: c.T(text.CorrectionSaved)}}
 		if b.Rehearsal {
-			saved = append(saved, ui.FollowAgenda{}, ui.ShowScene{})
+			saved = append(saved, ui.FollowAgenda{}, ui.ShowScene{}, reportClearedRehearsal(c.Meeting))
 		}
 		return ui.Record{Body: b, DraftKey: ui.CorrectionDraftKey, Then: saved}
 	}
@@ -136,7 +139,6 @@ func (s *Session) previewLines(c *ui.Context, after *meeting.Meeting) []widget.S
 		warnIf(neverCame && u.Signed, text.ReviewAbsentSigner, u.Name)
 	}
 	warnIf(touchesRewording, text.ReviewReworded)
-	warnIf(s.draft.Rehearsal && len(after.EditedEntryKeys()) > 0, text.ReviewKeepsText)
 	warnIf(s.HasLaterMeeting, text.ReviewLaterMeeting)
 	if changed == nil {
 		return append(lines, widget.Plain.Span(c.T(text.ReviewUnchanged)))

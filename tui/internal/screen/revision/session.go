@@ -182,7 +182,9 @@ func (s *Session) Page(c *ui.Context) widget.Page {
 
 // ToControlStrip implements [ui.StripScreen]. It shows nothing of the correction.
 func (s *Session) ToControlStrip(c *ui.Context) widget.ControlStrip {
-	return widget.ControlStrip{Title: c.T(text.Correcting), Keys: []string{"esc"}}
+	return widget.ControlStrip{
+		Title: c.T(text.Correcting), Line: c.RenderTone(widget.Plain, c.T(text.StripNeedsF9)), Keys: []string{"esc"},
+	}
 }
 
 // Subject implements [ui.SubjectScreen].

@@ -47,8 +47,6 @@ type Action struct {
 	// SearchOnly omits the action from the menu's lists. Its keys and a search still run it.
 	SearchOnly bool
 	// RecordsAtOnce marks an action that records an event without confirmation.
-	// Such an action ignores a key that is held down, or that was probably
-	// meant for the previous action.
 	RecordsAtOnce bool
 	// TakesText marks an action that opens a text input. If the action is
 	// disabled, a dialog gives the reason. The dialog absorbs any text that the

@@ -89,7 +89,6 @@ func (cu *Cursor) ReorderActions(
 	move := func(key string, name lang.Text, by int) Action {
 		before, ok := moveTarget(n, cu.Index, by, id)
 		a := c.RecordAction([]string{"ctrl+" + key, "shift+" + key}, name, body(before))
-		a.RecordsAtOnce = false // holding the key down keeps moving the row
 		if !ok {
 			a.DisabledReason = FixedReason(text.ErrEdge)
 		}

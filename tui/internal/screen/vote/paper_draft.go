@@ -148,7 +148,7 @@ func (v *Screen) restoreCursor(c *ui.Context, r *meeting.Round) {
 	}
 	v.entry.Index, v.entry.pastLastLine = min(line, lines-1), line >= lines
 	v.entry.afterNumber = !isUnmarked(d.paper) && paperKeys(c, r).ByNumber != nil && !d.progress.SpaceMarks
-	v.entry.keptBlank = d.progress.KeptBlank
+	v.entry.keptBlank, v.entry.isResumed = d.progress.KeptBlank, !isUnmarked(d.paper)
 	v.entry.history = slices.DeleteFunc(d.progress.History, func(s paperState) bool {
 		return len(s.Marks) != lines || s.Line < 0 || s.Line >= lines
 	})

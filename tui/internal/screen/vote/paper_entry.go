@@ -25,6 +25,8 @@ type paperEntry struct {
 	original meeting.Paper
 	// isRetyping is true once typed numbers have replaced the marks of original.
 	isRetyping bool
+	// isResumed is true if the ballot paper already had marks when it appeared, as after a restart.
+	isResumed bool
 	// identity is the draft key and draftStamp of the ballot paper that the
 	// cursor belongs to. The cursor is reset when it changes.
 	identity string
@@ -62,6 +64,11 @@ type paperEntry struct {
 // paper, instead of retyping it.
 func (e *paperEntry) editsMarks() bool {
 	return e.earlier != nil && !e.isRetyping && !slices.Equal(e.earlier.Marks, e.original.Marks)
+}
+
+// awaitsRetyping reports whether a typed number would replace all marks of an earlier ballot paper.
+func (e *paperEntry) awaitsRetyping() bool {
+	return e.earlier != nil && !e.isRetyping && !e.editsMarks()
 }
 
 // refreshPaper updates the ballot paper on screen after the meeting has

@@ -132,10 +132,9 @@ func (v *Screen) markSelectedCandidateAction(
 
 // lineEdit is a change to one line of a ballot paper.
 type lineEdit struct {
-	apply    ballot.Edit
-	line     int  // the index of the line
-	next     int  // the index of the line that is selected afterwards
-	byNumber bool // the user typed the line's number
+	apply ballot.Edit
+	line  int // the index of the line
+	next  int // the index of the line that is selected afterwards
 }
 
 // editBallotPaperLine returns a request that changes the mark on one line of
@@ -154,18 +153,12 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 		p.Marks = untypedMarks(c, r)
 	}
 	alternatives := edit.apply(p.Marks, edit.line)
-	// A number that removes the only typed mark leaves a new paper unmarked, so
-	// that Enter asks before it records a number that was pressed twice.
-	startsAgain := edit.byNumber && v.entry.earlier == nil && hasOnlyMark(p.Marks, untyped)
-	if startsAgain {
-		clear(p.Marks)
-	}
 	save := func() request.Request {
 		if !hasOrderedMarks(entry) {
 			v.entry.rememberMarks(before)
 		}
 		v.entry.Index = edit.next
-		if !startsAgain && hasOnlyMark(p.Marks, tally.None) && untyped != tally.None {
+		if hasOnlyMark(p.Marks, tally.None) && untyped != tally.None {
 			v.entry.keptBlank = true
 		}
 		return v.saveMarks(c, r, p)
@@ -178,7 +171,7 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 		label, lines := c.T(text.PaperSeal), []string{c.T(text.AskExtra, *r.Issued, p.Number)}
 		return ui.OpenDialog{Dialog: dialog.NewConfirm(label+"?", lines, label, confirmed).Guarded()}
 	}
-	if len(alternatives) == 0 || v.entry.earlier == nil || (edit.byNumber && v.entry.isRetyping) {
+	if len(alternatives) == 0 || v.entry.earlier == nil {
 		return save()
 	}
 	var options []dialog.Option
@@ -206,17 +199,17 @@ func (v *Screen) editBallotPaperLine(c *ui.Context, r *meeting.Round, p meeting.
 // On an earlier paper that is still unchanged, the numbers replace the recorded marks.
 func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.Paper, entry ballot.Entry) ui.Action {
 	n := len(r.Candidates)
-	if v.entry.earlier != nil && !v.entry.isRetyping && !v.entry.editsMarks() {
+	if v.entry.awaitsRetyping() {
 		p.Marks = make(tally.Marks, len(p.Marks))
 	}
 	mark := func(line int) request.Request {
 		v.entry.keepRefusedKeys()
 		v.entry.afterNumber, v.entry.isRetyping = true, !v.entry.editsMarks()
-		if entry.NoRepeats && !v.entry.editsMarks() && p.Marks[line] != tally.None {
+		if entry.NoRepeats && p.Marks[line] != tally.None {
 			v.entry.refusedNumber = true
 			return v.saveMarks(c, r, p) // a second digit has undone the first digit's mark
 		}
-		return v.editBallotPaperLine(c, r, p, lineEdit{apply: entry.ByNumber, line: line, next: line, byNumber: true})
+		return v.editBallotPaperLine(c, r, p, lineEdit{apply: withoutUnmarking(entry.ByNumber), line: line, next: line})
 	}
 	a := ui.Action{Keys: digitKeys[:min(len(digitKeys), n)], Name: entry.Label, HideFromHelp: true}
 	tenthIsZero := n == len(digitKeys) && !entry.Spaced
@@ -247,6 +240,27 @@ func (v *Screen) markByNumberAction(c *ui.Context, r *meeting.Round, p meeting.P
 		return mark(number - 1)
 	}
 	return a
+}
+
+// withoutUnmarking returns an edit that is like toggle, but leaves a line marked if it is marked
+// already. A doubled digit must not turn a vote for into a vote against.
+func withoutUnmarking(toggle ballot.Edit) ballot.Edit {
+	return func(marks tally.Marks, line int) []ballot.Alternative {
+		marks[line] = tally.None
+		return toggle(marks, line)
+	}
+}
+
+// paperNotice returns a warning about marks of the ballot paper p that the user has not just
+// typed, and may not see. It returns "" if there are none.
+func (v *Screen) paperNotice(c *ui.Context, r *meeting.Round, p meeting.Paper) string {
+	switch {
+	case v.entry.awaitsRetyping() && paperKeys(c, r).ByNumber != nil:
+		return c.T(text.PaperRetype)
+	case v.entry.isResumed && !isUnmarked(p):
+		return c.T(text.PaperResumed)
+	}
+	return ""
 }
 
 // markRemainingCandidatesAction returns the action that gives the same mark to every unmarked

@@ -131,6 +131,9 @@ func (v *Screen) paperState(c *ui.Context, r *meeting.Round, p meeting.Paper, en
 		validity = paperValidityLine(c, r, p)
 	}
 	heading, sum = c.Theme.Strong.Render(heading), c.RenderTone(widget.Strong, sum)
+	if notice := v.paperNotice(c, r, p); notice != "" {
+		sum = widget.JoinCells(sum, c.Theme.Warn.Render(notice))
+	}
 	if validity == "" {
 		return []string{heading, hint, sum}
 	}

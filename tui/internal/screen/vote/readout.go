@@ -58,7 +58,7 @@ func ReadOutActions(c *ui.Context, r *meeting.Round) []ui.Action {
 		toggle = show(text.ReadNames, back, "space")
 	}
 	switch {
-	case winners == 1 && !roomview.HasUnsettledTie(r):
+	case winners == 1 && !roomview.HasUnsettledTie(r) && revealed != roomview.BeforeWinners:
 		return []ui.Action{toggle}
 	case revealed == 0 || revealed > winners:
 		return []ui.Action{toggle, show(text.ReadAgain, ui.ShowScene{Scene: names, WinnersShown: 1})}

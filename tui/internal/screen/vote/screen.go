@@ -157,6 +157,7 @@ func (v *Screen) Actions(c *ui.Context) []ui.Action {
 	if r != nil && v.CapturesDigits(c) && awaitsEntry(r) && !v.IsMarkingPaper(c) {
 		actions = append(actions, startEntryAction(r))
 	}
+	actions = append(actions, v.resumeCountActions(c)...)
 	if r == nil || r.State != meeting.Open { // a stray letter must not interrupt a count
 		actions = append(actions,
 			ui.TypeToSearchAction(text.FindRow, func() *dialog.Pick { return v.voteSearchDialog(c) }),

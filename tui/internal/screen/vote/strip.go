@@ -143,6 +143,9 @@ func (v *Screen) addBallotPaperToControlStrip(c *ui.Context, r *meeting.Round, s
 	case p.Number > 1 && !r.Recounting():
 		s.Line = c.RenderTone(widget.Faint, summarisePreviousBallotPaper(c, r, r.Papers[p.Number-2]))
 	}
+	if notice := v.paperNotice(c, r, p); notice != "" {
+		s.Message = append(s.Message, widget.Warning.Span(notice))
+	}
 	typed, _, _ := strings.Cut(marks, " · ") // the cursor keeps the typed numbers in view
 	s.Input = &widget.StripInput{
 		Label: text.Capitalise(c.T(entry.Label)), Text: marks, Col: utf8.RuneCountInString(typed),

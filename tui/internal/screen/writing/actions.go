@@ -141,7 +141,7 @@ func (e *Editor) actionsThatNeedNoSave(c *ui.Context) []ui.Action {
 	if e.WouldUndoTyping(c) {
 		actions = append(actions, e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo))
 	}
-	if e.wouldRedoTyping(c) {
+	if e.WouldRedoTyping(c) {
 		actions = append(actions, e.undoOrRedoTypingAction(c, "ctrl+y", text.RedoTyping, e.buffer.Redo))
 	}
 	return actions

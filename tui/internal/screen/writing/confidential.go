@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/editor"
+	"thuky/tui/internal/ledger"
 	"thuky/tui/internal/ledger/disclosure"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
@@ -21,6 +22,28 @@ import (
 // and is repeated only if the user agrees. The question cannot wait until the text
 // is saved, because that happens unattended.
 func (e *Editor) editAskingToPublish(c *ui.Context, edit func() request.Request) request.Request {
+	return e.tryEdit(c, edit, func(before, after *meeting.Meeting) request.Request {
+		if found := disclosure.Between(before, after); found != nil {
+			return e.askToPublish(c, *found, edit)
+		}
+		return nil
+	})
+}
+
+// An objection returns the request to carry out in place of an edit, or nil to allow the edit.
+type objection func(before, after *meeting.Meeting) request.Request
+
+// refuseToPublish is the objection to an undo or redo that makes confidential text public.
+func refuseToPublish(before, after *meeting.Meeting) request.Request {
+	if err := ledger.CheckUndoIsPrivate(before, after); err != nil {
+		return request.Error{Err: err}
+	}
+	return nil
+}
+
+// tryEdit calls edit and returns its request. If the meeting has had a confidential item and
+// object returns a request, it reverses the edit and returns that request instead.
+func (e *Editor) tryEdit(c *ui.Context, edit func() request.Request, object objection) request.Request {
 	if !disclosure.IsPossible(c.Meeting) {
 		return edit()
 	}
@@ -29,12 +52,12 @@ func (e *Editor) editAskingToPublish(c *ui.Context, edit func() request.Request)
 	if e.buffer.Revision() == revision {
 		return result
 	}
-	found := disclosure.Between(e.previewChange(c, earlier), e.previewChange(c, e.buffer.EditsSinceLoad()))
-	if found == nil {
+	instead := object(e.previewChange(c, earlier), e.previewChange(c, e.buffer.EditsSinceLoad()))
+	if instead == nil {
 		return result
 	}
 	rollBack()
-	return e.askToPublish(c, *found, edit)
+	return instead
 }
 
 // editAndSave returns a request that calls change, saves the minutes and then handles

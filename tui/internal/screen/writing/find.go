@@ -60,6 +60,8 @@ func (e *Editor) handleFindBarInput(c *ui.Context, msg tea.Msg) (_ request.Reque
 	case name == "ctrl+q", key.Code >= tea.KeyF2 && key.Code <= tea.KeyF12:
 		e.closeFindBar()
 		return nil, false
+	case name == "ctrl+c":
+		return editor.OfferToQuit(), true
 	case name == "esc":
 		e.closeFindBar()
 	case name == "tab", name == "shift+tab", name == "ctrl+r" && !bar.replacing:

@@ -32,8 +32,19 @@ func (e *Editor) KeepPrivateNotes(c *ui.Context, r ui.KeepPrivateNotes) {
 func (e *Editor) PrivateNoteDialog(c *ui.Context, section meeting.SectionID) *dialog.PrivateNote {
 	const atEnd = "end" // no entry has this key
 	e.loadBuffer(c)
+	return e.privateNoteDialog(section, atEnd)
+}
+
+// PrivateNoteDialogAtCursor returns a dialog that adds a private note below the cursor's passage.
+// The editor must be in edit mode.
+func (e *Editor) PrivateNoteDialogAtCursor() *dialog.PrivateNote {
+	entry := e.buffer.MinutesEntryAtCursor()
+	return e.privateNoteDialog(entry.Section, entry.Key)
+}
+
+func (e *Editor) privateNoteDialog(section meeting.SectionID, after meeting.EntryKey) *dialog.PrivateNote {
 	return dialog.NewPrivateNote(func(line string, isFinished bool) {
-		note := editor.PrivateNote{Section: section, After: atEnd, Text: line}
+		note := editor.PrivateNote{Section: section, After: after, Text: line}
 		if !isFinished {
 			e.buffer.SetUnfinishedNote(note)
 			return

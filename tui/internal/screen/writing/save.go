@@ -112,7 +112,8 @@ func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request 
 		e.buffer.MoveCursorToConflictCopy(conflicts)
 		e.markSaved(c, revision)
 		next := afterSave
-		if next == nil { // a question would get in the way of her command
+		// A question would get in the way of her command, and a further redo would answer it.
+		if next == nil && revision != e.restored {
 			next = askIfClosedSessionEnded(c, added)
 		}
 		next = request.Batch{

@@ -117,6 +117,9 @@ func (s *Screen) AllActions(c *ui.Context) []ui.Action {
 // EditTarget returns the part of the minutes that the wrapped screen shows or selects.
 func (s *Screen) EditTarget(c *ui.Context) ui.EditMinutes { return s.browse.EditTarget(c) }
 
+// IsInPane reports whether keys go to the side pane of the editor.
+func (s *Screen) IsInPane() bool { return s.pane.focused }
+
 // Subject implements [ui.SubjectScreen].
 func (s *Screen) Subject(c *ui.Context) ui.Subject {
 	if s.editor.editing {

@@ -83,10 +83,10 @@ func (e *Editor) WouldUndoTyping(c *ui.Context) bool {
 	return ok && typedAfter >= e.lastCommandSeq(c)
 }
 
-// wouldRedoTyping reports whether the redo key would redo typing, as opposed to an
+// WouldRedoTyping reports whether the redo key would redo typing, as opposed to an
 // event of the meeting. If both were undone, the one that was undone last is
 // redone first.
-func (e *Editor) wouldRedoTyping(c *ui.Context) bool {
+func (e *Editor) WouldRedoTyping(c *ui.Context) bool {
 	typedAfter, ok := e.buffer.EventSeqBeforeUndoneEdit()
 	if !ok {
 		return false
@@ -124,6 +124,8 @@ func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Tex
 		return nil
 	})
 	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
-		return request.Batch{e.editAskingToPublish(c, asActionFunc(undoOrRedo)), saveIfOutdated}
+		refusal := e.tryEdit(c, asActionFunc(undoOrRedo), refuseToPublish)
+		e.restored = e.buffer.Revision()
+		return request.Batch{refusal, saveIfOutdated}
 	}}
 }

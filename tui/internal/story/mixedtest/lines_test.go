@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -118,9 +119,12 @@ func (s *session) keepsTyping() bool {
 		s.press("f1") // opening a dialog saves the text
 		s.closeDialogs()
 	}
+	s.mayBeRefused = true
 	s.press("ctrl+z")
-	if isOpen[*dialog.Confirm](s) { // the undo would restore words that were once confidential
-		s.closeDialogs()
+	s.mayBeRefused = false
+	if refused := refusalOn(s.Story); refused != "" { // the undo would restore words that were once confidential
+		s.require(refused == s.say(text.UndoWouldPublish), workingKeys, "undo is refused: %s", refused)
+		s.press("end")
 		return true
 	}
 	if s.chance(50) {

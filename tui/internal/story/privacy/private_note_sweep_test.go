@@ -30,7 +30,7 @@ var projectors = map[string]func(*testing.T, []meeting.Body) *story.Story{
 
 // savedNotes returns the private notes that are on disk.
 func savedNotes(s *story.Story) string {
-	return string(s.Backend.Drafts[story.MeetingID+"/"+ui.PrivateNotesDraftKey])
+	return string(s.Backend.Drafts[s.MeetingIDs()[0]+"/"+ui.PrivateNotesDraftKey])
 }
 
 // A noteSweep types a private note wherever the secretary is, and checks where it goes.
@@ -59,7 +59,8 @@ func (s noteSweep) checkUnseen(where string) {
 	s.Assert(!s.isMirrored || !strings.Contains(s.Screen(), sweepWord), "%s: the room reads the note", where)
 }
 
-// typeNote types a note at the start of the focused line, with each key of a remote in it.
+// typeNote types a note at the start of the focused line and, if that takes text, another in
+// mid-sentence.
 func (s noteSweep) typeNote(where string) {
 	controls := s.App.Controls()
 	if controls.NextStep() == "" { // no meeting is open
@@ -76,9 +77,30 @@ func (s noteSweep) typeNote(where string) {
 	} else if controls.IsInEditor() {
 		s.Press("home")
 	}
+	s.typeNoteAtCursor(where, remoteKeys...)
+	if _, isPick := controls.Dialog().(*dialog.Pick); !isPick && !controls.IsInEditor() && !s.isInTextField() {
+		return
+	}
+	s.Type("Ba.")
+	s.typeNoteAtCursor(where+", in mid-sentence", "esc")
+	s.Press("backspace", "backspace", "backspace")
+}
+
+func (s noteSweep) isInTextField() bool {
+	form := dialog.FormIn(s.App.Controls().Dialog())
+	if form == nil {
+		return false
+	}
+	_, field := form.Focused()
+	return field.Choices == nil
+}
+
+// typeNoteAtCursor types a note with the given keys of a remote in it.
+func (s noteSweep) typeNoteAtCursor(where string, keys ...string) {
+	controls := s.App.Controls()
 	place, parts := s.describePlace(), strings.Count(savedNotes(s.Story), sweepWord)
 	s.Type("// 1 - " + sweepWord)
-	for _, key := range remoteKeys {
+	for _, key := range keys {
 		s.Press(key).Type(" " + sweepWord)
 		s.checkUnseen(where)
 	}
@@ -97,7 +119,7 @@ func (s noteSweep) typeNote(where string) {
 		s.Press("esc")
 	}
 	parts = strings.Count(savedNotes(s.Story), sweepWord) - parts
-	s.Assert(parts == 1+len(remoteKeys), "%s: %d parts of the note are saved", where, parts)
+	s.Assert(parts == 1+len(keys), "%s: %d parts of the note are saved", where, parts)
 }
 
 // typeNotesFromHere types a note here, in each field of a form, and behind the first row of a
@@ -186,7 +208,14 @@ func TestPrivateNote_EndsWithEscWithoutProjector(t *testing.T) {
 
 func TestSlashes_AreTextElsewhere(t *testing.T) {
 	for _, keys := range [][]string{
-		{"f5", "Xem http://may.test"}, {"f5", "/3 số phiếu"}, {"2", "ctrl+o", "//may/chung"},
+		{"f5", "Xem http://may.test"},
+		{"f5", "/3 số phiếu"},
+		{"2", "ctrl+o", "//may/chung"},
+		{"Xem (www.may.test//a"},
+		{"Xem file:///a//b"},
+		{"Xem D://chung//a"},
+		{"Xem ~/chung//a"},
+		{"Ngày 12//3"},
 	} {
 		s := story.Open(t, story.Begun(5, 5)).Press(keys...)
 		s.Want(keys[len(keys)-1])
@@ -229,13 +258,16 @@ func TestRemote_CannotSplitMarkOfNote(t *testing.T) {
 	}
 }
 
-func TestSlashes_WarnAfterOtherWords(t *testing.T) {
+func TestSlashes_WarnIfTheyWillPrint(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5")
 	s.Paste("Mua bàn // hỏi lại")
 	s.WantText(text.SlashesNotPrivate)
+	s = story.Open(t, story.Begun(5, 5))
+	s.Backend.Reports = map[string]string{"notes.md": "Mua bàn.// hỏi lại"}
+	s.Press("Báo cáo:", "ctrl+o", "enter", "enter").WantText(text.SlashesNotPrivate)
 	for _, open := range projectors {
 		for _, place := range []string{"1", "4", "f5"} {
-			open(t, kit.OpenNominations(1)).Press(place, "thanh tra // hỏi lại").WantText(text.SlashesNotPrivate)
+			open(t, kit.OpenNominations(1)).Press(place, "ngày 12// hỏi lại").WantText(text.SlashesNotPrivate)
 		}
 		open(t, story.Begun(5, 5)).Press("Xem http://may.test\n- // hỏi // lại").
 			WantNot(story.Truncate(text.SlashesNotPrivate[lang.Vietnamese], 20))

@@ -15,7 +15,7 @@ import (
 
 func hasPublicMarker(s *story.Story) bool { return kit.HasMarker(fmt.Sprint(paper.Minutes(s.M()))) }
 
-func TestPublishing_AlwaysAsksFirst(t *testing.T) {
+func TestPublishing_AsksFirstOrStopsUndo(t *testing.T) {
 	t.Parallel()
 	hidden := meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true}
 	lifted := meeting.ConfidentialitySet{Item: story.ItemID(4)}
@@ -70,6 +70,13 @@ func TestPublishing_AlwaysAsksFirst(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if strings.HasPrefix(name, "undo") || name == "redo" {
+				s := story.OpenIn(t, lang.English, c.events)
+				c.publish(s)
+				s.Want("never publish")
+				s.Assert(!hasPublicMarker(s.Press("ctrl+y", "esc", "esc")), "the text is public")
+				return
+			}
 			for answer, published := range map[string]bool{"esc": false, "ctrl+y": true} {
 				s := story.OpenIn(t, lang.English, c.events)
 				c.publish(s)
@@ -116,5 +123,5 @@ func TestMenu_UndoAndRedoFollowCommandThatTheyQuote(t *testing.T) {
 		s.Assert(s.M().OutermostConfidentialItem(it.ID) != nil, "%q is public", it.Name)
 	}
 	s.Find("undo")
-	s.Want("public?")
+	s.Assert(s.M().OutermostConfidentialItem(s.M().Items[1].ID) == nil, "the menu has not found Undo")
 }

@@ -66,8 +66,8 @@ func TestStrip_CtrlRShowsCurrentLineUntilPressedAgain(t *testing.T) {
 }
 
 func TestStrip_HidesNextPrivateTextAgain(t *testing.T) {
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("space", "riêng tư", "ctrl+r", "esc")
-	s.Press("space").WantStrip("2 chữ, đang ẩn")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("space", "công khai", "ctrl+r", "esc")
+	s.Press("down", "space", "riêng tư").WantStrip("2 chữ, đang ẩn")
 	s.WantNot("riêng tư")
 }
 
@@ -231,7 +231,7 @@ func TestStrip_ShowsMarksOfOpenCount(t *testing.T) {
 	s.WantStrip("phiếu 1/5", "hợp lệ, đã chọn 2 trên tối đa 2")
 	wantCursorAfter(s, "› 1 3")
 	s.Press("2").WantStrip("1 2 3", "✗")
-	s.Press("2", "enter").WantStrip("phiếu 2/5", "1 3 · – 2 ✓", "Ctrl+X")
+	s.Press("backspace", "enter").WantStrip("phiếu 2/5", "1 3 · – 2 ✓", "Ctrl+X")
 }
 
 // The question covers the bottom of the slide, where the votes may be.

@@ -57,8 +57,7 @@ func TestReadOut_IsNoStepWithoutProjector(t *testing.T) {
 	s.Assert(!strings.Contains(s.NextStepLine(), "Chiếu"), "the next step is %q", s.NextStepLine())
 }
 
-// The reading survives the table and a restart. Leaving the screen shows all
-// the winners.
+// The reading survives the table and a restart, and leaving the screen.
 func TestReadOut_ResumesWhereItWas(t *testing.T) {
 	s := story.Open(t, kit.ThreeWinners()).UseSecondScreen()
 	s.Press("5", "enter", "ctrl+r", "enter", "enter", "enter", "enter", "space")
@@ -68,7 +67,9 @@ func TestReadOut_ResumesWhereItWas(t *testing.T) {
 	s.Restart()
 	s.WantRoom("winner", winner2)
 	s.Want("F4  " + text.Capitalise(text.ReadNext.In(lang.Vietnamese, 3)))
-	s.Press("1").WantRoom("winners", winner1, winner2, winner3)
+	s.Press("1").WantRoom("winner", winner2)
+	s.Press("f4").WantRoom("winner", winner3)
+	s.Press("f4").WantRoom("winners", winner1, winner2, winner3)
 }
 
 func TestReadOut_WorksOnSingleScreen(t *testing.T) {

@@ -14,7 +14,8 @@ func TestRoomView_HeadsCandidatesUnlikeWinners(t *testing.T) {
 	story.Open(t, story.Counting(5, 5, 3)).WantRoom("ballot", "Bỏ phiếu: "+awardName)
 	s := story.Open(t, kit.ThreeWinners())
 	s.WantRoom("counting", "Đang kiểm phiếu: "+awardName)
-	s.Press("5", "enter", "ctrl+r", "enter", "enter", "1").WantRoom("winners", "Đề nghị tặng "+awardName)
+	s.Press("5", "enter", "ctrl+r", "enter", "enter", "enter", "enter", "enter", "enter")
+	s.WantRoom("winners", "Đề nghị tặng "+awardName)
 }
 
 func TestRoomView_BallotGivesItsRule(t *testing.T) {

@@ -271,7 +271,7 @@ func TestEditor_RejectsOversizedPaste(t *testing.T) {
 func TestEditor_CutsAndPastes(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, kit.AtReport())
-	s.Press("Một hai", "ctrl+c")
+	s.Press("Một hai", "ctrl+x")
 	s.WantError(text.ErrNoSelection)
 	s.Press("shift+left", "shift+left", "shift+left", "ctrl+x", "home", "ctrl+v", "space", "esc")
 	kit.WantEntries(s, kit.ReportItem, "hai Một")

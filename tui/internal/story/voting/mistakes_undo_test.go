@@ -104,7 +104,7 @@ func TestMistakes_HistoryAddsForgottenVote(t *testing.T) {
 func TestMistakes_ClearedRehearsalKeepsPreparation(t *testing.T) {
 	t.Parallel()
 	s := closedConference(t)
-	s.Choose(text.ClearRehearsal).Press("enter")
+	s.Choose(text.ClearRehearsal).Press("ctrl+y")
 	m := s.M()
 	s.Assert(m.Phase() == meeting.Planned && len(m.Rounds) == 0, "it is %s, with %d votes", m.Phase(), len(m.Rounds))
 	s.Assert(len(m.Units) == 7 && len(m.Items) == 5 && len(m.Titles) == 2, "some of the preparation is gone")

@@ -199,7 +199,7 @@ func TestStrikeOutBallot_EnteredByStruckNames(t *testing.T) {
 	s.Press("f4").WantNot("được đồng ý")
 	s.Press("3").Want("hợp lệ, gạch 1, để lại 2")
 	s.Press("enter").Want("gõ số các tên BỊ GẠCH")
-	s.Press("1", "1", "3", "enter") // the second 1 cancels the first
+	s.Press("1", "backspace", "3", "3", "enter") // the second 3 changes nothing
 	s.EnterPapers("3", "23")
 	s.Press("1", "2", "3").Want("gạch hết các tên")
 	s.Press("enter")

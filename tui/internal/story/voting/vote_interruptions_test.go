@@ -46,7 +46,7 @@ func TestVote_EarlyDigitDoesNotSwitchScreen(t *testing.T) {
 	s.Press("tab", "right", "ctrl+s") // a roll call, chosen by mistake for a show of hands
 	s.WantNoEvents(func() { s.Press("1", "3") })
 	s.WantText(text.RollProgress, 0, 5)
-	s.Press("esc", "2", "5", "home", "enter", "1", "2", "enter") // in the list of votes, a digit does switch screens
+	s.Press("esc", "1", "2", "enter") // in the list of votes, a digit returns to the ballot papers
 	s.Assert(slices.Equal(s.M().Rounds[0].Papers[0].Marks, story.Marks("aad")),
 		"the paper is %+v", s.M().Rounds[0].Papers)
 	s.Assert(s.M().RunningItem().ID == story.ItemID(4) && s.M().Present() == 5,
@@ -115,7 +115,7 @@ func TestPaperEntry_UndoReturnsToCountFirst(t *testing.T) {
 	s.Press("3")
 	s.WantRefused("ctrl+y", text.ErrHalfMarked, 2)
 	s.WantRow("Vụ Hợp tác quốc tế", "[✓]")
-	s.Press("3", "ctrl+y")
+	s.Press("backspace", "ctrl+y")
 	wantPapers(2)
 }
 

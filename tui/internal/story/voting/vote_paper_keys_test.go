@@ -85,14 +85,14 @@ func TestTwoBoxPaper_Keys(t *testing.T) {
 		"1 ctrl+a":     "addd",
 		"ctrl+a":       "dddd",
 		"-":            "dddd",
-		"1 2 3 4 4":    "aaad",
+		"1 2 3 4 4":    "aaaa",
 		"1 down * *":   "addd",
 		"enter ctrl+a": "dddd", // the question about a blank paper offers this key
 		"enter":        "----",
-		"2 2 enter":    "----",
-		"2 2 1":        "addd",
+		"2 2":          "dadd",
+		"2 2 1":        "aadd",
 		"/ ctrl+z 1":   "addd",
-		"1 / 1 2":      "-a--",
+		"1 / 1 2":      "aa--",
 		"ctrl+a / 2":   "-a--",
 		"/ tab 5 2":    "-a--",
 	} {

@@ -57,7 +57,7 @@ func TestPaperEntry_TwoDigitNumbers(t *testing.T) {
 	}{
 		{"13", "dddddddddddda"},
 		{"11", "ddddddddddadd"},
-		{"1 1 ", "-------------"},
+		{"1 1 ", "adddddddddddd"},
 		{"1 3 ", "adadddddddddd"},
 		{"73", "ddadddadddddd"},
 		{"113", "ddadddddddadd"},
@@ -70,10 +70,6 @@ func TestPaperEntry_TwoDigitNumbers(t *testing.T) {
 		s := story.Open(t, story.Counting(13, 12, 13, "a------------")).Press("5", "enter")
 		s.Type(c.keys)
 		s.Press("enter")
-		if c.marks == strings.Repeat("-", 13) {
-			s.Want("Phiếu số 2 không đánh dấu tên nào.")
-			continue
-		}
 		got := s.M().Round("r1").Papers[1].Marks
 		s.Assert(slices.Equal(got, story.Marks(c.marks)), "%q marks %v", c.keys, got)
 	}

@@ -59,7 +59,7 @@ func TestPaperEntry_AsksAfterTenAmongTenNames(t *testing.T) {
 	s := story.Open(t, story.Counting(10, 10, 10)).Press("5", "enter")
 	s.WantNoEvents(func() { s.Press("10", "enter") })
 	s.Want("Gõ 10 là đánh dấu cả tên 1 và tên 10")
-	s.Press("esc", "1", "enter", "1 0", "enter", "10", "enter", "enter")
+	s.Press("esc", "ctrl+z", "0", "enter", "1 0", "enter", "10", "enter", "enter")
 	papers := s.M().Round("r1").Papers
 	s.Assert(len(papers) == 3, "%d ballot papers were recorded", len(papers))
 	for i, want := range []string{"ddddddddda", "adddddddda", "adddddddda"} {

@@ -129,7 +129,7 @@ func TestPaperEntry_MarksAndCountsPapers(t *testing.T) {
 	s.WantText(text.PaperNext, 2)
 	s.WantRow("Văn phòng Bộ", "[ ]", "1")
 
-	s.Press("1", "1") // mark and unmark
+	s.Press("1", "backspace") // mark and unmark
 	s.WantRow("Văn phòng Bộ", "[ ]")
 	s.Press("down", "-", "up", "*")
 	s.WantRow("Vụ Tổ chức cán bộ", "[–]")

@@ -36,8 +36,7 @@ type TextDialog interface {
 }
 
 // A Recorder is a [Dialog] that stays open while its keys change the meeting. Such a
-// key counts only once while it is held down, and not at all while a slide hides the
-// dialog.
+// key does nothing while a slide hides the dialog.
 type Recorder interface {
 	Dialog
 	// RecordsAtOnce reports whether the named key records something without asking.

@@ -1,0 +1,124 @@
+package console_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+func TestBallotPaper_SurvivesDoubledKeys(t *testing.T) {
+	record := func(keys ...string) string {
+		return kit.RecordText(story.Open(t, story.Counting(7, 7, 6)).Press("5", "enter").Press(keys...).Press("enter"))
+	}
+	want := record("13")
+	for _, keys := range [][]string{
+		{"113"},
+		{"1313"},
+		{"11", "backspace", "3"},
+		{"132", "backspace"},
+		{"123", "up", "space"},
+		{"f2", "esc", "esc", "13"},
+		{"1", "esc", "3"},
+		{"esc", "tab", "2", "5", "13"},
+	} {
+		if got := record(keys...); got != want {
+			t.Errorf("%q records\n%s\nwant\n%s", keys, got, want)
+		}
+	}
+}
+
+func TestPoll_KeepsDigitsAfterEsc(t *testing.T) {
+	record := func(keys ...string) string {
+		return kit.RecordText(story.Open(t, kit.OpenMotionBy(meeting.Poll)).Press("5", "end", "enter").Press(keys...))
+	}
+	if got, want := record("esc", "2", "enter"), record("2", "enter"); got != want {
+		t.Errorf("the record is\n%s\nwant\n%s", got, want)
+	}
+}
+
+func TestBallotPaper_AnnouncesEarlierMarks(t *testing.T) {
+	count := story.Counting(5, 5, 3)
+	for _, s := range []*story.Story{story.Open(t, count), story.OpenMirrored(t, count)} {
+		s.Press("5", "enter", "1").WantNot(text.PaperResumed[lang.Vietnamese])
+		s.Restart()
+		s.WantText(text.PaperResumed)
+		s.Press("13", "enter").WantNot(text.PaperResumed[lang.Vietnamese])
+		s.Assert(strings.Contains(kit.RecordText(s), `"marks":"101"`), "the record is %s", kit.RecordText(s))
+		s.Press("pgup").WantText(text.PaperRetype)
+		s.Press("2").WantNot(text.PaperRetype[lang.Vietnamese])
+	}
+}
+
+func TestShortHold_CastsOneCard(t *testing.T) {
+	s := story.Open(t, kit.OpenMotionBy(meeting.Poll)).WithTimers().Press("5", "end", "enter", "2")
+	n := countEvents(s, func() { s.Tap("enter", 300, 500, 33) })
+	s.Assert(n == 1, "%d cards were cast", n)
+	n = countEvents(s, func() { s.Tap("enter", 300, 120, 210, 30, 120) }) // one tap is delivered late
+	s.Assert(n == 5, "%d of 5 taps count", n)
+}
+
+func TestHeldUndo_UndoesOneEventOrOnlyTyping(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-")).WithTimers().Press("5", "enter")
+	s.Hold("ctrl+z", 500)
+	s.Assert(len(s.M().Rounds[0].Papers) == 2, "%d ballot papers remain", len(s.M().Rounds[0].Papers))
+	for _, typed := range []string{"Zebra", "Zebra hai ba bốn năm"} {
+		s = story.Open(t, story.Begun(5, 5)).WithTimers().Press(typed)
+		s.WantNoEvents(func() { s.Hold("ctrl+z", 500) })
+		s.WantNot("Zebra")
+	}
+}
+
+func TestHeldKey_TypesDeletesAndMoves(t *testing.T) {
+	for _, opener := range []string{"space", "f5"} {
+		s := story.Open(t, story.Begun(5, 5)).WithTimers().Press(opener, "Ghi ")
+		s.Hold("x", 500)
+		s.Tap("backspace", 0, 500, 33, 33)
+		s.Tap("left", 0, 500, 33)
+		s.Press("y").Want("Ghi " + strings.Repeat("x", 25) + "yxxx")
+	}
+}
+
+func TestRoomKey_CountsTapsButNotRepeats(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).WithTimers()
+	covers := func() bool { _, covers := s.App.RoomPicture(); return covers }
+	s.Hold("f9", 500)
+	s.Assert(covers(), "a held F9 has switched back")
+	s.Tap("f9", 500, 400)
+	s.Restart()
+	s.Assert(covers(), "the second tap is lost, or is not saved")
+}
+
+func TestClearRehearsal_NeedsYesKeyAndReportsLosses(t *testing.T) {
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-"))
+	s.WantNoEvents(func() { s.Choose(text.ClearRehearsal).Press("enter", "f4") })
+	s.WantText(text.RehearsalFigures, 5, 0, 1, 0)
+	s.Press("ctrl+y").WantMessage(text.RehearsalFigures.In(lang.Vietnamese, 5, 0, 1, 0))
+	s.Assert(len(s.M().Rounds) == 0, "the vote remains")
+	s.Assert(len(s.Press("ctrl+z").M().Rounds) == 1, "undo does not restore the vote")
+}
+
+func TestLoneQ_IsWrittenOnlyIfTextFollows(t *testing.T) {
+	for _, keys := range [][]string{{"ctrl+q", "esc"}, {"enter"}, {"q", "esc"}, {"tab"}} {
+		s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true})).Press("7", "q")
+		s.WantText(text.HowToQuit)
+		s.WantNoEvents(func() { s.Press(keys...).Restart() })
+	}
+	s := story.Open(t, story.Begun(5, 5)).Press("quý I", "esc")
+	s.Assert(s.ItemText(0) == "quý I", "the text is %q", s.ItemText(0))
+}
+
+func TestQuit_IsOfferedInEditorsAndHelp(t *testing.T) {
+	for _, keys := range [][]string{{"1", "Ghi"}, {"1", "Ghi", "ctrl+f"}, {"3", "enter", "Ghi"}} {
+		story.Open(t, story.SpeakersQueued()).Press(keys...).Press("ctrl+c").WantText(text.QuitQuestion)
+	}
+	story.Open(t, story.Begun(5, 5)).Press("f1").Want("Ctrl+Q")
+}
+
+func TestSecondScreen_StepsEndInOwnWindow(t *testing.T) {
+	story.Open(t, story.Begun(5, 5)).Choose(text.ProjectorUseSecond).Want("4. Bấm vào cửa sổ này")
+}

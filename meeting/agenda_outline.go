@@ -166,8 +166,13 @@ func (m *Meeting) EarliestStartOfItemOrSubItems(it *Item) time.Time {
 // election that no sub-item takes over.
 func (m *Meeting) IsOnlyHeadingForSubItems(it *Item) bool {
 	below := m.ItemWithSubItems(it)[1:]
-	delegated := slices.ContainsFunc(below, func(sub *Item) bool { return sub.Part == it.Part })
-	return len(below) > 0 && len(it.Submissions) == 0 && (delegated || !it.Part.info().hasSteps)
+	if len(below) == 0 || len(it.Submissions) > 0 {
+		return false
+	}
+	return !slices.ContainsFunc(m.ItemParts(it), func(part Part) bool {
+		delegated := slices.ContainsFunc(below, func(sub *Item) bool { return sub.Part == part })
+		return (m.storesPlan && part.IsBusiness()) || (part.info().hasSteps && !delegated)
+	})
 }
 
 // shiftNestingLevels changes the nesting of agenda items by the given number of

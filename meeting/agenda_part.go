@@ -12,7 +12,8 @@ import (
 )
 
 // Part is the type of business that an agenda item deals with, such as a report
-// or an election. The UI uses it to offer the matching screen.
+// or an election. The UI uses it to offer the matching screen. An item can have
+// several, so ask [Meeting.ItemHas] instead of reading the item's own.
 type Part string
 
 // The types of agenda item, in the usual order of a year-end conference.
@@ -260,19 +261,19 @@ func (m *Meeting) currentItemID() ID {
 // agenda order.
 func (m *Meeting) begunItemsOfType(p Part) (begun []*Item) {
 	for _, it := range m.Items {
-		if it.Part == p && len(it.Spans) > 0 {
+		if m.ItemHas(it, p) && len(it.Spans) > 0 {
 			begun = append(begun, it)
 		}
 	}
 	return begun
 }
 
-// itemIDForBusinessType returns the agenda item under which the minutes report
-// business of type p. This is the first item of that type that has begun, even
-// if it is no longer running. If there is none, it is the current item.
-func (m *Meeting) itemIDForBusinessType(p Part) ID {
-	if begun := m.begunItemsOfType(p); len(begun) > 0 {
-		return begun[0].ID
+// itemIDForBusiness returns the agenda item under which the minutes report the
+// business b. This is its first item that has begun, even if that is no longer
+// running. If there is none, it is the current item.
+func (m *Meeting) itemIDForBusiness(b Placement) ID {
+	if it := findFunc(m.reportingItemsFor(b), func(it *Item) bool { return len(it.Spans) > 0 }); it != nil {
+		return it.ID
 	}
 	return m.currentItemID()
 }
@@ -304,7 +305,7 @@ func (m *Meeting) Belongs(recorded ID, about ...Part) ID {
 	if m.OutermostConfidentialItem(recorded) != nil {
 		return recorded
 	}
-	if it := m.Item(recorded); it != nil && slices.Contains(about, it.Part) {
+	if it := m.Item(recorded); slices.ContainsFunc(about, func(p Part) bool { return m.ItemHas(it, p) }) {
 		return recorded
 	}
 	for _, p := range about {
@@ -318,7 +319,7 @@ func (m *Meeting) Belongs(recorded ID, about ...Part) ID {
 // hasItemOfType reports whether the agenda has an item of type p, even a
 // skipped one.
 func (m *Meeting) hasItemOfType(p Part) bool {
-	return slices.ContainsFunc(m.Items, func(it *Item) bool { return it.Part == p })
+	return slices.ContainsFunc(m.Items, func(it *Item) bool { return m.ItemHas(it, p) })
 }
 
 // PresentsVerb is the verb of the Vietnamese sentence that names the presenter

@@ -1,42 +1,44 @@
 package meeting
 
-import (
-	"slices"
-	"strings"
+import "slices"
 
-	"thuky/meeting/name"
-)
+// runningBusiness returns the planned business of the given type under the running item.
+func (m *Meeting) runningBusiness(part Part) []Placement {
+	it := m.RunningItem()
+	if !m.isItemTypeRunning(Nomination, Balloting, NewHeads) {
+		return nil
+	}
+	return filter(m.plan(), func(b Placement) bool { return b.Part == part && b.Item == it.ID })
+}
 
-// nominationDues returns the steps that take and close the nominations for each
-// election or award whose turn has come.
+// nominationDues returns the steps for the nominations that precede every vote of the
+// running item: those that it lists, and those for a combined ballot paper.
 func (m *Meeting) nominationDues() (dues dueList) {
-	for _, t := range m.Titles {
-		if t.Closed || t.From != "" || !m.areNominationsDue(t) {
-			continue
+	for _, b := range m.runningBusiness(Nomination) {
+		dues = append(dues, m.duesToNominate(b)...)
+	}
+	for _, b := range m.dueVotes() {
+		if t := m.Title(b.Title); t != nil && m.usesCombinedPaper(t) {
+			dues = append(dues, m.duesToNominate(b)...)
 		}
-		named := len(m.remainingCandidates(t)) > 0
-		asksForNames := m.isItemTypeRunning(Nomination, Balloting, NewHeads) || t.wasReopened() || m.isAddedToPage(t)
-		dues.addIf(asksForNames, Due{Duty: Nominate, Title: t, Another: named})
-		dues.addIf(named, Due{Duty: CloseList, Title: t})
 	}
 	return dues
 }
 
-// areNominationsDue reports whether the nominations for t should be taken now. That is
-// so under an agenda item for them, and whenever the vote is due.
-func (m *Meeting) areNominationsDue(t *Title) bool {
-	return m.isElectionDue(t) || (m.takesNominationsFor(m.RunningItem(), t) && !m.IsPostponedOrSkipped(t))
-}
-
-// takesNominationsFor reports whether the agenda item, which may be nil, takes the
-// nominations for t. An item for nominations covers every election, unless it names
-// only others and t has an item of its own for voting.
-func (m *Meeting) takesNominationsFor(it *Item, t *Title) bool {
-	if it == nil || it.Part != Nomination {
-		return false
+// duesToNominate returns the steps that take and close the nominations for the election of
+// b. If that election is only offered, a single step adds it.
+func (m *Meeting) duesToNominate(b Placement) (dues dueList) {
+	t := m.Title(b.Title)
+	switch {
+	case t == nil:
+		return dueList{{Duty: AddElection, Item: m.Item(b.Item)}}
+	case t.Closed || t.From != "" || m.IsPostponedOrSkipped(t):
+		return nil
 	}
-	isNamed := func(t *Title) bool { return m.itemMentions(it, t) }
-	return isNamed(t) || !slices.ContainsFunc(m.Titles, isNamed) || m.itemNamedFor(t) == nil
+	named := len(m.remainingCandidates(t)) > 0
+	dues.addIf(b.Item != "" || t.wasReopened() || m.isAddedToPage(t), Due{Duty: Nominate, Title: t, Another: named})
+	dues.addIf(named, Due{Duty: CloseList, Title: t})
+	return dues
 }
 
 // isAddedToPage reports whether the secretary added the election t to a meeting
@@ -54,25 +56,31 @@ func (t *Title) wasReopened() bool {
 	})
 }
 
-// electionDues returns a step for each election or award that is ready to be
-// decided and whose turn has come. A vote that cannot open without tellers is
-// preceded by the step that names them.
+// electionDues returns the steps of the elections and awards whose turn has come. One
+// election ends before the next begins.
 func (m *Meeting) electionDues() (dues dueList) {
-	for _, t := range m.Titles {
-		last := m.LastRound(t)
-		switch {
-		case !m.isElectionDue(t) || !m.isReadyToDecide(t):
-		case last != nil && !last.Renominates():
-			dues = append(dues, Due{Duty: SettleSeats, Title: t, Round: last})
-		case m.canDeclareUnopposed(t) && m.SheetOf(t) == nil:
-			dues = append(dues, Due{Duty: DeclareElected, Title: t})
-		default:
-			lacksTellers := m.checkTellersAppointed(t.Rule.Method) != nil && !m.IsEnteredAfterMeeting()
-			dues.addIf(lacksTellers, Due{Duty: NameTellers, Title: t})
-			dues = append(dues, Due{Duty: OpenVote, Title: t})
-		}
+	for _, b := range m.dueVotes() {
+		dues = append(dues, m.duesToElect(b)...)
 	}
 	return dues
+}
+
+// duesToElect returns the remaining steps of the vote b, from its nominations to its seats.
+// A vote that cannot open without tellers is preceded by the step that names them.
+func (m *Meeting) duesToElect(b Placement) dueList {
+	dues, t := m.duesToNominate(b), m.Title(b.Title)
+	if t == nil || m.IsPostponedOrSkipped(t) || !m.isReadyToDecide(t) {
+		return dues
+	}
+	switch last := m.LastRound(t); {
+	case last != nil && !last.Renominates():
+		return append(dues, Due{Duty: SettleSeats, Title: t, Round: last})
+	case m.canDeclareUnopposed(t) && m.SheetOf(t) == nil:
+		return append(dues, Due{Duty: DeclareElected, Title: t})
+	}
+	lacksTellers := m.checkTellersAppointed(t.Rule.Method) != nil && !m.IsEnteredAfterMeeting()
+	dues.addIf(lacksTellers, Due{Duty: NameTellers, Title: t})
+	return append(dues, Due{Duty: OpenVote, Title: t})
 }
 
 // NeedsBallotPapers reports whether the election or award t is ready for a secret
@@ -111,46 +119,34 @@ func (m *Meeting) canDeclareUnopposed(t *Title) bool {
 	return m.Check(UnopposedDeclared{ID: "due", Title: t.ID}, m.history.last.Occurred) == nil
 }
 
-// isElectionDue reports whether the election or award t should be decided now.
-//
-// If an agenda item for voting mentions t by name, that time comes when the item
-// begins. Otherwise it comes while any item for voting is in progress. It comes again
-// at the end of the agenda; if the agenda has no item for voting, t must then have a
-// candidate. An election that was voted on out of turn is finished under the same
-// item. One that was added to a page is due at once. One that was set aside is never due.
+// dueVotes returns the votes that should be decided under the current item, in order. Those
+// that are due out of turn come first, and have no Item.
+func (m *Meeting) dueVotes() (votes []Placement) {
+	if m.Phase() != Running {
+		return nil
+	}
+	planned := m.runningBusiness(Balloting)
+	for _, t := range m.Titles {
+		if !slices.ContainsFunc(planned, voteOn(t.ID).isSameAs) && m.isDueOutOfTurn(t) {
+			votes = append(votes, voteOn(t.ID))
+		}
+	}
+	return append(votes, planned...)
+}
+
+// isDueOutOfTurn reports whether t should be finished under the current item, although that
+// is not its own. That is so if its last vote opened or ended there, or if t was added to a page.
+func (m *Meeting) isDueOutOfTurn(t *Title) bool {
+	last, current := m.LastRound(t), m.Item(m.currentItemID())
+	if last == nil || current == nil || len(current.Spans) == 0 {
+		return m.isAddedToPage(t)
+	}
+	return m.isAddedToPage(t) || last.Item == current.ID || last.Ended.After(current.Spans[len(current.Spans)-1].From)
+}
+
+// isElectionDue reports whether the election or award t should be decided now, either
+// in its turn or because the meeting is about to close.
 func (m *Meeting) isElectionDue(t *Title) bool {
-	if m.Phase() != Running || m.IsPostponedOrSkipped(t) {
-		return false
-	}
-	if last := m.LastRound(t); last != nil && last.Item == m.currentItemID() {
-		return true
-	}
-	if own := m.itemNamedFor(t); own != nil {
-		return own.State() != ItemPending || m.atEndOfAgenda()
-	}
-	return m.isAddedToPage(t) || m.isItemTypeDue(Balloting) || (m.atEndOfAgenda() && len(m.Candidates(t)) > 0)
-}
-
-// itemNamedFor returns the first agenda item for the election t that was not
-// skipped, or nil if there is none. See isItemNamedFor.
-func (m *Meeting) itemNamedFor(t *Title) *Item {
-	return findFunc(m.Items, func(it *Item) bool { return !it.Skipped && m.isItemNamedFor(it, t) })
-}
-
-// isItemNamedFor reports whether it is an agenda item for voting whose name
-// mentions the election t.
-func (m *Meeting) isItemNamedFor(it *Item, t *Title) bool {
-	return (it.Part == Balloting || it.Part == NewHeads) && m.itemMentions(it, t)
-}
-
-// itemMentions reports whether the name of an agenda item mentions the election t.
-// It is false if the item also matches the longer name of another election. For
-// example, "Election of the Vice-Chair" does not mention the election "Chair".
-func (m *Meeting) itemMentions(it *Item, t *Title) bool {
-	words, titleName := " "+name.Search(it.Name)+" ", " "+name.Search(t.Name)+" "
-	return strings.Contains(words, titleName) && !slices.ContainsFunc(m.Titles, func(o *Title) bool {
-		longer := " " + name.Search(o.Name) + " "
-		extendsName := len(longer) > len(titleName) && strings.Contains(longer, titleName)
-		return extendsName && strings.Contains(words, longer)
-	})
+	isListed := slices.ContainsFunc(slices.Concat(m.dueVotes(), m.leftOverVotes()), voteOn(t.ID).isSameAs)
+	return isListed && !m.IsPostponedOrSkipped(t)
 }

@@ -30,16 +30,18 @@ func (m *Meeting) runningItemDues() (dues dueList) {
 	dues.addIf(awaitsGuest && floorIsFree, Due{Duty: HonourGuest, Item: running})
 	dues.addIf(m.awaitsPresenter(running), Due{Duty: NamePresenter, Item: running})
 	dues.addIf(m.awaitsFirstSpeaker(running), Due{Duty: QueueSpeaker, Item: running})
-	dues.addIf(m.isItemTypeRunning(LastTime) && !m.HasTypedText(running), Due{Duty: NoteItem, Item: running})
+	dues.addIf(m.isItemTypeRunning(LastTime) && m.countDecisions(running) == 0, Due{Duty: NoteItem, Item: running})
 	dues.addIf(m.awaitsAction() && floorIsFree, Due{Duty: NoteDirective, Item: running})
 	return dues
 }
 
 // headsAndPledgeDues returns the steps that name next year's leaders and sign
-// the pledge.
-func (m *Meeting) headsAndPledgeDues() (dues dueList) {
-	timeToSign := m.isItemTypeRunning(Pledging) || m.atEndOfAgenda()
-	dues.addIf(m.isItemTypeDue(NewHeads) && m.Heads == nil && !m.electsHead(), Due{Duty: NameHeads})
+// the pledge. Unless isLastChance is true, they must belong to the running item.
+func (m *Meeting) headsAndPledgeDues(isLastChance bool) (dues dueList) {
+	timeToName := m.isItemTypeRunning(NewHeads) || (isLastChance && m.hasUnskippedItemOfType(NewHeads))
+	wasSkipped := m.hasItemOfType(Pledging) && !m.hasUnskippedItemOfType(Pledging)
+	timeToSign := m.isItemTypeRunning(Pledging) || (isLastChance && !wasSkipped)
+	dues.addIf(timeToName && m.Heads == nil && !m.electsHead(), Due{Duty: NameHeads})
 	dues.addIf(timeToSign && m.Info.Pledge != "" && len(m.Unsigned()) > 0, Due{Duty: SignPledge})
 	return dues
 }

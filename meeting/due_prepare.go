@@ -66,11 +66,12 @@ func (m *Meeting) tellerReplacementDues() (dues dueList) {
 	return dues
 }
 
-// lacksTellers reports whether a secret vote is planned but no tellers have
-// been named.
+// lacksTellers reports whether a secret vote is planned, or an election is still
+// only offered, but no tellers have been named.
 func (m *Meeting) lacksTellers() bool {
-	secret := slices.ContainsFunc(m.Titles, func(t *Title) bool { return t.Rule.Method.Secret() })
-	return secret && len(m.With(HeadTeller, Teller)) == 0
+	secret := slices.ContainsFunc(m.TitlesInUse(), func(t *Title) bool { return t.Rule.Method.Secret() })
+	isOffered := slices.ContainsFunc(m.storedPlan, func(b Placement) bool { return b.Offer != "" })
+	return (secret || (isOffered && !m.hasNotBegun())) && len(m.With(HeadTeller, Teller)) == 0
 }
 
 // tellerJustNamed returns the teller (a person who counts votes) whom the last

@@ -34,16 +34,22 @@ func (r *Round) nextRequiredStep() Duty {
 }
 
 // votingDues returns the steps that put motions and elections to the vote.
-// Without a quorum, a single step that deals with the quorum replaces them.
 func (m *Meeting) votingDues() (dues dueList) {
 	running := m.RunningItem()
 	votes := slices.Concat(m.voidedMotionDues(), m.motionDues(running), m.electionDues())
 	dues.addIf(m.lacksCredentialsPanel(running), Due{Duty: NameCredentials})
-	if !m.Quorum().IsKnownNotMet() {
-		return append(dues, votes...)
+	return append(dues, m.unlessInquorate(votes)...)
+}
+
+// unlessInquorate returns steps if the meeting may vote. Without a quorum, only nominations
+// remain, and a single step that deals with the quorum replaces the votes.
+func (m *Meeting) unlessInquorate(steps dueList) dueList {
+	if len(steps) == 0 || !m.Quorum().IsKnownNotMet() {
+		return steps
 	}
+	dues := dueList(filter(steps, func(d Due) bool { return d.Duty == Nominate || d.Duty == CloseList }))
 	attendanceStarted := m.Counted(Unmarked) < len(m.Units) || len(m.HeadCounts) > 0 // unmarked members may be absent
-	dues.addIf(len(votes) > 0 && attendanceStarted, Due{Duty: MeetQuorum, Item: running})
+	dues.addIf(len(dues) < len(steps) && attendanceStarted, Due{Duty: MeetQuorum, Item: m.RunningItem()})
 	return dues
 }
 
@@ -65,7 +71,7 @@ func (m *Meeting) voidedMotionDues() (dues dueList) {
 // come, and then the motion that the running item calls for. running may be nil.
 func (m *Meeting) motionDues(running *Item) (dues dueList) {
 	for _, it := range m.Items {
-		if len(it.Submissions) == 0 || len(it.Spans) == 0 {
+		if len(it.Submissions) == 0 || len(it.Spans) == 0 || it.Skipped {
 			continue
 		}
 		if m.Phase() == Running && (it.ID == m.currentItemID() || m.atEndOfAgenda()) {
@@ -84,17 +90,20 @@ func (m *Meeting) motionDues(running *Item) (dues dueList) {
 // needsMotion reports whether the name of an agenda item calls for a motion
 // that has not been put to the vote yet. An item whose name begins with
 // "Motions", or is "Resolutions", always needs another, until the user moves on.
-// An item that holds elections needs none. Nor does an item that appoints a
-// single teller, which takes no vote.
+// Elections and next year's heads need none, because they have steps of their own.
+// Nor does a single teller, who is appointed without a vote. The item must be running.
 func (m *Meeting) needsMotion(it *Item) bool {
 	if it == nil {
 		return false
 	}
 	isElectionUnderItem := func(r *Round) bool { return r.Title != "" && r.Item == it.ID }
-	holdsElections := (it.Part == Balloting && len(m.Titles) > 0) || slices.ContainsFunc(m.Rounds, isElectionUnderItem)
-	singleTeller := it.Part == Tellers && len(m.With(HeadTeller, Teller)) == 1
-	namedForElection := func(t *Title) bool { return m.itemNamedFor(t) == it }
-	if holdsElections || singleTeller || slices.ContainsFunc(m.Titles, namedForElection) {
+	holdsElections := len(m.runningBusiness(Balloting)) > 0 || slices.ContainsFunc(m.Rounds, isElectionUnderItem)
+	singleTeller := m.ItemHas(it, Tellers) && len(m.With(HeadTeller, Teller)) == 1
+	proposed := m.Proposed(it)
+	elects := strings.HasPrefix(name.Search(proposed), "bau ") && MatterOf(proposed) != ChoosingTellers
+	hasOwnMotion := !elects && m.isItemTypeRunning(Scores, Tellers, Closing)
+	isElection, isHeads := holdsElections && !hasOwnMotion, elects && m.ItemHas(it, NewHeads)
+	if isElection || isHeads || singleTeller {
 		return false
 	}
 	itemName := name.Search(it.Name) + " "
@@ -103,7 +112,7 @@ func (m *Meeting) needsMotion(it *Item) bool {
 	announcesSeveral := strings.HasPrefix(itemName, "motions ") || itemName == "resolutions "
 	// Late business is often decided under the closing item, whose own motion remains.
 	isDone := it.Part != Closing && m.isDecided(it)
-	return announcesSeveral || (!isDone && (m.Proposed(it) != "" || awaitsWording))
+	return announcesSeveral || (!isDone && (proposed != "" || awaitsWording))
 }
 
 // hasMotion reports whether a motion was put to the vote during the agenda
@@ -118,11 +127,20 @@ func (m *Meeting) isDecided(it *Item) bool {
 	clauses := filter(strings.Split(it.Name, ";"), func(clause string) bool {
 		return motionFromItemName(name.Normalize(clause)) != ""
 	})
+	return m.countDecisions(it) >= max(1, len(clauses))
+}
+
+// countDecisions returns the number of decisions and declared motions under the item. Text
+// under the item for the last minutes counts as one, because it says how they were approved.
+func (m *Meeting) countDecisions(it *Item) int {
 	typed := filter(m.Decisions, func(d *Decision) bool {
 		return d.Item == it.ID && d.Round == "" && !d.Heads && d.Struck == ""
 	})
 	voted := filter(m.Rounds, func(r *Round) bool {
 		return r.Item == it.ID && r.Title == "" && r.Amends == "" && r.State == Declared
 	})
-	return len(typed)+len(voted) >= max(1, len(clauses))
+	if it.Part == LastTime && m.HasTypedText(it) {
+		return max(1, len(typed)) + len(voted)
+	}
+	return len(typed) + len(voted)
 }

@@ -56,7 +56,7 @@ func (b nextMeetingBuilder) build(followUps []CarriedFollowUp) ([]Body, error) {
 		Officers: b.nextOfficers(),
 	}
 	agenda, renewed := b.nextAgenda(len(followUps) > 0)
-	titles, verbs := b.nextElections()
+	titles, verbs, renewedTitles := b.nextElections()
 	setup.Items, setup.Titles = agenda, titles
 	bodies := append(b.setupEvents(setup), b.eventsToCopyAgendaNesting(agenda, renewed)...)
 	bodies = append(bodies, b.eventsToCopyAttendanceSettings(setup)...)
@@ -66,6 +66,7 @@ func (b nextMeetingBuilder) build(followUps []CarriedFollowUp) ([]Body, error) {
 		bodies = append(bodies, MotionRuleSet{*b.last.MotionRule})
 	}
 	bodies = append(bodies, verbs...)
+	bodies = append(bodies, b.eventsToCopyPlan(agenda, renewed, renewedTitles)...)
 	if heads := b.nextLeaderAndDeputies(); !heads.Head.IsZero() || len(heads.Deputies) > 0 {
 		bodies = append(bodies, ClusterHeadsNamed{heads})
 	}
@@ -135,10 +136,11 @@ func (b nextMeetingBuilder) nextInfo() Info {
 
 // nextElections returns the elections and awards to vote on at the next
 // meeting. Each keeps its voting rule, its limit on winners, its office and its
-// source of candidates. It also returns the event payloads that set their verbs.
-func (b nextMeetingBuilder) nextElections() (out []NewTitle, verbs []Body) {
+// source of candidates. It also returns the event payloads that set their verbs,
+// and the new ID for each old one.
+func (b nextMeetingBuilder) nextElections() (out []NewTitle, verbs []Body, newIDs map[ID]ID) {
 	names := namesWithYearsAdvanced(b, b.last.Titles, func(t *Title) string { return t.Name })
-	newIDs := map[ID]ID{}
+	newIDs = map[ID]ID{}
 	for i, t := range b.last.Titles {
 		rule, ok := b.ruleForRemainingSeats(t)
 		if !ok {
@@ -152,7 +154,7 @@ func (b nextMeetingBuilder) nextElections() (out []NewTitle, verbs []Body) {
 			verbs = append(verbs, VerbChosen{n.ID, t.VerbForAwardResult()})
 		}
 	}
-	return out, verbs
+	return out, verbs, newIDs
 }
 
 // namesWithYearsAdvanced returns the name that each element of a list will have

@@ -1,6 +1,8 @@
 package meeting
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -21,7 +23,7 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, new
 	conventions, elected := b.last.Info.conventions(), b.allSeatsFilled()
 	at, planned, reworded := 0, false, b.last.Info.agendaRewriter(b.last.Info.withTermsForOrganisationType())
 	for _, it := range b.prepared.Items {
-		unneeded := (it.Part == FollowUp && !hasFollowUps) || (elected && it.Part.info().election)
+		unneeded := (it.Part == FollowUp && !hasFollowUps) || (elected && b.onlyElects(it))
 		oneOff := it.Motion() != "" || it.isCarriedOver()
 		if unneeded || oneOff {
 			continue
@@ -46,7 +48,7 @@ func (b nextMeetingBuilder) nextAgenda(hasFollowUps bool) (agenda []NewItem, new
 		at++
 	}
 	carried := append(b.postponedMotionItems(), b.deferredItems()...)
-	carried = append(carried, b.postponedElectionItems(slices.Concat(agenda, carried))...)
+	carried = append(carried, b.postponedElectionItems(slices.Concat(agenda, carried), newIDByOldID)...)
 	return b.withoutUnaskedDurations(slices.Insert(agenda, at, carried...)), newIDByOldID
 }
 
@@ -101,6 +103,8 @@ func (b nextMeetingBuilder) eventsToCopyAgendaNesting(agenda []NewItem, newIDByO
 	if !needed {
 		return nil
 	}
+	renewed := slices.Collect(maps.Values(newIDByOldID))
+	closeGapsInLabels(outline.Items, "", func(id ID) bool { return !slices.Contains(renewed, id) })
 	return []Body{outline}
 }
 
@@ -161,10 +165,10 @@ func (b nextMeetingBuilder) carryOverNotesAndMotionsEvents(agenda []NewItem) []B
 			continue
 		}
 		used[agenda[at].ID] = true
-		if len(old.Spans) > 0 {
+		if len(old.Spans) > 0 && !old.Skipped {
 			continue
 		}
-		if note, exists := b.last.Text(NoteKey(old.ID)); exists && note.Plain {
+		if note, exists := b.last.Text(NoteKey(old.ID)); exists && note.Plain && len(old.Spans) == 0 {
 			bodies = append(bodies, ItemNoted{agenda[at].ID, old.Note})
 		}
 		for _, s := range b.last.Waiting(old) {
@@ -201,21 +205,60 @@ func (b nextMeetingBuilder) postponedMotionItems() []NewItem {
 	return out
 }
 
-// postponedElectionItems returns an item for the next agenda for each election that
-// the last meeting postponed. It returns nil if that agenda already has an item for
-// voting, under which they will be held.
-func (b nextMeetingBuilder) postponedElectionItems(agenda []NewItem) (items []NewItem) {
+// onlyElects reports whether a planned item of the last meeting served only its elections.
+func (b nextMeetingBuilder) onlyElects(it *Item) bool {
+	isOther := func(p Part) bool { return !p.info().election }
+	return it.Disposal != ItemPostponed && !slices.ContainsFunc(b.prepared.ItemParts(it), isOther)
+}
+
+// postponedElectionItems returns an item for the next agenda for each election that the last
+// meeting postponed, unless agenda already has an item under which it will be held.
+func (b nextMeetingBuilder) postponedElectionItems(agenda []NewItem, newIDByOldID map[ID]ID) (items []NewItem) {
 	const minutes = 15
-	if slices.ContainsFunc(agenda, func(it NewItem) bool { return it.Part == Balloting }) {
-		return nil
-	}
+	recurs := func(it *Item) bool { return b.successorOf(it, agenda, newIDByOldID) != "" }
 	for _, t := range b.last.Titles {
-		if t.Postponement != nil && b.last.IsPostponed(t) {
-			name := b.format(lang.Text{"Bầu cử: %s", "Election: %s"}, b.advanceDates(t.Name))
-			items = append(items, NewItem{b.newID(), name + b.format(carriedOverSuffix), Balloting, "", minutes})
+		hasItem := slices.ContainsFunc(b.last.reportingItemsFor(voteOn(t.ID)), recurs)
+		if t.Postponement != nil && b.last.IsPostponed(t) && !hasItem {
+			items = append(items, NewItem{b.newID(), b.postponedElectionItemName(t), Balloting, "", minutes})
 		}
 	}
 	return items
+}
+
+func (b nextMeetingBuilder) postponedElectionItemName(t *Title) string {
+	return b.format(lang.Text{"Bầu cử: %s", "Election: %s"}, b.advanceDates(t.Name)) + b.format(carriedOverSuffix)
+}
+
+// successorOf returns the item of the next agenda that repeats or resumes an item of the
+// last meeting, or "" if there is none.
+func (b nextMeetingBuilder) successorOf(old *Item, agenda []NewItem, newIDByOldID map[ID]ID) ID {
+	return cmp.Or(newIDByOldID[old.ID], itemIDByName(agenda, b.deferredItemName(old)))
+}
+
+func itemIDByName(agenda []NewItem, name string) ID {
+	return findFunc(agenda, func(n NewItem) bool { return n.Name == name }).ID
+}
+
+// eventsToCopyPlan returns the event payload, if any is needed, that puts the business of the
+// next meeting under the same items as before. The maps hold the new ID for each old one.
+func (b nextMeetingBuilder) eventsToCopyPlan(agenda []NewItem, items, titles map[ID]ID) []Body {
+	if !b.last.storesPlan {
+		return nil
+	}
+	var plan []Placement
+	for _, old := range b.last.plan() {
+		item := b.successorOf(b.last.Item(old.Item), agenda, items)
+		row := Placement{old.Part, titles[old.Title], b.advanceDates(old.Offer), item}
+		if item != "" && (old.Title == "" || row.Title != "") && !slices.Contains(plan, row) {
+			plan = append(plan, row)
+		}
+	}
+	for _, t := range b.last.Titles {
+		if item := itemIDByName(agenda, b.postponedElectionItemName(t)); item != "" && titles[t.ID] != "" {
+			plan = withRows(plan, []Placement{nominationsFor(titles[t.ID]), voteOn(titles[t.ID]).Under(item)})
+		}
+	}
+	return []Body{BusinessPlaced{Rows: plan, Replace: true, With: true}}
 }
 
 // minutesApprovalItemName returns the name of the item in which the next meeting
@@ -248,7 +291,7 @@ func (m *Meeting) ConfidentialBusinessNotCarriedOver() LeftBehind {
 // deferred items and elections that would be carried over to a next meeting.
 func (m *Meeting) countUnfinishedBusiness() LeftBehind {
 	b := nextMeetingBuilder{last: m, newID: func() ID { return "" }}
-	elections, _ := b.nextElections()
+	elections, _, _ := b.nextElections()
 	matters := len(b.postponedMotionItems()) + len(m.DeferredAgendaItems()) + len(elections)
 	for _, it := range m.Items {
 		if len(it.Spans) == 0 {

@@ -114,5 +114,6 @@ func (b HeadsAnnouncedFirst) check(m *Meeting, at time.Time) error {
 
 func (b HeadsAnnouncedFirst) apply(m *Meeting, e Event) {
 	m.setNextHeads(b.Heads, Superseded+" "+strconv.Itoa(len(m.Decisions)+1))
-	m.addDecision(Decision{ID: b.ID, Heads: true, Item: m.itemIDForBusinessType(NewHeads), At: e.Occurred})
+	item := m.itemIDForBusiness(Placement{Part: NewHeads})
+	m.addDecision(Decision{ID: b.ID, Heads: true, Item: item, At: e.Occurred})
 }

@@ -232,8 +232,7 @@ func (b nextMeetingBuilder) eventsToProposeItems(newIDByOldID map[ID]ID) (bodies
 }
 
 // ProposedElectionsRemoved removes elections and awards that came with the
-// meeting type. It follows the event that replaces the type's agenda.
-// Create it with [Meeting.UnusedElections].
+// meeting type, in one step.
 type ProposedElectionsRemoved struct {
 	Titles []ID `json:"titles"`
 	With   bool `json:"with,omitempty"` // it is undone together with the previous event
@@ -264,6 +263,7 @@ func (b ProposedElectionsRemoved) apply(m *Meeting, e Event) {
 // UnusedElections returns the event payload that removes the meeting type's elections
 // and awards if the given items replace its agenda. It lists those that the secretary
 // has neither changed nor used, unless the items include nominations or a ballot.
+// To find the elections that the present agenda does not need, use [Meeting.TitlesInUse].
 func (m *Meeting) UnusedElections(agenda []NewItem) (b ProposedElectionsRemoved) {
 	holdsElections := slices.ContainsFunc(agenda, func(it NewItem) bool {
 		return it.Part == Balloting || it.Part == Nomination

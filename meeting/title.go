@@ -101,7 +101,7 @@ func (m *Meeting) checkNomineesNotFrozen(t *Title) error {
 	return refuseIf(t.Closed && m.LastRound(t) != nil, ErrListFrozen, t.Name)
 }
 
-// TitleAdded adds an election or award.
+// TitleAdded adds an election or award, under the item that [Meeting.ItemForElection] proposes.
 type TitleAdded struct {
 	NewTitle
 }
@@ -168,6 +168,7 @@ func (m *Meeting) checkSourceHasWinners(n NewTitle) error {
 }
 
 func (b TitleAdded) apply(m *Meeting, _ Event) {
+	m.placeNewElection(b.ID)
 	m.Titles = append(m.Titles, &Title{NewTitle: b.NewTitle})
 	m.refreshNomineesFromWinners()
 }

@@ -309,7 +309,7 @@ func (b NominationsClosed) apply(m *Meeting, e Event) {
 	m.logNomineeListChange(t, b, e)
 	t.Closed = true
 	if t.ClosedIn == "" {
-		t.ClosedIn = m.itemIDForBusinessType(Nomination)
+		t.ClosedIn = m.itemIDForBusiness(nominationsFor(t.ID))
 	}
 }
 

@@ -141,28 +141,16 @@ func (m *Meeting) isPostponedBySentence(t *Title) bool {
 // or if all its agenda items were skipped. It is false once a vote on t has
 // been opened, unless that vote was declared void.
 func (m *Meeting) IsPostponedOrSkipped(t *Title) bool {
-	items := m.votingItemsFor(t)
+	items := m.itemsFor(voteOn(t.ID))
 	skipped := len(items) > 0 && !slices.ContainsFunc(items, func(it *Item) bool { return !it.Skipped })
 	return m.IsPostponed(t) || m.Vacancy(t) != nil || (skipped && m.LastRound(t) == nil)
-}
-
-// votingItemsFor returns the agenda items under which the election or award t
-// could be voted on, including any that were skipped.
-func (m *Meeting) votingItemsFor(t *Title) []*Item {
-	if own := m.itemNamedFor(t); own != nil {
-		return []*Item{own}
-	}
-	if named := filter(m.Items, func(it *Item) bool { return m.isItemNamedFor(it, t) }); len(named) > 0 {
-		return named
-	}
-	return filter(m.Items, func(it *Item) bool { return it.Part == Balloting })
 }
 
 // SectionForPostponement returns the section of the minutes that should report
 // the postponement of the election t. This is the agenda item for t. If t has
 // no item, it is the current item, or OtherSection if no item is current.
 func (m *Meeting) SectionForPostponement(t *Title) SectionID {
-	items := m.votingItemsFor(t)
+	items := m.itemsFor(voteOn(t.ID))
 	switch current := m.currentItemID(); {
 	case len(items) > 0 && indexByID(items, current) < 0:
 		return ItemSection(items[0].ID)
@@ -173,14 +161,19 @@ func (m *Meeting) SectionForPostponement(t *Title) SectionID {
 }
 
 // servesOnlyPostponedElections reports whether the agenda item is for nominations or
-// voting, and every election that it covers was postponed. It is false if a motion has
-// been submitted for the item.
+// voting, and every election that it covers was postponed. It is false if the item
+// has a submitted motion or any other business.
 func (m *Meeting) servesOnlyPostponedElections(it *Item) bool {
 	if len(it.Submissions) > 0 || !slices.ContainsFunc(m.Titles, m.IsPostponed) {
 		return false
 	}
+	isOther := func(p Part) bool { return p != Nomination && p != Balloting && p != Tellers }
+	isOffered := func(b Placement) bool { return b.Item == it.ID && b.Offer != "" }
+	if m.storesPlan && (slices.ContainsFunc(m.ItemParts(it), isOther) || slices.ContainsFunc(m.storedPlan, isOffered)) {
+		return false
+	}
 	covered := filter(m.Titles, func(t *Title) bool {
-		return m.takesNominationsFor(it, t) || slices.Contains(m.votingItemsFor(t), it)
+		return slices.Contains(m.itemsFor(nominationsFor(t.ID)), it) || slices.Contains(m.itemsFor(voteOn(t.ID)), it)
 	})
 	return len(covered) > 0 && countFunc(covered, m.IsPostponed) == len(covered)
 }

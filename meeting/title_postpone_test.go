@@ -100,7 +100,7 @@ func TestAfter_PutsPostponedElectionOnAgenda(t *testing.T) {
 		next := newHarness(t)
 		next.do(bodies...)
 		var voting []string
-		for _, it := range next.m.votingItemsFor(next.m.Titles[0]) {
+		for _, it := range next.m.itemsFor(voteOn(next.m.Titles[0].ID)) {
 			voting = append(voting, it.Name)
 		}
 		if fmt.Sprint(voting) != want || next.m.IsPostponed(next.m.Titles[0]) {

@@ -406,7 +406,7 @@ var (
 func (m *Meeting) ItemAdoptingMissingScores() *Item {
 	it := findFunc(m.Items, func(it *Item) bool {
 		taken := len(it.Spans) > 0 || m.Phase() != Ended
-		return it.Part == Scores && !it.Skipped && taken && strings.Contains(name.Fold(it.Name), scoreTableName)
+		return m.ItemHas(it, Scores) && !it.Skipped && taken && strings.Contains(name.Fold(it.Name), scoreTableName)
 	})
 	if it == nil || m.Info.ListsScoresAsAttachment() || slices.ContainsFunc(m.Units, m.isRanked) {
 		return nil
@@ -451,6 +451,9 @@ func (m *Meeting) EventsDroppingScoreTable(it *Item) []Body {
 	}
 	renamed.Part = Other
 	changes, corrected := []Body{ItemChanged{NewItem: renamed}}, map[string]bool{}
+	if m.storesPlan {
+		changes = append(changes, BusinessPlaced{Rows: []Placement{{Part: Scores}}, With: true})
+	}
 	for _, r := range m.Rounds {
 		correction := MotionCorrected{Round: r.ID}
 		for _, t := range m.CorrectableMotionTexts(r) {

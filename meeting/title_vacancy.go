@@ -72,16 +72,16 @@ func (b VacancyNoted) apply(m *Meeting, e Event) {
 	t := m.Title(b.Title)
 	t.vacancy = nil
 	if b.NobodyStood {
-		t.vacancy = &Vacancy{m.itemForVacancy(), e.Occurred, len(m.RoundsOn(t))}
+		t.vacancy = &Vacancy{m.itemForVacancy(b.Title), e.Occurred, len(m.RoundsOn(t))}
 	}
 }
 
 // itemForVacancy returns the agenda item that reports that nobody stood for an
-// election. That is the agenda's only item for voting, or else the current item. A
+// election. That is the only item for its vote, or else the current item. A
 // note that is made in closed session stays under that confidential item.
-func (m *Meeting) itemForVacancy() ID {
+func (m *Meeting) itemForVacancy(title ID) ID {
 	current := m.currentItemID()
-	voting := filter(m.Items, func(it *Item) bool { return it.Part == Balloting })
+	voting := m.reportingItemsFor(voteOn(title))
 	if len(voting) != 1 || m.OutermostConfidentialItem(current) != nil {
 		return current
 	}

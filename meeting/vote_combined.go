@@ -32,10 +32,16 @@ func (m *Meeting) MayShare(t *Title) bool {
 // must allow it.
 func (m *Meeting) usesCombinedPaper(t *Title) bool { return t.Shared && m.MayShare(t) }
 
+// sharesPaperWith reports whether the election o uses a combined ballot paper under the
+// same agenda item as t.
+func (m *Meeting) sharesPaperWith(o, t *Title) bool {
+	return m.usesCombinedPaper(o) && slices.Equal(m.reportingItemsFor(voteOn(o.ID)), m.reportingItemsFor(voteOn(t.ID)))
+}
+
 // SheetOf returns the elections that will be on the same combined ballot paper
 // as t, including t, in order. It returns nil if t has its own paper.
 func (m *Meeting) SheetOf(t *Title) []*Title {
-	titles := filter(m.Titles, func(o *Title) bool { return m.usesCombinedPaper(o) && len(m.Candidates(o)) > 0 })
+	titles := filter(m.Titles, func(o *Title) bool { return m.sharesPaperWith(o, t) && len(m.Candidates(o)) > 0 })
 	if len(titles) < 2 || !slices.Contains(titles, t) {
 		return nil
 	}
@@ -51,7 +57,7 @@ func (m *Meeting) waitsForCombinedPaper(t *Title) bool {
 		return true
 	}
 	return m.usesCombinedPaper(t) && slices.ContainsFunc(m.Titles, func(o *Title) bool {
-		return m.usesCombinedPaper(o) && !o.Closed && (len(m.Candidates(o)) > 0 || !m.isElectionDue(o))
+		return m.sharesPaperWith(o, t) && !o.Closed && (len(m.Candidates(o)) > 0 || !m.isElectionDue(o))
 	})
 }
 

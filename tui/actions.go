@@ -66,7 +66,7 @@ func (a *App) groupedGlobalActions(c *ui.Context) menu.Grouped {
 // meetingActions returns the actions that concern the open meeting as a whole.
 func (a *App) meetingActions(c *ui.Context) []ui.Action {
 	actions := []ui.Action{
-		setup.DetailsAction(c), a.nextStepAction(c), a.nextStep.SkipAction(a.stepContext(c)), minutes.CloseAction(c),
+		setup.DetailsAction(c), a.nextStepAction(c), a.skipAction(c), minutes.CloseAction(c),
 		a.undoAction(c), history.RedoAction(c, a.screens.vote, a.screens.shows(ui.VoteScreen)),
 		history.RetimeAction(c), history.OpenAction(c), openfile.Action(),
 		appAction(a.leaveMeetingLabel(), a.wrapToLeaveMeeting(a.leaveMeeting)),

@@ -1,6 +1,8 @@
 package tui
 
 import (
+	"slices"
+
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
@@ -14,7 +16,10 @@ import (
 // apply to the current item. Otherwise a note on a closed session could go under a
 // public item.
 func (a *App) openMenu() tea.Cmd {
-	if a.inMeeting() && !a.screens.shows(ui.AgendaScreen) && a.ledger.M.RunningItem() != nil {
+	if a.inMeeting() {
+		a.screens.shareElection(a.screenContext())
+	}
+	if a.inMeeting() && !a.screens.shows(ui.AgendaScreen) {
 		a.screens.agenda.Seek(a.ledger.M, meeting.Finding{ID: a.selectedAgendaItemID(a.screenContext())})
 	}
 	a.dialogs.Open(a.currentMenu().Dialog())
@@ -43,7 +48,11 @@ func (a *App) currentMenu() *menu.Menu {
 	if a.showsEditor() {
 		group = menu.Minutes
 	}
-	m.AddInView(a.screens.index, group, a.screens.current().Actions(c))
+	inView := a.screens.current().Actions(c)
+	if skip := a.skipAction(c); skip.Keys != nil { // it acts on the selected item
+		inView = slices.Insert(inView, min(1, len(inView)), skip)
+	}
+	m.AddInView(a.screens.index, group, inView)
 	m.AddScreen(a.screens.index, ui.AllActions(a.screens.current(), c))
 	m.AddGlobal(a.groupedGlobalActions(c))
 	for i, s := range a.screens.all {

@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/checklist"
 	"thuky/tui/internal/screen/keyhelp"
 	"thuky/tui/internal/screen/nextstep"
@@ -45,6 +46,15 @@ func (a *App) nextStepAction(c *ui.Context) ui.Action {
 	return a.nextStep.Action(a.stepContext(c))
 }
 
+// skipAction returns the command that skips or postpones.
+func (a *App) skipAction(c *ui.Context) ui.Action {
+	var selected *meeting.Item
+	if a.screens.shows(ui.AgendaScreen) && !a.isEditingMinutes() {
+		selected = a.screens.agenda.SelectedItem(c.Meeting)
+	}
+	return a.nextStep.SkipAction(a.stepContext(c), selected)
+}
+
 // addStepHandlers adds the requests that concern the next step.
 func (a *App) addStepHandlers(t handlerTable) {
 	current := func() *nextstep.Context { return a.stepContext(a.screenContext()) }
@@ -55,6 +65,10 @@ func (a *App) addStepHandlers(t handlerTable) {
 		return a.handle(r(current()))
 	})
 	onCall(t, func(ui.FollowNominations) { a.nextStep.SelectDueElection(current()) })
+	onCall(t, func(agenda.ShowUnplaced) {
+		a.switchScreen(ui.AgendaScreen, "")
+		a.screens.agenda.SelectUnplaced(a.ledger.M)
+	})
 	onCall(t, func(ui.SkipStep) { a.nextStep.SkipOpened() })
 	onCall(t, func(r ui.OpenStepDialog) { a.dialogs.Open(r.Dialog); a.nextStep.TrackDialog(current(), r) })
 	onCall(t, func(r ui.DocumentsExported) { a.nextStep.SkipPrinting(current(), r) })

@@ -22,6 +22,7 @@ type screenSet struct {
 	index    int         // the number of the current screen
 	textPage int         // how many times PgDn has paged a long text
 	drawn    drawCache
+	election meeting.ID // the selected election or award, which the screens share
 
 	correction *revision.Session // shown in place of all the screens; nil unless one is under way
 
@@ -50,7 +51,7 @@ func (s *screenSet) reset(editor *writing.Editor) {
 		ui.ScoresScreen:      &scores.Screen{},
 		ui.ChecklistScreen:   s.checklist,
 	}
-	s.index, s.correction = ui.AgendaScreen, nil
+	s.index, s.correction, s.election = ui.AgendaScreen, nil, ""
 }
 
 // current returns the screen that is shown.
@@ -79,6 +80,39 @@ func (s *screenSet) refresh(c *ui.Context) {
 	if s.correction != nil {
 		s.correction.Refresh(c)
 	}
+	s.shareElection(c)
+}
+
+// shareElection selects the same election on every screen, so that a command acts on the one
+// that the user sees. A change on the nominations screen leads, and then the current screen.
+func (s *screenSet) shareElection(c *ui.Context) {
+	id := s.nominations.Selection(c)
+	isUnchanged := id == s.election || s.election == ""
+	if shown := s.shownElection(c); isUnchanged && c.Meeting.Title(shown) != nil {
+		id = shown
+	}
+	if id != s.nominations.Selection(c) {
+		s.nominations.SelectTitle(c.Meeting, id)
+		s.nominations.Refresh(c)
+	}
+	if id != s.election && s.election != "" && s.shownVote(c.Meeting) == nil {
+		s.vote.SelectElection(c, id)
+	}
+	s.election = id
+}
+
+// shownElection returns the ID of the election in the selected row of the current screen. If
+// there is none, the result is not the ID of an election.
+func (s *screenSet) shownElection(c *ui.Context) meeting.ID {
+	switch {
+	case s.shows(ui.AgendaScreen):
+		return s.agenda.SelectedElection(c)
+	case s.shows(ui.VoteScreen):
+		return s.vote.SelectedElection(c)
+	case s.shows(ui.ChecklistScreen):
+		return s.checklist.Selection(c)
+	}
+	return ""
 }
 
 // selectCurrent selects the agenda item and the speech that m has reached.

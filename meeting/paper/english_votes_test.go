@@ -434,7 +434,7 @@ func TestMinutes_WithoutQuorum(t *testing.T) {
 		}
 	})
 	papertest.CheckGolden(t, "english/minutes-before-the-meeting", paper.Minutes(h.M))
-	papertest.CheckGolden(t, "english/ballot-paper-without-names", paper.Ballots(h.M)[0])
+	papertest.CheckGolden(t, "english/ballot-paper-without-names", paper.Ballots(papertest.NewFederation(t).M)[0])
 	h.At(7, 55, meeting.UnitsMarked{Units: []meeting.ID{"a", "b"}, Status: meeting.Present},
 		meeting.UnitsMarked{Units: []meeting.ID{"c"}, Status: meeting.Absent}).
 		At(8, 0, meeting.ItemBegun{Item: "roll"}).

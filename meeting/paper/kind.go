@@ -57,7 +57,7 @@ func Kinds() []Kind {
 // have no content.
 func (k Kind) AppliesTo(m *meeting.Meeting) bool {
 	plans := func(match func(*meeting.Title) bool) bool {
-		return m.Phase() != meeting.Ended && slices.ContainsFunc(m.Titles, match)
+		return m.Phase() != meeting.Ended && slices.ContainsFunc(m.TitlesInUse(), match)
 	}
 	planned := true
 	switch k.Lack {

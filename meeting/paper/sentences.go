@@ -191,3 +191,9 @@ func DescribeWeightedVotesForAndAgainst(l lang.Speaker, r *meeting.Round, n tall
 func WeightedVoteExplanations(l lang.Speaker, r *meeting.Round, v tally.Verdict) (notes []string) {
 	return votes.WeightedVoteExplanations(l, r, v)
 }
+
+// SkippedItemSentence returns the sentence with which the minutes of m report that an agenda
+// item was skipped or postponed.
+func SkippedItemSentence(m *meeting.Meeting, it *meeting.Item) string {
+	return prose.NewWriter(m).SkippedItemSentence(it)
+}

@@ -21,10 +21,19 @@ func eventsBeforeNominations(events []meeting.Event) ([]meeting.Event, error) {
 	if !hasBegun || item == "" {
 		return events[:first], nil
 	}
-	moved := meeting.ItemMoved{Item: item, Before: nominations.Item}
-	bodies := slices.Concat([]meeting.Body{moved}, appointment, []meeting.Body{nominations})
-	added, err := meeting.Continue(events[:first-1], bodies, events[first-1].At, events[first-1].Seat)
-	return slices.Concat(events[:first-1], added), err
+	// The item moves before the meeting opens, so that the numbers run in order.
+	opening := slices.IndexFunc(events, func(e meeting.Event) bool { return e.Kind == meeting.ItemBegun{}.Kind() })
+	move := []meeting.Body{meeting.ItemMoved{Item: item, Before: nominations.Item}}
+	moved, err := meeting.Continue(events[:opening], move, events[opening].At, events[opening].Seat)
+	if err != nil {
+		return nil, err
+	}
+	record := slices.Concat(events[:opening], moved)
+	for _, e := range events[opening : first-1] {
+		record = append(record, e.Seal(record[len(record)-1]))
+	}
+	added, err := meeting.Continue(record, append(appointment, nominations), events[first-1].At, events[first-1].Seat)
+	return slices.Concat(record, added), err
 }
 
 // tellersAppointment returns the agenda item that appoints the tellers, and its event

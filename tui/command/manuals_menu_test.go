@@ -94,6 +94,7 @@ func menuStates(t *testing.T, l lang.Lang) []*story.Story {
 		closedPage.Choose(text.AfterName).Press("f4"),
 		kit.TypeOnEmptyPage(t, l, "Action: Ben to ring.", "Abc").Press("up"),
 		open(story.Created(5)),
+		open(append(story.Created(5), meeting.BusinessPlaced{Replace: true}), "1", "end"),
 		open(story.Created(5), "1", "space"),
 		open([]meeting.Body{meeting.Created{Setup: demo.Conference(l).Setup()}}),
 		open(story.SpeakersQueued()),

@@ -38,8 +38,7 @@ func readAgendaFile(path string) (*agendaFile, error) {
 	return &agendaFile{agenda: read, lines: draft.Lines(), dropped: dropped}, err
 }
 
-// addAgenda adds the agenda in file to the new meeting b, and prints how each of
-// its lines was read. It does nothing if file is nil.
+// addAgenda adds the agenda in file to the new meeting b. It does nothing if file is nil.
 func (p *program) addAgenda(b *data.Beginning, file *agendaFile) error {
 	if file == nil {
 		return nil
@@ -50,33 +49,62 @@ func (p *program) addAgenda(b *data.Beginning, file *agendaFile) error {
 			"--agenda works only for a new meeting. Use --into new, or choose “Open a file”.",
 		})
 	}
-	events, err := meeting.Begin(b.Bodies, time.Now(), meeting.SecretarySeat)
-	if err != nil {
-		return err
-	}
-	m, err := meeting.Fold(events)
+	m, err := meetingFrom(b.Bodies)
 	if err != nil {
 		return err
 	}
 	bodies, removed := agenda.PayloadsToReplaceAgenda(m, file.agenda, data.Backend{}.NewID)
 	b.Bodies, file.losses = append(b.Bodies, bodies...), agenda.RemovalEffects(p.lang, m, removed)
-	p.printAgendaFile(file)
 	return nil
 }
 
-// printAgendaFile prints each line of file with its number and role.
-func (p *program) printAgendaFile(file *agendaFile) {
-	items := file.agenda.Items
+// meetingFrom returns the meeting that the event payloads create.
+func meetingFrom(bodies []meeting.Body) (*meeting.Meeting, error) {
+	events, err := meeting.Begin(bodies, time.Now(), meeting.SecretarySeat)
+	if err != nil {
+		return nil, err
+	}
+	return meeting.Fold(events)
+}
+
+// printAgenda prints how file was read, and names the business of the new meeting b that has
+// no agenda item. file may be nil. It prints nothing if b only updates a meeting.
+func (p *program) printAgenda(b data.Beginning, file *agendaFile) error {
+	if b.Known {
+		return nil
+	}
+	m, err := meetingFrom(b.Bodies)
+	if err != nil {
+		return err
+	}
+	if file != nil {
+		p.printAgendaFile(m, file)
+	}
+	if names := agenda.UnplacedNames(p.lang, m); names != "" {
+		p.out.printRedLine("! " + p.translate(text.DueUnplaced, names))
+	}
+	return nil
+}
+
+// printAgendaFile prints each line of file with its number and role, and the business that
+// its item has in m.
+func (p *program) printAgendaFile(m *meeting.Meeting, file *agendaFile) {
+	item := 0
 	for _, line := range file.lines {
 		reading := line.Source
+		var business []meeting.Placement
 		if line.Role == agendatext.AsItem {
-			reading, items = p.describeAgendaItem(items[0]), items[1:]
+			reading, business = p.describeAgendaItem(file.agenda.Items[item]), m.BusinessUnder(m.Items[item])
+			item++
 		}
 		reading = p.translate(text.AgendaLine, line.Number, "["+p.translate(text.AgendaRole(line))+"] "+reading)
 		if line.Doubt == agendatext.NoDoubt {
 			fmt.Fprintln(p.out, reading)
 		} else {
 			p.out.printRedLine(reading + "  ? " + p.translate(text.AgendaDoubt[line.Doubt]))
+		}
+		for _, row := range business {
+			fmt.Fprintln(p.out, "    "+agenda.BusinessLine(p.lang, m, row))
 		}
 	}
 	if file.dropped != (lang.Text{}) {

@@ -17,6 +17,7 @@ import (
 	"thuky/data/demo"
 	"thuky/meeting"
 	"thuky/tui"
+	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
@@ -211,7 +212,7 @@ func (s *secretary) beginItem(words string) {
 	items := s.savedMeeting().Items
 	at := slices.IndexFunc(items, func(it *meeting.Item) bool { return strings.Contains(it.Name, words) })
 	s.press("1", "home")
-	s.pressTimes(at, "down")
+	s.pressTimes(story.AgendaRow(s.savedMeeting(), at), "down")
 	s.press("enter")
 	if it := s.savedMeeting().RunningItem(); it == nil || it.ID != items[at].ID {
 		s.t.Fatalf("the running item is not %q but %+v\n%s", words, it, s.term.Screen())

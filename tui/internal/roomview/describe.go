@@ -142,7 +142,7 @@ func (n pictureBuilder) itemPicture(it *meeting.Item) Picture {
 	case n.M.InClosedSession():
 		p.Details = []string{text.Capitalise(n.T(text.ClosedSessionName))}
 		return p
-	case it.Part == meeting.Tellers && len(n.tellers()) > 0:
+	case n.M.ItemHas(it, meeting.Tellers) && len(n.tellers()) > 0:
 		p = Picture{State: p.State, Heading: it.Name, Rows: n.tellerRows()}
 	case meeting.MatterOf(n.M.Proposed(it)) == meeting.OwnAgenda:
 		p = n.agendaPicture(p.State)

@@ -112,10 +112,20 @@ func hasWithdrawnInPublic(t *meeting.Title, nominee *meeting.Nominee) bool {
 	})
 }
 
-// comingBallots returns the elections and awards whose secret vote has not begun.
+// comingBallots returns the elections and awards whose secret vote has not begun. If the
+// running item has votes, it considers only those.
 func comingBallots(m *meeting.Meeting) []*meeting.Title {
-	return slices.DeleteFunc(slices.Clone(m.Titles), func(t *meeting.Title) bool {
-		return !t.Rule.Method.Secret() || m.LastRound(t) != nil || m.IsPostponedOrSkipped(t) || m.Vacancy(t) != nil
+	var titles []*meeting.Title
+	for _, p := range m.BusinessUnder(m.RunningItem()) {
+		if p.Part == meeting.Balloting && p.Title != "" {
+			titles = append(titles, m.Title(p.Title))
+		}
+	}
+	if titles == nil {
+		titles = m.TitlesInUse()
+	}
+	return slices.DeleteFunc(titles, func(t *meeting.Title) bool {
+		return !t.Rule.Method.Secret() || m.LastRound(t) != nil || m.IsPostponedOrSkipped(t)
 	})
 }
 

@@ -275,26 +275,26 @@ func itemScene(m *meeting.Meeting) Scene {
 		return Scene{Count, openVote(m, it).ID}
 	case opensMeeting(m, it):
 		return Scene{Kind: Slide}
-	case it.Part == meeting.Scores && len(m.Ranking()) > 0:
+	case m.ItemHas(it, meeting.Scores) && len(m.Ranking()) > 0:
 		return Scene{Kind: Scores}
 	case it.Part == meeting.FollowUp && len(m.Carried()) > 0:
 		return Scene{Kind: Actions}
-	case it.Part == meeting.Pledging && len(m.Signatories()) > 0:
+	case m.ItemParts(it)[0] == meeting.Pledging && len(m.Signatories()) > 0:
 		return Scene{Kind: Pledge}
-	case it.Part == meeting.Nomination:
-		return nominationScene(m)
-	case it.Part == meeting.Balloting && awaitsBallot(m):
+	case m.ItemHas(it, meeting.Nomination):
+		return nominationScene(m, it)
+	case m.ItemHas(it, meeting.Balloting) && awaitsBallot(m):
 		return Scene{Kind: Rules}
 	}
 	return Scene{Kind: Item}
 }
 
-// nominationScene returns the scene to show when an agenda item for nominations
-// begins: the candidates of the first election or award that is still open for
-// nominations. If there is none, it returns the ordinary agenda item scene.
-func nominationScene(m *meeting.Meeting) Scene {
-	for _, t := range m.Titles {
-		if !t.Closed && t.From == "" {
+// nominationScene returns the scene to show when an agenda item for nominations begins: the
+// candidates of its first election or award that is still open for nominations. If there is
+// none, it returns the ordinary agenda item scene.
+func nominationScene(m *meeting.Meeting, it *meeting.Item) Scene {
+	for _, p := range m.BusinessUnder(it) {
+		if t := m.Title(p.Title); t != nil && p.Part == meeting.Nomination && !t.Closed {
 			return Scene{Candidates, t.ID}
 		}
 	}
@@ -399,7 +399,7 @@ func AvailableScenes(m *meeting.Meeting) []Scene {
 	if len(m.Carried()) > 0 {
 		out = append(out, Scene{Kind: Actions})
 	}
-	for _, t := range m.Titles {
+	for _, t := range m.TitlesInUse() {
 		out = append(out, Scene{Candidates, t.ID})
 	}
 	if len(comingBallots(m)) > 0 {

@@ -22,7 +22,6 @@ var (
 	ItemFinish    = lang.Text{"kết thúc mục", "finish item"}
 	ItemNote      = lang.Text{"ghi diễn biến", "write minutes"}
 	ItemInsert    = lang.Text{"chèn mục", "insert item"}
-	ItemSkip      = lang.Text{"bỏ qua mục", "skip item"}
 	ItemRemove    = lang.Text{"xóa mục", "remove item"}
 	ItemEdit      = lang.Text{"sửa mục", "edit item"}
 	MoveUp        = lang.Text{"chuyển lên", "move up"}
@@ -54,7 +53,6 @@ var (
 		"Có %d nhiệm vụ. Đánh dấu nhiệm vụ đã xong ở màn hình Quyết định, phần Ý kiến chỉ đạo.",
 		"%d action(s). To mark them as done, go to Actions on the Decisions screen.",
 	}
-	SkippedBecause = lang.Text{"Bỏ qua: %s", "Skipped: %s"}
 )
 
 // lastMinutesSentences holds, for one language, the sentences that record the
@@ -128,6 +126,8 @@ var agendaEventNames = map[string]lang.Text{
 	"item-begun":        {"bắt đầu mục", "item started"},
 	"item-finished":     {"kết thúc mục", "item finished"},
 	"item-skipped":      {"bỏ qua mục", "item skipped"},
+	"item-set-aside":    {"bỏ qua hoặc hoãn mục", "item skipped or postponed"},
+	"business-placed":   {"xếp việc vào chương trình", "business placed"},
 	"item-moved":        {"đổi thứ tự mục", "item moved"},
 	"item-removed":      {"xóa mục", "item removed"},
 	"agenda-planned":    {"soạn chương trình", "agenda set"},

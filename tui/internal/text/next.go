@@ -60,9 +60,7 @@ var (
 
 // Texts for a next step that is not taken.
 var (
-	StepSkip      = lang.Text{"bỏ qua bước này", "skip this step"}
-	StepCancelled = lang.Text{"Không cần thì F2 › Bỏ qua bước này.", "To move on, choose F2 › Skip this step."}
-	StepRequired  = lang.Text{"Các bước sau cần có bước này.", "The later steps need this one."}
+	StepCancelled = lang.Text{"Không cần thì F2 › Bỏ qua hoặc hoãn.", "To move on, choose F2 › Skip or postpone."}
 	StepNoAnswer  = lang.Text{
 		"F4 không chọn thay bạn. Hãy trả lời, hoặc nhấn Esc.",
 		"F4 does not choose for you. Answer, or press Esc.",

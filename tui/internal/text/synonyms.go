@@ -46,7 +46,6 @@ var Synonyms = map[lang.Text]lang.Text{
 	},
 	LevelChange:         {"sửa xếp loại, nâng mức, hạ mức", "regrade, grade, rating"},
 	MotionLeave:         {"hủy biểu quyết", "withdrawn, postponed, call off, put off, adjourn, defer"},
-	ElectionPostpone:    {"lùi, để lần sau, chưa bầu", "postponed, table, tabled, defer, put off"},
 	RoundOpen:           {"bầu cử, phiếu kín", "open the ballot, voting, election, secret, poll"},
 	CombinedPaperChoose: {"một phiếu, gộp phiếu, nhiều danh hiệu", "sheet, several, together, combined, same paper"},
 	QuestionsOpen:       {"phiếu biểu quyết, các tờ trình, phiếu chung", "voting card, poll card, questions, resolutions"},
@@ -217,7 +216,10 @@ var Synonyms = map[lang.Text]lang.Text{
 		"thêm mục, thêm nội dung, bổ sung chương trình, phát sinh",
 		"add an agenda item, new item, topic, any other business",
 	},
-	ItemSkip:    {"hoãn mục, không làm, để sau, bỏ nội dung", "postpone, defer, drop, pass over, omit, leave out"},
+	SkipOrPostpone: {
+		"bỏ qua mục, bỏ qua bước này, hoãn mục, hoãn bầu cử, không làm mục này, để lần sau, bỏ nội dung, đi tiếp, lùi, chưa bầu",
+		"skip item, skip this step, postpone an election, postponed, defer, table, tabled, put off, drop, pass over, omit, leave out this item, move on, no vote",
+	},
 	ItemRemove:  {"bỏ nội dung chương trình", "delete from the agenda"},
 	ItemFinish:  {"xong mục, hết mục", "end, done, complete"},
 	MoveUp:      {"đổi thứ tự, sắp xếp chương trình", "reorder the agenda, order, rearrange, earlier"},
@@ -251,7 +253,6 @@ var Synonyms = map[lang.Text]lang.Text{
 	ProjectorChoose: {"kết nối, cắm, trình chiếu", "connect, display, monitor"},
 	SceneBreak:      {"nghỉ, tạm dừng, ăn trưa", "recess, pause, lunch, interval, suspend"},
 	QuitName:        {"tắt, đóng phần mềm", "exit, close the program"},
-	StepSkip:        {"đi tiếp", "move on, no vote, pass"},
 	ScreenGo.With(AttendanceName): {
 		"điều kiện họp, túc số, đủ số, đại biểu, có mặt, ai vắng, sĩ số",
 		"quorum, roll call, everybody, apologies, members, attendance, register, present, absent",

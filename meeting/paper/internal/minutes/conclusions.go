@@ -188,7 +188,7 @@ func (w *writer) placeClause() string {
 // are not left out of the minutes.
 func (w *writer) heldItemsOfType(part meeting.Part) []*meeting.Item {
 	return slices.DeleteFunc(slices.Clone(w.M.Items), func(it *meeting.Item) bool {
-		return it.Part != part || w.M.EarliestStartOfItemOrSubItems(it).IsZero() || w.M.IsOmittedFromMinutes(it)
+		return !w.M.ItemHas(it, part) || w.M.EarliestStartOfItemOrSubItems(it).IsZero() || w.M.IsOmittedFromMinutes(it)
 	})
 }
 

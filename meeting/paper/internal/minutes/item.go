@@ -32,6 +32,11 @@ func (w *writer) agendaItemSections() (sections []Section) {
 			highestTaken[parent] = max(highestTaken[parent], agendaNumber(it))
 		}
 		s.Entries = append(s.Entries, w.minutesEntriesForItem(it)...)
+		if it.Skipped && len(it.Spans) > 0 { // the sentence follows any discussion
+			s.Entries = append(s.Entries, w.newMinutesEntry(skippedItemEntryKey(it), entrySource{}, func() {
+				w.WriteParagraph(w.SkippedItemSentence(it))
+			}))
+		}
 		sections = append(sections, s)
 	}
 	return sections
@@ -57,6 +62,13 @@ func itemsInOrderBegun(m *meeting.Meeting, parent *meeting.Item) (items []*meeti
 	return items
 }
 
+// lostItsElections reports whether an item for nominations is passed over because its
+// elections were postponed. Older records leave such an item out.
+func (w *writer) lostItsElections(it *meeting.Item) bool {
+	onlyNominates := w.M.StoresPlan() && w.M.ItemHas(it, meeting.Nomination) && !w.M.ItemHas(it, meeting.Balloting)
+	return onlyNominates && it.State() == meeting.ItemPending && !w.M.IsWaiting(it) && !w.M.IsOmittedFromMinutes(it)
+}
+
 func skippedItemEntryKey(it *meeting.Item) meeting.EntryKey {
 	return meeting.EntryKey("skipped/" + it.ID)
 }
@@ -70,7 +82,8 @@ func (w *writer) minutesEntriesForItemTiming(it *meeting.Item, highestTaken int)
 	add := func(key meeting.EntryKey, write func()) {
 		entries = append(entries, w.newMinutesEntry(key, entrySource{placement: placeWithHeading}, write))
 	}
-	if parent := w.M.Parent(it); it.Skipped && (parent == nil || !parent.Skipped) {
+	isSkipped := (it.Skipped && len(it.Spans) == 0) || w.lostItsElections(it)
+	if parent := w.M.Parent(it); isSkipped && (parent == nil || !parent.Skipped) {
 		add(skippedItemEntryKey(it), func() {
 			if w.M.IsOmittedFromMinutes(it) { // otherwise it would seem to be about the previous item
 				w.WriteLabelled(prose.AsClause(it.Name), w.SkippedItemSentence(it))
@@ -132,7 +145,7 @@ func (w *writer) hideUnreachedItems(sections []Section) {
 		unused := w.isUnusedProposal(s)
 		w.hideItemEntries(s, printed)
 		neverBegun := w.M.IsWaiting(it) && w.M.EarliestStartOfItemOrSubItems(it).IsZero()
-		if !printed && !unused && neverBegun && !w.wasDoneUnderAnotherItem(it.Part) {
+		if !printed && !unused && neverBegun && !w.wasDoneUnderAnotherItem(w.M.ItemParts(it)[0]) {
 			notReached = append(notReached, it.Name)
 		}
 	}
@@ -157,7 +170,7 @@ func (w *writer) isPrintedRegardlessOfSubItems(s Section) bool {
 	case w.M.PrintsAsTyped() && w.M.Phase() != meeting.Planned && w.wasTypedAsHeading(s.Item):
 		return true
 	}
-	return s.Item.Skipped || s.hasSecretaryEdits()
+	return s.Item.Skipped || w.lostItsElections(s.Item) || s.hasSecretaryEdits()
 }
 
 // wasTypedAsHeading reports whether the secretary typed or retyped the item's heading.
@@ -176,15 +189,16 @@ func (w *writer) isProposedItem(it *meeting.Item) bool {
 // isUnusedProposal reports whether the agenda item of s was only proposed, and the
 // secretary neither changed nor used it. Beginning an item uses it, unless it is a
 // heading of a meeting without an agenda or was only passed in a write-up. So does
-// skipping it with a reason.
+// skipping it with a reason, or choosing what the minutes say about it.
 func (w *writer) isUnusedProposal(s Section) bool {
 	it := s.Item
 	if !w.isProposedItem(it) {
 		return false
 	}
 	isTaken := (len(it.Spans) > 0 && !it.Written && !w.isPassedProposal(it)) || it.Reason != ""
-	hasNominees := it.Part == meeting.Balloting && slices.ContainsFunc(w.M.Titles, func(t *meeting.Title) bool {
-		return len(t.Nominees) > 0
+	isTaken = isTaken || it.Disposal != "" || w.lostItsElections(it)
+	hasNominees := w.M.ItemHas(it, meeting.Balloting) && slices.ContainsFunc(w.M.Titles, func(t *meeting.Title) bool {
+		return len(t.Nominees) > 0 && (!w.M.StoresPlan() || w.M.ItemForElection(t.ID) == it.ID)
 	})
 	hasBusiness := len(it.Submissions) > 0 || hasNominees
 	return !isTaken && !hasBusiness && !s.needsHeading() && !s.hasSecretaryEdits()
@@ -213,7 +227,7 @@ func (w *writer) hideItemEntries(s Section, printed bool) {
 	it, heading := s.Item, &s.Entries[0]
 	hasContent := s.hasSecretaryEdits()
 	noteIsPrepared := w.M.EarliestStartOfItemOrSubItems(it).IsZero() && !hasContent
-	endedEmpty := it.State() == meeting.ItemDone && !s.needsHeading()
+	endedEmpty := it.State() >= meeting.ItemDone && !s.needsHeading()
 	heading.hidden = !printed || it.Untitled
 	for i := range s.EntriesAfterHeading() {
 		switch e := &s.EntriesAfterHeading()[i]; {
@@ -245,6 +259,7 @@ func (w *writer) omitsItemNumbers() bool {
 		unwritten := len(w.M.EntryOrderInSection(meeting.ItemSection(it.ID))) == 0
 		notRead := (w.forReading || w.isPassedProposal(it)) && len(it.Spans) > 0 && w.hasNothingRecorded(it)
 		noNominations := it.Part == meeting.Nomination && it.State() == meeting.ItemPending // as after a postponement
+		noNominations = noNominations && !w.lostItsElections(it)
 		return unwritten && (notRead || noNominations || w.M.IsWaiting(it))
 	}
 	first := slices.IndexFunc(w.M.Items, isOmitted)

@@ -19,7 +19,7 @@ import (
 // that was running when they closed. It returns "" if no item for nominations
 // has begun.
 func (w *writer) itemForNominations(t *meeting.Title) meeting.ID {
-	item := w.itemAbout(meeting.Nomination)
+	item := w.itemAboutElection(meeting.Nomination, t)
 	if item != "" && t.ClosedIn != "" && !w.M.ItemFirstStartTime(w.M.Item(item)).IsZero() {
 		return t.ClosedIn
 	}
@@ -32,8 +32,12 @@ func (w *writer) itemForNominations(t *meeting.Title) meeting.ID {
 func (w *writer) minutesEntriesForNominations(item meeting.ID) (entries []Entry) {
 	var last time.Time
 	for _, t := range w.M.Titles {
-		listedAtVote := item == "" && w.votes.FirstRound(t) != nil
-		if w.itemForNominations(t) != item || listedAtVote {
+		under := w.itemForNominations(t)
+		listedAtVote := under == "" && w.votes.FirstRound(t) != nil
+		if under == "" && w.M.StoresPlan() { // until the vote opens
+			under = w.itemAboutElection(meeting.Balloting, t)
+		}
+		if under != item || listedAtVote {
 			continue
 		}
 		source := entrySource{at: cmp.Or(w.nominationTime(t, item), last)}
@@ -98,11 +102,14 @@ func (w *writer) writeNominees(t *meeting.Title) {
 // come with the meeting type.
 func (w *writer) writeUnfilledOffices(item meeting.ID) {
 	announced := w.M.Heads != nil // announced heads are not elected
-	if w.M.Phase() != meeting.Ended || announced || item != w.itemAbout(meeting.Balloting) {
+	if w.M.Phase() != meeting.Ended || announced {
 		return
 	}
 	var offices []string
 	for _, t := range w.M.Titles {
+		if item != w.itemAboutElection(meeting.Balloting, t) {
+			continue
+		}
 		untouched := len(t.Course) == 0 && len(w.M.Candidates(t)) == 0
 		if t.Office == meeting.Award || w.M.LastRound(t) != nil || untouched || w.M.Vacancy(t) != nil {
 			continue
@@ -430,7 +437,7 @@ func (w *writer) WriteCandidatesBeforeVote(r *meeting.Round) {
 		// nobody was nominated, and the table names them all
 		return
 	}
-	hasNominationItem := w.itemAbout(meeting.Nomination) != ""
+	hasNominationItem := w.itemAboutElection(meeting.Nomination, t) != ""
 	if !hasNominationItem {
 		w.writeRegistrations(t)
 	}

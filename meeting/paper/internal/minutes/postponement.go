@@ -37,7 +37,7 @@ func (w *writer) postponementSentences(p *meeting.Postponement) string {
 	switch {
 	case len(names) == 1:
 		s = w.Localise(lang.Text{"Cuộc bầu cử (%s) được hoãn lại.", "The election (%s) was postponed."}, names[0])
-	case len(names) == len(w.M.Titles) && !w.M.HasClosedSession(): // the public view may lack an election
+	case len(names) == len(w.M.TitlesInUse()) && !w.M.HasClosedSession(): // the public view may lack an election
 		s = w.Localise(lang.Text{"Việc bầu cử được hoãn lại.", "The elections were postponed."})
 	default:
 		s = w.Localise(lang.Text{"Các cuộc bầu cử (%s) được hoãn lại.", "The elections (%s) were postponed."},

@@ -88,3 +88,11 @@ func (w *writer) itemAbout(part meeting.Part) meeting.ID {
 	}
 	return w.itemsByType[part]
 }
+
+// itemAboutElection is like itemAbout for [meeting.Meeting.ItemAboutElection].
+func (w *writer) itemAboutElection(part meeting.Part, t *meeting.Title) meeting.ID {
+	if w.itemAbout(part) == "" {
+		return ""
+	}
+	return w.M.ItemAboutElection(part, t)
+}

@@ -19,7 +19,7 @@ func Cue(m *meeting.Meeting, next meeting.Due) string {
 	case m.IsEnteredAfterMeeting(), next.Duty == meeting.InviteSpeaker && w.NamesChair(next.Speech.Speaker):
 		return ""
 	case next.Item != nil:
-		return w.cueForItem(next.Item, m.Proposed(next.Item))
+		return w.cueForItem(w.byType(next.Item)[0], m.Proposed(next.Item))
 	case next.Duty == meeting.InviteSpeaker:
 		nextSpeaker := ""
 		for _, s := range m.Speeches {
@@ -35,6 +35,23 @@ func Cue(m *meeting.Meeting, next meeting.Due) string {
 		return w.Phrase("chair.closing")
 	}
 	return ""
+}
+
+// byType returns the item once for each type of business that it has, with that type as its
+// Part. The chair introduces each of them.
+func (w *writer) byType(it *meeting.Item) (items []*meeting.Item) {
+	if w.M.Item(it.ID) == nil { // it only stands for its type
+		return []*meeting.Item{it}
+	}
+	for _, part := range w.M.ItemParts(it) {
+		typed := it
+		if part != it.Part {
+			typed = new(*it)
+			typed.Part = part
+		}
+		items = append(items, typed)
+	}
+	return items
 }
 
 // cueForItem returns the words with which the chair opens an agenda

@@ -34,7 +34,11 @@ func RunSheet(m *meeting.Meeting) []document.Document {
 		if s.from.IsZero() {
 			w.WriteItalic(w.SkippedItemSentence(s.item))
 		} else if !m.IsOnlyHeadingForSubItems(s.item) {
-			w.writePassage(s.item, standardMotion(m, s.item, types))
+			motion := standardMotion(m, s.item, types)
+			for _, typed := range w.byType(s.item) {
+				w.writePassage(typed, motion)
+				motion = ""
+			}
 		}
 	}
 	timetable, _ := w.agendaTable(true)
@@ -79,7 +83,7 @@ func (w *writer) runSheetData(slots []timeSlot, types []meeting.Template) docume
 	for i, s := range slots {
 		row := []string{
 			s.item.ShownNumber(), w.formatTimeSlot(s), itemNameForAgendaTable(s.item), name.Normalize(m.LeadOf(s.item)),
-			"", w.cueForItem(s.item, standardMotion(m, s.item, types)), "",
+			"", w.cueForItem(w.byType(s.item)[0], standardMotion(m, s.item, types)), "",
 		}
 		if m.IsOnlyHeadingForSubItems(s.item) {
 			row[5] = ""
@@ -113,7 +117,7 @@ func standardMotion(m *meeting.Meeting, it *meeting.Item, types []meeting.Templa
 	}
 	hasItem := func(t meeting.Template) bool { return slices.ContainsFunc(t.Items, hasName) }
 	isProvided := m.Footing(meeting.DefaultAgenda, it.ID) == meeting.OnlyProposed || slices.ContainsFunc(types, hasItem)
-	if !isProvided && it.Motion() == "" && it.Part != meeting.Scores {
+	if !isProvided && it.Motion() == "" && !m.ItemHas(it, meeting.Scores) {
 		return ""
 	}
 	unvoted := *m // the script keeps a motion that has been put

@@ -59,10 +59,10 @@ func (w *writer) writeIntroduction(it *meeting.Item, part meeting.Part) {
 		w.writeReportIntroduction(it)
 	case part == meeting.Discussion && w.followsReport(it):
 		w.writeLine(lang.Text{"Mời các đơn vị thảo luận, góp ý cho báo cáo.", "The report is open for discussion."})
-	case part == meeting.Nomination && w.coversAllElections(it):
-		w.writeCallsForNominations()
-	case part == meeting.Balloting && w.coversAllElections(it):
-		w.writeCallsToVote()
+	case part == meeting.Nomination && w.electionsUnder(it) != nil:
+		w.writeCallsForNominations(w.electionsUnder(it)...)
+	case part == meeting.Balloting && w.electionsUnder(it) != nil:
+		w.writeCallsToVote(w.electionsUnder(it))
 	case it.Part == meeting.NewHeads && part == meeting.Other: // prepared names are never printed
 		w.writeLine(lang.Text{
 			"Tôi xin công bố %s, %s năm %d: %s Xin chúc mừng!", "The %s and %s for %d are: %s Congratulations!",
@@ -142,16 +142,19 @@ func (w *writer) followsReport(it *meeting.Item) bool {
 	return at > 0 && w.M.Items[at-1].Part == meeting.Report
 }
 
-// coversAllElections reports whether the meeting has elections or awards, and no other
-// agenda item of the same type as it that could deal with some of them.
-func (w *writer) coversAllElections(it *meeting.Item) bool {
-	isAlike := func(x *meeting.Item) bool { return x != it && x.Part == it.Part && !x.Skipped }
-	return len(w.M.Titles) > 0 && !slices.ContainsFunc(w.M.Items, isAlike)
+// electionsUnder returns the elections and awards that have business of the item's type under it.
+func (w *writer) electionsUnder(it *meeting.Item) (titles []*meeting.Title) {
+	for _, p := range w.M.BusinessUnder(it) {
+		if p.Part == it.Part && p.Title != "" {
+			titles = append(titles, w.M.Title(p.Title))
+		}
+	}
+	return titles
 }
 
 // writeCallsForNominations opens and closes each list that is not drawn from another vote.
-func (w *writer) writeCallsForNominations() {
-	for _, t := range w.M.Titles {
+func (w *writer) writeCallsForNominations(titles ...*meeting.Title) {
+	for _, t := range titles {
 		if t.From != "" {
 			continue
 		}
@@ -166,9 +169,14 @@ func (w *writer) writeCallsForNominations() {
 	}
 }
 
-// writeCallsToVote opens the vote on each election or award, and asks for any count.
-func (w *writer) writeCallsToVote() {
-	for _, t := range w.M.Titles {
+// writeCallsToVote opens the vote on each election or award, and asks for any count. It
+// first calls for nominations that have no row of their own.
+func (w *writer) writeCallsToVote(titles []*meeting.Title) {
+	for _, t := range titles {
+		nominates := func(p meeting.Placement) bool { return p.Part == meeting.Nomination && p.Title == t.ID }
+		if !slices.ContainsFunc(w.M.Plan(), nominates) {
+			w.writeCallsForNominations(t)
+		}
 		w.writeLine(lang.Text{"Mời các đơn vị %s %s.", "We now come to the %s for %s."},
 			terms.NounForVotingMethod(t.Rule.Method), w.contestName(t))
 		if !t.Rule.Method.Secret() {

@@ -37,12 +37,12 @@ type ballotPaper struct {
 // meeting has closed, it returns one for each round that was held.
 func ballotPapersOf(m *meeting.Meeting) []ballotPaper {
 	var out []ballotPaper
-	for _, t := range m.Titles {
+	for _, t := range m.TitlesInUse() {
 		if m.Phase() == meeting.Ended {
 			out = append(out, ballotPapersOfPastRounds(m, t)...)
 			continue
 		}
-		setAside := m.LastRound(t) == nil && (m.IsPostponed(t) || m.Vacancy(t) != nil || skipsAllVoting(m))
+		setAside := m.LastRound(t) == nil && m.IsPostponedOrSkipped(t)
 		if s, secret := currentBallotPaper(m, t); secret && !setAside {
 			out = append(out, s)
 		}
@@ -397,11 +397,4 @@ func (s ballotPaper) candidateGroups() []meeting.NomineeGroup {
 		return nil
 	}
 	return s.title.GroupsOf(s.names)
-}
-
-// skipsAllVoting reports whether m has agenda items for voting, and all were skipped.
-func skipsAllVoting(m *meeting.Meeting) bool {
-	isOther := func(it *meeting.Item) bool { return it.Part != meeting.Balloting }
-	voting := slices.DeleteFunc(slices.Clone(m.Items), isOther)
-	return len(voting) > 0 && !slices.ContainsFunc(voting, func(it *meeting.Item) bool { return !it.Skipped })
 }

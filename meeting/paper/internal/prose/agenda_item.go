@@ -5,13 +5,19 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 )
 
-// SkippedItemSentence returns the sentence that says the item was not taken, and
-// why.
+// SkippedItemSentence returns the sentence that says the item was not taken or was
+// postponed, and why.
 func (w *Writer) SkippedItemSentence(it *meeting.Item) string {
-	if reason := ReasonClause(it.Reason); reason != "" {
+	switch reason := ReasonClause(it.Reason); {
+	case it.Disposal == meeting.ItemPostponed && reason != "":
+		return w.Localise(lang.Text{"Nội dung này được hoãn lại. Lý do: %s.", "The item was postponed: %s."}, reason)
+	case it.Disposal == meeting.ItemPostponed:
+		return w.Localise(lang.Text{"Nội dung này được hoãn lại.", "The item was postponed."})
+	case reason != "":
 		return w.Phrase("minutes.skipped-why", "lý do", reason)
 	}
 	return w.Phrase("minutes.skipped")

@@ -138,7 +138,8 @@ func (d *Draft) GoToEndOf(item meeting.ID) {
 	begun := d.Last(func(e meeting.Entry) bool { return Is[meeting.ItemBegun](e) && FieldID(e.Body, "Item") == item })
 	d.GoToEnd()
 	for i := d.end() - 1; begun >= 0 && i > begun; i-- {
-		if Is[meeting.ItemBegun](d.Entries[i]) || Is[meeting.ItemFinished](d.Entries[i]) {
+		aside, _ := d.Entries[i].Body.(meeting.ItemSetAside)
+		if Is[meeting.ItemBegun](d.Entries[i]) || Is[meeting.ItemFinished](d.Entries[i]) || aside.Item == item {
 			d.GoBefore(i)
 		}
 	}

@@ -91,6 +91,9 @@ func (d *Draft) Append(text string) error {
 	d.lines = rows[len(rows)-1].number
 	link(d.rows, looseDistance) // the new rows may continue an earlier list
 	d.nestNewItems()
+	if len(d.rows) == len(rows) {
+		leaveOutPreamble(rows)
+	}
 	doubtDurations(rows)
 	return nil
 }

@@ -27,7 +27,7 @@ type itemInput struct {
 func itemForm(
 	c *ui.Context, title lang.Text, initial itemInput, afterSave request.Request,
 	toPayloads func(itemInput) []meeting.Body,
-) dialog.Dialog {
+) *dialog.Form {
 	label := ui.ParsedQuestion(text.ItemLabel, initial.label, c.T(text.ItemLabelHint),
 		func(answers *itemInput, s string) error {
 			if utf8.RuneCountInString(s) > meeting.MaxLabel {
@@ -48,8 +48,8 @@ func itemForm(
 				return err
 			}),
 		label,
-		ui.ChoiceQuestion(text.ItemPart, c.T(text.ItemPartHint), selectableParts(c, initial.Part), initial.Part,
-			func(p meeting.Part) string { return c.T(p.Name()) }, func(answers *itemInput, p meeting.Part) {
+		ui.ChoiceQuestion(text.ItemPart, c.T(text.ItemPartHint), selectableParts(initial.Part), initial.Part,
+			func(p meeting.Part) string { return c.T(ownType(p).Name()) }, func(answers *itemInput, p meeting.Part) {
 				answers.Part = p
 			}),
 	}
@@ -64,6 +64,10 @@ func editItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 	return itemForm(c, text.ItemEdit, opened, nil, func(x itemInput) (bodies []meeting.Body) {
 		if x.NewItem != opened.NewItem {
 			bodies = append(bodies, meeting.ItemChanged{NewItem: x.NewItem})
+		}
+		isRetyped := x.Name != opened.Name || x.Part != opened.Part
+		if isRetyped && c.Meeting.Phase() != meeting.Ended && len(c.Meeting.BusinessUnder(it)) > 0 {
+			bodies = withPlacements(c.Meeting, bodies)
 		}
 		if current := c.Meeting.Item(it.ID); current != nil && x.label != opened.label {
 			relabelled := c.Meeting.RelabelItem(current, x.label)
@@ -93,8 +97,14 @@ func (a *Screen) actionToInsertAgendaItem(c *ui.Context, selected *meeting.Item)
 		if selected == nil {
 			return insertItemForm(c, text.ItemInsert, id, "", 1, selectNew)
 		}
-		return insertItemForm(c, text.ItemInsert, id, itemToInsertAfter(c.Meeting, selected).ID, selected.Level,
+		form := insertItemForm(c, text.ItemInsert, id, itemToInsertAfter(c.Meeting, selected).ID, selected.Level,
 			selectNew)
+		if c.Meeting.HasOpenAgenda() {
+			return form
+		}
+		addBusiness := ui.BuildDialog(func() dialog.Dialog { return businessPicker(c, selected) })
+		return form.WithAlternative("f6", addBusiness).WithCommand("f6", text.BusinessAdd).
+			WithSubject(c.T(text.BusinessAddHint))
 	}).AsStep(meeting.Due{Duty: meeting.PlanItem})
 }
 
@@ -137,10 +147,15 @@ func itemToInsertAfter(m *meeting.Meeting, selected *meeting.Item) *meeting.Item
 // be nil, is handled once the new item is saved.
 func insertItemForm(
 	c *ui.Context, title lang.Text, id, previousID meeting.ID, level int, afterSave request.Request,
-) dialog.Dialog {
+) *dialog.Form {
 	n := meeting.NewItem{ID: id, Part: meeting.Other, Minutes: agendatext.DefaultMinutes}
 	return itemForm(c, title, itemInput{NewItem: n}, afterSave, func(x itemInput) []meeting.Body {
-		return itemInsertionPayloads(c.Meeting, x, c.Meeting.Item(previousID), level)
+		m := c.Meeting
+		bodies := itemInsertionPayloads(m, x, m.Item(previousID), level)
+		if rows := m.GuessBusiness(x.NewItem); len(rows) > 0 && !m.HasOpenAgenda() && m.Phase() != meeting.Ended {
+			return withPlacements(m, bodies, rows...)
+		}
+		return bodies
 	})
 }
 
@@ -162,4 +177,30 @@ func itemInsertionPayloads(m *meeting.Meeting, item itemInput, previous *meeting
 		meeting.OutlineItem{Item: item.ID, Level: level, Label: item.label})
 	outline.With = true
 	return []meeting.Body{bodies[0], outline}
+}
+
+// withPlacements returns bodies, followed by any payload that is needed to place rows and
+// to keep all other business where it is.
+func withPlacements(m *meeting.Meeting, bodies []meeting.Body, rows ...meeting.Placement) []meeting.Body {
+	if m.StoresPlan() && len(rows) == 0 {
+		return bodies
+	}
+	placed := m.EventToPlace(rows...)
+	placed.With = true
+	return append(bodies, placed)
+}
+
+// ownType returns the type to show for an item. The rows under the item show its business.
+func ownType(p meeting.Part) meeting.Part {
+	if p.IsBusiness() {
+		return meeting.Other
+	}
+	return p
+}
+
+// selectableParts returns the types to offer for an agenda item that has the type current.
+func selectableParts(current meeting.Part) []meeting.Part {
+	parts := slices.DeleteFunc(meeting.Parts(), meeting.Part.IsBusiness)
+	parts[slices.Index(parts, ownType(current))] = current
+	return parts
 }

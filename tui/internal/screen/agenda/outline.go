@@ -13,15 +13,12 @@ import (
 
 // actionsToRearrangeAgenda returns the actions that move an agenda item
 // or change its nesting level, together with its sub-items. It includes the
-// actions that change the numbering of the agenda, or restore its elections.
+// actions that change the numbering of the agenda.
 func actionsToRearrangeAgenda(c *ui.Context, it *meeting.Item) []ui.Action {
 	m := c.Meeting
 	siblings := m.SubItems(m.Parent(it))
-	arrow := func(direction string, name lang.Text, b meeting.Body) ui.Action {
-		return c.RecordAction([]string{"ctrl+" + direction, "shift+" + direction}, name, b)
-	}
 	move := func(direction string, name lang.Text, b meeting.Body, edge *meeting.Item) ui.Action {
-		action := arrow(direction, name, b)
+		action := arrowAction(c, direction, name, b)
 		switch {
 		case it == edge && it.Level > 1:
 			action.DisabledReason = ui.FixedReason(text.ErrSubItemEdge)
@@ -33,10 +30,15 @@ func actionsToRearrangeAgenda(c *ui.Context, it *meeting.Item) []ui.Action {
 	return append([]ui.Action{
 		move("up", text.MoveUp, m.EventToMoveItemUp(it), siblings[0]),
 		move("down", text.MoveDown, m.EventToMoveItemDown(it), siblings[len(siblings)-1]),
-		arrow("right", text.ItemIndent, m.IndentItem(it)),
-		arrow("left", text.ItemOutdent, m.OutdentItem(it)),
+		arrowAction(c, "right", text.ItemIndent, m.IndentItem(it)),
+		arrowAction(c, "left", text.ItemOutdent, m.OutdentItem(it)),
 		addSubItemAction(c, it),
-	}, slices.Concat(numberingActions(c), restoreElectionsActions(c))...)
+	}, numberingActions(c)...)
+}
+
+// arrowAction returns the action that records b if Ctrl or Shift is pressed with an arrow key.
+func arrowAction(c *ui.Context, direction string, name lang.Text, b meeting.Body) ui.Action {
+	return c.RecordAction([]string{"ctrl+" + direction, "shift+" + direction}, name, b)
 }
 
 // numberingActions returns the menu actions that switch the

@@ -25,9 +25,14 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 	if len(c.Meeting.Items) == 0 {
 		return c.EmptyPage(p, text.AgendaNone)
 	}
-	it := c.Meeting.Items[a.cursor.Index]
-	p.List, p.RowName, p.Detail = itemTable(c, a.cursor.Index), it.Name, a.itemDetail(c, it)
-	p.Subject = it.ID
+	r := a.selected(c.Meeting)
+	p.List, p.RowName = itemTable(c, a.cursor.Index), r.name(c)
+	p.Subject = cmp.Or(r.business.Title, ui.OrZero(r.item).ID)
+	if r.isItem() {
+		p.Detail = a.itemDetail(c, r.item)
+	} else {
+		p.Detail = r.detail(c)
+	}
 	return p
 }
 
@@ -36,8 +41,14 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 func itemTable(c *ui.Context, cursor int) widget.Table {
 	m := c.Meeting
 	numberColumn, next := ui.NumberColumn(0), nextItemStart(c)
-	rows := make([]widget.Row, len(m.Items))
-	for i, it := range m.Items {
+	all := rowsOf(m)
+	rows := make([]widget.Row, len(all))
+	for i, r := range all {
+		it := r.item
+		if !r.isItem() {
+			rows[i] = widget.Row{Cells: []string{"", "", r.line(c), "", "", ""}, Dim: it != nil && rows[i-1].Dim}
+			continue
+		}
 		start := ""
 		switch began := m.EarliestStartOfItemOrSubItems(it); {
 		case !began.IsZero():
@@ -162,9 +173,9 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	for _, s := range it.Spans {
 		facts = append(facts, formatSpan(c, s))
 	}
-	facts = append(facts, c.T(text.ItemPart)+": "+c.T(it.Part.Name()))
+	facts = append(facts, c.T(text.ItemPart)+": "+c.T(ownType(it.Part).Name()))
 	if it.Skipped {
-		remarks = append(remarks, c.T(text.SkippedBecause, it.Reason))
+		remarks = append(remarks, paper.SkippedItemSentence(c.Meeting, it))
 	}
 	if c.Meeting.IsOmittedFromMinutes(it) {
 		remarks = append(remarks, c.T(text.ItemLeftOut))

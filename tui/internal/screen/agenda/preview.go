@@ -1,13 +1,16 @@
 package agenda
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/ledger/disclosure"
 	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -23,13 +26,14 @@ type preview struct {
 	sheetview.Roles
 
 	draft   agendatext.Draft
-	known   []*meeting.Item // the agenda so far, whose items may keep their types
-	dropped lang.Text       // a sentence about what was lost in reading a file
+	meeting *meeting.Meeting // whose agenda is replaced; empty while its type is unknown
+	dropped lang.Text        // a sentence about what was lost in reading a file
 	accept  AcceptFunc
 
 	lines  []agendatext.Line
 	agenda agendatext.Agenda // the items that lines make
 	types  []meeting.Part    // the type of each item
+	after  *meeting.Meeting  // the meeting with that agenda; nil if it cannot be built
 	err    error             // why the agenda cannot be accepted
 }
 
@@ -44,23 +48,23 @@ type AcceptFunc func(agendatext.Agenda) (request.Request, error)
 // offers to replace the agenda with it. It returns an error if the text is
 // empty or too long.
 func PreviewPastedAgenda(c *ui.Context, pasted string) (dialog.Dialog, error) {
-	p := &preview{known: c.Meeting.Items, accept: replaceAgendaFunc(c)}
+	p := &preview{meeting: c.Meeting, accept: replaceAgendaFunc(c)}
 	return p, p.appendText(pasted)
 }
 
 // PreviewOpener returns a callback that parses text as an agenda and
 // opens a dialog to preview it. The dialog calls accept if the user accepts the
-// agenda. known holds the items that it will replace, and may be nil.
-func PreviewOpener(known []*meeting.Item, accept AcceptFunc) ui.ReadTextFile {
+// agenda. m is the meeting that gets the agenda, or nil if it has yet to be chosen.
+func PreviewOpener(m *meeting.Meeting, accept AcceptFunc) ui.ReadTextFile {
 	return func(content string, dropped lang.Text) (request.Request, error) {
-		p := &preview{known: known, accept: accept, dropped: dropped}
+		p := &preview{meeting: cmp.Or(m, &meeting.Meeting{}), accept: accept, dropped: dropped}
 		return ui.OpenDialog{Dialog: p}, p.appendText(content)
 	}
 }
 
 // ReplacementOpener returns the [PreviewOpener] that replaces the agenda of the open meeting.
 func ReplacementOpener(c *ui.Context) ui.ReadTextFile {
-	return PreviewOpener(c.Meeting.Items, replaceAgendaFunc(c))
+	return PreviewOpener(c.Meeting, replaceAgendaFunc(c))
 }
 
 // appendText adds the lines of content to the preview. The cursor moves to the
@@ -90,11 +94,31 @@ func (p *preview) refresh() {
 	for i, old := range p.knownItems() {
 		_, p.types[i] = itemIDAndType(p.agenda.Items[i].Name, old, func() meeting.ID { return "" })
 	}
+	p.after = nil
+	if p.err == nil && p.meeting.Head().Seq > 0 {
+		ids := 0
+		bodies, _ := PayloadsToReplaceAgenda(p.meeting, p.agenda, func() meeting.ID {
+			ids++
+			return meeting.ID("preview-" + strconv.Itoa(ids))
+		})
+		p.after = withEvents(p.meeting, bodies)
+	}
+}
+
+// withEvents returns a copy of m that has recorded the bodies, or nil if it refuses them.
+func withEvents(m *meeting.Meeting, bodies []meeting.Body) *meeting.Meeting {
+	steps, err := m.NextSteps(bodies, m.Head().At, meeting.SecretarySeat)
+	if err != nil {
+		return nil
+	}
+	after, _ := disclosure.Preview(m, steps...) // the steps have been checked
+	return after
 }
 
 // knownItems returns the existing item that each item replaces, or nil for a new one.
 func (p *preview) knownItems() []*meeting.Item {
-	return matchToExistingItems(ui.Labels(p.agenda.Items, func(it agendatext.Item) string { return it.Name }), p.known)
+	names := ui.Labels(p.agenda.Items, func(it agendatext.Item) string { return it.Name })
+	return matchToExistingItems(names, p.meeting.Items)
 }
 
 // restoreLevels moves each item to the level of the item that it replaces, if plain
@@ -102,7 +126,7 @@ func (p *preview) knownItems() []*meeting.Item {
 func (p *preview) restoreLevels(start int) {
 	for i, old := range p.knownItems() {
 		it := p.agenda.Items[i]
-		if old != nil && it.Line >= start && hasLostLevel(it.AgendaLine, old, p.known) {
+		if old != nil && it.Line >= start && hasLostLevel(it.AgendaLine, old, p.meeting.Items) {
 			p.draft.SetLevel(it.Line, it.Line, old.Level)
 		}
 	}
@@ -191,7 +215,7 @@ func replaceAgendaFunc(c *ui.Context) AcceptFunc {
 		if len(bodies) == 0 { // the agenda is already as pasted
 			return ui.SaveDraft{Key: ui.AgendaDraftKey}, nil
 		}
-		report := request.Batch{removedElectionsNotice(c, bodies), ui.WithContext(ui.WarnOfPublicItems)}
+		report := ui.WithContext(ui.WarnOfPublicItems)
 		record, err := requestToSaveEventsIfValid(c, bodies, ui.AgendaDraftKey, report)
 		if err != nil {
 			return nil, err
@@ -205,8 +229,8 @@ func replaceAgendaFunc(c *ui.Context) AcceptFunc {
 // removed.
 //
 // The new agenda may have paragraphs below an item. They become the item's text
-// in the minutes, unless the secretary has already typed some. The meeting type's
-// unused elections go with its agenda.
+// in the minutes, unless the secretary has already typed some. The business of the new
+// items is guessed from their names.
 func PayloadsToReplaceAgenda(
 	m *meeting.Meeting, agenda agendatext.Agenda, newID func() meeting.ID,
 ) (bodies []meeting.Body, dropped []*meeting.Item) {
@@ -220,8 +244,8 @@ func PayloadsToReplaceAgenda(
 	}
 	assignItemIDsAndTypes(items, outline, m.Items, newID)
 	bodies = m.AgendaReplacementPayloads(items, outline)
-	if unused := m.UnusedElections(items); len(bodies) > 0 && len(unused.Titles) > 0 {
-		bodies = append(bodies, unused)
+	if len(bodies) > 0 && !m.HasOpenAgenda() {
+		bodies = append(bodies, meeting.BusinessPlaced{Rows: m.GuessPlan(items, outline), Replace: true, With: true})
 	}
 	for i, it := range agenda.Items {
 		if old := m.Item(items[i].ID); len(it.Text) > 0 && (old == nil || !m.HasTypedText(old)) {

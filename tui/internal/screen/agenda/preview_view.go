@@ -30,7 +30,7 @@ func (p *preview) View(f widget.Frame) (string, *tea.Cursor) {
 	sheet := p.Sheet(f, len(p.lines))
 	sheet.Title, sheet.Notes = f.T(text.AgendaPasteTitle), []string{f.T(text.AgendaPasteHint)}
 	sheet.Footer = p.Footer(f, p.describe(f, p.Cursor), sheetview.Summary{
-		Counts: text.AgendaTally(f, p.lines), Warning: p.dropped[f.Lang], Err: p.err, Hints: text.AgendaRoleHints,
+		Counts: text.AgendaTally(f, p.lines), Warning: p.warning(f), Err: p.err, Hints: text.AgendaRoleHints,
 	})
 	var columns []previewColumn
 	for _, c := range p.columns(f) {
@@ -46,8 +46,54 @@ func (p *preview) View(f widget.Frame) (string, *tea.Cursor) {
 		sheet.AddColumn(f, c.label, width)
 		columns = append(columns, c)
 	}
-	sheet.Row = func(index int) (int, []sheetview.Cell) { return p.lines[index].Number, p.cells(f, index, columns) }
+	rows := p.rows()
+	sheet.Len, sheet.Cursor = len(rows), slices.Index(rows, previewRow{line: p.Cursor})
+	sheet.Row = func(index int) (int, []sheetview.Cell) {
+		r := rows[index]
+		if r.business.Part != "" {
+			return 0, p.businessCells(f, r)
+		}
+		return p.lines[r.line].Number, p.cells(f, r.line, columns)
+	}
 	return sheet.Draw(f), nil
+}
+
+// A previewRow is a line of the agenda, or a piece of business under that line.
+type previewRow struct {
+	line     int
+	business meeting.Placement
+}
+
+// rows returns each line, followed by the business that its item will have.
+func (p *preview) rows() (rows []previewRow) {
+	var plan []meeting.Placement
+	if p.after != nil {
+		plan = p.after.Plan()
+	}
+	for i, line := range p.lines {
+		rows = append(rows, previewRow{line: i})
+		for line.Role == agendatext.AsItem && len(plan) > 0 && plan[0].Item == p.after.Items[p.itemAt(i)].ID {
+			rows, plan = append(rows, previewRow{i, plan[0]}), plan[1:]
+		}
+	}
+	return rows
+}
+
+func (p *preview) businessCells(f widget.Frame, r previewRow) []sheetview.Cell {
+	style, indent := f.Theme.Dim, strings.Repeat("  ", p.lines[r.line].Level)
+	if r.business.Offer != "" {
+		style = f.Theme.Warn
+	}
+	return []sheetview.Cell{{Style: style}, {Text: indent + BusinessLine(f, p.after, r.business), Style: style}}
+}
+
+// warning returns the sentences about what was lost in reading a file, and about business that
+// will have no item. It returns "" if there are none.
+func (p *preview) warning(f widget.Frame) string {
+	if p.after == nil || p.after.Unplaced() == nil {
+		return p.dropped[f.Lang]
+	}
+	return strings.TrimSpace(p.dropped[f.Lang] + " ! " + f.T(text.DueUnplaced, UnplacedNames(f, p.after)))
 }
 
 // columns returns the columns that can follow the text of the items.
@@ -73,7 +119,7 @@ func (p *preview) columns(f widget.Frame) []previewColumn {
 
 // typeName returns the type of the item with the given index, or "" for an ordinary item.
 func (p *preview) typeName(f widget.Frame, item int) string {
-	if p.types[item] == meeting.Other {
+	if ownType(p.types[item]) == meeting.Other {
 		return ""
 	}
 	return f.T(p.types[item].Name())

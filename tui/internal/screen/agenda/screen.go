@@ -1,9 +1,8 @@
 package agenda
 
 import (
+	"cmp"
 	"slices"
-
-	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
 	"thuky/tui/internal/screen/motions"
@@ -14,8 +13,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// Screen is the agenda screen. It shows the running item, the items to come and
-// any delay.
+// Screen is the agenda screen. It shows the items, the business under each, and any delay.
 type Screen struct{ cursor ui.Cursor }
 
 var _ ui.Seeker = (*Screen)(nil)
@@ -23,15 +21,35 @@ var _ ui.Seeker = (*Screen)(nil)
 // SelectCurrent moves the cursor to the running item, or to the next one if
 // none is running.
 func (a *Screen) SelectCurrent(m *meeting.Meeting) {
-	it := m.RunningItem()
-	if it == nil {
-		it = m.NextItem()
+	if it := cmp.Or(m.RunningItem(), m.NextItem()); it != nil {
+		a.Seek(m, meeting.Finding{ID: it.ID})
 	}
-	for i, x := range m.Items {
-		if x == it {
-			a.cursor.Index = i
-		}
+}
+
+// SelectUnplaced moves the cursor to the heading of the business that has no item.
+func (a *Screen) SelectUnplaced(m *meeting.Meeting) { a.Seek(m, meeting.Finding{ID: row{}.id()}) }
+
+// selected returns the row under the cursor. It is zero if the agenda is empty.
+func (a *Screen) selected(m *meeting.Meeting) row {
+	rows := rowsOf(m)
+	if len(rows) == 0 {
+		return row{}
 	}
+	return rows[min(a.cursor.Index, len(rows)-1)]
+}
+
+// SelectedItem returns the item of the selected row. If that row has none, it returns the
+// running item or else the last. It returns nil if the agenda is empty.
+func (a *Screen) SelectedItem(m *meeting.Meeting) *meeting.Item {
+	if len(m.Items) == 0 {
+		return nil
+	}
+	return cmp.Or(a.selected(m).item, m.RunningItem(), m.Items[len(m.Items)-1])
+}
+
+// SelectedElection returns the election or award of the selected row, or "" if it has none.
+func (a *Screen) SelectedElection(c *ui.Context) meeting.ID {
+	return a.selected(c.Meeting).business.Title
 }
 
 // IsOnCurrent reports whether [Screen.SelectCurrent] would leave the cursor
@@ -44,43 +62,73 @@ func (a *Screen) IsOnCurrent(m *meeting.Meeting) bool {
 
 // Seek moves the cursor to the item of the search result f.
 func (a *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
-	ui.SeekID(&a.cursor, m.Items, func(it *meeting.Item) meeting.ID { return it.ID }, f.ID)
+	ui.SeekID(&a.cursor, rowsOf(m), row.id, f.ID)
 }
 
-// Refresh keeps the cursor on the same agenda item after the meeting has
+// Refresh keeps the cursor on the same row after the meeting has
 // changed.
 func (a *Screen) Refresh(c *ui.Context) {
-	a.cursor.Sync(len(c.Meeting.Items), func(i int) meeting.ID { return itemID(c, i) })
+	rows := rowsOf(c.Meeting)
+	a.cursor.Sync(len(rows), func(i int) meeting.ID { return rows[i].id() })
 }
 
-func itemID(c *ui.Context, i int) meeting.ID { return c.Meeting.Items[i].ID }
-
-// Actions returns the actions for the agenda and the selected item.
+// Actions returns the actions for the agenda and the selected row.
 func (a *Screen) Actions(c *ui.Context) []ui.Action {
-	moves := a.cursor.MoveActions(c, len(c.Meeting.Items))
+	general := a.cursor.MoveActions(c, len(rowsOf(c.Meeting)))
 	planned := c.Meeting.Phase() == meeting.Planned
 	if planned {
-		moves = append(moves, ui.FileShortcut(ui.AgendaFile, text.AgendaImport))
+		general = append(general, ui.FileShortcut(ui.AgendaFile, text.AgendaImport))
 	}
 	if len(c.Meeting.Items) == 0 {
-		return append([]ui.Action{a.actionToInsertAgendaItem(c, nil)}, moves...)
+		return append([]ui.Action{a.actionToInsertAgendaItem(c, nil)}, general...)
 	}
 	if planned && c.Draft(ui.AgendaDraftKey) != "" {
-		moves = append(moves, ui.Action{Name: text.AgendaResume, Do: func() request.Request { return Review(c) }})
+		general = append(general, ui.Action{Name: text.AgendaResume, Do: func() request.Request { return Review(c) }})
 	}
-	it := c.Meeting.Items[a.cursor.Index]
-	moves = append(moves, motions.SubmissionActions(c, it)...)
+	own := rowActions(c, a.selected(c.Meeting))
+	forItem := withoutKeysOf(own, a.itemActions(c, a.SelectedItem(c.Meeting)))
+	if a.selected(c.Meeting).item == nil {
+		forItem = []ui.Action{a.actionToInsertAgendaItem(c, a.SelectedItem(c.Meeting))}
+	}
+	return slices.Concat(own, forItem, RemoveUnusedActions(c), general)
+}
+
+// rowActions returns the actions for a row that is not an item.
+func rowActions(c *ui.Context, r row) []ui.Action {
+	switch {
+	case r.isItem():
+		return nil
+	case !r.isBusiness():
+		return RemoveUnusedActions(c, "delete")
+	case r.item == nil:
+		return businessActions(c, r.business)
+	}
+	return append(businessActions(c, r.business), addBusinessAction(c, r.item, "+"))
+}
+
+// withoutKeysOf returns actions without the keys that others have taken.
+func withoutKeysOf(others, actions []ui.Action) []ui.Action {
+	isTaken := func(key string) bool { _, found := ui.FindAction(others, key); return found }
+	for i := range actions {
+		actions[i].Keys = slices.DeleteFunc(actions[i].Keys, isTaken)
+	}
+	return actions
+}
+
+// itemActions returns the actions for an agenda item.
+func (a *Screen) itemActions(c *ui.Context, it *meeting.Item) []ui.Action {
 	canEdit := c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."})
-	write := a.writeAction(c, it)
-	skip := ui.DialogAction([]string{"-"}, text.ItemSkip, c.CheckFunc(meeting.ItemSkipped{Item: it.ID}),
-		func() dialog.Dialog { return a.skipItemForm(c, it) }).OnRow(it.Name)
 	edit := ui.DialogAction([]string{"ctrl+e"}, text.ItemEdit, canEdit,
 		func() dialog.Dialog { return editItemForm(c, it) })
-	write.Rare, skip.Rare = planned, planned // leave the footer to the keys that edit the list
+	write := a.writeAction(c, it)
+	write.Rare = c.Meeting.Phase() == meeting.Planned // leave the footer to the keys that edit the list
 	actions := []ui.Action{
-		beginOrFinishAction(c, it), write, a.actionToInsertAgendaItem(c, it), skip, removeOrOmitItemAction(c, it), edit,
+		beginOrFinishAction(c, it), write, a.actionToInsertAgendaItem(c, it), removeOrOmitItemAction(c, it), edit,
 	}
-	return slices.Concat(actions, actionsToRearrangeAgenda(c, it), moves)
+	if !c.Meeting.HasOpenAgenda() {
+		actions = append(actions, addBusinessAction(c, it))
+	}
+	return slices.Concat(actions, actionsToRearrangeAgenda(c, it), motions.SubmissionActions(c, it))
 }
 
 // Review returns the request that shows the agenda, for the user to edit. If an
@@ -202,22 +250,5 @@ func (a *Screen) EditTarget(c *ui.Context) ui.EditMinutes {
 	if len(c.Meeting.Items) == 0 {
 		return ui.EditMinutes{Section: meeting.OtherSection}
 	}
-	return ui.EditMinutes{Section: meeting.ItemSection(itemID(c, a.cursor.Index))}
-}
-
-// skipItemForm returns a form that asks for a reason and skips the item. The
-// cursor then moves to the next pending item.
-func (a *Screen) skipItemForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
-	selectNextPending := func() tea.Cmd {
-		next := slices.IndexFunc(c.Meeting.Items[a.cursor.Index:], func(x *meeting.Item) bool {
-			return c.Meeting.IsWaiting(x) && !slices.Contains(c.Meeting.ItemWithSubItems(it), x)
-		})
-		a.cursor.Index += max(0, next)
-		return nil
-	}
-	return c.FieldEventForm(c.T(text.ItemSkip)+": "+it.Name, dialog.Field{Label: text.Reason, Private: true},
-		func(reason string) (meeting.Body, error) {
-			return meeting.ItemSkipped{Item: it.ID, Reason: reason}, nil
-		},
-		request.Run(selectNextPending))
+	return ui.EditMinutes{Section: meeting.ItemSection(a.SelectedItem(c.Meeting).ID)}
 }

@@ -32,6 +32,9 @@ type row struct {
 	step    lang.Text       // the label of F4 while the row is missing
 	open    request.Request // for Enter
 	add     request.Request // for +; may be nil
+	remove  []ui.Action     // for Del; may be empty
+
+	isSample bool // it is an election, award or report that only the meeting type has supplied
 }
 
 // id identifies r among the rows.
@@ -71,8 +74,8 @@ func form[D dialog.Dialog](c *ui.Context, build func(*ui.Context) D) request.Req
 func rowsOf(c *ui.Context) []row {
 	return slices.Concat(
 		[]row{timeAndPlaceRow(c), membersRow(c)}, officerRows(c), []row{guestsRow(c)}, addressRows(c),
-		[]row{agendaRow(c)}, reportRows(c), scoreRows(c), electionRows(c), ceremonyRows(c),
-		headRows(c), []row{letterheadRow(c)}, venueRows(c), openingRows(c),
+		[]row{agendaRow(c)}, reportRows(c), scoreRows(c), electionRows(c), offerRows(c), unplacedRows(c),
+		ceremonyRows(c), headRows(c), []row{letterheadRow(c)}, venueRows(c), openingRows(c),
 	)
 }
 
@@ -97,5 +100,5 @@ func Missing(f widget.Frame, m *meeting.Meeting) string {
 	if labels == nil {
 		return ""
 	}
-	return f.T(text.NotEntered, strings.Join(labels, ", "))
+	return f.T(text.NotEntered, strings.Join(slices.Compact(labels), ", "))
 }

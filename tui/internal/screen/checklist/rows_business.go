@@ -19,7 +19,7 @@ import (
 // itemsOfType returns the agenda items of a type that are not skipped, or nil if there are none.
 func itemsOfType(m *meeting.Meeting, part meeting.Part) (items []*meeting.Item) {
 	for _, it := range m.Items {
-		if it.Part == part && !it.Skipped {
+		if m.ItemHas(it, part) && !it.Skipped {
 			items = append(items, it)
 		}
 	}
@@ -61,6 +61,8 @@ func reportRows(c *ui.Context) (rows []row) {
 		r := row{label: text.PrepareReport, subject: it.ID, value: c.T(text.PrepareNoText, it.Name), open: include}
 		if c.Meeting.HasTypedText(it) {
 			r.status, r.value, r.open = done, it.Name, edit
+		} else {
+			r.isSample = c.Meeting.Footing(meeting.DefaultAgenda, it.ID) == meeting.OnlyProposed
 		}
 		rows = append(rows, r)
 	}
@@ -89,7 +91,7 @@ func scoreRows(c *ui.Context) []row {
 func electionRows(c *ui.Context) (rows []row) {
 	m := c.Meeting
 	add := nominations.EditTitle(c, nil)
-	if len(m.Titles) == 0 && ui.UsesScreen(m, ui.NominationsScreen) {
+	if len(m.Titles) == 0 && ui.UsesScreen(m, ui.NominationsScreen) && offerRows(c) == nil {
 		return []row{{label: text.PrepareElection, value: c.T(text.PrepareOptional), open: add, add: add}}
 	}
 	areDefaults := m.Footing(meeting.DefaultElections, "") == meeting.OnlyProposed
@@ -104,11 +106,40 @@ func electionRows(c *ui.Context) (rows []row) {
 		}
 		isAsCreated := func(created meeting.NewTitle) bool { return reflect.DeepEqual(created, t.NewTitle) }
 		if areDefaults && slices.ContainsFunc(initialSetup(m).Titles, isAsCreated) {
-			r.status = proposed
+			r.status, r.isSample = proposed, len(t.Nominees) == 0
 		}
+		r.remove = []ui.Action{nominations.RemoveTitleAction(c, t, "delete").OnRow(t.Name)}
 		rows = append(rows, r)
 	}
 	return rows
+}
+
+// offerRows returns a row for each election that the agenda seems to hold, but the meeting lacks.
+func offerRows(c *ui.Context) (rows []row) {
+	for _, p := range c.Meeting.Plan() {
+		if p.Part != meeting.Balloting || p.Offer == "" || c.Meeting.Item(p.Item).Skipped {
+			continue
+		}
+		remove := c.RecordAction([]string{"delete"}, text.BusinessRemove, c.Meeting.EventToPlace(p.Under("")))
+		rows = append(rows, row{
+			label: text.PrepareElection, subject: meeting.ID(p.Offer), status: missing,
+			value: c.T(text.NotAddedYet, p.Offer), step: c.Literal(text.DueElection, p.Offer),
+			open: nominations.AddTitle(c, p), remove: []ui.Action{remove.OnRow(p.Offer)},
+		})
+	}
+	return rows
+}
+
+// unplacedRows returns the row that names the business without an agenda item, if there is any.
+func unplacedRows(c *ui.Context) []row {
+	names := agenda.UnplacedNames(c, c.Meeting)
+	if names == "" || len(c.Meeting.Items) == 0 {
+		return nil
+	}
+	return []row{{
+		label: text.NotOnAgenda, status: missing, value: names, step: c.Literal(text.DueUnplaced, names),
+		open: agenda.ShowUnplaced{}, remove: agenda.RemoveUnusedActions(c, "delete"),
+	}}
 }
 
 // ceremonyRows returns the rows for the pledge, next year's heads and a guest's directions.

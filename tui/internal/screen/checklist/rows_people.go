@@ -41,7 +41,7 @@ func officerRows(c *ui.Context) []row {
 		officerRow(c, text.PrepareSecretary, text.DueSecretary, meeting.Secretary),
 	}
 	isSecret := func(t *meeting.Title) bool { return t.Rule.Method.Secret() }
-	if slices.ContainsFunc(c.Meeting.Titles, isSecret) && itemsOfType(c.Meeting, meeting.Tellers) == nil {
+	if slices.ContainsFunc(c.Meeting.TitlesInUse(), isSecret) && itemsOfType(c.Meeting, meeting.Tellers) == nil {
 		rows = append(rows, officerRow(c, text.PrepareTellers, text.DueTellers, meeting.HeadTeller, meeting.Teller))
 	}
 	return rows

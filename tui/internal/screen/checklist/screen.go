@@ -50,7 +50,7 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 	if r.add != nil {
 		actions = append(actions, requestAction(text.PrepareAdd, r.add, "+"))
 	}
-	return append(actions, s.cursor.MoveActions(c, len(rows))...)
+	return slices.Concat(actions, r.remove, s.cursor.MoveActions(c, len(rows)))
 }
 
 func requestAction(name lang.Text, r request.Request, keys ...string) ui.Action {
@@ -77,14 +77,26 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 	for i, r := range rows {
 		cells[i], labelWidth = r.tableRow(c.Frame), max(labelWidth, widget.Width(c.T(r.label)))
 	}
-	state := c.T(text.PrepareReady)
-	if n := len(missingLabels(c.Frame, rows)); n > 0 {
-		state = c.T(text.PrepareMissing, n)
-	}
 	return widget.Page{
-		Title: ui.JoinParts(c.T(text.ChecklistName), state),
+		Title: ui.JoinParts(c.T(text.ChecklistName), readiness(c, rows)),
 		List:  widget.NewTable([]widget.Column{ui.MarkerColumn, {Width: labelWidth + 1}, {}}, cells, s.cursor.Index),
 	}
+}
+
+// readiness says how many rows are missing or, if none is, how many are still only samples.
+func readiness(c *ui.Context, rows []row) string {
+	if n := len(missingLabels(c.Frame, rows)); n > 0 {
+		return c.T(text.PrepareMissing, n)
+	}
+	if samples := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !r.isSample }); len(samples) > 0 {
+		return c.T(text.PrepareSamples, len(samples))
+	}
+	return c.T(text.PrepareReady)
+}
+
+// needsPreparing reports whether the minutes of m would lack a detail, or F4 would miss some business.
+func needsPreparing(m *meeting.Meeting) bool {
+	return slices.ContainsFunc(m.Dues(), meeting.Due.Prepares) || len(m.Unplaced()) > 0
 }
 
 // ReturnActions returns the action with which Esc leads back from another screen. It
@@ -99,9 +111,9 @@ func (s *Screen) ReturnActions(m *meeting.Meeting, screen int) []ui.Action {
 // NextStep returns the action of F4 on the given screen. That returns to the checklist,
 // opens the next missing row, or selects the last row. It reports false if the meeting
 // has no checklist, or if only the opening remains. Someone who is not using the
-// checklist is taken there only if the minutes would lack a detail.
+// checklist is taken there only if the meeting needs preparing.
 func (s *Screen) NextStep(c *ui.Context, screen int) (ui.Action, bool) {
-	if !ui.HasChecklist(c.Meeting) || (!s.wasShown && !slices.ContainsFunc(c.Meeting.Dues(), meeting.Due.Prepares)) {
+	if !ui.HasChecklist(c.Meeting) || (!s.wasShown && !needsPreparing(c.Meeting)) {
 		return ui.Action{}, false
 	}
 	rows := rowsOf(c)

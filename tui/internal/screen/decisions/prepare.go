@@ -20,7 +20,7 @@ func AwaitsHeads(m *meeting.Meeting) bool {
 
 // awaitsItem reports whether an agenda item of the given type is still to come.
 func awaitsItem(m *meeting.Meeting, part meeting.Part) bool {
-	isComing := func(it *meeting.Item) bool { return it.Part == part && m.IsWaiting(it) }
+	isComing := func(it *meeting.Item) bool { return m.ItemHas(it, part) && m.IsWaiting(it) }
 	return m.Phase() != meeting.Ended && slices.ContainsFunc(m.Items, isComing)
 }
 

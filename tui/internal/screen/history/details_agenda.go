@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,6 +37,12 @@ func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
 		return &eventDetails{
 			subject: strings.Join(ui.Labels(b.Items, func(n meeting.NewItem) string { return n.Name }), "; "),
 		}
+	case meeting.ItemSetAside:
+		return &eventDetails{subject: ui.OrZero(d.m.Item(b.Item)).Name, extra: func() string {
+			return ui.JoinParts(d.T(text.Disposals[b.Disposal]), d.formatNote(b.Reason))
+		}}
+	case meeting.BusinessPlaced:
+		return new(d.placementDetails(b))
 	case meeting.ItemMoved:
 		return &eventDetails{
 			subject: ui.OrZero(d.m.Item(b.Item)).Name,
@@ -56,6 +63,20 @@ func (d describer) agendaEventDetails(s meeting.Step) *eventDetails {
 		}}
 	}
 	return nil
+}
+
+// placementDetails describes the business that b places, and gives the item of each.
+func (d describer) placementDetails(b meeting.BusinessPlaced) eventDetails {
+	label := func(p meeting.Placement) string { return text.BusinessLabel(d, d.m, p) }
+	itemOf := func(p meeting.Placement) string {
+		return cmp.Or(ui.OrZero(d.m.Item(p.Item)).Name, d.T(text.NotOnAgenda))
+	}
+	return eventDetails{
+		subject: strings.Join(ui.Labels(b.Rows, label), "; "),
+		extra: func() string {
+			return d.formatLabelled(text.UnderItem, strings.Join(ui.Labels(b.Rows, itemOf), "; "))
+		},
+	}
 }
 
 // speechEventDetails returns the description that the history shows for an

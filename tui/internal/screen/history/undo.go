@@ -124,7 +124,7 @@ func undoRequest(c *ui.Context, step *meeting.Step, body meeting.Body, summary s
 // returns nil if step does not change which item is current.
 func followAgendaAfter(step *meeting.Step) request.Request {
 	switch step.Body.(type) {
-	case meeting.ItemBegun, meeting.ItemFinished, meeting.ItemSkipped:
+	case meeting.ItemBegun, meeting.ItemFinished, meeting.ItemSkipped, meeting.ItemSetAside:
 		return ui.FollowAgenda{}
 	}
 	return nil

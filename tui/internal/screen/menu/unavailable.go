@@ -25,7 +25,7 @@ var commonCommands = []struct {
 	{text.MenuNeedsAction, []lang.Text{text.DirectiveFinish, text.DirectiveEdit}},
 	{names: []lang.Text{
 		text.InfoName, text.CloseMeetingName, text.UndoName, text.HistoryOpen, text.RehearseName, text.AfterName,
-		text.ItemInsert, text.ItemEdit, text.ItemSkip, text.ConfidentialName, text.SpeechAdd,
+		text.ItemInsert, text.ItemEdit, text.SkipOrPostpone, text.ConfidentialName, text.SpeechAdd,
 		text.UnitAdd, text.GuestAdd, text.MarkOther, text.HoldingsName, text.MotionOpen, text.TitleAdd,
 		text.MinutesEdit, text.DecisionAdd, text.DirectiveAdd, text.SpellingName,
 		text.CorrectThis, text.ReopenMeeting, text.ClearRehearsal, text.ClockWasWrong,

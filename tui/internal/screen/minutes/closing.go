@@ -145,7 +145,7 @@ func unfinishedBusiness(c *ui.Context) (l bulletList) {
 	unsigned := len(c.Meeting.Unsigned())
 	hasPledge := c.Meeting.Info.Pledge != "" || c.Meeting.Signed() > 0
 	l.addIf(hasPledge && unsigned > 0, c.T(text.MissingSignatures, c.Meeting.Present()-unsigned, c.Meeting.Present()))
-	for _, t := range c.Meeting.Titles {
+	for _, t := range c.Meeting.TitlesInUse() {
 		r := c.Meeting.LastRound(t)
 		renominating := r != nil && r.Renominates() && !r.Unsettled() && c.Meeting.Vacancy(t) == nil
 		// The notes for a write-up need not mention the meeting type's elections.

@@ -54,7 +54,7 @@ func MissingDetails(c *ui.Context) []Omission {
 	}
 	signed, pledging := c.Meeting.Signed(), false
 	for _, it := range c.Meeting.Items {
-		if it.Part == meeting.Pledging && !it.Skipped {
+		if c.Meeting.ItemHas(it, meeting.Pledging) && !it.Skipped {
 			pledging = true
 		}
 		if it.Part == meeting.LastTime && len(it.Spans) > 0 && !it.Written {

@@ -18,8 +18,8 @@ type userSuppliedAgenda struct{ accepted agendatext.Agenda }
 
 // pasteOrImportAgendaControl returns the part of the new-meeting form that lets
 // the user paste or import an agenda. It stores the accepted agenda in o.
-func (o *userSuppliedAgenda) pasteOrImportAgendaControl(c *ui.Context) dialog.Attachment {
-	preview := agenda.PreviewOpener(nil, func(a agendatext.Agenda) (request.Request, error) {
+func (o *userSuppliedAgenda) pasteOrImportAgendaControl(c *ui.Context, plan Plan) dialog.Attachment {
+	preview := agenda.PreviewOpener(plan.proposedMeeting(c), func(a agendatext.Agenda) (request.Request, error) {
 		return request.Batch{request.Call(func() { o.accepted = a }), ui.Notify{Text: c.T(text.AgendaChosen)}}, nil
 	})
 	return dialog.Attachment{Label: text.AgendaImport, Choose: preview, OnPaste: func(content string) request.Request {
@@ -29,6 +29,18 @@ func (o *userSuppliedAgenda) pasteOrImportAgendaControl(c *ui.Context) dialog.At
 		}
 		return open
 	}}
+}
+
+// proposedMeeting returns the meeting that p would create if the user changed nothing. It
+// returns nil if the form has yet to make that meeting valid.
+func (p Plan) proposedMeeting(c *ui.Context) *meeting.Meeting {
+	bodies := meeting.NewMeetingEvents(p.Setup(p.Organisation, c.Now.Year()), meeting.ConciseMinutes, p.Settings...)
+	events, err := meeting.Begin(bodies, c.Now, meeting.SecretarySeat)
+	if err != nil {
+		return nil
+	}
+	m, _ := meeting.Fold(events) // Begin has checked them
+	return m
 }
 
 // appendAgendaEvents adds the events that record the user's own agenda, if any,

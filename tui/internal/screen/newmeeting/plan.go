@@ -55,7 +55,8 @@ func (Start) IsRequest() {}
 // meeting starts today at 14:00 unless that has passed. Any other starts within
 // five minutes. The default city comes from the existing meetings.
 func FromTemplate(template meeting.Template, known []meeting.Summary, now time.Time, id func() meeting.ID) Plan {
-	plan := Plan{Organisation: template.Body, Settings: append(template.InitialEvents(), template.Defaults())}
+	settings := append(template.InitialEvents(), template.Defaults(), meeting.BusinessPlaced{})
+	plan := Plan{Organisation: template.Body, Settings: settings}
 	plan.Setup = func(organisation string, year int) meeting.Setup {
 		s := template.For(organisation).Setup(year, now, id)
 		start := now.Add(4 * time.Minute).Truncate(5 * time.Minute)
@@ -136,7 +137,7 @@ func Form(c *ui.Context, plan Plan, done func(ui.CreateMeeting) request.Request)
 			return done(create), nil
 		}).Required().InLocale(i.Locale)
 	if plan.PreviousStart.IsZero() { // otherwise items may carry motions, which the agenda asks about
-		form.AcceptPastedOrLoadedText(own.pasteOrImportAgendaControl(c))
+		form.AcceptPastedOrLoadedText(own.pasteOrImportAgendaControl(c, plan))
 	}
 	return form
 }

@@ -29,14 +29,9 @@ func beginItemStep(s situation) (lang.Text, handler) {
 	if writeup.ShouldAskIfAlreadyTookPlace(c) {
 		label = text.WriteUpStep
 	}
-	show := screenForPart[item.Part]
-	if item.Part == meeting.Discussion && !c.Meeting.ExpectsSpeakers() {
-		show = ui.GoTo{Screen: ui.AgendaScreen} // where a letter starts the minutes, not a speaker's name
-	}
-	show.UnlessEditing = true
 	begin := agenda.Begin(c, ui.Record{
 		Body: meeting.ItemBegun{Item: item.ID},
-		Then: request.Batch{ui.FollowAgenda{}, show},
+		Then: request.Batch{ui.FollowAgenda{}, screenForItem(c.Meeting, item)},
 	})
 	start := c.Meeting.Info.Start
 	if c.Meeting.Phase() != meeting.Planned || start.Sub(c.Now) <= earlyOpeningMargin {

@@ -88,7 +88,7 @@ func signPledgeStep(s situation) (lang.Text, handler) {
 		Body: meeting.PledgeSigned{Units: people.MemberIDs(members)},
 		Then: screenForPart[meeting.Pledging],
 	}
-	if it := c.Meeting.RunningItem(); it != nil && it.Part == meeting.Pledging {
+	if c.Meeting.ItemHas(c.Meeting.RunningItem(), meeting.Pledging) {
 		return text.DuePledge.With(len(members)), requestHandler(sign)
 	}
 	return confirmBulkStep(c, text.DueUnsigned, text.PledgeRest, members, sign)

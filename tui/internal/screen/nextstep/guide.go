@@ -30,9 +30,13 @@ func (g *Guide) Due(c *Context) meeting.Due {
 	if c.Screen == ui.NominationsScreen { // prefer the election on screen
 		shown := c.Nominations.SelectedTitle(c.Meeting)
 		isNomination := func(d meeting.Due) bool { return d.Duty == meeting.Nominate || d.Duty == meeting.CloseList }
+		listsNominations := c.Meeting.ItemHas(c.Meeting.RunningItem(), meeting.Nomination)
+		isShown := func(d meeting.Due) bool {
+			return shown != nil && d.Title == shown && (isNomination(d) || !listsNominations)
+		}
 		if first := slices.IndexFunc(dues, isNomination); first >= 0 {
 			slices.SortStableFunc(dues[first:], func(x, y meeting.Due) int {
-				return compareTrueFirst(isNomination(x) && x.Title == shown, isNomination(y) && y.Title == shown)
+				return compareTrueFirst(isShown(x), isShown(y))
 			})
 		}
 	}
@@ -42,6 +46,7 @@ func (g *Guide) Due(c *Context) meeting.Due {
 		switch {
 		case vote.WaitsForRemoteTeller(c.Context, d),
 			g.refused[stepKey(c.Meeting, d)] == c.Meeting.Head().Seq,
+			g.hasResumedInVain(c.Meeting, d),
 			d.Duty == meeting.QueueSpeaker && c.IsTyping,
 			c.Meeting.Phase() == meeting.Planned && d.Duty != meeting.BeginItem: // the checklist has it
 		case skips == 1 && needsReminder(c.Meeting, d):
@@ -83,6 +88,9 @@ func (g *Guide) Action(c *Context) ui.Action {
 	if step := g.optionalStepBefore(c, due); step != nil {
 		return g.optionalStepAction(step)
 	}
+	if resume, ok := g.resumeItemAction(c, due); ok {
+		return resume
+	}
 	act := Action(c.Context, due, c.Screen, c.Voting)
 	if g.skips[stepKey(c.Meeting, due)] == 1 && needsReminder(c.Meeting, due) {
 		act.Name = c.Literal(text.DueAgainMark, act.Name)
@@ -113,7 +121,7 @@ func (g *Guide) AdmitAction(m *meeting.Meeting, guest string, question dialog.Di
 func (g *Guide) SelectDueElection(c *Context) {
 	due := g.Due(c)
 	nominating := due.Duty == meeting.Nominate || due.Duty == meeting.CloseList
-	inNominationsItem := ui.OrZero(c.Meeting.RunningItem()).Part == meeting.Nomination
+	inNominationsItem := c.Meeting.ItemHas(c.Meeting.RunningItem(), meeting.Nomination)
 	if nominating && (c.Screen == ui.NominationsScreen || inNominationsItem) {
 		c.Nominations.SelectTitle(c.Meeting, due.Title.ID)
 	}

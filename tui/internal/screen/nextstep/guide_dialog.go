@@ -41,7 +41,9 @@ func (g *Guide) trackStepDialog(c *Context, d dialog.Dialog, due meeting.Due) {
 }
 
 // leadsToVote reports whether due puts a motion, or is a stage of an election.
-func leadsToVote(due meeting.Due) bool { return due.Duty == meeting.PutMotion || due.Title != nil }
+func leadsToVote(due meeting.Due) bool {
+	return due.Duty == meeting.PutMotion || due.Duty == meeting.AddElection || due.Title != nil
+}
 
 // TrackDialog treats the dialog of req as if F4 had opened it, if it performs the next step.
 func (g *Guide) TrackDialog(c *Context, req ui.OpenStepDialog) {

@@ -5,29 +5,8 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/text"
-	"thuky/tui/internal/widget/request"
 )
-
-// SkipAction returns the command that makes F4 move past the step that it offers.
-func (g *Guide) SkipAction(c *Context) ui.Action {
-	due := g.Due(c)
-	key, isRequired := stepKey(c.Meeting, due), isMandatory(due) || due.Duty == meeting.BeginItem || isLastOfPhase(due)
-	if step := g.optionalStepBefore(c, due); step != nil {
-		key, isRequired = step.key, false
-	}
-	act := ui.Action{Name: text.StepSkip, LeadsMenu: key == g.cancelled, Do: func() request.Request {
-		g.skip(key)
-		g.skip(key) // so that no reminder follows
-		return ui.FollowNominations{}
-	}}
-	if isRequired {
-		act.DisabledReason = ui.FixedReason(lang.Errorf(nil, text.StepRequired))
-	}
-	return act
-}
 
 // SkipPlace stops F4 from asking for the place once the meeting has closed.
 func (g *Guide) SkipPlace() { g.skip(string(meeting.NamePlace)) }

@@ -49,6 +49,8 @@ var stepForDue = map[meeting.Duty]step{
 	meeting.NoteItem:        itemFormStep(text.DueNote, agenda.ApprovalForm),
 	meeting.NamePresenter:   itemFormStep(text.DuePresenter, agenda.PresenterForm),
 	meeting.NoteDirective:   noteDirectiveStep,
+	meeting.AddElection:     addElectionStep,
+	meeting.PlaceElection:   placeElectionStep,
 	meeting.Nominate:        nominateStep,
 	meeting.CloseList:       closeNominationsStep,
 	meeting.OpenVote:        decideElectionStep,

@@ -10,26 +10,29 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// postponementActions returns the menu commands that postpone an election, and that
-// cancel the postponement of the selected one. It omits a command that has no election
-// to act on.
-func postponementActions(c *ui.Context, selected *meeting.Title) (actions []ui.Action) {
-	if c.Meeting.Phase() == meeting.Planned || !c.Meeting.Signing.IsZero() {
-		return nil
-	}
-	pending := slices.DeleteFunc(slices.Clone(c.Meeting.Titles), func(t *meeting.Title) bool {
+// PostponeOptions returns the option that postpones one or all of the elections that are still
+// to be held, starting with selected. It returns nil if there are none.
+func PostponeOptions(c *ui.Context, selected *meeting.Title) []dialog.Option {
+	pending := slices.DeleteFunc(c.Meeting.TitlesInUse(), func(t *meeting.Title) bool {
 		return t.Office == meeting.Award || c.Meeting.LastRound(t) != nil || c.Meeting.IsPostponedOrSkipped(t)
 	})
-	if len(pending) > 0 {
-		actions = append(actions, ui.DialogAction(nil, text.ElectionPostpone, nil, func() dialog.Dialog {
-			return postponeForm(c, pending, max(0, slices.Index(pending, selected)))
-		}))
+	if len(pending) == 0 || c.Meeting.Phase() == meeting.Planned || !c.Meeting.Signing.IsZero() {
+		return nil
 	}
-	if selected.Postponement != nil {
-		label := c.Literal(text.ElectionResume, selected.Name)
-		actions = append(actions, c.RecordAction(nil, label, meeting.PostponementRemoved{Title: selected.ID}))
+	form := func() dialog.Dialog { return postponeForm(c, pending, max(0, slices.Index(pending, selected))) }
+	return []dialog.Option{{
+		Label: text.Capitalise(c.T(text.ElectionPostpone)), Note: c.T(text.PrintsPostponement),
+		Result: ui.BuildDialog(form),
+	}}
+}
+
+// postponementActions returns the command that cancels the postponement of t, or nil if it has none.
+func postponementActions(c *ui.Context, t *meeting.Title) []ui.Action {
+	if t.Postponement == nil || !c.Meeting.Signing.IsZero() {
+		return nil
 	}
-	return actions
+	label := c.Literal(text.ElectionResume, t.Name)
+	return []ui.Action{c.RecordAction(nil, label, meeting.PostponementRemoved{Title: t.ID})}
 }
 
 // postponeForm returns a form that asks which of the pending elections is

@@ -20,8 +20,13 @@ type TitleQuestion = ui.Question[meeting.NewTitle]
 // titleForm returns a form that edits the election or award t and its voting
 // rule. If t is nil, the form adds a new one.
 func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
-	name := text.TitleEdit
-	n := meeting.NewTitle{ID: c.NewID(), Rule: c.Meeting.ElectionRule().Rule}
+	return titleFormAt(c, t, meeting.Placement{Item: c.Meeting.ItemForElection(ui.OrZero(t).ID)})
+}
+
+// titleFormAt is like titleForm, but proposes the item and any name that vote gives.
+func titleFormAt(c *ui.Context, t *meeting.Title, vote meeting.Placement) dialog.Dialog {
+	name, item := text.TitleEdit, newItemQuestion(c, vote)
+	n := meeting.NewTitle{ID: c.NewID(), Name: vote.Offer, Rule: c.Meeting.ElectionRule().Rule}
 	n.Rule.Quota, n.Rule.Marks, n.Office = 1, 1, c.Meeting.Info.OfficeOf("", 0)
 	n.Rule.Weighted = c.Meeting.IsWeighted()
 	if t != nil {
@@ -74,7 +79,7 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		answer, _ := parse(values) // saving reports the error
 		return answer.Office == meeting.Award
 	}
-	fields, notice := ui.FormFields(append(questions, verb)), ""
+	fields, notice := ui.FormFields(append(questions, item.TitleQuestion, verb)), ""
 	if t == nil {
 		notice = c.CursorItemNotice()
 	}
@@ -83,7 +88,8 @@ func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		if err != nil {
 			return nil, err
 		}
-		return recordTitle(c, t, answer, verb.Text(values))
+		save, err := recordTitle(c, t, answer, verb.Text(values))
+		return item.record(c, values, answer, save, err)
 	}).WithSubject(notice)
 }
 

@@ -63,7 +63,9 @@ var ScreenIntros = [...]lang.Text{
 // screens for votes and decisions, because a motion can come at any time.
 func UsesScreen(m *meeting.Meeting, screen int) bool {
 	planned := func(parts ...meeting.Part) bool {
-		return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool { return slices.Contains(parts, it.Part) })
+		return slices.ContainsFunc(m.Items, func(it *meeting.Item) bool {
+			return slices.ContainsFunc(parts, func(part meeting.Part) bool { return m.ItemHas(it, part) })
+		})
 	}
 	switch screen {
 	case SpeakersScreen:

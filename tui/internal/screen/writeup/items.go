@@ -32,11 +32,11 @@ func AskWhichItemsTookPlace(
 	for _, it := range items {
 		group.Items = append(group.Items, it.Heading())
 	}
-	// Results that were entered under another item move to the item for voting.
-	voting := slices.IndexFunc(items, func(it *meeting.Item) bool { return it.Part == meeting.Balloting })
-	hasResult := slices.ContainsFunc(m.Titles, func(t *meeting.Title) bool { return m.LastRound(t) != nil })
-	if voting >= 0 && hasResult && m.ItemAbout(meeting.Balloting) == "" {
-		group.Checked[voting] = true
+	for _, t := range m.Titles { // a result that was entered under another item moves to its own
+		own := slices.Index(items, m.Item(m.ItemForElection(t.ID)))
+		if own >= 0 && m.LastRound(t) != nil && m.ItemAboutElection(meeting.Balloting, t) == "" {
+			group.Checked[own] = true
+		}
 	}
 	submit := func(groups []dialog.Group) request.Request {
 		var confirmed, begun []meeting.Body

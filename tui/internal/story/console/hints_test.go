@@ -81,7 +81,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 		"resolutions":           {begun, "6", text.DecisionsNone, "", "+", lang.Text{}, text.DecisionText},
 		"actions":               {begun, "6 left", text.DirectivesNone, "", "+", lang.Text{}, text.DirectiveOwner},
 		"a pledge to be signed": {pledging, "1 down enter f8", text.MissingSignatures, "esc", "6", lang.Text{}, text.PledgeSection},
-		"items left":            {begun, "f8", text.MissingItems, "esc 1 down", "f2", text.ItemSkip, text.Reason},
+		"items left":            {begun, "f8", text.MissingItems, "esc 1 down", "f2", text.SkipOrPostpone, text.SkipItem.With("")},
 		"a missing detail":      {begun, "f8", text.AddMissingHint, "", "esc f7", lang.Text{}, text.MissingSecretary},
 		"scores":                {unscored, "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresCrossed},
 		"first scores":          {begun, "8", text.ScoresNone, "", "enter", lang.Text{}, text.ScoresTotal},
@@ -161,7 +161,7 @@ func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
 
 func TestHints_ThatSayF2LeadToFirstPage(t *testing.T) {
 	t.Parallel()
-	for keys, command := range map[string]lang.Text{"1 down": text.ItemSkip, "2": text.MarkLeft} {
+	for keys, command := range map[string]lang.Text{"1 down": text.SkipOrPostpone, "2": text.MarkLeft} {
 		s := story.Open(t, story.Begun(5, 5)).Press(strings.Fields(keys)...)
 		s.WantForSelection(text.Capitalise(command[lang.Vietnamese]))
 	}

@@ -27,7 +27,7 @@ func TestMenu_FindsCommandsByEverydayWords(t *testing.T) {
 		{"giới thiệu ứng viên", "put someone forward"}: text.Nominate,
 		{"xin rút", "candidate pulled out"}:            text.NomineeWithdraw,
 		{"bổ sung nội dung", "new topic"}:              text.ItemInsert,
-		{"không làm mục này", "leave out this item"}:   text.ItemSkip,
+		{"không làm mục này", "leave out this item"}:   text.SkipOrPostpone,
 		{"bấm nhầm", "oops"}:                           text.UndoName,
 		{"lưu ra word", "save as word"}:                text.ExportName,
 		{"in biên bản", "print the minutes"}:           text.ExportName,

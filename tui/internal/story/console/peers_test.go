@@ -357,7 +357,7 @@ func TestPeers_CursorFollowsMovedRow(t *testing.T) {
 	}
 	b.Press("ctrl+up", "ctrl+up")
 	a.Want("máy b")
-	a.Press("-", "hết giờ", "ctrl+s")
+	a.Press("-", "enter", "hết giờ", "ctrl+s")
 	it := a.M().Items[2]
 	a.Assert(it.ID == story.ItemID(5) && it.Skipped, "the third item is %s", it.Name)
 }

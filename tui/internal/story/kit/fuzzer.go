@@ -256,7 +256,7 @@ func (p *Fuzzer) FollowNextSteps() {
 		isSilent := key == "f4" && before == nil && !covered && p.View().Content == view
 		p.Assert(!isSilent, "F4 shows nothing new after %q", p.Trail)
 		if key == "esc" && p.topDialog() == nil && p.showsText(text.StepCancelled) {
-			p.Choose(text.StepSkip)
+			p.Choose(text.SkipOrPostpone).Press("enter")
 		}
 		p.Assert(key != "f4" || before != nil || covered || p.App.Controls().Refusal() == "",
 			"F4 is refused after %q", p.Trail)

@@ -83,8 +83,7 @@ func (s *session) goToLine(l *pageLine) {
 
 // goToNewLine opens the editor on a new line at the end of an item.
 func (s *session) goToNewLine(item int) {
-	s.goTo(ui.AgendaScreen)
-	s.selectRow(item)
+	s.selectItem(item)
 	s.press("space")
 	if isOpen[*dialog.Form](s) { // it proposes to approve the previous minutes
 		s.save()

@@ -269,14 +269,12 @@ func (s *session) typeNote() bool {
 	if s.speaker != "" {
 		return false
 	}
-	s.goTo(ui.AgendaScreen)
-	s.selectRow(s.item)
+	s.selectItem(s.item)
 	note := s.newMarker(written)
 	s.write("%s.", note.word)
 	if s.chance(20) {
 		s.restart()
-		s.goTo(ui.AgendaScreen)
-		s.selectRow(s.item)
+		s.selectItem(s.item)
 		s.press("space")
 	}
 	s.press("esc")
@@ -307,8 +305,7 @@ func (s *session) closeSession() bool {
 		return false
 	}
 	for item := s.item; item < len(s.plan.items) && (item == s.item || s.chance(30)); item++ {
-		s.goTo(ui.AgendaScreen)
-		s.selectRow(item)
+		s.selectItem(item)
 		s.command(text.ClosedSessionName)
 		s.set(text.GroundLabel, "Personal data")
 		s.save()
@@ -321,8 +318,7 @@ func (s *session) publishItem() bool {
 	if !s.confidential[s.item] || s.chance(50) {
 		return false
 	}
-	s.goTo(ui.AgendaScreen)
-	s.selectRow(s.item)
+	s.selectItem(s.item)
 	s.command(text.ConfidentialEnd)
 	s.require(isOpen[*dialog.Confirm](s), keptSecrets, "an item becomes public without a question")
 	delete(s.confidential, s.item)

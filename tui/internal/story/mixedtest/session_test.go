@@ -207,6 +207,12 @@ func (s *session) goTo(screen int) {
 	s.require(s.controls().Screen() == screen, workingKeys, "%d does not show its screen", screen+1)
 }
 
+// selectItem shows the agenda, with the item at the given index selected.
+func (s *session) selectItem(item int) {
+	s.goTo(ui.AgendaScreen)
+	s.selectRow(story.AgendaRow(s.record, item))
+}
+
 // selectRow moves the cursor to the row of the current list with the given index.
 func (s *session) selectRow(row int) {
 	s.press("home")

@@ -70,7 +70,8 @@ func (s *session) takeNextStep() {
 	s.pressF4()
 	s.closeDialogs()
 	if strings.EqualFold(s.controls().NextStep(), s.say(text.MotionOpen)) { // Esc skips no vote
-		s.command(text.StepSkip)
+		s.command(text.SkipOrPostpone)
+		s.press("enter")
 	}
 	isPledge := s.hasRecorded(events, meeting.PledgeSigned{})
 	s.require(s.Backend.EventCount() == events || isPledge, honestF4, "the step %q records an event unasked", label)

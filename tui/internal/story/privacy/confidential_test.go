@@ -166,7 +166,7 @@ func TestClosedSession_NextMeetingReportsWhatIsLeftBehind(t *testing.T) {
 func TestClosedSession_AsksBeforeMovingOut(t *testing.T) {
 	toText := func(s *story.Story) { s.Press("space", "ctrl+f", "zqx ghi", "esc") }
 	for name, move := range map[string]func(*story.Story){
-		"outdent":   func(s *story.Story) { s.Press("end", "up", "ctrl+left") },
+		"outdent":   func(s *story.Story) { s.SelectItem(4).Press("ctrl+left") },
 		"paragraph": func(s *story.Story) { toText(s); s.Press("ctrl+up") },
 		"entry":     func(s *story.Story) { toText(s); s.Press("ctrl+e", "Move to", "enter", "enter") },
 	} {

@@ -80,6 +80,7 @@ func importedOutline(s *story.Story) string {
 func TestAgendaImport_PreviewShowsEveryLineWithItsRole(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(5)[:1])
 	s.Paste(agendaLetter)
+	s.Resize(80, 30)
 	s.WantRow("Oak Club", "1", "left out")
 	s.WantRow("2. Roof", "level 1", "Alma Reed")
 	s.WantRow("Hear the surveyor", "text")

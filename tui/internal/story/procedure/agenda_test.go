@@ -1,11 +1,9 @@
 package procedure_test
 
 import (
-	"strings"
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -40,7 +38,7 @@ func TestAgenda_ShowsDelay(t *testing.T) {
 	s.Press("up", "enter", "enter", "enter")
 	s.Assert(s.M().RunningItem() == nil, "an item is still running")
 	s.WaitMinutes(1)
-	s.Press("-")
+	s.Press("-", "enter")
 	s.Fill("hết giờ")
 	s.Assert(s.M().Item(story.ItemID(3)).Reason == "hết giờ", "the reason for skipping was not saved")
 	s.WantRow("Thảo luận", "–")
@@ -76,7 +74,7 @@ func TestAgenda_MovesAddsAndEditsItems(t *testing.T) {
 
 // Once the meeting has begun, an item can only be skipped or left out.
 func TestAgenda_RemovesItemOnlyBeforeMeeting(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("end")
+	s := story.Open(t, story.Created(5)).SelectItem(4)
 	last, n := s.M().Items[len(s.M().Items)-1], len(s.M().Items)
 	s.Press("delete")
 	s.Assert(len(s.M().Items) == n-1 && s.M().Item(last.ID) == nil, "the item was not removed")
@@ -84,7 +82,7 @@ func TestAgenda_RemovesItemOnlyBeforeMeeting(t *testing.T) {
 	s.WantRow("xóa mục", last.Name)
 	s.Press("esc", "ctrl+z")
 	s.Assert(s.M().Item(last.ID) != nil, "undo did not restore the item")
-	s.Press("enter")
+	s.Press("home", "enter")
 	s.WantNoEvents(func() { s.Press("delete").WantText(text.ItemLeaveOutTitle) })
 }
 
@@ -95,11 +93,10 @@ func TestAgenda_SavesNote(t *testing.T) {
 	s.Want("Hội nghị nghe báo cáo.", "Các đơn vị nhất trí.")
 }
 
-func TestAgenda_RefusesToSkipRunningItem(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("enter")
-	s.WantRefused("-", meeting.ErrItemRunning)
-	s.Assert(strings.Contains(s.NextStepLine(), text.Capitalise(text.ItemSkip[lang.Vietnamese])),
-		"the error does not name the refused command")
+func TestAgenda_SkipsRunningItem(t *testing.T) {
+	s := story.Open(t, story.Created(5)).Press("enter", "-", "enter", "enter")
+	s.Assert(s.M().RunningItem() == nil, "the item is still running")
+	s.WantMinutes("Không tiến hành.")
 }
 
 // If the meeting's date is not today, it may have been mistyped. The agenda
@@ -120,13 +117,13 @@ func TestClosing_WarnsOfOpenSeatsAndUnsignedPledge(t *testing.T) {
 }
 
 func TestAgenda_BeginsAtFirstItemWhereverCursorIs(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("end", "enter")
+	s := story.Open(t, story.Created(5)).SelectItem(4).Press("enter")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(1), "the running item is %s", s.M().RunningItem().Name)
 	s.WantRow("▸", "Ổn định tổ chức")
 }
 
 func TestAgenda_SkipSelectsNextItem(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("enter", "enter", "-")
+	s := story.Open(t, story.Created(5)).Press("enter", "enter", "-", "enter")
 	s.Fill("gửi văn bản")
 	s.WantRow("▸", "Thảo luận")
 	s.Press("enter")

@@ -33,7 +33,7 @@ func TestChecklist_LeadsThroughMissingRows(t *testing.T) {
 	}
 	s.Press("f4", "enter", "f4", "down", "enter", "f4", "Cùng thi đua.", "f4") // address, scores, pledge
 	s.Press("f4", "Trần Văn Tùng", "f4")                                       // this year's head
-	s.WantText(text.PrepareReady)
+	s.WantText(text.PrepareSamples, 2)
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.Golden("ready")
 	s.Press("f4", "enter")

@@ -45,7 +45,7 @@ func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
 	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Chánh Văn phòng Bộ" &&
 		m.With(meeting.Secretary)[0].Person.Name == "Lê Thị Bình" && len(m.Guests) == 1,
 		"got %+v", m.Officers)
-	s.Assert(len(m.InForce()) == 7, "the record has %d events, want 7", len(m.InForce()))
+	s.Assert(len(m.InForce()) == 8, "the record has %d events, want 8", len(m.InForce()))
 }
 
 func TestNewMeeting_CancelLeavesNothing(t *testing.T) {

@@ -21,7 +21,7 @@ func TestNextStep_OffersSameVoteAfterEsc(t *testing.T) {
 		s.WantNoEvents(func() { s.Press("f4", "esc", "f4", "esc") })
 		s.Assert(s.App.Controls().NextStep() == offered, "%s: F4 no longer offers %q", name, offered)
 		s.WantText(text.StepCancelled)
-		s.WantNoEvents(func() { s.Press("f2", "enter") })
+		s.WantNoEvents(func() { s.Press("f2", "enter", "enter") })
 		s.Assert(!strings.HasPrefix(s.App.Controls().NextStep(), offered), "%s: %q was not skipped", name, offered)
 	}
 }

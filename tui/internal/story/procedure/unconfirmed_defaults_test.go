@@ -285,25 +285,6 @@ func TestDetails_SayThatNewNameMakesCouncil(t *testing.T) {
 	s.Want("The documents will be those of")
 }
 
-func TestReplaceAgenda_RemovesUnusedElectionsOfMeetingType(t *testing.T) {
-	bodies := meetingOfType(standardType(meeting.Britain, "annual"), meeting.ConciseMinutes)
-	titles := bodies[0].(meeting.Created).Titles
-	changed := titles[1]
-	changed.Name = "Vice-President"
-	s := story.OpenIn(t, lang.English, append(bodies, meeting.TitleChanged{NewTitle: changed},
-		meeting.Nominated{Title: titles[2].ID, NewNominee: meeting.NewNominee{ID: "a", Unit: story.MemberID(0)}}))
-	s.Press("1").Paste("1. Welcome\n2. The roof\n3. Close")
-	s.Press("enter")
-	s.WantMessage("Removed 3 proposed elections.")
-	m := s.M()
-	s.Assert(len(m.Titles) == 2 && m.Titles[0].ID == changed.ID && m.Titles[1].ID == titles[2].ID, "got %+v", m.Titles)
-	s.Press("ctrl+z")
-	s.Assert(len(s.M().Titles) == len(titles), "one undo restored %d elections", len(s.M().Titles))
-	s.Press("ctrl+y").Find("restore")
-	m = s.M()
-	s.Assert(len(m.Titles) == len(titles) && len(m.Items) == 3, "got %+v, %+v", m.Titles, m.Items)
-}
-
 func TestReplaceAgenda_KeepsElectionsIfItHasItemForThem(t *testing.T) {
 	s := story.OpenIn(t, lang.English, meetingOfType(standardType(meeting.Britain, "annual"), meeting.ConciseMinutes))
 	s.Press("1").Paste("1. Welcome\n2. Election of officers\n3. Close")

@@ -165,7 +165,7 @@ func TestStrip_HidesPastedList(t *testing.T) {
 func TestStrip_ShowsRefusals(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5))
 	s.Press("ctrl+k").WantText(text.NoSuchKey, "Ctrl+K")
-	s.Press("down", "-", "a", "esc").WantText(text.FormLeave)
+	s.Press("down", "-", "enter", "a", "esc").WantText(text.FormLeave)
 	s.Paste(strings.Repeat("x", meeting.MaxText+1))
 	s.WantStrip(text.Capitalise(text.PasteRejected[lang.Vietnamese]), "Enter")
 	s.WantError(text.ErrPasteSize, meeting.MaxText+2, meeting.MaxText)

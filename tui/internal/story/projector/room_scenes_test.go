@@ -67,7 +67,9 @@ func TestRoomViewLabel_UnpinsReplacedMessage(t *testing.T) {
 }
 
 func TestRoomView_ShowsListBeingNominatedFor(t *testing.T) {
-	bodies := story.WithSetup(kit.OpenNominations(2), func(setup *meeting.Setup) { setup.Titles[1].From = "" })
+	bodies := story.WithSetup(kit.OpenNominations(2), func(setup *meeting.Setup) {
+		setup.Titles[1].From, setup.Items[3].Part = "", meeting.Nomination
+	})
 	first, second := "Danh sách đã chốt: Cờ thi đua Ngành", "Danh sách đề cử: Cờ thi đua Chính phủ"
 	for _, opener := range [][]string{{"f4"}, {"+"}, {"x"}} {
 		s := story.OpenMirrored(t, bodies).Press("4", "f4", "f4", "f4")
@@ -75,7 +77,7 @@ func TestRoomView_ShowsListBeingNominatedFor(t *testing.T) {
 		s.Press("f4", "f4")                // no ballot papers are printed
 		s.WantRoomOnTop("nominees", first) // the chair may still be reading it
 		s.WantNoEvents(func() { s.Press(opener...).WantRoomOnTop("nominees", second) })
-		s.Press("esc", "1", "down", "enter").WantRoomOnTop("item")
+		s.Press("esc", "1").SelectItem(4).Press("enter").WantRoomOnTop("item")
 	}
 	// Without a projector, the header does not report that list as her choice.
 	story.Open(t, bodies).Press("4", "f4", "f4", "f4", "+", "esc").WantNot("F9")

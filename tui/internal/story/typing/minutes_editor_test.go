@@ -400,7 +400,7 @@ func TestEditor_AddsActionUnderItemWithCursor(t *testing.T) {
 	t.Parallel()
 	for _, events := range [][]meeting.Body{kit.AtReport(), append(kit.AtReport(), meeting.Closed{Draft: true})} {
 		s := story.Open(t, events)
-		s.Press("1", "end", "up", "Trước", "enter", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Sau", "esc")
+		s.Press("1").SelectItem(3).Press("Trước", "enter", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Sau", "esc")
 		kit.WantEntries(s, meeting.ItemSection(story.ItemID(4)), "Trước", "[action]", "Sau")
 	}
 }

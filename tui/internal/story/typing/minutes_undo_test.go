@@ -13,7 +13,7 @@ import (
 func TestEditor_UndoesCommandThenTypingThenEvent(t *testing.T) {
 	t.Parallel()
 	for name, command := range map[string]func(*story.Story){
-		"postpone": func(s *story.Story) { s.Find("postpone"); s.Press("ctrl+s") },
+		"postpone": func(s *story.Story) { s.PostponeElection(); s.Press("ctrl+s") },
 		"tidy":     func(s *story.Story) { s.Find("soat chu hoa"); s.Press("enter") },
 		"recap":    func(s *story.Story) { s.Find("recap"); s.Press(text.RecapAsList[lang.Vietnamese], "enter") },
 	} {

@@ -69,7 +69,7 @@ func TestElection_NextStepPassesItemsOfPostponedElection(t *testing.T) {
 		s.Backend.Record(t, story.MeetingID, s.Clock, meeting.ItemBegun{Item: it.ID}, meeting.ItemFinished{Item: it.ID})
 	}
 	s.Restart()
-	s.Press("5").Find("postpone")
+	s.Press("5").PostponeElection()
 	s.Press("ctrl+s", "1")
 	s.Assert(strings.Contains(s.NextStepLine(), "Any other business"), "F4 offers %q", s.NextStepLine())
 	s.WantMinutes("The election (Directors) was postponed.")

@@ -41,7 +41,7 @@ func TestWriteUp_PostponesMotionWithoutAttendance(t *testing.T) {
 func TestElection_PostponedWithReason(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, withElections())
-	s.Find("postpone")
+	s.PostponeElection()
 	s.Fill(story.Keep, "low turnout")
 	s.WantMinutes("The election (Convenor) was postponed. Reason: low turnout.")
 	s.Press("f8")
@@ -57,7 +57,7 @@ func TestElection_PostponementLeavesUserOnSameScreen(t *testing.T) {
 	bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(3)}, meeting.ItemBegun{Item: story.ItemID(4)})
 	for keys, want := range map[string]string{"5": "", "1 space": "1"} {
 		s := story.Open(t, bodies).Press(strings.Fields(keys)...)
-		s.Find("postpone")
+		s.PostponeElection()
 		s.Press("ctrl+s").WantText(text.PostponementRecorded, s.M().Items[2].Heading())
 		s.Press("1", "esc")
 		under := s.M().PostponedUnder(s.M().Titles[0].Postponement)
@@ -69,7 +69,7 @@ func TestElection_PostponementLeavesUserOnSameScreen(t *testing.T) {
 func TestElection_UndoCancelsPostponement(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, withElections())
-	s.Find("postpone")
+	s.PostponeElection()
 	s.Fill(story.Keep, "low turnout")
 	s.Press("ctrl+z")
 	kit.WantNotInMinutes(s, "postponed")
@@ -103,7 +103,7 @@ func TestElection_PostponedInClosedSessionStaysConfidential(t *testing.T) {
 	s := story.Open(t, append(withElections(),
 		meeting.ConfidentialitySet{Item: story.ItemID(2), Confidential: true},
 		meeting.ItemBegun{Item: story.ItemID(2)}))
-	s.Press("4").Find("postpone")
+	s.Press("4").PostponeElection()
 	s.Fill(story.Keep, "a complaint")
 	for _, kind := range paper.Kinds() {
 		confidential := kind.Name == paper.ConfidentialKind
@@ -129,7 +129,7 @@ func TestElection_SomePostponedTogetherAreNamed(t *testing.T) {
 func TestElection_AllPostponedAtOnce(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, withElections())
-	s.Find("hoan bau")
+	s.PostponeElection()
 	kit.Choose(s, text.PostponedElection[lang.Vietnamese], "tất cả")
 	s.Press("ctrl+s")
 	s.WantMinutes("The elections were postponed.")
@@ -142,7 +142,7 @@ func TestNominations_SayThatElectionIsPostponed(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, withElections()).Press("4")
 	s.Want("nominations open")
-	s.Find("postpone")
+	s.PostponeElection()
 	kit.Choose(s, text.PostponedElection[lang.English], "all that")
 	s.Press("ctrl+s")
 	s.Press("4")

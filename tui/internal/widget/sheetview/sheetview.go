@@ -34,8 +34,8 @@ type Sheet struct {
 	Cursor int      // the index of the row to keep in view
 	Footer []string // styled lines that fit in Inner
 
-	// Row returns a row's number in the file and its cells. If it has too few
-	// cells, the last one spans the remaining columns.
+	// Row returns a row's number in the file, or 0 if it has none, and its cells.
+	// If it has too few cells, the last one spans the remaining columns.
 	Row func(index int) (number int, cells []Cell)
 }
 
@@ -56,7 +56,7 @@ func (s Sheet) Draw(f widget.Frame) string {
 	from := max(0, min(s.Cursor-height/2, s.Len-height))
 	for i := from; i < min(from+height, s.Len); i++ {
 		number, cells := s.Row(i)
-		lines = append(lines, s.drawRow(f, strconv.Itoa(number), cells))
+		lines = append(lines, s.drawRow(f, strings.TrimPrefix(strconv.Itoa(number), "0"), cells))
 	}
 	position := ""
 	if s.Len > height {

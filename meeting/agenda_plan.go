@@ -1,0 +1,276 @@
+package meeting
+
+import (
+	"slices"
+	"time"
+
+	"thuky/meeting/lang"
+)
+
+// A Placement puts a piece of business, such as the vote in one election, under an agenda
+// item. The agenda shows it as a row under that item.
+type Placement struct {
+	Part  Part   `json:"part"`            // see [Part.IsBusiness]
+	Title ID     `json:"title,omitempty"` // the election or award, for Nomination and Balloting
+	Offer string `json:"offer,omitempty"` // in place of Title, the name of an election that is only proposed
+	Item  ID     `json:"item"`            // empty if the business is not on the agenda
+}
+
+// businessParts lists the types of business, in the order in which an item takes them.
+var businessParts = []Part{Scores, Tellers, Nomination, Balloting, NewHeads, Pledging}
+
+// IsBusiness reports whether p is a type of business that a [Placement] puts
+// under an item. The other types describe an
+// agenda item itself.
+func (p Part) IsBusiness() bool { return slices.Contains(businessParts, p) }
+
+// Under returns b with the given agenda item.
+func (b Placement) Under(item ID) Placement {
+	b.Item = item
+	return b
+}
+
+// isSameAs reports whether b and other differ at most in their agenda item.
+func (b Placement) isSameAs(other Placement) bool { return b.Under(other.Item) == other }
+
+// BusinessPlaced moves each piece of business to the end of an agenda item, or takes it
+// off the agenda. A vote includes its nominations, unless they are placed too.
+//
+// Until its first BusinessPlaced, a meeting derives its plan from the types and names of
+// its items. That event stores the derived plan, even if it lists no business.
+type BusinessPlaced struct {
+	Rows    []Placement `json:"rows,omitempty"`
+	Replace bool        `json:"replace,omitempty"` // unlisted business loses its item
+	With    bool        `json:"with,omitempty"`    // undone together with the previous event
+}
+
+var _ = registerEvent[BusinessPlaced]()
+
+var (
+	errPageHasNoPlan = newUserError("a meeting without an agenda has no plan", lang.Text{
+		"Cuộc họp này không có chương trình sẵn. Hãy đặt con trỏ dưới đề mục rồi ghi việc ấy.",
+		"This meeting has no agenda. Put the cursor under a heading, and record the business there.",
+	})
+	errVoteBeforeSource = newUserError("a vote precedes the source of its candidates", lang.Text{
+		"%v lấy danh sách từ kết quả của %v, nên phải xếp sau.",
+		"%v takes its candidates from %v, so it must come later.",
+	})
+)
+
+// Kind returns the name and version of the event in the record.
+func (BusinessPlaced) Kind() string { return "business-placed/1" }
+
+func (b BusinessPlaced) isUndoneWithPreviousEvent() bool { return b.With }
+
+// check accepts unknown items and elections, because a correction may have struck them.
+func (b BusinessPlaced) check(m *Meeting, _ time.Time) error {
+	for i, row := range b.Rows {
+		needsElection := row.Part == Nomination || row.Part == Balloting
+		hasElection, hasBoth := row.Title != "" || row.Offer != "", row.Title != "" && row.Offer != ""
+		err := firstError(
+			checkOneOf(row.Part, businessParts...),
+			refuseIf(needsElection != hasElection || hasBoth, ErrWrongMethod),
+			refuseIf(slices.Contains(b.Rows[:i], row), ErrTaken, row.Item),
+		)
+		if err != nil {
+			return err
+		}
+	}
+	return refuseIf(m.hasOpenAgenda, errPageHasNoPlan)
+}
+
+func (b BusinessPlaced) checkLaterRules(m *Meeting) error {
+	before, after := m.plan(), *m
+	b.apply(&after, Event{})
+	for _, t := range m.Titles {
+		if precedesSource(after.plan(), t) && !precedesSource(before, t) && !b.isImport() {
+			return refuse(errVoteBeforeSource, t.Name, m.Title(t.From).Name)
+		}
+	}
+	return nil
+}
+
+// isImport reports whether b comes with a new agenda, whose wrong rows can be moved afterwards.
+func (b BusinessPlaced) isImport() bool { return b.Replace && b.With }
+
+// precedesSource reports whether plan has the vote on t before the vote that
+// supplies its candidates.
+func precedesSource(plan []Placement, t *Title) bool {
+	own := slices.IndexFunc(plan, voteOn(t.ID).isSameAs)
+	return own >= 0 && own < slices.IndexFunc(plan, voteOn(t.From).isSameAs)
+}
+
+func voteOn(title ID) Placement { return Placement{Part: Balloting, Title: title} }
+
+func nominationsFor(title ID) Placement { return Placement{Part: Nomination, Title: title} }
+
+func (b BusinessPlaced) apply(m *Meeting, _ Event) {
+	var plan []Placement
+	if !b.Replace {
+		plan = m.plan()
+	}
+	m.storedPlan, m.storesPlan = withRows(plan, b.Rows), true
+}
+
+// withRows returns a copy of plan in which rows replace the same business.
+func withRows(plan, rows []Placement) []Placement {
+	plan = filter(plan, func(old Placement) bool { return !slices.ContainsFunc(rows, old.isSameAs) })
+	return append(plan, filter(rows, func(row Placement) bool { return row.Item != "" })...)
+}
+
+// StoresPlan reports whether the record says which item takes each piece of business.
+// See [BusinessPlaced].
+func (m *Meeting) StoresPlan() bool { return m.storesPlan }
+
+// plan returns the business that has an agenda item, in the order of the agenda.
+func (m *Meeting) plan() []Placement {
+	if !m.storesPlan {
+		return m.inAgendaOrder(m.impliedPlan())
+	}
+	return m.inAgendaOrder(filter(m.storedPlan, m.isPossible))
+}
+
+// inAgendaOrder sorts rows by item and type, and omits those whose item does not exist.
+func (m *Meeting) inAgendaOrder(rows []Placement) (sorted []Placement) {
+	slices.SortStableFunc(rows, func(a, b Placement) int {
+		return slices.Index(businessParts, a.Part) - slices.Index(businessParts, b.Part)
+	})
+	for _, it := range m.Items {
+		for _, row := range rows {
+			if row.Item == it.ID {
+				sorted = append(sorted, row)
+			}
+		}
+	}
+	return sorted
+}
+
+// isPossible reports whether the meeting can still have the business b. Its election may
+// have been removed, or may take its candidates from another vote.
+func (m *Meeting) isPossible(b Placement) bool {
+	if b.Title == "" {
+		return true
+	}
+	t := m.Title(b.Title)
+	return t != nil && (b.Part != Nomination || t.From == "")
+}
+
+// Plan returns the business on the agenda, in the order in which the meeting takes it.
+// A vote that has been opened is under the item that reports it. Plan returns nil for a
+// meeting without an agenda.
+func (m *Meeting) Plan() []Placement {
+	if m.hasOpenAgenda {
+		return nil
+	}
+	plan := filter(m.plan(), m.isPossible)
+	for _, t := range m.Titles {
+		r := findFunc(m.RoundsOn(t), func(r *Round) bool { return r.State != Void })
+		if r == nil {
+			continue
+		}
+		held := voteOn(t.ID).Under(m.VotedUnder(r))
+		if !slices.Equal(filter(plan, held.isSameAs), []Placement{held}) {
+			plan = m.inAgendaOrder(withRows(plan, []Placement{held}))
+		}
+	}
+	return plan
+}
+
+// BusinessUnder returns the part of [Meeting.Plan] that belongs to the item, which may be nil.
+func (m *Meeting) BusinessUnder(it *Item) []Placement {
+	return filter(m.Plan(), func(b Placement) bool { return it != nil && b.Item == it.ID })
+}
+
+// ItemHas reports whether the item, which may be nil, is of the given type or has business
+// of that type.
+func (m *Meeting) ItemHas(it *Item, part Part) bool {
+	switch {
+	case it == nil:
+		return false
+	case !m.storesPlan || !part.IsBusiness():
+		return it.Part == part
+	}
+	return slices.ContainsFunc(m.storedPlan, func(b Placement) bool {
+		return b.Item == it.ID && b.Part == part && m.isPossible(b)
+	})
+}
+
+// ItemParts returns the types for which [Meeting.ItemHas] is true, in the order in which
+// the item takes them. The result is never empty, and has Other only if there is no other type.
+func (m *Meeting) ItemParts(it *Item) []Part {
+	parts := filter(businessParts, func(p Part) bool { return m.ItemHas(it, p) })
+	switch {
+	case it.Part == Closing:
+		return append(parts, Closing)
+	case it.Part != Other && it.Part != "" && !it.Part.IsBusiness():
+		return slices.Insert(parts, 0, it.Part)
+	case len(parts) == 0:
+		return []Part{Other}
+	}
+	return parts
+}
+
+// itemsFor returns the agenda items for the business b, including any that were skipped.
+// There are several only if the plan was derived from the items' types.
+func (m *Meeting) itemsFor(b Placement) (items []*Item) {
+	if !m.storesPlan {
+		return m.impliedItemsFor(b)
+	}
+	for _, row := range m.storedPlan {
+		if !row.isSameAs(b) || !m.isPossible(row) {
+			continue
+		}
+		if it := m.Item(row.Item); it != nil {
+			items = append(items, it)
+		}
+	}
+	return items
+}
+
+// begunItemFor returns the first agenda item for b that has begun, or "" if there is none.
+func (m *Meeting) begunItemFor(b Placement) ID {
+	if !m.storesPlan {
+		return m.ItemAbout(b.Part)
+	}
+	if it := findFunc(m.itemsFor(b), func(it *Item) bool { return len(it.Spans) > 0 }); it != nil {
+		return it.ID
+	}
+	return ""
+}
+
+// ItemAboutElection is like [Meeting.ItemAbout] for the nominations or the vote of t. The
+// part is Nomination or Balloting.
+func (m *Meeting) ItemAboutElection(part Part, t *Title) ID {
+	return m.begunItemFor(Placement{Part: part, Title: t.ID})
+}
+
+// Unplaced returns the business that was prepared, but has no agenda item and has not been
+// dealt with. It returns nil for a meeting that has no agenda or has closed.
+func (m *Meeting) Unplaced() (rows []Placement) {
+	if m.hasOpenAgenda || m.Phase() == Ended {
+		return nil
+	}
+	add := func(b Placement, isWaiting bool) {
+		needsItem := m.storesPlan || b.Title != "" // older records take the rest at the close
+		if isWaiting && needsItem && len(m.itemsFor(b)) == 0 {
+			rows = append(rows, b)
+		}
+	}
+	add(Placement{Part: Scores}, len(m.Criteria) > 0 && slices.ContainsFunc(m.Units, m.isRanked))
+	for _, t := range m.Titles {
+		add(voteOn(t.ID), m.LastRound(t) == nil && !m.IsPostponedOrSkipped(t))
+	}
+	add(Placement{Part: NewHeads}, m.Ceremony.Heads != nil && m.Heads == nil)
+	add(Placement{Part: Pledging}, m.Info.Pledge != "" && m.Signed() == 0)
+	return rows
+}
+
+// TitlesInUse returns the elections and awards that documents and slides may mention. It
+// omits any that has no agenda item, and for which nothing was entered.
+func (m *Meeting) TitlesInUse() []*Title {
+	return filter(m.Titles, func(t *Title) bool {
+		hasNames := len(t.Nominees) > 0 || len(m.Registrations(t.ID)) > 0
+		isSetAside := t.Postponement != nil || t.vacancy != nil
+		return m.hasOpenAgenda || hasNames || isSetAside || len(m.itemsFor(voteOn(t.ID))) > 0
+	})
+}

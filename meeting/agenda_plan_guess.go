@@ -1,0 +1,269 @@
+package meeting
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting/lazy"
+	"thuky/meeting/name"
+)
+
+// These patterns read an item's name once, when the item is added. The secretary sees the
+// result and the record stores it, so they may change freely.
+var (
+	namesScores  = lazy.Regexp(`(?i)bảng điểm(?:$|[^ ]| [^d])|chấm điểm|điểm thi đua`)
+	namesPledge  = lazy.Regexp(`(?i)k[ýí](?: kết)? giao ước`)
+	namesTellers = lazy.Regexp(
+		`(?i)(?:bầu|cử|giới thiệu|thông qua) (?:ban|tổ) (?:kiểm phiếu|bầu cử)|.*(?:tellers|scrutineers).*`)
+	namesHeads = lazy.Regexp(
+		`(?i)(?:bỏ phiếu |bình )?(?:bầu|đề cử|cử|công bố|giới thiệu|suy tôn)(?: chọn| đơn vị)? (?:cụm |khối )?trưởng.*`)
+	namesList   = lazy.Regexp(`(?i)đề cử|ứng cử|chốt danh sách|\bnominations?\b`)
+	namesChoice = lazy.Regexp(`(?i)bình (?:xét|chọn|bầu)|suy tôn|xét tặng|^bầu cử$|\belections?\b`)
+	namesBallot = lazy.Regexp(`(?i)bỏ phiếu|kiểm phiếu|bầu cử|\bballot`)
+	namesReport = lazy.Regexp(`(?i)^(?:báo cáo|công bố|trao|results?|reports?) `)
+	namesNoVote = lazy.Regexp(
+		`(?i)đoàn chủ tịch|chủ tịch (?:đoàn|đại hội)|chủ t(?:ọa|oạ)|đoàn thư k|thẩm tra|thể lệ|quy chế|motions`)
+
+	officeList = lazy.Regexp(
+		`(?i)(?:(?:^|, |và |tiến hành |phiếu )bầu(?: cử| ra| chọn)?|\belect|\belections? (?:of|for)|\bballot for) (.+)`)
+	awardList    = lazy.Regexp(`(?i)(?:cờ thi đua|bằng khen|giấy khen|chiến s[ĩỹ] thi đua|tập thể lao động).*`)
+	allOffices   = lazy.Regexp(`(?i)^(?:\w+ ){0,2}(?:officers|office.bearers)[^:]*$|^cử$`)
+	officeRemark = lazy.Regexp(
+		`(?i)^.*: |(?: \(| [–-] |, who | for | of the council| kh(?:óa|oá) | nhiệm k| năm | cho ).*|\.$`)
+	officeBreak  = lazy.Regexp(`(?i), | and | và `)
+	officeFiller = lazy.Regexp(`(?i)^(?:(?:and|the|an?|new|bầu|đề nghị|tặng) )+`)
+)
+
+// GuessPlan proposes the business of an agenda that is to replace that of m. lines[i] gives
+// the level of items[i]. An item that the secretary entered before keeps its business.
+//
+// The guess never creates or removes an election. If an item names one that m lacks, the
+// item gets a [Placement.Offer].
+func (m *Meeting) GuessPlan(items []NewItem, lines []AgendaLine) []Placement {
+	g := planGuess{m: new(*m)}
+	g.m.Items = nil
+	var unread []*Item
+	for i, n := range items {
+		it := &Item{NewItem: n, Level: lines[i].Level}
+		g.m.Items = append(g.m.Items, it)
+		if m.Item(n.ID) == nil || m.Footing(DefaultAgenda, n.ID) == OnlyProposed {
+			unread = append(unread, it)
+		}
+	}
+	g.plan = filter(m.plan(), func(b Placement) bool {
+		return g.m.Item(b.Item) != nil && indexByID(unread, b.Item) < 0
+	})
+	return g.read(unread)
+}
+
+// GuessBusiness is like [Meeting.GuessPlan] for one item that is to be added to the agenda.
+// It takes no business from the other items.
+func (m *Meeting) GuessBusiness(n NewItem) []Placement {
+	it := &Item{NewItem: n, Level: 1}
+	if it.Part == Other {
+		it.Part = PartOf(n.Name)
+	}
+	g := planGuess{m: new(*m), plan: m.Plan()}
+	g.m.Items = []*Item{it}
+	return g.read(g.m.Items)
+}
+
+// A planGuess collects the business that the names of agenda items suggest.
+type planGuess struct {
+	m    *Meeting // has the new agenda
+	plan []Placement
+
+	choosing   []*Item  // the items that elect or award, without saying what
+	balloting  *Item    // the first item that only mentions a ballot or its result
+	nominating []*Item  // the items for nominations
+	named      []string // the elections that items have named, in the form of name.Search
+}
+
+// read guesses the business of items, and returns the plan of the whole agenda.
+func (g *planGuess) read(items []*Item) []Placement {
+	for _, it := range slices.Concat(filter(items, g.isLowest), slices.DeleteFunc(slices.Clone(items), g.isLowest)) {
+		for clause := range strings.SplitSeq(it.Name, ";") {
+			g.readElections(it, g.readCeremony(it, name.Normalize(clause)))
+		}
+	}
+	for _, it := range filter(items, g.isLowest) {
+		g.readType(it)
+	}
+	g.placeUnnamedElections()
+	for _, it := range g.nominating {
+		g.placeNominations(it)
+	}
+	return g.m.inAgendaOrder(g.plan)
+}
+
+func (g *planGuess) isLowest(it *Item) bool { return len(g.m.ItemWithSubItems(it)) == 1 }
+
+// place adds b unless that business already has an item, and reports whether it did.
+func (g *planGuess) place(b Placement) bool {
+	isNew := !slices.ContainsFunc(g.plan, b.isSameAs) && g.m.isPossible(b)
+	if isNew {
+		g.plan = append(g.plan, b)
+	}
+	return isNew
+}
+
+// votesUnder returns the votes that have been placed under the items.
+func (g *planGuess) votesUnder(items ...*Item) []Placement {
+	return filter(g.plan, func(b Placement) bool { return b.Part == Balloting && indexByID(items, b.Item) >= 0 })
+}
+
+// readCeremony places the scores, pledge, tellers and heads that one clause of an item's name
+// mentions. It returns the clause without the words that elect the tellers or heads.
+func (g *planGuess) readCeremony(it *Item, clause string) string {
+	if namesScores().MatchString(clause) {
+		g.place(Placement{Part: Scores, Item: it.ID})
+	}
+	if namesPledge().MatchString(clause) {
+		g.place(Placement{Part: Pledging, Item: it.ID})
+	}
+	if namesTellers().MatchString(clause) {
+		g.place(Placement{Part: Tellers, Item: it.ID})
+		clause = namesTellers().ReplaceAllString(clause, "")
+	}
+	if namesHeads().MatchString(clause) && !g.m.Info.conventions().membersArePersons && !g.m.electsHead() {
+		g.place(Placement{Part: NewHeads, Item: it.ID})
+		clause = namesHeads().ReplaceAllString(clause, "")
+	}
+	return clause
+}
+
+// readElections notes what one clause of an item's name says about elections and awards.
+func (g *planGuess) readElections(it *Item, clause string) {
+	offices := officeList().FindStringSubmatch(clause)
+	chooses, subItems := offices != nil || namesChoice().MatchString(clause), g.m.ItemWithSubItems(it)[1:]
+	switch {
+	case namesNoVote().MatchString(clause):
+	case !chooses && namesList().MatchString(clause):
+		g.nominating = append(g.nominating, it)
+	case !chooses && !namesBallot().MatchString(clause), len(g.votesUnder(subItems...)) > 0:
+	case namesReport().MatchString(clause):
+		g.balloting = cmp.Or(g.balloting, it)
+	case len(subItems) > 0 && g.stepThatVotes(it) == it:
+		for _, sub := range g.m.SubItems(it) {
+			g.placeElections(sub, sub.Name)
+		}
+	case awardList().MatchString(clause):
+		g.placeElections(g.stepThatVotes(it), awardList().FindString(clause))
+	case offices != nil && !allOffices().MatchString(offices[1]):
+		g.placeElections(g.stepThatVotes(it), offices[1])
+	case g.placeMentionedElections(it) && offices == nil:
+	case chooses:
+		g.choosing = append(g.choosing, g.stepThatVotes(it))
+	default:
+		g.balloting = cmp.Or(g.balloting, it)
+	}
+}
+
+// stepThatVotes returns the sub-item that votes, if the sub-items of it are the steps of an
+// election and not a list of offices. Otherwise it returns it.
+func (g *planGuess) stepThatVotes(it *Item) *Item {
+	subItems := g.m.ItemWithSubItems(it)[1:]
+	votes := func(sub *Item) bool { return sub == g.balloting || slices.Contains(g.choosing, sub) }
+	if step := findFunc(subItems, votes); step != nil {
+		return step
+	}
+	if slices.ContainsFunc(subItems, func(sub *Item) bool { return sub.Part != Other }) {
+		return subItems[len(subItems)-1]
+	}
+	return it
+}
+
+// readType places the business that the item's type suggests, if no name has claimed it.
+func (g *planGuess) readType(it *Item) {
+	switch {
+	case it.Part == Nomination:
+		g.nominating = append(g.nominating, it)
+	case it.Part == Balloting:
+		g.balloting = cmp.Or(g.balloting, it)
+	case it.Part.IsBusiness():
+		g.place(Placement{Part: it.Part, Item: it.ID})
+	}
+}
+
+// placeMentionedElections places the existing elections whose names occur in that of the
+// item. It reports whether there are any.
+func (g *planGuess) placeMentionedElections(it *Item) bool {
+	mentioned := filter(g.m.Titles, func(t *Title) bool { return g.m.itemMentions(it, t) })
+	for _, t := range mentioned {
+		g.placeElection(it, t.Name)
+	}
+	return len(mentioned) > 0
+}
+
+// placeElections places a vote for each office or award in list.
+func (g *planGuess) placeElections(it *Item, list string) {
+	list = strings.ReplaceAll(officeRemark().ReplaceAllString(list, ""), "BCH", "Ban Chấp hành")
+	for _, office := range officeBreak().Split(list, -1) {
+		letters := []rune(name.Normalize(officeFiller().ReplaceAllString(office, "")))
+		if len(letters) > 0 && PartOf(string(letters)) == Other {
+			g.placeElection(it, strings.ToUpper(string(letters[:1]))+string(letters[1:]))
+		}
+	}
+}
+
+// placeElection places the vote on the election with the given name, or else on one whose
+// name is a longer or shorter form of it. If there is none, it offers to add the election.
+func (g *planGuess) placeElection(it *Item, office string) {
+	words := name.Search(office)
+	if slices.Contains(g.named, words) {
+		return
+	}
+	g.named = append(g.named, words)
+	if t := findFunc(g.m.Titles, func(t *Title) bool { return name.Search(t.Name) == words }); t != nil {
+		g.place(voteOn(t.ID).Under(it.ID))
+		return
+	}
+	for _, t := range g.m.Titles {
+		own := name.Search(t.Name)
+		isAlike := strings.HasPrefix(words, own+" ") || strings.HasPrefix(own, words+" ")
+		if isAlike && g.place(voteOn(t.ID).Under(it.ID)) {
+			return
+		}
+	}
+	g.place(Placement{Part: Balloting, Offer: office, Item: it.ID})
+}
+
+// placeUnnamedElections gives the remaining elections to the first item that votes without
+// saying on what. If none remain, that item offers an election.
+func (g *planGuess) placeUnnamedElections() {
+	it := cmp.Or(g.choosing...)
+	if it == nil && len(g.named) == 0 {
+		it = g.balloting
+	}
+	if it == nil {
+		return
+	}
+	for _, t := range g.m.Titles {
+		g.place(voteOn(t.ID).Under(it.ID))
+	}
+	if len(g.choosing) > 0 && len(g.votesUnder(it)) == 0 {
+		g.place(Placement{Part: Balloting, Offer: it.Name, Item: it.ID})
+	}
+}
+
+// placeNominations gives an item for nominations the later elections that it names. If it
+// names none, it gets those of the next item that votes.
+func (g *planGuess) placeNominations(it *Item) {
+	hasVotes := func(it *Item) bool { return len(g.votesUnder(it)) > 0 }
+	later := g.m.Items[slices.Index(g.m.Items, it):]
+	first := slices.IndexFunc(later, hasVotes)
+	if first <= 0 {
+		return
+	}
+	votes := filter(g.votesUnder(later...), func(b Placement) bool {
+		t := cmp.Or(g.m.Title(b.Title), &Title{NewTitle: NewTitle{Name: b.Offer}})
+		return g.m.itemMentions(it, t)
+	})
+	if len(votes) == 0 {
+		votes = g.votesUnder(later[first])
+	}
+	for _, b := range votes {
+		g.place(Placement{Part: Nomination, Title: b.Title, Offer: b.Offer, Item: it.ID})
+	}
+}

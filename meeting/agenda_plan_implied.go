@@ -1,0 +1,85 @@
+package meeting
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/name"
+)
+
+// This file derives the plan of a record that stores none, from the types and names of its
+// items. Meeting types get their plan in the same way. The results must never change,
+// because replay and signed minutes depend on them.
+
+// impliedPlan returns the business of each item. It cannot be cached, because skipping an
+// item changes it.
+func (m *Meeting) impliedPlan() (plan []Placement) {
+	all := []Placement{{Part: Scores}, {Part: Tellers}, {Part: NewHeads}, {Part: Pledging}}
+	for _, t := range m.Titles {
+		all = append(all, nominationsFor(t.ID), voteOn(t.ID))
+	}
+	for _, b := range all {
+		for _, it := range m.impliedItemsFor(b) {
+			plan = append(plan, b.Under(it.ID))
+		}
+	}
+	return plan
+}
+
+// impliedItemsFor returns the agenda items that could take the business b.
+//
+// A vote belongs to the first item for voting that names it, or else to every such item. An
+// item for nominations covers every election, unless it names only others and the election
+// has an item of its own.
+func (m *Meeting) impliedItemsFor(b Placement) []*Item {
+	ofType, t := filter(m.Items, func(it *Item) bool { return it.Part == b.Part }), m.Title(b.Title)
+	if t == nil {
+		return ofType
+	}
+	named := filter(m.Items, func(it *Item) bool {
+		return (it.Part == Balloting || it.Part == NewHeads) && m.itemMentions(it, t)
+	})
+	switch own := findFunc(named, func(it *Item) bool { return !it.Skipped }); {
+	case b.Part == Nomination:
+		return filter(ofType, func(it *Item) bool {
+			isNamed := func(t *Title) bool { return m.itemMentions(it, t) }
+			return own == nil || isNamed(t) || !slices.ContainsFunc(m.Titles, isNamed)
+		})
+	case own != nil:
+		return []*Item{own}
+	case len(named) > 0:
+		return named
+	}
+	return ofType
+}
+
+// itemMentions reports whether the name of an agenda item mentions the election t.
+// It is false if the item also matches the longer name of another election. For
+// example, "Election of the Vice-Chair" does not mention the election "Chair".
+func (m *Meeting) itemMentions(it *Item, t *Title) bool {
+	words, titleName := " "+name.Search(it.Name)+" ", " "+name.Search(t.Name)+" "
+	return strings.Contains(words, titleName) && !slices.ContainsFunc(m.Titles, func(o *Title) bool {
+		longer := " " + name.Search(o.Name) + " "
+		extendsName := len(longer) > len(titleName) && strings.Contains(longer, titleName)
+		return extendsName && strings.Contains(words, longer)
+	})
+}
+
+// reportingItemsFor is like itemsFor, for the rules that decide where business is minuted
+// and which votes share a paper. Without a stored plan, those rules ignore the items' names.
+func (m *Meeting) reportingItemsFor(b Placement) []*Item {
+	if !m.storesPlan {
+		b.Title = ""
+	}
+	return m.itemsFor(b)
+}
+
+// impliesSecretElections reports whether a record without a plan hides every election that
+// has had no vote. It does if all its items for nominations, or all those for voting, are
+// confidential.
+func (s Secrets) impliesSecretElections() bool {
+	return !s.m.storesPlan && slices.ContainsFunc([]Part{Nomination, Balloting}, func(part Part) bool {
+		items := s.m.impliedItemsFor(Placement{Part: part})
+		return len(items) > 0 && !slices.ContainsFunc(items, func(it *Item) bool { return !s.HasItem(it.ID) })
+	})
+}

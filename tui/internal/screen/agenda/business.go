@@ -1,0 +1,155 @@
+package agenda
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// businessActions returns the actions that edit, move and remove the business p. They have
+// the same keys as those for an item.
+func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
+	m, t := c.Meeting, c.Meeting.Title(p.Title)
+	canChange := func() error {
+		if isHeld(m, p) {
+			return lang.Errorf(nil, text.VoteStaysUnderItem)
+		}
+		return c.CheckFunc(meeting.BusinessPlaced{})()
+	}
+	actions := []ui.Action{ui.DialogAction(nil, text.BusinessMove, canChange, func() dialog.Dialog {
+		return ItemPicker(c, p, func(it *meeting.Item) request.Request { return place(p.Under(it.ID)) })
+	})}
+	switch {
+	case p.Offer != "":
+		actions = slices.Insert(actions, 0, ui.DialogAction(nil, text.TitleAdd, canChange, nominations.AddTitle(c, p)))
+	case p.Part == meeting.Balloting && p.Item != "":
+		edit := ui.DialogAction(nil, text.TitleEdit, canChange, nominations.EditTitle(c, t))
+		actions = slices.Insert(actions, 0, edit)
+	}
+	actions[0].Keys = []string{"enter", "ctrl+e"}
+	switch {
+	case p.Item != "":
+		remove := c.RecordAction([]string{"delete"}, text.BusinessRemove, m.EventToPlace(p.Under("")))
+		remove.DisabledReason = canChange
+		actions = append(actions, remove.OnRow(text.BusinessName(c, m, p)))
+	case t != nil:
+		actions = append(actions, nominations.RemoveTitleAction(c, t, "delete").OnRow(t.Name))
+	}
+	move := func(direction string, name lang.Text, by int) ui.Action {
+		rows := movedBy(m, p, by)
+		action := arrowAction(c, direction, name, m.EventToPlace(rows...))
+		if rows == nil {
+			action.DisabledReason = ui.FixedReason(text.ErrEdge)
+		}
+		action.DisabledReason = ui.FirstReason(canChange, action.DisabledReason)
+		return action
+	}
+	return append(actions, move("up", text.MoveUp, -1), move("down", text.MoveDown, +1))
+}
+
+// place returns a request that records p.
+func place(p meeting.Placement) ui.WithContext {
+	return func(c *ui.Context) request.Request { return ui.Record{Body: c.Meeting.EventToPlace(p)} }
+}
+
+// movedBy returns the rows to record if p moves up (by is -1) or down (1). It changes places
+// with business of its own type, or else goes to the neighbouring item. The result is nil if
+// p cannot go further.
+func movedBy(m *meeting.Meeting, p meeting.Placement, by int) []meeting.Placement {
+	peersUnder := func(it *meeting.Item) []meeting.Placement {
+		return slices.DeleteFunc(m.BusinessUnder(it), func(x meeting.Placement) bool { return x.Part != p.Part })
+	}
+	peers := peersUnder(m.Item(p.Item))
+	if at := slices.Index(peers, p); at >= 0 && at+by >= 0 && at+by < len(peers) {
+		peers[at], peers[at+by] = peers[at+by], peers[at]
+		return peers
+	}
+	at := slices.Index(m.Items, m.Item(p.Item))
+	if at < 0 {
+		at = len(m.Items)
+	}
+	if at+by < 0 || at+by >= len(itemsOpenTo(m, p)) {
+		return nil
+	}
+	moved := p.Under(m.Items[at+by].ID)
+	if by < 0 {
+		return []meeting.Placement{moved}
+	}
+	peers = slices.DeleteFunc(peersUnder(m.Items[at+by]), func(x meeting.Placement) bool { return x == moved })
+	return slices.Insert(peers, 0, moved)
+}
+
+// itemsOpenTo returns the items that can take p, which are the first ones of the agenda.
+// Nominations cannot follow their vote.
+func itemsOpenTo(m *meeting.Meeting, p meeting.Placement) []*meeting.Item {
+	if p.Part != meeting.Nomination {
+		return m.Items
+	}
+	return m.Items[:1+slices.Index(m.Items, m.Item(nominations.VoteOf(m, p).Item))]
+}
+
+// ItemPicker returns a dialog that asks for the agenda item of p, and passes it to choose.
+func ItemPicker(c *ui.Context, p meeting.Placement, choose func(*meeting.Item) request.Request) dialog.Dialog {
+	m, start := c.Meeting, 0
+	var options []dialog.Option
+	for i, it := range itemsOpenTo(m, p) {
+		options = append(options, dialog.Option{Label: text.ItemHeadingWithParents(m, it), Result: choose(it)})
+		if it.ID == p.Item || (p.Item == "" && it == m.RunningItem()) {
+			start = i
+		}
+	}
+	return dialog.NewPick(c.T(text.BusinessMoveAsk, text.BusinessLabel(c, m, p)), options, nil).StartAt(start)
+}
+
+// addBusinessAction returns the action that adds a row under the item.
+func addBusinessAction(c *ui.Context, it *meeting.Item, keys ...string) ui.Action {
+	return ui.DialogAction(keys, text.BusinessAdd, c.CheckFunc(meeting.BusinessPlaced{}), func() dialog.Dialog {
+		return businessPicker(c, it)
+	})
+}
+
+// businessPicker returns a dialog that lists the business which the item could take, whether it
+// is new or under another item.
+func businessPicker(c *ui.Context, it *meeting.Item) dialog.Dialog {
+	m, plan := c.Meeting, c.Meeting.Plan()
+	options := []dialog.Option{{
+		Label:  text.Capitalise(c.T(text.TitleAdd)),
+		Result: nominations.AddTitle(c, meeting.Placement{Part: meeting.Balloting, Item: it.ID}),
+	}}
+	for _, p := range possibleBusiness(m) {
+		if isHeld(m, p) || slices.Contains(plan, p.Under(it.ID)) || !slices.Contains(itemsOpenTo(m, p), it) {
+			continue
+		}
+		option := dialog.Option{Label: text.BusinessLabel(c, m, p), Result: place(p.Under(it.ID))}
+		if at := slices.IndexFunc(plan, func(x meeting.Placement) bool { return x.Under("") == p }); at >= 0 {
+			option.Detail = c.T(text.BusinessMovedFrom, m.ItemNumberOrQuotedName(m.Item(plan[at].Item)))
+		}
+		options = append(options, option)
+	}
+	return dialog.NewPick(c.T(text.BusinessAddAsk, it.Name), options, nil)
+}
+
+// possibleBusiness returns all the business that m could have, without items. It omits rare
+// types that m does not use, but not the scores: a meeting starts to use them by adding a row.
+func possibleBusiness(m *meeting.Meeting) (all []meeting.Placement) {
+	for _, part := range []meeting.Part{meeting.Balloting, meeting.Nomination} {
+		for _, t := range m.Titles {
+			if part == meeting.Balloting || t.From == "" {
+				all = append(all, meeting.Placement{Part: part, Title: t.ID})
+			}
+		}
+	}
+	all = append(all, meeting.Placement{Part: meeting.Tellers}, meeting.Placement{Part: meeting.Scores})
+	for _, part := range []meeting.Part{meeting.NewHeads, meeting.Pledging} {
+		if m.About(part) {
+			all = append(all, meeting.Placement{Part: part})
+		}
+	}
+	return all
+}

@@ -1,0 +1,113 @@
+package agenda
+
+import (
+	"fmt"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// A row is one line of the agenda screen: an item, or a piece of business. The zero value is
+// the heading of the business that is not on the agenda.
+type row struct {
+	item     *meeting.Item // nil below that heading
+	business meeting.Placement
+}
+
+func (r row) isBusiness() bool { return r.business.Part != "" }
+
+func (r row) isItem() bool { return r.item != nil && !r.isBusiness() }
+
+// id identifies r, whichever item it is moved to. It changes if r leaves the agenda, so that
+// the cursor stays behind.
+func (r row) id() meeting.ID {
+	if r.isItem() {
+		return r.item.ID
+	}
+	return meeting.ID(fmt.Sprint(r.business.Under(""), r.item == nil))
+}
+
+// rowsOf returns each item of m with its business, and then any business that has no item.
+// It returns nil if there are no items.
+func rowsOf(m *meeting.Meeting) (rows []row) {
+	plan := m.Plan()
+	for _, it := range m.Items {
+		rows = append(rows, row{item: it})
+		for ; len(plan) > 0 && plan[0].Item == it.ID; plan = plan[1:] {
+			rows = append(rows, row{it, plan[0]})
+		}
+	}
+	if unplaced := m.Unplaced(); len(unplaced) > 0 && len(rows) > 0 {
+		rows = append(rows, row{})
+		for _, p := range unplaced {
+			rows = append(rows, row{business: p})
+		}
+	}
+	return rows
+}
+
+// name returns the text of r, without a number or a mark.
+func (r row) name(c *ui.Context) string {
+	switch {
+	case r.isItem():
+		return r.item.Name
+	case r.isBusiness():
+		return text.BusinessLabel(c, c.Meeting, r.business)
+	}
+	return c.T(text.NotOnAgenda)
+}
+
+// BusinessLine returns the label of p after a mark, which is "?" for an offer and "!" for
+// business that has no item.
+func BusinessLine(s lang.Speaker, m *meeting.Meeting, p meeting.Placement) string {
+	mark := "· "
+	switch {
+	case p.Offer != "":
+		mark = "? "
+	case p.Item == "":
+		mark = "! "
+	}
+	return mark + text.BusinessLabel(s, m, p)
+}
+
+// line returns the indented text of a row that is not an item.
+func (r row) line(c *ui.Context) string {
+	line := r.name(c)
+	if r.isBusiness() {
+		line = BusinessLine(c, c.Meeting, r.business)
+	}
+	if r.item == nil || r.business.Offer != "" {
+		line = c.RenderTone(widget.Warning, line)
+	}
+	return strings.Repeat("  ", ui.OrZero(r.item).Level) + line
+}
+
+// detail returns the detail area for a row that is not an item.
+func (r row) detail(c *ui.Context) (passages []widget.Passage) {
+	hint := text.BusinessHint
+	switch {
+	case !r.isBusiness():
+		hint = text.UnplacedListHint
+	case r.item == nil:
+		hint = text.UnplacedHint
+	case r.business.Offer != "":
+		hint = text.OfferHint
+	case isHeld(c.Meeting, r.business):
+		hint = text.VoteStaysUnderItem
+	}
+	passages = append(passages, widget.NewPassage(widget.Plain.Span(c.T(hint))))
+	if t := c.Meeting.Title(r.business.Title); t != nil {
+		passages = append(passages, widget.NewPassage(widget.Faint.Span(text.Capitalise(text.FormatRule(c, t.Rule)))))
+	}
+	return passages
+}
+
+// isHeld reports whether p belongs to an election whose vote has been opened.
+func isHeld(m *meeting.Meeting, p meeting.Placement) bool {
+	t := m.Title(p.Title)
+	return t != nil && m.LastRound(t) != nil
+}

@@ -1,0 +1,74 @@
+package agenda
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// ShowUnplaced is a request to show the agenda at the business that has no item.
+type ShowUnplaced struct{}
+
+// IsRequest implements [request.Request].
+func (ShowUnplaced) IsRequest() {}
+
+// UnplacedNames lists the business of m that has no agenda item. It returns "" if there is none.
+func UnplacedNames(s lang.Speaker, m *meeting.Meeting) string {
+	nameOf := func(p meeting.Placement) string { return text.BusinessName(s, m, p) }
+	return strings.Join(ui.Labels(m.Unplaced(), nameOf), ", ")
+}
+
+// RemoveUnusedActions returns the action that removes every election with neither an agenda
+// item nor a nominee, or nil if there is no such election.
+func RemoveUnusedActions(c *ui.Context, keys ...string) []ui.Action {
+	var removed meeting.ProposedElectionsRemoved
+	var names []string
+	inUse := c.Meeting.TitlesInUse()
+	for _, t := range c.Meeting.Titles {
+		if !slices.Contains(inUse, t) && c.CheckFunc(meeting.TitleRemoved{Title: t.ID})() == nil {
+			removed.Titles, names = append(removed.Titles, t.ID), append(names, t.Name)
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return []ui.Action{c.RecordAction(keys, text.UnusedRemove, removed).OnRow(strings.Join(names, ", "))}
+}
+
+// HoldingItemPicker returns a dialog that asks under which item to hold the election t now.
+// It begins that item if necessary, and then handles next, which may be nil.
+func HoldingItemPicker(c *ui.Context, t *meeting.Title, next request.Request) dialog.Dialog {
+	vote := meeting.Placement{Part: meeting.Balloting, Title: t.ID}
+	return ItemPicker(c, vote, func(it *meeting.Item) request.Request {
+		placed := c.Meeting.EventToPlace(vote.Under(it.ID))
+		if it == c.Meeting.RunningItem() {
+			return ui.Record{Body: placed, Then: next}
+		}
+		placed.With = true
+		return ui.Record{
+			First: meeting.ItemBegun{Item: it.ID}, Body: placed, Then: request.Batch{ui.FollowAgenda{}, next},
+		}
+	})
+}
+
+// AskForItemFirst returns a request that asks for an agenda item and then handles record, if
+// the bodies in record decide an election that has no item. Otherwise it returns nil.
+func AskForItemFirst(c *ui.Context, record request.Request, bodies ...meeting.Body) request.Request {
+	m := c.Meeting
+	for _, b := range bodies {
+		switch b.(type) {
+		case meeting.RoundOpened, meeting.UnopposedDeclared, meeting.ResultStated:
+			vote := meeting.Placement{Part: meeting.Balloting, Title: ui.OrZero(m.TitleOf(b)).ID}
+			if m.StoresPlan() && m.Phase() == meeting.Running && slices.Contains(m.Unplaced(), vote) {
+				return ui.OpenDialog{Dialog: HoldingItemPicker(c, m.TitleOf(b), record)}
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,175 @@
+package procedure_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+// planOwnAgenda opens a planned meeting of the given type, and pastes an agenda into its preview.
+// Five members are present.
+func planOwnAgenda(t *testing.T, key string, agenda ...string) *story.Story {
+	t.Helper()
+	kind, last := meeting.TemplateOf(key, meeting.AllTemplates(lang.English, nil, story.StartTime)), 0
+	setup := kind.For("Kite Club").Setup(2020, story.StartTime, func() meeting.ID {
+		last++
+		return meeting.ID(fmt.Sprint("t", last))
+	})
+	setup.Info.Start, setup.Info.Place = story.StartTime, "The Loft"
+	for i, name := range []string{"Alma Reed", "Boris Quill", "Cleo Vane", "Dev Marsh", "Eva Thorn"} {
+		setup.Units = append(setup.Units, meeting.NewUnit{ID: story.MemberID(i + 1), Name: name})
+	}
+	for _, role := range []meeting.Role{meeting.Chair, meeting.Secretary, meeting.HeadTeller} {
+		setup.Officers = append(setup.Officers,
+			meeting.Officer{ID: meeting.ID(role), Role: role, Person: meeting.Person{Name: "Flo " + string(role)}})
+	}
+	bodies := meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.Defaults(), meeting.BusinessPlaced{})
+	s := story.OpenIn(t, lang.English, append(bodies, kit.MarkPresent(5))).Press("1")
+	if len(agenda) > 0 {
+		s.Paste(strings.Join(agenda, "\n"))
+	}
+	return s
+}
+
+// planClubMeeting returns an annual meeting whose agenda elects only two of its five offices.
+func planClubMeeting(t *testing.T) *story.Story {
+	t.Helper()
+	return planOwnAgenda(t, "annual", "1. Welcome", "2. Election of Secretary and Treasurer", "3. Roof", "4. Close").
+		Press("enter", "home")
+}
+
+// wantRows checks the rows of the agenda, each after the position of its item.
+func wantRows(s *story.Story, want ...string) {
+	s.T.Helper()
+	m := s.M()
+	var got []string
+	for _, p := range m.Plan() {
+		position := slices.Index(m.Items, m.Item(p.Item)) + 1
+		got = append(got, fmt.Sprint(position, " ", text.BusinessLabel(lang.English, m, p)))
+	}
+	s.Assert(slices.Equal(got, want), "rows = %q, want %q", got, want)
+}
+
+func TestAgendaRows_AppearInPreviewAndRemoveNoElection(t *testing.T) {
+	s := planOwnAgenda(t, "annual", "1. Election of Chair", "2. To elect an auditor")
+	s.Want("· Vote: Chair", "? Vote: Auditor", "! Not on the agenda: Vice-Chair")
+	s.Press("enter")
+	s.Want("! Vote: Committee")
+	s.Assert(len(s.M().Titles) == 5, "the import left %d elections", len(s.M().Titles))
+	s.Choose(text.UnusedRemove)
+	s.Assert(len(s.M().Titles) == 1, "%d elections remain", len(s.M().Titles))
+}
+
+func TestAgendaRows_TakeKeysOfItems(t *testing.T) {
+	s := planClubMeeting(t).Press("down", "down", "ctrl+down")
+	wantRows(s, "2 Vote: Treasurer", "2 Vote: Secretary")
+	s.Press("ctrl+down", "+", "tellers", "enter")
+	wantRows(s, "2 Vote: Treasurer", "3 Tellers", "3 Vote: Secretary")
+	s.Press("delete", "end", "enter", "welcome", "enter")
+	wantRows(s, "1 Vote: Committee", "2 Vote: Treasurer", "3 Tellers")
+	s.Press("ctrl+z", "ctrl+z", "home", "+", "f6", "nominations treas", "enter")
+	wantRows(s, "1 Nominations: Treasurer", "2 Vote: Treasurer", "3 Tellers", "3 Vote: Secretary")
+}
+
+func TestAgendaRows_AreGuessedOnlyOnce(t *testing.T) {
+	s := planClubMeeting(t).Press("down", "ctrl+e")
+	s.Fill("Election of Chair")
+	s.Press("+")
+	s.Fill("To elect the committee")
+	wantRows(s, "2 Vote: Secretary", "2 Vote: Treasurer", "3 Vote: Committee")
+}
+
+func TestNextStep_StopsAtOfferedElection(t *testing.T) {
+	s := planOwnAgenda(t, "board", "1. Nominations", "2. Election of captain").Press("enter", "home", "enter")
+	kit.WantStep(s, lang.English, text.DueElection, "Captain")
+	s.Press("f4", "ctrl+s")
+	wantRows(s, "1 Nominations: Captain", "2 Vote: Captain")
+	kit.WantStep(s, lang.English, text.DueNominate, "Captain")
+	s.Press("ctrl+z")
+	kit.WantStep(s, lang.English, text.DueElection, "Captain")
+}
+
+func TestNextStep_NamesUnplacedBusinessOnce(t *testing.T) {
+	s := planClubMeeting(t)
+	kit.PressNextUntil(s, "Not on the agenda: Chair, Vice-Chair, Committee")
+	s.Press("f4").Want("Choose an item for each row")
+	kit.PressNextUntil(s, "Start item 1")
+}
+
+func TestAddedElection_IsHeldUnderItemOfItsForm(t *testing.T) {
+	s := planOwnAgenda(t, "board", "1. Casual vacancy", "2. Close").Press("enter", "home", "enter")
+	s.Choose(text.TitleAdd).Press("Steward")
+	s.WantRow("Under item", "1. Casual vacancy")
+	s.Press("ctrl+s")
+	kit.WantStep(s, lang.English, text.DueNominate, "Steward")
+}
+
+func TestUnplacedElection_AsksForItemWhenHeld(t *testing.T) {
+	s := planClubMeeting(t).Press("enter", "end", "4", "=", "Cleo Vane", "ctrl+s", "enter")
+	s.Want("Vote: Committee · under which item?")
+	s.Press("roof", "enter")
+	m := s.M()
+	s.Assert(len(m.Rounds) == 1 && m.VotedUnder(m.Rounds[0]) == m.Items[2].ID, "the vote is not under item 3")
+}
+
+func TestUnplacedElection_IsInNoDocument(t *testing.T) {
+	s := planClubMeeting(t)
+	for _, kind := range paper.Kinds() {
+		printed := fmt.Sprint(kind.Build(s.M()))
+		s.Assert(!strings.Contains(printed, "Committee"), "%s names the election", kind.Name)
+	}
+}
+
+func TestSelectedElection_IsSharedByScreens(t *testing.T) {
+	s := planOwnAgenda(t, "annual")
+	kit.OpenChecklistRow(s, text.PrepareElection).Press("esc", "down")
+	s.Want("still the default")
+	for _, screen := range []string{"4", "5"} {
+		s.Choose(text.TitleRemove).Want(text.TitleRemoveAsk.In(lang.English, "Vice-Chair"))
+		s.Press("esc", screen)
+	}
+	s.Press("down", "4").Choose(text.TitleRemove).Want(text.TitleRemoveAsk.In(lang.English, "Secretary"))
+}
+
+func TestAgendaRows_AskBeforePublishingElection(t *testing.T) {
+	s := planClubMeeting(t).Press("down").Choose(text.ConfidentialName).Press("ctrl+s", "down")
+	for _, key := range []string{"delete", "ctrl+up"} {
+		s.WantNoEvents(func() { s.Press(key).Want(text.PublishAsk.In(lang.English)) })
+		s.Press("esc")
+	}
+}
+
+func TestSkipOrPostpone_PrintsWhatItsChoiceSays(t *testing.T) {
+	s := planOwnAgenda(t, "annual").Press("home", "enter", "down", "-")
+	s.Want(text.PrintsSentence.In(lang.English, "Not taken."))
+	s.Press("enter", "enter", "down", "down", "enter", "The figures were late.", "esc", "-", "down")
+	s.Want(text.PrintsSentence.In(lang.English, "The item was postponed."))
+	s.Press("enter", "no figures", "enter")
+	m := s.M()
+	s.WantMinutes(m.Items[1].Heading(), "Not taken.", "The figures were late.", "The item was postponed: no figures.")
+	kit.WantStep(s, lang.English, text.DueItem, "4", m.Items[3].Name)
+}
+
+func TestAgendaPreview_LeavesOutTimePlaceAndPeople(t *testing.T) {
+	for _, agenda := range []string{
+		"I. Thời gian, địa điểm|1. Thời gian: 9h00 ngày 2/3/2031|2. Địa điểm: Nhà Mây|II. Thành phần|1. Lãnh đạo Sở|" +
+			"2. Các phòng|III. Nội dung|1. Khai mạc|2. Thảo luận|3. Bế mạc",
+		"1. Thời gian: 9h00|2. Thành phần tham dự: các phòng|3. Khai mạc|4. Thảo luận|5. Bế mạc",
+		"I. Địa điểm: Nhà Mây|II. Thành phần: các phòng|1. Khai mạc|2. Thảo luận|3. Bế mạc",
+	} {
+		s := planOwnAgenda(t, "year-end", strings.Split(agenda, "|")...).Press("enter")
+		var got []string
+		for _, it := range s.M().Items {
+			got = append(got, fmt.Sprint(it.Level, it.Name))
+		}
+		s.Assert(slices.Equal(got, []string{"1Khai mạc", "1Thảo luận", "1Bế mạc"}), "%s: items = %q", agenda, got)
+	}
+}

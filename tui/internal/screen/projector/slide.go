@@ -65,9 +65,7 @@ type Work struct {
 // Follow brings the slide up to date on every display. Call it after each update.
 func (p *Projector) Follow(c Context, work Work) error {
 	m, choice := c.Meeting, &p.privacy.Choice
-	if choice.WinnersRead != 0 && work.Vote != choice.Scene.ID && !p.WithholdsWinners(m) {
-		p.ShowScene(m, ui.ShowScene{}) // leaving a result ends a reading that is complete
-	}
+	p.followReading(m, work.Vote)
 	if work.Nominating != "" {
 		*choice = choice.WhileNominating(m, work.Nominating)
 	}
@@ -75,6 +73,7 @@ func (p *Projector) Follow(c Context, work Work) error {
 	if p.lacksChosenText(m) || p.isChosenTextOver(m) { // it must not return unasked, as after an undo or a redo
 		*choice = roomview.Choice{}
 	}
+	p.resumeReading(m)
 	p.privacy.Follow(m, c.Now)
 	p.strip.restOnNewSlide(m, *choice)
 	p.strip.followAgenda(m)
@@ -84,17 +83,6 @@ func (p *Projector) Follow(c Context, work Work) error {
 		Choice: p.privacy.PublicChoice(), Visibility: p.CountVisibility(),
 		Rehearsal: p.open.isRehearsal, RehearsalEvents: work.RehearsalEvents,
 	})
-}
-
-// WithholdsWinners reports whether the secretary has yet to finish revealing the winners of a vote.
-// That stays true if she undoes or reopens the result, because it may be declared again.
-func (p *Projector) WithholdsWinners(m *meeting.Meeting) bool {
-	read, r := p.Choice().WinnersRead, m.Round(p.Choice().Scene.ID)
-	if r == nil || read == 0 {
-		return false
-	}
-	winners := len(roomview.DeclaredWinners(r))
-	return r.State == meeting.Open || (winners > 0 && read <= winners)
 }
 
 // Label returns the header text that says which scene the audience

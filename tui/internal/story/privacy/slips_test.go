@@ -86,6 +86,14 @@ func TestWinners_StayUnrevealedDuringOtherWork(t *testing.T) {
 	}
 }
 
+func TestWinners_StayUnrevealedAfterBreak(t *testing.T) {
+	s := story.OpenMirrored(t, kit.ThreeWinners()).Press("5", "enter")
+	s.Declare()
+	s.Choose(text.SceneBreak).Press("f4").WantRoom("break")
+	s.Choose(text.RoomShow).Press("enter").WantRoom("announcing")
+	s.Press("f4", "f4", "f4", "f4", "tab").WantRoom("winners")
+}
+
 func TestShownWriting_LastsForPublicTextOfItem(t *testing.T) {
 	s := story.OpenMirrored(t, story.SpeakersQueued()).Press("3", "f4", "Zebra", "ctrl+r")
 	s.WantStrip("Zebra")

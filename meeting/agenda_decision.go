@@ -39,6 +39,8 @@ type Heads struct {
 	Number   string   `json:"number"` // the reference number of the appointment (số, ký hiệu)
 	Date     string   `json:"date"`   // the date as written on the appointment
 	Signer   string   `json:"signer"`
+
+	Agreed bool `json:"agreed,omitempty"` // the meeting agreed on them itself, so there is no appointment
 }
 
 // Decision returns the decision with the given ID, or nil if there is none.
@@ -112,7 +114,7 @@ var (
 	_ = registerEvent[DecisionMade]()
 	_ = registerEvent[DecisionChanged]()
 	_ = registerEvent[DecisionStruck]()
-	_ = registerEvent[HeadsAnnounced]()
+	_ = registerEvent[HeadsAnnounced]("heads-announced/3")
 )
 
 // Kind returns the name and version of the event in the record.
@@ -172,8 +174,13 @@ func (b DecisionStruck) apply(m *Meeting, _ Event) {
 	}
 }
 
-// Kind returns the name and version of the event in the record.
-func (HeadsAnnounced) Kind() string { return "heads-announced/2" }
+// Kind returns the name and version of the event in the record. Version 3 adds Agreed.
+func (b HeadsAnnounced) Kind() string {
+	if b.Agreed {
+		return "heads-announced/3"
+	}
+	return "heads-announced/2"
+}
 
 func (b HeadsAnnounced) check(m *Meeting, at time.Time) error {
 	return firstError(m.checkBegun(at), m.checkNewID(b.ID), b.Heads.check())
@@ -325,10 +332,12 @@ type CeremonyPrepared struct {
 	Ceremony
 }
 
-var _ = registerEvent[CeremonyPrepared]()
+var _ = registerEvent[CeremonyPrepared]("ceremony-prepared/2")
 
-// Kind returns the name and version of the event in the record.
-func (CeremonyPrepared) Kind() string { return "ceremony-prepared/1" }
+// Kind returns the name and version of the event in the record. Version 2 adds Heads.Agreed.
+func (b CeremonyPrepared) Kind() string {
+	return versionedKind("ceremony-prepared", b.Heads != nil && b.Heads.Agreed)
+}
 
 func (b CeremonyPrepared) check(m *Meeting, _ time.Time) error {
 	if b.Heads != nil {

@@ -305,8 +305,12 @@ func checkOutcome(t *testing.T, r *harness, b Body, want string) {
 	}
 	r.do(b)
 	r.checkConsistent()
+	if _, onlyAffectsUndo := b.(EventsJoined); onlyAffectsUndo {
+		return
+	}
 	sameEdits := reflect.DeepEqual(r.m.history.edits, before.history.edits)
-	sameFooting := r.m.Footing(DefaultQuorum, "") == before.Footing(DefaultQuorum, "")
+	sameFooting := r.m.Footing(DefaultQuorum, "") == before.Footing(DefaultQuorum, "") &&
+		r.m.Footing(DefaultAbstentions, "") == before.Footing(DefaultAbstentions, "")
 	sameTicks := countFunc(r.m.Directives, r.m.isDoneByNow) == countFunc(before.Directives, before.isDoneByNow)
 	if sameEdits && sameFooting && sameTicks && reflect.DeepEqual(withoutHistory(r.m), withoutHistory(before)) {
 		t.Errorf("%s changes nothing", b.Kind())

@@ -679,10 +679,6 @@ var countRefusals = []refusalCase{
 		r.do(MotionDivided{Round: "r1"})
 		return RoundVoided{"r1", "Nhầm"}
 	}, ErrRoundClosed},
-	{"totals for a combined ballot paper", "empty", func(r *harness) Body {
-		openCombinedPaper(r)
-		return TotalsChosen{"r1"}
-	}, ErrWrongMethod},
 	{"totals for a ranked vote", "empty", func(r *harness) Body {
 		return TotalsChosen{r.enterRankedPapers().m.Rounds[0].ID}
 	}, ErrWrongMethod},

@@ -568,7 +568,7 @@ func recordBasicEvents(r *harness) {
 			"h1", 2021,
 			Person{"ông", "Bạch Quốc An", "Vụ trưởng"},
 			[]Person{{"ông", "Phan Anh Tuấn", "Cục trưởng"}},
-			"05/QĐ", "", "Bộ trưởng",
+			"05/QĐ", "", "Bộ trưởng", false,
 		},
 	})
 	r.do(PledgeSigned{[]ID{"u1", "u2", "u3"}, ""}, PledgeStruck{"u3", "Ghi nhầm"})

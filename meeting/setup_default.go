@@ -26,11 +26,12 @@ const (
 	DefaultPapersIssued   Default = "papers-issued"   // every voter got a ballot paper
 	DefaultPapersReturned Default = "papers-returned" // every ballot paper came back
 	DefaultSecrecy        Default = "secrecy"         // a vote that was entered as totals was secret
+	DefaultAbstentions    Default = "abstentions"     // those who raised no hand for or against abstained
 )
 
 var defaults = []Default{
 	DefaultQuorum, DefaultMembership, DefaultAttachments, DefaultElections, DefaultAgenda,
-	DefaultUnexcused, DefaultPapersIssued, DefaultPapersReturned, DefaultSecrecy,
+	DefaultUnexcused, DefaultPapersIssued, DefaultPapersReturned, DefaultSecrecy, DefaultAbstentions,
 }
 
 // Footing is the status of a [Default], from a mere proposal to a confirmed fact.
@@ -140,7 +141,7 @@ func (d Default) isEnteredBy(b Body, of ID) bool {
 	case PapersIssued:
 		return (d == DefaultPapersIssued || d == DefaultSecrecy) && b.Round == of
 	case TotalsEntered:
-		return d == DefaultPapersReturned && b.Round == of
+		return (d == DefaultPapersReturned || d == DefaultAbstentions) && b.Round == of
 	}
 	return false
 }
@@ -154,10 +155,15 @@ type DefaultsMarked struct {
 	With      bool      `json:"with,omitempty"` // it is undone together with the previous event
 }
 
-var _ = registerEvent[DefaultsMarked]()
+var _ = registerEvent[DefaultsMarked]("defaults-marked/2")
 
-// Kind returns the name and version of the event in the record.
-func (DefaultsMarked) Kind() string { return "defaults-marked/1" }
+// Kind returns the name and version of the event in the record. Version 2 adds
+// DefaultAbstentions.
+func (b DefaultsMarked) Kind() string { return versionedKind("defaults-marked", b.marksAbstentions()) }
+
+func (b DefaultsMarked) marksAbstentions() bool {
+	return slices.Contains(b.Proposed, DefaultAbstentions) || slices.Contains(b.Confirmed, DefaultAbstentions)
+}
 
 func (b DefaultsMarked) isUndoneWithPreviousEvent() bool { return b.With }
 
@@ -172,8 +178,12 @@ func (b DefaultsMarked) check(m *Meeting, _ time.Time) error {
 	return firstError(refuseIf(len(marked) == 0, ErrNoChange), refuseIf(!known, ErrUnknown, b.Of))
 }
 
-// apply does nothing, because Footing reads the events in force.
-func (DefaultsMarked) apply(*Meeting, Event) {}
+// apply only notes a vote's abstentions, because Footing reads the events in force.
+func (b DefaultsMarked) apply(m *Meeting, _ Event) {
+	if r := m.Round(b.Of); r != nil && b.marksAbstentions() {
+		r.AbstentionsUnstated = !slices.Contains(b.Confirmed, DefaultAbstentions)
+	}
+}
 
 // Defaults returns the event payload that marks the values which the meeting type
 // only proposes. Pass it to [NewMeetingEvents] unless somebody has chosen them all.

@@ -20,7 +20,7 @@ func init() {
 		func(*harness) Body { return ProposedElectionsRemoved{Titles: []ID{"none"}} })
 	outcomeTable = append(outcomeTable, "defaults-marked/1 +   + finishing", "proposed-elections-removed/1 Unknown")
 	randomBodies["defaults-marked/1"] = func(d generator) Body {
-		some := func() []Default { return defaults[d.upTo(len(defaults)-1):] }
+		some := func() []Default { return defaults[d.upTo(len(defaults)-2) : len(defaults)-1] }
 		return DefaultsMarked{Proposed: some(), Confirmed: some(), Of: d.idOrEmpty(d.unit())}
 	}
 	randomBodies["proposed-elections-removed/1"] = func(d generator) Body {

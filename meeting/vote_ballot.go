@@ -68,7 +68,11 @@ func (r *Round) ResultTable(w ballot.Wording, v tally.Verdict) ballot.Result {
 		w.Number = func(n int) string { return r.FormatVotes(w.Speaks(), n) }
 	}
 	if !r.Method.Secret() {
-		return ballot.ResultWithoutBallotPapers(w, v, !r.IsShowOfHandsWithUnknownTurnout())
+		v.Names = slices.Clone(v.Names)
+		for i, n := range v.Names {
+			v.Names[i] = r.AsCounted(n)
+		}
+		return ballot.ResultWithoutBallotPapers(w, v, slices.ContainsFunc(v.Names, r.ReportsAbstentions))
 	}
 	if grader, ok := ballot.GradedBallotTypeOf(r.Rule); ok && len(v.Names) == len(r.Candidates) {
 		result := grader.ResultWithDecidedGrades(w, v, r.gradesMeetingGaveCandidates())

@@ -10,7 +10,8 @@ import (
 // This file has the changes that a meeting makes to a vote that is under way.
 
 // TotalsChosen switches an open secret vote from entering each ballot paper to entering
-// the tellers' totals. No paper may have been entered.
+// the tellers' totals. No paper may have been entered. On a combined ballot paper, it
+// switches every vote.
 type TotalsChosen struct {
 	Round ID `json:"round"`
 }
@@ -52,12 +53,16 @@ func (b TotalsChosen) check(m *Meeting, _ time.Time) error {
 	}
 	asTotals := Rule{Method: SecretTotals, Rule: r.Rule, Nobody: r.Nobody}
 	return firstError(
-		refuseIf(r.Method != SecretPapers || r.Sheet != "" || asTotals.check() != nil, ErrWrongMethod),
+		refuseIf(r.Method != SecretPapers || asTotals.check() != nil, ErrWrongMethod),
 		refuseIf(r.Counted(), errPapersEntered),
 	)
 }
 
-func (b TotalsChosen) apply(m *Meeting, _ Event) { m.Round(b.Round).Method = SecretTotals }
+func (b TotalsChosen) apply(m *Meeting, _ Event) {
+	for _, r := range m.OnSheet(m.Round(b.Round)) {
+		r.Method = SecretTotals
+	}
+}
 
 // Kind returns the name and version of the event in the record.
 func (SeatsChanged) Kind() string { return "seats-changed/1" }

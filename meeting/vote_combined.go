@@ -131,12 +131,16 @@ func (m *Meeting) OnSheet(r *Round) []*Round {
 // vote r appears. If several votes share the paper, this is a read-only
 // Round with the candidates and marks of them all. It has the ID of the first
 // of their votes that is still open, and elects nobody itself. For any other
-// vote, and for nil, Pile returns r.
+// vote, and for nil, Pile returns r. It also does so once tellers' totals have
+// been entered, because they are entered for one vote at a time.
 func (m *Meeting) Pile(r *Round) *Round {
 	if r == nil || r.Sheet == "" {
 		return r
 	}
 	parts := m.OnSheet(r)
+	if slices.ContainsFunc(parts, func(x *Round) bool { return x.Totals != nil }) {
+		return r
+	}
 	pile := *parts[max(0, slices.IndexFunc(parts, func(x *Round) bool { return x.State == Open }))]
 	pile.parts, pile.Candidates, pile.Papers = parts, nil, slices.Clone(pile.Papers)
 	pile.Rule, pile.Nobody = tally.Default(tally.Returned), ""
@@ -176,8 +180,8 @@ func Lines(title string, candidates []Candidate) []Candidate {
 // one Round; see [Meeting.Pile].
 func (m *Meeting) Piles() (piles []*Round) {
 	for _, r := range m.OpenRounds() {
-		if pile := m.Pile(r); pile.ID == r.ID {
-			piles = append(piles, pile)
+		if findFunc(m.OnSheet(r), func(x *Round) bool { return x.State == Open }) == r {
+			piles = append(piles, m.Pile(r))
 		}
 	}
 	return piles

@@ -97,6 +97,10 @@ type RoundOpened struct {
 
 	With     []RoundOpened `json:"with,omitempty"`     // other votes on the same ballot paper, sharing Written
 	Together []ID          `json:"together,omitempty"` // submitted motions that this one vote decides; see Put
+
+	// Debated is true if the motion is debated first. The method in Rule is then only
+	// planned, until a [MethodChosen]. A show of hands does not need it.
+	Debated bool `json:"debated,omitempty"`
 }
 
 // MotionRule returns the default rule for motions: a show of hands, carried by
@@ -105,15 +109,19 @@ func MotionRule() Rule {
 	return Rule{Method: ShowOfHands, Rule: tally.Default(tally.Present)}
 }
 
-var _ = registerEvent[RoundOpened]("round-opened/4", "round-opened/5", "round-opened/6", "round-opened/7")
+var _ = registerEvent[RoundOpened](
+	"round-opened/4", "round-opened/5", "round-opened/6", "round-opened/7", "round-opened/8",
+)
 
 // Kind returns the name and version of the event in the record. Version 4 adds
 // the details of a motion, and version 5 an election's rule and candidates.
 // Version 6 adds a motion's category, combined votes and the "none of these"
-// option. Version 7 adds voting by striking out names.
+// option. Version 7 adds voting by striking out names, and version 8 Debated.
 func (b RoundOpened) Kind() string {
 	kind := "round-opened/3"
 	switch {
+	case b.Debated:
+		kind = "round-opened/8"
 	case b.Rule != nil && b.Rule.Strike:
 		kind = "round-opened/7"
 	case b.usesFieldAddedInVersion6():
@@ -350,15 +358,13 @@ func (b RoundOpened) apply(m *Meeting, e Event) {
 		Item:             m.currentItemID(),
 		State:            Open,
 		Opened:           e.Occurred,
-		Method:           b.Rule.Method,
-		Rule:             b.Rule.Rule,
 		Recuse:           b.Rule.Recuse,
-		Sealed:           b.Rule.Sealed,
 		Ties:             b.Rule.Ties,
 		Candidates:       b.Candidates,
 		Again:            b.Reason,
 		Motion:           b.Motion,
 		AsMoved:          b.Question,
+		awaitsMethod:     b.Debated,
 		Follows:          true,
 		Alike:            true,
 		writtenAtOpening: b.Written,
@@ -370,15 +376,21 @@ func (b RoundOpened) apply(m *Meeting, e Event) {
 	} else {
 		r.Source = b.Rule.Source
 	}
-	if b.Rule.IsWeightedNonSecretVote() {
+	r.Number += countFunc(m.Rounds, func(earlier *Round) bool { return earlier.Title == b.Title })
+	r.beginVoting(m, *b.Rule)
+	m.Rounds = append(m.Rounds, r)
+}
+
+// beginVoting gives r the method and majority of rule, and the voters who are now present.
+func (r *Round) beginVoting(m *Meeting, rule Rule) {
+	r.Method, r.Rule, r.Sealed = rule.Method, rule.Rule, rule.Sealed
+	if rule.IsWeightedNonSecretVote() {
 		r.switchToCountingByCard()
 	}
-	r.Number += countFunc(m.Rounds, func(earlier *Round) bool { return earlier.Title == b.Title })
 	for _, u := range m.Units {
 		if u.Status != Present {
 			r.absentAtOpening = append(r.absentAtOpening, u.ID)
 		}
 	}
 	r.setVotersFromAttendance(m)
-	m.Rounds = append(m.Rounds, r)
 }

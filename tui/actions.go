@@ -45,12 +45,11 @@ func (a *App) groupedGlobalActions(c *ui.Context) menu.Grouped {
 	if a.screens.correction != nil {
 		return a.actionsDuringCorrection(c)
 	}
-	stateResult := vote.RecordResultWithoutCountAction(c, a.screens.vote, a.screens.shows(ui.VoteScreen))
 	groups := menu.Grouped{
 		menu.Meeting:   a.meetingActions(c),
 		menu.Agenda:    slices.Concat(a.screenActions(c, menu.Agenda), a.confidentialActions(c)),
 		menu.People:    slices.Concat(a.screenActions(c, menu.People), attendance.GlobalActions(c)),
-		menu.Votes:     append([]ui.Action{motions.OpenAction(c), stateResult}, a.screenActions(c, menu.Votes)...),
+		menu.Votes:     append(a.voteActions(c), a.screenActions(c, menu.Votes)...),
 		menu.Minutes:   a.minutesActions(c),
 		menu.Projector: a.room.Actions(c, a.isPlanningAgenda()),
 		menu.Documents: a.documentActions(c),
@@ -61,6 +60,16 @@ func (a *App) groupedGlobalActions(c *ui.Context) menu.Grouped {
 		groups[menu.Projector] = append(groups[menu.Projector], a.disableInRehearsal(act))
 	}
 	return groups
+}
+
+// voteActions returns the actions that move a motion, and start the vote on the selected election.
+func (a *App) voteActions(c *ui.Context) []ui.Action {
+	actions := []ui.Action{motions.OpenAction(c)}
+	listsVotes := a.screens.shows(ui.VoteScreen) && a.screens.shownVote(c.Meeting) == nil // it has its own action
+	if t := a.screens.nominations.SelectedTitle(c.Meeting); t != nil && !listsVotes {
+		actions = append(actions, vote.StartAction(c, t))
+	}
+	return actions
 }
 
 // meetingActions returns the actions that concern the open meeting as a whole.

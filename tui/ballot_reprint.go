@@ -7,6 +7,7 @@ import (
 
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
 )
 
 // printedBallotsDraftKey is the key of the draft that stores what the printed ballot
@@ -43,6 +44,12 @@ func (a *App) markBallotPapersPrinted(r ui.BallotPapersExported) tea.Cmd {
 	}
 	a.status.retractNotice(a.t(text.ReprintNotice))
 	a.printedBallots.MarkPrinted(m, r.Only...)
-	a.nextStep.SkipBallotPapers(m, r.Only)
 	return a.autosave()
+}
+
+// exportBallotPaper exports the ballot paper of one vote.
+func (a *App) exportBallotPaper(r ui.ExportBallotPaper) tea.Cmd {
+	return a.exportUnlessRehearsing(func(c *ui.Context) request.Request {
+		return a.exporter.ExportBallotPaper(c, r.Vote)
+	})
 }

@@ -74,9 +74,6 @@ func (a *App) addStepHandlers(t handlerTable) {
 	onCall(t, func(r ui.DocumentsExported) { a.nextStep.SkipPrinting(current(), r) })
 	onCall(t, func(checklist.ChooseProjector) { a.handle(a.room.Ask(nil)) })
 	onRun(t, func(nextstep.LeaveMeeting) tea.Cmd { return a.wrapToLeaveMeeting(a.leaveMeeting)() })
-	onRun(t, func(r nextstep.ExportBallotPaper) tea.Cmd {
-		return a.handle(a.exporter.ExportBallotPaper(a.screenContext(), r.Vote))
-	})
 	onRun(t, func(nextstep.ReviewActions) tea.Cmd {
 		if !a.isEditingMinutes() {
 			return a.goTo(nextstep.ShowActions)

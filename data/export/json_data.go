@@ -263,6 +263,7 @@ func toRoundData(m *meeting.Meeting, r *meeting.Round) RoundData {
 		Stated:     r.Stated,
 		Seconded:   r.Seconded,
 		Amended:    r.Amended,
+		Unstated:   r.AbstentionsUnstated,
 		Source:     r.Source,
 		Poll:       toPollData(r),
 		Levels:     r.GradeNameOfEachCandidate(),

@@ -57,6 +57,8 @@ type RoundData struct {
 	Seconded bool               `json:"seconded,omitempty"` // the motion was proposed and seconded
 	Amended  bool               `json:"amended,omitempty"`  // the motion was amended in words that were not recorded
 
+	Unstated bool `json:"abstentions_unstated,omitempty"` // only the hands for and against were counted
+
 	Source string    `json:"source,omitempty"` // the text that prescribes the rule of a motion
 	Poll   *PollData `json:"poll,omitempty"`   // set if Method is meeting.Poll
 

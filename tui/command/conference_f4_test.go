@@ -61,6 +61,9 @@ func (h *keyCounter) fillForm(values ...string) {
 func (h *keyCounter) voteOnMotion(votes string) {
 	h.t.Helper()
 	h.pressF4(1) // accept the suggested wording
+	if h.taughtOnly {
+		h.pressF4(1) // end the debate, which a figure also does
+	}
 	h.typeText(votes)
 	h.declareResult()
 }
@@ -130,7 +133,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 
 	h.setClock(15, 0)
 	h.pressF4(1)
-	h.voteOnMotion("10 1")
+	h.voteOnMotion("10 1 1")
 
 	// Six members are nominated, and one withdraws.
 	h.setClock(15, 10)
@@ -146,7 +149,6 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.typeText("để tập trung suy tôn các đơn vị khác")
 	h.press("enter")
 	h.pressF4(1)
-	h.pressF4(2) // pass over the offer to print the ballot papers
 
 	h.setClock(15, 20)
 	h.pressF4(1)
@@ -173,8 +175,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 
 	h.setClock(16, 11)
 	h.pressF4(2)
-	h.fillForm("Bạch Quốc An", "Vụ trưởng Vụ Pháp luật quốc tế", "ông", "Phan Anh Tuấn",
-		"Cục trưởng Cục Kế hoạch - Tài chính")
+	h.fillForm("Bạch Quốc An", "Phan Anh Tuấn")
 	h.setClock(16, 16)
 	h.pressF4(2)
 	h.setClock(16, 24)
@@ -198,6 +199,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 209 || len(dialogs) > 30) {
 		t.Errorf("the conference has grown to %d keys and %d dialogs: %q", keys, len(dialogs), dialogs)
 	}
+	t.Logf("%d keys, %d dialogs", h.effort.keys, len(h.effort.dialogs))
 	m := h.savedMeeting()
 	nominees, action := len(m.Titles[0].Nominees), m.Directives[0]
 	if m.Phase() != meeting.Ended || m.Signed() != 12 || nominees != 6 || action.Owner != "Các đơn vị thuộc Cụm" {
@@ -232,25 +234,25 @@ func (h *keyCounter) declareResult() {
 // holdElection opens the next vote, issues 12 ballot papers and enters pile.
 func (h *keyCounter) holdElection(pile ...string) {
 	h.t.Helper()
-	const most = 8 // F4 may first start an item, open a form or reveal earlier winners
-	for i := 0; len(h.savedMeeting().OpenRounds()) == 0; i++ {
+	const most = 8 // F4 may first start an item or reveal earlier winners
+	for i := 0; h.app.Controls().Dialog() == nil; i++ {
 		if i == most {
-			h.t.Fatalf("no vote is open\n%s", h.term.Screen())
+			h.t.Fatalf("the start form is not open\n%s", h.term.Screen())
 		}
 		h.pressF4(1)
 	}
-	h.pressF4(1)
+	h.press("enter")
 	h.typeText("12")
 	h.pressF4(1)
 	h.enterPapers(pile...)
 }
 
-func TestBallotPaper_F4WritesOnlyThatOfNextVote(t *testing.T) {
+func TestBallotPaper_StartFormWritesOnlyThatOfNextVote(t *testing.T) {
 	t.Parallel()
 	s := newSecretary(t, 14, 0)
 	s.press("f4", "2", "ctrl+a", "4")
 	s.nominate("dan su", "")
-	s.press("space", "f4", "enter")
+	s.press("space", "5", "enter", "f7")
 	files, _ := filepath.Glob(filepath.Join(s.exportDir, "*", "*.docx"))
 	if len(files) != 1 || !strings.Contains(files[0], "nganh-tu-phap") {
 		t.Errorf("the files are %q\n%s", files, s.term.Screen())

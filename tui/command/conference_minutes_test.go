@@ -128,8 +128,7 @@ func (s *secretary) prepareClusterConference() {
 	s.typeText("Cờ thi đua của Chính phủ")
 	s.press("tab")
 	s.typeText("2")
-	s.press("tab", "left") // edit the rule in detail
-	s.pressTimes(12, "tab")
+	s.pressTimes(4, "tab")
 	s.press("right", "ctrl+s") // the candidates are the winners of the first award
 	s.pickFromList("f2", "the thuc")
 	s.press("right", "right", "tab", "tab", "right", "ctrl+s") // "đồng chí", and the place and date
@@ -187,22 +186,9 @@ func (s *secretary) holdClusterDiscussion() {
 func (s *secretary) carryByHands(question string) {
 	s.press("f5")
 	s.typeText(question)
-	s.press("tab")
-	s.chooseMethod(meeting.ShowOfHands, lang.Vietnamese)
-	s.press("ctrl+s")
+	s.press("f5")
 	s.typeText("13")
 	s.press("f4", "enter")
-}
-
-// chooseMethod selects a method of voting in the field that has the focus.
-func (s *secretary) chooseMethod(method meeting.Method, l lang.Lang) {
-	s.t.Helper()
-	for i := 0; !strings.Contains(s.term.Screen(), text.Methods[method][l]); i++ {
-		if i > len(meeting.Methods()) {
-			s.t.Fatalf("%s is not offered:\n%s", method, s.term.Screen())
-		}
-		s.press("right")
-	}
 }
 
 // holdClusterBallots records the votes on both flags. The first needs a run-off.
@@ -211,8 +197,8 @@ func (s *secretary) holdClusterBallots() {
 	s.beginItem("Bình xét")
 	s.press("f5")
 	s.typeText("Bầu Tổ kiểm phiếu")
-	s.press("tab")
-	s.chooseMethod(meeting.Consensus, lang.Vietnamese)
+	s.press("f5")
+	s.typeText(text.Methods[meeting.Consensus][lang.Vietnamese])
 	s.press("ctrl+s", "+")
 	s.press("enter", "enter")
 	s.press("4", "left", "home")
@@ -222,7 +208,7 @@ func (s *secretary) holdClusterBallots() {
 		s.nominate(nominee, "")
 	}
 	s.press("space", "space", "space") // close the list, reopen it and close it again
-	s.press("5", "home", "enter", "enter")
+	s.press("5", "home", "enter")
 	s.issuePapers("13")
 	s.enterPapers("1234", "1234", "1234", "1234", "1234", "1235", "1235", "1235", "1235", "1235", "1245", "1345",
 		"1236")
@@ -233,8 +219,7 @@ func (s *secretary) holdClusterBallots() {
 	s.enterPapers("1", "1", "1", "1", "1", "1", "1", "1", "2", "2", "2", "2", "2")
 	s.declareResult("ctrl+r")
 
-	s.press("4", "right", "space", "5", "f4", "f4") // pass over the offer to print the ballot papers
-	s.press("f4", "enter")
+	s.press("4", "right", "space", "5", "f4")
 	s.issuePapers("13")
 	s.enterPapers("13", "13", "13", "13", "13", "13", "13", "13", "12", "12", "14", "23", "123")
 	s.declareResult("ctrl+r")
@@ -247,7 +232,7 @@ func (s *secretary) closeClusterConference() {
 	s.beginItem("Công bố Quyết định")
 	s.press("6", "ctrl+o")
 	s.typeText("Bạch Quốc An")
-	s.press("tab", "tab", "tab")
+	s.press("tab")
 	s.typeText("Phan Anh Tuấn")
 	s.press("ctrl+s")
 

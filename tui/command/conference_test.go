@@ -92,7 +92,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 
 	s.setClock(15, 0)
 	s.beginItem("bảng điểm")
-	s.carryMotion("Thông qua bảng điểm tự chấm, chấm chéo", "10 1")
+	s.carryMotion("Thông qua bảng điểm tự chấm, chấm chéo", "10 1 1")
 
 	// Six members are nominated, one withdraws, and nominations close.
 	s.setClock(15, 10)
@@ -123,7 +123,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	// The secret ballot. While the tellers count in another room, the Deputy Minister speaks.
 	s.setClock(15, 27)
 	s.beginItem("Bỏ phiếu")
-	s.press("5", "home", "enter", "enter") // the first award, with no written votes
+	s.press("5", "home", "enter") // the first award, with no written votes
 	s.issuePapers("12")
 	s.enterPapers("1235", "1235")
 	s.setClock(15, 35)
@@ -160,7 +160,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	s.setClock(15, 49)
 	s.press("4", "right", "space", "1")
 	s.beginItem("Bỏ phiếu")
-	s.press("5", "home", "down", "enter", "enter")
+	s.press("5", "home", "down", "enter", "ctrl+s")
 	got := candidateNames(s.savedMeeting().OpenRounds()[0].Candidates)
 	if !slices.Equal(got, []string{keHoach, quocTe, danSu, khenThuong}) {
 		t.Fatalf("on the second paper: %q", got)
@@ -172,9 +172,8 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 
 	s.setClock(16, 11)
 	s.beginItem("Công bố Quyết định")
-	s.press("6", "ctrl+o", "shift+tab") // the form begins at the name
-	s.fillForm("ông", "Bạch Quốc An", "Vụ trưởng Vụ Pháp luật quốc tế", "ông", "Phan Anh Tuấn",
-		"Cục trưởng Cục Kế hoạch - Tài chính")
+	s.press("6", "ctrl+o")
+	s.fillForm("Bạch Quốc An", "Phan Anh Tuấn")
 	if h := s.savedMeeting().Heads; h == nil || h.Head.Name != "Bạch Quốc An" || h.Deputies[0].Name != "Phan Anh Tuấn" {
 		t.Fatalf("heads: %+v", h)
 	}

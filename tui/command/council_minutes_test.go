@@ -119,13 +119,11 @@ func (s *secretary) nominateCouncilAwards() {
 			s.press("ctrl+o")
 		}
 		s.typeText(award[0])
-		s.press("tab", "0", "tab", "left")    // no limit on the seats; edit the rule in detail
-		s.press("tab", "tab", "tab", "right") // of those present
+		s.press("tab", "0", "tab") // no limit on the seats
 		if i >= proposedAwards {
-			s.press("tab", "right", "tab")
 			s.typeText("4/5")
 		}
-		s.press("ctrl+s")
+		s.press("tab", "right", "ctrl+s") // of those present
 		s.press("+")
 		s.typeText(award[1])
 		s.press("enter", "ctrl+y", "enter", "esc") // confirm the unknown name, and leave out who proposed it

@@ -191,5 +191,6 @@ func (s *secretary) followTableRow(row string) {
 // answer to a question in its second row instead.
 func (s *secretary) offers(label string) bool {
 	inStrip := s.mirrored && strings.HasPrefix(s.strip()[1], " "+label)
-	return inStrip || strings.Contains(s.term.Screen(), " F4  "+label)
+	isQuestion := strings.Contains(s.term.Screen(), "\n "+label) // F4 does not answer it
+	return inStrip || isQuestion || strings.Contains(s.term.Screen(), " F4  "+label)
 }

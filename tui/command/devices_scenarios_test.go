@@ -42,7 +42,7 @@ func (s *secretary) openElection(papers string) {
 	s.press("f4", "f4", "4")
 	s.nominate("dan su", "")
 	s.nominate("ke hoach", "")
-	s.press("space", "5", "enter", "enter")
+	s.press("space", "5", "enter")
 	s.issuePapers(papers)
 }
 

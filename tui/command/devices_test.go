@@ -163,7 +163,7 @@ func TestDevices_TwoTellersCountAndRecount(t *testing.T) {
 	s.press("f4", "f4", "4")
 	s.nominate("dan su", "")
 	s.nominate("ke hoach", "")
-	s.press("space", "5", "enter", "enter")
+	s.press("space", "5", "enter")
 	s.issuePapers("3")
 	first.Want("phiếu số 1")
 	for i, paper := range []string{"12\r", "1\r", "1\r"} {
@@ -236,7 +236,7 @@ func TestDevices_UndoKeepsLostConnectionNotice(t *testing.T) {
 	second := s.admitDevice(server, meeting.TellerSeat, "Minh")
 	s.press("f4", "f4", "4")
 	s.nominate("dan su", "")
-	s.press("space", "5", "enter", "enter")
+	s.press("space", "5", "enter")
 	s.issuePapers("1")
 	first.Want("phiếu số 1")
 	enterAndUndo := func(meanwhile func()) {

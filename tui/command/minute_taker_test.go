@@ -148,8 +148,7 @@ func (s *minuteTaker) nextItem(name string, lines ...string) {
 // a count. The mover and seconder may be empty.
 func (s *minuteTaker) carryByConsent(question, mover, seconder string) {
 	s.t.Helper()
-	s.keys("f5", question, "tab", mover, "tab", seconder, "tab")
-	s.chooseMethod(meeting.Consensus, s.lang)
+	s.keys("f5", question, "tab", mover, "tab", seconder, "f5", text.Methods[meeting.Consensus][s.lang])
 	s.keys("ctrl+s", "+", "f4", "enter")
 }
 

@@ -53,7 +53,7 @@ func TestMinutes_ClubAGM(t *testing.T) {
 	s.waitUntil(18, 40)
 	s.nextItem("Last year's minutes",
 		"- The minutes of the 2030 meeting (https://example.org/kites/agm-2030) had been sent to members.")
-	s.keys("f5", "That they be confirmed", "tab", "Caspar", "tab", "Wren", "f5", "right", "tab", "right", "ctrl+s")
+	s.keys("f5", "That they be confirmed", "tab", "Caspar", "tab", "Wren", "f5", "+", "tab", "right", "ctrl+s")
 	s.nextItem("Captain", "Report for 2030: https://example.org/kites/captain-2030.pdf")
 	s.waitUntil(18, 52)
 	s.keys("esc", "2", "end", "space", "1", "space")
@@ -136,7 +136,7 @@ func electClubCommittee(s *minuteTaker) {
 		selected = post
 		s.keys("space", "5", "home") // close the list
 		s.pressTimes(post, "down")
-		s.keys("space")
+		s.keys("space", "enter")
 		if post != committee {
 			s.keys("ctrl+d") // the winner leaves the other lists
 		}

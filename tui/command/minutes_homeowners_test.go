@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"thuky/data/fixture"
-	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
 )
@@ -30,10 +29,8 @@ func TestMinutes_HomeownersSpecialMeeting(t *testing.T) {
 	s.keys("enter", "tab", "9", "ctrl+s")
 
 	s.keys("f5", "That the lane fee be $240 a year from January 2032")
-	s.goToField(text.MethodLabel)
-	s.chooseMethod(meeting.ShowOfHands, s.lang)
 	s.goToField(text.MajorityLabel)
-	s.keys("left", "tab", "tab", "right", "tab", "70%", "ctrl+s", "26", "enter", "9", "enter", "enter", "f4", "enter")
+	s.keys("70%", "ctrl+s", "26 9 0", "f4", "enter")
 	s.keys("1", "space")
 	s.write("The owners in the room voted aloud. The proxy votes had come by telephone, text message and email. " +
 		"The tally sheet (https://example.org/otters-elbow/tally-2031) is open to all owners.")

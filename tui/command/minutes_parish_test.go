@@ -119,7 +119,7 @@ func (s *minuteTaker) takeItem(heading string, lines ...string) {
 // agree records that the council agreed to a motion.
 func agree(s *minuteTaker, question string) {
 	s.t.Helper()
-	s.keys("f5", question, "f5", "ctrl+s")
+	s.keys("f5", question, "f5", "=", "enter")
 }
 
 // electParishOfficer nominates one councillor in the election with the given
@@ -130,9 +130,9 @@ func electParishOfficer(s *minuteTaker, election int, nominee string) {
 	s.keys("+", nominee, "enter")
 	s.keys("enter", "esc")
 	s.pickFromList("f2", text.SecondedNote[lang.English])
-	s.keys("space", "5", "home")
+	s.keys("right", "ctrl+s", "space", "5", "home")
 	s.pressTimes(election, "down")
-	s.keys("space")
+	s.keys("space", "enter")
 }
 
 // takeParishFinance takes the item whose decisions surround two tables.

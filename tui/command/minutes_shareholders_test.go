@@ -29,8 +29,7 @@ func TestMinutes_ShareholdersMeeting(t *testing.T) {
 		if !strings.HasPrefix(s.savedMeeting().RunningItem().Heading(), item) {
 			s.takeItem(item)
 		}
-		s.keys("f5", question, "tab")
-		s.chooseMethod(meeting.Consensus, s.lang)
+		s.keys("f5", question, "f5", text.Methods[meeting.Consensus][s.lang])
 		s.keys("ctrl+s", "+", "f4", "enter")
 	}
 	agree("B.", "Bầu Đoàn chủ tịch: ông Quang Văn Xuân, Chủ tịch HĐQT (Chủ tọa) và bà Quang Thị Hạ, Giám đốc")
@@ -52,8 +51,7 @@ func TestMinutes_ShareholdersMeeting(t *testing.T) {
 	s.takeItem("IV.")
 	s.takeItem("V.", "Ban thư ký đọc toàn văn biên bản.")
 	s.waitUntil(11, 20)
-	s.keys("f5", "Thông qua biên bản", "tab")
-	s.chooseMethod(meeting.ShowOfHands, s.lang)
+	s.keys("f5", "Thông qua biên bản", "f5", text.Methods[meeting.Poll][s.lang])
 	s.keys("ctrl+s", "*", "f4", "enter", "f8", "enter")
 	arrangeShareholdersMinutes(s)
 	s.checkMinutes("bien-ban-dai-hoi.md", shareholdersFacts)

@@ -96,7 +96,7 @@ func prepareSocietyAGM(s *minuteTaker) {
 // carried. The seconder may be empty.
 func carryWithoutFigures(s *minuteTaker, question, seconder string) {
 	s.t.Helper()
-	s.keys("f5", question, "tab", "tab", seconder, "f5", "right", "ctrl+s")
+	s.keys("f5", question, "tab", "tab", seconder, "f5", "+", "ctrl+s")
 }
 
 // electSocietyCommittee takes all the nominations, and then names the winners of

@@ -27,6 +27,7 @@ func TestConference_RunsInMirroredMode(t *testing.T) {
 // annualMeetingKeys holds the keys of the club's whole annual meeting, in the
 // notation of followTableRow.
 var annualMeetingKeys = []string{
+	"`F4` until *Minutes of the previous meeting* `↵`",
 	"`F4` until *Start item 3.2*",
 	"`The show drew 140 visitors.` `F4`",
 	"`|Income` `Tab` `980↵` `|Spending` `Tab` `740↵`",

@@ -228,7 +228,7 @@ func (s *secretary) carryMotion(question, votes string) {
 	s.press("enter")
 	s.typeText(votes)
 	s.press("ctrl+s")
-	s.declareResult("enter")
+	s.declareResult("ctrl+r")
 	m := s.savedMeeting()
 	if r := m.Rounds[len(m.Rounds)-1]; r.Subject != question || !r.Verdict.Names[0].Passes {
 		s.t.Fatalf("%q: %+v", question, r)
@@ -252,7 +252,8 @@ func (s *secretary) nominate(query, by string) {
 	s.press("enter", "esc") // the picker reopens for the next name
 }
 
-// issuePapers records that n ballot papers were handed out.
+// issuePapers moves on from the first field of the start form, and records that
+// n ballot papers were handed out.
 func (s *secretary) issuePapers(n string) {
 	s.t.Helper()
 	s.press("enter")

@@ -101,7 +101,7 @@ func TestDocuments_MatchRandomHeadCounts(t *testing.T) {
 
 			hands, carried := fmt.Sprintf("Đồng ý: %d; không đồng ý: %d.", agree, against), agree > against
 			if present > 0 {
-				hands, carried = "không ý kiến: "+formatCount(present-agree-against), 2*agree > present
+				carried = 2*agree > present
 			}
 			w.wantInMinutes(want, hands)
 			m := w.M()

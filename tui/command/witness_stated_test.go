@@ -36,13 +36,9 @@ func TestDocuments_MatchRandomStatedMotions(t *testing.T) {
 					assent = 0
 				}
 				subject := "Báo cáo số " + strconv.Itoa(i+1)
-				w.Press("f5", subject, "f5")
-				for _, steps := range []int{word, assent, wasSeconded} {
-					for range steps {
-						w.Press("right")
-					}
-					w.Press("tab")
-				}
+				w.Press("f5", subject, "f5", want.Name()[lang.Vietnamese])
+				w.Press("tab").Press(slices.Repeat([]string{"right"}, assent)...)
+				w.Answer(text.SecondedLabel, "").Press(slices.Repeat([]string{"right"}, wasSeconded)...)
 				w.Press("ctrl+s")
 				unopposed, unanimous, seconded = unopposed+assent%2, unanimous+assent/2, seconded+wasSeconded
 				verb := want.Name()[lang.Vietnamese]
@@ -76,7 +72,7 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 	w := &witness{Story: story.Open(t, story.Nominated(6, 6, 3))}
 	w.Press("4")
 	w.Find(text.VerbChoose[lang.Vietnamese])
-	w.Fill("đề nghị công nhận")
+	w.Press("ctrl+u", "đề nghị công nhận", "ctrl+s")
 	w.Find(text.StateWinners[lang.Vietnamese])
 	w.Press("ctrl+a", "enter")
 	w.WantText(text.ChecksTooMany, 2)
@@ -107,17 +103,17 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 	w.Assert(len(w.M().Rounds) == 0 && len(w.M().Decisions) == 0, "the result was not undone")
 }
 
-func TestAgreed_TakesTwoKeysAfterItsWording(t *testing.T) {
+func TestAgreed_TakesThreeKeysAfterItsWording(t *testing.T) {
 	for name, start := range map[string][]string{"vote screen": {"5"}, "minutes editor": {"1", "space", "Thảo luận."}} {
 		t.Run(name, func(t *testing.T) {
 			w := newWitnessOf(t, 6, 0)
 			w.Press("2", "ctrl+a")
 			w.Press(start...)
 			w.Press("f5", "Mua máy tính")
-			w.Press("f5", "ctrl+s")
+			w.Press("f5", "=", "enter")
 			w.wantInMinutes("Hội nghị thống nhất: Mua máy tính.")
 			w.Press("f5", "Mua bàn ghế")
-			w.Press("f5", "ctrl+s")
+			w.Press("f5", "=", "enter")
 			w.wantInMinutes("Hội nghị thống nhất: Mua bàn ghế.")
 			if start[0] == "1" {
 				w.Press("Hết ý kiến.", "esc")
@@ -129,22 +125,18 @@ func TestAgreed_TakesTwoKeysAfterItsWording(t *testing.T) {
 
 func TestMotionForm_ProposesLastMethodButNoSpecialMajority(t *testing.T) {
 	w := newWitnessOf(t, 6, 0)
-	w.Press("2", "ctrl+a", "f5", "Sửa quy chế", "tab", "right", "tab", "left", "tab", "tab", "tab", "3/5", "ctrl+s")
-	w.Press("f5", "Mua máy tính", "ctrl+s")
+	w.Press("2", "ctrl+a", "f5", "Sửa quy chế", "f5", "right").Answer(text.MajorityLabel, "3/5").Press("ctrl+s")
+	w.Press("f5", "Mua máy tính").StartPlannedVote()
 	first, second := w.M().Rounds[0], w.M().Rounds[1]
 	w.Assert(first.Method == meeting.RollCallVote && first.Rule.Threshold.Den == 5, "the first motion is %+v", first)
 	w.Assert(second.Method == first.Method && second.Rule.Threshold.Den == 2, "the second motion is %+v", second)
 }
 
 func TestDocuments_MotionBySecretBallot(t *testing.T) {
-	for i, method := range []meeting.Method{meeting.SecretTotals, meeting.SecretPapers} {
+	for _, method := range []meeting.Method{meeting.SecretTotals, meeting.SecretPapers} {
 		t.Run(string(method), func(t *testing.T) {
 			w := &witness{Story: story.Open(t, story.Nominated(4, 4, 1))}
-			w.Press("f5", "Mua máy tính", "tab", "left", "left")
-			for range i {
-				w.Press("left")
-			}
-			w.Press("ctrl+s", "enter", "ctrl+s")
+			w.Press("f5", "Mua máy tính", "f5", text.Methods[method][lang.Vietnamese], "ctrl+s", "ctrl+s")
 			w.Assert(len(w.M().Rounds) == 1 && w.M().Rounds[0].Method == method, "the method is not %s", method)
 			ballots := paper.Ballots(w.M())
 			w.Assert(strings.Contains(export.Text(ballots[len(ballots)-1]), "Mua máy tính"), "there is no ballot paper")

@@ -224,7 +224,10 @@ func (w *witness) voteOnMotion() {
 	m.hands = fmt.Sprintf("%s|không đồng ý: %s; không ý kiến: %s",
 		formatCount(agree), formatCount(against), formatCount(voters-agree-against))
 	switch w.random.IntN(4) {
-	case 0: // the program works out the abstentions
+	case 0: // the abstentions are not stated
+		if agree+against < voters {
+			m.hands = fmt.Sprintf("%s|không đồng ý: %s", formatCount(agree), formatCount(against))
+		}
 		typed = fmt.Sprintf("%d %d", agree, against)
 	case 1: // only the votes against are counted
 		agree = voters - against
@@ -237,8 +240,7 @@ func (w *witness) voteOnMotion() {
 		}
 	}
 	m.carried = agree*2 > voters
-	w.Press("f5", m.text+" | "+m.mover)
-	w.chooseShowOfHands()
+	w.Press("f5", m.text).Answer(text.MovedBy, m.mover)
 	w.Press("ctrl+s")
 	if w.useF4 {
 		w.Press(typed, "f4", "enter")
@@ -247,22 +249,6 @@ func (w *witness) voteOnMotion() {
 	}
 	w.Press("esc", "esc")
 	w.motions = append(w.motions, m)
-}
-
-// chooseShowOfHands selects that method in the motion form. A write-up starts
-// with no method.
-func (w *witness) chooseShowOfHands() {
-	pressUntil := func(key string, want lang.Text) {
-		const maxPresses = 10
-		for i := 0; !strings.Contains(w.Screen(), want[lang.Vietnamese]); i++ {
-			w.Assert(i < maxPresses, "the form never shows %q", want[lang.Vietnamese])
-			w.Press(key)
-		}
-	}
-	if w.M().IsEnteredAfterMeeting() {
-		pressUntil("tab", lang.Same("▸ "+text.MethodLabel[lang.Vietnamese]))
-		pressUntil("right", text.Methods[meeting.ShowOfHands])
-	}
 }
 
 func (w *witness) nominateCandidates() {
@@ -291,9 +277,9 @@ func (w *witness) nominateCandidates() {
 // holdElection enters a ballot paper with at most two marks for each member
 // present. A tie for the last seat is settled by lot.
 func (w *witness) holdElection() {
-	w.performStep("Bỏ phiếu Cờ thi đua Ngành", "5", "enter", "0", "ctrl+s")
-	w.performStep("Phát phiếu: Cờ thi đua Ngành", "enter")
-	w.Fill(strconv.Itoa(len(w.presentMembers())))
+	w.performStep("Bỏ phiếu Cờ thi đua Ngành", "5", "enter")
+	w.Answer(text.MethodLabel, text.Methods[meeting.SecretPapers][lang.Vietnamese])
+	w.Answer(text.IssuedLabel, strconv.Itoa(len(w.presentMembers()))).Press("ctrl+s")
 	for range w.presentMembers() {
 		var marked []string
 		marks := w.random.Perm(len(w.candidates))[:w.random.IntN(3)]

@@ -52,15 +52,18 @@ func (n pictureBuilder) supportFor(r *meeting.Round) widget.Bar {
 // r adopts. It returns p unchanged for any other motion.
 func (n pictureBuilder) withListInMotion(p Picture, r *meeting.Round) Picture {
 	lead, rows := n.listInMotion(r, p.Sentence)
+	invitation, label := n.T(text.RoomHands), n.T(text.RoomMotion)
+	if r.IsInDebate() {
+		invitation, label = p.Heading, p.Heading
+	}
 	switch {
 	case rows == nil:
 	case n.M.Matter(r.ID) == meeting.OwnAgenda:
-		invitation := n.T(text.RoomHands)
 		votes := slices.DeleteFunc(p.Details, func(line string) bool { return line == invitation })
 		p = n.agendaPicture(p.State)
 		p.Details = append([]string{invitation + ": " + lead}, votes...)
 	default:
-		p.Label, p.Heading, p.Sentence, p.Rows = n.T(text.RoomMotion), lead, "", rows
+		p.Label, p.Heading, p.Sentence, p.Rows = label, lead, "", rows
 	}
 	return p
 }

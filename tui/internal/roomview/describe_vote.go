@@ -98,6 +98,8 @@ func (n pictureBuilder) countPicture(r *meeting.Round) Picture {
 	v, err := r.Count()
 	waiting := err != nil || !r.Counted()
 	switch {
+	case r.IsInDebate():
+		return Picture{State: "motion", Heading: n.T(text.RoomMotionMoved), Sentence: heading}
 	case waiting && r.Method.Secret() && r.Title == "" && !r.IsMotionOnCombinedPaper():
 		return Picture{State: "ballot", Heading: heading, Sentence: n.T(text.RoomVoting)}
 	case waiting && r.Method.Secret():
@@ -242,7 +244,8 @@ func (n pictureBuilder) motionVoteLines(r *meeting.Round, x tally.NameResult) []
 		return []string{sides[0], strings.Join(sides[1:], ", ")}
 	}
 	return []string{
-		n.T(text.RoomFor, x.Agree, x.Agree+x.Disagree+x.None+x.Uncounted+x.NotVoting), n.againstAndAbstainedLine(x),
+		n.T(text.RoomFor, x.Agree, x.Agree+x.Disagree+x.None+x.Uncounted+x.NotVoting),
+		n.againstAndAbstainedLine(r.AsCounted(x)),
 	}
 }
 

@@ -345,7 +345,7 @@ func (s *Story) IssuePapers(count string) {
 func (s *Story) CountHands(votes string) {
 	s.T.Helper()
 	s.Type(votes)
-	s.Press("ctrl+s", "enter", "enter", "enter")
+	s.Press("ctrl+s").Declare()
 }
 
 // MeetingIDs returns the IDs of all saved meetings, oldest first.

@@ -4,9 +4,7 @@ import "thuky/meeting/lang"
 
 // Texts about printing the ballot papers.
 var (
-	BallotsPrint    = lang.Text{"xuất phiếu bầu", "export ballot papers"}
-	DueBallots      = lang.Text{"Xuất phiếu cho %s", "Export the ballot papers for %s"}
-	BallotsPrintNow = lang.Text{"Xuất phiếu để in", "Export the ballot papers to print"}
+	BallotsPrint = lang.Text{"xuất phiếu bầu", "export ballot papers"}
 )
 
 // Texts about what is prepared for the ceremony.

@@ -32,7 +32,6 @@ var (
 	HeadOf            = lang.Text{"%s năm %s: %s", "%s for %s: %s"}
 	HeadsYear         = lang.Text{"Năm", "Year"}
 	TermHonorific     = lang.Text{"%s: xưng hô", "%s: Mr, Ms, Dr…"}
-	TermName          = lang.Text{"%s: họ tên", "%s: name"}
 	TermOffice        = lang.Text{"%s: chức vụ", "%s: position"}
 	LetterNumber      = lang.Text{"Số Quyết định", "Appointment letter no."}
 	LetterNumberHint  = lang.Text{
@@ -137,3 +136,10 @@ var Councils = map[meeting.CouncilType]lang.Text{
 	meeting.OrdinaryCouncil: {"hội đồng", "a council"},
 	meeting.AwardsCouncil:   {"hội đồng thi đua, khen thưởng", "an awards council"},
 }
+
+// Texts for how next year's heads were chosen.
+var (
+	HeadsHow       = lang.Text{"Hình thức", "How chosen"}
+	HeadsAnnounced = lang.Text{"công bố quyết định", "announced"}
+	HeadsAgreed    = lang.Text{"Hội nghị thống nhất", "agreed by the meeting"}
+)

@@ -39,7 +39,6 @@ var (
 	}
 	MembersList = lang.Text{"danh sách đơn vị", "list of members"}
 	ListLeft    = lang.Text{"Không lấy: %s.", "Left out: %s."}
-	RuleN       = lang.Text{"Thể lệ", "Rule"}
 	RuleYear    = lang.Text{"văn bản năm %d", "a %d regulation"}
 )
 

@@ -111,7 +111,7 @@ var (
 	}
 	AlreadyElected = lang.Text{"đã được bầu: %s", "is already elected: %s"}
 	NobodySet      = lang.Text{"dòng “Đề cử lại”, “Không chọn ai”", "“Re-open nominations” or “None of these”"}
-	NobodyLabel    = lang.Text{"Dòng cuối phiếu", "Below the names"}
+	NobodyLabel    = lang.Text{"Lựa chọn khác", "Voters may also pick"}
 	NobodyHint     = lang.Text{
 		"Phải nhiều phiếu hơn dòng này mới được chọn.", "To win, a candidate needs more votes than this option.",
 	}
@@ -165,8 +165,7 @@ var (
 
 // Texts for a motion that was amended in words that were not recorded.
 var (
-	AmendedLabel  = lang.Text{"Sửa đổi", "Amendment"}
-	AsAmended     = lang.Text{"có sửa đổi", "as amended"}
-	AmendedAdd    = lang.Text{"ghi “có sửa đổi”, không kèm nội dung sửa", "add “as amended”, without the amendment"}
-	AmendedRemove = lang.Text{"bỏ ghi “có sửa đổi”", "remove “as amended”"}
+	AmendedLabel = lang.Text{"Sửa đổi", "Amendment"}
+	AsAmended    = lang.Text{"có sửa đổi", "as amended"}
+	AmendedAdd   = lang.Text{"ghi “có sửa đổi”, không kèm nội dung sửa", "add “as amended”, without the amendment"}
 )

@@ -95,7 +95,8 @@ var (
 	DueOpenActions      = lang.Text{"Xem lại %d nhiệm vụ còn mở", "Review %d open action(s)"}
 	ApprovalCorrect     = lang.Text{"thông qua kèm đính chính", "approve with a correction"}
 	ApprovalHint        = lang.Text{
-		"F4 để lưu. Biên bản cần sửa thì nhấn F2.", "F4 saves. To approve them with a correction, press F2.",
+		"Nhấn Enter để thông qua. Biên bản cần sửa thì nhấn F2.",
+		"Press Enter to approve. To approve them with a correction, press F2.",
 	}
 )
 

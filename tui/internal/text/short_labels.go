@@ -5,7 +5,7 @@ import "thuky/meeting/lang"
 // ShortLabels maps action names that are too long for the footer to shorter
 // ones. The help and the menu use the full names.
 var ShortLabels = map[lang.Text]lang.Text{
-	StateResult:     StatedKey,
+	ResultEnter:     {"ghi kết quả", "result"},
 	StateWinners:    StatedKey,
 	MeetingOpen:     {"khai mạc", "open meeting"},
 	ItemFinish:      {"xong", "finish"},

@@ -26,15 +26,20 @@ var Synonyms = map[lang.Text]lang.Text{
 	},
 	BallotsPrint: {"in phiếu bầu, in phiếu bình xét, in lại", "print ballots, print the ballot papers, reprint"},
 	MotionOpen: {
-		"bỏ phiếu, giơ tay, nghị quyết, lấy ý kiến, thông qua, đề xuất",
-		"ballot, poll, show of hands, question, resolution, new vote, raise hands, propose, proposal, move, approve",
+		"bỏ phiếu, giơ tay, nghị quyết, lấy ý kiến, thông qua, đề xuất, thống nhất, nhất trí, ghi nhận, " +
+			"không đếm, ghi kết quả không có số liệu",
+		"ballot, poll, show of hands, question, resolution, new vote, raise hands, propose, proposal, move, approve, " +
+			"agreed, carried, received, noted, nem con, record a result without figures",
 	},
 	PollDemand:      {"giơ thẻ, theo cổ phần, theo số phiếu", "card vote, by shares, weighted"},
 	PollSplit:       {"tách phiếu, một phần", "divide, part"},
 	InterestedCount: {"người có liên quan, trừ, đếm hai lần", "related party, with and without, disinterested"},
-	StateResult:     {"thống nhất, nhất trí, ghi nhận, không đếm", "agreed, carried, received, noted, nem con"},
-	StateWinners:    {"thống nhất, trúng cử, không bỏ phiếu, không đếm", "elected, agreed, result, no count"},
-	VerbChoose:      {"động từ, đề nghị công nhận, xếp loại, đề nghị tặng", "recommends, grade, rating, wording"},
+	ResultEnter: {
+		"thống nhất, nhất trí, ghi nhận, không đếm, ghi kết quả không có số liệu",
+		"agreed, carried, received, noted, nem con, record a result without figures",
+	},
+	StateWinners: {"thống nhất, trúng cử, không bỏ phiếu, không đếm", "elected, agreed, result, no count"},
+	VerbChoose:   {"động từ, đề nghị công nhận, xếp loại, đề nghị tặng", "recommends, grade, rating, wording"},
 	ListingInsert: {
 		"chèn danh sách việc được giao, chèn bảng phân công việc được giao, chương trình, ký tên, trúng cử",
 		"insert a list of all actions (recap), insert a table of all actions (recap), agenda, signatures, elected",

@@ -174,7 +174,7 @@ func TestTexts_EnglishPlurals(t *testing.T) {
 			t.Errorf("of %d: %q", n, got)
 		}
 	}
-	if got := text.RoundOpenHint.In(lang.English, 13, 1, 1, 2); got != "13 members, 1 present; 1 candidate, 2 seats." {
+	if got := text.StandingFor.In(lang.English, 1, 2); got != "1 candidate, 2 seats" {
 		t.Error(got)
 	}
 	got := text.Explain(lang.English, &meeting.Refusal{Why: meeting.ErrDiffer, Details: []any{1}})

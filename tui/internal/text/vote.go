@@ -37,15 +37,7 @@ var (
 	}
 	VoidBecause  = lang.Text{"Đã hủy: %s", "Void: %s"}
 	WrittenLabel = lang.Text{"Số đơn vị vắng gửi phiếu", "Absent members voting in writing"}
-	RoundOpenAll = lang.Text{
-		"%d đơn vị thành viên, %d có mặt; %d đề cử, không hạn chế số lượng.",
-		"%d member(s), %d present; %d candidate(s), no limit.",
-	}
-	RoundOpenHint = lang.Text{
-		"%d đơn vị thành viên, %d có mặt; %d đề cử, chỉ tiêu %d.",
-		"%d member(s), %d present; %d candidate(s), %d seat(s).",
-	}
-	FrozenLine = lang.Text{
+	FrozenLine   = lang.Text{
 		"Lúc mở: %d đơn vị thành viên, %d có mặt", "When voting opened: %d member(s), %d present",
 	}
 	VotersLine       = lang.Text{"%d đơn vị thành viên, %d biểu quyết", "%d member(s), %d voting"}
@@ -116,6 +108,8 @@ var voteEventNames = map[string]lang.Text{
 	"paper-mended":       {"sửa phiếu", "corrected ballot paper"},
 	"totals-entered":     {"nhập số liệu", "totals entered"},
 	"round-declared":     {"công bố kết quả", "result declared"},
+	"method-chosen":      {"chọn hình thức biểu quyết", "choose how to vote"},
+	"events-joined":      {"lưu cùng một lần", "saved together"},
 	"totals-chosen":      {"chuyển sang nhập số tổng", "switch to the tellers' totals"},
 	"seats-changed":      {"đổi chỉ tiêu", "seats changed"},
 	"candidate-withdrew": {"xin rút sau một lần bỏ phiếu", "withdrawal between rounds"},
@@ -145,8 +139,8 @@ var voteEventNames = map[string]lang.Text{
 var (
 	VotesLabel = lang.Text{"Kết quả", "Votes"}
 	HandsHint  = lang.Text{
-		"Gõ số đồng ý, không đồng ý, không ý kiến, như 9 3 1; * là số còn lại. Giơ tay mà không đếm: + (thông qua) hoặc - (không). Không giơ tay, chỉ thống nhất: =. Esc để sửa đổi, rút, hoãn.",
-		"Type the votes for, against and abstaining, such as 9 3 1; * is everyone else. Hands not counted? Press + (carried) or - (lost). Simply agreed, with no show of hands? Press =. Esc to amend or withdraw.",
+		"Gõ số đồng ý, không đồng ý, không ý kiến, như 9 3 1. Không đếm: + thông qua, - không, = thống nhất. Nhấn ← → để chọn cách khác.",
+		"Type the hands for, against and abstaining, such as 9 3 1. No count: + carried, - lost, = agreed. Press ← or → for other results and methods.",
 	}
 	HandsShortHint = lang.Text{
 		"Đồng ý, không đồng ý, không ý kiến, như 9 3 1. Không đếm: + - =",
@@ -154,19 +148,18 @@ var (
 	}
 	HeardAgree     = lang.Text{"Đồng ý: %d, là tất cả còn lại.", "In favour: %d (everyone else)."}
 	HeardDisagree  = lang.Text{"Không đồng ý: %d, là tất cả còn lại.", "Against: %d (everyone else)."}
-	HeardNone      = lang.Text{"Không ý kiến: %d? Nhấn F4 để xác nhận.", "Abstained: %d? Press F4 to confirm."}
+	HeardNone      = lang.Text{"Không ghi số không ý kiến.", "Abstentions are not stated."}
 	HeardUncounted = lang.Text{
 		"%d đồng ý; %d còn lại không cần đếm vì không làm thay đổi kết quả.",
 		"%d in favour. The other %d need not be counted: they cannot change the result.",
 	}
 	HeardAsked = lang.Text{
-		"Kết quả còn tùy %d ý kiến nữa. Nhấn Enter để đếm tiếp.",
-		"The result depends on the other %d. Press Enter to count them.",
+		"Kết quả còn tùy %d ý kiến nữa. Hãy gõ thêm số không đồng ý.",
+		"The result depends on the other %d. Add the number against.",
 	}
-	AgainstAsk  = lang.Text{"Bao nhiêu không đồng ý?", "How many were against?"}
-	AgainstHint = lang.Text{
-		"%d đồng ý, còn %d. Nếu số còn lại đều không đồng ý, hãy gõ *",
-		"%d in favour, %d remaining. If all of them are against, type *",
+	AgainstAsk = lang.Text{
+		"Bao nhiêu không đồng ý? Hãy gõ cả hai số; * là số còn lại.",
+		"How many were against? Type both figures; * is everyone else.",
 	}
 	HandsAgainst = lang.Text{"Không đồng ý", "Against"}
 	HandsNeither = lang.Text{"Không ý kiến", "Abstained"}
@@ -208,15 +201,12 @@ var (
 // Texts about members who were present at a show of hands but did not vote.
 var (
 	NotVotingCount = lang.Text{"%d không biểu quyết", "%d did not vote"}
-	NotVotingAsk   = lang.Text{"Ghi %d có mặt nhưng không biểu quyết?", "Record %d as present but not voting?"}
 	NotVotingLine  = lang.Text{
 		"Cộng lại là %d trong số %d có mặt. Nếu đếm sót, hãy nhấn Esc và nhập lại.",
 		"Your figures cover %d of the %d present. If you missed a hand, press Esc and enter them again.",
 	}
-	NotVotingYes = lang.Text{"ghi như vậy", "record it"}
 
-	// These replace NotVotingAsk and NotVotingLine if some vote by post or proxy.
-	AbsentNotVotingAsk  = lang.Text{"Ghi %d không biểu quyết?", "Record %d as not voting?"}
+	// AbsentNotVotingLine replaces NotVotingLine if some vote by post or proxy.
 	AbsentNotVotingLine = lang.Text{
 		"Cộng lại là %d trong số %d, kể cả người ủy quyền hoặc gửi phiếu. Nếu đếm sót, hãy nhấn Esc và nhập lại.",
 		"Your figures cover %d of the %d voters, including those by post or proxy. To change them, press Esc.",
@@ -281,3 +271,25 @@ func ElectionVariantOf(awardText lang.Text) lang.Text {
 	}
 	return awardText
 }
+
+// Texts of the form that starts a vote.
+var (
+	MethodLocked = lang.Text{
+		"Các lần bỏ phiếu sau theo thể lệ của lần đầu.",
+		"A further round keeps the rule of the first.",
+	}
+	IssuedLater       = lang.Text{"Chưa phát thì để trống.", "Leave it empty to enter it later."}
+	BallotsNeedSecret = lang.Text{
+		"Hình thức này không dùng phiếu. Hãy chọn bỏ phiếu kín.",
+		"This method has no ballot papers. Choose a secret ballot.",
+	}
+	StartShows   = lang.Text{"phòng thấy: %s", "show %s"}
+	UnopposedTip = lang.Text{
+		"Nếu vẫn bỏ phiếu, nhấn Esc rồi mở bỏ phiếu ở F2 › Biểu quyết.",
+		"To hold a vote instead, press Esc and open it in F2 › Votes.",
+	}
+	CombinedPaperReturned = lang.Text{
+		"Phiếu chung này đã ghi thu về %d phiếu. Hãy nhập số đó, hoặc sửa nội dung trước.",
+		"Another vote on this ballot paper has %d returned. Enter that, or correct the other vote.",
+	}
+)

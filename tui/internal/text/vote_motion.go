@@ -15,7 +15,7 @@ var (
 	MovedBy         = lang.Text{"Đề xuất", "Proposed by"}
 	SecondedBy      = lang.Text{"Tán thành", "Seconded by"}
 	MoversEdit      = lang.Text{"sửa người đề xuất", "edit proposer and seconder"}
-	MajorityLabel   = lang.Text{"Thể lệ", "Majority"}
+	MajorityLabel   = lang.Text{"Cần đạt", "To pass"}
 	MatterLabel     = lang.Text{"Thuộc về", "Category"}
 	MatterHint      = lang.Text{
 		"Thủ tục của cuộc họp không ghi vào thông báo kết luận.",
@@ -34,13 +34,11 @@ var (
 		"Sau đó vẫn tách riêng được một nội dung ở F2 › Biểu quyết.",
 		"You can then still take one out, in F2 › Votes.",
 	}
-	MotionDivide    = lang.Text{"biểu quyết từng khoản", "vote clause by clause"}
-	MotionTakeOut   = lang.Text{"tách riêng một nội dung", "vote on one motion separately"}
-	DivideBy        = lang.Text{"Theo đề nghị của", "Requested by"}
-	MajorityCasting = lang.Text{"%s; bằng nhau: chủ trì", "%s, with the Chair’s casting vote"}
-	MajorityOther   = lang.Text{"thể lệ khác", "another rule"}
-	AmendmentOpen   = lang.Text{"đề nghị sửa đổi", "propose an amendment"}
-	AmendmentKey    = lang.Text{
+	MotionDivide  = lang.Text{"biểu quyết từng khoản", "vote clause by clause"}
+	MotionTakeOut = lang.Text{"tách riêng một nội dung", "vote on one motion separately"}
+	DivideBy      = lang.Text{"Theo đề nghị của", "Requested by"}
+	AmendmentOpen = lang.Text{"đề nghị sửa đổi", "propose an amendment"}
+	AmendmentKey  = lang.Text{
 		"Sửa đổi nội dung đang chờ: F2 ở màn hình Bỏ phiếu.",
 		"To amend the open motion, select it on the Vote screen and press F2.",
 	}
@@ -94,3 +92,40 @@ var Matters = map[meeting.Matter]lang.Text{
 	meeting.OtherProcedure:  {"thủ tục khác", "other procedure"},
 	meeting.OwnResolution:   {"thông qua Nghị quyết Đại hội", "adopting the congress's resolution"},
 }
+
+// Texts for the debate on a motion, and the field that takes its result.
+var (
+	StateDebating   = lang.Text{"đang thảo luận", "in debate"}
+	RoomMotionMoved = lang.Text{"Nội dung đề nghị", "Motion"}
+	DebateHint      = lang.Text{
+		"Gõ chữ để ghi ý kiến thảo luận. Gõ số hoặc nhấn F4 để ghi kết quả.",
+		"Type words to minute the debate. For the result, type figures or press F4.",
+	}
+	ResultEnter   = lang.Text{"ghi kết quả, chọn hình thức", "enter the result or the method"}
+	ResultLater   = lang.Text{"Để trống nếu còn thảo luận.", "Leave it empty to open the debate."}
+	ResultUnclear = lang.Text{
+		"Chưa rõ kết quả. Hãy gõ số như 9 3 1, dấu + - =, hoặc chọn bằng ← →.",
+		"That is not a result. Type figures such as 9 3 1, type +, - or =, or choose with ← and →.",
+	}
+	ResultWeighted = lang.Text{
+		"Nội dung này tính theo số phiếu. Hãy chọn biểu quyết bằng thẻ, hoặc đổi sang đầu người ở Thông tin khác.",
+		"This motion counts votes. Choose a poll, or count by heads under More.",
+	}
+	ResultDeclares = lang.Text{"%s. Biên bản không ghi số phiếu.", "%s. The minutes will give no count."}
+	ResultStarts   = lang.Text{
+		"F4 bắt đầu: %s. Nhấn ← → để chọn cách khác.",
+		"F4 starts the vote: %s. Press ← or → for another way.",
+	}
+	ResultOfHands  = lang.Text{"%s: %d đồng ý, cần %d.", "%s: %d in favour, %d needed."}
+	ResultToNote   = lang.Text{"chuyển câu này vào biên bản", "move this text to the minutes"}
+	MatterProposed = lang.Text{
+		"Xếp vào “%s”. Có thể đổi ở Thông tin khác.",
+		"Taken as “%s”. You can change that under More.",
+	}
+	NoCastingVote     = lang.Text{"chủ trì không có phiếu quyết định", "no casting vote"}
+	HasCastingVote    = lang.Text{"chủ trì quyết định", "the Chair has a casting vote"}
+	AbstentionsForAll = lang.Text{
+		"Tên khác đã có số không ý kiến. Hãy gõ cả ba số cho tên này.",
+		"Another name has abstentions. Type all three figures for this one too.",
+	}
+)

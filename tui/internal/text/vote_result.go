@@ -7,6 +7,7 @@ import (
 
 // Texts for declaring a result and reading it out.
 var (
+	StatedKey       = lang.Text{"chỉ ghi kết quả", "result only"}
 	ResultShow      = lang.Text{"xem kết quả", "show result"}
 	Declare         = lang.Text{"công bố kết quả", "declare the result"}
 	DeclareShort    = lang.Text{"công bố dù còn thiếu phiếu", "declare with ballot papers missing"}
@@ -23,8 +24,8 @@ var (
 		"If the result changes after you declare it, the minutes will say so.",
 	}
 	DeclareUncalled = lang.Text{
-		"Chú ý: còn %d lượt chưa trả lời, sẽ tính là không ý kiến.",
-		"Warning: %d missing answer(s) will count as abstaining.",
+		"Chú ý: còn %d lượt chưa trả lời, sẽ ghi là không biểu quyết.",
+		"Warning: %d missing answer(s) will be recorded as not voting.",
 	}
 	DeclareFewer = lang.Text{
 		"Chú ý: thu về %d phiếu, ít hơn %d phiếu phát ra.", "Warning: only %d of %d ballot papers were returned.",
@@ -140,7 +141,6 @@ var (
 		"Có thẻ trong xấp mang lời dặn khác. Hãy kiểm tra các tờ phiếu đó; nếu đánh dấu khác thì hủy và trừ ra.",
 		"Some cards in the pile have other proxy instructions. If they voted otherwise, cancel and leave them out.",
 	}
-	StatedDisobeys = lang.Text{"Vẫn ghi kết quả này?", "Record this result anyway?"}
 )
 
 // Texts for a lot that breaks a tie in the middle of a count.
@@ -158,22 +158,16 @@ var (
 
 // Results without figures.
 var (
-	StateResult     = lang.Text{"ghi kết quả không có số liệu", "record a result without figures"}
 	StateWinners    = lang.Text{"ghi tên được chọn, không có số liệu", "name the winners without figures"}
 	StateWinnersTip = lang.Text{
 		"Không có số phiếu? Hãy ghi tên được chọn ở F2 › Biểu quyết.",
 		"No ballot, or no figures? Name the winners in F2 › Votes.",
 	}
-	StatedWordingTip = lang.Text{
-		"Chỉ thống nhất, không biểu quyết? Nhấn F2.", "Simply agreed, with no vote? Press F2.",
-	}
-	StatedKey     = lang.Text{"chỉ ghi kết quả", "result only"}
 	StatedRecords = lang.Text{
 		"Enter ghi kết quả này, không kèm số phiếu. Ctrl+Z hoàn tác.",
 		"Enter records this result, with no count. Ctrl+Z undoes it.",
 	}
 	DueDecide    = lang.Text{"Ghi kết quả: %s", "Record the result: %s"}
-	DecideByVote = lang.Text{"Nhập số phiếu: %s", "Enter the figures: %s"}
 	StatedMethod = lang.Text{"chỉ ghi kết quả, không có số liệu", "result only, without figures"}
 	StatedWord   = lang.Text{"Kết quả", "Result"}
 	StatedHint   = lang.Text{
@@ -230,4 +224,10 @@ var (
 		"For example, recommends or chooses. Leave it empty for the usual wording.",
 	}
 	VerbAndSubject = lang.Text{"%s %s", "%s: %s"}
+)
+
+// Texts that the room may read before a result is declared.
+var (
+	DeclareInvalid = lang.Text{"Phiếu không hợp lệ: %d trên %d.", "Invalid ballot papers: %d of %d."}
+	DeclareTied    = lang.Text{"Có trường hợp bằng phiếu.", "There is a tie."}
 )

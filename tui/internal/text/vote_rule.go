@@ -22,19 +22,16 @@ var (
 		"Tên đầy đủ trên biên bản, nếu khác.", "Optional. The full name to print, if different.",
 	}
 	MethodLabel    = lang.Text{"Hình thức", "Method"}
-	BaseLabel      = lang.Text{"Tính trên", "Majority of"}
+	BaseLabel      = lang.Text{"Tính trên", "Out of"}
 	BaseHint       = lang.Text{"Tỷ lệ được tính trên tổng số này.", "The total that the threshold applies to."}
-	StrictLabel    = lang.Text{"Điều kiện", "Condition"}
 	MoreThan       = lang.Text{"trên", "more than"}
 	AtLeast        = lang.Text{"từ … trở lên", "at least"}
 	ShareOver      = lang.Text{"trên %v", "more than %v"}
 	ShareFrom      = lang.Text{"từ %v", "at least %v"}
-	ThresholdLabel = lang.Text{"Tỷ lệ", "Threshold"}
-	ThresholdHint  = lang.Text{"Phân số: 1/2, 2/3, 7/10, 4/5, 9/10.", "A fraction, such as 1/2 or 2/3."}
-	RuleDetails    = lang.Text{"tùy chỉnh", "custom"}
-	RuleDetailsTip = lang.Text{
-		"Nhấn ← hoặc → để chọn thể lệ. Chọn “tùy chỉnh” để sửa chi tiết.",
-		"Press ← or → to choose a rule. “Custom” shows every setting.",
+	ThresholdLabel = lang.Text{"Cần đạt", "To win"}
+	ThresholdHint  = lang.Text{
+		"Ví dụ: quá nửa, 2/3 (từ 2/3 trở lên), >2/3.",
+		"For example: more than half, 2/3 (at least), or >2/3.",
 	}
 	QuotaLabel = lang.Text{"Chỉ tiêu", "Seats"}
 	QuotaHint  = lang.Text{
@@ -173,3 +170,23 @@ func FormatVotes(l lang.Lang, r *meeting.Round, n tally.NameResult) string {
 func FormatPoints(l lang.Lang, p meeting.Points) string {
 	return lang.Decimal(p.String())[l]
 }
+
+// Texts of the field for a majority.
+var (
+	MostVotes     = lang.Text{"nhiều phiếu nhất", "most votes"}
+	MostVotesHint = lang.Text{
+		"Không cần tỷ lệ tối thiểu. Nếu cần, hãy gõ “quá nửa” hoặc 2/3.",
+		"There is no minimum. To set one, type “more than half” or 2/3.",
+	}
+	MoreThanHalf      = lang.Text{"quá nửa", "more than half"}
+	MajorityNeeds     = lang.Text{"%s: %d trong số %d.", "%s: %d of %d."}
+	MajorityIfAllVote = lang.Text{"%s: ví dụ %d trong số %d.", "%s: for example, %d of %d."}
+	MajorityUnclear   = lang.Text{
+		"Chưa rõ tỷ lệ. Hãy gõ “quá nửa”, 2/3 hoặc >2/3.",
+		"That is not a majority. Type “more than half”, 2/3 or >2/3.",
+	}
+	MajorityBareHalf = lang.Text{
+		"Đúng một nửa có đạt không? Nếu không, gõ >1/2. Nếu có, gõ >=1/2.",
+		"Is exactly half enough? If not, type >1/2. If so, type >=1/2.",
+	}
+)

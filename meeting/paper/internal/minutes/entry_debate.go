@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 )
 
 // MoveMotionResultBelowDebate returns an edit to the minutes that moves the result
@@ -58,11 +57,7 @@ func (w *writer) minutesEntriesForDebatedMotion(r *meeting.Round) []Entry {
 		return nil
 	}
 	entries := []Entry{w.newMinutesEntry(key, entrySource{at: r.Opened}, func() {
-		if len(w.M.AmendmentsTo(r)) > 0 {
-			w.WriteAndFormatEmphasis(r.AsMoved, func() { w.votes.WriteMotionAsMoved(r) })
-		} else {
-			w.WriteMarkup(w.Localise(lang.Text{"Nội dung đưa ra thảo luận:", "Motion:"}), r.AsMoved)
-		}
+		w.WriteAndFormatEmphasis(r.AsMoved, func() { w.votes.WriteMotionAsMoved(r) })
 	})}
 	for _, amendment := range w.M.AmendmentsTo(r) {
 		if key := meeting.MotionKey(amendment.ID); w.M.SectionOf(key) != "" {

@@ -167,7 +167,7 @@ func (w *Writer) conciseMotionVoteCounts(r *meeting.Round) string {
 	if r.Rule.Weighted {
 		return formatWeightedVoteCounts(w, r, r.Verdict.Names[0])
 	}
-	n, voters := r.Verdict.Names[0], lang.Text{"đơn vị", "member(s)"}
+	n, voters := r.AsCounted(r.Verdict.Names[0]), lang.Text{"đơn vị", "member(s)"}
 	switch {
 	case r.Voters() > r.Present || len(r.Interested) > 0:
 		voters = terms.MembersVotingNoun

@@ -81,7 +81,8 @@ func (w *Writer) TypedDecisionText(text string) string {
 // appointmentText returns the sentence that announces the organisation's next
 // head and deputies, and cites the decision that appoints them. In Vietnamese,
 // missing details of that decision become blanks, and it is not cited if all
-// are missing. In English, missing details are omitted.
+// are missing. In English, missing details are omitted. Heads on whom the meeting
+// agreed have no such decision.
 func (w *Writer) appointmentText(d *meeting.Decision) string {
 	h, info := w.M.Heads, w.M.Info
 	if h == nil || h.ID != d.ID { // d is superseded; the meeting keeps only the last announcement
@@ -90,12 +91,16 @@ func (w *Writer) appointmentText(d *meeting.Decision) string {
 		}, info.Head, info.Deputy)
 	}
 	date := prose.WithoutRepeat("ngày", h.Date)
-	if w.IsVietnamese() && prose.AsClause(h.Number+date+h.Signer) == "" {
+	if w.IsVietnamese() && !h.Agreed && prose.AsClause(h.Number+date+h.Signer) == "" {
 		return w.appointmentTextWithoutCitation(h)
 	}
 	heads := []string{w.AppointeeClause(w.PersonForDocument(h.Head), info.Head)}
 	for _, p := range h.Deputies {
 		heads = append(heads, w.AppointeeClause(w.PersonForDocument(p), info.Deputy))
+	}
+	if h.Agreed {
+		agreed := lang.Text{"Hội nghị thống nhất cử %s năm %d.", "The meeting agreed on %s for %d."}
+		return w.StyleForDecisions().Localise(agreed, prose.JoinSemicolons(heads), h.Year)
 	}
 	text := w.Phrase("minutes.heads",
 		"số", prose.TextOrBlankField(h.Number), "ngày", prose.TextOrBlankField(date), "cơ quan", prose.TextOrBlankField(h.Signer),

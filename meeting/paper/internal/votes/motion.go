@@ -133,7 +133,8 @@ func (w *Writer) votesNotInFavourClause(r *meeting.Round, n tally.NameResult) st
 	if n.Uncounted > 0 {
 		return "không đếm: " + w.FormatCount(n.Uncounted)
 	}
-	if r.IsShowOfHandsWithUnknownTurnout() && n.None == 0 {
+	n = r.AsCounted(n)
+	if !r.ReportsAbstentions(n) {
 		return "không đồng ý: " + w.FormatCount(n.Disagree)
 	}
 	return "không đồng ý: " + w.FormatCount(n.Disagree) + "; " +
@@ -268,7 +269,7 @@ func (w *Writer) writeAnswersByName(r *meeting.Round) {
 	if r.Method != meeting.RollCallVote {
 		return
 	}
-	noAnswer := lang.Text{"Không trả lời, tính là không có ý kiến", "No answer, counted as abstaining"}
+	noAnswer := lang.Text{"Không trả lời", "No answer"}
 	namesByAnswer := map[lang.Text][]string{}
 	for _, id := range r.RollCallVoters() {
 		answer := noAnswer

@@ -128,7 +128,7 @@ func (w *Writer) englishOutcomeWithVotes(r *meeting.Round, sentenceStart string)
 		return prose.UpperFirst(strings.TrimSpace(sentenceStart+" "+
 			DescribeUncountedOutcome(lang.English, *r.Stated))) + "." + needed
 	}
-	n := r.Verdict.Names[0]
+	n := r.AsCounted(r.Verdict.Names[0])
 	var outcome string
 	switch {
 	case sentenceStart == "":
@@ -144,14 +144,14 @@ func (w *Writer) englishOutcomeWithVotes(r *meeting.Round, sentenceStart string)
 		return w.consensusOutcomeSentence(r) + needed
 	case r.Method == meeting.Consensus && n.Passes:
 		return outcome + " without objection." + needed
-	case r.Method == meeting.Consensus:
+	case r.Method == meeting.Consensus, r.Consensus != nil && w.Concise:
 		return outcome + "." + needed
 	case r.Consensus != nil:
 		return outcome + " without a count." + needed
 	case r.Rule.Weighted:
 		return w.englishWeightedMotionResult(r, outcome+amended)
 	case r.Unknown.Present && !casting: // others may have abstained, so give only the figures
-	case n.NotVoting > 0 && !casting:
+	case (n.NotVoting > 0 || r.AbstentionsUnstated) && !casting:
 	case n.Passes && n.Disagree+n.None+n.Recused+n.Uncounted == 0 && (n.Computed == tally.None || w.Concise):
 		return w.Localise(lang.Same("%s unanimously%s (%d vote(s))."), outcome, amended, n.Agree) + needed
 	case n.Passes && n.Disagree+n.Uncounted == 0 && r.Rule.Base == tally.Cast && sentenceStart == "":

@@ -50,6 +50,13 @@ func (w *Writer) writeMultipartMotion(r *meeting.Round) bool {
 		}
 	}
 	w.writeMotionParts(opening, text)
+	w.writeOutcomeOfMotionAbove(r, movers)
+	return true
+}
+
+// writeOutcomeOfMotionAbove writes what became of the motion r, whose text is already in the
+// document. movers is a sentence that names who proposed it, or is empty.
+func (w *Writer) writeOutcomeOfMotionAbove(r *meeting.Round, movers string) {
 	switch {
 	case isMotionSetAside(r):
 		w.WriteParagraphf("%s %s", movers, w.motionSetAsideSentence(r))
@@ -70,7 +77,6 @@ func (w *Writer) writeMultipartMotion(r *meeting.Round) bool {
 	default:
 		w.writeEnglishMotionVote(r, movers, "")
 	}
-	return true
 }
 
 // multipartMotionIntroduction returns the words that introduce the parts of the

@@ -68,7 +68,7 @@ func (w *Writer) writeVoteAsPlainText(r *meeting.Round) {
 }
 
 // WriteMotionAsMoved writes the original text of the motion r and who moved it, to
-// go above its amendments.
+// go above its debate and amendments.
 func (w *Writer) WriteMotionAsMoved(r *meeting.Round) {
 	movers := w.terms.MoverSentence(r)
 	switch parts := terms.SplitMotion(r.AsMoved); {
@@ -101,12 +101,15 @@ func (w *Writer) writeMotion(r *meeting.Round) {
 		return
 	}
 	amendments := w.M.AmendmentsTo(r)
-	if len(amendments) > 0 && !isQuoted {
+	hasAmendments := len(amendments) > 0
+	if hasAmendments && !isQuoted {
 		w.WriteMotionAsMoved(r)
 	}
 	w.writeAmendments(slices.DeleteFunc(amendments, w.Minutes.QuotesMotionAboveDebate))
 	w.WriteInRole(w.RoleOfResult(r), func() {
 		switch {
+		case isQuoted && !hasAmendments && len(r.Together) == 0:
+			w.writeOutcomeOfMotionAbove(r, "")
 		case w.writeMultipartMotion(r):
 		case w.IsVietnamese():
 			w.writeVietnameseMotion(r)

@@ -182,13 +182,13 @@ func givesDetailsOf(b meeting.Body, id meeting.ID) bool {
 
 // GoToCount puts the cursor after the last entry in the count of r, before it was declared.
 func (d *Draft) GoToCount(r *meeting.Round) {
-	parts := d.m.OnSheet(r)
+	parts := d.m.Pile(r).Parts()
 	d.GoAfter(d.Last(func(e meeting.Entry) bool {
 		switch e.Body.(type) {
 		case meeting.RoundOpened, meeting.PapersIssued, meeting.PaperHanded, meeting.TotalsChosen, meeting.PaperSealed,
 			meeting.PaperMended, meeting.PaperRecounted, meeting.RecountEnded, meeting.DifferenceSettled,
 			meeting.TotalsEntered, meeting.ConsensusAsked, meeting.VoteCast, meeting.AnswerGiven, meeting.PollDemanded,
-			meeting.CardVoted, meeting.RemainingVotesAssigned, meeting.PollTotalled:
+			meeting.CardVoted, meeting.RemainingVotesAssigned, meeting.PollTotalled, meeting.MethodChosen:
 			id := cmp.Or(FieldID(e.Body, "Round"), FieldID(e.Body, "ID"))
 			return id == r.ID || slices.ContainsFunc(parts, func(part *meeting.Round) bool { return part.ID == id })
 		}

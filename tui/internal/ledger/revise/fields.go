@@ -18,8 +18,9 @@ func FieldID(b meeting.Body, field string) meeting.ID {
 
 // isJoined reports whether b was recorded as part of the previous user action.
 func isJoined(b meeting.Body) bool {
+	_, joins := b.(meeting.EventsJoined)
 	v := reflect.ValueOf(b).FieldByName("With")
-	return v.Kind() == reflect.Bool && v.Bool()
+	return joins || (v.Kind() == reflect.Bool && v.Bool())
 }
 
 // visitValues calls visit with v and with each exported value within it. field is the name

@@ -240,7 +240,7 @@ func ApprovalForm(c *ui.Context, it *meeting.Item) dialog.Dialog {
 		Value: text.MinutesApproved(c.Locale, it.Name), ValueIsDefault: true, Hint: c.T(text.ApprovalHint),
 	}
 	correct := ui.BuildDialog(func() dialog.Dialog { return c.NewPreviousMinutesCorrectionForm(it) })
-	return c.NewMinutesSentenceForm(it, field, nil).WithAlternative("f6", correct).
+	return c.NewMinutesSentenceForm(it, field, nil).AsProposal().WithAlternative("f6", correct).
 		WithCommand("f6", text.ApprovalCorrect)
 }
 

@@ -45,11 +45,11 @@ func ResultTable(
 	}
 	votes := widget.Column{Width: max(2, len(r.FormatVotes(f.Lang, fullScale))+r.Weighting.Decimals), AlignRight: true}
 	if r.Title == "" {
-		x := names[0]
+		x := r.AsCounted(names[0])
 		inFavour := []string{text.Capitalise(f.T(text.MarkAgree)), r.FormatVotes(f.Lang, x.Agree)}
 		rows := []widget.Row{{Cells: inFavour, Bar: bar(x)}}
 		for i, n := range []int{x.Disagree, x.None} {
-			if x.Uncounted == 0 {
+			if x.Uncounted == 0 && (i == 0 || !r.AbstentionsUnstated) {
 				side := f.T([]lang.Text{text.HandsAgainst, abstentionLabel(r)}[i])
 				rows = append(rows, widget.Row{
 					Cells: []string{text.Capitalise(side), r.FormatVotes(f.Lang, n)},
@@ -58,7 +58,7 @@ func ResultTable(
 			}
 		}
 		columns := []widget.Column{{Width: 14}, votes, {WidthDivisor: 2, Bar: true}}
-		return widget.NewTable(columns, rows, -1), arithmeticText(f, r, v, x, final)
+		return widget.NewTable(columns, rows, -1), arithmeticText(f, r, v, names[0], final)
 	}
 	var rows []widget.Row
 	for _, x := range names {
@@ -146,7 +146,8 @@ func otherVotesText(f widget.Frame, r *meeting.Round, v tally.Verdict, n tally.N
 	if n.Uncounted > 0 {
 		return f.T(text.OthersUncounted, n.Uncounted)
 	}
-	if r.IsShowOfHandsWithUnknownTurnout() && n.None == 0 {
+	n = r.AsCounted(n)
+	if !r.ReportsAbstentions(n) {
 		return f.T(text.HandsAgainstOnly, n.Disagree)
 	}
 	remark := roomview.NewVoteResultTable(f, r, v).Row(n).Remark

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/setup"
@@ -20,23 +21,26 @@ type headsAnswers struct {
 
 	// These describe the appointment of next year's heads.
 	typedYear, number, typedDate, signer string
+	agreed                               bool // the meeting agreed on them, so there is no appointment
 }
 
 // headsQuestions returns the form questions for the organisation's head and
 // first deputy. Their labels use the organisation's own titles for those posts.
-func headsQuestions(c *ui.Context, head meeting.Person, deputies []meeting.Person) []ui.Question[headsAnswers] {
-	ask := func(term string, p meeting.Person, target func(*headsAnswers) *meeting.Person) []ui.Question[headsAnswers] {
+// The details are their honorifics and offices, which go under More.
+func headsQuestions(
+	c *ui.Context, head meeting.Person, deputies []meeting.Person,
+) (names, details []ui.Question[headsAnswers]) {
+	ask := func(term string, p meeting.Person, target func(*headsAnswers) *meeting.Person) {
 		q := people.HeadQuestions(c, p, target)
 		q.Honorific.Label = text.TermHonorific.With(term)
-		q.Name.Label = text.TermName.With(term)
+		q.Name.Label = lang.Same(text.Capitalise(term))
 		q.Office.Label = text.TermOffice.With(term)
-		return q.All()
+		names, details = append(names, q.Name), append(details, ui.UnderMore(q.Honorific, q.Office)...)
 	}
 	deputy, _ := splitFirst(deputies)
-	return slices.Concat(
-		ask(c.Meeting.Info.Head, head, func(a *headsAnswers) *meeting.Person { return &a.head }),
-		ask(c.Meeting.Info.Deputy, deputy, func(a *headsAnswers) *meeting.Person { return &a.firstDeputy }),
-	)
+	ask(c.Meeting.Info.Head, head, func(a *headsAnswers) *meeting.Person { return &a.head })
+	ask(c.Meeting.Info.Deputy, deputy, func(a *headsAnswers) *meeting.Person { return &a.firstDeputy })
+	return names, details
 }
 
 // deputies returns old with its first deputy replaced by the answer, or removed
@@ -72,7 +76,7 @@ func CurrentHeadsActions(c *ui.Context) []ui.Action {
 		ClusterHeads: meeting.ClusterHeads{Head: meeting.Person{Name: current.Head.Name + "?"}},
 	}
 	return []ui.Action{ui.DialogAction([]string{"ctrl+o"}, text.HeadsNow, c.CheckFunc(probe), func() dialog.Dialog {
-		questions := headsQuestions(c, current.Head, current.Deputies)
+		questions := slices.Concat(headsQuestions(c, current.Head, current.Deputies))
 		payload := func(a headsAnswers) (meeting.Body, error) {
 			heads := meeting.ClusterHeads{Head: a.head, Deputies: a.deputies(current.Deputies)}
 			return meeting.ClusterHeadsNamed{ClusterHeads: heads}, nil
@@ -86,11 +90,11 @@ func CurrentHeadsActions(c *ui.Context) []ui.Action {
 func nextHeadsForm(c *ui.Context) *dialog.Form {
 	id := c.NewID()
 	questions, toHeads := nextHeadsQuestions(c)
-	headName := slices.IndexFunc(questions, func(q ui.Question[headsAnswers]) bool { return q.IsName })
 	for i := range questions {
-		questions[i].Private = c.Meeting.Heads == nil
-		if c.Meeting.Heads != nil { // a correction starts at the head's name
-			questions[i].SkipInitialFocus = i != headName
+		questions[i].Private = c.Meeting.Heads == nil && questions[i].Choices == nil
+		if h := c.Meeting.Heads; h != nil { // start at a gap in the appointment, or else at the head's name
+			isGap := h.Number+h.Date+h.Signer != "" && !questions[i].IsName
+			questions[i].SkipInitialFocus = i > 0 && !isGap
 		}
 	}
 	payload := func(a headsAnswers) (meeting.Body, error) {
@@ -118,12 +122,19 @@ func nextHeadsQuestions(c *ui.Context) ([]ui.Question[headsAnswers], func(headsA
 		return ""
 	}
 	signer := ui.TextQuestion(text.LetterSigner, h.Signer, "", func(a *headsAnswers) *string { return &a.signer })
-	questions := append([]ui.Question[headsAnswers]{year}, headsQuestions(c, h.Head, h.Deputies)...)
-	return append(questions, number, date, signer), func(a headsAnswers) (next meeting.Heads, err error) {
-		next = meeting.Heads{Head: a.head, Deputies: a.deputies(h.Deputies), Number: a.number, Signer: a.signer}
-		if next.Year, err = setup.ParseYear(a.typedYear); err != nil {
+	agreed := ui.ChoiceQuestion(text.HeadsHow, "", ui.BoolChoices, h.Agreed,
+		ui.BoolLabelFunc(c, text.HeadsAnnounced, text.HeadsAgreed),
+		func(a *headsAnswers, agreed bool) { a.agreed = agreed })
+	isAnnounced := ui.FromAnswers(func(a headsAnswers) bool { return !a.agreed }, agreed)
+	number.ShowIf, date.ShowIf, signer.ShowIf = isAnnounced, isAnnounced, isAnnounced
+	names, details := headsQuestions(c, h.Head, h.Deputies)
+	questions := slices.Concat(append(names, agreed, number, date, signer), details, ui.UnderMore(year))
+	return questions, func(a headsAnswers) (next meeting.Heads, err error) {
+		next = meeting.Heads{Head: a.head, Deputies: a.deputies(h.Deputies), Agreed: a.agreed}
+		if next.Year, err = setup.ParseYear(a.typedYear); err != nil || a.agreed {
 			return next, err
 		}
+		next.Number, next.Signer = a.number, a.signer
 		next.Date, err = dates.DocumentDate(c.Locale, a.typedDate, c.Meeting.Info.Start)
 		return next, err
 	}

@@ -126,7 +126,9 @@ func (d describer) summariseAction(s *meeting.Step) string {
 	}
 	summary := d.formatSummary(s.Body, details)
 	for _, companion := range d.m.Together(s)[1:] { // these are undone with s
-		summary += ", " + text.EventName(d, companion.Body)
+		if !isJoin(companion.Body) {
+			summary += ", " + text.EventName(d, companion.Body)
+		}
 	}
 	return summary
 }
@@ -231,4 +233,10 @@ func DescribeLatest(c *ui.Context) string {
 		i--
 	}
 	return text.Capitalise(text.EnteredBy(c.Frame, trail[i].Event)) + ": " + d.summariseAction(&trail[i])
+}
+
+// isJoin reports whether b only joins two other events, and so has nothing to describe.
+func isJoin(b meeting.Body) bool {
+	_, joins := b.(meeting.EventsJoined)
+	return joins
 }

@@ -1,8 +1,6 @@
 package motions
 
 import (
-	"slices"
-
 	"thuky/meeting"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -14,12 +12,13 @@ import (
 func ReenterForm(c *ui.Context, b meeting.Body) dialog.Dialog {
 	x := defaultMotion(c)
 	if stated, ok := b.(meeting.ResultStated); ok {
-		x.ID, x.Question, x.Motion, x.resultOnly = stated.ID, stated.Question, stated.Motion, true
-		x.statement, x.seconded, x.amended = stated.Statement, stated.Seconded, stated.Amended
-		return formToOpenVoteOnMotion(c, text.WrongOutcome, uncountedResultQuestions(c, x), x)
+		x.ID, x.Question, x.Motion = stated.ID, stated.Question, stated.Motion
+		x.result, x.statedBy = result{word: stated.Word, assent: stated.Assent}, stated.By
+		x.seconded, x.amended = stated.Seconded, stated.Amended
+		x.rule.Threshold = meeting.MotionRule().Threshold // the event had no other majority
+		return wordedMotionForm(c, x).StartAt(text.StatedWord)
 	}
-	x.RoundOpened = b.(meeting.RoundOpened)
-	x.rule = *x.Rule
-	x.customRule = !slices.ContainsFunc(selectableMotionRules(c), x.hasSameMajorityRule)
-	return formToOpenVoteOnMotion(c, text.WrongRule, votingRuleQuestions(c, x), x)
+	x = motionFromEvent(b.(meeting.RoundOpened))
+	opened := func(x motionInput) (meeting.Body, error) { return x.openedEvent(), nil }
+	return ui.EventForm(c, c.T(text.WrongRule), votingRuleQuestions(c, x), x, opened)
 }

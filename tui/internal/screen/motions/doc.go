@@ -1,6 +1,6 @@
-// Package motions has the forms and commands for motions: putting a motion to
-// the vote, amending, dividing or withdrawing it, choosing its voting rule, and
-// recording a result without figures. It has no screen of its own. The votes are
+// Package motions has the forms and commands for motions: moving, amending,
+// dividing or withdrawing one, choosing its voting rule, and entering its result.
+// It has no screen of its own. Roll calls, polls and ballots are
 // counted in [thuky/tui/internal/screen/vote].
 //
 // The package uses these terms:

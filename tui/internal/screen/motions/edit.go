@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
@@ -12,30 +13,45 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// EditActions returns the actions that change the motion r. Before the
-// vote, they amend or divide it. Afterwards, they correct the mover and
-// seconder, and the category. It returns nil if r is nil or an election.
+// EditActions returns the actions that change the motion r. They correct its
+// movers, qualifiers and category. Before the vote, they also amend or divide
+// it. It returns nil if r is nil or an election.
 func EditActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	switch {
-	case r == nil || r.Title != "" || len(r.Parts()) > 1:
+	if r == nil || r.Title != "" || len(r.Parts()) > 1 {
 		return nil
-	case IsAmendable(r) && len(r.Together) > 0: // a motion must leave a joint vote before it is amended
-		return DivideActions(c, r)
-	case IsAmendable(r):
-		return append(DivideActions(c, r), amendAction(c, r), c.ChangeMatterAction(r.ID))
 	}
 	probe := meeting.MoversCorrected{Round: r.ID, Mover: r.Mover + "x", Seconder: r.Seconder}
-	return []ui.Action{ui.DialogAction([]string{"ctrl+e"}, text.MoversEdit, c.CheckFunc(probe), func() dialog.Dialog {
-		return MoversForm(c, r)
-	}), c.ChangeMatterAction(r.ID)}
+	edit := func(name, field lang.Text) ui.Action {
+		action := ui.DialogAction(nil, name, c.CheckFunc(probe), func() dialog.Dialog {
+			return MoversForm(c, r).StartAt(field)
+		})
+		action.SearchOnly = field != text.MovedBy
+		return action
+	}
+	actions := []ui.Action{
+		edit(text.MoversEdit, text.MovedBy), c.ChangeMatterAction(r.ID),
+		edit(text.SecondedNote, text.SecondedLabel), edit(text.AmendedAdd, text.AmendedLabel),
+	}
+	switch {
+	case !IsAmendable(r):
+		actions[0].Keys = []string{"ctrl+e"}
+	case len(r.Together) == 0: // a motion must leave a joint vote before it is amended
+		actions = slices.Insert(actions, 0, amendAction(c, r))
+	}
+	return append(DivideActions(c, r), actions...)
 }
 
-// MoversForm returns a form that changes who proposed and seconded the motion r.
-func MoversForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
-	questions := moverAndSeconderQuestions(c, r.Motion)
+// MoversForm returns a form that changes who proposed and seconded the motion r, and its qualifiers.
+func MoversForm(c *ui.Context, r *meeting.Round) *dialog.Form {
+	x := openMotion(c, r)
+	questions := append(moverAndSeconderQuestions(c, r.Motion), ui.UnderMore(qualifierQuestions(c, x))...)
 	title := text.Capitalise(c.T(text.MoversEdit)) + ": " + text.PlainTextOnOneLine(r.Subject)
-	return ui.EventForm(c, title, questions, motionInput{}, func(x motionInput) (meeting.Body, error) {
-		return meeting.MoversCorrected{Round: r.ID, Mover: x.Mover, Seconder: x.Seconder}, nil
+	return ui.QuestionForm(c.Explain, title, questions, x, func(x motionInput) (request.Request, error) {
+		bodies := x.qualifierEvents(c)
+		if x.Mover != r.Mover || x.Seconder != r.Seconder {
+			bodies = append(bodies, meeting.MoversCorrected{Round: r.ID, Mover: x.Mover, Seconder: x.Seconder})
+		}
+		return c.RecordTogether(bodies, nil)
 	})
 }
 
@@ -62,8 +78,7 @@ func amendAction(c *ui.Context, r *meeting.Round) ui.Action {
 			}
 			amendedText := ui.ParsedQuestion(text.AmendedText, r.Subject, c.T(text.AmendedHint), parse)
 			amendedText.Markup = true
-			questions := append([]ui.Question[motionInput]{amendedText}, proposerQuestionsIfCustomary(c, x.Motion)...)
-			return formToOpenVoteOnMotion(c, text.AmendmentOpen, questions, x)
+			return motionForm(c, c.T(text.AmendmentOpen), amendedText, x)
 		})
 	action.TakesText = true
 	return action

@@ -2,10 +2,8 @@ package motions
 
 import (
 	"cmp"
-	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -15,14 +13,13 @@ import (
 // motionInput collects the answers in a form that proposes a motion.
 type motionInput struct {
 	meeting.RoundOpened
-	rule       meeting.Rule
-	customRule bool // the user chose to define a rule instead of picking one
+	rule    meeting.Rule
+	isMoved bool // the motion is open already
 
-	resultOnly bool // no vote is opened; the next fields give the result
-	statement  meeting.Statement
-	seconded   bool
-	amended    bool
-	setAside   meeting.RoundState // PutOff or Dropped, if the motion has no result
+	result   result
+	statedBy meeting.StatedMethod // only for an outcome without figures
+	seconded bool
+	amended  bool
 }
 
 // openedEvent returns the event payload that opens the vote on x.
@@ -48,14 +45,9 @@ func defaultMotion(c *ui.Context) motionInput {
 	}
 	if c.Meeting.Turnout().Unknown.HasUnknownTotal(x.rule.Base) {
 		x.rule.Base, x.rule.Source = tally.Cast, ""
-		x.customRule = !slices.ContainsFunc(selectableMotionRules(c), x.hasSameMajorityRule)
 	}
 	return x
 }
-
-// OpenAction returns the action that puts a motion to the vote. It is
-// available on every screen.
-func OpenAction(c *ui.Context) ui.Action { return motionFormAction(c, text.MotionOpen, false) }
 
 // PutItemMotion returns a request that puts the motion proposed by an agenda
 // item to the vote. In a write-up, it first asks how the motion was decided.
@@ -63,21 +55,19 @@ func PutItemMotion(c *ui.Context, item *meeting.Item) request.Request {
 	x := defaultMotion(c)
 	x.Question = ItemMotionText(c, item)
 	if c.Meeting.IsEnteredAfterMeeting() {
-		return ui.OpenDialog{Dialog: newMotionForm(c, x.withLastMotionRule(c), "")}
+		return ui.OpenDialog{Dialog: wordedMotionForm(c, x.withLastMotionRule(c))}
 	}
 	return putMotionAskingMover(c, x)
 }
 
-// putMotionAskingMover returns a request that opens the vote on x, whose text
+// putMotionAskingMover returns a request that opens the debate on x, whose text
 // is final. It first asks for the mover and seconder if this meeting records
 // them and x has no mover.
 func putMotionAskingMover(c *ui.Context, x motionInput) request.Request {
-	if movers := proposerQuestionsIfCustomary(c, x.Motion); movers != nil && x.Mover == "" {
-		return ui.OpenDialog{
-			Dialog: formToOpenVoteOnMotion(c, lang.Same(text.PlainTextOnOneLine(x.Question)), movers, x),
-		}
+	if namesMovers(c) && x.Mover == "" {
+		return ui.OpenDialog{Dialog: wordedMotionForm(c, x)}
 	}
-	return openMotionVote(x.openedEvent())
+	return openMotionVote(debated(x.openedEvent()))
 }
 
 // PutAgain returns a request that repeats the vote r, whose result was declared
@@ -88,15 +78,13 @@ func PutAgain(c *ui.Context, r *meeting.Round) request.Request {
 	x.Question = r.Subject
 	x.Motion = meeting.Motion{Mover: r.Mover, Seconder: r.Seconder, About: c.Meeting.Matter(r.ID), Special: r.Special}
 	if r.Stated != nil {
-		x.resultOnly = true
-		return ui.OpenDialog{Dialog: newMotionForm(c, x, "")}
+		return ui.OpenDialog{Dialog: wordedMotionForm(c, x).StartAt(text.StatedWord)}
 	}
 	x.rule.Method, x.rule.Rule, x.rule.Source = r.MethodForRepeatVote(), r.Rule, r.Source
 	return openMotionVote(x.openedEvent())
 }
 
-// openMotionVote returns a request that records b and shows the new vote. For a
-// show of hands, it also opens the entry form.
+// openMotionVote returns a request that records b and shows the new vote.
 func openMotionVote(b meeting.RoundOpened) request.Request {
-	return ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID, EnterHands: true}}
+	return ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID}}
 }

@@ -4,12 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"thuky/meeting/lang"
-	"thuky/tui/internal/screen/nominations"
-
 	"thuky/meeting"
-	"thuky/meeting/paper"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -42,26 +41,16 @@ func likelyMotionRule(c *ui.Context) meeting.Rule {
 // motion, ignoring amendments. It also copies the last simple majority that was
 // required, unless the meeting has a default rule for motions. A higher majority
 // applies only to the motion for which it was chosen.
-//
-// Only a meeting that is entered after it took place defaults to an outcome without
-// a count, such as "agreed": for its first motion, and after another such outcome.
-// In any other meeting, the keys that open a vote must never decide it.
 func (x motionInput) withLastMotionRule(c *ui.Context) motionInput {
-	x.resultOnly = c.Meeting.IsEnteredAfterMeeting()
 	for _, r := range c.Meeting.Rounds {
 		hadNoVote := r.State == meeting.PutOff || r.State == meeting.Dropped
-		if r.Title != "" || r.Amends != "" || (hadNoVote && x.resultOnly) {
-			continue
-		}
-		x.resultOnly = r.Stated != nil && c.Meeting.IsEnteredAfterMeeting()
 		switch {
-		case r.Stated != nil:
+		case r.Title != "", r.Amends != "", r.Stated != nil, hadNoVote:
 		case c.Meeting.MotionRule != nil, !isSimpleMajority(r.Rule):
 			x.rule.Method = r.MethodForRepeatVote()
 		default:
 			x.rule.Method, x.rule.Rule, x.rule.Ties = r.MethodForRepeatVote(), r.RuleAsOpened(), r.Ties
 			x.rule.Weighted = x.rule.Weighted && r.Demand == nil // a poll is demanded for one motion only
-			x.customRule = !slices.ContainsFunc(selectableMotionRules(c), x.hasSameMajorityRule)
 		}
 	}
 	return x
@@ -70,124 +59,91 @@ func (x motionInput) withLastMotionRule(c *ui.Context) motionInput {
 // isSimpleMajority reports whether the threshold of rule is no higher than a half.
 func isSimpleMajority(rule tally.Rule) bool { return 2*rule.Threshold.Num <= rule.Threshold.Den }
 
-// selectableMotionRules returns the voting rules that the user can choose for a
-// motion: the built-in rules, plus the meeting's own rule if it has one. If a
-// built-in rule needs the same majority, the meeting's rule replaces it,
-// because the two may cite different sources.
-func selectableMotionRules(c *ui.Context) []meeting.Profile {
-	rules, own := c.Meeting.MotionRules(c.Locale.Lang()), c.Meeting.MotionRule
-	if own == nil {
-		return rules
-	}
-	i := slices.IndexFunc(rules, motionInput{rule: *own}.hasSameMajorityRule)
-	if i < 0 {
-		return append(rules, meeting.Profile{Rule: *own})
-	}
-	rules[i].Rule = *own
-	return rules
-}
-
-// hasSameMajorityRule reports whether the motion x is decided in the same way
-// as under preset, a ready-made voting rule. Both must require the same majority,
-// and break a tie by the same means.
-func (x motionInput) hasSameMajorityRule(preset meeting.Profile) bool {
-	preset.Rule.Weighted = x.rule.Weighted
-	return slices.Equal(preset.Rule.Ties, x.rule.Ties) && preset.Rule.Rule == x.rule.Rule
-}
-
-// votingRuleQuestions returns the form questions that ask how to vote on a
-// motion and what majority it needs. Choosing a custom majority reveals three
-// more questions.
-func votingRuleQuestions(c *ui.Context, currentAnswers motionInput) []ui.Question[motionInput] {
-	rules := append(selectableMotionRules(c), meeting.Profile{}) // the empty profile selects a custom rule
-	indexes := make([]int, len(rules))
-	selected := 0
-	for i, p := range rules {
-		indexes[i] = i
-		if currentAnswers.hasSameMajorityRule(p) {
-			selected = i
-		}
-	}
-	if currentAnswers.customRule {
-		selected = len(rules) - 1
-	}
+// votingRuleQuestions returns the form questions for the planned method of the motion x, and
+// its majority.
+func votingRuleQuestions(c *ui.Context, x motionInput) []motionQuestion {
 	methods := []meeting.Method{
 		meeting.ShowOfHands, meeting.RollCallVote, meeting.Consensus, meeting.SecretPapers, meeting.SecretTotals,
 	}
-	hint := ""
-	if own := c.Meeting.MotionRule; own != nil && own.Source != "" {
-		hint = c.T(text.MotionRuleHint, own.Source)
-	}
-	rule := ui.ChoiceQuestion(text.MajorityLabel, hint, indexes, selected,
-		func(i int) string { return votingRuleLabel(c, rules[i]) },
-		func(currentAnswers *motionInput, i int) {
-			currentAnswers.customRule = i == len(rules)-1
-			currentAnswers.Special = rules[i].Name == meeting.SpecialResolution
-			if !currentAnswers.customRule {
-				method := currentAnswers.rule.Method
-				currentAnswers.rule = rules[i].Rule
-				currentAnswers.rule.Method = method
-			}
-		})
-	rule.NotPrinted = text.PrintedIfDecisive
-	ifCustom := func(q ui.Question[motionInput]) ui.Question[motionInput] {
-		parse := q.Parse
-		q.Parse = func(s string, into *motionInput) error {
-			if !into.customRule {
-				return nil
-			}
-			return parse(s, into)
-		}
-		q.ShowIf = ui.FromAnswers(func(x motionInput) bool { return x.customRule }, rule)
-		return q
-	}
-	bases := majorityBasesForMotion(c)
-	return append([]ui.Question[motionInput]{
-		ui.ChoiceQuestion(text.MethodLabel, "", methods, currentAnswers.rule.Method, votingMethodLabelFunc(c),
-			func(currentAnswers *motionInput, m meeting.Method) { currentAnswers.rule.Method = m }),
-		rule,
-		ifCustom(ui.ChoiceQuestion(text.BaseLabel, "", bases, currentAnswers.rule.Base, majorityTotalLabelFunc(c),
-			func(currentAnswers *motionInput, b tally.Base) {
-				currentAnswers.rule.Base, currentAnswers.rule.Ties, currentAnswers.rule.Source = b, nil, ""
-			}).WithNotPrinted(text.PrintedIfDecisive)),
-		ifCustom(ui.ChoiceQuestion(text.StrictLabel, "", ui.BoolChoices, !currentAnswers.rule.Strict,
-			ui.BoolLabelFunc(c, text.MoreThan, text.AtLeast),
-			func(currentAnswers *motionInput, least bool) { currentAnswers.rule.Strict = !least },
-		).WithNotPrinted(text.PrintedIfDecisive)),
-		ifCustom(ui.ParsedQuestion(text.ThresholdLabel, currentAnswers.rule.Threshold.String(), c.T(text.ThresholdHint),
-			func(currentAnswers *motionInput, s string) error {
-				return nominations.ParseFraction(s, &currentAnswers.rule.Threshold)
-			})),
-	}, questionsOnWeightingVotes(c, currentAnswers)...)
+	method := ui.ChoiceQuestion(text.MethodLabel, "", methods, x.rule.Method, votingMethodLabelFunc(c),
+		func(x *motionInput, m meeting.Method) { x.rule = nominations.WithMethod(x.rule, m) })
+	return append([]motionQuestion{method}, majorityQuestions(c, x)...)
 }
 
-// votingRuleLabel returns the on-screen label for p, a voting rule for motions.
-// The label is the rule's name if the screen is in English and the rule has a
-// name. Otherwise the label briefly describes the rule. If p is empty, it
-// returns the label for a custom rule.
-func votingRuleLabel(c *ui.Context, p meeting.Profile) string {
-	if p.Rule.Base == "" {
-		return c.T(text.MajorityOther)
+// majorityQuestions returns the form questions for the majority that the motion x needs.
+func majorityQuestions(c *ui.Context, x motionInput) []motionQuestion {
+	share, base := nominations.MajorityQuestions(c, x.rule, majorityBasesForMotion(c),
+		func(x *motionInput) *tally.Rule { return &x.rule.Rule })
+	share.Label, base.NotPrinted = text.MajorityLabel, text.PrintedIfDecisive
+	if c.Locale.Lang() == lang.English {
+		share.Examples = append(share.Examples, meeting.SpecialResolution)
 	}
-	label := p.Name
-	if label == "" || c.Lang != lang.English {
-		p.Rule.Weighted = c.Meeting.IsWeighted()
-		label = text.FormatRuleShort(c, p.Rule.Method, p.Rule.Rule)
+	if c.Meeting.IsWeighted() {
+		share.Examples = append(share.Examples, "65%")
 	}
-	if len(p.Rule.Ties) > 0 {
-		return c.T(text.MajorityCasting, label)
+	if x.rule.Source != "" {
+		base.Hint = c.T(text.MotionRuleHint, x.rule.Source)
 	}
-	return label
+	if x.Special {
+		share.Value = meeting.SpecialResolution
+	}
+	parseShare, parseBase := share.Parse, base.Parse
+	share.Parse = func(typed string, x *motionInput) error {
+		x.Special = name.Equal(typed, meeting.SpecialResolution) || name.Equal(typed, "special")
+		if x.Special {
+			special, _ := meeting.ProfileNamed(meeting.SpecialResolution, nil) // it is built in
+			x.rule.Threshold, x.rule.Strict = special.Rule.Threshold, special.Rule.Strict
+			x.rule.Base = special.Rule.Base
+			return nil
+		}
+		if err := parseShare(typed, x); err != nil || x.rule.Threshold.Num > 0 {
+			return err
+		}
+		return lang.Errorf(nil, text.MajorityUnclear) // "most votes" would carry it on one vote
+	}
+	base.Parse = func(chosen string, answered *motionInput) (err error) {
+		if !answered.Special {
+			err = parseBase(chosen, answered)
+		}
+		answered.rule.Source = sourceOfMajority(c, x.rule, answered.rule)
+		return err
+	}
+	base.ShowIf = ui.FromAnswers(func(x motionInput) bool { return !x.Special }, share)
+	return append([]motionQuestion{share, base, tieQuestion(c, x)}, questionsOnWeightingVotes(c, x)...)
+}
+
+// sourceOfMajority returns the text that prescribes the majority of rule, or "". That is the source of
+// initial, the form's first rule, if the majority is unchanged or the same text has the new one too.
+func sourceOfMajority(c *ui.Context, initial, rule meeting.Rule) string {
+	for _, p := range append(c.Meeting.MotionRules(c.Locale.Lang()), meeting.Profile{Rule: initial}) {
+		isSameShare := p.Rule.Threshold.Num*rule.Threshold.Den == rule.Threshold.Num*p.Rule.Threshold.Den
+		isSame := isSameShare && p.Rule.Strict == rule.Strict && p.Rule.Base == rule.Base
+		if isSame && p.Rule.Source == initial.Source {
+			return initial.Source
+		}
+	}
+	return ""
+}
+
+// tieQuestion returns the question whether the chair has a casting vote on the motion x.
+func tieQuestion(c *ui.Context, x motionInput) motionQuestion {
+	return ui.ChoiceQuestion(text.TiesLabel, "", ui.BoolChoices, slices.Contains(x.rule.Ties, meeting.ChairWay),
+		ui.BoolLabelFunc(c, text.NoCastingVote, text.HasCastingVote), func(x *motionInput, casts bool) {
+			x.rule.Ties = nil
+			if casts {
+				x.rule.Ties = []meeting.Way{meeting.ChairWay}
+			}
+		}).WithNotPrinted(text.PrintedIfDecisive)
 }
 
 // questionsOnWeightingVotes returns the form question on how to count the votes
 // on a motion. Either each member counts once, or all of their votes count
 // (such as one per share). It returns nil if every member has only one vote.
-func questionsOnWeightingVotes(c *ui.Context, motion motionInput) []ui.Question[motionInput] {
+func questionsOnWeightingVotes(c *ui.Context, motion motionInput) []motionQuestion {
 	if !c.Meeting.IsWeighted() {
 		return nil
 	}
-	return []ui.Question[motionInput]{
+	return []motionQuestion{
 		ui.ChoiceQuestion(text.CountByLabel, c.T(text.CountByHint), ui.BoolChoices, motion.rule.Weighted,
 			ui.BoolLabelFunc(c, text.CountByHeads, text.CountByVotes),
 			func(motion *motionInput, byVotes bool) { motion.rule.Weighted = byVotes }),
@@ -217,17 +173,6 @@ func majorityBasesForMotion(c *ui.Context) []tally.Base {
 		bases = append(bases, tally.Valid, tally.Returned)
 	}
 	return bases
-}
-
-// majorityTotalLabelFunc returns a function that labels the total used to
-// calculate a majority. For example, a motion may need a majority of "members
-// present". If members have unequal votes, as with shares, the labels refer to
-// votes instead of members.
-func majorityTotalLabelFunc(c *ui.Context) func(tally.Base) string {
-	if !c.Meeting.IsWeighted() {
-		return ui.LabelFunc(c, text.Bases)
-	}
-	return func(base tally.Base) string { return paper.NameOfTotalForMajority(c, base) }
 }
 
 // RuleActions returns the menu command that sets the meeting's default

@@ -88,8 +88,9 @@ func (x motionInput) submittedEvent(item *meeting.Item) meeting.MotionSubmitted 
 // submitMotionForm returns a form, filled in from x, that submits a motion in
 // advance for the given agenda item.
 func submitMotionForm(c *ui.Context, item *meeting.Item, x motionInput) dialog.Dialog {
-	hint := c.T(text.QuestionHint, c.InMeetingLanguage(text.QuestionExample))
-	questions := motionQuestions(c, x, hint, moverAndSeconderQuestions(c, x.Motion))
+	wording := wordingQuestion(c, x)
+	questions := slices.Concat([]motionQuestion{wording}, moverAndSeconderQuestions(c, x.Motion),
+		votingRuleQuestions(c, x), []motionQuestion{matterQuestion(c, wording, x)})
 	return ui.EventForm(c, text.Capitalise(c.T(text.MotionSubmit))+": "+item.Name, questions, x,
 		func(answered motionInput) (meeting.Body, error) { return answered.submittedEvent(item), nil })
 }

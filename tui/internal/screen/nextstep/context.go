@@ -45,9 +45,6 @@ type LeaveMeeting struct{}
 // ReviewActions is a request to show the open actions, ready to tick.
 type ReviewActions struct{}
 
-// ExportBallotPaper is a request to export the ballot paper of an election, award or motion.
-type ExportBallotPaper struct{ Vote meeting.ID }
-
 // IsRequest implements [request.Request].
 func (WithContext) IsRequest() {}
 
@@ -56,9 +53,6 @@ func (LeaveMeeting) IsRequest() {}
 
 // IsRequest implements [request.Request].
 func (ReviewActions) IsRequest() {}
-
-// IsRequest implements [request.Request].
-func (ExportBallotPaper) IsRequest() {}
 
 // later returns a request that calls do with the context of that time.
 func later(do func(*Context)) WithContext {

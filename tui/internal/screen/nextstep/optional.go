@@ -28,7 +28,7 @@ type optionalStep struct {
 // that the user has not skipped, or nil if there is none.
 func (g *Guide) optionalStepBefore(c *Context, due meeting.Due) *optionalStep {
 	for _, find := range []func(*Context, meeting.Due) *optionalStep{
-		printBallotsStep, g.introduceGuestStep, reviewActionsStep,
+		g.introduceGuestStep, reviewActionsStep,
 		chooseHonorificsStep, tidyMinutesStep, readMinutesStep, showReportStep,
 	} {
 		step := find(c, due)

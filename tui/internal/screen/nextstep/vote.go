@@ -2,7 +2,6 @@ package nextstep
 
 import (
 	"errors"
-	"slices"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -61,71 +60,32 @@ func closeNominationsStep(s situation) (lang.Text, handler) {
 		recordHandler(meeting.NominationsClosed{Title: t.ID}, show, ui.FollowNominations{})
 }
 
-// decideElectionStep returns the step that opens the vote on an election or
-// award. In a write-up, it first asks whether there was a vote. If the vote lacks a
-// total, it asks for a head count instead.
+// decideElectionStep returns the step that starts the vote on an election or award. If a live
+// vote lacks a total, it asks for a head count instead.
 func decideElectionStep(s situation) (lang.Text, handler) {
 	c, t := s.c, s.due.Title
-	label, open := openVoteStep(c, t)
-	if c.Meeting.IsEnteredAfterMeeting() && !t.GivesEveryCandidateAGrade() {
-		return writtenUpResultStep(c, t, c.T(text.DecideByVote, c.T(text.Methods[t.Rule.Method])), open)
-	}
-	err := c.Meeting.Check(meeting.RoundOpened{ID: "probe", Title: t.ID}, c.Now)
-	if errors.Is(err, meeting.ErrBaseUnknown) || errors.Is(err, meeting.ErrNoAttendance) { // offer the remedy
+	label := c.Literal(text.DueVote, t.Name)
+	switch err := c.Meeting.Check(meeting.RoundOpened{ID: "probe", Title: t.ID}, c.Now); {
+	case c.Meeting.IsEnteredAfterMeeting() && !t.GivesEveryCandidateAGrade():
+		label = c.Literal(text.DueDecide, t.Name)
+	case errors.Is(err, meeting.ErrBaseUnknown), errors.Is(err, meeting.ErrNoAttendance): // offer the remedy
 		return formStep(text.DueHeadCount, attendance.HeadCountForm)(s)
+	case c.Meeting.SheetOf(t) != nil:
+		label = text.DueCombinedPaper.With(len(c.Meeting.SheetOf(t)))
+	case len(c.Meeting.RoundsOn(t)) > 0: // the earlier result was declared void
+		label = c.Literal(text.DueAgain, t.Name)
 	}
-	return label, open
+	return label, dialogHandler(func() dialog.Dialog { return vote.StartForm(c, t) })
 }
 
-// openVoteStep returns the label and handler that open the vote on the election
-// or award t. For a secret vote, the handler first opens a form.
-func openVoteStep(c *ui.Context, t *meeting.Title) (lang.Text, handler) {
-	label := text.DueVote
-	if slices.ContainsFunc(c.Meeting.Rounds, func(r *meeting.Round) bool { return r.Title == t.ID }) {
-		label = text.DueAgain // the earlier result was declared void
-	}
-	label = c.Literal(label, t.Name)
-	if combined := c.Meeting.SheetOf(t); combined != nil {
-		label = text.DueCombinedPaper.With(len(combined))
-	}
-	body := meeting.RoundOpened{ID: c.NewID(), Title: t.ID}
-	open := vote.OpenRound(c, t, body, c.CountVisibility)
-	if t.Rule.Method.Secret() {
-		open = ui.BuildDialog(func() dialog.Dialog { return vote.OpenRoundForm(c, t, body, false) })
-	}
-	if !t.Closed { // the candidates come from another vote, so nobody closed the list
-		return label, recordHandler(meeting.NominationsClosed{Title: t.ID}, open)
-	}
-	return label, requestHandler(open)
-}
-
-// declareUnopposedStep returns the step that declares candidates elected without
-// a vote. In a write-up, it first asks whether the meeting did so.
+// declareUnopposedStep returns the step that asks whether to declare candidates elected without
+// a vote. It opens the start form instead in a write-up, or if the voters may reject them.
 func declareUnopposedStep(s situation) (lang.Text, handler) {
 	c, t := s.c, s.due.Title
-	label := c.Literal(text.DueElected, t.Name)
-	declare := func() request.Request { return vote.UnopposedActions(c, t)[0].Do() }
-	if c.Meeting.IsEnteredAfterMeeting() {
-		return writtenUpResultStep(c, t, c.T(label), declare)
+	if c.Meeting.IsEnteredAfterMeeting() || vote.ProposedRule(c, t).Nobody != "" {
+		return decideElectionStep(s)
 	}
-	return label, declare
-}
-
-// writtenUpResultStep returns the step that asks how the election or award t of a
-// past meeting was decided. The user either names the winners without figures, or
-// takes the step that a live meeting would, which has the given label and handler.
-func writtenUpResultStep(c *ui.Context, t *meeting.Title, label string, live handler) (lang.Text, handler) {
-	title := c.Literal(text.DueDecide, t.Name)
-	return title, dialogHandler(func() dialog.Dialog {
-		return dialog.NewPick(c.T(title), []dialog.Option{
-			{
-				Label:  text.Capitalise(c.T(text.StateWinners)),
-				Note:   c.T(text.StatedHint),
-				Result: nominations.RecordWinnersWithoutCountAction(c, t).Do(),
-			},
-			{Label: label, Result: live()},
-		}, nil)
-	})
+	return c.Literal(text.DueElected, t.Name), func() request.Request { return vote.UnopposedActions(c, t)[0].Do() }
 }
 
 // countingStep returns the next step of an open vote.

@@ -88,12 +88,3 @@ func ballotTypeAndOptionQuestions(c *ui.Context, r meeting.Rule) []TitleQuestion
 	ballotType := ballotTypeQuestion(c, r)
 	return append([]TitleQuestion{ballotType}, ballotOptionQuestions(c, r.Rule, ballotType)...)
 }
-
-// setBallotTypeAction returns the menu command that sets the type of ballot
-// paper, and its options, for the election or award t.
-func setBallotTypeAction(c *ui.Context, t *meeting.Title) ui.Action {
-	return ui.DialogAction(nil, text.MarkingSet, canEditTitleFunc(c, t),
-		func() dialog.Dialog {
-			return changeTitleForm(c, t, ballotTypeAndOptionQuestions(c, t.Rule), meeting.NewTitle.FittedToBallotType)
-		})
-}

@@ -48,19 +48,20 @@ func classifyActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	if t.Grantor == probe.Grantor {
 		probe.Grantor = meeting.ByAddressee
 	}
-	action := func(name lang.Text, verbOnly bool) ui.Action {
+	action := func(name, field lang.Text) ui.Action {
 		return ui.DialogAction(nil, name, c.CheckFunc(probe),
-			func() dialog.Dialog { return classifyForm(c, t, verbOnly) })
+			func() dialog.Dialog { return classifyForm(c, t).StartAt(field) })
 	}
+	classify, verb := action(text.OfficeChange, text.OfficeLabel), action(text.VerbChoose, text.VerbLabel)
 	if t.Office != meeting.Award {
-		return []ui.Action{action(text.OfficeChange, false)}
+		return []ui.Action{classify}
 	}
-	return []ui.Action{action(text.VerbChoose, true), action(text.OfficeChange, false)}
+	verb.SearchOnly = true
+	return []ui.Action{classify, verb}
 }
 
-// classifyForm returns the form of [classifyActions]. If verbOnly is true, it asks
-// only for the verb, and for who grants the award if the verb suggests a change.
-func classifyForm(c *ui.Context, t *meeting.Title, verbOnly bool) dialog.Dialog {
+// classifyForm returns the form of [classifyActions].
+func classifyForm(c *ui.Context, t *meeting.Title) *dialog.Form {
 	type answers struct {
 		meeting.NewTitle
 		verb string
@@ -69,8 +70,7 @@ func classifyForm(c *ui.Context, t *meeting.Title, verbOnly bool) dialog.Dialog 
 	verb := ui.TextFieldQuestion(newAwardVerbField(c, t), func(a *answers) *string { return &a.verb })
 	propose := func(v []string) meeting.Grantor { return meeting.GrantorOf(t.OnPaper(), verb.Text(v)) }
 	isAward := isAwardFunc(office)
-	office.Hidden, verb.ShowIf = verbOnly, isAward
-	grantor.ShowIf = func(v []string) bool { return isAward(v) && (!verbOnly || propose(v) != t.GrantedBy()) }
+	grantor.ShowIf, verb.ShowIf = isAward, isAward
 	followGrantorProposal(c, &grantor.Field, t, propose)
 	questions := ui.NestQuestions([]TitleQuestion{office, grantor},
 		func(a *answers) *meeting.NewTitle { return &a.NewTitle })
@@ -99,12 +99,17 @@ func showProposals(c *ui.Context, t *meeting.Title, questions []TitleQuestion, v
 		return meeting.GrantorOf(cmp.Or(official.Text(v), name.Text(v)), verb.Text(v))
 	}
 	followGrantorProposal(c, &grantor.Field, t, proposeGrantor)
-	grantorInDetails := grantor.ShowIf
-	grantor.ShowIf = func(v []string) bool {
-		unusual := proposeGrantor(v) != meeting.ByAddressee || grantor.Value != grantor.Choices[0]
-		return grantorInDetails(v) || (unusual && isAward(v))
+	name.InterpretAll = func(v []string) string {
+		switch {
+		case name.Text(v) == "":
+		case isAward(v) && grantor.Text(v) != grantor.Choices[0]:
+			return c.T(text.About, c.T(text.GrantorLabel), grantor.Text(v))
+		case t == nil && office.UnderMore && c.Locale.Lang() == lang.Vietnamese:
+			return c.T(text.OfficeHint, office.Text(v))
+		}
+		return ""
 	}
-	if t != nil {
+	if name.Value != "" { // the type has been chosen
 		return
 	}
 	proposeOffice := func(v []string) meeting.Office {
@@ -121,15 +126,6 @@ func showProposals(c *ui.Context, t *meeting.Title, questions []TitleQuestion, v
 		return c.Meeting.Info.OfficeOf(name.Text(v), seats)
 	}
 	office.DeriveValue = func(v []string) string { return c.T(text.Offices[proposeOffice(v)]) }
-	if officeInDetails := office.ShowIf; c.Locale.Lang() == lang.Vietnamese && officeInDetails != nil {
-		office.ShowIf = func(v []string) bool { return officeInDetails(v) || proposeOffice(v) == meeting.OtherOffice }
-		name.Interpret = func(typed string) string {
-			if proposed := c.Meeting.Info.OfficeOf(typed, 1); typed != "" && proposed != meeting.OtherOffice {
-				return c.T(text.OfficeHint, c.T(text.Offices[proposed]))
-			}
-			return ""
-		}
-	}
 }
 
 // withGrantor returns n with the grantor that its form holds. It stores none for an

@@ -8,6 +8,7 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // Subject implements [ui.SubjectScreen].
@@ -22,7 +23,7 @@ func (n *Screen) Subject(c *ui.Context) ui.Subject {
 // RuleForm returns the form for the election t, starting at its pass mark. It leaves out the
 // way of voting, because the entries of a count depend on that.
 func RuleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
-	questions := TitleQuestions(c, t.NewTitle)
+	questions := foldDetails(c, t.NewTitle, TitleQuestions(c, t.NewTitle))
 	omitted := []lang.Text{text.QuotaLabel, text.MethodLabel, text.MarkingLabel, text.SealedLabel}
 	for i := range questions {
 		questions[i].SkipInitialFocus = i < questionIndex(questions, text.ThresholdLabel)
@@ -31,5 +32,11 @@ func RuleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		}
 	}
 	clearSourceOfChangedRule(questions)
-	return changeTitleForm(c, t, questions, nil)
+	return dialog.NewForm(t.Name, ui.FormFields(questions), c.Explain, func(values []string) (request.Request, error) {
+		changed, err := parseChangedAnswers(questions, values, t.NewTitle)
+		if err != nil {
+			return nil, err
+		}
+		return c.CheckedRecord(meeting.TitleChanged{NewTitle: changed})
+	})
 }

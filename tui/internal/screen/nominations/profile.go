@@ -41,15 +41,6 @@ func excludeVotingRulesWithSameName(rules, toExclude []meeting.Profile) []meetin
 	})
 }
 
-// votingRulePresetLabel returns the name of p followed by its threshold, so
-// that voting rules can be told apart in one line.
-func votingRulePresetLabel(f widget.Frame, p meeting.Profile) string {
-	if share := formatVoteShareNeededToWin(f, p); share != "" {
-		return p.Name + ": " + share
-	}
-	return p.Name
-}
-
 // describeVotingRuleAndSource returns a summary of the ready-made voting rule
 // publishedRule. After the summary, it names the regulation that the rule comes
 // from, or warns that this regulation is outdated.
@@ -86,10 +77,13 @@ func formatVoteShareNeededToWin(f widget.Frame, votingRule meeting.Profile) stri
 	return f.T(text.ShareFrom, votingRule.Rule.Threshold)
 }
 
+// savedRuleKey is the key that lists the built-in and saved voting rules.
+const savedRuleKey = "ctrl+r"
+
 // chooseVotingRuleAction returns the UI action that lets the user pick a built-in
 // or saved voting rule for the election or award t.
 func chooseVotingRuleAction(c *ui.Context, t *meeting.Title) ui.Action {
-	return ui.DialogAction([]string{"ctrl+r"}, text.ProfilePick, canEditTitleFunc(c, t),
+	return ui.DialogAction([]string{savedRuleKey}, text.ProfilePick, canEditTitleFunc(c, t),
 		func() dialog.Dialog { return votingRulePresetPicker(c, t) })
 }
 
@@ -97,18 +91,27 @@ func chooseVotingRuleAction(c *ui.Context, t *meeting.Title) ui.Action {
 // ready-made voting rule for the election or award t. A message then lists the
 // settings that changed.
 func votingRulePresetPicker(c *ui.Context, t *meeting.Title) dialog.Dialog {
-	var opts []dialog.Option
-	for _, p := range c.Meeting.Offered(c.Profiles()) {
+	return savedRulePicker(c, func(p meeting.Profile) (request.Request, string) {
 		applied := p.On(t.NewTitle)
 		body := meeting.TitleChanged{NewTitle: applied}
 		changes := t.Name + "\n\n" + strings.Join(describeElectionChanges(c, t.NewTitle, applied), "\n")
 		report := ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.ProfileApplied, p.Name), changes)}
+		return ui.Record{Body: body, Then: report}, c.RefusalText(body)
+	})
+}
+
+// savedRulePicker returns a dialog that lists the built-in and saved voting rules. The function
+// choose returns the result of choosing a rule, and any reason why it cannot be chosen.
+func savedRulePicker(c *ui.Context, choose func(meeting.Profile) (request.Request, string)) dialog.Dialog {
+	var opts []dialog.Option
+	for _, p := range c.Meeting.Offered(c.Profiles()) {
+		result, refusal := choose(p)
 		opts = append(opts, dialog.Option{
 			Label:          p.Name,
 			Detail:         formatVoteShareNeededToWin(c.Frame, p),
 			Note:           describeVotingRuleAndSource(c.Frame, p),
-			DisabledReason: c.RefusalText(body),
-			Result:         ui.Record{Body: body, Then: report},
+			DisabledReason: refusal,
+			Result:         result,
 		})
 	}
 	return dialog.NewPick(c.T(text.ProfilePick), opts, nil)

@@ -28,7 +28,7 @@ func (n *Screen) extraElectionActions(c *ui.Context, election *meeting.Title) []
 	if len(election.Nominees) > 0 && election.From == "" {
 		x := election.Nominees[n.cursor.Index]
 		actions = append(actions,
-			MarkAsSecondedAction(c, meeting.SecondingNoted{Title: election.ID, Nominee: x.ID, Seconded: !x.Seconded}))
+			markAsSecondedAction(c, meeting.SecondingNoted{Title: election.ID, Nominee: x.ID, Seconded: !x.Seconded}))
 	}
 	return actions
 }
@@ -43,10 +43,10 @@ func DropWinnersFromNomineesActions(c *ui.Context, label lang.Text, b meeting.Wi
 	return []ui.Action{c.RecordAction([]string{"ctrl+d"}, label, b)}
 }
 
-// MarkAsSecondedAction returns the menu command that marks a motion or nomination
+// markAsSecondedAction returns the menu command that marks a nomination
 // as seconded (supported by a second person). If b.Seconded is false, the
 // command removes that mark.
-func MarkAsSecondedAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
+func markAsSecondedAction(c *ui.Context, b meeting.SecondingNoted) ui.Action {
 	if b.Seconded {
 		return c.RecordAction(nil, text.SecondedNote, b)
 	}
@@ -185,7 +185,8 @@ func howWinnersWereChosenPicker(
 		show := ui.GoTo{Screen: ui.VoteScreen, Round: result.VoteID()}
 		record := ui.RecordAll{Bodies: []meeting.Body{result}, Then: show}
 		if !t.Closed {
-			record.Bodies = slices.Concat(nominations, []meeting.Body{meeting.NominationsClosed{Title: t.ID}, result})
+			closed := meeting.NominationsClosed{Title: t.ID}
+			record.Bodies = meeting.AsOneAction(slices.Concat(nominations, []meeting.Body{closed, result})...)
 		}
 		options = append(options, dialog.Option{Label: c.T(label), Note: c.T(text.StatedRecords), Result: record})
 	}

@@ -11,7 +11,6 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
-	"thuky/tui/internal/widget/dialog"
 )
 
 // WithQuota returns the voting rule r with a new number of seats. If r allowed
@@ -22,6 +21,12 @@ func WithQuota(r meeting.Rule, quota int) meeting.Rule {
 		return r
 	}
 	r.Rule = r.WithQuota(quota)
+	return r
+}
+
+// WithMethod returns the voting rule r with another method. Only a secret count stays sealed.
+func WithMethod(r meeting.Rule, m meeting.Method) meeting.Rule {
+	r.Method, r.Sealed = m, r.Sealed && m.Secret()
 	return r
 }
 
@@ -60,6 +65,8 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	r := n.Rule
 	name := ui.TextQuestion(text.TitleNameLabel, n.Name, "", func(n *meeting.NewTitle) *string { return &n.Name })
 	method, office, ballotType := methodQuestion(c, r), officeQuestion(c, n), ballotTypeQuestion(c, r)
+	share, base := MajorityQuestions(c, r, tally.Bases(), func(n *meeting.NewTitle) *tally.Rule { return &n.Rule.Rule })
+	share.Examples = append(share.Examples, c.T(text.MostVotes))
 	isSecret := ui.FromAnswers(func(n meeting.NewTitle) bool { return n.Rule.Method.Secret() }, method)
 	// Questions about marking apply only to a vote with ballot papers.
 	ifSecret := func(q TitleQuestion) TitleQuestion { return onlyIf(isSecret, q) }
@@ -75,24 +82,11 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 		name,
 		ifAsked(ballot.AskSeats, ui.ParsedQuestion(text.QuotaLabel, strconv.Itoa(r.Quota), c.T(text.QuotaHint),
 			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Quota) })),
-		ui.ParsedQuestion(text.OfficialName, n.Official, c.T(text.OfficialHint),
-			func(n *meeting.NewTitle, s string) error {
-				n.Official = s
-				return nil
-			}),
+		ifAsked(ballot.AskMajority, share),
+		ifAsked(ballot.AskMajority, base),
 		method,
-		ifAsked(ballot.AskMajority, ui.ChoiceQuestion(
-			text.BaseLabel, c.T(text.BaseHint), tally.Bases(), r.Base, ui.LabelFunc(c, text.Bases),
-			func(n *meeting.NewTitle, b tally.Base) { n.Rule.Base = b },
-		)),
-		ifAsked(ballot.AskMajority, ui.ChoiceQuestion(
-			text.StrictLabel, "", ui.BoolChoices, !r.Strict, ui.BoolLabelFunc(c, text.MoreThan, text.AtLeast),
-			func(n *meeting.NewTitle, least bool) { n.Rule.Strict = !least },
-		)),
-		ifAsked(ballot.AskMajority, ui.ParsedQuestion(
-			text.ThresholdLabel, r.Threshold.String(), c.T(text.ThresholdHint),
-			func(n *meeting.NewTitle, s string) error { return ParseFraction(s, &n.Rule.Threshold) },
-		)),
+		ui.TextQuestion(text.OfficialName, n.Official, c.T(text.OfficialHint),
+			func(n *meeting.NewTitle) *string { return &n.Official }),
 		ifSecret(ifAsked(ballot.AskMarkLimit, ui.ParsedQuestion(
 			text.MarksLabel, strconv.Itoa(r.Marks), c.T(text.MarksHint),
 			func(n *meeting.NewTitle, s string) error { return parseIntInto(s, &n.Rule.Marks) },
@@ -116,7 +110,7 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 					n.Ceiling = meeting.Ceiling{}
 					return nil
 				}
-				return ParseFraction(s, &n.Ceiling.Share)
+				return parseFraction(s, &n.Ceiling.Share)
 			}).WithNotPrinted(text.NotPrinted)),
 		ifAward(ui.ParsedQuestion(text.CeilingSource, n.Ceiling.Source, "", func(n *meeting.NewTitle, s string) error {
 			if n.Ceiling != (meeting.Ceiling{}) {
@@ -128,7 +122,7 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 			n.Rule.Source = s
 			return nil
 		}),
-		noneOfTheseQuestion(c, r),
+		NoneOfTheseQuestion(c, r),
 		ifSecret(ballotType),
 	}
 }
@@ -148,9 +142,9 @@ func recipientsQuestion(c *ui.Context, n meeting.NewTitle, name TitleQuestion) T
 	return q
 }
 
-// noneOfTheseQuestion returns the question about which "none of these" option,
+// NoneOfTheseQuestion returns the question about which "none of these" option,
 // if any, is printed below the candidates on the ballot paper.
-func noneOfTheseQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
+func NoneOfTheseQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 	label := func(n meeting.Nobody) string {
 		if n == "" {
 			return c.T(text.NobodyNone)
@@ -172,7 +166,7 @@ func countByQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 // methodQuestion returns the question about the voting method.
 func methodQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 	return ui.ChoiceQuestion(text.MethodLabel, "", meeting.Methods(), r.Method, ui.LabelFunc(c, text.Methods),
-		func(n *meeting.NewTitle, m meeting.Method) { n.Rule.Method = m })
+		func(n *meeting.NewTitle, m meeting.Method) { n.Rule = WithMethod(n.Rule, m) })
 }
 
 // blankPaperQuestion returns the question whether a blank ballot paper is valid.
@@ -188,21 +182,6 @@ func bothBoxesQuestion(c *ui.Context, r meeting.Rule) TitleQuestion {
 	labels := map[tally.Both]lang.Text{tally.BothPaper: text.BothSpoils, tally.BothName: text.BothNoMark}
 	return ui.ChoiceQuestion(text.BothLabel, "", []tally.Both{tally.BothPaper, tally.BothName}, r.Both,
 		ui.LabelFunc(c, labels), func(n *meeting.NewTitle, b tally.Both) { n.Rule.Both = b })
-}
-
-// singleQuestionAction returns a menu action that edits one setting
-// of the voting rule of t, in a form with only that question.
-func singleQuestionAction(
-	c *ui.Context, t *meeting.Title, name lang.Text, question func(*ui.Context, meeting.Rule) TitleQuestion,
-) ui.Action {
-	return ui.DialogAction(nil, name, canEditTitleFunc(c, t), func() dialog.Dialog {
-		q := question(c, t.Rule)
-		return c.FieldEventForm(t.Name, q.Field, func(answer string) (meeting.Body, error) {
-			b := meeting.TitleChanged{NewTitle: t.NewTitle}
-			err := q.Parse(answer, &b.NewTitle)
-			return b, err
-		})
-	})
 }
 
 // formatCeiling formats an award's recommended limit on winners, which is a
@@ -265,9 +244,9 @@ func candidateSourceQuestion(c *ui.Context, n meeting.NewTitle) TitleQuestion {
 		func(n *meeting.NewTitle, id meeting.ID) { n.From = id })
 }
 
-// ParseFraction parses a fraction or a whole percentage, such as "2/3" or
+// parseFraction parses a fraction or a whole percentage, such as "2/3" or
 // "75%", and stores the result through the pointer.
-func ParseFraction(s string, into *tally.Fraction) error {
+func parseFraction(s string, into *tally.Fraction) error {
 	if percent, ok := strings.CutSuffix(s, "%"); ok {
 		s = strings.TrimSpace(percent) + "/100"
 	}

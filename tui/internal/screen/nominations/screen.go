@@ -113,14 +113,9 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 		remove.Rare = true
 		actions = append(actions, remove)
 	}
-	ruleActions := []ui.Action{
-		singleQuestionAction(c, t, text.NobodySet, noneOfTheseQuestion),
-		setBallotTypeAction(c, t),
-		singleQuestionAction(c, t, text.MethodSet, methodQuestion),
-	}
 	return slices.Concat(actions, n.groupNomineesActions(c, t), n.extraElectionActions(c, t),
 		CombinedPaperActions(c),
-		ruleActions, postponementActions(c, t), []ui.Action{nobodyStoodAction(c, t)},
+		fieldShortcuts(c, t), postponementActions(c, t), []ui.Action{nobodyStoodAction(c, t)},
 		moves)
 }
 

@@ -2,7 +2,6 @@ package nominations
 
 import (
 	"errors"
-	"reflect"
 	"slices"
 
 	"thuky/meeting"
@@ -19,36 +18,48 @@ type TitleQuestion = ui.Question[meeting.NewTitle]
 
 // titleForm returns a form that edits the election or award t and its voting
 // rule. If t is nil, the form adds a new one.
-func titleForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
+func titleForm(c *ui.Context, t *meeting.Title) *dialog.Form {
 	return titleFormAt(c, t, meeting.Placement{Item: c.Meeting.ItemForElection(ui.OrZero(t).ID)})
 }
 
 // titleFormAt is like titleForm, but proposes the item and any name that vote gives.
-func titleFormAt(c *ui.Context, t *meeting.Title, vote meeting.Placement) dialog.Dialog {
-	name, item := text.TitleEdit, newItemQuestion(c, vote)
-	n := meeting.NewTitle{ID: c.NewID(), Name: vote.Offer, Rule: c.Meeting.ElectionRule().Rule}
+func titleFormAt(c *ui.Context, t *meeting.Title, vote meeting.Placement) *dialog.Form {
+	item := newItemQuestion(c, vote)
+	if t == nil {
+		return filledTitleForm(c, nil, proposedTitle(c, vote.Offer), "", item)
+	}
+	return filledTitleForm(c, t, t.NewTitle, t.VerbForAwardResult(), item)
+}
+
+// proposedTitle returns the initial answers for a new election or award.
+func proposedTitle(c *ui.Context, name string) meeting.NewTitle {
+	n := meeting.NewTitle{ID: c.NewID(), Name: name, Rule: c.Meeting.ElectionRule().Rule}
 	n.Rule.Quota, n.Rule.Marks, n.Office = 1, 1, c.Meeting.Info.OfficeOf("", 0)
 	n.Rule.Weighted = c.Meeting.IsWeighted()
-	if t != nil {
-		n = t.NewTitle
-	} else {
-		name = text.TitleAdd
-		if model := modelElection(c); model != nil {
-			n.Rule, n.Office = WithQuota(model.Rule, 1), meeting.DeputyOffice
-		}
-		if last := latestTitle(c.Meeting); last != nil {
-			n.Rule.Method = last.Rule.Method
-		}
-		// Join the combined ballot paper if all other elections are on it.
-		anySeparate := slices.ContainsFunc(c.Meeting.Titles, func(o *meeting.Title) bool { return !o.Shared })
-		n.Shared = len(c.Meeting.Titles) > 0 && !anySeparate
+	if model := modelElection(c); model != nil {
+		n.Rule, n.Office = WithQuota(model.Rule, 1), meeting.DeputyOffice
 	}
-	questions := insertProfileQuestion(c, n, TitleQuestions(c, n))
+	if last := latestTitle(c.Meeting); last != nil {
+		n.Rule = WithMethod(n.Rule, last.Rule.Method)
+	}
+	// Join the combined ballot paper if all other elections are on it.
+	anySeparate := slices.ContainsFunc(c.Meeting.Titles, func(o *meeting.Title) bool { return !o.Shared })
+	n.Shared = len(c.Meeting.Titles) > 0 && !anySeparate
+	return n
+}
+
+// filledTitleForm is like titleForm, but starts with the answers n, the verb of an award and the item.
+func filledTitleForm(
+	c *ui.Context, t *meeting.Title, n meeting.NewTitle, awardVerb string, item itemQuestion,
+) *dialog.Form {
+	questions := TitleQuestions(c, n)
 	if c.Meeting.IsWeighted() || n.Rule.Weighted {
 		questions = append(questions, countByQuestion(c, n.Rule))
 	}
 	// The verb is recorded in an event of its own, so its question stores nothing.
 	verb := ui.FieldQuestion(newAwardVerbField(c, t), func(*meeting.NewTitle, string) error { return nil })
+	verb.Value, verb.UnderMore = awardVerb, true
+	questions = foldDetails(c, n, append(questions, item.TitleQuestion))
 	showProposals(c, t, questions, verb)
 	clearSourceOfChangedRule(questions)
 	// These fields hold a proposal even while they are hidden.
@@ -79,9 +90,17 @@ func titleFormAt(c *ui.Context, t *meeting.Title, vote meeting.Placement) dialog
 		answer, _ := parse(values) // saving reports the error
 		return answer.Office == meeting.Award
 	}
-	fields, notice := ui.FormFields(append(questions, item.TitleQuestion, verb)), ""
+	fields, name, notice := ui.FormFields(append(questions, verb)), text.TitleEdit, ""
 	if t == nil {
-		notice = c.CursorItemNotice()
+		name, notice = text.TitleAdd, c.CursorItemNotice()
+	}
+	chooseSavedRule := func(values []string) request.Request {
+		answer, _ := parse(values) // the saved rule replaces an invalid one
+		return ui.OpenDialog{Dialog: savedRulePicker(c, func(p meeting.Profile) (request.Request, string) {
+			item.Value = item.Text(values)
+			form := func() dialog.Dialog { return filledTitleForm(c, t, p.On(answer), verb.Text(values), item) }
+			return ui.BuildDialog(form), ""
+		})}
 	}
 	return dialog.NewForm(c.T(name), fields, c.Explain, func(values []string) (request.Request, error) {
 		answer, err := parse(values)
@@ -90,7 +109,7 @@ func titleFormAt(c *ui.Context, t *meeting.Title, vote meeting.Placement) dialog
 		}
 		save, err := recordTitle(c, t, answer, verb.Text(values))
 		return item.record(c, values, answer, save, err)
-	}).WithSubject(notice)
+	}).WithSubject(notice).WithHandover(savedRuleKey, chooseSavedRule).WithCommand(savedRuleKey, text.ProfilePick)
 }
 
 // clearSourceOfChangedRule makes the form empty the source of the rule while the majority
@@ -98,7 +117,7 @@ func titleFormAt(c *ui.Context, t *meeting.Title, vote meeting.Placement) dialog
 func clearSourceOfChangedRule(questions []TitleQuestion) {
 	source := findQuestion(questions, text.SourceLabel)
 	source.DeriveValue = func(values []string) string {
-		for _, label := range []lang.Text{text.BaseLabel, text.StrictLabel, text.ThresholdLabel} {
+		for _, label := range []lang.Text{text.BaseLabel, text.ThresholdLabel} {
 			if q := findQuestion(questions, label); q.Text(values) != q.Value {
 				return ""
 			}
@@ -164,7 +183,7 @@ func recordWithVerb(
 	case err != nil:
 		return nil, err
 	}
-	return ui.RecordAll{Bodies: []meeting.Body{body, chosen}}, nil
+	return c.RecordTogether([]meeting.Body{body, chosen}, nil)
 }
 
 // withRecipientsAfterRenaming updates whether a renamed award is for
@@ -193,62 +212,39 @@ func followsAward(m *meeting.Meeting, n meeting.NewTitle) bool {
 	return isNewOrAward && first >= 0 && m.Titles[first].ID != n.ID
 }
 
-// insertProfileQuestion adds a choice of predefined voting rules to the form
-// for the election n, after the questions about its name and seats. It hides
-// all later questions unless the user chooses to edit the rule in detail, except
-// that an award always offers to take its candidates from an earlier award. See
-// also asksForOffice.
-func insertProfileQuestion(c *ui.Context, n meeting.NewTitle, questions []TitleQuestion) []TitleQuestion {
-	withoutSeats := n.Rule.Rule
-	if ballot.DefinitionOf(withoutSeats).ShowsQuestionInRuleForm(ballot.AskSeats) { // the seats have their own field
-		withoutSeats.Quota = 0
+// foldDetails returns the questions about n with all but the everyday ones under More. An award
+// also offers to take its candidates from an earlier award. See also asksForOffice.
+func foldDetails(c *ui.Context, n meeting.NewTitle, questions []TitleQuestion) []TitleQuestion {
+	isPlain := map[lang.Text]bool{
+		text.TitleNameLabel: true, text.QuotaLabel: true, text.ThresholdLabel: true, text.BaseLabel: true,
+		text.MethodLabel: true, text.FromLabel: followsAward(c.Meeting, n), text.OfficeLabel: asksForOffice(c),
+		text.UnderItem: true,
 	}
-	tip := c.T(text.RuleDetailsTip)
-	// The first choice keeps the current rule.
-	profiles := []meeting.Profile{{}}
-	names := []string{text.FormatRuleShort(c, n.Rule.Method, withoutSeats)}
-	notes := []string{tip}
-	for _, p := range c.Meeting.Offered(c.Profiles()) {
-		if reflect.DeepEqual(p.On(n).Rule, n.Rule) {
-			names[0], notes[0] = votingRulePresetLabel(c.Frame, p), describeVotingRuleAndSource(c.Frame, p)+" "+tip
-			continue
-		}
-		profiles = append(profiles, p)
-		names = append(names, votingRulePresetLabel(c.Frame, p))
-		notes = append(notes, describeVotingRuleAndSource(c.Frame, p))
-	}
-	details := c.T(text.RuleDetails)
-	names, notes = dialog.NumberDuplicateLabels(append(names, details)), append(notes, tip)
-	field := dialog.Field{Label: text.RuleN, Choices: names, Value: names[0], ChoiceNotes: notes}
-	profile := ui.FieldQuestion(field, func(into *meeting.NewTitle, s string) error {
-		if s == details {
-			return nil
-		}
-		seats := into.Rule.Quota
-		*into = profiles[slices.Index(names, s)].On(*into)
-		if seats != n.Rule.Quota {
-			into.Rule = WithQuota(into.Rule, seats)
-		}
-		return nil
-	})
-	seats := findQuestion(questions, text.QuotaLabel)
-	askedInDetails := seats.ShowIf
-	seats.ShowIf = func(values []string) bool {
-		if i := slices.Index(names, profile.Text(values)); i > 0 && i < len(profiles) {
-			return ballot.DefinitionOf(profiles[i].Rule.Rule).ShowsQuestionInRuleForm(ballot.AskSeats)
-		}
-		return askedInDetails(values)
-	}
-	inDetails := func(values []string) bool { return profile.Text(values) == details }
-	afterSeats := questionIndex(questions, text.QuotaLabel) + 1
-	for i, q := range questions[afterSeats:] {
-		offersSource := q.Label == text.FromLabel && followsAward(c.Meeting, n)
-		offersOffice := q.Label == text.OfficeLabel && asksForOffice(c)
-		if !offersSource && !offersOffice {
-			questions[afterSeats+i] = onlyIf(inDetails, q)
+	var plain, details []TitleQuestion
+	for _, q := range questions {
+		if isPlain[q.Label] {
+			plain = append(plain, q)
+		} else {
+			details = append(details, q)
 		}
 	}
-	return slices.Insert(questions, afterSeats, profile)
+	return append(plain, ui.UnderMore(details...)...)
+}
+
+// fieldShortcuts returns the actions through which a search of the menu finds single fields
+// of the form for t.
+func fieldShortcuts(c *ui.Context, t *meeting.Title) []ui.Action {
+	shortcut := func(name, field lang.Text) ui.Action {
+		action := ui.DialogAction(nil, name, canEditTitleFunc(c, t), func() dialog.Dialog {
+			return titleForm(c, t).StartAt(text.MethodLabel).StartAt(field) // the method may hide the field
+		})
+		action.SearchOnly = true
+		return action
+	}
+	return []ui.Action{
+		shortcut(text.NobodySet, text.NobodyLabel), shortcut(text.MarkingSet, text.MarkingLabel),
+		shortcut(text.MethodSet, text.MethodLabel),
+	}
 }
 
 // canEditTitleFunc returns a check of whether the election or award t can still be
@@ -257,23 +253,6 @@ func canEditTitleFunc(c *ui.Context, t *meeting.Title) func() error {
 	changed := t.NewTitle
 	changed.Name += "." // an event that changes nothing would be refused for that reason
 	return c.CheckFunc(meeting.TitleChanged{NewTitle: changed})
-}
-
-// changeTitleForm returns a form that asks the given questions about the election or
-// award t, and records the changed answers. adjust, if not nil, is applied to the result.
-func changeTitleForm(
-	c *ui.Context, t *meeting.Title, questions []TitleQuestion, adjust func(meeting.NewTitle) meeting.NewTitle,
-) dialog.Dialog {
-	return dialog.NewForm(t.Name, ui.FormFields(questions), c.Explain, func(values []string) (request.Request, error) {
-		changed, err := parseChangedAnswers(questions, values, t.NewTitle)
-		if err != nil {
-			return nil, err
-		}
-		if adjust != nil {
-			changed = adjust(changed)
-		}
-		return c.CheckedRecord(meeting.TitleChanged{NewTitle: changed})
-	})
 }
 
 // parseChangedAnswers applies a form's answers to n, the settings of an

@@ -123,9 +123,6 @@ func (s *Session) goTo(c *ui.Context, to ui.GoTo) request.Request {
 	}
 	s.votes.ShowRound(to.Round)
 	s.Refresh(c)
-	if to.EnterHands && ui.OrZero(s.past.Round(to.Round)).Method == meeting.ShowOfHands {
-		to.PressKey = "enter"
-	}
 	if to.PressKey == "" {
 		return nil
 	}

@@ -203,7 +203,7 @@ func (s *Session) Actions(c *ui.Context) []ui.Action {
 	shown := slices.DeleteFunc(s.screens[s.index].Actions(past), func(a ui.Action) bool {
 		return slices.Contains(a.Keys, "esc")
 	})
-	shown = append(shown, motions.OpenAction(past), motions.StateResultAction(past))
+	shown = append(shown, motions.OpenAction(past))
 	shown = slices.Concat(shown, attendance.GlobalActions(past), s.screenActions(past))
 	cancel := ui.Action{Keys: []string{"esc"}, Name: text.CorrectingCancel, Do: func() request.Request {
 		return s.run(askToCancel)

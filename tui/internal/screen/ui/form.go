@@ -2,6 +2,7 @@ package ui
 
 import (
 	"errors"
+	"slices"
 
 	"thuky/meeting"
 	"thuky/tui/internal/widget/dialog"
@@ -99,8 +100,7 @@ func (c *Context) CheckedRecordWithDefaults(
 	case err != nil:
 		return nil, err
 	}
-	marks.With = true
-	return RecordAll{Bodies: []meeting.Body{b, marks}, Then: request.Batch(then)}, nil
+	return RecordAll{Bodies: WithMarks(b, marks), Then: request.Batch(then)}, nil
 }
 
 // CheckedRecord returns a [Record] request for the event payload b. It returns
@@ -122,4 +122,57 @@ func (c *Context) CheckedRecord(b meeting.Body, then ...request.Request) (reques
 		r.Then = then[0]
 	}
 	return r, nil
+}
+
+// RecordTogether is like [Context.CheckedRecord] for any number of events, which one undo
+// then reverses. It returns [meeting.ErrNoChange] if there are none. then may be nil.
+func (c *Context) RecordTogether(bodies []meeting.Body, then request.Request) (request.Request, error) {
+	switch len(bodies) {
+	case 0:
+		return nil, &meeting.Refusal{Why: meeting.ErrNoChange}
+	case 1:
+		return c.CheckedRecord(bodies[0], then)
+	}
+	if !c.IsPast { // a correction is undone as a whole
+		bodies = meeting.AsOneAction(bodies...)
+	}
+	if _, err := c.PreviewAtCursor(bodies...); err != nil {
+		return nil, err
+	}
+	return RecordAll{Bodies: bodies, Then: then}, nil
+}
+
+// PreviewAtCursor is like [Context.Preview], but on a page it puts new business under the item
+// of the cursor, as recording does.
+func (c *Context) PreviewAtCursor(bodies ...meeting.Body) (*meeting.Meeting, error) {
+	return c.Preview(UnderItem(c.Meeting, c.CursorItem, bodies)...)
+}
+
+// UnderItem returns bodies after the event that resumes it, if they start business and it is
+// not running. it may be nil.
+func UnderItem(m *meeting.Meeting, it *meeting.Item, bodies []meeting.Body) []meeting.Body {
+	if it == nil || it.State() == meeting.ItemRunning || !slices.ContainsFunc(bodies, m.StartsBusiness) {
+		return bodies
+	}
+	return append([]meeting.Body{meeting.ItemBegun{Item: it.ID}}, bodies...)
+}
+
+// MarkDefault adds d to marks: as a proposal if the secretary gave no value, or as
+// confirmed if she has now given a value that she had left out.
+func (c *Context) MarkDefault(marks *meeting.DefaultsMarked, d meeting.Default, given bool) {
+	switch {
+	case !given:
+		marks.Proposed = append(marks.Proposed, d)
+	case c.Meeting.Footing(d, marks.Of) == meeting.OnlyProposed:
+		marks.Confirmed = append(marks.Confirmed, d)
+	}
+}
+
+// WithMarks returns b followed by marks, unless those are empty.
+func WithMarks(b meeting.Body, marks meeting.DefaultsMarked) []meeting.Body {
+	if len(marks.Proposed)+len(marks.Confirmed) == 0 {
+		return []meeting.Body{b}
+	}
+	marks.With = true
+	return []meeting.Body{b, marks}
 }

@@ -196,3 +196,13 @@ func LabelFunc[T comparable](c *Context, table map[T]lang.Text) func(T) string {
 func BoolLabelFunc(c *Context, no, yes lang.Text) func(bool) string {
 	return func(b bool) string { return c.T(map[bool]lang.Text{false: no, true: yes}[b]) }
 }
+
+// UnderMore returns the questions, folded away behind the row named "More". They must
+// come last in their form.
+func UnderMore[T any](questions ...Question[T]) []Question[T] {
+	folded := slices.Clone(questions)
+	for i := range folded {
+		folded[i].UnderMore = true
+	}
+	return folded
+}

@@ -45,6 +45,18 @@ type RecordAll struct {
 	DraftKey string          // a draft to delete in the same write; may be empty
 }
 
+// RecordedBy returns the event payloads of req if it is a [Record] or a [RecordAll], and
+// otherwise nil.
+func RecordedBy(req request.Request) []meeting.Body {
+	switch r := req.(type) {
+	case Record:
+		return r.Bodies()
+	case RecordAll:
+		return r.Bodies
+	}
+	return nil
+}
+
 // CreateMeeting is a request to create a meeting from its first events.
 type CreateMeeting struct {
 	Bodies      []meeting.Body
@@ -147,7 +159,6 @@ type GoTo struct {
 	Round         meeting.ID // the vote to show on the voting screen
 	Title         meeting.ID // the election to show on the nominations screen
 	UnlessEditing bool       // stay if the user is writing in the minutes editor
-	EnterHands    bool       // open the form for Round if it is a show of hands
 	PressKey      string     // a key to press on the screen
 	TypeDigit     string     // a digit to type into the dialog that PressKey opens
 }
@@ -211,6 +222,12 @@ type ExportDocuments struct {
 	Notice bool
 	Sets   bool // the menu starts with the sets to print, and not with a single document
 }
+
+// ExportBallotPaper is a request to export the ballot paper of an election, award or motion.
+type ExportBallotPaper struct{ Vote meeting.ID }
+
+// IsRequest implements [request.Request].
+func (ExportBallotPaper) IsRequest() {}
 
 // DocumentsExported reports that an export has started. Notice is true if it
 // contains only the notice of conclusions.

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -13,7 +14,7 @@ import (
 // combinedPaperQuestion returns a question with two choices. The default puts
 // all the given elections on one combined ballot paper. The other opens a vote
 // on the election t alone.
-func combinedPaperQuestion(c *ui.Context, t *meeting.Title, titles []*meeting.Title) ui.Question[openingAnswers] {
+func combinedPaperQuestion(c *ui.Context, t *meeting.Title, titles []*meeting.Title) ui.Question[startAnswers] {
 	var names []string
 	for _, o := range titles {
 		names = append(names, o.Name)
@@ -25,15 +26,15 @@ func combinedPaperQuestion(c *ui.Context, t *meeting.Title, titles []*meeting.Ti
 		return c.T(text.CombinedPaperAlone, t.Name)
 	}
 	q := ui.ChoiceQuestion(text.CombinedPaperLabel, "", []bool{true, false}, true, label,
-		func(a *openingAnswers, combined bool) { a.combined = combined })
+		func(a *startAnswers, combined bool) { a.combined = combined })
 	q.ChoiceNotes = []string{strings.Join(names, "; "), ""}
 	return q
 }
 
 // combinedPaperOpenedEvent returns the event payload that opens a vote on each
-// of the given elections, all on one ballot paper.
-func combinedPaperOpenedEvent(c *ui.Context, titles []*meeting.Title) meeting.RoundOpened {
-	body := meeting.RoundOpened{ID: c.NewID(), Title: titles[0].ID}
+// of the given elections, all on one ballot paper. The first vote gets the given ID.
+func combinedPaperOpenedEvent(c *ui.Context, id meeting.ID, titles []*meeting.Title) meeting.RoundOpened {
+	body := meeting.RoundOpened{ID: id, Title: titles[0].ID}
 	for _, t := range titles[1:] {
 		body.With = append(body.With, meeting.RoundOpened{ID: c.NewID(), Title: t.ID})
 	}
@@ -69,4 +70,25 @@ func describeInvalidPart(c *ui.Context, r *meeting.Round, p meeting.Paper) strin
 		}
 	}
 	return description
+}
+
+// totalsOnSamePaper returns the tellers' totals for another vote on the ballot paper of r, or nil
+// if there are none.
+func totalsOnSamePaper(c *ui.Context, r *meeting.Round) *tally.Totals {
+	for _, part := range c.Meeting.OnSheet(r) {
+		if part.ID != r.ID && part.Totals != nil {
+			return part.Totals
+		}
+	}
+	return nil
+}
+
+// checkSamePapersReturned returns an error if another vote on the ballot paper of r has a different
+// number of papers returned. Totals that are entered again are exempt, because she can only
+// correct one vote at a time.
+func checkSamePapersReturned(c *ui.Context, r *meeting.Round, returned int) error {
+	if other := totalsOnSamePaper(c, r); other != nil && other.Returned != returned && r.Totals == nil {
+		return lang.Errorf(tally.ErrTotals, text.CombinedPaperReturned, other.Returned)
+	}
+	return nil
 }

@@ -91,12 +91,7 @@ func (v *Screen) voteListActions(c *ui.Context) []ui.Action {
 		return slices.Concat(actions, resultDetailActions(c, item.round), motions.EditActions(c, item.round),
 			demandPollActions(c, item.round), []ui.Action{c.CorrectAction(v, "ctrl+k")}, moves)
 	}
-	id := c.NewID()
-	body := meeting.RoundOpened{ID: id, Title: item.title.ID}
-	name := text.AdaptToVotingMethod(item.title.Rule.Method, text.RoundOpen)
-	begin := ui.DialogAction([]string{"enter"}, name, c.CheckFunc(body), func() dialog.Dialog {
-		return OpenRoundForm(c, item.title, body, true)
-	}).AsStep(meeting.Due{Duty: meeting.OpenVote, Title: item.title})
+	begin := StartAction(c, item.title, "enter")
 	remove := nominations.RemoveTitleAction(c, item.title, "delete").OnRow(item.title.Name)
 	return slices.Concat([]ui.Action{begin}, UnopposedActions(c, item.title),
 		[]ui.Action{motion, nominations.RecordWinnersWithoutCountAction(c, item.title), remove}, moves)
@@ -204,6 +199,8 @@ func roundStateLabel(c *ui.Context, r *meeting.Round) string {
 	case r.State == meeting.Declared && roomview.WasCorrected(c.Meeting, r):
 		return c.T(text.StateCorrected)
 	case r.State != meeting.Open:
+	case r.IsInDebate():
+		return c.T(text.StateDebating)
 	case !r.Method.Secret():
 		return c.T(text.StateVoting)
 	case r.Counted():

@@ -24,13 +24,16 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 	if duty == meeting.DeclareResult && v.CheckNoPartialPaper(c, due.Round) != nil {
 		duty = meeting.CountVotes
 	}
+	if due.Round.IsInDebate() { // its method is only planned
+		duty = meeting.CountVotes
+	}
 	label := map[meeting.Duty]lang.Text{
 		meeting.IssuePapers:   text.DueIssue,
 		meeting.CountVotes:    text.DueCount,
 		meeting.CompareCounts: text.DueCompare,
 		meeting.DeclareResult: wordingOfDeclaration(due.Round).step,
 	}[duty]
-	if duty == meeting.CountVotes && !due.Round.Method.Secret() {
+	if duty == meeting.CountVotes && (!due.Round.Method.Secret() || due.Round.IsInDebate()) {
 		label = text.DueVotes
 	}
 	if duty == meeting.DeclareResult && awaitsDrawingOfLots(due.Round) {
@@ -42,10 +45,14 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 	}
 	return c.Literal(label, roomview.VoteHeading(c.Frame, round)), func() request.Request {
 		var action ui.Action
-		switch duty {
-		case meeting.IssuePapers:
+		switch {
+		case due.Round.IsInDebate():
+			action = enterResultAction(c, due.Round)
+		case duty == meeting.CountVotes && due.Round.Sheet != "" && due.Round.Method == meeting.SecretTotals:
+			action = enterTotalsAction(c, due.Round)
+		case duty == meeting.IssuePapers:
 			action = enterBallotPapersIssuedAction(c, due.Round)
-		case meeting.DeclareResult:
+		case duty == meeting.DeclareResult:
 			action = v.declareAction(c, due.Round)
 		}
 		if action.Do != nil && action.Err() == nil {

@@ -1,97 +1,233 @@
 package vote
 
 import (
+	"cmp"
+	"errors"
+	"slices"
+
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
 
-// openingAnswers holds the answers of an [OpenRoundForm].
-type openingAnswers struct {
-	visibility   roomview.CountVisibility
-	reason       string
-	typedWritten string // the number of absent members who vote in writing
-	combined     bool   // use a combined ballot paper
+// exportKey is the key that exports the ballot papers from a form that starts a vote.
+const exportKey = "f7"
+
+// The further choices of the start form, with which no vote is held. They are never stored.
+const (
+	unopposed   meeting.Method = "unopposed"
+	winnersOnly meeting.Method = "winners-only"
+)
+
+// startAnswers holds the answers of a [StartForm].
+type startAnswers struct {
+	meeting.NewTitle // only the method and the "none of these" option are edited
+
+	round                  meeting.ID // the ID for the new vote
+	issued, votes, written string     // as typed
+	reason                 string     // why a further round is held
+	visibility             roomview.CountVisibility
+	combined               bool // use a combined ballot paper
+	secret                 bool // see asksSecrecy
 }
 
-// OpenRoundForm returns a form that opens a vote on the election or award t. As
-// needed, it asks how much of a secret count the audience sees, why a further
-// round is held, and how many absent members vote in writing. If askWritten is
-// true, it asks the last question unless holdings are in force.
-func OpenRoundForm(c *ui.Context, t *meeting.Title, body meeting.RoundOpened, askWritten bool) dialog.Dialog {
-	next, _ := c.Meeting.NextRound(t) // callers disable their action if this fails
-	q := c.Meeting.TurnoutIfVoteOpenedNow()
-	last := c.Meeting.LastRound(t)
-	// A further round needs a reason, unless it follows new nominations.
-	further := last != nil && !last.Renominates()
-	hint := c.T(text.RoundOpenHint, q.Members, q.Present, candidateCount(t, next), next.Seats)
-	if next.Seats == 0 {
-		hint = c.T(text.RoundOpenAll, q.Members, q.Present, candidateCount(t, next))
-	}
-	if q.Unknown.Any() || t.GivesEveryCandidateAGrade() {
-		hint = c.T(text.DescribeTurnout(q))
-	}
-	combined, rule := c.Meeting.SheetOf(t), t.Rule
-	for _, title := range combined {
-		rule.Sealed = rule.Sealed || title.Rule.Sealed
-		// If the majority is of all members, absent ones may vote in writing.
-		if title.Rule.Base == tally.Members && q.Present < q.Members {
-			askWritten = true
+type startQuestion = ui.Question[startAnswers]
+
+// StartAction returns the action that opens the [StartForm] of t.
+func StartAction(c *ui.Context, t *meeting.Title, keys ...string) ui.Action {
+	disabledReason := func() error {
+		err := c.CheckFunc(meeting.RoundOpened{ID: "probe", Title: t.ID})()
+		if errors.Is(err, meeting.ErrNoTellers) || errors.Is(err, meeting.ErrConsensusMany) {
+			return nil // the form offers other methods
 		}
+		return err
 	}
-	// Holdings that are already in force count without being asked for again.
-	askWritten = askWritten && c.Meeting.CountAbsentMembersVotingBy(meeting.ByPost)+
-		c.Meeting.CountAbsentMembersVotingBy(meeting.ByProxy) == 0
-	askWritten = askWritten && !c.Meeting.IsWeighted() // weighted votes need the names of their owners
-	visibility, defaultVisibility := countVisibilityQuestion(c, rule)
-	visibility.SkipInitialFocus = askWritten
-	initial := openingAnswers{visibility: defaultVisibility, typedWritten: "0"}
-	defaultReason := text.ReasonSeatsOpen
-	if further && !last.IsCountedInStages() && paper.Tie(last.Verdict) { // equal first choices are not a tie
-		defaultReason = text.ReasonTied
+	name := text.AdaptToVotingMethod(t.Rule.Method, text.RoundOpen)
+	return ui.DialogAction(keys, name, disabledReason, func() dialog.Dialog { return StartForm(c, t) }).
+		AsStep(meeting.Due{Duty: meeting.OpenVote, Title: t})
+}
+
+// StartForm returns the form that starts the next vote on the election or award t. It asks how the
+// votes are counted and, for a ballot, how many ballot papers were issued.
+func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
+	initial := startAnswers{NewTitle: t.NewTitle, round: c.NewID()}
+	initial.Rule = ProposedRule(c, t)
+	questions := startQuestions(c, t, initial.Rule)
+	answers := func(values []string) startAnswers {
+		a := initial
+		for _, q := range questions {
+			_ = q.Parse(q.Text(values), &a) // the numbers are parsed later
+		}
+		return a
 	}
-	reason := ui.TextQuestion(text.Reason, c.InMeetingLanguage(defaultReason.With(next.Seats)), hint,
-		func(a *openingAnswers) *string { return &a.reason })
-	reason.Hidden, reason.Private, reason.ValueIsDefault = !further, true, true
-	written := ui.TextQuestion(text.AdaptToVotingMethod(t.Rule.Method, text.WrittenLabel), initial.typedWritten, hint,
-		func(a *openingAnswers) *string { return &a.typedWritten })
-	written.Hidden = !askWritten
-	if combined != nil && !q.Unknown.Any() {
-		written.Hint = c.T(text.CombinedPaperVoters, q.Members, q.Present)
+	submit := func(values []string) (request.Request, error) { return answers(values).start(c) }
+	form := dialog.NewForm("", ui.FormFields(questions), c.Explain, submit).Required()
+	export := func(values []string) request.Request { return answers(values).export(c, form) }
+	if winners := nominations.RecordWinnersWithoutCountAction(c, t); winners.Err() == nil {
+		form.WithAlternative(nominations.ResultWithoutCountKey, winners.Do())
 	}
-	questions := []ui.Question[openingAnswers]{visibility, reason, written}
-	title := c.T(text.AdaptToVotingMethod(t.Rule.Method, text.RoundOpen)) + ": " + t.Name
+	return form.WithHandover(exportKey, export).WithCommand(exportKey, text.BallotsPrint).
+		WithTitleFunc(func(values []string) string { return answers(values).heading(c, t) }).
+		WithSubject(ui.JoinParts(c.CursorItemNotice(), weightingNotice(c, t.Rule))).StartAt(text.Reason)
+}
+
+// heading returns the title of the start form for t. The strip shows one field at a time, so
+// there the title repeats the other choices.
+func (a startAnswers) heading(c *ui.Context, t *meeting.Title) string {
+	subject, next := t.Name, c.Meeting.NextRoundCandidatesAndSeats(t)
+	size := c.T(text.StandingFor, len(next.Candidates), next.Seats)
+	switch {
+	case a.usesCombinedPaper():
+		subject, size = c.T(text.CombinedPaperHeading, len(c.Meeting.SheetOf(t))), ""
+	case next.Seats == 0 || t.GivesEveryCandidateAGrade():
+		size = c.T(text.Standing, len(next.Candidates))
+	}
+	if !c.VisibleToRoom {
+		return ui.JoinParts(c.T(text.AdaptToVotingMethod(a.Rule.Method, text.RoundOpen))+": "+subject, size)
+	}
+	if a.Rule.Nobody != "" {
+		subject = ui.JoinParts(subject, c.T(a.Rule.Nobody.Name()))
+	}
+	if a.Rule.Method.Secret() {
+		subject = ui.JoinParts(subject, c.T(text.StartShows, c.T(text.CountVisibilities[string(a.visibility)])))
+	}
+	return subject
+}
+
+// startQuestions returns the questions of the start form for t, which proposes the given rule.
+func startQuestions(c *ui.Context, t *meeting.Title, rule meeting.Rule) []startQuestion {
+	method := startMethodQuestion(c, t, rule)
+	ifMethod := func(q startQuestion, applies func(meeting.Method) bool) startQuestion {
+		q.ShowIf = ui.FromAnswers(func(a startAnswers) bool { return applies(a.Rule.Method) }, method)
+		q.SkipInitialFocus = true
+		return q
+	}
+	questions := []startQuestion{method}
+	if isFurtherRound(c.Meeting, t) {
+		questions = append(questions, ifMethod(furtherRoundQuestion(c, t), holdsVote))
+	}
+	for _, q := range issueQuestions(c, t) {
+		questions = append(questions, ifMethod(q, meeting.Method.Secret))
+	}
+	combined := c.Meeting.SheetOf(t)
+	if canChangeRule(c, t) && combined == nil && (t.Office != meeting.Award || rule.Nobody != "") {
+		nobody := ui.NestQuestions([]nominations.TitleQuestion{nominations.NoneOfTheseQuestion(c, rule)},
+			func(a *startAnswers) *meeting.NewTitle { return &a.NewTitle })[0]
+		questions = append(questions, ifMethod(nobody, func(m meeting.Method) bool { return allowsNobody(rule, m) }))
+	}
 	if combined != nil {
-		title = c.T(text.RoundOpen)
-		questions = append(questions, combinedPaperQuestion(c, t, combined))
+		questions = append(questions, ifMethod(combinedPaperQuestion(c, t, combined), meeting.Method.Secret))
 	}
-	return ui.QuestionForm(c.Explain, title, questions, initial, func(a openingAnswers) (_ request.Request, err error) {
-		body := body
-		if a.combined {
-			body = combinedPaperOpenedEvent(c, combined)
+	isSealed := func(t *meeting.Title) bool { return t.Rule.Sealed }
+	rule.Sealed = slices.ContainsFunc(append(combined, t), isSealed)
+	var more []startQuestion
+	// Holdings that are in force count without being asked for, and weighted votes need names.
+	if absentVoters(c) == 0 && !c.Meeting.IsWeighted() {
+		written := ui.TextQuestion(text.AdaptToVotingMethod(rule.Method, text.WrittenLabel), "0", turnoutHint(c),
+			func(a *startAnswers) *string { return &a.written })
+		more = append(more, ifMethod(written, holdsVote))
+	}
+	more = append(more, ifMethod(countVisibilityQuestion(c, rule), meeting.Method.Secret))
+	return append(questions, ui.UnderMore(more...)...)
+}
+
+// startMethodQuestion returns the question how t is decided. It proposes the method of rule or, in a
+// write-up, naming only the winners.
+func startMethodQuestion(c *ui.Context, t *meeting.Title, rule meeting.Rule) startQuestion {
+	methods, hint := possibleMethods(c, t), turnoutHint(c)
+	if !canChangeRule(c, t) {
+		hint = c.T(text.MethodLocked)
+	}
+	if c.Meeting.IsEnteredAfterMeeting() && slices.Contains(methods, winnersOnly) && !isFurtherRound(c.Meeting, t) {
+		rule.Method = winnersOnly
+	}
+	labels := map[meeting.Method]lang.Text{unopposed: text.UnopposedDeclare, winnersOnly: text.StateWinners}
+	q := ui.ChoiceQuestion(text.MethodLabel, "", methods, rule.Method,
+		func(m meeting.Method) string { return c.T(cmp.Or(labels[m], text.Methods[m])) },
+		func(a *startAnswers, m meeting.Method) { a.Rule.Method = m })
+	q.ChoiceNotes = ui.Labels(methods, func(m meeting.Method) string {
+		if !holdsVote(m) {
+			return c.T(text.StatedHint)
 		}
-		if further { // record why the chair decided on another round
-			body.Reason = a.reason
-			if body.Reason == "" {
-				return nil, &meeting.Refusal{Why: meeting.ErrReason}
-			}
+		return hint
+	})
+	return q
+}
+
+// turnoutHint returns a sentence with the numbers of members, and of those present.
+func turnoutHint(c *ui.Context) string {
+	q := c.AtCursor().TurnoutIfVoteOpenedNow()
+	if q.Unknown.Any() {
+		return c.T(text.DescribeTurnout(q))
+	}
+	return c.T(text.CombinedPaperVoters, q.Members, q.Present)
+}
+
+// absentVoters returns the number of absent members who vote by post or proxy.
+func absentVoters(c *ui.Context) int {
+	m := c.AtCursor()
+	return int(m.CountAbsentMembersVotingBy(meeting.ByPost) + m.CountAbsentMembersVotingBy(meeting.ByProxy))
+}
+
+// issueQuestions returns the questions about the ballot papers issued for t. They start empty,
+// because the tellers count the papers afresh for each vote.
+func issueQuestions(c *ui.Context, t *meeting.Title) []startQuestion {
+	hint := c.T(text.IssuedLater)
+	if q := c.AtCursor().TurnoutIfVoteOpenedNow(); !q.Unknown.Present && !t.Rule.Weighted {
+		hint = c.T(text.IssuedHint, q.Present+absentVoters(c)) + " " + hint
+	}
+	issued := ui.TextQuestion(text.IssuedLabel, "", hint+" "+c.T(text.ShuffleHint),
+		func(a *startAnswers) *string { return &a.issued })
+	issued.ShortHint = hint
+	if !t.Rule.Weighted {
+		return []startQuestion{issued}
+	}
+	votes := ui.TextQuestion(text.IssuedVotesLabel, "", hint, func(a *startAnswers) *string { return &a.votes })
+	return []startQuestion{issued, votes}
+}
+
+// isFurtherRound reports whether the next vote on t needs a reason. A vote that follows new
+// nominations does not.
+func isFurtherRound(m *meeting.Meeting, t *meeting.Title) bool {
+	last := m.LastRound(t)
+	return last != nil && !last.Renominates()
+}
+
+// furtherRoundQuestion returns the question why the chair holds another round of t.
+func furtherRoundQuestion(c *ui.Context, t *meeting.Title) startQuestion {
+	last, reason := c.Meeting.LastRound(t), text.ReasonSeatsOpen
+	if !last.IsCountedInStages() && paper.Tie(last.Verdict) { // equal first choices are not a tie
+		reason = text.ReasonTied
+	}
+	proposed := c.InMeetingLanguage(reason.With(c.Meeting.NextRoundCandidatesAndSeats(t).Seats))
+	q := ui.TextQuestion(text.Reason, proposed, turnoutHint(c), func(a *startAnswers) *string { return &a.reason })
+	q.Private, q.ValueIsDefault = true, true
+	return q
+}
+
+// countVisibilityQuestion returns the question about how much of a secret count the audience sees.
+// It offers the choices that the voting rule allows, and proposes the user's last choice if
+// that is among them.
+func countVisibilityQuestion(c *ui.Context, rule meeting.Rule) startQuestion {
+	allowed := []roomview.CountVisibility{roomview.EveryPaper, roomview.PaperCountOnly, roomview.NothingUntilDeclared}
+	if rule.Sealed {
+		allowed = allowed[1:]
+	}
+	label := func(v roomview.CountVisibility) string {
+		if v == roomview.EveryPaper && rule.Weighted {
+			return c.T(text.TotalsOnlyHere)
 		}
-		if body.Written, err = ui.ParseInt(a.typedWritten); err != nil {
-			return nil, err
-		}
-		if absent := q.Members - q.Present; body.Written < 0 || body.Written > absent {
-			return nil, written.Refuse(&meeting.Refusal{Why: text.ErrWritten, Details: []any{body.Written, absent}})
-		}
-		if _, err := c.CheckedRecord(body); err != nil {
-			return nil, err
-		}
-		return OpenRound(c, t, body, a.visibility), nil
-	}).WithSubject(ui.JoinParts(c.CursorItemNotice(), weightingNotice(c, t.Rule)))
+		return c.T(text.CountVisibilities[string(v)])
+	}
+	current := allowed[max(0, slices.Index(allowed, c.CountVisibility))]
+	return ui.ChoiceQuestion(text.CountVisibilityLabel, c.T(text.CountVisibilityHint), allowed, current, label,
+		func(a *startAnswers, v roomview.CountVisibility) { a.visibility = v })
 }
 
 // weightingNotice returns what the user should know before opening a vote under the
@@ -104,87 +240,6 @@ func weightingNotice(c *ui.Context, rule meeting.Rule) string {
 		return c.T(text.NoRunningTotalsNotice)
 	}
 	return ""
-}
-
-// countVisibilityQuestion returns the question about how much of a count the
-// audience sees, and its default answer. It offers the choices that the voting
-// rule allows, and defaults to the user's last choice if that is among them.
-func countVisibilityQuestion(c *ui.Context, rule meeting.Rule) (ui.Question[openingAnswers], roomview.CountVisibility) {
-	allowed := []roomview.CountVisibility{roomview.EveryPaper, roomview.PaperCountOnly, roomview.NothingUntilDeclared}
-	if rule.Sealed {
-		allowed = allowed[1:]
-	}
-	field := dialog.Field{
-		Label: text.CountVisibilityLabel, Hint: c.T(text.CountVisibilityHint), Hidden: !rule.Method.Secret(),
-	}
-	for _, visibility := range allowed {
-		label := c.T(text.CountVisibilities[string(visibility)])
-		if visibility == roomview.EveryPaper && rule.Weighted && rule.Method == meeting.SecretPapers {
-			label = c.T(text.TotalsOnlyHere)
-		}
-		field.Choices = append(field.Choices, label)
-		if visibility == c.CountVisibility {
-			field.Value = label
-		}
-	}
-	named := func(label string) roomview.CountVisibility { return allowed[ui.ChoiceIndex(field.Choices, label)] }
-	q := ui.FieldQuestion(field, func(a *openingAnswers, label string) error {
-		a.visibility = named(label)
-		return nil
-	})
-	return q, named(field.Value)
-}
-
-// OpenRound returns a request that opens a vote on the election or award t. If
-// there are more candidates than seats, the request may first adapt the voting
-// rule with [meeting.Rule.Contested].
-func OpenRound(
-	c *ui.Context, t *meeting.Title, body meeting.RoundOpened, visibility roomview.CountVisibility,
-) request.Request {
-	opened := request.Request(ui.WithContext(func(c *ui.Context) request.Request {
-		if !t.Rule.Method.Secret() {
-			return recordOpening(c, body)
-		}
-		opening := body
-		if visibility != roomview.EveryPaper {
-			opening = body.Sealed(c.Meeting)
-		}
-		return request.Batch{ui.SetCountVisibility{Visibility: visibility}, recordOpening(c, opening)}
-	}))
-	for _, part := range append([]meeting.RoundOpened{body}, body.With...) {
-		opened = withContestedRule(c, c.Meeting.Title(part.Title), opened)
-	}
-	return opened
-}
-
-// recordOpening returns a request that opens a vote and shows it. It records the
-// written votes in body as a holding for that vote alone.
-func recordOpening(c *ui.Context, body meeting.RoundOpened) request.Request {
-	show := ui.GoTo{Screen: ui.VoteScreen, Round: body.ID}
-	if body.Written == 0 {
-		return ui.Record{Body: body, Then: show}
-	}
-	byPost := meeting.HoldingGiven{With: true, Holding: meeting.Holding{
-		ID: c.NewID(), Route: meeting.ByPost, Round: body.ID,
-		People: meeting.People(body.Written), Votes: meeting.Votes(body.Written),
-	}}
-	body.Written = 0
-	return ui.RecordAll{Bodies: []meeting.Body{body, byPost}, Then: show}
-}
-
-// withContestedRule wraps a request that opens a vote on t, so that it first
-// adapts the voting rule with [meeting.Rule.Contested]. It returns the request
-// unchanged if the rule needs no change or t has already had a round.
-func withContestedRule(c *ui.Context, t *meeting.Title, opened request.Request) request.Request {
-	changed := t.NewTitle
-	changed.Rule = t.Rule.Contested()
-	if c.Meeting.LastRound(t) != nil || changed.Rule.Base == t.Rule.Base {
-		return opened
-	}
-	return ui.Record{
-		Body: meeting.TitleChanged{NewTitle: changed},
-		Then: request.Batch{opened, ui.Notify{Text: c.T(text.RuleContested, t.Name)}},
-	}
 }
 
 // candidateCount returns the number of candidates in the next round of t, not

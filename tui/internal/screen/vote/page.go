@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/ballot"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/countview"
@@ -30,6 +29,8 @@ func (v *Screen) Page(c *ui.Context) widget.Page {
 			return v.pageForSelectedCountStage(c, r, stages)
 		}
 		return v.resultPage(c, r)
+	case r.IsInDebate():
+		return debatePage(c, r)
 	case r.Method == meeting.Poll:
 		return v.pageWithStart(c, r, v.pollPage(c, r))
 	case r.Method == meeting.RollCallVote:
@@ -38,12 +39,12 @@ func (v *Screen) Page(c *ui.Context) widget.Page {
 		return v.consensusPage(c, r)
 	case r.Method == meeting.SecretPapers && r.Issued != nil:
 		return v.paperPage(c, r)
-	case r.Counted() && (r.Method.Secret() || r.Uncounted()): // there are no input boxes to review
+	case r.Counted() && (r.Method.Secret() || r.Title == ""): // there are no input boxes to review
 		return v.resultPage(c, r)
 	}
 	typed := dialog.InlineState{Values: make([]string, len(r.Candidates)), Focus: -1}
 	for i, votes := range visibleTotals(r).Names {
-		typed.Values[i] = ballot.FormatVotes(votes)
+		typed.Values[i] = motions.FormatHands(r, votes)
 	}
 	return voteInputPage(c, r, typed)
 }
@@ -86,8 +87,7 @@ func rulePassage(c *ui.Context, r *meeting.Round) widget.Passage {
 }
 
 // voteInputPage returns the page on which the totals of the vote r are typed,
-// showing the input so far. It has an input box for each candidate or, for a
-// motion, boxes for votes in favour, votes against and abstentions.
+// showing the input so far. It has an input box for each candidate.
 func voteInputPage(c *ui.Context, r *meeting.Round, typed dialog.InlineState) widget.Page {
 	p := widget.Page{
 		Intro:   []widget.Passage{subjectPassage(c, r)},
@@ -101,30 +101,15 @@ func voteInputPage(c *ui.Context, r *meeting.Round, typed dialog.InlineState) wi
 	for _, x := range r.Candidates {
 		labels = append(labels, x.Name)
 	}
-	boxes, focus, boxWidth := typed.Values, typed.Focus, 12
+	boxWidth := 12
 	switch {
 	case r.Method.Secret() && r.Title == "" && !r.IsMotionOnCombinedPaper():
 		return p
 	case r.Method.Secret():
 		boxWidth = 1
-	case r.Title == "":
-		labels = []string{text.Capitalise(c.T(text.MarkAgree)), c.T(text.HandsAgainst), c.T(text.HandsNeither)}
-		boxWidth = 6
-		boxes = append(ballot.SplitNumbers(typed.Values[0]), "", "", "")
-		if typed.Values[0] == "-" { // a lone "-" means defeated, but was dropped as a separator
-			boxes[0] = "-"
-		}
-		boxes[2] = strings.TrimSpace(strings.Join(boxes[2:], " ")) // keep any surplus numbers visible
-		focus = min(len(ballot.SplitNumbers(typed.BeforeCursor+"0"))-1, len(labels)-1)
-		if typed.Focus < 0 {
-			focus = -1
-		}
-		script := c.ChairScript(c.InMeetingLanguage(text.CueHands))
-		script.Title = c.T(text.ChairAsks)
-		p.Detail = append([]widget.Passage{script}, p.Detail...)
 	}
 	p.BodyHeight, p.DrawBody = len(labels), func(f widget.Frame) []string {
-		return countview.DrawVoteInputs(f, labels, boxes, boxWidth, focus)
+		return countview.DrawVoteInputs(f, labels, typed.Values, boxWidth, typed.Focus)
 	}
 	return p
 }

@@ -1,11 +1,13 @@
 package vote
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -25,35 +27,68 @@ func enterBallotPapersIssuedAction(c *ui.Context, r *meeting.Round) ui.Action {
 	}
 	check := c.CheckFunc(meeting.PapersIssued{Round: r.ID, Issued: issued + 1, Votes: probeVotes})
 	return ui.DialogAction([]string{"ctrl+o"}, text.IssueEdit, check, func() dialog.Dialog {
-		if r.Rule.Weighted {
-			return issuedPapersAndVotesForm(c, r)
-		}
 		return issuedPapersForm(c, r)
 	}).AsStep(meeting.Due{Duty: meeting.IssuePapers, Round: r})
 }
 
-// issuedPapersForm returns a form for how many ballot papers were handed out in the
-// vote r. The number may be left out unless the result depends on it. The form then
-// asks whether an election that is entered as totals was secret.
+// issuedPapersForm returns the rest of the start form for the open ballot r: a motion, or an election
+// whose ballot papers were not counted when it opened. It also corrects their number. If the number
+// may be left out, the form asks whether an election that is entered as totals was secret.
 func issuedPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
-	optional := r.Rule.Base != tally.Issued && !r.Unknown.Present && r.Voters() > 0
-	type answers struct {
-		issued        int
-		given, secret bool
+	questions := issuedNumberQuestions(c, r)
+	secrecy := ui.ChoiceQuestion(text.MethodLabel, "", ui.BoolChoices, false,
+		ui.BoolLabelFunc(c, text.NotStated, text.SecretBallot), func(a *startAnswers, yes bool) { a.secret = yes })
+	secrecy.ShowIf = ui.FromAnswers(func(a startAnswers) bool { return a.asksSecrecy(r) }, questions[0])
+	questions = append(questions, secrecy)
+	if canSeal(r) {
+		visibility := countVisibilityQuestion(c, meeting.Rule{Rule: r.Rule, Sealed: r.Sealed})
+		questions = append(questions, ui.UnderMore(visibility)...)
 	}
-	number := ui.ParsedQuestion(text.IssuedLabel, "", "", func(a *answers, typed string) (err error) {
-		a.issued, a.given = r.Voters(), typed != "" || !optional
-		if a.given {
-			a.issued, err = ui.ParseInt(typed)
-		}
-		return err
+	submit := func(a startAnswers) (request.Request, error) { return a.issue(c, r) }
+	form := ui.QuestionForm(c.Explain, c.T(text.IssueEdit), questions, startAnswers{}, submit)
+	return form.WithCommand(exportKey, text.BallotsPrint).WithHandover(exportKey, func([]string) request.Request {
+		return request.Batch{reopen(form), ui.ExportBallotPaper{Vote: cmp.Or(r.Title, r.ID)}}
 	})
+}
+
+// canSeal reports whether the count of the open ballot r can still be hidden from the room.
+func canSeal(r *meeting.Round) bool { return r.Title == "" && r.Sheet == "" && r.Issued == nil }
+
+// mayOmitPapersIssued reports whether r can be counted and reported without the number of ballot
+// papers issued.
+func mayOmitPapersIssued(r *meeting.Round) bool {
+	isNeeded := r.Rule.Base == tally.Issued || r.Rule.Weighted || r.Sheet != ""
+	return !isNeeded && papersExpected(r) > 0
+}
+
+// papersExpected returns the number of ballot papers that the voters in r need, or 0 if it is unknown.
+func papersExpected(r *meeting.Round) int {
+	switch {
+	case r.Rule.Weighted:
+		return int(r.CountCardsWithVotes())
+	case r.Unknown.Present:
+		return 0
+	}
+	return r.Voters()
+}
+
+// issuedNumberQuestions returns the questions for the ballot papers issued in r and, under a
+// weighted rule, the votes on them.
+func issuedNumberQuestions(c *ui.Context, r *meeting.Round) []startQuestion {
+	number := ui.TextQuestion(text.IssuedLabel, "", "", func(a *startAnswers) *string { return &a.issued })
 	switch {
 	case isOnlyProposed(c, meeting.DefaultPapersIssued, r):
 	case r.Issued != nil && (*r.Issued > 0 || r.Unknown.Present):
 		number.Value = strconv.Itoa(*r.Issued)
-	case !r.Unknown.Present && !c.Meeting.IsEnteredAfterMeeting():
-		number.Value = strconv.Itoa(r.Voters())
+	case r.Rule.Weighted, !r.Unknown.Present && !c.Meeting.IsEnteredAfterMeeting():
+		number.Value = strconv.Itoa(papersExpected(r))
+	}
+	if r.Rule.Weighted {
+		cards := c.T(text.IssuedCardsHint, r.CountCardsWithVotes(), formatVotes(c, r, r.InVotes.Voters))
+		number.Hint = strings.TrimSpace(cards + " " + identifiableVotersWarning(c, r))
+		votes := ui.TextQuestion(text.IssuedVotesLabel, formatVotes(c, r, cmp.Or(r.IssuedVotes, r.InVotes.Voters)),
+			number.Hint, func(a *startAnswers) *string { return &a.votes })
+		return []startQuestion{number, votes}
 	}
 	var hints []string
 	if !r.Unknown.Present {
@@ -62,28 +97,46 @@ func issuedPapersForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	if r.Method == meeting.SecretPapers { // documents list the papers in the order of entry
 		hints = append(hints, c.T(text.ShuffleHint))
 	}
-	if optional && (r.Method == meeting.SecretTotals || number.Value == "") {
+	if mayOmitPapersIssued(r) && (r.Method == meeting.SecretTotals || number.Value == "") {
 		hints = append(hints, c.T(text.OptionalFigureHint))
 	}
 	number.Hint = strings.Join(hints, " ")
-	secrecy := ui.ParsedQuestion(text.MethodLabel, "", "", func(a *answers, chosen string) error {
-		a.secret = chosen == c.T(text.SecretBallot)
-		return nil
-	})
-	secrecy.Choices = []string{c.T(text.NotStated), c.T(text.SecretBallot)}
-	asksSecrecy := func(a answers) bool { return !a.given && r.Method == meeting.SecretTotals && r.Title != "" }
-	secrecy.ShowIf = ui.FromAnswers(asksSecrecy, number)
-	submit := func(a answers) (request.Request, error) {
-		b, marks := meeting.PapersIssued{Round: r.ID, Issued: a.issued}, meeting.DefaultsMarked{Of: r.ID}
-		markDefault(c, &marks, meeting.DefaultPapersIssued, a.given)
-		markDefault(c, &marks, meeting.DefaultSecrecy, !asksSecrecy(a) || a.secret)
-		record, err := c.CheckedRecordWithDefaults(b, marks)
-		if err != nil || r.Unknown.Present {
-			return record, err
-		}
-		return confirmExcessPapers(c, b.Issued, r.Voters(), record), nil
+	return []startQuestion{number}
+}
+
+// asksSecrecy reports whether nothing shows that r, an election that is entered as totals, was secret.
+func (a startAnswers) asksSecrecy(r *meeting.Round) bool {
+	return a.issued == "" && mayOmitPapersIssued(r) && r.Method == meeting.SecretTotals && r.Title != ""
+}
+
+// issue returns the request that records the ballot papers issued for the open vote r.
+func (a startAnswers) issue(c *ui.Context, r *meeting.Round) (request.Request, error) {
+	marks, given := meeting.DefaultsMarked{Of: r.ID}, a.issued != "" || !mayOmitPapersIssued(r)
+	c.MarkDefault(&marks, meeting.DefaultPapersIssued, given)
+	c.MarkDefault(&marks, meeting.DefaultSecrecy, !a.asksSecrecy(r) || a.secret)
+	if !given {
+		a.issued = strconv.Itoa(r.Voters())
 	}
-	return ui.QuestionForm(c.Explain, c.T(text.IssueEdit), []ui.Question[answers]{number, secrecy}, answers{}, submit)
+	b, err := a.papersIssued(c, r)
+	if err != nil {
+		return nil, err
+	}
+	var record request.Request
+	if canSeal(r) {
+		bodies := append(a.sealingEvents(r), ui.WithMarks(b, marks)...)
+		record, err = c.RecordTogether(bodies, ui.SetCountVisibility{Visibility: a.visibility})
+	} else {
+		record, err = c.CheckedRecordWithDefaults(b, marks)
+	}
+	return confirmExcessPapers(c, b.Issued, papersExpected(r), record), err
+}
+
+// sealingEvents returns the event payload, if any is needed, that hides the count of the motion r.
+func (a startAnswers) sealingEvents(r *meeting.Round) []meeting.Body {
+	if r.Sealed || a.visibility == roomview.EveryPaper {
+		return nil
+	}
+	return []meeting.Body{meeting.MethodChosen{Round: r.ID, Method: r.Method, Weighted: r.Rule.Weighted, Sealed: true}}
 }
 
 // confirmExcessPapers returns record, behind a question if more ballot papers were issued
@@ -100,46 +153,6 @@ func confirmExcessPapers(c *ui.Context, issued, voters int, record request.Reque
 // isOnlyProposed reports whether the secretary left the value d of the vote r unstated.
 func isOnlyProposed(c *ui.Context, d meeting.Default, r *meeting.Round) bool {
 	return c.Meeting.Footing(d, r.ID) == meeting.OnlyProposed
-}
-
-// markDefault adds d to marks: as a proposal if the secretary gave no value, or as
-// confirmed if she has now given a value that she had left out.
-func markDefault(c *ui.Context, marks *meeting.DefaultsMarked, d meeting.Default, given bool) {
-	switch {
-	case !given:
-		marks.Proposed = append(marks.Proposed, d)
-	case c.Meeting.Footing(d, marks.Of) == meeting.OnlyProposed:
-		marks.Confirmed = append(marks.Confirmed, d)
-	}
-}
-
-// issuedPapersAndVotesForm returns a form for how many ballot papers were
-// handed out in the vote r, and how many votes they carry. It is for voters
-// with unequal votes, as with shares.
-func issuedPapersAndVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
-	papers, votes := r.CountCardsWithVotes(), r.InVotes.Voters
-	hint := strings.TrimSpace(c.T(text.IssuedCardsHint, papers, formatVotes(c, r, votes)) + " " +
-		identifiableVotersWarning(c, r))
-	if r.IssuedVotes > 0 {
-		papers, votes = tally.Papers(*r.Issued), r.IssuedVotes
-	}
-	questions := []ui.Question[meeting.PapersIssued]{
-		ui.ParsedQuestion(text.IssuedLabel, strconv.Itoa(int(papers)), hint,
-			func(b *meeting.PapersIssued, typed string) (err error) {
-				b.Issued, err = ui.ParseInt(typed)
-				return err
-			}),
-		ui.ParsedQuestion(text.IssuedVotesLabel, formatVotes(c, r, votes), hint,
-			func(b *meeting.PapersIssued, typed string) (err error) {
-				b.Votes, err = parseVotes(c, r, typed)
-				return err
-			}),
-	}
-	submit := func(b meeting.PapersIssued) (request.Request, error) {
-		record, err := c.CheckedRecord(b)
-		return confirmExcessPapers(c, b.Issued, int(r.CountCardsWithVotes()), record), err
-	}
-	return ui.QuestionForm(c.Explain, c.T(text.IssueEdit), questions, meeting.PapersIssued{Round: r.ID}, submit)
 }
 
 // identifiableVotersWarning returns a warning if some voters in the secret vote

@@ -10,7 +10,6 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/countview"
-	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -122,13 +121,24 @@ func privateDeclarationWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict
 // publicDeclarationLines returns the text that confirms declaring the result v
 // of r when the audience can see the screen. It gives any warnings without
 // revealing who has won. For a motion, it also repeats the votes, because the
-// dialog may cover them on screen.
+// dialog may cover them on screen. Unless the count is hidden, it mentions
+// invalid ballot papers and a tie.
 func publicDeclarationLines(c *ui.Context, r *meeting.Round, v tally.Verdict) []string {
 	warnings := declareWarnings(c, r, v, meeting.Names(r.Candidates))
-	if r.Title != "" || r.Uncounted() || roomview.TotalsHiddenFromRoom(r) {
+	if r.Uncounted() || roomview.TotalsHidden(r) {
 		return warnings
 	}
-	return append(countview.TopResultLines(c.Frame, r, v, 1), warnings...)
+	var facts []string
+	if r.Title == "" && !roomview.TotalsHiddenFromRoom(r) {
+		facts = countview.TopResultLines(c.Frame, r, v, 1)
+	}
+	if v.Invalid > 0 {
+		facts = append(facts, c.T(text.DeclareInvalid, v.Invalid, v.Returned))
+	}
+	if v.Status == tally.Tied || (r.Casting() && r.Cast == nil) {
+		facts = append(facts, c.T(text.DeclareTied))
+	}
+	return append(facts, warnings...)
 }
 
 // declareWarnings returns the warnings that the user should read before
@@ -142,6 +152,9 @@ func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict, winners [
 	if r.Issued != nil && v.Returned < *r.Issued {
 		missing := c.T(text.DeclareFewer, v.Returned, *r.Issued) + " " + departedVotersNote(c, r, v.Returned)
 		lines = append(lines, strings.TrimSpace(missing), "")
+	}
+	if w := nonVotersWarning(c, r, v); w != "" {
+		lines = append(lines, w, "")
 	}
 	if n := r.Unanswered(); r.Method == meeting.RollCallVote && n > 0 {
 		lines = append(lines, c.T(text.DeclareUncalled, n), "")
@@ -232,17 +245,22 @@ func UnopposedActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	if c.Locale.Lang() == lang.Vietnamese || c.Meeting.Check(b, c.Now) != nil {
 		return nil
 	}
-	step := meeting.Due{Duty: meeting.DeclareElected, Title: t}
-	return []ui.Action{{Keys: []string{"space"}, Name: text.UnopposedDeclare, Step: step, Do: func() request.Request {
-		declared := ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID}}
-		next, _ := c.Meeting.NextRound(t) // cannot fail after the check above
-		if warning := nominations.OfficeHolderWarning(c, t, next.Candidates...); warning != "" {
-			question := c.T(text.DueElected, t.Name) + "?"
-			confirm := dialog.NewConfirm(question, []string{warning}, c.T(text.Declare), declared)
-			return ui.OpenDialog{Dialog: confirm}
-		}
-		return declared
-	}}}
+	declare := ui.DialogAction([]string{"space"}, text.UnopposedDeclare, nil, func() dialog.Dialog {
+		return unopposedQuestion(c, t, ui.Record{Body: b, Then: ui.GoTo{Screen: ui.VoteScreen, Round: b.ID}})
+	})
+	return []ui.Action{declare.AsStep(meeting.Due{Duty: meeting.DeclareElected, Title: t})}
+}
+
+// unopposedQuestion returns a dialog that asks whether to declare the candidates for t elected.
+func unopposedQuestion(c *ui.Context, t *meeting.Title, declare request.Request) dialog.Dialog {
+	candidates := c.Meeting.NextRoundCandidatesAndSeats(t).Candidates
+	lines := []string{strings.Join(meeting.Names(candidates), ", ")}
+	if warning := nominations.OfficeHolderWarning(c, t, candidates...); warning != "" {
+		lines = append(lines, "", warning)
+	}
+	question := c.T(text.DueElected, t.Name) + "?"
+	return dialog.NewConfirm(question, append(lines, "", c.T(text.UnopposedTip)), c.T(text.Declare), declare).
+		WithPublicLines(lines...)
 }
 
 // castingVoteActions returns the actions that record the chair's casting vote
@@ -258,20 +276,20 @@ func castingVoteActions(c *ui.Context, r *meeting.Round) []ui.Action {
 }
 
 // resultDetailActions returns the actions that add details to the vote r. For a
-// motion, they mark it as seconded or amended, or record its outcome without
-// counting votes. For an open election, they name its winners. For a
+// motion, they enter its outcome or change its method, until somebody
+// has voted. For an open election, they name its winners. For a
 // declared election, they remove its winners from other lists of
 // nominees. It returns nil if r is nil.
 func resultDetailActions(c *ui.Context, r *meeting.Round) []ui.Action {
 	switch {
 	case r == nil:
 		return nil
+	case r.IsInDebate():
+		return []ui.Action{agreedAction(c, r)}
+	case r.Title == "" && r.State == meeting.Open && !r.Counted():
+		return []ui.Action{agreedAction(c, r), enterResultAction(c, r)}
 	case r.Title == "":
-		seconding := nominations.MarkAsSecondedAction(c, meeting.SecondingNoted{Round: r.ID, Seconded: !r.Seconded})
-		if r.State == meeting.Open && !r.Counted() {
-			return []ui.Action{motions.EndWithoutCountAction(c, r), seconding, motions.MarkAsAmendedAction(c, r)}
-		}
-		return []ui.Action{seconding, motions.MarkAsAmendedAction(c, r)}
+		return nil
 	case r.State == meeting.Open && !r.Counted():
 		return []ui.Action{nominations.EndByNamingWinnersAction(c, r)}
 	case r.State != meeting.Declared:

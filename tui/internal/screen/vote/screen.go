@@ -169,11 +169,11 @@ func (v *Screen) Actions(c *ui.Context) []ui.Action {
 
 // startEntryAction returns the action that lets the user start counting the
 // vote r by typing a digit. It opens the page for ballot papers or totals and
-// passes the digit on. In a show of hands, the keys *, + and - also work; they
+// passes the digit on. In a debate or a show of hands, the keys *, + and - also work; they
 // give a result without a full count.
 func startEntryAction(r *meeting.Round) ui.Action {
 	keys := digitKeys
-	if r.Method == meeting.ShowOfHands {
+	if r.Method == meeting.ShowOfHands || r.IsInDebate() {
 		keys = append([]string{"*", "+", "-"}, digitKeys...)
 	}
 	return ui.Action{Keys: keys, HideFromHelp: true, DoKey: func(key string) request.Request {
@@ -215,6 +215,8 @@ func (v *Screen) viewActions(c *ui.Context, r *meeting.Round) []ui.Action {
 			countHere, v.showResultAction(r, "ctrl+r"), v.beginRecountAction(c, r), enterBallotPapersIssuedAction(c, r),
 			voidAction(c, r), back,
 		}
+	case r.IsInDebate():
+		return append(debateActions(c, r), back)
 	case r.Recounting():
 		return append(v.recountActions(c, r), back)
 	case r.Method == meeting.Poll:
@@ -253,7 +255,7 @@ func (v *Screen) backAction(c *ui.Context, r *meeting.Round) ui.Action {
 		back.Do = func() request.Request {
 			return ui.ShowScene{ // show the room the motion as amended
 				Scene: roomview.Scene{Kind: roomview.Count, ID: motion.ID},
-				Then:  ui.GoTo{Screen: ui.VoteScreen, Round: motion.ID, EnterHands: true},
+				Then:  ui.GoTo{Screen: ui.VoteScreen, Round: motion.ID},
 			}
 		}
 	}
@@ -328,7 +330,7 @@ func awaitsEntry(r *meeting.Round) bool {
 	case meeting.SecretTotals, meeting.ShowOfHands:
 		return !r.Counted()
 	}
-	return false
+	return r.IsInDebate()
 }
 
 // Selection implements [ui.Selector]. It returns the ID of the vote, election

@@ -68,7 +68,7 @@ func settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.
 	options := []dialog.Option{{
 		Label:          text.Capitalise(c.T(text.AdaptToVotingMethod(t.Rule.Method, label))),
 		DisabledReason: c.RefusalText(nextRound),
-		Result:         ui.OpenDialog{Dialog: OpenRoundForm(c, t, nextRound, true)},
+		Result:         ui.OpenDialog{Dialog: StartForm(c, t)},
 	}}
 	if !t.Closed { // nominations are open, and come before a further round
 		nominate := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t) })
@@ -135,7 +135,7 @@ func seatsToFill(r *meeting.Round, w meeting.Way) int {
 // ballot paper order.
 func stillTied(m *meeting.Meeting, r *meeting.Round) []meeting.Candidate {
 	return slices.DeleteFunc(slices.Clone(r.Candidates), func(c meeting.Candidate) bool {
-		return !countview.IsTied(r.Verdict, c.Name) || m.WithdrewBetweenRounds(m.Title(r.Title), c.ID)
+		return !slices.Contains(r.Verdict.Tied, c.Name) || m.WithdrewBetweenRounds(m.Title(r.Title), c.ID)
 	})
 }
 

@@ -36,6 +36,8 @@ func (v *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 		return widget.ControlStripForHiddenContent(c.Frame, c.T(text.DueCompare, roomview.VoteHeading(c.Frame, r)))
 	case v.showingResult:
 		addUndeclaredResultStatus(c, r, &s)
+	case r.IsInDebate():
+		s.Line = c.RenderTone(widget.Faint, c.T(text.DebateHint))
 	case v.awaitsStart(c, r):
 		s.Line = c.RenderTone(widget.Plain, c.T(text.VoteStartHint))
 	case r.Method == meeting.Poll:
@@ -52,8 +54,6 @@ func (v *Screen) ToControlStrip(c *ui.Context) widget.ControlStrip {
 		v.addBallotPaperToControlStrip(c, r, &s)
 	case r.Counted():
 		addUndeclaredResultStatus(c, r, &s)
-	case r.Method == meeting.ShowOfHands && r.Title == "":
-		s.Line = c.RenderTone(widget.Faint, c.T(text.HandsShortHint))
 	default:
 		s.Line = c.RenderTone(widget.Plain, countview.VotersLine(c.Frame, r))
 	}

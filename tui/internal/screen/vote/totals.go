@@ -65,12 +65,15 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	var t tally.Totals // as last submitted
 	submit := func(a typedTotals) (_ request.Request, err error) {
 		marks, given := meeting.DefaultsMarked{Of: r.ID}, a.returned != "" || needsPapersReturned(r)
-		markDefault(c, &marks, meeting.DefaultPapersReturned, given)
+		c.MarkDefault(&marks, meeting.DefaultPapersReturned, given)
 		if !given {
 			a.returned = strconv.Itoa(*r.Issued)
 		}
 		if t, err = a.parsePapers(); err != nil {
 			return nil, err
+		}
+		if err := checkSamePapersReturned(c, r, t.Returned); err != nil {
+			return nil, returned.Refuse(err)
 		}
 		for i, votes := range a.perCandidate {
 			if err := totalsEntry(c, r, t.Blank).ParseAndAppendTotals(&t, votes); err != nil {
@@ -103,10 +106,12 @@ var errReturnedNeeded = lang.Errorf(tally.ErrTotals, text.TotalsReturnedNeeded)
 // meeting. old holds the totals that were entered before.
 func returnedPapersField(c *ui.Context, r *meeting.Round, old tally.Totals) dialog.Field {
 	field := dialog.Field{Label: text.ReturnedLabel}
-	switch {
+	switch other := totalsOnSamePaper(c, r); {
 	case isOnlyProposed(c, meeting.DefaultPapersReturned, r):
 	case old.Names != nil:
 		field.Value = strconv.Itoa(old.Returned)
+	case other != nil:
+		field.Value = strconv.Itoa(other.Returned)
 	case !isOnlyProposed(c, meeting.DefaultPapersIssued, r) && !c.Meeting.IsEnteredAfterMeeting():
 		field.Value = strconv.Itoa(*r.Issued)
 	}
@@ -120,7 +125,8 @@ func returnedPapersField(c *ui.Context, r *meeting.Round, old tally.Totals) dial
 // ballot papers that were returned.
 func needsPapersReturned(r *meeting.Round) bool {
 	ofPeople := slices.Contains([]tally.Base{tally.Members, tally.Present, tally.Voters}, r.Rule.Base)
-	return r.Title == "" || !ballot.UsesMajority(r.Rule) || (r.Rule.Threshold.Num > 0 && !ofPeople)
+	isAlwaysReported := r.Title == "" || r.Sheet != ""
+	return isAlwaysReported || !ballot.UsesMajority(r.Rule) || (r.Rule.Threshold.Num > 0 && !ofPeople)
 }
 
 // confirmTotals returns a request that asks the user to confirm any unusual
@@ -226,6 +232,23 @@ func parseInvalidReasons(s string) (map[string]int, error) {
 	return out, nil
 }
 
+// enterTotalsAction returns the action that opens the form for the hands or the tellers' totals in r.
+// On a combined ballot paper, the form is for the first vote that is still open.
+func enterTotalsAction(c *ui.Context, r *meeting.Round) ui.Action {
+	r = c.Meeting.Round(r.ID)
+	return ui.DialogAction([]string{"space", "+"}, text.TotalsEnter, nil, func() dialog.Dialog {
+		switch {
+		case r.Method.Secret() && r.Rule.Weighted:
+			return weightedTotalsForm(c, r)
+		case r.Method.Secret():
+			return totalsForm(c, r)
+		case r.Title == "":
+			return motionResultForm(c, r)
+		}
+		return showOfHandsForm(c, r)
+	}).AsStep(meeting.Due{Duty: meeting.CountVotes, Round: r})
+}
+
 // totalsEntryActions returns the actions for a vote that is entered as totals.
 // For a secret vote, they first ask how many ballot papers were issued.
 func (v *Screen) totalsEntryActions(c *ui.Context, r *meeting.Round) []ui.Action {
@@ -235,21 +258,18 @@ func (v *Screen) totalsEntryActions(c *ui.Context, r *meeting.Round) []ui.Action
 		issue.Keys = append([]string{"enter"}, issue.Keys...)
 		return []ui.Action{issue, voidAction(c, r)}
 	}
-	enter := ui.DialogAction([]string{"space", "+"}, text.TotalsEnter, nil, func() dialog.Dialog {
-		if r.Method.Secret() && r.Rule.Weighted {
-			return weightedTotalsForm(c, r)
-		}
-		if r.Method.Secret() {
-			return totalsForm(c, r)
-		}
-		return showOfHandsForm(c, r)
-	}).AsStep(meeting.Due{Duty: meeting.CountVotes, Round: r})
+	enter := enterTotalsAction(c, r)
 	if r.Method == meeting.ShowOfHands && !r.Counted() { // "+" is input for the form: see startEntryAction
 		enter.Keys = []string{"space"}
 	}
-	if !r.Counted() {
+	switch {
+	case !r.Counted():
 		enter.Keys = append([]string{"enter"}, enter.Keys...)
-	} else {
+	case r.Title == "" && r.Method == meeting.ShowOfHands: // the page already has the result
+		show := v.showResultAction(r, "ctrl+r")
+		show.HideFromHelp, enter.Keys = true, []string{"space"}
+		actions = append(castingVoteActions(c, r), v.declareAction(c, r), show)
+	default:
 		actions = append(actions, v.showResultAction(r, "enter", "ctrl+r"))
 	}
 	if r.Counted() {
@@ -270,7 +290,7 @@ func (v *Screen) totalsEntryActions(c *ui.Context, r *meeting.Round) []ui.Action
 // chooseTotalsActions returns the action for tellers who bring only totals, if r is waiting for
 // its ballot papers. r may be nil.
 func chooseTotalsActions(c *ui.Context, r *meeting.Round) []ui.Action {
-	if r == nil || r.State != meeting.Open || r.Method != meeting.SecretPapers {
+	if r == nil || r.State != meeting.Open || r.Method != meeting.SecretPapers || r.IsInDebate() {
 		return nil
 	}
 	b, enter := meeting.TotalsChosen{Round: r.ID}, ui.GoTo{Screen: ui.VoteScreen, Round: r.ID, PressKey: "enter"}

@@ -31,6 +31,9 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	old := visibleTotals(r)
 	if old.Votes == nil {
 		old.Returned, old.Votes = *r.Issued, &tally.WeightTotals{Returned: r.IssuedVotes}
+		if other := totalsOnSamePaper(c, r); other != nil {
+			old.Returned, old.Votes.Returned = other.Returned, other.Votes.Returned
+		}
 	}
 	questions := ballotPaperAndVoteTotalsQuestions(c, r, weightedTotals{old, *old.Votes})
 	for _, field := range candidateVoteFields(c, r, old) {
@@ -45,7 +48,7 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	form := ui.EventForm(c, title, questions, weightedTotals{}, func(t weightedTotals) (meeting.Body, error) {
 		t.Valid, t.votes.Valid = t.Returned-t.Invalid, t.votes.Returned-t.votes.Invalid
 		t.Votes = &t.votes
-		return meeting.TotalsEntered{Round: r.ID, Totals: t.Totals}, nil
+		return meeting.TotalsEntered{Round: r.ID, Totals: t.Totals}, checkSamePapersReturned(c, r, t.Returned)
 	})
 	if roomview.TotalsHiddenFromRoom(r) {
 		form.PrivateNumbers()

@@ -62,7 +62,7 @@ func TestBackup_FollowsStatedResult(t *testing.T) {
 	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill", "# Equipment")
 	s.Press("f5").Type("That we buy clocks")
 	s.Assert(len(s.Backend.Backups) == 0, "typing made the backups %v", s.Backend.Backups)
-	s.Press("f5", "ctrl+s").Want("Agreed: That we buy clocks")
+	s.Press("f5", "=", "enter").Want("Agreed: That we buy clocks")
 	s.Assert(slices.Equal(s.Backend.Backups, []string{"declared"}), "the backups are %v", s.Backend.Backups)
 }
 

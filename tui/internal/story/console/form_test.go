@@ -31,9 +31,9 @@ func TestForm_UnfocusedLinesUseThemeColour(t *testing.T) {
 }
 
 func TestForm_HidesBallotPaperFieldsForShowOfHands(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+e", "tab", "tab", "left")
+	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+e").Answer(text.MarksLabel, "2")
 	s.Want(text.MarksLabel[lang.Vietnamese])
-	s.Press("tab", "tab", "right", "right") // show of hands
+	s.Answer(text.MethodLabel, "giơ tay").Press("tab", "tab", "tab")
 	s.WantNot(text.MarksLabel[lang.Vietnamese], text.BlankLabel[lang.Vietnamese], text.BothLabel[lang.Vietnamese])
 	s.Press("ctrl+s")
 	s.Assert(s.M().Titles[0].Rule.Method == meeting.ShowOfHands && s.M().Titles[0].Rule.Marks == 2, "the rule is %+v",

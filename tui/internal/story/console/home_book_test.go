@@ -204,10 +204,11 @@ func TestBook_ElectedSecretaryTakesNextMinutes(t *testing.T) {
 	cleo := meeting.NewNominee{ID: "cleo", Unit: c.meeting(1).Units[2].ID}
 	c.change(1, meeting.Nominated{Title: title, NewNominee: cleo}, meeting.NominationsClosed{Title: title})
 	for range 8 {
-		if m := c.meeting(1); len(m.Winners(m.Titles[0])) == 0 {
+		if c.App.Controls().Dialog() == nil {
 			c.Press("f4")
 		}
 	}
+	c.Press("enter")
 	c.change(1, meeting.Closed{Draft: true})
 	c.Press("+", "annual", "enter", "ctrl+s")
 	secretaries := c.meeting(2).With(meeting.Secretary)

@@ -16,10 +16,10 @@ func TestLongMotion_IsPagedWithPgDn(t *testing.T) {
 	motion := strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa năm tới. ", 17) + "Báo cáo lại vào kỳ sau."
 	s := story.Open(t,
 		append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: motion, Rule: story.HandsRule()}))
-	s.Press("5", "end", "enter", "3")
-	s.Want("▌ Đề nghị sửa mái nhà kho trước mùa mưa năm tới.", "PgDn 1/2", "3_")
+	s.Press("5", "end", "enter")
+	s.Want("▌ Đề nghị sửa mái nhà kho trước mùa mưa năm tới.", "PgDn 1/2")
 	s.WantNot("▌ Báo cáo lại")
-	s.Press("pgdown").Want("▌ Báo cáo lại vào kỳ sau.", "PgDn 2/2", "3_")
+	s.Press("pgdown").Want("▌ Báo cáo lại vào kỳ sau.", "PgDn 2/2")
 	s.Press("pgdown").Want("PgDn 1/2")
 	s.Resize(120, 48)
 	s.Want("▌ Báo cáo lại vào kỳ sau.")
@@ -84,23 +84,20 @@ func TestAttendance_FindsMemberByTyping(t *testing.T) {
 }
 
 // An error in the fields must be visible even beside a very long motion.
-func TestShowOfHands_FieldsBehaveLikeForm(t *testing.T) {
+func TestShowOfHands_FiguresCanBeCorrected(t *testing.T) {
 	long := meeting.RoundOpened{
 		ID:       "m1",
 		Question: strings.Repeat("Đề nghị sửa mái nhà kho trước mùa mưa. ", 20) + "Hết.",
 		Rule:     story.HandsRule(),
 	}
 	s := story.Open(t, append(story.Begun(13, 13), long)).Press("5", "end", "enter", "enter", "enter")
-	s.WantError(text.ErrNoVotes)
-	s.Press("12", "down").WantRow("▸", "Không đồng ý")
-	s.Press("5", "ctrl+s").Want("! Tổng cộng 17", "PgDn 1/2")
-	s.Press("up").WantRow("▸", "Đồng ý", "12")
-	s.Press("tab", "backspace", "1", "ctrl+s")
-	s.WantRow("Không đồng ý", "1")
-	s.Press("space", "ctrl+u", "down", "2", "ctrl+s") // start again, and enter only the minority
+	s.WantWrapped(text.ResultUnclear[lang.Vietnamese])
+	s.Press("12 5", "ctrl+s").Want("! Tổng cộng 17")
+	s.Press("backspace", "1", "ctrl+s").Want("Không đồng ý 1")
+	s.Press("space", "ctrl+u", "* 2", "ctrl+s") // start again, and enter only the minority
 	votes := s.M().Round("m1").Totals.Names[0]
 	s.Assert(votes.Agree == 11 && votes.Disagree == 2, "the hands are %+v", votes)
-	s.Press("f4").Want("Được 11", "Cần trên")
+	s.Want("Được 11", "Cần trên")
 }
 
 // F4 neither picks the first row of a list nor confirms an unknown name.

@@ -110,7 +110,7 @@ func TestNominate_IsAlikeWithPlusNextStepAndLetter(t *testing.T) {
 		s.Press("+", units[3].Name, "enter", "enter") // + is harmless if the picker is open already
 		s.Assert(isPicking(s) && len(kit.NomineeIDs(s)) == 4, "%v: the picker has not taken every name", opener)
 		s.Press("f4")
-		s.Want("F4  Chốt danh sách")
+		s.Want("danh sách đã chốt")
 		screens = append(screens, s.Footer())
 	}
 	if len(slices.Compact(screens)) != 1 {

@@ -112,14 +112,14 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 			}
 			s.Press("4", "+", "enter", "enter", "+", "enter", "enter", "esc", "space")
 			checkScreens("nominations")
-			s.Press("5", "enter", "enter", "enter", "enter")
+			s.Press("5", "enter", "enter", "3", "ctrl+s")
 			for range 3 { // papers
 				checkScreens("count")
 				s.Press("1", "enter")
 			}
 			s.Press("enter", "enter", "enter", "6", "ctrl+o")
 			checkScreens("heads")
-			s.Fill(story.Keep, "ông", "Nguyễn Văn An", "Giám đốc Sở Nội vụ")
+			s.Fill("Nguyễn Văn An")
 			s.Press("f8", "enter")
 			s.Want("đã bế mạc lúc")
 			for _, key := range strings.Fields("1 2 3 4 5 6 7 8 f1 f2 f3 f9") {

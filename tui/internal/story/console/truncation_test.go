@@ -55,7 +55,7 @@ func TestPoll_ShowsWholeNames(t *testing.T) {
 	}
 	bodies[0] = created
 	s := story.Open(t, bodies)
-	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s", "down", "enter")
+	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote().Press("down", "enter")
 	for _, width := range []int{80, 120, 160} {
 		s.Resize(width, 30)
 		s.WantRow("Chủ căn hộ 03, bà Mẫu Thị Hồng Nhung", "✓")

@@ -140,7 +140,7 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 		s.Type("member " + string(who))
 		s.Press("enter", "enter")
 	}
-	s.Press("esc", "space", "5", "esc", "home", "enter", "enter", "enter", "enter")
+	s.Press("esc", "space", "5", "esc", "home", "enter", "enter", "10", "ctrl+s")
 	// The last ballot paper has one mark too many.
 	s.EnterPapers("12345", "12345", "12345", "12345", "12346", "12367", "12367", "1457", "6", "123456")
 	s.Declare()

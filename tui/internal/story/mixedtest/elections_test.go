@@ -50,9 +50,10 @@ func (s *session) takeNominations(args []string) {
 	if s.chance(50) {
 		s.press("f4")
 		s.expect(s.dialog() == nil, honestF4, "F4 does not end the nominations")
+		e.closed = s.record.Title(e.id).Closed
 	}
 	s.closeDialogs()
-	if s.chance(40) {
+	if !e.closed && s.chance(40) {
 		s.showNominees(e)
 		s.pressToRecord("space", meeting.NominationsClosed{})
 		e.closed = true
@@ -224,8 +225,8 @@ func (s *session) answerOpeningForm() {
 	if !isOpen[*dialog.Form](s) {
 		return
 	}
-	if _, field := s.form().Focused(); field.Choices != nil {
-		s.press(slices.Repeat([]string{"right"}, s.IntN(len(field.Choices)))...)
+	if s.focus(text.CountVisibilityLabel) {
+		s.choose(text.CountVisibilityLabel, s.IntN(3))
 	}
 	s.press("ctrl+s")
 	s.confirmIfAsked()

@@ -42,17 +42,15 @@ func (s *session) moveMotion() bool {
 	}
 	v := s.typeMotion()
 	v.rule = s.randomMotionRule()
-	all := []meeting.Method{
-		meeting.ShowOfHands, meeting.RollCallVote, meeting.Consensus, meeting.SecretPapers, meeting.SecretTotals,
-	}
-	s.choose(text.MethodLabel, slices.Index(all, v.rule.method))
-	s.choose(text.MajorityLabel, -1) // a rule of her own
+	s.set(text.MajorityLabel,
+		fmt.Sprintf("%s%d/%d", map[bool]string{true: ">", false: ">="}[v.rule.strict], v.rule.num, v.rule.den))
 	s.choose(text.BaseLabel, slices.Index([]tally.Base{tally.Present, tally.Cast, tally.Members}, v.rule.base))
-	s.set(text.StrictLabel, s.say(map[bool]lang.Text{true: text.MoreThan, false: text.AtLeast}[v.rule.strict]))
-	s.set(text.ThresholdLabel, fmt.Sprintf("%d/%d", v.rule.num, v.rule.den))
 	if s.plan.weighted {
 		s.set(text.CountByLabel,
 			s.say(map[bool]lang.Text{true: text.CountByVotes, false: text.CountByHeads}[v.rule.weighted]))
+	}
+	if v.rule.method != meeting.ShowOfHands && s.chance(50) { // it has no debate
+		s.set(text.StatedWord, s.methodName(v))
 	}
 	s.save()
 	s.open(v)
@@ -88,15 +86,16 @@ func (s *session) amendMotion() bool {
 func (s *session) typeMotion() *vote {
 	s.press("f5")
 	v := &vote{subject: s.newMotionText(s.item)}
-	typed, present := v.subject, s.presentMembers()
+	s.set(text.Question, v.subject)
+	present := s.presentMembers()
 	if !s.plan.unlisted && s.chance(70) {
 		order := s.Perm(len(present))
 		mover, seconder := present[order[0]].name, present[order[1]].name
-		typed += " | " + mover + " | " + seconder
+		s.set(text.MovedBy, mover)
+		s.set(text.SecondedBy, seconder)
 		s.note(moved, mover, v.subject)
 		s.note(seconded, seconder, v.subject)
 	}
-	s.set(text.Question, typed)
 	return v
 }
 
@@ -105,9 +104,10 @@ func (s *session) stateMotion() {
 	v := s.typeMotion()
 	v.rule = rule{paper: boxes()}
 	word := oneOf(s.dice, meeting.OutcomesWithoutVoteCounts()...)
-	s.choose(text.MethodLabel, -1)
 	s.set(text.StatedWord, s.say(word.Name()))
+	s.choose(text.StatedBy, 1) // with proxies, a bare "carried" is a show of hands
 	s.save()
+	s.confirmIfAsked()
 	s.open(v)
 	v.uncounted, v.result.lines = true, []line{{passes: word != meeting.WordLost}}
 	s.conclude(v)
@@ -178,4 +178,25 @@ func (s *session) voteAgain(args []string) {
 	s.putWithF4()
 	s.open(&vote{subject: void.subject, rule: void.rule})
 	s.require(s.controls().Screen() == ui.VoteScreen, honestF4, "F4 does not show the repeated vote")
+}
+
+// methodName returns the words that choose the method of v in the field for a motion's result.
+func (s *session) methodName(v *vote) string {
+	if v.rule.method == meeting.ShowOfHands {
+		return s.say(text.Methods[meeting.Poll])
+	}
+	return s.say(text.Methods[v.rule.method])
+}
+
+// endDebate starts the vote on v if it is being debated, and reports whether it did. A show of
+// hands starts with its figures instead.
+func (s *session) endDebate(v *vote) bool {
+	isByHands := v.rule.method == meeting.ShowOfHands && !v.rule.weighted
+	if isByHands || !s.record.Round(v.id).IsInDebate() {
+		return false
+	}
+	openWithF4[*dialog.Form](s)
+	s.set(text.StatedWord, s.methodName(v))
+	s.pressToRecord("f4", meeting.MethodChosen{})
+	return true
 }

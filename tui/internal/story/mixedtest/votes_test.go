@@ -82,6 +82,9 @@ func (s *session) issuePapers(args []string) {
 
 func (s *session) enterVotes(args []string) {
 	pile := s.pileNamed(args[0])
+	if s.endDebate(pile[0]) {
+		return
+	}
 	all := methods()
 	m := all[slices.IndexFunc(all, func(m method) bool { return m.applies(pile[0].rule) })]
 	s.cover(m.name)
@@ -91,9 +94,6 @@ func (s *session) enterVotes(args []string) {
 // showCount presses F4, which shows the current count and records nothing. If F4
 // has asked for an entry in vain, the count is shown already.
 func (s *session) showCount() {
-	if _, offers := match(s.say(text.DueBallots), s.controls().NextStep(), true); offers {
-		s.press("f4", "f4") // another list has just closed
-	}
 	if _, asked := match(s.say(text.DueResultShort), s.controls().NextStep(), true); asked {
 		return
 	}
@@ -126,6 +126,7 @@ func (s *session) askConsent(pile []*vote) {
 func (s *session) countHands(pile []*vote) {
 	v := pile[0]
 	openWithF4[*dialog.Form](s)
+	s.press("ctrl+u") // the form may propose the last method
 	s.fixElectorate(v)
 	v.ballots = nil
 	for _, c := range v.cards {

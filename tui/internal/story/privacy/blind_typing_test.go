@@ -27,7 +27,7 @@ func TestHeadsForms_CompleteAndCheckNames(t *testing.T) {
 	for _, open := range [][]string{{"2", "left", "ctrl+o"}, {"6", "ctrl+o"}} {
 		s := story.Open(t, bodies).Press(open...)
 		s.Press("Vũ Văn K", "enter").Want("Vũ Văn Khoa")
-		s.Press("tab", "tab", "Vũ Văn Khao", "enter").Want("Chưa thấy ai")
+		s.Press("Vũ Văn Khao", "enter").Want("Chưa thấy ai")
 	}
 }
 
@@ -49,9 +49,10 @@ func TestNominate_NextNameNeverBecomesProposer(t *testing.T) {
 
 func TestStrip_ShowsWholeHintForShowOfHands(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f5", "Thông qua", "ctrl+s")
-	for _, key := range []string{"ctrl+k", "esc", "ctrl+l", "enter"} {
-		row := strings.Split(s.Press(key).Strip(), "\n")[1]
+	for _, key := range []string{"ctrl+k", "ctrl+l"} {
+		row := s.Press(key, "enter").LineWith("9 3 1")
 		s.Assert(strings.Contains(row, "9 3 1") && !strings.Contains(row, "…"), "after %s, the hint is %q", key, row)
+		s.Press("esc")
 	}
 }
 

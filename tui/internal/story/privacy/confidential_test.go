@@ -37,7 +37,7 @@ func TestClosedSession_SetAndLiftedByKeys(t *testing.T) {
 func TestClosedSession_DialogMenuShowsOnlyItsCommands(t *testing.T) {
 	events := append(kit.ClosedSessionEvents(), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
 	s := story.OpenMirrored(t, events).Press("f5", "Zebra", "f2")
-	s.WantStrip("Ghi kết quả")
+	s.WantStrip("Xuống dòng")
 	s.Press("Quokka").WantNot("Zebra", "Quokka")
 	for _, hide := range [][]string{{"ctrl+r"}, {"f9", "f9"}} {
 		s.Press("esc").WantNot("Zebra")

@@ -89,8 +89,8 @@ func TestNominations_ItemOpensOnAwardThatTakesNominees(t *testing.T) {
 func TestConciseMinutes_UncountedMotionClaimsNoFigures(t *testing.T) {
 	t.Parallel()
 	for sign, want := range map[string]string{
-		"+": "Hội nghị biểu quyết về nội dung “Bầu Tổ kiểm phiếu”. Kết quả: thông qua.",
-		"-": "Hội nghị biểu quyết về nội dung “Bầu Tổ kiểm phiếu”. Kết quả: không thông qua.",
+		"+": "“Bầu Tổ kiểm phiếu”, Hội nghị thông qua.",
+		"-": "“Bầu Tổ kiểm phiếu”, Hội nghị không thông qua.",
 	} {
 		s := story.Open(t, append(story.Begun(5, 5), kit.ConciseStyle))
 		s.Press("f5", "Bầu Tổ kiểm phiếu", "ctrl+s").CountHands(sign)

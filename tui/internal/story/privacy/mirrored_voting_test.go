@@ -135,8 +135,8 @@ func TestSlide_NumbersCandidatesOfRunOff(t *testing.T) {
 
 func TestSlide_SaysThatMotionIsOpen(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("f5", "Thông qua kế hoạch", "ctrl+s")
-	s.WantRoomOnTop("motion", "Đang biểu quyết", "Thông qua kế hoạch")
-	s.Press("5", "enter", "enter", "enter").WantRoomOnTop("motion", "Đang biểu quyết", "Thông qua kế hoạch")
+	s.WantRoomOnTop("motion", "Nội dung đề nghị", "Thông qua kế hoạch")
+	s.Press("5", "ctrl+s").WantRoomOnTop("motion", "Đang biểu quyết", "Thông qua kế hoạch")
 }
 
 func TestSlide_SaysThatOfficerIsElected(t *testing.T) {

@@ -53,7 +53,7 @@ func TestConciseMinutes_OnlyProposedMotionHasClerksSentence(t *testing.T) {
 	for votes, want := range map[string]string{
 		"5 0 0": "Hội nghị nhất trí thông qua chương trình (05/05 đơn vị).",
 		"4 0 1": "Hội nghị biểu quyết thông qua chương trình (04/05 đơn vị tán thành, 01 không ý kiến).",
-		"+":     "Hội nghị biểu quyết thông qua chương trình.",
+		"+":     "Hội nghị thông qua chương trình.",
 		"1 4 0": "“Thông qua chương trình”. Kết quả: không thông qua",
 	} {
 		s := story.Open(t, bodies)
@@ -172,7 +172,6 @@ func TestHeads_EndConclusionsAndMissingSignerIsReported(t *testing.T) {
 	s := story.Open(t, conferenceDuring(meeting.NewHeads, "Công bố", meeting.HeadsAnnounced{Heads: heads},
 		meeting.DecisionMade{ID: "d", Text: "Mua máy in."}, meeting.Closed{Draft: true}))
 	s.WantMinutes("1. Mua máy in. Năm 2021, Lê Mẫu làm Trưởng Cụm.")
-	s.Press("f7", "thieu so, ngay", "enter").FirstField()
-	s.Fill(append(slices.Repeat([]string{story.Keep}, 9), "Bộ trưởng")...)
+	s.Press("f7", "thieu so, ngay", "enter").Press("Bộ trưởng", "ctrl+s")
 	s.WantMinutes("của Bộ trưởng cử")
 }

@@ -41,14 +41,15 @@ func TestDecisions_DeclaredResultCannotBeEdited(t *testing.T) {
 
 func TestHeads_AnnouncedForNextYear(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("6", "ctrl+o")
-	s.Fill("2021", "", "", "Vụ trưởng Vụ Hợp tác quốc tế", "", "", "Chánh Văn phòng Bộ", "05/QĐ-CTĐ1",
-		"ngày 15 tháng 12 năm 2020")
+	headsOffice := text.TermOffice.With(s.M().Info.Head)
+	s.Press("tab", "tab", "tab", "05/QĐ-CTĐ1", "tab", "ngày 15 tháng 12 năm 2020")
+	s.Answer(headsOffice, "Vụ trưởng Vụ Hợp tác quốc tế").Press("tab", "tab", "Chánh Văn phòng Bộ", "ctrl+s")
 	h := s.M().Heads
 	s.Assert(h.Head.Office == "Vụ trưởng Vụ Hợp tác quốc tế" && len(h.Deputies) == 1 && h.Number == "05/QĐ-CTĐ1",
 		"the heads are %+v", h)
 	s.Want("05/QĐ-CTĐ1")
 	s.Press("ctrl+o") // the form is prefilled, and the new announcement replaces the old
-	s.Fill(story.Keep, story.Keep, story.Keep, "Chánh Thanh tra Bộ")
+	s.Answer(headsOffice, "Chánh Thanh tra Bộ").Press("ctrl+s")
 	m := s.M()
 	s.Assert(m.Heads.Head.Office == "Chánh Thanh tra Bộ" && m.Heads.Number == "05/QĐ-CTĐ1",
 		"the heads are %+v", m.Heads)
@@ -150,7 +151,7 @@ func TestHeads_RemovingDeputyKeepsOthers(t *testing.T) {
 			Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Bạch Quốc An"}, Deputies: two},
 		}))
 	s.Press("6", "ctrl+o")
-	s.Fill(story.Keep, "", "Bạch Quốc An", "", "", "", "", "", "32/13/2020")
+	s.Fill(story.Keep, "", story.Keep, "", "32/13/2020")
 	s.Press("18/12/2020", "ctrl+s")
 	h := s.M().Heads
 	s.Assert(h.Date != "" && len(h.Deputies) == 1 && h.Deputies[0] == two[1], "the heads are %+v", h)

@@ -52,8 +52,7 @@ func TestRunOff_ShowsItsReasonAndOffersOnlyItsPaper(t *testing.T) {
 		s.Press("f4")
 	}
 	s.Press("enter").WantNot("đang ẩn")
-	s.Press("f4").WantStrip("Xuất phiếu")
-	s.Press("f4", "enter", "esc").WantStrip("Phát phiếu")
+	s.Press("f7")
 	s.Assert(strings.HasSuffix(s.Backend.ExportArgs[0], "lan-2"), "it exported %q", s.Backend.ExportArgs)
 }
 

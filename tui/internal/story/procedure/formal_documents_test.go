@@ -17,7 +17,7 @@ func TestCurrentHeads_MayBeMemberOrganisation(t *testing.T) {
 		Head: meeting.Person{Honorific: "ông", Name: "Lê Văn Mẫu", Office: "Vụ trưởng"},
 	}}))
 	member := meeting.Person{Name: s.M().Units[1].Name}
-	s.Press("2", "left", "ctrl+o").Fill(story.Keep, member.Name)
+	s.Press("2", "left", "ctrl+o").Fill(member.Name)
 	s.Assert(s.M().ClusterHeads.Head == member, "the head is %+v", s.M().ClusterHeads.Head)
 }
 
@@ -60,7 +60,7 @@ func TestShowOfHands_CorrectionAsksForHands(t *testing.T) {
 	s := story.Open(t, append(story.Nominated(5, 5, 3), motion))
 	s.Press("f4").CountHands("3 2 0")
 	s.Find("correct this")
-	s.Press("so lieu", "enter").WantText(text.HandsOnlyHint)
+	s.Press("so lieu", "enter").WantRow("Kết quả", "3 2 0")
 }
 
 func TestRuleForm_CorrectedMajorityLosesItsSource(t *testing.T) {

@@ -32,7 +32,7 @@ func TestAwardForm_ShowsSourceOfCandidates(t *testing.T) {
 	s := story.Open(t, story.Created(3))
 	s.Press("4", "ctrl+o")
 	s.WantText(text.FromLabel)
-	s.Press("Cúp Sen", "tab", "tab", "tab", "right", "ctrl+s")
+	s.Press("Cúp Sen").Answer(text.FromLabel, s.M().Titles[0].Name).Press("ctrl+s")
 	titles := s.M().Titles
 	added := titles[len(titles)-1]
 	s.Assert(added.Office == meeting.Award && added.From == titles[0].ID, "the award is %+v", added.NewTitle)

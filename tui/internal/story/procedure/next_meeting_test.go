@@ -96,10 +96,10 @@ func TestCurrentHeads_AreListedAndEditable(t *testing.T) {
 	s.Want("Trưởng Cụm năm 2020: ông Bạch Quốc An", "Phó Trưởng Cụm năm 2020: ông Phan Anh Tuấn",
 		"Phó Trưởng Cụm năm 2020: Lê Thị Bình")
 	s.Press("ctrl+o")
-	s.Fill(story.Keep, story.Keep, "Cục trưởng", "bà", "Trần Thị Hoa")
+	s.Fill(story.Keep, "Trần Thị Hoa", story.Keep, "Cục trưởng", "bà")
 	s.Want("ông Bạch Quốc An, Cục trưởng", "Phó Trưởng Cụm năm 2020: bà Trần Thị Hoa", "Lê Thị Bình")
 	s.Press("ctrl+o")
-	s.Fill(story.Keep, story.Keep, story.Keep, "", "", "") // the first deputy goes, the others stay
+	s.Fill(story.Keep, "", story.Keep, story.Keep, "", "") // the first deputy goes, the others stay
 	s.WantNot("Trần Thị Hoa")
 	s.Want("Phó Trưởng Cụm năm 2020: Lê Thị Bình")
 	s.Find("truong, pho nam nay")

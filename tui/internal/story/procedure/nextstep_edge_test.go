@@ -27,7 +27,7 @@ func TestNextStep_TreatsElectionAsVoteNotMotion(t *testing.T) {
 	bodies := story.Nominated(5, 5, 3)
 	c := bodies[0].(meeting.Created)
 	c.Items[3].Name = "Bầu Ban Chấp hành"
-	s := story.Open(t, bodies).SkipBallotPrinting()
+	s := story.Open(t, bodies)
 	s.Want("F4  Bỏ phiếu")
 }
 

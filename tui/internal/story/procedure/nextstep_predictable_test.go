@@ -14,7 +14,7 @@ import (
 func TestNextStep_OffersSameVoteAfterEsc(t *testing.T) {
 	for name, s := range map[string]*story.Story{
 		"nominations": story.Open(t, kit.OpenNominations(0)),
-		"ballot":      story.Open(t, story.Nominated(5, 5, 3)).SkipBallotPrinting(),
+		"ballot":      story.Open(t, story.Nominated(5, 5, 3)),
 		"motion":      story.Open(t, kit.AtItemOfType(meeting.Opening, "Biểu quyết về kinh phí")).Press("f4"),
 	} {
 		offered := s.App.Controls().NextStep()

@@ -201,7 +201,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 						kit.CheckNoMatch(t, forbidden, "issuing", s.Screen())
 						s.Press("ctrl+s")
 					} else {
-						s.Press("enter", "enter", "enter")
+						s.Press("enter", "5", "ctrl+s")
 					}
 					for card := 1; card <= 5; card++ {
 						markBallotPaper(s, titles[0], card)

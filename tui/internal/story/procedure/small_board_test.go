@@ -46,9 +46,9 @@ func TestNewMeeting_SaysThatTypingReplacesTitle(t *testing.T) {
 }
 
 func TestMotion_UncountedResultNamesNoMethod(t *testing.T) {
-	s := openBritish(t, "board").Press("f5", "That the fee be raised", "ctrl+s", "+", "enter", "f4", "enter")
+	s := openBritish(t, "board").Press("f5", "That the fee be raised", "ctrl+s", "+", "enter")
 	minutes := fmt.Sprint(paper.Minutes(s.M()).Body)
-	s.Assert(strings.Contains(minutes, "Carried without a count.") && !strings.Contains(minutes, "hands"),
+	s.Assert(strings.Contains(minutes, "Carried.") && !strings.Contains(minutes, "hands"),
 		"the minutes are %s", minutes)
 }
 

@@ -88,7 +88,7 @@ func TestWriteUp_AsksAboutMembersWhoAreNotListed(t *testing.T) {
 	s.WantText(text.WriteUpMembersTip)
 	s.Press("f8", "enter")
 	s.WantNot("coi 5 người")
-	s.Press("esc", "f5", "Mua loa", "tab", "right", "ctrl+s", "5 0 0", "enter")
+	s.Press("esc", "f5", "Mua loa", "f5", "5 0 0", "enter")
 	s.Declare()
 	s.Press("f8", "enter")
 	s.Want("coi 5 người có mặt là toàn bộ")

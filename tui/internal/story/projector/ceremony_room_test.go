@@ -111,7 +111,7 @@ func TestCeremony_DateOfDecisionNeedsNoYear(t *testing.T) {
 	for typed, want := range map[string]string{"18/12": "18 tháng 12 năm 2020", "5/6": "05 tháng 6 năm 2020"} {
 		s := story.Open(t, append(withCeremony(story.Begun(5, 5)), meeting.ItemBegun{Item: story.ItemID(2)}))
 		s.Press("f4", "Bạch Quốc An")
-		for range 6 {
+		for range 4 {
 			s.Press("tab")
 		}
 		s.Press(typed).Want(want)

@@ -27,37 +27,28 @@ func wantOnlyBallotsExported(s *story.Story, papers string) {
 	s.Assert(slices.Equal(s.Backend.ExportArgs, []string{papers, "docx", "pdf"}), "exported %q", s.Backend.ExportArgs)
 }
 
-func TestBallots_AreOfferedWhenListCloses(t *testing.T) {
+func TestBallots_AreExportedFromStartForm(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, beforeClosingList()).Press("f4", "esc", "f4")
-	s.WantText(text.DueBallots, "Cờ thi đua Ngành")
-	s.Press("f4", "enter")
+	s.Press("f4", "f7")
 	wantOnlyBallotsExported(s, "ballot/phieu-binh-xet-co-thi-dua-nganh")
 	s.Press("esc").WantText(text.DueVote, "Cờ thi đua Ngành")
 }
 
-func TestBallots_OfferIsPassedWithOneKey(t *testing.T) {
-	t.Parallel()
-	for _, key := range []string{"f4", "esc"} {
-		s := story.Open(t, story.Nominated(5, 5, 4)).Press("f4")
-		s.WantNoEvents(func() { s.Press(key).WantText(text.DueVote, "Cờ thi đua Ngành") })
-		s.Assert(len(s.Backend.Exported) == 0, "%s exported %q", key, s.Backend.ExportArgs)
-	}
-}
-
-func TestBallots_AreNotOfferedForShowOfHands(t *testing.T) {
+func TestBallots_AreNotExportedForShowOfHands(t *testing.T) {
 	t.Parallel()
 	bodies := story.WithSetup(story.Nominated(5, 5, 4), func(s *meeting.Setup) {
 		s.Titles[0].Rule.Method = meeting.ShowOfHands
 	})
-	story.Open(t, bodies).WantText(text.DueVote, "Cờ thi đua Ngành")
+	s := story.Open(t, bodies).Press("f4", "f7")
+	s.WantMessage(text.BallotsNeedSecret[lang.Vietnamese])
+	s.Assert(len(s.Backend.Exported) == 0, "F7 exported %q", s.Backend.ExportArgs)
 }
 
 func TestBallots_ListOfWinnersIsClosedBeforePrinting(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Counting(5, 5, 4, slices.Repeat([]string{"aadd"}, 5)...)).Press("5", "f4", "enter")
-	s.WantText(text.DueBallots, "Cờ thi đua Chính phủ")
-	s.Press("f4", "enter")
+	s.Press("f4", "f7")
 	wantOnlyBallotsExported(s, "ballot/phieu-binh-xet-co-thi-dua-chinh-phu")
 	s.Assert(s.Backend.Exported[0].Title(story.GovernmentAward).Closed, "the ballot paper was printed as a draft")
 	s.Press("esc").WantText(text.DueVote, "Cờ thi đua Chính phủ")
@@ -146,8 +137,9 @@ func TestCeremony_PreparedHeadsCanBeCorrectedFirst(t *testing.T) {
 	heads := &meeting.Heads{Year: 2021, Head: meeting.Person{Name: "Bạch Quốc An"}, Number: "25/QĐ-BTP"}
 	s := story.Open(t, append(withCeremony(story.Begun(5, 5)),
 		meeting.CeremonyPrepared{Ceremony: meeting.Ceremony{Heads: heads}}, meeting.ItemBegun{Item: story.ItemID(2)}))
-	s.Press("f4", "down", "enter", "shift+tab", "shift+tab").Want("Bạch Quốc An")
-	s.Fill("2022")
+	s.Press("f4", "down", "enter").Want("Bạch Quốc An")
+	s.FirstField()
+	s.Press("shift+tab", "ctrl+u", "2022", "ctrl+s")
 	s.Assert(s.M().Heads.Year == 2022 && s.M().Heads.Number == heads.Number, "the heads are %+v", s.M().Heads)
 }
 

@@ -296,7 +296,7 @@ func TestStrip_HoldsRunOff(t *testing.T) {
 	s := story.OpenMirrored(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa"))
 	s.Press("5", "enter", "f4", "enter", "f4", "f4").WantRoomOnTop("tie")
 	s.Press("f4").WantStrip("[" + text.Capitalise(text.RunOffOpen[lang.Vietnamese]))
-	s.Press("enter", "f4").SkipBallotPrinting().Press("f4", "f4").WantStrip("phiếu 1/5")
+	s.Press("enter", "f4").Press("f4", "f4").WantStrip("phiếu 1/5")
 	s.EnterPapers("1", "1", "2", "1", "2")
 	s.Press("f4", "enter").WantRoomOnTop("winners", winner2, winner1)
 }

@@ -53,9 +53,9 @@ func TestSlide_ListsTellersAndThenRules(t *testing.T) {
 	bodies = during(bodies, meeting.Tellers, "Bầu Tổ kiểm phiếu")
 	const motion = "Bầu Tổ kiểm phiếu gồm bà Đỗ Thử (Tổ trưởng); Lý Ví, Kế toán"
 	s := story.OpenMirrored(t, bodies).Press("f5", "ctrl+u", motion, "ctrl+s")
-	s.WantRoom("motion", "Đang biểu quyết: Bầu Tổ kiểm phiếu", "1 Bà Đỗ Thử (Tổ trưởng)", "2 Lý Ví Kế toán")
+	s.WantRoom("motion", "Nội dung đề nghị: Bầu Tổ kiểm phiếu", "1 Bà Đỗ Thử (Tổ trưởng)", "2 Lý Ví Kế toán")
 	s.CountHands("+")
-	s.WantRoom("rules", "Bầu Tổ kiểm phiếu: Đã thông qua", "• Điều kiện: đạt trên 1/2 tổng số đơn vị thành viên")
+	s.WantRoom("rules", "Bầu Tổ kiểm phiếu: Thông qua", "• Điều kiện: đạt trên 1/2 tổng số đơn vị thành viên")
 
 	const other = "Bầu Tổ kiểm phiếu gồm ông Ngô Giả"
 	story.OpenMirrored(t, bodies).Press("f5", "ctrl+u", other, "ctrl+s").WantRoom("motion", other)

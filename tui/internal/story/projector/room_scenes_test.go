@@ -72,13 +72,12 @@ func TestRoomView_ShowsListBeingNominatedFor(t *testing.T) {
 	})
 	first, second := "Danh sách đã chốt: Cờ thi đua Ngành", "Danh sách đề cử: Cờ thi đua Chính phủ"
 	for _, opener := range [][]string{{"f4"}, {"+"}, {"x"}} {
-		s := story.OpenMirrored(t, bodies).Press("4", "f4", "f4", "f4")
+		s := story.OpenMirrored(t, bodies).Press("4", "f4", "f4")
 		s.Assert(s.M().Titles[0].Closed, "the first list is still open")
-		s.Press("f4", "f4")                // no ballot papers are printed
 		s.WantRoomOnTop("nominees", first) // the chair may still be reading it
 		s.WantNoEvents(func() { s.Press(opener...).WantRoomOnTop("nominees", second) })
 		s.Press("esc", "1").SelectItem(4).Press("enter").WantRoomOnTop("item")
 	}
 	// Without a projector, the header does not report that list as her choice.
-	story.Open(t, bodies).Press("4", "f4", "f4", "f4", "+", "esc").WantNot("F9")
+	story.Open(t, bodies).Press("4", "f4", "f4", "+", "esc").WantNot("F9")
 }

@@ -26,7 +26,7 @@ func TestSlide_OpenMotionReplacesResultOfAmendment(t *testing.T) {
 	s.Press("f5", "That we buy a kettle", "f4", "esc")
 	s.Find("propose an amendment")
 	s.Press("end", " in May", "f4", "3 0 2", "f4", "enter").WantRoom("decided", "Carried")
-	s.Press("f4").WantRoom("motion", "Now voting on", "That we buy a kettle in May")
+	s.Press("f4").WantRoom("motion", "Motion", "That we buy a kettle in May")
 }
 
 func TestSlide_TellersTotalsWaitForDeclaration(t *testing.T) {

@@ -14,19 +14,17 @@ import (
 func TestMotionForm_ResultOnlyStartsAtEmptyMotion(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "f5")
-	s.Want("Record a result without figures")
-	s.WantNot("Put a motion to the vote")
-	s.Press("To buy a shed", "f4")
+	s.Press("To buy a shed", "f5", "=", "enter")
 	r := s.M().Rounds
 	s.Assert(len(r) == 1 && r[0].Subject == "To buy a shed" && r[0].Stated != nil, "the votes are %+v", r)
 }
 
 func TestForm_ReportsTypingOnChoice(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "a lean-to")
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "=", "tab", "a lean-to")
 	s.Want(text.FormChoiceTyped[lang.English])
-	s.Press("f4")
-	s.Assert(s.M().Rounds[0].Stated.Word == meeting.WordAgreed, "the hyphen changed the choice")
+	s.Press("ctrl+s")
+	s.Assert(s.M().Rounds[0].Stated.Assent == "", "the hyphen changed the choice")
 }
 
 func TestNextStep_EnglishDiscussionTakesText(t *testing.T) {
@@ -59,7 +57,7 @@ func TestHands_RefusedFigureBlocksUntilCorrected(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f4")
 	s.WantNoEvents(func() { s.Press("44", "ctrl+s", "1", "ctrl+s", "0") })
-	s.WantRow("In favour", "44")
+	s.WantRow("Result", "44")
 	s.Want("Backspace")
 	s.Press("backspace", " 1 0", "enter")
 	got := s.M().Rounds[0].Totals.Names[0]
@@ -122,7 +120,7 @@ func TestUndo_OffersNoteThatWasJustSaved(t *testing.T) {
 
 func TestAgenda_PreviewShowsResolutions(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "f4", "1")
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "=", "enter", "1")
 	s.Want("For the minutes", "buy a shed")
 }
 

@@ -66,7 +66,7 @@ func TestEditor_MotionIsDiscussedBeforeItIsCounted(t *testing.T) {
 	s.Press("f4", "4", " 1", "f4", "enter")
 	s.Press("Sau đó", "esc")
 	kit.WantEntries(s, kit.ReportItem, "[motion]", "Có 2 ý kiến", "[vote]", "Sau đó")
-	s.WantMinutes("Nội dung đưa ra thảo luận: Thông qua báo cáo Có 2 ý kiến")
+	s.WantMinutes("Nội dung đưa ra Hội nghị: “Thông qua báo cáo”. Có 2 ý kiến")
 	s.Assert(s.M().Rounds[0].State != meeting.Open, "the vote is still open")
 }
 

@@ -40,7 +40,7 @@ func TestNextMeeting_ConfirmsOnlyTickedPeople(t *testing.T) {
 
 func TestNextMeeting_FollowsWritingUnderOfferedHeadings(t *testing.T) {
 	s := kit.HoldNextPage(t).Press("f4", "ctrl+a", "enter", "ctrl+r", "down", "down", "down", "Rents stay.", "f5")
-	s.Press("That they stay", "f5", "ctrl+s")
+	s.Press("That they stay", "f5", "=", "enter")
 	s.Assert(kit.LastMeeting(s).RunningItem().Name == "Rents", "the motion is under another item")
 	s.Assert(strings.Contains(s.NextStepLine(), "Spring tidy"), "F4 goes back to a heading that was passed")
 }
@@ -86,7 +86,8 @@ func TestNextMeeting_AfterPageAsksOnlyIfProjectorIsInUse(t *testing.T) {
 
 func TestApproval_OffersCorrection(t *testing.T) {
 	s := kit.HoldNextPage(t).Press("f4", "ctrl+a", "enter", "f4")
-	s.Want("approved as a correct record", "with a correction, press F2")
+	s.Want("approved as a correct record")
+	s.WantWrapped("with a correction, press F2")
 	s.WantForSelection("Approve with a correction")
 	s.Press("f6", "the rent is £35.", "ctrl+s")
 	m := kit.LastMeeting(s)

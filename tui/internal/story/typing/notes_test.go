@@ -53,7 +53,7 @@ func TestTyping_DuringSpeechLeavesNamesWithinReach(t *testing.T) {
 
 func TestTyping_AfterMotionGoesIntoMinutes(t *testing.T) {
 	t.Parallel()
-	for _, keys := range []string{"f5 Mua f5 f4", "f5 Mua f4 esc", "f5 Mua f4 5 enter enter enter enter enter"} {
+	for _, keys := range []string{"f5 Mua f5 = enter", "f5 Mua f4 esc", "f5 Mua f4 5 f4 enter"} {
 		s := story.OpenMirrored(t, append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(3)}))
 		s.Press(strings.Fields(keys)...)
 		typeUnseen(s)

@@ -34,7 +34,7 @@ func TestPrivateNote_StaysPrivateThroughEdits(t *testing.T) {
 	for name, keys := range map[string][]string{
 		"cut and pasted": {"shift+down", "ctrl+x", "end", "ctrl+v"},
 		"part copied":    {"end", "ctrl+left", "shift+end", "ctrl+c", "down", "end", "ctrl+v"},
-		"pasted in form": {"shift+end", "ctrl+c", "f5", "That we pay ", "ctrl+v", "ctrl+s", "esc"},
+		"pasted in form": {"shift+end", "ctrl+c", "f5", "That we pay ", "ctrl+v", "ctrl+s", "esc", "esc"},
 		"typed in front": {"Ok.", "up", "down", "home", "right", "right", "right", "enter"},
 		"mark deleted":   {"delete", "delete"},
 		"mark overtyped": {"shift+right", "shift+right", "x"},

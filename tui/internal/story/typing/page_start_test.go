@@ -80,7 +80,7 @@ func TestTakeMinutesNow_AllowsElection(t *testing.T) {
 	wantItems(s, "Officers: Dev offered.")
 	s.Assert(len(pageMeeting(s).Titles) == 1, "there is no election")
 
-	s.Press("f4", "Dev Shah", "enter", "f4", "f4", "f4").Want("Dev Shah was elected unopposed", "Close the meeting")
+	s.Press("f4", "Dev Shah", "enter", "f4", "f4", "enter").Want("Dev Shah was elected unopposed", "Close the meeting")
 }
 
 func TestTakeMinutesNow_MastheadCanChange(t *testing.T) {

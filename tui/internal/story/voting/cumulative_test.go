@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
 )
 
 // Seven candidates stand for five seats. One ballot paper gives more votes than it has,
@@ -108,9 +109,8 @@ func TestWeightedBallot_CarriesSpecialMajority(t *testing.T) {
 	t.Parallel()
 	s := kit.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
 	registerShareholders(s)
-	s.Press("1", "enter", "enter", "f5", "Bổ sung ngành nghề kinh doanh", "tab", "left", "left", "left")
-	s.Press("tab", "right") // 65% follows the ordinary majority
-	s.Press("ctrl+s", "enter", "ctrl+s")
+	s.Press("1", "enter", "enter", "f5", "Bổ sung ngành nghề kinh doanh", "tab", "bo phieu kin")
+	s.Answer(text.MajorityLabel, "65%").Press("ctrl+s", "ctrl+s")
 	for _, card := range strings.Fields("1 24 25 3") {
 		s.Press(card, "enter", "1", "enter")
 	}

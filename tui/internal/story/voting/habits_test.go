@@ -36,7 +36,7 @@ func TestHands_DigitsLeaveSavedCountAlone(t *testing.T) {
 
 func atPoll(t *testing.T) *story.Story {
 	t.Helper()
-	return story.Open(t, kit.MeetingOfFlatOwners(meeting.RoundDown)).Press("f5", "Tăng phí dịch vụ", "ctrl+s")
+	return story.Open(t, kit.MeetingOfFlatOwners(meeting.RoundDown)).Press("f5", "Tăng phí dịch vụ").StartPlannedVote()
 }
 
 func TestPoll_EnterAndTabMoveBetweenFigures(t *testing.T) {

@@ -38,9 +38,10 @@ func TestMistakes_PageKeepsItsTextAndTheBookFollows(t *testing.T) {
 	t.Parallel()
 	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill, Cleo Marsh", "# Roof",
 		"It leaks.")
-	s.Choose(text.StateResult).Press("That the roof be mended", "ctrl+s", "Action: Boris to ring the builder.", "enter")
+	s.Choose(text.MotionOpen).Press("That the roof be mended", "f5", "=", "enter")
+	s.Press("Action: Boris to ring the builder.", "enter")
 	s.Press("ctrl+f", "be mended", "esc").Choose(text.CorrectThis)
-	s.Press("enter", "left", "left", "left", "f4", "enter", "Misheard", "enter")
+	s.Press("enter", "-", "f4", "enter", "Misheard", "enter")
 	m := kit.LastMeeting(s)
 	s.Assert(!m.Rounds[0].Carried() && len(m.Directives) == 1 && len(m.Units) == 3, "the vote is %+v", m.Rounds[0])
 	s.Resize(160, 45)

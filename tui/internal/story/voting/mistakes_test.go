@@ -42,12 +42,12 @@ func mistakesIn(right entries) []mistake {
 			"hands", func(e *entries) { e.inFavour = 1 }, "5|desks|enter", "the figures",
 			fmt.Sprintf("%d %d 0|enter", right.inFavour, 6-right.inFavour), true,
 		},
-		{"outcome", func(e *entries) { e.outcome = meeting.WordLost }, "5|chairs|enter", "the outcome", "right|right|right|f4", true},
+		{"outcome", func(e *entries) { e.outcome = meeting.WordLost }, "5|chairs|enter", "the outcome", "=|f4", true},
 		{"extra vote", func(e *entries) { e.extraMotion = true }, "5|lamps|enter", "strike", "", true},
 		{"seats", func(e *entries) { e.seats = 3 }, firstBallot, "seats", "2|f4", true},
 		{
 			"pass mark", func(e *entries) { e.passMark = tally.Fraction{Num: 3, Den: 7} }, firstBallot,
-			"pass mark", "1/2|f4", true,
+			"pass mark", ">1/2|f4", true,
 		},
 		{"nominee", func(e *entries) { e.lastNominee = 5 }, "4|end", "someone else", "thanh tra|enter", false},
 		{

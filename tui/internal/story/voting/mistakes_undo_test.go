@@ -95,8 +95,8 @@ func TestMistakes_GeneratedSentenceLeadsToItsForm(t *testing.T) {
 func TestMistakes_HistoryAddsForgottenVote(t *testing.T) {
 	t.Parallel()
 	s := closedConference(t)
-	s.Press("f3", "Buy chairs", "enter", "add something", "enter").Choose(text.StateResult)
-	s.Press("Buy lamps", "ctrl+s", "f4", "enter", "Forgotten", "enter")
+	s.Press("f3", "Buy chairs", "enter", "add something", "enter").Choose(text.MotionOpen)
+	s.Press("Buy lamps", "f5", "=", "enter", "f4", "enter", "Forgotten", "enter")
 	s.Assert(s.M().Rounds[1].Subject == "Buy lamps", "the second vote is %q", s.M().Rounds[1].Subject)
 	s.WantMinutes("was added to the record. Reason: Forgotten.")
 }
@@ -214,8 +214,8 @@ func TestMistakes_WriteUpTakesAnotherDateAndAForgottenVote(t *testing.T) {
 	s.Press("7").Choose(text.CorrectThis).Press("the date", "enter")
 	kit.FocusField(s, "Date")
 	s.Press("ctrl+u", "17 Dec 2020", "f4", "enter").WantMinutes("17 December 2020")
-	s.Choose(text.CorrectThis).Press("forgot", "enter", "3", "enter").Choose(text.StateResult)
-	s.Press("Buy lamps", "ctrl+s", "f4", "enter", "Forgotten", "enter").WantMinutes("Reason: Forgotten.")
+	s.Choose(text.CorrectThis).Press("forgot", "enter", "3", "enter").Choose(text.MotionOpen)
+	s.Press("Buy lamps", "f5", "=", "enter", "f4", "enter", "Forgotten", "enter").WantMinutes("Reason: Forgotten.")
 }
 
 func TestMistakes_ReasonOfEarlierChangeIsOffered(t *testing.T) {

@@ -60,10 +60,10 @@ func TestNextStep_HoldsElectionUnderItsItem(t *testing.T) {
 func TestNextStep_DeclaresUnopposedCandidate(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(committeeElection(1), meeting.ItemBegun{Item: story.ItemID(3)}))
 	s.Want("F4  Declare elected unopposed: Chair")
-	s.Press("f4")
+	s.Press("f4", "enter")
 	s.Assert(len(s.M().Winners(s.M().Titles[0])) == 1, "nobody is elected")
 
-	s = story.Open(t, story.Nominated(5, 5, 1)).SkipBallotPrinting()
+	s = story.Open(t, story.Nominated(5, 5, 1))
 	s.Want("F4  Bỏ phiếu Cờ thi đua Ngành")
 }
 
@@ -174,11 +174,11 @@ func TestNextStep_LeadsThroughWholeMeeting(t *testing.T) {
 				case strings.Contains(step, "Nominate for"), strings.Contains(step, "Close the meeting"),
 					strings.Contains(step, "Declare the result"):
 					s.Press("enter")
-				case strings.Contains(step, "Declare elected") && strings.Contains(s.Screen(), "╭─"):
-					s.Press("enter") // the candidate already holds an office
+				case strings.Contains(step, "Declare elected"):
+					s.Press("enter")
 				case strings.Contains(s.Screen(), "╭─ Declare the result"):
 					s.Press("enter")
-				case strings.Contains(s.Screen(), "Against"), strings.Contains(s.Screen(), "* 2"):
+				case strings.Contains(step, "Enter the votes"):
 					s.Press("5 0 0", "enter", "enter", "enter")
 				case strings.Contains(step, "Put ") && strings.Contains(s.Screen(), "╭─"):
 					s.Press("f4") // it skips an empty form
@@ -214,5 +214,5 @@ func TestNextStep_RepeatsSkippedNominations(t *testing.T) {
 	s.Press("f4", "f4").WantText(text.DueNominate, "Bằng khen")
 	s.Press("+", "thanh tra", "enter", "enter")
 	s.Assert(len(s.M().Titles[1].Nominees) == 1, "+ has added to another list")
-	s.Press("esc", "f4").SkipBallotPrinting().WantText(text.DueNominate, "Cờ thi đua Ngành")
+	s.Press("esc", "f4").WantText(text.DueNominate, "Cờ thi đua Ngành")
 }

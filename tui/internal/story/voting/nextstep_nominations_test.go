@@ -45,7 +45,7 @@ func TestNextStep_TakesNominationsUnderTheirItemInEveryMeetingType(t *testing.T)
 				item := s.M().RunningItem().ID
 				for _, election := range s.M().Titles {
 					kit.WantStep(s, lang.English, text.DueNominate, election.Name)
-					s.Press("f4", "enter", "enter", "f4", "f4").SkipBallotPrinting()
+					s.Press("f4", "enter", "enter", "f4")
 					closedIn := s.M().Title(election.ID).ClosedIn
 					s.Assert(closedIn == item, "nominations for %s closed under %q", election.Name, closedIn)
 				}
@@ -76,15 +76,15 @@ func TestNextStep_TakesNominationsAgainAfterVotersReopenThem(t *testing.T) {
 		s.IssuePapers("5")
 		s.EnterPapers("3", "3", "3", "1", "2")
 		s.Press("f4", "enter").Want("F4  Nominate another: Chair")
-		s.Press("f4", "enter", "enter", "f4").Want("F4  Close nominations for Chair: 3 candidates")
-		s.Press("f4").SkipBallotPrinting().Want("F4  Vote again: Chair")
+		s.Press("f4", "enter", "enter", "esc").Want("F4  Close nominations for Chair: 3 candidates")
+		s.Press("f4").Want("F4  Vote again: Chair")
 	}
 }
 
 func TestNextStep_AsksForNamesAfterListIsReopened(t *testing.T) {
 	bodies := committeeElection(0)
 	s := story.OpenIn(t, lang.English, append(bodies[:len(bodies)-1], meeting.ItemBegun{Item: story.ItemID(3)}))
-	s.Press("f4", "enter", "enter", "f4", "f4", "space").Want("F4  Nominate another: Chair")
+	s.Press("f4", "enter", "enter", "f4", "space").Want("F4  Nominate another: Chair")
 }
 
 // withoutMemberList returns a meeting without members that has reached the election of
@@ -97,9 +97,9 @@ func withoutMemberList() []meeting.Body {
 func TestNextStep_LeavesNominationsWithoutMemberList(t *testing.T) {
 	counted := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 9, Present: 9}}
 	s := story.OpenIn(t, lang.English, append(withoutMemberList(), counted))
-	s.Press("f4", "Amy Ash", "f4", "Cai Cedar", "f4", "f4")
+	s.Press("f4", "Amy Ash", "f4", "Cai Cedar", "f4", "esc")
 	s.Want("F4  Close nominations for Chair: 2 candidates")
-	s.Press("f4").SkipBallotPrinting().Want("F4  Open the vote on Chair")
+	s.Press("f4").Want("F4  Open the vote on Chair")
 }
 
 func TestNextStep_AsksForTotalThatVoteNeeds(t *testing.T) {
@@ -109,7 +109,7 @@ func TestNextStep_AsksForTotalThatVoteNeeds(t *testing.T) {
 		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x2", Name: "Cai Cedar"}},
 		meeting.NominationsClosed{Title: story.MinistryAward},
 	}))
-	kit.WantStep(s.SkipBallotPrinting(), lang.English, text.DueHeadCount)
+	kit.WantStep(s, lang.English, text.DueHeadCount)
 }
 
 func TestNextStep_AsksForTellersThatVoteNeeds(t *testing.T) {
@@ -121,19 +121,18 @@ func TestNextStep_AsksForTellersThatVoteNeeds(t *testing.T) {
 
 // A consensus cannot choose two of three names, so the vote is refused until one has
 // withdrawn.
-func TestNextStep_MovesPastRefusedStepUntilNextEvent(t *testing.T) {
+func TestNextStep_OffersAnotherMethodIfRuleCannotDecide(t *testing.T) {
 	s := story.Open(t, story.WithSetup(story.Nominated(5, 5, 3), func(s *meeting.Setup) {
 		s.Titles[0].Rule.Method = meeting.Consensus
 	}))
-	s.WantRefused("f4", meeting.ErrConsensusMany, 3, 2)
-	s.Want("F4  Bắt đầu mục")
-	s.Press("4", "space", "delete", "space")
-	kit.WantStep(s, lang.Vietnamese, text.DueVote, "Cờ thi đua Ngành")
+	s.Press("f4").WantRefused("f4", meeting.ErrConsensusMany, 3, 2)
+	s.Press("left", "f4")
+	s.Assert(s.M().Rounds[0].Method == meeting.RollCallVote, "the vote is %+v", s.M().Rounds[0])
 }
 
 func TestNextStep_OffersElectionThatAgendaLacks(t *testing.T) {
 	bodies := story.WithSetup(committeeElection(2), func(s *meeting.Setup) { s.Items = s.Items[:1] })
-	story.OpenIn(t, lang.English, bodies).SkipBallotPrinting().Want("F4  Open the vote on Chair")
+	story.OpenIn(t, lang.English, bodies).Want("F4  Open the vote on Chair")
 }
 
 func TestNextStep_NamesEachWinnerThatItRevealsThenSettlesSeats(t *testing.T) {

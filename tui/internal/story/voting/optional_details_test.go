@@ -80,10 +80,8 @@ func TestHands_PresentButNotVoting(t *testing.T) {
 		"4 for, none against, 1 present but not voting.": story.Committee(5),
 	} {
 		s := story.Open(t, bodies).Press("f5", "That we buy a kettle", "ctrl+s")
-		s.WantNoEvents(func() { s.Press("4 0 0", "enter") })
-		s.WantText(text.NotVotingAsk, 1)
+		s.Press("4 0 0", "f4").WantWrapped("Cộng lại là 4 trong số 5 có mặt.")
 		s.Press("enter")
-		s.Declare()
 		s.WantMinutes(want)
 		kit.WantNotInMinutes(s, "abstaining", "unanimously")
 	}
@@ -95,7 +93,7 @@ func TestStated_SaysMethodIfGiven(t *testing.T) {
 		"“Quỹ mới”, Hội nghị giơ tay biểu quyết thông qua.": story.Begun(5, 5),
 		"RESOLVED: Quỹ mới. Carried by a show of hands.":    story.Committee(5),
 	} {
-		s := story.Open(t, bodies).Press("f5", "Quỹ mới", "f5", "right", "tab", "tab", "tab", "right", "ctrl+s")
+		s := story.Open(t, bodies).Press("f5", "Quỹ mới", "f5", "+", "tab", "tab", "right", "ctrl+s")
 		s.WantMinutes(want)
 	}
 }

@@ -54,7 +54,7 @@ func TestStated_MotionLostUnanimously(t *testing.T) {
 		"“A new kettle”, Hội nghị nhất trí không thông qua.": story.Begun(5, 5),
 	} {
 		liveAndWrittenUp(t, bodies, func(s *story.Story) {
-			s.Find(text.StateResult[lang.Vietnamese])
+			s.Find(text.MotionOpen[lang.Vietnamese])
 			s.Press("A new kettle")
 			kit.Choose(s, text.StatedWord[lang.Vietnamese], "không thông qua")
 			kit.Choose(s, text.StatedAssent[lang.Vietnamese], "nhất trí")
@@ -68,7 +68,7 @@ func TestStated_MotionLostUnanimously(t *testing.T) {
 func TestStated_MotionCarriedAsAmended(t *testing.T) {
 	t.Parallel()
 	liveAndWrittenUp(t, story.Committee(5), func(s *story.Story) {
-		s.Find(text.StateResult[lang.Vietnamese])
+		s.Find(text.MotionOpen[lang.Vietnamese])
 		s.Press("That we buy a kettle")
 		kit.Choose(s, text.StatedWord[lang.Vietnamese], "thông qua")
 		kit.Choose(s, text.AmendedLabel[lang.Vietnamese], "có sửa đổi")
@@ -85,7 +85,7 @@ func TestMotion_CountedAsAmended(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua máy tính", "ctrl+s")
 	s.CountHands("5")
 	s.Find(text.AmendedAdd[lang.Vietnamese])
-	s.WantMinutes("Nội dung này được thông qua sau khi sửa đổi.")
+	s.Press("right", "enter").WantMinutes("Nội dung này được thông qua sau khi sửa đổi.")
 }
 
 // rankedElection returns an English meeting whose ranked election has three
@@ -137,8 +137,7 @@ func TestShareholderMinutes_FollowArticle150(t *testing.T) {
 	s.WantMinutes("Mã số doanh nghiệp: ……")
 	s.Find("tru so")
 	s.Fill("1 Phố Trăng", "0000000010")
-	s.Press("1", "enter", "enter", "f5", "Bổ sung ngành nghề", "tab", "left", "left", "left")
-	s.Press("ctrl+s", "enter", "ctrl+s")
+	s.Press("1", "enter", "enter", "f5", "Bổ sung ngành nghề", "tab", "bo phieu kin", "ctrl+s", "ctrl+s")
 	for _, card := range strings.Fields("1 24 25 3") {
 		s.Press(card, "enter", "1", "enter")
 	}

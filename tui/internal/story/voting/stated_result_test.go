@@ -14,9 +14,9 @@ import (
 
 func TestStated_IsOfferedForOpenMotion(t *testing.T) {
 	t.Parallel()
-	for _, keys := range [][]string{{"="}, {"f5"}, {"esc", "="}} {
+	for _, keys := range [][]string{{"="}, {"f4", "="}, {"esc", "="}} {
 		s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua máy tính")
-		s.WantForSelection(text.Capitalise(text.StateResult[0]))
+
 		s.Press("ctrl+s").Press(keys...).Press("ctrl+s")
 		s.WantMinutes("Hội nghị thống nhất: Mua máy tính.")
 		s.Assert(s.M().Rounds[0].Method == "", "%v records a method", keys)
@@ -25,7 +25,7 @@ func TestStated_IsOfferedForOpenMotion(t *testing.T) {
 
 func TestStated_WriteUpProposesNoMethod(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AsWriteUp(story.Begun(5, 5))).Press("f5", "Mua máy tính", "ctrl+s")
+	s := story.Open(t, kit.AsWriteUp(story.Begun(5, 5))).Press("f5", "Mua máy tính", "f5", "right", "enter")
 	s.WantMinutes("Hội nghị thống nhất: Mua máy tính.")
 }
 
@@ -44,9 +44,9 @@ func TestStated_NextStepOfWriteUpAsksHowAwardWasDecided(t *testing.T) {
 	for _, byVote := range []bool{false, true} {
 		s := story.Open(t, kit.AsWriteUp(story.Nominated(5, 5, 2)))
 		s.Press("f4")
-		s.Want("Ghi tên được chọn")
+		s.Want("ghi tên được chọn")
 		if byVote {
-			s.Press("down")
+			s.Press("right")
 		}
 		s.Press("enter", "enter")
 		if !byVote {
@@ -70,8 +70,8 @@ func TestStated_NextStepOfWriteUpAsksHowItemWasDecided(t *testing.T) {
 	s := story.Open(t, append(kit.AsWriteUp(story.Begun(5, 5)),
 		meeting.ItemInserted{NewItem: item}, meeting.ItemBegun{Item: item.ID}))
 	s.Press("f4")
-	s.WantText(text.StatedMethod)
-	s.Press("ctrl+s")
+	s.WantText(text.StatedWord)
+	s.Press("=", "enter")
 	s.Assert(len(s.M().Rounds) == 1 && s.M().Rounds[0].Stated != nil, "the votes are %+v", s.M().Rounds)
 }
 

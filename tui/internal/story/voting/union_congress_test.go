@@ -130,7 +130,7 @@ func TestNextStep_KeepsElectionNameUnchanged(t *testing.T) {
 		s := story.OpenIn(t, l, append(bodies,
 			meeting.Nominated{Title: first, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
 			meeting.NominationsClosed{Title: first}))
-		s.SkipBallotPrinting().Want(text.DueNominate.In(l, "Đại biểu dự"))
+		s.Want(text.DueNominate.In(l, "Đại biểu dự"))
 	})
 }
 

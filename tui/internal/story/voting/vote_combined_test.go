@@ -13,6 +13,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
 )
 
 // declareOpenVotes presses F4, and confirms any dialog, until no vote is open.
@@ -36,7 +37,7 @@ func TestCombinedPaper_CouncilDecidesThreeAwards(t *testing.T) {
 	s.Want("Bỏ phiếu chung cho 3 nội dung")
 	s.Press("f4")
 	s.Want("9 đơn vị thành viên, 8 có mặt.")
-	s.Press("1", "f4")
+	s.Answer(text.WrittenLabel, "1").Press("f4")
 	s.Assert(!strings.Contains(s.Screen(), "Đạt trên"), "the combined paper has a rule of its own")
 	s.Press("f4", "enter")
 	s.EnterPapers("123456", "123456", "123456", "123456", "12345", "1235")
@@ -78,7 +79,7 @@ func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
 	}
 	s := story.OpenIn(t, lang.English, kit.WithCandidates(story.Committee(5),
 		[]meeting.NewTitle{office("a", "Chair", 1), office("b", "Treasurer", 1), office("c", "Committee", 2)}, 2, 2, 3))
-	s.SkipBallotPrinting().Want("Open the vote on Chair")
+	s.Want("Open the vote on Chair")
 	s.Press("4")
 	s.Find("one ballot paper")
 	s.Press("enter")

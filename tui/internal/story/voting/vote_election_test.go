@@ -50,12 +50,12 @@ func openElection(t *testing.T, l lang.Lang, nobody meeting.Nobody, seats int, c
 			bodies = append(bodies, meeting.NominationsClosed{Title: office})
 		}
 	}
-	return story.OpenIn(t, l, bodies).SkipBallotPrinting()
+	return story.OpenIn(t, l, bodies)
 }
 
 // countNextBallot opens the next ballot with F4 and enters papers.
 func countNextBallot(s *story.Story, papers ...string) {
-	s.SkipBallotPrinting().Press("f4", "ctrl+s").SkipBallotPrinting().Press("f4", "ctrl+s")
+	s.Press("f4", "ctrl+s").Press("f4", "ctrl+s")
 	s.EnterPapers(papers...)
 }
 
@@ -123,7 +123,7 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 
 func TestDecline_OnlyCandidateReopensNominations(t *testing.T) {
 	s := openElection(t, lang.English, "", 1, 1)
-	s.Press("f4", "4", "-", "ctrl+s", "f4", "Ben", "enter", "ctrl+s", "esc", "f4", "f4")
+	s.Press("f4", "enter", "4", "-", "ctrl+s", "f4", "Ben", "enter", "ctrl+s", "esc", "f4", "f4", "enter")
 	wantMinutesIn(s, lang.English, "Ben Cole was also nominated. Election of Committee, round 2",
 		"Standing: Ben Cole. Ben Cole was elected unopposed.")
 }

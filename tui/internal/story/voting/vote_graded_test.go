@@ -192,10 +192,9 @@ func TestGraded_EditsRule(t *testing.T) {
 	s := story.Open(t, toRate(3, "Xếp loại", "An", "Bình"))
 	choosePreset(s, "xep loai")
 	s.Find("các mức")
-	s.Fill(story.Keep, "A", story.Keep, "2")
+	s.Press("tab", "A", "tab", "tab", "2", "ctrl+s")
 	s.Want("Hãy ghi từ 2 đến 9 mức")
-	s.FirstField()
-	s.Fill(story.Keep, "A, B, C", story.Keep, "2", "1", ">=50%: nhắc nhở")
+	s.Press("up", "up", "ctrl+u", "A, B, C", "tab", "tab", "tab", "1", "tab", ">=50%: nhắc nhở", "ctrl+s")
 	rule := s.M().Titles[0].Rule
 	const want = `{"levels":["A","B","C"],"alerts":[{"text":"nhắc nhở","threshold":"50/100","strict":false}]}`
 	s.Assert(rule.Options == want && rule.Quota == 2 && rule.Marks == 1, "the rule is %+v", rule)

@@ -11,17 +11,11 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// typeHandCount opens a meeting with all members present, puts a motion to a
-// show of hands, and types the votes without submitting them. The rule argument
-// is an index into meeting.MotionRules.
-func typeHandCount(t *testing.T, members, rule int, typed string) *story.Story {
+// typeHandCount moves a motion that needs more than half of base, and types its hands.
+func typeHandCount(t *testing.T, members int, base tally.Base, typed string) *story.Story {
 	t.Helper()
-	s := story.Open(t, story.Begun(members, members)).Press("f5", "Tăng gấp đôi hội phí", "tab", "tab")
-	for range rule {
-		s.Press("right")
-	}
-	s.Press("ctrl+s")
-	s.Type(typed)
+	s := story.Open(t, story.Begun(members, members)).Press("f5", "Tăng gấp đôi hội phí")
+	s.Answer(text.BaseLabel, text.Bases[base][lang.Vietnamese]).Press("ctrl+s").Type(typed)
 	return s
 }
 
@@ -33,43 +27,28 @@ func savedVotes(s *story.Story) tally.Votes {
 	return r.Totals.Names[0]
 }
 
-// votesCastRuleIndex returns the index in meeting.MotionRules of the rule that
-// needs a majority of the votes cast and has no casting vote.
-func votesCastRuleIndex(t *testing.T) int {
-	t.Helper()
-	for i, p := range meeting.MotionRules(lang.Vietnamese) {
-		if p.Rule.Base == tally.Cast && p.Rule.Threshold == (tally.Fraction{Num: 1, Den: 2}) && len(p.Rule.Ties) == 0 {
-			return i
-		}
-	}
-	t.Fatal("no rule is based on the votes cast")
-	return 0
-}
-
 // Six of thirteen vote in favour. That carries the motion only if at most five
 // vote against, so the form asks for that number.
 func TestHands_AsksForVotesAgainstIfDecisive(t *testing.T) {
-	s := typeHandCount(t, 13, votesCastRuleIndex(t), "6")
-	s.WantText(text.HeardAsked, 7)
+	s := typeHandCount(t, 13, tally.Cast, "6")
+	s.WantWrapped(text.HeardAsked.In(lang.Vietnamese, 7))
 	s.WantNoEvents(func() { s.Press("ctrl+s") })
-	s.WantText(text.AgainstHint, 6, 7)
-	s.WantRefused("enter", meeting.ErrUncounted)
-	s.Type("55")
+	s.WantWrapped(text.AgainstAsk[lang.Vietnamese])
+	s.Press("enter", "55")
 	s.WantNoEvents(func() { s.Press("ctrl+s") })
 	s.Press("backspace") // corrects the refused 55
-	s.WantText(text.HeardNone, 2)
+	s.WantWrapped(text.HeardNone[lang.Vietnamese])
 	s.Press("ctrl+s")
 	s.Assert(savedVotes(s) == tally.Votes{Agree: 6, Disagree: 5, None: 2}, "the votes are %+v", savedVotes(s))
 	s.Declare()
 	s.WantText(text.MotionCarried)
-	s.WantMinutes("Đồng ý: 06; không đồng ý: 05; không ý kiến: 02.")
+	s.WantMinutes("Đồng ý: 06; không đồng ý: 05.")
 }
 
 func TestHands_AsteriskCountsRestAsAgainst(t *testing.T) {
-	s := typeHandCount(t, 13, votesCastRuleIndex(t), "6")
-	s.Press("ctrl+s")
-	s.Type("*")
-	s.WantText(text.HeardDisagree, 7)
+	s := typeHandCount(t, 13, tally.Cast, "6")
+	s.Type(" *")
+	s.WantWrapped(text.HeardDisagree.In(lang.Vietnamese, 7))
 	s.Press("ctrl+s")
 	s.Assert(savedVotes(s) == tally.Votes{Agree: 6, Disagree: 7, Computed: tally.Disagree},
 		"the votes are %+v", savedVotes(s))
@@ -82,8 +61,8 @@ func TestHands_AsteriskCountsRestAsAgainst(t *testing.T) {
 // If the remaining votes cannot change the result, the form does not ask for
 // them. They are reported as not counted, not as abstentions.
 func TestHands_UncountedAreNotAbstentions(t *testing.T) {
-	s := typeHandCount(t, 13, votesCastRuleIndex(t), "11")
-	s.WantText(text.HeardUncounted, 11, 2)
+	s := typeHandCount(t, 13, tally.Cast, "11")
+	s.WantWrapped(text.HeardUncounted.In(lang.Vietnamese, 11, 2))
 	s.Press("ctrl+s")
 	s.Assert(savedVotes(s) == tally.Votes{Agree: 11, Uncounted: 2}, "the votes are %+v", savedVotes(s))
 	p, _ := s.App.RoomPicture()
@@ -116,7 +95,7 @@ func TestHands_NoThresholdShownIfUncounted(t *testing.T) {
 // against.
 func TestHands_UncountedIsNotNemCon(t *testing.T) {
 	s := story.Open(t, story.Committee(5))
-	for _, typed := range []string{"4", "* 1", "4 0"} {
+	for _, typed := range []string{"4", "* 1", "4 0 1"} {
 		s.Press("f5")
 		s.Fill("That the fee be doubled")
 		s.CountHands(typed)
@@ -128,17 +107,17 @@ func TestHands_UncountedIsNotNemCon(t *testing.T) {
 
 // Six votes of thirteen present lose the motion, however the others voted.
 func TestHands_LostWithoutCountingTheRest(t *testing.T) {
-	s := typeHandCount(t, 13, 0, "6")
-	s.WantText(text.HeardUncounted, 6, 7)
+	s := typeHandCount(t, 13, tally.Present, "6")
+	s.WantWrapped(text.HeardUncounted.In(lang.Vietnamese, 6, 7))
 	s.Press("ctrl+s")
 	s.Declare()
 	s.WantText(text.MotionLost)
 	s.WantMinutes("Đồng ý: 06; không đếm: 07. Cần trên 1/2 tổng số 13", "Được 06 (46,15%). Hội nghị không thông qua.")
 }
 
-func TestHands_RemainderDefaultsToAbstentions(t *testing.T) {
-	s := typeHandCount(t, 13, 0, "9 3")
-	s.WantText(text.HeardNone, 1)
+func TestHands_UnstatedRemainderStaysInTotals(t *testing.T) {
+	s := typeHandCount(t, 13, tally.Present, "9 3")
+	s.WantWrapped(text.HeardNone[lang.Vietnamese])
 	s.Press("ctrl+s")
 	s.Assert(savedVotes(s) == tally.Votes{Agree: 9, Disagree: 3, None: 1}, "the votes are %+v", savedVotes(s))
 }
@@ -146,8 +125,8 @@ func TestHands_RemainderDefaultsToAbstentions(t *testing.T) {
 // Once the room has seen the hands, the motion cannot simply be withdrawn. The
 // vote is voided with a reason, and the minutes give the count.
 func TestHands_CountedMotionIsVoidedNotWithdrawn(t *testing.T) {
-	s := typeHandCount(t, 6, 0, "2 4")
-	s.Press("ctrl+s", "enter", "delete")
+	s := typeHandCount(t, 6, tally.Present, "2 4")
+	s.Press("ctrl+s", "delete")
 	s.WantText(text.VotedHint)
 	s.WantNot(text.MotionEnds[meeting.Dropped][lang.Vietnamese])
 	s.WantRefused("ctrl+s", meeting.ErrReason)
@@ -163,7 +142,7 @@ func TestHands_TypingOpensForm(t *testing.T) {
 		"* 2": {Agree: 7, Disagree: 2, Computed: tally.Agree},
 		"5 4": {Agree: 5, Disagree: 4},
 	} {
-		s := story.Open(t, story.Begun(9, 9)).Press("f5", "Tăng gấp đôi hội phí", "ctrl+s", "esc")
+		s := story.Open(t, story.Begun(9, 9)).Press("f5", "Tăng gấp đôi hội phí", "ctrl+s")
 		s.Type(typed)
 		s.Press("ctrl+s")
 		s.Assert(savedVotes(s) == want, "%s is %+v", typed, savedVotes(s))
@@ -171,8 +150,8 @@ func TestHands_TypingOpensForm(t *testing.T) {
 }
 
 func TestHands_UndoClearsResult(t *testing.T) {
-	s := typeHandCount(t, 9, 0, "7 2")
-	s.Press("ctrl+s", "enter")
+	s := typeHandCount(t, 9, tally.Present, "7 2")
+	s.Press("ctrl+s")
 	s.WantText(text.MotionCarried)
 	s.Press("ctrl+z")
 	s.WantText(text.CueHands)

@@ -178,7 +178,7 @@ func TestInstructions_AreCheckedHoweverTheVoteIsCounted(t *testing.T) {
 		t.Parallel()
 		s := story.OpenIn(t, lang.English, ownersWithWholeProxy(roofMotion(meeting.ShowOfHands, false)))
 		s.Press("5", "enter").Find("result without")
-		s.WantNoEvents(func() { s.Press("ctrl+s") })
+		s.WantNoEvents(func() { s.Press("=", "enter") })
 		wantInDialog(s, uncounted)
 		s.Press("enter")
 		wantInBothMinutes(s, uncounted)

@@ -38,7 +38,7 @@ func TestDeclare_RefusedWithHalfMarkedPaper(t *testing.T) {
 // not switch screens.
 func TestVote_EarlyDigitDoesNotSwitchScreen(t *testing.T) {
 	s := story.Open(t, story.Nominated(5, 5, 3))
-	s.Press("5", "enter", "enter", "4", "enter") // no Enter to open the form for the number issued
+	s.Press("5", "enter", "f4", "4", "enter") // no Enter to open the form for the number issued
 	s.Assert(*s.M().Rounds[0].Issued == 4, "%d papers were issued", *s.M().Rounds[0].Issued)
 	s.WantText(text.PaperNext, 1)
 
@@ -54,7 +54,7 @@ func TestVote_EarlyDigitDoesNotSwitchScreen(t *testing.T) {
 
 	s = story.Open(t, story.Begun(5, 5)).Press("f5")
 	s.Fill("Thông qua chương trình")
-	s.Press("esc", "4 1", "ctrl+s")
+	s.Press("4 1", "ctrl+s")
 	s.Assert(s.M().Rounds[0].Totals.Names[0] == tally.Votes{Agree: 4, Disagree: 1},
 		"the hands are %+v", s.M().Rounds[0].Totals)
 }

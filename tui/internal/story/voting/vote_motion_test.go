@@ -35,18 +35,16 @@ func TestMotion_KeepsVerticalBarsInText(t *testing.T) {
 func TestMotion_AmendedBeforeVote(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).UseSecondScreen().Press("f5")
 	s.WantNot(text.MovedBy[0]) // this meeting type does not ask for a mover
-	s.Press("Mua 02 máy tính cho Văn phòng | Vụ Tổ chức cán bộ", "ctrl+s", "esc", "f5")
+	s.Press("Mua 02 máy tính cho Văn phòng").Answer(text.MovedBy, "Vụ Tổ chức cán bộ").Press("ctrl+s", "f5")
 	s.WantText(text.AmendmentKey)
 	s.Press("esc", "ctrl+e")
 	s.WantRefused("ctrl+s", meeting.ErrNoChange) // the text has not been changed yet
 	s.WantText(text.MovedBy)                     // shown because the motion has a mover
 	s.Press("Mua 03 máy tính cho Văn phòng Cụm", "ctrl+s")
-	s.Press("esc", "esc", "up") // select the motion, which waits for the amendment
+	s.Press("esc", "up") // select the motion, which waits for the amendment
 	s.WantRow("▸", "Mua 02")
-	s.Press("enter", "enter")
-	s.Type("5")
-	s.WantRefused("ctrl+s", meeting.ErrAmendment, "thay “02 máy tính”")
-	s.Press("esc", "esc", "esc", "down", "enter", "enter")
+	s.Press("enter").WantRefused("5", meeting.ErrAmendment, "thay “02 máy tính”")
+	s.Press("esc", "down", "enter", "enter")
 	s.CountHands("3 2")
 	s.WantText(text.AmendmentCarried)
 	s.Press("enter")
@@ -66,7 +64,7 @@ func TestMotion_AmendedBeforeVote(t *testing.T) {
 func TestMotion_WithdrawnOrPostponed(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	for way := range 2 {
-		s.Press("f5", "Đổi tên Cụm", "ctrl+s", "esc")
+		s.Press("f5", "Đổi tên Cụm", "ctrl+s")
 		s.WantForSelection(text.Capitalise(text.MotionLeave[lang.Vietnamese]))
 		s.Press("delete")
 		if way == 1 {
@@ -84,8 +82,8 @@ func TestMotion_WithdrawnOrPostponed(t *testing.T) {
 }
 
 func TestMotion_ChairHasCastingVote(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "tab", "tab", "right", "ctrl+s", "2 2", "ctrl+s",
-		"enter")
+	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm")
+	s.Answer(text.BaseLabel, "bày tỏ").Answer(text.TiesLabel, "chủ trì quyết").Press("ctrl+s", "2 2", "ctrl+s")
 	s.WantText(text.CastingWait)
 	s.Press("-", "+")
 	s.WantText(text.CastingGiven)
@@ -93,12 +91,12 @@ func TestMotion_ChairHasCastingVote(t *testing.T) {
 	r := s.M().Rounds[0]
 	s.Assert(r.Verdict.Names[0].Passes && r.Verdict.Names[0].Agree == 2, "the motion is %+v", r.Verdict)
 	s.WantMinutes("Số ý kiến ngang nhau nên quyết định theo ý kiến của chủ tọa: đồng ý. Hội nghị thông qua.")
-	s.Press("f5") // the next motion defaults to the same rule
-	s.WantRow("bằng nhau: chủ trì  ", "◂ ▸")
+	s.Press("f5", "tab", "tab") // the next motion defaults to the same rule
+	s.WantRow("chủ trì quyết định", "◂ ▸")
 }
 
 func TestHands_VisibleMajorityWithoutCount(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "ctrl+s")
+	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm", "ctrl+s", "3 1", "ctrl+s", "space")
 	s.CountHands("+")
 	s.WantText(text.MotionCarried)
 	s.WantMinutes("Chủ tọa kết luận, không đếm số. Hội nghị thông qua.")
@@ -113,7 +111,7 @@ func TestBallot_WrittenVotesExceedAttendance(t *testing.T) {
 	title := story.Conference(13).Titles[0]
 	title.Rule.Threshold, title.Rule.Strict = tally.Fraction{Num: 9, Den: 10}, false
 	s := story.Open(t, append(bodies, meeting.TitleChanged{NewTitle: title})).Press("5", "enter")
-	s.Fill(story.Keep, "3")
+	s.Answer(text.WrittenLabel, "3").Press("ctrl+s")
 	s.Press("enter", "enter")
 	for range 12 {
 		s.EnterPapers("1")
@@ -129,7 +127,7 @@ func TestBallot_WrittenVotesExceedAttendance(t *testing.T) {
 // are undone with the opening.
 func TestBallot_RecordsWrittenVotesAsHolding(t *testing.T) {
 	s := story.OpenMirrored(t, story.Nominated(13, 9, 2)).Press("5", "enter")
-	s.Press("3", "enter")
+	s.Answer(text.WrittenLabel, "3").Press("ctrl+s")
 	m := s.M()
 	s.Assert(len(m.Holdings) == 1 && m.Rounds[0].Written == 3, "the vote is %+v", m.Rounds)
 	s.Want("12 biểu quyết: 9 trực tiếp, 3 gửi phiếu bằng văn bản")
@@ -167,10 +165,9 @@ func TestRoomView_ShowsMotionOutcome(t *testing.T) {
 	s.CountHands("3 2")
 	s.WantRoom("decided", text.RoomNext.In(lang.Vietnamese, "Mua 03 máy tính"))
 	s.Press("enter")
-	s.CountHands("+")
-	s.WantText(text.MotionCarried)
+	s.Press("+", "enter")
 	p, _ := s.App.RoomPicture()
-	s.Assert(p.String() == "Mua 03 máy tính\nĐã thông qua", "the room view shows\n%s", p)
+	s.Assert(p.String() == "Mua 03 máy tính\nThông qua", "the room view shows\n%s", p)
 }
 
 // In a meeting of people, part of a name is enough to find a member. The mover
@@ -256,7 +253,7 @@ func TestHands_NoBarsWithoutCount(t *testing.T) {
 	s.Press("enter")
 	s.Type("+")
 	s.Press("enter")
-	s.Want("✓ Hội nghị thông qua.")
+	s.Want("✓ THÔNG QUA")
 	s.WantNot("████", "····")
 }
 
@@ -274,7 +271,7 @@ func TestMotion_SuggestedByItemWithOfficers(t *testing.T) {
 	it.Name = "Khai mạc; bầu Tổ kiểm phiếu, phổ biến thể lệ; thông qua chương trình"
 	s := story.Open(t, append(story.Begun(5, 5), meeting.ItemChanged{NewItem: it}, meeting.ItemBegun{Item: it.ID})).
 		Press("f5")
-	s.Want("Bầu Tổ kiểm phiếu gồm Đại diện Thanh tra Bộ (Tổ trưởng)   ")
+	s.WantWrapped("Bầu Tổ kiểm phiếu gồm Đại diện Thanh tra Bộ (Tổ trưởng)")
 	s.Press("ctrl+s")
 	s.CountHands("5")
 	s.Press("f5")

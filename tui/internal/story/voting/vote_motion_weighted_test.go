@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
 )
 
 // shareholdersMeeting returns a meeting of the standard type, at which three holders have
@@ -30,10 +31,11 @@ func shareholdersMeeting(extra ...meeting.Body) []meeting.Body {
 func TestMotionRule_ShareholdersStartWithLegalMajority(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, shareholdersMeeting())
-	s.Press("f5", "Bổ sung ngành nghề", "tab", "tab")
-	s.Want("Tỷ lệ mặc định theo Luật Doanh nghiệp 2020, Điều 148.")
-	s.Press("right", "ctrl+s", "ctrl+k", "4000000000 3000000000", "ctrl+s", "enter", "enter")
-	s.Press("f5", "Chia cổ tức", "ctrl+s", "ctrl+k", "4000000000 3000000000", "ctrl+s", "enter", "enter")
+	s.Press("f5", "Bổ sung ngành nghề", "tab", "tab", "65%", "tab")
+	s.WantWrapped("Tỷ lệ mặc định theo Luật Doanh nghiệp 2020, Điều 148.")
+	s.StartPlannedVote().Press("ctrl+k", "4000000000 3000000000", "ctrl+s", "enter", "enter")
+	s.Press("f5", "Chia cổ tức").StartPlannedVote().
+		Press("ctrl+k", "4000000000 3000000000", "ctrl+s", "enter", "enter")
 	wantInBothMinutes(s, "ít nhất 65% tổng số 7.000.000.000 phiếu biểu quyết thu về: 4.550.000.000 phiếu.",
 		"trên 1/2 tổng số 7.000.000.000 phiếu biểu quyết thu về: 3.500.000.001 phiếu.")
 	record := strings.Join(strings.Fields(export.Text(paper.UnabridgedMinutes(s.M())[0])), " ")
@@ -46,7 +48,7 @@ func TestMotionRule_OtherMajorityDropsSource(t *testing.T) {
 	s := story.Open(t, shareholdersMeeting())
 	s.Press("5")
 	s.Find("the le bieu quyet cac noi dung")
-	s.Press("tab", "left", "ctrl+s") // the majority of a block of flats
+	s.Press("tab", "tab", "left", "left", "ctrl+s") // the majority of a block of flats
 	rule := s.M().MotionRule
 	s.Assert(rule.Base == tally.Voters && rule.Weighted && rule.Source == "", "the rule is %+v", rule)
 	s.Press("f5", "Chia cổ tức", "ctrl+s")
@@ -58,7 +60,7 @@ func TestPoll_InWriteUp(t *testing.T) {
 	year, month, day := story.StartTime.In(meeting.Zone).Date()
 	from := time.Date(year, month, day, 0, 0, 0, 0, meeting.Zone).UTC()
 	s := story.Open(t, shareholdersMeeting(meeting.EnteredAfterMeeting{From: from}))
-	s.Press("f5", "Chia cổ tức", "tab", "right", "tab", "tab", "left", "ctrl+s", "1 2", "ctrl+s")
+	s.Press("f5", "Chia cổ tức").Answer(text.CountByLabel, "đầu người").Press("ctrl+s", "1 2", "ctrl+s")
 	s.Declare()
 	s.Press("ctrl+o", "enter", "3", "-", "*")
 	s.Declare()

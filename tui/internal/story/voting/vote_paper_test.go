@@ -22,8 +22,7 @@ func TestAward_MarksFollowSeatsUntilSetExplicitly(t *testing.T) {
 	s.Fill("Bằng khen", "3")
 	s.Assert(s.M().Titles[2].Rule.Marks == 3, "the rule is %+v", s.M().Titles[2].Rule)
 	s.Press("ctrl+e")
-	s.Fill(story.Keep, story.Keep, customRule, story.Keep, story.Keep, story.Keep, story.Keep, story.Keep,
-		"2")
+	s.Answer(text.MarksLabel, "2").Press("ctrl+s")
 	s.Press("ctrl+e")
 	s.Fill(story.Keep, "4")
 	s.Assert(s.M().Titles[2].Rule.Marks == 2, "the rule is %+v", s.M().Titles[2].Rule)

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
 )
 
 // fiveOwners returns a meeting of five owners with 20 votes each, at its item
@@ -43,7 +44,7 @@ func openOwners(t *testing.T, language meeting.Language, instruction tally.Mark)
 
 // openShowOfHands puts a motion to a show of hands, counted by heads.
 func openShowOfHands(s *story.Story) {
-	s.Press("f5", "That the roof be replaced", "shift+tab", "left", "ctrl+s")
+	s.Press("f5", "That the roof be replaced").Answer(text.CountByLabel, "heads").Press("ctrl+s")
 }
 
 func TestPoll_ReportsDepartureFromInstructions(t *testing.T) {
@@ -58,7 +59,8 @@ func TestPoll_ReportsDepartureFromInstructions(t *testing.T) {
 		{meeting.Vietnam, tally.Disagree, "Thẻ số 1 (Owner 1) không theo lời dặn của người ủy quyền"},
 	} {
 		s := openOwners(t, c.language, c.instruction)
-		s.Press("f5", "That the roof be replaced", "ctrl+s", "1", "/", "28 4", "ctrl+s", "2", "enter", "3", "-")
+		s.Press("f5", "That the roof be replaced").StartPlannedVote()
+		s.Press("1", "/", "28 4", "ctrl+s", "2", "enter", "3", "-")
 		s.Press("ctrl+r", "enter").Want(c.want)
 		s.Press("enter")
 		wantInBothMinutes(s, c.want)
@@ -68,7 +70,8 @@ func TestPoll_ReportsDepartureFromInstructions(t *testing.T) {
 func TestPoll_ReportsTotalsThatContradictInstructions(t *testing.T) {
 	t.Parallel()
 	s := openOwners(t, meeting.Britain, tally.Disagree)
-	s.Press("f5", "That the roof be replaced", "ctrl+s", "ctrl+k", "* 5", "ctrl+s", "enter", "enter")
+	s.Press("f5", "That the roof be replaced").StartPlannedVote()
+	s.Press("ctrl+k", "* 5", "ctrl+s", "enter", "enter")
 	wantInBothMinutes(s, "totals departed from the proxy instructions (12 against).")
 }
 
@@ -89,7 +92,8 @@ func TestPoll_MinutesSayThatInterestedMemberWasProxy(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, append(fiveOwners(meeting.Britain, tally.Disagree),
 		meeting.InterestDeclared{Unit: story.MemberID(1), Item: story.ItemID(2)}))
-	s.Press("f5", "That the roof be replaced", "ctrl+s", "1", "-", "2", "enter", "3", "enter").Declare()
+	s.Press("f5", "That the roof be replaced").StartPlannedVote()
+	s.Press("1", "-", "2", "enter", "3", "enter").Declare()
 	wantInBothMinutes(s, "Owner 1 declared an interest and could then vote on this item only as a proxy.",
 		"12 against", "Not counted: Owner 1's own votes")
 }
@@ -117,7 +121,7 @@ func TestPoll_DemandedWhileHandsAreTyped(t *testing.T) {
 func TestNextStep_OffersPollUnderResolutions(t *testing.T) {
 	t.Parallel()
 	s := openOwners(t, meeting.Britain, tally.Disagree)
-	s.Press("f4").Want("poll (by votes) or show of hands (by heads)")
+	s.Press("f4", "That the roof be replaced", "f4", "f4").WantWrapped("F4 starts the vote: poll.")
 }
 
 func TestSignIn_NamesColumnOfFlats(t *testing.T) {

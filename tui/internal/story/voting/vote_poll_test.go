@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
 )
 
 // housingAssociation returns a meeting of 84 members with one vote each. Member 1 chairs it
@@ -69,7 +70,7 @@ func TestPoll_BlockOfFlats(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, kit.MeetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ")
-	s.Press("ctrl+s")
+	s.StartPlannedVote()
 	s.Want("còn 28 thẻ, 2.056 phiếu")
 	s.WantRoom("motion", "Mời giơ thẻ biểu quyết")
 	enterServiceCharge(s, "90 174")
@@ -83,10 +84,12 @@ func TestPoll_BlockOfFlats(t *testing.T) {
 	s.Assert(!s.M().Rounds[0].Carried(), "exactly half of the votes carried the motion")
 
 	// The same votes, as the tellers' totals and as a majority of the votes for and against.
-	s.Press("f5", "Tăng phí gửi xe", "tab", "tab", "right", "right", "ctrl+s", "ctrl+k", "* 970 58")
+	s.Press("f5", "Tăng phí gửi xe").Answer(text.BaseLabel, "không tán thành").StartPlannedVote()
+	s.Press("ctrl+k", "* 970 58")
 	s.Press("enter", "enter", "enter")
 	// The same again, by flats.
-	s.Press("f5", "Tăng phí vệ sinh", "tab", "tab", "left", "left", "tab", "left", "ctrl+s", "18 15 1", "enter")
+	s.Press("f5", "Tăng phí vệ sinh").Answer(text.BaseLabel, "dự họp").Answer(text.CountByLabel, "đầu người")
+	s.Press("ctrl+s", "18 15 1", "enter")
 	s.Declare()
 	rounds := s.M().Rounds
 	s.Assert(rounds[1].Carried() && rounds[2].Carried() && rounds[2].Verdict.Names[0].Needed == 18, "%+v", rounds[2])
@@ -99,7 +102,7 @@ func TestPoll_BlockOfFlats(t *testing.T) {
 func TestPoll_ExactFloorArea(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, kit.MeetingOfFlatOwners(meeting.Unrounded))
-	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s")
+	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote()
 	enterServiceCharge(s, "91,2 *")
 	s.Declare()
 	s.Assert(s.M().Rounds[0].Carried(), "the motion was lost")
@@ -111,7 +114,6 @@ func TestPoll_ReplacesShowOfHands(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, housingAssociation())
 	s.Press("f5", "That the roof be replaced", "ctrl+s", "18 22", "ctrl+s")
-	s.Press("enter") // the others did not vote
 	s.Declare()
 	s.Want("LOST")
 	s.Press("ctrl+o", "The Chair", "enter", "down")
@@ -131,7 +133,7 @@ func TestPoll_ReplacesShowOfHands(t *testing.T) {
 		"25 against (38.46%), 2 abstaining.")
 
 	// The next motion starts with a show of hands again. This one is a special resolution.
-	s.Press("f5", "That the rules be changed", "tab", "tab", "tab", "tab", "left", "left", "ctrl+s")
+	s.Press("f5", "That the rules be changed", "tab", "tab", "tab", "tab", "left", "ctrl+s")
 	s.Press("ctrl+o", "enter", "ctrl+k", "40 25 2", "enter", "enter", "enter")
 	wantInBothMinutes(s, "A poll was demanded. Put as a special resolution. Lost on a poll: 40 votes for",
 		"Needed: 49 votes, at least three-quarters of 65 votes cast.")
@@ -140,7 +142,7 @@ func TestPoll_ReplacesShowOfHands(t *testing.T) {
 func TestPoll_MistypedCardRecordsNothing(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, kit.MeetingOfFlatOwners(meeting.RoundDown))
-	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s")
+	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote()
 	s.WantNoEvents(func() {
 		s.Press("40", "-") // card 4 is selected on the way, and flat 40 is absent
 		s.WantError(meeting.ErrCardNotInPoll, 40)
@@ -168,7 +170,8 @@ func TestPoll_CountsWithAndWithoutInterested(t *testing.T) {
 	bodies := append(kit.MeetingOfFlatOwners(meeting.RoundDown), kit.Present(54, 55),
 		meeting.InterestDeclared{Unit: story.MemberID(50), Item: story.ItemID(2)})
 	s := story.Open(t, bodies)
-	s.Press("f5", "Thuê công ty của chủ căn hộ 50", "ctrl+s", "ctrl+k", "1.048 1.100", "ctrl+s", "ctrl+u")
+	s.Press("f5", "Thuê công ty của chủ căn hộ 50").StartPlannedVote()
+	s.Press("ctrl+k", "1.048 1.100", "ctrl+s", "ctrl+u")
 	s.Fill(story.Keep, "92")
 	s.Press("enter", "enter")
 	wantInBothMinutes(s, "1.048 phiếu tán thành (48,79%), 1.100 không tán thành (51,21%)",
@@ -179,7 +182,7 @@ func TestPoll_CountsWithAndWithoutInterested(t *testing.T) {
 func TestPoll_OnMirroredScreen(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, kit.MeetingOfFlatOwners(meeting.RoundDown))
-	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s", "9", "-", "19")
+	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote().Press("9", "-", "19")
 	s.WantStrip("Chủ căn hộ 19", "264")
 	s.WantRoom("motion", "0 phiếu tán thành", "45 không tán thành", "đã ghi 1/28 thẻ")
 	s.Press("/", "90 174")
@@ -210,7 +213,7 @@ func TestPoll_ElectsByVotes(t *testing.T) {
 func TestPoll_TakesInLateCard(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, kit.MeetingOfFlatOwners(meeting.RoundDown))
-	s.Press("f5", "Tăng phí dịch vụ", "ctrl+s", "9", "-", "tab", "2", "end", "space")
+	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote().Press("9", "-", "tab", "2", "end", "space")
 	s.Want("nhấn F2")
 	s.Press("5").WantForSelection("Cập nhật thẻ")
 	s.WantForSelection("Nhập số tổng")
@@ -232,7 +235,8 @@ func TestPoll_SpecialMajorityOfSharesThatVote(t *testing.T) {
 		kit.Present(1, 3),
 		meeting.ItemBegun{Item: story.ItemID(2)},
 	})
-	s.Press("f5", "Bổ sung ngành nghề", "tab", "tab", "left", "left", "ctrl+s", "down", "enter", "-")
+	s.Press("f5", "Bổ sung ngành nghề").Answer(text.MajorityLabel, "65%").Answer(text.BaseLabel, "thu về")
+	s.StartPlannedVote().Press("down", "enter", "-")
 	s.Declare()
 	s.Assert(s.M().Rounds[0].Carried(), "the shares that did not vote were counted in the base")
 	wantInBothMinutes(s, "634.500 phiếu tán thành (65,24%)", "632.125 phiếu", "Có 27.500 phiếu không tham gia")
@@ -242,13 +246,10 @@ func TestHands_PrincipalsDoNotAbstain(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, housingAssociation())
 	s.Press("f5", "That the roof be replaced", "ctrl+s", "18 22", "ctrl+s")
-	s.Want("Record 27 as not voting?")
-	s.Press("enter")
 	s.Declare()
-	s.Press("f5", "That the gate be painted", "ctrl+s", "41 0", "ctrl+s")
-	s.Press("enter")
+	s.Press("f5", "That the gate be painted", "ctrl+s", "41 0 0", "ctrl+s")
 	s.Declare()
-	wantInBothMinutes(s, "18 for, 22 against, 27 not voting.", "Carried, 41 for, none against, 26 not voting.")
+	wantInBothMinutes(s, "18 for, 22 against.", "Carried, 41 for, none against, 26 not voting.")
 }
 
 func TestAttendance_MarkingRestPresentKeepsProxies(t *testing.T) {

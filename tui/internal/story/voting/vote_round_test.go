@@ -39,7 +39,7 @@ func TestFurtherRound_NeedsReason(t *testing.T) {
 	s := story.Open(t, bodies).Press("5", "enter")
 	s.Declare()
 	s.Press("enter", "enter")
-	s.Fill(story.Keep, "", "0")
+	s.Fill(story.Keep, "")
 	s.WantError(meeting.ErrReason)
 	s.Press("Chủ trì kết luận bỏ phiếu lại", "ctrl+s")
 	s.WantMinutes("Lý do: Chủ trì kết luận bỏ phiếu lại.")

@@ -201,7 +201,7 @@ func TestRuleProfile_AppliedAndSaved(t *testing.T) {
 	rule := s.M().Titles[0].Rule
 	s.Assert(rule.Threshold == tally.Fraction{Num: 4, Den: 5} && !rule.Strict && rule.Quota == 2,
 		"the rule is %+v", rule)
-	s.Want("Đã lấy thể lệ Kiểm sát", "Tỷ lệ: 1/2 → 4/5", "Căn cứ: – → ")
+	s.Want("Đã lấy thể lệ Kiểm sát", "Cần đạt: quá nửa → 4/5", "Căn cứ: – → ")
 	s.Press("esc")
 	s.Want("01/2019/TT-VKSTC")
 	s.Press("ctrl+k")
@@ -271,8 +271,8 @@ func TestBallot_CountsAbsenteeVoters(t *testing.T) {
 	bodies := story.Begun(6, 4)
 	bodies = append(bodies, story.Nominated(6, 4, 2)[len(bodies):]...)
 	s := story.Open(t, bodies).Press("5", "enter")
-	s.WantNoEvents(func() { s.Fill(story.Keep, "3") }) // only two are absent
-	s.Press("2", "ctrl+s")
+	s.WantNoEvents(func() { s.Answer(text.WrittenLabel, "3").Press("ctrl+s") }) // only two are absent
+	s.Press("backspace", "2", "ctrl+s")
 	r := s.M().Rounds[0]
 	s.Assert(r.Voters() == 6 && r.Present == 4, "the round is %+v", r)
 	s.Press("enter")
@@ -286,14 +286,14 @@ func TestBallot_CountsAbsenteeVoters(t *testing.T) {
 func TestMotion_SuggestedByItemName(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	for name, want := range map[string]string{
-		"Giới thiệu chủ trì, thư ký; thông qua chương trình": "Nội dung   Thông qua chương trình",
-		"Bầu Tổ kiểm phiếu":                                  "Nội dung   Bầu Tổ kiểm phiếu",
-		"Báo cáo kết quả":                                    "Nội dung   ",
+		"Giới thiệu chủ trì, thư ký; thông qua chương trình": "Nội dung Thông qua chương trình",
+		"Bầu Tổ kiểm phiếu":                                  "Nội dung Bầu Tổ kiểm phiếu",
+		"Báo cáo kết quả":                                    "Nội dung Kết quả",
 	} {
 		s.Press("1", "ctrl+e")
 		s.Fill(name)
 		s.Press("f5")
-		s.Want(want)
+		s.WantWrapped(want)
 		s.Press("esc", "esc")
 	}
 }

@@ -75,9 +75,7 @@ func TestHands_MotionWithCustomMajority(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 4))
 	s.Press("f5") // from any screen
 	s.Type("Thông qua chương trình Hội nghị")
-	s.Press("tab", "tab", "left") // choose a custom rule
-	s.WantText(text.MajorityOther)
-	s.Press("tab", "tab", "tab", "ctrl+u", "2/3", "ctrl+s")
+	s.Answer(text.MajorityLabel, "2/3").Press("ctrl+s")
 	s.Assert(s.M().Rounds[0].Rule.Threshold == tally.Fraction{Num: 2, Den: 3}, "the rule is %+v", s.M().Rounds[0].Rule)
 	s.WantText(text.CueHands)
 	s.Press("enter")
@@ -87,7 +85,7 @@ func TestHands_MotionWithCustomMajority(t *testing.T) {
 	s.Fill("3 1")
 	r := s.M().Rounds[0]
 	s.Assert(r.Totals != nil && r.Totals.Names[0] == tally.Votes{Agree: 3, Disagree: 1}, "the hands are %+v", r.Totals)
-	s.Press("enter", "enter", "enter") // open the result, ask to declare it, confirm
+	s.Press("enter", "enter") // ask to declare it, confirm
 	s.WantText(text.MotionCarried)
 	s.Assert(s.M().Rounds[0].State == meeting.Declared && len(s.M().Decisions) == 1, "nothing was declared")
 	s.WantMinutes("Thông qua chương trình Hội nghị")
@@ -282,7 +280,7 @@ func TestVote_NeedsQuorumTellersAndClosedNominations(t *testing.T) {
 	s.WantRefused("enter", meeting.ErrNominationsOpen, "Cờ thi đua Ngành")
 
 	s = story.Open(t, append(story.Nominated(5, 4, 2), meeting.OfficerRemoved{Officer: "o2"})).Press("5")
-	s.WantRefused("enter", meeting.ErrNoTellers)
+	s.Press("enter").WantRefused("f4", meeting.ErrNoTellers)
 }
 
 // While papers are missing, the first key hint leads back to the count.
@@ -316,7 +314,7 @@ func TestDeclare_ConfirmationRepeatsResult(t *testing.T) {
 func TestMotion_EnterAfterDeclarationOpensVoteList(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Thông qua báo cáo", "ctrl+s")
 	s.Type("5")
-	s.Press("ctrl+s", "enter", "enter", "enter")
+	s.Press("ctrl+s", "enter", "enter")
 	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the result was not declared")
 	s.Press("enter")
 	s.WantText(text.VotesHead)

@@ -55,11 +55,10 @@ func TestTurnout_HandsExcludeMemberWhoLeft(t *testing.T) {
 
 	s.Press("5", "end", "enter", "enter")
 	s.Fill("* 2")
-	s.Press("enter")
 	s.Want("5 đơn vị thành viên, 4 biểu quyết", "Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
 	toggleAttendance(s, 1)
 	s.Want("Văn phòng Bộ về: vẫn được tính; cần 3/4") // the hands were already counted
-	s.Press("5", "+", "ctrl+u")
+	s.Press("5", "space", "ctrl+u")
 	s.Fill("2 1") // count again, among the three who remain
 	s.Declare()
 	s.WantText(text.MotionCarried)
@@ -148,7 +147,7 @@ func TestVote_DoubledEnterRecordsNoAnswer(t *testing.T) {
 		for range method {
 			s.Press("right")
 		}
-		s.Press("tab", "enter")
+		s.Press("enter")
 		s.Assert(len(s.M().Rounds) == 1, "no vote is open")
 		s.WantNoEvents(func() {
 			s.Advance(200 * time.Millisecond)

@@ -151,11 +151,7 @@ func TestTitleForm_RefusesWeightedGradedBallot(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, kit.MeetingOfFlatOwners(meeting.RoundDown))
 	graded := ballot.DefinitionNamed("graded").Presets(lang.Vietnamese)[0].Name
-	s.Press("4", "+", "Ban quản trị", "tab", "tab")
-	for i := 0; !strings.Contains(s.Screen(), graded); i++ {
-		s.Assert(i < 40, "no graded rule is offered")
-		s.Press("left")
-	}
+	s.Press("4", "+", "Ban quản trị", "ctrl+r", graded, "enter")
 	s.Press("ctrl+s")
 	s.Want("counts one vote per person")
 }

@@ -57,7 +57,7 @@ var (
 )
 
 // Press returns the message for a press of k. It returns the zero message unless k is a
-// character, Ctrl with a letter, Enter, Esc, Del, F5 or F6.
+// character, Ctrl with a letter, Enter, Esc, Del, or F5 to F7.
 func (k Key) Press() tea.KeyPressMsg {
 	switch letter, withCtrl := strings.CutPrefix(k.Name, "ctrl+"); {
 	case len(letter) == 1 && withCtrl:
@@ -67,6 +67,7 @@ func (k Key) Press() tea.KeyPressMsg {
 	}
 	return tea.KeyPressMsg{Code: map[string]rune{
 		"enter": tea.KeyEnter, "esc": tea.KeyEscape, "delete": tea.KeyDelete, "f5": tea.KeyF5, "f6": tea.KeyF6,
+		"f7": tea.KeyF7,
 	}[k.Name]}
 }
 

@@ -44,6 +44,9 @@ type Field struct {
 	// ChoiceNotes, if not nil, has a note for each choice. The note of the
 	// current choice replaces Hint.
 	ChoiceNotes []string
+	// Examples are values of a text field that Left and Right step through, while the
+	// field is empty or its value is selected.
+	Examples []string
 
 	// Private is true if the audience must not read the value, as for a note, a
 	// reason, a correction, a telephone number or a pasted list.
@@ -104,6 +107,8 @@ type Field struct {
 	// Interpret, if set, describes how the value will be understood. A non-empty
 	// result replaces Hint.
 	Interpret func(value string) string
+	// InterpretAll is like Interpret, for a value whose meaning depends on other fields.
+	InterpretAll func(values []string) string
 }
 
 // NumberDuplicateLabels returns a copy of labels in which no two are equal, for

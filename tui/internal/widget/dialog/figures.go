@@ -30,7 +30,7 @@ func (fm *Form) hasNextFigure() bool {
 		return false
 	}
 	figures, at := fm.figureAtCursor()
-	return at < count-1 && strings.ContainsAny(figures[at], "0123456789"+everyoneElse)
+	return at < count-1 && isFigure(figures[at])
 }
 
 // moveToFigure moves the cursor to the next (1) or previous (-1) figure of the
@@ -41,8 +41,9 @@ func (fm *Form) moveToFigure(by int) bool {
 		return false
 	}
 	figures, at := fm.figureAtCursor()
+	hasPrevious := at > 0 && isFigure(figures[0]) && (!fm.selected || len(fm.fields) == 1)
 	switch {
-	case by > 0 && fm.hasNextFigure(), by < 0 && at > 0 && (!fm.selected || len(fm.fields) == 1):
+	case by > 0 && fm.hasNextFigure(), by < 0 && hasPrevious:
 		at += by
 	case len(fm.fields) > 1:
 		return false
@@ -65,3 +66,6 @@ func (fm *Form) advance(by int) {
 		fm.moveFocus(by)
 	}
 }
+
+// isFigure reports whether s is a figure, and not a word that the field also accepts.
+func isFigure(s string) bool { return strings.ContainsAny(s, "0123456789"+everyoneElse) }

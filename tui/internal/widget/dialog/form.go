@@ -41,7 +41,8 @@ type Form struct {
 	commands        []Key                                        // see WithCommand
 	handovers       map[string]func([]string) request.Request    // see WithHandover
 	saveKey         saveKey                                      // see WithSaveKey
-	choiceKey       choiceKey                                    // see WithChoiceKey
+	jumpKey         jumpKey                                      // see WithJumpKey
+	isProposal      bool                                         // see AsProposal
 	privateNumbers  bool                                         // see PrivateNumbers
 	keepRefused     bool                                         // see KeepRefused
 	titleFor        func(values []string) string                 // see WithTitleFunc
@@ -300,7 +301,7 @@ func (fm *Form) WithAlternative(key string, alternative request.Request) *Form {
 }
 
 // WithCommand offers a shortcut in the form's menu. [Form.WithAlternative],
-// [Form.WithHandover] or [Form.WithChoiceKey] gives the shortcut its effect. WithCommand
+// [Form.WithHandover] or [Form.WithJumpKey] gives the shortcut its effect. WithCommand
 // returns fm.
 func (fm *Form) WithCommand(key string, name lang.Text) *Form {
 	fm.commands = append(fm.commands, Key{key, name})
@@ -351,31 +352,60 @@ func (fm *Form) pressSaveKey() (bool, request.Request) {
 	return true, fm.saveKey.extend(result)
 }
 
-// A choiceKey is a key that selects one choice of a form from any field.
-type choiceKey struct {
-	key           string
-	field, choice int
-	next          int // the field that then gets the focus
+// A jumpKey is a key that moves the focus to one field from any other.
+type jumpKey struct {
+	key   string
+	field int
 }
 
-// WithChoiceKey makes a key select the given choice in one field, and move the
-// focus to the field with the index next. If the form's first field is still empty,
-// the focus goes there instead. It returns fm.
-func (fm *Form) WithChoiceKey(key string, field int, choice string, next int) *Form {
-	fm.choiceKey = choiceKey{key, field, slices.Index(fm.fields[field].Choices, choice), next}
+// WithJumpKey makes a key move the focus to the field with the given index. If the
+// form's first field is still empty, the focus goes there instead. It returns fm.
+func (fm *Form) WithJumpKey(key string, field int) *Form {
+	fm.jumpKey = jumpKey{key, field}
 	return fm
 }
 
-// pressChoiceKey carries out the key that was given to [Form.WithChoiceKey].
-func (fm *Form) pressChoiceKey() {
+// pressJumpKey carries out the key that was given to [Form.WithJumpKey].
+func (fm *Form) pressJumpKey() {
 	fm.acceptAutomaticSuggestion()
-	fm.chosen[fm.choiceKey.field] = fm.choiceKey.choice
-	fm.updateVisibility()
 	if fm.values()[0] == "" {
 		fm.focusField(0)
 		return
 	}
-	fm.focusField(fm.choiceKey.next)
+	fm.focusField(fm.jumpKey.field)
+}
+
+// StartAt moves the focus to the field with the given label, unless there is none or it is
+// hidden. It returns fm.
+func (fm *Form) StartAt(label lang.Text) *Form {
+	if at := slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.Label == label && !fd.Hidden }); at >= 0 {
+		fm.focusField(at)
+	}
+	return fm
+}
+
+// AsProposal marks the form's initial text as a decision that the program proposes. Until
+// the user starts to edit it, Enter accepts it and the next-step key does not. It returns fm.
+func (fm *Form) AsProposal() *Form {
+	fm.isProposal = true
+	return fm
+}
+
+// awaitsAcceptance reports whether the form shows an untouched proposal; see [Form.AsProposal].
+func (fm *Form) awaitsAcceptance() bool { return fm.isProposal && fm.selected && !fm.isChanged() }
+
+// offersExamples reports whether Left and Right step through the Examples of the focused field.
+func (fm *Form) offersExamples() bool {
+	return fm.fields[fm.focus].Examples != nil && (fm.typingReplacesValue() || fm.values()[fm.focus] == "")
+}
+
+// cycleExample fills the focused field with its next (1) or previous (-1) example, and selects it.
+func (fm *Form) cycleExample(direction int) {
+	examples, in := fm.fields[fm.focus].Examples, fm.inputs[fm.focus]
+	at := max(0, slices.Index(examples, in.value()))
+	in.setValue(examples[(at+direction+len(examples))%len(examples)])
+	fm.focusField(fm.focus)
+	fm.updateDerivedValues()
 }
 
 // InputToAutosave implements [Drafter]. It returns the key given to
@@ -468,9 +498,12 @@ func (fm *Form) InlinePage(f widget.Frame) (p widget.Page, inline bool) {
 	return fm.inline(InlineState{fm.values(), fm.focus, beforeCursor, []widget.Span{remark}}), true
 }
 
-// interpretation returns the result of the focused field's Interpret function,
-// or "" if it has none.
+// interpretation returns the result of the focused field's Interpret or InterpretAll
+// function, or "" if it has neither.
 func (fm *Form) interpretation() string {
+	if interpret := fm.fields[fm.focus].InterpretAll; interpret != nil {
+		return interpret(fm.values())
+	}
 	if interpret := fm.fields[fm.focus].Interpret; interpret != nil {
 		return interpret(fm.values()[fm.focus])
 	}

@@ -13,9 +13,9 @@ import (
 )
 
 // enterSubmits reports whether Enter submits the form. It does in the last field,
-// unless that is a text area or has a further figure.
+// unless that is a text area or has a further figure. See also [Form.AsProposal].
 func (fm *Form) enterSubmits() bool {
-	return fm.onLastField() && fm.fields[fm.focus].Lines <= 1 && !fm.hasNextFigure()
+	return fm.awaitsAcceptance() || (fm.onLastField() && fm.fields[fm.focus].Lines <= 1 && !fm.hasNextFigure())
 }
 
 // IsSavedBy reports whether the named key submits the form or hands its values over.
@@ -68,8 +68,13 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 	multiline := fm.fields[fm.focus].Lines > 1
 	choices := fm.fields[fm.focus].Choices
 	switch k := key.String(); {
-	case k != "" && k == fm.choiceKey.key:
-		fm.pressChoiceKey()
+	case k != "" && k == fm.jumpKey.key:
+		fm.pressJumpKey()
+	case (k == "f4" || k == "ctrl+b") && fm.awaitsAcceptance():
+	case k == "left" && fm.offersExamples():
+		fm.cycleExample(-1)
+	case k == "right" && fm.offersExamples():
+		fm.cycleExample(1)
 	case fm.alternatives[k] != nil && fm.canSwitch():
 		return true, fm.alternatives[k]
 	case k != "" && k == fm.saveKey.Name:
@@ -116,7 +121,7 @@ func (fm *Form) canSwitch() bool { return fm.draftKey != "" || !fm.isChanged() }
 func (fm *Form) cycleChoice(direction int) {
 	n := len(fm.fields[fm.focus].Choices)
 	fm.chosen[fm.focus] = (fm.chosen[fm.focus] + direction + n) % n
-	fm.updateVisibility()
+	fm.updateDerivedValues()
 }
 
 // arrowLeavesField reports whether Up (-1) or Down (1) moves to another field.
@@ -217,8 +222,7 @@ func (fm *Form) Keys() (nextStepKey Key, all []Key) {
 		all = append(all, Key{"tab", text.KeyField})
 	}
 	for _, k := range fm.commands {
-		isChosen := k.Name == fm.choiceKey.key && fm.chosen[fm.choiceKey.field] == fm.choiceKey.choice
-		if !isChosen && (fm.alternatives[k.Name] == nil || fm.canSwitch()) {
+		if fm.alternatives[k.Name] == nil || fm.canSwitch() {
 			all = append(all, k)
 		}
 	}
@@ -230,6 +234,9 @@ func (fm *Form) Keys() (nextStepKey Key, all []Key) {
 	}
 	if fm.skipLabel != (lang.Text{}) && !fm.required && !fm.isChanged() {
 		nextStepKey = Key{"esc", fm.skipLabel}
+	}
+	if fm.awaitsAcceptance() {
+		nextStepKey = Key{Description: text.ChooseAnswer}
 	}
 	return nextStepKey, all
 }

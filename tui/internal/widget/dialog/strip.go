@@ -116,7 +116,7 @@ func (fm *Form) redactPrivateValues(message string) string {
 // the number of visible fields. It returns "" if only one field is visible.
 func (fm *Form) focusPositionLabel() string {
 	countVisible := func(fields []Field) int {
-		return len(slices.DeleteFunc(slices.Clone(fields), func(fd Field) bool { return fd.Hidden }))
+		return len(slices.DeleteFunc(slices.Clone(fields), func(fd Field) bool { return !fm.shows(fd) }))
 	}
 	return widget.FormatPosition(countVisible(fm.fields[:fm.focus]), countVisible(fm.fields))
 }

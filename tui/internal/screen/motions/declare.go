@@ -1,0 +1,63 @@
+package motions
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// AskBeforeDeclaring returns req behind a question, if it records a decision that needs no count.
+// It returns any other request unchanged.
+func AskBeforeDeclaring(req request.Request) request.Request {
+	bodies := ui.RecordedBy(req)
+	if len(bodies) == 0 {
+		return req
+	}
+	outcome := describeOutcome(bodies[len(bodies)-1])
+	if outcome == (lang.Text{}) {
+		return req
+	}
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		lines := append([]string{text.Capitalise(c.T(outcome)) + "."}, ignoredInstructions(c, bodies)...)
+		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare), req)}
+	})
+}
+
+// describeOutcome returns the outcome that b declares without a count, or the zero text.
+func describeOutcome(b meeting.Body) (outcome lang.Text) {
+	switch b := b.(type) {
+	case meeting.ResultStated:
+		if b.Winners != nil {
+			return text.StatedMethod
+		}
+		for l := range outcome {
+			outcome[l] = paper.DescribeUncountedOutcome(lang.Lang(l), b.Statement)
+		}
+	case meeting.HeadsAnnounced:
+		if b.Agreed {
+			return text.HeadsAgreed
+		}
+	}
+	return outcome
+}
+
+// ignoredInstructions returns the remarks that the minutes would make on the instructions to
+// proxies, if bodies end with a stated result.
+func ignoredInstructions(c *ui.Context, bodies []meeting.Body) []string {
+	stated, ok := bodies[len(bodies)-1].(meeting.ResultStated)
+	isInstructed := func(h *meeting.TimedHolding) bool { return len(h.Instructed) > 0 }
+	if !ok || !slices.ContainsFunc(c.Meeting.Holdings, isInstructed) {
+		return nil
+	}
+	m, err := c.PreviewAtCursor(bodies...)
+	if err != nil { // recording reports it
+		return nil
+	}
+	return paper.IgnoredProxyInstructionSentences(c, m, m.Round(stated.VoteID()))
+}

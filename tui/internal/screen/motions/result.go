@@ -1,0 +1,163 @@
+package motions
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// ResultForm returns the form that takes the result of the open motion r. It proposes the method
+// that was planned, or the hands that were entered, but never an outcome.
+func ResultForm(c *ui.Context, r *meeting.Round) *dialog.Form { return resultForm(c, openMotion(c, r)) }
+
+// AgreedForm is like [ResultForm], for the key that says that r was agreed.
+func AgreedForm(c *ui.Context, r *meeting.Round) *dialog.Form {
+	x := openMotion(c, r)
+	x.result = result{word: meeting.WordAgreed}
+	return resultForm(c, x)
+}
+
+// openMotion returns the answers that describe the open motion r.
+func openMotion(c *ui.Context, r *meeting.Round) motionInput {
+	x := motionInput{isMoved: true, seconded: r.Seconded, amended: r.Amended}
+	x.ID, x.Question, x.Motion = r.ID, r.Subject, r.Motion
+	x.rule = meeting.Rule{Method: r.MethodForRepeatVote(), Rule: r.RuleAsOpened(), Sealed: r.Sealed}
+	switch {
+	case r.Totals != nil:
+		x.result.figures = FormatHands(r, r.Totals.Names[0])
+	case r.ByName:
+		x.result.method = meeting.RollCallVote
+	case r.Method != meeting.ShowOfHands && !c.Meeting.IsEnteredLaterWithoutAttendance():
+		x.result.method = r.Method
+	}
+	return x
+}
+
+func resultForm(c *ui.Context, x motionInput) *dialog.Form {
+	result, more := resultQuestions(c, x, questionsOnWeightingVotes(c, x))
+	submit := func(x motionInput) (request.Request, error) {
+		if x.result.name() == (lang.Text{}) && x.result.figures == "" {
+			return nil, result.Refuse(errResultUnclear)
+		}
+		return x.record(c, result)
+	}
+	questions := append([]motionQuestion{result}, more...)
+	return ui.QuestionForm(c.Explain, text.PlainTextOnOneLine(x.Question), questions, x, submit).
+		Required().KeepRefused(true)
+}
+
+// resultQuestions returns the question for the result of the motion x, and those that go under
+// More: the given ones about its rule, and then the qualifiers.
+func resultQuestions(c *ui.Context, x motionInput, rule []motionQuestion) (q motionQuestion, more []motionQuestion) {
+	q = ui.ParsedQuestion(text.StatedWord, cmp.Or(x.result.figures, c.T(x.result.name())), c.T(text.HandsHint),
+		func(x *motionInput, typed string) (err error) {
+			x.result, err = parseResult(c, typed)
+			return err
+		})
+	if !x.isMoved {
+		q.Hint = c.T(text.ResultLater) + " " + q.Hint
+	}
+	q.ShortHint, q.SkipInitialFocus = c.T(text.HandsShortHint), true
+	if c.Meeting.IsWeighted() && !x.rule.Weighted && x.isMoved { // it may predate the weighting
+		q.Hint, q.ShortHint = c.T(text.HandsCountHeads)+" "+q.Hint, c.T(text.HandsCountHeads)
+	}
+	q.Figures = dialog.Figures{Count: 3, Split: ballot.SplitNumbers}
+	q.Examples = ui.Labels(append([]result{{}}, namedResults(c.Meeting)...), func(r result) string {
+		return c.T(r.name())
+	})
+	q.InterpretAll = interpretResultFunc(c, x, append([]motionQuestion{q}, rule...))
+
+	assents := []meeting.Assent{"", meeting.NobodyAgainst, meeting.Unanimous}
+	assent := ui.ChoiceQuestion(text.StatedAssent, "", assents, x.result.assent, ui.LabelFunc(c, text.Assents),
+		func(x *motionInput, a meeting.Assent) { x.result.assent = cmp.Or(x.result.assent, a) })
+	methods := []meeting.StatedMethod{"", meeting.ByHands, meeting.ByVote}
+	by := ui.ChoiceQuestion(text.StatedBy, "", methods, x.statedBy, ui.LabelFunc(c, text.StatedMethods),
+		func(x *motionInput, by meeting.StatedMethod) { x.statedBy = by })
+	hasWord := ui.FromAnswers(func(x motionInput) bool { return x.result.word != "" }, q)
+	assent.ShowIf, by.ShowIf = hasWord, hasWord
+	seconded, amended := qualifierQuestions(c, x)
+	return q, ui.UnderMore(slices.Concat([]motionQuestion{assent, by}, rule, []motionQuestion{seconded, amended})...)
+}
+
+// qualifierQuestions returns the questions whether the motion x was seconded and amended, for
+// minutes that give neither the names nor the amendment.
+func qualifierQuestions(c *ui.Context, x motionInput) (seconded, amended motionQuestion) {
+	seconded = ui.ChoiceQuestion(text.SecondedLabel, "", ui.BoolChoices, x.seconded,
+		ui.BoolLabelFunc(c, text.NotStated, text.SecondedNote), func(x *motionInput, yes bool) { x.seconded = yes })
+	amended = ui.ChoiceQuestion(text.AmendedLabel, "", ui.BoolChoices, x.amended,
+		ui.BoolLabelFunc(c, text.NotStated, text.AsAmended), func(x *motionInput, yes bool) { x.amended = yes })
+	return seconded, amended
+}
+
+// interpretResultFunc returns a function that says how the answers to questions are understood,
+// which are those about the result and the rule of initial. It remembers its last answer,
+// because figures need a trial of the meeting.
+func interpretResultFunc(c *ui.Context, initial motionInput, questions []motionQuestion) func([]string) string {
+	var lastValues []string
+	var last string
+	return func(values []string) string {
+		if slices.Equal(values, lastValues) {
+			return last
+		}
+		x := initial
+		x.Question = "?"
+		for _, q := range questions {
+			if q.Parse(q.Text(values), &x) != nil {
+				return ""
+			}
+		}
+		lastValues, last = values, x.describeResult(c)
+		return last
+	}
+}
+
+// describeResult returns what saving the result of x would record, or "" if it has none.
+func (x motionInput) describeResult(c *ui.Context) string {
+	switch {
+	case x.result.word != "":
+		return c.T(text.ResultDeclares, text.Capitalise(paper.DescribeUncountedOutcome(c.Lang, x.statement())))
+	case x.result.setAside != "":
+		return c.T(text.ResultDeclares, text.Capitalise(c.T(x.result.name())))
+	case x.result.method != "":
+		return c.T(text.ResultStarts, c.T(x.result.name()))
+	case x.result.figures == "":
+		return ""
+	}
+	_, r, err := x.beginShowOfHands(c)
+	if err != nil {
+		return c.Explain(err)
+	}
+	feedback := HandCountFeedback(c, r, 0, x.result.figures)
+	votes, err := parseHandCount(r, 0, x.result.figures)
+	if err != nil || !r.Certain(0, votes) {
+		return feedback
+	}
+	return strings.TrimSpace(describeHands(c, *r, votes) + " " + feedback)
+}
+
+// describeHands returns the outcome that the given hands would have in r, and the votes needed.
+func describeHands(c *ui.Context, r meeting.Round, votes tally.Votes) string {
+	r.Totals, r.Consensus, r.Cast = new(handTotals(&r, []tally.Votes{votes}).Totals), nil, nil
+	verdict, err := r.Count()
+	if err != nil {
+		return ""
+	}
+	outcome := text.Lost
+	switch {
+	case r.Casting():
+		return c.T(text.AdaptToVotingMethod(r.Method, text.TiedBadge)) + "."
+	case verdict.Names[0].Passes:
+		outcome = text.Carried
+	}
+	return c.T(text.ResultOfHands, text.Capitalise(c.T(outcome)), votes.Agree, verdict.Names[0].Needed)
+}

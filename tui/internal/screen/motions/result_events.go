@@ -1,0 +1,180 @@
+package motions
+
+import (
+	"cmp"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
+)
+
+// errHeadsOrVotes refuses figures under a weighted rule, where they could mean either.
+var errHeadsOrVotes = lang.Errorf(meeting.ErrWrongMethod, text.ResultWeighted)
+
+// record returns the request that moves the motion x, unless it is open already, and gives it
+// its result. An error in the result moves the focus to the question field.
+func (x motionInput) record(c *ui.Context, field motionQuestion) (request.Request, error) {
+	if !x.isMoved { // report a fault in the motion itself at its own field
+		probe := x
+		probe.result = result{word: meeting.WordAgreed}
+		if _, err := c.CheckedRecord(probe.statedWithMotion()); err != nil {
+			return nil, err
+		}
+	}
+	bodies, err := x.events(c)
+	if err != nil {
+		return nil, field.Refuse(err)
+	}
+	show := ui.GoTo{Screen: ui.VoteScreen, Round: x.ID}
+	if x.result.method.Secret() {
+		show.PressKey = "enter" // asks for the ballot papers issued
+	}
+	record, err := c.RecordTogether(bodies, show)
+	if err == nil && len(ignoredInstructions(c, bodies)) > 0 {
+		return AskBeforeDeclaring(record), nil
+	}
+	return record, err
+}
+
+// events returns the event payloads that record x and its result.
+func (x motionInput) events(c *ui.Context) ([]meeting.Body, error) {
+	switch r := x.result; {
+	case r.figures != "", x.isJudgedByChair(c):
+		return x.handEvents(c)
+	case r.method != "":
+		return x.beginVote(c, r.method), c.AtCursor().CheckAttendanceForVote()
+	case r.setAside != "":
+		return append(x.move(c), meeting.MotionLeft{Round: x.ID, State: r.setAside}), nil
+	case r.word == "":
+		return x.move(c), nil
+	case !x.isMoved && isSimpleMajority(x.rule.Rule):
+		return []meeting.Body{x.statedWithMotion()}, nil
+	}
+	return append(x.move(c), meeting.ResultStated{Round: x.ID, Statement: x.statement()}), nil
+}
+
+func (x motionInput) statement() meeting.Statement {
+	return meeting.Statement{Word: x.result.word, Assent: x.result.assent, By: x.statedBy}
+}
+
+// statedWithMotion returns the one event payload that records the new motion x and its outcome.
+// It has no voting rule.
+func (x motionInput) statedWithMotion() meeting.ResultStated {
+	b := x.openedEvent()
+	return meeting.ResultStated{
+		ID: b.ID, Question: b.Question, Motion: b.Motion, Statement: x.statement(), Seconded: x.seconded,
+		Amended: x.amended,
+	}
+}
+
+// move returns the event payloads that open the debate on x, unless it is open already, and that
+// note its qualifiers.
+func (x motionInput) move(c *ui.Context) []meeting.Body {
+	if x.isMoved {
+		return x.qualifierEvents(c)
+	}
+	if c.Meeting.IsEnteredLaterWithoutAttendance() { // the only method that needs no voters
+		x.rule.Method, x.rule.Weighted = meeting.Consensus, false
+	}
+	return append([]meeting.Body{debated(x.openedEvent())}, x.qualifierEvents(c)...)
+}
+
+// debated returns b, changed so that its motion is debated before any count begins.
+func debated(b meeting.RoundOpened) meeting.RoundOpened {
+	b.Debated = b.Rule.Method != meeting.ShowOfHands || b.Rule.Weighted
+	return b
+}
+
+// beginVote is like move, but also begins the vote by the given method, which may be a poll.
+func (x motionInput) beginVote(c *ui.Context, method meeting.Method) []meeting.Body {
+	if method == meeting.Poll {
+		method, x.rule.Weighted = meeting.ShowOfHands, true
+	}
+	x.rule = nominations.WithMethod(x.rule, method)
+	var begin meeting.Body = x.openedEvent()
+	if x.isMoved {
+		begin = meeting.MethodChosen{Round: x.ID, Method: method, Weighted: x.rule.Weighted, Sealed: x.rule.Sealed}
+		isByHands := method == meeting.ShowOfHands && !x.rule.Weighted
+		if isByHands && x.round(c).Method == method {
+			return x.qualifierEvents(c)
+		}
+	}
+	return append([]meeting.Body{begin}, x.qualifierEvents(c)...)
+}
+
+// round returns the vote on x, or an empty one if x has not been moved.
+func (x motionInput) round(c *ui.Context) *meeting.Round {
+	return cmp.Or(c.Meeting.Round(x.ID), &meeting.Round{})
+}
+
+// qualifierEvents returns the event payloads for any change in whether x was seconded or amended.
+func (x motionInput) qualifierEvents(c *ui.Context) (bodies []meeting.Body) {
+	if x.seconded != x.round(c).Seconded {
+		bodies = append(bodies, meeting.SecondingNoted{Round: x.ID, Seconded: x.seconded})
+	}
+	if x.amended != x.round(c).Amended {
+		bodies = append(bodies, meeting.AmendmentNoted{Round: x.ID, Amended: x.amended})
+	}
+	return bodies
+}
+
+// isJudgedByChair reports whether x is recorded as a show of hands that the chair judged without
+// counting. Unlike a stated result, that can replace figures, and a poll can follow it.
+func (x motionInput) isJudgedByChair(c *ui.Context) bool {
+	plain := []meeting.Statement{{Word: meeting.WordCarried}, {Word: meeting.WordLost}}
+	if !slices.Contains(plain, x.statement()) || x.rule.Weighted {
+		return false
+	}
+	pollMayDiffer := c.Meeting.IsWeighted() || len(c.Meeting.Holdings) > 0
+	return x.round(c).Counted() || (pollMayDiffer && !c.Meeting.IsEnteredLaterWithoutAttendance())
+}
+
+// beginShowOfHands returns the event payloads that begin a show of hands on x, and the vote as
+// it would then be.
+func (x motionInput) beginShowOfHands(c *ui.Context) ([]meeting.Body, *meeting.Round, error) {
+	if x.rule.Weighted {
+		return nil, nil, errHeadsOrVotes
+	}
+	bodies, m := x.beginVote(c, meeting.ShowOfHands), c.Meeting
+	if len(bodies) > 0 {
+		var err error
+		if m, err = c.PreviewAtCursor(bodies...); err != nil {
+			return nil, nil, err
+		}
+	}
+	return bodies, m.Asked(m.Round(x.ID)), nil
+}
+
+// handEvents returns the event payloads that record the result of x as a show of hands.
+func (x motionInput) handEvents(c *ui.Context) ([]meeting.Body, error) {
+	bodies, r, err := x.beginShowOfHands(c)
+	if err != nil {
+		return nil, err
+	}
+	hands := []meeting.Body{meeting.ConsensusAsked{Round: x.ID, Agreed: x.result.word == meeting.WordCarried}}
+	if x.result.figures != "" {
+		if hands, _, err = HandEvents(c, r, x.result.figures); err != nil {
+			return nil, err
+		}
+	}
+	bodies = append(bodies, hands...)
+	if c.IsPast && !r.Counted() { // the hands may replace an outcome, which included its declaration
+		return withDeclaration(c, x.ID, bodies)
+	}
+	return bodies, nil
+}
+
+// withDeclaration appends the declaration of a vote to bodies, which count it. It leaves a tie
+// undeclared if the chair has a casting vote.
+func withDeclaration(c *ui.Context, round meeting.ID, bodies []meeting.Body) ([]meeting.Body, error) {
+	m, err := c.PreviewAtCursor(bodies...)
+	if err != nil || m.Round(round).Casting() {
+		return bodies, err
+	}
+	declared, err := m.Declare(m.Round(round), "")
+	return append(bodies, declared), err
+}

@@ -1,0 +1,115 @@
+package motions
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+)
+
+// A result is the answer in the Result field. The zero value leaves the motion in debate.
+// Otherwise it has figures, an outcome, a way of setting the motion aside, or a method.
+type result struct {
+	figures  string
+	word     meeting.ResultWord
+	assent   meeting.Assent     // only with word
+	setAside meeting.RoundState // PutOff or Dropped
+	method   meeting.Method     // may be Poll
+}
+
+// isUncounted reports whether r ends the motion without any count.
+func (r result) isUncounted() bool { return r.word != "" || r.setAside != "" }
+
+// name returns the words for the outcome or method in r.
+func (r result) name() lang.Text {
+	return cmp.Or(r.word.Name(), text.MotionEnds[r.setAside], text.Methods[r.method])
+}
+
+var errResultUnclear = lang.Errorf(nil, text.ResultUnclear)
+
+// outcomeBySign holds the outcomes that one key gives.
+var outcomeBySign = map[string]meeting.ResultWord{
+	"+": meeting.WordCarried, "-": meeting.WordLost, "=": meeting.WordAgreed,
+}
+
+// namedResults returns the methods and outcomes that the Result field offers. A write-up
+// usually has no counts, so there the outcomes come first.
+func namedResults(m *meeting.Meeting) []result {
+	var methods, outcomes []result
+	for _, method := range []meeting.Method{
+		meeting.RollCallVote, meeting.Consensus, meeting.SecretPapers, meeting.SecretTotals,
+	} {
+		methods = append(methods, result{method: method})
+	}
+	if m.IsWeighted() {
+		methods = append(methods, result{method: meeting.Poll})
+	}
+	for _, word := range meeting.OutcomesWithoutVoteCounts() {
+		outcomes = append(outcomes, result{word: word})
+	}
+	outcomes = append(outcomes, result{setAside: meeting.PutOff}, result{setAside: meeting.Dropped})
+	if m.IsEnteredAfterMeeting() {
+		return append(outcomes, methods...)
+	}
+	return append(methods, outcomes...)
+}
+
+// parseResult reads the Result field. It ignores case and accents.
+func parseResult(c *ui.Context, typed string) (result, error) {
+	switch {
+	case typed == "":
+		return result{}, nil
+	case strings.ContainsAny(typed[:1], "0123456789*"):
+		return result{figures: typed}, nil
+	}
+	words := name.Search(typed)
+	if word := outcomeBySign[typed[:1]]; word != "" {
+		words = name.Search(c.T(word.Name()) + " " + typed[1:])
+	}
+	if r, ok := outcomeWithAssent(words); ok {
+		return r, nil
+	}
+	matches := slices.DeleteFunc(namedResults(c.Meeting), func(r result) bool { return !r.isNamedBy(c, words) })
+	if len(matches) == 0 || (len(matches) > 1 && slices.ContainsFunc(matches, result.isUncounted)) {
+		return result{}, errResultUnclear
+	}
+	return matches[0], nil
+}
+
+// isNamedBy reports whether words, a result of [name.Search], select r. An outcome matches only from
+// its start, so that "thông qua" never selects "không thông qua". It needs several letters, so
+// that "no" never selects "noted".
+func (r result) isNamedBy(c *ui.Context, words string) bool {
+	const minLetters = 4
+	for _, label := range []string{c.T(r.name()), c.InMeetingLanguage(r.name())} {
+		label = name.Search(label)
+		isStart := strings.HasPrefix(label, words) && len(words) >= minLetters
+		if isStart || (r.word == "" && strings.Contains(" "+label+" ", " "+words+" ")) {
+			return true
+		}
+	}
+	return false
+}
+
+// outcomeWithAssent reads a whole outcome with its support, such as "carried unanimously" or
+// "nhất trí thông qua". The support alone means that the motion was agreed.
+func outcomeWithAssent(words string) (result, bool) {
+	for _, assent := range []meeting.Assent{meeting.Unanimous, meeting.NobodyAgainst} {
+		for l, support := range text.Assents[assent] {
+			support = name.Search(support)
+			for _, word := range meeting.OutcomesWithoutVoteCounts() {
+				outcome := name.Search(word.Name()[l])
+				isAlone := words == support && word == meeting.WordAgreed
+				if isAlone || words == outcome+" "+support || words == support+" "+outcome {
+					return result{word: word, assent: assent}, true
+				}
+			}
+		}
+	}
+	return result{}, false
+}

@@ -1,0 +1,49 @@
+package vote
+
+import (
+	"thuky/meeting"
+	"thuky/tui/internal/screen/motions"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// enterResultAction returns the action that opens the form for the result of the motion r.
+func enterResultAction(c *ui.Context, r *meeting.Round, keys ...string) ui.Action {
+	isOpen := c.CheckFunc(meeting.MotionLeft{Round: r.ID, State: meeting.Dropped})
+	return ui.DialogAction(keys, text.ResultEnter, isOpen, func() dialog.Dialog { return motionResultForm(c, r) })
+}
+
+// agreedAction returns the action of the key that enters "agreed" as the result of the motion r.
+func agreedAction(c *ui.Context, r *meeting.Round) ui.Action {
+	action := enterResultAction(c, r, nominations.ResultWithoutCountKey)
+	action.HideFromHelp = true
+	if !c.IsPast { // a correction presses the key for her
+		action.Do = func() request.Request { return ui.OpenDialog{Dialog: motions.AgreedForm(c, r)} }
+	}
+	return action
+}
+
+// debateActions returns the actions for the motion r while it is debated. Letters are left to
+// the application, which writes them in the minutes.
+func debateActions(c *ui.Context, r *meeting.Round) []ui.Action {
+	enter := enterResultAction(c, r, "enter", "space").AsStep(meeting.Due{Duty: meeting.CountVotes, Round: r})
+	return []ui.Action{enter, voidAction(c, r)}
+}
+
+// debatePage returns the page for the motion r while it is debated.
+func debatePage(c *ui.Context, r *meeting.Round) widget.Page {
+	p := widget.Page{
+		Intro:  []widget.Passage{subjectPassage(c, r), widget.NewPassage(widget.Plain.Span(c.T(text.DebateHint)))},
+		Detail: []widget.Passage{rulePassage(c, r)},
+	}
+	if r.Method == meeting.ShowOfHands {
+		script := c.ChairScript(c.InMeetingLanguage(text.CueHands))
+		script.Title = c.T(text.ChairAsks)
+		p.Detail = append([]widget.Passage{script}, p.Detail...)
+	}
+	return p
+}

@@ -1,0 +1,106 @@
+package vote
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/ui"
+)
+
+// This file decides which choices the start form offers, and which it proposes.
+
+// holdsVote reports whether m, a choice of the start form, opens a vote.
+func holdsVote(m meeting.Method) bool { return m != unopposed && m != winnersOnly }
+
+// canChangeRule reports whether the rule of t can still be changed.
+func canChangeRule(c *ui.Context, t *meeting.Title) bool {
+	changed := t.NewTitle
+	changed.Rule.Source += "."
+	return c.Meeting.Check(meeting.TitleChanged{NewTitle: changed}, c.Now) == nil
+}
+
+// isValidWith reports whether rule is valid with the given method and "none of these" option.
+func isValidWith(rule meeting.Rule, m meeting.Method, nobody meeting.Nobody) bool {
+	rule.Nobody = nobody
+	_, err := nominations.WithMethod(rule, m).Fault()
+	return err == nil
+}
+
+// allowsNobody reports whether a vote under rule, by the method m, can have a "none of these" option.
+func allowsNobody(rule meeting.Rule, m meeting.Method) bool {
+	return isValidWith(rule, m, meeting.Reopen)
+}
+
+// possibleMethods returns the ways in which t can be decided next. Totals and hands are on
+// either side of the usual ballot, so that one key selects each.
+func possibleMethods(c *ui.Context, t *meeting.Title) []meeting.Method {
+	next, canChange := c.Meeting.NextRoundCandidatesAndSeats(t), canChangeRule(c, t)
+	isContested := next.Seats > 0 && len(next.Candidates) > next.Seats
+	methods := slices.DeleteFunc([]meeting.Method{
+		meeting.SecretTotals, meeting.SecretPapers, meeting.ShowOfHands, meeting.RollCallVote, meeting.Consensus,
+	}, func(m meeting.Method) bool {
+		isAllowed := canChange || (m == meeting.SecretTotals && t.Rule.Method.Secret())
+		canDecide := isValidWith(t.Rule, m, "") && (m != meeting.Consensus || !isContested)
+		return m != t.Rule.Method && (!isAllowed || !canDecide)
+	})
+	if UnopposedActions(c, t) != nil {
+		methods = append(methods, unopposed)
+	}
+	if !t.GivesEveryCandidateAGrade() {
+		methods = append(methods, winnersOnly)
+	}
+	return methods
+}
+
+// ProposedRule returns the rule of t with the method and the "none of these" option of the last
+// election. Each carries over only if both elections were set up alike, and she has not changed
+// it for t. A rule that cites a source only changes between ballot papers and their totals.
+func ProposedRule(c *ui.Context, t *meeting.Title) meeting.Rule {
+	rule, last := t.Rule, lastCountedElection(c.Meeting)
+	if last == nil {
+		return rule
+	}
+	own, theirs := initialRule(c.Meeting, t), initialRule(c.Meeting, c.Meeting.Title(last.Title))
+	method := last.MethodForRepeatVote()
+	isAlike := last.Title == t.ID || (rule.Method == own.Method && own.Method == theirs.Method)
+	isFree := rule.Source == "" && c.Meeting.SheetOf(t) == nil
+	keepsRule := isFree || (method.Secret() && rule.Method.Secret())
+	isPossible := slices.Contains(possibleMethods(c, t), method) && isValidWith(rule, method, rule.Nobody)
+	if isAlike && keepsRule && isPossible {
+		rule.Method = method
+	}
+	isAlike = rule.Nobody == own.Nobody && own.Nobody == theirs.Nobody && t.Office != meeting.Award
+	if isAlike && isFree && canChangeRule(c, t) && allowsNobody(rule, rule.Method) {
+		rule.Nobody = last.Nobody
+	}
+	return rule
+}
+
+// lastCountedElection returns the latest vote on an election or award that had a count and was not
+// voided, or nil if there is none.
+func lastCountedElection(m *meeting.Meeting) *meeting.Round {
+	for _, r := range slices.Backward(m.Rounds) {
+		if m.Title(r.Title) != nil && !r.Uncounted() && r.State != meeting.Void {
+			return r
+		}
+	}
+	return nil
+}
+
+// initialRule returns the rule with which t was added to m.
+func initialRule(m *meeting.Meeting, t *meeting.Title) meeting.Rule {
+	for _, s := range m.InForce() {
+		var added []meeting.NewTitle
+		switch b := s.Body.(type) {
+		case meeting.Created:
+			added = b.Titles
+		case meeting.TitleAdded:
+			added = append(added, b.NewTitle)
+		}
+		if i := slices.IndexFunc(added, func(n meeting.NewTitle) bool { return n.ID == t.ID }); i >= 0 {
+			return added[i].Rule
+		}
+	}
+	return t.Rule
+}

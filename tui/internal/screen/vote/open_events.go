@@ -1,0 +1,187 @@
+package vote
+
+import (
+	"cmp"
+	"reflect"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// This file turns the answers of the start form into events.
+
+// errNoBallotPapers refuses to export the ballot papers of a vote that has none.
+var errNoBallotPapers = lang.Errorf(meeting.ErrWrongMethod, text.BallotsNeedSecret)
+
+func (a startAnswers) usesCombinedPaper() bool { return a.combined && a.Rule.Method.Secret() }
+
+// start returns the request that starts the vote, or that asks for the result if no vote is held. The
+// requests in then are handled once the vote has opened.
+func (a startAnswers) start(c *ui.Context, then ...request.Request) (request.Request, error) {
+	t := c.Meeting.Title(a.ID)
+	show := ui.GoTo{Screen: ui.VoteScreen, Round: a.round}
+	switch {
+	case t == nil: // another machine has removed it
+		return nil, &meeting.Refusal{Why: meeting.ErrUnknown, Details: []any{a.Name}}
+	case a.Rule.Method == winnersOnly:
+		winners := nominations.RecordWinnersWithoutCountAction(c, t)
+		return winners.Do(), winners.Err()
+	case a.Rule.Method == unopposed:
+		declare, err := c.CheckedRecord(meeting.UnopposedDeclared{ID: a.round, Title: t.ID}, show)
+		return ui.OpenDialog{Dialog: unopposedQuestion(c, t, declare)}, err
+	}
+	changes, notice := a.ruleEvents(c, t)
+	opening, err := a.openingEvents(c, t, changes)
+	if err != nil {
+		return nil, err
+	}
+	next := request.Batch{show, notice, request.Batch(then)}
+	if a.Rule.Method.Secret() {
+		next = append(next, ui.SetCountVisibility{Visibility: a.visibility})
+	}
+	if !a.Rule.Method.Secret() || a.issued+a.votes == "" {
+		return c.RecordTogether(append(changes, opening...), next)
+	}
+	return a.recordWithPapersIssued(c, append(changes, opening...), next)
+}
+
+// titles returns the elections on the ballot paper of t.
+func (a startAnswers) titles(c *ui.Context, t *meeting.Title) []*meeting.Title {
+	if combined := c.Meeting.SheetOf(t); combined != nil && a.usesCombinedPaper() {
+		return combined
+	}
+	return []*meeting.Title{t}
+}
+
+// ruleEvents returns the event payloads that make the ballot paper of t final. They close a list
+// that came from another vote, and store the choices in the rule. notice reports a change by
+// [meeting.Rule.Contested], and is otherwise nil.
+func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Title) (bodies []meeting.Body, notice request.Request) {
+	for _, t := range a.titles(c, t) {
+		if !t.Closed && t.From != "" {
+			bodies = append(bodies, meeting.NominationsClosed{Title: t.ID})
+		}
+		changed := t.NewTitle
+		if !a.usesCombinedPaper() {
+			changed.Rule = nominations.WithMethod(t.Rule, a.Rule.Method)
+			changed.Rule.Nobody = ""
+			if allowsNobody(t.Rule, a.Rule.Method) {
+				changed.Rule.Nobody = a.Rule.Nobody
+			}
+		}
+		changed.Rule = changed.Rule.Contested()
+		if reflect.DeepEqual(changed.Rule, t.Rule) || !canChangeRule(c, t) {
+			continue
+		}
+		bodies = append(bodies, meeting.TitleChanged{NewTitle: changed})
+		if changed.Rule.Base != t.Rule.Base {
+			notice = ui.Notify{Text: c.T(text.RuleContested, t.Name)}
+		}
+	}
+	return bodies, notice
+}
+
+// openingEvents returns the event payloads that open the vote on t, after the given changes.
+func (a startAnswers) openingEvents(c *ui.Context, t *meeting.Title, changes []meeting.Body) ([]meeting.Body, error) {
+	if isFurtherRound(c.Meeting, t) && a.reason == "" {
+		return nil, &meeting.Refusal{Why: meeting.ErrReason}
+	}
+	m := c.Meeting
+	if len(changes) > 0 {
+		var err error
+		if m, err = c.Preview(changes...); err != nil {
+			return nil, err
+		}
+	}
+	opened := combinedPaperOpenedEvent(c, a.round, a.titles(c, t))
+	opened.Reason = a.reason
+	if a.visibility != roomview.EveryPaper && a.Rule.Method.Secret() {
+		opened = opened.Sealed(m)
+	}
+	written, err := a.writtenVoteEvents(c)
+	bodies := append([]meeting.Body{opened}, written...)
+	if m.Title(t.ID).Rule.Method != a.Rule.Method { // a combined paper or a further round keeps its rule
+		bodies = append(bodies, meeting.TotalsChosen{Round: a.round})
+	}
+	return bodies, err
+}
+
+// writtenVoteEvents returns the event payload, if any, for the absent members who vote in writing.
+func (a startAnswers) writtenVoteEvents(c *ui.Context) ([]meeting.Body, error) {
+	written, err := ui.ParseInt(cmp.Or(a.written, "0"))
+	if err != nil || written == 0 {
+		return nil, err
+	}
+	q := c.AtCursor().TurnoutIfVoteOpenedNow()
+	if absent := q.Members - q.Present; written < 0 || written > absent {
+		return nil, &meeting.Refusal{Why: text.ErrWritten, Details: []any{written, absent}}
+	}
+	return []meeting.Body{meeting.HoldingGiven{With: true, Holding: meeting.Holding{
+		ID: c.NewID(), Route: meeting.ByPost, Round: a.round,
+		People: meeting.People(written), Votes: meeting.Votes(written),
+	}}}, nil
+}
+
+// recordWithPapersIssued returns the request that records opening and the ballot papers issued.
+func (a startAnswers) recordWithPapersIssued(
+	c *ui.Context, opening []meeting.Body, then request.Request,
+) (request.Request, error) {
+	m, err := c.PreviewAtCursor(opening...)
+	if err != nil {
+		return nil, err
+	}
+	r := m.Round(a.round)
+	issued, err := a.papersIssued(c, r)
+	if err != nil {
+		return nil, err
+	}
+	if warning := identifiableVotersWarning(c, r); warning != "" {
+		then = request.Batch{then, ui.Notify{Text: warning}}
+	}
+	record, err := c.RecordTogether(append(opening, issued), then)
+	return confirmExcessPapers(c, issued.Issued, papersExpected(r), record), err
+}
+
+// papersIssued parses the ballot papers issued for r and, under a weighted rule, the votes on them.
+func (a startAnswers) papersIssued(c *ui.Context, r *meeting.Round) (b meeting.PapersIssued, err error) {
+	b.Round = r.ID
+	if r.Rule.Weighted && (a.issued == "" || a.votes == "") {
+		return b, &meeting.Refusal{Why: meeting.ErrEmpty}
+	}
+	if b.Issued, err = ui.ParseInt(a.issued); err == nil && r.Rule.Weighted {
+		b.Votes, err = parseVotes(c, r, a.votes)
+	}
+	return b, err
+}
+
+// export returns the request that saves the choices, exports the ballot papers and returns to
+// form. A further round has a ballot paper only once it has opened, so it is opened first.
+func (a startAnswers) export(c *ui.Context, form dialog.Dialog) request.Request {
+	t, export := c.Meeting.Title(a.ID), ui.ExportBallotPaper{Vote: a.ID}
+	var req request.Request
+	var err error
+	switch {
+	case t == nil || !a.Rule.Method.Secret():
+		err = errNoBallotPapers
+	case c.Meeting.LastRound(t) != nil, c.Meeting.SheetOf(t) != nil && !a.combined:
+		req, err = a.start(c, export)
+	default:
+		req = request.Batch{reopen(form), export}
+		if changes, _ := a.ruleEvents(c, t); len(changes) > 0 {
+			req, err = c.RecordTogether(changes, req)
+		}
+	}
+	if err != nil {
+		return request.Batch{reopen(form), request.Error{Err: err}}
+	}
+	return req
+}
+
+// reopen returns a request that opens d again, with its input.
+func reopen(d dialog.Dialog) ui.BuildDialog { return func() dialog.Dialog { return d } }

@@ -1,0 +1,126 @@
+package voting_test
+
+import (
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+)
+
+// inClub starts the program on clubOfTwenty, and performs script.
+func inClub(t *testing.T, script string, posts ...string) *story.Story {
+	t.Helper()
+	s := story.OpenIn(t, lang.English, clubOfTwenty(posts...))
+	perform(s, script)
+	return s
+}
+
+func wantNotPrinted(s *story.Story, words string) {
+	s.T.Helper()
+	s.Assert(!strings.Contains(kit.PrintedMinutes(s), words), "%q is in\n%s", words, kit.PrintedMinutes(s))
+}
+
+func TestMotion_IsPrintedOnceAboveItsDebate(t *testing.T) {
+	for result, outcome := range map[string]string{
+		"{12 8 0} f4 enter": "Carried, 12 for", "= enter": "Agreed.", "{postponed} enter": "Postponed.",
+	} {
+		s := inClub(t, moveMotion+"f4 {Eva offers 20 - 30 planks.} enter f4 "+result)
+		before, after, found := strings.Cut(kit.PrintedMinutes(s), "Eva offers 20 - 30 planks.")
+		s.Assert(found && strings.Contains(before, "shed be built. Proposed by Alma"), "the debate follows %s", before)
+		s.Assert(strings.Contains(after, outcome) && !strings.Contains(after, "Proposed"), "it precedes %s", after)
+	}
+}
+
+func TestMotion_IsDebatedBeforeRememberedRollCall(t *testing.T) {
+	s, room := story.OpenWithRoom(t, story.Begun(3, 3))
+	perform(s, "f5 {Mua bàn} enter {goi ten} f4 + + + f4 enter f5 {Mua ghế} f4")
+	s.Assert(room().Sentence == "Mua ghế" && room().Details == nil, "the room sees %s", room())
+	perform(s, "f4 f4 +")
+	s.Assert(len(s.M().Rounds[1].Votes) == 1, "the roll call was not proposed")
+	perform(s, "ctrl+z ctrl+z {2 1} f4 enter")
+	r := s.M().Rounds[1]
+	s.Assert(r.Carried() && r.Method == meeting.ShowOfHands, "the vote is %s, by %s", r.State, r.Method)
+}
+
+func TestResult_ReadsOutcomes(t *testing.T) {
+	for typed, want := range map[string]meeting.Statement{
+		"thoo\b\bông qua":    {Word: meeting.WordCarried}, // as Telex sends it
+		"khong thong qua":    {Word: meeting.WordLost},
+		"thống nhất":         {Word: meeting.WordAgreed},
+		"nhất trí thông qua": {Word: meeting.WordCarried, Assent: meeting.Unanimous},
+		"- nhat tri":         {Word: meeting.WordLost, Assent: meeting.Unanimous},
+		"thong":              {},
+		"không nhất trí":     {},
+		"- Ông Na nói":       {},
+	} {
+		s := story.OpenMirrored(t, story.Begun(5, 5))
+		perform(s, "f5 {Mua bàn} f5 {"+strings.ReplaceAll(typed, "\b", "} backspace {")+"} enter")
+		var got meeting.Statement
+		for _, r := range s.M().Rounds {
+			got = *r.Stated
+		}
+		s.Assert(got == want, "%q gives %+v, want %+v", typed, got, want)
+	}
+}
+
+func TestResult_MovesStraySentenceToMinutes(t *testing.T) {
+	wantPrinted(inClub(t, moveMotion+"f4 {20 planks will do.} ctrl+n esc"), "20 planks will do.")
+}
+
+func TestResult_LeavesUncountedAbstentionsUnstated(t *testing.T) {
+	for script, want := range map[string]string{
+		"{4 1} f4 enter": "Carried, 4 for, 1 against.", "{4 0} f4 enter": "Carried, 4 for, none against.",
+		"right f4 + + + + - ctrl+r enter enter": "4 for, 1 against, 15 present but not voting",
+	} {
+		s := inClub(t, moveMotion+"enter "+script)
+		wantPrinted(s, want)
+		wantNotPrinted(s, "bstain")
+		n := s.M().Rounds[0].Verdict.Names[0]
+		s.Assert(n.Agree+n.Disagree+n.None == 20, "the verdict is %+v", n)
+	}
+}
+
+func TestResult_CorrectsOutcomeToFiguresAndBack(t *testing.T) {
+	for _, moved := range []string{"enter", "f4"} {
+		s := inClub(t, moveMotion+moved+" + enter")
+		for _, step := range [][2]string{
+			{"4 1", "Carried, 4 for, 1 against."}, {"4 1 15", "1 against, 15 abstaining."}, {"+", "Quill. Carried"},
+		} {
+			perform(s, "ctrl+k enter {"+step[0]+"} f4 enter {Misheard} enter")
+			wantPrinted(s, step[1])
+		}
+	}
+}
+
+func TestResult_KeepsSpecialMajorityOfOutcome(t *testing.T) {
+	s := inClub(t, moveMotion+"enter +")
+	kit.FocusField(s, "To pass")
+	perform(s, "{2/3} f4 enter")
+	wantPrinted(s, "Carried. Needed: ")
+	s.Assert(len(s.Press("ctrl+z").M().Rounds) == 0, "one undo left the motion")
+}
+
+func TestNextStep_NeverDeclares(t *testing.T) {
+	for _, script := range []string{
+		moveMotion + "enter +", moveMotion + "enter {12 3}", "f4 {alma} enter", "4 = {alma}",
+	} {
+		s := inClub(t, script+" f4 f4 f4 f4 f4", "Chair")
+		s.Assert(len(s.M().Decisions) == 0, "F4 declared after %s", script)
+		s.Assert(len(s.Press("enter").M().Decisions) == 1, "Enter did not declare after %s", script)
+	}
+}
+
+func TestLastMinutes_AreApprovedOnce(t *testing.T) {
+	bodies := story.WithSetup(clubOfTwenty(), func(s *meeting.Setup) {
+		s.Items[3].Part, s.Items[3].Name = meeting.LastTime, "Approval of minutes"
+	})
+	for _, script := range []string{"f4 f4 f4", "f5 f5 + f4 f4"} {
+		s := story.OpenIn(t, lang.English, bodies)
+		s.WantNoEvents(func() { perform(s, script) })
+		next := s.Press("enter").M().Dues()[0]
+		s.Assert(next.Leaves(), "after %s, the next step is %s", script, next.Duty)
+	}
+}

@@ -1,0 +1,89 @@
+package voting_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+func TestStartForm_RemembersChoicesButNotPapersIssued(t *testing.T) {
+	s := inClub(t, "f4 {alma} enter {boris} enter f4 f4 left enter {19} enter right f4 "+
+		"{12} enter {6} enter {1} f4 enter f4 {cleo} enter f4 f4 f4", "Chair", "Clerk")
+	r := s.M().Rounds[1]
+	s.Assert(r.Method == meeting.SecretTotals && r.Nobody == meeting.Reopen && r.Issued == nil, "the vote is %+v", r)
+}
+
+func TestStartForm_IsOneUndo(t *testing.T) {
+	s := story.Open(t, story.Nominated(5, 5, 3))
+	s.Press("1").Choose(text.RoundOpen)
+	perform(s, "left enter {5} enter")
+	s.Assert(*s.M().Rounds[0].Issued == 5, "the ballot papers were not issued")
+	m := s.Press("ctrl+z").M()
+	isRestored := len(m.Rounds) == 0 && m.Titles[0].Rule.Method == meeting.SecretPapers && m.Titles[0].Closed
+	s.Assert(isRestored, "one undo left %+v", m.Titles[0])
+}
+
+func TestStartForm_SavesChoicesForExportAndReturns(t *testing.T) {
+	s := inClub(t, "f4 {alma} enter {boris} enter f4 f4 enter {20} enter right f7", "Chair")
+	kit.WantOnceInDocument(t, paper.Ballots(s.M())[:1], "Re-open nominations")
+	s.Assert(len(s.M().Rounds) == 0, "the export opened the vote")
+	s.Assert(*s.Press("f4").M().Rounds[0].Issued == 20, "the form lost its input")
+}
+
+func TestStartForm_TakesTotalsForEachPartOfCombinedPaper(t *testing.T) {
+	const totals = "{8} enter {7} enter {3} f4 enter f4 {8} f4 enter f4 {5} enter {4} f4 enter"
+	for _, start := range []string{"f4 left enter {8} f4 ", "f4 enter {8} f4 f2 {nhap so tong} enter "} {
+		s := story.Open(t, kit.CouncilOfNine())
+		perform(s, start+totals)
+		for i, want := range []int{1, 0, 1} {
+			r := s.M().Rounds[i]
+			s.Assert(r.State == meeting.Declared && len(r.Winners()) == want, "%s has %v", r.Subject, r.Winners())
+		}
+		kit.WantOnceInDocument(t, []paper.Document{paper.Minutes(s.M())}, "chung trên một phiếu", "phát ra: 08")
+		perform(s, "esc home enter ctrl+k enter tab tab tab tab {6} f4 enter {Gõ nhầm} enter")
+		s.Assert(s.M().Rounds[0].Totals.Names[0].Agree == 6, "the first part was not corrected")
+	}
+}
+
+func TestMirroredQuestion_NamesInvalidPapersAndTieUnlessHidden(t *testing.T) {
+	for _, sealed := range []bool{false, true} {
+		counted := story.Counting(7, 7, 3, "aa-", "a-a", "-aa", "aa-", "a-a", "-aa", "aaa")
+		s := story.OpenMirrored(t, story.WithSetup(counted,
+			func(s *meeting.Setup) { s.Titles[0].Rule.Sealed = sealed }))
+		s.Press("f4").WantText(text.DeclareQuestion)
+		for _, fact := range []string{"Phiếu không hợp lệ: 1 trên 7", "bằng phiếu"} {
+			s.Assert(strings.Contains(s.Screen(), fact) != sealed, "sealed is %v, with %q", sealed, fact)
+		}
+	}
+}
+
+func TestElectionForm_ReadsMajority(t *testing.T) {
+	for typed, needed := range map[string]int{
+		"2/3": 8, ">2/3": 9, "trên 2/3": 9, "75%": 9, "qua nua": 7, ">=1/2": 6, "1/2": 0, "50%": 0, "<2/3": 0,
+	} {
+		s := story.Open(t, story.Begun(12, 12))
+		perform(s, "4 ctrl+e tab {3} tab {"+typed+"}")
+		if needed == 0 {
+			s.WantNoEvents(func() { s.Press("f4") })
+			continue
+		}
+		s.WantWrapped(fmt.Sprintf("%d trong số 12", needed))
+		got := s.Press("f4").M().Titles[0].Rule.Needed(12)
+		s.Assert(got == needed, "%q needs %d votes, want %d", typed, got, needed)
+	}
+}
+
+func TestHeadsForm_RecordsAgreement(t *testing.T) {
+	s := story.OpenMirrored(t, story.Begun(5, 5))
+	s.WantNoEvents(func() { perform(s, "6 ctrl+o {ông Lê Văn Na} enter {bà Vũ Thị Bo} enter right f4 f4") })
+	s.Press("enter")
+	kit.WantOnceInDocument(t, []paper.Document{paper.Minutes(s.M())}, "thống nhất cử ông Lê Văn Na làm Trưởng Cụm")
+	wantNotPrinted(s, "công bố")
+	s.Assert(s.Press("ctrl+z").M().Heads == nil, "one undo left the heads")
+}

@@ -8,24 +8,16 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
+	"thuky/meeting/roster"
 	"thuky/meeting/tally"
 )
 
 // This file keeps the first ballot paper of a table without headings from being lost.
 
-// A rowRole is the role of the row that was taken for a table's headings.
-type rowRole int
-
-const (
-	headingRow rowRole = iota
-	headingOrPaperRow
-	paperRow
-)
-
 var (
 	missingHeadingsText = lang.Text{
-		"dòng này có vẻ là một phiếu. Hãy chèn một dòng tiêu đề cột lên trên",
-		"this row looks like a ballot paper. Insert a row of headings above it",
+		"dòng này có vẻ là một phiếu. Hãy chèn một dòng tiêu đề cột lên trên, hoặc đổi tên nếu đây đúng là tiêu đề",
+		"this row looks like a ballot paper. Insert a row of headings above it, or reword it if it is the heading",
 	}
 	doubtfulHeadingText = lang.Text{
 		"Dòng %d, “%s”, được coi là dòng tiêu đề. Nếu đó là một phiếu, hãy chèn dòng tiêu đề lên trên.",
@@ -33,39 +25,74 @@ var (
 	}
 )
 
-// checkFirstRow returns an error if the header of s is a ballot paper. If it could be
-// either, the result of the count will say how it was read.
+// checkFirstRow returns an error if the header of s, or a row above it, is a ballot paper. If
+// the header could be either, the result of the count will say how it was read.
 func (r *ballotReader) checkFirstRow(s sample) error {
-	headings := slices.Clone(r.electionCells(r.headings))
-	switch r.roleOfFirstRow(s, headings) {
-	case paperRow:
-		return s.headingError(r.columns[0], missingHeadingsText)
-	case headingOrPaperRow:
+	isLabelled := r.formColumns > 0 || max(r.invalid, r.votes) != noColumn ||
+		(r.serial != noColumn && !slices.Contains(r.columns, r.serial))
+	if isLabelled {
+		return nil
+	}
+	answers := r.choicesBelowHeader(s)
+	for _, row := range append(slices.Clip(s.titles), s.header) {
+		cells := r.electionCells(append(slices.Clip(row.Cells), make([]string, r.width)...))
+		if r.isLikeAnswers(cells, answers) && !r.hasHeadingAboveFigures(s) {
+			return r.errorAt(row.Number, r.columns[0], missingHeadingsText)
+		}
+	}
+	if headings := r.electionCells(r.headings); r.couldBePaper(headings) {
 		r.doubt = doubtfulHeadingText.With(s.header.Number, excerpt(strings.Join(headings, ", ")))
-	case headingRow:
 	}
 	return nil
 }
 
-// roleOfFirstRow compares the headings of the counted columns with the answers below them.
-func (r *ballotReader) roleOfFirstRow(s sample, headings []string) rowRole {
-	isLabelled := r.formColumns > 0 || max(r.invalid, r.votes) != noColumn ||
-		(r.serial != noColumn && !slices.Contains(r.columns, r.serial))
-	choices := splitChoices(headings)
-	if isLabelled || len(choices) == 0 {
-		return headingRow
-	}
-	answers := r.choicesBelowHeader(s)
-	allRecur := !slices.ContainsFunc(choices, func(choice string) bool { return !answers[choice] })
+// isLikeAnswers reports whether the counted cells of a row recur among the answers, or oppose
+// them as "No" does "Yes". "In favour" does not, because it may head a column of both.
+func (r *ballotReader) isLikeAnswers(cells []string, answers map[string]bool) bool {
+	choices := splitChoices(cells)
 	switch {
-	case r.shape != ColumnPerCandidate && answers[choices[0]], allRecur && !mayNumberCandidates(headings):
-		return paperRow
-	case r.shape != ColumnPerCandidate && namesChoice(headings[0]):
-		return headingRow
-	case r.shape != ColumnPerCandidate, r.hasOneQuestion(), r.areMarks(headings):
-		return headingOrPaperRow
+	case len(choices) == 0:
+		return false
+	case r.shape != ColumnPerCandidate:
+		return answers[choices[0]]
 	}
-	return headingRow
+	mark, isWord := marksByWord[choices[0]]
+	if isWord && len(cells) == 1 && (mark != tally.Agree || slices.Contains([]string{"yes", "có"}, choices[0])) {
+		for word := range marksByWord {
+			if answers[word] {
+				return true
+			}
+		}
+	}
+	isNew := func(choice string) bool { return !answers[choice] }
+	return !slices.ContainsFunc(choices, isNew) && !mayLabelCandidates(cells)
+}
+
+// hasHeadingAboveFigures reports whether a column that is not counted has a word above nothing
+// but numbers or times, as "Voter" is above 1, 2, 3.
+func (r *ballotReader) hasHeadingAboveFigures(s sample) bool {
+	hasDigit := func(cell string) bool { return strings.ContainsAny(cell, "0123456789") }
+	for column, heading := range r.headings {
+		lacksFigure := func(row roster.Line) bool {
+			return !isEmptyRow(row) && (column >= len(row.Cells) || !hasDigit(row.Cells[column]))
+		}
+		isWord := heading != "" && !hasDigit(heading)
+		if isWord && !slices.Contains(r.columns, column) && !slices.ContainsFunc(s.rows, lacksFigure) {
+			return true
+		}
+	}
+	return false
+}
+
+// couldBePaper reports whether a voter might have written the given headings.
+func (r *ballotReader) couldBePaper(headings []string) bool {
+	switch {
+	case strings.HasSuffix(headings[0], "?"):
+		return false
+	case r.shape != ColumnPerCandidate:
+		return !namesChoice(headings[0])
+	}
+	return r.hasOneQuestion() || r.areMarks(headings)
 }
 
 // choicesBelowHeader returns the set of names and marks in the counted columns of s. A
@@ -96,11 +123,12 @@ func splitChoices(cells []string) (choices []string) {
 	return choices
 }
 
-// mayNumberCandidates reports whether headings are several rising numbers, such as 1, 2, 3.
-func mayNumberCandidates(headings []string) bool {
+// mayLabelCandidates reports whether headings are several rising numbers, such as 1, 2, 3,
+// or the letters A, B, C and so on.
+func mayLabelCandidates(headings []string) bool {
 	last := 0
-	for _, heading := range headings {
-		if numberIn(heading) <= last {
+	for i, heading := range headings {
+		if numberIn(heading) <= last && heading != string(rune('A'+i)) {
 			return false
 		}
 		last = numberIn(heading)

@@ -26,6 +26,9 @@ func TestCount_NeverLosesFirstPaperSilently(t *testing.T) {
 		{ordinary, "ALMA REED\nBoris Quill\nAlma Reed\n", one, refused},
 		{ordinary, "Alma;Boris,t\nBoris,t\nCleo;Alma,t\n", one, refused},
 		{ordinary, "Yes\nNo\nYes\n", one, refused},
+		{ordinary, "No\nYes\nYes\n", one, refused},
+		{ordinary, "Alma,\nBoris,late\nAlma,\nCleo,\n", one, "line 1, column 1: this row " + refused},
+		{ordinary, "x,\n,x\n", two, "has no heading"},
 		{ordinary, "1,0\n0,1\n", two, refused},
 		{ordinary, "x,x\nx,-\n", two, refused},
 		{graded, "Good,Poor\nPoor,Good\n", two, refused},
@@ -34,6 +37,8 @@ func TestCount_NeverLosesFirstPaperSilently(t *testing.T) {
 		{runOff, "alma,Boris\nBoris,Alma\n", two, refused},
 
 		{ordinary, "Cleo\nAlma\nBoris\n", one, "Line 1, “Cleo”, " + named},
+		{ordinary, "Approve,Voter\nApprove,1\nReject,2\n", one, named},
+		{`{"base": "valid", "levels": ["A", "B"]}`, "A,B\nB,A\n", two, named},
 		{ordinary, "For,Against\nx,\n,x\n", two, named},
 		{graded, "Fair,Poor\nGood,Good\n", two, named},
 		{cumulative, "3,0\n1,2\n", two, named},

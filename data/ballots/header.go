@@ -86,7 +86,9 @@ func continuesHeader(header, row roster.Line) bool {
 	}
 	for column, cell := range row.Cells {
 		lacksHeading := column >= len(header.Cells) || header.Cells[column] == ""
-		if lacksHeading && !isRank(cell) {
+		_, isMark := parseMark(cell)
+		isAnswer := isRank(cell) || (isMark && len(cell) == 1) || slices.Contains(header.Cells, cell)
+		if lacksHeading && !isAnswer {
 			return true
 		}
 	}
@@ -156,8 +158,10 @@ func (s sample) checkStandardHeader() error {
 	for i, want := range [leadingColumns]string{paperHeading, invalidHeading} {
 		if findHeading(s.header.Cells, want) != i {
 			return s.headingError(i, lang.Text{
-				"dòng đầu phải bắt đầu bằng %s,%s. Hãy thêm hai cột đó, hoặc chọn cột của các ứng viên bằng --columns",
-				"the first row must begin with %s,%s. Add those columns, or choose the candidates' with --columns",
+				"dòng đầu phải bắt đầu bằng %s,%s. Hãy thêm hai cột đó, " +
+					"hoặc ghi tiêu đề cho cột của các ứng viên rồi chọn chúng bằng --columns",
+				"the first row must begin with %s,%s. Add those columns, " +
+					"or give the candidates' columns headings and choose them with --columns",
 			}.With(paperHeading, invalidHeading))
 		}
 	}

@@ -140,6 +140,13 @@ func (s sample) read(given Layout, system *system, weighted bool) (r reading, er
 // checkLayout returns an error if the layout that the user gave cannot apply to the table.
 func (s sample) checkLayout(given Layout, isRanked bool) error {
 	for i, column := range given.Columns {
+		isFilled := func(row roster.Line) bool { return column <= len(row.Cells) && row.Cells[column-1] != "" }
+		if column > len(s.header.Cells) && slices.ContainsFunc(s.rows, isFilled) {
+			return s.headingError(column-1, lang.Text{
+				"cột này chưa có tiêu đề. Hãy ghi tiêu đề, hoặc chèn một dòng tiêu đề lên trên các phiếu",
+				"this column has no heading. Enter one, or insert a row of headings above the ballot papers",
+			})
+		}
 		if column < 1 || column > len(s.header.Cells) || slices.Index(given.Columns, column) < i {
 			return s.fileError(lang.Text{
 				"không đếm được cột %d. Trong --columns, hãy ghi các số từ 1 đến %d, mỗi số một lần",

@@ -59,7 +59,7 @@ func (l layout) largeBandWords() block {
 	if !found || l.subject == "" || !fits(l.subject) {
 		return block{overflows: true}
 	}
-	stage = strings.Join(nonBlank(stage, strings.TrimRight(lead, ": ")), figureSeparator)
+	stage = strings.Join(nonBlank(stage, strings.TrimSpace(lead)), figureSeparator)
 	return l.bandWords(stage, l.subject, faceFor(f.Size, l.subject))
 }
 

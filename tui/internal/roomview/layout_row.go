@@ -201,7 +201,9 @@ func (l layout) bar(bar widget.Bar, glyph string, width int) (b block) {
 		track.glyph = "·"
 	}
 	looks := map[rune]look{'█': vote, '·': track, '│': {"│", inkText}}
-	cells := barCells(bar, width)
+	style := widget.NewBarStyle(l.Frame, "█", false)
+	style.Empty = "·"
+	cells := []rune(widget.Strip(bar.DrawStyled(width, style)))
 	for from, to := 0, 0; from < len(cells); from = to {
 		for to < len(cells) && cells[to] == cells[from] {
 			to++
@@ -222,29 +224,13 @@ func (l layout) passInk() canvas.Ink {
 	return inkAccent
 }
 
-// barCells returns the cells of a bar without their colours: █ for a vote, · for the rest,
-// and │ for the pass mark.
-func barCells(bar widget.Bar, width int) []rune {
-	edge := func(votes int) int { return min(width, max(min(votes, 1), votes*(width+1)/bar.Total)) }
-	cells := []rune(strings.Repeat("█", edge(bar.Votes)) + strings.Repeat("·", width-edge(bar.Votes)))
-	for vote := 1; vote < bar.Total && bar.Total <= (width+1)/2; vote++ {
-		cells[edge(vote)-1] = ' '
-	}
-	if bar.Need > 0 {
-		cells[edge(bar.Need)-1] = '│'
-	}
-	return cells
-}
-
 // barGlyph returns the character of a bar, which must stay clear of the next row's name.
 func (r rowLayout) barGlyph() string {
 	switch {
 	case r.form == blockLetterRow:
 		return "█"
 	case r.form == twoLineRow:
-		return "▀"
-	case r.NoQuadrants:
-		return "▄"
+		return widget.ThinBlock
 	}
-	return "▆"
+	return widget.NewBarStyle(r.Frame, widget.ThickBlock, false).Block
 }

@@ -88,7 +88,7 @@ var signedCopyName = lang.Text{"bien-ban-da-ky", "signed-minutes"}
 // SignedFiles returns the PDF and image files in the folders that RosterFiles
 // searches, newest first.
 func (be Backend) SignedFiles() []string {
-	return be.findUserFiles(append([]string{".jfif", ".webp", ".gif", ".bmp"}, scanExtensions...)...)
+	return be.findUserFiles(append([]string{".jfif"}, scanExtensions...)...)
 }
 
 var scanExtensions = []string{".pdf", ".jpg", ".jpeg", ".png"}

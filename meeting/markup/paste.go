@@ -117,6 +117,9 @@ func (levels *bulletLevels) convertLineToMarkup(line string) string {
 		if unindented != "" {
 			*levels = nil
 		}
+		if open := strings.TrimRight(line, "#"); IsHeading(line) && open != line && strings.HasSuffix(open, " ") {
+			line = strings.TrimSpace(open) // Markdown may repeat the signs after a heading
+		}
 		return strings.ReplaceAll(line, "\t", " ")
 	}
 	text = strings.ReplaceAll(text, "\t", " ")

@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -19,6 +20,7 @@ var (
 	// These patterns match headings converted by name.Search.
 	assessmentHeadingPattern = lazy.Regexp(
 		`\b(?:diem|xep loai|danh gia|ket qua|noi dung|nhan xet|trach nhiem|(?:score|mark|point|result|rating|grade)s?)\b`)
+	notesHeadingPattern         = lazy.Regexp(`^(?:ghi chu|notes?|remarks)$`)
 	notAssessmentHeadingPattern = lazy.Regexp(`\b(?:toi da|thang diem|diem danh|(?:dia|thoi) diem|max|maximum)\b`)
 )
 
@@ -26,7 +28,7 @@ var (
 // the maximum that text states, or 0. The errors are those of [meeting.ParsePoints].
 func ParseScore(text string) (points, outOf meeting.Points, err error) {
 	text, outOf = cutMaximum(text)
-	points, err = meeting.ParsePoints(trimPointsSuffix(text))
+	points, err = meeting.ParsePoints(cmp.Or(trimPointsSuffix(text), text))
 	return points, outOf, err
 }
 
@@ -67,7 +69,7 @@ func (c Column) hasEvidentMarks(lines []Line) bool {
 	if outOf, n := usualMaximum(lines, c.At); 2*n > len(lines) && outOf > round && outOf%round == 0 {
 		return true
 	}
-	const lowestGrade = 5
+	const maxGrade = 5
 	heading := name.Search(c.Title)
 	if !assessmentHeadingPattern().MatchString(heading) || notAssessmentHeadingPattern().MatchString(heading) {
 		return false
@@ -75,7 +77,7 @@ func (c Column) hasEvidentMarks(lines []Line) bool {
 	marks := slices.DeleteFunc(slices.Clone(lines), func(l Line) bool {
 		figure, _, _ := strings.Cut(l.cell(c.At), " ")
 		p, _, err := parsePoints(strings.TrimSuffix(figure, "%"), true)
-		return err != nil || (p%1_00 == 0 && int(p/1_00) <= max(len(lines), lowestGrade))
+		return err != nil || (p%1_00 == 0 && int(p/1_00) <= max(len(lines), maxGrade))
 	})
 	filled, _ := countScoreLikeCells(lines, c.At)
 	return len(marks) > 0 && 2*len(marks) >= filled

@@ -27,7 +27,7 @@ func TestNewPlan_DoubtsSkippedMarks(t *testing.T) {
 	for column, want := range map[string]int{
 		"Bình xét;9/10;8/10": 1, "Ghi chú;95/100;90/100": 1, "Điểm xếp loại;95;90": 1, "Mức điểm đạt;95;90": 1,
 		"Kết quả;95%;90%": 1, "Kết quả;1010;1005": 1, "Jury;95 (good);80 (fair)": 1, "Thêm;+2;+1": 1,
-		"Xếp loại;2;1": 0, "Điểm tối đa;100;100": 0, "Ngày nộp;5/10;6/10": 0, "Tuổi;45;50": 0,
+		"Ghi chú;95;93,5": 1, "Xếp loại;2;1": 0, "Điểm tối đa;100;100": 0, "Ngày nộp;5/10;6/10": 0, "Tuổi;45;50": 0,
 	} {
 		cells := strings.Split(column, ";")
 		list := "Đơn vị;" + cells[0] + "\nVụ A;" + cells[1] + "\nVụ B;" + cells[2]

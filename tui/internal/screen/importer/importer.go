@@ -47,12 +47,38 @@ type importFile struct {
 	templates             []meeting.Template // the custom meeting types, for a new meeting
 	templateKey           string             // the chosen meeting type; empty for the default
 	votesSettled          bool               // the user has answered which column gives the votes
+	hasScores             bool               // the user has said that it is a table of scores
 	addsAwards            bool               // the import adds the awards that the meeting lacks
 }
 
 // Preview returns a request that reads the list of members at path and opens its preview.
 func Preview(c *ui.Context, files Files, path string) request.Request {
 	return importFile{Files: files, meetingID: c.MeetingID, path: path}.readAndPreview(c.Frame, "", "")
+}
+
+// PreviewScores is like [Preview] for a file that the user has called a table of scores.
+func PreviewScores(c *ui.Context, files Files, path string) request.Request {
+	f := importFile{Files: files, meetingID: c.MeetingID, path: path, hasScores: true}
+	return f.readAndPreview(c.Frame, "", "")
+}
+
+// withProposedScores returns f with its only doubtful column read as the scores, if it should
+// have scores and no heading says where. The proposal is not saved for later imports.
+func (f importFile) withProposedScores(c *ui.Context) importFile {
+	if !f.hasScores {
+		return f
+	}
+	r := f.importPlan(c).Roster
+	isScore := func(column roster.Column) bool { return column.Field == roster.Score }
+	if len(r.LeftOut) != 1 || r.LeftOut[0].Why != roster.Unknown || slices.ContainsFunc(r.Columns, isScore) {
+		return f
+	}
+	proposed, err := f.withColumnMeaning(r.LeftOut[0].Column, "crossed")
+	if err != nil {
+		return f
+	}
+	proposed.newHeadings = f.newHeadings
+	return proposed
 }
 
 // displayName returns the base name of the file, safe to show on screen.
@@ -138,6 +164,7 @@ func (f importFile) dialogAfterRead(c *ui.Context, err error) dialog.Dialog {
 	if f.meetingID == "" && f.templateKey == "" && f.roster.MayBeOfPersons() {
 		return f.meetingTypePicker(c, err)
 	}
+	f = f.withProposedScores(c)
 	return newPreview(c, f, f.importPlan(c))
 }
 

@@ -7,9 +7,9 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// PreviewPasted is like [Preview] for a table that the user has pasted.
+// PreviewPasted is like [PreviewScores] for a table that the user has pasted.
 func PreviewPasted(c *ui.Context, files Files, table roster.Sheet) request.Request {
-	return Preview(c, pastedTable{files, table}, c.T(text.ScoresPasted))
+	return PreviewScores(c, pastedTable{files, table}, c.T(text.ScoresPasted))
 }
 
 // A pastedTable reads one table in place of any file.

@@ -21,7 +21,7 @@ func isForOpenMeeting(c Context, kind ui.FileKind) bool {
 	switch {
 	case !c.InMeeting:
 		return false
-	case kind == ui.MembersFile:
+	case kind == ui.MembersFile, kind == ui.ScoresFile:
 		return c.Meeting.Phase() != meeting.Ended
 	case kind == ui.AgendaFile:
 		return c.Meeting.Phase() == meeting.Planned
@@ -67,6 +67,8 @@ func previewOnStartScreen(c Context, r ui.OpenFile) request.Request {
 	switch r.As {
 	case ui.MembersFile:
 		return importer.Preview(c.Context, c.Files, r.Path)
+	case ui.ScoresFile:
+		return importer.PreviewScores(c.Context, c.Files, r.Path)
 	case ui.AgendaFile:
 		return agendaReader(c, agenda.PreviewOpener(nil, c.Home.PlanWithAgenda)).Read(r.Path)
 	case ui.NotesFile:
@@ -99,6 +101,8 @@ func previewInMeeting(c Context, r ui.OpenFile) request.Request {
 	switch r.As {
 	case ui.MembersFile:
 		return importer.Preview(c.Context, c.Files, r.Path)
+	case ui.ScoresFile:
+		return importer.PreviewScores(c.Context, c.Files, r.Path)
 	case ui.AgendaFile:
 		return agendaReader(c, agenda.ReplacementOpener(c.Context)).Read(r.Path)
 	case ui.ReturnedFile:

@@ -92,7 +92,7 @@ func mayHaveScores(c Context, list roster.Roster) bool {
 func offerFileTypes(c Context, path string, hasScores bool, review request.Request) request.Request {
 	var options []dialog.Option
 	offer := func(kind ui.FileKind, label, note lang.Text) {
-		if !isForOpenMeeting(c, kind) && (kind == ui.MembersFile || kind == ui.AgendaFile) {
+		if !isForOpenMeeting(c, kind) && kind != ui.ReportFile && kind != ui.NotesFile {
 			note = text.FileStartsMeeting
 		}
 		if kind.Accepts(path) {
@@ -101,7 +101,7 @@ func offerFileTypes(c Context, path string, hasScores bool, review request.Reque
 		}
 	}
 	if hasScores {
-		offer(ui.MembersFile, text.FileScores, text.FileScoresNote)
+		offer(ui.ScoresFile, text.FileScores, text.FileScoresNote)
 	}
 	offer(ui.MembersFile, text.FileMembers, text.FileMembersNote)
 	offer(ui.AgendaFile, text.FileAgenda, text.FileAgendaNote)

@@ -112,7 +112,9 @@ func (g *scoreGrid) parse(row, col int, value string) (meeting.Score, error) {
 		return score, nil
 	}
 	points, outOf, err := roster.ParseScore(value)
-	if scale := cmp.Or(g.criteria[col].Max, outOf); outOf > 0 && (outOf != scale || points > scale) {
+	scale := cmp.Or(g.criteria[col].Max, outOf)
+	isStated := outOf > 0 || (scale > 0 && g.proposesTotal()) // otherwise the meeting checks the maximum
+	if isStated && (cmp.Or(outOf, scale) != scale || points > scale) {
 		err = lang.Errorf(nil, text.ScoreOffScale, value, text.FormatPoints(g.c.Lang, scale))
 	}
 	score.Points = &points
@@ -149,6 +151,7 @@ func (g *scoreGrid) sum(row int, cells []string) string {
 
 // submit returns the request that records the changed cells.
 func (g *scoreGrid) submit(cells [][]string) (request.Request, error) {
+	g = g.withStatedMaxima(cells)
 	var b meeting.ScoresEntered
 	for i, row := range cells {
 		for j, value := range row {
@@ -171,9 +174,25 @@ func (g *scoreGrid) submit(cells [][]string) (request.Request, error) {
 	return ui.Record{Body: b}, g.c.Meeting.Check(b, g.c.Clock())
 }
 
+// withStatedMaxima returns a copy of g in which a column without a maximum has that of its
+// first mark, such as 95/100. Marks on different scales cannot be ranked.
+func (g *scoreGrid) withStatedMaxima(cells [][]string) *scoreGrid {
+	scaled := *g
+	scaled.criteria = slices.Clone(g.criteria)
+	for _, row := range cells {
+		for col, value := range row {
+			if _, outOf, err := roster.ParseScore(value); err == nil {
+				scaled.criteria[col].Max = cmp.Or(scaled.criteria[col].Max, outOf)
+			}
+		}
+	}
+	return &scaled
+}
+
 // recordWithTotal returns the request that records the proposed criterion and its scores.
 func (g *scoreGrid) recordWithTotal(scores []meeting.Score) (request.Request, error) {
-	total := meeting.Criterion{ID: g.c.NewID(), Name: g.criteria[0].Name}
+	total := g.criteria[0]
+	total.ID = g.c.NewID()
 	for i := range scores {
 		scores[i].Criterion = total.ID
 	}

@@ -36,19 +36,44 @@ func Paste(c *ui.Context, paste tea.PasteMsg) request.Request {
 	return ui.OpenDialog{Dialog: grid}
 }
 
-// importNamedRows returns a request that previews a pasted table, whose rows are matched to
-// the members by name. It returns nil unless a row has both a name and a score.
-func (g *scoreGrid) importNamedRows(pasted string) request.Request {
-	rows := splitPastedRows(pasted)
-	first := slices.IndexFunc(rows, func(cells []string) bool {
-		at := slices.IndexFunc(cells, isName)
-		return at >= 0 && slices.ContainsFunc(cells[at:], isScore)
-	})
-	if first < 0 {
-		return nil
+// typeFirstScoreAction returns the action that opens the grid with a typed digit. The digits
+// that lead to other screens keep that meaning.
+func typeFirstScoreAction(c *ui.Context) ui.Action {
+	open := func(digit string) request.Request {
+		grid := newScoreGrid(c, meeting.CrossChecked)
+		grid.Update(c.Frame, tea.KeyPressMsg{Code: rune(digit[0]), Text: digit})
+		return ui.OpenDialog{Dialog: grid}
 	}
-	if first == 0 {
-		rows = slices.Insert(rows, 0, g.headingsFor(rows[0]))
+	return ui.Action{Keys: []string{"8", "9", "0"}, Name: text.ScoresCrossed, HideFromHelp: true, DoKey: open}
+}
+
+// importNamedRows returns a request that previews a pasted table with names or headings. It
+// returns nil for bare figures, and for a text without scores or members.
+func (g *scoreGrid) importNamedRows(pasted string) request.Request {
+	members := ui.Labels(g.members, func(u *meeting.Unit) string { return u.Name })
+	isListed := map[string]bool{}
+	for _, member := range members {
+		isListed[name.Fold(member)] = true
+	}
+	isMember := func(cell string) bool { return isListed[name.Fold(cell)] }
+	rows := splitPastedRows(pasted, isMember)
+	scored := slices.IndexFunc(rows, func(row []string) bool { return slices.ContainsFunc(row, isScore) })
+	first := slices.IndexFunc(rows, func(row []string) bool {
+		return slices.ContainsFunc(row, isScore) || slices.ContainsFunc(row, isMember)
+	})
+	switch {
+	case scored < 0:
+		return nil
+	case slices.ContainsFunc(rows[scored], isName) && slices.ContainsFunc(slices.Concat(rows...), isMember):
+		if first == 0 || len(rows[first-1]) == 1 {
+			rows = slices.Insert(rows, first, g.headingsFor(rows[scored]))
+		}
+	case first == 1 && isScore(rows[1][0]) && len(rows) == 1+len(members): // the figures are in the order of the list
+		for i, member := range slices.Insert(members, 0, text.ScoresMember[g.c.Lang]) {
+			rows[i] = slices.Insert(rows[i], 0, member)
+		}
+	default:
+		return nil
 	}
 	// The import infers from a file's name whose scores it holds, unless the headings say.
 	table := roster.Sheet{File: g.c.T(gridTitles[g.stage])}
@@ -71,19 +96,41 @@ func (g *scoreGrid) headingsFor(row []string) []string {
 // nameAndScorePattern matches a line without tabs, such as "North Ward: 95/100".
 var nameAndScorePattern = lazy.Regexp(`^(.*?\pL.*?)[ :;,|–-]+(\d[\d.,]*(?: ?/ ?\d+)?(?: ?\pL+)?)$`)
 
-// splitPastedRows returns the cells of each line, except empty lines and private notes.
-func splitPastedRows(pasted string) (rows [][]string) {
-	for line := range strings.FieldsFuncSeq(pasted, func(r rune) bool { return r == '\r' || r == '\n' }) {
-		cells := ui.Labels(strings.Split(line, "\t"), name.Normalize)
-		match := nameAndScorePattern().FindStringSubmatch(cells[0])
-		if match != nil && !strings.Contains(pasted, "\t") && isName(cells[0]) {
-			cells = match[1:]
+// splitPastedRows returns the cells of each line, except empty lines, rules and private notes.
+// isMember tells a name that ends in a number from a name with a score.
+func splitPastedRows(pasted string, isMember func(string) bool) (rows [][]string) {
+	lines := strings.FieldsFunc(pasted, func(r rune) bool { return r == '\r' || r == '\n' })
+	separator := findSeparator(lines, isMember)
+	for _, line := range lines {
+		if strings.Trim(line, "|-: \t") == "" || label.IsPrivate(line) {
+			continue
 		}
-		if strings.TrimSpace(line) != "" && !label.IsPrivate(line) {
-			rows = append(rows, cells)
+		cells := []string{name.Normalize(line)}
+		if separator != "" {
+			cells = ui.Labels(strings.Split(strings.Trim(line, "| "), separator), name.Normalize)
+		} else if match := nameAndScorePattern().FindStringSubmatch(cells[0]); match != nil {
+			if isName(cells[0]) && !isMember(cells[0]) {
+				cells = match[1:]
+			}
 		}
+		rows = append(rows, cells)
 	}
 	return rows
+}
+
+// findSeparator returns the character between the cells of lines, or "" if there is none. A
+// comma counts only if it sets a member's name apart, because it may be a decimal mark.
+func findSeparator(lines []string, isMember func(string) bool) string {
+	for _, separator := range []string{"\t", "|", ";", ", ", ","} {
+		separates := func(line string) bool {
+			cells := strings.Split(line, separator)
+			return len(cells) > 1 && (separator[0] != ',' || slices.ContainsFunc(cells, isMember))
+		}
+		if slices.ContainsFunc(lines, separates) {
+			return separator
+		}
+	}
+	return ""
 }
 
 func isScore(cell string) bool {

@@ -83,14 +83,18 @@ func (s *Screen) rankingActions(c *ui.Context) []ui.Action {
 		open := func() dialog.Dialog { return newScoreGrid(c, stage) }
 		return ui.DialogAction([]string{key}, gridTitles[stage], canEnter, open)
 	}
-	return append([]ui.Action{
+	actions := []ui.Action{
 		enter("enter", meeting.CrossChecked),
 		enter("ctrl+e", meeting.SelfScored),
 		people.ImportAction(c),
 		ui.TypeToSearchAction(text.FindRow, func() *dialog.Pick {
 			return ui.RowPicker(c, &s.ranking, membersByRank(c.Meeting, c.Meeting.Ranking()), (*meeting.Unit).Label)
 		}),
-	}, s.ranking.MoveActions(c, len(c.Meeting.Units))...)
+	}
+	if len(c.Meeting.Ranking()) == 0 && canEnter() == nil {
+		actions = append(actions, typeFirstScoreAction(c))
+	}
+	return append(actions, s.ranking.MoveActions(c, len(c.Meeting.Units))...)
 }
 
 // membersByRank returns the members of m in order of rank, followed by those

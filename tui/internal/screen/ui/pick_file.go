@@ -24,6 +24,7 @@ const (
 	ReturnedFile // minutes that a reviewer has corrected
 	HandoverFile
 	PictureFile // the emblem or the background of slides
+	ScoresFile  // a list of members with their scores
 )
 
 var pictureExtensions = []string{".png", ".jpg", ".jpeg", ".jfif", ".gif", ".bmp", ".webp", ".heic", ".svg"}

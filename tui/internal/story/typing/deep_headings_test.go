@@ -17,6 +17,7 @@ func TestHeadings_KeepTheirRankAtEveryDepth(t *testing.T) {
 	} {
 		wantPrinted(t, s, 1, "\n#### Roof", "\n##### Tiles", "\n###### Nails", "\n#### Gate")
 	}
+	wantPrinted(t, pastePage(t, "# Hall\n### Roses ###\nRed."), 1, "# Roses\n")
 	annex := chooseReport(story.Open(t, kit.AtReport()), report).Press("down", "enter", "esc")
 	wantPrinted(t, annex, 1, "\n### Roof", "\n#### Tiles", "\n##### Nails", "\n### Gate")
 }

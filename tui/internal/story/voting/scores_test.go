@@ -280,11 +280,15 @@ func TestScores_GoInWithoutCriteria(t *testing.T) {
 		}
 	}
 	for way, enter := range map[string]func(*story.Story){
-		"typed":             func(s *story.Story) { s.Press("enter", "95/100", "enter", "90,5", "ctrl+s") },
+		"typed":             func(s *story.Story) { s.Press("9", "5/100", "enter", "90,5", "ctrl+s") },
 		"figures":           paste("95\n90,5\n", "ctrl+s"),
 		"names":             paste("1\t"+second+"\t90,5\n2\t"+first+"\t95", "enter"),
 		"lines":             paste(second+": 90,5 điểm\n"+first+" 95/100", "enter"),
 		"table in the grid": paste("Đơn vị\tĐiểm\n"+second+"\t90,5\n"+first+"\t95", "enter", "enter"),
+		"headed figures":    paste("Điểm\n95\n90,5", "enter"),
+		"commas":            paste(first+",95\n"+second+",90.5", "enter"),
+		"Markdown":          paste("| Đơn vị | Bình xét |\n|--|--|\n| "+first+" | 95 |\n| "+second+" | 90,5 |", "enter"),
+		"title":             paste("Đơn vị Điểm\n"+first+" 95\n"+second+" 90,5", "enter"),
 		"file": func(s *story.Story) {
 			s.SetRosterFile("/nhà/a.xlsx",
 				story.Roster([]string{"Đơn vị", "Điểm"}, []string{first, "95/100"}, []string{second, "90,5/100"}))
@@ -315,4 +319,9 @@ func TestScores_PointOutUnreviewedMember(t *testing.T) {
 func TestScoreGrid_RefusesMarkOnAnotherScale(t *testing.T) {
 	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("8", "enter", "9/10", "enter")
 	s.WantText(text.ScoreOffScale, "9/10", "60")
+
+	s = story.Open(t, story.Begun(2, 2)).Press("8")
+	s.Paste("95/100\n48/50")
+	s.WantNoEvents(func() { s.Press("ctrl+s") })
+	s.WantText(text.ScoreOffScale, "48/50", "100")
 }

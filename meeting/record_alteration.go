@@ -31,7 +31,7 @@ const (
 )
 
 // Alterations returns the alterations of each result in the order of the votes, and then each
-// signing that was undone. Anyone may read them.
+// signing that was undone. Unlike the minutes, they quote a public motion's earlier words.
 func (m *Meeting) Alterations() (all []Alteration) {
 	m = m.unredacted()
 	secrets := m.Secrets()

@@ -149,6 +149,9 @@ func (r *Round) withSpellingOf(later *Round) *Round {
 	spellings := map[string]string{}
 	for _, c := range r.Candidates {
 		now := findByID(later.Candidates, c.ID)
+		if now.Name == c.Name {
+			continue
+		}
 		isRival := slices.Contains(Names(r.Candidates), now.Name)
 		isRespelt := r.Title == "" || (now.Unit == c.Unit && isSpellingCorrection(c.Name, now.Name))
 		if now.ID != "" && isRespelt && !isRival {

@@ -80,7 +80,9 @@ func (m *Meeting) Rewordings(r *Round) (changes []Rewording) {
 		if was == now {
 			return
 		}
-		c := Rewording{was, now, isName, hasSameWords(was, now) || (isName && name.IsRespelling(was, now))}
+		// A name that needed a reason, as isSpellingCorrection decides, always gets its note.
+		isTypo := isName && name.IsRespelling(was, now) && isSpellingCorrection(was, now)
+		c := Rewording{was, now, isName, isTypo || hasSameWords(was, now)}
 		if m.wasEverConfidential(r) {
 			c.Was = ""
 		}

@@ -4,9 +4,14 @@ import "testing"
 
 func init() {
 	goldenRecords["every-nominee-position"] = func(r *harness) { r.nominateTeacher(); r.do(Closed{}) }
-	sampleBodies = append(sampleBodies,
-		func(*harness) Body { return NomineePositionSet{Title: "head", Nominee: "n9", Position: "Giáo viên"} })
-	outcomeTable = append(outcomeTable, "nominee-position-set/1 +   Unknown planned unbalanced asked")
+	sampleBodies = append(sampleBodies, func(r *harness) Body {
+		b := NomineePositionSet{Position: "Giáo viên"}
+		if t := findFunc(r.m.Titles, func(t *Title) bool { return len(t.Nominees) > 0 }); t != nil {
+			b.Title, b.Nominee = t.ID, t.Nominees[0].ID
+		}
+		return b
+	})
+	outcomeTable = append(outcomeTable, "nominee-position-set/1 +")
 	randomBodies["nominee-position-set/1"] = func(d generator) Body {
 		b := NomineePositionSet{Title: d.title(), Position: d.text()}
 		if t := d.r.m.Title(b.Title); t != nil && len(t.Nominees) > 0 {

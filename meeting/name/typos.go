@@ -81,13 +81,13 @@ func differByOneTypo(a, b []rune) bool {
 }
 
 // IsRespelling reports whether two names have the same digits, and otherwise differ only in
-// case, diacritics, punctuation and the typing errors that [Slipped] allows. One wrong, missing
-// or extra letter is allowed even in a short name.
+// case, diacritics, punctuation and one letter that is wrong, missing, extra or swapped. Two such
+// letters often make another name, as in Lê Thị Lan and Lý Thị Loan.
 func IsRespelling(old, updated string) bool {
 	old, updated = Search(old), Search(updated)
 	isNotDigit := func(r rune) bool { return !unicode.IsDigit(r) }
 	if !slices.Equal(strings.FieldsFunc(old, isNotDigit), strings.FieldsFunc(updated, isNotDigit)) {
 		return false
 	}
-	return differByOneTypo([]rune(old), []rune(updated)) || (Slipped(old, updated) && Slipped(updated, old))
+	return differByOneTypo([]rune(old), []rune(updated))
 }

@@ -45,6 +45,8 @@ type changedResult struct {
 	Subject string         `json:"subject"`
 	Before  *tally.Verdict `json:"before"` // nil if the result was added
 	After   *tally.Verdict `json:"after"`  // nil if it was removed
+
+	hasOtherOutcome bool
 }
 
 // verifyAsJSON checks the records that target selects, and prints a report on each valid one.
@@ -88,12 +90,7 @@ func listCorrection(m, before, after *meeting.Meeting, logged []meeting.ResultCh
 	seq := after.Head().Seq
 	s := m.Trail()[seq-1]
 	listed := listedCorrection{Event: seq, At: s.Event.At, Kind: s.Event.Kind, body: s.Body}
-	changes := after.ResultChangesSince(before)
-	for _, c := range after.ResultChanges() {
-		if c.Seq == seq && c.Before == nil {
-			changes = append(changes, c)
-		}
-	}
+	changes := append(after.ResultChangesSince(before), addedAfterClosing(before, after)...)
 	isInForce := func(seq uint64) bool {
 		return slices.ContainsFunc(m.InForce(), func(x meeting.Step) bool { return x.Event.Seq == seq })
 	}
@@ -109,6 +106,17 @@ func listCorrection(m, before, after *meeting.Meeting, logged []meeting.ResultCh
 	}
 	listed.Results = describeChanges(changes, before, after, m)
 	return listed
+}
+
+// addedAfterClosing returns the results that the last event of after added to a closed meeting.
+func addedAfterClosing(before, after *meeting.Meeting) []meeting.ResultChange {
+	isNew := func(c meeting.ResultChange) bool { return c.After == nil }
+	if !slices.ContainsFunc(before.ResultChangesSince(after), isNew) { // avoid reading every earlier change
+		return nil
+	}
+	return slices.DeleteFunc(after.ResultChanges(), func(c meeting.ResultChange) bool {
+		return c.Seq != after.Head().Seq || c.Before != nil
+	})
 }
 
 // changedSince returns the results that m had after the event numbered seq and that differ now,
@@ -127,7 +135,8 @@ func changedSince(m *meeting.Meeting, seq uint64) []changedResult {
 		if was.State != meeting.Declared || isListed {
 			continue
 		}
-		if now.Subject != was.Subject || !slices.Equal(was.Winners(), now.Winners()) {
+		isRenamed := was.Title != "" && m.Title(now.Title).OnPaper() != printed.Title(was.Title).OnPaper()
+		if isRenamed || now.Subject != was.Subject || !slices.Equal(was.Winners(), now.Winners()) {
 			changes = append(changes, meeting.ResultChange{Before: was, After: now})
 		}
 	}
@@ -155,6 +164,7 @@ func describeChanges(changes []meeting.ResultChange, states ...*meeting.Meeting)
 		} else {
 			results = append(results, changedResult{
 				r.ID, name.Normalize(r.Subject), verdict(c.Before), verdict(c.After),
+				c.Before != nil && c.ChangesOutcome() && !c.OnlyRenames(),
 			})
 		}
 	}
@@ -173,6 +183,8 @@ func (p *program) printCorrections(v archive.Verified) {
 			}
 		}
 		add(lang.Text{"Kết quả bị ảnh hưởng: %s.", "Results affected: %s."}, p.nameResults(c.Results))
+		overturned := slices.DeleteFunc(c.Results, func(r changedResult) bool { return !r.hasOtherOutcome })
+		add(lang.Text{"Kết quả chung thay đổi: %s.", "The outcome changed for: %s."}, p.nameResults(overturned))
 		add(lang.Text{"Lý do: %s.", "Reason: %s."}, strings.TrimSuffix(name.Normalize(c.Reason), "."))
 		var kept []meeting.ResultChange
 		for _, id := range c.AsHeld {
@@ -212,7 +224,7 @@ func (p *program) printChangedSince(report verifyReport) {
 func (p *program) nameResults(results []changedResult) string {
 	names := make([]string, len(results))
 	for i, r := range results {
-		names[i] = cmp.Or(r.Subject,
+		names[i] = cmp.Or(strings.TrimSuffix(r.Subject, "."),
 			p.translate(lang.Text{"một nội dung họp kín (%s)", "a confidential vote (%s)"}, r.Vote))
 	}
 	return strings.Join(names, "; ")

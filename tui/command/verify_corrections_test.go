@@ -46,7 +46,10 @@ func TestVerify_ListsCorrectionsApartFromItsRow(t *testing.T) {
 	if status != exitOK || strings.Count(out.String(), "\n") != 1 {
 		t.Errorf("status %d, output %q", status, &out)
 	}
-	for _, want := range []string{"Event 16 ", "Reason: Đọc nhầm.", "Results affected: Thông qua r1.", "Event 26 "} {
+	for _, want := range []string{
+		"The outcome changed for: Thông qua r1.",
+		"Event 16 ", "Reason: Đọc nhầm.", "Results affected: Thông qua r1.", "Event 26 ",
+	} {
 		if !strings.Contains(errOut.String(), want) {
 			t.Errorf("%q lacks %q", &errOut, want)
 		}

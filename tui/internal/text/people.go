@@ -279,3 +279,14 @@ var GuestsIntroduced = lang.Text{"Đại biểu được giới thiệu tại H�
 
 // NewName is shown beside a typed name that the meeting does not have yet.
 var NewName = lang.Text{"Tên mới", "New name"}
+
+// NameListTakenFor warns that a pasted line with another position may name a member's namesake.
+var NameListTakenFor = lang.Text{
+	"“%s” được hiểu là %s trong danh sách. Nếu là người khác, hãy ghi chức vụ trong ngoặc đơn.",
+	"“%s” is taken for the member %s. For a namesake, put the position in brackets.",
+}
+
+// WhichNamesake asks for the position of someone whose name several people have.
+var WhichNamesake = lang.Text{
+	"Có nhiều người cùng tên này (%s). Hãy ghi chức vụ.", "Several people have this name (%s). Enter the position.",
+}

@@ -48,6 +48,7 @@ var (
 	WrongVoters       = lang.Text{"Ai có mặt khi biểu quyết", "Who was present at the vote"}
 	WrongStay         = lang.Text{"Giờ đến, giờ về", "Arrival or departure time"}
 	WrongName         = lang.Text{"Tên, chức vụ", "Name or position"}
+	WrongSpeech       = lang.Text{"Phát biểu: %s", "Speech: %s"}
 	WrongStake        = lang.Text{"%s (số phiếu biểu quyết)", "%s (the number of votes)"}
 	WrongProxies      = lang.Text{"Ủy quyền, gửi qua bưu điện", "Proxies or postal votes"}
 	WrongScores       = lang.Text{"Điểm thẩm định", "The verified scores"}
@@ -164,8 +165,8 @@ var (
 		"You reworded a passage that this affects. Check your wording.",
 	}
 	ReviewKeepsCard = lang.Text{
-		"Thẻ số %d (%s) nay có %s, nhưng số đã nhập cho thẻ vẫn giữ nguyên. Hãy kiểm tra: %s",
-		"Card %d (%s) now has %s, but the figures entered for it stay as they are. Check: %s",
+		"Thẻ số %d (%s) nay có %s, nhưng số đã nhập cho thẻ không tự đổi theo được. Hãy kiểm tra: %s",
+		"Card %d (%s) now has %s, but the figures entered for it cannot follow. Check: %s",
 	}
 	ReviewKeepsTotals = lang.Text{
 		"Số tổng đã nhập không tự đổi theo số phiếu biểu quyết mới. Hãy kiểm tra: %s",

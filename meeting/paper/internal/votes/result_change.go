@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/markup"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/terms"
 	"thuky/meeting/tally"
@@ -71,8 +72,30 @@ func (w *Writer) writeRewordings(r *meeting.Round) {
 			}.With(c.Now)
 		}
 		sentences = append(sentences, w.Localise(note))
+		if r.Title == "" && c.Was != "" {
+			sentences = append(sentences, w.changedWordsSentence(c))
+		}
 	}
 	w.WriteParagraph(strings.Join(sentences, " "))
+}
+
+// changedWordsSentence returns a sentence that quotes the part of a motion that c changed, as it
+// now reads, or says that words were only removed.
+func (w *Writer) changedWordsSentence(c meeting.Rewording) string {
+	words := func(s string) []string {
+		return strings.Fields(prose.AsClause(strings.Join(markup.PlainLines(strings.Split(s, "\n")), " ")))
+	}
+	was, now := words(c.Was), words(c.Now)
+	for min(len(was), len(now)) > 0 && strings.EqualFold(was[0], now[0]) {
+		was, now = was[1:], now[1:]
+	}
+	for min(len(was), len(now)) > 0 && strings.EqualFold(was[len(was)-1], now[len(now)-1]) {
+		was, now = was[:len(was)-1], now[:len(now)-1]
+	}
+	if len(now) == 0 {
+		return w.Localise(lang.Text{"Một phần câu chữ đã được bỏ.", "Part of it was removed."})
+	}
+	return w.Localise(lang.Text{"Phần đã sửa là “%s”.", "The corrected part is “%s”."}, strings.Join(now, " "))
 }
 
 // WriteResultChange writes a paragraph that says how and why a declared result changed, and

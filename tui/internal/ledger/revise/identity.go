@@ -17,8 +17,9 @@ import (
 type Rename struct {
 	Old, New string
 
-	reach reach
-	row   meeting.ID // set if reach is linkedCopies
+	reach  reach
+	row    meeting.ID // set if reach is linkedCopies
+	office string     // likewise, unless a namesake has it too
 }
 
 // A reach says which copies of a name follow its correction.
@@ -26,7 +27,7 @@ type reach int
 
 const (
 	allCopies    reach = iota
-	linkedCopies       // there is a namesake, so only the copies that have the ID of the row
+	linkedCopies       // there is a namesake, so only the copies that have the ID or office of the row
 	noCopies           // someone else may have taken the person's place
 )
 
@@ -53,7 +54,11 @@ type row struct {
 func NamesOf(m *meeting.Meeting) Names {
 	names := Names{}
 	for _, u := range m.Units {
-		names[rowKey{id: u.ID}] = row{name: u.Name, attends: true}
+		member := row{name: u.Name, attends: true}
+		if m.Info.Form.Persons {
+			member.office = u.Representative.Office
+		}
+		names[rowKey{id: u.ID}] = member
 		for i, p := range []meeting.Person{u.Representative, u.Substitute} {
 			if p.Name != "" && p.Name != u.Name {
 				names[rowKey{u.ID, i + 1}] = row{p.Name, p.Office, u.Name, true}
@@ -112,11 +117,23 @@ func (names Names) hasNamesakes(wanted string) bool {
 	return false
 }
 
-// fitsOffice reports whether the office of other includes that of r, or its organisation.
+// distinctOffice returns the office of r, or "" if that does not tell r from its namesakes.
+func (names Names) distinctOffice(r row) string {
+	alike := slices.DeleteFunc(names.called(r.name), func(other row) bool { return other.office != r.office })
+	if len(alike) > 1 {
+		return ""
+	}
+	return r.office
+}
+
+// fitsOffice reports whether the office of other could be that of r. It must be missing, name the
+// organisation of r, or list the office of r.
 func (r row) fitsOffice(other row) bool {
-	office := name.Search(other.office)
-	namesOrganisation := r.organisation != "" && strings.Contains(office, name.Search(r.organisation))
-	return namesOrganisation || strings.Contains(office, name.Search(r.office))
+	namesOrganisation := r.organisation != "" &&
+		strings.Contains(name.Search(other.office), name.Search(r.organisation))
+	isSame := func(office string) bool { return name.Search(office) == name.Search(r.office) }
+	return other.office == "" || namesOrganisation ||
+		slices.ContainsFunc(append(strings.Split(other.office, ","), other.office), isSame)
 }
 
 // FindRenames compares the names in m with earlier ones, and returns the corrections, sorted.
@@ -141,7 +158,7 @@ func (names Names) renames(before Names, m *meeting.Meeting) (found []Rename) {
 		case !isSamePerson:
 			r.reach = noCopies
 		case names.hasNamesakes(was.name):
-			r.reach, r.row = linkedCopies, key.id
+			r.reach, r.row, r.office = linkedCopies, key.id, names.distinctOffice(was)
 		}
 		found = append(found, r)
 	}
@@ -163,9 +180,17 @@ func (names Names) isOtherChoice(m *meeting.Meeting, r Rename) bool {
 
 // isCorrectionOf reports whether one name is a respelling or a fuller form of the other.
 func isCorrectionOf(old, now string) bool {
-	isFuller := func(full, short string) bool {
-		rank := name.Rank(full, short)
-		return rank >= 0 && rank < name.Scattered
+	a, b := strings.Fields(name.Fold(old)), strings.Fields(name.Fold(now))
+	return name.IsRespelling(old, now) || isShortFor(a, b) || isShortFor(b, a)
+}
+
+// isShortFor reports whether full has every word of short. The first may be cut, as in Dan for Daniel.
+func isShortFor(short, full []string) bool {
+	for i, word := range short {
+		isCut := i == 0 && len(full) > 0 && strings.HasPrefix(full[0], word)
+		if !isCut && !slices.Contains(full, word) {
+			return false
+		}
 	}
-	return name.IsRespelling(old, now) || isFuller(now, old) || isFuller(old, now)
+	return true
 }

@@ -105,7 +105,10 @@ func (r Rename) within(correct func(field string, v reflect.Value)) func(string,
 	if r.reach == allCopies {
 		return correct
 	}
-	return func(_ string, v reflect.Value) {
+	return func(field string, v reflect.Value) {
+		if v.Kind() == reflect.String && r.office != "" && strings.HasSuffix(v.String(), r.Old+", "+r.office) {
+			correct(field, v)
+		}
 		isRow := func(field string) bool { return v.FieldByName(field).Equal(reflect.ValueOf(r.row)) }
 		if v.Kind() == reflect.Struct && (isRow("ID") || isRow("Unit")) {
 			visitValues(v, "", func(field string, v reflect.Value) {

@@ -243,7 +243,10 @@ func identify(m *meeting.Meeting, l *meeting.DetailLine, newID func() meeting.ID
 // nil if there is none.
 func SimilarMember(m *meeting.Meeting, p meeting.NamedPerson) *meeting.Unit {
 	for _, u := range m.Units {
-		if u.ID != p.ID && u.Status == meeting.Unmarked && name.IsRespelling(u.Name, p.Person.Name) {
+		if u.ID == p.ID || u.Status != meeting.Unmarked {
+			continue
+		}
+		if name.IsRespelling(u.Name, p.Person.Name) || name.Slipped(name.Search(u.Name), name.Search(p.Person.Name)) {
 			return u
 		}
 	}

@@ -49,7 +49,7 @@ func doorRegistrationPicker(c *ui.Context, lastArrivalNote string) *dialog.Pick 
 		return ui.BuildDialog(func() dialog.Dialog { return proxyGiverPicker(c, meeting.Party{Name: typed}) })
 	}
 	title := c.T(text.DoorTitle, ui.JoinParts(summary.Text, summary.Outcome.Text))
-	return dialog.NewPick(title, options, newHolder).ForNames(people.NomineeField(c, dialog.Field{}))
+	return dialog.NewPick(title, options, newHolder).ForNames(people.BareNameField(c, dialog.Field{}))
 }
 
 // memberArrivalOption returns the picker option that marks the member u as

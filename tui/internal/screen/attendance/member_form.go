@@ -107,6 +107,7 @@ func memberNameQuestions(c *ui.Context, n meeting.NewUnit) []ui.Question[memberA
 	}
 	previous.Name = n.Name
 	person := people.PersonQuestions(c, previous, target)
+	person.Name.Check = nil // disambiguateName tells members apart
 	// The form defines this person, so it must not fill in anyone else's details.
 	person.Honorific.DeriveValue, person.Name.KnownNames, person.Office.DeriveValue = nil, nil, nil
 	return person.All()

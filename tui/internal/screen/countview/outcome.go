@@ -158,10 +158,6 @@ func InvalidReasonsText(f widget.Frame, v tally.Verdict) string {
 	return " (" + strings.Join(out, ", ") + ")"
 }
 
-// IsTied reports whether name is one of the candidates tied for the remaining
-// seats.
-func IsTied(v tally.Verdict, name string) bool { return slices.Contains(v.Tied, name) }
-
 // TopResultLines returns at most n lines with the votes of the leading names.
 // If some names do not fit, the last line gives their number. It returns nil if
 // one number of votes does not explain a name's result.

@@ -74,7 +74,7 @@ func EditNomineeForm(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) dial
 		questions = append(questions, ui.TextFieldQuestion(reason, func(a *answers) *string { return &a.reason }))
 	}
 	if !listClosed {
-		nominee := people.NomineeField(c, dialog.Field{Label: text.ColNominee, Value: oldName})
+		nominee := people.BareNameField(c, dialog.Field{Label: text.ColNominee, Value: oldName})
 		questions = append(questions, ui.TextFieldQuestion(nominee, func(a *answers) *string { return &a.name }))
 	}
 	if nom.Unit == "" && nom.Position != "" {
@@ -189,7 +189,7 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 		record, _ := chosen.(ui.Record)
 		nomination, _ := record.Body.(meeting.Nominated)
 		return proposerForm(c, t, nomination.NewNominee)
-	}).ForNames(people.NomineeField(c, dialog.Field{})).StartAtEnabled().OnList(func(rows []string) request.Request {
+	}).ForNames(people.BareNameField(c, dialog.Field{})).StartAtEnabled().OnList(func(rows []string) request.Request {
 		return ui.OpenDialog{Dialog: nomineeListForm(c, t, rows)}
 	})
 	for _, key := range []string{ResultWithoutCountKey, "-"} { // shortcuts of the screen behind the picker
@@ -203,7 +203,7 @@ func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 func nomineeListForm(c *ui.Context, t *meeting.Title, rows []string) dialog.Dialog {
 	return people.NameListForm(c, c.T(text.Nominate)+": "+t.Name, rows, func(lines []string) []meeting.Body {
 		return nominationsOfLines(c, t, lines)
-	}).WithWarningFunc(people.MemberListWarning(c))
+	}).WithWarningFunc(people.MemberListWarning(c, nominatedMember))
 }
 
 // nominationsOfLines returns the event payloads that nominate the people in the lines of a list
@@ -222,7 +222,7 @@ func nominationsOfLines(c *ui.Context, t *meeting.Title, lines []string) []meeti
 	for _, line := range lines {
 		called, position := cutPosition(line)
 		n := meeting.NewNominee{ID: c.NewID(), Name: called}
-		if u := people.MemberOfLine(c.Meeting, line); u != nil {
+		if u := nominatedMember(c.Meeting, line); u != nil {
 			n.Unit, n.Name = u.ID, ""
 		} else if position != "" {
 			positions = append(positions,
@@ -234,6 +234,18 @@ func nominationsOfLines(c *ui.Context, t *meeting.Title, lines []string) []meeti
 		all.Nominees = append(all.Nominees, n)
 	}
 	return append([]meeting.Body{all}, positions...)
+}
+
+// nominatedMember returns the member whom a line of a list nominates, or nil. A person with a
+// position is nominated themselves, and not the organisation for which they attend.
+func nominatedMember(m *meeting.Meeting, line string) *meeting.Unit {
+	u := people.MemberOfLine(m, line)
+	called, position := cutPosition(line)
+	isRepresentative := u != nil && !m.Info.Form.Persons && !name.Equal(u.Name, called) && !name.Equal(u.Name, line)
+	if isRepresentative && position != "" {
+		return nil
+	}
+	return u
 }
 
 // cutPosition splits a line such as "Amy Ash, Teacher". It returns the whole line and "" if the

@@ -17,9 +17,10 @@ import (
 // resolvePerson returns the known person whose name the user typed into a name
 // field. It prefers a member to an officer or guest of the same name. If the
 // name is unchanged, it returns the person whom the field held before. It does
-// the same for an unknown name, which is taken as a spelling correction.
+// the same for an unknown name, which is taken as a spelling correction, and for a
+// name that several people have.
 func resolvePerson(c *ui.Context, previous meeting.Person, typedName string) meeting.Person {
-	if name.Equal(typedName, previous.Name) {
+	if name.Equal(typedName, previous.Name) || namesakeOffices(c.Meeting, typedName) != nil {
 		return previous
 	}
 	for _, known := range slices.Backward(KnownPersons(c)) { // backwards, so that members come first
@@ -33,14 +34,34 @@ func resolvePerson(c *ui.Context, previous meeting.Person, typedName string) mee
 	return previous
 }
 
+// namesakeOffices returns the office of each attendee or guest with the given name, if they have
+// different ones. Otherwise it returns nil.
+func namesakeOffices(m *meeting.Meeting, wanted string) (offices []string) {
+	for _, u := range m.Units {
+		if wanted != "" && name.Equal(u.Attendee().Name, wanted) {
+			offices = append(offices, m.WithOrganisationInJobTitle(u.Participant()).Office)
+		}
+	}
+	for _, g := range m.Guests {
+		if wanted != "" && name.Equal(g.Person.Name, wanted) {
+			offices = append(offices, g.Person.Office)
+		}
+	}
+	offices = uniqueNames(offices)
+	if len(offices) < 2 {
+		return nil
+	}
+	return offices
+}
+
 // NameField returns the form field fd for a name. It completes from everybody whom the meeting has
 // named in public business, and accepts a new name. Set MultipleNames in fd to allow a list.
 func NameField(c *ui.Context, fd dialog.Field) dialog.Field {
 	return withNames(c, fd, c.Meeting.Units, meeting.Person.Called)
 }
 
-// NomineeField is like [NameField], but completes names without their honorifics.
-func NomineeField(c *ui.Context, fd dialog.Field) dialog.Field {
+// BareNameField is like [NameField], but completes names without their honorifics.
+func BareNameField(c *ui.Context, fd dialog.Field) dialog.Field {
 	return withNames(c, fd, c.Meeting.Units, bareName)
 }
 
@@ -135,6 +156,3 @@ func uniqueNames(names []string) []string {
 		return duplicate
 	})
 }
-
-// KnownNames returns the names that a [NameField] completes.
-func KnownNames(c *ui.Context) []string { return NameField(c, dialog.Field{}).KnownNames }

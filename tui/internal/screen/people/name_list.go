@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -54,16 +55,24 @@ func NameListForm(c *ui.Context, title string, rows []string, add func(lines []s
 	}).WithTitleFunc(ui.FromField(countedTitle))
 }
 
-// MemberListWarning returns a function for [dialog.Form.WithWarningFunc] that names
-// the lines of a [NameListForm] that are not members.
-func MemberListWarning(c *ui.Context) func(values []string) string {
+// MemberListWarning returns a function for [dialog.Form.WithWarningFunc] that names the lines of
+// a [NameListForm] in which memberOf finds no member, or a person who has another position.
+func MemberListWarning(c *ui.Context, memberOf func(*meeting.Meeting, string) *meeting.Unit) func([]string) string {
 	return ui.FromField(func(list string) string {
-		isMember := func(line string) bool { return MemberOfLine(c.Meeting, line) != nil }
-		strangers := slices.DeleteFunc(ui.NonBlankLines(list), isMember)
-		if len(strangers) == 0 || !listsEveryMember(c.Meeting) {
-			return ""
+		var strangers, warnings []string
+		for _, line := range ui.NonBlankLines(list) {
+			_, position, _ := strings.Cut(line, ",")
+			switch u := memberOf(c.Meeting, line); {
+			case u == nil:
+				strangers = append(strangers, line)
+			case c.Form.Persons && !name.Match(u.Name+" "+u.Attendee().Office, position) && warnings == nil:
+				warnings = append(warnings, c.T(text.NameListTakenFor, line, u.Name))
+			}
 		}
-		return c.T(text.NameListStrangers, strings.Join(strangers, "; "))
+		if strangers != nil && listsEveryMember(c.Meeting) {
+			warnings = append(warnings, c.T(text.NameListStrangers, strings.Join(strangers, "; ")))
+		}
+		return strings.Join(warnings, " ")
 	})
 }
 

@@ -2,8 +2,10 @@ package people
 
 import (
 	"slices"
+	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/screen/ui"
@@ -45,6 +47,13 @@ func PersonQuestions[T any](c *ui.Context, p meeting.Person, target func(*T) *me
 	q.Honorific.Check = func(v []string) error { // an honorific without a name would be dropped
 		if q.Honorific.Text(v) != "" && q.Name.Text(v) == "" && q.Office.Text(v) == "" {
 			return q.Name.Refuse(&meeting.Refusal{Why: meeting.ErrEmpty})
+		}
+		return nil
+	}
+	q.Name.Check = func(v []string) error {
+		offices := namesakeOffices(c.Meeting, q.Name.Text(v))
+		if offices != nil && q.Office.Text(v) == "" {
+			return q.Office.Refuse(lang.Errorf(nil, text.WhichNamesake, strings.Join(offices, "; ")))
 		}
 		return nil
 	}

@@ -161,6 +161,7 @@ func (a *answers) addPassage(key meeting.EntryKey) (name string) {
 func (a *answers) addEverything() {
 	for _, r := range a.Meeting.Rounds {
 		a.addList(roomview.VoteHeading(a.Frame, r), func(list *answers) { list.addVote(r) })
+		a.options[len(a.options)-1].Keywords = r.Mover + " " + r.Seconder
 	}
 	for _, t := range a.Meeting.Titles {
 		a.addList(a.T(text.About, a.T(text.NominationsName), t.Name), func(list *answers) { list.addThing(t.ID) })
@@ -186,6 +187,10 @@ func (a *answers) addEverything() {
 	}))
 	a.addOfficersAndGuests()
 	a.addMembers()
+	a.addOutsideNominees()
+	for _, s := range a.Meeting.Speeches {
+		a.addList(a.T(text.WrongSpeech, s.Speaker), func(list *answers) { list.addThing(s.ID) })
+	}
 }
 
 // addItem adds the answers for an agenda item: its votes, and its entries.

@@ -102,7 +102,7 @@ func attendanceAt(r *meeting.Round, member meeting.ID) visit {
 	return v
 }
 
-// addMember adds the answers for a member: their attendance at each stage, and their name.
+// addMember adds the answers for a member: their attendance at each stage, name, shares and proxies.
 func (a *answers) addMember(u *meeting.Unit) {
 	if u.Joined == nil {
 		a.add(text.WrongAttendance, rollCall(u.ID).start)
@@ -124,8 +124,10 @@ func (a *answers) addMember(u *meeting.Unit) {
 		}
 	}
 	for i, e := range a.draft.Entries {
-		if b, ok := e.Body.(meeting.UnitsMarked); ok && slices.Equal(b.Units, []meeting.ID{u.ID}) {
-			label := ui.JoinParts(a.FormatTime(a.draft.TimeOf(i)), history.NameEntry(a.Context, b))
+		mark, _ := e.Body.(meeting.UnitsMarked)
+		isProxy := revise.Is[meeting.HoldingGiven](e) && revise.Mentions(u.ID)(e)
+		if isProxy || slices.Equal(mark.Units, []meeting.ID{u.ID}) {
+			label := ui.JoinParts(a.FormatTime(a.draft.TimeOf(i)), history.NameEntry(a.Context, e.Body))
 			a.addList(label, func(list *answers) { list.addEntry(i) })
 		}
 	}
@@ -135,6 +137,17 @@ func (a *answers) addMember(u *meeting.Unit) {
 func (a *answers) addNominees(t *meeting.Title) {
 	for _, n := range t.Nominees {
 		a.addList(a.Meeting.NomineeName(n), func(list *answers) { list.addNominee(t, n.ID) })
+	}
+}
+
+// addOutsideNominees adds an answer that leads to each nominee who is not a member.
+func (a *answers) addOutsideNominees() {
+	for _, t := range a.Meeting.Titles {
+		for _, n := range t.Nominees {
+			if n.Unit == "" && t.From == "" {
+				a.addList(ui.JoinParts(n.Name, t.Name), func(list *answers) { list.addNominee(t, n.ID) })
+			}
+		}
 	}
 }
 
@@ -202,7 +215,7 @@ func otherNomineePicker(past *ui.Context, t *meeting.Title, n *meeting.Nominee) 
 		return ui.RecordAll{Bodies: bodies}
 	}
 	title := past.T(text.NomineeInstead, past.Meeting.NomineeName(n))
-	return dialog.NewPick(title, options, typed).ForNames(people.NomineeField(past, dialog.Field{})).StartAtEnabled()
+	return dialog.NewPick(title, options, typed).ForNames(people.BareNameField(past, dialog.Field{})).StartAtEnabled()
 }
 
 // enterAt returns a step that enters one event in the past, and shows the preview.

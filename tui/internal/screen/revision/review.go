@@ -246,7 +246,7 @@ func minutesDiff(before, after []paper.Section) (lines []widget.Span, touchesRew
 	add := func(tone widget.Tone, sign string, e, other paper.Entry) {
 		for _, line := range printedLines(e) {
 			if line != "" && !slices.Contains(printedLines(other), line) {
-				lines = append(lines, tone.Span(sign+text.PlainTextOnOneLine(strings.Trim(line, "-#| "))))
+				lines = append(lines, tone.Span(sign+text.PlainTextOnOneLine(strings.Trim(line, `-#|\ `))))
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -23,12 +24,11 @@ func unweighedLines(c *ui.Context, after *meeting.Meeting) (lines []widget.Span)
 			continue
 		}
 		heading := text.PlainTextOnOneLine(roomview.VoteHeading(c.Frame, now))
-		hasSameVotes := func(a, b meeting.Card) bool { return a.Votes == b.Votes }
 		if hasTypedTotals(now) && !slices.EqualFunc(was.Cards, now.Cards, hasSameVotes) {
 			warn(text.ReviewKeepsTotals, heading)
 		}
 		for _, card := range now.Cards {
-			if ui.OrZero(was.Card(card.Number)).Votes != card.Votes && keepsFigures(was, now, card.Number) {
+			if !hasSameVotes(ui.OrZero(was.Card(card.Number)), card) && isCastInParts(now, card) {
 				votes := text.DescribeVotes(c, now.Weighting, card.Votes)
 				warn(text.ReviewKeepsCard, int(card.Number), after.CardHolderName(card), votes, heading)
 			}
@@ -37,18 +37,24 @@ func unweighedLines(c *ui.Context, after *meeting.Meeting) (lines []widget.Span)
 	return lines
 }
 
+func hasSameVotes(a, b meeting.Card) bool { return a.Votes == b.Votes && a.Instructed == b.Instructed }
+
 // hasTypedTotals reports whether any votes in r were entered without their cards.
 func hasTypedTotals(r *meeting.Round) bool {
 	return r.Totals != nil || slices.ContainsFunc(r.Poll, func(l meeting.PollLine) bool { return l.Totals != nil }) ||
 		slices.ContainsFunc(r.Papers, func(p meeting.Paper) bool { return p.Card == 0 && p.Votes > 0 })
 }
 
-// keepsFigures reports whether the card casts the same numbers of votes in two states of a vote.
-func keepsFigures(was, now *meeting.Round, card meeting.CardNumber) bool {
-	for i := range min(len(was.Poll), len(now.Poll)) {
-		if cast := was.Poll[i].Cards[card]; cast.Sum() > 0 && cast == now.Poll[i].Cards[card] {
+// isCastInParts reports whether the votes entered for card in r are not its holder's choice of one side.
+func isCastInParts(r *meeting.Round, card meeting.Card) bool {
+	for _, line := range r.Poll {
+		cast, isEntered := line.Cards[card.Number]
+		isWhole := func(side tally.Mark) bool { return cast == card.VotesIfHolderChooses(side) }
+		if isEntered && !slices.ContainsFunc([]tally.Mark{tally.Agree, tally.Disagree, tally.None}, isWhole) {
 			return true
 		}
 	}
-	return slices.ContainsFunc(now.Papers, func(p meeting.Paper) bool { return p.Card == card && len(p.Amounts) > 0 })
+	return slices.ContainsFunc(r.Papers, func(p meeting.Paper) bool {
+		return p.Card == card.Number && len(p.Amounts) > 0
+	})
 }

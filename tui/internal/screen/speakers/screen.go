@@ -159,7 +159,7 @@ func speakerListForm(c *ui.Context, rows []string) dialog.Dialog {
 			bodies = append(bodies, meeting.SpeechQueued{NewSpeech: n})
 		}
 		return bodies
-	}).WithWarningFunc(people.MemberListWarning(c))
+	}).WithWarningFunc(people.MemberListWarning(c, people.MemberOfLine))
 }
 
 // usualSeconds returns the time limit of the last speaker who is not a guest. It is 0

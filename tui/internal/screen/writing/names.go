@@ -90,8 +90,12 @@ func (r renames) otherPayloads(m *meeting.Meeting) (bodies []meeting.Body) {
 // warnOfOldName returns a request that warns if the meeting still has one of the old
 // names. Otherwise it returns nil.
 func (r renames) warnOfOldName(c *ui.Context) request.Request {
+	m := c.Meeting
+	if c.VisibleToRoom {
+		m = m.Public()
+	}
 	for _, x := range r {
-		if warnings := x.Warnings(c, c.Meeting); warnings != nil {
+		if warnings := x.Warnings(c, m); warnings != nil {
 			return ui.Warn{Text: strings.Join(warnings, " ")}
 		}
 	}

@@ -91,8 +91,7 @@ func TestForm_ErrorNamesEmptyField(t *testing.T) {
 	s.WantRow("│ ! ", text.Reason[lang.Vietnamese])
 }
 
-// An unambiguous match becomes the known name. Any other text causes a warning
-// and is then kept as typed.
+// An unambiguous match becomes the known name. Any other text is kept as typed.
 func TestForm_ResolvesProposerName(t *testing.T) {
 	for typed, want := range map[string]string{
 		"thanh tra":      "Thanh tra Bộ",
@@ -116,10 +115,6 @@ func TestForm_ResolvesProposerName(t *testing.T) {
 			s.WantRow("Enter", want) // The match is shown before it is accepted.
 		}
 		s.Press("enter")
-		if want == strings.TrimSpace(typed) && want != "Văn phòng Bộ" {
-			s.WantError(text.ErrNoMember, want)
-			s.Press("ctrl+y")
-		}
 		by := s.M().Title(story.MinistryAward).Nominees[0].By
 		s.Assert(by == want, "%q was resolved to %q", typed, by)
 	}

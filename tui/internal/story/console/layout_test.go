@@ -100,10 +100,10 @@ func TestShowOfHands_FiguresCanBeCorrected(t *testing.T) {
 	s.Want("Được 11", "Cần trên")
 }
 
-// F4 neither picks the first row of a list nor confirms an unknown name.
+// F4 neither picks the first row of a list nor confirms a near miss.
 func TestNextStep_NeverPicksForUser(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
-	for _, keys := range [][]string{{"2", "enter"}, {"4", "+", "Nguyễn Văn Lạ"}} {
+	for _, keys := range [][]string{{"2", "enter"}, {"4", "+", "Thanh ta Bộ"}} {
 		s.WantNoEvents(func() { s.Press(keys...).Press("f4", "f4", "f4") })
 		s.Press("esc")
 	}

@@ -87,3 +87,21 @@ func TestRollCall_RestAreLateOnlyAfterFirstVote(t *testing.T) {
 		s.Assert(s.Press("ctrl+z").M().Present() == 7, "one undo did not unmark the rest")
 	}
 }
+
+func TestNameField_SaysWhomAPastedNamesakeIsTakenFor(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("4", "+")
+	s.Paste("Priya Nair\tCaretaker")
+	s.Want("“Priya Nair, Caretaker” is taken for")
+}
+
+func TestNameField_AsksWhichNamesakeOrWhoseInitials(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.WithSetup(story.Begun(3, 3), func(s *meeting.Setup) {
+		s.Units[0].Representative.Name, s.Units[1].Representative.Name = "Đỗ Lan", "Đỗ Lan"
+	}))
+	s.WantNoEvents(func() {
+		s.Press("2", "left", "+", "đl", "ctrl+s").Want("→ Đỗ Lan")
+		s.Press("right", "ctrl+s").Want("Several people have this name")
+	})
+}

@@ -9,7 +9,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
-	"thuky/tui/internal/ledger/revise"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/text"
@@ -46,7 +45,14 @@ func (v shareVote) open(t *testing.T) *story.Story {
 	if v.entry != nil {
 		count = append(count, v.entry)
 	}
-	bodies := append(slices.Insert(story.Committee(4), 1, meeting.Body(weighted)), count...)
+	absent := meeting.MemberStake{Unit: story.MemberID(5), Stake: 5 * meeting.WholeStake}
+	weighted.Stakes = append(weighted.Stakes, absent)
+	return openDeclared(t, append(slices.Insert(story.Committee(4), 1, meeting.Body(weighted)), count...))
+}
+
+// openDeclared starts the program after the events in bodies and the declaration of the vote r1.
+func openDeclared(t *testing.T, bodies []meeting.Body) *story.Story {
+	t.Helper()
 	m := kit.BuildMeeting(t, bodies)
 	declared, err := m.Declare(m.Round("r1"), "")
 	if err != nil {
@@ -88,22 +94,16 @@ func TestMistakes_PreviewNamesVotesThatCannotFollowShares(t *testing.T) {
 	}
 }
 
-func TestMistakes_WholeCardTakesForgottenProxy(t *testing.T) {
+func TestMistakes_WholeCardFollowsAddedOrStruckProxy(t *testing.T) {
 	t.Parallel()
-	cast := meeting.CardVoted{Round: "r1", Candidate: "r1", Card: 1, Split: meeting.Split{For: 1}}
-	m := kit.BuildMeeting(t, append(story.Committee(4), roofMotion(meeting.ShowOfHands, true), cast))
-	r := recorder{t, m, m.Head().At}
-	r.add(meeting.RoundDeclared{Round: "r1"})
-	d := revise.New(m, "")
-	d.GoBefore(d.First(revise.Opens("r1")))
-	past, _ := d.Past()
-	if _, err := d.Enter(past, kit.Proxy(5, meeting.Party{Unit: story.MemberID(1)})); err != nil {
-		t.Fatal(err)
-	}
-	b, _ := d.Build() // the recorder refuses it after an error
-	b.Reason = reasonGiven
-	r.add(b)
-	if got := m.Round("r1").Verdict.Names[0].Agree; got != 2 {
-		t.Errorf("the card casts %d votes", got)
-	}
+	cast := meeting.CardVoted{Round: "r1", Candidate: "r1", Card: 1, Split: meeting.Split{For: 2}}
+	bodies := append(story.Committee(4), kit.Proxy(5, meeting.Party{Unit: story.MemberID(1)}))
+	s := openDeclared(t, append(bodies, roofMotion(meeting.ShowOfHands, true), cast))
+	s.Press("2", "end").Choose(text.CorrectThis)
+	s.Press("proxy", "enter", "strike", "enter", "enter", reasonGiven, "enter")
+	s.Assert(s.M().Round("r1").Verdict.Names[0].Agree == 1, "the card still casts the proxy")
+
+	s = shareVote{50, meeting.ShowOfHands, nil}.open(t).Press("5", "end").Choose(text.CorrectThis)
+	s.Press("proxies", "enter", "joan", "tab", "ruth", "ctrl+s", "f4", "enter", reasonGiven, "enter")
+	s.Assert(s.M().Round("r1").Verdict.Names[0].Agree == 55, "the card does not cast the proxy")
 }

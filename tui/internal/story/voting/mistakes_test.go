@@ -57,7 +57,7 @@ func mistakesIn(right entries) []mistake {
 		{"member's name", func(e *entries) { e.firstMember = "Phòng Mấy" }, "2|home", "name", "Phòng Mây|f4", false},
 		{
 			"namesake", func(e *entries) { e.delegate = namesake }, "2|home|down|down", "name",
-			"tab|tab|Nguyễn Văn Dũng|f4|ctrl+y", false,
+			"tab|tab|Nguyễn Văn Dũng|f4", false,
 		},
 		{
 			"award's name", func(e *entries) { e.award = "Giấy khen Ngành" }, firstBallot, "name of the election",

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
@@ -25,7 +26,7 @@ func TestMistakes_RewordedMotionIsNotedUnlessOnlyRespelt(t *testing.T) {
 		rewordMotion(s, thing, "BUY "+thing+"!")
 		kit.WantNotInMinutes(s, wordingNote)
 		rewordMotion(s, thing, "Bury "+thing)
-		s.WantMinutes("Bury "+thing, wordingNote)
+		s.WantMinutes("Bury "+thing, wordingNote, "The corrected part is “Bury”.")
 		kit.WantNotInMinutes(s, "Buy "+thing)
 
 		earlier := s.M().AsOf(s.M().Head().Seq)
@@ -88,7 +89,7 @@ func TestMistakes_NamesakeAndUnclearCopyStay(t *testing.T) {
 	t.Parallel()
 	wrong := plainEntries()
 	wrong.delegate = namesake
-	s := wrong.open(t).Press("2", "home", "down", "down", "ctrl+e", "tab", "tab", "Nguyễn Văn Dũng", "ctrl+s", "ctrl+y")
+	s := wrong.open(t).Press("2", "home", "down", "down", "ctrl+e", "tab", "tab", "Nguyễn Văn Dũng", "ctrl+s")
 	s.Want("“" + namesake + "” stays in: actions.")
 	wantDocumentsOf(t, s, plainEntries())
 }
@@ -111,5 +112,25 @@ func TestPlacing_WithdrawnOrVoidCandidateGoesNoFurther(t *testing.T) {
 		meeting.RoundVoided{Round: "r1", Reason: "Wrong papers"})
 	if declared == 0 || placings() > 0 {
 		t.Errorf("%d of %d placings remain in the void rounds", placings(), declared)
+	}
+}
+
+func TestMistakes_ChairFollowsOnlyTheSamePerson(t *testing.T) {
+	t.Parallel()
+	const lan = "Lê Thị Lan"
+	for _, c := range []struct{ chairOffice, typed, wantChair string }{
+		{"Trưởng phòng Mây", "Lê Thị Lân", "Lê Thị Lân"},
+		{"", "Lê Thị Thu Lan", "Lê Thị Thu Lan"},
+		{"Phó Trưởng phòng Kế toán", "Lê Thị Lân", lan},
+		{"Trưởng phòng", "Lý Thị Loan", lan},
+	} {
+		s := story.OpenIn(t, lang.English, story.WithSetup(story.Begun(3, 3), func(s *meeting.Setup) {
+			s.Units[0].Name, s.Units[0].Representative = "Phòng Mây", meeting.Person{Name: lan, Office: "Trưởng phòng"}
+			s.Officers[0].Person = meeting.Person{Name: lan, Office: c.chairOffice}
+		}))
+		m := s.Press("2", "home", "ctrl+e", "tab", "tab", c.typed, "ctrl+s").M()
+		s.Assert(m.Units[0].Representative.Name == c.typed && m.Officers[0].Person.Name == c.wantChair,
+			"%+v: the chair is %v", c, m.Officers[0].Person)
+		s.Assert(strings.Contains(s.Screen(), "stays in: officers") == (c.wantChair == lan), "%+v: wrong warning", c)
 	}
 }

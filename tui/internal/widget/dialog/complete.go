@@ -89,7 +89,13 @@ func (nm *nameMatcher) candidates(typed string) []int {
 	if utf8.RuneCountInString(typed) < minQueryLength && !slices.Contains(nm.known, typed) {
 		return nil
 	}
-	matches := name.Meant(nm.known, nm.searchKeys(), typed)
+	var matches []int
+	if nm.listedCount < len(nm.known) && typed == strings.ToLower(typed) { // a search, even if it was once kept
+		matches = name.Meant(nm.known, nm.searchKeys()[:nm.listedCount], typed)
+	}
+	if len(matches) == 0 {
+		matches = name.Meant(nm.known, nm.searchKeys(), typed)
+	}
 	if len(matches) == 0 {
 		matches = nm.withInitials(name.Search(typed))
 	}
@@ -335,7 +341,8 @@ func (fm *Form) nameWarning(at int, typed string) error {
 			return &meeting.Refusal{Why: text.ErrLetters, Details: []any{unknown}}
 		}
 		corrected := matcher.correctTypo(unknown)
-		if corrected == "" && !fd.OnlyKnownNames {
+		isRespelt := corrected == fd.Value && fd.MemberCount == 0 // she is correcting that very name
+		if (corrected == "" || isRespelt) && !fd.OnlyKnownNames {
 			continue
 		}
 		if corrected != "" {
@@ -368,10 +375,10 @@ func (fm *Form) newNameHint(f widget.Frame) string {
 }
 
 // correctTypo returns the first known name that the typed text seems to be a
-// misspelling of, or "" if there is none.
+// misspelling or the initials of, or "" if there is none.
 func (nm *nameMatcher) correctTypo(typed string) string {
 	query := name.Search(typed)
-	isMisspelt := func(known string) bool { return name.Slipped(known, query) }
+	isMisspelt := func(known string) bool { return name.Slipped(known, query) || hasInitials(known, query) }
 	if at := slices.IndexFunc(nm.searchKeys(), isMisspelt); at >= 0 {
 		return nm.known[at]
 	}

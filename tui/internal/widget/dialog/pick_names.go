@@ -29,7 +29,8 @@ func (p *Pick) offerOtherNames(typed string) bool {
 		p.offerName(p.otherNames.known[i])
 	}
 	if len(p.shown) > 0 && !p.otherNames.match(typed).certain {
-		p.isNearMiss = len(p.shown) > 1 || typed == strings.ToLower(typed) // a new name has capitals
+		isFullName := strings.Contains(typed, " ") && p.mayBeName(typed)
+		p.isNearMiss = len(p.shown) > 1 || !isFullName
 		p.offerFirst(typed)
 	}
 	return len(p.shown) > 0

@@ -1,0 +1,208 @@
+package revise_test
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui/internal/ledger/revise"
+)
+
+// A record is a meeting to which a test adds events, a second apart.
+type record struct {
+	*meeting.Meeting
+	t *testing.T
+}
+
+// newRecord returns an open meeting at which Ann Ash and Bob Birch are present, and Cy Cedar is
+// unmarked, followed by the given events.
+func newRecord(t *testing.T, bodies ...meeting.Body) record {
+	t.Helper()
+	info := meeting.Info{
+		Title: "Board", Cluster: "Club", Year: 2020, Start: start, Quorum: tally.Fraction{Num: 1, Den: 2},
+		Head: "Chair", Deputy: "Vice-Chair",
+	}
+	info.Form.Persons = true
+	r := record{&meeting.Meeting{}, t}
+	r.add(meeting.Created{Setup: meeting.Setup{
+		Info: info, Items: []meeting.NewItem{{ID: "i1", Name: "Business", Part: meeting.Discussion, Minutes: 5}},
+		Units: []meeting.NewUnit{
+			{ID: "ann", Name: "Ann Ash"}, {ID: "bob", Name: "Bob Birch"}, {ID: "cy", Name: "Cy Cedar"},
+		},
+	}}, meeting.ItemBegun{Item: "i1"}, present("ann", "bob"))
+	r.add(bodies...)
+	return r
+}
+
+var start = time.Date(2020, 12, 18, 14, 0, 0, 0, time.UTC)
+
+func (r record) must(err error) {
+	r.t.Helper()
+	if err != nil {
+		r.t.Fatal(err)
+	}
+}
+
+func (r record) add(bodies ...meeting.Body) {
+	r.t.Helper()
+	for _, b := range bodies {
+		at := start.Add(time.Duration(r.Head().Seq) * time.Second)
+		step, err := r.NextStep(b, at, at, meeting.SecretarySeat)
+		r.must(err)
+		r.must(r.Take(step))
+	}
+}
+
+// correct saves a correction that enters the bodies wherever edit leaves the cursor.
+func (r record) correct(edit func(*revise.Draft), bodies ...meeting.Body) *revise.Draft {
+	r.t.Helper()
+	d := revise.New(r.Meeting, "")
+	edit(d)
+	past, err := d.Past()
+	r.must(err)
+	_, err = d.Enter(past, bodies...)
+	r.must(err)
+	b, err := d.Build()
+	r.must(err)
+	b.Reason = "Misheard"
+	r.add(b)
+	return d
+}
+
+func present(members ...meeting.ID) meeting.Body {
+	return meeting.UnitsMarked{Units: members, Status: meeting.Present}
+}
+
+func guest(called, office string) meeting.Guest {
+	return meeting.Guest{ID: "g", Person: meeting.Person{Name: called, Office: office}}
+}
+
+func speech(id, member meeting.ID, speaker string) meeting.Body {
+	return meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: id, Unit: member, Speaker: speaker}}
+}
+
+func hands(inFavour, against int) meeting.Body {
+	votes := []tally.Votes{{Agree: inFavour, Disagree: against}}
+	return meeting.TotalsEntered{Round: "r1", Totals: tally.Totals{Returned: 2, Valid: 2, Names: votes}}
+}
+
+// withCarriedMotion returns a record in which both members have voted for the motion r1.
+func withCarriedMotion(t *testing.T) record {
+	t.Helper()
+	r := newRecord(t, meeting.RoundOpened{ID: "r1", Question: "Buy desks", Rule: new(meeting.MotionRule())},
+		hands(2, 0))
+	declared, err := r.Declare(r.Round("r1"), "")
+	r.must(err)
+	r.add(declared)
+	return r
+}
+
+func TestEnter_ReplacesTheFiguresAndDeclaresAgain(t *testing.T) {
+	r := withCarriedMotion(t)
+	entries := len(r.InForce())
+	d := r.correct(func(d *revise.Draft) { d.GoToCount(r.Round("r1")) }, hands(0, 2))
+	if r.Round("r1").Carried() || len(d.Entries) != entries {
+		t.Errorf("%d entries became %d, with the result %+v", entries, len(d.Entries), r.Round("r1").Verdict)
+	}
+}
+
+func TestEnter_EarlierArrivalDropsLaterMarkAndAddsNoHand(t *testing.T) {
+	r := withCarriedMotion(t)
+	r.add(present("cy"))
+	r.correct((*revise.Draft).GoToRollCall, present("cy"))
+	vote := r.Round("r1")
+	if r.Late(r.Unit("cy")) || vote.Present != 3 || vote.Verdict.Names[0].Agree != 2 {
+		t.Errorf("the moves are %v, and the result is %+v", r.Unit("cy").Moves, vote.Verdict)
+	}
+}
+
+func TestEnter_CorrectsLaterCopiesOfTheDetails(t *testing.T) {
+	r := newRecord(t, meeting.GuestAdded{Guest: guest("Di Dock", "Mayer")},
+		meeting.GuestChanged{Guest: guest("Di Dock-Elm", "Mayer")})
+	r.correct(func(d *revise.Draft) { d.GoAfter(d.First(revise.Mentions("g"))) },
+		meeting.GuestChanged{Guest: guest("Di Dock", "Mayor")})
+	if r.Guests[0] != guest("Di Dock-Elm", "Mayor") {
+		t.Errorf("the guest is %+v", r.Guests[0])
+	}
+}
+
+func TestEnter_RenamesOnlyCopiesOfTheSamePerson(t *testing.T) {
+	member := meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: "ann", Name: "Anna Ash"}}
+	for title, c := range map[string]struct {
+		guest  string
+		change meeting.Body
+		want   string // the speakers: the member, the guest, and somebody typed as Ann Ash
+		warns  bool
+	}{
+		"no namesake":            {"Di Dock", member, "Anna Ash; Di Dock, Mayor; Anna Ash", false},
+		"longer name":            {"Ann Ashby", member, "Anna Ash; Ann Ashby, Mayor; Anna Ash", false},
+		"member with a namesake": {"Ann Ash", member, "Anna Ash; Ann Ash, Mayor; Ann Ash", true},
+		"guest with a namesake": {
+			"Ann Ash",
+			meeting.GuestChanged{Guest: guest("Anna Ash", "Mayor")},
+			"Ann Ash; Anna Ash, Mayor; Ann Ash", true,
+		},
+		"another guest": {
+			"Di Dock",
+			meeting.GuestChanged{Guest: guest("Di Elm", "Mayor")},
+			"Ann Ash; Di Dock, Mayor; Ann Ash", true,
+		},
+	} {
+		t.Run(title, func(t *testing.T) {
+			r := newRecord(t, meeting.GuestAdded{Guest: guest(c.guest, "Mayor")},
+				speech("s1", "ann", "Ann Ash"), speech("s2", "", c.guest+", Mayor"), speech("s3", "", "Ann Ash"))
+			d := r.correct(func(d *revise.Draft) { d.GoToDetailsOf(revise.FieldID(c.change, "ID")) }, c.change)
+			got := r.Speeches[0].Speaker + "; " + r.Speeches[1].Speaker + "; " + r.Speeches[2].Speaker
+			warnings := d.Renames[0].Warnings(lang.English, r.Meeting)
+			if got != c.want || (warnings != nil) != c.warns {
+				t.Errorf("the speakers are %q, with the warnings %q", got, warnings)
+			}
+		})
+	}
+}
+
+func TestStrikeEntry_TakesWhatDependsOnIt(t *testing.T) {
+	r := withCarriedMotion(t)
+	r.add(speech("s1", "ann", "Ann Ash"), speech("s2", "bob", "Bob Birch"), meeting.SpeechBegun{Speech: "s1"})
+	r.correct(func(d *revise.Draft) {
+		d.StrikeEntry(d.First(revise.Ends("r1")))
+		d.StrikeEntry(d.First(revise.Mentions("s1")))
+	})
+	if len(r.Rounds) > 0 || len(r.Speeches) != 1 || r.Speeches[0].ID != "s2" {
+		t.Errorf("%d votes and %d speeches remain", len(r.Rounds), len(r.Speeches))
+	}
+}
+
+func TestClearRehearsal_KeepsLaterPreparation(t *testing.T) {
+	r := withCarriedMotion(t)
+	r.add(meeting.GuestAdded{Guest: guest("Di Dock", "Mayor")})
+	r.correct((*revise.Draft).ClearRehearsal)
+	if r.Phase() != meeting.Planned || r.Present() > 0 || len(r.Guests) != 1 {
+		t.Errorf("the meeting is %s, with %d present and the guests %v", r.Phase(), r.Present(), r.Guests)
+	}
+}
+
+func TestBuild_NamesVoteThatLosesItsQuorum(t *testing.T) {
+	d := revise.New(withCarriedMotion(t).Meeting, "")
+	d.Entries[d.First(revise.Is[meeting.UnitsMarked])].Body = present("ann")
+	_, err := d.Build()
+	if misfit, ok := errors.AsType[*meeting.MisfitError](err); !ok || d.VoteToKeep(misfit) == nil {
+		t.Errorf("the error is %v", err)
+	}
+}
+
+func TestBuild_AcceptsNewEntriesButNotAnUndo(t *testing.T) {
+	r := newRecord(t)
+	d := revise.New(r.Meeting, "")
+	r.add(present("cy"))
+	if b, err := d.Build(); err != nil || len(b.Splices) > 0 {
+		t.Errorf("after a new entry, Build returns %+v, %v", b, err)
+	}
+	r.add(meeting.Undone{Seq: r.Head().Seq})
+	if _, err := d.Build(); !errors.Is(err, revise.ErrOutdated) {
+		t.Errorf("after an undo, the error is %v", err)
+	}
+}

@@ -1,0 +1,46 @@
+package console_test
+
+import (
+	"fmt"
+	"testing"
+
+	"thuky/meeting"
+	"thuky/tui/internal/story"
+)
+
+// BenchmarkKeyWithPanes measures the update and the drawing in a window that has the sidebar
+// and the live minutes. One operation is all the keys of a case.
+func BenchmarkKeyWithPanes(b *testing.B) {
+	for _, members := range []int{13, 5000} {
+		events := append(story.Counting(13, 13, 5), meeting.PapersIssued{Round: "r1", Issued: 1_000_000})
+		if members > 13 {
+			events = largeCongress(members, members+100)
+		}
+		d, now := storeUnchecked(b, events)
+		for _, at := range []struct {
+			name     string
+			to, keys []string
+		}{
+			{"agenda", []string{"esc", "1", "home"}, []string{"down", "up"}},
+			{"people", []string{"esc", "2"}, []string{"down", "up"}},
+			{"marking", []string{"esc", "2"}, []string{"home", "enter", "enter", "home", "space"}},
+			{"typing", []string{"esc", "1", "ctrl+n"}, []string{"a", "backspace"}},
+			{"form", []string{"esc", "1", "+"}, []string{"a", "backspace"}},
+			{"paper", []string{"esc", "5", "home", "enter"}, []string{"2", "3", "enter"}},
+		} {
+			b.Run(fmt.Sprintf("members=%d/%s", members, at.name), func(b *testing.B) {
+				s := &story.Story{T: b, Backend: cloneBackend(d), Clock: now}
+				s.Restart()
+				s.Resize(120, 30)
+				s.Press(at.to...)
+				before := s.Backend.EventCount()
+				for b.Loop() {
+					for _, key := range at.keys {
+						s.Press(key).View()
+					}
+				}
+				b.ReportMetric(float64(s.Backend.EventCount()-before)/float64(b.N), "events/op")
+			})
+		}
+	}
+}

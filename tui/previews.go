@@ -2,6 +2,7 @@ package tui
 
 import (
 	"slices"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -37,8 +38,9 @@ type cachedView struct {
 }
 
 type cachedMinutes struct {
-	inputs paneInputs
-	lines  []string
+	inputs    paneInputs
+	meetingID string
+	lines     []string
 }
 
 // headBeforePapers returns the hash of the latest event of m that does not enter a ballot
@@ -109,11 +111,27 @@ func (a *App) drawLiveMinutes(c *ui.Context, f widget.Frame) []string {
 	inputs := paneInputs{
 		head: headBeforePapers(a.ledger.M), theme: f.Theme, lang: f.Lang, item: item, width: f.W, height: f.H,
 	}
+	if cache.meetingID == c.MeetingID && isMarkingAttendance(c) { // the clock's tick catches up
+		unchanged := inputs
+		unchanged.head = cache.inputs.head
+		if unchanged == cache.inputs {
+			return cache.lines
+		}
+	}
 	if cache.inputs != inputs {
 		const margin = 2
-		p := preview.LatestMinutes(f.WithSize(f.W-2-2*margin, f.H-2), c.Meeting, c.Entries(), item)
+		p := preview.LatestMinutes(f.WithSize(f.W-2-2*margin, f.H-2), c.Meeting, item)
 		border := widget.Border{Title: p.Title, Note: p.Note}
-		*cache = cachedMinutes{inputs, border.Draw(f, widget.Indent(p.Lines, margin))}
+		*cache = cachedMinutes{inputs, c.MeetingID, border.Draw(f, widget.Indent(p.Lines, margin))}
 	}
 	return cache.lines
+}
+
+// isMarkingAttendance reports whether the latest event marked attendance less than a second
+// ago. Marks come in quick runs, which must not each wait for the minutes to be written.
+func isMarkingAttendance(c *ui.Context) bool {
+	trail := c.Meeting.Trail()
+	last := trail[len(trail)-1]
+	_, isMark := last.Body.(meeting.UnitsMarked)
+	return isMark && c.Now.Sub(last.Event.At).Abs() < time.Second
 }

@@ -12,6 +12,12 @@ var (
 	SidebarNoActions   = lang.Text{"chưa có", "none"}
 	SidebarOpenActions = lang.Text{"còn mở %d", "%d open"}
 
+	LaterItems        = lang.Text{"Tiếp theo", "Later"}
+	BusinessSeats     = lang.Text{"%d chỉ tiêu", "%d seat(s)"}
+	BusinessClosed    = lang.Text{"đã chốt", "closed"}
+	BusinessNotOpened = lang.Text{"chưa mở", "not opened"}
+	BusinessUnsettled = lang.Text{"mới có một phần kết quả", "partly decided"}
+
 	LiveMinutesDraft = lang.Text{"dự thảo", "draft"}
 	LiveMinutesNone  = lang.Text{"Ghi đến đâu, biên bản hiện ở đây đến đó.", "The minutes appear here as you record."}
 

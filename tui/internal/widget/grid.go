@@ -33,6 +33,9 @@ func NewGrid(f Frame) (g Grid) {
 	return g
 }
 
+// HasMinutes reports whether g has a pane for the minutes.
+func (g Grid) HasMinutes() bool { return g.MinutesWidth+g.MinutesHeight > 0 }
+
 // WithoutMinutes returns the grid in which the main pane also takes the place of the minutes.
 func (g Grid) WithoutMinutes() Grid {
 	return Grid{SidebarWidth: g.SidebarWidth, MainWidth: g.MainWidth + g.MinutesWidth}

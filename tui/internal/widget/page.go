@@ -32,13 +32,14 @@ type Page struct {
 
 	// RowName is the full name of the row under the cursor. It starts the detail,
 	// but only if the row truncates the name.
-	RowName      string
-	Detail       []Passage // shown at the foot of the pane
-	DetailHeight int       // lines reserved for Detail below a long list, so that rows do not jump
+	RowName string
+	Detail  []Passage // shown at the foot of the pane
 
 	// Subject is the agenda item, member, decision or action under the cursor, if any.
 	Subject meeting.ID
 
+	// BesideSidebar, if set, returns the page to draw instead in a window that has a sidebar.
+	BesideSidebar func() Page
 	// AdaptSidebar, if set, adds the screen's cursor or lists to the sidebar. It must not
 	// modify the elements of its rows.
 	AdaptSidebar func(*Sidebar)
@@ -68,8 +69,7 @@ type Passage struct {
 	ReadAloud string   // text to read aloud: never cut or dimmed, one sentence per line
 	Figure    []string // lines of large digits, drawn beside the text
 	Lines     []Span
-	WideOnly  bool    // show only if it takes no lines from the list
-	InPreview bool    // leave out if the Preview of the page is shown
+	Optional  bool    // show only if it takes no lines from the list
 	Repeats   RowPart // show only if the list does not show this part of the cursor row in full
 }
 

@@ -78,12 +78,12 @@ func (p Page) bodyLines() int {
 // pane is very low.
 func (p Page) drawFoot(f Frame, detail []Passage, spare int) []string {
 	const minPaneHeight = 16
-	lines := drawPassages(f, slices.DeleteFunc(slices.Clone(detail), func(x Passage) bool { return x.WideOnly }))
+	lines := drawPassages(f, slices.DeleteFunc(slices.Clone(detail), func(x Passage) bool { return x.Optional }))
 	isTight := len(lines) <= spare && spare < max(footHeight, len(lines)+1)
 	if len(detail) == 0 || isTight || f.H < minPaneHeight {
 		return lines
 	}
-	if slices.ContainsFunc(detail, func(x Passage) bool { return x.WideOnly }) {
+	if slices.ContainsFunc(detail, func(x Passage) bool { return x.Optional }) {
 		if all := drawPassages(f, detail); len(all) < max(footHeight, spare) {
 			lines = all
 		}

@@ -26,10 +26,11 @@ type Sidebar struct {
 
 // A SidebarRow is an agenda item, or a piece of business below one.
 type SidebarRow struct {
-	Item   meeting.ID
-	Label  string // styled: the mark, the number and any indent
-	Text   Span
-	Shaded bool
+	Item       meeting.ID
+	Label      string // styled: the mark, the number and any indent
+	Text       Span
+	Shaded     bool
+	IsBusiness bool
 }
 
 // Draw returns the lines of the pane, which fill f.
@@ -60,19 +61,27 @@ func (s Sidebar) Draw(f Frame) []string {
 	return s.Border.Draw(f, slices.Concat(lines, make([]string, height-len(lines)), foot))
 }
 
-// fitTitles returns the lines of the text of each row. The texts wrap only if all of them
-// then fit in the given height.
+// fitTitles returns the lines of the text of each row. The titles of items wrap only if all
+// of them then fit in the given height. A few lines stay free for business, so that the
+// titles keep their shape as the meeting moves on.
 func fitTitles(rows []SidebarRow, width, height int) [][]string {
-	titles, spare := make([][]string, len(rows)), height-len(rows)
+	titles, reserved := make([][]string, len(rows)), 3
+	for _, r := range rows {
+		if r.IsBusiness && reserved > 0 {
+			reserved--
+		}
+	}
+	spare := height - len(rows) - reserved
 	for i, r := range rows {
-		titles[i] = []string{r.Text.Text}
-		if free := max(1, width-Width(r.Label)); spare >= 0 && Width(r.Text.Text) > free {
+		if free := max(1, width-Width(r.Label)); spare >= 0 && !r.IsBusiness && Width(r.Text.Text) > free {
 			titles[i] = Wrap(r.Text.Text, free)
 			spare -= len(titles[i]) - 1
 		}
 	}
-	for i := 0; spare < 0 && i < len(rows); i++ {
-		titles[i] = []string{Truncate(rows[i].Text.Text, max(1, width-Width(rows[i].Label)))}
+	for i, r := range rows {
+		if spare < 0 || titles[i] == nil {
+			titles[i] = []string{Truncate(r.Text.Text, max(1, width-Width(r.Label)))}
+		}
 	}
 	return titles
 }

@@ -11,7 +11,7 @@ import (
 // the minutes. The passage keeps its place in its section, and is not sorted by
 // time.
 func (w *writer) newEntryWithFixedPosition(key meeting.EntryKey, write func()) Entry {
-	if w.isLeftToSecretary(key) {
+	if w.isLeftToSecretary(key) || w.skipsEntry(key) {
 		write = func() {}
 	}
 	return w.newMinutesEntry(key, entrySource{placement: placeFixed}, write)

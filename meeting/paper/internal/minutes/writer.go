@@ -27,6 +27,7 @@ type writer struct {
 
 // A mode says which form of the minutes a writer produces.
 type mode struct {
+	onlyItems   bool // the details above the first agenda item are not needed; see ItemSections
 	isMinutes   bool // the document is the minutes, which omit the tellers' entry mistakes
 	forReading  bool // the minutes are shortened for reading aloud
 	concise     bool // the minutes give outcomes, not steps

@@ -16,8 +16,7 @@ import (
 // Page returns the list of items and the details of the selected one.
 func (a *Screen) Page(c *ui.Context) widget.Page {
 	p := widget.Page{
-		Summary:      a.progressSummary(c),
-		DetailHeight: 5,
+		Summary: a.progressSummary(c),
 	}
 	if c.Meeting.Phase() == meeting.Planned && !c.VisibleToRoom {
 		p.Intro = append(p.Intro, widget.NewPassage(widget.Faint.Span(c.T(text.AgendaEditKeys))))
@@ -33,8 +32,16 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 	} else {
 		p.Detail = r.detail(c)
 	}
+	p.BesideSidebar = func() widget.Page { return pageBesideSidebar(c, p) }
 	return p
 }
+
+// The indexes of the last cells in a row of itemTable.
+const (
+	leadCell = 3 + iota
+	startCell
+	durationCell
+)
 
 // itemTable returns the agenda as a table, with the state, lead, start and
 // duration of each item. The cursor parameter is the index of the selected row.
@@ -67,7 +74,7 @@ func itemTable(c *ui.Context, cursor int) widget.Table {
 		numberColumn.Width = max(numberColumn.Width, widget.Width(number))
 		mark := ui.ItemMark(m, it)
 		rows[i] = widget.Row{
-			Cells: []string{mark, number, name, it.Who, start, formatItemMinutes(c, it)},
+			Cells: []string{ui.RenderMark(c.Frame, mark), number, name, it.Who, start, formatItemMinutes(c, it)},
 			Dim:   m.Phase() == meeting.Ended || (mark != "" && it.State() != meeting.ItemRunning),
 		}
 		if it.Who != "" {
@@ -77,9 +84,9 @@ func itemTable(c *ui.Context, cursor int) widget.Table {
 	columns := []widget.Column{
 		ui.MarkerColumn, numberColumn,
 		{},
-		leadColumn(rows, 3),
+		leadColumn(rows, leadCell),
 		{Width: text.TimeWidth(c.Locale), AlignRight: true},
-		durationColumn(rows, 5),
+		durationColumn(rows, durationCell),
 	}
 	return widget.NewTable(columns, rows, cursor)
 }
@@ -164,7 +171,7 @@ func writeUpSummary(c *ui.Context) widget.Summary {
 }
 
 // itemDetail returns the detail area for an agenda item: its presenter, times
-// and type, the chair's script, its motions and its note.
+// and type, the chair's script, its motions, and its note unless the live minutes have that.
 func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	var facts, remarks []string
 	if it.Who != "" {
@@ -187,12 +194,16 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	if c.Meeting.IsWaiting(it) || it.State() == meeting.ItemRunning {
 		cue = c.ChairScript(paper.Cue(c.Meeting, meeting.Due{Item: it}))
 	}
+	var written widget.Passage
+	if !widget.NewGrid(c.Frame).HasMinutes() || it.State() != meeting.ItemRunning || c.VisibleToRoom {
+		written = textPassage(c, it)
+	}
 	return []widget.Passage{
 		widget.NewPassage(widget.Faint.Span(ui.JoinParts(facts...))),
 		widget.NewPassage(widget.Plain.Span(ui.JoinParts(remarks...))),
 		cue,
 		motions.SubmissionsPassage(c, it),
-		textPassage(c, it),
+		written,
 	}
 }
 
@@ -244,9 +255,7 @@ func textPassage(c *ui.Context, it *meeting.Item) widget.Passage {
 	for i, line := range lines {
 		lines[i] = widget.Truncate(line, maxCells)
 	}
-	passage := c.NotePassage(strings.Join(lines, "\n"))
-	passage.InPreview = true
-	return passage
+	return c.NotePassage(strings.Join(lines, "\n"))
 }
 
 // nextItemStart returns when the next pending item is expected to begin: at the

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	panes "thuky/tui/internal/screen/preview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -77,12 +78,14 @@ func BusinessLine(s lang.Speaker, m *meeting.Meeting, p meeting.Placement) strin
 // line returns the indented text of a row that is not an item.
 func (r row) line(c *ui.Context) string {
 	line := r.name(c)
-	if r.isBusiness() {
-		line = BusinessLine(c, c.Meeting, r.business)
+	if !r.isBusiness() {
+		return c.RenderTone(widget.Warning, line)
 	}
-	if r.item == nil || r.business.Offer != "" {
-		line = c.RenderTone(widget.Warning, line)
+	progress := panes.ProgressOf(c.Frame, c.Meeting, r.business)
+	if r.item != nil && r.item.State() == meeting.ItemRunning {
+		line = ui.JoinParts(line, progress.Words)
 	}
+	line = ui.RenderMark(c.Frame, progress.Mark) + " " + c.RenderTone(progress.Tone, line)
 	return strings.Repeat("  ", ui.OrZero(r.item).Level) + line
 }
 

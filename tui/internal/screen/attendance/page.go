@@ -149,7 +149,7 @@ func quorumScript(c *ui.Context) widget.Passage {
 		return widget.Passage{}
 	}
 	script := c.ChairScript(c.InMeetingLanguage(text.CueQuorum, q.Present, q.Members))
-	script.WideOnly = true
+	script.Optional = true
 	return script
 }
 

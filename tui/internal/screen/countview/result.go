@@ -167,7 +167,7 @@ func DrawVoteInputs(f widget.Frame, labels, typed []string, w, cursor int) (line
 	}
 	for i, label := range widget.TruncateDistinct(labels, longest) {
 		pointer, style := "  ", f.Theme.Text
-		field := f.Theme.Strong.Render(typed[i]) + f.Theme.Rule.Render(strings.Repeat(".", max(0, w-len(typed[i]))))
+		field := widget.StyleNested(f.Theme.Field, widget.Fit(f.Theme.Strong.Render(typed[i]), max(w, len(typed[i]))))
 		if w == 1 { // a width of 1 means that there is no input
 			field = ""
 		}

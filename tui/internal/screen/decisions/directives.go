@@ -240,7 +240,7 @@ func (d *Screen) directivePage(c *ui.Context, p widget.Page) widget.Page {
 	facts := ui.JoinParts(x.Owner, x.With, text.FormatISODate(c.Locale, x.Due), formatDirectiveSource(c, x))
 	p.List = widget.NewTable(columns, rows, d.directives.Index)
 	p.Detail = []widget.Passage{fullTextPassage(x.Text), widget.NewPassage(widget.Plain.Span(facts))}
-	p.DetailHeight, p.Subject = 4, x.ID
+	p.Subject = x.ID
 	return p
 }
 

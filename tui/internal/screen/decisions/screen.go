@@ -202,7 +202,7 @@ func (d *Screen) decisionPage(c *ui.Context, p widget.Page) widget.Page {
 		Row:     row,
 		Cursor:  d.decisions.Index,
 	}
-	p.DetailHeight, p.Subject = 4, x.ID
+	p.Subject = x.ID
 	p.Detail = []widget.Passage{
 		fullTextPassage(paper.DecisionText(c.Meeting, x)),
 		{Lines: []widget.Span{widget.Plain.Span(secondLine(x))}, Repeats: widget.SecondLinePart},
@@ -278,12 +278,12 @@ func (d *Screen) pledgePage(c *ui.Context, p widget.Page) widget.Page {
 		Columns: []widget.Column{ui.NumberColumn(n), {}, {Width: 12}}, Len: n, Row: row, Cursor: d.pledge.Index,
 	}
 	u := c.Meeting.Units[d.pledge.Index]
-	p.RowName, p.DetailHeight = u.Name, 1
+	p.RowName = u.Name
 	if u.SignedBy != "" {
 		p.Detail = []widget.Passage{widget.NewPassage(widget.Plain.Span(c.T(text.PledgeBy) + ": " + u.SignedBy))}
 	}
 	p.Detail = append(p.Detail,
-		widget.Passage{Title: c.T(text.PledgeSection), ReadAloud: c.Meeting.Info.Pledge, WideOnly: true})
+		widget.Passage{Title: c.T(text.PledgeSection), ReadAloud: c.Meeting.Info.Pledge, Optional: true})
 	return p
 }
 

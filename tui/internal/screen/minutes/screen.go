@@ -267,6 +267,6 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 		p.Detail = []widget.Passage{widget.NewPassage(widget.Warning.Span(strings.Join(lines, "\n")))}
 	}
 	fingerprint := widget.Faint.Span(c.T(text.Fingerprint, c.Meeting.Head().Seq, c.Meeting.Head().Hash.Fingerprint()))
-	p.Detail = append(p.Detail, widget.Passage{Lines: []widget.Span{fingerprint}, WideOnly: true})
+	p.Detail = append(p.Detail, widget.Passage{Lines: []widget.Span{fingerprint}, Optional: true})
 	return p
 }

@@ -166,7 +166,8 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 		cue = c.ChairScript(paper.Cue(c.Meeting,
 			meeting.Due{Item: &meeting.Item{NewItem: meeting.NewItem{Part: meeting.Nomination}}}))
 	}
-	if cue.ReadAloud != "" && candidates > 0 {
+	isBrief := cue.ReadAloud != "" && candidates > 0
+	if isBrief {
 		rule.Lines = nil
 	}
 	if RecordWinnersWithoutCountAction(c, t).Err() == nil && c.Meeting.LastRound(t) == nil {
@@ -178,11 +179,11 @@ func (n *Screen) Page(c *ui.Context) widget.Page {
 	if len(t.Nominees) == 0 && c.Meeting.Vacancy(t) == nil && nobodyStoodAction(c, t).Err() == nil {
 		rule.Lines = append(rule.Lines, widget.Faint.Span(c.T(text.NobodyStoodTip)))
 	}
-	if t.Rule.Method.Secret() && cue.ReadAloud == "" { // the tellers' report states these rules
+	if t.Rule.Method.Secret() && !isBrief { // the tellers' report states these rules
 		validity := paper.MarkWords(c, t.Rule.Rule, strconv.Itoa)
 		rule.Lines = append(rule.Lines, widget.Faint.Span(text.Capitalise(validity)))
 	}
-	rule.WideOnly = true
+	rule.Optional = true
 	p.Detail = []widget.Passage{rule, cue}
 	switch source := c.Meeting.Title(t.From); {
 	case source != nil && len(t.Nominees) == 0:

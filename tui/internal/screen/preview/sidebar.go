@@ -1,30 +1,28 @@
 package preview
 
 import (
-	"strings"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
-// Sidebar returns the agenda of m, above the totals of its people and actions.
+// Sidebar returns the agenda of m with the business of the running item, above the totals
+// of its people and actions.
 func Sidebar(f widget.Frame, m *meeting.Meeting) widget.Sidebar {
 	s := widget.Sidebar{Border: widget.Border{Title: f.T(text.AgendaName)}, Empty: f.T(text.SidebarNoItems)}
-	numberWidth, current := 2, lastBegunItem(m)
-	for _, it := range m.Items {
-		if it.Level <= 1 {
-			numberWidth = max(numberWidth, widget.Width(it.ShownNumber()))
-		}
-	}
+	outline, current := NewOutline(f, m), lastBegunItem(m)
 	for _, it := range m.Items {
 		if it.ID == current {
 			s.Anchor = len(s.Rows)
 		}
-		s.Rows = append(s.Rows, itemRow(f, m, it, numberWidth))
+		s.Rows = append(s.Rows, outline.ItemRow(it))
+		if it.State() == meeting.ItemRunning {
+			for _, business := range m.BusinessUnder(it) {
+				s.Rows = append(s.Rows, outline.BusinessRow(business))
+			}
+		}
 	}
 	total := func(label lang.Text, value string) string {
 		const labelWidth = 9
@@ -32,24 +30,6 @@ func Sidebar(f widget.Frame, m *meeting.Meeting) widget.Sidebar {
 	}
 	s.Totals = []string{total(text.PanePeopleUncounted, turnout(f, m)), total(text.SidebarActions, openActions(f, m))}
 	return s
-}
-
-// itemRow returns the row of an agenda item. The number of a sub-item is part of its text.
-func itemRow(f widget.Frame, m *meeting.Meeting, it *meeting.Item, numberWidth int) widget.SidebarRow {
-	number, title := it.ShownNumber(), it.Name
-	if it.Level > 1 {
-		number, title = "", it.Heading()
-	}
-	if _, isClosed := m.ClosedSession(it.ID); isClosed {
-		title = f.T(text.ConfidentialMark) + " " + title
-	}
-	r, numberTone := widget.SidebarRow{Item: it.ID, Text: widget.Faint.Span(name.Normalize(title))}, widget.Faint
-	if it.State() == meeting.ItemRunning {
-		r.Shaded, r.Text.Tone, numberTone = true, widget.Strong, widget.Current
-	}
-	r.Label = ui.RenderMark(f, ui.ItemMark(m, it)) + f.RenderTone(numberTone, widget.FitRight(number, numberWidth+1)) +
-		" " + strings.Repeat("  ", max(0, it.Level-2))
-	return r
 }
 
 // turnout returns the styled number of members who are present, with a tick if they make a quorum.

@@ -206,6 +206,6 @@ func (s *Screen) registerPage(c *ui.Context, p widget.Page) widget.Page {
 	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {WidthDivisor: 3}, {Width: 14}}
 	p.List = widget.NewTable(columns, rows, s.register.Index)
 	p.Intro, p.RowName = []widget.Passage{funnel}, c.Meeting.RegisteredName(r)
-	p.Detail, p.DetailHeight = []widget.Passage{widget.NewPassage(widget.Plain.Span(c.PrivateNote(r.Reason)))}, 1
+	p.Detail = []widget.Passage{widget.NewPassage(widget.Plain.Span(c.PrivateNote(r.Reason)))}
 	return p
 }

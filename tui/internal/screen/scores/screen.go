@@ -176,10 +176,10 @@ func (s *Screen) rankingPage(c *ui.Context, p widget.Page) widget.Page {
 		}}
 	}}
 	u := units[s.ranking.Index]
-	p.RowName, p.DetailHeight = u.Name, 2
+	p.RowName = u.Name
 	p.Detail = []widget.Passage{
 		widget.NewPassage(widget.Plain.Span(formatPointsByCriterion(c, u))),
-		{Lines: []widget.Span{widget.Faint.Span(c.T(text.ScoresUsed))}, WideOnly: true},
+		{Lines: []widget.Span{widget.Faint.Span(c.T(text.ScoresUsed))}, Optional: true},
 	}
 	return p
 }

@@ -316,7 +316,7 @@ func (s *Screen) Page(c *ui.Context) widget.Page {
 	}
 	sp := c.Meeting.Speeches[s.cursor.Index]
 	columns := []widget.Column{ui.NumberColumn(len(rows)), {}, {Width: 12}, {Width: 7, AlignRight: true}}
-	p := widget.Page{List: widget.NewTable(columns, rows, s.cursor.Index), RowName: sp.Speaker, DetailHeight: 2}
+	p := widget.Page{List: widget.NewTable(columns, rows, s.cursor.Index), RowName: sp.Speaker}
 	p.List.ExpandCursorRow, p.Detail = true, []widget.Passage{c.NotePassage(sp.Note)}
 	if sp.Note == "" && sp == c.Meeting.Speaking() && c.Station == "" {
 		p.Detail = append(p.Detail, widget.NewPassage(widget.Faint.Span(c.T(text.SpeechNoteHint))))

@@ -127,9 +127,8 @@ func (v *Screen) listPage(c *ui.Context) widget.Page {
 	}
 	_, _, detail := describeListItem(c, list[v.cursor.Index])
 	return widget.Page{
-		Summary:      widget.Summary{Text: c.T(text.VotesHead), Extra: c.T(text.VotesOver, decided, len(list))},
-		Detail:       detail,
-		DetailHeight: 4,
+		Summary: widget.Summary{Text: c.T(text.VotesHead), Extra: c.T(text.VotesOver, decided, len(list))},
+		Detail:  detail,
 		List: widget.NewTable([]widget.Column{ui.NumberColumn(len(rows)), {}, widget.FitColumn(rows, 2)}, rows,
 			v.cursor.Index),
 	}

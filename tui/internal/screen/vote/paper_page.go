@@ -84,7 +84,7 @@ func briefRulePassage(c *ui.Context, r *meeting.Round, row int) widget.Passage {
 	} else if majority, _, found := strings.Cut(rule, "; "); found && widget.Width(rule) > widget.MaxTextWidth {
 		rule = majority + "."
 	}
-	return widget.Passage{Lines: []widget.Span{widget.Faint.Span(rule)}, WideOnly: true}
+	return widget.Passage{Lines: []widget.Span{widget.Faint.Span(rule)}, Optional: true}
 }
 
 // paperPageHeader draws the lines above the candidates: the state of the current ballot
@@ -96,9 +96,13 @@ func (v *Screen) paperPageHeader(
 	if r.Recounting() {
 		entered = len(r.Second.Papers)
 	}
+	spare := f.H - progressHeight - len(r.Candidates)
+	if !roomview.TotalsHidden(r) {
+		spare-- // for the votes needed, which give way to an alert
+	}
 	if alert := v.invalidPaperAlert(c, r, p); alert != "" {
 		lines = []string{" " + widget.RenderAlert(f, alert, f.W-1)}
-	} else if progressHeight+len(r.Candidates) < f.H { // reserve its line, so that no row moves
+	} else if spare > 0 { // reserve its line, so that no row moves
 		lines = []string{""}
 	}
 	done, issued := widget.BigDigits(strconv.Itoa(entered), 1), widget.BigDigits("/"+strconv.Itoa(*r.Issued), 1)

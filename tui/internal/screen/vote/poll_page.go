@@ -25,8 +25,6 @@ func (v *Screen) pollPage(c *ui.Context, r *meeting.Round) widget.Page {
 		Intro:   []widget.Passage{subjectPassage(c, r)},
 		Detail:  []widget.Passage{p.proxyDetailsOfSelectedCard(c, r), rulePassage(c, r)},
 		Remarks: []widget.Span{p.typedCardNumberOrHint(c, r)},
-
-		DetailHeight: 3,
 	}
 	if r.Title != "" {
 		candidate := candidateSwitchLabel(c, r.Candidates[p.candidate])

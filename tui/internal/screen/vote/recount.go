@@ -176,6 +176,6 @@ func (v *Screen) differencesPage(c *ui.Context, r *meeting.Round) widget.Page {
 		widget.Plain.Span(c.T(text.DifferSecond, DescribePaper(c, r, d.Second))))
 	return widget.Page{
 		Intro: []widget.Passage{subjectPassage(c, r), widget.NewPassage(widget.Warning.Span(c.T(text.DifferHead)))},
-		List:  widget.NewTable(columns, rows, v.cursor.Index), Detail: []widget.Passage{readings}, DetailHeight: 4,
+		List:  widget.NewTable(columns, rows, v.cursor.Index), Detail: []widget.Passage{readings},
 	}
 }

@@ -3,6 +3,7 @@ package console_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"thuky/meeting"
 	"thuky/tui/internal/story"
@@ -24,6 +25,7 @@ func BenchmarkKeyWithPanes(b *testing.B) {
 			{"agenda", []string{"esc", "1", "home"}, []string{"down", "up"}},
 			{"people", []string{"esc", "2"}, []string{"down", "up"}},
 			{"marking", []string{"esc", "2"}, []string{"home", "enter", "enter", "home", "space"}},
+			{"item", []string{"esc", "1"}, []string{"home", "enter", "home", "down", "enter"}},
 			{"typing", []string{"esc", "1", "ctrl+n"}, []string{"a", "backspace"}},
 			{"form", []string{"esc", "1", "+"}, []string{"a", "backspace"}},
 			{"paper", []string{"esc", "5", "home", "enter"}, []string{"2", "3", "enter"}},
@@ -36,7 +38,9 @@ func BenchmarkKeyWithPanes(b *testing.B) {
 				before := s.Backend.EventCount()
 				for b.Loop() {
 					for _, key := range at.keys {
-						s.Press(key).View()
+						s.Pause(200 * time.Millisecond)
+						s.Program.Press(key)
+						s.View()
 					}
 				}
 				b.ReportMetric(float64(s.Backend.EventCount()-before)/float64(b.N), "events/op")

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/text"
 )
 
@@ -78,4 +79,27 @@ func TestShortPicker_ShowsFilterOnceTyped(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f7")
 	s.WantNot("│ ›", text.PickType[lang.Vietnamese])
 	s.Press("bien").Want("│ › bien")
+}
+
+func TestSidebar_ListsRunningBusinessAndTakesKeysOnAgenda(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Counting(5, 5, 3, "a--"))
+	s.Resize(120, 30)
+	m := s.M()
+	s.Assert(strings.Contains(s.Press("esc", "2").Sidebar(), "▶ Vote: "+m.Titles[0].Name), "the vote is missing")
+	s.Press("1").Want("1/5 counted", "3 candidates, 2 seats", "Later")
+	kit.ClickText(s, m.Items[1].Name)
+	s.WantRow("▸", m.Items[1].Name)
+	s.Assert(strings.Contains(s.MainPane(), m.Items[2].Name), "the next item is not timed")
+}
+
+func TestGrid_SurvivesDialogsInLowWindows(t *testing.T) {
+	t.Parallel()
+	for _, scenario := range seeded.Sample(story.ScreenScenarios()) {
+		s := scenario.Open(t, lang.English).Press("f2")
+		for height := 18; height <= 24; height += 2 {
+			s.Resize(110, height)
+			s.Assert(len(paneCorners(s)) >= 2, "%s lacks its panes", scenario.Name)
+		}
+	}
 }

@@ -1,11 +1,13 @@
 package console_test
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
 )
@@ -85,4 +87,34 @@ func TestPeople_PresentAreBrighterThanOthers(t *testing.T) {
 	dim, _, _ := strings.Cut(s.App.Theme.Dim.Render("x"), "x")
 	view := s.View().Content
 	s.Assert(!strings.Contains(view, dim+"   4 ") && strings.Contains(view, dim+"   5 "), "the wrong row is dim")
+}
+
+func TestLiveMinutes_CatchUpAfterMarks(t *testing.T) {
+	t.Parallel()
+	s := story.OpenIn(t, lang.English, story.Committee(1)).Press("2")
+	s.Resize(120, 30)
+	s.WantNot("A quorum was present")
+	s.Press("ctrl+a").Wait(1)
+	s.Want("A quorum was present")
+}
+
+func TestLiveMinutes_PrintAsTheMinutesDo(t *testing.T) {
+	t.Parallel()
+	printed := func(sections []paper.Section) (blocks []paper.Block) {
+		for _, section := range sections {
+			for _, e := range section.Entries {
+				if section.Item != nil {
+					blocks = append(blocks, e.Printed...)
+				}
+			}
+		}
+		return blocks
+	}
+	for i, scenario := range seeded.Sample(story.ScreenScenarios()) {
+		m := scenario.Open(t, []lang.Lang{lang.Vietnamese, lang.English}[i%2]).M()
+		got, want := printed(paper.ItemSections(m)), printed(paper.MinutesSections(m))
+		if !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: got %v, want %v", scenario.Name, got, want)
+		}
+	}
 }

@@ -70,7 +70,7 @@ func (fm *Form) layOutLabels(f widget.Frame) (names []string, labelWidth int, in
 	f = f.WithSize(f.W-4, f.H)
 	names = make([]string, len(fm.fields))
 	for i, fd := range fm.fields {
-		if fd.Hidden {
+		if !fm.shows(fd) {
 			continue
 		}
 		names[i] = f.T(fd.Label)

@@ -45,11 +45,6 @@ type Theme struct {
 	// the terminal keeps its own colours.
 	Background, Foreground color.Color
 
-	// SlideFill is the background with which a slide must fill its own lines. It
-	// is nil unless the theme comes from [Theme.ForSlides] and differs from the
-	// terminal's.
-	SlideFill *Style
-
 	name      Name // never Auto
 	depth     Depth
 	unfocused *Theme
@@ -154,9 +149,7 @@ func (t *Theme) ForSlides(n Name) *Theme {
 	key := [...]any{n, t.depth}
 	cached, ok := themeCache.Load(key)
 	if !ok {
-		slides := New(n, true, t.depth)
-		slides.SlideFill = new(newStyle(lipgloss.NewStyle().Background(slides.Background)))
-		cached, _ = themeCache.LoadOrStore(key, slides)
+		cached, _ = themeCache.LoadOrStore(key, New(n, true, t.depth))
 	}
 	slides, _ := cached.(*Theme)
 	return slides

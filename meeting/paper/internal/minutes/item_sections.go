@@ -1,0 +1,26 @@
+package minutes
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+)
+
+// ItemSections returns the sections of the agenda items, without the fields that only the
+// editor needs. It does not write the head of the minutes, which may name thousands of members.
+func ItemSections(m *meeting.Meeting) []Section {
+	w := newMinutesWriter(m, m.MinutesStyle())
+	w.onlyItems = true
+	return slices.DeleteFunc(w.buildSections(), func(s Section) bool { return s.Item == nil })
+}
+
+// skipsEntry reports whether w has no use for the entry with the given key. The remarks on
+// attendance may move from the head to an item, and the last heading sets the items' level.
+func (w *writer) skipsEntry(key meeting.EntryKey) bool {
+	if !w.onlyItems || !strings.HasPrefix(string(key), "head/") {
+		return false
+	}
+	affectsItems := key == remarksKey || key == proceedingsHeadingKey || w.M.SectionOf(key).AgendaItemID() != ""
+	return !affectsItems
+}

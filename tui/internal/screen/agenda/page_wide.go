@@ -1,0 +1,129 @@
+package agenda
+
+import (
+	"slices"
+	"strconv"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	panes "thuky/tui/internal/screen/preview"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// pageBesideSidebar rearranges the page p for a wide window. The sidebar takes the list and
+// the keys. The main pane describes the selected item, and times the items after it.
+func pageBesideSidebar(c *ui.Context, p widget.Page) widget.Page {
+	rows, list := rowsOf(c.Meeting), p.List
+	it := rows[list.Cursor].item
+	first := slices.IndexFunc(rows, func(r row) bool { return r.item == it })
+	end := first + 1
+	for end < len(rows) && rows[end].isBusiness() {
+		end++
+	}
+	cells := list.Row(first).Cells
+	p.Title, p.Note = rows[first].name(c), ui.JoinParts(cells[startCell], cells[durationCell])
+	if it != nil {
+		p.Title = name.Normalize(it.Heading())
+	}
+	const rules = 9 // cells of the border around the title and the note
+	if widget.Width(p.Title+p.Note)+rules > widget.NewGrid(c.Frame).MainWidth {
+		p.Intro = slices.Insert(p.Intro, 0, widget.NewPassage(widget.Strong.Span(p.Title)))
+	}
+	if c.Meeting.Phase() == meeting.Running { // the header and the sidebar give the progress
+		p.Summary = widget.Summary{}
+	}
+	p.List, p.FocusesSidebar = widget.Table{}, true
+	p.AdaptSidebar = func(s *widget.Sidebar) { listInSidebar(c, s, rows, list.Cursor) }
+	p.DrawBody = func(f widget.Frame) []string {
+		lines := drawBusiness(f, c.Meeting, rows[first+1:end], list.Cursor-first-1)
+		if len(lines) == 0 && len(p.Intro) == 0 {
+			lines = []string{""}
+		}
+		if later, free := laterTable(f, rows, list, end), f.H-len(lines)-1; later.Len > 0 && free > 0 {
+			lines = append(lines, "  "+f.Theme.Dim.Bold(true).Render(f.T(text.LaterItems)))
+			lines = append(lines, later.Draw(f.WithSize(f.W, free))...)
+		}
+		return lines
+	}
+	return p
+}
+
+// listInSidebar gives the sidebar all the rows of the agenda, and the cursor.
+func listInSidebar(c *ui.Context, s *widget.Sidebar, rows []row, cursor int) {
+	outline := panes.NewOutline(c.Frame, c.Meeting)
+	s.Rows, s.Anchor, s.HasCursor = make([]widget.SidebarRow, len(rows)), cursor, true
+	s.Target = func(i int) string { return widget.RowTarget + " " + strconv.Itoa(i-cursor) }
+	for i, r := range rows {
+		switch {
+		case r.isBusiness():
+			s.Rows[i] = outline.BusinessRow(r.business)
+		case r.item == nil:
+			s.Rows[i] = widget.SidebarRow{Label: "  ", Text: widget.Warning.Span(r.name(c))}
+		default:
+			s.Rows[i] = outline.ItemRow(r.item)
+			if ui.ItemMark(c.Meeting, r.item) == "" {
+				s.Rows[i].Text.Tone = widget.Plain
+			}
+		}
+	}
+}
+
+// drawBusiness describes the business in rows, on at most f.H lines. The row at the index
+// selected, which may be -1, stays in view.
+func drawBusiness(f widget.Frame, m *meeting.Meeting, rows []row, selected int) (lines []string) {
+	from := 0
+	for i, r := range rows {
+		progress, tone := panes.ProgressOf(f, m, r.business), widget.Plain
+		if i == selected || (selected < 0 && progress.Tone == widget.Current) {
+			tone = widget.Strong
+		}
+		line := widget.Line{
+			Label: "  " + ui.RenderMark(f, progress.Mark) + " ",
+			Text:  tone.Span(text.BusinessLabel(f, m, r.business)),
+			Tag:   f.RenderTone(progress.Tone, progress.Words),
+		}
+		lines = append(append(lines, ""), line.Draw(f.WithSize(f.W-1, f.H), 2)...)
+		if t := m.Title(r.business.Title); t != nil {
+			lines = append(lines, "    "+f.Theme.Dim.Render(describeElection(f, m, t)))
+		}
+		if i == selected {
+			from = max(0, len(lines)-f.H)
+		}
+	}
+	if len(lines) > 0 {
+		lines = append(lines, "")
+	}
+	return lines[from:min(len(lines), from+f.H)]
+}
+
+// describeElection returns the candidates, seats and method of t, as in "2 seats · show of hands".
+func describeElection(f widget.Frame, m *meeting.Meeting, t *meeting.Title) string {
+	size, candidates := "", len(m.Candidates(t))
+	switch hasSeats := t.Rule.Quota > 0 && !t.GivesEveryCandidateAGrade(); {
+	case hasSeats && candidates > 0:
+		size = f.T(text.StandingFor, candidates, t.Rule.Quota)
+	case hasSeats:
+		size = f.T(text.BusinessSeats, t.Rule.Quota)
+	case candidates > 0:
+		size = f.T(text.Standing, candidates)
+	}
+	return ui.JoinParts(size, f.T(text.Methods[t.Rule.Method]))
+}
+
+// laterTable returns the start, title, lead and duration of each item in rows, from the given
+// index on. list is the itemTable of those rows.
+func laterTable(f widget.Frame, rows []row, list widget.Table, from int) widget.Table {
+	var later []widget.Row
+	for i := from; i < len(rows); i++ {
+		if rows[i].isItem() {
+			r := list.Row(i)
+			faint := func(cell int) string { return f.RenderTone(widget.Faint, r.Cells[cell]) }
+			cells := []string{faint(startCell), rows[i].item.Name, faint(leadCell), faint(durationCell)}
+			later = append(later, widget.Row{Cells: cells, Dim: r.Dim})
+		}
+	}
+	columns := []widget.Column{widget.FitColumn(later, 0), {}, leadColumn(later, 2), durationColumn(later, 3)}
+	return widget.NewTable(columns, later, -1)
+}

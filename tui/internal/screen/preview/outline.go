@@ -1,0 +1,106 @@
+package preview
+
+import (
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// An Outline makes the rows of a meeting's agenda for the sidebar.
+type Outline struct {
+	f           widget.Frame
+	m           *meeting.Meeting
+	numberWidth int
+}
+
+// NewOutline returns the Outline of m.
+func NewOutline(f widget.Frame, m *meeting.Meeting) Outline {
+	o := Outline{f, m, 2}
+	for _, it := range m.Items {
+		if it.Level <= 1 {
+			o.numberWidth = max(o.numberWidth, widget.Width(it.ShownNumber()))
+		}
+	}
+	return o
+}
+
+// ItemRow returns the row of an agenda item. The number of a sub-item is part of its text.
+func (o Outline) ItemRow(it *meeting.Item) widget.SidebarRow {
+	number, title := it.ShownNumber(), it.Name
+	if it.Level > 1 {
+		number, title = "", it.Heading()
+	}
+	if _, isClosed := o.m.ClosedSession(it.ID); isClosed {
+		title = o.f.T(text.ConfidentialMark) + " " + title
+	}
+	r, numberTone := widget.SidebarRow{Item: it.ID, Text: widget.Faint.Span(name.Normalize(title))}, widget.Faint
+	if it.State() == meeting.ItemRunning {
+		r.Shaded, r.Text.Tone, numberTone = true, widget.Strong, widget.Current
+	}
+	number = o.f.RenderTone(numberTone, widget.FitRight(number, o.numberWidth+1))
+	r.Label = ui.RenderMark(o.f, ui.ItemMark(o.m, it)) + number + " " + strings.Repeat("  ", max(0, it.Level-2))
+	return r
+}
+
+// BusinessRow returns the row of a piece of business, indented below its item.
+func (o Outline) BusinessRow(p meeting.Placement) widget.SidebarRow {
+	it, progress := o.m.Item(p.Item), ProgressOf(o.f, o.m, p)
+	indent := strings.Repeat(" ", o.numberWidth+1+2*max(1, ui.OrZero(it).Level))
+	return widget.SidebarRow{
+		Item: p.Item, IsBusiness: true, Shaded: it != nil && it.State() == meeting.ItemRunning,
+		Label: indent + ui.RenderMark(o.f, progress.Mark) + " ",
+		Text:  progress.Tone.Span(text.BusinessLabel(o.f, o.m, p)),
+	}
+}
+
+// Progress says how far a piece of business has come.
+type Progress struct {
+	Mark  string
+	Tone  widget.Tone
+	Words string // may be empty
+}
+
+// ProgressOf returns the progress of the business p of m.
+func ProgressOf(f widget.Frame, m *meeting.Meeting, p meeting.Placement) Progress {
+	t := m.Title(p.Title)
+	switch {
+	case p.Offer != "":
+		return Progress{"?", widget.Warning, ""}
+	case p.Item == "":
+		return Progress{"!", widget.Warning, ""}
+	case t == nil:
+		return Progress{"·", widget.Faint, ""}
+	case m.IsPostponed(t):
+		return Progress{"–", widget.Faint, f.T(text.ListPostponed)}
+	case m.Vacancy(t) != nil:
+		return Progress{"–", widget.Faint, f.T(text.NobodyStood)}
+	case p.Part != meeting.Nomination:
+		return progressOfVote(f, m.LastRound(t))
+	case t.Closed:
+		return Progress{"✓", widget.Faint, f.T(text.BusinessClosed)}
+	case len(t.Nominees) > 0 && ui.OrZero(m.RunningItem()).ID == p.Item:
+		return Progress{"▶", widget.Current, f.T(text.ListOpen)}
+	}
+	return Progress{"·", widget.Faint, ""}
+}
+
+// progressOfVote returns the progress of an election whose last round is r, which may be nil.
+func progressOfVote(f widget.Frame, r *meeting.Round) Progress {
+	switch {
+	case r == nil:
+		return Progress{"·", widget.Faint, f.T(text.BusinessNotOpened)}
+	case r.State == meeting.Open && r.Method == meeting.SecretPapers && r.Issued != nil:
+		return Progress{"▶", widget.Current, f.T(text.PapersOf, len(r.Papers), *r.Issued)}
+	case r.State == meeting.Open:
+		return Progress{"▶", widget.Current, f.T(text.RoundStates[r.State])}
+	case r.State != meeting.Declared:
+		return Progress{"–", widget.Faint, f.T(text.RoundStates[r.State])}
+	case r.Unsettled():
+		return Progress{"·", widget.Faint, f.T(text.BusinessUnsettled)}
+	}
+	return Progress{"✓", widget.Faint, f.T(text.RoundStates[r.State])}
+}

@@ -52,7 +52,9 @@ func (a *App) drawBody(c *ui.Context, header, footer int) (lines []string, curso
 		bounds := image.Rect(g.SidebarWidth, a.H-footer-len(below), g.SidebarWidth+g.MainWidth, a.H-footer)
 		a.screens.drawn.dialog, cursor = bounds, movedCursor(cursor, bounds.Min)
 		f.Theme, f.MarkClicks, f.H = f.Theme.Unfocused(), false, max(f.H, len(below))
-		page.Detail, page.RowName = nil, "" // the list needs the lines that remain
+		if len(below) > g.MinutesHeight { // the list needs the lines that remain
+page.Detail, page.RowName = nil, ""
+}
 	} else if g.MinutesHeight > 0 {
 		below = a.drawLiveMinutes(c, c.WithSize(g.MainWidth, g.MinutesHeight))
 	}

@@ -47,7 +47,7 @@ type tallyLayout struct {
 
 // newTallyLayout returns the layout with the tallest rows that fit in f.
 func newTallyLayout(f widget.Frame, r *meeting.Round, v tally.Verdict, entry *PaperEntry) tallyLayout {
-	const maxRowHeight, tickAndMargins = 4, 4
+	const maxRowHeight, tickAndMargins = 5, 4
 	t := tallyLayout{Frame: f, round: r, entry: entry, fullScale: 1, prefixWidth: cursorWidth + numberWidth}
 	if entry != nil {
 		t.prefixWidth = entry.PrefixWidth()

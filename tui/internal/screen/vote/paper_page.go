@@ -1,6 +1,7 @@
 package vote
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -126,7 +127,7 @@ func (v *Screen) paperState(c *ui.Context, r *meeting.Round, p meeting.Paper, en
 	case v.unfinishedAmounts(c, r) != nil:
 		hint, sum = c.Theme.Warn.Render(c.T(text.AmountsUnfinished)), ""
 	case v.isCountComplete(r, p):
-		hint = ""
+		return widget.StyleLines(c.Theme.Strong, widget.FirstLines(widget.Strip(heading), width, progressHeight))
 	case needsCardNumberOrVoteCount(r, p):
 		hint = v.typedCardNumberLine(c, r)
 	case isUnmarked(p) && (isFirst || keys.Remind):
@@ -141,10 +142,7 @@ func (v *Screen) paperState(c *ui.Context, r *meeting.Round, p meeting.Paper, en
 	if validity == "" {
 		return []string{heading, hint, sum}
 	}
-	if both := heading + "   " + validity; widget.Width(both) <= width {
-		return []string{both, hint, sum}
-	}
-	return []string{heading, validity, sum}
+	return []string{heading, validity, cmp.Or(sum, hint)}
 }
 
 // paperHeading returns the line that identifies the current ballot paper p, or

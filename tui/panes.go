@@ -53,8 +53,8 @@ func (a *App) drawBody(c *ui.Context, header, footer int) (lines []string, curso
 		a.screens.drawn.dialog, cursor = bounds, movedCursor(cursor, bounds.Min)
 		f.Theme, f.MarkClicks, f.H = f.Theme.Unfocused(), false, max(f.H, len(below))
 		if len(below) > g.MinutesHeight { // the list needs the lines that remain
-page.Detail, page.RowName = nil, ""
-}
+			page.Detail, page.RowName = nil, ""
+		}
 	} else if g.MinutesHeight > 0 {
 		below = a.drawLiveMinutes(c, c.WithSize(g.MainWidth, g.MinutesHeight))
 	}

@@ -180,7 +180,9 @@ func (a *Screen) itemDetail(c *ui.Context, it *meeting.Item) []widget.Passage {
 	for _, s := range it.Spans {
 		facts = append(facts, formatSpan(c, s))
 	}
-	facts = append(facts, c.T(text.ItemPart)+": "+c.T(ownType(it.Part).Name()))
+	if part := ownType(it.Part); part != meeting.Other {
+		facts = append(facts, c.T(text.ItemPart)+": "+c.T(part.Name()))
+	}
 	if it.Skipped {
 		remarks = append(remarks, paper.SkippedItemSentence(c.Meeting, it))
 	}

@@ -35,8 +35,8 @@ func LatestMinutes(f widget.Frame, m *meeting.Meeting, item meeting.ID) widget.P
 			p.Note = f.RenderTone(widget.Warning, f.T(text.ConfidentialMark))
 		}
 	}
-	if len(p.Lines) == 0 {
-		p.Lines = widget.StyleLines(f.Theme.Dim, widget.Wrap(f.T(text.LiveMinutesNone), f.W))
+	if len(p.Lines) == 0 || (len(p.Lines) == 1 && !minutes[end].Item.Untitled) { // at most a heading
+		p.Lines = append(p.Lines, widget.StyleLines(f.Theme.Dim, widget.Wrap(f.T(text.LiveMinutesNone), f.W))...)
 	}
 	return p
 }

@@ -99,8 +99,7 @@ func TestAgenda_IsEditedAsList(t *testing.T) {
 	s.Press("ctrl+e")
 	s.Fill("Welcome", "Ruth", "15")
 	s.WantRow("▸", "Welcome", "Ruth", "15 min")
-	s.Resize(120, 30) // the list shares the window with the details
-	s.Press("down")
+	s.Resize(120, 30) // the main pane describes the selected item
 	s.Want("Ruth", "15 min")
 }
 

@@ -91,7 +91,8 @@ func TestPeople_PresentAreBrighterThanOthers(t *testing.T) {
 
 func TestLiveMinutes_CatchUpAfterMarks(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, story.Committee(1)).Press("2")
+	events := append(story.Committee(1), meeting.ItemFinished{Item: story.ItemID(1)})
+	s := story.OpenIn(t, lang.English, events).Press("2")
 	s.Resize(120, 30)
 	s.WantNot("A quorum was present")
 	s.Press("ctrl+a").Wait(1)

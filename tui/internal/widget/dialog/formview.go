@@ -16,7 +16,7 @@ import (
 // View implements [Dialog]. It draws the labels on the left and marks the
 // focused field. Hints and errors take the last two lines, or more if they must.
 func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
-	const reservedLines, maxSubjectLines = 2, 4
+	const reservedLines, maxSubjectLines, linesForList = 2, 4, 7
 	var header []string
 	if fm.subject != "" {
 		header = append(widget.StyleLines(f.Theme.Strong, widget.FirstLines(fm.subject, f.W-4, maxSubjectLines)), "")
@@ -28,7 +28,7 @@ func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
 	footer = slices.Concat([]string{fm.footRule(f)}, footer, make([]string, max(0, reservedLines-len(footer))))
 	footer = footer[:min(len(footer), max(1, f.H-3-len(header)))] // the focused field keeps a line
 	p := fm.drawFields(f, f.H-2-len(header)-len(footer))
-	if around := 2 + len(header) + 1 + reservedLines; around+fm.spacedHeight() <= modestHeight(f) {
+	if around := 2 + len(header) + 1 + reservedLines; around+fm.spacedHeight() <= f.H-linesForList {
 		p = p.spacedWithin(f.H - 2 - len(header) - len(footer))
 	}
 	p.title, p.header, p.footer = fm.currentTitle(), header, footer

@@ -40,6 +40,11 @@ func leaveOutPreamble(rows []*row) {
 		}
 		hasPreamble = true
 		details := section[:countDetails(section, holdsAllBusiness)]
+		for _, r := range rows[:slices.Index(rows, section[0])] {
+			if r.doubt == MayBelong { // it is no longer next to the first item
+				r.doubt = NoDoubt
+			}
+		}
 		for _, r := range details {
 			r.role, r.doubt = LeftOut, NoDoubt
 		}

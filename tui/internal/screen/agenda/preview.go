@@ -26,7 +26,7 @@ type preview struct {
 	sheetview.Roles
 
 	draft   agendatext.Draft
-	meeting *meeting.Meeting // whose agenda is replaced; empty while its type is unknown
+	meeting *meeting.Meeting // whose agenda is replaced; empty if it is unknown
 	dropped lang.Text        // a sentence about what was lost in reading a file
 	accept  AcceptFunc
 
@@ -54,7 +54,7 @@ func PreviewPastedAgenda(c *ui.Context, pasted string) (dialog.Dialog, error) {
 
 // PreviewOpener returns a callback that parses text as an agenda and
 // opens a dialog to preview it. The dialog calls accept if the user accepts the
-// agenda. m is the meeting that gets the agenda, or nil if it has yet to be chosen.
+// agenda. m is the meeting that gets the agenda, and may be nil.
 func PreviewOpener(m *meeting.Meeting, accept AcceptFunc) ui.ReadTextFile {
 	return func(content string, dropped lang.Text) (request.Request, error) {
 		p := &preview{meeting: cmp.Or(m, &meeting.Meeting{}), accept: accept, dropped: dropped}

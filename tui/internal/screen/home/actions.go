@@ -10,7 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger/book"
-	"thuky/tui/internal/parse/agendatext"
+	"thuky/tui/internal/screen/newmeeting"
 	"thuky/tui/internal/screen/nextstep"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -64,7 +64,7 @@ const planRow = 1
 func (l *List) startActions() []ui.Action {
 	actions := []ui.Action{
 		requestAction(text.HomePage, l.OnceRead(l.takeMinutesNow), PageKey),
-		requestAction(text.HomeAdd, request.Await(l.chooseMeetingType(agendatext.Agenda{})), "+"),
+		requestAction(text.HomeAdd, request.Await(l.chooseMeetingType(newmeeting.AgendaFile{})), "+"),
 		requestAction(text.OpenFileName, ui.OpenFile{}),
 	}
 	if l.InDemo {

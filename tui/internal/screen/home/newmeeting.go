@@ -19,15 +19,16 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// PlanWithAgenda returns a request that plans a meeting with the given agenda, once the
-// user has chosen its type. It never fails.
-func (l *List) PlanWithAgenda(own agendatext.Agenda) (request.Request, error) {
-	return request.Await(l.chooseMeetingType(own)), nil
+// PlanWithAgenda returns a request that asks for a meeting type, and then previews content as
+// its agenda. It is a [ui.ReadTextFile].
+func (l *List) PlanWithAgenda(content string, dropped lang.Text) (request.Request, error) {
+	own := newmeeting.AgendaFile{Content: content, Dropped: dropped}
+	return request.Await(l.chooseMeetingType(own)), new(agendatext.Draft).Append(content)
 }
 
 // chooseMeetingType returns a command that loads the meeting types and opens
-// the dialog for choosing one. If own has items, they replace those of the type.
-func (l *List) chooseMeetingType(own agendatext.Agenda) tea.Cmd {
+// the dialog for choosing one. Unless own is empty, it replaces the agenda of the type.
+func (l *List) chooseMeetingType(own newmeeting.AgendaFile) tea.Cmd {
 	return func() tea.Msg {
 		picker, err := l.LoadTypePicker()
 		return ui.Reply{
@@ -41,10 +42,10 @@ func (l *List) chooseMeetingType(own agendatext.Agenda) tea.Cmd {
 // LoadTypePicker reads the custom meeting types and any unfinished draft, and
 // returns a function that builds the dialog for choosing a type. The function
 // is usable even if there is an error; it omits what could not be read.
-func (l *List) LoadTypePicker() (picker func(*ui.Context, agendatext.Agenda) dialog.Dialog, err error) {
+func (l *List) LoadTypePicker() (picker func(*ui.Context, newmeeting.AgendaFile) dialog.Dialog, err error) {
 	custom, err := l.records.Agendas()
 	legacyDraft, draftErr := l.records.Setting(newmeeting.LegacyDraftKey)
-	picker = func(c *ui.Context, own agendatext.Agenda) dialog.Dialog {
+	picker = func(c *ui.Context, own newmeeting.AgendaFile) dialog.Dialog {
 		return l.meetingTypeDialog(c, custom, legacyDraft, own)
 	}
 	return picker, errors.Join(err, draftErr)
@@ -84,21 +85,20 @@ func (l *List) meetingTypes(c *ui.Context, custom []meeting.Template) (templates
 // user's language. Typing searches the other types too, and the last row lists them
 // all. If l.TemplateKey names a type, it returns the form for that type instead.
 func (l *List) meetingTypeDialog(
-	c *ui.Context, custom []meeting.Template, legacyDraft []byte, own agendatext.Agenda,
+	c *ui.Context, custom []meeting.Template, legacyDraft []byte, own newmeeting.AgendaFile,
 ) dialog.Dialog {
 	templates := l.meetingTypes(c, custom)
 	if at := slices.IndexFunc(templates, func(t meeting.Template) bool { return t.Key == l.TemplateKey }); at >= 0 {
 		l.TemplateKey = "" // It applies to one meeting only.
-		return l.NewMeetingForm(c, l.planFromTemplate(c, templates[at], own))
+		return l.NewMeetingForm(c, newmeeting.FromTemplate(templates[at], l.Meetings, c.Now, c.NewID))
 	}
 	var options []dialog.Option
 	if plan, unfinished := newmeeting.FromLegacyDraft(c, legacyDraft, custom); unfinished {
 		records, then := l.records, plan.Then
-		plan.Agenda = own
 		plan.Then = request.Batch{
 			then, request.Try(func() error { return records.SaveSetting(newmeeting.LegacyDraftKey, nil) }),
 		}
-		options = append(options, dialog.Option{Label: c.T(text.HomeGoOn), Result: newmeeting.Start{Plan: plan}})
+		options = append(options, dialog.Option{Label: c.T(text.HomeGoOn), Result: own.Start(plan)})
 	}
 	for _, t := range templates {
 		options = append(options, l.meetingTypeOption(c, t, own))
@@ -131,20 +131,14 @@ func isListedAtFirst(t meeting.Template, variant meeting.Language) bool {
 }
 
 // meetingTypeOption returns the option that starts a meeting of the type t.
-func (l *List) meetingTypeOption(c *ui.Context, t meeting.Template, own agendatext.Agenda) dialog.Option {
+func (l *List) meetingTypeOption(c *ui.Context, t meeting.Template, own newmeeting.AgendaFile) dialog.Option {
 	return dialog.Option{
 		Label:    t.In(c.Lang.String()),
 		Keywords: t.Name + ", " + text.MeetingTypeKeywords[t.Key][c.Lang],
 		Detail:   text.Languages[cmp.Or(t.Language, meeting.Vietnam)],
 		Demoted:  t.Language.Lang() != c.Lang,
-		Result:   newmeeting.Start{Plan: l.planFromTemplate(c, t, own)},
+		Result:   own.Start(newmeeting.FromTemplate(t, l.Meetings, c.Now, c.NewID)),
 	}
-}
-
-func (l *List) planFromTemplate(c *ui.Context, t meeting.Template, own agendatext.Agenda) newmeeting.Plan {
-	plan := newmeeting.FromTemplate(t, l.Meetings, c.Now, c.NewID)
-	plan.Agenda = own
-	return plan
 }
 
 // NewMeetingForm returns the form that asks for the organisation, time and

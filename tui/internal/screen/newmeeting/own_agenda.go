@@ -59,3 +59,29 @@ func (o *userSuppliedAgenda) appendAgendaEvents(c *ui.Context, create *ui.Create
 	create.Bodies = append(create.Bodies, bodies...)
 	return nil
 }
+
+// An AgendaFile is the text of an agenda that waits for a meeting type. The type's elections
+// are needed to show the business of each item.
+type AgendaFile struct {
+	Content string
+	Dropped lang.Text // a sentence about anything that was lost in reading the file
+}
+
+// Start returns a request that previews f as the agenda of plan, and then opens the plan's
+// form. If f is empty, the form opens at once.
+func (f AgendaFile) Start(plan Plan) request.Request {
+	if f.Content == "" {
+		return Start{plan}
+	}
+	accept := func(a agendatext.Agenda) (request.Request, error) {
+		plan.Agenda = a
+		return Start{plan}, nil
+	}
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		open, err := agenda.PreviewOpener(plan.proposedMeeting(c), accept)(f.Content, f.Dropped)
+		if err != nil {
+			return request.Error{Err: err}
+		}
+		return open
+	})
+}

@@ -70,7 +70,7 @@ func previewOnStartScreen(c Context, r ui.OpenFile) request.Request {
 	case ui.ScoresFile:
 		return importer.PreviewScores(c.Context, c.Files, r.Path)
 	case ui.AgendaFile:
-		return agendaReader(c, agenda.PreviewOpener(nil, c.Home.PlanWithAgenda)).Read(r.Path)
+		return agendaReader(c, c.Home.PlanWithAgenda).Read(r.Path)
 	case ui.NotesFile:
 		return c.Home.OpenNotes(r.Path)
 	case ui.HandoverFile:

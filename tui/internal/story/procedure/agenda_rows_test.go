@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
 	"thuky/tui/internal/text"
@@ -172,4 +173,23 @@ func TestAgendaPreview_LeavesOutTimePlaceAndPeople(t *testing.T) {
 		}
 		s.Assert(slices.Equal(got, []string{"1Khai mạc", "1Thảo luận", "1Bế mạc"}), "%s: items = %q", agenda, got)
 	}
+}
+
+func TestAgendaRows_LeadScriptAndRoom(t *testing.T) {
+	s := planClubMeeting(t).Press("down", "down", "down", "ctrl+down", "+", "nominations treas", "enter")
+	_, roof, _ := strings.Cut(kit.MarkdownText(t, paper.RunSheet(s.M())[0]), "Roof")
+	s.Assert(strings.Contains(roof, "open for Treasurer") && !strings.Contains(roof, "for Secretary"), "%s", roof)
+	m := s.Press("home", "enter").SelectItem(2).Press("enter").M()
+	scene := roomview.AutoScene(m)
+	s.Assert(scene.Kind == roomview.Candidates && m.Title(scene.ID).Name == "Treasurer", "the room sees %v", scene)
+}
+
+func TestWriteUp_MovesResultToItsRow(t *testing.T) {
+	vote := meeting.Placement{Part: meeting.Balloting, Title: story.MinistryAward, Item: story.ItemID(3)}
+	s := openWriteUp(t, append(story.Begun(5, 5), meeting.BusinessPlaced{Rows: []meeting.Placement{vote}},
+		meeting.Nominated{Title: vote.Title, NewNominee: meeting.NewNominee{ID: "n", Unit: story.MemberID(1)}},
+		meeting.NominationsClosed{Title: vote.Title},
+		meeting.ResultStated{ID: "r", Title: vote.Title, Winners: []meeting.ID{"n"}}))
+	m := s.Press("f8", "enter", "enter", "enter").M()
+	s.Assert(m.VotedUnder(m.Rounds[0]) == vote.Item, "the award is under %s", m.VotedUnder(m.Rounds[0]))
 }

@@ -64,7 +64,8 @@ func TestOpenFile_IsOnEveryScreen(t *testing.T) {
 func TestOpenFile_PlansMeetingWithAgenda(t *testing.T) {
 	s := story.OpenIn(t, lang.English, nil)
 	openFileAs(s, "An agenda")
-	s.Press("enter", "board", "enter")
+	s.Press("annual", "enter").Want("! Not on the agenda: Chair")
+	s.Press("enter")
 	kit.FocusField(s, "Organisation")
 	s.Press("Elm Club", "ctrl+s")
 	items := kit.LastMeeting(s).Items

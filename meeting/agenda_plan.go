@@ -70,7 +70,7 @@ func (b BusinessPlaced) check(m *Meeting, _ time.Time) error {
 		err := firstError(
 			checkOneOf(row.Part, businessParts...),
 			refuseIf(needsElection != hasElection || hasBoth, ErrWrongMethod),
-			refuseIf(slices.Contains(b.Rows[:i], row), ErrTaken, row.Item),
+			refuseIf(slices.ContainsFunc(b.Rows[:i], row.isSameAs), ErrTaken, row.Item),
 		)
 		if err != nil {
 			return err
@@ -107,7 +107,7 @@ func nominationsFor(title ID) Placement { return Placement{Part: Nomination, Tit
 func (b BusinessPlaced) apply(m *Meeting, _ Event) {
 	var plan []Placement
 	if !b.Replace {
-		plan = m.plan()
+		plan = m.withOneItemEach(m.plan())
 	}
 	m.storedPlan, m.storesPlan = withRows(plan, b.Rows), true
 }
@@ -162,14 +162,14 @@ func (m *Meeting) Plan() []Placement {
 	if m.hasOpenAgenda {
 		return nil
 	}
-	plan := filter(m.plan(), m.isPossible)
+	plan := m.withOneItemEach(filter(m.plan(), m.isPossible))
 	for _, t := range m.Titles {
 		r := findFunc(m.RoundsOn(t), func(r *Round) bool { return r.State != Void })
 		if r == nil {
 			continue
 		}
 		held := voteOn(t.ID).Under(m.VotedUnder(r))
-		if !slices.Equal(filter(plan, held.isSameAs), []Placement{held}) {
+		if !slices.Contains(plan, held) {
 			plan = m.inAgendaOrder(withRows(plan, []Placement{held}))
 		}
 	}
@@ -211,7 +211,7 @@ func (m *Meeting) ItemParts(it *Item) []Part {
 }
 
 // itemsFor returns the agenda items for the business b, including any that were skipped.
-// There are several only if the plan was derived from the items' types.
+// There are several only if the record stores no plan.
 func (m *Meeting) itemsFor(b Placement) (items []*Item) {
 	if !m.storesPlan {
 		return m.impliedItemsFor(b)

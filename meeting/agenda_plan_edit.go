@@ -15,7 +15,7 @@ func (m *Meeting) EventToPlace(rows ...Placement) BusinessPlaced {
 		}
 	}
 	if !m.storesPlan {
-		return BusinessPlaced{Rows: withRows(m.plan(), rows), Replace: true}
+		return BusinessPlaced{Rows: withRows(m.withOneItemEach(m.plan()), rows), Replace: true}
 	}
 	return BusinessPlaced{Rows: rows}
 }
@@ -32,7 +32,8 @@ func (m *Meeting) mayPrecede(first, second ID) bool {
 // next one that votes, or else the current one. An election that is added in closed session
 // stays there.
 //
-// Replay places a new election in this way, so the proposal must never change.
+// Replay places a new election in this way, so neither the proposal nor the functions
+// that build its rows may change.
 func (m *Meeting) ItemForElection(title ID) ID {
 	if m.Title(title) != nil {
 		return findFunc(m.plan(), voteOn(title).isSameAs).Item

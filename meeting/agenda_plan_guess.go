@@ -51,7 +51,7 @@ func (m *Meeting) GuessPlan(items []NewItem, lines []AgendaLine) []Placement {
 			unread = append(unread, it)
 		}
 	}
-	g.plan = filter(m.plan(), func(b Placement) bool {
+	g.plan = filter(m.Plan(), func(b Placement) bool {
 		return g.m.Item(b.Item) != nil && indexByID(unread, b.Item) < 0
 	})
 	return g.read(unread)
@@ -198,7 +198,11 @@ func (g *planGuess) placeMentionedElections(it *Item) bool {
 
 // placeElections places a vote for each office or award in list.
 func (g *planGuess) placeElections(it *Item, list string) {
-	list = strings.ReplaceAll(officeRemark().ReplaceAllString(list, ""), "BCH", "Ban Chấp hành")
+	list = strings.ReplaceAll(list, "BCH", "Ban Chấp hành")
+	// A remark stays if only it tells two elections apart, as in "Trustee for the North Ward".
+	if bare := officeRemark().ReplaceAllString(list, ""); !slices.Contains(g.named, name.Search(bare)) {
+		list = bare
+	}
 	for _, office := range officeBreak().Split(list, -1) {
 		letters := []rune(name.Normalize(officeFiller().ReplaceAllString(office, "")))
 		if len(letters) > 0 && PartOf(string(letters)) == Other {

@@ -26,6 +26,16 @@ func (m *Meeting) impliedPlan() (plan []Placement) {
 	return plan
 }
 
+// withOneItemEach returns plan with a single row for each piece of business: the first whose
+// item has not ended, or else the first.
+func (m *Meeting) withOneItemEach(plan []Placement) []Placement {
+	return filter(plan, func(p Placement) bool {
+		rows := filter(plan, p.isSameAs)
+		coming := slices.IndexFunc(rows, func(row Placement) bool { return m.Item(row.Item).State() <= ItemRunning })
+		return p == rows[max(0, coming)]
+	})
+}
+
 // impliedItemsFor returns the agenda items that could take the business b.
 //
 // A vote belongs to the first item for voting that names it, or else to every such item. An

@@ -178,15 +178,16 @@ func TestCloseGapsInLabels_RenumbersEachStyle(t *testing.T) {
 
 func TestGuessPlan_ReadsEverydayWords(t *testing.T) {
 	for agenda, want := range map[string]string{
-		"Chấm điểm, bình xét thi đua|Bế mạc":       "1 scores; 1 balloting Thư ký; 1 balloting Thủ quỹ",
-		"Ứng cử, đề cử|Bầu cử Thủ quỹ khóa mới":    "1 nomination Thủ quỹ; 2 balloting Thủ quỹ",
-		"Bình xét Bằng khen và Giấy khen năm 2031": "1 balloting Bằng khen?; 1 balloting Giấy khen?",
-		"Bầu Tổ kiểm phiếu|Bầu Thư ký|Kiểm phiếu":  "1 tellers; 2 balloting Thư ký",
-		"Bầu Cụm trưởng; ký kết giao ước":          "1 heads; 1 pledging",
-		"Nominations|To elect a captain":           "1 nomination Captain?; 2 balloting Captain?",
-		"1. Elections|a) Bosun|b) Purser (2)":      "2 balloting Bosun?; 3 balloting Purser?",
-		"1. Bầu Thư ký|a) Đề cử|b) Bỏ phiếu":       "2 nomination Thư ký; 3 balloting Thư ký",
-		"Bầu Đoàn Chủ tịch|Thảo luận":              "",
+		"Chấm điểm, bình xét thi đua|Bế mạc":            "1 scores; 1 balloting Thư ký; 1 balloting Thủ quỹ",
+		"Ứng cử, đề cử|Bầu cử Thủ quỹ khóa mới":         "1 nomination Thủ quỹ; 2 balloting Thủ quỹ",
+		"Bình xét Bằng khen và Giấy khen năm 2031":      "1 balloting Bằng khen?; 1 balloting Giấy khen?",
+		"Bầu Tổ kiểm phiếu|Bầu Thư ký|Kiểm phiếu":       "1 tellers; 2 balloting Thư ký",
+		"Bầu Cụm trưởng; ký kết giao ước":               "1 heads; 1 pledging",
+		"Nominations|To elect a captain":                "1 nomination Captain?; 2 balloting Captain?",
+		"1. Elections|a) Bosun|b) Purser (2)":           "2 balloting Bosun?; 3 balloting Purser?",
+		"1. Bầu Thư ký|a) Đề cử|b) Bỏ phiếu":            "2 nomination Thư ký; 3 balloting Thư ký",
+		"Election of Warden|Election of Warden for Ely": "1 balloting Warden?; 2 balloting Warden for Ely?",
+		"Bầu Đoàn Chủ tịch|Thảo luận":                   "",
 	} {
 		r, lines := plannedHarness(t, nil), ParseAgenda(strings.Split(agenda, "|"))
 		var items []NewItem

@@ -1,6 +1,9 @@
 package meeting
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // isAboutToClose reports whether the meeting is running, and only items that close it remain.
 func (m *Meeting) isAboutToClose() bool {
@@ -11,20 +14,26 @@ func (m *Meeting) isAboutToClose() bool {
 // leftOverVotes returns the votes whose items the meeting has passed, or that have none,
 // once the meeting is about to close. They may have been decided.
 func (m *Meeting) leftOverVotes() (votes []Placement) {
-	if len(m.Titles) == 0 || !m.isAboutToClose() {
+	if len(m.Titles)+len(m.storedPlan) == 0 || !m.isAboutToClose() {
 		return nil
 	}
-	due := m.dueVotes()
+	due, passed := m.dueVotes(), filter(m.storedPlan, m.wasPassed)
 	for _, t := range m.Titles {
-		vote := voteOn(t.ID)
+		vote := cmp.Or(findFunc(passed, voteOn(t.ID).isSameAs), voteOn(t.ID))
 		if !slices.ContainsFunc(due, vote.isSameAs) && !slices.ContainsFunc(m.itemsFor(vote), m.IsWaiting) {
 			votes = append(votes, vote)
 		}
 	}
-	return votes
+	return append(votes, filter(passed, func(p Placement) bool { return p.Part == Balloting && p.Offer != "" })...)
 }
 
-// leftOverDues returns the steps of the unfinished elections that have candidates, once
+// wasPassed reports whether a live meeting has finished the item of p.
+func (m *Meeting) wasPassed(p Placement) bool {
+	it := m.Item(p.Item)
+	return it != nil && it.State() == ItemDone && !m.IsOmittedFromMinutes(it) && !m.IsEnteredAfterMeeting()
+}
+
+// leftOverDues returns the steps of the unfinished elections, once
 // the meeting is about to close. An election without an item needs one first.
 func (m *Meeting) leftOverDues() (dues dueList) {
 	for _, vote := range m.leftOverVotes() {
@@ -41,10 +50,14 @@ func (m *Meeting) leftOverDues() (dues dueList) {
 // that the minutes report an unfinished election under its own item. It returns nil if d can
 // be taken under the current item.
 func (m *Meeting) ItemToResume(d Due) *Item {
-	if d.Title == nil || !slices.Contains(m.leftOverDues(), d) {
+	concernsElection := d.Title != nil || d.Duty == AddElection
+	if !concernsElection || !slices.Contains(m.leftOverDues(), d) {
 		return nil
 	}
-	it := m.Item(findFunc(m.Plan(), voteOn(d.Title.ID).isSameAs).Item)
+	it := d.Item
+	if d.Title != nil {
+		it = m.Item(findFunc(m.Plan(), voteOn(d.Title.ID).isSameAs).Item)
+	}
 	if it == nil || it.ID == m.currentItemID() || it.Skipped || m.IsOmittedFromMinutes(it) {
 		return nil
 	}

@@ -216,10 +216,13 @@ func (b nextMeetingBuilder) actionsToCarryOver() (out []CarriedFollowUp) {
 // ruleForRemainingSeats returns the voting rule for the election t at the next
 // meeting, and reports whether any seats remain to be voted on. A yearly
 // meeting fills every seat again. More frequent meetings fill only vacant
-// seats.
+// seats. An election that the last meeting did not use has none.
 func (b nextMeetingBuilder) ruleForRemainingSeats(t *Title) (rule Rule, ok bool) {
 	rule = t.Rule.Contested()
 	rule.Ties = slices.Clone(rule.Ties)
+	if b.last.storesPlan && !slices.Contains(b.last.TitlesInUse(), t) {
+		return rule, false
+	}
 	last := b.last.LastRound(t)
 	if b.last.Info.Form.Every == Yearly || t.Office == Award || last == nil || last.State != Declared {
 		return rule, true
@@ -231,7 +234,7 @@ func (b nextMeetingBuilder) ruleForRemainingSeats(t *Title) (rule Rule, ok bool)
 // allSeatsFilled reports whether the last meeting had elections and none of
 // them carries over to the next.
 func (b nextMeetingBuilder) allSeatsFilled() bool {
-	return len(b.last.Titles) > 0 && !slices.ContainsFunc(b.last.Titles, func(t *Title) bool {
+	return len(b.last.TitlesInUse()) > 0 && !slices.ContainsFunc(b.last.Titles, func(t *Title) bool {
 		_, ok := b.ruleForRemainingSeats(t)
 		return ok
 	})

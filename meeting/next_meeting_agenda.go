@@ -239,6 +239,17 @@ func itemIDByName(agenda []NewItem, name string) ID {
 	return findFunc(agenda, func(n NewItem) bool { return n.Name == name }).ID
 }
 
+// offersForConfidentialItems returns the elections that the public names of the last meeting's
+// confidential items suggest. The elections that those items held are not carried over.
+func (b nextMeetingBuilder) offersForConfidentialItems() (offers []Placement) {
+	for _, it := range b.last.Items {
+		if _, confidential := b.last.ClosedSession(it.ID); confidential {
+			offers = append(offers, b.last.GuessBusiness(it.NewItem)...)
+		}
+	}
+	return filter(offers, func(p Placement) bool { return p.Offer != "" })
+}
+
 // eventsToCopyPlan returns the event payload, if any is needed, that puts the business of the
 // next meeting under the same items as before. The maps hold the new ID for each old one.
 func (b nextMeetingBuilder) eventsToCopyPlan(agenda []NewItem, items, titles map[ID]ID) []Body {
@@ -246,10 +257,10 @@ func (b nextMeetingBuilder) eventsToCopyPlan(agenda []NewItem, items, titles map
 		return nil
 	}
 	var plan []Placement
-	for _, old := range b.last.plan() {
+	for _, old := range append(b.last.plan(), b.offersForConfidentialItems()...) {
 		item := b.successorOf(b.last.Item(old.Item), agenda, items)
 		row := Placement{old.Part, titles[old.Title], b.advanceDates(old.Offer), item}
-		if item != "" && (old.Title == "" || row.Title != "") && !slices.Contains(plan, row) {
+		if item != "" && (old.Title == "" || row.Title != "") && !slices.ContainsFunc(plan, row.isSameAs) {
 			plan = append(plan, row)
 		}
 	}

@@ -23,6 +23,7 @@ type screenSet struct {
 	textPage int         // how many times PgDn has paged a long text
 	drawn    drawCache
 	election meeting.ID // the selected election or award, which the screens share
+	running  meeting.ID // the agenda item that was running at the last refresh
 
 	correction *revision.Session // shown in place of all the screens; nil unless one is under way
 
@@ -51,7 +52,7 @@ func (s *screenSet) reset(editor *writing.Editor) {
 		ui.ScoresScreen:      &scores.Screen{},
 		ui.ChecklistScreen:   s.checklist,
 	}
-	s.index, s.correction, s.election = ui.AgendaScreen, nil, ""
+	s.index, s.correction, s.election, s.running = ui.AgendaScreen, nil, "", ""
 }
 
 // current returns the screen that is shown.
@@ -80,7 +81,24 @@ func (s *screenSet) refresh(c *ui.Context) {
 	if s.correction != nil {
 		s.correction.Refresh(c)
 	}
+	s.selectElectionOfNewItem(c)
 	s.shareElection(c)
+}
+
+// selectElectionOfNewItem selects the first undecided election of an item that has just begun.
+func (s *screenSet) selectElectionOfNewItem(c *ui.Context) {
+	m, previous := c.Meeting, s.running
+	s.running = ui.OrZero(m.RunningItem()).ID
+	if s.running == previous || !c.LastEventIsLocal() {
+		return
+	}
+	for _, p := range m.BusinessUnder(m.RunningItem()) {
+		if t := m.Title(p.Title); t != nil && m.LastRound(t) == nil && t.From == "" {
+			s.nominations.SelectTitle(m, t.ID)
+			s.nominations.Refresh(c)
+			return
+		}
+	}
 }
 
 // shareElection selects the same election on every screen, so that a command acts on the one

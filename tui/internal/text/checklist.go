@@ -8,7 +8,7 @@ var (
 	ChecklistIntro = lang.Text{"Thiếu việc nào vẫn họp được.", "You can open with rows missing."}
 	PrepareMissing = lang.Text{"còn thiếu %d việc", "%d missing"}
 	PrepareReady   = lang.Text{"đã đủ", "nothing missing"}
-	PrepareSamples = lang.Text{"%d việc còn theo mẫu", "%d still the default"}
+	PrepareSamples = lang.Text{"%d việc còn theo mẫu", "%d row(s) still the default"}
 	PrepareOpenRow = lang.Text{"mở dòng này", "open this row"}
 	PrepareAdd     = lang.Text{"thêm nữa", "add another"}
 	PrepareReturn  = lang.Text{"Về danh sách chuẩn bị", "Back to the checklist"}

@@ -20,25 +20,28 @@ var (
 
 // leaveOutPreamble leaves out the first items of rows if they give the meeting's time, place,
 // purpose or people, and are followed by business. A heading that then holds all the business
-// goes too. The items must have their levels.
+// goes too. Without that heading they could be business themselves, so they are doubtful.
+// The items must have their levels.
 func leaveOutPreamble(rows []*row) {
-	hasPreamble := false
+	var headings []*row
 	for {
 		section, rest := firstSection(rows)
 		if len(section) == 0 {
 			return
 		}
-		topic, value, _ := strings.Cut(section[0].title, ":")
+		topic, _, _ := strings.Cut(section[0].title, ":")
 		topic = name.Search(topic)
 		holdsAllBusiness := rest == nil && slices.ContainsFunc(section[1:], (*row).isTakenAsItem)
 		switch {
-		case hasPreamble && holdsAllBusiness && businessHeading().MatchString(topic):
+		case headings != nil && holdsAllBusiness && businessHeading().MatchString(topic):
 			section[0].role = LeftOut
+			for _, r := range headings {
+				r.doubt = NoDoubt
+			}
 			return
 		case !arrangements().MatchString(topic), rest == nil && !holdsAllBusiness:
 			return
 		}
-		hasPreamble = true
 		details := section[:countDetails(section, holdsAllBusiness)]
 		for _, r := range rows[:slices.Index(rows, section[0])] {
 			if r.doubt == MayBelong { // it is no longer next to the first item
@@ -48,9 +51,7 @@ func leaveOutPreamble(rows []*row) {
 		for _, r := range details {
 			r.role, r.doubt = LeftOut, NoDoubt
 		}
-		if len(details) == 1 && value == "" && !section[0].isTimed() {
-			section[0].doubt = MayBeItem
-		}
+		section[0].doubt, headings = MayBeItem, append(headings, section[0])
 	}
 }
 

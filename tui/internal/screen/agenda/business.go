@@ -5,7 +5,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -31,6 +33,9 @@ func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	case p.Part == meeting.Balloting && p.Item != "":
 		edit := ui.DialogAction(nil, text.TitleEdit, canChange, nominations.EditTitle(c, t))
 		actions = slices.Insert(actions, 0, edit)
+	case p.Item != "":
+		open := ui.Action{Name: text.PrepareOpenRow, Do: func() request.Request { return openBusiness(c, p) }}
+		actions = slices.Insert(actions, 0, open)
 	}
 	actions[0].Keys = []string{"enter", "ctrl+e"}
 	switch {
@@ -51,6 +56,23 @@ func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
 		return action
 	}
 	return append(actions, move("up", text.MoveUp, -1), move("down", text.MoveDown, +1))
+}
+
+// openBusiness returns the request that shows the form or list in which p is entered.
+func openBusiness(c *ui.Context, p meeting.Placement) request.Request {
+	switch {
+	case p.Part == meeting.Nomination:
+		return ui.GoTo{Screen: ui.NominationsScreen, Title: p.Title}
+	case p.Part == meeting.Scores:
+		return ui.GoTo{Screen: ui.ScoresScreen}
+	case p.Part == meeting.Tellers:
+		return ui.GoTo{Screen: ui.AttendanceScreen, Tab: 3}
+	case p.Part == meeting.Pledging:
+		return ui.OpenDialog{Dialog: setup.PledgeForm(c)}
+	case decisions.AwaitsHeads(c.Meeting):
+		return ui.OpenDialog{Dialog: decisions.PrepareHeadsForm(c)}
+	}
+	return ui.GoTo{Screen: ui.DecisionsScreen, Tab: 1}
 }
 
 // place returns a request that records p.
@@ -81,8 +103,7 @@ func movedBy(m *meeting.Meeting, p meeting.Placement, by int) []meeting.Placemen
 	if by < 0 {
 		return []meeting.Placement{moved}
 	}
-	peers = slices.DeleteFunc(peersUnder(m.Items[at+by]), func(x meeting.Placement) bool { return x == moved })
-	return slices.Insert(peers, 0, moved)
+	return slices.Insert(peersUnder(m.Items[at+by]), 0, moved)
 }
 
 // itemsOpenTo returns the items that can take p, which are the first ones of the agenda.

@@ -23,13 +23,12 @@ func (r row) isBusiness() bool { return r.business.Part != "" }
 
 func (r row) isItem() bool { return r.item != nil && !r.isBusiness() }
 
-// id identifies r, whichever item it is moved to. It changes if r leaves the agenda, so that
-// the cursor stays behind.
+// id identifies r, whichever item it is moved to.
 func (r row) id() meeting.ID {
 	if r.isItem() {
 		return r.item.ID
 	}
-	return meeting.ID(fmt.Sprint(r.business.Under(""), r.item == nil))
+	return meeting.ID(fmt.Sprint(r.business.Under("")))
 }
 
 // rowsOf returns each item of m with its business, and then any business that has no item.

@@ -1,8 +1,6 @@
 package agenda
 
 import (
-	"slices"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -29,7 +27,7 @@ func SkipOptions(c *ui.Context, it *meeting.Item) (options []dialog.Option) {
 		})
 		options = append(options, option)
 	}
-	if !wasTakenUp(c, it) {
+	if it.State() == meeting.ItemPending || c.Meeting.IsItemEmpty(it) { // otherwise it has been taken
 		add(text.SkipItem, meeting.ItemNotTaken)
 	}
 	add(text.PostponeItem, meeting.ItemPostponed)
@@ -44,15 +42,6 @@ func SkipOptions(c *ui.Context, it *meeting.Item) (options []dialog.Option) {
 // CanSkip reports whether the item, which may be nil, can be skipped or postponed now.
 func CanSkip(c *ui.Context, it *meeting.Item) bool {
 	return it != nil && c.CheckFunc(meeting.ItemSetAside{Item: it.ID, Disposal: meeting.ItemPostponed})() == nil
-}
-
-// wasTakenUp reports whether the item has a speech, a vote or a decision, so that the minutes
-// cannot say that it was not taken.
-func wasTakenUp(c *ui.Context, it *meeting.Item) bool {
-	m := c.Meeting
-	return slices.ContainsFunc(m.Speeches, func(s *meeting.Speech) bool { return s.Item == it.ID }) ||
-		slices.ContainsFunc(m.Rounds, func(r *meeting.Round) bool { return r.Item == it.ID }) ||
-		slices.ContainsFunc(m.Decisions, func(d *meeting.Decision) bool { return d.Item == it.ID })
 }
 
 // reasonForm returns a form that asks for an optional reason for the chosen option, and records b.

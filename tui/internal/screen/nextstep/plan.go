@@ -13,7 +13,7 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// addElectionStep returns the step that adds the first election which the running item offers.
+// addElectionStep returns the step that adds the first election which an item offers.
 func addElectionStep(s situation) (lang.Text, handler) {
 	rows := s.c.Meeting.BusinessUnder(s.due.Item)
 	offer := rows[slices.IndexFunc(rows, func(p meeting.Placement) bool { return p.Offer != "" })]
@@ -36,9 +36,10 @@ func (g *Guide) resumeItemAction(c *Context, due meeting.Due) (ui.Action, bool) 
 	if it == nil {
 		return ui.Action{}, false
 	}
+	step := Action(c.Context, due, c.Screen, c.Voting).Name
 	note := later(func(c *Context) { g.skip(resumeKey(c.Meeting, due)) })
 	return ui.Action{
-		Keys: Keys, Name: c.Literal(text.DueResumeItem, it.Heading(), due.Title.Name),
+		Keys: Keys, Name: c.Literal(text.DueResumeItem, it.Heading(), c.T(step)),
 		Do: recordHandler(meeting.ItemBegun{Item: it.ID}, ui.FollowAgenda{}, note),
 	}, true
 }
@@ -46,7 +47,7 @@ func (g *Guide) resumeItemAction(c *Context, due meeting.Due) (ui.Action, bool) 
 // hasResumedInVain reports whether F4 has returned to the item of due twice, and the meeting
 // has left it again. Two steps that are refused would otherwise alternate for ever.
 func (g *Guide) hasResumedInVain(m *meeting.Meeting, due meeting.Due) bool {
-	return due.Title != nil && g.skips[resumeKey(m, due)] > 1 && m.ItemToResume(due) != nil
+	return g.skips[resumeKey(m, due)] > 1 && m.ItemToResume(due) != nil
 }
 
 // screenForItem returns the request that shows where the first business of an item is recorded.
@@ -55,12 +56,6 @@ func screenForItem(m *meeting.Meeting, it *meeting.Item) request.Request {
 	show := screenForPart[part]
 	if part == meeting.Discussion && !m.ExpectsSpeakers() {
 		show = ui.GoTo{Screen: ui.AgendaScreen} // where a letter starts the minutes, not a speaker's name
-	}
-	for _, p := range m.BusinessUnder(it) {
-		if t := m.Title(p.Title); t != nil && m.LastRound(t) == nil {
-			show.Title = t.ID
-			break
-		}
 	}
 	show.UnlessEditing = true
 	return show

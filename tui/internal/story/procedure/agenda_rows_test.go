@@ -74,7 +74,7 @@ func TestAgendaRows_TakeKeysOfItems(t *testing.T) {
 	wantRows(s, "2 Vote: Treasurer", "2 Vote: Secretary")
 	s.Press("ctrl+down", "+", "tellers", "enter")
 	wantRows(s, "2 Vote: Treasurer", "3 Tellers", "3 Vote: Secretary")
-	s.Press("delete", "end", "enter", "welcome", "enter")
+	s.Press("delete", "end", "ctrl+up", "ctrl+up", "ctrl+z", "ctrl+z", "enter", "welcome", "enter")
 	wantRows(s, "1 Vote: Committee", "2 Vote: Treasurer", "3 Tellers")
 	s.Press("ctrl+z", "ctrl+z", "home", "+", "f6", "nominations treas", "enter")
 	wantRows(s, "1 Nominations: Treasurer", "2 Vote: Treasurer", "3 Tellers", "3 Vote: Secretary")
@@ -151,7 +151,7 @@ func TestAgendaRows_AskBeforePublishingElection(t *testing.T) {
 func TestSkipOrPostpone_PrintsWhatItsChoiceSays(t *testing.T) {
 	s := planOwnAgenda(t, "annual").Press("home", "enter", "down", "-")
 	s.Want(text.PrintsSentence.In(lang.English, "Not taken."))
-	s.Press("enter", "enter", "down", "down", "enter", "The figures were late.", "esc", "-", "down")
+	s.Press("enter", "enter", "down", "down", "enter", "The figures were late.", "esc", "-")
 	s.Want(text.PrintsSentence.In(lang.English, "The item was postponed."))
 	s.Press("enter", "no figures", "enter")
 	m := s.M()
@@ -192,4 +192,17 @@ func TestWriteUp_MovesResultToItsRow(t *testing.T) {
 		meeting.ResultStated{ID: "r", Title: vote.Title, Winners: []meeting.ID{"n"}}))
 	m := s.Press("f8", "enter", "enter", "enter").M()
 	s.Assert(m.VotedUnder(m.Rounds[0]) == vote.Item, "the award is under %s", m.VotedUnder(m.Rounds[0]))
+}
+
+func TestNextStep_ReturnsToPassedRowsBeforeClosing(t *testing.T) {
+	for item, step := range map[string]string{"Chair": "Nominate for Chair", "Bosun": "Add the election: Bosun"} {
+		s := planOwnAgenda(t, "annual", "1. Election of "+item, "2. Roof", "3. Close").Press("enter", "home", "enter")
+		s.SelectItem(1).Press("enter").Want("Return to “1. Election of " + item)
+		s.Press("f4").Want("F4  "+step, "▶ 1")
+	}
+}
+
+func TestAgenda_SelectsElectionOfStartedItem(t *testing.T) {
+	s := planClubMeeting(t).Press("enter", "down", "enter", "4", "Cleo", "enter")
+	s.Assert(len(s.M().Titles[2].Nominees) == 1, "nobody is nominated for %s", s.M().Titles[2].Name)
 }

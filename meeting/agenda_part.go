@@ -158,7 +158,7 @@ var partTable = []partInfo{
 	},
 	{
 		part: Closing, name: lang.Text{"Thông qua biên bản, bế mạc", "Closing"},
-		keywords: keywords{125: {"ket luan thong qua bien ban"}, 140: {
+		keywords: keywords{125: joinEach("ket luan|ket luan va", "thong qua bien ban|be mac"), 140: {
 			"be mac", "thong qua bien ban", "thong qua ket luan", "closing",
 			"^close", "and close", "adjournment", "next meeting",
 		}},

@@ -19,7 +19,7 @@ var (
 	namesHeads = lazy.Regexp(
 		`(?i)(?:bỏ phiếu |bình )?(?:bầu|đề cử|cử|công bố|giới thiệu|suy tôn)(?: chọn| đơn vị)? (?:cụm |khối )?trưởng.*`)
 	namesList   = lazy.Regexp(`(?i)đề cử|ứng cử|chốt danh sách|\bnominations?\b`)
-	namesChoice = lazy.Regexp(`(?i)bình (?:xét|chọn|bầu)|suy tôn|xét tặng|^bầu cử$|\belections?\b`)
+	namesChoice = lazy.Regexp(`(?i)bình (?:xét|chọn|bầu)|suy tôn|(?:xét|đề nghị.*) tặng|^bầu cử$|\belections?\b`)
 	namesBallot = lazy.Regexp(`(?i)bỏ phiếu|kiểm phiếu|bầu cử|\bballot`)
 	namesReport = lazy.Regexp(`(?i)^(?:báo cáo|công bố|trao|results?|reports?) `)
 	namesNoVote = lazy.Regexp(

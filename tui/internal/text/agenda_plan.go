@@ -31,6 +31,10 @@ var (
 		"Đến mục này, F4 sẽ dẫn qua việc này. Muốn đổi mục, nhấn F2.",
 		"F4 leads through this business under its item. To move it, press F2.",
 	}
+	ScoresRowHint = lang.Text{
+		"Điểm đã nhập sẽ được chiếu và in ở mục này. Nhấn Enter để nhập điểm.",
+		"Any scores are shown and minuted under this item. Press Enter to enter them.",
+	}
 	OfferHint = lang.Text{
 		"Mục này có vẻ có bầu hoặc bình xét. Nhấn Enter để thêm, hoặc F2 để bỏ.",
 		"This item seems to hold an election. Press Enter to add it, or F2 to take it off the agenda.",

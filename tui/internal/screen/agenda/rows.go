@@ -98,6 +98,8 @@ func (r row) detail(c *ui.Context) (passages []widget.Passage) {
 		hint = text.UnplacedHint
 	case r.business.Offer != "":
 		hint = text.OfferHint
+	case r.business.Part == meeting.Scores:
+		hint = text.ScoresRowHint
 	case isHeld(c.Meeting, r.business):
 		hint = text.VoteStaysUnderItem
 	}

@@ -196,7 +196,7 @@ func holdConferenceByF4(t *testing.T, h *keyCounter) {
 	h.press("enter") // export the documents to sign
 	checkConferenceMinutes(t, "DOCX", docxText(t, h.exportedMinutesPath("docx")))
 
-	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 209 || len(dialogs) > 30) {
+	if keys, dialogs := h.effort.keys, h.effort.dialogs; !h.taughtOnly && (keys > 198 || len(dialogs) > 25) {
 		t.Errorf("the conference has grown to %d keys and %d dialogs: %q", keys, len(dialogs), dialogs)
 	}
 	t.Logf("%d keys, %d dialogs", h.effort.keys, len(h.effort.dialogs))
@@ -241,7 +241,6 @@ func (h *keyCounter) holdElection(pile ...string) {
 		}
 		h.pressF4(1)
 	}
-	h.press("enter")
 	h.typeText("12")
 	h.pressF4(1)
 	h.enterPapers(pile...)

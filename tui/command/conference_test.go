@@ -127,7 +127,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	s.issuePapers("12")
 	s.enterPapers("1235", "1235")
 	s.setClock(15, 35)
-	s.press("esc")
+	s.press("esc", "tab") // in the list of votes, a digit would return to the count
 	s.beginItem("Phát biểu chỉ đạo")
 	s.press("5", "home", "enter")
 	s.enterPapers("2345", "1235")

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
 
@@ -108,7 +109,7 @@ func (s *minuteTaker) takeItem(heading string, lines ...string) {
 	row := slices.IndexFunc(items, func(it *meeting.Item) bool { return strings.HasPrefix(it.Heading(), heading) })
 	s.assert(row >= 0, "the agenda has no item %q", heading)
 	s.keys("esc", "1", "home")
-	s.pressTimes(row, "down")
+	s.pressTimes(story.AgendaRow(s.savedMeeting(), row), "down")
 	s.keys("enter")
 	if len(lines) > 0 {
 		s.keys("space")

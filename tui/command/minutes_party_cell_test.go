@@ -81,7 +81,7 @@ func preparePartyCell(s *minuteTaker) {
 // vote, and lists the four officers in two groups.
 func listOfficersForGrading(s *minuteTaker) {
 	s.t.Helper()
-	s.keys("f2", "lay lai cac noi dung", "enter", "ctrl+e")
+	s.keys("4", "ctrl+e")
 	s.fillForm("Xếp loại cán bộ quý II năm 2031")
 	s.pickFromList("f2", "cac muc")
 	s.replaceField(lang.Text{"Giới hạn mức cao nhất"}, "0")

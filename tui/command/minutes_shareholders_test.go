@@ -149,14 +149,13 @@ func prepareShareholdersMeeting(s *minuteTaker) {
 		{meeting.Teller, "Bà", "Minh Thị Tối", ""},
 	} {
 		s.keys("+", "shift+tab", "shift+tab")
-		label := s.savedMeeting().Info.Form.Say(s.lang, text.Roles[o.role]) + " ◂"
-		for i := 0; !strings.Contains(s.term.Screen(), label); i++ {
+		label := s.savedMeeting().Info.Form.Say(s.lang, text.Roles[o.role])
+		for i := 0; !strings.Contains(strings.Join(strings.Fields(s.term.Screen()), " "), label+" ◂"); i++ {
 			s.assert(i < len(text.Roles), "%q is not offered", label)
 			s.keys("right")
 		}
 		s.keys("tab")
 		s.fillForm(o.honorific, o.name, o.office)
-		s.keys("enter", "ctrl+s") // keep the name, although it is not on the list
 	}
 	s.keys("1")
 	s.paste("I. THÀNH PHẦN", "II. DIỄN BIẾN", "A. Tư cách cổ đông", "B. Đoàn chủ tịch", "C. Ban thư ký, Ban kiểm phiếu",

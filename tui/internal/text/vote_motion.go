@@ -95,6 +95,7 @@ var Matters = map[meeting.Matter]lang.Text{
 
 // Texts for the debate on a motion, and the field that takes its result.
 var (
+	KeyStartVote    = lang.Text{"bắt đầu", "start"}
 	StateDebating   = lang.Text{"đang thảo luận", "in debate"}
 	RoomMotionMoved = lang.Text{"Nội dung đề nghị", "Motion"}
 	DebateHint      = lang.Text{

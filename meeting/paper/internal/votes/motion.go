@@ -200,14 +200,20 @@ func (w *Writer) motionSetAsideSentence(r *meeting.Round) string {
 	if r.State == meeting.Divided {
 		return w.dividedMotionSentence(r)
 	}
+	// After a debate, one word would seem to describe the last speech.
+	followsDebate := r.Amends == "" && w.Minutes.QuotesMotionAboveDebate(r)
 	if r.State == meeting.Dropped {
-		return w.Localise(lang.Text{"Người đề xuất đã rút nội dung này.", "Withdrawn."})
+		withdrawn := lang.Text{"Người đề xuất đã rút nội dung này.", "Withdrawn."}
+		if followsDebate {
+			withdrawn[lang.English] = "The motion was withdrawn."
+		}
+		return w.Localise(withdrawn)
 	}
 	statement := lang.Text{"Hội nghị hoãn nội dung này", "Postponed"}
 	switch {
 	case w.American() && r.Amends != "":
 		statement[lang.English] = "The amendment was postponed"
-	case w.American():
+	case w.American(), followsDebate:
 		statement[lang.English] = "The motion was postponed"
 	}
 	if until := prose.AsClause(r.Until); until != "" {

@@ -83,6 +83,8 @@ func (w *Writer) WriteMotionAsMoved(r *meeting.Round) {
 		w.WriteParagraphf("%s %s", w.Localise(motionPutFormat, prose.AsClause(r.AsMoved)), movers)
 	case w.writesMotionsAsFullSentences():
 		w.WriteParagraph(w.americanMotionOpening(r))
+	case isResolution(r) && len(w.M.AmendmentsTo(r)) == 0: // the text is not repeated with the result
+		w.WriteParagraphf("%s %s", w.englishMotionOrResolutionLine(r), movers)
 	default:
 		w.WriteParagraphf("%s %s", w.questionSentence(r, w.motionAsSentence(r.AsMoved)), movers)
 	}
@@ -257,6 +259,8 @@ func (w *Writer) noResultSentence(r *meeting.Round) string {
 	switch {
 	case isMotionSetAside(r):
 		return w.motionSetAsideSentence(r)
+	case r.IsInDebate():
+		return w.Localise(lang.Text{"Nội dung này chưa có kết quả.", "Not yet decided."})
 	case r.State == meeting.Open && r.Method.Secret():
 		return w.Phrase("votes.counting")
 	case r.State == meeting.Open:

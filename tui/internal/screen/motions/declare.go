@@ -1,6 +1,7 @@
 package motions
 
 import (
+	"cmp"
 	"slices"
 
 	"thuky/meeting"
@@ -25,8 +26,26 @@ func AskBeforeDeclaring(req request.Request) request.Request {
 	}
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		lines := append([]string{text.Capitalise(c.T(outcome)) + "."}, ignoredInstructions(c, bodies)...)
+		if motion := motionDecidedBy(c, bodies); motion != "" {
+			lines = slices.Insert(lines, 0, text.PlainTextOnOneLine(motion))
+		}
 		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare), req)}
 	})
+}
+
+// motionDecidedBy returns the text of the motion that bodies decide, or "" if there is none.
+func motionDecidedBy(c *ui.Context, bodies []meeting.Body) string {
+	for _, b := range bodies {
+		switch b := b.(type) {
+		case meeting.RoundOpened:
+			return b.Question
+		case meeting.ResultStated:
+			return cmp.Or(b.Question, ui.OrZero(c.Meeting.Round(b.Round)).Subject)
+		case meeting.MotionLeft:
+			return ui.OrZero(c.Meeting.Round(b.Round)).Subject
+		}
+	}
+	return ""
 }
 
 // describeOutcome returns the outcome that b declares without a count, or the zero text.
@@ -39,6 +58,8 @@ func describeOutcome(b meeting.Body) (outcome lang.Text) {
 		for l := range outcome {
 			outcome[l] = paper.DescribeUncountedOutcome(lang.Lang(l), b.Statement)
 		}
+	case meeting.MotionLeft:
+		return text.MotionEnds[b.State]
 	case meeting.HeadsAnnounced:
 		if b.Agreed {
 			return text.HeadsAgreed

@@ -37,6 +37,16 @@ var outcomeBySign = map[string]meeting.ResultWord{
 	"+": meeting.WordCarried, "-": meeting.WordLost, "=": meeting.WordAgreed,
 }
 
+// resultBySynonym holds other words for a result, in the form that [name.Search] gives.
+var resultBySynonym = map[string]result{
+	"passed": {word: meeting.WordCarried}, "dong y": {word: meeting.WordCarried},
+	"tan thanh":   {word: meeting.WordCarried},
+	"not carried": {word: meeting.WordLost}, "defeated": {word: meeting.WordLost},
+	"khong dong y": {word: meeting.WordLost}, "khong tan thanh": {word: meeting.WordLost},
+	"unanimous": {word: meeting.WordAgreed, assent: meeting.Unanimous},
+	"rut":       {setAside: meeting.Dropped}, "hoan": {setAside: meeting.PutOff},
+}
+
 // namedResults returns the methods and outcomes that the Result field offers. A write-up
 // usually has no counts, so there the outcomes come first.
 func namedResults(m *meeting.Meeting) []result {
@@ -71,6 +81,9 @@ func parseResult(c *ui.Context, typed string) (result, error) {
 	if word := outcomeBySign[typed[:1]]; word != "" {
 		words = name.Search(c.T(word.Name()) + " " + typed[1:])
 	}
+	if r, ok := resultBySynonym[words]; ok {
+		return r, nil
+	}
 	if r, ok := outcomeWithAssent(words); ok {
 		return r, nil
 	}
@@ -85,11 +98,11 @@ func parseResult(c *ui.Context, typed string) (result, error) {
 // its start, so that "thông qua" never selects "không thông qua". It needs several letters, so
 // that "no" never selects "noted".
 func (r result) isNamedBy(c *ui.Context, words string) bool {
-	const minLetters = 4
+	const minLetters = 5
 	for _, label := range []string{c.T(r.name()), c.InMeetingLanguage(r.name())} {
 		label = name.Search(label)
-		isStart := strings.HasPrefix(label, words) && len(words) >= minLetters
-		if isStart || (r.word == "" && strings.Contains(" "+label+" ", " "+words+" ")) {
+		isStart := label == words || (strings.HasPrefix(label, words) && len(words) >= minLetters)
+		if isStart || (r.method != "" && strings.Contains(" "+label+" ", " "+words+" ")) {
 			return true
 		}
 	}

@@ -71,7 +71,8 @@ func CountingStep(c *ui.Context, due meeting.Due, currentScreen int, v *Screen) 
 func (v *Screen) finishShortCountAction(c *ui.Context, due meeting.Due, currentScreen int) (ui.Action, bool) {
 	r, pile := due.Round, c.Meeting.Pile(due.Round)
 	shown := due.Duty == meeting.CountVotes && currentScreen == ui.VoteScreen && v.isShowing(pile)
-	stalled := v.showingResult || v.promptedAt == c.Meeting.Head().Hash
+	// A roll call has no prompt, because the Enter that follows F4 would be a vote in favour.
+	stalled := v.showingResult || r.Method == meeting.RollCallVote || v.promptedAt == c.Meeting.Head().Hash
 	if !shown || !stalled || !r.Counted() || v.entry.typedCard != "" {
 		return ui.Action{}, false
 	}

@@ -67,7 +67,7 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		return a
 	}
 	submit := func(values []string) (request.Request, error) { return answers(values).start(c) }
-	form := dialog.NewForm("", ui.FormFields(questions), c.Explain, submit).Required()
+	form := dialog.NewForm("", ui.FormFields(questions), c.Explain, submit).Required().WithSaveLabel(text.KeyStartVote)
 	export := func(values []string) request.Request { return answers(values).export(c, form) }
 	if winners := nominations.RecordWinnersWithoutCountAction(c, t); winners.Err() == nil {
 		form.WithAlternative(nominations.ResultWithoutCountKey, winners.Do())
@@ -184,7 +184,7 @@ func issueQuestions(c *ui.Context, t *meeting.Title) []startQuestion {
 	}
 	issued := ui.TextQuestion(text.IssuedLabel, "", hint+" "+c.T(text.ShuffleHint),
 		func(a *startAnswers) *string { return &a.issued })
-	issued.ShortHint = hint
+	issued.ShortHint, issued.AttractsDigits = hint, true
 	if !t.Rule.Weighted {
 		return []startQuestion{issued}
 	}

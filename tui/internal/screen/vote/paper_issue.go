@@ -80,6 +80,7 @@ func issuedNumberQuestions(c *ui.Context, r *meeting.Round) []startQuestion {
 	case isOnlyProposed(c, meeting.DefaultPapersIssued, r):
 	case r.Issued != nil && (*r.Issued > 0 || r.Unknown.Present):
 		number.Value = strconv.Itoa(*r.Issued)
+	case r.Title == "" && mayOmitPapersIssued(r): // it starts empty, as in the start form
 	case r.Rule.Weighted, !r.Unknown.Present && !c.Meeting.IsEnteredAfterMeeting():
 		number.Value = strconv.Itoa(papersExpected(r))
 	}

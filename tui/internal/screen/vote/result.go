@@ -153,6 +153,9 @@ func declareWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict, winners [
 		missing := c.T(text.DeclareFewer, v.Returned, *r.Issued) + " " + departedVotersNote(c, r, v.Returned)
 		lines = append(lines, strings.TrimSpace(missing), "")
 	}
+	if other := totalsOnSamePaper(c, r); other != nil && other.Returned != v.Returned {
+		lines = append(lines, c.T(text.CombinedPaperReturned, other.Returned), "")
+	}
 	if w := nonVotersWarning(c, r, v); w != "" {
 		lines = append(lines, w, "")
 	}

@@ -127,7 +127,7 @@ func TestEverydayVotes_TakeFewKeysAndDialogs(t *testing.T) {
 			elected(meeting.SecretTotals, "Alma Reed"),
 		},
 		{
-			"first ballot paper", nominating, "f4 {" + story.MemberNames[0] + "} enter", "f4 f4 f4 enter {12} f4",
+			"first ballot paper", nominating, "f4 {" + story.MemberNames[0] + "} enter", "f4 f4 f4 {12} f4",
 			func(s *story.Story) {
 				s.EnterPapers("1")
 				s.Assert(len(s.M().Rounds[0].Papers) == 1, "the count has not started")

@@ -124,3 +124,26 @@ func TestLastMinutes_AreApprovedOnce(t *testing.T) {
 		s.Assert(next.Leaves(), "after %s, the next step is %s", script, next.Duty)
 	}
 }
+
+func TestResult_F4AsksBeforeWithdrawing(t *testing.T) {
+	t.Parallel()
+	s := inClub(t, moveMotion+"f4 {Dev objects.} f4")
+	for _, word := range []string{"by", "with"} {
+		s.WantNoEvents(func() { s.Press("ctrl+u", word, "enter") })
+	}
+	s.WantNoEvents(func() { s.Press("ctrl+u", "withdrawn", "f4").WantWrapped(s.M().Rounds[0].Subject) })
+	s.Press("enter").WantMinutes("Dev objects. The motion was withdrawn.")
+}
+
+func TestDebate_CarriedMotionIsResolved(t *testing.T) {
+	t.Parallel()
+	inClub(t, moveMotion+"f4 {Dev objects.} f4 {passed} enter").WantMinutes("RESOLVED: That", "Dev objects. Carried.")
+}
+
+func TestRollCall_F4AndEnterCastNoVote(t *testing.T) {
+	t.Parallel()
+	r := inClub(t, moveMotion+"enter right f4 + - f4 enter").M().Rounds[0]
+	if len(r.Votes) != 2 || r.State != meeting.Declared {
+		t.Errorf("the roll call is %s with %d answers, want declared with 2", r.State, len(r.Votes))
+	}
+}

@@ -34,6 +34,8 @@ type Field struct {
 	// IsName is true if the value names a member or a person. The form then
 	// requires letters and warns about a misspelling of a known name.
 	IsName bool
+	// AttractsDigits moves the focus here when a digit is typed in a field with choices.
+	AttractsDigits bool
 	// OnlyKnownNames makes the form warn about any name that is not in KnownNames.
 	OnlyKnownNames bool
 

@@ -34,6 +34,7 @@ type Form struct {
 	selected      bool      // the focused value is selected; see overwritesSelectedText
 	rejected      bool      // the focused value was just rejected: typing replaces it, but Backspace edits it
 	blocked       formError // why typing is refused until the value is corrected; see KeepRefused
+	saveLabel     lang.Text // see WithSaveLabel
 	skipLabel     lang.Text // the next-step hint if the initial values cannot be saved
 
 	confirm         func(result request.Request) request.Request // see ConfirmWith
@@ -350,6 +351,12 @@ func (fm *Form) pressSaveKey() (bool, request.Request) {
 		return false, nil
 	}
 	return true, fm.saveKey.extend(result)
+}
+
+// WithSaveLabel sets the hint for the keys that submit the form.
+func (fm *Form) WithSaveLabel(label lang.Text) *Form {
+	fm.saveLabel = label
+	return fm
 }
 
 // A jumpKey is a key that moves the focus to one field from any other.

@@ -1,6 +1,7 @@
 package dialog
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -47,6 +48,7 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 		return false, attach
 	}
 	msg = fm.keepDoubtfulName(msg)
+	fm.followDigit(msg)
 	if fm.refuseTyping(f, msg) {
 		return false, nil
 	}
@@ -111,6 +113,17 @@ func (fm *Form) Update(f widget.Frame, msg tea.Msg) (done bool, _ request.Reques
 		fm.applyInputToFocusedField(msg)
 	}
 	return false, nil
+}
+
+// followDigit moves the focus from a field with choices to the field that attracts digits, if msg is one.
+func (fm *Form) followDigit(msg tea.Msg) {
+	key, _ := msg.(tea.KeyPressMsg)
+	if fm.inputs[fm.focus] != nil || !strings.ContainsAny(key.Text, "0123456789") {
+		return
+	}
+	if at := slices.IndexFunc(fm.fields, func(fd Field) bool { return fd.AttractsDigits && fm.shows(fd) }); at >= 0 {
+		fm.focusField(at)
+	}
 }
 
 // canSwitch reports whether an alternative can close the form without losing input.
@@ -203,10 +216,10 @@ func (fm *Form) undoOrRedo(in input, redo bool) {
 // optional, unchanged and has nothing to save, nextStepKey is Esc, which skips
 // the form.
 func (fm *Form) Keys() (nextStepKey Key, all []Key) {
-	nextStepKey, enter := Key{"ctrl+s", text.KeySave}, Key{"enter", text.KeyField}
+	nextStepKey, enter := Key{"ctrl+s", cmp.Or(fm.saveLabel, text.KeySave)}, Key{"enter", text.KeyField}
 	switch {
 	case fm.enterSubmits():
-		enter.Description = text.KeySave
+		enter.Description = nextStepKey.Description
 	case fm.fields[fm.focus].Lines > 1 && !fm.enterLeavesTextArea():
 		enter.Description = text.KeyLine
 	}

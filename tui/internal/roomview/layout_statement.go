@@ -26,8 +26,9 @@ func (l layout) arrangeStatement() arrangedSlide {
 		return stack(1, l.statementEntries(size, captionSize)...).fits(height)
 	}
 	// A winner's votes must not outshine the award, nor a changing total move the motion.
-	isWinner, isCount := l.Tone == Honour && l.subject != "", l.support.Total > 0
-	if !isWinner && !isCount && fits(size, sizes[0]) {
+	hasSmallAward := l.subject != "" &&
+		!slices.ContainsFunc(band.pieces, func(p piece) bool { return p.letters != nil })
+	if !hasSmallAward && l.support.Total == 0 && fits(size, sizes[0]) {
 		captionSize = sizes[0]
 	}
 	for _, larger := range sizes[1:] {

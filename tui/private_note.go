@@ -26,7 +26,8 @@ type pendingSlash struct {
 	isPending bool
 	undo      request.Request // undoes its effect on a count; nil if the key has not been handled yet
 
-	isMisplaced bool // the focused line has slashes that will print
+	endsLine bool // the last key left "//" in front of the cursor
+	willPrint bool // the focused line has slashes that will print
 }
 
 // A countScreen is a screen on which "/" may mark a ballot paper or divide a card's votes.
@@ -46,7 +47,7 @@ func (a *App) routeUnlessPrivate(msg tea.Msg) tea.Cmd {
 	a.slash = pendingSlash{}
 	words, isNote := strings.CutPrefix(strings.TrimSpace(paste.Content), widget.NoteMark)
 	var line typedLine
-	if isSlash || isNote {
+	if isSlash || isNote || slash.endsLine {
 		line = a.focusedLine()
 	}
 	mayOpen := line.opensNoteAtStart()
@@ -59,12 +60,17 @@ func (a *App) routeUnlessPrivate(msg tea.Msg) tea.Cmd {
 	case isSlash && mayOpen:
 		return a.takeFirstSlash(key)
 	case isSlash && line.endsWithFirstSlash():
-		return tea.Batch(a.routeInput(tea.KeyPressMsg{Code: tea.KeyBackspace}), a.openPrivateNote(""))
-	case isSlash, slash.isMisplaced, strings.Contains(paste.Content, widget.NoteMark):
-		defer a.warnOfMisplacedMark(paste.Content)
+		return tea.Batch(a.eraseSlash(), a.openPrivateNote(""))
+	case key.Text == " " && line.takesNotes && label.SpaceStartsNoteAfter(line.before):
+		return tea.Batch(a.eraseSlash(), a.eraseSlash(), a.openPrivateNote(""))
+	case isSlash, slash.willPrint, strings.Contains(paste.Content, widget.NoteMark):
+		defer a.warnIfSlashesPrint(paste.Content)
 	}
 	return a.routeInput(msg)
 }
+
+// eraseSlash deletes the slash in front of the cursor.
+func (a *App) eraseSlash() tea.Cmd { return a.routeInput(tea.KeyPressMsg{Code: tea.KeyBackspace}) }
 
 // openPrivateNote opens a private note that starts with words.
 func (a *App) openPrivateNote(words string) tea.Cmd {
@@ -77,14 +83,15 @@ func (a *App) openPrivateNote(words string) tea.Cmd {
 	return a.sendToDialog(tea.PasteMsg{Content: words})
 }
 
-// warnOfMisplacedMark shows a warning if the focused line, or the text just pasted, has a "//"
+// warnIfSlashesPrint shows a warning if the focused line, or the text just pasted, has a "//"
 // that will print.
-func (a *App) warnOfMisplacedMark(pasted string) {
+func (a *App) warnIfSlashesPrint(pasted string) {
 	line := a.focusedLine()
-	a.slash.isMisplaced = line.takesNotes && label.PrintsSlashes(line.before)
+	a.slash.endsLine = strings.HasSuffix(line.before, widget.NoteMark)
+	a.slash.willPrint = line.takesNotes && label.PrintsSlashes(line.before)
 	pastedLines := strings.Split(strings.ReplaceAll(pasted, "\r", "\n"), "\n")
 	wasPasted := line.takesNotes && slices.ContainsFunc(pastedLines, label.PrintsSlashes)
-	if a.slash.isMisplaced || wasPasted {
+	if a.slash.willPrint || wasPasted {
 		a.status.showError(a.t(text.SlashesNotPrivate))
 	}
 }
@@ -98,8 +105,10 @@ func (a *App) thenWarnOfPrintedSlashes(bodies []meeting.Body, then request.Reque
 			addsSlashes := func(line string) bool {
 				return label.PrintsSlashes(line) && !slices.Contains(a.ledger.M.Wording(e.Key).Lines, line)
 			}
-			if slices.ContainsFunc(e.Lines, addsSlashes) {
-				return request.Batch{then, ui.Warn{Text: a.t(text.SlashesNotPrivate)}}
+			if i := slices.IndexFunc(e.Lines, addsSlashes); i >= 0 {
+				const quotedWidth = 40
+				quoting := a.t(text.SlashesPrintIn, widget.Truncate(e.Lines[i], quotedWidth))
+				return request.Batch{then, ui.Warn{Text: a.t(text.SlashesPrintAbove), PrivateText: quoting}}
 			}
 		}
 	}

@@ -9,25 +9,35 @@ import (
 
 // These patterns match the end of the text in front of two slashes.
 var (
-	schemePattern = lazy.Regexp(`(?i)\b(https?|s?ftps?|file|smb|ssh|webcal|zoommtg|msteams):/?$`)
-	// A word is an address or a path if it has a scheme, or starts with www, a drive or a root.
-	addressPattern = lazy.Regexp(`(?i)(://|(^|[\s("“])(www\.|[a-z]:|[~.]{0,2}/[^\s/]|\\\\))\S*$`)
+	schemePattern = lazy.Regexp(`(?i)\b(https?|s?ftps?|file|smb|ssh|git|svn|nfs|afp|gs|s3|wss?|zalo|webcal|zoommtg|msteams):/?$`)
+	// A word is an address or a path if it has a scheme or a domain, or starts with www, a drive or a root.
+	addressPattern = lazy.Regexp(`(?i)(://|\w\.[a-z]{2,}/|(^|[\s("“])(www\.|[a-z]:|[~.]{0,2}/[^\s/]|\\\\))\S*$`)
 )
 
 // StartsNoteAfter reports whether typing "//" after the given part of a line starts a private
 // note. It does not in a web address or a file path, or straight after a digit, as in a mistyped date.
 func StartsNoteAfter(before string) bool {
-	words := strings.TrimRight(before, "/")
-	followsDigit := strings.TrimRightFunc(words, unicode.IsDigit) != words
-	return !followsDigit && !schemePattern().MatchString(before) && !addressPattern().MatchString(before)
+	return !endsWithDigit(before) && !schemePattern().MatchString(before) && !addressPattern().MatchString(before)
+}
+
+// SpaceStartsNoteAfter reports whether before ends with a "//" that a space turns into the start of
+// a private note. No address goes on with a space, so "the staff file:// " has none.
+func SpaceStartsNoteAfter(before string) bool {
+	return strings.HasSuffix(before, "//") && !endsWithDigit(before) && !IsPrivate(before)
+}
+
+// endsWithDigit reports whether s ends with a digit, apart from any slashes.
+func endsWithDigit(s string) bool {
+	s = strings.TrimRight(s, "/")
+	return strings.TrimRightFunc(s, unicode.IsDigit) != s
 }
 
 // PrintsSlashes reports whether line has a "//" that could be taken for the start of a private
 // note, but is printed. The slashes after the scheme of a web address do not count.
 func PrintsSlashes(line string) bool {
 	parts := strings.Split(line, "//")
-	for _, before := range parts[:len(parts)-1] {
-		if !schemePattern().MatchString(before) {
+	for i, after := range parts[1:] {
+		if !schemePattern().MatchString(parts[i]) || strings.HasPrefix(after, " ") {
 			return !IsPrivate(line)
 		}
 	}

@@ -114,7 +114,9 @@ func TestLoneQ_IsWrittenOnlyIfTextFollows(t *testing.T) {
 
 func TestQuit_IsOfferedInEditorsAndHelp(t *testing.T) {
 	for _, keys := range [][]string{{"1", "Ghi"}, {"1", "Ghi", "ctrl+f"}, {"3", "enter", "Ghi"}} {
-		story.Open(t, story.SpeakersQueued()).Press(keys...).Press("ctrl+c").WantText(text.QuitQuestion)
+		s := story.Open(t, story.SpeakersQueued()).Press(keys...)
+		s.Press("ctrl+c").WantText(text.QuitQuestion)
+		s.Press("Zebra").Want("Zebra") // typing on dismisses the question
 	}
 	story.Open(t, story.Begun(5, 5)).Press("f1").Want("Ctrl+Q")
 }

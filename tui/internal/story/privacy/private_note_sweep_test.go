@@ -216,6 +216,8 @@ func TestSlashes_AreTextElsewhere(t *testing.T) {
 		{"Xem D://chung//a"},
 		{"Xem ~/chung//a"},
 		{"Ngày 12//3"},
+{"Xem s3://kho/a"},
+{"Xem may.test/a//b"},
 	} {
 		s := story.Open(t, story.Begun(5, 5)).Press(keys...)
 		s.Want(keys[len(keys)-1])
@@ -264,7 +266,7 @@ func TestSlashes_WarnIfTheyWillPrint(t *testing.T) {
 	s.WantText(text.SlashesNotPrivate)
 	s = story.Open(t, story.Begun(5, 5))
 	s.Backend.Reports = map[string]string{"notes.md": "Mua bàn.// hỏi lại"}
-	s.Press("Báo cáo:", "ctrl+o", "enter", "enter").WantText(text.SlashesNotPrivate)
+	s.Press("Báo cáo:", "ctrl+o", "enter", "enter").WantText(text.SlashesPrintIn, "Mua bàn.// hỏi lại")
 	for _, open := range projectors {
 		for _, place := range []string{"1", "4", "f5"} {
 			open(t, kit.OpenNominations(1)).Press(place, "ngày 12// hỏi lại").WantText(text.SlashesNotPrivate)

@@ -16,7 +16,7 @@ func TestPrivateNote_LeavesInterruptedLineWhole(t *testing.T) {
 	for _, line := range []string{
 		"The roof leaks.^", "The roof ^leaks.", "Tiles and/or slates^ fell.", "Reed said:^ no.", "- Tiles^\nSlates",
 		"Agreed: to mend^ it.", "Action: Alma Reed^ to ring.", "# The ^drains", "Apologies: Dev^ Moss",
-		"Agreed:\n- to mend^ it\nto pay", "| a^ | b |",
+		"Agreed:\n- to mend^ it\nto pay", "| a^ | b |", "The staff file:^ lost.", "Option B:^ no.", "See www.kite.test.^",
 	} {
 		minutes := func(note string) (printed, notes string) {
 			s := kit.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill", "# Roof",
@@ -54,6 +54,8 @@ func TestNextStep_AsksBeforeLeavingEmptyConfidentialItem(t *testing.T) {
 		s := doubleF4().Press("f4", "enter", "zqx nợ", "enter", "esc")
 		s.Assert(s.ItemText(1) == "zqx nợ" && !hasPublicMarker(s), "the item has %q", s.ItemText(1))
 		s.Assert(!s.Press("f4").M().InClosedSession(), "F4 asks although the item has text")
+		next := doubleF4().Press("esc", "zqx", "f4").M().RunningItem()
+		s.Assert(next.ID == story.ItemID(3), "after Esc, F4 leads to %q", next.Name)
 		s.Assert(!doubleF4().Press("ctrl+y").M().InClosedSession(), "Ctrl+Y does not leave")
 	}
 }

@@ -93,7 +93,8 @@ func (a *App) meetingActions(c *ui.Context) []ui.Action {
 		actions = append(actions, ui.Action{Name: text.HomeOwn, Do: func() request.Request { return home.LeaveDemo{} }})
 	}
 	actions = append(actions, c.CorrectAction(a.screens.current()))
-	return slices.Concat(actions, revision.MeetingActions(c), a.handOverActions(c))
+	actions = append(actions, c.ChoiceAction(text.CorrectMeeting, revision.MeetingActions(c)...))
+	return slices.Concat(actions, a.handOverActions(c))
 }
 
 // searchAllMeetings leaves the open meeting for the search of the start screen.
@@ -116,13 +117,14 @@ func (a *App) minutesActions(c *ui.Context) []ui.Action {
 func (a *App) documentActions(c *ui.Context) []ui.Action {
 	exportAgenda := func() tea.Cmd { return a.exportUnlessRehearsing(a.exporter.ExportAgenda) }
 	exportBallots := func() tea.Cmd { return a.exportUnlessRehearsing(a.exporter.ExportBallotPapers) }
-	exports := []ui.Action{
-		a.disableInRehearsal(appAction(text.ExportName, a.openExportMenu, "f7")),
+	export := a.disableInRehearsal(appAction(text.ExportName, a.openExportMenu, "f7"))
+	export.Variants = []ui.Action{
 		a.disableInRehearsal(appAction(text.AgendaSend, exportAgenda)),
 		a.disableInRehearsal(appAction(text.BallotsPrint, exportBallots)),
 	}
-	return append(slices.Concat(exports, minutes.DetailActions(c), setup.HouseStyleActions(c)),
+	settings := append(slices.Concat(minutes.DetailActions(c), setup.HouseStyleActions(c)),
 		a.disableInRehearsal(setup.PhrasesAction(c, a.backend)))
+	return []ui.Action{export, c.ChoiceAction(text.DocumentSettings, settings...)}
 }
 
 // programActions returns the actions that do not concern the open meeting.
@@ -234,9 +236,13 @@ func (a *App) isMarkingPaper(c *ui.Context) bool {
 // confirmQuit asks whether to quit. It replaces that question if it is already open.
 func (a *App) confirmQuit() tea.Cmd {
 	a.dialogs.Close(a.quitDialog)
-	a.quitDialog = dialog.NewConfirm(a.t(text.QuitQuestion), []string{a.quitWarning()},
+	question := dialog.NewConfirm(a.t(text.QuitQuestion), []string{a.quitWarning()},
 		a.t(text.QuitName), request.Background(tea.Quit))
-	a.dialogs.Open(a.quitDialog)
+	if _, inNote := a.dialogs.Top().(dialog.TextDialog); inNote || a.isEditingMinutes() {
+		question.ForwardOtherKeys() // Ctrl+C may have been meant to copy, and she types on
+	}
+	a.quitDialog = question
+	a.dialogs.Open(question)
 	return nil
 }
 

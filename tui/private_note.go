@@ -26,7 +26,7 @@ type pendingSlash struct {
 	isPending bool
 	undo      request.Request // undoes its effect on a count; nil if the key has not been handled yet
 
-	endsLine bool // the last key left "//" in front of the cursor
+	endsLine  bool // the last key left "//" in front of the cursor
 	willPrint bool // the focused line has slashes that will print
 }
 

@@ -85,8 +85,8 @@ type placedLine struct {
 }
 
 func isPrivate(line string) bool {
-	_, item := markup.CutPastedMarker(strings.TrimSpace(line))
-	return strings.HasPrefix(item, "//")
+	_, found := markup.CutPrivateMark(line)
+	return found
 }
 
 // setAside keeps a private line of notes for later, and leaves one of a report out as a comment.

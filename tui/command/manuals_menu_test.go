@@ -53,11 +53,14 @@ func menuPaths(t *testing.T, l lang.Lang) map[menuPlace]bool {
 	for _, s := range menuStates(t, l) {
 		for _, e := range s.App.Controls().Menu() {
 			name, _, _ := strings.Cut(e.Name, ":")
-			places[menuPlace{e.Group, name}] = true
+			if e.Parent == "" {
+				places[menuPlace{e.Group, name}] = true
+			}
 		}
 	}
 	for _, events := range [][]meeting.Body{nil, story.Created(5)} {
 		for _, name := range story.OpenIn(t, l, events).Press("f2").Listed() {
+			name, _, _ = strings.Cut(name, ":")
 			places[menuPlace{"", name}] = true
 		}
 	}

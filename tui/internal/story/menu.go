@@ -20,8 +20,8 @@ type menuUser struct {
 	press func(keys ...string)
 }
 
-// ChooseFromMenu runs the named command from the menu of app, without searching. It sends
-// its keys to press.
+// ChooseFromMenu runs the named command from the menu of app. It searches only if no group lists
+// the command. It sends its keys to press.
 func ChooseFromMenu(t testing.TB, app *tui.App, press func(keys ...string), command lang.Text) {
 	t.Helper()
 	press("f2")
@@ -35,7 +35,10 @@ func ChooseFromMenu(t testing.TB, app *tui.App, press func(keys ...string), comm
 
 func (u menuUser) chooseEntry(e tui.MenuEntry) {
 	u.t.Helper()
-	if !slices.Contains(u.listed(), e.Label) {
+	switch {
+	case e.Parent != "" || !e.Enabled:
+		u.app.Update(tea.PasteMsg{Content: e.Label})
+	case !slices.Contains(u.listed(), e.Label):
 		u.chooseRow(e.Group + " ›")
 	}
 	u.chooseRow(e.Label)
@@ -66,10 +69,17 @@ func (s *Story) menuUser() menuUser {
 	return menuUser{s.T, s.App, func(keys ...string) { s.Press(keys...) }}
 }
 
-// Choose runs the named command from the menu, without searching.
+// Choose runs the named command from the menu; see [ChooseFromMenu].
 func (s *Story) Choose(command lang.Text) *Story {
 	s.T.Helper()
 	ChooseFromMenu(s.T, s.App, s.menuUser().press, command)
+	return s
+}
+
+// SetUpProjector gives the answer to the question whether there is a projector.
+func (s *Story) SetUpProjector(answer lang.Text) *Story {
+	s.T.Helper()
+	s.Choose(text.ProjectorChoose).Press(s.App.Controls().Frame().T(answer), "enter")
 	return s
 }
 

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
@@ -99,8 +100,7 @@ func OpenMirrored(t testing.TB, bodies []meeting.Body, options ...func(*tui.Opti
 // that the audience may not read her writing.
 func (s *Story) UseOneScreen() {
 	s.T.Helper()
-	s.Find("mot man hinh")
-	s.Press("enter")
+	s.SetUpProjector(text.ProjectorMirror)
 }
 
 // WantStrip fails the test unless the terminal shows the room view, and the

@@ -22,7 +22,6 @@ var (
 	ItemFinish    = lang.Text{"kết thúc mục", "finish item"}
 	ItemNote      = lang.Text{"ghi diễn biến", "write minutes"}
 	ItemInsert    = lang.Text{"chèn mục", "insert item"}
-	ItemRemove    = lang.Text{"xóa mục", "remove item"}
 	ItemEdit      = lang.Text{"sửa mục", "edit item"}
 	MoveUp        = lang.Text{"chuyển lên", "move up"}
 	MoveDown      = lang.Text{"chuyển xuống", "move down"}

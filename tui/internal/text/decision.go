@@ -55,7 +55,6 @@ var (
 	ActionsUndated     = lang.Text{"%d việc chưa có hạn", "%d with no due date"}
 	DirectiveEdit      = lang.Text{"sửa nhiệm vụ", "edit action"}
 	DirectiveFinish    = lang.Text{"ghi đã làm xong", "mark as done"}
-	DirectiveRemove    = lang.Text{"bỏ nhiệm vụ", "remove action"}
 	DirectiveReopen    = lang.Text{"ghi chưa xong", "mark as not done"}
 	DirectiveText      = lang.Text{"Nội dung", "Action"}
 	DirectiveTextHint  = lang.Text{"Với cơ quan khác viết “Đề nghị”, không viết “Giao”.", "What needs to be done."}

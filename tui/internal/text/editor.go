@@ -17,8 +17,6 @@ var (
 	EditorSelect     = lang.Text{"chọn chữ", "select text"}
 	EditorClipboard  = lang.Text{"sao chép, cắt, dán", "copy, cut, paste"}
 	EditorDeleteWord = lang.Text{"xóa một từ", "delete a word"}
-	EditorMoveUp     = lang.Text{"chuyển đoạn lên", "move paragraph up"}
-	EditorMoveDown   = lang.Text{"chuyển đoạn xuống", "move paragraph down"}
 	EditorJoin       = lang.Text{"nối các dòng bị ngắt", "join lines"}
 	EditorExternal   = lang.Text{"sửa bằng trình soạn thảo ngoài ($EDITOR)", "open in your text editor ($EDITOR)"}
 	ActionAdd        = lang.Text{"giao việc ở mục này", "add an action here"}

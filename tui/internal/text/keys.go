@@ -28,9 +28,9 @@ var (
 		"Not private: this // will print. For a note, type a space and //.",
 	}
 	SlashesPrintAbove = lang.Text{"Một dòng vừa lưu có // sẽ được in.", "A saved line has a // that will print."}
-	SlashesPrintIn = lang.Text{"Dòng “%s” có // sẽ được in.", "The // in “%s” will print."}
-	SlashAgain       = lang.Text{"Gõ / lần nữa để ghi riêng.", "Type / again for a private note."}
-	RemoteKeyIgnored = lang.Text{
+	SlashesPrintIn    = lang.Text{"Dòng “%s” có // sẽ được in.", "The // in “%s” will print."}
+	SlashAgain        = lang.Text{"Gõ / lần nữa để ghi riêng.", "Type / again for a private note."}
+	RemoteKeyIgnored  = lang.Text{
 		"Chữ đang ẩn: hãy chọn lệnh bằng F2.", "Text is hidden: use F2 for commands.",
 	}
 )

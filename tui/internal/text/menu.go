@@ -78,13 +78,3 @@ var (
 	HelpShortcuts   = lang.Text{"Phím tắt và cách gõ", "Shortcuts and typing"}
 	HelpMore        = lang.Text{"phím tắt, sổ tay", "shortcuts, handbook"}
 )
-
-// The commands that reorder a list, and the nouns that complete them.
-var (
-	MoveRowUp    = lang.Text{"chuyển lên: %s", "move %s up"}
-	MoveRowDown  = lang.Text{"chuyển xuống: %s", "move %s down"}
-	GuestRow     = lang.Text{"khách", "guest"}
-	OfficerRow   = lang.Text{"người điều hành", "officer"}
-	CriterionRow = lang.Text{"tiêu chí", "criterion"}
-	SpeakerRow   = lang.Text{"người phát biểu", "speaker"}
-)

@@ -46,7 +46,6 @@ var (
 	DrawnFrom       = lang.Text{"Danh sách gồm những đơn vị đạt %s.", "The candidates are the winners of %s."}
 	TitleAdd        = lang.Text{"thêm danh hiệu", "add an election or award"}
 	TitleEdit       = lang.Text{"sửa danh hiệu, thể lệ", "edit the election or award and its rule"}
-	NomineeRemove   = lang.Text{"xóa đề cử", "remove nomination"}
 	RemoveYes       = lang.Text{"xóa", "remove"}
 	TitleRemoveAsk  = lang.Text{"Xóa “%s”?", "Remove “%s”?"}
 	TitleRemoveLoss = lang.Text{"%d đề cử cũng bị xóa theo.", "This also removes %d nomination(s)."}

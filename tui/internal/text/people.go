@@ -39,7 +39,6 @@ var (
 	MarkRest       = lang.Text{"còn lại có mặt", "mark all others present"}
 	UnitAdd        = lang.Text{"thêm đơn vị", "add member"}
 	UnitEdit       = lang.Text{"sửa tên, người dự", "edit member"}
-	UnitRemove     = lang.Text{"xóa đơn vị", "remove member"}
 	UnitNameLabel  = lang.Text{"Tên đơn vị", "Member"}
 	SubstituteName = lang.Text{"Người được ủy quyền dự thay", "Substitute"}
 	SubstituteGone = lang.Text{"Người đại diện tự dự, không ủy quyền", "The representative attends in person"}
@@ -64,7 +63,6 @@ var (
 	CameLabel   = lang.Text{"Đến lúc", "Arrived at"}
 	LeftLabel   = lang.Text{"Về lúc", "Left at"}
 	GuestAdd    = lang.Text{"thêm khách mời", "add guest"}
-	GuestRemove = lang.Text{"bỏ khách không dự", "remove guest"}
 	GuestsNone  = lang.Text{
 		"Chưa có khách mời. Nhấn + để thêm theo thứ tự lễ tân.",
 		"No guests yet. Press + to add them in order of precedence.",
@@ -79,8 +77,7 @@ var (
 		"%s (%s) vắng mặt. Muốn cử người khác, chọn dòng ấy ở màn hình Điểm danh rồi nhấn F2",
 		"%s (%s) is absent. To replace them, select them on the People screen and press F2",
 	}
-	OfficerRemove = lang.Text{"bỏ khỏi danh sách", "remove"}
-	OfficersNone  = lang.Text{
+	OfficersNone = lang.Text{
 		"Chưa có chủ trì, thư ký, Tổ kiểm phiếu. Nhấn + để thêm.",
 		"No officers yet. Press + to add the chair, secretary or a teller.",
 	}

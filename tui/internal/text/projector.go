@@ -41,13 +41,6 @@ var (
 // The commands that change the projector setup, and their status messages.
 var (
 	ProjectorChoose    = lang.Text{"chọn máy chiếu", "set up a projector"}
-	ProjectorUseNone   = lang.Text{"thôi dùng máy chiếu", "stop using the projector"}
-	ProjectorUseSecond = lang.Text{
-		"màn hình thứ hai: chiếu bằng trình duyệt", "second screen: project from the browser",
-	}
-	ProjectorUseMirror = lang.Text{
-		"một màn hình: máy chiếu lặp lại màn hình này", "one screen: the projector mirrors this screen",
-	}
 	ProjectorNowNone   = lang.Text{"Không dùng máy chiếu.", "There is no projector."}
 	ProjectorNowMirror = lang.Text{
 		"Máy chiếu lặp lại màn hình này. F9 đổi qua lại.", "The projector mirrors this screen. F9 switches views.",
@@ -93,12 +86,6 @@ var (
 		"Cả phòng đọc được chữ đang soạn, trừ ghi riêng và nội dung họp kín.",
 		"All can read your writing, except private notes and confidential items.",
 	}
-	ProjectorUseWriting = lang.Text{
-		"cho phòng thấy chữ đang soạn, máy chiếu lặp lại màn hình", "let the room see my writing on a mirrored projector",
-	}
-	WritingAsk   = lang.Text{"Cho phòng thấy chữ bạn đang soạn không?", "May the room see your writing?"}
-	WritingNo    = lang.Text{"Không, ẩn chữ đang soạn", "No, hide my writing"}
-	WritingYes   = lang.Text{"Có, cho phòng thấy", "Yes, show my writing"}
 	WritingShow  = lang.Text{"cho phòng thấy chữ đang soạn", "let the room see my writing"}
 	WritingHide  = lang.Text{"ẩn chữ đang soạn với phòng", "hide my writing from the room"}
 	WritingShown = lang.Text{

@@ -77,7 +77,6 @@ var (
 		"Red and gold for a meeting in Vietnamese, unless you use the light or high-contrast theme.",
 	}
 	RoomFollow   = lang.Text{"Theo diễn biến hội nghị", "Follow the meeting"}
-	RoomText     = lang.Text{"Thông báo…", "Show a message…"}
 	RoomPause    = lang.Text{"Giải lao…", "Announce a break…"}
 	RoomTextAsk  = lang.Text{"Lời nhắn", "Message"}
 	RoomTextHint = lang.Text{
@@ -143,7 +142,6 @@ var (
 var (
 	ShowText         = lang.Text{"đưa báo cáo, nội dung lên máy chiếu", "show a report or an item as slides"}
 	ShowTextWhich    = lang.Text{"Chiếu nội dung nào?", "Which text should the room see?"}
-	ShowTextOption   = lang.Text{"Nội dung biên bản…", "Show text from the minutes…"}
 	ShowPassage      = lang.Text{"Chiếu đoạn này", "Show this passage to the room"}
 	ShowSection      = lang.Text{"Chiếu cả mục này", "Show this whole item to the room"}
 	ShowReport       = lang.Text{"Chiếu báo cáo", "Show the report to the room"}

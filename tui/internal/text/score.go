@@ -49,7 +49,6 @@ var (
 	}
 	CriterionAdd    = lang.Text{"thêm tiêu chí", "add criterion"}
 	CriterionEdit   = lang.Text{"sửa tiêu chí", "edit criterion"}
-	CriterionRemove = lang.Text{"xóa tiêu chí", "remove criterion"}
 	CriterionName   = lang.Text{"Tiêu chí", "Criterion"}
 	CriterionKind   = lang.Text{"Loại điểm", "Type"}
 	CriterionMax    = lang.Text{"Điểm tối đa", "Maximum"}
@@ -74,7 +73,6 @@ var (
 	RegisterUnits   = lang.Text{"mọi đơn vị đăng ký", "enter every member"}
 	RegisterStrike  = lang.Text{"loại, có lý do", "rule out, with a reason"}
 	RegisterRestore = lang.Text{"đủ điều kiện trở lại", "eligible again"}
-	RegisterRemove  = lang.Text{"xóa dòng nhập nhầm", "delete an entry made by mistake"}
 	RegisterUnit    = lang.Text{"Đơn vị", "Member"}
 	RegisterNames   = lang.Text{"Đăng ký cho", "Entrants"}
 	RegisterHint    = lang.Text{

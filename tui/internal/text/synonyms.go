@@ -132,7 +132,8 @@ var Synonyms = map[lang.Text]lang.Text{
 		"mistake, wrong, fix, typo, error, correct the count, correct the nomination, forgot, strike",
 	},
 	ReopenMeeting:    {"họp tiếp, bế mạc nhầm", "resume, continue, closed too early"},
-	ClearRehearsal:   {"tập thử, chạy thử, làm lại từ đầu", "practice, reset, start over"},
+	ClearRehearsal:   {"tập thử, chạy thử, làm lại từ đầu, dữ liệu thử", "reset after practice, start over"},
+	TitleRemove:      {"xóa bầu cử, bỏ danh hiệu", "delete election, delete award"},
 	ClockWasWrong:    {"sai giờ, sai ngày, múi giờ", "wrong date, shift times"},
 	CloseMeetingName: {"kết thúc, đóng, họp xong, giải tán", "adjourn, end, finish, stop, conclude, wrap up"},
 	RehearseEnd:      {"về danh sách hội nghị, màn hình đầu", "start screen"},
@@ -141,11 +142,8 @@ var Synonyms = map[lang.Text]lang.Text{
 		"máy chiếu, trình chiếu, màn hình lớn, tivi",
 		"projector, hall, screen, slides, present, display, audience, TV, big screen",
 	},
-	ProjectorUseNone:   {"một màn hình, không có máy chiếu", "one screen, no projector"},
-	ProjectorUseSecond: {"máy chiếu, mở rộng", "projector, extend, room view"},
-	ProjectorUseMirror: {"nhân đôi", "duplicate"},
-	MinutesStyleName:   {"ngắn gọn, chi tiết", "short, brief, detailed, style"},
-	PhrasesName:        {"mẫu", "template, phrases, papers"},
+	MinutesStyleName: {"ngắn gọn, chi tiết", "short, brief, detailed, style"},
+	PhrasesName:      {"mẫu", "template, phrases, papers"},
 	SecondBackupName: {
 		"usb, thẻ nhớ, dự phòng, sao chép, dữ liệu",
 		"usb, stick, a second place for backups, back up, copy, drive, data",
@@ -172,11 +170,7 @@ var Synonyms = map[lang.Text]lang.Text{
 		"có phép, xin nghỉ, vắng mặt, đi thay",
 		"excused, missing, proxy, apologies, away, deputy",
 	},
-	SpeechAdd: {"tham luận, mời nói, ý kiến, thảo luận", "floor, queue, speak, speech, comment, debate"},
-	ItemEdit: {
-		"ký hiệu, đổi số mục, đổi tên, thời lượng, người trình bày",
-		"label, relabel, rename, number, change the agenda, title, duration, presenter",
-	},
+	SpeechAdd:  {"tham luận, mời nói, ý kiến, thảo luận", "floor, queue, speak, speech, comment, debate"},
 	SubItemAdd: {"cấp, tiểu mục", "outline, level, subitem"},
 	DirectiveAdd: {
 		"giao việc, quên, nhiệm vụ, phân công, thời hạn",
@@ -195,7 +189,6 @@ var Synonyms = map[lang.Text]lang.Text{
 	AgendaSend:        {"gửi chương trình, gửi giấy mời, thông báo họp", "send agenda, send the agenda, circulate"},
 	DirectionsPrepare: {"chỉ đạo", "prepare the directions"},
 	PaneEnter:         {"việc, khung bên", "side pane, lists"},
-	UnitEdit:          {"đổi tên, sai tên", "rename, correct a name, misspelt"},
 	SearchName:        {"tìm kiếm, tra cứu, biên bản cũ, trước đây", "find, look up, old, past, previous, earlier"},
 	HomeName: {
 		"về danh sách hội nghị, về danh sách cuộc họp, sổ biên bản, trang chủ, cuộc họp mới",
@@ -225,16 +218,12 @@ var Synonyms = map[lang.Text]lang.Text{
 		"bỏ qua mục, bỏ qua bước này, hoãn mục, hoãn bầu cử, không làm mục này, để lần sau, bỏ nội dung, đi tiếp, lùi, chưa bầu",
 		"skip item, skip this step, postpone an election, postponed, defer, table, tabled, put off, drop, pass over, omit, leave out this item, move on, no vote",
 	},
-	ItemRemove:  {"bỏ nội dung chương trình", "delete from the agenda"},
 	ItemFinish:  {"xong mục, hết mục", "end, done, complete"},
-	MoveUp:      {"đổi thứ tự, sắp xếp chương trình", "reorder the agenda, order, rearrange, earlier"},
-	MoveDown:    {"đổi thứ tự, sắp xếp chương trình", "reorder the agenda, order, rearrange, later"},
 	SpeechEnd:   {"nói xong, hết giờ", "stop speaking, finish"},
 	SpeechPause: {"dừng giờ, đếm ngược", "clock, countdown"},
 	MarkPresent: {"đến muộn, đến trễ, mới đến, điểm danh", "arrive, late, latecomer, here, attend"},
 	MarkLeft:    {"ra về, rời họp, ra ngoài", "leave early, gone, depart"},
 	MarkRest:    {"tất cả, đủ mặt", "everyone, everybody here"},
-	UnitRemove:  {"bỏ thành viên, đại biểu", "delete person, attendee"},
 	GuestAdd:    {"lãnh đạo, cấp trên, đại biểu mời", "visitor, invite, VIP, observer"},
 	Nominate: {
 		"thêm ứng viên, ứng cử, giới thiệu, đề xuất",
@@ -243,7 +232,6 @@ var Synonyms = map[lang.Text]lang.Text{
 	NominationsClose:  {"khóa đề cử, hết đề cử", "finish the list of candidates"},
 	NominationsReopen: {"đề cử bổ sung", "late candidate"},
 	NomineeWithdraw:   {"rút tên, ứng viên, từ chối", "candidate, stand down, drop out, decline"},
-	NomineeRemove:     {"bỏ ứng viên", "delete candidate, nominee"},
 	Declare:           {"đọc kết quả, trúng cử", "announce, winner, outcome"},
 	RecountBegin:      {"đếm lại, kiểm lại", "recount, count again, check"},
 	SettleName: {
@@ -253,11 +241,16 @@ var Synonyms = map[lang.Text]lang.Text{
 	RoundVoid:       {"bầu lại, biểu quyết lại", "annul, vote again, revote"},
 	ScoresCrossed:   {"chấm điểm, bảng điểm", "points, marks"},
 	DirectiveFinish: {"hoàn thành nhiệm vụ", "complete task, finish action, tick"},
-	DirectiveEdit:   {"đổi hạn, người thực hiện", "change task, deadline, due date, owner"},
 	HeadsAnnounce:   {"cụm trưởng, khối trưởng", "heads, deputy"},
-	ProjectorChoose: {"kết nối, cắm, trình chiếu", "connect, display, monitor"},
-	SceneBreak:      {"nghỉ, tạm dừng, ăn trưa", "recess, pause, lunch, interval, suspend"},
-	QuitName:        {"tắt, đóng phần mềm", "exit, close the program"},
+	ProjectorChoose: {
+		"kết nối, cắm, trình chiếu, thôi dùng máy chiếu, không có máy chiếu, màn hình thứ hai, chiếu bằng trình duyệt, " +
+			"mở rộng, một màn hình, máy chiếu lặp lại màn hình này, nhân đôi, cho phòng thấy chữ đang soạn",
+		"connect, display, monitor, stop using the projector, no projector, second screen, project from the browser, " +
+			"extend, one screen, the projector mirrors this screen, duplicate, " +
+			"let the room see my writing on a mirrored projector",
+	},
+	SceneBreak: {"nghỉ, tạm dừng, ăn trưa", "recess, pause, lunch, interval, suspend"},
+	QuitName:   {"tắt, đóng phần mềm", "exit, close the program"},
 	ScreenGo.With(AttendanceName): {
 		"điều kiện họp, túc số, đủ số, đại biểu, có mặt, ai vắng, sĩ số",
 		"quorum, roll call, everybody, apologies, members, attendance, register, present, absent",

@@ -105,8 +105,8 @@ func (l Line) coversList() bool { return l.Kind != Text && l.Kind < Item && l.Wo
 // IsPrivate reports whether line is a private note: one that starts with "//",
 // after any list marker.
 func IsPrivate(line string) bool {
-	_, item := markup.CutMarker(strings.TrimSpace(line))
-	return strings.HasPrefix(item, "//")
+	_, isPrivate := markup.CutPrivateMark(line)
+	return isPrivate
 }
 
 // Read reads one line. A label starts the line, after any list marker, and ends
@@ -121,8 +121,8 @@ func Read(line string) Line {
 		return Line{Kind: Subheading, Words: plain(line[prefix.End:])}
 	}
 	_, item := markup.CutMarker(line)
-	if IsPrivate(line) {
-		return Line{Kind: Private, Words: strings.TrimSpace(item[len("//"):])}
+	if words, isPrivate := markup.CutPrivateMark(line); isPrivate {
+		return Line{Kind: Private, Words: words}
 	}
 	box, item := cutBox(item)
 	words := plain(item)

@@ -9,7 +9,8 @@ import (
 
 // These patterns match the end of the text in front of two slashes.
 var (
-	schemePattern = lazy.Regexp(`(?i)\b(https?|s?ftps?|file|smb|ssh|git|svn|nfs|afp|gs|s3|wss?|zalo|webcal|zoommtg|msteams):/?$`)
+	schemePattern = lazy.Regexp(
+		`(?i)\b(https?|s?ftps?|file|smb|ssh|git|svn|nfs|afp|gs|s3|wss?|zalo|webcal|zoommtg|msteams):/?$`)
 	// A word is an address or a path if it has a scheme or a domain, or starts with www, a drive or a root.
 	addressPattern = lazy.Regexp(`(?i)(://|\w\.[a-z]{2,}/|(^|[\s("“])(www\.|[a-z]:|[~.]{0,2}/[^\s/]|\\\\))\S*$`)
 )

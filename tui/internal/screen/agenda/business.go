@@ -48,7 +48,8 @@ func businessActions(c *ui.Context, p meeting.Placement) []ui.Action {
 	}
 	move := func(direction string, name lang.Text, by int) ui.Action {
 		rows := movedBy(m, p, by)
-		action := arrowAction(c, direction, name, m.EventToPlace(rows...))
+		action := arrowAction(c, direction, name, m.EventToPlace(rows...)).
+			OnRowOf(text.ItemRows, text.BusinessName(c, m, p))
 		if rows == nil {
 			action.DisabledReason = ui.FixedReason(text.ErrEdge)
 		}

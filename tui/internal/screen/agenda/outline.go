@@ -18,7 +18,7 @@ func actionsToRearrangeAgenda(c *ui.Context, it *meeting.Item) []ui.Action {
 	m := c.Meeting
 	siblings := m.SubItems(m.Parent(it))
 	move := func(direction string, name lang.Text, b meeting.Body, edge *meeting.Item) ui.Action {
-		action := arrowAction(c, direction, name, b)
+		action := arrowAction(c, direction, name, b).OnRowOf(text.ItemRows, it.Name)
 		switch {
 		case it == edge && it.Level > 1:
 			action.DisabledReason = ui.FixedReason(text.ErrSubItemEdge)
@@ -27,13 +27,14 @@ func actionsToRearrangeAgenda(c *ui.Context, it *meeting.Item) []ui.Action {
 		}
 		return action
 	}
-	return append([]ui.Action{
+	return []ui.Action{
 		move("up", text.MoveUp, m.EventToMoveItemUp(it), siblings[0]),
 		move("down", text.MoveDown, m.EventToMoveItemDown(it), siblings[len(siblings)-1]),
 		arrowAction(c, "right", text.ItemIndent, m.IndentItem(it)),
 		arrowAction(c, "left", text.ItemOutdent, m.OutdentItem(it)),
 		addSubItemAction(c, it),
-	}, numberingActions(c)...)
+		c.ChoiceAction(text.NumberingName, numberingActions(c)...),
+	}
 }
 
 // arrowAction returns the action that records b if Ctrl or Shift is pressed with an arrow key.
@@ -84,7 +85,7 @@ func removeOrOmitItemAction(c *ui.Context, it *meeting.Item) ui.Action {
 		return action
 	}
 	removed := meeting.ItemRemoved{Item: it.ID}
-	action := c.RecordAction(keys, text.ItemRemove, removed).OnRow(it.Name)
+	action := c.RecordAction(keys, text.RowRemove, removed).OnRowOf(text.ItemRows, it.Name)
 	action.Do = func() request.Request { return confirmItemRemoval(c, []*meeting.Item{it}, ui.Record{Body: removed}) }
 	return action
 }

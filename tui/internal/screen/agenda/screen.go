@@ -118,8 +118,8 @@ func withoutKeysOf(others, actions []ui.Action) []ui.Action {
 // itemActions returns the actions for an agenda item.
 func (a *Screen) itemActions(c *ui.Context, it *meeting.Item) []ui.Action {
 	canEdit := c.CheckFunc(meeting.ItemNoted{Item: it.ID, Note: it.Note + "."})
-	edit := ui.DialogAction([]string{"ctrl+e"}, text.ItemEdit, canEdit,
-		func() dialog.Dialog { return editItemForm(c, it) })
+	edit := ui.DialogAction([]string{"ctrl+e"}, text.RowEdit, canEdit,
+		func() dialog.Dialog { return editItemForm(c, it) }).OnRowOf(text.ItemRows, it.Name)
 	write := a.writeAction(c, it)
 	write.Rare = c.Meeting.Phase() == meeting.Planned // leave the footer to the keys that edit the list
 	actions := []ui.Action{

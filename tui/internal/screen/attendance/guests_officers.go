@@ -27,13 +27,13 @@ func (a *Screen) guestActions(c *ui.Context) []ui.Action {
 		return append([]ui.Action{add}, moves...)
 	}
 	g := c.Meeting.Guests[a.guests.Index]
-	remove := c.RecordAction([]string{"-"}, text.GuestRemove, meeting.GuestRemoved{Guest: g.ID}).
-		OnRow(g.Person.Called())
+	remove := c.RecordAction([]string{"-"}, text.RowRemove, meeting.GuestRemoved{Guest: g.ID}).
+		OnRowOf(text.GuestRows, g.Person.Called())
 	canEdit := c.CheckFunc(meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: probePerson}})
-	edit := ui.DialogAction([]string{"ctrl+e"}, text.GuestEdit, canEdit,
-		func() dialog.Dialog { return editGuestForm(c, g) }).OnSelection()
+	edit := ui.DialogAction([]string{"ctrl+e"}, text.RowEdit, canEdit,
+		func() dialog.Dialog { return editGuestForm(c, g) }).OnRowOf(text.GuestRows, remove.Row)
 	n := len(c.Meeting.Guests)
-	reorder := a.guests.ReorderActions(c, text.GuestRow, n, id, func(before meeting.ID) meeting.Body {
+	reorder := a.guests.ReorderActions(c, text.GuestRows, remove.Row, n, id, func(before meeting.ID) meeting.Body {
 		return meeting.GuestMoved{Guest: g.ID, Before: before}
 	})
 	return slices.Concat([]ui.Action{add, remove, edit}, reorder, moves)
@@ -94,17 +94,18 @@ func (a *Screen) officerActions(c *ui.Context) []ui.Action {
 		return append(append([]ui.Action{add}, decisions.CurrentHeadsActions(c)...), moves...)
 	}
 	o := sorted[a.officers.Index]
+	row := o.Person.Called()
 	return slices.Concat([]ui.Action{
 		add,
 		ui.DialogAction(
-			[]string{"enter", "ctrl+e"}, text.OfficerEdit,
+			[]string{"enter", "ctrl+e"}, text.RowEdit,
 			c.CheckFunc(meeting.OfficerChanged{Officer: meeting.Officer{ID: o.ID, Role: o.Role, Person: probePerson}}),
 			func() dialog.Dialog { return EditOfficerForm(c, o) },
-		).OnSelection(),
-		c.RecordAction([]string{"-"}, text.OfficerRemove, meeting.OfficerRemoved{Officer: o.ID}).
-			OnRow(o.Person.Called()),
+		).OnRowOf(text.OfficerRows, row),
+		c.RecordAction([]string{"-"}, text.RowRemove, meeting.OfficerRemoved{Officer: o.ID}).
+			OnRowOf(text.OfficerRows, row),
 	}, decisions.CurrentHeadsActions(c),
-		a.officers.ReorderActions(c, text.OfficerRow, len(sorted), id, func(before meeting.ID) meeting.Body {
+		a.officers.ReorderActions(c, text.OfficerRows, row, len(sorted), id, func(before meeting.ID) meeting.Body {
 			return meeting.OfficerMoved{Officer: o.ID, Before: before}
 		}), moves)
 }

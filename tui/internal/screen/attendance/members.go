@@ -98,13 +98,14 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		[]ui.Question[interest]{participation, item, nature}, interest{Unit: u.ID}, ui.AsPayload)
 }
 
-// removeMemberAction returns the action that removes u from the member list.
+// removeMemberActions returns the action that removes u from the member list.
 // During the meeting, the action records a resignation instead. If it is then
 // run from the menu, it first asks which member resigns.
-func removeMemberAction(c *ui.Context, u *meeting.Unit) ui.Action {
+func removeMemberActions(c *ui.Context, u *meeting.Unit) []ui.Action {
 	keys := []string{"delete"}
 	if c.Meeting.Phase() != meeting.Running {
-		return c.RecordAction(keys, text.UnitRemove, meeting.UnitRemoved{Unit: u.ID})
+		remove := c.RecordAction(keys, text.RowRemove, meeting.UnitRemoved{Unit: u.ID})
+		return []ui.Action{remove.OnRowOf(text.MemberRows, u.Name)}
 	}
 	canResign := func(u *meeting.Unit) error {
 		return c.CheckFunc(meeting.MembershipChanged{Unit: u.ID, How: meeting.Resigned})()
@@ -112,13 +113,13 @@ func removeMemberAction(c *ui.Context, u *meeting.Unit) ui.Action {
 	a := ui.DialogAction(keys, text.MemberResign, func() error { return canResign(u) }, func() dialog.Dialog {
 		return resignForm(c, u)
 	})
-	a.Rare = true // beside a member's apologies, it would read as the next thing to do
-	a.Variants = []ui.Action{
+	a.HideFromHelp = true // beside a member's apologies, it would read as the next thing to do
+	return []ui.Action{
+		a.OnRow(u.Name),
 		ui.DialogAction(nil, a.Name, c.CheckFunc(joinProbe), func() dialog.Dialog {
 			return memberPicker(c, a.Name, func(u *meeting.Unit) dialog.Dialog { return resignForm(c, u) }, canResign)
 		}),
 	}
-	return a
 }
 
 // resignForm returns a form that records the resignation of u, with a reason.

@@ -101,10 +101,10 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 		func() dialog.Dialog { return statusPicker(c, u) },
 	).OnSelection()
 	edit := ui.DialogAction(
-		[]string{"ctrl+e"}, text.UnitEdit,
+		[]string{"ctrl+e"}, text.RowEdit,
 		c.CheckFunc(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: u.ID, Name: u.Name + "."}}),
 		func() dialog.Dialog { return memberForm(c, u) },
-	).OnSelection()
+	).OnRowOf(text.MemberRows, u.Name)
 	var door []ui.Action
 	if c.Meeting.IsWeighted() || len(c.Meeting.Holdings) > 0 {
 		door = append(door, DoorRegistrationAction(c, "ctrl+d"))
@@ -123,7 +123,8 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 		replaceOfficerActions(c, u),
 		vote.LatePaperActions(c, c.Meeting.OpenRounds()...),
 		others,
-		[]ui.Action{find, importFile, typeList, removeMemberAction(c, u).OnRow(u.Name)},
+		[]ui.Action{find, importFile, typeList},
+		removeMemberActions(c, u),
 		[]ui.Action{headCountAction(c, "ctrl+k")},
 		moves,
 	)

@@ -16,11 +16,11 @@ func editDecisionAction(c *ui.Context, d *meeting.Decision) ui.Action {
 	if r := c.Meeting.Round(d.Round); r != nil && r.Title == "" {
 		was := c.Meeting.CorrectableMotionTexts(r)[0].Text
 		probe := meeting.MotionCorrected{Round: r.ID, Texts: []meeting.TextCorrection{{Was: was, Now: "?"}}}
-		return ui.DialogAction(keys, text.MotionCorrect, c.CheckFunc(probe),
+		return ui.DialogAction(keys, text.RowEdit, c.CheckFunc(probe),
 			func() dialog.Dialog { return NewMotionCorrectionForm(c, r) })
 	}
 	canEdit := c.CheckFunc(meeting.DecisionChanged{Decision: d.ID, Text: d.Text + "."})
-	return ui.DialogAction(keys, text.DecisionEdit, canEdit, func() dialog.Dialog { return editDecisionForm(c, d) })
+	return ui.DialogAction(keys, text.RowEdit, canEdit, func() dialog.Dialog { return editDecisionForm(c, d) })
 }
 
 var motionTextLabels = map[meeting.MotionTextRole]lang.Text{

@@ -146,7 +146,8 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 	canAssign := c.CheckFunc(assignmentProbe(c, x))
 	canStrike := c.CheckFunc(meeting.DecisionStruck{Decision: x.ID, Reason: "?"})
 	actions = append(actions,
-		editDecisionAction(c, x).OnSelection(), c.ChangeMatterAction(x.ID).OnSelection(),
+		editDecisionAction(c, x).OnRowOf(text.DecisionRows, paper.DecisionText(c.Meeting, x)),
+		c.ChangeMatterAction(x.ID).OnSelection(),
 		ui.DialogAction([]string{"enter"}, text.ActionAssign, canAssign,
 			func() dialog.Dialog { return assignDecisionForm(c, x) }).OnSelection(),
 		ui.DialogAction([]string{"-"}, text.DecisionStrike, canStrike,

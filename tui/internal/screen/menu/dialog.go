@@ -23,7 +23,8 @@ func (m *Menu) Dialog() dialog.Dialog {
 	for i, cmd := range m.commands {
 		options[i] = m.option(cmd)
 	}
-	return dialog.NewMenu(text.Capitalise(m.c.T(text.MenuName)), options, firstPage(m.commands), m.groups())
+	groups := m.groups(command.isListed)
+	return dialog.NewMenu(text.Capitalise(m.c.T(text.MenuName)), options, firstPage(m.commands), groups)
 }
 
 // An Entry describes a command of the menu.
@@ -31,15 +32,20 @@ type Entry struct {
 	Group   string // the label of its group
 	Name    string // its label, without the name of the selected row
 	Label   string
+	Parent  string // the label of the command that offers it as a choice, or ""
 	Enabled bool
 }
 
-// Entries returns the commands of m, in the order of its groups.
+// Entries returns the commands of m, in the order of its groups. A search is needed to find those
+// that have a parent or are not enabled.
 func (m *Menu) Entries() (entries []Entry) {
-	for _, g := range m.groups() {
+	for _, g := range m.groups(func(cmd command) bool { return !cmd.SearchOnly }) {
 		for _, i := range g.Options {
 			cmd := m.commands[i]
-			entries = append(entries, Entry{g.Label, text.Capitalise(m.c.T(cmd.Name)), cmd.label, cmd.refusal == nil})
+			entries = append(entries, Entry{
+				Group: g.Label, Name: m.idOf(cmd.Action).name, Label: cmd.label,
+				Parent: cmd.parent, Enabled: cmd.refusal == nil,
+			})
 		}
 	}
 	return entries
@@ -50,9 +56,12 @@ func (m *Menu) option(cmd command) dialog.Option {
 	verb := undoOrRedoVerb(cmd.Action)
 	o := dialog.Option{
 		Label: cmd.label, Demoted: actsImmediately(cmd.Action), Verb: m.c.T(verb),
-		Result: Run{cmd.screen, cmd.Action},
+		Scope: cmd.scope(), Result: Run{cmd.screen, cmd.Action},
 	}
 	synonyms := text.Synonyms[cmp.Or(verb, cmd.Name)]
+	if cmd.RowKind != nil {
+		synonyms = cmd.RowKind.Synonyms(cmd.Name)
+	}
 	o.Keywords, o.Translations = strings.Join(synonyms[:], ", "), text.AllNames(cmp.Or(verb, cmd.Name))
 	if len(cmd.Keys) > 0 && (cmd.isInView || cmd.screen == AnyScreen) && !cmd.isShadowed {
 		o.Detail = keyhelp.ShortcutLabel(cmd.Keys[0], cmd.Name)
@@ -64,11 +73,29 @@ func (m *Menu) option(cmd command) dialog.Option {
 	return o
 }
 
+// sweepingCommands remove more than one row of the list in view.
+var sweepingCommands = []lang.Text{
+	text.DeleteName, text.ClearRehearsal, text.MemberResign, text.TitleRemove, text.UnusedRemove, text.LabelsRemove,
+}
+
+// scope returns what a search needs to know about the reach of cmd.
+func (cmd command) scope() dialog.CommandScope {
+	return dialog.CommandScope{
+		Row: cmd.rowName, IsInView: cmd.isInView && cmd.refusal == nil,
+		IsSweeping: slices.Contains(sweepingCommands, cmd.Name),
+	}
+}
+
+// removesRow reports whether cmd may remove or exclude the selected row.
+func (cmd command) removesRow() bool {
+	return cmd.Row != "" && (cmd.RowKind == nil || cmd.Name == text.RowRemove)
+}
+
 // firstPage returns the indexes of the commands that precede the menu's groups:
 // those for the selection, the one that corrects it, and the one that opens a file.
 func firstPage(commands []command) []int {
 	first := indexesWhere(commands, func(cmd command) bool {
-		isForSelection := cmd.isInView && !cmd.SearchOnly && len(cmd.Keys) > 0
+		isForSelection := cmd.isInView && cmd.isListed() && len(cmd.Keys) > 0
 		isForSelection = isForSelection && cmd.Name != text.CorrectThis
 		return cmd.refusal == nil && (isForSelection || (cmd.LeadsMenu && cmd.screen == AnyScreen))
 	})
@@ -76,14 +103,13 @@ func firstPage(commands []command) []int {
 		return cmp.Compare(commands[i].rankForSelection(), commands[j].rankForSelection())
 	})
 	first = first[:min(len(first), maxSelectionCommands)]
-	slices.SortStableFunc(first, func(i, j int) int { // the cursor must not start on a removal
-		return cmp.Compare(commands[i].Row, commands[j].Row)
-	})
+	removals := slices.DeleteFunc(slices.Clone(first), func(i int) bool { return !commands[i].removesRow() })
+	first = slices.DeleteFunc(first, func(i int) bool { return commands[i].removesRow() })
 	correct := indexesWhere(commands, func(cmd command) bool {
 		return cmd.Name == text.CorrectThis && cmd.refusal == nil
 	})
 	openFile := indexesWhere(commands, func(cmd command) bool { return cmd.Name == text.OpenFileName })
-	return slices.Concat(first, correct, openFile)
+	return slices.Concat(first, removals, correct, openFile) // the cursor must not start on a removal
 }
 
 // rankForSelection orders the commands of the current screen for the menu's first page,
@@ -93,21 +119,23 @@ func (cmd command) rankForSelection() int {
 	switch {
 	case cmd.LeadsMenu:
 		return -1
+	case cmd.Name == text.RowEdit:
+		return 0
 	case cmd.Rare, cmd.isTaught:
 		return 3
 	case cmd.Keys[0] == "ctrl+e":
 		return 0
-	case cmd.Row != "":
+	case cmd.removesRow():
 		return 1
 	}
 	return 2
 }
 
-// groups returns the groups that have any of the commands.
-func (m *Menu) groups() (groups []dialog.MenuGroup) {
+// groups returns the groups that have any commands that satisfy keep.
+func (m *Menu) groups(keep func(command) bool) (groups []dialog.MenuGroup) {
 	for g, names := range groupNames {
 		members := indexesWhere(m.commands, func(cmd command) bool {
-			return cmd.group == Group(g) && !cmd.SearchOnly
+			return cmd.group == Group(g) && keep(cmd)
 		})
 		slices.SortStableFunc(members, func(i, j int) int {
 			return cmp.Compare(m.commands[i].rankInGroup(), m.commands[j].rankInGroup())

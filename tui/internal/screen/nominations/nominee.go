@@ -33,16 +33,16 @@ func (n *Screen) editAction(c *ui.Context, t *meeting.Title) ui.Action {
 	nom := t.Nominees[n.cursor.Index]
 	probe := meeting.NomineeChanged{Title: t.ID, NewNominee: nom.NewNominee, Reason: nom.Reason}
 	probe.By += "."
-	editNomination := ui.DialogAction(keys, text.NomineeEdit, c.CheckFunc(probe), func() dialog.Dialog {
+	editNomination := ui.DialogAction(keys, text.RowEdit, c.CheckFunc(probe), func() dialog.Dialog {
 		return EditNomineeForm(c, t, nom)
-	})
+	}).OnRowOf(text.NomineeRows, c.Meeting.NomineeName(nom))
 	switch {
 	case editNomination.Err() != nil:
 		return editTitle
 	case editTitle.Err() != nil:
 		return editNomination
 	}
-	return ui.DialogAction(keys, text.NominationsEdit, nil, func() dialog.Dialog {
+	either := ui.DialogAction(keys, text.RowEdit, nil, func() dialog.Dialog {
 		return dialog.NewPick(text.Capitalise(c.T(text.NominationsEdit)), []dialog.Option{
 			{
 				Label:  c.Meeting.NomineeName(nom),
@@ -56,6 +56,9 @@ func (n *Screen) editAction(c *ui.Context, t *meeting.Title) ui.Action {
 			},
 		}, nil)
 	})
+	editTitle.Keys = nil
+	either.Variants = []ui.Action{editTitle}
+	return either.OnRowOf(text.NomineeRows, editNomination.Row)
 }
 
 // EditNomineeForm returns a form that corrects a nomination. It edits the

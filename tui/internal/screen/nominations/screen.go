@@ -96,7 +96,8 @@ func (n *Screen) Actions(c *ui.Context) []ui.Action {
 	if len(t.Nominees) > 0 {
 		selected := t.Nominees[n.cursor.Index]
 		removed := meeting.NomineeRemoved{Title: t.ID, Nominee: selected.ID}
-		remove := c.RecordAction([]string{"delete"}, text.NomineeRemove, removed).OnRow(c.Meeting.NomineeName(selected))
+		remove := c.RecordAction([]string{"delete"}, text.RowRemove, removed).
+			OnRowOf(text.NomineeRows, c.Meeting.NomineeName(selected))
 		actions = slices.Concat(actions, []ui.Action{remove}, eligibilityActions(c, t, selected))
 	}
 	actions = append(actions, RecordWinnersWithoutCountAction(c, t))

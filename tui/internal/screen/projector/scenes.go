@@ -17,11 +17,10 @@ import (
 
 // sceneActions returns the actions that choose what the room view shows.
 func sceneActions(c *ui.Context) []ui.Action {
-	return []ui.Action{
-		ui.DialogAction(nil, text.RoomShow, nil, func() dialog.Dialog { return scenePicker(c) }),
-		ui.DialogAction(nil, text.RoomSendMessage, nil, func() dialog.Dialog { return roomMessageForm(c) }),
-		ui.DialogAction(nil, text.SceneBreak, nil, func() dialog.Dialog { return breakForm(c) }),
-	}
+	show := ui.DialogAction(nil, text.RoomShow, nil, func() dialog.Dialog { return scenePicker(c) })
+	show.Variants = append(textActions(c),
+		ui.DialogAction(nil, text.RoomSendMessage, nil, func() dialog.Dialog { return roomMessageForm(c) }))
+	return []ui.Action{show, ui.DialogAction(nil, text.SceneBreak, nil, func() dialog.Dialog { return breakForm(c) })}
 }
 
 // scenePicker returns a list of everything that the room view can show.
@@ -32,7 +31,7 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 			Detail: sceneName(c.Frame, c.Meeting, roomview.AutoScene(c.Meeting)),
 			Result: ui.SetRoomChoice{Choice: roomview.Choice{}},
 		},
-		{Label: c.T(text.RoomText), Result: ui.OpenDialog{Dialog: roomMessageForm(c)}},
+		{Label: text.Capitalise(c.T(text.RoomSendMessage)), Result: ui.OpenDialog{Dialog: roomMessageForm(c)}},
 		{Label: c.T(text.RoomPause), Result: ui.OpenDialog{Dialog: breakForm(c)}},
 	}
 	for _, scene := range roomview.AvailableScenes(c.Meeting) {
@@ -42,8 +41,9 @@ func scenePicker(c *ui.Context) dialog.Dialog {
 				Result: ui.SetRoomChoice{Choice: roomview.PinScene(c.Meeting, scene)},
 			})
 	}
-	texts := ui.BuildDialog(func() dialog.Dialog { return textPicker(c) })
-	opts = append(opts, dialog.Option{Label: c.T(text.ShowTextOption), Result: texts})
+	for _, act := range textActions(c) {
+		opts = append(opts, c.OptionFor(act))
+	}
 	return dialog.NewPick(text.Capitalise(c.T(text.RoomShow)), opts, nil)
 }
 

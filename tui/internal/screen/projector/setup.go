@@ -108,20 +108,17 @@ func (p *Projector) Ask(then request.Request) request.Request {
 	})
 }
 
-// setupActions returns the commands that switch to another setup. The command for a second
-// screen is offered even if that setup is in use, because its browser may have been closed.
-func (p *Projector) setupActions(c *ui.Context, isPlanning bool) (actions []ui.Action) {
+// setupActions returns the commands that choose and test the setup.
+func (p *Projector) setupActions(c *ui.Context, isPlanning bool) []ui.Action {
+	choose := action(text.ProjectorChoose, p.Ask(nil))
 	if isPlanning && p.OffersSetup(c.Meeting) {
-		actions = append(actions, action(text.ProjectorChoose, p.Ask(nil), "ctrl+r"))
+		choose.Keys = []string{"ctrl+r"}
 	}
-	if !p.IsMirrored() {
-		actions = append(actions, action(text.ProjectorUseMirror, ui.WithContext(p.askAboutWriting)))
+	actions := []ui.Action{choose, action(text.TestSlideName, ui.WithContext(p.showTestSlide))}
+	if p.IsMirrored() {
+		actions = append(actions, p.writingAction())
 	}
-	actions = append(actions, action(text.ProjectorUseSecond, p.choose(secondScreen)))
-	if p.setupOf(c.Meeting) != noProjector {
-		actions = append(actions, action(text.ProjectorUseNone, p.choose(noProjector)))
-	}
-	return append(actions, action(text.TestSlideName, ui.WithContext(p.showTestSlide)), p.writingAction())
+	return actions
 }
 
 // choose returns a request that switches to the setup s and saves it. It opens the browser for

@@ -5,16 +5,11 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
-	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
 
-// writingAction returns the command that shows or hides the secretary's current line. If no
-// projector mirrors this terminal yet, the command also sets that up.
+// writingAction returns the command that shows or hides the secretary's current line.
 func (p *Projector) writingAction() ui.Action {
-	if !p.IsMirrored() {
-		return action(text.ProjectorUseWriting, p.mirrorAndShowWriting())
-	}
 	name, report := text.WritingShow, text.WritingShown
 	if p.privacy.ShowsWriting {
 		name, report = text.WritingHide, text.WritingHidden
@@ -27,15 +22,6 @@ func (p *Projector) writingAction() ui.Action {
 
 func writingNote() lang.Text {
 	return text.WithInputMethodWarning.With(text.ProjectorMirrorWritingNote)
-}
-
-// askAboutWriting asks whether the audience may read what the secretary writes. Either
-// answer sets up a mirrored projector, and the first keeps her writing private.
-func (p *Projector) askAboutWriting(c *ui.Context) request.Request {
-	return openDialog(dialog.NewPick(c.T(text.WritingAsk), []dialog.Option{
-		{Label: c.T(text.WritingNo), Note: c.T(p.mirroringNote(c)), Result: p.choose(mirrored)},
-		{Label: c.T(text.WritingYes), Note: c.T(writingNote()), Result: p.mirrorAndShowWriting()},
-	}, nil))
 }
 
 // mirrorAndShowWriting returns a request that sets up a mirrored projector whose audience may

@@ -26,19 +26,19 @@ func (s *Screen) criteriaActions(c *ui.Context) []ui.Action {
 	}
 
 	index := s.criteria.Index
-	changed := slices.Clone(c.Meeting.Criteria)
+	row, changed := c.Meeting.Criteria[index].Name, slices.Clone(c.Meeting.Criteria)
 	changed[index].Name += "."
 	edit := ui.DialogAction(
-		[]string{"enter", "ctrl+e"}, text.CriterionEdit, c.CheckFunc(meeting.CriteriaSet{Criteria: changed}),
+		[]string{"enter", "ctrl+e"}, text.RowEdit, c.CheckFunc(meeting.CriteriaSet{Criteria: changed}),
 		func() dialog.Dialog { return criterionForm(c, index) },
-	)
-	remove := c.RecordAction([]string{"-", "delete"}, text.CriterionRemove,
+	).OnRowOf(text.CriterionRows, row)
+	remove := c.RecordAction([]string{"-", "delete"}, text.RowRemove,
 		meeting.CriteriaSet{Criteria: slices.Delete(slices.Clone(c.Meeting.Criteria), index, index+1)})
 	id := func(i int) meeting.ID { return c.Meeting.Criteria[i].ID }
-	reorder := s.criteria.ReorderActions(c, text.CriterionRow, n, id, func(before meeting.ID) meeting.Body {
+	reorder := s.criteria.ReorderActions(c, text.CriterionRows, row, n, id, func(before meeting.ID) meeting.Body {
 		return meeting.CriteriaSet{Criteria: moveCriterion(c.Meeting.Criteria, index, before)}
 	})
-	return slices.Concat([]ui.Action{add, edit, remove.OnRow(c.Meeting.Criteria[index].Name)}, reorder, moves)
+	return slices.Concat([]ui.Action{add, edit, remove.OnRowOf(text.CriterionRows, row)}, reorder, moves)
 }
 
 // moveCriterion returns a copy of the criteria with the one at the given index

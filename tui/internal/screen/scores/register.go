@@ -59,8 +59,9 @@ func (s *Screen) registerActions(c *ui.Context) []ui.Action {
 				})
 		})
 	}
-	remove := c.RecordAction([]string{"delete"}, text.RegisterRemove, meeting.RegistrationRemoved{Registration: r.ID})
-	return slices.Concat(actions, []ui.Action{ruling, remove.OnRow(c.Meeting.RegisteredName(r))}, moves)
+	remove := c.RecordAction([]string{"delete"}, text.RowRemove, meeting.RegistrationRemoved{Registration: r.ID}).
+		OnRowOf(text.EntrantRows, c.Meeting.RegisteredName(r))
+	return slices.Concat(actions, []ui.Action{ruling, remove}, moves)
 }
 
 // selectedAward returns the award of the selected registration. If there are no

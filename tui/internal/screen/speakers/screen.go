@@ -61,10 +61,10 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 			return NoteDialog(c, sp)
 		}),
 		c.RecordAction([]string{"-"}, text.SpeechWithdraw, meeting.SpeechWithdrawn{Speech: sp.ID}).OnRow(sp.Speaker),
-		ui.DialogAction([]string{"ctrl+e"}, text.SpeechEdit, canEdit,
-			func() dialog.Dialog { return speechForm(c, sp.NewSpeech, true) }),
+		ui.DialogAction([]string{"ctrl+e"}, text.RowEdit, canEdit,
+			func() dialog.Dialog { return speechForm(c, sp.NewSpeech, true) }).OnRowOf(text.SpeakerRows, sp.Speaker),
 	}
-	reorder := s.cursor.ReorderActions(c, text.SpeakerRow, len(c.Meeting.Speeches),
+	reorder := s.cursor.ReorderActions(c, text.SpeakerRows, sp.Speaker, len(c.Meeting.Speeches),
 		func(i int) meeting.ID { return speechID(c, i) },
 		func(before meeting.ID) meeting.Body { return meeting.SpeechMoved{Speech: sp.ID, Before: before} })
 	return slices.Concat(actions, reorder, []ui.Action{otherAdd}, moves)

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -15,10 +16,12 @@ import (
 type Action struct {
 	Keys []string // as Bubble Tea names them; empty for a menu command
 	Name lang.Text
-	// Row is the name of the selected row, for an action that removes or
-	// excludes it. Every action for the Del or - key on a list sets it, so that
+	// Row is the name of the selected row, for an action that changes or
+	// removes it. Every action for the Del or - key on a list sets it, so that
 	// the menu can show which row is affected.
 	Row string
+	// RowKind is the type of that row, if the action is one of those that all lists share.
+	RowKind *text.RowKind
 	// NeedsRow is true if the action concerns the selected row of a list.
 	NeedsRow bool
 	// Tab is the index of the tab to which the action belongs. [Tabs.MergeActions] sets it.
@@ -53,7 +56,7 @@ type Action struct {
 	// user types ahead, which would otherwise run commands.
 	TakesText bool
 	// Variants lists the options of an action that starts by offering a choice.
-	// The menu shows them in place of the action.
+	// The menu lists only the action, but a search also finds them.
 	Variants []Action
 }
 
@@ -92,6 +95,12 @@ func (a Action) Err() error {
 func (a Action) OnRow(row string) Action {
 	a.Row = row
 	return a.OnSelection()
+}
+
+// OnRowOf is like [Action.OnRow] for Edit, Remove or Move, whose names do not give the type of row.
+func (a Action) OnRowOf(kind *text.RowKind, row string) Action {
+	a.RowKind = kind
+	return a.OnRow(row)
 }
 
 // OnSelection returns a copy of the action with [Action.NeedsRow] set.
@@ -178,4 +187,32 @@ func DialogAction(keys []string, name lang.Text, disabledReason func() error, bu
 		DisabledReason: disabledReason,
 		Do:             func() request.Request { return OpenDialog{build()} },
 	}
+}
+
+// ChoiceAction returns an action that asks which of the variants to run. It is disabled if all
+// of them are. There must be at least one.
+func (c *Context) ChoiceAction(name lang.Text, variants ...Action) Action {
+	disabledReason := func() error {
+		if slices.ContainsFunc(variants, func(v Action) bool { return v.Err() == nil }) {
+			return nil
+		}
+		return variants[0].Err()
+	}
+	act := DialogAction(nil, name, disabledReason, func() dialog.Dialog {
+		var options []dialog.Option
+		for _, v := range variants {
+			if v.Err() == nil {
+				options = append(options, c.OptionFor(v))
+			}
+		}
+		return dialog.NewPick(text.Capitalise(c.T(name)), options, nil)
+	})
+	act.Variants = variants
+	return act
+}
+
+// OptionFor returns the row of a picker that runs act.
+func (c *Context) OptionFor(act Action) dialog.Option {
+	run := WithContext(func(*Context) request.Request { return act.Do() })
+	return dialog.Option{Label: text.Capitalise(c.T(act.Name)), Result: run}
 }

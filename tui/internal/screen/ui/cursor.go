@@ -82,9 +82,10 @@ func (cu *Cursor) MoveActions(c *Context, n int) []Action {
 // ReorderActions returns the actions that move the selected row up or down by
 // one in a list of n rows. The body function returns the event payload that
 // puts the row before the given ID, or last if the ID is empty. [Cursor.Sync]
-// then makes the cursor follow the row. noun names the type of row, such as "guest".
+// then makes the cursor follow the row. row is the name of the selected row.
 func (cu *Cursor) ReorderActions(
-	c *Context, noun lang.Text, n int, id func(int) meeting.ID, body func(before meeting.ID) meeting.Body,
+	c *Context, kind *text.RowKind, row string,
+	n int, id func(int) meeting.ID, body func(before meeting.ID) meeting.Body,
 ) []Action {
 	move := func(key string, name lang.Text, by int) Action {
 		before, ok := moveTarget(n, cu.Index, by, id)
@@ -92,9 +93,9 @@ func (cu *Cursor) ReorderActions(
 		if !ok {
 			a.DisabledReason = FixedReason(text.ErrEdge)
 		}
-		return a.OnSelection()
+		return a.OnRowOf(kind, row)
 	}
-	return []Action{move("up", text.MoveRowUp.With(noun), -1), move("down", text.MoveRowDown.With(noun), 1)}
+	return []Action{move("up", text.MoveUp, -1), move("down", text.MoveDown, 1)}
 }
 
 // moveTarget works out where a row goes when it moves by one place in a list of

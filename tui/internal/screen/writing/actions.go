@@ -81,8 +81,8 @@ func (e *Editor) actions(c *ui.Context) []ui.Action {
 	return slices.Concat([]ui.Action{stop}, first, second, []ui.Action{
 		ui.FileShortcut(ui.ReportFile, text.IncludeFile, "ctrl+o"),
 	}, e.actionsThatNeedNoSave(c), []ui.Action{
-		e.moveParagraphAction(c, "ctrl+up", text.EditorMoveUp, -1),
-		e.moveParagraphAction(c, "ctrl+down", text.EditorMoveDown, 1),
+		e.moveParagraphAction(c, "ctrl+up", text.MoveUp, -1),
+		e.moveParagraphAction(c, "ctrl+down", text.MoveDown, 1),
 		{Name: text.AnnexAdd, Do: asActionFunc(func() { e.buffer.AddAnnex([]string{""}) })},
 		e.insertFromRecordAction(c),
 		join, e.externalEditorAction(c),
@@ -125,7 +125,7 @@ func helpOnlyAction(name lang.Text, keys ...string) ui.Action {
 // cursor down (direction 1) or up (-1).
 func (e *Editor) moveParagraphAction(c *ui.Context, key string, name lang.Text, direction int) ui.Action {
 	move := func() request.Request { return request.Error{Err: e.buffer.MoveParagraph(direction)} }
-	return ui.Action{Keys: []string{key}, Name: name, Do: func() request.Request {
+	return ui.Action{Keys: []string{key}, Name: name, RowKind: text.ParagraphRows, Do: func() request.Request {
 		return e.editAskingToPublish(c, move)
 	}}
 }

@@ -45,7 +45,7 @@ func TestMenu_FindsCommandsByEverydayWords(t *testing.T) {
 		{"chép ra usb", "copy to flash drive"}:         text.SecondBackupName,
 		{"chạy thử", "practice run"}:                   text.RehearseName,
 		{"xem lại thao tác", "what did I change"}:      text.HistoryOpen,
-		{"đổi tên mục", "rename agenda item"}:          text.ItemEdit,
+		{"đổi tên mục", "rename agenda item"}:          text.RowEdit,
 	})
 }
 

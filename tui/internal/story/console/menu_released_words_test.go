@@ -69,7 +69,7 @@ func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 		},
 		{lang.Text{"nêu tên người vắng hay không", "name the absent, or only count them"}, text.AbsentName, begun, nil},
 		{lang.Text{"ke tiep", "next meeting"}, text.AfterName, closed, nil},
-		{lang.Text{"mot man hinh", "one screen"}, text.ProjectorUseMirror, begun, nil},
+		{lang.Text{"mot man hinh", "one screen"}, text.ProjectorChoose, begun, nil},
 		{lang.Text{"phong xem gi", "what the room sees"}, text.RoomShow, begun, nil},
 		{lang.Text{"giao dien", "theme"}, text.ThemeName, begun, nil},
 		{lang.Text{"chuot", "mouse"}, text.MouseEnd, begun, nil},

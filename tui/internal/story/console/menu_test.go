@@ -50,7 +50,11 @@ func TestMenu_OpensOnThirteenRowsAndListsEachCommandOnce(t *testing.T) {
 			s.Press("down")
 		}
 		for _, e := range s.App.Controls().Menu() {
-			s.Assert(listed[e.Label] == 1, "%q is in %d groups", e.Label, listed[e.Label])
+			want := 0
+			if e.Enabled && e.Parent == "" {
+				want = 1
+			}
+			s.Assert(listed[e.Label] == want, "%q is in %d groups", e.Label, listed[e.Label])
 		}
 	})
 }

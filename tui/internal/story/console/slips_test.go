@@ -122,5 +122,5 @@ func TestQuit_IsOfferedInEditorsAndHelp(t *testing.T) {
 }
 
 func TestSecondScreen_StepsEndInOwnWindow(t *testing.T) {
-	story.Open(t, story.Begun(5, 5)).Choose(text.ProjectorUseSecond).Want("4. Bấm vào cửa sổ này")
+	story.Open(t, story.Begun(5, 5)).SetUpProjector(text.ProjectorSecond).Want("4. Bấm vào cửa sổ này")
 }

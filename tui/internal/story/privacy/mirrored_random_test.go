@@ -307,7 +307,7 @@ func (w *twinSession) fillForm(form *dialog.Form) {
 // program in its mode and in the meeting.
 func commandsToTry(s *story.Story) []string {
 	leaving := []lang.Text{
-		text.RoomCover, text.RoomHide, text.ProjectorUseNone, text.ProjectorUseSecond, text.HomeName, text.AfterName,
+		text.RoomCover, text.RoomHide, text.ProjectorChoose, text.HomeName, text.AfterName,
 		text.QuitName, text.RehearseName, text.WritingShow, text.SearchName, text.DueBook,
 	}
 	names := story.CommandNames(s.EnabledCommands())

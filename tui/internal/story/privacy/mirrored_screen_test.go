@@ -33,7 +33,8 @@ func TestMirroring_HidesPreviewOfNotes(t *testing.T) {
 
 func TestMirroringQuestion_WarnsOfInputMethods(t *testing.T) {
 	s := kit.InCommittee(t)
-	s.Find(text.ProjectorUseMirror[lang.English])
+	s.Find(text.ProjectorChoose[lang.English])
+	s.Press("down", "down")
 	s.Want("safer")
 	s.Press("down").Want("safer")
 }

@@ -216,8 +216,8 @@ func TestSlashes_AreTextElsewhere(t *testing.T) {
 		{"Xem D://chung//a"},
 		{"Xem ~/chung//a"},
 		{"Ngày 12//3"},
-{"Xem s3://kho/a"},
-{"Xem may.test/a//b"},
+		{"Xem s3://kho/a"},
+		{"Xem may.test/a//b"},
 	} {
 		s := story.Open(t, story.Begun(5, 5)).Press(keys...)
 		s.Want(keys[len(keys)-1])

@@ -87,7 +87,7 @@ func TestWriteUp_StaysMirroredUntilStopped(t *testing.T) {
 	restartLater(s, 72*time.Hour)
 	s.Press("enter", "enter", "enter")
 	s.Assert(s.App.Controls().HasProjector(), "the write-up has ended the mirroring")
-	s.Find(text.ProjectorUseNone[0])
+	s.SetUpProjector(text.ProjectorNone)
 	_, covers := s.App.RoomPicture()
 	s.Assert(s.M().Phase() == meeting.Running && !covers, "the room view covers the write-up")
 	s.Want("ghi lại · 18/12/2020")

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/kit"
@@ -79,7 +78,7 @@ func TestSecondScreen_OpensBrowserAndResumesAfterRestart(t *testing.T) {
 	s.Assert(slices.Equal(page.calls, []string{"", roomPageAddress}), "Serve was called with %q", page.calls)
 	s.Assert(slices.Equal(s.Backend.Opened, []string{roomPageAddress}), "opened %q", s.Backend.Opened)
 
-	s.Find(text.ProjectorUseNone[lang.Vietnamese])
+	s.SetUpProjector(text.ProjectorNone)
 	s.Restart(page.install)
 	s.Assert(len(page.calls) == 2 && !s.App.Controls().HasProjector(), "the page is served without a projector")
 }

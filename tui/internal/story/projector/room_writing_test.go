@@ -32,9 +32,7 @@ func TestOneScreen_AsksWhetherRoomMaySeeWriting(t *testing.T) {
 	t.Parallel()
 	ask := func() *story.Story {
 		s := story.Open(t, story.Begun(5, 5))
-		s.Find(text.ProjectorUseMirror[lang.Vietnamese])
-		s.WantText(text.WritingAsk)
-		return s
+		return s.Choose(text.ProjectorChoose).Press("down", "down")
 	}
 	s := ask().Press("enter", "1", "Lời khai mạc")
 	s.WantRoomOnTop("roll")

@@ -54,7 +54,7 @@ func TestSingleScreen_AppearsWhenAudienceArrives(t *testing.T) {
 
 func TestSingleScreen_EndsWithProjector(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5))
-	s.Find(text.ProjectorUseNone[lang.Vietnamese])
+	s.SetUpProjector(text.ProjectorNone)
 	s.Want("F1")
 }
 

@@ -61,7 +61,7 @@ func TestTakeMinutesNow_RemindsOfMirroredProjector(t *testing.T) {
 	s.Restart()
 	s.Press("ctrl+n").WantText(text.ProjectorStillMirrors)
 	s.Press("Quỹ còn đủ.").WantNot("Quỹ còn đủ.")
-	s.Find(text.ProjectorUseNone[lang.Vietnamese])
+	s.SetUpProjector(text.ProjectorNone)
 	s.Want("Quỹ còn đủ.")
 }
 

@@ -153,7 +153,11 @@ func (p *Pick) sortMatches(scores []float64) {
 		default:
 			groups[i] = ordinaryMatch
 		}
+		if isMenu {
+			groups[i] = o.groupByScope(groups[i], typed)
+		}
 	}
+	p.shown = slices.DeleteFunc(p.shown, func(i int) bool { return groups[i] == noMatch })
 	slices.SortStableFunc(p.shown, func(a, b int) int {
 		if groups[a] == partialMatch && groups[b] == partialMatch {
 			return cmp.Compare(scores[b], scores[a])
@@ -167,14 +171,17 @@ type matchGroup int
 
 // The groups of matches, in the order in which they are listed.
 const (
-	exactMatch matchGroup = iota
+	exactMatch  matchGroup = iota
+	inViewMatch            // a command for the selected row or the present screen
 	ordinaryMatch
 	secondaryMatch       // a command with every word, which acts at once or is unlisted
+	sweepingMatch        // a command that deletes more than the search names
 	partialMatch         // a command that has only some of the words
 	scatteredMatch       // see scatteredRank
 	otherDiacriticsMatch // the diacritics differ from those typed
 	demotedMatch         // see Option.Demoted
-	quotationMatch       // an option with a Verb that the filter text lacks
+	quotationMatch       // an option that matches only in the command or row that it quotes
+	noMatch              // it is not listed
 )
 
 // isNamedBy reports whether the search text matches at least half of the

@@ -1,0 +1,67 @@
+package console_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/text"
+)
+
+func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
+	for _, c := range []struct {
+		screen, typed string
+		want          lang.Text
+	}{
+		{"4", "rút", text.NomineeWithdraw},
+		{"4", "xóa", text.RowRemove},
+		{"4", "delete", text.RowRemove},
+		{"4", "delete election", text.TitleRemove},
+		{"1", "delete the election", text.TitleRemove},
+		{"2", "edit member", text.RowEdit},
+		{"1", "delete the meeting", text.DeleteName},
+	} {
+		s := story.Open(t, kit.OpenNominations(2)).Press(c.screen, "f2", c.typed)
+		got, _, _ := strings.Cut(append(s.Listed(), "nothing")[0], ":")
+		if want := text.Capitalise(s.App.Controls().Frame().T(c.want)); got != want {
+			t.Errorf("%q on screen %s finds %q, want %q", c.typed, c.screen, got, want)
+		}
+	}
+	rows := story.OpenIn(t, lang.English, story.Created(5), story.StartAtHome).Press("f2", "delete election").Listed()
+	if slices.ContainsFunc(rows, func(row string) bool { return strings.HasPrefix(row, "Delete the meeting") }) {
+		t.Errorf("the start screen offers %q", rows)
+	}
+}
+
+func TestMenu_ListsEachRowCommandOnceWithItsRow(t *testing.T) {
+	inEveryState(t, func(s *story.Story, l lang.Lang) {
+		for _, command := range []lang.Text{text.RowEdit, text.RowRemove, text.MoveUp, text.MoveDown} {
+			count := 0
+			for _, e := range s.App.Controls().Menu() {
+				if e.Name == text.Capitalise(command[l]) {
+					count++
+					s.Assert(count == 1 && e.Label != e.Name, "%q is repeated, or names no row", e.Label)
+				}
+			}
+		}
+	})
+}
+
+func TestMenu_FormerLabelLeadsToItsList(t *testing.T) {
+	s := story.OpenIn(t, lang.English, withTwoOfEverything())
+	guests := len(s.M().Guests)
+	s.WantNoEvents(func() { s.Find("remove guest") })
+	s.Choose(text.RowRemove)
+	s.Assert(len(s.M().Guests) == guests-1, "%d of %d guests remain", len(s.M().Guests), guests)
+}
+
+func TestMenu_OffersRareCommandsAsChoices(t *testing.T) {
+	s := story.Open(t, story.Begun(5, 5)).Choose(text.DocumentSettings)
+	s.ChooseRow(text.Capitalise(text.HouseStyleName[lang.Vietnamese]))
+	s.WantText(text.PlaceDateLine)
+	rows := s.Press("esc").Choose(text.CorrectMeeting).Listed()
+	s.Assert(len(rows) == 2, "the choices in an open meeting are %q", rows)
+}

@@ -1,0 +1,40 @@
+package dialog
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting/name"
+)
+
+// A CommandScope says what an option of a menu acts on, so that a search can rank it.
+type CommandScope struct {
+	Row        string // the name of the selected row, if the label ends with it
+	IsInView   bool   // it acts on the selected row or the present screen
+	IsSweeping bool   // it deletes more than a row
+}
+
+// groupByScope returns the group of the command o for the search typed, given the group for
+// its words alone.
+func (o Option) groupByScope(group matchGroup, typed string) matchGroup {
+	if group == exactMatch || o.Verb != "" {
+		return group
+	}
+	command, query := strings.TrimSuffix(o.Label, ": "+o.Scope.Row), name.Search(typed)
+	ownWords := " " + name.Search(command+" "+o.Keywords) + " "
+	words := slices.DeleteFunc(strings.Fields(typed), isFiller)
+	isOwn := func(word string) bool { return strings.Contains(ownWords, " "+name.Search(word)) }
+	isForeign := func(word string) bool { return !isOwn(word) }
+	hasEveryWord := group <= secondaryMatch
+	switch {
+	case o.Scope.IsSweeping && !hasEveryWord && slices.ContainsFunc(words, isForeign):
+		return noMatch
+	case o.Scope.Row != "" && !slices.ContainsFunc(words, isOwn):
+		return quotationMatch
+	case o.Scope.IsSweeping && o.Scope.Row == "" && !o.isNamedBy(query):
+		return max(group, sweepingMatch)
+	case o.Scope.IsInView && hasEveryWord && strings.Contains(ownWords, " "+query+" "):
+		return inViewMatch
+	}
+	return group
+}

@@ -16,6 +16,7 @@ import (
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // Slides and assistants' screens are drawn from the public view of the meeting.
@@ -124,6 +125,35 @@ func (a *App) isWorkingOnConfidentialItem(c *ui.Context) bool {
 	}
 	return c.Meeting.InClosedSession() || secrets.HasItem(a.selectedAgendaItemID(c)) ||
 		secrets.HasItem(ui.OrZero(c.CursorItem).ID)
+}
+
+// isWritingInConfidence reports whether the editor is shown, with its cursor in a confidential item.
+func (a *App) isWritingInConfidence() bool {
+	m := a.ledger.M
+	return a.showsEditor() && m.OutermostConfidentialItem(ui.OrZero(a.minutes.AgendaItemAtCursor(m)).ID) != nil
+}
+
+// warnIfWritingTurnsPublic returns undo so that it stops the secretary's typing if it takes her
+// cursor from confidential text to public text. She may have meant only to retype a sentence.
+func (a *App) warnIfWritingTurnsPublic(undo ui.Action) ui.Action {
+	warn := request.Call(func() {
+		if a.isWritingInConfidence() {
+			return
+		}
+		lines, redo := []string{a.t(text.WritingIsPublic)}, request.ForwardKey{Key: dialog.Key{Name: "ctrl+y"}.Press()}
+		question := dialog.NewConfirm(a.t(text.ClosedSessionUndone), lines, a.t(text.RedoName), redo)
+		a.dialogs.Open(question.WithNoLabel(text.WriteInPublic).Guarded().NeverRedacted())
+	})
+	do := undo.Do
+	undo.Do = func() request.Request {
+		result := do()
+		if record, ok := result.(ui.Record); ok && a.isWritingInConfidence() {
+			record.Then = request.Batch{record.Then, warn}
+			return record
+		}
+		return result
+	}
+	return undo
 }
 
 // mustHideFromAudience reports whether the text s is too confidential for the

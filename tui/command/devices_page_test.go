@@ -231,6 +231,7 @@ func TestSecondScreen_ShowsMeetingInBrowser(t *testing.T) {
 	}
 	s.term = teatest.Start(t, app, 80, 24)
 	s.pickFromList("f2", "man hinh thu hai")
+	s.press("down", "enter")
 	s.term.Await("http://127.0.0.1:")
 
 	b := openBrowser(t, <-backend.opened)

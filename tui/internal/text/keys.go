@@ -53,7 +53,10 @@ var (
 		"Nội dung họp kín này chưa ghi gì, và nội dung tiếp theo là công khai. Muốn ở lại, bạn cứ gõ tiếp.",
 		"Nothing is recorded in this confidential item, and the next item is public. To stay, carry on typing.",
 	}
-	RehearsalClears = lang.Text{
+	ClosedSessionUndone = lang.Text{"Hoàn tác đã ra khỏi phần họp kín", "Undo has left the confidential item"}
+	WritingIsPublic     = lang.Text{"Chữ bạn gõ tiếp sẽ là công khai.", "Anything that you type now will be public."}
+	WriteInPublic       = lang.Text{"viết công khai", "write in public"}
+	RehearsalClears     = lang.Text{
 		"Mọi diễn biến sẽ bị xóa, chỉ giữ phần chuẩn bị.", "Everything that happened will be removed. The preparation stays.",
 	}
 	RehearsalFigures = lang.Text{

@@ -82,7 +82,7 @@ var sweepingCommands = []lang.Text{
 func (cmd command) scope() dialog.CommandScope {
 	return dialog.CommandScope{
 		Row: cmd.rowName, IsInView: cmd.isInView && cmd.refusal == nil,
-		IsSweeping: slices.Contains(sweepingCommands, cmd.Name),
+		HasChoices: cmd.Variants != nil, IsSweeping: slices.Contains(sweepingCommands, cmd.Name),
 	}
 }
 

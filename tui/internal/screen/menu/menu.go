@@ -167,5 +167,8 @@ func (m *Menu) leadingToList(cmd command) command {
 	show := request.Batch{ShowList{cmd.screen, cmd.Tab}, ui.Notify{Text: hint}}
 	cmd.Do = func() request.Request { return show }
 	cmd.screen, cmd.isShadowed = AnyScreen, true
+	if cmd.RowKind != nil { // no search names it by its verb alone, and it needs no warning
+		cmd.Keys, cmd.RecordsAtOnce = nil, false
+	}
 	return cmd
 }

@@ -21,10 +21,12 @@ func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 		{"4", "delete", text.RowRemove},
 		{"4", "delete election", text.TitleRemove},
 		{"1", "delete the election", text.TitleRemove},
+		{"1", "bỏ qua", text.SkipOrPostpone},
 		{"2", "edit member", text.RowEdit},
 		{"1", "delete the meeting", text.DeleteName},
 	} {
-		s := story.Open(t, kit.OpenNominations(2)).Press(c.screen, "f2", c.typed)
+		s := story.Open(t, kit.OpenNominations(2)).Press(c.screen, "f2")
+		s.Type(c.typed)
 		got, _, _ := strings.Cut(append(s.Listed(), "nothing")[0], ":")
 		if want := text.Capitalise(s.App.Controls().Frame().T(c.want)); got != want {
 			t.Errorf("%q on screen %s finds %q, want %q", c.typed, c.screen, got, want)

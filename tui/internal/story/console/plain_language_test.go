@@ -37,7 +37,7 @@ func TestPeople_OffersEditButNotResignation(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, append(story.Committee(4),
 		meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(4)}, Status: meeting.Excused}))
-	s.Press("2", "end").WantForSelection("Edit member")
+	s.Press("2", "end").WantForSelection("Edit: Joan Whitby")
 	s.WantNot("resign")
 	s.Press("delete").Want("resigns")
 }
@@ -46,7 +46,7 @@ func TestPeople_OffersEditBeforeMeeting(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(4)[:1])
 	s.Resize(80, 24)
-	s.Press("2").WantForSelection("Edit member")
+	s.Press("2").WantForSelection("Edit: Ruth Pemberton")
 }
 
 func TestEditor_MarksSectionsThatWillNotPrint(t *testing.T) {

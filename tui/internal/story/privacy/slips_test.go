@@ -36,6 +36,17 @@ func TestUndo_ReopensEmptyConfidentialItemUnasked(t *testing.T) {
 	s.Assert(s.Press("ctrl+y").M().HasClosedSession(), "redo has stopped")
 }
 
+func TestUndo_StopsTypingAfterLeavingConfidentialItem(t *testing.T) {
+	begun := meeting.ItemBegun{Item: story.ItemID(2)}
+	for _, last := range [][]meeting.Body{{kit.SecondItemHidden, begun}, {begun, kit.SecondItemHidden}} {
+		s := kit.OpenShowingWriting(t, append(story.Begun(5, 5), last...))
+		s.Press("Sai", "ctrl+z", "ctrl+z", "ctrl+z", "zqx nợ", "enter").WantText(text.WritingIsPublic)
+		s.Press("ctrl+y", "zqx nợ").WantNot("zqx")
+		s.Press("esc")
+		s.Assert(s.ItemText(1) == "zqx nợ" && !hasPublicMarker(s), "the item has %q", s.ItemText(1))
+	}
+}
+
 func TestUndo_NamesCommandThatPublishes(t *testing.T) {
 	for _, open := range projectors {
 		s := open(t, story.Begun(5, 5)).Press("zqx nợ", "esc").Choose(text.ConfidentialName).Press("Nhân sự", "f4")

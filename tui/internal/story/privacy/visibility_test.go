@@ -13,7 +13,7 @@ func TestMenu_FindsCommandsOfHiddenTabs(t *testing.T) {
 	for _, want := range []lang.Text{
 		text.GuestAdd, text.OfficerName.With(text.Roles[meeting.Chair]), text.PledgeSign, text.PledgeRest,
 		text.DirectiveAdd, text.DecisionAdd, text.HeadsAnnounce,
-		text.UnitEdit, text.SpeechAdd, text.TitleAdd, text.NominationsClose, text.SkipOrPostpone, text.MotionOpen,
+		text.RowEdit, text.SpeechAdd, text.TitleAdd, text.NominationsClose, text.SkipOrPostpone, text.MotionOpen,
 		text.AmendName,
 	} {
 		s := story.Open(t, story.Begun(5, 5)).Press("f2")

@@ -71,7 +71,7 @@ func TestSecondScreen_OpensBrowserAndResumesAfterRestart(t *testing.T) {
 	page := &fakeRoomPage{}
 	s := story.Open(t, story.Begun(5, 5), page.install)
 	s.Assert(len(page.calls) == 0, "the page is served unasked")
-	s.WantNoEvents(func() { s.Find("man hinh thu hai") })
+	s.WantNoEvents(func() { s.SetUpProjector(text.ProjectorSecond) })
 	s.Want(roomPageAddress, "Win+P", "Bấm đúp")
 	s.Restart(page.install)
 	s.WantNot(roomPageAddress)
@@ -85,16 +85,16 @@ func TestSecondScreen_OpensBrowserAndResumesAfterRestart(t *testing.T) {
 
 func TestSecondScreen_ExplainsFailures(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
-	s.Find("man hinh thu hai")
+	s.SetUpProjector(text.ProjectorSecond)
 	s.Want("thuky room")
 
 	s = story.Open(t, story.Begun(5, 5), (&fakeRoomPage{}).install)
 	s.Backend.OpenErr = errors.New("no browser")
-	s.Find("man hinh thu hai")
+	s.SetUpProjector(text.ProjectorSecond)
 	s.Want("Không mở được trình duyệt", roomPageAddress)
 
 	s = story.Open(t, story.Begun(5, 5), (&fakeRoomPage{err: errors.New("no free port")}).install)
-	s.Find("man hinh thu hai")
+	s.SetUpProjector(text.ProjectorSecond)
 	s.Want("no free port")
 	s.Assert(len(s.Backend.Opened) == 0, "opened %q", s.Backend.Opened)
 }

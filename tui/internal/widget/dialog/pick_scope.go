@@ -11,6 +11,7 @@ import (
 type CommandScope struct {
 	Row        string // the name of the selected row, if the label ends with it
 	IsInView   bool   // it acts on the selected row or the present screen
+	HasChoices bool   // it leads to other options, which a search finds too
 	IsSweeping bool   // it deletes more than a row
 }
 
@@ -25,6 +26,9 @@ func (o Option) groupByScope(group matchGroup, typed string) matchGroup {
 	words := slices.DeleteFunc(strings.Fields(typed), isFiller)
 	isOwn := func(word string) bool { return strings.Contains(ownWords, " "+name.Search(word)) }
 	isForeign := func(word string) bool { return !isOwn(word) }
+	// A command of the screen must be named, because its keywords may describe others better.
+	isMeant := strings.HasPrefix(ownWords, " "+query+" ") ||
+		(o.Scope.Row != "" && strings.Contains(ownWords, " "+query+" "))
 	hasEveryWord := group <= secondaryMatch
 	switch {
 	case o.Scope.IsSweeping && !hasEveryWord && slices.ContainsFunc(words, isForeign):
@@ -33,8 +37,10 @@ func (o Option) groupByScope(group matchGroup, typed string) matchGroup {
 		return quotationMatch
 	case o.Scope.IsSweeping && o.Scope.Row == "" && !o.isNamedBy(query):
 		return max(group, sweepingMatch)
-	case o.Scope.IsInView && hasEveryWord && strings.Contains(ownWords, " "+query+" "):
+	case o.Scope.IsInView && hasEveryWord && isMeant:
 		return inViewMatch
+	case o.Scope.HasChoices && !isMeant && !strings.Contains(" "+name.Search(o.Keywords), " "+query):
+		return max(group, secondaryMatch)
 	}
 	return group
 }

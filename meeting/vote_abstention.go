@@ -13,7 +13,7 @@ func (r *Round) AsCounted(n tally.NameResult) tally.NameResult {
 	if r.AbstentionsUnstated {
 		n.None, n.NotVoting = 0, 0
 	}
-	if r.Method == RollCallVote && n.NotVoting == 0 {
+	if r.Method == RollCallVote && n.NotVoting == 0 && !r.SilenceAbstains {
 		line := max(0, slices.IndexFunc(r.Candidates, func(c Candidate) bool { return c.Name == n.Name }))
 		n.NotVoting = min(n.None, r.UnansweredOn(line))
 		n.None -= n.NotVoting

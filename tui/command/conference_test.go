@@ -138,7 +138,9 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	s.press("2", "3", "up", "up") // move the cursor back to the first name
 	before := s.term.Screen()
 	s = s.crashAndRestart()
-	if after := s.term.Screen(); after != before {
+	s.term.Want(text.PaperResumed[lang.Vietnamese])
+	hint := regexp.MustCompile(`(gõ số tên đồng ý|Phiếu đang gõ dở).*`)
+	if after := s.term.Screen(); hint.ReplaceAllString(after, "") != hint.ReplaceAllString(before, "") {
 		t.Fatalf("before:\n%s\n\nafter:\n%s", before, after)
 	}
 	m = s.savedMeeting()

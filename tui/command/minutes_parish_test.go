@@ -127,7 +127,7 @@ func agree(s *minuteTaker, question string) {
 // index, and declares them elected.
 func electParishOfficer(s *minuteTaker, election int, nominee string) {
 	s.t.Helper()
-	s.keys("esc", "4", "right")
+	s.keys("esc", "4")
 	s.keys("+", nominee, "enter")
 	s.keys("enter", "esc")
 	s.pickFromList("f2", text.SecondedNote[lang.English])

@@ -161,7 +161,7 @@ func prepareShareholdersMeeting(s *minuteTaker) {
 	s.paste("I. THÀNH PHẦN", "II. DIỄN BIẾN", "A. Tư cách cổ đông", "B. Đoàn chủ tịch", "C. Ban thư ký, Ban kiểm phiếu",
 		"D. Chương trình", "E. Báo cáo, thảo luận", "III. KẾT QUẢ KIỂM PHIẾU", "1. Biểu quyết", "2. Bầu cử",
 		"IV. ĐẠI HỘI QUYẾT NGHỊ", "V. THÔNG QUA BIÊN BẢN")
-	s.keys("ctrl+s")
+	s.keys("home", "1", "ctrl+s") // the attendance is an item too
 	s.pickFromList("f2", "sua thong tin")
 	s.replaceField(text.MinutesNumber, "01/2031/BB-ĐHĐCĐ")
 	s.keys("ctrl+s")

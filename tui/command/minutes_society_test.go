@@ -58,7 +58,8 @@ func TestMinutes_StudentSocietyAGM(t *testing.T) {
 	s.moveEntry("head/proxies", "Proxies declared")
 	electSocietyCommittee(s)
 
-	s.keys("1", "end", "enter", "space")
+	s.takeItem("Other business")
+	s.keys("space")
 	s.write("## Minutes of the 2030 meeting")
 	carryWithoutFigures(s, "That their approval be put off until somebody can decode them", "")
 	s.waitUntil(18, 38)
@@ -131,7 +132,6 @@ func electSocietyCommittee(s *minuteTaker) {
 		if post < 2 { // the later winners stand for nothing else
 			s.keys("ctrl+d")
 		}
-		s.keys("4", "right")
 	}
 }
 

@@ -108,7 +108,7 @@ var voteEventNames = map[string]lang.Text{
 	"paper-mended":       {"sửa phiếu", "corrected ballot paper"},
 	"totals-entered":     {"nhập số liệu", "totals entered"},
 	"round-declared":     {"công bố kết quả", "result declared"},
-	"method-chosen":      {"chọn hình thức biểu quyết", "choose how to vote"},
+	"method-chosen":      {"chọn hình thức biểu quyết", "voting method chosen"},
 	"events-joined":      {"lưu cùng một lần", "saved together"},
 	"totals-chosen":      {"chuyển sang nhập số tổng", "switch to the tellers' totals"},
 	"seats-changed":      {"đổi chỉ tiêu", "seats changed"},

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 )
 
 // MoveMotionResultBelowDebate returns an edit to the minutes that moves the result
@@ -57,7 +58,11 @@ func (w *writer) minutesEntriesForDebatedMotion(r *meeting.Round) []Entry {
 		return nil
 	}
 	entries := []Entry{w.newMinutesEntry(key, entrySource{at: r.Opened}, func() {
-		w.WriteAndFormatEmphasis(r.AsMoved, func() { w.votes.WriteMotionAsMoved(r) })
+		if len(w.M.AmendmentsTo(r)) > 0 || w.M.PrintsFullNotes() {
+			w.WriteAndFormatEmphasis(r.AsMoved, func() { w.votes.WriteMotionAsMoved(r) })
+		} else {
+			w.WriteMarkup(w.Localise(lang.Text{"Nội dung đưa ra thảo luận:", "Motion:"}), r.AsMoved)
+		}
 	})}
 	for _, amendment := range w.M.AmendmentsTo(r) {
 		if key := meeting.MotionKey(amendment.ID); w.M.SectionOf(key) != "" {

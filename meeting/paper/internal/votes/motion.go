@@ -201,7 +201,7 @@ func (w *Writer) motionSetAsideSentence(r *meeting.Round) string {
 		return w.dividedMotionSentence(r)
 	}
 	// After a debate, one word would seem to describe the last speech.
-	followsDebate := r.Amends == "" && w.Minutes.QuotesMotionAboveDebate(r)
+	followsDebate := r.Amends == "" && w.Minutes.QuotesMotionAboveDebate(r) && w.M.PrintsFullNotes()
 	if r.State == meeting.Dropped {
 		withdrawn := lang.Text{"Người đề xuất đã rút nội dung này.", "Withdrawn."}
 		if followsDebate {
@@ -276,6 +276,9 @@ func (w *Writer) writeAnswersByName(r *meeting.Round) {
 		return
 	}
 	noAnswer := lang.Text{"Không trả lời", "No answer"}
+	if r.SilenceAbstains {
+		noAnswer = lang.Text{"Không trả lời, tính là không có ý kiến", "No answer, counted as abstaining"}
+	}
 	namesByAnswer := map[lang.Text][]string{}
 	for _, id := range r.RollCallVoters() {
 		answer := noAnswer

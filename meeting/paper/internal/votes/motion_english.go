@@ -144,7 +144,7 @@ func (w *Writer) englishOutcomeWithVotes(r *meeting.Round, sentenceStart string)
 		return w.consensusOutcomeSentence(r) + needed
 	case r.Method == meeting.Consensus && n.Passes:
 		return outcome + " without objection." + needed
-	case r.Method == meeting.Consensus, r.Consensus != nil && w.Concise:
+	case r.Method == meeting.Consensus, r.Consensus != nil && w.Concise && w.M.PrintsFullNotes():
 		return outcome + "." + needed
 	case r.Consensus != nil:
 		return outcome + " without a count." + needed

@@ -59,11 +59,15 @@ func (w *Writer) WriteRollCallTable(r *meeting.Round) {
 	}
 	if len(names) > prose.MaxNamedColumns {
 		labels = rollCallSigns
+		silence := lang.Text{"không trả lời", "no answer"}
+		if r.SilenceAbstains {
+			silence = lang.Text{"không trả lời, tính là không ý kiến", "no answer, counted as abstaining"}
+		}
 		w.WriteItalic(w.Localise(lang.Text{
-			"Ký hiệu: Đ là đồng ý; K là không đồng ý; – là không ý kiến; 0 là không trả lời; V là vắng khi gọi, không tính; KBQ là không biểu quyết về chính đơn vị mình.",
-			"F: for; A: against; –: abstained; 0: no answer; X: absent when called, not counted; " +
+			"Ký hiệu: Đ là đồng ý; K là không đồng ý; – là không ý kiến; 0 là %s; V là vắng khi gọi, không tính; KBQ là không biểu quyết về chính đơn vị mình.",
+			"F: for; A: against; –: abstained; 0: %s; X: absent when called, not counted; " +
 				"R: no vote on own candidacy.",
-		}))
+		}, silence))
 	}
 	s := prose.MarkGrid{Name: motion, Names: names, LeadColumns: []document.Column{
 		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
@@ -95,15 +99,21 @@ func (w *Writer) WriteRollCallTable(r *meeting.Round) {
 }
 
 // rollCallRemark returns the remark on a member who missed part of the roll
-// call r, or changed an answer before the result. It returns ""
+// call r, gave no answer, or changed an answer before the result. It returns ""
 // for other members.
 func (w *Writer) rollCallRemark(r *meeting.Round, member meeting.ID) string {
-	missed := false
-	for i := range r.Candidates {
+	missed, silent := false, false
+	for i, c := range r.Candidates {
 		missed = missed || r.Missed(member, i)
+		if !r.Answered(member, i) && !r.Missed(member, i) && !r.Recused(member, c) {
+			silent = true
+		}
 	}
-	if missed {
+	switch {
+	case missed:
 		return w.Localise(lang.Text{"Chỉ có mặt khi gọi một số tên", "Present for some of the names only"})
+	case silent && r.SilenceAbstains:
+		return w.Localise(lang.Text{"Không trả lời thì tính là không ý kiến", "No answer counts as abstaining"})
 	}
 	if v := r.Vote(member); v != nil && v.Changes > 0 {
 		return w.Localise(lang.Text{

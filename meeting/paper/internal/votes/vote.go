@@ -110,7 +110,7 @@ func (w *Writer) writeMotion(r *meeting.Round) {
 	w.writeAmendments(slices.DeleteFunc(amendments, w.Minutes.QuotesMotionAboveDebate))
 	w.WriteInRole(w.RoleOfResult(r), func() {
 		switch {
-		case isQuoted && !hasAmendments && len(r.Together) == 0:
+		case isQuoted && !hasAmendments && len(r.Together) == 0 && w.M.PrintsFullNotes():
 			w.writeOutcomeOfMotionAbove(r, "")
 		case w.writeMultipartMotion(r):
 		case w.IsVietnamese():

@@ -149,6 +149,8 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 		}
 	case meeting.ResultStated:
 		return new(d.uncountedResultDetails(b))
+	case meeting.MethodChosen:
+		return &eventDetails{qualifier: d.T(text.Methods[b.Method]), subject: d.roundName(b.Round)}
 	case meeting.AmendmentNoted:
 		return new(d.noteDetails(d.roundName(b.Round), b.Amended))
 	case meeting.SecondingNoted:

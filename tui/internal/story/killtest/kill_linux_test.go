@@ -264,6 +264,7 @@ func (c *countFixture) beginItem(x *terminal, item string) {
 	x.press("\x1b") // Esc; wait before the next key, or the two would be read as Alt+key
 	x.await("the list", func(screen string) bool { return !c.showsBallotPaper(screen) })
 	at := slices.IndexFunc(c.savedMeeting().Items, func(it *meeting.Item) bool { return it.Name == item })
+	x.press("\t") // in the list of votes, a digit would return to the count
 	x.press("1\x1b[H" + strings.Repeat("\x1b[B", story.AgendaRow(c.savedMeeting(), at)) + "\r")
 	x.await(item, func(screen string) bool { return showsRunningItem(screen, item) })
 	x.press("5\x1b[H\r")

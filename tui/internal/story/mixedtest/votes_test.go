@@ -144,7 +144,7 @@ func (s *session) countHands(pile []*vote) {
 		switch {
 		case l.none == 0 && s.chance(50):
 			s.typeFigures(v, "*", l.against)
-		case v.present == len(v.cards) && s.chance(50):
+		case v.present == len(v.cards) && s.chance(50) && (v.election == nil || l.none == 0):
 			s.typeFigures(v, l.inFavour, l.against)
 		default:
 			s.typeFigures(v, l.inFavour, l.against, l.none)

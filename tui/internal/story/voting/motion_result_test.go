@@ -147,3 +147,17 @@ func TestRollCall_F4AndEnterCastNoVote(t *testing.T) {
 		t.Errorf("the roll call is %s with %d answers, want declared with 2", r.State, len(r.Votes))
 	}
 }
+
+func TestSignedMinutes_KeepWordingOfTheirRelease(t *testing.T) {
+	t.Parallel()
+	s := inClub(t, moveMotion+"f4 {Dev objects.} f4 right enter + + - f4 enter f8 enter")
+	var bodies []meeting.Body
+	for _, e := range s.Backend.Records[story.MeetingID] {
+		b, err := meeting.DecodeBody(e)
+		s.Assert(err == nil, "%v", err)
+		bodies = append(bodies, b)
+	}
+	signed := func(b meeting.MinutesSigned) *story.Story { return story.OpenIn(t, lang.English, append(bodies, b)) }
+	signed(meeting.MinutesSigned{}).WantMinutes("Dev objects. RESOLVED:", "17 abstaining", "counted as abstaining")
+	signed(s.M().Sign()).WantMinutes("Dev objects. Carried", "17 present but not voting")
+}

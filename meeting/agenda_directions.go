@@ -15,13 +15,13 @@ import (
 // directions and has begun. Outside a conference or congress, a guest must have spoken in it.
 // It reports false for a page, and for a staff meeting, whose chair assigns work by name.
 func (m *Meeting) TakesDirections(it *Item) bool {
-	form := m.Info.Form
 	if it == nil || it.Part != Directing || len(it.Spans) == 0 {
 		return false
 	}
 	isByGuest := func(s *Speech) bool { return s.Item == it.ID && s.WasMade() && m.GuestCalled(s.Speaker) != nil }
-	hasLeader := !form.Persons || form.Congress() || slices.ContainsFunc(m.Speeches, isByGuest)
-	return hasLeader && !form.Concludes() && !m.hasOpenAgenda
+	c := m.Info.conventions()
+	hasLeader := c.expectsGuests || c.congress || slices.ContainsFunc(m.Speeches, isByGuest)
+	return hasLeader && !c.staffMeeting && !m.hasOpenAgenda
 }
 
 // GivesDirections reports whether the speech s is an address with directions. Its speaker is a
@@ -43,29 +43,28 @@ func (m *Meeting) addressesIn(section SectionID) []*Speech {
 }
 
 // AwaitsDirections reports whether a paragraph that is typed now under the agenda item, which
-// may be nil, is a direction. That ends with the address, because the chair's reply follows it.
+// may be nil, is a direction. That ends with the meeting's first address, because the chair's reply
+// follows it, and resumes only during another.
 func (m *Meeting) AwaitsDirections(it *Item) bool {
 	if !m.TakesDirections(it) {
 		return false
 	}
 	addresses := m.addressesIn(ItemSection(it.ID))
-	return len(addresses) == 0 || slices.Contains(addresses, m.Speaking()) || m.IsEnteredAfterMeeting()
+	isBeforeFirst := !slices.ContainsFunc(m.Speeches, m.GivesDirections)
+	return isBeforeFirst || slices.Contains(addresses, m.Speaking()) || m.IsEnteredAfterMeeting()
 }
 
 // SpeakerOfDirection returns who gave the direction that was typed in the entry with the given
-// key: the speaker of the nearest address above it, or else of the first in its item. It returns
-// "" if there is no such address.
+// key: the speaker of the nearest address above it. It returns "" if there is none.
 func (m *Meeting) SpeakerOfDirection(key EntryKey) string {
 	section := cmp.Or(m.SectionOf(key), ItemSection(key.ItemIDOfNote()))
-	addresses := m.addressesIn(section)
-	if len(addresses) == 0 {
-		return ""
+	addresses, order := m.addressesIn(section), m.EntryOrderInSection(section)
+	for _, above := range slices.Backward(order[:max(0, slices.Index(order, key))]) {
+		if s := findFunc(addresses, func(s *Speech) bool { return SpeechKey(s.ID) == above }); s != nil {
+			return s.Speaker
+		}
 	}
-	nearest, order := addresses[0], m.EntryOrderInSection(section)
-	for _, above := range order[:max(0, slices.Index(order, key))] {
-		nearest = cmp.Or(findFunc(addresses, func(s *Speech) bool { return SpeechKey(s.ID) == above }), nearest)
-	}
-	return nearest.Speaker
+	return ""
 }
 
 // AssignerOf returns who assigned the action d, or "" if that is unknown. Unlike d.By, it
@@ -77,10 +76,12 @@ func (m *Meeting) AssignerOf(d *Directive) string {
 	return d.By
 }
 
-// WasAction reports whether a line of the minutes stated an action until the secretary made
+// WasAction reports whether a line under an agenda item stated an action until the secretary made
 // it ordinary text.
-func (m *Meeting) WasAction(line string) bool {
-	return slices.ContainsFunc(m.deleted.actions, func(d *Directive) bool { return strings.HasSuffix(line, d.Text) })
+func (m *Meeting) WasAction(item ID, line string) bool {
+	return slices.ContainsFunc(m.deleted.actions, func(d *Directive) bool {
+		return d.Item == item && strings.HasSuffix(line, d.Text)
+	})
 }
 
 // unnamedSuperior stands for the guest of honour in the standard Vietnamese agendas.

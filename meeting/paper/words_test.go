@@ -270,6 +270,7 @@ func setUpInWords(s *meeting.Setup, c storedChoices, words []string) {
 	info.Authority, info.Signatory, info.Signer = meeting.NoneChosen, words[signatorySlot], words[signerSlot]
 
 	s.Units[0].Name = words[memberSlot]
+	s.Units[1].Name = "Trạm B" // a name plate merges a position with a member's name if they share a word
 	s.Units[1].Representative = meeting.Person{Name: words[personSlot], Office: words[positionSlot]}
 	s.Officers = append(s.Officers, meeting.Officer{
 		ID: "chair", Role: meeting.Chair,

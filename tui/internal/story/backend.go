@@ -36,9 +36,10 @@ type Backend struct {
 	Opened     []string           // the path of each call to Open
 	Backups    []string           // the reason of each call to Backup
 
-	BackupErr error // returned by Backup
-	ExportErr error // returned by Export
-	OpenErr   error // returned by Open
+	BackupErr  error    // returned by Backup
+	ExtraPaths []string // returned by Export after the fixed paths
+	ExportErr  error    // returned by Export
+	OpenErr    error    // returned by Open
 
 	CustomPhrases  phrase.Set // contents of the phrases file; nil if there is no file yet
 	PhrasesErr     error      // returned by Phrases
@@ -192,7 +193,7 @@ func (b *Backend) Export(m *meeting.Meeting, documents, formats []string, progre
 	b.Exported = append(b.Exported, m)
 	b.ExportArgs = append(documents, formats...)
 	progress(1, 2)
-	return []string{"giấy/bien-ban.docx", "giấy/bien-ban.pdf"}, b.ExportErr
+	return append([]string{"giấy/bien-ban.docx", "giấy/bien-ban.pdf"}, b.ExtraPaths...), b.ExportErr
 }
 
 // ExportDocument adds d to Documents, and returns a made-up path.

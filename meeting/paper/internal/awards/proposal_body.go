@@ -118,8 +118,7 @@ func (w *Writer) awardRequestLine(t *meeting.Title) string {
 	line := w.Phrase(key, "cấp trên", grantor, "danh hiệu", w.AwardAsObject(key, award), "số", count, "loại", noun)
 	if w.finalAwardDecisionMaker() != "" && !w.HasCustomPhrase(key, "proposal.grounds") {
 		// The introduction already ends with "trình" (to submit to).
-		return strings.NewReplacer("Trình Thủ tướng", "Đề nghị Thủ tướng", "đề nghị Chủ tịch", "trình Chủ tịch").
-			Replace(line)
+		return strings.Replace(line, "Trình "+grantor, "Đề nghị "+strings.Replace(grantor, "đề nghị", "trình", 1), 1)
 	}
 	return line
 }

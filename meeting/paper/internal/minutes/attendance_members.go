@@ -272,7 +272,8 @@ func (w *writer) addAttendanceIfEmpty(s *Section) {
 	}
 	key := meeting.EntryKey("roll-call/turnout/" + it.ID)
 	hasContent := s.needsHeading() || w.M.HasTypedText(it) || len(w.M.SubItems(it)) > 0
-	if !hasContent || w.isTypedOver(key) {
+	wasSignedEmpty := w.groupsByType && w.M.SectionOf(key) == "" // see [OrderToSign]
+	if (!hasContent && !wasSignedEmpty) || w.isTypedOver(key) {
 		s.Entries = append(s.Entries,
 			w.newMinutesEntry(key, entrySource{placement: placeFixed}, w.writeTurnoutAndApologies))
 	}

@@ -234,19 +234,16 @@ func (w *writer) appendWhoConcluded(lead string) string {
 }
 
 // writeConclusionsAndActions writes the body of a Vietnamese notice of conclusions: what was
-// concluded, the pledge, a leader's directions, and which tasks were assigned.
+// concluded, the pledge, which tasks were assigned, and a leader's directions.
 func (w *writer) writeConclusionsAndActions(decisions []*meeting.Decision) {
 	var actions []meeting.Directive
 	concluded := w.CaptureBlocks(func() { actions = w.writeConclusions(decisions) })
-	ceremony := w.CaptureBlocks(func() {
-		w.writePledgeTotal()
-		w.writeDirections()
-	})
+	pledge, directions := w.CaptureBlocks(w.writePledgeTotal), w.CaptureBlocks(w.writeDirections)
 	assigned := w.CaptureBlocks(func() { w.writeAssignments(actions) })
-	if len(concluded) > 0 || (len(ceremony) == 0 && len(assigned) > 0) {
+	if len(concluded) > 0 || (len(pledge)+len(directions) == 0 && len(assigned) > 0) {
 		w.WriteParagraph(w.conclusionsIntroduction(decisions))
 	}
-	w.WriteBlocks(slices.Concat(concluded, ceremony, assigned)...)
+	w.WriteBlocks(slices.Concat(concluded, pledge, assigned, directions)...)
 }
 
 // writeConclusions writes the decisions with their numbers in the minutes. An instruction from

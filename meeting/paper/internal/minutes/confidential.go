@@ -29,6 +29,9 @@ func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) document.Docu
 		"Phần họp kín, lưu riêng. Không gửi kèm biên bản công khai.",
 		"Confidential. Keep this document apart from the public minutes.",
 	}))
+	if chairs := w.OfficerNames(meeting.Chair); len(chairs) > 0 && !w.IsVietnamese() {
+		w.writeNameList(w.Phrase("minutes.chairs"), chairs)
+	}
 	if secretaries := w.OfficerNames(meeting.Secretary); len(secretaries) > 0 { // the chair may sign alone
 		w.writeNameList(w.Phrase("minutes.secretaries"), secretaries)
 	}

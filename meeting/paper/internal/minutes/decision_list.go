@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/votes"
 )
@@ -53,7 +54,7 @@ func (w *writer) writeAwardTotal(number string, r *meeting.Round) {
 }
 
 // minutesEntriesForAnnouncedHeads returns the Vietnamese conclusion that names next year's
-// heads, or nil if none were announced. It has no number. The agenda item says how they were chosen.
+// heads, or nil if none were announced. It has no number.
 func (w *writer) minutesEntriesForAnnouncedHeads() []Entry {
 	h := w.M.Heads
 	if h == nil || w.M.Decision(h.ID) == nil {
@@ -67,7 +68,11 @@ func (w *writer) minutesEntriesForAnnouncedHeads() []Entry {
 		for _, p := range h.Deputies {
 			heads = append(heads, appointee(p, w.M.Info.Deputy))
 		}
-		w.WriteParagraphf("Năm %d, %s.", h.Year, prose.JoinSemicolons(heads))
+		format := "Hội nghị nghe công bố %s năm %d."
+		if h.Agreed {
+			format = "Hội nghị thống nhất cử %s năm %d."
+		}
+		w.WriteParagraph(w.Localise(lang.Same(format), prose.JoinSemicolons(heads), h.Year))
 	})}
 }
 

@@ -67,25 +67,31 @@ func (w *writer) entriesWithDirections(s Section) (entries []Entry) {
 			entries = append(entries, e)
 		}
 	}
-	return w.withoutReply(entries)
+	return w.withoutOtherText(s.Item.ID, entries)
 }
 
-// withoutReply returns entries without the ordinary text that follows the last direction, such
-// as the chair's reply. A direction that the secretary unmarked stays. If nothing was ever marked,
-// all the text stays.
-func (w *writer) withoutReply(entries []Entry) []Entry {
-	for i, e := range slices.Backward(entries) {
-		if !e.Key.IsTypedText() {
-			return entries[:i+1]
-		}
-		for j, line := range slices.Backward(e.Lines) {
-			if w.M.WasAction(line) {
-				e.Printed = prose.BlocksFromMarkup(e.Lines[:j+1])
-				return append(entries[:i], e)
+// withoutOtherText returns the entries of an agenda item without any ordinary text that no typed
+// direction of the same speaker follows, such as the chair's introduction and reply. A direction
+// that the secretary unmarked still counts as one, if it is part of an address.
+func (w *writer) withoutOtherText(item meeting.ID, entries []Entry) (kept []Entry) {
+	directsBelow := map[string]bool{}
+	for _, e := range slices.Backward(entries) {
+		speaker := w.M.SpeakerOfDirection(e.Key)
+		if e.Key.IsTypedText() && !directsBelow[speaker] {
+			end := len(e.Lines)
+			for end > 0 && !w.M.WasAction(item, e.Lines[end-1]) {
+				end--
 			}
+			if end == 0 || speaker == "" {
+				continue
+			}
+			e.Printed = prose.BlocksFromMarkup(e.Lines[:end])
 		}
+		directsBelow[speaker] = directsBelow[speaker] || (e.speech == nil && e.action == nil)
+		kept = append(kept, e)
 	}
-	return entries
+	slices.Reverse(kept)
+	return kept
 }
 
 // cutDirections returns the directions that start entries, and the remaining entries. It takes
@@ -137,12 +143,13 @@ func (w *writer) isGivenInFullByDirections(d *meeting.Directive) bool {
 }
 
 // introducesTypedDirections reports whether the speech s is an address, and the secretary has
-// typed directly below it.
+// typed its directions directly below it.
 func (w *writer) introducesTypedDirections(s *meeting.Speech) bool {
 	if !w.M.GivesDirections(s) {
 		return false
 	}
 	order := w.M.EntryOrderInSection(meeting.ItemSection(s.Item))
 	at := slices.Index(order, meeting.SpeechKey(s.ID))
-	return at >= 0 && at+1 < len(order) && (order[at+1].IsTypedText() || w.isTypedLine(order[at+1]))
+	below := slices.DeleteFunc(slices.Clone(order[at+1:]), meeting.EntryKey.IsTypedText)
+	return at >= 0 && len(below) > 0 && w.isTypedLine(below[0])
 }

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/internal/minutes"
 	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/paper/internal/votes"
 	"thuky/meeting/seeded"
 )
 
@@ -34,8 +35,11 @@ func (h *Meeting) checkConciseMinutes() {
 	full, concise := minutes.Sections(h.M, meeting.FullRecord), minutes.Sections(h.M, meeting.ConciseMinutes)
 	h.checkMotionFigures(concise)
 	isVoteOrAction := map[meeting.EntryKey]bool{}
+	writer := votes.NewWriter(prose.NewWriter(h.M), votes.Options{Concise: true})
 	for _, r := range h.M.Rounds {
-		isVoteOrAction[meeting.VoteKey(r.ID)] = true
+		// Votes that share a table are printed in the entry of the first.
+		shared := writer.AwardVotesReportedInSameTable(r)
+		isVoteOrAction[meeting.VoteKey(r.ID)] = len(shared) == 0 || shared[0] == r
 	}
 	for _, d := range h.M.Directives {
 		isVoteOrAction[meeting.ActionKey(d.ID)] = true

@@ -28,6 +28,9 @@ func (w *Writer) presentAtVoteSentence(r *meeting.Round) string {
 	key, facts := w.attendanceAtVotePhrase(r)
 	template := w.attendanceTemplateWithVoteTime(key)
 	if template == "" || w.hasDescribedCombinedPaper(r) || w.attendance.UnknownAt(r).Any() {
+		if r.Title != "" && r.Method == meeting.Consensus { // nobody voted
+			return "Declared at " + at + ". " + w.attendanceAtVoteSentences(r)
+		}
 		return "Vote at " + at + ". " + w.attendanceAtVoteSentences(r)
 	}
 	return w.FillTemplate(template, append(facts, "giờ", at)...) +

@@ -40,11 +40,19 @@ func (w *Writer) writeChangesOfCandidates(r *meeting.Round) {
 	for _, x := range r.Withdrawals {
 		statement := w.Localise(lang.Text{"Sau lần này, %s xin rút", "After this round, %s withdrew"},
 			names(x.Candidate))
-		w.WriteParagraph(w.SentenceWithReason(statement, x.Reason))
+		w.WriteParagraph(w.withPersonalReason(statement, x.Reason))
 	}
 	if r.ChosenForNext != nil {
 		w.WriteParagraph(w.Localise(lang.Text{
 			"Hội nghị quyết định danh sách lần tiếp theo gồm: %s.", "The meeting chose %s to stand in the next round.",
 		}, names(r.ChosenForNext...)))
 	}
+}
+
+// withPersonalReason returns a statement about a candidate with its reason, which is not read aloud.
+func (w *Writer) withPersonalReason(statement, reason string) string {
+	if w.ForReading {
+		reason = ""
+	}
+	return w.SentenceWithReason(statement, reason)
 }

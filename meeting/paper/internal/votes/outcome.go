@@ -79,7 +79,7 @@ func (w *Writer) DescribeGradeDecisions(r *meeting.Round) (text string) {
 	for _, d := range r.LevelDecisions {
 		decision := w.Localise(lang.Text{"Hội nghị quyết định mức của %s", "The meeting decided the level of %s"},
 			DescribeDecidedGrades(r, d.LevelsDecided))
-		text += " " + w.SentenceWithReason(decision, d.Reason)
+		text += " " + w.withPersonalReason(decision, d.Reason)
 	}
 	return text
 }

@@ -23,7 +23,7 @@ type Writer struct {
 // step and figure, as the tellers' documents do.
 type Options struct {
 	Concise          bool // give outcomes, not steps
-	ForReading       bool // leave out the rule and who was present
+	ForReading       bool // leave out the rule, who was present, and reasons about a candidate
 	OmitsCorrections bool // leave out the tellers' entry mistakes
 	IsNews           bool // report resolutions in prose
 	IsExtract        bool // each report must stand alone

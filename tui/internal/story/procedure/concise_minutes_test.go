@@ -171,7 +171,7 @@ func TestHeads_EndConclusionsAndMissingSignerIsReported(t *testing.T) {
 	heads := meeting.Heads{ID: "h", Year: 2021, Head: meeting.Person{Name: "Lê Mẫu"}, Number: "5/QĐ", Date: "1/12/2020"}
 	s := story.Open(t, conferenceDuring(meeting.NewHeads, "Công bố", meeting.HeadsAnnounced{Heads: heads},
 		meeting.DecisionMade{ID: "d", Text: "Mua máy in."}, meeting.Closed{Draft: true}))
-	s.WantMinutes("1. Mua máy in. Năm 2021, Lê Mẫu làm Trưởng Cụm.")
+	s.WantMinutes("1. Mua máy in. Hội nghị nghe công bố Lê Mẫu làm Trưởng Cụm năm 2021.")
 	s.Press("f7", "thieu so, ngay", "enter").Press("Bộ trưởng", "ctrl+s")
 	s.WantMinutes("của Bộ trưởng cử")
 }

@@ -23,6 +23,16 @@ func TestExportMenu_OpensFormAtMissingDetail(t *testing.T) {
 	kit.WantDocument(t, paper.Proposal(s.M()), "Kính gửi: Giám đốc Sở Mưa", "Căn cứ Quy chế số 7.", "**Lê Văn Na**")
 }
 
+func TestExport_RemindsOfReportsThatGoWithProposal(t *testing.T) {
+	t.Parallel()
+	const reminder = "Báo cáo thành tích"
+	s := story.Open(t, kit.ThreeWinners()).Press("5", "f4", "enter", "f7", "enter")
+	s.WantText(text.Exported)
+	s.WantNot(reminder)
+	s.Backend.ExtraPaths = []string{paper.Proposal(s.M())[0].File + ".pdf"}
+	s.Press("esc", "f7", "enter").Want(reminder)
+}
+
 func TestChecklist_AsksForHeadWhoSignsProposal(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, nil)

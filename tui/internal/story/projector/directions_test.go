@@ -76,10 +76,44 @@ func TestDirections_AreFollowedUpUnlessUnmarked(t *testing.T) {
 
 func TestDirections_AreRecordedWhereverSheTypes(t *testing.T) {
 	t.Parallel()
-	for _, keys := range [][]string{{"f4", "3"}, {"f4", "3", "ctrl+n"}, {"6", "left"}} {
+	for _, keys := range [][]string{{"f4", "3"}, {"f4", "3", "ctrl+n"}, {"f4", "6", "left"}} {
 		s := story.Open(t, beforeAddress()).Press(keys...).Press("Đề nghị:", "enter", "- Một", "enter", "Hai", "f4")
 		s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "%v recorded %q", keys, directionTexts(s))
 		wantDirections(t, s.M(), "Đề nghị:", "Một", "Hai")
+	}
+}
+
+func TestDirections_ExcludeTextBeforeAndAfterAddress(t *testing.T) {
+	t.Parallel()
+	const other = "Chủ trì có lời."
+	unmark := text.LineUnmark[lang.Vietnamese]
+	for _, keys := range [][]string{
+		{other, "ctrl+e", unmark, "enter", "esc"},
+		{other, "ctrl+e", unmark, "enter", "esc", "f4", direction, "f4"},
+		{"f4", "f4", other, "esc"},
+	} {
+		s := story.Open(t, beforeAddress()).Press("1").Press(keys...)
+		s.WantMinutes(other)
+		m := s.M()
+		s.Assert(!slices.Contains(directionTexts(s), other), "%v made an action", keys)
+		s.Assert(!strings.Contains(kit.MarkdownText(t, paper.News(m)[0]), other), "%v made a direction", keys)
+		isIntroduced := strings.Contains(kit.MarkdownText(t, paper.Minutes(m)), "phát biểu chỉ đạo:")
+		s.Assert(isIntroduced == slices.Contains(keys, direction), "%v: introduced is %t", keys, isIntroduced)
+	}
+}
+
+func TestDirections_BeforeInvitationNameNobody(t *testing.T) {
+	t.Parallel()
+	m := story.Open(t, beforeAddress()).Press("1", praise, "esc", "f4", direction, "f4").M()
+	kit.WantDocument(t, paper.Conclusions(m), "Ý kiến chỉ đạo: "+praise, guestOfHonour+": "+direction)
+}
+
+func TestDirections_KeepMarkerOfFirstPoint(t *testing.T) {
+	t.Parallel()
+	for _, marker := range []string{"1. ", "- "} {
+		s := story.OpenMirrored(t, beforeAddress()).Press("f4", marker+direction, "f4")
+		news := kit.MarkdownText(t, paper.News(s.M())[0])
+		s.Assert(strings.Contains(news, marker+direction), "%q is missing from %s", marker, news)
 	}
 }
 

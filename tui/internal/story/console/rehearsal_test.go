@@ -16,7 +16,7 @@ func TestRehearsal_LeavesRecordUnchanged(t *testing.T) {
 	s.Find("dien tap")
 	s.WantNoEvents(func() {
 		s.Press("1", "home", "enter", "2", "end", "-", "5", "enter") // the last member leaves
-		s.Fill("0")
+		s.Press("ctrl+s")
 		s.Press("enter")
 		s.Fill("4")
 		s.Press("1", "2", "enter", "1", "3", "enter", "1", "enter", "ctrl+r", "enter", "enter")

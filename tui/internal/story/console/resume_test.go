@@ -136,7 +136,7 @@ func TestRestart_KeepsDraftsOfTwoVotesApart(t *testing.T) {
 
 func TestRestart_DoesNotShowUndoneVote(t *testing.T) {
 	s := story.Open(t, story.Nominated(5, 5, 3)).Press("5", "enter")
-	s.Fill("0")
+	s.Press("ctrl+s")
 	s.Press("ctrl+z")
 	s.WantText(text.VotesHead)
 	s.Restart()

@@ -239,7 +239,7 @@ func TestConclusions_IncludeVotesOfAnyItem(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s")
 	s.CountHands("5 0")
 	s.Press("4", "+", "Thanh tra Bộ", "tab", "ctrl+s", "esc", "space", "5", "home", "enter")
-	s.Fill("0")
+	s.Press("ctrl+s")
 	s.Press("enter")
 	s.Fill("5")
 	s.EnterPapers("1", "1", "1", "1", "1")

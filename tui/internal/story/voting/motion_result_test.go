@@ -25,7 +25,7 @@ func wantNotPrinted(s *story.Story, words string) {
 
 func TestMotion_IsPrintedOnceAboveItsDebate(t *testing.T) {
 	for result, outcome := range map[string]string{
-		"{12 8 0} f4 enter": "Carried, 12 for", "= enter": "Agreed.", "{postponed} enter": "Postponed.",
+		"{12 8 0} f4 enter": "Carried, 12 for", "= enter": "Agreed.", "{postponed} enter": "was postponed.",
 	} {
 		s := inClub(t, moveMotion+"f4 {Eva offers 20 - 30 planks.} enter f4 "+result)
 		before, after, found := strings.Cut(kit.PrintedMinutes(s), "Eva offers 20 - 30 planks.")
@@ -132,12 +132,12 @@ func TestResult_F4AsksBeforeWithdrawing(t *testing.T) {
 		s.WantNoEvents(func() { s.Press("ctrl+u", word, "enter") })
 	}
 	s.WantNoEvents(func() { s.Press("ctrl+u", "withdrawn", "f4").WantWrapped(s.M().Rounds[0].Subject) })
-	s.Press("enter").WantMinutes("Dev objects. The motion was withdrawn.")
+	s.Press("enter").WantMinutes("The motion was withdrawn.")
 }
 
 func TestDebate_CarriedMotionIsResolved(t *testing.T) {
 	t.Parallel()
-	inClub(t, moveMotion+"f4 {Dev objects.} f4 {passed} enter").WantMinutes("RESOLVED: That", "Dev objects. Carried.")
+	inClub(t, moveMotion+"f4 {Dev objects.} f4 {passed} enter").WantMinutes("RESOLVED: That", "Carried.")
 }
 
 func TestRollCall_F4AndEnterCastNoVote(t *testing.T) {

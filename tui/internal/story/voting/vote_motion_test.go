@@ -146,7 +146,7 @@ func TestElection_WinnerReportedAsElected(t *testing.T) {
 		s.Press("enter", "enter")
 	}
 	s.Press("esc", "space", "5", "end", "enter")
-	s.Fill("0")
+	s.Press("ctrl+s")
 	s.Press("enter", "enter")
 	s.EnterPapers("1", "1", "1", "1", "2")
 	s.Declare()

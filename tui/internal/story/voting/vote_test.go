@@ -44,7 +44,7 @@ func TestVote_BallotRecountRunOffAndRollCall(t *testing.T) {
 	s.Press("enter", "enter")
 	s.Want("Bằng phiếu cho 1 chỉ tiêu còn lại: Văn phòng Bộ")
 	s.Press("enter", "enter")
-	s.Fill("0")
+	s.Press("ctrl+s")
 	s.Press("enter")
 	s.Fill("6")
 	s.EnterPapers("1", "1", "1", "1", "1", "") // the last paper is blank, which needs confirmation
@@ -58,7 +58,7 @@ func TestVote_BallotRecountRunOffAndRollCall(t *testing.T) {
 	// In the roll call the candidate may not vote, so four votes of five are
 	// enough.
 	s.Press("esc", "end", "enter")
-	s.Fill("0")
+	s.Press("ctrl+s")
 	s.Press("down").WantRefused("enter", meeting.ErrRecused, "Văn phòng Bộ")
 	s.Press("enter", "enter", "enter", "enter", "-") // Enter has moved past the recused member
 	s.Press("ctrl+r", "enter", "enter")
@@ -97,7 +97,7 @@ func TestTotals_EnteredForAward(t *testing.T) {
 	award.Rule.Method = meeting.SecretTotals
 	bodies = append(bodies, meeting.TitleChanged{NewTitle: award})
 	s := story.Open(t, bodies).Press("5", "enter")
-	s.Fill("0")
+	s.Press("ctrl+s")
 	s.WantText(text.DueIssue, "")
 	s.Press("enter")
 	s.Fill("5")
@@ -257,7 +257,7 @@ func TestVoid_ThenVoteAgain(t *testing.T) {
 	s.WantText(text.VoidBecause, "phát nhầm mẫu phiếu")
 	s.WantMinutes("phát nhầm mẫu phiếu")
 	s.Press("4", "5", "down", "enter") // the award appears below the void vote, ready for another
-	s.Fill("0")
+	s.Press("ctrl+s")
 	s.Assert(len(s.M().Rounds) == 2 && s.M().Rounds[1].Number == 2, "there is no second round")
 }
 

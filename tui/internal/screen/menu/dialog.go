@@ -54,8 +54,9 @@ func (m *Menu) Entries() (entries []Entry) {
 // option returns the row of the menu that runs cmd.
 func (m *Menu) option(cmd command) dialog.Option {
 	verb := undoOrRedoVerb(cmd.Action)
+	opensFormForRow := cmd.isInView && cmd.Row != "" && !cmd.RecordsAtOnce
 	o := dialog.Option{
-		Label: cmd.label, Demoted: actsImmediately(cmd.Action), Verb: m.c.T(verb),
+		Label: cmd.label, Demoted: actsImmediately(cmd.Action) && !opensFormForRow, Verb: m.c.T(verb),
 		Scope: cmd.scope(), Result: Run{cmd.screen, cmd.Action},
 	}
 	synonyms := text.Synonyms[cmp.Or(verb, cmd.Name)]

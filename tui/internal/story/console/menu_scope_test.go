@@ -22,6 +22,7 @@ func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 		{"4", "delete election", text.TitleRemove},
 		{"1", "delete the election", text.TitleRemove},
 		{"1", "bỏ qua", text.SkipOrPostpone},
+		{"1", "thiết lập v", text.DocumentSettings},
 		{"2", "edit member", text.RowEdit},
 		{"1", "delete the meeting", text.DeleteName},
 	} {
@@ -32,6 +33,7 @@ func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 			t.Errorf("%q on screen %s finds %q, want %q", c.typed, c.screen, got, want)
 		}
 	}
+	story.Open(t, kit.OpenNominations(2)).Press("4", "f2", "rút", "enter").WantNot("thôi làm thành viên")
 	rows := story.OpenIn(t, lang.English, story.Created(5), story.StartAtHome).Press("f2", "delete election").Listed()
 	if slices.ContainsFunc(rows, func(row string) bool { return strings.HasPrefix(row, "Delete the meeting") }) {
 		t.Errorf("the start screen offers %q", rows)

@@ -170,8 +170,12 @@ func TestPrivateNote_StaysPrivateInEveryDialog(t *testing.T) {
 		for _, state := range slices.Sorted(maps.Keys(states)) {
 			for _, screen := range strings.Split("12345678", "") {
 				for _, command := range commandsToTry(open(t, states[state]).Press(screen)) {
-					isNew := !done[command]
-					done[command] = true
+					key := command
+					if strings.EqualFold(command, text.RowEdit[lang.Vietnamese]) { // each list has its own form
+						key += screen
+					}
+					isNew := !done[key]
+					done[key] = true
 					if !isNew || !seeded.InSample(len(done)) {
 						continue
 					}

@@ -29,6 +29,7 @@ func (o Option) groupByScope(group matchGroup, typed string) matchGroup {
 	// A command of the screen must be named, because its keywords may describe others better.
 	isMeant := strings.HasPrefix(ownWords, " "+query+" ") ||
 		(o.Scope.Row != "" && strings.Contains(ownWords, " "+query+" "))
+	isSought := strings.HasPrefix(ownWords, " "+query) || strings.Contains(" "+name.Search(o.Keywords), " "+query)
 	hasEveryWord := group <= secondaryMatch
 	switch {
 	case o.Scope.IsSweeping && !hasEveryWord && slices.ContainsFunc(words, isForeign):
@@ -39,7 +40,7 @@ func (o Option) groupByScope(group matchGroup, typed string) matchGroup {
 		return max(group, sweepingMatch)
 	case o.Scope.IsInView && hasEveryWord && isMeant:
 		return inViewMatch
-	case o.Scope.HasChoices && !isMeant && !strings.Contains(" "+name.Search(o.Keywords), " "+query):
+	case o.Scope.HasChoices && !isMeant && !isSought:
 		return max(group, secondaryMatch)
 	}
 	return group

@@ -36,9 +36,14 @@ func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 	page := titledCountPage(c, r)
 	page.Detail = []widget.Passage{countStatusPassage(c, r, verdict), briefRulePassage(c, r, v.entry.Index)}
 	page.BodyHeight = progressHeight + len(r.Candidates)
+	position := ""
+	page.BodyPosition = func() string { return position }
 	page.DrawBody = func(f widget.Frame) []string {
 		top := v.paperPageHeader(c, f, r, p, verdict)
 		rest := f.WithSize(f.W, f.H-len(top))
+		if len(r.Candidates) > rest.H {
+position = "↑↓ " + c.T(text.Standing, len(r.Candidates))
+}
 		figures := func() roomview.VoteResultTable { return roomview.NewVoteResultTable(f, r, verdict) }
 		switch {
 		case err != nil:

@@ -102,7 +102,7 @@ func (fm *Form) drawFieldsWrapped(f widget.Frame, valueLines int) scrollBox {
 			continue
 		}
 		if !fm.shows(fd) {
-			p.lines = append(p.lines, f.Theme.Key.Render("↓ ")+f.Theme.Dim.Render(f.T(text.FormMore)))
+			p.lines = append(p.lines, f.Theme.Key.Render("↓")+" "+f.Theme.Dim.Render(f.T(text.FormMore)))
 			break
 		}
 		mark, style := " ", f.Theme.Dim

@@ -78,11 +78,12 @@ func (t Table) layOut(f Frame) (l tableLayout) {
 }
 
 // columnToGiveWay returns the index of a column to hide because several names in rows
-// would be cut, even with the spare lines, or -1. Only a column that the second lines
-// repeat gives way. One cut name is not enough, because selecting a row shows its name.
+// would be cut, even with the spare lines, or -1. Only bars, or a column that the second
+// lines repeat, give way. For the latter, one cut name is not enough, because selecting a
+// row shows its name.
 func (t Table) columnToGiveWay(rows []Row, widths []int, spare int) int {
-	column := slices.IndexFunc(t.Columns, func(c Column) bool { return c.SameAsSecondLine })
-	if column < 0 || widths[column] == 0 {
+	column := slices.IndexFunc(t.Columns, func(c Column) bool { return c.SameAsSecondLine || c.Bar })
+	if column < 0 || widths[column] == 0 || t.nameColumn() < 0 {
 		return -1
 	}
 	names, long := t.nameColumn(), 0
@@ -91,7 +92,7 @@ func (t Table) columnToGiveWay(rows []Row, widths []int, spare int) int {
 			long++
 		}
 	}
-	if long-spare > 1 {
+	if long-spare > 1 || (long > 0 && t.Columns[column].Bar) {
 		return column
 	}
 	return -1

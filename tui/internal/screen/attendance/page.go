@@ -122,7 +122,7 @@ func memberRow(c *ui.Context, i int, u *meeting.Unit, late bool) widget.Row {
 		label, symbol, counted = text.InterestStatus, widget.Plain.Span("–"), false
 	}
 	cells := []string{strconv.Itoa(i + 1), who, c.RenderTone(symbol.Tone, symbol.Text+" "+c.T(label))}
-	return widget.Row{Cells: cells, SecondLine: attendeeLabel(c, u), Dim: !counted}
+	return widget.Row{Cells: cells, Dim: !counted}
 }
 
 // attendeeLabel returns the name of the substitute or representative who

@@ -66,11 +66,21 @@ func sectionEnd(f widget.Frame, m *meeting.Meeting, section paper.Section) []str
 	entries, height := section.Entries, max(0, f.H-len(heading))
 	for i := len(entries) - 1; i >= 0 && len(lines) < height; i-- {
 		s := newSheet(f, m, "")
-		section.Entries = entries[i : i+1]
+		section.Entries = []paper.Entry{withoutGeneratedTables(entries[i])}
 		s.addEntries(m, section, meeting.Finding{})
 		lines = append(s.Lines, lines...)
 	}
 	return append(heading, lines[max(0, len(lines)-height):]...)
+}
+
+// withoutGeneratedTables returns e without the tables that thuky wrote, such as the figures
+// of a vote. The pane is too small for them, and a sentence gives the outcome.
+func withoutGeneratedTables(e paper.Entry) paper.Entry {
+	isTable := func(b paper.Block) bool { _, ok := b.(paper.Table); return ok }
+	if e.Kind != paper.TextEntry {
+		e.Printed = slices.DeleteFunc(slices.Clone(e.Printed), isTable)
+	}
+	return e
 }
 
 // dimmed replaces the styles of lines with the dim one, in place.

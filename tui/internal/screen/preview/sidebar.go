@@ -24,8 +24,8 @@ func Sidebar(f widget.Frame, m *meeting.Meeting) widget.Sidebar {
 			}
 		}
 	}
+	labelWidth := max(widget.Width(f.T(text.PanePeopleUncounted)), widget.Width(f.T(text.SidebarActions))) + 2
 	total := func(label lang.Text, value string) string {
-		const labelWidth = 9
 		return f.Theme.Dim.Render(widget.Fit(f.T(label), labelWidth)) + value
 	}
 	s.Totals = []string{total(text.PanePeopleUncounted, turnout(f, m)), total(text.SidebarActions, openActions(f, m))}

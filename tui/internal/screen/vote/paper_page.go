@@ -42,8 +42,8 @@ func (v *Screen) paperPage(c *ui.Context, r *meeting.Round) widget.Page {
 		top := v.paperPageHeader(c, f, r, p, verdict)
 		rest := f.WithSize(f.W, f.H-len(top))
 		if len(r.Candidates) > rest.H {
-position = "↑↓ " + c.T(text.Standing, len(r.Candidates))
-}
+			position = "↑↓ " + c.T(text.Standing, len(r.Candidates))
+		}
 		figures := func() roomview.VoteResultTable { return roomview.NewVoteResultTable(f, r, verdict) }
 		switch {
 		case err != nil:
@@ -135,8 +135,7 @@ func (v *Screen) paperState(c *ui.Context, r *meeting.Round, p meeting.Paper, en
 		return widget.StyleLines(c.Theme.Strong, widget.FirstLines(widget.Strip(heading), width, progressHeight))
 	case needsCardNumberOrVoteCount(r, p):
 		hint = v.typedCardNumberLine(c, r)
-	case isUnmarked(p) && (isFirst || keys.Remind):
-		hint = c.Theme.Warn.Render(c.T(keys.Hint))
+	case isUnmarked(p) && (isFirst || keys.Remind): // the hint comes first
 	default:
 		validity = paperValidityLine(c, r, p)
 	}

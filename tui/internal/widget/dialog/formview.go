@@ -163,7 +163,7 @@ func (fm *Form) hintLines(f widget.Frame, fd Field) []string {
 	if fd.NotPrinted != (lang.Text{}) {
 		hint = strings.TrimSpace(hint + " " + f.T(fd.NotPrinted))
 	}
-	if hint == "" {
+	if hint == "" || fm.failure.message != "" { // an error takes the place of the hint
 		return nil
 	}
 	return widget.StyleLines(f.Theme.Dim, widget.Wrap(hint, f.W))

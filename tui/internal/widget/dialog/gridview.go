@@ -62,7 +62,7 @@ func (g *Grid) View(f widget.Frame) (string, *tea.Cursor) {
 // which the rest of the grid needs otherWidth. Long names take any spare cells.
 func (g *Grid) labelWidth(w, otherWidth int) int {
 	usual := min(gridLabelWidth, max(8, w/3))
-	return min(max(usual, g.longestName()), max(usual, w/4, w-2-otherWidth))
+	return min(max(usual, g.longestName()), max(usual, w/4, w-otherWidth))
 }
 
 // longestName returns the width of the longest name of a row.

@@ -2,7 +2,6 @@ package dialog
 
 import (
 	"slices"
-	"strings"
 
 	tea "charm.land/bubbletea/v2"
 
@@ -102,9 +101,6 @@ func (o Option) tableRow(f widget.Frame, w int, hasTicks bool) widget.Row {
 		o.Label = "  " + o.Label
 	}
 	detail := widget.Truncate(widget.JoinCells(o.PrivateDetail, o.Detail), max(w/2, w-widget.Width(o.Label)-2))
-	if at := strings.LastIndex(detail, " · "); at > 0 && o.PrivateDetail == "" && widget.Width(o.Label+detail) >= w {
-		detail = detail[:at] // the name matters more than the last fact
-	}
 	line := widget.JoinLeftRight(o.Label, f.RenderTone(widget.Faint, detail), w)
 	return widget.Row{Cells: []string{line}, Dim: o.DisabledReason != ""}
 }

@@ -310,7 +310,7 @@ func themePalette(n Name, dark bool) palette {
 // uses the text colour and relies on bold.
 func sixteenColourPalette(light bool) palette {
 	if light {
-		return palette{track: "8", rule: "8", bar: "4", accent: "4"}
+		return palette{track: "8", rule: "8", accent: "4"}
 	}
 	return palette{track: "8", strong: "15", dim: "7", rule: "8", bar: "6", accent: "14", good: "10", warn: "11"}
 }

@@ -239,7 +239,11 @@ func (s Summary) draw(f Frame) []string {
 		return nil
 	case free >= minBarWidth && s.Bar.Total > 0:
 		left, right := Summary{Badge: s.Badge, Text: s.Text}, Summary{Extra: s.Extra, Outcome: s.Outcome}
-		bar := s.Bar.Draw(f, min(free, maxBarWidth, 2*s.Bar.Total-1))
+		width := min(free, maxBarWidth)
+		if cellsPerVote := (width + 1) / s.Bar.Total; cellsPerVote > 1 { // the blocks get equal widths
+			width = cellsPerVote*s.Bar.Total - 1
+		}
+		bar := s.Bar.Draw(f, width)
 		return []string{JoinLeftRight(indent+left.line(f)+"   "+bar, right.line(f)+" ", f.W)}
 	case free >= -3 || s.Extra == "":
 		return []string{indent + s.line(f)}

@@ -67,6 +67,7 @@ func sectionEnd(f widget.Frame, m *meeting.Meeting, section paper.Section) []str
 	for i := len(entries) - 1; i >= 0 && len(lines) < height; i-- {
 		s := newSheet(f, m, "")
 		section.Entries = []paper.Entry{withoutGeneratedTables(entries[i])}
+		section.Entries[0].Locked = false // an open vote is shown too
 		s.addEntries(m, section, meeting.Finding{})
 		lines = append(s.Lines, lines...)
 	}

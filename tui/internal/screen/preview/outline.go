@@ -48,12 +48,26 @@ func (o Outline) ItemRow(it *meeting.Item) widget.SidebarRow {
 
 // BusinessRow returns the row of a piece of business, indented below its item.
 func (o Outline) BusinessRow(p meeting.Placement) widget.SidebarRow {
-	it, progress := o.m.Item(p.Item), ProgressOf(o.f, o.m, p)
+	return o.rowUnder(p.Item, ProgressOf(o.f, o.m, p), text.BusinessLabel(o.f, o.m, p))
+}
+
+// openMotionRows returns a row for each motion or amendment that is open under the item.
+func (o Outline) openMotionRows(it *meeting.Item) (rows []widget.SidebarRow) {
+	for _, r := range o.m.Rounds {
+		if r.Title == "" && r.State == meeting.Open && r.Item == it.ID {
+			rows = append(rows, o.rowUnder(it.ID, progressOfVote(o.f, r), text.PlainTextOnOneLine(r.Subject)))
+		}
+	}
+	return rows
+}
+
+// rowUnder returns a row of business for the given item, which may be empty.
+func (o Outline) rowUnder(item meeting.ID, progress Progress, label string) widget.SidebarRow {
+	it := o.m.Item(item)
 	indent := strings.Repeat(" ", o.numberWidth+1+2*max(1, ui.OrZero(it).Level))
 	return widget.SidebarRow{
-		Item: p.Item, IsBusiness: true, Shaded: it != nil && it.State() == meeting.ItemRunning,
-		Label: indent + ui.RenderMark(o.f, progress.Mark) + " ",
-		Text:  progress.Tone.Span(text.BusinessLabel(o.f, o.m, p)),
+		Item: item, IsBusiness: true, Shaded: it != nil && it.State() == meeting.ItemRunning,
+		Label: indent + ui.RenderMark(o.f, progress.Mark) + " ", Text: progress.Tone.Span(label),
 	}
 }
 

@@ -22,6 +22,7 @@ func Sidebar(f widget.Frame, m *meeting.Meeting) widget.Sidebar {
 			for _, business := range m.BusinessUnder(it) {
 				s.Rows = append(s.Rows, outline.BusinessRow(business))
 			}
+			s.Rows = append(s.Rows, outline.openMotionRows(it)...)
 		}
 	}
 	labelWidth := max(widget.Width(f.T(text.PanePeopleUncounted)), widget.Width(f.T(text.SidebarActions))) + 2

@@ -119,3 +119,14 @@ func TestLiveMinutes_PrintAsTheMinutesDo(t *testing.T) {
 		}
 	}
 }
+
+func TestPanes_ShowOpenMotion(t *testing.T) {
+	t.Parallel()
+	motion := meeting.RoundOpened{ID: "m1", Question: "Mua ghế đá", Rule: story.HandsRule()}
+	s := story.Open(t, append(story.Begun(5, 5), motion)).Press("shift+tab")
+	s.Resize(120, 30)
+	s.Assert(strings.Contains(s.Sidebar(), "▶ Mua ghế đá"), "the sidebar lacks the motion")
+	page, _, _ := strings.Cut(s.Framed(), " F4 ")
+	_, minutes, _ := strings.Cut(page, "╭─ Biên bản")
+	s.Assert(strings.Contains(minutes, "ghế"), "the live minutes lack the motion")
+}

@@ -78,7 +78,7 @@ func TestPane_ShowsRoomNothingConfidentialOrPrivate(t *testing.T) {
 	s.Resize(160, 45)
 	s.Press("1", "ctrl+n", "f9")
 	s.Press("ctrl+r", "ctrl+r") // the first lifts the notice that hides the console
-	s.WantRow("▸", "5 Bế mạc")
+	s.Press("up").WantRow("▸", "4 ")
 	s.Press("home")
 	for range 20 {
 		s.Assert(!kit.HasMarker(s.Sidebar()), "the sidebar shows a secret")

@@ -39,8 +39,8 @@ var (
 	DivideBy      = lang.Text{"Theo đề nghị của", "Requested by"}
 	AmendmentOpen = lang.Text{"đề nghị sửa đổi", "propose an amendment"}
 	AmendmentKey  = lang.Text{
-		"Sửa đổi nội dung đang chờ: F2 ở màn hình Bỏ phiếu.",
-		"To amend the open motion, select it on the Vote screen and press F2.",
+		"Sửa đổi nội dung đang chờ: nhấn Esc, rồi F2.",
+		"To amend the open motion, press Esc and then F2.",
 	}
 	AmendedText = lang.Text{"Nội dung sau khi sửa", "Motion as amended"}
 	AmendedHint = lang.Text{
@@ -95,7 +95,12 @@ var Matters = map[meeting.Matter]lang.Text{
 
 // Texts for the debate on a motion, and the field that takes its result.
 var (
-	KeyStartVote    = lang.Text{"bắt đầu", "start"}
+	KeyStartVote = lang.Text{"bắt đầu", "start"}
+	TellerNeeded = lang.Text{"Hãy ghi tên người kiểm phiếu.", "Name a teller for the secret ballot."}
+	HandsForName = lang.Text{
+		"Gõ số người giơ tay cho tên này. Nếu có đếm số không đồng ý, gõ tiếp sau dấu cách.",
+		"Type the hands for this name. If you counted those against, add them after a space.",
+	}
 	StateDebating   = lang.Text{"đang thảo luận", "in debate"}
 	RoomMotionMoved = lang.Text{"Nội dung đề nghị", "Motion"}
 	DebateHint      = lang.Text{

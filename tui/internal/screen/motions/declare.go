@@ -26,17 +26,19 @@ func AskBeforeDeclaring(req request.Request) request.Request {
 	}
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		lines := append([]string{text.Capitalise(c.T(outcome)) + "."}, ignoredInstructions(c, bodies)...)
-		if motion := motionDecidedBy(c, bodies); motion != "" {
-			lines = slices.Insert(lines, 0, text.PlainTextOnOneLine(motion))
+		if subject := subjectOf(c, bodies); subject != "" {
+			lines = slices.Insert(lines, 0, text.PlainTextOnOneLine(subject))
 		}
 		return ui.OpenDialog{Dialog: dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare), req)}
 	})
 }
 
-// motionDecidedBy returns the text of the motion that bodies decide, or "" if there is none.
-func motionDecidedBy(c *ui.Context, bodies []meeting.Body) string {
+// subjectOf returns the motion or the names on which bodies decide, or "" if there are none.
+func subjectOf(c *ui.Context, bodies []meeting.Body) string {
 	for _, b := range bodies {
 		switch b := b.(type) {
+		case meeting.HeadsAnnounced:
+			return ui.JoinNames(append([]meeting.Person{b.Head}, b.Deputies...), meeting.Person.String)
 		case meeting.RoundOpened:
 			return b.Question
 		case meeting.ResultStated:

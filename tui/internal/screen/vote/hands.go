@@ -22,8 +22,11 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		if r.Totals != nil {
 			fields[i].Value = motions.FormatHands(r, r.Totals.Names[i])
 		}
-		if r.IsShowOfHandsWithUnknownTurnout() {
+		switch {
+		case r.IsShowOfHandsWithUnknownTurnout():
 			fields[i].Hint = c.T(text.HandsOnlyHint)
+		case r.Rule.Threshold.Num == 0:
+			fields[i].Hint = c.T(text.HandsForName)
 		}
 	}
 	submit := func(perCandidate []string) (request.Request, error) {

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -29,9 +30,10 @@ const (
 type startAnswers struct {
 	meeting.NewTitle // only the method and the "none of these" option are edited
 
-	round                  meeting.ID // the ID for the new vote
-	issued, votes, written string     // as typed
-	reason                 string     // why a further round is held
+	round                  meeting.ID     // the ID for the new vote
+	issued, votes, written string         // as typed
+	reason                 string         // why a further round is held
+	teller                 meeting.Person // asked for only if there is none
 	visibility             roomview.CountVisibility
 	combined               bool // use a combined ballot paper
 	secret                 bool // see asksSecrecy
@@ -66,7 +68,14 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 		}
 		return a
 	}
-	submit := func(values []string) (request.Request, error) { return answers(values).start(c) }
+	submit := func(values []string) (request.Request, error) {
+		req, err := answers(values).start(c)
+		at := slices.IndexFunc(questions, func(q startQuestion) bool { return q.IsName })
+		if errors.Is(err, meeting.ErrNoTellers) && at >= 0 {
+			err = questions[at].Refuse(lang.Errorf(meeting.ErrNoTellers, text.TellerNeeded))
+		}
+		return req, err
+	}
 	form := dialog.NewForm("", ui.FormFields(questions), c.Explain, submit).Required().WithSaveLabel(text.KeyStartVote)
 	export := func(values []string) request.Request { return answers(values).export(c, form) }
 	if winners := nominations.RecordWinnersWithoutCountAction(c, t); winners.Err() == nil {
@@ -81,6 +90,9 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 // there the title repeats the other choices.
 func (a startAnswers) heading(c *ui.Context, t *meeting.Title) string {
 	subject, next := t.Name, c.Meeting.NextRoundCandidatesAndSeats(t)
+	if last := c.Meeting.LastRound(t); last != nil {
+		subject = ui.JoinParts(subject, c.T(text.RoundNumber, last.Number+1))
+	}
 	size := c.T(text.StandingFor, len(next.Candidates), next.Seats)
 	switch {
 	case a.usesCombinedPaper():
@@ -127,6 +139,12 @@ func startQuestions(c *ui.Context, t *meeting.Title, rule meeting.Rule) []startQ
 	isSealed := func(t *meeting.Title) bool { return t.Rule.Sealed }
 	rule.Sealed = slices.ContainsFunc(append(combined, t), isSealed)
 	var more []startQuestion
+	if lacksTellers(c) {
+		q := people.PersonQuestions(c, meeting.Person{}, func(a *startAnswers) *meeting.Person { return &a.teller })
+		q.Name.Label = text.Roles[meeting.HeadTeller]
+		questions = append(questions, ifMethod(q.Name, meeting.Method.Secret))
+		more = append(more, ifMethod(q.Honorific, meeting.Method.Secret), ifMethod(q.Office, meeting.Method.Secret))
+	}
 	// Holdings that are in force count without being asked for, and weighted votes need names.
 	if absentVoters(c) == 0 && !c.Meeting.IsWeighted() {
 		written := ui.TextQuestion(text.AdaptToVotingMethod(rule.Method, text.WrittenLabel), "0", turnoutHint(c),
@@ -135,6 +153,13 @@ func startQuestions(c *ui.Context, t *meeting.Title, rule meeting.Rule) []startQ
 	}
 	more = append(more, ifMethod(countVisibilityQuestion(c, rule), meeting.Method.Secret))
 	return append(questions, ui.UnderMore(more...)...)
+}
+
+// lacksTellers reports whether a secret ballot cannot open until a teller is named.
+func lacksTellers(c *ui.Context) bool {
+	rule := nominations.WithMethod(meeting.MotionRule(), meeting.SecretPapers)
+	err := c.CheckFunc(meeting.RoundOpened{ID: "probe", Question: "?", Rule: &rule})()
+	return errors.Is(err, meeting.ErrNoTellers)
 }
 
 // startMethodQuestion returns the question how t is decided. It proposes the method of rule or, in a

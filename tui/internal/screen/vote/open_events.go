@@ -37,6 +37,10 @@ func (a startAnswers) start(c *ui.Context, then ...request.Request) (request.Req
 		return ui.OpenDialog{Dialog: unopposedQuestion(c, t, declare)}, err
 	}
 	changes, notice := a.ruleEvents(c, t)
+	if a.teller.Name != "" && a.Rule.Method.Secret() {
+		teller := meeting.Officer{ID: c.NewID(), Role: meeting.HeadTeller, Person: a.teller}
+		changes = append(changes, meeting.OfficerAdded{Officer: teller})
+	}
 	opening, err := a.openingEvents(c, t, changes)
 	if err != nil {
 		return nil, err

@@ -31,8 +31,8 @@ func TestNextStep_NeverCastsVote(t *testing.T) {
 	s := story.Open(t, openVoteBy(meeting.RollCallVote)).Press("5", "enter")
 	s.WantNoEvents(func() { s.Press("f4", "f4") })
 	s.WantText(text.RollWait, story.MemberNames[0])
-	s.Press("enter", "f4")
-	s.WantText(text.RollWait, story.MemberNames[1])
+	s.Press("enter").WantNoEvents(func() { s.Press("f4", "f4") })
+	s.WantText(text.DeclareQuestion)
 
 	s = story.Open(t, openVoteBy(meeting.Consensus)).Press("5", "enter")
 	s.WantNoEvents(func() { s.Press("f4", "f4") })

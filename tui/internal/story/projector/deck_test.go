@@ -40,7 +40,7 @@ func TestSlide_ListsAgendaBeforeItsAdoption(t *testing.T) {
 	s := story.OpenMirrored(t, during(story.Begun(5, 5), meeting.Other, "Thông qua chương trình"))
 	s.WantRoom("item", "Chương trình Hội nghị", "2 Báo cáo tổng kết")
 	s.Press("f5", "ctrl+u", "Thông qua chương trình", "ctrl+s")
-	s.WantRoom("motion", "2 Báo cáo tổng kết", "Mời biểu quyết: Thông qua chương trình")
+	s.WantRoom("motion", "2 Báo cáo tổng kết", "Nội dung đề nghị: Thông qua chương trình")
 }
 
 func TestSlide_ListsTellersAndThenRules(t *testing.T) {

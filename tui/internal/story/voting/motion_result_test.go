@@ -1,6 +1,7 @@
 package voting_test
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -160,4 +161,19 @@ func TestSignedMinutes_KeepWordingOfTheirRelease(t *testing.T) {
 	signed := func(b meeting.MinutesSigned) *story.Story { return story.OpenIn(t, lang.English, append(bodies, b)) }
 	signed(meeting.MinutesSigned{}).WantMinutes("Dev objects. RESOLVED:", "17 abstaining", "counted as abstaining")
 	signed(s.M().Sign()).WantMinutes("Dev objects. Carried", "17 present but not voting")
+}
+
+func TestAmendment_PrecedesItsDebate(t *testing.T) {
+	t.Parallel()
+	s := inClub(t, moveMotion+"f4 {It leaks.}")
+	s.Find("propose an amendment")
+	perform(s, "{That a hut be built} f4 {Huts last.} f4 {12 8} f4 enter f4 {20} f4 enter")
+	order := regexp.MustCompile("MOTION.*It leaks.*AMENDMENT.*Huts last.*RESOLVED")
+	s.Assert(order.MatchString(kit.PrintedMinutes(s)), "the minutes are %s", kit.PrintedMinutes(s))
+}
+
+func TestAmendment_IsUndoneWithOneKey(t *testing.T) {
+	t.Parallel()
+	s := inClub(t, moveMotion+"f4 {It leaks.} esc ctrl+e {That a hut be built} f4 ctrl+z")
+	s.Assert(len(s.M().Rounds) == 1, "there are %d votes", len(s.M().Rounds))
 }

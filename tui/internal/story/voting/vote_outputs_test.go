@@ -67,7 +67,7 @@ func (o *outputTour) collect(when string, keys ...string) {
 // declare declares the result of a vote, and looks at it before and afterwards.
 func (o *outputTour) declare(round meeting.ID) {
 	o.T.Helper()
-	o.look(string(round)+" counted", "5")
+	o.look(string(round)+" counted", "tab", "5") // in the list of votes, a digit would go to the count
 	for range o.M().Rounds {
 		if !strings.Contains(o.LineWith("▸"), "▶") { // the cursor is not on the open vote
 			o.Press("down")

@@ -280,7 +280,10 @@ func TestVote_NeedsQuorumTellersAndClosedNominations(t *testing.T) {
 	s.WantRefused("enter", meeting.ErrNominationsOpen, "Cờ thi đua Ngành")
 
 	s = story.Open(t, append(story.Nominated(5, 4, 2), meeting.OfficerRemoved{Officer: "o2"})).Press("5")
-	s.Press("enter").WantRefused("f4", meeting.ErrNoTellers)
+	s.WantNoEvents(func() { s.Press("enter", "f4").WantText(text.TellerNeeded) })
+	s.Press("bà Đỗ Thị Dung", "f4")
+	tellers := s.M().With(meeting.HeadTeller)
+	s.Assert(len(s.M().Rounds) == 1 && tellers[0].Person.Name == "Đỗ Thị Dung", "the tellers are %v", tellers)
 }
 
 // While papers are missing, the first key hint leads back to the count.

@@ -201,7 +201,7 @@ func (s *secretary) holdClusterBallots() {
 	s.typeText(text.Methods[meeting.Consensus][lang.Vietnamese])
 	s.press("ctrl+s", "+")
 	s.press("enter", "enter")
-	s.press("4", "left", "home")
+	s.press("4", "home")
 	for _, nominee := range []string{
 		"phap luat quoc te", "ke hoach", "dan su", "khen thuong", "to chuc can bo", "van phong bo",
 	} {

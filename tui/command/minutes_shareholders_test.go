@@ -2,6 +2,7 @@ package command
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -95,7 +96,12 @@ func countVotingCards(s *minuteTaker) {
 	s.t.Helper()
 	s.keys("esc")
 	s.pickFromList("f2", text.MotionRuleName[s.lang])
-	s.keys("tab", "right", "right", "right", "ctrl+s") // the company's rules count every share that is present
+	s.goToField(text.BaseLabel)
+	for i := 0; !regexp.MustCompile(`▸.*có mặt`).MatchString(s.term.Screen()); i++ {
+		s.assert(i < 10, "the shares that are present are not offered")
+		s.keys("right")
+	}
+	s.keys("ctrl+s") // the company's rules count every share that is present
 	s.pickFromList("f2", "nhieu noi dung")
 	s.paste("Hai báo cáo", "Tờ trình (1)", "Tờ trình (2)", "Tờ trình (3)")
 	s.keys("ctrl+s", "enter", "ctrl+s")

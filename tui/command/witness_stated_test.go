@@ -136,7 +136,7 @@ func TestDocuments_MotionBySecretBallot(t *testing.T) {
 	for _, method := range []meeting.Method{meeting.SecretTotals, meeting.SecretPapers} {
 		t.Run(string(method), func(t *testing.T) {
 			w := &witness{Story: story.Open(t, story.Nominated(4, 4, 1))}
-			w.Press("f5", "Mua máy tính", "f5", text.Methods[method][lang.Vietnamese], "ctrl+s", "ctrl+s")
+			w.Press("f5", "Mua máy tính", "f5", text.Methods[method][lang.Vietnamese], "ctrl+s", "4", "ctrl+s")
 			w.Assert(len(w.M().Rounds) == 1 && w.M().Rounds[0].Method == method, "the method is not %s", method)
 			ballots := paper.Ballots(w.M())
 			w.Assert(strings.Contains(export.Text(ballots[len(ballots)-1]), "Mua máy tính"), "there is no ballot paper")

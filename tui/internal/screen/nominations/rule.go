@@ -78,6 +78,7 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 	}
 	// Only awards have a type of recipient and a ceiling.
 	ifAward := func(q TitleQuestion) TitleQuestion { return onlyIf(isAwardFunc(office), q) }
+	limit, limitSource := ceilingQuestions(c, n, isAwardFunc(office))
 	return []TitleQuestion{
 		name,
 		ifAsked(ballot.AskSeats, ui.ParsedQuestion(text.QuotaLabel, strconv.Itoa(r.Quota), c.T(text.QuotaHint),
@@ -104,20 +105,8 @@ func commonQuestions(c *ui.Context, n meeting.NewTitle) []TitleQuestion {
 		office,
 		ifAward(recipientsQuestion(c, n, name)),
 		ifAward(grantorQuestion(c, n)),
-		ifAward(ui.ParsedQuestion(text.CeilingLabel, formatCeiling(n.Ceiling), c.T(text.CeilingHint),
-			func(n *meeting.NewTitle, s string) error {
-				if s == "" {
-					n.Ceiling = meeting.Ceiling{}
-					return nil
-				}
-				return parseFraction(s, &n.Ceiling.Share)
-			}).WithNotPrinted(text.NotPrinted)),
-		ifAward(ui.ParsedQuestion(text.CeilingSource, n.Ceiling.Source, "", func(n *meeting.NewTitle, s string) error {
-			if n.Ceiling != (meeting.Ceiling{}) {
-				n.Ceiling.Source = s
-			}
-			return nil
-		}).WithNotPrinted(text.NotPrinted)),
+		limit,
+		limitSource,
 		ui.ParsedQuestion(text.SourceLabel, r.Source, c.T(text.SourceHint), func(n *meeting.NewTitle, s string) error {
 			n.Rule.Source = s
 			return nil
@@ -264,4 +253,25 @@ func parseIntInto(s string, into *int) error {
 	n, err := ui.ParseInt(s)
 	*into = n
 	return err
+}
+
+// ceilingQuestions returns the questions for the advised limit on the winners of the award n, and
+// for its source. isAward reports whether the form's values describe an award.
+func ceilingQuestions(c *ui.Context, n meeting.NewTitle, isAward func([]string) bool) (limit, source TitleQuestion) {
+	limit = ui.ParsedQuestion(text.CeilingLabel, formatCeiling(n.Ceiling), c.T(text.CeilingHint),
+		func(n *meeting.NewTitle, s string) error {
+			if s == "" {
+				n.Ceiling = meeting.Ceiling{}
+				return nil
+			}
+			return parseFraction(s, &n.Ceiling.Share)
+		}).WithNotPrinted(text.NotPrinted)
+	source = ui.ParsedQuestion(text.CeilingSource, n.Ceiling.Source, "", func(n *meeting.NewTitle, s string) error {
+		if n.Ceiling != (meeting.Ceiling{}) {
+			n.Ceiling.Source = s
+		}
+		return nil
+	}).WithNotPrinted(text.NotPrinted)
+	hasLimit := func(values []string) bool { return isAward(values) && limit.Text(values) != "" }
+	return onlyIf(isAward, limit), onlyIf(hasLimit, source)
 }

@@ -70,6 +70,9 @@ func (s *session) issuePapers(args []string) {
 	if v.rule.weighted {
 		want = append(want, v.voterVotes())
 	}
+	if v.election == nil && len(numbersIn(s.plan.lang, s.form().AllText())) == 0 { // a motion may start empty
+		s.write("%d", len(v.cards))
+	}
 	got := numbersIn(s.plan.lang, s.form().AllText())
 	s.require(slices.Equal(got, want), rightResults, "the form proposes to issue %v, want %v", got, want)
 	s.save()

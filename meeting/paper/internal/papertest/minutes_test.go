@@ -389,7 +389,7 @@ func TestMinutes_PrintsFormatVerbsAndLineBreaksSafely(t *testing.T) {
 	h.At(8, 20, meeting.RoundOpened{
 		ID: "m", Question: "100% %d", Rule: &meeting.Rule{Method: meeting.ShowOfHands, Rule: r},
 	}).
-		WantMinutes("“100% %d”", "Hội nghị đang biểu quyết.")
+		WantMinutes("“100% %d”", "Nội dung này chưa có kết quả.")
 }
 
 func TestMinutes_UsesCustomPhrases(t *testing.T) {

@@ -127,11 +127,11 @@ func (a *App) drawLiveMinutes(c *ui.Context, f widget.Frame) []string {
 	return cache.lines
 }
 
-// isMarkingAttendance reports whether the latest event marked attendance less than a second
+// isMarkingAttendance reports whether the latest event marked attendance less than two seconds
 // ago. Marks come in quick runs, which must not each wait for the minutes to be written.
 func isMarkingAttendance(c *ui.Context) bool {
 	trail := c.Meeting.Trail()
 	last := trail[len(trail)-1]
 	_, isMark := last.Body.(meeting.UnitsMarked)
-	return isMark && c.Now.Sub(last.Event.At).Abs() < time.Second
+	return isMark && c.Now.Sub(last.Event.At).Abs() < 2*time.Second
 }

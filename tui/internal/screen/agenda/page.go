@@ -24,15 +24,15 @@ func (a *Screen) Page(c *ui.Context) widget.Page {
 	if len(c.Meeting.Items) == 0 {
 		return c.EmptyPage(p, text.AgendaNone)
 	}
-	r := a.selected(c.Meeting)
-	p.List, p.RowName = itemTable(c, a.cursor.Index), r.name(c)
+	rows, r := rowsOf(c.Meeting), a.selected(c.Meeting)
+	p.List, p.RowName = itemTable(c, rows, a.cursor.Index), r.name(c)
 	p.Subject = cmp.Or(r.business.Title, ui.OrZero(r.item).ID)
 	if r.isItem() {
 		p.Detail = a.itemDetail(c, r.item)
 	} else {
 		p.Detail = r.detail(c)
 	}
-	p.BesideSidebar = func() widget.Page { return pageBesideSidebar(c, p) }
+	p.BesideSidebar = func() widget.Page { return pageBesideSidebar(c, p, rows) }
 	return p
 }
 
@@ -45,10 +45,9 @@ const (
 
 // itemTable returns the agenda as a table, with the state, lead, start and
 // duration of each item. The cursor parameter is the index of the selected row.
-func itemTable(c *ui.Context, cursor int) widget.Table {
+func itemTable(c *ui.Context, all []row, cursor int) widget.Table {
 	m := c.Meeting
 	numberColumn, next := ui.NumberColumn(0), nextItemStart(c)
-	all := rowsOf(m)
 	rows := make([]widget.Row, len(all))
 	for i, r := range all {
 		it := r.item

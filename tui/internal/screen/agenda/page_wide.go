@@ -12,10 +12,10 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// pageBesideSidebar rearranges the page p for a wide window. The sidebar takes the list and
-// the keys. The main pane describes the selected item, and times the items after it.
-func pageBesideSidebar(c *ui.Context, p widget.Page) widget.Page {
-	rows, list := rowsOf(c.Meeting), p.List
+// pageBesideSidebar rearranges the page p, which lists rows, for a wide window. The sidebar
+// takes the list and the keys. The main pane describes the selected item, and times later ones.
+func pageBesideSidebar(c *ui.Context, p widget.Page, rows []row) widget.Page {
+	list := p.List
 	it := rows[list.Cursor].item
 	first := slices.IndexFunc(rows, func(r row) bool { return r.item == it })
 	end := first + 1

@@ -31,6 +31,21 @@ func (r row) id() meeting.ID {
 	return meeting.ID(fmt.Sprint(r.business.Under("")))
 }
 
+// A rowCache holds the rows of a meeting until its record changes.
+type rowCache struct {
+	meeting *meeting.Meeting
+	head    meeting.Hash
+	rows    []row
+}
+
+// of returns the result of rowsOf for m. The caller must not modify it.
+func (c *rowCache) of(m *meeting.Meeting) []row {
+	if c.meeting != m || c.head != m.Head().Hash {
+		*c = rowCache{m, m.Head().Hash, rowsOf(m)}
+	}
+	return c.rows
+}
+
 // rowsOf returns each item of m with its business, and then any business that has no item.
 // It returns nil if there are no items.
 func rowsOf(m *meeting.Meeting) (rows []row) {

@@ -75,7 +75,7 @@ func sectionEnd(f widget.Frame, m *meeting.Meeting, section paper.Section) []str
 }
 
 // withoutGeneratedTables returns e without the tables that thuky wrote, such as the figures
-// of a vote. The pane is too small for them, and a sentence gives the outcome.
+// of a vote. The pane is too small for them.
 func withoutGeneratedTables(e paper.Entry) paper.Entry {
 	isTable := func(b paper.Block) bool { _, ok := b.(paper.Table); return ok }
 	if e.Kind != paper.TextEntry {

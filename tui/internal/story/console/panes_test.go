@@ -95,7 +95,7 @@ func TestLiveMinutes_CatchUpAfterMarks(t *testing.T) {
 	s := story.OpenIn(t, lang.English, events).Press("2")
 	s.Resize(120, 30)
 	s.WantNot("A quorum was present")
-	s.Press("ctrl+a").Wait(1)
+	s.Press("ctrl+a").Wait(2)
 	s.Want("A quorum was present")
 }
 

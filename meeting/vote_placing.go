@@ -25,7 +25,6 @@ const (
 // It ignores seats that were declined afterwards; see [Round.Winners].
 func (r *Round) PlacingOf(v tally.Verdict, n tally.NameResult) Placing {
 	isTied := slices.Contains(v.Tied, n.Name)
-	withdrew := func(w CandidateWithdrew) bool { return findByID(r.Candidates, w.Candidate).Name == n.Name }
 	switch {
 	case r.State == Void:
 		return Unplaced
@@ -35,7 +34,7 @@ func (r *Round) PlacingOf(v tally.Verdict, n tally.NameResult) Placing {
 		return NoSeatLeft
 	case !isTied:
 		return TooFewVotes
-	case slices.ContainsFunc(r.Withdrawals, withdrew):
+	case !r.IsStillTied(v, n.Name):
 		return LeftTie
 	case r.Settlement == nil || len(r.Settlement.Names) == 0:
 		return StillTied
@@ -43,4 +42,17 @@ func (r *Round) PlacingOf(v tally.Verdict, n tally.NameResult) Placing {
 		return WonTie
 	}
 	return LostTie
+}
+
+// IsStillTied reports whether the named candidate tied for a seat in v, a result of r, and has not
+// withdrawn since. It ignores any settlement of the tie.
+func (r *Round) IsStillTied(v tally.Verdict, candidate string) bool {
+	withdrew := func(w CandidateWithdrew) bool { return findByID(r.Candidates, w.Candidate).Name == candidate }
+	return slices.Contains(v.Tied, candidate) && !slices.ContainsFunc(r.Withdrawals, withdrew)
+}
+
+// TiedCandidates returns the candidates who are still tied in the declared result of r, in ballot
+// paper order; see [Round.IsStillTied].
+func (r *Round) TiedCandidates() []Candidate {
+	return filter(r.Candidates, func(c Candidate) bool { return r.IsStillTied(r.Verdict, c.Name) })
 }

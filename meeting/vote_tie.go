@@ -142,7 +142,7 @@ func (r *Round) checkChosenTieWinners(b RoundSettled) error {
 	}
 	for i, id := range b.Chosen {
 		c, err := requireByID(r.Candidates, id)
-		if err != nil || !r.isStillTied(c) {
+		if err != nil || !r.IsStillTied(r.Verdict, c.Name) {
 			return refuse(ErrUnknown, id)
 		}
 		if slices.Contains(b.Chosen[:i], id) {
@@ -150,12 +150,6 @@ func (r *Round) checkChosenTieWinners(b RoundSettled) error {
 		}
 	}
 	return nil
-}
-
-// isStillTied reports whether c tied for a seat in r and has not withdrawn since.
-func (r *Round) isStillTied(c Candidate) bool {
-	withdrew := slices.ContainsFunc(r.Withdrawals, func(w CandidateWithdrew) bool { return w.Candidate == c.ID })
-	return !withdrew && slices.Contains(r.Verdict.Tied, c.Name)
 }
 
 // checkTieWinnersHaveHigherScores validates a tie that b settles in favour of
@@ -169,7 +163,7 @@ func (m *Meeting) checkTieWinnersHaveHigherScores(r *Round, b RoundSettled) erro
 	}
 	least, most := MostPoints, Points(-1)
 	for _, c := range r.Candidates {
-		if !r.isStillTied(c) {
+		if !r.IsStillTied(r.Verdict, c.Name) {
 			continue
 		}
 		total, ok := m.Total(c.Unit)

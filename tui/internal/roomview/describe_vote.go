@@ -378,7 +378,7 @@ func (n pictureBuilder) tiePicture(r *meeting.Round, seats int) Picture {
 	}
 	v := DisplayVerdict(r, r.Verdict, true)
 	p.Rows = slices.DeleteFunc(n.candidateRows(r, v, v.Names), func(row Row) bool {
-		return !slices.Contains(v.Tied, row.Name)
+		return !r.IsStillTied(v, row.Name)
 	})
 	if len(r.Ties) == 1 {
 		p.Details[1] = n.tieBreakLabel(r, r.Ties[0])

@@ -1,8 +1,6 @@
 package votes
 
 import (
-	"slices"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/prose"
@@ -87,7 +85,8 @@ func (w *Writer) DescribeDecisionOnUnfilledSeats(r *meeting.Round, s meeting.Set
 	switch s.Way {
 	case meeting.Council:
 		text = w.Phrase("votes.settled-council",
-			"số chỗ", seats, "mục đích", purpose, "loại", noun, "bằng phiếu", tied, "tên", w.JoinNames(stillTied(r)),
+			"số chỗ", seats, "mục đích", purpose, "loại", noun, "bằng phiếu", tied,
+			"tên", w.JoinNames(meeting.Names(r.TiedCandidates())),
 			"lý do", reason)
 	case meeting.HigherScore:
 		text = w.Phrase("votes.settled-score",
@@ -114,15 +113,4 @@ func (w *Writer) DescribeDecisionOnUnfilledSeats(r *meeting.Round, s meeting.Set
 			reason)
 	}
 	return prose.UpperFirst(text)
-}
-
-// stillTied returns the names of the candidates who tied in r and have not withdrawn since.
-func stillTied(r *meeting.Round) []string {
-	tied := slices.Clone(r.Verdict.Tied)
-	for _, c := range r.Candidates {
-		if slices.ContainsFunc(r.Withdrawals, func(w meeting.CandidateWithdrew) bool { return w.Candidate == c.ID }) {
-			tied = slices.DeleteFunc(tied, func(name string) bool { return name == c.Name })
-		}
-	}
-	return tied
 }

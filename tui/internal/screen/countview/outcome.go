@@ -83,11 +83,12 @@ func winnerSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tal
 	case v.Status != tally.Tied && len(v.Elected) == 0:
 		out = append(out, widget.Strong.Span(f.T(text.ElectedNone)))
 	}
+	tied := slices.DeleteFunc(slices.Clone(v.Tied), func(name string) bool { return !r.IsStillTied(v, name) })
 	switch left := v.Unfilled(r.Rule.Quota); {
 	case r.PendingDraw(v) != nil: // the findings describe this
 	case v.Status == tally.Tied && r.Settlement != nil: // SettlementSentence describes this
-	case v.Status == tally.Tied:
-		tie := f.T(text.AdaptToVotingMethod(r.Method, text.TiedAre), left, strings.Join(v.Tied, "; "))
+	case len(tied) > 0:
+		tie := f.T(text.AdaptToVotingMethod(r.Method, text.TiedAre), left, strings.Join(tied, "; "))
 		out = append(out, widget.Warning.Span("= "+tie))
 	case r.Rejects(v) && ballot.DefinitionOf(r.Rule).CountsNobody:
 		out = append(out, widget.Plain.Span(f.T(text.SeatsOpen, left)+" "+f.T(text.NobodyWon, r.Nobody.Name())))

@@ -104,7 +104,7 @@ func settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.
 // gives the seats to the first of the tied candidates or, if scores decide, to
 // those with the best scores.
 func trialSettlement(c *ui.Context, r *meeting.Round, w meeting.Way) meeting.RoundSettled {
-	tied := stillTied(c.Meeting, r)
+	tied := r.TiedCandidates()
 	if w == meeting.HigherScore {
 		tied, _ = rankTiedByScore(c, r)
 	}
@@ -131,21 +131,13 @@ func seatsToFill(r *meeting.Round, w meeting.Way) int {
 	return r.Verdict.Open
 }
 
-// stillTied returns the tied candidates of r who have not withdrawn since, in
-// ballot paper order.
-func stillTied(m *meeting.Meeting, r *meeting.Round) []meeting.Candidate {
-	return slices.DeleteFunc(slices.Clone(r.Candidates), func(c meeting.Candidate) bool {
-		return !slices.Contains(r.Verdict.Tied, c.Name) || m.WithdrewBetweenRounds(m.Title(r.Title), c.ID)
-	})
-}
-
 // settlementForm returns a form that fills the vacant seats of r by the method
 // w, such as drawing lots. It asks who gets the seats, why, and who witnessed
 // any drawing of lots, and then asks for confirmation. It suggests winners only
 // if scores decide.
 func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialog {
 	b := meeting.RoundSettled{ID: c.NewID(), Round: r.ID, Way: w}
-	tied := stillTied(c.Meeting, r)
+	tied := r.TiedCandidates()
 	n := min(seatsToFill(r, w), len(tied))
 	names, reason := make([]string, n), ""
 	if w == meeting.HigherScore {
@@ -200,7 +192,7 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 // the scores tie for the last seat, it returns them in their original
 // order and an empty reason.
 func rankTiedByScore(c *ui.Context, r *meeting.Round) (ranked []meeting.Candidate, reason string) {
-	tied, totals := stillTied(c.Meeting, r), scores.RankingByMember(c.Meeting)
+	tied, totals := r.TiedCandidates(), scores.RankingByMember(c.Meeting)
 	for _, candidate := range tied {
 		if _, ok := totals[candidate.Unit]; !ok {
 			return tied, ""

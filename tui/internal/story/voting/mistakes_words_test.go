@@ -134,3 +134,14 @@ func TestMistakes_ChairFollowsOnlyTheSamePerson(t *testing.T) {
 		s.Assert(strings.Contains(s.Screen(), "stays in: officers") == (c.wantChair == lan), "%+v: wrong warning", c)
 	}
 }
+
+func TestPlacing_ScreenMarksOnlyThoseWhoAreStillTied(t *testing.T) {
+	t.Parallel()
+	m := kit.BuildMeeting(t, story.Tied(t))
+	r := m.Round("r1")
+	declared, _ := m.Declare(r, "") // Open refuses it after an error
+	withdrew := meeting.CandidateWithdrew{Round: r.ID, Candidate: r.Candidates[0].ID}
+	s := story.Open(t, append(story.Tied(t), declared, withdrew)).Press("5", "home", "enter")
+	s.WantRow(r.Candidates[1].Name, "=")
+	s.WantNot(r.Candidates[0].Name + ";")
+}

@@ -453,16 +453,6 @@ func idFields(b Body) map[string][]int {
 	return fields
 }
 
-// idInField returns the ID in the named field of b, or "" if b has no such
-// field.
-func idInField(b Body, field string) ID {
-	at, ok := idFields(b)[field]
-	if !ok {
-		return ""
-	}
-	return ID(reflect.ValueOf(b).FieldByIndex(at).String())
-}
-
 // referToSameEntities reports whether two event payloads have the same type and
 // the same values in their ID fields, such as two changes to one member. It
 // returns false if they contain no IDs.
@@ -472,8 +462,8 @@ func referToSameEntities(a, b Body) bool {
 	}
 	hasID := false
 	for field := range idFields(a) {
-		id := idInField(a, field)
-		if id != idInField(b, field) {
+		id := FieldID(a, field)
+		if id != FieldID(b, field) {
 			return false
 		}
 		hasID = hasID || id != ""
@@ -509,16 +499,16 @@ func SetsAnew(b, set Body) bool {
 // RoundOf returns the vote that the event b opens or changes, or nil if there
 // is none.
 func (m *Meeting) RoundOf(b Body) *Round {
-	if r := m.Round(idInField(b, "Round")); r != nil {
+	if r := m.Round(FieldID(b, "Round")); r != nil {
 		return r
 	}
-	return m.Round(idInField(b, "ID"))
+	return m.Round(FieldID(b, "ID"))
 }
 
 // DecisionOf returns the decision that the event b created, or nil if there is
 // none.
-func (m *Meeting) DecisionOf(b Body) *Decision { return m.Decision(idInField(b, "ID")) }
+func (m *Meeting) DecisionOf(b Body) *Decision { return m.Decision(FieldID(b, "ID")) }
 
 // TitleOf returns the election or award that the event b refers to, or nil if
 // there is none.
-func (m *Meeting) TitleOf(b Body) *Title { return m.Title(idInField(b, "Title")) }
+func (m *Meeting) TitleOf(b Body) *Title { return m.Title(FieldID(b, "Title")) }

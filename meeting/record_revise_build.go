@@ -1,6 +1,7 @@
 package meeting
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"reflect"
@@ -104,21 +105,13 @@ func (m *Meeting) carryForward(r Revision) (Revision, error) {
 		if again := before.deriveAgain(s.Body, m); again != nil && !reflect.DeepEqual(again, earlier.derived) {
 			s.Body, r.Entries[i].Body = again, again
 		}
-		if id := voteOpenedBy(s.Body); slices.Contains(mayKeep, id) && before.checkInAnyOrder(*s) != nil {
+		id := cmp.Or(VotesOpenedBy(s.Body)...)
+		if slices.Contains(mayKeep, id) && before.checkInAnyOrder(*s) != nil {
 			r.AsHeld = append(r.AsHeld, id)
 		}
 		return earlier.check(before, *s, r.AsHeld)
 	})
 	return r, err
-}
-
-// voteOpenedBy returns the ID of the vote that b opens, or "" if it opens none.
-func voteOpenedBy(b Body) ID {
-	switch b.(type) {
-	case RoundOpened, ResultStated:
-		return idInField(b, "ID")
-	}
-	return ""
 }
 
 // splicesFor returns the splices that turn the entries in force into the given ones.
@@ -244,7 +237,7 @@ func (c circumstance) check(m *Meeting, s Step, asHeld []ID) error {
 	if c.papers > 0 && m.papersBefore(s.Body) != c.papers {
 		return refuse(errPaperMoved)
 	}
-	err, vote := m.checkInAnyOrder(s), voteOpenedBy(s.Body)
+	err, vote := m.checkInAnyOrder(s), cmp.Or(VotesOpenedBy(s.Body)...)
 	isExcused := c.isDoubted || (vote != "" && slices.Contains(asHeld, vote))
 	if isExcused && !errors.Is(err, ErrVerdict) {
 		err = nil

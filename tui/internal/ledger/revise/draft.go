@@ -135,7 +135,9 @@ func (d *Draft) GoToEnd() {
 
 // GoToEndOf puts the cursor at the last moment at which the given agenda item was running.
 func (d *Draft) GoToEndOf(item meeting.ID) {
-	begun := d.Last(func(e meeting.Entry) bool { return Is[meeting.ItemBegun](e) && FieldID(e.Body, "Item") == item })
+	begun := d.Last(func(e meeting.Entry) bool {
+		return Is[meeting.ItemBegun](e) && meeting.FieldID(e.Body, "Item") == item
+	})
 	d.GoToEnd()
 	for i := d.end() - 1; begun >= 0 && i > begun; i-- {
 		aside, _ := d.Entries[i].Body.(meeting.ItemSetAside)
@@ -154,7 +156,7 @@ func (d *Draft) Retype(i int) {
 // endOfAction returns the index after entry i and the entries that were recorded with it.
 func (d *Draft) endOfAction(i int) int {
 	i++
-	for i < len(d.Entries) && isJoined(d.Entries[i].Body) {
+	for i < len(d.Entries) && meeting.IsJoined(d.Entries[i].Body) {
 		i++
 	}
 	return i

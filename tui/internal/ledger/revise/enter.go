@@ -56,7 +56,7 @@ func (d *Draft) place(past *meeting.Meeting, b meeting.Body) {
 		d.followDate(past.Info, b.Info)
 	}
 	previous := d.at - 1
-	for isJoined(d.Entries[previous].Body) {
+	for meeting.IsJoined(d.Entries[previous].Body) {
 		previous--
 	}
 	switch {
@@ -72,12 +72,12 @@ func (d *Draft) place(past *meeting.Meeting, b meeting.Body) {
 
 // replace gives entry i the payload b. The entry keeps its ID, to which others refer.
 func (d *Draft) replace(i int, b meeting.Body) {
-	d.Entries[i].Body = withID(b, FieldID(d.Entries[i].Body, "ID"))
+	d.Entries[i].Body = withID(b, meeting.FieldID(d.Entries[i].Body, "ID"))
 }
 
 // isRetypingOf reports whether b is a new version of the entry with the payload old.
 func isRetypingOf(old, b meeting.Body) bool {
-	ended, opened := voteEndedBy(old), FieldID(b, "ID")
+	ended, opened := voteEndedBy(old), meeting.FieldID(b, "ID")
 	isSameVote := ended != "" && (ended == voteEndedBy(b) || ended == opened)
 	return reflect.TypeOf(old) == reflect.TypeOf(b) || overwrites(old, b) || isSameVote
 }
@@ -86,7 +86,7 @@ func isRetypingOf(old, b meeting.Body) bool {
 func voteEndedBy(b meeting.Body) meeting.ID {
 	switch b.(type) {
 	case meeting.RoundDeclared, meeting.ResultStated, meeting.UnopposedDeclared, meeting.MotionLeft:
-		return cmp.Or(FieldID(b, "Round"), FieldID(b, "ID"))
+		return cmp.Or(meeting.FieldID(b, "Round"), meeting.FieldID(b, "ID"))
 	}
 	return ""
 }
@@ -98,7 +98,7 @@ func Ends(vote meeting.ID) Match {
 
 // overwrites reports whether b sets the same value as the entry before it, whose payload is old.
 func overwrites(old, b meeting.Body) bool {
-	isSameVote := FieldID(old, "Round") == FieldID(b, "Round")
+	isSameVote := meeting.FieldID(old, "Round") == meeting.FieldID(b, "Round")
 	switch old.(type) {
 	case meeting.TotalsEntered, meeting.ConsensusAsked:
 		_, counts := b.(meeting.TotalsEntered)
@@ -141,7 +141,7 @@ func copyForward[T any](d *Draft, id meeting.ID, before, after T) {
 	typ := reflect.TypeFor[T]()
 	for i := d.at; i < len(d.Entries); i++ {
 		b := d.Entries[i].Body
-		if !reflect.ValueOf(b).FieldByName(typ.Name()).IsValid() || (id != "" && FieldID(b, "ID") != id) {
+		if !reflect.ValueOf(b).FieldByName(typ.Name()).IsValid() || (id != "" && meeting.FieldID(b, "ID") != id) {
 			continue
 		}
 		d.Entries[i].Body = edited(b, func(_ string, v reflect.Value) {
@@ -175,7 +175,7 @@ func givesDetailsOf(b meeting.Body, id meeting.ID) bool {
 		return slices.ContainsFunc(b.Nominees, func(n meeting.NewNominee) bool { return n.ID == id })
 	case meeting.UnitAdded, meeting.UnitChanged, meeting.GuestAdded, meeting.GuestChanged, meeting.TitleAdded,
 		meeting.TitleChanged, meeting.Nominated:
-		return FieldID(b, "ID") == id
+		return meeting.FieldID(b, "ID") == id
 	}
 	return false
 }
@@ -189,7 +189,7 @@ func (d *Draft) GoToCount(r *meeting.Round) {
 			meeting.PaperMended, meeting.PaperRecounted, meeting.RecountEnded, meeting.DifferenceSettled,
 			meeting.TotalsEntered, meeting.ConsensusAsked, meeting.VoteCast, meeting.AnswerGiven, meeting.PollDemanded,
 			meeting.CardVoted, meeting.RemainingVotesAssigned, meeting.PollTotalled, meeting.MethodChosen:
-			id := cmp.Or(FieldID(e.Body, "Round"), FieldID(e.Body, "ID"))
+			id := cmp.Or(meeting.FieldID(e.Body, "Round"), meeting.FieldID(e.Body, "ID"))
 			return id == r.ID || slices.ContainsFunc(parts, func(part *meeting.Round) bool { return part.ID == id })
 		}
 		return false

@@ -8,21 +8,6 @@ import (
 
 // This file reads and changes the fields that event payloads have in common.
 
-// FieldID returns the ID in the named field of b, or "" if b has no such field.
-func FieldID(b meeting.Body, field string) meeting.ID {
-	if v := reflect.ValueOf(b).FieldByName(field); v.IsValid() && v.Type() == reflect.TypeFor[meeting.ID]() {
-		return meeting.ID(v.String())
-	}
-	return ""
-}
-
-// isJoined reports whether b was recorded as part of the previous user action.
-func isJoined(b meeting.Body) bool {
-	_, joins := b.(meeting.EventsJoined)
-	v := reflect.ValueOf(b).FieldByName("With")
-	return joins || (v.Kind() == reflect.Bool && v.Bool())
-}
-
 // visitValues calls visit with v and with each exported value within it. field is the name
 // of the innermost struct field that holds the value.
 func visitValues(v reflect.Value, field string, visit func(field string, v reflect.Value)) {
@@ -73,7 +58,7 @@ func edited(b meeting.Body, edit func(field string, v reflect.Value)) meeting.Bo
 
 // withID returns b with the given value in its ID field, if it has one.
 func withID(b meeting.Body, id meeting.ID) meeting.Body {
-	if FieldID(b, "ID") == "" || id == "" {
+	if meeting.FieldID(b, "ID") == "" || id == "" {
 		return b
 	}
 	v := reflect.New(reflect.TypeOf(b)).Elem()

@@ -148,7 +148,7 @@ func (d *Draft) renameTypedMember(u *meeting.Unit, r Rename) {
 	if u == nil {
 		return
 	}
-	i := d.First(func(e meeting.Entry) bool { return FieldID(e.Body, "Title") != "" && Mentions(u.ID)(e) })
+	i := d.First(func(e meeting.Entry) bool { return meeting.FieldID(e.Body, "Title") != "" && Mentions(u.ID)(e) })
 	if i > 0 {
 		renamed := u.NewUnit
 		renamed.Name = r.New

@@ -45,7 +45,9 @@ func (d *Draft) refitAllHands() bool {
 // The figures that the secretary typed stay, and the rest follows. It reports whether it
 // changed the draft.
 func (d *Draft) refitHands(r *meeting.Round) bool {
-	i := d.Last(func(e meeting.Entry) bool { return Is[meeting.TotalsEntered](e) && FieldID(e.Body, "Round") == r.ID })
+	i := d.Last(func(e meeting.Entry) bool {
+		return Is[meeting.TotalsEntered](e) && meeting.FieldID(e.Body, "Round") == r.ID
+	})
 	held := d.m.Round(r.ID)
 	wasComplete := held != nil && held.Totals != nil && held.Totals.Returned == held.Voters()
 	if i < 0 || !wasComplete || r.Method != meeting.ShowOfHands || r.Unknown.Present {
@@ -100,7 +102,7 @@ func (d *Draft) refitBallot(misfit *meeting.MisfitError, b meeting.RoundOpened) 
 	}
 	entries := slices.Clone(d.Entries)
 	for i, e := range entries {
-		if FieldID(e.Body, "Round") != b.ID {
+		if meeting.FieldID(e.Body, "Round") != b.ID {
 			continue
 		}
 		moved := withLines(e.Body, from)

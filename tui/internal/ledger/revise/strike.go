@@ -36,47 +36,21 @@ func (d *Draft) createdBy(i int) []meeting.ID {
 	switch b := d.Entries[i].Body.(type) {
 	case meeting.SpeechQueued, meeting.SpeechAdded, meeting.Nominated, meeting.DecisionMade, meeting.DirectiveGiven,
 		meeting.TaskGiven, meeting.TitleAdded, meeting.GuestAdded, meeting.OfficerAdded, meeting.HoldingGiven:
-		if id := FieldID(b, "ID"); d.First(Mentions(id)) == i {
+		if id := meeting.FieldID(b, "ID"); d.First(Mentions(id)) == i {
 			return []meeting.ID{id}
 		}
 	}
-	return votesOpenedBy(d.Entries[i].Body)
-}
-
-// votesOpenedBy returns the IDs of the votes that b opens.
-func votesOpenedBy(b meeting.Body) (votes []meeting.ID) {
-	switch b := b.(type) {
-	case meeting.RoundOpened:
-		votes = append(votes, b.ID)
-		for _, part := range b.With {
-			votes = append(votes, part.ID)
-		}
-	case meeting.RoundOpenedFirst, meeting.RoundOpenedSecond, meeting.ResultStated, meeting.UnopposedDeclared:
-		if id := FieldID(b, "ID"); id != "" {
-			votes = append(votes, id)
-		}
-	}
-	return votes
+	return meeting.VotesOpenedBy(d.Entries[i].Body)
 }
 
 // Opens matches the entry that opened the vote.
 func Opens(vote meeting.ID) Match {
-	return func(e meeting.Entry) bool { return slices.Contains(votesOpenedBy(e.Body), vote) }
-}
-
-// subjectFields are the fields with which a payload says what it is about.
-var subjectFields = []string{
-	"ID", "Round", "Amends", "Title", "Nominee", "Speech", "Decision", "Directive", "Guest", "Officer", "Holding", "Of",
+	return func(e meeting.Entry) bool { return slices.Contains(meeting.VotesOpenedBy(e.Body), vote) }
 }
 
 // refersTo matches the entries that are about the thing with the given ID.
 func refersTo(id meeting.ID) Match {
-	return func(e meeting.Entry) bool {
-		if declared, ok := e.Body.(meeting.RoundDeclared); ok { // later rounds share the decision of the first
-			return declared.Round == id
-		}
-		return slices.ContainsFunc(subjectFields, func(field string) bool { return FieldID(e.Body, field) == id })
-	}
+	return func(e meeting.Entry) bool { return meeting.IsAbout(e.Body, id) }
 }
 
 // Reopen removes the closing of the meeting.
@@ -127,7 +101,7 @@ func (d *Draft) VoteToKeep(misfit *meeting.MisfitError) *meeting.Round {
 	var r *meeting.Round
 	switch b := misfit.Body.(type) {
 	case meeting.RoundOpened, meeting.ResultStated:
-		r = d.m.Round(FieldID(b, "ID"))
+		r = d.m.Round(meeting.FieldID(b, "ID"))
 	case meeting.NominationsClosed, meeting.NomineeRuled:
 		if t := d.m.TitleOf(b); t != nil && t.From != "" {
 			r = cmp.Or(d.m.RoundsOn(t)...)
@@ -136,7 +110,7 @@ func (d *Draft) VoteToKeep(misfit *meeting.MisfitError) *meeting.Round {
 	if r == nil || (r.Title != "" && r.Number > 1) {
 		return nil
 	}
-	if slices.Contains(d.AsHeld, r.ID) && votesOpenedBy(misfit.Body) != nil { // keeping it did not help
+	if slices.Contains(d.AsHeld, r.ID) && meeting.VotesOpenedBy(misfit.Body) != nil { // keeping it did not help
 		return nil
 	}
 	return r
@@ -145,7 +119,7 @@ func (d *Draft) VoteToKeep(misfit *meeting.MisfitError) *meeting.Round {
 // KeepAsHeld keeps the result of [Draft.VoteToKeep] as it was held.
 func (d *Draft) KeepAsHeld(misfit *meeting.MisfitError) {
 	d.AsHeld = append(slices.Clip(d.AsHeld), d.VoteToKeep(misfit).ID)
-	if votesOpenedBy(misfit.Body) == nil {
+	if meeting.VotesOpenedBy(misfit.Body) == nil {
 		d.remove(misfit.Index)
 	}
 }

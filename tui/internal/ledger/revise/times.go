@@ -10,7 +10,7 @@ import (
 // HasOwnTime reports whether entry i begins a user action whose time can be corrected.
 func (d *Draft) HasOwnTime(i int) bool {
 	e := d.Entries[i]
-	return meeting.CanBeRevised(e.Body) && !isJoined(e.Body) && !Is[meeting.Retimed](e)
+	return meeting.CanBeRevised(e.Body) && !meeting.IsJoined(e.Body) && !Is[meeting.Retimed](e)
 }
 
 // Retime sets the time at which entry i happened.
@@ -69,7 +69,7 @@ func (d *Draft) GoToRollCall() {
 		return Is[meeting.UnitsMarked](e) && (ended.IsZero() || e.Event.Occurred.Before(ended))
 	})
 	if last < 0 && d.m.HasOpenAgenda() { // the members come from typed lines
-		d.GoBefore(d.First(func(e meeting.Entry) bool { return votesOpenedBy(e.Body) != nil }))
+		d.GoBefore(d.First(func(e meeting.Entry) bool { return meeting.VotesOpenedBy(e.Body) != nil }))
 		return
 	}
 	d.GoAfter(max(last, d.First(Is[meeting.ItemBegun])))
@@ -140,7 +140,7 @@ func (d *Draft) CorrectStay(b meeting.StayCorrected) {
 // markAt adds a mark of attendance among the entries of the given time.
 func (d *Draft) markAt(at time.Time, member meeting.ID, status meeting.Status) {
 	i := max(1, d.First(Mentions(member))+1)
-	for i < d.end() && (!d.TimeOf(i).After(at) || isJoined(d.Entries[i].Body)) {
+	for i < d.end() && (!d.TimeOf(i).After(at) || meeting.IsJoined(d.Entries[i].Body)) {
 		i++
 	}
 	mark := meeting.UnitsMarked{Units: []meeting.ID{member}, Status: status}

@@ -88,10 +88,10 @@ func (a *answers) addStrike(i int) {
 // addCorrection adds the answer that leads to the form that made entry i.
 func (a *answers) addCorrection(i int) {
 	body := a.draft.Entries[i].Body
-	if round := revise.FieldID(body, "Round"); round != "" && a.Meeting.Round(round) == nil { // it is not saved yet
+	if round := meeting.FieldID(body, "Round"); round != "" && a.Meeting.Round(round) == nil { // it is not saved yet
 		return
 	}
-	id := revise.FieldID(body, "ID")
+	id := meeting.FieldID(body, "ID")
 	after := visit{when: func(d *revise.Draft) { d.GoAfter(i) }, screen: screenOf(body), row: id}
 	ask := func(s ui.Subject) { a.addRequest(a.T(text.CorrectThis), ui.Correct{Subject: s}) }
 	switch b := body.(type) {
@@ -104,11 +104,11 @@ func (a *answers) addCorrection(i int) {
 	case meeting.Created, meeting.InfoChanged, meeting.RosterTaken:
 		ask(ui.Subject{})
 	case meeting.Nominated, meeting.NominatedAll, meeting.NomineeChanged, meeting.NominationsClosed:
-		ask(ui.Subject{ID: id, Title: revise.FieldID(b, "Title")})
+		ask(ui.Subject{ID: id, Title: meeting.FieldID(b, "Title")})
 	case meeting.RoundOpened, meeting.RoundDeclared, meeting.ResultStated, meeting.TotalsEntered, meeting.PapersIssued,
 		meeting.HeadsAnnounced, meeting.TitleAdded, meeting.TitleChanged, meeting.UnitAdded, meeting.UnitChanged,
 		meeting.GuestAdded, meeting.GuestChanged, meeting.OfficerAdded, meeting.OfficerChanged:
-		ask(ui.Subject{ID: cmp.Or(revise.FieldID(b, "Round"), id)})
+		ask(ui.Subject{ID: cmp.Or(meeting.FieldID(b, "Round"), id)})
 	case meeting.SpeechQueued, meeting.SpeechAdded, meeting.DecisionMade, meeting.DirectiveGiven:
 		after.key = "ctrl+e"
 		a.add(text.CorrectThis, after.start)
@@ -149,7 +149,7 @@ func (a *answers) retype(i int) visit {
 		}
 	default:
 		v.stays = true
-		v.row = cmp.Or(revise.FieldID(b, "Nominee"), revise.FieldID(b, "Unit"), revise.FieldID(b, "Speech"))
+		v.row = cmp.Or(meeting.FieldID(b, "Nominee"), meeting.FieldID(b, "Unit"), meeting.FieldID(b, "Speech"))
 	}
 	return v
 }
@@ -162,7 +162,7 @@ var screensByEventGroup = []int{
 
 // screenOf returns the screen on which an event such as b is entered.
 func screenOf(b meeting.Body) ui.GoTo {
-	to := ui.GoTo{Round: revise.FieldID(b, "Round"), Title: revise.FieldID(b, "Title")}
+	to := ui.GoTo{Round: meeting.FieldID(b, "Round"), Title: meeting.FieldID(b, "Title")}
 	to.Screen = screensByEventGroup[max(0, text.EventGroupIndex(b.Kind()))]
 	switch b.(type) {
 	case meeting.PledgeSigned, meeting.PledgeStruck:

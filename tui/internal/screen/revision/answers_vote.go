@@ -20,7 +20,7 @@ import (
 
 // about matches the entries of type B whose named field has the given ID.
 func about[B meeting.Body](field string, id meeting.ID) revise.Match {
-	return func(e meeting.Entry) bool { return revise.Is[B](e) && revise.FieldID(e.Body, field) == id }
+	return func(e meeting.Entry) bool { return revise.Is[B](e) && meeting.FieldID(e.Body, field) == id }
 }
 
 // addVote adds the answers for a vote, starting with its count.

@@ -208,7 +208,7 @@ func substituteForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		present := meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Present}
 		arrives := !b.Person.IsZero() && (u.Substitute.IsZero() || u.Status == meeting.Unmarked)
 		if arrives && c.Meeting.Phase() == meeting.Running && c.Meeting.Check(present, c.Clock()) == nil {
-			return requestToSaveEventsIfValid(c, []meeting.Body{b, present}, nil)
+			return requestToSaveEventsIfValid(c, meeting.AsOneAction(b, present), nil)
 		}
 		return c.CheckedRecord(b)
 	}

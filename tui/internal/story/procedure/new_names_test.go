@@ -71,6 +71,8 @@ func TestRollCall_SubstituteMakesMemberPresent(t *testing.T) {
 		s := story.Open(t, bodies).Press("2", "end", "enter", "dự thay", "enter", "Lê Văn Na", "ctrl+s")
 		u := s.M().Units[4]
 		s.Assert(u.Status == status && u.Substitute.Name == "Lê Văn Na", "the member is %+v", u)
+		u = s.Press("ctrl+z").M().Units[4]
+		s.Assert(u.Status == meeting.Unmarked && u.Substitute.IsZero(), "after one undo, the member is %+v", u)
 	}
 }
 

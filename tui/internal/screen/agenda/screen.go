@@ -14,7 +14,10 @@ import (
 )
 
 // Screen is the agenda screen. It shows the items, the business under each, and any delay.
-type Screen struct{ cursor ui.Cursor }
+type Screen struct {
+	cursor ui.Cursor
+	rows   rowCache
+}
 
 var _ ui.Seeker = (*Screen)(nil)
 
@@ -31,7 +34,7 @@ func (a *Screen) SelectUnplaced(m *meeting.Meeting) { a.Seek(m, meeting.Finding{
 
 // selected returns the row under the cursor. It is zero if the agenda is empty.
 func (a *Screen) selected(m *meeting.Meeting) row {
-	rows := rowsOf(m)
+	rows := a.rows.of(m)
 	if len(rows) == 0 {
 		return row{}
 	}
@@ -62,19 +65,19 @@ func (a *Screen) IsOnCurrent(m *meeting.Meeting) bool {
 
 // Seek moves the cursor to the item of the search result f.
 func (a *Screen) Seek(m *meeting.Meeting, f meeting.Finding) {
-	ui.SeekID(&a.cursor, rowsOf(m), row.id, f.ID)
+	ui.SeekID(&a.cursor, a.rows.of(m), row.id, f.ID)
 }
 
 // Refresh keeps the cursor on the same row after the meeting has
 // changed.
 func (a *Screen) Refresh(c *ui.Context) {
-	rows := rowsOf(c.Meeting)
+	rows := a.rows.of(c.Meeting)
 	a.cursor.Sync(len(rows), func(i int) meeting.ID { return rows[i].id() })
 }
 
 // Actions returns the actions for the agenda and the selected row.
 func (a *Screen) Actions(c *ui.Context) []ui.Action {
-	general := a.cursor.MoveActions(c, len(rowsOf(c.Meeting)))
+	general := a.cursor.MoveActions(c, len(a.rows.of(c.Meeting)))
 	planned := c.Meeting.Phase() == meeting.Planned
 	if planned {
 		general = append(general, ui.FileShortcut(ui.AgendaFile, text.AgendaImport))

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/preview"
 	"thuky/tui/internal/screen/ui"
@@ -38,9 +39,12 @@ type cachedView struct {
 }
 
 type cachedMinutes struct {
-	inputs    paneInputs
 	meetingID string
-	lines     []string
+	head      meeting.Hash // from which the sections were written
+	sections  []paper.Section
+
+	inputs paneInputs // from which the lines were drawn
+	lines  []string
 }
 
 // headBeforePapers returns the hash of the latest event of m that does not enter a ballot
@@ -108,27 +112,23 @@ func (a *App) drawLeftColumn(c *ui.Context, f widget.Frame, page widget.Page) []
 // must not modify the result.
 func (a *App) drawLiveMinutes(c *ui.Context, f widget.Frame) []string {
 	cache, item := &a.screens.drawn.minutes, ui.OrZero(c.CursorItem).ID
-	inputs := paneInputs{
-		head: headBeforePapers(a.ledger.M), theme: f.Theme, lang: f.Lang, item: item, width: f.W, height: f.H,
+	head := headBeforePapers(a.ledger.M)
+	if cache.meetingID != c.MeetingID || (cache.head != head && !isMarkingAttendance(c)) {
+		*cache = cachedMinutes{meetingID: c.MeetingID, head: head, sections: paper.ItemSections(c.Meeting)}
 	}
-	if cache.meetingID == c.MeetingID && isMarkingAttendance(c) { // the clock's tick catches up
-		unchanged := inputs
-		unchanged.head = cache.inputs.head
-		if unchanged == cache.inputs {
-			return cache.lines
-		}
-	}
+	inputs := paneInputs{theme: f.Theme, lang: f.Lang, item: item, width: f.W, height: f.H}
 	if cache.inputs != inputs {
 		const margin = 2
-		p := preview.LatestMinutes(f.WithSize(f.W-2-2*margin, f.H-2), c.Meeting, item)
+		p := preview.LatestMinutes(f.WithSize(f.W-2-2*margin, f.H-2), c.Meeting, cache.sections, item)
 		border := widget.Border{Title: p.Title, Note: p.Note}
-		*cache = cachedMinutes{inputs, c.MeetingID, border.Draw(f, widget.Indent(p.Lines, margin))}
+		cache.inputs, cache.lines = inputs, border.Draw(f, widget.Indent(p.Lines, margin))
 	}
 	return cache.lines
 }
 
 // isMarkingAttendance reports whether the latest event marked attendance less than two seconds
 // ago. Marks come in quick runs, which must not each wait for the minutes to be written.
+// The pane catches up at a later tick of the clock.
 func isMarkingAttendance(c *ui.Context) bool {
 	trail := c.Meeting.Trail()
 	last := trail[len(trail)-1]

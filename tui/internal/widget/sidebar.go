@@ -89,9 +89,6 @@ func fitTitles(rows []SidebarRow, width, height int) [][]string {
 // drawRow draws the row at index, given the lines of its text, for a pane that fills f.
 func (s Sidebar) drawRow(f Frame, index int, title []string) (lines []string) {
 	r, cursor := s.Rows[index], "▸"
-	if r.Shaded && !r.IsBusiness { // the running item has an arrow of its own
-		cursor = " "
-	}
 	for _, words := range title {
 		line := r.Label + f.RenderTone(r.Text.Tone, words)
 		if s.HasCursor && index == s.Anchor {

@@ -14,14 +14,14 @@ import (
 
 // LatestMinutes returns the last lines of the minutes of m, up to the end of the given
 // item. If item is empty, it takes the item that began last. A tall frame also shows
-// the earlier items, dimmed.
-func LatestMinutes(f widget.Frame, m *meeting.Meeting, item meeting.ID) widget.Preview {
+// the earlier items, dimmed. minutes comes from [paper.ItemSections].
+func LatestMinutes(f widget.Frame, m *meeting.Meeting, minutes []paper.Section, item meeting.ID) widget.Preview {
 	const minHeightForEarlier = 8
 	p := widget.Preview{Title: f.T(text.MinutesName)}
 	if m.Signing.IsZero() {
 		p.Note = f.Theme.Dim.Render(f.T(text.LiveMinutesDraft))
 	}
-	minutes, last := paper.ItemSections(m), meeting.ItemSection(cmp.Or(item, lastBegunItem(m)))
+	last := meeting.ItemSection(cmp.Or(item, lastBegunItem(m)))
 	end := slices.IndexFunc(minutes, func(s paper.Section) bool { return s.ID == last })
 	for _, section := range slices.Backward(minutes[:end+1]) {
 		if section.ID == last {

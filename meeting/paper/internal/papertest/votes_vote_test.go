@@ -254,10 +254,10 @@ func TestMinutes_RollCallByMember(t *testing.T) {
 			"1 | Sở A | Không biểu quyết | Đồng ý | ",
 			"2 | Sở B | Đồng ý | Đồng ý | Đổi ý kiến 01 lần; ghi ý kiến cuối cùng",
 			"4 | Sở D | Đồng ý | Không ý kiến | ",
-			"5 | Sở E | Không trả lời | Không trả lời | Không trả lời thì tính là không ý kiến",
+			"5 | Sở E | Không trả lời | Không trả lời | \n",
 			"Cần trên 1/2 tổng số 05 đơn vị thành viên: 03 ý kiến đồng ý.",
 			"Riêng Sở A: cần trên 1/2 tổng số 04 đơn vị thành viên (không tính 01 đơn vị không biểu quyết về chính đơn vị mình): 03 ý kiến đồng ý.",
-			"1 | Sở A | 3 | 0 | 1 | 1 | 4 | 3 | 75% | Đạt", "2 | Phòng F | 3 | 0 | 2 | 0 | 5 | 3 | 60% | Đạt",
+			"1 | Sở A | 3 | 0 | 0 | 1 | 4 | 3 | 75% | Đạt", "2 | Phòng F | 3 | 0 | 1 | 0 | 5 | 3 | 60% | Đạt",
 			"cho 02 tập thể, theo số tán thành từ cao xuống thấp: Sở A (03 ý kiến đồng ý, 75%); Phòng F (03 ý kiến đồng ý, 60%).")
 }
 
@@ -475,14 +475,14 @@ func TestMinutes_RollCallIncludesLateMemberOnlyIfCalled(t *testing.T) {
 		}
 		if !called {
 			h.Declare(9, 30, "m", "").WantMinutes("có mặt khi biểu quyết: 04. Không được gọi tên: Sở E.",
-				"không ý kiến: 01",
+				"không ý kiến: 0; 01 có mặt nhưng không biểu quyết",
 				"4 | Sở D | Không trả lời").
 				WantNotInMinutes("5 | Sở E | Không")
 			continue
 		}
 		h.At(9, 6, meeting.AnswerGiven{Round: "m", Unit: "e", Candidate: "m", Mark: tally.Disagree})
 		h.Declare(9, 30, "m", "").WantMinutes(
-			"có mặt khi biểu quyết: 05. Đồng ý: 03; không đồng ý: 01; không ý kiến: 01",
+			"có mặt khi biểu quyết: 05. Đồng ý: 03; không đồng ý: 01; không ý kiến: 0;",
 			"5 | Sở E | Không đồng ý")
 	}
 }

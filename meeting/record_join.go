@@ -28,7 +28,7 @@ func (s Step) joins(next Step) bool {
 // together. Save the result in one write.
 func AsOneAction(bodies ...Body) (joined []Body) {
 	for i, b := range bodies {
-		if i > 0 && !(Step{Body: b}).isUndoneWithPreviousEvent() {
+		if i > 0 && !IsJoined(b) {
 			joined = append(joined, EventsJoined{})
 		}
 		joined = append(joined, b)

@@ -56,5 +56,3 @@ func IsJoined(b Body) bool {
 	j, ok := b.(joiner)
 	return ok && j.isUndoneWithPreviousEvent()
 }
-
-func (s Step) isUndoneWithPreviousEvent() bool { return IsJoined(s.Body) }

@@ -31,7 +31,7 @@ func (a *Screen) guestActions(c *ui.Context) []ui.Action {
 		OnRowOf(text.GuestRows, g.Person.Called())
 	canEdit := c.CheckFunc(meeting.GuestChanged{Guest: meeting.Guest{ID: g.ID, Person: probePerson}})
 	edit := ui.DialogAction([]string{"ctrl+e"}, text.RowEdit, canEdit,
-		func() dialog.Dialog { return editGuestForm(c, g) }).OnRowOf(text.GuestRows, remove.Row)
+		func() dialog.Dialog { return editGuestForm(c, g) }).AsForm(ui.RowForm).OnRowOf(text.GuestRows, remove.Row)
 	n := len(c.Meeting.Guests)
 	reorder := a.guests.ReorderActions(c, text.GuestRows, remove.Row, n, id, func(before meeting.ID) meeting.Body {
 		return meeting.GuestMoved{Guest: g.ID, Before: before}

@@ -99,12 +99,12 @@ func (a *Screen) memberActions(c *ui.Context) []ui.Action {
 		[]string{"enter"}, text.MarkOther,
 		c.CheckFunc(meeting.SubstituteNamed{Unit: u.ID, Person: probePerson}),
 		func() dialog.Dialog { return statusPicker(c, u) },
-	).OnSelection()
+	).AsForm(ui.StatusForm).OnSelection()
 	edit := ui.DialogAction(
 		[]string{"ctrl+e"}, text.RowEdit,
 		c.CheckFunc(meeting.UnitChanged{NewUnit: meeting.NewUnit{ID: u.ID, Name: u.Name + "."}}),
 		func() dialog.Dialog { return memberForm(c, u) },
-	).OnRowOf(text.MemberRows, u.Name)
+	).AsForm(ui.RowForm).OnRowOf(text.MemberRows, u.Name)
 	var door []ui.Action
 	if c.Meeting.IsWeighted() || len(c.Meeting.Holdings) > 0 {
 		door = append(door, DoorRegistrationAction(c, "ctrl+d"))

@@ -55,7 +55,8 @@ func (d *Screen) directiveActions(c *ui.Context) []ui.Action {
 	moves = append(showDirectionsActions(c), moves...)
 	return append([]ui.Action{
 		add,
-		ui.DialogAction([]string{"enter", "ctrl+e"}, text.RowEdit, canEdit, form).OnRowOf(text.ActionRows, x.Text),
+		ui.DialogAction([]string{"enter", "ctrl+e"}, text.RowEdit, canEdit, form).
+			AsForm(ui.RowForm).OnRowOf(text.ActionRows, x.Text),
 		done.OnSelection(),
 		c.RecordAction([]string{"-"}, text.RowRemove, meeting.DirectiveStruck{Directive: x.ID}).
 			OnRowOf(text.ActionRows, x.Text),

@@ -125,7 +125,7 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 	}
 	heads := ui.DialogAction([]string{"ctrl+o"}, text.HeadsAnnounce, c.CheckFunc(probe), func() dialog.Dialog {
 		return AnnounceHeadsDialog(c)
-	}).AsStep(meeting.Due{Duty: meeting.NameHeads})
+	}).AsStep(meeting.Due{Duty: meeting.NameHeads}).AsForm(ui.HeadsForm)
 	if current := c.Meeting.Heads; current != nil && c.Meeting.Phase() == meeting.Ended {
 		heads.Do = func() request.Request { return ui.Correct{Subject: ui.Subject{ID: current.ID}, AtOnce: true} }
 	}
@@ -146,7 +146,7 @@ func (d *Screen) decisionActions(c *ui.Context) []ui.Action {
 	canAssign := c.CheckFunc(assignmentProbe(c, x))
 	canStrike := c.CheckFunc(meeting.DecisionStruck{Decision: x.ID, Reason: "?"})
 	actions = append(actions,
-		editDecisionAction(c, x).OnRowOf(text.DecisionRows, paper.DecisionText(c.Meeting, x)),
+		editDecisionAction(c, x).AsForm(ui.RowForm).OnRowOf(text.DecisionRows, paper.DecisionText(c.Meeting, x)),
 		c.ChangeMatterAction(x.ID).OnSelection(),
 		ui.DialogAction([]string{"enter"}, text.ActionAssign, canAssign,
 			func() dialog.Dialog { return assignDecisionForm(c, x) }).OnSelection(),

@@ -71,7 +71,7 @@ func RecordWinnersWithoutCountAction(c *ui.Context, t *meeting.Title) ui.Action 
 		})
 		action := ui.DialogAction([]string{ResultWithoutCountKey}, text.StateWinners,
 			ui.FirstReason(c.CheckFunc(probe), isRunning),
-			func() dialog.Dialog { return winnerNamesForm(c, t) })
+			func() dialog.Dialog { return winnerNamesForm(c, t) }).AsForm(ui.OutcomeForm)
 		action.TakesText = true
 		return action
 	}
@@ -94,7 +94,7 @@ func RecordWinnersWithoutCountAction(c *ui.Context, t *meeting.Title) ui.Action 
 		func() dialog.Dialog {
 			result := meeting.ResultStated{ID: c.NewID(), Title: t.ID}
 			return chooseWinnersDialog(c, t, c.Meeting.NextRoundCandidatesAndSeats(t), result)
-		})
+		}).AsForm(ui.OutcomeForm)
 }
 
 // EndByNamingWinnersAction returns the menu command that ends the open election

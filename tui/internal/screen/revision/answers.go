@@ -245,7 +245,8 @@ func afterLast(match revise.Match) func(*revise.Draft) {
 func (a *answers) addHeads() {
 	if a.Meeting.Heads != nil {
 		when := afterLast(revise.Is[meeting.HeadsAnnounced])
-		a.add(text.WrongHeads, visit{when: when, screen: ui.GoTo{Screen: ui.DecisionsScreen}, key: "ctrl+o"}.start)
+		a.add(text.WrongHeads,
+			visit{when: when, screen: ui.GoTo{Screen: ui.DecisionsScreen}, opens: ui.HeadsForm}.start)
 	}
 }
 

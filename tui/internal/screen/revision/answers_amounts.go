@@ -15,12 +15,12 @@ func (a *answers) addScores() {
 	if a.draft.First(revise.Is[meeting.ScoresEntered]) < 0 {
 		return
 	}
-	grid := func(key string) step {
+	grid := func(form ui.EntryForm) step {
 		when := afterLast(revise.Is[meeting.ScoresEntered])
-		return visit{when: when, screen: ui.GoTo{Screen: ui.ScoresScreen}, key: key}.start
+		return visit{when: when, screen: ui.GoTo{Screen: ui.ScoresScreen}, opens: form}.start
 	}
-	a.add(text.WrongScores, grid("enter"))
-	a.add(text.WrongOwnScores, grid("ctrl+e"))
+	a.add(text.WrongScores, grid(ui.VerifiedScoresForm))
+	a.add(text.WrongOwnScores, grid(ui.OwnScoresForm))
 }
 
 // stakeLabel returns the answer for the members' shares, in the meeting's own word for them.

@@ -110,7 +110,7 @@ func (a *answers) addCorrection(i int) {
 		meeting.GuestAdded, meeting.GuestChanged, meeting.OfficerAdded, meeting.OfficerChanged:
 		ask(ui.Subject{ID: cmp.Or(meeting.FieldID(b, "Round"), id)})
 	case meeting.SpeechQueued, meeting.SpeechAdded, meeting.DecisionMade, meeting.DirectiveGiven:
-		after.key = "ctrl+e"
+		after.opens = ui.RowForm
 		a.add(text.CorrectThis, after.start)
 	case meeting.UnitsMarked:
 		after.row, after.stays = b.Units[0], true
@@ -129,16 +129,23 @@ func (a *answers) retype(i int) visit {
 	v := visit{when: func(d *revise.Draft) { d.Retype(i) }, screen: screenOf(body)}
 	reenter := func(past *ui.Context) dialog.Dialog { return motions.ReenterForm(past, body) }
 	switch b := body.(type) {
-	case meeting.TotalsEntered, meeting.PapersIssued, meeting.RoundSettled:
-		v.key = "enter"
+	case meeting.TotalsEntered:
+		v.opens = ui.TotalsForm
+		if r := ui.OrZero(a.Meeting.Round(b.Round)); r.Title == "" && r.Method == meeting.ShowOfHands {
+			v.opens = ui.OutcomeForm
+		}
+	case meeting.PapersIssued:
+		v.opens = ui.IssuedPapersForm
+	case meeting.RoundSettled:
+		v.opens = ui.SettlementForm
 	case meeting.MotionLeft:
-		v.key = nominations.ResultWithoutCountKey
+		v.opens = ui.OutcomeForm
 	case meeting.RoundOpened:
 		if b.Title == "" && b.With == nil {
 			v.form = reenter
 		}
 	case meeting.ResultStated:
-		v.key = nominations.ResultWithoutCountKey
+		v.opens = ui.OutcomeForm
 		switch {
 		case b.Round == "" && b.Title == "":
 			v.form = reenter

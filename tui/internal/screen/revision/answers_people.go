@@ -71,14 +71,14 @@ func detailsOf(id meeting.ID) func(*revise.Draft) {
 
 // editPerson returns the visit to the form for a member or a guest.
 func editPerson(id meeting.ID) visit {
-	return visit{when: detailsOf(id), screen: attendanceScreen, row: id, key: "ctrl+e"}
+	return visit{when: detailsOf(id), screen: attendanceScreen, row: id, opens: ui.RowForm}
 }
 
 // rollCall returns the visit to the first roll call. If member is set, it asks for their status.
 func rollCall(member meeting.ID) visit {
 	v := visit{when: (*revise.Draft).GoToRollCall, screen: attendanceScreen, row: member, stays: true}
 	if member != "" {
-		v.key = "enter"
+		v.opens = ui.StatusForm
 	}
 	return v
 }

@@ -38,7 +38,8 @@ func (a *answers) addVote(r *meeting.Round) {
 	}
 	if r.Issued != nil {
 		issue := countOf(r)
-		issue.when, issue.key = afterLast(about[meeting.PapersIssued]("Round", cmp.Or(r.Sheet, r.ID))), "ctrl+o"
+		issue.when = afterLast(about[meeting.PapersIssued]("Round", cmp.Or(r.Sheet, r.ID)))
+		issue.opens = ui.IssuedPapersForm
 		a.add(text.WrongIssued, issue.start)
 	}
 	if len(r.Papers) > 0 {
@@ -77,7 +78,7 @@ func (a *answers) addCount(r *meeting.Round) {
 	case r.Method == meeting.SecretPapers:
 		a.addPaperForm(text.WrongPaper, r, func(number int) step { return showPaper(r, number) })
 	case r.Method == meeting.SecretTotals || r.Method == meeting.ShowOfHands:
-		count.key = "space"
+		count.opens = ui.TotalsForm
 		a.add(text.WrongFigures, count.start)
 	case r.Method == meeting.Consensus:
 		a.add(text.WrongOutcome, count.start)

@@ -126,7 +126,8 @@ func (s *Session) goTo(c *ui.Context, to ui.GoTo) request.Request {
 	if to.PressKey == "" {
 		return nil
 	}
-	pressed := s.press(c, to.PressKey)
+	act, found := ui.FindAction(screen.Actions(s.pastContext(c)), to.PressKey)
+	pressed := s.runAction(act, found, to.PressKey)
 	if _, opens := pressed.(ui.OpenDialog); !opens || to.TypeDigit == "" {
 		return pressed
 	}
@@ -134,10 +135,9 @@ func (s *Session) goTo(c *ui.Context, to ui.GoTo) request.Request {
 	return request.Batch{pressed, request.ForwardKey{Key: digit}}
 }
 
-// press runs the action that the shown screen has for key. If there is none, or it is
-// disabled, she is left on that screen.
-func (s *Session) press(c *ui.Context, key string) request.Request {
-	act, found := ui.FindAction(s.screens[s.index].Actions(s.pastContext(c)), key)
+// runAction runs an action of the shown screen as if by key. If it was not found, or is disabled,
+// she is left on that screen.
+func (s *Session) runAction(act ui.Action, found bool, key string) request.Request {
 	if !found || act.Err() != nil {
 		s.showsScreen = true
 		return request.Error{Err: act.Err()}
@@ -151,9 +151,9 @@ type visit struct {
 	screen ui.GoTo
 	row    meeting.ID // selected on the screen, if set
 
-	// Either key or form opens the dialog that made the entry. Without them, she uses the screen.
-	key  string
-	form func(past *ui.Context) dialog.Dialog
+	// Either opens or form gives the dialog that made the entry. Without them, she uses the screen.
+	opens ui.EntryForm
+	form  func(past *ui.Context) dialog.Dialog
 
 	stays bool // she may need several entries, so the preview waits for F4
 }
@@ -168,13 +168,14 @@ func (v visit) start(c *ui.Context, s *Session) request.Request {
 		ui.Seek(s.screens[s.index], s.past, meeting.Finding{ID: v.row, Title: v.screen.Title})
 		s.Refresh(c)
 	}
-	hasDialog := v.key != "" || v.form != nil
+	hasDialog := v.opens != 0 || v.form != nil
 	s.endsWithEntry, s.showsScreen = !v.stays, v.stays || !hasDialog || len(s.earlier) > 0
 	switch {
 	case v.form != nil:
 		return ui.BuildDialog(func() dialog.Dialog { return s.adopt(v.form(s.pastContext(c))) })
-	case v.key != "":
-		return s.press(c, v.key)
+	case v.opens != 0:
+		act, found := ui.FindForm(s.screens[s.index].Actions(s.pastContext(c)), v.opens)
+		return s.runAction(act, found, "")
 	}
 	return nil
 }

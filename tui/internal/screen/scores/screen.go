@@ -84,8 +84,8 @@ func (s *Screen) rankingActions(c *ui.Context) []ui.Action {
 		return ui.DialogAction([]string{key}, gridTitles[stage], canEnter, open)
 	}
 	actions := []ui.Action{
-		enter("enter", meeting.CrossChecked),
-		enter("ctrl+e", meeting.SelfScored),
+		enter("enter", meeting.CrossChecked).AsForm(ui.VerifiedScoresForm),
+		enter("ctrl+e", meeting.SelfScored).AsForm(ui.OwnScoresForm),
 		people.ImportAction(c),
 		ui.TypeToSearchAction(text.FindRow, func() *dialog.Pick {
 			return ui.RowPicker(c, &s.ranking, membersByRank(c.Meeting, c.Meeting.Ranking()), (*meeting.Unit).Label)

@@ -62,7 +62,8 @@ func (s *Screen) Actions(c *ui.Context) []ui.Action {
 		}),
 		c.RecordAction([]string{"-"}, text.SpeechWithdraw, meeting.SpeechWithdrawn{Speech: sp.ID}).OnRow(sp.Speaker),
 		ui.DialogAction([]string{"ctrl+e"}, text.RowEdit, canEdit,
-			func() dialog.Dialog { return speechForm(c, sp.NewSpeech, true) }).OnRowOf(text.SpeakerRows, sp.Speaker),
+			func() dialog.Dialog { return speechForm(c, sp.NewSpeech, true) }).
+			AsForm(ui.RowForm).OnRowOf(text.SpeakerRows, sp.Speaker),
 	}
 	reorder := s.cursor.ReorderActions(c, text.SpeakerRows, sp.Speaker, len(c.Meeting.Speeches),
 		func(i int) meeting.ID { return speechID(c, i) },

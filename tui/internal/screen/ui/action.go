@@ -29,6 +29,8 @@ type Action struct {
 	// Step is the suggested step that the action performs, if any. A nil field
 	// matches any value. The footer omits the action while F4 offers that step.
 	Step meeting.Due
+	// Form identifies the form that the action opens, if a correction needs to find it.
+	Form EntryForm
 
 	// Do runs the action and returns a request for the application, or nil.
 	Do func() request.Request

@@ -14,16 +14,15 @@ import (
 // enterResultAction returns the action that opens the form for the result of the motion r.
 func enterResultAction(c *ui.Context, r *meeting.Round, keys ...string) ui.Action {
 	isOpen := c.CheckFunc(meeting.MotionLeft{Round: r.ID, State: meeting.Dropped})
-	return ui.DialogAction(keys, text.ResultEnter, isOpen, func() dialog.Dialog { return motionResultForm(c, r) })
+	return ui.DialogAction(keys, text.ResultEnter, isOpen, func() dialog.Dialog { return motionResultForm(c, r) }).
+		AsForm(ui.OutcomeForm)
 }
 
 // agreedAction returns the action of the key that enters "agreed" as the result of the motion r.
 func agreedAction(c *ui.Context, r *meeting.Round) ui.Action {
 	action := enterResultAction(c, r, nominations.ResultWithoutCountKey)
-	action.HideFromHelp = true
-	if !c.IsPast { // a correction presses the key for her
-		action.Do = func() request.Request { return ui.OpenDialog{Dialog: motions.AgreedForm(c, r)} }
-	}
+	action.HideFromHelp, action.Form = true, 0
+	action.Do = func() request.Request { return ui.OpenDialog{Dialog: motions.AgreedForm(c, r)} }
 	return action
 }
 

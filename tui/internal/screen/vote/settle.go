@@ -39,7 +39,7 @@ func (v *Screen) settleSeatsActions(c *ui.Context, r *meeting.Round) []ui.Action
 	}
 	return []ui.Action{ui.DialogAction([]string{"enter"}, text.SettleName, check, func() dialog.Dialog {
 		return settlementPicker(c, t, r)
-	}).AsStep(meeting.Due{Duty: meeting.SettleSeats, Title: t})}
+	}).AsForm(ui.SettlementForm).AsStep(meeting.Due{Duty: meeting.SettleSeats, Title: t})}
 }
 
 // unsettledSeatsWarning returns advice on the seats that the result v of r

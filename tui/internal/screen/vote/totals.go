@@ -246,7 +246,7 @@ func enterTotalsAction(c *ui.Context, r *meeting.Round) ui.Action {
 			return motionResultForm(c, r)
 		}
 		return showOfHandsForm(c, r)
-	}).AsStep(meeting.Due{Duty: meeting.CountVotes, Round: r})
+	}).AsForm(ui.TotalsForm).AsStep(meeting.Due{Duty: meeting.CountVotes, Round: r})
 }
 
 // totalsEntryActions returns the actions for a vote that is entered as totals.

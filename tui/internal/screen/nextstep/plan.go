@@ -38,9 +38,10 @@ func (g *Guide) resumeItemAction(c *Context, due meeting.Due) (ui.Action, bool) 
 	}
 	step := Action(c.Context, due, c.Screen, c.Voting).Name
 	note := later(func(c *Context) { g.skip(resumeKey(c.Meeting, due)) })
+	resume := recordHandler(meeting.ItemBegun{Item: it.ID}, ui.FollowAgenda{}, note)
 	return ui.Action{
 		Keys: Keys, Name: c.Literal(text.DueResumeItem, it.Heading(), c.T(step)),
-		Do: recordHandler(meeting.ItemBegun{Item: it.ID}, ui.FollowAgenda{}, note),
+		Do: func() request.Request { return askIfClosedSessionIsEmpty(c.Context, it, resume()) },
 	}, true
 }
 

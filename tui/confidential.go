@@ -43,7 +43,7 @@ func (a *App) currentConfidentialityCache() *confidentialityCache {
 	const openingLength = 20 // bytes; short enough to survive the truncation of a row
 	s, m := &a.secrecy, a.ledger.M
 	if s.public == nil || s.head != m.Head().Hash {
-		s.head, s.public, s.openings = m.Head().Hash, m.Public(), nil
+		s.head, s.public, s.openings = m.Head().Hash, a.publicMeeting(), nil
 		s.secrets = m.Secrets()
 		texts := m.ConfidentialTexts()
 		if undone, err := m.NextAction(); err == nil { // the messages of undo and redo quote it

@@ -103,7 +103,7 @@ var (
 	NominateRegistered = lang.Text{"đề cử theo đăng ký", "nominate the entrants"}
 	NominatedSoFar     = lang.Text{"đã có %d, vừa ghi %s", "%d so far, latest: %s"}
 	NominatedMany      = lang.Text{"Đã đề cử %d.", "%d nominated."}
-	ScoreRank          = lang.Text{"%s điểm · hạng %d", "%s points · rank %d"}
+	ScoreRank          = lang.Text{"%s điểm, hạng %2d", "%s, rank %2d"}
 	ScoreReason        = lang.Text{"Điểm: %s.", "Scores: %s."}
 )
 

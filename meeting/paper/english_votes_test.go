@@ -345,6 +345,12 @@ var voteScenarios = []struct {
 		return papertest.FederationInSession(t).At(9, 0,
 			meeting.RoundOpened{ID: "m", Question: "That the fee be raised", Rule: &rule})
 	}},
+	{"A roll call under way", func(t *testing.T) *papertest.Meeting {
+		rule := meeting.MotionRule()
+		rule.Method = meeting.RollCallVote
+		return papertest.FederationInSession(t).At(9, 0,
+			meeting.RoundOpened{ID: "m", Question: "That the fee be raised", Rule: &rule})
+	}},
 	{"Decisions in words, one of them withdrawn", func(t *testing.T) *papertest.Meeting {
 		return papertest.FederationInSession(t).
 			At(9, 0, meeting.DecisionMade{ID: "d1", Text: "The Secretary was thanked"},

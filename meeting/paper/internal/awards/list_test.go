@@ -1,0 +1,22 @@
+package awards_test
+
+import (
+	"testing"
+
+	"thuky/meeting"
+	"thuky/meeting/paper/internal/awards"
+	"thuky/meeting/paper/internal/prose"
+	"thuky/meeting/tally"
+)
+
+func TestAwardList_FormatsWeightedTotal(t *testing.T) {
+	r := &meeting.Round{
+		Method: meeting.SecretPapers, Rule: tally.Rule{Base: tally.Valid, Weighted: true},
+		Weighting: meeting.Weighting{Measure: meeting.FloorArea, Decimals: 2},
+	}
+	win := meeting.Win{Round: r, Result: tally.NameResult{Agree: 6835, Base: 13670, Percent: "50"}}
+	got := awards.NewWriter(prose.NewWriter(&meeting.Meeting{})).DescribePercentageDenominator(win)
+	if want := "136,7 phiếu biểu quyết hợp lệ"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

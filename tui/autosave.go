@@ -8,8 +8,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/ledger"
-	"thuky/tui/internal/screen/home"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"

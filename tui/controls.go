@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/console/menu"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/screen/keyhelp"
-	"thuky/tui/internal/screen/menu"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"

@@ -6,10 +6,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/tui/internal/screen/history"
-	"thuky/tui/internal/screen/keyhelp"
-	"thuky/tui/internal/screen/menu"
-	"thuky/tui/internal/screen/revision"
+	"thuky/tui/internal/console/history"
+	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/console/menu"
+	"thuky/tui/internal/console/revision"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )

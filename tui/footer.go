@@ -7,9 +7,9 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/screen/home"
-	"thuky/tui/internal/screen/keyhelp"
-	"thuky/tui/internal/screen/nextstep"
+	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"

@@ -15,8 +15,8 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/screen/exporter"
-	"thuky/tui/internal/screen/projector"
+	"thuky/tui/internal/console/projector"
+	"thuky/tui/internal/desk/exporter"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 	"thuky/tui/internal/widget/terminal"

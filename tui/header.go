@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"thuky/meeting"
-	"thuky/tui/internal/screen/keyhelp"
+	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"

@@ -4,13 +4,16 @@ import (
 	"go/build"
 	"io/fs"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 )
 
 // layers lists the folders of internal. Each may import only itself and those before it.
-var layers = []string{"parse", "text", "ledger", "widget", "input", "roomview", "editor", "screen", "story"}
+var layers = []string{
+	"parse", "text", "ledger", "widget", "input", "roomview", "editor", "screen", "console", "desk", "story",
+}
 
 // layerOf returns the index in layers of a path below internal, or -1 if it has none.
 func layerOf(path string) int {
@@ -54,6 +57,46 @@ func TestImports_ProgramLacksTesting(t *testing.T) {
 			}
 			if dir, isOwn := strings.CutPrefix(path, "thuky/"); isOwn && !seen[dir] {
 				seen[dir], queue = true, append(queue, dir)
+			}
+		}
+	}
+}
+
+// documentedOrder returns the packages in a folder of internal, as its doc.go lists them.
+func documentedOrder(t *testing.T, folder string) (order []string) {
+	t.Helper()
+	doc, err := os.ReadFile("internal/" + folder + "/doc.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, match := range regexp.MustCompile(`(?m)^//   - (\w+):`).FindAllStringSubmatch(string(doc), -1) {
+		order = append(order, match[1])
+	}
+	return order
+}
+
+func TestImports_FollowDocumentedOrder(t *testing.T) {
+	t.Parallel()
+	for _, folder := range []string{"screen", "console", "desk"} {
+		order := documentedOrder(t, folder)
+		entries, _ := os.ReadDir("internal/" + folder) // its doc.go has been read
+		for _, entry := range entries {
+			if entry.IsDir() && entry.Name() != "testdata" && !slices.Contains(order, entry.Name()) {
+				t.Errorf("%s/doc.go does not list package %s", folder, entry.Name())
+			}
+		}
+		for i, name := range order {
+			pkg, err := build.ImportDir("internal/"+folder+"/"+name, 0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, path := range pkg.Imports {
+				sibling, isSibling := strings.CutPrefix(path, "thuky/tui/internal/"+folder+"/")
+				isApplication := path == "thuky/tui" || path == "thuky/tui/internal/ledger"
+				isListedLater := isSibling && !slices.Contains(order[:i], sibling)
+				if isApplication || isListedLater {
+					t.Errorf("package %s must not import %s: see %s/doc.go", name, path, folder)
+				}
 			}
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/tui/internal/screen/menu"
+	"thuky/tui/internal/console/menu"
 	"thuky/tui/internal/screen/ui"
 )
 

@@ -6,8 +6,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/screen/agenda"
-	"thuky/tui/internal/screen/home"
 	"thuky/tui/internal/screen/ui"
 )
 

@@ -6,10 +6,10 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/console/checklist"
+	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/screen/agenda"
-	"thuky/tui/internal/screen/checklist"
-	"thuky/tui/internal/screen/keyhelp"
-	"thuky/tui/internal/screen/nextstep"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget"
 )

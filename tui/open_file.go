@@ -3,8 +3,8 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/screen/importer"
-	"thuky/tui/internal/screen/openfile"
+	"thuky/tui/internal/desk/importer"
+	"thuky/tui/internal/desk/openfile"
 	"thuky/tui/internal/screen/scores"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"

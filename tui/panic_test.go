@@ -8,8 +8,8 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/screen/exporter"
-	"thuky/tui/internal/screen/projector"
+	"thuky/tui/internal/console/projector"
+	"thuky/tui/internal/desk/exporter"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"

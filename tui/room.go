@@ -6,10 +6,10 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
+	"thuky/tui/internal/console/projector"
+	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/countview"
-	"thuky/tui/internal/screen/home"
-	"thuky/tui/internal/screen/projector"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"

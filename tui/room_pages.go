@@ -1,8 +1,8 @@
 package tui
 
 import (
+	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/screen/keyhelp"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"

@@ -2,18 +2,18 @@ package tui
 
 import (
 	"thuky/meeting"
+	"thuky/tui/internal/console/checklist"
+	"thuky/tui/internal/console/revision"
+	"thuky/tui/internal/console/writing"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
-	"thuky/tui/internal/screen/checklist"
 	"thuky/tui/internal/screen/decisions"
 	"thuky/tui/internal/screen/minutes"
 	"thuky/tui/internal/screen/nominations"
-	"thuky/tui/internal/screen/revision"
 	"thuky/tui/internal/screen/scores"
 	"thuky/tui/internal/screen/speakers"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
-	"thuky/tui/internal/screen/writing"
 )
 
 // A screenSet holds the screens of the open meeting, and which of them is shown.

@@ -5,9 +5,9 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/screen/home"
-	"thuky/tui/internal/screen/keyhelp"
-	"thuky/tui/internal/screen/newmeeting"
+	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/desk/home"
+	"thuky/tui/internal/desk/newmeeting"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"

@@ -12,10 +12,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
+	"thuky/tui/internal/console/history"
+	"thuky/tui/internal/console/keyhelp"
+	"thuky/tui/internal/console/station"
 	"thuky/tui/internal/screen/decisions"
-	"thuky/tui/internal/screen/history"
-	"thuky/tui/internal/screen/keyhelp"
-	"thuky/tui/internal/screen/station"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
 	"thuky/tui/internal/text"

@@ -5,9 +5,9 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/console/writing"
 	"thuky/tui/internal/ledger"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/screen/writing"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/request"
 )

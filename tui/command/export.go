@@ -16,9 +16,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/desk/exporter"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/ledger/book"
-	"thuky/tui/internal/screen/exporter"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )

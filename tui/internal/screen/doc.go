@@ -1,4 +1,4 @@
-// Package screen groups the screens of an open meeting and their dialogs. It
+// Package screen groups the tabs of an open meeting and their shared forms. It
 // has no code of its own. The screens are tested with key presses, by the
 // stories in the folders of package story.
 //
@@ -20,24 +20,6 @@
 //   - speakers: the queue of speakers
 //   - attendance: members, guests and officers
 //   - minutes: document previews and closing the meeting
-//   - newmeeting: the dialog that creates a meeting
-//   - history: event descriptions, undo and redo
-//   - revision: correcting earlier entries
-//   - station: restrictions for helpers on other devices
-//   - nextstep: the F4 key
-//   - keyhelp: the keys that the footer, the control strip and the help offer
-//   - menu: the F2 key
-//   - checklist: preparing a formal meeting
-//   - writing: the minutes editor on the agenda and minutes screens
-//   - corrections: the review of a Word file that has come back
-//   - importer: the preview of a member list
-//   - exporter: the export dialogs
-//   - home: the start screen
-//   - projector: the current slide, and the screen that shows it
-//   - openfile: choosing and recognising a file, and opening its preview
-//   - earlier: keeping the open meeting up to date with earlier ones
-//   - backups: automatic backups and the USB stick
-//   - spellcheck: the word lists and the check of spelling
 //
 // None of them may import the application (tui) or its ledger.
 package screen

@@ -1,0 +1,5 @@
+// Package checklist is the screen on which the secretary prepares a formal meeting.
+// Each row is derived from the record, and opens a form or screen of another package.
+//
+// [thuky/tui/internal/console] says which packages it may import.
+package checklist

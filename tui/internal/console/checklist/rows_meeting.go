@@ -1,0 +1,74 @@
+package checklist
+
+import (
+	"cmp"
+	"reflect"
+
+	"thuky/meeting"
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/screen/setup"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// ChooseProjector is a request to ask how a projector is connected.
+type ChooseProjector struct{}
+
+// IsRequest implements [request.Request].
+func (ChooseProjector) IsRequest() {}
+
+func timeAndPlaceRow(c *ui.Context) row {
+	info := c.Meeting.Info
+	place := cmp.Or(info.Place, c.T(text.PrepareNoPlace))
+	r := row{label: text.PrepareWhen, status: missing, step: text.DuePlace, open: form(c, setup.PlaceForm)}
+	r.value = ui.JoinParts(c.FormatTime(info.Start), c.FormatDate(info.Start), place)
+	if info.Place != "" {
+		r.status, r.open = done, form(c, func(c *ui.Context) dialog.Dialog { return setup.DetailsForm(c) })
+	}
+	return r
+}
+
+// letterheadRow returns the row for the letterhead and the quorum, which share a form.
+func letterheadRow(c *ui.Context) row {
+	m := c.Meeting
+	r := row{label: text.PrepareLetterhead, status: done, value: cmp.Or(m.Info.Symbol, m.Info.Organisation())}
+	r.open = form(c, func(c *ui.Context) dialog.Dialog { return setup.DetailsForm(c, setup.DocumentFields...) })
+	if quorum := m.Info.QuorumRule(); quorum.Share.Num > 0 || quorum.Least > 0 {
+		r.value = ui.JoinParts(m.Info.Symbol, c.T(text.PrepareQuorum, quorum.Words()[c.Lang]))
+	}
+	isDefault := m.Footing(meeting.DefaultQuorum, "") == meeting.OnlyProposed
+	if isDefault && reflect.DeepEqual(m.Info.Letterhead, initialSetup(m).Info.Letterhead) {
+		r.status = proposed
+	}
+	return r
+}
+
+// venueRows returns the rows for the projector and for printing. A write-up has neither.
+func venueRows(c *ui.Context) []row {
+	if c.Meeting.IsEnteredAfterMeeting() {
+		return nil
+	}
+	projector := row{label: text.MenuProjector, value: c.T(text.PrepareNotChosen), open: ChooseProjector{}}
+	switch {
+	case c.AsksAboutProjector:
+	case c.HasProjector && c.VisibleToRoom:
+		projector = projector.doneWith(c.T(text.PrepareMirrored))
+	case c.HasProjector:
+		projector = projector.doneWith(c.T(text.PrepareSecondScreen))
+	default:
+		projector = projector.doneWith(c.T(text.PrepareNoProjector))
+	}
+	return []row{projector, {label: text.PreparePrint, open: ui.ExportDocuments{Sets: true}}}
+}
+
+// openingRows returns the row that opens the meeting, unless there is no item to begin.
+func openingRows(c *ui.Context) []row {
+	first := meeting.Due{Duty: meeting.BeginItem, Item: c.Meeting.NextItem()}
+	if first.Item == nil {
+		return nil
+	}
+	open := func(c *ui.Context) request.Request { return nextstep.Action(c, first, ui.ChecklistScreen, nil).Do() }
+	return []row{{label: text.PrepareOpen, open: ui.WithContext(open)}}
+}

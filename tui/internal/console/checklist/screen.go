@@ -1,0 +1,133 @@
+package checklist
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/request"
+)
+
+// Screen is the checklist. The zero value is ready to use.
+type Screen struct {
+	cursor   ui.Cursor
+	opened   []meeting.ID // the missing rows that were opened, which F4 does not offer again
+	wasShown bool
+}
+
+// Show is the request that shows the checklist.
+var Show = ui.GoTo{Screen: ui.ChecklistScreen}
+
+// MarkShown notes that the user has seen the checklist. F4 and Esc then lead back to it.
+func (s *Screen) MarkShown() { s.wasShown = true }
+
+// SkipPlace stops F4 from asking for the place of the meeting.
+func (s *Screen) SkipPlace() { s.opened = append(s.opened, row{label: text.PrepareWhen}.id()) }
+
+// Refresh implements [ui.Screen].
+func (s *Screen) Refresh(c *ui.Context) {
+	if s.wasShown && ui.HasChecklist(c.Meeting) {
+		rows := rowsOf(c)
+		s.cursor.Sync(len(rows), func(i int) meeting.ID { return rows[i].id() })
+	}
+}
+
+// selected returns the row under the cursor.
+func (s *Screen) selected(rows []row) row { return rows[min(s.cursor.Index, len(rows)-1)] }
+
+// Selection implements [ui.Selector].
+func (s *Screen) Selection(c *ui.Context) meeting.ID { return s.selected(rowsOf(c)).subject }
+
+// Actions implements [ui.Screen].
+func (s *Screen) Actions(c *ui.Context) []ui.Action {
+	rows := rowsOf(c)
+	r := s.selected(rows)
+	actions := []ui.Action{requestAction(text.PrepareOpenRow, s.openRow(r), "enter")}
+	if r.add != nil {
+		actions = append(actions, requestAction(text.PrepareAdd, r.add, "+"))
+	}
+	return slices.Concat(actions, r.remove, s.cursor.MoveActions(c, len(rows)))
+}
+
+func requestAction(name lang.Text, r request.Request, keys ...string) ui.Action {
+	return ui.Action{Keys: keys, Name: name, Do: func() request.Request { return r }}
+}
+
+// openRow returns a request that opens the form or screen of r.
+func (s *Screen) openRow(r row) request.Request {
+	if r.status != missing {
+		return r.open
+	}
+	return request.Batch{request.Call(func() { s.opened = append(s.opened, r.id()) }), r.open}
+}
+
+// showRow returns a request that shows the checklist with the row at index selected.
+func (s *Screen) showRow(index int) request.Request {
+	return request.Batch{Show, request.Call(func() { s.cursor.Index = index })}
+}
+
+// Page implements [ui.Screen].
+func (s *Screen) Page(c *ui.Context) widget.Page {
+	rows := rowsOf(c)
+	cells, labelWidth := make([]widget.Row, len(rows)), 0
+	for i, r := range rows {
+		cells[i], labelWidth = r.tableRow(c.Frame), max(labelWidth, widget.Width(c.T(r.label)))
+	}
+	return widget.Page{
+		Title: ui.JoinParts(c.T(text.ChecklistName), readiness(c, rows)),
+		List:  widget.NewTable([]widget.Column{ui.MarkerColumn, {Width: labelWidth + 1}, {}}, cells, s.cursor.Index),
+	}
+}
+
+// readiness says how many rows are missing or, if none is, how many are still only samples.
+func readiness(c *ui.Context, rows []row) string {
+	if n := len(missingLabels(c.Frame, rows)); n > 0 {
+		return c.T(text.PrepareMissing, n)
+	}
+	if samples := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !r.isSample }); len(samples) > 0 {
+		return c.T(text.PrepareSamples, len(samples))
+	}
+	return c.T(text.PrepareReady)
+}
+
+// needsPreparing reports whether the minutes of m would lack a detail, or F4 would miss some business.
+func needsPreparing(m *meeting.Meeting) bool {
+	return slices.ContainsFunc(m.Dues(), meeting.Due.Prepares) || len(m.Unplaced()) > 0
+}
+
+// ReturnActions returns the action with which Esc leads back from another screen. It
+// returns nil unless the user has seen the checklist.
+func (s *Screen) ReturnActions(m *meeting.Meeting, screen int) []ui.Action {
+	if !s.wasShown || screen == ui.ChecklistScreen || !ui.HasChecklist(m) {
+		return nil
+	}
+	return []ui.Action{requestAction(text.PrepareReturn, Show, "esc")}
+}
+
+// NextStep returns the action of F4 on the given screen. That returns to the checklist,
+// opens the next missing row, or selects the last row. It reports false if the meeting
+// has no checklist, or if only the opening remains. Someone who is not using the
+// checklist is taken there only if the meeting needs preparing.
+func (s *Screen) NextStep(c *ui.Context, screen int) (ui.Action, bool) {
+	if !ui.HasChecklist(c.Meeting) || (!s.wasShown && !needsPreparing(c.Meeting)) {
+		return ui.Action{}, false
+	}
+	rows := rowsOf(c)
+	next := slices.IndexFunc(rows, func(r row) bool {
+		return r.status == missing && !slices.Contains(s.opened, r.id())
+	})
+	switch last := len(rows) - 1; {
+	case s.wasShown && screen != ui.ChecklistScreen:
+		return requestAction(text.PrepareReturn, Show, nextstep.Keys...), true
+	case next >= 0:
+		open := request.Batch{s.showRow(next), s.openRow(rows[next])}
+		return requestAction(rows[next].step, open, nextstep.Keys...), true
+	case s.wasShown && s.cursor.Index < last && rows[last].label == text.PrepareOpen:
+		return requestAction(text.PrepareFinish, s.showRow(last), nextstep.Keys...), true
+	}
+	return ui.Action{}, false
+}

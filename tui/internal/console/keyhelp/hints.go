@@ -1,0 +1,82 @@
+package keyhelp
+
+import (
+	"slices"
+
+	"thuky/meeting/lang"
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// A Hint is a key and its label in the footer's second row.
+type Hint struct {
+	Key   string
+	Name  lang.Text // the action
+	label string    // Name in the user's language, possibly shortened
+	// IsSpare marks a hint that is dropped before other labels are shortened.
+	IsSpare bool
+	// inMenu marks a command that is named after F2, without its own key.
+	inMenu bool
+}
+
+// leadingKeys come first in the footer, and always in this order.
+var leadingKeys = []string{"enter", "space", "+", "-", "delete"}
+
+// sortOrder returns a number that orders the key hints in the footer, lowest
+// first. The keys in leadingKeys, such as Enter, come first in the order of
+// that list. All other keys share the last place.
+func (h Hint) sortOrder() int {
+	if i := slices.Index(leadingKeys, h.Key); i >= 0 {
+		return i
+	}
+	return len(leadingKeys)
+}
+
+// DialogHints returns the keys of the dialog d with their labels, for the
+// footer, the most important first. It returns nil if d is nil.
+func (c Context) DialogHints(d dialog.Dialog) (hints []Hint) {
+	if d == nil {
+		return nil
+	}
+	_, keys := d.Keys()
+	for _, k := range keys {
+		if IsTaughtInDialog(k.Name) || c.IsAssistant { // an assistant's footer has neither F2 nor F4
+			hints = append(hints, Hint{Key: k.Name, Name: k.Description})
+		}
+	}
+	for _, k := range c.DialogCommands(d) {
+		hints = append(hints, Hint{Key: k.Name, Name: k.Description, inMenu: true})
+	}
+	return hints
+}
+
+// ActionHints returns the footer's key hints for the enabled actions. It omits
+// shortcuts, rare actions, and any action that duplicates the suggested next step.
+// The first action and Esc are the most important, and come first.
+func (c Context) ActionHints(actions []ui.Action, next ui.Action) (hints []Hint) {
+	for _, act := range actions {
+		key := c.OfferedKey(act)
+		listed := !act.HideFromHelp && key != "" && key != HelpKey && !slices.Contains(nextstep.Keys, key)
+		if listed && !act.Rare && !act.Repeats(next) && act.Err() == nil {
+			hints = append(hints, Hint{Key: key, Name: act.Name})
+		}
+	}
+	if i := slices.IndexFunc(hints, func(h Hint) bool { return h.Key == "esc" }); i > 1 {
+		esc := hints[i]
+		hints = slices.Insert(slices.Delete(hints, i, i+1), 1, esc)
+	}
+	return hints
+}
+
+// splitMenuHints separates the hints that show their key from the commands of the menu.
+func splitMenuHints(hints []Hint) (keys, commands []Hint) {
+	for _, h := range hints {
+		if h.inMenu {
+			commands = append(commands, h)
+		} else {
+			keys = append(keys, h)
+		}
+	}
+	return keys, commands
+}

@@ -1,0 +1,230 @@
+package revision
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/tui/internal/console/history"
+	"thuky/tui/internal/ledger/revise"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/attendance"
+	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/people"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+var attendanceScreen = ui.GoTo{Screen: ui.AttendanceScreen}
+
+// addMembers adds an answer that leads to each member.
+func (a *answers) addMembers() {
+	for _, u := range a.Meeting.Units {
+		a.addList(u.Name, func(list *answers) { list.addMember(u) })
+	}
+}
+
+// addOfficersAndGuests adds an answer that leads to each officer and guest.
+func (a *answers) addOfficersAndGuests() {
+	for _, o := range a.Meeting.Officers {
+		a.addList(a.T(text.About, a.T(text.Roles[o.Role]), o.Person.Called()),
+			func(list *answers) { list.addPerson(o.ID) })
+	}
+	for _, g := range a.Meeting.Guests {
+		a.addList(a.T(text.About, a.T(text.GuestRow), g.Person.Called()), func(list *answers) { list.addPerson(g.ID) })
+	}
+	a.addGuestList("")
+}
+
+// addGuestList adds the answer that adds or removes a guest. It selects the given one, if any.
+func (a *answers) addGuestList(guest meeting.ID) {
+	list := visit{when: (*revise.Draft).GoToEnd, screen: attendance.GoToGuests, row: guest, stays: true}
+	a.add(text.WrongGuests, list.start)
+}
+
+// addPerson adds the answers for the member, guest or officer with the given ID. It returns their
+// name, or "" if there is nobody with that ID.
+func (a *answers) addPerson(id meeting.ID) (name string) {
+	m := a.Meeting
+	if u := m.Unit(id); u != nil {
+		a.addMember(u)
+		return u.Name
+	}
+	if i := slices.IndexFunc(m.Guests, func(g meeting.Guest) bool { return g.ID == id }); i >= 0 {
+		a.add(text.WrongName, editPerson(id).start)
+		a.addGuestList(id)
+		return m.Guests[i].Person.Called()
+	}
+	if i := slices.IndexFunc(m.Officers, func(o meeting.Officer) bool { return o.ID == id }); i >= 0 {
+		o := m.Officers[i]
+		a.addOrdinary(text.WrongName, func() dialog.Dialog { return attendance.EditOfficerForm(a.Context, o) })
+		return o.Person.Called()
+	}
+	return ""
+}
+
+// detailsOf returns a function that moves the cursor to where the details of id were given.
+func detailsOf(id meeting.ID) func(*revise.Draft) {
+	return func(d *revise.Draft) { d.GoToDetailsOf(id) }
+}
+
+// editPerson returns the visit to the form for a member or a guest.
+func editPerson(id meeting.ID) visit {
+	return visit{when: detailsOf(id), screen: attendanceScreen, row: id, opens: ui.RowForm}
+}
+
+// rollCall returns the visit to the first roll call. If member is set, it asks for their status.
+func rollCall(member meeting.ID) visit {
+	v := visit{when: (*revise.Draft).GoToRollCall, screen: attendanceScreen, row: member, stays: true}
+	if member != "" {
+		v.opens = ui.StatusForm
+	}
+	return v
+}
+
+// addAttendance adds an answer for each head count, and one for the roll call.
+func (a *answers) addAttendance() {
+	for i, e := range a.draft.Entries {
+		if revise.Is[meeting.AttendanceCounted](e) {
+			when := func(d *revise.Draft) { d.GoAfter(i) }
+			a.add(text.WrongHeadCount.With(a.FormatTime(a.draft.TimeOf(i))),
+				visit{when: when, screen: attendanceScreen, form: attendance.HeadCountForm}.start)
+		}
+	}
+	a.add(text.WrongAttendance, rollCall("").start)
+}
+
+// attendanceAt is like rollCall for the moment before the vote r opened.
+func attendanceAt(r *meeting.Round, member meeting.ID) visit {
+	v := rollCall(member)
+	v.when = func(d *revise.Draft) { d.GoBefore(d.First(revise.Opens(r.ID))) }
+	return v
+}
+
+// addMember adds the answers for a member: their attendance at each stage, name, shares and proxies.
+func (a *answers) addMember(u *meeting.Unit) {
+	if u.Joined == nil {
+		a.add(text.WrongAttendance, rollCall(u.ID).start)
+	}
+	a.add(text.WrongName, editPerson(u.ID).start)
+	if a.Meeting.IsWeighted() {
+		a.add(a.stakeLabel(), editStake(u.ID).start)
+	}
+	if !u.Arrived().IsZero() && !a.Meeting.IsEnteredAfterMeeting() {
+		form := func(past *ui.Context) dialog.Dialog { return attendance.StayForm(past, past.Meeting.Unit(u.ID)) }
+		a.add(text.WrongStay, visit{
+			when: (*revise.Draft).GoToEnd, screen: attendanceScreen, row: u.ID,
+			form: form,
+		}.start)
+	}
+	for _, r := range a.Meeting.Rounds {
+		if u.Joined == nil || u.Joined.At.Before(r.Opened) {
+			a.add(text.WrongAttendanceAt.With(roomview.VoteHeading(a.Frame, r)), attendanceAt(r, u.ID).start)
+		}
+	}
+	for i, e := range a.draft.Entries {
+		mark, _ := e.Body.(meeting.UnitsMarked)
+		isProxy := revise.Is[meeting.HoldingGiven](e) && revise.Mentions(u.ID)(e)
+		if isProxy || slices.Equal(mark.Units, []meeting.ID{u.ID}) {
+			label := ui.JoinParts(a.FormatTime(a.draft.TimeOf(i)), history.NameEntry(a.Context, e.Body))
+			a.addList(label, func(list *answers) { list.addEntry(i) })
+		}
+	}
+}
+
+// addNominees adds an answer that leads to each nominee of t.
+func (a *answers) addNominees(t *meeting.Title) {
+	for _, n := range t.Nominees {
+		a.addList(a.Meeting.NomineeName(n), func(list *answers) { list.addNominee(t, n.ID) })
+	}
+}
+
+// addOutsideNominees adds an answer that leads to each nominee who is not a member.
+func (a *answers) addOutsideNominees() {
+	for _, t := range a.Meeting.Titles {
+		for _, n := range t.Nominees {
+			if n.Unit == "" && t.From == "" {
+				a.addList(ui.JoinParts(n.Name, t.Name), func(list *answers) { list.addNominee(t, n.ID) })
+			}
+		}
+	}
+}
+
+// nomineeOf returns the nominee of t with the given ID, or nil.
+func nomineeOf(t *meeting.Title, id meeting.ID) *meeting.Nominee {
+	if i := slices.IndexFunc(t.Nominees, func(n *meeting.Nominee) bool { return n.ID == id }); i >= 0 {
+		return t.Nominees[i]
+	}
+	return nil
+}
+
+// addNominee adds the answers for a nominee of t. It returns their name, or "" if there is none.
+func (a *answers) addNominee(t *meeting.Title, id meeting.ID) (name string) {
+	n := nomineeOf(t, id)
+	if n == nil || !a.isInDraft(id) {
+		return ""
+	}
+	if source := a.Meeting.Title(t.From); source != nil {
+		return a.addNominee(source, id)
+	}
+	at := visit{when: detailsOf(id), screen: ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}, row: id}
+	with := func(as meeting.ID, form func(*ui.Context, *meeting.Title, *meeting.Nominee) dialog.Dialog) step {
+		v := at
+		v.row, v.when = as, func(d *revise.Draft) { d.ReplaceID(id, as); d.GoToDetailsOf(as) }
+		v.form = func(past *ui.Context) dialog.Dialog {
+			then := past.Meeting.Title(t.ID)
+			return form(past, then, nomineeOf(then, as))
+		}
+		return v.start
+	}
+	other := id
+	if slices.ContainsFunc(a.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == id && w.Unit == "" }) {
+		other = a.NewID() // otherwise a winner with a similar name would pass for a spelling
+	}
+	a.add(text.WrongNominee, with(other, otherNomineePicker))
+	a.add(text.WrongNomination, with(id, nominations.EditNomineeForm))
+	if n.Unit != "" {
+		a.add(text.WrongName, editPerson(n.Unit).start)
+	}
+	a.add(text.WrongNotNominated, enterAt(at.when, func(*meeting.Meeting) meeting.Body {
+		return meeting.NomineeRemoved{Title: t.ID, Nominee: id}
+	}))
+	return a.Meeting.NomineeName(n)
+}
+
+// otherNomineePicker returns a dialog that puts a member or a typed name in the place of n.
+func otherNomineePicker(past *ui.Context, t *meeting.Title, n *meeting.Nominee) dialog.Dialog {
+	change := func(member meeting.ID, name string) meeting.Body {
+		return meeting.NomineeChanged{
+			Title: t.ID, NewNominee: meeting.NewNominee{ID: n.ID, Unit: member, Name: name, By: n.By},
+		}
+	}
+	var options []dialog.Option
+	for _, u := range past.Meeting.Units {
+		b := change(u.ID, "")
+		options = append(options, dialog.Option{
+			Label: u.Name, DisabledReason: past.RefusalText(b), Result: ui.Record{Body: b},
+		})
+	}
+	typed := func(name string) request.Request {
+		bodies := []meeting.Body{change("", name)}
+		if n.Position != "" {
+			bodies = append(bodies, meeting.NomineePositionSet{Title: t.ID, Nominee: n.ID, With: true})
+		}
+		return ui.RecordAll{Bodies: bodies}
+	}
+	title := past.T(text.NomineeInstead, past.Meeting.NomineeName(n))
+	return dialog.NewPick(title, options, typed).ForNames(people.BareNameField(past, dialog.Field{})).StartAtEnabled()
+}
+
+// enterAt returns a step that enters one event in the past, and shows the preview.
+func enterAt(when func(*revise.Draft), body func(past *meeting.Meeting) meeting.Body) step {
+	return func(c *ui.Context, s *Session) request.Request {
+		if err := s.move(when); err != nil {
+			return s.fail(c, err)
+		}
+		s.endsWithEntry = true
+		return s.enter(c, ui.RecordAll{Bodies: []meeting.Body{body(s.past)}})
+	}
+}

@@ -1,0 +1,292 @@
+package revision
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/console/history"
+	"thuky/tui/internal/ledger/revise"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/countview"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// reasonToCome stands for the reason in the preview, which precedes the question for it.
+const reasonToCome = "[…]"
+
+// Review returns a request that shows the preview of a correction that another screen drafted.
+func Review(draft *revise.Draft) request.Request {
+	return (*Session)(nil).run(edit(func(d *revise.Draft) { *d = *draft }))
+}
+
+// open returns a request that opens d. Cancelling d does not return to the form before it,
+// whose answer is already in the draft.
+func open(d dialog.Dialog) request.Request { return ui.BuildDialog(func() dialog.Dialog { return d }) }
+
+// review shows what the draft would change, or else the first entry that no longer fits.
+func review(c *ui.Context, s *Session) request.Request {
+	s.draft = s.draft.Clone() // Build adjusts it
+	b, err := s.draft.Build()
+	if misfit, ok := errors.AsType[*meeting.MisfitError](err); ok {
+		return open(s.misfitPicker(c, misfit))
+	}
+	if err != nil {
+		return s.fail(c, err)
+	}
+	explained := b
+	explained.Reason = reasonToCome
+	after, err := c.Preview(explained)
+	if errors.Is(err, meeting.ErrNoChange) {
+		err = lang.Errorf(nil, text.CorrectingNothing)
+	}
+	if err != nil {
+		return s.fail(c, err)
+	}
+	if b.Rehearsal {
+		return open(clearRehearsalQuestion(c, after, s.run(save(b))))
+	}
+	private, public := s.previewLines(c, after), publicPreviewLines(c, after)
+	reader := dialog.NewReader(c.T(text.ReviewTitle), func(f widget.Frame) []string {
+		if f.HidesNotes {
+			return wrapSpans(f, public)
+		}
+		return wrapSpans(f, private)
+	})
+	return open(&previewDialog{reader, s.run(save(b))})
+}
+
+// save returns the step that records b, after asking for a reason if it needs one. If the meeting
+// has changed since the preview, she sees a new one.
+func save(b meeting.Revised) step {
+	return func(c *ui.Context, s *Session) request.Request {
+		if b.Head != c.Meeting.Head().Seq {
+			return request.Batch{review(c, s), ui.Notify{Text: c.T(text.ReviewAgain)}}
+		}
+		if errors.Is(c.Meeting.Check(b, c.Now), meeting.ErrReason) {
+			return open(c.ReasonForm("", s.reason, func(reason string) (request.Request, error) {
+				b.Reason, s.reason = reason, reason
+				return s.run(save(b)), nil
+			}).AcceptUnchanged(true))
+		}
+		saved := request.Batch{End{}, ui.Notify{Text: c.T(text.CorrectionSaved)}}
+		if b.Rehearsal {
+			saved = append(saved, ui.FollowAgenda{}, ui.ShowScene{}, reportClearedRehearsal(c.Meeting))
+		}
+		return ui.Record{Body: b, DraftKey: ui.CorrectionDraftKey, Then: saved}
+	}
+}
+
+// A previewDialog is a scrolling text that Enter accepts.
+type previewDialog struct {
+	reader *dialog.Reader
+	accept request.Request
+}
+
+// Update implements [dialog.Dialog].
+func (d *previewDialog) Update(f widget.Frame, msg tea.Msg) (bool, request.Request) {
+	if key, _ := msg.(tea.KeyPressMsg); key.String() == "enter" {
+		return true, d.accept
+	}
+	return d.reader.Update(f, msg)
+}
+
+// View implements [dialog.Dialog].
+func (d *previewDialog) View(f widget.Frame) (string, *tea.Cursor) { return d.reader.View(f) }
+
+// Keys implements [dialog.Dialog].
+func (*previewDialog) Keys() (next dialog.Key, all []dialog.Key) {
+	next = dialog.Key{Name: "enter", Description: text.ReviewSave}
+	return next, []dialog.Key{next, {Name: "esc", Description: text.ReviewBack}}
+}
+
+func wrapSpans(f widget.Frame, spans []widget.Span) (lines []string) {
+	for _, span := range spans {
+		for _, line := range widget.Wrap(span.Text, f.W) {
+			lines = append(lines, f.RenderTone(span.Tone, line))
+		}
+	}
+	return lines
+}
+
+// previewLines returns the changed results, then what she must check herself, and then the
+// changed lines of the minutes.
+func (s *Session) previewLines(c *ui.Context, after *meeting.Meeting) []widget.Span {
+	lines := append(resultLines(c, c.Meeting, after), unweighedLines(c, after)...)
+	changed, touchesRewording := minutesDiff(c.Entries(), paper.MinutesSections(after))
+	warnIf := func(applies bool, warning lang.Text, args ...any) {
+		if applies {
+			lines = append(lines, widget.Warning.Span("! "+c.T(warning, args...)))
+		}
+	}
+	for _, r := range s.draft.Renames {
+		for _, warning := range r.Warnings(c, after) {
+			lines = append(lines, widget.Warning.Span("! "+warning))
+		}
+	}
+	for _, u := range after.Units {
+		neverCame := wasMarkedPresent(c.Meeting.Unit(u.ID)) && !wasMarkedPresent(u)
+		warnIf(neverCame && len(after.Rounds) > 0, text.ReviewNeverCame, u.Name)
+		warnIf(neverCame && u.Signed, text.ReviewAbsentSigner, u.Name)
+	}
+	warnIf(touchesRewording, text.ReviewReworded)
+	warnIf(s.HasLaterMeeting, text.ReviewLaterMeeting)
+	if changed == nil {
+		return append(lines, widget.Plain.Span(c.T(text.ReviewUnchanged)))
+	}
+	return slices.Concat(lines, []widget.Span{{}, widget.Strong.Span(c.T(text.ReviewMinutes))}, changed)
+}
+
+// wasMarkedPresent reports whether u, which may be nil, was marked present at any time.
+func wasMarkedPresent(u *meeting.Unit) bool {
+	return u != nil && slices.ContainsFunc(u.Moves, func(m meeting.Move) bool { return m.Status == meeting.Present })
+}
+
+// publicPreviewLines returns the preview for a screen that the room can see: only the public results.
+func publicPreviewLines(c *ui.Context, after *meeting.Meeting) []widget.Span {
+	return append(resultLines(c, c.Meeting.Public(), after.Public()), widget.Faint.Span(c.T(text.ReviewHidden)))
+}
+
+// resultLines describes the declared results that differ between two states of the meeting.
+// Those with other winners come first.
+func resultLines(c *ui.Context, before, after *meeting.Meeting) []widget.Span {
+	changes := after.ResultChangesSince(before)
+	for _, r := range after.Rounds {
+		if r.State == meeting.Declared && ui.OrZero(before.Round(r.ID)).Verdict.Names == nil {
+			changes = append(changes, meeting.ResultChange{After: r})
+		}
+	}
+	reworded := rewordedLines(c, before, after)
+	if changes == nil && reworded == nil {
+		return []widget.Span{widget.Good.Span(c.T(text.ReviewNoResult))}
+	}
+	outcome := func(m *meeting.Meeting, r *meeting.Round) string {
+		if r == nil || r.State != meeting.Declared {
+			return c.T(text.ReviewNone)
+		}
+		return text.PlainTextOnOneLine(countview.OutcomeText(c.Frame, m, r, r.Verdict))
+	}
+	var outcomes, figures []widget.Span
+	for _, change := range changes {
+		heading, now := widget.Strong.Span(roomview.VoteHeading(c.Frame, change.Vote())), outcome(after, change.After)
+		switch {
+		case change.OnlyRenames(): // rewordedLines has it
+		case change.ChangesOutcome():
+			was := widget.Plain.Span(c.T(text.ReviewWas, outcome(before, change.Before)))
+			outcomes = append(outcomes, heading, was, widget.Warning.Span(c.T(text.ReviewNow, now)))
+		default:
+			figures = append(figures, heading, widget.Good.Span(c.T(text.ReviewSame)))
+		}
+	}
+	return slices.Concat(outcomes, reworded, figures)
+}
+
+// rewordedLines describes the results whose motion, office or winners' names differ between two
+// states of the meeting.
+func rewordedLines(c *ui.Context, before, after *meeting.Meeting) (lines []widget.Span) {
+	for _, now := range after.Rounds {
+		was := before.Round(now.ID)
+		if was == nil || was.State != meeting.Declared {
+			continue
+		}
+		add := func(old, corrected string) {
+			if old != corrected {
+				lines = append(lines, widget.Strong.Span(roomview.VoteHeading(c.Frame, now)),
+					widget.Plain.Span(c.T(text.ReviewWas, text.PlainTextOnOneLine(old))),
+					widget.Warning.Span(c.T(text.ReviewNow, text.PlainTextOnOneLine(corrected))))
+			}
+		}
+		add(was.Subject, now.Subject)
+		if t := after.Title(now.Title); t != nil {
+			add(before.Title(was.Title).Official, t.Official)
+		}
+		change := meeting.ResultChange{Before: was, After: now}
+		for i, old := range was.Candidates {
+			if line := change.LineAfter(i); line >= 0 && change.OnlyRenames() {
+				add(old.Name, now.Candidates[line].Name)
+			}
+		}
+	}
+	return lines
+}
+
+// printedLines returns the lines that the minutes print for e.
+func printedLines(e paper.Entry) []string {
+	switch {
+	case e.Printed == nil:
+		return nil
+	case len(e.Lines) > 0:
+		return e.Lines
+	}
+	return e.GeneratedLines
+}
+
+// minutesDiff returns the printed lines that only one version of the minutes has, passage by
+// passage. It also reports whether the facts have changed behind a passage that she reworded.
+func minutesDiff(before, after []paper.Section) (lines []widget.Span, touchesRewording bool) {
+	var keys []meeting.EntryKey
+	index := func(sections []paper.Section) map[meeting.EntryKey]paper.Entry {
+		entries := map[meeting.EntryKey]paper.Entry{}
+		for _, s := range sections {
+			for _, e := range s.Entries {
+				keys, entries[e.Key] = append(keys, e.Key), e
+			}
+		}
+		return entries
+	}
+	add := func(tone widget.Tone, sign string, e, other paper.Entry) {
+		for _, line := range printedLines(e) {
+			if line != "" && !slices.Contains(printedLines(other), line) {
+				lines = append(lines, tone.Span(sign+text.PlainTextOnOneLine(strings.Trim(line, `-#|\ `))))
+			}
+		}
+	}
+	now, was := index(after), index(before)
+	for _, key := range keys {
+		if e := was[key]; e.Kind != paper.TextEntry && len(e.Lines) > 0 && e.Printed != nil {
+			touchesRewording = touchesRewording || !slices.Equal(e.GeneratedLines, now[key].GeneratedLines)
+		}
+		add(widget.Faint, "- ", was[key], now[key])
+		add(widget.Plain, "+ ", now[key], was[key])
+		delete(was, key)
+		delete(now, key)
+	}
+	return lines, touchesRewording
+}
+
+// describeMisfit returns a line that names the entry that no longer fits.
+func describeMisfit(c *ui.Context, misfit *meeting.MisfitError) string {
+	return c.T(text.MisfitTitle, history.NameEntry(c, misfit.Body))
+}
+
+// misfitPicker returns a dialog that asks what to do about an entry that no longer fits.
+func (s *Session) misfitPicker(c *ui.Context, misfit *meeting.MisfitError) dialog.Dialog {
+	a, i := newAnswers(c, s), misfit.Index
+	kept := s.draft.VoteToKeep(misfit)
+	if kept != nil {
+		a.add(text.MisfitKeep, edit(func(d *revise.Draft) { d.KeepAsHeld(misfit) }))
+		a.add(text.WrongVote, strikeVote(kept.ID))
+	}
+	if errors.Is(misfit, meeting.ErrTimeOrder) {
+		a.addTime(text.WrongTime, i)
+	}
+	if i > 0 && meeting.CanBeRevised(misfit.Body) && kept == nil {
+		a.add(text.MisfitRetype, a.retype(i).start)
+		a.addStrike(i)
+	}
+	a.add(text.MisfitGoOn, func(*ui.Context, *Session) request.Request { s.showsScreen = true; return nil })
+	a.add(text.CorrectingCancel, func(*ui.Context, *Session) request.Request { return End{} })
+	for i := range a.options {
+		a.options[i].Note = c.Explain(misfit.Err)
+	}
+	return a.picker(describeMisfit(c, misfit))
+}

@@ -1,0 +1,5 @@
+// Package station restricts a screen for a person who helps the secretary from
+// another device. See [Screen].
+//
+// [thuky/tui/internal/console] says which packages it may import.
+package station

@@ -1,0 +1,243 @@
+package home
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/console/nextstep"
+	"thuky/tui/internal/desk/newmeeting"
+	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// action returns an action that only changes what the start screen shows.
+func action(label lang.Text, do func(), keys ...string) ui.Action {
+	return ui.Action{Keys: keys, Name: label, Do: func() request.Request { do(); return nil }}
+}
+
+// requestAction returns an action that makes a fixed request.
+func requestAction(label lang.Text, r request.Request, keys ...string) ui.Action {
+	return ui.Action{Keys: keys, Name: label, Do: func() request.Request { return r }}
+}
+
+// Actions returns the key bindings and commands of the start screen.
+func (l *List) Actions(c *ui.Context) []ui.Action {
+	open := ui.Action{Keys: []string{"enter"}, Name: text.HomeOpen, Do: l.openSelected}
+	actions, starts := append([]ui.Action{open}, l.searchActions(c)...), l.startActions()
+	if len(l.Meetings) > 0 {
+		nextPane := action(text.BookNextPane, func() { l.focusOn(l.focus + 1) }, "tab")
+		actions = append(actions, l.tickAction(), starts[0], nextPane, starts[planRow],
+			l.nextMeetingAction(), l.organisationAction(c))
+		starts = starts[planRow+1:]
+	}
+	actions = append(append(actions, starts...), l.handOverAction(), l.nextStepAction(c), l.deleteAction(c))
+	if l.input != nil { // the search takes the character
+		actions = slices.DeleteFunc(actions, func(a ui.Action) bool { return slices.Contains(a.Keys, "+") })
+	}
+	return slices.Concat(actions, l.fileShortcuts(), l.moveActions(c))
+}
+
+// fileShortcuts returns the commands that open one type of file.
+func (l *List) fileShortcuts() []ui.Action {
+	actions := []ui.Action{
+		ui.FileShortcut(ui.MembersFile, text.HomeFile), ui.FileShortcut(ui.NotesFile, text.HomeNotes, "ctrl+o"),
+	}
+	if l.InDemo { // a real meeting must not be imported into the demo
+		return actions
+	}
+	return append(actions, ui.FileShortcut(ui.HandoverFile, text.HomeTakeOver))
+}
+
+// planRow is the index in startActions of the action that plans a formal meeting.
+const planRow = 1
+
+// startActions returns the ways to start, which are the rows of an empty start screen.
+func (l *List) startActions() []ui.Action {
+	actions := []ui.Action{
+		requestAction(text.HomePage, l.OnceRead(l.takeMinutesNow), PageKey),
+		requestAction(text.HomeAdd, request.Await(l.chooseMeetingType(newmeeting.AgendaFile{})), "+"),
+		requestAction(text.OpenFileName, ui.OpenFile{}),
+	}
+	if l.InDemo {
+		leave := requestAction(text.HomeOwn, LeaveDemo{}, "esc")
+		leave.Rare = l.input != nil
+		return append(actions, leave)
+	}
+	return append(actions, requestAction(text.HomeDemo, OpenDemo{}))
+}
+
+// moveActions returns the keys that move within and between the panes and the books.
+func (l *List) moveActions(c *ui.Context) []ui.Action {
+	far, page := len(l.panes[l.focus].rows)+len(l.startActions()), max(1, previewArea(c).H-1)
+	books := len(l.library.Books) + 1
+	actions := []ui.Action{
+		action(text.Up, func() { l.moveCursor(-1) }, "up"),
+		action(text.Down, func() { l.moveCursor(1) }, "down"),
+		action(text.First, func() { l.moveCursor(-far) }, "home"),
+		action(text.Last, func() { l.moveCursor(far) }, "end"),
+		action(text.Up, func() { l.scrollPreview(c, -page) }, "pgup"),
+		action(text.Down, func() { l.scrollPreview(c, page) }, "pgdown"),
+		action(text.BookNextPane, func() { l.focusOn(l.focus - 1) }, "shift+tab"),
+	}
+	if len(l.library.Books) > 1 {
+		actions = append(actions,
+			action(text.BookSwitch, func() { l.chooseBook((l.bookIndex() + 1) % books) }, "right"),
+			action(text.BookSwitch, func() { l.chooseBook((l.bookIndex() + books - 1) % books) }, "left"))
+	}
+	for i := range actions {
+		actions[i].HideFromHelp = true
+	}
+	return actions
+}
+
+func (l *List) focusOn(index int) { l.focus, l.scroll = (index+paneCount)%paneCount, 0 }
+
+func (l *List) moveCursor(by int) {
+	p := &l.panes[l.focus]
+	p.moveTo(p.cursor + by)
+	l.scroll = 0
+	if len(l.Meetings) == 0 {
+		l.startCursor = min(max(0, l.startCursor+by), len(l.startActions())-1)
+	}
+}
+
+func (l *List) scrollPreview(c *ui.Context, by int) {
+	shown, height := l.Page(c).Panes.Preview, previewArea(c).H
+	l.scroll = shown.Top(height, l.scroll+by) - shown.Top(height, 0)
+}
+
+// parseTarget returns the list and the row that a click target names. ok is false for any
+// other target.
+func parseTarget(target string) (list, index int, ok bool) {
+	_, err := fmt.Sscanf(target, widget.PaneTarget+" %d %d", &list, &index)
+	return list, index, err == nil
+}
+
+// Click selects the row that a click target names. It opens a row that is already selected,
+// and a way to start.
+func (l *List) Click(target string) request.Request {
+	list, index, _ := parseTarget(target)
+	switch {
+	case len(l.Meetings) == 0 && list == 0 && index >= 0:
+		return l.startActions()[index].Do()
+	case list == l.focus && index == l.panes[list].cursor:
+		return l.openSelected()
+	case index >= 0:
+		l.panes[list].moveTo(index)
+	}
+	l.focusOn(list)
+	return nil
+}
+
+// Wheel scrolls the pane that a click target names by the given number of rows.
+func (l *List) Wheel(c *ui.Context, target string, rows int) {
+	if target == widget.PreviewTarget {
+		l.scrollPreview(c, rows)
+		return
+	}
+	if list, _, ok := parseTarget(target); ok {
+		l.focusOn(list)
+	}
+	l.moveCursor(rows)
+}
+
+// openSelected returns the request for the row under the cursor, or nil if there is none.
+func (l *List) openSelected() request.Request {
+	if len(l.Meetings) == 0 {
+		return l.startActions()[l.startCursor].Do()
+	}
+	if r := l.selected(); r.meeting != nil {
+		return OpenMeeting{ID: r.meeting.ID, Found: r.found()}
+	}
+	return nil
+}
+
+// nextStepAction returns the action of F4. It opens the first listed meeting that has not
+// closed, or else schedules the next. If there is no book, it offers the demo.
+func (l *List) nextStepAction(c *ui.Context) ui.Action {
+	for _, s := range l.sorted {
+		if isUnfinished(s) && slices.Contains(l.books, cmp.Or(l.confidential, l.library).Meeting(s.ID).Book) {
+			title := s.Title
+			if s.Form.Every != meeting.Yearly {
+				title += ", " + text.FormatDate(s.Locale, s.Start)
+			}
+			return requestAction(c.Literal(text.HomeGoTo, title), OpenMeeting{ID: s.ID}, nextstep.Keys...)
+		}
+	}
+	next := l.nextMeetingAction()
+	if len(l.books) == 0 {
+		starts := l.startActions()
+		next = starts[len(starts)-1]
+	}
+	next.Keys = nextstep.Keys
+	return next
+}
+
+// nextMeetingAction returns the action that schedules the meeting after the selected one,
+// or else after the last one that was held.
+func (l *List) nextMeetingAction() ui.Action {
+	b, last := l.currentBook(), l.selected().meeting
+	if b == nil || len(b.Held()) == 0 {
+		return ui.Action{Name: text.AfterName, DisabledReason: ui.FixedReason(meeting.ErrNotHeld)}
+	}
+	if held := b.Held(); l.focus != meetingsPane || !slices.Contains(held, last) {
+		last = held[len(held)-1]
+	}
+	return requestAction(text.AfterName, l.StartNextMeeting(last.ID))
+}
+
+// organisationAction returns the action that lets the user choose a book from a list.
+func (l *List) organisationAction(c *ui.Context) ui.Action {
+	return ui.DialogAction(nil, text.BookSwitch, nil, func() dialog.Dialog {
+		names := ui.Labels(l.library.Books, func(b *book.Book) string { return cmp.Or(b.Name, c.T(text.BookUnnamed)) })
+		var options []dialog.Option
+		for i, label := range append(names, c.T(text.BookAll)) {
+			options = append(options, dialog.Option{Label: label, Result: request.Call(func() { l.chooseBook(i) })})
+		}
+		return dialog.NewPick(text.Capitalise(c.T(text.BookSwitch)), options, nil)
+	})
+}
+
+// tickAction returns the action that marks the selected action as done, or as open again.
+func (l *List) tickAction() ui.Action {
+	a := l.selected().action
+	tick := ui.Action{Keys: []string{"ctrl+k"}, Name: text.DirectiveFinish, RecordsAtOnce: true}
+	if l.input == nil { // a search takes the space
+		tick.Keys = slices.Insert(tick.Keys, 0, "space")
+	}
+	tick.Do = func() request.Request { return l.tick(a) }
+	switch {
+	case a == nil:
+		tick.DisabledReason = ui.FixedReason(text.ErrNoActionSelected)
+	case l.confidential != nil:
+		tick.DisabledReason = ui.FixedReason(text.ErrTickInClosedSearch)
+	case a.Done:
+		tick.Name = text.DirectiveReopen
+	}
+	return tick
+}
+
+// tick returns a request that records the opposite state of a in the background.
+func (l *List) tick(a *book.Action) request.Request {
+	l.pinSelectedAction()
+	clerk := l.Clerk()
+	return request.Await(func() tea.Msg {
+		err := l.Shelf.Toggle(clerk, a)
+		report := ui.WithContext(func(c *ui.Context) request.Request {
+			if err != nil {
+				return request.Error{Err: err}
+			}
+			return ui.Notify{Text: c.T(text.BookTicked)}
+		})
+		return request.Run(func() tea.Cmd { return l.readThen(report) })
+	})
+}

@@ -5,7 +5,7 @@
 // list, which a test enforces:
 //
 //   - newmeeting: the dialog that creates a meeting
-//   - corrections: the review of a Word file that has come back
+//   - wordreview: the review of a Word file that has come back
 //   - importer: the preview of a member list
 //   - exporter: the export dialogs
 //   - home: the start screen

@@ -18,7 +18,7 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/story/teatest"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
@@ -332,8 +332,8 @@ func TestApplyEdits_ReadsLinesAsIfTyped(t *testing.T) {
 	s.press("It leaks.")
 	s.save()
 	lines := []string{"// stays visible", "Họp lần sau: 5/4/2031", "Actions:", "- Ring", "# Roof"}
-	place := review.Place{Key: s.cursorRow().key}
-	s.ApplyEdits([]review.Edit{{Place: place, Old: "It leaks.", New: lines, Inserts: true, ReadsLabels: true}})
+	place := worddiff.Place{Key: s.cursorRow().key}
+	s.ApplyEdits([]worddiff.Edit{{Place: place, Old: "It leaks.", New: lines, Inserts: true, ReadsLabels: true}})
 	summary := func() string {
 		s.save()
 		return fmt.Sprintf("%d items, %d actions, next %s", len(s.m.Items), len(s.m.Directives), s.m.NextDate.Date)

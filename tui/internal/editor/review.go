@@ -5,21 +5,21 @@ import (
 	"slices"
 	"strings"
 
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/parse/label"
 )
 
 // A locatedEdit is an edit with the rows that it replaces. The range is empty for
 // an insertion.
 type locatedEdit struct {
-	review.Edit
+	worddiff.Edit
 	from, to int
 }
 
 // ApplyEdits makes the edits that were accepted from a reviewer, so that a single
 // undo reverses them all. If any line is no longer as its edit expects, it changes
 // nothing and returns false. edits must not be empty.
-func (b *Buffer) ApplyEdits(edits []review.Edit) (applied bool) {
+func (b *Buffer) ApplyEdits(edits []worddiff.Edit) (applied bool) {
 	located := make([]locatedEdit, len(edits))
 	for i, e := range edits {
 		at, ok := b.rowOfPlace(e.Place)
@@ -43,7 +43,7 @@ func (b *Buffer) ApplyEdits(edits []review.Edit) (applied bool) {
 
 // GoToPlace moves the cursor to the word with the given index in the line at p, or to the
 // end of the line if it has no such word. It does nothing if there is no such line.
-func (b *Buffer) GoToPlace(p review.Place, word int) {
+func (b *Buffer) GoToPlace(p worddiff.Place, word int) {
 	at, ok := b.rowOfPlace(p)
 	if !ok {
 		return
@@ -57,7 +57,7 @@ func (b *Buffer) GoToPlace(p review.Place, word int) {
 }
 
 // rowOfPlace returns the index of the row at p. For a whole entry, that is its last.
-func (b *Buffer) rowOfPlace(p review.Place) (index int, found bool) {
+func (b *Buffer) rowOfPlace(p worddiff.Place) (index int, found bool) {
 	from := b.firstRowOfEntry(p.Key)
 	if from < 0 {
 		return 0, false

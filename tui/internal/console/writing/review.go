@@ -4,7 +4,7 @@ import (
 	"reflect"
 
 	"thuky/meeting"
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -20,7 +20,7 @@ type Suggestion struct {
 
 // ShowSuggestion returns a request that opens the editor at the place of o, with s
 // below the text.
-func (e *Editor) ShowSuggestion(o review.Outcome, s Suggestion) request.Request {
+func (e *Editor) ShowSuggestion(o worddiff.Outcome, s Suggestion) request.Request {
 	show := func(*ui.Context) request.Request {
 		if e.editing {
 			e.buffer.GoToPlace(o.Place, o.Word)
@@ -55,7 +55,7 @@ func (e *Editor) stopAction(c *ui.Context) ui.Action {
 // ApplyEdits returns a request that makes edits in the minutes as one step of
 // typing, saves them and then handles afterSave. It refuses them all if any of their
 // lines has changed.
-func (e *Editor) ApplyEdits(c *ui.Context, edits []review.Edit, afterSave request.Request) request.Request {
+func (e *Editor) ApplyEdits(c *ui.Context, edits []worddiff.Edit, afterSave request.Request) request.Request {
 	if err := c.CheckMinutesEditable(); err != nil {
 		return request.Error{Err: err}
 	}

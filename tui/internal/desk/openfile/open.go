@@ -8,9 +8,9 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/console/projector"
 	"thuky/tui/internal/console/writing"
-	"thuky/tui/internal/desk/corrections"
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/desk/importer"
+	"thuky/tui/internal/desk/wordreview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -21,7 +21,7 @@ import (
 // the methods.
 type Files interface {
 	importer.Files
-	corrections.Files
+	wordreview.Files
 
 	RosterFiles() []string
 	HandoverFiles() []string

@@ -6,9 +6,9 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/desk/corrections"
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/desk/importer"
+	"thuky/tui/internal/desk/wordreview"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -106,7 +106,7 @@ func previewInMeeting(c Context, r ui.OpenFile) request.Request {
 	case ui.AgendaFile:
 		return agendaReader(c, agenda.ReplacementOpener(c.Context)).Read(r.Path)
 	case ui.ReturnedFile:
-		return corrections.Review(c.Context, c.Files, c.Editor, r.Path)
+		return wordreview.Review(c.Context, c.Files, c.Editor, r.Path)
 	}
 	return IncludeReport{Path: r.Path}
 }

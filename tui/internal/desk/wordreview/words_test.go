@@ -1,11 +1,11 @@
-package corrections_test
+package wordreview_test
 
 import (
 	"strings"
 	"testing"
 
-	"thuky/tui/internal/desk/corrections"
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/desk/wordreview"
+	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/widget"
 )
 
@@ -18,8 +18,8 @@ func TestExcerpt_ShowsChangedWords(t *testing.T) {
 		{"2026", "2027", "…6] [+https://example…7]"},
 		{"are", "remain", "The accounts [-are] [+remain] at"},
 	} {
-		change := review.Change{Before: line, After: strings.Replace(line, tc.old, tc.words, 1)}
-		got := corrections.Excerpt(change, width)
+		change := worddiff.Change{Before: line, After: strings.Replace(line, tc.old, tc.words, 1)}
+		got := wordreview.Excerpt(change, width)
 		if !strings.Contains(got, tc.want) || widget.Width(got) > width {
 			t.Errorf("the row is %q, want %q in it", got, tc.want)
 		}

@@ -1,4 +1,4 @@
-package corrections
+package wordreview
 
 import (
 	"slices"
@@ -6,7 +6,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui/internal/console/writing"
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -18,14 +18,14 @@ import (
 // the control strip, so the audience never sees it.
 type Dialog struct {
 	editor    *writing.Editor
-	review    *review.Review
+	review    *worddiff.Review
 	fileName  string
 	savedBy   string // see returned.Copy
 	guessed   bool
 	hasUnread bool
 
-	outcomes  []review.Outcome // by change, as of the last refresh
-	dismissed []bool           // by change: it was rejected or marked as read
+	outcomes  []worddiff.Outcome // by change, as of the last refresh
+	dismissed []bool             // by change: it was rejected or marked as read
 	signed    bool
 	steps     []step // for undo, oldest first
 
@@ -170,7 +170,7 @@ func (d *Dialog) acceptSelected(c *ui.Context) request.Request {
 func (d *Dialog) accept(c *ui.Context, indexes []int) request.Request {
 	seen := d.outcomes
 	d.refresh(c)
-	var edits []review.Edit
+	var edits []worddiff.Edit
 	for _, i := range indexes {
 		o := d.outcomes[i]
 		if len(o.Edits) == 0 || o.Caution != seen[i].Caution || !slices.Equal(o.Result, seen[i].Result) {
@@ -205,7 +205,7 @@ func (d *Dialog) offerPlainChanges(c *ui.Context) request.Request {
 	lines := []string{c.T(text.CorrectionsAllIntro)}
 	for _, i := range plain {
 		lines = append(append(lines, ""), d.outcomes[i].Result...)
-		if change := d.review.Changes[i]; change.Kind == review.Deleted {
+		if change := d.review.Changes[i]; change.Kind == worddiff.Deleted {
 			lines = append(lines, c.T(text.CorrectionsRemoves, change.Before))
 		}
 	}

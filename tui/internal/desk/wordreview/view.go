@@ -1,4 +1,4 @@
-package corrections
+package wordreview
 
 import (
 	"slices"
@@ -8,7 +8,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/returned"
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -18,9 +18,9 @@ import (
 const sideBySideWidth = 120
 
 var (
-	kindNames = map[review.Kind]lang.Text{
-		review.Reworded: text.CorrectionReworded, review.Inserted: text.CorrectionInserted,
-		review.Deleted: text.CorrectionDeleted, review.Moved: text.CorrectionMoved,
+	kindNames = map[worddiff.Kind]lang.Text{
+		worddiff.Reworded: text.CorrectionReworded, worddiff.Inserted: text.CorrectionInserted,
+		worddiff.Deleted: text.CorrectionDeleted, worddiff.Moved: text.CorrectionMoved,
 	}
 	markNames = map[returned.CommentKind]lang.Text{
 		returned.InMargin: text.CorrectionIsComment, returned.InTextBox: text.CorrectionIsTextBox,
@@ -28,17 +28,17 @@ var (
 		returned.Reformatted: text.CorrectionIsReformatted, returned.Hidden: text.CorrectionIsHidden,
 		returned.Footnote: text.CorrectionIsFootnote, returned.Object: text.CorrectionIsObject,
 	}
-	obstacleTexts = map[review.Obstacle]lang.Text{
-		review.Generated: text.CorrectionGenerated, review.Rearranged: text.CorrectionRearranged,
-		review.Layout: text.CorrectionLayout, review.Conflict: text.CorrectionConflict,
-		review.Unrecorded: text.CorrectionUnrecorded,
+	obstacleTexts = map[worddiff.Obstacle]lang.Text{
+		worddiff.Generated: text.CorrectionGenerated, worddiff.Rearranged: text.CorrectionRearranged,
+		worddiff.Layout: text.CorrectionLayout, worddiff.Conflict: text.CorrectionConflict,
+		worddiff.Unrecorded: text.CorrectionUnrecorded,
 	}
 	// cautionTexts lacks review.Guessed, which the top of the dialog explains.
-	cautionTexts = map[review.Caution]lang.Text{
-		review.Fact: text.CorrectionFact, review.Recorded: text.CorrectionRecorded,
-		review.Figures: text.CorrectionFigures, review.Numbering: text.CorrectionNumbering,
-		review.Entangled: text.CorrectionEntangled, review.Overlapping: text.CorrectionOverlapping,
-		review.Marked: text.CorrectionMarked,
+	cautionTexts = map[worddiff.Caution]lang.Text{
+		worddiff.Fact: text.CorrectionFact, worddiff.Recorded: text.CorrectionRecorded,
+		worddiff.Figures: text.CorrectionFigures, worddiff.Numbering: text.CorrectionNumbering,
+		worddiff.Entangled: text.CorrectionEntangled, worddiff.Overlapping: text.CorrectionOverlapping,
+		worddiff.Marked: text.CorrectionMarked,
 	}
 )
 
@@ -58,7 +58,7 @@ func (d *Dialog) View(f widget.Frame) (string, *tea.Cursor) {
 
 // drawSummary draws how many changes are left, and any warnings about the whole file.
 func (d *Dialog) drawSummary(f widget.Frame) []string {
-	certain := slices.IndexFunc(d.review.Changes, func(c review.Change) bool { return c.Doubtful })
+	certain := slices.IndexFunc(d.review.Changes, func(c worddiff.Change) bool { return c.Doubtful })
 	if certain < 0 {
 		certain = len(d.outcomes)
 	}
@@ -119,7 +119,7 @@ func (d *Dialog) drawList(f widget.Frame) []string {
 
 // authorOf returns the authors of c. For a change that was not tracked, it returns
 // the person who saved the file, unless the change is doubtful.
-func (d *Dialog) authorOf(c review.Change) string {
+func (d *Dialog) authorOf(c worddiff.Change) string {
 	if len(c.Authors) == 0 && !c.Doubtful {
 		return d.savedBy
 	}
@@ -139,22 +139,22 @@ func (d *Dialog) stateOf(f widget.Frame, i int) string {
 		return "✗ " + f.T(text.CorrectionIsRejected)
 	case d.dismissed[i]:
 		return "✓ " + f.T(text.CorrectionIsRead)
-	case o.Obstacle == review.Remark:
+	case o.Obstacle == worddiff.Remark:
 		return f.T(kindName(c))
-	case o.Obstacle != review.NoObstacle:
+	case o.Obstacle != worddiff.NoObstacle:
 		return "! " + f.T(text.CorrectionIsManual)
-	case o.Caution != review.NoCaution:
+	case o.Caution != worddiff.NoCaution:
 		return "? " + f.T(text.CorrectionIsSingle)
 	}
 	return f.T(text.CorrectionIsPlain)
 }
 
 // kindName returns the name of the type of c.
-func kindName(c review.Change) lang.Text {
+func kindName(c worddiff.Change) lang.Text {
 	switch {
 	case c.Resolved:
 		return text.CorrectionIsResolved
-	case c.Kind == review.Comment:
+	case c.Kind == worddiff.Comment:
 		return markNames[c.Mark]
 	}
 	return kindNames[c.Kind]
@@ -196,11 +196,11 @@ func (d *Dialog) drawSuggestion(f widget.Frame) []string {
 
 // drawChange draws c word by word, with the paragraph that shows its place. The
 // taller f is, the more unchanged words it keeps.
-func drawChange(f widget.Frame, c review.Change) []string {
+func drawChange(f widget.Frame, c worddiff.Change) []string {
 	place := func(label lang.Text, paragraph string) []string {
 		return widget.StyleLines(f.Theme.Dim, widget.FirstLines(f.T(label, paragraph), f.W, 2))
 	}
-	if c.Kind == review.Comment {
+	if c.Kind == worddiff.Comment {
 		remark := c.After
 		if c.Mark == returned.Footnote || c.Mark == returned.Object {
 			remark = f.T(text.CorrectionUnshown)
@@ -212,7 +212,7 @@ func drawChange(f widget.Frame, c review.Change) []string {
 		}
 		return lines
 	}
-	lines := wrap(f, markedUp(review.Diff(c.Before, c.After), f.H)...)
+	lines := wrap(f, markedUp(worddiff.Diff(c.Before, c.After), f.H)...)
 	if c.Follows != "" {
 		lines = append(lines, place(text.CorrectionBelow, c.Follows)...)
 	}
@@ -220,7 +220,7 @@ func drawChange(f widget.Frame, c review.Change) []string {
 }
 
 // drawOutcome draws the resulting text of o, or why there is none.
-func drawOutcome(f widget.Frame, o review.Outcome) (lines []string) {
+func drawOutcome(f widget.Frame, o worddiff.Outcome) (lines []string) {
 	quote := func(label lang.Text, paragraphs []string) {
 		lines = append(lines, f.RenderTone(widget.Faint, f.T(label)))
 		for _, p := range paragraphs {

@@ -1,4 +1,4 @@
-// Package review finds the changes that a reviewer made in a Word file of the
+// Package worddiff finds the changes that a reviewer made in a Word file of the
 // minutes, and works out how to make them in the secretary's present text.
 //
 // [Compare] aligns the returned file with the version that was sent, by their text
@@ -15,4 +15,4 @@
 // coloured or within the secretary's own text. Any other is [Change.Doubtful].
 //
 // The package does no I/O.
-package review
+package worddiff

@@ -1,4 +1,4 @@
-package review_test
+package worddiff_test
 
 import (
 	"bytes"
@@ -17,7 +17,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/returned"
 	"thuky/meeting/seeded"
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/editor/worddiff"
 )
 
 func textOf(p returned.Paragraph) string { return markup.Text(p.Spans) + strings.Join(p.Cells, "|") }
@@ -184,7 +184,7 @@ func TestResolve_OneChange(t *testing.T) {
 			if tc.mine != nil {
 				x.retype(tc.mine[0], tc.mine[1:]...)
 			}
-			r, before := review.Compare(x.m, back), x.allText()
+			r, before := worddiff.Compare(x.m, back), x.allText()
 			x.wantStates(r, tc.state)
 			x.acceptAll(r)
 			if got := x.allText(); !strings.Contains(got, tc.want) || (got == before) != (tc.want == "") {
@@ -201,7 +201,7 @@ func TestApplyEdits_CorrectsTheActionItself(t *testing.T) {
 	t.Parallel()
 	x := newMinutes(t, lang.English, brushes+"\n"+parking)
 	earlier := len(x.m.Directives) - 1
-	x.acceptAll(review.Compare(x.m, changed(t, x.send(), "brushes", "~>rollers", "Action: Sell ladders.")))
+	x.acceptAll(worddiff.Compare(x.m, changed(t, x.send(), "brushes", "~>rollers", "Action: Sell ladders.")))
 	var got []string
 	for _, d := range x.m.Directives[earlier:] {
 		got = append(got, d.Text)
@@ -217,7 +217,7 @@ func TestCompare_NumberTurnedIntoBullet(t *testing.T) {
 	back := x.send()
 	at := slices.IndexFunc(back.Returned, func(p returned.Paragraph) bool { return textOf(p) == "Taps" })
 	back.Returned[at].Marker = "-"
-	r := review.Compare(x.m, back)
+	r := worddiff.Compare(x.m, back)
 	x.wantStates(r, "change plain")
 	x.acceptAll(r)
 	x.wantText("a) Locks\n- Taps")
@@ -232,9 +232,9 @@ func TestCompare_ActionFromForm(t *testing.T) {
 		action := meeting.NewDirective{ID: "gutters", Text: "Clear " + words + " soon", Owner: "Ann", Due: "2030-01-02"}
 		x.record(meeting.DirectiveGiven{NewDirective: action})
 		sent := x.send()
-		x.wantStates(review.Compare(x.m, changed(t, sent, words, "~+Zzz")), "change generated")
+		x.wantStates(worddiff.Compare(x.m, changed(t, sent, words, "~+Zzz")), "change generated")
 
-		r := review.Compare(x.m, changed(t, sent, words, "~>zzz "+words))
+		r := worddiff.Compare(x.m, changed(t, sent, words, "~>zzz "+words))
 		x.wantStates(r, "change fact")
 		x.acceptAll(r)
 		x.wantStates(r, "change done")
@@ -249,7 +249,7 @@ func TestCompare_ActionFromForm(t *testing.T) {
 func TestResolve_TextBetweenActionsIsNotPlain(t *testing.T) {
 	t.Parallel()
 	x := newMinutes(t, lang.Vietnamese, parking)
-	x.wantStates(review.Compare(x.m, changed(t, x.send(), "Nâng cao nhận thức", "~", "Zzz.")), "insertion fact")
+	x.wantStates(worddiff.Compare(x.m, changed(t, x.send(), "Nâng cao nhận thức", "~", "Zzz.")), "insertion fact")
 }
 
 func TestResolve_SeveralCopiesInTurn(t *testing.T) {
@@ -258,8 +258,8 @@ func TestResolve_SeveralCopiesInTurn(t *testing.T) {
 	sent := x.send()
 	first := changed(t, changed(t, sent, "leaks", "~>drips"), "painted", "~>cleaned")
 	second := changed(t, changed(t, sent, "to mend", "~>to fix"), "painted", "~>washed")
-	x.acceptAll(review.Compare(x.m, first))
-	r := review.Compare(x.m, second)
+	x.acceptAll(worddiff.Compare(x.m, first))
+	r := worddiff.Compare(x.m, second)
 	x.wantStates(r, "change plain", "change conflict")
 	x.acceptAll(r)
 	x.wantText("The roof of the old hall drips and costs £420 to fix.\nVolunteers cleaned the kitchen.\n" + parking)
@@ -270,7 +270,7 @@ func TestResolve_GuessedVersionHasNoPlainChanges(t *testing.T) {
 	x := newMinutes(t, lang.English, sample)
 	back := changed(t, x.send(), "leaks", "~>drips")
 	back.Guessed = true
-	x.wantStates(review.Compare(x.m, back), "change guessed")
+	x.wantStates(worddiff.Compare(x.m, back), "change guessed")
 }
 
 // Whatever is done to any paragraph, it is listed. If it can be accepted, the next
@@ -285,11 +285,11 @@ func TestCompare_RandomEditsAreListedAndLandInPlace(t *testing.T) {
 		x := newMinutes(t, l, typed+"\nSeen.\nSeen.")
 		back := x.send()
 		back.Returned = editAtRandom(random, back.Returned)
-		r := review.Compare(x.m, back)
+		r := worddiff.Compare(x.m, back)
 		if len(r.Changes) == 0 {
 			t.Fatalf("round %d: nothing is listed", round)
 		}
-		isHard := func(o review.Outcome) bool { return o.Edits == nil || o.Caution == review.Fact }
+		isHard := func(o worddiff.Outcome) bool { return o.Edits == nil || o.Caution == worddiff.Fact }
 		if slices.ContainsFunc(x.resolve(r), isHard) { // a fact is printed in other places too
 			continue
 		}
@@ -298,7 +298,7 @@ func TestCompare_RandomEditsAreListedAndLandInPlace(t *testing.T) {
 		x.acceptAll(r)
 		applied++
 		back.Seq, back.Sent = x.m.Head().Seq, x.send().Sent
-		for _, c := range review.Compare(x.m, back).Changes {
+		for _, c := range worddiff.Compare(x.m, back).Changes {
 			if c.Before+"/." == c.After { // the mark "./." goes when text follows it
 				continue
 			}
@@ -326,8 +326,8 @@ func editAtRandom(random *rand.Rand, paragraphs []returned.Paragraph) []returned
 
 func TestDiff_WordByWord(t *testing.T) {
 	t.Parallel()
-	got := review.Diff("It costs £420 a year", "It now costs £450 a year")
-	want := []review.Piece{
+	got := worddiff.Diff("It costs £420 a year", "It now costs £450 a year")
+	want := []worddiff.Piece{
 		{Same: "It"}, {Added: "now"}, {Same: "costs"}, {Removed: "£420", Added: "£450"}, {Same: "a year"},
 	}
 	if !slices.Equal(got, want) {
@@ -370,7 +370,7 @@ func TestCompare_LongMinutesWithManyChanges(t *testing.T) {
 				back.Returned[i], want = extended(p, "zzz"), want+1
 			}
 		}
-		r := review.Compare(x.m, back)
+		r := worddiff.Compare(x.m, back)
 		for _, c := range r.Changes {
 			if c.After != c.Before+" zzz" {
 				t.Fatalf("%q was paired with %q", c.Before, c.After)
@@ -402,7 +402,7 @@ func BenchmarkCompare300Pages(b *testing.B) {
 		for i := 0; i < len(back.Returned); i += 10 {
 			back.Returned[i] = extended(back.Returned[i], "thêm")
 		}
-		outcomes := x.resolve(review.Compare(x.m, back))
+		outcomes := x.resolve(worddiff.Compare(x.m, back))
 		comparing += time.Since(start)
 		if len(outcomes) < len(back.Returned)/10 {
 			b.Fatalf("only %d changes were found", len(outcomes))

@@ -1,9 +1,9 @@
-// Package corrections is the dialog in which the secretary reviews a Word file of
+// Package wordreview is the dialog in which the secretary reviews a Word file of
 // the minutes that has come back with changes and comments.
 //
-// Package review does the comparing. Accepted changes go through the minutes editor,
+// Package worddiff does the comparing. Accepted changes go through the minutes editor,
 // so they are saved and undone like typing.
-package corrections
+package wordreview
 
 import (
 	"path/filepath"
@@ -15,7 +15,7 @@ import (
 	"thuky/meeting/name"
 	"thuky/meeting/returned"
 	"thuky/tui/internal/console/writing"
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -56,7 +56,7 @@ func (d *Dialog) load(files Files, events []meeting.Event, path string) error {
 	if err != nil {
 		return err
 	}
-	d.review = review.Compare(m, file)
+	d.review = worddiff.Compare(m, file)
 	d.savedBy, d.guessed, d.hasUnread = file.SavedBy, file.Guessed, file.HasUnread
 	d.dismissed = make([]bool, len(d.review.Changes))
 	return nil

@@ -1,4 +1,4 @@
-package review_test
+package worddiff_test
 
 import (
 	"slices"
@@ -7,11 +7,11 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/meeting/returned"
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/editor/worddiff"
 )
 
 // accept applies the change of r at index i, and checks that it then counts as done.
-func (x *minutes) accept(r *review.Review, i int) {
+func (x *minutes) accept(r *worddiff.Review, i int) {
 	x.Helper()
 	o := x.resolve(r)[i]
 	if o.Edits == nil {
@@ -50,7 +50,7 @@ func TestResolve_RenumbersListInAnyOrder(t *testing.T) {
 	for _, order := range [][]int{{0, 1, 2}, {0, 2, 1}, {1, 0, 2}, {1, 2, 0}, {2, 0, 1}, {2, 1, 0}} {
 		x := newMinutes(t, lang.English, typed)
 		back := withItemBelow(x.send(), "Ask the school", "b)", "Ask the pub")
-		r := review.Compare(x.m, changed(t, changed(t, back, "Ring", "~>Phone"), "Walk there"))
+		r := worddiff.Compare(x.m, changed(t, changed(t, back, "Ring", "~>Phone"), "Walk there"))
 		x.wantStates(r, "insertion numbering", "change plain", "deletion numbering")
 		for _, i := range order {
 			x.accept(r, i)
@@ -65,7 +65,7 @@ func TestResolve_ShowsRenumberedItems(t *testing.T) {
 	t.Parallel()
 	x := newMinutes(t, lang.English, "1. Locks\n2. Action: Mend taps.\n3. Doors")
 	actions := len(x.m.Directives)
-	r := review.Compare(x.m, withItemBelow(x.send(), "Locks", "2.", "Bolts"))
+	r := worddiff.Compare(x.m, withItemBelow(x.send(), "Locks", "2.", "Bolts"))
 	if got := x.resolve(r)[0].Result; !slices.Equal(got, []string{"2. Bolts", "3. Action: Mend taps.", "4. Doors"}) {
 		t.Errorf("the result is %q", got)
 	}
@@ -88,8 +88,8 @@ func TestResolve_ParagraphSplitSince(t *testing.T) {
 	} {
 		x := newMinutes(t, lang.English, first+" "+second+"\n"+parking)
 		sent := x.send()
-		x.accept(review.Compare(x.m, changed(t, sent, first, first, second)), 0)
-		r := review.Compare(x.m, changed(t, sent, tc.old, "~>"+tc.words))
+		x.accept(worddiff.Compare(x.m, changed(t, sent, first, first, second)), 0)
+		r := worddiff.Compare(x.m, changed(t, sent, tc.old, "~>"+tc.words))
 		if tc.want == "" {
 			x.wantStates(r, "change conflict")
 			continue
@@ -103,8 +103,8 @@ func TestResolve_SplitsParagraphEditedSince(t *testing.T) {
 	t.Parallel()
 	x := newMinutes(t, lang.English, roof+" "+kitchen)
 	sent := x.send()
-	x.accept(review.Compare(x.m, changed(t, sent, "painted", "~>cleaned")), 0)
-	x.accept(review.Compare(x.m, changed(t, sent, roof, roof, kitchen)), 0)
+	x.accept(worddiff.Compare(x.m, changed(t, sent, "painted", "~>cleaned")), 0)
+	x.accept(worddiff.Compare(x.m, changed(t, sent, roof, roof, kitchen)), 0)
 	x.wantText(roof + "\nVolunteers cleaned the kitchen.")
 }
 
@@ -112,9 +112,9 @@ func TestResolve_ParagraphsJoinedSince(t *testing.T) {
 	t.Parallel()
 	x := newMinutes(t, lang.English, sample)
 	sent := x.send()
-	x.accept(review.Compare(x.m, changed(t, changed(t, changed(t, sent, kitchen), parking), roof,
+	x.accept(worddiff.Compare(x.m, changed(t, changed(t, changed(t, sent, kitchen), parking), roof,
 		roof+" "+kitchen+" "+parking)), 0)
-	r := review.Compare(x.m, changed(t, changed(t, sent, "leaks", "~>drips"), "remains", "~>is"))
+	r := worddiff.Compare(x.m, changed(t, changed(t, sent, "leaks", "~>drips"), "remains", "~>is"))
 	x.wantStates(r, "change plain", "change overlapping")
 	x.accept(r, 1)
 	x.accept(r, 0)
@@ -130,7 +130,7 @@ func TestResolve_EntangledOnlyBySharedWords(t *testing.T) {
 		x := newMinutes(t, lang.English, parking+"\n"+agreed)
 		back := changed(t, changed(t, x.send(), " and pay it monthly", "~>"), parking, "~", added)
 		x.retype(agreed, strings.Replace(agreed, "monthly", "yearly", 1))
-		x.wantStates(review.Compare(x.m, back), want, "change conflict")
+		x.wantStates(worddiff.Compare(x.m, back), want, "change conflict")
 	}
 }
 
@@ -138,6 +138,6 @@ func TestResolve_NewDetailLineIsOnlyShown(t *testing.T) {
 	t.Parallel()
 	x := newMinutes(t, lang.English, sample)
 	sent := x.send()
-	x.wantStates(review.Compare(x.m, changed(t, sent, kitchen, "~", "Apologies: Kim Fox")), "insertion unrecorded")
-	x.wantStates(review.Compare(x.m, changed(t, sent, kitchen, "Next meeting: 2 May")), "change unrecorded")
+	x.wantStates(worddiff.Compare(x.m, changed(t, sent, kitchen, "~", "Apologies: Kim Fox")), "insertion unrecorded")
+	x.wantStates(worddiff.Compare(x.m, changed(t, sent, kitchen, "Next meeting: 2 May")), "change unrecorded")
 }

@@ -1,4 +1,4 @@
-package review_test
+package worddiff_test
 
 import (
 	"cmp"
@@ -15,7 +15,7 @@ import (
 
 	"thuky/data/fixture"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/editor/worddiff"
 )
 
 // A correction is one edit in LibreOffice, with the text that it concerns.
@@ -199,7 +199,7 @@ func TestCompare_EditsInLibreOffice(t *testing.T) {
 				if back.Guessed || back.HasUnread || back.SavedBy != reviewer {
 					t.Errorf("guessed: %t, unread content: %t, saved by %q", back.Guessed, back.HasUnread, back.SavedBy)
 				}
-				r := review.Compare(x.m, back)
+				r := worddiff.Compare(x.m, back)
 				if mode == "untouched" {
 					x.wantStates(r)
 					return
@@ -212,11 +212,11 @@ func TestCompare_EditsInLibreOffice(t *testing.T) {
 }
 
 // wantAuthors checks that comments have an author, and changes too if they were tracked.
-func wantAuthors(t *testing.T, r *review.Review, tracked bool) {
+func wantAuthors(t *testing.T, r *worddiff.Review, tracked bool) {
 	t.Helper()
 	for _, c := range r.Changes {
 		var want []string
-		if tracked || c.Kind == review.Comment {
+		if tracked || c.Kind == worddiff.Comment {
 			want = []string{reviewer}
 		}
 		if !slices.Equal(c.Authors, want) {
@@ -227,7 +227,7 @@ func wantAuthors(t *testing.T, r *review.Review, tracked bool) {
 
 // wantCorrections checks that r lists exactly the corrections, and that accepting them
 // one by one changes their lines and no others.
-func (x *minutes) wantCorrections(r *review.Review, list []correction) {
+func (x *minutes) wantCorrections(r *worddiff.Review, list []correction) {
 	x.Helper()
 	var states, finalStates []string
 	for _, c := range list {

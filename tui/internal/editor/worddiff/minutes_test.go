@@ -1,4 +1,4 @@
-package review_test
+package worddiff_test
 
 import (
 	"bytes"
@@ -19,7 +19,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/returned"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/editor/worddiff"
 )
 
 // minutes is a meeting whose minutes a test edits, exports and reviews.
@@ -81,7 +81,7 @@ func (x *minutes) typeAtEnd(text string) {
 	})
 }
 
-func (x *minutes) apply(edits []review.Edit) {
+func (x *minutes) apply(edits []worddiff.Edit) {
 	x.Helper()
 	x.edit(func(b *editor.Buffer) {
 		if !b.ApplyEdits(edits) {
@@ -96,7 +96,10 @@ func (x *minutes) retype(old string, lines ...string) {
 	for _, s := range paper.MinutesSections(x.m) {
 		for _, e := range s.Entries {
 			if i := slices.Index(e.Lines, old); i >= 0 {
-				x.apply([]review.Edit{{Place: review.Place{Section: s.ID, Key: e.Key, Line: i}, Old: old, New: lines}})
+				x.apply([]worddiff.Edit{{
+					Place: worddiff.Place{Section: s.ID, Key: e.Key, Line: i}, Old: old,
+					New: lines,
+				}})
 				return
 			}
 		}
@@ -137,14 +140,14 @@ func (x *minutes) read(path string) returned.Copy {
 // send returns a copy of the minutes that has come back unchanged.
 func (x *minutes) send() returned.Copy { return x.read(x.export()) }
 
-func (x *minutes) resolve(r *review.Review) []review.Outcome {
+func (x *minutes) resolve(r *worddiff.Review) []worddiff.Outcome {
 	return r.Resolve(x.m, paper.MinutesSections(x.m))
 }
 
 // acceptAll applies every change of r that has edits, at once.
-func (x *minutes) acceptAll(r *review.Review) {
+func (x *minutes) acceptAll(r *worddiff.Review) {
 	x.Helper()
-	var edits []review.Edit
+	var edits []worddiff.Edit
 	for _, o := range x.resolve(r) {
 		edits = append(edits, o.Edits...)
 	}
@@ -154,7 +157,7 @@ func (x *minutes) acceptAll(r *review.Review) {
 }
 
 // states returns the state of each change of r, such as "insertion plain".
-func (x *minutes) states(r *review.Review) (states []string) {
+func (x *minutes) states(r *worddiff.Review) (states []string) {
 	kinds := []string{"change", "insertion", "deletion", "move", "comment"}
 	obstacles := []string{"", "remark", "generated", "rearranged", "layout", "conflict", "unrecorded"}
 	cautions := []string{
@@ -165,7 +168,7 @@ func (x *minutes) states(r *review.Review) (states []string) {
 		switch {
 		case o.IsDone:
 			state = "done"
-		case o.Obstacle != review.NoObstacle:
+		case o.Obstacle != worddiff.NoObstacle:
 			state = obstacles[o.Obstacle]
 		}
 		states = append(states, kinds[r.Changes[i].Kind]+" "+state)
@@ -173,7 +176,7 @@ func (x *minutes) states(r *review.Review) (states []string) {
 	return states
 }
 
-func (x *minutes) wantStates(r *review.Review, want ...string) {
+func (x *minutes) wantStates(r *worddiff.Review, want ...string) {
 	x.Helper()
 	if got := x.states(r); !slices.Equal(got, want) {
 		x.Errorf("got the changes\n%q, want\n%q", got, want)

@@ -1,11 +1,11 @@
-package corrections
+package wordreview
 
 import (
 	"cmp"
 	"slices"
 	"strings"
 
-	"thuky/tui/internal/editor/review"
+	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/widget"
 )
 
@@ -15,7 +15,7 @@ const listContext = 2
 // markedUp returns the text of pieces with removed words as [-…] and added ones as [+…],
 // so that the difference needs no colour. It keeps context unchanged words on each
 // side of a difference.
-func markedUp(pieces []review.Piece, context int) (spans []widget.Span) {
+func markedUp(pieces []worddiff.Piece, context int) (spans []widget.Span) {
 	for i, p := range pieces {
 		if p.Same != "" {
 			spans = append(spans, widget.Plain.Span(abridge(p.Same, context, i > 0, i < len(pieces)-1)))
@@ -49,13 +49,13 @@ func abridge(s string, n int, keepsStart, keepsEnd bool) string {
 
 // Excerpt returns c as one line of plain text that fits width and shows its first
 // difference. Unchanged words make way for the difference, however long they are.
-func Excerpt(c review.Change, width int) string {
-	if c.Kind == review.Comment {
+func Excerpt(c worddiff.Change, width int) string {
+	if c.Kind == worddiff.Comment {
 		return widget.Truncate(cmp.Or(c.After, c.Before), width)
 	}
-	pieces := review.Diff(c.Before, c.After)
-	at := slices.IndexFunc(pieces, func(p review.Piece) bool { return p.Same == "" })
-	line := func(pieces []review.Piece) string {
+	pieces := worddiff.Diff(c.Before, c.After)
+	at := slices.IndexFunc(pieces, func(p worddiff.Piece) bool { return p.Same == "" })
+	line := func(pieces []worddiff.Piece) string {
 		var texts []string
 		for _, s := range markedUp(pieces, listContext) {
 			texts = append(texts, s.Text)

@@ -8,10 +8,10 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/console/correct"
 	"thuky/tui/internal/console/history"
 	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/console/menu"
-	"thuky/tui/internal/console/revision"
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/desk/openfile"
 	"thuky/tui/internal/screen/attendance"
@@ -93,7 +93,7 @@ func (a *App) meetingActions(c *ui.Context) []ui.Action {
 		actions = append(actions, ui.Action{Name: text.HomeOwn, Do: func() request.Request { return home.LeaveDemo{} }})
 	}
 	actions = append(actions, c.CorrectAction(a.screens.current()))
-	actions = append(actions, c.ChoiceAction(text.CorrectMeeting, revision.MeetingActions(c)...))
+	actions = append(actions, c.ChoiceAction(text.CorrectMeeting, correct.MeetingActions(c)...))
 	return slices.Concat(actions, a.handOverActions(c))
 }
 

@@ -6,10 +6,10 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
+	"thuky/tui/internal/console/correct"
 	"thuky/tui/internal/console/history"
 	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/console/menu"
-	"thuky/tui/internal/console/revision"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -18,10 +18,10 @@ import (
 // under way, it is the current screen, and the console is not covered by a slide unless it would
 // show the room winners that are yet to be revealed.
 func (a *App) addCorrectionHandlers(t handlerTable) {
-	onRun(t, func(r ui.Correct) tea.Cmd { return a.handle(revision.Ask(a.screenContext(), a.screens.correction, r)) })
-	onRun(t, func(r ui.ReviewCorrection) tea.Cmd { return a.handle(revision.Review(r.Draft)) })
+	onRun(t, func(r ui.Correct) tea.Cmd { return a.handle(correct.Ask(a.screenContext(), a.screens.correction, r)) })
+	onRun(t, func(r ui.ReviewCorrection) tea.Cmd { return a.handle(correct.Review(r.Draft)) })
 	wasCovered := false
-	onCall(t, func(r revision.Begin) {
+	onCall(t, func(r correct.Begin) {
 		info := a.ledger.M.Info
 		r.Session.HasLaterMeeting = slices.ContainsFunc(a.home.Meetings, func(s meeting.Summary) bool {
 			return s.ID != a.ledger.ID && s.Cluster == info.Cluster && s.Start.After(info.Start)
@@ -33,7 +33,7 @@ func (a *App) addCorrectionHandlers(t handlerTable) {
 			a.room.ToggleCover()
 		}
 	})
-	onCall(t, func(revision.End) {
+	onCall(t, func(correct.End) {
 		a.screens.correction = nil
 		if wasCovered && !a.isConsoleCovered() {
 			a.room.ToggleCover()

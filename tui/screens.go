@@ -3,7 +3,7 @@ package tui
 import (
 	"thuky/meeting"
 	"thuky/tui/internal/console/checklist"
-	"thuky/tui/internal/console/revision"
+	"thuky/tui/internal/console/correct"
 	"thuky/tui/internal/console/writing"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
@@ -25,7 +25,7 @@ type screenSet struct {
 	election meeting.ID // the selected election or award, which the screens share
 	running  meeting.ID // the agenda item that was running at the last refresh
 
-	correction *revision.Session // shown in place of all the screens; nil unless one is under way
+	correction *correct.Session // shown in place of all the screens; nil unless one is under way
 
 	// These screens are also in all, where they may be wrapped.
 	agenda      *agenda.Screen

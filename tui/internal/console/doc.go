@@ -5,7 +5,7 @@
 // list, which a test enforces:
 //
 //   - history: event descriptions, undo and redo
-//   - revision: correcting earlier entries
+//   - correct: correcting earlier entries
 //   - station: restrictions for helpers on other devices
 //   - nextstep: the F4 key
 //   - keyhelp: the keys that the footer, the control strip and the help offer

@@ -1,10 +1,10 @@
-// Package revision lets the secretary correct what she entered, until the minutes are signed.
+// Package correct lets the secretary correct what she entered, until the minutes are signed.
 //
 // The secretary chooses what is wrong with the selected thing. A [Session] then shows the ordinary screen
 // or form at the moment at which that was entered, and collects in a [revise.Draft] whatever it
 // would record. The application, the room and other devices stay on the real meeting until she
 // has seen the preview and saved.
-package revision
+package correct
 
 import (
 	"cmp"

@@ -4,7 +4,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui/internal/console/checklist"
 	"thuky/tui/internal/console/correct"
-	"thuky/tui/internal/console/writing"
+	"thuky/tui/internal/console/editorpane"
 	"thuky/tui/internal/screen/agenda"
 	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/decisions"
@@ -38,7 +38,7 @@ type screenSet struct {
 
 // reset creates new screens, and shows the agenda. The agenda and minutes screens
 // share editor.
-func (s *screenSet) reset(editor *writing.Editor) {
+func (s *screenSet) reset(editor *editorpane.Editor) {
 	s.agenda, s.speakers, s.nominations = &agenda.Screen{}, &speakers.Screen{}, &nominations.Screen{}
 	s.vote, s.decisions, s.checklist = &vote.Screen{}, &decisions.Screen{}, &checklist.Screen{}
 	s.all = []ui.Screen{

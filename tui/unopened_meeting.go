@@ -5,7 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/console/writing"
+	"thuky/tui/internal/console/editorpane"
 	"thuky/tui/internal/ledger"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget"
@@ -19,7 +19,7 @@ type unopenedMeeting struct {
 	device string // stored as meeting.Event.Seat
 	newID  func() meeting.ID
 
-	editor writing.Editor
+	editor editorpane.Editor
 }
 
 // recordDrafts records the text that was being typed when the program last stopped, as opening
@@ -72,7 +72,7 @@ func (u *unopenedMeeting) handle(req request.Request) error {
 
 // record saves bodies in place of the draft with the given key, and then handles next.
 func (u *unopenedMeeting) record(bodies []meeting.Body, draftKey string, next request.Request) error {
-	next = writing.RereadDatesIfRedated(u.ledger.M, next)
+	next = editorpane.RereadDatesIfRedated(u.ledger.M, next)
 	w, err := u.ledger.Prepare(ledger.Request{
 		Bodies: bodies, At: u.now, Device: u.device, Drafts: []string{draftKey},
 		MayPublish: draftKey == ui.MinutesDraftKey, // the editor asked while she typed

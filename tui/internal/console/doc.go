@@ -11,7 +11,7 @@
 //   - keyhelp: the keys that the footer, the control strip and the help offer
 //   - menu: the F2 key
 //   - checklist: preparing a formal meeting
-//   - writing: the minutes editor on the agenda and minutes screens
+//   - editorpane: the minutes editor on the agenda and minutes screens
 //   - projector: the current slide, and the screen that shows it
 //   - spellcheck: the word lists and the check of spelling
 //

@@ -19,7 +19,7 @@
 // such as the note of a speech.
 //
 // [Buffer.Update] handles the keys that change text or move the cursor. Keys
-// that record something or open a dialog are bound in console/writing.
+// that record something or open a dialog are bound in console/editorpane.
 //
 // Rows are drawn as the minutes print them. Only the cursor's row shows its markup.
 // A key styles, wraps and draws only the visible rows, so its cost hardly depends on the

@@ -9,7 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/console/writing"
+	"thuky/tui/internal/console/editorpane"
 	"thuky/tui/internal/editor/spelling"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -126,7 +126,7 @@ func (d *Dictionary) saveAdded(settings Settings) request.Request {
 
 // Actions returns the commands of the spelling check.
 func (d *Dictionary) Actions(c *ui.Context, settings Settings) []ui.Action {
-	check := writing.SpellingAction(c)
+	check := editorpane.SpellingAction(c)
 	check.Rare = true
 	if len(d.checker.Added()) == 0 {
 		return []ui.Action{check}

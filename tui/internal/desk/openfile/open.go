@@ -6,8 +6,8 @@ package openfile
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/console/editorpane"
 	"thuky/tui/internal/console/projector"
-	"thuky/tui/internal/console/writing"
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/desk/importer"
 	"thuky/tui/internal/desk/wordreview"
@@ -38,7 +38,7 @@ type Context struct {
 
 	Files     Files
 	Home      *home.List
-	Editor    *writing.Editor
+	Editor    *editorpane.Editor
 	Projector *projector.Projector
 	Dialog    dialog.Dialog // the top dialog, or nil
 	InMeeting bool          // false on the start screen

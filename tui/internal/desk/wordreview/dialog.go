@@ -5,7 +5,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/console/writing"
+	"thuky/tui/internal/console/editorpane"
 	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -17,7 +17,7 @@ import (
 // Dialog lists the changes and comments of one returned file. It has no form for
 // the control strip, so the audience never sees it.
 type Dialog struct {
-	editor    *writing.Editor
+	editor    *editorpane.Editor
 	review    *worddiff.Review
 	fileName  string
 	savedBy   string // see returned.Copy
@@ -238,6 +238,6 @@ func (d *Dialog) undo(c *ui.Context) request.Request {
 // below the text. Leaving the editor opens d again.
 func (d *Dialog) goToPlace(c *ui.Context) request.Request {
 	d.refresh(c)
-	suggestion := writing.Suggestion{Draw: d.drawSuggestion, Back: ui.WithContext(d.open)}
+	suggestion := editorpane.Suggestion{Draw: d.drawSuggestion, Back: ui.WithContext(d.open)}
 	return request.Batch{ui.CloseDialog{Dialog: d}, d.editor.ShowSuggestion(d.outcomes[d.selected], suggestion)}
 }

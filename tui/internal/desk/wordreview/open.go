@@ -14,7 +14,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/meeting/returned"
-	"thuky/tui/internal/console/writing"
+	"thuky/tui/internal/console/editorpane"
 	"thuky/tui/internal/editor/worddiff"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -30,7 +30,7 @@ type Files interface {
 
 // Review returns a request that compares the file at path with a snapshot of the
 // meeting, in the background, and shows the result.
-func Review(c *ui.Context, files Files, editor *writing.Editor, path string) request.Request {
+func Review(c *ui.Context, files Files, editor *editorpane.Editor, path string) request.Request {
 	var events []meeting.Event
 	for _, s := range c.Meeting.Trail() {
 		events = append(events, s.Event)

@@ -1,0 +1,17 @@
+package editorpane
+
+import (
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/request"
+)
+
+// Append adds text that was typed in a form to the minutes, and reads its labels. It
+// returns the request that saves the text.
+func (e *Editor) Append(c *ui.Context, r ui.AppendToMinutes) request.Request {
+	e.loadBuffer(c)
+	e.buffer.GoToSection(r.Section)
+	e.buffer.StartParagraph()
+	e.buffer.InsertPastedText(r.Text + "\n")
+	e.finishLines(true)
+	return e.Save(c, r.Then)
+}

@@ -1,0 +1,249 @@
+package editorpane
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/request"
+)
+
+// Files reads the documents on disk that can be inserted into the
+// minutes. ReadText returns the lines of one
+// document, and a sentence about any content that it could not read. ReadOutline
+// also keeps the depth of headings. Files is a subset of tui.Backend.
+type Files interface {
+	ReadText(path string) (lines []string, dropped lang.Text, err error)
+	ReadOutline(path string) (lines []string, dropped lang.Text, err error)
+}
+
+// Editor is the editor for the minutes of the open meeting. It holds the text,
+// the find bar and the progress of saving.
+type Editor struct {
+	files    Files
+	external ExternalEditor // nil if there is none
+
+	buffer  *editor.Buffer // nil until the secretary first edits
+	editing bool
+	place   place
+	find    *findBar // nil unless it is open
+
+	suggestion *Suggestion // nil unless the editor was opened from a review
+
+	confidentialCopy string // the confidential text that was last cut or copied, after collapseSpace
+
+	loaded    loadedState
+	ownSeq    uint64       // the last event that Save recorded, or that addFormEditToUndoHistory found
+	formEdit  meeting.Body // the edit that a form is recording; see WithEditUndoableLikeTyping
+	ownerEdit meeting.Body // the edit that follows a name that she retyped; see followRenames
+	ticks     tickRun
+
+	modifiedAt time.Time               // when the text became modified, or a save last began
+	typedIn    meeting.EntryKey        // the entry of the last change
+	seen       editor.Revision         // the revision that typedIn and draft are for
+	attempted  editor.Revision         // the last revision that Save tried to record
+	restored   editor.Revision         // the revision after the last undo or redo
+	attempts   []meeting.MinutesEdited // the payloads of the saves since the last success
+	savedFirst meeting.Body            // the note of a speech or new item name that Save last recorded
+	saveAtOnce bool                    // a heading or a detail was finished, which other screens show
+	draft      string
+}
+
+// loadedState describes the meeting as it was when the editor last loaded its
+// minutes.
+type loadedState struct {
+	seq      uint64
+	sections []paper.Section
+	headings []meeting.NewItem // the items with written headings
+	running  *meeting.Item     // a copy of the running item; nil if there was none
+	expired  bool              // the buffer must be loaded again even without a new event
+}
+
+// New returns an editor for the minutes. It starts with editing switched off.
+// external opens the text in another program, and may be nil.
+func New(files Files, external ExternalEditor) *Editor {
+	return &Editor{files: files, external: external}
+}
+
+// IsEditing reports whether the user is editing the minutes, as opposed to
+// browsing them.
+func (e *Editor) IsEditing() bool { return e.editing }
+
+// StartEditing starts editing the minutes, with the cursor at cursorTarget. The
+// minutes must be editable.
+//
+// While the audience can see the screen, the text is hidden, even from the
+// secretary. StartEditing then moves the cursor below a finished sentence, so
+// that she does not add to that sentence by accident.
+func (e *Editor) StartEditing(c *ui.Context, cursorTarget ui.EditMinutes) {
+	e.loadBuffer(c)
+	e.editing, e.find, e.suggestion = true, nil, nil
+	e.buffer.GoToSection(cursorTarget.Section)
+	e.buffer.GoToEntry(cursorTarget.Entry)
+	if c.VisibleToRoom {
+		e.buffer.StartNewLineIfAtSentenceEnd()
+	}
+	e.followCursor()
+}
+
+// ResumeEditing starts editing in the current item, at the cursor if it was left there.
+func (e *Editor) ResumeEditing(c *ui.Context) {
+	section := e.CurrentSection(c.Meeting)
+	e.loadBuffer(c)
+	if e.buffer.MinutesEntryAtCursor().Section == section {
+		section = ""
+	}
+	e.StartEditing(c, ui.EditMinutes{Section: section})
+}
+
+// loadBuffer creates the buffer if there is none yet, and brings it up to date.
+func (e *Editor) loadBuffer(c *ui.Context) {
+	isNew := e.buffer == nil
+	if isNew {
+		e.buffer = editor.New(c.NewID())
+	}
+	e.reloadMinutes(c)
+	if isNew {
+		e.restorePrivateNotes(c)
+	}
+}
+
+// StopEditing leaves edit mode. It does not save or discard any text.
+func (e *Editor) StopEditing() { e.editing, e.suggestion = false, nil }
+
+// Refresh updates the editor after changes to the meeting, and scrolls to the
+// cursor. Call it after every update while a [Screen] is shown.
+func (e *Editor) Refresh(c *ui.Context) {
+	if e.editing && c.CheckMinutesEditable() != nil {
+		e.editing = false
+	}
+	if !e.editing {
+		return
+	}
+	e.reloadMinutes(c)
+	e.followCursor()
+	e.buffer.ScrollToCursor(e.textAreaFrame(bodyFrame(c)))
+}
+
+// reloadMinutes updates the editor's text to match the meeting record. It does nothing
+// while the editor has unsaved text.
+func (e *Editor) reloadMinutes(c *ui.Context) {
+	before, seq := e.loaded, c.Meeting.Head().Seq
+	if e.buffer.IsModified() || (seq == before.seq && !before.expired) {
+		return
+	}
+	e.loaded = loadedState{seq: seq, sections: c.Entries(), headings: writtenHeadings(c.Meeting)}
+	if it := c.Meeting.RunningItem(); it != nil {
+		e.loaded.running = new(*it)
+	}
+	steps := c.Meeting.Trail()[min(before.seq, seq):]
+	e.addFormEditToUndoHistory(steps)
+	hasOtherEvents := slices.ContainsFunc(steps, func(s meeting.Step) bool { return s.Event.Seq != e.ownSeq })
+	changedByForm := hasOtherEvents &&
+		(haveFactsChanged(before.sections, e.loaded.sections) || !slices.Equal(before.headings, e.loaded.headings))
+	if changedByForm || slices.ContainsFunc(steps, e.isEditMadeOutsideThisEditor) {
+		e.buffer.ClearUndoHistory()
+	}
+	e.buffer.ShowStationery(stationery(c.Meeting))
+	e.buffer.ReadLabels(readsLabels(c.Meeting))
+	e.buffer.ReadDirections(c.Meeting)
+	e.buffer.AllowEditingNotes(c.Meeting.Speeches)
+	e.buffer.GuardHeadings(headingGuard(c.Meeting))
+	e.buffer.MarkOffered(offeredFirstItem(c.Meeting))
+	e.buffer.MarkConfidential(c.Meeting.Secrets().HasItem)
+	e.buffer.Load(e.withoutUnusedSections(c.Meeting, e.loaded.sections), seq)
+	isOwnAction := func(s meeting.Step) bool {
+		_, isEdit := s.Body.(meeting.MinutesEdited)
+		_, machine := s.Event.EnteredBy()
+		switch s.Body.(type) {
+		case meeting.Revised:
+			return false
+		case meeting.Undone, meeting.Retracted: // on a page, moving the cursor would redirect her second attempt
+			return !c.Meeting.HasOpenAgenda() && machine == c.Machine
+		}
+		return !isEdit && machine == c.Machine
+	}
+	if before.seq > 0 && slices.ContainsFunc(steps, isOwnAction) {
+		e.moveCursorAfterEvent(before)
+	}
+}
+
+// isEditMadeOutsideThisEditor reports whether the event s changed the minutes from
+// outside this editor, for example from another device. Two types of change
+// count: rewording a passage, and moving typed text to another section. Any
+// other reordering does not count.
+func (e *Editor) isEditMadeOutsideThisEditor(s meeting.Step) bool {
+	switch b := s.Body.(type) {
+	case meeting.MinutesEdited:
+		movesText := slices.ContainsFunc(b.Orders, func(o meeting.SectionOrder) bool {
+			return slices.ContainsFunc(o.Keys, func(key meeting.EntryKey) bool {
+				return key.IsTypedText() && e.buffer.SectionOf(key) != o.Section
+			})
+		})
+		return s.Event.Seq != e.ownSeq && (len(b.Entries) > 0 || movesText)
+	case meeting.ItemNoted, meeting.CarriedRevised:
+		return true
+	}
+	return false
+}
+
+// moveCursorAfterEvent moves the cursor to where the secretary is likely to type after
+// she has recorded an event. If an agenda item has just begun, that is the end
+// of the item. Otherwise it is below the last passage that was just added, such
+// as a speech or a vote.
+func (e *Editor) moveCursorAfterEvent(before loadedState) {
+	if it := e.loaded.running; it != nil && it.ID != ui.OrZero(before.running).ID {
+		e.buffer.GoToSection(meeting.ItemSection(it.ID))
+		return
+	}
+	known := map[meeting.EntryKey]bool{}
+	for _, s := range before.sections {
+		for _, entry := range s.Entries {
+			known[entry.Key] = true
+		}
+	}
+	for _, s := range slices.Backward(e.loaded.sections) {
+		hasBusiness := s.Item != nil || s.ID == meeting.OtherSection
+		for _, entry := range slices.Backward(s.Entries) {
+			if hasBusiness && entry.Kind == paper.RecordedEntry && !known[entry.Key] {
+				e.buffer.GoBelowEntry(entry.Key)
+				return
+			}
+		}
+	}
+}
+
+// MoveVoteResultBelowDebate returns a request that moves a motion's result in the minutes to
+// below any debate that the secretary typed. For any vote, it moves the cursor past the result.
+// Use it once the result is declared. The optional request "then" is handled afterwards.
+func (e *Editor) MoveVoteResultBelowDebate(round meeting.ID, then request.Request) request.Request {
+	follow := func(c *ui.Context) request.Request {
+		if e.buffer == nil {
+			return then
+		}
+		e.reloadMinutes(c)
+		result := meeting.VoteKey(cmp.Or(ui.OrZero(c.Meeting.Round(round)).Amends, round))
+		if e.buffer.IsCursorAbove(result) {
+			e.buffer.GoBelowEntry(result)
+			e.loaded.expired = true // loading drops the blank line that was opened below the motion
+		}
+		return then
+	}
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		if edit, split := paper.MoveMotionResultBelowDebate(c.Meeting, round); split {
+			return ui.Record{Body: edit, Then: ui.WithContext(follow)}
+		}
+		return follow(c)
+	})
+}
+
+// AgendaItemAtCursor returns the agenda item whose section of the minutes contains the
+// cursor, or nil if the cursor is in another section.
+func (e *Editor) AgendaItemAtCursor(m *meeting.Meeting) *meeting.Item {
+	return m.Item(e.buffer.MinutesEntryAtCursor().Section.AgendaItemID())
+}

@@ -1,0 +1,118 @@
+package editorpane
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// minutesEntryMenuAction returns the action that opens a menu for rewording,
+// omitting or moving the passage of the minutes under the cursor.
+func (e *Editor) minutesEntryMenuAction(c *ui.Context) ui.Action {
+	return ui.DialogAction([]string{"ctrl+e"}, text.EntryMenu, nil, func() dialog.Dialog {
+		entry := e.buffer.MinutesEntryAtCursor()
+		options := slices.Concat(e.rewordOrOmitOptions(c, entry), correctOptions(c, entry),
+			e.tickOptions(c), e.moveEntryOptions(c, entry), showOptions(c, entry), e.publishOptions(c, entry),
+			stationeryOptions(c))
+		return dialog.NewPick(c.T(text.EntryMenuTitle), options, nil).StartAtEnabled()
+	})
+}
+
+// showOptions returns the menu options that show a passage of the minutes, or its agenda
+// item, to the audience.
+func showOptions(c *ui.Context, entry editor.EntryInfo) []dialog.Option {
+	passage := ui.ShowText{Scene: roomview.PassageScene(entry.Key)}
+	options := []dialog.Option{{Label: c.T(text.ShowPassage), Result: passage}}
+	if entry.Section.AgendaItemID() != "" {
+		show := ui.ShowText{Scene: roomview.SectionScene(entry.Section)}
+		options = append(options, dialog.Option{Label: c.T(text.ShowSection), Result: show})
+	}
+	return options
+}
+
+// editAndSaveOption returns a menu option that calls the given function to edit the
+// minutes, and then saves them.
+func (e *Editor) editAndSaveOption(label string, change func()) dialog.Option {
+	return dialog.Option{Label: label, Result: e.editAndSave(change, nil)}
+}
+
+// rewordOrOmitOptions returns the menu options that change how a passage is printed
+// in the minutes, such as rewording it or leaving it out.
+func (e *Editor) rewordOrOmitOptions(c *ui.Context, entry editor.EntryInfo) (options []dialog.Option) {
+	addIf := func(offered bool, label lang.Text, change func()) {
+		if offered {
+			options = append(options, e.editAndSaveOption(c.T(label), change))
+		}
+	}
+	// Her words are editable already. This comes first so that Enter cannot discard them.
+	addIf(entry.Reworded && !entry.Omitted, text.EntryEditMine, func() {})
+	_, read := paper.FindEntry(c.Entries(), entry.Key)
+	nothingToKeep := []paper.Warning{paper.NoWarning, paper.VoteOmitted, paper.AttendanceRepeated}
+	if read != nil && !slices.Contains(nothingToKeep, read.Warning) {
+		options = append(options,
+			dialog.Option{Label: c.T(text.EntryKeepMine), Result: ui.Record{Body: editor.KeepWording(*read)}})
+	}
+	if entry.Recorded == nil {
+		addIf(entry.Fact, text.LineUnmark, e.buffer.UnmarkLine)
+		return options
+	}
+	if entry.Recorded.Locked {
+		return append(options, dialog.Option{Label: c.T(text.EntryReword), DisabledReason: c.T(text.EntryLocked)})
+	}
+	isGenerated := entry.Recorded.Kind != paper.TextEntry
+	addIf(entry.Omitted, text.EntryPrint, func() { e.buffer.SetCursorEntryOmitted(false) })
+	addIf(entry.IsReadOnly() && !entry.Omitted, text.EntryReword, e.buffer.MakeCursorEntryEditable)
+	addIf(entry.Reworded && isGenerated, text.EntryUseRecord, e.buffer.RestoreGeneratedText)
+	addIf(!entry.Omitted, text.EntryOmit, func() { e.buffer.SetCursorEntryOmitted(true) })
+	for _, s := range c.Meeting.Speeches {
+		if meeting.SpeechKey(s.ID) == entry.Key {
+			note := ui.BuildDialog(func() dialog.Dialog { return speakers.NoteDialog(c, s) })
+			options = append(options, dialog.Option{Label: c.T(text.EntrySpeechNote), Result: note})
+		}
+	}
+	return options
+}
+
+// correctOptions returns the menu option that corrects what a generated passage reports.
+func correctOptions(c *ui.Context, entry editor.EntryInfo) []dialog.Option {
+	if entry.Recorded == nil || entry.Recorded.Kind == paper.TextEntry {
+		return nil
+	}
+	correct := ui.Correct{Subject: ui.Subject{Passage: entry.Key}}
+	return []dialog.Option{{Label: text.Capitalise(c.T(text.CorrectThis)), Result: correct}}
+}
+
+// moveEntryOptions returns the menu option that moves a passage of the minutes
+// to another section. It returns nil for a heading.
+func (e *Editor) moveEntryOptions(c *ui.Context, entry editor.EntryInfo) []dialog.Option {
+	if entry.Recorded != nil && entry.Recorded.Kind == paper.HeadingEntry {
+		return nil
+	}
+	picker := ui.BuildDialog(func() dialog.Dialog { return e.moveToSectionPicker(c, entry) })
+	return []dialog.Option{{Label: c.T(text.EntryMove), Result: picker}}
+}
+
+// moveToSectionPicker returns a dialog that asks for another section of the minutes,
+// and moves the passage under the cursor there.
+func (e *Editor) moveToSectionPicker(c *ui.Context, entry editor.EntryInfo) dialog.Dialog {
+	var options []dialog.Option
+	for _, s := range c.Entries() {
+		if s.ID == entry.Section || s.ID == meeting.AnnexSection {
+			continue
+		}
+		label := c.T(text.SectionNames[s.ID])
+		if s.Item != nil {
+			label = s.Item.Heading()
+		}
+		options = append(options, e.editAndSaveOption(label, func() { e.buffer.MoveEntryTo(s.ID) }))
+	}
+	return dialog.NewPick(c.T(text.EntryMove), options, nil)
+}

@@ -1,0 +1,228 @@
+package editorpane
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/meeting/name"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/ledger/revise"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// writtenHeadings returns the items of m whose headings are edited like text.
+func writtenHeadings(m *meeting.Meeting) (items []meeting.NewItem) {
+	for _, it := range m.Items {
+		if it.Written {
+			items = append(items, meeting.NewItem{ID: it.ID, Name: it.Label + it.Name})
+		}
+	}
+	return items
+}
+
+// offeredFirstItem returns the first item of m if it is public and was only proposed, as one
+// copied from the last meeting is. Otherwise it returns "".
+func offeredFirstItem(m *meeting.Meeting) meeting.ID {
+	if len(m.Items) == 0 {
+		return ""
+	}
+	id := m.Items[0].ID
+	if m.Footing(meeting.DefaultAgenda, id) != meeting.OnlyProposed || m.OutermostConfidentialItem(id) != nil {
+		return ""
+	}
+	return id
+}
+
+// headingGuard returns the function that says why an item of m must keep its heading.
+// It lets a heading go that has not been saved yet.
+func headingGuard(m *meeting.Meeting) func(meeting.ID) error {
+	return func(item meeting.ID) error {
+		if m.Item(item) == nil {
+			return nil
+		}
+		return m.CheckHeadingRemovable(item)
+	}
+}
+
+// withoutUnusedSections returns the sections to show. A meeting that started with an
+// empty page shows those after its items only once they have something to say.
+func (e *Editor) withoutUnusedSections(m *meeting.Meeting, sections []paper.Section) []paper.Section {
+	if !m.HasOpenAgenda() {
+		return sections
+	}
+	current := e.buffer.MinutesEntryAtCursor().Section
+	return slices.DeleteFunc(slices.Clone(sections), func(s paper.Section) bool {
+		isUsed := slices.ContainsFunc(s.Entries, func(entry paper.Entry) bool {
+			isBlankToFill := entry.Key == closingTimeKey && m.Phase() != meeting.Ended
+			return len(entry.Lines) > 0 || (entry.Kind != paper.HeadingEntry && !isBlankToFill)
+		})
+		return s.Item == nil && s.ID != meeting.HeadSection && s.ID != current && !isUsed
+	})
+}
+
+// closingTimeKey identifies the sentence that says when the meeting closed.
+const closingTimeKey = "end/time"
+
+// warnOfUnrecordedPeople returns a request that warns if the saved edit has a line about
+// people that the record could not follow, because a vote has opened or because part
+// of the line names nobody. Otherwise it warns of anyone who was counted in doubt.
+func warnOfUnrecordedPeople(c *ui.Context, edit meeting.MinutesEdited) request.Request {
+	isAttendance := func(l meeting.DetailLine) bool { return l.Key.Detail().IsAttendance() }
+	isTooLate := len(c.Meeting.Rounds) > 0 && slices.ContainsFunc(edit.Details, isAttendance)
+	if isTooLate && !c.Meeting.IsStatedByLines(meeting.PresentDetail) {
+		return ui.Warn{Text: c.T(text.AttendanceFixed)}
+	}
+	for _, e := range edit.Entries {
+		missed := label.NotPeople(c.Meeting, e.Key.Detail(), strings.Join(e.Lines, " "))
+		if len(missed) == 0 || c.Meeting.DetailLine(e.Key).Count.Present > 0 {
+			continue
+		}
+		message := text.NotAName
+		if e.Key.Detail().IsAttendance() && !c.Meeting.Info.Form.Persons {
+			message = text.NotAMember
+		}
+		return ui.Warn{Text: c.T(message, "…"), PrivateText: c.T(message, strings.Join(missed, ", "))}
+	}
+	for _, e := range edit.Entries {
+		if doubts := label.Doubtful(c.Meeting, e.Key.Detail(), strings.Join(e.Lines, " ")); doubts != nil {
+			message := text.PersonDoubtful
+			return ui.Warn{Text: c.T(message, "…"), PrivateText: c.T(message, strings.Join(doubts, "; "))}
+		}
+	}
+	return nil
+}
+
+// warnOfSimilarMember returns a request that warns if the saved edit added a member whose
+// name is nearly that of another. known holds the people from before the edit.
+func warnOfSimilarMember(c *ui.Context, edit meeting.MinutesEdited, known revise.Names) request.Request {
+	for _, l := range edit.Details {
+		for _, p := range l.People {
+			if known.Has(p.ID) || !l.Key.Detail().IsAttendance() {
+				continue
+			}
+			if u := label.SimilarMember(c.Meeting, p); u != nil && known.Has(u.ID) {
+				message := text.SimilarName
+				return ui.Warn{Text: c.T(message, "…", "…"), PrivateText: c.T(message, p.Person.Name, u.Name)}
+			}
+		}
+	}
+	return nil
+}
+
+// warnOfPublicItem returns a request that warns if the saved edit wrote in a public item
+// whose heading calls it confidential.
+func warnOfPublicItem(c *ui.Context, edit meeting.MinutesEdited) request.Request {
+	var items []*meeting.Item
+	for _, h := range edit.Headings {
+		items = append(items, c.Meeting.Item(h.Item))
+	}
+	for _, o := range edit.Orders {
+		items = append(items, c.Meeting.Item(o.Section.AgendaItemID()))
+	}
+	return c.WarnIfStillPublic(items)
+}
+
+// warnOfUnreadDate returns a request that warns if the saved edit has a line for the date
+// of a page in which there is no date or time. Other documents then keep the old date.
+func warnOfUnreadDate(c *ui.Context, edit meeting.MinutesEdited) request.Request {
+	m := c.Meeting
+	for _, e := range edit.Entries {
+		_, entry := paper.FindEntry(c.Entries(), e.Key)
+		isForDate := e.Key.Detail() == meeting.DateDetail || ui.OrZero(entry).Fixture == paper.DateFixture
+		lacks := func(d meeting.Detail) bool { return m.DetailLine(d.KeyWithin(e.Key)).IsEmpty() }
+		if isForDate && len(e.Lines) > 0 && lacks(meeting.DateDetail) && lacks(meeting.TimeDetail) {
+			return ui.Warn{Text: c.T(text.PageDateUnread, c.FormatDate(m.Info.Start))}
+		}
+	}
+	return nil
+}
+
+// moveItemByHeading returns a request that moves the whole item, if key moves a
+// paragraph and the cursor is on a written heading. Otherwise it returns nil.
+func (e *Editor) moveItemByHeading(key string) request.Request {
+	if (key != "ctrl+up" && key != "ctrl+down") || !e.buffer.IsOnWrittenHeading() {
+		return nil
+	}
+	return e.saveLatestTextRequest(ui.WithContext(func(c *ui.Context) request.Request {
+		it := e.AgendaItemAtCursor(c.Meeting)
+		if it == nil {
+			return nil
+		}
+		move := c.Meeting.EventToMoveItemDown(it)
+		if key == "ctrl+up" {
+			move = c.Meeting.EventToMoveItemUp(it)
+		}
+		if c.CheckFunc(move)() != nil {
+			return request.Error{Err: text.ErrEdge}
+		}
+		return ui.Record{Body: move}
+	}))
+}
+
+// stationery returns the words of the letterhead and the signature blocks of the minutes.
+func stationery(m *meeting.Meeting) editor.Stationery {
+	d := paper.MinutesStationery(m)
+	head, masthead := d.Letterhead, ""
+	switch {
+	case d.Lang != lang.Vietnamese || d.Plain || head == paper.Letterhead{}:
+	case d.Party:
+		masthead = paper.PartyName
+	default:
+		masthead = paper.StateName
+	}
+	signers := ui.Labels(d.Signatures, func(s paper.Signature) string {
+		return strings.TrimSpace(s.Office + " " + s.Name)
+	})
+	return editor.Stationery{
+		Letterhead: name.Normalize(ui.JoinParts(head.Superior, head.Agency, masthead, head.Number, head.PlaceDate)),
+		Signatures: ui.JoinParts(signers...),
+	}
+}
+
+// stationeryOptions returns the menu options that remove or restore the letterhead and the
+// signature blocks, for a secretary who types her own.
+func stationeryOptions(c *ui.Context) (options []dialog.Option) {
+	offer := func(key meeting.EntryKey, words string, label, restore lang.Text) {
+		isOmitted := c.Meeting.Wording(key).Omit
+		if isOmitted {
+			label = restore
+		}
+		if isOmitted || words != "" {
+			change := meeting.EntryEdit{Key: key, EntryWording: meeting.EntryWording{Omit: !isOmitted}}
+			edit := meeting.MinutesEdited{Entries: []meeting.EntryEdit{change}}
+			options = append(options, dialog.Option{Label: c.T(label), Result: ui.Record{Body: edit}})
+		}
+	}
+	printed := stationery(c.Meeting)
+	offer(meeting.LetterheadKey, printed.Letterhead, text.LetterheadOmit, text.LetterheadPrint)
+	offer(meeting.SignaturesKey, printed.Signatures, text.SignaturesOmit, text.SignaturesPrint)
+	return options
+}
+
+// RereadDatesIfRedated returns the request to handle once a change to m is saved. If that
+// change moves a page to another day, the request reads the dates in its lines again. It
+// ends with then.
+func RereadDatesIfRedated(m *meeting.Meeting, then request.Request) request.Request {
+	if !m.HasOpenAgenda() {
+		return then
+	}
+	was := m.Info
+	was.Start = m.HeldStart()
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		if c.Meeting.HeldStart().Equal(was.Start) {
+			return then
+		}
+		edit := editor.RereadDates(c.Meeting, was)
+		if c.Meeting.Check(edit, c.Now) != nil { // no date differs
+			return then
+		}
+		return ui.Record{Body: edit, DraftKey: ui.MinutesDraftKey, Then: then} // see Editor.IsPartOfSave
+	})
+}

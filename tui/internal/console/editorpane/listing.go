@@ -1,0 +1,59 @@
+package editorpane
+
+import (
+	"thuky/meeting/lang"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// listingChoices holds the lists and tables that can be inserted from the record.
+var listingChoices = []struct {
+	listing        paper.Listing
+	label, ifEmpty lang.Text
+}{
+	{paper.AgendaListing, text.ListingAgenda, text.ListingNoItems},
+	{paper.PresentListing, text.ListingPresent, text.ListingNobodyPresent},
+	{paper.ElectedListing, text.ListingElected, text.ListingNobodyElected},
+	{paper.ActionsListing, text.ListingActions, text.ListingNoActions},
+	{paper.Listing(paper.RecapList), text.RecapAsList, text.ListingNoActions},
+	{paper.Listing(paper.RecapTable), text.RecapAsTable, text.ListingNoActions},
+}
+
+// insertFromRecordAction returns the command that asks for a list or table from
+// the record, and inserts it at the cursor.
+func (e *Editor) insertFromRecordAction(c *ui.Context) ui.Action {
+	return ui.DialogAction(nil, text.ListingInsert, nil, func() dialog.Dialog {
+		var options []dialog.Option
+		for _, choice := range listingChoices {
+			o := dialog.Option{Label: c.T(choice.label), Note: c.T(text.ListingNote)}
+			o.Result = ui.WithContext(func(c *ui.Context) request.Request {
+				return e.insertListing(c, choice.listing, choice.ifEmpty)
+			})
+			if paper.ListingEntry(c.Meeting, choice.listing) == nil {
+				o.DisabledReason = c.T(choice.ifEmpty)
+			}
+			options = append(options, o)
+		}
+		return dialog.NewPick(text.Capitalise(c.T(text.ListingInsert)), options, nil)
+	})
+}
+
+// insertListing inserts a listing at the cursor. If the minutes already have it,
+// it moves the cursor below the listing instead. If another computer has left
+// nothing to list, it shows ifEmpty.
+func (e *Editor) insertListing(c *ui.Context, listing paper.Listing, ifEmpty lang.Text) request.Request {
+	e.reloadMinutes(c)
+	entry := paper.ListingEntry(c.Meeting, listing)
+	switch {
+	case entry == nil:
+		return ui.Warn{Text: c.T(ifEmpty)}
+	case e.buffer.SectionOf(entry.Key) != "":
+		e.buffer.GoBelowEntry(entry.Key)
+		return ui.Warn{Text: c.T(text.ListingExists)}
+	}
+	e.buffer.InsertGeneratedEntry(entry)
+	return e.Save(c, nil)
+}

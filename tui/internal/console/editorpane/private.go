@@ -1,0 +1,71 @@
+package editorpane
+
+import (
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// KeepPrivateNotes adds private notes to the minutes, below the entry that they
+// were typed for. If there is no such entry, they go under other business.
+func (e *Editor) KeepPrivateNotes(c *ui.Context, r ui.KeepPrivateNotes) {
+	e.loadBuffer(c)
+	section := meeting.OtherSection
+	if s, _ := paper.FindEntry(c.Entries(), r.Below); s != nil {
+		section = s.ID
+	}
+	after := r.Below
+	if after == meeting.HeadingKey(section) && e.buffer.SectionOf(after) == "" {
+		after = "" // an untitled item shows no heading
+	}
+	notes := make([]editor.PrivateNote, len(r.Lines))
+	for i, line := range r.Lines {
+		notes[i] = editor.PrivateNote{Section: section, After: after, Text: line}
+	}
+	e.buffer.AddPrivateNotes(notes)
+}
+
+// PrivateNoteDialog returns a dialog that adds a private note at the end of a section.
+func (e *Editor) PrivateNoteDialog(c *ui.Context, section meeting.SectionID) *dialog.PrivateNote {
+	const atEnd = "end" // no entry has this key
+	e.loadBuffer(c)
+	return e.privateNoteDialog(section, atEnd)
+}
+
+// PrivateNoteDialogAtCursor returns a dialog that adds a private note below the cursor's passage.
+// The editor must be in edit mode.
+func (e *Editor) PrivateNoteDialogAtCursor() *dialog.PrivateNote {
+	entry := e.buffer.MinutesEntryAtCursor()
+	return e.privateNoteDialog(entry.Section, entry.Key)
+}
+
+func (e *Editor) privateNoteDialog(section meeting.SectionID, after meeting.EntryKey) *dialog.PrivateNote {
+	return dialog.NewPrivateNote(func(line string, isFinished bool) {
+		note := editor.PrivateNote{Section: section, After: after, Text: line}
+		if !isFinished {
+			e.buffer.SetUnfinishedNote(note)
+			return
+		}
+		e.buffer.SetUnfinishedNote(editor.PrivateNote{})
+		if label.Read(line).Words != "" {
+			e.buffer.AddPrivateNotes([]editor.PrivateNote{note})
+		}
+	})
+}
+
+// EncodePrivateNotes returns the private notes, encoded for autosaving under
+// [ui.PrivateNotesDraftKey]. ok is false if the editor has not loaded them.
+func (e *Editor) EncodePrivateNotes() (encoded string, ok bool) {
+	if e.buffer == nil {
+		return "", false
+	}
+	return e.buffer.EncodePrivateNotes(), true
+}
+
+// restorePrivateNotes adds the autosaved private notes to a new buffer.
+func (e *Editor) restorePrivateNotes(c *ui.Context) {
+	e.buffer.RestorePrivateNotes(editor.DecodePrivateNotes(c.Draft(ui.PrivateNotesDraftKey)))
+}

@@ -1,0 +1,110 @@
+package editorpane
+
+import (
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/meeting/name"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/screen/speakers"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
+)
+
+// RecoverDrafts returns a request that restores the text that was being typed when
+// the program last stopped. The request saves that text in the meeting record
+// and tells the user. Call it when a meeting is opened, before any draft is
+// saved.
+func (e *Editor) RecoverDrafts(c *ui.Context) request.Request {
+	notes, encoded := saveNoteDraftsRequest(idsWithNoteDrafts(c)), c.Draft(ui.MinutesDraftKey)
+	if encoded == "" {
+		return request.Batch{offerToDiscardUnrecordableText(c), notes}
+	}
+	change, err := editor.DecodeChange(c.Meeting, encoded)
+	if err != nil {
+		return showRejectedTextAndSaveDraft(c, editor.SalvageDraftText(encoded), text.ErrDraftMismatch)
+	}
+	e.buffer = editor.New(c.NewID())
+	e.buffer.RestoreUnsavedChange(change)
+	e.restorePrivateNotes(c)
+	e.buffer.ReadLabels(readsLabels(c.Meeting))
+	e.buffer.ReadDirections(c.Meeting)
+	e.buffer.GuardHeadings(headingGuard(c.Meeting))
+	e.finishLines(true)
+	resume := func(c *ui.Context) request.Request {
+		e.RestorePlace(c.Meeting)
+		e.buffer.GoToSection(meeting.ItemSection(e.place.item))
+		return nil
+	}
+	return e.saveLatestTextRequest(request.Batch{
+		ui.WithContext(resume),
+		reportRecoveredText(c, change.ChangedText()), offerToDiscardUnrecordableText(c), notes,
+	})
+}
+
+// reportRecoveredText returns a request that tells the secretary that unsaved text
+// was recovered, and quotes the last words of that text.
+func reportRecoveredText(c *ui.Context, recoveredText string) request.Request {
+	const quotedWords = 8
+	words := strings.Fields(recoveredText)
+	if len(words) == 0 {
+		return ui.Warn{Text: c.T(text.Recovered)}
+	}
+	end := strings.Join(words[max(0, len(words)-quotedWords):], " ")
+	if len(words) > quotedWords {
+		end = "… " + end
+	}
+	return ui.Warn{Text: c.T(text.Recovered), PrivateText: c.T(text.RecoveredEnding, end)}
+}
+
+// idsWithNoteDrafts returns the IDs of the agenda items and speeches whose notes have
+// an autosaved draft.
+func idsWithNoteDrafts(c *ui.Context) (ids []meeting.ID) {
+	for _, it := range c.Meeting.Items {
+		ids = append(ids, it.ID)
+	}
+	for _, s := range c.Meeting.Speeches {
+		ids = append(ids, s.ID)
+	}
+	return slices.DeleteFunc(ids, func(id meeting.ID) bool { return c.Draft(ui.NoteDraftKey(id)) == "" })
+}
+
+// saveNoteDraftsRequest returns a request that adds autosaved notes to the
+// meeting record, one after another. Each ID is that of the agenda item or
+// speech to which a note belongs. It returns nil if there are no IDs.
+func saveNoteDraftsRequest(itemOrSpeechIDs []meeting.ID) request.Request {
+	if len(itemOrSpeechIDs) == 0 {
+		return nil
+	}
+	return ui.WithContext(func(c *ui.Context) request.Request {
+		id, next := itemOrSpeechIDs[0], saveNoteDraftsRequest(itemOrSpeechIDs[1:])
+		body, keepRest := notePayloadFromDraft(c, id)
+		if body == nil || c.CheckFunc(body)() != nil { // the note's own dialog still offers the draft
+			return next
+		}
+		report := reportRecoveredText(c, c.Draft(ui.NoteDraftKey(id)))
+		return ui.Record{Body: body, DraftKey: ui.NoteDraftKey(id), Then: request.Batch{keepRest, report, next}}
+	})
+}
+
+// notePayloadFromDraft returns the event payload that saves a note from its
+// autosaved, unfinished text. id identifies the agenda item or speech that the
+// note belongs to. The result is nil if there is no such item or speech.
+// keepRest, which may be nil, keeps the lines that the payload leaves out.
+func notePayloadFromDraft(c *ui.Context, id meeting.ID) (_ meeting.Body, keepRest request.Request) {
+	if it := c.Meeting.Item(id); it != nil {
+		typed := name.NormalizeText(c.AutosavedNoteDraft(id, c.FirstTypedMinutesText(it)))
+		sentence, appendRest := c.CutAtFirstLabel(it, typed)
+		return c.EventReplacingFirstTypedMinutesText(it, sentence), appendRest
+	}
+	for _, s := range c.Meeting.Speeches {
+		if s.ID == id {
+			typed := name.NormalizeText(c.AutosavedNoteDraft(id, s.Note))
+			note, keep := speakers.MoveLabelledLines(c, s, typed, nil)
+			return speakers.NotePayload(id, note), keep
+		}
+	}
+	return nil, nil
+}

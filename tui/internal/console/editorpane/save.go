@@ -1,0 +1,186 @@
+package editorpane
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"time"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/editor"
+	"thuky/tui/internal/ledger/revise"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
+)
+
+// saveInterval is how long typed text may wait before it is saved in the
+// meeting record. Until then it is only a local draft, which other devices,
+// backups and exports do not see.
+const saveInterval = time.Minute
+
+// HasUnsavedText reports whether the minutes have edits that are not yet saved
+// in the meeting record.
+func (e *Editor) HasUnsavedText() bool { return e.buffer != nil && e.buffer.IsModified() }
+
+// Revision returns a number that changes whenever the text of the minutes is
+// edited. Call it only if there is unsaved text.
+func (e *Editor) Revision() editor.Revision { return e.buffer.Revision() }
+
+// updateAutosaveIfTextChanged updates the draft for autosaving, and notes when
+// and where the user typed. It does nothing if the text has not changed since
+// the last call.
+func (e *Editor) updateAutosaveIfTextChanged(now time.Time) {
+	if e.buffer.Revision() == e.seen {
+		return
+	}
+	if e.modifiedAt.IsZero() {
+		e.modifiedAt = now
+	}
+	e.seen, e.typedIn = e.buffer.Revision(), e.buffer.MinutesEntryAtCursor().Key
+	e.draft = e.buffer.EditsSinceLoad().Encode()
+}
+
+// EncodeUnsavedEdits returns the unsaved edits to the minutes, encoded for
+// autosaving under [ui.MinutesDraftKey]. It returns "" if there are none.
+func (e *Editor) EncodeUnsavedEdits(now time.Time) string {
+	switch {
+	case e.HasUnsavedText():
+		e.updateAutosaveIfTextChanged(now)
+		return e.draft
+	case e.editing && e.buffer.AwaitsFinishing(): // its words are saved, but a restart must still read its label
+		return e.buffer.EditsSinceLoad().Encode()
+	}
+	return ""
+}
+
+// SaveIsDue reports whether it is time to save the editor's unsaved text in the
+// meeting record.
+//
+// A save is due once the text has been unsaved for a minute, or when the editor
+// loses the keyboard focus. It is also due when the cursor leaves the edited
+// passage, unless text is selected. After a failed save, the next attempt waits
+// a minute unless the text changes.
+func (e *Editor) SaveIsDue(now time.Time, focused bool) bool {
+	if !e.HasUnsavedText() {
+		return false
+	}
+	e.updateAutosaveIfTextChanged(now)
+	// Saving reloads the text, which ends a selection that spans several passages.
+	left := !focused || (e.buffer.MinutesEntryAtCursor().Key != e.typedIn && !e.buffer.HasSelection())
+	return ((left || e.saveAtOnce) && e.attempted != e.seen) || now.Sub(e.modifiedAt).Abs() >= saveInterval
+}
+
+// Save returns a request that stores the editor's unsaved text in the meeting
+// record. afterSave is an optional request to run once the text is saved. If
+// there is no unsaved text, Save just returns afterSave.
+func (e *Editor) Save(c *ui.Context, afterSave request.Request) request.Request {
+	if !e.HasUnsavedText() {
+		return afterSave
+	}
+	e.buffer.CloseRenamedHeadings(c.Meeting)
+	e.buffer.DivideLongTexts()
+	change, first := e.changeToSave(c)
+	revision := e.buffer.Revision()
+	e.attempted, e.modifiedAt, e.saveAtOnce = revision, c.Now, false
+	if rename, ok := e.buffer.RenamedItem(c.Meeting); ok && c.Meeting.Check(rename, c.Now) == nil {
+		first = rename // like the note of a speech, it has an event of its own
+	}
+	if first != nil {
+		e.savedFirst = first
+		e.buffer.ClearUndoHistory() // from now on, undo reverses the event
+		return ui.Record{Body: first, Then: e.saveLatestTextRequest(afterSave), MayPublish: true}
+	}
+	earlier, id := e.attempts, c.NewID()
+	edit, conflicts := change.ToMinutesEditedEvent(c.Meeting, id, earlier...)
+	err := c.Meeting.Check(edit, c.Now)
+	if len(edit.Entries)+len(edit.Orders)+len(edit.Headings) == 0 || errors.Is(err, meeting.ErrNoChange) {
+		e.markSaved(c, revision)
+		return request.Batch{reportConflicts(c, conflicts), afterSave}
+	}
+	if err != nil {
+		e.markSaved(c, revision)
+		return showRejectedTextAndSaveDraft(c, change.ChangedText(), cmp.Or(c.CheckMinutesEditable(), err))
+	}
+	e.attempts = append(slices.Clip(earlier), edit)
+	added, names, ticks := addedItems(c.Meeting, edit), revise.NamesOf(c.Meeting), editor.Ticks(c.Meeting, edit)
+	saved := func(c *ui.Context) request.Request {
+		if len(conflicts) == 0 {
+			e.ownSeq = c.Meeting.Head().Seq
+		}
+		e.buffer.MoveCursorToConflictCopy(conflicts)
+		e.markSaved(c, revision)
+		next := afterSave
+		// A question would get in the way of her command, and a further redo would answer it.
+		if next == nil && revision != e.restored {
+			next = askIfClosedSessionEnded(c, added)
+		}
+		next = request.Batch{
+			next, warnOfUnreadDate(c, edit), warnOfSimilarMember(c, edit, names), warnOfUnrecordedPeople(c, edit),
+			warnOfPublicItem(c, edit), reportConflicts(c, conflicts),
+		}
+		return e.followRenames(c, names, e.recordTicks(c, ticks, next))
+	}
+	rebuild := func(m *meeting.Meeting) (meeting.Body, error) {
+		edit, conflicts = change.ToMinutesEditedEvent(m, id, earlier...)
+		return edit, nil
+	}
+	return ui.Record{
+		Body: edit, DraftKey: ui.MinutesDraftKey, Rebuild: rebuild, Then: ui.WithContext(saved),
+		MayPublish: true, // see editAskingToPublish
+	}
+}
+
+// IsPartOfSave reports whether r comes from [Editor.Save], and so must not wait for
+// the editor's text to be saved.
+func (e *Editor) IsPartOfSave(r ui.Record) bool {
+	return r.DraftKey == ui.MinutesDraftKey || r.Body == e.savedFirst
+}
+
+// Autosave returns a request that stores any unsaved text in the meeting
+// record. Unlike [Editor.Save], it opens no dialog if the disk fails, so it
+// does not interrupt the secretary's typing.
+func (e *Editor) Autosave(c *ui.Context) request.Request {
+	save := e.Save(c, nil)
+	if record, ok := save.(ui.Record); ok {
+		record.Automatic = true
+		return record
+	}
+	return save
+}
+
+// markSaved notes that all edits up to the given revision have been saved, and
+// reloads the minutes.
+func (e *Editor) markSaved(c *ui.Context, revision editor.Revision) {
+	e.buffer.MarkSaved(revision)
+	e.modifiedAt, e.loaded.expired = time.Time{}, true
+	if !e.buffer.IsModified() {
+		e.attempts = nil
+	}
+	e.reloadMinutes(c)
+}
+
+// reportConflicts returns a request that tells the secretary that another
+// device edited the same passages of the minutes, or nil if there are no
+// conflicts.
+func reportConflicts(c *ui.Context, conflicts []paper.Conflict) request.Request {
+	if len(conflicts) == 0 {
+		return nil
+	}
+	message := text.EditConflictDeleted
+	for _, conflict := range conflicts {
+		if conflict.Copy != "" {
+			message = text.EditConflictCopied
+		}
+	}
+	// A dialog would swallow the words that the secretary is typing.
+	return ui.Warn{Text: c.T(message)}
+}
+
+// saveLatestTextRequest returns a request that saves the minutes, and then
+// handles the given request. It reads the text only when it is handled, so it
+// includes any edits made in between.
+func (e *Editor) saveLatestTextRequest(afterSave request.Request) request.Request {
+	return ui.WithContext(func(c *ui.Context) request.Request { return e.Save(c, afterSave) })
+}

@@ -1,0 +1,64 @@
+package editorpane
+
+import (
+	"cmp"
+	"strings"
+
+	"thuky/meeting"
+	"thuky/tui/internal/parse/label"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+)
+
+// LineStatus returns the text for the status line. It describes a private note or an
+// action at the cursor, or an action that was just finished without an owner or a due
+// date. Otherwise it says if the meeting has not opened, offers to mark a table, or
+// returns "". The audience must not see the result.
+func (e *Editor) LineStatus(c *ui.Context) string {
+	if owner, _ := e.offeredOwner(c.Meeting); owner != "" {
+		return c.T(text.OwnerOffer, owner)
+	}
+	switch kind, fact := e.buffer.FactAtCursor(c.Meeting); kind {
+	case label.Private:
+		return c.T(text.LinePrivate)
+	case label.Action:
+		if d := e.recordedActionAtCursor(c.Meeting); d != nil && d.Done {
+			return ui.JoinParts(describeAssignment(c, fact), c.T(text.LineDone))
+		}
+		return describeAssignment(c, fact)
+	}
+	if fact, found := e.buffer.ActionAboveBlankLine(c.Meeting); found && (fact.Owner == "" || fact.Due == "") {
+		return c.T(text.LineAbove, describeAssignment(c, fact))
+	}
+	if awaitsOpening(c.Meeting) {
+		return c.T(text.NotOpenYet)
+	}
+	if e.buffer.IsAtTableOfActions() {
+		return c.T(text.TableOffer)
+	}
+	return ""
+}
+
+// offeredOwner returns the possible owner, and the due date, of an action without an owner
+// that is at the cursor or above its blank line. owner is empty if there is nobody to offer.
+func (e *Editor) offeredOwner(m *meeting.Meeting) (owner, due string) {
+	kind, fact := e.buffer.FactAtCursor(m)
+	found := kind == label.Action
+	if !found {
+		fact, found = e.buffer.ActionAboveBlankLine(m)
+	}
+	if !found || fact.Owner != "" {
+		return "", ""
+	}
+	first, _, _ := strings.Cut(fact.Text, "\n")
+	return label.PossibleOwner(m, label.Read(first).Words), fact.Due
+}
+
+// describeAssignment returns the owner and due date of an action, or says which it lacks.
+func describeAssignment(c *ui.Context, action meeting.Fact) string {
+	due := c.T(text.LineNoDue)
+	if action.Due != "" {
+		due = c.T(text.LineDue, text.FormatISODate(c.Locale, action.Due))
+	}
+	return ui.JoinParts(cmp.Or(action.Owner, c.T(text.LineNoOwner)), due)
+}

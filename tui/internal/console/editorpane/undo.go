@@ -1,0 +1,131 @@
+package editorpane
+
+import (
+	"reflect"
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/request"
+)
+
+// UndoSavedTypingAction returns the action that reopens the minutes editor and
+// undoes the last typing, which has already been saved. ok is false if the user
+// is still editing, or if that typing is not the latest change to the meeting.
+func (e *Editor) UndoSavedTypingAction(c *ui.Context) (_ ui.Action, ok bool) {
+	if e.editing || e.buffer == nil || e.ownSeq != c.Meeting.Head().Seq || !e.WouldUndoTyping(c) {
+		return ui.Action{}, false
+	}
+	act := e.undoOrRedoTypingAction(c, "ctrl+z", text.UndoTyping, e.buffer.Undo)
+	act.HideFromHelp = false // it replaces the menu's usual Undo
+	undo := act.Do
+	act.Do = func() request.Request {
+		e.reloadMinutes(c)
+		e.editing, e.find = true, nil
+		return undo()
+	}
+	return act, true
+}
+
+// WithEditUndoableLikeTyping lets the user undo text that a form adds to the
+// minutes, as if they had typed it in the editor. saveRequest is the request
+// that saves the text. The returned request also adds a step to the editor's
+// undo history. If saveRequest.TypedIn names no section of the minutes,
+// saveRequest is returned unchanged.
+func (e *Editor) WithEditUndoableLikeTyping(c *ui.Context, saveRequest ui.Record) ui.Record {
+	if saveRequest.TypedIn == "" {
+		return saveRequest
+	}
+	e.loadBuffer(c)
+	if !e.editing {
+		e.buffer.GoToSection(saveRequest.TypedIn) // undo returns the cursor to this place
+	}
+	e.formEdit = saveRequest.Body
+	current := e.buffer.MinutesEntryAtCursor()
+	awaitsText := e.editing && current.Section == saveRequest.TypedIn && e.buffer.TypedParagraphAtCursor() == ""
+	reload := func(c *ui.Context) request.Request {
+		e.reloadMinutes(c)
+		if awaitsText { // otherwise the cursor's blank line stays above the new text
+			e.buffer.GoToSection(saveRequest.TypedIn)
+			e.buffer.StartNewLineIfAtSentenceEnd()
+		}
+		return nil
+	}
+	saveRequest.Then = request.Batch{ui.WithContext(reload), saveRequest.Then}
+	return saveRequest
+}
+
+// addFormEditToUndoHistory lets the editor undo a change to the minutes that
+// the user made in a form, as if the change had been typed in the editor.
+// [Editor.WithEditUndoableLikeTyping] stores the change beforehand.
+//
+// steps holds the newly recorded events. If the change is not among them,
+// nothing happens. Call addFormEditToUndoHistory before the buffer loads those
+// events.
+func (e *Editor) addFormEditToUndoHistory(steps []meeting.Step) {
+	at := slices.IndexFunc(steps, func(s meeting.Step) bool { return reflect.DeepEqual(s.Body, e.formEdit) })
+	if at >= 0 {
+		e.buffer.BeginUndoStep()
+		e.ownSeq, e.formEdit = steps[at].Event.Seq, nil
+	}
+	if len(steps) == 1 && reflect.DeepEqual(steps[0].Body, e.ownerEdit) { // it is undone with the typing before it
+		e.ownSeq, e.ownerEdit = steps[0].Event.Seq, nil
+	}
+}
+
+// WouldUndoTyping reports whether the undo key would undo typed text rather
+// than a meeting event, such as a vote. The key undoes whichever is more
+// recent.
+func (e *Editor) WouldUndoTyping(c *ui.Context) bool {
+	typedAfter, ok := e.buffer.LastEventSeqBeforeTyping()
+	return ok && typedAfter >= e.lastCommandSeq(c)
+}
+
+// WouldRedoTyping reports whether the redo key would redo typing, as opposed to an
+// event of the meeting. If both were undone, the one that was undone last is
+// redone first.
+func (e *Editor) WouldRedoTyping(c *ui.Context) bool {
+	typedAfter, ok := e.buffer.EventSeqBeforeUndoneEdit()
+	if !ok {
+		return false
+	}
+	action, err := c.Meeting.NextActionAt(c.Machine)
+	return err != nil || typedAfter < action.Event.Seq || !hasUndoneEventSince(c, typedAfter)
+}
+
+// hasUndoneEventSince reports whether this machine has undone more events than it has
+// redone, after the event numbered seq.
+func hasUndoneEventSince(c *ui.Context, seq uint64) bool {
+	undone := 0
+	for _, s := range c.Meeting.Trail()[min(seq, c.Meeting.Head().Seq):] {
+		if _, machine := s.Event.EnteredBy(); machine != c.Machine {
+			continue
+		}
+		switch s.Body.(type) {
+		case meeting.Undone, meeting.Retracted:
+			undone++
+		case meeting.Redone:
+			undone--
+		}
+	}
+	return undone > 0
+}
+
+// undoOrRedoTypingAction returns an action, bound to key, that calls
+// undoOrRedo. The undo or redo may leave the text that the program generated
+// out of date. In that case, the action also saves the minutes.
+func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Text, undoOrRedo func()) ui.Action {
+	saveIfOutdated := ui.WithContext(func(c *ui.Context) request.Request {
+		if e.buffer.HasOutdatedGeneratedText() {
+			return e.Save(c, nil)
+		}
+		return nil
+	})
+	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
+		refusal := e.tryEdit(c, asActionFunc(undoOrRedo), refuseToPublish)
+		e.restored = e.buffer.Revision()
+		return request.Batch{refusal, saveIfOutdated}
+	}}
+}

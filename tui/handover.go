@@ -3,7 +3,7 @@ package tui
 import (
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -37,7 +37,7 @@ func (a *App) handOver(*ui.Context) request.Request {
 	return ui.AfterFollowing(func(*ui.Context) request.Request { return read })
 }
 
-func (a *App) chooseHandover(c *ui.Context, library *book.Library) request.Request {
+func (a *App) chooseHandover(c *ui.Context, library *minutebook.Library) request.Request {
 	m := library.Meeting(c.MeetingID)
 	if m == nil || m.Book == nil || len(m.Book.Meetings) == 1 {
 		return a.exporter.HandOver(c)
@@ -50,7 +50,7 @@ func (a *App) chooseHandover(c *ui.Context, library *book.Library) request.Reque
 
 // handOverBook returns a request that packs the book b, once each of its meetings has
 // followed the earlier ones. The open meeting must have done so already.
-func (a *App) handOverBook(library *book.Library, b *book.Book) request.Request {
+func (a *App) handOverBook(library *minutebook.Library, b *minutebook.Book) request.Request {
 	return ui.WithContext(func(c *ui.Context) request.Request {
 		backend, shelf, clerk, open := a.backend, a.home.Shelf, a.clerk(), c.MeetingID
 		follow := func() error {

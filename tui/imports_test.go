@@ -12,7 +12,8 @@ import (
 
 // layers lists the folders of internal. Each may import only itself and those before it.
 var layers = []string{
-	"parse", "text", "ledger", "widget", "input", "roomview", "editor", "screen", "console", "desk", "story",
+	"parse", "text", "ledger", "minutebook", "widget", "input", "roomview", "editor",
+	"screen", "console", "desk", "story",
 }
 
 // layerOf returns the index in layers of a path below internal, or -1 if it has none.

@@ -6,7 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -15,12 +15,12 @@ import (
 // even if its meeting is never opened again.
 type leftoverDrafts struct {
 	backend  Backend
-	clerk    book.Clerk
+	clerk    minutebook.Clerk
 	meetings []meeting.Summary // those of earlier runs
 	open     string            // the meeting that opens at the start, and recovers its own drafts
 }
 
-// record implements [book.Shelf.Complete].
+// record implements [minutebook.Shelf.Complete].
 func (l leftoverDrafts) record(id string, m *meeting.Meeting) (added bool) {
 	isEarlier := slices.ContainsFunc(l.meetings, func(s meeting.Summary) bool { return s.ID == id })
 	if !isEarlier || id == l.open || !hasDraft(l.backend, id, m, ui.MinutesDraftKeys(m)...) {
@@ -48,7 +48,7 @@ func hasDraft(backend Backend, id string, m *meeting.Meeting, keys ...string) bo
 
 // prepareHandover brings m, which is not open, up to date with earlier meetings. It returns an
 // error if the record lacks some of the secretary's typing.
-func prepareHandover(backend Backend, clerk book.Clerk, m *book.Meeting) error {
+func prepareHandover(backend Backend, clerk minutebook.Clerk, m *minutebook.Meeting) error {
 	if hasDraft(backend, m.ID, m.Record, ui.MinutesDraftKey) {
 		return lang.Errorf(nil, text.BookLacksTyping, m.View.NameAsOrigin())
 	}

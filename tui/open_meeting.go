@@ -14,8 +14,8 @@ import (
 	"thuky/tui/internal/desk/home"
 	"thuky/tui/internal/desk/newmeeting"
 	"thuky/tui/internal/ledger"
-	"thuky/tui/internal/ledger/book"
 	"thuky/tui/internal/ledger/reprint"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/scores"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/screen/vote"
@@ -30,9 +30,9 @@ type loadedMeeting struct {
 	id        string
 	m         *meeting.Meeting
 	drafts    map[string]string
-	draftErrs []error       // errors from drafts that could not be read
-	err       error         // set if the meeting record could not be read
-	followed  *book.Meeting // the meeting before it was brought up to date; nil if it was not
+	draftErrs []error             // errors from drafts that could not be read
+	err       error               // set if the meeting record could not be read
+	followed  *minutebook.Meeting // the meeting before it was brought up to date; nil if it was not
 }
 
 // loadMeeting reads the meeting with the given ID, and its drafts.
@@ -59,7 +59,7 @@ func loadMeeting(backend Backend, id string) loadedMeeting {
 }
 
 // followAndLoad is like loadMeeting, but first brings the meeting up to date with earlier ones.
-func followAndLoad(backend Backend, shelf *book.Shelf, clerk book.Clerk, id string) loadedMeeting {
+func followAndLoad(backend Backend, shelf *minutebook.Shelf, clerk minutebook.Clerk, id string) loadedMeeting {
 	followed := shelf.Find(id)
 	if followed != nil && clerk.Follow(followed) != nil {
 		followed = nil // the open meeting tries again, and reports the error
@@ -70,11 +70,11 @@ func followAndLoad(backend Backend, shelf *book.Shelf, clerk book.Clerk, id stri
 }
 
 // resumeAtStart opens a meeting before the first frame, which the room may see. It waits
-// for the book only if [book.IsNeededToOpen] says so.
+// for the book only if [minutebook.IsNeededToOpen] says so.
 func (a *App) resumeAtStart(id string) error {
 	loaded := loadMeeting(a.backend, id)
 	hasOthers := a.opts.Station == nil && len(a.home.Meetings) > 1
-	if loaded.err == nil && hasOthers && book.IsNeededToOpen(loaded.m) {
+	if loaded.err == nil && hasOthers && minutebook.IsNeededToOpen(loaded.m) {
 		loaded = followAndLoad(a.backend, a.home.Shelf, a.clerk(), id)
 	}
 	if loaded.err == nil {

@@ -17,7 +17,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/text"
 )
 
@@ -142,7 +142,8 @@ func TestBookTables_ReachEveryFormat(t *testing.T) {
 	w := newChainWriter(t, filepath.Join(t.TempDir(), "club.db"))
 	w.hold()
 	w.saveAndSchedule("first")
-	files, err := w.ExportDocument(book.NewShelf(w).Find("first").Book.Tables(), []string{"docx", "xlsx", "pdf", "csv"})
+	files, err := w.ExportDocument(minutebook.NewShelf(w).Find("first").Book.Tables(),
+		[]string{"docx", "xlsx", "pdf", "csv"})
 	fixture.Must(t, errors.Join(err, w.Close()))
 	if len(files) != 6 || !strings.Contains(string(fixture.Read(t, files[5])), "Ivy Otter,1,0,0,0,0,present") {
 		t.Errorf("the files are %v", files)

@@ -18,7 +18,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/desk/exporter"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
@@ -105,7 +105,7 @@ func (p *program) foldAndFollow(source data.Source, id string) (*meeting.Meeting
 	if len(ids) < 2 {
 		return data.Fold(source, id)
 	}
-	library, _ := book.NewShelf(listedSource{source, ids}).Read() // listing cannot fail
+	library, _ := minutebook.NewShelf(listedSource{source, ids}).Read() // listing cannot fail
 	m := library.Meeting(id)
 	if m == nil || m.Err != nil {
 		return data.Fold(source, id)
@@ -127,7 +127,7 @@ type listedSource struct {
 	ids []string
 }
 
-// Summaries implements [book.Source].
+// Summaries implements [minutebook.Source].
 func (s listedSource) Summaries() (list []meeting.Summary, _ error) {
 	for _, id := range s.ids {
 		list = append(list, meeting.Summary{ID: id})

@@ -1,5 +1,5 @@
 // Package earlier keeps the open meeting up to date with the earlier ones in its book.
-// Package book works out what the meeting lacks, and a [Follower] decides when to record it.
+// Package minutebook works out what the meeting lacks, and a [Follower] decides when to record it.
 package earlier
 
 import (
@@ -8,7 +8,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -22,7 +22,7 @@ type Context struct {
 
 	Meeting   *meeting.Meeting
 	MeetingID string
-	Shelf     *book.Shelf
+	Shelf     *minutebook.Shelf
 	Dialog    dialog.Dialog // the top dialog, or nil
 	MayFollow bool          // a meeting is open, and has others to be compared with
 	IsShared  bool          // other computers write to the same records
@@ -42,18 +42,18 @@ type Follower struct {
 	isStarted, isDone bool         // the progress of the first comparison with the book
 	head              meeting.Hash // the latest event when secrets was calculated
 	secrets           int          // the cached result of countSecrets
-	inBook            *book.Meeting
+	inBook            *minutebook.Meeting
 	waiting           []comparison // results to apply once no save is in progress
 }
 
 // A comparison is the result of reading the book.
 type comparison struct {
-	inBook *book.Meeting   // the open meeting; nil if the book could not be read
-	next   request.Request // handled once the revision is recorded; may be nil
+	inBook *minutebook.Meeting // the open meeting; nil if the book could not be read
+	next   request.Request     // handled once the revision is recorded; may be nil
 }
 
 // InBook returns the open meeting as the last comparison found it, or nil if there was none.
-func (f *Follower) InBook() *book.Meeting { return f.inBook }
+func (f *Follower) InBook() *minutebook.Meeting { return f.inBook }
 
 // IsWaiting reports whether a comparison is waiting for [Follower.Update] to finish it.
 func (f *Follower) IsWaiting() bool { return len(f.waiting) > 0 }
@@ -149,7 +149,7 @@ func (f *Follower) recordRevision(c Context, found comparison) request.Request {
 // Report returns a request that marks the open meeting m as up to date. The request lists
 // the changes from earlier meetings, and any signed minutes with confidential text. It opens
 // no dialog, because the secretary may be typing.
-func (f *Follower) Report(m *book.Meeting) request.Request {
+func (f *Follower) Report(m *minutebook.Meeting) request.Request {
 	return WithContext(func(c Context) request.Request {
 		f.isStarted, f.isDone = true, true
 		if sentences := m.DescribeRevision(c.Frame); len(sentences) > 0 {

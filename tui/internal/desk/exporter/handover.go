@@ -7,7 +7,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -25,7 +25,7 @@ func (x *Exporter) HandOver(c *ui.Context) request.Request {
 // HandOverBook returns a request that says what the handover file of the book b will
 // contain, and then writes it. damaged is the number of records that are in no book.
 // prepare runs first, in the background.
-func (x *Exporter) HandOverBook(c *ui.Context, b *book.Book, damaged int, prepare func() error) request.Request {
+func (x *Exporter) HandOverBook(c *ui.Context, b *minutebook.Book, damaged int, prepare func() error) request.Request {
 	write := ui.WithContext(func(*ui.Context) request.Request {
 		return x.writeHandover(text.BookFileHow, func() (string, error) {
 			if err := prepare(); err != nil {
@@ -38,7 +38,7 @@ func (x *Exporter) HandOverBook(c *ui.Context, b *book.Book, damaged int, prepar
 	return ui.OpenDialog{Dialog: dialog.NewConfirm(title, lines, c.T(text.HandOverWrite), write)}
 }
 
-func describeBookFile(c *ui.Context, b *book.Book, damaged int) []string {
+func describeBookFile(c *ui.Context, b *minutebook.Book, damaged int) []string {
 	unsigned, confidential := 0, 0
 	for _, m := range b.Meetings {
 		if !m.IsSigned() {

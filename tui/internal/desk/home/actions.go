@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/desk/newmeeting"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -198,7 +198,9 @@ func (l *List) nextMeetingAction() ui.Action {
 // organisationAction returns the action that lets the user choose a book from a list.
 func (l *List) organisationAction(c *ui.Context) ui.Action {
 	return ui.DialogAction(nil, text.BookSwitch, nil, func() dialog.Dialog {
-		names := ui.Labels(l.library.Books, func(b *book.Book) string { return cmp.Or(b.Name, c.T(text.BookUnnamed)) })
+		names := ui.Labels(l.library.Books, func(b *minutebook.Book) string {
+			return cmp.Or(b.Name, c.T(text.BookUnnamed))
+		})
 		var options []dialog.Option
 		for i, label := range append(names, c.T(text.BookAll)) {
 			options = append(options, dialog.Option{Label: label, Result: request.Call(func() { l.chooseBook(i) })})
@@ -227,7 +229,7 @@ func (l *List) tickAction() ui.Action {
 }
 
 // tick returns a request that records the opposite state of a in the background.
-func (l *List) tick(a *book.Action) request.Request {
+func (l *List) tick(a *minutebook.Action) request.Request {
 	l.pinSelectedAction()
 	clerk := l.Clerk()
 	return request.Await(func() tea.Msg {

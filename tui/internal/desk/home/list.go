@@ -10,7 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -68,10 +68,10 @@ type List struct {
 	InDemo      bool              // the meetings are those of the demo
 	TemplateKey string            // the type of the next new meeting; if empty, the user is asked
 	English     meeting.Language  // the user's variant of English; if empty, the time zone decides
-	Shelf       *book.Shelf
-	Clerk       func() book.Clerk
+	Shelf       *minutebook.Shelf
+	Clerk       func() minutebook.Clerk
 	Export      func(d paper.Document, formats []string) request.Request
-	HandOver    func(*book.Library, *book.Book) request.Request
+	HandOver    func(*minutebook.Library, *minutebook.Book) request.Request
 
 	records        Records
 	now            func() time.Time
@@ -79,7 +79,7 @@ type List struct {
 	sorted         []meeting.Summary // Meetings in display order; see setMeetings
 	takeOverPrompt dialog.Dialog     // the dialog opened after the last takeover
 
-	library      *book.Library // only an outline until isRead
+	library      *minutebook.Library // only an outline until isRead
 	isRead       bool
 	isReading    bool // the outline's records have been asked for
 	readings     int  // counts the readings that have begun
@@ -93,7 +93,7 @@ type List struct {
 // usable even if there is an error.
 func Load(records Records, now func() time.Time) (*List, error) {
 	summaries, err := records.Summaries()
-	l := &List{Shelf: book.NewShelf(records), records: records, now: now, startCursor: planRow}
+	l := &List{Shelf: minutebook.NewShelf(records), records: records, now: now, startCursor: planRow}
 	l.showOutline(summaries)
 	return l, err
 }
@@ -143,7 +143,7 @@ func (l *List) isRunningOrToday(s meeting.Summary) bool {
 // library, which may have text that has just become confidential.
 func (l *List) showOutline(summaries []meeting.Summary) {
 	l.readings++
-	l.library, l.confidential = book.Outline(summaries), nil
+	l.library, l.confidential = minutebook.Outline(summaries), nil
 	l.isRead, l.isReading, l.shownReading = len(summaries) == 0, false, l.readings
 	l.setMeetings(summaries)
 	l.refresh()
@@ -179,7 +179,7 @@ func (l *List) readThen(next request.Request) tea.Cmd {
 }
 
 // show shows the library from the given reading, unless something newer is shown.
-func (l *List) show(library *book.Library, reading int) {
+func (l *List) show(library *minutebook.Library, reading int) {
 	if reading < l.shownReading || library == l.library {
 		return
 	}

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/desk/newmeeting"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -164,7 +164,7 @@ func (l *List) NewMeetingForm(c *ui.Context, plan newmeeting.Plan) dialog.Dialog
 // withBooks returns plan with the means to inherit from the organisation that the user
 // names. It proposes the organisation that is shown, if the meeting type suits it.
 func (l *List) withBooks(c *ui.Context, plan newmeeting.Plan) newmeeting.Plan {
-	plan.Estate = func(organisation, title string, start time.Time) *book.Estate {
+	plan.Estate = func(organisation, title string, start time.Time) *minutebook.Estate {
 		if !l.isRead {
 			return nil
 		}

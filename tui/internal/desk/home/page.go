@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/console/checklist"
 	"thuky/tui/internal/console/history"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/preview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -154,7 +154,7 @@ func (l *List) previewOf(f widget.Frame, r row, now time.Time) (p widget.Preview
 
 // warningsAbout returns what the preview says above the minutes of m: what must still be
 // prepared today, where a forked record ends, and any corrections.
-func (l *List) warningsAbout(f widget.Frame, m *book.Meeting) (warnings []string) {
+func (l *List) warningsAbout(f widget.Frame, m *minutebook.Meeting) (warnings []string) {
 	if !l.isRead {
 		return nil
 	}
@@ -174,7 +174,7 @@ func (l *List) warningsAbout(f widget.Frame, m *book.Meeting) (warnings []string
 
 // lastEvent describes the last event of m. It gives only the time if the event could have
 // confidential words.
-func lastEvent(f widget.Frame, m *book.Meeting) string {
+func lastEvent(f widget.Frame, m *minutebook.Meeting) string {
 	if m.View != m.Record {
 		return f.WithRealTimes().FormatDateTime(m.Record.Head().At)
 	}

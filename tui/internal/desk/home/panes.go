@@ -9,7 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -31,9 +31,9 @@ type view struct {
 	input        *dialog.SearchInput // nil unless the user is searching
 	query        string              // name.Search of the input
 	searchesAll  bool                // the search covers every organisation
-	confidential *book.Library       // replaces the library while the search includes closed items
+	confidential *minutebook.Library // replaces the library while the search includes closed items
 
-	books  []*book.Book // those that the panes list
+	books  []*minutebook.Book // those that the panes list
 	panes  [paneCount]pane
 	focus  int
 	scroll int // see widget.Panes.Scroll
@@ -50,10 +50,10 @@ type pane struct {
 
 // A row is a meeting, or else the one passage, action or person that is set.
 type row struct {
-	meeting *book.Meeting // the one that Enter opens
-	passage *book.Passage
-	action  *book.Action
-	person  *book.Person
+	meeting *minutebook.Meeting // the one that Enter opens
+	passage *minutebook.Passage
+	action  *minutebook.Action
+	person  *minutebook.Person
 	rank    int // how well it matches the query; lower is better
 }
 
@@ -113,7 +113,7 @@ func (v *view) selected() row {
 
 // currentBook returns the public book of the selected row, or else the chosen one. It
 // returns nil if there is no book.
-func (l *List) currentBook() *book.Book {
+func (l *List) currentBook() *minutebook.Book {
 	if m := l.selected().meeting; m != nil && m.Book != nil {
 		return l.library.Meeting(m.ID).Book
 	}
@@ -122,7 +122,7 @@ func (l *List) currentBook() *book.Book {
 
 // chosenBook returns the book that the user chose, or else that of the most pressing
 // meeting. It returns nil if there is no book.
-func (l *List) chosenBook(library *book.Library) *book.Book {
+func (l *List) chosenBook(library *minutebook.Library) *minutebook.Book {
 	if m := library.Meeting(l.anchor); m != nil && m.Book != nil {
 		return m.Book
 	}
@@ -138,7 +138,7 @@ func (l *List) chosenBook(library *book.Library) *book.Book {
 func (l *List) refresh() {
 	library := cmp.Or(l.confidential, l.library)
 	if chosen := l.chosenBook(library); chosen != nil && !l.showsAll && !l.searchesAll {
-		l.fill(library, []*book.Book{chosen})
+		l.fill(library, []*minutebook.Book{chosen})
 		if len(library.Books) == 1 || slices.ContainsFunc(l.panes[:], func(p pane) bool { return len(p.rows) > 0 }) {
 			return
 		}
@@ -146,7 +146,7 @@ func (l *List) refresh() {
 	l.fill(library, library.Books)
 }
 
-func (l *List) fill(library *book.Library, books []*book.Book) {
+func (l *List) fill(library *minutebook.Library, books []*minutebook.Book) {
 	var actions, decisions, people []row
 	for _, b := range books {
 		actions, decisions = slices.Grow(actions, len(b.Actions)), slices.Grow(decisions, len(b.Decisions))
@@ -191,7 +191,7 @@ func (v *view) pinSelectedAction() {
 
 // meetingRows returns the meetings of the listed books, and any that are damaged. In a
 // search, each is followed by its passages that match.
-func (l *List) meetingRows(library *book.Library) []row {
+func (l *List) meetingRows(library *minutebook.Library) []row {
 	most := len(l.sorted)
 	for _, s := range l.sorted {
 		most += len(library.Meeting(s.ID).Passages)

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/preview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -24,8 +24,8 @@ type painter struct {
 	list      *List
 	now       time.Time
 	isWide    bool
-	withYears bool            // dates need their years
-	recent    []*book.Meeting // those whose attendance has a column
+	withYears bool                  // dates need their years
+	recent    []*minutebook.Meeting // those whose attendance has a column
 }
 
 func (l *List) newPainter(f widget.Frame, now time.Time) painter {
@@ -93,11 +93,11 @@ func (p painter) line(r row, index int) widget.Line {
 	return line
 }
 
-func (p painter) dateLabel(m *book.Meeting) string {
+func (p painter) dateLabel(m *minutebook.Meeting) string {
 	return p.Theme.Dim.Render(preview.When(p.Frame, m, p.withYears)) + "  "
 }
 
-func (p painter) meetingLine(m *book.Meeting) widget.Line {
+func (p painter) meetingLine(m *minutebook.Meeting) widget.Line {
 	f := p.ForMeeting(m.View)
 	line := widget.Line{Label: p.dateLabel(m), Text: widget.Plain.Span(name.Normalize(m.Title))}
 	style, state := p.Theme.Title.Bold(false), f.T(text.States[string(m.State)])
@@ -126,7 +126,7 @@ func (p painter) meetingLine(m *book.Meeting) widget.Line {
 // The widths of the columns of a wide list of people.
 const markWidth, countWidth = 4, 8
 
-func (p painter) personLine(person *book.Person) widget.Line {
+func (p painter) personLine(person *minutebook.Person) widget.Line {
 	line := widget.Line{Text: widget.Plain.Span(person.Name)}
 	if person.Latest().Resigned != nil {
 		line.Text = widget.Faint.Span(ui.JoinParts(person.Name, p.T(text.BookResigned)))

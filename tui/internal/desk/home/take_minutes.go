@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/tui/internal/desk/newmeeting"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -63,13 +63,13 @@ func startSequel(c *ui.Context, s newmeeting.Sequel) request.Request {
 
 // booksToContinue returns every book, starting with the one that is shown. It returns nil
 // if the records could not be read.
-func (l *List) booksToContinue() []*book.Book {
+func (l *List) booksToContinue() []*minutebook.Book {
 	current := l.currentBook()
 	if current == nil || !l.isRead {
 		return nil
 	}
-	others := slices.DeleteFunc(slices.Clone(l.library.Books), func(b *book.Book) bool { return b == current })
-	return append([]*book.Book{current}, others...)
+	others := slices.DeleteFunc(slices.Clone(l.library.Books), func(b *minutebook.Book) bool { return b == current })
+	return append([]*minutebook.Book{current}, others...)
 }
 
 // pageLanguage returns the language of a new page, which is that of the screen.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -14,7 +14,7 @@ import (
 // OfferElectedOfficers returns a request that offers the open meeting the officers who were
 // elected since it was planned. m is that meeting in its book. It returns nil if the meeting has
 // begun, or if there are no such officers.
-func OfferElectedOfficers(c *ui.Context, m *book.Meeting) request.Request {
+func OfferElectedOfficers(c *ui.Context, m *minutebook.Meeting) request.Request {
 	if c.Meeting.Phase() != meeting.Planned || m.Book.Name == "" {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -15,11 +15,11 @@ import (
 )
 
 // After returns the plan for the meeting that follows last.
-func After(c *ui.Context, last *book.Meeting) (Plan, error) {
+func After(c *ui.Context, last *minutebook.Meeting) (Plan, error) {
 	if last.State == meeting.Planned {
 		return Plan{}, &meeting.Refusal{Why: meeting.ErrNotHeld}
 	}
-	estate := func(_, title string, _ time.Time) *book.Estate { return last.EstateFor(title, time.Time{}) }
+	estate := func(_, title string, _ time.Time) *minutebook.Estate { return last.EstateFor(title, time.Time{}) }
 	bodies, err := estate("", last.Title, time.Time{}).Next(nil, c.Now.Location(), c.NewID)
 	if err != nil {
 		return Plan{}, err
@@ -67,7 +67,7 @@ func (p Plan) complete(c *ui.Context, create *ui.CreateMeeting, own *userSupplie
 
 // recurs reports whether a meeting with the given details is simply the next of its series,
 // and so has the agenda and the rules of the last.
-func recurs(e *book.Estate, info meeting.Info) bool {
+func recurs(e *minutebook.Estate, info meeting.Info) bool {
 	last := e.From
 	isSameType := info.Form.Every == last.Form.Every && info.Locale.Language == last.Locale.Language
 	isNextYear := info.Form.Every != meeting.Yearly || info.Year == last.Year+1
@@ -76,7 +76,7 @@ func recurs(e *book.Estate, info meeting.Info) bool {
 
 // nextInSeries returns the event payloads of the meeting after e.Last, with the details that
 // the user has entered.
-func nextInSeries(c *ui.Context, e *book.Estate, actions []meeting.CarriedFollowUp, entered meeting.Info,
+func nextInSeries(c *ui.Context, e *minutebook.Estate, actions []meeting.CarriedFollowUp, entered meeting.Info,
 ) ([]meeting.Body, error) {
 	e.Start = sameClockIn(e.From.Locale, entered)
 	bodies, err := e.Next(actions, c.Now.Location(), c.NewID)
@@ -109,7 +109,7 @@ func eventsToCarry(actions []meeting.CarriedFollowUp) []meeting.Body {
 }
 
 // reportCopied returns a request that says how much the open meeting has copied from last.
-func reportCopied(last *book.Meeting) ui.WithContext {
+func reportCopied(last *minutebook.Meeting) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		m := c.Meeting
 		summary := c.T(text.AfterPlain, len(m.Units), len(m.Items), len(m.Carried()))
@@ -122,7 +122,7 @@ func reportCopied(last *book.Meeting) ui.WithContext {
 }
 
 // reportInherited is like reportCopied for a meeting with its own agenda.
-func reportInherited(last *book.Meeting) ui.WithContext {
+func reportInherited(last *minutebook.Meeting) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		m := c.Meeting
 		summary := c.T(text.PageInherits, last.View.NameAsOrigin(), len(m.Units), len(m.Carried()))
@@ -132,7 +132,7 @@ func reportInherited(last *book.Meeting) ui.WithContext {
 
 // reportWithSecretsLeft returns a request that shows summary, after a warning of any confidential
 // business that stays behind in last. It opens no dialog, because she may be typing.
-func reportWithSecretsLeft(c *ui.Context, last *book.Meeting, summary string) request.Request {
+func reportWithSecretsLeft(c *ui.Context, last *minutebook.Meeting, summary string) request.Request {
 	if left := text.ConfidentialNotCarriedOverWarning(c, last.LeftBehind()); left != "" {
 		return ui.Warn{Text: left + " " + summary}
 	}
@@ -141,14 +141,14 @@ func reportWithSecretsLeft(c *ui.Context, last *book.Meeting, summary string) re
 
 // A Sequel is a way in which a new page can continue a book.
 type Sequel struct {
-	last       *book.Meeting
+	last       *minutebook.Meeting
 	title      string // of the series; empty for a page that starts a new one
 	withOthers bool   // it also carries the open actions of other series
 }
 
 // Sequels returns the ways to continue b, the likeliest first. A page never continues a
 // yearly meeting, which is prepared from its agenda.
-func Sequels(b *book.Book) (sequels []Sequel) {
+func Sequels(b *minutebook.Book) (sequels []Sequel) {
 	series := b.LastOfEachSeries()
 	for _, m := range series {
 		if m.Form.Every != meeting.Yearly {
@@ -166,7 +166,7 @@ func Sequels(b *book.Book) (sequels []Sequel) {
 	return sequels
 }
 
-func (s Sequel) estate(start time.Time) *book.Estate { return s.last.EstateFor(s.title, start) }
+func (s Sequel) estate(start time.Time) *minutebook.Estate { return s.last.EstateFor(s.title, start) }
 
 // Label returns the organisation and the title that s continues.
 func (s Sequel) Label(c *ui.Context) string {

@@ -9,7 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/parse/agendatext"
 	"thuky/tui/internal/parse/dates"
 	"thuky/tui/internal/screen/setup"
@@ -41,7 +41,7 @@ type Plan struct {
 
 	// Estate returns what a meeting inherits from its organisation's book, or nil if there
 	// is nothing. start is zero while it is unknown.
-	Estate        func(organisation, title string, start time.Time) *book.Estate
+	Estate        func(organisation, title string, start time.Time) *minutebook.Estate
 	Organisations []string // the names to suggest
 }
 

@@ -5,13 +5,13 @@ import (
 	"time"
 
 	"thuky/meeting/markup"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
 // IsLate reports whether an action is still open after the day on which it was due.
-func IsLate(a *book.Action, now time.Time) bool {
+func IsLate(a *minutebook.Action, now time.Time) bool {
 	if a.Done || a.Due == "" {
 		return false
 	}
@@ -20,7 +20,7 @@ func IsLate(a *book.Action, now time.Time) bool {
 }
 
 // ActionLine returns an action with its checkbox and the date on which it is due.
-func ActionLine(f widget.Frame, a *book.Action, now time.Time) widget.Line {
+func ActionLine(f widget.Frame, a *minutebook.Action, now time.Time) widget.Line {
 	line := openActionLine(f, a.Text)
 	if a.Done {
 		line.Label, line.Text.Tone = f.Theme.Good.Render("[✓] "), widget.Faint
@@ -44,7 +44,7 @@ func openActionLine(f widget.Frame, words string) widget.Line {
 
 // Action returns the preview of an action: its present details, and the item under which
 // it was assigned.
-func Action(f widget.Frame, a *book.Action) widget.Preview {
+func Action(f widget.Frame, a *minutebook.Action) widget.Preview {
 	m := a.From.View
 	s := newSheet(f, m, text.Capitalise(f.T(text.TagAction)))
 	status := text.ActionNotDone

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/markup"
 	"thuky/meeting/name"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -52,7 +52,7 @@ func Item(f widget.Frame, m *meeting.Meeting, item meeting.ID) widget.Preview {
 
 // Decision returns the preview of a decision: its words, any corrections of its meeting's
 // minutes, and the item under which it was made.
-func Decision(f widget.Frame, p *book.Passage) widget.Preview {
+func Decision(f widget.Frame, p *minutebook.Passage) widget.Preview {
 	m := p.In.View
 	s := newSheet(f, m, m.Info.Title)
 	s.say(widget.Strong, markup.CapitaliseFirstWord(p.Text))
@@ -69,8 +69,8 @@ func Decision(f widget.Frame, p *book.Passage) widget.Preview {
 }
 
 // Corrections returns a sentence for each correction of the minutes of m.
-func Corrections(f widget.Frame, m *book.Meeting) []string {
-	return ui.Labels(m.Corrections, func(p *book.Passage) string {
+func Corrections(f widget.Frame, m *minutebook.Meeting) []string {
+	return ui.Labels(m.Corrections, func(p *minutebook.Passage) string {
 		if p.In == m {
 			return f.T(text.BookCorrected, p.Text)
 		}

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -18,7 +18,7 @@ import (
 
 // Person returns the preview of a member: what they owe, what each meeting records about
 // them, and what they have done.
-func Person(f widget.Frame, p *book.Person, now time.Time) widget.Preview {
+func Person(f widget.Frame, p *minutebook.Person, now time.Time) widget.Preview {
 	latest := p.Latest()
 	s := newSheet(f, latest.In.View, p.Name)
 	if s.Form.Persons {
@@ -31,7 +31,7 @@ func Person(f widget.Frame, p *book.Person, now time.Time) widget.Preview {
 	s.addTopic(text.YearCalled, years, func(_ widget.Frame, y year) []string {
 		return slices.DeleteFunc([]string{y.Unit.Name}, func(called string) bool { return name.Equal(called, p.Name) })
 	})
-	done := slices.DeleteFunc(slices.Clone(p.Actions), func(a *book.Action) bool { return !a.Done })
+	done := slices.DeleteFunc(slices.Clone(p.Actions), func(a *minutebook.Action) bool { return !a.Done })
 	slices.Reverse(done)
 	s.addActions(text.BookDone, done, now)
 	if len(s.Lines) == 0 {
@@ -53,7 +53,7 @@ func AttendanceMark(f widget.Frame, status meeting.Status) string {
 	return f.Theme.Dim.Render("?")
 }
 
-func (s *sheet) addActions(title lang.Text, actions []*book.Action, now time.Time) {
+func (s *sheet) addActions(title lang.Text, actions []*minutebook.Action, now time.Time) {
 	if len(actions) > 0 {
 		s.heading(s.T(title))
 	}
@@ -74,7 +74,7 @@ type year struct {
 }
 
 // yearsOf returns what the meeting of each membership records, newest first.
-func yearsOf(memberships []book.Membership) (years []year) {
+func yearsOf(memberships []minutebook.Membership) (years []year) {
 	for _, entry := range slices.Backward(memberships) {
 		m := entry.In.View
 		y := &meeting.UnitYear{Unit: entry.Unit, Late: m.Late(entry.Unit)}
@@ -169,7 +169,7 @@ func pledge(f widget.Frame, y year) []string {
 
 // Outcome returns the label for the fate of a passage, such as the result of a vote or
 // a person's role. It returns "" for plain text and a decision that is in force.
-func Outcome(f widget.Frame, p *book.Passage) string {
+func Outcome(f widget.Frame, p *minutebook.Passage) string {
 	f = f.ForMeeting(p.In.View)
 	switch role, isRole := text.Roles[meeting.Role(p.Outcome)]; {
 	case p.Kind == meeting.FoundText, p.Outcome == meeting.InForce:

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/tui/internal/ledger/book"
+	"thuky/tui/internal/minutebook"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -76,7 +76,7 @@ func IsNear(t, now time.Time) bool {
 }
 
 // When returns the date of m or, for a yearly meeting of organisations, its year.
-func When(f widget.Frame, m *book.Meeting, withYear bool) string {
+func When(f widget.Frame, m *minutebook.Meeting, withYear bool) string {
 	return formatWhen(f.ForMeeting(m.View), m.Year, m.Start, withYear)
 }
 

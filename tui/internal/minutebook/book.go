@@ -1,4 +1,4 @@
-// Package book derives minute books from meeting records. A [Book] is one organisation's
+// Package minutebook derives minute books from meeting records. A [Book] is one organisation's
 // meetings, actions, decisions and people. It is computed, and never stored.
 //
 // A [Shelf] reads the records and returns a [Library] of books, which never changes and
@@ -9,7 +9,7 @@
 // every copy to its source, and [Meeting.Revision] is the event that brings the copies up
 // to date. A meeting's own edits win over those of its source, except that
 // confidentiality always follows. A copy whose source is missing stays as it is.
-package book
+package minutebook
 
 import (
 	"slices"

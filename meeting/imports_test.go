@@ -50,7 +50,7 @@ var importRules = []struct {
 	},
 	{
 		in:      "tui",
-		notIn:   []string{"tui/command", "tui/internal/story/kit"}, // stories read exported files
+		notIn:   []string{"tui/command", "tui/internal/story/storytest"}, // stories read exported files
 		imports: []string{"thuky/data", "go.etcd.io"},
 		reason:  "the UI saves through its own Backend interface",
 	},
@@ -79,7 +79,7 @@ var importRules = []struct {
 	},
 	{
 		notIn: []string{
-			"data/export/internal/kit", "data/fixture", "meeting/paper/internal/papertest", "tui/internal/story",
+			"data/export/internal/exporttest", "data/fixture", "meeting/paper/internal/papertest", "tui/internal/story",
 		},
 		imports: []string{"thuky/meeting/seeded", "thuky/tui/internal/story"},
 		reason:  "only tests and their helpers may import test helpers",

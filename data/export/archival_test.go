@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/pdf"
 	"thuky/data/export/internal/typeface"
 	"thuky/data/fixture"
@@ -27,20 +27,20 @@ import (
 
 func TestPDF_IsDatedByTheRecord(t *testing.T) {
 	t.Parallel()
-	m := kit.FinishedMeeting()
+	m := exporttest.FinishedMeeting()
 	at := m.Head().At
 	for _, d := range append(paper.Invitation(m), paper.Minutes(m)) {
 		for _, want := range []string{
 			"/CreationDate (D:" + at.Format("20060102150405") + "Z)", "<xmp:CreateDate>" + at.Format(time.RFC3339),
 			"<pdfaid:part>2</pdfaid:part><pdfaid:conformance>U<", "/OutputIntents [", "/ID [<",
 		} {
-			if !bytes.Contains(kit.RenderPDF(t, d), []byte(want)) {
+			if !bytes.Contains(exporttest.RenderPDF(t, d), []byte(want)) {
 				t.Errorf("%s lacks %s", d.File, want)
 			}
 		}
 	}
 	for _, date := range []string{"/CreationDate", "/ModDate", "<xmp:CreateDate"} {
-		if bytes.Contains(kit.RenderPDF(t, kit.NoteDocument("No date")), []byte(date)) {
+		if bytes.Contains(exporttest.RenderPDF(t, exporttest.NoteDocument("No date")), []byte(date)) {
 			t.Errorf("a document without a date has %s", date)
 		}
 	}
@@ -78,17 +78,17 @@ func awkwardPDFDocuments(t *testing.T) []paper.Document {
 		text := string(characters) + "\uf001 \ufb01 \ufeff \ufffc \ufffd"
 		everyFace = append(everyFace, paper.Run{Text: text, Bold: face&1 != 0, Italic: face&2 != 0})
 	}
-	long, word := kit.LongMinutes(12), strings.Repeat("Ư", meeting.MaxText)
+	long, word := exporttest.LongMinutes(12), strings.Repeat("Ư", meeting.MaxText)
 	long.Heading, long.Body = word, append(long.Body, paper.Heading{Level: 1, Text: word})
 	documents := []paper.Document{
 		{},
 		long,
 		{Body: []paper.Block{paper.Paragraph{Runs: everyFace}}},
-		withPageText(kit.SampleMinutes()),
-		kit.DocumentFilledWith("☐ ☑ ☒ ₹ 😀 ທ່ານ 王 (a) <&> 100% endobj\nxref\n", 5),
+		withPageText(exporttest.SampleMinutes()),
+		exporttest.DocumentFilledWith("☐ ☑ ☒ ₹ 😀 ທ່ານ 王 (a) <&> 100% endobj\nxref\n", 5),
 	}
 	for _, logo := range logosOfEveryKind(t) {
-		d := kit.SampleProposal()
+		d := exporttest.SampleProposal()
 		d.Logo = logo
 		documents = append(documents, d)
 	}
@@ -99,9 +99,9 @@ func awkwardPDFDocuments(t *testing.T) []paper.Document {
 // it, and returns the paths.
 func exportEveryKind(t *testing.T, office export.Office) (paths []string) {
 	t.Helper()
-	congress := kit.FinishedMeeting()
+	congress := exporttest.FinishedMeeting()
 	congress.Info.Form = meeting.Form{Called: "đại hội"}
-	meetings, stored := []*meeting.Meeting{kit.FinishedMeeting(), congress}, storedMeetings(t)
+	meetings, stored := []*meeting.Meeting{exporttest.FinishedMeeting(), congress}, storedMeetings(t)
 	for _, name := range slices.Sorted(maps.Keys(stored)) {
 		meetings = append(meetings, stored[name])
 	}
@@ -130,15 +130,16 @@ func TestPDF_ConformsToPDFA(t *testing.T) {
 		t.Skip("not tried: verapdf is not on the PATH (conda-forge: verapdf)")
 	}
 	office := export.Office{
-		Logo:     logosOfEveryKind(t)[0],
-		FontDirs: []string{kit.FontDir(t, map[string][]byte{"han.ttf": kit.MakeFont(t, kit.ChineseLetters, nil)})},
+		Logo: logosOfEveryKind(t)[0],
+		FontDirs: []string{exporttest.FontDir(t,
+			map[string][]byte{"han.ttf": exporttest.MakeFont(t, exporttest.ChineseLetters, nil)})},
 	}
 	paths := exportEveryKind(t, office)
 	if *fixture.Long {
-		paths = append(paths, exportPDFs(t, office, kit.EnglishMeeting(meeting.America), export.Papers()...)...)
+		paths = append(paths, exportPDFs(t, office, exporttest.EnglishMeeting(meeting.America), export.Papers()...)...)
 	}
 	dir, fonts := t.TempDir(), typeface.NewFontSet(office.FontDirs...)
-	for i, d := range slices.Concat(kit.AllSamples(), awkwardPDFDocuments(t)) {
+	for i, d := range slices.Concat(exporttest.AllSamples(), awkwardPDFDocuments(t)) {
 		var file bytes.Buffer
 		path := filepath.Join(dir, fmt.Sprintf("sample-%d.pdf", i))
 		if err := errors.Join(pdf.Write(&file, d, fonts), os.WriteFile(path, file.Bytes(), 0o600)); err != nil {

@@ -15,7 +15,7 @@ import (
 
 	"thuky/data/demo"
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -81,7 +81,7 @@ func TestBallots_FitTheirPrintedPages(t *testing.T) {
 	for _, n := range []int{0, 2, 8, 20} {
 		documents = append(documents, ballotsForSetup(t, american, n))
 	}
-	dir := kit.PrintWithLibreOffice(t, documents)
+	dir := exporttest.PrintWithLibreOffice(t, documents)
 	for _, d := range documents {
 		native := filepath.Join(dir, d.File+"-native.pdf")
 		f, err := os.Create(native)
@@ -93,9 +93,9 @@ func TestBallots_FitTheirPrintedPages(t *testing.T) {
 		}
 		for _, path := range []string{filepath.Join(dir, d.File+".pdf"), native} {
 			var book struct {
-				Pages []kit.PrintedPage `xml:"body>doc>page"`
+				Pages []exporttest.PrintedPage `xml:"body>doc>page"`
 			}
-			if err := xml.Unmarshal([]byte(kit.PDFToText(t, "-bbox-layout", path)), &book); err != nil {
+			if err := xml.Unmarshal([]byte(exporttest.PDFToText(t, "-bbox-layout", path)), &book); err != nil {
 				t.Fatal(err)
 			}
 			sheets := len(d.Body)
@@ -124,10 +124,10 @@ func countBlocks(blocks []paper.Block, wanted paper.Block) (n int) {
 
 // checkBallotGrid checks that every ballot paper on page has the same words in
 // the same positions, and that none is too close to an edge.
-func checkBallotGrid(t *testing.T, what string, page kit.PrintedPage, s paper.Sheet) {
+func checkBallotGrid(t *testing.T, what string, page exporttest.PrintedPage, s paper.Sheet) {
 	t.Helper()
 	width, height := page.Width/float64(s.Across), page.Height/float64(s.Down)
-	ballots := map[[2]int][]kit.PrintedWord{}
+	ballots := map[[2]int][]exporttest.PrintedWord{}
 	for _, w := range page.Words {
 		i, j := int((w.XMin+w.XMax)/2/width), int((w.YMin+w.YMax)/2/height)
 		x, y := float64(i)*width, float64(j)*height
@@ -136,10 +136,13 @@ func checkBallotGrid(t *testing.T, what string, page kit.PrintedPage, s paper.Sh
 			t.Errorf("%s: %q runs over the edge of its paper", what, w.Text)
 		}
 		ballots[[2]int{i, j}] = append(ballots[[2]int{i, j}],
-			kit.PrintedWord{XMin: w.XMin - x, XMax: w.XMax - x, YMin: w.YMin - y, YMax: w.YMax - y, Text: w.Text})
+			exporttest.PrintedWord{
+				XMin: w.XMin - x, XMax: w.XMax - x, YMin: w.YMin - y, YMax: w.YMax - y,
+				Text: w.Text,
+			})
 	}
 	for _, ws := range ballots {
-		slices.SortFunc(ws, func(a, b kit.PrintedWord) int {
+		slices.SortFunc(ws, func(a, b exporttest.PrintedWord) int {
 			return cmp.Or(cmp.Compare(math.Round(a.YMin/4), math.Round(b.YMin/4)), cmp.Compare(a.XMin, b.XMin))
 		})
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/meeting"
 	"thuky/meeting/paper"
@@ -17,7 +17,7 @@ import (
 
 func TestEnglishDocuments_UseA4OrLetter(t *testing.T) {
 	t.Parallel()
-	for i, d := range kit.EnglishDocuments() {
+	for i, d := range exporttest.EnglishDocuments() {
 		if !d.Letter && !seeded.InSample(i) {
 			continue
 		}
@@ -29,20 +29,23 @@ func TestEnglishDocuments_UseA4OrLetter(t *testing.T) {
 		if d.Landscape {
 			width, height, orientation = height, width, " landscape"
 		}
-		section := kit.ParseDOCXPart(t, d, "word/document.xml").FindFirst("sectPr")
+		section := exporttest.ParseDOCXPart(t, d, "word/document.xml").FindFirst("sectPr")
 		size, margins := section.FindFirst("pgSz"), section.FindFirst("pgMar")
-		kit.CheckRange(t, d.File+".docx: width, mm", kit.MillimetreAttr(t, size, "w"), width-.05, width+.05)
-		kit.CheckRange(t, d.File+".docx: height, mm", kit.MillimetreAttr(t, size, "h"), height-.05, height+.05)
+		exporttest.CheckRange(t, d.File+".docx: width, mm", exporttest.MillimetreAttr(t, size, "w"), width-.05,
+			width+.05)
+		exporttest.CheckRange(t, d.File+".docx: height, mm", exporttest.MillimetreAttr(t, size, "h"), height-.05,
+			height+.05)
 		if !layout.IsBallotSheetOrNamePlate(d) {
 			for _, side := range []string{"top", "right", "bottom", "left"} {
-				kit.CheckRange(t, d.File+".docx: margin, mm", kit.MillimetreAttr(t, margins, side), 24.95, 25.05)
+				exporttest.CheckRange(t, d.File+".docx: margin, mm", exporttest.MillimetreAttr(t, margins, side), 24.95,
+					25.05)
 			}
 		}
 		box := fmt.Sprintf("/MediaBox [0 0 %.2f %.2f]", layout.MMToPoints(width), layout.MMToPoints(height))
-		if file := kit.UncompressedPDF(t, d); !bytes.Contains(file, []byte(box)) {
+		if file := exporttest.UncompressedPDF(t, d); !bytes.Contains(file, []byte(box)) {
 			t.Errorf("%s.pdf has no %s", d.File, box)
 		}
-		if !strings.Contains(kit.RenderHTML(t, d), "@page { size: "+name+orientation) {
+		if !strings.Contains(exporttest.RenderHTML(t, d), "@page { size: "+name+orientation) {
 			t.Errorf("%s.html is not for %s%s", d.File, name, orientation)
 		}
 	}
@@ -61,11 +64,12 @@ var removeVietnameseNames = strings.NewReplacer("Bạch Quốc An", "", "Phan An
 func renderAllFormats(t *testing.T, d paper.Document) map[string]string {
 	t.Helper()
 	contents := map[string]string{
-		d.File + " as text": export.Text(d), d.File + ".pdf, its text": kit.ExtractPDFText(kit.UncompressedPDF(t, d)),
+		d.File + " as text":       export.Text(d),
+		d.File + ".pdf, its text": exporttest.ExtractPDFText(exporttest.UncompressedPDF(t, d)),
 	}
 	for _, format := range export.Formats() {
 		for _, file := range export.RenderFiles(t, d, format) {
-			parts, err := kit.Unzip(file.Content)
+			parts, err := exporttest.Unzip(file.Content)
 			if err != nil { // not an archive
 				contents[file.Name] = string(file.Content)
 			}
@@ -79,7 +83,7 @@ func renderAllFormats(t *testing.T, d paper.Document) map[string]string {
 
 func TestEnglishFiles_DeclareLanguageAndHaveNoVietnamese(t *testing.T) {
 	t.Parallel()
-	for _, d := range seeded.Sample(kit.EnglishDocuments()) {
+	for _, d := range seeded.Sample(exporttest.EnglishDocuments()) {
 		language := "en-GB"
 		if d.Letter {
 			language = "en-US"
@@ -93,13 +97,13 @@ func TestEnglishFiles_DeclareLanguageAndHaveNoVietnamese(t *testing.T) {
 			if at := vietnameseLetter.FindStringIndex(words); at != nil {
 				t.Errorf("%s says …%.60q", name, words[max(0, at[0]-30):])
 			}
-			for _, s := range kit.DecreePage.Typography.CustomStyles {
+			for _, s := range exporttest.DecreePage.Typography.CustomStyles {
 				if strings.Contains(content, `"`+s.Name+`"`) {
 					t.Errorf("%s has a style called %s", name, s.Name)
 				}
 			}
 			if strings.Contains(content, "vi-VN") ||
-				strings.Contains(content, kit.DecreePage.Typography.FrameStyleName) {
+				strings.Contains(content, exporttest.DecreePage.Typography.FrameStyleName) {
 				t.Errorf("%s is marked as Vietnamese", name)
 			}
 		}
@@ -119,14 +123,14 @@ func TestEnglishFiles_DeclareLanguageAndHaveNoVietnamese(t *testing.T) {
 
 func TestEnglishFooter_ShowsOrganisationAndPageCount(t *testing.T) {
 	t.Parallel()
-	d := paper.Minutes(kit.EnglishMeeting(meeting.Britain))
-	pages := strings.Split(kit.PDFToText(t, "-layout", kit.PDFFile(t, d)), "\f")
+	d := paper.Minutes(exporttest.EnglishMeeting(meeting.Britain))
+	pages := strings.Split(exporttest.PDFToText(t, "-layout", exporttest.PDFFile(t, d)), "\f")
 	if foot := regexp.MustCompile(d.Letterhead.Agency + ` +2 of \d\s*$`); !foot.MatchString(pages[1]) {
 		t.Errorf("the second page is\n%s", pages[1])
 	}
 	d.Letterhead.Agency = `A "B" </style> ` + strings.Repeat("AND ANOTHER BODY ", 20)
 	body := layout.HeaderFooterOf(d, false).Organisation
-	if !strings.HasSuffix(body, "…") || strings.Count(kit.RenderHTML(t, d), "</style>") != 1 {
+	if !strings.HasSuffix(body, "…") || strings.Count(exporttest.RenderHTML(t, d), "</style>") != 1 {
 		t.Errorf("a long name is %q, or ends the style sheet", body)
 	}
 }

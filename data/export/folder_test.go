@@ -9,14 +9,14 @@ import (
 	"time"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/internal/exportdir"
 )
 
 // A second export renames an edited file, and replaces an unedited one.
 func TestExportFolder_PreservesEditedFile(t *testing.T) {
 	t.Parallel()
-	m := kit.FinishedMeeting()
+	m := exporttest.FinishedMeeting()
 	dir := t.TempDir()
 	write := func() []string {
 		t.Helper()
@@ -68,7 +68,7 @@ func TestExportFolder_PreservesEditedFile(t *testing.T) {
 // process may be writing.
 func TestExportFolder_RemovesStaleTempFiles(t *testing.T) {
 	t.Parallel()
-	m, dir := kit.FinishedMeeting(), t.TempDir()
+	m, dir := exporttest.FinishedMeeting(), t.TempDir()
 	folder := filepath.Join(dir, export.MeetingFolder(m))
 	if err := os.MkdirAll(filepath.Join(folder, ".thuky-0.tmp"), 0o700); err != nil {
 		t.Fatal(err)

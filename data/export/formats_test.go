@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/pdf"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
@@ -46,12 +46,12 @@ func TestDOCXAndMarkdown_RejectMalformedDocument(t *testing.T) {
 func TestDOCXAndMarkdown_ReportWriteErrors(t *testing.T) {
 	t.Parallel()
 	for capacity := range 40 {
-		w := &kit.LimitedWriter{Capacity: capacity * 500}
-		if err := export.DOCX(w, kit.SampleMinutes()); w.Full && !errors.Is(err, kit.ErrFull) {
+		w := &exporttest.LimitedWriter{Capacity: capacity * 500}
+		if err := export.DOCX(w, exporttest.SampleMinutes()); w.Full && !errors.Is(err, exporttest.ErrFull) {
 			t.Errorf("DOCX with %d bytes of capacity left: %v", w.Capacity, err)
 		}
-		w = &kit.LimitedWriter{Capacity: capacity * 100}
-		if err := export.Markdown(w, kit.SampleMinutes()); w.Full && !errors.Is(err, kit.ErrFull) {
+		w = &exporttest.LimitedWriter{Capacity: capacity * 100}
+		if err := export.Markdown(w, exporttest.SampleMinutes()); w.Full && !errors.Is(err, exporttest.ErrFull) {
 			t.Errorf("Markdown with %d bytes of capacity left: %v", w.Capacity, err)
 		}
 	}
@@ -75,8 +75,8 @@ func TestTable_HeadingRowSpansColumns(t *testing.T) {
 	if want := "| **I** | **" + heading + "** |"; !strings.Contains(markdown.String(), want) {
 		t.Errorf("the Markdown lacks %s:\n%s", want, markdown.String())
 	}
-	kit.CheckDOCXStrictly(t, d.File, kit.DOCXParts(t, d))
-	if spans := kit.ParseDOCXPart(t, d, "word/document.xml").FindAll("gridSpan"); len(spans) != 1 {
+	exporttest.CheckDOCXStrictly(t, d.File, exporttest.DOCXParts(t, d))
+	if spans := exporttest.ParseDOCXPart(t, d, "word/document.xml").FindAll("gridSpan"); len(spans) != 1 {
 		t.Errorf("the DOCX has %d spanning cells, want 1", len(spans))
 	}
 	if got, want := pdf.PageTexts(d)[0], "I "+heading+" 1 Ann 5"; !strings.Contains(got, want) {
@@ -121,7 +121,7 @@ func TestDataTables_KeepsIdenticalVotesSeparate(t *testing.T) {
 		t.Errorf("%q", files)
 	}
 	want = []string{"Nội dung một", "Nội dung hai", "Nội dung hai (2)"}
-	if sheets := kit.OpenAsWorkbook(t, d).GetSheetList(); !slices.Equal(sheets, want) {
+	if sheets := exporttest.OpenAsWorkbook(t, d).GetSheetList(); !slices.Equal(sheets, want) {
 		t.Errorf("%q", sheets)
 	}
 }
@@ -148,9 +148,9 @@ func TestLinks_LeadOnlyToTheWeb(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, format := range []struct{ name, file, pattern string }{
-			{"docx", string(kit.DOCXPartData(t, d, "word/_rels/document.xml.rels")), `Target="([^"]*)" TargetMode="External"`},
-			{"pdf", string(kit.UncompressedPDF(t, d)), `/URI /URI \((.*?)\)>>`},
-			{"html", kit.RenderHTML(t, d), `<a href="(.*)">the site</a>`},
+			{"docx", string(exporttest.DOCXPartData(t, d, "word/_rels/document.xml.rels")), `Target="([^"]*)" TargetMode="External"`},
+			{"pdf", string(exporttest.UncompressedPDF(t, d)), `/URI /URI \((.*?)\)>>`},
+			{"html", exporttest.RenderHTML(t, d), `<a href="(.*)">the site</a>`},
 			{"md", markdown.String(), `\[the site\]\((.*)\)`},
 		} {
 			got := ""
@@ -166,27 +166,29 @@ func TestLinks_LeadOnlyToTheWeb(t *testing.T) {
 
 func TestAnnexes_StartPagesAfterTheClosing(t *testing.T) {
 	t.Parallel()
-	d := kit.SubjectGroupMinutes()
+	d := exporttest.SubjectGroupMinutes()
 	check := func(pages []string) {
 		signed, annex := pages[len(pages)-2], pages[len(pages)-1]
 		if !strings.Contains(signed, "sửa./.THƯKÝ") || !strings.HasSuffix(signed, "Lưu:tổ.") {
 			t.Errorf("the signed page is %q", signed)
 		}
-		if !strings.HasPrefix(annex, kit.WithoutSpaces(d.Annexes[0].Title)) {
+		if !strings.HasPrefix(annex, exporttest.WithoutSpaces(d.Annexes[0].Title)) {
 			t.Errorf("the last page is %q", annex)
 		}
 	}
-	check(kit.PageBodies(t, d, kit.PDFFile(t, d))) // kit.PageBodies checks the page numbers
-	check(kit.PageBodies(t, d, filepath.Join(kit.PrintWithLibreOffice(t, []paper.Document{d}), d.File+".pdf")))
+	check(exporttest.PageBodies(t, d, exporttest.PDFFile(t, d))) // kit.PageBodies checks the page numbers
+	check(exporttest.PageBodies(t, d, filepath.Join(exporttest.PrintWithLibreOffice(t, []paper.Document{d}),
+		d.File+".pdf")))
 }
 
 func TestSpreadsheets_TablesWithoutHeaderAndInAnnexes(t *testing.T) {
 	t.Parallel()
-	d := kit.FoundationMinutes()
-	book := kit.OpenAsWorkbook(t, d)
+	d := exporttest.FoundationMinutes()
+	book := exporttest.OpenAsWorkbook(t, d)
 	var got []string
 	for _, sheet := range book.GetSheetList() {
-		got = append(got, fmt.Sprint(sheet, kit.Must(book.GetRows(sheet))[0], kit.Must(book.GetPanes(sheet)).Freeze))
+		got = append(got, fmt.Sprint(sheet, exporttest.Must(book.GetRows(sheet))[0],
+			exporttest.Must(book.GetPanes(sheet)).Freeze))
 	}
 	for _, file := range export.RenderFiles(t, d, "csv") {
 		first, _, _ := strings.Cut(strings.TrimPrefix(string(file.Content), "\ufeff"), "\r\n")
@@ -207,9 +209,9 @@ func TestFormats_SetDecisionsAndActionsApart(t *testing.T) {
 		paper.Paragraph{Runs: []paper.Run{{Text: "Mend it."}}, Role: document.DecisionRole, Level: 1},
 		paper.Item{Runs: []paper.Run{{Text: "Ann:", Bold: true}, {Text: " ring."}}, Role: document.ActionRole},
 	}}
-	kit.CheckDOCXStrictly(t, d.File, kit.DOCXParts(t, d))
+	exporttest.CheckDOCXStrictly(t, d.File, exporttest.DOCXParts(t, d))
 	files := renderAllFormats(t, d)
-	files["roles.pdf"] = string(kit.UncompressedPDF(t, d))
+	files["roles.pdf"] = string(exporttest.UncompressedPDF(t, d))
 	for name, wants := range map[string][]string{
 		"roles.docx, word/document.xml": {`"Decision"/><w:ind w:left="480"`, `<w:pStyle w:val="Action"/>`},
 		"roles.html":                    {`<p class="decision" style="margin-left:24.0pt">`, `<li class="action">`},

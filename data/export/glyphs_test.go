@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
 	"thuky/data/fixture"
@@ -19,7 +19,7 @@ import (
 )
 
 func missingChars(fonts *typeface.FontSet, s string) string {
-	return string((&export.GlyphError{export.MissingGlyphs(kit.NoteDocument(s), fonts)}).Chars())
+	return string((&export.GlyphError{export.MissingGlyphs(exporttest.NoteDocument(s), fonts)}).Chars())
 }
 
 func TestPDF_PrintsAnyText(t *testing.T) {
@@ -46,10 +46,10 @@ func TestPDF_PrintsAnyText(t *testing.T) {
 			if got := missingChars(fonts, c.text); got != c.missing {
 				t.Errorf("placeholders for %q, want %q", got, c.missing)
 			}
-			if got := export.Pages(kit.NoteDocument(c.text))[0]; got != c.want {
+			if got := export.Pages(exporttest.NoteDocument(c.text))[0]; got != c.want {
 				t.Errorf("Pages = %q, want %q", got, c.want)
 			}
-			if got := kit.PrintedText(t, fonts, kit.NoteDocument(c.text)); got != c.want {
+			if got := exporttest.PrintedText(t, fonts, exporttest.NoteDocument(c.text)); got != c.want {
 				t.Errorf("PDF text = %q, want %q", got, c.want)
 			}
 		})
@@ -58,11 +58,11 @@ func TestPDF_PrintsAnyText(t *testing.T) {
 
 func TestFontSet_UsesInstalledFonts(t *testing.T) {
 	t.Parallel()
-	ttf := kit.MakeFont(t, kit.ChineseLetters, nil)
-	for name, data := range map[string][]byte{"a.ttf": ttf, "A.TTC": kit.FontCollection(ttf)} {
-		dir := kit.FontDir(t, map[string][]byte{name: data, "0-empty.ttf": nil, "0-cut.ttf": ttf[:len(ttf)/2]})
+	ttf := exporttest.MakeFont(t, exporttest.ChineseLetters, nil)
+	for name, data := range map[string][]byte{"a.ttf": ttf, "A.TTC": exporttest.FontCollection(ttf)} {
+		dir := exporttest.FontDir(t, map[string][]byte{name: data, "0-empty.ttf": nil, "0-cut.ttf": ttf[:len(ttf)/2]})
 		fonts := typeface.NewFontSet(filepath.Join(dir, "missing"), dir)
-		if got := kit.PrintedText(t, fonts, kit.NoteDocument("Mr 王小明 and 𠮷")); got != "Mr 王[?]明 and 𠮷" {
+		if got := exporttest.PrintedText(t, fonts, exporttest.NoteDocument("Mr 王小明 and 𠮷")); got != "Mr 王[?]明 and 𠮷" {
 			t.Errorf("%s: PDF text = %q", name, got)
 		}
 		if got := missingChars(fonts, "王小明"); got != "小" {
@@ -78,12 +78,13 @@ func TestFontSet_SkipsUnsuitableFonts(t *testing.T) {
 	}
 	cutOutlines := func(byName map[string][]byte) { byName["glyf"] = []byte{1} }
 	for name, ttf := range map[string][]byte{
-		"embedding forbidden": kit.MakeFont(t, kit.ChineseLetters, setOS2(8, 2)),
-		"bold":                kit.MakeFont(t, kit.ChineseLetters, setOS2(4, 700)),
-		"blank glyph":         kit.MakeFont(t, map[rune]rune{'王': ' '}, nil),
-		"damaged outlines":    kit.MakeFont(t, kit.ChineseLetters, cutOutlines),
+		"embedding forbidden": exporttest.MakeFont(t, exporttest.ChineseLetters, setOS2(8, 2)),
+		"bold":                exporttest.MakeFont(t, exporttest.ChineseLetters, setOS2(4, 700)),
+		"blank glyph":         exporttest.MakeFont(t, map[rune]rune{'王': ' '}, nil),
+		"damaged outlines":    exporttest.MakeFont(t, exporttest.ChineseLetters, cutOutlines),
 	} {
-		if got := missingChars(typeface.NewFontSet(kit.FontDir(t, map[string][]byte{"a.ttf": ttf})), "王"); got != "王" {
+		if got := missingChars(typeface.NewFontSet(exporttest.FontDir(t, map[string][]byte{"a.ttf": ttf})),
+			"王"); got != "王" {
 			t.Errorf("%s: the font was used", name)
 		}
 	}
@@ -94,12 +95,12 @@ func TestFontSet_NeedsShapingRulesForThai(t *testing.T) {
 	const text = "น\u0e49"
 	thai := map[rune]rune{'น': 'ນ', '\u0e49': '\u0ec9'} // drawn as Lao
 	for rules, want := range map[string]string{"thai": "", "thaa": text} {
-		ttf := kit.MakeFont(t, thai, func(byName map[string][]byte) {
+		ttf := exporttest.MakeFont(t, thai, func(byName map[string][]byte) {
 			for _, name := range []string{"GSUB", "GPOS"} {
 				byName[name] = bytes.Replace(byName[name], []byte("thai"), []byte(rules), 1)
 			}
 		})
-		fonts := typeface.NewFontSet(kit.FontDir(t, map[string][]byte{"a.ttf": ttf}))
+		fonts := typeface.NewFontSet(exporttest.FontDir(t, map[string][]byte{"a.ttf": ttf}))
 		if got := missingChars(fonts, text); got != want {
 			t.Errorf("rules for %q: placeholders for %q, want %q", rules, got, want)
 		}
@@ -111,10 +112,10 @@ func TestFontSet_NeedsShapingRulesForThai(t *testing.T) {
 
 func TestOfficeMeeting_WritesPDFAndWarns(t *testing.T) {
 	t.Parallel()
-	m := kit.FinishedMeeting()
+	m := exporttest.FinishedMeeting()
 	m.Info.Place = "Phòng 王小明 ✓"
-	office := export.Office{FontDirs: []string{kit.FontDir(t,
-		map[string][]byte{"a.ttf": kit.MakeFont(t, kit.ChineseLetters, nil)})}}
+	office := export.Office{FontDirs: []string{exporttest.FontDir(t,
+		map[string][]byte{"a.ttf": exporttest.MakeFont(t, exporttest.ChineseLetters, nil)})}}
 	paths, _, err := office.Meeting(m, t.TempDir(), []string{"minutes", "programme"}, []string{"pdf"}, nil)
 	warning, ok := errors.AsType[*export.GlyphError](err)
 	if !ok || string(warning.Chars()) != "小" || len(paths) != 2 {
@@ -127,7 +128,7 @@ func TestOfficeMeeting_WritesPDFAndWarns(t *testing.T) {
 
 func TestGlyphError_NamesCharactersAndDOCX(t *testing.T) {
 	t.Parallel()
-	d := kit.SampleMinutes()
+	d := exporttest.SampleMinutes()
 	d.Body = append(d.Body, paper.Text("Cụm \ue000 và \ue000"))
 	d.Body[5].(paper.Table).Rows[2][1] = "Vụ 本"
 	warning, ok := errors.AsType[*export.GlyphError](export.CheckGlyphs(d))
@@ -165,7 +166,7 @@ func FuzzPDFFallback(f *testing.F) {
 		if len(s) > 2000 || strings.ContainsAny(s, "?？") {
 			t.Skip("too long, or could look like a placeholder")
 		}
-		d := kit.NoteDocument(s)
+		d := exporttest.NoteDocument(s)
 		if err := export.PDF(&bytes.Buffer{}, d); err != nil {
 			t.Fatal(err)
 		}
@@ -206,7 +207,7 @@ func TestCleanText_ConvertsWordBullets(t *testing.T) {
 
 func TestCheckGlyphs_CoversAnnexesAndMarkers(t *testing.T) {
 	t.Parallel()
-	d := paper.Document{Annexes: []paper.Annex{{Title: "ב", Body: kit.TypedBlocks(2, "| a | ג |\nא) text")}}}
+	d := paper.Document{Annexes: []paper.Annex{{Title: "ב", Body: exporttest.TypedBlocks(2, "| a | ג |\nא) text")}}}
 	glyphs, _ := errors.AsType[*export.GlyphError](export.CheckGlyphs(d))
 	got := layout.MapSlice(glyphs.Missing, func(m export.MissingGlyph) string {
 		return export.DescribePlace(m.Place)[lang.English]

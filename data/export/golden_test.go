@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -44,7 +44,7 @@ func checkGolden(t *testing.T, name string, got []byte) {
 
 func TestTextMarkdownAndDOCX_Golden(t *testing.T) {
 	t.Parallel()
-	for _, d := range kit.AllSamples() {
+	for _, d := range exporttest.AllSamples() {
 		t.Run(d.File, func(t *testing.T) {
 			checkGolden(t, d.File+".txt", []byte(export.Text(d)+"\n"))
 			var md bytes.Buffer
@@ -52,12 +52,12 @@ func TestTextMarkdownAndDOCX_Golden(t *testing.T) {
 				t.Fatal(err)
 			}
 			checkGolden(t, d.File+".md", md.Bytes())
-			checkGolden(t, d.File+".document.xml", kit.DOCXPartData(t, d, "word/document.xml"))
+			checkGolden(t, d.File+".document.xml", exporttest.DOCXPartData(t, d, "word/document.xml"))
 		})
 	}
 	// The other parts vary little, so check them only for the draft minutes,
 	// which use the most features.
-	for _, p := range kit.DOCXParts(t, kit.SampleMinutes()) {
+	for _, p := range exporttest.DOCXParts(t, exporttest.SampleMinutes()) {
 		if p.Name != "word/document.xml" {
 			checkGolden(t, "docx/"+strings.NewReplacer("[", "", "]", "", "/.", "/").Replace(p.Name), p.Data)
 		}
@@ -66,7 +66,7 @@ func TestTextMarkdownAndDOCX_Golden(t *testing.T) {
 
 func TestHTML_Golden(t *testing.T) {
 	t.Parallel()
-	for _, d := range kit.AllSamples() {
-		checkGolden(t, d.File+".html", []byte(kit.RenderHTML(t, d)))
+	for _, d := range exporttest.AllSamples() {
+		checkGolden(t, d.File+".html", []byte(exporttest.RenderHTML(t, d)))
 	}
 }

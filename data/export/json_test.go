@@ -13,7 +13,7 @@ import (
 
 	"thuky/data/demo"
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/meeting"
 )
 
@@ -92,7 +92,7 @@ func TestJSON_RoundTripsThroughData(t *testing.T) {
 		e.SetEscapeHTML(false)
 		if err := e.Encode(d); err != nil || again.String() != string(file) {
 			t.Errorf("%s: read and written again it differs at byte %d, %v", name,
-				kit.FirstDifference(again.String(), string(file)), err)
+				exporttest.FirstDifference(again.String(), string(file)), err)
 		}
 		if d.Schema != export.Schema || d.Events != uint64(len(events)) {
 			t.Errorf("%s: %q of %d events", name, d.Schema, d.Events)
@@ -142,8 +142,8 @@ func TestDataOf_HidesUndeclaredCounts(t *testing.T) {
 
 func TestJSON_ReportsErrorIfNotWritten(t *testing.T) {
 	t.Parallel()
-	m := kit.Must(meeting.Fold(kit.Must(demo.Planned())))
-	if err := export.JSON(&kit.LimitedWriter{Capacity: 10}, m); !errors.Is(err, kit.ErrFull) {
+	m := exporttest.Must(meeting.Fold(exporttest.Must(demo.Planned())))
+	if err := export.JSON(&exporttest.LimitedWriter{Capacity: 10}, m); !errors.Is(err, exporttest.ErrFull) {
 		t.Errorf("%v", err)
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 	"thuky/data/demo"
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -118,7 +118,7 @@ func TestOfficeMeeting_RejectsUnknownNames(t *testing.T) {
 func TestOfficeMeeting_WritesTableFilesOnlyWithTables(t *testing.T) {
 	t.Parallel()
 	names := func(papers, formats []string) []string {
-		paths, _, err := (export.Office{}).Meeting(kit.FinishedMeeting(), t.TempDir(), papers, formats, nil)
+		paths, _, err := (export.Office{}).Meeting(exporttest.FinishedMeeting(), t.TempDir(), papers, formats, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -157,7 +157,7 @@ func TestOfficeMeeting_AddsLogoOnlyWithLetterhead(t *testing.T) {
 	if err := png.Encode(&logo, image.NewGray(image.Rect(0, 0, 30, 20))); err != nil {
 		t.Fatal(err)
 	}
-	paths, _, err := export.Office{Logo: logo.Bytes()}.Meeting(kit.FinishedMeeting(), t.TempDir(),
+	paths, _, err := export.Office{Logo: logo.Bytes()}.Meeting(exporttest.FinishedMeeting(), t.TempDir(),
 		[]string{"proposal", "news"},
 		[]string{"docx", "pdf", "html"}, nil)
 	if err != nil {
@@ -168,7 +168,7 @@ func TestOfficeMeeting_AddsLogoOnlyWithLetterhead(t *testing.T) {
 	}
 	for _, path := range paths {
 		headed := strings.Contains(filepath.Base(path), "to-trinh")
-		if bytes.Contains(kit.Must(os.ReadFile(path)), []byte(holds[filepath.Ext(path)])) != headed {
+		if bytes.Contains(exporttest.Must(os.ReadFile(path)), []byte(holds[filepath.Ext(path)])) != headed {
 			t.Errorf("%s: has logo = %t, want %t", path, !headed, headed)
 		}
 	}
@@ -181,15 +181,15 @@ func TestOfficeMeeting_ChoosesCSVSeparator(t *testing.T) {
 		by   export.Office
 		want string
 	}{
-		{kit.FinishedMeeting(), export.Office{Spreadsheet: true}, "STT;"},
-		{kit.FinishedMeeting(), export.Office{}, "STT,"},
-		{kit.EnglishMeeting(meeting.Britain), export.Office{Spreadsheet: true}, "No.,"},
+		{exporttest.FinishedMeeting(), export.Office{Spreadsheet: true}, "STT;"},
+		{exporttest.FinishedMeeting(), export.Office{}, "STT,"},
+		{exporttest.EnglishMeeting(meeting.Britain), export.Office{Spreadsheet: true}, "No.,"},
 	} {
 		paths, _, err := c.by.Meeting(c.m, t.TempDir(), []string{"programme"}, []string{"csv"}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if file := string(kit.Must(os.ReadFile(paths[0]))); !strings.HasPrefix(file, "\ufeff"+c.want) {
+		if file := string(exporttest.Must(os.ReadFile(paths[0]))); !strings.HasPrefix(file, "\ufeff"+c.want) {
 			t.Errorf("%+v writes %.30q", c.by, file)
 		}
 	}
@@ -197,7 +197,7 @@ func TestOfficeMeeting_ChoosesCSVSeparator(t *testing.T) {
 
 func TestOfficeMeeting_UsesEnglishFileNames(t *testing.T) {
 	t.Parallel()
-	m, dir := kit.EnglishMeeting(meeting.Britain), t.TempDir()
+	m, dir := exporttest.EnglishMeeting(meeting.Britain), t.TempDir()
 	m.Info.Title = "Annual General Meeting 2020"
 	write := func() []string {
 		t.Helper()

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/fixture"
 	"thuky/meeting"
@@ -22,13 +22,16 @@ import (
 // withPageText returns d with a header and a footer that both wrap. Each of their
 // words starts with "Zh" or "Zf".
 func withPageText(d paper.Document) paper.Document {
-	d.PageHeader = []string{"Zh<&>", kit.NumberedWords("Zh", 50, " ")}
-	d.PageFooter = []string{kit.NumberedWords("Zf", 50, " "), "Zf{nb}%s"}
+	d.PageHeader = []string{"Zh<&>", exporttest.NumberedWords("Zh", 50, " ")}
+	d.PageFooter = []string{exporttest.NumberedWords("Zf", 50, " "), "Zf{nb}%s"}
 	return d
 }
 
 func pageTextSamples() []paper.Document {
-	return layout.MapSlice([]paper.Document{kit.LongMinutes(3), paper.Minutes(kit.EnglishMeeting(meeting.Britain))},
+	return layout.MapSlice([]paper.Document{
+		exporttest.LongMinutes(3),
+		paper.Minutes(exporttest.EnglishMeeting(meeting.Britain)),
+	},
 		func(d paper.Document) paper.Document {
 			d.File = "page-text-" + d.Lang.String()
 			return withPageText(d)
@@ -40,9 +43,10 @@ func pageTextSamples() []paper.Document {
 func checkPageTextPrinted(t *testing.T, d paper.Document, file string) {
 	t.Helper()
 	var book struct {
-		Pages []kit.PrintedPage `xml:"body>doc>page"`
+		Pages []exporttest.PrintedPage `xml:"body>doc>page"`
 	}
-	if err := xml.Unmarshal([]byte(kit.PDFToText(t, "-bbox-layout", file)), &book); err != nil || len(book.Pages) < 2 {
+	if err := xml.Unmarshal([]byte(exporttest.PDFToText(t, "-bbox-layout", file)), &book); err != nil ||
+		len(book.Pages) < 2 {
 		t.Fatalf("%s has %d pages: %v", d.File, len(book.Pages), err)
 	}
 	for i, page := range book.Pages {
@@ -79,16 +83,16 @@ func TestPDF_PrintsPageTextOnEveryPage(t *testing.T) {
 	fixture.OutsideSample(t)
 	t.Parallel()
 	for _, d := range pageTextSamples() {
-		checkPageTextPrinted(t, d, kit.PDFFile(t, d))
+		checkPageTextPrinted(t, d, exporttest.PDFFile(t, d))
 	}
 }
 
 func TestDOCX_PrintsPageTextOnEveryPage(t *testing.T) {
 	t.Parallel()
 	for _, d := range pageTextSamples() {
-		kit.CheckDOCXStrictly(t, d.File, kit.DOCXParts(t, d))
+		exporttest.CheckDOCXStrictly(t, d.File, exporttest.DOCXParts(t, d))
 	}
-	dir := kit.PrintWithLibreOffice(t, pageTextSamples())
+	dir := exporttest.PrintWithLibreOffice(t, pageTextSamples())
 	for _, d := range pageTextSamples() {
 		checkPageTextPrinted(t, d, filepath.Join(dir, d.File+".pdf"))
 	}
@@ -96,7 +100,7 @@ func TestDOCX_PrintsPageTextOnEveryPage(t *testing.T) {
 
 func TestHTML_HasPageText(t *testing.T) {
 	t.Parallel()
-	page := kit.RenderHTML(t, withPageText(kit.SampleMinutes()))
+	page := exporttest.RenderHTML(t, withPageText(exporttest.SampleMinutes()))
 	for _, want := range []string{
 		"<article>\n" + `<header class="page-text"><p>Zh&lt;&amp;&gt;<br>Zh`, "<br>Zf{nb}%s</p>\n</footer>\n</article>",
 		"table-footer-group",
@@ -109,15 +113,16 @@ func TestHTML_HasPageText(t *testing.T) {
 
 func TestPageText_LeavesBallotPapersAndNamePlatesUnchanged(t *testing.T) {
 	t.Parallel()
-	m := kit.FinishedMeeting()
+	m := exporttest.FinishedMeeting()
 	for _, d := range slices.Concat(paper.Ballots(m)[:1], paper.NamePlates(m),
-		[]paper.Document{kit.NoteDocument("A")}) {
+		[]paper.Document{exporttest.NoteDocument("A")}) {
 		headed := withPageText(d)
-		sameParts := slices.EqualFunc(kit.DOCXParts(t, d), kit.DOCXParts(t, headed), func(a, b kit.ArchivePart) bool {
-			return slices.Equal(a.Data, b.Data)
-		})
-		samePDF := slices.Equal(kit.RenderPDF(t, d), kit.RenderPDF(t, headed))
-		if !sameParts || !samePDF || kit.RenderHTML(t, d) != kit.RenderHTML(t, headed) {
+		sameParts := slices.EqualFunc(exporttest.DOCXParts(t, d), exporttest.DOCXParts(t, headed),
+			func(a, b exporttest.ArchivePart) bool {
+				return slices.Equal(a.Data, b.Data)
+			})
+		samePDF := slices.Equal(exporttest.RenderPDF(t, d), exporttest.RenderPDF(t, headed))
+		if !sameParts || !samePDF || exporttest.RenderHTML(t, d) != exporttest.RenderHTML(t, headed) {
 			t.Errorf("%s changes", d.File)
 		}
 	}

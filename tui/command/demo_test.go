@@ -15,7 +15,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 )
 
 func TestReadme_TourTakesMinutes(t *testing.T) {
@@ -117,7 +117,7 @@ func TestDemo_IsOfferedWhileAnotherMeetingRuns(t *testing.T) {
 	fixture.Must(t, err)
 	app, err := tui.New(data.Backend{Keeper: keeper, Lang: lang.English}, opts)
 	fixture.Must(t, err)
-	if screen := teatest.Start(t, app, 100, 24).Screen(); !strings.Contains(screen, "Annual General Meeting") {
+	if screen := teadriver.Start(t, app, 100, 24).Screen(); !strings.Contains(screen, "Annual General Meeting") {
 		t.Errorf("the club is not offered:\n%s", screen)
 	}
 }
@@ -137,12 +137,12 @@ func startDemo(t *testing.T, l lang.Lang, flags demoOptions) *secretary {
 		t.Fatal(err)
 	}
 	s.clock.Store(max(m.Info.Start.Unix(), m.Head().At.Unix()))
-	opts.OnUnhandled = teatest.FailOnMessage(t)
+	opts.OnUnhandled = teadriver.FailOnMessage(t)
 	app, err := tui.New(data.Backend{Keeper: keeper, Out: s.exportDir, Lang: l}, opts)
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.app, s.term = app, teatest.Start(t, app, 80, 24)
+	s.app, s.term = app, teadriver.Start(t, app, 80, 24)
 	return s
 }
 

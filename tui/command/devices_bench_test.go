@@ -20,7 +20,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/command/extras/devices"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 )
 
 // An audience is a group of simulated browsers that read the room page's stream
@@ -146,7 +146,7 @@ func BenchmarkKeyPressWithBrowsers(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	term := teatest.Start(b, app, 80, 24, "watchGuests", "awaitRemoteEvents")
+	term := teadriver.Start(b, app, 80, 24, "watchGuests", "awaitRemoteEvents")
 	press := func(keys ...string) {
 		for _, key := range keys {
 			term.View()

@@ -17,7 +17,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 )
 
 // A device that one machine has admitted enters ballot papers into the record
@@ -66,7 +66,7 @@ func TestBook_FollowsChangeOnClusterBeforeExport(t *testing.T) {
 	}
 	app, err := tui.New(w.Backend, tui.Options{Now: time.Now, Lang: lang.English, Peers: w.Keeper.(tui.Peers)})
 	fixture.Must(t, err)
-	term := teatest.NewTerminal(t, 140, 40)
+	term := teadriver.NewTerminal(t, 140, 40)
 	term.Run(app)
 	term.Want("8 open")
 	term.Type("\r")

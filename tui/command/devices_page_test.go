@@ -30,8 +30,8 @@ import (
 	"thuky/tui/command/extras/devices"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/widget/theme"
 )
 
@@ -126,12 +126,12 @@ func (b *browser) wantPicture(w viewport, p roomview.Picture) {
 // saveScreenshot writes a screenshot to the folder that -pictures names, if
 // any.
 func (b *browser) saveScreenshot(name string) {
-	if *kit.PicturesDir == "" {
+	if *storytest.PicturesDir == "" {
 		return
 	}
 	var shot struct{ Data []byte }
 	b.call("Page.captureScreenshot", nil, &shot)
-	if err := os.WriteFile(filepath.Join(*kit.PicturesDir, name), shot.Data, 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(*storytest.PicturesDir, name), shot.Data, 0o600); err != nil {
 		b.t.Fatal(err)
 	}
 }
@@ -229,7 +229,7 @@ func TestSecondScreen_ShowsMeetingInBrowser(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.term = teatest.Start(t, app, 80, 24)
+	s.term = teadriver.Start(t, app, 80, 24)
 	s.pickFromList("f2", "man hinh thu hai")
 	s.press("down", "enter")
 	s.term.Await("http://127.0.0.1:")

@@ -20,7 +20,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/command/extras/devices"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 )
 
 // startSharing starts the program and shares the meeting on the loopback
@@ -43,12 +43,12 @@ func (s *secretary) startDeviceServer(keeper data.Keeper, others tui.Peers) *dev
 	opts := tui.Options{MeetingID: demo.ID, Now: s.now, RoomPublisher: liveServer, Peers: others}
 	server := devices.Serve(backend, &opts, cmp.Or(s.hostKeyFile, filepath.Join(s.t.TempDir(), "key")))
 	s.t.Cleanup(func() { <-server.Close() })
-	opts.OnUnhandled = teatest.FailOnMessage(s.t)
+	opts.OnUnhandled = teadriver.FailOnMessage(s.t)
 	app, err := tui.New(backend, opts)
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	s.term = teatest.Start(s.t, app, 80, 24, "watchGuests", "awaitRemoteEvents")
+	s.term = teadriver.Start(s.t, app, 80, 24, "watchGuests", "awaitRemoteEvents")
 	return server
 }
 
@@ -75,7 +75,7 @@ func TestMenu_FindsInviteInEnglish(t *testing.T) {
 
 // A device is another computer that connects with a plain SSH client.
 type device struct {
-	*teatest.Terminal
+	*teadriver.Terminal
 	advanceClock func(time.Duration)
 	conn         *ssh.Client
 }
@@ -86,7 +86,7 @@ func (s *secretary) connectDevice(server *devices.Server, code string) *device {
 	t := s.t
 	t.Helper()
 	d := &device{
-		Terminal:     teatest.NewTerminal(t, 80, 24),
+		Terminal:     teadriver.NewTerminal(t, 80, 24),
 		advanceClock: func(d time.Duration) { s.clock.Add(int64(d / time.Second)) },
 	}
 	command, key := server.SSHCommand()

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -78,7 +78,7 @@ func menuStates(t *testing.T, l lang.Lang) []*story.Story {
 		return story.OpenIn(t, l, events, withRoom).Press(keys...)
 	}
 	ofType := func(key, member string) *story.Story {
-		s := kit.OpenOfType(t, lang.Vietnamese, key, member)
+		s := storytest.OpenOfType(t, lang.Vietnamese, key, member)
 		if l != lang.Vietnamese {
 			s.Press("ctrl+l")
 		}
@@ -89,27 +89,27 @@ func menuStates(t *testing.T, l lang.Lang) []*story.Story {
 	}
 	counted := story.WithSetup(story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "a--"), asElections)
 	motion := meeting.RoundOpened{ID: "m", Question: "Abc", Rule: story.HandsRule()}
-	closedPage := kit.TypeOnEmptyPage(t, l, "Abc.").Press("f4", "enter", "Abc", "enter")
+	closedPage := storytest.TypeOnEmptyPage(t, l, "Abc.").Press("f4", "enter", "Abc", "enter")
 	return []*story.Story{
-		story.OpenIn(t, l, kit.ClosedPage(), story.StartAtHome).Press("tab"),
-		story.OpenIn(t, l, kit.ClosedPage(), story.StartAtHome),
-		open(kit.ClosedPage()),
+		story.OpenIn(t, l, storytest.ClosedPage(), story.StartAtHome).Press("tab"),
+		story.OpenIn(t, l, storytest.ClosedPage(), story.StartAtHome),
+		open(storytest.ClosedPage()),
 		closedPage.Choose(text.AfterName).Press("f4"),
-		kit.TypeOnEmptyPage(t, l, "Action: Ben to ring.", "Abc").Press("up"),
+		storytest.TypeOnEmptyPage(t, l, "Action: Ben to ring.", "Abc").Press("up"),
 		open(story.Created(5)),
 		open(append(story.Created(5), meeting.BusinessPlaced{Replace: true}), "1", "end"),
 		open(story.Created(5), "1", "space"),
 		open([]meeting.Body{meeting.Created{Setup: demo.Conference(l).Setup()}}),
 		open(story.SpeakersQueued()),
 		open(story.WithScores(story.Nominated(5, 5, 3))),
-		open(story.WithSetup(kit.OpenNominations(3), asElections)),
+		open(story.WithSetup(storytest.OpenNominations(3), asElections)),
 		open(story.Counting(5, 5, 3), "5", "enter"),
 		open(counted, "5", "enter"),
 		open(counted, "5", "enter", "ctrl+r", "enter", "enter"),
-		open(append(kit.MeetingOfFlatOwners(meeting.RoundDown), motion), "5", "end", "enter"),
-		open(kit.MeetingOfFlatOwners(meeting.RoundDown), "f5", "Abc", "f4", "enter", "enter", "9", "-"),
+		open(append(storytest.MeetingOfFlatOwners(meeting.RoundDown), motion), "5", "end", "enter"),
+		open(storytest.MeetingOfFlatOwners(meeting.RoundDown), "f5", "Abc", "f4", "enter", "enter", "9", "-"),
 		open(story.Begun(5, 5), "f5", "Abc", "f5", "=", "enter", "5", "end"),
-		open(append(kit.AtReport(), kit.SecondItemHidden)),
+		open(append(storytest.AtReport(), storytest.SecondItemHidden)),
 		ofType("co-dong", "Ann Reed | 10"),
 		ofType("xep-loai", "Ann Reed").Press("4", "ctrl+a"),
 	}

@@ -19,7 +19,7 @@ import (
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 	"thuky/tui"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/text"
 )
 
@@ -47,9 +47,9 @@ func newMinuteTaker(t *testing.T, l lang.Lang, now time.Time) *minuteTaker {
 	s.clock.Store(now.Unix())
 	s.openDatabase(filepath.Join(t.TempDir(), "thuky.db"))
 	app, err := tui.New(data.Backend{Keeper: backup.Keep(s.store), Out: s.exportDir, Lang: l},
-		tui.Options{OnUnhandled: teatest.FailOnMessage(s.t), Lang: l, Now: s.localTime})
+		tui.Options{OnUnhandled: teadriver.FailOnMessage(s.t), Lang: l, Now: s.localTime})
 	fixture.Must(t, err)
-	s.app, s.term = app, teatest.Start(t, app, 80, 24)
+	s.app, s.term = app, teadriver.Start(t, app, 80, 24)
 	return s
 }
 
@@ -86,7 +86,7 @@ func (s *minuteTaker) savedMeeting() *meeting.Meeting {
 func (s *minuteTaker) keys(inputs ...string) {
 	s.t.Helper()
 	for _, input := range inputs {
-		_, named := teatest.NamedKeys[input]
+		_, named := teadriver.NamedKeys[input]
 		if named || len(input) == 1 || strings.HasPrefix(input, "ctrl+") || input == "shift+tab" {
 			s.press(input)
 		} else {

@@ -14,7 +14,7 @@ import (
 	"thuky/data/demo"
 	"thuky/meeting/lang"
 	"thuky/tui"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/text"
 )
 
@@ -40,7 +40,7 @@ func BenchmarkPageKey(b *testing.B) {
 			for up, line := range []string{"action", "text"} {
 				b.Run(fmt.Sprintf("%dx%d/items=%d/%s", size[0], size[1], items, line), func(b *testing.B) {
 					short, long := openWithActions(b, 1_000, items), openWithActions(b, 20_000, items)
-					for _, page := range []*teatest.Program{short, long} {
+					for _, page := range []*teadriver.Program{short, long} {
 						page.Resize(size[0], size[1])
 						page.Press(slices.Repeat([]string{"up"}, 1+up)...)
 						page.Press("end", "space")
@@ -54,12 +54,12 @@ func BenchmarkPageKey(b *testing.B) {
 
 // compareKeys presses the same keys in both editors, and reports the median time of
 // a key in each.
-func compareKeys(b *testing.B, short, long *teatest.Program) {
+func compareKeys(b *testing.B, short, long *teadriver.Program) {
 	b.Helper()
 	var times [2][]time.Duration
 	keys := []string{"t", "h", "ử", "space", "backspace", "backspace", "backspace", "x", "ctrl+w"}
 	for i := 0; b.Loop(); i++ {
-		for n, editor := range []*teatest.Program{short, long} {
+		for n, editor := range []*teadriver.Program{short, long} {
 			begun := time.Now()
 			editor.Press(keys[i%len(keys)])
 			editor.View()
@@ -74,7 +74,7 @@ func compareKeys(b *testing.B, short, long *teatest.Program) {
 
 // openWithActions returns a meeting that started with an empty page, with the given
 // number of words under its headings. The cursor is below the last action.
-func openWithActions(b *testing.B, words, items int) *teatest.Program {
+func openWithActions(b *testing.B, words, items int) *teadriver.Program {
 	b.Helper()
 	store, err := data.Open(filepath.Join(b.TempDir(), "thuky.db"))
 	if err != nil {
@@ -93,7 +93,7 @@ func openWithActions(b *testing.B, words, items int) *teatest.Program {
 	for item := range items {
 		page = append(page, fmt.Sprintf("# Plot %d\n", item+1), strings.Repeat(passage, words/items/40))
 	}
-	program := teatest.Start(b, app, 160, 45)
+	program := teadriver.Start(b, app, 160, 45)
 	program.Press("ctrl+n")
 	program.Paste(strings.Join(page, ""))
 	program.Want(text.PaneActions.In(lang.English, words/40))
@@ -107,7 +107,7 @@ func medianMillis(times []time.Duration) float64 {
 
 // openWithMinutes returns the demo conference in edit mode, with the given number
 // of words spread over its first items. The cursor is within the last item's text.
-func openWithMinutes(b *testing.B, words, items int) *teatest.Program {
+func openWithMinutes(b *testing.B, words, items int) *teadriver.Program {
 	b.Helper()
 	store, err := data.Open(filepath.Join(b.TempDir(), "thuky.db"))
 	if err != nil {
@@ -126,7 +126,7 @@ func openWithMinutes(b *testing.B, words, items int) *teatest.Program {
 	}
 	const sentence = "Các đơn vị đã hoàn thành nhiệm vụ được giao. " // ten words
 	passage := strings.Repeat(sentence, 3) + "\n- " + sentence + "\n+ " + sentence + "\n"
-	program := teatest.Start(b, app, 80, 24)
+	program := teadriver.Start(b, app, 80, 24)
 	for range items {
 		program.Press("down", "space")
 		program.Paste(strings.Repeat(passage, words/items/50))

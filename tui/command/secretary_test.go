@@ -18,7 +18,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/widget/dialog"
 	"thuky/tui/internal/widget/request"
 )
@@ -30,7 +30,7 @@ type secretary struct {
 	store       *data.Store
 	meetingID   string        // empty for the start screen
 	clock       *atomic.Int64 // Unix seconds
-	term        *teatest.Program
+	term        *teadriver.Program
 	app         *tui.App
 	mirrored    bool // after every key, check that the strip is enough to go on
 	exportDir   string
@@ -103,11 +103,11 @@ func (s *secretary) openDatabase(path string) {
 func (s *secretary) startUI() {
 	s.t.Helper()
 	app, err := tui.New(data.Backend{Keeper: backup.Keep(s.store), Out: s.exportDir},
-		tui.Options{OnUnhandled: teatest.FailOnMessage(s.t), MeetingID: s.meetingID, Now: s.now})
+		tui.Options{OnUnhandled: teadriver.FailOnMessage(s.t), MeetingID: s.meetingID, Now: s.now})
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	s.app, s.term = app, teatest.Start(s.t, app, 80, 24)
+	s.app, s.term = app, teadriver.Start(s.t, app, 80, 24)
 }
 
 // crashAndRestart simulates a power cut. It returns a new secretary whose

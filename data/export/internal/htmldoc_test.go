@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/meeting"
 	"thuky/meeting/paper"
 )
@@ -25,10 +25,12 @@ func visibleText(page string) string {
 
 func TestHTML_MatchesText(t *testing.T) {
 	t.Parallel()
-	for _, d := range slices.Concat(kit.AllSamples(), kit.DemoDocuments(), kit.EnglishDocuments()) {
-		got, want := kit.WithoutSpaces(visibleText(kit.RenderHTML(t, d))), kit.WithoutSpaces(export.Text(d))
-		want += kit.WithoutSpaces(strings.Join(d.PageFooter, ""))
-		if at := kit.FirstDifference(got, want); at >= 0 {
+	for _, d := range slices.Concat(exporttest.AllSamples(), exporttest.DemoDocuments(),
+		exporttest.EnglishDocuments()) {
+		got, want := exporttest.WithoutSpaces(visibleText(exporttest.RenderHTML(t, d))),
+			exporttest.WithoutSpaces(export.Text(d))
+		want += exporttest.WithoutSpaces(strings.Join(d.PageFooter, ""))
+		if at := exporttest.FirstDifference(got, want); at >= 0 {
 			t.Errorf("%s: at byte %d got\n%.100q\nwant\n%.100q", d.File, at, got[at:], want[at:])
 		}
 	}
@@ -47,14 +49,15 @@ func FuzzHTML(f *testing.F) {
 		f.Add(s, len(s))
 	}
 	f.Fuzz(func(t *testing.T, s string, n int) {
-		d := kit.DocumentFilledWith(s, n)
-		page := kit.RenderHTML(t, d)
+		d := exporttest.DocumentFilledWith(s, n)
+		page := exporttest.RenderHTML(t, d)
 		for _, tag := range markupTag.FindAllString(strings.TrimPrefix(page, "<!DOCTYPE html>"), -1) {
 			if !allowedTag.MatchString(tag) {
 				t.Fatalf("unexpected tag %q", tag)
 			}
 		}
-		if got, want := kit.WithoutSpaces(visibleText(page)), kit.WithoutSpaces(export.Text(d)); got != want {
+		if got, want := exporttest.WithoutSpaces(visibleText(page)),
+			exporttest.WithoutSpaces(export.Text(d)); got != want {
 			t.Fatalf("the page says\n%q\nthe Document\n%q", got, want)
 		}
 	})
@@ -62,7 +65,7 @@ func FuzzHTML(f *testing.F) {
 
 func TestHTML_IsSelfContained(t *testing.T) {
 	t.Parallel()
-	page := kit.RenderHTML(t, kit.SampleMinutes())
+	page := exporttest.RenderHTML(t, exporttest.SampleMinutes())
 	for _, s := range []string{"http://", "https://", "src=", "href=", "url(", "<script", "%!"} {
 		if strings.Contains(page, s) {
 			t.Errorf("%s in it", s)
@@ -85,8 +88,8 @@ func TestHTML_ReportsErrors(t *testing.T) {
 		t.Errorf("%v", err)
 	}
 	for capacity := range 20 {
-		err := export.HTML(&kit.LimitedWriter{Capacity: capacity * 500}, kit.SampleMinutes())
-		if !errors.Is(err, kit.ErrFull) {
+		err := export.HTML(&exporttest.LimitedWriter{Capacity: capacity * 500}, exporttest.SampleMinutes())
+		if !errors.Is(err, exporttest.ErrFull) {
 			t.Errorf("%v", err)
 		}
 	}
@@ -94,7 +97,8 @@ func TestHTML_ReportsErrors(t *testing.T) {
 
 func TestHTML_OpensInLibreOffice(t *testing.T) {
 	t.Parallel()
-	got := kit.ConvertWithLibreOffice(t, "bien-ban.html", []byte(kit.RenderHTML(t, kit.SampleMinutes())), "txt")
+	got := exporttest.ConvertWithLibreOffice(t, "bien-ban.html",
+		[]byte(exporttest.RenderHTML(t, exporttest.SampleMinutes())), "txt")
 	for _, s := range []string{"CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "Bảng 2. Kết quả bỏ phiếu", "Bạch Quốc An"} {
 		if !strings.Contains(got, s) {
 			t.Errorf("LibreOffice reads no %q in\n%.500s", s, got)
@@ -104,7 +108,7 @@ func TestHTML_OpensInLibreOffice(t *testing.T) {
 
 func TestHTML_SkipsNoHeadingLevel(t *testing.T) {
 	t.Parallel()
-	page := kit.RenderHTML(t, paper.Minutes(kit.EnglishMeeting(meeting.Britain)))
+	page := exporttest.RenderHTML(t, paper.Minutes(exporttest.EnglishMeeting(meeting.Britain)))
 	if !strings.Contains(page, `<h2 class="level2">1. `) {
 		t.Error("agenda items are not h2, the level below the title")
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/meeting/paper"
 )
 
@@ -117,8 +117,9 @@ func cmark(t *testing.T, markdown string) string {
 	}
 	cmd := exec.CommandContext(t.Context(), "cmark-gfm", "-e", "table")
 	cmd.Stdin = strings.NewReader(markdown)
-	return regexp.MustCompile(`\n|</?(p|thead|tbody|tr)>|<!--.*?-->`).ReplaceAllString(string(kit.Must(cmd.Output())),
-		"")
+	return regexp.MustCompile(`\n|</?(p|thead|tbody|tr)>|<!--.*?-->`).
+		ReplaceAllString(string(exporttest.Must(cmd.Output())),
+			"")
 }
 
 func TestMarkdown_KeepsMarkersAndNesting(t *testing.T) {
@@ -147,7 +148,7 @@ func TestMarkdown_KeepsMarkersAndNesting(t *testing.T) {
 			"www.example.org/a_(b)?c&amp;copy;d</a>",
 		"**https://example.org/a_b**.": `<strong><a href="https://example.org/a_b">https://example.org/a_b</a></strong>.`,
 	} {
-		markdown := renderMarkdown(t, kit.TypedBlocks(2, text)...)
+		markdown := renderMarkdown(t, exporttest.TypedBlocks(2, text)...)
 		if got := cmark(t, markdown); got != want {
 			t.Errorf("%q is written as\n%s\n got %s\nwant %s", text, markdown, got, want)
 		}

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/sheet"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
@@ -59,10 +59,10 @@ func TestCSV_RoundTripsAndEscapesFormulas(t *testing.T) {
 
 func TestDataTables_SkipsEmptyTables(t *testing.T) {
 	t.Parallel()
-	if got := sheet.Tables(kit.SampleBallots()); len(got) != 1 || got[0].UniqueName != "Bảng 1" {
+	if got := sheet.Tables(exporttest.SampleBallots()); len(got) != 1 || got[0].UniqueName != "Bảng 1" {
 		t.Errorf("%+v", got)
 	}
-	if got := sheet.Tables(kit.SampleProposal()); len(got) != 0 {
+	if got := sheet.Tables(exporttest.SampleProposal()); len(got) != 0 {
 		t.Errorf("%+v", got)
 	}
 	same := paper.Table{Caption: "A", Columns: make([]paper.Column, 1), Rows: [][]string{{"1"}}}
@@ -85,10 +85,11 @@ func TestCSV_ReportsErrors(t *testing.T) {
 	if err := export.CSV(&b, paper.Table{}); !errors.Is(err, export.ErrColumns) || b.Len() > 0 {
 		t.Errorf("%v", err)
 	}
-	if err := export.CSV(&kit.LimitedWriter{Capacity: 10_000}, ballotLogTable(10_000)); !errors.Is(err, kit.ErrFull) {
+	if err := export.CSV(&exporttest.LimitedWriter{Capacity: 10_000}, ballotLogTable(10_000)); !errors.Is(err,
+		exporttest.ErrFull) {
 		t.Errorf("%v", err)
 	}
-	if err := export.CSV(&kit.LimitedWriter{}, ballotLogTable(1)); !errors.Is(err, kit.ErrFull) {
+	if err := export.CSV(&exporttest.LimitedWriter{}, ballotLogTable(1)); !errors.Is(err, exporttest.ErrFull) {
 		t.Errorf("%v", err)
 	}
 }
@@ -107,8 +108,9 @@ func ballotLogTable(n int) paper.Table {
 	}}
 	for i := range n {
 		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), "14:05:" + strconv.Itoa(10+i%50), kit.MemberNames[i%len(kit.MemberNames)],
-			strconv.Itoa(i % 14), strconv.Itoa(13 - i%14), kit.VoteShares[i%len(kit.VoteShares)], "x", "",
+			strconv.Itoa(i + 1), "14:05:" + strconv.Itoa(10+i%50),
+			exporttest.MemberNames[i%len(exporttest.MemberNames)],
+			strconv.Itoa(i % 14), strconv.Itoa(13 - i%14), exporttest.VoteShares[i%len(exporttest.VoteShares)], "x", "",
 		})
 	}
 	return t
@@ -135,7 +137,7 @@ func TestDataTables_PrefersDataToPrintedTable(t *testing.T) {
 func TestCSV_KeepsEnglishSeparators(t *testing.T) {
 	t.Parallel()
 	var b bytes.Buffer
-	err := export.CSV(&b, kit.EnglishScores().Body[0].(paper.Table))
+	err := export.CSV(&b, exporttest.EnglishScores().Body[0].(paper.Table))
 	if err != nil || !strings.Contains(b.String(), `,"1,000",982.5,975,10,-2.5,`) {
 		t.Errorf("%v: %s", err, b.String())
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/sheet"
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
@@ -28,11 +28,11 @@ var worksheetOrder = strings.Fields(`sheetPr dimension sheetViews sheetFormatPr 
 // page.
 func TestXLSX_IsValidAndReadyToPrint(t *testing.T) {
 	t.Parallel()
-	for _, d := range append(kit.AllSamples(), seeded.Sample(kit.DemoDocuments())...) {
+	for _, d := range append(exporttest.AllSamples(), seeded.Sample(exporttest.DemoDocuments())...) {
 		if len(sheet.Tables(d)) == 0 {
 			continue
 		}
-		f := kit.OpenAsWorkbook(t, d)
+		f := exporttest.OpenAsWorkbook(t, d)
 		for i, worksheet := range f.GetSheetList() {
 			if !sheet.Tables(d)[i].NoHeader {
 				checkPrintSetup(t, d.File+", "+worksheet, f, worksheet)
@@ -42,8 +42,8 @@ func TestXLSX_IsValidAndReadyToPrint(t *testing.T) {
 		if err := export.XLSX(&b, d); err != nil {
 			t.Fatal(err)
 		}
-		for _, p := range kit.Must(kit.Unzip(b.Bytes())) {
-			if root, err := kit.ParseXML(p.Data); err != nil {
+		for _, p := range exporttest.Must(exporttest.Unzip(b.Bytes())) {
+			if root, err := exporttest.ParseXML(p.Data); err != nil {
 				t.Errorf("%s, %s: %v", d.File, p.Name, err)
 			} else if strings.HasPrefix(p.Name, "xl/worksheets/") {
 				if len(root.FindAll("f")) > 0 {
@@ -55,7 +55,7 @@ func TestXLSX_IsValidAndReadyToPrint(t *testing.T) {
 	}
 }
 
-func checkChildOrder(t *testing.T, what string, e *kit.XMLElement, sequence []string) {
+func checkChildOrder(t *testing.T, what string, e *exporttest.XMLElement, sequence []string) {
 	t.Helper()
 	at := 0
 	for _, c := range e.Children {
@@ -100,7 +100,7 @@ func TestXLSX_WideTableIsLandscape(t *testing.T) {
 		for i := range columns {
 			table.Columns[i].Title, table.Rows[0][i] = "Đơn vị", "Vụ Tổ chức cán bộ"
 		}
-		f := kit.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{table}})
+		f := exporttest.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{table}})
 		if layout, err := f.GetPageLayout(f.GetSheetName(0)); err != nil || *layout.Orientation != want {
 			t.Errorf("%d columns: %v, %v", columns, *layout.Orientation, err)
 		}
@@ -111,7 +111,7 @@ func TestXLSX_WideTableIsLandscape(t *testing.T) {
 // title row.
 func TestXLSX_PrintTitlesEscapeApostrophe(t *testing.T) {
 	t.Parallel()
-	f := kit.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{paper.Table{
+	f := exporttest.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{paper.Table{
 		Caption: "L'Oréal's", Columns: []paper.Column{{Title: "a"}}, Rows: [][]string{{"x"}},
 	}}})
 	checkPrintSetup(t, "apostrophe", f, f.GetSheetName(0))
@@ -122,11 +122,13 @@ func TestXLSX_PrintTitlesEscapeApostrophe(t *testing.T) {
 func TestXLSX_PropertiesHaveNamespacePrefixes(t *testing.T) {
 	t.Parallel()
 	var file bytes.Buffer
-	if err := export.XLSX(&file, kit.SampleScores()); err != nil {
+	if err := export.XLSX(&file, exporttest.SampleScores()); err != nil {
 		t.Fatal(err)
 	}
-	parts := kit.Must(kit.Unzip(file.Bytes()))
-	core := parts[slices.IndexFunc(parts, func(p kit.ArchivePart) bool { return p.Name == "docProps/core.xml" })].Data
+	parts := exporttest.Must(exporttest.Unzip(file.Bytes()))
+	core := parts[slices.IndexFunc(parts, func(p exporttest.ArchivePart) bool {
+		return p.Name == "docProps/core.xml"
+	})].Data
 	if bare := regexp.MustCompile(`<\w+[ >]`).Find(core); bare != nil || !bytes.Contains(core, []byte("<dc:title>")) {
 		t.Errorf("%s in %s", bare, core)
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/xuri/excelize/v2"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/sheet"
 	"thuky/data/export/internal/typeface"
@@ -20,13 +20,13 @@ import (
 
 func TestXLSX_OneWorksheetPerTable(t *testing.T) {
 	t.Parallel()
-	f := kit.OpenAsWorkbook(t, kit.SampleMinutes())
+	f := exporttest.OpenAsWorkbook(t, exporttest.SampleMinutes())
 	want := []string{"…tham dự có quyền biểu quyết", "…tặng Cờ thi đua Ngành Tư pháp"}
 	if got := f.GetSheetList(); !slices.Equal(got, want) {
 		t.Errorf("%q", got)
 	}
 	for i, worksheet := range f.GetSheetList() {
-		table := sheet.Tables(kit.SampleMinutes())[i]
+		table := sheet.Tables(exporttest.SampleMinutes())[i]
 		rows, err := f.GetRows(worksheet, excelize.Options{RawCellValue: true})
 		if err != nil || len(rows) != len(table.Rows)+1 {
 			t.Fatalf("%d rows, %v", len(rows), err)
@@ -58,7 +58,7 @@ func TestXLSX_OneWorksheetPerTable(t *testing.T) {
 
 func TestXLSX_StoresFormulasAsText(t *testing.T) {
 	t.Parallel()
-	f := kit.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{hostileTable()}})
+	f := exporttest.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{hostileTable()}})
 	worksheet := f.GetSheetName(0)
 	for i, s := range hostileCells {
 		cell, err := excelize.CoordinatesToCellName(1, i+2)
@@ -96,7 +96,7 @@ func TestXLSX_WorksheetNamesAreValid(t *testing.T) {
 			Caption: caption, Columns: make([]paper.Column, 1), Rows: [][]string{{strings.Repeat("1", i+1)}},
 		})
 	}
-	if got := kit.OpenAsWorkbook(t, paper.Document{Body: body}).GetSheetList(); len(got) != len(body) {
+	if got := exporttest.OpenAsWorkbook(t, paper.Document{Body: body}).GetSheetList(); len(got) != len(body) {
 		t.Errorf("%q", got)
 	}
 }
@@ -137,7 +137,7 @@ func TestXLSX_NamesWorksheetsAfterContent(t *testing.T) {
 			},
 		},
 	} {
-		f := kit.OpenAsWorkbook(t, c.d)
+		f := exporttest.OpenAsWorkbook(t, c.d)
 		if got := f.GetSheetList(); !slices.Equal(got, c.want) {
 			t.Errorf("%q", got)
 		}
@@ -150,7 +150,8 @@ func TestXLSX_NamesWorksheetsAfterContent(t *testing.T) {
 func TestXLSX_IsReproducible(t *testing.T) {
 	t.Parallel()
 	var one, two bytes.Buffer
-	if err := errors.Join(export.XLSX(&one, kit.SampleMinutes()), export.XLSX(&two, kit.SampleMinutes())); err != nil {
+	if err := errors.Join(export.XLSX(&one, exporttest.SampleMinutes()),
+		export.XLSX(&two, exporttest.SampleMinutes())); err != nil {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(one.Bytes(), two.Bytes()) {
@@ -161,18 +162,19 @@ func TestXLSX_IsReproducible(t *testing.T) {
 func TestXLSX_ReportsErrorsAndTruncatesLongCell(t *testing.T) {
 	t.Parallel()
 	var b bytes.Buffer
-	if err := export.XLSX(&b, kit.SampleProposal()); !errors.Is(err, export.ErrNoTable) || b.Len() > 0 {
+	if err := export.XLSX(&b, exporttest.SampleProposal()); !errors.Is(err, export.ErrNoTable) || b.Len() > 0 {
 		t.Errorf("%v", err)
 	}
 	err := export.XLSX(&b, paper.Document{Body: []paper.Block{paper.Table{}}})
 	if !errors.Is(err, export.ErrColumns) || b.Len() > 0 {
 		t.Errorf("%v", err)
 	}
-	if err := export.XLSX(&kit.LimitedWriter{Capacity: 100}, kit.SampleMinutes()); !errors.Is(err, kit.ErrFull) {
+	if err := export.XLSX(&exporttest.LimitedWriter{Capacity: 100}, exporttest.SampleMinutes()); !errors.Is(err,
+		exporttest.ErrFull) {
 		t.Errorf("%v", err)
 	}
 	long := paper.Table{Columns: make([]paper.Column, 1), Rows: [][]string{{strings.Repeat("ư", 40_000)}}}
-	got, err := kit.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{long}}).GetCellValue("Bảng 1", "A2")
+	got, err := exporttest.OpenAsWorkbook(t, paper.Document{Body: []paper.Block{long}}).GetCellValue("Bảng 1", "A2")
 	if err != nil || !strings.HasSuffix(got, "ư…") {
 		t.Errorf("%v", err)
 	}
@@ -181,10 +183,10 @@ func TestXLSX_ReportsErrorsAndTruncatesLongCell(t *testing.T) {
 func TestXLSX_OpensInLibreOffice(t *testing.T) {
 	t.Parallel()
 	var b bytes.Buffer
-	if err := export.XLSX(&b, kit.SampleMinutes()); err != nil {
+	if err := export.XLSX(&b, exporttest.SampleMinutes()); err != nil {
 		t.Fatal(err)
 	}
-	got := kit.ConvertWithLibreOffice(t, "bang.xlsx", b.Bytes(), "csv")
+	got := exporttest.ConvertWithLibreOffice(t, "bang.xlsx", b.Bytes(), "csv")
 	if !strings.Contains(got, "STT,Đơn vị,Đại diện,Có mặt\n1,Văn phòng Bộ,Nguyễn Trần Phương Thảo Nguyên,x\n") {
 		t.Errorf("LibreOffice reads\n%.500s", got)
 	}
@@ -206,7 +208,7 @@ func BenchmarkXLSX100000RowsPeak(b *testing.B) {
 	d := paper.Document{Body: []paper.Block{ballotLogTable(100_000)}}
 	var rise float64
 	for b.Loop() {
-		rise = max(rise, kit.PeakHeapGrowthMB(func() {
+		rise = max(rise, exporttest.PeakHeapGrowthMB(func() {
 			if err := export.XLSX(io.Discard, d); err != nil {
 				b.Fatal(err)
 			}

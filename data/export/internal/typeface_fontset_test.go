@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/typeface"
 )
 
@@ -15,7 +15,8 @@ func TestFontSet_SearchesFoldersOnlyIfNeeded(t *testing.T) {
 	dir := t.TempDir()
 	fonts := typeface.NewFontSet(dir)
 	fonts.SplitByFont("Hội nghị ₹ ✓ \u2011 שלום")
-	if err := os.WriteFile(filepath.Join(dir, "a.ttf"), kit.MakeFont(t, kit.ChineseLetters, nil), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, "a.ttf"), exporttest.MakeFont(t, exporttest.ChineseLetters, nil),
+		0o600); err != nil {
 		t.Fatal(err)
 	}
 	if fonts.SplitByFont("王")[0].Glyph == nil {
@@ -25,10 +26,10 @@ func TestFontSet_SearchesFoldersOnlyIfNeeded(t *testing.T) {
 
 func TestFontSet_PrefersKnownFonts(t *testing.T) {
 	t.Parallel()
-	brush := kit.MakeFont(t, map[rune]rune{'王': 'i'}, nil)
-	simSun := kit.FontCollection(kit.MakeFont(t, kit.ChineseLetters, nil))
+	brush := exporttest.MakeFont(t, map[rune]rune{'王': 'i'}, nil)
+	simSun := exporttest.FontCollection(exporttest.MakeFont(t, exporttest.ChineseLetters, nil))
 	width := func(files map[string][]byte) int {
-		return typeface.NewFontSet(kit.FontDir(t, files)).SplitByFont("王")[0].Glyph.Width
+		return typeface.NewFontSet(exporttest.FontDir(t, files)).SplitByFont("王")[0].Glyph.Width
 	}
 	got := width(map[string][]byte{"Brush.ttf": brush, "SimSun.ttc": simSun})
 	if got != width(map[string][]byte{"SimSun.ttc": simSun}) || got == width(map[string][]byte{"Brush.ttf": brush}) {

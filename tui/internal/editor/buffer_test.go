@@ -19,7 +19,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/editor/worddiff"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
 )
@@ -90,10 +90,10 @@ func (s *session) save() {
 // press presses each named key, and types any other argument.
 func (s *session) press(keys ...string) {
 	for _, key := range keys {
-		_, named := teatest.NamedKeys[key]
+		_, named := teadriver.NamedKeys[key]
 		msg := tea.KeyPressMsg{Text: key}
 		if named || strings.HasPrefix(key, "ctrl+") || strings.HasPrefix(key, "shift+") {
-			msg = teatest.Key(key)
+			msg = teadriver.Key(key)
 		}
 		s.Update(s.f, msg)
 		s.ScrollToCursor(s.f)
@@ -136,7 +136,7 @@ func (s *session) checkStructure() {
 	if (cursor == nil && !s.holdsView) || (cursor != nil && cursor.X >= s.f.W) {
 		s.t.Fatalf("the cursor is at %v in\n%s", cursor, strings.Join(lines, "\n"))
 	}
-	if err := teatest.CheckFrame(lines, s.f.W, len(lines)); err != nil || len(lines) > s.f.H {
+	if err := teadriver.CheckFrame(lines, s.f.W, len(lines)); err != nil || len(lines) > s.f.H {
 		s.t.Fatalf("%v in\n%s", err, strings.Join(lines, "\n"))
 	}
 }

@@ -16,7 +16,7 @@
 // votes, decisions, minutes and scores.
 //
 // The stories are in six folders, by subject: typing, voting, procedure,
-// projector, privacy and console. Package kit has the helpers that they share.
+// projector, privacy and console. Package storytest has the helpers that they share.
 //
 // The package is for tests only. It imports tui, its internal packages and
 // meeting, but not data. Tests of those packages must therefore import it from

@@ -113,7 +113,7 @@ func (s *Story) WantForSelection(part string) {
 	s.Press("esc")
 }
 
-// AllowOnlyTaughtKeys returns a function for [teatest.Program.OnKey]. It fails the test
+// AllowOnlyTaughtKeys returns a function for [teadriver.Program.OnKey]. It fails the test
 // on a search of the menu, and on any key that is not taught, typed text or part of a count.
 func AllowOnlyTaughtKeys(t testing.TB, app *tui.App) func(tea.KeyPressMsg) {
 	return func(key tea.KeyPressMsg) {

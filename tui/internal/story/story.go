@@ -15,7 +15,7 @@ import (
 	"thuky/meeting/roster"
 	"thuky/meeting/seeded"
 	"thuky/tui"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -23,7 +23,7 @@ import (
 // A Story is one user's session with the program, on a fake backend and a fake
 // clock.
 type Story struct {
-	*teatest.Program
+	*teadriver.Program
 	T       testing.TB
 	App     *tui.App
 	Backend *Backend
@@ -73,12 +73,12 @@ func (s *Story) Restart(options ...func(*tui.Options)) {
 // Run starts the program on backend, in a window of 80 by 24 cells.
 func (s *Story) Run(backend tui.Backend, opts tui.Options) {
 	s.T.Helper()
-	opts.OnUnhandled = teatest.FailOnMessage(s.T)
+	opts.OnUnhandled = teadriver.FailOnMessage(s.T)
 	app, err := tui.New(backend, opts)
 	if err != nil {
 		s.T.Fatal(err)
 	}
-	s.App, s.Program = app, teatest.Start(s.T, app, 80, 24)
+	s.App, s.Program = app, teadriver.Start(s.T, app, 80, 24)
 	s.LargeText = func() string {
 		if p, covers := app.RoomPicture(); covers {
 			return "\n" + p.String()
@@ -117,7 +117,7 @@ func (s *Story) FireTimers() {
 func (s *Story) Press(keys ...string) *Story {
 	s.T.Helper()
 	for _, k := range keys {
-		_, named := teatest.NamedKeys[k]
+		_, named := teadriver.NamedKeys[k]
 		modified := strings.HasPrefix(k, "ctrl+") || strings.HasPrefix(k, "shift+")
 		if !named && !modified && len([]rune(k)) > 1 {
 			s.Type(k)

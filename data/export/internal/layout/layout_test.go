@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/sheet"
 	"thuky/meeting/lang"
@@ -91,7 +91,7 @@ func TestLetterhead_PlainHasNoMasthead(t *testing.T) {
 
 func TestText_PrintsMarkers(t *testing.T) {
 	t.Parallel()
-	d := kit.TypedDocument("- A\n+ B\n* C\n• D\nText\n3. E\n(a) F")
+	d := exporttest.TypedDocument("- A\n+ B\n* C\n• D\nText\n3. E\n(a) F")
 	if got, want := export.Text(d), "•\u2002A\n–\u2002B\n•\u2002C\n–\u2002D\nText\n3. E\n(a) F"; got != want {
 		t.Errorf("English: %q, want %q", got, want)
 	}
@@ -122,7 +122,7 @@ func TestCheckDocument_CoversAnnexes(t *testing.T) {
 
 func TestFitTables_SplitsOnlyThePrintedTable(t *testing.T) {
 	t.Parallel()
-	d := layout.FitTablesToPage(kit.TypedDocument("| Name |" + kit.NumberedWords("September", 20, "|")))
+	d := layout.FitTablesToPage(exporttest.TypedDocument("| Name |" + exporttest.NumberedWords("September", 20, "|")))
 	if len(d.Body) < 2 {
 		t.Fatal("the table was not split")
 	}
@@ -156,8 +156,8 @@ func TestJoinAmounts_JoinsOnlyPartsOfOneAmount(t *testing.T) {
 
 func TestFitTables_RepeatsNamesAndWholeHeading(t *testing.T) {
 	t.Parallel()
-	d := layout.FitTablesToPage(kit.TypedDocument("|No.|Name|Awards|\n|---|\n|||" +
-		kit.NumberedWords("September", 20, "|") + "\n|1|North|" + strings.Repeat("1,000,000|", 20)))
+	d := layout.FitTablesToPage(exporttest.TypedDocument("|No.|Name|Awards|\n|---|\n|||" +
+		exporttest.NumberedWords("September", 20, "|") + "\n|1|North|" + strings.Repeat("1,000,000|", 20)))
 	if len(d.Body) < 2 {
 		t.Fatal("the table was not split")
 	}
@@ -171,7 +171,7 @@ func TestFitTables_RepeatsNamesAndWholeHeading(t *testing.T) {
 
 func TestKeepWithNextFlags_KeepsBusinessWithSignatures(t *testing.T) {
 	t.Parallel()
-	business := paper.Text(kit.NumberedWords("word", 40, " ") + ".")
+	business := paper.Text(exporttest.NumberedWords("word", 40, " ") + ".")
 	body := []paper.Block{business, business, paper.Text("The meeting closed."), paper.Text("Attached: a list.")}
 	if got := layout.KeepWithNextFlagsForBlocks(body, true); !slices.Equal(got, []bool{false, true, true, true}) {
 		t.Errorf("got %v", got)

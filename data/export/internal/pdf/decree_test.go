@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
@@ -32,12 +32,12 @@ type (
 func drawnTextsAndRules(t *testing.T, d paper.Document) (texts []drawnText, rules []drawnRule) {
 	t.Helper()
 	size, width := 0.0, 0.0
-	for _, m := range pdfOperation.FindAllSubmatch(kit.UncompressedPDF(t, d), -1) {
+	for _, m := range pdfOperation.FindAllSubmatch(exporttest.UncompressedPDF(t, d), -1) {
 		switch {
 		case m[1] != nil:
 			size = parseFloat(t, m[1])
 		case m[2] != nil:
-			texts = append(texts, drawnText{kit.ExtractPDFText(m[2]), size})
+			texts = append(texts, drawnText{exporttest.ExtractPDFText(m[2]), size})
 		case m[3] != nil:
 			width = parseFloat(t, m[3])
 		case width == 0.75:
@@ -49,8 +49,8 @@ func drawnTextsAndRules(t *testing.T, d paper.Document) (texts []drawnText, rule
 
 func TestPDF_FontSizesFollowDecree30(t *testing.T) {
 	t.Parallel()
-	d := kit.SampleProposal()
-	d.Body = append(d.Body, paper.Heading{Level: 1, Text: "I. PHẦN"}, kit.SampleScores().Body[0])
+	d := exporttest.SampleProposal()
+	d.Body = append(d.Body, paper.Heading{Level: 1, Text: "I. PHẦN"}, exporttest.SampleScores().Body[0])
 	texts, _ := drawnTextsAndRules(t, d)
 	for _, c := range []struct {
 		begins    string
@@ -77,7 +77,7 @@ func TestPDF_FontSizesFollowDecree30(t *testing.T) {
 		found := false
 		for _, s := range texts {
 			if strings.HasPrefix(s.text, c.begins) {
-				kit.CheckRange(t, "size of "+s.text, s.size, c.low, c.high)
+				exporttest.CheckRange(t, "size of "+s.text, s.size, c.low, c.high)
 				found = true
 			}
 		}
@@ -95,12 +95,15 @@ func TestPDF_PageNumberFollowsDecree30(t *testing.T) {
 	if len(texts) != 3 || texts[2].text != "2" {
 		t.Fatalf("%+v", texts)
 	}
-	kit.CheckRange(t, "size of the page number", texts[2].size, 13, 14)
+	exporttest.CheckRange(t, "size of the page number", texts[2].size, 13, 14)
 }
 
 func TestPDF_RulesFollowDecree30(t *testing.T) {
 	t.Parallel()
-	for _, d := range []paper.Document{kit.SampleMinutes(), kit.SampleProposal(), kit.SampleScores()} {
+	for _, d := range []paper.Document{
+		exporttest.SampleMinutes(), exporttest.SampleProposal(),
+		exporttest.SampleScores(),
+	} {
 		_, rules := drawnTextsAndRules(t, d)
 		if len(rules) != 3 {
 			t.Fatalf("%s has %d rules", d.File, len(rules))
@@ -111,14 +114,14 @@ func TestPDF_RulesFollowDecree30(t *testing.T) {
 		subject := 0.0
 		for _, s := range d.Subject {
 			subject = max(subject, typeface.TimesBold.NarrowestWidthForSameLineCount(s,
-				kit.DecreeSize(layout.StyleBody), layout.MMToPoints(p.TextWidth())))
+				exporttest.DecreeSize(layout.StyleBody), layout.MMToPoints(p.TextWidth())))
 		}
-		kit.CheckRange(t, "rule of the agency",
+		exporttest.CheckRange(t, "rule of the agency",
 			rules[0].length/typeface.TimesBold.NarrowestWidthForSameLineCount(d.Letterhead.Agency,
-				kit.DecreeSize(layout.StyleAgency), layout.MMToPoints(left)),
+				exporttest.DecreeSize(layout.StyleAgency), layout.MMToPoints(left)),
 			1./3, 1./2)
-		kit.CheckRange(t, "rule of the motto",
-			rules[1].length/bold.Width(paper.StateMotto, kit.DecreeSize(layout.StyleMotto)), .99, 1.01)
-		kit.CheckRange(t, "rule of the subject", rules[2].length/subject, 1./3, 1./2)
+		exporttest.CheckRange(t, "rule of the motto",
+			rules[1].length/bold.Width(paper.StateMotto, exporttest.DecreeSize(layout.StyleMotto)), .99, 1.01)
+		exporttest.CheckRange(t, "rule of the subject", rules[2].length/subject, 1./3, 1./2)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/pdf"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
@@ -20,7 +20,7 @@ func TestPDF_DrawsFallbackGlyphs(t *testing.T) {
 	ink := func(run paper.Run) (dark int) {
 		d := paper.Document{Unpaged: true, Body: []paper.Block{paper.Paragraph{Runs: []paper.Run{run}}}}
 		var problems bytes.Buffer
-		render := exec.Command("pdftoppm", "-gray", "-H", "200", kit.FallbackPDF(t, typeface.NewFontSet(), d))
+		render := exec.Command("pdftoppm", "-gray", "-H", "200", exporttest.FallbackPDF(t, typeface.NewFontSet(), d))
 		render.Stderr = &problems
 		pixels, err := render.Output()
 		if err != nil || problems.Len() > 0 {
@@ -44,7 +44,7 @@ func TestPDF_WrapsLongFallbackWord(t *testing.T) {
 	for r := '⠁'; r <= '⣿'; r++ {
 		word += string(r)
 	}
-	lines := strings.Fields(kit.PrintedText(t, typeface.NewFontSet(), kit.NoteDocument(word)))
+	lines := strings.Fields(exporttest.PrintedText(t, typeface.NewFontSet(), exporttest.NoteDocument(word)))
 	if len(lines) < 4 || strings.Join(lines, "") != word {
 		t.Errorf("lines = %q", lines)
 	}
@@ -53,7 +53,7 @@ func TestPDF_WrapsLongFallbackWord(t *testing.T) {
 func TestPDF_FallbackIsReproducible(t *testing.T) {
 	t.Parallel()
 	var first, second bytes.Buffer
-	d := kit.DocumentFilledWith("₹ ✓ ★ 王", 2)
+	d := exporttest.DocumentFilledWith("₹ ✓ ★ 王", 2)
 	err := errors.Join(export.PDF(&first, d), export.PDF(&second, d))
 	if err != nil || !bytes.Equal(first.Bytes(), second.Bytes()) {
 		t.Errorf("the files differ, or error %v", err)
@@ -71,16 +71,17 @@ func TestPDF_TitleKeepsCharactersAboveFFFF(t *testing.T) {
 
 func TestPDF_DrawsNoMarkForJoiner(t *testing.T) {
 	t.Parallel()
-	if got := kit.PrintedText(t, typeface.NewFontSet(t.TempDir()), kit.NoteDocument("A ی\u200cر")); got != "A [?][?]" {
+	if got := exporttest.PrintedText(t, typeface.NewFontSet(t.TempDir()),
+		exporttest.NoteDocument("A ی\u200cر")); got != "A [?][?]" {
 		t.Errorf("PDF text = %q", got)
 	}
 }
 
 func BenchmarkPDFFallbackParagraph(b *testing.B) {
-	dir := kit.FontDir(b, map[string][]byte{"a.ttf": kit.MakeFont(b, kit.ChineseLetters, nil)})
+	dir := exporttest.FontDir(b, map[string][]byte{"a.ttf": exporttest.MakeFont(b, exporttest.ChineseLetters, nil)})
 	for _, chars := range []int{2_000, 20_000} {
 		b.Run(fmt.Sprint(chars), func(b *testing.B) {
-			d := kit.NoteDocument(strings.Repeat("王明", chars/2))
+			d := exporttest.NoteDocument(strings.Repeat("王明", chars/2))
 			for b.Loop() {
 				if err := pdf.Write(&bytes.Buffer{}, d, typeface.NewFontSet(dir)); err != nil {
 					b.Fatal(err)

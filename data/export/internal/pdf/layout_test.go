@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/lang"
@@ -47,7 +47,7 @@ func FuzzPDF(f *testing.F) {
 		if len(s) > 20_000 {
 			t.Skip("a page or two is enough")
 		}
-		d := kit.DocumentFilledWith(s, n)
+		d := exporttest.DocumentFilledWith(s, n)
 		if err := export.CheckGlyphs(d); err != nil {
 			var glyphs *export.GlyphError
 			if !errors.As(err, &glyphs) || len(glyphs.Missing) == 0 {
@@ -58,14 +58,14 @@ func FuzzPDF(f *testing.F) {
 			}
 		}
 		if !typeface.InMainFont(typeface.CleanText(s)) { // FuzzPDFFallback checks the text
-			kit.UncompressedPDF(t, d)
+			exporttest.UncompressedPDF(t, d)
 			return
 		}
 		// A row that splits across pages reorders its words, so compare the
 		// characters in any order.
 		// Tick boxes are not in the main font; TestPDF_PrintsAnyText checks them.
-		want := strings.NewReplacer("☐", "", "☑", "", "☒", "").Replace(kit.WithoutSpaces(export.Text(d)))
-		if r, lacks := firstMissingRune(kit.ExtractPDFText(kit.UncompressedPDF(t, d)), want); lacks {
+		want := strings.NewReplacer("☐", "", "☑", "", "☒", "").Replace(exporttest.WithoutSpaces(export.Text(d)))
+		if r, lacks := firstMissingRune(exporttest.ExtractPDFText(exporttest.UncompressedPDF(t, d)), want); lacks {
 			t.Fatalf("%q of %q is not on the pages", r, s)
 		}
 	})
@@ -78,12 +78,12 @@ func TestPDF_SplitsRowTallerThanPage(t *testing.T) {
 		Columns: []paper.Column{{Title: "A", Width: 1}, {Title: "B", Width: 1}},
 		Rows:    [][]string{{"1", "2"}, {long, "ngắn"}, {"3", "4"}},
 	}}}
-	file := kit.UncompressedPDF(t, d)
-	if r, lacks := firstMissingRune(kit.ExtractPDFText(file), kit.WithoutSpaces(export.Text(d))); lacks {
+	file := exporttest.UncompressedPDF(t, d)
+	if r, lacks := firstMissingRune(exporttest.ExtractPDFText(file), exporttest.WithoutSpaces(export.Text(d))); lacks {
 		t.Errorf("%q is lacking", r)
 	}
-	low := layout.MMToPoints(kit.DecreePage.Bottom)
-	for _, m := range kit.TextOperation.FindAllSubmatch(file, -1) {
+	low := layout.MMToPoints(exporttest.DecreePage.Bottom)
+	for _, m := range exporttest.TextOperation.FindAllSubmatch(file, -1) {
 		if y := parseFloat(t, m[2]); y < low {
 			t.Errorf("text is only %.1f points above the edge", y)
 		}
@@ -97,7 +97,7 @@ func TestPDF_KeepsSignatureWithLastLine(t *testing.T) {
 	t.Parallel()
 	// However long the text is, the signatures share a page with its last line.
 	for n := 20; n < 45; n++ { // a page holds about thirty lines
-		d := kit.SampleProposal()
+		d := exporttest.SampleProposal()
 		d.Body = append(make([]paper.Block, 0, n+1), d.Body...)
 		for range n {
 			d.Body = append(d.Body, paper.Text("Một dòng."))
@@ -114,12 +114,13 @@ func TestPDF_KeepsSignatureWithLastLine(t *testing.T) {
 func TestPDF_PageBreaksAndCutLines(t *testing.T) {
 	t.Parallel()
 	count := func(body ...paper.Block) int {
-		return bytes.Count(kit.UncompressedPDF(t, paper.Document{Body: body}), []byte("/Type /Page\n"))
+		return bytes.Count(exporttest.UncompressedPDF(t, paper.Document{Body: body}), []byte("/Type /Page\n"))
 	}
 	if got := count(paper.Break{}, paper.Text("a"), paper.Break{}, paper.Break{}, paper.Text("b")); got != 2 {
 		t.Errorf("%d pages", got)
 	}
-	if file := kit.UncompressedPDF(t, kit.SampleBallots()); !bytes.Contains(file, []byte("[4.00 3.00] 0.00 d")) {
+	if file := exporttest.UncompressedPDF(t, exporttest.SampleBallots()); !bytes.Contains(file,
+		[]byte("[4.00 3.00] 0.00 d")) {
 		t.Error("no line to cut along")
 	}
 }
@@ -130,15 +131,16 @@ func TestPDF_LetterheadColumnsDoNotTouch(t *testing.T) {
 		agency := strings.TrimSpace(strings.Repeat("BỘ NÔNG NGHIỆP VÀ PHÁT TRIỂN NÔNG THÔN ", times))
 		d := paper.Document{Letterhead: paper.Letterhead{Superior: agency, Agency: agency}}
 		var book struct {
-			Pages []kit.PrintedPage `xml:"body>doc>page"`
+			Pages []exporttest.PrintedPage `xml:"body>doc>page"`
 		}
-		if err := xml.Unmarshal([]byte(kit.PDFToText(t, "-bbox-layout", kit.PDFFile(t, d))), &book); err != nil {
+		if err := xml.Unmarshal([]byte(exporttest.PDFToText(t, "-bbox-layout", exporttest.PDFFile(t, d))),
+			&book); err != nil {
 			t.Fatal(err)
 		}
-		nation := slices.IndexFunc(book.Pages[0].Words, func(w kit.PrintedWord) bool { return w.Text == "CỘNG" })
+		nation := slices.IndexFunc(book.Pages[0].Words, func(w exporttest.PrintedWord) bool { return w.Text == "CỘNG" })
 		for _, w := range book.Pages[0].Words {
 			gap := book.Pages[0].Words[nation].XMin - w.XMax
-			if w.XMin < layout.MMToPoints(kit.DecreePage.Left+60) && gap < 8 {
+			if w.XMin < layout.MMToPoints(exporttest.DecreePage.Left+60) && gap < 8 {
 				t.Errorf("%d times: %q is %.1f points from the nation's name", times, w.Text, gap)
 			}
 		}
@@ -147,7 +149,7 @@ func TestPDF_LetterheadColumnsDoNotTouch(t *testing.T) {
 
 func parseFloat(t testing.TB, b []byte) float64 {
 	t.Helper()
-	return kit.NumberAttr(t, &kit.XMLElement{Name: "Td", Attrs: map[string]string{"y": string(b)}}, "y")
+	return exporttest.NumberAttr(t, &exporttest.XMLElement{Name: "Td", Attrs: map[string]string{"y": string(b)}}, "y")
 }
 
 // A row that is nearly as tall as the page must not leave the table header
@@ -181,9 +183,10 @@ func TestPDF_NamePlateClearsFoldAndEdges(t *testing.T) {
 		paper.Plate{Name: "Vụ Các vấn đề chung về xây dựng pháp luật"},
 	}}
 	var book struct {
-		Pages []kit.PrintedPage `xml:"body>doc>page"`
+		Pages []exporttest.PrintedPage `xml:"body>doc>page"`
 	}
-	if err := xml.Unmarshal([]byte(kit.PDFToText(t, "-bbox-layout", kit.PDFFile(t, d))), &book); err != nil {
+	if err := xml.Unmarshal([]byte(exporttest.PDFToText(t, "-bbox-layout", exporttest.PDFFile(t, d))),
+		&book); err != nil {
 		t.Fatal(err)
 	}
 	if len(book.Pages) != len(d.Body) {

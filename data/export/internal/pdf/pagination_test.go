@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/pdf"
 	"thuky/data/fixture"
@@ -20,10 +20,10 @@ import (
 
 func TestFitToOnePage_ShortDocuments(t *testing.T) {
 	t.Parallel()
-	m := kit.FinishedMeeting()
+	m := exporttest.FinishedMeeting()
 	short := slices.Concat(paper.Invitation(m), paper.FollowUps(m), paper.AwardList(m), paper.SignIn(m))
 	for _, country := range []meeting.Language{meeting.Britain, meeting.America} {
-		english := kit.EnglishMeeting(country)
+		english := exporttest.EnglishMeeting(country)
 		for _, d := range slices.Concat(paper.Invitation(english), paper.SignIn(english)) {
 			d.File += "-" + string(country)
 			short = append(short, d)
@@ -40,9 +40,9 @@ func TestFitToOnePage_ShortDocuments(t *testing.T) {
 		}
 	}
 	short = layout.MapSlice(short, pdf.FitToOnePage)
-	dir := kit.PrintWithLibreOffice(t, short)
+	dir := exporttest.PrintWithLibreOffice(t, short)
 	for _, d := range short {
-		if n := len(kit.PageBodies(t, d, filepath.Join(dir, d.File+".pdf"))); n != 1 {
+		if n := len(exporttest.PageBodies(t, d, filepath.Join(dir, d.File+".pdf"))); n != 1 {
 			t.Errorf("%s.docx has %d pages", d.File, n)
 		}
 	}
@@ -51,13 +51,14 @@ func TestFitToOnePage_ShortDocuments(t *testing.T) {
 func TestPDF_StrandsNoSignatureOrHeading(t *testing.T) {
 	t.Parallel()
 	documents := []paper.Document{
-		paper.Minutes(kit.FinishedMeeting()),
-		paper.Minutes(kit.EnglishMeeting(meeting.Britain)),
+		paper.Minutes(exporttest.FinishedMeeting()),
+		paper.Minutes(exporttest.EnglishMeeting(meeting.Britain)),
 	}
 	if *fixture.Long {
 		documents = nil
 		for _, m := range []*meeting.Meeting{
-			kit.FinishedMeeting(), kit.EnglishMeeting(meeting.Britain), kit.EnglishMeeting(meeting.America),
+			exporttest.FinishedMeeting(), exporttest.EnglishMeeting(meeting.Britain),
+			exporttest.EnglishMeeting(meeting.America),
 		} {
 			for _, k := range paper.Kinds() {
 				documents = append(documents, k.Build(m)...)
@@ -65,15 +66,16 @@ func TestPDF_StrandsNoSignatureOrHeading(t *testing.T) {
 		}
 	}
 	for _, d := range layout.MapSlice(slices.DeleteFunc(documents, layout.IsBallotSheetOrNamePlate), pdf.FitToOnePage) {
-		pages := kit.PageBodies(t, d, kit.PDFFile(t, d))
-		printed, caption := layout.MapSlice(export.Pages(d), kit.WithoutSpaces), kit.WithoutSpaces(d.SignatureCaption)
+		pages := exporttest.PageBodies(t, d, exporttest.PDFFile(t, d))
+		printed, caption := layout.MapSlice(export.Pages(d), exporttest.WithoutSpaces),
+			exporttest.WithoutSpaces(d.SignatureCaption)
 		withoutCaption := func(page string) string { return strings.Replace(page, caption, "", 1) }
 		if words := layout.MapSlice(printed, withoutCaption); !slices.Equal(words, pages) {
 			t.Errorf("the pages of %s are\n%q\nnot\n%q", d.File, words, pages)
 		}
 		bare := d
 		bare.Signatures, bare.Receivers = nil, nil
-		closing := len(kit.WithoutSpaces(export.Text(d))) - len(kit.WithoutSpaces(export.Text(bare)))
+		closing := len(exporttest.WithoutSpaces(export.Text(d))) - len(exporttest.WithoutSpaces(export.Text(bare)))
 		hasCaption := caption != "" && strings.Contains(printed[len(printed)-1], caption)
 		if len(pages[len(pages)-1]) <= closing && !hasCaption {
 			t.Errorf("%s ends in a page of only %s", d.File, pages[len(pages)-1])
@@ -83,7 +85,9 @@ func TestPDF_StrandsNoSignatureOrHeading(t *testing.T) {
 			if !ok {
 				continue
 			}
-			endsWithHeading := func(page string) bool { return strings.HasSuffix(page, kit.WithoutSpaces(h.Text)) }
+			endsWithHeading := func(page string) bool {
+				return strings.HasSuffix(page, exporttest.WithoutSpaces(h.Text))
+			}
 			if n := slices.IndexFunc(pages, endsWithHeading); n >= 0 {
 				t.Errorf("page %d of %s ends in %q", n+1, d.File, h.Text)
 			}
@@ -95,9 +99,9 @@ func TestFitToOnePage_IgnoresAnnexes(t *testing.T) {
 	t.Parallel()
 	compacted := 0
 	for lines := 30; lines < 42; lines++ {
-		d := kit.TypedDocument(strings.Repeat("Text\n", lines))
+		d := exporttest.TypedDocument(strings.Repeat("Text\n", lines))
 		want := pdf.FitToOnePage(d).Compact
-		d.Annexes = kit.FoundationMinutes().Annexes
+		d.Annexes = exporttest.FoundationMinutes().Annexes
 		if got := pdf.FitToOnePage(d); got.Compact != want || len(got.Annexes) != 2 {
 			t.Errorf("%d lines: Compact is %t with %d annexes, and %t without", lines, got.Compact, len(got.Annexes),
 				want)
@@ -113,9 +117,9 @@ func TestFitToOnePage_IgnoresAnnexes(t *testing.T) {
 
 func TestPDF_KeepsClosingWithEndOfBody(t *testing.T) {
 	t.Parallel()
-	documents, together := kit.ClosingCases()
+	documents, together := exporttest.ClosingCases()
 	for _, d := range documents {
-		kit.CheckClosing(t, d, pdfPageTexts(t, d), together[d.File])
+		exporttest.CheckClosing(t, d, pdfPageTexts(t, d), together[d.File])
 	}
 }
 
@@ -124,21 +128,21 @@ func TestPDF_KeepsClosingWithEndOfBody(t *testing.T) {
 func pdfPageTexts(t *testing.T, d paper.Document) []string {
 	t.Helper()
 	if *fixture.Long {
-		return strings.Split(strings.TrimRight(kit.PDFToText(t, "-raw", kit.PDFFile(t, d)), "\f"), "\f")
+		return strings.Split(strings.TrimRight(exporttest.PDFToText(t, "-raw", exporttest.PDFFile(t, d)), "\f"), "\f")
 	}
 	return pdf.PageTexts(d)
 }
 
 func TestPDF_LastPageIsNotEmpty(t *testing.T) {
 	t.Parallel()
-	documents := kit.EnglishDocuments()
+	documents := exporttest.EnglishDocuments()
 	for _, p := range paper.Kinds() {
-		documents = append(documents, p.Build(kit.FinishedMeeting())...)
+		documents = append(documents, p.Build(exporttest.FinishedMeeting())...)
 	}
 	for _, d := range seeded.Sample(documents) {
 		var pages []string
-		for _, part := range strings.Split(string(kit.UncompressedPDF(t, d)), "endstream") {
-			if text := strings.TrimSpace(kit.ExtractPDFText([]byte(part))); text != "" {
+		for _, part := range strings.Split(string(exporttest.UncompressedPDF(t, d)), "endstream") {
+			if text := strings.TrimSpace(exporttest.ExtractPDFText([]byte(part))); text != "" {
 				pages = append(pages, text)
 			}
 		}
@@ -150,12 +154,12 @@ func TestPDF_LastPageIsNotEmpty(t *testing.T) {
 
 func TestPDF_KeepsRelatedBlocksTogether(t *testing.T) {
 	t.Parallel()
-	d, together := kit.PaginationCases()
+	d, together := exporttest.PaginationCases()
 	var pages []string
-	for p := range strings.SplitSeq(string(kit.UncompressedPDF(t, d)), "endstream") {
-		pages = append(pages, kit.ExtractPDFText([]byte(p)))
+	for p := range strings.SplitSeq(string(exporttest.UncompressedPDF(t, d)), "endstream") {
+		pages = append(pages, exporttest.ExtractPDFText([]byte(p)))
 	}
-	kit.CheckOnSamePage(t, pages, together)
+	exporttest.CheckOnSamePage(t, pages, together)
 	// A table repeats its header on each page that it continues on.
 	for _, p := range pages {
 		for n := 22; n <= 36; n++ {
@@ -171,7 +175,7 @@ func TestPDF_KeepsRelatedBlocksTogether(t *testing.T) {
 func TestPDF_BlankCountKeepsConclusionWithSignatures(t *testing.T) {
 	t.Parallel()
 	seen := 0
-	for _, d := range kit.DemoDocuments() {
+	for _, d := range exporttest.DemoDocuments() {
 		if !strings.HasPrefix(d.File, "bien-ban-kiem-phieu-de-trong") {
 			continue
 		}
@@ -192,7 +196,7 @@ func TestAnnexes_LeaveNoPageEmpty(t *testing.T) {
 	t.Parallel()
 	for lines := range 12 {
 		for rows := 28; rows < 42; rows++ {
-			body := kit.TypedBlocks(2, strings.Repeat("Text\n", lines)+strings.Repeat("| Row |\n", rows))
+			body := exporttest.TypedBlocks(2, strings.Repeat("Text\n", lines)+strings.Repeat("| Row |\n", rows))
 			d := paper.Document{
 				Lang: lang.English, Body: body, Annexes: []paper.Annex{{Title: "A", Body: body}, {Title: "B"}},
 			}
@@ -206,14 +210,14 @@ func TestAnnexes_LeaveNoPageEmpty(t *testing.T) {
 func TestPDF_PrintsAwkwardTablesInFull(t *testing.T) {
 	fixture.OutsideSample(t)
 	t.Parallel()
-	for _, d := range kit.AwkwardTables() {
-		kit.CheckAllWordsPrinted(t, d, kit.PDFFile(t, d))
+	for _, d := range exporttest.AwkwardTables() {
+		exporttest.CheckAllWordsPrinted(t, d, exporttest.PDFFile(t, d))
 	}
 }
 
 func TestPDF_StartsTallRowBelowItsHeader(t *testing.T) {
 	t.Parallel()
-	d := kit.TypedDocument("Before\n| Header |\n|---|\n| " + kit.NumberedWords("a", 1500, " "))
+	d := exporttest.TypedDocument("Before\n| Header |\n|---|\n| " + exporttest.NumberedWords("a", 1500, " "))
 	if first := pdf.PageTexts(d)[0]; !strings.HasPrefix(first, "Before Header a0x") {
 		t.Errorf("the first page is %.80q", first)
 	}

@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/pdf"
 	"thuky/data/fixture"
@@ -24,22 +24,22 @@ import (
 
 func TestPDF_MatchesText(t *testing.T) {
 	t.Parallel()
-	documents := slices.Concat(kit.AllSamples(), seeded.Sample(kit.DemoDocuments()))
+	documents := slices.Concat(exporttest.AllSamples(), seeded.Sample(exporttest.DemoDocuments()))
 	if *fixture.Long {
-		documents = append(documents, kit.EnglishDocuments()...)
+		documents = append(documents, exporttest.EnglishDocuments()...)
 	}
 	for _, d := range documents {
 		t.Run(d.File, func(t *testing.T) {
-			want := kit.WithoutSpaces(export.Text(d))
+			want := exporttest.WithoutSpaces(export.Text(d))
 			got := ""
-			for _, p := range kit.PageBodies(t, d, kit.PDFFile(t, d)) {
+			for _, p := range exporttest.PageBodies(t, d, exporttest.PDFFile(t, d)) {
 				// Ignore a table header that the page repeats.
 				if len(got)+len(p) > len(want) || want[len(got):len(got)+len(p)] != p {
-					p = kit.WithoutTableHeader(p, d)
+					p = exporttest.WithoutTableHeader(p, d)
 				}
 				got += p
 			}
-			if at := kit.FirstDifference(got, want); at >= 0 {
+			if at := exporttest.FirstDifference(got, want); at >= 0 {
 				t.Errorf("at byte %d got\n%.100q\nwant\n%.100q", at, got[at:], want[at:])
 			}
 		})
@@ -48,8 +48,8 @@ func TestPDF_MatchesText(t *testing.T) {
 
 func TestPDF_ExtractedWordsAreSeparate(t *testing.T) {
 	t.Parallel()
-	want := strings.Fields(export.Text(kit.SampleProposal()))
-	got := strings.Fields(kit.PDFToText(t, "-raw", kit.PDFFile(t, kit.SampleProposal())))
+	want := strings.Fields(export.Text(exporttest.SampleProposal()))
+	got := strings.Fields(exporttest.PDFToText(t, "-raw", exporttest.PDFFile(t, exporttest.SampleProposal())))
 	if !slices.Equal(got, want) {
 		t.Errorf("the words are\n%q\nnot\n%q", got, want)
 	}
@@ -57,12 +57,14 @@ func TestPDF_ExtractedWordsAreSeparate(t *testing.T) {
 
 func TestPDF_PagesFollowDecree30(t *testing.T) {
 	t.Parallel()
-	for _, d := range slices.DeleteFunc(append(kit.DecreeSamples(), seeded.Sample(kit.DemoDocuments())...),
+	for _, d := range slices.DeleteFunc(append(exporttest.DecreeSamples(),
+		seeded.Sample(exporttest.DemoDocuments())...),
 		layout.IsBallotSheetOrNamePlate) {
 		var book struct {
-			Pages []kit.PrintedPage `xml:"body>doc>page"`
+			Pages []exporttest.PrintedPage `xml:"body>doc>page"`
 		}
-		if err := xml.Unmarshal([]byte(kit.PDFToText(t, "-bbox-layout", kit.PDFFile(t, d))), &book); err != nil {
+		if err := xml.Unmarshal([]byte(exporttest.PDFToText(t, "-bbox-layout", exporttest.PDFFile(t, d))),
+			&book); err != nil {
 			t.Fatal(err)
 		}
 		width, height := 210.0, 297.0
@@ -70,32 +72,33 @@ func TestPDF_PagesFollowDecree30(t *testing.T) {
 			width, height = height, width
 		}
 		for i, s := range book.Pages {
-			kit.CheckRange(t, "page width, mm", s.Width/layout.MMToPoints(1), width-.1, width+.1)
-			kit.CheckRange(t, "page height, mm", s.Height/layout.MMToPoints(1), height-.1, height+.1)
+			exporttest.CheckRange(t, "page width, mm", s.Width/layout.MMToPoints(1), width-.1, width+.1)
+			exporttest.CheckRange(t, "page height, mm", s.Height/layout.MMToPoints(1), height-.1, height+.1)
 			if d.Unpaged {
-				kit.CheckMargins(t, 1, s)
+				exporttest.CheckMargins(t, 1, s)
 			} else {
-				kit.CheckMargins(t, i+1, s)
+				exporttest.CheckMargins(t, i+1, s)
 			}
 			top := s.Height
 			for _, w := range s.Words {
-				if i == 0 || d.Unpaged || w.YMin > layout.MMToPoints(kit.DecreePage.Top)-5 { // skip the page number
+				// Skip the page number.
+				if i == 0 || d.Unpaged || w.YMin > layout.MMToPoints(exporttest.DecreePage.Top)-5 {
 					top = min(top, w.YMin)
 				}
 			}
-			kit.CheckRange(t, "top margin, mm", top/layout.MMToPoints(1), 20, 300)
+			exporttest.CheckRange(t, "top margin, mm", top/layout.MMToPoints(1), 20, 300)
 		}
 	}
 }
 
 func TestPDF_IsReproducible(t *testing.T) {
 	t.Parallel()
-	for _, d := range seeded.Sample(kit.AllSamples()) {
+	for _, d := range seeded.Sample(exporttest.AllSamples()) {
 		var again bytes.Buffer
 		if err := export.PDF(&again, d); err != nil {
 			t.Fatal(err)
 		}
-		if !bytes.Equal(again.Bytes(), kit.RenderPDF(t, d)) {
+		if !bytes.Equal(again.Bytes(), exporttest.RenderPDF(t, d)) {
 			t.Errorf("%s: two renderings differ", d.File)
 		}
 	}
@@ -106,9 +109,9 @@ func TestPDF_HasMetadataAndEmbeddedSubsets(t *testing.T) {
 	if _, err := exec.LookPath("pdfinfo"); err != nil {
 		t.Skip("not tried: pdfinfo is not on the PATH (Debian: poppler-utils)")
 	}
-	path := kit.PDFFile(t, kit.SampleMinutes())
+	path := exporttest.PDFFile(t, exporttest.SampleMinutes())
 	info, err := exec.CommandContext(t.Context(), "pdfinfo", path).Output()
-	if err != nil || !strings.Contains(string(info), layout.DocumentTitle(kit.SampleMinutes())) {
+	if err != nil || !strings.Contains(string(info), layout.DocumentTitle(exporttest.SampleMinutes())) {
 		t.Errorf("%v: pdfinfo says\n%s", err, info)
 	}
 	file, err := os.ReadFile(path)
@@ -131,7 +134,8 @@ func TestPDF_HasMetadataAndEmbeddedSubsets(t *testing.T) {
 
 func TestPDF_LongDocumentHasBookmarks(t *testing.T) {
 	t.Parallel()
-	long, short := kit.UncompressedPDF(t, kit.LongMinutes(12)), kit.UncompressedPDF(t, kit.SampleMinutes())
+	long, short := exporttest.UncompressedPDF(t, exporttest.LongMinutes(12)),
+		exporttest.UncompressedPDF(t, exporttest.SampleMinutes())
 	if !bytes.Contains(long, []byte("/Type /Outlines")) || bytes.Contains(short, []byte("/Type /Outlines")) {
 		t.Error("want bookmarks in the long document only")
 	}
@@ -159,8 +163,8 @@ func TestPDF_RejectsMalformedDocument(t *testing.T) {
 func TestPDF_ReportsErrorIfNotWritten(t *testing.T) {
 	t.Parallel()
 	for _, capacity := range []int{0, 1, 1000, 20_000} {
-		err := export.PDF(&kit.LimitedWriter{Capacity: capacity}, kit.SampleMinutes())
-		if !errors.Is(err, kit.ErrFull) {
+		err := export.PDF(&exporttest.LimitedWriter{Capacity: capacity}, exporttest.SampleMinutes())
+		if !errors.Is(err, exporttest.ErrFull) {
 			t.Errorf("%d bytes: %v", capacity, err)
 		}
 	}
@@ -169,7 +173,7 @@ func TestPDF_ReportsErrorIfNotWritten(t *testing.T) {
 // BenchmarkPDF300Pages writes 300 pages of minutes. Most of its allocations come from
 // fpdf, which creates a new compressor for every page.
 func BenchmarkPDF300Pages(b *testing.B) {
-	d := kit.LongDocument()
+	d := exporttest.LongDocument()
 	b.ReportAllocs()
 	for b.Loop() {
 		if err := export.PDF(io.Discard, d); err != nil {
@@ -181,13 +185,13 @@ func BenchmarkPDF300Pages(b *testing.B) {
 // BenchmarkPDF300PagesPeak reports the peak heap growth during rendering,
 // excluding the Document itself.
 func BenchmarkPDF300PagesPeak(b *testing.B) {
-	d := kit.LongDocument()
+	d := exporttest.LongDocument()
 	if err := export.PDF(io.Discard, d); err != nil { // loads the fonts
 		b.Fatal(err)
 	}
 	var rise float64
 	for b.Loop() {
-		rise = max(rise, kit.PeakHeapGrowthMB(func() {
+		rise = max(rise, exporttest.PeakHeapGrowthMB(func() {
 			if err := export.PDF(io.Discard, d); err != nil {
 				b.Fatal(err)
 			}
@@ -202,7 +206,7 @@ func TestPDF_NamesFontSubsets(t *testing.T) {
 	t.Parallel()
 	name := regexp.MustCompile(`/(BaseFont|FontName) /([A-Z]{6}\+LiberationSerif(-Bold)?(-?Italic)?)[\n ]`)
 	tags := map[string]bool{}
-	for _, d := range kit.AllSamples() {
+	for _, d := range exporttest.AllSamples() {
 		var b bytes.Buffer
 		if err := export.PDF(&b, d); err != nil {
 			t.Fatal(err)

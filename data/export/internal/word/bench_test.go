@@ -6,11 +6,11 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 )
 
 func BenchmarkDOCX300Pages(b *testing.B) {
-	d := kit.LongDocument()
+	d := exporttest.LongDocument()
 	b.ReportAllocs()
 	for b.Loop() {
 		if err := export.DOCX(io.Discard, d); err != nil {
@@ -22,7 +22,7 @@ func BenchmarkDOCX300Pages(b *testing.B) {
 // BenchmarkDOCX300PagesPeak reports the peak heap growth during rendering,
 // excluding the Document itself.
 func BenchmarkDOCX300PagesPeak(b *testing.B) {
-	d := kit.LongDocument()
+	d := exporttest.LongDocument()
 	peak := &heapSampler{}
 	for b.Loop() {
 		runtime.GC()
@@ -37,10 +37,10 @@ func BenchmarkDOCX300PagesPeak(b *testing.B) {
 // A heapSampler is a writer that samples the heap size at every write.
 type heapSampler struct{ base, rise uint64 }
 
-func (p *heapSampler) start() { p.base = kit.HeapInUse() }
+func (p *heapSampler) start() { p.base = exporttest.HeapInUse() }
 
 func (p *heapSampler) Write(b []byte) (int, error) {
-	if now := kit.HeapInUse(); now > p.base {
+	if now := exporttest.HeapInUse(); now > p.base {
 		p.rise = max(p.rise, now-p.base)
 	}
 	return len(b), nil

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
@@ -12,33 +12,35 @@ import (
 
 func TestDOCX_PageFollowsDecree30(t *testing.T) {
 	t.Parallel()
-	for _, d := range kit.DecreeSamples() {
-		section := kit.ParseDOCXPart(t, d, "word/document.xml").FindFirst("sectPr")
+	for _, d := range exporttest.DecreeSamples() {
+		section := exporttest.ParseDOCXPart(t, d, "word/document.xml").FindFirst("sectPr")
 		margins := section.FindFirst("pgMar")
-		kit.CheckRange(t, "top margin, mm", kit.MillimetreAttr(t, margins, "top"), 20, 25)
-		kit.CheckRange(t, "bottom margin, mm", kit.MillimetreAttr(t, margins, "bottom"), 20, 25)
-		kit.CheckRange(t, "left margin, mm", kit.MillimetreAttr(t, margins, "left"), 29.99, 35)
-		kit.CheckRange(t, "right margin, mm", kit.MillimetreAttr(t, margins, "right"), 15, 20.01)
-		kit.CheckRange(t, "header, mm", kit.MillimetreAttr(t, margins, "header"), 5, 15)
+		exporttest.CheckRange(t, "top margin, mm", exporttest.MillimetreAttr(t, margins, "top"), 20, 25)
+		exporttest.CheckRange(t, "bottom margin, mm", exporttest.MillimetreAttr(t, margins, "bottom"), 20, 25)
+		exporttest.CheckRange(t, "left margin, mm", exporttest.MillimetreAttr(t, margins, "left"), 29.99, 35)
+		exporttest.CheckRange(t, "right margin, mm", exporttest.MillimetreAttr(t, margins, "right"), 15, 20.01)
+		exporttest.CheckRange(t, "header, mm", exporttest.MillimetreAttr(t, margins, "header"), 5, 15)
 		width, height := 210.0, 297.0
 		if d.Landscape {
 			width, height = height, width
 		}
-		kit.CheckRange(t, "page width, mm", kit.MillimetreAttr(t, section.FindFirst("pgSz"), "w"), width-.05, width+.05)
-		kit.CheckRange(t, "page height, mm", kit.MillimetreAttr(t, section.FindFirst("pgSz"), "h"), height-.05,
+		exporttest.CheckRange(t, "page width, mm", exporttest.MillimetreAttr(t, section.FindFirst("pgSz"), "w"),
+			width-.05, width+.05)
+		exporttest.CheckRange(t, "page height, mm", exporttest.MillimetreAttr(t, section.FindFirst("pgSz"), "h"),
+			height-.05,
 			height+.05)
 		first := section.Children[0]
 		if first.Name != "headerReference" || first.Attrs["type"] != "first" || len(section.FindAll("titlePg")) != 1 {
 			t.Error("the first page has no header of its own")
 		}
-		if textContent(kit.ParseDOCXPart(t, d, "word/header1.xml")) != "" {
+		if textContent(exporttest.ParseDOCXPart(t, d, "word/header1.xml")) != "" {
 			t.Error("the first page carries a number")
 		}
-		header := kit.ParseDOCXPart(t, d, "word/header2.xml")
+		header := exporttest.ParseDOCXPart(t, d, "word/header2.xml")
 		if got := strings.TrimSpace(header.FindFirst("fldSimple").Attrs["instr"]); (got == "PAGE") == d.Unpaged {
 			t.Errorf("%s: the field in the header is %q", d.File, got)
 		}
-		if got := strings.Contains(textContent(header), kit.DecreePage.Typography.DraftMark); got != d.Draft {
+		if got := strings.Contains(textContent(header), exporttest.DecreePage.Typography.DraftMark); got != d.Draft {
 			t.Errorf("%s: a later page says that it is a draft: %v", d.File, got)
 		}
 	}
@@ -46,7 +48,7 @@ func TestDOCX_PageFollowsDecree30(t *testing.T) {
 
 func TestDOCX_StylesFollowDecree30(t *testing.T) {
 	t.Parallel()
-	root := kit.ParseDOCXPart(t, kit.SampleMinutes(), "word/styles.xml")
+	root := exporttest.ParseDOCXPart(t, exporttest.SampleMinutes(), "word/styles.xml")
 	if font := root.FindFirst("rFonts").Attrs["ascii"]; font != "Times New Roman" {
 		t.Errorf("the font is %q", font)
 	}
@@ -83,16 +85,16 @@ func TestDOCX_StylesFollowDecree30(t *testing.T) {
 		size, align := float64(0), ""
 		for s := root.FindStyle(c.id); s.Name != ""; s = root.FindStyle(s.FindFirst("basedOn").Attrs["val"]) {
 			if v := s.FindFirst("sz"); v.Name != "" && size == 0 {
-				size = kit.NumberAttr(t, v, "val") / 2
+				size = exporttest.NumberAttr(t, v, "val") / 2
 			}
 			if align == "" {
 				align = s.FindFirst("jc").Attrs["val"]
 			}
 		}
 		if size == 0 {
-			size = kit.NumberAttr(t, root.FindFirst("docDefaults").FindFirst("sz"), "val") / 2
+			size = exporttest.NumberAttr(t, root.FindFirst("docDefaults").FindFirst("sz"), "val") / 2
 		}
-		kit.CheckRange(t, "size of "+c.id, size, c.low, c.high)
+		exporttest.CheckRange(t, "size of "+c.id, size, c.low, c.high)
 		own := root.FindStyle(c.id)
 		bold, italic := len(own.FindAll("b")) > 0, len(own.FindAll("i")) > 0
 		if bold != c.bold || italic != c.italic || align != c.align {
@@ -100,46 +102,49 @@ func TestDOCX_StylesFollowDecree30(t *testing.T) {
 		}
 	}
 	body := root.FindStyle(layout.StyleBody)
-	kit.CheckRange(t, "first line, mm", kit.MillimetreAttr(t, body.FindFirst("ind"), "firstLine"), 10, 12.71)
-	spaceAfter := kit.NumberAttr(t, body.FindFirst("spacing"), "after") / layout.TwipsPerPoint
-	kit.CheckRange(t, "space between paragraphs, pt", spaceAfter, 6, 12)
-	kit.CheckRange(t, "lines", kit.NumberAttr(t, root.FindFirst("docDefaults").FindFirst("spacing"), "line")/240, 1,
+	exporttest.CheckRange(t, "first line, mm", exporttest.MillimetreAttr(t, body.FindFirst("ind"), "firstLine"), 10,
+		12.71)
+	spaceAfter := exporttest.NumberAttr(t, body.FindFirst("spacing"), "after") / layout.TwipsPerPoint
+	exporttest.CheckRange(t, "space between paragraphs, pt", spaceAfter, 6, 12)
+	exporttest.CheckRange(t, "lines", exporttest.NumberAttr(t, root.FindFirst("docDefaults").FindFirst("spacing"),
+		"line")/240, 1,
 		1.5)
 }
 
 func TestDOCX_RulesFollowDecree30(t *testing.T) {
 	t.Parallel()
-	for _, d := range kit.DecreeSamples() {
+	for _, d := range exporttest.DecreeSamples() {
 		x := layout.PageOf(d)
 		left, right := x.LetterheadWidths()
 		// The nation's name must not wrap.
-		nationWidth := typeface.TimesBold.Width(paper.StateName, kit.DecreeSize(layout.StyleNation)) + layout.WidthSlack
-		kit.CheckRange(t, "width of the nation's name", nationWidth, 0, layout.MMToPoints(right))
+		nationWidth := typeface.TimesBold.Width(paper.StateName,
+			exporttest.DecreeSize(layout.StyleNation)) + layout.WidthSlack
+		exporttest.CheckRange(t, "width of the nation's name", nationWidth, 0, layout.MMToPoints(right))
 		// The rules appear under the agency, the motto and the subject, in that
 		// order.
-		_, agency := typeface.TimesBold.MeasureWrapped(d.Letterhead.Agency, kit.DecreeSize(layout.StyleAgency),
+		_, agency := typeface.TimesBold.MeasureWrapped(d.Letterhead.Agency, exporttest.DecreeSize(layout.StyleAgency),
 			layout.MMToPoints(left))
 		subject := 0.0
 		for _, s := range d.Subject {
 			subject = max(subject, typeface.TimesBold.NarrowestWidthForSameLineCount(s,
-				kit.DecreeSize(layout.StyleBody), layout.MMToPoints(x.TextWidth())))
+				exporttest.DecreeSize(layout.StyleBody), layout.MMToPoints(x.TextWidth())))
 		}
 		var lengths []float64
 		columnWidths := []float64{layout.MMToPoints(left), layout.MMToPoints(right), layout.MMToPoints(x.TextWidth())}
-		for _, p := range kit.ParseDOCXPart(t, d, "word/document.xml").FindAll("p") {
+		for _, p := range exporttest.ParseDOCXPart(t, d, "word/document.xml").FindAll("p") {
 			if p.FindFirst("pStyle").Attrs["val"] == layout.StyleRule {
 				in := p.FindFirst("ind")
 				lengths = append(lengths,
-					columnWidths[len(lengths)]-(kit.NumberAttr(t, in, "left")+kit.NumberAttr(t, in,
+					columnWidths[len(lengths)]-(exporttest.NumberAttr(t, in, "left")+exporttest.NumberAttr(t, in,
 						"right"))/layout.TwipsPerPoint)
 			}
 		}
 		if len(lengths) != 3 {
 			t.Fatalf("%s has %d rules", d.File, len(lengths))
 		}
-		m := typeface.TimesBold.Width(paper.StateMotto, kit.DecreeSize(layout.StyleMotto))
-		kit.CheckRange(t, "rule of the agency", lengths[0]/agency, 1./3, 1./2)
-		kit.CheckRange(t, "rule of the motto", lengths[1]/m, .99, 1.01)
-		kit.CheckRange(t, "rule of the subject", lengths[2]/subject, 1./3, 1./2)
+		m := typeface.TimesBold.Width(paper.StateMotto, exporttest.DecreeSize(layout.StyleMotto))
+		exporttest.CheckRange(t, "rule of the agency", lengths[0]/agency, 1./3, 1./2)
+		exporttest.CheckRange(t, "rule of the motto", lengths[1]/m, .99, 1.01)
+		exporttest.CheckRange(t, "rule of the subject", lengths[2]/subject, 1./3, 1./2)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/word"
 	"thuky/data/internal/docx"
@@ -74,9 +74,9 @@ func TestDOCX_ListsKeepTheirMarkersInLibreOffice(t *testing.T) {
 	t.Parallel()
 	documents := []paper.Document{listDocument(lang.Vietnamese, typedMarkers), listDocument(lang.English, typedMarkers)}
 	checkPrintedText(t, documents)
-	dir := kit.SaveWithLibreOffice(t, documents, "docx")
+	dir := exporttest.SaveWithLibreOffice(t, documents, "docx")
 	for _, d := range documents {
-		checkMarkersRead(t, d, kit.Must(os.ReadFile(filepath.Join(dir, d.File+".docx"))))
+		checkMarkersRead(t, d, exporttest.Must(os.ReadFile(filepath.Join(dir, d.File+".docx"))))
 	}
 }
 
@@ -92,8 +92,8 @@ func TestDOCX_ConsecutiveItemsShareList(t *testing.T) {
 		"8. >8.1 9. >9.1 >9.2": "11111",
 	} {
 		d, got := listDocument(lang.Vietnamese, strings.Fields(markers)), ""
-		kit.CheckDOCXStrictly(t, markers, kit.DOCXParts(t, d))
-		for _, list := range kit.ParseDOCXPart(t, d, "word/document.xml").FindAll("numId") {
+		exporttest.CheckDOCXStrictly(t, markers, exporttest.DOCXParts(t, d))
+		for _, list := range exporttest.ParseDOCXPart(t, d, "word/document.xml").FindAll("numId") {
 			got += list.Attrs["val"]
 		}
 		if got != want {
@@ -105,7 +105,7 @@ func TestDOCX_ConsecutiveItemsShareList(t *testing.T) {
 func TestDOCX_WritesMarkerAsTextIfWordCannotNumberIt(t *testing.T) {
 	t.Parallel()
 	d := listDocument(lang.Vietnamese, append([]string{"5%1"}, slices.Repeat([]string{"1."}, word.MaxWordLists+1)...))
-	body := kit.ParseDOCXPart(t, d, "word/document.xml")
+	body := exporttest.ParseDOCXPart(t, d, "word/document.xml")
 	if got := textContent(body); got != "5%1 Text"+strings.Repeat("1. Text", word.MaxWordLists+1) {
 		t.Errorf("the text is %.20s…%s", got, got[len(got)-20:])
 	}

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/typeface"
 	"thuky/meeting/paper"
@@ -28,22 +28,22 @@ func TestDOCX_PrintedSamplesMatchText(t *testing.T) {
 			Office: fmt.Sprintf("ỦY VIÊN %d", i+1), Name: fmt.Sprintf("Nguyễn Văn %c", 'A'+i),
 		}
 	}
-	checkPrintedText(t, append(kit.AllSamples(), signs))
+	checkPrintedText(t, append(exporttest.AllSamples(), signs))
 }
 
-func TestDOCX_PrintedDemoMatchesText(t *testing.T) { checkPrintedText(t, kit.DemoDocuments()) }
+func TestDOCX_PrintedDemoMatchesText(t *testing.T) { checkPrintedText(t, exporttest.DemoDocuments()) }
 
 // checkPrintedText prints documents with LibreOffice and compares the result
 // with Text.
 func checkPrintedText(t *testing.T, documents []paper.Document) {
 	t.Helper()
-	dir := kit.PrintWithLibreOffice(t, documents)
+	dir := exporttest.PrintWithLibreOffice(t, documents)
 	for _, d := range documents {
 		var text strings.Builder
-		for _, p := range kit.PageBodies(t, d, filepath.Join(dir, d.File+".pdf")) {
+		for _, p := range exporttest.PageBodies(t, d, filepath.Join(dir, d.File+".pdf")) {
 			text.WriteString(withoutRepeatedHeader(p, text.String(), d))
 		}
-		if got, want := text.String(), kit.WithoutSpaces(export.Text(d)); got != want {
+		if got, want := text.String(), exporttest.WithoutSpaces(export.Text(d)); got != want {
 			t.Errorf("%s is printed as\n%s\nwant\n%s", d.File, got, want)
 		}
 	}
@@ -52,20 +52,20 @@ func checkPrintedText(t *testing.T, documents []paper.Document) {
 // withoutRepeatedHeader is like kit.WithoutTableHeader for the page that follows
 // the text before. It keeps the header of a table that starts on this page.
 func withoutRepeatedHeader(page, before string, d paper.Document) string {
-	if strings.HasPrefix(kit.WithoutSpaces(export.Text(d)), before+page) {
+	if strings.HasPrefix(exporttest.WithoutSpaces(export.Text(d)), before+page) {
 		return page
 	}
-	return kit.WithoutTableHeader(page, d)
+	return exporttest.WithoutTableHeader(page, d)
 }
 
 func TestDOCX_PrintedPageFollowsDecree30(t *testing.T) {
 	t.Parallel()
-	dir := kit.PrintWithLibreOffice(t, kit.DecreeSamples())
-	for _, d := range kit.DecreeSamples() {
+	dir := exporttest.PrintWithLibreOffice(t, exporttest.DecreeSamples())
+	for _, d := range exporttest.DecreeSamples() {
 		var book struct {
-			Pages []kit.PrintedPage `xml:"body>doc>page"`
+			Pages []exporttest.PrintedPage `xml:"body>doc>page"`
 		}
-		out := kit.PDFToText(t, "-bbox-layout", filepath.Join(dir, d.File+".pdf"))
+		out := exporttest.PDFToText(t, "-bbox-layout", filepath.Join(dir, d.File+".pdf"))
 		if err := xml.Unmarshal([]byte(out), &book); err != nil {
 			t.Fatal(err)
 		}
@@ -73,14 +73,15 @@ func TestDOCX_PrintedPageFollowsDecree30(t *testing.T) {
 			if d.Unpaged {
 				i = 0
 			}
-			kit.CheckMargins(t, i+1, s)
+			exporttest.CheckMargins(t, i+1, s)
 		}
 		first := book.Pages[0].Words
 		for i, w := range first {
 			if w.Text == "Độc" { // the motto ends seven words later
 				printedWidth := first[i+7].XMax - w.XMin
-				kit.CheckRange(t, "the motto's measured width against the printed one",
-					typeface.TimesBold.Width(paper.StateMotto, kit.DecreeSize(layout.StyleMotto))/printedWidth, .99,
+				exporttest.CheckRange(t, "the motto's measured width against the printed one",
+					typeface.TimesBold.Width(paper.StateMotto, exporttest.DecreeSize(layout.StyleMotto))/printedWidth,
+					.99,
 					1.01)
 			}
 			if w.Text == "CỘNG" && first[i+7].YMin != w.YMin {
@@ -92,19 +93,20 @@ func TestDOCX_PrintedPageFollowsDecree30(t *testing.T) {
 
 func TestDOCX_KeepsClosingWithEndOfBody(t *testing.T) {
 	t.Parallel()
-	documents, together := kit.ClosingCases()
-	dir := kit.PrintWithLibreOffice(t, documents)
+	documents, together := exporttest.ClosingCases()
+	dir := exporttest.PrintWithLibreOffice(t, documents)
 	for _, d := range documents {
-		pages := strings.Split(kit.PDFToText(t, "-raw", filepath.Join(dir, d.File+".pdf")), "\f")
-		kit.CheckClosing(t, d, pages, together[d.File])
+		pages := strings.Split(exporttest.PDFToText(t, "-raw", filepath.Join(dir, d.File+".pdf")), "\f")
+		exporttest.CheckClosing(t, d, pages, together[d.File])
 	}
 }
 
 func TestDOCX_KeepsRelatedBlocksTogether(t *testing.T) {
 	t.Parallel()
-	d, together := kit.PaginationCases()
-	dir := kit.PrintWithLibreOffice(t, []paper.Document{d})
-	kit.CheckOnSamePage(t, strings.Split(kit.PDFToText(t, "-raw", filepath.Join(dir, d.File+".pdf")), "\f"), together)
+	d, together := exporttest.PaginationCases()
+	dir := exporttest.PrintWithLibreOffice(t, []paper.Document{d})
+	exporttest.CheckOnSamePage(t, strings.Split(exporttest.PDFToText(t, "-raw", filepath.Join(dir, d.File+".pdf")),
+		"\f"), together)
 }
 
 // This checks the KeepNext properties directly, so it does not need
@@ -134,7 +136,7 @@ func TestDOCX_SetsKeepNext(t *testing.T) {
 		},
 	}}
 	var kept []string
-	for _, p := range kit.ParseDOCXPart(t, d, "word/document.xml").FindAll("p") {
+	for _, p := range exporttest.ParseDOCXPart(t, d, "word/document.xml").FindAll("p") {
 		if len(p.FindAll("keepNext")) > 0 {
 			kept = append(kept, textContent(p))
 		}
@@ -150,11 +152,11 @@ func TestDOCX_PrintsAwkwardTablesInFull(t *testing.T) {
 	empty := paper.Document{File: "empty", Signatures: make([]paper.Signature, 1), Body: []paper.Block{
 		paper.Table{Columns: make([]paper.Column, 1), NoHeader: true},
 	}}
-	for _, d := range append(kit.AwkwardTables(), empty) {
-		kit.CheckDOCXStrictly(t, d.File, kit.DOCXParts(t, d))
+	for _, d := range append(exporttest.AwkwardTables(), empty) {
+		exporttest.CheckDOCXStrictly(t, d.File, exporttest.DOCXParts(t, d))
 	}
-	dir := kit.PrintWithLibreOffice(t, kit.AwkwardTables())
-	for _, d := range kit.AwkwardTables() {
-		kit.CheckAllWordsPrinted(t, d, filepath.Join(dir, d.File+".pdf"))
+	dir := exporttest.PrintWithLibreOffice(t, exporttest.AwkwardTables())
+	for _, d := range exporttest.AwkwardTables() {
+		exporttest.CheckAllWordsPrinted(t, d, filepath.Join(dir, d.File+".pdf"))
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"unicode"
 
 	"thuky/data/export"
-	"thuky/data/export/internal/kit"
+	"thuky/data/export/internal/exporttest"
 	"thuky/data/export/internal/layout"
 	"thuky/data/export/internal/word"
 	"thuky/meeting/paper"
@@ -17,13 +17,13 @@ import (
 
 func TestDOCX_PartsAreInSchemaOrder(t *testing.T) {
 	t.Parallel()
-	for _, d := range append(kit.AllSamples(), paper.Document{}) {
-		for _, p := range kit.DOCXParts(t, d) {
-			root, err := kit.ParseXML(p.Data)
+	for _, d := range append(exporttest.AllSamples(), paper.Document{}) {
+		for _, p := range exporttest.DOCXParts(t, d) {
+			root, err := exporttest.ParseXML(p.Data)
 			if err != nil {
 				t.Fatalf("%s, %s: %v", d.File, p.Name, err)
 			}
-			if err := kit.CheckSchemaOrder(root); err != nil {
+			if err := exporttest.CheckSchemaOrder(root); err != nil {
 				t.Errorf("%s, %s: %v", d.File, p.Name, err)
 			}
 		}
@@ -33,21 +33,22 @@ func TestDOCX_PartsAreInSchemaOrder(t *testing.T) {
 func TestDOCX_IsReproducible(t *testing.T) {
 	t.Parallel()
 	var one, two bytes.Buffer
-	if err := errors.Join(export.DOCX(&one, kit.SampleMinutes()), export.DOCX(&two, kit.SampleMinutes())); err != nil {
+	if err := errors.Join(export.DOCX(&one, exporttest.SampleMinutes()),
+		export.DOCX(&two, exporttest.SampleMinutes())); err != nil {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(one.Bytes(), two.Bytes()) {
 		t.Error("two renderings differ")
 	}
-	if first := kit.DOCXParts(t, kit.SampleMinutes())[0].Name; first != "[Content_Types].xml" {
+	if first := exporttest.DOCXParts(t, exporttest.SampleMinutes())[0].Name; first != "[Content_Types].xml" {
 		t.Errorf("the archive begins with %s", first)
 	}
 }
 
 func TestDOCX_DefinesUsedStylesAndRelationships(t *testing.T) {
 	t.Parallel()
-	for _, d := range kit.AllSamples() {
-		styles := kit.ParseDOCXPart(t, d, "word/styles.xml")
+	for _, d := range exporttest.AllSamples() {
+		styles := exporttest.ParseDOCXPart(t, d, "word/styles.xml")
 		known := map[string]bool{}
 		for _, s := range styles.FindAll("style") {
 			if known[s.Attrs["styleId"]] {
@@ -55,8 +56,8 @@ func TestDOCX_DefinesUsedStylesAndRelationships(t *testing.T) {
 			}
 			known[s.Attrs["styleId"]] = true
 		}
-		for _, p := range kit.DOCXParts(t, d) {
-			root, err := kit.ParseXML(p.Data)
+		for _, p := range exporttest.DOCXParts(t, d) {
+			root, err := exporttest.ParseXML(p.Data)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -69,11 +70,11 @@ func TestDOCX_DefinesUsedStylesAndRelationships(t *testing.T) {
 			}
 		}
 		relations := map[string]bool{}
-		for _, r := range kit.ParseDOCXPart(t, d, "word/_rels/document.xml.rels").FindAll("Relationship") {
+		for _, r := range exporttest.ParseDOCXPart(t, d, "word/_rels/document.xml.rels").FindAll("Relationship") {
 			relations[r.Attrs["Id"]] = true
 		}
-		links := kit.ParseDOCXPart(t, d, "word/document.xml").FindAll("hyperlink")
-		section := kit.ParseDOCXPart(t, d, "word/document.xml").FindFirst("sectPr")
+		links := exporttest.ParseDOCXPart(t, d, "word/document.xml").FindAll("hyperlink")
+		section := exporttest.ParseDOCXPart(t, d, "word/document.xml").FindFirst("sectPr")
 		for _, h := range slices.Concat(section.FindAll("headerReference"), section.FindAll("footerReference"), links) {
 			if !relations[h.Attrs["id"]] {
 				t.Errorf("no relation %q", h.Attrs["id"])
@@ -84,9 +85,9 @@ func TestDOCX_DefinesUsedStylesAndRelationships(t *testing.T) {
 
 func TestDOCX_TableRepeatsHeaderAndKeepsRowsWhole(t *testing.T) {
 	t.Parallel()
-	d := kit.SampleMinutes()
+	d := exporttest.SampleMinutes()
 	textWidth := layout.MMToTwips(layout.PageOf(d).TextWidth())
-	for i, table := range kit.ParseDOCXPart(t, d, "word/document.xml").FindAll("tbl") {
+	for i, table := range exporttest.ParseDOCXPart(t, d, "word/document.xml").FindAll("tbl") {
 		rows := table.FindAll("tr")
 		heads := table.FindAll("tblHeader")
 		grid := table.FindFirst("tblStyle").Attrs["val"] == layout.StyleGrid
@@ -97,7 +98,7 @@ func TestDOCX_TableRepeatsHeaderAndKeepsRowsWhole(t *testing.T) {
 			t.Errorf("table %d: its head repeats: %v", i+1, got)
 		}
 		closing := 0 // the row that contains the closing, and the rows nested in it
-		if inner := slices.IndexFunc(rows, func(r *kit.XMLElement) bool {
+		if inner := slices.IndexFunc(rows, func(r *exporttest.XMLElement) bool {
 			return len(r.FindAll("tbl")) > 0
 		}); inner >= 0 {
 			closing = len(rows) - inner
@@ -110,30 +111,31 @@ func TestDOCX_TableRepeatsHeaderAndKeepsRowsWhole(t *testing.T) {
 		}
 		sum := 0.0
 		for _, c := range table.FindFirst("tblGrid").Children {
-			sum += kit.NumberAttr(t, c, "w")
+			sum += exporttest.NumberAttr(t, c, "w")
 		}
-		kit.CheckRange(t, "sum of the columns", sum, float64(textWidth), float64(textWidth))
+		exporttest.CheckRange(t, "sum of the columns", sum, float64(textWidth), float64(textWidth))
 	}
 }
 
 func TestDOCX_BallotPapersHaveEqualSize(t *testing.T) {
 	t.Parallel()
-	root := kit.ParseDOCXPart(t, kit.SampleBallots(), "word/document.xml")
+	root := exporttest.ParseDOCXPart(t, exporttest.SampleBallots(), "word/document.xml")
 	rows, ballots := 0, 0
 	for _, r := range root.FindAll("tr") {
-		own := &kit.XMLElement{}
+		own := &exporttest.XMLElement{}
 		if r.Children[0].Name == "trPr" && len(r.Children[0].FindAll("trHeight")) > 0 {
 			own = r.Children[0].FindFirst("trHeight")
 		}
 		switch cuts := r.FindAll("tcMar"); {
 		case len(cuts) > 0: // a row of ballot papers: half the page, less the margin
-			kit.CheckRange(t, "height of a row of papers, mm", kit.MillimetreAttr(t, own, "val"),
+			exporttest.CheckRange(t, "height of a row of papers, mm", exporttest.MillimetreAttr(t, own, "val"),
 				297./2-paper.SheetEdge-.02,
 				297./2-paper.SheetEdge+.02)
 			rows, ballots = rows+1, ballots+len(cuts)
 		case own.Name != "":
 			// Three lines of 13 points, plus the cell margins.
-			kit.CheckRange(t, "height of a row, points", kit.NumberAttr(t, own, "val")/layout.TwipsPerPoint, 3*13+4,
+			exporttest.CheckRange(t, "height of a row, points",
+				exporttest.NumberAttr(t, own, "val")/layout.TwipsPerPoint, 3*13+4,
 				3*13*1.2+4)
 		}
 		if own.Name != "" && own.Attrs["hRule"] != "atLeast" {
@@ -145,8 +147,8 @@ func TestDOCX_BallotPapersHaveEqualSize(t *testing.T) {
 	}
 	for _, c := range root.FindAll("tcMar") {
 		for _, side := range c.Children {
-			margin := kit.MillimetreAttr(t, side, "w")
-			kit.CheckRange(t, "margin at the cut, mm", margin, paper.SheetEdge-.02, paper.SheetEdge+.02)
+			margin := exporttest.MillimetreAttr(t, side, "w")
+			exporttest.CheckRange(t, "margin at the cut, mm", margin, paper.SheetEdge-.02, paper.SheetEdge+.02)
 		}
 	}
 }
@@ -166,7 +168,7 @@ func TestRowHeight_StaysWithinWordLimits(t *testing.T) {
 }
 
 // textContent returns the text of all runs in e.
-func textContent(e *kit.XMLElement) string {
+func textContent(e *exporttest.XMLElement) string {
 	var b strings.Builder
 	for _, c := range e.FindAll("t") {
 		b.WriteString(c.Text)
@@ -177,10 +179,10 @@ func textContent(e *kit.XMLElement) string {
 func TestDOCX_RecipientPositionDependsOnSignatureCount(t *testing.T) {
 	t.Parallel()
 	before := func(d paper.Document) bool {
-		text := textContent(kit.ParseDOCXPart(t, d, "word/document.xml"))
+		text := textContent(exporttest.ParseDOCXPart(t, d, "word/document.xml"))
 		return strings.Index(text, "Nơi nhận:") < strings.Index(text, "(Ký, ghi rõ họ tên)")
 	}
-	if before(kit.SampleMinutes()) || !before(kit.SampleProposal()) {
+	if before(exporttest.SampleMinutes()) || !before(exporttest.SampleProposal()) {
 		t.Error("the recipients are in the wrong position")
 	}
 }
@@ -196,11 +198,11 @@ func FuzzDOCX(f *testing.F) {
 		f.Add(s, len(s))
 	}
 	f.Fuzz(func(t *testing.T, s string, n int) {
-		d := kit.DocumentFilledWith(s, n)
-		kit.CheckDOCXStrictly(t, "", kit.DOCXParts(t, d))
+		d := exporttest.DocumentFilledWith(s, n)
+		exporttest.CheckDOCXStrictly(t, "", exporttest.DOCXParts(t, d))
 		// The file has every word of the Document, in order.
-		got, want := kit.WithoutSpaces(textContent(kit.ParseDOCXPart(t, d, "word/document.xml"))),
-			kit.WithoutSpaces(export.Text(d))
+		got, want := exporttest.WithoutSpaces(textContent(exporttest.ParseDOCXPart(t, d, "word/document.xml"))),
+			exporttest.WithoutSpaces(export.Text(d))
 		if got != want {
 			t.Fatalf("the file says\n%q\nthe Document\n%q", got, want)
 		}

@@ -14,7 +14,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/theme"
 )
@@ -26,7 +26,7 @@ func TestCard_Golden(t *testing.T) {
 	for _, lang := range []lang.Lang{lang.Vietnamese, lang.English} {
 		t.Run(lang.String(), func(t *testing.T) {
 			now := func() time.Time { return start }
-			card := teatest.Start(t, New(lang, theme.Auto, roomview.RendererOptions{}, now, io.Discard), 80, 24)
+			card := teadriver.Start(t, New(lang, theme.Auto, roomview.RendererOptions{}, now, io.Discard), 80, 24)
 			for range 5 {
 				card.Send(uv.PrimaryDeviceAttributesEvent{})
 			}
@@ -99,7 +99,7 @@ func TestCard_FitsEverySize(t *testing.T) {
 	for _, w := range []int{20, 59, 60, 61, 80, 99, 119, 120, 160, 240} {
 		for _, h := range []int{8, 17, 18, 24, 36, 70} {
 			c.Update(tea.WindowSizeMsg{Width: w, Height: h})
-			if err := teatest.CheckFrame(strings.Split(c.View().Content, "\n"), w, h); err != nil {
+			if err := teadriver.CheckFrame(strings.Split(c.View().Content, "\n"), w, h); err != nil {
 				t.Fatalf("%d×%d: %v", w, h, err)
 			}
 		}
@@ -116,7 +116,7 @@ func TestCard_FitsEverySize(t *testing.T) {
 func TestCard_ShowsTestSlideAndSavesLetters(t *testing.T) {
 	blockLetters := false
 	slides := roomview.RendererOptions{SaveBlockLetters: func(on bool) error { blockLetters = on; return nil }}
-	card := teatest.Start(t, New(lang.English, theme.Dark, slides, time.Now, io.Discard), 120, 30)
+	card := teadriver.Start(t, New(lang.English, theme.Dark, slides, time.Now, io.Discard), 120, 30)
 	card.Press("pgdown")
 	card.Want("This terminal cannot show images")
 	card.Send(tea.ImageSupportMsg{Protocol: tea.ImageProtocolSixel, CellWidth: 10, CellHeight: 20})

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/desk/backups"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -59,7 +59,7 @@ func TestSecondBackup_IsSetAndCleared(t *testing.T) {
 }
 
 func TestBackup_FollowsStatedResult(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill", "# Equipment")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill", "# Equipment")
 	s.Press("f5").Type("That we buy clocks")
 	s.Assert(len(s.Backend.Backups) == 0, "typing made the backups %v", s.Backend.Backups)
 	s.Press("f5", "=", "enter").Want("Agreed: That we buy clocks")
@@ -73,7 +73,7 @@ func TestMilestones_ChangeWithEveryKindOfResult(t *testing.T) {
 		"a restated result":  func(r *meeting.Round) { r.Stated = &meeting.Statement{Word: meeting.WordAgreed} },
 		"an annulled vote":   func(r *meeting.Round) { r.State = meeting.Void },
 	} {
-		m := kit.BuildMeeting(t, story.Tied(t))
+		m := storytest.BuildMeeting(t, story.Tied(t))
 		r := m.Rounds[0]
 		r.State = meeting.Declared
 		r.Verdict, _ = r.Count()

@@ -8,7 +8,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // styledPassage has fifty words, every kind of markup, and two misspelt words.
@@ -41,7 +41,7 @@ func BenchmarkKeyOnStyledPage(b *testing.B) {
 				}
 			}
 			for n, unit := range []string{"1000-words-ms", "20000-words-ms"} {
-				b.ReportMetric(kit.PercentileMillis(times[n], 50), unit)
+				b.ReportMetric(storytest.PercentileMillis(times[n], 50), unit)
 			}
 		})
 	}

@@ -15,8 +15,8 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/story/teadriver"
 )
 
 // largeCongress returns the given number of events for a congress. All n
@@ -176,7 +176,7 @@ func compareKeys(b *testing.B, setup []string, plain, weighted []meeting.Body) {
 			work[j] = append(work[j], time.Since(begun))
 		}
 	}
-	without, with := kit.PercentileMillis(work[0], 50), kit.PercentileMillis(work[1], 50)
+	without, with := storytest.PercentileMillis(work[0], 50), storytest.PercentileMillis(work[1], 50)
 	b.ReportMetric(without, "plain-p50-ms")
 	b.ReportMetric(with, "weighted-p50-ms")
 	b.ReportMetric(with/without, "ratio")
@@ -198,7 +198,7 @@ func benchKeys(b *testing.B, d *story.Backend, now *story.Clock, setup, keys []s
 		s.View()
 		work = append(work, time.Since(begun))
 	}
-	term := teatest.NewTerminal(b, 80, 24)
+	term := teadriver.NewTerminal(b, 80, 24)
 	term.Run(s.App)
 	term.Want("F4")
 	var painted []time.Duration
@@ -210,10 +210,10 @@ func benchKeys(b *testing.B, d *story.Backend, now *story.Clock, setup, keys []s
 		term.WaitUntil(func() bool { return term.BytesWritten() > before }, "a frame")
 		painted = append(painted, time.Since(begun))
 	}
-	b.ReportMetric(kit.PercentileMillis(work, 50), "work-p50-ms")
-	b.ReportMetric(kit.PercentileMillis(work, 99), "work-p99-ms")
-	b.ReportMetric(kit.PercentileMillis(painted, 50), "painted-p50-ms")
-	b.ReportMetric(kit.PercentileMillis(painted, 99), "painted-p99-ms")
+	b.ReportMetric(storytest.PercentileMillis(work, 50), "work-p50-ms")
+	b.ReportMetric(storytest.PercentileMillis(work, 99), "work-p99-ms")
+	b.ReportMetric(storytest.PercentileMillis(painted, 50), "painted-p50-ms")
+	b.ReportMetric(storytest.PercentileMillis(painted, 99), "painted-p99-ms")
 	b.ReportMetric(float64(term.BytesWritten()-first)/float64(len(painted)), "bytes/key")
 }
 
@@ -266,7 +266,7 @@ func measureCountOutput(b *testing.B, view string, marks int) (marked, counted i
 	mirror.Restart(func(o *tui.Options) {
 		o.After = func(time.Duration, func(time.Time) tea.Msg) tea.Cmd { return nil }
 	})
-	term := teatest.NewTerminal(b, 80, 24)
+	term := teadriver.NewTerminal(b, 80, 24)
 	term.Run(mirror.App)
 	awaitScreen := func() {
 		term.WaitUntil(func() bool { return term.Screen() == s.Screen() }, "this:\n"+s.Screen())

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -49,7 +49,7 @@ func TestDialogMenu_OffersPollBeforeAndAfterHandsAreTyped(t *testing.T) {
 	t.Parallel()
 	motion := meeting.RoundOpened{ID: "m", Question: "Abc", Rule: story.HandsRule()}
 	for _, keys := range [][]string{{"f4"}, {"f4", "30 9"}} {
-		s := story.Open(t, append(kit.MeetingOfFlatOwners(meeting.RoundDown), motion)).Press(keys...)
+		s := story.Open(t, append(storytest.MeetingOfFlatOwners(meeting.RoundDown), motion)).Press(keys...)
 		s.Press("f2", "enter").WantText(text.PollDemandedBy)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/paper/document"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // describeLook returns a line for each paragraph and list item of d, with its
@@ -34,7 +34,7 @@ func describeLook(d paper.Document) (lines []string) {
 
 func TestMinutes_SetTypedDecisionsAndActionsApart(t *testing.T) {
 	t.Parallel()
-	s := kit.TypeOnEmptyPage(t, lang.English)
+	s := storytest.TypeOnEmptyPage(t, lang.English)
 	s.Paste("Present: Alma Reed, Boris Quill\n# Hall\nAlma: it leaks.\na) Roof\nAgreed: to mend it.\nIt was late.\n" +
 		"Decision: the club will:\n- buy paint\nThanks were given.\nActions:\n- Boris to ring\n")
 	got := describeLook(paper.Minutes(s.Press("esc").Backend.Replay(t, s.Backend.Order[0])))
@@ -52,7 +52,7 @@ func TestDocuments_HaveNoRawMarkupAndAPlaceToSign(t *testing.T) {
 	for l, typed := range map[lang.Lang]string{
 		lang.English: "# The *old* hall\nAction: %\nAgreed: %\n", lang.Vietnamese: "# Nhà *cũ*\nPhân công: %\nKết luận: %\n",
 	} {
-		s := kit.TypeOnEmptyPage(t, l)
+		s := storytest.TypeOnEmptyPage(t, l)
 		s.Paste(strings.ReplaceAll(typed, "%", words))
 		id := s.Press("esc").Backend.Order[0]
 		s.Backend.Record(t, id, s.Clock,

@@ -9,7 +9,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -52,7 +52,7 @@ func TestMemberList_AppointsChairAndSecretary(t *testing.T) {
 	s := newBoard(t, "Ann Lee, Treasurer\nMs Ruth Pemberton, Hon. Secretary\nTom Fletcher, Chair")
 	s.Want("Tom Fletcher", "will take the minutes")
 	s.WantNot("╭─")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	secretary := meeting.Person{Honorific: "Ms", Name: "Ruth Pemberton", Office: "Hon. Secretary"}
 	s.Assert(len(m.Officers) == 2 && m.With(meeting.Secretary)[0].Person == secretary, "got %+v", m.Officers)
 }
@@ -65,14 +65,15 @@ func TestMemberList_AppointsHeadOnlyAtTopOfList(t *testing.T) {
 		s := story.Open(t, nil).Press("enter", "giao ban tuan", "enter", "Phòng A", "f4", "f4")
 		s.Paste(members)
 		s.Press("ctrl+s")
-		s.Assert(len(kit.LastMeeting(s).With(meeting.Chair)) == want, "got %+v", kit.LastMeeting(s).Officers)
+		s.Assert(len(storytest.LastMeeting(s).With(meeting.Chair)) == want, "got %+v", storytest.LastMeeting(s).
+			Officers)
 	}
 }
 
 func TestMemberList_AsksIfOfficeIsInDoubt(t *testing.T) {
 	s := newBoard(t, "Ann Lee, Chair\nTom Fletcher, Chair\nRuth Pemberton, Membership Secretary")
 	s.Press("f4").WantRow("▸ Name", "Ann Lee")
-	s.Assert(len(kit.LastMeeting(s).Officers) == 0, "got %+v", kit.LastMeeting(s).Officers)
+	s.Assert(len(storytest.LastMeeting(s).Officers) == 0, "got %+v", storytest.LastMeeting(s).Officers)
 }
 
 func TestAddMember_AppointsSecretary(t *testing.T) {
@@ -80,7 +81,7 @@ func TestAddMember_AppointsSecretary(t *testing.T) {
 	s.Press("esc", "2", "+")
 	s.Fill("", "Ruth Pemberton", "Secretary", "")
 	s.Want("Ruth Pemberton will take the minutes")
-	s.Assert(len(kit.LastMeeting(s).With(meeting.Secretary)) == 1, "got %+v", kit.LastMeeting(s).Officers)
+	s.Assert(len(storytest.LastMeeting(s).With(meeting.Secretary)) == 1, "got %+v", storytest.LastMeeting(s).Officers)
 }
 
 func TestImportRoster_AppointsChairOfNewMeeting(t *testing.T) {
@@ -88,7 +89,7 @@ func TestImportRoster_AppointsChairOfNewMeeting(t *testing.T) {
 	s.SetRosterFile("/members.csv", story.Roster([]string{"Name", "Office"},
 		[]string{"Ann Lee", "Treasurer"}, []string{"Tom Fletcher", "Chair"}))
 	s.Press("down", "enter", "enter", "enter", "trustees", "enter", "enter", "Riverside Trust", "f4")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(len(m.Officers) == 1 && m.Officers[0].Person.Name == "Tom Fletcher", "got %+v", m.Officers)
 }
 

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/widget/theme"
 )
 
@@ -18,7 +18,7 @@ func TestFrames(t *testing.T) { story.CheckGoldens(t, story.AppScenarios()) }
 // "go test -run TestPictures -pictures DIR".
 func TestPictures(t *testing.T) {
 	t.Parallel()
-	if *kit.PicturesDir == "" {
+	if *storytest.PicturesDir == "" {
 		t.Skip("no -pictures")
 	}
 	for _, v := range story.AllScenarios(t) {
@@ -28,7 +28,7 @@ func TestPictures(t *testing.T) {
 					s := v.Open(t, lang, func(o *tui.Options) { o.Theme = th })
 					for _, size := range [][2]int{{60, 18}, {80, 24}, {110, 30}, {140, 40}, {200, 50}} {
 						s.Resize(size[0], size[1])
-						s.WriteSVG(filepath.Join(*kit.PicturesDir,
+						s.WriteSVG(filepath.Join(*storytest.PicturesDir,
 							fmt.Sprintf("%s-%s-%s-%d.svg", v.Name, th, lang, size[0])))
 					}
 				}

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -88,7 +88,7 @@ func TestSidebar_ListsRunningBusinessAndTakesKeysOnAgenda(t *testing.T) {
 	m := s.M()
 	s.Assert(strings.Contains(s.Press("esc", "2").Sidebar(), "▶ Vote: "+m.Titles[0].Name), "the vote is missing")
 	s.Press("1").Want("1/5 counted", "3 candidates, 2 seats", "Later")
-	kit.ClickText(s, m.Items[1].Name)
+	storytest.ClickText(s, m.Items[1].Name)
 	s.WantRow("▸", m.Items[1].Name)
 	s.Assert(strings.Contains(s.MainPane(), m.Items[2].Name), "the next item is not timed")
 }

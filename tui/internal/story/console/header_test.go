@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -60,7 +60,7 @@ func TestHeader_LosesNoWarning(t *testing.T) {
 func TestHeader_ShowsHelpersRoleAndReturnCode(t *testing.T) {
 	secretary := story.Open(t, story.Counting(5, 5, 3))
 	for _, role := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat} {
-		s := kit.StartStation(t, secretary.Backend, secretary.Clock, role)
+		s := storytest.StartStation(t, secretary.Backend, secretary.Clock, role)
 		for _, width := range []int{60, 80, 120} {
 			s.Resize(width, 24)
 			s.Want(text.Capitalise(text.DeviceRoles[role][lang.Vietnamese]) + " · Lan")

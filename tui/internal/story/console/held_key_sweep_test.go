@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -39,7 +39,7 @@ func outcomeOfHold(t *testing.T, sc story.Scenario, isMirrored bool, key string,
 	s.Pause(end - s.Elapsed)
 	picture, covers := s.App.RoomPicture()
 	return fmt.Sprintf("%s%s\ncovers the console: %v, dialog: %T",
-		kit.RecordText(s), picture, covers, controls.Dialog())
+		storytest.RecordText(s), picture, covers, controls.Dialog())
 }
 
 func TestHeldKey_EqualsOnePressInEveryScenario(t *testing.T) {

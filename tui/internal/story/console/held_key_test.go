@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -38,7 +38,7 @@ func TestHeldEnter_SurvivesUnevenRepeats(t *testing.T) {
 func TestHeldKey_RecordsOneAnswer(t *testing.T) {
 	for _, method := range []meeting.Method{meeting.Poll, meeting.RollCallVote} {
 		for _, key := range []string{"enter", "space", "-"} {
-			s := story.Open(t, kit.OpenMotionBy(method)).WithTimers()
+			s := story.Open(t, storytest.OpenMotionBy(method)).WithTimers()
 			s.Press("5", "end", "enter", "down")
 			n := countEvents(s, func() { s.Hold(key, 500) })
 			s.Assert(n == 1, "holding %s in a %s recorded %d answers", key, method, n)
@@ -66,7 +66,7 @@ func TestHeldEnter_RegistersOneArrival(t *testing.T) {
 
 func TestQuickEnter_CountsEveryTap(t *testing.T) {
 	for _, method := range []meeting.Method{meeting.Poll, meeting.RollCallVote} {
-		s := story.Open(t, kit.OpenMotionBy(method)).WithTimers()
+		s := story.Open(t, storytest.OpenMotionBy(method)).WithTimers()
 		s.Press("5", "end", "enter", "down")
 		n := countEvents(s, func() { s.Tap("enter", 1000, 500, 130, 130, 400, 150, 950, 500) })
 		s.Assert(n == 8, "%d of 8 answers in a %s were recorded", n, method)
@@ -78,7 +78,7 @@ func TestQuickEnter_CountsEveryTap(t *testing.T) {
 }
 
 func TestQuickEnter_PrecedesNextKey(t *testing.T) {
-	s := story.Open(t, kit.OpenMotionBy(meeting.RollCallVote)).WithTimers()
+	s := story.Open(t, storytest.OpenMotionBy(meeting.RollCallVote)).WithTimers()
 	s.Press("5", "end", "enter", "down", "enter")
 	s.Pause(400 * time.Millisecond)
 	s.Program.Press("enter")

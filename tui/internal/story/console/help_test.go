@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -194,7 +194,8 @@ func TestMenu_PreselectsSearchedRole(t *testing.T) {
 		"chủ trì":               meeting.Chair,
 		"thanh vien kiem phieu": meeting.Teller,
 	} {
-		s := story.Open(t, kit.MeetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"))
+		s := story.Open(t, storytest.MeetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà",
+			"Vũ Yến"))
 		s.Find(typed)
 		s.Press("vu yen", "ctrl+s")
 		o := s.M().Officers
@@ -203,7 +204,7 @@ func TestMenu_PreselectsSearchedRole(t *testing.T) {
 }
 
 func TestHelp_ShowsEveryKeyOfAnAction(t *testing.T) {
-	s := kit.OpenEditorIn(t, lang.English)
+	s := storytest.OpenEditorIn(t, lang.English)
 	s.Resize(80, 50)
 	s.Press("f1", "right").WantRow("Copy, cut, paste", "Ctrl+C, Ctrl+X, Ctrl+V")
 }

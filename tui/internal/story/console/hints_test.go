@@ -14,7 +14,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -153,7 +153,7 @@ func TestHints_NameMenuForCommandsOfVote(t *testing.T) {
 
 func TestSecondTeller_BeginsWithHintedKey(t *testing.T) {
 	all := story.Open(t, story.Tied(t))
-	s := kit.StartStation(t, all.Backend, all.Clock, meeting.TellerSeat)
+	s := storytest.StartStation(t, all.Backend, all.Clock, meeting.TellerSeat)
 	s.WantText(text.StationBegin, 5)
 	s.Press("enter", "enter")
 	s.WantText(text.RecountPaper, 1, "Lan")

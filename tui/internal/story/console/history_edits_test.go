@@ -6,15 +6,15 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // editedThrice returns a meeting whose first item had a text that was extended
 // and then deleted.
 func editedThrice() []meeting.Body {
 	item := story.ItemID(1)
-	return append(story.Committee(5), kit.TypedText(item, "The boiler leaks."),
-		kit.TypedText(item, "The boiler leaks.", "A plumber will call."), kit.TypedText(item))
+	return append(story.Committee(5), storytest.TypedText(item, "The boiler leaks."),
+		storytest.TypedText(item, "The boiler leaks.", "A plumber will call."), storytest.TypedText(item))
 }
 
 func wantFirstItemText(s *story.Story, want string) {
@@ -47,13 +47,13 @@ func TestHistory_RestoresVersionsOfDeletedText(t *testing.T) {
 
 func TestHistory_RestoresDividedTextWhole(t *testing.T) {
 	item, part := story.ItemID(1), meeting.TypedTextKey("t1").Part("p2")
-	divided, deleted := kit.TypedText(item, "First."), kit.TypedText(item)
+	divided, deleted := storytest.TypedText(item, "First."), storytest.TypedText(item)
 	divided.Orders[0].Keys = append(divided.Orders[0].Keys, part)
 	divided.Entries = append(divided.Entries, meeting.EntryEdit{Key: part})
 	divided.Entries[1].Lines = []string{"Second.", "Third."}
 	deleted.Entries = append(deleted.Entries, meeting.EntryEdit{Key: part})
 	s := story.OpenIn(t, lang.English,
-		append(story.Committee(5), kit.TypedText(item, "First.", "Second."), divided, deleted))
+		append(story.Committee(5), storytest.TypedText(item, "First.", "Second."), divided, deleted))
 	s.Press("f3", "enter", "enter")
 	wantFirstItemText(s, "First.\nSecond.\nThird.")
 	s.Press("f3", "down", "down", "down", "enter", "enter")
@@ -65,7 +65,8 @@ func TestHistory_AsksWhichTextToRestore(t *testing.T) {
 	note.Omit, note.Was = true, []string{"An old note."}
 	both := meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: meeting.TypedTextKey("t1")}, note}}
 	s := story.OpenIn(t, lang.English, append(story.Committee(5),
-		meeting.ItemNoted{Item: story.ItemID(1), Note: "An old note."}, kit.TypedText(story.ItemID(1), "New."), both))
+		meeting.ItemNoted{Item: story.ItemID(1), Note: "An old note."}, storytest.TypedText(story.ItemID(1), "New."),
+		both))
 	s.Press("f3", "enter", "old", "enter", "enter")
 	wantFirstItemText(s, "An old note.")
 }
@@ -89,13 +90,14 @@ func TestHistory_TellsHiddenVersionsApart(t *testing.T) {
 	note.Omit, note.Was = true, []string{"An old note."}
 	both := meeting.MinutesEdited{Entries: []meeting.EntryEdit{{Key: meeting.TypedTextKey("t1")}, note}}
 	s := story.OpenMirrored(t, append(story.Committee(5),
-		meeting.ItemNoted{Item: story.ItemID(1), Note: "An old note."}, kit.TypedText(story.ItemID(1), "New."), both))
+		meeting.ItemNoted{Item: story.ItemID(1), Note: "An old note."}, storytest.TypedText(story.ItemID(1), "New."),
+		both))
 	s.Press("f3", "enter", "f9").Want("1 chữ, đang ẩn", "2 · Ổn định tổ chức, điểm danh · 3 chữ, đang ẩn")
 	s.WantNot("An old note", "New.")
 }
 
 func TestHistory_DescribesOutline(t *testing.T) {
-	s := kit.PlannedCommittee(t, "Welcome\nReports").Press("down", "ctrl+right")
+	s := storytest.PlannedCommittee(t, "Welcome\nReports").Press("down", "ctrl+right")
 	s.Press("f2", "numbering off", "enter", "enter")
 	s.Press("f3")
 	s.Want("outline changed: Reports · Level: 1 → 2", "outline changed, numbering off")

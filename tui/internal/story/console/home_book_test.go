@@ -14,7 +14,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // A club is a story in English, whose first meeting was typed on a page and closed.
@@ -22,7 +22,7 @@ type club struct{ *story.Story }
 
 func newClub(t *testing.T) club {
 	t.Helper()
-	c := club{kit.TypeOnEmptyPage(t, lang.English,
+	c := club{storytest.TypeOnEmptyPage(t, lang.English,
 		"Present: Alma Reed (chair), Boris Quill (minute taker), Cleo Marsh",
 		"# Roof", "It leaks.", "Agreed: to spend £48.", "Action: Cleo to pay 400", "Action: Alma to ring the builder.",
 		"// ask about the grant", "# Staff", "A complaint was heard.", "Action: Boris to dismiss the caretaker.", "")}
@@ -231,10 +231,10 @@ func TestBook_ExportsPublicTables(t *testing.T) {
 
 func TestBook_ClickSelectsAndThenOpens(t *testing.T) {
 	c := newClub(t)
-	kit.ClickText(c.Story, "To spend")
+	storytest.ClickText(c.Story, "To spend")
 	c.Want("▸18 Dec 2020  To spend")
 	c.Wait(1)
-	kit.ClickText(c.Story, "▸18 Dec")
+	storytest.ClickText(c.Story, "▸18 Dec")
 	c.Assert(c.App.Controls().Screen() == ui.DecisionsScreen, "the decision did not open")
 }
 
@@ -255,7 +255,7 @@ func TestBook_SurvivesRandomKeysAtEverySize(t *testing.T) {
 func TestBook_WheelAndPageKeysScrollPreview(t *testing.T) {
 	c := newClub(t)
 	c.Resize(60, 18)
-	wheel := kit.PointerAt(c.Story, "Friday")
+	wheel := storytest.PointerAt(c.Story, "Friday")
 	wheel.Button = tea.MouseWheelDown
 	c.Send(tea.MouseWheelMsg(wheel))
 	c.WantNot("Friday")

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -50,7 +50,7 @@ func (c club) scheduleOn(start string) *meeting.Meeting {
 		c.Press("up", "ctrl+u", start)
 	}
 	c.Press("ctrl+s")
-	return kit.LastMeeting(c.Story)
+	return storytest.LastMeeting(c.Story)
 }
 
 func TestBook_ListsNoCorrectionFromWordsAlone(t *testing.T) {

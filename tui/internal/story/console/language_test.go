@@ -14,7 +14,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -124,7 +124,7 @@ func TestAmericanMeeting_UsesAmericanSpelling(t *testing.T) {
 				s.Info.Locale.Language = meeting.America
 			})
 			s := story.OpenIn(t, lang.English, bodies).Press(v.KeysFor(lang.English)...)
-			m, content := kit.BuildMeeting(t, bodies), strings.Join(s.LinesAtSize(160, 70), "\n")
+			m, content := storytest.BuildMeeting(t, bodies), strings.Join(s.LinesAtSize(160, 70), "\n")
 			for _, k := range paper.Kinds() {
 				for _, d := range k.Build(m) {
 					content += fmt.Sprintf("\n%+v", d)

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -58,7 +58,7 @@ func TestMenu_FindsWordsOfFirstHandbooks(t *testing.T) {
 		{lang.Text{"từ chối", "declines"}, text.Decline, elected, declare},
 		{lang.Text{"không chọn ai", "none of these"}, text.NobodySet, begun, nil},
 		{lang.Text{"phieu chung", "one ballot paper"}, text.CombinedPaperChoose, twoVotes, []string{"4"}},
-		{lang.Text{"doc lai", "read"}, text.ReadAgain, kit.ThreeWinners(), readOut},
+		{lang.Text{"doc lai", "read"}, text.ReadAgain, storytest.ThreeWinners(), readOut},
 		{lang.Text{"so tong hop", "totals"}, text.MethodSet, begun, []string{"4"}},
 		{lang.Text{"cach ghi phieu", "how voters mark"}, text.MarkingSet, begun, []string{"4"}},
 		{lang.Text{"giao uoc", ""}, text.PledgeWrite, begun, nil},

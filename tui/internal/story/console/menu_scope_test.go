@@ -7,7 +7,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -26,14 +26,14 @@ func TestMenu_RanksSelectedRowFirstAndSweepingRemovalLast(t *testing.T) {
 		{"2", "edit member", text.RowEdit},
 		{"1", "delete the meeting", text.DeleteName},
 	} {
-		s := story.Open(t, kit.OpenNominations(2)).Press(c.screen, "f2")
+		s := story.Open(t, storytest.OpenNominations(2)).Press(c.screen, "f2")
 		s.Type(c.typed)
 		got, _, _ := strings.Cut(append(s.Listed(), "nothing")[0], ":")
 		if want := text.Capitalise(s.App.Controls().Frame().T(c.want)); got != want {
 			t.Errorf("%q on screen %s finds %q, want %q", c.typed, c.screen, got, want)
 		}
 	}
-	story.Open(t, kit.OpenNominations(2)).Press("4", "f2", "rút", "enter").WantNot("thôi làm thành viên")
+	story.Open(t, storytest.OpenNominations(2)).Press("4", "f2", "rút", "enter").WantNot("thôi làm thành viên")
 	rows := story.OpenIn(t, lang.English, story.Created(5), story.StartAtHome).Press("f2", "delete election").Listed()
 	if slices.ContainsFunc(rows, func(row string) bool { return strings.HasPrefix(row, "Delete the meeting") }) {
 		t.Errorf("the start screen offers %q", rows)

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -21,8 +21,8 @@ func inEveryState(t *testing.T, check func(s *story.Story, l lang.Lang)) {
 	t.Parallel()
 	for _, l := range seeded.Sample([]lang.Lang{lang.Vietnamese, lang.English}) {
 		for _, s := range []*story.Story{
-			story.OpenIn(t, l, nil), story.OpenIn(t, l, kit.ClosedPage(), story.StartAtHome),
-			story.OpenIn(t, l, story.Created(5)), kit.TypeOnEmptyPage(t, l, "Abc."),
+			story.OpenIn(t, l, nil), story.OpenIn(t, l, storytest.ClosedPage(), story.StartAtHome),
+			story.OpenIn(t, l, story.Created(5)), storytest.TypeOnEmptyPage(t, l, "Abc."),
 			story.OpenIn(t, l, story.Counting(5, 5, 3)).Press("5", "enter"),
 			story.OpenIn(t, l, append(story.Begun(5, 5), meeting.Closed{Draft: true}, meeting.MinutesSigned{})),
 		} {
@@ -136,9 +136,9 @@ func TestHelp_StartsWithTaughtKeysAndThoseOfCount(t *testing.T) {
 }
 
 func TestMenu_ShowsListInsteadOfActingOnHiddenRow(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "Action: Ann to paint", "Action: Bob to sweep", "")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Action: Ann to paint", "Action: Bob to sweep", "")
 	s.Choose(text.DirectiveFinish).Want("select a row and press Space")
 	s.Press("end").Choose(text.DirectiveFinish)
-	actions := kit.LastMeeting(s).Directives
+	actions := storytest.LastMeeting(s).Directives
 	s.Assert(!actions[0].Done && actions[1].Done, "the wrong action is done")
 }

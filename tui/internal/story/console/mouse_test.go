@@ -10,7 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -18,23 +18,23 @@ func TestMouse_KeepsSavedChoice(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Find("thôi dùng chuột")
 	s.Restart()
-	kit.ClickText(s, "Điểm danh")
+	storytest.ClickText(s, "Điểm danh")
 	s.Want("▸ ▶  1 Ổn định tổ chức")
 	s.Find("dùng chuột")
 	s.Restart()
-	kit.ClickText(s, "Điểm danh")
+	storytest.ClickText(s, "Điểm danh")
 	s.WantTab("Đơn vị")
-	kit.ClickText(s, story.MemberNames[3])
+	storytest.ClickText(s, story.MemberNames[3])
 	s.WantRow("▸  4 ", "✓ có mặt")
 	s.Send(tea.MouseWheelMsg{Button: tea.MouseWheelUp})
 	s.WantRow("▸  1 ", "✓ có mặt")
-	kit.ClickText(s, "+ thêm")
+	storytest.ClickText(s, "+ thêm")
 	s.WantText(text.JoinsHow)
 	s.Press("esc")
-	kit.ClickText(s, "Chương trình")
-	kit.ClickText(s, " F4  ")
+	storytest.ClickText(s, "Chương trình")
+	storytest.ClickText(s, " F4  ")
 	s.Want("▶ 2 · Báo cáo tổng kết")
-	kit.ClickText(s, "F1")
+	storytest.ClickText(s, "F1")
 	s.Press("right", "end")
 	s.Want("giữ Shift rồi kéo")
 }
@@ -42,7 +42,7 @@ func TestMouse_KeepsSavedChoice(t *testing.T) {
 func TestMouse_SelectsPickerRowWithoutChoosing(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.Press("2", "enter")
-	kit.ClickText(s, text.Capitalise(text.Statuses[meeting.Excused][lang.Vietnamese]))
+	storytest.ClickText(s, text.Capitalise(text.Statuses[meeting.Excused][lang.Vietnamese]))
 	s.Assert(s.M().Present() == 5, "a click has marked somebody")
 	s.Press("enter")
 	s.Assert(s.M().Present() == 4, "%d are present", s.M().Present())
@@ -55,15 +55,15 @@ func TestMouse_CannotRecordDecisions(t *testing.T) {
 	s.Press("5", "enter", "1")
 	s.WantNoEvents(func() {
 		for _, key := range []string{"Enter ghi phiếu", ". để trống", " F4  "} {
-			kit.ClickText(s, key)
+			storytest.ClickText(s, key)
 		}
 	})
 	s.Press("enter")
-	s.WantNoEvents(func() { kit.ClickText(s, " F4  "); kit.ClickText(s, "Enter") })
+	s.WantNoEvents(func() { storytest.ClickText(s, " F4  "); storytest.ClickText(s, "Enter") })
 
 	s = story.Open(t, withTwoOfEverything()).Press("6", "left")
 	s.Resize(120, 30)
-	s.WantNoEvents(func() { kit.ClickText(s, "Space") })
+	s.WantNoEvents(func() { storytest.ClickText(s, "Space") })
 	s.WantError(text.ErrByHand)
 	s.Press("f9")
 	before := s.Screen()

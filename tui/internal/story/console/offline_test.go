@@ -6,18 +6,18 @@ import (
 
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 // fakeLocalCopy is a LocalCopy that goes offline by making its machine's
 // storage work again.
 type fakeLocalCopy struct {
-	backend *kit.PeerBackend
+	backend *storytest.PeerBackend
 	offline bool
 }
 
-func (*fakeLocalCopy) IsUnreachable(err error) bool { return errors.Is(err, kit.ErrUnreachable) }
+func (*fakeLocalCopy) IsUnreachable(err error) bool { return errors.Is(err, storytest.ErrUnreachable) }
 
 func (c *fakeLocalCopy) GoOffline() { c.offline, c.backend.Outage = true, nil }
 
@@ -26,17 +26,19 @@ func (c *fakeLocalCopy) Offline() bool { return c.offline }
 func (*fakeLocalCopy) LocalCopyPath() string { return "/nhà/bản-sao.db" }
 
 // startWithLocalCopy starts machine "a" on d with a fakeLocalCopy.
-func startWithLocalCopy(t *testing.T, d *story.Backend, clock *story.Clock) *kit.Machine {
+func startWithLocalCopy(t *testing.T, d *story.Backend, clock *story.Clock) *storytest.Machine {
 	t.Helper()
-	backend := &kit.PeerBackend{Backend: d, Name: "a"}
-	return kit.StartMachine(t, clock, backend, func(o *tui.Options) { o.LocalCopy = &fakeLocalCopy{backend: backend} })
+	backend := &storytest.PeerBackend{Backend: d, Name: "a"}
+	return storytest.StartMachine(t, clock, backend, func(o *tui.Options) {
+		o.LocalCopy = &fakeLocalCopy{backend: backend}
+	})
 }
 
 func TestLocalCopy_SavesTypedNoteOnEnter(t *testing.T) {
 	d, clock := story.NewBackend(), &story.Clock{}
 	d.AddMeetings(t, clock, story.Begun(5, 5)...)
 	a := startWithLocalCopy(t, d, clock)
-	a.Backend.Outage = kit.ErrUnreachable
+	a.Backend.Outage = storytest.ErrUnreachable
 	a.Want("quá nửa số máy chủ")
 	a.Press("space", "Hội nghị vỗ tay", "ctrl+s")
 	a.Want("/nhà/bản-sao.db", "Khi các máy chủ chạy lại")
@@ -60,7 +62,7 @@ func TestLocalCopy_KeepsHalfMarkedBallotPaper(t *testing.T) {
 	d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
 	a := startWithLocalCopy(t, d, clock)
 	a.Press("5", "enter", "1")
-	a.Backend.Outage = kit.ErrUnreachable
+	a.Backend.Outage = storytest.ErrUnreachable
 	a.Press("2", "ctrl+y")
 	a.Want(" 1. [✓]", " 2. [✓]")
 	a.Press("enter")
@@ -74,7 +76,7 @@ func TestLocalCopy_CountsPapersTypedDuringOutage(t *testing.T) {
 		d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
 		a := startWithLocalCopy(t, d, clock)
 		a.Press("5", "enter")
-		a.Backend.Outage = kit.ErrUnreachable
+		a.Backend.Outage = storytest.ErrUnreachable
 		a.HoldCommands()
 		a.Press("2", "enter", "1", "enter", "2", "enter")
 		a.ReleaseCommands()
@@ -93,9 +95,9 @@ func TestLocalCopy_CountsPapersTypedDuringOutage(t *testing.T) {
 func TestFailedSave_ReportsDroppedKeys(t *testing.T) {
 	d, clock := story.NewBackend(), &story.Clock{}
 	d.AddMeetings(t, clock, story.Counting(5, 5, 3)...)
-	a := kit.StartMachine(t, clock, &kit.PeerBackend{Backend: d, Name: "a"})
+	a := storytest.StartMachine(t, clock, &storytest.PeerBackend{Backend: d, Name: "a"})
 	a.Press("5", "enter")
-	a.Backend.Outage = kit.ErrUnreachable
+	a.Backend.Outage = storytest.ErrUnreachable
 	a.HoldCommands()
 	a.Press("2", "enter", "1", "enter")
 	a.ReleaseCommands()

@@ -8,11 +8,11 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestPaste_KeepsSpacesAndLineBreaksAtItsEnds(t *testing.T) {
-	s := kit.InCommittee(t).Press("space", "The ")
+	s := storytest.InCommittee(t).Press("space", "The ")
 	s.Paste("annual ")
 	s.Type("report was read by")
 	s.Paste(" Cleo Marsh")
@@ -33,7 +33,7 @@ func TestPaste_KeepsSpacesAndLineBreaksAtItsEnds(t *testing.T) {
 // that Space opens a form with the usual sentence.
 func atApproval(t *testing.T) *story.Story {
 	t.Helper()
-	return kit.InCommittee(t, meeting.ItemChanged{NewItem: meeting.NewItem{
+	return storytest.InCommittee(t, meeting.ItemChanged{NewItem: meeting.NewItem{
 		ID: story.ItemID(1), Name: "Minutes of the last meeting", Part: meeting.LastTime,
 	}})
 }
@@ -82,13 +82,13 @@ func TestPaste_LimitCountsExistingText(t *testing.T) {
 }
 
 func TestPaste_OutsideAFieldIsReported(t *testing.T) {
-	s := kit.InCommittee(t).Press("2")
+	s := storytest.InCommittee(t).Press("2")
 	s.WantNoEvents(func() { s.Paste("A note") })
 	s.Want("Nothing was pasted")
 }
 
 func TestInput_RepairsLookAlikeLettersOnlyInVietnamese(t *testing.T) {
-	s := kit.InCommittee(t).Press("space", "Guðrún and ")
+	s := storytest.InCommittee(t).Press("space", "Guðrún and ")
 	s.Paste("Xiǎomíng")
 	s.Press("f4")
 	s.Assert(s.ItemText(0) == "Guðrún and Xiǎomíng", "the note is %q", s.ItemText(0))
@@ -108,9 +108,9 @@ func TestNewMeeting_KeepsEnglishSpelling(t *testing.T) {
 }
 
 func TestWindowsConsole_LongBurstIsOnePaste(t *testing.T) {
-	s := kit.OnWindowsConsole(t, story.Begun(5, 5)).Press("space")
+	s := storytest.OnWindowsConsole(t, story.Begun(5, 5)).Press("space")
 	paragraph := strings.Repeat("word ", 800)
-	kit.SendBurst(s, paragraph)
+	storytest.SendBurst(s, paragraph)
 	s.Press("ctrl+z") // a typed paragraph would lose only its last word
 	s.WantNot("word")
 	s.Press("ctrl+y", "ctrl+s")
@@ -124,7 +124,7 @@ func BenchmarkConsolePaste(b *testing.B) {
 		b.Run(strconv.Itoa(size), func(b *testing.B) {
 			paragraph := strings.Repeat("word ", size/5)
 			for b.Loop() {
-				s := kit.OnWindowsConsole(b, story.Begun(5, 5)).Press("space")
+				s := storytest.OnWindowsConsole(b, story.Begun(5, 5)).Press("space")
 				for _, letter := range paragraph {
 					s.TypeBurst(string(letter))
 					s.View()

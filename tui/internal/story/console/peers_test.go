@@ -10,12 +10,12 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 func TestPeers_ShowEachOthersEvents(t *testing.T) {
-	machines := kit.StartMachines(t, story.Begun(5, 5), "ban-thu-ky", "phong-kiem-phieu")
+	machines := storytest.StartMachines(t, story.Begun(5, 5), "ban-thu-ky", "phong-kiem-phieu")
 	here, there := machines[0], machines[1]
 	here.Press("down", "enter")
 	there.Want("▶ 2 · Báo cáo tổng kết", "máy ban-thu-ky")
@@ -30,7 +30,7 @@ func TestPeers_ShowEachOthersEvents(t *testing.T) {
 
 // An import is one action, although it records several events.
 func TestPeers_ReportImportAsOneChange(t *testing.T) {
-	machines := kit.StartMachines(t, story.Created(5), "a", "b")
+	machines := storytest.StartMachines(t, story.Created(5), "a", "b")
 	a, b := machines[0], machines[1]
 	checkReported := func(key, words string) {
 		t.Helper()
@@ -48,7 +48,7 @@ func TestPeers_ReportImportAsOneChange(t *testing.T) {
 
 // One teller saves a ballot paper before receiving the other's.
 func TestPeers_TwoTellersShareOneCount(t *testing.T) {
-	machines := kit.StartMachines(t, story.Counting(5, 5, 3), "a", "b")
+	machines := storytest.StartMachines(t, story.Counting(5, 5, 3), "a", "b")
 	for _, m := range machines {
 		m.Press("5", "enter")
 	}
@@ -85,7 +85,7 @@ func encodeMarks(t *testing.T, papers ...string) (all []string) {
 }
 
 func TestPeers_ReportConflict(t *testing.T) {
-	machines := kit.StartMachines(t, story.Begun(5, 5), "a", "b")
+	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
 	b.Backend.Paused = true
 	a.Press("down", "enter")
@@ -95,7 +95,7 @@ func TestPeers_ReportConflict(t *testing.T) {
 }
 
 func TestPeers_ReportKeysDroppedAfterConflict(t *testing.T) {
-	machines := kit.StartMachines(t, story.Begun(5, 5), "a", "b")
+	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
 	b.Backend.Paused = true
 	a.Press("down", "enter")
@@ -105,7 +105,7 @@ func TestPeers_ReportKeysDroppedAfterConflict(t *testing.T) {
 }
 
 func TestPeers_UndoAffectsOnlyOwnEvent(t *testing.T) {
-	machines := kit.StartMachines(t, story.Begun(5, 5), "a", "b")
+	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
 	a.Press("2", "end", "-") // a member has left
 	b.Press("2").Want("4 / 5 có mặt")
@@ -117,7 +117,7 @@ func TestPeers_UndoAffectsOnlyOwnEvent(t *testing.T) {
 }
 
 func TestPeers_AgendaCursorFollowsEventsFoundOnSave(t *testing.T) {
-	machines := kit.StartMachines(t, story.Begun(5, 5), "a", "b")
+	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
 	b.Press("2", "end")
 	b.Backend.Paused = true
@@ -128,7 +128,7 @@ func TestPeers_AgendaCursorFollowsEventsFoundOnSave(t *testing.T) {
 }
 
 func TestPeers_RedoAfterConflictUndoesNothing(t *testing.T) {
-	machines := kit.StartMachines(t, story.Begun(5, 5), "a", "b")
+	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
 	a.Press("2", "end", "-", "up", "-", "ctrl+z") // two members leave; undo the second
 	b.Press("2").Want("4 / 5 có mặt")
@@ -141,7 +141,7 @@ func TestPeers_RedoAfterConflictUndoesNothing(t *testing.T) {
 
 // Both tellers enter the last ballot paper at once.
 func TestPeers_ConfirmExtraPaperAfterConflict(t *testing.T) {
-	machines := kit.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--"), "a", "b")
+	machines := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--"), "a", "b")
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
 		m.Press("5", "enter", "2")
@@ -154,7 +154,7 @@ func TestPeers_ConfirmExtraPaperAfterConflict(t *testing.T) {
 
 // Both tellers confirm an extra ballot paper at once, and both papers count.
 func TestPeers_CountConfirmedExtraPaperAfterConflict(t *testing.T) {
-	machines := kit.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--", "a--"), "a", "b")
+	machines := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--", "a--"), "a", "b")
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
 		m.Press("5", "enter", "2", "ctrl+y")
@@ -169,7 +169,7 @@ func TestPeers_CountConfirmedExtraPaperAfterConflict(t *testing.T) {
 // an extra one.
 func TestPeers_SecondCountContinuesAfterConflict(t *testing.T) {
 	pile := story.Counting(5, 5, 3, "a--", "a--", "a--", "a--", "a--")
-	machines := kit.StartMachines(t, append(pile, meeting.RecountBegun{Round: "r1", Teller: "Lê A"}), "a", "b")
+	machines := storytest.StartMachines(t, append(pile, meeting.RecountBegun{Round: "r1", Teller: "Lê A"}), "a", "b")
 	a, b := machines[0], machines[1]
 	b.Press("5", "enter", "1")
 	b.Backend.Paused = true
@@ -180,13 +180,13 @@ func TestPeers_SecondCountContinuesAfterConflict(t *testing.T) {
 
 // The teller types the first digit of a number and then views an earlier paper.
 func TestBallotPaper_TypedDigitDoesNotCarryOver(t *testing.T) {
-	a := kit.StartMachines(t, story.Counting(13, 13, 13, "a------------"), "a")[0]
+	a := storytest.StartMachines(t, story.Counting(13, 13, 13, "a------------"), "a")[0]
 	a.Press("5", "enter", "1", "pgup", "3")
 	a.Want(" 3_ [✓]")
 }
 
 func TestBallotPaper_MarksSurviveCorrectionOfAnother(t *testing.T) {
-	a := kit.StartMachines(t, story.Counting(5, 5, 3, "a--"), "a")[0]
+	a := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--"), "a")[0]
 	a.Press("5", "enter", "2", "pgup", "3", "enter")
 	a.Assert(a.M().Rounds[0].Papers[0].Marks[2] == story.Marks("a")[0], "the paper was not corrected")
 	a.WantText(text.PaperNext, 2)
@@ -195,7 +195,7 @@ func TestBallotPaper_MarksSurviveCorrectionOfAnother(t *testing.T) {
 
 // Queued keys assume that the refused change succeeded.
 func TestPeers_DropQueuedKeysAfterConflict(t *testing.T) {
-	machines := kit.StartMachines(t, story.Begun(5, 5), "a", "b")
+	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
 	b.Backend.Paused = true
 	a.Press("down", "enter")
@@ -207,7 +207,7 @@ func TestPeers_DropQueuedKeysAfterConflict(t *testing.T) {
 
 // The note is stored, but the connection fails before the reply arrives.
 func TestLateSave_RecordsNoteOnce(t *testing.T) {
-	machines := kit.StartMachines(t, story.Begun(5, 5), "a", "b")
+	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
 	before := a.Backend.EventCount()
 	a.Find("ghi diễn biến")
@@ -228,7 +228,7 @@ func TestLateSave_RecordsNoteOnce(t *testing.T) {
 // The reply to the first Enter is lost, and the user presses it again during
 // the outage.
 func TestLateSave_CountsRetriedPaperOnce(t *testing.T) {
-	a := kit.StartMachines(t, story.Counting(5, 5, 3), "a")[0]
+	a := storytest.StartMachines(t, story.Counting(5, 5, 3), "a")[0]
 	a.Press("5", "enter", "1")
 	a.Backend.LoseReply = true
 	a.Press("enter", "esc", "enter")
@@ -241,7 +241,7 @@ func TestLateSave_CountsRetriedPaperOnce(t *testing.T) {
 }
 
 func TestLateSave_KeepsTextTypedSince(t *testing.T) {
-	a := kit.StartMachines(t, story.Begun(5, 5), "a")[0]
+	a := storytest.StartMachines(t, story.Begun(5, 5), "a")[0]
 	a.Find("ghi diễn biến")
 	a.Type("Hội nghị vỗ tay")
 	a.Backend.LoseReply = true
@@ -254,7 +254,7 @@ func TestLateSave_KeepsTextTypedSince(t *testing.T) {
 
 // The next note is saved before the machine learns that the first one arrived.
 func TestLateSave_DoesNotSwallowNextSave(t *testing.T) {
-	a := kit.StartMachines(t, story.Begun(5, 5), "a")[0]
+	a := storytest.StartMachines(t, story.Begun(5, 5), "a")[0]
 	a.Find("ghi diễn biến")
 	a.Type("Hội nghị vỗ tay")
 	a.Backend.LoseReply, a.Backend.Paused = true, true
@@ -266,22 +266,22 @@ func TestLateSave_DoesNotSwallowNextSave(t *testing.T) {
 }
 
 func TestPeers_ReportOutageUntilItEnds(t *testing.T) {
-	a := kit.StartMachines(t, story.Begun(5, 5), "a")[0]
-	a.Backend.Outage = kit.ErrUnreachable
-	a.Want(kit.ErrUnreachable.Error())
+	a := storytest.StartMachines(t, story.Begun(5, 5), "a")[0]
+	a.Backend.Outage = storytest.ErrUnreachable
+	a.Want(storytest.ErrUnreachable.Error())
 	a.Press("down", "enter")
 	a.WantText(text.SaveFailed)
 	a.Press("esc")
 	a.Backend.Outage = nil
 	a.Press("enter")
 	a.Want("▶ 2 · Báo cáo tổng kết")
-	a.WantNot(kit.ErrUnreachable.Error())
+	a.WantNot(storytest.ErrUnreachable.Error())
 }
 
 func TestPeers_WarnOfClockOffsetBeforeMeeting(t *testing.T) {
 	d, clock := story.NewBackend(), &story.Clock{}
 	d.AddMeetings(t, clock, story.Created(5)...)
-	m := kit.StartMachine(t, clock, &kit.PeerBackend{Backend: d, Name: "a", ClockLag: 3 * time.Minute})
+	m := storytest.StartMachine(t, clock, &storytest.PeerBackend{Backend: d, Name: "a", ClockLag: 3 * time.Minute})
 	m.Want("chậm 03:00")
 	m.Press("enter", "enter") // no projector
 	m.WantNot("chậm 03:00")
@@ -292,7 +292,7 @@ func TestPeers_WarnOfClockOffsetBeforeMeeting(t *testing.T) {
 func TestPeers_NewMeetingAppearsInList(t *testing.T) {
 	d, clock := story.NewBackend(), &story.Clock{}
 	d.AddMeetings(t, clock, story.Created(5)...)
-	m := kit.StartMachine(t, clock, &kit.PeerBackend{Backend: d, Name: "a"}, story.StartAtHome)
+	m := storytest.StartMachine(t, clock, &storytest.PeerBackend{Backend: d, Name: "a"}, story.StartAtHome)
 	m.Press("down") // select the row for a new meeting
 	d.Record(t, "2021-thu", clock, story.Created(7)...)
 	clock.Wait(10)
@@ -304,7 +304,7 @@ func TestPeers_NewMeetingAppearsInList(t *testing.T) {
 
 // Both edit the same note. The second is warned, and may then replace it.
 func TestPeers_WarnBeforeOverwriting(t *testing.T) {
-	machines := kit.StartMachines(t, story.Begun(5, 5), "a", "b")
+	machines := storytest.StartMachines(t, story.Begun(5, 5), "a", "b")
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
 		m.Press("ctrl+e")
@@ -320,7 +320,7 @@ func TestPeers_WarnBeforeOverwriting(t *testing.T) {
 
 func TestPeers_KeepCursorInPlace(t *testing.T) {
 	open := story.Nominated(5, 5, 3)
-	machines := kit.StartMachines(t, open[:len(open)-1], "a", "b") // the list is not closed yet
+	machines := storytest.StartMachines(t, open[:len(open)-1], "a", "b") // the list is not closed yet
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
 		m.Press("4", "home", "down")
@@ -332,7 +332,7 @@ func TestPeers_KeepCursorInPlace(t *testing.T) {
 }
 
 func TestPeers_FormRefusesRemovedElection(t *testing.T) {
-	a := kit.StartMachines(t, story.Created(5), "a")[0]
+	a := storytest.StartMachines(t, story.Created(5), "a")[0]
 	a.Press("8", "left", "+", "shift+tab", "right") // the second award
 	a.WantRow("▸ ", "Cờ thi đua Chính phủ")
 	a.Backend.Record(t, story.MeetingID, a.Clock, meeting.TitleRemoved{Title: story.GovernmentAward})
@@ -341,7 +341,7 @@ func TestPeers_FormRefusesRemovedElection(t *testing.T) {
 }
 
 func TestPeers_CursorFollowsMovedRow(t *testing.T) {
-	machines := kit.StartMachines(t, story.Created(5), "a", "b")
+	machines := storytest.StartMachines(t, story.Created(5), "a", "b")
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
 		m.Press("2", "home")
@@ -365,7 +365,7 @@ func TestPeers_CursorFollowsMovedRow(t *testing.T) {
 // Voting rules and column headings are shared, so each machine must add to what
 // the others have saved since it started.
 func TestPeers_MergeSharedSettings(t *testing.T) {
-	machines := kit.StartMachines(t, story.Nominated(5, 5, 3), "a", "b")
+	machines := storytest.StartMachines(t, story.Nominated(5, 5, 3), "a", "b")
 	for _, m := range machines {
 		m.Press("4", "ctrl+k")
 		m.Fill("Thể lệ " + m.Backend.Name)
@@ -392,7 +392,7 @@ func TestPeers_MergeSharedSettings(t *testing.T) {
 }
 
 func TestPeers_ShowRemotePaperCorrection(t *testing.T) {
-	machines := kit.StartMachines(t, story.Counting(5, 5, 3, "a--", "-a-"), "a", "b")
+	machines := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--", "-a-"), "a", "b")
 	a, b := machines[0], machines[1]
 	for _, m := range machines {
 		m.Press("5", "enter", "pgup", "space")
@@ -408,7 +408,7 @@ func TestPeers_ShowRemotePaperCorrection(t *testing.T) {
 // Another machine moves a criterion while its score is typed, and again while
 // it is edited.
 func TestPeers_InputFollowsMovedCriterion(t *testing.T) {
-	machines := kit.StartMachines(t, append(story.Created(5), meeting.CriteriaSet{Criteria: []meeting.Criterion{
+	machines := storytest.StartMachines(t, append(story.Created(5), meeting.CriteriaSet{Criteria: []meeting.Criterion{
 		{ID: "c1", Name: "Nhiệm vụ", Max: 6000}, {ID: "c2", Name: "Đoàn thể", Max: 4000},
 	}}), "a", "b")
 	a, b := machines[0], machines[1]
@@ -441,7 +441,7 @@ func TestPeers_InputFollowsMovedCriterion(t *testing.T) {
 // first.
 func TestPeers_MergeNotesOnOneSpeech(t *testing.T) {
 	for _, deaf := range []bool{false, true} {
-		machines := kit.StartMachines(t,
+		machines := storytest.StartMachines(t,
 			append(story.Begun(5, 5),
 				meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Thanh tra"}},
 				meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechNoted{Speech: "s1", Note: "Mở đầu."}), "a", "b")
@@ -461,7 +461,7 @@ func TestPeers_MergeNotesOnOneSpeech(t *testing.T) {
 // The declaring machine has not received the correction, so the conflict
 // appears only on saving.
 func TestPeers_RefuseResultAfterUnseenCorrection(t *testing.T) {
-	machines := kit.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--", "a--"), "a", "b")
+	machines := storytest.StartMachines(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "a--", "a--"), "a", "b")
 	a, b := machines[0], machines[1]
 	a.Press("5", "enter", "f4")
 	a.Backend.Paused = true

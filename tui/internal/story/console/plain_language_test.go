@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -68,7 +68,7 @@ func TestMeetingTypes_FindPlainMeetingOfPeople(t *testing.T) {
 	t.Parallel()
 	for _, query := range []string{"họp lớp", "hop phu huynh", "họp nhóm"} {
 		s := story.Open(t, nil).Press("enter", query, "enter", "Lớp 10A", "f4")
-		info := kit.LastMeeting(s).Info
+		info := storytest.LastMeeting(s).Info
 		s.Assert(info.Form.Persons && info.Title == "Cuộc họp", "%q gives %+v", query, info)
 	}
 }

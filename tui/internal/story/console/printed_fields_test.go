@@ -13,7 +13,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -94,12 +94,13 @@ func tryEveryField(start func() *story.Story, printed map[string]bool) {
 		}
 		for row, picker := 0, true; picker && row < rows; row++ {
 			var form *dialog.Form
-			path, s := kit.FormPath{Command: command, Row: row}, start()
+			path, s := storytest.FormPath{Command: command, Row: row}, start()
 			form, picker = path.Open(s)
 			if form == nil {
 				continue
 			}
-			if fields := kit.VisibleFields(s, form); *story.Long || slices.ContainsFunc(fields, isOfMotionOrDecision) {
+			if fields := storytest.VisibleFields(s, form); *story.Long ||
+				slices.ContainsFunc(fields, isOfMotionOrDecision) {
 				fieldTrial{start: start, path: path, printed: printed}.tryFields(fields, nil)
 			}
 		}
@@ -113,7 +114,7 @@ func isOfMotionOrDecision(f dialog.Field) bool {
 // A fieldTrial tries the fields of one form.
 type fieldTrial struct {
 	start   func() *story.Story
-	path    kit.FormPath
+	path    storytest.FormPath
 	printed map[string]bool
 	reveal  []string // the keys that make a choice on which the fields depend
 }
@@ -146,7 +147,7 @@ func (f fieldTrial) tryFields(fields, known []dialog.Field) {
 			deeper := f
 			deeper.reveal = slices.Concat(slices.Repeat([]string{"tab"}, tabs),
 				slices.Repeat([]string{"right"}, choice))
-			deeper.tryFields(kit.VisibleFields(deeper.open(0)), fields)
+			deeper.tryFields(storytest.VisibleFields(deeper.open(0)), fields)
 		}
 	}
 }
@@ -205,7 +206,7 @@ func (f fieldTrial) save(tabs int, keys []string) (*meeting.Meeting, bool) {
 			s.Type(key)
 		}
 	}
-	saved := kit.SaveForm(s, form, target)
+	saved := storytest.SaveForm(s, form, target)
 	return s.M(), saved
 }
 
@@ -234,29 +235,29 @@ func finishMeeting(m *meeting.Meeting) *meeting.Meeting {
 		switch {
 		case u.Status != meeting.Unmarked:
 		case i == len(m.Units)-1:
-			kit.TryToRecord(m, meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Excused})
+			storytest.TryToRecord(m, meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Excused})
 		default:
-			kit.TryToRecord(m, meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Present})
+			storytest.TryToRecord(m, meeting.UnitsMarked{Units: []meeting.ID{u.ID}, Status: meeting.Present})
 		}
 	}
 	for _, speech := range m.Speeches {
-		kit.TryToRecord(m, meeting.SpeechBegun{Speech: speech.ID}, meeting.SpeechEnded{Speech: speech.ID})
+		storytest.TryToRecord(m, meeting.SpeechBegun{Speech: speech.ID}, meeting.SpeechEnded{Speech: speech.ID})
 	}
 	for _, r := range m.OpenRounds() {
-		kit.CountAndDeclare(m, r)
+		storytest.CountAndDeclare(m, r)
 	}
 	for _, it := range m.Items {
 		if len(it.Spans) == 0 {
-			kit.TryToRecord(m, meeting.ItemBegun{Item: it.ID})
+			storytest.TryToRecord(m, meeting.ItemBegun{Item: it.ID})
 		}
 	}
 	for _, title := range m.Titles {
-		kit.HoldElection(m, title)
+		storytest.HoldElection(m, title)
 	}
 	named := meeting.Person{Name: "Lê An", Office: "Vụ trưởng"}
 	heads := meeting.Heads{Year: m.Info.Year + 1, Head: named, Deputies: []meeting.Person{{Name: "Lê Bình"}}}
 	heads.ID = "heads"
-	kit.TryToRecord(m, meeting.OfficerAdded{Officer: meeting.Officer{
+	storytest.TryToRecord(m, meeting.OfficerAdded{Officer: meeting.Officer{
 		ID: "clerk", Role: meeting.Secretary,
 		Person: named,
 	}},

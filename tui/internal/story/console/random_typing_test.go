@@ -11,20 +11,20 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestRandomKeys_NeverQuitOrLoseData(t *testing.T) {
 	t.Parallel()
 	keys, every := fixture.Times(6, 50), fixture.Times(7, 1)
-	all := kit.StartingStates()
+	all := storytest.StartingStates()
 	for at, name := range slices.Sorted(maps.Keys(all)) {
-		for i, way := range kit.NewFuzzer(t, nil, all[name]).DialogOpeners() {
+		for i, way := range storytest.NewFuzzer(t, nil, all[name]).DialogOpeners() {
 			if (i+at)%every != 0 || !seeded.InSample(i+at) {
 				continue
 			}
 			t.Run(name+"/"+strconv.Itoa(i), func(t *testing.T) {
-				p := kit.NewFuzzer(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), all[name])
+				p := storytest.NewFuzzer(t, rand.New(rand.NewPCG(uint64(at), uint64(i))), all[name])
 				for _, msg := range way {
 					p.SendAndCheck(msg)
 				}
@@ -39,15 +39,15 @@ func TestRandomKeys_NeverQuitOrLoseData(t *testing.T) {
 // Drawing after every key must end on the same screen as drawing only once.
 func TestView_HasNoSideEffects(t *testing.T) {
 	t.Parallel()
-	states := kit.StartingStates()
+	states := storytest.StartingStates()
 	for _, name := range seeded.Sample(slices.Sorted(maps.Keys(states))) {
 		bodies := states[name]
 		for seed := range story.Repeats(1, 15) {
-			start := func() *kit.Fuzzer { return kit.NewFuzzer(t, rand.New(rand.NewPCG(7, seed)), bodies) }
+			start := func() *storytest.Fuzzer { return storytest.NewFuzzer(t, rand.New(rand.NewPCG(7, seed)), bodies) }
 			often, once := start(), start()
 			for range 200 {
 				msg := often.RandomInput()
-				for _, p := range []*kit.Fuzzer{often, once} {
+				for _, p := range []*storytest.Fuzzer{often, once} {
 					p.Wait(1)
 					if !p.Ended() {
 						p.Send(msg)

@@ -9,33 +9,33 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 func TestProposeDrive_AsksOnce(t *testing.T) {
 	for _, bodies := range [][]meeting.Body{story.Created(5), story.Begun(5, 5)} {
-		s := story.Open(t, bodies, kit.WithDrive)
+		s := story.Open(t, bodies, storytest.WithDrive)
 		s.WantText(text.DriveLine, `E:\thuky`)
 		s.Press("esc")
-		s.Restart(kit.WithDrive)
+		s.Restart(storytest.WithDrive)
 		s.WantNot(text.DriveTitle[lang.Vietnamese])
 
 		delete(s.Backend.Settings, "drive-proposed")
-		s.Restart(kit.WithDrive)
+		s.Restart(storytest.WithDrive)
 		s.Press("ctrl+y")
 		s.Assert(string(s.Backend.Settings["backup-folder"]) == `E:\thuky`, "the second backup location is %q",
 			s.Backend.Settings["backup-folder"])
 		s.Assert(slices.Equal(s.Backend.Backups, []string{"place"}), "%v", s.Backend.Backups)
 		delete(s.Backend.Settings, "drive-proposed")
-		s.Restart(kit.WithDrive)
+		s.Restart(storytest.WithDrive)
 		s.WantNot(text.DriveTitle[lang.Vietnamese]) // a location is already set
 	}
 }
 
 func TestProposeDrive_WaitsUntilDistantMeetingBegins(t *testing.T) {
 	later := story.WithSetup(story.Created(5), func(s *meeting.Setup) { s.Info.Start = s.Info.Start.AddDate(0, 1, 0) })
-	s := story.Open(t, later, kit.WithDrive)
+	s := story.Open(t, later, storytest.WithDrive)
 	s.WantNot(text.DriveTitle[lang.Vietnamese])
 	s.Press("enter")
 	s.WantText(text.DriveTitle)

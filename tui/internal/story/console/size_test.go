@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 )
 
 var (
@@ -27,7 +27,7 @@ func TestScreens_FitEverySize(t *testing.T) {
 				s := v.Open(t, lang)
 				for _, w := range story.Cases([]int{60, 80, 160}, widths) {
 					for _, h := range story.Cases([]int{18, 24}, heights) {
-						if err := teatest.CheckFrame(s.LinesAtSize(w, h), w, h); err != nil {
+						if err := teadriver.CheckFrame(s.LinesAtSize(w, h), w, h); err != nil {
 							t.Fatalf("%d×%d: %v", w, h, err)
 						}
 					}
@@ -45,12 +45,12 @@ func TestScreens_FitEveryWidthAndHeight(t *testing.T) {
 			t.Parallel()
 			s := v.Open(t, lang.Vietnamese)
 			for w := 20 + i%stride; w <= 240; w += stride {
-				if err := teatest.CheckFrame(s.LinesAtSize(w, 24), w, 24); err != nil {
+				if err := teadriver.CheckFrame(s.LinesAtSize(w, 24), w, 24); err != nil {
 					t.Fatalf("%d×24: %v", w, err)
 				}
 			}
 			for h := 8 + i%stride; h <= 70; h += stride {
-				if err := teatest.CheckFrame(s.LinesAtSize(80, h), 80, h); err != nil {
+				if err := teadriver.CheckFrame(s.LinesAtSize(80, h), 80, h); err != nil {
 					t.Fatalf("80×%d: %v", h, err)
 				}
 			}
@@ -72,7 +72,7 @@ func TestScreens_NeverSplitCombiningSequence(t *testing.T) {
 		} {
 			s := story.Open(t, bodies).Press(keys...)
 			for w := 60; w < 130; w += 5 {
-				if err := teatest.CheckFrame(s.LinesAtSize(w, 24), w, 24); err != nil {
+				if err := teadriver.CheckFrame(s.LinesAtSize(w, 24), w, 24); err != nil {
 					t.Fatalf("%v at %d×24: %v", keys, w, err)
 				}
 			}

@@ -7,13 +7,14 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 func TestBallotPaper_SurvivesDoubledKeys(t *testing.T) {
 	record := func(keys ...string) string {
-		return kit.RecordText(story.Open(t, story.Counting(7, 7, 6)).Press("5", "enter").Press(keys...).Press("enter"))
+		return storytest.RecordText(story.Open(t, story.Counting(7, 7, 6)).Press("5", "enter").Press(keys...).
+			Press("enter"))
 	}
 	want := record("13")
 	for _, keys := range [][]string{
@@ -34,7 +35,8 @@ func TestBallotPaper_SurvivesDoubledKeys(t *testing.T) {
 
 func TestPoll_KeepsDigitsAfterEsc(t *testing.T) {
 	record := func(keys ...string) string {
-		return kit.RecordText(story.Open(t, kit.OpenMotionBy(meeting.Poll)).Press("5", "end", "enter").Press(keys...))
+		return storytest.RecordText(story.Open(t, storytest.OpenMotionBy(meeting.Poll)).Press("5", "end", "enter").
+			Press(keys...))
 	}
 	if got, want := record("esc", "2", "enter"), record("2", "enter"); got != want {
 		t.Errorf("the record is\n%s\nwant\n%s", got, want)
@@ -48,14 +50,15 @@ func TestBallotPaper_AnnouncesEarlierMarks(t *testing.T) {
 		s.Restart()
 		s.WantText(text.PaperResumed)
 		s.Press("13", "enter").WantNot(text.PaperResumed[lang.Vietnamese])
-		s.Assert(strings.Contains(kit.RecordText(s), `"marks":"101"`), "the record is %s", kit.RecordText(s))
+		s.Assert(strings.Contains(storytest.RecordText(s), `"marks":"101"`), "the record is %s",
+			storytest.RecordText(s))
 		s.Press("pgup").WantText(text.PaperRetype)
 		s.Press("2").WantNot(text.PaperRetype[lang.Vietnamese])
 	}
 }
 
 func TestShortHold_CastsOneCard(t *testing.T) {
-	s := story.Open(t, kit.OpenMotionBy(meeting.Poll)).WithTimers().Press("5", "end", "enter", "2")
+	s := story.Open(t, storytest.OpenMotionBy(meeting.Poll)).WithTimers().Press("5", "end", "enter", "2")
 	n := countEvents(s, func() { s.Tap("enter", 300, 500, 33) })
 	s.Assert(n == 1, "%d cards were cast", n)
 	n = countEvents(s, func() { s.Tap("enter", 300, 120, 210, 30, 120) }) // one tap is delivered late

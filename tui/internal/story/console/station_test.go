@@ -12,8 +12,8 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/text"
 )
 
@@ -25,15 +25,15 @@ func TestStation_ShowsNoSecrets(t *testing.T) {
 	keys := []string{
 		"1", "2", "3", "4", "5", "6", "7", "enter", "enter", "enter", "space", "+", "-", "up", "down", "left", "right",
 		"tab", "esc", "esc",
-		"ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+r", "ctrl+k", "ctrl+z", "f2", "f4", "f5", kit.Secret, kit.Secret, kit.Secret,
+		"ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+r", "ctrl+k", "ctrl+z", "f2", "f4", "f5", storytest.Secret, storytest.Secret, storytest.Secret,
 		"2",
 	}
 	rapid.Check(t, func(rt *rapid.T) {
-		g := kit.NewWatchedSession(t)
+		g := storytest.NewWatchedSession(t)
 		trail := rapid.SampledFrom([][]string{
 			nil,
-			{"1", "space", kit.Secret},
-			{"3", "enter", "ctrl+n", kit.Secret, "ctrl+s"},
+			{"1", "space", storytest.Secret},
+			{"3", "enter", "ctrl+n", storytest.Secret, "ctrl+s"},
 			{"5", "enter", "0", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
 		}).Draw(rt, "begin")
 		for _, k := range slices.Concat(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 20).Draw(rt, "keys")) {
@@ -41,12 +41,12 @@ func TestStation_ShowsNoSecrets(t *testing.T) {
 		}
 		m := g.Backend.Replay(t, story.MeetingID)
 		for _, seat := range []string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat} {
-			frame := kit.StationViews(t, g.Backend, g.Clock, seat)
-			allowed := kit.IsPublic(m, kit.Secret) || (seat == meeting.NotesSeat && notesContainSecret(m))
-			if strings.Contains(strings.ToLower(frame), kit.Secret) && !allowed {
+			frame := storytest.StationViews(t, g.Backend, g.Clock, seat)
+			allowed := storytest.IsPublic(m, storytest.Secret) || (seat == meeting.NotesSeat && notesContainSecret(m))
+			if strings.Contains(strings.ToLower(frame), storytest.Secret) && !allowed {
 				rt.Fatalf("%s sees what was typed\n%s", seat, frame)
 			}
-			if what := kit.FindSealedTotal(m, frame); what != "" {
+			if what := storytest.FindSealedTotal(m, frame); what != "" {
 				rt.Fatalf("%s sees %s\n%s", seat, what, frame)
 			}
 		}
@@ -57,9 +57,9 @@ func TestStation_ShowsNoSecrets(t *testing.T) {
 // action.
 func notesContainSecret(m *meeting.Meeting) bool {
 	return slices.ContainsFunc(m.Speeches,
-		func(s *meeting.Speech) bool { return strings.Contains(s.Note, kit.Secret) }) ||
+		func(s *meeting.Speech) bool { return strings.Contains(s.Note, storytest.Secret) }) ||
 		slices.ContainsFunc(m.Directives, func(d *meeting.Directive) bool {
-			return strings.Contains(d.Text+d.Owner+d.Due+d.By+d.With+d.Origin, kit.Secret)
+			return strings.Contains(d.Text+d.Owner+d.Due+d.By+d.With+d.Origin, storytest.Secret)
 		})
 }
 
@@ -67,10 +67,10 @@ func notesContainSecret(m *meeting.Meeting) bool {
 func TestStation_HidesFirstCountFromSecondTeller(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a--"))
 	const bars = "█"
-	if first := kit.StationViews(t, s.Backend, s.Clock, meeting.CountSeat); !strings.Contains(first, bars) {
+	if first := storytest.StationViews(t, s.Backend, s.Clock, meeting.CountSeat); !strings.Contains(first, bars) {
 		t.Errorf("the first teller sees no count\n%s", first)
 	}
-	again := kit.StationViews(t, s.Backend, s.Clock, meeting.TellerSeat)
+	again := storytest.StationViews(t, s.Backend, s.Clock, meeting.TellerSeat)
 	if strings.Contains(again, bars) || !strings.Contains(again, "2/5") {
 		t.Errorf("the second teller sees\n%s", again)
 	}
@@ -78,7 +78,7 @@ func TestStation_HidesFirstCountFromSecondTeller(t *testing.T) {
 
 func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
 	t.Parallel()
-	keys := append(slices.Sorted(maps.Keys(teatest.NamedKeys)), "1", "2", "3", "+", "-", "*", "ctrl+a", "ctrl+e",
+	keys := append(slices.Sorted(maps.Keys(teadriver.NamedKeys)), "1", "2", "3", "+", "-", "*", "ctrl+a", "ctrl+e",
 		"ctrl+k", "ctrl+l", "ctrl+n", "ctrl+o", "ctrl+p", "ctrl+r", "ctrl+s", "ctrl+t", "ctrl+w", "ctrl+x", "ctrl+y",
 		"ctrl+z", "a", "b")
 	entered := 0
@@ -89,7 +89,7 @@ func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
 			meeting.SpeechBegun{Speech: "s1"})...)
 		before, saved := len(d.Records[story.MeetingID]), maps.Clone(d.Drafts)
 		seat := rapid.SampledFrom([]string{meeting.CountSeat, meeting.TellerSeat, meeting.NotesSeat}).Draw(rt, "seat")
-		s := kit.StartStation(t, d, now, seat)
+		s := storytest.StartStation(t, d, now, seat)
 		for _, key := range rapid.SliceOfN(rapid.SampledFrom(keys), 20, 60).Draw(rt, "keys") {
 			s.Program.Press(key)
 		}
@@ -118,5 +118,5 @@ func TestStation_ChangesOnlyItsOwnData(t *testing.T) {
 func TestStation_ExplainsCountByTotals(t *testing.T) {
 	s := story.Open(t, append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
 		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
-	kit.StartStation(t, s.Backend, s.Clock, meeting.CountSeat).WantText(text.StationTotals)
+	storytest.StartStation(t, s.Backend, s.Clock, meeting.CountSeat).WantText(text.StationTotals)
 }

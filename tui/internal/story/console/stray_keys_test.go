@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -46,7 +46,7 @@ func TestLetter_OpensPickerAndRecordsNothing(t *testing.T) {
 		"officers":           {full, "2 left"},
 		"speakers":           {story.SpeakersQueued(), "3"},
 		"no speakers":        {full, "3"},
-		"open nominations":   {kit.OpenNominations(2), "4"},
+		"open nominations":   {storytest.OpenNominations(2), "4"},
 		"closed nominations": {story.Nominated(5, 5, 2), "4"},
 		"no elections":       {noTitles, "4"},
 		"votes":              {story.Nominated(5, 5, 2), "5"},
@@ -72,7 +72,7 @@ func TestLetter_OpensPickerAndRecordsNothing(t *testing.T) {
 
 // An input method turns "dd" into "đ" by deleting the first letter.
 func TestLetter_PickerStaysOpenIfEmptied(t *testing.T) {
-	s := story.Open(t, kit.OpenNominations(2)).Press("4", "d", "backspace", "đơn 1")
+	s := story.Open(t, storytest.OpenNominations(2)).Press("4", "d", "backspace", "đơn 1")
 	s.Want("› đơn 1")
 }
 
@@ -104,11 +104,11 @@ func TestLetter_SearchesFromStartScreen(t *testing.T) {
 func TestNominate_IsAlikeWithPlusNextStepAndLetter(t *testing.T) {
 	var screens []string
 	for _, opener := range [][]string{{"+"}, {"f4"}, nil} {
-		s := story.Open(t, kit.OpenNominations(1)).Press("4").Press(opener...)
+		s := story.Open(t, storytest.OpenNominations(1)).Press("4").Press(opener...)
 		units := s.M().Units
 		s.Press(units[1].Name, "enter", "enter", units[2].Name, "enter", "enter")
 		s.Press("+", units[3].Name, "enter", "enter") // + is harmless if the picker is open already
-		s.Assert(isPicking(s) && len(kit.NomineeIDs(s)) == 4, "%v: the picker has not taken every name", opener)
+		s.Assert(isPicking(s) && len(storytest.NomineeIDs(s)) == 4, "%v: the picker has not taken every name", opener)
 		s.Press("f4")
 		s.Want("danh sách đã chốt")
 		screens = append(screens, s.Footer())
@@ -126,18 +126,19 @@ func TestQuickEnter_KeepsNextNameOutOfForm(t *testing.T) {
 				s.Program.Press("enter")
 			}
 		}
-		s := story.Open(t, kit.OpenNominations(1)).Press("4")
+		s := story.Open(t, storytest.OpenNominations(1)).Press("4")
 		for _, u := range s.M().Units[1:3] {
 			s.Type(u.Name)
 			enterTwice(s)
 		}
 		want := []meeting.ID{s.M().Units[0].ID, s.M().Units[1].ID, s.M().Units[2].ID}
-		s.Assert(slices.Equal(kit.NomineeIDs(s), want), "after %v, the nominees are %v", pause, kit.NomineeIDs(s))
+		s.Assert(slices.Equal(storytest.NomineeIDs(s), want), "after %v, the nominees are %v", pause,
+			storytest.NomineeIDs(s))
 	}
 }
 
 func TestQuickNextStep_WaitsForSlowSave(t *testing.T) {
-	s := story.Open(t, kit.OpenNominations(1)).Press("4", "f4")
+	s := story.Open(t, storytest.OpenNominations(1)).Press("4", "f4")
 	units := s.M().Units
 	s.HoldCommands()
 	for _, u := range units[1:4] {
@@ -146,19 +147,20 @@ func TestQuickNextStep_WaitsForSlowSave(t *testing.T) {
 		s.Program.Press("f4")
 	}
 	s.ReleaseCommands()
-	s.Assert(isPicking(s) && len(kit.NomineeIDs(s)) == 4, "the nominees are %v", kit.NomineeIDs(s))
+	s.Assert(isPicking(s) && len(storytest.NomineeIDs(s)) == 4, "the nominees are %v", storytest.NomineeIDs(s))
 }
 
 // A third Enter would otherwise choose the first member in the reopened picker.
 func TestExtraEnter_ChoosesNobodyUnseen(t *testing.T) {
 	for _, pause := range []time.Duration{120 * time.Millisecond, time.Second} {
-		s := story.Open(t, kit.OpenNominations(1)).Press("4")
+		s := story.Open(t, storytest.OpenNominations(1)).Press("4")
 		s.Type(s.M().Units[3].Name)
 		for range 3 {
 			s.Advance(pause)
 			s.Program.Press("enter")
 		}
-		s.Assert(isPicking(s) && len(kit.NomineeIDs(s)) == 2, "after %v, the third Enter has chosen a member", pause)
+		s.Assert(isPicking(s) && len(storytest.NomineeIDs(s)) == 2, "after %v, the third Enter has chosen a member",
+			pause)
 	}
 }
 
@@ -178,7 +180,7 @@ func TestRemovalKeys_ActOnRowThatMenuNames(t *testing.T) {
 		"officers": {story.Created(5), "2 left", "-", func(m *meeting.Meeting) []string {
 			return ui.Labels(m.With(m.Roles()...), func(o meeting.Officer) string { return o.Person.Called() })
 		}},
-		"nominees": {kit.OpenNominations(3), "4", "delete", func(m *meeting.Meeting) []string {
+		"nominees": {storytest.OpenNominations(3), "4", "delete", func(m *meeting.Meeting) []string {
 			return ui.Labels(m.Titles[0].Nominees, m.NomineeName)
 		}},
 		"actions": {full, "6 left", "-", func(m *meeting.Meeting) []string {

@@ -9,14 +9,14 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 )
 
 // onTerminal runs app on a virtual terminal, and waits until it has drawn last,
 // the end of its first screen.
-func onTerminal(t *testing.T, app tea.Model, last string) *teatest.Terminal {
+func onTerminal(t *testing.T, app tea.Model, last string) *teadriver.Terminal {
 	t.Helper()
-	x := teatest.NewTerminal(t, 80, 24)
+	x := teadriver.NewTerminal(t, 80, 24)
 	x.Run(app)
 	x.Want(last)
 	return x

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // cumPattern and khoiPattern match the two types of emulation group, Cụm and
@@ -41,12 +41,13 @@ func TestScreens_NeverConfuseCumAndKhoi(t *testing.T) {
 		}
 		t.Run(v.Name, func(t *testing.T) {
 			t.Parallel()
-			kit.CheckNoMatch(t, khoiPattern, "Cụm", strings.Join(v.Open(t, lang.Vietnamese).LinesAtSize(160, 70), "\n"))
+			storytest.CheckNoMatch(t, khoiPattern, "Cụm",
+				strings.Join(v.Open(t, lang.Vietnamese).LinesAtSize(160, 70), "\n"))
 			khoi := story.Open(t, asKhoi(t, v.Events))
 			for _, key := range v.Keys {
 				khoi.Press(toKhoi.Replace(key))
 			}
-			kit.CheckNoMatch(t, cumPattern, "Khối", strings.Join(khoi.LinesAtSize(160, 70), "\n"))
+			storytest.CheckNoMatch(t, cumPattern, "Khối", strings.Join(khoi.LinesAtSize(160, 70), "\n"))
 		})
 	}
 }
@@ -61,7 +62,7 @@ func TestScreens_UseNoConferenceTermsForCouncil(t *testing.T) {
 			seen := strings.Join(story.Open(t, story.AsCouncil(t, v.Events)).Press(v.Keys...).LinesAtSize(160, 70),
 				"\n")
 			seen = fileTextPattern.ReplaceAllString(seen, "")
-			kit.CheckNoMatch(t, kit.ConferencePattern, "persons", seen)
+			storytest.CheckNoMatch(t, storytest.ConferencePattern, "persons", seen)
 		})
 	}
 }
@@ -91,7 +92,7 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 		t.Run(c.head, func(t *testing.T) {
 			t.Parallel()
 			s := story.Open(t, nil)
-			m := kit.CreateMeeting(s, c.body, "Sở Nội vụ | ông Nguyễn Văn An, Giám đốc",
+			m := storytest.CreateMeeting(s, c.body, "Sở Nội vụ | ông Nguyễn Văn An, Giám đốc",
 				"Sở Tài chính | bà Lê Thị Bình, Giám đốc", "Sở Xây dựng")
 			s.Press("f4", "Nguyễn Văn An", "f4", "f4", "Lê Thị Bình", "f4", "2", "left", "+", "Đỗ Thị Dung", "enter",
 				"enter", "right")
@@ -102,7 +103,7 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 
 			checkScreens := func(at string) {
 				s.Resize(160, 70)
-				kit.CheckNoMatch(t, c.other, at, s.Screen())
+				storytest.CheckNoMatch(t, c.other, at, s.Screen())
 				s.Resize(80, 24)
 			}
 			s.Press("2", "ctrl+a", "1", "enter", "enter") // no projector
@@ -136,10 +137,10 @@ func TestMeeting_UsesTermsOfItsOrganisation(t *testing.T) {
 				"the meeting is incomplete: %+v, %+v", m.Decisions, m.Heads)
 			bodies, err := meeting.After(m, s.Backend.NewID)
 			s.Assert(err == nil, "%v", err)
-			for _, made := range []*meeting.Meeting{m, kit.BuildMeeting(t, bodies)} {
+			for _, made := range []*meeting.Meeting{m, storytest.BuildMeeting(t, bodies)} {
 				for _, k := range paper.Kinds() {
 					for _, d := range k.Build(made) {
-						kit.CheckNoMatch(t, c.other, k.Name, fmt.Sprintf("%+v", d))
+						storytest.CheckNoMatch(t, c.other, k.Name, fmt.Sprintf("%+v", d))
 					}
 				}
 			}

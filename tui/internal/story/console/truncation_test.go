@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // writtenEllipses removes the ellipses that are part of a text, such as a blank
@@ -48,7 +48,7 @@ func TestScreens_CutNothingWhileThereIsSpace(t *testing.T) {
 
 func TestPoll_ShowsWholeNames(t *testing.T) {
 	t.Parallel()
-	bodies := kit.MeetingOfFlatOwners(meeting.RoundDown)
+	bodies := storytest.MeetingOfFlatOwners(meeting.RoundDown)
 	created := bodies[0].(meeting.Created)
 	for i := range created.Units {
 		created.Units[i].Name += ", bà Mẫu Thị Hồng Nhung"
@@ -161,7 +161,7 @@ func TestMinutes_ListMissingDetailsOnce(t *testing.T) {
 
 func TestAgenda_FinishedHeadingHasNoDuration(t *testing.T) {
 	t.Parallel()
-	s := kit.PlannedCommittee(t, "1. Reports\n   1.1 Accounts\n2. Roof\n")
+	s := storytest.PlannedCommittee(t, "1. Reports\n   1.1 Accounts\n2. Roof\n")
 	items := s.M().Items
 	s.Backend.Record(t, story.MeetingID, s.Clock,
 		meeting.ItemBegun{Item: items[0].ID}, meeting.ItemBegun{Item: items[1].ID})

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -54,9 +54,9 @@ func TestProposeDrive_OffersNextDriveIfTestFails(t *testing.T) {
 }
 
 func TestProposeDrive_OffersAgainIfNoDriveWorked(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5), kit.WithDrive)
+	s := story.Open(t, story.Begun(5, 5), storytest.WithDrive)
 	s.Backend.BackupErr = story.ErrDisk
 	s.Press("ctrl+y", "esc")
-	s.Restart(kit.WithDrive)
+	s.Restart(storytest.WithDrive)
 	s.WantText(text.DriveTitle)
 }

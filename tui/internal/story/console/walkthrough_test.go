@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -123,7 +123,8 @@ func TestWalkthrough_ClubAnnualGeneralMeeting(t *testing.T) {
 		s.Press("ctrl+y")
 	}
 	s.Press("ctrl+e", "tab", "5", "ctrl+s")
-	kit.OpenChecklistRow(s, text.PrepareLetterhead).Press("shift+tab", "1/3", "f4") // the quorum is the last field
+	// The quorum is the last field.
+	storytest.OpenChecklistRow(s, text.PrepareLetterhead).Press("shift+tab", "1/3", "f4")
 	s.Press("2", "left", "+", "secretary", "f4", "+", "treasurer", "f4", "right")
 	t.Logf("prepared: %d keys, %d letters typed", s.Presses, s.Letters)
 

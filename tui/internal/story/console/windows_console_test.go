@@ -10,23 +10,23 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // The capital letter after a press of Shift still replaces the suggested text.
 func TestWindowsConsole_IgnoresLoneModifier(t *testing.T) {
-	s := kit.OnWindowsConsole(t, story.Created(5))
+	s := storytest.OnWindowsConsole(t, story.Created(5))
 	s.Press("ctrl+e")
 	for _, letter := range "Huế" {
-		kit.SendBurst(s, "\x00"+string(letter))
+		storytest.SendBurst(s, "\x00"+string(letter))
 	}
-	kit.SendBurst(s, "\x00\x13") // Ctrl+S
+	storytest.SendBurst(s, "\x00\x13") // Ctrl+S
 	name := s.M().Items[0].Name
 	s.Assert(name == "Huế", "the item is called %q", name)
 }
 
 func TestWindowsConsole_PastesRowsAsOneUndoStep(t *testing.T) {
-	s := kit.OnWindowsConsole(t, story.WithScores(story.Begun(5, 5)))
+	s := storytest.OnWindowsConsole(t, story.WithScores(story.Begun(5, 5)))
 	scores := func() (out []meeting.Points) {
 		for i := range 3 {
 			for _, c := range []meeting.ID{"c1", "c2"} {
@@ -38,19 +38,19 @@ func TestWindowsConsole_PastesRowsAsOneUndoStep(t *testing.T) {
 	}
 	before := scores()
 	s.Press("8", "ctrl+e")
-	kit.SendBurst(s, "9,5\t10\r9,4\t20\r9,2\t30\r")
-	kit.SendBurst(s, "\x1a\x13")
+	storytest.SendBurst(s, "9,5\t10\r9,4\t20\r9,2\t30\r")
+	storytest.SendBurst(s, "\x1a\x13")
 	s.Assert(slices.Equal(scores(), before), "one undo leaves %v", scores())
 	s.Press("ctrl+e")
-	kit.SendBurst(s, "9,5\t10\r9,4\t20\r9,2\t30\r")
-	kit.SendBurst(s, "\x13")
+	storytest.SendBurst(s, "9,5\t10\r9,4\t20\r9,2\t30\r")
+	storytest.SendBurst(s, "\x13")
 	s.Assert(slices.Equal(scores(), []meeting.Points{950, 1000, 940, 2000, 920, 3000}), "the scores are %v", scores())
 }
 
 // A busy computer may pause in the middle of a row.
 func TestWindowsConsole_PasteSurvivesPause(t *testing.T) {
 	var short []tea.Msg // messages from timers of up to 100 ms
-	s := kit.OnWindowsConsole(t, story.WithScores(story.Begun(5, 5)), func(o *tui.Options) {
+	s := storytest.OnWindowsConsole(t, story.WithScores(story.Begun(5, 5)), func(o *tui.Options) {
 		later := o.After
 		o.After = func(d time.Duration, msg func(time.Time) tea.Msg) tea.Cmd {
 			if d <= 100*time.Millisecond {
@@ -64,8 +64,8 @@ func TestWindowsConsole_PasteSurvivesPause(t *testing.T) {
 	for _, alarm := range short {
 		s.Send(alarm)
 	}
-	kit.SendBurst(s, "0\r9,4\t20\r")
-	kit.SendBurst(s, "\x13")
+	storytest.SendBurst(s, "0\r9,4\t20\r")
+	storytest.SendBurst(s, "\x13")
 	var scores []meeting.Points
 	for i := range 2 {
 		for _, c := range []meeting.ID{"c1", "c2"} {
@@ -78,36 +78,36 @@ func TestWindowsConsole_PasteSurvivesPause(t *testing.T) {
 
 // A pasted tab must not move to the next field.
 func TestWindowsConsole_PastedListKeepsColumns(t *testing.T) {
-	s := kit.OnWindowsConsole(t, nil)
+	s := storytest.OnWindowsConsole(t, nil)
 	s.Press("enter", "enter", "Cụm 2", "ctrl+s", "f4")
-	kit.SendBurst(s, "\x00Sở Nội vụ\tông \x00An\r\x00Sở Tài chính\tbà \x00Bình\r")
+	storytest.SendBurst(s, "\x00Sở Nội vụ\tông \x00An\r\x00Sở Tài chính\tbà \x00Bình\r")
 	s.Want("Sở Nội vụ | ông An", "Sở Tài chính | bà Bình")
 }
 
 // An input method deletes and retypes letters quickly, and a user may tap one
 // key ten times.
 func TestWindowsConsole_FastKeysAreNotPaste(t *testing.T) {
-	s := kit.OnWindowsConsole(t, story.WithScores(story.Begun(5, 5)))
+	s := storytest.OnWindowsConsole(t, story.WithScores(story.Begun(5, 5)))
 	s.Press("8", "ctrl+e")
-	kit.SendBurst(s, "5\x7f6")
-	kit.SendBurst(s, "\r")
-	kit.SendBurst(s, "7\r")
-	kit.SendBurst(s, "\x13")
+	storytest.SendBurst(s, "5\x7f6")
+	storytest.SendBurst(s, "\r")
+	storytest.SendBurst(s, "7\r")
+	storytest.SendBurst(s, "\x13")
 	a, _ := s.M().Score(story.MemberID(1), "c1", meeting.SelfScored)
 	b, _ := s.M().Score(story.MemberID(2), "c1", meeting.SelfScored)
 	s.Assert(a == 600 && b == 700, "the scores are %v and %v", a, b)
 
 	s.Press("6", "+") // a multi-line field, which Tab leaves
 	s.Wait(1)
-	kit.SendBurst(s, "++++++++++")
-	kit.SendBurst(s, "!\t")
-	kit.SendBurst(s, "\x13")
+	storytest.SendBurst(s, "++++++++++")
+	storytest.SendBurst(s, "!\t")
+	storytest.SendBurst(s, "\x13")
 	s.Assert(s.M().Decisions[0].Text == "++++++++++!", "the decision is %q", s.M().Decisions[0].Text)
 }
 
 func TestClipboard_PastesOnCtrlVAndRightClick(t *testing.T) {
 	content := "Chào cờ"
-	s := kit.OnWindowsConsole(t, story.Created(5), func(o *tui.Options) {
+	s := storytest.OnWindowsConsole(t, story.Created(5), func(o *tui.Options) {
 		o.Clipboard = func() (string, error) { return content, nil }
 	})
 	s.Press("ctrl+e", "ctrl+v", "tab")
@@ -119,7 +119,7 @@ func TestClipboard_PastesOnCtrlVAndRightClick(t *testing.T) {
 }
 
 func TestWindowsConsole_DrawsMarksWithAvailableGlyphs(t *testing.T) {
-	s := kit.OnWindowsConsole(t, story.Counting(5, 5, 3))
+	s := storytest.OnWindowsConsole(t, story.Counting(5, 5, 3))
 	s.Press("5", "enter", "1", "down", "-", "down", "*")
 	s.Want("[√] Văn phòng Bộ", "[–] Vụ Tổ chức cán bộ", "[*] Vụ Hợp tác quốc tế")
 }

@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestOfficerForm_KeepsNameIfPositionFollowsWarning(t *testing.T) {
@@ -57,7 +57,7 @@ func TestStrip_ShowsWholeHintForShowOfHands(t *testing.T) {
 }
 
 func TestProjectorQuestion_OfferedBeforeMeetingOpens(t *testing.T) {
-	s := kit.OpenUnasked(t, "")
+	s := storytest.OpenUnasked(t, "")
 	s.Want("F2 chọn máy chiếu")
 	s.WantNoEvents(func() { s.Press("ctrl+r", "down", "down", "enter") })
 	s.Assert(string(s.Backend.Settings["one-screen"]) == "on", "the answer is not saved")

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -36,7 +36,7 @@ func moveToItem(item int, key meeting.EntryKey) meeting.MinutesEdited {
 
 func wantNoMarkerInJSON(t *testing.T, m *meeting.Meeting) {
 	t.Helper()
-	if data := fmt.Sprint(export.DataOf(m)); kit.HasMarker(data) {
+	if data := fmt.Sprint(export.DataOf(m)); storytest.HasMarker(data) {
 		t.Errorf("the JSON export has the marker: %s", data)
 	}
 }
@@ -44,7 +44,7 @@ func wantNoMarkerInJSON(t *testing.T, m *meeting.Meeting) {
 func TestClosedSession_RewordedSummaryKeepsNoSecret(t *testing.T) {
 	const key = "other/not-reached"
 	secret := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "s", Name: "zqx", Part: meeting.Other}, Before: "sub"}
-	events := append(kit.AfterClosedSession(), secret, meeting.Closed{Draft: true})
+	events := append(storytest.AfterClosedSession(), secret, meeting.Closed{Draft: true})
 	_, e := paper.FindEntry(paper.MinutesSections(meetingAfter(t, events)), key)
 	for line, printed := range map[string]bool{"Hoãn lại: zqx": false, "Hoãn lại: thảo luận": true} {
 		m := meetingAfter(t, events, rewording(key, e.GeneratedLines, line))
@@ -57,7 +57,7 @@ func TestClosedSession_RewordedSummaryKeepsNoSecret(t *testing.T) {
 
 func TestClosedSession_RefusesToPublishLinesUnderHeading(t *testing.T) {
 	heading := meeting.HeadingKey(meeting.ItemSection(story.ItemID(2)))
-	m := meetingAfter(t, story.Created(5), kit.SecondItemHidden, rewording(heading, nil, "Staff", "zqx"))
+	m := meetingAfter(t, story.Created(5), storytest.SecondItemHidden, rewording(heading, nil, "Staff", "zqx"))
 	for b, want := range map[meeting.Body]error{
 		meeting.Undone{Seq: 2}:                     meeting.ErrUndoPublishes,
 		meeting.ItemRemoved{Item: story.ItemID(2)}: meeting.ErrConfidential,
@@ -70,7 +70,7 @@ func TestClosedSession_RefusesToPublishLinesUnderHeading(t *testing.T) {
 
 func TestClosedSession_UndoRefusesToPublishRewording(t *testing.T) {
 	events := append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(2)},
-		meeting.DecisionMade{ID: "d1", Text: "Mua bàn"}, kit.SecondItemHidden)
+		meeting.DecisionMade{ID: "d1", Text: "Mua bàn"}, storytest.SecondItemHidden)
 	m := meetingAfter(t, events, rewording(meeting.DecisionKey("d1"), nil, "zqx"))
 	undo := meeting.Undone{Seq: uint64(len(events))}
 	if err := m.Check(undo, m.Head().At); !errors.Is(err, meeting.ErrUndoPublishes) {
@@ -79,14 +79,15 @@ func TestClosedSession_UndoRefusesToPublishRewording(t *testing.T) {
 }
 
 func TestClosedSession_RewordingOfUndoneFactIsNotExported(t *testing.T) {
-	wantNoMarkerInJSON(t, meetingAfter(t, story.Begun(5, 5), kit.SecondItemHidden,
+	wantNoMarkerInJSON(t, meetingAfter(t, story.Begun(5, 5), storytest.SecondItemHidden,
 		meeting.ItemBegun{Item: story.ItemID(2)},
 		meeting.DecisionMade{ID: "d1", Text: "zqx"}, rewording(meeting.DecisionKey("d1"), nil, "zqx again"),
 		meeting.Undone{Seq: 6}, meeting.Undone{Seq: 5}, meeting.Undone{Seq: 4}))
 }
 
 func TestClosedSession_MovedNoteIsConfidential(t *testing.T) {
-	m := meetingAfter(t, story.Created(5), meeting.ItemNoted{Item: story.ItemID(3), Note: "zqx"}, kit.SecondItemHidden,
+	m := meetingAfter(t, story.Created(5), meeting.ItemNoted{Item: story.ItemID(3), Note: "zqx"},
+		storytest.SecondItemHidden,
 		moveToItem(2, meeting.NoteKey(story.ItemID(3))))
 	if note := m.Public().Item(story.ItemID(3)).Note; note != "" {
 		t.Errorf("the public item has the note %q", note)
@@ -100,12 +101,12 @@ func TestClosedSession_MovedNoteIsConfidential(t *testing.T) {
 
 func TestClosedSession_MovedConclusionIsConfidential(t *testing.T) {
 	wantNoMarkerInJSON(t, meetingAfter(t, story.Begun(5, 5), meeting.DecisionMade{ID: "d1", Text: "zqx"},
-		kit.SecondItemHidden, moveToItem(2, meeting.DecisionListEntryKey("d1"))))
+		storytest.SecondItemHidden, moveToItem(2, meeting.DecisionListEntryKey("d1"))))
 }
 
 // A motion that approves minutes is usually reported under the item for that.
 func TestClosedSession_MotionStaysUnderItsItem(t *testing.T) {
-	m := meetingAfter(t, story.Begun(5, 5), kit.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)},
+	m := meetingAfter(t, story.Begun(5, 5), storytest.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)},
 		meeting.RoundOpened{
 			ID: "r1", Question: "zqx", Rule: story.HandsRule(), Motion: meeting.Motion{About: meeting.OwnMinutes},
 		},
@@ -118,7 +119,7 @@ func TestClosedSession_MotionStaysUnderItsItem(t *testing.T) {
 func TestClosedSession_AsksBeforeMovingActionOutOfConclusions(t *testing.T) {
 	general := meeting.SectionOrder{Section: meeting.ConclusionsSection, Keys: []meeting.EntryKey{"action/a1"}}
 	s := story.OpenIn(t, lang.English,
-		append(kit.AfterClosedSession(), meeting.MinutesEdited{Orders: []meeting.SectionOrder{general}}))
+		append(storytest.AfterClosedSession(), meeting.MinutesEdited{Orders: []meeting.SectionOrder{general}}))
 	s.Press("space", "ctrl+f", "zqx gửi", "esc", "ctrl+e", "Move to", "enter", "Thảo luận", "enter")
 	s.Want(text.PublishAsk[lang.English])
 }

@@ -17,7 +17,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // A markedText says where the secretary entered one marker, a unique word such
@@ -361,7 +361,7 @@ func TestClosedSession_RandomActionsPublishNothing(t *testing.T) {
 				t.Fatal("the meeting cannot be written up")
 			}
 			r.fixed = r.m.Head().Seq
-			r.record(kit.SecondItemHidden)
+			r.record(storytest.SecondItemHidden)
 			for range 50 {
 				pickOne(r, r.actions())()
 				r.checkRoom()

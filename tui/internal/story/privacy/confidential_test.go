@@ -14,28 +14,30 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 func TestClosedSession_SetAndLiftedByKeys(t *testing.T) {
-	s := story.OpenIn(t, lang.English, kit.ClosedSessionEvents()).Press("up")
+	s := story.OpenIn(t, lang.English, storytest.ClosedSessionEvents()).Press("up")
 	s.Find("closed session")
 	s.Want("The item's heading, its times")
 	s.Fill("Staffing", "Noted")
 	s.Want(text.ConfidentialMark[lang.English])
 	minutes := func() string { return fmt.Sprint(paper.Minutes(s.M())) }
-	s.Assert(!kit.HasMarker(minutes()) && strings.Contains(minutes(), "Staffing"), "the minutes are %s", minutes())
+	s.Assert(!storytest.HasMarker(minutes()) && strings.Contains(minutes(), "Staffing"), "the minutes are %s",
+		minutes())
 
 	s.Find("public again")
 	s.Press("ctrl+y")
-	s.Assert(kit.HasMarker(minutes()), "the item is still confidential")
+	s.Assert(storytest.HasMarker(minutes()), "the item is still confidential")
 	s.Press("ctrl+z")
-	s.Assert(!kit.HasMarker(minutes()), "the item is public after the undo")
+	s.Assert(!storytest.HasMarker(minutes()), "the item is public after the undo")
 }
 
 func TestClosedSession_DialogMenuShowsOnlyItsCommands(t *testing.T) {
-	events := append(kit.ClosedSessionEvents(), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+	events := append(storytest.ClosedSessionEvents(),
+		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
 	s := story.OpenMirrored(t, events).Press("f5", "Zebra", "f2")
 	s.WantStrip("Xuống dòng")
 	s.Press("Quokka").WantNot("Zebra", "Quokka")
@@ -48,51 +50,54 @@ func TestClosedSession_DialogMenuShowsOnlyItsCommands(t *testing.T) {
 }
 
 func TestClosedSession_MirroredScreenHidesMarker(t *testing.T) {
-	during := append(kit.ClosedSessionEvents(), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
-	for _, events := range [][]meeting.Body{during, kit.AfterClosedSession()} {
+	during := append(storytest.ClosedSessionEvents(),
+		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+	for _, events := range [][]meeting.Body{during, storytest.AfterClosedSession()} {
 		s := story.OpenMirrored(t, events)
 		for _, screen := range strings.Fields("1 2 3 4 5 6 7") {
-			kit.PressWatched(s, screen+" home down down down down end up left down f2 down esc f9 down f9")
+			storytest.PressWatched(s, screen+" home down down down down end up left down f2 down esc f9 down f9")
 		}
-		kit.PressWatched(s, "1 end up up space up down down down esc ctrl+h up up up up up up up esc f9")
+		storytest.PressWatched(s, "1 end up up space up down down down esc ctrl+h up up up up up up up esc f9")
 		s.Want("Ctrl+R")
 		s.Press("ctrl+r", "6", "home")
-		s.Assert(kit.HasMarker(s.View().Content), "Ctrl+R does not show the console")
-		kit.PressWatched(s, "f9 f9")
+		s.Assert(storytest.HasMarker(s.View().Content), "Ctrl+R does not show the console")
+		storytest.PressWatched(s, "f9 f9")
 	}
 	s := story.OpenMirrored(t, during)
-	kit.PressWatched(s, "f5 zqx ctrl+s")
+	storytest.PressWatched(s, "f5 zqx ctrl+s")
 	s.Assert(len(s.M().OpenRounds()) == 1, "the motion is not open")
 }
 
 func TestClosedSession_SearchHidesMarkerUntilAsked(t *testing.T) {
-	events := append(kit.AfterClosedSession(), meeting.Closed{})
+	events := append(storytest.AfterClosedSession(), meeting.Closed{})
 	s := story.Open(t, events, story.StartAtHome).Press("khien")
 	s.WantNot("Zqx")
 	s.Find("hop kin")
 	s.Want("Zqx khiển trách")
 	s = story.OpenMirrored(t, events, story.StartAtHome)
-	kit.PressWatched(s, "ctrl+f khien ctrl+u mua")
+	storytest.PressWatched(s, "ctrl+f khien ctrl+u mua")
 	s.Want("Mua bàn")
 	s.Find("hop kin")
 	s.Want(story.Truncate(text.SearchClosedSeen[lang.Vietnamese], 30))
 }
 
 func TestClosedSession_DevicesNeverShowMarker(t *testing.T) {
-	during := append(kit.ClosedSessionEvents(), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+	during := append(storytest.ClosedSessionEvents(),
+		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
 	for _, role := range []string{meeting.NotesSeat, meeting.CountSeat, meeting.TellerSeat} {
 		s := story.Open(t, during)
-		device := kit.StartStation(t, s.Backend, s.Clock, role)
+		device := storytest.StartStation(t, s.Backend, s.Clock, role)
 		device.Want("Đang họp kín")
-		device.WantNoEvents(func() { kit.PressWatched(device, "tab + x ctrl+s") })
+		device.WantNoEvents(func() { storytest.PressWatched(device, "tab + x ctrl+s") })
 
-		s = story.Open(t, kit.AfterClosedSession())
-		s.Assert(!kit.HasMarker(kit.StationViews(t, s.Backend, s.Clock, role)), "the %s sees the marker", role)
+		s = story.Open(t, storytest.AfterClosedSession())
+		s.Assert(!storytest.HasMarker(storytest.StationViews(t, s.Backend, s.Clock, role)), "the %s sees the marker",
+			role)
 	}
 }
 
 func TestClosedSession_ExportHasMarkerOnlyOnRequest(t *testing.T) {
-	m := story.Open(t, append(kit.AfterClosedSession(), meeting.Closed{Draft: true})).M()
+	m := story.Open(t, append(storytest.AfterClosedSession(), meeting.Closed{Draft: true})).M()
 	dir := t.TempDir()
 	if _, _, err := (export.Office{}).Meeting(m, dir, export.Papers(), []string{"md", "csv", "json"}, nil); err != nil {
 		t.Fatal(err)
@@ -111,7 +116,7 @@ func TestClosedSession_ExportHasMarkerOnlyOnRequest(t *testing.T) {
 	}
 	for name, content := range files {
 		want := name == "bien-ban-hop-kin.md" || name == "thuky-du-lieu-hop-kin.json"
-		if kit.HasMarker(name) || kit.HasMarker(content) != want {
+		if storytest.HasMarker(name) || storytest.HasMarker(content) != want {
 			t.Errorf("%s has the marker: %t", name, !want)
 		}
 	}
@@ -141,23 +146,23 @@ func TestClosedSession_StripHidesSelectedRowWithoutSecretWords(t *testing.T) {
 
 func TestClosedSession_ForgottenDecisionIsNeverPublic(t *testing.T) {
 	for _, events := range [][]meeting.Body{
-		kit.AfterClosedSession(), append(kit.AfterClosedSession(), meeting.Closed{Draft: true}),
+		storytest.AfterClosedSession(), append(storytest.AfterClosedSession(), meeting.Closed{Draft: true}),
 	} {
 		s := story.OpenMirrored(t, events)
 		before := s.M().Head().Seq
-		kit.PressWatched(s, "6 home + zqxquen tab right right right right ctrl+s")
+		storytest.PressWatched(s, "6 home + zqxquen tab right right right right ctrl+s")
 		m := s.M()
 		s.Assert(len(m.Decisions) == 4, "the decision was not recorded")
 		for seq := before; seq <= m.Head().Seq; seq++ {
-			s.Assert(!kit.HasMarker(fmt.Sprint(paper.Minutes(m.AsOf(seq)))),
+			s.Assert(!storytest.HasMarker(fmt.Sprint(paper.Minutes(m.AsOf(seq)))),
 				"the decision is public after event %d", seq)
 		}
-		kit.PressWatched(s, "home ctrl+z home ctrl+y")
+		storytest.PressWatched(s, "home ctrl+z home ctrl+y")
 	}
 }
 
 func TestClosedSession_NextMeetingReportsWhatIsLeftBehind(t *testing.T) {
-	s := story.OpenIn(t, lang.English, append(kit.AfterClosedSession(), meeting.Closed{}))
+	s := story.OpenIn(t, lang.English, append(storytest.AfterClosedSession(), meeting.Closed{}))
 	s.Find("next meeting")
 	s.Press("ctrl+s")
 	s.Want("Confidential business is not carried over")
@@ -172,11 +177,12 @@ func TestClosedSession_AsksBeforeMovingOut(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			for answer, published := range map[string]bool{"esc": false, "ctrl+y": true} {
-				s := story.OpenIn(t, lang.English, kit.AfterClosedSession())
+				s := story.OpenIn(t, lang.English, storytest.AfterClosedSession())
 				move(s)
 				s.Want(text.PublishAsk[lang.English])
 				s.Press(answer, "esc")
-				s.Assert(kit.HasMarker(fmt.Sprint(paper.Minutes(s.M()))) == published, "wrong minutes after %s", answer)
+				s.Assert(storytest.HasMarker(fmt.Sprint(paper.Minutes(s.M()))) == published, "wrong minutes after %s",
+					answer)
 			}
 		})
 	}
@@ -185,13 +191,13 @@ func TestClosedSession_AsksBeforeMovingOut(t *testing.T) {
 func TestClosedSession_CarriedOverOmitsSubItems(t *testing.T) {
 	public := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "p", Name: "Parking", Part: meeting.Other}}
 	secret := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "s", Name: "zqx", Part: meeting.Other}, Before: "sub"}
-	s := story.OpenIn(t, lang.English, append(kit.AfterClosedSession(), public, secret, meeting.Closed{}))
+	s := story.OpenIn(t, lang.English, append(storytest.AfterClosedSession(), public, secret, meeting.Closed{}))
 	s.Assert(len(s.M().DeferredAgendaItems()) == 2, "%d items are deferred", len(s.M().DeferredAgendaItems()))
 	s.Find("next meeting")
 	s.Press("ctrl+s")
 	s.Resize(160, 40)
 	s.Want("Carried over: Parking.")
-	s.Assert(!kit.HasMarker(s.View().Content), "the summary names the confidential sub-item")
+	s.Assert(!storytest.HasMarker(s.View().Content), "the summary names the confidential sub-item")
 }
 
 func TestClosedSession_AsksBeforePastedAgendaPublishesSubItem(t *testing.T) {
@@ -213,7 +219,7 @@ func TestClosedSession_AsksBeforePastedAgendaPublishesSubItem(t *testing.T) {
 func TestClosedSession_AsksBeforePasteIntoPublicItem(t *testing.T) {
 	question := text.PublishAsk[lang.English]
 	cut := func(t *testing.T) *story.Story {
-		s := story.OpenIn(t, lang.English, kit.AfterClosedSession())
+		s := story.OpenIn(t, lang.English, storytest.AfterClosedSession())
 		return s.Press("space", "Chung", "ctrl+f", "zqx ghi", "esc", "shift+home", "ctrl+x")
 	}
 	for name, paste := range map[string]func(*story.Story){
@@ -225,7 +231,7 @@ func TestClosedSession_AsksBeforePasteIntoPublicItem(t *testing.T) {
 			paste(s)
 			s.Want(question, "zqx ghi")
 			s.Press("esc", "esc")
-			s.Assert(!kit.HasMarker(fmt.Sprint(paper.Minutes(s.M()))), "the text was pasted")
+			s.Assert(!storytest.HasMarker(fmt.Sprint(paper.Minutes(s.M()))), "the text was pasted")
 		})
 	}
 	t.Run("nothing is published", func(t *testing.T) {
@@ -246,7 +252,7 @@ func TestClosedSession_PreviewOpensEditorAtVisibleItem(t *testing.T) {
 			},
 		}
 	}
-	s := story.OpenIn(t, lang.English, append(kit.AfterClosedSession(),
+	s := story.OpenIn(t, lang.English, append(storytest.AfterClosedSession(),
 		write(4, meeting.TypedTextKey("t2"), "zqx dòng"), write(5, meeting.TypedTextKey("t3"), "Dòng chung")))
 	s.Press("7").Want("BIÊN BẢN")
 	s.Press("end", "pgup").Want("Dòng chung")

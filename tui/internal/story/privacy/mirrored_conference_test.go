@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -21,7 +21,7 @@ func TestPresenter_BlindTypingStartsParagraphBelow(t *testing.T) {
 		"after undo":      {"1", "f4", "enter", "f4", "ctrl+z", "1", "space"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := story.OpenMirrored(t, append(kit.ReportByHead(), kit.ConciseStyle)).Press(keys...)
+			s := story.OpenMirrored(t, append(storytest.ReportByHead(), storytest.ConciseStyle)).Press(keys...)
 			s.Press("Kết quả:", "esc")
 			s.Assert(strings.HasSuffix(s.ItemText(1), "báo cáo.\nKết quả:"), "the report reads %q", s.ItemText(1))
 		})
@@ -30,7 +30,7 @@ func TestPresenter_BlindTypingStartsParagraphBelow(t *testing.T) {
 
 func TestEditor_BlindTypingAfterRestartJoinsNoSentence(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, append(kit.ReportByHead(), kit.ConciseStyle)).Press("1", "f4", "enter")
+	s := story.OpenMirrored(t, append(storytest.ReportByHead(), storytest.ConciseStyle)).Press("1", "f4", "enter")
 	s.Restart()
 	s.Press("1", "space", "Kết quả:", "esc")
 	s.Assert(strings.HasSuffix(s.ItemText(1), "báo cáo.\nKết quả:"), "the report reads %q", s.ItemText(1))
@@ -39,7 +39,7 @@ func TestEditor_BlindTypingAfterRestartJoinsNoSentence(t *testing.T) {
 func TestTellers_FormReopensAfterEveryName(t *testing.T) {
 	t.Parallel()
 	for _, finish := range []string{"f4", "esc"} {
-		s := story.OpenMirrored(t, kit.AtItemOfType(meeting.Tellers, "Bầu Tổ kiểm phiếu")).Press("f4", "f4")
+		s := story.OpenMirrored(t, storytest.AtItemOfType(meeting.Tellers, "Bầu Tổ kiểm phiếu")).Press("f4", "f4")
 		for i, save := range [][]string{{"f4"}, {"enter", "enter"}, {"ctrl+s"}, {"f4"}} {
 			s.Press([]string{"Bùi Mẫu", "Đỗ Thử", "Ngô Giả", "Lý Ví"}[i]).Press(save...)
 			tellers := s.M().With(meeting.HeadTeller, meeting.Teller)
@@ -53,7 +53,7 @@ func TestTellers_FormReopensAfterEveryName(t *testing.T) {
 
 func TestDirections_StripSaysHowToTypeThem(t *testing.T) {
 	t.Parallel()
-	bodies := append(kit.AtItemOfType(meeting.Directing, "Phát biểu chỉ đạo"), meeting.GuestAdded{
+	bodies := append(storytest.AtItemOfType(meeting.Directing, "Phát biểu chỉ đạo"), meeting.GuestAdded{
 		Guest: meeting.Guest{ID: "g9", Person: meeting.Person{Name: "Đặng Văn Mẫu", Office: "Thứ trưởng Bộ Tư pháp"}},
 	})
 	bodies = story.WithSetup(bodies, func(s *meeting.Setup) { s.Items[1].Who = "Thứ trưởng" })
@@ -80,9 +80,9 @@ func TestConfirmation_FooterNamesYesKeyAfterStrayKey(t *testing.T) {
 func TestNominations_ItemOpensOnAwardThatTakesNominees(t *testing.T) {
 	t.Parallel()
 	for _, begin := range [][]string{{"f4"}, {"1", "down", "enter", "4"}} {
-		s := story.OpenMirrored(t, kit.AtItemOfType(meeting.Nomination, "Đề cử")).Press("4", "right")
+		s := story.OpenMirrored(t, storytest.AtItemOfType(meeting.Nomination, "Đề cử")).Press("4", "right")
 		s.Press(begin...).Press("thanh tra", "enter", "enter")
-		s.Assert(len(kit.NomineeIDs(s)) == 1, "after %v, the nominees are %v", begin, kit.NomineeIDs(s))
+		s.Assert(len(storytest.NomineeIDs(s)) == 1, "after %v, the nominees are %v", begin, storytest.NomineeIDs(s))
 	}
 }
 
@@ -92,7 +92,7 @@ func TestConciseMinutes_UncountedMotionClaimsNoFigures(t *testing.T) {
 		"+": "“Bầu Tổ kiểm phiếu”, Hội nghị thông qua.",
 		"-": "“Bầu Tổ kiểm phiếu”, Hội nghị không thông qua.",
 	} {
-		s := story.Open(t, append(story.Begun(5, 5), kit.ConciseStyle))
+		s := story.Open(t, append(story.Begun(5, 5), storytest.ConciseStyle))
 		s.Press("f5", "Bầu Tổ kiểm phiếu", "ctrl+s").CountHands(sign)
 		s.WantMinutes(want)
 	}
@@ -100,18 +100,19 @@ func TestConciseMinutes_UncountedMotionClaimsNoFigures(t *testing.T) {
 
 func TestClosingItem_OffersDraftMinutesBeforeTheirAdoption(t *testing.T) {
 	t.Parallel()
-	bodies := kit.AtItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc")
+	bodies := storytest.AtItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc")
 	s := story.OpenMirrored(t, bodies).Press("f4")
 	s.WantText(text.DueReadMinutes)
 	s.WantNoEvents(func() { s.Press("f4").WantRoomOnTop("text", "Dự thảo biên bản") })
 	s.Press("pgdown").Want("Trang 2/", "PgDn", "F4  Biểu quyết")
 
-	story.Open(t, kit.AtItemOfType(meeting.Closing, "Thông qua nghị quyết; bế mạc")).Press("f4").Want("F4  Biểu quyết")
+	story.Open(t, storytest.AtItemOfType(meeting.Closing, "Thông qua nghị quyết; bế mạc")).Press("f4").
+		Want("F4  Biểu quyết")
 }
 
 func TestClosingItem_OpensDraftOnScreenWithoutProjector(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc"))
+	s := story.Open(t, storytest.AtItemOfType(meeting.Closing, "Thông qua biên bản; bế mạc"))
 	s.Press("f4", "f4").Want("BIÊN BẢN")
 	s.WantText(text.ReadMinutesHint)
 }
@@ -119,7 +120,7 @@ func TestClosingItem_OpensDraftOnScreenWithoutProjector(t *testing.T) {
 func TestConciseMinutes_GoToGuestWhoGaveDirections(t *testing.T) {
 	t.Parallel()
 	guest := meeting.Person{Honorific: "đồng chí", Name: "Đặng Văn Mẫu", Office: "Thứ trưởng"}
-	bodies := append(story.Begun(5, 5), kit.ConciseStyle,
+	bodies := append(story.Begun(5, 5), storytest.ConciseStyle,
 		meeting.GuestAdded{Guest: meeting.Guest{ID: "g9", Person: guest}},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", By: guest.Name, Text: "Đổi mới thi đua"}})
 	want := append([]string{"Đồng chí Đặng Văn Mẫu, Thứ trưởng (để báo cáo)"}, meeting.DefaultRecipients()...)

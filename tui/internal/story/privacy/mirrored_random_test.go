@@ -18,8 +18,8 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
@@ -158,7 +158,7 @@ func (w *twinSession) checkFrame() {
 	w.assert(covers, "the room view has gone")
 	view, slide := s.View(), s.App.Controls().Slide()
 	rows := strings.Split(view.Content, "\n")
-	err := teatest.CheckFrame(rows, s.App.W, s.App.H)
+	err := teadriver.CheckFrame(rows, s.App.W, s.App.H)
 	w.assert(err == nil, "%v", err)
 	const maxMessageRows = 8
 	w.assert(len(slide) >= s.App.H-widget.StripHeight-maxMessageRows,
@@ -194,7 +194,7 @@ func (w *twinSession) checkFrame() {
 // frame has shown a marker that is now in a private field.
 func (w *twinSession) checkRecord() {
 	w.mirrored.T.Helper()
-	record, want := kit.RecordText(w.mirrored), kit.RecordText(w.plain)
+	record, want := storytest.RecordText(w.mirrored), storytest.RecordText(w.plain)
 	w.assert(record == want, "the record is\n%s\nbut without a projector\n%s", record, want)
 	w.savedPrivately = map[string]int{}
 	for _, match := range privateValuePattern.FindAllStringSubmatch(record, -1) {
@@ -389,8 +389,8 @@ func (w *twinSession) tryCommand(command string, variant int) {
 // See twinSession for what is checked after each.
 func TestMirroredMode_KeepsItsPromises(t *testing.T) {
 	t.Parallel()
-	t.Run("block letters", func(t *testing.T) { checkMirroredPromises(t, kit.NoImages) })
-	t.Run("real type", func(t *testing.T) { checkMirroredPromises(t, kit.SixelImages) })
+	t.Run("block letters", func(t *testing.T) { checkMirroredPromises(t, storytest.NoImages) })
+	t.Run("real type", func(t *testing.T) { checkMirroredPromises(t, storytest.SixelImages) })
 }
 
 func checkMirroredPromises(t *testing.T, images tea.ImageSupportMsg) {
@@ -456,7 +456,7 @@ func TestMirroredMode_SealedCountsLookAlike(t *testing.T) {
 		bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
 		one, other := story.OpenMirrored(t, bodies), story.OpenMirrored(t, bodies)
-		images := []tea.ImageSupportMsg{kit.NoImages, kit.SixelImages}[seed%2]
+		images := []tea.ImageSupportMsg{storytest.NoImages, storytest.SixelImages}[seed%2]
 		one.Send(images)
 		other.Send(images)
 		compare := func() {

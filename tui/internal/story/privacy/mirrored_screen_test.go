@@ -5,12 +5,12 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 func TestMirroring_AppliesToMeetingThatNeverChoseIt(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "# Roof", "The roof leaks.", "// walrus", "")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "# Roof", "The roof leaks.", "// walrus", "")
 	s.Want("walrus")
 	s.Backend.Settings["one-screen"] = []byte("on") // as chosen in another meeting
 	s.Restart(story.StartAtHome)
@@ -32,7 +32,7 @@ func TestMirroring_HidesPreviewOfNotes(t *testing.T) {
 }
 
 func TestMirroringQuestion_WarnsOfInputMethods(t *testing.T) {
-	s := kit.InCommittee(t)
+	s := storytest.InCommittee(t)
 	s.Find(text.ProjectorChoose[lang.English])
 	s.Press("down", "down")
 	s.Want("safer")

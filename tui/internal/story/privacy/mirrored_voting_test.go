@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -48,13 +48,14 @@ func TestNominate_DoublePressConfirmsNoDoubtfulName(t *testing.T) {
 func TestNominate_AcceptsAmbiguousNameOnceRead(t *testing.T) {
 	for key, want := range map[string]meeting.ID{"ctrl+y": story.MemberID(3), "down": story.MemberID(10)} {
 		s := story.OpenMirrored(t, story.Begun(13, 13)).Press("4", "quoc te", "enter", key, "enter", "enter")
-		s.Assert(slices.Equal(kit.NomineeIDs(s), []meeting.ID{want}), "%s: the nominees are %v", key, kit.NomineeIDs(s))
+		s.Assert(slices.Equal(storytest.NomineeIDs(s), []meeting.ID{want}), "%s: the nominees are %v", key,
+			storytest.NomineeIDs(s))
 	}
 }
 
 func TestNominate_UndoesFromReopenedPicker(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "thanh tra", "enter", "enter", "ctrl+z")
-	s.Assert(len(kit.NomineeIDs(s)) == 0, "the nomination was not undone")
+	s.Assert(len(storytest.NomineeIDs(s)) == 0, "the nomination was not undone")
 	s.Press("cong nghe", "enter", "enter").WantRoomOnTop("nominees", "1 Cục Công nghệ thông tin")
 }
 
@@ -154,7 +155,7 @@ func TestSlide_StaysClearOfHint(t *testing.T) {
 }
 
 func TestStrip_NumbersNomineeLikeSlide(t *testing.T) {
-	s := story.OpenMirrored(t, kit.OpenNominations(3)).Press("4", "home", "-", "enter", "end")
+	s := story.OpenMirrored(t, storytest.OpenNominations(3)).Press("4", "home", "-", "enter", "end")
 	s.WantRoomOnTop("nominees", "2 "+story.MemberNames[2])
 	s.WantStrip("2  "+story.MemberNames[2], "Enter loại", "F2")
 	s.WantNot("3/3")
@@ -184,7 +185,7 @@ func TestStrip_NamesRoleOfNewOfficer(t *testing.T) {
 }
 
 func TestStrip_AsksWhoNominatedCandidate(t *testing.T) {
-	s := story.OpenMirrored(t, kit.OpenNominations(1)).Press("4", "to chuc")
+	s := story.OpenMirrored(t, storytest.OpenNominations(1)).Press("4", "to chuc")
 	s.WantStrip("Tab người đề cử")
 	s.Press("tab", "f9").Want("› Vụ Tổ chức cán bộ", "Đề cử bởi")
 	s.Press("f9", "thanh tra").WantStrip("Ai đề cử Vụ Tổ chức cán bộ?", "Đề cử bởi › thanh tra")

@@ -7,14 +7,15 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 // writeThreeItems types a page, and leaves the cursor in its last item.
 func writeThreeItems(t *testing.T) *story.Story {
 	t.Helper()
-	return kit.TypeOnEmptyPage(t, lang.English, "# Roof", "It leaks.", "# Hall", "It is cold.", "# Pay", "A rise.", "")
+	return storytest.TypeOnEmptyPage(t, lang.English, "# Roof", "It leaks.", "# Hall", "It is cold.", "# Pay",
+		"A rise.", "")
 }
 
 func restartInEnglish(s *story.Story) {
@@ -25,7 +26,7 @@ func restartInEnglish(s *story.Story) {
 func wantCurrentItem(s *story.Story, index int) {
 	s.T.Helper()
 	s.Choose(text.ConfidentialName).Press("staffing", "ctrl+s", "The pelican left.", "esc")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(m.Secrets().HasItem(m.Items[index].ID), "another item became confidential")
 	s.Assert(strings.Contains(m.ItemText(m.Items[index]), "pelican"), "the sentence is in another item")
 }
@@ -53,17 +54,18 @@ func TestPlace_FollowsSearchResult(t *testing.T) {
 }
 
 func TestPlace_TextStaysBetweenAmendmentAndResult(t *testing.T) {
-	s := kit.InCommittee(t).Press("1", "The kitchen was discussed.", "f5", "That we buy a kettle", "ctrl+s", "esc")
+	s := storytest.InCommittee(t).Press("1", "The kitchen was discussed.", "f5", "That we buy a kettle", "ctrl+s",
+		"esc")
 	s.Press("Ann spoke for it.").Find("propose an amendment")
 	s.Press("end", " in May", "ctrl+s", "f4", "3 0 2")
 	s.Press("ctrl+s", "f4", "enter", "Dev and Eva abstained.", "f4", "5 0 0")
 	s.Press("ctrl+s", "f4", "enter")
 	s.Press("Ben will shop.", "esc")
-	rest := kit.PrintedMinutes(s)
+	rest := storytest.PrintedMinutes(s)
 	s.Assert(strings.Count(rest, "AMENDMENT") == 1, "the minutes are %s", rest)
 	for _, want := range []string{"kettle", "Ann spoke", "AMENDMENT", "Eva abstained", "kettle in May", "Ben will"} {
 		_, after, found := strings.Cut(rest, want)
-		s.Assert(found, "%q is out of order in %s", want, kit.PrintedMinutes(s))
+		s.Assert(found, "%q is out of order in %s", want, storytest.PrintedMinutes(s))
 		rest = after
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -131,14 +131,14 @@ func (s noteSweep) typeNotesFromHere(where string) {
 		s.typeNote(where + ", first row")
 	}
 	if form := dialog.FormIn(s.App.Controls().Dialog()); form != nil {
-		for _, field := range kit.VisibleFields(s.Story, form)[1:] {
+		for _, field := range storytest.VisibleFields(s.Story, form)[1:] {
 			s.Press("tab")
 			s.typeNote(where + ", " + field.Label[lang.English])
 		}
 		s.Press("ctrl+s")
 	}
 	s.Press("esc", "esc")
-	public := kit.RecordText(s.Story) + kit.PrintedMinutes(s.Story)
+	public := storytest.RecordText(s.Story) + storytest.PrintedMinutes(s.Story)
 	s.Assert(!strings.Contains(public, sweepWord), "%s: the note is in the record or the minutes", where)
 }
 
@@ -160,7 +160,7 @@ func TestPrivateNote_StaysPrivateInEveryDialog(t *testing.T) {
 	states := map[string][]meeting.Body{
 		"planned":    story.Created(5),
 		"running":    story.SpeakersQueued(),
-		"nominating": story.WithScores(kit.OpenNominations(2)),
+		"nominating": story.WithScores(storytest.OpenNominations(2)),
 		"counting":   story.Counting(5, 5, 3, "aa-", "a-a"),
 		"ended":      append(story.Begun(5, 5), meeting.Closed{Draft: true}),
 		"signed":     append(story.Begun(5, 5), meeting.Closed{}),
@@ -192,19 +192,19 @@ func TestPrivateNote_StaysPrivateInEveryDialog(t *testing.T) {
 
 func TestPrivateNote_LeavesNominationsOpen(t *testing.T) {
 	for _, keys := range [][]string{{"4"}, {"4", "+"}, {"f2"}} {
-		noteSweep{story.OpenMirrored(t, kit.OpenNominations(1)).Press(keys...), true}.typeNotesFromHere(keys[0])
+		noteSweep{story.OpenMirrored(t, storytest.OpenNominations(1)).Press(keys...), true}.typeNotesFromHere(keys[0])
 	}
 }
 
 func TestPrivateNote_SurvivesPowerCutAndPaste(t *testing.T) {
-	s := story.OpenMirrored(t, kit.OpenNominations(1)).Press("4", "+")
+	s := story.OpenMirrored(t, storytest.OpenNominations(1)).Press("4", "+")
 	s.Paste("// hỏi lại")
 	s.Press(" sau").WantNot("hỏi lại")
 	s.UseSecondScreen().Press("f9", "1", "x").Want("// hỏi lại sau")
 }
 
 func TestPrivateNote_EndsWithEscWithoutProjector(t *testing.T) {
-	s := story.Open(t, kit.OpenNominations(1)).Press("4", "// hỏi lại")
+	s := story.Open(t, storytest.OpenNominations(1)).Press("4", "// hỏi lại")
 	s.Want("// hỏi lại")
 	s.Press("esc")
 	s.Assert(s.App.Controls().Dialog() == nil && strings.Contains(savedNotes(s), "hỏi lại"), "the note is not kept")
@@ -235,9 +235,9 @@ func TestPrivateNote_LeavesCountUnchanged(t *testing.T) {
 	for name, c := range map[string]struct {
 		bodies []meeting.Body
 		row    string
-	}{"ballot paper": {story.Counting(5, 5, 3), "home"}, "poll": {kit.OpenMotionBy(meeting.Poll), "end"}} {
+	}{"ballot paper": {story.Counting(5, 5, 3), "home"}, "poll": {storytest.OpenMotionBy(meeting.Poll), "end"}} {
 		record := func(typed string) string {
-			return kit.RecordText(story.Open(t, c.bodies).Press("5", c.row, "enter", typed))
+			return storytest.RecordText(story.Open(t, c.bodies).Press("5", c.row, "enter", typed))
 		}
 		if got, want := record("2// 1 3\n\n"), record("2\n"); got != want {
 			t.Errorf("%s: after a note, the record is\n%s\nwant\n%s", name, got, want)
@@ -253,13 +253,14 @@ func TestRemote_LeavesHiddenSentenceWhole(t *testing.T) {
 		s := story.OpenMirrored(t, story.Begun(5, 5)).Press("Chủ trì cảm ơn ", key, "các đơn vị.")
 		s.WantNot("các đơn vị.")
 		s.Press("esc")
-		s.Assert(strings.Contains(kit.RecordText(s), "Chủ trì cảm ơn các đơn vị."), "%s has split the sentence", key)
+		s.Assert(strings.Contains(storytest.RecordText(s), "Chủ trì cảm ơn các đơn vị."), "%s has split the sentence",
+			key)
 	}
 }
 
 func TestRemote_CannotSplitMarkOfNote(t *testing.T) {
 	for _, start := range []string{"4", "Mở đầu.\n"} {
-		s := story.OpenMirrored(t, kit.OpenNominations(1)).Press(start, "/", "esc", "f5", "pgdown", "/ hỏi lại\n")
+		s := story.OpenMirrored(t, storytest.OpenNominations(1)).Press(start, "/", "esc", "f5", "pgdown", "/ hỏi lại\n")
 		s.Assert(strings.Contains(savedNotes(s), "hỏi lại"), "the note is not private")
 	}
 }
@@ -273,7 +274,7 @@ func TestSlashes_WarnIfTheyWillPrint(t *testing.T) {
 	s.Press("Báo cáo:", "ctrl+o", "enter", "enter").WantText(text.SlashesPrintIn, "Mua bàn.// hỏi lại")
 	for _, open := range projectors {
 		for _, place := range []string{"1", "4", "f5"} {
-			open(t, kit.OpenNominations(1)).Press(place, "ngày 12// hỏi lại").WantText(text.SlashesNotPrivate)
+			open(t, storytest.OpenNominations(1)).Press(place, "ngày 12// hỏi lại").WantText(text.SlashesNotPrivate)
 		}
 		open(t, story.Begun(5, 5)).Press("Xem http://may.test\n- // hỏi // lại").
 			WantNot(story.Truncate(text.SlashesNotPrivate[lang.Vietnamese], 20))

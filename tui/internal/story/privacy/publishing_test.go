@@ -9,11 +9,13 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
-func hasPublicMarker(s *story.Story) bool { return kit.HasMarker(fmt.Sprint(paper.Minutes(s.M()))) }
+func hasPublicMarker(s *story.Story) bool {
+	return storytest.HasMarker(fmt.Sprint(paper.Minutes(s.M())))
+}
 
 func TestPublishing_AsksFirstOrStopsUndo(t *testing.T) {
 	t.Parallel()
@@ -24,11 +26,13 @@ func TestPublishing_AsksFirstOrStopsUndo(t *testing.T) {
 		events  []meeting.Body
 		publish func(*story.Story)
 	}{
-		"undo": {append(kit.ClosedSessionEvents(), hidden), func(s *story.Story) { s.Press("ctrl+z") }},
+		"undo": {append(storytest.ClosedSessionEvents(), hidden), func(s *story.Story) { s.Press("ctrl+z") }},
 		"redo": {
-			append(kit.ClosedSessionEvents(), hidden, lifted), func(s *story.Story) { s.Press("ctrl+z", "ctrl+y") },
+			append(storytest.ClosedSessionEvents(), hidden, lifted), func(s *story.Story) {
+				s.Press("ctrl+z", "ctrl+y")
+			},
 		},
-		"lifting": {append(kit.ClosedSessionEvents(), hidden), func(s *story.Story) { s.Find("public again") }},
+		"lifting": {append(storytest.ClosedSessionEvents(), hidden), func(s *story.Story) { s.Find("public again") }},
 		"undoing an indent": {
 			append(story.Begun(5, 5), hidden,
 				meeting.ItemInserted{NewItem: meeting.NewItem{ID: "x", Name: "zqx", Part: meeting.Other}, Before: "i5"},
@@ -40,12 +44,12 @@ func TestPublishing_AsksFirstOrStopsUndo(t *testing.T) {
 			func(s *story.Story) { s.Press("zqx", "ctrl+down", "esc", "ctrl+z") },
 		},
 		"deleting a heading": {
-			append(kit.AfterClosedSession(),
+			append(storytest.AfterClosedSession(),
 				rewording(meeting.HeadingKey(meeting.ItemSection(story.ItemID(4))), nil, "Staff", "zqx owes money")),
 			func(s *story.Story) { s.Press("space", "ctrl+f", "zqx owes", "esc", "home", "backspace") },
 		},
 		"cutting and pasting": {
-			append(kit.AfterClosedSession(), secret),
+			append(storytest.AfterClosedSession(), secret),
 			func(s *story.Story) {
 				s.Press("space", "Chung", "ctrl+f", "zqx owes", "esc", "home")
 				s.Press("shift+right", "shift+right", "shift+right")
@@ -53,18 +57,18 @@ func TestPublishing_AsksFirstOrStopsUndo(t *testing.T) {
 			},
 		},
 		"inserting a file": {
-			append(kit.AfterClosedSession(), secret),
+			append(storytest.AfterClosedSession(), secret),
 			func(s *story.Story) {
 				s.Backend.Reports = map[string]string{"notes.md": "zqx owes money"}
 				s.Press("Report:", "ctrl+o", "enter", "enter")
 			},
 		},
 		"repeating a line in a motion": {
-			append(kit.AfterClosedSession(), secret),
+			append(storytest.AfterClosedSession(), secret),
 			func(s *story.Story) { s.Press("f5", "To note that zqx owes money", "f5", "f4") },
 		},
 		"restoring from the history": {
-			append(kit.AfterClosedSession(), secret, rewording(meeting.TypedTextKey("t1"), nil, "Noted"),
+			append(storytest.AfterClosedSession(), secret, rewording(meeting.TypedTextKey("t1"), nil, "Noted"),
 				moveToItem(5, meeting.TypedTextKey("t1"))),
 			func(s *story.Story) { s.Press("f3", "down", "down", "enter", "enter") },
 		},
@@ -91,7 +95,7 @@ func TestPublishing_AsksFirstOrStopsUndo(t *testing.T) {
 
 func TestPublishing_DoesNotAskAboutOrdinaryWork(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, append(kit.ClosedSessionEvents(),
+	s := story.OpenIn(t, lang.English, append(storytest.ClosedSessionEvents(),
 		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true}))
 	for key := range strings.FieldsSeq("zqx enter more backspace ctrl+z ctrl+y esc f5 zqx f5 f4 ctrl+z ctrl+y") {
 		s.Press(key).WantNot("public?")
@@ -101,8 +105,8 @@ func TestPublishing_DoesNotAskAboutOrdinaryWork(t *testing.T) {
 
 func TestPublishing_StripShowsQuestionWithoutSecret(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, kit.AfterClosedSession())
-	kit.PressWatched(s, "1 end up ctrl+left")
+	s := story.OpenMirrored(t, storytest.AfterClosedSession())
+	storytest.PressWatched(s, "1 end up ctrl+left")
 	s.WantStrip(text.PublishAsk[lang.Vietnamese], text.ConfidentialEndYes[lang.Vietnamese])
 }
 

@@ -6,13 +6,14 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 func TestWriting_PrivateNotesLookAlike(t *testing.T) {
 	t.Parallel()
-	short, long := kit.OpenShowingWriting(t, story.Begun(5, 5)), kit.OpenShowingWriting(t, story.Begun(5, 5))
+	short, long := storytest.OpenShowingWriting(t, story.Begun(5, 5)),
+		storytest.OpenShowingWriting(t, story.Begun(5, 5))
 	short.Press("1", "Công khai", "enter", "// a")
 	long.Press("1", "Công khai", "enter", "// một ghi chú dài hơn nhiều")
 	for range 2 { // in the control strip, then on the working screen
@@ -27,8 +28,8 @@ func TestWriting_PrivateNotesLookAlike(t *testing.T) {
 
 func TestWriting_FinishedPrivateNoteLeavesNoTrace(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenShowingWriting(t, story.Begun(5, 5)).Press("1", "Trước", "enter", "// zqx", "enter", "Sau")
-	without := kit.OpenShowingWriting(t, story.Begun(5, 5)).Press("1", "Trước", "enter", "Sau")
+	s := storytest.OpenShowingWriting(t, story.Begun(5, 5)).Press("1", "Trước", "enter", "// zqx", "enter", "Sau")
+	without := storytest.OpenShowingWriting(t, story.Begun(5, 5)).Press("1", "Trước", "enter", "Sau")
 	s.Want("Sau")
 	s.Assert(s.Screen() == without.Screen(), "without the note, the screen is\n%s", without.Screen())
 	s.Press("esc", "f8").WantText(text.FactCounts, 0, 0)
@@ -49,7 +50,7 @@ func TestHiddenNote_EndsWithEnterFromAnyPosition(t *testing.T) {
 				}
 				s.Press(move).WantStrip(text.PrivateNoteStrip[lang.Vietnamese])
 				s.Press(enter, "Công khai", "esc")
-				record := kit.RecordText(s)
+				record := storytest.RecordText(s)
 				s.Assert(strings.Contains(record, "Công khai"), "the text after the note is not recorded")
 				s.Assert(!strings.Contains(record, "zqx"), "the note is recorded")
 				s.Assert(strings.Contains(savedNotes(s), `"// hỏi lại zqx"`), "the notes are %s", savedNotes(s))

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -23,16 +23,16 @@ func TestRoomView_ShowsNoSecrets(t *testing.T) {
 		"tab", "esc", "esc",
 		"ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+r", "ctrl+k", "ctrl+x", "ctrl+z", "ctrl+y", "ctrl+t", "f1", "f2",
 		"f5", "f6", "f12",
-		"delete", "pgup", "pgdown", "ctrl+a", kit.Secret, kit.Secret, kit.Secret, "2",
+		"delete", "pgup", "pgdown", "ctrl+a", storytest.Secret, storytest.Secret, storytest.Secret, "2",
 	}
 	rapid.Check(t, func(rt *rapid.T) {
-		g := kit.NewWatchedSession(t)
+		g := storytest.NewWatchedSession(t)
 		// Some runs start in a sensitive state, such as a sealed count or an
 		// unfinished note.
 		trail := rapid.SampledFrom([][]string{
 			nil,
-			{"1", "space", kit.Secret},
-			{"3", "enter", "ctrl+n", kit.Secret, "ctrl+s"},
+			{"1", "space", storytest.Secret},
+			{"3", "enter", "ctrl+n", storytest.Secret, "ctrl+s"},
 			{"5", "enter", "enter", "enter", "5", "enter", "1", "2", "enter", "1", "enter"},
 		}).Draw(rt, "begin")
 		trail = append(trail, rapid.SliceOfN(rapid.SampledFrom(keys), 1, 25).Draw(rt, "keys")...)
@@ -54,17 +54,17 @@ func TestRoomView_ShowsNoSecrets(t *testing.T) {
 func findLeak(m *meeting.Meeting, frame string) string {
 	lower := strings.ToLower(frame)
 	for what, words := range map[string]string{
-		"what was typed": kit.Secret,
+		"what was typed": storytest.Secret,
 		"a help line":    "f1 ",
 		"the undo hint":  "ctrl+z",
 		"the menu":       "esc ",
 		"overtime":       "(quá",
 	} {
-		if strings.Contains(lower, words) && !kit.IsPublic(m, words) {
+		if strings.Contains(lower, words) && !storytest.IsPublic(m, words) {
 			return what
 		}
 	}
-	return kit.FindSealedTotal(m, frame)
+	return storytest.FindSealedTotal(m, frame)
 }
 
 func TestSingleScreen_HidesNotesAndSpeakerOvertime(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -19,9 +19,9 @@ func TestPrivateNote_LeavesInterruptedLineWhole(t *testing.T) {
 		"Agreed:\n- to mend^ it\nto pay", "| a^ | b |", "The staff file:^ lost.", "Option B:^ no.", "See www.kite.test.^",
 	} {
 		minutes := func(note string) (printed, notes string) {
-			s := kit.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill", "# Roof",
+			s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill", "# Roof",
 				strings.Replace(line, "^", note, 1), "Noted.").Press("esc")
-			return kit.PrintedMinutes(s), savedNotes(s)
+			return storytest.PrintedMinutes(s), savedNotes(s)
 		}
 		want, _ := minutes("")
 		if got, notes := minutes("// walrus\n"); got != want || !strings.Contains(notes, "// walrus") {
@@ -38,8 +38,8 @@ func TestUndo_ReopensEmptyConfidentialItemUnasked(t *testing.T) {
 
 func TestUndo_StopsTypingAfterLeavingConfidentialItem(t *testing.T) {
 	begun := meeting.ItemBegun{Item: story.ItemID(2)}
-	for _, last := range [][]meeting.Body{{kit.SecondItemHidden, begun}, {begun, kit.SecondItemHidden}} {
-		s := kit.OpenShowingWriting(t, append(story.Begun(5, 5), last...))
+	for _, last := range [][]meeting.Body{{storytest.SecondItemHidden, begun}, {begun, storytest.SecondItemHidden}} {
+		s := storytest.OpenShowingWriting(t, append(story.Begun(5, 5), last...))
 		s.Press("Sai", "ctrl+z", "ctrl+z", "ctrl+z", "zqx nợ", "enter").WantText(text.WritingIsPublic)
 		s.Press("ctrl+y", "zqx nợ").WantNot("zqx")
 		s.Press("esc")
@@ -81,7 +81,7 @@ func TestWinners_StayUnrevealedDuringOtherWork(t *testing.T) {
 			{"ctrl+z", "tab", "ctrl+y"},
 			{"ctrl+k", "enter", "1", "enter", "esc"},
 		} {
-			s := open(t, kit.ThreeWinners()).Press("5", "enter")
+			s := open(t, storytest.ThreeWinners()).Press("5", "enter")
 			s.Declare()
 			winner := s.M().Rounds[0].Winners()[1]
 			for _, key := range keys {
@@ -100,7 +100,7 @@ func TestWinners_StayUnrevealedDuringOtherWork(t *testing.T) {
 }
 
 func TestWinners_StayUnrevealedAfterBreak(t *testing.T) {
-	s := story.OpenMirrored(t, kit.ThreeWinners()).Press("5", "enter")
+	s := story.OpenMirrored(t, storytest.ThreeWinners()).Press("5", "enter")
 	s.Declare()
 	s.Choose(text.SceneBreak).Press("f4").WantRoom("break")
 	s.Choose(text.RoomShow).Press("enter").WantRoom("announcing")

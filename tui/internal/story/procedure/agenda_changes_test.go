@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // preparedAgenda opens a planned English meeting whose second item has a note
@@ -60,7 +60,7 @@ func TestAgenda_DelAsksBeforeDroppingNote(t *testing.T) {
 }
 
 func TestAgenda_InsertedItemsKeepTheirOrder(t *testing.T) {
-	s := kit.InCommittee(t).Press("+", "Sale of the pavilion", "f4", "+", "Parking permits", "f4")
+	s := storytest.InCommittee(t).Press("+", "Sale of the pavilion", "f4", "+", "Parking permits", "f4")
 	items := s.M().Items
 	s.Assert(items[1].Number == "1a" && items[2].Number == "1b" && items[2].Name == "Parking permits", "1b is not last")
 }
@@ -84,8 +84,8 @@ func TestItemForm_PastedCellDoesNotReplaceAgenda(t *testing.T) {
 }
 
 func TestWindowsConsole_AgendaIsPastedOnTheScreen(t *testing.T) {
-	s := kit.OnWindowsConsole(t, story.Created(5))
-	kit.SendBurst(s, "Welcome and apologies\rAny other business\r")
+	s := storytest.OnWindowsConsole(t, story.Created(5))
+	storytest.SendBurst(s, "Welcome and apologies\rAny other business\r")
 	s.WantRow("Welcome and apologies", "10 phút")
 	s.WantRow("Any other business", "10 phút")
 }

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 const agendaFile = "# Agenda\n# Approval of minutes (5 min)\n# Rents\nThey rose in May.\n# Close"
@@ -51,7 +51,7 @@ func TestAgendaImport_InNewMeetingForm(t *testing.T) {
 		}
 		s.WantRow("Approval of minutes", "5 phút")
 		s.Press("enter", "ctrl+s")
-		wantImportedAgenda(s, kit.LastMeeting(s))
+		wantImportedAgenda(s, storytest.LastMeeting(s))
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 const pastedOutline = "1. Welcome\n2. Reports\n   a. Chair\n   b. Treasurer\n" +
@@ -38,12 +38,12 @@ func TestOutline_PasteKeepsLevelsAndLabels(t *testing.T) {
 		"5\tA. Welcome\tChair\n15\t1) Hedges\tClerk\n":  "A. Welcome; >1) Hedges",
 		"2. Reports\n  1. Chair\n    a) Hall\n3. Close": "2. Reports; >1. Chair; >>a) Hall; 3. Close",
 	} {
-		wantOutline(kit.PlannedCommittee(t, pasted), want)
+		wantOutline(storytest.PlannedCommittee(t, pasted), want)
 	}
 }
 
 func TestOutline_PasteIsDrawnAndUndoneAsOne(t *testing.T) {
-	s := kit.PlannedCommittee(t, pastedOutline)
+	s := storytest.PlannedCommittee(t, pastedOutline)
 	column := func(name string) int { before, _, _ := strings.Cut(s.LineWith(name), name); return len(before) }
 	s.Assert(column("3.1 Barn") == column("Planning")+2, "the sub-item is not indented")
 	s.WantRow("Planning", "3. Planning")
@@ -53,7 +53,7 @@ func TestOutline_PasteIsDrawnAndUndoneAsOne(t *testing.T) {
 }
 
 func TestOutline_LabelsCanBePastedBetweenBars(t *testing.T) {
-	s := kit.PlannedCommittee(t, "Welcome\nClose\n10 | 0. Prayer\n5 | IV. Planning | Clerk\n3.1 Barn")
+	s := storytest.PlannedCommittee(t, "Welcome\nClose\n10 | 0. Prayer\n5 | IV. Planning | Clerk\n3.1 Barn")
 	labels := ""
 	for _, it := range s.M().Items {
 		labels += fmt.Sprintf("%s|%s|%d ", it.Label, it.Name, it.Minutes)
@@ -64,7 +64,7 @@ func TestOutline_LabelsCanBePastedBetweenBars(t *testing.T) {
 // Lines of text cannot express every outline, but must not change it for that
 // reason.
 func TestOutline_PasteKeepsWhatItCannotExpress(t *testing.T) {
-	s := kit.PlannedCommittee(t, "1. Welcome\n2. Reports\n3. Close").Press("down", "ctrl+right", "down", "ctrl+e")
+	s := storytest.PlannedCommittee(t, "1. Welcome\n2. Reports\n3. Close").Press("down", "ctrl+right", "down", "ctrl+e")
 	s.Fill(story.Keep, story.Keep, story.Keep, "Part B")
 	const same = "10 | 1. Welcome |\n10 | 2. Reports |\n10 | Part B Close |"
 	s.Paste(same)
@@ -76,7 +76,7 @@ func TestOutline_PasteKeepsWhatItCannotExpress(t *testing.T) {
 }
 
 func TestOutline_KeysIndentMoveAndInsert(t *testing.T) {
-	s := kit.PlannedCommittee(t, "Welcome\nReports\nChair\nHall\nClose").Press("ctrl+right")
+	s := storytest.PlannedCommittee(t, "Welcome\nReports\nChair\nHall\nClose").Press("ctrl+right")
 	s.Want("a sub-item needs")
 	s.Press("down", "down", "shift+right", "down", "ctrl+right", "ctrl+right")
 	wantOutline(s, "1. Welcome; 2. Reports; >2.1 Chair; >>2.1.1 Hall; 3. Close")
@@ -98,7 +98,7 @@ func TestOutline_KeysIndentMoveAndInsert(t *testing.T) {
 }
 
 func TestOutline_RelabelsAndSwitchesNumberingOff(t *testing.T) {
-	s := kit.PlannedCommittee(t, "Welcome\nReports").Press("ctrl+e")
+	s := storytest.PlannedCommittee(t, "Welcome\nReports").Press("ctrl+e")
 	s.Fill("Prayer", story.Keep, story.Keep, strings.Repeat("x", meeting.MaxLabel+1))
 	s.Want("The label is too long")
 	s.Fill("0.")
@@ -164,7 +164,7 @@ func TestOutline_LeavesItemOutOfMinutes(t *testing.T) {
 
 func TestOutline_RemovalSaysWhatBecomesOfText(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(story.Committee(5)[:1:1],
-		kit.TypedText(story.ItemID(1), "Apologies came by post."),
+		storytest.TypedText(story.ItemID(1), "Apologies came by post."),
 		meeting.ItemNoted{Item: story.ItemID(2), Note: "An old note."}))
 	s.Press("delete")
 	s.Want("Its text stays")
@@ -183,7 +183,7 @@ func TestOutline_RemovalSaysWhatBecomesOfText(t *testing.T) {
 }
 
 func TestAgenda_NewItemsKeepTheirOrder(t *testing.T) {
-	s := kit.PlannedCommittee(t, "1. Welcome\n2. Close").Press("home", "+")
+	s := storytest.PlannedCommittee(t, "1. Welcome\n2. Close").Press("home", "+")
 	s.Want("Duration")
 	s.Press("Roof", "ctrl+s", "+", "Lift", "ctrl+s", "+", "Bins", "ctrl+s")
 	for i, want := range []string{"Welcome", "Roof", "Lift", "Bins", "Close"} {

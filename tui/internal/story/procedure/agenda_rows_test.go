@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -33,7 +33,7 @@ func planOwnAgenda(t *testing.T, key string, agenda ...string) *story.Story {
 			meeting.Officer{ID: meeting.ID(role), Role: role, Person: meeting.Person{Name: "Flo " + string(role)}})
 	}
 	bodies := meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.Defaults(), meeting.BusinessPlaced{})
-	s := story.OpenIn(t, lang.English, append(bodies, kit.MarkPresent(5))).Press("1")
+	s := story.OpenIn(t, lang.English, append(bodies, storytest.MarkPresent(5))).Press("1")
 	if len(agenda) > 0 {
 		s.Paste(strings.Join(agenda, "\n"))
 	}
@@ -90,19 +90,19 @@ func TestAgendaRows_AreGuessedOnlyOnce(t *testing.T) {
 
 func TestNextStep_StopsAtOfferedElection(t *testing.T) {
 	s := planOwnAgenda(t, "board", "1. Nominations", "2. Election of captain").Press("enter", "home", "enter")
-	kit.WantStep(s, lang.English, text.DueElection, "Captain")
+	storytest.WantStep(s, lang.English, text.DueElection, "Captain")
 	s.Press("f4", "ctrl+s")
 	wantRows(s, "1 Nominations: Captain", "2 Vote: Captain")
-	kit.WantStep(s, lang.English, text.DueNominate, "Captain")
+	storytest.WantStep(s, lang.English, text.DueNominate, "Captain")
 	s.Press("ctrl+z")
-	kit.WantStep(s, lang.English, text.DueElection, "Captain")
+	storytest.WantStep(s, lang.English, text.DueElection, "Captain")
 }
 
 func TestNextStep_NamesUnplacedBusinessOnce(t *testing.T) {
 	s := planClubMeeting(t)
-	kit.PressNextUntil(s, "Not on the agenda: Chair, Vice-Chair, Committee")
+	storytest.PressNextUntil(s, "Not on the agenda: Chair, Vice-Chair, Committee")
 	s.Press("f4").Want("Choose an item for each row")
-	kit.PressNextUntil(s, "Start item 1")
+	storytest.PressNextUntil(s, "Start item 1")
 }
 
 func TestAddedElection_IsHeldUnderItemOfItsForm(t *testing.T) {
@@ -110,7 +110,7 @@ func TestAddedElection_IsHeldUnderItemOfItsForm(t *testing.T) {
 	s.Choose(text.TitleAdd).Press("Steward")
 	s.WantRow("Under item", "1. Casual vacancy")
 	s.Press("ctrl+s")
-	kit.WantStep(s, lang.English, text.DueNominate, "Steward")
+	storytest.WantStep(s, lang.English, text.DueNominate, "Steward")
 }
 
 func TestUnplacedElection_AsksForItemWhenHeld(t *testing.T) {
@@ -131,7 +131,7 @@ func TestUnplacedElection_IsInNoDocument(t *testing.T) {
 
 func TestSelectedElection_IsSharedByScreens(t *testing.T) {
 	s := planOwnAgenda(t, "annual")
-	kit.OpenChecklistRow(s, text.PrepareElection).Press("esc", "down")
+	storytest.OpenChecklistRow(s, text.PrepareElection).Press("esc", "down")
 	s.Want("still the default")
 	for _, screen := range []string{"4", "5"} {
 		s.Choose(text.TitleRemove).Want(text.TitleRemoveAsk.In(lang.English, "Vice-Chair"))
@@ -156,7 +156,7 @@ func TestSkipOrPostpone_PrintsWhatItsChoiceSays(t *testing.T) {
 	s.Press("enter", "no figures", "enter")
 	m := s.M()
 	s.WantMinutes(m.Items[1].Heading(), "Not taken.", "The figures were late.", "The item was postponed: no figures.")
-	kit.WantStep(s, lang.English, text.DueItem, "4", m.Items[3].Name)
+	storytest.WantStep(s, lang.English, text.DueItem, "4", m.Items[3].Name)
 }
 
 func TestAgendaPreview_LeavesOutTimePlaceAndPeople(t *testing.T) {
@@ -177,7 +177,7 @@ func TestAgendaPreview_LeavesOutTimePlaceAndPeople(t *testing.T) {
 
 func TestAgendaRows_LeadScriptAndRoom(t *testing.T) {
 	s := planClubMeeting(t).Press("down", "down", "down", "ctrl+down", "+", "nominations treas", "enter")
-	_, roof, _ := strings.Cut(kit.MarkdownText(t, paper.RunSheet(s.M())[0]), "Roof")
+	_, roof, _ := strings.Cut(storytest.MarkdownText(t, paper.RunSheet(s.M())[0]), "Roof")
 	s.Assert(strings.Contains(roof, "open for Treasurer") && !strings.Contains(roof, "for Secretary"), "%s", roof)
 	m := s.Press("home", "enter").SelectItem(2).Press("enter").M()
 	scene := roomview.AutoScene(m)

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -15,13 +15,13 @@ import (
 // present, and holds the proxies of flats 102 and 103.
 func openFlatsWithProxies(t *testing.T) *story.Story {
 	t.Helper()
-	s := kit.OpenOfType(t, lang.Vietnamese, "chung-cu", kit.BlockOfFlats()[:5]...)
+	s := storytest.OpenOfType(t, lang.Vietnamese, "chung-cu", storytest.BlockOfFlats()[:5]...)
 	s.Press("1", "enter", "enter", "2", "ctrl+d")
-	kit.PickEach(s, "101")
+	storytest.PickEach(s, "101")
 	for _, flat := range []string{"102", "103"} {
-		kit.PickEach(s, "101")
+		storytest.PickEach(s, "101")
 		s.Press("enter")
-		kit.PickEach(s, flat)
+		storytest.PickEach(s, flat)
 		s.Press("ctrl+s")
 	}
 	return s
@@ -40,7 +40,7 @@ func TestMinutes_ReportRepresentedMembersAndEndedProxies(t *testing.T) {
 	s.Press("esc", "2", "home", "down", "enter", "vang khong", "enter")
 	s.Press("1", "down", "enter")
 	s.Press("2", "ctrl+d")
-	kit.PickEach(s, "103")
+	storytest.PickEach(s, "103")
 	s.Press("esc")
 	s.Assert(s.M().Units[1].Status == meeting.Absent, "flat 102 is %v", s.M().Units[1].Status)
 	rounding := "Mỗi m² tính một phiếu; phần lẻ của từng căn hộ được làm tròn xuống."
@@ -48,7 +48,7 @@ func TestMinutes_ReportRepresentedMembersAndEndedProxies(t *testing.T) {
 	s.WantMinutes("Vắng mặt, có ủy quyền: Lê Mẫu Bình, Căn 102.", "Vắng không lý do: Lê Mẫu Dũng, Căn 104.",
 		"Lê Mẫu Chi, Căn 103 (đến lúc ", "thay Lê Mẫu Chi (ủy quyền chấm dứt lúc ", "trong đó 02 căn hộ ủy quyền",
 		arrived, rounding)
-	kit.WantDocument(t, paper.RegistrationList(s.M()), "trong đó 01 căn hộ ủy quyền", arrived, rounding)
+	storytest.WantDocument(t, paper.RegistrationList(s.M()), "trong đó 01 căn hộ ủy quyền", arrived, rounding)
 }
 
 func TestDoor_AddsProxyOnlyWithHolder(t *testing.T) {
@@ -56,18 +56,18 @@ func TestDoor_AddsProxyOnlyWithHolder(t *testing.T) {
 	s := openFlatsWithProxies(t)
 	s.Press("enter").Want(text.DoorWhose.In(lang.Vietnamese))
 	s.WantRow("Lê Mẫu Bình", "đã ủy quyền cho Lê Mẫu An")
-	kit.PickEach(s, "104")
+	storytest.PickEach(s, "104")
 	s.WantNoEvents(func() { s.Press("ctrl+s") })
 	s.Want("Hãy ghi tên người cầm thẻ")
 }
 
 func TestImport_PreviewsFlats(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenOfType(t, lang.Vietnamese, "chung-cu", kit.BlockOfFlats()[:3]...)
+	s := storytest.OpenOfType(t, lang.Vietnamese, "chung-cu", storytest.BlockOfFlats()[:3]...)
 	s.SetRosterFile("can-ho.xlsx", story.Roster([]string{"Căn hộ", "Chủ sở hữu", "Diện tích (m²)"},
 		[]string{"A203", "Ngô Thị Mẫu", "102,65"}, []string{"A204", "Bùi Văn Thử", "47,8"}))
 	s.Press("ctrl+o")
-	kit.PickEach(s, "can-ho.xlsx")
+	storytest.PickEach(s, "can-ho.xlsx")
 	s.WantRow("căn hộ", "chủ sở hữu", "diện tích (m²)")
 	s.Want("v diện tích (m²)", "tròn xuống")
 	s.WantNot("tự chấm", "chức vụ")

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -26,7 +26,7 @@ func declareInterest(s *story.Story, query string, keys ...string) {
 
 func TestInterest_ExcludesMemberFromVoteAndQuorum(t *testing.T) {
 	t.Parallel()
-	kit.CheckMinutesByLanguage(t, func(s *story.Story) {
+	storytest.CheckMinutesByLanguage(t, func(s *story.Story) {
 		declareInterest(s, "dan", "tab", "tab", "Ellis and Son")
 		s.Press("2").WantRow("Dan Ellis", text.InterestStatus[lang.Vietnamese])
 		s.WantText(text.QuorumLine, 5, 5)
@@ -51,7 +51,7 @@ func TestInterest_ExcludesMemberFromVoteAndQuorum(t *testing.T) {
 }
 
 func TestInterest_CommandFoundBySynonyms(t *testing.T) {
-	s := kit.OpenBoardOfSix(t, meeting.Britain)
+	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	for _, words := range []string{"recuse", "conflict", "interest", "xung đột lợi ích"} {
 		s.Find(words)
 		s.Want(text.Capitalise(text.InterestName[lang.Vietnamese]), "Dan Ellis")
@@ -105,7 +105,7 @@ func TestInterest_CanLoseQuorumForItem(t *testing.T) {
 
 func TestMembers_JoinAndResignDuringMeeting(t *testing.T) {
 	t.Parallel()
-	kit.CheckMinutesByLanguage(t, func(s *story.Story) {
+	storytest.CheckMinutesByLanguage(t, func(s *story.Story) {
 		s.Press("f5", "That Gwen Hall be co-opted", "ctrl+s").CountHands("6 0")
 		s.Press("2", "+", "Gwen Hall", "ctrl+s").WantText(text.QuorumLine, 7, 7)
 		s.Press("f5", "That a van be bought", "ctrl+s").CountHands("4 3")
@@ -156,7 +156,7 @@ func TestMembers_AdmittedDuringBallotGetsPaper(t *testing.T) {
 
 func TestMembers_NamesakesGetQualifiers(t *testing.T) {
 	t.Parallel()
-	kit.CheckMinutesByLanguage(t, func(s *story.Story) {
+	storytest.CheckMinutesByLanguage(t, func(s *story.Story) {
 		s.Press("2", "+", "Dan Ellis", "ctrl+s").WantError(meeting.ErrNamesake, "Dan Ellis")
 		s.Press("esc", "esc", "+", "Dan Ellis", "tab", "North Ward", "tab", "0912 345 678", "ctrl+s")
 		s.Want("Dan Ellis (1)", "Dan Ellis (North Ward)")
@@ -224,7 +224,7 @@ func TestQuorum_FixedNumberIgnoresNewMembers(t *testing.T) {
 
 func TestQuorum_ChangeNeedsReasonAndIsMinuted(t *testing.T) {
 	t.Parallel()
-	kit.CheckMinutesByLanguage(t, func(s *story.Story) {
+	storytest.CheckMinutesByLanguage(t, func(s *story.Story) {
 		typeQuorum(s, "one fifth, at least 10")
 		s.Press("ctrl+s").WantError(meeting.ErrReason)
 		s.Press("rule 12", "ctrl+s", "2").WantText(text.QuorumNeeds, 10, "1/5, ít nhất 10")
@@ -261,23 +261,23 @@ func TestResignation_AbsentMemberLeftOutOfRollCall(t *testing.T) {
 }
 
 func TestNews_CountsMembersAtRollCall(t *testing.T) {
-	s := kit.OpenBoardOfSix(t, meeting.Britain)
+	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	s.Press("2", "delete", "ctrl+s", "+", "Gwen Hall", "ctrl+s")
-	kit.WantOnceInDocument(t, paper.News(s.M()), "6 of 6 members attended.")
+	storytest.WantOnceInDocument(t, paper.News(s.M()), "6 of 6 members attended.")
 }
 
 func TestBlankCounts_ExcludeResignedAndInterestedMembers(t *testing.T) {
 	s := story.Open(t,
-		append(kit.CouncilOfNine(), resignation(8),
+		append(storytest.CouncilOfNine(), resignation(8),
 			meeting.InterestDeclared{Unit: story.MemberID(7), Item: story.ItemID(4)}))
-	kit.WantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
+	storytest.WantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
 	s.Press("f4", "ctrl+s")
-	kit.WantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
+	storytest.WantOnceInDocument(t, paper.BlankCounts(s.M()), "triệu tập 07", "tổng số 07 đơn vị thành viên: 06 phiếu")
 }
 
 func TestCombinedPaper_ShowsVotersBetweenItems(t *testing.T) {
 	declared := meeting.InterestDeclared{Unit: story.MemberID(7), Item: story.ItemID(4)}
-	s := story.Open(t, append(kit.CouncilOfNine(), declared, meeting.ItemFinished{Item: story.ItemID(4)}))
+	s := story.Open(t, append(storytest.CouncilOfNine(), declared, meeting.ItemFinished{Item: story.ItemID(4)}))
 	s.Press("5", "enter").WantText(text.CombinedPaperVoters, 8, 7)
 }
 
@@ -288,7 +288,7 @@ func TestPledge_ExcludesResignedMember(t *testing.T) {
 }
 
 func TestInterest_DeclaredDuringShowOfHands(t *testing.T) {
-	s := kit.OpenBoardOfSix(t, meeting.Britain)
+	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	s.Press("f5", "That the contract be renewed", "ctrl+s")
 	declareInterest(s, "dan")
 	s.Assert(len(s.M().Rounds[0].Interested) == 1, "nobody has an interest")
@@ -297,25 +297,25 @@ func TestInterest_DeclaredDuringShowOfHands(t *testing.T) {
 }
 
 func TestMinutes_MergeQualifierAndJoiningNote(t *testing.T) {
-	s := kit.OpenBoardOfSix(t, meeting.Britain)
+	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	s.Press("2", "+", "Dan Ellis", "tab", "North Ward", "ctrl+s")
 	s.Press("+", "Eve Ford", "tab", "tab", "0912 345 678", "ctrl+s")
 	s.WantMinutes("Dan Ellis (North Ward; a member from 2.10 pm)", "Eve Ford (2; a member from 2.10 pm)")
 }
 
 func TestInterest_QuorumCountsAllAfterRetiming(t *testing.T) {
-	s := kit.OpenBoardOfSix(t, meeting.Britain)
+	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	declareInterest(s, "dan")
 	declareInterest(s, "eve")
 	m := s.M()
 	m.Interests[1].At = m.Interests[0].At.Add(-time.Minute)
-	kit.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, "4 of the other 4")
+	storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, "4 of the other 4")
 }
 
 // An item may have several motions, and an interest often concerns only one of
 // them.
 func TestInterest_EndsWithinItem(t *testing.T) {
-	kit.CheckMinutesByLanguage(t, func(s *story.Story) {
+	storytest.CheckMinutesByLanguage(t, func(s *story.Story) {
 		declareInterest(s, "Dan")
 		s.Press("f5", "Ellis and Son", "ctrl+s")
 		s.CountHands("3 2")

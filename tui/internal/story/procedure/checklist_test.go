@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -37,14 +37,14 @@ func TestChecklist_LeadsThroughMissingRows(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.Golden("ready")
 	s.Press("f4", "enter")
-	s.Assert(kit.LastMeeting(s).Phase() == meeting.Running, "the meeting has not opened")
+	s.Assert(storytest.LastMeeting(s).Phase() == meeting.Running, "the meeting has not opened")
 	s.WantNot(text.ChecklistName[lang.Vietnamese])
 }
 
 func TestChecklist_ReturnsFromEveryRowOfEveryType(t *testing.T) {
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		for _, kind := range seeded.Sample(meeting.TemplatesIn(l, nil, story.StartTime)) {
-			s := kit.OpenOfType(t, l, kind.Key, "Ann Abbot", "Ben Brook")
+			s := storytest.OpenOfType(t, l, kind.Key, "Ann Abbot", "Ben Brook")
 			if s.M().HasOpenAgenda() {
 				continue
 			}
@@ -65,10 +65,10 @@ func TestChecklist_ReturnsFromEveryRowOfEveryType(t *testing.T) {
 
 func TestChecklist_FollowsRecordAcrossUndoAndRestart(t *testing.T) {
 	s := newConference(t)
-	kit.OpenChecklistRow(s, text.PrepareAward).Press("end", " tỉnh", "f4")
+	storytest.OpenChecklistRow(s, text.PrepareAward).Press("end", " tỉnh", "f4")
 	s.WantRow("Cờ thi đua tỉnh", "✓", "chọn 1")
 	s.Press("ctrl+z").WantRow("Cờ thi đua", "mẫu")
-	kit.OpenChecklistRow(s, text.MenuProjector).Press("enter")
+	storytest.OpenChecklistRow(s, text.MenuProjector).Press("enter")
 	s.Restart()
 	s.Want("Chưa ghi: đơn vị, chủ trì")
 	s.Press("enter").WantRow("Máy chiếu", "✓", "không dùng")
@@ -77,27 +77,27 @@ func TestChecklist_FollowsRecordAcrossUndoAndRestart(t *testing.T) {
 func TestChecklist_IncludesReport(t *testing.T) {
 	s := newConference(t)
 	s.Backend.Reports = map[string]string{"bao-cao.txt": "Năm qua có nhiều sáng kiến."}
-	kit.OpenChecklistRow(s, text.PrepareReport).Press("enter", "enter").Want("nhiều sáng kiến")
+	storytest.OpenChecklistRow(s, text.PrepareReport).Press("enter", "enter").Want("nhiều sáng kiến")
 	s.Press("f4").WantRow("Báo cáo", "✓")
-	kit.OpenChecklistRow(s, text.AgendaName).WantRow("Ổn định tổ chức", "10 phút")
+	storytest.OpenChecklistRow(s, text.AgendaName).WantRow("Ổn định tổ chức", "10 phút")
 }
 
 func TestChecklist_NamesNextHeadsOnlyInTheirForm(t *testing.T) {
 	s := newConference(t)
-	kit.OpenChecklistRow(s, text.PrepareHeads).Press("Bạch Quốc An", "f4").WantRow("Trưởng, Phó năm sau", "✓")
+	storytest.OpenChecklistRow(s, text.PrepareHeads).Press("Bạch Quốc An", "f4").WantRow("Trưởng, Phó năm sau", "✓")
 	s.Press("down", "up").WantNot("Bạch Quốc An")
 	s.Press("enter").Want("Bạch Quốc An")
 }
 
 func TestChecklist_SavingUnchangedDetailsConfirmsNoQuorum(t *testing.T) {
 	s := newConference(t)
-	s.WantNoEvents(func() { kit.OpenChecklistRow(s, text.PrepareLetterhead).Press("ctrl+s") })
+	s.WantNoEvents(func() { storytest.OpenChecklistRow(s, text.PrepareLetterhead).Press("ctrl+s") })
 	s.WantRow("Phần đầu văn bản", "mẫu")
 }
 
 func TestChecklist_CongressAddsElectionWithItsRule(t *testing.T) {
-	s := kit.OpenOfType(t, lang.Vietnamese, "dai-hoi", "Lê Văn Giáp", "Đỗ Thị Ất")
-	kit.OpenChecklistRow(s, text.PrepareElection).Press("esc", "+").WantNot("đề nghị khen thưởng")
+	s := storytest.OpenOfType(t, lang.Vietnamese, "dai-hoi", "Lê Văn Giáp", "Đỗ Thị Ất")
+	storytest.OpenChecklistRow(s, text.PrepareElection).Press("esc", "+").WantNot("đề nghị khen thưởng")
 	s.Press("Ban Kiểm tra", "ctrl+s")
 	first, added := s.M().Titles[0], s.M().Titles[1]
 	s.Assert(added.Office != meeting.Award && added.Rule.Source == first.Rule.Source, "the election is %+v", added)

@@ -10,23 +10,24 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 func TestExportMenu_OpensFormAtMissingDetail(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.ThreeWinners()).Press("5", "f4", "enter")
+	s := story.Open(t, storytest.ThreeWinners()).Press("5", "f4", "enter")
 	s.Press("f7", "kính gửi", "enter", "Giám đốc Sở Mưa", "ctrl+s")
 	s.Press("f7", "căn cứ", "enter", "Quy chế số 7", "ctrl+s")
 	s.Press("f7", text.MissingSigner[lang.Vietnamese], "enter", "Lê Văn Na", "ctrl+s")
-	kit.WantDocument(t, paper.Proposal(s.M()), "Kính gửi: Giám đốc Sở Mưa", "Căn cứ Quy chế số 7.", "**Lê Văn Na**")
+	storytest.WantDocument(t, paper.Proposal(s.M()), "Kính gửi: Giám đốc Sở Mưa", "Căn cứ Quy chế số 7.",
+		"**Lê Văn Na**")
 }
 
 func TestExport_RemindsOfReportsThatGoWithProposal(t *testing.T) {
 	t.Parallel()
 	const reminder = "Báo cáo thành tích"
-	s := story.Open(t, kit.ThreeWinners()).Press("5", "f4", "enter", "f7", "enter")
+	s := story.Open(t, storytest.ThreeWinners()).Press("5", "f4", "enter", "f7", "enter")
 	s.WantText(text.Exported)
 	s.WantNot(reminder)
 	s.Backend.ExtraPaths = []string{paper.Proposal(s.M())[0].File + ".pdf"}
@@ -36,17 +37,17 @@ func TestExport_RemindsOfReportsThatGoWithProposal(t *testing.T) {
 func TestChecklist_AsksForHeadWhoSignsProposal(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, nil)
-	kit.CreateMeeting(s, "Khối thi đua Mây", "Vụ Một", "Vụ Hai")
-	kit.OpenChecklistRow(s, text.PrepareHead).Press("esc").WantText(text.PrepareNoHead)
+	storytest.CreateMeeting(s, "Khối thi đua Mây", "Vụ Một", "Vụ Hai")
+	storytest.OpenChecklistRow(s, text.PrepareHead).Press("esc").WantText(text.PrepareNoHead)
 	s.Press("enter", "Lê Văn Na", "ctrl+s").WantRow(text.PrepareHead[lang.Vietnamese], "✓", "Lê Văn Na")
-	signer := paper.ProposalSignature(kit.LastMeeting(s))
+	signer := paper.ProposalSignature(storytest.LastMeeting(s))
 	s.Assert(signer.Name == "Lê Văn Na", "the proposal is signed by %+v", signer)
 }
 
 // retype replaces the value of the form field with the given label, unless value is empty.
 func retype(s *story.Story, label lang.Text, value string) {
 	if value != "" {
-		kit.FocusField(s, label[lang.Vietnamese])
+		storytest.FocusField(s, label[lang.Vietnamese])
 		s.Press(value)
 	}
 }
@@ -68,7 +69,7 @@ func TestNewMeeting_ProposedTitleFollowsDate(t *testing.T) {
 		retype(s, text.NewTitleLabel, c.title)
 		retype(s, text.NewYear, c.year)
 		retype(s, text.NewStart, c.date)
-		info := kit.LastMeeting(s.Press("ctrl+s")).Info
+		info := storytest.LastMeeting(s.Press("ctrl+s")).Info
 		s.Assert(strings.Contains(info.Title, c.wantTitle) && info.Year == c.wantYear, "%+v gave %+v", c, info)
 	}
 }
@@ -76,13 +77,13 @@ func TestNewMeeting_ProposedTitleFollowsDate(t *testing.T) {
 func TestDetails_ProposedTitleAndAgendaFollowDate(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, nil)
-	kit.CreateMeeting(s, "Cụm Mây")
+	storytest.CreateMeeting(s, "Cụm Mây")
 	for _, move := range []struct {
 		date string
 		year int
 	}{{"15/1/2021", 2020}, {"15/12/2022", 2022}} {
 		retype(s.Choose(text.InfoName), text.NewStart, move.date)
-		m, year := kit.LastMeeting(s.Press("ctrl+s")), strconv.Itoa(move.year)
+		m, year := storytest.LastMeeting(s.Press("ctrl+s")), strconv.Itoa(move.year)
 		s.Assert(m.Info.Year == move.year && strings.Contains(m.Info.Title, "thưởng năm "+year), "got %+v", m.Info)
 		isReport := func(it *meeting.Item) bool { return strings.HasPrefix(it.Name, "Báo cáo tổng kết năm "+year) }
 		s.Assert(slices.ContainsFunc(m.Items, isReport), "no report is for %s", year)

@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -15,7 +15,7 @@ import (
 // and the conference elected its tellers.
 func closedWithoutHonorifics(t *testing.T) *story.Story {
 	t.Helper()
-	bodies := story.WithSetup(kit.AtReport(), func(s *meeting.Setup) {
+	bodies := story.WithSetup(storytest.AtReport(), func(s *meeting.Setup) {
 		s.Units = slices.Clone(s.Units)
 		s.Units[0].Representative = meeting.Person{Name: "Lê Văn Giáp", Office: "Chánh Văn phòng"}
 		s.Units[1].Representative = meeting.Person{Name: "Đỗ Thị Bính", Office: "Vụ trưởng"}
@@ -31,7 +31,7 @@ func closedWithoutHonorifics(t *testing.T) *story.Story {
 		s.Items[2].Part, s.Items[2].Name, s.Titles = meeting.Tellers, "Bầu Tổ kiểm phiếu", nil
 		s.Items[3].Part = meeting.NewHeads
 	})
-	s := story.Open(t, append(bodies, kit.ConciseStyle))
+	s := story.Open(t, append(bodies, storytest.ConciseStyle))
 	s.Press("f4", "f4", "f4", "f4").CountHands("5")
 	s.Press("f4", "f4", "Đỗ Thị Bính", "ctrl+s")
 	s.Press("f8", "enter")

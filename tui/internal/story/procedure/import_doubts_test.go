@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -19,7 +19,7 @@ func previewOwners(t *testing.T, rows ...string) *story.Story {
 	for i, row := range rows {
 		sheet.Lines = append(sheet.Lines, roster.Line{Number: i + 1, Cells: strings.Split(row, ";")})
 	}
-	s := kit.OpenOfType(t, lang.English, "owners")
+	s := storytest.OpenOfType(t, lang.English, "owners")
 	r, err := roster.Find([]roster.Sheet{sheet}, "")
 	s.Assert(err == nil, "%v", err)
 	s.SetRosterFile("/a.xlsx", r)

@@ -6,16 +6,16 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestForgottenSpeech_UnderEarlierItemDuringMeeting(t *testing.T) {
-	s := story.OpenIn(t, lang.English, kit.AtThirdItem(story.Committee(5))).Press("3", "ctrl+o")
+	s := story.OpenIn(t, lang.English, storytest.AtThirdItem(story.Committee(5))).Press("3", "ctrl+o")
 	s.Press("up", "enter", "priya", "enter", "The hedge", "enter", "It needs cutting.", "esc")
 	speech := s.M().Speeches[0]
 	s.Assert(speech.Unit == story.MemberID(2) && speech.Topic == "The hedge", "the speech is %+v", speech)
 	s.Assert(speech.Note == "It needs cutting.", "the note is %q", speech.Note)
-	kit.WantPrintedUnder(s, meeting.SpeechKey(speech.ID), 2)
+	storytest.WantPrintedUnder(s, meeting.SpeechKey(speech.ID), 2)
 	s.Want("Under item: 2. Báo cáo tổng kết")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(3), "the running item has changed")
 	s.Resize(100, 24)
@@ -27,7 +27,7 @@ func TestForgottenBusiness_AddedUntilSigning(t *testing.T) {
 	meetings := map[string][]meeting.Body{"English": story.Committee(5), "Vietnamese": story.Begun(5, 5)}
 	for name, bodies := range meetings {
 		t.Run(name, func(t *testing.T) {
-			s := story.OpenIn(t, lang.English, append(kit.AtThirdItem(bodies), meeting.Closed{Draft: true}))
+			s := story.OpenIn(t, lang.English, append(storytest.AtThirdItem(bodies), meeting.Closed{Draft: true}))
 			s.Press("3", "+", "bao cao", "enter", "enter", "ctrl+s", "esc")
 			s.Press("7").Find("forgotten speech")
 			s.Press("enter", "down", "enter", "ctrl+s", "esc")
@@ -39,11 +39,11 @@ func TestForgottenBusiness_AddedUntilSigning(t *testing.T) {
 
 			m := s.M()
 			s.Assert(len(m.Speeches) == 2 && len(m.Decisions) == 2 && len(m.Directives) == 1, "something is missing")
-			kit.WantPrintedUnder(s, meeting.SpeechKey(m.Speeches[0].ID), 2)
-			kit.WantPrintedUnder(s, meeting.SpeechKey(m.Speeches[1].ID), 1)
-			kit.WantPrintedUnder(s, meeting.DecisionKey(m.Decisions[0].ID), 2)
-			kit.WantPrintedUnder(s, meeting.DecisionKey(m.Decisions[1].ID), 3)
-			kit.WantPrintedUnder(s, meeting.ActionKey(m.Directives[0].ID), 1)
+			storytest.WantPrintedUnder(s, meeting.SpeechKey(m.Speeches[0].ID), 2)
+			storytest.WantPrintedUnder(s, meeting.SpeechKey(m.Speeches[1].ID), 1)
+			storytest.WantPrintedUnder(s, meeting.DecisionKey(m.Decisions[0].ID), 2)
+			storytest.WantPrintedUnder(s, meeting.DecisionKey(m.Decisions[1].ID), 3)
+			storytest.WantPrintedUnder(s, meeting.ActionKey(m.Directives[0].ID), 1)
 			s.Press("ctrl+z")
 			s.Assert(len(s.M().Directives) == 0, "one undo did not remove the action")
 		})

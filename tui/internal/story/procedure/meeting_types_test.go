@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -30,7 +30,7 @@ func TestStaffMeeting_BeginsAfterFewKeys(t *testing.T) {
 	t.Logf("a staff meeting runs after %d keys, %d letters typed, and one paste", s.Presses, s.Letters)
 	s.Assert(s.Presses <= 12, "it took %d keys", s.Presses)
 
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(m.Phase() == meeting.Running && m.Info.Form.Persons && m.Info.Form.Every == meeting.Weekly &&
 		m.Info.Year == 2020,
 		"the meeting is %+v", m.Info)
@@ -56,7 +56,7 @@ func TestCouncil_UsesOwnRuleAndTerms(t *testing.T) {
 	s.Press("esc", "4")
 	s.Want("Cờ thi đua", "Chiến sĩ thi đua cơ sở")
 	s.WantNot("đơn vị", "Cụm")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(m.Info.Head == "Chủ tịch Hội đồng" && m.Info.Symbol == "BB-HĐTĐKT" && m.Info.Form.Member == "ủy viên",
 		"the meeting is %+v", m.Info)
 	s.Assert(len(m.Titles) == 2 && m.Titles[1].Rule.Quota == 0 && m.Titles[1].Rule.Threshold.String() == "4/5" &&
@@ -127,7 +127,7 @@ func TestBoard_FollowsConventionsOfCountry(t *testing.T) {
 		s.Press("tab")
 	}
 	s.Press("President", "ctrl+s")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(m.Info.Head == "President" && m.Info.Form.Over, "got %+v", m.Info)
 	for _, it := range m.Items {
 		s.Assert(it.Who != "Chair", "%s leads %q", it.Who, it.Name)

@@ -7,14 +7,15 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 // clubOf returns an English meeting of five people, all present. It adds
 // default names to the given ones as needed.
 func clubOf(names ...string) []meeting.Body {
-	return story.WithSetup(kit.MeetingOfPeople(append(names, "Joan Whitby", "Tom Fletcher", "Ruth Pemberton")[:5]...),
+	return story.WithSetup(storytest.MeetingOfPeople(append(names, "Joan Whitby", "Tom Fletcher",
+		"Ruth Pemberton")[:5]...),
 		func(s *meeting.Setup) {
 			s.Info.Locale = meeting.Locale{Language: meeting.Britain}
 		})
@@ -22,7 +23,7 @@ func clubOf(names ...string) []meeting.Body {
 
 // An officer is a known person, however spelt. A new name needs no confirmation.
 func TestOfficerForm_ResolvesOrConfirmsName(t *testing.T) {
-	persons := kit.MeetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến")
+	persons := storytest.MeetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến")
 	units := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
 		s.Officers, s.Guests = nil, nil
 		for i, fullName := range []string{"Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"} {
@@ -84,7 +85,7 @@ func TestActionOwner_ConfirmsOnlyLikelyTypos(t *testing.T) {
 
 func TestSecondTeller_RejectsNumberAndQueriesCandidate(t *testing.T) {
 	s := story.Open(t,
-		append(kit.MeetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"),
+		append(storytest.MeetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"),
 			story.Counting(5, 5, 3, "a--")[len(story.Begun(5, 5)):]...))
 	s.Press("5", "enter", "ctrl+k", "13")
 	s.WantRefused("enter", text.ErrLetters, "13")

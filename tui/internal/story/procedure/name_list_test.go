@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -40,10 +40,10 @@ func TestNameList_IsOfferedInPlaceOfOneName(t *testing.T) {
 		for way, paste := range map[string]func(*story.Story){
 			"bracketed":  func(s *story.Story) { s.Paste("1. Lê Văn An\n2. Trần Thị Bình\n\n3. Vũ Hà\n") },
 			"semicolons": func(s *story.Story) { s.Paste(strings.Join(want, "; ")) },
-			"as keys":    func(s *story.Story) { kit.SendBurst(s, strings.Join(want, "\r")+"\r") },
+			"as keys":    func(s *story.Story) { storytest.SendBurst(s, strings.Join(want, "\r")+"\r") },
 		} {
 			t.Run(name+"/"+way, func(t *testing.T) {
-				s := kit.OnWindowsConsole(t, c.events)
+				s := storytest.OnWindowsConsole(t, c.events)
 				for key := range strings.FieldsSeq(c.keys) {
 					s.Press(key).FireTimers()
 				}
@@ -57,9 +57,9 @@ func TestNameList_IsOfferedInPlaceOfOneName(t *testing.T) {
 }
 
 func TestNameList_RecognisesMembersAndNamesStrangers(t *testing.T) {
-	s := kit.OnWindowsConsole(t, story.Begun(5, 5))
-	kit.SendBurst(s, "4")
-	kit.SendBurst(s, "Thanh tra Bộ\t0912\rVũ Hà") // its first letter opens the picker
+	s := storytest.OnWindowsConsole(t, story.Begun(5, 5))
+	storytest.SendBurst(s, "4")
+	storytest.SendBurst(s, "Thanh tra Bộ\t0912\rVũ Hà") // its first letter opens the picker
 	s.WantText(text.NameListStrangers, "Vũ Hà")
 	nominees := s.Press("f4").M().Titles[0].Nominees
 	s.Assert(len(nominees) == 2 && nominees[0].Unit != "" && nominees[1].Name == "Vũ Hà", "got %+v", nominees)

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -55,7 +55,7 @@ func TestNamePicker_PrefersExactMatch(t *testing.T) {
 	n := s.M().Title(story.MinistryAward).Nominees
 	s.Assert(len(n) == 1 && n[0].Unit == story.MemberID(2) && n[0].By == "Sơn La", "the nominees are %+v", n)
 
-	s = story.Open(t, kit.MeetingOfPeople("Ngô Quang Quân", "Ngô Quang Quân Anh", "Dương Thị Yến", "Lê Hà",
+	s = story.Open(t, storytest.MeetingOfPeople("Ngô Quang Quân", "Ngô Quang Quân Anh", "Dương Thị Yến", "Lê Hà",
 		"Trần Long"))
 	s.Press("2", "right", "right", "+")
 	for _, fullName := range []string{"Ngô Quang Quân", "Dương Thị Yến"} {
@@ -107,7 +107,7 @@ func TestForm_NeedsEnterToAcceptWarning(t *testing.T) {
 // The form must ask for the secretary even if other officers are missing too.
 func TestMissingSecretary_OpensFormForSecretary(t *testing.T) {
 	s := story.OpenIn(t, lang.English,
-		kit.MeetingOfPeople("Ada Brook, Chair", "Ben Carter, Vice-Chair", "Cora Dale, Secretary", "Dan Ellis",
+		storytest.MeetingOfPeople("Ada Brook, Chair", "Ben Carter, Vice-Chair", "Cora Dale, Secretary", "Dan Ellis",
 			"Eve Frost"))
 	s.Press("f7", "no secretary", "enter", "cora", "ctrl+s")
 	o, cora := s.M().Officers, meeting.Person{Name: "Cora Dale", Office: "Secretary"}
@@ -117,7 +117,7 @@ func TestMissingSecretary_OpensFormForSecretary(t *testing.T) {
 // Correcting only the person's name keeps the job title.
 func TestOfficerForm_FillsJobTitleOfKnownPerson(t *testing.T) {
 	s := story.Open(t,
-		kit.MeetingOfPeople("Ngô Quang Quân, Văn thư", "Dương Thị Yến, Thủ quỹ", "Lê Hà, Kế toán", "Phạm Khánh",
+		storytest.MeetingOfPeople("Ngô Quang Quân, Văn thư", "Dương Thị Yến, Thủ quỹ", "Lê Hà, Kế toán", "Phạm Khánh",
 			"Đỗ Long"))
 	s.Press("2", "right", "right", "+", "quang quan")
 	s.WantRow("Enter", "Ngô Quang Quân")
@@ -131,7 +131,7 @@ func TestOfficerForm_FillsJobTitleOfKnownPerson(t *testing.T) {
 
 // An ambiguous name is refused.
 func TestActionOwner_ExpandsToFullNames(t *testing.T) {
-	s := story.Open(t, kit.MeetingOfPeople("Phạm Khánh", "Đỗ Hoàng Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến")).
+	s := story.Open(t, storytest.MeetingOfPeople("Phạm Khánh", "Đỗ Hoàng Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến")).
 		Press("6", "+", "Nộp báo cáo.")
 	s.Press("ctrl+s", "enter", "Khánh, Long")
 	s.WantRow("Enter", "Phạm Khánh, Đỗ Hoàng Long")
@@ -151,7 +151,7 @@ func TestActionOwner_ExpandsToFullNames(t *testing.T) {
 
 func TestSpeakerPicker_FindsSubstituteByEitherName(t *testing.T) {
 	for _, typed := range []string{"vu van em", "thu ha"} {
-		s := story.Open(t, append(kit.MeetingOfPeople("Phạm Khánh", "Đỗ Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"),
+		s := story.Open(t, append(storytest.MeetingOfPeople("Phạm Khánh", "Đỗ Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"),
 			meeting.SubstituteNamed{Unit: story.MemberID(3), Person: meeting.Person{Name: "Vũ Văn Em"}}))
 		s.Press("3", "+")
 		s.Type(typed)
@@ -166,7 +166,7 @@ func TestSpeakerPicker_FindsSubstituteByEitherName(t *testing.T) {
 // Hoa and Hòa are different people, although a search without diacritics finds
 // both.
 func TestNamePicker_KeepsNamesWithDifferentDiacriticsApart(t *testing.T) {
-	s := story.Open(t, kit.MeetingOfPeople("Nguyễn Thị Hoa", "Phạm Khánh", "Đỗ Long", "Lê Hà", "Vũ Yến")).
+	s := story.Open(t, storytest.MeetingOfPeople("Nguyễn Thị Hoa", "Phạm Khánh", "Đỗ Long", "Lê Hà", "Vũ Yến")).
 		Press("4", "+", "Nguyễn Thị Hòa", "tab")
 	s.WantText(text.PickNearly, "Nguyễn Thị Hoa")
 	s.Press("ctrl+y", "enter", "+", "nguyen thi hoa", "enter", "enter")

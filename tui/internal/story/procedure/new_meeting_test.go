@@ -11,7 +11,7 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/desk/newmeeting"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -20,9 +20,10 @@ func TestNewMeeting_BeginsAfterSevenKeys(t *testing.T) {
 	s := story.Open(t, nil).Press("enter", "enter", "Cụm thi đua số 2", "shift+tab", "enter")
 	s.WantRow("Chủ trì", "!", "chưa ghi")
 	s.Press("end", "enter", "enter") // no projector
-	s.Assert(kit.LastMeeting(s).Phase() == meeting.Running && kit.LastMeeting(s).Info.Cluster == "Cụm thi đua số 2",
+	s.Assert(storytest.LastMeeting(s).Phase() == meeting.Running && storytest.LastMeeting(s).
+		Info.Cluster == "Cụm thi đua số 2",
 		"got %+v",
-		kit.LastMeeting(s).Info)
+		storytest.LastMeeting(s).Info)
 	s.Assert(s.Presses == 7, "it took %d keys", s.Presses)
 	s.WantNot("Chưa ghi")
 }
@@ -36,7 +37,7 @@ func TestNextStep_LeadsThroughMeetingSetup(t *testing.T) {
 		"2. Vụ Tổ chức cán bộ\tPhó Vụ trưởng\r\n\r\n  Thanh tra Bộ | Lê Thị Bình \r\n")
 	s.Press("f4", "f4", "Nguyễn Văn An", "f4", "f4", "Lê Thị Bình", "f4", "f4", "Phan Chí Hiếu", "f4")
 
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(m.Info.Title == "Hội nghị tổng kết Cụm 2" && m.Info.Start.In(meeting.Zone).Hour() == 8 &&
 		m.Info.Place == "Hội trường tầng 3" && m.Info.Superior == "Bộ Tư pháp",
 		"the meeting is %+v", m.Info)
@@ -60,7 +61,7 @@ func TestNewMeeting_DefaultsFollowYearAndOrganisation(t *testing.T) {
 	s := story.Open(t, nil).Press("enter", "giao uoc", "enter")
 	pledge := meeting.Templates()[2]
 	s.Fill("Khối thi đua các sở, ngành", story.Keep, story.Keep, "2027")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(m.Info.Year == 2027 && m.Info.Title == pledge.TitleIn(2027) && m.Info.Head == "Trưởng Khối",
 		"the meeting is %+v", m.Info)
 	s.Assert(len(m.Items) == 8 && m.Items[5].Name == "Ký giao ước thi đua năm 2028" && len(m.Titles) == 0,
@@ -70,7 +71,7 @@ func TestNewMeeting_DefaultsFollowYearAndOrganisation(t *testing.T) {
 // Declining the question reopens the form with its text.
 func TestNewMeeting_ConfirmsSecondInSameYear(t *testing.T) {
 	s := story.Open(t, nil)
-	kit.CreateMeeting(s, "Cụm 2")
+	storytest.CreateMeeting(s, "Cụm 2")
 	s.Find("danh sach hoi nghi")
 	s.CreateMeeting("Hội nghị B", "Cụm 2")
 	s.WantText(text.AfterTwinTitle)
@@ -83,33 +84,33 @@ func TestNewMeeting_ConfirmsSecondInSameYear(t *testing.T) {
 
 func TestPastedAgenda_AcceptsLineWithoutDuration(t *testing.T) {
 	s := story.Open(t, nil)
-	kit.CreateMeeting(s, "Cụm 2")
+	storytest.CreateMeeting(s, "Cụm 2")
 	s.Paste("Việc khác")
 	s.Press("enter")
-	added := kit.LastMeeting(s).Items[0]
+	added := storytest.LastMeeting(s).Items[0]
 	s.Assert(added.Name == "Việc khác" && added.Minutes == 10, "the item is %+v", added)
 }
 
 func TestPastedAgenda_ReadsBarsAndUndoesAsOneStep(t *testing.T) {
 	s := story.Open(t, nil)
-	original := kit.CreateMeeting(s, "Cụm 2").Items
+	original := storytest.CreateMeeting(s, "Cụm 2").Items
 	s.Paste("10 | " + original[0].Name + "\n5 | Bế mạc | Chủ trì")
 	s.Press("ctrl+s")
-	items := kit.LastMeeting(s).Items
+	items := storytest.LastMeeting(s).Items
 	end := items[len(items)-1]
 	s.Assert(len(items) == 2 && end.Name == "Bế mạc" && end.Part == meeting.Closing && end.Who == "Chủ trì",
 		"the last item is %+v", end)
 	s.Assert(items[0].ID == original[0].ID && items[0].Part == meeting.RollCall, "the first item is %+v", items[0])
 	s.Press("ctrl+z")
-	s.Assert(kit.LastMeeting(s).Items[12].Name == original[12].Name,
-		"the last item is %+v", kit.LastMeeting(s).Items[12])
+	s.Assert(storytest.LastMeeting(s).Items[12].Name == original[12].Name,
+		"the last item is %+v", storytest.LastMeeting(s).Items[12])
 }
 
 // Officers are suggested if the members' job titles leave some doubt, and are
 // found by part of a name.
 func TestOfficers_AreSuggestedFromMembers(t *testing.T) {
 	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English })
-	kit.CreateMeeting(s, "Riverside Chess Club", "Tom Fletcher, Convener", "Ms Ruth Pemberton, Club Secretary",
+	storytest.CreateMeeting(s, "Riverside Chess Club", "Tom Fletcher, Convener", "Ms Ruth Pemberton, Club Secretary",
 		"Ann Lee, Treasurer", "Joan Whitby", "John Whitby")
 	s.Press("f4")
 	s.Assert(!strings.Contains(s.LineWith("▸ Name"), "Tom"), "the list names no chair, but one is suggested")
@@ -117,7 +118,7 @@ func TestOfficers_AreSuggestedFromMembers(t *testing.T) {
 	s.WantRow("▸ Name", "Ruth Pemberton")
 	s.Press("ctrl+s", "2", "left", "+", "whitby", "ctrl+s") // two members have this surname
 	s.Want("“whitby” matches 2 names")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Convener", "the chair is %+v", m.With(meeting.Chair))
 	s.Assert(m.With(meeting.Secretary)[0].Person == meeting.Person{
 		Honorific: "Ms", Name: "Ruth Pemberton", Office: "Club Secretary",
@@ -136,7 +137,7 @@ func TestNewMeeting_CityFollowsOrganisation(t *testing.T) {
 	s.Press("tab", "tab", "Sở Nội vụ tỉnh Hòa Bình")
 	s.WantRow(city, "Hòa Bình")
 	s.Press("ctrl+s")
-	i := kit.LastMeeting(s).Info
+	i := storytest.LastMeeting(s).Info
 	s.Assert(i.City == "Hòa Bình" && i.Superior == "Sở Nội vụ tỉnh Hòa Bình", "got %+v", i)
 	s.Find("danh sach cuoc hop")
 	s.Press("+", "giao ban tuan", "enter")
@@ -174,7 +175,7 @@ func TestNewMeeting_ResumesLegacyDraft(t *testing.T) {
 		s.Press("enter")
 		s.Want("Cụm 2", "2027", "Bộ Tư pháp")
 		s.Press("f4")
-		m := kit.LastMeeting(s)
+		m := storytest.LastMeeting(s)
 		s.Assert(m.Info.Year == 2027 && m.Info.Cluster == "Cụm 2" && m.Info.Agency == "Ban tổ chức" &&
 			m.Info.Superior == "Bộ Tư pháp",
 			"got %+v", m.Info)
@@ -195,7 +196,7 @@ func TestNewMeeting_ResumesLegacyDraft(t *testing.T) {
 		s.Press("f4") // opens the members from the draft
 		s.Want("Vụ A", "Vụ B")
 		s.Press("ctrl+s")
-		s.Assert(len(kit.LastMeeting(s).Units) == 2, "the members are %+v", kit.LastMeeting(s).Units)
+		s.Assert(len(storytest.LastMeeting(s).Units) == 2, "the members are %+v", storytest.LastMeeting(s).Units)
 	}
 }
 
@@ -216,14 +217,14 @@ func TestNewMeeting_EachTypeBeginsInSixKeys(t *testing.T) {
 	} {
 		s := story.Open(t, nil, func(o *tui.Options) { o.Lang = c.speaks })
 		s.Press("enter", c.finds, "enter", c.body, "f4", "end", "enter", "enter") // no projector
-		m := kit.LastMeeting(s)
+		m := storytest.LastMeeting(s)
 		s.Assert(m.Phase() == meeting.Running && s.Presses == 6, "%s is %s after %d keys", c.body, m.Phase(), s.Presses)
 	}
 }
 
 func TestMembersForm_CtrlOImportsFile(t *testing.T) {
 	s := story.Open(t, nil)
-	kit.CreateMeeting(s, "Cụm 2")
+	storytest.CreateMeeting(s, "Cụm 2")
 	s.Press("f4")
 	s.WantForSelection("Mở tệp")
 	s.Press("ctrl+o")
@@ -233,13 +234,13 @@ func TestMembersForm_CtrlOImportsFile(t *testing.T) {
 // A second paste adds to the first.
 func TestPastedAgenda_ReplacesSuggestion(t *testing.T) {
 	s := story.Open(t, nil)
-	kit.CreateMeeting(s, "Cụm 2")
+	storytest.CreateMeeting(s, "Cụm 2")
 	s.WantNoEvents(func() { s.Paste("1. Khai mạc\r\n\r\n2.\tBáo cáo\r\n") })
 	s.Paste("5\tBế mạc\tChủ trì")
 	s.WantRow("1. Khai mạc", "10 phút")
 	s.WantRow("Bế mạc", "Chủ trì", "5 phút")
 	s.Press("ctrl+s")
-	items := kit.LastMeeting(s).Items
+	items := storytest.LastMeeting(s).Items
 	s.Assert(len(items) == 3 && items[1].Name == "Báo cáo" && items[2].Minutes == 5 && items[2].Who == "Chủ trì",
 		"%+v", items)
 	s.WantNot("chương trình,")
@@ -254,7 +255,7 @@ func TestPastedAgenda_ReplacesSuggestion(t *testing.T) {
 func TestNewMeeting_IsNotLateAndNeedsNoVenue(t *testing.T) {
 	s := story.Open(t, nil)
 	s.Wait(4*3600 + 31*60)
-	start := kit.CreateMeeting(s, "Cụm 2", "Vụ A").Info.Start
+	start := storytest.CreateMeeting(s, "Cụm 2", "Vụ A").Info.Start
 	s.Assert(start.After(s.Now()) && start.Sub(s.Now()) < 5*time.Minute, "at %s it is proposed for %s", s.Now(), start)
 	s.Press("1")
 	s.Want("Chưa khai mạc")

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -45,7 +45,7 @@ func TestNameField_TakesInitialsAndReplacesRefusedName(t *testing.T) {
 	s := story.Open(t, story.WithSetup(story.Begun(3, 3), func(s *meeting.Setup) {
 		s.Units[0].Name, s.Units[1].Name, s.Units[2].Name = "Phòng Mây", "Phòng Gió", "Phòng Thi đua - Khen thưởng"
 	}))
-	kit.PickEach(s.Press("4", "+"), "tđkt", "phong", "gio", "gio", "Phòng Mâyy", "may")
+	storytest.PickEach(s.Press("4", "+"), "tđkt", "phong", "gio", "gio", "Phòng Mâyy", "may")
 	s.Assert(nomineesOf(s) == "Phòng Thi đua - Khen thưởng; Phòng Gió; Phòng Mây", "%s", nomineesOf(s))
 }
 
@@ -57,9 +57,9 @@ func TestNameField_PastedPositionStaysOutOfTheName(t *testing.T) {
 	want := "Đỗ Thị Mẫu; Tạ Văn Thử (Kế toán); Tạ Văn Thử (Bảo vệ); Phòng Tổ chức, Vụ Mây"
 	s.Assert(nomineesOf(s) == want, "the nominees are %s", nomineesOf(s))
 	m := s.M().AsOf(s.M().Head().Seq)
-	kit.TryToRecord(m, meeting.NominationsClosed{Title: story.MinistryAward},
+	storytest.TryToRecord(m, meeting.NominationsClosed{Title: story.MinistryAward},
 		meeting.ResultStated{ID: "r1", Title: story.MinistryAward, Winners: []meeting.ID{m.Titles[0].Nominees[0].ID}})
-	list := kit.MarkdownText(t, paper.AwardList(m)[0])
+	list := storytest.MarkdownText(t, paper.AwardList(m)[0])
 	s.Assert(strings.Contains(list, "| Giáo viên"), "the list lacks the position:\n%s", list)
 }
 

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/roster"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -229,7 +229,7 @@ func TestNextMeeting_CarriesDeferredItems(t *testing.T) {
 		return meeting.ItemInserted{NewItem: meeting.NewItem{ID: id, Name: name, Part: meeting.Other, Minutes: 10}}
 	}
 	motion := meeting.Submission{ID: "m1", Question: "That the pavilion be sold", Rule: meeting.MotionRule()}
-	s := kit.InCommittee(t, insert("a", "Pavilion"), insert("b", "Parking"), insert("c", "Raffle"),
+	s := storytest.InCommittee(t, insert("a", "Pavilion"), insert("b", "Parking"), insert("c", "Raffle"),
 		meeting.MotionSubmitted{Item: "a", Submission: motion},
 		meeting.ItemSkipped{Item: "a", Reason: "Deferred"}, meeting.ItemBegun{Item: "c"}, meeting.Closed{})
 	s.Find("next meeting")

@@ -6,7 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -46,7 +46,7 @@ func TestNextStep_NeverCastsVote(t *testing.T) {
 func TestNextStep_HandlesVoteWithoutVoters(t *testing.T) {
 	prompts := map[meeting.Method]lang.Text{meeting.RollCallVote: text.Reason, meeting.SecretPapers: text.IssuedLabel}
 	for method, asks := range prompts {
-		allLeft := meeting.UnitsMarked{Units: kit.MarkPresent(5).Units, Status: meeting.Left}
+		allLeft := meeting.UnitsMarked{Units: storytest.MarkPresent(5).Units, Status: meeting.Left}
 		s := story.Open(t, append(openVoteBy(method), allLeft)).Press("5", "enter", "f4", "ctrl+s", "f4")
 		s.WantText(asks)
 	}

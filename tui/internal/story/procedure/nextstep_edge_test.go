@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 var secretaryNamed = meeting.OfficerAdded{
@@ -59,7 +59,7 @@ func TestNextStep_SuggestsNoMotionWithoutQuorum(t *testing.T) {
 	c := story.Conference(5)
 	c.Items[1].Name = "Thông qua chương trình"
 	s := story.Open(t, []meeting.Body{
-		c, meeting.ItemBegun{Item: story.ItemID(1)}, kit.MarkPresent(1), meeting.ItemBegun{Item: story.ItemID(2)},
+		c, meeting.ItemBegun{Item: story.ItemID(1)}, storytest.MarkPresent(1), meeting.ItemBegun{Item: story.ItemID(2)},
 	})
 	s.Press("f4", "f4", "esc", "f4")
 	s.WantNot("F4  Biểu quyết")
@@ -69,7 +69,7 @@ func TestNextStep_SuggestsEachMotionOfItem(t *testing.T) {
 	c := story.Conference(5)
 	c.Items[1].Name = "Khai mạc; bầu Đoàn Chủ tịch, thư ký; thông qua chương trình"
 	s := story.Open(t, []meeting.Body{
-		c, meeting.ItemBegun{Item: story.ItemID(1)}, kit.MarkPresent(5), meeting.ItemBegun{Item: story.ItemID(2)},
+		c, meeting.ItemBegun{Item: story.ItemID(1)}, storytest.MarkPresent(5), meeting.ItemBegun{Item: story.ItemID(2)},
 	}).Press("f4")
 	s.Type("5")
 	s.Press("f4", "enter")
@@ -82,7 +82,7 @@ func TestNextStep_CountsUnsignedMemberAfterSignerLeaves(t *testing.T) {
 		bodies = append(bodies, meeting.ItemBegun{Item: story.ItemID(i)})
 	}
 	s := story.Open(t,
-		append(bodies, meeting.PledgeSigned{Units: kit.MarkPresent(4).Units},
+		append(bodies, meeting.PledgeSigned{Units: storytest.MarkPresent(4).Units},
 			meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(1)}, Status: meeting.Left}))
 	s.Want("F4  Giao ước: 1")
 }
@@ -99,7 +99,7 @@ func TestRightClick_DoesNotPasteUnderRoomView(t *testing.T) {
 
 func TestMouse_QuickClicksOnTwoTargetsBothCount(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
-	kit.ClickText(s, "Điểm danh")
+	storytest.ClickText(s, "Điểm danh")
 	for y, line := range strings.Split(s.Screen(), "\n") {
 		if strings.Contains(line, " 4 Thanh tra") {
 			s.Advance(300 * time.Millisecond)
@@ -118,7 +118,7 @@ func TestNextStep_ReplacesAbsentTeller(t *testing.T) {
 			Officer: meeting.Officer{ID: "o7", Role: meeting.Teller, Person: c.Units[4].Representative},
 		},
 		meeting.ItemBegun{Item: story.ItemID(1)},
-		kit.MarkPresent(4),
+		storytest.MarkPresent(4),
 		meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(5)}, Status: meeting.Excused},
 		meeting.ItemBegun{Item: story.ItemID(2)},
 	}

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -44,9 +44,9 @@ func TestNextStep_FinishesCountWithPaperMissing(t *testing.T) {
 		for _, key := range []string{"f4", "ctrl+r"} {
 			t.Run(string(paperType.Paper)+"/"+key, func(t *testing.T) {
 				s := countWithPaperMissing(t, paperType)
-				kit.WantStep(s, lang.Vietnamese, text.DueCount, "")
+				storytest.WantStep(s, lang.Vietnamese, text.DueCount, "")
 				s.Press(key)
-				kit.WantStep(s, lang.Vietnamese, text.DueResultShort, "")
+				storytest.WantStep(s, lang.Vietnamese, text.DueResultShort, "")
 				s.WantNoEvents(func() { s.Press("f4", "f4") })
 				s.Want(story.Truncate(text.DeclareFewer.In(lang.Vietnamese, 4, 5), 30))
 				s.Press("enter")
@@ -59,12 +59,12 @@ func TestNextStep_FinishesCountWithPaperMissing(t *testing.T) {
 
 func TestNextStep_KeepsCountingWhilePapersCome(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 2)).Press("f4", "f4", "f4")
-	kit.WantStep(s, lang.Vietnamese, text.DueCount, "") // nothing has been entered
+	storytest.WantStep(s, lang.Vietnamese, text.DueCount, "") // nothing has been entered
 	s.EnterPapers("1")
-	s.Press("f4", "f4", "2")                            // the mark dismisses the question
-	kit.WantStep(s, lang.Vietnamese, text.DueCount, "") // a paper is half entered
+	s.Press("f4", "f4", "2")                                  // the mark dismisses the question
+	storytest.WantStep(s, lang.Vietnamese, text.DueCount, "") // a paper is half entered
 	s.Press("enter")
-	kit.WantStep(s, lang.Vietnamese, text.DueCount, "")
+	storytest.WantStep(s, lang.Vietnamese, text.DueCount, "")
 }
 
 func TestNextStep_DrawsLotsWithPaperMissing(t *testing.T) {
@@ -72,7 +72,7 @@ func TestNextStep_DrawsLotsWithPaperMissing(t *testing.T) {
 	s := countWithPaperMissing(t, ballot.Definitions()[ranked]).Press("ctrl+z", "ctrl+z")
 	s.EnterPapers("2", "2")
 	s.Press("f4")
-	kit.WantStep(s, lang.Vietnamese, text.LotDue, "")
+	storytest.WantStep(s, lang.Vietnamese, text.LotDue, "")
 	s.Press("f4", "right")
 	s.Fill(story.Keep, "Lê Thị Lan", "Trần Văn Minh")
 	s.Press("f4", "f4", "enter")
@@ -89,5 +89,5 @@ func TestNextStep_EndsSecondCountWithPaperMissing(t *testing.T) {
 		meeting.RecountBegun{Round: "r1", Teller: "Lê Thị Lan"})).Press("f4")
 	s.EnterPapers("1", "1", "1", "1")
 	s.Press("f4", "f4", "enter")
-	kit.WantStep(s, lang.Vietnamese, text.DueCompare, "")
+	storytest.WantStep(s, lang.Vietnamese, text.DueCompare, "")
 }

@@ -7,15 +7,15 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 func TestNextStep_OffersSameVoteAfterEsc(t *testing.T) {
 	for name, s := range map[string]*story.Story{
-		"nominations": story.Open(t, kit.OpenNominations(0)),
+		"nominations": story.Open(t, storytest.OpenNominations(0)),
 		"ballot":      story.Open(t, story.Nominated(5, 5, 3)),
-		"motion":      story.Open(t, kit.AtItemOfType(meeting.Opening, "Biểu quyết về kinh phí")).Press("f4"),
+		"motion":      story.Open(t, storytest.AtItemOfType(meeting.Opening, "Biểu quyết về kinh phí")).Press("f4"),
 	} {
 		offered := s.App.Controls().NextStep()
 		s.WantNoEvents(func() { s.Press("f4", "esc", "f4", "esc") })
@@ -27,7 +27,7 @@ func TestNextStep_OffersSameVoteAfterEsc(t *testing.T) {
 }
 
 func TestNextStep_OmitsMotionThatWasTypedAsDecision(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill", "# Approval of Agenda")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill", "# Approval of Agenda")
 	s.Press("enter")
 	s.Want("F4  Put the motion")
 	s.Type("Boris moved the agenda, and it carried 2-0.")
@@ -39,12 +39,12 @@ func TestNextStep_OmitsMinutesThatWereExported(t *testing.T) {
 	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true}))
 	s.WantText(text.DueSecretary)
 	s.Press("f7", "enter", "esc", "f4", "esc")
-	kit.WantStep(s, lang.Vietnamese, text.DueSign)
+	storytest.WantStep(s, lang.Vietnamese, text.DueSign)
 }
 
 func TestNextStep_LeadsToBookAfterSigning(t *testing.T) {
 	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true}, meeting.MinutesSigned{}))
-	kit.WantStep(s, lang.Vietnamese, text.DueBook)
+	storytest.WantStep(s, lang.Vietnamese, text.DueBook)
 	s.Press("f4")
 	s.Assert(s.App.Controls().NextStep() == "", "the meeting is still open")
 }
@@ -61,5 +61,5 @@ func TestNextStep_SaysThatItDoesNotAnswerQuestion(t *testing.T) {
 func TestNextStep_AsksNewPageForNoPlace(t *testing.T) {
 	s := story.OpenIn(t, lang.English, nil).Press("ctrl+n", "Present: Ada (chair), Ben", "enter")
 	s.Press("f4", "enter", "Kite Club", "enter")
-	kit.WantStep(s, lang.English, text.DueSecretary)
+	storytest.WantStep(s, lang.English, text.DueSecretary)
 }

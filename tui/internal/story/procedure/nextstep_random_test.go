@@ -11,13 +11,13 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/story/teadriver"
 )
 
 func TestNextStep_ReachesDocumentsFromAnyState(t *testing.T) {
 	t.Parallel()
-	all := kit.StartingStates()
+	all := storytest.StartingStates()
 	delete(all, "none")
 	delete(all, "years")
 	for _, method := range []meeting.Method{meeting.Consensus, meeting.RollCallVote, meeting.ShowOfHands} {
@@ -26,7 +26,7 @@ func TestNextStep_ReachesDocumentsFromAnyState(t *testing.T) {
 	for at, name := range seeded.Sample(slices.Sorted(maps.Keys(all))) {
 		for i := range story.Repeats(1, 25) {
 			t.Run(name+"/"+strconv.FormatUint(i, 10), func(t *testing.T) {
-				p := kit.NewFuzzer(t, rand.New(rand.NewPCG(uint64(at), i)), all[name])
+				p := storytest.NewFuzzer(t, rand.New(rand.NewPCG(uint64(at), i)), all[name])
 				for range 40 {
 					p.SendAndCheck(p.RandomInput())
 				}
@@ -40,7 +40,7 @@ func TestNextStep_ReachesDocumentsFromAnyState(t *testing.T) {
 				}
 				if choice, covered := p.App.Controls().RoomState(); covered && choice.ForceSlide {
 					// The slide ignores other keys.
-					p.SendAndCheck(teatest.Key("f12"))
+					p.SendAndCheck(teadriver.Key("f12"))
 				}
 				p.FollowNextSteps()
 			})

@@ -5,12 +5,12 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestPastedMembers_UseHeaderRow(t *testing.T) {
 	s := story.Open(t, nil)
-	kit.CreateMeeting(s, "Cụm 2")
+	storytest.CreateMeeting(s, "Cụm 2")
 	s.Press("f4")
 	s.Paste("STT\tTên đơn vị\tĐiện thoại\tChức vụ\tHọ và tên\n" +
 		"1\tVăn phòng Bộ\t024 1080\tChánh Văn phòng\tông Nguyễn Văn An\n\tThanh tra Bộ\tgọi sau\t\t")
@@ -19,7 +19,7 @@ func TestPastedMembers_UseHeaderRow(t *testing.T) {
 	s.Press("ctrl+u")
 	s.Paste("\tThanh tra Bộ\t0912 345 678\t\t")
 	s.Press("ctrl+s")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(len(m.Units) == 2 && m.Units[0].Name == "Văn phòng Bộ" && m.Units[1].Name == "Thanh tra Bộ",
 		"the members are %+v", m.Units)
 	first := meeting.Person{Honorific: "ông", Name: "Nguyễn Văn An", Office: "Chánh Văn phòng"}
@@ -30,7 +30,7 @@ func TestPastedMembers_UseHeaderRow(t *testing.T) {
 
 func TestPastedMembers_SkipTitlesSectionsAndTotals(t *testing.T) {
 	s := story.Open(t, nil)
-	m := kit.CreateMeeting(s, "Cụm 2",
+	m := storytest.CreateMeeting(s, "Cụm 2",
 		"DANH SÁCH ĐƠN VỊ\t\t\t\t\t",
 		"STT\tTên đơn vị\tHọ và tên\tChức vụ\tĐiện thoại\tĐiểm tự chấm",
 		"I\tKHỐI VỤ\t\t\t\t",
@@ -50,7 +50,7 @@ func TestPastedMembers_SkipSectionsAndTotalsWithoutHeader(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := story.Open(t, nil)
-			m := kit.CreateMeeting(s, "Cụm 2", lines...)
+			m := storytest.CreateMeeting(s, "Cụm 2", lines...)
 			s.Assert(len(m.Units) == 2 && m.Units[0].Name == "Vụ A" && m.Units[1].Name == "Vụ B" &&
 				m.Units[0].Phone == "0912.345.678",
 				"the members are %+v", m.Units)
@@ -78,7 +78,7 @@ func TestPastedMembers_ReportInvalidLine(t *testing.T) {
 		{[]string{"STT\tĐơn vị\tĐiện thoại", "\tTổng cộng\t"}, "không tìm thấy đơn vị nào"},
 	} {
 		s := story.Open(t, nil)
-		m := kit.CreateMeeting(s, "Cụm 2", c.lines...)
+		m := storytest.CreateMeeting(s, "Cụm 2", c.lines...)
 		s.Want(c.want)
 		s.Assert(len(m.Units) == 0, "the members are %+v", m.Units)
 	}
@@ -86,7 +86,8 @@ func TestPastedMembers_ReportInvalidLine(t *testing.T) {
 
 func TestPastedMembers_RecognisePhoneInAnyColumn(t *testing.T) {
 	s := story.Open(t, nil)
-	m := kit.CreateMeeting(s, "Cụm 2", "Văn phòng Bộ | Nguyễn Văn An | 0912 345 678", "Thanh tra Bộ |  | 024 1080",
+	m := storytest.CreateMeeting(s, "Cụm 2", "Văn phòng Bộ | Nguyễn Văn An | 0912 345 678",
+		"Thanh tra Bộ |  | 024 1080",
 		"Cục Kế hoạch\tbà Lê Bình\tCục trưởng\t0912 345 679")
 	for i, want := range []struct {
 		who   meeting.Person

@@ -15,15 +15,15 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 // savePicture saves the screen as SVG if the -pictures flag is set.
 func savePicture(s *story.Story, name string) {
-	if *kit.PicturesDir != "" {
+	if *storytest.PicturesDir != "" {
 		s.Resize(120, 36)
-		s.WriteSVG(filepath.Join(*kit.PicturesDir, name+".svg"))
+		s.WriteSVG(filepath.Join(*storytest.PicturesDir, name+".svg"))
 		s.Resize(80, 24)
 	}
 }
@@ -76,7 +76,7 @@ func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
 		s.Resize(160, 70)
 		for _, key := range strings.Fields(keys) {
 			s.Press(key)
-			kit.CheckNoMatch(t, conference, key, s.Screen())
+			storytest.CheckNoMatch(t, conference, key, s.Screen())
 		}
 		s.Resize(80, 24)
 	}
@@ -102,7 +102,7 @@ func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
 	for range meeting.Parts() {
 		s.Press("right")
 		part := strings.Replace(s.LineWith("▸"), "Phát biểu chỉ đạo", "", 1) // any meeting may have a leader's speech
-		kit.CheckNoMatch(t, conference, "the parts of an agenda", part)
+		storytest.CheckNoMatch(t, conference, "the parts of an agenda", part)
 	}
 	s.Press("esc", "esc", "+", "Chấm điểm thi đua", "ctrl+s", "8")
 	s.WantText(text.ScoresNone)
@@ -161,7 +161,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 					forbidden = regexp.MustCompile(`(?i)\bunits?\b|cluster|represent|emulation|award|\bleads\b|` +
 						`ceiling|pledge|proposal\b|scores?\b`)
 				case kind.Form.Called != "":
-					forbidden = kit.ConferencePattern
+					forbidden = storytest.ConferencePattern
 				}
 				created := meeting.Created{Setup: setupWithFivePeople(kind)}
 				s := story.Open(t, []meeting.Body{created}, func(o *tui.Options) { o.Lang = l })
@@ -173,7 +173,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 						s.Press(key)
 						// The command that opens the hidden scores screen must name it.
 						shown := strings.ReplaceAll(s.Screen(), "Screen: Scores", "")
-						kit.CheckNoMatch(t, forbidden, at+" "+key, shown)
+						storytest.CheckNoMatch(t, forbidden, at+" "+key, shown)
 					}
 					s.Resize(80, 24)
 					if !*story.Long { // meeting/paper also tests these documents
@@ -181,7 +181,7 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 					}
 					for _, k := range paper.Kinds() {
 						for _, d := range k.Build(s.M()) {
-							kit.CheckNoMatch(t, forbidden, at+" "+k.Name, fmt.Sprintf("%+v", d))
+							storytest.CheckNoMatch(t, forbidden, at+" "+k.Name, fmt.Sprintf("%+v", d))
 						}
 					}
 				}
@@ -198,18 +198,18 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 						"home", "enter")
 					if titles[0].Rule.Weighted {
 						s.Press("ctrl+s", "enter")
-						kit.CheckNoMatch(t, forbidden, "issuing", s.Screen())
+						storytest.CheckNoMatch(t, forbidden, "issuing", s.Screen())
 						s.Press("ctrl+s")
 					} else {
 						s.Press("enter", "5", "ctrl+s")
 					}
 					for card := 1; card <= 5; card++ {
 						markBallotPaper(s, titles[0], card)
-						kit.CheckNoMatch(t, forbidden, "paper", s.Screen())
+						storytest.CheckNoMatch(t, forbidden, "paper", s.Screen())
 						s.Press("enter", "f9")
-						kit.CheckNoMatch(t, forbidden, "count", s.Screen())
+						storytest.CheckNoMatch(t, forbidden, "count", s.Screen())
 						s.Press("f9")
-						kit.CheckNoMatch(t, forbidden, "papers", s.Screen())
+						storytest.CheckNoMatch(t, forbidden, "papers", s.Screen())
 					}
 					s.Press("enter", "enter", "enter")
 				}
@@ -243,14 +243,14 @@ func TestAbsentChair_IsReportedAndReplaced(t *testing.T) {
 }
 
 func TestOfficer_CorrectionStartsAtName(t *testing.T) {
-	s := kit.InCommittee(t, meeting.Closed{Draft: true})
+	s := storytest.InCommittee(t, meeting.Closed{Draft: true})
 	s.Press("7").Choose(text.CorrectThis).Press("Chair", "enter", "enter", "Joan Whitby", "f4")
 	chair := s.M().With(meeting.Chair)[0].Person
 	s.Assert(chair.Name == "Joan Whitby", "the chair is %+v", chair)
 }
 
 func TestNonMember_HintNamesKeyThatAccepts(t *testing.T) {
-	kit.InCommittee(t).Press("4", "zed quux").Want(text.PickStranger[lang.English])
+	storytest.InCommittee(t).Press("4", "zed quux").Want(text.PickStranger[lang.English])
 }
 
 func TestLatecomer_MenuNamesKeyThatMarks(t *testing.T) {

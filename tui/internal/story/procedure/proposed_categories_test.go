@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -38,7 +38,7 @@ func TestDecision_ProposedProcedureIsShownStoredAndChangeable(t *testing.T) {
 
 func TestMotion_ChosenCategoryOverridesProposal(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AsWriteUp(story.Begun(5, 5))).Press("f5", "Bầu Đoàn Chủ tịch")
+	s := story.Open(t, storytest.AsWriteUp(story.Begun(5, 5))).Press("f5", "Bầu Đoàn Chủ tịch")
 	s.WantText(text.Matters[meeting.OtherProcedure])
 	s.Press("f5", "=", "enter")
 	s.Assert(s.M().Procedural(s.M().Decisions[0]), "the motion is not procedural")

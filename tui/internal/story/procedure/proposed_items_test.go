@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -36,26 +36,26 @@ func wantHeadingsPrinted(s *story.Story, minutes string, printed map[string]bool
 
 func TestMinutes_OmitUnusedProposedItems(t *testing.T) {
 	s := story.OpenIn(t, lang.English, closedBoard(meeting.Templates()[0].Defaults()))
-	wantHeadingsPrinted(s, kit.MinutesAsMarkdown(t, s.M()),
+	wantHeadingsPrinted(s, storytest.MinutesAsMarkdown(t, s.M()),
 		map[string]bool{"Welcome": true, "Accounts": true, "Grants": false, "Premises": true, "Publicity": false})
 
-	kit.CreateNext(s, lang.English, "")
-	next := kit.LastMeeting(s)
+	storytest.CreateNext(s, lang.English, "")
+	next := storytest.LastMeeting(s)
 	footing := func(i int) meeting.Footing { return next.Footing(meeting.DefaultAgenda, next.Items[i].ID) }
 	s.Assert(footing(0) != meeting.OnlyProposed && footing(4) == meeting.OnlyProposed, "the wrong items are proposals")
 }
 
 func TestMinutes_KeepUnusedItemsThatWereNotProposals(t *testing.T) {
 	s := story.OpenIn(t, lang.English, closedBoard())
-	wantHeadingsPrinted(s, kit.MinutesAsMarkdown(t, s.M()), map[string]bool{"Grants": true, "Publicity": true})
+	wantHeadingsPrinted(s, storytest.MinutesAsMarkdown(t, s.M()), map[string]bool{"Grants": true, "Publicity": true})
 }
 
 func TestMinutes_OmitUnusedHeadingsOfLastPage(t *testing.T) {
-	s := kit.HoldNextPage(t).Press("ctrl+r", "down", "down", "enter", "// ask Dev", "enter")
+	s := storytest.HoldNextPage(t).Press("ctrl+r", "down", "down", "enter", "// ask Dev", "enter")
 	s.Press("ctrl+r", "down", "Rents stay.", "f8")
 	s.WantNot("not reached", "approv")
 	s.Press("enter")
-	wantHeadingsPrinted(s, kit.MinutesAsMarkdown(t, kit.LastMeeting(s)), map[string]bool{
+	wantHeadingsPrinted(s, storytest.MinutesAsMarkdown(t, storytest.LastMeeting(s)), map[string]bool{
 		"Minutes of 18": false, "book the hall": true, "Water": false,
 		"# Rents": true, "Spring tidy": false,
 	})
@@ -66,7 +66,7 @@ func TestMinutes_OmitUnusedHeadingsOfLastPage(t *testing.T) {
 func TestReviewDetails_DoesNotOpenOnQuorum(t *testing.T) {
 	planned := story.WithSetup(story.Committee(0)[:1], func(s *meeting.Setup) { s.Titles = nil })
 	s := story.OpenIn(t, lang.English, planned)
-	kit.OpenChecklistRow(s, text.PrepareLetterhead)
+	storytest.OpenChecklistRow(s, text.PrepareLetterhead)
 	s.Want("Quorum")
 	s.Assert(!strings.Contains(s.LineWith("Quorum"), "▸"), "the form opens on the quorum")
 	s.WantNot(story.Truncate(text.QuorumHint[lang.English], 30))

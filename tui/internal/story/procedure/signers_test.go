@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -37,7 +37,7 @@ func TestSigners_OwnListHasAnyTitlesOrNobody(t *testing.T) {
 	s := story.Open(t, withClerk())
 	openList := func() { s.Find("ai ky") }
 	openList()
-	kit.Choose(s, "Biên bản Hội nghị", "tự ghi")
+	storytest.Choose(s, "Biên bản Hội nghị", "tự ghi")
 	s.Want("Clerk | Eve Eggcup")
 	s.Press("tab", "ctrl+end", "enter", "| Lil Lantern", "ctrl+s")
 	s.WantError(text.ErrSignerTitle, "| Lil Lantern")
@@ -51,7 +51,7 @@ func TestSigners_OwnListHasAnyTitlesOrNobody(t *testing.T) {
 
 	s.Press("ctrl+z")
 	openList()
-	kit.Choose(s, "Biên bản Hội nghị", "tự ghi")
+	storytest.Choose(s, "Biên bản Hội nghị", "tự ghi")
 	s.Press("tab", "ctrl+end", "ctrl+u", "ctrl+s")
 	wantSignatures(s, "")
 }
@@ -67,7 +67,7 @@ func TestSigners_OfferNoTellerWithoutTellers(t *testing.T) {
 	s := story.Open(t, withClerk())
 	s.Find(text.SignersName[0])
 	for range meeting.SignerChoices() {
-		line := kit.FocusField(s, paper.Title("minutes")[0])
+		line := storytest.FocusField(s, paper.Title("minutes")[0])
 		s.Assert(!strings.Contains(line, text.SignerChoices[meeting.HeadTellerAndChairSign][0]), "it offers %q", line)
 		s.Press("right")
 	}

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -63,19 +63,19 @@ func TestEditor_MakesResolutionOfTypedParagraph(t *testing.T) {
 		s.Press("Thanks were given.", "esc")
 		decisions := s.M().Decisions
 		s.Assert(len(decisions) == 1 && decisions[0].Text == agreed, "the decisions are %v", decisions)
-		kit.WantEntries(s, meeting.ItemSection(s.M().Items[0].ID),
+		storytest.WantEntries(s, meeting.ItemSection(s.M().Items[0].ID),
 			"The fee was discussed.", agreed, "Thanks were given.")
 	}
 }
 
 func TestEditor_UndoTurnsResolutionBackIntoParagraph(t *testing.T) {
-	s := story.Open(t, kit.AtReport()).Press("Thống nhất mua máy.", "ctrl+k", "ctrl+z", "esc")
+	s := story.Open(t, storytest.AtReport()).Press("Thống nhất mua máy.", "ctrl+k", "ctrl+z", "esc")
 	s.Assert(len(s.M().Decisions) == 0, "the decision remains")
-	kit.WantEntries(s, kit.ReportItem, "Thống nhất mua máy.")
+	storytest.WantEntries(s, storytest.ReportItem, "Thống nhất mua máy.")
 }
 
 func TestEditor_RecoveryNoticeLeavesKeyHints(t *testing.T) {
-	s := story.Open(t, kit.AtReport()).Press("The Treasurer reported a surplus for the year")
+	s := story.Open(t, storytest.AtReport()).Press("The Treasurer reported a surplus for the year")
 	s.Restart()
 	s.Resize(80, 24)
 	s.Want("khôi phục", "for the year")

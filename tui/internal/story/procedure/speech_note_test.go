@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -18,7 +18,7 @@ const speechAction = "Action: Priya Nair to send the accounts by 10 January 2027
 func duringSpeech(t *testing.T) *story.Story {
 	t.Helper()
 	speech := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Joan Whitby"}}
-	s := kit.InCommittee(t, meeting.ItemBegun{Item: story.ItemID(3)}, speech, meeting.SpeechBegun{Speech: "s1"})
+	s := storytest.InCommittee(t, meeting.ItemBegun{Item: story.ItemID(3)}, speech, meeting.SpeechBegun{Speech: "s1"})
 	s.Restart(s.ManualTimers)
 	return s.Press("3")
 }
@@ -53,7 +53,7 @@ func TestSpeechNote_RecoveryNoticeEndsWithNextStep(t *testing.T) {
 }
 
 func TestSpeechNote_IsTypedForForgottenSpeech(t *testing.T) {
-	s := kit.InCommittee(t, meeting.ItemBegun{Item: story.ItemID(3)}, meeting.Closed{Draft: true})
+	s := storytest.InCommittee(t, meeting.ItemBegun{Item: story.ItemID(3)}, meeting.Closed{Draft: true})
 	s.Press("7").Choose(text.CorrectThis).Press("forgot", "enter", "3", "enter")
 	tabs := s.LineWith(text.AgendaName[lang.English])
 	s.Assert(strings.Contains(tabs, "Speakers"), "the tabs are %q", tabs)

@@ -14,7 +14,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/desk/newmeeting"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -61,7 +61,7 @@ func standardType(l meeting.Language, key string) meeting.Template {
 // starts with "!" must be missing.
 func wantPrinted(t *testing.T, s *story.Story, texts ...string) {
 	t.Helper()
-	minutes := kit.MinutesAsMarkdown(t, s.M())
+	minutes := storytest.MinutesAsMarkdown(t, s.M())
 	for _, want := range texts {
 		if text, missing := strings.CutPrefix(want, "!"); strings.Contains(minutes, text) == missing {
 			t.Errorf("want %q in:\n%s", want, minutes)
@@ -79,7 +79,7 @@ func TestMinutes_StateNoDefaultThatWasNotConfirmed(t *testing.T) {
 			for i, style := range slices.Repeat(meeting.MinutesStyles(), 2) {
 				writeUp := i >= 2
 				m := holdWithoutConfirming(t, openingEvents(meetingOfType(kind, style), writeUp))
-				minutes := kit.MinutesAsMarkdown(t, m)
+				minutes := storytest.MinutesAsMarkdown(t, m)
 				if claims := unconfirmedClaim.FindAllString(minutes, -1); claims != nil {
 					t.Errorf("%s %s, %s, write-up %t: %q in:\n%s", language, kind.Key, style, writeUp, claims, minutes)
 				}
@@ -101,18 +101,18 @@ func holdWithoutConfirming(t *testing.T, opened []meeting.Body) *meeting.Meeting
 		t.Fatal(err)
 	}
 	for _, it := range m.Items[1:] {
-		kit.TryToRecord(m, meeting.ItemBegun{Item: it.ID})
+		storytest.TryToRecord(m, meeting.ItemBegun{Item: it.ID})
 	}
-	kit.TryToRecord(m, meeting.ResultStated{
+	storytest.TryToRecord(m, meeting.ResultStated{
 		ID: "motion", Question: "Buy a kettle", Statement: meeting.Statement{Word: meeting.WordAgreed},
 	})
 	for i, title := range m.Titles {
 		nominee := meeting.NewNominee{ID: title.ID + "-n", Unit: story.MemberID(i)}
-		kit.TryToRecord(m, meeting.Nominated{Title: title.ID, NewNominee: nominee},
+		storytest.TryToRecord(m, meeting.Nominated{Title: title.ID, NewNominee: nominee},
 			meeting.NominationsClosed{Title: title.ID},
 			meeting.ResultStated{ID: title.ID + "-r", Title: title.ID, Winners: []meeting.ID{nominee.ID}})
 	}
-	kit.TryToRecord(m, meeting.Closed{Draft: true})
+	storytest.TryToRecord(m, meeting.Closed{Draft: true})
 	if m.Phase() != meeting.Ended {
 		t.Fatal("the meeting did not close")
 	}
@@ -238,7 +238,7 @@ func TestTotals_GiveNoFigureThatFollowsFromAssumedPapers(t *testing.T) {
 			s.Assert(slide.State == "result" && !strings.Contains(slide.String(), "15"), "the room sees:\n%s", slide)
 			for _, documents := range paper.Kinds() {
 				for _, d := range documents.Build(s.M()) {
-					content := kit.MarkdownText(t, d)
+					content := storytest.MarkdownText(t, d)
 					if found := assumedFigure.FindAllString(content, -1); found != nil {
 						t.Errorf("%s, %s: %q in:\n%s", kind.Key, style, found, content)
 					}
@@ -256,8 +256,8 @@ func TestTotals_CalculateNoVotesFromAssumedPapers(t *testing.T) {
 
 func TestWinnersOnly_GiveNoAssumedPapersIssued(t *testing.T) {
 	m := openTotals(t, standardType(meeting.Britain, "annual"), meeting.ConciseMinutes).M()
-	kit.TryToRecord(m, meeting.ResultStated{Round: "r", Winners: []meeting.ID{"a"}})
-	if minutes := kit.MinutesAsMarkdown(t, m); m.Round("r").Stated == nil || strings.Contains(minutes, "issued") {
+	storytest.TryToRecord(m, meeting.ResultStated{Round: "r", Winners: []meeting.ID{"a"}})
+	if minutes := storytest.MinutesAsMarkdown(t, m); m.Round("r").Stated == nil || strings.Contains(minutes, "issued") {
 		t.Errorf("want only the winner in:\n%s", minutes)
 	}
 }
@@ -335,10 +335,10 @@ func TestMinutes_PrintWhatWasEnteredAboutVotes(t *testing.T) {
 			func(s *meeting.Setup) { s.Titles[1].Rule.Threshold.Num, s.Titles[1].Rule.Threshold.Den = 2, 3 })
 		m := story.OpenIn(t, lang.English, openingEvents(bodies, false)).M()
 		for _, title := range m.Titles[:3] {
-			kit.HoldElection(m, title)
+			storytest.HoldElection(m, title)
 		}
 		want := "the candidates with the most votes were chosen"
-		if minutes := kit.MinutesAsMarkdown(t, m); !strings.Contains(minutes, want) {
+		if minutes := storytest.MinutesAsMarkdown(t, m); !strings.Contains(minutes, want) {
 			t.Errorf("want %q in:\n%s", want, minutes)
 		}
 	})

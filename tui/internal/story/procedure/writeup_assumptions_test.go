@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -32,8 +32,8 @@ func proposedBoard(writtenUp bool) []meeting.Body {
 // meeting have each text that maps to true, and none of the others.
 func wantInDocuments(s *story.Story, printed map[string]bool) {
 	s.T.Helper()
-	m := kit.LastMeeting(s)
-	wantHeadingsPrinted(s, kit.MinutesAsMarkdown(s.T.(*testing.T), m)+fmt.Sprint(paper.Conclusions(m)), printed)
+	m := storytest.LastMeeting(s)
+	wantHeadingsPrinted(s, storytest.MinutesAsMarkdown(s.T.(*testing.T), m)+fmt.Sprint(paper.Conclusions(m)), printed)
 }
 
 func TestWriteUp_ApologiesAreNotAnAttendance(t *testing.T) {
@@ -70,20 +70,20 @@ func TestWriteUp_OmitsEmptyProposedItemUnlessTicked(t *testing.T) {
 
 func TestPage_ConclusionsNameNoChairUnlessThereIsOne(t *testing.T) {
 	t.Parallel()
-	s := kit.TypeOnEmptyPage(t, lang.Vietnamese).Press("Kết luận: Mua loa", "enter", "esc")
+	s := storytest.TypeOnEmptyPage(t, lang.Vietnamese).Press("Kết luận: Mua loa", "enter", "esc")
 	wantInDocuments(s, map[string]bool{"Cuộc họp kết luận như sau": true, "chủ trì": false, "Chủ trì cuộc": false})
 }
 
 func TestPage_PrintsStartFromDetails(t *testing.T) {
 	t.Parallel()
 	for _, daysAgo := range []int{0, 3} {
-		s := kit.TypeOnEmptyPage(t, lang.English).Press("# Water", "enter", "# Rents", "enter", "Up.", "esc")
-		info := kit.LastMeeting(s).Info
+		s := storytest.TypeOnEmptyPage(t, lang.English).Press("# Water", "enter", "# Rents", "enter", "Up.", "esc")
+		info := storytest.LastMeeting(s).Info
 		day := info.Start.In(info.Locale.Zone()).AddDate(0, 0, -daysAgo)
 		s.Find(text.InfoName[lang.English])
 		s.Press("enter", "enter", "01:11 "+day.Format("2/1/2006"), "ctrl+s")
 		wantInDocuments(s, map[string]bool{day.Format("2 January 2006") + " at 1.11 am": true})
-		m := kit.LastMeeting(s)
+		m := storytest.LastMeeting(s)
 		later := m.DayAndTimeToDisplay(m.Items[1].Spans[0].From)
 		s.Assert(later.Time.Format("15:04") != "01:11", "the second item has the time of the opening")
 	}

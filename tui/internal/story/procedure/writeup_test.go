@@ -15,7 +15,7 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -98,7 +98,7 @@ func TestWriteUp_StaysMirroredUntilStopped(t *testing.T) {
 func TestWriteUp_ScreensShowOnlyGivenTimes(t *testing.T) {
 	t.Parallel()
 	forbidden := regexp.MustCompile(`\d:\d\d|\d giờ \d|2077|07/07|▌ (Kính mời|Mời|Đề nghị|Xin)`)
-	states := kit.StartingStates()
+	states := storytest.StartingStates()
 	for _, name := range seeded.Sample(slices.Sorted(maps.Keys(states))) {
 		bodies := states[name]
 		if name == "none" || name == "years" {

@@ -6,7 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -24,13 +24,13 @@ func TestGuestSpeech_DoesNotTakeItemAsTopic(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, atDirections()).Press("f4", "enter")
 	s.WantRoomOnTop("guest", "Phát biểu chỉ đạo")
-	minutes := kit.PrintedMinutes(s)
+	minutes := storytest.PrintedMinutes(s)
 	s.Assert(strings.Contains(minutes, "đang phát biểu."), "the minutes are %s", minutes)
 }
 
 func TestDirections_AreVisibleIfRoomMaySeeWriting(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenShowingWriting(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
+	s := storytest.OpenShowingWriting(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
 	s.Press("up").Want("Đổi mới thi đua")
 	s.Press("down", strings.Repeat("Nhân rộng điển hình ", 12)+"đến hết").Want("hết")
 	cursor := s.View().Cursor
@@ -43,7 +43,7 @@ func TestDirections_AreVisibleIfRoomMaySeeWriting(t *testing.T) {
 
 func TestDirections_RefusePastedPrivateNote(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenShowingWriting(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
+	s := storytest.OpenShowingWriting(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4")
 	s.Paste("// zqx\nGửi kế hoạch")
 	for _, key := range []string{"f4", "ctrl+d", "tab"} {
 		s.WantNoEvents(func() { s.Press(key) })
@@ -54,13 +54,13 @@ func TestDirections_RefusePastedPrivateNote(t *testing.T) {
 
 func TestDirections_StayHiddenIfPreparedOrConfidential(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenShowingWriting(t, withPreparedCeremony())
+	s := storytest.OpenShowingWriting(t, withPreparedCeremony())
 	s.Find("chuan bi truoc y kien")
 	s.WantNot("mới thi đua")
 
 	closed := append(atDirections(), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true})
-	for _, bodies := range [][]meeting.Body{closed, kit.AfterClosedSession()} {
-		s = kit.OpenShowingWriting(t, bodies).Press("6", "left", "+", "Chuyện kín")
+	for _, bodies := range [][]meeting.Body{closed, storytest.AfterClosedSession()} {
+		s = storytest.OpenShowingWriting(t, bodies).Press("6", "left", "+", "Chuyện kín")
 		s.WantStrip("2 chữ")
 		s.WantNot("Chuyện kín")
 	}
@@ -122,7 +122,7 @@ func TestCeremony_DateOfDecisionNeedsNoYear(t *testing.T) {
 
 func TestRoomPages_NameTheirKeyWhilePagesRemain(t *testing.T) {
 	t.Parallel()
-	bodies := story.WithSetup(kit.AtItemOfType(meeting.Pledging, "Ký giao ước"), func(s *meeting.Setup) {
+	bodies := story.WithSetup(storytest.AtItemOfType(meeting.Pledging, "Ký giao ước"), func(s *meeting.Setup) {
 		s.Info.Pledge = "1. Đoàn kết\n" + strings.Repeat("- Thi đua\n", 7) + "2. Tiết kiệm"
 	})
 	secondScreen, _ := story.OpenWithRoom(t, bodies)

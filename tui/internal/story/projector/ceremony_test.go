@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -89,7 +89,7 @@ func TestCeremony_IsPreparedOnChecklist(t *testing.T) {
 	s := story.Open(t, story.WithSetup(withCeremony(story.Created(5)), func(s *meeting.Setup) {
 		s.Info.Start = s.Info.Start.Add(24 * time.Hour)
 	}))
-	kit.OpenChecklistRow(s, text.PrepareHeads).Press("Bạch Quốc An", "f4")
+	storytest.OpenChecklistRow(s, text.PrepareHeads).Press("Bạch Quốc An", "f4")
 	s.Press("down", "enter", "Đổi mới thi đua", "enter", "Nhân rộng điển hình", "f4")
 	prepared := s.M().Ceremony
 	s.Assert(prepared.Heads.Head.Name == "Bạch Quốc An" && len(prepared.Directions) == 2, "prepared: %+v", prepared)
@@ -99,7 +99,7 @@ func TestCeremony_IsPreparedOnChecklist(t *testing.T) {
 func TestCeremony_StaysHiddenUntilAnnounced(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, withCeremony(story.Begun(5, 5)))
-	isPrinted := func(words string) bool { return strings.Contains(kit.PrintedMinutes(s), words) }
+	isPrinted := func(words string) bool { return strings.Contains(storytest.PrintedMinutes(s), words) }
 	wantHidden := func(words ...string) {
 		t.Helper()
 		for _, w := range words {
@@ -116,7 +116,7 @@ func TestCeremony_StaysHiddenUntilAnnounced(t *testing.T) {
 	wantHidden("Bạch Quốc An", "mới thi đua")
 	s.Restart()
 
-	kit.PressNextUntil(s, text.DueHeads[lang.Vietnamese])
+	storytest.PressNextUntil(s, text.DueHeads[lang.Vietnamese])
 	wantHidden("Bạch Quốc An")
 	s.Press("f4").WantNot("Bạch Quốc An") // she checked the name while preparing
 	s.Press("enter")
@@ -180,10 +180,10 @@ func TestSetToPrepare_LeavesOutDeclinedScores(t *testing.T) {
 	t.Parallel()
 	for answer, want := range map[string]bool{"de sau": true, "khong xet": false, "ban in": false} {
 		s := story.Open(t, nil)
-		kit.CreateMeeting(s, "Cụm thi đua số 2", "Vụ Một", "Vụ Hai")
-		kit.PressNextUntil(s, text.DueScores[lang.Vietnamese])
+		storytest.CreateMeeting(s, "Cụm thi đua số 2", "Vụ Một", "Vụ Hai")
+		storytest.PressNextUntil(s, text.DueScores[lang.Vietnamese])
 		s.Press("f4", answer, "enter")
-		set := paper.SetToPrepare.Documents(kit.LastMeeting(s))
+		set := paper.SetToPrepare.Documents(storytest.LastMeeting(s))
 		s.Assert(slices.Contains(set, "scores") == want, "after %q, the set has %q", answer, set)
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
@@ -184,7 +184,7 @@ func TestStrip_ShowsFailedSaveAndKeepsNote(t *testing.T) {
 }
 
 func TestStrip_AsksAboutUSBDrive(t *testing.T) {
-	s := story.OpenMirrored(t, story.Begun(5, 5), kit.WithDrive)
+	s := story.OpenMirrored(t, story.Begun(5, 5), storytest.WithDrive)
 	s.WantStrip(text.DriveTitle[lang.Vietnamese], "Ctrl+Y "+text.DriveYes[lang.Vietnamese], "Esc")
 	s.Want(`E:\thuky`)
 	s.Press("ctrl+y")
@@ -274,7 +274,7 @@ func TestStrip_ReportsMissingQuorumOnceMeetingRuns(t *testing.T) {
 }
 
 func TestStrip_NamesNoWinnerBeforeSlide(t *testing.T) {
-	s := story.OpenMirrored(t, kit.ThreeWinners()).Press("5", "enter")
+	s := story.OpenMirrored(t, storytest.ThreeWinners()).Press("5", "enter")
 	for _, step := range []struct{ key, want string }{
 		{"enter", text.NotDeclared[lang.Vietnamese]},
 		{"enter", text.DeclareQuestion[lang.Vietnamese]},

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -21,7 +21,7 @@ const (
 
 // beforeAddress returns a conference whose only guest is about to give directions.
 func beforeAddress(prepared ...string) []meeting.Body {
-	return story.WithSetup(append(atDirections(prepared...), kit.ConciseStyle), func(s *meeting.Setup) {
+	return story.WithSetup(append(atDirections(prepared...), storytest.ConciseStyle), func(s *meeting.Setup) {
 		guest := meeting.Person{Honorific: "đồng chí", Name: "Mai Văn Tý", Office: "Thứ trưởng"}
 		s.Guests = []meeting.Guest{{ID: "g", Person: guest}}
 	})
@@ -32,7 +32,8 @@ func beforeAddress(prepared ...string) []meeting.Body {
 func wantDirections(t *testing.T, m *meeting.Meeting, directions ...string) {
 	t.Helper()
 	for _, documents := range [][]paper.Document{paper.Conclusions(m), paper.News(m)} {
-		kit.WantOnceInDocument(t, documents, append(directions, "Ý kiến chỉ đạo của đồng chí "+guestOfHonour+":")...)
+		storytest.WantOnceInDocument(t, documents,
+			append(directions, "Ý kiến chỉ đạo của đồng chí "+guestOfHonour+":")...)
 	}
 }
 
@@ -47,11 +48,11 @@ func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 	s.Assert(slices.Equal(directionTexts(s), []string{praise, direction}), "recorded %q", directionTexts(s))
 
 	said := guestOfHonour + ", phát biểu chỉ đạo: " + praise + " " + direction
-	kit.WantDocument(t, []paper.Document{paper.Minutes(m)}, said)
-	kit.WantDocument(t, paper.Reading(m), said)
-	kit.WantDocument(t, paper.UnabridgedMinutes(m), said)
+	storytest.WantDocument(t, []paper.Document{paper.Minutes(m)}, said)
+	storytest.WantDocument(t, paper.Reading(m), said)
+	storytest.WantDocument(t, paper.UnabridgedMinutes(m), said)
 	wantDirections(t, m, praise, direction)
-	kit.WantDocument(t, paper.Conclusions(m), "Dự và chỉ đạo Hội nghị có đồng chí "+guestOfHonour+".",
+	storytest.WantDocument(t, paper.Conclusions(m), "Dự và chỉ đạo Hội nghị có đồng chí "+guestOfHonour+".",
 		guestOfHonour+" (để báo cáo)")
 	s.Press("ctrl+d").WantRoomOnTop("text", praise, direction)
 }
@@ -64,12 +65,12 @@ func TestDirections_AreFollowedUpUnlessUnmarked(t *testing.T) {
 	s.Press("f4", reply, "esc").WantMinutes(praise + " " + reply)
 	m := s.M()
 	wantDirections(t, m, "trồng cây", praise)
-	s.Assert(!strings.Contains(kit.MarkdownText(t, paper.Conclusions(m)[0]), reply), "the reply is a direction")
+	s.Assert(!strings.Contains(storytest.MarkdownText(t, paper.Conclusions(m)[0]), reply), "the reply is a direction")
 
-	kit.TryToRecord(m, meeting.Closed{})
+	storytest.TryToRecord(m, meeting.Closed{})
 	bodies, err := meeting.After(m, s.Backend.NewID)
 	s.Assert(err == nil, "no next meeting: %v", err)
-	carried := kit.BuildMeeting(t, bodies).Carried()
+	carried := storytest.BuildMeeting(t, bodies).Carried()
 	s.Assert(len(carried) == 1, "carried %v", carried)
 	s.Assert(carried[0].Owner == "" && strings.HasSuffix(carried[0].By, guestOfHonour), "carried %+v", carried[0])
 }
@@ -96,8 +97,8 @@ func TestDirections_ExcludeTextBeforeAndAfterAddress(t *testing.T) {
 		s.WantMinutes(other)
 		m := s.M()
 		s.Assert(!slices.Contains(directionTexts(s), other), "%v made an action", keys)
-		s.Assert(!strings.Contains(kit.MarkdownText(t, paper.News(m)[0]), other), "%v made a direction", keys)
-		isIntroduced := strings.Contains(kit.MarkdownText(t, paper.Minutes(m)), "phát biểu chỉ đạo:")
+		s.Assert(!strings.Contains(storytest.MarkdownText(t, paper.News(m)[0]), other), "%v made a direction", keys)
+		isIntroduced := strings.Contains(storytest.MarkdownText(t, paper.Minutes(m)), "phát biểu chỉ đạo:")
 		s.Assert(isIntroduced == slices.Contains(keys, direction), "%v: introduced is %t", keys, isIntroduced)
 	}
 }
@@ -105,14 +106,14 @@ func TestDirections_ExcludeTextBeforeAndAfterAddress(t *testing.T) {
 func TestDirections_BeforeInvitationNameNobody(t *testing.T) {
 	t.Parallel()
 	m := story.Open(t, beforeAddress()).Press("1", praise, "esc", "f4", direction, "f4").M()
-	kit.WantDocument(t, paper.Conclusions(m), "Ý kiến chỉ đạo: "+praise, guestOfHonour+": "+direction)
+	storytest.WantDocument(t, paper.Conclusions(m), "Ý kiến chỉ đạo: "+praise, guestOfHonour+": "+direction)
 }
 
 func TestDirections_KeepMarkerOfFirstPoint(t *testing.T) {
 	t.Parallel()
 	for _, marker := range []string{"1. ", "- "} {
 		s := story.OpenMirrored(t, beforeAddress()).Press("f4", marker+direction, "f4")
-		news := kit.MarkdownText(t, paper.News(s.M())[0])
+		news := storytest.MarkdownText(t, paper.News(s.M())[0])
 		s.Assert(strings.Contains(news, marker+direction), "%q is missing from %s", marker, news)
 	}
 }
@@ -137,13 +138,13 @@ func TestDirections_StayOutOfDocumentsIfConfidential(t *testing.T) {
 	m := s.M()
 	s.Assert(len(m.Directives) == 1 && paper.Directions(m) == nil, "the slide has %v", paper.Directions(m))
 	for _, d := range append(paper.Conclusions(m), paper.News(m)...) {
-		s.Assert(!strings.Contains(kit.MarkdownText(t, d), direction), "%s has the direction", d.File)
+		s.Assert(!strings.Contains(storytest.MarkdownText(t, d), direction), "%s has the direction", d.File)
 	}
 }
 
 func TestDirections_IncludeStoredNoteOnAddress(t *testing.T) {
 	t.Parallel()
 	speech := meeting.NewSpeech{ID: "s", Speaker: "đồng chí " + guestOfHonour}
-	wantDirections(t, kit.BuildMeeting(t, append(beforeAddress(), meeting.SpeechQueued{NewSpeech: speech},
+	wantDirections(t, storytest.BuildMeeting(t, append(beforeAddress(), meeting.SpeechQueued{NewSpeech: speech},
 		meeting.SpeechBegun{Speech: "s"}, meeting.SpeechNoted{Speech: "s", Note: direction, Markup: true})), direction)
 }

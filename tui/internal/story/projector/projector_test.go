@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -32,7 +32,7 @@ func (p *fakeRoomPage) Serve(previous string) (string, error) {
 func (p *fakeRoomPage) install(o *tui.Options) { o.RoomPage = p }
 
 func TestProjectorQuestion_AskedOncePerMeeting(t *testing.T) {
-	s := kit.OpenUnasked(t, "")
+	s := storytest.OpenUnasked(t, "")
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.WantText(text.ProjectorAsk)
 	s.WantNoEvents(func() { s.Press("esc", "enter") }) // leaving the question is no answer
@@ -49,7 +49,7 @@ func TestProjectorQuestion_AskedOncePerMeeting(t *testing.T) {
 // Older versions stored "on" and "off".
 func TestProjectorQuestion_PreselectsLastAnswer(t *testing.T) {
 	for stored, want := range map[string]string{"": "off", "off": "off", "second": "second", "on": "on", "?": "off"} {
-		s := kit.OpenUnasked(t, stored, (&fakeRoomPage{}).install)
+		s := storytest.OpenUnasked(t, stored, (&fakeRoomPage{}).install)
 		s.Assert(s.App.Controls().HasProjector() == (want != "off"),
 			"the stored answer %q does not apply at the start", stored)
 		s.WantNoEvents(func() { s.Press("enter") })
@@ -61,7 +61,7 @@ func TestProjectorQuestion_PreselectsLastAnswer(t *testing.T) {
 }
 
 func TestProjectorQuestion_NotAskedIfRoomWindowIsOpen(t *testing.T) {
-	s := kit.OpenUnasked(t, "", func(o *tui.Options) { o.RoomPublisher = &story.RoomRecorder{Open: true} })
+	s := storytest.OpenUnasked(t, "", func(o *tui.Options) { o.RoomPublisher = &story.RoomRecorder{Open: true} })
 	s.Press("enter")
 	s.Assert(s.M().Phase() == meeting.Running && s.App.Controls().HasProjector(),
 		"the window does not count as a projector")

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -22,7 +22,7 @@ const (
 // The room view shows each winner as the chair reads the name, then all of
 // them. Space shows the table.
 func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
-	s, sees := story.OpenWithRoom(t, kit.ThreeWinners())
+	s, sees := story.OpenWithRoom(t, storytest.ThreeWinners())
 	const votes1, votes2, votes3 = "05 phiếu · 100%", "04 phiếu · 80%", "03 phiếu · 60%"
 	checkRoom := func(lines ...string) {
 		t.Helper()
@@ -52,14 +52,14 @@ func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
 }
 
 func TestReadOut_IsNoStepWithoutProjector(t *testing.T) {
-	s := story.Open(t, kit.ThreeWinners()).Press("5", "enter", "ctrl+r", "enter", "enter")
+	s := story.Open(t, storytest.ThreeWinners()).Press("5", "enter", "ctrl+r", "enter", "enter")
 	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the result is not declared")
 	s.Assert(!strings.Contains(s.NextStepLine(), "Chiếu"), "the next step is %q", s.NextStepLine())
 }
 
 // The reading survives the table and a restart, and leaving the screen.
 func TestReadOut_ResumesWhereItWas(t *testing.T) {
-	s := story.Open(t, kit.ThreeWinners()).UseSecondScreen()
+	s := story.Open(t, storytest.ThreeWinners()).UseSecondScreen()
 	s.Press("5", "enter", "ctrl+r", "enter", "enter", "enter", "enter", "space")
 	s.WantRoom("result")
 	s.Press("enter").WantRoom("winner", winner3)
@@ -73,7 +73,7 @@ func TestReadOut_ResumesWhereItWas(t *testing.T) {
 }
 
 func TestReadOut_WorksOnSingleScreen(t *testing.T) {
-	s := story.Open(t, kit.ThreeWinners())
+	s := story.Open(t, storytest.ThreeWinners())
 	s.UseOneScreen()
 	s.Press("5", "enter", "ctrl+r", "enter", "enter").WantRoomOnTop("announcing", awardName)
 	s.WantNot(winner1)
@@ -85,7 +85,7 @@ func TestReadOut_WorksOnSingleScreen(t *testing.T) {
 }
 
 func TestReadOut_LeadsToSettlingTie(t *testing.T) {
-	bodies := kit.ThreeWinners()
+	bodies := storytest.ThreeWinners()
 	bodies = append(bodies[:len(bodies)-5], meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-a")},
 		meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-a")},
 		meeting.PaperSealed{Round: "r1", Marks: story.Marks("aaa-")},

@@ -15,15 +15,15 @@ import (
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/storytest"
+	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/terminal"
 )
 
 func TestRealType_ShownWithF9AndF12(t *testing.T) {
 	s := story.Open(t, story.Counting(13, 13, 13))
-	s.Send(kit.SixelImages)
+	s.Send(storytest.SixelImages)
 	s.Assert(s.View().Images == nil, "the console has images")
 	for _, key := range []string{"f9", "f12"} {
 		s.Press(key)
@@ -40,9 +40,9 @@ func TestRealType_ShownInRoomWindow(t *testing.T) {
 	var saved []bool
 	opts := roomview.WindowOptions{Lang: lang.English, Theme: "dark", Now: (&story.Clock{}).Now}
 	opts.Slides.SaveBlockLetters = func(on bool) error { saved = append(saved, on); return nil }
-	feed := func(bool) (roomview.FeedItem, error) { panic(teatest.ErrWouldBlock) }
-	window := teatest.Start(t, roomview.NewWindow(feed, opts), 120, 30)
-	window.Send(kit.SixelImages)
+	feed := func(bool) (roomview.FeedItem, error) { panic(teadriver.ErrWouldBlock) }
+	window := teadriver.Start(t, roomview.NewWindow(feed, opts), 120, 30)
+	window.Send(storytest.SixelImages)
 	window.Want("Tab: use block letters")
 	before := window.View().Images
 	window.Press("tab")
@@ -53,8 +53,8 @@ func TestRealType_ShownInRoomWindow(t *testing.T) {
 
 // onSixelTerminal runs model as the program does, on a virtual terminal of 120×30
 // cells that accepts sixel images.
-func onSixelTerminal(t testing.TB, model tea.Model, after terminal.Timer) *teatest.Terminal {
-	term := teatest.NewTerminal(t, 120, 30)
+func onSixelTerminal(t testing.TB, model tea.Model, after terminal.Timer) *teadriver.Terminal {
+	term := teadriver.NewTerminal(t, 120, 30)
 	term.Run(terminal.PaceImages(model, after), tea.WithImageProtocol(tea.ImageProtocolSixel))
 	return term
 }
@@ -62,7 +62,7 @@ func onSixelTerminal(t testing.TB, model tea.Model, after terminal.Timer) *teate
 // No timer fires until the console has gone from the terminal.
 func TestRealType_ConsoleGoesBeforeImagesAreWritten(t *testing.T) {
 	s := story.Open(t, story.SpeakersQueued())
-	s.Send(kit.SixelImages)
+	s.Send(storytest.SixelImages)
 	s.Press("f5", "zq1x")
 	fire := make(chan struct{})
 	term := onSixelTerminal(t, s.App, func(_ time.Duration, msg func(time.Time) tea.Msg) tea.Cmd {
@@ -80,10 +80,10 @@ func TestRealType_ConsoleGoesBeforeImagesAreWritten(t *testing.T) {
 
 func TestRealType_RevealedTextGoesBeforeImagesAreEncoded(t *testing.T) {
 	s := story.OpenMirrored(t, story.SpeakersQueued())
-	s.Send(kit.SixelImages)
+	s.Send(storytest.SixelImages)
 	s.Press("ctrl+n", "ctrl+r", "zq1x").Want("zq1x")
 	var timers []tea.Msg
-	paced := teatest.Start(t, terminal.PaceImages(s.App, func(_ time.Duration, msg func(time.Time) tea.Msg) tea.Cmd {
+	paced := teadriver.Start(t, terminal.PaceImages(s.App, func(_ time.Duration, msg func(time.Time) tea.Msg) tea.Cmd {
 		timers = append(timers, msg(time.Time{}))
 		return nil
 	}), 80, 24)
@@ -173,7 +173,7 @@ func TestRealType_CountedPaperHasFewNewPixels(t *testing.T) {
 	const papers, maxPixelsEach = 4, 16_000
 	s := openCountOf13(t, 14)
 	s.Resize(120, 30)
-	s.Send(kit.SixelImages)
+	s.Send(storytest.SixelImages)
 	s.Press("1 ", "enter") // the first paper brings up the bars
 	pixels := 0
 	for paper := range papers {
@@ -198,7 +198,7 @@ func BenchmarkCountedPaper(b *testing.B) {
 	var times [2][]time.Duration
 	var written [2]int
 	for b.Loop() {
-		var terms [2]*teatest.Terminal
+		var terms [2]*teadriver.Terminal
 		for i := range terms {
 			s := openCountOf13(b, papers+1, func(o *tui.Options) { o.Slides.BlockLetters = i == 0 })
 			terms[i] = onSixelTerminal(b, steadyTypist{s.App, s.Clock}, tea.Tick)
@@ -217,8 +217,8 @@ func BenchmarkCountedPaper(b *testing.B) {
 		}
 	}
 	for i, name := range []string{"text", "image"} {
-		b.ReportMetric(kit.PercentileMillis(times[i], 50), name+"-p50-ms")
+		b.ReportMetric(storytest.PercentileMillis(times[i], 50), name+"-p50-ms")
 		b.ReportMetric(float64(written[i])/float64(len(times[i])), name+"-bytes")
 	}
-	b.ReportMetric(kit.PercentileMillis(times[1], 50)/kit.PercentileMillis(times[0], 50), "ratio")
+	b.ReportMetric(storytest.PercentileMillis(times[1], 50)/storytest.PercentileMillis(times[0], 50), "ratio")
 }

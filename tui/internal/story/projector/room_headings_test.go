@@ -5,14 +5,14 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestRoomView_HeadsCandidatesUnlikeWinners(t *testing.T) {
 	t.Parallel()
 	story.Open(t, story.Nominated(5, 5, 3)).WantRoom("nominees", "Danh sách đã chốt: "+awardName)
 	story.Open(t, story.Counting(5, 5, 3)).WantRoom("ballot", "Bỏ phiếu: "+awardName)
-	s := story.Open(t, kit.ThreeWinners())
+	s := story.Open(t, storytest.ThreeWinners())
 	s.WantRoom("counting", "Đang kiểm phiếu: "+awardName)
 	s.Press("5", "enter", "ctrl+r", "enter", "enter", "enter", "enter", "enter", "enter")
 	s.WantRoom("winners", "Đề nghị tặng "+awardName)

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // withItem returns bodies followed by the start of a new item of the given part.
@@ -77,12 +77,12 @@ func TestHeading_SaysProposedUnlessMeetingDecides(t *testing.T) {
 			s.Info.Locale.Language, s.Info.Form.Persons, s.Info.Addressee = c.language, c.persons, c.addressee
 			s.Titles[0].Name, s.Titles[0].Office = c.title, c.office
 		})
-		verdict, err := kit.BuildMeeting(t, bodies).Round("r1").Count()
+		verdict, err := storytest.BuildMeeting(t, bodies).Round("r1").Count()
 		if err != nil {
 			t.Fatal(err)
 		}
 		declared := meeting.RoundDeclared{Round: "r1", Verdict: verdict, Calculator: tally.Version, Decision: "r1"}
-		m := kit.BuildMeeting(t, append(bodies, declared))
+		m := storytest.BuildMeeting(t, append(bodies, declared))
 		p := roomview.Describe(c.language.Lang(), roomview.State{M: m})
 		if !strings.Contains(p.String(), "\n"+c.want+"\n") {
 			t.Errorf("%+v shows\n%s", c, p)

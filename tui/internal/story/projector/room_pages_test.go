@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -43,7 +43,7 @@ func TestShowText_ItemBecomesPagesThatOneKeyTurns(t *testing.T) {
 	s.Restart()
 	s.WantRoom("text", "Hạn chế")
 	s.UseSecondScreen().Press("pgup", "pgup").WantRoom("text", "Kết quả")
-	kit.PressWatched(s.Press("f9"), "pgdown pgdown")
+	storytest.PressWatched(s.Press("f9"), "pgdown pgdown")
 	s.WantRoom("roll")
 }
 
@@ -61,7 +61,7 @@ func TestShowText_OmitsLaterWritingUntilChosenAgain(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "Đã chọn", "ctrl+e", "chieu doan", "enter")
 	s.WantRoomOnTop("text", "Đã chọn")
-	kit.PressWatched(s, "enter zqx enter esc")
+	storytest.PressWatched(s, "enter zqx enter esc")
 	s.WantRoomOnTop("text", "Đã chọn")
 	showText(s)
 	s.WantRoomOnTop("text", "Đã chọn", "zqx")
@@ -95,24 +95,24 @@ func TestShowText_AnnexIsNamedOnlyOnceChosen(t *testing.T) {
 func TestShowText_NeverShowsConfidentialText(t *testing.T) {
 	t.Parallel()
 	for option := range 6 { // more than there are
-		s := story.OpenMirrored(t, kit.AfterClosedSession())
+		s := story.OpenMirrored(t, storytest.AfterClosedSession())
 		s.Find(text.ShowText[lang.Vietnamese])
-		kit.PressWatched(s, "home "+strings.Repeat("down ", option)+"enter")
+		storytest.PressWatched(s, "home "+strings.Repeat("down ", option)+"enter")
 		pages := shownPages(s)
-		s.Assert(pages != "" && !kit.HasMarker(pages), "option %d shows\n%s", option, pages)
+		s.Assert(pages != "" && !storytest.HasMarker(pages), "option %d shows\n%s", option, pages)
 	}
 
-	s := story.Open(t, kit.ClosedSessionEvents()).UseSecondScreen()
+	s := story.Open(t, storytest.ClosedSessionEvents()).UseSecondScreen()
 	s.Find(text.ShowText[lang.Vietnamese])
 	s.Press("zqx muc", "enter")
 	p, _ := s.App.RoomPicture()
-	s.Assert(p.IsText() && kit.HasMarker(p.String()), "the public item is not shown:\n%s", p)
+	s.Assert(p.IsText() && storytest.HasMarker(p.String()), "the public item is not shown:\n%s", p)
 	closed := meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true}
 	choice := s.Backend.Drafts[story.MeetingID+"/stage"]
-	s = story.OpenMirrored(t, append(kit.ClosedSessionEvents(), closed))
+	s = story.OpenMirrored(t, append(storytest.ClosedSessionEvents(), closed))
 	s.Backend.Drafts[story.MeetingID+"/stage"] = choice
 	s.Restart()
-	kit.PressWatched(s, "pgup pgdown pgdown")
+	storytest.PressWatched(s, "pgup pgdown pgdown")
 }
 
 func TestShowText_RefusesPrivateNote(t *testing.T) {
@@ -155,7 +155,7 @@ func TestDirections_AppearAsTheyAreRecorded(t *testing.T) {
 
 func TestPledge_ShowsItsTermsPageByPage(t *testing.T) {
 	t.Parallel()
-	bodies := story.WithSetup(kit.AtItemOfType(meeting.Pledging, "Ký giao ước"), func(s *meeting.Setup) {
+	bodies := story.WithSetup(storytest.AtItemOfType(meeting.Pledging, "Ký giao ước"), func(s *meeting.Setup) {
 		s.Info.Pledge = "1. Đoàn kết\n" + strings.Repeat("- Thi đua\n", 7) + "2. Tiết kiệm"
 	})
 	s := story.OpenMirrored(t, bodies).Press("f4")

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -67,7 +67,7 @@ func TestRoomViewLabel_UnpinsReplacedMessage(t *testing.T) {
 }
 
 func TestRoomView_ShowsListBeingNominatedFor(t *testing.T) {
-	bodies := story.WithSetup(kit.OpenNominations(2), func(setup *meeting.Setup) {
+	bodies := story.WithSetup(storytest.OpenNominations(2), func(setup *meeting.Setup) {
 		setup.Titles[1].From, setup.Items[3].Part = "", meeting.Nomination
 	})
 	first, second := "Danh sách đã chốt: Cờ thi đua Ngành", "Danh sách đề cử: Cờ thi đua Chính phủ"

@@ -7,18 +7,18 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
 func TestProjectorQuestion_LetsRoomSeeWritingOnlyIfChosen(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenUnasked(t, "on").Press("enter", "enter", "Lời khai mạc")
+	s := storytest.OpenUnasked(t, "on").Press("enter", "enter", "Lời khai mạc")
 	s.WantNot("Lời khai mạc")
 	s.WantStrip("đang ẩn")
 
-	s = kit.OpenUnasked(t, "on").Press("enter", "down", "enter", "Lời khai mạc")
+	s = storytest.OpenUnasked(t, "on").Press("enter", "down", "enter", "Lời khai mạc")
 	s.Want("Lời khai mạc")
 	s.WantRoomOnTop("title")
 	s.Assert(string(s.Backend.Settings["one-screen"]) == "on", "the projector is not saved as mirrored")
@@ -48,7 +48,7 @@ func TestOneScreen_AsksWhetherRoomMaySeeWriting(t *testing.T) {
 
 func TestWriting_ShowsCurrentLine(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenShowingWriting(t, story.Begun(5, 5))
+	s := storytest.OpenShowingWriting(t, story.Begun(5, 5))
 	s.Press("1", "Một", "enter", "Hai", "enter", "Ba", "enter", "Bốn", "enter", "Năm", "enter", "Sáu")
 	s.WantStrip("Sáu")
 	s.WantNot("Một")
@@ -64,33 +64,34 @@ func TestWriting_ShowsCurrentLine(t *testing.T) {
 
 func TestWriting_NeverShowsPrivateNotes(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenShowingWriting(t, story.SpeakersQueued()).Press("1", "Công khai", "enter")
+	s := storytest.OpenShowingWriting(t, story.SpeakersQueued()).Press("1", "Công khai", "enter")
 	for _, letter := range "// zqx" {
 		s.Type(string(letter))
 		s.WantNot("zq")
 	}
-	kit.PressWatched(s, "enter up left left enter down")
+	storytest.PressWatched(s, "enter up left left enter down")
 	s.Paste("Dán\n- // zqx dán")
-	s.WantNot(kit.SecretMarker)
+	s.WantNot(storytest.SecretMarker)
 	s.Press("up").Want("Dán")
 
 	s.Press("esc", "3", "enter", "Ý kiến").Want("Ý kiến")
-	s.Press("enter", "// zqx").WantNot(kit.SecretMarker)
+	s.Press("enter", "// zqx").WantNot(storytest.SecretMarker)
 	s.Assert(s.App.Controls().Dialog() != nil, "the note of the speech is not open")
 }
 
 func TestWriting_NeverShowsConfidentialItem(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenShowingWriting(t, kit.AfterClosedSession()).Press("1", "Công khai")
+	s := storytest.OpenShowingWriting(t, storytest.AfterClosedSession()).Press("1", "Công khai")
 	s.Want("Công khai")
-	kit.PressWatched(s, strings.Repeat("up ", 40)+strings.Repeat("down ", 60))
+	storytest.PressWatched(s, strings.Repeat("up ", 40)+strings.Repeat("down ", 60))
 
-	closed := append(kit.ClosedSessionEvents(), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
-	kit.OpenShowingWriting(t, closed).Press("1", "Chuyện kín").WantNot("Chuyện kín")
+	closed := append(storytest.ClosedSessionEvents(),
+		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+	storytest.OpenShowingWriting(t, closed).Press("1", "Chuyện kín").WantNot("Chuyện kín")
 }
 
 func TestWriting_HidesGeneratedPassages(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenShowingWriting(t, story.Begun(5, 5))
+	s := storytest.OpenShowingWriting(t, story.Begun(5, 5))
 	s.Press("1", "Mở đầu", "ctrl+home", "down", "down", "down").WantText(text.WritingHiddenPassage)
 }

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -18,8 +18,8 @@ func TestTestSlide_TabSwitchesToBlockLettersForGood(t *testing.T) {
 		o.Slides.BlockLetters = blockLetters
 		o.Slides.SaveBlockLetters = func(on bool) error { blockLetters = on; return nil }
 	}
-	s := kit.OpenUnasked(t, "", remember)
-	s.Send(kit.SixelImages)
+	s := storytest.OpenUnasked(t, "", remember)
+	s.Send(storytest.SixelImages)
 	s.Press("ctrl+r", "down", "down")
 	s.WantNot("chữ nhỏ")
 	s.WantNoEvents(func() { s.Press("enter") })
@@ -33,7 +33,7 @@ func TestTestSlide_TabSwitchesToBlockLettersForGood(t *testing.T) {
 	s.WantRoom("title")
 
 	s.Restart(remember)
-	s.Send(kit.SixelImages)
+	s.Send(storytest.SixelImages)
 	s.Find(text.TestSlideName[lang.Vietnamese])
 	s.Assert(s.View().Images == nil, "the choice is forgotten")
 	s.Press("tab")
@@ -54,14 +54,14 @@ func TestTestSlide_ReportsFailedSave(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5), func(o *tui.Options) {
 		o.Slides.SaveBlockLetters = func(bool) error { return errors.New("read-only folder") }
 	})
-	s.Send(kit.SixelImages)
+	s.Send(storytest.SixelImages)
 	s.Find(text.TestSlideName[lang.Vietnamese])
 	s.Press("tab").Want("read-only folder")
 }
 
 func TestProjectorSetup_RecommendsSecondScreenWithoutImages(t *testing.T) {
-	s := kit.OpenUnasked(t, "", func(o *tui.Options) { o.Lang = lang.English })
-	s.Send(kit.NoImages)
+	s := storytest.OpenUnasked(t, "", func(o *tui.Options) { o.Lang = lang.English })
+	s.Send(storytest.NoImages)
 	wantAdvice := func(advice lang.Text) {
 		t.Helper()
 		words := strings.Join(strings.Fields(strings.ReplaceAll(s.Screen(), "│", "")), " ")
@@ -72,7 +72,7 @@ func TestProjectorSetup_RecommendsSecondScreenWithoutImages(t *testing.T) {
 	s.Press("enter")
 	wantAdvice(text.PreferSecondScreen)
 
-	s = kit.OpenUnasked(t, "", func(o *tui.Options) { o.Lang = lang.English })
+	s = storytest.OpenUnasked(t, "", func(o *tui.Options) { o.Lang = lang.English })
 	s.App.WindowsConsole = true                        // it is never asked about images
 	s.Press("ctrl+r", "down", "down", "down", "enter") // the room also sees her writing
 	wantAdvice(text.PreferSecondScreen)

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -22,7 +22,7 @@ func TestSlide_MeetingOpensOnTitle(t *testing.T) {
 }
 
 func TestSlide_OpenMotionReplacesResultOfAmendment(t *testing.T) {
-	s := kit.InCommittee(t).UseSecondScreen(func(o *tui.Options) { o.Lang = lang.English })
+	s := storytest.InCommittee(t).UseSecondScreen(func(o *tui.Options) { o.Lang = lang.English })
 	s.Press("f5", "That we buy a kettle", "f4", "esc")
 	s.Find("propose an amendment")
 	s.Press("end", " in May", "f4", "3 0 2", "f4", "enter").WantRoom("decided", "Carried")

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 const (
@@ -171,7 +171,7 @@ func TestDialog_RenamesPreparedItem(t *testing.T) {
 
 func TestDialog_RenamesTypedHeading(t *testing.T) {
 	t.Parallel()
-	s := kit.TypeOnEmptyPage(t, lang.English, "# Water supply", "It leaks.").Press("esc")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "# Water supply", "It leaks.").Press("esc")
 	r := reviewDraft(t, s, func(f wordFile) { f.replace(t, body, "Water", "Gas") })
 	r.Press("+").Want("✓ accepted")
 	r.Assert(len(saved(s).Items) == 1 && saved(s).Items[0].Name == "Gas supply", "the item is %q",
@@ -190,7 +190,7 @@ func TestDialog_KeepsPrintedBoldOutOfHerText(t *testing.T) {
 
 func TestDialog_CorrectsTitleAndPlaceOfPage(t *testing.T) {
 	t.Parallel()
-	s := kit.TypeOnEmptyPage(t, lang.English, "It leaks.").Press("esc")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "It leaks.").Press("esc")
 	info := saved(s).Info
 	info.Title, info.Place = "Spring Meeting", "Old Barn"
 	s.Backend.Record(t, s.Backend.Order[0], s.Clock, meeting.InfoChanged{Info: info})

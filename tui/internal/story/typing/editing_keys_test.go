@@ -10,18 +10,18 @@ import (
 
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // inEditorAndForm runs input on an empty line of the minutes, and on an empty field
 // of a form. It fails the test unless both then read want.
 func inEditorAndForm(t *testing.T, input func(*story.Story), want string, options ...func(*tui.Options)) {
 	t.Helper()
-	s := story.Open(t, kit.AtReport(), options...)
+	s := story.Open(t, storytest.AtReport(), options...)
 	s.Press("space")
 	input(s)
 	s.Press("esc")
-	kit.WantEntries(s, kit.ReportItem, want)
+	storytest.WantEntries(s, storytest.ReportItem, want)
 
 	s.Press("6", "+")
 	input(s)
@@ -59,22 +59,22 @@ func TestBackspace_RestoresNoLetterAfterClickOrPaste(t *testing.T) {
 		"Mu ghế":      func(s *story.Story) { clickBefore(s, " ghế") },
 		"Mua ghế, bà": func(s *story.Story) { s.Paste(", bàn") },
 	} {
-		s := story.Open(t, kit.AtReport()).Press("space")
+		s := story.Open(t, storytest.AtReport()).Press("space")
 		s.Type("Mua ghê\u0301")
 		interrupt(s)
 		s.Press("backspace", "esc")
-		kit.WantEntries(s, kit.ReportItem, want)
+		storytest.WantEntries(s, storytest.ReportItem, want)
 	}
 }
 
 func TestClipboard_WithoutTextPastesNoOlderCopy(t *testing.T) {
 	t.Parallel()
 	for want, writeErr := range map[string]error{"Mua bàn": nil, "Mua bànMua bàn": errors.ErrUnsupported} {
-		s := story.Open(t, kit.AtReport(), func(o *tui.Options) {
+		s := story.Open(t, storytest.AtReport(), func(o *tui.Options) {
 			o.Clipboard = func() (string, error) { return "", syscall.Errno(0) } // as Windows reports a picture
 			o.WriteClipboard = func(string) error { return writeErr }
 		})
 		s.Press("Mua bàn", "ctrl+a", "ctrl+c", "end", "ctrl+v", "esc")
-		kit.WantEntries(s, kit.ReportItem, want)
+		storytest.WantEntries(s, storytest.ReportItem, want)
 	}
 }

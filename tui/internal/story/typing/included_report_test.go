@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -51,7 +51,7 @@ func TestIncludedReport_FitsIntoItem(t *testing.T) {
 		"# Chỉ có tên":                                 "# Chỉ có tên",
 		"Mở đầu.\nI. Chỉ một phần\nV. Không phải phần": "Mở đầu.\nI. Chỉ một phần\nV. Không phải phần",
 	} {
-		s := chooseReport(story.Open(t, kit.AtReport()), content).Press("enter", "esc")
+		s := chooseReport(story.Open(t, storytest.AtReport()), content).Press("enter", "esc")
 		got := strings.Join(markup.RankBelowItem(strings.Split(s.ItemText(1), "\n")), "\n")
 		s.Assert(got == want, "%q became %q", content, got)
 	}
@@ -59,7 +59,7 @@ func TestIncludedReport_FitsIntoItem(t *testing.T) {
 
 func TestIncludedReport_ChangesAreShownAndCanBeRefused(t *testing.T) {
 	t.Parallel()
-	s := chooseReport(story.Open(t, kit.AtReport()), annualReport)
+	s := chooseReport(story.Open(t, storytest.AtReport()), annualReport)
 	s.WantText(text.IncludeRenumbered)
 	s.Want("BÁO CÁO")
 	s.Press("nguyen van", "enter", "esc")
@@ -68,26 +68,26 @@ func TestIncludedReport_ChangesAreShownAndCanBeRefused(t *testing.T) {
 
 func TestIncludedReport_TitleIsNotProjected(t *testing.T) {
 	t.Parallel()
-	chooseReport(story.OpenMirrored(t, kit.AtReport()), "# Điều chưa công bố\nĐã xong.").WantNot("chưa công bố")
+	chooseReport(story.OpenMirrored(t, storytest.AtReport()), "# Điều chưa công bố\nĐã xong.").WantNot("chưa công bố")
 }
 
 func TestIncludedReport_KeepsNumeralsInEnglishMinutes(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.InEnglish(t, kit.AtReport()))
+	s := story.Open(t, story.InEnglish(t, storytest.AtReport()))
 	chooseReport(s, "I. Income\nII. Spending").Press("enter", "esc")
 	s.Assert(strings.HasPrefix(s.ItemText(1), "I. Income"), "the item reads %q", s.ItemText(1))
 }
 
 func TestIncludedReport_ClosingBlockIsLeftOutVisibly(t *testing.T) {
 	t.Parallel()
-	chooseReport(story.Open(t, kit.AtReport()), annualReport+"/.\n|Nơi nhận: VT|TRƯỞNG CỤM Lê Văn Mẫu|").
+	chooseReport(story.Open(t, storytest.AtReport()), annualReport+"/.\n|Nơi nhận: VT|TRƯỞNG CỤM Lê Văn Mẫu|").
 		Want("Không lấy phần cuối", "Mẫu")
 }
 
 func TestIncludedReport_IsNamedButNotReadOut(t *testing.T) {
 	t.Parallel()
 	for _, keys := range [][]string{{"enter"}, {"esc", "space"}} {
-		s := chooseReport(story.Open(t, kit.AtReport()), annualReport).Press("enter")
+		s := chooseReport(story.Open(t, storytest.AtReport()), annualReport).Press("enter")
 		s.Press(keys...).Press("Không ai hỏi thêm.", "esc")
 		read := export.Text(paper.Reading(s.M())[0])
 		s.Assert(!strings.Contains(read, "Còn chậm") && strings.Contains(read, "Báo cáo"), "%v: %s", keys, read)
@@ -98,7 +98,8 @@ func TestIncludedReport_IsNamedButNotReadOut(t *testing.T) {
 
 func TestIncludedReport_SlidesKeepItsOwnNumbers(t *testing.T) {
 	t.Parallel()
-	s := chooseReport(story.Open(t, kit.AtReport()), "# I. Thu\n# 1. Phí\na) Đủ\n# II. Chi\nHết.").Press("enter", "esc")
+	s := chooseReport(story.Open(t, storytest.AtReport()), "# I. Thu\n# 1. Phí\na) Đủ\n# II. Chi\nHết.").
+		Press("enter", "esc")
 	wantPrinted(t, s, 1, "\n#### a) Thu", "\n##### Phí", "- Đủ", "\n#### b) Chi")
 	m := s.M()
 	choice := roomview.PinScene(m, roomview.SectionScene(meeting.ItemSection(m.RunningItem().ID)))

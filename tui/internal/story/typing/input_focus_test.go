@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -39,7 +39,7 @@ func TestNextStep_EnglishDiscussionTakesText(t *testing.T) {
 
 func TestNextStep_AsksForNoSpeakerAfterSavedText(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport()).Press("f4")
+	s := story.Open(t, storytest.AtReport()).Press("f4")
 	s.WantText(text.DueSpeaker)
 	s.Press("1", "Thảo luận", "esc", "f4")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(4), "the next item has not begun")
@@ -112,7 +112,7 @@ func TestStatedWinners_NeedNoNominees(t *testing.T) {
 
 func TestUndo_OffersNoteThatWasJustSaved(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport()).Press("Ghi", "esc")
+	s := story.Open(t, storytest.AtReport()).Press("Ghi", "esc")
 	s.WantText(text.UndoTyping)
 	s.Press("ctrl+z", "esc")
 	s.Assert(s.ItemText(2) == "" && s.M().RunningItem().ID == story.ItemID(2), "the text is %q", s.ItemText(2))

@@ -7,13 +7,13 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 func TestEditor_InsertsRecapOfActions(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	insert := func() {
 		s.Find("chèn bảng phân công việc được giao")
 		s.Press(text.RecapAsTable[lang.Vietnamese], "enter")
@@ -24,32 +24,32 @@ func TestEditor_InsertsRecapOfActions(t *testing.T) {
 	s.Press("esc")
 	s.Press("ctrl+d", "Gửi báo cáo", "tab", "Tổ Mẫu", "ctrl+s", "Phân công:")
 	insert()
-	kit.WantEntries(s, kit.ReportItem, "[action]", "Phân công:", "[actions]")
+	storytest.WantEntries(s, storytest.ReportItem, "[action]", "Phân công:", "[actions]")
 	s.Want("│ Công việc")
 	insert()
 	s.Want("đã có phần này")
 	s.Press("ctrl+z")
-	kit.WantEntries(s, kit.ReportItem, "[action]", "Phân công:")
+	storytest.WantEntries(s, storytest.ReportItem, "[action]", "Phân công:")
 	s.Press("ctrl+y", "Hết.", "esc")
-	kit.WantEntries(s, kit.ReportItem, "[action]", "Phân công:", "[actions]", "Hết.")
+	storytest.WantEntries(s, storytest.ReportItem, "[action]", "Phân công:", "[actions]", "Hết.")
 	s.Assert(len(s.M().Directives) == 1, "the recap recorded an action")
 }
 
 func TestEditor_InsertsAgendaAndThosePresent(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("space", "Chương trình:")
 	s.Find(text.ListingInsert[lang.Vietnamese])
 	s.Press("enter", "Ký xác nhận:")
 	s.Find("recap")
 	s.Press("down", "enter")
 	s.Want("Ký tên")
-	kit.WantEntries(s, kit.ReportItem, "Chương trình:", "[listing]", "Ký xác nhận:", "[listing]")
+	storytest.WantEntries(s, storytest.ReportItem, "Chương trình:", "[listing]", "Ký xác nhận:", "[listing]")
 }
 
 func TestEditor_EntryMenuKeepsOwnWordsByDefault(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("space", "ctrl+d", "Gửi báo cáo", "ctrl+s", "up")
 	s.Press("ctrl+e", "enter", "ctrl+a", "Lời riêng", "ctrl+e", "enter", " của tôi", "esc")
 	s.Assert(strings.Contains(s.MinutesText(), "Lời riêng của tôi"), "the words are lost:\n%s", s.MinutesText())
@@ -57,7 +57,7 @@ func TestEditor_EntryMenuKeepsOwnWordsByDefault(t *testing.T) {
 
 func TestEditor_LeavesNoGapBetweenActions(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("space", "ctrl+d", "Gửi báo cáo", "ctrl+s", "ctrl+d", "Lập dự toán", "ctrl+s", "up", "up")
 	chooseInEntryMenu(s, text.EntryOmit)
 	first := meeting.ActionKey(s.M().Directives[0].ID)

@@ -6,11 +6,11 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestMinutes_RecordChangeOfChair(t *testing.T) {
-	kit.CheckMinutesByLanguage(t, func(s *story.Story) {
+	storytest.CheckMinutesByLanguage(t, func(s *story.Story) {
 		s.Find("chuyen quyen dieu hanh")
 		s.Press("Ben Brook", "ctrl+s")
 		s.Assert(s.M().Presiding() == "Ben Brook", "%q presides", s.M().Presiding())
@@ -21,7 +21,7 @@ func TestMinutes_RecordChangeOfChair(t *testing.T) {
 }
 
 func TestMinutes_ListAttachments(t *testing.T) {
-	kit.CheckMinutesByLanguage(t, func(s *story.Story) {
+	storytest.CheckMinutesByLanguage(t, func(s *story.Story) {
 		s.Find("tai lieu kem theo")
 		s.Press("Accounts 2020", "ctrl+s")
 	}, map[meeting.Language][]string{
@@ -30,7 +30,7 @@ func TestMinutes_ListAttachments(t *testing.T) {
 }
 
 func TestMinutes_AbsentUnnamedSettingCanBeUndone(t *testing.T) {
-	s := kit.OpenBoardOfSix(t, meeting.Britain)
+	s := storytest.OpenBoardOfSix(t, meeting.Britain)
 	s.Find("neu ten nguoi vang")
 	s.Press("right", "ctrl+s")
 	s.Assert(s.M().Info.Form.AbsentUnnamed && strings.HasSuffix(s.M().Head().Kind, "/6"),

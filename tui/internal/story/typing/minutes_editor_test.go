@@ -13,7 +13,7 @@ import (
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -32,22 +32,22 @@ func chooseInEntryMenu(s *story.Story, option lang.Text) {
 
 func TestEditor_LetterStartsTyping(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Type("Đã thu 120% kế hoạch?\n- 3 việc xong\n+ còn 1")
 	s.Want("Đã thu 120% kế hoạch?", "  + còn 1")
 	s.Assert(s.View().Cursor != nil, "the cursor is hidden")
 	s.Press("esc")
-	kit.WantEntries(s, kit.ReportItem, "Đã thu 120% kế hoạch?", "- 3 việc xong", "+ còn 1")
+	storytest.WantEntries(s, storytest.ReportItem, "Đã thu 120% kế hoạch?", "- 3 việc xong", "+ còn 1")
 
 	s.Type("Đoạn mới")
 	s.Press("ctrl+s", "space", " nữa", "esc", "2")
-	kit.WantEntries(s, kit.ReportItem, "Đã thu 120% kế hoạch?", "- 3 việc xong", "+ còn 1", "Đoạn mới nữa")
+	storytest.WantEntries(s, storytest.ReportItem, "Đã thu 120% kế hoạch?", "- 3 việc xong", "+ còn 1", "Đoạn mới nữa")
 	s.Want("5 / 5")
 }
 
 func TestEditor_TextAndDecisionsAlternate(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Type("Trước")
 	carryMotion(s, "Thông qua báo cáo")
 	s.Type("Giữa")
@@ -55,17 +55,17 @@ func TestEditor_TextAndDecisionsAlternate(t *testing.T) {
 	s.Type("Sau")
 	s.Find(text.DirectiveAdd[lang.Vietnamese])
 	s.Press("esc", " cùng", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Trước", "[vote]", "Giữa", "[action]", "Sau cùng")
+	storytest.WantEntries(s, storytest.ReportItem, "Trước", "[vote]", "Giữa", "[action]", "Sau cùng")
 }
 
 func TestEditor_MotionIsDiscussedBeforeItIsCounted(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("space", "f5", "Thông qua báo cáo", "ctrl+s", "esc")
 	s.Type("Có 2 ý kiến")
 	s.Press("f4", "4", " 1", "f4", "enter")
 	s.Press("Sau đó", "esc")
-	kit.WantEntries(s, kit.ReportItem, "[motion]", "Có 2 ý kiến", "[vote]", "Sau đó")
+	storytest.WantEntries(s, storytest.ReportItem, "[motion]", "Có 2 ý kiến", "[vote]", "Sau đó")
 	s.WantMinutes("Nội dung đưa ra Hội nghị: “Thông qua báo cáo”. Có 2 ý kiến")
 	s.Assert(s.M().Rounds[0].State != meeting.Open, "the vote is still open")
 }
@@ -76,18 +76,18 @@ func TestEditor_FollowsNextItem(t *testing.T) {
 	s.Press("Mục một", "f4", "Mục hai", "f4")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(3), "the discussion has not begun")
 	s.Press("f4", "esc", "esc", "Mục ba nữa", "esc") // Esc leaves the picker, and then the speakers
-	kit.WantEntries(s, kit.ReportItem, "Mục hai")
-	kit.WantEntries(s, meeting.ItemSection(story.ItemID(3)), "Mục ba nữa")
+	storytest.WantEntries(s, storytest.ReportItem, "Mục hai")
+	storytest.WantEntries(s, meeting.ItemSection(story.ItemID(3)), "Mục ba nữa")
 }
 
 func TestEditor_RecoversTextAfterKill(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("Đã ghi", "esc", "Đang gõ dở")
-	kit.WantEntries(s, kit.ReportItem, "Đã ghi")
+	storytest.WantEntries(s, storytest.ReportItem, "Đã ghi")
 	s.Restart()
 	s.Want("khôi phục", "Đang gõ dở")
-	kit.WantEntries(s, kit.ReportItem, "Đã ghi", "Đang gõ dở")
+	storytest.WantEntries(s, storytest.ReportItem, "Đã ghi", "Đang gõ dở")
 	s.WantNoEvents(func() { s.Restart() })
 	s.WantNot("khôi phục")
 }
@@ -96,35 +96,35 @@ func TestEditor_RecoversTextAfterKill(t *testing.T) {
 func TestEditor_RecoversDraftsOfNotes(t *testing.T) {
 	t.Parallel()
 	speech := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Khách mời"}}
-	s := story.Open(t, append(kit.AtReport(), meeting.ItemNoted{Item: story.ItemID(2), Note: "Cũ"}, speech))
+	s := story.Open(t, append(storytest.AtReport(), meeting.ItemNoted{Item: story.ItemID(2), Note: "Cũ"}, speech))
 	s.Press("3", "ctrl+n", "Lời phát biểu")
 	s.Backend.Drafts[story.MeetingID+"/"+ui.NoteDraftKey(story.ItemID(2))] = []byte("Cũ và mới")
 	s.Restart()
-	kit.WantEntries(s, kit.ReportItem, "Cũ và mới")
+	storytest.WantEntries(s, storytest.ReportItem, "Cũ và mới")
 	s.Assert(s.M().Speeches[0].Note == "Lời phát biểu", "the speech's note is %q", s.M().Speeches[0].Note)
 	s.Want("khôi phục")
 }
 
 func TestEditor_RecordsEveryMinuteWithoutDisturbing(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Restart(s.ManualTimers)
 	s.Type("Một ")
 	s.Wait(59)
 	s.WantNoEvents(s.FireTimers)
 	s.Wait(1)
 	s.FireTimers()
-	kit.WantEntries(s, kit.ReportItem, "Một")
+	storytest.WantEntries(s, storytest.ReportItem, "Một")
 	s.Press("hai", "enter", "enter")
 	s.Wait(60)
 	s.FireTimers()
 	s.Press("ba", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Một hai", "", "ba")
+	storytest.WantEntries(s, storytest.ReportItem, "Một hai", "", "ba")
 }
 
 func TestEditor_KeepsTextAfterFailedSave(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Type("Không được mất")
 	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
 	s.Press("esc")
@@ -133,43 +133,43 @@ func TestEditor_KeepsTextAfterFailedSave(t *testing.T) {
 	s.Press("esc")
 	s.Want("Không được mất")
 	s.Press("f4") // any other event records the text first
-	kit.WantEntries(s, kit.ReportItem, "Không được mất")
+	storytest.WantEntries(s, storytest.ReportItem, "Không được mất")
 }
 
 func TestEditor_UndoTakesNewestOfTypingAndAction(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Type("Một hai")
 	s.Press("enter", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Ba")
 	s.WantText(text.UndoTyping)
 	s.Press("ctrl+z")
 	s.WantNot(text.UndoTyping[lang.Vietnamese], "Ba ")
 	s.Press("ctrl+z")
-	kit.WantEntries(s, kit.ReportItem, "Một hai")
+	storytest.WantEntries(s, storytest.ReportItem, "Một hai")
 	s.Press("ctrl+z", "f1", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Một")
+	storytest.WantEntries(s, storytest.ReportItem, "Một")
 	s.Press("ctrl+y", "ctrl+y", "ctrl+y", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Một hai", "[action]", "Ba")
+	storytest.WantEntries(s, storytest.ReportItem, "Một hai", "[action]", "Ba")
 }
 
 func TestEditor_MovesEntries(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Type("Một\nHai")
 	carryMotion(s, "Thông qua báo cáo")
 	s.Press("up", "ctrl+up", "f1", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Một", "[vote]", "Hai")
+	storytest.WantEntries(s, storytest.ReportItem, "Một", "[vote]", "Hai")
 	s.Press("ctrl+down", "ctrl+down", "f1", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Một", "Hai")
-	kit.WantEntries(s, meeting.ItemSection(story.ItemID(3)), "[vote]")
+	storytest.WantEntries(s, storytest.ReportItem, "Một", "Hai")
+	storytest.WantEntries(s, meeting.ItemSection(story.ItemID(3)), "[vote]")
 	chooseInEntryMenu(s, text.EntryMove)
 	s.Press("be mac", "enter")
-	kit.WantEntries(s, meeting.ItemSection(story.ItemID(5)), "[vote]")
+	storytest.WantEntries(s, meeting.ItemSection(story.ItemID(5)), "[vote]")
 }
 
 func TestEditor_NeverDeletesRecordedEntry(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Type("Trước")
 	carryMotion(s, "Thông qua báo cáo")
 	s.Press("Sau", "home", "backspace", "up", "backspace")
@@ -179,12 +179,12 @@ func TestEditor_NeverDeletesRecordedEntry(t *testing.T) {
 		s.Press("shift+pgdown")
 	}
 	s.Press("delete", "esc")
-	kit.WantEntries(s, kit.ReportItem, "[vote]")
+	storytest.WantEntries(s, storytest.ReportItem, "[vote]")
 }
 
 func TestEditor_WarnsAboutOwnWords(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("space")
 	carryMotion(s, "Thông qua báo cáo")
 	s.Press("up")
@@ -211,7 +211,7 @@ func TestEditor_WarnsAboutOwnWords(t *testing.T) {
 
 func TestEditor_RewordsTitleAndAttendance(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("7", "ctrl+n", "ctrl+home")
 	chooseInEntryMenu(s, text.EntryReword)
 	s.Press("ctrl+a", "TRÍCH BIÊN BẢN", "ctrl+f", "Có mặt", "esc")
@@ -222,21 +222,21 @@ func TestEditor_RewordsTitleAndAttendance(t *testing.T) {
 
 func TestEditor_FindsAndReplaces(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Type("Quỷ lớp, quỷ đội\nquỷ chung")
 	carryMotion(s, "Lập quỷ mới")
 	s.Press("esc", "7", "ctrl+f", "quỷ").Want("1 / 5") // the list of decisions repeats the motion
 	s.Press("ctrl+r", "Quỹ", "enter").Want("Quỹ lớp, quỷ đội", "1 / 4")
 	s.Press("ctrl+u", "quỹ", "ctrl+a")
 	s.WantText(text.Replaced, 4)
-	kit.WantEntries(s, kit.ReportItem, "Quỹ lớp, quỹ đội", "quỹ chung", "[vote]")
+	storytest.WantEntries(s, storytest.ReportItem, "Quỹ lớp, quỹ đội", "quỹ chung", "[vote]")
 	s.Press("esc")
 	s.WantMinutes("quỹ mới")
 }
 
 func TestEditor_ConfirmsLastReplacement(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Type("Quỷ lớp")
 	s.Press("ctrl+f", "quỷ", "tab", "Quỹ", "enter").Want("Quỹ lớp")
 	s.WantText(text.FindNoMore)
@@ -246,7 +246,7 @@ func TestEditor_ConfirmsLastReplacement(t *testing.T) {
 
 func TestEditor_PastesTablesAndLists(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Type("Số liệu:")
 	s.Paste("Khoản\tTiền\r\rĐèn\t-120\r\r")
 	s.Type("| Quạt\t30\n")
@@ -255,52 +255,53 @@ func TestEditor_PastesTablesAndLists(t *testing.T) {
 	s.Press("enter", "tab", "Ý một", "enter", "Ý nhỏ", "tab")
 	s.Want("│ Đèn   │ -120 │")
 	s.Press("esc")
-	kit.WantEntries(s, kit.ReportItem, "Số liệu:", "| Khoản | Tiền |", "|---|---|", "| Đèn | -120 |", "| Quạt | 30",
+	storytest.WantEntries(s, storytest.ReportItem, "Số liệu:", "| Khoản | Tiền |", "|---|---|", "| Đèn | -120 |",
+		"| Quạt | 30",
 		"Một câu bị ngắt dòng", "- Ý một", "+ Ý nhỏ")
 }
 
 func TestEditor_RejectsOversizedPaste(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport()).Press("Một")
+	s := story.Open(t, storytest.AtReport()).Press("Một")
 	s.Paste(strings.Repeat("x", editor.MaxPaste+1))
 	s.WantError(text.ErrPasteSize, editor.MaxPaste+1, editor.MaxPaste)
 	s.Press("esc", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Một")
+	storytest.WantEntries(s, storytest.ReportItem, "Một")
 }
 
 func TestEditor_CutsAndPastes(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("Một hai", "ctrl+x")
 	s.WantError(text.ErrNoSelection)
 	s.Press("shift+left", "shift+left", "shift+left", "ctrl+x", "home", "ctrl+v", "space", "esc")
-	kit.WantEntries(s, kit.ReportItem, "hai Một")
+	storytest.WantEntries(s, storytest.ReportItem, "hai Một")
 }
 
 func TestEditor_IncludesReports(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Backend.Reports = map[string]string{"quy.md": "# Báo cáo quỹ\n- Thu 5\n- Chi 3"}
 	s.Press("Báo cáo:", "ctrl+o", "enter", "enter")
-	kit.WantEntries(s, kit.ReportItem, "Báo cáo:", "- Thu 5", "- Chi 3")
+	storytest.WantEntries(s, storytest.ReportItem, "Báo cáo:", "- Thu 5", "- Chi 3")
 	s.Press("ctrl+o", "enter", "down", "enter")
-	kit.WantEntries(s, meeting.AnnexSection, "Báo cáo quỹ", "- Thu 5", "- Chi 3")
+	storytest.WantEntries(s, meeting.AnnexSection, "Báo cáo quỹ", "- Thu 5", "- Chi 3")
 	s.WantNoEvents(func() { s.Press("ctrl+o", "khong-co.docx", "enter") })
 	s.WantText(text.IncludeFailed)
 }
 
 func TestEditor_WorksUntilSigning(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, append(kit.AtReport(), meeting.Closed{Draft: true}))
+	s := story.Open(t, append(storytest.AtReport(), meeting.Closed{Draft: true}))
 	s.Press("1", "home", "down", "Bổ sung", "f8", "ctrl+y")
-	kit.WantEntries(s, kit.ReportItem, "Bổ sung")
+	storytest.WantEntries(s, storytest.ReportItem, "Bổ sung")
 	s.Assert(!s.M().Signing.IsZero(), "the minutes are not signed")
 	s.WantRefused("a", text.ErrMinutesSigned)
 }
 
 func TestEditor_HidesTextOnMirroredScreen(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, kit.AtReport())
+	s := story.OpenMirrored(t, storytest.AtReport())
 	s.Type("Bí mật")
 	s.Assert(!strings.Contains(ansi.Strip(s.View().Content), "mật"), "the room can read the text")
 	s.Press("ctrl+r")
@@ -310,7 +311,7 @@ func TestEditor_HidesTextOnMirroredScreen(t *testing.T) {
 func TestEditor_TwoMachinesLoseNothing(t *testing.T) {
 	t.Parallel()
 	for _, paused := range []bool{false, true} { // the other edit arrives before or during the save
-		machines := kit.StartMachines(t, kit.AtReport(), "a", "b")
+		machines := storytest.StartMachines(t, storytest.AtReport(), "a", "b")
 		a, b := machines[0], machines[1]
 		a.Press("Chung", "esc")
 		b.Want("Chung")
@@ -319,14 +320,14 @@ func TestEditor_TwoMachinesLoseNothing(t *testing.T) {
 		b.Press("space", " của B")
 		a.Press("esc")
 		b.Press("esc")
-		kit.WantEntries(b.Story, kit.ReportItem, "Chung của A", "Chung của B")
+		storytest.WantEntries(b.Story, storytest.ReportItem, "Chung của A", "Chung của B")
 		b.Want(story.Truncate(text.EditConflictCopied[lang.Vietnamese], 30))
 	}
 }
 
 func TestEditor_KeepsTextTypedWhileAnotherMachineSigns(t *testing.T) {
 	t.Parallel()
-	machines := kit.StartMachines(t, append(kit.AtReport(), meeting.Closed{Draft: true}), "a", "b")
+	machines := storytest.StartMachines(t, append(storytest.AtReport(), meeting.Closed{Draft: true}), "a", "b")
 	a, b := machines[0], machines[1]
 	b.Press("1", "Ghi muộn")
 	a.Press("f8", "ctrl+y")
@@ -338,23 +339,23 @@ func TestEditor_KeepsTextTypedWhileAnotherMachineSigns(t *testing.T) {
 
 func TestEditor_ExternalEditorIsNotOfferedWithoutOption(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport(), func(o *tui.Options) { o.ExternalEditor = false })
+	s := story.Open(t, storytest.AtReport(), func(o *tui.Options) { o.ExternalEditor = false })
 	s.Press("Một", "f2", "$EDITOR")
 	s.WantError(text.ErrNoExternalEditor)
 }
 
 func TestEditor_ConsolePasteRunsNoCommands(t *testing.T) {
 	for _, paste := range []string{"- Thu 5\r- Chi 3", "1. Thu 5\r2. Chi 3", "\r“Trích”\rHết"} {
-		s := kit.OnWindowsConsole(t, kit.AtReport())
-		s.WantNoEvents(func() { kit.SendBurst(s, paste) })
+		s := storytest.OnWindowsConsole(t, storytest.AtReport())
+		s.WantNoEvents(func() { storytest.SendBurst(s, paste) })
 		s.Press("esc")
-		kit.WantEntries(s, kit.ReportItem, strings.Split(strings.TrimSpace(paste), "\r")...)
+		storytest.WantEntries(s, storytest.ReportItem, strings.Split(strings.TrimSpace(paste), "\r")...)
 	}
 }
 
 func TestEditor_FailedAutosaveDoesNotInterruptTyping(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Restart(s.ManualTimers)
 	s.Type("Một ")
 	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
@@ -367,12 +368,12 @@ func TestEditor_FailedAutosaveDoesNotInterruptTyping(t *testing.T) {
 	s.Type("ba")
 	s.Backend.Fail()
 	s.Press("esc")
-	kit.WantEntries(s, kit.ReportItem, "Một hai ba")
+	storytest.WantEntries(s, storytest.ReportItem, "Một hai ba")
 }
 
 func TestEditor_UnsavedTextAllowsQuittingButNotLeaving(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Backend.Fail(story.Failure{Err: story.ErrDisk}, story.Failure{Err: story.ErrDisk})
 	s.Press("Không được mất", "f7", "esc", "ctrl+q")
 	s.WantText(text.QuitQuestion)
@@ -380,12 +381,12 @@ func TestEditor_UnsavedTextAllowsQuittingButNotLeaving(t *testing.T) {
 	s.Press("esc")
 	s.Backend.Fail()
 	s.Find(text.HomeName[lang.Vietnamese])
-	kit.WantEntries(s, kit.ReportItem, "Không được mất")
+	storytest.WantEntries(s, storytest.ReportItem, "Không được mất")
 }
 
 func TestEditor_CursorStaysInOwnVersionAfterConflict(t *testing.T) {
 	t.Parallel()
-	machines := kit.StartMachines(t, kit.AtReport(), "a", "b")
+	machines := storytest.StartMachines(t, storytest.AtReport(), "a", "b")
 	a, b := machines[0], machines[1]
 	a.Press("Chung", "esc")
 	b.Want("Chung")
@@ -393,23 +394,26 @@ func TestEditor_CursorStaysInOwnVersionAfterConflict(t *testing.T) {
 	a.Press("space", " của A", "esc")
 	b.Wait(60)
 	b.Press(" gõ tiếp", "esc")
-	kit.WantEntries(b.Story, kit.ReportItem, "Chung của A", "Chung của B gõ tiếp")
+	storytest.WantEntries(b.Story, storytest.ReportItem, "Chung của A", "Chung của B gõ tiếp")
 }
 
 func TestEditor_AddsActionUnderItemWithCursor(t *testing.T) {
 	t.Parallel()
-	for _, events := range [][]meeting.Body{kit.AtReport(), append(kit.AtReport(), meeting.Closed{Draft: true})} {
+	for _, events := range [][]meeting.Body{
+		storytest.AtReport(),
+		append(storytest.AtReport(), meeting.Closed{Draft: true}),
+	} {
 		s := story.Open(t, events)
 		s.Press("1").SelectItem(3).Press("Trước", "enter", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Sau", "esc")
-		kit.WantEntries(s, meeting.ItemSection(story.ItemID(4)), "Trước", "[action]", "Sau")
+		storytest.WantEntries(s, meeting.ItemSection(story.ItemID(4)), "Trước", "[action]", "Sau")
 	}
 }
 
 func TestEditor_KeepsDraftOfAnotherRecord(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("Một", "esc", "Chưa ghi")
-	s.Backend.Records[story.MeetingID] = s.Backend.Records[story.MeetingID][:len(kit.AtReport())]
+	s.Backend.Records[story.MeetingID] = s.Backend.Records[story.MeetingID][:len(storytest.AtReport())]
 	for range 2 {
 		s.Restart()
 		s.Want(text.RefusedTextTitle[lang.Vietnamese], "Chưa ghi")
@@ -421,7 +425,7 @@ func TestEditor_KeepsDraftOfAnotherRecord(t *testing.T) {
 
 func TestEditor_RoomDoesNotSeeRecoveredText(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport()).Press("Bí mật")
+	s := story.Open(t, storytest.AtReport()).Press("Bí mật")
 	s.Restart()
 	s.Resize(160, 33)
 	s.Press("f9").Want("khôi phục")
@@ -430,28 +434,28 @@ func TestEditor_RoomDoesNotSeeRecoveredText(t *testing.T) {
 
 func TestEditor_AddsAnnexesInOrder(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport()).Press("space")
+	s := story.Open(t, storytest.AtReport()).Press("space")
 	for _, title := range []string{"Một", "Hai"} {
 		s.Find(text.AnnexAdd[lang.Vietnamese])
 		s.Press("f1", "esc", title)
 	}
 	s.Press("esc")
-	kit.WantEntries(s, meeting.AnnexSection, "Một", "Hai")
+	storytest.WantEntries(s, meeting.AnnexSection, "Một", "Hai")
 }
 
 func TestEditor_ContinuesRunningItemAfterKill(t *testing.T) {
 	t.Parallel()
 	for _, screen := range []string{"1", "7"} {
-		s := story.Open(t, kit.AtReport()).Press(screen, "Đang g")
+		s := story.Open(t, storytest.AtReport()).Press(screen, "Đang g")
 		s.Restart()
 		s.Press("ctrl+n", "õ dở", "esc")
-		kit.WantEntries(s, kit.ReportItem, "Đang gõ dở")
+		storytest.WantEntries(s, storytest.ReportItem, "Đang gõ dở")
 	}
 }
 
 func TestEditor_WrittenDiscussionAsksForNoSpeaker(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport()).Press("Báo cáo", "f4")
+	s := story.Open(t, storytest.AtReport()).Press("Báo cáo", "f4")
 	s.WantText(text.DueSpeaker)
 	s.Type("Thảo luận")
 	s.WantNot(text.DueSpeaker[lang.Vietnamese])
@@ -465,19 +469,19 @@ func TestEditor_QuickNextStepCountsAfterTyping(t *testing.T) {
 	s.Type("Hai")
 	s.Program.Press("f4")
 	s.Press("Ba", "esc")
-	kit.WantEntries(s, meeting.ItemSection(story.ItemID(3)), "Ba")
+	storytest.WantEntries(s, meeting.ItemSection(story.ItemID(3)), "Ba")
 }
 
 func TestEditor_ContinuesListWithoutRecordingBareMarker(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("space", "1. Một", "enter", "f1", "esc")
-	kit.WantEntries(s, kit.ReportItem, "1. Một")
+	storytest.WantEntries(s, storytest.ReportItem, "1. Một")
 	s.Press("Hai", "enter")
 	s.Paste("Ba\n- Bốn")
 	s.Press("enter")
 	s.Restart()
-	kit.WantEntries(s, kit.ReportItem, "1. Một", "2. Hai", "Ba", "- Bốn")
+	storytest.WantEntries(s, storytest.ReportItem, "1. Một", "2. Hai", "Ba", "- Bốn")
 }
 
 func TestEditor_EnterLeavesTextOfAction(t *testing.T) {
@@ -487,7 +491,7 @@ func TestEditor_EnterLeavesTextOfAction(t *testing.T) {
 		"Gửi:\n- A": {"Gửi:", "enter", "- A", "tab"},
 		"A\nB\nC":   {"A", "ctrl+j", "B", "enter", "C", "tab"},
 	} {
-		s := story.Open(t, kit.AtReport()).Press("space", "ctrl+d").Press(keys...).Press("Thanh tra Bộ", "ctrl+s")
+		s := story.Open(t, storytest.AtReport()).Press("space", "ctrl+d").Press(keys...).Press("Thanh tra Bộ", "ctrl+s")
 		got := s.M().Directives[0]
 		s.Assert(got.Text == want && got.Owner == "Thanh tra Bộ", "the action is %+v", got)
 	}
@@ -495,9 +499,9 @@ func TestEditor_EnterLeavesTextOfAction(t *testing.T) {
 
 func TestEditor_SelectionSurvivesLeavingUnsavedEntry(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Type("Một")
 	carryMotion(s, "Lập quỹ")
 	s.Press("Hai", "shift+pgup", "delete", "esc")
-	kit.WantEntries(s, kit.ReportItem, "[vote]")
+	storytest.WantEntries(s, storytest.ReportItem, "[vote]")
 }

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -56,21 +56,21 @@ func useFakeEditor(t *testing.T) {
 
 func TestEditor_ExternalEditorChangesText(t *testing.T) {
 	useFakeEditor(t)
-	s := story.Open(t, kit.AtReport(), func(o *tui.Options) { o.ExternalEditor = true })
+	s := story.Open(t, storytest.AtReport(), func(o *tui.Options) { o.ExternalEditor = true })
 	s.Press("Số liệu quý I", "f2", "$EDITOR", "enter")
 	s.Want("Thu 5", "Chi 3")
-	kit.WantEntries(s, kit.ReportItem, "Số liệu quý I", "- Thu 5 triệu", "- Chi 3")
+	storytest.WantEntries(s, storytest.ReportItem, "Số liệu quý I", "- Thu 5 triệu", "- Chi 3")
 
 	s.Press("esc", "space", " hỏng", "f2", "$EDITOR", "enter")
 	s.Want("Trình soạn thảo ngoài gặp lỗi")
 	s.Press("esc")
-	kit.WantEntries(s, kit.ReportItem, "Số liệu quý I", "- Thu 5 triệu", "- Chi 3 hỏng")
+	storytest.WantEntries(s, storytest.ReportItem, "Số liệu quý I", "- Thu 5 triệu", "- Chi 3 hỏng")
 }
 
 func TestEditor_ExternalEditorAsksBeforePublishing(t *testing.T) {
 	useFakeEditor(t)
 	events := append(story.Begun(5, 5), meeting.ItemNoted{Item: story.ItemID(2), Note: "Thu 5 triệu"},
-		kit.SecondItemHidden,
+		storytest.SecondItemHidden,
 		meeting.ItemBegun{Item: story.ItemID(3)})
 	s := story.Open(t, events, func(o *tui.Options) { o.ExternalEditor = true })
 	s.Press("1", "Số liệu", "f2", "$EDITOR", "enter").WantText(text.PublishAsk)
@@ -85,7 +85,7 @@ func TestEditor_WaitsForExternalEditorThatReturnsAtOnce(t *testing.T) {
 	folder := t.TempDir()
 	t.Setenv("TMPDIR", folder)
 	t.Setenv("TMP", folder)
-	s := story.Open(t, kit.AtReport(), func(o *tui.Options) { o.ExternalEditor = true })
+	s := story.Open(t, storytest.AtReport(), func(o *tui.Options) { o.ExternalEditor = true })
 	wantFiles := func(n int) []string {
 		t.Helper()
 		files, err := filepath.Glob(filepath.Join(folder, "thuky-*"))
@@ -100,12 +100,12 @@ func TestEditor_WaitsForExternalEditorThatReturnsAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.Press("enter")
-	kit.WantEntries(s, kit.ReportItem, "Đã chờ xong")
+	storytest.WantEntries(s, storytest.ReportItem, "Đã chờ xong")
 	wantFiles(0)
 
 	s.Press("f2", "$EDITOR", "enter")
 	wantFiles(1)
 	s.Press("esc")
 	wantFiles(0)
-	kit.WantEntries(s, kit.ReportItem, "Đã chờ xong")
+	storytest.WantEntries(s, storytest.ReportItem, "Đã chờ xong")
 }

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -30,7 +30,7 @@ func TestEditor_ShowsPlaceholdersAsQuietHints(t *testing.T) {
 
 func TestEditor_NumbersAfterEndedBulletsAreNotNested(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenEditorIn(t, lang.English)
+	s := storytest.OpenEditorIn(t, lang.English)
 	s.Press("- Pipes", "enter", "enter", "1. Roof", "enter", "enter", "7.30 PM is the new start.", "esc")
 	s.Assert(s.ItemText(0) == "- Pipes\n\n1. Roof\n7.30 PM is the new start.", "the item has %q", s.ItemText(0))
 	s.Press("space")

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -16,7 +16,7 @@ func TestLabelledLine_IsFinishedAfterCrash(t *testing.T) {
 	t.Parallel()
 	s := openPage(t).Press("It leaks.", "enter", plumberLine)
 	s.Restart()
-	kit.WantEntries(s, kit.ReportItem, "It leaks.", plumberLine)
+	storytest.WantEntries(s, storytest.ReportItem, "It leaks.", plumberLine)
 	wantFacts(s, plumberFact)
 }
 
@@ -24,7 +24,7 @@ func TestLabelledLine_StaysTextAfterUndoAndCrash(t *testing.T) {
 	t.Parallel()
 	s := openPage(t).Press(plumberLine, "enter", "ctrl+z", "up")
 	s.Restart()
-	kit.WantEntries(s, kit.ReportItem, plumberLine)
+	storytest.WantEntries(s, storytest.ReportItem, plumberLine)
 	wantFacts(s)
 }
 
@@ -59,7 +59,7 @@ func TestApprovalForm_ReadsLabels(t *testing.T) {
 			bodies := story.WithSetup(story.Committee(5), func(s *meeting.Setup) { s.Items[1].Part = meeting.LastTime })
 			s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(2)}))
 			leave(s.Press("space", "ctrl+u", "Approved.", "enter", note, "enter", plumberLine))
-			kit.WantEntries(s, kit.ReportItem, "Approved.", plumberLine)
+			storytest.WantEntries(s, storytest.ReportItem, "Approved.", plumberLine)
 			wantFacts(s, plumberFact)
 			s.Restart()
 			s.Press("space").WantRow(note, text.TagPrivate.In(lang.Vietnamese))

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -63,7 +63,7 @@ func publicText(s *story.Story) string {
 	next, err := meeting.After(m, s.Backend.NewID)
 	s.Assert(err == nil, "the next meeting: %v", err)
 	public := m.Public()
-	return kit.PrintedMinutes(s) + fmt.Sprint(next, paper.FollowUps(public), paper.Conclusions(public),
+	return storytest.PrintedMinutes(s) + fmt.Sprint(next, paper.FollowUps(public), paper.Conclusions(public),
 		public.Findings())
 }
 
@@ -118,7 +118,7 @@ func TestLabelledLines_TypedOrPasted(t *testing.T) {
 				enter(s, page.lines)
 				s.Press("esc")
 				wantFacts(s, page.facts...)
-				minutes := kit.PrintedMinutes(s)
+				minutes := storytest.PrintedMinutes(s)
 				for _, line := range page.lines {
 					words := line[strings.LastIndex(line[:len(line)-1], ":")+1:]
 					words = strings.TrimLeft(words, "- ")
@@ -160,7 +160,7 @@ func TestLabelledLine_UndoMakesText(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := openPage(t).Press(plumberLine, "enter").Press(save...).Press("ctrl+z", "esc")
-			kit.WantEntries(s, kit.ReportItem, plumberLine)
+			storytest.WantEntries(s, storytest.ReportItem, plumberLine)
 			wantFacts(s)
 			s.Press("space", "ctrl+y", "esc")
 			wantFacts(s, plumberFact)
@@ -173,10 +173,10 @@ func TestLabelledLine_StoredTextIsNotRead(t *testing.T) {
 	key, stored := meeting.TypedTextKey("old"), meeting.EntryWording{Lines: []string{"// a", plumberLine}}
 	s := openPage(t, meeting.MinutesEdited{
 		Entries: []meeting.EntryEdit{{Key: key, EntryWording: stored}},
-		Orders:  []meeting.SectionOrder{{Section: kit.ReportItem, Keys: []meeting.EntryKey{key}}},
+		Orders:  []meeting.SectionOrder{{Section: storytest.ReportItem, Keys: []meeting.EntryKey{key}}},
 	})
 	s.Press(".", "up", "end", "b", "down", "esc")
-	kit.WantEntries(s, kit.ReportItem, "// ab", plumberLine+".")
+	storytest.WantEntries(s, storytest.ReportItem, "// ab", plumberLine+".")
 	wantFacts(s)
 	s.Press("space", "backspace", "ctrl+d", "esc")
 	wantFacts(s, plumberFact)
@@ -198,7 +198,7 @@ func TestLabelledLine_EditedMovedAndDeleted(t *testing.T) {
 
 	s.Press("space", "up", "up", "up", "home").Press(slices.Repeat([]string{"delete"}, len("Agreed: "))...)
 	s.Press("down", "end", "ctrl+u", "backspace", "esc")
-	kit.WantEntries(s, kit.ReportItem, "to replace the tap for £35", plumberLine)
+	storytest.WantEntries(s, storytest.ReportItem, "to replace the tap for £35", plumberLine)
 	wantFacts(s, plumberFact)
 }
 
@@ -211,7 +211,7 @@ func TestLabelledLine_KeepsDoneMarkWhenCutAndPasted(t *testing.T) {
 	wantFacts(s)
 	s.Paste(plumberLine)
 	s.Press("esc")
-	kit.WantEntries(s, kit.ReportItem, "Later.", plumberLine)
+	storytest.WantEntries(s, storytest.ReportItem, "Later.", plumberLine)
 	s.Assert(s.M().Directives[0].Done, "the action is no longer done")
 }
 
@@ -225,7 +225,7 @@ func TestLabelledLine_SurvivesCrash(t *testing.T) {
 			s.Press("esc")
 			s.Backend.Fail()
 			s.Restart()
-			kit.WantEntries(s, kit.ReportItem, "It leaks.", plumberLine)
+			storytest.WantEntries(s, storytest.ReportItem, "It leaks.", plumberLine)
 			wantFacts(s, plumberFact)
 		})
 	}
@@ -238,14 +238,14 @@ func TestLabelledLine_KeepsBothVersionsOfConflict(t *testing.T) {
 	s.Press("space", "up", "end", " now")
 	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.DecisionChanged{Decision: id, Text: "to mend it"})
 	s.Restart()
-	kit.WantEntries(s, kit.ReportItem, "Agreed: to mend it", tapLine+" now")
+	storytest.WantEntries(s, storytest.ReportItem, "Agreed: to mend it", tapLine+" now")
 }
 
 func TestLabelledLine_StaysConfidential(t *testing.T) {
 	t.Parallel()
 	s := openPage(t, meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true})
 	s.Press("esc", "down", "space", plumberLine, "enter", tapLine, "esc") // the running item is public
-	kit.WantEntries(s, meeting.ItemSection(story.ItemID(3)), plumberLine, tapLine)
+	storytest.WantEntries(s, meeting.ItemSection(story.ItemID(3)), plumberLine, tapLine)
 	wantNoLeak := func(when string) {
 		t.Helper()
 		public := publicText(s)
@@ -293,18 +293,18 @@ func TestFormFacts_AreCorrectedOnPage(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := openPage(t, rent, meeting.DirectiveGiven{NewDirective: tap})
-			before := kit.PrintedMinutes(s)
+			before := storytest.PrintedMinutes(s)
 			s.Press(c.keys...).Press("esc")
 			wantFacts(s, c.facts...)
 			warned := paper.EntriesWithWarnings(paper.MinutesSections(s.M()))
-			s.Assert(warned == nil && kit.PrintedMinutes(s) != before,
-				"warnings %v in\n%s", warned, kit.PrintedMinutes(s))
+			s.Assert(warned == nil && storytest.PrintedMinutes(s) != before,
+				"warnings %v in\n%s", warned, storytest.PrintedMinutes(s))
 			for s.Press("ctrl+z"); strings.Contains(s.NextStepLine(), text.UndoTyping.In(lang.Vietnamese)); {
 				s.Press("ctrl+z")
 			}
 			s.Press("esc")
 			wantFacts(s, rentFact, tapAction)
-			s.Assert(kit.PrintedMinutes(s) == before, "after undo:\n%s", kit.PrintedMinutes(s))
+			s.Assert(storytest.PrintedMinutes(s) == before, "after undo:\n%s", storytest.PrintedMinutes(s))
 		})
 	}
 }
@@ -324,7 +324,7 @@ func TestMarkedDecision_IsCorrectedInEveryDocument(t *testing.T) {
 	public := publicText(s)
 	s.Assert(strings.Count(public, "35 pounds") > 2 && !strings.Contains(public, "30 pounds"), "%s", public)
 	s.Press("space", "up", "ctrl+e", "enter", "esc")
-	kit.WantEntries(s, kit.ReportItem, "It was agreed to raise the rent to 35 pounds.")
+	storytest.WantEntries(s, storytest.ReportItem, "It was agreed to raise the rent to 35 pounds.")
 	wantFacts(s)
 }
 
@@ -336,7 +336,7 @@ func TestPrivateNote_IsNeverRecorded(t *testing.T) {
 	s.Press("left", "left", "left", "left", "left", "left", "enter") // both halves stay private
 	s.Press("up", "home", "backspace")                               // and do not join the text above
 	s.Press("down", "end", "enter", "See https://example.org", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Dev has quotes.", "See https://example.org")
+	storytest.WantEntries(s, storytest.ReportItem, "Dev has quotes.", "See https://example.org")
 	for _, step := range s.M().Trail() {
 		body := string(step.Event.Body)
 		s.Assert(!strings.Contains(body, "cousin") && !strings.Contains(body, "ask his"), "recorded: %s", body)
@@ -363,7 +363,7 @@ func TestPrivateNote_PastedWithTabIsNoTableRow(t *testing.T) {
 	s := openPage(t).Press("Dev has quotes.", "enter")
 	s.Paste("//\task his cousin\nThe tap leaks.")
 	s.Press("esc")
-	kit.WantEntries(s, kit.ReportItem, "Dev has quotes.", "The tap leaks.")
+	storytest.WantEntries(s, storytest.ReportItem, "Dev has quotes.", "The tap leaks.")
 }
 
 func TestPrivateNote_LeavesNoteOfSpeech(t *testing.T) {
@@ -373,7 +373,7 @@ func TestPrivateNote_LeavesNoteOfSpeech(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := story.Open(t, append(kit.AtReport(), runningSpeech...)).Press("3", "ctrl+n")
+			s := story.Open(t, append(storytest.AtReport(), runningSpeech...)).Press("3", "ctrl+n")
 			leave(s.Press("Tán thành", "enter", "// ask his cousin"))
 			s.Assert(s.M().Speeches[0].Note == "Tán thành", "the note is %q", s.M().Speeches[0].Note)
 			s.Restart()
@@ -384,7 +384,10 @@ func TestPrivateNote_LeavesNoteOfSpeech(t *testing.T) {
 
 func TestPrivateNote_CanBeginOutsideEditor(t *testing.T) {
 	t.Parallel()
-	byScreen := map[string][]meeting.Body{"1": kit.AtReport(), "3": append(kit.AtReport(), runningSpeech...)}
+	byScreen := map[string][]meeting.Body{
+		"1": storytest.AtReport(),
+		"3": append(storytest.AtReport(), runningSpeech...),
+	}
 	for screen, bodies := range byScreen {
 		s := story.Open(t, bodies).Press(screen)
 		s.Type("// ask his cousin")
@@ -396,9 +399,9 @@ func TestPrivateNote_CanBeginOutsideEditor(t *testing.T) {
 
 func TestPrivateNote_IsNotProjected(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, kit.AtReport()).Press("space", "// ask his cousin", "ctrl+r")
+	s := story.OpenMirrored(t, storytest.AtReport()).Press("space", "// ask his cousin", "ctrl+r")
 	s.WantNot("cousin")
-	s = story.OpenMirrored(t, append(kit.AtReport(), runningSpeech...))
+	s = story.OpenMirrored(t, append(storytest.AtReport(), runningSpeech...))
 	s.Press("3", "ctrl+n", "Yes", "enter", "// cousin", "ctrl+r")
 	s.WantStrip("//")
 	s.WantNot("cousin")

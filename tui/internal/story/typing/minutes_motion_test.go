@@ -10,7 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -47,7 +47,7 @@ func placesWith(s *story.Story, words string) (places []string) {
 func TestMotion_CorrectedTypoReachesEveryDocument(t *testing.T) {
 	t.Parallel()
 	const typo, corrected = "quỹ khuyến hcọ", "quỹ khuyến học"
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	carryMotion(s, "Lập "+typo)
 	s.Backend.Record(t, story.MeetingID, s.Clock,
 		meeting.TaskGiven{ID: "t1", Decision: s.M().Decisions[0].ID, Owner: "Văn phòng"}, meeting.Closed{Draft: true})

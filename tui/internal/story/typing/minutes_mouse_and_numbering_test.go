@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -18,17 +18,17 @@ import (
 func clickBefore(s *story.Story, label string) {
 	s.T.Helper()
 	s.Wait(1)
-	at := kit.PointerAt(s, label)
+	at := storytest.PointerAt(s, label)
 	s.Send(tea.MouseClickMsg(at))
 	s.Send(tea.MouseReleaseMsg(at))
 }
 
 func TestMouse_EditsMinutesOfNewUser(t *testing.T) {
-	s := kit.OpenEditorIn(t, lang.English)
+	s := storytest.OpenEditorIn(t, lang.English)
 	s.Paste("The **roof** leaks badly now.\nAnn will mend it.")
 	s.Want("The roof leaks")
 
-	at := kit.PointerAt(s, "eaks")
+	at := storytest.PointerAt(s, "eaks")
 	s.Send(tea.MouseClickMsg(at))
 	s.Send(tea.MouseReleaseMsg(at))
 	s.Want("The **roof** leaks")
@@ -36,10 +36,10 @@ func TestMouse_EditsMinutesOfNewUser(t *testing.T) {
 	s.Type("drips")
 
 	s.Wait(1)
-	s.Send(tea.MouseClickMsg(kit.PointerAt(s, " badly")))
-	s.Send(tea.MouseMotionMsg(kit.PointerAt(s, " now")))
-	s.Send(tea.MouseReleaseMsg(kit.PointerAt(s, " now")))
-	s.Send(tea.MouseMotionMsg(kit.PointerAt(s, "mend")))
+	s.Send(tea.MouseClickMsg(storytest.PointerAt(s, " badly")))
+	s.Send(tea.MouseMotionMsg(storytest.PointerAt(s, " now")))
+	s.Send(tea.MouseReleaseMsg(storytest.PointerAt(s, " now")))
+	s.Send(tea.MouseMotionMsg(storytest.PointerAt(s, "mend")))
 	s.Press("backspace")
 
 	clickBefore(s, "mend")
@@ -49,7 +49,7 @@ func TestMouse_EditsMinutesOfNewUser(t *testing.T) {
 }
 
 func TestMouse_WheelScrollsMinutesWithoutMovingCursor(t *testing.T) {
-	s := kit.OpenEditorIn(t, lang.English)
+	s := storytest.OpenEditorIn(t, lang.English)
 	s.Paste(strings.Repeat("A line.\n", 40) + "The last")
 	for range 3 {
 		s.Send(tea.MouseWheelMsg{X: 9, Y: 9, Button: tea.MouseWheelUp})
@@ -60,14 +60,14 @@ func TestMouse_WheelScrollsMinutesWithoutMovingCursor(t *testing.T) {
 }
 
 func TestMouse_ClickOutsideTextFinishesLine(t *testing.T) {
-	s := kit.OpenEditorIn(t, lang.English)
+	s := storytest.OpenEditorIn(t, lang.English)
 	s.Type("Action: mend the roof")
-	kit.ClickText(s, "People")
+	storytest.ClickText(s, "People")
 	s.Assert(len(s.M().Directives) == 1, "there are %d actions", len(s.M().Directives))
 }
 
 func TestEditor_AddsNoNumberOrWrongLetter(t *testing.T) {
-	s := kit.OpenEditorIn(t, lang.English)
+	s := storytest.OpenEditorIn(t, lang.English)
 	s.Type("1.5 million litres were lost.")
 	s.Press("enter")
 	s.Type("- Pipes")
@@ -79,14 +79,14 @@ func TestEditor_AddsNoNumberOrWrongLetter(t *testing.T) {
 	want := "1.5 million litres were lost.\n- Pipes\n+ Joints\nd) Four\ne) x"
 	s.Assert(s.ItemText(0) == want, "the item has %q", s.ItemText(0))
 
-	s = kit.OpenEditorIn(t, lang.Vietnamese)
+	s = storytest.OpenEditorIn(t, lang.Vietnamese)
 	s.Type("d) bốn")
 	s.Press("enter", "x", "enter", "y", "enter", "z", "esc")
 	s.Assert(s.ItemText(0) == "d) bốn\nđ) x\ne) y\ng) z", "the item has %q", s.ItemText(0))
 }
 
 func TestEditor_ResolutionKeepsItsNumber(t *testing.T) {
-	s := kit.OpenEditorIn(t, lang.English)
+	s := storytest.OpenEditorIn(t, lang.English)
 	s.Type("8.1 The rent is to rise.")
 	s.Press("ctrl+k")
 	s.Type("1.5 million is set aside.")
@@ -97,7 +97,7 @@ func TestEditor_ResolutionKeepsItsNumber(t *testing.T) {
 }
 
 func TestReplace_MatchesWholeWordsUnlessAsked(t *testing.T) {
-	s := kit.OpenEditorIn(t, lang.English)
+	s := storytest.OpenEditorIn(t, lang.English)
 	s.Type("Kit has a kitchen. Nikita thanked Kit.")
 	s.Press("ctrl+f")
 	s.Type("Kit")
@@ -116,10 +116,10 @@ func TestReplace_MatchesWholeWordsUnlessAsked(t *testing.T) {
 }
 
 func TestEditor_CentresSecondLineOfTitle(t *testing.T) {
-	s := kit.OpenEditorIn(t, lang.English)
+	s := storytest.OpenEditorIn(t, lang.English)
 	s.Press("ctrl+home", "ctrl+e", "enter", "enter")
 	s.Type("On the budget")
-	s.Assert(kit.PointerAt(s, "On the budget").X > 25, "the line is not centred\n%s", s.Screen())
+	s.Assert(storytest.PointerAt(s, "On the budget").X > 25, "the line is not centred\n%s", s.Screen())
 	s.Press("enter", "enter")
 	s.Type("Plain text")
 	s.Press("esc")
@@ -140,7 +140,8 @@ func speechesWithNotes(notes ...string) (bodies []meeting.Body) {
 }
 
 func TestEditor_EditsNoteOfSpeechInPlace(t *testing.T) {
-	s := kit.OpenEditorIn(t, lang.English, speechesWithNotes("Rent is **too** high.", "Two points\n- roof\n- door")...)
+	s := storytest.OpenEditorIn(t, lang.English,
+		speechesWithNotes("Rent is **too** high.", "Two points\n- roof\n- door")...)
 	clickBefore(s, "high")
 	s.Type("very, 12%, ")
 	s.WantNot("The record says")

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -168,7 +168,7 @@ func TestEditor_RandomEditingLosesNothing(t *testing.T) {
 	}
 	for seed := range story.Repeats(4, 75) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
-			events := append(kit.AtReport(), meeting.ItemNoted{Item: story.ItemID(1), Note: "w0x cũ"})
+			events := append(storytest.AtReport(), meeting.ItemNoted{Item: story.ItemID(1), Note: "w0x cũ"})
 			typist := &typist{Story: story.Open(t, events), random: rand.New(rand.NewPCG(seed, 1))}
 			typist.showEditor()
 			var done []string

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -21,18 +21,18 @@ func switchMinutesStyle(s *story.Story) {
 func TestMinutesStyle_NewMeetingIsConcise(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, nil)
-	s.Assert(kit.CreateMeeting(s, "Cụm thi đua số 2").MinutesStyle() == meeting.ConciseMinutes,
+	s.Assert(storytest.CreateMeeting(s, "Cụm thi đua số 2").MinutesStyle() == meeting.ConciseMinutes,
 		"it has the full record")
 	s.WantNoEvents(func() { s.Press("ctrl+z") })
 	switchMinutesStyle(s)
 	s.Want("Biên bản: đầy đủ diễn biến.")
-	s.Assert(kit.LastMeeting(s).MinutesStyle() == meeting.FullRecord, "it is still concise")
+	s.Assert(storytest.LastMeeting(s).MinutesStyle() == meeting.FullRecord, "it is still concise")
 }
 
 func TestMinutesStyle_SwitchNamesRewordingAndPhrasesToCheck(t *testing.T) {
 	t.Parallel()
 	own := meeting.PhrasesSet{Phrases: phrase.Set{"minutes.came": "Đầu giờ có {số} đơn vị."}}
-	s := story.Open(t, append(kit.AtReport(), own))
+	s := story.Open(t, append(storytest.AtReport(), own))
 	carryMotion(s, "Thông qua báo cáo")
 	s.Press("1", "space", "up")
 	chooseInEntryMenu(s, text.EntryReword)
@@ -48,7 +48,7 @@ func TestMinutesStyle_SwitchNamesRewordingAndPhrasesToCheck(t *testing.T) {
 
 func TestItemType_IsShownAndChangesUntilSigning(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, append(kit.AtReport(), meeting.Closed{Draft: true}))
+	s := story.Open(t, append(storytest.AtReport(), meeting.Closed{Draft: true}))
 	s.Press("1", "home", "down")
 	s.Want("Loại mục: " + meeting.Report.Name()[lang.Vietnamese])
 	s.Press("ctrl+e", "shift+tab", "right", "ctrl+s")

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -18,7 +18,7 @@ func untidyConference() []meeting.Body {
 	direction := func(id meeting.ID, words string) meeting.Body {
 		return meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: id, By: "Lãnh đạo Bộ", Text: words}}
 	}
-	return append(kit.AtReport(), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes},
+	return append(storytest.AtReport(), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes},
 		meeting.ItemBegun{Item: story.ItemID(3)},
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Bà Mai"}},
 		meeting.SpeechBegun{Speech: "s1"},
@@ -109,7 +109,7 @@ func TestTidy_IsMentionedOnlyIfNeeded(t *testing.T) {
 
 func TestTidy_ReachesVietnameseListInLowerCase(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, append(kit.AtReport(), kit.ConciseStyle)).Press("1", "space")
+	s := story.Open(t, append(storytest.AtReport(), storytest.ConciseStyle)).Press("1", "space")
 	s.Press("Tồn tại:", "enter", "- phong trào chưa đều", "enter", "thiếu điển hình", "esc")
 	s.Press("f2", "soat chu hoa", "enter", "enter")
 	wantWords(s, "- Phong trào chưa đều.\n- Thiếu điển hình.")
@@ -131,7 +131,7 @@ func TestTidy_MirroredShowsMarkerButNoWords(t *testing.T) {
 
 func TestPresenter_GoesAboveTextOnceConfirmed(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, kit.ReportByHead())
+	s := story.OpenMirrored(t, storytest.ReportByHead())
 	s.Press("1", "space")
 	s.Type("Kết quả tốt.")
 	s.Press("f4")
@@ -148,7 +148,7 @@ func TestPresenter_GoesAboveTextOnceConfirmed(t *testing.T) {
 func TestPresenter_UndoRemovesOnlyTheSentence(t *testing.T) {
 	t.Parallel()
 	for typed, keys := range map[string][]string{"": nil, "Kết quả tốt.": {"1", "space", "Kết quả tốt."}} {
-		s := story.Open(t, kit.ReportByHead()).Press(keys...)
+		s := story.Open(t, storytest.ReportByHead()).Press(keys...)
 		s.Press("f4", "f4")
 		named := s.ItemText(1)
 		s.Assert(strings.Contains(named, meeting.PresentsVerb), "the report reads %q", named)
@@ -162,7 +162,7 @@ func TestPresenter_UndoRemovesOnlyTheSentence(t *testing.T) {
 
 func TestPresenter_EscSkipsForGood(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.ReportByHead())
+	s := story.Open(t, storytest.ReportByHead())
 	s.WantNoEvents(func() { s.Press("f4", "esc") })
 	s.Press("f4")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(3) && s.ItemText(1) == "", "the step was not skipped")
@@ -170,16 +170,16 @@ func TestPresenter_EscSkipsForGood(t *testing.T) {
 
 func TestTidy_PrintedMinutesDifferOnlyInCapitalsAndFullStops(t *testing.T) {
 	t.Parallel()
-	for _, style := range [][]meeting.Body{nil, {kit.ConciseStyle}} {
-		bodies := append(kit.AtReport(), style...)
+	for _, style := range [][]meeting.Body{nil, {storytest.ConciseStyle}} {
+		bodies := append(storytest.AtReport(), style...)
 		for id, words := range []string{"mua máy in;", "sửa kho ; thay khóa;", "Gửi báo cáo"} {
 			action := meeting.NewDirective{ID: meeting.ID(fmt.Sprint("d", id)), Text: words}
 			bodies = append(bodies, meeting.DirectiveGiven{NewDirective: action})
 		}
 		s := story.Open(t, bodies)
 		typeUntidyReport(s)
-		before := kit.PrintedMinutes(s.Press("esc"))
-		after := kit.PrintedMinutes(s.Press("f2", "soat chu hoa", "enter", "enter"))
+		before := storytest.PrintedMinutes(s.Press("esc"))
+		after := storytest.PrintedMinutes(s.Press("f2", "soat chu hoa", "enter", "enter"))
 		sameWords := strings.EqualFold(strings.ReplaceAll(before, ".", ""), strings.ReplaceAll(after, ".", ""))
 		s.Assert(before != after && sameWords, "the minutes\n%s\nbecame\n%s", before, after)
 	}

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -25,7 +25,7 @@ func typeUnseen(s *story.Story) {
 	s.T.Helper()
 	for _, letter := range sentence {
 		s.Type(string(letter))
-		s.Assert(!kit.HasMarker(s.Screen()), "the room can read the sentence")
+		s.Assert(!storytest.HasMarker(s.Screen()), "the room can read the sentence")
 	}
 }
 
@@ -64,7 +64,7 @@ func TestTyping_AfterMotionGoesIntoMinutes(t *testing.T) {
 
 func TestTyping_DuringRollCallRecordsNoAnswer(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, kit.OpenMotionBy(meeting.RollCallVote)).Press("5", "end", "enter", "+")
+	s := story.OpenMirrored(t, storytest.OpenMotionBy(meeting.RollCallVote)).Press("5", "end", "enter", "+")
 	typeUnseen(s)
 	s.Press("esc", "-")
 	r := s.M().Rounds[0]
@@ -81,7 +81,7 @@ func TestTyping_InPickerIsHiddenAndSurvivesEsc(t *testing.T) {
 		typeUnseen(s)
 		s.Press("esc").WantText(text.PickLeave)
 		s.Press("ctrl+n")
-		s.Assert(!kit.HasMarker(s.Screen()), "the room can read the note")
+		s.Assert(!storytest.HasMarker(s.Screen()), "the room can read the note")
 		s.Press("esc")
 		s.Assert(s.ItemText(2) == sentence, "from screen %s, the minutes have %q", screen, s.ItemText(2))
 	}
@@ -107,14 +107,14 @@ func TestTyping_SpeechNoteIsSavedBeforeMotionOrCommand(t *testing.T) {
 
 func TestTyping_GoesToRunningItemAfterRedo(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, append(story.Begun(5, 5), kit.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)}))
+	s := story.Open(t, append(story.Begun(5, 5), storytest.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)}))
 	s.Press("1", "ctrl+z", "ctrl+y", sentence, "esc")
 	s.Assert(s.ItemText(1) == sentence, "the running item reads %q", s.ItemText(1))
 }
 
 func TestMenu_WritesUnderRunningItemFromOtherScreen(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, append(story.Begun(5, 5), kit.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)}))
+	s := story.Open(t, append(story.Begun(5, 5), storytest.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)}))
 	s.Press("1", "home", "2").Find(text.ItemNote[lang.Vietnamese])
 	s.Press(sentence, "esc")
 	s.Assert(s.ItemText(1) == sentence, "the running item reads %q", s.ItemText(1))

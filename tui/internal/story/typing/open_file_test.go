@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -32,7 +32,7 @@ func TestOpenFile_EveryAnswerLeadsSomewhere(t *testing.T) {
 		"start screen": {nil, []string{"Zed Quill", "Gutters", "no meeting yet", notes}},
 		"planned":      {story.Committee(5)[:1], []string{"Zed Quill", "Gutters", include, leave + ">" + notes}},
 		"running":      {story.Committee(5), []string{"Zed Quill", leave + ">Gutters", include, leave + ">" + notes}},
-		"closed":       {kit.ClosedPage(), []string{leave + ">Zed Quill", leave + ">Gutters", include, leave + ">" + notes}},
+		"closed":       {storytest.ClosedPage(), []string{leave + ">Zed Quill", leave + ">Gutters", include, leave + ">" + notes}},
 	} {
 		for i, answer := range answers {
 			t.Run(state+"/"+answer, func(t *testing.T) {
@@ -51,7 +51,7 @@ func TestOpenFile_EveryAnswerLeadsSomewhere(t *testing.T) {
 }
 
 func TestOpenFile_IsOnEveryScreen(t *testing.T) {
-	s := kit.InCommittee(t)
+	s := storytest.InCommittee(t)
 	for screen := range strings.SplitSeq("12345678", "") {
 		s.Press(screen).Choose(text.OpenFileName).Want(text.OpenFilePick[lang.English])
 		s.Press("esc")
@@ -66,27 +66,27 @@ func TestOpenFile_PlansMeetingWithAgenda(t *testing.T) {
 	openFileAs(s, "An agenda")
 	s.Press("annual", "enter").Want("! Not on the agenda: Chair")
 	s.Press("enter")
-	kit.FocusField(s, "Organisation")
+	storytest.FocusField(s, "Organisation")
 	s.Press("Elm Club", "ctrl+s")
-	items := kit.LastMeeting(s).Items
+	items := storytest.LastMeeting(s).Items
 	s.Assert(len(items) == 3 && items[1].Name == "Drains", "the agenda is %v", items)
 }
 
 func TestOpenFile_AsksWhichMeetingTakesReport(t *testing.T) {
-	s := kit.InCommittee(t).Choose(text.HomeName)
+	s := storytest.InCommittee(t).Choose(text.HomeName)
 	openFileAs(s, "A report")
 	s.Want(text.FileWhichMeeting[lang.English])
 	s.Press("enter", "enter").WantMinutes("Drains")
 }
 
 func TestOpenFile_RecognisesHandoverAndSavesPageFirst(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "Half a sentence")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Half a sentence")
 	page := s.MeetingIDs()[0]
-	s.Backend.Handovers["theirs"] = kit.InCommittee(t).Backend.Records[story.MeetingID]
+	s.Backend.Handovers["theirs"] = storytest.InCommittee(t).Backend.Records[story.MeetingID]
 	s.Choose(text.OpenFileName).ChooseRow("theirs.thuky")
 	s.Want(text.FileIsHandover[lang.English])
 	s.Press("enter").Want(text.GoOnTitle[lang.English])
-	saved := kit.MinutesAsMarkdown(t, s.Backend.Replay(t, page))
+	saved := storytest.MinutesAsMarkdown(t, s.Backend.Replay(t, page))
 	s.Assert(strings.Contains(saved, "Half a sentence"), "the page has %q", saved)
 }
 

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // openOwnersMeeting returns an English meeting of flat owners, under way, at which every
@@ -18,7 +18,8 @@ import (
 // the secretary.
 func openOwnersMeeting(t *testing.T) *story.Story {
 	t.Helper()
-	s := kit.OpenOfType(t, lang.English, "owners", "Flat\tOwner\tVotes", "101\tAlma Reed\t100", "102\tAlma Reed\t120",
+	s := storytest.OpenOfType(t, lang.English, "owners", "Flat\tOwner\tVotes", "101\tAlma Reed\t100",
+		"102\tAlma Reed\t120",
 		"201\tBoris Quill\t200", "202\tCara Lind\t150")
 	m := s.M()
 	s.Backend.Record(t, story.MeetingID, s.Clock,
@@ -52,9 +53,9 @@ func TestMotionForm_OpensVoteAfterResultWithoutFigures(t *testing.T) {
 
 func TestMembers_OwnerListedTwiceIsToldToLabelEachFlat(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenOfType(t, lang.English, "owners", "Alma Reed | 100", "Alma Reed | 120")
+	s := storytest.OpenOfType(t, lang.English, "owners", "Alma Reed | 100", "Alma Reed | 120")
 	s.Want("Row 2 repeats a name")
-	s = kit.OpenOfType(t, lang.English, "owners", "Alma Reed | Flat 101 | 100", "Alma Reed | Flat 102 | 120")
+	s = storytest.OpenOfType(t, lang.English, "owners", "Alma Reed | Flat 101 | 100", "Alma Reed | Flat 102 | 120")
 	units := s.M().Units
 	s.Assert(len(units) == 2 && units[1].Name == "Alma Reed (Flat 102)" && units[1].Stake == 120*meeting.WholeStake,
 		"the members are %+v", units)
@@ -73,7 +74,7 @@ func TestElection_NextStepPassesItemsOfPostponedElection(t *testing.T) {
 	s.Press("ctrl+s", "1")
 	s.Assert(strings.Contains(s.NextStepLine(), "Any other business"), "F4 offers %q", s.NextStepLine())
 	s.WantMinutes("The election (Directors) was postponed.")
-	kit.WantNotInMinutes(s, "Nominations")
+	storytest.WantNotInMinutes(s, "Nominations")
 	s.Press("ctrl+z")
 	s.Assert(strings.Contains(s.NextStepLine(), "Nominations"), "after undo, F4 offers %q", s.NextStepLine())
 }
@@ -83,9 +84,9 @@ func TestOwners_AttendanceIsCountedByHolding(t *testing.T) {
 	s := openOwnersMeeting(t).Press("f5", "That the hall be painted", "f5", "=", "enter")
 	const note = "Attendance is counted by holding"
 	s.WantMinutes("Alma Reed (Flat 101)", "Alma Reed (Flat 102)", note)
-	kit.WantDocument(t, paper.Conclusions(s.M()), note)
-	s = kit.OpenOfType(t, lang.English, "owners", "Alma Reed | Flat 101 | 100", "Boris Quill | Flat 201 | 120")
-	kit.WantNotInMinutes(s, note)
+	storytest.WantDocument(t, paper.Conclusions(s.M()), note)
+	s = storytest.OpenOfType(t, lang.English, "owners", "Alma Reed | Flat 101 | 100", "Boris Quill | Flat 201 | 120")
+	storytest.WantNotInMinutes(s, note)
 }
 
 func TestOwners_ConfidentialMinutesNameSecretary(t *testing.T) {
@@ -95,5 +96,5 @@ func TestOwners_ConfidentialMinutesNameSecretary(t *testing.T) {
 	s.Backend.Record(t, story.MeetingID, s.Clock,
 		meeting.ConfidentialitySet{Item: item, Confidential: true}, meeting.ItemBegun{Item: item})
 	at := slices.IndexFunc(paper.Kinds(), func(k paper.Kind) bool { return k.Name == paper.ConfidentialKind })
-	kit.WantDocument(t, paper.Kinds()[at].Build(s.M()), "Cara Lind")
+	storytest.WantDocument(t, paper.Kinds()[at].Build(s.M()), "Cara Lind")
 }

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -17,7 +17,7 @@ import (
 func moveAndCount(s *story.Story, motion, figures string) {
 	s.T.Helper()
 	s.Press("f5", motion, "ctrl+s", figures, "enter", "f4", "enter")
-	rounds := kit.LastMeeting(s).Rounds
+	rounds := storytest.LastMeeting(s).Rounds
 	s.Assert(len(rounds) > 0 && rounds[len(rounds)-1].State == meeting.Declared, "the result was not declared")
 }
 
@@ -52,12 +52,12 @@ func TestPage_UndoesBusinessAtCursorInOneStep(t *testing.T) {
 	s.Press("a quarrel", "enter")
 	wantPrinted(t, s, 0, "quarrel")
 	wantPrinted(t, s, 1, "Boris Quill")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(m.Units[3].Resigned.Item == m.Items[0].ID, "the resignation is under another item")
 	s.Press("ctrl+z").Want("Dev Stone")
-	m = kit.LastMeeting(s)
+	m = storytest.LastMeeting(s)
 	s.Assert(m.Units[3].Resigned == nil && m.RunningItem().Name == "Show", "one undo reversed only a part")
-	s.Assert(kit.LastMeeting(s.Press("ctrl+y")).Units[3].Resigned != nil, "one redo restored only a part")
+	s.Assert(storytest.LastMeeting(s.Press("ctrl+y")).Units[3].Resigned != nil, "one redo restored only a part")
 }
 
 func TestPage_PutsElectionUnderCursor(t *testing.T) {
@@ -70,7 +70,7 @@ func TestPage_PutsElectionUnderCursor(t *testing.T) {
 	s.Want("“Staff”")
 	s.Press("Una Vale", "ctrl+s", "ctrl+y").Want("by agreement")
 	s.Press("down", "enter")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(len(m.Rounds) == 1 && m.Rounds[0].Item == m.Items[0].ID, "the election is not under Staff")
 	wantPrinted(t, s, 0, "Una Vale")
 }
@@ -82,7 +82,7 @@ func TestPage_DeclaresInterestUnderCursor(t *testing.T) {
 	s.Find(text.InterestName[lang.English])
 	s.Press("Dev", "enter", "ctrl+s")
 	moveAndCount(s, "That we mend it", "3 0 0")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(m.Rounds[0].Item == m.Items[0].ID && m.Rounds[0].Present == 3, "the vote is %+v", m.Rounds[0])
 }
 
@@ -92,7 +92,7 @@ func TestPage_HidesConfidentialMotionFromProjector(t *testing.T) {
 	s.UseOneScreen()
 	s.Choose(text.MotionOpen).Press("That he be dismissed").WantNot("dismissed")
 	s.Press("ctrl+s").WantNot("dismissed")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(len(m.Rounds) == 1 && len(m.Public().Rounds) == 0, "the motion is missing or public")
 }
 
@@ -115,7 +115,7 @@ func TestPage_CountsVotesWithoutMemberList(t *testing.T) {
 		s.Paste(c.head + "\n# Fund\n# Show\n")
 		goToText(s, "Fund")
 		moveAndCount(s, "Printer", "3 1 1")
-		r, printed := kit.LastMeeting(s).Rounds[0], wholePage(t, s)
+		r, printed := storytest.LastMeeting(s).Rounds[0], wholePage(t, s)
 		s.Assert(r.Unknown.Present == (c.present == 0) && r.Present >= c.present, "%q: %d present", c.head, r.Present)
 		s.Assert(strings.Index(printed, "Printer") < strings.Index(printed, "Show"), "%s", printed)
 		wantPrinted(t, s, 1, "Printer")
@@ -125,8 +125,10 @@ func TestPage_CountsVotesWithoutMemberList(t *testing.T) {
 
 func TestQuorum_IsNotJudgedFromOneApology(t *testing.T) {
 	t.Parallel()
-	created := story.WithSetup(kit.MeetingOfPeople("Cleo Marsh")[:1], func(s *meeting.Setup) { s.Units = s.Units[:1] })
-	bodies := append(kit.AsWriteUp(created), meeting.ItemBegun{Item: story.ItemID(1)},
+	created := story.WithSetup(storytest.MeetingOfPeople("Cleo Marsh")[:1], func(s *meeting.Setup) {
+		s.Units = s.Units[:1]
+	})
+	bodies := append(storytest.AsWriteUp(created), meeting.ItemBegun{Item: story.ItemID(1)},
 		meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(1)}, Status: meeting.Excused},
 		meeting.ItemBegun{Item: story.ItemID(3)})
 	s := story.OpenIn(t, lang.English, bodies)
@@ -136,8 +138,8 @@ func TestQuorum_IsNotJudgedFromOneApology(t *testing.T) {
 
 func TestNextPage_TakesItemsWithTextAndHasNoTimes(t *testing.T) {
 	t.Parallel()
-	s := kit.HoldNextPage(t)
-	agenda := fmt.Sprint(paper.Programme(kit.LastMeeting(s)))
+	s := storytest.HoldNextPage(t)
+	agenda := fmt.Sprint(paper.Programme(storytest.LastMeeting(s)))
 	s.Assert(strings.Count(agenda, "pm") <= 2, "the agenda has times that nobody gave: %s", agenda)
 	typeOverLine(s, "held on", "held on 3 March 2020")
 	s.Press("Agreed: to buy a board.", "enter", "f8").Want("Close the meeting?")
@@ -149,6 +151,6 @@ func TestPage_ResolutionsDoNotCountPartOfThosePresent(t *testing.T) {
 	s := takeMinutesNow(t, lang.English)
 	s.Paste("Present: Alma Reed, Boris Quill and several others\n# Fund\nAgreed: to buy a printer.\n")
 	s.Press("esc")
-	printed := fmt.Sprint(paper.Conclusions(kit.LastMeeting(s)))
+	printed := fmt.Sprint(paper.Conclusions(storytest.LastMeeting(s)))
 	s.Assert(strings.Contains(printed, "printer") && !strings.Contains(printed, "2 members"), "%s", printed)
 }

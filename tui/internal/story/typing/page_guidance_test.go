@@ -11,15 +11,15 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 // scheduleNextPage creates the meeting after kit.ClosedPage, for a later day.
 func scheduleNextPage(t *testing.T) *story.Story {
 	t.Helper()
-	s := story.OpenIn(t, lang.English, kit.ClosedPage())
-	kit.CreateNext(s, lang.English, "")
+	s := story.OpenIn(t, lang.English, storytest.ClosedPage())
+	storytest.CreateNext(s, lang.English, "")
 	return s
 }
 
@@ -30,32 +30,32 @@ func TestPage_KeepsFactsTypedBeforeOpening(t *testing.T) {
 	s.WantForSelection(text.Capitalise(text.PaneEnter[lang.English]))
 	s.Press("f8", "enter")
 	s.WantNot(text.NotOpenYet[lang.English])
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	own := len(m.Directives) - len(m.Carried())
 	s.Assert(m.Phase() == meeting.Running, "the meeting is %v", m.Phase())
 	s.Assert(len(m.Decisions) == 1 && own == 1, "%d decisions and %d actions", len(m.Decisions), own)
 }
 
 func TestPage_TicksActionAtCursor(t *testing.T) {
-	for _, s := range []*story.Story{scheduleNextPage(t), kit.HoldNextPage(t)} {
+	for _, s := range []*story.Story{scheduleNextPage(t), storytest.HoldNextPage(t)} {
 		s.Press("ctrl+f", "book the hall", "esc")
 		s.WantForSelection(text.Capitalise(text.DirectiveFinish[lang.English]))
 		s.Press("ctrl+k")
-		s.Assert(kit.LastMeeting(s).Directives[0].Done, "Ctrl+K did not tick the action")
+		s.Assert(storytest.LastMeeting(s).Directives[0].Done, "Ctrl+K did not tick the action")
 		s.Press("ctrl+e", "not done", "enter")
-		s.Assert(!kit.LastMeeting(s).Directives[0].Done, "Ctrl+E did not reopen the action")
+		s.Assert(!storytest.LastMeeting(s).Directives[0].Done, "Ctrl+E did not reopen the action")
 	}
-	s := kit.TypeOnEmptyPage(t, lang.English, "Action: ring the council")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Action: ring the council")
 	s.WantForSelection(text.Capitalise(text.DirectiveFinish[lang.English]))
 	s.Press("ctrl+k").Want("no due date · done")
 }
 
 func TestPage_ReadsOfficersInBrackets(t *testing.T) {
 	const line = "Present: Ann Reed (Chair), Dev Shah (treasurer, minute taker), Sue Lamb (vice chair)"
-	s := kit.TypeOnEmptyPage(t, lang.English, line, "")
+	s := storytest.TypeOnEmptyPage(t, lang.English, line, "")
 	officers := func() (all []string) {
 		s.Press("f2", "esc")
-		for _, o := range kit.LastMeeting(s).Officers {
+		for _, o := range storytest.LastMeeting(s).Officers {
 			all = append(all, string(o.Role)+" "+o.Person.Name)
 		}
 		return all
@@ -69,25 +69,27 @@ func TestPage_ReadsOfficersInBrackets(t *testing.T) {
 }
 
 func TestPage_SaysThatFinishedActionHasNoDate(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Dev Shah", "Action: Dev to book the plumber by next Friday", "")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Dev Shah",
+		"Action: Dev to book the plumber by next Friday", "")
 	s.Want("Dev Shah · no due date")
 	s.Press("The tap").WantNot("no due date")
 }
 
 func TestPage_LeavesOutSuggestedPeopleWhomNoLineNames(t *testing.T) {
-	s := kit.HoldNextPage(t)
-	units := kit.LastMeeting(s).Units
+	s := storytest.HoldNextPage(t)
+	units := storytest.LastMeeting(s).Units
 	line := "Present: " + units[0].Name + ", " + units[1].Name
 	s.Press(line, "enter", "esc")
-	minutes := kit.MinutesAsMarkdown(t, kit.LastMeeting(s))
+	minutes := storytest.MinutesAsMarkdown(t, storytest.LastMeeting(s))
 	s.Assert(strings.Contains(minutes, line) && !strings.Contains(minutes, "marked"), "the minutes are:\n%s", minutes)
 }
 
 func TestPage_NoticeKeepsTypedTerms(t *testing.T) {
 	for label, signature := range map[string]string{"Chủ trì": "CHỦ TRÌ", "Chủ tọa": "CHỦ TỌA"} {
-		s := kit.TypeOnEmptyPage(t, lang.Vietnamese, label+": Ông Lê An", "Có mặt: Lê An, Vũ Hà", "Kết luận: Thu quỹ.",
+		s := storytest.TypeOnEmptyPage(t, lang.Vietnamese, label+": Ông Lê An", "Có mặt: Lê An, Vũ Hà",
+			"Kết luận: Thu quỹ.",
 			"")
-		m := kit.LastMeeting(s.Press("esc"))
+		m := storytest.LastMeeting(s.Press("esc"))
 		var notice strings.Builder
 		if err := export.Markdown(&notice, paper.Conclusions(m)[0]); err != nil {
 			t.Fatal(err)
@@ -95,12 +97,13 @@ func TestPage_NoticeKeepsTypedTerms(t *testing.T) {
 		printed := strings.ReplaceAll(notice.String(), "\u00a0", " ")
 		s.Assert(strings.Contains(printed, "ông Lê An") && !strings.Contains(printed, "đồng chí"), "%s", printed)
 		s.Assert(strings.Contains(printed, signature), "the notice is not signed %s:\n%s", signature, printed)
-		s.Assert(strings.Contains(kit.MinutesAsMarkdown(t, m), signature), "the minutes are not signed %s", signature)
+		s.Assert(strings.Contains(storytest.MinutesAsMarkdown(t, m), signature), "the minutes are not signed %s",
+			signature)
 	}
 }
 
 func TestPage_FillsWindowAfterRestart(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "# Water", "leak", "# Rents", "rise", strings.Repeat("hire\n", 20))
+	s := storytest.TypeOnEmptyPage(t, lang.English, "# Water", "leak", "# Rents", "rise", strings.Repeat("hire\n", 20))
 	s.Restart(func(o *tui.Options) { o.MeetingID, o.Lang = s.MeetingIDs()[0], lang.English })
 	s.Want("was recovered")
 	s.Resize(80, 60)
@@ -109,9 +112,9 @@ func TestPage_FillsWindowAfterRestart(t *testing.T) {
 }
 
 func TestPage_AsksForTitleBesideOrganisation(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "Rents stay.").Press("f4", "enter")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Rents stay.").Press("f4", "enter")
 	s.Press("up", "up", "May meeting", "enter", "enter", "enter")
-	info := kit.LastMeeting(s).Info
+	info := storytest.LastMeeting(s).Info
 	s.Assert(info.Title == "May meeting" && info.LacksOrganisation(), "the details are %+v", info)
 	s.Restart(story.StartAtHome, func(o *tui.Options) { o.Lang = lang.English })
 	s.Want("May meeting")

@@ -8,13 +8,13 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 func startRoofPage(t *testing.T) *story.Story {
 	t.Helper()
-	return kit.TypeOnEmptyPage(t, lang.English,
+	return storytest.TypeOnEmptyPage(t, lang.English,
 		"Present: Ann Reed (chair), Dev Shah, Bo Lund", "# Roof", "Action: Dev to ring", "# Drains", "")
 }
 
@@ -23,7 +23,7 @@ func wantTypingUnder(s *story.Story, item int, words string) {
 	s.T.Helper()
 	s.Type(words + "\n")
 	s.Press("f2", "esc") // saves
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	texts := m.TypedTextsInSection(meeting.ItemSection(m.Items[item].ID))
 	s.Assert(slices.ContainsFunc(texts, func(t meeting.Text) bool { return slices.Contains(t.Lines, words) }),
 		"the item has %v, without %q", texts, words)
@@ -39,7 +39,7 @@ func TestPage_ReturnsOnEscOrClickFromEveryScreen(t *testing.T) {
 		s.Press("esc", screen, "esc")
 		wantTypingUnder(s, 1, screen+" came back")
 	}
-	kit.ClickText(s.Press("esc", "2"), "Page")
+	storytest.ClickText(s.Press("esc", "2"), "Page")
 	wantTypingUnder(s, 1, "2 clicks")
 }
 
@@ -49,7 +49,7 @@ func TestPage_ReturnsAfterDialogAndMotion(t *testing.T) {
 	wantTypingUnder(s, 1, "1 guest came")
 	s.Choose(text.MotionOpen).Press("To dig", "ctrl+s", "3", "enter", "0", "enter", "0", "enter")
 	s.Press("f4", "enter")
-	s.Assert(kit.LastMeeting(s).Rounds[0].Carried(), "the motion is not carried")
+	s.Assert(storytest.LastMeeting(s).Rounds[0].Carried(), "the motion is not carried")
 	wantTypingUnder(s, 1, "2 spades are needed")
 }
 
@@ -64,15 +64,15 @@ func TestPane_TakesClicks(t *testing.T) {
 	s := startRoofPage(t)
 	s.Resize(140, 40)
 	s.Press("f2", "esc")
-	kit.ClickText(s, "[ ]")
-	s.Assert(kit.LastMeeting(s).Directives[0].Done, "the action is not ticked")
+	storytest.ClickText(s, "[ ]")
+	s.Assert(storytest.LastMeeting(s).Directives[0].Done, "the action is not ticked")
 	wantTypingUnder(s, 1, "Still here")
 
 	s = openPane(t, 160, 45)
-	kit.ClickText(s, "[ ] Joan Whitby")
+	storytest.ClickText(s, "[ ] Joan Whitby")
 	s.Want("▸ [ ] Joan Whitby")
 	s.Resize(80, 24) // the pane has the whole window
-	kit.ClickText(s, s.M().Items[2].Name)
+	storytest.ClickText(s, s.M().Items[2].Name)
 	wantTypingUnder(s, 2, "Went there")
 }
 
@@ -81,7 +81,7 @@ func TestDetailsForm_FoldsRareFieldsUnderMore(t *testing.T) {
 	s.Want("↓ More")
 	s.WantNot("Quorum")
 	s.Press("Spring meeting", "enter", "Elm Club", "enter", "enter", "The barn", "enter")
-	info := kit.LastMeeting(s).Info
+	info := storytest.LastMeeting(s).Info
 	s.Assert(info.Title == "Spring meeting" && info.Organisation() == "Elm Club" && info.Place == "The barn",
 		"the details are %+v", info)
 	s.Choose(text.InfoName).Press("down", "down", "down", "down").Want("Quorum")
@@ -101,7 +101,7 @@ func TestPage_ReportsMissingWordListOnce(t *testing.T) {
 
 func TestPage_HidesExamplesOnceLineIsWritten(t *testing.T) {
 	for _, line := range []string{"We met.", "Present: Bo Lund", "Agreed: to dig.", "// ask"} {
-		s := kit.TypeOnEmptyPage(t, lang.English, line)
+		s := storytest.TypeOnEmptyPage(t, lang.English, line)
 		s.Want("For example")
 		s.Press("enter").WantNot("For example")
 	}
@@ -114,7 +114,7 @@ func TestPage_SecondEscStaysOutOfText(t *testing.T) {
 }
 
 func TestAgenda_PreviewsTypedLinesInOrder(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "# Roof", "Agreed: to mend it.", "Action: buy tiles.", "It leaks.")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "# Roof", "Agreed: to mend it.", "Action: buy tiles.", "It leaks.")
 	shown := strings.Join(strings.Fields(s.Press("esc").Screen()), " ")
 	s.Assert(strings.Contains(shown, "Agreed: to mend it. Action: buy tiles. It leaks."), "the preview differs")
 }

@@ -15,7 +15,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -48,7 +48,7 @@ func wantParagraphs(s *story.Story, lines ...string) {
 
 func doubleClick(s *story.Story, label string) {
 	s.T.Helper()
-	at := kit.PointerAt(s, label)
+	at := storytest.PointerAt(s, label)
 	clickBefore(s, label)
 	s.Send(tea.MouseClickMsg(at))
 	s.Send(tea.MouseReleaseMsg(at))
@@ -79,7 +79,7 @@ func TestMark_EachSelectedParagraph(t *testing.T) {
 func TestMark_ItemFromRightClickMenu(t *testing.T) {
 	t.Parallel()
 	s := pastePage(t, "# Roof", "It leaks.", "Lawn - It is long.", "We wait.")
-	at := kit.PointerAt(s, "Lawn")
+	at := storytest.PointerAt(s, "Lawn")
 	at.Button = tea.MouseRight
 	s.Send(tea.MouseClickMsg(at))
 	s.Want("Paste", "Make this a decision", "Make this an action", "Make this line an item")
@@ -174,7 +174,7 @@ func TestMark_TableDetailsStayOnlyInTheLine(t *testing.T) {
 
 func TestMark_ShowsRoomNothing(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Paste("Zebra.\n| Zebra | Lan |")
 	s.UseOneScreen()
 	s.Press("ctrl+d").WantNot("Zebra")

@@ -14,14 +14,14 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 // wholePage returns the minutes of the last meeting as Markdown, from letterhead to signatures.
 func wholePage(t *testing.T, s *story.Story) string {
 	t.Helper()
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	at := slices.IndexFunc(paper.Kinds(), func(k paper.Kind) bool { return k.Name == "minutes" })
 	var out strings.Builder
 	if err := export.Markdown(&out, paper.Kinds()[at].Build(m)[0]); err != nil {
@@ -46,7 +46,7 @@ func typeOverLine(s *story.Story, words, replacement string) {
 }
 
 func startOf(s *story.Story) string {
-	info := kit.LastMeeting(s).Info
+	info := storytest.LastMeeting(s).Info
 	return info.Start.In(info.Locale.Zone()).Format("2006-01-02 15:04")
 }
 
@@ -80,7 +80,7 @@ func TestPage_PrintsWholeMinutesAsTyped(t *testing.T) {
 			words := func(s string) []string {
 				return strings.FieldsFunc(s, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 			}
-			m, printed := kit.LastMeeting(s), wholePage(t, s)
+			m, printed := storytest.LastMeeting(s), wholePage(t, s)
 			s.Assert(slices.Equal(words(printed), words(string(content))), "printed:\n%s", printed)
 			s.Assert(m.Info.Title == c.title && startOf(s) == c.start, "%q starts at %s", m.Info.Title, startOf(s))
 			s.Assert(strings.HasPrefix(head, m.Info.Cluster+"\n"), "the organisation is %q", m.Info.Cluster)
@@ -103,13 +103,13 @@ func TestPage_KeepsGivenTimesWhenRedatedAfterClosing(t *testing.T) {
 	s := pastePage(t, "# Roof", "Action: Dev to ring by Monday.").Press("f8", "enter", "Garden Club", "enter")
 	s.Press("ctrl+t", "closed", "enter", "11:15", "enter")
 	s.Find("meeting details")
-	kit.FocusField(s, "Date and time")
+	storytest.FocusField(s, "Date and time")
 	s.Press("3 March", "ctrl+s")
 	wantPrinted(t, s, 1, "Tuesday 3 March 2020", "closed at 11.15 am")
-	s.Assert(kit.LastMeeting(s).Directives[0].Due == "2020-03-09", "the due date was not read again")
+	s.Assert(storytest.LastMeeting(s).Directives[0].Due == "2020-03-09", "the due date was not read again")
 	s.Press("ctrl+z")
 	wantPrinted(t, s, 1, "Friday 18 December 2020", "closed at 11.15 am")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(m.Directives[0].Due == "2020-12-21" && !m.IsEnteredAfterMeeting(), "one undo reversed only a part")
 }
 
@@ -117,7 +117,7 @@ func TestPage_ChangesLanguageUntilSigning(t *testing.T) {
 	t.Parallel()
 	s := pastePage(t, "It leaks.").Press("f8", "enter", "Garden Club", "enter")
 	s.Find("meeting details")
-	kit.Choose(s, text.NewLanguage[lang.English], text.Languages[meeting.Vietnam])
+	storytest.Choose(s, text.NewLanguage[lang.English], text.Languages[meeting.Vietnam])
 	s.Press("ctrl+s")
 	wantPrinted(t, s, 1, "BIÊN BẢN", "ngày 18 tháng 12 năm 2020")
 }
@@ -129,11 +129,11 @@ func TestPage_StoresRetypedTitleAndDate(t *testing.T) {
 	goToText(s, "held on")
 	s.Press("end", "ctrl+w", "ctrl+w", "ctrl+w", "3rd March 2020", "ctrl+end")
 	wantPrinted(t, s, 1, "Spring Meeting", "held on Tuesday 3rd March 2020")
-	agenda := fmt.Sprint(paper.Programme(kit.LastMeeting(s)))
+	agenda := fmt.Sprint(paper.Programme(storytest.LastMeeting(s)))
 	s.Assert(strings.Contains(agenda, "Spring Meeting") && strings.Contains(agenda, "3 March 2020"), "%s", agenda)
 
 	s.Find("meeting details")
-	kit.FocusField(s, "Date and time")
+	storytest.FocusField(s, "Date and time")
 	s.Press("4 March 2020 7pm", "ctrl+s")
 	wantPrinted(t, s, 1, "March", "held on Wednesday 4 March 2020 at 7.00 pm")
 }
@@ -249,7 +249,7 @@ func TestPage_OffersStateMastheadAtClose(t *testing.T) {
 	t.Parallel()
 	s := takeMinutesNow(t, lang.Vietnamese).Press("Đã họp.", "f8", "enter", "Sở Mây Trắng")
 	s.Want("18/12/2020")
-	kit.Choose(s, "Thể thức", "Nhà nước")
+	storytest.Choose(s, "Thể thức", "Nhà nước")
 	s.Press("ctrl+s", "ctrl+n", "ctrl+home").Want("SỞ MÂY TRẮNG")
 	wantPrinted(t, s, 1, paper.StateName)
 	s.Press("ctrl+e", text.LetterheadOmit[lang.Vietnamese], "enter").WantNot("SỞ MÂY TRẮNG")
@@ -290,7 +290,7 @@ func TestHeading_KeepsItemWhenRetypedOrBold(t *testing.T) {
 	t.Parallel()
 	s := pastePage(t, "# Roof", "# Money", "All is well.", "# Mower")
 	moveAndCount(s, "That we buy one", "3 1 0")
-	before := kit.LastMeeting(s).Items
+	before := storytest.LastMeeting(s).Items
 	typeOverLine(s, "Mower", "Lawn")
 	typeOverLine(s, "Money", "ctrl+b")
 	wantPrinted(t, s, 1, "### Lawn\n", "### Money\n")
@@ -309,27 +309,30 @@ func TestPage_TakesFirstCaptionAsTitleAndDate(t *testing.T) {
 		{lang.English, "# Minutes of the AGM", "Meeting", "2020-12-18"},
 		{lang.English, "Planning Committee - 3 May", "Meeting", "2020-12-18"},
 	} {
-		s := kit.TypeOnEmptyPage(t, c.l, c.line, "Abc.").Press("esc")
-		info := kit.LastMeeting(s).Info
+		s := storytest.TypeOnEmptyPage(t, c.l, c.line, "Abc.").Press("esc")
+		info := storytest.LastMeeting(s).Info
 		date := info.Start.In(info.Locale.Zone()).Format(time.DateOnly)
 		s.Assert(info.Title == c.title && date == c.date, "%q gives %q on %s", c.line, info.Title, date)
 	}
 }
 
 func TestPage_SeparatesNamesAtHonorifics(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Cllr Ann Lee (Chair) Cllr Bob Day Cllr Mrs Eve Fox", "")
-	s.Assert(kit.LastMeeting(s.Press("esc")).Came() == 3, "three people are not present")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Cllr Ann Lee (Chair) Cllr Bob Day Cllr Mrs Eve Fox", "")
+	s.Assert(storytest.LastMeeting(s.Press("esc")).Came() == 3, "three people are not present")
 }
 
 func TestPage_SubheadingEndsList(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "- roof", "### Finances", "").Press("esc")
-	s.Assert(!strings.Contains(fmt.Sprint(paper.Minutes(kit.LastMeeting(s)).Body), "#"), "the marks are printed")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "- roof", "### Finances", "").Press("esc")
+	s.Assert(!strings.Contains(fmt.Sprint(paper.Minutes(storytest.LastMeeting(s)).Body), "#"), "the marks are printed")
 }
 
 func TestPage_SaysNothingOfUnknownTurnout(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Ann, Bob and the Clerk", "Agreed: to paint.", "").Press("esc")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Ann, Bob and the Clerk", "Agreed: to paint.", "").
+		Press("esc")
 	for _, k := range paper.Kinds() {
-		s.Assert(!strings.Contains(fmt.Sprint(k.Build(kit.LastMeeting(s))), "not counted"), "%s invents a fact", k.Name)
+		s.Assert(!strings.Contains(fmt.Sprint(k.Build(storytest.LastMeeting(s))), "not counted"), "%s invents a fact",
+			k.Name)
 	}
-	kit.TypeOnEmptyPage(t, lang.English, "Agreed: to paint.").Press("f8").Want(text.PageNobodyPresent[lang.English])
+	storytest.TypeOnEmptyPage(t, lang.English, "Agreed: to paint.").Press("f8").
+		Want(text.PageNobodyPresent[lang.English])
 }

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -99,10 +99,10 @@ func TestPrivateNote_LeavesAnnexWhole(t *testing.T) {
 func TestPrivateNote_LeavesDecisionFromForm(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, committeeInSession(meeting.DecisionMade{ID: "d1", Text: "That rents rise"}))
-	before := kit.PrintedMinutes(s)
+	before := storytest.PrintedMinutes(s)
 	s.Press("ctrl+f", "rents", "esc", "home").Type("// cousin")
 	s.WantRow("// cousin", "private")
-	s.Press("esc").Assert(kit.PrintedMinutes(s) == before, "the minutes are %s", kit.PrintedMinutes(s))
+	s.Press("esc").Assert(storytest.PrintedMinutes(s) == before, "the minutes are %s", storytest.PrintedMinutes(s))
 }
 
 func TestPrivateNote_PastedAmongLinesIsRefusedAndHiddenInForms(t *testing.T) {

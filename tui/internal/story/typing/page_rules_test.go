@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/editor"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -156,10 +156,10 @@ func TestLongText_IsShownWholeAfterEdit(t *testing.T) {
 }
 
 func TestCorrectedName_IsNotDoubledInCarriedAction(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Peter Wrigth", "Action: Peter to order it.", "")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Peter Wrigth", "Action: Peter to order it.", "")
 	s.Press("f4", "enter", "Club", "enter")
-	kit.CreateNext(s, lang.English, "")
+	storytest.CreateNext(s, lang.English, "")
 	s.Press("esc", "2", "ctrl+e", "ctrl+u", "Peter Wright", "ctrl+s")
-	d := kit.LastMeeting(s).Directives[0]
+	d := storytest.LastMeeting(s).Directives[0]
 	s.Assert(d.Owner == "Peter Wright" && d.Mentions.Owner, "the action is %+v", d)
 }

@@ -6,7 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -14,14 +14,14 @@ import (
 func wantPageText(s *story.Story, want string) {
 	s.T.Helper()
 	s.Press("esc")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	got := m.ItemText(m.Items[0])
 	s.Assert(got == want && m.Phase() == meeting.Running, "the page has %q in phase %v, want %q", got, m.Phase(), want)
 }
 
 func TestEditor_CtrlBAroundAWordDoesNotClose(t *testing.T) {
 	t.Parallel()
-	s := kit.TypeOnEmptyPage(t, lang.English).Press("The ", "ctrl+b")
+	s := storytest.TypeOnEmptyPage(t, lang.English).Press("The ", "ctrl+b")
 	s.Want("Press Ctrl+B again to close the meeting.")
 	s.Press("total", "ctrl+b")
 	s.Paste(" is 5.")
@@ -31,15 +31,15 @@ func TestEditor_CtrlBAroundAWordDoesNotClose(t *testing.T) {
 
 func TestEditor_SecondCtrlBOrF4AsksToClose(t *testing.T) {
 	t.Parallel()
-	s := kit.TypeOnEmptyPage(t, lang.English).Press("Done.", "ctrl+b")
+	s := storytest.TypeOnEmptyPage(t, lang.English).Press("Done.", "ctrl+b")
 	s.Program.Press("ctrl+b")
 	s.Want("Close the meeting?")
-	kit.TypeOnEmptyPage(t, lang.English).Press("Done.", "f4").Want("Close the meeting?")
+	storytest.TypeOnEmptyPage(t, lang.English).Press("Done.", "f4").Want("Close the meeting?")
 }
 
 func TestEditor_CtrlUSaysHowToUndo(t *testing.T) {
 	t.Parallel()
-	s := kit.TypeOnEmptyPage(t, lang.English).Press("ctrl+u")
+	s := storytest.TypeOnEmptyPage(t, lang.English).Press("ctrl+u")
 	s.WantNot("Ctrl+U")
 	s.Type("The total")
 	s.Press("ctrl+u").Want(text.DeletedNotUnderlined[lang.English])
@@ -48,7 +48,7 @@ func TestEditor_CtrlUSaysHowToUndo(t *testing.T) {
 
 func TestEditor_TabFillsTheRowsOfATable(t *testing.T) {
 	t.Parallel()
-	s := kit.TypeOnEmptyPage(t, lang.English).Press("| Item | Cost |", "enter")
+	s := storytest.TypeOnEmptyPage(t, lang.English).Press("| Item | Cost |", "enter")
 	s.Press("Roof", "tab", "1,200", "tab", "Door", "tab", "90")
 	wantPageText(s, "| Item | Cost |\n| Roof | 1,200\n| Door | 90")
 }
@@ -57,12 +57,12 @@ func TestMouse_OpensPageAndNotesFromStartScreen(t *testing.T) {
 	t.Parallel()
 	for _, l := range []lang.Lang{lang.Vietnamese, lang.English} {
 		s := story.OpenIn(t, l, nil)
-		kit.ClickText(s, text.Capitalise(text.HomePage[l]))
+		storytest.ClickText(s, text.Capitalise(text.HomePage[l]))
 		s.Assert(len(s.MeetingIDs()) == 1, "the click opened no page")
 		wantPageText(s.Press("Hello"), "Hello")
 
 		s = story.OpenIn(t, l, nil)
-		kit.ClickText(s, text.Capitalise(text.OpenFileName[l]))
+		storytest.ClickText(s, text.Capitalise(text.OpenFileName[l]))
 		s.Want(text.OpenFilePick[l])
 	}
 }
@@ -75,6 +75,7 @@ func TestReplace_KeepsLeadingCapitalForLowerCaseQuery(t *testing.T) {
 		"porch and porch": {"Roof", "tab", "porch", "ctrl+a"},
 		"eBay and eBay":   {"roof", "tab", "eBay", "ctrl+a"},
 	} {
-		wantPageText(kit.TypeOnEmptyPage(t, lang.English).Press("Roof and roof", "home", "ctrl+f").Press(keys...), want)
+		wantPageText(storytest.TypeOnEmptyPage(t, lang.English).Press("Roof and roof", "home", "ctrl+f").Press(keys...),
+			want)
 	}
 }

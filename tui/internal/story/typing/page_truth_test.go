@@ -5,21 +5,21 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestPage_TypingReplacesProposedTitleAndDate(t *testing.T) {
 	for _, key := range []string{"home", "right", "end"} {
-		s := kit.TypeOnEmptyPage(t, lang.English, "It leaks.")
+		s := storytest.TypeOnEmptyPage(t, lang.English, "It leaks.")
 		s.Press("ctrl+home", key, "Hall Committee", "down", "home", key, "4 November 2019", "esc")
-		m := kit.LastMeeting(s)
+		m := storytest.LastMeeting(s)
 		s.Assert(m.Info.Title == "Hall Committee" && m.Info.Year == 2019, "the details are %+v", m.Info)
 		s.Press("7").WantNot("December", "of the Meeting")
 	}
 }
 
 func TestPage_PrivateNoteOnTitleLeavesIt(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "It leaks.")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "It leaks.")
 	s.Press("ctrl+home", "right", "// pelican", "enter", "esc", "7")
 	s.Want("Minutes of the Meeting")
 	s.WantNot("pelican")
@@ -44,8 +44,8 @@ func TestPage_FirstLinesGiveItsDate(t *testing.T) {
 		{lang.English, "# Fair\n4 March 2020", false},
 	} {
 		t.Run(c.typed, func(t *testing.T) {
-			s := kit.TypeOnEmptyPage(t, c.lang, c.typed, "Noted.", "").Press("f8")
-			printed := kit.MinutesAsMarkdown(t, kit.LastMeeting(s))
+			s := storytest.TypeOnEmptyPage(t, c.lang, c.typed, "Noted.", "").Press("f8")
+			printed := storytest.MinutesAsMarkdown(t, storytest.LastMeeting(s))
 			hasToday := strings.Contains(printed, "December") || strings.Contains(printed, "tháng 12")
 			s.Assert(hasToday != c.dates, "the minutes are %s", printed)
 			if c.dates {
@@ -63,7 +63,7 @@ func TestPage_TypingAfterMarkingStartsParagraph(t *testing.T) {
 		{"Ann mends it. It leaks.", "home", "shift+right", "ctrl+d"},
 		{"We mend it.", "home", "ctrl+k"},
 	} {
-		s := kit.TypeOnEmptyPage(t, lang.English).Press(keys...).Press("Costs rose.", "esc")
+		s := storytest.TypeOnEmptyPage(t, lang.English).Press(keys...).Press("Costs rose.", "esc")
 		line := s.Press("7").LineWith("Costs")
 		s.Assert(strings.TrimSpace(line) == "Costs rose.", "after %q, the paragraph is %q", keys, line)
 	}
@@ -73,16 +73,17 @@ func TestPane_CountsPeopleAsThePageDoes(t *testing.T) {
 	for present, want := range map[string]string{
 		"12 of 13": "People · 12 of 13 present", "12": "People · 12 present", "Alma Reed": "People · 1 of 2 present",
 	} {
-		s := kit.TypeOnEmptyPage(t, lang.English, "Present: "+present, "Apologies: Boris Quill", "")
+		s := storytest.TypeOnEmptyPage(t, lang.English, "Present: "+present, "Apologies: Boris Quill", "")
 		s.Resize(140, 40)
 		s.Want(want)
 	}
 }
 
 func TestPage_OtherSurnameLeavesOwnerAndSaysSo(t *testing.T) {
-	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed, Dev Stone", "# Roof", "Action: Dev to ring.", "")
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed, Dev Stone", "# Roof", "Action: Dev to ring.",
+		"")
 	s.Press("ctrl+f", "Dev Stone", "esc", "end", "ctrl+w", "Moor", "ctrl+end").Want("“Dev Stone” stays in: actions.")
 	s.Press("esc")
-	owner := kit.LastMeeting(s).Directives[0].Owner
+	owner := storytest.LastMeeting(s).Directives[0].Owner
 	s.Assert(owner == "Dev Stone", "the owner is %q", owner)
 }

@@ -8,14 +8,14 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // openPane opens the editor of a committee with two open actions and two of its five
 // members present, in a window of the given size.
 func openPane(t *testing.T, width, height int) *story.Story {
 	t.Helper()
-	carried := kit.CarriedActions("book the hall", "renew the insurance")
+	carried := storytest.CarriedActions("book the hall", "renew the insurance")
 	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
 	s.Resize(width, height)
 	return s.Press("1", "ctrl+n")
@@ -62,7 +62,7 @@ func TestPane_KeepsSelectedRowOfLongListVisible(t *testing.T) {
 	for i := range 60 {
 		texts = append(texts, fmt.Sprintf("task %d.", i))
 	}
-	s := story.OpenIn(t, lang.English, append(story.Committee(2), kit.CarriedActions(texts...)))
+	s := story.OpenIn(t, lang.English, append(story.Committee(2), storytest.CarriedActions(texts...)))
 	s.Resize(120, 24)
 	s.Press("1", "ctrl+n", "ctrl+r", "tab")
 	for _, words := range texts {
@@ -73,7 +73,7 @@ func TestPane_KeepsSelectedRowOfLongListVisible(t *testing.T) {
 }
 
 func TestPane_ShowsRoomNothingConfidentialOrPrivate(t *testing.T) {
-	events := append(kit.AfterClosedSession(), kit.CarriedActions("mua ghế"))
+	events := append(storytest.AfterClosedSession(), storytest.CarriedActions("mua ghế"))
 	s := story.OpenMirrored(t, events)
 	s.Resize(160, 45)
 	s.Press("1", "ctrl+n", "f9")
@@ -81,7 +81,7 @@ func TestPane_ShowsRoomNothingConfidentialOrPrivate(t *testing.T) {
 	s.Press("up").WantRow("▸", "4 ")
 	s.Press("home")
 	for range 20 {
-		s.Assert(!kit.HasMarker(s.Sidebar()), "the sidebar shows a secret")
+		s.Assert(!storytest.HasMarker(s.Sidebar()), "the sidebar shows a secret")
 		s.Press("down")
 	}
 	s.Press("shift+tab")
@@ -93,7 +93,8 @@ func TestPane_ShowsRoomNothingConfidentialOrPrivate(t *testing.T) {
 
 func TestNextStep_StopsAtOpenActions(t *testing.T) {
 	review := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "r", Name: "Matters arising", Part: meeting.FollowUp}}
-	events := append(story.Committee(5), kit.CarriedActions("book the hall"), review, meeting.ItemBegun{Item: "r"})
+	events := append(story.Committee(5), storytest.CarriedActions("book the hall"), review,
+		meeting.ItemBegun{Item: "r"})
 	for _, keys := range [][]string{{"1"}, {"1", "ctrl+n"}} {
 		s := story.OpenIn(t, lang.English, events).Press(keys...)
 		s.Want("Review 1 open action")
@@ -108,19 +109,19 @@ func TestNextStep_OffersUnreviewedActionsBeforeClosing(t *testing.T) {
 	events := story.WithSetup(story.Committee(5), func(s *meeting.Setup) {
 		s.Items, s.Titles, s.Info.Pledge = s.Items[:1], nil, ""
 	})
-	s := story.OpenIn(t, lang.English, append(events, kit.CarriedActions("book the hall")))
+	s := story.OpenIn(t, lang.English, append(events, storytest.CarriedActions("book the hall")))
 	s.Want("Review 1 open action")
 }
 
 func TestPane_WrapsLongRows(t *testing.T) {
-	carried := kit.CarriedActions("ask three builders to quote for the pavilion")
+	carried := storytest.CarriedActions("ask three builders to quote for the pavilion")
 	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
 	s.Resize(120, 33)
 	s.Press("1", "ctrl+n").Want("[ ] Priya Nair: ask three builders", "to quote for the pavilion")
 }
 
 func TestPane_ShowsLongRowInFullIfThereIsSpace(t *testing.T) {
-	carried := kit.CarriedActions(strings.Repeat("ask the roofer for a quote and ", 5) + "report by Michaelmas")
+	carried := storytest.CarriedActions(strings.Repeat("ask the roofer for a quote and ", 5) + "report by Michaelmas")
 	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
 	s.Resize(120, 45)
 	s.Press("1", "ctrl+n").Want("Actions · 1 open", "Michaelmas")

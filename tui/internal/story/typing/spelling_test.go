@@ -13,7 +13,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -42,7 +42,7 @@ func withWords(words *string) func(*tui.Options) {
 
 func TestSpelling_UnderlinesFinishedWordsAndChangesNothing(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("Ông Ksor nói về ngiệp")
 	wantUnderlined(s, "")
 	s.Press(" vụ cuả 5 kg.")
@@ -51,44 +51,44 @@ func TestSpelling_UnderlinesFinishedWordsAndChangesNothing(t *testing.T) {
 	s.Press("enter", "// ghi chuj riêng", "enter")
 	wantUnderlined(s, "ngiệp cuả")
 	s.Press("esc")
-	kit.WantEntries(s, kit.ReportItem, "Ông Ksor nói về ngiệp vụ cuả 5 kg.")
+	storytest.WantEntries(s, storytest.ReportItem, "Ông Ksor nói về ngiệp vụ cuả 5 kg.")
 }
 
 func TestSpelling_CorrectsTheLatestSlipAndKeepsTheCursor(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("Về ngiệp vụ và hoatj động", "shift+f7")
 	s.Want("“hoatj”", "và [hoatj] động")
 	s.Press("enter").Want("“ngiệp” (2/2)")
 	s.Press("enter", " chung", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Về nghiệp vụ và hoạt động chung")
+	storytest.WantEntries(s, storytest.ReportItem, "Về nghiệp vụ và hoạt động chung")
 	s.Press("space", " ngiệp", "shift+f7", "enter", "ctrl+z", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Về nghiệp vụ và hoạt động chung ngiệp")
+	storytest.WantEntries(s, storytest.ReportItem, "Về nghiệp vụ và hoạt động chung ngiệp")
 }
 
 func TestSpelling_SkipsAndGoesToAWord(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("Về ngiệp vụ và hoatj động", "shift+f7", "bo qua", "enter").Want("“ngiệp” (2/2)")
 	s.Press("tu sua", "enter", "ctrl+w", "công", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Về công vụ và hoatj động")
+	storytest.WantEntries(s, storytest.ReportItem, "Về công vụ và hoatj động")
 }
 
 func TestSpelling_GoesOnUntilTheCountEnds(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("Mua laptop, gế, wifi và ngiệp vụ", "shift+f7").Want("“ngiệp” (1/4)")
 	s.Press("enter").Want("“laptop” (2/4)")
 	s.Press("bo qua", "enter").Want("“gế” (3/4)")
 	s.Press("enter").Want("“wifi” (4/4)")
 	s.Press("them vao", "enter").WantText(text.SpellingRemain, 1)
 	s.Press(" chung", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Mua laptop, ghế, wifi và nghiệp vụ chung")
+	storytest.WantEntries(s, storytest.ReportItem, "Mua laptop, ghế, wifi và nghiệp vụ chung")
 }
 
 func TestSpelling_RemembersAddedWordsUntilRemoved(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("Mua laptop mới", "shift+f7", "them vao", "enter")
 	wantUnderlined(s, "")
 	s.Restart()
@@ -100,7 +100,7 @@ func TestSpelling_RemembersAddedWordsUntilRemoved(t *testing.T) {
 
 func TestSpelling_ExportCountsWithoutBlocking(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, append(kit.AtReport(), meeting.DecisionMade{ID: "d", Text: "Mua **thêm** gế"}))
+	s := story.Open(t, append(storytest.AtReport(), meeting.DecisionMade{ID: "d", Text: "Mua **thêm** gế"}))
 	s.Press("Về ngiệp vụ", "esc", "f7").WantText(text.SpellingOption, 3) // the conclusions repeat the decision
 	s.Press("enter").WantText(text.Exported)
 	s.Press("esc", "6", "f7", "soat loi go", "enter", "enter", "enter")
@@ -111,14 +111,14 @@ func TestSpelling_ExportCountsWithoutBlocking(t *testing.T) {
 
 func TestSpelling_HidesTheWordFromTheRoom(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport())
+	s := story.Open(t, storytest.AtReport())
 	s.Press("Về ngiệp vụ", "f9", "shift+f7").WantNot("ngiệp", "nghiệp")
 }
 
 func TestSpelling_EnglishNeedsAListAndDoesNotWaitForIt(t *testing.T) {
 	t.Parallel()
 	words := ""
-	s := story.OpenIn(t, lang.English, story.InEnglish(t, kit.AtReport()), withWords(&words))
+	s := story.OpenIn(t, lang.English, story.InEnglish(t, storytest.AtReport()), withWords(&words))
 	s.Press("We recieved it.", "shift+f7").Want("No English word list", "/lists/en-GB")
 	s.Press("esc")
 	wantUnderlined(s, "")
@@ -139,11 +139,11 @@ func TestSpelling_EnglishNeedsAListAndDoesNotWaitForIt(t *testing.T) {
 
 func TestSpelling_RightClickOffersCorrectionsOrPaste(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AtReport(), func(o *tui.Options) {
+	s := story.Open(t, storytest.AtReport(), func(o *tui.Options) {
 		o.Clipboard = func() (string, error) { return " chung", nil }
 	})
 	rightClick := func(word string) {
-		at := kit.PointerAt(s, word)
+		at := storytest.PointerAt(s, word)
 		at.Button = tea.MouseRight
 		s.Wait(1)
 		s.Send(tea.MouseClickMsg(at))
@@ -154,5 +154,5 @@ func TestSpelling_RightClickOffersCorrectionsOrPaste(t *testing.T) {
 	s.Press("enter", "esc")
 	rightClick(" và hoatj")
 	s.Press("enter", "esc")
-	kit.WantEntries(s, kit.ReportItem, "Về nghiệp vụ chung và hoatj động")
+	storytest.WantEntries(s, storytest.ReportItem, "Về nghiệp vụ chung và hoatj động")
 }

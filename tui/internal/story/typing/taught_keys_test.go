@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -35,14 +35,14 @@ func TestTaughtKeys_HoldTwoCommitteeMeetings(t *testing.T) {
 	s.Choose(text.CloseMeetingName).Press("enter")
 	s.Press("f7", "down", "enter", "esc")
 	wantExportedMinutes(s, "Gus", "book the hall")
-	s.Assert(len(s.MeetingIDs()) == 2 && kit.LastMeeting(s).Directives[0].Done, "the action is not done")
+	s.Assert(len(s.MeetingIDs()) == 2 && storytest.LastMeeting(s).Directives[0].Done, "the action is not done")
 }
 
 // wantExportedMinutes checks that the latest meeting has closed, and that its minutes were
 // exported and contain each part.
 func wantExportedMinutes(s *story.Story, parts ...string) {
 	s.T.Helper()
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(m.Phase() == meeting.Ended && slices.Contains(s.Backend.ExportArgs, "minutes"),
 		"exported %q", s.Backend.ExportArgs)
 	s.Backend.ExportArgs = nil

@@ -14,7 +14,7 @@ import (
 	"thuky/data/fixture"
 	"thuky/meeting"
 	"thuky/meeting/paper"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // pdfText returns the text that pdftotext reads from the PDF of d, without joiners
@@ -37,7 +37,7 @@ func pdfText(t *testing.T, d paper.Document) (string, bool) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return strings.NewReplacer(" ", "", "\u200c", "", "\u200d", "").Replace(kit.Normalise(string(text))), true
+	return strings.NewReplacer(" ", "", "\u200c", "", "\u200d", "").Replace(storytest.Normalise(string(text))), true
 }
 
 // pdfSpelling returns a replacer that converts text to its form in pdfText. A
@@ -120,8 +120,8 @@ func checkDocuments(t *testing.T, m *meeting.Meeting, field, want string, random
 				at := strings.LastIndex(content, upperMarker)
 				t.Errorf("%s: %s has capitals outside a heading: %s", field, d.File, content[max(0, at-60):at+6])
 			}
-			for format, text := range kit.RenderedText(t, d) {
-				checkPrinted(t, field+": "+d.File+"."+format, kit.Normalise(text), want, kit.Normalise)
+			for format, text := range storytest.RenderedText(t, d) {
+				checkPrinted(t, field+": "+d.File+"."+format, storytest.Normalise(text), want, storytest.Normalise)
 			}
 			if random.Uint64N(uint64(fixture.Times(30, 5))) > 0 {
 				continue

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -42,7 +42,7 @@ func randomText(random *rand.Rand, language lang.Lang) string {
 
 // A fieldPath leads to a text field: a form, and the presses of Tab within it.
 type fieldPath struct {
-	kit.FormPath
+	storytest.FormPath
 	tabs   int
 	label  string
 	prose  bool // the field takes several lines of running text
@@ -53,18 +53,18 @@ type fieldPath struct {
 // that start opens. It skips those in seen, and adds the others to it.
 func findFields(start func() *story.Story, seen map[string]bool) (paths []fieldPath) {
 	const rows, columns, leastFields = 3, 5, 8
-	for command := range kit.MenuLength(start()) {
+	for command := range storytest.MenuLength(start()) {
 		if len(paths) >= leastFields && !seeded.InSample(command) {
 			continue
 		}
 		for row, picker := 0, true; picker && row < rows; row++ {
 			var form *dialog.Form
-			path, s := kit.FormPath{Command: command, Row: row}, start()
+			path, s := storytest.FormPath{Command: command, Row: row}, start()
 			form, picker = path.Open(s)
 			if form == nil {
 				continue
 			}
-			fields := kit.VisibleFields(s, form)
+			fields := storytest.VisibleFields(s, form)
 			for tabs, field := range fields {
 				label := fmt.Sprintf("%s (%d of %d)", field.Label[lang.English], tabs+1, len(fields))
 				if id := label + field.Hint + fields[0].Label[lang.English]; field.Choices == nil && !seen[id] {
@@ -174,8 +174,8 @@ func enterRandomText(t *testing.T, s *story.Story, path fieldPath, e entry, rand
 		s.Type("Filler" + strings.Repeat(" | ", path.column))
 	}
 	e.enter(s)
-	want := kit.Normalise(e.text)
-	if !kit.SaveForm(s, form, target) && keepsRefusing(s, form, before, path.label, want) {
+	want := storytest.Normalise(e.text)
+	if !storytest.SaveForm(s, form, target) && keepsRefusing(s, form, before, path.label, want) {
 		return false
 	}
 	m := s.M()
@@ -278,7 +278,7 @@ var errorLine = regexp.MustCompile(`(?m)(?:^|│) *! \S`)
 // the minutes.
 func TestEditor_StoresAndPrintsWhatWasTyped(t *testing.T) {
 	for _, language := range []lang.Lang{lang.Vietnamese, lang.English} {
-		random, bodies := rand.New(rand.NewPCG(3, uint64(language))), kit.AtReport()
+		random, bodies := rand.New(rand.NewPCG(3, uint64(language))), storytest.AtReport()
 		if language == lang.English {
 			bodies = story.InEnglish(t, bodies)
 		}
@@ -290,7 +290,7 @@ func TestEditor_StoresAndPrintsWhatWasTyped(t *testing.T) {
 			}
 			e.enter(s)
 			s.Press("esc")
-			want, stored := kit.Normalise(e.text), storedText(s.M().Trail()[len(bodies):])
+			want, stored := storytest.Normalise(e.text), storedText(s.M().Trail()[len(bodies):])
 			s.Assert(strings.Contains(stored, want), "%q was stored as %s", want, stored)
 			checkDocuments(t, s.M(), "editor", want, random)
 		}
@@ -301,13 +301,13 @@ func TestEditor_StoresAndPrintsWhatWasTyped(t *testing.T) {
 // arrives without the letter before it.
 func TestJoiners_SurviveTypingAndPasting(t *testing.T) {
 	for _, keys := range [][]string{{"1", "space"}, {"f5"}} { // the minutes editor and a form
-		s := story.Open(t, kit.AtReport()).Press(keys...)
+		s := story.Open(t, storytest.AtReport()).Press(keys...)
 		s.Type("A\u200cb می\u200cروم کتاب")
 		s.Paste("\u200cها 👩")
 		s.Paste("\u200d💻")
 		s.Press("ctrl+s")
 		const want = "Ab می\u200cروم کتاب\u200cها 👩\u200d💻" // a joiner means nothing after a Latin letter
-		stored := storedText(s.M().Trail()[len(kit.AtReport()):])
+		stored := storedText(s.M().Trail()[len(storytest.AtReport()):])
 		s.Assert(strings.Contains(stored, want), "after %v, %q was stored as %s", keys, want, stored)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -16,11 +16,11 @@ import (
 // and two candidates tie for the last seat.
 func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
+	s := storytest.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
 	registerShareholders(s)
 	s.Press("1", "enter", "enter", "4", "+")
 	for _, candidate := range strings.Fields("A B C D E F G") {
-		kit.PickEach(s, "Ứng Viên "+candidate)
+		storytest.PickEach(s, "Ứng Viên "+candidate)
 		s.Press("ctrl+y", "enter") // not a shareholder, and no proposer
 	}
 	s.Press("esc")
@@ -29,7 +29,8 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 	s.Press("ctrl+s", "enter")
 	s.Want("Có 13 thẻ, với 972.500 phiếu biểu quyết.", "11 trong 13")
 	s.Press("ctrl+s")
-	kit.WantDocument(t, paper.Ballots(s.M()), "Thẻ số 8: Mẫu Khánh", "30.000 phiếu biểu quyết × 5 vị trí = 150.000")
+	storytest.WantDocument(t, paper.Ballots(s.M()), "Thẻ số 8: Mẫu Khánh",
+		"30.000 phiếu biểu quyết × 5 vị trí = 150.000")
 
 	giveVotes(s, "1 800.000 750.000", "24 - - *", "25 - - 175000 - 100000", "3 - - - 597500")
 	s.Press("4", "enter")
@@ -51,13 +52,13 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 	s.Declare()
 
 	m := s.M()
-	kit.WantDocument(t, paper.Counts(m),
+	storytest.WantDocument(t, paper.Counts(m),
 		"phát ra 972.500; thu về 972.500; hợp lệ 892.500; không hợp lệ 80.000",
 		"các phiếu hợp lệ có 4.462.500 phiếu bầu, đã bầu 4.437.500, không dùng 25.000",
 		"| Ứng Viên A | 800.000 |", "| Ứng Viên B | 765.000 |", "| Ứng Viên C | 925.000 | 95,12% |",
 		"| Ứng Viên D | 647.500 |", "| Ứng Viên E | 540.000 |", "| Ứng Viên F | 540.000 |", "| Ứng Viên G | 220.000 |",
 		"| Ứng Viên E | 521.500 |", "| Ứng Viên F | 421.000 |", "đã bầu 942.500, không dùng 30.000")
-	kit.WantDocument(t, paper.Logs(m), "| 4 | 80.000 | 440.000 | – | – | Không hợp lệ: vượt tổng số phiếu bầu |")
+	storytest.WantDocument(t, paper.Logs(m), "| 4 | 80.000 | 440.000 | – | – | Không hợp lệ: vượt tổng số phiếu bầu |")
 	s.WantMinutes("Ứng Viên E được 521.500 phiếu (53,62%)",
 		"Trên tổng số 972.500 phiếu biểu quyết của cổ đông dự họp: hợp lệ 892.500 (91,77%); không hợp lệ 80.000")
 	winners := strings.Join(meeting.Names(m.Winners(m.Titles[0])), "")
@@ -67,7 +68,8 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 // registerShareholders registers 20 of the shareholders at the door, on 13 cards.
 func registerShareholders(s *story.Story) {
 	s.Press("ctrl+d")
-	kit.PickEach(s, "an phat", "mau chi", "dung", "giang", "mau ha", "hung", "khanh", "mau lan", "long", "mau minh",
+	storytest.PickEach(s, "an phat", "mau chi", "dung", "giang", "mau ha", "hung", "khanh", "mau lan", "long",
+		"mau minh",
 		"nam")
 	s.Press("esc")
 	for i, p := range [][2]string{
@@ -83,9 +85,9 @@ func registerShareholders(s *story.Story) {
 	}
 	for _, p := range [][2]string{{"Luật sư Thứ Nhất", "150.000"}, {"Luật sư Thứ Hai", "55.000"}} {
 		s.Press("ctrl+d")
-		kit.PickEach(s, p[0])
+		storytest.PickEach(s, p[0])
 		s.Press("ctrl+y") // the holder is not on the list
-		kit.PickEach(s, "bao minh")
+		storytest.PickEach(s, "bao minh")
 		s.Fill(story.Keep, story.Keep, story.Keep, p[1])
 		s.Press("esc")
 	}
@@ -97,7 +99,7 @@ func registerShareholders(s *story.Story) {
 func giveVotes(s *story.Story, papers ...string) {
 	for _, p := range papers {
 		fields := strings.Split(strings.ReplaceAll(p, "-", ""), " ")
-		kit.PickEach(s, fields[0])
+		storytest.PickEach(s, fields[0])
 		s.Fill(fields[1:]...)
 		s.Press("enter")
 	}
@@ -107,7 +109,7 @@ func giveVotes(s *story.Story, papers ...string) {
 // that share of all votes.
 func TestWeightedBallot_CarriesSpecialMajority(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
+	s := storytest.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
 	registerShareholders(s)
 	s.Press("1", "enter", "enter", "f5", "Bổ sung ngành nghề kinh doanh", "tab", "bo phieu kin")
 	s.Answer(text.MajorityLabel, "65%").Press("ctrl+s", "ctrl+s")

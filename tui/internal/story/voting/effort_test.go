@@ -11,14 +11,14 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/widget/dialog"
 )
 
 // clubOfTwenty returns an English meeting of twenty that has reached its item for voting, with an
 // election for each of the given posts.
 func clubOfTwenty(posts ...string) []meeting.Body {
-	created := kit.NumberedPeople(20, "Member %d", meeting.Britain, tally.Fraction{Num: 1, Den: 2})
+	created := storytest.NumberedPeople(20, "Member %d", meeting.Britain, tally.Fraction{Num: 1, Den: 2})
 	created.Items[3].Name = "Business"
 	for i, name := range []string{"Alma Reed", "Boris Quill", "Cleo Vane", "Dev Marsh", "Eva Thorn", "Finn Oak"} {
 		created.Units[i].Name = name
@@ -32,7 +32,7 @@ func clubOfTwenty(posts ...string) []meeting.Body {
 	return []meeting.Body{
 		created,
 		meeting.ItemBegun{Item: story.ItemID(1)},
-		kit.MarkPresent(20),
+		storytest.MarkPresent(20),
 		meeting.ItemBegun{Item: story.ItemID(4)},
 	}
 }
@@ -69,7 +69,7 @@ const moveMotion = "f5 {That a shed be built} enter {alma} enter {boris} "
 func wantPrinted(s *story.Story, texts ...string) {
 	s.T.Helper()
 	for _, want := range texts {
-		s.Assert(strings.Contains(kit.PrintedMinutes(s), want), "no %q in\n%s", want, kit.PrintedMinutes(s))
+		s.Assert(strings.Contains(storytest.PrintedMinutes(s), want), "no %q in\n%s", want, storytest.PrintedMinutes(s))
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // openWithEqualHeadings opens a committee meeting at its first item. The agenda is
@@ -24,9 +24,9 @@ func openWithEqualHeadings(t *testing.T, then ...meeting.Body) *story.Story {
 }
 
 func TestUnderItem_TellsEqualHeadingsApart(t *testing.T) {
-	s := openWithEqualHeadings(t, append(kit.AtThirdItem(nil), meeting.Closed{Draft: true})...)
+	s := openWithEqualHeadings(t, append(storytest.AtThirdItem(nil), meeting.Closed{Draft: true})...)
 	s.Press("6", "+", "To mend the gate", "tab", "right", "right", "right", "ctrl+s")
-	kit.WantPrintedUnder(s, meeting.DecisionKey(s.M().Decisions[0].ID), 3)
+	storytest.WantPrintedUnder(s, meeting.DecisionKey(s.M().Decisions[0].ID), 3)
 }
 
 func TestInterest_TellsEqualHeadingsApart(t *testing.T) {

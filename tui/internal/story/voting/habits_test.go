@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -36,7 +36,8 @@ func TestHands_DigitsLeaveSavedCountAlone(t *testing.T) {
 
 func atPoll(t *testing.T) *story.Story {
 	t.Helper()
-	return story.Open(t, kit.MeetingOfFlatOwners(meeting.RoundDown)).Press("f5", "Tăng phí dịch vụ").StartPlannedVote()
+	return story.Open(t, storytest.MeetingOfFlatOwners(meeting.RoundDown)).Press("f5", "Tăng phí dịch vụ").
+		StartPlannedVote()
 }
 
 func TestPoll_EnterAndTabMoveBetweenFigures(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -16,13 +16,13 @@ import (
 // adopts the report and the scores.
 func beforeScores(t *testing.T) []meeting.Body {
 	t.Helper()
-	items := kit.CreateMeeting(story.Open(t, nil), "Cụm thi đua số 2").Items
+	items := storytest.CreateMeeting(story.Open(t, nil), "Cụm thi đua số 2").Items
 	adoption := items[slices.IndexFunc(items, func(it *meeting.Item) bool { return it.Part == meeting.Scores })].NewItem
-	return append(story.WithSetup(kit.AtReport(), func(s *meeting.Setup) {
+	return append(story.WithSetup(storytest.AtReport(), func(s *meeting.Setup) {
 		s.Items[2] = adoption
 		s.Officers = append(slices.Clone(s.Officers),
 			meeting.Officer{ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Office: "Chuyên viên"}})
-	}), kit.ConciseStyle)
+	}), storytest.ConciseStyle)
 }
 
 // adoptAndClose carries the motion of the next item, and closes the meeting.

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -36,13 +36,13 @@ func TestMistakes_EveryAnswerOpensAndCanBeCancelled(t *testing.T) {
 
 func TestMistakes_PageKeepsItsTextAndTheBookFollows(t *testing.T) {
 	t.Parallel()
-	s := kit.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill, Cleo Marsh", "# Roof",
+	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Alma Reed (chair), Boris Quill, Cleo Marsh", "# Roof",
 		"It leaks.")
 	s.Choose(text.MotionOpen).Press("That the roof be mended", "f5", "=", "enter")
 	s.Press("Action: Boris to ring the builder.", "enter")
 	s.Press("ctrl+f", "be mended", "esc").Choose(text.CorrectThis)
 	s.Press("enter", "-", "f4", "enter", "Misheard", "enter")
-	m := kit.LastMeeting(s)
+	m := storytest.LastMeeting(s)
 	s.Assert(!m.Rounds[0].Carried() && len(m.Directives) == 1 && len(m.Units) == 3, "the vote is %+v", m.Rounds[0])
 	s.Resize(160, 45)
 	s.Choose(text.HomeName).Want("It leaks.", "ring the builder", "Misheard")
@@ -50,7 +50,7 @@ func TestMistakes_PageKeepsItsTextAndTheBookFollows(t *testing.T) {
 
 func TestMistakes_OtherComputerSeesOnlyTheSavedCorrection(t *testing.T) {
 	t.Parallel()
-	machines := kit.StartMachines(t, countedAward(), "a", "b")
+	machines := storytest.StartMachines(t, countedAward(), "a", "b")
 	a, b := machines[0], machines[1]
 	a.Press("f4", "enter", "2", "home").Choose(text.CorrectThis).Press("down", "enter", "Văn phòng Bố", "f4")
 	b.Press("2").WantNot("Văn phòng Bố")
@@ -75,8 +75,8 @@ func TestCorrection_StoredReopenedCountCanBeUndone(t *testing.T) {
 
 func TestMistakes_MirroredCorrectionHidesConfidentialVote(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, kit.AfterClosedSession())
+	s := story.OpenMirrored(t, storytest.AfterClosedSession())
 	for _, key := range []string{"5", "end", "ctrl+k", "enter", "ctrl+y", "enter", "f4", "esc", "esc"} {
-		s.Assert(!kit.HasMarker(s.Press(key).Screen()), "%s shows the confidential motion", key)
+		s.Assert(!storytest.HasMarker(s.Press(key).Screen()), "%s shows the confidential motion", key)
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // entries holds what the secretary enters in a conference of seven. It has a speech, two
@@ -136,7 +136,7 @@ func (e entries) scores() []meeting.Body {
 }
 
 func (e entries) rollCall() []meeting.Body {
-	present, absent := kit.MarkPresent(7), story.MemberID(e.absent)
+	present, absent := storytest.MarkPresent(7), story.MemberID(e.absent)
 	present.Units = slices.DeleteFunc(present.Units, func(id meeting.ID) bool { return id == absent })
 	return []meeting.Body{present, meeting.UnitsMarked{Units: []meeting.ID{absent}, Status: meeting.Excused}}
 }
@@ -150,7 +150,7 @@ func (e entries) report() []meeting.Body {
 			meeting.SpeechQueued{NewSpeech: queued}, meeting.SpeechBegun{Speech: id}, meeting.SpeechEnded{Speech: id},
 		}
 	}
-	bodies := append(speech("s1", 1, e.firstMember), kit.TypedText(story.ItemID(2), "A good year."))
+	bodies := append(speech("s1", 1, e.firstMember), storytest.TypedText(story.ItemID(2), "A good year."))
 	if e.extraSpeech {
 		bodies = append(bodies, speech("s2", 2, story.MemberNames[1])...)
 	}

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -53,7 +53,7 @@ func (v shareVote) open(t *testing.T) *story.Story {
 // openDeclared starts the program after the events in bodies and the declaration of the vote r1.
 func openDeclared(t *testing.T, bodies []meeting.Body) *story.Story {
 	t.Helper()
-	m := kit.BuildMeeting(t, bodies)
+	m := storytest.BuildMeeting(t, bodies)
 	declared, err := m.Declare(m.Round("r1"), "")
 	if err != nil {
 		t.Fatal(err)
@@ -97,7 +97,7 @@ func TestMistakes_PreviewNamesVotesThatCannotFollowShares(t *testing.T) {
 func TestMistakes_WholeCardFollowsAddedOrStruckProxy(t *testing.T) {
 	t.Parallel()
 	cast := meeting.CardVoted{Round: "r1", Candidate: "r1", Card: 1, Split: meeting.Split{For: 2}}
-	bodies := append(story.Committee(4), kit.Proxy(5, meeting.Party{Unit: story.MemberID(1)}))
+	bodies := append(story.Committee(4), storytest.Proxy(5, meeting.Party{Unit: story.MemberID(1)}))
 	s := openDeclared(t, append(bodies, roofMotion(meeting.ShowOfHands, true), cast))
 	s.Press("2", "end").Choose(text.CorrectThis)
 	s.Press("proxy", "enter", "strike", "enter", "enter", reasonGiven, "enter")

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -43,7 +43,7 @@ func TestMistakes_UndoneDeclarationLeavesNoteOnlyIfItChanges(t *testing.T) {
 	undo(s.Press("f4", "enter"))
 	s.Press("f4", "enter")
 	s.Assert(s.M().Round("r1").Carried(), "the result was not declared again")
-	kit.WantNotInMinutes(s, "corrected")
+	storytest.WantNotInMinutes(s, "corrected")
 
 	undo(s)
 	s.Press("1", "5", "space", "1 3", "ctrl+s", "f4", "enter").Want("Why did the declared result change?")
@@ -108,8 +108,8 @@ func TestMistakes_ClearedRehearsalKeepsPreparation(t *testing.T) {
 	m := s.M()
 	s.Assert(m.Phase() == meeting.Planned && len(m.Rounds) == 0, "it is %s, with %d votes", m.Phase(), len(m.Rounds))
 	s.Assert(len(m.Units) == 7 && len(m.Items) == 5 && len(m.Titles) == 2, "some of the preparation is gone")
-	kit.TryToRecord(m, story.Begun(7, 7)[1:]...)
-	kit.HoldElection(m, m.Titles[0])
+	storytest.TryToRecord(m, story.Begun(7, 7)[1:]...)
+	storytest.HoldElection(m, m.Titles[0])
 	lines := strings.Join(linesOfDocuments(m), "")
 	s.Assert(strings.Count(lines, "rehearsal") == 1, "the documents are:\n%s", lines)
 	s.Assert(!strings.Contains(export.Text(paper.Minutes(m)), "rehearsal"), "the minutes mention the rehearsal")
@@ -212,7 +212,7 @@ func TestMistakes_WriteUpTakesAnotherDateAndAForgottenVote(t *testing.T) {
 	e.writtenUp, e.closed = true, true
 	s := e.open(t)
 	s.Press("7").Choose(text.CorrectThis).Press("the date", "enter")
-	kit.FocusField(s, "Date")
+	storytest.FocusField(s, "Date")
 	s.Press("ctrl+u", "17 Dec 2020", "f4", "enter").WantMinutes("17 December 2020")
 	s.Choose(text.CorrectThis).Press("forgot", "enter", "3", "enter").Choose(text.MotionOpen)
 	s.Press("Buy lamps", "f5", "=", "enter", "f4", "enter", "Forgotten", "enter").WantMinutes("Reason: Forgotten.")

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -24,10 +24,10 @@ func TestMistakes_RewordedMotionIsNotedUnlessOnlyRespelt(t *testing.T) {
 	for _, thing := range []string{"desks", "chairs"} {
 		s := closedConference(t)
 		rewordMotion(s, thing, "BUY "+thing+"!")
-		kit.WantNotInMinutes(s, wordingNote)
+		storytest.WantNotInMinutes(s, wordingNote)
 		rewordMotion(s, thing, "Bury "+thing)
 		s.WantMinutes("Bury "+thing, wordingNote, "The corrected part is “Bury”.")
-		kit.WantNotInMinutes(s, "Buy "+thing)
+		storytest.WantNotInMinutes(s, "Buy "+thing)
 
 		earlier := s.M().AsOf(s.M().Head().Seq)
 		(&recorder{t, earlier, earlier.Head().At}).add(meeting.MinutesSigned{})
@@ -44,7 +44,7 @@ func TestMistakes_FullerNameAnnulsNoElection(t *testing.T) {
 	s := closedConference(t).Press("2", "home").Choose(text.CorrectThis)
 	s.Press("name", "enter", "Phòng Mây Trắng", "f4").Want("Was: Phòng Mây", "Now: Phòng Mây Trắng")
 	s.Press("enter", reasonGiven, "enter").WantMinutes("“Phòng Mây Trắng” was first recorded as “Phòng Mây”.")
-	kit.WantNotInMinutes(s, "no longer applies")
+	storytest.WantNotInMinutes(s, "no longer applies")
 }
 
 // withOwnWords returns a closed conference whose vote on the desks is in the secretary's words.
@@ -82,7 +82,7 @@ func TestMistakes_NoteGivesEarlierNumberPresent(t *testing.T) {
 	s := e.open(t).Press("2", "end").Choose(text.CorrectThis)
 	s.Press("from the start", "enter", "present", "enter", "f4", "enter", reasonGiven, "enter")
 	s.WantMinutes("The majority had been calculated on 6 members present.")
-	kit.WantNotInMinutes(s, "The earlier figures")
+	storytest.WantNotInMinutes(s, "The earlier figures")
 }
 
 func TestMistakes_NamesakeAndUnclearCopyStay(t *testing.T) {
@@ -97,13 +97,13 @@ func TestMistakes_NamesakeAndUnclearCopyStay(t *testing.T) {
 func TestPlacing_WithdrawnOrVoidCandidateGoesNoFurther(t *testing.T) {
 	t.Parallel()
 	for _, style := range []meeting.MinutesStyle{meeting.ConciseMinutes, meeting.FullRecord} {
-		m := kit.BuildMeeting(t, story.Tied(t))
-		kit.TryToRecord(m, meeting.MinutesStyleSet{Style: style})
+		m := storytest.BuildMeeting(t, story.Tied(t))
+		storytest.TryToRecord(m, meeting.MinutesStyleSet{Style: style})
 		r := recorder{t, m, m.Head().At}
 		r.add(meeting.RoundDeclared{Round: "r1"},
 			meeting.CandidateWithdrew{Round: "r1", Candidate: m.Round("r1").Candidates[0].ID},
 			meeting.RoundOpened{ID: "r2", Title: story.MinistryAward, Reason: "Bầu lại"})
-		kit.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, "Bằng phiếu, xin rút")
+		storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, "Bằng phiếu, xin rút")
 	}
 	m, _ := meeting.Fold(plainEntries().events(t))
 	placings := func() int { return strings.Count(strings.Join(linesOfDocuments(m), ""), "Too few votes") }
@@ -137,7 +137,7 @@ func TestMistakes_ChairFollowsOnlyTheSamePerson(t *testing.T) {
 
 func TestPlacing_ScreenMarksOnlyThoseWhoAreStillTied(t *testing.T) {
 	t.Parallel()
-	m := kit.BuildMeeting(t, story.Tied(t))
+	m := storytest.BuildMeeting(t, story.Tied(t))
 	r := m.Round("r1")
 	declared, _ := m.Declare(r, "") // Open refuses it after an error
 	withdrew := meeting.CandidateWithdrew{Round: r.ID, Candidate: r.Candidates[0].ID}

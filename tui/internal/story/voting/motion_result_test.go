@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // inClub starts the program on clubOfTwenty, and performs script.
@@ -21,7 +21,7 @@ func inClub(t *testing.T, script string, posts ...string) *story.Story {
 
 func wantNotPrinted(s *story.Story, words string) {
 	s.T.Helper()
-	s.Assert(!strings.Contains(kit.PrintedMinutes(s), words), "%q is in\n%s", words, kit.PrintedMinutes(s))
+	s.Assert(!strings.Contains(storytest.PrintedMinutes(s), words), "%q is in\n%s", words, storytest.PrintedMinutes(s))
 }
 
 func TestMotion_IsPrintedOnceAboveItsDebate(t *testing.T) {
@@ -29,7 +29,7 @@ func TestMotion_IsPrintedOnceAboveItsDebate(t *testing.T) {
 		"{12 8 0} f4 enter": "Carried, 12 for", "= enter": "Agreed.", "{postponed} enter": "was postponed.",
 	} {
 		s := inClub(t, moveMotion+"f4 {Eva offers 20 - 30 planks.} enter f4 "+result)
-		before, after, found := strings.Cut(kit.PrintedMinutes(s), "Eva offers 20 - 30 planks.")
+		before, after, found := strings.Cut(storytest.PrintedMinutes(s), "Eva offers 20 - 30 planks.")
 		s.Assert(found && strings.Contains(before, "shed be built. Proposed by Alma"), "the debate follows %s", before)
 		s.Assert(strings.Contains(after, outcome) && !strings.Contains(after, "Proposed"), "it precedes %s", after)
 	}
@@ -98,7 +98,7 @@ func TestResult_CorrectsOutcomeToFiguresAndBack(t *testing.T) {
 
 func TestResult_KeepsSpecialMajorityOfOutcome(t *testing.T) {
 	s := inClub(t, moveMotion+"enter +")
-	kit.FocusField(s, "To pass")
+	storytest.FocusField(s, "To pass")
 	perform(s, "{2/3} f4 enter")
 	wantPrinted(s, "Carried. Needed: ")
 	s.Assert(len(s.Press("ctrl+z").M().Rounds) == 0, "one undo left the motion")
@@ -169,7 +169,7 @@ func TestAmendment_PrecedesItsDebate(t *testing.T) {
 	s.Find("propose an amendment")
 	perform(s, "{That a hut be built} f4 {Huts last.} f4 {12 8} f4 enter f4 {20} f4 enter")
 	order := regexp.MustCompile("MOTION.*It leaks.*AMENDMENT.*Huts last.*RESOLVED")
-	s.Assert(order.MatchString(kit.PrintedMinutes(s)), "the minutes are %s", kit.PrintedMinutes(s))
+	s.Assert(order.MatchString(storytest.PrintedMinutes(s)), "the minutes are %s", storytest.PrintedMinutes(s))
 }
 
 func TestAmendment_IsUndoneWithOneKey(t *testing.T) {

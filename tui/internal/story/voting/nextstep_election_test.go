@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -131,7 +131,10 @@ func TestNextStep_VotesOnlyOnSeveralTellers(t *testing.T) {
 
 func TestNextStep_OffersRecountOrClosingWithoutQuorum(t *testing.T) {
 	s := story.Open(t,
-		append(story.Nominated(5, 5, 2), meeting.UnitsMarked{Units: kit.MarkPresent(3).Units, Status: meeting.Left}))
+		append(story.Nominated(5, 5, 2), meeting.UnitsMarked{
+			Units:  storytest.MarkPresent(3).Units,
+			Status: meeting.Left,
+		}))
 	s.WantText(text.DueQuorum)
 	s.Press("f4")
 	s.Want("Chưa đủ số đơn vị để họp: cần 4/5, có 2.", text.CountAgain[0],

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -27,7 +27,7 @@ func atNominations(meetingType meeting.Template) []meeting.Body {
 	setup.Units = story.Conference(5).Units
 	return []meeting.Body{
 		meeting.Created{Setup: setup},
-		kit.MarkPresent(5),
+		storytest.MarkPresent(5),
 		meeting.ItemBegun{Item: setup.Items[at].ID},
 	}
 }
@@ -44,7 +44,7 @@ func TestNextStep_TakesNominationsUnderTheirItemInEveryMeetingType(t *testing.T)
 				s := story.OpenIn(t, lang.English, bodies)
 				item := s.M().RunningItem().ID
 				for _, election := range s.M().Titles {
-					kit.WantStep(s, lang.English, text.DueNominate, election.Name)
+					storytest.WantStep(s, lang.English, text.DueNominate, election.Name)
 					s.Press("f4", "enter", "enter", "f4")
 					closedIn := s.M().Title(election.ID).ClosedIn
 					s.Assert(closedIn == item, "nominations for %s closed under %q", election.Name, closedIn)
@@ -109,14 +109,14 @@ func TestNextStep_AsksForTotalThatVoteNeeds(t *testing.T) {
 		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "x2", Name: "Cai Cedar"}},
 		meeting.NominationsClosed{Title: story.MinistryAward},
 	}))
-	kit.WantStep(s, lang.English, text.DueHeadCount)
+	storytest.WantStep(s, lang.English, text.DueHeadCount)
 }
 
 func TestNextStep_AsksForTellersThatVoteNeeds(t *testing.T) {
 	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.OfficerRemoved{Officer: "o2"}))
-	kit.WantStep(s, lang.Vietnamese, text.DueTellers)
+	storytest.WantStep(s, lang.Vietnamese, text.DueTellers)
 	s.Press("f4", "Lê Thị Lan", "f4")
-	kit.WantStep(s, lang.Vietnamese, text.DueVote, "Cờ thi đua Ngành")
+	storytest.WantStep(s, lang.Vietnamese, text.DueVote, "Cờ thi đua Ngành")
 }
 
 // A consensus cannot choose two of three names, so the vote is refused until one has
@@ -143,7 +143,7 @@ func TestNextStep_NamesEachWinnerThatItRevealsThenSettlesSeats(t *testing.T) {
 		s.Press("space").Want("F4  " + text.Capitalise(text.ReadNext.In(lang.Vietnamese, 2))) // the table is shown
 		s.Press("f4").Want("F4  " + text.Capitalise(text.ReadAll[lang.Vietnamese]))
 		s.Press("f4")
-		kit.WantStep(s, lang.Vietnamese, text.DueSeats, "Cờ thi đua Ngành")
+		storytest.WantStep(s, lang.Vietnamese, text.DueSeats, "Cờ thi đua Ngành")
 		s.Press("f4").Want(text.Capitalise(text.RoundAgain[lang.Vietnamese]))
 	}
 }

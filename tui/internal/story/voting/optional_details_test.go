@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -30,13 +30,13 @@ func TestDetails_OrganisationMayBeEmpty(t *testing.T) {
 
 func TestDetails_QuorumMayBeEmpty(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AsWriteUp(story.Committee(1)))
+	s := story.Open(t, storytest.AsWriteUp(story.Committee(1)))
 	s.Assert(s.M().Quorum().IsKnownNotMet(), "one member is a quorum")
 	s.Find(text.InfoName[0])
-	kit.FocusField(s, text.NewQuorum[0])
+	storytest.FocusField(s, text.NewQuorum[0])
 	s.Press("ctrl+u", "ctrl+s", "f5", "That we adjourn", "ctrl+s")
 	s.WantMinutes("That we adjourn")
-	kit.WantNotInMinutes(s, "uorum")
+	storytest.WantNotInMinutes(s, "uorum")
 }
 
 func TestHouseStyle_PlainHeading(t *testing.T) {
@@ -46,7 +46,7 @@ func TestHouseStyle_PlainHeading(t *testing.T) {
 		s.Info.Letterhead = meeting.Letterhead{Symbol: "BB", Receiver: []string{"Lưu: VT"}}
 	}))
 	s.Find("the thuc")
-	kit.Choose(s, "Thể thức", "đơn giản")
+	storytest.Choose(s, "Thể thức", "đơn giản")
 	s.Press("ctrl+s")
 	d := paper.Minutes(s.M())
 	s.Assert(d.Plain && d.Letterhead == paper.Letterhead{} && d.Receivers == nil, "the minutes have %+v, %q",
@@ -56,12 +56,12 @@ func TestHouseStyle_PlainHeading(t *testing.T) {
 func TestWriteUp_StatesNoTotalThatNobodyGave(t *testing.T) {
 	t.Parallel()
 	apology := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(5)}, Status: meeting.Excused}
-	s := story.Open(t, kit.AsWriteUp(append(story.Committee(4), apology)))
+	s := story.Open(t, storytest.AsWriteUp(append(story.Committee(4), apology)))
 	s.WantMinutes("Present (4)")
-	kit.WantNotInMinutes(s, "of 5", "uorum")
+	storytest.WantNotInMinutes(s, "of 5", "uorum")
 
 	total := meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Members: 6}}
-	story.Open(t, kit.AsWriteUp(append(story.Committee(4), apology, total))).WantMinutes("4 of 6 members")
+	story.Open(t, storytest.AsWriteUp(append(story.Committee(4), apology, total))).WantMinutes("4 of 6 members")
 }
 
 func TestMotion_WithoutAttendanceSaysWhatToDo(t *testing.T) {
@@ -70,7 +70,7 @@ func TestMotion_WithoutAttendanceSaysWhatToDo(t *testing.T) {
 	s := story.Open(t, append(bodies, meeting.ItemBegun{Item: story.ItemID(1)}))
 	s.WantRefused("f5", meeting.ErrNoAttendance)
 	s.Press("esc").WantMinutes("Có mặt: ……")
-	kit.WantNotInMinutes(s, "không có ai", "điều kiện", "/0", "trên 0")
+	storytest.WantNotInMinutes(s, "không có ai", "điều kiện", "/0", "trên 0")
 }
 
 func TestHands_PresentButNotVoting(t *testing.T) {
@@ -83,7 +83,7 @@ func TestHands_PresentButNotVoting(t *testing.T) {
 		s.Press("4 0 0", "f4").WantWrapped("Cộng lại là 4 trong số 5 có mặt.")
 		s.Press("enter")
 		s.WantMinutes(want)
-		kit.WantNotInMinutes(s, "abstaining", "unanimously")
+		storytest.WantNotInMinutes(s, "abstaining", "unanimously")
 	}
 }
 
@@ -101,18 +101,18 @@ func TestStated_SaysMethodIfGiven(t *testing.T) {
 func TestStated_MotionIsPostponedOrWithdrawn(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Committee(5)).Press("f5", "That we buy a kettle", "f5")
-	kit.Choose(s, "Kết quả", "hoãn")
+	storytest.Choose(s, "Kết quả", "hoãn")
 	s.Press("ctrl+s", "f5", "That we buy a pot", "ctrl+s", "=")
-	kit.Choose(s, "Kết quả", "rút")
+	storytest.Choose(s, "Kết quả", "rút")
 	s.Press("ctrl+s")
 	s.WantMinutes("Postponed.", "Withdrawn.")
-	kit.WantNotInMinutes(s, "Adjourned.", "hands")
+	storytest.WantNotInMinutes(s, "Adjourned.", "hands")
 }
 
 func TestTitleForm_AsksElectionOrAward(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, ofPersons()).Press("4", "ctrl+o", "Kế toán")
-	kit.Choose(s, "Loại", "chức danh khác")
+	storytest.Choose(s, "Loại", "chức danh khác")
 	s.Press("ctrl+s", "ctrl+o", "Phó ban", "ctrl+s", "ctrl+o", "Giấy khen", "ctrl+s")
 	titles := s.M().Titles
 	for i, want := range []meeting.Office{meeting.DeputyOffice, meeting.DeputyOffice, meeting.Award} {
@@ -146,10 +146,10 @@ func withNobodyMarked() []meeting.Body {
 func TestWriteUp_ResultNeedsNoAttendance(t *testing.T) {
 	t.Parallel()
 	for _, bodies := range [][]meeting.Body{withoutMembers(), withNobodyMarked()} {
-		s := story.Open(t, kit.AsWriteUp(bodies))
+		s := story.Open(t, storytest.AsWriteUp(bodies))
 		s.Press("f5", "That we adjourn", "ctrl+s")
 		s.WantMinutes("That we adjourn")
-		kit.WantNotInMinutes(s, "uorum")
+		storytest.WantNotInMinutes(s, "uorum")
 	}
 }
 
@@ -160,5 +160,5 @@ func TestGroups_AcceptWordsUntilSigning(t *testing.T) {
 	s.Press("Present: all pupils of class 6H", "enter", "Absent: none", "ctrl+s")
 	s.WantMinutes("Present: all pupils of class 6H.")
 	s.WantMinutes("Absent: none.")
-	kit.WantNotInMinutes(s, "Present: …")
+	storytest.WantNotInMinutes(s, "Present: …")
 }

@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -30,12 +30,12 @@ func TestWriteUp_PostponesMotionWithoutAttendance(t *testing.T) {
 	t.Parallel()
 	bodies := story.WithSetup(story.Committee(5)[:1], func(s *meeting.Setup) { s.Units = nil })
 	groups := meeting.GroupsSet{Groups: []meeting.Group{{Name: "Present", Words: "the board"}}}
-	s := story.Open(t, kit.AsWriteUp(append(bodies, meeting.ItemBegun{Item: story.ItemID(1)}, groups)))
+	s := story.Open(t, storytest.AsWriteUp(append(bodies, meeting.ItemBegun{Item: story.ItemID(1)}, groups)))
 	s.Press("f5", "That we buy a kettle")
-	kit.Choose(s, text.StatedWord[lang.Vietnamese], "hoãn")
+	storytest.Choose(s, text.StatedWord[lang.Vietnamese], "hoãn")
 	s.Press("ctrl+s")
 	s.WantMinutes("MOTION: That we buy a kettle. Postponed.")
-	kit.WantNotInMinutes(s, "uorum")
+	storytest.WantNotInMinutes(s, "uorum")
 }
 
 func TestElection_PostponedWithReason(t *testing.T) {
@@ -72,7 +72,7 @@ func TestElection_UndoCancelsPostponement(t *testing.T) {
 	s.PostponeElection()
 	s.Fill(story.Keep, "low turnout")
 	s.Press("ctrl+z")
-	kit.WantNotInMinutes(s, "postponed")
+	storytest.WantNotInMinutes(s, "postponed")
 	s.Press("f8").Want("Convenor: chưa")
 }
 
@@ -94,7 +94,7 @@ func TestElection_StaysPostponedIfItsSentenceIsReworded(t *testing.T) {
 	}}
 	s := story.Open(t, append(withElections(), postponed, reworded))
 	s.WantMinutes("Left until May.")
-	kit.WantNotInMinutes(s, "postponed")
+	storytest.WantNotInMinutes(s, "postponed")
 	s.Press("f8").WantNot("Convenor: chưa")
 }
 
@@ -130,7 +130,7 @@ func TestElection_AllPostponedAtOnce(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, withElections())
 	s.PostponeElection()
-	kit.Choose(s, text.PostponedElection[lang.Vietnamese], "tất cả")
+	storytest.Choose(s, text.PostponedElection[lang.Vietnamese], "tất cả")
 	s.Press("ctrl+s")
 	s.WantMinutes("The elections were postponed.")
 	s.Press("f8")
@@ -143,7 +143,7 @@ func TestNominations_SayThatElectionIsPostponed(t *testing.T) {
 	s := story.OpenIn(t, lang.English, withElections()).Press("4")
 	s.Want("nominations open")
 	s.PostponeElection()
-	kit.Choose(s, text.PostponedElection[lang.English], "all that")
+	storytest.Choose(s, text.PostponedElection[lang.English], "all that")
 	s.Press("ctrl+s")
 	s.Press("4")
 	for range s.M().Titles {
@@ -172,7 +172,7 @@ func TestAttendance_ReasonForAbsence(t *testing.T) {
 	s.Fill("do ốm")
 	s.WantMinutes("Vắng có lý do │ Do ốm")
 	s.Press("2", "end", "space")
-	kit.WantNotInMinutes(s, "ốm")
+	storytest.WantNotInMinutes(s, "ốm")
 	s.Press("ctrl+z", "ctrl+z")
 	s.Assert(s.M().Units[4].Status == meeting.Unmarked, "one undo does not remove both the mark and its reason")
 }

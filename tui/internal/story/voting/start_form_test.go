@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -31,7 +31,7 @@ func TestStartForm_IsOneUndo(t *testing.T) {
 
 func TestStartForm_SavesChoicesForExportAndReturns(t *testing.T) {
 	s := inClub(t, "f4 {alma} enter {boris} enter f4 f4 enter {20} enter right f7", "Chair")
-	kit.WantOnceInDocument(t, paper.Ballots(s.M())[:1], "Re-open nominations")
+	storytest.WantOnceInDocument(t, paper.Ballots(s.M())[:1], "Re-open nominations")
 	s.Assert(len(s.M().Rounds) == 0, "the export opened the vote")
 	s.Assert(*s.Press("f4").M().Rounds[0].Issued == 20, "the form lost its input")
 }
@@ -39,13 +39,13 @@ func TestStartForm_SavesChoicesForExportAndReturns(t *testing.T) {
 func TestStartForm_TakesTotalsForEachPartOfCombinedPaper(t *testing.T) {
 	const totals = "{8} enter {7} enter {3} f4 enter f4 {8} f4 enter f4 {5} enter {4} f4 enter"
 	for _, start := range []string{"f4 left enter {8} f4 ", "f4 enter {8} f4 f2 {nhap so tong} enter "} {
-		s := story.Open(t, kit.CouncilOfNine())
+		s := story.Open(t, storytest.CouncilOfNine())
 		perform(s, start+totals)
 		for i, want := range []int{1, 0, 1} {
 			r := s.M().Rounds[i]
 			s.Assert(r.State == meeting.Declared && len(r.Winners()) == want, "%s has %v", r.Subject, r.Winners())
 		}
-		kit.WantOnceInDocument(t, []paper.Document{paper.Minutes(s.M())}, "chung trên một phiếu", "phát ra: 08")
+		storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(s.M())}, "chung trên một phiếu", "phát ra: 08")
 		perform(s, "esc home enter ctrl+k enter tab tab tab tab {6} f4 enter {Gõ nhầm} enter")
 		s.Assert(s.M().Rounds[0].Totals.Names[0].Agree == 6, "the first part was not corrected")
 	}
@@ -83,7 +83,8 @@ func TestHeadsForm_RecordsAgreement(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(5, 5))
 	s.WantNoEvents(func() { perform(s, "6 ctrl+o {ông Lê Văn Na} enter {bà Vũ Thị Bo} enter right f4 f4") })
 	s.Press("enter")
-	kit.WantOnceInDocument(t, []paper.Document{paper.Minutes(s.M())}, "thống nhất cử ông Lê Văn Na làm Trưởng Cụm")
+	storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(s.M())},
+		"thống nhất cử ông Lê Văn Na làm Trưởng Cụm")
 	wantNotPrinted(s, "công bố")
 	s.Assert(s.Press("ctrl+z").M().Heads == nil, "one undo left the heads")
 }

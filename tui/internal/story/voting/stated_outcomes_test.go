@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -18,7 +18,7 @@ import (
 func liveAndWrittenUp(t *testing.T, bodies []meeting.Body, run func(*story.Story)) {
 	t.Helper()
 	run(story.Open(t, bodies))
-	run(story.Open(t, kit.AsWriteUp(bodies)))
+	run(story.Open(t, storytest.AsWriteUp(bodies)))
 }
 
 func wantInJSON(s *story.Story, want string) {
@@ -43,7 +43,7 @@ func TestElection_NobodyStood(t *testing.T) {
 		wantInJSON(s, `"nobody_stood":true`)
 		wantOnSlide(s, "nominees", "Nobody stood")
 		s.Press("4", "-")
-		kit.WantNotInMinutes(s, "nobody stood")
+		storytest.WantNotInMinutes(s, "nobody stood")
 	})
 }
 
@@ -56,8 +56,8 @@ func TestStated_MotionLostUnanimously(t *testing.T) {
 		liveAndWrittenUp(t, bodies, func(s *story.Story) {
 			s.Find(text.MotionOpen[lang.Vietnamese])
 			s.Press("A new kettle")
-			kit.Choose(s, text.StatedWord[lang.Vietnamese], "không thông qua")
-			kit.Choose(s, text.StatedAssent[lang.Vietnamese], "nhất trí")
+			storytest.Choose(s, text.StatedWord[lang.Vietnamese], "không thông qua")
+			storytest.Choose(s, text.StatedAssent[lang.Vietnamese], "nhất trí")
 			s.Press("ctrl+s").Want("Nhất trí không thông qua.")
 			s.WantMinutes(want)
 			wantInJSON(s, `"word":"lost","assent":"unanimous"`)
@@ -70,8 +70,8 @@ func TestStated_MotionCarriedAsAmended(t *testing.T) {
 	liveAndWrittenUp(t, story.Committee(5), func(s *story.Story) {
 		s.Find(text.MotionOpen[lang.Vietnamese])
 		s.Press("That we buy a kettle")
-		kit.Choose(s, text.StatedWord[lang.Vietnamese], "thông qua")
-		kit.Choose(s, text.AmendedLabel[lang.Vietnamese], "có sửa đổi")
+		storytest.Choose(s, text.StatedWord[lang.Vietnamese], "thông qua")
+		storytest.Choose(s, text.AmendedLabel[lang.Vietnamese], "có sửa đổi")
 		s.Press("ctrl+s").WantMinutes("That we buy a kettle.", "The motion was carried as amended.")
 		wantInJSON(s, `"amended":true`)
 		wantOnSlide(s, "decided", "As amended")
@@ -124,7 +124,7 @@ func TestStated_EndsOpenRankedBallot(t *testing.T) {
 	s.Find(text.StateWinners[lang.Vietnamese])
 	s.Press("down", "space", "enter", "enter")
 	s.WantMinutes("Ballot papers issued: 5.", "Birch was elected", "by a ranked ballot.")
-	kit.WantNotInMinutes(s, "Re-open")
+	storytest.WantNotInMinutes(s, "Re-open")
 	s.Assert(len(s.M().Rounds) == 1 && paper.Counts(s.M()) == nil, "the election has a count or a second round")
 	s.Press("ctrl+z")
 	s.Assert(s.M().Rounds[0].IsCountedInStages(), "undo does not restore the ranked ballot")
@@ -132,7 +132,7 @@ func TestStated_EndsOpenRankedBallot(t *testing.T) {
 
 func TestShareholderMinutes_FollowArticle150(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
+	s := storytest.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
 	registerShareholders(s)
 	s.WantMinutes("Mã số doanh nghiệp: ……")
 	s.Find("tru so")

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -25,7 +25,7 @@ func TestStated_IsOfferedForOpenMotion(t *testing.T) {
 
 func TestStated_WriteUpProposesNoMethod(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.AsWriteUp(story.Begun(5, 5))).Press("f5", "Mua máy tính", "f5", "right", "enter")
+	s := story.Open(t, storytest.AsWriteUp(story.Begun(5, 5))).Press("f5", "Mua máy tính", "f5", "right", "enter")
 	s.WantMinutes("Hội nghị thống nhất: Mua máy tính.")
 }
 
@@ -42,7 +42,7 @@ func TestStated_AwardWithVerbForAllMembers(t *testing.T) {
 func TestStated_NextStepOfWriteUpAsksHowAwardWasDecided(t *testing.T) {
 	t.Parallel()
 	for _, byVote := range []bool{false, true} {
-		s := story.Open(t, kit.AsWriteUp(story.Nominated(5, 5, 2)))
+		s := story.Open(t, storytest.AsWriteUp(story.Nominated(5, 5, 2)))
 		s.Press("f4")
 		s.Want("ghi tên được chọn")
 		if byVote {
@@ -67,7 +67,7 @@ func TestStated_NextStepOfWriteUpAsksHowItemWasDecided(t *testing.T) {
 	t.Parallel()
 	const name = "Thông qua quy chế"
 	item := meeting.NewItem{ID: "rules", Name: name, Part: meeting.PartOf(name)}
-	s := story.Open(t, append(kit.AsWriteUp(story.Begun(5, 5)),
+	s := story.Open(t, append(storytest.AsWriteUp(story.Begun(5, 5)),
 		meeting.ItemInserted{NewItem: item}, meeting.ItemBegun{Item: item.ID}))
 	s.Press("f4")
 	s.WantText(text.StatedWord)

@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -29,11 +29,12 @@ func declareOpenVotes(s *story.Story) {
 }
 
 func TestCombinedPaper_CouncilDecidesThreeAwards(t *testing.T) {
-	s := story.Open(t, kit.CouncilOfNine())
-	kit.WantOnceInDocument(t, paper.Ballots(s.M()), "4 Huân chương: Vụ Tổ chức cán bộ", "6 Bằng khen: Thanh tra Bộ",
+	s := story.Open(t, storytest.CouncilOfNine())
+	storytest.WantOnceInDocument(t, paper.Ballots(s.M()), "4 Huân chương: Vụ Tổ chức cán bộ",
+		"6 Bằng khen: Thanh tra Bộ",
 		"Mỗi nội dung được kiểm riêng")
-	kit.WantOnceInDocument(t, paper.BlankCounts(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
-	kit.WantOnceInDocument(t, paper.TallySheets(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
+	storytest.WantOnceInDocument(t, paper.BlankCounts(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
+	storytest.WantOnceInDocument(t, paper.TallySheets(s.M()), "Số phiếu phát ra", "6 Thanh tra Bộ")
 	s.Want("Bỏ phiếu chung cho 3 nội dung")
 	s.Press("f4")
 	s.Want("9 đơn vị thành viên, 8 có mặt.")
@@ -64,8 +65,8 @@ func TestCombinedPaper_CouncilDecidesThreeAwards(t *testing.T) {
 		"chung trên một phiếu cho 03 nội dung: Cờ thi đua; Huân chương; Bằng khen.",
 		"Số phiếu phát ra: 09; thu về: 09.", "bằng văn bản: 01",
 	}
-	kit.WantOnceInDocument(t, paper.Counts(m), once...)
-	kit.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, once...)
+	storytest.WantOnceInDocument(t, paper.Counts(m), once...)
+	storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, once...)
 	s.WantMinutes("Ở nội dung này, số phiếu hợp lệ: 09")
 }
 
@@ -77,13 +78,14 @@ func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
 		n.Rule.Quota, n.Rule.Marks = seats, seats
 		return n
 	}
-	s := story.OpenIn(t, lang.English, kit.WithCandidates(story.Committee(5),
+	s := story.OpenIn(t, lang.English, storytest.WithCandidates(story.Committee(5),
 		[]meeting.NewTitle{office("a", "Chair", 1), office("b", "Treasurer", 1), office("c", "Committee", 2)}, 2, 2, 3))
 	s.Want("Open the vote on Chair")
 	s.Press("4")
 	s.Find("one ballot paper")
 	s.Press("enter")
-	kit.WantOnceInDocument(t, paper.Ballots(s.M()), "7 Committee: Joan Whitby", "Committee: vote for no more than 2.")
+	storytest.WantOnceInDocument(t, paper.Ballots(s.M()), "7 Committee: Joan Whitby",
+		"Committee: vote for no more than 2.")
 	s.Press("f4", "f4", "f4", "enter")
 	s.EnterPapers("1356", "1356", "1457")
 	s.Press("1", "2", "4", "5", "6")
@@ -94,7 +96,7 @@ func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
 	chair, treasurer := m.Rounds[0].Verdict, m.Rounds[1].Verdict
 	s.Assert(chair.Invalid == 2 && treasurer.Invalid == 1 && treasurer.Status == tally.Tied,
 		"%+v, %+v", chair, treasurer)
-	kit.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)},
+	storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)},
 		"One ballot paper was used for 3 votes, each counted separately: Chair; Treasurer; Committee.",
 		"Papers issued 5, returned 5.", "Papers for this vote: valid 3, spoilt 2", "Ruth Pemberton was elected")
 	s.Press("5", "esc", "home", "down", "down", "enter", "ctrl+s")
@@ -109,7 +111,7 @@ func TestCombinedPaper_DeviceCountsButCannotRecount(t *testing.T) {
 	asDevice := func(role string) func(*tui.Options) {
 		return func(o *tui.Options) { o.Station = &tui.Station{Role: role, Name: "Lan"} }
 	}
-	s := story.Open(t, append(kit.CouncilOfNine(), opened, meeting.PapersIssued{Round: "r1", Issued: 2}),
+	s := story.Open(t, append(storytest.CouncilOfNine(), opened, meeting.PapersIssued{Round: "r1", Issued: 2}),
 		asDevice(meeting.CountSeat))
 	s.EnterPapers("146", "2")
 	s.Press("ctrl+z")

@@ -12,13 +12,13 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 // fourOwners returns a meeting at which four owners vote in person, after the given events.
 func fourOwners(events ...meeting.Body) []meeting.Body {
-	return append(ownersWithWholeProxy(kit.Present(4, 4)), events...)
+	return append(ownersWithWholeProxy(storytest.Present(4, 4)), events...)
 }
 
 // declareAndCorrect declares the open vote, and starts to correct its count.

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -192,7 +192,7 @@ func TestDecline_NoLongerShownAsElected(t *testing.T) {
 	countNextBallot(s, "1", "1", "1", "1", "2", "2")
 	s.Press("f4", "enter", "4", "home", "-", "tab", "right", "ctrl+s")
 	s.WantNot(text.ElectedOffice.In(lang.English, "Ada Brook"))
-	kit.WantOnceInDocument(t, paper.Logs(s.M()), "Ada Brook declined to serve.")
+	storytest.WantOnceInDocument(t, paper.Logs(s.M()), "Ada Brook declined to serve.")
 	s.Press("f8")
 	s.Want(text.MissingVote.In(lang.English, "Committee"))
 }

@@ -13,7 +13,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/meeting/tally/graded"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -301,7 +301,7 @@ func TestGraded_KeepsWinnerOfOfficeOnItsList(t *testing.T) {
 	rated := meeting.Rule{Method: meeting.SecretPapers, Rule: tally.Default(tally.Members)}
 	rated.Paper, rated.Both = graded.Paper, tally.BothName
 	rated.Options = tally.MustEncodeObject(graded.Options{Levels: []string{"Gold", "Silver"}})
-	s := story.Open(t, kit.WithCandidates(story.Begun(5, 5), []meeting.NewTitle{
+	s := story.Open(t, storytest.WithCandidates(story.Begun(5, 5), []meeting.NewTitle{
 		{ID: "rated", Name: "Rating", Office: meeting.DeputyOffice, Rule: rated},
 		{ID: "chair", Name: "Convenor", Office: meeting.DeputyOffice, Rule: rule},
 	}, 3, 1))

@@ -10,7 +10,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -23,9 +23,9 @@ func shareholdersMeeting(extra ...meeting.Body) []meeting.Body {
 		shares.Stakes = append(shares.Stakes,
 			meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: n * meeting.WholeStake})
 	}
-	bodies := []meeting.Body{kit.NumberedPeople(3, "Cổ đông %d", "", kind.Quorum), kit.ConciseFromStart}
+	bodies := []meeting.Body{storytest.NumberedPeople(3, "Cổ đông %d", "", kind.Quorum), storytest.ConciseFromStart}
 	bodies = append(append(bodies, extra...), kind.InitialEvents()...)
-	return append(bodies, shares, kit.Present(1, 3), meeting.ItemBegun{Item: story.ItemID(2)})
+	return append(bodies, shares, storytest.Present(1, 3), meeting.ItemBegun{Item: story.ItemID(2)})
 }
 
 func TestMotionRule_ShareholdersStartWithLegalMajority(t *testing.T) {

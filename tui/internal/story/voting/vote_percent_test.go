@@ -9,7 +9,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 // twoHolders returns a British meeting whose two members have 7,199 and 2,400 shares. The
@@ -20,7 +20,7 @@ func twoHolders(attending meeting.UnitsMarked) []meeting.Body {
 		shares.Stakes = append(shares.Stakes,
 			meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: n * meeting.WholeStake})
 	}
-	created := kit.NumberedPeople(2, "Holder %d", meeting.Britain, tally.Fraction{Num: 3, Den: 4})
+	created := storytest.NumberedPeople(2, "Holder %d", meeting.Britain, tally.Fraction{Num: 3, Den: 4})
 	return []meeting.Body{created, shares, meeting.ItemBegun{Item: story.ItemID(1)}, attending}
 }
 
@@ -28,7 +28,7 @@ func TestPercentage_LostResolutionStaysBelowMajority(t *testing.T) {
 	rule := meeting.MotionRule()
 	rule.Method, rule.Weighted = meeting.SecretPapers, true
 	rule.Base, rule.Threshold, rule.Strict = tally.Cast, tally.Fraction{Num: 3, Den: 4}, false
-	s := story.OpenIn(t, lang.English, append(twoHolders(kit.Present(1, 2)),
+	s := story.OpenIn(t, lang.English, append(twoHolders(storytest.Present(1, 2)),
 		meeting.RoundOpened{ID: "r1", Question: "That the articles be adopted", Rule: &rule},
 		meeting.PapersIssued{Round: "r1", Issued: 2, Votes: 9599}))
 	s.Press("5", "enter", "1", "enter", "1", "enter", "2", "enter", "-", "enter")
@@ -44,7 +44,7 @@ func TestPercentage_LostResolutionStaysBelowMajority(t *testing.T) {
 }
 
 func TestPercentage_MissedQuorumStaysBelowThreshold(t *testing.T) {
-	s := story.OpenIn(t, lang.English, twoHolders(kit.Present(1, 1)))
+	s := story.OpenIn(t, lang.English, twoHolders(storytest.Present(1, 1)))
 	s.WantRoom("roll", "74.99%")
 	wantInDocument(t, paper.RegistrationList(s.M())[0], "They held 7,199 of the 9,599 voting shares (74.99%).")
 }

@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -19,18 +19,18 @@ import (
 // "Resolutions". The first three are present. Owner 1 holds 12 of the votes of owner 4,
 // with the given instruction.
 func fiveOwners(language meeting.Language, instruction tally.Mark) []meeting.Body {
-	created := kit.NumberedPeople(5, "Owner %d", language, tally.Fraction{Num: 1, Den: 5})
+	created := storytest.NumberedPeople(5, "Owner %d", language, tally.Fraction{Num: 1, Den: 5})
 	created.Items[1].Name, created.Items[1].Part = "Resolutions", meeting.Other
 	weights := meeting.VotesWeighted{Weighting: meeting.Weighting{Measure: meeting.Percentage}}
 	for i, u := range created.Units {
 		created.Units[i].Representative = meeting.Person{Name: u.Name, Office: "Flat " + strconv.Itoa(i+1)}
 		weights.Stakes = append(weights.Stakes, meeting.MemberStake{Unit: u.ID, Stake: 20 * meeting.WholeStake})
 	}
-	part := kit.Proxy(4, meeting.Party{Unit: story.MemberID(1)},
+	part := storytest.Proxy(4, meeting.Party{Unit: story.MemberID(1)},
 		meeting.Instruction{On: story.ItemID(2), Mark: instruction}).(meeting.HoldingGiven)
 	part.Part = 12 * meeting.WholeStake
 	return []meeting.Body{
-		created, kit.ConciseFromStart, weights, kit.Present(1, 3), part,
+		created, storytest.ConciseFromStart, weights, storytest.Present(1, 3), part,
 		meeting.ItemBegun{Item: story.ItemID(1)},
 		meeting.ItemFinished{Item: story.ItemID(1)},
 		meeting.ItemBegun{Item: story.ItemID(2)},

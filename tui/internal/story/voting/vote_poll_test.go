@@ -12,7 +12,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -20,8 +20,9 @@ import (
 // and holds 20 proxies with instructions, and a solicitor holds 6.
 func housingAssociation() []meeting.Body {
 	bodies := []meeting.Body{
-		kit.NumberedPeople(84, "Tenant %02d", meeting.Britain, tally.Fraction{Num: 1, Den: 10}), kit.ConciseFromStart,
-		kit.Present(1, 41),
+		storytest.NumberedPeople(84, "Tenant %02d", meeting.Britain, tally.Fraction{Num: 1, Den: 10}),
+		storytest.ConciseFromStart,
+		storytest.Present(1, 41),
 	}
 	for i := range 26 {
 		holder, mark := meeting.Party{Unit: story.MemberID(1)}, tally.Agree
@@ -33,7 +34,7 @@ func housingAssociation() []meeting.Body {
 		case i >= 16:
 			mark = tally.Disagree
 		}
-		bodies = append(bodies, kit.Proxy(42+i, holder, meeting.Instruction{On: story.ItemID(2), Mark: mark}))
+		bodies = append(bodies, storytest.Proxy(42+i, holder, meeting.Instruction{On: story.ItemID(2), Mark: mark}))
 	}
 	return append(bodies, meeting.ItemBegun{Item: story.ItemID(2)})
 }
@@ -46,7 +47,7 @@ func pressOnCards(s *story.Story, key string, cards ...int) {
 	}
 }
 
-// enterServiceCharge enters the poll of [kit.MeetingOfFlatOwners], counting only the cards that are not
+// enterServiceCharge enters the poll of [storytest.MeetingOfFlatOwners], counting only the cards that are not
 // in favour. The parameter "split" is the votes of the card that carries five flats.
 func enterServiceCharge(s *story.Story, split string) {
 	s.T.Helper()
@@ -68,7 +69,7 @@ func wantInBothMinutes(s *story.Story, texts ...string) {
 
 func TestPoll_BlockOfFlats(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.MeetingOfFlatOwners(meeting.RoundDown))
+	s := story.Open(t, storytest.MeetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ")
 	s.StartPlannedVote()
 	s.Want("còn 28 thẻ, 2.056 phiếu")
@@ -101,7 +102,7 @@ func TestPoll_BlockOfFlats(t *testing.T) {
 
 func TestPoll_ExactFloorArea(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.MeetingOfFlatOwners(meeting.Unrounded))
+	s := story.Open(t, storytest.MeetingOfFlatOwners(meeting.Unrounded))
 	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote()
 	enterServiceCharge(s, "91,2 *")
 	s.Declare()
@@ -141,7 +142,7 @@ func TestPoll_ReplacesShowOfHands(t *testing.T) {
 
 func TestPoll_MistypedCardRecordsNothing(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.MeetingOfFlatOwners(meeting.RoundDown))
+	s := story.Open(t, storytest.MeetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote()
 	s.WantNoEvents(func() {
 		s.Press("40", "-") // card 4 is selected on the way, and flat 40 is absent
@@ -156,7 +157,7 @@ func TestPoll_MistypedCardRecordsNothing(t *testing.T) {
 
 func TestPoll_RollCallNamesVoters(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.MeetingOfFlatOwners(meeting.RoundDown))
+	s := story.Open(t, storytest.MeetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ", "tab", "right", "ctrl+s", "down", "enter", "-", "19", "/", "90 174", "ctrl+s")
 	s.Press("ctrl+r", "enter")
 	s.Want("Còn 25 thẻ chưa ghi")
@@ -167,7 +168,7 @@ func TestPoll_RollCallNamesVoters(t *testing.T) {
 
 func TestPoll_CountsWithAndWithoutInterested(t *testing.T) {
 	t.Parallel()
-	bodies := append(kit.MeetingOfFlatOwners(meeting.RoundDown), kit.Present(54, 55),
+	bodies := append(storytest.MeetingOfFlatOwners(meeting.RoundDown), storytest.Present(54, 55),
 		meeting.InterestDeclared{Unit: story.MemberID(50), Item: story.ItemID(2)})
 	s := story.Open(t, bodies)
 	s.Press("f5", "Thuê công ty của chủ căn hộ 50").StartPlannedVote()
@@ -181,7 +182,7 @@ func TestPoll_CountsWithAndWithoutInterested(t *testing.T) {
 
 func TestPoll_OnMirroredScreen(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, kit.MeetingOfFlatOwners(meeting.RoundDown))
+	s := story.OpenMirrored(t, storytest.MeetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote().Press("9", "-", "19")
 	s.WantStrip("Chủ căn hộ 19", "264")
 	s.WantRoom("motion", "0 phiếu tán thành", "45 không tán thành", "đã ghi 1/28 thẻ")
@@ -194,7 +195,7 @@ func TestPoll_ElectsByVotes(t *testing.T) {
 	t.Parallel()
 	rule := meeting.MotionRule()
 	rule.Quota, rule.Weighted = 1, true
-	bodies := append(kit.MeetingOfFlatOwners(meeting.Unrounded),
+	bodies := append(storytest.MeetingOfFlatOwners(meeting.Unrounded),
 		meeting.TitleAdded{
 			NewTitle: meeting.NewTitle{ID: "head", Name: "Trưởng ban", Office: meeting.HeadOffice, Rule: rule},
 		},
@@ -212,7 +213,7 @@ func TestPoll_ElectsByVotes(t *testing.T) {
 
 func TestPoll_TakesInLateCard(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, kit.MeetingOfFlatOwners(meeting.RoundDown))
+	s := story.Open(t, storytest.MeetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote().Press("9", "-", "tab", "2", "end", "space")
 	s.Want("nhấn F2")
 	s.Press("5").WantForSelection("Cập nhật thẻ")
@@ -231,8 +232,9 @@ func TestPoll_SpecialMajorityOfSharesThatVote(t *testing.T) {
 			meeting.MemberStake{Unit: story.MemberID(i + 1), Stake: n * meeting.WholeStake})
 	}
 	s := story.Open(t, []meeting.Body{
-		kit.NumberedPeople(3, "Cổ đông %d", "", tally.Fraction{Num: 1, Den: 2}), kit.ConciseFromStart, shares,
-		kit.Present(1, 3),
+		storytest.NumberedPeople(3, "Cổ đông %d", "", tally.Fraction{Num: 1, Den: 2}), storytest.ConciseFromStart,
+		shares,
+		storytest.Present(1, 3),
 		meeting.ItemBegun{Item: story.ItemID(2)},
 	})
 	s.Press("f5", "Bổ sung ngành nghề").Answer(text.MajorityLabel, "65%").Answer(text.BaseLabel, "thu về")
@@ -254,8 +256,9 @@ func TestHands_PrincipalsDoNotAbstain(t *testing.T) {
 
 func TestAttendance_MarkingRestPresentKeepsProxies(t *testing.T) {
 	s := story.OpenIn(t, lang.English, []meeting.Body{
-		kit.NumberedPeople(4, "Tenant %02d", meeting.Britain, tally.Fraction{Num: 1, Den: 2}), kit.Present(1, 1),
-		kit.Proxy(2, meeting.Party{Unit: story.MemberID(1)}),
+		storytest.NumberedPeople(4, "Tenant %02d", meeting.Britain, tally.Fraction{Num: 1, Den: 2}),
+		storytest.Present(1, 1),
+		storytest.Proxy(2, meeting.Party{Unit: story.MemberID(1)}),
 		meeting.ItemBegun{Item: story.ItemID(2)},
 	})
 	m := s.Press("2", "ctrl+a").M()

@@ -8,7 +8,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -140,7 +140,8 @@ func TestRecount_IgnoresOrderUnlessNumbered(t *testing.T) {
 	s.Press("ctrl+r")
 	s.WantText(text.RecountAgreed, 4)
 	s.Press("enter", "enter")
-	kit.WantOnceInDocument(t, paper.Logs(s.M()), "lần thứ nhất đồng ý, lần thứ hai không đồng ý, thống nhất là đồng ý")
+	storytest.WantOnceInDocument(t, paper.Logs(s.M()),
+		"lần thứ nhất đồng ý, lần thứ hai không đồng ý, thống nhất là đồng ý")
 
 	s = story.Open(t, story.Counting(5, 4, 4, pile...))
 	s.Press("5", "enter", "ctrl+k", "tab", "right", "ctrl+s") // the papers are numbered

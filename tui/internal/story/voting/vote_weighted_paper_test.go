@@ -11,7 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
@@ -20,7 +20,7 @@ import (
 func flatsBallot(method meeting.Method, rounding meeting.Rounding) []meeting.Body {
 	rule := meeting.MotionRule()
 	rule.Method, rule.Weighted = method, true
-	return append(kit.MeetingOfFlatOwners(rounding),
+	return append(storytest.MeetingOfFlatOwners(rounding),
 		meeting.RoundOpened{ID: "r1", Question: "Tăng phí dịch vụ", Rule: &rule})
 }
 
@@ -125,8 +125,9 @@ func TestWeightedBallot_RoomSeesNoHoldersVote(t *testing.T) {
 func TestSharedBallotPaper_OneVoteEach(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, []meeting.Body{
-		kit.NumberedPeople(3, "Sample %d", meeting.Britain, tally.Fraction{Num: 1, Den: 2}), kit.ConciseFromStart,
-		kit.Present(1, 3),
+		storytest.NumberedPeople(3, "Sample %d", meeting.Britain, tally.Fraction{Num: 1, Den: 2}),
+		storytest.ConciseFromStart,
+		storytest.Present(1, 3),
 		meeting.ItemBegun{Item: story.ItemID(2)},
 	})
 	s.Find("several motions")
@@ -149,7 +150,7 @@ func TestSharedBallotPaper_OneVoteEach(t *testing.T) {
 
 func TestTitleForm_RefusesWeightedGradedBallot(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, kit.MeetingOfFlatOwners(meeting.RoundDown))
+	s := story.OpenIn(t, lang.English, storytest.MeetingOfFlatOwners(meeting.RoundDown))
 	graded := ballot.DefinitionNamed("graded").Presets(lang.Vietnamese)[0].Name
 	s.Press("4", "+", "Ban quản trị", "ctrl+r", graded, "enter")
 	s.Press("ctrl+s")

@@ -11,36 +11,36 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/story"
-	"thuky/tui/internal/story/kit"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestDoor_CountsQuorumInFlats(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenOfType(t, lang.Vietnamese, "chung-cu", kit.BlockOfFlats()...)
+	s := storytest.OpenOfType(t, lang.Vietnamese, "chung-cu", storytest.BlockOfFlats()...)
 	s.Want("Danh sách có 3.950,7 m², khớp với tổng đã biết.", "Cần 30 căn hộ · 0/3.912 phiếu")
 	s.Press("ctrl+d")
-	kit.PickEach(s, "305", "305")
+	storytest.PickEach(s, "305", "305")
 	s.Press("enter") // holds someone's proxy
-	kit.PickEach(s, "101")
+	storytest.PickEach(s, "101")
 	s.Press("ctrl+s")
 	s.Want("Đón tiếp: 2/60 căn hộ", "thẻ số 25, 103 phiếu")
-	kit.PickEach(s, "305")
+	storytest.PickEach(s, "305")
 	s.Press("enter")
-	kit.PickEach(s, "102")
+	storytest.PickEach(s, "102")
 	s.FirstField()
 	s.Press("tab", "end")
 	s.Type(", Lê Giả Chi, Lê Giả Dũng")
 	s.Press("ctrl+s")
 	s.Want("thẻ số 25, 264 phiếu")
-	kit.WantDocument(t, paper.VotingCards(s.M()), "Số 25: 264 phiếu", "Số 3: 45 phiếu")
-	kit.PickEach(s, strings.Fields("103 104 105 106 107 108 109 110 201 202 203 204 205 206 207 208 209")...)
-	kit.PickEach(s, strings.Fields("401 402 403 404 405 406 407")...)
+	storytest.WantDocument(t, paper.VotingCards(s.M()), "Số 25: 264 phiếu", "Số 3: 45 phiếu")
+	storytest.PickEach(s, strings.Fields("103 104 105 106 107 108 109 110 201 202 203 204 205 206 207 208 209")...)
+	storytest.PickEach(s, strings.Fields("401 402 403 404 405 406 407")...)
 	s.Want("29/60 căn hộ · Chưa đủ điều kiện")
-	kit.PickEach(s, "601")
+	storytest.PickEach(s, "601")
 	s.Want("30/60 căn hộ · ✓ đủ để họp")
-	kit.PickEach(s, "602", "603", "604", "605")
+	storytest.PickEach(s, "602", "603", "604", "605")
 	s.Press("esc")
-	kit.WantDocument(t, paper.RegistrationList(s.M()),
+	storytest.WantDocument(t, paper.RegistrationList(s.M()),
 		"| 1 | Lê Mẫu An, Căn 101 | 45,6 | 45 | Ủy quyền cho Lê Giả Giang | 25 |", "| Tổng cộng | 3.950,7 | 3.912 |",
 		"34/60 căn hộ (56,67%), trong đó 04 căn hộ ủy quyền", "dự họp: 2.056 trên 3.912 (52,56%)")
 }
@@ -59,7 +59,7 @@ func shareholders() (rows []string) {
 
 func TestDoor_TakesProxiesForPartOfTheShares(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
+	s := storytest.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
 	s.Find("co phan")
 	s.Fill(story.Keep, story.Keep, "1.002.000")
 	s.Want("Danh sách có 1.000.000 cổ phần, thiếu 2.000 so với tổng đã biết là")
@@ -70,18 +70,18 @@ func TestDoor_TakesProxiesForPartOfTheShares(t *testing.T) {
 	s.Press("ctrl+y") // the holder is not on the list
 	s.Want("0/1.000.000 phiếu")
 	s.Press("ctrl+d")
-	kit.PickEach(s, "thu nhat")
+	storytest.PickEach(s, "thu nhat")
 	s.Want("150.000/1.000.000 phiếu (15%)", "thẻ số 24, 150.000 phiếu")
-	kit.PickEach(s, "Bà Thứ Hai")
+	storytest.PickEach(s, "Bà Thứ Hai")
 	s.Press("ctrl+y") // she is not on the list either
-	kit.PickEach(s, "bao minh")
+	storytest.PickEach(s, "bao minh")
 	s.Fill(story.Keep, story.Keep, story.Keep, "55.001")
 	s.Want("Mẫu Bảo Minh chỉ còn 55.000 phiếu chưa ủy quyền.")
 	s.Press("ctrl+u")
 	s.Type("55000")
 	s.Press("ctrl+s")
 	s.Want("thẻ số 25, 55.000 phiếu")
-	kit.PickEach(s, "an phat")
+	storytest.PickEach(s, "an phat")
 	s.Want("515.000/1.000.000 phiếu (51,5%) · ✓ đủ để họp")
 	s.Press("esc", "1", "enter", "enter")
 	s.Press("down", "enter")
@@ -101,26 +101,26 @@ func TestImport_CreatesMeetingWithStakes(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, nil, story.StartAtHome)
 	s.Press("+")
-	kit.PickEach(s, "dong co dong")
+	storytest.PickEach(s, "dong co dong")
 	s.Fill("Công ty Đèn Đom Đóm")
 	s.Press("esc", "2")
 	s.SetRosterFile("co-dong.xlsx", story.Roster(
 		[]string{"Tên cổ đông", "Số cổ phần"}, []string{"Công ty An Phát", "700"}, []string{"Lê Văn Mẫu", "300"}))
 	s.Press("ctrl+o")
-	kit.PickEach(s, "co-dong.xlsx")
+	storytest.PickEach(s, "co-dong.xlsx")
 	s.Want("Danh sách có 1.000 cổ phần.")
 	s.Press("enter")
 	rule := s.Backend.Replay(t, s.MeetingIDs()[0]).Titles[0].Rule
 	s.Assert(rule.Weighted && rule.Paper == tally.Cumulative && rule.Quota == 5, "the board's rule is %+v", rule)
 	s.Press("1", "enter", "enter", "2", "f4")
-	kit.PickEach(s, "an phat")
+	storytest.PickEach(s, "an phat")
 	s.Press("esc", "f9")
 	s.WantRoomOnTop("roll", "700/1.000 phiếu (70%)", "1/2 cổ đông")
 }
 
 func TestProxyForm_RecordsInstructions(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenOfType(t, lang.English, "annual", "Alma Reed", "Boris Quill", "Cleo Marsh")
+	s := storytest.OpenOfType(t, lang.English, "annual", "Alma Reed", "Boris Quill", "Cleo Marsh")
 	s.Find("proxy")
 	s.Want("Absent member")
 	s.FirstField()
@@ -135,14 +135,14 @@ func TestProxyForm_RecordsInstructions(t *testing.T) {
 		s.Assert(len(h.Instructed) == 1 && m.Item(h.Instructed[0].On).Name == "Motions" &&
 			h.Instructed[0].Mark.String() == "0", "the instructions are %+v", h.Instructed)
 	}
-	kit.WantDocument(t, paper.ProxyForm(m), "| Business | For | Against | Withheld |", "| Motions |")
+	storytest.WantDocument(t, paper.ProxyForm(m), "| Business | For | Against | Withheld |", "| Motions |")
 	s.Press("ctrl+z")
 	s.Assert(len(s.M().Holdings) == 0, "one undo leaves %+v", s.M().Holdings)
 }
 
 func TestMemberForm_SetsStakeForThisMeetingAndTheNext(t *testing.T) {
 	t.Parallel()
-	s := kit.OpenOfType(t, lang.English, "owners", "Alma Reed | 2.5", "Boris Quill")
+	s := storytest.OpenOfType(t, lang.English, "owners", "Alma Reed | 2.5", "Boris Quill")
 	s.Want("The list has 3.5 votes.")
 	s.Press("down", "ctrl+e")
 	s.Fill(story.Keep, story.Keep, story.Keep, "1,200.125")

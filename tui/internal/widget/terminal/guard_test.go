@@ -8,7 +8,7 @@ import (
 
 	tea "charm.land/bubbletea/v2"
 
-	"thuky/tui/internal/story/teatest"
+	"thuky/tui/internal/story/teadriver"
 )
 
 // panickingModel panics in the place that the last key selects.
@@ -44,7 +44,7 @@ func (f *panickingModel) View() tea.View {
 func TestPanicGuard_RestoresTerminal(t *testing.T) {
 	for key, want := range map[string]string{"u": "in Update", "c": "in a command", "b": "in a batch", "v": "in View"} {
 		g := &panicGuard{Model: &panickingModel{}}
-		term := teatest.NewTerminal(t, 40, 5)
+		term := teadriver.NewTerminal(t, 40, 5)
 		term.Run(g)
 		term.Want("all is well")
 		term.Type(key)

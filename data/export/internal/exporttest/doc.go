@@ -1,0 +1,3 @@
+// Package exporttest holds the sample documents and checks that the tests of several
+// export formats share. Only tests import it.
+package exporttest

@@ -1,3 +1,0 @@
-// Package kit holds the sample documents and checks that the tests of several
-// export formats share. Only tests import it.
-package kit

@@ -1,0 +1,277 @@
+package storytest
+
+import (
+	"cmp"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	tea "charm.land/bubbletea/v2"
+
+	"thuky/meeting"
+	"thuky/meeting/ballot"
+	"thuky/meeting/lang"
+	"thuky/meeting/tally"
+	"thuky/tui"
+	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/teadriver"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+)
+
+// Fuzzer presses random keys and checks the program's invariants after each.
+type Fuzzer struct {
+	*story.Story
+	rand  *rand.Rand
+	Trail []string // the keys since the program was opened
+}
+
+// StartingStates returns the meetings on which to try random keys: none,
+// several, or one at each stage.
+func StartingStates() map[string][]meeting.Body {
+	tied := append(story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "---"),
+		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình", Rule: story.HandsRule()})
+	return map[string][]meeting.Body{
+		"none":     nil,
+		"years":    story.ThreeYears(),
+		"planned":  story.Created(5),
+		"running":  story.SpeakersQueued(),
+		"scored":   story.WithScores(story.Begun(13, 12)),
+		"listed":   story.Nominated(5, 5, 3),
+		"counting": tied,
+		"ended":    append(story.Begun(5, 5), meeting.Closed{}),
+	}
+}
+
+// NewFuzzer starts the program on bodies, with keys drawn from random.
+func NewFuzzer(t *testing.T, random *rand.Rand, bodies []meeting.Body) *Fuzzer {
+	t.Helper()
+	return &Fuzzer{Story: story.Open(t, bodies), rand: random}
+}
+
+// RandomInput returns a random key press or paste.
+func (p *Fuzzer) RandomInput() tea.Msg {
+	letters := []rune("abcdehiklmnopqrstuwxyzđ0123456789 +-*,;:/.?|\u0301\u0306")
+	named := slices.Sorted(maps.Values(teadriver.NamedKeys))
+	mods := []tea.KeyMod{tea.ModShift, tea.ModCtrl, tea.ModAlt, tea.ModCtrl | tea.ModShift}
+	letter := letters[p.rand.IntN(len(letters))]
+	switch n := p.rand.IntN(20); {
+	case n < 8:
+		return tea.KeyPressMsg{Code: letter, Text: string(letter)}
+	case n < 15:
+		return tea.KeyPressMsg{Code: named[p.rand.IntN(len(named))]}
+	case n < 17:
+		return tea.KeyPressMsg{Code: named[p.rand.IntN(len(named))], Mod: mods[p.rand.IntN(len(mods))]}
+	case n < 19:
+		return tea.KeyPressMsg{Code: letter, Mod: mods[p.rand.IntN(len(mods))]}
+	}
+	pastes := []string{"", "Vụ Một\tông An\r\nVụ Hai", "95,5", strings.Repeat("dài ", 300), "\x00\r\n\r\n"}
+	return tea.PasteMsg{Content: pastes[p.rand.IntN(len(pastes))]}
+}
+
+// currentDraft returns the top dialog and the key and text of its draft, which
+// are empty if it has none.
+func (p *Fuzzer) currentDraft() (open dialog.Dialog, key, typed string) {
+	open = p.topDialog()
+	if d, ok := open.(interface{ InputToAutosave() (key, text string) }); ok {
+		key, typed = d.InputToAutosave()
+	}
+	return open, key, typed
+}
+
+// topDialog returns the dialog that receives keys, or nil if none is open.
+func (p *Fuzzer) topDialog() dialog.Dialog {
+	if open := p.App.Controls().Dialogs(); len(open) > 0 {
+		return open[len(open)-1]
+	}
+	return nil
+}
+
+// SendAndCheck sends msg, and checks that the program has not crashed, quit,
+// changed earlier events or lost typed text.
+func (p *Fuzzer) SendAndCheck(msg tea.Msg) {
+	p.T.Helper()
+	if p.Ended() {
+		return
+	}
+	name := "paste"
+	if key, ok := msg.(tea.KeyPressMsg); ok {
+		name = key.String()
+	}
+	p.Trail = append(p.Trail, name)
+	before, records := p.View().Content, maps.Clone(p.Backend.Records)
+	open, _, typed := p.currentDraft()
+	p.Wait(1)
+	p.Send(msg)
+
+	after := p.View().Content
+	for _, fault := range []lang.Text{text.CrashInAction, text.CrashInView} {
+		message, _, _ := strings.Cut(fault[lang.Vietnamese], "(")
+		if strings.Contains(strings.Join(strings.Fields(after), " "), message[:len(message)/2]) {
+			p.T.Fatalf("a panic after %q\n%s", p.Trail, after)
+		}
+	}
+	askedToQuit := strings.Contains(before, text.QuitQuestion[lang.Vietnamese])
+	quitKey := strings.HasSuffix(name, "ctrl+q") || strings.HasSuffix(name, "ctrl+c")
+	if p.Ended() && p.App.ExitAction() != tui.OpenDemo && !askedToQuit && !quitKey {
+		p.T.Fatalf("the program was closed by %q", p.Trail)
+	}
+	for id, events := range records {
+		now := p.Backend.Records[id]
+		if len(now) == 0 { // the meeting was deleted
+			continue
+		}
+		if len(now) < len(events) || now[len(events)-1].Hash != events[len(events)-1].Hash {
+			p.T.Fatalf("the record was changed by %q", p.Trail)
+		}
+	}
+	closesDialog := slices.Contains([]string{"esc", "enter", "ctrl+s", "f4", "ctrl+b"}, name)
+	leadsOn := (name == "f2" || name == "f5") && p.hasSaved(typed, records)
+	if typed != "" && !slices.Contains(p.App.Controls().Dialogs(), open) && !closesDialog && !leadsOn {
+		p.T.Fatalf("%q was lost by %q", typed, p.Trail)
+	}
+	rehearsed := strings.Contains(after, text.Rehearsal[lang.Vietnamese]) // a rehearsal saves no drafts
+	if _, key, typed := p.currentDraft(); key != "" && !p.Ended() && !rehearsed {
+		saved := ""
+		for at, draft := range p.Backend.Drafts { // the keys may have created another meeting
+			if strings.HasSuffix(at, "/"+key) {
+				saved += string(draft)
+			}
+		}
+		if saved != typed {
+			p.T.Fatalf("%q is being typed, and %q is saved after %q\n%s", typed, saved, p.Trail, after)
+		}
+	}
+}
+
+// hasSaved reports whether typed is in a draft, or the record has grown since it was before.
+func (p *Fuzzer) hasSaved(typed string, before map[string][]meeting.Event) bool {
+	isTyped := func(draft []byte) bool { return string(draft) == typed }
+	return slices.ContainsFunc(slices.Collect(maps.Values(p.Backend.Drafts)), isTyped) ||
+		len(p.Backend.Records[story.MeetingID]) > len(before[story.MeetingID])
+}
+
+// DialogOpeners returns the key sequences that open each dialog from the
+// current state.
+func (p *Fuzzer) DialogOpeners() [][]tea.Msg {
+	var ways [][]tea.Msg
+	if !p.Backend.HasOnlyFixture() { // the list of meetings
+		for _, keys := range [][]string{
+			{"enter"},
+			{"delete"},
+			{"f1"},
+			{"f2"},
+			{"f7"},
+			{"+"},
+			{"ctrl+n"},
+			{"end", "up", "enter"},
+			{"end", "up", "up", "enter"},
+			{"end", "up", "up", "up", "enter"},
+			{"f2", "k", "e", "space", "t", "i", "enter"},
+		} {
+			var way []tea.Msg
+			for _, k := range keys {
+				way = append(way, teadriver.Key(k))
+			}
+			ways = append(ways, way)
+		}
+		return ways
+	}
+	for _, command := range story.CommandNames(p.App.Controls().Menu()) {
+		ways = append(ways, []tea.Msg{teadriver.Key("f2"), tea.PasteMsg{Content: command}, teadriver.Key("enter")})
+	}
+	return ways
+}
+
+// showsText reports whether the screen has w in either language, ignoring its
+// placeholders.
+func (p *Fuzzer) showsText(w lang.Text) bool {
+	p.T.Helper()
+	shown := strings.Join(strings.Fields(p.Screen()), " ")
+	return slices.ContainsFunc(w[:], func(words string) bool {
+		before, after, _ := strings.Cut(words, "%")
+		return strings.Contains(shown, cmp.Or(before, strings.TrimPrefix(after, "s")))
+	})
+}
+
+// CloseDialogs closes all dialogs, uncovering the console if necessary.
+func (p *Fuzzer) CloseDialogs() {
+	p.T.Helper()
+	for !p.Ended() && p.topDialog() != nil {
+		if _, covered := p.App.Controls().RoomState(); covered {
+			p.SendAndCheck(teadriver.Key("f9"))
+		} else {
+			p.SendAndCheck(teadriver.Key("esc"))
+		}
+	}
+}
+
+// FollowNextSteps presses F4 and gives minimal answers until the meeting has
+// closed and its documents are exported. It checks that F4 always has a label,
+// is never refused, and does not merely navigate three times in a row.
+func (p *Fuzzer) FollowNextSteps() {
+	p.T.Helper()
+	// In a form, try F4, then a digit and Enter, and then give up.
+	inForm := map[string]string{"f4": "1", "1": "enter", "enter": "esc"}
+	awaitsVote := func() bool { return p.showsText(text.AskWait) || p.showsText(text.RollWait) }
+	prompt := ballot.TypeForRule(tally.Default(tally.Valid)).KeysForTypingPaper().Prompt // all that the strip shows
+	awaitsMarks := func() bool { return p.showsText(text.PaperNext) || p.showsText(prompt) }
+	chosen, lastKey, idlePresses := 0, "", 0
+	for len(p.Trail) < 1000 {
+		m := p.Backend.Replay(p.T, story.MeetingID)
+		if m.Phase() == meeting.Ended && (len(p.Backend.Exported) > 0 || !m.Signing.IsZero()) {
+			return
+		}
+		before, key, events := p.topDialog(), "f4", len(p.Backend.Records[story.MeetingID])
+		choiceBefore, covered := p.App.Controls().RoomState()
+		switch before.(type) {
+		case nil:
+			switch {
+			case awaitsMarks() && lastKey != "space": // a paper is marked before it is entered
+				key = "space"
+			case awaitsVote():
+				key = "enter"
+			}
+		case *dialog.Confirm:
+			_, answers := before.Keys()
+			key = answers[0].Name
+		case *dialog.Pick: // add a few speakers or candidates
+			const enough = 8
+			chosen++
+			if chosen <= enough {
+				key = "enter"
+			} else {
+				key = "esc"
+			}
+		case *dialog.Form:
+			key = cmp.Or(inForm[lastKey], key)
+		default:
+			key = "esc"
+		}
+		p.Assert(p.App.Controls().NextStep() != "", "nothing comes next after %q", p.Trail)
+		view := p.View().Content
+		p.SendAndCheck(teadriver.Key(key))
+		isSilent := key == "f4" && before == nil && !covered && p.View().Content == view
+		p.Assert(!isSilent, "F4 shows nothing new after %q", p.Trail)
+		if key == "esc" && p.topDialog() == nil && p.showsText(text.StepCancelled) {
+			p.Choose(text.SkipOrPostpone).Press("enter")
+		}
+		p.Assert(key != "f4" || before != nil || covered || p.App.Controls().Refusal() == "",
+			"F4 is refused after %q", p.Trail)
+		lastKey = key
+		if p.topDialog() != before {
+			lastKey = ""
+		}
+		choiceAfter, _ := p.App.Controls().RoomState()
+		noDialog := before == nil && p.topDialog() == nil
+		changed := len(p.Backend.Records[story.MeetingID]) > events || choiceAfter != choiceBefore
+		idlePresses++
+		if key != "f4" || !noDialog || changed || awaitsVote() {
+			idlePresses = 0
+		}
+		p.Assert(idlePresses < 3, "F4 only navigated three times in a row: %q", p.Trail[max(0, len(p.Trail)-40):])
+	}
+	p.T.Fatalf("F4 is in a loop: %q\n%s", p.Trail[len(p.Trail)-40:], p.View().Content)
+}

@@ -83,11 +83,11 @@ func (m *Meeting) placeNewElection(title ID) {
 }
 
 // EventToPlaceElection returns the event payload that puts the vote on an election under an
-// item. If the election is new, record the payload after its [TitleAdded]. The election then
+// item. If the election is new, record the payload after its [TitleAdded]. The election
 // takes over the rows of the given [Placement.Offer], which may be empty.
 func (m *Meeting) EventToPlaceElection(title, item ID, offer string) BusinessPlaced {
 	switch {
-	case m.Title(title) != nil:
+	case offer == "" && m.Title(title) != nil:
 		return m.EventToPlace(voteOn(title).Under(item))
 	case offer == "":
 		return m.EventToPlace(m.rowsForNewElection(title, item)...)

@@ -59,7 +59,8 @@ func filledTitleForm(
 	// The verb is recorded in an event of its own, so its question stores nothing.
 	verb := ui.FieldQuestion(newAwardVerbField(c, t), func(*meeting.NewTitle, string) error { return nil })
 	verb.Value, verb.UnderMore = awardVerb, true
-	questions = foldDetails(c, n, append(questions, item.TitleQuestion))
+	questions = append(questions, item.followingName(c.Meeting, *findQuestion(questions, text.TitleNameLabel)))
+	questions = foldDetails(c, n, questions)
 	showProposals(c, t, questions, verb)
 	clearSourceOfChangedRule(questions)
 	// These fields hold a proposal even while they are hidden.

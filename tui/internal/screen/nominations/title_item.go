@@ -1,10 +1,12 @@
 package nominations
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/name"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -59,14 +61,38 @@ func newItemQuestion(c *ui.Context, vote meeting.Placement) itemQuestion {
 	return q
 }
 
+// offerNamed returns the vote that the agenda offers for an election with the given name, or
+// the zero Placement.
+func offerNamed(m *meeting.Meeting, election string) meeting.Placement {
+	for _, row := range m.Plan() {
+		if row.Part == meeting.Balloting && row.Offer != "" && name.Search(row.Offer) == name.Search(election) {
+			return row
+		}
+	}
+	return meeting.Placement{}
+}
+
+// followingName returns the question so that it proposes the item that offers an election with
+// the typed name.
+func (q itemQuestion) followingName(m *meeting.Meeting, typed TitleQuestion) TitleQuestion {
+	q.DeriveValue = func(values []string) string {
+		if offer := offerNamed(m, typed.Text(values)); offer.Item != "" && q.vote.Offer == "" {
+			return q.Choices[slices.Index(q.items, offer.Item)]
+		}
+		return q.Value
+	}
+	return q.TitleQuestion
+}
+
 // record adds the chosen item to the request that saves the election n. err is the error from
 // building that request.
 func (q itemQuestion) record(
 	c *ui.Context, values []string, n meeting.NewTitle, save request.Request, err error,
 ) (request.Request, error) {
 	m, item := c.Meeting, q.items[ui.ChoiceIndex(q.Choices, q.Text(values))]
-	placed, t := m.EventToPlaceElection(n.ID, item, q.vote.Offer), m.Title(n.ID)
-	switch isUnmoved := t != nil && item == q.vote.Item; {
+	offer := cmp.Or(q.vote.Offer, offerNamed(m, n.Name).Offer)
+	placed, t := m.EventToPlaceElection(n.ID, item, offer), m.Title(n.ID)
+	switch isUnmoved := t != nil && item == q.vote.Item && offer == ""; {
 	case q.Hidden, isUnmoved && (m.StoresPlan() || t.Name == n.Name):
 		return save, err
 	case isUnmoved: // a plan that is not stored would follow the new name

@@ -206,3 +206,20 @@ func TestAgenda_SelectsElectionOfStartedItem(t *testing.T) {
 	s := planClubMeeting(t).Press("enter", "down", "enter", "4", "Cleo", "enter")
 	s.Assert(len(s.M().Titles[2].Nominees) == 1, "nobody is nominated for %s", s.M().Titles[2].Name)
 }
+
+func TestAgendaRows_ElectionTakesOverOfferWithItsName(t *testing.T) {
+	s := planOwnAgenda(t, "annual", "1. Election of Chair", "2. To elect an auditor", "3. Election of President")
+	s.Press("enter", "4", "right", "ctrl+e", "ctrl+u", "President", "ctrl+s")
+	s.Choose(text.TitleAdd)
+	s.Press("Auditor", "ctrl+s")
+	wantRows(s, "1 Vote: Chair", "2 Vote: Auditor", "3 Vote: President")
+	s.Assert(!slices.ContainsFunc(s.M().Plan(), func(p meeting.Placement) bool { return p.Offer != "" }),
+		"an offer remains in %v", s.M().Plan())
+}
+
+func TestNextStep_AsksBeforeReturningFromEmptyConfidentialItem(t *testing.T) {
+	s := planOwnAgenda(t, "annual", "1. Election of Chair", "2. Staff", "3. Close").Press("enter", "home", "enter")
+	s.SelectItem(1).Press("enter").Choose(text.ConfidentialName).Press("Pay", "f4", "f4")
+	s.Want(text.ClosedSessionEndAsk[lang.English])
+	s.Press("ctrl+y").Want("▶ 1")
+}

@@ -6,9 +6,7 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/ledger/disclosure"
-	"thuky/tui/internal/text"
 )
 
 // A Draft is unfinished input that is saved separately from the meeting record.
@@ -187,19 +185,10 @@ func checkNothingIsDisclosed(m *meeting.Meeting, steps []meeting.Step) error {
 	}
 	switch steps[0].Body.(type) {
 	case meeting.Undone, meeting.UndoneAlone, meeting.Retracted, meeting.Redone:
-		return CheckUndoIsPrivate(m, after)
+		return disclosure.CheckUndo(m, after)
 	}
 	if found := disclosure.Between(m, after); found != nil {
 		return &DisclosureError{*found}
-	}
-	return nil
-}
-
-// CheckUndoIsPrivate returns an error if an undo or redo from before to after would make
-// confidential content public.
-func CheckUndoIsPrivate(before, after *meeting.Meeting) error {
-	if disclosure.HasContent(before, after) {
-		return lang.Errorf(nil, text.UndoWouldPublish)
 	}
 	return nil
 }

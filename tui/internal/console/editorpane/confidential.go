@@ -8,7 +8,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui/internal/editor"
-	"thuky/tui/internal/ledger"
 	"thuky/tui/internal/ledger/disclosure"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
@@ -35,7 +34,7 @@ type objection func(before, after *meeting.Meeting) request.Request
 
 // refuseToPublish is the objection to an undo or redo that makes confidential text public.
 func refuseToPublish(before, after *meeting.Meeting) request.Request {
-	if err := ledger.CheckUndoIsPrivate(before, after); err != nil {
+	if err := disclosure.CheckUndo(before, after); err != nil {
 		return request.Error{Err: err}
 	}
 	return nil

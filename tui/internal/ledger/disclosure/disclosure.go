@@ -6,13 +6,15 @@
 // new event needs no question of its own. The minutes editor saves unattended, and so
 // compares as soon as an edit is more than plain typing.
 //
-// The package may import meeting, but no UI or storage package.
+// The package may import meeting and text, but no UI or storage package.
 package disclosure
 
 import (
 	"slices"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
 )
 
 // A Disclosure describes confidential content that becomes public.
@@ -83,6 +85,15 @@ func findContent(before, after *meeting.Meeting) *Disclosure {
 	}
 	if line := findRepeatedSecret(before, after); line != "" {
 		return &Disclosure{Excerpt: line}
+	}
+	return nil
+}
+
+// CheckUndo returns an error if an undo or redo from before to after would make
+// confidential content public.
+func CheckUndo(before, after *meeting.Meeting) error {
+	if HasContent(before, after) {
+		return lang.Errorf(nil, text.UndoWouldPublish)
 	}
 	return nil
 }

@@ -309,6 +309,7 @@ func importList(tb testing.TB, list string) (peakMB float64) {
 		tb.Skip("measures memory only on Linux")
 	}
 	cmd := exec.Command("thuky", "new", "--from", list, "--yes", "--db", filepath.Join(tb.TempDir(), "thuky.db"))
+	cmd.Env = append(os.Environ(), "GOGC=") // CI raises it for the compiler, but users have the default
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	// Linux counts the peak of this process in that of its child, so reset it.

@@ -80,7 +80,8 @@ func TestMinutes_ValidAtEveryStep(t *testing.T) {
 			t.Fatalf("step %d: headed as a draft: %v", steps, drafted)
 		}
 		open := len(m.OpenRounds()) > 0
-		inProgress := strings.Contains(text, "đang kiểm phiếu") || strings.Contains(text, "đang biểu quyết")
+		inProgress := strings.Contains(text, "đang kiểm phiếu") || strings.Contains(text, "đang biểu quyết") ||
+			strings.Contains(text, "chưa có kết quả")
 		if inProgress != open {
 			t.Fatalf("step %d: the minutes show an open vote: %v, want %v", steps, inProgress, open)
 		}

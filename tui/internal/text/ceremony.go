@@ -61,6 +61,6 @@ var (
 	PrepareNoHead      = lang.Text{"Tờ trình chưa có người ký", "the proposal has no signer"}
 	AchievementReports = lang.Text{
 		"Hãy gửi kèm Tờ trình Báo cáo thành tích của từng tập thể, cá nhân (Điều 84 Luật Thi đua, khen thưởng).",
-		"Send each winner's report of achievements (Báo cáo thành tích) with the proposal, as the law on awards requires.",
+		"Send each winner's report of achievements with the proposal, as the law on awards requires.",
 	}
 )

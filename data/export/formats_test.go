@@ -176,7 +176,7 @@ func TestAnnexes_StartPagesAfterTheClosing(t *testing.T) {
 			t.Errorf("the last page is %q", annex)
 		}
 	}
-	check(exporttest.PageBodies(t, d, exporttest.PDFFile(t, d))) // kit.PageBodies checks the page numbers
+	check(exporttest.PageBodies(t, d, exporttest.PDFFile(t, d))) // exporttest.PageBodies checks the page numbers
 	check(exporttest.PageBodies(t, d, filepath.Join(exporttest.PrintWithLibreOffice(t, []paper.Document{d}),
 		d.File+".pdf")))
 }

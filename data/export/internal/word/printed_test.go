@@ -49,7 +49,7 @@ func checkPrintedText(t *testing.T, documents []paper.Document) {
 	}
 }
 
-// withoutRepeatedHeader is like kit.WithoutTableHeader for the page that follows
+// withoutRepeatedHeader is like exporttest.WithoutTableHeader for the page that follows
 // the text before. It keeps the header of a table that starts on this page.
 func withoutRepeatedHeader(page, before string, d paper.Document) string {
 	if strings.HasPrefix(exporttest.WithoutSpaces(export.Text(d)), before+page) {

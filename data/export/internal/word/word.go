@@ -58,7 +58,7 @@ type writer struct {
 	origin origin.Origin
 }
 
-// A kit.ArchivePart is a file in a DOCX archive, with its content type and the
+// An archivePart is a file in a DOCX archive, with its content type and the
 // function that writes it.
 type archivePart struct {
 	name, contentType string

@@ -6,7 +6,7 @@
 // [Writer.DecisionText] gives only the outcome. [Options] selects the detail. The
 // package knows nothing of entries or actions: it asks the [Minutes] for them.
 //
-//   - vote.go, brief.go, tellers_report.go, ballot_log.go: the report of one vote
+//   - vote.go, concise_*.go, tellers_report.go, ballot_log.go: the report of one vote
 //     in each document
 //   - motion*.go, concise_motion.go, amendment.go: motions
 //   - election_english.go, concise_election.go, council_awards.go: elections and

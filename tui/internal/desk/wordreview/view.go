@@ -33,7 +33,7 @@ var (
 		worddiff.Layout: text.CorrectionLayout, worddiff.Conflict: text.CorrectionConflict,
 		worddiff.Unrecorded: text.CorrectionUnrecorded,
 	}
-	// cautionTexts lacks review.Guessed, which the top of the dialog explains.
+	// cautionTexts lacks worddiff.Guessed, which the top of the dialog explains.
 	cautionTexts = map[worddiff.Caution]lang.Text{
 		worddiff.Fact: text.CorrectionFact, worddiff.Recorded: text.CorrectionRecorded,
 		worddiff.Figures: text.CorrectionFigures, worddiff.Numbering: text.CorrectionNumbering,

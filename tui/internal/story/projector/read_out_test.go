@@ -11,7 +11,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// The awardName of kit.ThreeWinners, and its winners in order of votes.
+// The awardName of storytest.ThreeWinners, and its winners in order of votes.
 const (
 	awardName = "Cờ thi đua Ngành"
 	winner1   = "Vụ Tổ chức cán bộ"

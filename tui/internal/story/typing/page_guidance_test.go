@@ -15,7 +15,7 @@ import (
 	"thuky/tui/internal/text"
 )
 
-// scheduleNextPage creates the meeting after kit.ClosedPage, for a later day.
+// scheduleNextPage creates the meeting after storytest.ClosedPage, for a later day.
 func scheduleNextPage(t *testing.T) *story.Story {
 	t.Helper()
 	s := story.OpenIn(t, lang.English, storytest.ClosedPage())

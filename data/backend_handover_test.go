@@ -2,12 +2,15 @@ package data
 
 import (
 	"archive/zip"
+	"errors"
 	"path/filepath"
 	"slices"
 	"testing"
 
+	"thuky/data/archive"
 	"thuky/data/backup"
 	"thuky/data/demo"
+	"thuky/data/handover"
 	"thuky/meeting"
 )
 
@@ -24,6 +27,19 @@ func TestHandOver_LeavesOutStruckVoteButKeepsEditedFiles(t *testing.T) {
 	must(t, err)
 	edited, outdated := reports[0], reports[1]
 	writeFile(t, edited, []byte("her own"))
+	wantOnlyEditedPacked(t, be, edited, outdated)
+
+	// The same holds for a secretary who received both files.
+	received, record := filepath.Join(t.TempDir(), "a.thuky"), archive.Archive{ID: "demo", Events: events[:1]}
+	must(t, errors.Join(handover.Write(received, record, filepath.Dir(edited), t.TempDir(), nil)))
+	next := Backend{Keeper: backup.NewKeeper(newStore(t)), Out: t.TempDir()}
+	_, err = next.TakeOver(received)
+	must(t, err)
+	wantOnlyEditedPacked(t, next, edited, outdated)
+}
+
+func wantOnlyEditedPacked(t *testing.T, be Backend, edited, outdated string) {
+	t.Helper()
 	file, err := be.HandOver("demo", func(int, int) {})
 	must(t, err)
 

@@ -7,15 +7,17 @@
 // which archive.ReadFile reads. A file from [WriteBook] has several records instead.
 //
 // The package knows nothing about databases and does not parse the documents.
-// It may import archive, disk, fault, regular and templates under data.
+// It may import archive, disk, exportdir, fault, regular and templates under data.
 package handover
 
 import (
 	"archive/zip"
 	"bytes"
+	"encoding/json"
 	"errors"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -25,6 +27,7 @@ import (
 	"thuky/data/archive"
 	"thuky/data/disk"
 	"thuky/data/fault"
+	"thuky/data/internal/exportdir"
 	"thuky/data/regular"
 	"thuky/data/templates"
 )
@@ -117,16 +120,33 @@ func (c contents) write(to string, rename func(from, to string) error) (skipped,
 		skipped = addTemplates(z, c.templateDir)
 		entries, readErr := os.ReadDir(c.documentDir)
 		skipped = errors.Join(skipped, readErr)
+		var packed []string
 		for _, e := range entries {
 			if e.Type().IsRegular() && isDocument(e.Name()) && !slices.Contains(c.omitted, e.Name()) {
 				from := filepath.Join(c.documentDir, e.Name())
 				skipped = errors.Join(skipped, addFile(z, documentsDir+e.Name(), from))
+				packed = append(packed, e.Name())
 			}
 		}
-		return errors.Join(err, z.Close())
+		return errors.Join(err, addManifest(z, c.documentDir, packed), z.Close())
 	}
 	err = fault.Writing(to, disk.Write(to, fill, rename))
 	return skipped, err
+}
+
+// addManifest adds the checksums with which the named documents were exported, so that the
+// recipient too can tell generated documents from edited ones.
+func addManifest(z *zip.Writer, documentDir string, names []string) error {
+	manifest := exportdir.ReadManifest(documentDir)
+	maps.DeleteFunc(manifest, func(name, _ string) bool { return !slices.Contains(names, name) })
+	if len(manifest) == 0 {
+		return nil
+	}
+	content, err := json.Marshal(manifest)
+	if err != nil {
+		return err
+	}
+	return addContent(z, documentsDir+exportdir.ManifestName, content)
 }
 
 func addArchive(z *zip.Writer, name string, a archive.Archive) error {
@@ -219,7 +239,7 @@ func unpack(from string, documentDirs map[string]string, templateDir string) err
 			if fileExists(to + notepadSuffix) {
 				continue
 			}
-		case !hasDocuments || !isDocument(name):
+		case !hasDocuments, !isDocument(name) && name != exportdir.ManifestName:
 			continue
 		}
 		content, err := readEntry(f, min(MaxPaper, budget))

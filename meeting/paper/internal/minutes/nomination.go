@@ -96,22 +96,35 @@ func (w *writer) writeNominees(t *meeting.Title) {
 	}
 }
 
-// writeUnfilledOffices lists the offices on which a closed meeting never voted.
-// They appear under the elections item or, if there is none, outside any item.
-// It omits an office for which nothing was entered, because that may only have
-// come with the meeting type.
-func (w *writer) writeUnfilledOffices(item meeting.ID) {
+// unfilledOffices returns the offices on which a closed meeting never voted. It omits an office
+// for which nothing was entered, because that may only have come with the meeting type.
+func (w *writer) unfilledOffices() []*meeting.Title {
 	announced := w.M.Heads != nil // announced heads are not elected
 	if w.M.Phase() != meeting.Ended || announced {
-		return
+		return nil
 	}
-	var offices []string
-	for _, t := range w.M.Titles {
-		if item != w.itemAboutElection(meeting.Balloting, t) {
-			continue
-		}
+	return slices.DeleteFunc(slices.Clone(w.M.Titles), func(t *meeting.Title) bool {
 		untouched := len(t.Course) == 0 && len(w.M.Candidates(t)) == 0
-		if t.Office == meeting.Award || w.M.LastRound(t) != nil || untouched || w.M.Vacancy(t) != nil {
+		return t.Office == meeting.Award || w.M.LastRound(t) != nil || untouched || w.M.Vacancy(t) != nil
+	})
+}
+
+// unfilledOfficesKey returns the key of an item's list of unfilled offices. The first list has
+// the key that stored edits use.
+func (w *writer) unfilledOfficesKey(item meeting.ID) meeting.EntryKey {
+	const first = "offices/unfilled"
+	if offices := w.unfilledOffices(); len(offices) > 0 && w.itemAboutElection(meeting.Balloting, offices[0]) != item {
+		return meeting.EntryKey(first + "/" + item)
+	}
+	return first
+}
+
+// writeUnfilledOffices lists the unfilled offices of an item. If item is empty, it lists those
+// that have none.
+func (w *writer) writeUnfilledOffices(item meeting.ID) {
+	var offices []string
+	for _, t := range w.unfilledOffices() {
+		if item != w.itemAboutElection(meeting.Balloting, t) {
 			continue
 		}
 		format := lang.Text{"%s (chưa bầu xong)", "%s (no election was completed)"}

@@ -223,3 +223,10 @@ func TestNextStep_AsksBeforeReturningFromEmptyConfidentialItem(t *testing.T) {
 	s.Want(text.ClosedSessionEndAsk[lang.English])
 	s.Press("ctrl+y").Want("▶ 1")
 }
+
+func TestMinutes_ListEachUnfilledOfficeUnderItsItem(t *testing.T) {
+	s := planOwnAgenda(t, "annual", "1. Election of Chair", "2. Election of Treasurer").Press("enter", "home", "enter")
+	s.Press("4", "Cleo", "enter", "esc", "1").SelectItem(1).Press("enter", "4", "Eva", "enter", "esc")
+	s.Press("f8", "enter", "enter", "enter")
+	s.WantMinutes("Not filled: Chair", "2. Election of Treasurer", "Not filled: Treasurer")
+}

@@ -87,7 +87,7 @@ func (m *Meeting) placeNewElection(title ID) {
 // takes over the rows of the given [Placement.Offer], which may be empty.
 func (m *Meeting) EventToPlaceElection(title, item ID, offer string) BusinessPlaced {
 	switch {
-	case offer == "" && m.Title(title) != nil:
+	case offer == "" && m.Title(title) != nil && m.ItemForElection(title) != "":
 		return m.EventToPlace(voteOn(title).Under(item))
 	case offer == "":
 		return m.EventToPlace(m.rowsForNewElection(title, item)...)

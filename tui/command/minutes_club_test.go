@@ -110,10 +110,12 @@ func prepareClubAGM(s *minuteTaker) {
 		{"Treasurer", "1", "Marigold Caspar"},
 		{"Committee members", "2", "Isolde Tobias Marigold Odo Wren"},
 	} {
-		if post.name != "Secretary" && post.name != "Treasurer" { // the meeting type has these two
-			s.keys("ctrl+e")
-			s.fillForm(post.name, post.seats)
+		s.keys("ctrl+e", "ctrl+u", post.name, "tab", "ctrl+u", post.seats)
+		if post.seats == "1" { // the agenda names only the committee
+			s.goToField(text.UnderItem)
+			s.pressTimes(3, "left")
 		}
+		s.keys("ctrl+s")
 		s.keys("+")
 		for nominee := range strings.FieldsSeq(post.nominees) {
 			s.keys(nominee, "enter", "enter")
@@ -123,13 +125,14 @@ func prepareClubAGM(s *minuteTaker) {
 }
 
 // electClubCommittee takes the item of the elections. It starts and ends in the
-// editor, with the first post selected on screen 4.
+// editor.
 func electClubCommittee(s *minuteTaker) {
 	s.t.Helper()
-	s.nextItem("Election of the committee")
-	s.keys("esc", "down", "enter", "down", "enter", "None.", "esc", "down", "enter")
+	s.nextItem("Nominations made")
+	s.takeItem("Late nominations", "None.")
+	s.takeItem("Results")
 
-	selected := captain
+	selected := committee // the first row of the item
 	for _, post := range []int{captain, clubSecretary, viceCaptain, treasurer, committee} {
 		s.keys("4")
 		s.pressTimes((post-selected+clubPosts)%clubPosts, "right")

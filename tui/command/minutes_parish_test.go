@@ -131,7 +131,7 @@ func electParishOfficer(s *minuteTaker, election int, nominee string) {
 	s.keys("+", nominee, "enter")
 	s.keys("enter", "esc")
 	s.pickFromList("f2", text.SecondedNote[lang.English])
-	s.keys("right", "ctrl+s", "space", "5", "home")
+	s.keys("space", "5", "home")
 	s.pressTimes(election, "down")
 	s.keys("space", "enter")
 }

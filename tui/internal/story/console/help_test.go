@@ -164,6 +164,9 @@ func TestKeys_DoNotConflictWithGlobalKeys(t *testing.T) {
 		clashes := v.Open(t, lang.Vietnamese).App.Controls().ConflictingKeys()
 		// Ctrl+O opens a file only where a screen has no use for it.
 		clashes = slices.DeleteFunc(clashes, func(key string) bool { return key == "ctrl+o" })
+		if v.Name == "scores-none" { // 8 would only open this screen again, so it starts a score
+			clashes = slices.DeleteFunc(clashes, func(key string) bool { return key == "8" })
+		}
 		if v.Name == "agenda-note" { // the editor uses these as any text editor does
 			clashes = slices.DeleteFunc(clashes, func(key string) bool {
 				return slices.Contains([]string{"tab", "shift+tab", "ctrl+c"}, key)

@@ -29,11 +29,11 @@ func (n pictureBuilder) openVotePicture(r *meeting.Round) Picture {
 	if p.State == "ballot" {
 		p.Details = append(p.Details, n.ruleLines(r.Parts())...)
 	}
+	if p.State == "motion" || p.State == "question" {
+		p = n.withListInMotion(p, r)
+	}
 	if p.State == "motion" {
 		p.support = n.supportFor(r)
-	}
-	if p.State == "motion" || p.State == "question" {
-		return n.withListInMotion(p, r)
 	}
 	return p
 }

@@ -132,6 +132,9 @@ func (l layout) status(pageLabel string) (b block) {
 	if last := len(texts) - 1; last >= 0 && l.fitsStatusLine(texts[last]) {
 		start, texts = l.line(plainFace, texts[last], inkAccent), texts[:last]
 	}
+	if l.isList() { // a statement has the bar beneath its words
+		b.add(l.bar(l.support, "█", l.width), 0)
+	}
 	for _, s := range texts {
 		lines := l.wrap(plainFace, s, inkAccent, l.width)
 		lines.height = max(lines.height, l.wrap(plainFace, withWidestNumbers(s), inkAccent, l.width).height)

@@ -138,3 +138,14 @@ func TestLayout_CountKeepsNamesInPlace(t *testing.T) {
 		}
 	}
 }
+
+func TestDraw_ShowsBarOfMotionWithList(t *testing.T) {
+	p := Picture{
+		State: "motion", Heading: "Tellers", Rows: []Row{{Name: "Ada Acorn"}, {Name: "Gus Gorse"}},
+		support: widget.Bar{Votes: 3, Need: 3, Total: 5},
+	}
+	lines := Draw(testFrame(80, 24, false), p, 0)
+	if bar := ansi.Strip(lines[len(lines)-2]); strings.Count(bar, "█") < 30 {
+		t.Errorf("the line above the status is %q", bar)
+	}
+}

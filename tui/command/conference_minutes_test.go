@@ -212,17 +212,17 @@ func (s *secretary) holdClusterBallots() {
 	s.issuePapers("13")
 	s.enterPapers("1234", "1234", "1234", "1234", "1234", "1235", "1235", "1235", "1235", "1235", "1245", "1345",
 		"1236")
-	s.declareResult("ctrl+r")
+	s.declareResult()
 	s.pressTimes(6, "f4") // announce three winners and the tie, and ask how to settle it
 	s.press("enter", "ctrl+s")
 	s.issuePapers("13")
 	s.enterPapers("1", "1", "1", "1", "1", "1", "1", "1", "2", "2", "2", "2", "2")
-	s.declareResult("ctrl+r")
+	s.declareResult()
 
 	s.press("4", "right", "space", "5", "f4")
 	s.issuePapers("13")
 	s.enterPapers("13", "13", "13", "13", "13", "13", "13", "13", "12", "12", "14", "23", "123")
-	s.declareResult("ctrl+r")
+	s.declareResult()
 }
 
 // closeClusterConference records the new heads, the pledge and the Deputy

@@ -150,7 +150,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 
 	s.enterPapers("5") // completes the sixth ballot paper: 2, 3 and 5
 	s.enterPapers("1235", "12345", "1234", "1234", "1235", "1245")
-	s.declareResult("ctrl+r")
+	s.declareResult()
 	s.wantElected(keHoach, quocTe, danSu, khenThuong)
 	m = s.savedMeeting()
 	if v := m.LastRound(m.Titles[0]).Verdict; v.Returned != 12 || v.InvalidReasons[tally.ReasonOverMarked] != 1 {
@@ -169,7 +169,7 @@ func TestConference_RunsByKeyboard(t *testing.T) {
 	}
 	s.issuePapers("12")
 	s.enterPapers("23", "23", "12", "23", "24", "23", "23", "14", "23", "3", "12", "23")
-	s.declareResult("ctrl+r")
+	s.declareResult()
 	s.wantElected(quocTe, danSu)
 
 	s.setClock(16, 11)

@@ -228,7 +228,7 @@ func (s *secretary) carryMotion(question, votes string) {
 	s.press("enter")
 	s.typeText(votes)
 	s.press("ctrl+s")
-	s.declareResult("ctrl+r")
+	s.declareResult()
 	m := s.savedMeeting()
 	if r := m.Rounds[len(m.Rounds)-1]; r.Subject != question || !r.Verdict.Names[0].Passes {
 		s.t.Fatalf("%q: %+v", question, r)
@@ -272,11 +272,10 @@ func (s *secretary) enterPapers(pile ...string) {
 	}
 }
 
-// declareResult presses the key show to display the result of the open vote,
-// then declares it.
-func (s *secretary) declareResult(show string) {
+// declareResult displays the result of the open vote, then declares it.
+func (s *secretary) declareResult() {
 	s.t.Helper()
-	s.press(show, "enter", "enter")
+	s.press("ctrl+r", "enter", "enter")
 	if n := len(s.savedMeeting().OpenRounds()); n != 0 {
 		s.t.Fatalf("%d rounds are open\n%s", n, s.term.Screen())
 	}

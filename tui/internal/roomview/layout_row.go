@@ -226,11 +226,12 @@ func (l layout) passInk() canvas.Ink {
 
 // barGlyph returns the character of a bar, which must stay clear of the next row's name.
 func (r rowLayout) barGlyph() string {
-	switch {
-	case r.form == blockLetterRow:
+	switch r.form {
+	case blockLetterRow:
 		return "█"
-	case r.form == twoLineRow:
+	case twoLineRow:
 		return widget.ThinBlock
+	default:
+		return widget.NewBarStyle(r.Frame, widget.ThickBlock, false).Block
 	}
-	return widget.NewBarStyle(r.Frame, widget.ThickBlock, false).Block
 }

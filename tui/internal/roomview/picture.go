@@ -206,11 +206,11 @@ func (p Picture) series() (slides []Picture) {
 			slides = append(slides, page.picture(p.State))
 		}
 	}
-	p.Rows = nil
+	var revealed []Row
 	for _, name := range p.allWinners {
-		p.Names = []string{name}
+		p.Names, p.Rows = []string{name}, revealed
 		slides = append(slides, p)
-		p.Rows = append(p.Rows, Row{Mark: "✓", Name: name})
+		revealed = append(revealed, Row{Mark: "✓", Name: name})
 	}
 	return slides
 }

@@ -70,7 +70,9 @@ func (w *writer) minutesEntriesForAgendaItemNote(item *meeting.Item, votesAndDec
 // any other item.
 func (w *writer) minutesEntriesForUnfilledOffices(item meeting.ID, place placement) []Entry {
 	return withoutEmptyEntries([]Entry{
-		w.newMinutesEntry(w.unfilledOfficesKey(item), entrySource{placement: place}, func() { w.writeUnfilledOffices(item) }),
+		w.newMinutesEntry(w.unfilledOfficesKey(item), entrySource{placement: place}, func() {
+			w.writeUnfilledOffices(item)
+		}),
 	})
 }
 

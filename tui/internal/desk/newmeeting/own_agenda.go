@@ -73,12 +73,12 @@ func (f AgendaFile) Start(plan Plan) request.Request {
 	if f.Content == "" {
 		return Start{plan}
 	}
-	accept := func(a agendatext.Agenda) (request.Request, error) {
-		plan.Agenda = a
-		return Start{plan}, nil
-	}
 	return ui.WithContext(func(c *ui.Context) request.Request {
-		open, err := agenda.PreviewOpener(plan.proposedMeeting(c), accept)(f.Content, f.Dropped)
+		preview := agenda.PreviewOpener(plan.proposedMeeting(c), func(a agendatext.Agenda) (request.Request, error) {
+			plan.Agenda = a
+			return Start{plan}, nil
+		})
+		open, err := preview(f.Content, f.Dropped)
 		if err != nil {
 			return request.Error{Err: err}
 		}

@@ -42,7 +42,7 @@ func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 	s := story.OpenMirrored(t, beforeAddress()).Press("6", "left")
 	s.WantRoomOnTop("item", "Phụ trách: Thứ trưởng Mai Văn Tý")
 	s.Press("f4", praise, "enter", direction)
-	s.Clock.WaitMinutes(3)
+	s.WaitMinutes(3)
 	m := s.Press("f4").M()
 	s.Assert(m.Speaking() == nil && m.Dues()[0].Duty != meeting.NoteDirective, "the next step is %v", m.Dues()[0])
 	s.Assert(slices.Equal(directionTexts(s), []string{praise, direction}), "recorded %q", directionTexts(s))

@@ -98,7 +98,9 @@ func (s *session) checkPrintedLines() {
 		case "minutes", "full-record", "draft":
 			s.checkMinutes(d.kind, d.text, isPublic)
 		case "reading": // the minutes, with some lines left out
-			s.checkMinutes(d.kind, d.text, func(l *pageLine) bool { return isPublic(l) && strings.Contains(d.text, l.word) })
+			s.checkMinutes(d.kind, d.text, func(l *pageLine) bool {
+				return isPublic(l) && strings.Contains(d.text, l.word)
+			})
 		case paper.ConfidentialKind:
 			closedSessions += d.text
 		case "conclusions":

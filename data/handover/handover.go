@@ -13,11 +13,9 @@ package handover
 import (
 	"archive/zip"
 	"bytes"
-	"encoding/json"
 	"errors"
 	"io"
 	"io/fs"
-	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -27,7 +25,6 @@ import (
 	"thuky/data/archive"
 	"thuky/data/disk"
 	"thuky/data/fault"
-	"thuky/data/internal/exportdir"
 	"thuky/data/regular"
 	"thuky/data/templates"
 )
@@ -134,21 +131,6 @@ func (c contents) write(to string, rename func(from, to string) error) (skipped,
 	return skipped, err
 }
 
-// addManifest adds the checksums with which the named documents were exported, so that the
-// recipient too can tell generated documents from edited ones.
-func addManifest(z *zip.Writer, documentDir string, names []string) error {
-	manifest := exportdir.ReadManifest(documentDir)
-	maps.DeleteFunc(manifest, func(name, _ string) bool { return !slices.Contains(names, name) })
-	if len(manifest) == 0 {
-		return nil
-	}
-	content, err := json.Marshal(manifest)
-	if err != nil {
-		return err
-	}
-	return addContent(z, documentsDir+exportdir.ManifestName, content)
-}
-
 func addArchive(z *zip.Writer, name string, a archive.Archive) error {
 	w, err := z.Create(name)
 	if err != nil {
@@ -225,6 +207,9 @@ func unpack(from string, documentDirs map[string]string, templateDir string) err
 		return fault.Reading(from, err, fault.ErrNotArchive)
 	}
 	var skipped error
+	for dir, documentDir := range documentDirs {
+		skipped = errors.Join(skipped, unpackManifest(z.File, dir, documentDir))
+	}
 	budget := int64(maxTotalSize)
 	for _, f := range z.File {
 		dir, name := path.Split(f.Name)
@@ -239,7 +224,7 @@ func unpack(from string, documentDirs map[string]string, templateDir string) err
 			if fileExists(to + notepadSuffix) {
 				continue
 			}
-		case !hasDocuments, !isDocument(name) && name != exportdir.ManifestName:
+		case !hasDocuments || !isDocument(name):
 			continue
 		}
 		content, err := readEntry(f, min(MaxPaper, budget))

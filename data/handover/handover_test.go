@@ -143,3 +143,16 @@ func TestUnpack_ContinuesAfterBadEntries(t *testing.T) {
 		t.Errorf("unpacked %v", got)
 	}
 }
+
+func TestUnpack_TakesChecksumsOnlyOfNewDocuments(t *testing.T) {
+	t.Parallel()
+	file, dir := writeZip(t, map[string][]byte{
+		"papers/new.pdf": nil, "papers/own.pdf": nil, "papers/../out.pdf": nil,
+		"papers/.thuky-papers.json": []byte(`{"new.pdf":"1","own.pdf":"2","absent.pdf":"3","../out.pdf":"4"}`),
+	}), t.TempDir()
+	fixture.Write(t, filepath.Join(dir, "own.pdf"), []byte("her own"))
+	fixture.Must(t, Unpack(file, dir, t.TempDir()))
+	if got := string(fixture.Read(t, filepath.Join(dir, ".thuky-papers.json"))); got != `{"new.pdf":"1"}` {
+		t.Errorf("the manifest is %s", got)
+	}
+}

@@ -88,3 +88,32 @@ func TestHeadsForm_RecordsAgreement(t *testing.T) {
 	wantNotPrinted(s, "công bố")
 	s.Assert(s.Press("ctrl+z").M().Heads == nil, "one undo left the heads")
 }
+
+func TestVoteForms_TakeTelexWhenMirroredAndInWriteUp(t *testing.T) {
+	for name, s := range map[string]*story.Story{
+		"mirrored": story.OpenMirrored(t, story.Nominated(6, 6, 3)),
+		"write-up": story.Open(t, storytest.AsWriteUp(story.Nominated(6, 6, 3))),
+	} {
+		s.Press("4").Choose(text.TitleEdit)
+		perform(s, "tab tab {tre} backspace {ên 2/3} f4")
+		s.Choose(text.RoundOpen)
+		if name == "mirrored" {
+			perform(s, "left enter {6} f4")
+		} else { // a write-up first offers to name the winners
+			perform(s, "right enter {6} f4 {6}")
+			storytest.FocusField(s, story.MemberNames[0])
+		}
+		perform(s, "{5} enter {4} enter {1} f4 enter")
+		r := s.M().Rounds[0]
+		s.Assert(r.State == meeting.Declared && len(r.Winners()) == 1, "%s: the winners are %v", name, r.Winners())
+
+		perform(s, "f5 {Mua tu} backspace {ủ} f5 {tho} backspace {ông qua} enter")
+		s.Assert(s.M().Rounds[1].Carried(), "%s: the motion is not carried", name)
+
+		perform(s, "esc 6 ctrl+o {ông Le} backspace {ê Văn Na} enter {bà Vũ Thị Bo} f4")
+		if s.App.Controls().Dialog() != nil { // the room is about to see the names
+			s.Press("enter")
+		}
+		wantPrinted(s, "trên 2/3", "Mua tủ", "Trưởng Cụm năm 2021: ông Lê Văn Na")
+	}
+}

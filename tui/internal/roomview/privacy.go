@@ -32,6 +32,15 @@ type Privacy struct {
 	covered      bool            // the room view is over the console
 	slide        bool            // F12 on this terminal has put the title slide over everything
 	lastScene    Scene           // the scene at the last call of Follow; zero without an audience
+
+	// Reveal outlasts other slides, such as a break. It is zero once all winners are revealed.
+	Reveal Reveal
+}
+
+// A Reveal is the progress of reading out the winners of a vote.
+type Reveal struct {
+	Vote        meeting.ID `json:"vote"`
+	WinnersRead int        `json:"read"` // as in Choice
 }
 
 // CoversConsole reports whether the terminal shows the room view or the title
@@ -115,13 +124,14 @@ func (p *Privacy) PublicChoice() Choice {
 // savedPrivacy is the part of Privacy that is stored for the next start.
 type savedPrivacy struct {
 	Choice
-	Cover   bool `json:"cover,omitempty"`
-	Writing bool `json:"writing,omitempty"`
+	Cover   bool   `json:"cover,omitempty"`
+	Writing bool   `json:"writing,omitempty"`
+	Reveal  Reveal `json:"reveal,omitzero"`
 }
 
 // Encode returns the state to store for the next start, or "" if there is none.
 func (p *Privacy) Encode() string {
-	saved := savedPrivacy{p.Choice, p.covered, p.ShowsWriting}
+	saved := savedPrivacy{p.Choice, p.covered, p.ShowsWriting, p.Reveal}
 	if saved == (savedPrivacy{}) {
 		return ""
 	}
@@ -145,6 +155,7 @@ func (p *Privacy) Restore(raw string) {
 		Visibility:   p.Visibility,
 		Mirrored:     p.Mirrored,
 		ShowsWriting: saved.Writing,
+		Reveal:       saved.Reveal,
 		covered:      saved.Cover,
 		slide:        saved.ForceSlide,
 	}

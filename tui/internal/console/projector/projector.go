@@ -67,7 +67,6 @@ type openMeeting struct {
 	pages        roomview.PageCache
 	pageTimer    roomview.PageTimer
 	sent         roomview.ViewState // the last state sent to the room window
-	reading      ui.ShowScene       // the last state of an unfinished reading of winners
 	showsSecrets bool               // she chose to mirror her console despite confidential text
 	shownPreview dialog.Dialog      // the preview of a file that she chose to mirror
 }

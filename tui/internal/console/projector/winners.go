@@ -25,11 +25,11 @@ func (p *Projector) WithholdsWinners(m *meeting.Meeting) bool {
 func (p *Projector) followReading(m *meeting.Meeting, onScreen meeting.ID) {
 	choice := p.Choice()
 	if p.WithholdsWinners(m) {
-		p.open.reading = ui.ShowScene{Scene: choice.Scene, WinnersShown: choice.WinnersRead}
+		p.privacy.Reveal = roomview.Reveal{Vote: choice.Scene.ID, WinnersRead: choice.WinnersRead}
 		return
 	}
-	if choice.Scene.ID == p.open.reading.Scene.ID {
-		p.open.reading = ui.ShowScene{}
+	if choice.Scene.ID == p.privacy.Reveal.Vote {
+		p.privacy.Reveal = roomview.Reveal{}
 	}
 	if choice.WinnersRead != 0 && onScreen != choice.Scene.ID {
 		p.ShowScene(m, ui.ShowScene{})
@@ -39,8 +39,8 @@ func (p *Projector) followReading(m *meeting.Meeting, onScreen meeting.ID) {
 // resumeReading returns to an unfinished reading after another slide, such as a break, unless
 // the meeting has moved on.
 func (p *Projector) resumeReading(m *meeting.Meeting) {
-	result := roomview.Scene{Kind: roomview.Result, ID: p.open.reading.Scene.ID}
+	result := roomview.Scene{Kind: roomview.Result, ID: p.privacy.Reveal.Vote}
 	if result.ID != "" && p.Choice().Scene != result && p.Choice().VisibleScene(m) == result {
-		p.ShowScene(m, ui.ShowScene{Scene: result, WinnersShown: p.open.reading.WinnersShown})
+		p.ShowScene(m, ui.ShowScene{Scene: result, WinnersShown: p.privacy.Reveal.WinnersRead})
 	}
 }

@@ -107,6 +107,14 @@ func TestWinners_StayUnrevealedAfterBreak(t *testing.T) {
 	s.Press("f4", "f4", "f4", "f4", "tab").WantRoom("winners")
 }
 
+func TestWinners_StayUnrevealedAfterRestartInBreak(t *testing.T) {
+	s := story.OpenMirrored(t, storytest.ThreeWinners()).Press("5", "enter")
+	s.Declare()
+	s.Choose(text.SceneBreak).Press("f4").WantRoom("break")
+	s.Restart()
+	s.Choose(text.RoomShow).Press("enter").WantRoom("announcing")
+}
+
 func TestShownWriting_LastsForPublicTextOfItem(t *testing.T) {
 	s := story.OpenMirrored(t, story.SpeakersQueued()).Press("3", "f4", "Zebra", "ctrl+r")
 	s.WantStrip("Zebra")

@@ -35,7 +35,13 @@ func outcomeOfHold(t *testing.T, sc story.Scenario, isMirrored bool, key string,
 	if (inText && slices.Contains(textKeys, key)) || (controls.IsInEditor() && key == "enter") {
 		return ""
 	}
-	s.Tap(key, append([]int{0, 500}, slices.Repeat([]int{33}, repeats)...)[:1+repeats]...)
+	for _, pause := range append([]int{0, 500}, slices.Repeat([]int{33}, repeats)...)[:1+repeats] {
+		s.Pause(time.Duration(pause) * time.Millisecond)
+		s.Program.Press(key)
+		if s.Ended() { // any further repeats go to the shell
+			return storytest.RecordText(s)
+		}
+	}
 	s.Pause(end - s.Elapsed)
 	picture, covers := s.App.RoomPicture()
 	return fmt.Sprintf("%s%s\ncovers the console: %v, dialog: %T",

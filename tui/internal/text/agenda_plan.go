@@ -103,7 +103,7 @@ var (
 	}
 )
 
-// Disposals says what became of an item that was set aside.
+// Disposals holds the status labels for items that were set aside.
 var Disposals = map[meeting.Disposal]lang.Text{
 	meeting.ItemNotTaken:  {"không tiến hành", "not taken"},
 	meeting.ItemPostponed: {"đã hoãn", "postponed"},

@@ -71,7 +71,7 @@ func (o Outline) rowUnder(item meeting.ID, progress Progress, label string) widg
 	}
 }
 
-// Progress says how far a piece of business has come.
+// Progress is the stage that a piece of business has reached.
 type Progress struct {
 	Mark  string
 	Tone  widget.Tone

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 )
 
 func TestScreens_AreFramedAtEverySize(t *testing.T) {
@@ -49,6 +50,18 @@ func TestLiveMinutes_AreForSecretaryOnly(t *testing.T) {
 			s.Assert(strings.Contains(s.Press("2").Screen(), "leaks badly") == isShown, "shown: %v", !isShown)
 		}
 		s.UseOneScreen()
+	}
+}
+
+func TestLiveMinutes_AreHiddenOnOtherDevices(t *testing.T) {
+	t.Parallel()
+	s := openEmphasised(t).Press("2")
+	device := storytest.StartStation(t, s.Backend, s.Clock, meeting.CountSeat)
+	for _, width := range []int{80, 120, 170} {
+		s.Resize(width, 40)
+		s.Want("leaks badly")
+		device.Resize(width, 40)
+		device.WantNot("leaks badly")
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/name"
 )
 
-// A CommandScope says what an option of a menu acts on, so that a search can rank it.
+// A CommandScope describes the target of a menu option, so that a search can rank it.
 type CommandScope struct {
 	Row        string // the name of the selected row, if the label ends with it
 	IsInView   bool   // it acts on the selected row or the present screen

@@ -155,11 +155,12 @@ func (d generator) countingEvent(r *Round) Body {
 	if r.Issued != nil {
 		n = *r.Issued
 	}
-	all := tally.Totals{Returned: n, Valid: n}
-	for _, c := range d.r.m.Asked(r).Candidates {
+	all, limit := tally.Totals{Returned: n, Valid: n}, d.r.m.Asked(r).Rule.Marks
+	for i, c := range d.r.m.Asked(r).Candidates {
 		recused := d.r.m.Asked(r).Recusals(c)
 		votes := tally.Votes{Agree: n - recused, Recused: recused}
-		if r.IsNobody(c.Name) { // a meeting that always votes to reopen nominations never ends
+		// A meeting that always votes to reopen nominations never ends.
+		if r.IsNobody(c.Name) || (limit > 0 && i >= limit) {
 			votes.Agree, votes.Disagree = 0, votes.Agree
 		}
 		all.Names = append(all.Names, votes)

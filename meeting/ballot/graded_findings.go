@@ -116,6 +116,9 @@ func (g gradedResult) describeTopGradeLimitEffect(group graded.Group) string {
 	if capped == "" || group.Allowed == nil {
 		return ""
 	}
+	if g.w.Noun == "đồng chí" && !strings.HasPrefix(strings.ToLower(capped), g.w.Noun) { // it is their address too
+		capped = g.w.Noun + " " + strings.ReplaceAll(capped, "; ", "; "+g.w.Noun+" ")
+	}
 	return g.w.T(lang.Text{
 		"Do mức %[1]s chỉ lấy %[2]s %[5]s, %[4]s xếp loại %[3]s.",
 		"Only the %[2]s %[5]s could be %[1]s, so the count graded %[4]s as %[3]s.",

@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -116,9 +117,12 @@ func TestPhrases_AllUsedWithEveryPlaceholder(t *testing.T) {
 					keys = append(keys, stringLiteral(sum.X)+string(part))
 				}
 			}
-			given := map[string]bool{}
-			for i := 1; i < len(call.Args); i += 2 {
-				given[name.Search(stringLiteral(call.Args[i]))] = true
+			given, pairs := map[string]bool{}, call.Args[1:]
+			if call.Ellipsis.IsValid() {
+				pairs = elementsAssignedTo(file, pairs[0])
+			}
+			for i := 0; i < len(pairs); i += 2 {
+				given[name.Search(stringLiteral(pairs[i]))] = true
 			}
 			for _, key := range keys {
 				used[key] = true
@@ -169,4 +173,18 @@ func stringLiteral(n ast.Node) string {
 		return ""
 	}
 	return s
+}
+
+// elementsAssignedTo returns the elements of the last slice literal that file assigns to the
+// variable before its use.
+func elementsAssignedTo(file *ast.File, use ast.Expr) (elements []ast.Expr) {
+	ast.Inspect(file, func(n ast.Node) bool {
+		if a, ok := n.(*ast.AssignStmt); ok && a.Pos() < use.Pos() && types.ExprString(a.Lhs[0]) == types.ExprString(use) {
+			if list, ok := a.Rhs[0].(*ast.CompositeLit); ok {
+				elements = list.Elts
+			}
+		}
+		return true
+	})
+	return elements
 }

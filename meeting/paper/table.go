@@ -20,18 +20,14 @@ func table() []row {
 			file:  fileNames{"bien-ban-hoi-nghi", "minutes"},
 			build: buildMinutes, printsMinutes: true,
 			signers: minutesSigners,
-			sets: []membership{
-				{set: SetToSign, rank: 10, when: always}, {set: SetToSend, rank: 20, when: isSigned},
-			},
+			sets:    []membership{{set: SetToSign, rank: 10, when: always}, {set: SetToSend, rank: 20, when: isSigned}},
 		},
 		{
 			name: "resolution", title: lang.Text{"Nghị quyết đại hội", "Resolution of the congress"},
 			file:  fileNames{"nghi-quyet-dai-hoi", "resolution"},
 			build: minutes.Resolution, lack: NoCongress,
 			signers: officersSign,
-			sets: []membership{
-				{set: SetToSign, rank: 20}, {set: SetToSend, rank: 30},
-			},
+			sets:    []membership{{set: SetToSign, rank: 20}, {set: SetToSend, rank: 30}},
 		},
 		{
 			name: "delegates", title: lang.Text{"Danh sách đại biểu", "List of delegates"},
@@ -78,9 +74,7 @@ func table() []row {
 			file:  fileNames{"ban-giao-uoc-thi-dua", "pledge"},
 			build: awards.Pledge, lack: NoPledge,
 			signers: officersSign,
-			sets: []membership{
-				{set: SetToPrepare, rank: 115, when: plansPledge}, {set: SetToSign, rank: 70},
-			},
+			sets:    []membership{{set: SetToPrepare, rank: 115, when: plansPledge}, {set: SetToSign, rank: 70}},
 		},
 		{
 			name: "follow-ups", title: lang.Text{"Danh mục theo dõi", "Action list"},
@@ -101,9 +95,7 @@ func table() []row {
 			file:  fileNames{"danh-sach-dang-ky-du-hop", "registration-list"},
 			build: polling.RegistrationList, lack: NoWeights,
 			signedAs: "signin",
-			sets: []membership{
-				{set: SetToPrepare, rank: 50}, {set: SetToSign, rank: 40},
-			},
+			sets:     []membership{{set: SetToPrepare, rank: 50}, {set: SetToSign, rank: 40}},
 		},
 		{
 			name: "cards", title: lang.Text{"Thẻ biểu quyết", "Voting cards"},

@@ -171,15 +171,15 @@ func (w *Writer) RecusedMembersSentence(r *meeting.Round) string {
 	if names == nil {
 		return ""
 	}
-	if w.IsVietnamese() && w.UnknownAt(r).Members {
-		return " Không tính " + strings.Join(names, ", ") + " do có lợi ích liên quan."
-	}
 	if !w.IsVietnamese() { // the agenda item already gives the details
 		return " Not counted: " + w.JoinNames(names) + " (interest declared)."
 	}
-	return w.Localise(lang.Same(" Không tính %s do có lợi ích liên quan."), strings.Join(names, ", ")) +
-		w.Localise(lang.Text{" Còn %s đơn vị có quyền biểu quyết.", " %s member(s) could vote."},
-			w.FormatCount(r.Members))
+	text := " Không tính " + strings.Join(names, ", ") + " do có lợi ích liên quan."
+	if w.UnknownAt(r).Members {
+		return text
+	}
+	return text + w.Localise(lang.Text{" Còn %s đơn vị có quyền biểu quyết.", " %s member(s) could vote."},
+		w.FormatCount(r.Members))
 }
 
 // VotesCastAndQuorumNeededSentence returns a sentence such as " Votes cast: 40;
@@ -246,4 +246,16 @@ func (w *Writer) waysOfVotingSentence(r *meeting.Round) string {
 		figures += w.Localise(lang.Text{" (tính theo phần sở hữu)", " (holdings, not people)"})
 	}
 	return w.Localise(format, figures)
+}
+
+// PresentWithInterested returns the number of members who were at the meeting for
+// the vote r. Like [TotalMembers], it includes those who declared an interest.
+func (w *Writer) PresentWithInterested(r *meeting.Round) int {
+	present := r.Present
+	for _, id := range r.Interested {
+		if isPresentAt(w.M.Unit(id).Stay(), VoteTime(r)) {
+			present++
+		}
+	}
+	return present
 }

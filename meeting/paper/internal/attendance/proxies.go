@@ -38,8 +38,8 @@ func (w *Writer) proxiesInForceOrCounted() (proxies []*meeting.TimedHolding) {
 
 // countsTowardsQuorum reports whether the proxy h was part of the quorum at the given time.
 func (w *Writer) countsTowardsQuorum(h *meeting.TimedHolding, at time.Time) bool {
-	return w.M.QuorumBasis != meeting.InPerson && h.Item == "" && h.Round == "" && w.M.WasProxyOrPostalVoteInForce(h,
-		at)
+	return w.M.QuorumBasis != meeting.InPerson && h.Item == "" && h.Round == "" &&
+		w.M.WasProxyOrPostalVoteInForce(h, at)
 }
 
 // ProxyGiversWithStatus returns the IDs of the members with the given
@@ -77,13 +77,6 @@ func (w *Writer) WriteProxyList() {
 		label := lang.Text{"Ủy quyền biểu quyết", RepresentedLabel[lang.English]}
 		w.WriteLabelled(w.Localise(label), prose.AsSentence(w.JoinNames(lines)))
 	}
-}
-
-// ProxyGiversWithoutAttendance returns the set of members who gave a proxy and
-// whose own attendance has not been marked. The minutes name them in the list
-// of proxies.
-func (w *Writer) ProxyGiversWithoutAttendance() map[meeting.ID]bool {
-	return w.ProxyGiversWithStatus(meeting.Unmarked)
 }
 
 // DescribeProxyLimits returns remarks on a proxy or vote by post h that covers

@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"slices"
 	"time"
 
 	"thuky/meeting"
@@ -27,10 +28,9 @@ var DistantFuture = time.Unix(1<<40, 0)
 // members at the roll call. It leaves out those who joined later, and those who
 // had resigned without attending.
 func (w *Writer) MeetingAtRollCall() *meeting.Meeting {
-	rollCall, joinedLater := w.RollCallTime(), w.JoinedAfterRollCall()
 	return w.M.LeavingOut(func(u *meeting.Unit) bool {
-		resignedUnseen := u.Resigned != nil && !u.Resigned.At.After(rollCall) && u.Arrived().IsZero()
-		return joinedLater(u) || resignedUnseen || !w.M.HasVote(u)
+		resignedUnseen := u.Resigned != nil && !u.Resigned.At.After(w.RollCallTime()) && u.Arrived().IsZero()
+		return w.joinedAfterRollCall(u) || resignedUnseen || !w.M.HasVote(u)
 	})
 }
 
@@ -40,11 +40,15 @@ func (w *Writer) TurnoutAtRollCall() meeting.Turnout {
 	return NewWriter(w.Fork(w.MeetingAtRollCall())).OverallTurnout()
 }
 
-// JoinedAfterRollCall returns a function that reports whether a member joined
-// after the roll call.
-func (w *Writer) JoinedAfterRollCall() func(*meeting.Unit) bool {
-	rollCall := w.RollCallTime()
-	return func(u *meeting.Unit) bool { return u.Joined != nil && u.Joined.At.After(rollCall) }
+// joinedAfterRollCall reports whether u became a member after the roll call.
+func (w *Writer) joinedAfterRollCall(u *meeting.Unit) bool {
+	return u.Joined != nil && u.Joined.At.After(w.RollCallTime())
+}
+
+// VotersWhoJoinedLater returns the members with a vote who joined after the roll call.
+func (w *Writer) VotersWhoJoinedLater() []*meeting.Unit {
+	isOther := func(u *meeting.Unit) bool { return !w.joinedAfterRollCall(u) || !w.M.HasVote(u) }
+	return slices.DeleteFunc(slices.Clone(w.M.Units), isOther)
 }
 
 // MembershipTexts holds, for each way to join or leave, a remark for the

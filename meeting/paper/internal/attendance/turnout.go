@@ -114,12 +114,7 @@ func (w *Writer) DescribeOtherVoters(votes []*meeting.Round) string {
 // TurnoutAtRollCall leaves out because they joined later. The result starts
 // with a space, or is empty if there are none.
 func (w *Writer) JoinedLaterSentence() string {
-	joined, joinedLater := 0, w.JoinedAfterRollCall()
-	for _, u := range w.M.Units {
-		if joinedLater(u) && w.M.HasVote(u) {
-			joined++
-		}
-	}
+	joined := len(w.VotersWhoJoinedLater())
 	if joined == 0 {
 		return ""
 	}
@@ -133,9 +128,9 @@ func (w *Writer) JoinedLaterSentence() string {
 // result starts with a space, or is empty if there are none.
 func (w *Writer) LateMembersSentence(r *meeting.Round) string {
 	var names []string
-	joinedLater := w.JoinedAfterRollCall()
+
 	for _, u := range w.M.Units {
-		if joinedLater(u) && (!u.Joined.At.After(r.Opened) || slices.Contains(r.Electorate, u.ID)) {
+		if w.joinedAfterRollCall(u) && (!u.Joined.At.After(r.Opened) || slices.Contains(r.Electorate, u.ID)) {
 			names = append(names, w.NameWithRemarks(u, u.Name, w.MembershipRemark(u.Joined)))
 		}
 	}

@@ -25,7 +25,7 @@ func AwardList(m *meeting.Meeting) []document.Document {
 	w, signer := newProposalWriter(m)
 	w.WriteCentredItalic(w.Phrase("list.attached",
 		"số tờ trình", w.ReferenceNumber(m.Info.ProposalNumber, proposalReferenceSuffix(w.M.Info)),
-		"ngày", w.proposalDate(),
+		"ngày", w.FormatISODate(m.Info.ProposalDate, w.BlankDate()),
 		"cơ quan", prose.IssuerName(w.M.Info)))
 	w.WriteBlocks(w.awardTable(titles))
 	w.writePercentageDenominators(titles)
@@ -44,26 +44,23 @@ func (w *Writer) awardTable(titles []*meeting.Title) document.Table {
 	if slices.ContainsFunc(titles, func(t *meeting.Title) bool { return w.terms.NomineeNoun(t) != noun }) {
 		noun = prose.MixedNoun
 	}
-	t := document.Table{Columns: []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 3, Align: document.Center},
-		{Title: w.NamesColumnTitle(noun), Width: 15},
-		{Title: w.Localise(lang.Text{"Chức vụ, đơn vị", "Office"}), Width: 13},
-		{Title: w.Localise(lang.Text{"Danh hiệu, hình thức khen thưởng", "Award"}), Width: 15},
-		{Title: w.votesColumnTitle(titles), Width: 5, Align: document.Center},
-		{Title: w.Localise(prose.ShareColumn), Width: 5, Align: document.Center},
-		{Title: w.Localise(lang.Text{"Điểm", "Score"}), Width: 5, Align: document.Center},
-		{Title: w.Localise(prose.RemarkColumn), Width: 9},
-	}}
+	t := w.NumberedTable(3,
+		document.Column{Title: w.NamesColumnTitle(noun), Width: 15},
+		w.Column(lang.Text{"Chức vụ, đơn vị", "Office"}, 13),
+		w.Column(lang.Text{"Danh hiệu, hình thức khen thưởng", "Award"}, 15),
+		document.Column{Title: w.votesColumnTitle(titles), Width: 5, Align: document.Center},
+		w.CentredColumn(prose.ShareColumn, 5),
+		w.CentredColumn(lang.Text{"Điểm", "Score"}, 5),
+		w.Column(prose.RemarkColumn, 9),
+	)
 	var nouns []lang.Text
 	for _, title := range titles {
 		for _, x := range w.M.Wins(title) {
 			nouns = append(nouns, w.terms.ChooseCandidateNoun(title, x.Candidate))
 			share := votes.KnownResult(w.M, x.Round, x.Result).ShareUnder(x.Round.Rule)
-			t.Rows = append(t.Rows, []string{
-				strconv.Itoa(len(t.Rows) + 1), x.Name, w.CandidateWithOffice(x.Candidate).Office, title.OnPaper(),
+			prose.AddNumberedRow(&t, x.Name, w.CandidateWithOffice(x.Candidate).Office, title.OnPaper(),
 				w.formatWinnerVotes(x), share.Format(w.Lang()), w.FormatPoints(w.M.Total(x.Unit)),
-				w.howWonRemark(x),
-			})
+				w.howWonRemark(x))
 		}
 	}
 	if w.MeetingType.IsCouncil {
@@ -199,6 +196,5 @@ func (w *Writer) DescribePercentageDenominator(x meeting.Win) string {
 	if n.Percent == "" {
 		return ""
 	}
-	return w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(x.Round)(n.Base),
-		terms.MajorityBaseNoun(x.Round.Method, x.Round.Rule))
+	return w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(x.Round)(n.Base), terms.BaseNoun(x.Round))
 }

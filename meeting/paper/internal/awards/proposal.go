@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -32,7 +31,7 @@ func Proposal(m *meeting.Meeting) []document.Document {
 	d := w.NewDocument(w.Phrase("names.proposal"))
 	d.Draft = m.Phase() != meeting.Ended
 	d.Letterhead.Number = w.ReferenceLine(m.Info.ProposalNumber, proposalReferenceSuffix(w.M.Info))
-	d.Letterhead.PlaceDate = w.PlaceDateLine(w.proposalDate())
+	d.Letterhead.PlaceDate = w.PlaceDateLine(w.FormatISODate(m.Info.ProposalDate, w.BlankDate()))
 	d.Subject = []string{prose.KeepNamesTogether(m, w.proposalSubject(titles))}
 	d.Signatures = []document.Signature{signer}
 	d.Receivers = w.proposalRecipients()
@@ -73,15 +72,6 @@ func newProposalWriter(m *meeting.Meeting) (*Writer, document.Signature) {
 func ProposalSignature(m *meeting.Meeting) document.Signature {
 	_, signature := newProposalWriter(m)
 	return signature
-}
-
-// proposalDate returns the date of the proposal, or a blank date if it is not
-// set.
-func (w *Writer) proposalDate() string {
-	if day, err := time.ParseInLocation(time.DateOnly, w.M.Info.ProposalDate, w.Zone()); err == nil {
-		return w.FormatDate(day)
-	}
-	return w.BlankDate()
 }
 
 // proposalSubject returns the subject that the user set for the proposal, or
@@ -140,10 +130,7 @@ func (w *Writer) joinAwardNames(titles []*meeting.Title) string {
 	for i, t := range titles {
 		names[i] = name.Normalize(t.OnPaper())
 	}
-	if n := len(names); n > 1 {
-		return strings.Join(names[:n-1], ", ") + w.Localise(lang.Text{" và ", " and "}) + names[n-1]
-	}
-	return strings.Join(names, "")
+	return prose.JoinWithAnd(w.Lang(), names)
 }
 
 // proposedAwards returns the awards that have at least one winner. It excludes
@@ -162,11 +149,8 @@ func proposedAwards(m *meeting.Meeting) []*meeting.Title {
 // only if an award grades its candidates or uses a custom verb, such as "công
 // nhận" (recognise).
 func (w *Writer) awardProposalSubjectLine(titles []*meeting.Title) string {
-	if !slices.ContainsFunc(titles, func(
-		t *meeting.Title,
-	) bool {
-		return w.terms.PurposeOfGradedOrRewordedAward(t) != ""
-	}) {
+	hasOwnPurpose := func(t *meeting.Title) bool { return w.terms.PurposeOfGradedOrRewordedAward(t) != "" }
+	if !slices.ContainsFunc(titles, hasOwnPurpose) {
 		return ""
 	}
 	var purposes []string

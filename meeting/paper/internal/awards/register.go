@@ -2,7 +2,6 @@ package awards
 
 import (
 	"slices"
-	"strconv"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -19,13 +18,12 @@ func Register(m *meeting.Meeting) []document.Document {
 		return nil
 	}
 	w := newWriter(m)
-	t := document.Table{Columns: []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 3, Align: document.Center},
-		{Title: w.NamesColumnTitle(registrantNoun(m.Register)), Width: 18},
-		{Title: w.Localise(lang.Text{"Danh hiệu đăng ký", "Entered for"}), Width: 13},
-		{Title: w.Localise(lang.Text{"Kết quả xét", "Result"}), Width: 11},
-		{Title: w.Localise(lang.Text{"Lý do không đủ điều kiện", "Why not eligible"}), Width: 13},
-	}}
+	t := w.NumberedTable(3,
+		document.Column{Title: w.NamesColumnTitle(registrantNoun(m.Register)), Width: 18},
+		w.Column(lang.Text{"Danh hiệu đăng ký", "Entered for"}, 13),
+		w.Column(lang.Text{"Kết quả xét", "Result"}, 11),
+		w.Column(lang.Text{"Lý do không đủ điều kiện", "Why not eligible"}, 13),
+	)
 	for _, title := range m.Titles {
 		for _, r := range m.Registrations(title.ID) {
 			status, reason := w.Localise(lang.Text{"Đủ điều kiện", "Eligible"}), ""
@@ -33,8 +31,7 @@ func Register(m *meeting.Meeting) []document.Document {
 				status = w.Localise(lang.Text{"Không đủ điều kiện", "Not eligible"})
 				reason = prose.UpperFirst(prose.AsClause(name.Normalize(r.Reason)))
 			}
-			t.Rows = append(t.Rows,
-				[]string{strconv.Itoa(len(t.Rows) + 1), m.RegisteredName(r), title.OnPaper(), status, reason})
+			prose.AddNumberedRow(&t, m.RegisteredName(r), title.OnPaper(), status, reason)
 		}
 	}
 	w.WriteBlocks(prose.WithoutEmptyColumns(t))

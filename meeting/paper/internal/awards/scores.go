@@ -50,12 +50,7 @@ func Scores(m *meeting.Meeting) []document.Document {
 // scoreTotalsTable returns each member's totals and rank, in the order of the
 // member list.
 func (w *Writer) scoreTotalsTable(ranking []meeting.Ranked) document.Table {
-	t := document.Table{
-		Columns: []document.Column{
-			{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
-			{Title: w.Localise(prose.MemberColumn), Width: 17},
-		},
-	}
+	t := w.NumberedTable(4, w.Column(prose.MemberColumn, 17))
 	for _, head := range []lang.Text{
 		{"Điểm chuẩn", "Maximum"},
 		{"Điểm tự chấm", "Own score"},
@@ -64,28 +59,23 @@ func (w *Writer) scoreTotalsTable(ranking []meeting.Ranked) document.Table {
 		{"Điểm trừ", "Penalty"},
 		{"Tổng điểm", "Total"},
 	} {
-		t.Columns = append(t.Columns, document.Column{Title: w.Localise(head), Width: 7, Align: document.Center})
+		t.Columns = append(t.Columns, w.CentredColumn(head, 7))
 	}
-	t.Columns = append(t.Columns, document.Column{
-		Title: w.Localise(lang.Text{"Xếp hạng", "Rank"}), Width: 9, Align: document.Center,
-	})
+	t.Columns = append(t.Columns, w.CentredColumn(lang.Text{"Xếp hạng", "Rank"}, 9))
 	ranks := map[meeting.ID]meeting.Ranked{}
 	for _, r := range ranking {
 		ranks[r.Unit.ID] = r
 	}
 	maxPoints := w.formatMaxPoints()
-	for i, u := range w.M.Units {
+	for _, u := range w.M.Units {
 		sum := func(kind meeting.CriterionKind, stages ...meeting.Stage) string {
-			p, ok := w.M.Subtotal(u.ID, kind, stages...)
-			return w.FormatPoints(p, ok)
+			return w.FormatPoints(w.M.Subtotal(u.ID, kind, stages...))
 		}
 		r, ranked := ranks[u.ID]
-		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), u.Name, maxPoints, sum(meeting.Basic, meeting.SelfScored),
+		prose.AddNumberedRow(&t, u.Name, maxPoints, sum(meeting.Basic, meeting.SelfScored),
 			sum(meeting.Basic, meeting.CrossChecked), sum(meeting.Bonus, meeting.CrossChecked, meeting.SelfScored),
 			sum(meeting.Penalty, meeting.CrossChecked, meeting.SelfScored), w.FormatPoints(r.Total, ranked),
-			w.FormatRank(r),
-		})
+			w.FormatRank(r))
 	}
 	if len(ranking) == 0 { // to be filled in by hand
 		t.Tall = prose.SignatureRowHeight
@@ -156,45 +146,23 @@ func (w *Writer) criteriaScoredIn(stage meeting.Stage) []meeting.Criterion {
 
 // writeScoresByCriterion writes a table of the scores from one stage of
 // scoring, such as self-assessment. It has a column for each criterion that was
-// scored. If there are many, they are split over several tables and headed by
-// numbers.
+// scored.
 func (w *Writer) writeScoresByCriterion(stage meeting.Stage, caption string) {
-	criteria := w.criteriaScoredIn(stage)
-	numbered := len(criteria) > prose.MaxNamedColumns
-	if numbered {
-		var key []string
-		for i, c := range criteria {
-			key = append(key, fmt.Sprintf("(%d) %s", i+1, w.criterionLabel(c)))
-		}
-		w.WriteParagraph(
-			w.Localise(lang.Text{"%s, các cột theo số thứ tự của tiêu chí: %s.", "%s; the columns are numbered: %s."},
-				caption, prose.JoinSemicolons(key)))
+	criteria, lead := w.criteriaScoredIn(stage), w.NumberedTable(3, w.Column(prose.MemberColumn, 15))
+	grid := prose.MarkGrid{Caption: caption, Content: prose.ScoresGrid, LeadColumns: lead.Columns}
+	for _, c := range criteria {
+		grid.Names = append(grid.Names, w.criterionLabel(c))
 	}
-	for from := 0; from < len(criteria); from += prose.MaxColumnsPerTable {
-		to := min(from+prose.MaxColumnsPerTable, len(criteria))
-		t := document.Table{Caption: caption, Columns: []document.Column{
-			{Title: w.Localise(prose.NumberColumn), Width: 3, Align: document.Center},
-			{Title: w.Localise(prose.MemberColumn), Width: 15},
-		}}
-		if to-from < len(criteria) {
-			t.Caption += fmt.Sprintf(" (%d - %d)", from+1, to)
+	for i, u := range w.M.Units {
+		row := prose.MarkRow{Lead: []string{strconv.Itoa(i + 1), u.Name}}
+		for _, c := range criteria {
+			row.Marks = append(row.Marks, w.FormatPoints(w.M.Score(u.ID, c.ID, stage)))
 		}
-		for i, c := range criteria[from:to] {
-			head := document.Column{Title: w.criterionLabel(c), Width: 7, Align: document.Center}
-			if numbered {
-				head.Title, head.Width = fmt.Sprintf("(%d)", from+i+1), 3
-			}
-			t.Columns = append(t.Columns, head)
-		}
-		for i, u := range w.M.Units {
-			row := []string{strconv.Itoa(i + 1), u.Name}
-			for _, c := range criteria[from:to] {
-				row = append(row, w.FormatPoints(w.M.Score(u.ID, c.ID, stage)))
-			}
-			t.Rows = append(t.Rows, row)
-		}
-		w.WriteBlocks(t)
+		grid.Rows = append(grid.Rows, row)
 	}
+	w.WriteMarkGrid(grid, lang.Text{
+		"%s, các cột theo số thứ tự của tiêu chí", "%s; the columns are numbered",
+	}.With(caption))
 }
 
 // criterionLabel returns the name of the scoring criterion c with its type and

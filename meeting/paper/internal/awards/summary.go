@@ -64,10 +64,7 @@ func (p Proposed) fullRemark(l lang.Lang) string {
 	if p.Running {
 		remarks = append(remarks, lang.Text{"Đang họp, chưa bế mạc", "Meeting still running"}.In(l))
 	}
-	if p.Remark != "" {
-		remarks = append(remarks, p.Remark)
-	}
-	return strings.Join(remarks, "; ")
+	return prose.JoinClauses(append(remarks, p.Remark)...)
 }
 
 // ProposedBy returns the candidates whom m proposes, award by award, in the
@@ -122,8 +119,7 @@ func (w *Writer) summaryRuleText(r *meeting.Round) string {
 	case !ballot.UsesMajority(r.Rule):
 		return terms.RuleWords(w, r.Method, r.Rule, strconv.Itoa)
 	}
-	share := terms.DescribeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, terms.MajorityBaseNoun(r.Method, r.Rule),
-		strconv.Itoa)
+	share := w.terms.RequiredShare(r, strconv.Itoa)
 	if r.Rule.Paper != tally.Cumulative {
 		return share
 	}
@@ -156,15 +152,13 @@ func Summary(l lang.Lang, rows []Proposed) document.Document {
 		return cmp.Or(cmp.Compare(a.Year, b.Year), cmp.Compare(a.Award, b.Award), cmp.Compare(a.Body, b.Body),
 			cmp.Compare(a.Rank, b.Rank))
 	})
-	for i, r := range rows {
+	for _, r := range rows {
 		votes, total := r.FormatVotes(l)
 		if r.Of == 0 {
 			votes, total = "", ""
 		}
-		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), strconv.Itoa(r.Year), r.Body, r.Award, r.Name, strconv.Itoa(r.Rank), votes, total,
-			r.Rule, r.fullRemark(l), r.Code,
-		})
+		prose.AddNumberedRow(&t, strconv.Itoa(r.Year), r.Body, r.Award, r.Name, strconv.Itoa(r.Rank), votes, total,
+			r.Rule, r.fullRemark(l), r.Code)
 	}
 	return document.Document{
 		File:    lang.Text{"tong-hop-de-nghi-khen-thuong", "proposed-awards-summary"}.In(l),

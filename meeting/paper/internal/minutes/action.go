@@ -23,19 +23,16 @@ func FollowUps(m *meeting.Meeting) []document.Document {
 		return nil
 	}
 	w := newWriter(m)
-	t := document.Table{Columns: []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 3, Align: document.Center},
-		{Title: w.Localise(lang.Text{"Nội dung", "Action"}), Width: 20},
-		{Title: w.Localise(lang.Text{"Người giao, nguồn", "Source"}), Width: 14},
-		{Title: w.Localise(prose.ResponsibleColumn), Width: 9},
-		{Title: w.Localise(lang.Text{"Thời hạn", "Due"}), Width: 6, Align: document.Center},
-		{Title: w.Localise(lang.Text{"Trạng thái", "State"}), Width: 6, Align: document.Center},
-	}}
-	for i, d := range actions {
-		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), w.actionTextForTable(d), w.describeWhoAssignedAction(d),
-			w.actionOwnerAndAssistant(d), w.formatDeadline(d.Due), prose.UpperFirst(w.Localise(actionStatus(d))),
-		})
+	t := w.NumberedTable(3,
+		w.Column(lang.Text{"Nội dung", "Action"}, 20),
+		w.Column(lang.Text{"Người giao, nguồn", "Source"}, 14),
+		w.Column(prose.ResponsibleColumn, 9),
+		w.CentredColumn(lang.Text{"Thời hạn", "Due"}, 6),
+		w.CentredColumn(lang.Text{"Trạng thái", "State"}, 6),
+	)
+	for _, d := range actions {
+		prose.AddNumberedRow(&t, w.actionTextForTable(d), w.describeWhoAssignedAction(d),
+			w.actionOwnerAndAssistant(d), w.formatDeadline(d.Due), prose.UpperFirst(w.Localise(actionStatus(d))))
 	}
 	w.WriteBlocks(prose.WithoutEmptyColumns(t))
 	d := w.NewDocument(w.Phrase("names.follow-ups"))
@@ -90,14 +87,10 @@ func (w *writer) describeWhoAssignedAction(d *meeting.Directive) string {
 // formatDeadline formats a YYYY-MM-DD deadline for a table cell. A deadline in
 // words is returned as typed.
 func (w *writer) formatDeadline(due string) string {
-	t, err := time.ParseInLocation(time.DateOnly, due, w.Zone())
-	switch {
-	case err != nil:
-		return prose.AsClause(name.Normalize(due))
-	case w.IsVietnamese():
-		return t.Format("02/01/2006")
+	if day, err := time.Parse(time.DateOnly, due); err == nil && w.IsVietnamese() {
+		return day.Format("02/01/2006")
 	}
-	return w.FormatDate(t)
+	return w.FormatISODate(due, prose.AsClause(name.Normalize(due)))
 }
 
 func actionStatus(d *meeting.Directive) lang.Text {
@@ -125,28 +118,21 @@ func (w *writer) writePledgeCommitments(item meeting.ID) {
 	}
 }
 
-// writeActions writes the actions that were assigned at this meeting.
+// writeActions writes the actions that were assigned at this meeting. Consecutive actions from the
+// same person form one list.
 func (w *writer) writeActions() {
-	for _, group := range w.actionsByAssigner() {
-		w.writeActionGroup(group)
-	}
-}
-
-// actionsByAssigner returns the actions (tasks) that were assigned at this
-// meeting. Consecutive actions from the same person form a group.
-func (w *writer) actionsByAssigner() [][]*meeting.Directive {
-	var groups [][]*meeting.Directive
+	var group []*meeting.Directive
 	for _, d := range w.M.Directives {
 		if !d.Own() {
 			continue
 		}
-		if last := len(groups) - 1; last >= 0 && groups[last][0].By == d.By {
-			groups[last] = append(groups[last], d)
-		} else {
-			groups = append(groups, []*meeting.Directive{d})
+		if len(group) > 0 && group[0].By != d.By {
+			w.writeActionGroup(group)
+			group = nil
 		}
+		group = append(group, d)
 	}
-	return groups
+	w.writeActionGroup(group)
 }
 
 // minutesEntryForAction returns the entry of the minutes for the action

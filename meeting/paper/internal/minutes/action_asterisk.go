@@ -1,11 +1,9 @@
 package minutes
 
 import (
-	"slices"
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 )
 
@@ -33,18 +31,5 @@ func hideAsterisksFromMarkup(s string) string { return strings.ReplaceAll(s, "*"
 // writeThenUnescapeAsterisks calls write, and then turns each placeholder character
 // (asteriskStandIn) in the written text back into an asterisk.
 func (w *writer) writeThenUnescapeAsterisks(write func()) {
-	start := len(w.Body)
-	write()
-	prose.ReplaceRuns(w.Body[start:], replacePlaceholdersWithAsterisks)
-}
-
-// replacePlaceholdersWithAsterisks returns a copy of runs (pieces of styled
-// text) in which each placeholder character asteriskStandIn is an asterisk
-// again.
-func replacePlaceholdersWithAsterisks(runs []document.Run) []document.Run {
-	runs = slices.Clone(runs)
-	for i := range runs {
-		runs[i].Text = strings.ReplaceAll(runs[i].Text, asteriskStandIn, "*")
-	}
-	return runs
+	w.WriteBlocks(prose.ReplaceText(w.CaptureBlocks(write), asteriskStandIn, "*")...)
 }

@@ -25,7 +25,8 @@ func (w *writer) minutesEntriesForEarlierActions(item meeting.ID) (entries []Ent
 	if it := w.M.Item(item); it == nil || it.Part != meeting.FollowUp {
 		return nil
 	}
-	groups, begun := groupByOrigin(w.M.Carried()), w.itemAbout(meeting.FollowUp)
+	groups := prose.GroupBy(w.M.Carried(), func(d *meeting.Directive) string { return d.Origin })
+	begun := w.itemAbout(meeting.FollowUp)
 	switch separate := w.takesCommentsOnActions(groups); {
 	case !separate && begun == item:
 		add(earlierActionsKey, func() { w.writeEarlierActions(groups) })
@@ -62,19 +63,6 @@ func (w *writer) takesCommentsOnActions(groups [][]*meeting.Directive) bool {
 	isEdited := w.M.SectionOf(earlierActionsKey) != "" || !w.M.Wording(earlierActionsKey).Equal(meeting.EntryWording{})
 	isLong := slices.ContainsFunc(groups, func(g []*meeting.Directive) bool { return w.ListNeedsAnnex(len(g)) })
 	return w.M.Info.Form.Every != meeting.Yearly && !isEdited && !isLong
-}
-
-// groupByOrigin groups actions by the meeting that they come from, in the order in
-// which those first occur.
-func groupByOrigin(actions []*meeting.Directive) (groups [][]*meeting.Directive) {
-	for _, d := range actions {
-		at := slices.IndexFunc(groups, func(g []*meeting.Directive) bool { return g[0].Origin == d.Origin })
-		if at < 0 {
-			at, groups = len(groups), append(groups, nil)
-		}
-		groups[at] = append(groups[at], d)
-	}
-	return groups
 }
 
 // writeEarlierActions writes each group of actions as a list, or refers to an annex.

@@ -56,10 +56,10 @@ func (w *writer) keyOfEntryReportingAction(d *meeting.Directive) meeting.EntryKe
 // withAssigner is true, it also says who assigned each action.
 func (w *writer) tableOfActions(actions []*meeting.Directive, withAssigner bool) document.Table {
 	t := document.Table{Columns: []document.Column{
-		{Title: w.Localise(lang.Text{"Công việc", "Action"}), Width: 20},
-		{Title: w.Localise(lang.Text{"Người thực hiện", "Who"}), Width: 10},
-		{Title: w.Localise(lang.Text{"Thời hạn", "Due"}), Width: 8, Align: document.Center},
-		{Title: w.Localise(lang.Text{"Người giao", "Assigned by"}), Width: 10},
+		w.Column(lang.Text{"Công việc", "Action"}, 20),
+		w.Column(lang.Text{"Người thực hiện", "Who"}, 10),
+		w.CentredColumn(lang.Text{"Thời hạn", "Due"}, 8),
+		w.Column(lang.Text{"Người giao", "Assigned by"}, 10),
 	}}
 	for _, d := range actions {
 		assigner := ""

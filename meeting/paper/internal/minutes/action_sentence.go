@@ -2,7 +2,6 @@ package minutes
 
 import (
 	"strings"
-	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -65,13 +64,11 @@ func (w *writer) withDoneRemark(text string, d *meeting.Directive) string {
 // status, in brackets after a space: " (with Ben; due: 3 April 2026)". It
 // returns "" if there are none.
 func (w *writer) actionDetails(d *meeting.Directive, status string) string {
-	with, due := prose.AsName(name.Normalize(d.With)), prose.AsClause(name.Normalize(d.Due))
+	with, due := prose.AsName(name.Normalize(d.With)), w.FormatISODate(d.Due, prose.AsClause(name.Normalize(d.Due)))
 	if with != "" {
 		with = w.Localise(lang.Text{"phối hợp: %s", "with %s"}, with)
 	}
-	if day, err := time.ParseInLocation(time.DateOnly, d.Due, w.Zone()); err == nil {
-		due = w.FormatDate(day)
-	}
+
 	if due != "" {
 		due = w.Localise(lang.Text{"thời hạn: %s", "due: %s"}, due)
 	}

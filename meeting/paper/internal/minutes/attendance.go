@@ -2,7 +2,6 @@ package minutes
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"thuky/meeting"
@@ -42,8 +41,7 @@ func (w *writer) writeTotalsWithNonVoters() {
 	changed := slices.ContainsFunc(all.Units, func(u *meeting.Unit) bool {
 		return u.Joined != nil || u.Resigned != nil
 	})
-	incomplete := all.Counted(meeting.Unmarked) > 0 || w.attendance.HasUnlistedMembers() ||
-		w.attendance.LacksTotal()
+	incomplete := all.Counted(meeting.Unmarked) > 0 || w.attendance.HasUnlistedMembers() || w.attendance.LacksTotal()
 	if without == 0 || changed || incomplete {
 		return
 	}
@@ -72,24 +70,31 @@ func (w *writer) hidesNamesOfMembersWithStatus(s meeting.Status) bool {
 // present and absent.
 func (w *writer) attendanceTotals() string {
 	total, came := w.FormatCount(len(w.M.Units)), w.FormatCount(w.M.Came())
-	withReason := len(w.attendance.ProxyGiversWithStatus(meeting.Absent)) // a proxy is a reason
-	excused := w.FormatCount(w.M.Counted(meeting.Excused) + withReason)
-	absent := w.FormatCount(w.M.Counted(meeting.Absent) - withReason)
 	if w.M.Counted(meeting.Unmarked) == len(w.M.Units) {
 		return w.Phrase("minutes.sums-planned", "tổng số", total)
 	}
-	if w.IsVietnamese() && w.attendance.IsOnlyProposed(meeting.DefaultUnexcused) {
-		return w.attendanceTotalsWithoutReasons()
+	withReason := len(w.attendance.ProxyGiversWithStatus(meeting.Absent)) // a proxy is a reason
+	excused, absent := w.M.Counted(meeting.Excused)+withReason, w.M.Counted(meeting.Absent)-withReason
+	byProxy := len(w.attendance.ProxyGiversWithStatus(meeting.Unmarked))
+	unmarked := w.M.Counted(meeting.Unmarked) - byProxy
+	figures := []any{
+		"tổng số", total, "có mặt", came, "có lý do", w.FormatCount(excused), "không lý do", w.FormatCount(absent),
+		"chưa điểm danh", w.FormatCount(unmarked),
 	}
-	byProxy := len(w.attendance.ProxyGiversWithoutAttendance())
-	totals := w.Phrase("minutes.sums", "tổng số", total, "có mặt", came, "có lý do", excused, "không lý do", absent)
-	if w.concise { // other lines give the rest
-		return totals
-	}
-	if unmarked := w.M.Counted(meeting.Unmarked) - byProxy; unmarked > 0 {
-		totals = w.Phrase("minutes.sums-unmarked",
-			"tổng số", total, "chưa điểm danh", w.FormatCount(unmarked), "có mặt", came, "có lý do", excused,
-			"không lý do", absent)
+	var totals string
+	switch {
+	case w.IsVietnamese() && w.attendance.IsOnlyProposed(meeting.DefaultUnexcused): // a reason may be unknown
+		totals = w.Localise(lang.Same("triệu tập %s đơn vị; có mặt %s; vắng mặt %s."), total, came,
+			w.FormatCount(excused+absent))
+		if unmarked > 0 {
+			totals = prose.AsClause(totals) + "; chưa điểm danh " + w.FormatCount(unmarked) + "."
+		}
+	case w.concise: // other lines give the rest
+		return w.Phrase("minutes.sums", figures...)
+	case unmarked > 0:
+		totals = w.Phrase("minutes.sums-unmarked", figures...)
+	default:
+		totals = w.Phrase("minutes.sums", figures...)
 	}
 	if byProxy == 0 {
 		return totals
@@ -98,66 +103,41 @@ func (w *writer) attendanceTotals() string {
 		w.FormatCount(byProxy))
 }
 
-// attendanceTotalsWithoutReasons returns the Vietnamese phrase with the numbers of
-// members invited, present and absent. It does not divide the absent members by
-// whether they had a reason, since that need not be known of them all.
-func (w *writer) attendanceTotalsWithoutReasons() string {
-	totals := w.Localise(lang.Same("triệu tập %s đơn vị; có mặt %s; vắng mặt %s"), w.FormatCount(len(w.M.Units)),
-		w.FormatCount(w.M.Came()), w.FormatCount(w.M.Counted(meeting.Excused)+w.M.Counted(meeting.Absent)))
-	byProxy := len(w.attendance.ProxyGiversWithoutAttendance())
-	if unmarked := w.M.Counted(meeting.Unmarked) - byProxy; unmarked > 0 {
-		totals += "; chưa điểm danh " + w.FormatCount(unmarked)
-	}
-	if byProxy > 0 {
-		totals += "; ủy quyền " + w.FormatCount(byProxy)
-	}
-	return totals + "."
-}
-
 // attendanceTable returns the Vietnamese table of members, with their attendees
 // and status.
 func (w *writer) attendanceTable() document.Table {
-	t := document.Table{Columns: []document.Column{
-		{Title: "STT", Width: 3, Align: document.Center},
-		{Title: w.Localise(prose.MemberColumn), Width: 10},
-		{Title: "Người dự họp", Width: 11},
-		{Title: "Điểm danh", Width: 6},
-		{Title: "Ghi chú", Width: 7},
-	}}
+	t := w.NumberedTable(3,
+		w.Column(prose.MemberColumn, 10),
+		document.Column{Title: "Người dự họp", Width: 11},
+		document.Column{Title: "Điểm danh", Width: 6},
+		document.Column{Title: "Ghi chú", Width: 7},
+	)
 	byHand := w.M.Counted(meeting.Unmarked) == len(w.M.Units)
-	byProxy, represented := w.attendance.ProxyGiversWithoutAttendance(),
+	byProxy, represented := w.attendance.ProxyGiversWithStatus(meeting.Unmarked),
 		w.attendance.ProxyGiversWithStatus(meeting.Absent)
 	for _, u := range w.M.Units {
-		status := attendanceLabels[u.Status]
+		status := w.absenceLabel(u.Status)
 		switch {
+		case prose.HasAttended(u):
+			status = "Có mặt"
 		case byProxy[u.ID]:
 			status = "Ủy quyền"
 		case represented[u.ID]:
 			status = w.Localise(attendance.RepresentedLabel)
 		case w.isMerelyAbsent(u):
 			status = w.Localise(merelyAbsentLabel)
-		case u.Status == meeting.Unmarked && !byHand:
-			status = "Chưa điểm danh"
+		case byHand:
+			status = ""
 		}
 		if !w.hidesNamesOfMembersWithStatus(u.Status) && w.M.HasVote(u) {
-			t.Rows = append(t.Rows, []string{
-				strconv.Itoa(len(t.Rows) + 1), u.Name, w.attendeeName(u), status,
-				prose.UpperFirst(strings.Join(w.attendanceRemarks(u), "; ")),
-			})
+			prose.AddNumberedRow(&t, u.Name, w.attendeeName(u), status,
+				prose.UpperFirst(strings.Join(w.attendanceRemarks(u), "; ")))
 		}
 	}
 	if byHand {
 		return t
 	}
 	return prose.WithoutEmptyColumns(t)
-}
-
-var attendanceLabels = map[meeting.Status]string{
-	meeting.Unmarked: "",
-	meeting.Present:  "Có mặt",
-	meeting.Left:     "Có mặt",
-	meeting.Excused:  "Vắng có lý do",
-	meeting.Absent:   "Vắng không lý do",
 }
 
 var merelyAbsentLabel = lang.Text{"Vắng mặt", "Absent"}
@@ -203,7 +183,7 @@ func (w *writer) attendanceRemarks(u *meeting.Unit) []string {
 // writeMembersByStatus lists the members who were present, excused, absent or not marked. It
 // leaves the absent and the unmarked who gave a proxy to the list of proxies.
 func (w *writer) writeMembersByStatus() {
-	namesByStatus, byProxy := map[meeting.Status][]string{}, w.attendance.ProxyGiversWithoutAttendance()
+	namesByStatus, byProxy := map[meeting.Status][]string{}, w.attendance.ProxyGiversWithStatus(meeting.Unmarked)
 	isRepresented := w.attendance.ProxyGiversWithStatus(meeting.Absent)
 	var merelyAbsent, represented []string
 	for _, u := range w.membersChairsFirst() {
@@ -264,8 +244,6 @@ func (w *writer) writeAbsentees(label string, status meeting.Status, names []str
 		w.writeNameList(label, names)
 	}
 }
-
-var notMarkedLabel = lang.Text{"Chưa điểm danh", "Not marked"}
 
 // MaxListedAttendees is the largest number of people that the minutes name. For
 // a larger meeting, they refer to the signed attendance sheet.
@@ -345,11 +323,11 @@ func (w *writer) membersChairsFirst() []*meeting.Unit {
 func (w *writer) attendanceListLine(u *meeting.Unit) string {
 	away := !prose.HasAttended(u)
 	if w.IsVietnamese() && w.Settings.Persons {
+		person := w.attendeeForDocument(u)
 		if away {
-			return w.NameWithRemarks(u, prose.UpperFirst(w.PersonWithoutOrganisation(u.Sent()).String()),
-				w.attendanceRemarks(u))
+			person = w.PersonWithoutOrganisation(u.Sent())
 		}
-		return w.NameWithRemarks(u, prose.UpperFirst(w.attendeeForDocument(u).String()), w.attendanceRemarks(u))
+		return w.NameWithRemarks(u, prose.UpperFirst(person.String()), w.attendanceRemarks(u))
 	}
 	own := append(w.postsOf(u), w.attendanceRemarks(u)...)
 	if !away && w.concise && w.hasDelegateList() { // that list has the details

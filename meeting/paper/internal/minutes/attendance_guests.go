@@ -59,7 +59,7 @@ func (w *writer) groupAndRemoteAttendanceRemarks(u *meeting.Unit) (remarks []str
 func (w *writer) absenceLabel(s meeting.Status) string {
 	switch {
 	case s == meeting.Unmarked:
-		return w.Localise(notMarkedLabel)
+		return w.Localise(lang.Text{"Chưa điểm danh", "Not marked"})
 	case s == meeting.Absent:
 		return w.Localise(lang.Text{"Vắng không lý do", "Absent"})
 	case w.American():
@@ -68,31 +68,27 @@ func (w *writer) absenceLabel(s meeting.Status) string {
 	return w.Localise(lang.Text{"Vắng có lý do", "Apologies"})
 }
 
-// nameLists holds labelled lists of names, in order of first use.
-type nameLists struct {
-	labels []string
-	names  map[string][]string // by folded label
+// A nameList is a list of names with its label.
+type nameList struct {
+	label string
+	names []string
 }
 
-// add appends names, if any, to the list with the given label.
-func (l *nameLists) add(label string, names ...string) {
-	if l.names == nil {
-		l.names = map[string][]string{}
+// withNames appends names, if any, to the list with the given label. A new list comes last.
+func withNames(lists []nameList, label string, names ...string) []nameList {
+	at := slices.IndexFunc(lists, func(l nameList) bool { return name.Recorded(l.label) == name.Recorded(label) })
+	if at < 0 {
+		return append(lists, nameList{label, names})
 	}
-	key := name.Recorded(label)
-	if _, known := l.names[key]; !known {
-		l.labels = append(l.labels, label)
-	}
-	l.names[key] = append(l.names[key], names...)
+	lists[at].names = append(lists[at].names, names...)
+	return lists
 }
-
-func (l *nameLists) namesWithLabel(label string) []string { return l.names[name.Recorded(label)] }
 
 // writeMembersWithoutVote lists the members who have no vote, by group. If
 // everyone attended remotely in the same way, it then writes a sentence such as
 // "All took part by video."
 func (w *writer) writeMembersWithoutVote() {
-	var lists nameLists
+	var lists []nameList
 	for _, u := range w.M.Units {
 		if w.M.HasVote(u) || u.Status == meeting.Unmarked || w.hidesNamesOfMembersWithStatus(u.Status) {
 			continue
@@ -111,10 +107,10 @@ func (w *writer) writeMembersWithoutVote() {
 		case !prose.HasAttended(u):
 			line += " (" + prose.LowerFirst(w.absenceLabel(u.Status)) + ")"
 		}
-		lists.add(label, line)
+		lists = withNames(lists, label, line)
 	}
-	for _, label := range lists.labels {
-		w.writeNameList(label, lists.namesWithLabel(label))
+	for _, l := range lists {
+		w.writeNameList(l.label, l.names)
 	}
 	if sentence, ok := sharedChannelSentences[w.sharedChannel]; ok {
 		w.WriteParagraph(w.Localise(sentence))
@@ -124,9 +120,9 @@ func (w *writer) writeMembersWithoutVote() {
 // guestLists returns the names of the guests who attended, in one list for each
 // group of attendees, such as staff. Every group that the secretary defined has a
 // list, even if it is empty.
-func (w *writer) guestLists() (lists nameLists) {
+func (w *writer) guestLists() (lists []nameList) {
 	for _, g := range w.M.Groups {
-		lists.add(g.Name)
+		lists = withNames(lists, g.Name)
 	}
 	for _, g := range w.M.GuestsAttending() {
 		line := w.guestListLine(g)
@@ -137,7 +133,7 @@ func (w *writer) guestLists() (lists nameLists) {
 		if w.isListedAsGuestGivingDirections(g) {
 			label = directingGuestsLabel
 		}
-		lists.add(cmp.Or(w.M.Participation(g.ID).Group, label), line)
+		lists = withNames(lists, cmp.Or(w.M.Participation(g.ID).Group, label), line)
 	}
 	return lists
 }
@@ -147,17 +143,14 @@ func (w *writer) guestListLine(g meeting.Guest) string {
 	return w.ChooseByLanguage(prose.UpperFirst(line), line)
 }
 
-// writeGuests writes two groups of guests in the minutes. Guests who gave
-// instructions to the meeting come first. Ordinary guests follow, under the
-// default heading for guests. Guests in any other group are not written.
+// writeGuests lists the guests who gave directions, and then those who are in no group.
 func (w *writer) writeGuests() {
 	lists := w.guestLists()
-	if slices.Contains(lists.labels, directingGuestsLabel) {
-		w.writeAttendeeGroup(directingGuestsLabel, lists.namesWithLabel(directingGuestsLabel))
-	}
-	for _, label := range lists.labels {
-		if name.Equal(label, w.headingForUngroupedGuests()) {
-			w.writeAttendeeGroup(label, lists.namesWithLabel(label))
+	for _, label := range slices.Compact([]string{directingGuestsLabel, w.headingForUngroupedGuests()}) {
+		for _, l := range lists {
+			if name.Equal(l.label, label) {
+				w.writeAttendeeGroup(l.label, l.names)
+			}
 		}
 	}
 }
@@ -166,10 +159,9 @@ func (w *writer) writeGuests() {
 // such as the staff or the public. It then lists the guests who sent apologies
 // for absence.
 func (w *writer) writeOtherAttendeeGroups() {
-	lists := w.guestLists()
-	for _, label := range lists.labels {
-		if label != directingGuestsLabel && !name.Equal(label, w.headingForUngroupedGuests()) {
-			w.writeAttendeeGroup(label, lists.namesWithLabel(label))
+	for _, l := range w.guestLists() {
+		if l.label != directingGuestsLabel && !name.Equal(l.label, w.headingForUngroupedGuests()) {
+			w.writeAttendeeGroup(l.label, l.names)
 		}
 	}
 	var apologies []string

@@ -227,12 +227,3 @@ func (w *writer) quorumSentences(q meeting.Quorum) string {
 	}
 	return figures + w.Localise(lang.Text{"Hội nghị chưa đủ điều kiện tiến hành.", "There was no quorum."})
 }
-
-// writeHeadCountQuorum writes whether there was a quorum, for a meeting whose
-// attendance is stated as numbers instead of names. It writes nothing if an
-// agenda item for the roll call already reports the quorum.
-func (w *writer) writeHeadCountQuorum() {
-	if w.itemAbout(meeting.RollCall) == "" || w.usesShortMinutes() {
-		w.WriteParagraph(w.describeQuorumOverTime())
-	}
-}

@@ -2,7 +2,6 @@ package minutes
 
 import (
 	"slices"
-	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -15,17 +14,15 @@ import (
 // writeAttendanceCount writes how many of the members at the roll call
 // attended. It writes nothing if the attendance was never entered.
 func (w *writer) writeAttendanceCount() {
-	turnout := w.attendance.TurnoutSentence(w.attendance.TurnoutAtRollCall())
-	if w.attendance.IsNumberPresentUnstated() || turnout == "" {
-		return
+	if turnout := w.turnoutSentence(w.attendance.TurnoutAtRollCall()); turnout != "" {
+		w.WriteParagraph(turnout + w.attendance.DescribeOtherVoters(w.M.Rounds) + w.attendance.JoinedLaterSentence())
 	}
-	w.WriteParagraph(turnout + w.attendance.DescribeOtherVoters(w.M.Rounds) + w.attendance.JoinedLaterSentence())
 }
 
 // writeMembers lists the members at the roll call, followed by those who joined
 // after it.
 func (w *writer) writeMembers() {
-	atRollCall, joinedLater := w.fork(w.attendance.MeetingAtRollCall()), w.attendance.JoinedAfterRollCall()
+	atRollCall := w.fork(w.attendance.MeetingAtRollCall())
 	if w.concise {
 		voters := w.M.WithVotersOnly()
 		atRollCall.nonVoters = meeting.Turnout{
@@ -36,10 +33,8 @@ func (w *writer) writeMembers() {
 	w.WriteBlocks(atRollCall.Body...)
 	w.annexes = atRollCall.annexes
 	var joined []string
-	for _, u := range w.M.Units {
-		if joinedLater(u) && w.M.HasVote(u) {
-			joined = append(joined, w.attendanceListLine(u))
-		}
+	for _, u := range w.attendance.VotersWhoJoinedLater() {
+		joined = append(joined, w.attendanceListLine(u))
 	}
 	if len(joined) > 0 {
 		w.writeNameList(w.Localise(lang.Text{"Bổ sung tại Hội nghị", "Joined during the meeting"}), joined)
@@ -52,7 +47,7 @@ func (w *writer) writeMembers() {
 		}
 	}
 	w.writeMembersWithoutVote()
-	w.WriteParagraph(strings.TrimSpace(w.attendance.CountedByHoldingSentence()))
+	w.WriteParagraph(w.attendance.CountedByHoldingSentence())
 }
 
 // memberName returns the name of u for the start of a sentence.
@@ -287,16 +282,17 @@ func (w *writer) addAttendanceIfEmpty(s *Section) {
 	key := meeting.EntryKey("roll-call/turnout/" + it.ID)
 	hasContent := s.needsHeading() || w.M.HasTypedText(it) || len(w.M.SubItems(it)) > 0
 	if !hasContent || w.isTypedOver(key) {
-		s.Entries = append(s.Entries,
-			w.newMinutesEntry(key, entrySource{placement: placeFixed}, w.writeTurnout))
+		write := func() { w.WriteParagraph(w.turnoutSentence(w.attendance.TurnoutAtRollCall())) }
+		s.Entries = append(s.Entries, w.newMinutesEntry(key, entrySource{placement: placeFixed}, write))
 	}
 }
 
-// writeTurnout writes how many members attended, unless nobody said.
-func (w *writer) writeTurnout() {
-	if !w.attendance.IsNumberPresentUnstated() {
-		w.WriteParagraph(w.attendance.TurnoutSentence(w.attendance.TurnoutAtRollCall()))
+// turnoutSentence returns the sentence with the turnout t, or "" if nobody said how many attended.
+func (w *writer) turnoutSentence(t meeting.Turnout) string {
+	if w.attendance.IsNumberPresentUnstated() {
+		return ""
 	}
+	return w.attendance.TurnoutSentence(t)
 }
 
 // attendeeForDocument returns the person who attends for the member u, with the

@@ -19,16 +19,8 @@ func (w *writer) writeCompany() {
 		}
 	}
 	if required {
-		write(lang.Text{"Tên doanh nghiệp", "Company"}, w.companyName())
+		write(lang.Text{"Tên doanh nghiệp", "Company"}, prose.OrganisationName(w.M.Info))
 	}
 	write(lang.Text{"Địa chỉ trụ sở chính", "Registered office"}, company.HeadOffice)
 	write(lang.Text{"Mã số doanh nghiệp", "Company number"}, company.Code)
-}
-
-// companyName returns the name of the organisation, or "" if it was not entered.
-func (w *writer) companyName() string {
-	if w.M.Info.LacksOrganisation() {
-		return ""
-	}
-	return w.M.Info.Cluster
 }

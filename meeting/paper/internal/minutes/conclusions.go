@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -74,26 +73,18 @@ func (w *writer) applyVietnameseNoticeLayout(d *document.Document, decisions []*
 	if attendees != "" && w.M.Came() > 0 { // otherwise the roll was never called
 		opening += " Tham dự có " + attendees + "." + w.attendance.DescribeOtherVoters(w.votesOn(decisions))
 	}
-	if w.MeetingType.IsStaffMeeting { // distinguish it from last week's meeting
-		meetingName += " (ngày " + w.Date(day) + ")"
-	}
-	subject := "Kết luận của " + meetingName
+	subject, signed := "Kết luận của "+meetingName, w.BlankDate()
 	if w.MeetingType.IsStaffMeeting {
 		if len(chairs) > 0 {
 			subject = "Kết luận của " + chairNames + " tại " + meetingName
 		}
-		day = w.M.DayAndTimeToDisplay(cmp.Or(w.M.Adjourned, prose.StartTime(w.M))).Time
-	}
-	signed := w.BlankDate()
-	if given, err := time.ParseInLocation(time.DateOnly, info.Conclusions.Date, w.Zone()); err == nil {
-		signed = w.FormatDate(given)
-	} else if w.MeetingType.IsStaffMeeting {
-		signed = w.FormatDate(day)
+		subject += " (ngày " + w.Date(day) + ")" // distinguish it from last week's meeting
+		signed = w.FormatDay(cmp.Or(w.M.Adjourned, prose.StartTime(w.M)))
 	}
 	closing := w.ShortOrganisationName() + " thông báo để biết, thực hiện./."
 	d.Body = slices.Concat([]document.Block{document.Text(opening)}, d.Body, []document.Block{document.Text(closing)})
 	d.Letterhead.Number = w.ReferenceLine(info.Conclusions.Number, prose.ReferenceSuffix("TB", info))
-	d.Letterhead.PlaceDate = w.PlaceDateLine(signed)
+	d.Letterhead.PlaceDate = w.PlaceDateLine(w.FormatISODate(info.Conclusions.Date, signed))
 	d.Subject = []string{prose.KeepNamesTogether(w.M, subject)}
 	d.Receivers = newMinutesWriter(w.M, w.M.MinutesStyle()).minutesRecipients()
 	hasActions := slices.ContainsFunc(d.Body, func(b document.Block) bool { _, ok := b.(document.Table); return ok })
@@ -327,7 +318,11 @@ func (w *writer) writeAssignments(actions []meeting.Directive) {
 			actions[i].By = ""
 		}
 	}
-	w.WriteSection(heading, func() { w.writeActionTable(actions) })
+	if t := w.assignmentsTable(actions); len(t.Rows) > 0 {
+		printed := prose.WithoutEmptyColumns(withDittoRemarks(t))
+		printed.Data = new(prose.WithoutEmptyColumns(t)) // the rows of a spreadsheet may be sorted
+		w.WriteBlocks(document.Heading{Level: 1, Text: heading}, printed)
+	}
 }
 
 // writeChairsRemarks writes the chair's concluding remarks. They are the text
@@ -360,24 +355,20 @@ func (w *writer) commonAssignerRemark(actions []meeting.Directive) string {
 	return w.assignerRemark(actions[0])
 }
 
-// writeActionTable writes a table of actions with their owners and deadlines.
+// assignmentsTable returns a table of actions with their owners and deadlines.
 // After those, it lists the open actions of earlier meetings: all of them at a
 // staff meeting, and otherwise those with a new deadline.
-func (w *writer) writeActionTable(actions []meeting.Directive) {
-	t := document.Table{Columns: []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
-		{Title: "Nội dung", Width: 18},
-		{Title: "Chủ trì", Width: 10},
-		{Title: "Phối hợp", Width: 8},
-		{Title: "Thời hạn", Width: 8, Align: document.Center},
-		{Title: "Ghi chú", Width: 9},
-	}}
+func (w *writer) assignmentsTable(actions []meeting.Directive) document.Table {
+	t := w.NumberedTable(4,
+		document.Column{Title: "Nội dung", Width: 18},
+		document.Column{Title: "Chủ trì", Width: 10},
+		document.Column{Title: "Phối hợp", Width: 8},
+		document.Column{Title: "Thời hạn", Width: 8, Align: document.Center},
+		document.Column{Title: "Ghi chú", Width: 9},
+	)
 	addRow := func(d meeting.Directive, remark string) {
-		task := w.actionTextForTable(&d)
-		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(len(t.Rows) + 1), task, w.namesInNotice(d.Owner), w.namesInNotice(d.With),
-			w.formatDeadline(d.Due), remark,
-		})
+		prose.AddNumberedRow(&t, w.actionTextForTable(&d), w.namesInNotice(d.Owner), w.namesInNotice(d.With),
+			w.formatDeadline(d.Due), remark)
 	}
 	for _, d := range actions {
 		addRow(d, w.assignerRemark(d))
@@ -397,11 +388,7 @@ func (w *writer) writeActionTable(actions []meeting.Directive) {
 			}
 		}
 	}
-	if len(t.Rows) > 0 {
-		printed := prose.WithoutEmptyColumns(withDittoRemarks(t))
-		printed.Data = new(prose.WithoutEmptyColumns(t)) // the rows of a spreadsheet may be sorted
-		w.WriteBlocks(printed)
-	}
+	return t
 }
 
 // withDittoRemarks returns a copy of t in which "Như trên" (as above) replaces each

@@ -41,13 +41,9 @@ func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) document.Docu
 			w.writeCorrection(a)
 		}
 	}
-	d := w.NewDocument(w.Localise(lang.Text{"BIÊN BẢN HỌP KÍN", "Confidential minutes"}))
-	d.Subject = w.SubjectLines()
-	if !w.IsVietnamese() {
-		d.Heading, d.Subject = w.englishHeading(d.Heading)
-	}
+	d := w.newPartOfMinutes(w.Localise(lang.Text{"BIÊN BẢN HỌP KÍN", "Confidential minutes"}))
 	d.Draft = w.M.Phase() != meeting.Ended
-	d.Letterhead.PlaceDate = w.MinutesPlaceDateLine()
+
 	d.Signatures = w.minutesSignatures()
 	w.setAnnexes(&d, sections[last], "Biên bản họp kín")
 	return d
@@ -195,19 +191,6 @@ func (w *writer) timeGivenForClosing(it *meeting.Item) time.Time {
 // from 7.30 pm to 8.00 pm." for the period s. It leaves out any time that is
 // unknown.
 func (w *writer) closedSessionSentence(s meeting.Span) string {
-	knowsStart, knowsEnd := !s.From.IsZero() && w.IsTimeOfDayKnown(s.From), !s.To.IsZero() && w.IsTimeOfDayKnown(s.To)
-	from, to := w.FormatTime(s.From), w.FormatTime(s.To)
-	switch {
-	case knowsStart && knowsEnd && from == to:
-		return w.Localise(lang.Text{"Nội dung này được họp kín lúc %s.", "Taken in closed session at %s."}, from)
-	case knowsStart && knowsEnd:
-		return w.Localise(lang.Text{
-			"Nội dung này được họp kín từ %s đến %s.", "Taken in closed session from %s to %s.",
-		}, from, to)
-	case knowsStart:
-		return w.Localise(lang.Text{"Nội dung này được họp kín từ %s.", "Taken in closed session from %s."}, from)
-	case knowsEnd:
-		return w.Localise(lang.Text{"Nội dung này được họp kín đến %s.", "Taken in closed session until %s."}, to)
-	}
-	return w.Localise(lang.Text{"Nội dung này được họp kín.", "Taken in closed session."})
+	closed := w.Localise(lang.Text{"Nội dung này được họp kín", "Taken in closed session"})
+	return prose.JoinSentences(closed, w.formatTimeSpan(s, lang.Text{"đến %s", "until %s"})) + "."
 }

@@ -46,12 +46,8 @@ func (w *writer) wasSignedWithList() bool {
 func (w *writer) decisionListing() []document.Block {
 	return w.CaptureBlocks(func() {
 		for _, d := range w.M.Decisions {
-			switch r := w.M.Round(d.Round); {
-			case !w.isMajorDecision(d) || w.listsDecisionsAtEnd():
-			case r != nil && w.hasManyWinnersInTable(r):
-				w.writeAwardTotal(w.decisionNumberPrefix(d), r)
-			default:
-				w.writeDecision(w.decisionNumberPrefix(d), d)
+			if w.isMajorDecision(d) && !w.listsDecisionsAtEnd() {
+				w.writeListedDecision(d)
 			}
 		}
 	})
@@ -66,17 +62,16 @@ func (w *writer) decisionListing() []document.Block {
 // substantive decisions.
 func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 	for _, d := range w.M.Decisions {
-		r, number, key := w.M.Round(d.Round), w.decisionNumberPrefix(d), meeting.DecisionListEntryKey(d.ID)
-		write := func() { w.writeDecision(number, d) }
+		r, key := w.M.Round(d.Round), meeting.DecisionListEntryKey(d.ID)
+		write := func() { w.writeListedDecision(d) }
 		switch {
 		case w.isPrintedOnlyAsTyped(d), w.onlyApprovesMinutes(d), r != nil && w.isPrintedAtEndOfMinutes(r):
 			continue
 		case w.listsDecisionsAtEnd() && r != nil && d.Struck == "":
-			write = func() { w.writeNumberedVote(number, r, d) }
+			write = func() { w.writeNumberedVote(w.decisionNumberPrefix(d), r, d) }
 		case w.decisionNumberInMinutes(d) == 0 && (w.forDisputes == d.Heads || !w.isTypedOver(key)):
 			continue
-		case r != nil && w.hasManyWinnersInTable(r):
-			write = func() { w.writeAwardTotal(number, r) }
+
 		}
 		from := entrySource{round: r, repeats: !w.listsDecisionsAtEnd()}
 		entries = append(entries, w.newMinutesEntry(key, from, write))
@@ -84,15 +79,14 @@ func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 	return entries
 }
 
-// hasManyWinnersInTable reports whether a council's table names more winners of the vote r than
-// its list of decisions should repeat.
-func (w *writer) hasManyWinnersInTable(r *meeting.Round) bool {
-	return len(r.Verdict.Elected) > prose.MaxNameLines && w.votes.AwardVotesReportedInSameTable(r) != nil
-}
-
-// writeAwardTotal writes the Vietnamese decision on the award of the vote r, with the number of
-// its winners instead of their names.
-func (w *writer) writeAwardTotal(number string, r *meeting.Round) {
+// writeListedDecision writes d with its number. If a council's table names many winners of its
+// award, the decision gives only their number.
+func (w *writer) writeListedDecision(d *meeting.Decision) {
+	r, number := w.M.Round(d.Round), w.decisionNumberPrefix(d)
+	if r == nil || len(r.Verdict.Elected) <= prose.MaxNameLines || w.votes.AwardVotesReportedInSameTable(r) == nil {
+		w.writeDecision(number, d)
+		return
+	}
 	result := w.votes.WinnersResultPhrase(r, meeting.Names(w.M.Winners(w.M.Title(r.Title))))
 	w.WriteParagraphf("%s%s (theo bảng kết quả ở trên).", number, prose.UpperFirst(result))
 }

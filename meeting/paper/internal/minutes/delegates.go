@@ -1,7 +1,6 @@
 package minutes
 
 import (
-	"slices"
 	"strconv"
 
 	"thuky/meeting"
@@ -20,33 +19,31 @@ func Delegates(m *meeting.Meeting) []document.Document {
 		return nil
 	}
 	w := newWriter(m)
-	t := document.Table{Columns: []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
-		{Title: "Đơn vị", Width: 11},
-		{Title: w.Localise(prose.NameColumn), Width: 11},
-		{Title: w.Localise(prose.OfficeColumn), Width: 12},
-		{Title: w.Localise(prose.RemarkColumn), Width: 10},
-	}}
+	t := w.NumberedTable(4,
+		document.Column{Title: "Đơn vị", Width: 11},
+		w.Column(prose.NameColumn, 11),
+		w.Column(prose.OfficeColumn, 12),
+		w.Column(prose.RemarkColumn, 10),
+	)
+	inFull := t // for a spreadsheet, which has only the members
 	for _, u := range m.Units {
-		if u.Status == meeting.Present || u.Status == meeting.Left {
-			p := u.Attendee()
-			member := u.Name
-			if w.Settings.Persons {
-				member = ""
-			}
-			remarks := w.attendanceRemarks(u)
-			if !m.HasVote(u) { // the total in the minutes leaves them out
-				remarks = append(remarks, w.Localise(attendance.NoVoteRemark))
-			}
-			t.Rows = append(t.Rows, []string{
-				strconv.Itoa(len(t.Rows) + 1), member, p.Name, p.Office,
-				prose.UpperFirst(prose.JoinSemicolons(remarks)),
-			})
+		if !prose.HasAttended(u) {
+			continue
 		}
+		p, remarks := u.Attendee(), w.attendanceRemarks(u)
+		if !m.HasVote(u) { // the total in the minutes leaves them out
+			remarks = append(remarks, w.Localise(attendance.NoVoteRemark))
+		}
+		member, office, remark := u.Name, prose.OfficeWithoutMemberName(p, u.Name), prose.JoinSemicolons(remarks)
+		if w.Settings.Persons {
+			member, office = "", p.Office
+		}
+		prose.AddNumberedRow(&t, member, p.Name, office, prose.UpperFirst(remark))
+		prose.AddNumberedRow(&inFull, member, p.Name, p.Office, prose.UpperFirst(remark))
 	}
 	if !w.Settings.Persons {
-		t.Data = new(prose.WithoutEmptyColumns(t)) // a spreadsheet has only the members, in full
-		t = w.withGuestsFirst(withShortOffices(t))
+		t = w.withGuestsFirst(t)
+		t.Data = new(prose.WithoutEmptyColumns(inFull))
 	}
 	w.WriteCentredItalic("(Kèm theo Biên bản số " + w.ReferenceNumber(m.Info.Number, m.Info.Symbol) + " " +
 		w.FormatDate(prose.MeetingDay(m)) + ")")
@@ -59,19 +56,6 @@ func Delegates(m *meeting.Meeting) []document.Document {
 	d.Subject, d.Draft = w.SubjectLines(), m.Phase() != meeting.Ended
 	d.Signatures = []document.Signature{w.SecretarySignature()}
 	return []document.Document{d}
-}
-
-// withShortOffices returns a copy of the table of delegates in which no office
-// repeats the member's name.
-func withShortOffices(t document.Table) document.Table {
-	const memberColumn, officeColumn = 1, 3
-	t.Rows = slices.Clone(t.Rows)
-	for i, row := range t.Rows {
-		delegate := meeting.Person{Office: row[officeColumn]}
-		t.Rows[i] = slices.Clone(row)
-		t.Rows[i][officeColumn] = prose.OfficeWithoutMemberName(delegate, row[memberColumn])
-	}
-	return t
 }
 
 // withGuestsFirst returns the table of delegates with any guests above the members.

@@ -7,7 +7,8 @@
 //
 //   - minutes.go, writer.go, style.go, parts.go: the whole, and its modes
 //   - attendance*.go, quorum.go, chairs.go, tellers.go: who attended
-//   - item*.go, presenter.go, speech.go, nomination.go, vote.go, awards.go: an agenda item
+//   - item*.go, presenter.go, speech.go, nomination.go, vacancy.go, vote.go,
+//     awards.go: an agenda item
 //   - decision*.go, action*.go, directions.go: decisions and actions
 //   - next_date.go, corrections.go, attachments.go, signatures.go, annex.go: the
 //     end

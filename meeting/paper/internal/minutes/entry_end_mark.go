@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/paper/document"
+	"thuky/meeting/paper/internal/prose"
 )
 
 // endMark replaces the last full stop of a Vietnamese document.
@@ -25,9 +25,9 @@ func dropEndOfDocumentMarkIfNotLast(sections []Section) {
 			case e.Key == closingKey:
 				closing = e
 			case closing != nil && len(e.Printed) > 0 && s.ID != meeting.AnnexSection:
-				closing.Generated = withoutEndMark(closing.Generated)
+				closing.Generated = prose.ReplaceText(slices.Clone(closing.Generated), endMark, ".")
 				if !closing.isReworded() {
-					closing.Printed = withoutEndMark(closing.Printed)
+					closing.Printed = prose.ReplaceText(slices.Clone(closing.Printed), endMark, ".")
 				}
 				return
 			}
@@ -35,32 +35,10 @@ func dropEndOfDocumentMarkIfNotLast(sections []Section) {
 	}
 }
 
-// withoutEndMark returns a copy of blocks whose paragraphs have a full stop in
-// place of "./.", the mark that ends a Vietnamese document.
-func withoutEndMark(blocks []document.Block) []document.Block {
-	blocks = slices.Clone(blocks)
-	for i, b := range blocks {
-		if p, ok := b.(document.Paragraph); ok {
-			p.Runs = slices.Clone(p.Runs)
-			for j := range p.Runs {
-				p.Runs[j].Text = strings.ReplaceAll(p.Runs[j].Text, endMark, ".")
-			}
-			blocks[i] = p
-		}
-	}
-	return blocks
-}
-
 // writeEndOfDocumentMark turns the last full stop of the body into "./.", which
 // ends a Vietnamese document.
 func (w *writer) writeEndOfDocumentMark() {
-	var runs []document.Run
-	switch last := w.Body[len(w.Body)-1].(type) {
-	case document.Paragraph:
-		runs = last.Runs
-	case document.Item:
-		runs = last.Runs
-	}
+	runs := prose.RunsOfBlock(w.Body[len(w.Body)-1])
 	if n := len(runs); n > 0 && strings.HasSuffix(runs[n-1].Text, ".") {
 		runs[n-1].Text += "/."
 	}

@@ -97,9 +97,7 @@ func (w *writer) writeVietnameseStartOfPage() {
 // englishDateAndPlaceEntries returns the lines below the title of an English page. Each
 // is an entry, so that typing over one leaves the others to follow the record.
 func (w *writer) englishDateAndPlaceEntries() []Entry {
-	writeCentred := func(line string) {
-		w.WriteBlocks(document.Paragraph{Runs: []document.Run{{Text: line}}, Center: true})
-	}
+	writeCentred := func(line string) { w.WriteBlocks(prose.Centred(document.Run{Text: line})) }
 	writeHeld := func() {
 		switch day, clock := w.unstatedStart(heldKey); {
 		case day == "" && (clock == "" || w.American()):

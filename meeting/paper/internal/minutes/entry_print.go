@@ -134,13 +134,7 @@ func (w *writer) headingLevel(s Section) int {
 
 // withHeadingLevel returns a copy of blocks whose headings have the given level.
 func withHeadingLevel(blocks []document.Block, level int) []document.Block {
-	blocks = slices.Clone(blocks)
-	for i, b := range blocks {
-		if heading, ok := b.(document.Heading); ok {
-			blocks[i] = document.Heading{Level: level, Text: heading.Text}
-		}
-	}
-	return blocks
+	return prose.EditBlocks(slices.Clone(blocks), func(h *document.Heading) { h.Level = level })
 }
 
 // blocksWithFirstLineAsHeading converts lines to blocks, and makes the first
@@ -178,8 +172,7 @@ func (w *writer) hideEmptyHeadings(sections []Section) {
 	gathered := w.listsDecisionsAtEnd() // the conclusions then include the decisions
 
 	hideUnless(sections[other].needsHeading(), meeting.HeadingKey(meeting.OtherSection))
-	hideUnless(sections[decisions].needsHeading() && !gathered,
-		meeting.HeadingKey(meeting.DecisionsSection))
+	hideUnless(sections[decisions].needsHeading() && !gathered, meeting.HeadingKey(meeting.DecisionsSection))
 	concludes := (gathered && sections[decisions].needsHeading()) || sections[conclusions].needsHeading()
 	hasItemHeading := endsWithConcludingRemarks(sections[:conclusions]) &&
 		!sections[conclusions].Entries[0].isReworded()
@@ -201,32 +194,22 @@ func raiseItemHeadingsWithoutParent(sections []Section) {
 	if at < 0 || !head[at].Omit {
 		return
 	}
-	isHeading := func(b document.Block) bool { _, ok := b.(document.Heading); return ok }
+
 	replaced := slices.ContainsFunc(head[max(0, at-1):], func(e Entry) bool {
-		return e.Kind == TextEntry && slices.ContainsFunc(e.Printed, isHeading)
+		return e.Kind == TextEntry && slices.ContainsFunc(e.Printed, isHeadingBlock)
 	})
 	if replaced {
 		return
 	}
+	raise := func(h *document.Heading) { h.Level = max(1, h.Level-1) }
 	for _, s := range sections {
 		if s.Item == nil && s.ID != meeting.OtherSection {
 			continue
 		}
 		for i, e := range s.Entries {
-			s.Entries[i].Printed = withRaisedHeadings(e.Printed)
+			s.Entries[i].Printed = prose.EditBlocks(slices.Clone(e.Printed), raise)
 		}
 	}
-}
-
-// withRaisedHeadings returns a copy of blocks whose headings are one level higher.
-func withRaisedHeadings(blocks []document.Block) []document.Block {
-	blocks = slices.Clone(blocks)
-	for i, b := range blocks {
-		if heading, ok := b.(document.Heading); ok {
-			blocks[i] = document.Heading{Level: max(1, heading.Level-1), Text: heading.Text}
-		}
-	}
-	return blocks
 }
 
 // endsWithConcludingRemarks reports whether the last printed section is the agenda
@@ -260,7 +243,7 @@ func groupEntriesIntoAnnexes(s Section) (annexes []document.Annex) {
 	for _, e := range s.Entries {
 		switch {
 		case len(e.Printed) == 0:
-		case e.Kind == TextEntry, e.annexOf != "" && startsWithHeading(e.Printed):
+		case e.Kind == TextEntry, e.annexOf != "" && isHeadingBlock(e.Printed[0]):
 			title, _ := e.Printed[0].(document.Heading)
 			annexes = append(annexes, document.Annex{Title: title.Text, Body: slices.Clip(e.Printed[1:])})
 		case len(annexes) == 0:
@@ -273,8 +256,8 @@ func groupEntriesIntoAnnexes(s Section) (annexes []document.Annex) {
 	return annexes
 }
 
-func startsWithHeading(blocks []document.Block) bool {
-	_, ok := blocks[0].(document.Heading)
+func isHeadingBlock(b document.Block) bool {
+	_, ok := b.(document.Heading)
 	return ok
 }
 

@@ -126,16 +126,9 @@ func keepIndent(blocks []document.Block, above document.Block) {
 	if level == 0 || !prose.StartsWithParagraph(blocks) {
 		return
 	}
-	for i, b := range blocks {
-		switch b := b.(type) {
-		case document.Heading:
-			return
-		case document.Paragraph:
-			b.Level = level
-			blocks[i] = b
-		case document.Item:
-			b.Level = min(max(1, b.Level)+level, markup.MaxLevel)
-			blocks[i] = b
-		}
+	if end := slices.IndexFunc(blocks, isHeadingBlock); end >= 0 {
+		blocks = blocks[:end]
 	}
+	prose.EditBlocks(blocks, func(p *document.Paragraph) { p.Level = level })
+	prose.EditBlocks(blocks, func(item *document.Item) { item.Level = min(max(1, item.Level)+level, markup.MaxLevel) })
 }

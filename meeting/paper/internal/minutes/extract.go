@@ -35,12 +35,10 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) document.Docum
 	w.WriteParagraph("…")
 	w.WriteCentred(extractSeparator)
 	if w.IsVietnamese() {
-		w.WriteBlocks(document.Paragraph{
-			Runs: []document.Run{{Text: prose.NormaliseUpper(prose.IssuerName(m.Info)), Bold: true}}, Center: true,
-		})
+		w.WriteBlocks(prose.Centred(document.Run{Text: prose.NormaliseUpper(prose.IssuerName(m.Info)), Bold: true}))
 		w.WriteCentred(w.ReferenceLine("", prose.ReferenceSuffix("TrS", m.Info)))
 	}
-	w.WriteBlocks(document.Paragraph{Runs: []document.Run{{Text: w.Phrase("names.extract"), Bold: true}}, Center: true})
+	w.WriteBlocks(prose.Centred(document.Run{Text: w.Phrase("names.extract"), Bold: true}))
 	if w.IsVietnamese() {
 		w.WriteParagraphf("Trích từ Biên bản số %s, %s.", w.ReferenceNumber(m.Info.Number, m.Info.Symbol),
 			w.FormatDate(prose.MeetingDay(m)))
@@ -48,14 +46,10 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) document.Docum
 	} else {
 		w.WriteParagraph("Certified as a true extract from the minutes.")
 	}
-	d := w.NewDocument(w.Phrase("names.minutes"))
+	d := w.newPartOfMinutes(w.Phrase("names.minutes"))
 	d.File = w.Localise(lang.Text{"trich-bien-ban", "extract"}) + "-" + strconv.Itoa(m.PrintedNumber(decision))
 	d.Letterhead.Number = w.ReferenceLine(m.Info.Number, m.Info.Symbol)
-	d.Letterhead.PlaceDate = w.MinutesPlaceDateLine()
-	d.Subject = w.SubjectLines()
-	if !w.IsVietnamese() {
-		d.Heading, d.Subject = w.englishHeading(d.Heading)
-	}
+
 	if title := m.Wording(meeting.HeadingKey(meeting.HeadSection)).Lines; len(title) > 0 {
 		setTitleFromBlocks(&d, blocksWithFirstLineAsHeading(title, 1))
 	}

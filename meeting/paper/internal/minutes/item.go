@@ -297,7 +297,7 @@ func (w *writer) wasDoneUnderAnotherItem(part meeting.Part) bool {
 func (w *writer) itemTimesSentence(it *meeting.Item) string {
 	var parts []string
 	for _, s := range it.Spans {
-		if span := w.formatTimeSpan(s); span != "" {
+		if span := w.formatTimeSpan(s, lang.Same("kết thúc lúc %s")); span != "" {
 			parts = append(parts, span)
 		}
 	}
@@ -308,19 +308,20 @@ func (w *writer) itemTimesSentence(it *meeting.Item) string {
 	return prose.AsSentence(prose.UpperFirst(s))
 }
 
-// formatTimeSpan formats the ends of s that are known, in Vietnamese. It returns
-// "" if neither is.
-func (w *writer) formatTimeSpan(s meeting.Span) string {
-	from, to := w.FormatTime(s.From), w.FormatTime(s.To)
-	switch knowsEnd := !s.To.IsZero() && w.IsTimeOfDayKnown(s.To); {
-	case !w.IsTimeOfDayKnown(s.From) && !knowsEnd:
+// formatTimeSpan formats the ends of s that are known, as in "from 7.30 pm to 8.00 pm". onlyEnd is
+// the format if the start is unknown. It returns "" if both ends are.
+func (w *writer) formatTimeSpan(s meeting.Span, onlyEnd lang.Text) string {
+	knowsStart, knowsEnd := !s.From.IsZero() && w.IsTimeOfDayKnown(s.From), !s.To.IsZero() && w.IsTimeOfDayKnown(s.To)
+	switch from, to := w.FormatTime(s.From), w.FormatTime(s.To); {
+	case !knowsStart && !knowsEnd:
 		return ""
-	case !w.IsTimeOfDayKnown(s.From):
-		return w.Localise(lang.Same("kết thúc lúc %s"), to)
+	case !knowsStart:
+		return w.Localise(onlyEnd, to)
 	case !knowsEnd:
-		return w.Localise(lang.Same("từ %s"), from)
+		return w.Localise(lang.Text{"từ %s", "from %s"}, from)
 	case from == to:
-		return w.Localise(lang.Same("lúc %s"), from)
+		return w.Localise(lang.Text{"lúc %s", "at %s"}, from)
+	default:
+		return w.Localise(lang.Text{"từ %s đến %s", "from %s to %s"}, from, to)
 	}
-	return w.Localise(lang.Same("từ %s đến %s"), from, to)
 }

@@ -40,8 +40,10 @@ func (w *writer) minutesEntriesInTimeOrder(item meeting.ID) []Entry {
 		entries = slices.Concat(entries, w.minutesEntriesForUnfilledOffices(item, placeAtEnd),
 			w.minutesEntriesForUnvotedMotions(it, placeAtEnd))
 	}
+	if item != "" && w.itemAbout(meeting.Tellers) == item {
+		entries = append(entries, w.minutesEntriesForTellers(item, entries)...)
+	}
 	return append(entries, withoutEmptyEntries([]Entry{
-		w.newMinutesEntry(tellersKey, entrySource{}, func() { w.writeTellersIfUnnamed(item, entries) }),
 		w.newMinutesEntry("pledge/commitments", entrySource{}, func() { w.writePledgeCommitments(item) }),
 		w.newMinutesEntry("pledge/signers", entrySource{}, func() { w.writePledgeSigners(item) }),
 	})...)
@@ -64,18 +66,6 @@ func (w *writer) minutesEntriesForAgendaItemNote(item *meeting.Item, votesAndDec
 		}
 	}
 	return []Entry{w.newMinutesEntry(meeting.NoteKey(item.ID), entrySource{at: at}, func() { w.WriteNote(item.Note) })}
-}
-
-// minutesEntriesForUnfilledOffices returns the passage of the minutes that
-// lists the positions, such as treasurer, for which no election was held. The
-// list belongs under the agenda item for elections, so the result is empty for
-// any other item.
-func (w *writer) minutesEntriesForUnfilledOffices(item meeting.ID, place placement) []Entry {
-	return withoutEmptyEntries([]Entry{
-		w.newMinutesEntry(w.unfilledOfficesKey(item), entrySource{placement: place}, func() {
-			w.writeUnfilledOffices(item)
-		}),
-	})
 }
 
 // newParagraphEntry returns a passage of the minutes with a single paragraph,

@@ -2,7 +2,6 @@ package minutes
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"thuky/meeting"
@@ -109,17 +108,17 @@ func (w *writer) writeAgendaListing(m *meeting.Meeting) {
 // tableOfThosePresent returns a table with a space to sign for each member who
 // came to m, each guest, and each officer who is neither.
 func (w *writer) tableOfThosePresent(m *meeting.Meeting) document.Table {
-	t := document.Table{Tall: prose.SignatureRowHeight, Columns: []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
-		{Title: w.Localise(prose.MemberColumn), Width: 15},
-		{Title: w.Localise(prose.NameColumn), Width: 15},
-		{Title: w.OfficeColumnTitle(), Width: 12},
-		{Title: w.Localise(prose.SignatureColumn), Width: 12},
-	}}
+	t := w.NumberedTable(4,
+		w.Column(prose.MemberColumn, 15),
+		w.Column(prose.NameColumn, 15),
+		document.Column{Title: w.OfficeColumnTitle(), Width: 12},
+		w.Column(prose.SignatureColumn, 12),
+	)
+	t.Tall = prose.SignatureRowHeight
 	listed := map[string]bool{}
 	add := func(member string, p meeting.Person) {
 		listed[name.Fold(p.Name)] = true
-		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), member, p.Name, p.Office, ""})
+		prose.AddNumberedRow(&t, member, p.Name, p.Office)
 	}
 	for _, u := range m.Units {
 		switch {
@@ -146,8 +145,8 @@ func (w *writer) tableOfThosePresent(m *meeting.Meeting) document.Table {
 // of m has filled.
 func (w *writer) tableOfThoseElected(m *meeting.Meeting) document.Table {
 	t := document.Table{Columns: []document.Column{
-		{Title: w.Localise(lang.Text{"Chức danh", "Office"}), Width: 2},
-		{Title: w.Localise(lang.Text{"Trúng cử", "Elected"}), Width: 3},
+		w.Column(lang.Text{"Chức danh", "Office"}, 2),
+		w.Column(lang.Text{"Trúng cử", "Elected"}, 3),
 	}}
 	for _, election := range m.Titles {
 		if election.Office == meeting.Award {

@@ -67,9 +67,7 @@ func (w *writer) generateSections() []Section {
 	sections := slices.Concat([]Section{head}, items[:closing],
 		[]Section{w.otherBusinessSection(), {ID: meeting.ConclusionsSection, Entries: []Entry{conclusions}}},
 		[]Section{w.decisionsSection()}, items[closing:],
-		[]Section{
-			{ID: meeting.EndSection, Entries: append(w.minutesEntriesAfterAgenda(), w.insertedListings()...)},
-		})
+		[]Section{{ID: meeting.EndSection, Entries: append(w.minutesEntriesAfterAgenda(), w.insertedListings()...)}})
 	for i := range sections {
 		sections[i].Entries = w.withHiddenCountCorrections(sections[i].Entries)
 	}
@@ -106,7 +104,7 @@ func (w *writer) minutesEntriesBeforeAgenda() []Entry {
 	}
 	title := []document.Block{document.Heading{Level: 1, Text: heading}}
 	for _, line := range subject {
-		title = append(title, document.Paragraph{Runs: []document.Run{{Text: line}}, Center: true})
+		title = append(title, prose.Centred(document.Run{Text: line}))
 	}
 	company := w.newEntryWithFixedPosition("head/company", w.writeCompany)
 	return slices.Concat([]Entry{headingEntry(meeting.HeadSection, title...)}, below, []Entry{company}, entries())
@@ -174,16 +172,7 @@ func (w *writer) vietnameseOpeningEntries() []Entry {
 			w.writeNumberedField(key, prose.AsSentence(prose.TextOrBlankField(w.ListPeople(w.OfficerNames(role)))))
 		}
 	}
-	quorum := w.newEntryWithFixedPosition("head/quorum", func() {
-		switch {
-		case w.showsAttendanceAsTotals():
-			w.writeHeadCountQuorum()
-		case w.concise:
-			w.writeConciseQuorum()
-		case !w.usesShortMinutes():
-			w.writeQuorum()
-		}
-	})
+	quorum := w.newEntryWithFixedPosition("head/quorum", w.writeQuorum)
 	attendance := []Entry{
 		w.newEntryWithFixedPosition("head/opening", func() {
 			if w.dividesMinutesIntoNumberedParts() {
@@ -273,6 +262,16 @@ func (w *writer) writeClosingTime() {
 	w.WriteParagraph(w.PhraseOrVariantWithoutTime("minutes.ended", w.M.Adjourned, "thời gian", ended))
 }
 
+// newPartOfMinutes returns a document with the given title, and otherwise the heading of the minutes.
+func (w *writer) newPartOfMinutes(title string) document.Document {
+	d := w.NewDocument(title)
+	d.Subject, d.Letterhead.PlaceDate = w.SubjectLines(), w.MinutesPlaceDateLine()
+	if !w.IsVietnamese() {
+		d.Heading, d.Subject = w.englishHeading(title)
+	}
+	return d
+}
+
 // englishHeading returns the heading and subject of an English document about a
 // past meeting: "Minutes of the Annual General Meeting", "held on Tuesday 3 March
 // 2026 at 7.30 pm" and "Place: Village Hall". The American subject omits the
@@ -295,13 +294,6 @@ func (w *writer) englishHeading(documentName string) (heading string, subject []
 // officers, attendance, apologies and quorum. Unlike in Vietnamese minutes,
 // they are short sentences and not fields of a form.
 func (w *writer) englishOpeningEntries() []Entry {
-	writeQuorum := w.writeQuorum
-	switch {
-	case w.showsAttendanceAsTotals():
-		writeQuorum = w.writeHeadCountQuorum
-	case w.Settings.Persons || w.concise:
-		writeQuorum = w.writeBriefQuorum
-	}
 	return []Entry{
 		w.newEntryWithFixedPosition(openingKey, w.writeCallToOrder),
 		w.newEntryWithFixedPosition(chairsKey, func() { w.writeOfficersInRole("minutes.chairs", meeting.Chair) }),
@@ -315,7 +307,7 @@ func (w *writer) englishOpeningEntries() []Entry {
 		w.newEntryWithFixedPosition("head/groups", w.writeOtherAttendeeGroups),
 		w.newEntryWithFixedPosition(proxiesKey, w.attendance.WriteProxyList),
 		w.newEntryWithFixedPosition("head/tellers", w.writeEnglishTellers),
-		w.newEntryWithFixedPosition("head/quorum", writeQuorum),
+		w.newEntryWithFixedPosition("head/quorum", w.writeQuorum),
 	}
 }
 

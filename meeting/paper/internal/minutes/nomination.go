@@ -94,10 +94,11 @@ func (w *writer) writeNominees(t *meeting.Title, vote *meeting.Round) {
 		w.writeNomineesConcisely(t, subject, vote)
 		return
 	}
-	list, closed := replayNominations(t, t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)])
+	changes := t.Course[:w.countChangesBeforeNomineeListIsPrinted(t)]
+	list, closed := replayNominations(t, changes)
 	removedEarlier := map[meeting.ID]bool{} // an earlier item reports the removal
-	for i, c := range t.Course {
-		if b, ok := c.Body.(meeting.NomineeRuled); ok && i < w.countChangesBeforeNomineeListIsPrinted(t) {
+	for i, c := range changes {
+		if b, ok := c.Body.(meeting.NomineeRuled); ok {
 			removedEarlier[b.Nominee] = b.Standing != meeting.Eligible && w.isNomineeChangeReportedSeparately(t, i)
 		}
 	}
@@ -111,55 +112,14 @@ func (w *writer) writeNominees(t *meeting.Title, vote *meeting.Round) {
 	for _, n := range list {
 		lines = append(lines, w.nomineeListLine(n, w.nominatorClause(t, n)))
 	}
-	w.WriteListWithIntroduction(lead, lines)
+	if inline := w.JoinNames(lines); !w.IsVietnamese() && len(inline) <= prose.MaxInlineListBytes {
+		w.WriteParagraphf("%s %s", lead, prose.AsSentence(inline))
+		return
+	}
+	w.WriteParagraph(lead)
+	w.WriteList(lines)
 	if closed && w.IsVietnamese() {
-		w.WritePhrase("minutes.list-closed", "số", w.FormatCount(countEligible(list)), "loại", w.terms.NomineeNoun(t))
-	}
-}
-
-// unfilledOffices returns the offices on which a closed meeting never voted. It omits an office
-// for which nothing was entered, because that may only have come with the meeting type.
-func (w *writer) unfilledOffices() []*meeting.Title {
-	announced := w.M.Heads != nil // announced heads are not elected
-	if w.M.Phase() != meeting.Ended || announced {
-		return nil
-	}
-	return slices.DeleteFunc(slices.Clone(w.M.Titles), func(t *meeting.Title) bool {
-		untouched := len(t.Course) == 0 && len(w.M.Candidates(t)) == 0
-		return t.Office == meeting.Award || w.M.LastRound(t) != nil || untouched || w.M.Vacancy(t) != nil
-	})
-}
-
-// unfilledOfficesKey returns the key of an item's list of unfilled offices. The first list has
-// the key that stored edits use.
-func (w *writer) unfilledOfficesKey(item meeting.ID) meeting.EntryKey {
-	const first = "offices/unfilled"
-	if offices := w.unfilledOffices(); len(offices) > 0 && w.itemAboutElection(meeting.Balloting, offices[0]) != item {
-		return meeting.EntryKey(first + "/" + item)
-	}
-	return first
-}
-
-// writeUnfilledOffices lists the unfilled offices of an item. If item is empty, it lists those
-// that have none.
-func (w *writer) writeUnfilledOffices(item meeting.ID) {
-	var offices []string
-	for _, t := range w.unfilledOffices() {
-		if item != w.itemAboutElection(meeting.Balloting, t) {
-			continue
-		}
-		format := lang.Text{"%s (chưa bầu xong)", "%s (no election was completed)"}
-		switch {
-		case len(w.M.Candidates(t)) > 0:
-		case slices.ContainsFunc(t.Nominees, func(n *meeting.Nominee) bool { return n.TookOtherPost }):
-			format = lang.Text{"%s (người được đề cử đã nhận chức danh khác)", "%s (those nominated took other posts)"}
-		default:
-			format = lang.Text{"%s (không có ứng cử viên)", "%s (nobody stood)"}
-		}
-		offices = append(offices, w.Localise(format, prose.TrimElectionVerb(true, t.OnPaper())))
-	}
-	if len(offices) > 0 {
-		w.WriteParagraph(w.Localise(lang.Text{"Chức danh còn khuyết: %s.", "Not filled: %s."}, w.JoinNames(offices)))
+		w.WriteParagraph(w.listClosedSentence(t, list))
 	}
 }
 
@@ -199,8 +159,7 @@ func (w *writer) writeCandidatesFromWinners(t *meeting.Title, method meeting.Met
 	}
 	w.WritePhrase("minutes.drawn",
 		"cách biểu quyết", terms.NounForVotingMethod(method), "loại", w.terms.NomineeNoun(t),
-		"mục đích", cmp.Or(w.terms.PurposeOfGradedOrRewordedAward(source),
-			w.terms.FormatVotePurpose(source.Office != meeting.Award, source.OnPaper())))
+		"mục đích", w.terms.ElectionOrAwardPurpose(source))
 	var lines []string
 	for _, n := range t.Nominees {
 		if w.nomineeStatus(n) != "" {
@@ -337,16 +296,13 @@ func isNobody(n *meeting.Nominee) bool {
 	})
 }
 
-// countEligible returns how many of the nominees are still candidates.
-func countEligible(list []*meeting.Nominee) int {
-	n := 0
-	for _, x := range list {
-		if x.Standing == meeting.Eligible {
-			n++
-		}
-	}
-	return n
+// listClosedSentence returns the sentence that says how many of the nominees for t are on the final list.
+func (w *writer) listClosedSentence(t *meeting.Title, list []*meeting.Nominee) string {
+	eligible := slices.DeleteFunc(slices.Clone(list), func(n *meeting.Nominee) bool { return !isEligible(n) })
+	return w.Phrase("minutes.list-closed", "số", w.FormatCount(len(eligible)), "loại", w.terms.NomineeNoun(t))
 }
+
+func isEligible(n *meeting.Nominee) bool { return n.Standing == meeting.Eligible }
 
 // minutesEntriesForNomineeChanges returns an entry for each nomination,
 // withdrawal or other change to a list of nominees that happened during an
@@ -408,7 +364,7 @@ func (w *writer) writeNominationChange(t *meeting.Title, index int) {
 			// include those already elected.
 			return
 		}
-		text = w.Phrase("minutes.list-closed", "số", w.FormatCount(countEligible(list)), "loại", w.terms.NomineeNoun(t))
+		text = w.listClosedSentence(t, list)
 	case meeting.NominationsReopened:
 		text = w.Localise(lang.Text{"mở lại danh sách", "nominations were reopened"})
 	}
@@ -462,9 +418,9 @@ func (w *writer) writeNomineesConcisely(t *meeting.Title, subject string, vote *
 	if w.IsVietnamese() && !isCustom && vote != nil { // the heading or the result names the election
 		lead = prose.UpperFirst(strings.TrimPrefix(lead, subject+": "))
 	}
-	wasShortened := closed && removals != "" && countEligible(list) > 0 && !endsWithRuling(changes)
+	wasShortened := closed && removals != "" && slices.ContainsFunc(list, isEligible) && !endsWithRuling(changes)
 	if w.IsVietnamese() && wasShortened && !isCustom {
-		removals += " " + w.Phrase("minutes.list-closed", "số", w.FormatCount(countEligible(list)), "loại", noun)
+		removals += " " + w.listClosedSentence(t, list)
 	}
 	switch {
 	case nominated == 0:

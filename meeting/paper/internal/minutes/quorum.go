@@ -15,40 +15,54 @@ import (
 // This file has the passages of the minutes on the quorum at the roll call, and
 // on later changes to it.
 
-// writeQuorum writes the quorum rule and the number present at the roll call.
-// It also writes later changes in attendance, because votes are based on the
-// number present.
+// writeQuorum writes the paragraph on the quorum in the head of the minutes. It leaves the result
+// of the roll call to an agenda item for that, unless it spells out the rule.
 func (w *writer) writeQuorum() {
-	q := w.quorumAtRollCall()
-	s := w.Phrase("minutes.quorum",
-		"tỷ lệ", w.describeQuorumRule(w.M.QuorumRuleAt(w.attendance.RollCallTime())), "số cần", w.FormatCount(q.Needed),
-		"tổng số", w.FormatCount(q.Members))
+	hasOwnItem := w.itemAbout(meeting.RollCall) != "" && !w.usesShortMinutes()
+	switch {
+	case w.showsAttendanceAsTotals():
+		if !hasOwnItem {
+			w.WriteParagraph(w.describeQuorumOverTime())
+		}
+	case w.usesShortMinutes():
+	case w.spellsOutQuorum():
+		w.WriteParagraph(w.describeQuorumInFull())
+	case w.M.Phase() == meeting.Planned:
+	case hasOwnItem:
+		w.WriteParagraph(w.quorumChangeSentences(false))
+	default:
+		w.WriteParagraph(w.briefQuorumSentence() + w.quorumChangeSentences(false))
+	}
+}
+
+// spellsOutQuorum reports whether the minutes have the result of describeQuorumInFull.
+func (w *writer) spellsOutQuorum() bool {
+	return !w.concise && (w.IsVietnamese() || !w.Settings.Persons) && !w.showsAttendanceAsTotals()
+}
+
+// describeQuorumInFull returns the quorum rule and the number present at the roll call. It adds
+// later changes in attendance, because votes are based on the number present.
+func (w *writer) describeQuorumInFull() string {
+	q, rule := w.quorumAtRollCall(), w.describeQuorumRule(w.M.QuorumRuleAt(w.attendance.RollCallTime()))
+	s := w.Phrase("minutes.quorum", "tỷ lệ", rule, "số cần", w.FormatCount(q.Needed), "tổng số", w.FormatCount(q.Members))
 	if w.M.Phase() != meeting.Planned {
 		s += " " + w.Phrase("minutes.came", "số", w.FormatCount(q.Present)) + w.quorumChangeSentences(!w.forReading)
 	}
-	w.WriteParagraph(s)
+	return s
 }
 
-// writeBriefQuorum writes a short English statement on the quorum, such as "A
-// quorum was present." It is for concise minutes, and for meetings whose
-// members are individuals.
-//
-// The statement is left out if the minutes already mention the quorum
-// elsewhere: under a roll-call agenda item, or in the attendance line of
-// British minutes. Any later loss or gain of the quorum is always reported.
-func (w *writer) writeBriefQuorum() {
-	if w.M.Phase() == meeting.Planned {
-		return
-	}
-	text := ""
+// briefQuorumSentence says whether there was a quorum at the roll call. It returns "" if there
+// was, and the attendance line of British minutes shows it.
+func (w *writer) briefQuorumSentence() string {
 	switch {
-	case w.itemAbout(meeting.RollCall) != "":
+	case w.IsVietnamese():
+		return w.rollCallSentence()
 	case !w.quorumAtRollCall().Met:
-		text = w.quorumRuleSentence() + "There was no quorum."
+		return w.quorumRuleSentence() + "There was no quorum."
 	case w.American() || !w.Settings.Persons:
-		text = w.quorumRuleSentence() + "A quorum was present."
+		return w.quorumRuleSentence() + "A quorum was present."
 	}
-	w.WriteParagraphf("%s%s", text, w.quorumChangeSentences(false))
+	return ""
 }
 
 // writeRollCallResult writes the result of the roll call, if the given agenda
@@ -94,9 +108,8 @@ func (w *writer) quorumInAttendance() int {
 // its figure nowhere else. Concise Vietnamese minutes need it only if there was no quorum.
 func (w *writer) quorumRuleSentence() string {
 	rule := w.M.QuorumRuleAt(w.attendance.RollCallTime())
-	inOwnParagraph := !w.concise && (w.IsVietnamese() || !w.Settings.Persons) && !w.showsAttendanceAsTotals()
 	isUnderstood := w.concise && w.IsVietnamese() && w.quorumAtRollCall().Met
-	isNeedless := inOwnParagraph || w.quorumInAttendance() > 0 || isUnderstood
+	isNeedless := w.spellsOutQuorum() || w.quorumInAttendance() > 0 || isUnderstood
 	confirmed := w.M.Footing(meeting.DefaultQuorum, "") == meeting.Confirmed
 	if !confirmed || isNeedless || rule.IsNone() || w.MeetingType.IsStaffMeeting {
 		return ""
@@ -304,24 +317,6 @@ func (w *writer) describeQuorumChangesUntilRecount(
 		}
 	}
 	return text, quorumMetAtEnd
-}
-
-// writeConciseQuorum writes the paragraph about the quorum in concise
-// Vietnamese minutes. The paragraph says whether enough members attended, and
-// whether the quorum was later lost or gained. If the agenda has a roll call,
-// that item reports the attendance instead.
-//
-// It writes nothing before the meeting begins, or if the minutes use the short
-// format.
-func (w *writer) writeConciseQuorum() {
-	if w.M.Phase() == meeting.Planned || w.usesShortMinutes() {
-		return
-	}
-	text := ""
-	if w.itemAbout(meeting.RollCall) == "" {
-		text = w.rollCallSentence()
-	}
-	w.WriteParagraph(text + w.quorumChangeSentences(false))
 }
 
 // weightedQuorumSentence returns a sentence that states the quorum, such as

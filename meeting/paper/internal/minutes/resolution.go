@@ -113,8 +113,7 @@ func timeOfWin(win meeting.Win) time.Time {
 func (w *writer) writeResolutionPreamble() {
 	met := prose.WithCommaAfterOffice(prose.AsClause(w.M.Info.Title)) + " họp " +
 		w.FormatDate(prose.MeetingDay(w.M)) + "," + w.placeClause()
-	turnout := w.attendance.TurnoutSentence(w.attendance.OverallTurnout())
-	if w.attendance.IsNumberPresentUnstated() || turnout == "" {
+	if turnout := w.turnoutSentence(w.attendance.OverallTurnout()); turnout == "" {
 		w.WriteParagraph(strings.TrimSuffix(met, ",") + ".")
 	} else {
 		attendance := prose.LowerFirst(prose.AsClause(turnout))
@@ -124,12 +123,12 @@ func (w *writer) writeResolutionPreamble() {
 	for _, it := range w.heldItemsOfType(meeting.Report) {
 		reports = append(reports, "“"+prose.AsClause(it.Name)+"”")
 	}
+	resolves := "ĐẠI HỘI QUYẾT NGHỊ:"
 	if after := w.afterHearingReportsClause(prose.JoinSemicolons(reports)); after != "" {
 		w.WriteParagraphf("%sĐại hội", after)
-		w.WriteBlocks(document.Paragraph{Runs: []document.Run{{Text: "QUYẾT NGHỊ:", Bold: true}}, Center: true})
-	} else {
-		w.WriteBlocks(document.Paragraph{Runs: []document.Run{{Text: "ĐẠI HỘI QUYẾT NGHỊ:", Bold: true}}, Center: true})
+		resolves = "QUYẾT NGHỊ:"
 	}
+	w.WriteBlocks(prose.Centred(document.Run{Text: resolves, Bold: true}))
 }
 
 // congressLetterheadName returns the name of a congress for the letterhead of

@@ -11,27 +11,19 @@ import (
 	"thuky/meeting/paper/internal/votes"
 )
 
-// writeTellersIfUnnamed writes the names of the tellers (vote counters) under
-// the agenda item that appoints them. It writes nothing for any other item, or
-// if the item's entries and typed text already name them all.
-func (w *writer) writeTellersIfUnnamed(item meeting.ID, entries []Entry) {
-	if item == "" || w.itemAbout(meeting.Tellers) != item {
-		return
-	}
-	w.writeTellersUnlessNamedIn(item, entries)
-}
-
-// writeTellersUnlessNamedIn writes the tellers' names, unless the entries and typed
-// text of an agenda item name them all, or the minutes are read aloud.
-func (w *writer) writeTellersUnlessNamedIn(item meeting.ID, entries []Entry) {
+// minutesEntriesForTellers returns the entry with the tellers' names. There is none if the entries
+// and typed text of the agenda item name them all, or if the minutes are read aloud.
+func (w *writer) minutesEntriesForTellers(item meeting.ID, entries []Entry) []Entry {
 	text := w.wordsUnder(item, entries)
 	isUnnamed := func(o meeting.Officer) bool {
 		teller := cmp.Or(o.Person.Name, prose.RepresentedName(o.Person.Office))
 		return !strings.Contains(text, prose.SpacedWords(teller))
 	}
-	if slices.ContainsFunc(w.M.With(meeting.HeadTeller, meeting.Teller), isUnnamed) && !w.forReading {
-		w.writeNameList(w.Phrase("minutes.tellers"), w.tellersBelowHead())
+	if !slices.ContainsFunc(w.M.With(meeting.HeadTeller, meeting.Teller), isUnnamed) || w.forReading {
+		return nil
 	}
+	write := func() { w.writeNameList(w.Phrase("minutes.tellers"), w.tellersBelowHead()) }
+	return []Entry{w.newMinutesEntry(tellersKey, entrySource{}, write)}
 }
 
 // tellersBelowHead returns the tellers' names, without any office that the head has given.
@@ -98,8 +90,7 @@ func (w *writer) withTellersBeforeFirstBallot(item meeting.ID, entries []Entry) 
 	if at < 0 {
 		return entries
 	}
-	tellers := w.newMinutesEntry(tellersKey, entrySource{}, func() { w.writeTellersUnlessNamedIn(item, entries) })
-	return slices.Insert(entries, at, withoutEmptyEntries([]Entry{tellers})...)
+	return slices.Insert(entries, at, w.minutesEntriesForTellers(item, entries)...)
 }
 
 // writeEnglishTellers names the tellers, unless they had nothing to count or an

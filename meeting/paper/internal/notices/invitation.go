@@ -53,7 +53,7 @@ func Invitation(m *meeting.Meeting) []document.Document {
 		w.WriteParagraphf("Tới dự %s.", w.MeetingName(m.Info.Title))
 		if !w.MeetingType.IsCongress { // a congress has yet to elect its chairs
 			w.WriteField("minutes.chairs",
-				prose.AsSentence(prose.TextOrBlankField(prose.JoinPeople(w.OfficerNames(meeting.Chair)))))
+				prose.AsSentence(prose.TextOrBlankField(w.JoinNames(w.OfficerNames(meeting.Chair)))))
 		}
 		w.WriteLabelled(w.Localise(prose.TimeColumn), prose.AsSentence(w.FormatDateTime(m.Info.Start)))
 		w.WriteField("minutes.place", prose.AsSentence(prose.TextOrBlankField(m.Info.Place)))

@@ -49,8 +49,5 @@ func NamePlates(m *meeting.Meeting) []document.Document {
 	if len(w.Body) == 0 {
 		return nil
 	}
-	d := w.NewDocument("")
-	d.Letterhead, d.Notice = document.Letterhead{}, ""
-	d.Name, d.Unpaged = w.Localise(lang.Text{"Biển tên để bàn", "Name plates"}), true
-	return []document.Document{d}
+	return []document.Document{w.NewCutOuts(w.Localise(lang.Text{"Biển tên để bàn", "Name plates"}), w.Body)}
 }

@@ -49,10 +49,10 @@ func hasNamedItem(m *meeting.Meeting) bool {
 // one line.
 func (w *writer) agendaTable(brief bool) (t document.Table, end time.Time) {
 	t.Columns = []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 3, Align: document.Center},
-		{Title: w.Localise(prose.TimeColumn), Width: 10},
-		{Title: w.Localise(prose.ItemColumn), Width: 15},
-		{Title: w.Localise(prose.ResponsibleColumn), Width: 8},
+		w.CentredColumn(prose.NumberColumn, 3),
+		w.Column(prose.TimeColumn, 10),
+		w.Column(prose.ItemColumn, 15),
+		w.Column(prose.ResponsibleColumn, 8),
 	}
 	if brief {
 		t.Columns = t.Columns[:3]

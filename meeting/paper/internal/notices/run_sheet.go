@@ -67,15 +67,14 @@ func (w *writer) writePassageHeading(s timeSlot) {
 
 // runSheetData returns the running order as one table, for spreadsheets.
 func (w *writer) runSheetData(slots []timeSlot, types []meeting.Template) document.Table {
-	t := document.Table{Columns: []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 7, Align: document.Center},
-		{Title: w.Localise(lang.Text{"Dự kiến", "Planned"}), Width: 25},
-		{Title: w.Localise(prose.ItemColumn), Width: 27},
-		{Title: w.Localise(prose.ResponsibleColumn), Width: 17},
-		{Title: w.Localise(lang.Text{"Phút", "Min."}), Width: 7, Align: document.Center},
-		{Title: w.Localise(lang.Text{"Lời dẫn của chủ trì", "The chair says"}), Width: 42},
-		{Title: w.Localise(prose.RemarkColumn), Width: 11},
-	}}
+	t := w.NumberedTable(7,
+		w.Column(lang.Text{"Dự kiến", "Planned"}, 25),
+		w.Column(prose.ItemColumn, 27),
+		w.Column(prose.ResponsibleColumn, 17),
+		w.CentredColumn(lang.Text{"Phút", "Min."}, 7),
+		w.Column(lang.Text{"Lời dẫn của chủ trì", "The chair says"}, 42),
+		w.Column(prose.RemarkColumn, 11),
+	)
 	m := w.M
 	for _, s := range slots {
 		row := []string{

@@ -1,7 +1,6 @@
 package notices
 
 import (
-	"strconv"
 	"strings"
 
 	"thuky/meeting"
@@ -26,6 +25,7 @@ func SignIn(m *meeting.Meeting) []document.Document {
 	w.WriteCentred(w.FormatDateTime(m.Info.Start) + ", " + prose.TextOrBlankField(m.Info.Place))
 	w.WriteCentred(w.Phrase("signin.sums", "tổng số", w.FormatCount(len(m.Units)), "gạch", prose.BlankField))
 	members, guests := w.memberSignInTable(), w.guestSignInTable()
+	members.Name = w.Localise(lang.Text{"Đơn vị thành viên", "Members"})
 	if len(m.Guests) > 0 && !w.Settings.Persons { // the guests of a conference take precedence
 		// A spreadsheet still starts with the members.
 		guests.Data, members.Data = new(members), new(guests)
@@ -40,23 +40,22 @@ func SignIn(m *meeting.Meeting) []document.Document {
 	return []document.Document{d}
 }
 
+// signInTable returns a numbered table with the given columns, and one for signatures.
+func (w *writer) signInTable(columns ...document.Column) document.Table {
+	t := w.NumberedTable(4, append(columns, w.Column(prose.SignatureColumn, 9))...)
+	t.Tall = prose.SignatureRowHeight
+	return t
+}
+
 func (w *writer) memberSignInTable() document.Table {
 	if w.Settings.Persons {
 		return w.personSignInTable()
 	}
-	t := document.Table{Name: w.Localise(lang.Text{"Đơn vị thành viên", "Members"}), Tall: prose.SignatureRowHeight}
-	t.Columns = []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
-		{Title: w.Localise(prose.MemberColumn), Width: 20},
-		{Title: w.Localise(prose.NameColumn), Width: 11},
-		{Title: w.Localise(prose.OfficeColumn), Width: 9},
-		{Title: w.Localise(prose.SignatureColumn), Width: 9},
-	}
-	for i, u := range w.M.Units {
+	t := w.signInTable(w.Column(prose.MemberColumn, 20), w.Column(prose.NameColumn, 11),
+		w.Column(prose.OfficeColumn, 9))
+	for _, u := range w.M.Units {
 		p := u.Attendee()
-		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), u.Name, name.Normalize(p.Name), prose.OfficeWithoutMemberName(p, u.Name), "",
-		})
+		prose.AddNumberedRow(&t, u.Name, name.Normalize(p.Name), prose.OfficeWithoutMemberName(p, u.Name))
 	}
 	return t
 }
@@ -64,48 +63,24 @@ func (w *writer) memberSignInTable() document.Table {
 // personSignInTable returns the sign-in table for members who are people, with
 // their names and offices.
 func (w *writer) personSignInTable() document.Table {
-	t := document.Table{Name: w.Localise(lang.Text{"Đơn vị thành viên", "Members"}), Tall: prose.SignatureRowHeight}
-	t.Columns = []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
-		{Title: w.Localise(prose.NameColumn), Width: 17},
-		{Title: w.OfficeColumnTitle(), Width: 19},
-		{Title: w.Localise(prose.SignatureColumn), Width: 9},
-	}
-	for i, u := range w.M.Units {
-		p := u.Attendee()
-		office := []string{name.Normalize(p.Office)}
+	t := w.signInTable(w.Column(prose.NameColumn, 17), document.Column{Title: w.OfficeColumnTitle(), Width: 19})
+	for _, u := range w.M.Units {
+		office := name.Normalize(u.Attendee().Office)
 		if !u.Substitute.IsZero() {
-			office = append(office,
-				w.Localise(lang.Text{"dự thay %s", "for %s"},
-					prose.LowerHonorific(w.PersonWithoutOrganisation(u.Sent()).Called())))
+			sent := prose.LowerHonorific(w.PersonWithoutOrganisation(u.Sent()).Called())
+			office = strings.TrimPrefix(office+", "+w.Localise(lang.Text{"dự thay %s", "for %s"}, sent), ", ")
 		}
-		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), name.Normalize(p.Name),
-			prose.UpperFirst(strings.TrimPrefix(strings.Join(office, ", "), ", ")), "",
-		})
+		prose.AddNumberedRow(&t, name.Normalize(u.Attendee().Name), prose.UpperFirst(office))
 	}
 	return t
 }
 
 func (w *writer) guestSignInTable() document.Table {
 	const spare = 2
-	t := document.Table{
-		Caption: w.Localise(lang.Text{"Đại biểu, khách mời", "Guests"}),
-		Tall:    prose.SignatureRowHeight,
-		Columns: []document.Column{
-			{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
-			{Title: w.Localise(prose.NameColumn), Width: 17},
-			{Title: w.Localise(lang.Text{"Chức vụ, đơn vị", "Office, body"}), Width: 19},
-			{Title: w.Localise(prose.SignatureColumn), Width: 9},
-		},
-	}
-	for _, g := range prose.WithoutMembers(w.M, w.M.Guests) {
-		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(len(t.Rows) + 1), name.Normalize(g.Person.Name), name.Normalize(g.Person.Office), "",
-		})
-	}
-	for range spare {
-		t.Rows = append(t.Rows, []string{strconv.Itoa(len(t.Rows) + 1), "", "", ""})
+	t := w.signInTable(w.Column(prose.NameColumn, 17), w.Column(lang.Text{"Chức vụ, đơn vị", "Office, body"}, 19))
+	t.Caption = w.Localise(lang.Text{"Đại biểu, khách mời", "Guests"})
+	for _, g := range append(prose.WithoutMembers(w.M, w.M.Guests), make([]meeting.Guest, spare)...) {
+		prose.AddNumberedRow(&t, name.Normalize(g.Person.Name), name.Normalize(g.Person.Office))
 	}
 	return t
 }

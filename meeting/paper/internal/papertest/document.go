@@ -21,14 +21,10 @@ func (h *Meeting) FirstBallotDocument() paper.Document {
 	return docs[0]
 }
 
-// PlainText returns the text of b without its formatting.
+// PlainText returns the text of the paragraph b without its formatting, or "" for another block.
 func PlainText(b paper.Block) string {
 	p, _ := b.(paper.Paragraph)
-	var out string
-	for _, r := range p.Runs {
-		out += r.Text
-	}
-	return out
+	return prose.RunsText(p.Runs)
 }
 
 // WantInDocument checks that d, including its headings and signatures, contains
@@ -69,21 +65,15 @@ func FileNames(docs []paper.Document) []string {
 // row.
 func BodyLines(d paper.Document) []string {
 	var out []string
-	join := func(runs []paper.Run) string {
-		var b strings.Builder
-		for _, r := range runs {
-			b.WriteString(r.Text)
-		}
-		return b.String()
-	}
+
 	for _, b := range d.Body {
 		switch b := b.(type) {
 		case paper.Heading:
 			out = append(out, strings.Repeat("#", b.Level)+" "+b.Text)
 		case paper.Paragraph:
-			out = append(out, map[bool]string{true: "> "}[b.Quote]+join(b.Runs))
+			out = append(out, map[bool]string{true: "> "}[b.Quote]+prose.RunsText(b.Runs))
 		case paper.Item:
-			out = append(out, strings.Repeat("  ", max(0, b.Level-1))+cmp.Or(b.Marker, "-")+" "+join(b.Runs))
+			out = append(out, strings.Repeat("  ", max(0, b.Level-1))+cmp.Or(b.Marker, "-")+" "+prose.RunsText(b.Runs))
 		case paper.Table:
 			for _, row := range b.Rows {
 				out = append(out, strings.Join(row, " | "))

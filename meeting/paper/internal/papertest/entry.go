@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/meeting/paper/internal/minutes"
 )
 
 // WithThreeActions assigns the actions v1, v2 and v3 to different members.
@@ -68,7 +69,7 @@ func (h *Meeting) editOf(id meeting.SectionID,
 ) meeting.MinutesEdited {
 	h.T.Helper()
 	read := paper.MinutesSections(h.M)
-	state := sectionState(read, id)
+	state := minutes.SectionByID(read, id).State()
 	state.Entries = change(state.Entries)
 	b, changed := paper.DiffMinutes(read, []paper.SectionState{state})
 	if !changed {
@@ -120,7 +121,7 @@ func (h *Meeting) Omit(keys ...meeting.EntryKey) *Meeting {
 func (h *Meeting) Move(key meeting.EntryKey, to meeting.SectionID) *Meeting {
 	h.T.Helper()
 	read := paper.MinutesSections(h.M)
-	state := sectionState(read, to)
+	state := minutes.SectionByID(read, to).State()
 	state.Entries = slices.DeleteFunc(state.Entries, func(other paper.EntryState) bool { return other.Key == key })
 	state.Entries = append(state.Entries, h.Entry(key).EntryState)
 	b, changed := paper.DiffMinutes(read, []paper.SectionState{state})
@@ -166,12 +167,6 @@ func (h *Meeting) WantTidied(want ...string) {
 	if !slices.Equal(got, want) {
 		h.T.Errorf("tidying proposes %q, want %q", got, want)
 	}
-}
-
-// sectionState returns the state of the section with the given ID, which must
-// exist.
-func sectionState(sections []paper.Section, id meeting.SectionID) paper.SectionState {
-	return sections[slices.IndexFunc(sections, func(s paper.Section) bool { return s.ID == id })].State()
 }
 
 // ListDecisions puts the closing list of decisions into the minutes.

@@ -143,18 +143,11 @@ func Time(hour, min int) time.Time { return time.Date(2024, 12, 5, hour, min, 0,
 // want, in order.
 func (h *Meeting) WantMinutes(want ...string) *Meeting {
 	h.T.Helper()
-	text := strings.Join(BodyLines(paper.Minutes(h.M)), "\n")
-	if !norm.NFC.IsNormalString(text) {
+	d := paper.Minutes(h.M)
+	if !norm.NFC.IsNormalString(strings.Join(BodyLines(d), "\n")) {
 		h.T.Error("the text is not in NFC")
 	}
-	rest := text
-	for _, s := range want {
-		_, after, ok := strings.Cut(rest, s)
-		if !ok {
-			h.T.Fatalf("%q is missing or out of order in\n%s", s, text)
-		}
-		rest = after
-	}
+	WantInOrder(h.T, d, want...)
 	return h
 }
 

@@ -19,7 +19,7 @@ import (
 // ballotPaper holds the data for printing the ballot paper of one secret vote
 // and the forms for counting it by hand.
 type ballotPaper struct {
-	m           *meeting.Meeting
+	*writer     // supplies the wording; a ballot paper does not use its body
 	title       *meeting.Title
 	names       []meeting.Candidate // in ballot order; empty until someone is nominated
 	rule        tally.Rule
@@ -34,32 +34,21 @@ type ballotPaper struct {
 
 // ballotPapersOf returns a ballot paper for each election or award that is
 // decided by secret ballot, unless it was set aside before any vote. After the
-// meeting has closed, it returns one for each round that was held.
-func ballotPapersOf(m *meeting.Meeting) []ballotPaper {
-	var out []ballotPaper
+// meeting has closed, it returns one for each secret round that is not void.
+func ballotPapersOf(m *meeting.Meeting) (out []ballotPaper) {
+	hasClosed := m.Phase() == meeting.Ended
 	for _, t := range m.TitlesInUse() {
-		if m.Phase() == meeting.Ended {
-			out = append(out, ballotPapersOfPastRounds(m, t)...)
-			continue
+		for _, r := range m.RoundsOn(t) {
+			if hasClosed && r.State != meeting.Void && r.Method.Secret() {
+				out = append(out, ballotPaperForRound(m, r))
+			}
 		}
 		setAside := m.LastRound(t) == nil && m.IsPostponedOrSkipped(t)
-		if s, secret := currentBallotPaper(m, t); secret && !setAside {
+		if s, secret := currentBallotPaper(m, t); secret && !setAside && !hasClosed {
 			out = append(out, s)
 		}
 	}
 	return mergeCombinedPapers(out)
-}
-
-// ballotPapersOfPastRounds returns a ballot paper for each secret round of
-// voting on the election or award t. It skips rounds that were declared void.
-func ballotPapersOfPastRounds(m *meeting.Meeting, t *meeting.Title) []ballotPaper {
-	var out []ballotPaper
-	for _, r := range m.RoundsOn(t) {
-		if r.State != meeting.Void && r.Method.Secret() {
-			out = append(out, ballotPaperForRound(m, r))
-		}
-	}
-	return out
 }
 
 // currentBallotPaper returns the ballot paper for the election or award t, and
@@ -70,7 +59,8 @@ func currentBallotPaper(m *meeting.Meeting, t *meeting.Title) (s ballotPaper, se
 	next, err := m.NextRound(t)
 	coming := err == nil && (!next.RunOff || last.Offers(meeting.RunOff))
 	s = ballotPaper{
-		m: m, title: t, names: m.Ballot(t, m.Candidates(t)), rule: t.Rule.Rule, roundNumber: len(m.RoundsOn(t)) + 1,
+		writer: newWriter(m), title: t, names: m.Ballot(t, m.Candidates(t)), rule: t.Rule.Rule,
+		roundNumber: len(m.RoundsOn(t)) + 1,
 	}
 	switch {
 	case coming:
@@ -83,29 +73,21 @@ func currentBallotPaper(m *meeting.Meeting, t *meeting.Title) (s ballotPaper, se
 
 func ballotPaperForRound(m *meeting.Meeting, r *meeting.Round) ballotPaper {
 	return ballotPaper{
-		m: m, title: m.Title(r.Title), names: r.Candidates, rule: r.Rule, roundNumber: r.Number, final: true, round: r,
+		writer: newWriter(m), title: m.Title(r.Title), names: r.Candidates, rule: r.Rule, roundNumber: r.Number,
+		final: true, round: r,
 	}
 }
 
 // votePurpose returns the purpose and round of the ballot paper as a phrase,
 // such as "bầu Trưởng Cụm, lần 2" (to elect the head, round 2).
 func (s ballotPaper) votePurpose() string {
-	return s.newWriter().terms.PurposeOfVotes(s.electionsAndAwards()) + s.roundSuffix()
+	return s.terms.PurposeOfVotes(s.electionsAndAwards()) + s.roundSuffix()
 }
-
-// newWriter returns an empty writer for the ballot paper's meeting.
-func (s ballotPaper) newWriter() *writer { return newWriter(s.m) }
-
-func (s ballotPaper) localise(t lang.Text, args ...any) string {
-	return s.newWriter().Localise(t, args...)
-}
-
-func (s ballotPaper) formatCount(n int) string { return s.newWriter().FormatCount(n) }
 
 // roundSuffix returns a suffix such as ", round 2", or "" for the first round.
 func (s ballotPaper) roundSuffix() string {
 	if s.roundNumber > 1 {
-		return ", " + s.newWriter().terms.RoundLabel(s.roundNumber)
+		return ", " + s.terms.RoundLabel(s.roundNumber)
 	}
 	return ""
 }
@@ -113,32 +95,29 @@ func (s ballotPaper) roundSuffix() string {
 // fileName returns an unused file name that has the given prefix and identifies
 // the vote.
 func (s ballotPaper) fileName(used prose.FileNamer, prefix lang.Text) string {
-	subject := s.newWriter().fileNameSubject(s.electionsAndAwards())
+	subject := s.fileNameSubject(s.electionsAndAwards())
 	if s.roundNumber > 1 {
-		subject += " " + s.newWriter().terms.RoundLabel(s.roundNumber)
+		subject += " " + s.terms.RoundLabel(s.roundNumber)
 	}
-	return used.UniqueName(s.localise(prefix), subject)
+	return used.UniqueName(s.Localise(prefix), subject)
 }
 
 // candidateNoun returns the noun for the candidates. If there are none yet, it
 // returns the usual noun for the election or award.
 func (s ballotPaper) candidateNoun() lang.Text {
-	return s.newWriter().terms.ChooseCandidateNoun(s.title, s.names...)
+	return s.terms.ChooseCandidateNoun(s.title, s.names...)
 }
 
 // namesColumnTitle returns the title of the column of candidates.
 func (s ballotPaper) namesColumnTitle() string {
 	if s.parts != nil {
-		return s.localise(prose.CandidateColumn)
+		return s.Localise(prose.CandidateColumn)
 	}
-	if noun := s.candidateNoun(); noun != prose.IndividualsNoun && noun != prose.ComradesNoun {
-		return s.newWriter().NamesColumnTitle(noun)
+	if noun := s.candidateNoun(); !prose.NamesPeople(noun) {
+		return s.NamesColumnTitle(noun)
 	}
-	return s.localise(prose.NameColumn)
+	return s.Localise(prose.NameColumn)
 }
-
-// formatSeatCount formats the number of seats to fill.
-func (s ballotPaper) formatSeatCount() string { return s.newWriter().terms.FormatSeatCount(s.rule) }
 
 // isDraft reports whether the list of candidates on the ballot paper may still
 // change. A ballot paper without candidates is never a draft.
@@ -148,8 +127,11 @@ func (s ballotPaper) hasNoCandidates() bool { return len(s.names) == 0 }
 
 // candidateRows returns a numbered table row for each candidate, or blank rows
 // if there are none yet. Each row ends with the given number of empty cells.
-func (s ballotPaper) candidateRows(emptyCells int) [][]string {
-	return numberedRows(s.candidateLines(), s.lineOffset, emptyCells)
+func (s ballotPaper) candidateRows(emptyCells int) (rows [][]string) {
+	for i, line := range s.candidateLines() {
+		rows = append(rows, append([]string{strconv.Itoa(s.lineOffset + i + 1), line}, make([]string, emptyCells)...))
+	}
+	return rows
 }
 
 // candidateLines returns the candidates' names or, if there are none yet,
@@ -158,25 +140,15 @@ func (s ballotPaper) candidateRows(emptyCells int) [][]string {
 func (s ballotPaper) candidateLines() []string {
 	const usualCandidates = 8
 	if s.hasNoCandidates() {
-		return make([]string, max(s.rule.Quota, min(usualCandidates, max(1, len(s.m.Units)))))
+		return make([]string, max(s.rule.Quota, min(usualCandidates, max(1, len(s.M.Units)))))
 	}
 	lines := meeting.Names(s.names)
-	for i, post := range terms.CandidateJobTitles(s.m, s.rule, s.names) {
+	for i, post := range terms.CandidateJobTitles(s.M, s.rule, s.names) {
 		if post != "" {
 			lines[i] += ", " + post
 		}
 	}
 	return lines
-}
-
-// numberedRows returns a table row for each name. A row has its number, the
-// name, and the given number of empty cells. The first number is offset+1.
-func numberedRows(names []string, offset, emptyCells int) [][]string {
-	out := make([][]string, len(names))
-	for i, n := range names {
-		out[i] = append([]string{strconv.Itoa(offset + i + 1), n}, make([]string, emptyCells)...)
-	}
-	return out
 }
 
 // Ballots returns the ballot papers (phiếu bình xét, phiếu bầu), as one
@@ -202,16 +174,14 @@ func Ballots(m *meeting.Meeting, draftMark lang.Text) []document.Document {
 		name := s.heading()
 		if s.hasNoCandidates() {
 			prefix = lang.Text{prefix[lang.Vietnamese] + "-de-trong", "blank-ballot-paper"}
-			name += s.localise(lang.Text{" (danh sách để trống)", " (without names)"})
+			name += s.Localise(lang.Text{" (danh sách để trống)", " (without names)"})
 		}
-		d := s.newWriter().NewDocument("")
+		d := s.NewCutOuts(name, s.printedPages())
 		d.File = s.fileName(used, prefix)
-		d.Letterhead, d.Notice = document.Letterhead{}, "" // each ballot paper has its own heading
-		d.Name, d.Body = name, s.printedPages()
 		for _, t := range s.electionsAndAwards() {
 			d.Decides = append(d.Decides, string(t.ID))
 		}
-		d.Draft, d.Blank, d.Unpaged = s.isDraft(), s.hasNoCandidates(), true
+		d.Draft, d.Blank = s.isDraft(), s.hasNoCandidates()
 		out = append(out, d)
 	}
 	return append(out, motionBallotPapers(m, used)...)
@@ -222,49 +192,39 @@ func Ballots(m *meeting.Meeting, draftMark lang.Text) []document.Document {
 func (s ballotPaper) printedPages() []document.Block {
 	if s.rule.Weighted {
 		const rowHeight = 1.5 // leaves space for the lines about the card
-		return ballotPagesForVotingCards(s.m, s.round, s.rule, s.contentBlocks(pageGrid{1, 1, rowHeight}))
+		return ballotPagesForVotingCards(s.M, s.round, s.rule, s.contentBlocks(pageGrid{1, 1, rowHeight}))
 	}
 	g := s.choosePageGrid()
-	perSheet := g.across * g.down
-	sheets := (s.m.Turnout().Members+perSheet-1)/perSheet + 1
-	content := s.contentBlocks(g)
-	var body []document.Block
-	for n := range sheets {
-		switch {
-		case perSheet > 1:
-			body = append(body, document.Sheet{Across: g.across, Down: g.down, Paper: content})
-			continue
-		case n > 0:
-			body = append(body, document.Break{})
-		}
-		body = append(body, content...)
+	return s.pagesForAllMembers(s.contentBlocks(g), g)
+}
+
+// pagesForAllMembers returns enough full pages of a ballot paper with the given content for all
+// members, and one spare page.
+func (w *writer) pagesForAllMembers(content []document.Block, g pageGrid) []document.Block {
+	perPage := g.across * g.down
+	pages := (w.M.Turnout().Members+perPage-1)/perPage + 1
+	if perPage > 1 {
+		return slices.Repeat([]document.Block{document.Sheet{Across: g.across, Down: g.down, Paper: content}}, pages)
 	}
-	return body
+	return slices.Repeat(append([]document.Block{document.Break{}}, content...), pages)[1:]
 }
 
 // contentBlocks returns the content of one ballot paper: a space for the stamp
 // beside the heading and instructions, and the candidates below.
 func (s ballotPaper) contentBlocks(g pageGrid) []document.Block {
 	boxes := s.form().Boxes
-	marks := document.Table{Rows: s.candidateRows(len(boxes)), Tall: g.rowHeight}
-	marks.Columns = []document.Column{
-		{Title: s.localise(prose.NumberColumn), Align: document.Center}, {Title: s.namesColumnTitle()},
-	}
-	for _, box := range boxes {
-		marks.Columns = append(marks.Columns, document.Column{Title: s.localise(box), Align: document.Center})
-	}
 	widths := s.columnWidths(g)
-	for i := range marks.Columns {
-		marks.Columns[i].Width = widths[i]
+	marks := s.NumberedTable(widths[0], document.Column{Title: s.namesColumnTitle(), Width: widths[1]})
+	marks.Rows, marks.Tall = s.candidateRows(len(boxes)), g.rowHeight
+	for i, box := range boxes {
+		marks.Columns = append(marks.Columns, s.CentredColumn(box, widths[2+i]))
 	}
 	var out []document.Block
 	if s.isDraft() && g.across*g.down > 1 { // a full page gets the Document's own draft mark
-		out = append(out, document.Paragraph{
-			Runs: []document.Run{{Text: s.localise(s.draftMark), Bold: true}}, Center: true,
-		})
+		out = append(out, prose.Centred(document.Run{Text: s.Localise(s.draftMark), Bold: true}))
 	}
-	return append(out, s.newWriter().ballotPaperHead(s.heading(), s.instructions()),
-		s.newWriter().terms.WithGroupHeadings(marks, s.candidateGroups()))
+	return append(out, s.ballotPaperHead(s.heading(), s.instructions()),
+		s.terms.WithGroupHeadings(marks, s.candidateGroups()))
 }
 
 // ballotPaperHead returns the top of a ballot paper: a space for the stamp, beside
@@ -299,11 +259,10 @@ func (w *writer) stampCaption() (above, inside string) {
 // ballot paper takes the form of the vote that needs the most boxes.
 func (s ballotPaper) form() ballot.Form {
 	var forms []ballot.Form
-	w := s.newWriter()
 	for _, part := range s.partsOrSelf() {
 		forms = append(forms, ballot.TypeForRule(part.rule).PrintedPaperLayout(ballot.PrintedPaperWording{
-			Wording: w.terms.NumberFormatsForSentences(),
-			Phrase:  w.Phrase,
+			Wording: s.terms.NumberFormatsForSentences(),
+			Phrase:  s.Phrase,
 			Noun:    part.singularCandidateNoun(),
 			Lines:   len(part.candidateLines()),
 		}))
@@ -320,12 +279,12 @@ func (s ballotPaper) heading() string {
 	if s.isElection() {
 		key = "ballot.name-office"
 	}
-	purpose := s.newWriter().terms.PurposeOfVotes(s.electionsAndAwards())
+	purpose := s.terms.PurposeOfVotes(s.electionsAndAwards())
 	if ballot.GradesEveryCandidate(s.rule) { // the heading already has the word for a ballot paper
 		key, purpose = "ballot.name-office", prose.WithoutRepeat("lấy phiếu", purpose)
 	}
-	heading := s.newWriter().Phrase(key, "mục đích", purpose)
-	if !s.newWriter().IsVietnamese() {
+	heading := s.Phrase(key, "mục đích", purpose)
+	if !s.IsVietnamese() {
 		return prose.UpperFirst(heading + s.roundSuffix())
 	}
 	if year := s.yearInHeading(); !strings.Contains(name.Fold(heading), year) { // it is printed once
@@ -340,11 +299,11 @@ func (s ballotPaper) heading() string {
 func (s ballotPaper) yearInHeading() string {
 	switch {
 	case !s.isElection():
-		return fmt.Sprintf(" năm %d", s.m.Info.Year)
-	case s.m.Info.Form.Persons, s.title.Office == meeting.OtherOffice:
+		return fmt.Sprintf(" năm %d", s.M.Info.Year)
+	case s.M.Info.Form.Persons, s.title.Office == meeting.OtherOffice:
 		return ""
 	}
-	return fmt.Sprintf(" năm %d", s.m.Info.Year+1)
+	return fmt.Sprintf(" năm %d", s.M.Info.Year+1)
 }
 
 // instructions returns the text that names the organisation, explains how to
@@ -354,37 +313,27 @@ func (s ballotPaper) instructions() string {
 		return s.combinedInstructions()
 	}
 	form := s.form()
-	invalid := s.joinAlternatives(append([]string{s.newWriter().Phrase("ballot.foreign")}, form.Invalid...))
-	if ballot.GradesEveryCandidate(s.rule) { // there are no seats to mention
-		return s.newWriter().Phrase("ballot.guide-rating", "cụm", prose.AsClause(prose.OrganisationName(s.m.Info)),
-			"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
+	invalid := append([]string{s.Phrase("ballot.foreign")}, form.Invalid...)
+	facts := []any{
+		"cụm", prose.AsClause(prose.OrganisationName(s.M.Info)), "số lượng", s.terms.FormatSeatCount(s.rule),
+		"loại", s.Localise(s.candidateNoun()), "cách đánh dấu", form.Instruction,
+		"lý do", strings.Join(invalid, s.ChooseByLanguage("; ", ", or ")), "ghi chú", s.M.Info.Notice,
 	}
-	if s.hasNoCandidates() {
-		return s.newWriter().terms.PhraseForElectionOrAward(s.isElection(), "ballot.guide-blank",
-			"cụm", prose.AsClause(prose.OrganisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
-			"loại", s.localise(s.candidateNoun()), "cách đánh dấu", form.Instruction, "lý do", invalid,
-			"ghi chú", s.m.Info.Notice)
+	switch {
+	case ballot.GradesEveryCandidate(s.rule): // there are no seats to mention
+		return s.Phrase("ballot.guide-rating", facts...)
+	case s.hasNoCandidates():
+		return s.terms.PhraseForElectionOrAward(s.isElection(), "ballot.guide-blank", facts...)
 	}
-	return s.newWriter().terms.PhraseForElectionOrAward(s.isElection(), "ballot.guide",
-		"cụm", prose.AsClause(prose.OrganisationName(s.m.Info)), "số lượng", s.formatSeatCount(),
-		"cách đánh dấu", form.Instruction, "lý do", invalid, "ghi chú", s.m.Info.Notice)
-}
-
-// joinAlternatives joins conditions into a phrase that means "any one of
-// these".
-func (s ballotPaper) joinAlternatives(conditions []string) string {
-	if s.newWriter().IsVietnamese() {
-		return prose.JoinSemicolons(conditions)
-	}
-	return strings.Join(conditions, ", or ")
+	return s.terms.PhraseForElectionOrAward(s.isElection(), "ballot.guide", facts...)
 }
 
 // singularCandidateNoun returns the noun for one candidate.
 func (s ballotPaper) singularCandidateNoun() string {
 	if noun := s.candidateNoun(); noun != prose.MixedNoun && noun != prose.NeutralNoun {
-		return s.localise(lang.Text{noun[lang.Vietnamese], "name"})
+		return s.Localise(lang.Text{noun[lang.Vietnamese], "name"})
 	}
-	return s.localise(lang.Text{"tên", "name"})
+	return s.Localise(lang.Text{"tên", "name"})
 }
 
 // candidateGroups returns the group of each name on the ballot paper, or nil if there are

@@ -1,6 +1,7 @@
 package polling
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -12,21 +13,14 @@ import (
 
 // GroupByBallotPaper groups the elections and awards that were last voted on
 // with the same combined ballot paper. Most groups have one element.
-func GroupByBallotPaper(m *meeting.Meeting) (groups [][]*meeting.Title) {
-	groupIndex := map[meeting.ID]int{}
-	for _, t := range m.Titles {
+func GroupByBallotPaper(m *meeting.Meeting) [][]*meeting.Title {
+	return prose.GroupBy(m.Titles, func(t *meeting.Title) meeting.ID {
 		key := t.ID
 		for _, r := range m.RoundsOn(t) {
-			if r.Sheet != "" {
-				key = r.Sheet
-			}
+			key = cmp.Or(r.Sheet, key)
 		}
-		if _, known := groupIndex[key]; !known {
-			groupIndex[key], groups = len(groups), append(groups, nil)
-		}
-		groups[groupIndex[key]] = append(groups[groupIndex[key]], t)
-	}
-	return groups
+		return key
+	})
 }
 
 // fileNameSubject returns the words that identify the given elections or awards
@@ -58,12 +52,12 @@ func mergeCombinedPapers(papers []ballotPaper) (out []ballotPaper) {
 func (s ballotPaper) combinedPaper() ballotPaper {
 	var parts []ballotPaper
 	if s.round != nil {
-		for _, r := range s.m.OnSheet(s.round) {
-			parts = append(parts, ballotPaperForRound(s.m, r))
+		for _, r := range s.M.OnSheet(s.round) {
+			parts = append(parts, ballotPaperForRound(s.M, r))
 		}
 	}
-	for _, t := range s.m.SheetOf(s.title) {
-		part, _ := currentBallotPaper(s.m, t)
+	for _, t := range s.M.SheetOf(s.title) {
+		part, _ := currentBallotPaper(s.M, t)
 		parts = append(parts, part)
 	}
 	if len(parts) < 2 {
@@ -98,10 +92,9 @@ func (s ballotPaper) electionsAndAwards() (titles []*meeting.Title) {
 // combinedInstructions explains how to mark a combined ballot paper, and which
 // mistakes invalidate one vote on it or all of them.
 func (s ballotPaper) combinedInstructions() string {
-	w := s.newWriter()
 	sentences := []string{
-		prose.AsSentence(prose.AsClause(prose.OrganisationName(s.m.Info))),
-		w.Phrase("ballot.mark", "loại", s.localise(lang.Text{"dòng", "name"})),
+		prose.AsSentence(prose.AsClause(prose.OrganisationName(s.M.Info))),
+		s.Phrase("ballot.mark", "loại", s.Localise(lang.Text{"dòng", "name"})),
 	}
 	if len(s.form().Boxes) == 1 {
 		sentences[1] = "Put an X beside each name you vote for."
@@ -110,14 +103,14 @@ func (s ballotPaper) combinedInstructions() string {
 		if part.rule.Marks > 0 {
 			limit := lang.Text{"%s: đồng ý không quá %s.", "%s: vote for no more than %s."}
 			subject := prose.TrimElectionVerb(part.isElection(), part.title.OnPaper())
-			sentences = append(sentences, s.localise(limit, subject, s.formatCount(part.rule.Marks)))
+			sentences = append(sentences, s.Localise(limit, subject, s.FormatCount(part.rule.Marks)))
 		}
 	}
 	validity := lang.Text{
 		"Mỗi nội dung được kiểm riêng: đánh dấu sai ở nội dung nào thì chỉ ảnh hưởng nội dung đó. Cả phiếu không hợp lệ nếu %s.",
 		"Each vote is counted separately: a mistake in one does not affect the others. The whole paper is invalid if %s.",
 	}
-	sentences = append(sentences, s.localise(validity, w.Phrase("ballot.foreign")), s.m.Info.Notice)
+	sentences = append(sentences, s.Localise(validity, s.Phrase("ballot.foreign")), s.M.Info.Notice)
 	return strings.TrimSpace(strings.Join(sentences, " "))
 }
 
@@ -129,7 +122,7 @@ func (s ballotPaper) writeEachVote(w *writer, write func(ballotPaper, *writer)) 
 		write(s, w)
 		return
 	}
-	w.WriteParagraph(w.Localise(votes.CombinedPaperCountsFormat, prose.BlankField, prose.BlankField))
+	w.WriteParagraph(w.Localise(votes.CombinedPaperCountsFormat, blank, blank))
 	for _, part := range s.parts {
 		w.WriteHeading(1, prose.UpperFirst(part.votePurpose()))
 		write(part, w)

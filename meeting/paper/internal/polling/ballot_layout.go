@@ -18,6 +18,8 @@ type pageGrid struct {
 	rowHeight    float64 // height of a candidate's row, in lines
 }
 
+var wholePage = pageGrid{across: 1, down: 1}
+
 const (
 	stampWidth, instructionsWidth = 3, 8 // relative widths of the stamp and the instructions
 	stampLines                    = 4    // height of the space for the stamp, in lines
@@ -26,7 +28,7 @@ const (
 // columnWidths returns the relative widths of the number and name columns and of
 // the boxes. It allows for at least two boxes.
 func (s ballotPaper) columnWidths(g pageGrid) []int {
-	english := s.m.Info.Locale.Lang() == lang.English // its box titles are shorter
+	english := s.M.Info.Locale.Lang() == lang.English // its box titles are shorter
 	switch boxes := len(s.form().Boxes); {
 	case boxes == 0:
 		return []int{7, 40, 0, 0}
@@ -88,7 +90,7 @@ func (s ballotPaper) printableSize(g pageGrid) (width, height int) {
 		sides, topAndBottom = 142, 166 // includes the draft mark on the first page
 	)
 	width, height = 595, 841 // A4
-	if s.m.Info.Locale.American() {
+	if s.M.Info.Locale.American() {
 		width, height = 612, 792 // Letter
 	}
 	if g.across*g.down == 1 {
@@ -117,7 +119,7 @@ func (s ballotPaper) heightEstimator(g pageGrid, width int) func(rowHeight float
 		h += line + 2 + below
 	}
 	const headerWidth = stampWidth + instructionsWidth
-	above, inside := s.newWriter().stampCaption()
+	above, inside := s.stampCaption()
 	h += row(max(lines(above, stampWidth, headerWidth, wide),
 		lines(s.heading(), instructionsWidth, headerWidth, wide)))
 	h += row(max(stampLines, lines(inside, stampWidth, headerWidth, wide),
@@ -127,9 +129,9 @@ func (s ballotPaper) heightEstimator(g pageGrid, width int) func(rowHeight float
 	for _, share := range columns {
 		totalWidth += share
 	}
-	titleLines := lines(s.localise(prose.AgainstColumn), columns[3], totalWidth, wide) // the usual longest title
+	titleLines := lines(s.Localise(prose.AgainstColumn), columns[3], totalWidth, wide) // the usual longest title
 	for i, box := range s.form().Boxes {
-		titleLines = max(titleLines, lines(s.localise(box), columns[2+i], totalWidth, wide))
+		titleLines = max(titleLines, lines(s.Localise(box), columns[2+i], totalWidth, wide))
 	}
 	h += row(titleLines) + below
 	for _, group := range slices.Compact(slices.Clone(s.candidateGroups())) {

@@ -36,8 +36,8 @@ func TestWrappedLineCount(t *testing.T) {
 func TestBallotPaper_PrintedPages(t *testing.T) {
 	last, seen := 4, map[int]bool{}
 	for _, count := range []int{1, 2, 4, 8, 9, 14, 40} {
-		s := ballotPaper{m: meetingOfFive(t), final: true}
-		s.title = s.m.Titles[0]
+		s := ballotPaper{writer: newWriter(meetingOfFive(t)), final: true}
+		s.title = s.M.Titles[0]
 		s.rule = s.title.Rule.Rule
 		for i := range count {
 			s.names = append(s.names, meeting.Candidate{Name: strings.Repeat("Sở ", 1+i%3), Unit: "a"})
@@ -49,7 +49,7 @@ func TestBallotPaper_PrintedPages(t *testing.T) {
 			t.Errorf("%d names: %d to a sheet, after %d", count, perSheet, last)
 		}
 		last = perSheet
-		sheets := (len(s.m.Units)+perSheet-1)/perSheet + 1
+		sheets := (len(s.M.Units)+perSheet-1)/perSheet + 1
 		cut, tables, breaks := 0, 0, 0
 		for _, b := range s.printedPages() {
 			switch b := b.(type) {

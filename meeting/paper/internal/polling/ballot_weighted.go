@@ -3,6 +3,7 @@ package polling
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -29,9 +30,8 @@ func ballotPagesForVotingCards(
 		cards = r.Cards
 	}
 	w := newWriter(m)
-	signature := w.Localise(lang.Text{"Người bỏ phiếu ký tên: %s", "Voter's signature: %s"},
-		prose.BlankField+prose.BlankField+prose.BlankField)
-	content = append(slices.Clip(content), document.Paragraph{Runs: []document.Run{{Text: signature}}})
+	signature := w.Localise(lang.Text{"Người bỏ phiếu ký tên: %s", "Voter's signature: %s"}, strings.Repeat(blank, 3))
+	content = append(slices.Clip(content), document.Text(signature))
 	for _, c := range cards {
 		if c.Votes > 0 {
 			body = append(body, slices.Concat(w.votingCardBallotHeading(&c, rule), content,
@@ -45,8 +45,7 @@ func ballotPagesForVotingCards(
 // the voting card c: the card's number, its holder and how many votes they may
 // cast. If c is nil, the lines have blanks to fill in by hand.
 func (w *writer) votingCardBallotHeading(c *meeting.Card, rule tally.Rule) []document.Block {
-	number, holder, votes, total := prose.BlankField, prose.BlankField+prose.BlankField, prose.BlankField,
-		prose.BlankField
+	number, holder, votes, total := blank, blank+blank, blank, blank
 	if c != nil {
 		number, holder = strconv.Itoa(int(c.Number)), prose.TextOrBlankField(w.M.CardHolderName(*c))
 		votes = w.M.Weighting.FormatVotes(w.Lang(), c.Votes)
@@ -59,12 +58,9 @@ func (w *writer) votingCardBallotHeading(c *meeting.Card, rule tally.Rule) []doc
 		}, votes, rule.Quota, total)
 	}
 	return []document.Block{
-		document.Paragraph{
-			Runs:   []document.Run{{Text: w.Localise(lang.Text{"Thẻ số %s: %s", "Card %s: %s"}, number, holder)}},
-			Center: true,
-		},
-		document.Paragraph{Runs: []document.Run{{Text: weight, Bold: true}}, Center: true},
-		document.Paragraph{Runs: []document.Run{{Text: w.Localise(notSecretNotice), Italic: true}}, Center: true},
+		prose.Centred(document.Run{Text: w.Localise(lang.Text{"Thẻ số %s: %s", "Card %s: %s"}, number, holder)}),
+		prose.Centred(document.Run{Text: weight, Bold: true}),
+		prose.Centred(document.Run{Text: w.Localise(notSecretNotice), Italic: true}),
 	}
 }
 

@@ -1,6 +1,7 @@
 package polling
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -89,17 +90,14 @@ func (w *writer) buildTellersReport(titles []*meeting.Title, rounds []*meeting.R
 			last = r
 		}
 	}
-	ended := countEndedAt(last)
-	if ended.IsZero() {
-		ended = last.Voided
-	}
+	ended := cmp.Or(countEndedAt(last), last.Voided)
 	end := w.FormatDateTime(ended)
 	if last.Settlement != nil { // the settlement appears above with a later time
 		end += w.terms.UseAwardTermsUnlessElection(w.terms.IsElection(last),
 			w.Localise(lang.Text{", trước khi giải quyết số còn lại", ", before the unfilled seats were settled"}))
 	}
 	w.WriteParagraph(w.PhraseOrVariantWithoutTime("count.ended", ended, "thời gian", end))
-	return w.newTellersDocument(file, "names.count", prose.UpperFirst(w.terms.PurposeOfVotes(titles)))
+	return w.newTellersDocument(file, "names.count", w.terms.PurposeOfVotes(titles))
 }
 
 // countEndedAt returns when the tellers finished with r at the meeting, including any
@@ -120,7 +118,7 @@ func (w *writer) newTellersDocument(file, headingKey, subject string) document.D
 	d := w.NewDocument(w.Phrase(headingKey))
 	d.File = file
 	d.Letterhead.Number, d.Letterhead.PlaceDate = w.ReferenceLine("", w.M.Info.Symbol), w.MinutesPlaceDateLine()
-	d.Subject = append([]string{prose.KeepNamesTogether(w.M, subject)}, w.BriefSubjectLines()...)
+	d.Subject = append([]string{prose.KeepNamesTogether(w.M, prose.UpperFirst(subject))}, w.BriefSubjectLines()...)
 	d.Signatures = w.TellersSignatures()
 	return d
 }
@@ -152,5 +150,5 @@ func (w *writer) buildMotionTellersReport(motion *meeting.Round, usedFileNames p
 	}
 	w.WriteParagraph(w.PhraseOrVariantWithoutTime("count.ended", ended, "thời gian", w.FormatDateTime(ended)))
 	file := usedFileNames.UniqueName(w.Localise(tellersReportFile), purpose)
-	return w.newTellersDocument(file, "names.count", prose.UpperFirst(purpose))
+	return w.newTellersDocument(file, "names.count", purpose)
 }

@@ -20,11 +20,10 @@ func BlankCounts(m *meeting.Meeting) []document.Document {
 	var out []document.Document
 	used := prose.FileNamer{}
 	for _, s := range ballotPapersOf(m) {
-		w := s.newWriter()
+		w := newWriter(m)
 		s.writeBlankReport(w)
-		out = append(out,
-			w.newTellersDocument(s.fileName(used, lang.Text{"bien-ban-kiem-phieu-de-trong", "blank-tellers-report"}),
-				"names.count", prose.UpperFirst(s.votePurpose())))
+		file := s.fileName(used, lang.Text{"bien-ban-kiem-phieu-de-trong", "blank-tellers-report"})
+		out = append(out, w.newTellersDocument(file, "names.count", s.votePurpose()))
 	}
 	return out
 }
@@ -40,32 +39,27 @@ var blankPaperCountsFormat = lang.Text{
 // reasonBlank is the blank for the reasons why some are invalid.
 func (s ballotPaper) writeBlankPaperCounts(w *writer, reasonBlank string) {
 	if s.isPart {
-		w.WriteParagraph(w.Localise(votes.PartPaperCountsFormat, prose.BlankField, prose.BlankField+" ("+reasonBlank+
-			")"))
+		w.WriteParagraph(w.Localise(votes.PartPaperCountsFormat, blank, blank+" ("+reasonBlank+")"))
 		return
 	}
-	valid := prose.BlankField
+	valid := blank
 	if ballot.TypeForRule(s.rule).ParserForTypedTotals().Blank {
-		valid = w.Localise(lang.Text{"%s (trong đó không đánh dấu: %s)", "%s (blank: %s)"}, prose.BlankField,
-			prose.BlankField)
+		valid = w.Localise(lang.Text{"%s (trong đó không đánh dấu: %s)", "%s (blank: %s)"}, blank, blank)
 	}
-	w.WriteParagraph(w.Localise(blankPaperCountsFormat, prose.BlankField, prose.BlankField, valid, prose.BlankField,
-		reasonBlank))
+	w.WriteParagraph(w.Localise(blankPaperCountsFormat, blank, blank, valid, blank, reasonBlank))
 	if s.rule.Weighted {
-		w.WriteParagraph(w.Localise(votes.VotesOnPapersFormat, prose.BlankField, prose.BlankField, prose.BlankField,
-			prose.BlankField))
+		w.WriteParagraph(w.Localise(votes.VotesOnPapersFormat, blank, blank, blank, blank))
 	}
 }
 
 func (s ballotPaper) writeBlankReport(w *writer) {
 	w.WriteField("minutes.begun", w.BlankDateTime())
-	w.WriteField("minutes.place", prose.AsSentence(prose.TextOrBlankField(s.m.Info.Place)))
+	w.WriteField("minutes.place", prose.AsSentence(prose.TextOrBlankField(s.M.Info.Place)))
 	w.WriteField("minutes.tellers", prose.AsSentence(w.JoinNames(w.TellerNames())))
 	if len(w.TellerNames()) == 0 {
 		w.WriteBlankLine()
 	}
-	attendance := w.Phrase("count.called",
-		"triệu tập", w.FormatCount(s.memberCount()), "có mặt", prose.BlankField, "vắng mặt", prose.BlankField)
+	attendance := w.Phrase("count.called", "triệu tập", w.FormatCount(s.memberCount()), "có mặt", blank, "vắng mặt", blank)
 	w.WriteField("count.units", attendance)
 	s.writeEachVote(w, ballotPaper.writeBlankResult)
 	w.WritePhrase("count.ended", "thời gian", w.BlankDateTime())
@@ -75,28 +69,22 @@ func (s ballotPaper) writeBlankReport(w *writer) {
 // result.
 func (s ballotPaper) writeBlankResult(w *writer) {
 	if !ballot.GradesEveryCandidate(s.rule) {
-		w.votes.WriteSeatCount(s.isElection(), s.formatSeatCount())
+		w.votes.WriteSeatCount(s.isElection(), s.terms.FormatSeatCount(s.rule))
 	}
 	rule := w.terms.UseAwardTermsUnlessElection(s.isElection(),
 		terms.RuleWords(w, meeting.SecretPapers, s.rule, w.FormatCount))
 	w.WritePhrase("votes.rule", "thể lệ", rule+"; "+terms.MarkWords(w, s.rule, w.FormatCount))
-	s.writeBlankPaperCounts(w, prose.BlankField+prose.BlankField+prose.BlankField)
+	s.writeBlankPaperCounts(w, blank+blank+blank)
 	w.WriteParagraph(s.votesNeededSentence())
-	t := document.Table{Tall: handwrittenFigureHeight, Columns: []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
-		{Title: w.Localise(prose.CandidateColumn), Width: 15},
-	}}
+	t := w.NumberedTable(4, w.Column(prose.CandidateColumn, 15))
+	t.Tall = handwrittenFigureHeight
 	for _, title := range ballot.TypeForRule(s.rule).Result(w.terms.PlainFigures(), tally.Verdict{}).Columns {
-		t.Columns = append(t.Columns, document.Column{Title: w.Localise(title), Width: 5, Align: document.Center})
+		t.Columns = append(t.Columns, w.CentredColumn(title, 5))
 	}
 	if ballot.UsesMajority(s.rule) {
-		t.Columns = append(t.Columns, document.Column{
-			Title: w.Localise(prose.ShareColumn), Width: 5, Align: document.Center,
-		})
+		t.Columns = append(t.Columns, w.CentredColumn(prose.ShareColumn, 5))
 	}
-	t.Columns = append(t.Columns, document.Column{
-		Title: w.Localise(prose.ResultColumn), Width: 6, Align: document.Center,
-	})
+	t.Columns = append(t.Columns, w.CentredColumn(prose.ResultColumn, 6))
 	t.Rows = s.candidateRows(len(t.Columns) - 2)
 	w.WriteBlocks(t)
 	w.WriteLabelled(w.Localise(votes.DeclaredResultLabel.Timed, w.BlankTime()), s.winnersIntroduction())
@@ -132,24 +120,23 @@ func (s ballotPaper) winnersIntroduction() string {
 	switch {
 	case ballot.GradesEveryCandidate(s.rule):
 		return ""
-	case !s.newWriter().IsVietnamese() && inStages:
+	case !s.IsVietnamese() && inStages:
 		return "in order of election"
-	case !s.newWriter().IsVietnamese():
+	case !s.IsVietnamese():
 		return "in order of votes"
 	case s.isElection():
-		w, office := s.newWriter(), prose.TrimElectionVerb(true, s.title.OnPaper())
-		if w.terms.MayElectCommittee(s.title) {
-			return s.localise(lang.Text{"Hội nghị bầu %s gồm:", "elected to %s:"}, office)
+		office := prose.TrimElectionVerb(true, s.title.OnPaper())
+		if s.terms.MayElectCommittee(s.title) {
+			return s.Localise(lang.Text{"Hội nghị bầu %s gồm:", "elected to %s:"}, office)
 		}
-		return s.localise(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"}, office)
+		return s.Localise(lang.Text{"Hội nghị bầu giữ nhiệm vụ %s:", "elected %s:"}, office)
 	}
 	format := lang.Text{"Hội nghị %s cho %s %s, theo số phiếu từ cao xuống thấp:", "%s, %s %s, in order of votes:"}
 	if inStages {
 		format = lang.Text{"Hội nghị %s cho %s %s, theo thứ tự được chọn:", "%s, %s %s, in order of election:"}
 	}
-	return s.newWriter().StyleForDecisions().
-		Localise(format, s.newWriter().terms.ElectionOrAwardPurpose(s.title), prose.BlankField,
-			s.localise(s.candidateNoun()))
+	return s.StyleForDecisions().Localise(format, s.terms.ElectionOrAwardPurpose(s.title), blank,
+		s.Localise(s.candidateNoun()))
 }
 
 // memberCount returns the number of members in the round or, if it has not
@@ -158,26 +145,25 @@ func (s ballotPaper) memberCount() int {
 	if s.round != nil {
 		return s.round.Members
 	}
-	return s.m.Turnout().Members - len(s.m.Interested())
+	return s.M.Turnout().Members - len(s.M.Interested())
 }
 
 // votesNeededSentence returns a sentence stating how many votes a candidate
 // needs. It gives the number if that is known before the count, as it is for a
 // share of all members. Otherwise it has blanks.
 func (s ballotPaper) votesNeededSentence() string {
-	w, members := s.newWriter(), s.memberCount()
-	baseIsKnown := s.rule.Base == tally.Members && !s.rule.Weighted && !s.m.Turnout().Unknown.Members
+	members := s.memberCount()
+	baseIsKnown := s.rule.Base == tally.Members && !s.rule.Weighted && !s.M.Turnout().Unknown.Members
 	switch {
 	case !ballot.UsesMajority(s.rule): // the rule above has said how it decides
 		return ""
 	case s.rule.Threshold.Num == 0 || baseIsKnown:
-		return terms.Needed(w, meeting.SecretPapers, s.rule,
-			tally.NameResult{Base: members, Needed: s.rule.Needed(members)},
-			s.formatCount)
+		return terms.Needed(s, meeting.SecretPapers, s.rule,
+			tally.NameResult{Base: members, Needed: s.rule.Needed(members)}, s.FormatCount)
 	default:
-		base := lang.Same("%s (" + prose.BlankField + ")").With(terms.MajorityBaseNoun(meeting.SecretPapers, s.rule))
-		return s.localise(lang.Text{"Cần %s: %s phiếu.", "Needed, %s: %s votes."},
-			terms.DescribeRequiredShare(w, s.rule.Threshold, s.rule.Strict, base, s.formatCount), prose.BlankField)
+		base := lang.Same("%s (" + blank + ")").With(terms.MajorityBaseNoun(meeting.SecretPapers, s.rule))
+		return s.Localise(lang.Text{"Cần %s: %s phiếu.", "Needed, %s: %s votes."},
+			terms.DescribeRequiredShare(s, s.rule.Threshold, s.rule.Strict, base, s.FormatCount), blank)
 	}
 }
 
@@ -189,9 +175,9 @@ func TallySheets(m *meeting.Meeting) []document.Document {
 	var out []document.Document
 	used := prose.FileNamer{}
 	for _, s := range ballotPapersOf(m) {
-		w := s.newWriter()
+		w := newWriter(m)
 		s.writeEachVote(w, func(part ballotPaper, w *writer) {
-			part.writeBlankPaperCounts(w, prose.BlankField+prose.BlankField)
+			part.writeBlankPaperCounts(w, blank+blank)
 			w.WriteBlocks(part.tallyTable())
 		})
 		stroke := lang.Text{"gạch một ô vuông", "strike one square"}
@@ -202,8 +188,7 @@ func TallySheets(m *meeting.Meeting) []document.Document {
 			stroke = lang.Text{"ghi một vạch", "make one stroke"}
 		}
 		w.WriteItalic(w.Localise(s.form().TallyInstruction, stroke))
-		d := w.newTellersDocument(s.fileName(used, lang.Text{"phieu-kiem", "tally-sheet"}), "names.tally",
-			prose.UpperFirst(s.votePurpose()))
+		d := w.newTellersDocument(s.fileName(used, lang.Text{"phieu-kiem", "tally-sheet"}), "names.tally", s.votePurpose())
 		d.Letterhead.Number = ""
 		out = append(out, d)
 	}
@@ -218,14 +203,10 @@ func (s ballotPaper) tallyTable() document.Table {
 	if len(s.form().Tallied) > maxMarksAcross {
 		return s.tallyTableByMark(boxes)
 	}
-	t := document.Table{Tall: prose.SignatureRowHeight, Columns: []document.Column{
-		{Title: s.localise(prose.NumberColumn), Width: 6, Align: document.Center},
-		{Title: s.namesColumnTitle(), Width: 15},
-	}}
+	t := s.NumberedTable(6, document.Column{Title: s.namesColumnTitle(), Width: 15})
+	t.Tall = prose.SignatureRowHeight
 	for _, title := range s.form().Tallied {
-		t.Columns = append(t.Columns,
-			document.Column{Title: s.localise(title), Width: 19},
-			document.Column{Title: s.localise(prose.TotalColumn), Width: 7})
+		t.Columns = append(t.Columns, s.Column(title, 19), s.Column(prose.TotalColumn, 7))
 	}
 	for _, row := range s.candidateRows(len(t.Columns) - 2) {
 		for i := 2; i < len(row); i += 2 {
@@ -239,17 +220,16 @@ func (s ballotPaper) tallyTable() document.Table {
 // tallyTableByMark returns the table of a tally sheet whose marks do not fit across
 // the page. Each candidate has a row for each mark, with the given boxes.
 func (s ballotPaper) tallyTableByMark(boxes string) document.Table {
-	t := document.Table{Columns: []document.Column{
-		{Title: s.localise(prose.NumberColumn), Width: 6, Align: document.Center},
-		{Title: s.namesColumnTitle(), Width: 19},
-		{Title: s.localise(lang.Text{"Ô được chọn", "Box marked"}), Width: 15},
-		{Title: s.localise(lang.Text{"Kiểm", "Tally"}), Width: 26},
-		{Title: s.localise(prose.TotalColumn), Width: 7},
-	}}
+	t := s.NumberedTable(6,
+		document.Column{Title: s.namesColumnTitle(), Width: 19},
+		s.Column(lang.Text{"Ô được chọn", "Box marked"}, 15),
+		s.Column(lang.Text{"Kiểm", "Tally"}, 26),
+		s.Column(prose.TotalColumn, 7),
+	)
 	marks := s.form().Tallied
 	for _, candidate := range s.candidateRows(0) {
 		for _, mark := range marks {
-			t.Rows = append(t.Rows, []string{candidate[0], candidate[1], s.localise(mark), boxes, ""})
+			t.Rows = append(t.Rows, []string{candidate[0], candidate[1], s.Localise(mark), boxes, ""})
 			candidate = []string{"", ""}
 		}
 	}
@@ -262,7 +242,7 @@ func (s ballotPaper) tallyBoxes() string {
 	if s.rule.Weighted || s.rule.Paper == tally.Cumulative {
 		return ""
 	}
-	return tickBoxes(s.m.Turnout().Members)
+	return tickBoxes(s.M.Turnout().Members)
 }
 
 // tickBoxes returns a string of tick boxes for counting votes by hand: one per

@@ -32,7 +32,7 @@ func TestBallotPaper_VotesNeededSentence(t *testing.T) {
 	} {
 		r := rule
 		c.change(&r)
-		if got := (ballotPaper{m: meetingOfFive(t), rule: r}).votesNeededSentence(); got != c.want {
+		if got := (ballotPaper{writer: newWriter(meetingOfFive(t)), rule: r}).votesNeededSentence(); got != c.want {
 			t.Errorf("%q, want %q", got, c.want)
 		}
 	}

@@ -24,7 +24,7 @@ func Logs(m *meeting.Meeting) []document.Document {
 			continue
 		}
 		w := newWriter(m)
-		subject := prose.TrimElectionVerb(w.terms.IsElection(r), w.terms.OfficialElectionOrAwardName(r))
+		subject := w.terms.OfficeOrAwardName(r)
 		if r.Title != "" && r.Number > 1 {
 			subject += " " + w.terms.RoundLabel(r.Number)
 		}
@@ -53,11 +53,8 @@ func (w *writer) buildBallotLog(r *meeting.Round, file string) document.Document
 	w.votes.WriteBallotLogResult(r)
 	w.writeClearedRehearsals()
 	w.writeFingerprint()
-	d := w.NewDocument(w.Phrase("names.log"))
-	d.File = file
-	d.Subject = append([]string{prose.KeepNamesTogether(w.M, prose.UpperFirst(w.terms.VoteName(r)))},
-		w.BriefSubjectLines()...)
-	d.Signatures = w.TellersSignatures()
+	d := w.newTellersDocument(file, "names.log", w.terms.VoteName(r))
+	d.Letterhead.Number, d.Letterhead.PlaceDate = "", ""
 	return d
 }
 

@@ -74,18 +74,16 @@ func (w *writer) buildMotionBallot(motion string, fileNames prose.FileNamer) doc
 	w.WriteMarkup("", prose.ReplacePastedBullets(motion))
 	w.WriteBlocks(document.Table{
 		Columns: []document.Column{
-			{Title: w.Localise(prose.AgreeColumn), Width: 1, Align: document.Center},
-			{Title: w.Localise(prose.AgainstColumn), Width: 1, Align: document.Center},
+			w.CentredColumn(prose.AgreeColumn, 1),
+			w.CentredColumn(prose.AgainstColumn, 1),
 		},
 		Rows: [][]string{make([]string, 2)}, Tall: boxLines,
 	})
+	grid := pageGrid{across: 2, down: 2}
 	if prose.IsMultiline(motion) || utf8.RuneCountInString(motion) > maxShortMotion {
-		return w.ballotPapersAsDocument(motion, fileNames, w.pageForEachMember(w.Body))
+		grid = wholePage
 	}
-	const across, down = 2, 2
-	pages := (w.M.Turnout().Members+across*down-1)/(across*down) + 1
-	return w.ballotPapersAsDocument(motion, fileNames,
-		slices.Repeat([]document.Block{document.Sheet{Across: across, Down: down, Paper: w.Body}}, pages))
+	return w.ballotPapersAsDocument(motion, fileNames, w.pagesForAllMembers(w.Body, grid))
 }
 
 // buildMultiMotionBallot returns ballot papers that list one or more motions,
@@ -99,40 +97,33 @@ func (w *writer) buildMultiMotionBallot(
 		"Mỗi dòng đánh dấu X vào một ô. Dòng đánh dấu nhiều ô là không hợp lệ; các dòng khác vẫn được tính.",
 		"Put a cross in one box on each line. A line with several crosses is invalid, but the other lines still count.",
 	})
-	lines := document.Table{Tall: boxLines, Columns: []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
-		{Title: w.Localise(lang.Text{"Nội dung", "Motion"}), Width: 24},
-		{Title: w.Localise(lang.Text{"Tán thành", "For"}), Width: 7, Align: document.Center},
-		{Title: w.Localise(lang.Text{"Không tán thành", "Against"}), Width: 7, Align: document.Center},
-		{Title: w.Localise(lang.Text{"Không ý kiến", "Abstain"}), Width: 7, Align: document.Center},
-	}}
-	lines.Rows = numberedRows(motions, 0, len(lines.Columns)-2)
+	lines := w.NumberedTable(4,
+		w.Column(lang.Text{"Nội dung", "Motion"}, 24),
+		w.CentredColumn(lang.Text{"Tán thành", "For"}, 7),
+		w.CentredColumn(lang.Text{"Không tán thành", "Against"}, 7),
+		w.CentredColumn(lang.Text{"Không ý kiến", "Abstain"}, 7),
+	)
+	lines.Tall = boxLines
+	for _, motion := range motions {
+		prose.AddNumberedRow(&lines, motion)
+	}
 	head := w.ballotPaperHead(w.Localise(motionBallotHeading),
 		prose.AsSentence(prose.AsClause(prose.OrganisationName(w.M.Info)))+" "+instructions)
 	one := []document.Block{head, lines}
 	if rule.Weighted {
 		return w.ballotPapersAsDocument(motions[0], fileNames, ballotPagesForVotingCards(w.M, r, rule, one))
 	}
-	return w.ballotPapersAsDocument(motions[0], fileNames, w.pageForEachMember(one))
+	return w.ballotPapersAsDocument(motions[0], fileNames, w.pagesForAllMembers(one, wholePage))
 }
 
 var motionBallotHeading = lang.Text{"PHIẾU BIỂU QUYẾT", "BALLOT PAPER"}
-
-// pageForEachMember returns the content of a ballot paper repeated on a page for
-// each member, and on one spare page.
-func (w *writer) pageForEachMember(content []document.Block) []document.Block {
-	return slices.Concat(content, slices.Repeat(append([]document.Block{document.Break{}}, content...), w.M.Turnout().
-		Members))
-}
 
 // ballotPapersAsDocument wraps pages of ballot papers in a document. The
 // document's file name is based on the motion, and FileNames makes it unique.
 func (w *writer) ballotPapersAsDocument(
 	motion string, fileNames prose.FileNamer, pages []document.Block,
 ) document.Document {
-	d := w.NewDocument("")
+	d := w.NewCutOuts(w.Localise(motionBallotHeading), pages)
 	d.File = fileNames.UniqueName(w.Localise(lang.Text{"phieu-bieu-quyet", "ballot-paper"}), motion)
-	d.Name, d.Body = w.Localise(motionBallotHeading), pages
-	d.Letterhead, d.Notice, d.Unpaged = document.Letterhead{}, "", true
 	return d
 }

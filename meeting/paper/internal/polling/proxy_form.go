@@ -7,7 +7,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
 	"thuky/meeting/paper/document"
-	"thuky/meeting/paper/internal/prose"
 )
 
 // ProxyForm returns a blank form on which a member appoints someone to vote for
@@ -47,7 +46,7 @@ func ProxyForm(m *meeting.Meeting) []document.Document {
 }
 
 // writingLine leaves space for a few handwritten words.
-var writingLine = strings.Repeat(prose.BlankField, 4)
+var writingLine = strings.Repeat(blank, 4)
 
 // writeProxyFormPeopleTable writes a blank table on the form for appointing a
 // proxy. The member and their proxy each get a column for details such as name
@@ -61,9 +60,9 @@ func (w *writer) writeProxyFormPeopleTable() {
 		labels = append(labels, stakeColumns[w.M.Weighting.Measure])
 	}
 	t := document.Table{Name: w.Localise(lang.Text{"Các bên", "Parties"}), Tall: 1.5, Columns: []document.Column{
-		{Title: w.Localise(lang.Text{"Thông tin", "Details"}), Width: 3},
-		{Title: w.Localise(lang.Text{"Người ủy quyền", "Member"}), Width: 5},
-		{Title: w.Localise(lang.Text{"Người được ủy quyền", "Proxy"}), Width: 5},
+		w.Column(lang.Text{"Thông tin", "Details"}, 3),
+		w.Column(lang.Text{"Người ủy quyền", "Member"}, 5),
+		w.Column(lang.Text{"Người được ủy quyền", "Proxy"}, 5),
 	}}
 	for _, label := range labels {
 		t.Rows = append(t.Rows, []string{w.Localise(label), "", ""})
@@ -76,10 +75,10 @@ func (w *writer) writeProxyFormPeopleTable() {
 // remains to be voted on.
 func (w *writer) writeProxyInstructions() {
 	t := document.Table{Name: w.Localise(lang.Text{"Cách biểu quyết", "Instructions"}), Columns: []document.Column{
-		{Title: w.Localise(lang.Text{"Nội dung", "Business"}), Width: 11},
-		{Title: w.Localise(lang.Text{"Tán thành", "For"}), Width: 3},
-		{Title: w.Localise(lang.Text{"Không tán thành", "Against"}), Width: 3},
-		{Title: w.Localise(lang.Text{"Không có ý kiến", "Withheld"}), Width: 3},
+		w.Column(lang.Text{"Nội dung", "Business"}, 11),
+		w.Column(lang.Text{"Tán thành", "For"}, 3),
+		w.Column(lang.Text{"Không tán thành", "Against"}, 3),
+		w.Column(lang.Text{"Không có ý kiến", "Withheld"}, 3),
 	}}
 	for _, subject := range w.M.BusinessOpenToProxyInstructions() {
 		t.Rows = append(t.Rows, []string{name.Normalize(subject.Text), "", "", ""})

@@ -29,9 +29,7 @@ func RegistrationList(m *meeting.Meeting) []document.Document {
 	w.WriteCentred(w.FormatDateTime(m.Info.Start) + ", " + prose.TextOrBlankField(m.Info.Place))
 	q := m.QuorumAt(attendance.DistantFuture, "") // no agenda item, so no interest is left out
 	w.WriteBlocks(w.registrationTable(q))
-	if note := w.attendance.RoundingOfSharesToVotesSentence(); note != "" {
-		w.WriteParagraph(strings.TrimSpace(note))
-	}
+	w.WriteParagraph(w.attendance.RoundingOfSharesToVotesSentence())
 	if m.Came() > 0 {
 		w.writeAttendanceTotals(q)
 	}
@@ -84,34 +82,27 @@ var stakeColumns = map[meeting.Measure]lang.Text{
 // repeat the votes.
 func (w *writer) registrationTable(q meeting.Quorum) document.Table {
 	weighting := w.M.Weighting
-	t := document.Table{Name: w.Localise(lang.Text{"Đơn vị thành viên", "Members"}), Tall: prose.SignatureRowHeight}
-	t.Columns = []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 5, Align: document.Center},
-		{Title: w.Localise(prose.MemberColumn), Width: 17},
-		{Title: w.Localise(stakeColumns[weighting.Measure]), Width: 8, Align: document.Right},
-		{Title: w.Localise(lang.Text{"Số phiếu", "Votes"}), Width: 9, Align: document.Right},
-		{Title: w.Localise(lang.Text{"Dự họp", "Attendance"}), Width: 17},
-		{Title: w.Localise(lang.Text{"Thẻ số", "Card"}), Width: 5, Align: document.Center},
-		{Title: w.Localise(prose.SignatureColumn), Width: 9},
-	}
+	t := w.NumberedTable(5,
+		w.Column(prose.MemberColumn, 17),
+		document.Column{Title: w.Localise(stakeColumns[weighting.Measure]), Width: 8, Align: document.Right},
+		document.Column{Title: w.Localise(lang.Text{"Số phiếu", "Votes"}), Width: 9, Align: document.Right},
+		w.Column(lang.Text{"Dự họp", "Attendance"}, 17),
+		w.CentredColumn(lang.Text{"Thẻ số", "Card"}, 5),
+		w.Column(prose.SignatureColumn, 9),
+	)
+	t.Name, t.Tall = w.Localise(lang.Text{"Đơn vị thành viên", "Members"}), prose.SignatureRowHeight
 	cardsByMember := w.proxiesAndPostalVotesByMember()
 	var stakes meeting.Stake
 	var votes meeting.Votes
-	for i, u := range w.M.Units {
+	for _, u := range w.M.Units {
 		stakes, votes = stakes+u.Stake, votes+w.M.VotesOf(u)
 		ways, cards := w.attendanceAndVotingCardCells(u, cardsByMember[u.ID], q)
-		t.Rows = append(t.Rows, []string{
-			strconv.Itoa(i + 1), u.Label(), u.Stake.Format(w.Lang()), w.FormatVotes(w.M.VotesOf(u)), ways, cards, "",
-		})
+		prose.AddNumberedRow(&t, u.Label(), u.Stake.Format(w.Lang()), w.FormatVotes(w.M.VotesOf(u)), ways, cards)
 	}
 	total := w.Localise(lang.Text{"Tổng cộng", "Total"})
 	t.Rows = append(t.Rows, []string{"", total, stakes.Format(w.Lang()), w.FormatVotes(votes), "", "", ""})
 	if weighting.Rounding == meeting.Unrounded {
-		keep := []bool{true, true, false, true, true, true, true}
-		t.Columns = prose.FilterByMask(t.Columns, keep)
-		for i, row := range t.Rows {
-			t.Rows[i] = prose.FilterByMask(row, keep)
-		}
+		return prose.WithColumns(t, []bool{true, true, false, true, true, true, true})
 	}
 	return t
 }

@@ -24,10 +24,7 @@ func VotingCards(m *meeting.Meeting) []document.Document {
 	if len(w.Body) == 0 {
 		return nil
 	}
-	d := w.NewDocument("")
-	d.Letterhead, d.Notice = document.Letterhead{}, ""
-	d.Name, d.Unpaged = w.Localise(lang.Text{"Thẻ biểu quyết", "Voting cards"}), true
-	return []document.Document{d}
+	return []document.Document{w.NewCutOuts(w.Localise(lang.Text{"Thẻ biểu quyết", "Voting cards"}), w.Body)}
 }
 
 // writeVotingCard writes the card c, which a voter raises to vote. The page is

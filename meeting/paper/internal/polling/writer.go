@@ -20,3 +20,6 @@ func newWriter(m *meeting.Meeting) *writer {
 	p := prose.NewWriter(m)
 	return &writer{p, terms.NewWriter(p), attendance.NewWriter(p), votes.NewWriter(p, votes.Options{})}
 }
+
+// blank marks a value to fill in by hand.
+const blank = prose.BlankField

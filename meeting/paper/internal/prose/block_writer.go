@@ -107,12 +107,12 @@ func (w *BlockWriter) WriteBlankLine() { w.WriteBlocks(document.Text(blankLine))
 
 // WriteCentred writes a centred line.
 func (w *BlockWriter) WriteCentred(s string) {
-	w.WriteBlocks(document.Paragraph{Runs: []document.Run{{Text: w.NormaliseProse(s)}}, Center: true})
+	w.WriteBlocks(Centred(document.Run{Text: w.NormaliseProse(s)}))
 }
 
 // WriteCentredItalic writes a centred line in italics.
 func (w *BlockWriter) WriteCentredItalic(s string) {
-	w.WriteBlocks(document.Paragraph{Runs: []document.Run{{Text: w.NormaliseProse(s), Italic: true}}, Center: true})
+	w.WriteBlocks(Centred(document.Run{Text: w.NormaliseProse(s), Italic: true}))
 }
 
 // WriteLabelled writes a paragraph of the form "label: s", with the label in
@@ -154,14 +154,11 @@ func (w *BlockWriter) WriteInRole(role document.Role, write func()) {
 
 // SetRole gives role to each paragraph and list item in blocks that has none.
 func SetRole(blocks []document.Block, role document.Role) {
-	for i, b := range blocks {
-		switch b := b.(type) {
-		case document.Paragraph:
-			b.Role = cmp.Or(b.Role, role)
-			blocks[i] = b
-		case document.Item:
-			b.Role = cmp.Or(b.Role, role)
-			blocks[i] = b
-		}
-	}
+	EditBlocks(blocks, func(p *document.Paragraph) { p.Role = cmp.Or(p.Role, role) })
+	EditBlocks(blocks, func(item *document.Item) { item.Role = cmp.Or(item.Role, role) })
+}
+
+// Centred returns a centred paragraph with one run.
+func Centred(run document.Run) document.Paragraph {
+	return document.Paragraph{Runs: []document.Run{run}, Center: true}
 }

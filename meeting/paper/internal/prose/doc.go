@@ -9,8 +9,7 @@
 //   - table.go, mark_table.go: shared columns, and grids of marks
 //   - formatter.go, time.go, text.go: numbers, dates, unknown times, punctuation
 //   - phrases.go: the sentences that an organisation may reword
-//   - person_name.go, member_name.go, office.go, officers.go, action_owner.go,
-//     noun.go: how people and members are named
+//   - person_name.go, member_name.go, office.go, officers.go, noun.go: how people and members are named
 //   - meeting_type.go, council.go: what a type of meeting changes
 //   - letterhead.go, file_name.go: the top of a document, and its file
 //   - signature.go, signers.go: one signature, and who signs

@@ -189,7 +189,7 @@ func (s Formatter) BlankDate() string {
 func (s Formatter) JoinNames(names []string) string {
 	last := len(names) - 1
 	if s.IsVietnamese() || last < 1 {
-		return JoinPeople(names)
+		return joinPeople(names)
 	}
 	sep, and := ", ", " and "
 	for _, n := range names {

@@ -38,6 +38,14 @@ func (w *Writer) NewDocument(heading string) document.Document {
 	}
 }
 
+// NewCutOuts returns a document of pieces that are handed out or displayed, such as ballot
+// papers. It has a name, but no letterhead, heading or page numbers.
+func (w *Writer) NewCutOuts(name string, body []document.Block) document.Document {
+	d := w.NewDocument("")
+	d.Name, d.Body, d.Letterhead, d.Notice, d.Unpaged = name, body, document.Letterhead{}, "", true
+	return d
+}
+
 // followsOfficialForm reports whether documents have the State's or the Party's
 // letterhead, in which a missing detail is a blank to fill in.
 func (s Formatter) followsOfficialForm() bool { return s.IsVietnamese() && !s.isPlain }

@@ -42,42 +42,20 @@ const MaxNameLines = 10
 // paragraph.
 const MaxInlineListBytes = 240
 
-// WriteListWithIntroduction writes an introduction, followed by a list of the
-// given lines. A short English list shares one paragraph with its introduction.
-func (w *Writer) WriteListWithIntroduction(lead string, lines []string) {
-	if s := w.JoinNames(lines); !w.IsVietnamese() && len(s) <= MaxInlineListBytes {
-		w.WriteParagraphf("%s %s", lead, AsSentence(s))
-		return
-	}
-	w.WriteParagraph(lead)
-	w.WriteList(lines)
-}
-
 // WriteList writes a list whose items end with semicolons, except for the last,
 // which ends with a full stop.
 func (w *BlockWriter) WriteList(lines []string) {
 	for i, s := range lines {
-		w.writeListItem(s, i == len(lines)-1)
+		first, _, _ := strings.Cut(s, "\n")
+		w.WriteMarkedListItem("", UpperFirst(w.NormaliseProse(first))+s[len(first):], i == len(lines)-1)
 	}
 }
 
-// WriteNumberedList is like WriteList, but numbers the items from 1.
+// WriteNumberedList is like WriteList, but numbers the items from 1. Each has one line.
 func (w *BlockWriter) WriteNumberedList(lines []string) {
-	for i, b := range w.CaptureBlocks(func() { w.WriteList(lines) }) {
-		if item, ok := b.(document.Item); ok {
-			item.Marker = fmt.Sprintf("%d.", i+1)
-			b = item
-		}
-		w.WriteBlocks(b)
+	for i, s := range lines {
+		w.WriteMarkedListItem(fmt.Sprintf("%d.", i+1), UpperFirst(w.NormaliseProse(s)), i == len(lines)-1)
 	}
-}
-
-// writeListItem writes s as a list item that ends with a semicolon, or with a
-// full stop if isLast is set. If s has several lines, those after the first are
-// nested below it, as typed.
-func (w *BlockWriter) writeListItem(s string, isLast bool) {
-	first, _, _ := strings.Cut(s, "\n")
-	w.WriteMarkedListItem("", UpperFirst(w.NormaliseProse(first))+s[len(first):], isLast)
 }
 
 // WriteListWithoutCapitals is like WriteList, but leaves the first letter of
@@ -88,8 +66,9 @@ func (w *BlockWriter) WriteListWithoutCapitals(lines []string) {
 	}
 }
 
-// WriteMarkedListItem is like writeListItem, but labels the item with the given
-// marker, such as "a)", unless that is empty. It adds no capital.
+// WriteMarkedListItem writes s as a list item that ends with a semicolon, or with a full stop if
+// isLast is set. It has the given marker, such as "a)", unless that is empty. If s has several
+// lines, those after the first are nested below it, as typed.
 func (w *BlockWriter) WriteMarkedListItem(marker, s string, isLast bool) {
 	s, more, _ := strings.Cut(s, "\n")
 	s = AsClause(w.NormaliseProse(s))

@@ -3,20 +3,19 @@ package prose
 import (
 	"fmt"
 	"slices"
-	"strconv"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/document"
 )
 
-// MarkGrid is a table of marks, with a row for each ballot paper or member and
-// a column for each candidate.
+// MarkGrid is a table with a row for each ballot paper or member, and a column
+// for each candidate or criterion.
 type MarkGrid struct {
-	Name        string            // becomes Table.Name; may be empty
-	LeadColumns []document.Column // the columns before the marks
-	Names       []string
-	Rows        []MarkRow
-	HasAmounts  bool // the marks are numbers of votes, which need wider columns
+	Name, Caption string // of each table; either may be empty
+	Content       GridContent
+	LeadColumns   []document.Column // the columns before the marks
+	Names         []string
+	Rows          []MarkRow
 }
 
 // MarkRow is one row of a MarkGrid: the leading cells, the marks, and a remark.
@@ -26,63 +25,53 @@ type MarkRow struct {
 	Note  string
 }
 
-const (
-	// MaxColumnsPerTable is the number of candidates or criteria that fit
-	// across a page.
-	MaxColumnsPerTable = 10
-	// maxAmountColumns is the number of columns with amounts that fit across a page.
-	maxAmountColumns = 4
-	// MaxNamedColumns is the largest number of columns that are headed by full
-	// names. More are headed by numbers.
-	MaxNamedColumns = 5
+// GridContent says how many columns of a MarkGrid fit across a page, and how wide
+// they are below a name and below a number.
+type GridContent struct{ perTable, namedWidth, numberedWidth int }
+
+// The contents of a grid.
+var (
+	SignsGrid   = GridContent{10, 5, 2}
+	ScoresGrid  = GridContent{10, 7, 3}
+	AmountsGrid = GridContent{4, 6, 6} // numbers of votes
 )
 
-// WriteVoteMarkTables writes a table of how each ballot paper or member voted
-// on each candidate. It splits the table if there are many candidates. If the
-// columns are headed by numbers instead of names, a legend comes first.
-func (w *Writer) WriteVoteMarkTables(grid MarkGrid) {
-	if len(grid.Names) > MaxNamedColumns {
-		var key []string
-		for i, n := range grid.Names {
-			key = append(key, fmt.Sprintf("(%d) %s", i+1, n))
+// MaxNamedColumns is the largest number of columns that are headed by full
+// names. More are headed by numbers.
+const MaxNamedColumns = 5
+
+// CandidatesKey introduces the key to columns that stand for candidates.
+var CandidatesKey = lang.Text{"Các cột theo số thứ tự trong danh sách", "The columns are numbered"}
+
+// WriteMarkGrid writes grid, in several tables if it is too wide. If the columns
+// are headed by numbers instead of names, a key with the given label comes first.
+func (w *Writer) WriteMarkGrid(grid MarkGrid, keyLabel lang.Text) {
+	var key []string
+	columns := make([]document.Column, len(grid.Names))
+	for i, name := range grid.Names {
+		columns[i] = document.Column{Title: name, Width: grid.Content.namedWidth, Align: document.Center}
+		if len(columns) > MaxNamedColumns {
+			columns[i].Title, columns[i].Width = fmt.Sprintf("(%d)", i+1), grid.Content.numberedWidth
+			key = append(key, columns[i].Title+" "+name)
 		}
-		w.WriteParagraph(
-			w.Localise(lang.Text{"Các cột theo số thứ tự trong danh sách: %s.", "The columns are numbered: %s."},
-				JoinSemicolons(key)))
+	}
+	if key != nil {
+		w.WriteParagraphf("%s: %s.", w.Localise(keyLabel), JoinSemicolons(key))
 	}
 	hasNotes := slices.ContainsFunc(grid.Rows, func(r MarkRow) bool { return r.Note != "" })
-	perTable := MaxColumnsPerTable
-	if grid.HasAmounts {
-		perTable = maxAmountColumns
-	}
-	for from := 0; from < len(grid.Names); from += perTable {
-		to := min(from+perTable, len(grid.Names))
-		t := document.Table{Name: grid.Name, Columns: slices.Clone(grid.LeadColumns)}
-		for i := from; i < to; i++ {
-			t.Columns = append(t.Columns, grid.candidateColumnAt(i))
+	for from := 0; from < len(columns); from += grid.Content.perTable {
+		to := min(from+grid.Content.perTable, len(columns))
+		t := document.Table{Name: grid.Name, Caption: grid.Caption}
+		if grid.Caption != "" && to-from < len(columns) {
+			t.Caption += fmt.Sprintf(" (%d - %d)", from+1, to)
 		}
-		withNotes := hasNotes && to == len(grid.Names)
-		if withNotes {
-			t.Columns = append(t.Columns, document.Column{Title: w.Localise(RemarkColumn), Width: 6})
+		t.Columns = slices.Concat(grid.LeadColumns, columns[from:to])
+		if hasNotes && to == len(columns) {
+			t.Columns = append(t.Columns, w.Column(RemarkColumn, 6))
 		}
 		for _, r := range grid.Rows {
-			row := append(slices.Clone(r.Lead), r.Marks[from:to]...)
-			if withNotes {
-				row = append(row, r.Note)
-			}
-			t.Rows = append(t.Rows, row)
+			t.Rows = append(t.Rows, slices.Concat(r.Lead, r.Marks[from:to], []string{r.Note})[:len(t.Columns)])
 		}
 		w.WriteBlocks(t)
 	}
-}
-
-func (g MarkGrid) candidateColumnAt(i int) document.Column {
-	c := document.Column{Title: g.Names[i], Width: 5, Align: document.Center}
-	if len(g.Names) > MaxNamedColumns {
-		c.Title, c.Width = "("+strconv.Itoa(i+1)+")", 2
-	}
-	if g.HasAmounts {
-		c.Width = 6
-	}
-	return c
 }

@@ -12,3 +12,6 @@ var (
 	MixedNoun       = lang.Text{"tập thể, cá nhân", "candidate(s)"}
 	NeutralNoun     = lang.Text{"trường hợp", "candidate(s)"} // the record does not say which they are
 )
+
+// NamesPeople reports whether noun is one of those for individuals.
+func NamesPeople(noun lang.Text) bool { return noun == IndividualsNoun || noun == ComradesNoun }

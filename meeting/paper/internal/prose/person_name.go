@@ -91,21 +91,10 @@ func (w *Writer) ShortNameForSentence(typed string) string {
 	return w.NameForSentence(typed)
 }
 
-// NamesForSentence expands each typed name to the form in which the minutes
-// refer to that person. Vietnamese adds their honorific and position, and
-// English normally only the honorific.
-func (w *Writer) NamesForSentence(names []string) []string {
-	out := make([]string, len(names))
-	for i, s := range names {
-		out[i] = w.NameForSentence(s)
-	}
-	return out
-}
-
-// JoinPeople joins names with semicolons. The honorific "Đồng chí" (comrade)
+// joinPeople joins names with semicolons. The honorific "Đồng chí" (comrade)
 // loses its capital in all names but the first. Other honorifics keep theirs,
 // because they can also start the name of a place, such as Bà Rịa.
-func JoinPeople(names []string) string {
+func joinPeople(names []string) string {
 	names = slices.Clone(names)
 	for i := 1; i < len(names); i++ {
 		if rest, found := strings.CutPrefix(names[i], "Đồng chí "); found {
@@ -169,4 +158,17 @@ func (s Formatter) AppointeeClause(p meeting.Person, post string) string {
 		return s.Localise(lang.Text{"%s, làm %s", "%s, as %s"}, person, post)
 	}
 	return s.Localise(lang.Text{"%s làm %s", "%s as %s"}, person, post)
+}
+
+// DirectiveWithHonorifics returns a copy of the assigned task d with
+// honorifics before the names of its owner and helper, for use inside a
+// sentence. For example, "Lan" becomes "bà Lan" (Ms Lan). Only people listed for
+// the meeting get an honorific. In English it returns d unchanged.
+func (w *Writer) DirectiveWithHonorifics(d *meeting.Directive) *meeting.Directive {
+	if !w.IsVietnamese() {
+		return d
+	}
+	addressed := *d
+	addressed.Owner, addressed.With = w.ShortNameForSentence(d.Owner), w.ShortNameForSentence(d.With)
+	return &addressed
 }

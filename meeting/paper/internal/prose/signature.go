@@ -39,36 +39,29 @@ func (w *Writer) NewSignature(office, signer string) document.Signature {
 // SecretarySignature returns the signature block of the first secretary. If
 // there is none, the block has no name.
 func (w *Writer) SecretarySignature() document.Signature {
-	var secretary meeting.Officer
-	if secretaries := w.M.OfficersAttending(meeting.Secretary); len(secretaries) > 0 {
-		secretary = secretaries[0]
-	}
-	return w.OfficerSignature("signatures.secretary", secretary)
+	return w.OfficerSignature("signatures.secretary", cmp.Or(w.M.OfficersAttending(meeting.Secretary)...))
 }
 
 // ChairSignatures returns the signature blocks of one or two chairs. If there
 // are more, the first signs on behalf of all (TM., NĐ 30/2020/NĐ-CP, Phụ lục
 // I).
-func (w *Writer) ChairSignatures() []document.Signature {
+func (w *Writer) ChairSignatures() (signatures []document.Signature) {
 	chairs := w.M.OfficersAttending(meeting.Chair)
 	if w.MeetingType.IsCongress { // one chair signs for the presidium (Đoàn Chủ tịch)
 		chairs = chairs[:min(1, len(chairs))]
 	}
-	switch len(chairs) {
-	case 0:
-		return []document.Signature{w.OfficerSignature("signatures.chair", meeting.Officer{})}
-	case 1:
-		if w.isCouncilHead(chairs[0].Person) && w.M.Phrases["signatures.chair"] == "" {
-			return []document.Signature{w.withProposedPost(w.NewSignature(w.M.Info.Head, chairs[0].Person.Name))}
-		}
-		return []document.Signature{w.OfficerSignature("signatures.chair", chairs[0])}
-	case 2:
-		return []document.Signature{
-			w.OfficerSignature("signatures.chair", chairs[0]), w.OfficerSignature("signatures.chair", chairs[1]),
-		}
-	default:
+	switch {
+	case len(chairs) == 0:
+		chairs = make([]meeting.Officer, 1)
+	case len(chairs) > 2:
 		return []document.Signature{w.OfficerSignature("signatures.chairs", chairs[0])}
+	case len(chairs) == 1 && w.isCouncilHead(chairs[0].Person) && !w.HasCustomPhrase("signatures.chair"):
+		return []document.Signature{w.withProposedPost(w.NewSignature(w.M.Info.Head, chairs[0].Person.Name))}
 	}
+	for _, chair := range chairs {
+		signatures = append(signatures, w.OfficerSignature("signatures.chair", chair))
+	}
+	return signatures
 }
 
 // HeadSignature returns the signature block of the organisation's head, or of

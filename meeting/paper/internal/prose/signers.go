@@ -78,11 +78,8 @@ func (w *Writer) memberSignatures() (signatures []document.Signature) {
 	officers := w.SecretaryAndChairSignatures()
 	for _, u := range w.M.Units {
 		signer := u.Attendee().Name
-		at := slices.IndexFunc(officers, func(
-			s document.Signature,
-		) bool {
-			return signer != "" && name.Equal(s.Name, signer)
-		})
+		isSigner := func(s document.Signature) bool { return signer != "" && name.Equal(s.Name, signer) }
+		at := slices.IndexFunc(officers, isSigner)
 		switch {
 		case !HasAttended(u):
 		case at >= 0:

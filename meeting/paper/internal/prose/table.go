@@ -2,6 +2,7 @@ package prose
 
 import (
 	"slices"
+	"strconv"
 
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/document"
@@ -19,6 +20,11 @@ func WithoutEmptyColumns(t document.Table, byHand ...string) document.Table {
 		hasText := func(row []string) bool { return row[i] != "" }
 		keep[i] = slices.Contains(byHand, c.Title) || slices.ContainsFunc(t.Rows, hasText)
 	}
+	return WithColumns(t, keep)
+}
+
+// WithColumns returns a copy of t with only the columns i for which keep[i] is true.
+func WithColumns(t document.Table, keep []bool) document.Table {
 	t.Columns = FilterByMask(t.Columns, keep)
 	rows := make([][]string, len(t.Rows))
 	for i, row := range t.Rows {
@@ -37,6 +43,19 @@ func FilterByMask[T any](values []T, keep []bool) []T {
 		}
 	}
 	return out
+}
+
+// GroupBy groups the values that have the same key, in the order in which the keys first occur.
+func GroupBy[T any, K comparable](values []T, key func(T) K) (groups [][]T) {
+	index := map[K]int{}
+	for _, v := range values {
+		k := key(v)
+		if _, known := index[k]; !known {
+			index[k], groups = len(groups), append(groups, nil)
+		}
+		groups[index[k]] = append(groups[index[k]], v)
+	}
+	return groups
 }
 
 // Column titles that several documents share.
@@ -80,4 +99,26 @@ func (w *Writer) OfficeColumnTitle() string {
 		return w.Localise(lang.Text{"Chức vụ, địa chỉ", "Office or address"})
 	}
 	return w.Localise(OfficeColumn)
+}
+
+// Column returns a left-aligned column with the given title and relative width.
+func (s Formatter) Column(title lang.Text, width int) document.Column {
+	return document.Column{Title: s.Localise(title), Width: width}
+}
+
+// CentredColumn is like Column, but centres the cells.
+func (s Formatter) CentredColumn(title lang.Text, width int) document.Column {
+	return document.Column{Title: s.Localise(title), Width: width, Align: document.Center}
+}
+
+// NumberedTable returns a table with a column for row numbers before the given columns.
+func (s Formatter) NumberedTable(numberWidth int, columns ...document.Column) document.Table {
+	return document.Table{Columns: slices.Insert(columns, 0, s.CentredColumn(NumberColumn, numberWidth))}
+}
+
+// AddNumberedRow appends a row with the next number to t. Any cells after those given are empty.
+func AddNumberedRow(t *document.Table, cells ...string) {
+	row := make([]string, len(t.Columns))
+	copy(row, append([]string{strconv.Itoa(len(t.Rows) + 1)}, cells...))
+	t.Rows = append(t.Rows, row)
 }

@@ -196,6 +196,20 @@ func JoinClauses(clauses ...string) string {
 	return JoinSemicolons(slices.DeleteFunc(clauses, func(clause string) bool { return clause == "" }))
 }
 
+// JoinSentences joins those of the sentences that are not empty, with spaces.
+func JoinSentences(sentences ...string) string {
+	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+}
+
+// JoinWithAnd joins parts with commas, and with "and" before the last.
+func JoinWithAnd(l lang.Lang, parts []string) string {
+	last := len(parts) - 1
+	if last < 1 {
+		return strings.Join(parts, "")
+	}
+	return strings.Join(parts[:last], ", ") + lang.Text{" và ", " and "}.In(l) + parts[last]
+}
+
 // SentenceWithReason returns statement as a sentence, followed by the reason if
 // there is one.
 func (s Formatter) SentenceWithReason(statement, reason string) string {

@@ -36,6 +36,15 @@ func (s Formatter) FormatDay(t time.Time) string {
 	return s.FormatDate(s.times.DayAndTimeToDisplay(t).Time)
 }
 
+// FormatISODate formats a YYYY-MM-DD date like FormatDate. It returns otherwise if date does not parse.
+func (s Formatter) FormatISODate(date, otherwise string) string {
+	day, err := time.ParseInLocation(time.DateOnly, date, s.Zone())
+	if err != nil {
+		return otherwise
+	}
+	return s.FormatDate(day)
+}
+
 // SameMinute reports whether the events at a and b are known to have happened
 // in the same minute.
 func (s Formatter) SameMinute(a, b time.Time) bool {
@@ -47,28 +56,13 @@ func (s Formatter) SameMinute(a, b time.Time) bool {
 // its last argument.
 type TimedText struct{ Timed, Untimed lang.Text }
 
-// FormatTextWithTimeIfKnown formats one of the two versions of a message in
-// text. If the time of day of t is known, it uses the timed version, as in "A
-// count was taken at 9:30." Otherwise it uses the untimed version: "A count was
-// taken."
-//
-// args fill the placeholders. The timed version receives t as an extra, last
-// argument.
+// FormatTextWithTimeIfKnown formats the timed version of text if the time of day of t is
+// known, and otherwise the untimed one.
 func (w *Writer) FormatTextWithTimeIfKnown(text TimedText, t time.Time, args ...any) string {
-	return w.FormatMessageWithOptionalTime(w.Formatter, text, t, args...)
-}
-
-// FormatMessageWithOptionalTime formats one of two versions of a message. If
-// the time of day of t is known, it uses text.timed, with the time as an extra
-// argument after args. Otherwise it uses text.untimed. s sets the language and
-// vocabulary.
-func (w *Writer) FormatMessageWithOptionalTime(
-	s Formatter, text TimedText, t time.Time, args ...any,
-) string {
 	if !w.IsTimeOfDayKnown(t) {
-		return s.Localise(text.Untimed, args...)
+		return w.Localise(text.Untimed, args...)
 	}
-	return s.Localise(text.Timed, append(args, w.FormatTime(t))...)
+	return w.Localise(text.Timed, append(args, w.FormatTime(t))...)
 }
 
 // DepartureRemark returns a remark such as "left at 9.30 am" on someone who left

@@ -135,16 +135,8 @@ func (w *BlockWriter) WriteAndFormatEmphasis(userText string, writeText func()) 
 // ReplaceRuns applies convert to the runs (pieces of styled text) of each
 // paragraph and list item in blocks, in place.
 func ReplaceRuns(blocks []document.Block, convert func([]document.Run) []document.Run) {
-	for i, b := range blocks {
-		switch b := b.(type) {
-		case document.Paragraph:
-			b.Runs = convert(b.Runs)
-			blocks[i] = b
-		case document.Item:
-			b.Runs = convert(b.Runs)
-			blocks[i] = b
-		}
-	}
+	EditBlocks(blocks, func(p *document.Paragraph) { p.Runs = convert(p.Runs) })
+	EditBlocks(blocks, func(item *document.Item) { item.Runs = convert(item.Runs) })
 }
 
 // withAsterisksAsBoldOrItalic returns runs (pieces of styled text) with
@@ -164,13 +156,7 @@ func withAsterisksAsBoldOrItalic(runs []document.Run) (styled []document.Run) {
 // IndentListItems indents each list item in blocks by one more level, in place, so
 // that it is nested under a list item that precedes the blocks. It returns blocks.
 func IndentListItems(blocks []document.Block) []document.Block {
-	for i, b := range blocks {
-		if item, ok := b.(document.Item); ok {
-			item.Level = min(item.Level+1, markup.MaxLevel)
-			blocks[i] = item
-		}
-	}
-	return blocks
+	return EditBlocks(blocks, func(item *document.Item) { item.Level = min(item.Level+1, markup.MaxLevel) })
 }
 
 // StartsWithParagraph reports whether the first of blocks is a paragraph other
@@ -236,4 +222,28 @@ func WithoutMarkup(text string) string {
 func (w *Writer) WasRewordedFrom(key meeting.EntryKey, text string) bool {
 	was := w.M.Wording(key).Was
 	return len(was) > 0 && strings.Contains(name.Normalize(strings.Join(was, " ")), name.Normalize(text))
+}
+
+// EditBlocks calls edit for each of the blocks that has the type T, in place. It returns blocks.
+func EditBlocks[T document.Block](blocks []document.Block, edit func(*T)) []document.Block {
+	for i, b := range blocks {
+		if block, ok := b.(T); ok {
+			edit(&block)
+			blocks[i] = block
+		}
+	}
+	return blocks
+}
+
+// ReplaceText replaces old with text in the paragraphs and list items of blocks, in place. It
+// returns blocks.
+func ReplaceText(blocks []document.Block, old, text string) []document.Block {
+	ReplaceRuns(blocks, func(runs []document.Run) []document.Run {
+		runs = slices.Clone(runs)
+		for i := range runs {
+			runs[i].Text = strings.ReplaceAll(runs[i].Text, old, text)
+		}
+		return runs
+	})
+	return blocks
 }

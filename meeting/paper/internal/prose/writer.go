@@ -1,10 +1,7 @@
 package prose
 
 import (
-	"slices"
-
 	"thuky/meeting"
-	"thuky/meeting/paper/document"
 	"thuky/meeting/phrase"
 )
 
@@ -41,13 +38,3 @@ func (w *Writer) WritePhrase(key string, pairs ...any) { w.WriteParagraph(w.Phra
 // WriteField writes s after a bold label, which is the phrase with the given
 // key.
 func (w *Writer) WriteField(key, s string) { w.WriteLabelled(w.Phrase(key), s) }
-
-// WriteSection calls the given function and inserts a heading above its output.
-// If the function writes nothing, the heading is omitted.
-func (w *Writer) WriteSection(heading string, write func()) {
-	start := len(w.Body)
-	write()
-	if len(w.Body) > start {
-		w.Body = slices.Insert(w.Body, start, document.Block(document.Heading{Level: 1, Text: heading}))
-	}
-}

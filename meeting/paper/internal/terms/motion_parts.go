@@ -32,12 +32,16 @@ func SplitMotion(text string) MotionParts {
 	return MotionParts{"", lines, true}
 }
 
+// Movers returns the mover and seconder of r as a sentence names them. Either may be empty.
+func (w *Writer) Movers(r *meeting.Round) (mover, seconder string) {
+	return w.ShortNameForSentence(prose.AsName(r.Mover)), w.ShortNameForSentence(prose.AsName(r.Seconder))
+}
+
 // MoverSentence names the mover and seconder of the motion r. It returns "" if
 // neither is known. It also returns "" if r is a clause of a divided motion,
 // and they were already named for the whole motion.
 func (w *Writer) MoverSentence(r *meeting.Round) string {
-	mover, seconder := w.ShortNameForSentence(prose.AsName(r.Mover)),
-		w.ShortNameForSentence(prose.AsName(r.Seconder))
+	mover, seconder := w.Movers(r)
 	switch {
 	case w.IsClauseOfDividedMotion(r):
 		return ""

@@ -32,20 +32,13 @@ func (w *Writer) RoundLabel(round int) string {
 }
 
 // OfficeOrAwardName returns the name of the office or award that r decides, as
-// it was when r opened, for use in a sentence.
+// it was when r opened, for use in a sentence. For a motion, it returns its text.
 func (w *Writer) OfficeOrAwardName(r *meeting.Round) string {
-	return prose.TrimElectionVerb(w.IsElection(r), w.OfficialElectionOrAwardName(r))
-}
-
-// OfficialElectionOrAwardName returns the name that documents use for the
-// election or award that the vote r decides. If the election or award was
-// renamed after the vote opened, it returns the old name. For a motion, it
-// returns the motion's text.
-func (w *Writer) OfficialElectionOrAwardName(r *meeting.Round) string {
+	subject := r.Subject
 	if t := w.M.Title(r.Title); t != nil && t.Name == r.Subject {
-		return t.OnPaper()
+		subject = t.OnPaper()
 	}
-	return r.Subject
+	return prose.TrimElectionVerb(w.IsElection(r), subject)
 }
 
 // ElectionOrAwardPurpose returns the purpose of a vote on t as a phrase, such

@@ -1,6 +1,8 @@
 package terms
 
 import (
+	"cmp"
+
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
@@ -128,15 +130,18 @@ func Needed(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, 
 	return l.T(lang.Text{"Cần %s.", "Needed: %s."}, VotesNeededClause(l, m, r, n, format))
 }
 
-// NeededAndReachedSentences states how many votes the motion r needed. For a
-// special majority, it adds the share that n reached.
-func (w *Writer) NeededAndReachedSentences(r *meeting.Round, n tally.NameResult) string {
-	needed, share := Needed(w, r.Method, PrintedRule(r), n, w.FormatCount), r.Rule.Threshold
-	if n.Percent == "" || share.Num == 0 || 2*share.Num == share.Den {
-		return needed
-	}
-	return needed + w.Localise(lang.Text{" Đạt %s.", " Reached: %s."}, n.ShareUnder(r.Rule).Format(w.Speaks()))
+// NeededSentence is like [Needed] for the candidate or motion n in the vote r.
+func (w *Writer) NeededSentence(r *meeting.Round, n tally.NameResult) string {
+	return Needed(w, r.Method, PrintedRule(r), n, w.VoteCountFormatter(r))
 }
+
+// RequiredShare is like [DescribeRequiredShare] for the rule of the vote r.
+func (w *Writer) RequiredShare(r *meeting.Round, format Figures) string {
+	return DescribeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict, BaseNoun(r), format)
+}
+
+// BaseNoun is like [MajorityBaseNoun] for the vote r.
+func BaseNoun(r *meeting.Round) lang.Text { return MajorityBaseNoun(r.Method, PrintedRule(r)) }
 
 // VotesNeededClause returns a clause stating how many votes the candidate n
 // needs, and which share of which total that is. Unlike [Needed], it has no
@@ -207,22 +212,18 @@ func MajorityBaseNoun(m meeting.Method, r tally.Rule) lang.Text {
 
 // DescribeTieBreak describes a way to settle a tie, for the text of a rule.
 func (w *Writer) DescribeTieBreak(way meeting.Way, m meeting.Method) string {
-	switch way {
-	case meeting.RunOff:
-		return w.Localise(lang.Text{"%s lại giữa những tên %s", "a further %s between the %s"}, NounForVotingMethod(m),
-			TiedAdjective(m))
-	case meeting.HigherScore:
-		return w.Localise(lang.Text{"chọn theo điểm cao hơn", "the higher score"})
-	case meeting.Lot:
-		return w.Localise(lang.Text{"bốc thăm", "a lot"})
-	case meeting.ChairWay:
-		return w.Localise(lang.Text{"theo kết luận của chủ tọa", "the Chair's decision"})
-	case meeting.Council:
-		return w.Localise(lang.Text{
-			"chuyển Hội đồng Thi đua - Khen thưởng xem xét", "referral to the parent organisation",
-		})
+	if way == meeting.RunOff {
+		format := lang.Text{"%s lại giữa những tên %s", "a further %s between the %s"}
+		return w.Localise(format, NounForVotingMethod(m), TiedAdjective(m))
 	}
-	return w.Localise(lang.Text{"để trống", "the seat stays vacant"})
+	return w.Localise(cmp.Or(tieBreakRules[way], lang.Text{"để trống", "the seat stays vacant"}))
+}
+
+var tieBreakRules = map[meeting.Way]lang.Text{
+	meeting.HigherScore: {"chọn theo điểm cao hơn", "the higher score"},
+	meeting.Lot:         {"bốc thăm", "a lot"},
+	meeting.ChairWay:    {"theo kết luận của chủ tọa", "the Chair's decision"},
+	meeting.Council:     {"chuyển Hội đồng Thi đua - Khen thưởng xem xét", "referral to the parent organisation"},
 }
 
 // weightedBaseNouns names each total that a majority can be calculated from, if

@@ -37,17 +37,6 @@ func (w *Writer) PhraseForElectionOrAward(isElection bool, key string, pairs ...
 	return w.FillTemplate(w.UseAwardTermsUnlessElection(isElection, w.StandardTemplate(key)), pairs...)
 }
 
-// AdaptSeatLabelForAward adapts label for a vote on an award, for example by
-// changing "seat" to "award". It returns label unchanged for an election, or if
-// the organisation has supplied its own wording for the label. key is the
-// label's name among the customisable phrases.
-func (w *Writer) AdaptSeatLabelForAward(isElection bool, key, label string) string {
-	if w.HasCustomPhrase(key) {
-		return label
-	}
-	return w.UseAwardTermsUnlessElection(isElection, label)
-}
-
 // FormatSeatCount formats the number of seats under the rule r, or says that
 // there is no limit.
 func (w *Writer) FormatSeatCount(r tally.Rule) string {

@@ -51,12 +51,7 @@ func Difference(l lang.Lang, before, after string) string {
 				lang.Text{"thêm “%s” sau “%s”", "insert “%s” after “%s”"}.In(l, c.inserted, c.anchor))
 		}
 	}
-	last := len(clauses) - 1
-	words := strings.Join(clauses[:last], ", ")
-	if last > 0 {
-		words += lang.Text{" và ", " and "}.In(l)
-	}
-	return lang.Text{"%s", "to %s"}.In(l, words+clauses[last])
+	return lang.Text{"%s", "to %s"}.In(l, prose.JoinWithAnd(l, clauses))
 }
 
 // splitQuotablePhrases splits text into the smallest pieces that an amendment

@@ -34,12 +34,10 @@ func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 		}
 	}
 	w.WriteItalic(w.Localise(legend, r.BallotType().Legend(w.Lang())))
-	s := prose.MarkGrid{
-		LeadColumns: []document.Column{
-			{Title: w.Localise(lang.Text{"Phiếu số", "Paper"}), Width: 3, Align: document.Center},
-		},
-		Names:      w.terms.CandidateNames(r),
-		HasAmounts: r.BallotType().KeysForTypingPaper().Amounts,
+	s := prose.MarkGrid{Content: prose.SignsGrid, Names: w.terms.CandidateNames(r)}
+	s.LeadColumns = []document.Column{w.CentredColumn(lang.Text{"Phiếu số", "Paper"}, 3)}
+	if r.BallotType().KeysForTypingPaper().Amounts {
+		s.Content = prose.AmountsGrid
 	}
 	if r.Rule.Weighted {
 		votes := document.Column{
@@ -57,7 +55,7 @@ func (w *Writer) WriteBallotPaperTable(r *meeting.Round) {
 		}
 		s.Rows = append(s.Rows, row)
 	}
-	w.WriteVoteMarkTables(s)
+	w.WriteMarkGrid(s, prose.CandidatesKey)
 }
 
 // WritePaperCorrections lists each correction to the ballot papers of r.

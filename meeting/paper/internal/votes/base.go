@@ -15,7 +15,7 @@ func (w *Writer) votesOutOfBase(r *meeting.Round, n tally.NameResult, noun lang.
 		return w.Localise(lang.Same("%s/%s %s"), format(n.Agree), format(n.Base), noun)
 	}
 	return w.Localise(lang.Text{"%s %s trên tổng số %s %s", "%s %s out of %s %s"},
-		format(n.Agree), noun, format(n.Base), terms.MajorityBaseNoun(r.Method, terms.PrintedRule(r)))
+		format(n.Agree), noun, format(n.Base), terms.BaseNoun(r))
 }
 
 // baseDiffersFromPapers reports whether the share of n in the ballot r is taken of a total

@@ -8,7 +8,6 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
-	"thuky/meeting/paper/internal/terms"
 	"thuky/meeting/tally"
 )
 
@@ -40,15 +39,11 @@ func (w *Writer) explainMotionResultOnCombinedPaper(r *meeting.Round) string {
 	if isDecidedByCastingVote(r) {
 		return w.Localise(castingVoteDecided)
 	}
-	needed := w.describeVotesNeededForMotion(r)
-	if needed != w.describeVotesNeededForMotion(DecidedMotionsOnSamePaper(w.M, r)[0]) {
+	needed, first := w.terms.NeededSentence(r, r.Verdict.Names[0]), DecidedMotionsOnSamePaper(w.M, r)[0]
+	if needed != w.terms.NeededSentence(first, first.Verdict.Names[0]) {
 		return needed
 	}
 	return ""
-}
-
-func (w *Writer) describeVotesNeededForMotion(r *meeting.Round) string {
-	return terms.Needed(w, r.Method, terms.PrintedRule(r), r.Verdict.Names[0], w.terms.VoteCountFormatter(r))
 }
 
 // writeCombinedBallotResultsTable writes a table of the vote counts of all motions
@@ -67,8 +62,8 @@ func (w *Writer) writeCombinedBallotResultsTable(r *meeting.Round) {
 	}, w.FormatCount(len(w.M.OnSheet(r))))
 	w.WriteParagraphf("%s %s %s %s %s", opening, w.attendanceAtVoteSentences(first),
 		w.describePapersIssuedAndReturned(first),
-		w.describeVotesNeededForMotion(first), w.votingRuleCitationSentence(first))
-	t := document.Table{Columns: []document.Column{{Title: w.Localise(lang.Text{"Nội dung", "Motion"}), Width: 20}}}
+		w.terms.NeededSentence(first, first.Verdict.Names[0]), w.votingRuleCitationSentence(first))
+	t := document.Table{Columns: []document.Column{w.Column(lang.Text{"Nội dung", "Motion"}, 20)}}
 	for _, title := range []lang.Text{
 		{"Hợp lệ", "Valid"},
 		{"Không hợp lệ", "Invalid"},
@@ -78,9 +73,7 @@ func (w *Writer) writeCombinedBallotResultsTable(r *meeting.Round) {
 	} {
 		t.Columns = append(t.Columns, document.Column{Title: w.Localise(title), Width: 12, Align: document.Right})
 	}
-	t.Columns = append(t.Columns, document.Column{
-		Title: w.Localise(prose.ResultColumn), Width: 13, Align: document.Center,
-	})
+	t.Columns = append(t.Columns, w.CentredColumn(prose.ResultColumn, 13))
 	for _, question := range questions {
 		t.Rows = append(t.Rows, w.motionTableRows(question)...)
 	}

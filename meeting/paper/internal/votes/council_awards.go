@@ -1,8 +1,8 @@
 package votes
 
 import (
+	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"thuky/meeting"
@@ -48,53 +48,41 @@ func (w *Writer) AwardVotesReportedInSameTable(r *meeting.Round) []*meeting.Roun
 // table. If every candidate won with the same number of votes, one sentence
 // gives that number, and the table has only the names and awards.
 func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
-	t := document.Table{Columns: []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 3, Align: document.Center},
-		{Title: w.NamesColumnTitle(prose.MixedNoun), Width: 14},
-		{Title: "Danh hiệu, hình thức khen thưởng", Width: 11},
-		{Title: "Số phiếu", Width: 4, Align: document.Center},
-		{Title: w.Localise(prose.ShareColumn), Width: 4, Align: document.Center},
-		{Title: w.Localise(prose.ResultColumn), Width: 6, Align: document.Center},
-	}}
+	t := w.NumberedTable(3,
+		document.Column{Title: w.NamesColumnTitle(prose.MixedNoun), Width: 14},
+		document.Column{Title: "Danh hiệu, hình thức khen thưởng", Width: 11},
+		document.Column{Title: "Số phiếu", Width: 4, Align: document.Center},
+		w.CentredColumn(prose.ShareColumn, 4),
+		w.CentredColumn(prose.ResultColumn, 6),
+	)
 	first, allAlike := awardVotes[0].Verdict.Names[0], true
 	sharedBase := w.sharedBase(awardVotes)
 	if sharedBase != "" {
 		t.Columns[3].Title, t.Columns[3].Width = "Số phiếu (trên "+sharedBase+")", 6
 	}
+	var rules []string
 	for _, r := range awardVotes {
 		w.Minutes.WriteCandidatesBeforeVote(r)
+		rules = append(rules, w.ruleIfItMatters(r))
 		for _, n := range w.resultsByDescendingVotes(r) {
 			allAlike = allAlike && n.Elected && n.Agree == first.Agree && n.Base == first.Base
 			votes := w.FormatCount(n.Agree)
 			if sharedBase == "" {
 				votes += "/" + w.formatBase(r, n)
 			}
-			t.Rows = append(t.Rows, []string{
-				strconv.Itoa(len(t.Rows) + 1), prose.UpperFirst(w.NameForSentence(n.Name)), w.M.Title(r.Title).
-					OnPaper(),
-				votes, n.ShareUnder(r.Rule).Format(w.Lang()),
-				w.candidateResultLabel(r, n),
-			})
+			prose.AddNumberedRow(&t, prose.UpperFirst(w.NameForSentence(n.Name)), w.M.Title(r.Title).OnPaper(),
+				votes, n.ShareUnder(r.Rule).Format(w.Lang()), w.candidateResultLabel(r, n))
 		}
 	}
 	outcome := "Kết quả như sau:"
 	if allAlike {
-		const namesAndAwards = 3
-		outcome = w.FillTemplate(
-			"Cả {số} trường hợp đều được {số phiếu} ({tỷ lệ}). "+
-				"Hội đồng đề nghị khen thưởng theo danh sách sau:",
-			"số", w.FormatCount(len(t.Rows)),
-			"số phiếu", w.votesOutOfBase(awardVotes[0], first, lang.Same("phiếu đồng ý")), "tỷ lệ",
+
+		outcome = fmt.Sprintf("Cả %s trường hợp đều được %s (%s). Hội đồng đề nghị khen thưởng theo danh sách sau:",
+			w.FormatCount(len(t.Rows)), w.votesOutOfBase(awardVotes[0], first, lang.Same("phiếu đồng ý")),
 			first.ShareUnder(awardVotes[0].Rule).Format(w.Lang()))
-		t.Columns = t.Columns[:namesAndAwards]
-		for i := range t.Rows {
-			t.Rows[i] = t.Rows[i][:namesAndAwards]
-		}
+		t = prose.WithColumns(t, []bool{true, true, true, false, false, false})
 	}
-	var rules []string
-	for _, r := range awardVotes {
-		rules = append(rules, w.ruleIfItMatters(r))
-	}
+
 	w.WriteParagraph(strings.Join(rules, " "))
 	wholePaper := *awardVotes[0]
 	wholePaper.Verdict.Blank = 0 // it counts the papers without a mark for this award only
@@ -109,7 +97,7 @@ func (w *Writer) formatBase(r *meeting.Round, n tally.NameResult) string {
 	if !baseDiffersFromPapers(r, n) {
 		return w.FormatCount(n.Base)
 	}
-	return w.Localise(lang.Same("%s %s"), w.FormatCount(n.Base), terms.MajorityBaseNoun(r.Method, terms.PrintedRule(r)))
+	return w.Localise(lang.Same("%s %s"), w.FormatCount(n.Base), terms.BaseNoun(r))
 }
 
 // sharedBase returns the result of formatBase if it is the same for all candidates in the

@@ -52,10 +52,12 @@ func (w *Writer) DecisionText(d *meeting.Decision) string {
 func (w *Writer) overallResultText(t *meeting.Title) string {
 	declared := w.M.DeclaredOn(t)
 	last := declared[len(declared)-1]
-	names := meeting.Names(w.M.Winners(t))
-	text := w.declinedSeatsText(declared...)
-	if len(names) > 0 {
-		text = strings.TrimSpace(w.listedWinnersSentence(last, names) + " " + text)
+	text := ""
+	if names := meeting.Names(w.M.Winners(t)); len(names) > 0 {
+		text = w.listedWinnersSentence(last, names)
+	}
+	for _, r := range declared {
+		text = prose.JoinSentences(text, w.declinedSeatsText(r))
 	}
 	text = cmp.Or(text, prose.UpperFirst(w.noWinnerSentence(last)))
 	switch s := last.Settlement; {
@@ -99,11 +101,8 @@ func (w *Writer) appointmentText(d *meeting.Decision) string {
 		return w.StyleForDecisions().Localise(agreed, prose.JoinSemicolons(heads), h.Year)
 	}
 	if w.IsVietnamese() && prose.AsClause(h.Number+date+h.Signer) == "" {
-		return w.Localise(lang.Text{
-			"Hội nghị nghe công bố việc cử %s năm %d.",
-			"The appointment of %s for %d was announced.",
-		},
-			prose.JoinSemicolons(heads), h.Year)
+		announced := lang.Text{"Hội nghị nghe công bố việc cử %s năm %d.", "The appointment of %s for %d was announced."}
+		return w.Localise(announced, prose.JoinSemicolons(heads), h.Year)
 	}
 	text := w.Phrase("minutes.heads",
 		"số", prose.TextOrBlankField(h.Number), "ngày", prose.TextOrBlankField(date), "cơ quan", prose.TextOrBlankField(h.Signer),

@@ -29,15 +29,5 @@ func Declines(l lang.Speaker, r *meeting.Round) (sentences []string) {
 	return sentences
 }
 
-// declinedSeatsText returns sentences that say who declined a seat that they
-// won in the given votes, and what became of each seat. It returns "" if nobody
-// declined.
-func (w *Writer) declinedSeatsText(rounds ...*meeting.Round) string {
-	var sentences []string
-	for _, r := range rounds {
-		sentences = append(sentences, Declines(w, r)...)
-	}
-	return strings.Join(sentences, " ")
-}
-
-func (w *Writer) declinesIn(r *meeting.Round) string { return w.declinedSeatsText(r) }
+// declinedSeatsText returns the [Declines] of r as one text.
+func (w *Writer) declinedSeatsText(r *meeting.Round) string { return strings.Join(Declines(w, r), " ") }

@@ -77,10 +77,10 @@ func (w *Writer) winnersSentence(r *meeting.Round, winners []string) string {
 		names[i] = w.ShortNameForSentence(winner)
 	}
 	list, isMarked := w.JoinNames(names), w.marksWinners(r) && len(winners) > maxNamedWinners
-	switch noun := w.terms.WinnersNoun(r, winners); {
+	switch {
 	case isMarked:
 		list = w.FormatCount(len(winners)) + " " + w.ChooseByLanguage(w.candidateNoun(r), "candidates")
-	case noun == prose.IndividualsNoun || noun == prose.ComradesNoun:
+	case prose.NamesPeople(w.terms.WinnersNoun(r, winners)):
 		list = w.ListPeople(prose.WithSharedAddress(names))
 	}
 	recommended := w.recommendationSentence(r, list, manner)
@@ -145,7 +145,14 @@ func (w *Writer) WinnersResultPhrase(r *meeting.Round, winners []string) string 
 // listedWinnersSentence returns the sentence that names the winners of the vote r in a list of
 // decisions, where it stands without the report of the vote.
 func (w *Writer) listedWinnersSentence(r *meeting.Round, names []string) string {
-	result, winners := w.WinnersResultPhrase(r, names), w.JoinNames(w.winnersForSentence(r, names))
+	called := make([]string, len(names))
+	for i, winner := range names {
+		called[i] = w.NameForSentence(winner)
+	}
+	if prose.NamesPeople(w.terms.WinnersNoun(r, names)) {
+		called = prose.WithSharedAddress(called)
+	}
+	result, winners := w.WinnersResultPhrase(r, names), w.JoinNames(called)
 	switch recommended := w.recommendationSentence(r, winners, ""); {
 	case recommended != "":
 		return recommended
@@ -155,14 +162,6 @@ func (w *Writer) listedWinnersSentence(r *meeting.Round, names []string) string 
 		return w.Phrase("votes.concluded-order", "kết quả", result, "tên", winners)
 	}
 	return prose.UpperFirst(w.Phrase("votes.concluded", "kết quả", result, "tên", winners))
-}
-
-// winnersForSentence returns the names of the winners of the vote r as a sentence gives them.
-func (w *Writer) winnersForSentence(r *meeting.Round, names []string) []string {
-	if noun := w.terms.WinnersNoun(r, names); noun == prose.IndividualsNoun || noun == prose.ComradesNoun {
-		return prose.WithSharedAddress(w.NamesForSentence(names))
-	}
-	return w.NamesForSentence(names)
 }
 
 // noWinnerSentence returns a sentence stating that r elected or chose nobody.
@@ -247,14 +246,12 @@ func (w *Writer) declaredWinnersSentence(r *meeting.Round) string {
 		key = orderedWinnersKey(r)
 	}
 	switch {
-	case r.Method == meeting.Consensus:
+	case r.Method == meeting.Consensus, w.recommendationSentence(r, list, "") != "": // it has no place for votes
 		return w.winnersSentence(r, elected)
 	case w.MeetingType.IsCongress && w.terms.IsElection(r) && !w.HasCustomPhrase(key, "votes.result-office"):
 		return w.electedSentence(r, list)
 	}
-	if w.recommendationSentence(r, list, "") != "" { // the table has the votes
-		return w.winnersSentence(r, elected)
-	}
+
 	return w.Phrase(key, "kết quả", w.WinnersResultPhrase(r, elected), "tên", list)
 }
 
@@ -267,27 +264,21 @@ var DeclaredResultLabel = prose.TimedText{
 
 // winnersWithVotes returns the name of each winner of r, with the votes in
 // brackets.
-func (w *Writer) winnersWithVotes(r *meeting.Round) []string {
-	results := KnownResults(w.M, r)
-	var out []string
+func (w *Writer) winnersWithVotes(r *meeting.Round) (winners []string) {
+	results, noun := KnownResults(w.M, r), terms.NounAfterVoteCount(r.Method)
 	for _, elected := range r.Verdict.Elected {
-		for _, n := range results {
-			if n.Name == elected {
-				votes := w.terms.VoteCountFormatter(r)(n.Agree)
-				// The rules of these meetings seldom take a share of those
-				// present, so show the total that the percentage refers to.
-				s := w.Localise(lang.Same("%s %s"), votes, terms.NounAfterVoteCount(r.Method))
-				if n.Percent != "" && (w.MeetingType.IsCouncil || w.MeetingType.IsCongress) {
-					s = w.votesOutOfBase(r, n, terms.NounAfterVoteCount(r.Method))
-				}
-				if n.Percent != "" {
-					s += ", " + n.ShareUnder(r.Rule).Format(w.Lang())
-				}
-				out = append(out, n.Name+" ("+s+")")
-			}
+		n := resultOf(results, elected)
+		votes := w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(n.Agree), noun)
+		// The rules of these meetings seldom take a share of those present, so show the total.
+		if n.Percent != "" && (w.MeetingType.IsCouncil || w.MeetingType.IsCongress) {
+			votes = w.votesOutOfBase(r, n, noun)
 		}
+		if n.Percent != "" {
+			votes += ", " + n.ShareUnder(r.Rule).Format(w.Lang())
+		}
+		winners = append(winners, n.Name+" ("+votes+")")
 	}
-	return out
+	return winners
 }
 
 // unfilledSeatsSentence returns a sentence stating how many seats r left open, and
@@ -402,16 +393,15 @@ func (w *Writer) describeVotePurposeAndOutcome(r *meeting.Round) string {
 // verbForWinningVote returns the word for winning the vote r: carried, elected or
 // chosen.
 func (w *Writer) verbForWinningVote(r *meeting.Round) lang.Text {
-	if r.Title == "" {
+	switch {
+	case r.Title == "":
 		return lang.Text{"được thông qua", "carried"}
-	}
-	if w.terms.IsElection(r) && w.MeetingType.IsCongress {
+	case !w.terms.IsElection(r):
+		return lang.Text{"được chọn", "chosen"}
+	case w.MeetingType.IsCongress:
 		return lang.Text{"trúng cử", "elected"}
 	}
-	if w.terms.IsElection(r) {
-		return lang.Text{"được bầu", "elected"}
-	}
-	return lang.Text{"được chọn", "chosen"}
+	return lang.Text{"được bầu", "elected"}
 }
 
 // vietnameseWordsForWinning returns the Vietnamese words for having won the vote
@@ -446,8 +436,7 @@ func (w *Writer) candidateResultLabel(r *meeting.Round, n tally.NameResult) stri
 	case placing == meeting.NoSeatLeft:
 		return w.Localise(lang.Text{"Đạt, ngoài số lượng", "Not " + w.verbForWinningVote(r)[lang.English]})
 	case placing == meeting.LeftTie:
-		return prose.UpperFirst(w.Localise(lang.Text{"%s, xin rút", "%s, then withdrew"},
-			terms.TiedAdjective(r.Method)))
+		return prose.UpperFirst(w.Localise(lang.Text{"%s, xin rút", "%s, then withdrew"}, terms.TiedAdjective(r.Method)))
 	case placing == meeting.StillTied:
 		return prose.UpperFirst(w.Localise(terms.TiedAdjective(r.Method)))
 	case placing == meeting.WonTie:

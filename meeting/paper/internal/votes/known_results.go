@@ -45,6 +45,11 @@ func KnownResults(m *meeting.Meeting, r *meeting.Round) []tally.NameResult {
 	return results
 }
 
+// resultOf returns the result of the named candidate, who must be among results.
+func resultOf(results []tally.NameResult, name string) tally.NameResult {
+	return results[slices.IndexFunc(results, func(n tally.NameResult) bool { return n.Name == name })]
+}
+
 // knownResultTable returns the result table of r, without the columns that depend on
 // an assumed number of ballot papers.
 func (w *Writer) knownResultTable(r *meeting.Round) ballot.Result {

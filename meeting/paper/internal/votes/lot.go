@@ -15,12 +15,8 @@ var (
 		Untimed: lang.Text{"Bốc thăm", "Lot"},
 	}
 	lotSentences = lang.Text{
-		"%s bốc thăm giữa %s, bốc được %s. Người chứng kiến: %s.",
-		"%s drew lots among %s, and drew %s. The draw was witnessed by %s.",
-	}
-	lotBetweenTwoSentences = lang.Text{
-		"%s bốc thăm giữa %s, bốc được %s. Người chứng kiến: %s.",
-		"%s drew lots between %s, and drew %s. The draw was witnessed by %s.",
+		"%s bốc thăm %s %s, bốc được %s. Người chứng kiến: %s.",
+		"%s drew lots %s %s, and drew %s. The draw was witnessed by %s.",
 	}
 	unusedLotSentence = lang.Text{
 		"Sau khi sửa hoặc nhập thêm phiếu, kết quả không cần đến lần bốc thăm này.",
@@ -32,15 +28,15 @@ var (
 // tie while the vote r was counted.
 func (w *Writer) writeDrawingsOfLots(r *meeting.Round) {
 	for _, lot := range r.Lots {
-		format, outcome := lotSentences, w.Localise(unusedLotSentence)
+		among, outcome := lang.Text{"giữa", "among"}, w.Localise(unusedLotSentence)
 		if len(lot.Among) == 2 {
-			format = lotBetweenTwoSentences
+			among[lang.English] = "between"
 		}
 		if drawer, ok := r.BallotType().(ballot.LotDrawer); ok && r.ResultDependsOnLot(lot) {
 			outcome = drawer.DescribeLotOutcome(w, lot.Lot)
 		}
 		witnesses := strings.TrimSuffix(lot.Witnesses, ".")
 		w.WriteLabelled(w.FormatTextWithTimeIfKnown(lotLabel, lot.At),
-			w.Localise(format, lot.By, w.JoinNames(lot.Among), lot.Drawn, witnesses)+" "+outcome)
+			w.Localise(lotSentences, lot.By, among, w.JoinNames(lot.Among), lot.Drawn, witnesses)+" "+outcome)
 	}
 }

@@ -192,17 +192,18 @@ func (w *Writer) timeOfVoteSentence(r *meeting.Round) string {
 	if !w.IsVietnamese() || !hasRule(r) || !isApart {
 		return ""
 	}
-	return w.FormatMessageWithOptionalTime(w.StyleForDecisions(), prose.TimedText{
-		Timed:   lang.Text{"Lúc %[3]s, Hội nghị %[1]s về %[2]s.", "At %[3]s, a %[1]s was held on %[2]s."},
-		Untimed: lang.Text{"Hội nghị %s về %s.", "A %s was held on %s."},
-	}, w.putToVoteAt(r), terms.MethodNameOf(r), w.nounFor(r))
+	held, at := w.Localise(terms.MethodNameOf(r))+" về "+w.nounFor(r)+".", w.putToVoteAt(r)
+	if !w.IsTimeOfDayKnown(at) {
+		return w.withMeetingAsSubject(held)
+	}
+	return w.StyleForDecisions().Localise(lang.Text{"Lúc %s, Hội nghị %s", "At %s, the meeting %s"}, w.FormatTime(at), held)
 }
 
 // americanMotionOpening returns the sentence of American minutes that brings the
 // motion r before the meeting.
 func (w *Writer) americanMotionOpening(r *meeting.Round) string {
 	quoted := "“" + w.motionAsSentence(r.AsMoved) + "”"
-	switch mover := w.ShortNameForSentence(prose.AsName(r.Mover)); {
+	switch mover, _ := w.terms.Movers(r); {
 	case w.resumesPostponedMotion(r) && mover != "":
 		return "The postponed motion of " + mover + " was taken up."
 	case w.resumesPostponedMotion(r):
@@ -216,8 +217,7 @@ func (w *Writer) americanMotionOpening(r *meeting.Round) string {
 // americanMoverSentence returns a sentence stating that the given motion was
 // moved. It names the mover and seconder from the vote r, if they are known.
 func (w *Writer) americanMoverSentence(r *meeting.Round, motion string) string {
-	mover := w.ShortNameForSentence(prose.AsName(r.Mover))
-	seconder := w.ShortNameForSentence(prose.AsName(r.Seconder))
+	mover, seconder := w.terms.Movers(r)
 	switch {
 	case mover != "" && seconder != "":
 		return mover + ", seconded by " + seconder + ", moved " + motion

@@ -57,10 +57,11 @@ func (w *Writer) moverClause(r *meeting.Round) string {
 		moved[lang.English] = "moved by %s"
 	}
 	var clauses []string
-	if mover := w.ShortNameForSentence(prose.AsName(r.Mover)); mover != "" {
+	mover, seconder := w.terms.Movers(r)
+	if mover != "" {
 		clauses = append(clauses, w.Localise(moved, mover))
 	}
-	if seconder := w.ShortNameForSentence(prose.AsName(r.Seconder)); seconder != "" {
+	if seconder != "" {
 		clauses = append(clauses, w.Localise(seconded, seconder))
 	}
 	return strings.Join(clauses, w.ChooseByLanguage("; ", ", "))

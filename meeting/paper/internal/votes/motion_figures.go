@@ -104,20 +104,12 @@ func (w *Writer) votesNotInFavourClause(r *meeting.Round, n tally.NameResult) st
 	if !r.ReportsAbstentions(n) {
 		return "không đồng ý: " + w.FormatCount(n.Disagree)
 	}
-	return "không đồng ý: " + w.FormatCount(n.Disagree) + "; " +
-		prose.LowerFirst(w.Localise(abstentionLabel(r.Method))) +
-		": " +
-		w.FormatCount(n.None) + w.nonVotersClause(r, n, "; ")
-}
-
-// abstentionLabel returns the label for those who voted neither for nor against. A
-// secret ballot says "no mark", because a blank does not show that the voter
-// meant to abstain.
-func abstentionLabel(m meeting.Method) lang.Text {
-	if m.Secret() {
-		return prose.NoMarkColumn
+	neither := answerLabels[tally.None]
+	if r.Method.Secret() { // a blank does not show that the voter meant to abstain
+		neither = prose.NoMarkColumn
 	}
-	return answerLabels[tally.None]
+	return "không đồng ý: " + w.FormatCount(n.Disagree) + "; " + prose.LowerFirst(w.Localise(neither)) + ": " +
+		w.FormatCount(n.None) + w.nonVotersClause(r, n, "; ")
 }
 
 // nonVotersClause returns the separator and a clause about the voters of r who did
@@ -156,7 +148,7 @@ func (w *Writer) explainMotionResult(r *meeting.Round) string {
 		return w.explainWeightedResult(r)
 	}
 	n, text := r.Verdict.Names[0], ""
-	if !w.Concise || n.Disagree > 0 || (n.Computed == tally.Agree && n.None > 0) {
+	if !w.Concise || n.Disagree > 0 || n.Computed == tally.Agree { // no figure of zero is printed
 		text = ballot.CalculatedVotesSentence(w, n.Computed) + " "
 	}
 	seemsCarried := n.Agree > n.Disagree
@@ -171,25 +163,33 @@ func (w *Writer) explainMotionResult(r *meeting.Round) string {
 	case isDecidedByCastingVote(r):
 		return text
 	case w.IsVietnamese() && !w.Concise && n.Needed > 0:
-		text += terms.Needed(w, r.Method, terms.PrintedRule(r), n, w.FormatCount) + " "
+		text += w.terms.NeededSentence(r, n) + " "
 		return text + terms.VotesReceivedClause(w, r.Rule, n, w.FormatCount) + "."
 	case n.Needed == 0, hadEveryVote(r):
 		return text + w.specialMajoritySentence(r)
 	case r.Rule.Threshold == tally.Fraction{Num: 1, Den: 2} && n.Passes == seemsCarried:
 		return text
 	}
-	return text + w.terms.NeededAndReachedSentences(r, n)
+	text += w.terms.NeededSentence(r, n)
+	if n.Percent != "" && needsSpecialMajority(r) {
+		text += w.Localise(lang.Text{" Đạt %s.", " Reached: %s."}, n.ShareUnder(r.Rule).Format(w.Lang()))
+	}
+	return text
+}
+
+// needsSpecialMajority reports whether the motion r needs a share other than half.
+func needsSpecialMajority(r *meeting.Round) bool {
+	return r.Rule.Threshold.Num > 0 && 2*r.Rule.Threshold.Num != r.Rule.Threshold.Den
 }
 
 // specialMajoritySentence returns a sentence that names the majority which the motion
 // r needed, or "" for a simple majority. It is for a report that does not give the
 // number of votes needed, such as that of a unanimous or uncounted vote.
 func (w *Writer) specialMajoritySentence(r *meeting.Round) string {
-	if share := r.Rule.Threshold; share.Num == 0 || 2*share.Num == share.Den {
+	if !needsSpecialMajority(r) {
 		return ""
 	}
-	return w.Localise(lang.Text{"Cần đạt %s.", "Needed: %s."}, terms.DescribeRequiredShare(w, r.Rule.Threshold,
-		r.Rule.Strict, terms.MajorityBaseNoun(r.Method, terms.PrintedRule(r)), w.FormatCount))
+	return w.Localise(lang.Text{"Cần đạt %s.", "Needed: %s."}, w.terms.RequiredShare(r, w.FormatCount))
 }
 
 // papersBeforeResult returns the numbers of ballot papers in the motion r, unless they must

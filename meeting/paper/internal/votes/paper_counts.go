@@ -69,21 +69,17 @@ func (w *Writer) paperCountSentences(r *meeting.Round) string {
 // enteredPaperCountSentences returns a sentence for each number of ballot papers that
 // the secretary gave for r, if she did not say how many were returned. invalid
 // describes the invalid papers.
-func (w *Writer) enteredPaperCountSentences(r *meeting.Round, invalid string) string {
-	var sentences []string
+func (w *Writer) enteredPaperCountSentences(r *meeting.Round, invalid string) (text string) {
 	if r.Issued != nil && !w.isOnlyProposed(meeting.DefaultPapersIssued, r) {
-		sentences = append(sentences,
-			w.Localise(lang.Text{"Số phiếu phát ra: %s.", "Papers issued: %s."}, w.FormatCount(*r.Issued)))
+		text = w.Localise(lang.Text{"Số phiếu phát ra: %s.", "Papers issued: %s."}, w.FormatCount(*r.Issued))
 	}
-	if r.Verdict.Blank > 0 {
-		sentences = append(sentences,
-			w.Localise(lang.Text{"Số phiếu không đánh dấu: %s.", "Blank papers: %s."}, w.FormatCount(r.Verdict.Blank)))
+	if blank := r.Verdict.Blank; blank > 0 {
+		text += w.Localise(lang.Text{" Số phiếu không đánh dấu: %s.", " Blank papers: %s."}, w.FormatCount(blank))
 	}
 	if r.Verdict.Invalid > 0 {
-		sentences = append(sentences,
-			w.Localise(lang.Text{"Số phiếu không hợp lệ: %s.", "Invalid papers: %s."}, invalid))
+		text += w.Localise(lang.Text{" Số phiếu không hợp lệ: %s.", " Invalid papers: %s."}, invalid)
 	}
-	return strings.Join(sentences, " ")
+	return text
 }
 
 // isOnlyProposed reports whether documents must leave out the default d about

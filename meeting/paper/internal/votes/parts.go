@@ -118,7 +118,7 @@ var electionParts = []part{
 	{prose.Detail, full, hasResult, blocks((*Writer).writeDeclaredResult)},
 	{prose.Note, everywhere, hasVoidResult, paragraph((*Writer).voidedVoteSentence)},
 	{prose.Note, everywhere, hasResult, blocks((*Writer).writeSettlement)},
-	{prose.Note, everywhere, hasResult, paragraph((*Writer).declinesIn)},
+	{prose.Note, everywhere, hasResult, paragraph((*Writer).declinedSeatsText)},
 	{prose.Detail, full, hasResult, blocks((*Writer).writeOverallResult)},
 	{prose.Note, inMinutes, hasResult, paragraph((*Writer).attendingSharesSentence)},
 	{prose.Note, full, isCounted, blocks((*Writer).writeRemarksOnCount)},

@@ -52,23 +52,14 @@ func ReplacedShowOfHandsSentence(l lang.Speaker, demand meeting.PollDemand, form
 		figures = l.T(lang.Text{"%s tán thành, %s không tán thành", "%s for, %s against"},
 			format(n.Agree), format(n.Disagree))
 	}
-	sentence := lang.Text{
-		"Khi biểu quyết giơ tay, nội dung này được công bố là không thông qua (%s).",
-		"On a show of hands the motion was declared lost (%s).",
+	if hands.State != meeting.Declared {
+		return l.T(lang.Text{
+			"Đã biểu quyết giơ tay (%s) nhưng chưa công bố kết quả.", "A show of hands was taken (%s), but not declared.",
+		}, figures)
 	}
-	switch {
-	case hands.State != meeting.Declared:
-		sentence = lang.Text{
-			"Đã biểu quyết giơ tay (%s) nhưng chưa công bố kết quả.",
-			"A show of hands was taken (%s), but not declared.",
-		}
-	case hands.Carried():
-		sentence = lang.Text{
-			"Khi biểu quyết giơ tay, nội dung này được công bố là thông qua (%s).",
-			"On a show of hands the motion was declared carried (%s).",
-		}
-	}
-	return l.T(sentence, figures)
+	return l.T(lang.Text{
+		"Khi biểu quyết giơ tay, nội dung này được công bố là %s (%s).", "On a show of hands the motion was declared %s (%s).",
+	}, outcomeWord(hands.Carried()), figures)
 }
 
 // DescribeVoteSplit returns text stating how the votes in s are divided, as in

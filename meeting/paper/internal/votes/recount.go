@@ -30,18 +30,16 @@ func (w *Writer) writeCorrectionsAndRecount(r *meeting.Round) {
 // writeCorrectionSummary lists each corrected ballot paper once, with the
 // reasons.
 func (w *Writer) writeCorrectionSummary(corrected []meeting.Correction) {
-	reasons, order := map[int][]string{}, []int{}
-	for _, c := range corrected {
-		if reasons[c.Paper] == nil {
-			order = append(order, c.Paper)
+	var papers []string
+	for _, changes := range prose.GroupBy(corrected, func(c meeting.Correction) int { return c.Paper }) {
+		var reasons []string
+		for _, c := range changes {
+			reasons = append(reasons, prose.AsClause(c.Reason))
 		}
-		reasons[c.Paper] = append(reasons[c.Paper], prose.AsClause(c.Reason))
+		format := lang.Text{"phiếu số %d (%s)", "paper %d (%s)"}
+		papers = append(papers, w.Localise(format, changes[0].Paper, strings.Join(reasons, ", ")))
 	}
-	var out []string
-	for _, n := range order {
-		out = append(out, w.Localise(lang.Text{"phiếu số %d (%s)", "paper %d (%s)"}, n, strings.Join(reasons[n], ", ")))
-	}
-	w.WritePhrase("votes.mended", "số", w.FormatCount(len(out)), "phiếu", prose.JoinSemicolons(out))
+	w.WritePhrase("votes.mended", "số", w.FormatCount(len(papers)), "phiếu", prose.JoinSemicolons(papers))
 }
 
 // WriteRecount writes who made the second count of r, whether it matched the

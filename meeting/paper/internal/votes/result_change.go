@@ -3,6 +3,7 @@ package votes
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
@@ -99,18 +100,14 @@ func (w *Writer) changedWordsSentence(c meeting.Rewording) string {
 // WriteResultChange writes a paragraph that says how and why a declared result changed, and
 // what it had been.
 func (w *Writer) WriteResultChange(c meeting.ResultChange) {
-	var sentences []string
-	if c.IsDecisionOnSeats() { // writeChangesOfSeats reports the decision
-		if !c.ChangesOutcome() {
-			return
-		}
-	} else {
-		sentences = append(sentences, w.SentenceWithReason(w.changeStatement(c), c.Reason),
+	switch {
+	case !c.IsDecisionOnSeats():
+		w.WriteParagraph(prose.JoinSentences(w.SentenceWithReason(w.changeStatement(c), c.Reason),
 			w.replacedRuleSentence(c), w.replacedPapersSentence(c), w.replacedFiguresSentence(c),
-			w.replacedBaseSentence(c))
+			w.replacedBaseSentence(c), w.replacedOutcomeSentence(c)))
+	case c.ChangesOutcome(): // writeChangesOfSeats reports the decision itself
+		w.WriteParagraph(w.replacedOutcomeSentence(c))
 	}
-	sentences = append(sentences, w.replacedOutcomeSentence(c))
-	w.WriteParagraph(strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " "))
 }
 
 // changeStatement returns the start of the note on c, without a full stop.
@@ -207,7 +204,7 @@ func (w *Writer) replacedBaseSentence(c meeting.ResultChange) string {
 	}
 	return w.Localise(
 		lang.Text{"Trước khi sửa, tỷ lệ được tính trên %s %s.", "The majority had been calculated on %s %s."},
-		w.terms.VoteCountFormatter(r)(was), terms.MajorityBaseNoun(r.Method, terms.PrintedRule(r)))
+		w.terms.VoteCountFormatter(r)(was), terms.BaseNoun(r))
 }
 
 // replacedOutcomeSentence returns a sentence with the earlier outcome, or one that says that
@@ -234,4 +231,22 @@ func (w *Writer) replacedOutcomeSentence(c meeting.ResultChange) string {
 	return w.Localise(lang.Text{
 		"Kết quả công bố trước đó (%s) không còn giá trị.", "The outcome declared earlier (%s) no longer applies.",
 	}, outcome)
+}
+
+// declarationTime returns when the present result of r, with its figures, was declared.
+// It reports false if that result was never declared at the meeting as it now reads:
+// only the figures were corrected, the meeting had closed, or grades were given later.
+func (w *Writer) declarationTime(r *meeting.Round) (at time.Time, declared bool) {
+	if len(r.LevelDecisions) > 0 {
+		return time.Time{}, false
+	}
+	if changes := ChangesTo(w.M, r); len(changes) > 0 {
+		return r.Ended, changes[len(changes)-1].Redeclared
+	}
+	for _, c := range slices.Backward(r.CountCorrections) {
+		if (c.Before.Demand == nil) == (r.Demand == nil) { // not a show of hands that a poll then replaced
+			return c.At, c.ChangedOutcome && !c.AfterClose
+		}
+	}
+	return r.Ended, true
 }

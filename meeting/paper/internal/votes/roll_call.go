@@ -5,7 +5,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/tally"
 )
@@ -69,10 +68,8 @@ func (w *Writer) writeRollCallTable(r *meeting.Round) {
 				"R: no vote on own candidacy.",
 		}, silence))
 	}
-	s := prose.MarkGrid{Name: motion, Names: names, LeadColumns: []document.Column{
-		{Title: w.Localise(prose.NumberColumn), Width: 4, Align: document.Center},
-		{Title: w.Localise(prose.MemberColumn), Width: 9},
-	}}
+	s := prose.MarkGrid{Name: motion, Content: prose.SignsGrid, Names: names}
+	s.LeadColumns = w.NumberedTable(4, w.Column(prose.MemberColumn, 9)).Columns
 	for i, id := range r.RollCallVoters() {
 		row := prose.MarkRow{
 			Lead: []string{strconv.Itoa(i + 1), w.attendance.NameInRollCall(r, id, w.MemberNameByID(id))},
@@ -83,20 +80,20 @@ func (w *Writer) writeRollCallTable(r *meeting.Round) {
 			marks = v.Marks
 		}
 		for j, c := range r.Candidates {
+			label := labels.answers[marks[j]]
 			switch {
 			case r.Recused(id, c):
-				row.Marks = append(row.Marks, w.Localise(labels.recused))
+				label = labels.recused
 			case r.Missed(id, j):
-				row.Marks = append(row.Marks, w.Localise(labels.absent))
+				label = labels.absent
 			case !r.Answered(id, j):
-				row.Marks = append(row.Marks, w.Localise(labels.noAnswer))
-			default:
-				row.Marks = append(row.Marks, w.Localise(labels.answers[marks[j]]))
+				label = labels.noAnswer
 			}
+			row.Marks = append(row.Marks, w.Localise(label))
 		}
 		s.Rows = append(s.Rows, row)
 	}
-	w.WriteVoteMarkTables(s)
+	w.WriteMarkGrid(s, prose.CandidatesKey)
 }
 
 // rollCallRemark returns the remark on a member who missed part of the roll

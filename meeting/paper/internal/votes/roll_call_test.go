@@ -11,7 +11,7 @@ import (
 )
 
 func TestWriteRollCallTable_FirstColumnFitsItsTitle(t *testing.T) {
-	for names := 1; names <= prose.MaxColumnsPerTable; names++ {
+	for names := 1; names <= 10; names++ {
 		h := papertest.NewMeeting(t)
 		r := meeting.Round{
 			Title:      "flag",

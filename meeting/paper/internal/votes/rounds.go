@@ -1,6 +1,7 @@
 package votes
 
 import (
+	"cmp"
 	"strconv"
 
 	"thuky/meeting"
@@ -12,12 +13,7 @@ import (
 )
 
 // FirstRound returns the first round of voting on t, or nil if there is none.
-func (w *Writer) FirstRound(t *meeting.Title) *meeting.Round {
-	if rounds := w.M.RoundsOn(t); len(rounds) > 0 {
-		return rounds[0]
-	}
-	return nil
-}
+func (w *Writer) FirstRound(t *meeting.Title) *meeting.Round { return cmp.Or(w.M.RoundsOn(t)...) }
 
 // previousRounds returns two earlier rounds of the same election or award as
 // the vote r. The first is the round that r continues. The second is the last
@@ -50,22 +46,17 @@ func IsElectionOrAwardWithTally(r *meeting.Round) bool {
 func (w *Writer) writeRepeatVoteReason(r *meeting.Round) {
 	previous, voided := w.previousRounds(r)
 	if previous != nil {
-		noun := prose.UpperFirst(w.Localise(terms.NounForVotingMethod(r.Method)))
-		seats, number := w.terms.FormatSeats(r, r.Rule.Quota), w.FormatCount(len(r.Standing()))
-		text, names := "", w.JoinNames(meeting.Names(r.Standing()))
-		switch {
-		case previous.Renominates():
-			text = w.Localise(lang.Text{
-				"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s.",
-			}, seats, names)
-		case previous.Verdict.Status == tally.Tied:
-			text = w.Phrase("votes.again-tied",
-				"cách biểu quyết", noun, "số chỗ", seats, "số", number, "loại", w.terms.CandidateNounForVote(r),
+		key := "votes.again-short"
+		if previous.Verdict.Status == tally.Tied {
+			key = "votes.again-tied"
+		}
+		seats, names := w.terms.FormatSeats(r, r.Rule.Quota), w.JoinNames(meeting.Names(r.Standing()))
+		text := w.Localise(lang.Text{"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s."},
+			seats, names)
+		if !previous.Renominates() {
+			text = w.Phrase(key, "cách biểu quyết", prose.UpperFirst(w.Localise(terms.NounForVotingMethod(r.Method))),
+				"số chỗ", seats, "số", w.FormatCount(len(r.Standing())), "loại", w.terms.CandidateNounForVote(r),
 				"bằng phiếu", terms.TiedAdjective(previous.Method), "lần", strconv.Itoa(previous.Number), "tên", names)
-		default:
-			text = w.Phrase("votes.again-short",
-				"cách biểu quyết", noun, "số chỗ", seats, "số", number, "loại", w.terms.CandidateNounForVote(r),
-				"lần", strconv.Itoa(previous.Number), "tên", names)
 		}
 		w.WriteParagraph(text + w.furtherRoundReasonSentence(r))
 	}

@@ -60,8 +60,7 @@ func decidedSomething(r *meeting.Round) bool {
 // shortRule describes what a candidate needs to win the vote r, without a final full stop.
 func (w *Writer) shortRule(r *meeting.Round) string {
 	results := KnownResults(w.M, r)
-	share := terms.DescribeRequiredShare(w, r.Rule.Threshold, r.Rule.Strict,
-		terms.MajorityBaseNoun(r.Method, terms.PrintedRule(r)), w.FormatCount)
+	share := w.terms.RequiredShare(r, w.FormatCount)
 	var text string
 	switch {
 	case !ballot.UsesMajority(r.Rule):
@@ -173,7 +172,7 @@ func (w *Writer) writeVotesNeeded(r *meeting.Round) {
 		}
 	}
 	if haveSameThreshold(others) && others[0].Needed > 0 {
-		w.WriteParagraph(terms.Needed(w, r.Method, terms.PrintedRule(r), others[0], w.terms.VoteCountFormatter(r)))
+		w.WriteParagraph(w.terms.NeededSentence(r, others[0]))
 	}
 	switch {
 	case len(recused) == 0:
@@ -183,7 +182,7 @@ func (w *Writer) writeVotesNeeded(r *meeting.Round) {
 		}
 		w.WriteParagraph(w.Localise(format, w.JoinNames(recusedNames)))
 	case len(others) == 0:
-		w.WriteParagraph(terms.Needed(w, r.Method, terms.PrintedRule(r), recused[0], w.terms.VoteCountFormatter(r)))
+		w.WriteParagraph(w.terms.NeededSentence(r, recused[0]))
 	default:
 		w.WriteParagraph(
 			w.Localise(lang.Text{"Riêng %s: cần %s.", "For %s: %s."}, w.JoinNames(recusedNames),

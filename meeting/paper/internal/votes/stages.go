@@ -27,7 +27,7 @@ func (w *Writer) writeCountStages(stages []ballot.Stage) {
 // given stage of a count, as in a ranked vote. firstStageNumber is the number of the
 // first of those stages.
 func (w *Writer) votesPerCountStageTable(stages []ballot.Stage, firstStageNumber int) document.Table {
-	t := document.Table{Columns: []document.Column{{Title: w.Localise(prose.CandidateColumn), Width: 9}}}
+	t := document.Table{Columns: []document.Column{w.Column(prose.CandidateColumn, 9)}}
 	for _, row := range stages[0].Rows {
 		t.Rows = append(t.Rows, []string{row.Name})
 	}

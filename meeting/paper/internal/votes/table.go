@@ -135,8 +135,7 @@ func (w *Writer) writeResultTable(r *meeting.Round) {
 	if !w.Concise || (result.Detailed && !r.RatesEveryCandidate()) {
 		w.writeVotesNeeded(r)
 	}
-	t, columns := document.Table{}, w.resultColumns(r, result)
-	t.Columns = []document.Column{{Title: w.Localise(prose.NumberColumn), Width: 3, Align: document.Center}}
+	t, columns := w.NumberedTable(3), w.resultColumns(r, result)
 	for _, c := range columns {
 		t.Columns = append(t.Columns, c.Column)
 	}
@@ -214,10 +213,6 @@ type resultColumn struct {
 	text func(candidate int) string
 }
 
-func (w *Writer) centredColumn(title lang.Text, width int, text func(int) string) resultColumn {
-	return resultColumn{document.Column{Title: w.Localise(title), Width: width, Align: document.Center}, text}
-}
-
 // resultColumns returns the columns of the result table of r: the names, the figures in result,
 // and whatever else is needed to check the outcome.
 func (w *Writer) resultColumns(r *meeting.Round, result ballot.Result) []resultColumn {
@@ -231,13 +226,13 @@ func (w *Writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 			title = lang.Text{prose.UpperFirst(terms.NounForNumberOfVotes(r.Method)[lang.Vietnamese]), "Votes"}
 		}
 		if w.printsColumn(r, result, column) {
-			columns = append(columns, w.centredColumn(title, width, func(i int) string {
+			columns = append(columns, resultColumn{w.CentredColumn(title, width), func(i int) string {
 				row := result.Rows[i]
 				if !withShares || column >= len(row.Shares) || row.Shares[column] == "" {
 					return row.Figures[column]
 				}
 				return row.Figures[column] + " (" + row.Shares[column] + ")"
-			}))
+			}})
 		}
 	}
 	if ballot.UsesMajority(r.Rule) { // otherwise the type's own figures explain the outcome
@@ -248,10 +243,7 @@ func (w *Writer) resultColumns(r *meeting.Round, result ballot.Result) []resultC
 
 // nameColumns returns the columns for the names of the candidates in r, and for any offices.
 func (w *Writer) nameColumns(r *meeting.Round) []resultColumn {
-	names := resultColumn{
-		document.Column{Title: w.Localise(prose.CandidateColumn), Width: 11},
-		func(i int) string { return r.Verdict.Names[i].Name },
-	}
+	names := resultColumn{w.Column(prose.CandidateColumn, 11), func(i int) string { return r.Verdict.Names[i].Name }}
 	noun, posts := w.terms.CandidateNounForVote(r), terms.CandidateJobTitles(w.M, r.Rule, r.Candidates)
 	switch {
 	case !w.Concise && posts != nil:
@@ -259,7 +251,7 @@ func (w *Writer) nameColumns(r *meeting.Round) []resultColumn {
 		offices := document.Column{Title: w.OfficeColumnTitle(), Width: 6}
 		return []resultColumn{names, {offices, func(i int) string { return posts[i] }}}
 	case !w.Concise, w.Minutes == nil && !w.IsVietnamese():
-	case noun == prose.IndividualsNoun || noun == prose.ComradesNoun:
+	case prose.NamesPeople(noun):
 		names.Title = w.Localise(prose.NameColumn)
 	default:
 		names.Title = w.NamesColumnTitle(noun)
@@ -274,12 +266,12 @@ func (w *Writer) majorityColumns(r *meeting.Round) (columns []resultColumn) {
 		if !slices.ContainsFunc(results, func(n tally.NameResult) bool { return figure(n) > 0 }) {
 			return
 		}
-		columns = append(columns, w.centredColumn(title, 4, func(i int) string {
+		columns = append(columns, resultColumn{w.CentredColumn(title, 4), func(i int) string {
 			if results[i].Uncounted > 0 && figure(results[i]) == 0 { // the number is unknown
 				return notCounted
 			}
 			return r.FormatVotes(w.Lang(), figure(results[i]))
-		}))
+		}})
 	}
 	if !w.Concise {
 		add(lang.Text{"Không đếm", "Not counted"}, func(n tally.NameResult) int { return n.Uncounted })
@@ -293,7 +285,7 @@ func (w *Writer) majorityColumns(r *meeting.Round) (columns []resultColumn) {
 			add(lang.Text{"Số cần", "Needed"}, func(n tally.NameResult) int { return n.Needed })
 		}
 	case w.Concise:
-		base := terms.MajorityBaseNoun(r.Method, terms.PrintedRule(r))
+		base := terms.BaseNoun(r)
 		if base == terms.BallotBaseNouns[tally.Members] || base == terms.BallotBaseNouns[tally.Present] {
 			base = lang.Text{"đơn vị", "member(s)"}
 		}
@@ -301,8 +293,8 @@ func (w *Writer) majorityColumns(r *meeting.Round) (columns []resultColumn) {
 			w.terms.VoteCountFormatter(r)(results[0].Base), base)), 7
 	}
 	if slices.ContainsFunc(results, func(n tally.NameResult) bool { return n.Percent != "" }) {
-		columns = append(columns,
-			w.centredColumn(share, width, func(i int) string { return results[i].ShareUnder(r.Rule).Format(w.Lang()) }))
+		text := func(i int) string { return results[i].ShareUnder(r.Rule).Format(w.Lang()) }
+		columns = append(columns, resultColumn{w.CentredColumn(share, width), text})
 	}
 	return columns
 }
@@ -318,11 +310,11 @@ func (w *Writer) outcomeColumn(r *meeting.Round, result ballot.Result) []resultC
 	if !hasOwn && (r.RatesEveryCandidate() || (w.Concise && !w.marksWinners(r))) {
 		return nil
 	}
-	return []resultColumn{w.centredColumn(title, 6, func(i int) string {
+	return []resultColumn{{w.CentredColumn(title, 6), func(i int) string {
 		own := result.Rows[i].Outcome
 		if r.RatesEveryCandidate() || (own != "" && r.PlacingOf(r.Verdict, results[i]) != meeting.Unplaced) {
 			return own
 		}
 		return w.candidateResultLabel(r, results[i])
-	})}
+	}}}
 }

@@ -69,8 +69,7 @@ func (w *Writer) uncountedRoundSentence(r *meeting.Round) string {
 // WriteSeatCount writes the line of a tellers' report that gives the number of
 // seats or awards.
 func (w *Writer) WriteSeatCount(isElection bool, count string) {
-	const key = "count.quota"
-	w.WriteLabelled(w.terms.AdaptSeatLabelForAward(isElection, key, w.Phrase(key)), count+".")
+	w.WriteLabelled(w.terms.PhraseForElectionOrAward(isElection, "count.quota"), count+".")
 }
 
 // WriteSharedPaperMotionsInTellersReport writes the vote counts and outcome of

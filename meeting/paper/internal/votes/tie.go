@@ -12,12 +12,7 @@ import (
 // tieSentence returns a sentence stating that the named candidates tied for the
 // open seats. The result starts with a space.
 func (w *Writer) tieSentence(r *meeting.Round, names []string) string {
-	votes := 0
-	for _, n := range r.Verdict.Names {
-		if n.Name == names[0] {
-			votes = n.Agree
-		}
-	}
+	votes := resultOf(r.Verdict.Names, names[0]).Agree
 	return " " + w.Phrase("votes.tied",
 		"số", w.FormatCount(len(names)), "loại", w.terms.CandidateNounForVote(r), "bằng phiếu", terms.TiedAdjective(r.Method),
 		"số phiếu", w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(votes), terms.NounAfterVoteCount(r.Method)),
@@ -73,8 +68,10 @@ func (w *Writer) writeSettlement(r *meeting.Round) {
 		w.WriteParagraph(w.DescribeDecisionOnUnfilledSeats(r, *s))
 		return
 	}
-	label := w.terms.AdaptSeatLabelForAward(w.terms.IsElection(r), "votes.settling",
-		w.PhraseWithTimeFilledIn("votes.settling", s.At))
+	label := w.PhraseWithTimeFilledIn("votes.settling", s.At)
+	if !w.HasCustomPhrase("votes.settling") {
+		label = w.terms.UseAwardTermsUnlessElection(w.terms.IsElection(r), label)
+	}
 	if r.Verdict.Status == tally.Tied {
 		label = w.PhraseWithTimeFilledIn("votes.settling-tie", s.At, "bằng phiếu", terms.TiedAdjective(r.Method))
 	}
@@ -85,44 +82,28 @@ func (w *Writer) writeSettlement(r *meeting.Round) {
 // not fill were dealt with: the method, the winners, the reason, and the
 // witnesses if lots were drawn.
 func (w *Writer) DescribeDecisionOnUnfilledSeats(r *meeting.Round, s meeting.Settlement) string {
-	purpose := w.terms.VotePurpose(r)
+	purpose, names := w.terms.VotePurpose(r), s.Names
 	if w.terms.IsElection(r) {
 		purpose = w.terms.OfficeOrAwardName(r)
 	}
-	seats, chosen := w.terms.FormatSeats(r, r.Vacant()), w.WinnersResultPhrase(r, s.Names)
-	reason := prose.ReasonClause(s.Reason)
-	noun, tied, names := w.terms.CandidateNounForVote(r), w.Localise(terms.TiedAdjective(r.Method)),
-		w.JoinNames(s.Names)
-	text := ""
-	switch s.Way {
-	case meeting.Council:
-		text = w.Phrase("votes.settled-council",
-			"số chỗ", seats, "mục đích", purpose, "loại", noun, "bằng phiếu", tied,
-			"tên", w.JoinNames(meeting.Names(r.TiedCandidates())),
-			"lý do", reason)
-	case meeting.HigherScore:
-		text = w.Phrase("votes.settled-score",
-			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names, "lý do", reason)
-	case meeting.Lot:
-		text = w.Phrase("votes.settled-lot",
-			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names,
-			"người chứng kiến", prose.AsName(s.Witnesses), "lý do", reason)
-	case meeting.ChairWay:
-		text = w.Phrase("votes.settled-chair",
-			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names, "lý do", reason)
-	case meeting.HeadsWay:
-		head, deputy := w.M.Info.Head, w.M.Info.Deputy
-		text = w.Phrase("votes.settled-heads",
-			"kết quả", chosen, "trưởng", head, "phó", deputy, "loại", noun, "bằng phiếu", tied, "tên", names,
-			"lý do", reason)
-	case meeting.ChairVote:
-		text = w.Phrase("votes.settled-vote",
-			"kết quả", chosen, "loại", noun, "bằng phiếu", tied, "tên", names, "lý do", reason)
-	default:
-		text = w.terms.PhraseForElectionOrAward(w.terms.IsElection(r), "votes.settled-open", "số chỗ", seats,
-			"mục đích", purpose,
-			"lý do",
-			reason)
+	if s.Way == meeting.Council {
+		names = meeting.Names(r.TiedCandidates())
 	}
-	return prose.UpperFirst(text)
+	facts := []any{
+		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "mục đích", purpose, "kết quả", w.WinnersResultPhrase(r, s.Names),
+		"loại", w.terms.CandidateNounForVote(r), "bằng phiếu", w.Localise(terms.TiedAdjective(r.Method)),
+		"tên", w.JoinNames(names), "trưởng", w.M.Info.Head, "phó", w.M.Info.Deputy,
+		"người chứng kiến", prose.AsName(s.Witnesses), "lý do", prose.ReasonClause(s.Reason),
+	}
+	if key, ok := settlementPhrases[s.Way]; ok {
+		return prose.UpperFirst(w.Phrase(key, facts...))
+	}
+	return prose.UpperFirst(w.terms.PhraseForElectionOrAward(w.terms.IsElection(r), "votes.settled-open", facts...))
+}
+
+// settlementPhrases holds the key of the phrase for each way to settle a tie.
+var settlementPhrases = map[meeting.Way]string{
+	meeting.Council: "votes.settled-council", meeting.HigherScore: "votes.settled-score",
+	meeting.Lot: "votes.settled-lot", meeting.ChairWay: "votes.settled-chair",
+	meeting.HeadsWay: "votes.settled-heads", meeting.ChairVote: "votes.settled-vote",
 }

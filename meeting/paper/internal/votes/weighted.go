@@ -4,9 +4,9 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/prose"
-	"thuky/meeting/paper/internal/terms"
 	"thuky/meeting/tally"
 )
 
@@ -59,8 +59,8 @@ func formatWeightedVoteCounts(l lang.Speaker, r *meeting.Round, n tally.NameResu
 // function only if members had unequal votes on r, as with shares.
 func WeightedVoteExplanations(l lang.Speaker, r *meeting.Round, v tally.Verdict) (notes []string) {
 	format := func(votes meeting.Votes) string { return r.Weighting.FormatVotes(l.Speaks(), votes) }
-	if sentence, ok := calculatedRestSentences[v.Names[0].Computed]; ok {
-		notes = append(notes, l.T(sentence))
+	if sentence := ballot.CalculatedVotesSentence(l, v.Names[0].Computed); sentence != "" {
+		notes = append(notes, sentence)
 	}
 	if unused := r.VotesNotCast(v); unused > 0 {
 		notes = append(notes, l.T(lang.Text{"Có %s phiếu không tham gia biểu quyết.", "Not cast: %s vote(s)."},
@@ -79,19 +79,6 @@ func WeightedVoteExplanations(l lang.Speaker, r *meeting.Round, v tally.Verdict)
 	return notes
 }
 
-// calculatedRestSentences holds, for each side, the sentence that says that its
-// votes were not all counted.
-var calculatedRestSentences = map[tally.Mark]lang.Text{
-	tally.Agree: {
-		"Số phiếu tán thành được tính bằng số còn lại sau khi trừ các phiếu khác, không đếm riêng.",
-		"The votes for were not counted, but calculated as the rest.",
-	},
-	tally.Disagree: {
-		"Số phiếu không tán thành được tính bằng số còn lại sau khi trừ các phiếu khác, không đếm riêng.",
-		"The votes against were not counted, but calculated as the rest.",
-	},
-}
-
 var castingVoteDecided = lang.Text{
 	"Số phiếu ngang nhau nên quyết định theo ý kiến của chủ tọa.",
 	"The votes were equal, and the Chair's casting vote decided.",
@@ -103,18 +90,15 @@ var castingVoteDecided = lang.Text{
 // as the votes that were not cast. Full minutes also cite the
 // source of the voting rule.
 func (w *Writer) explainWeightedResult(r *meeting.Round) string {
-	var sentences []string
+	needed := ""
 	switch n := r.Verdict.Names[0]; {
 	case isDecidedByCastingVote(r):
-		sentences = append(sentences, w.Localise(castingVoteDecided))
+		needed = w.Localise(castingVoteDecided)
 	case n.Agree < n.Base || !w.Concise:
-		sentences = append(sentences, terms.Needed(w, r.Method, terms.PrintedRule(r), n, w.terms.VoteCountFormatter(r)))
+		needed = w.terms.NeededSentence(r, n)
 	}
-	if source := w.votingRuleCitationSentence(r); source != "" {
-		sentences = append(sentences, source)
-	}
-	sentences = append(sentences, WeightedVoteExplanations(w, r, r.Verdict)...)
-	return strings.TrimSpace(strings.Join(append(sentences, w.attendingSharesSentence(r)), " "))
+	notes := strings.Join(WeightedVoteExplanations(w, r, r.Verdict), " ")
+	return prose.JoinSentences(needed, w.votingRuleCitationSentence(r), notes, w.attendingSharesSentence(r))
 }
 
 // votingRuleCitationSentence returns a sentence such as "Source: Article 12."

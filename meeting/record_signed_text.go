@@ -29,7 +29,7 @@ var errChangedWhileSigning = newUserError("the record changed after the minutes 
 	"The record has just changed, so the minutes are not marked as signed. Check them and try again.",
 })
 
-// SignedText is what a record stores of its signed minutes. Its slices must not be modified.
+// SignedText holds the minutes that were stored at the signing. Its slices must not be modified.
 type SignedText struct {
 	// Public and Confidential hold the Text of the [SignedTextStored] events. A view from
 	// [Meeting.Public] has no Confidential text.

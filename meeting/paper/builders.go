@@ -100,8 +100,8 @@ func ProxyForm(m *meeting.Meeting) []Document { return rowNamed("proxy").documen
 
 // Extracts returns certified extracts of the minutes, one for each decision
 // that is in force and not procedural (Bản trích sao, NĐ 30/2020/NĐ-CP, Điều 25
-// and Phụ lục I). An extract has the heading of the minutes, the decision, and
-// the certification below a line.
+// and Phụ lục I). An extract has the heading of the minutes, the decision under
+// its agenda item, and the certification below a line.
 func Extracts(m *meeting.Meeting) []Document { return rowNamed("extract").documents(m) }
 
 // Minutes returns the minutes for the current state of m (Biên bản hội nghị, NĐ
@@ -151,20 +151,20 @@ func Pledge(m *meeting.Meeting) []Document { return rowNamed("pledge").documents
 
 // Programme returns the agenda for attendees (Chương trình hội nghị), with each
 // item's time, name and presenter. As a handout, it has no reference number or
-// signature. It returns nil if there are no items. No regulation prescribes
-// this form.
+// signature. A meeting that opened without an agenda lists the headings of its
+// minutes. It returns nil if no item has a name. No regulation prescribes this
+// form.
 func Programme(m *meeting.Meeting) []Document { return rowNamed("programme").documents(m) }
 
 // Invitation returns the invitation with the agenda (Giấy mời, NĐ
 // 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.7), which in English is the notice of the
-// meeting. The invitee's name is written by hand, so that one document serves
-// everyone. It returns nil if there are no items.
+// meeting. One document serves everyone who is invited.
+// It returns nil if there are no items, unless the agenda is left open.
 func Invitation(m *meeting.Meeting) []Document { return rowNamed("invitation").documents(m) }
 
-// RunSheet returns the secretary's own agenda (Chương trình điều hành). It has
-// each item's planned times and duration, the chair's cue, and space for
-// remarks. It returns nil if there are no items. No regulation prescribes this
-// form.
+// RunSheet returns the chair's script (Chương trình điều hành), with a passage for each
+// agenda item and then the timetable. It returns nil if no item has a name. No
+// regulation prescribes this form.
 func RunSheet(m *meeting.Meeting) []Document { return rowNamed("runsheet").documents(m) }
 
 // Register returns the list of registrations for each award, with those found

@@ -35,8 +35,9 @@
 // The package decides no facts: it asks the meeting who won, which seats are
 // vacant and which agenda item an event belongs to.
 //
-// A type of document is one row in table.go and one builder. The builders are in
-// these packages, each of which imports only those below it:
+// A type of document is one row in table.go and one builder, which builders.go
+// documents. The builders are in these packages, each of which imports only those
+// below it:
 //
 //   - internal/minutes: minutes, entries and their edits, conclusions, extracts
 //   - internal/notices: notice, agenda, attendance sheet, name plates

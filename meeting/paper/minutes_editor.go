@@ -66,6 +66,7 @@ const (
 //	Key   meeting.EntryKey
 //	Lines []string // the secretary's text, in the grammar of package markup
 //	Omit  bool
+//	Fact  meeting.Fact // the action or decision that Lines states
 //
 // For an entry that is not a [TextEntry], Lines replaces the generated text unless
 // it is empty.
@@ -82,6 +83,10 @@ type EntryState = minutes.EntryState
 //	GeneratedLines []string // the same in the grammar of package markup, for rewording
 //	Printed        []Block  // exactly what the minutes contain
 //	Warning        Warning
+//	Reports        meeting.Fact       // the action or decision that an edit should correct, if any
+//	States         meeting.DetailLine // what a typed line says about the meeting, if anything
+//	Fixture        Fixture
+//	InTitle        bool // printed in the document's heading, and not in its body
 //
 // Generated and GeneratedLines are nil for typed text other than an item's note,
 // and if the Warning is [RecordGone]. Printed is nil if the entry is omitted or
@@ -111,13 +116,14 @@ func FindEntry(sections []Section, key meeting.EntryKey) (*Section, *Entry) {
 	return minutes.FindEntry(sections, key)
 }
 
-// MoveMotionResultBelowDebate returns an edit to the minutes that moves a
-// motion's result below the debate on that motion.
+// MoveMotionResultBelowDebate returns an edit to the minutes that moves the result
+// of a motion or an amendment below the debate on it. It does the same for an election, and the
+// text that was typed during its count.
 //
-// At first, one passage holds both the motion and its result, and the secretary
-// types the debate below them. The edit splits that passage, so that the
-// minutes read: motion, debate, result. The returned bool is false if no typed
-// text follows the motion in its section.
+// At first, one passage holds the motion, its amendments and its result, and the secretary
+// types the debate below them. The edit splits off whatever preceded her text, so that the
+// minutes read: motion, debate, amendment, debate, result. The returned bool is false if
+// no typed text follows the passage in its section.
 func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
 	return minutes.MoveMotionResultBelowDebate(m, round)
 }
@@ -154,6 +160,10 @@ type SectionState = minutes.SectionState
 // set Lines to nil or to its GeneratedLines. To add or remove a [Listing],
 // add or remove its key. Removing a heading or any other generated entry has no
 // effect.
+//
+// To add an action or a decision, give it a new key from [meeting.ActionKey] or
+// [meeting.DecisionKey], its line and its Fact. To correct or remove one, set the
+// Fact of its entry.
 //
 // DiffMinutes normalises the lines, and splits any line that exceeds
 // meeting.MaxText. It does not build the minutes, so it is fast enough to call

@@ -30,7 +30,7 @@ type row struct {
 	handedOut    bool // printed for everyone invited; see Copies
 	confidential bool // build receives the confidential agenda items too
 
-	printsMinutes bool // it has the text of the minutes, which signing stores; see Sign
+	printsMinutes bool // the document quotes the minutes, so signing stores it; see Sign
 
 	neededIf condition // see Kind.IsNeededBy; nil is always
 

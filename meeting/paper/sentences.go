@@ -51,7 +51,7 @@ func AmendmentText(m *meeting.Meeting, a meeting.Amendment) string {
 }
 
 // PresenterSentence returns the Vietnamese sentence that says who presented the
-// report of an agenda item, as a line of markup. It adds the honorific and the
+// report or opening address of an agenda item, as a line of markup. It adds the honorific and the
 // offices to the typed name if the meeting knows that person.
 func PresenterSentence(m *meeting.Meeting, it *meeting.Item, typedName string) string {
 	return prose.PresenterSentence(m, it, typedName)
@@ -101,11 +101,9 @@ func ReplacedShowOfHandsSentence(l lang.Speaker, demand meeting.PollDemand, form
 	return votes.ReplacedShowOfHandsSentence(l, demand, format)
 }
 
-// IgnoredProxyInstructionSentences returns a sentence for each proxy holder who
-// did not vote on the motion r as instructed, however r is counted. If the vote is
-// secret, or only its totals or result contradict the instructions, it returns a
-// single sentence that says so. A last sentence says if the motion was amended
-// after the instructions were given.
+// IgnoredProxyInstructionSentences returns sentences that say where the count of
+// the motion r goes against the instructions to proxies, and whether r has been
+// amended since they were given. For a secret vote they give no names or figures.
 func IgnoredProxyInstructionSentences(l lang.Speaker, m *meeting.Meeting, r *meeting.Round) (sentences []string) {
 	return votes.IgnoredProxyInstructionSentences(l, m, r)
 }
@@ -155,9 +153,8 @@ func Needed(l lang.Speaker, m meeting.Method, r tally.Rule, n tally.NameResult, 
 	return terms.Needed(l, m, r, n, format)
 }
 
-// DescribeUncountedOutcome returns the outcome of a motion whose votes were not
-// counted, as a clause such as "carried, with nobody against". Documents, screens
-// and the audience display all use it.
+// DescribeUncountedOutcome returns the outcome of a motion whose votes were not counted, as a
+// clause such as "carried, with nobody against". Documents, screens and the room view all use it.
 func DescribeUncountedOutcome(l lang.Lang, s meeting.Statement) string {
 	return votes.DescribeUncountedOutcome(l, s)
 }

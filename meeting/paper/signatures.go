@@ -22,7 +22,7 @@ func ProposalSignature(m *meeting.Meeting) Signature { return awards.ProposalSig
 
 // SignatureRows divides signatures into rows of at most three. A signature with
 // StartsRow set begins a new group. Each group is spread evenly over its rows,
-// with longer rows first.
+// with longer rows first. Signatures with InGrid set fill rows of their own.
 func SignatureRows(signatures []Signature) (rows [][]Signature) {
 	return prose.SignatureRows(signatures)
 }

@@ -58,7 +58,7 @@ func (b *Buffer) EditsSinceLoad() MinutesChange {
 		}
 	}
 	if len(b.loadedSection(meeting.DecisionsSection).Entries) > 0 && b.firstRowOfSection(meeting.DecisionsSection) < 0 {
-		// Undo has removed the section together with its list.
+		// Undo removed the list of decisions, and its section with it.
 		change.want = append(change.want, paper.SectionState{ID: meeting.DecisionsSection})
 	}
 	return change

@@ -36,7 +36,7 @@ var (
 	PrepareOpen       = lang.Text{"Khai mạc", "Open the meeting"}
 )
 
-// What a row of the checklist lacks, as [NotEntered] lists it.
+// Names of the missing details that [NotEntered] lists.
 var (
 	LacksPlace     = lang.Text{"địa điểm", "place"}
 	LacksTimes     = lang.Text{"giờ đúng thứ tự", "times in the right order"}

@@ -11,9 +11,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// Pledge returns the pledge for the coming year (Bản giao ước thi đua), or nil
-// if it has no text. After the text come spaces for every member to sign, then
-// the senior guest and the chair. No regulation prescribes this form.
+// Pledge implements [thuky/meeting/paper.Pledge].
 func Pledge(m *meeting.Meeting) []document.Document {
 	if name.Normalize(m.Info.Pledge) == "" {
 		return nil

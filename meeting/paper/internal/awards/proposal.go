@@ -13,12 +13,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// Proposal returns the document that submits the winners for their awards (Tờ
-// trình, NĐ 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.4), or nil if nobody is proposed.
-// It is a draft until the meeting closes, and its place and date are filled in
-// when it is signed. The addressee, subject and signer come from the meeting's
-// details. They default to a blank, the usual subject and the organisation's
-// head.
+// Proposal implements [thuky/meeting/paper.Proposal].
 func Proposal(m *meeting.Meeting) []document.Document {
 	titles := proposedAwards(m)
 	if len(titles) == 0 {
@@ -68,7 +63,7 @@ func newProposalWriter(m *meeting.Meeting) (*Writer, document.Signature) {
 	return w, w.ProposedParentSignature()
 }
 
-// ProposalSignature returns the usual signature block of the award proposal.
+// ProposalSignature implements [thuky/meeting/paper.ProposalSignature].
 func ProposalSignature(m *meeting.Meeting) document.Signature {
 	_, signature := newProposalWriter(m)
 	return signature

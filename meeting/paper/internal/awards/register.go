@@ -10,9 +10,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// Register returns the list of registrations for each award, with those found
-// ineligible and why (Danh sách đăng ký thi đua). It returns nil if nobody
-// registered. No regulation prescribes this form.
+// Register implements [thuky/meeting/paper.Register].
 func Register(m *meeting.Meeting) []document.Document {
 	if len(m.Register) == 0 {
 		return nil

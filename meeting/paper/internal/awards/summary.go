@@ -67,8 +67,7 @@ func (p Proposed) fullRemark(l lang.Lang) string {
 	return prose.JoinClauses(append(remarks, p.Remark)...)
 }
 
-// ProposedBy returns the candidates whom m proposes, award by award, in the
-// meeting's language. id identifies the meeting in each row.
+// ProposedBy implements [thuky/meeting/paper.ProposedBy].
 func ProposedBy(id string, m *meeting.Meeting) []Proposed {
 	m = m.Public()
 	w := newWriter(m)
@@ -131,8 +130,7 @@ func (w *Writer) summaryRuleText(r *meeting.Round) string {
 	return share + "; " + cumulative
 }
 
-// Summary returns a table of the proposals of many meetings, sorted by year,
-// award, organisation and rank.
+// Summary implements [thuky/meeting/paper.Summary].
 func Summary(l lang.Lang, rows []Proposed) document.Document {
 	t := document.Table{Columns: []document.Column{
 		{Title: prose.NumberColumn.In(l), Width: 3, Align: document.Center},

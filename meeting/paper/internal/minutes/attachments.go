@@ -83,14 +83,12 @@ func hasScoresToReport(m *meeting.Meeting) bool {
 	return m.ItemAbout(meeting.Scores) != "" && len(m.Ranking()) > 0
 }
 
-// NeedScoreTableAttached reports whether the minutes of m refer to the
-// table of scores as an attachment, so that it must be printed with them.
+// NeedScoreTableAttached implements [thuky/meeting/paper.MinutesNeedScoreTableAttached].
 func NeedScoreTableAttached(m *meeting.Meeting) bool {
 	return m.MinutesStyle() == meeting.ConciseMinutes && hasScoresToReport(m.Public())
 }
 
-// IsDelegateListAttachedToMinutes reports whether the minutes of m refer to the
-// list of delegates as an attachment, so that it must be printed with them.
+// IsDelegateListAttachedToMinutes implements [thuky/meeting/paper.IsDelegateListAttachedToMinutes].
 func IsDelegateListAttachedToMinutes(m *meeting.Meeting) bool {
 	return newMinutesWriter(m, m.MinutesStyle()).hasDelegateList()
 }

@@ -10,10 +10,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// Delegates returns the list of delegates that is attached to the minutes of a
-// congress, and to the concise minutes of a Vietnamese conference of
-// organisations. It has remarks on those who attended only part of the meeting.
-// It returns nil for other meetings, and if nobody came.
+// Delegates implements [thuky/meeting/paper.Delegates].
 func Delegates(m *meeting.Meeting) []document.Document {
 	if !newMinutesWriter(m, m.MinutesStyle()).suitsDelegateList() {
 		return nil

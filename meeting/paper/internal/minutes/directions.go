@@ -17,8 +17,7 @@ type address struct {
 	blocks  []document.Block
 }
 
-// Directions returns the directions in the public minutes of m, without their speakers. It
-// returns nil if there are none.
+// Directions implements [thuky/meeting/paper.Directions].
 func Directions(m *meeting.Meeting) (blocks []document.Block) {
 	for _, a := range addresses(m) {
 		blocks = append(blocks, a.blocks...)

@@ -8,14 +8,7 @@ import (
 	"thuky/meeting"
 )
 
-// MoveMotionResultBelowDebate returns an edit to the minutes that moves the result
-// of a motion or an amendment below the debate on it. It does the same for an election, and the
-// text that was typed during its count.
-//
-// At first, one passage holds the motion, its amendments and its result, and the secretary
-// types the debate below them. The edit splits off whatever preceded her text, so that the
-// minutes read: motion, debate, amendment, debate, result. The returned bool is false if
-// no typed text follows the passage in its section.
+// MoveMotionResultBelowDebate implements [thuky/meeting/paper.MoveMotionResultBelowDebate].
 func MoveMotionResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
 	r := m.Round(round)
 	if r == nil || (r.Title != "" && !isFollowedOnlyByText(m, r)) {
@@ -39,8 +32,7 @@ func isFollowedOnlyByText(m *meeting.Meeting, r *meeting.Round) bool {
 	return r.Sheet == "" && !slices.ContainsFunc(keys[slices.Index(keys, vote)+1:], isGenerated)
 }
 
-// MoveAmendmentResultBelowDebate is like [MoveMotionResultBelowDebate] for an amendment that has
-// just ended. The minutes then read: amendment, debate, the amendment's result.
+// MoveAmendmentResultBelowDebate implements [thuky/meeting/paper.MoveAmendmentResultBelowDebate].
 func MoveAmendmentResultBelowDebate(m *meeting.Meeting, round meeting.ID) (_ meeting.MinutesEdited, split bool) {
 	r, proposal := m.Round(round), meeting.MotionKey(round)
 	if r == nil || r.Amends == "" {

@@ -10,10 +10,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// Extracts returns certified extracts of the minutes, one for each decision
-// that is in force and not procedural (Bản trích sao, NĐ 30/2020/NĐ-CP, Điều 25
-// and Phụ lục I). An extract has the heading of the minutes, the decision under
-// its agenda item, and the certification below a line.
+// Extracts implements [thuky/meeting/paper.Extracts].
 func Extracts(m *meeting.Meeting) []document.Document {
 	var out []document.Document
 	for _, d := range m.Decisions {

@@ -33,8 +33,7 @@ var listings = []Listing{
 
 func isListingKey(key meeting.EntryKey) bool { return slices.Contains(listings, Listing(key)) }
 
-// ListingEntry returns the passage of the minutes for a listing, or nil if the
-// record has nothing to list.
+// ListingEntry implements [thuky/meeting/paper.ListingEntry].
 func ListingEntry(m *meeting.Meeting, l Listing) *Entry {
 	e := newMinutesWriter(m, m.MinutesStyle()).minutesEntryForListing(l)
 	if e.Generated == nil {

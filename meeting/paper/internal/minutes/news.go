@@ -10,9 +10,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// News returns a short report of the meeting, to paste into a website or a
-// letter. It names no losing candidates. It returns nil before the meeting
-// begins.
+// News implements [thuky/meeting/paper.News].
 func News(m *meeting.Meeting) []document.Document {
 	if m.Began().IsZero() {
 		return nil

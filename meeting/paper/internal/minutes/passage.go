@@ -7,7 +7,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// passageTypes gives the type of each generated entry by the start of its key.
+// passageTypes lists the key prefixes of the generated entries of each type.
 var passageTypes = map[prose.Passage][]string{
 	prose.Detail: {"times"},
 	prose.Head: {

@@ -6,9 +6,7 @@ import (
 	"thuky/meeting/paper/document"
 )
 
-// Reading returns the minutes shortened for reading aloud. It has no sentences of its own, but
-// leaves out lists of names, rules, the notes on a discussion, included reports, annexes, and
-// the losers in a table of results. It returns nil before the meeting begins.
+// Reading implements [thuky/meeting/paper.Reading].
 func Reading(m *meeting.Meeting) []document.Document {
 	if m.Began().IsZero() {
 		return nil

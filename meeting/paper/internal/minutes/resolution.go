@@ -14,10 +14,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// Resolution returns the resolution of a congress (Nghị quyết đại hội): its
-// decisions and the people it elected, without procedural matters. It is a
-// draft until the congress closes, and stays one if the last vote on it was
-// lost. It returns nil for other meetings, and if nothing was decided.
+// Resolution implements [thuky/meeting/paper.Resolution].
 func Resolution(m *meeting.Meeting) []document.Document {
 	w := newWriter(m)
 	if !w.MeetingType.IsCongress {

@@ -15,12 +15,7 @@ import (
 // in both. This file chooses the style and layout, and keeps the secretary's
 // wording when the style changes.
 
-// UnabridgedMinutes returns the unabridged minutes, even if the meeting
-// normally uses concise ones. It returns nil before the meeting begins.
-//
-// The document is for settling disputes, so it has every step, time, vote and
-// count. If the secretary reworded a passage, it prints the generated text
-// first and then the rewording.
+// UnabridgedMinutes implements [thuky/meeting/paper.UnabridgedMinutes].
 func UnabridgedMinutes(m *meeting.Meeting) []document.Document {
 	if m.Began().IsZero() {
 		return nil
@@ -43,9 +38,7 @@ func (w *writer) generatedAndRewordedBlocks(e *Entry) []document.Block {
 	return slices.Concat(e.Generated, label, prose.BlocksFromMarkup(e.Lines))
 }
 
-// PhrasesOmittedByConciseMinutes finds the organisation's custom sentences that
-// the full minutes of m would print but the concise minutes leave out. It
-// returns their keys, sorted. It returns nil if m does not use concise minutes.
+// PhrasesOmittedByConciseMinutes implements [thuky/meeting/paper.PhrasesOmittedByConciseMinutes].
 func PhrasesOmittedByConciseMinutes(m *meeting.Meeting) (phraseKeys []string) {
 	if len(m.Phrases) == 0 || m.MinutesStyle() != meeting.ConciseMinutes {
 		return nil

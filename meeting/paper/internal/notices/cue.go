@@ -11,8 +11,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// Cue returns the words with which the chair introduces the next step (lời
-// dẫn), or "" if that step has none. A meeting that is written up has none at all.
+// Cue implements [thuky/meeting/paper.Cue].
 func Cue(m *meeting.Meeting, next meeting.Due) string {
 	w := newWriter(m)
 	switch {

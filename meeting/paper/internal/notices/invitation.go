@@ -37,10 +37,7 @@ func (w *writer) writeSubmittedMotions() {
 	}
 }
 
-// Invitation returns the invitation with the agenda (Giấy mời, NĐ
-// 30/2020/NĐ-CP, Phụ lục III, Mẫu 1.7), which in English is the notice of the
-// meeting. One document serves everyone who is invited.
-// It returns nil if there are no items, unless the agenda is left open.
+// Invitation implements [thuky/meeting/paper.Invitation].
 func Invitation(m *meeting.Meeting) []document.Document {
 	m = m.Prepared()
 	w := newWriter(m)

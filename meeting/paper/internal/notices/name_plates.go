@@ -10,9 +10,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// NamePlates returns a name plate for every guest, every member's attendee, and
-// every other officer. The second line has the person's office and the
-// member's name. It returns nil if there is nobody.
+// NamePlates implements [thuky/meeting/paper.NamePlates].
 func NamePlates(m *meeting.Meeting) []document.Document {
 	w := newWriter(m)
 	seated := map[string]bool{}

@@ -11,11 +11,7 @@ import (
 	"thuky/meeting/paper/internal/prose"
 )
 
-// Programme returns the agenda for attendees (Chương trình hội nghị), with each
-// item's time, name and presenter. As a handout, it has no reference number or
-// signature. A meeting that opened without an agenda lists the headings of its
-// minutes. It returns nil if no item has a name. No regulation prescribes this
-// form.
+// Programme implements [thuky/meeting/paper.Programme].
 func Programme(m *meeting.Meeting) []document.Document {
 	if prepared := m.Prepared(); !m.HasOpenAgenda() || hasNamedItem(prepared) {
 		m = prepared

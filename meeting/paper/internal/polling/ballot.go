@@ -151,17 +151,8 @@ func (s ballotPaper) candidateLines() []string {
 	return lines
 }
 
-// Ballots returns the ballot papers (phiếu bình xét, phiếu bầu), as one
-// Document for each secret vote. It has a ballot paper for every member and one
-// spare page, with several to a page if they fit.
-//
-// No regulation prescribes their form, so it follows the points that the
-// sectors' guidelines share. A ballot paper has no voter's name or serial
-// number; the tellers' stamp shows that they issued it. It is a draft while the
-// list of candidates can change. If nobody has been nominated, it has blank
-// lines, so that it can be printed before the meeting.
-//
-// draftMark is printed on each small ballot paper whose list may still change.
+// Ballots implements [thuky/meeting/paper.Ballots]. draftMark is printed on each small
+// ballot paper whose list may still change.
 func Ballots(m *meeting.Meeting, draftMark lang.Text) []document.Document {
 	var out []document.Document
 	used := prose.FileNamer{}

@@ -50,8 +50,8 @@ func newReportWriter(m *meeting.Meeting) *writer {
 	return w
 }
 
-// writeTellersReportHead writes when and where the first vote in a tellers' report opened, and
-// who counted it. Only the Vietnamese form and the full record have blanks for missing details.
+// writeTellersReportHead writes the time, the place and the tellers of the first vote in a
+// tellers' report. Only the Vietnamese form and the full record have blanks for missing details.
 func (w *writer) writeTellersReportHead(first *meeting.Round) {
 	write := func(key, value string) {
 		if value != "" || w.IsVietnamese() || !w.votes.Concise {

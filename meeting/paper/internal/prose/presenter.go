@@ -8,9 +8,7 @@ import (
 	"thuky/meeting/name"
 )
 
-// PresenterSentence returns the Vietnamese sentence that says who presented the
-// report or opening address of an agenda item, as a line of markup. It adds the honorific and the
-// offices to the typed name if the meeting knows that person.
+// PresenterSentence implements [thuky/meeting/paper.PresenterSentence].
 func PresenterSentence(m *meeting.Meeting, it *meeting.Item, typedName string) string {
 	w, who := NewWriter(m), AsClause(name.Normalize(typedName))
 	if p, known := m.ExpectedPresenter(it); known && name.Equal(p.Name, who) {

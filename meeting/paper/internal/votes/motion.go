@@ -19,9 +19,9 @@ type reference int
 
 const (
 	withWords      reference = iota // the passage has the motion's words and movers
-	withFinalWords                  // it has the words as amended; the movers are above
-	named                           // only the debate stands between, so it says "the motion"
-	quoted                          // other business stands between, so it repeats the words
+	withFinalWords                  // the passage has the final words; the movers are above
+	named                           // only the debate comes between, so the result says "the motion"
+	quoted                          // other business comes between, so the result repeats the words
 )
 
 // referenceTo returns how the result of the motion or amendment r points to r.

@@ -131,15 +131,15 @@ func isDecidedByCastingVote(r *meeting.Round) bool { return r.Cast != nil && r.C
 
 // remarksOnResult returns the explanation that follows the result of the motion r, if any.
 func (w *Writer) remarksOnResult(r *meeting.Round) string {
-	if w.spellsOut(r) { // it has the explanation before its outcome
+	if w.spellsOut(r) { // spelledOutResult includes the explanation
 		return ""
 	}
 	return w.explainMotionResult(r)
 }
 
-// explainMotionResult returns what the votes on the motion r do not show: a figure that was found
-// by subtraction, a casting vote, or a rule other than a simple majority. A Vietnamese full record
-// always has the arithmetic.
+// explainMotionResult returns notes on the result of the motion r. They report a figure that was
+// found by subtraction, a casting vote, or a rule other than a simple majority. A Vietnamese full
+// record always has the arithmetic.
 func (w *Writer) explainMotionResult(r *meeting.Round) string {
 	if r.Uncounted() {
 		return w.specialMajoritySentence(r)

@@ -8,7 +8,8 @@ import (
 
 // This file has the sentences for a vote that is open, was called off or is void.
 
-// noResultSentence says that r is still open, or was called off. It returns "" if r has a result.
+// noResultSentence returns the sentence for a vote r that is still open or was called off. It
+// returns "" if r has a result.
 func (w *Writer) noResultSentence(r *meeting.Round) string {
 	switch {
 	case hasResult(r):

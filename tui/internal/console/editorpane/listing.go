@@ -55,7 +55,7 @@ func (e *Editor) insertListing(c *ui.Context, listing paper.Listing, ifEmpty lan
 	case e.buffer.SectionOf(entry.Key) != "":
 		e.buffer.GoBelowEntry(entry.Key)
 		return ui.Warn{Text: c.T(text.ListingExists)}
-	case listing == paper.DecisionsListing: // it has a section of its own
+	case listing == paper.DecisionsListing: // this list has its own section
 		return e.Save(c, ui.Record{Body: meeting.EditToListDecisions(), TypedIn: meeting.DecisionsSection})
 	}
 	e.buffer.InsertGeneratedEntry(entry)

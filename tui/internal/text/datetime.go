@@ -56,7 +56,7 @@ func FormatDateTime(locale meeting.Locale, t time.Time) string {
 
 // FormatSchedule formats the day on which a meeting starts and its hours, in the
 // language l: "Thu 12 Mar 2026, 19:30–20:30" or "Thứ Năm, 12/03/2026,
-// 19:30–20:30".
+// 19:30–20:30". It omits an end that is not after the start.
 func FormatSchedule(l lang.Lang, locale meeting.Locale, start, end time.Time) string {
 	start = start.In(locale.Zone())
 	day := start.Format("Mon 2 Jan 2006")
@@ -65,7 +65,11 @@ func FormatSchedule(l lang.Lang, locale meeting.Locale, start, end time.Time) st
 	} else if locale.American() {
 		day = start.Format("Mon, Jan 2, 2006")
 	}
-	return day + ", " + FormatTime(locale, start) + "–" + FormatTime(locale, end)
+	day += ", " + FormatTime(locale, start)
+	if !end.After(start) {
+		return day
+	}
+	return day + "–" + FormatTime(locale, end)
 }
 
 // FormatLongDate formats t with the month in words, as documents do: "ngày 18

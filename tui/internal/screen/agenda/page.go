@@ -48,7 +48,7 @@ const (
 func itemTable(c *ui.Context, all []row, cursor int) widget.Table {
 	m := c.Meeting
 	numberColumn, next := ui.NumberColumn(0), nextItemStart(c)
-	isTimed := m.PlannedEnd().After(m.Info.Start)
+
 	rows := make([]widget.Row, len(all))
 	for i, r := range all {
 		it := r.item
@@ -65,7 +65,7 @@ func itemTable(c *ui.Context, all []row, cursor int) widget.Table {
 			if it.Slot.At != "" {
 				start = c.FormatTime(it.Slot.At.On(m.Info))
 			}
-		case isTimed:
+		case hasPlannedEnd(m):
 			start = c.FormatTime(next)
 			next = next.Add(time.Duration(it.Minutes) * time.Minute)
 		}
@@ -133,13 +133,14 @@ func formatItemMinutes(c *ui.Context, it *meeting.Item) string {
 // and when the meeting is expected to end.
 func (a *Screen) progressSummary(c *ui.Context) widget.Summary {
 	if c.Meeting.IsEnteredAfterMeeting() {
-		return writeUpSummary(c)
+		return unscheduledSummary(c)
 	}
 	if c.Meeting.HasOpenAgenda() && c.Meeting.Phase() != meeting.Planned { // it has no planned end
 		return widget.Summary{Text: text.Capitalise(c.T(text.States[string(c.Meeting.Phase())]))}
 	}
-	if c.FormatTime(c.Meeting.Info.Start) == "" { // nobody has given a time
-		return writeUpSummary(c)
+	lacksEnd := !hasPlannedEnd(c.Meeting) && c.Meeting.Phase() != meeting.Planned
+	if lacksEnd || c.FormatTime(c.Meeting.Info.Start) == "" {
+		return unscheduledSummary(c)
 	}
 	planned, expected := c.FormatTime(c.Meeting.PlannedEnd()), c.FormatTime(c.Meeting.ExpectedEnd(c.Now))
 	switch it := c.Meeting.RunningItem(); {
@@ -162,9 +163,12 @@ func (a *Screen) progressSummary(c *ui.Context) widget.Summary {
 	}
 }
 
-// writeUpSummary returns the summary above the agenda of a meeting that is
-// written up, which has no schedule.
-func writeUpSummary(c *ui.Context) widget.Summary {
+// hasPlannedEnd reports whether any agenda item of m has a time or a duration.
+func hasPlannedEnd(m *meeting.Meeting) bool { return m.PlannedEnd().After(m.Info.Start) }
+
+// unscheduledSummary returns the summary above the agenda of a meeting that is
+// written up, or has no start or end time.
+func unscheduledSummary(c *ui.Context) widget.Summary {
 	m := c.Meeting
 	summary := widget.Summary{Extra: text.FormatDateWithWeekday(c.Lang, c.Locale, m.Info.Start)}
 	switch it := m.RunningItem(); {
@@ -292,7 +296,7 @@ func nextItemStart(c *ui.Context) time.Time {
 func DelayText(c *ui.Context) string {
 	switch d := c.Meeting.Delay(c.Now).Round(time.Minute); {
 	case c.Meeting.Phase() != meeting.Running || c.VisibleToRoom || c.Meeting.IsEnteredAfterMeeting():
-	case c.Meeting.HasOpenAgenda(), !c.Meeting.PlannedEnd().After(c.Meeting.Info.Start): // it has no planned end
+	case c.Meeting.HasOpenAgenda(), !hasPlannedEnd(c.Meeting):
 	case d.Abs() >= 24*time.Hour: // the date is mistyped or left from another meeting
 		return c.T(text.OtherDay, c.FormatDate(c.Meeting.Info.Start))
 	case d >= 5*time.Minute:

@@ -201,3 +201,14 @@ func TestAgenda_TypingReplacesSuggestedNote(t *testing.T) {
 		s.Assert(s.ItemText(1) == c.want+"!", "the note is %q", s.ItemText(1))
 	}
 }
+
+func TestAgenda_WithoutDurationsHasNoPlannedEnd(t *testing.T) {
+	created := story.Conference(5)
+	for i := range created.Items {
+		created.Items[i].Minutes = 0
+	}
+	s := story.Open(t, []meeting.Body{created})
+	s.Want("Chưa khai mạc", ", 14:00")
+	s.WantNot("14:00–")
+	s.Press("enter").WantNot("kế hoạch")
+}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 	"thuky/meeting/tally/graded"
 )
 
@@ -102,10 +103,18 @@ func (g gradedResult) joinMatchingNames(group graded.Group, condition func(i int
 	var names []string
 	for _, i := range group.Lines {
 		if condition(i) {
-			names = append(names, g.names[i].Name)
+			names = append(names, g.address(g.names[i].Name))
 		}
 	}
 	return strings.Join(names, "; ")
+}
+
+// address puts "đồng chí" before a name without an honorific, if that is the noun for the candidates.
+func (g gradedResult) address(candidate string) string {
+	if honorific, _ := name.VietnameseHonorifics.Cut(candidate); g.w.Noun == "đồng chí" && honorific == "" {
+		return g.w.Noun + " " + candidate
+	}
+	return candidate
 }
 
 // describeTopGradeLimitEffect returns a sentence that says how many candidates
@@ -115,9 +124,6 @@ func (g gradedResult) describeTopGradeLimitEffect(group graded.Group) string {
 	capped := g.joinMatchingNames(group, func(i int) bool { return g.counted.Lines[i].IsDemotedByTopGradeLimit() })
 	if capped == "" || group.Allowed == nil {
 		return ""
-	}
-	if g.w.Noun == "đồng chí" && !strings.HasPrefix(strings.ToLower(capped), g.w.Noun) { // it is their address too
-		capped = g.w.Noun + " " + strings.ReplaceAll(capped, "; ", "; "+g.w.Noun+" ")
 	}
 	return g.w.T(lang.Text{
 		"Do mức %[1]s chỉ lấy %[2]s %[5]s, %[4]s xếp loại %[3]s.",

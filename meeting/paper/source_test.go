@@ -179,7 +179,8 @@ func stringLiteral(n ast.Node) string {
 // variable before its use.
 func elementsAssignedTo(file *ast.File, use ast.Expr) (elements []ast.Expr) {
 	ast.Inspect(file, func(n ast.Node) bool {
-		if a, ok := n.(*ast.AssignStmt); ok && a.Pos() < use.Pos() && types.ExprString(a.Lhs[0]) == types.ExprString(use) {
+		a, ok := n.(*ast.AssignStmt)
+		if ok && a.Pos() < use.Pos() && types.ExprString(a.Lhs[0]) == types.ExprString(use) {
 			if list, ok := a.Rhs[0].(*ast.CompositeLit); ok {
 				elements = list.Elts
 			}
@@ -187,4 +188,29 @@ func elementsAssignedTo(file *ast.File, use ast.Expr) (elements []ast.Expr) {
 		return true
 	})
 	return elements
+}
+
+// Some functions choose one of several phrases, and pass the same facts to each.
+func TestPhrases_ChosenByKeyHaveTheirPlaceholders(t *testing.T) {
+	var files []map[string]bool
+	for _, file := range parseSourceFiles(t) {
+		literals := map[string]bool{"gio": true} // PhraseWithTimeFilledIn supplies the time
+		ast.Inspect(file, func(n ast.Node) bool {
+			literals[stringLiteral(n)], literals[name.Search(stringLiteral(n))] = true, true
+			return true
+		})
+		files = append(files, literals)
+	}
+	for _, p := range phrase.Standard() {
+		pieces := strings.Split(p.Text[lang.Vietnamese], "{")[1:]
+		suppliesAll := func(literals map[string]bool) bool {
+			return literals[p.Key] && !slices.ContainsFunc(pieces, func(s string) bool {
+				placeholder, _, _ := strings.Cut(s, "}")
+				return !literals[name.Search(placeholder)]
+			})
+		}
+		if !strings.HasPrefix(p.Key, "chair.") && !slices.ContainsFunc(files, suppliesAll) {
+			t.Errorf("no file that names %s has all of its placeholders", p.Key)
+		}
+	}
 }

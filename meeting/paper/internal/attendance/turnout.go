@@ -128,7 +128,6 @@ func (w *Writer) JoinedLaterSentence() string {
 // result starts with a space, or is empty if there are none.
 func (w *Writer) LateMembersSentence(r *meeting.Round) string {
 	var names []string
-
 	for _, u := range w.M.Units {
 		if w.joinedAfterRollCall(u) && (!u.Joined.At.After(r.Opened) || slices.Contains(r.Electorate, u.ID)) {
 			names = append(names, w.NameWithRemarks(u, u.Name, w.MembershipRemark(u.Joined)))

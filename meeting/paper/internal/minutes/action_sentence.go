@@ -68,7 +68,6 @@ func (w *writer) actionDetails(d *meeting.Directive, status string) string {
 	if with != "" {
 		with = w.Localise(lang.Text{"phối hợp: %s", "with %s"}, with)
 	}
-
 	if due != "" {
 		due = w.Localise(lang.Text{"thời hạn: %s", "due: %s"}, due)
 	}

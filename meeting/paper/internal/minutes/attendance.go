@@ -83,9 +83,10 @@ func (w *writer) attendanceTotals() string {
 	}
 	var totals string
 	switch {
-	case w.IsVietnamese() && w.attendance.IsOnlyProposed(meeting.DefaultUnexcused): // a reason may be unknown
-		totals = w.Localise(lang.Same("triệu tập %s đơn vị; có mặt %s; vắng mặt %s."), total, came,
-			w.FormatCount(excused+absent))
+	case w.IsVietnamese() && w.attendance.IsOnlyProposed(meeting.DefaultUnexcused):
+		// The absent are not divided by whether they had a reason, since that may be unknown.
+		format := lang.Text{"triệu tập %s đơn vị; có mặt %s; vắng mặt %s.", "%s member(s), %s present, %s absent"}
+		totals = w.Localise(format, total, came, w.FormatCount(excused+absent))
 		if unmarked > 0 {
 			totals = prose.AsClause(totals) + "; chưa điểm danh " + w.FormatCount(unmarked) + "."
 		}

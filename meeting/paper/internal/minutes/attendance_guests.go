@@ -70,15 +70,16 @@ func (w *writer) absenceLabel(s meeting.Status) string {
 
 // A nameList is a list of names with its label.
 type nameList struct {
-	label string
-	names []string
+	label, foldedLabel string
+	names              []string
 }
 
 // withNames appends names, if any, to the list with the given label. A new list comes last.
 func withNames(lists []nameList, label string, names ...string) []nameList {
-	at := slices.IndexFunc(lists, func(l nameList) bool { return name.Recorded(l.label) == name.Recorded(label) })
+	folded := name.Recorded(label)
+	at := slices.IndexFunc(lists, func(l nameList) bool { return l.foldedLabel == folded })
 	if at < 0 {
-		return append(lists, nameList{label, names})
+		return append(lists, nameList{label, folded, names})
 	}
 	lists[at].names = append(lists[at].names, names...)
 	return lists
@@ -143,10 +144,15 @@ func (w *writer) guestListLine(g meeting.Guest) string {
 	return w.ChooseByLanguage(prose.UpperFirst(line), line)
 }
 
-// writeGuests lists the guests who gave directions, and then those who are in no group.
+// guestLabels returns the labels of the guests who gave directions, and of the ordinary guests.
+func (w *writer) guestLabels() []string {
+	return slices.CompactFunc([]string{directingGuestsLabel, w.headingForUngroupedGuests()}, name.Equal)
+}
+
+// writeGuests writes the lists that have the guestLabels.
 func (w *writer) writeGuests() {
 	lists := w.guestLists()
-	for _, label := range slices.Compact([]string{directingGuestsLabel, w.headingForUngroupedGuests()}) {
+	for _, label := range w.guestLabels() {
 		for _, l := range lists {
 			if name.Equal(l.label, label) {
 				w.writeAttendeeGroup(l.label, l.names)
@@ -160,7 +166,7 @@ func (w *writer) writeGuests() {
 // for absence.
 func (w *writer) writeOtherAttendeeGroups() {
 	for _, l := range w.guestLists() {
-		if l.label != directingGuestsLabel && !name.Equal(l.label, w.headingForUngroupedGuests()) {
+		if !slices.ContainsFunc(w.guestLabels(), func(label string) bool { return name.Equal(l.label, label) }) {
 			w.writeAttendeeGroup(l.label, l.names)
 		}
 	}

@@ -43,7 +43,6 @@ func (w *writer) buildConfidentialMinutes(secrets meeting.Secrets) document.Docu
 	}
 	d := w.newPartOfMinutes(w.Localise(lang.Text{"BIÊN BẢN HỌP KÍN", "Confidential minutes"}))
 	d.Draft = w.M.Phase() != meeting.Ended
-
 	d.Signatures = w.minutesSignatures()
 	w.setAnnexes(&d, sections[last], "Biên bản họp kín")
 	return d

@@ -71,7 +71,6 @@ func (w *writer) minutesEntriesForDecisionList() (entries []Entry) {
 			write = func() { w.writeNumberedVote(w.decisionNumberPrefix(d), r, d) }
 		case w.decisionNumberInMinutes(d) == 0 && (w.forDisputes == d.Heads || !w.isTypedOver(key)):
 			continue
-
 		}
 		from := entrySource{round: r, repeats: !w.listsDecisionsAtEnd()}
 		entries = append(entries, w.newMinutesEntry(key, from, write))

@@ -194,7 +194,6 @@ func raiseItemHeadingsWithoutParent(sections []Section) {
 	if at < 0 || !head[at].Omit {
 		return
 	}
-
 	replaced := slices.ContainsFunc(head[max(0, at-1):], func(e Entry) bool {
 		return e.Kind == TextEntry && slices.ContainsFunc(e.Printed, isHeadingBlock)
 	})

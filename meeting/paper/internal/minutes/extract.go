@@ -46,7 +46,6 @@ func buildExtract(m *meeting.Meeting, decision *meeting.Decision) document.Docum
 	d := w.newPartOfMinutes(w.Phrase("names.minutes"))
 	d.File = w.Localise(lang.Text{"trich-bien-ban", "extract"}) + "-" + strconv.Itoa(m.PrintedNumber(decision))
 	d.Letterhead.Number = w.ReferenceLine(m.Info.Number, m.Info.Symbol)
-
 	if title := m.Wording(meeting.HeadingKey(meeting.HeadSection)).Lines; len(title) > 0 {
 		setTitleFromBlocks(&d, blocksWithFirstLineAsHeading(title, 1))
 	}

@@ -309,7 +309,7 @@ func (w *writer) itemTimesSentence(it *meeting.Item) string {
 }
 
 // formatTimeSpan formats the ends of s that are known, as in "from 7.30 pm to 8.00 pm". onlyEnd is
-// the format if the start is unknown. It returns "" if both ends are.
+// the format if the start is unknown. It returns "" if neither end is known.
 func (w *writer) formatTimeSpan(s meeting.Span, onlyEnd lang.Text) string {
 	knowsStart, knowsEnd := !s.From.IsZero() && w.IsTimeOfDayKnown(s.From), !s.To.IsZero() && w.IsTimeOfDayKnown(s.To)
 	switch from, to := w.FormatTime(s.From), w.FormatTime(s.To); {

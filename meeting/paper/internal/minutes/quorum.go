@@ -35,7 +35,8 @@ func (w *writer) writeQuorum() {
 	}
 }
 
-// spellsOutQuorum reports whether the minutes have the result of describeQuorumInFull.
+// spellsOutQuorum reports whether the minutes give the rule and its figures in a
+// paragraph of their own.
 func (w *writer) spellsOutQuorum() bool {
 	return !w.concise && (w.IsVietnamese() || !w.Settings.Persons) && !w.showsAttendanceAsTotals()
 }
@@ -44,7 +45,8 @@ func (w *writer) spellsOutQuorum() bool {
 // later changes in attendance, because votes are based on the number present.
 func (w *writer) describeQuorumInFull() string {
 	q, rule := w.quorumAtRollCall(), w.describeQuorumRule(w.M.QuorumRuleAt(w.attendance.RollCallTime()))
-	s := w.Phrase("minutes.quorum", "tỷ lệ", rule, "số cần", w.FormatCount(q.Needed), "tổng số", w.FormatCount(q.Members))
+	s := w.Phrase("minutes.quorum", "tỷ lệ", rule, "số cần", w.FormatCount(q.Needed),
+		"tổng số", w.FormatCount(q.Members))
 	if w.M.Phase() != meeting.Planned {
 		s += " " + w.Phrase("minutes.came", "số", w.FormatCount(q.Present)) + w.quorumChangeSentences(!w.forReading)
 	}

@@ -79,7 +79,10 @@ func (w *writer) postponementSentences(p *meeting.Postponement) string {
 		s = w.Localise(lang.Text{"Các cuộc bầu cử (%s) được hoãn lại.", "The elections (%s) were postponed."},
 			w.JoinNames(names))
 	}
-	return w.SentenceWithReason(prose.AsClause(s), p.Reason)
+	if reason := prose.AsClause(p.Reason); reason != "" {
+		s += " " + prose.AsSentence(w.Localise(lang.Text{"Lý do: %s", "Reason: %s"}, reason))
+	}
+	return s
 }
 
 // minutesEntriesForUnfilledOffices returns the passage of the minutes that
@@ -87,8 +90,8 @@ func (w *writer) postponementSentences(p *meeting.Postponement) string {
 // list belongs under the agenda item for elections, so the result is empty for
 // any other item.
 func (w *writer) minutesEntriesForUnfilledOffices(item meeting.ID, place placement) []Entry {
-	write := func() { w.writeUnfilledOffices(item) }
-	return withoutEmptyEntries([]Entry{w.newMinutesEntry(w.unfilledOfficesKey(item), entrySource{placement: place}, write)})
+	key, write := w.unfilledOfficesKey(item), func() { w.writeUnfilledOffices(item) }
+	return withoutEmptyEntries([]Entry{w.newMinutesEntry(key, entrySource{placement: place}, write)})
 }
 
 // unfilledOffices returns the offices on which a closed meeting never voted. It omits an office

@@ -65,7 +65,6 @@ func FileNames(docs []paper.Document) []string {
 // row.
 func BodyLines(d paper.Document) []string {
 	var out []string
-
 	for _, b := range d.Body {
 		switch b := b.(type) {
 		case paper.Heading:

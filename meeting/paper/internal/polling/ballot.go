@@ -36,15 +36,17 @@ type ballotPaper struct {
 // decided by secret ballot, unless it was set aside before any vote. After the
 // meeting has closed, it returns one for each secret round that is not void.
 func ballotPapersOf(m *meeting.Meeting) (out []ballotPaper) {
-	hasClosed := m.Phase() == meeting.Ended
 	for _, t := range m.TitlesInUse() {
-		for _, r := range m.RoundsOn(t) {
-			if hasClosed && r.State != meeting.Void && r.Method.Secret() {
-				out = append(out, ballotPaperForRound(m, r))
+		if m.Phase() == meeting.Ended {
+			for _, r := range m.RoundsOn(t) {
+				if r.State != meeting.Void && r.Method.Secret() {
+					out = append(out, ballotPaperForRound(m, r))
+				}
 			}
+			continue
 		}
 		setAside := m.LastRound(t) == nil && m.IsPostponedOrSkipped(t)
-		if s, secret := currentBallotPaper(m, t); secret && !setAside && !hasClosed {
+		if s, secret := currentBallotPaper(m, t); secret && !setAside {
 			out = append(out, s)
 		}
 	}

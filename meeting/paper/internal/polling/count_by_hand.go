@@ -57,8 +57,8 @@ func (s ballotPaper) writeBlankReport(w *writer) {
 	if len(w.TellerNames()) == 0 {
 		w.WriteBlankLine()
 	}
-	attendance := w.Phrase("count.called", "triệu tập", w.FormatCount(s.memberCount()), "có mặt", blank, "vắng mặt", blank)
-	w.WriteField("count.units", attendance)
+	members := w.FormatCount(s.memberCount())
+	w.WriteField("count.units", w.Phrase("count.called", "triệu tập", members, "có mặt", blank, "vắng mặt", blank))
 	s.writeEachVote(w, ballotPaper.writeBlankResult)
 	w.WritePhrase("count.ended", "thời gian", w.BlankDateTime())
 }
@@ -183,7 +183,8 @@ func TallySheets(m *meeting.Meeting) []document.Document {
 			stroke = lang.Text{"ghi một vạch", "make one stroke"}
 		}
 		w.WriteItalic(w.Localise(s.form().TallyInstruction, stroke))
-		d := w.newTellersDocument(s.fileName(used, lang.Text{"phieu-kiem", "tally-sheet"}), "names.tally", s.votePurpose())
+		file := s.fileName(used, lang.Text{"phieu-kiem", "tally-sheet"})
+		d := w.newTellersDocument(file, "names.tally", s.votePurpose())
 		d.Letterhead.Number = ""
 		out = append(out, d)
 	}

@@ -76,13 +76,11 @@ func (w *Writer) writeAwardsInOneTable(awardVotes []*meeting.Round) {
 	}
 	outcome := "Kết quả như sau:"
 	if allAlike {
-
 		outcome = fmt.Sprintf("Cả %s trường hợp đều được %s (%s). Hội đồng đề nghị khen thưởng theo danh sách sau:",
 			w.FormatCount(len(t.Rows)), w.votesOutOfBase(awardVotes[0], first, lang.Same("phiếu đồng ý")),
 			first.ShareUnder(awardVotes[0].Rule).Format(w.Lang()))
 		t = prose.WithColumns(t, []bool{true, true, true, false, false, false})
 	}
-
 	w.WriteParagraph(strings.Join(rules, " "))
 	wholePaper := *awardVotes[0]
 	wholePaper.Verdict.Blank = 0 // it counts the papers without a mark for this award only

@@ -101,8 +101,8 @@ func (w *Writer) appointmentText(d *meeting.Decision) string {
 		return w.StyleForDecisions().Localise(agreed, prose.JoinSemicolons(heads), h.Year)
 	}
 	if w.IsVietnamese() && prose.AsClause(h.Number+date+h.Signer) == "" {
-		announced := lang.Text{"Hội nghị nghe công bố việc cử %s năm %d.", "The appointment of %s for %d was announced."}
-		return w.Localise(announced, prose.JoinSemicolons(heads), h.Year)
+		format := lang.Text{"Hội nghị nghe công bố việc cử %s năm %d.", "The appointment of %s for %d was announced."}
+		return w.Localise(format, prose.JoinSemicolons(heads), h.Year)
 	}
 	text := w.Phrase("minutes.heads",
 		"số", prose.TextOrBlankField(h.Number), "ngày", prose.TextOrBlankField(date), "cơ quan", prose.TextOrBlankField(h.Signer),

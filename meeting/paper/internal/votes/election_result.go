@@ -246,12 +246,11 @@ func (w *Writer) declaredWinnersSentence(r *meeting.Round) string {
 		key = orderedWinnersKey(r)
 	}
 	switch {
-	case r.Method == meeting.Consensus, w.recommendationSentence(r, list, "") != "": // it has no place for votes
+	case r.Method == meeting.Consensus, w.recommendationSentence(r, list, "") != "": // any table has the votes
 		return w.winnersSentence(r, elected)
 	case w.MeetingType.IsCongress && w.terms.IsElection(r) && !w.HasCustomPhrase(key, "votes.result-office"):
 		return w.electedSentence(r, list)
 	}
-
 	return w.Phrase(key, "kết quả", w.WinnersResultPhrase(r, elected), "tên", list)
 }
 
@@ -436,7 +435,8 @@ func (w *Writer) candidateResultLabel(r *meeting.Round, n tally.NameResult) stri
 	case placing == meeting.NoSeatLeft:
 		return w.Localise(lang.Text{"Đạt, ngoài số lượng", "Not " + w.verbForWinningVote(r)[lang.English]})
 	case placing == meeting.LeftTie:
-		return prose.UpperFirst(w.Localise(lang.Text{"%s, xin rút", "%s, then withdrew"}, terms.TiedAdjective(r.Method)))
+		return prose.UpperFirst(w.Localise(terms.TiedAdjective(r.Method))) +
+			w.Localise(lang.Text{", xin rút", ", then withdrew"})
 	case placing == meeting.StillTied:
 		return prose.UpperFirst(w.Localise(terms.TiedAdjective(r.Method)))
 	case placing == meeting.WonTie:

@@ -45,9 +45,12 @@ func KnownResults(m *meeting.Meeting, r *meeting.Round) []tally.NameResult {
 	return results
 }
 
-// resultOf returns the result of the named candidate, who must be among results.
+// resultOf returns the result of the named candidate, or the zero result if there is none.
 func resultOf(results []tally.NameResult, name string) tally.NameResult {
-	return results[slices.IndexFunc(results, func(n tally.NameResult) bool { return n.Name == name })]
+	if at := slices.IndexFunc(results, func(n tally.NameResult) bool { return n.Name == name }); at >= 0 {
+		return results[at]
+	}
+	return tally.NameResult{}
 }
 
 // knownResultTable returns the result table of r, without the columns that depend on

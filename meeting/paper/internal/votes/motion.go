@@ -196,7 +196,8 @@ func (w *Writer) timeOfVoteSentence(r *meeting.Round) string {
 	if !w.IsTimeOfDayKnown(at) {
 		return w.withMeetingAsSubject(held)
 	}
-	return w.StyleForDecisions().Localise(lang.Text{"Lúc %s, Hội nghị %s", "At %s, the meeting %s"}, w.FormatTime(at), held)
+	format := lang.Text{"Lúc %s, Hội nghị %s", "At %s, the meeting %s"}
+	return w.StyleForDecisions().Localise(format, w.FormatTime(at), held)
 }
 
 // americanMotionOpening returns the sentence of American minutes that brings the

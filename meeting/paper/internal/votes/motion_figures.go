@@ -148,7 +148,8 @@ func (w *Writer) explainMotionResult(r *meeting.Round) string {
 		return w.explainWeightedResult(r)
 	}
 	n, text := r.Verdict.Names[0], ""
-	if !w.Concise || n.Disagree > 0 || n.Computed == tally.Agree { // no figure of zero is printed
+	// Concise minutes omit a figure of zero against, and so its note too.
+	if !w.Concise || n.Disagree > 0 || n.Computed == tally.Agree {
 		text = ballot.CalculatedVotesSentence(w, n.Computed) + " "
 	}
 	seemsCarried := n.Agree > n.Disagree

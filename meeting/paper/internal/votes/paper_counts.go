@@ -79,7 +79,7 @@ func (w *Writer) enteredPaperCountSentences(r *meeting.Round, invalid string) (t
 	if r.Verdict.Invalid > 0 {
 		text += w.Localise(lang.Text{" Số phiếu không hợp lệ: %s.", " Invalid papers: %s."}, invalid)
 	}
-	return text
+	return strings.TrimSpace(text)
 }
 
 // isOnlyProposed reports whether documents must leave out the default d about

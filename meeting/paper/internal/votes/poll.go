@@ -54,11 +54,13 @@ func ReplacedShowOfHandsSentence(l lang.Speaker, demand meeting.PollDemand, form
 	}
 	if hands.State != meeting.Declared {
 		return l.T(lang.Text{
-			"Đã biểu quyết giơ tay (%s) nhưng chưa công bố kết quả.", "A show of hands was taken (%s), but not declared.",
+			"Đã biểu quyết giơ tay (%s) nhưng chưa công bố kết quả.",
+			"A show of hands was taken (%s), but not declared.",
 		}, figures)
 	}
 	return l.T(lang.Text{
-		"Khi biểu quyết giơ tay, nội dung này được công bố là %s (%s).", "On a show of hands the motion was declared %s (%s).",
+		"Khi biểu quyết giơ tay, nội dung này được công bố là %s (%s).",
+		"On a show of hands the motion was declared %s (%s).",
 	}, outcomeWord(hands.Carried()), figures)
 }
 

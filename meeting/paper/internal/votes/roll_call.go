@@ -80,14 +80,14 @@ func (w *Writer) writeRollCallTable(r *meeting.Round) {
 			marks = v.Marks
 		}
 		for j, c := range r.Candidates {
-			label := labels.answers[marks[j]]
+			label := labels.noAnswer
 			switch {
 			case r.Recused(id, c):
 				label = labels.recused
 			case r.Missed(id, j):
 				label = labels.absent
-			case !r.Answered(id, j):
-				label = labels.noAnswer
+			case r.Answered(id, j):
+				label = labels.answers[marks[j]]
 			}
 			row.Marks = append(row.Marks, w.Localise(label))
 		}

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/tally"
@@ -59,8 +58,8 @@ func formatWeightedVoteCounts(l lang.Speaker, r *meeting.Round, n tally.NameResu
 // function only if members had unequal votes on r, as with shares.
 func WeightedVoteExplanations(l lang.Speaker, r *meeting.Round, v tally.Verdict) (notes []string) {
 	format := func(votes meeting.Votes) string { return r.Weighting.FormatVotes(l.Speaks(), votes) }
-	if sentence := ballot.CalculatedVotesSentence(l, v.Names[0].Computed); sentence != "" {
-		notes = append(notes, sentence)
+	if sentence, ok := calculatedRestSentences[v.Names[0].Computed]; ok {
+		notes = append(notes, l.T(sentence))
 	}
 	if unused := r.VotesNotCast(v); unused > 0 {
 		notes = append(notes, l.T(lang.Text{"Có %s phiếu không tham gia biểu quyết.", "Not cast: %s vote(s)."},
@@ -77,6 +76,19 @@ func WeightedVoteExplanations(l lang.Speaker, r *meeting.Round, v tally.Verdict)
 			formatWeightedVoteCounts(l, r, all)))
 	}
 	return notes
+}
+
+// calculatedRestSentences holds, for each side, the sentence that says that its
+// votes were not all counted.
+var calculatedRestSentences = map[tally.Mark]lang.Text{
+	tally.Agree: {
+		"Số phiếu tán thành được tính bằng số còn lại sau khi trừ các phiếu khác, không đếm riêng.",
+		"The votes for were not counted, but calculated as the rest.",
+	},
+	tally.Disagree: {
+		"Số phiếu không tán thành được tính bằng số còn lại sau khi trừ các phiếu khác, không đếm riêng.",
+		"The votes against were not counted, but calculated as the rest.",
+	},
 }
 
 var castingVoteDecided = lang.Text{

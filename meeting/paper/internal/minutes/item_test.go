@@ -226,3 +226,15 @@ func TestMinutes_KeepsNomineesWhereListFirstClosed(t *testing.T) {
 		WantMinutes("## 2. Thảo luận", "Cờ thi đua: có 04 đơn vị được giới thiệu:", "Sở C, xin rút", "## 4. Việc khác").
 		WantNotInMinutes("## 4. Việc khác\nTừ 08 giờ 20.\nCờ thi đua")
 }
+
+func TestMinutes_CandidatesFromElectionNameItsVerbOnce(t *testing.T) {
+	h := papertest.NewMeeting(t, func(s *meeting.Setup) {
+		award := s.Titles[0]
+		award.ID, award.Name, award.From = "state", "Bằng khen", "flag"
+		s.Titles[0].Name, s.Titles[0].Office = "Bầu Ban Chấp hành", meeting.OtherOffice
+		s.Titles = append(s.Titles, award)
+	}).CallRoll().NominateFour()
+	h.EnterBallots(9, "r", "1100", "1100", "1100", "1100", "1100").Declare(9, 30, "r", "")
+	h.At(9, 40, meeting.NominationsClosed{Title: "state"}, meeting.RoundOpened{ID: "r2", Title: "state"}).
+		WantMinutes("Bằng khen", "bầu Ban Chấp hành").WantNotInMinutes("bầu Bầu")
+}

@@ -62,11 +62,17 @@ func (p *program) addAgenda(b *data.Beginning, file *agendaFile) error {
 
 // meetingFrom returns the meeting that the event payloads create.
 func meetingFrom(bodies []meeting.Body) (*meeting.Meeting, error) {
-	events, err := meeting.Begin(bodies, time.Now(), meeting.SecretarySeat)
-	if err != nil {
-		return nil, err
+	m, now := &meeting.Meeting{}, time.Now()
+	for _, b := range bodies {
+		step, err := m.NextStep(b, now, now, meeting.SecretarySeat)
+		if err == nil {
+			err = m.Take(step)
+		}
+		if err != nil {
+			return nil, err
+		}
 	}
-	return meeting.Fold(events)
+	return m, nil
 }
 
 // printAgenda prints how file was read, and names the business of the new meeting b that has

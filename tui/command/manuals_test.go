@@ -121,7 +121,8 @@ func TestManuals_CommandsForProgrammersWork(t *testing.T) {
 		sh.Dir = filepath.Join(work, dir)
 		sh.Env = append(os.Environ(), "GOBIN="+work+"/bin", "XDG_CACHE_HOME="+work+"/cache", "GOCACHE="+goCacheDir(t))
 		out, err := sh.CombinedOutput()
-		if err != nil {
+		opensScreen := strings.Contains(string(out), "needs a terminal") // the TestReadme tests follow those
+		if err != nil && !opensScreen {
 			t.Errorf("%s: %v\n%s", line, err, out)
 		}
 		return string(out)

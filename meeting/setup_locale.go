@@ -125,6 +125,7 @@ var americanSpelling = strings.NewReplacer(
 	"centre", "center",
 	"Centre", "Center",
 	"rganisation", "rganization",
+	"rogramme", "rogram",
 	"co-opted", "appointed",
 )
 

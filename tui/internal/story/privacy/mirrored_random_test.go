@@ -183,7 +183,7 @@ func (w *twinSession) checkFrame() {
 	w.assert(!slices.ContainsFunc(w.privateNotes, func(note string) bool {
 		return strings.Contains(s.Screen()+picture.String(), note)
 	}), "the audience reads a private note")
-	if w.showsWriting && s.App.Controls().IsInEditor() {
+	if w.showsWriting && s.App.Controls().IsInEditor() && view.Cursor != nil {
 		shown = slices.Delete(shown, view.Cursor.Y, view.Cursor.Y+1)
 	}
 	if picture.IsText() {

@@ -101,8 +101,8 @@ func (w *twinSession) step(name string, do func(*story.Story)) {
 		w.mirrored.Press("f4") // this step exists only with an audience, and records nothing
 		w.checkFrame()
 	}
-	if _, picks := c.Dialog().(*dialog.Pick); picks && name == "ctrl+n" {
-		w.forgetTypedName()
+	if c.Dialog() != nil && name == "ctrl+n" {
+		w.forgetMovedText()
 	}
 	w.trail = append(w.trail, name)
 	switch {
@@ -122,12 +122,17 @@ func (w *twinSession) isInHiddenNote() bool {
 	return strings.Contains(w.mirrored.Screen(), w.mirrored.App.Controls().Frame().T(text.PrivateNoteStrip))
 }
 
-// forgetTypedName treats the markers in the field for a new speaker's name as unread. That
-// field is public, but the secretary can move its text to the minutes. Later frames must hide it.
-func (w *twinSession) forgetTypedName() {
+// forgetMovedText treats the markers in a field that Ctrl+N can move to the minutes as unread.
+// A new speaker's name and a vote's result are typed in public. Later frames must hide the text.
+func (w *twinSession) forgetMovedText() {
 	controls := w.mirrored.App.Controls()
 	strip := dialog.ControlStripFor(controls.Dialog(), controls.Frame())
-	if !strings.EqualFold(strip.Title, controls.Frame().T(text.SpeechAdd)) {
+	isMovable := strings.EqualFold(strip.Title, controls.Frame().T(text.SpeechAdd))
+	if form, ok := controls.Dialog().(*dialog.Form); ok {
+		_, field := form.Focused()
+		isMovable = field.Label == text.StatedWord
+	}
+	if !isMovable {
 		return
 	}
 	for _, marker := range markerPattern.FindAllString(strip.Input.Text, -1) {
@@ -329,7 +334,14 @@ func commandsToTry(s *story.Story) []string {
 func (w *twinSession) runCommand(name string) {
 	w.mirrored.T.Helper()
 	w.press("f2")
-	w.step(name, func(s *story.Story) { s.Paste(name) })
+	w.step(name, func(s *story.Story) {
+		// This command has a neutral name in front of the room.
+		if s == w.plain && strings.EqualFold(name, text.NomineeTakeOff[lang.Vietnamese]) {
+			s.Paste(text.NomineeBar[lang.Vietnamese])
+			return
+		}
+		s.Paste(name)
+	})
 	w.press("enter")
 }
 
@@ -352,7 +364,8 @@ func (w *twinSession) randomStep() {
 		w.step("fail", func(s *story.Story) { s.Backend.Fail(story.Failure{Err: story.ErrDisk}) })
 		w.press("f4")
 		w.step("recover", func(s *story.Story) { s.Backend.Fail() })
-	case n < 6 && w.mirrored.App.Controls().Dialog() == nil && w.mirrored.View().Cursor == nil:
+	case n < 6 && w.mirrored.App.Controls().Dialog() == nil && w.mirrored.View().Cursor == nil &&
+		!w.mirrored.App.Controls().IsInEditor():
 		w.press("ctrl+r") // in private text, the key has a meaning only in mirrored mode
 	default:
 		key := keys[w.rand.IntN(len(keys))]

@@ -32,6 +32,9 @@ func TestDues_LeadToClose(t *testing.T) {
 				passed[due.Duty] = true
 				continue
 			}
+			if due.Duty == DeclareResult && hasTooFewVotes(d.r.m, due.Round) {
+				passed[OpenVote] = true // the same voters would give the same count
+			}
 			e, err := d.r.m.Decide(b, d.r.now, d.r.now, d.r.seat)
 			if err == nil {
 				err = d.r.m.Apply(e)
@@ -42,6 +45,12 @@ func TestDues_LeadToClose(t *testing.T) {
 		}
 		t.Fatalf("the suggested steps do not end: %s is still due", nextDue(d.r.m, passed).Duty)
 	})
+}
+
+// hasTooFewVotes reports whether too few votes were cast in r to make a quorum.
+func hasTooFewVotes(m *Meeting, r *Round) bool {
+	v, err := r.Count()
+	return err == nil && m.checkEnoughVotesCast(r, v) != nil
 }
 
 // nextDue returns the first suggested step whose duty was not skipped, or else

@@ -150,8 +150,8 @@ func TestHands_AsteriskCountsRestAsInFavour(t *testing.T) {
 	s.WantMinutes("Số đồng ý là số còn lại, không đếm riêng.")
 }
 
-func TestHands_ConciseMinutesExplainAsteriskOnlyIfNotUnanimous(t *testing.T) {
-	for votes, want := range map[string]bool{"*": false, "* 1": true, "* 0 1": true} {
+func TestHands_ConciseMinutesExplainFigureFoundBySubtraction(t *testing.T) {
+	for votes, want := range map[string]bool{"5": false, "*": true, "* 1": true, "* 0 1": true} {
 		bodies := append(story.Begun(5, 5), meeting.MinutesStyleSet{Style: meeting.ConciseMinutes})
 		s := story.Open(t, bodies).Press("f5")
 		s.Fill("Thông qua chương trình")

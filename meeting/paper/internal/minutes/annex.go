@@ -62,7 +62,7 @@ func (w *writer) writeListOrAnnex(passageKey meeting.EntryKey, annexName, title 
 // annexLabel matches the word "Phụ lục" at the start of a title, and any number after it.
 var annexLabel = lazy.Regexp(`^(?i:phụ lục)(?:\s+(?:số\s+)?(\d+|[IVX]+|[A-Z])(?:$|[\s:.–-]+)|\s*(?:$|[:.–-]\s*))`)
 
-// setAnnexes gives d the annexes in the section s. Vietnamese annexes have the headings of NĐ
+// setAnnexes adds the annexes in the section s to d. Vietnamese annexes have the headings of NĐ
 // 30/2020/NĐ-CP, Phụ lục I: a numeral if there are several, the title, and the document that
 // they belong to. A number that the secretary typed stays.
 func (w *writer) setAnnexes(d *document.Document, s Section, documentName string) {

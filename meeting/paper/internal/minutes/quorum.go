@@ -53,8 +53,8 @@ func (w *writer) describeQuorumInFull() string {
 	return s
 }
 
-// briefQuorumSentence says whether there was a quorum at the roll call. It returns "" if there
-// was, and the attendance line of British minutes shows it.
+// briefQuorumSentence returns the sentence on the quorum at the roll call, or "" if there
+// was a quorum and the attendance line of British minutes already shows it.
 func (w *writer) briefQuorumSentence() string {
 	switch {
 	case w.IsVietnamese():

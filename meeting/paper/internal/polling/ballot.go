@@ -34,7 +34,7 @@ type ballotPaper struct {
 
 // ballotPapersOf returns a ballot paper for each election or award that is
 // decided by secret ballot, unless it was set aside before any vote. After the
-// meeting has closed, it returns one for each secret round that is not void.
+// meeting has closed, it returns a ballot paper for each secret vote that is not void.
 func ballotPapersOf(m *meeting.Meeting) (out []ballotPaper) {
 	for _, t := range m.TitlesInUse() {
 		if m.Phase() == meeting.Ended {

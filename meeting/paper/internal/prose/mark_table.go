@@ -25,7 +25,7 @@ type MarkRow struct {
 	Note  string
 }
 
-// GridContent says how many columns of a MarkGrid fit across a page, and how wide
+// GridContent describes how many columns of a MarkGrid fit across a page, and how wide
 // they are below a name and below a number.
 type GridContent struct{ perTable, namedWidth, numberedWidth int }
 

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"testing"
 	"time"
 
@@ -67,6 +68,21 @@ func TestWatch_FollowsShownMeeting(t *testing.T) {
 	}
 	w.Restart()
 	expectNewRecord(t, w, second...)
+}
+
+// The text of signed minutes can fill whole events.
+func TestWatch_DeliversLargestEvent(t *testing.T) {
+	useTempSocketDirs(t)
+	s := newStore(t)
+	sized := func(n int) meeting.Event {
+		payload := []byte(`"` + strings.Repeat("x", n) + `"`)
+		return meeting.Event{Seat: "secretary", Kind: "signed-text-stored/1", Body: payload}.Seal(meeting.Event{})
+	}
+	largest := sized(meeting.MaxEventSize - len(sized(0).Encode()))
+	events := append([]meeting.Event{largest}, makeChain(largest, 1, "a")...)
+	appendAll(t, s, "a", events)
+	showView(t, startServer(t, s), "a")
+	expectNewRecord(t, NewWatch("", s.Path()), events...)
 }
 
 // Switching meetings repeatedly must not leak file descriptors.

@@ -20,3 +20,12 @@ func TestAwardList_FormatsWeightedTotal(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestAwardList_NamesProxiesInTotal(t *testing.T) {
+	r := &meeting.Round{Method: meeting.ShowOfHands, Rule: tally.Default(tally.Present), Proxies: 2}
+	win := meeting.Win{Round: r, Result: tally.NameResult{Agree: 9, Base: 12, Percent: "75"}}
+	got := awards.NewWriter(prose.NewWriter(&meeting.Meeting{})).DescribePercentageDenominator(win)
+	if want := "12 đơn vị có mặt hoặc ủy quyền"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

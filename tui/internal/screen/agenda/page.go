@@ -294,11 +294,14 @@ func nextItemStart(c *ui.Context) time.Time {
 // DelayText describes how late a running meeting is. It returns "" if the delay
 // is under five minutes or the audience can see this screen.
 func DelayText(c *ui.Context) string {
-	switch d := c.Meeting.Delay(c.Now).Round(time.Minute); {
-	case c.Meeting.Phase() != meeting.Running || c.VisibleToRoom || c.Meeting.IsEnteredAfterMeeting():
-	case c.Meeting.HasOpenAgenda(), !hasPlannedEnd(c.Meeting):
+	m := c.Meeting
+	isLive := m.Phase() == meeting.Running && !m.IsEnteredAfterMeeting()
+	if c.VisibleToRoom || !isLive || m.HasOpenAgenda() || !hasPlannedEnd(m) {
+		return ""
+	}
+	switch d := m.Delay(c.Now).Round(time.Minute); {
 	case d.Abs() >= 24*time.Hour: // the date is mistyped or left from another meeting
-		return c.T(text.OtherDay, c.FormatDate(c.Meeting.Info.Start))
+		return c.T(text.OtherDay, c.FormatDate(m.Info.Start))
 	case d >= 5*time.Minute:
 		return c.T(text.Late, ui.FormatDuration(c.Frame, d))
 	}

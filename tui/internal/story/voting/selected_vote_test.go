@@ -78,6 +78,16 @@ func TestWeightedVote_WaitsUntilSomebodyHoldsVotes(t *testing.T) {
 	s.Assert(len(s.M().Rounds) == 1 && s.M().Rounds[0].IsInDebate(), "the poll has begun")
 }
 
+func TestWeightedVote_BecomesShowOfHandsOnceWeightingIsOff(t *testing.T) {
+	s := storytest.InCommittee(t).Choose(text.WeightingName).Press("right", "f4")
+	s.Press("f5", "That the hall be hired", "f4")
+	s.Choose(text.WeightingName).Press("left", "f4")
+	s.Press("f4", "3 1", "f4", "enter")
+	r := s.M().Rounds[0]
+	isByHands := r.Method == meeting.ShowOfHands && !r.Rule.Weighted
+	s.Assert(isByHands && r.Carried(), "the vote by %s is %s", r.Method, r.State)
+}
+
 func TestMotionForm_KeepsRefusedMoverWhenSeconderIsTyped(t *testing.T) {
 	s := storytest.InCommittee(t)
 	s.WantNoEvents(func() {

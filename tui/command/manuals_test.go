@@ -116,12 +116,14 @@ func TestManuals_CommandsForProgrammersWork(t *testing.T) {
 	}
 	pages, root := readManuals(t)
 	work := t.TempDir()
+	interactive := regexp.MustCompile(`^go run \. --lang en( demo --(nominations|again))?$`)
 	run := func(dir, line string) string {
 		sh := exec.Command("bash", "-c", line)
 		sh.Dir = filepath.Join(work, dir)
 		sh.Env = append(os.Environ(), "GOBIN="+work+"/bin", "XDG_CACHE_HOME="+work+"/cache", "GOCACHE="+goCacheDir(t))
 		out, err := sh.CombinedOutput()
-		opensScreen := strings.Contains(string(out), "needs a terminal") // the TestReadme tests follow those
+		// The TestReadme tests follow the commands that open the screen.
+		opensScreen := interactive.MatchString(line) && strings.Contains(string(out), "needs a terminal")
 		if err != nil && !opensScreen {
 			t.Errorf("%s: %v\n%s", line, err, out)
 		}

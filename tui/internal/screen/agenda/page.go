@@ -163,7 +163,7 @@ func (a *Screen) progressSummary(c *ui.Context) widget.Summary {
 	}
 }
 
-// hasPlannedEnd reports whether any agenda item of m has a time or a duration.
+// hasPlannedEnd reports whether the agenda of m is planned to end after it starts.
 func hasPlannedEnd(m *meeting.Meeting) bool { return m.PlannedEnd().After(m.Info.Start) }
 
 // unscheduledSummary returns the summary above the agenda of a meeting that is

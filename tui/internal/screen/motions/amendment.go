@@ -12,8 +12,8 @@ import (
 
 // amendAction returns the action that proposes an amendment to the motion r.
 func amendAction(c *ui.Context, r *meeting.Round) ui.Action {
-	x := defaultMotion(c)
-	x.rule.Method, x.rule.Weighted, x.Amends = r.MethodForRepeatVote(), r.Rule.Weighted, r.ID
+	x, isWeighted := defaultMotion(c), UnderCurrentWeighting(c.Meeting, r).Rule.Weighted
+	x.rule.Method, x.rule.Weighted, x.Amends = r.MethodForRepeatVote(), isWeighted, r.ID
 	action := ui.DialogAction([]string{"ctrl+e"}, text.AmendmentOpen, c.CheckFunc(x.openedEvent()),
 		func() dialog.Dialog { return amendmentForm(c, r, x) })
 	action.TakesText = true

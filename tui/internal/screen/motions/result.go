@@ -42,18 +42,15 @@ func AgreedForm(c *ui.Context, r *meeting.Round) *dialog.Form {
 
 // openMotion returns the answers that describe the open motion r.
 func openMotion(c *ui.Context, r *meeting.Round) motionInput {
+	r = UnderCurrentWeighting(c.Meeting, r)
 	x := motionInput{isMoved: true, seconded: r.Seconded, amended: r.Amended}
 	x.ID, x.Question, x.Motion = r.ID, r.Subject, r.Motion
 	x.rule = meeting.Rule{Method: r.MethodForRepeatVote(), Rule: r.RuleAsOpened(), Sealed: r.Sealed}
-	if r.IsInDebate() && !c.Meeting.IsWeighted() { // weighting may have been turned off since r was moved
-		x.rule.Weighted = false
-	}
 	switch {
 	case r.Totals != nil:
 		x.result.figures = FormatHands(r, r.Totals.Names[0])
 	case r.ByName:
 		x.result.method = meeting.RollCallVote
-	case r.Method == meeting.Poll && !x.rule.Weighted:
 	case r.Method != meeting.ShowOfHands && !c.Meeting.IsEnteredLaterWithoutAttendance():
 		x.result.method = r.Method
 	}

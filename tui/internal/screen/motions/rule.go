@@ -50,10 +50,22 @@ func (x motionInput) withLastMotionRule(c *ui.Context) motionInput {
 			x.rule.Method = r.MethodForRepeatVote()
 		default:
 			x.rule.Method, x.rule.Rule, x.rule.Ties = r.MethodForRepeatVote(), r.RuleAsOpened(), r.Ties
-			x.rule.Weighted = x.rule.Weighted && r.Demand == nil // a poll is demanded for one motion only
+			// A poll is demanded for one motion only.
+			x.rule.Weighted = x.rule.Weighted && r.Demand == nil && c.Meeting.IsWeighted()
 		}
 	}
 	return x
+}
+
+// UnderCurrentWeighting returns the motion r as it would now be put to the vote. If weighted votes
+// were turned off during its debate, that is a copy in which each member counts once. Otherwise it is r.
+func UnderCurrentWeighting(m *meeting.Meeting, r *meeting.Round) *meeting.Round {
+	if m.IsWeighted() || !r.Rule.Weighted || !r.IsInDebate() {
+		return r
+	}
+	byHeads := *r
+	byHeads.Method, byHeads.Rule.Weighted = r.MethodForRepeatVote(), false
+	return &byHeads
 }
 
 // isSimpleMajority reports whether the threshold of rule is no higher than a half.

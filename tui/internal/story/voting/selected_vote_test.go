@@ -79,13 +79,22 @@ func TestWeightedVote_WaitsUntilSomebodyHoldsVotes(t *testing.T) {
 }
 
 func TestWeightedVote_BecomesShowOfHandsOnceWeightingIsOff(t *testing.T) {
-	s := storytest.InCommittee(t).Choose(text.WeightingName).Press("right", "f4")
-	s.Press("f5", "That the hall be hired", "f4")
-	s.Choose(text.WeightingName).Press("left", "f4")
-	s.Press("f4", "3 1", "f4", "enter")
-	r := s.M().Rounds[0]
-	isByHands := r.Method == meeting.ShowOfHands && !r.Rule.Weighted
-	s.Assert(isByHands && r.Carried(), "the vote by %s is %s", r.Method, r.State)
+	for name, keys := range map[string][]string{
+		"the motion":     nil,
+		"an amendment":   {"ctrl+e", "To add “for May”", "f4"},
+		"another motion": {"f5", "That the roof be repaired", "f4"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := storytest.InCommittee(t).Choose(text.WeightingName).Press("right", "f4")
+			s.Press("f5", "That the hall be hired", "f4")
+			s.Choose(text.WeightingName).Press("left", "f4").Press(keys...)
+			s.Want("Show of hands.")
+			s.Press("f4", "3 1", "f4", "enter")
+			r := s.M().Rounds[len(s.M().Rounds)-1]
+			isByHands := r.Method == meeting.ShowOfHands && !r.Rule.Weighted
+			s.Assert(isByHands && r.Carried(), "the vote by %s is %s", r.Method, r.State)
+		})
+	}
 }
 
 func TestMotionForm_KeepsRefusedMoverWhenSeconderIsTyped(t *testing.T) {

@@ -49,6 +49,7 @@ type Editor struct {
 	seen       editor.Revision         // the revision that typedIn and draft are for
 	attempted  editor.Revision         // the last revision that Save tried to record
 	restored   editor.Revision         // the revision after the last undo or redo
+	restoredAt uint64                  // the last event at that time
 	attempts   []meeting.MinutesEdited // the payloads of the saves since the last success
 	savedFirst meeting.Body            // the note of a speech or new item name that Save last recorded
 	saveAtOnce bool                    // a heading or a detail was finished, which other screens show

@@ -92,7 +92,13 @@ func (e *Editor) WouldRedoTyping(c *ui.Context) bool {
 		return false
 	}
 	action, err := c.Meeting.NextActionAt(c.Machine)
-	return err != nil || typedAfter < action.Event.Seq || !hasUndoneEventSince(c, typedAfter)
+	if err != nil {
+		return true
+	}
+	if action.Event.Seq > e.restoredAt { // the typing was undone before that event was even recorded
+		return false
+	}
+	return typedAfter < action.Event.Seq || !hasUndoneEventSince(c, typedAfter)
 }
 
 // hasUndoneEventSince reports whether this machine has undone more events than it has
@@ -125,7 +131,7 @@ func (e *Editor) undoOrRedoTypingAction(c *ui.Context, key string, name lang.Tex
 	})
 	return ui.Action{Keys: []string{key}, Name: name, HideFromHelp: true, Do: func() request.Request {
 		refusal := e.tryEdit(c, asActionFunc(undoOrRedo), refuseToPublish)
-		e.restored = e.buffer.Revision()
+		e.restored, e.restoredAt = e.buffer.Revision(), c.Meeting.Head().Seq
 		return request.Batch{refusal, saveIfOutdated}
 	}}
 }

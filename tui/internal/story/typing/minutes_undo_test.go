@@ -7,8 +7,21 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/story"
+	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
+
+func TestEditor_RedoesEventThatFollowedUndoneTyping(t *testing.T) {
+	t.Parallel()
+	s := storytest.InCommittee(t).Press("1", "space", "Struck out.", "ctrl+z", "ctrl+z", "esc")
+	s.Press("f4")
+	begun := s.M().RunningItem().ID
+	s.Press("ctrl+z")
+	s.Assert(s.M().RunningItem().ID != begun, "the start of the item was not undone")
+	s.Press("ctrl+y", "esc")
+	s.Assert(s.M().RunningItem().ID == begun, "the start of the item was not redone")
+	s.Assert(!strings.Contains(minutesWords(s), "Struck"), "the typing came back")
+}
 
 func TestEditor_UndoesCommandThenTypingThenEvent(t *testing.T) {
 	t.Parallel()

@@ -11,6 +11,7 @@ import (
 	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/console/nextstep"
 	"thuky/tui/internal/desk/home"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -140,7 +141,7 @@ func (a *App) footerOffers(c *ui.Context) (step string, hints []keyhelp.Hint) {
 // businessHints returns the hints for the keys that start a motion and an election. It returns
 // nil unless the meeting is running and the screen shows no open vote.
 // On a page or another list they give way to other keys.
-func (a *App) businessHints(c *ui.Context) []keyhelp.Hint {
+func (a *App) businessHints(c *ui.Context) (hints []keyhelp.Hint) {
 	if !a.inMeeting() || a.screens.correction != nil || c.Meeting.Phase() != meeting.Running {
 		return nil
 	}
@@ -149,10 +150,10 @@ func (a *App) businessHints(c *ui.Context) []keyhelp.Hint {
 	}
 	isAtItem := a.screens.shows(ui.AgendaScreen) || a.showsEditor()
 	isSpare := c.Meeting.HasOpenAgenda() || !isAtItem
-	return []keyhelp.Hint{
-		{Key: ui.MotionKey, Name: text.RowMotion, IsSpare: isSpare},
-		{Key: ui.ElectionKey, Name: text.RowElection, IsSpare: isSpare},
+	if motions.OpenAction(c).Err() == nil { // it needs a quorum
+		hints = append(hints, keyhelp.Hint{Key: ui.MotionKey, Name: text.RowMotion, IsSpare: isSpare})
 	}
+	return append(hints, keyhelp.Hint{Key: ui.ElectionKey, Name: text.RowElection, IsSpare: isSpare})
 }
 
 // statusText returns the most urgent message for the footer, and its style. The

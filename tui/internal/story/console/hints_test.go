@@ -73,7 +73,7 @@ func TestHints_LeadWhereTheySay(t *testing.T) {
 		"titles to enter for":   {noTitles, "8 left +", text.ErrNoTitles, "", "4", lang.Text{}, text.TitlesNone},
 		"nominations":           {begun, "4", text.NomineesNone, "", "+", lang.Text{}, text.Nominate},
 		"tellers":               {noTellers, "2 left 5 f5 X f5 right right right f4", meeting.ErrNoTellers, "esc esc", "2", lang.Text{}, text.Roles[meeting.Chair]},
-		"a motion":              {begun[:1], "2 f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.RowMotion},
+		"a motion":              {begun[:1], "2 f5", meeting.ErrNotRunning, "esc", "1 enter", lang.Text{}, text.DueAttendance},
 		"all papers":            {story.Tied(t), "5 enter", text.PaperAll, "", "enter", lang.Text{}, text.Declare},
 		"a second count":        {again, "5 enter", text.RecountAll, "", "enter", lang.Text{}, text.DifferHead},
 		"two counts":            {recounted, "5 enter", text.DifferHead, "", "enter", lang.Text{}, text.DifferFirst},
@@ -170,5 +170,13 @@ func TestHints_KeepNameOfMeetingGroup(t *testing.T) {
 	hint := meeting.Form{Called: "conference"}.Say(lang.English, text.WriteUpTimeTip)
 	if !strings.Contains(hint, "F2 › "+text.MenuMeeting[lang.English]) {
 		t.Errorf("the hint is %q", hint)
+	}
+}
+
+func TestFooter_OffersMotionOnlyWithQuorum(t *testing.T) {
+	for present, want := range map[int]bool{1: false, 5: true} {
+		s := story.Open(t, story.Begun(5, present)).Press("1")
+		got := slices.Contains(s.App.Controls().Keys(), "f5")
+		s.Assert(got == want, "with %d of 5 present, F5 is offered: %v", present, got)
 	}
 }

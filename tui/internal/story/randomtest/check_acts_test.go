@@ -78,7 +78,7 @@ var attributions = []attribution{
 		did(declared),
 	},
 	{"speech", newWording(`(@) phát biểu(?:: (zq\w+))?`, `(@) (?:spoke|said)(?:: (zq\w+))?`), did(spoke)},
-	{"proxy", newWording(`(@) biểu quyết thay (@)`, `(?:Proxies: |; )(@) for (@)`), wasDoneBy(gaveProxy)},
+	{"proxy", newWording(`(@) \(ủy quyền cho (@)`, `(@) \((@)[;)]`), did(gaveProxy)},
 	{"vote for", newWording(`Đồng ý: (@@)|\t(@)\tĐồng ý`, `For: (@@)`), did(votedFor)},
 	{"vote against", newWording(`Không đồng ý: (@@)|\t(@)\tKhông đồng ý`, `Against: (@@)`), did(votedNo)},
 	{"abstention", newWording(`Không ý kiến: (@@)|\t(@)\tKhông ý kiến`, `Abstained: (@@)`), did(abstained)},

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"thuky/tui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -52,7 +53,7 @@ type hurriedTypist struct {
 // replay has h send all inputs of the session.
 func (s *session) replay(h hurriedTypist) {
 	for _, inputs := range append(s.runs[1:], s.keyTrials.inputs) {
-		s.start(h.Story, h.ClockTimers)
+		s.start(h.Story, h.ClockTimers, h.takeTimeToSave)
 		for i, in := range inputs {
 			if i > 0 && inputs[i-1].isRepeat() && !in.isRepeat() { // only a pause shows that a key was let go
 				h.Pause(time.Second / 4)
@@ -67,6 +68,13 @@ func (s *session) replay(h hurriedTypist) {
 		h.ReleaseCommands()
 		h.Pause(time.Second)
 	}
+}
+
+// takeTimeToSave makes each saved event move the program's clock by a millisecond, as on a real disk.
+// Keys that waited for a slow save would otherwise all record their events at one instant.
+func (h hurriedTypist) takeTimeToSave(o *tui.Options) {
+	now := o.Now
+	o.Now = func() time.Time { return now().Add(time.Duration(h.Backend.EventCount()) * time.Millisecond) }
 }
 
 // isRepeat reports whether in is a repeat of a held key.

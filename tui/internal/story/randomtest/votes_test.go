@@ -288,7 +288,12 @@ func (s *session) enterCard(c card, mark int) {
 		s.holdEnter(1)
 		return
 	}
-	s.pressToRecord(answerKeys[mark], meeting.CardVoted{})
+	events := s.Backend.EventCount()
+	s.press(answerKeys[mark])
+	if s.controls().Message() == s.say(text.PollSpaceHeld) { // it might open a sentence
+		s.press("home")
+	}
+	s.require(s.hasRecorded(events, meeting.CardVoted{}), workingKeys, "%s records no answer", answerKeys[mark])
 }
 
 // enterCloseTotals enters totals by which the motion v only just passes or fails.

@@ -35,12 +35,11 @@ func debateActions(c *ui.Context, r *meeting.Round) []ui.Action {
 
 // debatePage returns the page for the motion r while it is debated.
 func debatePage(c *ui.Context, r *meeting.Round) widget.Page {
-	r = motions.UnderCurrentWeighting(c.Meeting, r)
 	p := widget.Page{
 		Intro:  []widget.Passage{subjectPassage(c, r), widget.NewPassage(widget.Plain.Span(c.T(text.DebateHint)))},
 		Detail: []widget.Passage{rulePassage(c, r)},
 	}
-	if r.Method == meeting.ShowOfHands {
+	if motions.UnderCurrentWeighting(c.Meeting, r).Method == meeting.ShowOfHands {
 		script := c.ChairScript(c.InMeetingLanguage(text.CueHands))
 		script.Title = c.T(text.ChairAsks)
 		p.Detail = append([]widget.Passage{script}, p.Detail...)

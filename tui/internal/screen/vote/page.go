@@ -79,6 +79,7 @@ func subjectPassage(c *ui.Context, r *meeting.Round) widget.Passage {
 // rulePassage returns a passage with the voting method, the rule and the number
 // of voters of r.
 func rulePassage(c *ui.Context, r *meeting.Round) widget.Passage {
+	r = motions.UnderCurrentWeighting(c.Meeting, r)
 	description := text.Capitalise(c.T(text.Methods[r.Method])) + ". "
 	if r.Method != meeting.Consensus && len(r.Parts()) == 1 { // a combined ballot paper has one rule per vote
 		description += text.Capitalise(text.FormatRuleShort(c, r.Method, r.Rule)) + ". "

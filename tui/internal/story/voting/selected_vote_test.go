@@ -81,6 +81,7 @@ func TestWeightedVote_WaitsUntilSomebodyHoldsVotes(t *testing.T) {
 func TestWeightedVote_BecomesShowOfHandsOnceWeightingIsOff(t *testing.T) {
 	for name, keys := range map[string][]string{
 		"the motion":     nil,
+		"in the list":    {"esc"},
 		"an amendment":   {"ctrl+e", "To add “for May”", "f4"},
 		"another motion": {"f5", "That the roof be repaired", "f4"},
 	} {

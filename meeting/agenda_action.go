@@ -168,9 +168,26 @@ func (m *Meeting) Task(decision ID) *Directive {
 // or award, which assigns no work.
 func (m *Meeting) actionTextForDecision(d *Decision) string {
 	if r := m.Round(d.Round); r != nil && r.Title == "" && len(r.Verdict.Elected) > 0 {
-		return r.Subject
+		return m.ActionTextFor(r)
 	}
 	return d.Text
+}
+
+// ActionTextFor returns the text of an action that carries out the motion r: the motion, with
+// any [Meeting.Qualifications] in brackets.
+func (m *Meeting) ActionTextFor(r *Round) string {
+	var clauses []string
+	for _, words := range m.Qualifications(r) {
+		clauses = append(clauses, strings.TrimSuffix(words, "."))
+	}
+	switch remark := "(" + strings.Join(clauses, "; ") + ")"; {
+	case clauses == nil:
+		return r.Subject
+	case strings.Contains(r.Subject, "\n"):
+		return r.Subject + "\n" + remark
+	default:
+		return strings.TrimSuffix(r.Subject, ".") + " " + remark
+	}
 }
 
 // Kind returns the name and version of the event in the record.

@@ -20,6 +20,7 @@ var (
 		"CopyError.Error", "Form.membersLabel", "Meeting.Ballot", "nextMeetingBuilder.format",
 		"Template.organisationTerms", "Template.fillPlaceholders", "Template.organisationName",
 		"Info.WithOrganisation", "Meeting.renameItem", "Meeting.NameAsOrigin", "Info.itemToReviewActions",
+		"Meeting.Qualifications",
 		// These select the standard files of a language.
 		"EnglishTemplates", "LanguageIn", "Majorities", "Profiles", "StandardAgendas", "Templates", "TemplatesOf",
 		// These set the locale, time zone and letterhead of a new meeting.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"thuky/meeting/lang"
 	"thuky/meeting/name"
 )
 
@@ -128,14 +129,32 @@ func (r *Round) isSingleMainMotion() bool {
 
 // AwaitsFinalWords reports whether an amendment without a new text has been carried since the
 // motion r last got its words.
-func (m *Meeting) AwaitsFinalWords(r *Round) (awaits bool) {
-	for _, amendment := range m.AmendmentsTo(r)[r.finalWords.amendments:] {
-		if amendment.Carried() {
-			awaits = amendment.Reads == ""
+func (m *Meeting) AwaitsFinalWords(r *Round) bool { return len(m.amendmentsOutsideText(r)) > 0 }
+
+// amendmentsOutsideText returns the carried amendments that the text of the motion r does not include.
+func (m *Meeting) amendmentsOutsideText(r *Round) (outside []*Round) {
+	for _, amendment := range filter(m.AmendmentsTo(r)[r.finalWords.amendments:], (*Round).Carried) {
+		outside = append(outside, amendment)
+		if amendment.Reads != "" {
+			outside = nil
 		}
 	}
-	return awaits
+	return outside
 }
+
+// Qualifications returns the words that belong to the decision on the motion r besides its text,
+// such as "agreed subject to a survey". They are the carried amendments that the text does not
+// include, and then [Round.OwnWords]. Whatever quotes the decision must give them too.
+func (m *Meeting) Qualifications(r *Round) []string {
+	var lines []string
+	for _, amendment := range m.amendmentsOutsideText(r) {
+		words := name.Normalize(amendment.Subject)
+		lines = append(lines, amendedBy.In(m.Info.Locale.Lang(), words), amendment.OwnWords())
+	}
+	return filter(append(lines, r.OwnWords()), func(line string) bool { return line != "" })
+}
+
+var amendedBy = lang.Text{"có sửa đổi: %s", "as amended: %s"}
 
 // Kind returns the name and version of the event in the record.
 func (CastingVoteAllowed) Kind() string { return "casting-vote-allowed/1" }

@@ -204,9 +204,9 @@ func (r actionReader) readWordings(body meeting.Body) {
 	case meeting.DecisionChanged:
 		r.decisions[b.Decision] = append(r.decisions[b.Decision], b.Text)
 	case meeting.RoundDeclared:
-		if vote := r.Record.Round(b.Round); vote != nil {
-			r.decisions[b.Round] = append(r.decisions[b.Round], vote.Subject)
-		}
+		r.readMotion(b.Round)
+	case meeting.ResultStated:
+		r.readMotion(b.VoteID())
 	case meeting.FollowUpsCarried:
 		for _, f := range b.FollowUps {
 			r.add(f)
@@ -219,6 +219,14 @@ func (r actionReader) readWordings(body meeting.Body) {
 		for _, e := range b.Entries {
 			r.readFact(e.Key, e.Fact)
 		}
+	}
+}
+
+// readMotion notes the wordings of an action that carries out the motion with the given ID. A copy
+// from an earlier release has only the motion's text.
+func (r actionReader) readMotion(id meeting.ID) {
+	if vote := r.Record.Round(id); vote != nil {
+		r.decisions[id] = append(r.decisions[id], vote.Subject, r.Record.ActionTextFor(vote))
 	}
 }
 

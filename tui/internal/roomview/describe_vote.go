@@ -406,8 +406,11 @@ func (n pictureBuilder) motionResultPicture(r *meeting.Round) Picture {
 	if !r.Uncounted() {
 		p.Details = n.motionVoteLines(r, x)
 	}
-	if r.Amended {
+	if r.Amended && !n.M.AwaitsFinalWords(r) {
 		p.Details = append(p.Details, text.Capitalise(n.T(text.AsAmended)))
+	}
+	for _, words := range n.M.Qualifications(r) {
+		p.Details = append(p.Details, text.Capitalise(text.PlainTextOnOneLine(words)))
 	}
 	if r.Cast != nil && r.Casting() {
 		p.Details = append(p.Details, strings.TrimSuffix(n.T(text.CastingGiven), "."))

@@ -74,10 +74,11 @@ func Resolution(m *meeting.Meeting) []document.Document {
 		return nil
 	}
 	if adoption != nil && !lost {
-		w.WriteParagraph(w.FormatTextWithTimeIfKnown(prose.TimedText{
-			Timed:   lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s./."),
-			Untimed: lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua./."),
-		}, adoption.Opened))
+		adopted := w.FormatTextWithTimeIfKnown(prose.TimedText{
+			Timed:   lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua lúc %s"),
+			Untimed: lang.Same("Nghị quyết này đã được Đại hội biểu quyết thông qua"),
+		}, adoption.Opened)
+		w.WriteTypedText(strings.TrimSpace(adopted+" "+w.votes.QualifyingRemark(adoption))+"./.", false)
 	} else {
 		w.writeEndOfDocumentMark()
 	}

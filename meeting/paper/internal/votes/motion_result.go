@@ -410,20 +410,36 @@ func (w *Writer) listedMotionDecision(r *meeting.Round) string {
 	default:
 		text = w.motionLine(r, r.Subject, true) + " " + w.motionOutcome(r)
 	}
-	return w.withAmendedRemark(r, text)
+	return w.withQualifications(r, text)
 }
 
-// withAmendedRemark returns the decision of r, followed by a remark if r was
-// amended in unrecorded words. After several lines, the remark gets a line of its own.
-func (w *Writer) withAmendedRemark(r *meeting.Round, decision string) string {
-	remark := w.Localise(lang.Text{"(Có sửa đổi.)", "(As amended.)"})
-	switch {
-	case !r.Amended:
+// withQualifications returns the decision of r, followed by its [Writer.QualifyingRemark]. After
+// several lines, the remark gets a line of its own.
+func (w *Writer) withQualifications(r *meeting.Round, decision string) string {
+	switch remark := w.QualifyingRemark(r); {
+	case remark == "":
 		return decision
 	case strings.Contains(decision, "\n"):
 		return decision + "\n" + remark
+	default:
+		return decision + " " + remark
 	}
-	return decision + " " + remark
+}
+
+// QualifyingRemark returns, in brackets, whatever the meeting decided on the motion r that its text
+// does not say. It returns "" if there is nothing.
+func (w *Writer) QualifyingRemark(r *meeting.Round) string {
+	lines := w.M.Qualifications(r)
+	if r.Amended && !w.M.AwaitsFinalWords(r) {
+		lines = slices.Insert(lines, 0, w.ChooseByLanguage("có sửa đổi", "as amended"))
+	}
+	if len(lines) == 0 {
+		return ""
+	}
+	for i, line := range lines {
+		lines[i] = prose.AsSentence(prose.UpperFirst(line))
+	}
+	return "(" + strings.Join(lines, " ") + ")"
 }
 
 // motionDecisionText is like listedMotionDecision, but is for a report of the
@@ -436,7 +452,7 @@ func (w *Writer) motionDecisionText(r *meeting.Round) string {
 	case prose.IsMultiline(text):
 		return text + "\n" + w.motionOutcome(r)
 	}
-	return w.withAmendedRemark(r, prose.UpperFirst(w.quotedMotion(r))+" được thông qua.")
+	return w.withQualifications(r, prose.UpperFirst(w.quotedMotion(r))+" được thông qua.")
 }
 
 // vietnameseMotionDecision returns the decision on the motion r in Vietnamese. A

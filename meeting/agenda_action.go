@@ -35,6 +35,7 @@ type Directive struct {
 	Mentions Mentions
 
 	tickedSinceEdit bool // Done has changed since the last edit of its line in the minutes
+	inheritedFrom   ID   // the reconsidered decision that it was assigned to; see updateInheritedAction
 }
 
 // DirectiveGiven records a new action: work that is assigned to someone.
@@ -208,13 +209,17 @@ func (b TaskGiven) check(m *Meeting, _ time.Time) error {
 	}
 	given := m.Task(b.Decision)
 	if given == nil || given.ID != b.ID {
-		return firstError(m.checkNewID(b.ID), refuseIf(given != nil, ErrTaken, b.ID))
+		// An earlier release dropped an inherited action, so a stored record may assign it afresh.
+		return firstError(m.checkNewID(b.ID), refuseIf(given != nil && given.inheritedFrom == "", ErrTaken, b.ID))
 	}
 	return refuseIf(given.Owner == b.Owner && given.With == b.With && given.Due == b.Due, ErrNoChange)
 }
 
 func (b TaskGiven) apply(m *Meeting, _ Event) {
 	t := m.Task(b.Decision)
+	if t != nil && t.ID != b.ID { // it replaces an inherited action
+		m.Directives, t = removeByID(m.Directives, t.ID), nil
+	}
 	if t == nil {
 		t = &Directive{Decision: b.Decision}
 		m.Directives = append(m.Directives, t)
@@ -238,6 +243,30 @@ func (m *Meeting) updateActionForDecision(d *Decision) {
 		m.Directives, d.cancelledAction = removeByID(m.Directives, t.ID), t
 	default:
 		t.Text = m.actionTextForDecision(d)
+	}
+}
+
+// updateInheritedAction gives the motion r the action of the reconsidered resolution that it
+// carries again, unless r has its own. If r ceases to be carried, as when a poll is demanded, the
+// action waits for the next vote.
+func (m *Meeting) updateInheritedAction(r *Round) {
+	task, d := m.Task(r.ID), m.Decision(r.ID)
+	if task != nil && !r.Carried() {
+		if source := m.Decision(task.inheritedFrom); source != nil {
+			m.Directives, source.cancelledAction = removeByID(m.Directives, task.ID), task
+		}
+	}
+	if task != nil || !r.Carried() || d == nil || d.cancelledAction != nil {
+		return
+	}
+	for earlier := m.Round(r.resumes); earlier != nil; earlier = m.Round(earlier.resumes) {
+		if source := m.Decision(earlier.ID); source != nil && source.cancelledAction != nil {
+			inherited := *source.cancelledAction
+			inherited.Decision, inherited.inheritedFrom = d.ID, source.ID
+			source.cancelledAction, d.cancelledAction = nil, &inherited
+			m.updateActionForDecision(d)
+			return
+		}
 	}
 }
 

@@ -158,6 +158,81 @@ func TestReversalMoved_RestoresActionWithDecision(t *testing.T) {
 	r.checkConsistent()
 }
 
+func TestReversalMoved_KeepsActionIfCarriedAgain(t *testing.T) {
+	ends := func(id ID, word ResultWord) Body { return ResultStated{Round: id, Statement: Statement{Word: word}} }
+	carried, repeated := ends("r2", WordCarried), outcomeOf("r3", "Mua máy", WordCarried)
+	for name, c := range map[string]struct {
+		then   []Body
+		holder ID // the decision that has the action in the end
+	}{
+		"carried":   {[]Body{carried}, "r2"},
+		"lost":      {[]Body{ends("r2", WordLost)}, ""},
+		"reworded":  {[]Body{MotionReworded{"r2", "Mua hai máy"}, carried}, "r2"},
+		"corrected": {[]Body{MotionCorrected{"r2", []TextCorrection{{"Mua máy", "Mua máy in"}}}, carried}, "r2"},
+		"postponed": {[]Body{MotionLeft{Round: "r2", State: PutOff}, repeated}, "r3"},
+		"withdrawn": {[]Body{MotionLeft{Round: "r2", State: Dropped}, repeated}, "r3"},
+		"void":      {[]Body{carried, RoundVoided{"r2", "Đếm sót"}, repeated}, "r3"},
+		"twice":     {[]Body{carried, repeated, ReversalMoved{"r3", "r2", Reconsidered}}, "r3"},
+		"separate":  {[]Body{ends("r2", WordLost), repeated}, ""},
+		"lost, then carried": {
+			[]Body{ends("r2", WordLost), repeated, ReversalMoved{"r3", "r2", Reconsidered}}, "r3",
+		},
+		"rescinded": {
+			[]Body{carried, outcomeOf("r3", "Bãi bỏ", WordCarried), ReversalMoved{"r3", "r2", Rescinded}}, "",
+		},
+		"removed": {
+			[]Body{carried, DirectiveStruck{"t1"}, motionOn("r3", "Bãi bỏ"), ReversalMoved{"r3", "r2", Rescinded}}, "",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := newHarnessAt(t, "item")
+			r.do(outcomeOf("r1", "Mua máy", WordCarried), TaskGiven{"t1", "r1", "Văn phòng", "Kế toán", "Quý I"})
+			r.do(motionOn("r2", "Mua máy"), ReversalMoved{"r2", "r1", Reconsidered})
+			r.do(c.then...)
+			task := r.m.findAction("t1")
+			if task != r.m.Task(c.holder) || (task == nil) != (c.holder == "") {
+				t.Fatalf("the action is %+v, want it under %q", task, c.holder)
+			}
+			if task != nil && (task.Text != r.m.Round(c.holder).Subject || task.Owner+task.Due != "Văn phòngQuý I") {
+				t.Errorf("the action is %+v", task)
+			}
+			r.checkConsistent()
+		})
+	}
+}
+
+func TestReversalMoved_GivesActionOnlyToSameWords(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	r.do(outcomeOf("r1", "Mua máy", WordCarried), TaskGiven{ID: "t1", Decision: "r1", Owner: "Văn phòng"},
+		outcomeOf("r2", "Xem xét lại", WordCarried), ReversalMoved{"r2", "r1", Reconsidered})
+	if task := r.m.findAction("t1"); task != nil {
+		t.Errorf("the motion to reconsider has the action %+v", task)
+	}
+	r.do(motionOn("r3", "Mua máy"))
+	r.voteByHands("r3", 3, 1)
+	if r.m.Task("r3") == nil {
+		t.Error("the resolution has lost its action")
+	}
+	r.do(PollDemanded{Round: "r3"})
+	if task := r.m.findAction("t1"); task != nil {
+		t.Errorf("the action %+v does not wait for the poll", task)
+	}
+	r.checkConsistent()
+}
+
+// An earlier release dropped the action, and the secretary then assigned it again.
+func TestTaskGiven_ReplacesInheritedAction(t *testing.T) {
+	r := newHarnessAt(t, "item")
+	r.do(outcomeOf("r1", "Mua máy", WordCarried), TaskGiven{ID: "t1", Decision: "r1", Owner: "Văn phòng"},
+		DirectiveDone{"t1", true}, outcomeOf("r2", "Mua máy", WordCarried), ReversalMoved{"r2", "r1", Reconsidered},
+		TaskGiven{ID: "t2", Decision: "r2", Owner: "Văn phòng"}, DirectiveDone{"t2", true})
+	if r.m.findAction("t1") != nil || r.m.Task("r2").ID != "t2" {
+		t.Errorf("the actions are %+v", r.m.Directives)
+	}
+	r.wantRefusal(TaskGiven{ID: "t3", Decision: "r2", Owner: "Kế toán"}, ErrTaken)
+	r.checkConsistent()
+}
+
 func TestAlterations_ListDecisionsChangedAfterClose(t *testing.T) {
 	r := newHarnessAt(t, "item")
 	r.do(DecisionMade{"d2", "Mua máy"}, DecisionChanged{"d2", "Mua 02 máy"}, Closed{Draft: true})

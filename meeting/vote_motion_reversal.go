@@ -66,26 +66,59 @@ func (b ReversalMoved) checkCanApplyOnLoad(m *Meeting) error {
 func (b ReversalMoved) apply(m *Meeting, _ Event) {
 	r := m.Round(b.Round)
 	r.Reverses = &b
+	if b.How == Reconsidered && r.repeats(m.Round(b.Of)) {
+		r.resumes = b.Of
+	}
 	m.applyReversal(r)
 }
 
 // applyReversal cancels or restores the decision that the motion r goes back on, if there is one.
-// That decision may itself have gone back on another, which is updated in turn.
+// That decision may itself have gone back on another, which is updated in turn. If r carries a
+// reconsidered resolution again, it takes over its action.
 func (m *Meeting) applyReversal(r *Round) {
-	if r.Reverses == nil {
-		return
+	if r.Reverses != nil {
+		earlier := m.Round(r.Reverses.Of)
+		earlier.Reversed = m.reversalBy(m.motionsGoingBackOn(earlier))
+		if earlier.State != Void {
+			m.strikeDecisionsOn(earlier, string(earlier.Reversed))
+		}
+		m.applyReversal(earlier)
 	}
-	earlier := m.Round(r.Reverses.Of)
-	earlier.Reversed = ""
-	for _, x := range m.motionsGoingBackOn(earlier) {
+	m.updateInheritedAction(r)
+}
+
+// reversalBy returns how the given motions, which all go back on one decision, have cancelled it.
+// It returns "" if they leave it in force.
+func (m *Meeting) reversalBy(motions []*Round) (how Reversal) {
+	for _, x := range motions {
 		if x.Reverses.How == Reconsidered || m.remainsCarried(x) {
-			earlier.Reversed = x.Reverses.How
+			how = x.Reverses.How
 		}
 	}
-	if earlier.State != Void {
-		m.strikeDecisionsOn(earlier, string(earlier.Reversed))
+	return how
+}
+
+// resumedBy returns the motion that the new motion r takes up in the same words, or "" if there is
+// none. That is a reconsidered motion that has not been put again, or one that went back on a
+// decision and was left undecided. Only a postponed or void motion returns under another item.
+func (m *Meeting) resumedBy(r *Round) ID {
+	goesBack := func(x *Round) bool { return x.Reverses != nil }
+	if !r.isSingleMainMotion() || !slices.ContainsFunc(m.Rounds, goesBack) {
+		return ""
 	}
-	m.applyReversal(earlier)
+	sharesItem := func(x *Round) bool { return x.Item == r.Item }
+	for _, x := range slices.Backward(m.Rounds) {
+		isInReach := x.leftMotionUndecided() || slices.ContainsFunc(append(m.motionsGoingBackOn(x), x), sharesItem)
+		if !x.isSingleMainMotion() || !isInReach || !r.repeats(x) {
+			continue
+		}
+		isUndecided := x.IsSetAside() || x.State == Void
+		if x.Reversed == Reconsidered || (isUndecided && (goesBack(x) || x.resumes != "")) {
+			return x.ID
+		}
+		break
+	}
+	return ""
 }
 
 // motionsGoingBackOn returns the motions that reconsider or rescind the decision on r.

@@ -379,6 +379,7 @@ func (b RoundOpened) apply(m *Meeting, e Event) {
 	}
 	r.Number += countFunc(m.Rounds, func(earlier *Round) bool { return earlier.Title == b.Title })
 	r.beginVoting(m, *b.Rule)
+	r.resumes = m.resumedBy(r)
 	m.Rounds = append(m.Rounds, r)
 }
 

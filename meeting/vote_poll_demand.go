@@ -81,12 +81,13 @@ func (b PollDemanded) checkCanApplyOnLoad(m *Meeting) error {
 	if err != nil {
 		return err
 	}
-	hasAction := slices.ContainsFunc(m.Directives, func(d *Directive) bool { return d.Decision == r.ID })
+	action := m.Task(r.ID)
+	hasOwnAction := action != nil && action.inheritedFrom == ""
 	mayBeByHands := r.Method == ShowOfHands || r.Stated != nil
 	return firstError(
 		refuseIf(r.Title != "" || !mayBeByHands || !r.Follows, ErrNotByHands),
 		refuseIf(r.State != Open && r.State != Declared, ErrRoundClosed),
-		refuseIf(hasAction, ErrPollTooLate),
+		refuseIf(hasOwnAction, ErrPollTooLate),
 	)
 }
 

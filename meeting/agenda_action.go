@@ -181,7 +181,8 @@ func (m *Meeting) ActionTextFor(r *Round) string {
 	for _, words := range m.Qualifications(r) {
 		clauses = append(clauses, strings.TrimSuffix(words, "."))
 	}
-	switch remark := "(" + strings.Join(clauses, "; ") + ")"; {
+	remark := "(" + strings.Join(clauses, "; ") + ")"
+	switch {
 	case clauses == nil:
 		return r.Subject
 	case strings.Contains(r.Subject, "\n"):

@@ -149,20 +149,26 @@ func (r *Round) isReversible() bool {
 }
 
 // ReversibleMotions returns the motions that the meeting has decided and may still go back on.
-func (m *Meeting) ReversibleMotions() []*Round { return filter(m.Rounds, (*Round).isReversible) }
+func (m *Meeting) ReversibleMotions() []*Round {
+	return filter(m.Rounds, func(r *Round) bool { // a public view may lack the decision
+		return r.isReversible() && m.Decision(r.ID) != nil
+	})
+}
 
 // RepeatedBy returns the last motion before r that was decided in the same words, and whose decision
-// is in force. It returns nil if there is none, or if r already goes back on a decision.
-func (m *Meeting) RepeatedBy(r *Round) *Round {
+// is in force. It prefers one under the item of r. It returns nil if there is none, or if r already
+// goes back on a decision.
+func (m *Meeting) RepeatedBy(r *Round) (repeated *Round) {
 	if !r.isSingleMainMotion() || r.Reverses != nil {
 		return nil
 	}
-	for _, x := range slices.Backward(m.Rounds[:max(0, indexByID(m.Rounds, r.ID))]) {
-		if x.isReversible() && r.repeats(x) {
-			return x
+	for _, x := range m.Rounds[:max(0, indexByID(m.Rounds, r.ID))] {
+		isCloser := repeated == nil || x.Item == r.Item || repeated.Item != r.Item
+		if isCloser && x.isReversible() && r.repeats(x) {
+			repeated = x
 		}
 	}
-	return nil
+	return repeated
 }
 
 // These errors reject a [ReversalMoved].

@@ -285,7 +285,7 @@ func toRoundData(m *meeting.Meeting, r *meeting.Round) RoundData {
 			d.Corrections = append(d.Corrections, corrected)
 		}
 	}
-	if r.Reverses != nil && m.Round(r.Reverses.Of) != nil { // it may be confidential
+	if r.Reverses != nil {
 		d.Reverses = r.Reverses.Of
 	}
 	if r.Title == "" {

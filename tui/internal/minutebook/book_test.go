@@ -208,6 +208,51 @@ func TestBook_MarksRescindedDecision(t *testing.T) {
 	}
 }
 
+// withResolution returns a club whose meeting "a" has carried the given words under its item "roof",
+// subject to a survey, and has begun its item "staff".
+func withResolution(t *testing.T, words string) *club {
+	c := newClub(t)
+	c.found("a", "Rowing Club", "Ada Finch")
+	outcome := meeting.Statement{Word: meeting.WordCarried, Words: "subject to a survey"}
+	c.do("a", meeting.UnitsMarked{Units: []meeting.ID{c.get("a").Record.Units[0].ID}, Status: meeting.Present},
+		meeting.ResultStated{ID: "r1", Question: words, Statement: outcome},
+		meeting.TaskGiven{ID: "t1", Decision: "r1", Owner: "Ada Finch"}, meeting.ItemBegun{Item: "staff"})
+	return c
+}
+
+func TestBook_KeepsConditionOfDecision(t *testing.T) {
+	c := withResolution(t, "That a boat be bought")
+	c.do("a", closeDraft)
+	c.schedule("b", "a", true)
+	for _, words := range []string{c.read().Books[0].Decisions[0].Text, c.get("b").Record.Carried()[0].Text} {
+		if !strings.Contains(words, "ubject to a survey") {
+			t.Errorf("%q lacks the condition", words)
+		}
+	}
+}
+
+func TestBook_OmitsDecisionRescindedInClosedSession(t *testing.T) {
+	c := withResolution(t, "That a boat be bought")
+	carried := meeting.Statement{Word: meeting.WordCarried}
+	c.do("a", meeting.ResultStated{ID: "r2", Question: "Not now", Statement: carried},
+		meeting.ReversalMoved{Round: "r2", Of: "r1", How: meeting.Rescinded}, conceal("staff"), closeDraft)
+	if book := c.read().Books[0]; len(book.Decisions)+len(book.Actions) > 0 {
+		t.Errorf("the book has %v", book.Tables())
+	}
+}
+
+func TestRevision_WithholdsPostponedRescission(t *testing.T) {
+	c := withResolution(t, "That the caretaker be paid")
+	c.do("a", meeting.RoundOpened{ID: "r2", Question: "Not to pay the caretaker", Rule: new(meeting.MotionRule())},
+		meeting.ReversalMoved{Round: "r2", Of: "r1", How: meeting.Rescinded},
+		meeting.MotionLeft{Round: "r2", State: meeting.PutOff}, closeDraft)
+	c.schedule("before", "a", true)
+	c.do("a", conceal("roof"))
+	c.schedule("after", "a", true)
+	wantUnprinted(t, c.get("before").View)
+	wantUnprinted(t, c.get("after").Record)
+}
+
 func TestRevision_WithholdsFromRenamedOrganisation(t *testing.T) {
 	c := twoMeetings(t)
 	c.schedule("old", "a", false)

@@ -393,6 +393,23 @@ func (w *Writer) reversalSentence(r *meeting.Round) string {
 	}, r.Reversed.Name())
 }
 
+// closedReversalSentence returns the sentence that says that the confidential motion r has cancelled a
+// public decision, which the public minutes do not mention. It returns "" for any other motion.
+func (w *Writer) closedReversalSentence(r *meeting.Round) string {
+	if r.Reverses == nil {
+		return ""
+	}
+	earlier, secrets := w.M.Round(r.Reverses.Of), w.M.Secrets()
+	hasEffect := r.Reverses.How == meeting.Reconsidered || r.Carried()
+	if !secrets.IsConfidential(r.ID) || secrets.IsConfidential(earlier.ID) || !hasEffect || earlier.Reversed == "" {
+		return ""
+	}
+	return w.Localise(lang.Text{
+		"Quyết định công khai về %s được %s và không còn hiệu lực.",
+		"The public decision on %s was %s, and no longer stands.",
+	}, w.quotedMotion(earlier), r.Reverses.How.Name())
+}
+
 // listedMotionDecision returns the motion r as an entry in a list of decisions, with no vote
 // counts, as in "RESOLVED: That the accounts be approved."
 func (w *Writer) listedMotionDecision(r *meeting.Round) string {

@@ -64,6 +64,7 @@ func (w *Writer) writeMotion(r *meeting.Round) {
 		w.WriteInRole(w.RoleOfResult(r), func() { w.writeParts(motionParts, r) })
 	}
 	w.Minutes.WriteNotesOnDecision(r)
+	w.WriteParagraph(w.closedReversalSentence(r))
 	w.WriteParagraph(w.reversalSentence(r))
 	for _, x := range append(w.M.AmendmentsTo(r), r) {
 		w.writeRemarksOnCount(x)

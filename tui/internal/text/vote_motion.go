@@ -216,8 +216,12 @@ var (
 	ReversedLater  = lang.Text{
 		"Quyết định này sau đó được %s và không còn hiệu lực.", "This decision was later %s, and no longer stands.",
 	}
-	DeclareInstead = lang.Text{
-		"công bố thay cho quyết định trước về cùng nội dung (xem xét lại)",
-		"declare it in place of the earlier decision in the same words (reconsidered)",
+	RepeatedQuestion = lang.Text{
+		"Nội dung này đã được quyết định trong mục này. Lần này là xem xét lại, thay cho quyết định trước, " +
+			"hay là một nội dung riêng?",
+		"These words were already decided under this item. Does this vote reconsider and replace that decision, " +
+			"or is it a separate motion?",
 	}
+	DeclareInstead  = lang.Text{"xem xét lại quyết định trước", "reconsider the earlier vote"}
+	DeclareSeparate = lang.Text{"nội dung riêng", "separate motion"}
 )

@@ -61,7 +61,10 @@ var rowKeys = map[string][]lang.Text{
 }
 
 // isNamedInFooter reports whether the footer names key for the action, although it is a shortcut.
-func isNamedInFooter(key string, action lang.Text) bool { return slices.Contains(rowKeys[key], action) }
+// An answer that is shown alone would look like a default, so its alternative is named too.
+func isNamedInFooter(key string, action lang.Text) bool {
+	return slices.Contains(rowKeys[key], action) || action == text.DeclareInstead
+}
 
 // ShortcutLabel returns the name of key to show beside an action in a menu. It returns ""
 // if the help teaches another meaning for that key.

@@ -32,8 +32,8 @@ func AskBeforeDeclaring(req request.Request) request.Request {
 			lines = slices.Insert(lines, 0, text.PlainTextOnOneLine(subject))
 		}
 		question := dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare), req)
-		if b, repeats := statedReconsideration(c, bodies); repeats {
-			offerReconsideration(question, bodies, b)
+		if x, repeats := findStatedRepetition(c, bodies); repeats {
+			x.addAnswers(c, question, bodies)
 		}
 		return ui.OpenDialog{Dialog: question}
 	})
@@ -49,8 +49,8 @@ func WithOtherAnswers(c *ui.Context, question *dialog.Confirm, declared meeting.
 			question.WithOption(key, cast.Do())
 		}
 	}
-	if b, repeats := reconsideration(c, c.Meeting, r); repeats {
-		offerReconsideration(question, []meeting.Body{declared}, b)
+	if x, repeats := findRepetition(c, c.Meeting, r); repeats {
+		x.addAnswers(c, question, []meeting.Body{declared})
 	}
 	return question
 }

@@ -37,9 +37,9 @@ func (x motionInput) record(c *ui.Context, field motionQuestion) (request.Reques
 	if err != nil {
 		return nil, err
 	}
-	b, repeats := statedReconsideration(c, bodies)
-	contradicts := repeats && c.Meeting.Round(b.Of).Carried() == (x.statement().Word == meeting.WordLost)
-	if contradicts || len(ignoredInstructions(c, bodies)) > 0 {
+	again, repeats := findStatedRepetition(c, bodies)
+	mayReconsider := repeats && (again.sharesItem() || again.earlier.Carried() != again.motion.Carried())
+	if mayReconsider || len(ignoredInstructions(c, bodies)) > 0 {
 		return AskBeforeDeclaring(record), nil
 	}
 	return record, nil

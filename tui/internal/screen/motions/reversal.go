@@ -95,34 +95,42 @@ func rescindForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	return motionForm(c, c.T(text.MotionOpen), wordingQuestion(c, x), x)
 }
 
-// reconsideration returns the event payload that makes r a reconsideration of the earlier motion in
-// the same words. It reports false if m has no such motion.
-func reconsideration(c *ui.Context, m *meeting.Meeting, r *meeting.Round) (meeting.ReversalMoved, bool) {
-	earlier := m.RepeatedBy(r)
-	if earlier == nil || c.IsPast || r.Reopened != nil {
-		return meeting.ReversalMoved{}, false
-	}
-	return meeting.ReversalMoved{Round: r.ID, Of: earlier.ID, How: meeting.Reconsidered}, true
+// A repetition is a motion in the words of an earlier one, whose decision is in force.
+type repetition struct{ motion, earlier *meeting.Round }
+
+// findRepetition returns the motion r of m with the motion that it repeats. It reports false if
+// there is none, or if r is being corrected.
+func findRepetition(c *ui.Context, m *meeting.Meeting, r *meeting.Round) (repetition, bool) {
+	x := repetition{r, m.RepeatedBy(r)}
+	return x, x.earlier != nil && !c.IsPast && r.Reopened == nil
 }
 
-// statedReconsideration is like reconsideration, for the motion whose result ends bodies.
-func statedReconsideration(c *ui.Context, bodies []meeting.Body) (meeting.ReversalMoved, bool) {
+// findStatedRepetition is like findRepetition, for the motion whose result ends bodies.
+func findStatedRepetition(c *ui.Context, bodies []meeting.Body) (repetition, bool) {
 	stated, ok := bodies[len(bodies)-1].(meeting.ResultStated)
 	if !ok || len(c.Meeting.ReversibleMotions()) == 0 {
-		return meeting.ReversalMoved{}, false
+		return repetition{}, false
 	}
 	m, err := c.PreviewAtCursor(bodies...)
 	if err != nil { // recording reports it
-		return meeting.ReversalMoved{}, false
+		return repetition{}, false
 	}
-	return reconsideration(c, m, m.Round(stated.VoteID()))
+	return findRepetition(c, m, m.Round(stated.VoteID()))
 }
 
-// offerReconsideration adds to question, which asks whether to record bodies, the answer that also
-// records b.
-func offerReconsideration(question *dialog.Confirm, bodies []meeting.Body, b meeting.ReversalMoved) {
+// sharesItem reports whether both motions were put under one agenda item. Under another item, the
+// same words are usually another motion, such as "that the report be received".
+func (x repetition) sharesItem() bool { return x.motion.Item == x.earlier.Item }
+
+// addAnswers adds to question, which asks whether to record bodies, the answer that also records the
+// motion as a reconsideration. If the motions share an item, the user must say which it is.
+func (x repetition) addAnswers(c *ui.Context, question *dialog.Confirm, bodies []meeting.Body) {
+	b := meeting.ReversalMoved{Round: x.motion.ID, Of: x.earlier.ID, How: meeting.Reconsidered}
 	question.WithOption(dialog.Key{Name: reconsiderKey, Description: text.DeclareInstead}, ui.RecordAll{
 		Bodies: slices.Concat(bodies, []meeting.Body{meeting.EventsJoined{}, b}),
 		Then:   ui.GoTo{Screen: ui.VoteScreen, Round: b.Round},
 	})
+	if x.sharesItem() {
+		question.WithoutDefault(c.T(text.RepeatedQuestion), text.DeclareSeparate)
+	}
 }

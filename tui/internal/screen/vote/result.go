@@ -86,7 +86,7 @@ func declareUnbalancedForm(c *ui.Context, r *meeting.Round, body meeting.RoundDe
 		confirm := dialog.NewConfirm(c.T(wording.question), lines,
 			c.T(wording.action), declareResultRequest(r, body)).
 			WithPublicLines(publicDeclarationLines(c, r, body.Verdict)...)
-		return ui.OpenDialog{Dialog: confirm}, nil
+		return ui.OpenDialog{Dialog: motions.WithOtherAnswers(c, confirm, body)}, nil
 	})
 }
 

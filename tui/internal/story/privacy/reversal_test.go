@@ -112,8 +112,9 @@ func TestReversal_IsConfidentialWithResolution(t *testing.T) {
 
 func TestReversal_InClosedSessionOnlyRemovesPublicDecision(t *testing.T) {
 	conceal := meeting.ConfidentialitySet{Item: story.ItemID(5), Confidential: true}
+	motions := map[meeting.Reversal]string{meeting.Rescinded: "zqx", meeting.Reconsidered: "Mua kayak"}
 	for _, l := range []meeting.Language{meeting.Britain, meeting.America, meeting.Vietnam} {
-		for how, words := range map[meeting.Reversal]string{meeting.Rescinded: "zqx", meeting.Reconsidered: "Mua kayak"} {
+		for how, words := range motions {
 			m := afterResolution(t, l, "Mua kayak", moved("r2", words),
 				meeting.ReversalMoved{Round: "r2", Of: "r1", How: how}, carried("r2"), conceal)
 			outputs := publicOutputs(t, m)

@@ -97,6 +97,7 @@ func TestMissingScores_DroppedFromRepeatedMotion(t *testing.T) {
 	s := story.Open(t, beforeScores(t)).Press("f4", "f4")
 	s.CountHands("1 4")
 	s.Press("f5", s.M().Rounds[0].AsMoved, "ctrl+s").CountHands("5")
+	s.Press("ctrl+y") // a separate motion
 	askAboutScores(s.Press("f8", "enter")).Press("khong xet", "enter")
 	s.Assert(len(s.M().Rounds) == 2, "%d votes were held", len(s.M().Rounds))
 	s.Assert(!strings.Contains(s.MinutesText(), "bảng điểm"), "the minutes read:\n%s", s.MinutesText())

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -238,7 +239,7 @@ func TestDecision_IsReconsidered(t *testing.T) {
 	const again = "f5 {That a shed be built.} f5 "
 	for _, script := range []string{
 		"f2 {reconsider} enter enter enter f4 {8 12} f4 enter", again + "{8 12} f4 ctrl+r", again + "- enter ctrl+r",
-		again + "{8 12} f4 enter f2 {reconsider} enter down enter {last motion recon} enter",
+		again + "{8 12} f4 ctrl+y f2 {reconsider} enter down enter {last motion recon} enter",
 	} {
 		s := inClub(t, carriedMotion+script)
 		wantInMinutes(s, "Carried, 12 for, 8 against.", "later reconsidered, and no longer stands.", "Lost")
@@ -247,8 +248,31 @@ func TestDecision_IsReconsidered(t *testing.T) {
 		s.Assert(len(paper.Extracts(s.M())) == 1, "the first decision still has an extract")
 		s.Assert(s.M().Alterations() == nil && s.M().ResultChanges() == nil, "%s counts as a correction", script)
 	}
-	wantInForce(inClub(t, carriedMotion+again+"{8 12} f4 enter"),
+	wantInForce(inClub(t, carriedMotion+again+"{8 12} f4 ctrl+y"),
 		"RESOLVED: That a shed be built.", "MOTION: That a shed be built. Lost.")
+}
+
+func TestRepeatedMotion_HasNoDefaultAnswerUnderSameItem(t *testing.T) {
+	t.Parallel()
+	const again, first = "f5 {That a shed be built.} f5 ", "RESOLVED: That a shed be built."
+	for _, result := range []string{"{8 12} f4", "{15 5} f4", "- enter", "+ enter", "= f4"} {
+		s := inClub(t, carriedMotion+again+result)
+		s.WantWrapped("Does this vote reconsider and replace that decision, or is it a separate motion?")
+		perform(s, "enter f4 enter")
+		s.Want("Press the key beside your answer.", "[ Ctrl+R ] Reconsider", "[ Ctrl+Y ] Separate motion")
+		s.Assert(strings.Contains(s.KeyHints(), "Ctrl+R"), "the footer names only one answer")
+		s.Assert(len(s.M().Decisions) == 1, "after %s, Enter or F4 declared the result", result)
+		perform(s, "ctrl+r")
+		s.Assert(len(paper.Extracts(s.M())) == 1 && s.M().Rounds[0].Reversed != "", "%s leaves both in force", result)
+	}
+	mirrored := inClub(t, carriedMotion)
+	mirrored.UseOneScreen()
+	perform(mirrored, again+"{8 12} f4 enter")
+	mirrored.Want("[ Ctrl+R ] Reconsider", "[ Ctrl+Y ] Separate motion")
+	s := inClub(t, carriedMotion+"f4")
+	s.Assert(s.M().RunningItem().ID != s.M().Rounds[0].Item, "the next item has not begun")
+	perform(s, again+"{15 5} f4 enter")
+	wantInForce(s, first, first)
 }
 
 func TestResolution_IsRescindedByCarriedMotion(t *testing.T) {
@@ -260,6 +284,29 @@ func TestResolution_IsRescindedByCarriedMotion(t *testing.T) {
 	wantInForce(s, "RESOLVED: "+words)
 	wantInForce(inClub(t, carriedMotion+rescind+"- enter"),
 		"RESOLVED: That a shed be built.", "MOTION: "+words+" Lost.")
+}
+
+func TestRescission_IsConfidentialWithItsDebate(t *testing.T) {
+	t.Parallel()
+	const rescind = "f4 f2 {rescind} enter enter down enter f4 {Dev says the shed leaks.} "
+	const conceal = "esc esc 1 home down down down f2 {make this item confidential} enter f4 "
+	for _, script := range []string{
+		rescind + "f4 {15 5} f4 enter " + conceal, rescind + conceal + "f4 {15 5} f4 enter",
+		rescind + conceal + "f4 {postponed} enter", rescind + conceal,
+	} {
+		s := inClub(t, carriedMotion+script)
+		s.Assert(s.App.Controls().Dialog() == nil && s.M().HasClosedSession(), "%s is unfinished", script)
+		wantNotPrinted(s, "shed")
+		storytest.WantDocument(t, paper.ConfidentialDocuments(s.M())[:1], "be rescinded", "Dev says the shed leaks.")
+	}
+	wantInMinutes(inClub(t, carriedMotion+rescind+"f4 {15 5} f4 enter {Eva thanks all.} "+conceal), "Eva thanks all.")
+}
+
+func TestResult_ShowsOwnWordsToRoom(t *testing.T) {
+	t.Parallel()
+	s := inClub(t, moveMotion+"enter {other words} enter {Agreed subject to a survey} enter right f4 enter")
+	picture := roomview.Describe(lang.English, roomview.State{M: s.M()})
+	s.Assert(strings.Contains(fmt.Sprint(picture.Details), "subject to a survey"), "the slide is %+v", picture)
 }
 
 func TestResult_IsStatedAlikeWithProxies(t *testing.T) {

@@ -95,9 +95,9 @@ func TestHands_NoThresholdShownIfUncounted(t *testing.T) {
 // against.
 func TestHands_UncountedIsNotNemCon(t *testing.T) {
 	s := story.Open(t, story.Committee(5))
-	for _, typed := range []string{"4", "* 1", "4 0 1"} {
+	for i, typed := range []string{"4", "* 1", "4 0 1"} {
 		s.Press("f5")
-		s.Fill("That the fee be doubled")
+		s.Fill("That the " + []string{"fee", "rent", "fine"}[i] + " be doubled")
 		s.CountHands(typed)
 	}
 	s.WantMinutes("Carried, 4 for, the others not counted.",

@@ -92,18 +92,19 @@ func (r *csvReader) effectiveEncoding() Encoding { return cmp.Or(r.font, r.fileE
 // at the end. The next call overwrites the row's Cells.
 func (r *csvReader) nextRow() (roster.Line, error) {
 	number, err := r.splitRow()
-	var joined []int
+	line := roster.Line{Number: number, Cells: r.cells}
 	for _, i := range r.rawCells {
 		cell := r.cells[i]
 		if inner, ok := strings.CutPrefix(cell, `="`); ok && strings.Index(inner, `"`) == len(inner)-1 {
 			cell = inner[:len(inner)-1] // ="0912" preserves leading zeros in Excel
 		}
+		cell = decodeLegacyFont(cell, r.font, r.fileEncoding != r.font)
 		if hasSeveralLines(cell) {
-			joined = append(joined, i)
+			noteJoinedCell(&line, i, cell)
 		}
-		r.cells[i] = name.Normalize(decodeLegacyFont(cell, r.font, r.fileEncoding != r.font))
+		r.cells[i] = name.Normalize(cell)
 	}
-	return roster.Line{Number: number, Cells: r.cells, Joined: joined}, err
+	return line, err
 }
 
 // splitRow splits the next non-blank line into r.cells, and returns its number.

@@ -128,6 +128,15 @@ func readCSVLines(in *csvReader) (lines []roster.Line, err error) {
 // hasSeveralLines reports whether a cell has text on more than one line.
 func hasSeveralLines(cell string) bool { return strings.Contains(strings.TrimSpace(cell), "\n") }
 
+// noteJoinedCell records in line that the cell in the given column had several lines.
+func noteJoinedCell(line *roster.Line, column int, cell string) {
+	if line.JoinedLines == nil {
+		line.JoinedLines = map[int][]string{}
+	}
+	line.Joined = append(line.Joined, column)
+	line.JoinedLines[column] = strings.FieldsFunc(name.NormalizeText(cell), func(r rune) bool { return r == '\n' })
+}
+
 // trimTrailingEmpty returns cells without the empty ones at the end.
 func trimTrailingEmpty(cells []string) []string {
 	n := len(cells)

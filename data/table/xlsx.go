@@ -155,10 +155,11 @@ func normalizeSheet(s *roster.Sheet, font Encoding) {
 	for i := range s.Lines {
 		line := &s.Lines[i]
 		for c, cell := range line.Cells {
+			cell = decodeLegacyFont(cell, font, true)
 			if hasSeveralLines(cell) {
-				line.Joined = append(line.Joined, c)
+				noteJoinedCell(line, c, cell)
 			}
-			line.Cells[c] = name.Normalize(decodeLegacyFont(cell, font, true))
+			line.Cells[c] = name.Normalize(cell)
 		}
 		line.Cells = trimTrailingEmpty(line.Cells)
 	}

@@ -1,6 +1,7 @@
 package textfile
 
 import (
+	"cmp"
 	"errors"
 	"path/filepath"
 	"slices"
@@ -84,32 +85,37 @@ func readAgendaSheet(path string) (lines []string, dropped lang.Text, err error)
 		rows[i] = visibleCells(line, sheets[active].HiddenColumns)
 		width = max(width, len(rows[i]))
 	}
+	next := 1        // the number of the first row that has no line yet
 	inTable := false // a row so far has several filled cells
 	for i, line := range sheets[active].Lines {
-		lines = append(lines, make([]string, max(0, line.Number-1-len(lines)))...)
+		lines = append(lines, make([]string, max(0, line.Number-next))...)
+		next = line.Number + 1
 		filled := slices.DeleteFunc(slices.Clone(rows[i]), func(cell string) bool { return cell == "" })
 		inTable = inTable || len(filled) > 1
 		switch {
 		case len(filled) == 0:
+			lines = append(lines, "")
 		case inTable:
 			cells := append(rows[i], make([]string, width-len(rows[i]))...)
 			lines = append(lines, formatAgendaLine(formatAgendaRow(cells), false))
 		default:
 			indent := strings.Repeat("  ", slices.Index(rows[i], filled[0]))
-			lines = append(lines, indent+formatAgendaLine(strings.ReplaceAll(filled[0], "\n", " "), false))
+			for cellLine := range strings.SplitSeq(filled[0], "\n") {
+				lines = append(lines, indent+formatAgendaLine(cellLine, false))
+			}
 		}
 	}
 	return lines, describeUnreadCells(sheets, active), nil
 }
 
-// visibleCells returns the cells of a row, with the hidden ones emptied. A
-// merged cell keeps its text only in its first column.
+// visibleCells returns the cells of a row, with their line breaks, and the hidden
+// ones emptied. A merged cell keeps its text only in its first column.
 func visibleCells(line roster.Line, hiddenColumns []int) []string {
 	cells := make([]string, len(line.Cells))
 	for i, cell := range line.Cells {
 		isMerged := i > 0 && cell == line.Cells[i-1] && strings.Trim(cell, "0123456789") != ""
 		if !line.Hidden && !isMerged && !slices.Contains(hiddenColumns, i) {
-			cells[i] = cell
+			cells[i] = cmp.Or(strings.Join(line.JoinedLines[i], "\n"), cell)
 		}
 	}
 	return cells

@@ -52,3 +52,24 @@ func TestMarkdownAgendaLines_ListOfOnesSurvivesOtherNumber(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestReadAgenda_KeepsLinesOfCellInEveryFormat(t *testing.T) {
+	for _, c := range []struct {
+		row  []string
+		csv  string
+		want []string
+	}{
+		{[]string{"9:00", "Staff\n- Pay"}, "9:00,\"Staff\r\n- Pay\"\r\n", []string{"| 9:00 | Staff<br>- Pay |"}},
+		{[]string{"Staff\n- Pay"}, "\"Staff\n- Pay\"\n", []string{"Staff", "- Pay"}},
+	} {
+		book, dir := excelize.NewFile(), t.TempDir()
+		fixture.Must(t, book.SetSheetRow("Sheet1", "A1", &c.row))
+		fixture.Must(t, book.SaveAs(filepath.Join(dir, "a.xlsx")))
+		fixture.Write(t, filepath.Join(dir, "a.csv"), []byte(c.csv))
+		for _, file := range []string{"a.xlsx", "a.csv"} {
+			if lines, _, err := ReadAgenda(filepath.Join(dir, file)); err != nil || !slices.Equal(lines, c.want) {
+				t.Errorf("%s: got %q, %v; want %q", file, lines, err, c.want)
+			}
+		}
+	}
+}

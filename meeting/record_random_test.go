@@ -317,7 +317,7 @@ var randomBodies = map[string]func(d generator) Body{
 	},
 	"elections-postponed/1": func(d generator) Body {
 		titles := []ID{d.title(), d.title()}[:1+d.upTo(1)]
-		return ElectionsPostponed{d.r.newID(), titles, d.idOrEmpty(d.item()), d.text()}
+		return ElectionsPostponed{ID: d.r.newID(), Titles: titles, Item: d.idOrEmpty(d.item()), Reason: d.text()}
 	},
 	"postponement-removed/1": func(d generator) Body { return PostponementRemoved{d.title()} },
 	"nominee-removed/1": func(d generator) Body {

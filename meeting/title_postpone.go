@@ -17,6 +17,7 @@ type Postponement struct {
 
 	item          ID // see ElectionsPostponed.Item
 	recordedUnder ID // the agenda item that was current
+	after         ID // the round that had left seats open; empty if no vote was held
 }
 
 // Key returns the key of the passage in the minutes that reports p.
@@ -35,12 +36,15 @@ func (m *Meeting) PostponedUnder(p *Postponement) ID {
 	return p.item
 }
 
-// ElectionsPostponed puts off one or more elections that have not been voted on.
+// ElectionsPostponed puts off one or more elections that have not been voted on, or
+// whose last round left seats open, as a tie does.
 type ElectionsPostponed struct {
 	ID     ID     `json:"id"`
 	Titles []ID   `json:"titles"`
 	Item   ID     `json:"item"` // the agenda item that reports it; empty for none
 	Reason string `json:"reason"`
+
+	AfterVote bool `json:"after_vote,omitempty"` // an election has had a round; derived from the meeting
 }
 
 // PostponementRemoved cancels the postponement of an election. It leaves no trace in
@@ -50,19 +54,26 @@ type PostponementRemoved struct {
 }
 
 var (
-	_ = registerEvent[ElectionsPostponed]()
+	_ = registerEvent[ElectionsPostponed]("elections-postponed/2")
 	_ = registerEvent[PostponementRemoved]()
 )
 
-// errNotPostponable rejects the postponement of an award, or of an election that has
-// been voted on or postponed.
+// errNotPostponable rejects the postponement of an award, or of an election that is
+// being voted on, or has been decided or postponed.
 var errNotPostponable = newUserError("not an election that is still to be held", lang.Text{
-	"Không hoãn được %v. Hãy chọn một cuộc bầu cử chưa tiến hành và chưa hoãn.",
-	"%v cannot be postponed. Choose an election that has been neither held nor postponed.",
+	"Không hoãn được %v. Chỉ hoãn được cuộc bầu cử còn vị trí trống, chưa hoãn và không đang bỏ phiếu.",
+	"%v cannot be postponed. Choose an election with seats to fill and no open vote.",
 })
 
-// Kind returns the name and version of the event in the record.
-func (ElectionsPostponed) Kind() string { return "elections-postponed/1" }
+// Kind returns the name and version of the event in the record. Version 2 adds AfterVote.
+func (b ElectionsPostponed) Kind() string { return versionedKind("elections-postponed", b.AfterVote) }
+
+func (b ElectionsPostponed) withDerivedFields(m *Meeting) Body {
+	b.AfterVote = slices.ContainsFunc(b.Titles, func(id ID) bool {
+		return m.Title(id) != nil && m.LastRound(m.Title(id)) != nil
+	})
+	return b
+}
 
 func (b ElectionsPostponed) check(m *Meeting, _ time.Time) error {
 	if m.hasNotBegun() {
@@ -74,7 +85,9 @@ func (b ElectionsPostponed) check(m *Meeting, _ time.Time) error {
 			return err
 		}
 		postponed := t.Postponement != nil || slices.Contains(b.Titles[:i], id)
-		if postponed || t.Office == Award || m.LastRound(t) != nil {
+		last := m.LastRound(t)
+		canWait := last == nil || (b.AfterVote && last.leavesSeatsToFill())
+		if postponed || t.Office == Award || !canWait {
 			return refuse(errNotPostponable, t.Name)
 		}
 	}
@@ -87,7 +100,12 @@ func (b ElectionsPostponed) check(m *Meeting, _ time.Time) error {
 
 func (b ElectionsPostponed) apply(m *Meeting, e Event) {
 	for _, id := range b.Titles {
-		m.Title(id).Postponement = &Postponement{b.ID, b.Reason, e.Occurred, b.Item, m.currentItemID()}
+		t := m.Title(id)
+		t.Postponement = &Postponement{ID: b.ID, Reason: b.Reason, At: e.Occurred, item: b.Item}
+		t.Postponement.recordedUnder = m.currentItemID()
+		if last := m.LastRound(t); last != nil {
+			t.Postponement.after = last.ID
+		}
 	}
 }
 
@@ -123,9 +141,14 @@ func PostponementKey(election ID) EntryKey {
 }
 
 // IsPostponed reports whether the election t was postponed. It returns false once a
-// round of voting has been opened for t, unless that round was declared void.
+// further round of voting has been opened for t, unless that round was declared void.
+// It also returns false once a tie that was postponed has been settled.
 func (m *Meeting) IsPostponed(t *Title) bool {
-	return (t.Postponement != nil || m.isPostponedBySentence(t)) && m.LastRound(t) == nil
+	last, p := m.LastRound(t), t.Postponement
+	if last == nil {
+		return p != nil || m.isPostponedBySentence(t)
+	}
+	return p != nil && p.after == last.ID && last.leavesSeatsToFill()
 }
 
 // isPostponedBySentence reports whether the minutes have a sentence that postpones t.
@@ -138,8 +161,8 @@ func (m *Meeting) isPostponedBySentence(t *Title) bool {
 
 // IsPostponedOrSkipped reports whether the meeting has chosen not to vote on
 // the election or award t. It is true if t was postponed, if nobody stood,
-// or if all its agenda items were skipped. It is false once a vote on t has
-// been opened, unless that vote was declared void.
+// or if all its agenda items were skipped. It is false once a further vote on
+// t has been opened, unless that vote was declared void.
 func (m *Meeting) IsPostponedOrSkipped(t *Title) bool {
 	items := m.itemsFor(voteOn(t.ID))
 	skipped := len(items) > 0 && !slices.ContainsFunc(items, func(it *Item) bool { return !it.Skipped })
@@ -178,5 +201,6 @@ func (m *Meeting) servesOnlyPostponedElections(it *Item) bool {
 	covered := filter(m.Titles, func(t *Title) bool {
 		return slices.Contains(m.itemsFor(nominationsFor(t.ID)), it) || slices.Contains(m.itemsFor(voteOn(t.ID)), it)
 	})
-	return len(covered) > 0 && countFunc(covered, m.IsPostponed) == len(covered)
+	wasNotHeld := func(t *Title) bool { return m.IsPostponed(t) && m.LastRound(t) == nil }
+	return len(covered) > 0 && countFunc(covered, wasNotHeld) == len(covered)
 }

@@ -7,6 +7,48 @@ import (
 	"testing"
 )
 
+func init() {
+	goldenRecords["every-postponed-tie"] = func(r *harness) {
+		r.tieForHead()
+		r.do(ElectionsPostponed{ID: "p1", Titles: []ID{"head"}, Item: "i1", Reason: "bằng phiếu"}, Closed{})
+	}
+	sampleBodies = append(sampleBodies, func(r *harness) Body {
+		r.tryNow(TitleAdded{officeElection("head", "Trưởng Cụm")})
+		return ElectionsPostponed{ID: "p1", Titles: []ID{"head"}, AfterVote: true}
+	})
+	outcomeTable = append(outcomeTable, "elections-postponed/2 +   NotRunning planned   Unknown finishing")
+	randomBodies["elections-postponed/2"] = func(d generator) Body {
+		return ElectionsPostponed{ID: d.r.newID(), Titles: []ID{d.title()}, AfterVote: true}
+	}
+}
+
+// tieForHead begins a meeting, and declares a tie between two candidates for "head".
+func (r *harness) tieForHead() {
+	r.beginWithOffices()
+	r.do(Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}}, Nominated{"head", NewNominee{ID: "n2", Unit: "u2"}},
+		NominationsClosed{"head"}, RoundOpened{ID: "r1", Title: "head"}, PapersIssued{Round: "r1", Issued: 4})
+	r.enterPapers("r1", "10 10 01 01")
+	r.declare("r1")
+}
+
+func TestElectionsPostponed_PutsOffTieUntilItIsTakenUp(t *testing.T) {
+	for _, takeUp := range []Body{
+		RoundOpened{ID: "r2", Title: "head"}, RoundSettled{ID: "s", Round: "r1", Way: LeaveOpen, Reason: "Để trống"},
+	} {
+		r := newHarness(t)
+		r.tieForHead()
+		r.do(ElectionsPostponed{ID: "p1", Titles: []ID{"head"}})
+		head := r.m.Title("head")
+		if !r.m.IsPostponed(head) || slices.ContainsFunc(r.m.Dues(), func(d Due) bool { return d.Title == head }) {
+			t.Error("the tie is still due")
+		}
+		r.do(takeUp)
+		if r.m.IsPostponed(r.m.Title("head")) {
+			t.Errorf("the election is postponed after %T", takeUp)
+		}
+	}
+}
+
 // officeElection returns an election to an office with one seat.
 func officeElection(id ID, name string) NewTitle {
 	return NewTitle{ID: id, Name: name, Rule: newRule(SecretPapers, 1), Office: DeputyOffice}
@@ -24,8 +66,8 @@ func (r *harness) beginWithOffices() {
 // postpones it again after the close.
 func recordPostponements(r *harness) {
 	r.beginWithOffices()
-	r.do(ElectionsPostponed{"p1", []ID{"head", "deputy"}, "i1", "thiếu ứng cử viên"}, PostponementRemoved{"deputy"},
-		Closed{Draft: true}, ElectionsPostponed{ID: "p2", Titles: []ID{"deputy"}})
+	r.do(ElectionsPostponed{ID: "p1", Titles: []ID{"head", "deputy"}, Item: "i1", Reason: "thiếu ứng cử viên"},
+		PostponementRemoved{"deputy"}, Closed{Draft: true}, ElectionsPostponed{ID: "p2", Titles: []ID{"deputy"}})
 }
 
 func TestElectionsPostponed_RejectsWhatIsNotStillToBeHeld(t *testing.T) {
@@ -74,7 +116,7 @@ func TestPublic_HidesPostponementInClosedSession(t *testing.T) {
 	r := newHarness(t)
 	r.beginWithOffices()
 	r.do(Nominated{"head", NewNominee{ID: "n1", Unit: "u1"}}, NominationsClosed{"head"},
-		ItemBegun{"i2"}, ElectionsPostponed{"p1", []ID{"head"}, "i1", secretMarker},
+		ItemBegun{"i2"}, ElectionsPostponed{ID: "p1", Titles: []ID{"head"}, Item: "i1", Reason: secretMarker},
 		ItemBegun{"i3"}, RoundOpened{ID: "r1", Title: "head"}, ConfidentialitySet{Item: "i2", Confidential: true})
 	if r.m.Public().Title("head").Postponement != nil || len(r.m.Public().Find(secretMarker)) > 0 {
 		t.Error("the postponement is public")

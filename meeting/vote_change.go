@@ -107,10 +107,7 @@ func (b SeatsChanged) apply(m *Meeting, _ Event) {
 // returns nil unless the last round has left seats open and nominations are closed.
 func (m *Meeting) Contenders(t *Title) []Candidate {
 	r := m.LastRound(t)
-	if r == nil || r.State != Declared || r.RatesEveryCandidate() {
-		return nil
-	}
-	if !t.Closed || (!r.Unsettled() && !r.Renominates()) {
+	if r == nil || !t.Closed || !r.leavesSeatsToFill() {
 		return nil
 	}
 	return m.remainingCandidates(t)

@@ -93,3 +93,9 @@ func (r *Round) Unsettled() bool {
 // vacantSeats returns the number of seats in the election t that remain
 // unfilled after all its rounds and tie-breaks.
 func (m *Meeting) vacantSeats(t *Title) int { return max(0, t.Rule.Quota-len(m.Wins(t))) }
+
+// leavesSeatsToFill reports whether r is a declared round after which the meeting has yet to
+// fill a seat, or to decide that it stays open.
+func (r *Round) leavesSeatsToFill() bool {
+	return r.State == Declared && !r.RatesEveryCandidate() && (r.Unsettled() || r.Renominates())
+}

@@ -64,13 +64,19 @@ func (w *writer) minutesEntriesForPostponements(item meeting.ID) (entries []Entr
 // why.
 func (w *writer) postponementSentences(p *meeting.Postponement) string {
 	var names []string
+	hasWinners := false
 	for _, t := range w.M.Titles {
 		if t.Postponement != nil && t.Postponement.ID == p.ID {
 			names = append(names, t.OnPaper())
+			hasWinners = hasWinners || (w.M.IsPostponed(t) && len(w.M.Winners(t)) > 0)
 		}
 	}
 	var s string
 	switch {
+	case hasWinners:
+		s = w.Localise(lang.Text{
+			"Việc bầu các vị trí còn lại (%s) được hoãn lại.", "The election to the remaining seats (%s) was postponed.",
+		}, w.JoinNames(names))
 	case len(names) == 1:
 		s = w.Localise(lang.Text{"Cuộc bầu cử (%s) được hoãn lại.", "The election (%s) was postponed."}, names[0])
 	case len(names) == len(w.M.TitlesInUse()) && !w.M.HasClosedSession(): // the public view may lack an election

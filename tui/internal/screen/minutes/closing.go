@@ -169,6 +169,9 @@ func unfinishedBusiness(c *ui.Context) (l bulletList) {
 	hasPledge := c.Meeting.Info.Pledge != "" || c.Meeting.Signed() > 0
 	l.addIf(hasPledge && unsigned > 0, c.T(text.MissingSignatures, c.Meeting.Present()-unsigned, c.Meeting.Present()))
 	for _, t := range c.Meeting.TitlesInUse() {
+		if c.Meeting.IsPostponed(t) {
+			continue
+		}
 		r := c.Meeting.LastRound(t)
 		renominating := r != nil && r.Renominates() && !r.Unsettled() && c.Meeting.Vacancy(t) == nil
 		// The notes for a write-up need not mention the meeting type's elections.

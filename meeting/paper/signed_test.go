@@ -121,9 +121,21 @@ func TestSignedMinutes_PrintLaterNumberAndLetterhead(t *testing.T) {
 	if d.Letterhead.Superior != "BỘ MẪU" || !slices.Contains(d.Receivers, "Lưu: VT") {
 		t.Errorf("the letterhead is %+v, and the recipients are %q", d.Letterhead, d.Receivers)
 	}
-	if !reflect.DeepEqual(d.Body, body) {
-		t.Errorf("the body is now %v", d.Body)
+	for _, signed := range body {
+		if !slices.ContainsFunc(d.Body, func(b paper.Block) bool { return reflect.DeepEqual(b, signed) }) {
+			t.Errorf("the body now lacks %v", signed)
+		}
 	}
+	papertest.WantInDocument(t, d, "cơ quan chủ quản ghi là “Bộ Mẫu”; nơi nhận ghi là “Lưu: VT”")
+}
+
+func TestSignedMinutes_ListChangeOfIssuingOrganisation(t *testing.T) {
+	h := closedWithAnnex(t)
+	h.Now(paper.Sign(h.M)...)
+	letterhead := h.M.Info.Letterhead
+	letterhead.Agency = "Ban Mẫu"
+	d := paper.Minutes(h.Now(meeting.LetterheadAmended{Letterhead: letterhead, Reason: "Nhầm", By: "Lan"}).M)
+	papertest.WantInDocument(t, d, "cơ quan ban hành “"+h.M.Info.Cluster+"” sửa thành “Ban Mẫu”", "Lan")
 }
 
 func TestSignedMinutes_ListLaterCorrections(t *testing.T) {

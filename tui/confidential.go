@@ -167,7 +167,7 @@ func (a *App) mustHideFromAudience(c *ui.Context, s string) bool {
 // redactControlStrip removes confidential text from s, the secretary's controls
 // below the audience's slide. It replaces the title and content with neutral
 // text if s quotes anything confidential, or if the secretary is working on a
-// confidential item. The key hints remain.
+// confidential item.
 func (a *App) redactControlStrip(c *ui.Context, s widget.ControlStrip) widget.ControlStrip {
 	hasFixedTexts := dialog.IsNeverRedacted(a.dialogs.Top()) || a.dialogBelowMenu() != nil
 	if !a.hasConfidentialItem() || hasFixedTexts {
@@ -192,12 +192,16 @@ func textsOfStrip(s widget.ControlStrip) []string {
 }
 
 // hiddenStrip returns s with the given title, and with notice in place of its content.
-// Its input stays, but is private.
+// Its input stays, but is private. It offers only the keys that do the same everywhere, because
+// the others would reveal the state of a vote, such as a tie.
 func (a *App) hiddenStrip(c *ui.Context, s widget.ControlStrip, title, notice lang.Text) widget.ControlStrip {
-	hidden := widget.ControlStrip{Title: a.t(title), Position: s.Position, Keys: s.Keys}
+	hidden := widget.ControlStrip{Title: a.t(title), Position: s.Position, Keys: []string{"esc", "f2"}}
 	if s.Input == nil {
 		hidden.Line = c.RenderTone(widget.Plain, a.t(notice))
 		return hidden
+	}
+	if a.dialogs.Top() == nil { // she is typing a ballot paper or the minutes
+		hidden.Keys = s.Keys
 	}
 	hidden.Input = new(*s.Input)
 	hidden.Input.Private, hidden.Input.DrawEditor = true, nil

@@ -42,6 +42,18 @@ func (c Controls) Selection() meeting.ID {
 	return ""
 }
 
+// Selected returns the IDs of the vote, the election and the item that the current screen shows
+// as selected. It leaves out any that it does not show.
+func (c Controls) Selected() []meeting.ID {
+	ctx := c.app.screenContext()
+	inView := c.app.voteInView(ctx)
+	ids := []meeting.ID{ui.OrZero(inView.vote).ID, ui.OrZero(inView.election).ID}
+	if c.app.screens.shows(ui.AgendaScreen) {
+		ids = append(ids, ui.OrZero(c.app.selectedItem(ctx)).ID)
+	}
+	return slices.DeleteFunc(ids, func(id meeting.ID) bool { return id == "" })
+}
+
 // Frame returns the size, language and terms of the secretary's screen.
 func (c Controls) Frame() widget.Frame { return c.app.consoleFrame() }
 

@@ -67,11 +67,10 @@ func (a *App) footerLines(c *ui.Context) []string {
 func (a *App) keyContext(c *ui.Context) keyhelp.Context {
 	keys := keyhelp.Context{
 		Frame: a.consoleFrame(), Dialog: a.dialogs.Top(), StepWidth: a.W - footerGap,
-		IsAssistant: a.opts.Station != nil,
-		IsEditing:   a.isEditingMinutes(),
-		IsFinding:   a.isEditingMinutes() && a.minutes.IsFinding(),
-		IsCounting:  a.inMeeting() && a.voteCapturesDigits(c),
-		HasMouse:    a.mouse.enabled,
+		IsEditing:  a.isEditingMinutes(),
+		IsFinding:  a.isEditingMinutes() && a.minutes.IsFinding(),
+		IsCounting: a.inMeeting() && a.voteCapturesDigits(c),
+		HasMouse:   a.mouse.enabled,
 	}
 	if a.isConsoleCovered() {
 		keys.StepWidth = a.stripStepWidth()

@@ -36,7 +36,7 @@ func (a *App) currentMenu() *menu.Menu {
 	if !a.inMeeting() {
 		m.AddInView(menu.AnyScreen, menu.Meeting, a.home.Actions(c))
 		m.AddGlobal(a.groupedHomeActions())
-		m.AddUnavailable(false)
+		m.AddUnavailable(nil)
 		return m
 	}
 	if s := a.screens.correction; s != nil {
@@ -64,7 +64,7 @@ func (a *App) currentMenu() *menu.Menu {
 			m.AddScreen(i, ui.AllActions(s, c))
 		}
 	}
-	m.AddUnavailable(true)
+	m.AddUnavailable(c.Meeting)
 	return m
 }
 

@@ -40,6 +40,6 @@ func (a *App) addOpenFileHandlers(t handlerTable) {
 		if err := a.checkMinutesWritable(c); err != nil {
 			return a.handle(ui.OpenDialog{Dialog: dialog.NewMessage(c.T(text.IncludeFailed), c.Explain(err))})
 		}
-		return a.handle(request.Batch{request.Call(a.showEditor), a.minutes.IncludeFile(c.MeetingID, r.Path)})
+		return a.handle(request.Batch{request.Call(a.showEditor), a.minutes.IncludeFile(c, r.Path)})
 	})
 }

@@ -124,7 +124,7 @@ func (s *screenSet) shareElection(c *ui.Context) {
 func (s *screenSet) shownElection(c *ui.Context) meeting.ID {
 	switch {
 	case s.shows(ui.AgendaScreen):
-		return s.agenda.SelectedElection(c)
+		return s.agenda.SelectedElection(c, s.nominations.Selection(c))
 	case s.shows(ui.VoteScreen):
 		return s.vote.SelectedElection(c)
 	case s.shows(ui.ChecklistScreen):

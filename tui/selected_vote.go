@@ -92,6 +92,18 @@ func (a *App) voteAboveCursor(c *ui.Context) *meeting.Round {
 	return nil
 }
 
+// selectedItem returns the item on which a command acts; see [ui.Context.SelectedItem].
+func (a *App) selectedItem(c *ui.Context) *meeting.Item {
+	switch {
+	case a.showsEditor():
+		return a.minutes.AgendaItemAtCursor(c.Meeting)
+	case c.Meeting.InClosedSession() && a.screens.agenda.IsOnCurrent(c.Meeting): // she has not moved the cursor on
+	case a.screens.shows(ui.AgendaScreen):
+		return a.screens.agenda.SelectedItem(c.Meeting)
+	}
+	return cmp.Or(c.CursorItem, c.Meeting.CurrentItem())
+}
+
 // selectElectionInView makes the election in view, if there is one, the selected election of every screen.
 func (a *App) selectElectionInView(c *ui.Context) {
 	if t := a.voteInView(c).election; t != nil && a.screens.correction == nil {

@@ -26,14 +26,22 @@ func (a *App) namesUnreadWinner(s string) bool {
 	return a.hasUnreadWinners() && a.room.Reveal(a.ledger.M).IsSpoiltBy(a.ledger.M, ansi.Strip(s))
 }
 
+// namesUnreadElection reports whether the title of a dialog names the election whose winners are
+// unread. Its fields may then offer the winners, or the runner-up.
+func (a *App) namesUnreadElection(title string) bool {
+	subject := a.ledger.M.Round(a.room.Reveal(a.ledger.M).Vote).Subject
+	return strings.Contains(normaliseWordsForSearch(title), normaliseWordsForSearch(subject))
+}
+
 // selectsUnreadResult reports whether the selected row or passage belongs to the election whose
-// winners are unread. The strip for the result itself names none of them.
+// winners are unread, or to one that draws on them. The strip for the result itself names none of them.
 func (a *App) selectsUnreadResult(c *ui.Context) bool {
 	if !a.hasUnreadWinners() || a.dialogs.Top() != nil || a.screens.shownVote(c.Meeting) != nil {
 		return false
 	}
 	election := ui.OrZero(c.Meeting.Round(a.room.Reveal(a.ledger.M).Vote)).Title
-	return election != "" && ui.OrZero(a.voteInView(c).election).ID == election
+	inView := ui.OrZero(a.voteInView(c).election)
+	return election != "" && (inView.ID == election || inView.From == election)
 }
 
 // withoutUnreadWinners returns s, or a neutral strip if s would give away a winner.
@@ -43,8 +51,8 @@ func (a *App) withoutUnreadWinners(c *ui.Context, s widget.ControlStrip) widget.
 	}
 	texts := textsOfStrip(s)
 	namesWinner := a.namesUnreadWinner(strings.Join(texts, " "))
-	if a.dialogs.Top() != nil { // its title may name an election, while a field has any member's name
-		namesWinner = slices.ContainsFunc(texts, a.namesUnreadWinner)
+	if a.dialogs.Top() != nil { // its title may name another election, while a field has any member's name
+		namesWinner = slices.ContainsFunc(texts, a.namesUnreadWinner) || a.namesUnreadElection(s.Title)
 	}
 	if !namesWinner && !a.selectsUnreadResult(c) {
 		return s

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/roster"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/text"
 )
 
@@ -42,7 +42,7 @@ func itemTitle(it *meeting.Item) string { return strings.TrimRight(it.Name, ": "
 func (n pictureBuilder) presenterLines(it *meeting.Item) []string {
 	lead := n.M.LeadOf(it)
 	person, isKnown := n.M.ExpectedPresenter(it)
-	switch typed := roster.Person(lead); {
+	switch typed := label.Person(n.M, lead); {
 	case typed.Name != "" && typed.Honorific != "":
 		person = n.inFull(typed)
 	case isKnown && person.Name != "":

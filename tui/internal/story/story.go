@@ -232,7 +232,9 @@ func (s *Story) WantError(err error, details ...any) {
 	if len(details) > 0 {
 		err = &meeting.Refusal{Why: err, Details: details}
 	}
-	s.Want(Truncate(text.Explain(lang.Vietnamese, err), 24))
+	f := s.App.Controls().Frame()
+	f.Lang, f.Form = lang.Vietnamese, meeting.Form{}
+	s.Want(Truncate(text.Explain(f, err), 24))
 }
 
 // WantRefused presses key, and fails the test unless the program saves no event

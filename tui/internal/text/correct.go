@@ -19,10 +19,28 @@ var (
 
 	MeetingReopened = lang.Text{"Hội nghị đã được mở lại.", "The meeting is open again."}
 	CorrectOffer    = lang.Text{"Nếu nhầm: F2 › Sửa chỗ ghi sai.", "For a mistake, see F2 › Correct this."}
-	StillCounted    = lang.Text{
+	SignedOffer     = lang.Text{
+		"Biên bản đã ký. Muốn đính chính, xem F2 › Biên bản.",
+		"The minutes are signed. To record a correction, see F2 › Minutes.",
+	}
+	StillCounted = lang.Text{
 		"Các lần biểu quyết trước vẫn tính %s có mặt.", "Earlier votes still count %s as present.",
 	}
 )
+
+// A Corrector is a [lang.Speaker] that knows how its user can correct the record.
+type Corrector interface {
+	// CorrectionAdvice returns the sentence that names the command. It is empty if she has none.
+	CorrectionAdvice() lang.Text
+}
+
+// remedyForLock returns the advice that follows a refusal for which [isLock] is true.
+func remedyForLock(l lang.Speaker) lang.Text {
+	if c, ok := l.(Corrector); ok {
+		return c.CorrectionAdvice()
+	}
+	return CorrectOffer
+}
 
 // isLock reports whether err refuses a change only because of a later event.
 func isLock(err error) bool {

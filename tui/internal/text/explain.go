@@ -405,7 +405,7 @@ func Explain(l lang.Speaker, err error) string {
 	}
 	sentence := l.T(format, refusalDetails(l.Speaks(), err, strings.Count(format[l.Speaks()], "%v"))...)
 	if isLock(err) {
-		sentence += " " + l.T(CorrectOffer)
+		sentence = strings.TrimSpace(sentence + " " + l.T(remedyForLock(l)))
 	}
 	return sentence
 }

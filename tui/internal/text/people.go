@@ -234,20 +234,21 @@ var (
 
 // Texts about declared interests, and about members who join or resign.
 var (
-	InterestName   = lang.Text{"báo có lợi ích liên quan", "declare an interest"}
-	InterestItem   = lang.Text{"Ở nội dung", "Agenda item"}
-	InterestPart   = lang.Text{"Trong lúc đó", "Participation"}
-	InterestStays  = lang.Text{"ở lại, không biểu quyết", "stays but does not vote"}
-	InterestLeaves = lang.Text{"rời phòng họp", "leaves the room"}
-	InterestOver   = lang.Text{"xong việc ấy, tham gia trở lại", "takes part again"}
-	InterestNature = lang.Text{"Lợi ích gì", "Nature of interest"}
-	InterestPaper  = lang.Text{"Phiếu đã phát thì thu lại.", "Collect any ballot paper issued to them."}
-	InterestStatus = lang.Text{"có lợi ích", "interest"}
-	InterestOf     = lang.Text{"Không tham gia do có lợi ích liên quan: %s", "Not voting because of an interest: %s"}
-	InterestsOff   = lang.Text{"; không tính %d có lợi ích liên quan", "; not counting %d with an interest"}
-	ForMinutes     = lang.Text{"Ghi vào biên bản; có thể để trống.", "Optional. Appears in the minutes."}
-	MemberResign   = lang.Text{"ghi thôi làm thành viên", "record that a member resigns"}
-	ResignHint     = lang.Text{
+	InterestName     = lang.Text{"báo có lợi ích liên quan", "declare an interest"}
+	InterestItem     = lang.Text{"Ở nội dung", "Agenda item"}
+	InterestItemOver = lang.Text{"Mục “%s” đã xong. Hãy chọn mục khác.", "“%s” is over. Choose another item."}
+	InterestPart     = lang.Text{"Trong lúc đó", "Participation"}
+	InterestStays    = lang.Text{"ở lại, không biểu quyết", "stays but does not vote"}
+	InterestLeaves   = lang.Text{"rời phòng họp", "leaves the room"}
+	InterestOver     = lang.Text{"xong việc ấy, tham gia trở lại", "takes part again"}
+	InterestNature   = lang.Text{"Lợi ích gì", "Nature of interest"}
+	InterestPaper    = lang.Text{"Phiếu đã phát thì thu lại.", "Collect any ballot paper issued to them."}
+	InterestStatus   = lang.Text{"có lợi ích", "interest"}
+	InterestOf       = lang.Text{"Không tham gia do có lợi ích liên quan: %s", "Not voting because of an interest: %s"}
+	InterestsOff     = lang.Text{"; không tính %d có lợi ích liên quan", "; not counting %d with an interest"}
+	ForMinutes       = lang.Text{"Ghi vào biên bản; có thể để trống.", "Optional. Appears in the minutes."}
+	MemberResign     = lang.Text{"ghi thôi làm thành viên", "record that a member resigns"}
+	ResignHint       = lang.Text{
 		"Thôi hẳn, kể từ bây giờ. Lý do có thể để trống.", "Takes effect now. The reason is optional.",
 	}
 	JoinsHow      = lang.Text{"Từ bây giờ", "From now on"}

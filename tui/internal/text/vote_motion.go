@@ -196,7 +196,12 @@ var (
 
 // Texts for reconsidering or rescinding a decision.
 var (
-	ReverseName    = lang.Text{"xem xét lại, bãi bỏ quyết định", "reconsider or rescind a decision"}
+	ReverseName     = lang.Text{"xem xét lại, bãi bỏ quyết định", "reconsider or rescind a decision"}
+	ReverseSelected = lang.Text{"Nội dung đang chọn", "The selected motion"}
+	ReverseNotThis  = lang.Text{
+		"Nội dung này chưa có kết quả, đã bị hủy hoặc thuộc phần họp kín. Hãy chọn nội dung khác.",
+		"It is undecided, overturned or confidential. Choose another.",
+	}
 	ReverseNothing = lang.Text{
 		"Hội nghị này chưa quyết định nội dung nào. Với quyết định của lần họp trước, hãy biểu quyết một nội dung mới.",
 		"This meeting has not decided a motion. To rescind an earlier meeting's decision, put an ordinary motion.",

@@ -22,13 +22,28 @@ type Frame struct {
 	HidesNotes  bool           // the audience can see the frame, so it shows no private note
 	MarkClicks  bool           // Clickable embeds click targets in its output
 
-	times *meeting.Meeting // says which times are known; if nil, all are
+	IsAssistant bool // the frame is drawn on an assistant's device
+
+	isSigned bool             // the minutes of the meeting are signed
+	times    *meeting.Meeting // says which times are known; if nil, all are
 }
 
 // ForMeeting returns a copy of f with the locale, settings and known times of m.
 func (f Frame) ForMeeting(m *meeting.Meeting) Frame {
 	f.Locale, f.Form, f.times = m.Info.Locale, m.Info.Form, m
+	f.isSigned = !m.Signing.IsZero()
 	return f
+}
+
+// CorrectionAdvice implements [text.Corrector].
+func (f Frame) CorrectionAdvice() lang.Text {
+	switch {
+	case f.IsAssistant:
+		return lang.Text{}
+	case f.isSigned:
+		return text.SignedOffer
+	}
+	return text.CorrectOffer
 }
 
 // T formats a text of the program in the frame's language. If that is also the

@@ -30,8 +30,8 @@ type includedFile struct {
 // IncludeFile returns a request that reads a report in the background, and adds it to an agenda
 // item as an annex. That is the cursor's item if the user was editing there; otherwise she is
 // asked. If the file cannot be read, the request shows the reason and changes nothing.
-func (e *Editor) IncludeFile(meetingID, path string) request.Request {
-	files, wasEditing := e.files, e.editing
+func (e *Editor) IncludeFile(c *ui.Context, path string) request.Request {
+	files, wasEditing, meetingID, selected := e.files, e.editing, c.MeetingID, ui.OrZero(c.SelectedItem()).ID
 	return request.Await(func() tea.Msg {
 		lines, dropped, err := files.ReadText(path)
 		outline, _, _ := files.ReadOutline(path)
@@ -48,20 +48,20 @@ func (e *Editor) IncludeFile(meetingID, path string) request.Request {
 			if (wasEditing && it != nil) || c.Meeting.HasOpenAgenda() || len(c.Meeting.Items) == 0 {
 				return e.include(c, file, it)
 			}
-			return ui.OpenDialog{Dialog: e.reportItemPicker(c, file)}
+			return ui.OpenDialog{Dialog: e.reportItemPicker(c, file, selected)}
 		}}
 	})
 }
 
 // reportItemPicker returns a dialog that asks which agenda item a report belongs to. It starts at
-// the current item or, before the meeting, at the first item for a report that has no text.
-func (e *Editor) reportItemPicker(c *ui.Context, file includedFile) dialog.Dialog {
+// the selected item or, if there is none, at the first item for a report that has no text.
+func (e *Editor) reportItemPicker(c *ui.Context, file includedFile, selected meeting.ID) dialog.Dialog {
 	m := c.Meeting
 	var options []dialog.Option
 	for _, it := range m.Items {
 		options = append(options, dialog.Option{Label: it.Heading(), Result: e.include(c, file, it)})
 	}
-	start := slices.Index(m.Items, m.CurrentItem())
+	start := slices.Index(m.Items, m.Item(selected))
 	if start < 0 {
 		start = slices.IndexFunc(m.Items, func(it *meeting.Item) bool {
 			return it.Part == meeting.Report && !m.HasTypedText(it)

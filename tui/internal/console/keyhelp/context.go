@@ -11,11 +11,10 @@ import (
 type Context struct {
 	widget.Frame // the whole terminal
 
-	Dialog      dialog.Dialog // the top dialog, or nil
-	StepWidth   int           // the most cells that the next step may take
-	IsAssistant bool          // this is an assistant's device, which has no menu
-	IsEditing   bool          // keys go to the minutes editor
-	IsFinding   bool          // keys go to the editor's search
-	IsCounting  bool          // digits enter the count of a vote
-	HasMouse    bool
+	Dialog     dialog.Dialog // the top dialog, or nil
+	StepWidth  int           // the most cells that the next step may take
+	IsEditing  bool          // keys go to the minutes editor
+	IsFinding  bool          // keys go to the editor's search
+	IsCounting bool          // digits enter the count of a vote
+	HasMouse   bool
 }

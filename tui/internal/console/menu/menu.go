@@ -3,6 +3,7 @@ package menu
 import (
 	"slices"
 
+	"thuky/meeting"
 	"thuky/meeting/name"
 	"thuky/tui/internal/console/keyhelp"
 	"thuky/tui/internal/screen/ui"
@@ -95,8 +96,9 @@ func (m *Menu) AddGlobal(groups Grouped) {
 }
 
 // AddUnavailable adds the common commands that m lacks, with the way to each. Call it last.
-func (m *Menu) AddUnavailable(inMeeting bool) {
-	for _, act := range unavailableActions(inMeeting) {
+// open is the open meeting, or nil.
+func (m *Menu) AddUnavailable(open *meeting.Meeting) {
+	for _, act := range unavailableActions(open) {
 		if _, exists := m.indexes[m.idOf(act)]; !exists {
 			m.addCommand(command{Action: act, screen: AnyScreen})
 		}

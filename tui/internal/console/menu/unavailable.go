@@ -1,6 +1,7 @@
 package menu
 
 import (
+	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -36,17 +37,22 @@ var commonCommands = []struct {
 }
 
 // unavailableActions returns a disabled action for each of the common commands. The menu
-// lists it in a search if it has no real command of that name.
-func unavailableActions(inMeeting bool) (actions []ui.Action) {
+// lists it in a search if it has no real command of that name. m is the open meeting, or nil.
+func unavailableActions(m *meeting.Meeting) (actions []ui.Action) {
 	for _, group := range commonCommands {
 		way := group.way
-		if !inMeeting {
+		if m == nil {
 			way = text.MenuNeedsMeeting
 		}
 		if way == (lang.Text{}) {
 			continue
 		}
 		reason := ui.FixedReason(lang.Errorf(nil, way))
+		isAtAnyStage := way == text.MenuNeedsStartScreen || way == text.MenuNeedsPlanned || way == text.MenuNeedsClosing
+		canEditActions := m != nil && m.Finishing() && way == text.MenuNeedsAction
+		if m != nil && m.Phase() == meeting.Ended && !isAtAnyStage && !canEditActions { // the way to it is closed too
+			reason = ui.FixedReason(meeting.ErrAdjourned)
+		}
 		for _, name := range group.names {
 			actions = append(actions, ui.Action{Name: name, SearchOnly: true, DisabledReason: reason})
 		}

@@ -27,7 +27,7 @@ func textOptions(c *ui.Context) []dialog.Option {
 }
 
 // textPicker returns a list of the items and annexes that have public text, and of the
-// whole minutes. It starts at the running item.
+// whole minutes. It starts at the selected item.
 func textPicker(c *ui.Context) dialog.Dialog {
 	var options []dialog.Option
 	start, sections := 0, paper.MinutesSections(c.Meeting.Public())
@@ -37,7 +37,7 @@ func textPicker(c *ui.Context) dialog.Dialog {
 		case s.ID == meeting.AnnexSection:
 			options = append(options, annexOptions(c, s.Entries)...)
 		case s.Item != nil && roomview.HasText(sections, scene):
-			if s.Item.State() == meeting.ItemRunning {
+			if s.Item.ID == ui.OrZero(c.SelectedItem()).ID {
 				start = len(options)
 			}
 			options = append(options, dialog.Option{Label: s.Item.Heading(), Result: ui.ShowText{Scene: scene}})

@@ -6,8 +6,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/meeting/roster"
 	"thuky/tui/internal/parse/dates"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -35,7 +35,7 @@ func (a Import) ProposeDetails(info meeting.Info, now time.Time) meeting.Info {
 // ChairPayloads returns the event payloads, if any are needed, that make the typed person the
 // first chair of m.
 func ChairPayloads(m *meeting.Meeting, typed string, newID func() meeting.ID) []meeting.Body {
-	chair, chairs := meeting.Officer{Role: meeting.Chair, Person: roster.Person(typed)}, m.With(meeting.Chair)
+	chair, chairs := meeting.Officer{Role: meeting.Chair, Person: label.Person(m, typed)}, m.With(meeting.Chair)
 	switch {
 	case typed == "":
 		return nil

@@ -50,9 +50,19 @@ func (a *Screen) SelectedItem(m *meeting.Meeting) *meeting.Item {
 	return cmp.Or(a.selected(m).item, m.RunningItem(), m.Items[len(m.Items)-1])
 }
 
-// SelectedElection returns the election or award of the selected row, or "" if it has none.
-func (a *Screen) SelectedElection(c *ui.Context) meeting.ID {
-	return a.selected(c.Meeting).business.Title
+// SelectedElection returns the election or award of the selected row, or "" if it has none. For
+// the row of an item, that is current if the item has it, and otherwise the item's first.
+func (a *Screen) SelectedElection(c *ui.Context, current meeting.ID) (id meeting.ID) {
+	row := a.selected(c.Meeting)
+	if row.business != (meeting.Placement{}) || row.item == nil {
+		return row.business.Title
+	}
+	for _, p := range c.Meeting.BusinessUnder(row.item) {
+		if id == "" || p.Title == current {
+			id = p.Title
+		}
+	}
+	return id
 }
 
 // IsOnCurrent reports whether [Screen.SelectCurrent] would leave the cursor

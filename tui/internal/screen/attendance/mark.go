@@ -155,7 +155,7 @@ func warnIfStillCounted(c *ui.Context, u *meeting.Unit, status meeting.Status) r
 	if c.IsPast || !neverCame || u.Arrived().IsZero() || !hasVoteBetween(c.Meeting, u.Arrived(), c.Now) {
 		return nil
 	}
-	return ui.Warn{Text: c.T(text.StillCounted, u.Name) + " " + c.T(text.CorrectOffer)}
+	return ui.Warn{Text: c.T(text.StillCounted, u.Name) + " " + c.T(c.CorrectionAdvice())}
 }
 
 // unexcusedOptions returns the option that marks u as absent without a reason. It

@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"cmp"
 	"slices"
 
 	"thuky/meeting"
@@ -64,15 +65,15 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 		return !c.AtCursor().Ahead(it)
 	})
 	heading := func(it *meeting.Item) string { return text.ItemHeadingWithParents(c.Meeting, it) }
-	// Preselect the current item or, between items, the next one.
-	betweenItems := c.Meeting.RunningItem() == nil && len(c.Meeting.OpenRounds()) == 0
-	selected := max(0, slices.IndexFunc(items, func(it *meeting.Item) bool {
-		if c.CursorItem != nil {
-			return it == c.CursorItem
-		}
-		return (len(it.Spans) == 0) == betweenItems
-	}))
-	declared := ui.OrZero(c.Meeting.Interest(items[selected].ID, u.ID))
+	selected, hint := c.SelectedItem(), ""
+	betweenItems := c.Meeting.RunningItem() == nil && len(c.Meeting.OpenRounds()) == 0 && c.CursorItem == nil
+	if betweenItems && selected == c.Meeting.CurrentItem() {
+		selected = cmp.Or(c.Meeting.NextItem(), selected)
+	}
+	if selected != nil && !slices.Contains(items, selected) {
+		hint = c.T(text.InterestItemOver, selected.Heading())
+	}
+	declared := ui.OrZero(c.Meeting.Interest(ui.OrZero(selected).ID, u.ID))
 	type interest = meeting.InterestDeclared
 	choices, current := []lang.Text{text.InterestStays, text.InterestLeaves}, text.InterestStays
 	if declared.Unit != "" {
@@ -89,7 +90,7 @@ func interestForm(c *ui.Context, u *meeting.Unit) dialog.Dialog {
 	if slices.ContainsFunc(c.Meeting.OpenRounds(), func(r *meeting.Round) bool { return r.Issued != nil }) {
 		participation.Hint = c.T(text.InterestPaper)
 	}
-	item := ui.ChoiceQuestion(text.InterestItem, "", items, items[selected], heading,
+	item := ui.TargetQuestion(text.InterestItem, hint, items, selected, heading,
 		func(b *interest, it *meeting.Item) { b.Item = it.ID })
 	nature := ui.TextQuestion(text.InterestNature, declared.Nature, c.T(text.ForMinutes),
 		func(b *interest) *string { return &b.Nature })

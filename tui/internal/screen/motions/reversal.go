@@ -16,7 +16,8 @@ import (
 const reconsiderKey = "ctrl+r"
 
 // ReverseAction returns the menu command with which the meeting reconsiders or rescinds one of its
-// own decisions. Its list starts at the vote that selected returns, if that is among them.
+// own decisions. Its list starts at the motion that selected returns, even if only to say
+// that it is not among them.
 func ReverseAction(c *ui.Context, selected func() *meeting.Round) ui.Action {
 	reason := func() error {
 		if len(reversibleMotions(c)) == 0 {
@@ -26,7 +27,7 @@ func ReverseAction(c *ui.Context, selected func() *meeting.Round) ui.Action {
 	}
 	action := ui.DialogAction(nil, text.ReverseName, reason, func() dialog.Dialog {
 		var options []dialog.Option
-		start, wanted := 0, ui.OrZero(selected()).ID
+		start, wanted := -1, ui.OrZero(selected()).ID
 		for _, r := range slices.Backward(reversibleMotions(c)) {
 			if r.ID == wanted {
 				start = len(options)
@@ -36,9 +37,11 @@ func ReverseAction(c *ui.Context, selected func() *meeting.Round) ui.Action {
 				Result: ui.BuildDialog(func() dialog.Dialog { return reversalChoice(c, r) }),
 			})
 		}
-		picker := dialog.NewPick(text.Capitalise(c.T(text.ReverseName)), options, nil)
-		picker.StartAt(start)
-		return picker
+		if start < 0 && wanted != "" && selected().Title == "" {
+			refused := dialog.Option{Label: c.T(text.ReverseSelected), DisabledReason: c.T(text.ReverseNotThis)}
+			options = slices.Insert(options, 0, refused)
+		}
+		return dialog.NewPick(text.Capitalise(c.T(text.ReverseName)), options, nil).StartAt(max(0, start))
 	})
 	action.SearchOnly = len(c.Meeting.ReversibleMotions()) == 0
 	return action

@@ -1,7 +1,6 @@
 package nominations
 
 import (
-	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -11,16 +10,20 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
-// DeclineAction returns the action that records that a winner of t declines the
-// office, and how the seat is then filled. The form preselects the winner named
-// winnerName. t must have a winner.
-func DeclineAction(c *ui.Context, keys []string, name lang.Text, t *meeting.Title, winnerName string) ui.Action {
+// DeclineAction returns the action that records that a winner of t declines, and how the seat
+// is then filled. The form starts at the selected winner, or at the only one. t must have a winner.
+func DeclineAction(c *ui.Context, keys []string, name lang.Text, t *meeting.Title, selected meeting.ID) ui.Action {
 	r, winners := c.Meeting.LastRound(t), c.Meeting.Winners(t)
 	probe := meeting.SeatDeclined{Round: r.ID, Nominee: winners[0].ID, Then: meeting.StaysOpen}
 	return ui.DialogAction(keys, name, c.CheckFunc(probe), func() dialog.Dialog {
+		var proposed meeting.Candidate
+		for _, w := range winners {
+			if w.ID == selected || len(winners) == 1 {
+				proposed = w
+			}
+		}
 		succession := successionQuestion(c, t, c.Meeting.RunnerUp(r))
-		selected := winners[max(0, slices.Index(meeting.Names(winners), winnerName))]
-		winner := ui.ChoiceQuestion(text.DeclineWho, succession.Hint, winners, selected,
+		winner := ui.TargetQuestion(text.DeclineWho, succession.Hint, winners, proposed,
 			func(w meeting.Candidate) string { return w.Name },
 			func(b *meeting.SeatDeclined, w meeting.Candidate) { b.Nominee = w.ID })
 		questions := []ui.Question[meeting.SeatDeclined]{winner, succession}

@@ -146,8 +146,7 @@ func eligibilityActions(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) [
 	}
 	won := slices.ContainsFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == nom.ID })
 	if won && t.Office != meeting.Award {
-		winner := c.Meeting.NomineeName(nom)
-		return []ui.Action{DeclineAction(c, []string{"-"}, text.DeclineShort, t, winner).OnRow(winner)}
+		return []ui.Action{DeclineAction(c, []string{"-"}, text.DeclineShort, t, nom.ID).OnRow(c.Meeting.NomineeName(nom))}
 	}
 	if nom.Standing != meeting.Eligible {
 		return []ui.Action{

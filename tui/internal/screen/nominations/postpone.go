@@ -10,20 +10,24 @@ import (
 	"thuky/tui/internal/widget/request"
 )
 
-// PostponeOptions returns the option that postpones one or all of the elections that are still
-// to be held, starting with selected. It returns nil if there are none.
+// PostponeOptions returns the option that postpones the selected election, another, or all that
+// are still to be decided. It returns nil if there are none.
 func PostponeOptions(c *ui.Context, selected *meeting.Title) []dialog.Option {
 	pending := slices.DeleteFunc(c.Meeting.TitlesInUse(), func(t *meeting.Title) bool {
-		return t.Office == meeting.Award || c.Meeting.LastRound(t) != nil || c.Meeting.IsPostponedOrSkipped(t)
+		return checkPostponable(c, t) != nil || c.Meeting.IsPostponedOrSkipped(t)
 	})
-	if len(pending) == 0 || c.Meeting.Phase() == meeting.Planned || !c.Meeting.Signing.IsZero() {
+	if len(pending) == 0 {
 		return nil
 	}
-	form := func() dialog.Dialog { return postponeForm(c, pending, max(0, slices.Index(pending, selected))) }
 	return []dialog.Option{{
 		Label: text.Capitalise(c.T(text.ElectionPostpone)), Note: c.T(text.PrintsPostponement),
-		Result: ui.BuildDialog(form),
+		Result: ui.BuildDialog(func() dialog.Dialog { return postponeForm(c, pending, selected) }),
 	}}
+}
+
+// checkPostponable returns the reason why t cannot be postponed, or nil if it can.
+func checkPostponable(c *ui.Context, t *meeting.Title) error {
+	return c.CheckFunc(meeting.ElectionsPostponed{ID: "probe", Titles: []meeting.ID{t.ID}})()
 }
 
 // postponementActions returns the command that cancels the postponement of t, or nil if it has none.
@@ -36,8 +40,9 @@ func postponementActions(c *ui.Context, t *meeting.Title) []ui.Action {
 }
 
 // postponeForm returns a form that asks which of the pending elections is
-// postponed, and why. pending[defaultIndex] is selected at first.
-func postponeForm(c *ui.Context, pending []*meeting.Title, defaultIndex int) dialog.Dialog {
+// postponed, and why. It starts at selected, which must not be nil. If that is not
+// pending, the form says why and chooses none.
+func postponeForm(c *ui.Context, pending []*meeting.Title, selected *meeting.Title) dialog.Dialog {
 	type answers struct {
 		election *meeting.Title // nil for all pending elections
 		reason   string
@@ -52,8 +57,12 @@ func postponeForm(c *ui.Context, pending []*meeting.Title, defaultIndex int) dia
 		}
 		return t.Name
 	}
+	hint := ""
+	if err := checkPostponable(c, selected); err != nil {
+		hint = c.Explain(err)
+	}
 	questions := []ui.Question[answers]{
-		ui.ChoiceQuestion(text.PostponedElection, "", choices, choices[defaultIndex], label,
+		ui.TargetQuestion(text.PostponedElection, hint, choices, selected, label,
 			func(a *answers, t *meeting.Title) { a.election = t }),
 		ui.TextFieldQuestion(dialog.Field{Label: text.Reason, Hint: c.T(text.PostponementHint), Private: true},
 			func(a *answers) *string { return &a.reason }),

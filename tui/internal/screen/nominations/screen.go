@@ -48,10 +48,12 @@ func (n *Screen) SelectedTitle(m *meeting.Meeting) *meeting.Title {
 	return m.Titles[n.tabs.Index]
 }
 
-// SelectTitle selects the tab of the election or award with the given ID, or
-// the first tab if m has no such ID.
+// SelectTitle selects the tab of the election or award with the given ID. It
+// does nothing if m has no such ID.
 func (n *Screen) SelectTitle(m *meeting.Meeting, id meeting.ID) {
-	n.tabs.Index = max(0, slices.IndexFunc(m.Titles, func(t *meeting.Title) bool { return t.ID == id }))
+	if at := slices.Index(m.Titles, m.Title(id)); at >= 0 {
+		n.tabs.Index = at
+	}
 }
 
 // titleNames returns the names of the elections and awards of m, for use as tab

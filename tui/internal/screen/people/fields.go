@@ -99,7 +99,7 @@ func typedNames(m *meeting.Meeting, listed []meeting.Person) (names []string) {
 		isListed[cmp.Or(p.Name, p.Office)], isListed[p.Called()] = true, true
 	}
 	for _, x := range label.Mentions(m) {
-		bare := roster.Person(x.Name).Name
+		bare := label.Person(m, x.Name).Name
 		isRole := x.Place == label.InAgenda && (!strings.Contains(bare, " ") || roster.IsOffice(x.Name))
 		if !isRole && !isListed[x.Name] && (bare == "" || !isListed[bare]) {
 			names = append(names, x.Name)

@@ -7,7 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/name"
-	"thuky/meeting/roster"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -86,7 +86,7 @@ func MemberOfLine(m *meeting.Meeting, line string) *meeting.Unit {
 // PersonOfLine returns the person whom a line of a [NameListForm] names. The
 // honorific and office of a known person are filled in unless the line gives them.
 func PersonOfLine(c *ui.Context, line string) meeting.Person {
-	p := roster.Person(line)
+	p := label.Person(c.Meeting, line)
 	if p.Name == "" {
 		p = meeting.Person{Name: line}
 	}

@@ -7,7 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/meeting/roster"
+	"thuky/tui/internal/parse/label"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -36,7 +36,7 @@ func PersonQuestions[T any](c *ui.Context, p meeting.Person, target func(*T) *me
 		Name:      ui.TextFieldQuestion(personNameField(c, p), func(t *T) *string { return &target(t).Name }),
 		Office: ui.ParsedQuestion(text.Office, p.Office, "", func(t *T, office string) error {
 			typed := target(t)
-			*typed = splitName(p, meeting.Person{Honorific: typed.Honorific, Name: typed.Name, Office: office})
+			*typed = splitName(c.Meeting, p, meeting.Person{Honorific: typed.Honorific, Name: typed.Name, Office: office})
 			return nil
 		}),
 	}
@@ -99,7 +99,7 @@ func personNameField(c *ui.Context, p meeting.Person) dialog.Field {
 		}
 	}
 	field.ExtractName = func(typed string) string {
-		return splitName(meeting.Person{}, meeting.Person{Name: typed}).Name
+		return splitName(c.Meeting, meeting.Person{}, meeting.Person{Name: typed}).Name
 	}
 	return field
 }
@@ -107,8 +107,8 @@ func personNameField(c *ui.Context, p meeting.Person) dialog.Field {
 // splitName returns the person who was typed into a form that started with
 // previous. If a new name includes an honorific and office, as in "ông Nguyễn Văn
 // An, Vụ trưởng", it is split into those three parts.
-func splitName(previous, typed meeting.Person) meeting.Person {
-	parsed := roster.Person(typed.Name)
+func splitName(m *meeting.Meeting, previous, typed meeting.Person) meeting.Person {
+	parsed := label.Person(m, typed.Name)
 	if typed.Name == previous.Name || parsed.Honorific == "" || parsed.Name == "" {
 		return typed
 	}

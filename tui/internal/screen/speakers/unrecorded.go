@@ -18,9 +18,10 @@ func AddUnrecordedSpeechAction(c *ui.Context, item meeting.ID) ui.Action {
 	if item == "" && len(c.Meeting.Items) > 0 {
 		probe.Item = c.Meeting.Items[0].ID
 	}
+	selected := c.SelectedItem() // the menu switches screens before it runs the action
 	return ui.DialogAction(nil, text.LateSpeechAdd, c.CheckFunc(probe), func() dialog.Dialog {
 		if item == "" {
-			return askItemOfMissedSpeechDialog(c)
+			return askItemOfMissedSpeechDialog(c, selected)
 		}
 		return unrecordedSpeechSpeakerPicker(c, item)
 	})
@@ -28,8 +29,8 @@ func AddUnrecordedSpeechAction(c *ui.Context, item meeting.ID) ui.Action {
 
 // askItemOfMissedSpeechDialog returns a dialog for adding a speech that was not
 // recorded at the time. The dialog asks which agenda item the speech belongs
-// to. While the meeting is open, its current item is selected at first.
-func askItemOfMissedSpeechDialog(c *ui.Context) dialog.Dialog {
+// to. It starts at the selected item.
+func askItemOfMissedSpeechDialog(c *ui.Context, selected *meeting.Item) dialog.Dialog {
 	m := c.Meeting
 	options := make([]dialog.Option, len(m.Items))
 	for i, it := range m.Items {
@@ -38,12 +39,7 @@ func askItemOfMissedSpeechDialog(c *ui.Context) dialog.Dialog {
 			Result: ui.BuildDialog(func() dialog.Dialog { return unrecordedSpeechSpeakerPicker(c, it.ID) }),
 		}
 	}
-	var first *meeting.Item
-	if m.Phase() == meeting.Running {
-		first = m.CurrentItem()
-	}
-	return dialog.NewPick(c.T(text.LateSpeechItem), options, nil).
-		StartAt(max(0, slices.Index(m.Items, first)))
+	return dialog.NewPick(c.T(text.LateSpeechItem), options, nil).StartAt(max(0, slices.Index(m.Items, selected)))
 }
 
 // unrecordedSpeechSpeakerPicker returns a dialog that adds a speech that nobody

@@ -25,6 +25,9 @@ type Context struct {
 	// CursorItem is the item that takes new business on a running page. It is nil in any
 	// other meeting.
 	CursorItem *meeting.Item
+	// SelectedItem returns the item under the cursor of the agenda or the editor. On other
+	// screens it returns the current item, or nil if the meeting has none.
+	SelectedItem func() *meeting.Item
 	// CurrentSection returns the section of the minutes in which the secretary is working.
 	CurrentSection func() meeting.SectionID
 	// PlaceForTyping returns the place in the minutes for text that is typed outside the editor.

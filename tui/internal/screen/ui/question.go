@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
 )
 
@@ -205,4 +206,25 @@ func UnderMore[T any](questions ...Question[T]) []Question[T] {
 		folded[i].UnderMore = true
 	}
 	return folded
+}
+
+// TargetQuestion is like [ChoiceQuestion], for the thing on which a command acts. If selected is
+// not among the values, the answer starts empty and must be given, so that a habitual Enter cannot
+// take a neighbour. There must be at least one value.
+func TargetQuestion[T any, V comparable](
+	label lang.Text, hint string, values []V, selected V, name func(V) string, set func(*T, V),
+) Question[T] {
+	if slices.Contains(values, selected) {
+		return ChoiceQuestion(label, hint, values, selected, name, set)
+	}
+	q := ChoiceQuestion(label, hint, values, values[0], name, set)
+	parse := q.Parse
+	q.Choices, q.Value = append([]string{""}, q.Choices...), ""
+	q.Parse = func(answer string, into *T) error {
+		if answer == "" {
+			return lang.Errorf(nil, text.ChooseTarget)
+		}
+		return parse(answer, into)
+	}
+	return q
 }

@@ -152,7 +152,7 @@ func (v *Screen) Refresh(c *ui.Context) {
 func (v *Screen) Actions(c *ui.Context) []ui.Action {
 	r := v.shownRound(c)
 	actions := slices.Concat(v.actionsWithStart(c, r), resultDetailActions(c, r), motions.EditActions(c, r),
-		demandPollActions(c, r), actionsToRecordConflictedVotes(c, r), declineSeatActions(c),
+		demandPollActions(c, r), actionsToRecordConflictedVotes(c, r), v.declineSeatActions(c),
 		chooseTotalsActions(c, r))
 	if r != nil && v.CapturesDigits(c) && awaitsEntry(r) && !v.IsMarkingPaper(c) {
 		actions = append(actions, startEntryAction(r))

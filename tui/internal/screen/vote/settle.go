@@ -212,13 +212,19 @@ func rankTiedByScore(c *ui.Context, r *meeting.Round) (ranked []meeting.Candidat
 }
 
 // declineSeatActions returns, for each office that has a winner, the action
-// that records that a winner declines it. The last office comes first. This is
-// rare, so the actions have no keys and appear only in the menu.
-func declineSeatActions(c *ui.Context) (actions []ui.Action) {
+// that records that a winner declines it. The selected election comes first, and then the
+// last. This is rare, so the actions have no keys and appear only in the menu.
+func (v *Screen) declineSeatActions(c *ui.Context) (actions []ui.Action) {
+	selected := v.SelectedElection(c)
 	for _, t := range slices.Backward(c.Meeting.Titles) {
-		if t.Office != meeting.Award && len(c.Meeting.Winners(t)) > 0 {
-			actions = append(actions, nominations.DeclineAction(c, nil, c.Literal(text.Decline, t.Name), t, ""))
+		if t.Office == meeting.Award || len(c.Meeting.Winners(t)) == 0 {
+			continue
 		}
+		at := len(actions)
+		if t.ID == selected {
+			at = 0
+		}
+		actions = slices.Insert(actions, at, nominations.DeclineAction(c, nil, c.Literal(text.Decline, t.Name), t, ""))
 	}
 	return actions
 }

@@ -151,3 +151,16 @@ func TestUndo_LastItemOnWideScreenDoesNotCrash(t *testing.T) {
 	s.Press("end", "+", "Chụp ảnh lưu niệm", "ctrl+s", "end", "ctrl+z")
 	s.Want("Bế mạc")
 }
+
+func TestSignedMinutes_RefusalsNameOnlyUsableCommands(t *testing.T) {
+	s := story.OpenIn(t, lang.English, append(story.Committee(5), meeting.Closed{Draft: true}, meeting.MinutesSigned{}))
+	s.WaitMinutes(6)
+	s.Press("ctrl+z").WantMessage(text.SignedOffer[lang.English])
+	for _, query := range []string{"move a motion", "amendment", "add a guest", "declare", "mark as present"} {
+		s.Press("f2", query)
+		s.WantNot("Correct this", "first.")
+		s.Press("esc", "esc")
+	}
+	s.Choose(text.AmendName)
+	s.Assert(s.App.Controls().Dialog() != nil, "the advised command does not open")
+}

@@ -218,3 +218,36 @@ func TestStrip_ErrorQuotesPublicValueBesidePrivateField(t *testing.T) {
 	s.Press("Sửa mái kho", "tab", "31/3/2027", "f4").Want("“31/3/2027”")
 	s.WantNot("mái kho")
 }
+
+func TestDecline_StripNamesNoUnreadWinner(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, story.WithSetup(storytest.ThreeWinners(), func(s *meeting.Setup) {
+		s.Titles[0].Office = meeting.OtherOffice
+	})).Press("f4", "enter")
+	s.Find("từ chối")
+	s.Assert(s.App.Controls().Dialog() != nil, "no form is open")
+	for range 4 {
+		s.Press("right")
+		s.WantNot(story.MemberNames[:4]...)
+	}
+}
+
+func TestSecondAward_StripNamesNoUnreadWinnerOfFirst(t *testing.T) {
+	t.Parallel()
+	s := story.OpenMirrored(t, storytest.ThreeWinners()).Press("f4", "enter").GoTo("4")
+	for _, key := range []string{"right", "down", "down", "right", "down"} {
+		s.Press(key).WantNot(story.MemberNames[:3]...)
+	}
+}
+
+func TestConfidentialVote_StripHasSameKeysAfterTie(t *testing.T) {
+	t.Parallel()
+	stripAfter := func(papers ...string) string {
+		bodies := append(story.Counting(5, 5, 3, papers...), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+		return story.OpenMirrored(t, bodies).Press("f4", "enter", "down").KeyHints()
+	}
+	decided, tied := stripAfter("aa-", "aa-", "aa-", "aa-", "aa-"), stripAfter("aa-", "a-a", "aa-", "a-a", "a--")
+	if decided != tied {
+		t.Errorf("the keys are %q after a result, and %q after a tie", decided, tied)
+	}
+}

@@ -30,7 +30,7 @@ func TestForgottenBusiness_AddedUntilSigning(t *testing.T) {
 			s := story.OpenIn(t, lang.English, append(storytest.AtThirdItem(bodies), meeting.Closed{Draft: true}))
 			s.Press("3", "+", "bao cao", "enter", "enter", "ctrl+s", "esc")
 			s.Press("7").Find("forgotten speech")
-			s.Press("enter", "down", "enter", "ctrl+s", "esc")
+			s.Press("up", "up", "enter", "down", "enter", "ctrl+s", "esc") // the list starts at the last item taken
 			s.Press("6", "+", "To mend the gate", "tab", "right", "right", "ctrl+s")
 			s.Press("7").Find("add decision")
 			s.Press("To paint it", "ctrl+s")

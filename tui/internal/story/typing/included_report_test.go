@@ -190,3 +190,15 @@ func TestIncludedReport_StartsAtFinishedConfidentialItem(t *testing.T) {
 	s.Press("enter", "enter")
 	s.Assert(strings.Contains(s.ItemText(2), "Còn chậm") && paper.Minutes(s.M()).Annexes == nil, "it is public")
 }
+
+func TestIncludedReport_GoesToSelectedItem(t *testing.T) {
+	t.Parallel()
+	hide := meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true}
+	for _, bodies := range [][]meeting.Body{story.Created(5), story.Begun(5, 5)} {
+		s := story.Open(t, append(bodies, hide)).GoTo("1").SelectItem(2)
+		s.Backend.Reports = map[string]string{"report.md": annualReport}
+		s.Choose(text.OpenFileName).ChooseRow("report.md")
+		s.Press("enter", "enter")
+		s.Assert(strings.Contains(s.ItemText(2), "Còn chậm") && paper.Minutes(s.M()).Annexes == nil, "it is public")
+	}
+}

@@ -89,7 +89,8 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 		countNextBallot(s, "123", "123", "123", "124", "145", "123")
 		s.Press("f4", "enter")
 		s.Find(lang.Text{"từ chối", "declines"}[l])
-		s.Want("Ada Brook", "Dan Eyre")
+		s.WantNoEvents(func() { s.Press("ctrl+s") }) // none of the three winners is selected
+		s.Press("right").Want("Ada Brook", "Dan Eyre")
 		return s
 	}
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {

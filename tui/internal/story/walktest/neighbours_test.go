@@ -1,0 +1,73 @@
+package walktest_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"thuky/meeting"
+)
+
+// watchNeighbours notes what is selected before a command that gets the default answers. The
+// returned function reports an event that the command recorded about another vote, election or item.
+// A command whose label names its target may have any.
+func (w *walker) watchNeighbours() (check func()) {
+	before, count := w.meeting(), len(w.events())
+	selected, command := w.controls().Selected(), w.doing
+	return func() {
+		if len(w.events()) <= count || w.choseOther {
+			return
+		}
+		for _, e := range w.events()[count:] {
+			b, err := meeting.DecodeBody(e)
+			if err != nil {
+				w.stop(err.Error())
+			}
+			for _, target := range targetsOf(before, b) {
+				if target.isNeighbourOf(before, selected) && !strings.Contains(command, target.name) {
+					w.report(general(command)+" changes a neighbour of the selection",
+						fmt.Sprintf("%+v is selected, and %s has %s", selected, e.Kind, e.Body))
+				}
+			}
+		}
+	}
+}
+
+// A target is a vote, election or item that an event changes.
+type target struct {
+	id   meeting.ID
+	name string
+}
+
+// targetsOf returns the votes, elections and items of m that b changes. It leaves out the item
+// that an event begins or ends, which is always the next or the running one.
+func targetsOf(m *meeting.Meeting, b meeting.Body) (targets []target) {
+	ids := []meeting.ID{meeting.FieldID(b, "Round"), meeting.FieldID(b, "Title"), meeting.FieldID(b, "Item")}
+	switch b := b.(type) {
+	case meeting.ItemBegun, meeting.ItemFinished:
+		return nil
+	case meeting.ElectionsPostponed:
+		ids = b.Titles
+	case meeting.ItemChanged, meeting.TitleChanged:
+		ids = append(ids, meeting.FieldID(b, "ID"))
+	}
+	for _, id := range ids {
+		switch {
+		case m.Round(id) != nil:
+			targets = append(targets, target{id, m.Round(id).Subject})
+		case m.Title(id) != nil:
+			targets = append(targets, target{id, m.Title(id).Name})
+		case m.Item(id) != nil:
+			targets = append(targets, target{id, m.Item(id).Name})
+		}
+	}
+	return targets
+}
+
+// isNeighbourOf reports whether something of the same type as t is selected, and t is not.
+func (t target) isNeighbourOf(m *meeting.Meeting, selected []meeting.ID) bool {
+	isSameType := func(id meeting.ID) bool {
+		return (m.Round(id) != nil) == (m.Round(t.id) != nil) && (m.Title(id) != nil) == (m.Title(t.id) != nil)
+	}
+	return slices.ContainsFunc(selected, isSameType) && !slices.Contains(selected, t.id)
+}

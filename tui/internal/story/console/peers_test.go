@@ -335,7 +335,7 @@ func TestPeers_KeepCursorInPlace(t *testing.T) {
 func TestPeers_FormRefusesRemovedElection(t *testing.T) {
 	a := storytest.StartMachines(t, story.Created(5), "a")[0]
 	a.Press("8", "left", "+", "shift+tab", "right") // the second award
-	a.WantRow("▸ ", "Cờ thi đua Chính phủ")
+	a.Want("● Cờ thi đua Chính phủ")
 	a.Backend.Record(t, story.MeetingID, a.Clock, meeting.TitleRemoved{Title: story.GovernmentAward})
 	a.Want("Thư ký: ")
 	a.WantRefused("ctrl+s", meeting.ErrUnknown)

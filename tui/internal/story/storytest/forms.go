@@ -66,14 +66,21 @@ func SaveForm(s *story.Story, form *dialog.Form, target int) bool {
 // mostKeyPresses limits the search for a field or a choice in a form.
 const mostKeyPresses = 30
 
-// FocusField moves to the form field with the given label, and returns its line.
+// FocusField moves to the form field with the given label. It returns the line with its value,
+// which for a choice is the line of the chosen option.
 func FocusField(s *story.Story, label string) string {
 	s.T.Helper()
 	focused := "▸ " + label + "  "
 	for i := 0; i < mostKeyPresses && !strings.Contains(s.Screen(), focused); i++ {
 		s.Press("tab")
 	}
-	return s.LineWith(focused)
+	line := s.LineWith(focused)
+	if _, field := dialog.FormIn(s.App.Controls().Dialog()).Focused(); field.Choices != nil {
+		_, fromLabel, _ := strings.Cut(s.Screen(), focused)
+		_, chosen, _ := strings.Cut(fromLabel, dialog.ChosenMark)
+		line, _, _ = strings.Cut(chosen, "\n")
+	}
+	return line
 }
 
 // Choose moves to the form field with the given label, and selects a choice.

@@ -260,7 +260,7 @@ func TestTie_SettledByHigherScore(t *testing.T) {
 		return s
 	}
 	s := settle(append(story.WithScores(story.Tied(t)), better))
-	s.WantRow("▸", "Vụ Tổ chức cán bộ")
+	s.Want("● Vụ Tổ chức cán bộ")
 	s.Press("ctrl+s", "enter")
 	got := s.M().Rounds[0].Settlement
 	s.Assert(got != nil && slices.Equal(got.Names, []string{"Vụ Tổ chức cán bộ"}), "the settlement is %+v", got)

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
+	"thuky/tui/internal/widget/theme"
 )
 
 // View implements [Dialog]. It draws the labels on the left and marks the
@@ -25,12 +26,19 @@ func (fm *Form) View(f widget.Frame) (string, *tea.Cursor) {
 	if warning := fm.currentWarning(); warning != "" {
 		footer = append(widget.StyleLines(f.Theme.Warn, widget.Wrap("! "+warning, f.W-4)), footer...)
 	}
-	footer = slices.Concat([]string{fm.footRule(f)}, footer, make([]string, max(0, reservedLines-len(footer))))
+	footer = slices.Concat([]string{""}, footer, make([]string, max(0, reservedLines-len(footer))))
 	footer = footer[:min(len(footer), max(1, f.H-3-len(header)))] // the focused field keeps a line
-	p := fm.drawFields(f, f.H-2-len(header)-len(footer))
-	if around := 2 + len(header) + 1 + reservedLines; around+fm.spacedHeight() <= f.H-linesForList {
-		p = p.spacedWithin(f.H - 2 - len(header) - len(footer))
+	height := f.H - 2 - len(header) - len(footer)
+	layout := fm.fitFields(f, height)
+	p := fm.drawFields(f, layout)
+	leavesList := 2+len(header)+1+reservedLines+fm.spacedHeight() <= f.H-linesForList
+	if leavesList && len(p.lines)+len(p.fieldEnds)+1 <= height {
+		p = p.spaced()
+	} else {
+		layout.isRuled = true
+		p = fm.drawFields(f, layout)
 	}
+	footer[0] = fm.footRule(f, p.hidesOptions)
 	p.title, p.header, p.footer = fm.currentTitle(), header, footer
 	return p.draw(f)
 }
@@ -50,12 +58,15 @@ func (fm *Form) spacedHeight() int {
 	return height
 }
 
-// footRule returns the line below the fields. It warns if typing will replace the focused
-// field's value, because the highlight on that value may not be visible.
-func (fm *Form) footRule(f widget.Frame) string {
-	notice := ""
+// footRule returns the line below the fields. It says how to turn a focused choice. It warns if
+// typing will replace the focused field's value, because the highlight on that value may not be visible.
+func (fm *Form) footRule(f widget.Frame, hidesOptions bool) string {
+	notice := fm.optionsNotice(f, hidesOptions)
 	if fm.typingReplacesValue() {
-		notice = " " + f.Theme.Dim.Render(f.T(text.FormSelected))
+		notice = f.T(text.FormSelected)
+	}
+	if notice != "" {
+		notice = " " + f.Theme.Dim.Render(notice)
 	}
 	return f.Theme.Track.Render(strings.Repeat("─", max(0, f.W-4-widget.Width(notice)))) + notice
 }
@@ -80,21 +91,34 @@ func (fm *Form) layOutLabels(f widget.Frame) (names []string, labelWidth int, in
 	return widget.TruncateDistinct(names, labelWidth), labelWidth, f.WithSize(f.W-labelWidth-labelPadding, f.H)
 }
 
-// drawFields draws the visible fields for a box f.W cells wide, and notes the
-// lines of the focused field so that they stay in view. The other fields wrap their
-// values as far as the given number of lines allows.
-func (fm *Form) drawFields(f widget.Frame, height int) scrollBox {
+// A fieldLayout says how much space the fields of a form may take.
+type fieldLayout struct {
+	valueLines  int  // the most lines for a value that does not have the focus
+	optionLines int  // the most lines for the options of a focused choice
+	isRuled     bool // a rule ends each field, because there is no space for a gap
+}
+
+// fitFields returns the most generous layout in which the fields take at most height lines.
+// If there is none, the fields scroll, and a focused choice may still take half of the lines.
+func (fm *Form) fitFields(f widget.Frame, height int) fieldLayout {
 	const maxValueLines = 3
-	for valueLines := maxValueLines; ; valueLines-- {
-		if p := fm.drawFieldsWrapped(f, valueLines); len(p.lines) <= height || valueLines == 1 {
-			return p
+	layout := fieldLayout{valueLines: maxValueLines, optionLines: height}
+	for ; ; layout.valueLines-- {
+		p := fm.drawFields(f, layout)
+		if len(p.lines) <= height {
+			return layout
+		}
+		if layout.valueLines == 1 {
+			otherLines := len(p.lines) - (p.focusEnd - p.focusStart)
+			layout.optionLines = max(height-otherLines, height/2)
+			return layout
 		}
 	}
 }
 
-// drawFieldsWrapped is like drawFields, but gives at most valueLines to each value
-// that does not have the focus.
-func (fm *Form) drawFieldsWrapped(f widget.Frame, valueLines int) scrollBox {
+// drawFields draws the visible fields for a box f.W cells wide, and notes the
+// lines of the focused field so that they stay in view.
+func (fm *Form) drawFields(f widget.Frame, layout fieldLayout) scrollBox {
 	var p scrollBox
 	names, labelWidth, inner := fm.layOutLabels(f)
 	for i, fd := range fm.fields {
@@ -109,14 +133,21 @@ func (fm *Form) drawFieldsWrapped(f widget.Frame, valueLines int) scrollBox {
 		if i == fm.focus {
 			mark, style, p.focusStart = "▸", f.Theme.Title, len(p.lines)
 		}
-		value, cur := fm.drawValue(inner, i, valueLines)
+		var value []string
+		var cur *tea.Cursor
+		if i == fm.focus && fd.Choices != nil {
+			value, p.hidesOptions = fm.drawOptions(inner, layout.optionLines)
+		} else {
+			value, cur = fm.drawValue(inner, i, layout.valueLines)
+			value = shadeValue(inner, value, layout.isRuled)
+		}
 		for j, v := range value {
 			name := ""
 			if j == 0 {
 				name = names[i]
 			}
 			label := style.Render(mark + " " + widget.Fit(name, labelWidth))
-			p.lines = append(p.lines, label+" "+fm.shadeValue(inner, i, v))
+			p.lines = append(p.lines, label+" "+v)
 			mark = " "
 		}
 		p.fieldEnds = append(p.fieldEnds, len(p.lines))
@@ -169,7 +200,7 @@ func (fm *Form) hintLines(f widget.Frame, fd Field) []string {
 	return widget.StyleLines(f.Theme.Dim, widget.Wrap(hint, f.W))
 }
 
-// drawValue draws the text or current choice of the field with index i.
+// drawValue draws the text of the field with index i, or its choice if it lacks the focus.
 // Without the focus, a one-line value may wrap over maxLines.
 func (fm *Form) drawValue(f widget.Frame, i, maxLines int) ([]string, *tea.Cursor) {
 	if in := fm.inputToDraw(f, i); in != nil {
@@ -197,15 +228,12 @@ func (fm *Form) drawValue(f widget.Frame, i, maxLines int) ([]string, *tea.Curso
 	}
 	const arrows = " ◂ ▸ " // never truncated
 	chosen, width := fm.fields[i].Choices[fm.chosen[i]], f.W-widget.Width(arrows)
-	lines, style, arrowStyle := widget.Wrap(chosen, width), f.Theme.Strong, f.Theme.Key
-	if i != fm.focus { // the focused choice is always shown in full
-		style, arrowStyle = f.Theme.Text, f.Theme.Dim
-		if len(lines) > maxLines {
-			lines = []string{truncateMiddle(chosen, width)}
-		}
+	lines := widget.Wrap(chosen, width)
+	if len(lines) > maxLines {
+		lines = []string{truncateMiddle(chosen, width)}
 	}
-	lines = widget.StyleLines(style, lines)
-	lines[0] = widget.Fit(lines[0], width) + arrowStyle.Render(arrows)
+	lines = widget.StyleLines(f.Theme.Text, lines)
+	lines[0] = widget.Fit(lines[0], width) + f.Theme.Dim.Render(arrows)
 	return lines, nil
 }
 
@@ -220,13 +248,23 @@ func truncateMiddle(s string, w int) string {
 	return ansi.Truncate(s, head, "") + ansi.TruncateLeft(s, width-(w-head-1), "…")
 }
 
-// shadeValue returns a line of the value of field i on the background that shows where the
-// user can type. The background starts one cell before the value.
-func (fm *Form) shadeValue(f widget.Frame, i int, line string) string {
-	if i == fm.focus && fm.inputs[i] == nil {
-		return f.Theme.Selected.Render(" " + widget.Fit(widget.Strip(line), f.W))
+// shadeValue returns the lines of a value on the background that shows where the user can
+// type. If isRuled is true, it underlines the last.
+func shadeValue(f widget.Frame, lines []string, isRuled bool) []string {
+	shaded := make([]string, len(lines))
+	for i, line := range lines {
+		style := f.Theme.Field
+		if isRuled && i == len(lines)-1 {
+			style = f.Theme.FieldEnd
+		}
+		shaded[i] = shade(f, style, line)
 	}
-	return widget.StyleNested(f.Theme.Field, " "+widget.Fit(ansi.Truncate(line, f.W, ""), f.W))
+	return shaded
+}
+
+// shade returns line on the background of style, which starts one cell before it.
+func shade(f widget.Frame, style theme.Style, line string) string {
+	return widget.StyleNested(style, " "+widget.Fit(ansi.Truncate(line, f.W, ""), f.W))
 }
 
 // wrapWithPrefix wraps s to w cells. It puts prefix before the first line and

@@ -83,7 +83,7 @@ func (p *Pick) viewWithDetails(f widget.Frame) (string, *tea.Cursor) {
 		chosen = p.options[p.shown[p.cursor]].Label
 	}
 	above := []string{f.Theme.Key.Render("› ") + f.Theme.Strong.Render(widget.Truncate(chosen, f.W-6)), ""}
-	fields := p.details.form.drawFieldsWrapped(f, 1)
+	fields := p.details.form.drawFields(f, fieldLayout{valueLines: 1, optionLines: f.H / 2, isRuled: true})
 	if fields.cursor != nil { // allow for the border and its padding
 		fields.cursor.X, fields.cursor.Y = fields.cursor.X+2, fields.cursor.Y+len(above)+1
 	}

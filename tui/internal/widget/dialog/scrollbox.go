@@ -19,6 +19,8 @@ type scrollBox struct {
 	cursor     *tea.Cursor // relative to lines
 	focusStart int         // the first line that must be visible
 	focusEnd   int         // the line after the last one that must be visible
+
+	hidesOptions bool // some options of the focused choice are left out
 }
 
 // draw renders the box f.W cells wide and as tall as needed, up to f.H lines.
@@ -45,12 +47,8 @@ func (b scrollBox) draw(f widget.Frame) (string, *tea.Cursor) {
 	return widget.Box(f.WithSize(f.W, len(all)+2), b.title, all), cursor
 }
 
-// spacedWithin returns b with a blank line at the top and after each field, unless it would
-// then be taller than height.
-func (b scrollBox) spacedWithin(height int) scrollBox {
-	if len(b.lines)+len(b.fieldEnds)+1 > height {
-		return b
-	}
+// spaced returns b with a blank line at the top and after each field.
+func (b scrollBox) spaced() scrollBox {
 	for _, y := range slices.Backward(append([]int{0}, b.fieldEnds...)) {
 		b.lines = slices.Insert(b.lines, y, "")
 		if b.cursor != nil && y <= b.focusStart {

@@ -39,6 +39,7 @@ type Theme struct {
 	Focus    Style // the border of the pane that takes the keys
 	Shade    Style // background of the running agenda item
 	Field    Style // background of an input; underlining with 16 colours or fewer
+	FieldEnd Style // like Field, with a rule beneath it that parts it from the next input
 	Track    Style // the empty part of a bar, and dividers within a pane
 
 	// Background and Foreground apply to the whole terminal. They are nil if
@@ -195,7 +196,7 @@ func buildTheme(n Name, dark bool, d Depth) *Theme {
 		return themeFromPalette(sixteenColourPalette(n.Resolve(dark) == Light), func(t *Theme) {
 			t.Selected, t.Tab, t.Badge = boldReversed(t.Text), boldReversed(t.Text), boldReversed(t.Warn).Padded(1)
 			t.NextKey, t.Band = boldReversed(t.Text).Padded(1), newStyle(lipgloss.NewStyle())
-			t.Field = t.Text.Underline(true)
+			t.Field, t.FieldEnd = t.Text.Underline(true), t.Text.Underline(true)
 			t.Key, t.Bad, t.Warn = t.Key.Underline(true), t.Bad.Bold(true), t.Warn.Bold(true)
 		})
 	}
@@ -340,6 +341,7 @@ func themeFromPalette(p palette, finish func(*Theme)) *Theme {
 		Focus:    fg(p.accent),
 		Shade:    bg(p.shade),
 		Field:    bg(p.shade),
+		FieldEnd: newStyle(bg(p.shade).Foreground(parseColour(p.rule)).Underline(true)),
 		Track:    fg(p.track),
 	}
 	finish(t)
@@ -369,6 +371,7 @@ func monochromeTheme() *Theme {
 		Focus:    bold,
 		Shade:    text,
 		Field:    text.Underline(true),
+		FieldEnd: text.Underline(true),
 		Track:    text,
 	}
 }

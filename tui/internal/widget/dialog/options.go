@@ -1,0 +1,54 @@
+package dialog
+
+import (
+	"cmp"
+	"fmt"
+
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget"
+)
+
+// OptionTarget starts the click target of an option of a form's focused choice. Its
+// distance below the chosen option follows.
+const OptionTarget = "option"
+
+// The marks before the options of a focused choice.
+const (
+	ChosenMark   = "● "
+	unchosenMark = "○ "
+)
+
+// drawOptions draws the options of the focused choice, one on each line. Only the chosen
+// option wraps, so that it is shown in full. If the options need more than maxLines, it
+// draws those around the chosen one, and isPartial is true.
+func (fm *Form) drawOptions(f widget.Frame, maxLines int) (lines []string, isPartial bool) {
+	options, chosen := fm.fields[fm.focus].Choices, fm.chosen[fm.focus]
+	label := func(i int) string { return cmp.Or(options[i], f.T(text.FormNotChosen)) }
+	chosenLines := wrapWithPrefix(ChosenMark, label(chosen), f.W)
+	count := min(len(options), max(1, maxLines-len(chosenLines)+1))
+	first := min(max(0, chosen-count/2), len(options)-count)
+	for i := first; i < first+count; i++ {
+		if i == chosen {
+			for _, line := range chosenLines {
+				lines = append(lines, f.Theme.Selected.Render(" "+widget.Fit(line, f.W)))
+			}
+			continue
+		}
+		line := f.Theme.Text.Render(unchosenMark + truncateMiddle(label(i), f.W-widget.Width(unchosenMark)))
+		lines = append(lines, f.Clickable(fmt.Sprint(OptionTarget, " ", i-chosen), shade(f, f.Theme.Field, line)))
+	}
+	return lines, count < len(options)
+}
+
+// optionsNotice returns the keys that turn the focused choice. If isPartial is true, it
+// starts with the position of the chosen option, such as "3 of 8".
+func (fm *Form) optionsNotice(f widget.Frame, isPartial bool) string {
+	count := len(fm.fields[fm.focus].Choices)
+	switch {
+	case count < 2:
+		return ""
+	case isPartial:
+		return f.T(text.PickCount, fm.chosen[fm.focus]+1, count) + " · " + f.T(text.FormChoose)
+	}
+	return f.T(text.FormChoose)
+}

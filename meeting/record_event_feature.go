@@ -26,6 +26,7 @@ const (
 	numberedFeature  feature = "numbered"  // a mark is a level or rank
 	questionsFeature feature = "questions" // several motions share a ballot paper
 	detailedFeature  feature = "detailed"  // totals or a verdict have figures of their ballot type
+	rivalsFeature    feature = "rivals"    // the hands for rivals come with the number who voted
 )
 
 // The features for details that the secretary may leave out or describe in free
@@ -76,7 +77,7 @@ func (f feature) isKnown() bool {
 		pageFeature, designatedFeature, amendedFeature, winnersFeature, joinedFeature, pledgeFeature,
 		weightedFeature, numberedFeature, questionsFeature, detailedFeature, classifiedFeature, retypedFeature,
 		listedFeature, plainFeature, notVotingFeature, methodFeature, wordsFeature, untimedFeature, lateFeature,
-		spokenFeature:
+		spokenFeature, rivalsFeature:
 		return true
 	}
 	return Part(f).info().addedLater || ballot.DefinitionNamed(tally.PaperType(f)) != nil

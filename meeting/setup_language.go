@@ -160,7 +160,7 @@ var congressTerms = []string{
 	"CHỦ TỌA", "TM. ĐOÀN CHỦ TỊCH",
 	"Thư ký (người ghi biên bản)", "Đoàn Thư ký",
 	"THƯ KÝ", "TM. ĐOÀN THƯ KÝ",
-	"{số} {loại} giữ nhiệm vụ", "{số} đồng chí làm",
+	"{số} {loại} giữ nhiệm vụ", "{số} {loại} làm",
 	"bầu giữ nhiệm vụ", "bầu làm",
 	"Số lượng được chọn", "Số lượng cần bầu",
 	"chủ trì hỏi", "Đoàn Chủ tịch hỏi",

@@ -292,7 +292,7 @@ func (r *Round) IsShowOfHandsWithUnknownTurnout() bool {
 // unknown number.
 func (r *Round) countHandsWithUnknownTurnout(t tally.Totals) (tally.Verdict, error) {
 	for i, n := range t.Names {
-		t.Names[i].Gone = max(0, t.Valid-n.Agree-n.Disagree-n.None-n.Recused)
+		t.Names[i].Gone = max(0, t.Valid-n.Agree-n.Disagree-n.None-n.Recused-n.Uncounted)
 	}
 	v, err := tally.OfTotals(r.Subject, r.Rule, r.voterCounts(), Names(r.Candidates), t)
 	if r.Rule.Threshold.Num == 0 {

@@ -1,6 +1,7 @@
 package paper
 
 import (
+	"strconv"
 	"time"
 
 	"thuky/meeting"
@@ -163,6 +164,12 @@ func DescribeUncountedOutcome(l lang.Lang, s meeting.Statement) string {
 // equal votes.
 func Tie(v tally.Verdict) (leftSeatsUnfilled bool) {
 	return votes.Tie(v)
+}
+
+// RequiredShare returns the majority of the rule r in words, such as "more than half of the
+// votes cast". m is the method of the vote.
+func RequiredShare(l lang.Speaker, m meeting.Method, r tally.Rule) string {
+	return terms.DescribeRequiredShare(l, r.Threshold, r.Strict, terms.MajorityBaseNoun(m, r), strconv.Itoa)
 }
 
 // NameOfTotalForMajority returns a label for base, such as "votes present". The

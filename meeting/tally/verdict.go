@@ -62,7 +62,7 @@ type NameResult struct {
 	Computed Mark   `json:"computed,omitempty"` // see Votes.Computed
 	// Uncounted is copied from Votes.Uncounted. If it is positive, the number
 	// of votes cast is unknown, so Base and Needed are 0 under a rule whose
-	// base is Cast.
+	// base is Cast, unless Totals.Voted gives that number.
 	Uncounted int `json:"uncounted,omitempty"`
 	NotVoting int `json:"not_voting,omitempty"` // see Votes.NotVoting
 }
@@ -122,8 +122,10 @@ func (b voteSetup) nameResult(name string, t Totals, votes Votes) NameResult {
 	base := 0
 	switch b.rule.Base {
 	case Cast:
-		base = votes.Agree + votes.Disagree + votes.Uncounted // already excludes recusals
-		if b.rule.Paper == Cumulative {                       // nobody votes against, so every valid vote is cast
+		base = cmp.Or(t.Voted, votes.Agree+votes.Disagree+votes.Uncounted) // already excludes recusals
+
+		// Nobody votes against on a cumulative paper, so every valid vote is cast.
+		if b.rule.Paper == Cumulative {
 			base = t.Valid - t.Blank
 		}
 	case Returned:
@@ -147,7 +149,7 @@ func (b voteSetup) nameResult(name string, t Totals, votes Votes) NameResult {
 		n.Away = votes.Away
 	}
 	n.Passes = base > 0 && n.Agree >= n.Needed
-	if b.rule.Base == Cast && n.Uncounted > 0 {
+	if b.rule.Base == Cast && n.Uncounted > 0 && t.Voted == 0 {
 		n.Base, n.Needed = 0, 0
 	}
 	percent, _ := Percent(n.Agree, n.Base)

@@ -435,10 +435,10 @@ func (w *writer) namesInNotice(typed string) string {
 }
 
 // nameInNotice returns p's name and office for an official notice. The honorific
-// is "đồng chí", unless the organisation has chosen a form of address, the
+// is "đồng chí", unless the organisation has chosen a form of address or is a company, the
 // meeting began as an empty page, or the name starts with an academic title.
 func (w *writer) nameInNotice(p meeting.Person) string {
-	followsCustom := w.M.HouseStyle.Address == meeting.AsEntered && !w.M.HasOpenAgenda()
+	followsCustom := w.M.HouseStyle.Address == meeting.AsEntered && !w.M.HasOpenAgenda() && !w.IsCompany()
 	if followsCustom && name.LeadingAcademicTitles(p.Name) == "" {
 		p.Honorific = "đồng chí"
 	}

@@ -1,8 +1,11 @@
 package prose
 
 import (
+	"strings"
+
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/meeting/name"
 )
 
 // MeetingType holds the properties of a meeting that change the form of its
@@ -25,4 +28,11 @@ func meetingTypeOf(info meeting.Info) MeetingType {
 		IsCouncil:       council != meeting.NoCouncil,
 		IsAwardsCouncil: council == meeting.AwardsCouncil,
 	}
+}
+
+// IsCompany reports whether the meeting is a Vietnamese company's: its votes are shares, its members
+// are called shareholders, or the organisation's name says so.
+func (w *Writer) IsCompany() bool {
+	isNamed := strings.HasPrefix(name.Search(w.M.Info.Cluster), "cong ty ")
+	return w.M.MustIdentifyCompany() || w.Settings.Member == "cổ đông" || isNamed
 }

@@ -25,7 +25,7 @@ func (w *Writer) ChooseCandidateNoun(t *meeting.Title, candidates ...meeting.Can
 	allMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit == "" })
 	noMembers := !slices.ContainsFunc(candidates, func(c meeting.Candidate) bool { return c.Unit != "" })
 	switch recipients := t.Recipients(); {
-	case w.MeetingType.IsCongress && t.Office != meeting.Award && t.Rule.Weighted:
+	case w.MeetingType.IsCongress && t.Office != meeting.Award && (t.Rule.Weighted || w.IsCompany()):
 		return prose.IndividualsNoun // shareholders do not call each other comrades
 	case w.MeetingType.IsCongress && w.Settings.Persons && t.Office != meeting.Award:
 		return prose.ComradesNoun

@@ -1,0 +1,60 @@
+package meeting
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"thuky/meeting/tally"
+)
+
+// openHandsOnRivals opens the vote "e1" on three candidates, who need more than half of the votes
+// cast. Four members are present.
+func (r *harness) openHandsOnRivals(seats int) *harness {
+	rule := Rule{Method: ShowOfHands, Rule: tally.Default(tally.Cast)}
+	rule.Quota = seats
+	r.beginWithFourPresent()
+	r.do(TitleAdded{NewTitle{ID: "office", Name: "Phó Trưởng Cụm", Rule: rule, Office: DeputyOffice}})
+	for i, u := range []ID{"u1", "u2", "u3"} {
+		r.do(Nominated{"office", NewNominee{ID: ID(fmt.Sprint("k", i+1)), Unit: u}})
+	}
+	r.do(NominationsClosed{"office"}, RoundOpened{ID: "e1", Title: "office"})
+	return r
+}
+
+func rivalHands(voted int, hands ...int) TotalsEntered {
+	b := handsOfFour("e1")
+	b.Totals.Voted = voted
+	for _, n := range hands {
+		b.Totals.Names = append(b.Totals.Names, tally.Votes{Agree: n, Uncounted: 4 - n})
+	}
+	return b
+}
+
+func init() {
+	goldenRecords["every-rival"] = func(r *harness) {
+		r.openHandsOnRivals(1).do(rivalHands(3, 2, 1, 0))
+		r.declare("e1")
+	}
+}
+
+func TestRivalHands_VotesCastAreTheirSum(t *testing.T) {
+	r := newHarness(t).openHandsOnRivals(1)
+	r.wantRefusal(rivalHands(0, 2, 1, 0), ErrUncounted)
+	r.wantRefusal(rivalHands(4, 2, 1, 0), ErrRange)
+	r.wantRefusal(rivalHands(4, 3, 2, 0), ErrRange)
+	r.do(rivalHands(3, 2, 1, 0))
+	v := r.declare("e1")
+	if n := v.Names[0]; !slices.Equal(v.Elected, []string{n.Name}) || n.Base != 3 || n.Needed != 2 {
+		t.Errorf("the verdict is %+v", v)
+	}
+}
+
+func TestRivalHands_NeedNumberVotingOnlyIfItMatters(t *testing.T) {
+	r := newHarness(t).openHandsOnRivals(2)
+	r.wantRefusal(rivalHands(0, 3, 2, 1), ErrUncounted) // two hands are a majority of three, but not of four
+	r.do(rivalHands(0, 3, 1, 1), rivalHands(3, 3, 2, 1))
+	if v := r.declare("e1"); len(v.Elected) != 2 {
+		t.Errorf("the verdict is %+v", v)
+	}
+}

@@ -5,8 +5,8 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/screen/vote"
 )
 
 func FuzzParseSplit_ReadsWhatItFormats(f *testing.F) {
@@ -20,12 +20,12 @@ func FuzzParseSplit_ReadsWhatItFormats(f *testing.F) {
 		if inEnglish {
 			c.Lang = lang.English
 		}
-		split, rest, err := vote.ParseForAgainstAbstainInput(c, r, typed)
+		split, rest, err := motions.ParseForAgainstAbstainInput(c, r, typed)
 		if err != nil {
 			return
 		}
-		formatted := vote.FormatForAgainstAbstainInput(c, r, split, rest)
-		again, restAgain, err := vote.ParseForAgainstAbstainInput(c, r, formatted)
+		formatted := motions.FormatForAgainstAbstainInput(c, r, split, rest)
+		again, restAgain, err := motions.ParseForAgainstAbstainInput(c, r, formatted)
 		if err != nil || again != split || restAgain != rest {
 			t.Errorf("%q is %+v, but its form %q is %+v (%v)", typed, split, formatted, again, err)
 		}

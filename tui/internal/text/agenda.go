@@ -37,7 +37,6 @@ var (
 	Who            = lang.Text{"Phụ trách", "Led by"}
 	PlannedMinutes = lang.Text{"Số phút", "Duration (min)"}
 	ItemPart       = lang.Text{"Loại mục", "Type"}
-	ItemPartHint   = lang.Text{"Nhấn ← hoặc → để chọn loại mục.", "Press ← or → to choose the type of item."}
 	Minutes        = lang.Text{"%d phút", "%d min"}
 	ChairSaysNext  = lang.Text{"Sau đó chủ trì nói", "The chair then says"}
 	ChairAsks      = lang.Text{"Chủ trì hỏi", "The chair asks"}
@@ -211,7 +210,7 @@ var (
 	UnderItem      = lang.Text{"Thuộc mục", "Under item"}
 	UnderLastItem  = lang.Text{"mục họp sau cùng", "the most recent item"}
 	UnderItemHint  = lang.Text{
-		"Nơi in trong biên bản; dùng ←→ để chọn.", "Where it appears in the minutes. Press ← or → to choose.",
+		"Nơi in trong biên bản.", "Where it appears in the minutes.",
 	}
 )
 

@@ -10,7 +10,6 @@ var (
 	KeyTurnedTo   = lang.Text{"%s. Phím %s nay là: %s.", "%s. %s now means “%s”."}
 	VoteStart     = lang.Text{"bắt đầu lấy ý kiến", "start taking answers"}
 	VoteStartHint = lang.Text{"Nhấn Enter để bắt đầu lấy ý kiến.", "Press Enter to start taking answers."}
-	IssuedTooMany = lang.Text{"Số phiếu nhiều hơn số người bỏ phiếu?", "More ballot papers than voters?"}
 	IssuedAgainst = lang.Text{
 		"Số phiếu phát ra: %d. Số người bỏ phiếu: %d.", "Ballot papers issued: %d. Voters: %d.",
 	}

@@ -89,8 +89,8 @@ var (
 var (
 	CountVisibilityLabel = lang.Text{"Khi kiểm phiếu, phòng thấy", "During the count, show"}
 	CountVisibilityHint  = lang.Text{
-		"Nhấn ← hoặc → để chọn. Số phiếu ẩn với phòng họp cũng ẩn ở đây đến khi công bố.",
-		"Press ← or → to choose. Totals hidden from the room are also hidden here until declared.",
+		"Số phiếu ẩn với phòng họp cũng ẩn ở đây đến khi công bố.",
+		"Totals hidden from the room are also hidden here until declared.",
 	}
 	GuestIntroduce    = lang.Text{"Giới thiệu đại biểu: %s", "Introduce a guest: %s"}
 	GuestIntroduceWho = lang.Text{"Đang giới thiệu đại biểu nào?", "Which guest is being introduced?"}

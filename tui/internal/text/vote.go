@@ -116,6 +116,7 @@ var voteEventNames = map[string]lang.Text{
 	"totals-entered":       {"nhập số liệu", "totals entered"},
 	"round-declared":       {"công bố kết quả", "result declared"},
 	"method-chosen":        {"chọn hình thức biểu quyết", "voting method chosen"},
+	"majority-changed":     {"đổi tỷ lệ cần đạt", "majority changed"},
 	"events-joined":        {"lưu cùng một lần", "saved together"},
 	"totals-chosen":        {"chuyển sang nhập số tổng", "switch to the tellers' totals"},
 	"seats-changed":        {"đổi chỉ tiêu", "seats changed"},
@@ -153,10 +154,11 @@ var (
 		"Đồng ý, không đồng ý, không ý kiến, như 9 3 1. Không đếm: + - =",
 		"For, against, abstaining, as in 9 3 1. Not counted: + - =",
 	}
-	HeardAgree     = lang.Text{"Đồng ý: %d, là tất cả còn lại.", "In favour: %d (everyone else)."}
-	HeardDisagree  = lang.Text{"Không đồng ý: %d, là tất cả còn lại.", "Against: %d (everyone else)."}
-	HeardNone      = lang.Text{"Không ghi số không ý kiến.", "Abstentions are not stated."}
-	HeardUncounted = lang.Text{
+	HeardAgree       = lang.Text{"Đồng ý: %d, là tất cả còn lại.", "In favour: %d (everyone else)."}
+	HeardDisagree    = lang.Text{"Không đồng ý: %d, là tất cả còn lại.", "Against: %d (everyone else)."}
+	HeardNone        = lang.Text{"Không ghi số không ý kiến.", "Abstentions are not stated."}
+	HeardNoneAgainst = lang.Text{"Không ai không đồng ý.", "Nobody against."}
+	HeardUncounted   = lang.Text{
 		"%d đồng ý; %d còn lại không cần đếm vì không làm thay đổi kết quả.",
 		"%d in favour. The other %d need not be counted: they cannot change the result.",
 	}

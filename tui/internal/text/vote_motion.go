@@ -105,8 +105,8 @@ var (
 	KeyStartVote = lang.Text{"bắt đầu", "start"}
 	TellerNeeded = lang.Text{"Hãy ghi tên người kiểm phiếu.", "Name a teller for the secret ballot."}
 	HandsForName = lang.Text{
-		"Gõ số người giơ tay cho tên này. Nếu có đếm số không đồng ý, gõ tiếp sau dấu cách.",
-		"Type the hands for this name. If you counted those against, add them after a space.",
+		"Gõ số người giơ tay cho tên này. Nếu biểu quyết từng tên, gõ thêm số không đồng ý sau dấu cách.",
+		"Type the hands for this name. If the meeting voted on each name, add those against after a space.",
 	}
 	StateDebating   = lang.Text{"đang thảo luận", "in debate"}
 	RoomMotionMoved = lang.Text{"Nội dung đề nghị", "Motion"}
@@ -121,15 +121,16 @@ var (
 		"That is not a result. Type figures such as 9 3 1, type +, - or =, or choose with ← and →, as for “other words”.",
 	}
 	ResultWeighted = lang.Text{
-		"Nội dung này tính theo số phiếu. Hãy chọn biểu quyết bằng thẻ, hoặc đổi sang đầu người ở Thông tin khác.",
-		"This motion counts votes. Choose a poll, or count by heads under More.",
+		"Gõ số phiếu tán thành, không tán thành, không có ý kiến, như 600 300 100. Nhấn ← → để ghi từng thẻ hoặc chọn cách khác.",
+		"Type the tellers' totals of votes for, against and abstaining, such as 600 300 100. Press ← or → for a poll by cards, or another way.",
 	}
 	ResultDeclares = lang.Text{"%s. Biên bản không ghi số phiếu.", "%s. The minutes will give no count."}
 	ResultStarts   = lang.Text{
 		"F4 bắt đầu: %s. Nhấn ← → để chọn cách khác.",
 		"F4 starts the vote: %s. Press ← or → for another way.",
 	}
-	ResultOfHands  = lang.Text{"%s: %d đồng ý, cần %d.", "%s: %d in favour, %d needed."}
+	ResultOrTotals = lang.Text{"Hoặc gõ số tổng, như 600 300 100.", "Or type the totals, such as 600 300 100."}
+	ResultOfHands  = lang.Text{"%s: %s đồng ý, cần %s (%s).", "%s: %s in favour, %s needed (%s)."}
 	ResultToNote   = lang.Text{"chuyển câu này vào biên bản", "move this text to the minutes"}
 	MatterProposed = lang.Text{
 		"Xếp vào “%s”. Có thể đổi ở Thông tin khác.",

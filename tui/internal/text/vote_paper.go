@@ -177,8 +177,8 @@ var (
 	LevelsDecide = lang.Text{"quyết định mức còn lại", "decide the remaining levels"}
 	LevelChange  = lang.Text{"đổi mức", "change the level"}
 	LevelHint    = lang.Text{
-		"Nhấn ← hoặc → để chọn mức mà Hội nghị quyết định.",
-		"Press ← or → to choose the level that the meeting decided.",
+		"Chọn mức mà Hội nghị quyết định.",
+		"Choose the level that the meeting decided.",
 	}
 	LevelReasonHint = lang.Text{"Lý do được ghi vào biên bản.", "The reason appears in the minutes."}
 	DueLevels       = lang.Text{"Quyết định mức còn lại: %s", "Decide the remaining levels: %s"}

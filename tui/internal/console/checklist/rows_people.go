@@ -29,6 +29,10 @@ func membersRow(c *ui.Context) row {
 	case m.HeadCount().ReplacesRollCall():
 		r.status, r.value, r.open = done, c.T(text.HeadCountName), form(c, attendance.HeadCountForm)
 	}
+	for _, offer := range attendance.OneVoteEachActions(c) {
+		r.status, r.step, r.open = missing, offer.Name, offer.Do()
+		r.value = ui.JoinParts(r.value, c.T(text.NoStakes))
+	}
 	return r
 }
 

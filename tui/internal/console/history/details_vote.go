@@ -167,6 +167,10 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 		return new(d.uncountedResultDetails(b))
 	case meeting.MethodChosen:
 		return &eventDetails{qualifier: d.T(text.Methods[b.Method]), subject: d.roundName(b.Round)}
+	case meeting.MajorityChanged:
+		rule := tally.Rule{Threshold: b.Threshold, Strict: b.Strict, Base: b.Base}
+		majority := paper.RequiredShare(d, meeting.ShowOfHands, rule)
+		return &eventDetails{qualifier: majority, subject: d.roundName(b.Round)}
 	case meeting.AmendmentNoted:
 		return new(d.noteDetails(d.roundName(b.Round), b.Amended))
 	case meeting.SecondingNoted:

@@ -105,17 +105,15 @@ func (g *Guide) continueAfter(saved []meeting.Body, asksForMore bool) WithContex
 }
 
 // continuesVote reports whether due asks for the totals of the election that b opened, or asks to
-// declare the votes that b entered.
+// declare the votes that b entered or judges anew.
 func continuesVote(due meeting.Due, b meeting.Body) bool {
 	r := ui.OrZero(due.Round)
 	switch b := b.(type) {
 	case meeting.RoundOpened:
 		hasForm := r.Method == meeting.ShowOfHands || r.Method == meeting.SecretTotals
 		return due.Duty == meeting.CountVotes && r.ID == b.ID && r.Title != "" && hasForm
-	case meeting.TotalsEntered:
-		return due.Duty == meeting.DeclareResult && r.ID == b.Round
-	case meeting.ConsensusAsked:
-		return due.Duty == meeting.DeclareResult && r.ID == b.Round
+	case meeting.TotalsEntered, meeting.ConsensusAsked, meeting.PollTotalled, meeting.MajorityChanged:
+		return due.Duty == meeting.DeclareResult && r.ID == meeting.FieldID(b, "Round")
 	}
 	return false
 }

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/attendance"
 	"thuky/tui/internal/screen/setup"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -28,7 +29,7 @@ type optionalStep struct {
 // that the user has not skipped, or nil if there is none.
 func (g *Guide) optionalStepBefore(c *Context, due meeting.Due) *optionalStep {
 	for _, find := range []func(*Context, meeting.Due) *optionalStep{
-		g.showProgrammeStep, g.introduceGuestStep, reviewActionsStep,
+		oneVoteEachStep, g.showProgrammeStep, g.introduceGuestStep, reviewActionsStep,
 		chooseHonorificsStep, tidyMinutesStep, readMinutesStep, showReportStep,
 	} {
 		step := find(c, due)
@@ -61,6 +62,17 @@ func (g *Guide) optionalStepAction(step *optionalStep) ui.Action {
 		}
 		return request.Batch{step.open, later(track)}
 	}}
+}
+
+// oneVoteEachStep returns the step that offers to give each member one vote, or nil if some
+// member has a figure.
+func oneVoteEachStep(c *Context, _ meeting.Due) *optionalStep {
+	for _, offer := range attendance.OneVoteEachActions(c.Context) {
+		if offer.Err() == nil {
+			return &optionalStep{key: "one vote each", name: offer.Name, open: offer.Do()}
+		}
+	}
+	return nil
 }
 
 // introduceGuestStep returns the step that shows the next guest in the room

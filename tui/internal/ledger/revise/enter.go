@@ -207,7 +207,8 @@ func (d *Draft) GoToCount(r *meeting.Round) {
 		case meeting.RoundOpened, meeting.PapersIssued, meeting.PaperHanded, meeting.TotalsChosen, meeting.PaperSealed,
 			meeting.PaperMended, meeting.PaperRecounted, meeting.RecountEnded, meeting.DifferenceSettled,
 			meeting.TotalsEntered, meeting.ConsensusAsked, meeting.VoteCast, meeting.AnswerGiven, meeting.PollDemanded,
-			meeting.CardVoted, meeting.RemainingVotesAssigned, meeting.PollTotalled, meeting.MethodChosen:
+			meeting.CardVoted, meeting.RemainingVotesAssigned, meeting.PollTotalled, meeting.MethodChosen,
+			meeting.MajorityChanged:
 			id := cmp.Or(meeting.FieldID(e.Body, "Round"), meeting.FieldID(e.Body, "ID"))
 			return id == r.ID || slices.ContainsFunc(parts, func(part *meeting.Round) bool { return part.ID == id })
 		}

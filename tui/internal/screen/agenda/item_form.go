@@ -48,7 +48,7 @@ func itemForm(
 				return err
 			}),
 		label,
-		ui.ChoiceQuestion(text.ItemPart, c.T(text.ItemPartHint), selectableParts(initial.Part), initial.Part,
+		ui.ChoiceQuestion(text.ItemPart, "", selectableParts(initial.Part), initial.Part,
 			func(p meeting.Part) string { return c.T(ownType(p).Name()) }, func(answers *itemInput, p meeting.Part) {
 				answers.Part = p
 			}),

@@ -186,7 +186,7 @@ func GlobalActions(c *ui.Context) []ui.Action {
 	canSetGroups := c.CheckFunc(meeting.GroupsSet{
 		Groups: []meeting.Group{{Name: "?", Words: "?"}}, Late: c.Meeting.Finishing(),
 	})
-	return []ui.Action{
+	return append([]ui.Action{
 		ui.DialogAction(nil, text.ParticipationName, isOpen, func() dialog.Dialog { return participantPicker(c) }),
 		InterestAction(c),
 		ui.DialogAction(nil, text.OtherPersonAdd, isOpen, func() dialog.Dialog { return addNonMemberForm(c) }),
@@ -196,7 +196,7 @@ func GlobalActions(c *ui.Context) []ui.Action {
 		ui.DialogAction(nil, text.WeightingName, isOpen, func() dialog.Dialog { return voteWeightSettingsForm(c) }),
 		DoorRegistrationAction(c),
 		ui.DialogAction(nil, text.QuorumBasisName, isOpen, func() dialog.Dialog { return quorumBasisPicker(c) }),
-	}
+	}, OneVoteEachActions(c)...)
 }
 
 // canChangeAttendanceFunc returns a check of whether attendance can still be

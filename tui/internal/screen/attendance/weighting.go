@@ -10,6 +10,7 @@ import (
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // voteWeightSettingsForm returns a form that sets what decides each member's
@@ -17,8 +18,46 @@ import (
 // all shares issued, and whether the quorum counts votes or members.
 func voteWeightSettingsForm(c *ui.Context) dialog.Dialog {
 	questions := VoteWeightQuestions(c.Frame, c.Meeting.Weighting, c.Meeting.Info.QuorumRule())
-	return ui.EventForm(c, text.Capitalise(c.T(text.WeightingName)), questions, meeting.Weighting{},
-		func(w meeting.Weighting) (meeting.Body, error) { return meeting.VotesWeighted{Weighting: w}, nil })
+	submit := func(w meeting.Weighting) (request.Request, error) {
+		return c.RecordTogether(weightingEvents(c, w), nil)
+	}
+	return ui.QuestionForm(c.Explain, text.Capitalise(c.T(text.WeightingName)), questions, meeting.Weighting{}, submit)
+}
+
+// weightingEvents returns the event payloads that give the meeting the weighting w. If each member
+// then has one vote, the elections that have not begun count heads too.
+func weightingEvents(c *ui.Context, w meeting.Weighting) []meeting.Body {
+	bodies := []meeting.Body{meeting.VotesWeighted{Weighting: w}}
+	for _, t := range c.Meeting.Titles {
+		byHeads := meeting.TitleChanged{NewTitle: t.NewTitle}
+		byHeads.Rule.Weighted = false
+		if w.Measure == meeting.OneVoteEach && t.Rule.Weighted && c.Meeting.Check(byHeads, c.Now) == nil {
+			bodies = append(bodies, byHeads)
+		}
+	}
+	return bodies
+}
+
+// OneVoteEachActions returns the action that offers to give each member one vote, if votes are
+// weighted but no member has a figure. Otherwise it returns nil.
+func OneVoteEachActions(c *ui.Context) []ui.Action {
+	m := c.Meeting
+	if sum, missing := m.SumStakesOfListedMembers(); sum > 0 || missing == 0 || m.Phase() == meeting.Ended {
+		return nil
+	}
+	record := ui.WithContext(func(c *ui.Context) request.Request {
+		req, err := c.RecordTogether(weightingEvents(c, meeting.Weighting{}), nil)
+		if err != nil {
+			return request.Error{Err: err}
+		}
+		return req
+	})
+	action := ui.DialogAction(nil, text.OneVoteEachName, c.CheckFunc(meeting.VotesWeighted{}), func() dialog.Dialog {
+		lines := []string{c.T(text.OneVoteEachReason, c.T(text.Measures[m.Weighting.Measure]))}
+		return dialog.NewConfirm(c.T(text.OneVoteEachQuestion), lines, c.T(text.OneVoteEachName), record).
+			WithNoLabel(text.OneVoteEachLater)
+	})
+	return []ui.Action{action}
 }
 
 // VoteWeightQuestions returns the form questions on what decides each member's

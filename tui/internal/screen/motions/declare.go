@@ -40,7 +40,7 @@ func AskBeforeDeclaring(req request.Request) request.Request {
 }
 
 // WithOtherAnswers returns question, which asks whether to record declared, with the further answers
-// that suit a motion: the chair's casting vote, and the replacement of an earlier decision.
+// that suit a motion: the chair's casting vote, another majority, and the replacement of an earlier decision.
 func WithOtherAnswers(c *ui.Context, question *dialog.Confirm, declared meeting.RoundDeclared) *dialog.Confirm {
 	r := c.Meeting.Round(declared.Round)
 	if r.Cast == nil && !roomview.TotalsHidden(r) {
@@ -52,6 +52,7 @@ func WithOtherAnswers(c *ui.Context, question *dialog.Confirm, declared meeting.
 	if x, repeats := findRepetition(c, c.Meeting, r); repeats {
 		x.addAnswers(c, question, []meeting.Body{declared})
 	}
+	withMajorityAnswer(c, question, r)
 	return question
 }
 

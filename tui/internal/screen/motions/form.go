@@ -55,7 +55,7 @@ func motionForm(
 	}
 	submit := func(x motionInput) (request.Request, error) { return x.record(c, result) }
 	form := ui.QuestionForm(c.Explain, title, slices.Concat(append(questions, result), more), x, submit)
-	return form.WithJumpKey("f5", result.Index())
+	return form.WithJumpKey("f5", result.Index()).WithMoreNote(c.T(text.MajorityIs, majorityInWords(c, x.rule)))
 }
 
 // wordedMotionForm returns the form for the motion x, whose text is final. It starts at the mover

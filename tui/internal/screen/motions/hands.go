@@ -1,20 +1,41 @@
 package motions
 
 import (
-	"strconv"
+	"errors"
+	"fmt"
 	"strings"
 
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
-	"thuky/meeting/lazy"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
 
-// errAgainstNeeded refuses a lone figure if the other hands could change the result.
+// errAgainstNeeded refuses the hands in favour alone, if the others could change the result.
 var errAgainstNeeded = lang.Errorf(meeting.ErrUncounted, text.AgainstAsk)
+
+// An excessError reports more hands than voters.
+type excessError struct{ counted, voters int }
+
+func (e excessError) Error() string { return e.Unwrap().Error() }
+
+func (e excessError) Unwrap() error {
+	return lang.Errorf(tally.ErrTotals, text.ExcessHands, e.counted, e.voters)
+}
+
+// MissingVoters returns the fewest further voters who would explain the count that err refuses.
+// It returns 0 unless err reports more hands or votes than the voters have.
+func MissingVoters(err error) int {
+	if excess, ok := errors.AsType[excessError](err); ok {
+		return excess.counted - excess.voters
+	}
+	if errors.Is(err, meeting.ErrMoreThanAtMeeting) {
+		return 1
+	}
+	return 0
+}
 
 // HandEvents returns the event payloads that record a show of hands in r, a motion or an
 // election. typed has the figures for each of its candidates. After an error, line is the index
@@ -23,7 +44,7 @@ func HandEvents(c *ui.Context, r *meeting.Round, typed ...string) (_ []meeting.B
 	votes := make([]tally.Votes, len(typed))
 	unstated, hasAbstentions := -1, false
 	for i, s := range typed {
-		if votes[i], err = parseHandCount(r, i, s); err != nil {
+		if votes[i], err = ParseHands(r, i, s); err != nil {
 			return nil, i, err
 		}
 		switch {
@@ -40,81 +61,59 @@ func HandEvents(c *ui.Context, r *meeting.Round, typed ...string) (_ []meeting.B
 	}
 	marks := meeting.DefaultsMarked{Of: r.ID}
 	c.MarkDefault(&marks, meeting.DefaultAbstentions, unstated < 0)
-	return ui.WithMarks(handTotals(r, votes), marks), 0, nil
+	return ui.WithMarks(meeting.TotalsEntered{Round: r.ID, Totals: HandTotals(r, votes)}, marks), 0, nil
 }
 
-// leavesAbstentionsUnstated reports whether typed, which was parsed as v, has only the hands for and
-// against, although there were other voters.
+// leavesAbstentionsUnstated reports whether typed, which was parsed as v, has no figure for
+// abstentions, although there were other voters.
 func leavesAbstentionsUnstated(typed string, v tally.Votes) bool {
-	return len(ballot.SplitNumbers(typed)) == 2 && v.None+v.NotVoting > 0
-}
-
-// fractionPattern matches the hands in favour out of a total, such as "28/30" or "30 of 30 (100%)".
-var fractionPattern = lazy.Regexp(`(?i)^(\d{1,7}) ?(?:/|of|out of|trên|tren) ?(\d{1,7})(?:[ (=,]+[\d.,]+ ?%\)?)?$`)
-
-// splitHands returns the figures in typed. A fraction or percentage is a whole result, so it has no
-// figure that another could follow.
-func splitHands(typed string) []string {
-	if fractionPattern().MatchString(typed) || strings.Contains(typed, "%") {
-		return []string{""}
-	}
-	return ballot.SplitNumbers(typed)
-}
-
-// withoutTotal returns typed, the hands on the motion r, with a fraction replaced by the hands in
-// favour. It returns an error if the total is not the number voting. A first figure above the second
-// makes no fraction, so "9/3" is nine for and three against.
-func withoutTotal(r *meeting.Round, typed string) (string, error) {
-	match := fractionPattern().FindStringSubmatch(strings.TrimSpace(typed))
-	if match == nil || r.Title != "" {
-		return typed, nil
-	}
-	inFavour, _ := strconv.Atoi(match[1]) // the pattern allows only digits
-	total, _ := strconv.Atoi(match[2])
-	switch {
-	case inFavour > total:
-		return typed, nil
-	case r.IsShowOfHandsWithUnknownTurnout() && inFavour == total:
-		return match[1] + " 0", nil
-	case !r.IsShowOfHandsWithUnknownTurnout() && total != r.Voters():
-		return "", lang.Errorf(tally.ErrTotals, text.FractionDiffers, r.Voters(), total)
-	}
-	return match[1], nil
+	return len(ballot.SplitNumbers(typed)) < 3 && v.None+v.NotVoting > 0
 }
 
 // FormatHands formats v, the hands on one candidate in r, as they were typed.
 func FormatHands(r *meeting.Round, v tally.Votes) string {
 	figures := strings.Fields(ballot.FormatVotes(v))
-	if r.AbstentionsUnstated {
+	switch {
+	case r.Title == "" && v.Uncounted > 0:
+		return fmt.Sprintf("%d/%d", v.Agree, v.Agree+v.Uncounted)
+	case r.HasRivals() && v.Disagree+v.None == 0:
+		return figures[0]
+	case r.AbstentionsUnstated:
 		figures = figures[:min(2, len(figures))]
 	}
 	return strings.Join(figures, " ")
 }
 
-// parseHandCount parses the hands for candidate i as [ballot.ParseVotes] does, except
-// that a single number leaves the other voters uncounted instead of abstaining.
-// Voters whom three numbers omit did not vote, if r allows that. Otherwise it
-// returns an error if the figures do not add up to the number of voters.
-func parseHandCount(r *meeting.Round, i int, s string) (tally.Votes, error) {
-	s, err := withoutTotal(r, s)
-	if err != nil {
-		return tally.Votes{}, err
+// ParseHands parses the hands for candidate i as [ballot.ParseVotes] does, with these exceptions.
+// A fraction, or a candidate's single number, leaves the other voters uncounted. A motion's single
+// number means that nobody was against. Voters whom three numbers omit did not vote, if r allows
+// that. Otherwise it returns an error if the figures do not add up to the number of voters.
+func ParseHands(r *meeting.Round, i int, s string) (tally.Votes, error) {
+	recused, figures := r.Recusals(r.Candidates[i]), ballot.SplitNumbers(s)
+	if inFavour, total, ok := CutFraction(s); ok {
+		v := tally.Votes{Agree: inFavour, Uncounted: total - inFavour, Recused: recused}
+		return v, checkTotalOfFraction(r, total, r.Voters()-recused)
+	}
+	if len(figures) == 1 && r.Title == "" {
+		figures = append(figures, "0")
 	}
 	if r.IsShowOfHandsWithUnknownTurnout() {
-		return parseHandCountsIfAttendanceUnknown(r, i, s)
+		return parseHandsIfAttendanceUnknown(r, recused, figures)
 	}
-	v, err := ballot.ParseVotes(s, r.Voters(), r.Recusals(r.Candidates[i]))
-	if err != nil {
+	v, err := ballot.ParseVotes(strings.Join(figures, " "), r.Voters(), recused)
+	if counted := v.Agree + v.Disagree + max(0, v.None); counted+recused > r.Voters() {
+		return v, excessError{counted, r.Voters() - recused}
+	}
+	switch {
+	case err != nil:
 		return v, err
-	}
-	switch typed := len(ballot.SplitNumbers(s)); {
-	case typed == 1:
+	case len(figures) == 1:
 		v.None, v.Uncounted = 0, v.None
-	case typed == 2 && r.Proxies > 0 && r.AllowsNonVoters():
+	case len(figures) == 2 && r.Proxies > 0 && r.AllowsNonVoters():
 		v.None = 0 // a holder often raises one hand, and it does not follow that the principals abstained
 	}
 	total := v.Agree + v.Disagree + v.None + v.Recused + v.Uncounted
-	if r.AllowsNonVoters() && total < r.Voters() {
+	if r.AllowsNonVoters() {
 		v.NotVoting = r.Voters() - total
 		return v, nil
 	}
@@ -125,27 +124,37 @@ func parseHandCount(r *meeting.Round, i int, s string) (tally.Votes, error) {
 	return v, nil
 }
 
-// parseHandCountsIfAttendanceUnknown parses a show of hands on one candidate or
-// motion, such as "12 3 1" (for, against, abstaining). It is for a vote r in
-// which the number of members present is unknown.
+// checkTotalOfFraction returns an error unless total is the number of voters, or r does not know that.
+func checkTotalOfFraction(r *meeting.Round, total, voters int) error {
+	switch {
+	case r.IsShowOfHandsWithUnknownTurnout(), total == voters:
+		return nil
+	case total > voters:
+		return excessError{total, voters}
+	}
+	return lang.Errorf(tally.ErrTotals, text.FractionDiffers, voters, total)
+}
+
+// parseHandsIfAttendanceUnknown parses the hands for, against and abstaining on one candidate or
+// motion. It is for a vote r in which the number of members present is unknown.
 //
 // A missing number cannot then be found by subtraction. The hands against are
-// therefore required, unless the candidate with the most votes simply wins.
-func parseHandCountsIfAttendanceUnknown(r *meeting.Round, candidateIndex int, s string) (v tally.Votes, err error) {
-	fields, required := ballot.SplitNumbers(s), 2
-	if r.Rule.Threshold.Num == 0 && r.Title != "" {
+// therefore required, unless the candidate has rivals or the most votes simply win.
+func parseHandsIfAttendanceUnknown(r *meeting.Round, recused int, figures []string) (v tally.Votes, err error) {
+	required := 2
+	if r.HasRivals() || (r.Rule.Threshold.Num == 0 && r.Title != "") {
 		required = 1
 	}
 	counts := []*int{&v.Agree, &v.Disagree, &v.None}
-	if len(fields) < required || len(fields) > len(counts) {
+	if len(figures) < required || len(figures) > len(counts) {
 		return v, text.ErrHandsOnly
 	}
-	for j, field := range fields {
-		if *counts[j], err = ui.ParseInt(field); err != nil {
+	for j, figure := range figures {
+		if *counts[j], err = ui.ParseInt(figure); err != nil {
 			return v, err
 		}
 	}
-	v.Recused = r.Recusals(r.Candidates[candidateIndex])
+	v.Recused = recused
 	return v, nil
 }
 
@@ -154,7 +163,7 @@ func parseHandCountsIfAttendanceUnknown(r *meeting.Round, candidateIndex int, s 
 // barred from voting on that candidate.
 func maxVotersOnAnyCandidate(votes []tally.Votes) (most int) {
 	for _, v := range votes {
-		most = max(most, v.Agree+v.Disagree+v.None+v.Recused)
+		most = max(most, v.Agree+v.Disagree+v.None+v.Recused+v.Uncounted)
 	}
 	return most
 }
@@ -163,9 +172,12 @@ func maxVotersOnAnyCandidate(votes []tally.Votes) (most int) {
 // accounts for the remaining voters, for example as not voting. The message
 // appears while the user types. It is empty if s is invalid or counts everyone.
 func HandCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string {
-	v, err := parseHandCount(r, i, s)
+	v, err := ParseHands(r, i, s)
 	switch {
-	case err != nil, r.IsShowOfHandsWithUnknownTurnout():
+	case err != nil, r.HasRivals() && IsVotesForOnly(s):
+	case r.Title == "" && len(ballot.SplitNumbers(s)) == 1 && v.Computed == tally.None:
+		return c.T(text.HeardNoneAgainst)
+	case r.IsShowOfHandsWithUnknownTurnout():
 	case v.Computed == tally.Agree:
 		return c.T(text.HeardAgree, v.Agree)
 	case v.Computed == tally.Disagree:
@@ -182,11 +194,11 @@ func HandCountFeedback(c *ui.Context, r *meeting.Round, i int, s string) string 
 	return ""
 }
 
-// handTotals returns the event payload that records the hand counts as the totals of r.
-func handTotals(r *meeting.Round, votes []tally.Votes) meeting.TotalsEntered {
+// HandTotals returns the totals of r that hold the hands on each of its candidates.
+func HandTotals(r *meeting.Round, votes []tally.Votes) tally.Totals {
 	voters := r.Voters()
 	if r.IsShowOfHandsWithUnknownTurnout() {
 		voters = maxVotersOnAnyCandidate(votes)
 	}
-	return meeting.TotalsEntered{Round: r.ID, Totals: tally.Totals{Returned: voters, Valid: voters, Names: votes}}
+	return tally.Totals{Returned: voters, Valid: voters, Names: votes}
 }

@@ -57,11 +57,8 @@ func defaultMotion(c *ui.Context) motionInput {
 // PutItemMotion returns a request that asks how the next motion of an agenda item was
 // decided. It records nothing until the user saves.
 func PutItemMotion(c *ui.Context, item *meeting.Item) request.Request {
-	x := defaultMotion(c)
+	x := defaultMotion(c).withLastMotionRule(c)
 	x.Question = ItemMotionText(c, item)
-	if c.Meeting.IsEnteredAfterMeeting() {
-		x = x.withLastMotionRule(c)
-	}
 	return ui.OpenDialog{Dialog: wordedMotionForm(c, x).StartAt(text.StatedWord)}
 }
 

@@ -46,6 +46,7 @@ func openMotion(c *ui.Context, r *meeting.Round) motionInput {
 	x := motionInput{isMoved: true, seconded: r.Seconded, amended: r.Amended}
 	x.ID, x.Question, x.Motion = r.ID, r.Subject, r.Motion
 	x.rule = meeting.Rule{Method: r.MethodForRepeatVote(), Rule: r.RuleAsOpened(), Sealed: r.Sealed}
+	x.rule.Ties, x.rule.Source = r.Ties, r.Source
 	switch {
 	case r.Totals != nil:
 		x.result.figures = FormatHands(r, r.Totals.Names[0])
@@ -60,9 +61,13 @@ func openMotion(c *ui.Context, r *meeting.Round) motionInput {
 // resultForm returns the form for the result of the open motion x. It starts at the motion's words
 // if an amendment has left them to be changed.
 func resultForm(c *ui.Context, x motionInput) ResultDialog {
-	result, more := resultQuestions(c, x, questionsOnWeightingVotes(c, x))
+	rule := majorityQuestions(c, x)
+	if x.round(c).Reopened != nil {
+		rule = questionsOnWeightingVotes(c, x)
+	}
+	result, more := resultQuestions(c, x, rule)
 	submit := func(x motionInput) (request.Request, error) {
-		if x.result.isEmpty() && x.finalWords == "" {
+		if x.result.isEmpty() && x.finalWords == "" && x.majorityEvents(c) == nil {
 			return nil, result.Refuse(errResultUnclear)
 		}
 		return x.record(c, result)
@@ -77,6 +82,7 @@ func resultForm(c *ui.Context, x motionInput) ResultDialog {
 		questions = append(questions, ui.UnderMore(words)...)
 	}
 	form := ui.QuestionForm(c.Explain, text.PlainTextOnOneLine(x.Question), questions, x, submit)
+	form.WithMoreNote(c.T(text.MajorityIs, majorityInWords(c, x.rule)))
 	return ResultDialog{form.Required().KeepRefused(true).StartAt(start), result}
 }
 
@@ -95,7 +101,10 @@ func resultQuestions(c *ui.Context, x motionInput, rule []motionQuestion) (q mot
 	if c.Meeting.IsWeighted() && !x.rule.Weighted && x.isMoved { // it may predate the weighting
 		q.Hint, q.ShortHint = c.T(text.HandsCountHeads)+" "+q.Hint, c.T(text.HandsCountHeads)
 	}
-	q.Figures = dialog.Figures{Count: 3, Split: splitHands}
+	q.Figures = dialog.Figures{Count: 3, Split: SplitFigures}
+	if x.rule.Weighted {
+		q.Hint, q.ShortHint, q.Figures = c.T(text.ResultWeighted), c.T(text.PollTotalsHint), VoteSplitFigures
+	}
 	q.Examples = ui.Labels(append([]result{{}}, namedResults(c.Meeting)...), func(r result) string {
 		return c.T(r.name())
 	})
@@ -182,44 +191,65 @@ func (x motionInput) describeResult(c *ui.Context) string {
 		return c.T(text.ResultPostponed)
 	case x.result.setAside != "":
 		return c.T(text.ResultDeclares, text.Capitalise(c.T(x.result.name())))
+	case x.result.method == meeting.Poll:
+		return c.T(text.ResultStarts, c.T(x.result.name())) + " " + c.T(text.ResultOrTotals)
 	case x.result.method != "":
 		return c.T(text.ResultStarts, c.T(x.result.name()))
 	case x.result.figures == "":
 		return ""
 	}
-	_, r, err := x.beginShowOfHands(c)
+	_, r, err := x.beginCount(c)
 	if err != nil {
 		return c.Explain(err)
 	}
+	if r.Method == meeting.Poll {
+		return describePollTotals(c, *r, x.result.figures)
+	}
 	feedback := HandCountFeedback(c, r, 0, x.result.figures)
-	votes, err := parseHandCount(r, 0, x.result.figures)
+	votes, err := ParseHands(r, 0, x.result.figures)
 	if err != nil {
 		return c.Explain(err)
 	}
 	if !r.Certain(0, votes) {
 		return feedback
 	}
-	return strings.TrimSpace(describeHands(c, *r, votes) + " " + feedback)
+	counted := *r
+	counted.Totals = new(HandTotals(r, []tally.Votes{votes}))
+	return strings.TrimSpace(describeCount(c, counted) + " " + feedback)
 }
 
-// describeHands returns the outcome that the given hands would have in r, and the votes needed.
-func describeHands(c *ui.Context, r meeting.Round, votes tally.Votes) string {
-	r.Totals, r.Consensus, r.Cast = new(handTotals(&r, []tally.Votes{votes}).Totals), nil, nil
+// describePollTotals returns the outcome that the typed totals would have in the poll r, and how
+// they divide its votes.
+func describePollTotals(c *ui.Context, r meeting.Round, typed string) string {
+	b, err := PollTotals(c, &r, r.ID, typed)
+	if err != nil {
+		return c.Explain(err)
+	}
+	r.Poll = []meeting.PollLine{{Totals: &b.Split, Rest: b.Rest}}
+	figures := FormatForAgainstAbstainInput(c, &r, b.Split, b.Rest)
+	return strings.TrimSpace(describeCount(c, r) + " " + DescribeTypedVoteSplit(c, &r, figures, r.InVotes.Voters))
+}
+
+// describeCount returns the outcome of the figures in r, and the majority that it needs.
+func describeCount(c *ui.Context, r meeting.Round) string {
+	r.Consensus, r.Cast = nil, nil
 	verdict, err := r.Count()
 	if err != nil {
 		return ""
 	}
-	outcome := text.Lost
+	n, outcome := verdict.Names[0], text.Lost
+	majority := majorityInWords(c, meeting.Rule{Method: r.Method, Rule: r.Rule})
 	switch {
 	case r.Casting():
 		return c.T(text.AdaptToVotingMethod(r.Method, text.TiedBadge)) + "."
-	case verdict.Names[0].Passes:
+	case n.Passes:
 		outcome = text.Carried
 	}
-	if verdict.Names[0].Needed == 0 { // it depends on hands that were not counted
-		return text.Capitalise(c.T(outcome)) + "."
+	if n.Needed == 0 { // it depends on hands that were not counted
+		return text.Capitalise(c.T(outcome)) + ". " + MajoritySentence(c, &r)
 	}
-	sentence := c.T(text.ResultOfHands, text.Capitalise(c.T(outcome)), votes.Agree, verdict.Names[0].Needed)
+	sentence := c.T(text.ResultOfHands, text.Capitalise(c.T(outcome)), r.FormatVotes(c.Lang, n.Agree),
+		r.FormatVotes(c.Lang, n.Needed), majority)
 	if r.IsTiedMotion() {
 		sentence += " " + c.T(text.CastingNext)
 	}

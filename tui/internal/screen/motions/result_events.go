@@ -5,15 +5,11 @@ import (
 	"slices"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/tui/internal/screen/nominations"
+	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
-	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/request"
 )
-
-// errHeadsOrVotes refuses figures under a weighted rule, where they could mean either.
-var errHeadsOrVotes = lang.Errorf(meeting.ErrWrongMethod, text.ResultWeighted)
 
 // record returns the request that moves the motion x, unless it is open already, and gives it
 // its result. An error in the result moves the focus to the question field.
@@ -26,6 +22,10 @@ func (x motionInput) record(c *ui.Context, field motionQuestion) (request.Reques
 		}
 	}
 	bodies, err := x.events(c)
+	if missing := MissingVoters(err); missing > 0 {
+		retry := func(c *ui.Context) (request.Request, error) { return x.record(c, field) }
+		return people.Excess{Err: field.Refuse(err), Missing: missing, Round: x.ID, Retry: retry}.Ask(c)
+	}
 	if err != nil {
 		return nil, field.Refuse(err)
 	}
@@ -49,7 +49,7 @@ func (x motionInput) record(c *ui.Context, field motionQuestion) (request.Reques
 func (x motionInput) events(c *ui.Context) ([]meeting.Body, error) {
 	switch r := x.result; {
 	case r.figures != "", x.isJudgedByChair(c):
-		return x.handEvents(c)
+		return x.countEvents(c)
 	case r.method != "":
 		return x.beginVote(c, r.method), c.AtCursor().CheckAttendanceForVote()
 	case r.setAside == meeting.NotPut:
@@ -95,7 +95,7 @@ func (x motionInput) statedWithMotion() meeting.ResultStated {
 // note its qualifiers.
 func (x motionInput) move(c *ui.Context) []meeting.Body {
 	if x.isMoved {
-		return x.qualifierEvents(c)
+		return append(x.majorityEvents(c), x.qualifierEvents(c)...)
 	}
 	if c.Meeting.IsEnteredLaterWithoutAttendance() { // the only method that needs no voters
 		x.rule.Method, x.rule.Weighted = meeting.Consensus, false
@@ -118,12 +118,14 @@ func (x motionInput) beginVote(c *ui.Context, method meeting.Method) []meeting.B
 	var begin meeting.Body = x.openedEvent()
 	if x.isMoved {
 		begin = meeting.MethodChosen{Round: x.ID, Method: method, Weighted: x.rule.Weighted, Sealed: x.rule.Sealed}
-		isByHands := method == meeting.ShowOfHands && !x.rule.Weighted
-		if isByHands && x.round(c).Method == method {
-			return x.qualifierEvents(c)
+		r := x.round(c)
+		isByHands := !x.rule.Weighted && r.Method == method
+		isPolling := x.rule.Weighted && r.Method == meeting.Poll && !r.ByName && !r.IsInDebate()
+		if method == meeting.ShowOfHands && (isByHands || isPolling) {
+			return append(x.majorityEvents(c), x.qualifierEvents(c)...)
 		}
 	}
-	return append([]meeting.Body{begin}, x.qualifierEvents(c)...)
+	return slices.Concat(x.majorityEvents(c), []meeting.Body{begin}, x.qualifierEvents(c))
 }
 
 // round returns the vote on x, or an empty one if x has not been moved.
@@ -156,12 +158,9 @@ func (x motionInput) isJudgedByChair(c *ui.Context) bool {
 	return slices.Contains(plain, x.statement()) && !x.rule.Weighted && x.round(c).Counted()
 }
 
-// beginShowOfHands returns the event payloads that begin a show of hands on x, and the vote as
-// it would then be.
-func (x motionInput) beginShowOfHands(c *ui.Context) ([]meeting.Body, *meeting.Round, error) {
-	if x.rule.Weighted {
-		return nil, nil, errHeadsOrVotes
-	}
+// beginCount returns the event payloads that begin a show of hands on x or, if its votes are
+// weighted, a poll. It also returns the vote as it would then be.
+func (x motionInput) beginCount(c *ui.Context) ([]meeting.Body, *meeting.Round, error) {
 	bodies, m := x.beginVote(c, meeting.ShowOfHands), c.Meeting
 	if len(bodies) > 0 {
 		var err error
@@ -172,17 +171,24 @@ func (x motionInput) beginShowOfHands(c *ui.Context) ([]meeting.Body, *meeting.R
 	return bodies, m.Asked(m.Round(x.ID)), nil
 }
 
-// handEvents returns the event payloads that record the result of x as a show of hands.
-func (x motionInput) handEvents(c *ui.Context) ([]meeting.Body, error) {
-	bodies, r, err := x.beginShowOfHands(c)
+// countEvents returns the event payloads that record the result of x as a show of hands, or as
+// the totals of a poll.
+func (x motionInput) countEvents(c *ui.Context) ([]meeting.Body, error) {
+	bodies, r, err := x.beginCount(c)
 	if err != nil {
 		return nil, err
 	}
 	hands := []meeting.Body{meeting.ConsensusAsked{Round: x.ID, Agreed: x.result.word == meeting.WordCarried}}
-	if x.result.figures != "" {
-		if hands, _, err = HandEvents(c, r, x.result.figures); err != nil {
-			return nil, err
+	switch {
+	case r.Method == meeting.Poll:
+		if hands[0], err = PollTotals(c, r, x.ID, x.result.figures); err == nil {
+			_, err = c.PreviewAtCursor(slices.Concat(bodies, hands)...)
 		}
+	case x.result.figures != "":
+		hands, _, err = HandEvents(c, r, x.result.figures)
+	}
+	if err != nil {
+		return nil, err
 	}
 	bodies = append(bodies, hands...)
 	if c.IsPast && !r.Counted() { // the hands may replace an outcome, which included its declaration

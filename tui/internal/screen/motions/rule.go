@@ -82,8 +82,13 @@ func votingRuleQuestions(c *ui.Context, x motionInput) []motionQuestion {
 	return append([]motionQuestion{method}, majorityQuestions(c, x)...)
 }
 
-// majorityQuestions returns the form questions for the majority that the motion x needs.
+// majorityQuestions returns the [shareQuestions] of the motion x, and the one on how its votes count.
 func majorityQuestions(c *ui.Context, x motionInput) []motionQuestion {
+	return append(shareQuestions(c, x), questionsOnWeightingVotes(c, x)...)
+}
+
+// shareQuestions returns the form questions for the majority that the motion x needs.
+func shareQuestions(c *ui.Context, x motionInput) []motionQuestion {
 	share, base := nominations.MajorityQuestions(c, x.rule, majorityBasesForMotion(c),
 		func(x *motionInput) *tally.Rule { return &x.rule.Rule })
 	share.Label, base.NotPrinted = text.MajorityLabel, text.PrintedIfDecisive
@@ -121,7 +126,7 @@ func majorityQuestions(c *ui.Context, x motionInput) []motionQuestion {
 		return err
 	}
 	base.ShowIf = ui.FromAnswers(func(x motionInput) bool { return !x.Special }, share)
-	return append([]motionQuestion{share, base, tieQuestion(c, x)}, questionsOnWeightingVotes(c, x)...)
+	return []motionQuestion{share, base, tieQuestion(c, x)}
 }
 
 // sourceOfMajority returns the text that prescribes the majority of rule, or "". That is the source of

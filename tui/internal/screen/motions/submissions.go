@@ -99,7 +99,11 @@ func submitMotionForm(c *ui.Context, item *meeting.Item, x motionInput) dialog.D
 // submitted in advance for an agenda item. Before the first of several such
 // motions, it asks whether to vote on them together.
 func PutSubmission(c *ui.Context, item *meeting.Item, next *meeting.Submission) request.Request {
-	putAlone := putMotionAskingMover(c, motionFromEvent(meeting.Put(c.NewID(), next)))
+	x, usual := motionFromEvent(meeting.Put(c.NewID(), next)), defaultMotion(c)
+	if x.rule.Method == usual.rule.Method { // nobody planned another method for it
+		x.rule.Method = usual.withLastMotionRule(c).rule.Method
+	}
+	putAlone := putMotionAskingMover(c, x)
 	combinable := c.Meeting.Combinable(item)
 	isItemVote := func(r *meeting.Round) bool { return r.Title == "" && r.Item == item.ID && r.State != meeting.Void }
 	if len(combinable) < 2 || slices.ContainsFunc(c.Meeting.Rounds, isItemVote) {

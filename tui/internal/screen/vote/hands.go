@@ -23,21 +23,17 @@ func showOfHandsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			fields[i].Value = motions.FormatHands(r, r.Totals.Names[i])
 		}
 		switch {
+		case r.HasRivals(), r.Rule.Threshold.Num == 0:
+			fields[i].Hint = c.T(text.HandsForName)
 		case r.IsShowOfHandsWithUnknownTurnout():
 			fields[i].Hint = c.T(text.HandsOnlyHint)
-		case r.Rule.Threshold.Num == 0:
-			fields[i].Hint = c.T(text.HandsForName)
 		}
 	}
 	submit := func(perCandidate []string) (request.Request, error) {
 		if i := slices.Index(perCandidate, ""); i >= 0 {
 			return nil, &dialog.FieldError{Field: i, Err: text.ErrNoVotes}
 		}
-		bodies, line, err := motions.HandEvents(c, r, perCandidate...)
-		if err != nil {
-			return nil, &dialog.FieldError{Field: line, Err: err}
-		}
-		return c.RecordTogether(bodies, nil)
+		return recordHands(c, r.ID, perCandidate)
 	}
 	return dialog.NewForm(c.T(text.TotalsEnter)+": "+text.PlainTextOnOneLine(r.Subject), fields, c.Explain, submit).
 		Inline(func(typed dialog.InlineState) widget.Page { return voteInputPage(c, r, typed) }).
@@ -88,6 +84,9 @@ func demandPollAfterTyping(c *ui.Context, r *meeting.Round, typed string) reques
 // out some voters. Otherwise it returns "".
 func nonVotersWarning(c *ui.Context, r *meeting.Round, v tally.Verdict) string {
 	silent, line := r.AsCounted(v.Names[0]).NotVoting, text.NotVotingLine
+	if unused := r.VotesNotCast(v); unused > 0 && r.Title == "" && r.Poll[0].Totals != nil {
+		return c.T(text.SplitUnused, formatVotes(c, r, unused))
+	}
 	if r.Method != meeting.ShowOfHands || silent == 0 {
 		return ""
 	}

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -41,11 +42,11 @@ func conflictOfInterestVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog 
 			if b.Held == 0 {
 				return nil
 			}
-			rest, err := parseVoteCountsInto(c, r, typed, &b.For, &b.Against, &b.Abstain, &b.Invalid)
-			b.Split = addRemainingVotesToSide(b.Split, rest, b.Held-b.Invalid)
+			rest, err := motions.ParseVoteCountsInto(c, r, typed, &b.For, &b.Against, &b.Abstain, &b.Invalid)
+			b.Split = motions.AddRemainingVotesToSide(b.Split, rest, b.Held-b.Invalid)
 			return err
 		})
-	cast.Figures = voteSplitFigures
+	cast.Figures = motions.VoteSplitFigures
 	cast.Figures.Count++ // the invalid votes
 	if len(r.Interested) > 0 {
 		held.Value, held.Hint = r.Weighting.FormatVotes(c.Lang, r.InVotes.Interested), c.T(text.InterestedLeftOutHint)
@@ -53,7 +54,7 @@ func conflictOfInterestVotesForm(c *ui.Context, r *meeting.Round) dialog.Dialog 
 	if x := r.InterestedVotes; x.Held > 0 {
 		held.Value = r.Weighting.FormatVotes(c.Lang, x.Held)
 		cast.Value = strings.Join([]string{
-			FormatForAgainstAbstainInput(c, r, x.Split, tally.None), r.Weighting.FormatVotes(c.Lang, x.Invalid),
+			motions.FormatForAgainstAbstainInput(c, r, x.Split, tally.None), r.Weighting.FormatVotes(c.Lang, x.Invalid),
 		}, " ")
 	}
 	title := text.Capitalise(c.T(text.InterestedCount)) + ": " + text.PlainTextOnOneLine(r.Subject)

@@ -149,7 +149,11 @@ func (a startAnswers) recordWithPapersIssued(
 		then = request.Batch{then, ui.Notify{Text: warning}}
 	}
 	record, err := c.RecordTogether(append(opening, issued), then)
-	return confirmExcessPapers(c, issued.Issued, papersExpected(r), record), err
+	if err != nil {
+		return nil, err
+	}
+	retry := func(c *ui.Context) (request.Request, error) { return a.recordWithPapersIssued(c, opening, then) }
+	return confirmExcessPapers(c, r, text.IssuedAgainst, issued.Issued, record, retry)
 }
 
 // papersIssued parses the ballot papers issued for r and, under a weighted rule, the votes on them.

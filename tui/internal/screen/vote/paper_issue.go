@@ -6,8 +6,10 @@ import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -129,7 +131,11 @@ func (a startAnswers) issue(c *ui.Context, r *meeting.Round) (request.Request, e
 	} else {
 		record, err = c.CheckedRecordWithDefaults(b, marks)
 	}
-	return confirmExcessPapers(c, b.Issued, papersExpected(r), record), err
+	if err != nil {
+		return nil, err
+	}
+	retry := func(c *ui.Context) (request.Request, error) { return a.issue(c, c.Meeting.Round(r.ID)) }
+	return confirmExcessPapers(c, r, text.IssuedAgainst, b.Issued, record, retry)
 }
 
 // sealingEvents returns the event payload, if any is needed, that hides the count of the motion r.
@@ -140,15 +146,21 @@ func (a startAnswers) sealingEvents(r *meeting.Round) []meeting.Body {
 	return []meeting.Body{meeting.MethodChosen{Round: r.ID, Method: r.Method, Weighted: r.Rule.Weighted, Sealed: true}}
 }
 
-// confirmExcessPapers returns record, behind a question if more ballot papers were issued
-// than there are voters. Such a number is often the marks of the first paper, typed too soon.
-func confirmExcessPapers(c *ui.Context, issued, voters int, record request.Request) request.Request {
-	if issued <= voters || voters == 0 {
-		return record
+// confirmExcessPapers returns record, behind a question if r has fewer voters than the given number
+// of ballot papers. Somebody may have arrived, and retry then builds the request again. But such a
+// number is often the marks of the first paper, typed too soon. sentence takes both numbers.
+func confirmExcessPapers(
+	c *ui.Context, r *meeting.Round, sentence lang.Text, papers int, record request.Request,
+	retry func(*ui.Context) (request.Request, error),
+) (request.Request, error) {
+	voters := papersExpected(r)
+	if papers <= voters || voters == 0 {
+		return record, nil
 	}
-	lines := []string{c.T(text.IssuedAgainst, issued, voters)}
-	question := dialog.NewConfirm(c.T(text.IssuedTooMany), lines, c.T(text.IssuedAnyway), record)
-	return ui.OpenDialog{Dialog: question.Guarded().CancelOnBackspace()}
+	return people.Excess{
+		Err: lang.Errorf(tally.ErrTotals, sentence, papers, voters), Missing: papers - voters, Round: r.ID,
+		Retry: retry, Anyway: record, AnywayLabel: text.IssuedAnyway,
+	}.Ask(c)
 }
 
 // isOnlyProposed reports whether the secretary left the value d of the vote r unstated.

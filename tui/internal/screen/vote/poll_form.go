@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/people"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -18,23 +19,23 @@ import (
 // in the poll r among for, against and abstaining.
 func (p *votingCardCursor) splitCardVotesForm(c *ui.Context, r *meeting.Round, card meeting.Card) dialog.Dialog {
 	field := dialog.Field{Label: text.SplitLabel, Hint: c.T(text.SplitHint), Interpret: func(typed string) string {
-		feedback := describeTypedVoteSplit(c, r, typed, card.Votes)
-		s, rest, err := ParseForAgainstAbstainInput(c, r, typed)
-		if err == nil && !card.FollowsInstructions(addRemainingVotesToSide(s, rest, card.Votes)) {
+		feedback := motions.DescribeTypedVoteSplit(c, r, typed, card.Votes)
+		s, rest, err := motions.ParseForAgainstAbstainInput(c, r, typed)
+		if err == nil && !card.FollowsInstructions(motions.AddRemainingVotesToSide(s, rest, card.Votes)) {
 			feedback += " " + c.T(text.PollDisobeys, paper.DescribeVoteSplit(c, r.Weighting, card.Instructed))
 		}
 		return feedback
 	}}
-	field.Figures = voteSplitFigures
+	field.Figures = motions.VoteSplitFigures
 	if s, entered := r.CardVotes(p.candidate, card); entered {
-		field.Value = FormatForAgainstAbstainInput(c, r, s, tally.None)
+		field.Value = motions.FormatForAgainstAbstainInput(c, r, s, tally.None)
 	}
 	title := c.T(text.SplitOfCard, card.Number, c.Meeting.CardHolderName(card),
 		r.Weighting.FormatVotes(c.Lang, card.Votes))
 	body := meeting.CardVoted{Round: r.ID, Candidate: r.Candidates[p.candidate].ID, Card: card.Number}
 	return c.FieldEventForm(title, field, func(typed string) (meeting.Body, error) {
-		s, rest, err := ParseForAgainstAbstainInput(c, r, typed)
-		body.Split = addRemainingVotesToSide(s, rest, card.Votes)
+		s, rest, err := motions.ParseForAgainstAbstainInput(c, r, typed)
+		body.Split = motions.AddRemainingVotesToSide(s, rest, card.Votes)
 		return body, err
 	}, request.Call(func() { p.selectNextCardYetToVote(r) }))
 }
@@ -46,17 +47,32 @@ func (v *Screen) pollTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 	v.poll.typed = ""
 	candidate, total := r.Candidates[v.poll.candidate], r.InVotes.Voters
 	field := dialog.Field{
-		Label: text.SplitLabel, Hint: c.T(text.PollTotalsHint), Figures: voteSplitFigures,
-		Interpret: func(typed string) string { return describeTypedVoteSplit(c, r, typed, total) },
+		Label: text.SplitLabel, Hint: c.T(text.PollTotalsHint), Figures: motions.VoteSplitFigures,
+		Interpret: func(typed string) string { return motions.DescribeTypedVoteSplit(c, r, typed, total) },
 	}
 	if line := r.Poll[v.poll.candidate]; line.Totals != nil {
-		field.Value = FormatForAgainstAbstainInput(c, r, *line.Totals, line.Rest)
+		field.Value = motions.FormatForAgainstAbstainInput(c, r, *line.Totals, line.Rest)
 	}
 	title := c.T(text.PollTotalsOf, r.Weighting.FormatVotes(c.Lang, total), text.PlainTextOnOneLine(candidate.Name))
-	return c.FieldEventForm(title, field, func(typed string) (meeting.Body, error) {
-		s, rest, err := ParseForAgainstAbstainInput(c, r, typed)
-		return meeting.PollTotalled{Round: r.ID, Candidate: candidate.ID, Split: s, Rest: rest}, err
-	}, request.Call(func() { v.showingResult = len(r.Candidates) == 1 }))
+	return c.FieldForm(title, field, func(typed string) (request.Request, error) {
+		return v.recordPollTotals(c, r.ID, candidate.ID, typed)
+	})
+}
+
+// recordPollTotals returns the request that records the typed totals on a candidate or motion in
+// the given poll. If they exceed the votes present, it asks who has arrived.
+func (v *Screen) recordPollTotals(c *ui.Context, round, candidate meeting.ID, typed string) (request.Request, error) {
+	r := c.Meeting.Round(round)
+	totals, err := motions.PollTotals(c, r, candidate, typed)
+	if err != nil {
+		return nil, err
+	}
+	record, err := c.CheckedRecord(totals, request.Call(func() { v.showingResult = len(r.Candidates) == 1 }))
+	if missing := motions.MissingVoters(err); missing > 0 {
+		retry := func(c *ui.Context) (request.Request, error) { return v.recordPollTotals(c, round, candidate, typed) }
+		return people.Excess{Err: err, Missing: missing, Round: round, Retry: retry}.Ask(c)
+	}
+	return record, err
 }
 
 // updatePollCardsAction returns the action that updates the voting cards in the

@@ -12,10 +12,6 @@ import (
 	"thuky/tui/internal/widget"
 )
 
-// pollSides lists the answers in a poll in the order in which they are typed:
-// for, against and abstaining.
-var pollSides = []tally.Mark{tally.Agree, tally.Disagree, tally.None}
-
 // pollPage returns the page for the poll r, a vote counted by voting cards. It
 // lists the cards below the running totals.
 func (v *Screen) pollPage(c *ui.Context, r *meeting.Round) widget.Page {

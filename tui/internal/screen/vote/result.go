@@ -95,6 +95,9 @@ func declareUnbalancedForm(c *ui.Context, r *meeting.Round, body meeting.RoundDe
 // the figures, unless they must stay hidden.
 func confirmDeclarationDialog(c *ui.Context, r *meeting.Round, body meeting.RoundDeclared) dialog.Dialog {
 	lines := privateDeclarationWarnings(c, r, body.Verdict)
+	if r.Uncounted() || roomview.TotalsHidden(r) || countview.ThresholdText(c.Frame, r, body.Verdict) == "" {
+		lines = append(majorityLines(c, r), lines...)
+	}
 	if !roomview.TotalsHidden(r) {
 		lines = append([]string{countview.OutcomeText(c.Frame, c.Meeting, r, body.Verdict), ""}, lines...)
 	}
@@ -114,6 +117,15 @@ func confirmDeclarationDialog(c *ui.Context, r *meeting.Round, body meeting.Roun
 	return motions.WithOtherAnswers(c, offeringLater(c, r, question), body)
 }
 
+// majorityLines returns the line that states the majority of r, or nil unless r is a motion that
+// is put to a vote.
+func majorityLines(c *ui.Context, r *meeting.Round) []string {
+	if r.Title != "" || r.Method == meeting.Consensus {
+		return nil
+	}
+	return []string{motions.MajoritySentence(c, r)}
+}
+
 // privateDeclarationWarnings returns the warnings about declaring the result v of
 // r when only the secretary can see the screen.
 func privateDeclarationWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict) []string {
@@ -126,7 +138,7 @@ func privateDeclarationWarnings(c *ui.Context, r *meeting.Round, v tally.Verdict
 // dialog may cover them on screen. Unless the count is hidden, it mentions
 // invalid ballot papers and a tie.
 func publicDeclarationLines(c *ui.Context, r *meeting.Round, v tally.Verdict) []string {
-	warnings := declareWarnings(c, r, v, meeting.Names(r.Candidates))
+	warnings := append(majorityLines(c, r), declareWarnings(c, r, v, meeting.Names(r.Candidates))...)
 	if r.Uncounted() || roomview.TotalsHidden(r) {
 		return warnings
 	}

@@ -77,14 +77,14 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			return nil, returned.Refuse(err)
 		}
 		for i, votes := range a.perCandidate {
-			if err := totalsEntry(c, r, t.Blank).ParseAndAppendTotals(&t, votes); err != nil {
+			if err := totalsEntry(c, r, t.Returned, t.Blank).ParseAndAppendTotals(&t, votes); err != nil {
 				return nil, candidates[i].Refuse(err)
 			}
 		}
 		if !given && slices.ContainsFunc(t.Names, hasCalculatedVotesFor) {
 			return nil, returned.Refuse(errReturnedNeeded)
 		}
-		return c.CheckedRecordWithDefaults(meeting.TotalsEntered{Round: r.ID, Totals: t}, marks)
+		return tellersTotals{t, r.ID, marks, motions.IsVotesForOnly(a.perCandidate[0])}.record(c)
 	}
 	title := c.T(text.TotalsEnter) + ": " + text.PlainTextOnOneLine(r.Subject)
 	questions := append([]ui.Question[typedTotals]{returned, invalid, reasons, blank}, candidates...)
@@ -96,6 +96,34 @@ func totalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 		form.PrivateNumbers()
 	}
 	return form
+}
+
+// tellersTotals holds the parsed answers of a form for the tellers' totals.
+type tellersTotals struct {
+	tally.Totals
+	round        meeting.ID
+	marks        meeting.DefaultsMarked
+	lacksAgainst bool // for a motion, only the votes in favour were typed
+}
+
+// record returns the request that records t. It first asks about more ballot papers than voters,
+// and about papers that t leaves unexplained.
+func (t tellersTotals) record(c *ui.Context) (request.Request, error) {
+	r := c.Meeting.Round(t.round)
+	save := func(totals tally.Totals) (request.Request, error) {
+		return c.CheckedRecordWithDefaults(meeting.TotalsEntered{Round: r.ID, Totals: totals}, t.marks)
+	}
+	record, err := save(t.Totals)
+	if err != nil {
+		return nil, err
+	}
+	if question := askAboutUnexplained(c, r, t, save); question != nil {
+		record = question
+	}
+	if t.Returned <= *r.Issued {
+		return record, nil
+	}
+	return confirmExcessPapers(c, r, text.ExcessReturned, t.Returned, record, t.record)
 }
 
 // errReturnedNeeded refuses to calculate votes in favour from an assumed number of
@@ -163,7 +191,7 @@ func visibleTotals(r *meeting.Round) tally.Totals {
 // candidateVoteFields returns a form field for the votes of each candidate of
 // r, filled in from the previous totals.
 func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []dialog.Field {
-	entry := totalsEntry(c, r, old.Blank)
+	entry := totalsEntry(c, r, old.Returned, old.Blank)
 	fields := make([]dialog.Field, len(r.Candidates))
 	for i, cand := range r.Candidates {
 		fields[i] = dialog.Field{
@@ -184,12 +212,13 @@ func candidateVoteFields(c *ui.Context, r *meeting.Round, old tally.Totals) []di
 // candidate of r. In a list of names, the votes for are enough, so Enter moves
 // straight to the next name. A graded vote needs a figure for every level.
 func figuresPerCandidate(r *meeting.Round, entry ballot.TotalsEntry) dialog.Figures {
-	figures := dialog.Figures{Split: ballot.SplitNumbers}
+	figures := dialog.Figures{Split: motions.SplitFigures}
 	if r.Rule.Weighted {
 		figures.Split = strings.Fields // a comma may be part of a number
 	}
 	switch {
 	case entry.Figures != nil:
+		figures.Split = ballot.SplitNumbers
 		for _, choice := range r.Choices() {
 			if choice.Mark.LevelOrRank() > 0 {
 				figures.Count++

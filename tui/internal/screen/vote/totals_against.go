@@ -1,37 +1,39 @@
 package vote
 
 import (
+	"strconv"
+
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/motions"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 )
 
 // totalsEntry returns the hint and the parser for the tellers' totals of each line
-// of r. blank is the number of valid ballot papers without marks, or their votes.
+// of r. returned is the number of ballot papers that came back, and blank the number of valid
+// ones without marks. Under a weighted rule, both are votes.
 //
-// If the paper has a box for "against", a lone number must not record that nobody
-// ticked it. The other papers with marks are then against, and are reported as
-// calculated. A paper that also has a box for abstaining needs the second number.
-func totalsEntry(c *ui.Context, r *meeting.Round, blank int) ballot.TotalsEntry {
+// The parser also reads a fraction, such as "8/10". If a candidate has a box for "against", a lone
+// number must not record that nobody ticked it. The other papers with marks are then against, and
+// are reported as calculated.
+func totalsEntry(c *ui.Context, r *meeting.Round, returned, blank int) ballot.TotalsEntry {
 	entry := r.BallotType().ParserForTypedTotals()
-	if r.Title != "" && paperKeys(c, r).Untyped == tally.None {
-		return entry
-	}
-	hasAbstainBox := r.Title == "" && r.Rule.Weighted
-	if !hasAbstainBox {
+	parse, calculatesAgainst := entry.Parse, r.Title != "" && hasAgainstBox(c, r)
+	if calculatesAgainst {
 		entry.Hint = text.TotalsAgainstHint
 	}
-	parse := entry.Parse
 	entry.Parse = func(typed string, valid int) (tally.Votes, error) {
+		if inFavour, total, ok := motions.CutFraction(typed); ok {
+			if total != valid && total != returned {
+				return tally.Votes{}, lang.Errorf(tally.ErrTotals, text.FractionOfPapers, valid, total)
+			}
+			typed = strconv.Itoa(inFavour)
+		}
 		v, err := parse(typed, valid)
-		switch {
-		case err != nil || len(ballot.SplitNumbers(typed)) > 1 || v.None <= blank:
-		case hasAbstainBox:
-			err = errAgainstNeeded
-		default:
+		if err == nil && calculatesAgainst && motions.IsVotesForOnly(typed) && v.None > blank {
 			v.Disagree, v.None, v.Computed = v.None-blank, blank, tally.Disagree
 		}
 		return v, err
@@ -39,8 +41,10 @@ func totalsEntry(c *ui.Context, r *meeting.Round, blank int) ballot.TotalsEntry 
 	return entry
 }
 
-// errAgainstNeeded refuses totals that leave the votes against unknown.
-var errAgainstNeeded = lang.Errorf(tally.ErrTotals, text.TotalsAgainstNeeded)
+// hasAgainstBox reports whether a voter can mark the ballot paper of r against a motion or a name.
+func hasAgainstBox(c *ui.Context, r *meeting.Round) bool {
+	return r.Title == "" || paperKeys(c, r).Untyped != tally.None
+}
 
 // hasCalculatedVotesFor reports whether the votes in favour are the remainder of the
 // ballot papers, as after typing "*", and were not counted.

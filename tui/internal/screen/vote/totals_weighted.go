@@ -1,7 +1,6 @@
 package vote
 
 import (
-	"errors"
 	"strconv"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // totalsQuestion is a question in the form for the tellers' totals.
@@ -21,6 +21,8 @@ type totalsQuestion = ui.Question[weightedTotals]
 type weightedTotals struct {
 	tally.Totals
 	votes tally.WeightTotals // replaces Totals.Votes, a pointer that copies would share
+
+	lacksAgainst bool // see tellersTotals
 }
 
 // weightedTotalsForm returns the form for entering the counted totals of r, a
@@ -35,21 +37,25 @@ func weightedTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 			old.Returned, old.Votes.Returned = other.Returned, other.Votes.Returned
 		}
 	}
-	questions := ballotPaperAndVoteTotalsQuestions(c, r, weightedTotals{old, *old.Votes})
+	questions := ballotPaperAndVoteTotalsQuestions(c, r, weightedTotals{Totals: old, votes: *old.Votes})
 	for _, field := range candidateVoteFields(c, r, old) {
 		field.Value = reformatNumbers(field.Value, func(n int) string { return r.FormatVotes(c.Lang, n) })
 		questions = append(questions, ui.FieldQuestion(field, func(t *weightedTotals, typed string) error {
 			votes, err := parseWeightedCandidateTotals(c, r, typed, t.votes)
-			t.Names = append(t.Names, votes)
+			t.Names, t.lacksAgainst = append(t.Names, votes), len(strings.Fields(typed)) == 1
 			return err
 		}))
 	}
 	title := c.T(text.TotalsEnter) + ": " + text.PlainTextOnOneLine(r.Subject)
-	form := ui.EventForm(c, title, questions, weightedTotals{}, func(t weightedTotals) (meeting.Body, error) {
+	submit := func(t weightedTotals) (request.Request, error) {
 		t.Valid, t.votes.Valid = t.Returned-t.Invalid, t.votes.Returned-t.votes.Invalid
 		t.Votes = &t.votes
-		return meeting.TotalsEntered{Round: r.ID, Totals: t.Totals}, checkSamePapersReturned(c, r, t.Returned)
-	})
+		if err := checkSamePapersReturned(c, r, t.Returned); err != nil {
+			return nil, err
+		}
+		return tellersTotals{Totals: t.Totals, round: r.ID, lacksAgainst: t.lacksAgainst}.record(c)
+	}
+	form := ui.QuestionForm(c.Explain, title, questions, weightedTotals{}, submit)
 	if roomview.TotalsHiddenFromRoom(r) {
 		form.PrivateNumbers()
 	}
@@ -104,6 +110,11 @@ func parseWeightedCandidateTotals(
 	c *ui.Context, r *meeting.Round, typed string, votes tally.WeightTotals,
 ) (tally.Votes, error) {
 	numbers, valid := strings.Fields(typed), votes.Returned-votes.Invalid
+	if inFavour, total, isFraction := strings.Cut(typed, "/"); isFraction {
+		if n, err := parseVotes(c, r, strings.TrimSpace(total)); err == nil && (n == valid || n == votes.Returned) {
+			numbers = strings.Fields(inFavour)
+		}
+	}
 	for i, number := range numbers {
 		if number == "*" {
 			continue
@@ -114,9 +125,9 @@ func parseWeightedCandidateTotals(
 		}
 		numbers[i] = strconv.FormatInt(int64(n), 10)
 	}
-	line, err := totalsEntry(c, r, int(votes.Blank)).Parse(strings.Join(numbers, " "), int(valid))
+	line, err := totalsEntry(c, r, int(votes.Returned), int(votes.Blank)).Parse(strings.Join(numbers, " "), int(valid))
 	// The type's message would give the numbers unscaled.
-	if err != nil && len(numbers) > 0 && !errors.Is(err, errAgainstNeeded) {
+	if err != nil && len(numbers) > 0 {
 		err = lang.Errorf(tally.ErrTotals, text.VotesDoNotAddUp, formatVotes(c, r, valid))
 	}
 	return line, err

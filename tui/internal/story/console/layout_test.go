@@ -92,7 +92,7 @@ func TestShowOfHands_FiguresCanBeCorrected(t *testing.T) {
 	}
 	s := story.Open(t, append(story.Begun(13, 13), long)).Press("5", "end", "enter", "enter", "enter")
 	s.WantWrapped(text.ResultUnclear[lang.Vietnamese])
-	s.Press("12 5", "ctrl+s").Want("! Tổng cộng 17")
+	s.Press("12 5", "ctrl+s").Want("! Cộng lại là 17")
 	s.Press("backspace", "1", "ctrl+s").WantRow("Không đồng ý", "1")
 	s.Press("space", "ctrl+u", "* 2", "ctrl+s") // start again, and enter only the minority
 	votes := s.M().Round("m1").Totals.Names[0]

@@ -125,6 +125,16 @@ func (s *session) askConsent(pile []*vote) {
 	v.uncounted, v.result.lines = true, []line{{passes: agreed}}
 }
 
+// wantExcessQueried saves more hands than there are voters, which must record nothing, and gives up.
+func (s *session) wantExcessQueried() {
+	events := s.Backend.EventCount()
+	s.mayBeRefused = true
+	s.press("ctrl+s")
+	s.require(s.Backend.EventCount() == events && isOpen[*dialog.Form](s), workingKeys, "too many hands are recorded")
+	s.closeDialogs()
+	s.mayBeRefused = false
+}
+
 // countHands types the hands in any of the ways that give all three numbers.
 func (s *session) countHands(pile []*vote) {
 	v := pile[0]
@@ -140,7 +150,7 @@ func (s *session) countHands(pile []*vote) {
 	}
 	if v.election == nil && s.chance(15) {
 		s.write("%d 1 0", len(v.cards))
-		s.wantRefused(text.ErrHands, func() { s.press("ctrl+s") })
+		s.wantExcessQueried()
 		openWithF4[*dialog.Form](s)
 		s.focus(text.StatedWord)
 	}
@@ -333,7 +343,31 @@ func (s *session) enterTotals(pile []*vote) {
 		s.set(label, "")
 		s.typeFigures(v, l.inFavour, l.against)
 	}
-	s.saveFigures(meeting.TotalsEntered{})
+	if v.election == nil || v.rule.seats != 1 {
+		s.saveFigures(meeting.TotalsEntered{})
+		return
+	}
+	events := s.Backend.EventCount()
+	s.press("ctrl+s")
+	if isOpen[*dialog.Form](s) {
+		s.explainOtherPapers()
+	}
+	s.require(s.hasRecorded(events, meeting.TotalsEntered{}), workingKeys, "the totals are not recorded")
+}
+
+// explainOtherPapers answers the question about valid ballot papers that are for nobody. They were
+// against, or else blank.
+func (s *session) explainOtherPapers() {
+	_, field := s.form().Focused()
+	answer := s.say(text.UnexplainedAgainst)
+	if !slices.Contains(field.Choices, answer) {
+		answer = s.say(text.UnexplainedBlank)
+	}
+	s.set(text.UnexplainedWere, answer)
+	if s.focus(text.UnexplainedCount) {
+		s.write("1")
+	}
+	s.press("ctrl+s")
 }
 
 func (s *session) declareResult(args []string) {

@@ -374,5 +374,6 @@ func TestResult_GivesUpSentenceAfterAmendment(t *testing.T) {
 
 func TestResult_OmitsUnknownVotesNeeded(t *testing.T) {
 	t.Parallel()
-	inClub(t, moveMotion+"enter {18/20}").WantWrapped("Carried. 18 in favour.")
+	s := inClub(t, moveMotion+"enter {18/20}")
+	s.WantWrapped("Carried. To pass: more than half of the votes cast. 18 in favour.")
 }

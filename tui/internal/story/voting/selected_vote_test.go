@@ -73,6 +73,7 @@ func TestNextStep_ExplainsRefusedDeclaration(t *testing.T) {
 func TestWeightedVote_WaitsUntilSomebodyHoldsVotes(t *testing.T) {
 	s := storytest.InCommittee(t).Choose(text.WeightingName).Press("right", "f4")
 	s.Assert(s.M().IsWeighted(), "votes are not weighted")
+	s.Press("f4", "esc") // declines to give each member one vote
 	s.Press("f5", "That the hall be hired", "f4", "f4", "f4")
 	s.WantWrapped("Nobody who is present holds any votes.")
 	s.Assert(len(s.M().Rounds) == 1 && s.M().Rounds[0].IsInDebate(), "the poll has begun")

@@ -30,11 +30,11 @@ func savedVotes(s *story.Story) tally.Votes {
 // Six of thirteen vote in favour. That carries the motion only if at most five
 // vote against, so the form asks for that number.
 func TestHands_AsksForVotesAgainstIfDecisive(t *testing.T) {
-	s := typeHandCount(t, 13, tally.Cast, "6")
+	s := typeHandCount(t, 13, tally.Cast, "6/13")
 	s.WantWrapped(text.HeardAsked.In(lang.Vietnamese, 7))
 	s.WantNoEvents(func() { s.Press("ctrl+s") })
 	s.WantWrapped(text.AgainstAsk[lang.Vietnamese])
-	s.Press("enter", "55")
+	s.Press("ctrl+u", "6", "enter", "55")
 	s.WantNoEvents(func() { s.Press("ctrl+s") })
 	s.Press("backspace") // corrects the refused 55
 	s.WantWrapped(text.HeardNone[lang.Vietnamese])
@@ -61,7 +61,7 @@ func TestHands_AsteriskCountsRestAsAgainst(t *testing.T) {
 // If the remaining votes cannot change the result, the form does not ask for
 // them. They are reported as not counted, not as abstentions.
 func TestHands_UncountedAreNotAbstentions(t *testing.T) {
-	s := typeHandCount(t, 13, tally.Cast, "11")
+	s := typeHandCount(t, 13, tally.Cast, "11/13")
 	s.WantWrapped(text.HeardUncounted.In(lang.Vietnamese, 11, 2))
 	s.Press("ctrl+s")
 	s.Assert(savedVotes(s) == tally.Votes{Agree: 11, Uncounted: 2}, "the votes are %+v", savedVotes(s))
@@ -95,7 +95,7 @@ func TestHands_NoThresholdShownIfUncounted(t *testing.T) {
 // against.
 func TestHands_UncountedIsNotNemCon(t *testing.T) {
 	s := story.Open(t, story.Committee(5))
-	for i, typed := range []string{"4", "* 1", "4 0 1"} {
+	for i, typed := range []string{"4/5", "* 1", "4 0 1"} {
 		s.Press("f5")
 		s.Fill("That the " + []string{"fee", "rent", "fine"}[i] + " be doubled")
 		s.CountHands(typed)
@@ -107,7 +107,7 @@ func TestHands_UncountedIsNotNemCon(t *testing.T) {
 
 // Six votes of thirteen present lose the motion, however the others voted.
 func TestHands_LostWithoutCountingTheRest(t *testing.T) {
-	s := typeHandCount(t, 13, tally.Present, "6")
+	s := typeHandCount(t, 13, tally.Present, "6/13")
 	s.WantWrapped(text.HeardUncounted.In(lang.Vietnamese, 6, 7))
 	s.Press("ctrl+s")
 	s.Declare()

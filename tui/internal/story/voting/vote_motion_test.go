@@ -261,7 +261,8 @@ func TestHands_RefusesWrongTotal(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5")
 	s.Fill("Thông qua báo cáo")
 	s.Press("enter", "2 2 2")
-	s.WantRefused("enter", text.ErrHands, 6, 5)
+	s.WantNoEvents(func() { s.Press("enter") })
+	s.WantWrapped("! " + text.ExcessHands.In(lang.Vietnamese, 6, 5))
 }
 
 // F5 suggests each motion in the item's name once, with the names of the

@@ -179,5 +179,8 @@ func TestWeightedTotals_MotionNeedsVotesAgainst(t *testing.T) {
 	s := story.Open(t, flatsBallot(meeting.SecretTotals, meeting.RoundDown))
 	s.Press("5", "enter", "enter", "ctrl+s", "enter")
 	s.WantNoEvents(func() { s.Fill(append(slices.Repeat([]string{story.Keep}, 7), "1.500")...) })
-	s.Want("Chưa có số không tán thành.")
+	s.WantText(text.UnexplainedQuestion)
+	s.Answer(text.UnexplainedWere, text.UnexplainedAgainst[lang.Vietnamese]).Press("enter")
+	totals := s.M().Rounds[0].Totals
+	s.Assert(totals.Names[0] == tally.Votes{Agree: 1500, Disagree: int(totals.Votes.Valid) - 1500}, "got %+v", totals)
 }

@@ -80,8 +80,8 @@ func TestHands_MotionWithCustomMajority(t *testing.T) {
 	s.WantText(text.CueHands)
 	s.Press("enter")
 	s.Fill("3 2") // more votes than members present
-	s.Want("Tổng cộng 5, nhiều hơn 4.")
-	s.Press("ctrl+u")
+	s.Want("Cộng lại là 5, nhưng chỉ có 4")
+	s.Press("esc", "ctrl+u")
 	s.Fill("3 1")
 	r := s.M().Rounds[0]
 	s.Assert(r.Totals != nil && r.Totals.Names[0] == tally.Votes{Agree: 3, Disagree: 1}, "the hands are %+v", r.Totals)

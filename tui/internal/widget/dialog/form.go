@@ -16,6 +16,7 @@ import (
 type Form struct {
 	title   string
 	subject string // see WithSubject
+	more    string // see WithMoreNote
 	fields  []Field
 	submit  func(values []string) (request.Request, error)
 	explain func(error) string
@@ -224,6 +225,13 @@ func (fm *Form) AsksForAnother() *Form {
 // WithSubject shows subject above the fields and returns fm.
 func (fm *Form) WithSubject(subject string) *Form {
 	fm.subject = subject
+	return fm
+}
+
+// WithMoreNote shows note beside "More" while those fields are folded away. Use it for a value
+// there that the user must see. It returns fm.
+func (fm *Form) WithMoreNote(note string) *Form {
+	fm.more = note
 	return fm
 }
 

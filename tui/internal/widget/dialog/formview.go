@@ -126,7 +126,12 @@ func (fm *Form) drawFields(f widget.Frame, layout fieldLayout) scrollBox {
 			continue
 		}
 		if !fm.shows(fd) {
-			p.lines = append(p.lines, f.Theme.Key.Render("↓")+" "+f.Theme.Dim.Render(f.T(text.FormMore)))
+			more := f.Theme.Key.Render("↓") + " " + f.Theme.Dim.Render(f.T(text.FormMore))
+			if fm.more != "" {
+				noteAt := max(widget.Width(more)+2, labelWidth+labelPadding)
+				more = widget.Fit(more, noteAt) + f.Theme.Text.Render(fm.more)
+			}
+			p.lines = append(p.lines, more)
 			break
 		}
 		mark, style := " ", f.Theme.Dim

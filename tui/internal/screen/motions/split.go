@@ -1,9 +1,10 @@
-package vote
+package motions
 
 import (
 	"strings"
 
 	"thuky/meeting"
+	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/screen/ui"
@@ -11,22 +12,26 @@ import (
 	"thuky/tui/internal/widget/dialog"
 )
 
+// PollSides lists the answers in a poll in the order in which they are typed:
+// for, against and abstaining.
+var PollSides = []tally.Mark{tally.Agree, tally.Disagree, tally.None}
+
 // splitVoteCounts returns the numbers of votes in s. Only spaces, semicolons and
 // slashes separate them, because a comma or a full stop belongs to a number.
 func splitVoteCounts(s string) []string {
 	return strings.FieldsFunc(s, func(c rune) bool { return strings.ContainsRune(" ;/", c) })
 }
 
-// voteSplitFigures describes a field for the votes for, against and abstaining.
-var voteSplitFigures = dialog.Figures{Count: len(pollSides), Split: splitVoteCounts}
+// VoteSplitFigures describes a field for the votes for, against and abstaining.
+var VoteSplitFigures = dialog.Figures{Count: len(PollSides), Split: splitVoteCounts}
 
-// parseVoteCountsInto parses typed numbers of votes, such as "70 30", and
+// ParseVoteCountsInto parses typed numbers of votes, such as "70 30", and
 // stores them in order through the given pointers.
 //
 // The first number (for) or the second (against) may be "*", meaning all
 // remaining votes. sideWithRemainingVotes is then tally.Agree or
 // tally.Disagree, and otherwise tally.None.
-func parseVoteCountsInto(
+func ParseVoteCountsInto(
 	c *ui.Context, r *meeting.Round, s string, into ...*meeting.Votes,
 ) (sideWithRemainingVotes tally.Mark, err error) {
 	fields := splitVoteCounts(s)
@@ -53,14 +58,14 @@ func parseVoteCountsInto(
 func ParseForAgainstAbstainInput(
 	c *ui.Context, r *meeting.Round, s string,
 ) (split meeting.Split, sideForRemainingVotes tally.Mark, err error) {
-	sideForRemainingVotes, err = parseVoteCountsInto(c, r, s, &split.For, &split.Against, &split.Abstain)
+	sideForRemainingVotes, err = ParseVoteCountsInto(c, r, s, &split.For, &split.Against, &split.Abstain)
 	return split, sideForRemainingVotes, err
 }
 
-// addRemainingVotesToSide returns s with all uncounted votes given to one side,
+// AddRemainingVotesToSide returns s with all uncounted votes given to one side,
 // for or against. For example, 30 against out of a total of 100 becomes 70 for
 // and 30 against. It returns s unchanged if side is tally.None.
-func addRemainingVotesToSide(s meeting.Split, side tally.Mark, total meeting.Votes) meeting.Split {
+func AddRemainingVotesToSide(s meeting.Split, side tally.Mark, total meeting.Votes) meeting.Split {
 	if side == tally.None {
 		return s
 	}
@@ -74,7 +79,7 @@ func FormatForAgainstAbstainInput(
 	c *ui.Context, r *meeting.Round, votes meeting.Split, remainderChoice tally.Mark,
 ) string {
 	var numbers []string
-	for _, side := range pollSides {
+	for _, side := range PollSides {
 		number := r.Weighting.FormatVotes(c.Lang, votes.ForAgainstOrAbstainCount(side))
 		if side == remainderChoice && remainderChoice != tally.None {
 			number = "*"
@@ -84,18 +89,32 @@ func FormatForAgainstAbstainInput(
 	return strings.Join(numbers, " ")
 }
 
-// describeTypedVoteSplit describes how typed text such as "70 30" divides the
+// DescribeTypedVoteSplit describes how typed text such as "70 30" divides the
 // total votes among for, against and abstaining. It returns "" if the text does
 // not parse.
-func describeTypedVoteSplit(c *ui.Context, r *meeting.Round, typed string, total meeting.Votes) string {
+func DescribeTypedVoteSplit(c *ui.Context, r *meeting.Round, typed string, total meeting.Votes) string {
 	s, rest, err := ParseForAgainstAbstainInput(c, r, typed)
 	if err != nil {
 		return ""
 	}
-	s = addRemainingVotesToSide(s, rest, total)
+	s = AddRemainingVotesToSide(s, rest, total)
 	feedback := text.Capitalise(paper.DescribeVoteSplit(c, r.Weighting, s)) + "."
 	if unused := total - s.Sum(); unused > 0 && s.Sum() > 0 {
 		feedback += " " + c.T(text.SplitUnused, r.Weighting.FormatVotes(c.Lang, unused))
 	}
 	return feedback
+}
+
+// PollTotals returns the event payload for typed, the tellers' totals on a candidate or motion in
+// the poll r. A poll cannot leave votes uncounted, so "600/1000" needs the votes against as well.
+func PollTotals(c *ui.Context, r *meeting.Round, candidate meeting.ID, typed string) (meeting.PollTotalled, error) {
+	s, rest, err := ParseForAgainstAbstainInput(c, r, typed)
+	isFraction := strings.Count(typed, "/") == 1 && len(splitVoteCounts(typed)) == 2 && rest == tally.None
+	if err == nil && isFraction && s.Against == r.InVotes.Voters && s.For > 0 {
+		if s.For < s.Against {
+			err = lang.Errorf(tally.ErrTotals, text.TotalsAgainstNeeded)
+		}
+		s.Against = 0
+	}
+	return meeting.PollTotalled{Round: r.ID, Candidate: candidate, Split: s, Rest: rest}, err
 }

@@ -1,0 +1,39 @@
+package motions
+
+import (
+	"strconv"
+	"strings"
+
+	"thuky/meeting/ballot"
+	"thuky/meeting/lazy"
+)
+
+// fractionPattern matches the votes in favour out of a total, such as "28/30" or "30 of 30 (100%)".
+var fractionPattern = lazy.Regexp(`(?i)^(\d{1,7}) ?(?:/|of|out of|trên|tren) ?(\d{1,7})(?:[ (=,]+[\d.,]+ ?%\)?)?$`)
+
+// CutFraction parses the votes in favour out of a total, such as "8/10". It reports false for other
+// text. A first figure above the second makes no fraction, so "9/3" is nine for and three against.
+func CutFraction(typed string) (inFavour, total int, ok bool) {
+	match := fractionPattern().FindStringSubmatch(strings.TrimSpace(typed))
+	if match == nil {
+		return 0, 0, false
+	}
+	inFavour, _ = strconv.Atoi(match[1]) // the pattern allows only digits
+	total, _ = strconv.Atoi(match[2])
+	return inFavour, total, inFavour <= total
+}
+
+// SplitFigures returns the figures in typed. A fraction or percentage is a whole result, so it has no
+// figure that another could follow.
+func SplitFigures(typed string) []string {
+	if fractionPattern().MatchString(typed) || strings.Contains(typed, "%") {
+		return []string{""}
+	}
+	return ballot.SplitNumbers(typed)
+}
+
+// IsVotesForOnly reports whether typed has only the votes in favour, alone or as a fraction.
+func IsVotesForOnly(typed string) bool {
+	_, _, isFraction := CutFraction(typed)
+	return isFraction || len(ballot.SplitNumbers(typed)) == 1
+}

@@ -1,0 +1,64 @@
+package motions
+
+import (
+	"slices"
+
+	"thuky/meeting"
+	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
+	"thuky/tui/internal/text"
+	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
+)
+
+// This file states the majority that a motion needs, and changes it once the motion is open.
+
+// majorityKey is the answer to the question before declaring that changes the majority.
+var majorityKey = dialog.Key{Name: "f7", Description: text.MajorityChange}
+
+// majorityInWords returns the majority of rule, such as "more than half of the votes cast".
+func majorityInWords(c *ui.Context, rule meeting.Rule) string {
+	return paper.RequiredShare(c, rule.Method, rule.Rule)
+}
+
+// MajoritySentence returns a sentence that states the majority which the motion r needs.
+func MajoritySentence(c *ui.Context, r *meeting.Round) string {
+	return c.T(text.MajorityIs, majorityInWords(c, meeting.Rule{Method: r.Method, Rule: r.Rule})) + "."
+}
+
+// majorityChange returns the event payload that gives the open motion x the majority in its answers.
+func (x motionInput) majorityChange() meeting.MajorityChanged {
+	return meeting.MajorityChanged{
+		Round: x.ID, Threshold: x.rule.Threshold, Strict: x.rule.Strict, Base: x.rule.Base,
+		Casting: slices.Contains(x.rule.Ties, meeting.ChairWay), Special: x.Special, Source: x.rule.Source,
+	}
+}
+
+// majorityEvents returns the event payload, if any is needed, that changes the majority of x.
+func (x motionInput) majorityEvents(c *ui.Context) []meeting.Body {
+	if !x.isMoved {
+		return nil
+	}
+	was, now := openMotion(c, x.round(c)).majorityChange(), x.majorityChange()
+	if was.Threshold.Num*now.Threshold.Den == now.Threshold.Num*was.Threshold.Den {
+		now.Threshold = was.Threshold
+	}
+	if now == was {
+		return nil
+	}
+	return []meeting.Body{now}
+}
+
+// withMajorityAnswer adds the answer that changes the majority to question, which asks whether to
+// declare the open motion r. The result is then shown again.
+func withMajorityAnswer(c *ui.Context, question *dialog.Confirm, r *meeting.Round) {
+	if r.Title != "" || r.Reopened != nil || c.IsPast || c.Station != "" {
+		return
+	}
+	question.WithOption(majorityKey, ui.BuildDialog(func() dialog.Dialog {
+		x := openMotion(c, r)
+		submit := func(x motionInput) (request.Request, error) { return c.RecordTogether(x.majorityEvents(c), nil) }
+		return ui.QuestionForm(c.Explain, text.Capitalise(c.T(text.MajorityChange)), shareQuestions(c, x), x, submit).
+			AcceptUnchanged(true)
+	}))
+}

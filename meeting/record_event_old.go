@@ -76,7 +76,7 @@ func (b RoundOpenedSecond) apply(m *Meeting, e Event) {
 // legacyRuleAndCandidates returns the voting rule and candidates for an old
 // RoundOpened event. Before version 5, that event stored only the election's
 // ID. The function reproduces the logic of those versions and must never
-// change. New votes use NextRound and ruleForSeats.
+// change. New votes use NextRound and ruleForRound.
 func (m *Meeting) legacyRuleAndCandidates(t *Title) (*Rule, []Candidate) {
 	rule, candidates := t.Rule, m.Candidates(t)
 	if last := m.LastRound(t); last != nil {

@@ -269,6 +269,8 @@ func TestCheckDevice_RestrictsAssistants(t *testing.T) {
 	}
 	slices.Sort(seats)
 	kinds, refused, entered := userActionKinds(), 0, 0
+	// The assistants' own events would rarely be drawn among so many.
+	kinds = append(kinds, slices.Repeat([]string{"speech-noted/1", "directive-given/1"}, 10)...)
 	rapid.Check(t, func(t *rapid.T) {
 		d := newGenerator(t)
 		for range 60 {

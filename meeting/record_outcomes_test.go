@@ -97,7 +97,7 @@ var outcomeTable = []string{
 	"nominees-grouped/1     +   ListFrozen opened issued entered unbalanced recounting differing decided tied short settled",
 	"nominee-changed/1      +",
 	"nominations-closed/1   NominationsClosed   + idle item undone speaking held   NotRunning planned",
-	"nominations-reopened/1 ListFrozen   NominationsOpen planned idle item undone speaking held   + closed voided hands handed called asked",
+	"nominations-reopened/1 ListFrozen   NominationsOpen planned idle item undone speaking held   + closed voided tied short hands handed called asked",
 	"round-opened/1         +   NominationsOpen idle item undone speaking held   RoundOpen opened issued entered unbalanced recounting differing   NotRunning planned   NoSeats decided settled",
 	"round-opened/2         +   NominationsOpen idle item undone speaking held   RoundOpen opened issued entered unbalanced recounting differing   NotRunning planned   NoSeats decided settled",
 	"round-opened/3         +   NominationsOpen idle item undone speaking held   RoundOpen opened issued entered unbalanced recounting differing   NotRunning planned   NoSeats decided settled",
@@ -132,7 +132,8 @@ var outcomeTable = []string{
 	"round-voided/1         +   Unknown planned idle item undone speaking held closed   RoundClosed voided",
 	"round-settled/1        Unknown   + tied   NoTie short   NoSeats decided   Settled settled   RoundOpen opened issued entered unbalanced recounting differing   RoundClosed voided   WrongMethod hands handed called asked",
 	"lot-drawn/1            Unknown   NoTie opened issued entered unbalanced recounting differing hands handed called asked   RoundClosed decided tied short settled voided",
-	"seat-declined/1        Unknown   WrongMethod hands handed called asked decided tied short settled",
+	"seat-declined/1        Unknown   WrongMethod hands handed called asked   + decided tied short settled",
+	"seat-declined/2        Unknown   WrongMethod hands handed called asked   + decided tied short settled",
 	"round-settled/2        Unknown   + tied   NoTie short   NoSeats decided   Settled settled   RoundOpen opened issued entered unbalanced recounting differing   RoundClosed voided   WrongMethod hands handed called asked",
 	"recount-begun/1        Unknown   + entered unbalanced   NoCount opened issued   Recount recounting differing   RoundClosed decided tied short settled voided   WrongMethod hands handed called asked",
 	"recount-begun/2        Unknown   + entered unbalanced   NoCount opened issued   Recount recounting differing   RoundClosed decided tied short settled voided   WrongMethod hands handed called asked",
@@ -495,6 +496,9 @@ var sampleBodies = []func(r *harness) Body{
 	func(*harness) Body { return OfficerChanged{Officer{"o1", Credentials, Person{Name: "Lê Văn A"}}} },
 	func(*harness) Body { return exclusionLot("r1", "A", "A", "B") },
 	func(*harness) Body { return SeatDeclined{Round: "r1", Nominee: "n1", Then: StaysOpen} },
+	func(*harness) Body {
+		return SeatDeclined{Round: "r1", Nominee: "n1", Then: StaysOpen, Ineligible: true}
+	},
 	func(*harness) Body { return TitleChanged{defaultSetup().Titles[0].WithRecipients()} },
 	func(*harness) Body {
 		return RoundOpened{ID: "r9", Question: "Họp hằng quý", Rule: new(MotionRule()), Motion: Motion{About: Business}}

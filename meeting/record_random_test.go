@@ -718,6 +718,11 @@ var randomCountBodies = map[string]func(d generator) Body{
 		}
 		return b
 	},
+	"seat-declined/2": func(d generator) Body {
+		b := SeatDeclined{Round: d.round(), Then: Successions()[d.upTo(2)], Ineligible: true}
+		b.Nominee = d.nominee(d.title())
+		return b
+	},
 	"round-settled/1": func(d generator) Body { return d.settlement(ways[d.upTo(5)]) },
 	"levels-decided/1": func(d generator) Body {
 		b := LevelsDecided{Round: d.round(), Reason: d.text()}

@@ -616,10 +616,6 @@ var countRefusals = []refusalCase{
 		r.declare("r1")
 		return settleWith("r1", Lot, "n2", "n2")(r)
 	}, ErrChosenTwice},
-	{"declining before a tie is settled", "idle", func(r *harness) Body {
-		r.holdElection(2, "", "11. 11. 1.1 1.1")
-		return SeatDeclined{Round: "e1", Nominee: "k1", Then: StaysOpen}
-	}, ErrTieFirst},
 	{"two who are next in votes", "idle", func(r *harness) Body {
 		r.holdElection(1, "", "1.. 1.. .1. ..1")
 		return SeatDeclined{Round: "e1", Nominee: "k1", Then: NextInVotes}
@@ -627,9 +623,6 @@ var countRefusals = []refusalCase{
 	{"a lot nobody saw", "tied", func(*harness) Body {
 		return RoundSettled{ID: "d9", Round: "r1", Way: Lot, Chosen: []ID{"n2"}, Reason: "Bằng phiếu"}
 	}, ErrWitness},
-	{"a settlement without a reason", "tied", func(*harness) Body {
-		return RoundSettled{ID: "d9", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}}
-	}, ErrReason},
 	{"an identity in use", "tied", func(*harness) Body {
 		return RoundSettled{ID: "r1", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}, Reason: "Kết luận"}
 	}, ErrTaken},

@@ -85,7 +85,8 @@ func (c ResultChange) ChangesOutcome() bool {
 		return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 	}
 	ratesOthers := was.RatesEveryCandidate() && !slices.Equal(Names(was.Candidates), Names(now.Candidates))
-	hasSameWinners := sameNames(was.Winners(), now.Winners()) && sameNames(was.Verdict.Tied, now.Verdict.Tied)
+	hasSameTie := sameNames(was.TiedIn(was.Verdict), now.TiedIn(now.Verdict))
+	hasSameWinners := sameNames(was.Winners(), now.Winners()) && hasSameTie
 	return !hasSameWinners || ratesOthers || !slices.Equal(was.CandidateGrades(), now.CandidateGrades())
 }
 

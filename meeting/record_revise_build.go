@@ -363,7 +363,11 @@ func (m *Meeting) deriveBallotAgain(b RoundOpened, held *Round) RoundOpened {
 	if err != nil {
 		return b
 	}
-	rule := t.ruleForSeats(next.Seats)
+	method := t.Rule.Method
+	if b.Rule != nil && m.checkMethod(t, next, b.Rule.Method) == nil { // each round has its own
+		method = b.Rule.Method
+	}
+	rule := t.ruleForRound(next.Seats, method)
 	if b.Rule == nil { // an early version of the event stored no lines
 		b.Candidates = held.Candidates
 	} else if b.Rule.Sealed && rule.Method.Secret() {

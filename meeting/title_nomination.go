@@ -135,7 +135,7 @@ type NominationsClosed struct {
 }
 
 // NominationsReopened reopens the list of nominees, either before voting has
-// opened or for a new election.
+// opened or between rounds.
 type NominationsReopened struct {
 	Title ID `json:"title"`
 }
@@ -309,6 +309,9 @@ func (b NominationsClosed) apply(m *Meeting, e Event) {
 	t := m.Title(b.Title)
 	m.logNomineeListChange(t, b, e)
 	t.Closed = true
+	if last := m.LastRound(t); last != nil {
+		last.reopensNominations = m.hasNewListAfter(last)
+	}
 	if t.ClosedIn == "" {
 		t.ClosedIn = m.itemIDForBusiness(nominationsFor(t.ID))
 	}
@@ -322,11 +325,7 @@ func (b NominationsReopened) check(m *Meeting, _ time.Time) error {
 	if err != nil {
 		return err
 	}
-	last := m.LastRound(t)
-	return firstError(
-		refuseIf(last != nil && (t.From != "" || !last.Renominates()), ErrListFrozen, t.Name),
-		refuseIf(!t.Closed, ErrNominationsOpen, t.Name),
-	)
+	return m.checkCanReopen(t)
 }
 
 func (b NominationsReopened) apply(m *Meeting, e Event) {
@@ -335,6 +334,7 @@ func (b NominationsReopened) apply(m *Meeting, e Event) {
 	t.Closed = false
 	if last := m.LastRound(t); last != nil {
 		last.ChosenForNext = nil // it would exclude the new nominees
+		last.reopensNominations = last.reopensNominations || !last.Renominates()
 	}
 }
 
@@ -513,6 +513,8 @@ func (m *Meeting) Endings(t *Title) []Ending {
 			e.Outcome = Outcome(n.Standing)
 		case won[n.ID]:
 			e.Outcome = t.chooseAwardOrOfficeOutcome(Proposed, Elected)
+		case m.FoundIneligible(t, n.ID):
+			e.Outcome = NotEligible
 		case m.HasDeclined(t, n.ID):
 			e.Outcome = Declined
 		case m.WithdrewBetweenRounds(t, n.ID):

@@ -23,11 +23,14 @@ type SeatsChanged struct {
 	Seats int `json:"seats"` // in this round
 }
 
-// CandidateWithdrew records that a candidate withdrew after a round that left seats open.
+// CandidateWithdrew records that a candidate withdrew, or was found ineligible, after a round that
+// left seats open.
 type CandidateWithdrew struct {
 	Round     ID     `json:"round"`
 	Candidate ID     `json:"candidate"`
 	Reason    string `json:"reason,omitempty"`
+
+	Ineligible bool `json:"ineligible,omitempty"`
 }
 
 // NextRoundChosen records whom the meeting chose to stand after a round that left seats open.
@@ -39,7 +42,7 @@ type NextRoundChosen struct {
 var (
 	_ = registerEvent[TotalsChosen]()
 	_ = registerEvent[SeatsChanged]()
-	_ = registerEvent[CandidateWithdrew]()
+	_ = registerEvent[CandidateWithdrew]("candidate-withdrew/2")
 	_ = registerEvent[NextRoundChosen]()
 )
 
@@ -133,8 +136,8 @@ func (m *Meeting) checkContenders(round ID, candidates ...ID) error {
 	)
 }
 
-// Kind returns the name and version of the event in the record.
-func (CandidateWithdrew) Kind() string { return "candidate-withdrew/1" }
+// Kind returns the name and version of the event in the record. Version 2 adds Ineligible.
+func (b CandidateWithdrew) Kind() string { return versionedKind("candidate-withdrew", b.Ineligible) }
 
 func (b CandidateWithdrew) check(m *Meeting, _ time.Time) error {
 	return m.checkContenders(b.Round, b.Candidate)
@@ -145,7 +148,19 @@ func (b CandidateWithdrew) apply(m *Meeting, _ Event) {
 	r.Withdrawals = append(r.Withdrawals, b)
 }
 
-// WithdrewBetweenRounds reports whether a nominee of t withdrew after a round of voting.
+// FoundIneligible reports whether a candidate or a winner of t was found ineligible after a round
+// of voting.
+func (m *Meeting) FoundIneligible(t *Title, nominee ID) bool {
+	leftList := func(w CandidateWithdrew) bool { return w.Ineligible && w.Candidate == nominee }
+	lostSeat := func(d Decline) bool { return d.Ineligible && d.By.ID == nominee }
+	return slices.ContainsFunc(m.Rounds, func(r *Round) bool {
+		isFound := slices.ContainsFunc(r.Withdrawals, leftList) || slices.ContainsFunc(r.Declined, lostSeat)
+		return r.Title == t.ID && isFound
+	})
+}
+
+// WithdrewBetweenRounds reports whether a nominee of t withdrew after a round of voting, or was
+// then found ineligible.
 func (m *Meeting) WithdrewBetweenRounds(t *Title, nominee ID) bool {
 	return slices.ContainsFunc(m.Rounds, func(r *Round) bool {
 		isNominee := func(w CandidateWithdrew) bool { return w.Candidate == nominee }
@@ -163,7 +178,7 @@ func (b NextRoundChosen) check(m *Meeting, _ time.Time) error {
 func (b NextRoundChosen) apply(m *Meeting, _ Event) { m.Round(b.Round).ChosenForNext = b.Candidates }
 
 // candidatesAfter returns who stands in the round after last: those whom the meeting chose,
-// or else the usual candidates. It leaves out anyone who has withdrawn.
+// or else the usual candidates. It leaves out anyone who has withdrawn or no longer qualifies.
 func (m *Meeting) candidatesAfter(last *Round, usual []Candidate) []Candidate {
 	t := m.Title(last.Title)
 	if last.ChosenForNext != nil {
@@ -171,7 +186,7 @@ func (m *Meeting) candidatesAfter(last *Round, usual []Candidate) []Candidate {
 			return slices.Contains(last.ChosenForNext, c.ID)
 		})
 	}
-	return filter(usual, func(c Candidate) bool { return !m.WithdrewBetweenRounds(t, c.ID) })
+	return filter(usual, func(c Candidate) bool { return !m.WithdrewBetweenRounds(t, c.ID) && m.qualifiesFor(t, c) })
 }
 
 // These errors reject a change to a vote that is under way.

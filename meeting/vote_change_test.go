@@ -16,13 +16,15 @@ func init() {
 		r.do(SeatsChanged{"r1", 3})
 		r.declare("r1")
 		left := r.m.Contenders(r.m.Title("flag"))
-		r.do(CandidateWithdrew{"r1", left[0].ID, "Bận việc"}, NextRoundChosen{"r1", []ID{left[1].ID}})
+		r.do(CandidateWithdrew{Round: "r1", Candidate: left[0].ID, Reason: "Bận việc"},
+			NextRoundChosen{"r1", []ID{left[1].ID}})
 		r.do(RoundOpened{ID: "r2", Title: "flag", Reason: "Còn chỉ tiêu"}, TotalsChosen{"r2"})
 	}
 	sampleBodies = append(sampleBodies,
 		func(*harness) Body { return TotalsChosen{"r1"} },
 		func(*harness) Body { return SeatsChanged{"r1", 3} },
 		func(*harness) Body { return CandidateWithdrew{Round: "r1", Candidate: "n3"} },
+		func(*harness) Body { return CandidateWithdrew{Round: "r1", Candidate: "n3", Ineligible: true} },
 		func(*harness) Body { return NextRoundChosen{"r1", []ID{"n2", "n3"}} })
 	sentinels["PapersEntered"] = errPapersEntered
 	const (
@@ -31,13 +33,17 @@ func init() {
 		open    = motions + "   RoundClosed decided tied short settled voided"
 		between = motions + "   + tied short   ListFrozen decided settled voided opened issued" + counted
 	)
-	outcomeTable = append(outcomeTable, "candidate-withdrew/1"+between, "next-round-chosen/1"+between,
+	outcomeTable = append(outcomeTable, "candidate-withdrew/1"+between, "candidate-withdrew/2"+between,
+		"next-round-chosen/1"+between,
 		"totals-chosen/1"+open+"   + opened issued   PapersEntered"+counted,
 		"seats-changed/1"+open+"   NoCount opened issued   +"+counted)
 	randomBodies["totals-chosen/1"] = func(d generator) Body { return TotalsChosen{d.round()} }
 	randomBodies["seats-changed/1"] = func(d generator) Body { return SeatsChanged{d.round(), d.upTo(4)} }
 	randomBodies["candidate-withdrew/1"] = func(d generator) Body {
-		return CandidateWithdrew{d.round(), d.nominee(d.title()), d.text()}
+		return CandidateWithdrew{Round: d.round(), Candidate: d.nominee(d.title()), Reason: d.text()}
+	}
+	randomBodies["candidate-withdrew/2"] = func(d generator) Body {
+		return CandidateWithdrew{Round: d.round(), Candidate: d.nominee(d.title()), Ineligible: true}
 	}
 	randomBodies["next-round-chosen/1"] = func(d generator) Body {
 		return NextRoundChosen{d.round(), []ID{d.nominee(d.title())}}
@@ -66,7 +72,7 @@ func TestNextRound_FollowsWithdrawalAndChoice(t *testing.T) {
 	r.wantRefusal(CandidateWithdrew{Round: "r1", Candidate: "n1"}, ErrListFrozen) // a winner
 	r.do(CandidateWithdrew{Round: "r1", Candidate: "n2"})
 	want("n3")
-	r.wantRefusal(RoundSettled{ID: "d2", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}, Reason: "?"}, ErrUnknown)
+	r.wantRefusal(RoundSettled{ID: "d2", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}}, ErrUnknown)
 	r.wantRefusal(NextRoundChosen{"r1", []ID{"n2", "n4"}}, ErrListFrozen)
 	r.do(NextRoundChosen{"r1", []ID{"n4", "n3"}})
 	want("n3", "n4")
@@ -74,7 +80,8 @@ func TestNextRound_FollowsWithdrawalAndChoice(t *testing.T) {
 
 func TestCandidateWithdrew_KeepsConfidentialReasonSecret(t *testing.T) {
 	r := newHarnessAt(t, "tied")
-	r.do(ItemBegun{"i3"}, ConfidentialitySet{Item: "i3", Confidential: true}, CandidateWithdrew{"r1", "n3", "Bị ốm"})
+	r.do(ItemBegun{"i3"}, ConfidentialitySet{Item: "i3", Confidential: true},
+		CandidateWithdrew{Round: "r1", Candidate: "n3", Reason: "Bị ốm"})
 	public, whole := r.m.Public().Round("r1").Withdrawals[0], r.m.Round("r1").Withdrawals[0]
 	if public.Reason != "" || whole.Reason != "Bị ốm" {
 		t.Errorf("the public reason is %q, and the recorded one %q", public.Reason, whole.Reason)

@@ -186,7 +186,7 @@ func (r *Round) ChangesOutcome(v tally.Verdict) bool {
 // settled, among the same candidates, as the declared result of r.
 func (r *Round) leavesSameSeatsOpen(v tally.Verdict) bool {
 	was := r.Verdict
-	return was.Open == v.Open && slices.Equal(was.Tied, v.Tied) && r.Rejects(was) == r.Rejects(v)
+	return was.Open == v.Open && slices.Equal(r.TiedIn(was), r.TiedIn(v)) && r.Rejects(was) == r.Rejects(v)
 }
 
 // keepsRunnersUp reports whether each candidate who took a declined seat after r

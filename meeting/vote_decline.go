@@ -28,21 +28,26 @@ type Decline struct {
 	Then Succession
 	Next Candidate // the runner-up who takes the seat, if Then is NextInVotes
 	At   time.Time
+
+	Ineligible bool // see [SeatDeclined]
+	OfAward    bool // the winner gave up an award, and not an office
 }
 
-// SeatDeclined records that someone elected to an office declines it. The
-// declared verdict does not change.
+// SeatDeclined records that a winner declines an office or an award, or is found
+// ineligible for it. The declared verdict does not change.
 type SeatDeclined struct {
 	Round   ID         `json:"round"` // the election's last round, even if the seat was won earlier
 	Nominee ID         `json:"nominee"`
 	Then    Succession `json:"then"`
 	Next    ID         `json:"next,omitempty"` // the runner-up; derived from the meeting
+
+	Ineligible bool `json:"ineligible,omitempty"` // the meeting found the winner ineligible
 }
 
-var _ = registerEvent[SeatDeclined]()
+var _ = registerEvent[SeatDeclined]("seat-declined/2")
 
-// Kind returns the name and version of the event in the record.
-func (SeatDeclined) Kind() string { return "seat-declined/1" }
+// Kind returns the name and version of the event in the record. Version 2 adds Ineligible.
+func (b SeatDeclined) Kind() string { return versionedKind("seat-declined", b.Ineligible) }
 
 func (b SeatDeclined) withDerivedFields(m *Meeting) Body {
 	if r := m.Round(b.Round); r != nil && b.Then == NextInVotes && b.Next == "" {
@@ -59,10 +64,9 @@ func (b SeatDeclined) check(m *Meeting, at time.Time) error {
 	t := m.Title(r.Title)
 	return firstError(
 		m.checkRunning(at),
-		refuseIf(t.Office == Award, ErrWrongMethod),
 		refuseIf(m.openRoundOn(t) != nil, ErrRoundOpen, t.Name),
 		refuseIf(m.LastRound(t) != r, ErrRoundClosed),
-		refuseIf(len(r.Verdict.Tied) > 0 && r.Settlement == nil, ErrTieFirst),
+		refuseIf(b.Then == NewBallot && !m.canRefillSeat(t), ErrNoCandidates, t.Name),
 		refuseIf(b.Then == NextInVotes && (b.Next == "" || b.Next != m.RunnerUp(r).ID), ErrNobodyNext),
 		checkNotBefore(at, r.Ended),
 	)
@@ -88,11 +92,19 @@ func (b SeatDeclined) apply(m *Meeting, e Event) {
 	r := m.Round(b.Round)
 	t := m.Title(r.Title)
 	r.Declined = append(r.Declined,
-		Decline{findByID(m.Winners(t), b.Nominee), b.Then, findByID(r.Candidates, b.Next), e.Occurred})
+		Decline{
+			By: findByID(m.Winners(t), b.Nominee), Then: b.Then, Next: findByID(r.Candidates, b.Next), At: e.Occurred,
+			Ineligible: b.Ineligible, OfAward: t.Office == Award,
+		})
 	if b.Then == NewBallot && len(m.remainingCandidates(t)) == 0 {
 		m.reopenNominations(t, e)
 	}
 	m.refreshNomineesFromWinners()
+}
+
+// canRefillSeat reports whether a further round of t could fill a seat that a winner gives up.
+func (m *Meeting) canRefillSeat(t *Title) bool {
+	return t.Rule.Quota > 0 && (t.From == "" || len(m.remainingCandidates(t)) > 0)
 }
 
 // RunnerUp returns the candidate who is next in line for a seat after the vote
@@ -131,12 +143,30 @@ func (m *Meeting) HasDeclined(t *Title, nominee ID) bool {
 }
 
 // remainingCandidates returns the candidates for t who have neither won a seat,
-// declined one, nor withdrawn after a round.
+// declined one, withdrawn after a round, nor ceased to qualify.
 func (m *Meeting) remainingCandidates(t *Title) []Candidate {
 	won := m.Winners(t)
 	return filter(m.Candidates(t), func(c Candidate) bool {
-		return indexByID(won, c.ID) < 0 && !m.HasDeclined(t, c.ID) && !m.WithdrewBetweenRounds(t, c.ID)
+		hasLeft := m.HasDeclined(t, c.ID) || m.WithdrewBetweenRounds(t, c.ID)
+		return indexByID(won, c.ID) < 0 && !hasLeft && m.qualifiesFor(t, c)
 	})
+}
+
+// qualifiesFor reports whether c may stand in t. That is false only if t draws on the winners of
+// another vote, and c has ceased to be one since t was first voted on.
+func (m *Meeting) qualifiesFor(t *Title, c Candidate) bool {
+	source := m.Title(t.From)
+	if source == nil {
+		return true
+	}
+	isBeingCorrected := m.openRoundOn(source) != nil
+	return isBeingCorrected || indexByID(m.Winners(source), c.ID) >= 0
+}
+
+// UnqualifiedWinners returns the winners of t who are no longer winners of the vote from which t
+// draws its candidates, because they declined it or its result was corrected.
+func (m *Meeting) UnqualifiedWinners(t *Title) []Candidate {
+	return filter(m.Winners(t), func(c Candidate) bool { return !m.qualifiesFor(t, c) })
 }
 
 // Holds returns the other offices to which this meeting has already elected c,

@@ -72,7 +72,8 @@ func (r *Round) Rejects(v tally.Verdict) bool {
 // Renominates reports whether the declared round r leaves seats for a new
 // election, in which new candidates may stand.
 func (r *Round) Renominates() bool {
-	return r.State == Declared && (r.votedToReopen() || r.seatsForNewBallot() > 0)
+	choseToReopen := r.reopensNominations && r.hasFreeSeats()
+	return r.State == Declared && (choseToReopen || r.votedToReopen() || r.seatsForNewBallot() > 0)
 }
 
 // votedToReopen reports whether the voters chose to reopen nominations, and the

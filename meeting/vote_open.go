@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"thuky/meeting/ballot"
 	"thuky/meeting/name"
 	"thuky/meeting/tally"
 )
@@ -45,7 +44,7 @@ func (m *Meeting) planNextRound(t *Title) (Next, error) {
 		next := Next{Candidates: m.remainingCandidates(t), Seats: t.Rule.Quota}
 		if last != nil {
 			next.Candidates, next.Seats = m.candidatesAfter(last, next.Candidates), last.seatsForNewBallot()
-			if last.Unsettled() {
+			if last.Unsettled() || last.reopensNominations {
 				next.Seats += last.Vacant()
 			}
 		}
@@ -66,25 +65,13 @@ func (m *Meeting) planNextRound(t *Title) (Next, error) {
 	return next, refuseIf(len(next.Candidates) == 0 && len(last.Withdrawals) > 0, ErrNoCandidates, t.Name)
 }
 
-// ruleForSeats returns the election's voting rule, adjusted for a round that
-// fills the given number of seats.
-func (t *Title) ruleForSeats(seats int) Rule {
-	r := t.Rule
-	r.Rule = r.WithQuota(seats)
-	if !r.Method.Secret() { // the type of paper and the limit on its marks do not apply
-		r.Rule = ballot.WithOrdinaryBallotPaper(r.Rule)
-		r.Marks = 0
-	}
-	return r
-}
-
 // RoundOpened opens a vote on a motion, election or award. The list of voters
 // then changes as members arrive and leave, until votes are counted or ballot
 // papers are issued.
 //
 // For an election or award, the caller sets only the fields ID, Title, Written
 // and Reason. The rule and candidates are derived from the meeting and stored
-// in the event.
+// in the event. To hold the round by another method, see [RoundOpened.By].
 type RoundOpened struct {
 	ID       ID     `json:"id"`
 	Title    ID     `json:"title,omitempty"`
@@ -151,13 +138,21 @@ func (b RoundOpened) withDerivedFields(m *Meeting) Body {
 		part, _ = part.withDerivedFields(m).(RoundOpened)
 		return part
 	})
+	if t := m.Title(b.Title); t != nil && b.Rule == nil {
+		return b.By(m, t.Rule.Method)
+	}
+	return b
+}
+
+// By returns a copy of b that holds the next round of its election or award by the given method,
+// whichever the election's rule names. It returns b unchanged if no round can be held.
+func (b RoundOpened) By(m *Meeting, method Method) RoundOpened {
 	t := m.Title(b.Title)
-	if t == nil || b.Rule != nil {
+	if t == nil {
 		return b
 	}
 	if next, err := m.NextRound(t); err == nil {
-		rule := t.ruleForSeats(next.Seats)
-		b.Rule, b.Candidates = &rule, next.Candidates
+		b.Rule, b.Candidates = new(t.ruleForRound(next.Seats, method)), next.Candidates
 	}
 	return b
 }
@@ -237,20 +232,19 @@ func (b RoundOpened) checkElection(m *Meeting, at time.Time) error {
 	if err != nil {
 		return err
 	}
-	last := m.LastRound(t)
-	given := RoundOpened{ID: b.ID, Title: b.Title, Written: b.Written, Reason: b.Reason}
+	method := cmp.Or(b.Rule, &t.Rule).Method
+	if err := m.checkMethod(t, next, method); err != nil {
+		return err
+	}
+	given := RoundOpened{ID: b.ID, Title: b.Title, Written: b.Written, Reason: b.Reason}.By(m, method)
 	return firstError(
-		refuseIf(!reflect.DeepEqual(b, given.withDerivedFields(m)) && !reflect.DeepEqual(b, given.Sealed(m)),
-			ErrBallot),
-		m.checkTellersAppointed(t.Rule.Method),
-		m.checkAttendanceKnownForRule(&t.Rule),
-		b.checkRuleCountsAbsentVotes(m, t.Rule),
+		refuseIf(!reflect.DeepEqual(b, given) && !reflect.DeepEqual(b, given.Sealed(m)), ErrBallot),
+		m.checkTellersAppointed(method),
+		m.checkAttendanceKnownForRule(given.Rule),
+		b.checkRuleCountsAbsentVotes(m, *given.Rule),
 		checkUniqueNames(next.Candidates),
 		checkNotBefore(at, m.lastVoteTime(t)),
-		refuseIf(next.RunOff && last != nil && !last.Offers(RunOff), ErrWay, RunOff),
-		refuseIf(t.Rule.Method == Consensus && next.Seats > 0 && len(next.Candidates) > next.Seats, ErrConsensusMany,
-			len(next.Candidates), next.Seats),
-		refuseIf(b.Written > 0 && !t.Rule.allowsWrittenVotes(), ErrWrongMethod),
+		refuseIf(b.Written > 0 && !given.Rule.allowsWrittenVotes(), ErrWrongMethod),
 	)
 }
 

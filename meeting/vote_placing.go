@@ -24,7 +24,7 @@ const (
 // PlacingOf returns the placing of the candidate n in v, the declared or provisional result of r.
 // It ignores seats that were declined afterwards; see [Round.Winners].
 func (r *Round) PlacingOf(v tally.Verdict, n tally.NameResult) Placing {
-	isTied := slices.Contains(v.Tied, n.Name)
+	isTied := slices.Contains(r.TiedIn(v), n.Name) && r.tieCanBeBroken(v)
 	switch {
 	case r.State == Void:
 		return Unplaced
@@ -44,11 +44,46 @@ func (r *Round) PlacingOf(v tally.Verdict, n tally.NameResult) Placing {
 	return LostTie
 }
 
+// TiedIn returns the candidates who tied for the open seats in v, the declared or provisional result
+// of r, in ballot paper order. They are those with the most votes among the unelected, if there are
+// too few seats for them all. Unlike those in v.Tied, they need not have reached the pass mark.
+func (r *Round) TiedIn(v tally.Verdict) []string {
+	if v.Status != tally.Short {
+		return v.Tied
+	}
+	if r.IsCountedInStages() || r.RatesEveryCandidate() || r.Rejects(v) { // equal first choices are no tie
+		return nil
+	}
+	most, tied := 1, []string(nil)
+	for _, n := range v.Names {
+		switch {
+		case n.Elected || n.Agree < most:
+		case n.Agree > most:
+			most, tied = n.Agree, []string{n.Name}
+		default:
+			tied = append(tied, n.Name)
+		}
+	}
+	if len(tied) <= v.Open {
+		return nil
+	}
+	return tied
+}
+
+// HasTie reports whether candidates tied for the open seats in v; see [Round.TiedIn].
+func (r *Round) HasTie(v tally.Verdict) bool { return len(r.TiedIn(v)) > 0 }
+
+// tieCanBeBroken reports whether a candidate who tied in v can win without a further round. An even
+// split keeps both sides from a simple majority, so that is not required. A higher pass mark is.
+func (r *Round) tieCanBeBroken(v tally.Verdict) bool {
+	return v.Status == tally.Tied || 2*r.Rule.Threshold.Num <= r.Rule.Threshold.Den
+}
+
 // IsStillTied reports whether the named candidate tied for a seat in v, a result of r, and has not
 // withdrawn since. It ignores any settlement of the tie.
 func (r *Round) IsStillTied(v tally.Verdict, candidate string) bool {
 	withdrew := func(w CandidateWithdrew) bool { return findByID(r.Candidates, w.Candidate).Name == candidate }
-	return slices.Contains(v.Tied, candidate) && !slices.ContainsFunc(r.Withdrawals, withdrew)
+	return slices.Contains(r.TiedIn(v), candidate) && !slices.ContainsFunc(r.Withdrawals, withdrew)
 }
 
 // TiedCandidates returns the candidates who are still tied in the declared result of r, in ballot

@@ -99,3 +99,9 @@ func (m *Meeting) vacantSeats(t *Title) int { return max(0, t.Rule.Quota-len(m.W
 func (r *Round) leavesSeatsToFill() bool {
 	return r.State == Declared && !r.RatesEveryCandidate() && (r.Unsettled() || r.Renominates())
 }
+
+// hasFreeSeats reports whether r is a declared round that filled too few seats, even if only for
+// lack of candidates, and the meeting has not settled them.
+func (r *Round) hasFreeSeats() bool {
+	return r.State == Declared && r.Vacant() > 0 && r.Settlement == nil
+}

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"thuky/meeting/name"
-	"thuky/meeting/tally"
 )
 
 // Way is a method of dealing with seats that a round of voting left unfilled,
@@ -64,8 +63,8 @@ func (m *Meeting) WaysFor(elects Office) []Way {
 type Settlement struct {
 	Way       Way
 	Names     []string // those who got the seats, in the order given
-	Reason    string
-	Witnesses string // set if lots were drawn
+	Reason    string   // may be empty
+	Witnesses string   // set if lots were drawn
 	At        time.Time
 }
 
@@ -99,32 +98,13 @@ func (b RoundSettled) check(m *Meeting, at time.Time) error {
 	if err != nil {
 		return err
 	}
-	t := m.Title(r.Title)
-	switch {
-	case t == nil:
-		return refuse(ErrWrongMethod)
-	case r.RatesEveryCandidate():
-		return refuse(ErrRatesOnly)
-	case m.openRoundOn(t) != nil:
-		return refuse(ErrRoundOpen, t.Name)
-	case m.LastRound(t) != r: // voided, or followed by another round
-		return refuse(ErrRoundClosed)
-	case r.Settlement != nil:
-		return refuse(ErrSettled)
-	case r.Verdict.Open == 0:
-		return refuse(ErrNoSeats, t.Name)
-	case !r.Offers(b.Way):
-		return refuse(ErrWay, b.Way)
-	case b.Way != LeaveOpen && r.Verdict.Status != tally.Tied:
-		return refuse(ErrNoTie)
-	case b.Way == HeadsWay && r.Number < 2:
-		return refuse(ErrOneBallot)
+	if err := m.checkWay(r, b.Way); err != nil {
+		return err
 	}
 	return firstError(
 		r.checkChosenTieWinners(b),
 		m.checkTieWinnersHaveHigherScores(r, b),
 		checkNotBefore(at, r.Ended),
-		checkReason(b.Reason),
 		refuseIf(b.Way == Lot && name.Normalize(b.Witnesses) == "", ErrWitness),
 	)
 }
@@ -155,8 +135,7 @@ func (r *Round) checkChosenTieWinners(b RoundSettled) error {
 // checkTieWinnersHaveHigherScores validates a tie that b settles in favour of
 // the candidates with higher scores. It returns an error if a chosen candidate
 // does not have more points than every tied candidate who was not chosen. If a
-// tied candidate has no score, it accepts the choice and relies on the stated
-// reason.
+// tied candidate has no score, it accepts the choice.
 func (m *Meeting) checkTieWinnersHaveHigherScores(r *Round, b RoundSettled) error {
 	if b.Way != HigherScore {
 		return nil

@@ -61,7 +61,8 @@ type Office struct {
 
 	// OnWarning, if not nil, is called for each file that could not be replaced, as on Windows
 	// while Word has it open. The warning names the copy that was written instead. A later
-	// export removes that copy, unless it has been edited.
+	// export removes that copy, unless it has been edited. It is also called if the proposal for
+	// awards recommends one of [meeting.Meeting.UnqualifiedWinners].
 	OnWarning func(warning error)
 
 	fonts  *typeface.FontSet // from FontDirs, shared by the documents of one export
@@ -120,6 +121,8 @@ func (o Office) Meeting(
 		documents := o.selectedDocuments(m, p)
 		if len(documents) == 0 {
 			lacking = append(lacking, p)
+		} else if p.Name == "proposal" {
+			o.warnOfUnqualifiedWinners(m)
 		}
 		for _, d := range documents {
 			o.origin = origin.Of(m, p.Name, d)

@@ -257,6 +257,8 @@ type DeclineData struct {
 	Then meeting.Succession `json:"then"` // next, ballot, open
 	Next string             `json:"next"` // the candidate who takes the seat instead
 	At   time.Time          `json:"at,omitzero"`
+
+	Ineligible bool `json:"ineligible,omitempty"` // the winner did not decline, but was found ineligible
 }
 
 // NomineeData describes a nominee and their eligibility.

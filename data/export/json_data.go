@@ -276,7 +276,7 @@ func toRoundData(m *meeting.Meeting, r *meeting.Round) RoundData {
 			return CountCorrectionData{c.Reason, c.Before.Verdict, c.ChangedOutcome, c.At.UTC()}
 		}),
 		Declined: mapSlice(r.Declined, func(x meeting.Decline) DeclineData {
-			return DeclineData{x.By.Name, x.Then, x.Next.Name, x.At.UTC()}
+			return DeclineData{x.By.Name, x.Then, x.Next.Name, x.At.UTC(), x.Ineligible}
 		}),
 	}
 	for _, c := range m.ResultChanges() {

@@ -55,7 +55,7 @@ func decide(id meeting.ID, word meeting.ResultWord, words string) meeting.Result
 
 func TestDecisionText_HasHerWordsInEveryDocument(t *testing.T) {
 	motions := []string{
-		"That the boathouse be let", "Shall the boathouse be let?", "Cho thuê boathouse.",
+		"That the boathouse be let", "Shall the boathouse be let?", "Let the boathouse.",
 		"That the club:\n1. let the boathouse\n2. sell the oars", "That (a) the boathouse be let; (b) the oars be sold",
 	}
 	for sort, open := range meetingsInSession() {

@@ -162,9 +162,9 @@ func DescribeUncountedOutcome(l lang.Lang, s meeting.Statement) string {
 
 // Tie reports whether the result v left seats unfilled because candidates had
 // equal votes.
-func Tie(v tally.Verdict) (leftSeatsUnfilled bool) {
-	return votes.Tie(v)
-}
+//
+// Deprecated: use [meeting.Round.HasTie], which also knows the type of ballot paper.
+func Tie(v tally.Verdict) (leftSeatsUnfilled bool) { return new(meeting.Round).HasTie(v) }
 
 // RequiredShare returns the majority of the rule r in words, such as "more than half of the
 // votes cast". m is the method of the vote.

@@ -86,7 +86,7 @@ func countVotingCards(s *minuteTaker) {
 	s.keys("esc")
 	s.pickFromList("f2", text.MotionRuleName[s.lang])
 	s.goToField(text.BaseLabel)
-	for i := 0; !regexp.MustCompile(`▸.*có mặt`).MatchString(s.term.Screen()); i++ {
+	for i := 0; !regexp.MustCompile(`●[^○\n]*có mặt`).MatchString(s.term.Screen()); i++ {
 		s.assert(i < 10, "the shares that are present are not offered")
 		s.keys("right")
 	}

@@ -234,9 +234,10 @@ func (w *witness) voteOnMotion() {
 		typed = fmt.Sprintf("* %d", against)
 		m.hands = fmt.Sprintf("%s|không đồng ý: %s; không ý kiến: 0", formatCount(agree), formatCount(against))
 	case 2: // only the votes in favour are counted
-		typed = strconv.Itoa(agree)
-		if agree < voters {
-			m.hands = fmt.Sprintf("%s|không đếm: %s", formatCount(agree), formatCount(voters-agree))
+		typed = fmt.Sprintf("%d/%d", agree, voters)
+		m.hands = fmt.Sprintf("%s|không đếm: %s", formatCount(agree), formatCount(voters-agree))
+		if agree == voters {
+			m.hands = formatCount(agree) + "|không đồng ý: 0; không ý kiến: 0"
 		}
 	}
 	m.carried = agree*2 > voters
@@ -313,7 +314,7 @@ func (w *witness) holdElection() {
 			w.Press("shift+tab", "right", "tab")
 		}
 	}
-	w.Press("bằng phiếu", "tab", "Lê Thị Chứng", "ctrl+s", "enter", "esc")
+	w.Press("Lê Thị Chứng", "ctrl+s", "enter", "esc")
 }
 
 // votesFor returns the number of ballot papers on which name is marked.
@@ -326,28 +327,28 @@ func (w *witness) votesFor(name string) (n int) {
 	return n
 }
 
-// expectedResult returns the winners of the two seats, who need the votes of
-// more than half of all members, and the candidates who tie for the last seat.
+// expectedResult returns the winners of the two seats, who need the votes of more than half of all
+// members, and the candidates who lead the others with equal votes, if the open seats are too few for them.
 func (w *witness) expectedResult() (won, tied []string) {
 	ranked := slices.Clone(w.candidates)
 	slices.SortStableFunc(ranked, func(a, b string) int { return w.votesFor(b) - w.votesFor(a) })
-	ranked = slices.DeleteFunc(ranked, func(n string) bool { return w.votesFor(n)*2 <= len(w.members) })
-	if len(ranked) <= 2 {
-		return ranked, nil
-	}
-	last := w.votesFor(ranked[1])
-	if w.votesFor(ranked[2]) < last {
-		return ranked[:2], nil
-	}
 	for _, n := range ranked {
-		if w.votesFor(n) > last {
+		isAheadOfThird := len(ranked) <= 2 || w.votesFor(n) > w.votesFor(ranked[2])
+		if isAheadOfThird && w.votesFor(n)*2 > len(w.members) {
 			won = append(won, n)
 		}
 	}
+	if len(won) == min(2, len(ranked)) {
+		return won, nil
+	}
+	most := w.votesFor(ranked[len(won)])
 	for _, n := range w.candidates {
-		if w.votesFor(n) == last {
+		if w.votesFor(n) == most && most > 0 {
 			tied = append(tied, n)
 		}
+	}
+	if len(won)+len(tied) <= 2 {
+		return won, nil
 	}
 	return won, tied
 }

@@ -436,7 +436,7 @@ func (n pictureBuilder) resultTablePicture(r *meeting.Round) Picture {
 		p.Label, p.Heading = n.T(text.RoomResultFor), VoteHeading(n.Frame, r)
 	}
 	papers := ""
-	if nobodyWon && v.Status != tally.Tied {
+	if nobodyWon && !r.HasTie(v) {
 		p.Details = []string{strings.TrimSuffix(n.T(text.ElectedNone), ".")}
 	}
 	if len(r.Declined) > 0 {

@@ -65,7 +65,7 @@ func DeclaredWinners(r *meeting.Round) []string {
 
 // HasUnsettledTie reports whether r ended in a tie that has not been settled.
 func HasUnsettledTie(r *meeting.Round) bool {
-	return r.Verdict.Status == tally.Tied && r.Settlement == nil && !r.RatesEveryCandidate()
+	return r.HasTie(r.Verdict) && r.Settlement == nil && !r.RatesEveryCandidate()
 }
 
 // IsSuccessful reports whether the candidate n was elected in r, by the vote or

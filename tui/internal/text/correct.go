@@ -153,10 +153,13 @@ var (
 		"A correction was left unfinished. The record is as it was before, so make the correction again.",
 	}
 
-	MisfitTitle  = lang.Text{"Không còn khớp: %s", "No longer fits: %s"}
-	MisfitGoOn   = lang.Text{"Sửa tiếp ở đây", "Continue correcting here"}
-	MisfitRetype = lang.Text{"Nhập lại việc ấy", "Enter it again"}
-	MisfitKeep   = lang.Text{"Giữ lần biểu quyết ấy như đã diễn ra", "Keep that vote as it was held"}
+	MisfitTitle       = lang.Text{"Không còn khớp: %s", "No longer fits: %s"}
+	MisfitGoOn        = lang.Text{"Sửa tiếp ở đây", "Continue correcting here"}
+	MisfitRetype      = lang.Text{"Nhập lại việc ấy", "Enter it again"}
+	NoLongerQualifies = lang.Text{
+		"%s được chọn ở “%s”, nhưng không còn được “%s”.", "%s won “%s”, but no longer has “%s”.",
+	}
+	MisfitKeep = lang.Text{"Giữ lần biểu quyết ấy như đã diễn ra", "Keep that vote as it was held"}
 )
 
 // Texts of the preview of a correction.

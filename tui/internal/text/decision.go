@@ -22,19 +22,19 @@ var (
 		"Chưa có quyết định nào. Kết quả đã công bố sẽ tự hiện ở đây.",
 		"No decisions yet. Declared results appear here automatically.",
 	}
-	ActionAssign      = lang.Text{"giao việc", "assign"}
-	ActionHelpers     = lang.Text{"Phối hợp", "Assisted by"}
-	ActionHelpersHint = lang.Text{"Không bắt buộc.", "Optional."}
-	StruckBecause     = lang.Text{"(đã bỏ: %s)", "(struck out: %s)"}
-	StruckAgain       = lang.Text{"(đã công bố lại)", "(announced again)"}
-	HeadsAnnounce     = lang.Text{"công bố Trưởng, Phó năm sau", "announce next year's leaders"}
-	HeadsNow          = lang.Text{"Trưởng, Phó năm nay", "this year's leaders"}
-	HeadOf            = lang.Text{"%s năm %s: %s", "%s for %s: %s"}
-	HeadsYear         = lang.Text{"Năm", "Year"}
-	TermHonorific     = lang.Text{"%s: xưng hô", "%s: Mr, Ms, Dr…"}
-	TermOffice        = lang.Text{"%s: chức vụ", "%s: position"}
-	LetterNumber      = lang.Text{"Số Quyết định", "Appointment letter no."}
-	LetterNumberHint  = lang.Text{
+	ActionAssign     = lang.Text{"giao việc", "assign"}
+	ActionHelpers    = lang.Text{"Phối hợp", "Assisted by"}
+	OptionalHint     = lang.Text{"Không bắt buộc.", "Optional."}
+	StruckBecause    = lang.Text{"(đã bỏ: %s)", "(struck out: %s)"}
+	StruckAgain      = lang.Text{"(đã công bố lại)", "(announced again)"}
+	HeadsAnnounce    = lang.Text{"công bố Trưởng, Phó năm sau", "announce next year's leaders"}
+	HeadsNow         = lang.Text{"Trưởng, Phó năm nay", "this year's leaders"}
+	HeadOf           = lang.Text{"%s năm %s: %s", "%s for %s: %s"}
+	HeadsYear        = lang.Text{"Năm", "Year"}
+	TermHonorific    = lang.Text{"%s: xưng hô", "%s: Mr, Ms, Dr…"}
+	TermOffice       = lang.Text{"%s: chức vụ", "%s: position"}
+	LetterNumber     = lang.Text{"Số Quyết định", "Appointment letter no."}
+	LetterNumberHint = lang.Text{
 		"Không có Quyết định thì để trống cả số, ngày và người ký.",
 		"If there is no letter, leave its number, date and signer empty.",
 	}

@@ -24,7 +24,7 @@ func sentinelErrors(t *testing.T, dir string) (withoutSentence []string, sentenc
 			if value, ok := n.(*ast.ValueSpec); ok && strings.HasPrefix(value.Names[0].Name, "Err") {
 				texts := textLiteralsIn(value, stringLiteral)
 				sentences = append(sentences, texts...)
-				if len(texts) == 0 {
+				if len(texts) == 0 && !strings.Contains(value.Doc.Text(), "is never returned") {
 					withoutSentence = append(withoutSentence, value.Names[0].Name)
 				}
 			}

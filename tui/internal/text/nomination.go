@@ -102,13 +102,14 @@ var (
 // Texts about offices that are declined or already held, and about ballot
 // papers with an option to choose nobody.
 var (
-	Decline      = lang.Text{"người trúng cử từ chối, không nhận: %s", "a winner declines: %s"}
-	DeclineShort = lang.Text{"không nhận", "decline"}
-	DeclineWho   = lang.Text{"Người không nhận", "Declined by"}
-	DeclineThen  = lang.Text{"Vị trí này", "The seat"}
-	DeclineHint  = lang.Text{
-		"Theo điều lệ, quy chế. Những người khác vẫn trúng cử.",
-		"Follow your own rules. The other winners stay elected.",
+	Decline          = lang.Text{"người được chọn từ chối, không nhận: %s", "a winner declines: %s"}
+	WinnerIneligible = lang.Text{"người được chọn không đủ điều kiện: %s", "a winner is ineligible: %s"}
+	DeclineShort     = lang.Text{"không nhận", "decline"}
+	DeclineWho       = lang.Text{"Người được chọn", "Winner"}
+	DeclineThen      = lang.Text{"Vị trí này", "The seat"}
+	DeclineHint      = lang.Text{
+		"Theo điều lệ, quy chế. Kết quả của những người khác giữ nguyên.",
+		"Follow your own rules. The other winners keep their seats.",
 	}
 	AlreadyElected = lang.Text{"đã được bầu: %s", "is already elected: %s"}
 	NobodyLabel    = lang.Text{"Lựa chọn khác", "Voters may also pick"}

@@ -120,11 +120,11 @@ var voteEventNames = map[string]lang.Text{
 	"events-joined":        {"lưu cùng một lần", "saved together"},
 	"totals-chosen":        {"chuyển sang nhập số tổng", "switch to the tellers' totals"},
 	"seats-changed":        {"đổi chỉ tiêu", "seats changed"},
-	"candidate-withdrew":   {"xin rút sau một lần bỏ phiếu", "withdrawal between rounds"},
+	"candidate-withdrew":   {"rút khỏi danh sách sau một lần bỏ phiếu", "candidate removed between rounds"},
 	"next-round-chosen":    {"danh sách lần tiếp theo", "candidates for the next round"},
 	"round-voided":         {"hủy kết quả bỏ phiếu", "result declared void"},
 	"lot-drawn":            {"bốc thăm khi kiểm phiếu", "lot drawn in a count"},
-	"seat-declined":        {"không nhận nhiệm vụ", "office declined"},
+	"seat-declined":        {"người được chọn thôi không nhận", "seat given up"},
 	"levels-decided":       {"quyết định mức xếp loại", "levels decided"},
 	"round-settled":        {"xử lý chỉ tiêu còn lại", "unfilled seats settled"},
 	"answer-given":         {"đơn vị biểu quyết", "member voted"},
@@ -283,20 +283,13 @@ func ElectionVariantOf(awardText lang.Text) lang.Text {
 
 // Texts of the form that starts a vote.
 var (
-	MethodLocked = lang.Text{
-		"Các lần bỏ phiếu sau theo thể lệ của lần đầu.",
-		"A further round keeps the rule of the first.",
-	}
 	IssuedLater       = lang.Text{"Chưa phát thì để trống.", "Leave it empty to enter it later."}
 	BallotsNeedSecret = lang.Text{
 		"Hình thức này không dùng phiếu. Hãy chọn bỏ phiếu kín.",
 		"This method has no ballot papers. Choose a secret ballot.",
 	}
-	StartShows   = lang.Text{"phòng thấy: %s", "show %s"}
-	UnopposedTip = lang.Text{
-		"Nếu vẫn bỏ phiếu, nhấn Esc rồi mở bỏ phiếu ở F2 › Biểu quyết.",
-		"To hold a vote instead, press Esc and open it in F2 › Votes.",
-	}
+	StartShows            = lang.Text{"phòng thấy: %s", "show %s"}
+	UnopposedVote         = lang.Text{"vẫn bỏ phiếu", "hold a vote"}
 	CombinedPaperReturned = lang.Text{
 		"Phiếu chung này đã ghi thu về %d phiếu. Hãy nhập số đó, hoặc sửa nội dung trước.",
 		"Another vote on this ballot paper has %d returned. Enter that, or correct the other vote.",

@@ -55,12 +55,14 @@ var (
 	UnexplainedPapers   = lang.Text{"Số tổng còn thiếu %d phiếu.", "The totals leave out %d ballot paper(s)."}
 	UnexplainedVotes    = lang.Text{"Số tổng còn thiếu %s phiếu biểu quyết.", "The totals leave out %s vote(s)."}
 	UnexplainedWere     = lang.Text{"Đó là", "They were"}
-	UnexplainedHint     = lang.Text{"Nếu gõ nhầm số, nhấn Esc để sửa.", "If a figure is wrong, press Esc to correct it."}
-	UnexplainedBlank    = lang.Text{"phiếu trắng", "blank"}
-	UnexplainedInvalid  = lang.Text{"phiếu không hợp lệ", "invalid"}
-	UnexplainedAgainst  = lang.Text{"phiếu không đồng ý", "against"}
-	UnexplainedCount    = lang.Text{"Số tờ phiếu", "Ballot papers"}
-	FractionOfPapers    = lang.Text{
+	UnexplainedHint     = lang.Text{
+		"Nếu gõ nhầm số, nhấn Esc để sửa.", "If a figure is wrong, press Esc to correct it.",
+	}
+	UnexplainedBlank   = lang.Text{"phiếu trắng", "blank"}
+	UnexplainedInvalid = lang.Text{"phiếu không hợp lệ", "invalid"}
+	UnexplainedAgainst = lang.Text{"phiếu không đồng ý", "against"}
+	UnexplainedCount   = lang.Text{"Số tờ phiếu", "Ballot papers"}
+	FractionOfPapers   = lang.Text{
 		"Số phiếu hợp lệ là %d, không phải %d. Hãy sửa số phiếu, hoặc gõ các số cách nhau một dấu cách.",
 		"The valid ballot papers number %d, not %d. Correct them, or type the figures with a space between.",
 	}

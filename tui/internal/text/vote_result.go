@@ -74,7 +74,6 @@ var (
 var (
 	SettleName    = lang.Text{"xử lý chỉ tiêu còn lại", "settle the unfilled seats"}
 	SettleSeat    = lang.Text{"Chỉ tiêu %d", "Seat %d"}
-	SettleHint    = lang.Text{"Nhấn ← hoặc → để chọn tên.", "Press ← or → to choose a name."}
 	SettleWarning = lang.Text{
 		"Kết quả này hiện ngay cho phòng họp và được ghi vào biên bản.",
 		"This appears in the room view at once, and in the minutes.",

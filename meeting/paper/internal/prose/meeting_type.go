@@ -1,11 +1,8 @@
 package prose
 
 import (
-	"strings"
-
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/name"
 )
 
 // MeetingType holds the properties of a meeting that change the form of its
@@ -30,9 +27,8 @@ func meetingTypeOf(info meeting.Info) MeetingType {
 	}
 }
 
-// IsCompany reports whether the meeting is a Vietnamese company's: its votes are shares, its members
-// are called shareholders, or the organisation's name says so.
+// IsCompany reports whether the meeting is a Vietnamese company's: its votes are shares, or its members
+// are called shareholders.
 func (w *Writer) IsCompany() bool {
-	isNamed := strings.HasPrefix(name.Search(w.M.Info.Cluster), "cong ty ")
-	return w.M.MustIdentifyCompany() || w.Settings.Member == "cổ đông" || isNamed
+	return w.M.MustIdentifyCompany() || w.Settings.Member == "cổ đông"
 }

@@ -10,7 +10,6 @@ import (
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/terms"
-	"thuky/meeting/tally"
 )
 
 // WriteBallotPaperTable writes a table of the marks on every ballot paper of
@@ -151,7 +150,7 @@ func (w *Writer) writeUnfilledSeatsOutcome(r *meeting.Round) {
 	}
 	label := w.terms.UseAwardTermsUnlessElection(w.terms.IsElection(r),
 		w.Localise(lang.Text{"Giải quyết số còn lại", "Unfilled seats"}))
-	if r.Verdict.Status == tally.Tied {
+	if r.HasTie(r.Verdict) {
 		label = w.Localise(lang.Text{"Giải quyết trường hợp bằng phiếu", "The tie"})
 	}
 	if r.Settlement != nil {

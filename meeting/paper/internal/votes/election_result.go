@@ -302,8 +302,8 @@ func (w *Writer) unfilledSeatsSentence(r *meeting.Round) string {
 	case unfilled > 0 && (r.Uncounted() || v.Status == tally.Decided): // nobody is known to lack votes
 		return " " + w.terms.PhraseForElectionOrAward(w.terms.IsElection(r), "votes.seats-left", "số chỗ",
 			w.terms.FormatSeats(r, unfilled))
-	case v.Status == tally.Short && len(candidatesTiedWithTooFewVotes(v)) > 0:
-		return w.tieSentence(r, candidatesTiedWithTooFewVotes(v)) +
+	case r.HasTie(v):
+		return w.tieSentence(r, r.TiedIn(v)) +
 			w.ChooseByLanguage(" Số đồng ý này chưa đủ theo thể lệ.", "")
 	case v.Status == tally.Short:
 		return " " + w.terms.PhraseForElectionOrAward(w.terms.IsElection(r), "votes.seats-short",
@@ -436,7 +436,7 @@ func (w *Writer) candidateResultLabel(r *meeting.Round, n tally.NameResult) stri
 		return w.Localise(lang.Text{"Đạt, ngoài số lượng", "Not " + w.verbForWinningVote(r)[lang.English]})
 	case placing == meeting.LeftTie:
 		return prose.UpperFirst(w.Localise(terms.TiedAdjective(r.Method))) +
-			w.Localise(lang.Text{", xin rút", ", then withdrew"})
+			w.Localise(lang.Text{", rút khỏi danh sách", ", then left the list"})
 	case placing == meeting.StillTied:
 		return prose.UpperFirst(w.Localise(terms.TiedAdjective(r.Method)))
 	case placing == meeting.WonTie:

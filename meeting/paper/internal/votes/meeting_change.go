@@ -38,9 +38,13 @@ func (w *Writer) writeChangesOfCandidates(r *meeting.Round) {
 		return w.JoinNames(found)
 	}
 	for _, x := range r.Withdrawals {
-		statement := w.Localise(lang.Text{"Sau lần này, %s xin rút", "After this round, %s withdrew"},
-			names(x.Candidate))
-		w.WriteParagraph(w.withPersonalReason(statement, x.Reason))
+		format := lang.Text{"Sau lần này, %s xin rút", "After this round, %s withdrew"}
+		if x.Ineligible {
+			format = lang.Text{
+				"Sau lần này, %s được xác định là không đủ điều kiện", "After this round, %s was found to be ineligible",
+			}
+		}
+		w.WriteParagraph(w.withPersonalReason(w.Localise(format, names(x.Candidate)), x.Reason))
 	}
 	if r.ChosenForNext != nil {
 		w.WriteParagraph(w.Localise(lang.Text{

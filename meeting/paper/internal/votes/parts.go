@@ -143,7 +143,7 @@ func hasVoidResult(r *meeting.Round) bool { return hasResult(r) && r.State == me
 func isCounted(r *meeting.Round) bool { return hasResult(r) && !r.Uncounted() }
 
 func isTied(r *meeting.Round) bool {
-	return r.State == meeting.Declared && !r.RatesEveryCandidate() && !r.Uncounted() && Tie(r.Verdict)
+	return r.State == meeting.Declared && !r.RatesEveryCandidate() && !r.Uncounted() && r.HasTie(r.Verdict)
 }
 
 // style returns the style of the document.

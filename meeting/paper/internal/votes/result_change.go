@@ -219,7 +219,7 @@ func (w *Writer) replacedOutcomeSentence(c meeting.ResultChange) string {
 	settled := *c.Before
 	settled.Verdict.Elected = c.Before.Winners()
 	if settled.Settlement != nil && len(settled.Settlement.Names) > 0 {
-		settled.Verdict.Tied = nil
+		settled.Verdict.Tied, settled.Verdict.Status = nil, tally.Decided
 	}
 	outcome := w.describeReplacedOutcome(&settled)
 	if c.Before.State == meeting.Void {

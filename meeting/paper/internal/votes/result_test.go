@@ -125,7 +125,7 @@ func TestMinutes_SeatsLeftOpen(t *testing.T) {
 		WantMinutes("lần 2", "Bỏ phiếu tiếp", "bị hủy trước khi công bố", "lần 3",
 			"Bỏ phiếu tiếp cho 01 chỉ tiêu, giữa 03 đơn vị chưa được chọn ở lần 1: Sở B; Sở C; Sở D.",
 			"Lần này thay lần 2 đã bị hủy.",
-			"Giải quyết số còn lại (lúc 11 giờ 40): Để trống 01 chỉ tiêu đề nghị tặng Cờ thi đua. Lý do: không đơn vị nào đạt.",
+			"bằng phiếu (lúc 11 giờ 40): Để trống 01 chỉ tiêu đề nghị tặng Cờ thi đua. Lý do: không đơn vị nào đạt.",
 			"Kết quả chung: Hội nghị đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A.")
 }
 

@@ -6,7 +6,6 @@ import (
 	"thuky/meeting/paper/document"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/terms"
-	"thuky/meeting/tally"
 )
 
 // tieSentence returns a sentence stating that the named candidates tied for the
@@ -17,36 +16,6 @@ func (w *Writer) tieSentence(r *meeting.Round, names []string) string {
 		"số", w.FormatCount(len(names)), "loại", w.terms.CandidateNounForVote(r), "bằng phiếu", terms.TiedAdjective(r.Method),
 		"số phiếu", w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(votes), terms.NounAfterVoteCount(r.Method)),
 		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "tên", w.JoinNames(names))
-}
-
-// candidatesTiedWithTooFewVotes looks at the candidates who were not elected in
-// the result v, and returns those tied for the most votes. It returns nil if
-// there are enough unfilled seats for all of them.
-func candidatesTiedWithTooFewVotes(v tally.Verdict) []string {
-	topVotes := 1
-	var names []string
-	for _, n := range v.Names {
-		switch {
-		case n.Elected || n.Agree < topVotes:
-		case n.Agree > topVotes:
-			topVotes, names = n.Agree, []string{n.Name}
-		default:
-			names = append(names, n.Name)
-		}
-	}
-	if len(names) <= v.Open {
-		return nil
-	}
-	return names
-}
-
-// Tie reports whether the result v left seats unfilled because candidates had
-// equal votes.
-func Tie(v tally.Verdict) (leftSeatsUnfilled bool) {
-	if v.Status == tally.Short {
-		return len(candidatesTiedWithTooFewVotes(v)) > 0
-	}
-	return v.Status == tally.Tied
 }
 
 // writeTie writes who tied in r, and how that was settled unless another round followed.
@@ -72,7 +41,7 @@ func (w *Writer) writeSettlement(r *meeting.Round) {
 	if !w.HasCustomPhrase("votes.settling") {
 		label = w.terms.UseAwardTermsUnlessElection(w.terms.IsElection(r), label)
 	}
-	if r.Verdict.Status == tally.Tied {
+	if r.HasTie(r.Verdict) {
 		label = w.PhraseWithTimeFilledIn("votes.settling-tie", s.At, "bằng phiếu", terms.TiedAdjective(r.Method))
 	}
 	w.WriteLabelled(label, w.DescribeDecisionOnUnfilledSeats(r, *s))

@@ -101,7 +101,7 @@ func TestPlacing_WithdrawnOrVoidCandidateGoesNoFurther(t *testing.T) {
 			meeting.CandidateWithdrew{Round: "r1", Candidate: m.Round("r1").Candidates[0].ID},
 			meeting.RoundOpened{ID: "r2", Title: story.MinistryAward, Reason: "Bầu lại"})
 		storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)}, "Sau lần này,")
-		isMarked := strings.Contains(plainText(paper.Minutes(m)), "Bằng phiếu, xin rút")
+		isMarked := strings.Contains(plainText(paper.Minutes(m)), "Bằng phiếu, rút khỏi danh sách")
 		if style == meeting.FullRecord && !isMarked {
 			t.Error("the table does not mark the withdrawal")
 		}

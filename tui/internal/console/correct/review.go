@@ -1,6 +1,7 @@
 package correct
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -286,7 +287,25 @@ func (s *Session) misfitPicker(c *ui.Context, misfit *meeting.MisfitError) dialo
 	a.add(text.MisfitGoOn, func(*ui.Context, *Session) request.Request { s.showsScreen = true; return nil })
 	a.add(text.CorrectingCancel, func(*ui.Context, *Session) request.Request { return End{} })
 	for i := range a.options {
-		a.options[i].Note = c.Explain(misfit.Err)
+		a.options[i].Note = cmp.Or(lostQualification(c, misfit, kept), c.Explain(misfit.Err))
 	}
 	return a.picker(describeMisfit(c, misfit))
+}
+
+// lostQualification returns a sentence that names the winners of the vote kept from whom the
+// correction takes the award on which it draws. It returns "" if there are none, or kept is nil.
+func lostQualification(c *ui.Context, misfit *meeting.MisfitError, kept *meeting.Round) string {
+	t := c.Meeting.Title(ui.OrZero(kept).Title)
+	source := misfit.Before.Title(ui.OrZero(t).From)
+	if source == nil {
+		return ""
+	}
+	qualified := misfit.Before.Winners(source)
+	lost := slices.DeleteFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool {
+		return slices.ContainsFunc(qualified, func(q meeting.Candidate) bool { return q.ID == w.ID })
+	})
+	if len(lost) == 0 {
+		return ""
+	}
+	return c.T(text.NoLongerQualifies, strings.Join(meeting.Names(lost), "; "), t.Name, source.Name)
 }

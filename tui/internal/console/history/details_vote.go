@@ -181,10 +181,16 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 		return d.classifiedDetails(b)
 	case meeting.VerbChosen:
 		return &eventDetails{qualifier: b.Verb, subject: ui.OrZero(d.m.Title(b.Title)).Name}
+	case meeting.CandidateWithdrew:
+		return &eventDetails{subject: candidateName(d.m, b.Round, b.Candidate), extra: func() string {
+			return ui.JoinParts(d.roundName(b.Round), d.ineligibility(b.Ineligible),
+				d.formatLabelled(text.Reason, b.Reason))
+		}}
 	case meeting.SeatDeclined:
 		nominee := nomineeByID(d.m, ui.OrZero(d.m.Round(b.Round)).Title, b.Nominee)
 		return &eventDetails{subject: d.m.NomineeName(nominee), extra: func() string {
-			return ui.JoinParts(d.roundName(b.Round), d.formatLabelled(text.DeclineThen, d.T(text.Successions[b.Then])),
+			return ui.JoinParts(d.roundName(b.Round), d.ineligibility(b.Ineligible),
+				d.formatLabelled(text.DeclineThen, d.T(text.Successions[b.Then])),
 				candidateName(d.before(), b.Round, b.Next))
 		}}
 	case meeting.LevelsDecided:
@@ -205,4 +211,12 @@ func (d describer) voteEventDetails(s meeting.Step) *eventDetails {
 		}}
 	}
 	return nil
+}
+
+// ineligibility returns "not eligible", or "" if isIneligible is false.
+func (d describer) ineligibility(isIneligible bool) string {
+	if !isIneligible {
+		return ""
+	}
+	return d.T(text.Standings[meeting.Ineligible])
 }

@@ -119,15 +119,13 @@ func TestNextStep_AsksForTellersThatVoteNeeds(t *testing.T) {
 	storytest.WantStep(s, lang.Vietnamese, text.DueVote, "Cờ thi đua Ngành")
 }
 
-// A consensus cannot choose two of three names, so the vote is refused until one has
-// withdrawn.
+// A consensus cannot choose two of three names, so the start form leaves it out.
 func TestNextStep_OffersAnotherMethodIfRuleCannotDecide(t *testing.T) {
 	s := story.Open(t, story.WithSetup(story.Nominated(5, 5, 3), func(s *meeting.Setup) {
 		s.Titles[0].Rule.Method = meeting.Consensus
 	}))
-	s.Press("f4").WantRefused("f4", meeting.ErrConsensusMany, 3, 2)
-	s.Press("left", "f4")
-	s.Assert(s.M().Rounds[0].Method == meeting.RollCallVote, "the vote is %+v", s.M().Rounds[0])
+	s.Press("f4", "f4")
+	s.Assert(s.M().Rounds[0].Method == meeting.SecretPapers, "the vote is %+v", s.M().Rounds[0])
 }
 
 func TestNextStep_OffersElectionThatAgendaLacks(t *testing.T) {

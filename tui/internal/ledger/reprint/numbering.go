@@ -89,13 +89,14 @@ func comingElections(m *meeting.Meeting) (votes []uncountedVote) {
 }
 
 // nextLines returns the lines of the ballot paper for the next round of t, or nil
-// if no round is in prospect. final is false while nominations are open.
+// after its first: a further round has a ballot paper only once it has opened. final is false while
+// nominations are open.
 func nextLines(m *meeting.Meeting, t *meeting.Title) (lines []meeting.Candidate, final bool) {
-	if next, err := m.NextRound(t); err == nil {
-		return next.Candidates, true
-	}
 	if m.LastRound(t) != nil {
 		return nil, false
+	}
+	if next, err := m.NextRound(t); err == nil {
+		return next.Candidates, true
 	}
 	return m.Ballot(t, m.Candidates(t)), false
 }

@@ -80,13 +80,13 @@ func winnerSentences(f widget.Frame, m *meeting.Meeting, r *meeting.Round, v tal
 			sentence = f.T(lang.Same("%s: %s."), text.Capitalise(verb), strings.Join(elected, "; "))
 		}
 		out = append(out, widget.Good.Span("✓ "+sentence))
-	case v.Status != tally.Tied && len(v.Elected) == 0:
+	case !r.HasTie(v) && len(v.Elected) == 0:
 		out = append(out, widget.Strong.Span(f.T(text.ElectedNone)))
 	}
-	tied := slices.DeleteFunc(slices.Clone(v.Tied), func(name string) bool { return !r.IsStillTied(v, name) })
+	tied := slices.DeleteFunc(slices.Clone(r.TiedIn(v)), func(name string) bool { return !r.IsStillTied(v, name) })
 	switch left := v.Unfilled(r.Rule.Quota); {
 	case r.PendingDraw(v) != nil: // the findings describe this
-	case v.Status == tally.Tied && r.Settlement != nil: // SettlementSentence describes this
+	case r.HasTie(v) && r.Settlement != nil: // SettlementSentence describes this
 	case len(tied) > 0:
 		tie := f.T(text.AdaptToVotingMethod(r.Method, text.TiedAre), left, strings.Join(tied, "; "))
 		out = append(out, widget.Warning.Span("= "+tie))

@@ -76,7 +76,7 @@ func ownerQuestion(c *ui.Context, owner string) actionQuestion {
 
 // helpersQuestion returns the question about who helps the owners of an action.
 func helpersQuestion(c *ui.Context, helpers string) actionQuestion {
-	field := dialog.Field{Label: text.ActionHelpers, Value: helpers, Hint: c.T(text.ActionHelpersHint)}
+	field := dialog.Field{Label: text.ActionHelpers, Value: helpers, Hint: c.T(text.OptionalHint)}
 	field.MultipleNames = true
 	return ui.TextFieldQuestion(people.NameField(c, field), func(a *actionAnswers) *string { return &a.helpers })
 }

@@ -107,6 +107,7 @@ func DescribeTypedVoteSplit(c *ui.Context, r *meeting.Round, typed string, total
 
 // PollTotals returns the event payload for typed, the tellers' totals on a candidate or motion in
 // the poll r. A poll cannot leave votes uncounted, so "600/1000" needs the votes against as well.
+// So does a rival's lone figure, which would otherwise be all of the votes cast.
 func PollTotals(c *ui.Context, r *meeting.Round, candidate meeting.ID, typed string) (meeting.PollTotalled, error) {
 	s, rest, err := ParseForAgainstAbstainInput(c, r, typed)
 	isFraction := strings.Count(typed, "/") == 1 && len(splitVoteCounts(typed)) == 2 && rest == tally.None
@@ -115,6 +116,11 @@ func PollTotals(c *ui.Context, r *meeting.Round, candidate meeting.ID, typed str
 			err = lang.Errorf(tally.ErrTotals, text.TotalsAgainstNeeded)
 		}
 		s.Against = 0
+	}
+	isAlone := len(splitVoteCounts(typed)) == 1 && s.For > 0 && s.For < r.InVotes.Voters
+	needsVotesCast := r.HasRivals() && r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0
+	if err == nil && isAlone && needsVotesCast {
+		err = lang.Errorf(tally.ErrTotals, text.TotalsAgainstNeeded)
 	}
 	return meeting.PollTotalled{Round: r.ID, Candidate: candidate, Split: s, Rest: rest}, err
 }

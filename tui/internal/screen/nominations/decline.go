@@ -1,6 +1,8 @@
 package nominations
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 
 	"thuky/meeting"
@@ -8,44 +10,69 @@ import (
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
+	"thuky/tui/internal/widget/request"
 )
 
 // DeclineAction returns the action that records that a winner of t declines, and how the seat
 // is then filled. The form starts at the selected winner, or at the only one. t must have a winner.
-func DeclineAction(c *ui.Context, keys []string, name lang.Text, t *meeting.Title, selected meeting.ID) ui.Action {
+func DeclineAction(c *ui.Context, t *meeting.Title, selected meeting.ID) ui.Action {
+	return giveUpSeatAction(c, c.Literal(text.Decline, t.Name), t, meeting.SeatDeclined{Nominee: selected})
+}
+
+// giveUpSeatAction returns the action that opens the form for b, in which a winner of t declines
+// or is found ineligible. b.Nominee is the selected winner, if any.
+func giveUpSeatAction(c *ui.Context, name lang.Text, t *meeting.Title, b meeting.SeatDeclined) ui.Action {
 	r, winners := c.Meeting.LastRound(t), c.Meeting.Winners(t)
 	probe := meeting.SeatDeclined{Round: r.ID, Nominee: winners[0].ID, Then: meeting.StaysOpen}
-	return ui.DialogAction(keys, name, c.CheckFunc(probe), func() dialog.Dialog {
+	return ui.DialogAction(nil, name, c.CheckFunc(probe), func() dialog.Dialog {
 		var proposed meeting.Candidate
 		for _, w := range winners {
-			if w.ID == selected || len(winners) == 1 {
+			if w.ID == b.Nominee || len(winners) == 1 {
 				proposed = w
 			}
 		}
-		succession := successionQuestion(c, t, c.Meeting.RunnerUp(r))
+		succession := successionQuestion(c, t, probe)
 		winner := ui.TargetQuestion(text.DeclineWho, succession.Hint, winners, proposed,
 			func(w meeting.Candidate) string { return w.Name },
 			func(b *meeting.SeatDeclined, w meeting.Candidate) { b.Nominee = w.ID })
-		questions := []ui.Question[meeting.SeatDeclined]{winner, succession}
 		// Resetting the room view ends the reading out of the winners.
-		showResult := ui.ShowScene{Then: ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}}
-		title := text.Capitalise(c.T(text.Decline, t.Name))
-		return ui.EventForm(c, title, questions, meeting.SeatDeclined{Round: r.ID}, ui.AsPayload, showResult)
+		show := ui.ShowScene{Then: request.Batch{ui.GoTo{Screen: ui.VoteScreen, Round: r.ID}, warnOfUnqualifiedWinners}}
+		title := c.T(text.Decline, t.Name)
+		if b.Ineligible {
+			title = c.T(text.WinnerIneligible, t.Name)
+		}
+		b.Round = r.ID
+		questions := []ui.Question[meeting.SeatDeclined]{winner, succession}
+		return ui.EventForm(c, text.Capitalise(title), questions, b, ui.AsPayload, show)
 	})
 }
 
-// successionQuestion returns the question about how a declined seat of t is filled.
-// runnerUp is zero if nobody is next in line.
-func successionQuestion(c *ui.Context, t *meeting.Title, runnerUp meeting.Candidate) ui.Question[meeting.SeatDeclined] {
-	ways, hint := meeting.Successions(), c.T(text.DeclineHint)
-	toRunnerUp := ways[0]
-	if runnerUp.ID == "" {
-		ways, hint = ways[1:], c.Explain(&meeting.Refusal{Why: meeting.ErrNobodyNext})
-	} else if warning := OfficeHolderWarning(c, t, runnerUp); warning != "" {
-		hint = warning
+// warnOfUnqualifiedWinners is the request that names any winner who has lost the award on which
+// theirs draws.
+var warnOfUnqualifiedWinners = ui.WithContext(func(c *ui.Context) request.Request {
+	m := c.Meeting.Public()
+	for _, t := range m.Titles {
+		if names := meeting.Names(m.UnqualifiedWinners(t)); len(names) > 0 {
+			return ui.Warn{Text: c.T(text.NoLongerQualifies, strings.Join(names, "; "), t.Name, m.Title(t.From).Name)}
+		}
+	}
+	return nil
+})
+
+// successionQuestion returns the question about how a seat of t that is given up is filled. It offers
+// the ways with which the meeting accepts probe.
+func successionQuestion(c *ui.Context, t *meeting.Title, probe meeting.SeatDeclined) ui.Question[meeting.SeatDeclined] {
+	ways := slices.DeleteFunc(meeting.Successions(), func(way meeting.Succession) bool {
+		probe.Then = way
+		return c.CheckFunc(probe)() != nil
+	})
+	runnerUp := c.Meeting.RunnerUp(c.Meeting.Round(probe.Round))
+	hint := c.Explain(&meeting.Refusal{Why: meeting.ErrNobodyNext})
+	if runnerUp.ID != "" {
+		hint = cmp.Or(OfficeHolderWarning(c, t, runnerUp), c.T(text.DeclineHint))
 	}
 	label := func(way meeting.Succession) string {
-		if way == toRunnerUp {
+		if way == meeting.NextInVotes {
 			return c.T(text.Successions[way]) + ": " + runnerUp.Name
 		}
 		return c.T(text.Successions[way])

@@ -117,13 +117,16 @@ func memberOrName(m *meeting.Meeting, typed string) (member meeting.ID, otherNam
 
 // eligibilityActions returns the actions that change whether a nominee is a
 // candidate in the election t. An eligible nominee can withdraw or be barred,
-// and an ineligible one can be restored. A nominee who has won the office can
-// only decline it.
+// and an ineligible one can be restored. A winner can decline, or be found
+// ineligible.
 func eligibilityActions(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) []ui.Action {
 	ruling := func(keys []string, name lang.Text, st meeting.Standing) ui.Action {
 		payload := func(reason string) meeting.Body {
-			if st == meeting.Withdrawn && c.Meeting.Contenders(t) != nil {
-				return meeting.CandidateWithdrew{Round: c.Meeting.LastRound(t).ID, Candidate: nom.ID, Reason: reason}
+			if c.Meeting.Contenders(t) != nil {
+				return meeting.CandidateWithdrew{
+					Round: c.Meeting.LastRound(t).ID, Candidate: nom.ID, Reason: reason,
+					Ineligible: st == meeting.Ineligible,
+				}
 			}
 			return meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: st, Reason: reason}
 		}
@@ -144,19 +147,21 @@ func eligibilityActions(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) [
 				})
 		})
 	}
-	won := slices.ContainsFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == nom.ID })
-	if won && t.Office != meeting.Award {
-		return []ui.Action{DeclineAction(c, []string{"-"}, text.DeclineShort, t, nom.ID).OnRow(c.Meeting.NomineeName(nom))}
+	bar := text.NomineeBar
+	if c.VisibleToRoom { // its form names the nominee
+		bar = text.NomineeTakeOff
+	}
+	if slices.ContainsFunc(c.Meeting.Winners(t), func(w meeting.Candidate) bool { return w.ID == nom.ID }) {
+		decline := giveUpSeatAction(c, text.DeclineShort, t, meeting.SeatDeclined{Nominee: nom.ID})
+		unseat := giveUpSeatAction(c, bar, t, meeting.SeatDeclined{Nominee: nom.ID, Ineligible: true})
+		decline.Keys = []string{"-"}
+		return []ui.Action{decline.OnRow(c.Meeting.NomineeName(nom)), unseat.OnSelection()}
 	}
 	if nom.Standing != meeting.Eligible {
 		return []ui.Action{
 			c.RecordAction([]string{"enter"}, text.NomineeRestore,
 				meeting.NomineeRuled{Title: t.ID, Nominee: nom.ID, Standing: meeting.Eligible}).OnSelection(),
 		}
-	}
-	bar := text.NomineeBar
-	if c.VisibleToRoom { // its form names the nominee
-		bar = text.NomineeTakeOff
 	}
 	return []ui.Action{
 		ruling([]string{"-"}, text.NomineeWithdraw, meeting.Withdrawn).OnRow(c.Meeting.NomineeName(nom)),
@@ -169,7 +174,7 @@ func eligibilityActions(c *ui.Context, t *meeting.Title, nom *meeting.Nominee) [
 func NomineePicker(c *ui.Context, t *meeting.Title) *dialog.Pick {
 	var opts []dialog.Option
 	nominate := func(nom meeting.NewNominee) request.Request {
-		return ui.Record{Body: meeting.Nominated{Title: t.ID, NewNominee: nom}, Then: nominateAnother(t.ID)}
+		return ui.Record{Body: meeting.Nominated{Title: t.ID, NewNominee: nom}, Then: NominateAnother(t.ID)}
 	}
 	scored := formatScoresAndRanks(c)
 	for _, u := range c.Meeting.Units {
@@ -274,12 +279,12 @@ func proposerForm(c *ui.Context, t *meeting.Title, nom meeting.NewNominee) *dial
 	return c.FieldEventForm(c.T(text.ProposerAsk, label), field, func(proposer string) (meeting.Body, error) {
 		nom.By = proposer
 		return meeting.Nominated{Title: t.ID, NewNominee: nom}, nil
-	}, nominateAnother(t.ID))
+	}, NominateAnother(t.ID))
 }
 
-// nominateAnother returns the request that asks for a further nominee for the
+// NominateAnother returns the request that asks for a further nominee for the
 // election or award with the given ID.
-func nominateAnother(id meeting.ID) ui.WithContext {
+func NominateAnother(id meeting.ID) ui.WithContext {
 	return func(c *ui.Context) request.Request {
 		t := c.Meeting.Title(id)
 		step := meeting.Due{Duty: meeting.Nominate, Title: t}

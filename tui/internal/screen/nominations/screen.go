@@ -220,6 +220,8 @@ func (n *Screen) nomineeTable(c *ui.Context, t *meeting.Title) widget.Table {
 			status = "✗ " + c.T(text.TookOtherPost)
 		} else if x.Standing != meeting.Eligible {
 			status = "✗ " + c.T(standingLabel(c, x.Standing))
+		} else if c.Meeting.FoundIneligible(t, x.ID) {
+			status = "✗ " + c.T(standingLabel(c, meeting.Ineligible))
 		} else if c.Meeting.WithdrewBetweenRounds(t, x.ID) {
 			status = "✗ " + c.T(text.Standings[meeting.Withdrawn])
 		} else if c.Meeting.HasDeclined(t, x.ID) {

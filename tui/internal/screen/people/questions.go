@@ -36,7 +36,8 @@ func PersonQuestions[T any](c *ui.Context, p meeting.Person, target func(*T) *me
 		Name:      ui.TextFieldQuestion(personNameField(c, p), func(t *T) *string { return &target(t).Name }),
 		Office: ui.ParsedQuestion(text.Office, p.Office, "", func(t *T, office string) error {
 			typed := target(t)
-			*typed = splitName(c.Meeting, p, meeting.Person{Honorific: typed.Honorific, Name: typed.Name, Office: office})
+			whole := meeting.Person{Honorific: typed.Honorific, Name: typed.Name, Office: office}
+			*typed = splitName(c.Meeting, p, whole)
 			return nil
 		}),
 	}

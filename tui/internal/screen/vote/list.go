@@ -11,7 +11,6 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/name"
-	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/ui"
@@ -237,7 +236,7 @@ func outcomeSummary(c *ui.Context, r *meeting.Round) string {
 		return c.T(text.Rated, len(v.Names))
 	case r.Settlement != nil:
 		return format(text.SettledShort, len(r.Winners()))
-	case v.Status == tally.Tied:
+	case r.HasTie(v):
 		return format(text.TiedShort, len(v.Elected), v.Open)
 	}
 	return format(text.ElectedShort, len(r.Winners()))

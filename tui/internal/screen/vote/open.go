@@ -7,7 +7,6 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/nominations"
 	"thuky/tui/internal/screen/people"
@@ -19,6 +18,9 @@ import (
 
 // exportKey is the key that exports the ballot papers from a form that starts a vote.
 const exportKey = "f7"
+
+// unopposedKey is the key that switches between declaring candidates elected and holding a vote.
+const unopposedKey = "f6"
 
 // The further choices of the start form, with which no vote is held. They are never stored.
 const (
@@ -80,6 +82,13 @@ func StartForm(c *ui.Context, t *meeting.Title) dialog.Dialog {
 	export := func(values []string) request.Request { return answers(values).export(c, form) }
 	if winners := nominations.RecordWinnersWithoutCountAction(c, t); winners.Err() == nil {
 		form.WithAlternative(nominations.ResultWithoutCountKey, winners.Do())
+	}
+	if c.Meeting.NextChoices(t).Unopposed {
+		declare := ui.Record{
+			Body: meeting.UnopposedDeclared{ID: initial.round, Title: t.ID},
+			Then: ui.GoTo{Screen: ui.VoteScreen, Round: initial.round},
+		}
+		form.WithAlternative(unopposedKey, declare).WithCommand(unopposedKey, text.UnopposedDeclare)
 	}
 	return form.WithHandover(exportKey, export).WithCommand(exportKey, text.BallotsPrint).
 		WithTitleFunc(func(values []string) string { return answers(values).heading(c, t) }).
@@ -166,8 +175,8 @@ func lacksTellers(c *ui.Context) bool {
 // write-up, naming only the winners.
 func startMethodQuestion(c *ui.Context, t *meeting.Title, rule meeting.Rule) startQuestion {
 	methods, hint := possibleMethods(c, t), turnoutHint(c)
-	if !canChangeRule(c, t) {
-		hint = c.T(text.MethodLocked)
+	if !slices.Contains(methods, rule.Method) && len(methods) > 0 {
+		rule.Method = methods[max(0, slices.Index(methods, meeting.SecretPapers))]
 	}
 	if c.Meeting.IsEnteredAfterMeeting() && slices.Contains(methods, winnersOnly) && !isFurtherRound(c.Meeting, t) {
 		rule.Method = winnersOnly
@@ -177,7 +186,10 @@ func startMethodQuestion(c *ui.Context, t *meeting.Title, rule meeting.Rule) sta
 		func(m meeting.Method) string { return c.T(cmp.Or(labels[m], text.Methods[m])) },
 		func(a *startAnswers, m meeting.Method) { a.Rule.Method = m })
 	q.ChoiceNotes = ui.Labels(methods, func(m meeting.Method) string {
-		if !holdsVote(m) {
+		switch m {
+		case unopposed:
+			return unopposedNote(c, t)
+		case winnersOnly:
 			return c.T(text.StatedHint)
 		}
 		return hint
@@ -217,8 +229,8 @@ func issueQuestions(c *ui.Context, t *meeting.Title) []startQuestion {
 	return []startQuestion{issued, votes}
 }
 
-// isFurtherRound reports whether the next vote on t needs a reason. A vote that follows new
-// nominations does not.
+// isFurtherRound reports whether the next vote on t can have a reason. A vote that follows new
+// nominations has none.
 func isFurtherRound(m *meeting.Meeting, t *meeting.Title) bool {
 	last := m.LastRound(t)
 	return last != nil && !last.Renominates()
@@ -227,7 +239,7 @@ func isFurtherRound(m *meeting.Meeting, t *meeting.Title) bool {
 // furtherRoundQuestion returns the question why the chair holds another round of t.
 func furtherRoundQuestion(c *ui.Context, t *meeting.Title) startQuestion {
 	last, reason := c.Meeting.LastRound(t), text.ReasonSeatsOpen
-	if !last.IsCountedInStages() && paper.Tie(last.Verdict) { // equal first choices are not a tie
+	if last.HasTie(last.Verdict) {
 		reason = text.ReasonTied
 	}
 	proposed := c.InMeetingLanguage(reason.With(c.Meeting.NextRoundCandidatesAndSeats(t).Seats))

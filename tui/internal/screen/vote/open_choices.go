@@ -20,28 +20,20 @@ func canChangeRule(c *ui.Context, t *meeting.Title) bool {
 	return c.Meeting.Check(meeting.TitleChanged{NewTitle: changed}, c.Now) == nil
 }
 
-// isValidWith reports whether rule is valid with the given method and "none of these" option.
-func isValidWith(rule meeting.Rule, m meeting.Method, nobody meeting.Nobody) bool {
-	rule.Nobody = nobody
-	_, err := nominations.WithMethod(rule, m).Fault()
-	return err == nil
-}
-
 // allowsNobody reports whether a vote under rule, by the method m, can have a "none of these" option.
 func allowsNobody(rule meeting.Rule, m meeting.Method) bool {
-	return isValidWith(rule, m, meeting.Reopen)
+	rule.Method, rule.Nobody = m, meeting.Reopen
+	field, _ := rule.Fault()
+	return holdsVote(m) && field != "nobody" && field != "strike"
 }
 
-// possibleMethods returns the ways in which t can be decided next.
+// possibleMethods returns the ways in which t can be decided next, in the order of every form.
 func possibleMethods(c *ui.Context, t *meeting.Title) []meeting.Method {
-	next, canChange := c.Meeting.NextRoundCandidatesAndSeats(t), canChangeRule(c, t)
-	isContested := next.Seats > 0 && len(next.Candidates) > next.Seats
+	choices := c.Meeting.NextChoices(t)
 	methods := slices.DeleteFunc(nominations.Methods(), func(m meeting.Method) bool {
-		isAllowed := canChange || (m == meeting.SecretTotals && t.Rule.Method.Secret())
-		canDecide := isValidWith(t.Rule, m, "") && (m != meeting.Consensus || !isContested)
-		return m != t.Rule.Method && (!isAllowed || !canDecide)
+		return !slices.Contains(choices.Methods, m)
 	})
-	if UnopposedActions(c, t) != nil {
+	if choices.Unopposed {
 		methods = append(methods, unopposed)
 	}
 	if !t.GivesEveryCandidateAGrade() {
@@ -53,7 +45,7 @@ func possibleMethods(c *ui.Context, t *meeting.Title) []meeting.Method {
 // ProposedRule returns the rule of t with the method and the "none of these" option of the last
 // election. Each carries over only if both elections were set up alike, and she has not changed
 // it for t. The method also replaces that of a mere sample. A rule that cites a source
-// only changes between ballot papers and their totals.
+// only changes between ballot papers and their totals. A further round proposes the method of the last.
 func ProposedRule(c *ui.Context, t *meeting.Title) meeting.Rule {
 	rule, last := t.Rule, lastCountedElection(c.Meeting)
 	if last == nil {
@@ -61,11 +53,10 @@ func ProposedRule(c *ui.Context, t *meeting.Title) meeting.Rule {
 	}
 	own, theirs := initialRule(c.Meeting, t), initialRule(c.Meeting, c.Meeting.Title(last.Title))
 	method := last.MethodForRepeatVote()
-	isAlike := last.Title == t.ID || (rule.Method == own.Method && own.Method == theirs.Method) || c.Meeting.IsSample(t)
+	isAlike := (rule.Method == own.Method && own.Method == theirs.Method) || c.Meeting.IsSample(t)
 	isFree := rule.Source == "" && c.Meeting.SheetOf(t) == nil
 	keepsRule := isFree || (method.Secret() && rule.Method.Secret())
-	isPossible := slices.Contains(possibleMethods(c, t), method) && isValidWith(rule, method, rule.Nobody)
-	if isAlike && keepsRule && isPossible {
+	if (last.Title == t.ID || (isAlike && keepsRule)) && slices.Contains(possibleMethods(c, t), method) {
 		rule.Method = method
 	}
 	isAlike = rule.Nobody == own.Nobody && own.Nobody == theirs.Nobody && t.Office != meeting.Award

@@ -33,8 +33,7 @@ func (a startAnswers) start(c *ui.Context, then ...request.Request) (request.Req
 		winners := nominations.RecordWinnersWithoutCountAction(c, t)
 		return winners.Do(), winners.Err()
 	case a.Rule.Method == unopposed:
-		declare, err := c.CheckedRecord(meeting.UnopposedDeclared{ID: a.round, Title: t.ID}, show)
-		return ui.OpenDialog{Dialog: unopposedQuestion(c, t, declare)}, err
+		return c.CheckedRecord(meeting.UnopposedDeclared{ID: a.round, Title: t.ID}, show)
 	}
 	changes, notice := a.ruleEvents(c, t)
 	if a.teller.Name != "" && a.Rule.Method.Secret() {
@@ -64,7 +63,8 @@ func (a startAnswers) titles(c *ui.Context, t *meeting.Title) []*meeting.Title {
 }
 
 // ruleEvents returns the event payloads that make the ballot paper of t final. They close a list
-// that came from another vote, and store the choices in the rule. notice reports a change by
+// that came from another vote, and store the choices in the rule, unless the method needs another
+// base than the rule's. notice reports a change by
 // [meeting.Rule.Contested], and is otherwise nil.
 func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Title) (bodies []meeting.Body, notice request.Request) {
 	for _, t := range a.titles(c, t) {
@@ -73,10 +73,12 @@ func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Title) (bodies []meet
 		}
 		changed := t.NewTitle
 		if !a.usesCombinedPaper() {
-			changed.Rule = nominations.WithMethod(t.Rule, a.Rule.Method)
 			changed.Rule.Nobody = ""
 			if allowsNobody(t.Rule, a.Rule.Method) {
 				changed.Rule.Nobody = a.Rule.Nobody
+			}
+			if planned := nominations.WithMethod(changed.Rule, a.Rule.Method); isValid(planned) {
+				changed.Rule = planned
 			}
 		}
 		changed.Rule = changed.Rule.Contested()
@@ -91,11 +93,11 @@ func (a startAnswers) ruleEvents(c *ui.Context, t *meeting.Title) (bodies []meet
 	return bodies, notice
 }
 
+// isValid reports whether an election can have the given rule.
+func isValid(rule meeting.Rule) bool { _, err := rule.Fault(); return err == nil }
+
 // openingEvents returns the event payloads that open the vote on t, after the given changes.
 func (a startAnswers) openingEvents(c *ui.Context, t *meeting.Title, changes []meeting.Body) ([]meeting.Body, error) {
-	if isFurtherRound(c.Meeting, t) && a.reason == "" {
-		return nil, &meeting.Refusal{Why: meeting.ErrReason}
-	}
 	m := c.Meeting
 	if len(changes) > 0 {
 		var err error
@@ -105,12 +107,15 @@ func (a startAnswers) openingEvents(c *ui.Context, t *meeting.Title, changes []m
 	}
 	opened := combinedPaperOpenedEvent(c, a.round, a.titles(c, t))
 	opened.Reason = a.reason
+	if len(opened.With) == 0 {
+		opened = opened.By(m, a.Rule.Method)
+	}
 	if a.visibility != roomview.EveryPaper && a.Rule.Method.Secret() {
 		opened = opened.Sealed(m)
 	}
 	written, err := a.writtenVoteEvents(c)
 	bodies := append([]meeting.Body{opened}, written...)
-	if m.Title(t.ID).Rule.Method != a.Rule.Method { // a combined paper or a further round keeps its rule
+	if len(opened.With) > 0 && a.Rule.Method == meeting.SecretTotals { // a combined paper opens under its own rules
 		bodies = append(bodies, meeting.TotalsChosen{Round: a.round})
 	}
 	return bodies, err

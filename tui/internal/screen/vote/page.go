@@ -196,7 +196,7 @@ func verdictBadge(c *ui.Context, r *meeting.Round, v tally.Verdict) widget.Span 
 	case r.Title == "":
 		return widget.Strong.Span("✗ " + strings.ToUpper(c.T(text.Lost)))
 	case r.RatesEveryCandidate() && r.State == meeting.Declared && !r.Unsettled():
-	case v.Status == tally.Tied && r.Settlement == nil:
+	case r.HasTie(v) && r.Settlement == nil:
 		tied := c.T(text.AdaptToVotingMethod(r.Method, text.TiedBadge))
 		return widget.Warning.Span("= " + strings.ToUpper(tied))
 	}

@@ -3,7 +3,6 @@ package vote
 import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
-	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
 	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/text"
@@ -20,7 +19,7 @@ import (
 func declareResultRequest(r *meeting.Round, body meeting.RoundDeclared) request.Request {
 	record := ui.Record{Body: body}
 	winners := len(body.Verdict.Elected)
-	soleWinner := winners == 1 && body.Verdict.Status != tally.Tied
+	soleWinner := winners == 1 && !r.HasTie(body.Verdict)
 	nothingToRead := winners == 0 || (r.Reopened != nil && !r.ChangesOutcome(body.Verdict))
 	if r.Title == "" || r.RatesEveryCandidate() || nothingToRead || soleWinner {
 		return record

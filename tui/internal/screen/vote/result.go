@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"thuky/meeting"
-	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
@@ -149,7 +148,7 @@ func publicDeclarationLines(c *ui.Context, r *meeting.Round, v tally.Verdict) []
 	if v.Invalid > 0 {
 		facts = append(facts, c.T(text.DeclareInvalid, v.Invalid, v.Returned))
 	}
-	if v.Status == tally.Tied || (r.Casting() && r.Cast == nil) {
+	if r.HasTie(v) || (r.Casting() && r.Cast == nil) {
 		facts = append(facts, c.T(text.DeclareTied))
 	}
 	return append(facts, warnings...)
@@ -260,10 +259,10 @@ func tooManyWinnersWarning(c *ui.Context, r *meeting.Round) string {
 
 // UnopposedActions returns the action that declares the candidates for t
 // elected when there are no more of them than seats. It returns nil if that is
-// not allowed, and for Vietnamese meetings, which vote even then.
+// not allowed.
 func UnopposedActions(c *ui.Context, t *meeting.Title) []ui.Action {
 	b := meeting.UnopposedDeclared{ID: c.NewID(), Title: t.ID}
-	if c.Locale.Lang() == lang.Vietnamese || c.Meeting.Check(b, c.Now) != nil {
+	if c.Meeting.Check(b, c.Now) != nil {
 		return nil
 	}
 	declare := ui.DialogAction([]string{"space"}, text.UnopposedDeclare, nil, func() dialog.Dialog {
@@ -274,14 +273,16 @@ func UnopposedActions(c *ui.Context, t *meeting.Title) []ui.Action {
 
 // unopposedQuestion returns a dialog that asks whether to declare the candidates for t elected.
 func unopposedQuestion(c *ui.Context, t *meeting.Title, declare request.Request) dialog.Dialog {
+	lines, vote := []string{unopposedNote(c, t)}, ui.BuildDialog(func() dialog.Dialog { return StartForm(c, t) })
+	return dialog.NewConfirm(c.T(text.DueElected, t.Name)+"?", lines, c.T(text.Declare), declare).
+		WithPublicLines(lines...).WithOption(dialog.Key{Name: unopposedKey, Description: text.UnopposedVote}, vote)
+}
+
+// unopposedNote returns the names of the candidates for t, and a warning about any who hold another office.
+func unopposedNote(c *ui.Context, t *meeting.Title) string {
 	candidates := c.Meeting.NextRoundCandidatesAndSeats(t).Candidates
-	lines := []string{strings.Join(meeting.Names(candidates), ", ")}
-	if warning := nominations.OfficeHolderWarning(c, t, candidates...); warning != "" {
-		lines = append(lines, "", warning)
-	}
-	question := c.T(text.DueElected, t.Name) + "?"
-	return dialog.NewConfirm(question, append(lines, "", c.T(text.UnopposedTip)), c.T(text.Declare), declare).
-		WithPublicLines(lines...)
+	names := strings.Join(meeting.Names(candidates), ", ")
+	return strings.TrimSpace(names + " " + nominations.OfficeHolderWarning(c, t, candidates...))
 }
 
 // resultDetailActions returns the actions that add details to the vote r. For a

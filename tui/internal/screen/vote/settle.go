@@ -56,70 +56,70 @@ func unsettledSeatsWarning(c *ui.Context, r *meeting.Round, v tally.Verdict) str
 	return c.T(text.SeatsStayOpen)
 }
 
-// settlementPicker returns a dialog that asks how to fill the seats that are
-// still vacant after round r of the election t. The choices include a further
-// round and drawing lots.
+// settlementPicker returns a dialog that lists the [meeting.Choices] for the seats that are still
+// vacant after round r of the election t.
 func settlementPicker(c *ui.Context, t *meeting.Title, r *meeting.Round) dialog.Dialog {
-	nextRound := meeting.RoundOpened{ID: c.NewID(), Title: t.ID}
-	label := text.RoundAgain
-	if len(r.Verdict.Tied) > 0 {
-		label = text.RunOffOpen
-	}
-	options := []dialog.Option{{
-		Label:          text.Capitalise(c.T(text.AdaptToVotingMethod(t.Rule.Method, label))),
-		DisabledReason: c.RefusalText(nextRound),
-		Result:         ui.OpenDialog{Dialog: StartForm(c, t)},
-	}}
-	if !t.Closed { // nominations are open, and come before a further round
-		nominate := ui.BuildDialog(func() dialog.Dialog { return nominations.NomineePicker(c, t) })
-		options[0] = dialog.Option{
-			Label:  c.T(text.DueMore, t.Name),
-			Result: request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: t.ID}, nominate},
-		}
-	}
-	ways := c.Meeting.WaysFor(t.Office)
-	for _, w := range r.Ties { // always offer the ways that the rule names
-		if !slices.Contains(ways, w) {
-			ways = append(ways, w)
-		}
-	}
-	for _, w := range ways {
-		if w == meeting.RunOff {
-			continue
-		}
+	choices := c.Meeting.NextChoices(t)
+	options := furtherRoundOptions(c, t, r, choices)
+	for _, w := range choices.Ways {
 		options = append(options, dialog.Option{
-			Label:          text.Capitalise(c.T(text.AdaptToVotingMethod(r.Method, text.Ways[w]))),
-			DisabledReason: c.RefusalText(trialSettlement(c, r, w)),
-			Result:         ui.OpenDialog{Dialog: settlementForm(c, r, w)},
+			Label:  text.Capitalise(c.T(text.AdaptToVotingMethod(r.Method, text.Ways[w]))),
+			Result: ui.OpenDialog{Dialog: settlementForm(c, r, w)},
 		})
 	}
-	for _, choose := range chooseCandidatesActions(c, r) {
-		options = append(options, dialog.Option{Label: text.Capitalise(c.T(choose.Name)), Result: choose.Do()})
+	if choices.Reopen {
+		options = append(options, dialog.Option{
+			Label:  text.Capitalise(c.T(text.NominationsReopen)),
+			Result: ui.Record{Body: meeting.NominationsReopened{Title: t.ID}, Then: nominate(t.ID)},
+		})
+	}
+	if len(choices.Methods) > 0 {
+		for _, choose := range chooseCandidatesActions(c, r) {
+			options = append(options, dialog.Option{Label: text.Capitalise(c.T(choose.Name)), Result: choose.Do()})
+		}
 	}
 	return dialog.NewPick(c.T(text.SettleName)+": "+text.PlainTextOnOneLine(r.Subject), options, nil).StartAtEnabled()
 }
 
-// trialSettlement returns a placeholder event payload for checking whether the
-// method w, such as drawing lots, may fill the vacant seats of r. The payload
-// gives the seats to the first of the tied candidates or, if scores decide, to
-// those with the best scores.
-func trialSettlement(c *ui.Context, r *meeting.Round, w meeting.Way) meeting.RoundSettled {
-	tied := r.TiedCandidates()
-	if w == meeting.HigherScore {
-		tied, _ = rankTiedByScore(c, r)
+// furtherRoundOptions returns the options that lead to the round after r. If a tie fell short of the
+// pass mark, nobody has been eliminated, so a run-off is offered beside a vote on all who remain.
+func furtherRoundOptions(c *ui.Context, t *meeting.Title, r *meeting.Round, choices meeting.Choices) []dialog.Option {
+	if !t.Closed { // nominations come before a further round
+		return []dialog.Option{{Label: c.T(text.DueMore, t.Name), Result: nominate(t.ID)}}
 	}
-	var chosen []meeting.ID
+	if len(choices.Methods) == 0 {
+		return nil
+	}
+	start := ui.WithContext(func(c *ui.Context) request.Request {
+		return ui.OpenDialog{Dialog: StartForm(c, c.Meeting.Title(t.ID))}
+	})
+	option := func(label lang.Text, result request.Request) dialog.Option {
+		o := dialog.Option{Label: text.Capitalise(c.T(text.AdaptToVotingMethod(r.Method, label))), Result: result}
+		if err := StartAction(c, t).Err(); err != nil { // such as a lost quorum
+			o.DisabledReason = c.Explain(err)
+		}
+		return o
+	}
+	tied, next := r.TiedCandidates(), c.Meeting.NextRoundCandidatesAndSeats(t)
+	switch {
+	case len(tied) <= next.Seats:
+		return []dialog.Option{option(text.RoundAgain, start)}
+	case slices.Equal(tied, next.Candidates):
+		return []dialog.Option{option(text.RunOffOpen, start)}
+	case r.ChosenForNext != nil || r.Renominates() || !r.Offers(meeting.RunOff):
+		return []dialog.Option{option(text.RoundAgain, start)}
+	}
+	narrow := meeting.NextRoundChosen{Round: r.ID}
 	for _, candidate := range tied {
-		chosen = append(chosen, candidate.ID)
+		narrow.Candidates = append(narrow.Candidates, candidate.ID)
 	}
-	return meeting.RoundSettled{
-		ID:        "probe",
-		Round:     r.ID,
-		Way:       w,
-		Chosen:    chosen[:min(seatsToFill(r, w), len(chosen))],
-		Reason:    "?",
-		Witnesses: "?",
-	}
+	runOff := ui.Record{Body: narrow, Then: start}
+	return []dialog.Option{option(text.RoundAgain, start), option(text.RunOffOpen, runOff)}
+}
+
+// nominate returns the request that asks for a nominee for the election with the given ID.
+func nominate(id meeting.ID) request.Request {
+	return request.Batch{ui.GoTo{Screen: ui.NominationsScreen, Title: id}, nominations.NominateAnother(id)}
 }
 
 // seatsToFill returns how many candidates the user must choose when the vacant
@@ -159,28 +159,29 @@ func settlementForm(c *ui.Context, r *meeting.Round, w meeting.Way) dialog.Dialo
 	}
 	var questions []ui.Question[answers]
 	for i := range n {
-		seat := ui.ParsedQuestion(text.SettleSeat.With(i+1), names[i], c.T(text.SettleHint), choose)
+		seat := ui.ParsedQuestion(text.SettleSeat.With(i+1), names[i], "", choose)
 		seat.Choices = append([]string{""}, meeting.Names(tied)...)
 		questions = append(questions, seat)
 	}
-	reasonField := dialog.Field{Label: text.Reason, Private: true, Value: reason, ValueIsDefault: reason != ""}
-	questions = append(questions, ui.TextFieldQuestion(reasonField, func(a *answers) *string { return &a.Reason }))
 	if w == meeting.Lot {
 		witnesses := people.NameField(c, dialog.Field{Label: text.SettleWitness, MultipleNames: true})
 		questions = append(questions, ui.TextFieldQuestion(witnesses, func(a *answers) *string { return &a.Witnesses }))
 	}
+	reasonField := dialog.Field{Label: text.Reason, Hint: c.T(text.OptionalHint), Private: true}
+	reasonField.Value, reasonField.ValueIsDefault = reason, reason != ""
+	questions = append(questions, ui.TextFieldQuestion(reasonField, func(a *answers) *string { return &a.Reason }))
 	title := c.T(text.AdaptToVotingMethod(r.Method, text.Ways[w]))
 	return ui.EventForm(c, title, questions, answers{RoundSettled: b}, func(a answers) (meeting.Body, error) {
 		b, names = a.RoundSettled, a.names // for the confirmation
 		return b, nil
-	}).ConfirmWith(func(decided request.Request) request.Request {
+	}).Required().ConfirmWith(func(decided request.Request) request.Request {
 		details := text.Capitalise(countview.SettlementDetails(c.Frame, r,
 			&meeting.Settlement{Way: w, Names: names, Witnesses: b.Witnesses}))
-		lines := []string{
-			roomview.VoteHeading(c.Frame, r), "", details, "", c.T(text.Reason) + ": " + b.Reason, "",
-			c.T(text.SettleWarning),
+		lines := []string{roomview.VoteHeading(c.Frame, r), "", details, ""}
+		if b.Reason != "" {
+			lines = append(lines, c.T(text.Reason)+": "+b.Reason, "")
 		}
-		lines = withOfficeHolderWarning(c, r, names, lines...)
+		lines = withOfficeHolderWarning(c, r, names, append(lines, c.T(text.SettleWarning))...)
 		confirm := dialog.NewConfirm(c.T(text.DeclareQuestion), lines, c.T(text.Declare), decided).
 			WithPublicLines(withOfficeHolderWarning(c, r, names, details, c.T(text.SettleWarning))...)
 		return ui.OpenDialog{Dialog: confirm}
@@ -211,20 +212,20 @@ func rankTiedByScore(c *ui.Context, r *meeting.Round) (ranked []meeting.Candidat
 	return ranked, c.InMeetingLanguage(text.ScoreReason, strings.Join(parts, "; "))
 }
 
-// declineSeatActions returns, for each office that has a winner, the action
+// declineSeatActions returns, for each election or award that has a winner, the action
 // that records that a winner declines it. The selected election comes first, and then the
 // last. This is rare, so the actions have no keys and appear only in the menu.
 func (v *Screen) declineSeatActions(c *ui.Context) (actions []ui.Action) {
 	selected := v.SelectedElection(c)
 	for _, t := range slices.Backward(c.Meeting.Titles) {
-		if t.Office == meeting.Award || len(c.Meeting.Winners(t)) == 0 {
+		if len(c.Meeting.Winners(t)) == 0 {
 			continue
 		}
 		at := len(actions)
 		if t.ID == selected {
 			at = 0
 		}
-		actions = slices.Insert(actions, at, nominations.DeclineAction(c, nil, c.Literal(text.Decline, t.Name), t, ""))
+		actions = slices.Insert(actions, at, nominations.DeclineAction(c, t, ""))
 	}
 	return actions
 }

@@ -243,7 +243,8 @@ func TestSecondAward_StripNamesNoUnreadWinnerOfFirst(t *testing.T) {
 func TestConfidentialVote_StripHasSameKeysAfterTie(t *testing.T) {
 	t.Parallel()
 	stripAfter := func(papers ...string) string {
-		bodies := append(story.Counting(5, 5, 3, papers...), meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
+		bodies := append(story.Counting(5, 5, 3, papers...),
+			meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
 		return story.OpenMirrored(t, bodies).Press("f4", "enter", "down").KeyHints()
 	}
 	decided, tied := stripAfter("aa-", "aa-", "aa-", "aa-", "aa-"), stripAfter("aa-", "a-a", "aa-", "a-a", "a--")

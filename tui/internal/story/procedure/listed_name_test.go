@@ -35,7 +35,8 @@ func TestListedName_KeepsSurnameThatLooksLikeHonorific(t *testing.T) {
 
 func TestListedName_SlideNamesPresenterInFull(t *testing.T) {
 	m := storytest.BuildMeeting(t, append(surnamedOng(), meeting.ItemBegun{Item: story.ItemID(2)}))
-	if slide := roomview.Describe(lang.Vietnamese, roomview.State{M: m}).String(); !strings.Contains(slide, "chí Ông Văn Bốn") {
+	slide := roomview.Describe(lang.Vietnamese, roomview.State{M: m}).String()
+	if !strings.Contains(slide, "chí Ông Văn Bốn") {
 		t.Errorf("the slide is %s", slide)
 	}
 }

@@ -36,13 +36,13 @@ func TestSlide_TellersTotalsWaitForDeclaration(t *testing.T) {
 	})
 	s := story.OpenMirrored(t, bodies).Press("5", "enter", "space", "enter", "enter", "enter", "4")
 	s.WantText(text.StripHidden, 1)
-	s.Press("enter", "1", "enter", "1", "f4").WantRoom("sealed")
+	s.Press("enter", "2", "enter", "1", "f4").WantRoom("sealed")
 	s.Press("enter").WantRoom("winners", story.MemberNames[0], "04 phiếu · 80%")
 }
 
 func TestSlide_WinnerOfHiddenCountHasVotes(t *testing.T) {
 	s := story.OpenMirrored(t, story.Nominated(5, 5, 3)).Press("5", "enter", "up", "left", "ctrl+s", "enter", "enter")
-	s.EnterPapers("1", "1", "1", "2", "3")
+	s.EnterPapers("1", "1", "1", "2", "2")
 	s.WantRoom("unseen")
 	s.Press("f4", "enter").WantRoom("winners", story.MemberNames[0], "03 phiếu · 60%")
 }

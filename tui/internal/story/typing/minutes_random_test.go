@@ -139,7 +139,7 @@ var typistSteps = map[string]typistStep{
 	},
 	"vote": func(t *typist) func(_, _ []string) bool {
 		if len(t.M().OpenRounds()) == 0 {
-			carryMotion(t.Story, "Thông qua")
+			carryMotion(t.Story, fmt.Sprint("Thông qua ", len(t.M().Rounds)))
 		}
 		return slices.Equal[[]string]
 	},

@@ -243,7 +243,7 @@ func TestRegister_HidesReasonsOnSharedScreen(t *testing.T) {
 }
 
 // To settle a tie by the higher score, the form suggests the winner and gives
-// the scores as the reason. If the scores are equal too, it shows an error.
+// the scores as the reason. If the scores are equal too, it is not offered.
 func TestTie_SettledByHigherScore(t *testing.T) {
 	points := meeting.Points(5975)
 	better := meeting.ScoresEntered{
@@ -254,12 +254,11 @@ func TestTie_SettledByHigherScore(t *testing.T) {
 	settle := func(bodies []meeting.Body) *story.Story {
 		s := story.Open(t, bodies).Press("5", "enter")
 		s.Declare()
-		s.Press("enter")
-		s.Type(text.Ways[meeting.HigherScore][lang.Vietnamese])
-		s.Press("enter")
-		return s
+		return s.Press("enter")
 	}
+	byScore := text.Capitalise(text.Ways[meeting.HigherScore][lang.Vietnamese])
 	s := settle(append(story.WithScores(story.Tied(t)), better))
+	s.ChooseRow(byScore)
 	s.Want("● Vụ Tổ chức cán bộ")
 	s.Press("ctrl+s", "enter")
 	got := s.M().Rounds[0].Settlement
@@ -268,7 +267,7 @@ func TestTie_SettledByHigherScore(t *testing.T) {
 	s.WantMinutes("Vụ Tổ chức cán bộ 97,25")
 
 	s = settle(story.WithScores(story.Tied(t)))
-	s.WantError(meeting.ErrScoreOrder, meeting.Points(9700), meeting.Points(9700))
+	s.Assert(!slices.Contains(s.Listed(), byScore), "equal scores are offered as a tie-break: %q", s.Listed())
 }
 
 func TestScores_GoInWithoutCriteria(t *testing.T) {

@@ -34,14 +34,12 @@ func TestRollCall_GoesCandidateByCandidate(t *testing.T) {
 	s.Assert(s.M().Rounds[0].UnansweredOn(1) == 4, "%d answers are missing", s.M().Rounds[0].UnansweredOn(1))
 }
 
-func TestFurtherRound_NeedsReason(t *testing.T) {
+func TestFurtherRound_PrintsHerReason(t *testing.T) {
 	bodies := append(story.Tied(t), meeting.ItemNoted{Item: story.ItemID(1), Note: "."})
 	s := story.Open(t, bodies).Press("5", "enter")
 	s.Declare()
 	s.Press("enter", "enter")
-	s.Fill(story.Keep, "")
-	s.WantError(meeting.ErrReason)
-	s.Press("Chủ trì kết luận bỏ phiếu lại", "ctrl+s")
+	s.Fill(story.Keep, "Chủ trì kết luận bỏ phiếu lại")
 	s.WantMinutes("Lý do: Chủ trì kết luận bỏ phiếu lại.")
 	s.Press("5", "enter", "enter", "enter") // the declaration must name the second round
 	for range 5 {

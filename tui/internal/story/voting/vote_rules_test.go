@@ -113,7 +113,7 @@ func openLotForm(t *testing.T) *story.Story {
 func TestLot_NeedsWitnesses(t *testing.T) {
 	s := openLotForm(t)
 	s.Press("right")
-	s.WantNoEvents(func() { s.Fill(story.Keep, "Bốc thăm tại chỗ") })
+	s.WantNoEvents(func() { s.Fill(story.Keep, "", "Bốc thăm tại chỗ") })
 	s.WantError(meeting.ErrWitness)
 }
 
@@ -122,10 +122,9 @@ func TestLot_NeedsWitnesses(t *testing.T) {
 func TestLot_HasNoDefaultWinner(t *testing.T) {
 	s := openLotForm(t)
 	s.WantRow("▸", "Chỉ tiêu 1")
-	s.WantText(text.SettleHint)
 	seat := s.LineWith("Chỉ tiêu 1")
 	s.Assert(!strings.Contains(seat, "Văn phòng Bộ") && !strings.Contains(seat, "Vụ Tổ chức"), "it proposes %q", seat)
-	s.Press("enter", "Bốc thăm tại chỗ", "enter", "Đại diện Thanh tra Bộ")
+	s.Press("enter", "Đại diện Thanh tra Bộ", "enter", "Bốc thăm tại chỗ")
 	s.WantNoEvents(func() { s.Press("ctrl+s") })
 	s.WantRow("! ", "Chỉ tiêu 1")
 	s.Press("right", "right")
@@ -302,7 +301,7 @@ func TestMotion_SuggestedByItemName(t *testing.T) {
 // A misspelt witness is queried, but the tellers as a group are accepted.
 func TestLot_ChecksWitnessName(t *testing.T) {
 	s := openLotForm(t)
-	s.Press("right", "enter", "Bốc thăm tại chỗ", "enter", "Thanh tra Bọo")
+	s.Press("right", "enter", "Thanh tra Bọo")
 	s.WantRefused("ctrl+s", text.ErrNoMember, "Thanh tra Bọo")
 	s.Press("ctrl+u", "Tổ kiểm phiếu", "ctrl+s")
 	s.WantText(text.DeclareQuestion)

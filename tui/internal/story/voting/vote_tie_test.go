@@ -27,7 +27,7 @@ func TestNextStep_AsksHowToSettleTieFromAnotherScreen(t *testing.T) {
 	s := story.Open(t, story.Tied(t)).Press("5", "enter")
 	s.Declare()
 	s.Press("tab", "1", "Chủ trì hội ý").Want("Xử lý chỉ tiêu còn lại")
-	s.Press("f4", "boc tham", "enter").WantText(text.SettleHint)
+	s.Press("f4", "boc tham", "enter").WantText(text.SettleWitness)
 }
 
 func TestLot_LeavesOutTiedCandidateWhoWithdrew(t *testing.T) {
@@ -37,8 +37,8 @@ func TestLot_LeavesOutTiedCandidateWhoWithdrew(t *testing.T) {
 	candidates := s.M().Rounds[0].Candidates
 	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.CandidateWithdrew{Round: "r1", Candidate: candidates[0].ID})
 	s.Restart()
-	s.Press("f4", "boc tham", "enter").WantText(text.SettleHint)
-	s.Press("right").Fill(story.Keep, "Bốc thăm tại chỗ", "Đại diện Thanh tra Bộ")
+	s.Press("f4", "boc tham", "enter").WantText(text.SettleWitness)
+	s.Press("right").Fill(story.Keep, "Đại diện Thanh tra Bộ")
 	s.Press("enter")
 	winners := s.M().Winners(s.M().Title(story.MinistryAward))
 	s.Assert(len(winners) == 1 && winners[0] == candidates[1], "the winners are %+v", winners)

@@ -109,15 +109,20 @@ func (b SeatsChanged) apply(m *Meeting, _ Event) {
 // Contenders returns the candidates of the election t who are eligible for a further round. It
 // returns nil unless the last round has left seats open and nominations are closed.
 func (m *Meeting) Contenders(t *Title) []Candidate {
-	r := m.LastRound(t)
-	if r == nil || !t.Closed || !r.leavesSeatsToFill() {
+	if !m.awaitsFurtherRound(t) {
 		return nil
 	}
 	return m.remainingCandidates(t)
 }
 
-// checkContenders returns an error unless the candidates are different, and could all stand
-// in the round after the given one.
+// awaitsFurtherRound reports whether the last round of t has left seats open and nominations are closed.
+func (m *Meeting) awaitsFurtherRound(t *Title) bool {
+	r := m.LastRound(t)
+	return r != nil && t.Closed && r.leavesSeatsToFill()
+}
+
+// checkContenders returns an error unless the candidates are different, and are still on the list
+// after the given round. It accepts a candidate who has ceased to qualify, as stored events may.
 func (m *Meeting) checkContenders(round ID, candidates ...ID) error {
 	r, err := requireByID(m.Rounds, round)
 	if err != nil {
@@ -127,10 +132,9 @@ func (m *Meeting) checkContenders(round ID, candidates ...ID) error {
 	if t == nil {
 		return refuse(ErrWrongMethod)
 	}
-	contenders := m.Contenders(t)
-	known := countFunc(contenders, func(c Candidate) bool { return slices.Contains(candidates, c.ID) })
+	known := countFunc(m.undecidedCandidates(t), func(c Candidate) bool { return slices.Contains(candidates, c.ID) })
 	return firstError(
-		refuseIf(m.LastRound(t) != r || contenders == nil, ErrListFrozen, t.Name),
+		refuseIf(m.LastRound(t) != r || !m.awaitsFurtherRound(t), ErrListFrozen, t.Name),
 		refuseIf(len(candidates) == 0, ErrEmpty),
 		refuseIf(known < len(candidates), ErrListFrozen, t.Name),
 	)

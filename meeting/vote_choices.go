@@ -80,7 +80,9 @@ func (m *Meeting) checkWay(r *Round, w Way) error {
 	case w == LeaveOpen:
 		return nil
 	}
-	isTied := len(r.TiedCandidates()) >= r.Verdict.Open && r.tieCanBeBroken(r.Verdict) && !m.hasNewListAfter(r)
+	tied := r.TiedCandidates()
+	allQualify := !slices.ContainsFunc(tied, func(c Candidate) bool { return !m.qualifiesFor(t, c) })
+	isTied := len(tied) >= r.Verdict.Open && r.tieCanBeBroken(r.Verdict) && allQualify && !m.hasNewListAfter(r)
 	return firstError(
 		refuseIf(!isTied, ErrNoTie),
 		refuseIf(w == HeadsWay && r.Number < 2, ErrOneBallot),

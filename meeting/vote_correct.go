@@ -183,10 +183,15 @@ func (r *Round) ChangesOutcome(v tally.Verdict) bool {
 }
 
 // leavesSameSeatsOpen reports whether the result v leaves the same seats to be
-// settled, among the same candidates, as the declared result of r.
+// settled, among the same candidates, as the declared result of r. A tie below the
+// pass mark matters only if it was broken, so that stored corrections keep their effect.
 func (r *Round) leavesSameSeatsOpen(v tally.Verdict) bool {
 	was := r.Verdict
-	return was.Open == v.Open && slices.Equal(r.TiedIn(was), r.TiedIn(v)) && r.Rejects(was) == r.Rejects(v)
+	hasSameTie := slices.Equal(was.Tied, v.Tied)
+	if was.Status == tally.Short && r.Settlement != nil && r.Settlement.Way != LeaveOpen {
+		hasSameTie = slices.Equal(r.TiedIn(was), r.TiedIn(v))
+	}
+	return was.Open == v.Open && hasSameTie && r.Rejects(was) == r.Rejects(v)
 }
 
 // keepsRunnersUp reports whether each candidate who took a declined seat after r

@@ -142,14 +142,18 @@ func (m *Meeting) HasDeclined(t *Title, nominee ID) bool {
 	})
 }
 
-// remainingCandidates returns the candidates for t who have neither won a seat,
-// declined one, withdrawn after a round, nor ceased to qualify.
-func (m *Meeting) remainingCandidates(t *Title) []Candidate {
+// undecidedCandidates returns the candidates for t who have neither won a seat,
+// declined one, nor withdrawn after a round.
+func (m *Meeting) undecidedCandidates(t *Title) []Candidate {
 	won := m.Winners(t)
 	return filter(m.Candidates(t), func(c Candidate) bool {
-		hasLeft := m.HasDeclined(t, c.ID) || m.WithdrewBetweenRounds(t, c.ID)
-		return indexByID(won, c.ID) < 0 && !hasLeft && m.qualifiesFor(t, c)
+		return indexByID(won, c.ID) < 0 && !m.HasDeclined(t, c.ID) && !m.WithdrewBetweenRounds(t, c.ID)
 	})
+}
+
+// remainingCandidates returns the undecided candidates who still qualify for t.
+func (m *Meeting) remainingCandidates(t *Title) []Candidate {
+	return filter(m.undecidedCandidates(t), func(c Candidate) bool { return m.qualifiesFor(t, c) })
 }
 
 // qualifiesFor reports whether c may stand in t. That is false only if t draws on the winners of
@@ -159,7 +163,8 @@ func (m *Meeting) qualifiesFor(t *Title, c Candidate) bool {
 	if source == nil {
 		return true
 	}
-	isBeingCorrected := m.openRoundOn(source) != nil
+	open := m.openRoundOn(source)
+	isBeingCorrected := open != nil && open.Reopened != nil
 	return isBeingCorrected || indexByID(m.Winners(source), c.ID) >= 0
 }
 

@@ -44,7 +44,7 @@ func (m *Meeting) planNextRound(t *Title) (Next, error) {
 		next := Next{Candidates: m.remainingCandidates(t), Seats: t.Rule.Quota}
 		if last != nil {
 			next.Candidates, next.Seats = m.candidatesAfter(last, next.Candidates), last.seatsForNewBallot()
-			if last.Unsettled() || last.reopensNominations {
+			if last.Unsettled() || (last.reopensNominations && last.hasFreeSeats()) {
 				next.Seats += last.Vacant()
 			}
 		}

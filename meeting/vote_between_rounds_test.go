@@ -1,0 +1,98 @@
+package meeting
+
+import (
+	"slices"
+	"testing"
+
+	"thuky/meeting/tally"
+)
+
+var mostVotes = tally.Fraction{Num: 0, Den: 1}
+
+// tieForSecondAward gives all three candidates a first award, and then declares a tie between "n1"
+// and "n2" for a second award that draws on it.
+func (r *harness) tieForSecondAward() *Title {
+	r.voteOnHead(3, mostVotes, "111 111 111 111")
+	rule := newRule(SecretPapers, 1)
+	rule.Threshold = mostVotes
+	r.do(TitleAdded{NewTitle{ID: "second", Name: "Cờ Mẫu", Rule: rule, From: "head"}}, NominationsClosed{"second"},
+		RoundOpened{ID: "r2", Title: "second"}, PapersIssued{Round: "r2", Issued: 4})
+	r.enterPapers("r2", evenSplit)
+	r.declare("r2")
+	return r.m.Title("second")
+}
+
+// Earlier releases kept such a candidate in the second vote, so stored records have these events.
+func TestContenders_AcceptEventsOnCandidateWhoLostFirstAward(t *testing.T) {
+	for _, stored := range []Body{
+		CandidateWithdrew{Round: "r2", Candidate: "n1"}, NextRoundChosen{"r2", []ID{"n1", "n3"}},
+	} {
+		r := newHarness(t)
+		second := r.tieForSecondAward()
+		r.do(SeatDeclined{Round: "r1", Nominee: "n1", Then: StaysOpen}, stored)
+		if next, err := r.m.NextRound(second); err != nil || indexByID(next.Candidates, "n1") >= 0 {
+			t.Errorf("after %T, the next round is %+v, %v", stored, next, err)
+		}
+		r.checkConsistent()
+	}
+}
+
+func TestNextChoices_NoTieBreakForCandidateWhoLostFirstAward(t *testing.T) {
+	r := newHarness(t)
+	second := r.tieForSecondAward()
+	r.do(SeatDeclined{Round: "r1", Nominee: "n1", Then: StaysOpen})
+	if ways := r.m.NextChoices(second).Ways; slices.Contains(ways, Lot) {
+		t.Errorf("the ways are %v", ways)
+	}
+	r.do(CandidateWithdrew{Round: "r2", Candidate: "n1"},
+		RoundSettled{ID: "s", Round: "r2", Way: ChairWay, Chosen: []ID{"n2"}})
+	r.wantWinners(second, "n2")
+}
+
+func TestUnqualifiedWinners_NamedWhileFirstAwardIsRefilled(t *testing.T) {
+	r := newHarness(t)
+	second := r.tieForSecondAward()
+	r.do(RoundSettled{ID: "s", Round: "r2", Way: ChairWay, Chosen: []ID{"n1"}},
+		SeatDeclined{Round: "r1", Nominee: "n1", Then: NewBallot}, Nominated{"head", NewNominee{ID: "n4", Unit: "u4"}},
+		NominationsClosed{"head"}, RoundOpened{ID: "r3", Title: "head"})
+	if lost := r.m.UnqualifiedWinners(second); len(lost) != 1 {
+		t.Errorf("the unqualified winners are %v", lost)
+	}
+}
+
+func TestNextRound_SettledSeatStaysFilledAfterReopening(t *testing.T) {
+	r := newHarness(t)
+	head := r.voteOnHead(1, half, evenSplit)
+	r.do(NominationsReopened{Title: "head"}, RoundSettled{ID: "s", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}},
+		SeatDeclined{Round: "r1", Nominee: "n2", Then: NewBallot})
+	if next, err := r.m.NextRound(head); err != nil || next.Seats != 1 {
+		t.Errorf("the next round is for %d seats, want 1; %v", next.Seats, err)
+	}
+}
+
+// Stored records have such corrections, and their seat must stay settled.
+func TestCountReopened_KeepsSeatLeftOpenIfNobodyPasses(t *testing.T) {
+	r := newHarness(t)
+	r.voteOnHead(1, half, evenSplit)
+	r.do(RoundSettled{ID: "s", Round: "r1", Way: LeaveOpen, Reason: "Để trống"})
+	r.moveLastVoteToThirdCandidate()
+	if got := r.m.Round("r1"); got.Settlement == nil || got.CountCorrections[0].ChangedOutcome {
+		t.Errorf("the settlement is %+v after the corrections %+v", got.Settlement, got.CountCorrections)
+	}
+}
+
+func TestCountReopened_DropsTieBreakIfTieIsGone(t *testing.T) {
+	r := newHarness(t)
+	head := r.voteOnHead(1, half, evenSplit)
+	r.do(RoundSettled{ID: "s", Round: "r1", Way: ChairWay, Chosen: []ID{"n2"}})
+	r.moveLastVoteToThirdCandidate()
+	r.wantWinners(head)
+}
+
+// moveLastVoteToThirdCandidate corrects the last ballot paper of "r1".
+func (r *harness) moveLastVoteToThirdCandidate() {
+	marks := tally.Marks{tally.None, tally.None, tally.Agree}
+	r.do(CountReopened{Round: "r1", Reason: "Nhập nhầm"},
+		PaperMended{Round: "r1", Paper: 4, Marks: marks, Reason: "Nhập nhầm"})
+	r.declare("r1")
+}

@@ -616,7 +616,7 @@ var sampleBodies = []func(r *harness) Body{
 		return NomineesGrouped{"flag", NomineeGroup{Name: "Khối văn phòng"}, []ID{"n4"}}
 	},
 	func(*harness) Body { return NominationsClosed{"flag"} },
-	func(*harness) Body { return NominationsReopened{"flag"} },
+	func(*harness) Body { return NominationsReopened{Title: "flag"} },
 
 	func(*harness) Body { return RoundOpened{ID: "r9", Title: "flag"} },
 	func(r *harness) Body { // includes the rule, or a dummy rule if no round can be held

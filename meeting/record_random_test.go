@@ -341,7 +341,7 @@ var randomBodies = map[string]func(d generator) Body{
 		return StayCorrected{Unit: d.unit(), Came: came, Left: []time.Time{{}, came.Add(time.Second)}[d.upTo(1)]}
 	},
 	"nominations-closed/1":   func(d generator) Body { return NominationsClosed{d.title()} },
-	"nominations-reopened/1": func(d generator) Body { return NominationsReopened{d.title()} },
+	"nominations-reopened/1": func(d generator) Body { return NominationsReopened{Title: d.title()} },
 
 	"round-opened/3": func(d generator) Body {
 		if d.coinFlip() {

@@ -502,7 +502,7 @@ var voteRefusals = []refusalCase{
 		return NominationsClosed{"state"}
 	}, ErrSourcePending},
 	{"to close before a tie is settled", "tied", func(*harness) Body { return NominationsClosed{"state"} }, ErrSourcePending},
-	{"to reopen no list", "item", func(*harness) Body { return NominationsReopened{"t9"} }, ErrUnknown},
+	{"to reopen no list", "item", func(*harness) Body { return NominationsReopened{Title: "t9"} }, ErrUnknown},
 
 	{"a round on nothing", "item", func(*harness) Body { return RoundOpened{ID: "r9", Title: "t9"} }, ErrUnknown},
 	{"a motion without a question", "item", func(*harness) Body {

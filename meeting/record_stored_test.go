@@ -543,7 +543,7 @@ func recordBasicEvents(r *harness) {
 	for i, u := range []ID{"u1", "u2", "u3", "u4"} {
 		r.do(Nominated{"flag", NewNominee{ID: ID(fmt.Sprint("n", i+1)), Unit: u, By: "Thanh tra Bộ"}})
 	}
-	r.do(NominationsClosed{"flag"}, NominationsReopened{"flag"},
+	r.do(NominationsClosed{"flag"}, NominationsReopened{Title: "flag"},
 		NomineeRuled{"flag", "n4", Ineligible, "Chưa đủ hồ sơ"}, NominationsClosed{"flag"})
 
 	r.do(RoundOpened{ID: "r1", Title: "flag", Written: 1}, PapersIssued{Round: "r1", Issued: 5})

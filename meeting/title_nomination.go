@@ -138,6 +138,10 @@ type NominationsClosed struct {
 // opened or between rounds.
 type NominationsReopened struct {
 	Title ID `json:"title"`
+
+	// BetweenRounds is true if a round has left seats free without calling for a new election. It
+	// is derived from the meeting.
+	BetweenRounds bool `json:"between_rounds,omitempty"`
 }
 
 var (
@@ -145,7 +149,7 @@ var (
 	_ = registerEvent[NomineeRuled]()
 	_ = registerEvent[NomineeChanged]()
 	_ = registerEvent[NominationsClosed]()
-	_ = registerEvent[NominationsReopened]()
+	_ = registerEvent[NominationsReopened]("nominations-reopened/2")
 )
 
 // Kind returns the name and version of the event in the record.
@@ -317,8 +321,18 @@ func (b NominationsClosed) apply(m *Meeting, e Event) {
 	}
 }
 
-// Kind returns the name and version of the event in the record.
-func (NominationsReopened) Kind() string { return "nominations-reopened/1" }
+// Kind returns the name and version of the event in the record. Version 2 adds BetweenRounds.
+func (b NominationsReopened) Kind() string {
+	return versionedKind("nominations-reopened", b.BetweenRounds)
+}
+
+func (b NominationsReopened) withDerivedFields(m *Meeting) Body {
+	if t := m.Title(b.Title); t != nil {
+		last := m.LastRound(t)
+		b.BetweenRounds = last != nil && !last.Renominates()
+	}
+	return b
+}
 
 func (b NominationsReopened) check(m *Meeting, _ time.Time) error {
 	t, err := requireByID(m.Titles, b.Title)

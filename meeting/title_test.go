@@ -75,9 +75,9 @@ func TestRoundOpened_FreezesListAndRule(t *testing.T) {
 	changed := r.m.Title("flag").NewTitle
 	changed.Rule.Quota = 1
 	r.wantRefusal(TitleChanged{changed}, ErrListFrozen)
-	r.wantRefusal(NominationsReopened{"flag"}, ErrListFrozen)
+	r.wantRefusal(NominationsReopened{Title: "flag"}, ErrListFrozen)
 	r.undo()
-	r.do(TitleChanged{changed}, NominationsReopened{"flag"}, NominationsClosed{"flag"},
+	r.do(TitleChanged{changed}, NominationsReopened{Title: "flag"}, NominationsClosed{"flag"},
 		RoundOpened{ID: "r1", Title: "flag"})
 	if got := r.m.Round("r1").Rule.Quota; got != 1 {
 		t.Errorf("quota %d", got)

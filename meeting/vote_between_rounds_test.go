@@ -7,6 +7,37 @@ import (
 	"thuky/meeting/tally"
 )
 
+func init() {
+	goldenRecords["every-reopened-list"] = func(r *harness) {
+		r.voteOnHead(1, half, evenSplit)
+		r.do(NominationsReopened{Title: "head"}, Nominated{"head", NewNominee{ID: "n4", Unit: "u4"}},
+			NominationsClosed{"head"}, RoundOpened{ID: "r2", Title: "head"}, PapersIssued{Round: "r2", Issued: 4})
+		r.enterPapers("r2", "0001 0001 0001 1000")
+		r.declare("r2")
+	}
+	sampleBodies = append(sampleBodies, func(*harness) Body {
+		return NominationsReopened{Title: "flag", BetweenRounds: true}
+	})
+	outcomeTable = append(outcomeTable, "nominations-reopened/2 ListFrozen"+
+		"   NominationsOpen planned idle item undone speaking held   + closed voided tied short hands handed called asked")
+	randomBodies["nominations-reopened/2"] = func(d generator) Body {
+		return NominationsReopened{Title: d.title(), BetweenRounds: true}
+	}
+}
+
+// An earlier release would report version 1 as damaged there, instead of as newer.
+func TestNominationsReopened_BetweenRoundsHasOwnVersion(t *testing.T) {
+	r := newHarness(t)
+	r.voteOnHead(1, half, evenSplit)
+	if e := r.doBackdated(NominationsReopened{Title: "head"}, r.now); e.Kind != "nominations-reopened/2" {
+		t.Errorf("between rounds, the event is %s", e.Kind)
+	}
+	r.do(NominationsClosed{"head"}, RoundVoided{"r1", "Đếm sót"})
+	if e := r.doBackdated(NominationsReopened{Title: "head"}, r.now); e.Kind != "nominations-reopened/1" {
+		t.Errorf("before any round, the event is %s", e.Kind)
+	}
+}
+
 var mostVotes = tally.Fraction{Num: 0, Den: 1}
 
 // tieForSecondAward gives all three candidates a first award, and then declares a tie between "n1"

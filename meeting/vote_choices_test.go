@@ -69,11 +69,11 @@ func TestRoundOpened_EachRoundHasItsOwnMethod(t *testing.T) {
 func TestNominationsReopened_BetweenRoundsAddsCandidate(t *testing.T) {
 	r := newHarness(t)
 	r.voteOnHead(2, half, "110 110 101 101")
-	r.do(NominationsReopened{"head"}, NominationsClosed{"head"})
+	r.do(NominationsReopened{Title: "head"}, NominationsClosed{"head"})
 	if ways := r.m.NextChoices(r.m.Title("head")).Ways; !slices.Contains(ways, Lot) {
 		t.Errorf("with the same list, the ways are %v", ways)
 	}
-	r.do(NominationsReopened{"head"}, Nominated{"head", NewNominee{ID: "n4", Unit: "u4"}},
+	r.do(NominationsReopened{Title: "head"}, Nominated{"head", NewNominee{ID: "n4", Unit: "u4"}},
 		NomineeRuled{"head", "n3", Ineligible, "thiếu hồ sơ"}, NominationsClosed{"head"})
 	r.wantRefusal(RoundSettled{ID: "s", Round: "r1", Way: ChairWay, Chosen: []ID{"n3"}}, ErrNoTie)
 	r.do(RoundOpened{ID: "r2", Title: "head"})
@@ -81,7 +81,7 @@ func TestNominationsReopened_BetweenRoundsAddsCandidate(t *testing.T) {
 	if c := second.Candidates; second.Rule.Quota != 1 || len(c) != 2 || c[0].ID != "n2" || c[1].ID != "n4" {
 		t.Errorf("%v stand for %d seats", c, second.Rule.Quota)
 	}
-	r.wantRefusal(NominationsReopened{"head"}, ErrListFrozen)
+	r.wantRefusal(NominationsReopened{Title: "head"}, ErrListFrozen)
 }
 
 func TestSeatDeclined_SecondAwardFollowsFirst(t *testing.T) {

@@ -100,7 +100,7 @@ func TestNobody_LeavesSeatsOpen(t *testing.T) {
 	r = newHarness(t).beginWithFourPresent()
 	r.wantWinners(r.holdElection(1, NoneOfThese, "1... ...1 ...1 ...1"))
 	r.wantRefusal(Nominated{"office", NewNominee{ID: "k4", Unit: "u4"}}, ErrListFrozen) // until they are reopened
-	r.do(NominationsReopened{"office"})
+	r.do(NominationsReopened{Title: "office"})
 }
 
 func TestRoundOpened_ReplayRequiresNobodyLine(t *testing.T) {

@@ -86,6 +86,6 @@ func (r *Round) votedToReopen() bool {
 // are the winners of another vote.
 func (m *Meeting) reopenNominations(t *Title, e Event) {
 	if t.From == "" && t.Closed {
-		NominationsReopened{t.ID}.apply(m, e)
+		NominationsReopened{Title: t.ID}.apply(m, e)
 	}
 }

@@ -159,7 +159,7 @@ func TestConsensus_RejectsMoreCandidatesThanSeats(t *testing.T) {
 	r.do(Nominated{"t9", NewNominee{ID: "n8", Unit: "u1"}}, Nominated{"t9", NewNominee{ID: "n9", Unit: "u5"}},
 		NominationsClosed{"t9"})
 	r.wantRefusal(RoundOpened{ID: "r9", Title: "t9"}, ErrConsensusMany)
-	r.do(NominationsReopened{"t9"}, NomineeRuled{"t9", "n9", Withdrawn, ""}, NominationsClosed{"t9"},
+	r.do(NominationsReopened{Title: "t9"}, NomineeRuled{"t9", "n9", Withdrawn, ""}, NominationsClosed{"t9"},
 		RoundOpened{ID: "r9", Title: "t9"})
 }
 

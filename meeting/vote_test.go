@@ -117,7 +117,7 @@ func TestRoundVoided_CancelsDecision(t *testing.T) {
 	if state := r.m.Title("state"); len(state.Nominees) != 0 || state.Closed {
 		t.Errorf("the other title still draws %v", state.Nominees)
 	}
-	r.do(NominationsReopened{"flag"}, NomineeRuled{"flag", "n4", Withdrawn, ""}, NominationsClosed{"flag"})
+	r.do(NominationsReopened{Title: "flag"}, NomineeRuled{"flag", "n4", Withdrawn, ""}, NominationsClosed{"flag"})
 	r.do(RoundOpened{ID: "r2", Title: "flag"}, PapersIssued{Round: "r2", Issued: 4})
 	if again := r.m.Round("r2"); again.Number != 2 || len(again.Candidates) != 3 || again.Rule.Quota != 2 {
 		t.Errorf("%+v", again)

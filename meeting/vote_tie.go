@@ -192,8 +192,10 @@ func (b RoundSettled) apply(m *Meeting, e Event) {
 // If they were reopened and nobody was added, it drops the reopening from the
 // list's history.
 func (t *Title) closeAfterLastRound() {
-	if n := len(t.Course) - 1; !t.Closed && n >= 0 && t.Course[n].Body == (NominationsReopened{t.ID}) {
-		t.Course = t.Course[:n]
+	if n := len(t.Course) - 1; !t.Closed && n >= 0 {
+		if _, isReopening := t.Course[n].Body.(NominationsReopened); isReopening {
+			t.Course = t.Course[:n]
+		}
 	}
 	t.Closed = true
 }

@@ -35,7 +35,7 @@ type Directive struct {
 	Mentions Mentions
 
 	tickedSinceEdit bool // Done has changed since the last edit of its line in the minutes
-	inheritedFrom   ID   // the reconsidered decision that it was assigned to; see updateInheritedAction
+	inheritedFrom   ID   // the cancelled decision that it was assigned to; see updateInheritedAction
 }
 
 // DirectiveGiven records a new action: work that is assigned to someone.
@@ -247,7 +247,7 @@ func (m *Meeting) updateActionForDecision(d *Decision) {
 	}
 }
 
-// updateInheritedAction gives the motion r the action of the reconsidered resolution that it
+// updateInheritedAction gives the motion r the action of the reconsidered or void resolution that it
 // carries again, unless r has its own. If r ceases to be carried, as when a poll is demanded, the
 // action waits for the next vote.
 func (m *Meeting) updateInheritedAction(r *Round) {

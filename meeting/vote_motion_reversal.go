@@ -74,7 +74,7 @@ func (b ReversalMoved) apply(m *Meeting, _ Event) {
 
 // applyReversal cancels or restores the decision that the motion r goes back on, if there is one.
 // That decision may itself have gone back on another, which is updated in turn. If r carries a
-// reconsidered resolution again, it takes over its action.
+// reconsidered or void resolution again, it takes over its action.
 func (m *Meeting) applyReversal(r *Round) {
 	if r.Reverses != nil {
 		earlier := m.Round(r.Reverses.Of)
@@ -99,11 +99,11 @@ func (m *Meeting) reversalBy(motions []*Round) (how Reversal) {
 }
 
 // resumedBy returns the motion that the new motion r takes up in the same words, or "" if there is
-// none. That is a reconsidered motion that has not been put again, or one that went back on a
+// none. That is a reconsidered or void motion that has not been put again, or one that went back on a
 // decision and was left undecided. Only a postponed or void motion returns under another item.
 func (m *Meeting) resumedBy(r *Round) ID {
-	goesBack := func(x *Round) bool { return x.Reverses != nil }
-	if !r.isSingleMainMotion() || !slices.ContainsFunc(m.Rounds, goesBack) {
+	undoes := func(x *Round) bool { return x.Reverses != nil || x.State == Void }
+	if !r.isSingleMainMotion() || !slices.ContainsFunc(m.Rounds, undoes) {
 		return ""
 	}
 	sharesItem := func(x *Round) bool { return x.Item == r.Item }
@@ -113,7 +113,7 @@ func (m *Meeting) resumedBy(r *Round) ID {
 			continue
 		}
 		isUndecided := x.IsSetAside() || x.State == Void
-		if x.Reversed == Reconsidered || (isUndecided && (goesBack(x) || x.resumes != "")) {
+		if x.Reversed == Reconsidered || (isUndecided && (undoes(x) || x.resumes != "")) {
 			return x.ID
 		}
 		break

@@ -78,19 +78,25 @@ func (m *Meeting) passagesPlacedBeforeEndOf(r *Round) map[EntryKey]bool {
 	return placed
 }
 
-// redactReversals removes from the public view v any sign that a confidential motion went back on a
-// public one. The public vote reads as it was held, but its decision is left out, because that is no
-// longer in force. v was copied from m.
-func (s Secrets) redactReversals(v, m *Meeting) {
-	for _, r := range v.Rounds {
-		if r.Reversed == "" {
-			continue
-		}
-		r.Reversed = m.reversalBy(withoutSecrets(s, m.motionsGoingBackOn(r)))
-		if r.Reversed == "" {
-			v.Decisions = removeByID(v.Decisions, r.ID)
-		} else if d := v.Decision(r.ID); d != nil && r.State != Void {
+// redactReversals removes from the public view v any sign that a confidential motion cancelled a public
+// decision, or restored one by cancelling its rescission. The public vote reads as it was held, but its
+// decision and action are left out. The votes of v must be copies.
+func redactReversals(v *Meeting) {
+	if !slices.ContainsFunc(v.Rounds, func(r *Round) bool { return r.Reversed != "" }) {
+		return
+	}
+	var changedInPrivate []*Round
+	for _, r := range slices.Backward(v.Rounds) { // a reversal depends on later motions
+		isInForce := r.Reversed == ""
+		r.Reversed = v.reversalBy(v.motionsGoingBackOn(r))
+		if isInForce != (r.Reversed == "") {
+			changedInPrivate = append(changedInPrivate, r)
+		} else if d := v.Decision(r.ID); d != nil && !isInForce && r.State != Void {
 			d.Struck = string(r.Reversed)
 		}
+	}
+	for _, r := range changedInPrivate {
+		r.Reversed, v.Decisions = "", removeByID(v.Decisions, r.ID)
+		v.Directives = filter(v.Directives, func(d *Directive) bool { return d.Decision != r.ID })
 	}
 }

@@ -127,3 +127,16 @@ func (r *harness) moveLastVoteToThirdCandidate() {
 		PaperMended{Round: "r1", Paper: 4, Marks: marks, Reason: "Nhập nhầm"})
 	r.declare("r1")
 }
+
+func TestAfter_PostponedTieCarriesRemainingSeats(t *testing.T) {
+	for every, want := range map[Period]int{Monthly: 1, Yearly: 2} { // a year later, every term has ended
+		r := newHarness(t)
+		r.voteOnHead(2, half, "110 110 101 101")
+		r.do(ElectionsPostponed{ID: "p1", Titles: []ID{"head"}}, Closed{})
+		r.m.Info.Form.Every = every
+		elections, _, _ := nextMeetingBuilder{last: r.m, newID: r.newID}.nextElections()
+		if len(elections) != 1 || elections[0].Rule.Quota != want {
+			t.Errorf("every %q: the next elections are %+v, want %d seats", every, elections, want)
+		}
+	}
+}

@@ -115,15 +115,15 @@ func TestMinutes_SeatsLeftOpen(t *testing.T) {
 		WantMinutes(
 			"Có 03 đơn vị bằng phiếu (cùng được 01 phiếu) cho 01 chỉ tiêu: Sở B; Sở C; Sở D. Số đồng ý này chưa đủ theo thể lệ.")
 	h.EnterBallots(10, "again", "100", "010", "001", "000", "000").
-		WantMinutes("lần 2", "Bỏ phiếu tiếp cho 01 chỉ tiêu, giữa 03 đơn vị chưa được chọn ở lần 1: Sở B; Sở C; Sở D.",
+		WantMinutes("lần 2", "Bỏ phiếu lại cho 01 chỉ tiêu, giữa 03 đơn vị bằng phiếu ở lần 1: Sở B; Sở C; Sở D.",
 			"Tổ kiểm phiếu đang kiểm phiếu.").
 		At(10, 20, meeting.RoundVoided{Round: "again", Reason: "thiếu phiếu"})
 	h.EnterBallots(11, "third", "100", "010", "001", "000", "000").Declare(11, 30, "third", "").
 		At(11, 40, meeting.RoundSettled{
 			ID: "s", Round: "third", Way: meeting.LeaveOpen, Reason: "không đơn vị nào đạt",
 		}).
-		WantMinutes("lần 2", "Bỏ phiếu tiếp", "bị hủy trước khi công bố", "lần 3",
-			"Bỏ phiếu tiếp cho 01 chỉ tiêu, giữa 03 đơn vị chưa được chọn ở lần 1: Sở B; Sở C; Sở D.",
+		WantMinutes("lần 2", "Bỏ phiếu lại", "bị hủy trước khi công bố", "lần 3",
+			"Bỏ phiếu lại cho 01 chỉ tiêu, giữa 03 đơn vị bằng phiếu ở lần 1: Sở B; Sở C; Sở D.",
 			"Lần này thay lần 2 đã bị hủy.",
 			"bằng phiếu (lúc 11 giờ 40): Để trống 01 chỉ tiêu đề nghị tặng Cờ thi đua. Lý do: không đơn vị nào đạt.",
 			"Kết quả chung: Hội nghị đề nghị tặng Cờ thi đua cho 01 đơn vị: Sở A.")

@@ -2,6 +2,7 @@ package votes
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"thuky/meeting"
@@ -9,7 +10,6 @@ import (
 	"thuky/meeting/lazy"
 	"thuky/meeting/paper/internal/prose"
 	"thuky/meeting/paper/internal/terms"
-	"thuky/meeting/tally"
 )
 
 // FirstRound returns the first round of voting on t, or nil if there is none.
@@ -46,9 +46,9 @@ func IsElectionOrAwardWithTally(r *meeting.Round) bool {
 func (w *Writer) writeRepeatVoteReason(r *meeting.Round) {
 	previous, voided := w.previousRounds(r)
 	if previous != nil {
-		key := "votes.again-short"
-		if previous.Verdict.Status == tally.Tied {
-			key = "votes.again-tied"
+		key, tied := "votes.again-tied", previous.TiedIn(previous.Verdict)
+		if slices.ContainsFunc(r.Standing(), func(c meeting.Candidate) bool { return !slices.Contains(tied, c.Name) }) {
+			key = "votes.again-short"
 		}
 		seats, names := w.terms.FormatSeats(r, r.Rule.Quota), w.JoinNames(meeting.Names(r.Standing()))
 		text := w.Localise(lang.Text{"Bầu lại %s, danh sách gồm: %s.", "A new election was held for %s. Standing: %s."},

@@ -140,10 +140,8 @@ func (r Rule) heldBy(method Method) Rule {
 	case method.Secret():
 	case r.Base == tally.Issued:
 		r.Base = tally.Voters
-	case r.Base == tally.Marked && r.Quota == 1:
+	case r.Base == tally.Marked:
 		r.Base = tally.Cast
-	case r.Base == tally.Marked: // with several seats, the hands do not show how many people voted
-		r.Base = tally.Valid
 	}
 	return r
 }

@@ -160,8 +160,8 @@ var (
 		"This field takes the motion's words, not its result. Press Ctrl+Z to restore them.",
 	}
 	FractionDiffers = lang.Text{
-		"Số biểu quyết là %d, không phải %d. Hãy sửa điểm danh, hoặc gõ số đồng ý và không đồng ý cách nhau một dấu cách.",
-		"The number voting is %d, not %d. Correct the attendance, or type the hands for and against with a space between.",
+		"Số biểu quyết là %v, không phải %v. Hãy sửa điểm danh, hoặc gõ số đồng ý và không đồng ý cách nhau một dấu cách.",
+		"The number voting is %v, not %v. Correct the attendance, or type the votes for and against with a space between.",
 	}
 	OtherWords       = lang.Text{"lời khác", "other words"}
 	OtherWordsNext   = lang.Text{"Hãy nhấn Enter, rồi ghi điều đã diễn ra.", "Press Enter, and type what happened."}

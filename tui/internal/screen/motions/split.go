@@ -111,11 +111,8 @@ func DescribeTypedVoteSplit(c *ui.Context, r *meeting.Round, typed string, total
 func PollTotals(c *ui.Context, r *meeting.Round, candidate meeting.ID, typed string) (meeting.PollTotalled, error) {
 	s, rest, err := ParseForAgainstAbstainInput(c, r, typed)
 	isFraction := strings.Count(typed, "/") == 1 && len(splitVoteCounts(typed)) == 2 && rest == tally.None
-	if err == nil && isFraction && s.Against == r.InVotes.Voters && s.For > 0 {
-		if s.For < s.Against {
-			err = lang.Errorf(tally.ErrTotals, text.TotalsAgainstNeeded)
-		}
-		s.Against = 0
+	if err == nil && isFraction && s.For <= s.Against {
+		err, s.Against = checkFractionOfPoll(c, r, s.For, s.Against), 0
 	}
 	isAlone := len(splitVoteCounts(typed)) == 1 && s.For > 0 && s.For < r.InVotes.Voters
 	needsVotesCast := r.HasRivals() && r.Rule.Base == tally.Cast && r.Rule.Threshold.Num > 0
@@ -123,4 +120,21 @@ func PollTotals(c *ui.Context, r *meeting.Round, candidate meeting.ID, typed str
 		err = lang.Errorf(tally.ErrTotals, text.TotalsAgainstNeeded)
 	}
 	return meeting.PollTotalled{Round: r.ID, Candidate: candidate, Split: s, Rest: rest}, err
+}
+
+// checkFractionOfPoll returns an error unless a fraction says that every vote in the poll r was in favour.
+func checkFractionOfPoll(c *ui.Context, r *meeting.Round, inFavour, total meeting.Votes) error {
+	differs := func(why error) error {
+		return lang.Errorf(why, text.FractionDiffers,
+			r.Weighting.FormatVotes(c.Lang, r.InVotes.Voters), r.Weighting.FormatVotes(c.Lang, total))
+	}
+	switch {
+	case total > r.InVotes.Voters:
+		return differs(meeting.ErrMoreThanAtMeeting)
+	case total < r.InVotes.Voters:
+		return differs(tally.ErrTotals)
+	case inFavour < total:
+		return lang.Errorf(tally.ErrTotals, text.TotalsAgainstNeeded)
+	}
+	return nil
 }

@@ -64,10 +64,10 @@ func (v *Screen) pollTotalsForm(c *ui.Context, r *meeting.Round) dialog.Dialog {
 func (v *Screen) recordPollTotals(c *ui.Context, round, candidate meeting.ID, typed string) (request.Request, error) {
 	r := c.Meeting.Round(round)
 	totals, err := motions.PollTotals(c, r, candidate, typed)
-	if err != nil {
-		return nil, err
+	var record request.Request
+	if err == nil {
+		record, err = c.CheckedRecord(totals, request.Call(func() { v.showingResult = len(r.Candidates) == 1 }))
 	}
-	record, err := c.CheckedRecord(totals, request.Call(func() { v.showingResult = len(r.Candidates) == 1 }))
 	if missing := motions.MissingVoters(err); missing > 0 {
 		retry := func(c *ui.Context) (request.Request, error) { return v.recordPollTotals(c, round, candidate, typed) }
 		return people.Excess{Err: err, Missing: missing, Round: round, Retry: retry}.Ask(c)

@@ -19,7 +19,8 @@ func init() {
 		return NominationsReopened{Title: "flag", BetweenRounds: true}
 	})
 	outcomeTable = append(outcomeTable, "nominations-reopened/2 ListFrozen"+
-		"   NominationsOpen planned idle item undone speaking held   + closed voided tied short hands handed called asked")
+		"   NominationsOpen planned idle item undone speaking held"+
+		"   + closed voided tied short hands handed called asked")
 	randomBodies["nominations-reopened/2"] = func(d generator) Body {
 		return NominationsReopened{Title: d.title(), BetweenRounds: true}
 	}

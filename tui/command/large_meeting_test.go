@@ -14,6 +14,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -85,7 +86,7 @@ func correctTenthMotion(b *testing.B, record []meeting.Event) {
 	s.Advance(record[len(record)-1].At.Sub(s.Now()) + time.Minute)
 	s.Restart(func(o *tui.Options) { o.Lang = lang.English })
 	s.Resize(120, 40)
-	s.GoTo("5").Press("ctrl+f", madeUpWord(10), "enter")
+	s.GoTo(ui.VoteScreen).Press("ctrl+f", madeUpWord(10), "enter")
 	b.StartTimer()
 	s.Choose(text.CorrectThis).Press("the figures", "enter", "29 10 0", "enter", "enter", "Mistyped", "enter")
 	s.Assert(len(s.Backend.Records[story.MeetingID]) == len(record)+1, "the correction was not saved")

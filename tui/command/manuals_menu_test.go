@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -97,21 +98,23 @@ func menuStates(t *testing.T, l lang.Lang) []*story.Story {
 		closedPage.Choose(text.AfterName).Press("f4"),
 		storytest.TypeOnEmptyPage(t, l, "Action: Ben to ring.", "Abc").Press("up"),
 		open(story.Created(5)),
-		open(append(story.Created(5), meeting.BusinessPlaced{Replace: true}), "1", "end"),
-		open(story.Created(5), "1", "space"),
+		open(append(story.Created(5), meeting.BusinessPlaced{Replace: true}), story.Show(ui.AgendaScreen), "end"),
+		open(story.Created(5), story.Show(ui.AgendaScreen), "space"),
 		open([]meeting.Body{meeting.Created{Setup: demo.Conference(l).Setup()}}),
 		open(story.SpeakersQueued()),
 		open(story.WithScores(story.Nominated(5, 5, 3))),
 		open(story.WithSetup(storytest.OpenNominations(3), asElections)),
-		open(story.Counting(5, 5, 3), "5", "enter"),
-		open(counted, "5", "enter"),
-		open(counted, "5", "enter", "ctrl+r", "enter", "enter"),
-		open(append(storytest.MeetingOfFlatOwners(meeting.RoundDown), motion), "5", "end", "enter"),
-		open(storytest.MeetingOfFlatOwners(meeting.RoundDown), "f5", "Abc", "f4", "enter", "enter", "9", "-"),
-		open(story.Begun(5, 5), "f5", "Abc", "f5", "=", "enter", "5", "end"),
+		open(story.Counting(5, 5, 3), story.Show(ui.VoteScreen), "enter"),
+		open(counted, story.Show(ui.VoteScreen), "enter"),
+		open(counted, story.Show(ui.VoteScreen), "enter", "ctrl+r", "enter", "enter"),
+		open(append(storytest.MeetingOfFlatOwners(meeting.RoundDown), motion), story.Show(ui.VoteScreen), "end",
+			"enter"),
+		open(storytest.MeetingOfFlatOwners(meeting.RoundDown), "f5", "Abc", "f4", "enter", "enter", "9",
+			story.Sign("-")),
+		open(story.Begun(5, 5), "f5", "Abc", "f5", "=", "enter", story.Show(ui.VoteScreen), "end"),
 		open(append(storytest.AtReport(), storytest.SecondItemHidden)),
 		ofType("co-dong", "Ann Reed | 10"),
-		ofType("xep-loai", "Ann Reed").Press("4", "ctrl+a"),
+		ofType("xep-loai", "Ann Reed").Show(ui.NominationsScreen).Press("ctrl+a"),
 	}
 }
 

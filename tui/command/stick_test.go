@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -92,7 +93,7 @@ func carryOnFrom(t *testing.T, stick string, work func(*stickLaptop)) {
 }
 
 func enterTwoPapers(l *stickLaptop) {
-	l.Press("5", "enter")
+	l.Show(ui.VoteScreen).Press("enter")
 	l.EnterPapers("2", "2")
 }
 
@@ -100,7 +101,7 @@ func enterTwoPapers(l *stickLaptop) {
 // a count, and its stick.
 func startCount(t *testing.T) (l *stickLaptop, stick string) {
 	l, stick = startOnStick(t, story.Counting(9, 9, 2, "a-"))
-	l.Press("5", "enter")
+	l.Show(ui.VoteScreen).Press("enter")
 	return l, stick
 }
 
@@ -145,8 +146,11 @@ func TestStick_RefusesKeyPressedBeforeFirstCheck(t *testing.T) {
 func TestStick_WarnsBeforeOpenFormReplacesImportedText(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, stick := startOnStick(t, story.Begun(5, 5))
-		l.Press("1", "ctrl+e", "typed here")
-		carryOnFrom(t, stick, func(other *stickLaptop) { other.Press("1", "ctrl+e", "typed there", "ctrl+s") })
+		l.Show(ui.AgendaScreen).Press("ctrl+e", "typed here")
+		carryOnFrom(t, stick, func(other *stickLaptop) {
+			other.Show(ui.AgendaScreen).
+				Press("ctrl+e", "typed there", "ctrl+s")
+		})
 		l.FireTimers()
 		l.WantText(text.StickAheadBadge)
 		l.Press("ctrl+s", "ctrl+y")

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -39,7 +40,7 @@ func TestDocuments_MatchRandomWaysOfTakingPart(t *testing.T) {
 	for seed := range fixture.Times(4, 200) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			w, voters := newWitnessOf(t, 6, seed), 0
-			w.Press("2", "ctrl+a")
+			w.Show(ui.AttendanceScreen).Press("ctrl+a")
 			var want []string
 			for i, name := range story.MemberNames[:6] {
 				w.selectAttendanceRow(i)
@@ -122,7 +123,7 @@ func TestDocuments_SecretBallotWithSignInSheet(t *testing.T) {
 		meeting.ItemBegun{Item: story.ItemID(1)}, meeting.AttendanceCounted{HeadCount: meeting.HeadCount{Sheet: true}},
 		meeting.Nominated{Title: story.MinistryAward, NewNominee: meeting.NewNominee{ID: "n1", Name: "Tổ Một"}},
 		meeting.NominationsClosed{Title: story.MinistryAward}))}
-	w.Press("5", "enter", "ctrl+s", "enter")
+	w.Show(ui.VoteScreen).Press("enter", "ctrl+s", "enter")
 	w.WantNoEvents(func() { w.Press("ctrl+s") })
 	w.Fill("2")
 	w.EnterPapers("1", "1")

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -11,7 +12,7 @@ import (
 // that it came by proxy.
 func TestDocuments_NameProxyInRollCall(t *testing.T) {
 	w := newWitnessOf(t, 5, 0)
-	w.Press("2")
+	w.Show(ui.AttendanceScreen)
 	for i := range 4 {
 		w.selectAttendanceRow(i)
 		w.Press("space")
@@ -20,7 +21,7 @@ func TestDocuments_NameProxyInRollCall(t *testing.T) {
 	w.Press(story.MemberNames[4], "tab", story.MemberNames[0], "ctrl+s")
 	w.Press("f5", "Mua máy tính", "tab", "right", "ctrl+s")
 	w.Want(story.MemberNames[4] + ": qua ủy quyền")
-	w.Press("+", "+", "-", "-", "+", "f4", "enter")
+	w.Sign("+").Sign("+").Sign("-").Sign("-").Sign("+").Press("f4", "enter")
 
 	r := w.M().Rounds[0]
 	w.Assert(r.Carried() && r.Present == 4 && r.Proxies == 1, "the vote is %+v", r)

@@ -13,6 +13,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -27,7 +28,7 @@ func TestDocuments_MatchRandomStatedMotions(t *testing.T) {
 	for seed := range int(story.Repeats(4, 200)) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			w := newWitnessOf(t, 6, seed)
-			w.Press("2", "ctrl+a")
+			w.Show(ui.AttendanceScreen).Press("ctrl+a")
 			var unanimous, unopposed, seconded int
 			for i := range 4 {
 				word, assent, wasSeconded := w.random.IntN(7), w.random.IntN(3), w.random.IntN(2)
@@ -65,7 +66,7 @@ func TestDocuments_MatchRandomStatedMotions(t *testing.T) {
 // without any figures.
 func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 	w := &witness{Story: story.Open(t, story.Nominated(6, 6, 3))}
-	w.Press("4")
+	w.Show(ui.NominationsScreen)
 	w.Find("ghi lời đề nghị")
 	w.Press("ctrl+u", "đề nghị công nhận", "ctrl+s")
 	w.Find(text.StateWinners[lang.Vietnamese])
@@ -99,10 +100,13 @@ func TestDocuments_StatedWinnersWithOwnVerb(t *testing.T) {
 }
 
 func TestAgreed_TakesThreeKeysAfterItsWording(t *testing.T) {
-	for name, start := range map[string][]string{"vote screen": {"5"}, "minutes editor": {"1", "space", "Thảo luận."}} {
+	for name, start := range map[string][]string{
+		"vote screen":    {"5"},
+		"minutes editor": {story.Show(ui.AgendaScreen), "space", "Thảo luận."},
+	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWitnessOf(t, 6, 0)
-			w.Press("2", "ctrl+a")
+			w.Show(ui.AttendanceScreen).Press("ctrl+a")
 			w.Press(start...)
 			w.Press("f5", "Mua máy tính")
 			w.Press("f5", "=", "enter")
@@ -120,7 +124,8 @@ func TestAgreed_TakesThreeKeysAfterItsWording(t *testing.T) {
 
 func TestMotionForm_ProposesLastMethodButNoSpecialMajority(t *testing.T) {
 	w := newWitnessOf(t, 6, 0)
-	w.Press("2", "ctrl+a", "f5", "Sửa quy chế", "f5", "right").Answer(text.MajorityLabel, "3/5").Press("ctrl+s")
+	w.Show(ui.AttendanceScreen).Press("ctrl+a", "f5", "Sửa quy chế", "f5", "right").Answer(text.MajorityLabel, "3/5").
+		Press("ctrl+s")
 	w.Press("f5", "Mua máy tính").StartPlannedVote()
 	first, second := w.M().Rounds[0], w.M().Rounds[1]
 	w.Assert(first.Method == meeting.RollCallVote && first.Rule.Threshold.Den == 5, "the first motion is %+v", first)

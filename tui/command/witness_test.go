@@ -15,6 +15,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -66,7 +67,8 @@ func TestDocuments_MatchRandomMeetings(t *testing.T) {
 			w.takeAttendance()
 			w.voteOnMotion()
 			w.admitLatecomer()
-			w.performStep("Bắt đầu mục 4: Bỏ phiếu", "1", "home", "down", "down", "down", "enter")
+			w.performStep("Bắt đầu mục 4: Bỏ phiếu", story.Show(ui.AgendaScreen), "home", "down", "down", "down",
+				"enter")
 			w.nominateCandidates()
 			w.holdElection()
 			w.recordDeparture()
@@ -154,7 +156,7 @@ func (w *witness) randomPresentMember() string {
 
 // selectAttendanceRow opens the attendance screen and moves the cursor to row.
 func (w *witness) selectAttendanceRow(row int) {
-	w.Press("2", "home")
+	w.Show(ui.AttendanceScreen).Press("home")
 	for range row {
 		w.Press("down")
 	}
@@ -182,7 +184,7 @@ func (w *witness) takeAttendance() {
 		}
 		w.Press("space")
 	}
-	w.Press("1", "home", "enter")
+	w.Show(ui.AgendaScreen).Press("home", "enter")
 	w.skipTimeQuestion()
 }
 
@@ -253,7 +255,7 @@ func (w *witness) voteOnMotion() {
 }
 
 func (w *witness) nominateCandidates() {
-	w.performStep("Đề cử Cờ thi đua Ngành", "4", "home", "+")
+	w.performStep("Đề cử Cờ thi đua Ngành", story.Show(ui.NominationsScreen), "home", story.Sign("+"))
 	for _, i := range w.random.Perm(len(w.members))[:3+w.random.IntN(3)] {
 		n := nominee{name: w.members[i].name, by: w.randomPresentMember()}
 		w.Press(n.name, "tab")
@@ -265,7 +267,7 @@ func (w *witness) nominateCandidates() {
 		n := &w.nominees[i]
 		if i > 1 && w.random.IntN(3) == 0 {
 			n.withdrew = "bận việc số " + strconv.Itoa(i)
-			w.Press("-")
+			w.Sign("-")
 			w.Fill(n.withdrew)
 		} else {
 			w.candidates = append(w.candidates, n.name)
@@ -278,7 +280,7 @@ func (w *witness) nominateCandidates() {
 // holdElection enters a ballot paper with at most two marks for each member
 // present. A tie for the last seat is settled by lot.
 func (w *witness) holdElection() {
-	w.performStep("Bỏ phiếu Cờ thi đua Ngành", "5", "enter")
+	w.performStep("Bỏ phiếu Cờ thi đua Ngành", story.Show(ui.VoteScreen), "enter")
 	w.Answer(text.MethodLabel, text.Methods[meeting.SecretPapers][lang.Vietnamese])
 	w.Answer(text.IssuedLabel, strconv.Itoa(len(w.presentMembers()))).Press("ctrl+s")
 	for range w.presentMembers() {

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 )
 
 // A Scenario describes how to reach one state of the UI.
@@ -42,8 +43,8 @@ func HomeScenarios() []Scenario {
 // ImportScenarios returns the scenarios of importing a member list.
 func ImportScenarios() []Scenario {
 	return []Scenario{
-		{"roster-files", inProgress(), []string{"2", "ctrl+o"}},
-		{"roster-preview", inProgress(), []string{"2", "ctrl+o", "enter"}},
+		{"roster-files", inProgress(), []string{Show(ui.AttendanceScreen), "ctrl+o"}},
+		{"roster-preview", inProgress(), []string{Show(ui.AttendanceScreen), "ctrl+o", "enter"}},
 		{"roster-new", nil, []string{"down", "enter", "enter", "enter"}},
 	}
 }
@@ -59,7 +60,7 @@ func AppScenarios() []Scenario {
 		{"help", inProgress(), []string{"f1"}},
 		{"palette", inProgress(), []string{"f2"}},
 		{"palette-none", inProgress(), []string{"f2", "x", "q", "z"}},
-		{"refused", Created(13), []string{"2", "ctrl+z"}},
+		{"refused", Created(13), []string{Show(ui.AttendanceScreen), "ctrl+z"}},
 		{"quit", inProgress(), []string{"ctrl+c"}},
 	}
 }
@@ -133,49 +134,49 @@ func ScreenScenarios() []Scenario {
 	return []Scenario{
 		{"scores", scored, []string{"8"}},
 		{"scores-none", Begun(13, 12), []string{"8"}},
-		{"scores-grid", scored, []string{"8", "enter", "down", "right", "9"}},
-		{"criteria", scored, []string{"8", "right"}},
-		{"criterion-form", scored, []string{"8", "right", "+"}},
-		{"register", scored, []string{"8", "left", "down"}},
-		{"register-form", scored, []string{"8", "left", "+"}},
+		{"scores-grid", scored, []string{Show(ui.ScoresScreen), "enter", "down", "right", "9"}},
+		{"criteria", scored, []string{Show(ui.ScoresScreen), "right"}},
+		{"criterion-form", scored, []string{Show(ui.ScoresScreen), "right", Sign("+")}},
+		{"register", scored, []string{Show(ui.ScoresScreen), "left", "down"}},
+		{"register-form", scored, []string{Show(ui.ScoresScreen), "left", Sign("+")}},
 		{"nominations-scored", nominatedByScore, []string{"4"}},
 		{"nominations-pick", scored, []string{"4", "+"}},
 		{"agenda-planned", Created(13), nil},
 		{"agenda", running, nil},
 		{"agenda-form", running, []string{"+"}},
 		{"agenda-note", running, []string{"up", "space"}},
-		{"attendance", running, []string{"2", "down"}},
-		{"attendance-pick", running, []string{"2", "enter"}},
-		{"guests", running, []string{"2", "right"}},
-		{"officers", running, []string{"2", "left"}},
+		{"attendance", running, []string{Show(ui.AttendanceScreen), "down"}},
+		{"attendance-pick", running, []string{Show(ui.AttendanceScreen), "enter"}},
+		{"guests", running, []string{Show(ui.AttendanceScreen), "right"}},
+		{"officers", running, []string{Show(ui.AttendanceScreen), "left"}},
 		{"speakers-empty", Begun(13, 12), []string{"3"}},
-		{"speakers", SpeakersQueued(), []string{"3", "enter"}},
+		{"speakers", SpeakersQueued(), []string{Show(ui.SpeakersScreen), "enter"}},
 		{"nominations", Nominated(13, 12, 6), []string{"4"}},
-		{"nominations-drawn", Nominated(13, 12, 6), []string{"4", "right"}},
-		{"title-form", Begun(13, 12), []string{"4", "ctrl+e"}},
+		{"nominations-drawn", Nominated(13, 12, 6), []string{Show(ui.NominationsScreen), "right"}},
+		{"title-form", Begun(13, 12), []string{Show(ui.NominationsScreen), "ctrl+e"}},
 		{"votes", voting, []string{"5"}},
-		{"paper", voting, []string{"5", "enter", "1", "space", "2", "space"}},
-		{"paper-few", Counting(5, 5, 3, "aa-", "a-a", "aa-"), []string{"5", "enter", "1"}},
-		{"paper-all", corrected, []string{"5", "enter"}},
-		{"result", voting, []string{"5", "enter", "ctrl+r"}},
-		{"result-tied", tied, []string{"5", "enter", "ctrl+r"}},
-		{"declare", corrected, []string{"5", "enter", "ctrl+r", "enter"}},
-		{"declared", corrected, []string{"5", "enter", "ctrl+r", "enter", "enter"}},
-		{"hands", hands, []string{"5", "end", "enter"}},
-		{"hands-form", hands, []string{"5", "end", "enter", "enter"}},
+		{"paper", voting, []string{Show(ui.VoteScreen), "enter", "1", "space", "2", "space"}},
+		{"paper-few", Counting(5, 5, 3, "aa-", "a-a", "aa-"), []string{Show(ui.VoteScreen), "enter", "1"}},
+		{"paper-all", corrected, []string{Show(ui.VoteScreen), "enter"}},
+		{"result", voting, []string{Show(ui.VoteScreen), "enter", "ctrl+r"}},
+		{"result-tied", tied, []string{Show(ui.VoteScreen), "enter", "ctrl+r"}},
+		{"declare", corrected, []string{Show(ui.VoteScreen), "enter", "ctrl+r", "enter"}},
+		{"declared", corrected, []string{Show(ui.VoteScreen), "enter", "ctrl+r", "enter", "enter"}},
+		{"hands", hands, []string{Show(ui.VoteScreen), "end", "enter"}},
+		{"hands-form", hands, []string{Show(ui.VoteScreen), "end", "enter", "enter"}},
 		{"motion-form", Begun(13, 12), []string{"f5"}},
-		{"amendment-form", hands, []string{"5", "end", "enter", "ctrl+e"}},
-		{"motion-tied", tiedMotion, []string{"5", "end", "enter", "enter"}},
+		{"amendment-form", hands, []string{Show(ui.VoteScreen), "end", "enter", "ctrl+e"}},
+		{"motion-tied", tiedMotion, []string{Show(ui.VoteScreen), "end", "enter", "enter"}},
 		{"decisions", decided, []string{"6"}},
-		{"heads-form", decided, []string{"6", "ctrl+o"}},
-		{"pledge", decided, []string{"6", "right"}},
-		{"directives", decided, []string{"6", "left"}},
-		{"directive-form", decided, []string{"6", "left", "+"}},
+		{"heads-form", decided, []string{Show(ui.DecisionsScreen), "ctrl+o"}},
+		{"pledge", decided, []string{Show(ui.DecisionsScreen), "right"}},
+		{"directives", decided, []string{Show(ui.DecisionsScreen), "left"}},
+		{"directive-form", decided, []string{Show(ui.DecisionsScreen), "left", Sign("+")}},
 		{"minutes", running, []string{"7"}},
-		{"minutes-end", running, []string{"7", "end"}},
+		{"minutes-end", running, []string{Show(ui.MinutesScreen), "end"}},
 		{"history", corrected, []string{"f3"}},
 		{"history-event", corrected, []string{"f3", "end", "up", "up", "enter", "enter"}},
-		{"undone", corrected, []string{"5", "enter", "ctrl+z"}},
+		{"undone", corrected, []string{Show(ui.VoteScreen), "enter", "ctrl+z"}},
 		{"retime", running, []string{"ctrl+t"}},
 		{"adjourned", append(Begun(13, 12), meeting.Closed{}), []string{"f6"}},
 	}
@@ -259,7 +260,7 @@ func RoomScenarios(t testing.TB) []Scenario {
 	partlyCounted := Counting(5, 5, 3, "aa-", "a-a", "aa-")
 	twoWinners := Counting(5, 5, 3, "aa-", "a-a", "aa-", "aa-", "a--")
 	declareThen := func(keys ...string) []string {
-		return append([]string{"5", "enter", "ctrl+r", "enter", "enter"}, keys...)
+		return append([]string{Show(ui.VoteScreen), "enter", "ctrl+r", "enter", "enter"}, keys...)
 	}
 	hands := append(Begun(13, 12),
 		meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: HandsRule()})
@@ -305,9 +306,10 @@ func RoomScenarios(t testing.TB) []Scenario {
 		{"item", append(Begun(13, 12), meeting.ItemBegun{Item: ItemID(2)}), nil},
 		{"guest", append(GuestQueued(), meeting.SpeechBegun{Speech: "s1"}), nil},
 		{"guest-introduced", Introducing(), []string{"f2", "phong xem gi", "enter", "dai bieu", "enter"}},
-		{"member", SpeakersQueued(), []string{"3", "enter"}},
+		{"member", SpeakersQueued(), []string{Show(ui.SpeakersScreen), "enter"}},
 		// Each key takes a second, so the time runs out.
-		{"time-up", SpeakersQueued(), append([]string{"3", "down", "enter"}, slices.Repeat([]string{"down"}, 60)...)},
+		{"time-up", SpeakersQueued(), append([]string{Show(ui.SpeakersScreen), "down", "enter"},
+			slices.Repeat([]string{"down"}, 60)...)},
 		{"nominees-none", append(Begun(13, 12), beginItem(meeting.Nomination)...), nil},
 		{"nominees", Nominated(13, 12, 4), nil},
 		{"nominees-many", Nominated(13, 12, 13), nil},
@@ -316,12 +318,12 @@ func RoomScenarios(t testing.TB) []Scenario {
 		{"counting-many", voting, nil},
 		{"counting-columns", crowded, nil},
 		{"sealed", sealed, nil},
-		{"unseen", Nominated(5, 5, 3), []string{"5", "enter", "up", "left", "ctrl+s", "enter", "enter", "1", "enter"}},
+		{"unseen", Nominated(5, 5, 3), []string{Show(ui.VoteScreen), "enter", "up", "left", "ctrl+s", "enter", "enter", "1", "enter"}},
 		{"question", append(Begun(13, 12),
 			meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình Hội nghị", Rule: consensus}), nil},
 		{"motion", hands, nil},
 		{"motion-counted", counted, nil},
-		{"decided", counted, []string{"5", "end", "enter", "ctrl+r", "enter", "enter"}},
+		{"decided", counted, []string{Show(ui.VoteScreen), "end", "enter", "ctrl+r", "enter", "enter"}},
 		{"winner", twoWinners, declareThen("enter", "enter")},
 		{"winners", twoWinners, declareThen("enter", "enter", "enter")},
 		{"result", twoWinners, declareThen("enter", "space")},

@@ -15,6 +15,7 @@ import (
 	"thuky/meeting/roster"
 	"thuky/meeting/seeded"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story/teadriver"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
@@ -120,6 +121,9 @@ func (s *Story) FireTimers() {
 func (s *Story) Press(keys ...string) *Story {
 	s.T.Helper()
 	for _, k := range keys {
+		if s.pressIntent(k) {
+			continue
+		}
 		_, named := teadriver.NamedKeys[k]
 		modified := strings.HasPrefix(k, "ctrl+") || strings.HasPrefix(k, "shift+")
 		if !named && !modified && len([]rune(k)) > 1 {
@@ -351,7 +355,7 @@ func (s *Story) EnterPapers(papers ...string) {
 // number of ballot papers issued.
 func (s *Story) IssuePapers(count string) {
 	s.T.Helper()
-	s.Press("5", "enter", "ctrl+s", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+s", "enter")
 	s.Fill(count)
 }
 

@@ -13,8 +13,10 @@ import (
 func (w *Writer) tieSentence(r *meeting.Round, names []string) string {
 	votes := resultOf(r.Verdict.Names, names[0]).Agree
 	return " " + w.Phrase("votes.tied",
-		"số", w.FormatCount(len(names)), "loại", w.terms.CandidateNounForVote(r), "bằng phiếu", terms.TiedAdjective(r.Method),
-		"số phiếu", w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(votes), terms.NounAfterVoteCount(r.Method)),
+		"số", w.FormatCount(len(names)), "loại", w.terms.CandidateNounForVote(r), "bằng phiếu",
+		terms.TiedAdjective(r.Method),
+		"số phiếu", w.Localise(lang.Same("%s %s"), w.terms.VoteCountFormatter(r)(votes),
+			terms.NounAfterVoteCount(r.Method)),
 		"số chỗ", w.terms.FormatSeats(r, r.Vacant()), "tên", w.JoinNames(names))
 }
 

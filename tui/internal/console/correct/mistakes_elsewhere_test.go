@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -52,8 +53,9 @@ func TestMistakes_OtherComputerSeesOnlyTheSavedCorrection(t *testing.T) {
 	t.Parallel()
 	machines := storytest.StartMachines(t, countedAward(), "a", "b")
 	a, b := machines[0], machines[1]
-	a.Press("f4", "enter", "esc", "2", "home").Choose(text.CorrectThis).Press("down", "enter", "Văn phòng Bố", "f4")
-	b.Press("2").WantNot("Văn phòng Bố")
+	a.Press("f4", "enter", "esc").Show(ui.AttendanceScreen).Press("home").Choose(text.CorrectThis).
+		Press("down", "enter", "Văn phòng Bố", "f4")
+	b.Show(ui.AttendanceScreen).WantNot("Văn phòng Bố")
 	b.Press("end", "space") // a latecomer arrives meanwhile
 	a.Press("enter").WantText(text.ReviewAgain)
 	a.Press("enter")
@@ -76,7 +78,10 @@ func TestCorrection_StoredReopenedCountCanBeUndone(t *testing.T) {
 func TestMistakes_MirroredCorrectionHidesConfidentialVote(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, storytest.AfterClosedSession())
-	for _, key := range []string{"5", "end", "ctrl+k", "enter", "ctrl+y", "enter", "f4", "esc", "esc"} {
+	for _, key := range []string{
+		story.Show(ui.VoteScreen), "end", "ctrl+k", "enter", "ctrl+y", "enter", "f4", "esc",
+		"esc",
+	} {
 		s.Assert(!storytest.HasMarker(s.Press(key).Screen()), "%s shows the confidential motion", key)
 	}
 }
@@ -86,7 +91,7 @@ func TestMistakes_AssumedBallotPapersFollowAttendance(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(5))
 	s.Press("f5", "That the roof be mended", "f5", "totals", "f4", "f4", "f4")
 	s.Press("4", "shift+tab", "3 1", "f4", "f4").Want("came back from 5 voters")
-	s.Press("enter", "esc", "2", "end").Choose(text.CorrectThis)
+	s.Press("enter", "esc").Show(ui.AttendanceScreen).Press("end").Choose(text.CorrectThis)
 	s.Press("from the start", "enter", "apologies", "enter", "f4").Want("What will change")
 	r := s.Press("enter", "Misheard", "enter").M().Rounds[0]
 	s.Assert(*r.Issued == 4 && r.Voters() == 4, "%d voters got %d ballot papers", r.Voters(), *r.Issued)

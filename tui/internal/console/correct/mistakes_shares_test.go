@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -63,7 +64,8 @@ func openDeclared(t *testing.T, bodies []meeting.Body) *story.Story {
 
 // correctShares previews the correction of the first member's shares.
 func correctShares(s *story.Story, shares meeting.Votes) *story.Story {
-	return s.Press("2", "home").Choose(text.CorrectThis).Press("shares", "enter", fmt.Sprint(shares), "enter")
+	return s.Show(ui.AttendanceScreen).Press("home").Choose(text.CorrectThis).
+		Press("shares", "enter", fmt.Sprint(shares), "enter")
 }
 
 func TestMistakes_WholeCardFollowsCorrectedShares(t *testing.T) {
@@ -99,11 +101,11 @@ func TestMistakes_WholeCardFollowsAddedOrStruckProxy(t *testing.T) {
 	cast := meeting.CardVoted{Round: "r1", Candidate: "r1", Card: 1, Split: meeting.Split{For: 2}}
 	bodies := append(story.Committee(4), storytest.Proxy(5, meeting.Party{Unit: story.MemberID(1)}))
 	s := openDeclared(t, append(bodies, storytest.RoofMotion(meeting.ShowOfHands, true), cast))
-	s.Press("2", "end").Choose(text.CorrectThis)
+	s.Show(ui.AttendanceScreen).Press("end").Choose(text.CorrectThis)
 	s.Press("proxy", "enter", "strike", "enter", "enter", reasonGiven, "enter")
 	s.Assert(s.M().Round("r1").Verdict.Names[0].Agree == 1, "the card still casts the proxy")
 
-	s = shareVote{50, meeting.ShowOfHands, nil}.open(t).Press("5", "end").Choose(text.CorrectThis)
+	s = shareVote{50, meeting.ShowOfHands, nil}.open(t).Show(ui.VoteScreen).Press("end").Choose(text.CorrectThis)
 	s.Press("proxies", "enter", "joan", "tab", "ruth", "ctrl+s", "f4", "enter", reasonGiven, "enter")
 	s.Assert(s.M().Round("r1").Verdict.Names[0].Agree == 55, "the card does not cast the proxy")
 }

@@ -13,6 +13,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -176,7 +177,7 @@ func TestMistakes_CorrectedMeetingHasTheRightDocuments(t *testing.T) {
 					x.preview(s)
 					s.Restart(withEnglishScreens)
 					s.Want("A correction was left unfinished.")
-					s.Press("enter", "1")
+					s.Press("enter").Show(ui.AgendaScreen)
 				}
 				x.correct(s)
 				if random.IntN(3) == 0 {
@@ -228,7 +229,7 @@ func correctAllMistakes(t *testing.T, writtenUp bool) {
 	}
 	s := wrong.open(t)
 	for _, x := range slices.Backward(mistakes) {
-		x.correct(s.Press("1"))
+		x.correct(s.Show(ui.AgendaScreen))
 	}
 	wantDocumentsOf(t, s, right)
 	s.Press("f3").Want("correction of earlier entries")

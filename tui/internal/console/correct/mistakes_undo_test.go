@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -32,7 +33,7 @@ func TestMistakes_ClosingIsUndoneOrReopened(t *testing.T) {
 	s := closedConference(t)
 	undo(s)
 	wantDocumentsOf(t, s, plainEntries())
-	s.Press("ctrl+y", "7", "Typed later.", "esc").Choose(text.ReopenMeeting)
+	s.Press("ctrl+y").Show(ui.MinutesScreen).Press("Typed later.", "esc").Choose(text.ReopenMeeting)
 	s.Assert(s.M().Phase() == meeting.Running, "the meeting is %s", s.M().Phase())
 	s.WantMinutes("Typed later.")
 }
@@ -47,15 +48,16 @@ func TestMistakes_UndoneDeclarationLeavesNoteOnlyIfItChanges(t *testing.T) {
 	storytest.WantNotInMinutes(s, "corrected")
 
 	undo(s)
-	s.Press("1", "5", "space", "1 3", "ctrl+s", "f4", "enter").Want("Why did the declared result change?")
+	s.Show(ui.AgendaScreen).Show(ui.VoteScreen).Press("space", "1 3", "ctrl+s", "f4", "enter").
+		Want("Why did the declared result change?")
 	s.Press("Miscounted", "enter")
 	storytest.WantInBothMinutes(s, "corrected and declared again. Reason: Miscounted.", "for 3, against 1")
 }
 
 func TestMistakes_LocksOfferTheCorrection(t *testing.T) {
 	t.Parallel()
-	plainEntries().open(t).Press("4", "+").Want("Correct this")
-	closedConference(t).Press("2", "-").Want("Correct this")
+	plainEntries().open(t).Show(ui.NominationsScreen).Sign("+").Want("Correct this")
+	closedConference(t).Show(ui.AttendanceScreen).Press("-").Want("Correct this")
 }
 
 func TestMistakes_SignedMinutesStayLocked(t *testing.T) {
@@ -63,13 +65,13 @@ func TestMistakes_SignedMinutesStayLocked(t *testing.T) {
 	s := closedConference(t)
 	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.MinutesSigned{})
 	s.Restart()
-	s.Press("5").WantRefused("ctrl+k", text.ErrMinutesSigned)
+	s.Show(ui.VoteScreen).WantRefused("ctrl+k", text.ErrMinutesSigned)
 }
 
 func TestMistakes_MirroredProjectorWarnsFirst(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Begun(5, 5))
-	s.Press("2").Choose(text.CorrectThis).Press("enter").Want("Máy chiếu đang chiếu màn hình này")
+	s.Show(ui.AttendanceScreen).Choose(text.CorrectThis).Press("enter").Want("Máy chiếu đang chiếu màn hình này")
 	s.Press("ctrl+y").WantText(text.Correcting)
 }
 
@@ -78,7 +80,7 @@ func TestMistakes_LaterVoteThatNoLongerFitsIsNamed(t *testing.T) {
 	e := plainEntries()
 	e.papers = []string{"aa--", "aa--", "-aa-", "a-a-", "a-a-", "aa--"}
 	s := e.open(t)
-	s.Press("5", "ctrl+f", "Ngành", "enter", "ctrl+k", "enter", "6", "enter", "13/", "enter")
+	s.Show(ui.VoteScreen).Press("ctrl+f", "Ngành", "enter", "ctrl+k", "enter", "6", "enter", "13/", "enter")
 	s.Want("No longer fits", "Chính phủ")
 	s.Press("esc", "esc").Want("Enter: Discard the correction", "Esc: Keep correcting")
 	s.WantNot("Cancel")
@@ -92,7 +94,8 @@ func TestMistakes_LaterVoteThatNoLongerFitsIsNamed(t *testing.T) {
 func TestMistakes_GeneratedSentenceLeadsToItsForm(t *testing.T) {
 	t.Parallel()
 	s := closedConference(t)
-	s.Press("7", "ctrl+f", "Buy desks", "esc").Choose(text.CorrectThis).Want("What is wrong?", "The figures")
+	s.Show(ui.MinutesScreen).Press("ctrl+f", "Buy desks", "esc").Choose(text.CorrectThis).
+		Want("What is wrong?", "The figures")
 	s.WantNoEvents(func() { s.Press("enter", "esc") })
 	s.Assert(!strings.Contains(s.Screen(), "Not saved yet"), "Esc did not end the correction")
 }
@@ -125,7 +128,8 @@ func TestMistakes_EditedNameReachesEveryDocument(t *testing.T) {
 	wrong := plainEntries()
 	wrong.firstMember, wrong.chair = "Phòng Mấy", "Lê Văn Mấu"
 	s := wrong.open(t)
-	s.Press("2", "home", "ctrl+e", "Phòng Mây", "ctrl+s", "right", "right", "home").Choose(text.CorrectThis)
+	s.Show(ui.AttendanceScreen).Press("home", "ctrl+e", "Phòng Mây", "ctrl+s", "right", "right", "home").
+		Choose(text.CorrectThis)
 	s.Press("enter", "Lê Văn Mẫu", "ctrl+s")
 	wantDocumentsOf(t, s, plainEntries())
 }
@@ -135,7 +139,7 @@ func TestMistakes_ArrivalBeforeAVoteCountsInIt(t *testing.T) {
 	wrong := plainEntries()
 	wrong.absent = 6
 	s := wrong.open(t)
-	s.Press("2", "end", "enter", "apologies", "enter").Want("Earlier votes still count")
+	s.Show(ui.AttendanceScreen).Press("end", "enter", "apologies", "enter").Want("Earlier votes still count")
 	s.Press("up", "space", "enter", "correct arrival", "enter", "14:00", "enter").Want("no longer counts as present")
 	s.Press("enter")
 	wantDocumentsOf(t, s, plainEntries())
@@ -144,7 +148,8 @@ func TestMistakes_ArrivalBeforeAVoteCountsInIt(t *testing.T) {
 func TestBusiness_CandidateWithdrawsAndMeetingChoosesNextRound(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Counting(5, 5, 5, "a----", "a----", "a----", "a----", "a----"))
-	s.Press("f4", "enter", "esc", "4", "end", "-", "enter", "5", "home", "enter").Choose(text.NextRoundChoose)
+	s.Press("f4", "enter", "esc").Show(ui.NominationsScreen).Press("end").Sign("-").Press("enter").Show(ui.VoteScreen).
+		Press("home", "enter").Choose(text.NextRoundChoose)
 	s.Press("space", "enter")
 	m := s.M()
 	next, err := m.NextRound(m.Titles[0])
@@ -184,7 +189,7 @@ func withTypedWinner(t *testing.T) *story.Story {
 
 func TestMistakes_OtherWinnerWithSimilarNameIsAChange(t *testing.T) {
 	t.Parallel()
-	s := withTypedWinner(t).Press("4").Choose(text.CorrectThis)
+	s := withTypedWinner(t).Show(ui.NominationsScreen).Choose(text.CorrectThis)
 	s.Press("enter", "Lê Văn Dũng", "enter", "ctrl+y").Want("Was:", "Now:")
 	s.Press("enter", "Misheard", "enter").WantMinutes("Misheard")
 	s.Assert(s.M().Guests[2].Person.Name == "Lê Văn Hùng", "the guests are %v", s.M().Guests)
@@ -192,7 +197,7 @@ func TestMistakes_OtherWinnerWithSimilarNameIsAChange(t *testing.T) {
 
 func TestMistakes_EditedGuestDoesNotRenameWinnerUnasked(t *testing.T) {
 	t.Parallel()
-	s := withTypedWinner(t).Press("2", "right", "end", "ctrl+e", "Lê Văn Dũng", "ctrl+s")
+	s := withTypedWinner(t).Show(ui.AttendanceScreen).Press("right", "end", "ctrl+e", "Lê Văn Dũng", "ctrl+s")
 	s.Want("What will change")
 	s.Press("esc")
 	s.Assert(s.M().Round("r1").Winners()[0] == "Lê Văn Hùng", "the winners are %q", s.M().Round("r1").Winners())
@@ -216,7 +221,7 @@ func TestMistakes_WriteUpTakesAnotherDateAndAForgottenVote(t *testing.T) {
 	e := plainEntries()
 	e.writtenUp, e.closed = true, true
 	s := e.open(t)
-	s.Press("7").Choose(text.CorrectThis).Press("the date", "enter")
+	s.Show(ui.MinutesScreen).Choose(text.CorrectThis).Press("the date", "enter")
 	storytest.FocusField(s, "Date")
 	s.Press("ctrl+u", "17 Dec 2020", "f4", "enter").WantMinutes("17 December 2020")
 	s.Choose(text.CorrectThis).Press("forgot", "enter", "3", "enter").Choose(text.MotionOpen)
@@ -227,9 +232,10 @@ func TestMistakes_ReasonOfEarlierChangeIsOffered(t *testing.T) {
 	t.Parallel()
 	s := withTypedWinner(t)
 	for _, change := range [][2]string{{"Lê Văn Dũng", "Misheard"}, {"Đỗ Thị Ất", "Wrong line"}} {
-		s.Press("4").Choose(text.CorrectThis).Press("enter", change[0], "enter", "ctrl+y", "enter", change[1], "enter")
+		s.Show(ui.NominationsScreen).Choose(text.CorrectThis).
+			Press("enter", change[0], "enter", "ctrl+y", "enter", change[1], "enter")
 	}
-	s.Press("5").Choose(text.CorrectThis).Press("Misheard", "enter", "ctrl+u", "Noise", "enter")
+	s.Show(ui.VoteScreen).Choose(text.CorrectThis).Press("Misheard", "enter", "ctrl+u", "Noise", "enter")
 	changes := s.M().ResultChanges()
 	s.Assert(changes[0].Reason == "Noise" && changes[1].Reason == "Wrong line", "the changes are %+v", changes)
 }

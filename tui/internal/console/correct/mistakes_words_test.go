@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -16,7 +17,7 @@ const wordingNote = "The wording of the motion was corrected after the vote."
 
 // rewordMotion corrects the words of the motion that query finds.
 func rewordMotion(s *story.Story, query, words string) {
-	s.Press("1", "5", "ctrl+f", query, "enter").Choose(text.CorrectThis)
+	s.Show(ui.AgendaScreen).Show(ui.VoteScreen).Press("ctrl+f", query, "enter").Choose(text.CorrectThis)
 	s.Press("wording", "enter", "ctrl+u", words, "ctrl+s")
 }
 
@@ -38,7 +39,7 @@ func TestMistakes_RewordedMotionIsNotedUnlessOnlyRespelt(t *testing.T) {
 
 func TestMistakes_FullerNameAnnulsNoElection(t *testing.T) {
 	t.Parallel()
-	s := closedConference(t).Press("2", "home").Choose(text.CorrectThis)
+	s := closedConference(t).Show(ui.AttendanceScreen).Press("home").Choose(text.CorrectThis)
 	s.Press("name", "enter", "Phòng Mây Trắng", "f4").Want("Was: Phòng Mây", "Now: Phòng Mây Trắng")
 	s.Press("enter", reasonGiven, "enter").WantMinutes("“Phòng Mây Trắng” was first recorded as “Phòng Mây”.")
 	storytest.WantNotInMinutes(s, "no longer applies")
@@ -66,7 +67,8 @@ func TestMistakes_OwnWordsAreComparedBeforeSigning(t *testing.T) {
 
 func TestMistakes_CorrectedResultFollowsOlderOwnWords(t *testing.T) {
 	t.Parallel()
-	s := withOwnWords(t, "Desks were agreed.").Press("5", "ctrl+f", "desks", "enter").Choose(text.CorrectThis)
+	s := withOwnWords(t, "Desks were agreed.").Show(ui.VoteScreen).Press("ctrl+f", "desks", "enter").
+		Choose(text.CorrectThis)
 	s.Press("figures", "enter", "1 5 0", "enter").Want("+ As corrected, the result is:", "Lost,", "Check your wording")
 	s.WantNot("- Carried")
 	s.Press("enter", reasonGiven, "enter").WantMinutes("Desks were agreed.", "As corrected", "Lost,", reasonGiven)
@@ -76,7 +78,7 @@ func TestMistakes_NoteGivesEarlierNumberPresent(t *testing.T) {
 	t.Parallel()
 	e := plainEntries()
 	e.inFavour = 6
-	s := e.open(t).Press("2", "end").Choose(text.CorrectThis)
+	s := e.open(t).Show(ui.AttendanceScreen).Press("end").Choose(text.CorrectThis)
 	s.Press("from the start", "enter", "present", "enter", "f4", "enter", reasonGiven, "enter")
 	s.WantMinutes("The majority had been calculated on 6 members present.")
 	storytest.WantNotInMinutes(s, "The earlier figures")
@@ -86,7 +88,8 @@ func TestMistakes_NamesakeAndUnclearCopyStay(t *testing.T) {
 	t.Parallel()
 	wrong := plainEntries()
 	wrong.delegate = namesake
-	s := wrong.open(t).Press("2", "home", "down", "down", "ctrl+e", "tab", "tab", "Nguyễn Văn Dũng", "ctrl+s")
+	s := wrong.open(t).Show(ui.AttendanceScreen).
+		Press("home", "down", "down", "ctrl+e", "tab", "tab", "Nguyễn Văn Dũng", "ctrl+s")
 	s.Want("“" + namesake + "” stays in: actions.")
 	wantDocumentsOf(t, s, plainEntries())
 }
@@ -129,7 +132,7 @@ func TestMistakes_ChairFollowsOnlyTheSamePerson(t *testing.T) {
 			s.Units[0].Name, s.Units[0].Representative = "Phòng Mây", meeting.Person{Name: lan, Office: "Trưởng phòng"}
 			s.Officers[0].Person = meeting.Person{Name: lan, Office: c.chairOffice}
 		}))
-		m := s.Press("2", "home", "ctrl+e", "tab", "tab", c.typed, "ctrl+s").M()
+		m := s.Show(ui.AttendanceScreen).Press("home", "ctrl+e", "tab", "tab", c.typed, "ctrl+s").M()
 		s.Assert(m.Units[0].Representative.Name == c.typed && m.Officers[0].Person.Name == c.wantChair,
 			"%+v: the chair is %v", c, m.Officers[0].Person)
 		s.Assert(strings.Contains(s.Screen(), "stays in: officers") == (c.wantChair == lan), "%+v: wrong warning", c)
@@ -142,7 +145,7 @@ func TestPlacing_ScreenMarksOnlyThoseWhoAreStillTied(t *testing.T) {
 	r := m.Round("r1")
 	declared, _ := m.Declare(r, "") // Open refuses it after an error
 	withdrew := meeting.CandidateWithdrew{Round: r.ID, Candidate: r.Candidates[0].ID}
-	s := story.Open(t, append(story.Tied(t), declared, withdrew)).Press("5", "home", "enter")
+	s := story.Open(t, append(story.Tied(t), declared, withdrew)).Show(ui.VoteScreen).Press("home", "enter")
 	s.WantRow(r.Candidates[1].Name, "=")
 	s.WantNot(r.Candidates[0].Name + ";")
 }

@@ -7,6 +7,7 @@ import (
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -44,7 +45,7 @@ func wantProposalWarning(t *testing.T, m *meeting.Meeting, member string) {
 func TestCorrection_NamesWinnerWhoLosesFirstAward(t *testing.T) {
 	t.Parallel()
 	s, loser := secondWinsBothAwards(t), story.MemberNames[1]
-	s.Press("5", "home", "ctrl+k", "a ballot paper", "enter", "5", "enter", "1", "3", "enter")
+	s.Show(ui.VoteScreen).Press("home", "ctrl+k", "a ballot paper", "enter", "5", "enter", "1", "3", "enter")
 	s.Want(text.MisfitKeep[lang.English])
 	s.WantWrapped(text.NoLongerQualifies.In(lang.English, loser, "Cờ thi đua Chính phủ", "Cờ thi đua Ngành"))
 	s.Press("enter", "enter", reasonGiven, "enter")

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -144,7 +145,7 @@ func TestCorrection_AfterTheCloseComesBeforeSigning(t *testing.T) {
 	secretary := meeting.Officer{ID: "sec", Role: meeting.Secretary, Person: meeting.Person{Name: "Sam Scribe"}}
 	s := story.OpenIn(t, lang.English, append(bodies, declared, meeting.OfficerAdded{Officer: secretary},
 		meeting.TaskGiven{ID: "task", Decision: "r1", Owner: "Owner 2"}, meeting.Closed{Draft: true}))
-	s.Press("5", "ctrl+k", "enter", "1 3", "ctrl+s").Want("No longer fits")
+	s.Show(ui.VoteScreen).Press("ctrl+k", "enter", "1 3", "ctrl+s").Want("No longer fits")
 	s.Press("strike", "enter", "enter", "misread", "enter")
 	s.Assert(len(s.M().Directives) == 0, "a lost motion has an action")
 	storytest.WantInBothMinutes(s, "After the meeting closed, the result on")
@@ -177,7 +178,7 @@ func TestCorrection_LeavesResultAboveLaterText(t *testing.T) {
 	s.Backend.Record(t, story.MeetingID, s.Clock,
 		meeting.MinutesEdited{Entries: []meeting.EntryEdit{typed}, Orders: []meeting.SectionOrder{order}})
 	s.Restart()
-	s.Press("5", "ctrl+k", "enter", "4 0", "ctrl+s", "enter", "misread", "enter")
+	s.Show(ui.VoteScreen).Press("ctrl+k", "enter", "4 0", "ctrl+s", "enter", "misread", "enter")
 	_, after, _ := strings.Cut(export.Text(paper.Minutes(s.M())), "The outcome did not change.")
 	s.Assert(strings.Contains(after, "Thanks to all."), "after the correction come only %q", after)
 }

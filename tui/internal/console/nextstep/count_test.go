@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -19,7 +20,7 @@ func openVoteBy(method meeting.Method) []meeting.Body {
 
 func TestNextStep_MarksMembersFromAnyAttendanceTab(t *testing.T) {
 	s := story.Open(t, append(story.Created(5), meeting.ItemBegun{Item: story.ItemID(1)}))
-	s.Press("2", "left", "1", "f4")
+	s.Show(ui.AttendanceScreen).Press("left").Show(ui.AgendaScreen).Press("f4")
 	s.WantTab("Đơn vị")
 	s.Press("left", "f4")
 	s.WantTab("Đơn vị")
@@ -28,13 +29,13 @@ func TestNextStep_MarksMembersFromAnyAttendanceTab(t *testing.T) {
 
 // F4 only explains how to enter what a member says.
 func TestNextStep_NeverCastsVote(t *testing.T) {
-	s := story.Open(t, openVoteBy(meeting.RollCallVote)).Press("5", "enter")
+	s := story.Open(t, openVoteBy(meeting.RollCallVote)).Show(ui.VoteScreen).Press("enter")
 	s.WantNoEvents(func() { s.Press("f4", "f4") })
 	s.WantText(text.RollWait, story.MemberNames[0])
 	s.Press("enter").WantNoEvents(func() { s.Press("f4", "f4") })
 	s.WantText(text.DeclareQuestion)
 
-	s = story.Open(t, openVoteBy(meeting.Consensus)).Press("5", "enter")
+	s = story.Open(t, openVoteBy(meeting.Consensus)).Show(ui.VoteScreen).Press("enter")
 	s.WantNoEvents(func() { s.Press("f4", "f4") })
 	s.WantText(text.AskWait)
 	s.Press("enter", "f4")
@@ -47,13 +48,14 @@ func TestNextStep_HandlesVoteWithoutVoters(t *testing.T) {
 	prompts := map[meeting.Method]lang.Text{meeting.RollCallVote: text.Reason, meeting.SecretPapers: text.IssuedLabel}
 	for method, asks := range prompts {
 		allLeft := meeting.UnitsMarked{Units: storytest.MarkPresent(5).Units, Status: meeting.Left}
-		s := story.Open(t, append(openVoteBy(method), allLeft)).Press("5", "enter", "f4", "ctrl+s", "f4")
+		s := story.Open(t, append(openVoteBy(method), allLeft)).Show(ui.VoteScreen).Press("enter", "f4", "ctrl+s", "f4")
 		s.WantText(asks)
 	}
 }
 
 func TestNextStep_FinishesExtraPaperBeforeResult(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Press("5", "enter", "1", "ctrl+y")
+	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Show(ui.VoteScreen).
+		Press("enter", "1", "ctrl+y")
 	s.Want("F4  Kiểm phiếu")
 	s.Press("f4", "ctrl+y")
 	s.Assert(len(s.M().Rounds[0].Papers) == 6, "%d papers are entered", len(s.M().Rounds[0].Papers))
@@ -62,7 +64,7 @@ func TestNextStep_FinishesExtraPaperBeforeResult(t *testing.T) {
 // F4 leaves an earlier ballot paper that was only viewed. It keeps a
 // correction, and the result waits for it.
 func TestNextStep_KeepsPaperCorrection(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-")).Press("5", "enter", "pgup", "f4")
+	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-")).Show(ui.VoteScreen).Press("enter", "pgup", "f4")
 	s.WantText(s.M().Round("r1").BallotType().KeysForTypingPaper().Prompt, 4)
 	s.EnterPapers("1", "1")
 	s.Press("pgup", "2")

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -40,7 +41,7 @@ func TestNextStep_DeclaresOnlyEnteredVote(t *testing.T) {
 	s := story.Open(t,
 		append(story.Begun(5, 5), meeting.RoundOpened{ID: "m1", Question: "Motion one", Rule: story.HandsRule()},
 			meeting.RoundOpened{ID: "m2", Question: "Motion two", Rule: story.HandsRule()}))
-	s.Press("5", "f4", "f4")
+	s.Show(ui.VoteScreen).Press("f4", "f4")
 	s.Type("5")
 	s.Press("ctrl+s", "esc", "home", "down", "down", "enter", "enter", "2 3", "f4")
 	s.WantNot("✓ Motion two")
@@ -91,7 +92,7 @@ func TestRightClick_DoesNotPasteUnderRoomView(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5), func(o *tui.Options) {
 		o.Clipboard = func() (string, error) { return "DAN", nil }
 	})
-	s.Press("1", "space", "f9")
+	s.Show(ui.AgendaScreen).Press("space", "f9")
 	s.Send(tea.MouseClickMsg{X: 3, Y: 3, Button: tea.MouseRight})
 	s.Press("f9")
 	s.WantNot("DAN")
@@ -133,7 +134,7 @@ func TestNextStep_ReplacesAbsentTeller(t *testing.T) {
 
 func TestNextStep_StaysOnUnfinishedAttendance(t *testing.T) {
 	apology := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(1)}, Status: meeting.Excused}
-	s := story.OpenIn(t, lang.English, append(story.Committee(5)[:2], apology)).Press("2")
+	s := story.OpenIn(t, lang.English, append(story.Committee(5)[:2], apology)).Show(ui.AttendanceScreen)
 	s.WantNoEvents(func() {
 		for _, keys := range [][]string{{"f4", "f4", "f4", "esc"}, {"f4", "esc"}} {
 			s.Want("Mark the 4 remaining members")

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -47,7 +48,7 @@ func TestNextStep_RepeatsCancelledVote(t *testing.T) {
 	s := story.Open(t,
 		append(story.Begun(5, 5), meeting.ItemBegun{Item: story.ItemID(2)},
 			meeting.RoundOpened{ID: "m", Question: "Mua 02 máy tính", Rule: story.HandsRule()}))
-	s.Press("5", "end", "enter", "enter")
+	s.Show(ui.VoteScreen).Press("end", "enter", "enter")
 	s.CountHands("4 1")
 	s.Press("delete")
 	s.Fill("đếm nhầm")
@@ -194,7 +195,7 @@ func TestNextStep_RepeatsSkippedNominations(t *testing.T) {
 		append(setup, meeting.ItemInserted{NewItem: nominations, Before: story.ItemID(2)},
 			meeting.ItemBegun{Item: "i9"}))
 	s.Press("f4", "f4").WantText(text.DueNominate, "Bằng khen")
-	s.Press("+", "thanh tra", "enter", "enter")
+	s.Sign("+").Press("thanh tra", "enter", "enter")
 	s.Assert(len(s.M().Titles[1].Nominees) == 1, "+ has added to another list")
 	s.Press("esc", "f4").WantText(text.DueNominate, "Cờ thi đua Ngành")
 }

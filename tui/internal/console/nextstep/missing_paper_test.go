@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/ballot"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -80,7 +81,7 @@ func TestNextStep_DrawsLotsWithPaperMissing(t *testing.T) {
 }
 
 func TestNextStep_FinishesRollCallWithAnswerMissing(t *testing.T) {
-	s := story.Open(t, openVoteBy(meeting.RollCallVote)).Press("5", "enter", "down", "enter", "f4", "f4")
+	s := story.Open(t, openVoteBy(meeting.RollCallVote)).Show(ui.VoteScreen).Press("enter", "down", "enter", "f4", "f4")
 	s.WantText(text.DeclareQuestion)
 }
 

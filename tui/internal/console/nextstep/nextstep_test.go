@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -68,9 +69,9 @@ func TestNextStep_SuggestsUnfinishedBusinessBeforeClosing(t *testing.T) {
 }
 
 func TestArrows_SwitchScreensExceptDuringCount(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 2)).Press("1", "right")
+	s := story.Open(t, story.Counting(5, 5, 2)).Show(ui.AgendaScreen).Press("right")
 	s.WantTab("Đơn vị")
-	s.Press("5", "enter", "right", "left")
+	s.Show(ui.VoteScreen).Press("enter", "right", "left")
 	s.Want("Đang nhập phiếu số 1")
 }
 

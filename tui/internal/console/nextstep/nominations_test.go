@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -72,7 +73,7 @@ func TestNextStep_TakesNominationsAgainAfterVotersReopenThem(t *testing.T) {
 			s.Titles[0].Rule.Nobody, s.Items[1].Part, s.Items[1].Name = meeting.Reopen, meeting.Other, "Plans"
 		})
 		s := story.OpenIn(t, lang.English, append(bodies[:len(bodies)-1], meeting.ItemBegun{Item: story.ItemID(item)}))
-		s.Press("4", "+", "enter", "enter", "down", "down", "enter", "enter", "esc", "space")
+		s.Show(ui.NominationsScreen).Sign("+").Press("enter", "enter", "down", "down", "enter", "enter", "esc", "space")
 		s.IssuePapers("5")
 		s.EnterPapers("3", "3", "3", "1", "2")
 		s.Press("f4", "enter").Want("F4  Nominate another: Chair")

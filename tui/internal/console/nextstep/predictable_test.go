@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -29,7 +30,8 @@ func TestNextStep_OffersSameVoteAfterEsc(t *testing.T) {
 func TestNextStep_OmitsMotionThatWasTypedAsDecision(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(5)[:1])
 	s.Paste("1. Approval of Agenda\n2. Close")
-	s.Press("f4", "home", "enter", "esc", "2", "ctrl+a", "1").Want("F4  Put the motion")
+	s.Press("f4", "home", "enter", "esc").Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).
+		Want("F4  Put the motion")
 	s.Type("Boris moved the agenda, and it carried 2-0.")
 	s.Press("ctrl+k").WantNot("F4  Put the motion")
 }

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -42,7 +43,7 @@ func TestProjectorQuestion_AskedOncePerMeeting(t *testing.T) {
 	s.Press("ctrl+z")
 	s.Assert(s.M().Phase() == meeting.Planned, "the first item was not undone")
 	s.Restart()
-	s.Press("1", "enter")
+	s.Show(ui.AgendaScreen).Press("enter")
 	s.Assert(s.M().Phase() == meeting.Running, "the question is asked again")
 }
 

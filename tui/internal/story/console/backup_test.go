@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui/internal/desk/backups"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -17,7 +18,7 @@ import (
 
 // A successful backup is silent. A failure appears on the status line.
 func TestBackup_RunsOnDeclarationAndClosing(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Assert(slices.Equal(s.Backend.Backups, []string{"declared"}), "the backups are %v", s.Backend.Backups)
 	s.Backend.BackupErr = story.ErrDisk
@@ -30,7 +31,7 @@ func TestBackup_RunsOnDeclarationAndClosing(t *testing.T) {
 
 // A long error must not be truncated, because the remedy comes at its end.
 func TestBackup_ShowsLongErrorInFull(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 2, "a-", "a-", "a-", "a-", "a-")).Show(ui.VoteScreen).Press("enter")
 	s.Backend.BackupErr = fmt.Errorf("không thấy nơi sao lưu thứ hai %s: %w", strings.Repeat("/thư mục", 20),
 		errors.New("cắm lại USB"))
 	s.Declare()
@@ -42,7 +43,7 @@ func TestBackup_ShowsLongErrorInFull(t *testing.T) {
 	s.Backend.BackupErr = nil
 	s.Find("noi sao luu")
 	s.Fill("/media/usb")
-	s.Press("1")
+	s.Show(ui.AgendaScreen)
 	s.WantNot(text.Unbacked[lang.Vietnamese])
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -14,7 +15,7 @@ import (
 func TestClock_ContinuesFromRecordWhenSetBack(t *testing.T) {
 	s := story.Open(t, story.SpeakersQueued())
 	s.WaitMinutes(60)
-	s.Press("3", "enter")
+	s.Show(ui.SpeakersScreen).Press("enter")
 	begun := s.M().Head().At
 	s.WaitMinutes(-40)
 	s.Press("down")

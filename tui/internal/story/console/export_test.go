@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -28,7 +29,7 @@ func TestExport_DocumentSets(t *testing.T) {
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "invitation ballot docx pdf", "requested %v",
 		s.Backend.ExportArgs)
-	s.Press("esc", "1", "enter", "f8", "enter", "f7")
+	s.Press("esc").Show(ui.AgendaScreen).Press("enter", "f8", "enter", "f7")
 	s.Want("▸ Để ký")
 	s.Press("down", "enter")
 	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "draft docx pdf", "requested %v", s.Backend.ExportArgs)
@@ -40,7 +41,7 @@ func TestExport_DocumentSets(t *testing.T) {
 }
 
 func TestExport_DuringMeeting(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("7")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.MinutesScreen)
 	openDocumentChecklist(s, "enter")
 	s.Want("[✓] Biên bản Hội nghị", "[✓] Phiếu bầu", "[✓] Word", "[✓] PDF", "[ ] Markdown")
 	s.Press("down", "space", "enter")
@@ -50,7 +51,7 @@ func TestExport_DuringMeeting(t *testing.T) {
 	s.Assert(len(s.Backend.Exported) == 1 && s.Backend.Exported[0].Present() == 5, "exported %v", s.Backend.Exported)
 	s.Assert(len(s.Backend.Opened) == 1 && s.Backend.Opened[0] == "giấy", "opened %v", s.Backend.Opened)
 	s.Assert(strings.Join(s.Backend.ExportArgs, " ") == "minutes docx pdf", "requested %v", s.Backend.ExportArgs)
-	s.Press("1")
+	s.Show(ui.AgendaScreen)
 	openDocumentChecklist(s, "f7")
 	s.Want("[ ] Phiếu bầu")           // The selection is remembered.
 	s.Press("enter", "down", "enter") // Export, then open a file.

@@ -78,7 +78,7 @@ func TestMemberList_AsksIfOfficeIsInDoubt(t *testing.T) {
 
 func TestAddMember_AppointsSecretary(t *testing.T) {
 	s := newBoard(t, "Tom Fletcher, Chair\nAnn Lee, Treasurer")
-	s.Press("esc", "2", "+")
+	s.Press("esc").Show(ui.AttendanceScreen).Press("+")
 	s.Fill("", "Ruth Pemberton", "Secretary", "")
 	s.Want("Ruth Pemberton will take the minutes")
 	s.Assert(len(storytest.LastMeeting(s).With(meeting.Secretary)) == 1, "got %+v", storytest.LastMeeting(s).Officers)
@@ -95,7 +95,7 @@ func TestImportRoster_AppointsChairOfNewMeeting(t *testing.T) {
 
 func TestAgenda_IsEditedAsList(t *testing.T) {
 	s := newBoard(t, "Tom Fletcher, Chair\nRuth Pemberton, Secretary")
-	s.Press("1").Want("Fri 18 Dec 2020, ", "F2 edit")
+	s.Show(ui.AgendaScreen).Want("Fri 18 Dec 2020, ", "F2 edit")
 	s.WantRow("Attendance and apologies", "Secretary", "5 min")
 	s.Press("ctrl+e")
 	s.Fill("Welcome", "Ruth", "15")
@@ -117,7 +117,7 @@ func TestAgenda_OffersDraftOfEarlierVersion(t *testing.T) {
 
 func TestIntro_IsOmittedOnClosedNominations(t *testing.T) {
 	tip := story.Truncate(text.NominationsIntro[lang.Vietnamese], 15)
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "f1")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("f1")
 	s.Want(tip)
 	s.Press("esc", "van phong", "enter", "enter", "esc", "space")
 	s.Assert(s.M().Titles[0].Closed, "the list is open")

@@ -54,7 +54,7 @@ func TestFooter_OffersEachActionOnce(t *testing.T) {
 
 func TestFooter_OmitsKeyThatRepeatsNextStep(t *testing.T) {
 	listed := story.Nominated(5, 5, 3)
-	s := story.Open(t, listed[:len(listed)-1]).Press("4")
+	s := story.Open(t, listed[:len(listed)-1]).Show(ui.NominationsScreen)
 	s.Want("F4  Đề cử thêm")
 	s.WantNot("+ đề cử")
 	s.Press("f4", "esc").Want("F4  Chốt danh sách", "+ đề cử")
@@ -64,9 +64,9 @@ func TestFooter_OmitsKeyThatRepeatsNextStep(t *testing.T) {
 }
 
 func TestFooter_LongErrorGrowsUpwards(t *testing.T) {
-	s := story.OpenIn(t, lang.English, story.Nominated(5, 5, 3)).Press("4")
+	s := story.OpenIn(t, lang.English, story.Nominated(5, 5, 3)).Show(ui.NominationsScreen)
 	step := s.NextStepLine()
-	s.Press("+")
+	s.Sign("+")
 	reason := text.Explain(lang.English, meeting.ErrNominationsClosed)
 	s.Assert(showsText(s, reason) && s.NextStepLine() == step, "the error or the next step is cut")
 }
@@ -84,7 +84,7 @@ func TestFooter_IntroStaysInFirstRow(t *testing.T) {
 			key := strconv.Itoa(screen + 1)
 			s := story.OpenIn(t, l, story.Begun(5, 5)).Press(key)
 			page, keys := pageText(s), s.KeyHints()
-			s.Press("1")
+			s.Show(ui.AgendaScreen)
 			delete(s.Backend.Drafts, story.MeetingID+"/introduced")
 			s.Restart(func(o *tui.Options) { o.Lang = l })
 			s.Press(key)
@@ -97,7 +97,7 @@ func TestFooter_IntroStaysInFirstRow(t *testing.T) {
 
 func TestFooter_LongMessageIsWhole(t *testing.T) {
 	for words := 1; words <= 30; words++ {
-		s := story.Open(t, story.Begun(5, 5)).Press("3")
+		s := story.Open(t, story.Begun(5, 5)).Show(ui.SpeakersScreen)
 		page, step, keys := pageText(s), "F4  "+s.App.Controls().NextStep(), s.KeyHints()
 		s.Send(ui.Notify{Text: strings.Repeat("chữ ", words) + "hết."})
 		s.Assert(words > 20 || pageText(s) == page, "the footer has more than two rows")

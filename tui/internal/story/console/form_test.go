@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/theme"
@@ -31,7 +32,7 @@ func TestForm_UnfocusedLinesUseThemeColour(t *testing.T) {
 }
 
 func TestForm_HidesBallotPaperFieldsForShowOfHands(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+e").Answer(text.MarksLabel, "2")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+e").Answer(text.MarksLabel, "2")
 	s.Want(text.MarksLabel[lang.Vietnamese])
 	s.Answer(text.MethodLabel, "giơ tay").Press("tab", "tab", "tab")
 	s.WantNot(text.MarksLabel[lang.Vietnamese], text.BlankLabel[lang.Vietnamese], text.BothLabel[lang.Vietnamese])
@@ -42,7 +43,7 @@ func TestForm_HidesBallotPaperFieldsForShowOfHands(t *testing.T) {
 
 func TestForm_StartsAtFirstEmptyField(t *testing.T) {
 	s := story.Open(t, story.Created(5))
-	s.Press("2", "right", "+") // The honorific has a default.
+	s.Show(ui.AttendanceScreen).Press("right", "+") // The honorific has a default.
 	s.Press("Phan Chí Hiếu", "ctrl+s")
 	s.Assert(s.M().Guests[2].Person == meeting.Person{Honorific: "đồng chí", Name: "Phan Chí Hiếu"}, "the guest is %+v",
 		s.M().Guests[2])
@@ -109,7 +110,7 @@ func TestForm_ResolvesProposerName(t *testing.T) {
 					ID: "o9", Role: meeting.Secretary, Person: meeting.Person{Name: "Lê Thị Bình"},
 				},
 			}))
-		s.Press("4", "+", "enter")
+		s.Show(ui.NominationsScreen).Sign("+").Press("enter")
 		s.Type(typed)
 		if want != typed && want != strings.TrimSpace(typed) {
 			s.WantRow("Enter", want) // The match is shown before it is accepted.
@@ -120,15 +121,15 @@ func TestForm_ResolvesProposerName(t *testing.T) {
 	}
 
 	s := story.Open(t, story.Begun(5, 5)) // An ambiguous name causes a warning first.
-	s.Press("4", "+", "enter", "vu")
+	s.Show(ui.NominationsScreen).Sign("+").Press("enter", "vu")
 	s.WantRefused("enter", text.ErrSeveral, "vu", 2)
 	s.Press("ctrl+y")
 	s.Assert(s.M().Title(story.MinistryAward).Nominees[0].By == "vu", "the text was resolved to a member")
 
 	s = story.Open(t, story.Begun(5, 5)) // Moving the cursor keeps the text as typed.
-	s.Press("4", "+", "enter", "thanh tra", "left", "enter")
+	s.Show(ui.NominationsScreen).Sign("+").Press("enter", "thanh tra", "left", "enter")
 	s.Assert(s.M().Title(story.MinistryAward).Nominees[0].By == "thanh tra", "the text was resolved to a member")
-	s.Press("esc", "3", "+", "enter", "up", "thanh tra")
+	s.Press("esc").Show(ui.SpeakersScreen).Sign("+").Press("enter", "up", "thanh tra")
 	s.Press("tab") // Leaving any other name field also accepts the match.
 	s.WantRow("Thanh tra Bộ", text.Speaker[lang.Vietnamese])
 }

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -49,11 +50,12 @@ func TestHeader_LosesNoWarning(t *testing.T) {
 			text.StatusQuorum.In(l, 3, 5), text.StatusRounds.In(l, 1), strings.TrimSpace(text.Late.In(l, "")),
 			story.Truncate(text.StandbyBehind[l], 30), "▶ 4", " / 30:00", "F9",
 		}
-		for _, key := range []string{"1", "ctrl+w", "f2"} {
+		for _, key := range []string{story.Show(ui.AgendaScreen), "ctrl+w", "f2"} {
 			s.Press(key).Want(append(always, text.StickBehindBadge[l])...)
 		}
 		s.Backend.Fail(story.Failure{Err: story.ErrDisk})
-		s.Press("esc", "1", "space", "Note", "ctrl+s", "esc").Want(append(always, text.SaveFailed[l])...)
+		s.Press("esc").Show(ui.AgendaScreen).Press("space", "Note", "ctrl+s", "esc").
+			Want(append(always, text.SaveFailed[l])...)
 	}
 }
 
@@ -81,11 +83,11 @@ func TestTabs_HiddenUnlessUsedOrOpen(t *testing.T) {
 	const usual = "Prepare Agenda People Vote Decisions Minutes"
 	wantTabs(usual)
 	s.Press("tab", "tab").WantText(lang.Same(story.Truncate(text.VotesNone[lang.English], 20)))
-	s.Press("4")
+	s.Show(ui.NominationsScreen)
 	wantTabs("Prepare Agenda People Candidates Vote Decisions Minutes")
 	s.Find("screen: scores")
 	wantTabs(usual + " Scores")
-	s.Press("3", "+", "Ann", "enter", "enter", "ctrl+s", "1")
+	s.Show(ui.SpeakersScreen).Press("+", "Ann", "enter", "enter", "ctrl+s").Show(ui.AgendaScreen)
 	wantTabs("Prepare Agenda People Speakers Vote Decisions Minutes")
 }
 
@@ -93,7 +95,7 @@ func TestTabs_HaveRulesWhenCrowded(t *testing.T) {
 	s := story.Open(t, story.WithScores(story.Begun(5, 5)))
 	s.Resize(60, 18)
 	s.Want("Chương trình│Điểm danh│", " …")
-	s.Press("8").Want("… ", "│Biên bản│Điểm")
+	s.Show(ui.ScoresScreen).Want("… ", "│Biên bản│Điểm")
 	s.Resize(76, 24)
 	s.Want("Chương trình│Điểm danh│Phát biểu│Đề cử│Bỏ phiếu│Quyết định│Biên bản│Điểm")
 	s.Resize(120, 30)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -39,7 +40,7 @@ func TestHeldKey_RecordsOneAnswer(t *testing.T) {
 	for _, method := range []meeting.Method{meeting.Poll, meeting.RollCallVote} {
 		for _, key := range []string{"enter", "space", "-"} {
 			s := story.Open(t, storytest.OpenMotionBy(method)).WithTimers()
-			s.Press("5", "end", "enter", "down")
+			s.Show(ui.VoteScreen).Press("end", "enter", "down")
 			n := countEvents(s, func() { s.Hold(key, 500) })
 			s.Assert(n == 1, "holding %s in a %s recorded %d answers", key, method, n)
 		}

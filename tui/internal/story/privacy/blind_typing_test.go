@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -24,7 +25,10 @@ func TestHeadsForms_CompleteAndCheckNames(t *testing.T) {
 		s.Items[len(s.Items)-1].Part = meeting.NewHeads
 		s.Units[0].Representative = meeting.Person{Name: "Lê Hà"}
 	})
-	for _, open := range [][]string{{"2", "left", "ctrl+o"}, {"6", "ctrl+o"}} {
+	for _, open := range [][]string{
+		{story.Show(ui.AttendanceScreen), "left", "ctrl+o"},
+		{story.Show(ui.DecisionsScreen), "ctrl+o"},
+	} {
 		s := story.Open(t, bodies).Press(open...)
 		s.Press("Vũ Văn K", "enter").Want("Vũ Văn Khoa")
 		s.Press("Vũ Văn Khao", "enter").Want("Chưa thấy ai")
@@ -35,14 +39,16 @@ func TestMinutesEditor_EscOnSpeakersDoesNotReopenNotes(t *testing.T) {
 	bodies := story.WithSetup(story.Begun(5, 5), func(s *meeting.Setup) {
 		s.Items[1].Part = meeting.Discussion
 	})
-	s := story.OpenMirrored(t, bodies).Press("1", "space", "Ghi chép", "f4", "f4", "thanh tra", "enter", "f4")
+	s := story.OpenMirrored(t, bodies).Show(ui.AgendaScreen).
+		Press("space", "Ghi chép", "f4", "f4", "thanh tra", "enter", "f4")
 	s.Assert(len(s.M().Speeches) == 1, "no speaker was recorded")
-	s.Press("esc", "2").WantNot("đang ẩn")
+	s.Press("esc").Show(ui.AttendanceScreen).WantNot("đang ẩn")
 	s.Assert(s.ItemText(0) == "Ghi chép", "the notes are %q", s.ItemText(0))
 }
 
 func TestNominate_NextNameNeverBecomesProposer(t *testing.T) {
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "thanh tra", "enter", "to chuc", "enter")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.NominationsScreen).
+		Press("thanh tra", "enter", "to chuc", "enter")
 	nominees := s.M().Titles[0].Nominees
 	s.Assert(len(nominees) == 2 && nominees[0].By == "", "there are %d nominees", len(nominees))
 }

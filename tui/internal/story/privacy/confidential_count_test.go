@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/widget/dialog"
 )
@@ -14,7 +15,7 @@ func TestClosedSession_MirroredCountEndsWithPaperMissing(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a--"),
 		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true}))
-	s.Press("5", "enter").Declare()
+	s.Show(ui.VoteScreen).Press("enter").Declare()
 	r := s.M().Rounds[0]
 	s.Assert(r.State == meeting.Declared && len(r.Papers) == 4, "the vote is %s with %d papers", r.State, len(r.Papers))
 }

@@ -13,6 +13,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -59,7 +60,7 @@ func TestClosedSession_MirroredScreenHidesMarker(t *testing.T) {
 		}
 		storytest.PressWatched(s, "1 end up up space up down down down esc ctrl+h up up up up up up up esc f9")
 		s.Want("Ctrl+R")
-		s.Press("ctrl+r", "6", "home")
+		s.Press("ctrl+r").Show(ui.DecisionsScreen).Press("home")
 		s.Assert(storytest.HasMarker(s.View().Content), "Ctrl+R does not show the console")
 		storytest.PressWatched(s, "f9 f9")
 	}
@@ -136,7 +137,7 @@ func TestClosedSession_StripHidesSelectedRowWithoutSecretWords(t *testing.T) {
 	events := append(story.Begun(5, 5), meeting.DecisionMade{ID: "d1", Text: "Mua bàn"},
 		meeting.ItemBegun{Item: story.ItemID(4)}, meeting.DecisionMade{ID: "d2", Text: "Mua bàn"},
 		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true}, meeting.ItemBegun{Item: story.ItemID(5)})
-	s := story.OpenMirrored(t, events).Press("6", "end")
+	s := story.OpenMirrored(t, events).Show(ui.DecisionsScreen).Press("end")
 	s.Assert(!strings.Contains(s.Strip(), "Mua bàn"), "the strip shows the confidential decision")
 	s.Press("home")
 	s.Assert(strings.Contains(s.Strip(), "Mua bàn"), "the strip hides the public decision")
@@ -208,7 +209,7 @@ func TestClosedSession_AsksBeforePastedAgendaPublishesSubItem(t *testing.T) {
 		}
 		s := story.OpenIn(t, lang.English, append(story.Created(5), meeting.AgendaPlanned{Items: items},
 			meeting.OutlineSet{Items: []meeting.OutlineItem{{Item: "a", Level: 1}, {Item: "b", Level: 2}}},
-			meeting.ConfidentialitySet{Item: "a", Confidential: true})).Press("1")
+			meeting.ConfidentialitySet{Item: "a", Confidential: true})).Show(ui.AgendaScreen)
 		s.Paste(agenda)
 		s.Press("enter")
 		asked := strings.Contains(s.View().Content, text.PublishAsk[lang.English])
@@ -254,7 +255,7 @@ func TestClosedSession_PreviewOpensEditorAtVisibleItem(t *testing.T) {
 	}
 	s := story.OpenIn(t, lang.English, append(storytest.AfterClosedSession(),
 		write(4, meeting.TypedTextKey("t2"), "zqx dòng"), write(5, meeting.TypedTextKey("t3"), "Dòng chung")))
-	s.Press("7").Want("BIÊN BẢN")
+	s.Show(ui.MinutesScreen).Want("BIÊN BẢN")
 	s.Press("end", "pgup").Want("Dòng chung")
 	s.Press("Thêm sau", "esc")
 	s.Assert(strings.Contains(fmt.Sprint(paper.Minutes(s.M())), "Thêm sau"), "the text went into the confidential item")

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -15,9 +16,9 @@ import (
 func TestEditor_BlindTypingAfterRestartJoinsNoSentence(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, append(storytest.ReportByHead(), storytest.ConciseStyle)).
-		Press("1", "space", "Đã nghe báo cáo.", "esc")
+		Show(ui.AgendaScreen).Press("space", "Đã nghe báo cáo.", "esc")
 	s.Restart()
-	s.Press("1", "space", "Kết quả:", "esc")
+	s.Show(ui.AgendaScreen).Press("space", "Kết quả:", "esc")
 	s.Assert(strings.HasSuffix(s.ItemText(1), "báo cáo.\nKết quả:"), "the report reads %q", s.ItemText(1))
 }
 
@@ -50,7 +51,7 @@ func TestDirections_StripSaysHowToTypeThem(t *testing.T) {
 
 func TestPaperQuestion_BackspaceReturnsToPaper(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Counting(5, 5, 5)).Press("5", "enter")
+	s := story.OpenMirrored(t, story.Counting(5, 5, 5)).Show(ui.VoteScreen).Press("enter")
 	s.Press("127", "enter", "backspace", "4", "enter")
 	papers := s.M().Round("r1").Papers
 	s.Assert(len(papers) == 1 && slices.Equal(papers[0].Marks, story.Marks("aadad")), "the papers are %v", papers)
@@ -58,14 +59,18 @@ func TestPaperQuestion_BackspaceReturnsToPaper(t *testing.T) {
 
 func TestConfirmation_FooterNamesYesKeyAfterStrayKey(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Counting(5, 5, 5)).Press("5", "enter", "127", "enter", "4")
+	s := story.OpenMirrored(t, story.Counting(5, 5, 5)).Show(ui.VoteScreen).Press("enter", "127", "enter", "4")
 	s.Assert(strings.Contains(s.KeyHints(), "Ctrl+Y"), "the keys are %q", s.KeyHints())
 }
 
 func TestNominations_ItemOpensOnAwardThatTakesNominees(t *testing.T) {
 	t.Parallel()
-	for _, begin := range [][]string{{"f4", "f4"}, {"1", "down", "enter", "4"}} {
-		s := story.OpenMirrored(t, storytest.AtItemOfType(meeting.Nomination, "Đề cử")).Press("4", "right")
+	for _, begin := range [][]string{
+		{"f4", "f4"},
+		{story.Show(ui.AgendaScreen), "down", "enter", story.Show(ui.NominationsScreen)},
+	} {
+		s := story.OpenMirrored(t, storytest.AtItemOfType(meeting.Nomination, "Đề cử")).Show(ui.NominationsScreen).
+			Press("right")
 		s.Press(begin...).Press("thanh tra", "enter", "enter")
 		s.Assert(len(storytest.NomineeIDs(s)) == 1, "after %v, the nominees are %v", begin, storytest.NomineeIDs(s))
 	}
@@ -122,7 +127,7 @@ func TestConciseMinutes_GoToGuestWhoGaveDirections(t *testing.T) {
 
 func TestCount_CommaSeparatesNumbers(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Counting(13, 13, 12)).Press("5", "enter", "1,2", "enter")
+	s := story.OpenMirrored(t, story.Counting(13, 13, 12)).Show(ui.VoteScreen).Press("enter", "1,2", "enter")
 	papers := s.M().Round("r1").Papers
 	want := story.Marks("aadddddddddd")
 	s.Assert(len(papers) == 1 && slices.Equal(papers[0].Marks, want), "the papers are %v", papers)

@@ -17,6 +17,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/story/teadriver"
@@ -349,7 +350,7 @@ func (w *twinSession) runCommand(name string) {
 func (w *twinSession) randomStep() {
 	w.mirrored.T.Helper()
 	keys := []string{
-		"1", "2", "3", "4", "5", "6", "7", "8", "enter", "enter", "enter", "f4", "f4", "f4", "space", "+", "-",
+		"1", story.Show(ui.AttendanceScreen), "3", "4", story.Show(ui.VoteScreen), "6", story.Show(ui.MinutesScreen), "8", "enter", "enter", "enter", "f4", "f4", "f4", "space", "+", "-",
 		"delete",
 		"up", "down", "left", "right", "tab", "esc", "esc", "ctrl+s", "ctrl+n", "ctrl+e", "ctrl+o", "ctrl+k", "ctrl+x",
 		"ctrl+z", "ctrl+y", "ctrl+a", "ctrl+t", "f1", "f3", "f5", "f6", "f8", "pgup",
@@ -487,7 +488,7 @@ func TestMirroredMode_SealedCountsLookAlike(t *testing.T) {
 				compare()
 			}
 		}
-		pressInBoth("5", "enter")
+		pressInBoth(story.Show(ui.VoteScreen), "enter")
 		for paper := range 5 {
 			one.Type(ballots[random.IntN(len(ballots))])
 			other.Type(ballots[random.IntN(len(ballots))])

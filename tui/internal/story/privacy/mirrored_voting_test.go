@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -33,7 +34,7 @@ func TestNominate_DoublePressConfirmsNoDoubtfulName(t *testing.T) {
 	} {
 		for _, key := range []string{"enter", "f4"} {
 			for _, pause := range []time.Duration{0, 80 * time.Millisecond, 800 * time.Millisecond} {
-				s := story.OpenMirrored(t, story.Begun(13, 13)).Press("4", "+")
+				s := story.OpenMirrored(t, story.Begun(13, 13)).Show(ui.NominationsScreen).Sign("+")
 				s.WantNoEvents(func() { typeBlind(s, typed, key, pause) })
 				s.WantText(warning)
 				s.Want(typed, "Ctrl+Y")
@@ -47,20 +48,22 @@ func TestNominate_DoublePressConfirmsNoDoubtfulName(t *testing.T) {
 
 func TestNominate_AcceptsAmbiguousNameOnceRead(t *testing.T) {
 	for key, want := range map[string]meeting.ID{"ctrl+y": story.MemberID(3), "down": story.MemberID(10)} {
-		s := story.OpenMirrored(t, story.Begun(13, 13)).Press("4", "quoc te", "enter", key, "enter", "enter")
+		s := story.OpenMirrored(t, story.Begun(13, 13)).Show(ui.NominationsScreen).
+			Press("quoc te", "enter", key, "enter", "enter")
 		s.Assert(slices.Equal(storytest.NomineeIDs(s), []meeting.ID{want}), "%s: the nominees are %v", key,
 			storytest.NomineeIDs(s))
 	}
 }
 
 func TestNominate_UndoesFromReopenedPicker(t *testing.T) {
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "thanh tra", "enter", "enter", "ctrl+z")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.NominationsScreen).
+		Press("thanh tra", "enter", "enter", "ctrl+z")
 	s.Assert(len(storytest.NomineeIDs(s)) == 0, "the nomination was not undone")
 	s.Press("cong nghe", "enter", "enter").WantRoomOnTop("nominees", "1 Cục Công nghệ thông tin")
 }
 
 func TestNextStep_SecondPressKeepsPickerSelection(t *testing.T) {
-	s := story.OpenMirrored(t, story.Begun(5, 4)).Press("2")
+	s := story.OpenMirrored(t, story.Begun(5, 4)).Show(ui.AttendanceScreen)
 	s.WantNoEvents(func() { s.Press("f4", "f4").WantStrip("[" + text.MarkRestLater[lang.Vietnamese]) })
 	s.WantNoEvents(func() { s.Press("enter") })
 
@@ -72,9 +75,9 @@ func TestSealedCount_AsksBeforeSavingInvalidPaper(t *testing.T) {
 	bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed, r.Marks = true, 1 }),
 		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
 	s, other := story.OpenMirrored(t, bodies), story.OpenMirrored(t, bodies)
-	s.WantNoEvents(func() { s.Press("5", "enter", "123", "enter") })
+	s.WantNoEvents(func() { s.Show(ui.VoteScreen).Press("enter", "123", "enter") })
 	s.WantText(text.SealedInvalid)
-	other.Press("5", "enter", "23", "enter")
+	other.Show(ui.VoteScreen).Press("enter", "23", "enter")
 	s.Assert(s.Screen() == other.Screen(), "other marks look different:\n%s", other.Screen())
 
 	s.Press("esc", "ctrl+z", "2", "enter", "12", "enter", "enter")
@@ -88,7 +91,7 @@ func TestCount_SaysThatPaperIsInvalidBeforeAndAfterEnter(t *testing.T) {
 	for _, open := range []func(testing.TB, []meeting.Body, ...func(*tui.Options)) *story.Story{
 		story.Open, story.OpenMirrored,
 	} {
-		s := open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).Press("5", "enter", "12")
+		s := open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).Show(ui.VoteScreen).Press("enter", "12")
 		s.WantNot("Gõ nhầm")
 		s.Press("3").Want("Phiếu 4 không hợp lệ. Gõ nhầm thì nhấn Ctrl+Z.", "Enter ghi là không hợp lệ")
 		s.Press("ctrl+z").WantNot("Gõ nhầm")
@@ -108,29 +111,30 @@ func TestSealedCount_ShowsNoAlertForInvalidPaper(t *testing.T) {
 	t.Parallel()
 	bodies := append(story.WithRule(func(r *meeting.Rule) { r.Sealed, r.Marks = true, 1 }),
 		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5})
-	s := story.OpenMirrored(t, bodies).Press("5", "enter", "12")
-	valid := story.OpenMirrored(t, bodies).Press("5", "enter", "1")
+	s := story.OpenMirrored(t, bodies).Show(ui.VoteScreen).Press("enter", "12")
+	valid := story.OpenMirrored(t, bodies).Show(ui.VoteScreen).Press("enter", "1")
 	s.Assert(s.Screen() == valid.Screen(), "a valid ballot paper looks different:\n%s", valid.Screen())
 	s.Press("enter", "enter").WantNot("không hợp lệ")
 	s.WantStrip("phiếu 2/5")
 }
 
 func TestStrip_HidesActionAndItsWarning(t *testing.T) {
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+")
 	for _, key := range []string{
-		"Sửa mái kho", "f4", "ctrl+z", "ctrl+y", "space", "ctrl+z", "x", "esc", "-", "ctrl+z",
+		"Sửa mái kho", "f4", "ctrl+z", "ctrl+y", "space", "ctrl+z", "x", "esc", story.Sign("-"), "ctrl+z",
 	} {
 		s.Press(key).WantNot("mái kho", "chưa rõ ai")
 	}
 	s.Press("down").WantStrip("3 chữ, đang ẩn")
 	s.Press("f9").Want("Sửa mái kho")
 	s.WantNot("chưa rõ ai", "?")
-	story.Open(t, story.Begun(5, 5)).Press("6", "left", "+", "Sửa mái kho", "f4").Want("chưa rõ ai")
+	story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+").Press("Sửa mái kho", "f4").
+		Want("chưa rõ ai")
 }
 
 func TestSlide_NumbersCandidatesOfRunOff(t *testing.T) {
 	s := story.OpenMirrored(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa"))
-	s.Press("5", "enter", "f4", "enter", "f4", "f4", "f4", "enter", "f4", "f4", "f4")
+	s.Show(ui.VoteScreen).Press("enter", "f4", "enter", "f4", "f4", "f4", "enter", "f4", "f4", "f4")
 	s.WantRoomOnTop("ballot", "1 "+story.MemberNames[1], "2 "+story.MemberNames[2], text.RoomVoting[lang.Vietnamese])
 }
 
@@ -144,18 +148,19 @@ func TestSlide_SaysThatOfficerIsElected(t *testing.T) {
 	bodies := story.WithSetup(story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "aa-"), func(s *meeting.Setup) {
 		s.Titles[0].Name, s.Titles[0].Office = "Phó Trưởng Cụm", meeting.DeputyOffice
 	})
-	s := story.OpenMirrored(t, bodies).Press("5", "enter", "f4", "enter")
+	s := story.OpenMirrored(t, bodies).Show(ui.VoteScreen).Press("enter", "f4", "enter")
 	s.Press("enter").WantRoomOnTop("winner", "Trúng cử: Phó Trưởng Cụm")
 }
 
 func TestSlide_StaysClearOfHint(t *testing.T) {
-	s := story.OpenMirrored(t, story.Counting(13, 13, 9)).Press("5", "enter", "f4")
+	s := story.OpenMirrored(t, story.Counting(13, 13, 9)).Show(ui.VoteScreen).Press("enter", "f4")
 	s.WantText(s.M().Round("r1").BallotType().KeysForTypingPaper().Prompt, 1)
 	s.Assert(strings.Contains(strings.Join(s.App.Controls().Slide(), "\n"), "Chọn"), "the slide's last row is covered")
 }
 
 func TestStrip_NumbersNomineeLikeSlide(t *testing.T) {
-	s := story.OpenMirrored(t, storytest.OpenNominations(3)).Press("4", "home", "-", "enter", "end")
+	s := story.OpenMirrored(t, storytest.OpenNominations(3)).Show(ui.NominationsScreen).Press("home").Sign("-").
+		Press("enter", "end")
 	s.WantRoomOnTop("nominees", "2 "+story.MemberNames[2])
 	s.WantStrip("2  "+story.MemberNames[2], "- xin rút", "F2")
 	s.WantNot("3/3")
@@ -185,7 +190,7 @@ func TestStrip_NamesRoleOfNewOfficer(t *testing.T) {
 }
 
 func TestStrip_AsksWhoNominatedCandidate(t *testing.T) {
-	s := story.OpenMirrored(t, storytest.OpenNominations(1)).Press("4", "to chuc")
+	s := story.OpenMirrored(t, storytest.OpenNominations(1)).Show(ui.NominationsScreen).Press("to chuc")
 	s.WantStrip("Tab người đề cử")
 	s.Press("tab", "f9").Want("› Vụ Tổ chức cán bộ", "Đề cử bởi")
 	s.Press("f9", "thanh tra").WantStrip("Ai đề cử Vụ Tổ chức cán bộ?", "Đề cử bởi › thanh tra")
@@ -208,13 +213,13 @@ func TestConfidentialCount_KeysDoNotTellThatPaperIsInvalid(t *testing.T) {
 	t.Parallel()
 	bodies := append(story.Counting(5, 5, 3, "aa-"),
 		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
-	s := story.OpenMirrored(t, bodies).Press("5", "enter", "123")
+	s := story.OpenMirrored(t, bodies).Show(ui.VoteScreen).Press("enter", "123")
 	s.WantStrip("Enter ghi phiếu")
 	s.WantNot("không hợp lệ")
 }
 
 func TestStrip_ErrorQuotesPublicValueBesidePrivateField(t *testing.T) {
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+")
 	s.Press("Sửa mái kho", "tab", "31/3/2027", "f4").Want("“31/3/2027”")
 	s.WantNot("mái kho")
 }
@@ -234,7 +239,7 @@ func TestDecline_StripNamesNoUnreadWinner(t *testing.T) {
 
 func TestSecondAward_StripNamesNoUnreadWinnerOfFirst(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, storytest.ThreeWinners()).Press("f4", "enter").GoTo("4")
+	s := story.OpenMirrored(t, storytest.ThreeWinners()).Press("f4", "enter").GoTo(ui.NominationsScreen)
 	for _, key := range []string{"right", "down", "down", "right", "down"} {
 		s.Press(key).WantNot(story.MemberNames[:3]...)
 	}

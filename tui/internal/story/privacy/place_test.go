@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -38,7 +39,7 @@ func TestPlace_StaysInItemAfterLeavingText(t *testing.T) {
 }
 
 func TestPlace_FollowsSelectionOnPage(t *testing.T) {
-	wantCurrentItem(writeThreeItems(t).Press("esc", "up", "2", "esc"), 1)
+	wantCurrentItem(writeThreeItems(t).Press("esc", "up").Show(ui.AttendanceScreen).Press("esc"), 1)
 }
 
 func TestPlace_SurvivesRestart(t *testing.T) {
@@ -54,8 +55,8 @@ func TestPlace_FollowsSearchResult(t *testing.T) {
 }
 
 func TestPlace_TextStaysBetweenAmendmentAndResult(t *testing.T) {
-	s := storytest.InCommittee(t).Press("1", "The kitchen was discussed.", "f5", "That we buy a kettle", "ctrl+s",
-		"esc")
+	s := storytest.InCommittee(t).Show(ui.AgendaScreen).
+		Press("The kitchen was discussed.", "f5", "That we buy a kettle", "ctrl+s", "esc")
 	s.Press("Ann spoke for it.").Find("propose an amendment")
 	s.Press("up", "end", " in May", "ctrl+s", "f4", "3 0 2")
 	s.Press("ctrl+s", "f4", "enter", "Dev and Eva abstained.", "f4", "5 0 0")

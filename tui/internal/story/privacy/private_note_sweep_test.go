@@ -197,14 +197,14 @@ func TestPrivateNote_LeavesNominationsOpen(t *testing.T) {
 }
 
 func TestPrivateNote_SurvivesPowerCutAndPaste(t *testing.T) {
-	s := story.OpenMirrored(t, storytest.OpenNominations(1)).Press("4", "+")
+	s := story.OpenMirrored(t, storytest.OpenNominations(1)).Show(ui.NominationsScreen).Sign("+")
 	s.Paste("// hỏi lại")
 	s.Press(" sau").WantNot("hỏi lại")
-	s.UseSecondScreen().Press("f9", "1", "x").Want("// hỏi lại sau")
+	s.UseSecondScreen().Press("f9").Show(ui.AgendaScreen).Press("x").Want("// hỏi lại sau")
 }
 
 func TestPrivateNote_EndsWithEscWithoutProjector(t *testing.T) {
-	s := story.Open(t, storytest.OpenNominations(1)).Press("4", "// hỏi lại")
+	s := story.Open(t, storytest.OpenNominations(1)).Show(ui.NominationsScreen).Press("// hỏi lại")
 	s.Want("// hỏi lại")
 	s.Press("esc")
 	s.Assert(s.App.Controls().Dialog() == nil && strings.Contains(savedNotes(s), "hỏi lại"), "the note is not kept")
@@ -214,7 +214,7 @@ func TestSlashes_AreTextElsewhere(t *testing.T) {
 	for _, keys := range [][]string{
 		{"f5", "Xem http://may.test"},
 		{"f5", "/3 số phiếu"},
-		{"2", "ctrl+o", "//may/chung"},
+		{story.Show(ui.AttendanceScreen), "ctrl+o", "//may/chung"},
 		{"Xem (www.may.test//a"},
 		{"Xem file:///a//b"},
 		{"Xem D://chung//a"},
@@ -237,7 +237,7 @@ func TestPrivateNote_LeavesCountUnchanged(t *testing.T) {
 		row    string
 	}{"ballot paper": {story.Counting(5, 5, 3), "home"}, "poll": {storytest.OpenMotionBy(meeting.Poll), "end"}} {
 		record := func(typed string) string {
-			return storytest.RecordText(story.Open(t, c.bodies).Press("5", c.row, "enter", typed))
+			return storytest.RecordText(story.Open(t, c.bodies).Show(ui.VoteScreen).Press(c.row, "enter", typed))
 		}
 		if got, want := record("2// 1 3\n\n"), record("2\n"); got != want {
 			t.Errorf("%s: after a note, the record is\n%s\nwant\n%s", name, got, want)
@@ -273,7 +273,7 @@ func TestSlashes_WarnIfTheyWillPrint(t *testing.T) {
 	s.Backend.Reports = map[string]string{"notes.md": "Mua bàn.// hỏi lại"}
 	s.Press("Báo cáo:", "ctrl+o", "enter").WantText(text.SlashesPrintIn, "Mua bàn.// hỏi lại")
 	for _, open := range projectors {
-		for _, place := range []string{"1", "4", "f5"} {
+		for _, place := range []string{story.Show(ui.AgendaScreen), story.Show(ui.NominationsScreen), "f5"} {
 			open(t, storytest.OpenNominations(1)).Press(place, "ngày 12// hỏi lại").WantText(text.SlashesNotPrivate)
 		}
 		open(t, story.Begun(5, 5)).Press("Xem http://may.test\n- // hỏi // lại").

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -14,8 +15,8 @@ func TestWriting_PrivateNotesLookAlike(t *testing.T) {
 	t.Parallel()
 	short, long := storytest.OpenShowingWriting(t, story.Begun(5, 5)),
 		storytest.OpenShowingWriting(t, story.Begun(5, 5))
-	short.Press("1", "Công khai", "enter", "// a")
-	long.Press("1", "Công khai", "enter", "// một ghi chú dài hơn nhiều")
+	short.Show(ui.AgendaScreen).Press("Công khai", "enter", "// a")
+	long.Show(ui.AgendaScreen).Press("Công khai", "enter", "// một ghi chú dài hơn nhiều")
 	for range 2 { // in the control strip, then on the working screen
 		long.WantText(text.WritingHiddenPassage)
 		long.WantNot("//", text.TagPrivate[lang.Vietnamese])
@@ -28,8 +29,9 @@ func TestWriting_PrivateNotesLookAlike(t *testing.T) {
 
 func TestWriting_FinishedPrivateNoteLeavesNoTrace(t *testing.T) {
 	t.Parallel()
-	s := storytest.OpenShowingWriting(t, story.Begun(5, 5)).Press("1", "Trước", "enter", "// zqx", "enter", "Sau")
-	without := storytest.OpenShowingWriting(t, story.Begun(5, 5)).Press("1", "Trước", "enter", "Sau")
+	s := storytest.OpenShowingWriting(t, story.Begun(5, 5)).Show(ui.AgendaScreen).
+		Press("Trước", "enter", "// zqx", "enter", "Sau")
+	without := storytest.OpenShowingWriting(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("Trước", "enter", "Sau")
 	s.Want("Sau")
 	s.Assert(s.Screen() == without.Screen(), "without the note, the screen is\n%s", without.Screen())
 	s.Press("esc", "f8").WantText(text.FactCounts, 0, 0)
@@ -38,7 +40,10 @@ func TestWriting_FinishedPrivateNoteLeavesNoTrace(t *testing.T) {
 
 func TestHiddenNote_EndsWithEnterFromAnyPosition(t *testing.T) {
 	t.Parallel()
-	for editor, open := range map[string][]string{"minutes": {"1", "space"}, "speech": {"3", "ctrl+n"}} {
+	for editor, open := range map[string][]string{
+		"minutes": {story.Show(ui.AgendaScreen), "space"},
+		"speech":  {story.Show(ui.SpeakersScreen), "ctrl+n"},
+	} {
 		for move, enter := range map[string]string{
 			"up": "enter", "home": "enter", "ctrl+left": "enter", "shift+left": "enter", "left": "ctrl+j",
 		} {
@@ -66,7 +71,7 @@ func TestNextStep_SavesMirroredNoteWithoutShowingIt(t *testing.T) {
 	s.WantNot("bí mật")
 	s.Assert(s.ItemText(0) == "bí mật", "the note is %q", s.ItemText(0))
 
-	for _, keys := range [][]string{{"esc", "space", "f4"}, {"esc", "7", "f4"}, {"f3", "f4"}} {
+	for _, keys := range [][]string{{"esc", "space", "f4"}, {"esc", story.Show(ui.MinutesScreen), "f4"}, {"f3", "f4"}} {
 		s.Press(keys...)
 		s.WantNot("bí mật", "Bí mật")
 	}

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -75,13 +76,13 @@ func TestSingleScreen_HidesNotesAndSpeakerOvertime(t *testing.T) {
 	s := story.Open(t, bodies)
 	s.Want(note)
 	s.WaitMinutes(5)
-	s.Press("3")
+	s.Show(ui.SpeakersScreen)
 	s.Want(note, "quá")
 	s.UseOneScreen()
 	s.Press("f9") // uncover the console while the timer runs
 	s.Want("F1", text.NoteSaved[lang.Vietnamese])
 	s.WantNot(note, "quá", "05:1")
-	s.Press("1")
+	s.Show(ui.AgendaScreen)
 	s.WantNot(note)
 }
 

@@ -9,6 +9,7 @@ import (
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -87,5 +88,5 @@ func TestSignedText_IsShownOnMinutesScreen(t *testing.T) {
 	part.Text = []string{`[{"type":"minutes","body":[{"type":"paragraph","runs":[{"text":"Lời văn năm xưa"}]}]}]`}
 	s.Backend.Record(t, story.MeetingID, s.Clock, signing[0], part)
 	s.Restart()
-	s.GoTo("7").Want("Lời văn năm xưa")
+	s.GoTo(ui.MinutesScreen).Want("Lời văn năm xưa")
 }

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -81,7 +82,7 @@ func TestWinners_StayUnrevealedDuringOtherWork(t *testing.T) {
 			{"ctrl+z", "tab", "ctrl+y"},
 			{"ctrl+k", "enter", "1", "enter", "esc"},
 		} {
-			s := open(t, storytest.ThreeWinners()).Press("5", "enter")
+			s := open(t, storytest.ThreeWinners()).Show(ui.VoteScreen).Press("enter")
 			s.Declare()
 			winner := s.M().Rounds[0].Winners()[1]
 			for _, key := range keys {
@@ -100,7 +101,7 @@ func TestWinners_StayUnrevealedDuringOtherWork(t *testing.T) {
 }
 
 func TestWinners_StayUnrevealedAfterBreak(t *testing.T) {
-	s := story.OpenMirrored(t, storytest.ThreeWinners()).Press("5", "enter")
+	s := story.OpenMirrored(t, storytest.ThreeWinners()).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Choose(text.SceneBreak).Press("f4").WantRoom("break")
 	s.Choose(text.RoomShow).Press("enter").WantRoom("announcing")
@@ -108,7 +109,7 @@ func TestWinners_StayUnrevealedAfterBreak(t *testing.T) {
 }
 
 func TestWinners_StayUnrevealedAfterRestartInBreak(t *testing.T) {
-	s := story.OpenMirrored(t, storytest.ThreeWinners()).Press("5", "enter")
+	s := story.OpenMirrored(t, storytest.ThreeWinners()).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Choose(text.SceneBreak).Press("f4").WantRoom("break")
 	s.Restart()
@@ -116,12 +117,12 @@ func TestWinners_StayUnrevealedAfterRestartInBreak(t *testing.T) {
 }
 
 func TestShownWriting_LastsForPublicTextOfItem(t *testing.T) {
-	s := story.OpenMirrored(t, story.SpeakersQueued()).Press("3", "f4", "Zebra", "ctrl+r")
+	s := story.OpenMirrored(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("f4", "Zebra", "ctrl+r")
 	s.WantStrip("Zebra")
 	s.Press("// walrus").WantNot("walrus")
 	s.Press("enter", " hai").WantStrip("Zebra hai")
 	s.Press("f4", "f4", "Okapi").WantStrip("Okapi")
-	s.Press("f4", "esc", "1", "Tapir").WantStrip("Tapir")
+	s.Press("f4", "esc").Show(ui.AgendaScreen).Press("Tapir").WantStrip("Tapir")
 	s.Press("ctrl+f", "Lemur").WantNot("Lemur")
 	s.Press("esc", "esc", "home", "down", "down", "space", "Ibex").WantStrip("Ibex")
 	s.Press("ctrl+r", "esc", "Bison").WantNot("Bison")

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -63,18 +64,23 @@ func TestTyping_StaysConfidentialUntilPublicItemBegins(t *testing.T) {
 			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Joan Whitby"}},
 			meeting.SpeechBegun{Speech: "s1"}, meeting.SpeechPaused{Speech: "s1"},
 			meeting.ItemBegun{Item: story.ItemID(2)})
-		wantOnlyConfidential(s.Press("3", afterthought, "esc"))
+		wantOnlyConfidential(s.Show(ui.SpeakersScreen).Press(afterthought, "esc"))
 	})
 }
 
 func TestForms_StayConfidentialUntilPublicItemBegins(t *testing.T) {
 	for name, enter := range map[string]func(*story.Story){
 		"motion":   func(s *story.Story) { s.Press("f5", afterthought, "ctrl+s") },
-		"decision": func(s *story.Story) { s.Press("6", "+", afterthought, "ctrl+s") },
-		"action":   func(s *story.Story) { s.Press("6", "right", "right", "+", afterthought, "ctrl+s") },
-		"speech":   func(s *story.Story) { s.Press("3", "+", "Joan", "enter", "esc", "enter", afterthought, "esc") },
+		"decision": func(s *story.Story) { s.Show(ui.DecisionsScreen).Sign("+").Press(afterthought, "ctrl+s") },
+		"action": func(s *story.Story) {
+			s.Show(ui.DecisionsScreen).Press("right", "right").Sign("+").Press(afterthought, "ctrl+s")
+		},
+		"speech": func(s *story.Story) {
+			s.Show(ui.SpeakersScreen).Sign("+").Press("Joan", "enter", "esc", "enter", afterthought, "esc")
+		},
 		"missed speech": func(s *story.Story) {
-			s.Press("3").Choose(text.LateSpeechAdd).Press("enter", "Joan", "enter", "ctrl+s", afterthought, "esc")
+			s.Show(ui.SpeakersScreen).Choose(text.LateSpeechAdd).
+				Press("enter", "Joan", "enter", "ctrl+s", afterthought, "esc")
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -36,8 +37,8 @@ func TestStrip_NamesNoWinnerAfterRestartOrAnotherItem(t *testing.T) {
 	s, winners := declareMirrored(t)
 	s.Restart()
 	s.Resize(160, 40)
-	s.Press("6").WantNot(winners...)
-	s.Press("1", "end", "enter", "esc", "6").WantNot(winners...)
+	s.Show(ui.DecisionsScreen).WantNot(winners...)
+	s.Show(ui.AgendaScreen).Press("end", "enter", "esc").Show(ui.DecisionsScreen).WantNot(winners...)
 	s.Assert(s.M().RunningItem().ID == story.ItemID(5), "the next item has not begun")
 	s.Press("f9").WantNot(winners...)
 }

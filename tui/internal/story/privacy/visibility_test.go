@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -50,6 +51,6 @@ func TestStartScreen_ShowsDemoLabelInFull(t *testing.T) {
 }
 
 func TestOfficers_ShowJobTitleInFull(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("2", "left")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen).Press("left")
 	s.Want("Đại diện Vụ Pháp luật quốc tế")
 }

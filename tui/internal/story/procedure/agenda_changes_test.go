@@ -60,7 +60,7 @@ func TestAgenda_DelAsksBeforeDroppingNote(t *testing.T) {
 }
 
 func TestAgenda_InsertedItemsKeepTheirOrder(t *testing.T) {
-	s := storytest.InCommittee(t).Press("+", "Sale of the pavilion", "f4", "+", "Parking permits", "f4")
+	s := storytest.InCommittee(t).Sign("+").Press("Sale of the pavilion", "f4").Sign("+").Press("Parking permits", "f4")
 	items := s.M().Items
 	s.Assert(items[1].Number == "1a" && items[2].Number == "1b" && items[2].Name == "Parking permits", "1b is not last")
 }

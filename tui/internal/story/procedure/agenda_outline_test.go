@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -148,7 +149,7 @@ func TestOutline_UnnumberedItemsHaveOnlyNames(t *testing.T) {
 }
 
 func TestOutline_LeavesItemOutOfMinutes(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("1", "down")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("down")
 	s.WantNoEvents(func() { s.Press("delete", "esc") })
 	s.Press("delete", "enter")
 	s.WantRow("Báo cáo tổng kết", "✗")
@@ -158,7 +159,7 @@ func TestOutline_LeavesItemOutOfMinutes(t *testing.T) {
 
 	s.Press("enter", "down", "enter", "f8", "enter")
 	s.WantMinutes("Báo cáo tổng kết")
-	s.Press("1", "home", "down", "delete", "enter")
+	s.Show(ui.AgendaScreen).Press("home", "down", "delete", "enter")
 	s.Assert(!strings.Contains(s.MinutesText(), "Báo cáo tổng kết"), "the minutes still have the item")
 }
 

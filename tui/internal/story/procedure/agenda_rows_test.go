@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -33,7 +34,7 @@ func planOwnAgenda(t *testing.T, key string, agenda ...string) *story.Story {
 			meeting.Officer{ID: meeting.ID(role), Role: role, Person: meeting.Person{Name: "Flo " + string(role)}})
 	}
 	bodies := meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.Defaults(), meeting.BusinessPlaced{})
-	s := story.OpenIn(t, lang.English, append(bodies, storytest.MarkPresent(5))).Press("1")
+	s := story.OpenIn(t, lang.English, append(bodies, storytest.MarkPresent(5))).Show(ui.AgendaScreen)
 	if len(agenda) > 0 {
 		s.Paste(strings.Join(agenda, "\n"))
 	}
@@ -44,7 +45,8 @@ func planOwnAgenda(t *testing.T, key string, agenda ...string) *story.Story {
 // edited the election of the Committee, so it stays without an item.
 func planClubMeeting(t *testing.T) *story.Story {
 	t.Helper()
-	s := planOwnAgenda(t, "annual").Press("4", "left", "ctrl+e").Answer(text.QuotaLabel, "4").Press("f4", "1")
+	s := planOwnAgenda(t, "annual").Show(ui.NominationsScreen).Press("left", "ctrl+e").Answer(text.QuotaLabel, "4").
+		Press("f4").Show(ui.AgendaScreen)
 	s.Paste("1. Welcome\n2. Election of Secretary and Treasurer\n3. Roof\n4. Close")
 	return s.Press("f4", "home")
 }
@@ -106,7 +108,8 @@ func TestAddedElection_IsHeldUnderItemOfItsForm(t *testing.T) {
 }
 
 func TestUnplacedElection_AsksForItemWhenHeld(t *testing.T) {
-	s := planClubMeeting(t).Press("enter", "end", "4", "=", "Cleo Vane", "ctrl+s", "enter")
+	s := planClubMeeting(t).Press("enter", "end").Show(ui.NominationsScreen).Sign("=").
+		Press("Cleo Vane", "ctrl+s", "enter")
 	s.Want("Vote: Committee · under which item?")
 	s.Press("roof", "enter")
 	m := s.M()
@@ -129,7 +132,8 @@ func TestSelectedElection_IsSharedByScreens(t *testing.T) {
 		s.Choose(text.TitleRemove).Want(text.TitleRemoveAsk.In(lang.English, "Vice-Chair"))
 		s.Press("esc", screen)
 	}
-	s.Press("down", "4").Choose(text.TitleRemove).Want(text.TitleRemoveAsk.In(lang.English, "Secretary"))
+	s.Press("down").Show(ui.NominationsScreen).Choose(text.TitleRemove).
+		Want(text.TitleRemoveAsk.In(lang.English, "Secretary"))
 }
 
 func TestAgendaRows_AskBeforePublishingElection(t *testing.T) {
@@ -193,14 +197,14 @@ func TestNextStep_ReturnsToPassedRowsBeforeClosing(t *testing.T) {
 }
 
 func TestAgenda_SelectsElectionOfStartedItem(t *testing.T) {
-	s := planClubMeeting(t).Press("enter", "down", "enter", "4", "Cleo", "enter")
+	s := planClubMeeting(t).Press("enter", "down", "enter").Show(ui.NominationsScreen).Press("Cleo", "enter")
 	s.Assert(len(s.M().Titles[0].Nominees) == 1, "nobody is nominated for %s", s.M().Titles[0].Name)
 }
 
 func TestAgendaRows_ElectionTakesOverOfferWithItsName(t *testing.T) {
 	s := planOwnAgenda(t, "annual", "1. Election of Chair and Treasurer", "2. To elect an auditor",
 		"3. Election of President")
-	s.Press("f4", "4", "right", "ctrl+e", "ctrl+u", "President", "ctrl+s")
+	s.Press("f4").Show(ui.NominationsScreen).Press("right", "ctrl+e", "ctrl+u", "President", "ctrl+s")
 	s.Choose(text.TitleAdd)
 	s.Press("Auditor", "ctrl+s")
 	wantRows(s, "1 Vote: Chair", "2 Vote: Auditor", "3 Vote: President")
@@ -217,7 +221,8 @@ func TestNextStep_AsksBeforeReturningFromEmptyConfidentialItem(t *testing.T) {
 
 func TestMinutes_ListEachUnfilledOfficeUnderItsItem(t *testing.T) {
 	s := planOwnAgenda(t, "annual", "1. Election of Chair", "2. Election of Treasurer").Press("enter", "home", "enter")
-	s.Press("4", "Cleo", "enter", "esc", "1").SelectItem(1).Press("enter", "4", "Eva", "enter", "esc")
+	s.Show(ui.NominationsScreen).Press("Cleo", "enter", "esc").Show(ui.AgendaScreen).SelectItem(1).Press("enter").
+		Show(ui.NominationsScreen).Press("Eva", "enter", "esc")
 	s.Press("f8", "enter", "enter", "enter")
 	s.WantMinutes("Not filled: Chair", "2. Election of Treasurer", "Not filled: Treasurer")
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -110,7 +111,7 @@ func TestAgenda_ShowsDateIfNotToday(t *testing.T) {
 }
 
 func TestClosing_WarnsOfOpenSeatsAndUnsignedPledge(t *testing.T) {
-	s := story.Open(t, story.Tied(t)).Press("5", "enter")
+	s := story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Press("f8")
 	s.Want("chỉ tiêu còn lại", "0/5 đơn vị")
@@ -142,7 +143,7 @@ func atPreviousMinutes() []meeting.Body {
 
 // The item's note defaults to a sentence that approves the minutes.
 func TestPreviousMinutes_Approved(t *testing.T) {
-	s := story.Open(t, atPreviousMinutes()).Press("1", "space")
+	s := story.Open(t, atPreviousMinutes()).Show(ui.AgendaScreen).Press("space")
 	s.Want("Biên bản ngày 05/11/2020 được thông qua.")
 	s.Press("ctrl+s")
 	s.WantMinutes("Biên bản ngày 05/11/2020 được thông qua.")
@@ -161,7 +162,7 @@ func TestPreviousMinutes_Corrected(t *testing.T) {
 func TestPreviousMinutes_WarnsBeforeSigningIfNotApproved(t *testing.T) {
 	s := story.Open(t, atPreviousMinutes()).Press("f8", "enter", "f8")
 	s.Want("Thông qua biên bản ngày 05/11/2020: chưa ghi là đã")
-	s.Press("esc", "1", "home", "down", "space", "ctrl+s", "f8")
+	s.Press("esc").Show(ui.AgendaScreen).Press("home", "down", "space", "ctrl+s", "f8")
 	s.WantNot("chưa ghi là đã")
 }
 
@@ -178,7 +179,7 @@ func TestPreviousMinutes_NoWarningIfApprovedLater(t *testing.T) {
 // An accidental Enter ends an item and moves the cursor on. Undo must move it
 // back, so that the next note goes to the right item.
 func TestAgenda_UndoSelectsRunningItem(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("1", "enter")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("enter")
 	s.Assert(s.M().RunningItem() == nil, "the first item is still running")
 	s.Press("ctrl+z", "space", "Đủ thành phần", "ctrl+s")
 	s.Assert(s.ItemText(0) == "Đủ thành phần", "the items are %+v", s.M().Items[:2])
@@ -189,7 +190,7 @@ func TestAgenda_TypingReplacesSuggestedNote(t *testing.T) {
 	for _, c := range []struct{ first, want string }{
 		{"", "Chưa thông qua."}, {"right", "Biên bản ngày 05/11/2020 được thông qua.Chưa thông qua."},
 	} {
-		s := story.Open(t, atPreviousMinutes()).Press("1", "space")
+		s := story.Open(t, atPreviousMinutes()).Show(ui.AgendaScreen).Press("space")
 		s.WantText(text.FormSelected)
 		if c.first != "" {
 			s.Press(c.first)
@@ -197,7 +198,7 @@ func TestAgenda_TypingReplacesSuggestedNote(t *testing.T) {
 		s.Press("Chưa thông qua.", "ctrl+s")
 		note := s.ItemText(1)
 		s.Assert(note == c.want, "the note is %q", note)
-		s.Press("1", "home", "down", "space", "!", "ctrl+s") // typing appends to a saved note
+		s.Show(ui.AgendaScreen).Press("home", "down", "space", "!", "ctrl+s") // typing appends to a saved note
 		s.Assert(s.ItemText(1) == c.want+"!", "the note is %q", s.ItemText(1))
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -16,7 +17,7 @@ import (
 func openFlatsWithProxies(t *testing.T) *story.Story {
 	t.Helper()
 	s := storytest.OpenOfType(t, lang.Vietnamese, "chung-cu", storytest.BlockOfFlats()[:5]...)
-	s.Press("1", "enter", "enter", "2", "ctrl+d")
+	s.Show(ui.AgendaScreen).Press("enter", "enter").Show(ui.AttendanceScreen).Press("ctrl+d")
 	storytest.PickEach(s, "101")
 	for _, flat := range []string{"102", "103"} {
 		storytest.PickEach(s, "101")
@@ -37,9 +38,9 @@ func TestMinutes_ReportRepresentedMembersAndEndedProxies(t *testing.T) {
 	s.Press("f8")
 	s.WantText(text.Missing)
 	s.WantNot("chưa điểm danh")
-	s.Press("esc", "2", "home", "down", "enter", "vang khong", "enter")
-	s.Press("1").SelectItem(2).Press("enter")
-	s.Press("2", "ctrl+d")
+	s.Press("esc").Show(ui.AttendanceScreen).Press("home", "down", "enter", "vang khong", "enter")
+	s.Show(ui.AgendaScreen).SelectItem(2).Press("enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+d")
 	storytest.PickEach(s, "103")
 	s.Press("esc")
 	s.Assert(s.M().Units[1].Status == meeting.Absent, "flat 102 is %v", s.M().Units[1].Status)

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -22,19 +23,19 @@ func withAbsentVoter(t *testing.T, route meeting.Route, holder int) []meeting.Bo
 
 func TestMemberList_ShowsProxyAsStatus(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, withAbsentVoter(t, meeting.ByProxy, 1)).Press("2")
+	s := story.OpenIn(t, lang.English, withAbsentVoter(t, meeting.ByProxy, 1)).Show(ui.AttendanceScreen)
 	absent := s.M().Units[3].Name
 	s.WantRow(absent, "○ by proxy")
 	s.WantNot("? " + absent)
 	s.WantRow(s.M().Units[4].Name, "? not marked")
 
-	s = story.OpenIn(t, lang.English, withAbsentVoter(t, meeting.ByProxy, 5)).Press("2")
+	s = story.OpenIn(t, lang.English, withAbsentVoter(t, meeting.ByProxy, 5)).Show(ui.AttendanceScreen)
 	s.WantRow(absent, "holder absent", "○ by proxy")
 }
 
 func TestDoor_ShowsVoteByPostAsSuch(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, withAbsentVoter(t, meeting.ByPost, 0)).Press("2", "ctrl+d")
+	s := story.OpenIn(t, lang.English, withAbsentVoter(t, meeting.ByPost, 0)).Show(ui.AttendanceScreen).Press("ctrl+d")
 	s.Want("by post · card 4")
 }
 

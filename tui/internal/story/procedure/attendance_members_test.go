@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -28,7 +29,7 @@ func TestInterest_ExcludesMemberFromVoteAndQuorum(t *testing.T) {
 	t.Parallel()
 	storytest.CheckMinutesByLanguage(t, func(s *story.Story) {
 		declareInterest(s, "dan", "tab", "tab", "Ellis and Son")
-		s.Press("2").WantRow("Dan Ellis", text.InterestStatus[lang.Vietnamese])
+		s.Show(ui.AttendanceScreen).WantRow("Dan Ellis", text.InterestStatus[lang.Vietnamese])
 		s.WantText(text.QuorumLine, 5, 5)
 		s.Press("f5", "That the contract be renewed", "ctrl+s")
 		s.Want("không tính 1")
@@ -37,7 +38,8 @@ func TestInterest_ExcludesMemberFromVoteAndQuorum(t *testing.T) {
 		s.CountHands("3 2")
 		n := s.M().Rounds[0].Verdict.Names[0]
 		s.Assert(n.Passes && n.Base == 5 && n.None == 0, "the result is %+v", n)
-		s.Press("1", "enter", "2").WantText(text.QuorumLine, 6, 6) // the exclusion ends with the item
+		s.Show(ui.AgendaScreen).Press("enter").Show(ui.AttendanceScreen).
+			WantText(text.QuorumLine, 6, 6) // the exclusion ends with the item
 	}, map[meeting.Language][]string{
 		meeting.Britain: {
 			"Dan Ellis declared an interest (Ellis and Son) and did not vote on this item. A quorum remained: 5 of the other 5 members.",
@@ -63,13 +65,13 @@ func TestInterest_DeclaredDuringRollCall(t *testing.T) {
 	rule := meeting.Rule{Method: meeting.RollCallVote, Rule: tally.Default(tally.Members)}
 	s := story.Open(t,
 		append(story.Committee(5), meeting.RoundOpened{ID: "r1", Question: "That it be renewed", Rule: &rule})).
-		Press("5", "end", "enter", "+")
+		Show(ui.VoteScreen).Press("end", "enter").Sign("+")
 	declareInterest(s, "ruth")
 	s.WantError(meeting.ErrHasVoted, "Ruth Pemberton")
 	s.Press("esc")
 	declareInterest(s, "peter", "right")
 	s.WantNot("Peter Ashdown  ")
-	s.Press("+", "+", "-")
+	s.Sign("+").Sign("+").Sign("-")
 	s.Declare()
 	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the result was not declared")
 	n := s.M().Rounds[0].Verdict.Names[0]
@@ -81,7 +83,7 @@ func TestInterest_DeclaredDuringRollCall(t *testing.T) {
 }
 
 func TestInterest_WithdrawsBallotPaper(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3)).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 3)).Show(ui.VoteScreen).Press("enter")
 	declareInterest(s, "thanh tra")
 	r := s.M().Rounds[0]
 	s.Assert(*r.Issued == 4 && r.Members == 4 && r.Present == 4 && len(s.M().Unserved(r)) == 0, "the ballot is %+v", r)
@@ -98,7 +100,8 @@ func TestInterest_CanLoseQuorumForItem(t *testing.T) {
 	declareInterest(s, "ruth", "tab", "right") // for the next item
 	declareInterest(s, "priya", "tab", "right")
 	s.Assert(s.M().Quorum().Met, "the quorum is lost before that item")
-	s.Press("1", "enter", "enter", "f5", "That it be sold", "ctrl+s").WantText(lang.Same("cần 3/3, có 2"))
+	s.Show(ui.AgendaScreen).Press("enter", "enter", "f5", "That it be sold", "ctrl+s").
+		WantText(lang.Same("cần 3/3, có 2"))
 	s.Press("esc", "esc")
 	s.WantMinutes("No quorum remained: 2 of the other 3 members.")
 }
@@ -107,7 +110,7 @@ func TestMembers_JoinAndResignDuringMeeting(t *testing.T) {
 	t.Parallel()
 	storytest.CheckMinutesByLanguage(t, func(s *story.Story) {
 		s.Press("f5", "That Gwen Hall be co-opted", "ctrl+s").CountHands("6 0")
-		s.Press("2", "+", "Gwen Hall", "ctrl+s").WantText(text.QuorumLine, 7, 7)
+		s.Show(ui.AttendanceScreen).Sign("+").Press("Gwen Hall", "ctrl+s").WantText(text.QuorumLine, 7, 7)
 		s.Press("f5", "That a van be bought", "ctrl+s").CountHands("4 3")
 		s.WaitMinutes(10)
 		s.Find("resign")
@@ -146,7 +149,7 @@ func TestMembers_JoinAndResignDuringMeeting(t *testing.T) {
 
 func TestMembers_AdmittedDuringBallotGetsPaper(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3)).
-		Press("2", "+", "Báo Pháp luật", "shift+tab", "shift+tab", "right", "right", "ctrl+s")
+		Show(ui.AttendanceScreen).Sign("+").Press("Báo Pháp luật", "shift+tab", "shift+tab", "right", "right", "ctrl+s")
 	s.Assert(s.M().Rounds[0].Members == 5 && s.M().Units[5].Joined.How == meeting.Admitted,
 		"want the new member admitted but not yet in the ballot")
 	s.Press("ctrl+n")
@@ -157,12 +160,12 @@ func TestMembers_AdmittedDuringBallotGetsPaper(t *testing.T) {
 func TestMembers_NamesakesGetQualifiers(t *testing.T) {
 	t.Parallel()
 	storytest.CheckMinutesByLanguage(t, func(s *story.Story) {
-		s.Press("2", "+", "Dan Ellis", "ctrl+s").WantError(meeting.ErrNamesake, "Dan Ellis")
-		s.Press("esc", "esc", "+", "Dan Ellis", "tab", "North Ward", "tab", "0912 345 678", "ctrl+s")
+		s.Show(ui.AttendanceScreen).Sign("+").Press("Dan Ellis", "ctrl+s").WantError(meeting.ErrNamesake, "Dan Ellis")
+		s.Press("esc", "esc").Sign("+").Press("Dan Ellis", "tab", "North Ward", "tab", "0912 345 678", "ctrl+s")
 		s.Want("Dan Ellis (1)", "Dan Ellis (North Ward)")
 		s.Press("ctrl+z").Assert(len(s.M().Units) == 6 && s.M().Units[3].Name == "Dan Ellis",
 			"a single undo did not restore the members")
-		s.Press("ctrl+y", "4", "+", "dan").WantRow("Dan Ellis (North Ward)", "345 678")
+		s.Press("ctrl+y").Show(ui.NominationsScreen).Sign("+").Press("dan").WantRow("Dan Ellis (North Ward)", "345 678")
 		s.Press("down", "enter", "ctrl+s", "esc")
 		s.Assert(s.M().Candidates(s.M().Titles[0])[0].Name == "Dan Ellis (North Ward)",
 			"the wrong namesake was nominated")
@@ -218,7 +221,7 @@ func TestQuorum_FixedNumberIgnoresNewMembers(t *testing.T) {
 	s.Press("ctrl+s").WantError(text.ErrQuorum, "năm sáu")
 	s.Press("ctrl+u", "5")
 	s.WantNot(text.QuorumWhy[lang.Vietnamese])
-	s.Press("ctrl+s", "2", "+", "Báo Pháp luật", "ctrl+s").WantText(text.QuorumMissing, 5)
+	s.Press("ctrl+s").Show(ui.AttendanceScreen).Press("+", "Báo Pháp luật", "ctrl+s").WantText(text.QuorumMissing, 5)
 	s.WantMinutes("khi có mặt ít nhất 05 đơn vị: cần 05 trên 14 đơn vị.")
 }
 
@@ -227,7 +230,7 @@ func TestQuorum_ChangeNeedsReasonAndIsMinuted(t *testing.T) {
 	storytest.CheckMinutesByLanguage(t, func(s *story.Story) {
 		typeQuorum(s, "one fifth, at least 10")
 		s.Press("ctrl+s").WantError(meeting.ErrReason)
-		s.Press("rule 12", "ctrl+s", "2").WantText(text.QuorumNeeds, 10, "1/5, ít nhất 10")
+		s.Press("rule 12", "ctrl+s").Show(ui.AttendanceScreen).WantText(text.QuorumNeeds, 10, "1/5, ít nhất 10")
 		n := 0
 		next, err := meeting.After(s.M(), func() meeting.ID { n++; return story.MemberID(n) })
 		s.Assert(err == nil && next[0].(meeting.Created).Info.QuorumRule() == s.M().Info.QuorumRule(),
@@ -256,13 +259,13 @@ func TestResignation_AbsentMemberLeftOutOfRollCall(t *testing.T) {
 	away := meeting.UnitsMarked{Units: []meeting.ID{story.MemberID(4), story.MemberID(5)}, Status: meeting.Excused}
 	s := story.Open(t, append(bodies, away, resignation(5)))
 	s.WaitMinutes(5)
-	s.Press("1", "enter", "enter").Assert(s.M().Quorum().Met, "there is no quorum")
+	s.Show(ui.AgendaScreen).Press("enter", "enter").Assert(s.M().Quorum().Met, "there is no quorum")
 	s.WantMinutes("(3 of 4 members; quorum 3)", "A quorum was present: 3 of 4 members.", "Joan Whitby resigned at")
 }
 
 func TestNews_CountsMembersAtRollCall(t *testing.T) {
 	s := storytest.OpenBoardOfSix(t, meeting.Britain)
-	s.Press("2", "delete", "ctrl+s", "+", "Gwen Hall", "ctrl+s")
+	s.Show(ui.AttendanceScreen).Press("delete", "ctrl+s").Sign("+").Press("Gwen Hall", "ctrl+s")
 	storytest.WantOnceInDocument(t, paper.News(s.M()), "6 of 6 members attended.")
 }
 
@@ -278,7 +281,7 @@ func TestBlankCounts_ExcludeResignedAndInterestedMembers(t *testing.T) {
 func TestCombinedPaper_ShowsVotersBetweenItems(t *testing.T) {
 	declared := meeting.InterestDeclared{Unit: story.MemberID(7), Item: story.ItemID(4)}
 	s := story.Open(t, append(storytest.CouncilOfNine(), declared, meeting.ItemFinished{Item: story.ItemID(4)}))
-	s.Press("5", "enter").WantText(text.CombinedPaperVoters, 8, 7)
+	s.Show(ui.VoteScreen).Press("enter").WantText(text.CombinedPaperVoters, 8, 7)
 }
 
 func TestPledge_ExcludesResignedMember(t *testing.T) {
@@ -298,8 +301,8 @@ func TestInterest_DeclaredDuringShowOfHands(t *testing.T) {
 
 func TestMinutes_MergeQualifierAndJoiningNote(t *testing.T) {
 	s := storytest.OpenBoardOfSix(t, meeting.Britain)
-	s.Press("2", "+", "Dan Ellis", "tab", "North Ward", "ctrl+s")
-	s.Press("+", "Eve Ford", "tab", "tab", "0912 345 678", "ctrl+s")
+	s.Show(ui.AttendanceScreen).Sign("+").Press("Dan Ellis", "tab", "North Ward", "ctrl+s")
+	s.Sign("+").Press("Eve Ford", "tab", "tab", "0912 345 678", "ctrl+s")
 	s.WantMinutes("Dan Ellis (North Ward; a member from 2.10 pm)", "Eve Ford (2; a member from 2.10 pm)")
 }
 
@@ -342,6 +345,6 @@ func TestQuorum_FixedNumberAppearsOnce(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5))
 	typeQuorum(s, "4")
-	s.Press("tab", "rule 12", "ctrl+s", "2").WantText(text.QuorumFixed, 4)
+	s.Press("tab", "rule 12", "ctrl+s").Show(ui.AttendanceScreen).WantText(text.QuorumFixed, 4)
 	s.WantNot("4 (4)")
 }

@@ -6,12 +6,13 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
 
 func TestAttendance_MarkingUpdatesQuorum(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("2")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen)
 	wantQuorum := func(present int, outcome string) {
 		t.Helper()
 		s.WantRow(text.QuorumLine.In(lang.Vietnamese, present, 5), "cần 4 (2/3)", outcome)
@@ -30,7 +31,7 @@ func TestAttendance_MarkingUpdatesQuorum(t *testing.T) {
 }
 
 func TestAttendance_ExcusesMember(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("2", "down", "enter", "down", "enter")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen).Press("down", "enter", "down", "enter")
 	s.Assert(s.M().Units[1].Status == meeting.Excused, "the member is %q", s.M().Units[1].Status)
 	s.WantRow("Vụ Tổ chức cán bộ", "○", text.Statuses[meeting.Excused][lang.Vietnamese])
 	s.Press("enter", "down", "down", "down") // a member who never arrived cannot leave
@@ -42,7 +43,7 @@ func TestAttendance_LateArrivalAndEarlyDeparture(t *testing.T) {
 	s.WaitMinutes(12)
 	s.Press("enter") // the roll call is over at 14:12
 	s.WaitMinutes(8)
-	s.Press("2", "end", "space")
+	s.Show(ui.AttendanceScreen).Press("end", "space")
 	s.WantRow("Cục Công nghệ thông tin", text.ArrivedAt.In(lang.Vietnamese, "14:20"))
 	s.WaitMinutes(30)
 	s.WantNoEvents(func() { s.Press("home", "space", "esc") }) // cancel the question, so the member stays
@@ -66,19 +67,19 @@ func TestAttendance_CorrectsArrivalTime(t *testing.T) {
 	s.WaitMinutes(12)
 	s.Press("enter") // the roll call is over at 14:12
 	s.WaitMinutes(18)
-	s.Press("2", "down", "enter", "gio den", "enter")
+	s.Show(ui.AttendanceScreen).Press("down", "enter", "gio den", "enter")
 	s.Fill("14:20")
 	s.WantRow("Vụ Tổ chức cán bộ", text.ArrivedAt.In(lang.Vietnamese, "14:20"))
 	s.WantMinutes("Từ 14 giờ 20 có mặt 05 đơn vị")
 
-	s.Press("2", "home", "-", "space", "enter", "gio den", "enter")
+	s.Show(ui.AttendanceScreen).Press("home").Sign("-").Press("space", "enter", "gio den", "enter")
 	s.Fill("14:00")
 	s.Press("7", "home")
 	s.WantNot("Ra về", "trở lại")
 }
 
 func TestAttendance_NamesSubstitute(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("2", "enter", "end", "uy quyen", "enter")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen).Press("enter", "end", "uy quyen", "enter")
 	s.Fill("", "", "Phó Vụ trưởng", "Giấy ủy quyền số 05")
 	u := s.M().Units[0]
 	s.Assert(u.Substitute.Office == "Phó Vụ trưởng" && u.Authority == "Giấy ủy quyền số 05",
@@ -87,7 +88,7 @@ func TestAttendance_NamesSubstitute(t *testing.T) {
 }
 
 func TestGuests_AddReorderAndRemove(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("2", "right", "+")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen).Press("right", "+")
 	s.Fill(story.Keep, "", "Đại diện Văn phòng Chính phủ")
 	s.Assert(len(s.M().Guests) == 3, "no guest was added")
 	s.Press("end", "ctrl+up", "ctrl+up")
@@ -100,7 +101,7 @@ func TestGuests_AddReorderAndRemove(t *testing.T) {
 }
 
 func TestOfficers_AddAndRemove(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("2", "left", "+")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen).Press("left", "+")
 	s.Want(text.Roles[meeting.Secretary][lang.Vietnamese]) // the form suggests the role that is still vacant
 	s.FirstField()
 	s.Press("right", "right") // teller
@@ -112,7 +113,7 @@ func TestOfficers_AddAndRemove(t *testing.T) {
 }
 
 func TestMembers_AddEditAndRemoveBeforeMeeting(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("2", "+")
+	s := story.Open(t, story.Created(5)).Show(ui.AttendanceScreen).Press("+")
 	s.Fill("thanh  tra bộ") // an existing member, with different case and spacing
 	s.WantError(meeting.ErrSameName, "Thanh tra Bộ")
 	s.Fill("Cục Bổ trợ tư pháp")
@@ -126,13 +127,13 @@ func TestMembers_AddEditAndRemoveBeforeMeeting(t *testing.T) {
 }
 
 func TestAttendance_EditsGuestsAndOfficers(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("2", "right", "ctrl+e")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.AttendanceScreen).Press("right", "ctrl+e")
 	s.Fill("đồng chí", "Phan Chí Hiếu", "Thứ trưởng Bộ Tư pháp")
 	s.Want("đồng chí Phan Chí Hiếu, Thứ trưởng Bộ Tư pháp")
 	s.Press("right", "ctrl+e", "up", "up", "right") // the chair becomes the secretary
 	s.Press("ctrl+s")
 	s.Assert(s.M().Officers[0].Role == meeting.Secretary, "the officers are %v", s.M().Officers)
-	s.Press("+", "tab", "Đại diện Văn phòng Bộ", "ctrl+s")
+	s.Sign("+").Press("tab", "Đại diện Văn phòng Bộ", "ctrl+s")
 	s.Assert(len(s.M().With(meeting.Chair)) == 1, "the officers are %v", s.M().Officers)
 	s.Press("home", "ctrl+down")
 	s.Assert(s.M().Trail()[len(s.M().Trail())-1].Body.Kind() == "officer-moved/1", "nothing was moved")
@@ -144,7 +145,7 @@ func TestAttendance_ExtraSpaceMarksNobodyAsLeft(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 3))
 	status := func(i int) meeting.Status { return s.M().Units[i].Status }
 	s.WaitMinutes(10)
-	s.Press("enter", "2", "end", "space") // the last member arrives
+	s.Press("enter").Show(ui.AttendanceScreen).Press("end", "space") // the last member arrives
 	s.Assert(status(4) == meeting.Present, "the status is %q", status(4))
 	s.WantRefused("space", text.ErrMarked, "Cục Công nghệ thông tin")
 	s.Press("up", "space") // the fourth arrives; the fifth is already present
@@ -152,11 +153,11 @@ func TestAttendance_ExtraSpaceMarksNobodyAsLeft(t *testing.T) {
 	s.Assert(status(3) == meeting.Present && status(4) == meeting.Present,
 		"the statuses are %q and %q", status(3), status(4))
 
-	s.Press("home", "-") // the first member leaves
+	s.Press("home").Sign("-") // the first member leaves
 	s.Assert(status(0) == meeting.Left, "the status is %q", status(0))
 	s.Press("space")
 	s.Assert(status(0) == meeting.Present && len(s.M().Units[0].Moves) == 1, "the status is %q", status(0))
-	s.Press("-")
+	s.Sign("-")
 	s.Assert(status(0) == meeting.Left, "the status is %q", status(0))
 	s.Assert(status(1) == meeting.Present && status(2) == meeting.Present, "others left too")
 
@@ -169,14 +170,14 @@ func TestAttendance_ExtraSpaceMarksNobodyAsLeft(t *testing.T) {
 // for "excused".
 func TestAttendance_FindsStatusBySynonym(t *testing.T) {
 	s := story.Open(t, story.InEnglish(t, story.Created(5)), func(o *tui.Options) { o.Lang = lang.English }).
-		Press("2", "enter", "exc", "enter")
+		Show(ui.AttendanceScreen).Press("enter", "exc", "enter")
 	s.Assert(s.M().Units[0].Status == meeting.Excused, "the status is %q", s.M().Units[0].Status)
 }
 
 // A member's phone number must not appear while the room shares the secretary's
 // screen.
 func TestMembers_PhoneHiddenOnSharedScreen(t *testing.T) {
-	s := story.Open(t, story.Begun(3, 3)).Press("2", "ctrl+e")
+	s := story.Open(t, story.Begun(3, 3)).Show(ui.AttendanceScreen).Press("ctrl+e")
 	s.Fill(story.Keep, story.Keep, story.Keep, story.Keep, "hỏi văn thư")
 	s.WantError(text.ErrPhone, "hỏi văn thư")
 	s.Press("ctrl+u", "024 1080", "ctrl+s")

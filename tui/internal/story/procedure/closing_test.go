@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -38,9 +39,9 @@ func TestClosing_DetailsCanBeAddedUntilSigned(t *testing.T) {
 	s.Find("sua thong tin")
 	s.WantNot(text.NewStart[lang.Vietnamese], text.NewQuorum[lang.Vietnamese])
 	s.Fill(story.Keep, story.Keep, "Phòng họp 2", story.Keep, story.Keep, story.Keep, story.Keep, "05")
-	s.Press("2", "right", "right", "+")
+	s.Show(ui.AttendanceScreen).Press("right", "right", "+")
 	s.Fill(story.Keep, "Bà", "Lê Thị Minh", "Chuyên viên")
-	s.Press("1", "home", "space", "Các đơn vị ổn định chỗ ngồi.", "ctrl+s")
+	s.Show(ui.AgendaScreen).Press("home", "space", "Các đơn vị ổn định chỗ ngồi.", "ctrl+s")
 	s.WantMinutes("Phòng họp 2", "Lê Thị Minh", "ổn định chỗ ngồi")
 	s.WantNot("Đính chính")
 	s.Press("f8")
@@ -48,7 +49,7 @@ func TestClosing_DetailsCanBeAddedUntilSigned(t *testing.T) {
 	s.Press("ctrl+y")
 	s.Assert(!s.M().Signing.IsZero() && len(s.M().Amendments) == 0,
 		"want signed minutes with no corrections, got %+v", s.M().Amendments)
-	s.WantNoEvents(func() { s.Press("1", "space") })
+	s.WantNoEvents(func() { s.Show(ui.AgendaScreen).Press("space") })
 	s.WantError(text.ErrMinutesSigned)
 	s.Press("esc", "ctrl+z") // undo the signing
 	s.WantText(text.UnsignTitle)
@@ -63,7 +64,7 @@ func TestPledge_AvailableInEnglish(t *testing.T) {
 	s.Find("pledge")
 	s.Press("We share what we learn.", "ctrl+s")
 	s.Assert(s.M().Info.Pledge == "We share what we learn.", "the pledge is %q", s.M().Info.Pledge)
-	s.Press("6", "right", "ctrl+e") // the pledge now has its own tab
+	s.Show(ui.DecisionsScreen).Press("right", "ctrl+e") // the pledge now has its own tab
 	s.Want("We share what we learn.")
 }
 
@@ -91,7 +92,8 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 	addDetail("thư ký", story.Keep, "Bà", "Lê Thị Minh", "Chuyên viên") // the secretary
 	addDetail("địa điểm", "Phòng họp 2")
 	addDetail("có số", "05")
-	s.Press("1", "home", "space", "Ổn định chỗ ngồi.", "ctrl+s", "6", "left", "+")
+	s.Show(ui.AgendaScreen).Press("home", "space", "Ổn định chỗ ngồi.", "ctrl+s").Show(ui.DecisionsScreen).
+		Press("left", "+")
 	s.Fill("Báo cáo quý I", "Các đơn vị")
 	s.Press("f8")
 	s.WantNot(text.MissingHeading[lang.Vietnamese])
@@ -127,7 +129,8 @@ func TestClosing_ThroughSigningAndHandover(t *testing.T) {
 // Excusing the chair shows a warning at once, with the key that names a
 // replacement. If it is ignored, the dialog that closes the meeting repeats it.
 func TestOfficers_AbsentChairIsReplaced(t *testing.T) {
-	s := story.Open(t, story.StaffMeeting(t)).Press("1", "enter", "2", "home", "enter", "down", "enter")
+	s := story.Open(t, story.StaffMeeting(t)).Show(ui.AgendaScreen).Press("enter").Show(ui.AttendanceScreen).
+		Press("home", "enter", "down", "enter")
 	s.WantMessage(text.OfficerAway.In(lang.Vietnamese, "Trần Văn An", "Chủ trì"))
 	s.Press("f8")
 	s.Want("Sau khi kết thúc vẫn bổ sung được vào biên bản:")

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -33,7 +34,7 @@ func TestConciseMinutes_ReportWithdrawal(t *testing.T) {
 	nominee := meeting.NewNominee{ID: "n", Name: "Phòng Lan", By: "Phòng Sen"}
 	s := story.Open(t, conferenceDuring(meeting.Nomination, "Đề cử",
 		meeting.Nominated{Title: story.Conference(5).Titles[0].ID, NewNominee: nominee}))
-	s.Press("4", "-", "nhường đơn vị bạn", "enter")
+	s.Show(ui.NominationsScreen).Sign("-").Press("nhường đơn vị bạn", "enter")
 	s.WantMinutes("Phòng Lan (đề cử: Phòng Sen) xin rút (lý do: nhường đơn vị bạn).")
 }
 

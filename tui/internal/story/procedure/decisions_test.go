@@ -8,20 +8,21 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/parse/dates"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
 
 func TestDecisions_AddEditAndStrikeOut(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("6", "+")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Sign("+")
 	s.Fill("Thống nhất phát động phong trào thi đua chuyên đề.")
-	s.Press("+")
+	s.Sign("+")
 	s.Fill("Giao Văn phòng Bộ tổng hợp.")
 	m := s.M()
 	s.Assert(len(m.Decisions) == 2 && m.Decisions[1].Number == 2, "the decisions are %+v", m.Decisions)
 	s.Press("end", "ctrl+e", " Thời hạn: quý I.", "ctrl+s")
 	s.Want("Giao Văn phòng Bộ tổng hợp. Thời hạn: quý I.")
-	s.Press("-")
+	s.Sign("-")
 	s.WantNoEvents(func() { s.Fill("") })
 	s.WantError(meeting.ErrReason)
 	s.Fill("trùng nhiệm vụ")
@@ -33,14 +34,14 @@ func TestDecisions_AddEditAndStrikeOut(t *testing.T) {
 
 func TestDecisions_DeclaredResultCannotBeEdited(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-")).
-		Press("5", "enter", "ctrl+r", "enter", "enter", "6")
-	for _, k := range []string{"ctrl+e", "-"} {
+		Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter").Show(ui.DecisionsScreen)
+	for _, k := range []string{"ctrl+e", story.Sign("-")} {
 		s.WantRefused(k, meeting.ErrDeclaredFinal)
 	}
 }
 
 func TestHeads_AnnouncedForNextYear(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("6", "ctrl+o")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("ctrl+o")
 	headsOffice := text.TermOffice.With(s.M().Info.Head)
 	s.Press("tab", "tab", "tab", "05/QĐ-CTĐ1", "tab", "ngày 15 tháng 12 năm 2020")
 	s.Answer(headsOffice, "Vụ trưởng Vụ Hợp tác quốc tế").Press("tab", "tab", "Chánh Văn phòng Bộ", "ctrl+s")
@@ -58,7 +59,7 @@ func TestHeads_AnnouncedForNextYear(t *testing.T) {
 }
 
 func TestPledge_SignedByMembersPresent(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 4)).Press("6", "right", "space")
+	s := story.Open(t, story.Begun(5, 4)).Show(ui.DecisionsScreen).Press("right", "space")
 	s.WantText(text.PledgeCount, 1, 5)
 	s.Press("ctrl+a")
 	s.WantText(text.PledgeCount, 4, 5)
@@ -70,7 +71,7 @@ func TestPledge_SignedByMembersPresent(t *testing.T) {
 
 // Enter assigns a decision to an owner, which creates an action to follow up.
 func TestDecisions_AssignedAsAction(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("6", "+")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Sign("+")
 	s.Fill("Mua hai máy tính.")
 	s.Press("enter")
 	s.Fill("", "Thanh tra Bộ")
@@ -81,7 +82,7 @@ func TestDecisions_AssignedAsAction(t *testing.T) {
 	s.Fill("Mua ba máy tính.")
 	s.WantMinutes("Mua ba máy tính. Giao thực hiện nội dung này: Văn phòng Bộ " +
 		"(phối hợp: Thanh tra Bộ; thời hạn: ngày 31 tháng 3 năm 2021).")
-	s.Press("6", "left")
+	s.Show(ui.DecisionsScreen).Press("left")
 	s.WantRow("Mua ba máy tính", "Văn phòng Bộ", "31/03/2021")
 	s.Press("enter")
 	s.Fill("Cục Kế hoạch – Tài chính")
@@ -92,7 +93,7 @@ func TestDecisions_AssignedAsAction(t *testing.T) {
 }
 
 func TestActions_AddEditAndComplete(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+")
 	s.Fill("Nâng cao nhận thức về công tác thi đua.", "Các đơn vị", "", "30/2/2021")
 	s.WantError(dates.ErrNoDay, "30/2/2021")
 	s.Press("shift+tab", "ctrl+u", "tab", "ctrl+u", "31/3", "ctrl+s")
@@ -125,16 +126,16 @@ func TestActions_AttributedOnlyToDirectingSpeaker(t *testing.T) {
 	bodies := append(story.Begun(5, 5), meeting.ItemChanged{NewItem: directing},
 		meeting.ItemBegun{Item: story.ItemID(3)})
 	bodies = append(bodies, speech("s1", "Thanh tra Bộ")...)
-	s := story.Open(t, bodies).Press("6", "left", "+", "Nộp báo cáo đúng hạn", "ctrl+s")
+	s := story.Open(t, bodies).Show(ui.DecisionsScreen).Press("left").Sign("+").Press("Nộp báo cáo đúng hạn", "ctrl+s")
 	s.Assert(s.M().Directives[0].By == "", "the action is from %q", s.M().Directives[0].By)
 
 	bodies = append(append(bodies, meeting.ItemBegun{Item: story.ItemID(5)}), speech("s2", "đồng chí Phan Chí Hiếu")...)
-	s = story.Open(t, bodies).Press("6", "left", "+", "Nộp báo cáo đúng hạn", "ctrl+s")
+	s = story.Open(t, bodies).Show(ui.DecisionsScreen).Press("left").Sign("+").Press("Nộp báo cáo đúng hạn", "ctrl+s")
 	s.Assert(s.M().Directives[0].By == "đồng chí Phan Chí Hiếu", "the action is from %q", s.M().Directives[0].By)
 }
 
 func TestDecisions_RefusedBeforeMeeting(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("6")
+	s := story.Open(t, story.Created(5)).Show(ui.DecisionsScreen)
 	for _, k := range []string{"+", "ctrl+o"} {
 		s.WantRefused(k, meeting.ErrNotRunning)
 	}
@@ -150,7 +151,7 @@ func TestHeads_RemovingDeputyKeepsOthers(t *testing.T) {
 		append(story.Begun(5, 5), meeting.HeadsAnnounced{
 			Heads: meeting.Heads{ID: "h1", Year: 2021, Head: meeting.Person{Name: "Bạch Quốc An"}, Deputies: two},
 		}))
-	s.Press("6", "ctrl+o")
+	s.Show(ui.DecisionsScreen).Press("ctrl+o")
 	s.Fill(story.Keep, "", story.Keep, "", "32/13/2020")
 	s.Press("18/12/2020", "ctrl+s")
 	h := s.M().Heads
@@ -160,7 +161,7 @@ func TestHeads_RemovingDeputyKeepsOthers(t *testing.T) {
 // The form spells out a date as it is typed. A date without a year that was a
 // few days ago is overdue; it does not move to next year.
 func TestActions_DueDateShownInFull(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("6", "+")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Sign("+")
 	s.Fill("Mua máy tính")
 	s.Press("enter")
 	s.Fill("Văn phòng Bộ", "", "31 tháng 2 năm 2021")
@@ -172,7 +173,7 @@ func TestActions_DueDateShownInFull(t *testing.T) {
 }
 
 func TestActions_FormShowsDecisionText(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("6", "+")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Sign("+")
 	s.Fill("Thay máy chiếu ở Hội trường")
 	s.Press("enter")
 	s.WantRow("│ Thay máy chiếu", "Thay máy chiếu ở Hội trường.")
@@ -183,12 +184,12 @@ func TestActions_FormShowsDecisionText(t *testing.T) {
 // Any action can have helpers, like one that comes from a decision, and the
 // minutes name them.
 func TestActions_NameHelpers(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+")
 	s.Fill("Tổng kết chuyên đề", "Văn phòng Bộ", "Thanh tra Bộ", "31/3/21")
 	d := s.M().Directives[0]
 	s.Assert(d.Owner == "Văn phòng Bộ" && d.With == "Thanh tra Bộ" && d.Due == "2021-03-31", "the action is %+v", d)
 	s.WantMinutes("Thanh tra Bộ")
-	s.Press("6", "enter")
+	s.Show(ui.DecisionsScreen).Press("enter")
 	s.WantRow(text.ActionHelpers[0], "Thanh tra Bộ")
 	s.Fill(story.Keep, story.Keep, "")
 	s.Assert(s.M().Directives[0].With == "", "the action is %+v", s.M().Directives[0])
@@ -210,7 +211,7 @@ func TestActions_CarriedOverShowOrigin(t *testing.T) {
 			Pledge:       true,
 		},
 	}}))
-	s.Press("6", "right", "right")
+	s.Show(ui.DecisionsScreen).Press("right", "right")
 	s.Want("Kiện toàn Hội đồng", "Thứ trưởng; Hội nghị năm 2019")
 	s.Press("down")
 	s.Want("Mỗi đơn vị một mô hình", "Giao ước thi đua; Hội nghị năm 2019")
@@ -219,17 +220,17 @@ func TestActions_CarriedOverShowOrigin(t *testing.T) {
 // Pledge commitments and carried-over actions use the same form as other
 // actions. A carried-over action can be added before the meeting begins.
 func TestActions_AddCommitmentsAndCarriedOver(t *testing.T) {
-	s := story.Open(t, story.Created(5)).Press("6", "left", "+")
+	s := story.Open(t, story.Created(5)).Show(ui.DecisionsScreen).Press("left", "+")
 	s.Fill("Kiện toàn Hội đồng", "Văn phòng Bộ", "31/3", "", story.Keep, "Hội nghị năm 2019")
 	d := s.M().Directives[0]
 	s.Assert(d.Origin == "Hội nghị năm 2019" && d.Item == "" && d.Due != "", "the action is %+v", d)
 
-	s = story.Open(t, story.Begun(5, 5)).Press("6", "left", "+")
+	s = story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+")
 	s.Fill("Mỗi đơn vị một mô hình", story.Keep, story.Keep, story.Keep)
 	s.Assert(s.M().Directives[0].Own(), "the action does not belong to this meeting")
-	s.Press("+", "Nộp báo cáo đúng hạn", "tab", "tab", "tab", "tab", "tab", "right", "ctrl+s")
+	s.Sign("+").Press("Nộp báo cáo đúng hạn", "tab", "tab", "tab", "tab", "tab", "right", "ctrl+s")
 	s.Assert(s.M().Directives[1].Pledge, "the action is not a pledge commitment: %+v", s.M().Directives[1])
-	s.Press("+", "Kiện toàn Hội đồng", "tab", "tab", "tab", "tab", "tab", "left")
+	s.Sign("+").Press("Kiện toàn Hội đồng", "tab", "tab", "tab", "tab", "tab", "left")
 	s.WantRefused("ctrl+s", meeting.ErrEmpty)
 }
 
@@ -238,7 +239,8 @@ func TestActions_AddCommitmentsAndCarriedOver(t *testing.T) {
 func TestConclusions_IncludeVotesOfAnyItem(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua 02 máy tính", "ctrl+s")
 	s.CountHands("5 0")
-	s.Press("4", "+", "Thanh tra Bộ", "tab", "ctrl+s", "esc", "space", "5", "home", "enter")
+	s.Show(ui.NominationsScreen).Sign("+").Press("Thanh tra Bộ", "tab", "ctrl+s", "esc", "space").Show(ui.VoteScreen).
+		Press("home", "enter")
 	s.Press("ctrl+s")
 	s.Press("enter")
 	s.Fill("5")

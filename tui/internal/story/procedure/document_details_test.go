@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -16,7 +17,7 @@ import (
 
 func TestExportMenu_OpensFormAtMissingDetail(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, storytest.ThreeWinners()).Press("5", "f4", "enter")
+	s := story.Open(t, storytest.ThreeWinners()).Show(ui.VoteScreen).Press("f4", "enter")
 	s.Press("f7", "kính gửi", "enter", "Giám đốc Sở Mưa", "ctrl+s")
 	s.Press("f7", "căn cứ", "enter", "Quy chế số 7", "ctrl+s")
 	s.Press("f7", text.MissingSigner[lang.Vietnamese], "enter", "Lê Văn Na", "ctrl+s")
@@ -27,7 +28,7 @@ func TestExportMenu_OpensFormAtMissingDetail(t *testing.T) {
 func TestExport_RemindsOfReportsThatGoWithProposal(t *testing.T) {
 	t.Parallel()
 	const reminder = "Báo cáo thành tích"
-	s := story.Open(t, storytest.ThreeWinners()).Press("5", "f4", "enter", "f7", "enter")
+	s := story.Open(t, storytest.ThreeWinners()).Show(ui.VoteScreen).Press("f4", "enter", "f7", "enter")
 	s.WantText(text.Exported)
 	s.WantNot(reminder)
 	s.Backend.ExtraPaths = []string{paper.Proposal(s.M())[0].File + ".pdf"}

@@ -6,12 +6,13 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
 func TestNomination_IsNameAndEnter(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "tccb", "enter", "thanh tra")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("tccb", "enter", "thanh tra")
 	list := s.App.Controls().Dialog()
 	s.Press("tab", "vpb")
 	s.Assert(s.App.Controls().Dialog() == list, "the nominator has a dialog of its own")
@@ -26,13 +27,13 @@ func TestNomination_IsNameAndEnter(t *testing.T) {
 func TestNomination_StrayEnterNominatesNobody(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, story.Begun(5, 5))
-	s.WantNoEvents(func() { s.Press("4", "+", "enter") })
+	s.WantNoEvents(func() { s.Show(ui.NominationsScreen).Sign("+").Press("enter") })
 }
 
 func TestSpeech_StartsAndEndsWithOneKey(t *testing.T) {
 	t.Parallel()
 	for _, note := range []string{"", "Nhất trí."} {
-		s := story.OpenMirrored(t, story.Begun(5, 5)).Press("3", "thanh tra", "enter", "f4")
+		s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.SpeakersScreen).Press("thanh tra", "enter", "f4")
 		s.Type(note)
 		sp := s.Press("f4").M().Speeches[0]
 		s.Assert(sp.State() == meeting.SpeechOver && sp.Note == note && sp.Seconds == 0, "the speech is %+v", sp)
@@ -41,7 +42,8 @@ func TestSpeech_StartsAndEndsWithOneKey(t *testing.T) {
 
 func TestSpeech_InheritsLastLimit(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("3", "thanh tra", "tab", "tab", "3", "enter", "tccb", "enter")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.SpeakersScreen).
+		Press("thanh tra", "tab", "tab", "3", "enter", "tccb", "enter")
 	s.Assert(s.M().Speeches[1].Seconds == 180, "the speech is %+v", s.M().Speeches[1])
 }
 

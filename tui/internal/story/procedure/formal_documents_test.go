@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -17,7 +18,7 @@ func TestCurrentHeads_MayBeMemberOrganisation(t *testing.T) {
 		Head: meeting.Person{Honorific: "ông", Name: "Lê Văn Mẫu", Office: "Vụ trưởng"},
 	}}))
 	member := meeting.Person{Name: s.M().Units[1].Name}
-	s.Press("2", "left", "ctrl+o").Fill(member.Name)
+	s.Show(ui.AttendanceScreen).Press("left", "ctrl+o").Fill(member.Name)
 	s.Assert(s.M().ClusterHeads.Head == member, "the head is %+v", s.M().ClusterHeads.Head)
 }
 
@@ -26,7 +27,7 @@ func TestTitleForm_ChangedMajorityLosesItsSource(t *testing.T) {
 	title := story.Open(t, story.Created(5)).M().Titles[0].NewTitle
 	title.Rule.Source = "Nghị định Mẫu"
 	s := story.Open(t, append(story.Created(5), meeting.TitleChanged{NewTitle: title}))
-	s.Press("4").Choose(text.TitleEdit).Fill(story.Keep, "4")
+	s.Show(ui.NominationsScreen).Choose(text.TitleEdit).Fill(story.Keep, "4")
 	s.Assert(s.M().Titles[0].Rule.Source != "", "changing the seats removed the source")
 	s.Choose(text.TitleEdit).FirstField()
 	s.Press("tab", "tab", "left")
@@ -67,7 +68,7 @@ func TestRuleForm_CorrectedMajorityLosesItsSource(t *testing.T) {
 	title := story.Open(t, story.Created(5)).M().Titles[0].NewTitle
 	title.Rule.Source = "Nghị định Mẫu"
 	s := story.Open(t, append(story.Created(5), meeting.TitleChanged{NewTitle: title}))
-	s.Press("4").Find("correct this")
+	s.Show(ui.NominationsScreen).Find("correct this")
 	s.Press("the le", "enter", "ctrl+u", "3/5", "ctrl+s", "enter")
 	rule := s.M().Titles[0].Rule
 	s.Assert(rule.Threshold.Den == 5 && rule.Source == "", "the rule is %+v", rule)

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -30,7 +31,7 @@ func TestImport_ProposesLetterheadAndAddsAwards(t *testing.T) {
 
 func TestAwardForm_ShowsSourceOfCandidates(t *testing.T) {
 	s := story.Open(t, story.Created(3))
-	s.Press("4", "ctrl+o")
+	s.Show(ui.NominationsScreen).Press("ctrl+o")
 	s.WantText(text.FromLabel)
 	s.Press("Cúp Sen").Answer(text.FromLabel, s.M().Titles[0].Name).Press("ctrl+s")
 	titles := s.M().Titles

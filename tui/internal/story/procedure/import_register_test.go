@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -17,7 +18,7 @@ func TestImport_Registrations(t *testing.T) {
 			[]string{"1", s.M().Units[0].Name, first.Name + " và " + second.OnPaper()},
 			[]string{"2", "Báo Mẫu", first.Name + "; " + first.Name + " hạng nhất"},
 			[]string{"3", "Viện Mẫu", "Không"}))
-		s.Press("2", "ctrl+o", "enter")
+		s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 		s.Want("“" + first.Name + " hạng nhất”")
 		s.Press("enter", "enter")
 		s.Assert(len(s.M().Units) == 5 && len(s.M().Register) == 3, "%d members, registered: %+v", len(s.M().Units),

@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -51,7 +52,7 @@ func TestImport_UsesCurrentMeetingState(t *testing.T) {
 	s := story.Open(t, story.Created(3)).WithTimers()
 	s.SetRosterFile("/nhà/a.xlsx",
 		story.Roster(story.RosterHeader, []string{"1", "Thanh tra Bộ", "ông Nguyễn Văn An", "Chánh Thanh tra", "", ""}))
-	s.Press("2", "ctrl+o")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o")
 	s.HoldCommands()
 	s.Press("enter")
 	s.Pause(10 * time.Second) // keys wait no longer
@@ -136,7 +137,7 @@ func TestPreview_SwitchesWorksheet(t *testing.T) {
 	s.Backend.Rosters = map[string]roster.Roster{
 		"/nhà/a.xlsx": first, "/nhà/a.xlsxNăm 2021": second, "/nhà/a.xlsxNăm 2020": first,
 	}
-	s.Press("2", "ctrl+o")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o")
 	s.Press("enter") // The fake lists each worksheet as a file; the first is the workbook.
 	s.WantText(text.RosterWorksheets, "Năm 2021")
 	s.Want("+ Thanh tra Bộ")
@@ -165,7 +166,7 @@ func TestPreview_JumpsToNextProblem(t *testing.T) {
 		})
 	}
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster(lines...))
-	s.Press("2", "ctrl+o", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.Want("+ Phòng Giáo dục và Đào tạo số 61", "“gọi sau 60”")
 	s.Press("n")
 	s.Want("+ Phòng Giáo dục và Đào tạo số 199", "“gọi sau 198”")
@@ -183,7 +184,7 @@ func TestPreview_WarnsAboutWrongTotalAndUnknownColumn(t *testing.T) {
 		story.Roster([]string{"STT", "Đơn vị", "Tự chấm", "Thẩm định", "Điểm nóng", "Tổng điểm"},
 			[]string{"1", "Vụ A", "90", "91", "1", "91"}, []string{"2", "Vụ B", "80", "81", "1", "81"},
 			[]string{"3", "Vụ C", "70", "71", "1", "141"}))
-	s.Press("2", "ctrl+o", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantText(text.RosterLeftOut, "Điểm nóng")
 	s.WantText(text.RosterCount, 3, 3)
 	s.Want("chưa rõ nội dung")
@@ -205,7 +206,7 @@ func TestPreview_AsksWhichColumnHasNames(t *testing.T) {
 	}}}, "")
 	s.Assert(errors.Is(err, roster.ErrNoHeader), "the list was recognised: %v", err)
 	s.SetRosterFile("/nhà/a.xlsx", r)
-	s.Press("2", "ctrl+o", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantText(text.RosterNoUnit)
 	s.Press("1", "right", "0", "enter")
 	s.Assert(len(s.M().Units) == 3 && s.M().Units[1].Name == "Alpha 1", "the members are %+v", s.M().Units)
@@ -219,7 +220,7 @@ func TestPreview_IncludesAndExcludesRows(t *testing.T) {
 		story.Roster([]string{"Đơn vị", "Người đại diện"}, []string{"KHỐI SỞ", ""}, []string{"Sở A", "Lê A"},
 			[]string{"Sở B", "Lê B"}, []string{"Sở C", ""}, []string{"Tổng cộng", ""}, []string{"Người lập", ""},
 			[]string{"Lê Ký", ""}))
-	s.Press("2", "ctrl+o", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantText(text.RosterCount, 7, 4)
 	s.Want("+ KHỐI SỞ (chỉ có tên)") // the row under the cursor
 	s.Press("+")                     // It is already included.
@@ -248,7 +249,7 @@ func TestPreview_IncludesAndExcludesRows(t *testing.T) {
 func TestPreview_IncludesRowsWhenNoneDetected(t *testing.T) {
 	s := story.Open(t, story.Created(1))
 	s.SetRosterFile("/nhà/a.csv", story.Roster([]string{"Đơn vị"}, []string{"I. Sở A"}, []string{"II. Sở B"}))
-	s.Press("2", "ctrl+o", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantText(text.RosterEmpty)
 	s.Press("enter", "+", "down", "+")
 	s.WantText(text.RosterCount, 2, 2)
@@ -263,7 +264,7 @@ func TestPreview_AssignsAndRemembersColumnMeaning(t *testing.T) {
 	s.SetRosterFile("/nhà/a.xlsx",
 		story.Roster([]string{"Nhóm", "Cán bộ đi họp", "Điểm nóng"}, []string{"Khoa Nội", "Nguyễn Văn A", "91"},
 			[]string{"Khoa Ngoại", "Trần Thị B", "92"}))
-	s.Press("2", "ctrl+o", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantText(text.RosterLeftOut, "Nhóm")
 	s.Press("enter") // The first Enter only warns.
 	s.Assert(len(s.M().Units) == 1, "the members are %+v", s.M().Units)
@@ -284,7 +285,7 @@ func TestPreview_AssignsAndRemembersColumnMeaning(t *testing.T) {
 func TestPreview_AsksForMemberColumn(t *testing.T) {
 	s := story.Open(t, story.Created(1))
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"Nhóm", "Điểm"}, []string{"Khoa Nội", "91"}))
-	s.Press("2", "ctrl+o", "enter", "enter") // There is nothing to import yet.
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "enter") // There is nothing to import yet.
 	s.WantText(text.RosterNoUnit)
 	s.Press("1")
 	s.WantText(text.RosterCount, 1, 1)
@@ -354,7 +355,7 @@ func TestPreview_ChangesHeaderRow(t *testing.T) {
 	s := story.Open(t, story.Created(1))
 	s.SetRosterFile("/nhà/a.csv",
 		story.Roster([]string{"Đơn vị", "Điện thoại"}, []string{"Đơn vị", "Chức vụ"}, []string{"Sở A", "Giám đốc"}))
-	s.Press("2", "ctrl+o", "enter", "home", "down", "h", "down")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "home", "down", "h", "down")
 	s.Want("+ Sở A · Giám đốc")
 }
 
@@ -362,7 +363,7 @@ func TestPreview_ChangesHeaderRow(t *testing.T) {
 func TestImport_ReportsSkippedRows(t *testing.T) {
 	s := story.Open(t, story.Created(1))
 	s.SetRosterFile("/nhà/rộng.csv", wideRoster(1, 1))
-	s.Press("2", "ctrl+o", "enter", "enter", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "enter", "enter")
 	s.WantText(text.RosterImported, 6, 0)
 	s.Want("Không lấy: 2 dòng có lỗi.")
 	s.Press("down")
@@ -373,7 +374,7 @@ func TestImport_ReportsSkippedRows(t *testing.T) {
 	s.Resize(60, 18)
 	s.Press("down", "enter", "enter", "enter", "enter", "enter", "f4", "Cụm 2", "ctrl+s")
 	s.WantMessage("Đã lấy 6 đơn vị mới, cập nhật 0. Không lấy: 2 dòng có lỗi.")
-	s.Press("1")
+	s.Show(ui.AgendaScreen)
 	s.WantNot("Không lấy: 2 dòng có lỗi")
 }
 
@@ -388,7 +389,7 @@ func TestImport_EnglishPlurals(t *testing.T) {
 	s.SetRosterFile("/nhà/a.xlsx",
 		story.Roster(story.RosterHeader, []string{"1", "Văn phòng Bộ", "ông Nguyễn Văn An", "", "", "97"},
 			[]string{"2", "Thanh tra Bộ", "", "", "", "96"}, []string{"3", "Cục Kế hoạch", "", "", "", "95"}))
-	s.Press("2", "ctrl+o", "enter", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "enter")
 	s.Want("Added 2 members, updated 1.")
 	s.Press("ctrl+z")
 	s.Assert(len(s.M().Units) == 1 && len(s.M().Criteria) == 0 && s.M().Units[0].Representative.Name == "",
@@ -415,7 +416,7 @@ func TestPreview_MasksPhoneNumbersFromAudience(t *testing.T) {
 	s := story.Open(t, story.Created(1))
 	s.SetRosterFile("/nhà/a.xlsx", story.Roster([]string{"Đơn vị", "Điện thoại"}, []string{"Khoa Nội", "0912345678"}))
 	s.UseOneScreen()
-	s.Press("2", "ctrl+o", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantText(text.StripNeedsF9)
 	s.WantNot("Khoa Nội", "0912345678")
 	s.Press("f9")
@@ -430,7 +431,7 @@ func TestPreview_NameColumnsStayVisible(t *testing.T) {
 	s.SetRosterFile("/nhà/a.csv", story.Roster(
 		[]string{"Membership No.", "Title", "First Name", "Surname", "Post", "Mobile no.", "Email", "Handicap"},
 		[]string{"101", "Mr", "Seán", "Kelly", "Chair", "07700 900101", "sean@example.org", "12"}))
-	s.Press("2", "ctrl+o", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.WantRow("Surname  ", "First Name", "Handicap")
 	s.Want("cột bị khuất")
 }
@@ -439,7 +440,7 @@ func TestPreview_ExcludingDoubtfulRowClearsWarning(t *testing.T) {
 	s := story.Open(t, story.Created(1))
 	s.SetRosterFile("/nhà/a.csv",
 		story.Roster([]string{"STT", "Đơn vị"}, []string{"1", "Sở A"}, []string{"", "Khối hai"}, []string{"2", "Sở B"}))
-	s.Press("2", "ctrl+o", "enter")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	s.Want("1 dòng có thể là đơn vị")
 	s.Press("-")
 	s.WantNot("có thể là đơn vị")
@@ -457,7 +458,7 @@ func TestPreview_ChangingEncodingKeepsChoices(t *testing.T) {
 	western := list("Gäi", "Seán")
 	s.Backend.Rosters = map[string]roster.Roster{"/a.csv": western, "/a.csvauto": western, "/a.csvutf-8": western}
 	s.Backend.Rosters["/a.csvtcvn3"] = list("Gọi", "Sến")
-	s.Press("2", "ctrl+o", "enter", "right", "4", "-", "ctrl+e")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "right", "4", "-", "ctrl+e")
 	s.WantText(text.RosterReads, "Sến", "Seán")
 	s.Press("enter")
 	units := s.M().Units

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting/roster"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -22,7 +23,7 @@ func TestPreview_ReachesWorksheetWithoutHeadings(t *testing.T) {
 	for _, sheet := range []string{"", "b", "c"} {
 		s.Backend.Rosters["/nhà/a.xlsx"+sheet], _ = roster.Find(sheets, sheet)
 	}
-	s.Press("2", "ctrl+o", "enter", "tab")
+	s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter", "tab")
 	s.WantText(text.RosterNoUnit)
 	s.Press("tab", "right", "1", "enter")
 	s.Assert(len(s.M().Units) == 4 && s.M().Units[1].Name == "Anand", "the members are %+v", s.M().Units)

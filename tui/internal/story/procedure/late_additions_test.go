@@ -5,12 +5,14 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
 
 func TestForgottenSpeech_UnderEarlierItemDuringMeeting(t *testing.T) {
-	s := story.OpenIn(t, lang.English, storytest.AtThirdItem(story.Committee(5))).Press("3", "ctrl+o")
+	s := story.OpenIn(t, lang.English, storytest.AtThirdItem(story.Committee(5))).Show(ui.SpeakersScreen).
+		Press("ctrl+o")
 	s.Press("up", "enter", "priya", "enter", "The hedge", "enter", "It needs cutting.", "esc")
 	speech := s.M().Speeches[0]
 	s.Assert(speech.Unit == story.MemberID(2) && speech.Topic == "The hedge", "the speech is %+v", speech)
@@ -28,13 +30,13 @@ func TestForgottenBusiness_AddedUntilSigning(t *testing.T) {
 	for name, bodies := range meetings {
 		t.Run(name, func(t *testing.T) {
 			s := story.OpenIn(t, lang.English, append(storytest.AtThirdItem(bodies), meeting.Closed{Draft: true}))
-			s.Press("3", "+", "bao cao", "enter", "enter", "ctrl+s", "esc")
-			s.Press("7").Find("forgotten speech")
+			s.Show(ui.SpeakersScreen).Press("+", "bao cao", "enter", "enter", "ctrl+s", "esc")
+			s.Show(ui.MinutesScreen).Find("forgotten speech")
 			s.Press("up", "up", "enter", "down", "enter", "ctrl+s", "esc") // the list starts at the last item taken
-			s.Press("6", "+", "To mend the gate", "tab", "right", "right", "ctrl+s")
-			s.Press("7").Find("add decision")
+			s.Show(ui.DecisionsScreen).Press("+", "To mend the gate", "tab", "right", "right", "ctrl+s")
+			s.Show(ui.MinutesScreen).Find("add decision")
 			s.Press("To paint it", "ctrl+s")
-			s.Press("7").Find("add action")
+			s.Show(ui.MinutesScreen).Find("add action")
 			s.Press("Order paint", "shift+tab", "right", "ctrl+s")
 
 			m := s.M()
@@ -51,6 +53,7 @@ func TestForgottenBusiness_AddedUntilSigning(t *testing.T) {
 }
 
 func TestForgottenSpeech_RefusedAfterSigning(t *testing.T) {
-	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true}, meeting.MinutesSigned{})).Press("3")
+	s := story.Open(t, append(story.Begun(5, 5), meeting.Closed{Draft: true}, meeting.MinutesSigned{})).
+		Show(ui.SpeakersScreen)
 	s.WantRefused("ctrl+o", meeting.ErrAdjourned)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -33,11 +34,11 @@ func TestLongNames_StayDistinctOnEveryScreen(t *testing.T) {
 	sealed := withLongNames(append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
 	for name, s := range map[string]*story.Story{
-		"paper":        story.Open(t, count).Press("5", "enter"),
-		"sealed paper": story.Open(t, sealed).Press("5", "enter"),
-		"nominations":  story.Open(t, withLongNames(story.Nominated(13, 12, 13))).Press("4"),
-		"roll":         story.Open(t, withLongNames(story.Begun(13, 12))).Press("2"),
-		"result":       story.Open(t, count).Press("5", "enter", "ctrl+r"),
+		"paper":        story.Open(t, count).Show(ui.VoteScreen).Press("enter"),
+		"sealed paper": story.Open(t, sealed).Show(ui.VoteScreen).Press("enter"),
+		"nominations":  story.Open(t, withLongNames(story.Nominated(13, 12, 13))).Show(ui.NominationsScreen),
+		"roll":         story.Open(t, withLongNames(story.Begun(13, 12))).Show(ui.AttendanceScreen),
+		"result":       story.Open(t, count).Show(ui.VoteScreen).Press("enter", "ctrl+r"),
 	} {
 		for _, size := range [][2]int{{80, 24}, {120, 36}} {
 			all := ansi.Strip(strings.Join(s.LinesAtSize(size[0], size[1]), "\n"))
@@ -58,7 +59,8 @@ func TestResultBars_ShareOneScale(t *testing.T) {
 	for range 10 {
 		papers = append(papers, "a--")
 	}
-	s := story.Open(t, story.Counting(13, 11, 3, papers...)).Press("5", "enter", "ctrl+r", "enter", "enter")
+	s := story.Open(t, story.Counting(13, 11, 3, papers...)).Show(ui.VoteScreen).
+		Press("enter", "ctrl+r", "enter", "enter")
 	for _, size := range [][2]int{{80, 24}, {120, 36}, {200, 60}} {
 		columns := map[int]bool{}
 		lines := s.LinesAtSize(size[0], size[1])

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -26,7 +27,7 @@ func TestStaffMeeting_BeginsAfterFewKeys(t *testing.T) {
 	s.Press("f4")
 	s.Press("f4", "Đỗ Thị Dung", "f4") // the director is not asked for again as chair
 	s.WantNot("đơn vị", "Hội nghị", "năm 20")
-	s.Press("2", "ctrl+a", "1", "enter", "enter") // no projector
+	s.Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).Press("enter", "enter") // no projector
 	t.Logf("a staff meeting runs after %d keys, %d letters typed, and one paste", s.Presses, s.Letters)
 	s.Assert(s.Presses <= 13, "it took %d keys", s.Presses)
 
@@ -53,7 +54,7 @@ func TestCouncil_UsesOwnRuleAndTerms(t *testing.T) {
 		"Trần Văn Cường\tChủ tịch Hội đồng")
 	s.Press("f4")
 	s.Want("Trần Văn Cường") // suggested as chair by job title
-	s.Press("esc", "4")
+	s.Press("esc").Show(ui.NominationsScreen)
 	s.Want("Cờ thi đua", "Chiến sĩ thi đua cơ sở")
 	s.WantNot("đơn vị", "Cụm")
 	m := storytest.LastMeeting(s)
@@ -120,7 +121,7 @@ func TestImportRoster_AsksMeetingTypeForPeople(t *testing.T) {
 func TestBoard_FollowsConventionsOfCountry(t *testing.T) {
 	s := story.Open(t, nil, func(o *tui.Options) { o.Lang = lang.English }).Press("enter", "board", "down", "enter")
 	s.Press("f4", "Lakeside Library", "f4")
-	s.Press("1").Want("Roll call")
+	s.Show(ui.AgendaScreen).Want("Roll call")
 	s.Find("meeting's details")
 	s.Press("up").Want("> 1/2")
 	for !strings.Contains(s.Screen(), "▸ "+text.NewHeadTerm[lang.English]) {

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -31,15 +32,14 @@ func TestOfficerForm_ResolvesOrConfirmsName(t *testing.T) {
 		}
 	})
 	for _, met := range [][]meeting.Body{persons, units} {
-		s := story.Open(t, met).Press("2", "left", "+", "nguyen thi hoa", "ctrl+s", "+", "Hoàng Minh Lon", "ctrl+s",
-			"+",
-			"ha")
+		s := story.Open(t, met).Show(ui.AttendanceScreen).Press("left").Sign("+").Press("nguyen thi hoa", "ctrl+s").
+			Sign("+").Press("Hoàng Minh Lon", "ctrl+s").Sign("+").Press("ha")
 		s.WantRefused("ctrl+s", text.ErrSeveral, "ha", 2)
 		s.Press("ctrl+u", "Hoàng Minh Lpng")
 		s.WantRefused("ctrl+s", text.ErrNoMember, "Hoàng Minh Lpng")
 		s.Want("→ Hoàng Minh Long")
 		s.Press("ctrl+u", "Phan Chí Hiếu")
-		s.Press("enter", "ctrl+s", "+", "bà Vũ Yến, Kế toán", "ctrl+s") // with honorific and job title
+		s.Press("enter", "ctrl+s").Sign("+").Press("bà Vũ Yến, Kế toán", "ctrl+s") // with honorific and job title
 		var names []string
 		for _, o := range s.M().Officers {
 			names = append(names, o.Person.Name)
@@ -54,12 +54,12 @@ func TestOfficerForm_ResolvesOrConfirmsName(t *testing.T) {
 func TestActionOwner_ConfirmsOnlyLikelyTypos(t *testing.T) {
 	s := story.OpenIn(t, lang.English, clubOf("Nora Quinn", "Ha Nguyen"))
 	give := func(owner ...string) string {
-		s.GoTo("6").Press("+", "Write to the council.", "tab")
+		s.GoTo(ui.DecisionsScreen).Sign("+").Press("Write to the council.", "tab")
 		s.Press(owner...)
 		s.Press("f4")
 		return s.M().Directives[len(s.M().Directives)-1].Owner
 	}
-	s.Press("6", "left")
+	s.Show(ui.DecisionsScreen).Press("left")
 	for _, c := range []struct {
 		keys []string
 		want string
@@ -72,7 +72,7 @@ func TestActionOwner_ConfirmsOnlyLikelyTypos(t *testing.T) {
 		got := give(c.keys...)
 		s.Assert(got == c.want, "%q gives it to %q", c.keys, got)
 	}
-	s.Press("+", "Write to the council.", "tab", "Nroa")
+	s.Sign("+").Press("Write to the council.", "tab", "Nroa")
 	s.WantNoEvents(func() { s.Press("f4", "ctrl+s") })
 	s.Want("→ Nora Quinn")
 	s.Press("ctrl+u", "Joan Whitby, Nroa")
@@ -87,7 +87,7 @@ func TestSecondTeller_RejectsNumberAndQueriesCandidate(t *testing.T) {
 	s := story.Open(t,
 		append(storytest.MeetingOfPeople("Nguyễn Thị Hoa", "Hoàng Minh Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"),
 			story.Counting(5, 5, 3, "a--")[len(story.Begun(5, 5)):]...))
-	s.Press("5", "enter", "ctrl+k", "13")
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+k", "13")
 	s.WantRefused("enter", text.ErrLetters, "13")
 	s.WantRefused("enter", text.ErrLetters, "13")
 	s.Press("ctrl+u", "6")

@@ -67,7 +67,7 @@ func TestNameList_RecognisesMembersAndNamesStrangers(t *testing.T) {
 
 func TestNameList_AsksWhichNameIfOnlyOneFits(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "thanh tra", "tab")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Sign("+").Press("thanh tra", "tab")
 	s.Paste("- Lê Văn An\n- Văn phòng Bộ")
 	s.WantText(text.NameListChoose)
 	by := s.Press("down", "enter", "f4").M().Titles[0].Nominees[0].By
@@ -76,7 +76,7 @@ func TestNameList_AsksWhichNameIfOnlyOneFits(t *testing.T) {
 
 func TestNameList_KeepsSeveralOwnersApart(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("6", "left", "+", "Gửi báo cáo", "tab")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Press("left").Sign("+").Press("Gửi báo cáo", "tab")
 	s.Paste("Thanh tra Bộ\nVăn phòng Bộ")
 	owner := s.Press("f4").M().Directives[0].Owner
 	s.Assert(owner == "Thanh tra Bộ, Văn phòng Bộ", "the owner is %q", owner)
@@ -86,7 +86,7 @@ func TestFirstMemberList_ComesBackAfterEsc(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, nil)
 	s.CreateMeeting("Hội nghị", "Cụm 2")
-	s.Press("f4", "esc", "2").Want(story.Truncate(text.UnitsNone[lang.Vietnamese], 40))
+	s.Press("f4", "esc").Show(ui.AttendanceScreen).Want(story.Truncate(text.UnitsNone[lang.Vietnamese], 40))
 	s.Press("enter").Paste("Sở Nội vụ\nSở Tài chính")
 	s.Press("ctrl+s")
 	m := s.Backend.Replay(t, s.MeetingIDs()[0])

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -26,7 +27,7 @@ func meetingOfProvinces() []meeting.Body {
 
 // Once some members are marked, the others may be absent.
 func TestNextStep_NeverMarksRemainingMembersPresent(t *testing.T) {
-	s := story.Open(t, append(story.Created(5), meeting.ItemBegun{Item: story.ItemID(1)})).Press("2")
+	s := story.Open(t, append(story.Created(5), meeting.ItemBegun{Item: story.ItemID(1)})).Show(ui.AttendanceScreen)
 	s.Want("F4  Cả 5 đơn vị có mặt")
 	s.Press("space")
 	s.Want("F4  Điểm danh 4 đơn vị còn lại")
@@ -44,20 +45,21 @@ func TestMenu_RecordsOnlyCommandTypedByName(t *testing.T) {
 			s.Press("esc", "esc")
 		}
 	}
-	s.Press("2")
+	s.Show(ui.AttendanceScreen)
 	s.Find("others present")
 	s.Assert(s.M().Counted(meeting.Present) == 5, "its name does not find it: %d are present",
 		s.M().Counted(meeting.Present))
 }
 
 func TestNamePicker_PrefersExactMatch(t *testing.T) {
-	s := story.Open(t, meetingOfProvinces()).Press("4", "+", "sơn la", "tab", "son la", "enter")
+	s := story.Open(t, meetingOfProvinces()).Show(ui.NominationsScreen).Sign("+").
+		Press("sơn la", "tab", "son la", "enter")
 	n := s.M().Title(story.MinistryAward).Nominees
 	s.Assert(len(n) == 1 && n[0].Unit == story.MemberID(2) && n[0].By == "Sơn La", "the nominees are %+v", n)
 
 	s = story.Open(t, storytest.MeetingOfPeople("Ngô Quang Quân", "Ngô Quang Quân Anh", "Dương Thị Yến", "Lê Hà",
 		"Trần Long"))
-	s.Press("2", "right", "right", "+")
+	s.Show(ui.AttendanceScreen).Press("right", "right").Sign("+")
 	for _, fullName := range []string{"Ngô Quang Quân", "Dương Thị Yến"} {
 		s.FirstField()
 		s.Press("down", "down", "ctrl+u")
@@ -74,14 +76,14 @@ func TestNamePicker_ConfirmsUnknownName(t *testing.T) {
 		"4": func() bool { return len(s.M().Title(story.MinistryAward).Nominees) == 0 },
 		"3": func() bool { return len(s.M().Speeches) == 0 },
 	} {
-		s.Press(screen, "+", "thai nguyem", "enter")
+		s.Press(screen).Sign("+").Press("thai nguyem", "enter")
 		s.WantText(text.PickNearly, "Thái Nguyên")
-		s.Press("esc", "+", "intl law", "enter")
+		s.Press("esc").Sign("+").Press("intl law", "enter")
 		s.WantText(text.PickStranger)
 		s.Press("esc")
 		s.Assert(none(), "an unknown name was accepted")
 	}
-	s.Press("4", "+", "enter", "thai nguyem")
+	s.Show(ui.NominationsScreen).Sign("+").Press("enter", "thai nguyem")
 	s.WantNoEvents(func() { s.Press("ctrl+s", "ctrl+s", "f4") })
 	s.Want("→ Thái Nguyên")
 	s.Press("right", "enter")
@@ -119,7 +121,7 @@ func TestOfficerForm_FillsJobTitleOfKnownPerson(t *testing.T) {
 	s := story.Open(t,
 		storytest.MeetingOfPeople("Ngô Quang Quân, Văn thư", "Dương Thị Yến, Thủ quỹ", "Lê Hà, Kế toán", "Phạm Khánh",
 			"Đỗ Long"))
-	s.Press("2", "right", "right", "+", "quang quan")
+	s.Show(ui.AttendanceScreen).Press("right", "right").Sign("+").Press("quang quan")
 	s.WantRow("Enter", "Ngô Quang Quân")
 	s.Press("tab")
 	s.WantRow("Chức vụ", "Văn thư")
@@ -132,7 +134,7 @@ func TestOfficerForm_FillsJobTitleOfKnownPerson(t *testing.T) {
 // An ambiguous name is refused.
 func TestActionOwner_ExpandsToFullNames(t *testing.T) {
 	s := story.Open(t, storytest.MeetingOfPeople("Phạm Khánh", "Đỗ Hoàng Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến")).
-		Press("6", "+", "Nộp báo cáo.")
+		Show(ui.DecisionsScreen).Sign("+").Press("Nộp báo cáo.")
 	s.Press("ctrl+s", "enter", "Khánh, Long")
 	s.WantRow("Enter", "Phạm Khánh, Đỗ Hoàng Long")
 	s.Press("tab", "yến và Hà")
@@ -144,7 +146,8 @@ func TestActionOwner_ExpandsToFullNames(t *testing.T) {
 		task)
 
 	s = story.Open(t, meetingOfProvinces()) // a name may have a comma itself
-	s.Press("6", "+", "Nộp báo cáo.", "ctrl+s", "enter", "y te, Sở Văn hóa, Thể thao và Du lịch, thái nguyên", "f4")
+	s.Show(ui.DecisionsScreen).Sign("+").
+		Press("Nộp báo cáo.", "ctrl+s", "enter", "y te, Sở Văn hóa, Thể thao và Du lịch, thái nguyên", "f4")
 	owner := s.M().Directives[0].Owner
 	s.Assert(owner == "Sở Y tế, Sở Văn hóa, Thể thao và Du lịch, Thái Nguyên", "the action is for %q", owner)
 }
@@ -153,7 +156,7 @@ func TestSpeakerPicker_FindsSubstituteByEitherName(t *testing.T) {
 	for _, typed := range []string{"vu van em", "thu ha"} {
 		s := story.Open(t, append(storytest.MeetingOfPeople("Phạm Khánh", "Đỗ Long", "Trần Thu Hà", "Lê Hà", "Vũ Yến"),
 			meeting.SubstituteNamed{Unit: story.MemberID(3), Person: meeting.Person{Name: "Vũ Văn Em"}}))
-		s.Press("3", "+")
+		s.Show(ui.SpeakersScreen).Sign("+")
 		s.Type(typed)
 		s.Press("enter", "ctrl+s")
 		sp := s.M().Speeches
@@ -167,7 +170,7 @@ func TestSpeakerPicker_FindsSubstituteByEitherName(t *testing.T) {
 // both.
 func TestNamePicker_KeepsNamesWithDifferentDiacriticsApart(t *testing.T) {
 	s := story.Open(t, storytest.MeetingOfPeople("Nguyễn Thị Hoa", "Phạm Khánh", "Đỗ Long", "Lê Hà", "Vũ Yến")).
-		Press("4", "+", "Nguyễn Thị Hòa", "tab")
+		Show(ui.NominationsScreen).Sign("+").Press("Nguyễn Thị Hòa", "tab")
 	s.WantText(text.PickNearly, "Nguyễn Thị Hoa")
 	s.Press("ctrl+y", "enter", "+", "nguyen thi hoa", "enter", "enter")
 	n := s.M().Title(story.MinistryAward).Nominees
@@ -215,7 +218,7 @@ func TestNameField_PreviewsAmbiguityThatEnterReports(t *testing.T) {
 	for _, open := range []func(testing.TB, []meeting.Body, ...func(*tui.Options)) *story.Story{
 		story.Open, story.OpenMirrored,
 	} {
-		s := open(t, story.Begun(13, 13)).Press("4", "thanh tra", "tab", "quoc te")
+		s := open(t, story.Begun(13, 13)).Show(ui.NominationsScreen).Press("thanh tra", "tab", "quoc te")
 		s.Want("Có 2 tên khớp", "→ Vụ Hợp tác", "· Vụ Pháp", "luật quốc tế")
 		s.WantRefused("enter", text.ErrSeveral, "quoc te", 2)
 		s.Press(" hop tac").Want("Enter Vụ Hợp tác quốc tế")
@@ -224,7 +227,8 @@ func TestNameField_PreviewsAmbiguityThatEnterReports(t *testing.T) {
 		by := s.M().Titles[0].Nominees[0].By
 		s.Assert(by == "Vụ Hợp tác quốc tế", "the proposer is %q", by)
 
-		s.Press("6", "left", "+", "Nộp báo cáo", "tab", "thanh tra, quoc te").Want("Có 2 tên khớp")
+		s.Show(ui.DecisionsScreen).Press("left").Sign("+").Press("Nộp báo cáo", "tab", "thanh tra, quoc te").
+			Want("Có 2 tên khớp")
 		s.WantNot("Enter Thanh tra Bộ")
 	}
 }

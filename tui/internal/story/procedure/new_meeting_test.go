@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/desk/newmeeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -116,7 +117,7 @@ func TestOfficers_AreSuggestedFromMembers(t *testing.T) {
 	s.Assert(!strings.Contains(s.LineWith("▸ Name"), "Tom"), "the list names no chair, but one is suggested")
 	s.Press("Tom", "f4", "f4")
 	s.WantRow("▸ Name", "Ruth Pemberton")
-	s.Press("ctrl+s", "2", "left", "+", "whitby", "ctrl+s") // two members have this surname
+	s.Press("ctrl+s").Show(ui.AttendanceScreen).Press("left", "+", "whitby", "ctrl+s") // two members have this surname
 	s.Want("“whitby” matches 2 names")
 	m := storytest.LastMeeting(s)
 	s.Assert(m.With(meeting.Chair)[0].Person.Office == "Convener", "the chair is %+v", m.With(meeting.Chair))
@@ -257,7 +258,7 @@ func TestNewMeeting_IsNotLateAndNeedsNoVenue(t *testing.T) {
 	s.Wait(4*3600 + 31*60)
 	start := storytest.CreateMeeting(s, "Cụm 2", "Vụ A").Info.Start
 	s.Assert(start.After(s.Now()) && start.Sub(s.Now()) < 5*time.Minute, "at %s it is proposed for %s", s.Now(), start)
-	s.Press("1")
+	s.Show(ui.AgendaScreen)
 	s.Want("Chưa khai mạc")
 	s.Press("esc").Want("F4  " + text.DueChair[lang.Vietnamese])
 }

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -20,8 +21,8 @@ func nomineesOf(s *story.Story) string {
 func TestNameField_NewNameIsTypedOnce(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5))
-	s.Press("3", "+", "Zed Quillon").Want("New name")
-	s.Press("enter", "esc", "4", "+", "Zed", "right", "enter", "Zed Quill", "enter")
+	s.Show(ui.SpeakersScreen).Sign("+").Press("Zed Quillon").Want("New name")
+	s.Press("enter", "esc").Show(ui.NominationsScreen).Sign("+").Press("Zed", "right", "enter", "Zed Quill", "enter")
 	s.Assert(nomineesOf(s) == "Zed Quillon; Zed Quill", "the nominees are %s", nomineesOf(s))
 
 	s.Press("esc").Choose(text.ChairHand).Press("Yan Ode").Want("New name")
@@ -37,7 +38,7 @@ func TestNameField_OffersNobodyFromConfidentialBusiness(t *testing.T) {
 		meeting.ConfidentialitySet{Item: story.ItemID(2), Confidential: true},
 		meeting.DirectiveGiven{NewDirective: meeting.NewDirective{ID: "d1", Text: "Sue", Owner: "Zed Quillon"}},
 		meeting.ItemBegun{Item: story.ItemID(3)}))
-	s.Press("4", "+", "Zed").WantNot("Quillon")
+	s.Show(ui.NominationsScreen).Sign("+").Press("Zed").WantNot("Quillon")
 }
 
 func TestNameField_TakesInitialsAndReplacesRefusedName(t *testing.T) {
@@ -45,13 +46,13 @@ func TestNameField_TakesInitialsAndReplacesRefusedName(t *testing.T) {
 	s := story.Open(t, story.WithSetup(story.Begun(3, 3), func(s *meeting.Setup) {
 		s.Units[0].Name, s.Units[1].Name, s.Units[2].Name = "Phòng Mây", "Phòng Gió", "Phòng Thi đua - Khen thưởng"
 	}))
-	storytest.PickEach(s.Press("4", "+"), "tđkt", "phong", "gio", "gio", "Phòng Mâyy", "may")
+	storytest.PickEach(s.Show(ui.NominationsScreen).Sign("+"), "tđkt", "phong", "gio", "gio", "Phòng Mâyy", "may")
 	s.Assert(nomineesOf(s) == "Phòng Thi đua - Khen thưởng; Phòng Gió; Phòng Mây", "%s", nomineesOf(s))
 }
 
 func TestNameField_PastedPositionStaysOutOfTheName(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "+")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Sign("+")
 	s.Paste("Đỗ Thị Mẫu\tGiáo viên\nTạ Văn Thử\tKế toán\nTạ Văn Thử\tBảo vệ\nPhòng Tổ chức, Vụ Mây")
 	s.Press("ctrl+s")
 	want := "Đỗ Thị Mẫu; Tạ Văn Thử (Kế toán); Tạ Văn Thử (Bảo vệ); Phòng Tổ chức, Vụ Mây"
@@ -68,7 +69,8 @@ func TestRollCall_SubstituteMakesMemberPresent(t *testing.T) {
 	for status, bodies := range map[meeting.Status][]meeting.Body{
 		meeting.Present: story.Begun(5, 4), meeting.Unmarked: story.Created(5),
 	} {
-		s := story.Open(t, bodies).Press("2", "end", "enter", "dự thay", "enter", "Lê Văn Na", "ctrl+s")
+		s := story.Open(t, bodies).Show(ui.AttendanceScreen).
+			Press("end", "enter", "dự thay", "enter", "Lê Văn Na", "ctrl+s")
 		u := s.M().Units[4]
 		s.Assert(u.Status == status && u.Substitute.Name == "Lê Văn Na", "the member is %+v", u)
 		u = s.Press("ctrl+z").M().Units[4]
@@ -82,8 +84,8 @@ func TestRollCall_RestAreLateOnlyAfterFirstVote(t *testing.T) {
 	for _, business := range [][]meeting.Body{nil, {vote}} {
 		s := story.Open(t, append(story.Begun(9, 6), business...))
 		s.WaitMinutes(5)
-		s.Press("1", "home", "down", "enter").WaitMinutes(5)
-		m := s.Press("2", "end", "space", "ctrl+a").M()
+		s.Show(ui.AgendaScreen).Press("home", "down", "enter").WaitMinutes(5)
+		m := s.Show(ui.AttendanceScreen).Press("end", "space", "ctrl+a").M()
 		s.Assert(m.Present() == 9 && m.Late(m.Units[8]), "the member who came alone is not late")
 		s.Assert(m.Late(m.Units[7]) == (business != nil), "wrong after %d votes", len(business))
 		s.Assert(s.Press("ctrl+z").M().Present() == 7, "one undo did not unmark the rest")
@@ -92,7 +94,7 @@ func TestRollCall_RestAreLateOnlyAfterFirstVote(t *testing.T) {
 
 func TestNameField_SaysWhomAPastedNamesakeIsTakenFor(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("4", "+")
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Show(ui.NominationsScreen).Sign("+")
 	s.Paste("Priya Nair\tCaretaker")
 	s.Want("“Priya Nair, Caretaker” is taken for")
 }
@@ -103,7 +105,7 @@ func TestNameField_AsksWhichNamesakeOrWhoseInitials(t *testing.T) {
 		s.Units[0].Representative.Name, s.Units[1].Representative.Name = "Đỗ Lan", "Đỗ Lan"
 	}))
 	s.WantNoEvents(func() {
-		s.Press("2", "left", "+", "đl", "ctrl+s").Want("→ Đỗ Lan")
+		s.Show(ui.AttendanceScreen).Press("left").Sign("+").Press("đl", "ctrl+s").Want("→ Đỗ Lan")
 		s.Press("right", "ctrl+s").Want("Several people have this name")
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/roster"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -44,9 +45,9 @@ func TestNextMeeting_CopiesLastYear(t *testing.T) {
 		"the heads are %+v", m.ClusterHeads)
 	s.Assert(len(m.Directives) == 1 && m.Directives[0].Origin != "" && m.Items[2].Part == meeting.FollowUp,
 		"the follow-ups are %+v", m.Directives)
-	s.Press("6", "left")
+	s.Show(ui.DecisionsScreen).Press("left")
 	s.Want("Kiện toàn Hội đồng")
-	s.Press("2", "ctrl+a", "1", "enter", "enter") // no projector
+	s.Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).Press("enter", "enter") // no projector
 	s.Assert(s.Backend.Replay(t, s.MeetingIDs()[1]).Phase() == meeting.Running, "the meeting did not begin")
 }
 
@@ -92,7 +93,7 @@ func TestCurrentHeads_AreListedAndEditable(t *testing.T) {
 		Head:     meeting.Person{Honorific: "ông", Name: "Bạch Quốc An"},
 		Deputies: []meeting.Person{{Honorific: "ông", Name: "Phan Anh Tuấn"}, {Name: "Lê Thị Bình"}},
 	}}))
-	s.Press("2", "left")
+	s.Show(ui.AttendanceScreen).Press("left")
 	s.Want("Trưởng Cụm năm 2020: ông Bạch Quốc An", "Phó Trưởng Cụm năm 2020: ông Phan Anh Tuấn",
 		"Phó Trưởng Cụm năm 2020: Lê Thị Bình")
 	s.Press("ctrl+o")
@@ -150,7 +151,8 @@ func TestImportRoster_CreatesMeetingAfterPreview(t *testing.T) {
 	s.Assert(m.Info.Start.In(meeting.Zone).Hour() == 14, "it begins at %v", m.Info.Start)
 	s.Find("thong tin")
 	s.Want("14:00 ngày 18/12/2020")
-	s.Press("esc", "2", "ctrl+a", "1", "enter", "enter") // no projector
+	s.Press("esc").Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).
+		Press("enter", "enter") // no projector
 	s.Assert(s.Backend.Replay(t, s.MeetingIDs()[0]).Phase() == meeting.Running, "the meeting did not begin")
 }
 
@@ -160,7 +162,7 @@ func TestImportRoster_UpdatesExistingMembers(t *testing.T) {
 		[]string{"1", "VĂN PHÒNG BỘ", "ông Nguyễn Văn An", "Chánh Văn phòng", "", "97,5"},
 		[]string{"2", "Đơn vị mới", "", "", "", ""}))
 	take := func() {
-		s.Press("2", "ctrl+o", "enter")
+		s.Show(ui.AttendanceScreen).Press("ctrl+o", "enter")
 	}
 	take()
 	s.WantText(text.RosterCount, 2, 0)
@@ -188,7 +190,7 @@ func TestImportRoster_RetriesWithAnotherEncoding(t *testing.T) {
 		"/nhà/cũ.csv":      story.Roster(story.RosterHeader, []string{"1", "Vụ Hîp t¸c", "", "", "", ""}),
 		"/nhà/cũ.csvutf-8": good,
 	}
-	s.Press("8", "ctrl+o")
+	s.Show(ui.ScoresScreen).Press("ctrl+o")
 	s.Paste("/nhà/cũ.csv")
 	s.Press("enter")
 	s.Want("Vụ Hîp t¸c")
@@ -206,7 +208,7 @@ func TestImportRoster_AsksForUndetectedEncoding(t *testing.T) {
 		"/nhà/cũ.csvtcvn3": story.Roster(story.RosterHeader,
 			[]string{"1", "Vụ Hợp tác quốc tế", "bà Lê Bình", "", "", ""}),
 	}
-	s.Press("8", "ctrl+o")
+	s.Show(ui.ScoresScreen).Press("ctrl+o")
 	s.Paste("/nhà/cũ.csv")
 	s.Press("enter")
 	s.WantText(text.RosterEncoding, "cũ.csv")

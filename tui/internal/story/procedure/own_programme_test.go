@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -52,7 +53,7 @@ func TestOwnProgramme_FillsNewMeetingAndItsDocuments(t *testing.T) {
 
 func TestOwnProgramme_MinutesOmitWelcomeBreakAndCellLines(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)[:1]).Press("1")
+	s := story.Open(t, story.Begun(5, 5)[:1]).Show(ui.AgendaScreen)
 	s.Paste(ownProgramme)
 	s.Press("ctrl+s").WantText(text.ProgrammeDetails)
 	s.Press("ctrl+s")
@@ -75,7 +76,7 @@ func TestOwnProgramme_MinutesOmitWelcomeBreakAndCellLines(t *testing.T) {
 
 func TestOwnProgramme_PrepareMarksTimeOutOfOrder(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, story.Committee(5)[:1]).Press("1")
+	s := story.OpenIn(t, lang.English, story.Committee(5)[:1]).Show(ui.AgendaScreen)
 	s.Paste("22:00 Rents\n22:30 Photograph\n22:10 Roof")
 	s.Press("down", "5", "ctrl+s")
 	s.Assert(s.M().Items[1].Slot.ProgrammeOnly, "the items are %+v", s.M().Items[1])
@@ -87,7 +88,7 @@ func TestOwnProgramme_PrepareMarksTimeOutOfOrder(t *testing.T) {
 
 func TestOwnProgramme_TimesStopAtItemWithoutDuration(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, story.Committee(5)[:1]).Press("1")
+	s := story.OpenIn(t, lang.English, story.Committee(5)[:1]).Show(ui.AgendaScreen)
 	s.Paste("1. Rents (10 min)\n2. Garden\n3. Roof (5 min)")
 	planned, end := s.Press("ctrl+s").M().Timetable()
 	s.Assert(len(planned) == 3 && planned[2].From.IsZero() && end.IsZero(), "the times are %v", planned)
@@ -96,7 +97,7 @@ func TestOwnProgramme_TimesStopAtItemWithoutDuration(t *testing.T) {
 func TestOwnProgramme_ScriptKeepsHonorificOfListedPresenter(t *testing.T) {
 	t.Parallel()
 	guest := meeting.GuestAdded{Guest: meeting.Guest{ID: "mit", Person: meeting.Person{Name: "Tạ Văn Mít"}}}
-	s := story.Open(t, append(story.Begun(5, 5)[:1], guest)).Press("1")
+	s := story.Open(t, append(story.Begun(5, 5)[:1], guest)).Show(ui.AgendaScreen)
 	s.Paste(ownProgramme)
 	script := export.Text(paper.RunSheet(s.Press("ctrl+s").M())[0])
 	s.Assert(strings.Contains(script, "Kính mời đồng chí Tạ Văn Mít."), "the script is %s", script)
@@ -108,7 +109,7 @@ func TestReportSlides_KeepPointWithItsSubPoints(t *testing.T) {
 	s.Backend.Reports = map[string]string{
 		"report.md": "BÁO CÁO NĂM\nI. Kết quả\n- Một.\n- Hai.\n- Ba.\nII. Hạn chế\n- Chậm.\nIII. Năm tới\n1. Sơn.\n2. Lợp.",
 	}
-	m := s.Press("1", "space", "ctrl+o", "report.md", "enter", "esc").M()
+	m := s.Show(ui.AgendaScreen).Press("space", "ctrl+o", "report.md", "enter", "esc").M()
 	choice := roomview.PinScene(m, roomview.SectionScene(meeting.ItemSection(m.RunningItem().ID)))
 	slide := roomview.Describe(lang.Vietnamese, roomview.State{M: m, Choice: choice}).String()
 	s.Assert(strings.Contains(slide, "Ba."), "the first slide is %q", slide)
@@ -185,7 +186,7 @@ func TestAgendaPreview_MarksLinesThatGiveDetails(t *testing.T) {
 
 func TestHeadsForm_KeepsLongNameWhenNextIsTyped(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, append(story.Created(5), storytest.MarkPresent(5))).Press("1")
+	s := story.Open(t, append(story.Created(5), storytest.MarkPresent(5))).Show(ui.AgendaScreen)
 	s.Paste("1. Công bố Trưởng Cụm, Phó Trưởng Cụm\n2. Bế mạc")
 	s.Press("f4", "home", "enter")
 	storytest.PressNextUntil(s, "Trưởng, Phó năm sau")

@@ -14,6 +14,7 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -29,7 +30,7 @@ func savePicture(s *story.Story, name string) {
 }
 
 func TestStaffMeeting_TreatsMembersAsPeople(t *testing.T) {
-	s := story.Open(t, story.StaffMeeting(t)).Press("2")
+	s := story.Open(t, story.StaffMeeting(t)).Show(ui.AttendanceScreen)
 	s.Want("Nguyễn Thị Hạnh, Trưởng phòng Tổ chức")
 
 	s.Press("+") // add a member, with honorific and job title
@@ -42,7 +43,8 @@ func TestStaffMeeting_TreatsMembersAsPeople(t *testing.T) {
 	want := meeting.Person{Honorific: "bà", Office: "Phó Chánh Văn phòng"}
 	s.Assert(u.Name == "Đỗ Thị Dung" && u.Representative == want, "the member is %+v", u.NewUnit)
 
-	s.Press("1", "enter", "2", "home", "down", "down", "enter", "down", "enter") // Lê Văn Bình is excused
+	s.Show(ui.AgendaScreen).Press("enter").Show(ui.AttendanceScreen).
+		Press("home", "down", "down", "enter", "down", "enter") // Lê Văn Bình is excused
 	s.WantRow("Lê Văn Bình, Trưởng phòng Kế hoạch", "○", text.Statuses[meeting.Excused][lang.Vietnamese])
 	s.Press("end", "enter", "du thay")
 	savePicture(s, "stand-in")
@@ -56,12 +58,12 @@ func TestStaffMeeting_TreatsMembersAsPeople(t *testing.T) {
 	savePicture(s, "room-roll")
 	s.Press("f9")
 
-	s.Press("3", "+", "hanh", "tab", "ctrl+s", "enter", "f9")
+	s.Show(ui.SpeakersScreen).Sign("+").Press("hanh", "tab", "ctrl+s", "enter", "f9")
 	s.Want("Nguyễn Thị Hạnh", "Trưởng phòng Tổ chức")
 	savePicture(s, "room-speaker")
 	s.Press("f9")
 	s.WaitMinutes(3)
-	s.Press("enter", "f8", "enter", "7")
+	s.Press("enter", "f8", "enter").Show(ui.MinutesScreen)
 	s.WantMinutes("Có mặt 04 trên 05 thành viên:", "Ông Trần Văn An, Giám đốc",
 		"Ông Vũ Văn Em, Chuyên viên (dự thay bà Đỗ Thị Dung)", "Vắng có lý do: Ông Lê Văn Bình, Trưởng phòng Kế hoạch.",
 		"Bà Nguyễn Thị Hạnh, Trưởng phòng Tổ chức, phát biểu.", "Cuộc họp kết thúc vào")
@@ -84,9 +86,9 @@ func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
 	s.Find("sua thong tin")
 	checkScreens("end")
 	s.WantText(text.NewOrganisation)
-	s.Press("esc", "1", "enter")
+	s.Press("esc").Show(ui.AgendaScreen).Press("enter")
 	checkScreens("6 + esc") // the form for an action
-	s.Press("left", "+")
+	s.Press("left").Sign("+")
 	s.Fill("Họp vào sáng thứ Hai")
 	s.Find("phong xem gi")
 	s.Press("ket luan", "enter")
@@ -97,14 +99,14 @@ func TestStaffMeeting_HasNoConferenceTermsOrScreens(t *testing.T) {
 	s.Press("tab") // there are no tabs for candidates and scores
 	s.Want("Mục 1 / 6")
 
-	s.Press("+") // an item for scoring adds that screen
+	s.Sign("+") // an item for scoring adds that screen
 	s.Press("Chấm điểm thi đua", "tab", "tab", "tab")
 	for range meeting.Parts() {
 		s.Press("right")
 		part := strings.Replace(s.LineWith("▸"), "Phát biểu chỉ đạo", "", 1) // any meeting may have a leader's speech
 		storytest.CheckNoMatch(t, conference, "the parts of an agenda", part)
 	}
-	s.Press("esc", "esc", "+", "Chấm điểm thi đua", "ctrl+s", "8")
+	s.Press("esc", "esc").Sign("+").Press("Chấm điểm thi đua", "ctrl+s").Show(ui.ScoresScreen)
 	s.WantText(text.ScoresNone)
 }
 
@@ -188,14 +190,15 @@ func TestMeetingTypes_UseOwnTermsThroughout(t *testing.T) {
 				if *story.Long {
 					checkScreens("before")
 				}
-				s.Press("2", "ctrl+a", "1", "enter", "3", "+", "Person B", "tab", "ctrl+s", "enter", "enter", "f5")
+				s.Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).Press("enter").
+					Show(ui.SpeakersScreen).Sign("+").Press("Person B", "tab", "ctrl+s", "enter", "enter", "f5")
 				s.Fill("X")
 				s.Press("4 1", "ctrl+s", "enter", "enter", "enter")
 				votes := 1
 				if titles := s.M().Titles; len(titles) > 0 {
 					votes = 2
-					s.Press("4", "home", "+", "enter", "enter", "+", "enter", "enter", "esc", "space", "5", "esc",
-						"home", "enter")
+					s.Show(ui.NominationsScreen).Press("home").Sign("+").Press("enter", "enter", "+", "enter", "enter",
+						"esc", "space").Show(ui.VoteScreen).Press("esc", "home", "enter")
 					if titles[0].Rule.Weighted {
 						s.Press("ctrl+s", "enter")
 						storytest.CheckNoMatch(t, forbidden, "issuing", s.Screen())
@@ -237,25 +240,26 @@ func TestAbsentChair_IsReportedAndReplaced(t *testing.T) {
 	s.Restart()
 	s.Press("f8", "enter", "f8") // close the meeting, then try to sign
 	s.WantText(text.MissingPresence, "Trần Văn An")
-	s.Press("esc", "2", "left", "enter", "ctrl+u", "hạnh", "tab", "ctrl+s")
+	s.Press("esc").Show(ui.AttendanceScreen).Press("left", "enter", "ctrl+u", "hạnh", "tab", "ctrl+s")
 	chair := s.M().With(meeting.Chair)[0].Person
 	s.Assert(chair.Name == "Nguyễn Thị Hạnh" && chair.Office == "Trưởng phòng Tổ chức", "in the chair is %+v", chair)
 }
 
 func TestOfficer_CorrectionStartsAtName(t *testing.T) {
 	s := storytest.InCommittee(t, meeting.Closed{Draft: true})
-	s.Press("7").Choose(text.CorrectThis).Press("Chair", "enter", "enter", "Joan Whitby", "f4")
+	s.Show(ui.MinutesScreen).Choose(text.CorrectThis).Press("Chair", "enter", "enter", "Joan Whitby", "f4")
 	chair := s.M().With(meeting.Chair)[0].Person
 	s.Assert(chair.Name == "Joan Whitby", "the chair is %+v", chair)
 }
 
 func TestNonMember_HintNamesKeyThatAccepts(t *testing.T) {
-	storytest.InCommittee(t).Press("4", "zed quux").Want(text.PickStranger[lang.English])
+	storytest.InCommittee(t).Show(ui.NominationsScreen).Press("zed quux").Want(text.PickStranger[lang.English])
 }
 
 func TestLatecomer_MenuNamesKeyThatMarks(t *testing.T) {
 	s := story.OpenMirrored(t, append(story.Begun(5, 4), meeting.ItemBegun{Item: story.ItemID(2)}))
-	s.Press("2", "end", "1", "f2", "den muon", "enter", "enter").Want("Để ghi có mặt, hãy chọn một dòng rồi nhấn")
+	s.Show(ui.AttendanceScreen).Press("end").Show(ui.AgendaScreen).Press("f2", "den muon", "enter", "enter").
+		Want("Để ghi có mặt, hãy chọn một dòng rồi nhấn")
 	s.Press("space")
 	s.Assert(s.M().Units[4].Status == meeting.Present, "the member is %+v", s.M().Units[4])
 }

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -14,13 +15,14 @@ import (
 
 func TestDecision_WorkProgrammeIsOfSubstance(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("6", "+", "Thông qua chương trình công tác năm 2027", "ctrl+s")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Sign("+").
+		Press("Thông qua chương trình công tác năm 2027", "ctrl+s")
 	s.Assert(len(paper.Extracts(s.M())) == 1, "the decision has no extract")
 }
 
 func TestDecision_ProposedProcedureIsShownStoredAndChangeable(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("6", "+", "Thông qua chương trình")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.DecisionsScreen).Sign("+").Press("Thông qua chương trình")
 	s.WantText(text.Matters[meeting.OwnAgenda])
 	s.Press("ctrl+s")
 	s.WantText(text.Matters[meeting.OwnAgenda])
@@ -48,7 +50,7 @@ func TestMotion_ChosenCategoryOverridesProposal(t *testing.T) {
 
 func TestTitle_UnknownPostIsShownAsElection(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+o", "Chủ bút Kỷ yếu")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+o", "Chủ bút Kỷ yếu")
 	s.WantText(text.Offices[meeting.OtherOffice])
 	s.Press("ctrl+s")
 	added := s.M().Titles[len(s.M().Titles)-1]
@@ -64,7 +66,7 @@ func awardDecided(t *testing.T, award string) *story.Story {
 	})
 	title := story.Open(t, bodies).M().Titles[0]
 	won := meeting.ResultStated{ID: "won", Title: title.ID, Winners: []meeting.ID{title.Nominees[0].ID}}
-	return story.Open(t, append(bodies, won, meeting.Closed{Draft: true})).Press("4")
+	return story.Open(t, append(bodies, won, meeting.Closed{Draft: true})).Show(ui.NominationsScreen)
 }
 
 func TestTitle_AwardBecomesElectionAfterTheClose(t *testing.T) {
@@ -92,7 +94,7 @@ func TestProposal_AsksTheChosenGrantor(t *testing.T) {
 
 func TestTitle_ProposedGrantorIsShownAndStored(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+o", "Thầy thuốc Ưu tú")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+o", "Thầy thuốc Ưu tú")
 	s.WantText(text.Grantors[meeting.ByPresident])
 	s.Press("ctrl+s")
 	added := s.M().Titles[len(s.M().Titles)-1]
@@ -101,7 +103,7 @@ func TestTitle_ProposedGrantorIsShownAndStored(t *testing.T) {
 
 func TestAgenda_PasteShowsProposedTypes(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Created(5)).Press("1")
+	s := story.Open(t, story.Created(5)).Show(ui.AgendaScreen)
 	s.Paste("1. Minutes of the Finance Committee\n2. Pledge of Allegiance\n3. Treasurer's report")
 	s.WantRow("Treasurer's report", "Báo cáo")
 	s.Press("enter")
@@ -129,7 +131,7 @@ func TestDecision_StricterProposalLeavesStoredDecisionsAlone(t *testing.T) {
 		"That staff be appointed as tellers at all future meetings",
 	} {
 		s := story.Open(t, append(story.Begun(5, 5), meeting.DecisionMade{ID: "old", Text: words}))
-		m := s.Press("6", "+", words, "ctrl+s").M()
+		m := s.Show(ui.DecisionsScreen).Sign("+").Press(words, "ctrl+s").M()
 		s.Assert(m.Procedural(m.Decisions[0]), "the stored decision %q became business", words)
 		s.Assert(!m.Procedural(m.Decisions[1]), "the new decision %q is procedural", words)
 		s.Press("f8").WantText(text.FactCounts, 1, 0)

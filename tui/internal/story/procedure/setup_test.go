@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -62,7 +63,7 @@ func TestPhrases_CreatedThenLoadedFromFile(t *testing.T) {
 	s.Backend.CustomPhrases, s.Backend.PhrasesErr = phrase.Set{"minutes.place": "Nơi họp"}, nil
 	s.Find("cau chu")
 	s.Want("Đã nạp 1 câu")
-	s.Press("7")
+	s.Show(ui.MinutesScreen)
 	s.Want("Nơi họp: ")
 	s.Find("cau chu")
 	s.Want("Không có gì thay đổi")

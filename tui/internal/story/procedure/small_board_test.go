@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -56,7 +57,7 @@ func TestMotion_UncountedResultNamesNoMethod(t *testing.T) {
 func TestEditor_MakesResolutionOfTypedParagraph(t *testing.T) {
 	const agreed = "Agreed that the fee stays at £10."
 	for _, ending := range [][]string{nil, {"enter"}} {
-		s := openBritish(t, "board").Press("1", "The fee was discussed.", "enter")
+		s := openBritish(t, "board").Show(ui.AgendaScreen).Press("The fee was discussed.", "enter")
 		s.Press(agreed).Press(ending...)
 		s.Assert(strings.Contains(s.KeyHints(), "Ctrl+K decision"), "the hints are %q", s.KeyHints())
 		s.Press("ctrl+k")
@@ -84,7 +85,7 @@ func TestEditor_RecoveryNoticeLeavesKeyHints(t *testing.T) {
 }
 
 func TestAttendance_PointsToTotalMembership(t *testing.T) {
-	s := openBritish(t, "board").Press("2")
+	s := openBritish(t, "board").Show(ui.AttendanceScreen)
 	s.Want("Give a head count")
 	s.Press("ctrl+k", "tab", "tab", "3", "ctrl+s")
 	s.Assert(s.M().HeadCount().Members == 3, "the head count is %+v", s.M().HeadCount())

@@ -5,26 +5,27 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget"
 )
 
 func TestSpeakers_AddReorderAndWithdraw(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("3", "+", "hop tac", "tab")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.SpeakersScreen).Sign("+").Press("hop tac", "tab")
 	s.Fill(story.Keep, "Hội nhập quốc tế", "7,5")
 	sp := s.M().Speeches[0]
 	s.Assert(sp.Unit == story.MemberID(3) && sp.Seconds == 450 && sp.Topic == "Hội nhập quốc tế",
 		"the speech is %+v", sp.NewSpeech)
 	s.WantRow("Vụ Hợp tác quốc tế", "07:30")
 
-	s.Press("+")
+	s.Sign("+")
 	s.Type("Đại diện Sở Tư pháp") // neither a member nor a guest
 	s.Press("enter", "ctrl+y")
 	s.Assert(len(s.M().Speeches) == 2 && s.M().Speeches[1].Unit == "", "no guest speaker")
 	s.Press("end", "ctrl+up")
 	s.Assert(s.M().Speeches[0].Speaker == "Đại diện Sở Tư pháp", "the queue was not changed")
-	s.Press("-")
+	s.Sign("-")
 	s.Assert(s.M().Speeches[0].State() == meeting.SpeechDropped, "the speaker has not withdrawn")
 	s.WantRefused("enter", meeting.ErrSpeechDone, "Đại diện Sở Tư pháp")
 }
@@ -42,7 +43,7 @@ func TestSpeakers_RoomViewHidesClockForGuest(t *testing.T) {
 	} {
 		bodies := story.GuestQueued()
 		s, roomPicture := story.OpenWithRoom(t, bodies[:len(bodies)-1])
-		s.Press("3", "+")
+		s.Show(ui.SpeakersScreen).Sign("+")
 		keys(s)
 		s.WaitMinutes(3)
 		s.Press("enter")
@@ -56,13 +57,13 @@ func TestSpeakers_RoomViewHidesClockForGuest(t *testing.T) {
 		s.Press("f9")
 		s.Want("F1", "Phan Chí Hiếu")
 		s.WantNot("01:4", "05:00")
-		s.Press("1")
+		s.Show(ui.AgendaScreen)
 		s.WantNot("01:4")
 	}
 }
 
 func TestSpeechClock_CountsDownWarnsAndStopsAtZero(t *testing.T) {
-	s := story.Open(t, story.SpeakersQueued()).Press("3", "enter")
+	s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("enter")
 	s.WantClock("05:00")
 	s.WantText(text.ClockLeft)
 	s.Wait(4*60 - 1)
@@ -82,7 +83,7 @@ func TestSpeechClock_CountsDownWarnsAndStopsAtZero(t *testing.T) {
 }
 
 func TestSpeechClock_Pauses(t *testing.T) {
-	s := story.Open(t, story.SpeakersQueued()).Press("3", "enter")
+	s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("enter")
 	s.Wait(99)
 	s.Press("space") // at 100 seconds
 	s.WantClock("03:20")
@@ -95,12 +96,13 @@ func TestSpeechClock_Pauses(t *testing.T) {
 	s.Press("down")
 	s.WantClock("02:59")
 	s.WantRefused("enter", meeting.ErrSpeaking, "Văn phòng Bộ") // the second speaker must wait
-	s.Press("1")
+	s.Show(ui.AgendaScreen)
 	s.Want("02:0") // other screens show the elapsed time, about 121 seconds, in the footer
 }
 
 func TestSpeakers_SavesNote(t *testing.T) {
-	s := story.Open(t, story.SpeakersQueued()).Press("3", "enter", "ctrl+n", "Đề nghị nhân rộng mô hình.", "ctrl+s")
+	s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).
+		Press("enter", "ctrl+n", "Đề nghị nhân rộng mô hình.", "ctrl+s")
 	s.Assert(s.M().Speeches[0].Note == "Đề nghị nhân rộng mô hình.", "the note is %q", s.M().Speeches[0].Note)
 	s.Want("Đề nghị nhân rộng mô hình.")
 	s.WantMinutes("phát biểu về “Phong trào chuyên đề”: Đề nghị nhân rộng mô hình.")
@@ -109,26 +111,26 @@ func TestSpeakers_SavesNote(t *testing.T) {
 // The wrong speaker was recorded. Then it turns out that the speech did not
 // take place at all.
 func TestSpeakers_CorrectAndDropFinishedSpeech(t *testing.T) {
-	s := story.Open(t, story.SpeakersQueued()).Press("3", "home", "enter")
+	s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("home", "enter")
 	s.Wait(20)
 	s.Press("enter", "home", "ctrl+e")
 	s.Fill("Thanh tra Bộ", "kỷ luật")
 	s.Assert(s.M().Speeches[0].Unit == story.MemberID(4), "the speech is %+v", s.M().Speeches[0])
 	s.WantMinutes("Thanh tra Bộ phát biểu về “kỷ luật”.")
-	s.Press("3", "home", "-")
+	s.Show(ui.SpeakersScreen).Press("home").Sign("-")
 	s.Assert(s.M().Speeches[0].State() == meeting.SpeechDropped, "the speech was not dropped")
-	s.Press("7", "end")
+	s.Show(ui.MinutesScreen).Press("end")
 	s.WantNot("phát biểu về kỷ luật")
 }
 
 func TestSpeakers_ParseTimeLimitInMinutes(t *testing.T) {
 	for _, typed := range []string{"", "năm", "-1", "NaN", "1e9", "Inf"} {
-		s := story.Open(t, story.SpeakersQueued()).Press("3", "ctrl+e")
+		s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("ctrl+e")
 		s.WantNoEvents(func() { s.Fill(story.Keep, story.Keep, typed) })
 		s.Assert(strings.Contains(s.Screen(), "! "), "%q was accepted as a time limit", typed)
 	}
 	for typed, seconds := range map[string]int{"2,5": 150, "1.15": 69, "0": 0, "0,35": 21} {
-		s := story.Open(t, story.SpeakersQueued()).Press("3", "ctrl+e")
+		s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("ctrl+e")
 		s.Fill(story.Keep, story.Keep, typed)
 		s.Assert(s.M().Speeches[0].Seconds == seconds, "%s minutes are %d seconds", typed, s.M().Speeches[0].Seconds)
 	}
@@ -138,24 +140,24 @@ func TestSpeakers_EndingSpeechSelectsNext(t *testing.T) {
 	s := story.Open(t,
 		append(story.SpeakersQueued(),
 			meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s9", Speaker: "Đại diện Sở Nội vụ"}}))
-	s.Press("3", "home", "enter", "enter", "enter")
+	s.Show(ui.SpeakersScreen).Press("home", "enter", "enter", "enter")
 	s.Assert(s.M().Speaking() != nil && s.M().Speaking().ID != "s1",
 		"the next speech did not begin: %+v", s.M().Speaking())
 }
 
 func TestSpeakers_RefusesToDropCurrentSpeaker(t *testing.T) {
-	s := story.Open(t, story.SpeakersQueued()).Press("3", "enter")
+	s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("enter")
 	sp := s.M().Speaking()
-	s.Press("-")
+	s.Sign("-")
 	s.WantError(meeting.ErrSpeaking, sp.Speaker)
 }
 
 // After a restart the current speaker is selected, so Enter ends the speech.
 func TestSpeakers_RestartSelectsCurrentSpeaker(t *testing.T) {
-	s := story.Open(t, story.SpeakersQueued()).Press("3", "down", "enter")
+	s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("down", "enter")
 	s.Assert(s.M().Speaking() != nil, "nobody is speaking")
 	s.Restart()
-	s.Press("3", "enter")
+	s.Show(ui.SpeakersScreen).Press("enter")
 	s.Assert(s.M().Speaking() == nil, "the speech did not end")
 }
 
@@ -177,11 +179,12 @@ func TestSpeakers_RoomViewNamesGuestInvitedByJobTitle(t *testing.T) {
 // ends with its item. A speech that began before an item continues when that
 // item begins.
 func TestSpeakers_SpeechEndsWithItem(t *testing.T) {
-	s := story.Open(t, story.SpeakersQueued()).Press("3", "home", "enter", "1", "enter")
+	s := story.Open(t, story.SpeakersQueued()).Show(ui.SpeakersScreen).Press("home", "enter").Show(ui.AgendaScreen).
+		Press("enter")
 	s.Assert(s.M().Speaking() == nil && s.M().RunningItem() == nil && s.M().Speeches[0].State() == meeting.SpeechOver,
 		"the speech did not end: %+v", s.M().Speeches[0])
-	s.Press("3", "end", "enter")
+	s.Show(ui.SpeakersScreen).Press("end", "enter")
 	s.Assert(s.M().Speaking() != nil, "the next speaker has not got the floor")
-	s.Press("1", "enter")
+	s.Show(ui.AgendaScreen).Press("enter")
 	s.Assert(s.M().Speaking() != nil && s.M().RunningItem() != nil, "beginning an item ended the speech")
 }

@@ -20,7 +20,7 @@ func duringSpeech(t *testing.T) *story.Story {
 	speech := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Joan Whitby"}}
 	s := storytest.InCommittee(t, meeting.ItemBegun{Item: story.ItemID(3)}, speech, meeting.SpeechBegun{Speech: "s1"})
 	s.Restart(s.ManualTimers)
-	return s.Press("3")
+	return s.Show(ui.SpeakersScreen)
 }
 
 func TestSpeechNote_ActionLineBecomesAction(t *testing.T) {
@@ -54,7 +54,7 @@ func TestSpeechNote_RecoveryNoticeEndsWithNextStep(t *testing.T) {
 
 func TestSpeechNote_IsTypedForForgottenSpeech(t *testing.T) {
 	s := storytest.InCommittee(t, meeting.ItemBegun{Item: story.ItemID(3)}, meeting.Closed{Draft: true})
-	s.Press("7").Choose(text.CorrectThis).Press("forgot", "enter", "3", "enter")
+	s.Show(ui.MinutesScreen).Choose(text.CorrectThis).Press("forgot", "enter", "3", "enter")
 	tabs := s.LineWith(text.AgendaName[lang.English])
 	s.Assert(strings.Contains(tabs, "Speakers"), "the tabs are %q", tabs)
 	s.Press("3", "+", "Joan", "enter", "enter", "Asked about lamps.", "f4", "f4", "enter")

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -84,7 +85,8 @@ func TestOwnAgenda_KeepsElectionsOfOwnTypeInOlderRecord(t *testing.T) {
 	own.Ballots = []meeting.Ballot{{Name: "Commodore", Places: 1, Office: meeting.HeadOffice}}
 	setup := own.Setup(2020, story.StartTime, func() meeting.ID { return "commodore" })
 	olderMarks := standard.Defaults()
-	s := story.OpenIn(t, lang.English, meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, olderMarks)).Press("1")
+	s := story.OpenIn(t, lang.English, meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, olderMarks)).
+		Show(ui.AgendaScreen)
 	s.Paste("1. Roof\n2. Close")
 	s.Want("Not on the agenda: Commodore")
 	wantElections(s, s.Press("f4").M(), "Commodore 1")
@@ -135,7 +137,7 @@ func TestStoredMeeting_RunsWithOffersAndUnusedSamples(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.WithSetup(bodies, startsNow))
 	wantElections(s, s.M(), "Chair 1", "Vice-Chair 1", "Secretary 1", "Treasurer 1", "Committee 3")
 	wantRows(s, "2 Motion: That the budget be approved", "3 Vote: Treasurer", "4 Vote: Trustees", "5 Vote: Bosun")
-	s.SetUpProjector(text.ProjectorNone).Press("1", "home", "enter")
+	s.SetUpProjector(text.ProjectorNone).Show(ui.AgendaScreen).Press("home", "enter")
 	storytest.PressNextUntil(s, "Put the motion")
 	s.Press("f4", "+", "enter")
 	storytest.PressNextUntil(s, "Nominate for Treasurer")
@@ -260,7 +262,8 @@ func TestDelete_PassesRowThatNextStepOpened(t *testing.T) {
 func TestMotionKey_ProposesWordsOfItem(t *testing.T) {
 	s := holdOwnAgenda(t, "board", "1. New roof", "2. Gate", "3. Close")
 	s.Want("F5 motion", "Shift+F5 election")
-	s.Press("f5", "f5", "+", "enter", "1").SelectItem(1).Press("enter", "f5", "That it be oiled", "f5", "+", "enter")
+	s.Press("f5", "f5", "+", "enter").Show(ui.AgendaScreen).SelectItem(1).
+		Press("enter", "f5", "That it be oiled", "f5", "+", "enter")
 	rounds := s.M().Rounds
 	got := []string{rounds[0].Subject, rounds[1].Subject}
 	s.Assert(slices.Equal(got, []string{"New roof", "That it be oiled"}), "the motions are %q", got)

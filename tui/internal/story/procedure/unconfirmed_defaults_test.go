@@ -13,6 +13,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui/internal/desk/newmeeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -154,7 +155,7 @@ func TestQuorum_EnteredFigureIsPrinted(t *testing.T) {
 		s.Find("meeting's details")
 		focusField(s, text.NewQuorum, lang.English)
 		s.Press("5", "ctrl+s")
-		s.Press("1", "down", "enter")
+		s.Show(ui.AgendaScreen).Press("down", "enter")
 		wantPrinted(t, s, "Present (15; quorum 5)", "A quorum was present.", "!of 19")
 	}
 }
@@ -163,7 +164,7 @@ func TestQuorum_CountedVoteReliesOnItWithoutGivingFigure(t *testing.T) {
 	s := story.Open(t, openingEvents(meetingOfType(meeting.Templates()[0], meeting.ConciseMinutes), false))
 	s.Press("f5", "Mua máy", "ctrl+s")
 	s.CountHands("15")
-	s.Press("1", "down", "enter")
+	s.Show(ui.AgendaScreen).Press("down", "enter")
 	wantPrinted(t, s, "15/19 đơn vị", "Hội nghị đủ điều kiện tiến hành.", "!2/3", "!kèm theo")
 	s.Find("ghi bien ban kiem phieu, danh sach")
 	s.Press("right", "enter")
@@ -173,7 +174,7 @@ func TestQuorum_CountedVoteReliesOnItWithoutGivingFigure(t *testing.T) {
 func TestAbsence_LacksReasonOnlyIfSecretarySaysSo(t *testing.T) {
 	created := meetingOfType(standardType(meeting.Vietnam, "giao-ban"), meeting.ConciseMinutes)
 	s := story.Open(t, openingEvents(created, false))
-	s.Press("2", "end", "enter", "vang khong ly do")
+	s.Show(ui.AttendanceScreen).Press("end", "enter", "vang khong ly do")
 	s.Press("enter")
 	wantPrinted(t, s, "Vắng mặt: Ann P; Ann Q; Ann R.", "Vắng không lý do: Ann S.")
 }
@@ -197,7 +198,7 @@ func TestTotals_MayLeaveOutPapersAndMethod(t *testing.T) {
 		{nil, "13", []string{"Papers returned 13, valid 13", "!issued"}},
 		{[]string{"13"}, "13", []string{"Papers issued 13, returned 13, valid 13"}},
 	} {
-		s := story.OpenIn(t, lang.English, bodies).Press("5", "enter", "enter")
+		s := story.OpenIn(t, lang.English, bodies).Show(ui.VoteScreen).Press("enter", "enter")
 		s.Press(c.issued...).Press("ctrl+s", "enter")
 		s.Fill(c.returned, story.Keep, story.Keep, story.Keep, "9", "4")
 		s.Declare()
@@ -220,7 +221,7 @@ func openTotals(t *testing.T, kind meeting.Template, style meeting.MinutesStyle)
 		meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "a", Unit: story.MemberID(0)}},
 		meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "b", Unit: story.MemberID(1)}},
 		meeting.NominationsClosed{Title: title.ID}, meeting.RoundOpened{ID: "r", Title: title.ID})
-	return story.OpenIn(t, lang.English, bodies).Press("5", "enter", "enter", "ctrl+s")
+	return story.OpenIn(t, lang.English, bodies).Show(ui.VoteScreen).Press("enter", "enter", "ctrl+s")
 }
 
 // assumedFigure matches the figures that follow from 15 ballot papers, with 9 and 4
@@ -266,7 +267,7 @@ func TestWinnersOnly_GiveNoAssumedPapersIssued(t *testing.T) {
 func TestQuorum_ConfirmedTwoThirdsIsPrintedInFullRecord(t *testing.T) {
 	bodies := openingEvents(meetingOfType(meeting.Templates()[0], meeting.FullRecord), false)
 	s := story.Open(t, append(bodies, meeting.DefaultsMarked{Confirmed: []meeting.Default{meeting.DefaultQuorum}}))
-	s.Press("1", "down", "enter")
+	s.Show(ui.AgendaScreen).Press("down", "enter")
 	wantPrinted(t, s, "từ 2/3 tổng số")
 }
 
@@ -288,7 +289,7 @@ func TestDetails_SayThatNewNameMakesCouncil(t *testing.T) {
 
 func TestReplaceAgenda_ProposesElectionsOfTypeForItemThatNamesNone(t *testing.T) {
 	s := story.OpenIn(t, lang.English, meetingOfType(standardType(meeting.Britain, "annual"), meeting.ConciseMinutes))
-	s.Press("1").Paste("1. Welcome\n2. Election of officers\n3. Close")
+	s.Show(ui.AgendaScreen).Paste("1. Welcome\n2. Election of officers\n3. Close")
 	m := s.Press("enter", "f4", "3", "f4").M()
 	s.Assert(len(m.Items) == 3 && len(m.Titles) == 5, "got %+v, %+v", m.Items, m.Titles)
 }

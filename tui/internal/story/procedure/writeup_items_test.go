@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -84,7 +85,7 @@ func TestWriteUp_PassesElectionWithoutReminder(t *testing.T) {
 func TestWriteUp_AsksAboutMembersWhoAreNotListed(t *testing.T) {
 	t.Parallel()
 	s := openWriteUp(t, story.WithSetup(story.Begun(5, 0)[:2], func(s *meeting.Setup) { s.Info.Form.Persons = true }))
-	s.Press("2", "ctrl+a")
+	s.Show(ui.AttendanceScreen).Press("ctrl+a")
 	s.WantText(text.WriteUpMembersTip)
 	s.Press("f8", "enter")
 	s.WantNot("coi 5 người")

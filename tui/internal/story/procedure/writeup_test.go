@@ -14,6 +14,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/seeded"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -58,10 +59,10 @@ func TestWriteUp_TakesTimesAcrossRestartAndUndo(t *testing.T) {
 	s.Press("enter", "enter")
 	s.WantText(text.WriteUpOpened)
 	s.Fill("19h30")
-	s.Press("2", "space", "space", "space", "space", "1", "down", "enter")
+	s.Show(ui.AttendanceScreen).Press("space", "space", "space", "space").Show(ui.AgendaScreen).Press("down", "enter")
 
 	restartLater(s, 72*time.Hour)
-	s.Press("2", "end", "space")
+	s.Show(ui.AttendanceScreen).Press("end", "space")
 	s.WantText(text.WriteUpTimeTip)
 	s.Press("ctrl+t", "enter")
 	s.Fill("19:00")
@@ -153,7 +154,7 @@ func TestWriteUp_CountsDueDateFromMeeting(t *testing.T) {
 	t.Parallel()
 	start := meeting.EventToMarkEnteredAfterMeeting(story.Conference(5).Info)
 	s := openYearsLater(t, slices.Insert(story.Begun(5, 5), 1, meeting.Body(start)))
-	s.Press("1", "space", "ctrl+d")
+	s.Show(ui.AgendaScreen).Press("space", "ctrl+d")
 	s.Fill("Gửi báo cáo", "Thanh tra Bộ", story.Keep, "15/1")
 	actions := s.M().Directives
 	s.Assert(len(actions) == 1 && actions[0].Due == "2021-01-15", "the actions are %+v", actions)

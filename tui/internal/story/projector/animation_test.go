@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -24,7 +25,7 @@ func filledCells(s *story.Story) (cells int) {
 func TestVoteBar_GrowsSmoothly(t *testing.T) {
 	s := story.Open(t, story.Counting(13, 13, 2, "a-", "a-"))
 	s.Restart(s.ManualTimers)
-	s.Press("5", "enter")
+	s.Show(ui.VoteScreen).Press("enter")
 	before := filledCells(s)
 	s.Press("1", "enter")
 	lengths := []int{filledCells(s)}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -60,7 +61,7 @@ func TestDirections_StayHiddenIfPreparedOrConfidential(t *testing.T) {
 
 	closed := append(atDirections(), meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true})
 	for _, bodies := range [][]meeting.Body{closed, storytest.AfterClosedSession()} {
-		s = storytest.OpenShowingWriting(t, bodies).Press("6", "left", "+", "Chuyện kín")
+		s = storytest.OpenShowingWriting(t, bodies).Show(ui.DecisionsScreen).Press("left").Sign("+").Press("Chuyện kín")
 		s.WantStrip("2 chữ")
 		s.WantNot("Chuyện kín")
 	}
@@ -76,7 +77,7 @@ func TestDirections_AreShownWithOneKey(t *testing.T) {
 	s.Press("ctrl+r", "f2", "enter").WantRoomOnTop("text", "• Đổi mới thi đua.")
 
 	s = story.OpenMirrored(t, atDirections("Đổi mới thi đua")).Press("f4", "enter", "f4", "ctrl+r", "f4")
-	s.GoTo("6").Press("left")
+	s.GoTo(ui.DecisionsScreen).Press("left")
 	s.WantNot("mới thi đua")
 	s.Press("ctrl+d").WantRoomOnTop("text", "• Đổi mới thi đua.")
 }
@@ -94,11 +95,11 @@ func TestCeremony_HidesHeadsWhileTheyAreCorrected(t *testing.T) {
 
 func TestCeremony_IsListedAsPreparedUnlessRoomSeesIt(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, withPreparedCeremony()).Press("6")
+	s := story.Open(t, withPreparedCeremony()).Show(ui.DecisionsScreen)
 	s.Want("Bạch Quốc An", "Lý Thu Vân")
 	s.Press("left").Want("Đổi mới thi đua", "Nhân rộng điển hình")
 
-	for _, keys := range [][]string{{"6"}, {"6", "f9"}} {
+	for _, keys := range [][]string{{"6"}, {story.Show(ui.DecisionsScreen), "f9"}} {
 		s = story.OpenMirrored(t, withPreparedCeremony()).Press(keys...)
 		s.WantText(text.HeadsPrepared, 2021)
 		s.WantNot("Quốc An", "Thu Vân")

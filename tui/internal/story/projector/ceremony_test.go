@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -47,7 +48,8 @@ func TestBallots_AreNotExportedForShowOfHands(t *testing.T) {
 
 func TestBallots_ListOfWinnersIsClosedBeforePrinting(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Counting(5, 5, 4, slices.Repeat([]string{"aadd"}, 5)...)).Press("5", "f4", "enter")
+	s := story.Open(t, story.Counting(5, 5, 4, slices.Repeat([]string{"aadd"}, 5)...)).Show(ui.VoteScreen).
+		Press("f4", "enter")
 	s.Press("f4", "f7")
 	wantOnlyBallotsExported(s, "ballot/phieu-binh-xet-co-thi-dua-chinh-phu")
 	s.Assert(s.Backend.Exported[0].Title(story.GovernmentAward).Closed, "the ballot paper was printed as a draft")
@@ -157,7 +159,7 @@ func TestDirections_FurtherOneIsFurtherLine(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, atDirections("Một")).Press("f4", "enter", "f4", "ctrl+r")
 	s.Press("Hai", "enter", "enter", "Ba", "f4")
-	s.GoTo("6").Press("right", "right", "Bốn", "enter", "Năm", "f4")
+	s.GoTo(ui.DecisionsScreen).Press("right", "right", "Bốn", "enter", "Năm", "f4")
 	s.Assert(slices.Equal(directionTexts(s), strings.Fields("Một Hai Ba Bốn Năm")), "recorded %q", directionTexts(s))
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -67,9 +68,9 @@ func TestStrip_OffersWithdrawalUntilVotingOpens(t *testing.T) {
 	}
 	closed := append(slices.Clip(bodies), meeting.NominationsClosed{Title: award})
 	for _, bodies := range [][]meeting.Body{bodies, closed} {
-		s := story.OpenMirrored(t, bodies).Press("4", "home")
+		s := story.OpenMirrored(t, bodies).Show(ui.NominationsScreen).Press("home")
 		s.Want("- xin rút")
-		s.Press("-", "enter")
+		s.Sign("-").Press("enter")
 		s.Assert(len(s.M().Candidates(s.M().Title(award))) == 2, "nobody withdrew:\n%s", s.Screen())
 		s.Press("end", "enter").WantNot("không đủ điều kiện")
 	}
@@ -77,7 +78,7 @@ func TestStrip_OffersWithdrawalUntilVotingOpens(t *testing.T) {
 
 func TestCount_HasBarsForEightNamesInSmallWindow(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Counting(9, 9, 8, "11000000")).Press("5", "enter")
+	s := story.Open(t, story.Counting(9, 9, 8, "11000000")).Show(ui.VoteScreen).Press("enter")
 	s.Resize(120, 30)
 	for _, x := range s.M().Rounds[0].Candidates {
 		s.Assert(strings.ContainsAny(s.LineWith(x.Name), "■·"), "%s has no bar", x.Name)

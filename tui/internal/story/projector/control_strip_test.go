@@ -12,6 +12,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -90,10 +91,10 @@ func TestStrip_RevealEndsOutsideItsItemOrField(t *testing.T) {
 }
 
 func TestStrip_CtrlRKeepsItsMeaningOutsidePrivateText(t *testing.T) {
-	s := story.OpenMirrored(t, story.Counting(5, 5, 3, "aa-")).Press("5", "enter", "ctrl+r")
+	s := story.OpenMirrored(t, story.Counting(5, 5, 3, "aa-")).Show(ui.VoteScreen).Press("enter", "ctrl+r")
 	s.WantStrip(text.Provisional.In(lang.Vietnamese, 1, 5))
 	s.Press("delete", "nhầm phiếu", "ctrl+r").WantStrip("nhầm phiếu")
-	s = story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "ctrl+r")
+	s = story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+r")
 	s.WantStrip(text.Capitalise(text.ProfilePick[lang.Vietnamese]))
 }
 
@@ -106,7 +107,7 @@ func TestStrip_ScrollsLongTextSideways(t *testing.T) {
 }
 
 func TestStrip_NamesNobodyUntilSecretaryTypes(t *testing.T) {
-	s := story.OpenMirrored(t, story.Begun(13, 12)).Press("4", "+")
+	s := story.OpenMirrored(t, story.Begun(13, 12)).Show(ui.NominationsScreen).Sign("+")
 	s.Assert(!strings.Contains(s.Strip(), "Văn phòng"), "the strip suggests a member")
 	s.Press("quoc te").WantStrip("1/2", "[Vụ Hợp tác quốc tế]", "Vụ Pháp luật quốc tế")
 	wantCursorAfter(s, "› quoc te")
@@ -117,7 +118,7 @@ func TestStrip_NamesNobodyUntilSecretaryTypes(t *testing.T) {
 
 func TestStrip_ArrowsMoveAlongRowOfOptions(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 4)).Press("2", "end", "enter")
+	s := story.OpenMirrored(t, story.Begun(5, 4)).Show(ui.AttendanceScreen).Press("end", "enter")
 	s.WantStrip("[Có mặt] · Vắng có lý do", "←→ di chuyển")
 	s.Press("right", "down").WantStrip("Có mặt · Vắng có lý do · [Vắng]")
 	s.Press("up", "left").WantStrip("[Có mặt]")
@@ -126,14 +127,15 @@ func TestStrip_ArrowsMoveAlongRowOfOptions(t *testing.T) {
 	s.Assert(s.M().Units[4].Status == meeting.Excused, "the member is %s", s.M().Units[4].Status)
 
 	// Left of the first option, the keys edit the filter.
-	s.Press("4", "vn phong", "right", "left", "home", "right", "a")
+	s.Show(ui.NominationsScreen).Press("vn phong", "right", "left", "home", "right", "a")
 	s.WantStrip("› van phong", "[Văn phòng Bộ]")
 	s.Press("end", "left", "left")
 	wantCursorAfter(s, "› van pho")
 }
 
 func TestStrip_HidesTelephoneNumbers(t *testing.T) {
-	s := story.OpenMirrored(t, story.Created(5)).Press("2", "+", "Vụ Mới", "tab", "tab", "tab", "tab", "số riêng")
+	s := story.OpenMirrored(t, story.Created(5)).Show(ui.AttendanceScreen).
+		Press("+", "Vụ Mới", "tab", "tab", "tab", "tab", "số riêng")
 	s.WantStrip(text.Phone[lang.Vietnamese], "2 chữ, đang ẩn")
 	s.Press("ctrl+s").Want("“…” không phải là số điện thoại")
 	s.WantNot("số riêng")
@@ -147,7 +149,7 @@ func TestStrip_HidesTelephoneNumbers(t *testing.T) {
 func TestStrip_HidesNamesakesTelephone(t *testing.T) {
 	members := []meeting.RosterUnit{{ID: "x1", Name: "Lê An (Tổ 1)", Phone: "0912345678"}}
 	s := story.Open(t, []meeting.Body{story.Committee(5)[0], meeting.RosterTaken{Units: members}})
-	s.Press("3", "+", "to 1")
+	s.Show(ui.SpeakersScreen).Press("+", "to 1")
 	s.Want("0912")
 	s.Press("f9").WantStrip("Lê An (Tổ 1)")
 	s.WantNot("0912")
@@ -227,7 +229,7 @@ func TestStrip_PagesLongQuestionOverSlide(t *testing.T) {
 }
 
 func TestStrip_ShowsMarksOfOpenCount(t *testing.T) {
-	s := story.OpenMirrored(t, story.Counting(5, 5, 3)).Press("5", "enter", "1", "3")
+	s := story.OpenMirrored(t, story.Counting(5, 5, 3)).Show(ui.VoteScreen).Press("enter", "1", "3")
 	s.WantStrip("phiếu 1/5", "hợp lệ, đã chọn 2 trên tối đa 2")
 	wantCursorAfter(s, "› 1 3")
 	s.Press("2").WantStrip("1 2 3", "✗")
@@ -242,7 +244,7 @@ func TestStrip_RepeatsVotesOnMotionBeforeDeclaring(t *testing.T) {
 }
 
 func TestStrip_OmitsOvertimeUndoHintAndScript(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("1")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.AgendaScreen)
 	s.WaitMinutes(25)
 	secretaryOnly := []string{"/ 10:00", "chậm", "Ctrl+Z", "▌ Kính mời"}
 	s.Want(secretaryOnly...)
@@ -259,8 +261,8 @@ func TestStrip_OmitsRemindersForSecretary(t *testing.T) {
 		{story.Created(5), []string{"2"}, "! cần thêm"},
 		{story.WithScores(story.Begun(13, 13)), []string{"8"}, "! thiếu"},
 		{story.Begun(5, 5), []string{"7"}, "! chưa có thư ký"},
-		{story.Begun(5, 5), []string{"6", "left"}, "Chưa có ý kiến"},
-		{story.Begun(5, 5), []string{"6", "left", "+"}, "không viết"},
+		{story.Begun(5, 5), []string{story.Show(ui.DecisionsScreen), "left"}, "Chưa có ý kiến"},
+		{story.Begun(5, 5), []string{story.Show(ui.DecisionsScreen), "left", story.Sign("+")}, "không viết"},
 	} {
 		s := story.Open(t, c.bodies).Press(c.keys...)
 		s.Want(c.reminder)
@@ -270,11 +272,11 @@ func TestStrip_OmitsRemindersForSecretary(t *testing.T) {
 
 func TestStrip_ReportsMissingQuorumOnceMeetingRuns(t *testing.T) {
 	t.Parallel()
-	story.OpenMirrored(t, story.Begun(5, 1)).Press("2").WantStrip("1 / 5 có mặt", "! cần thêm")
+	story.OpenMirrored(t, story.Begun(5, 1)).Show(ui.AttendanceScreen).WantStrip("1 / 5 có mặt", "! cần thêm")
 }
 
 func TestStrip_NamesNoWinnerBeforeSlide(t *testing.T) {
-	s := story.OpenMirrored(t, storytest.ThreeWinners()).Press("5", "enter")
+	s := story.OpenMirrored(t, storytest.ThreeWinners()).Show(ui.VoteScreen).Press("enter")
 	for _, step := range []struct{ key, want string }{
 		{"enter", text.NotDeclared[lang.Vietnamese]},
 		{"enter", text.DeclareQuestion[lang.Vietnamese]},
@@ -294,7 +296,7 @@ func TestStrip_NamesNoWinnerBeforeSlide(t *testing.T) {
 
 func TestStrip_HoldsRunOff(t *testing.T) {
 	s := story.OpenMirrored(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa"))
-	s.Press("5", "enter", "f4", "enter", "f4", "f4").WantRoomOnTop("tie")
+	s.Show(ui.VoteScreen).Press("enter", "f4", "enter", "f4", "f4").WantRoomOnTop("tie")
 	s.Press("f4").WantStrip("[" + text.Capitalise(text.RunOffOpen[lang.Vietnamese]))
 	s.Press("enter", "f4").Press("f4", "f4").WantStrip("phiếu 1/5")
 	s.EnterPapers("1", "1", "2", "1", "2")
@@ -313,7 +315,7 @@ func TestStrip_HidesSumsOfSealedTotals(t *testing.T) {
 		{[]string{"1", "1", "40 7 1"}, "48", story.MemberNames[2]},
 		{[]string{"5", "5", "3"}, "13", ""},
 	} {
-		s := story.OpenMirrored(t, bodies).Press("5", "enter", "enter")
+		s := story.OpenMirrored(t, bodies).Show(ui.VoteScreen).Press("enter", "enter")
 		for !strings.Contains(s.Strip(), story.MemberNames[0]+" ›") {
 			s.Assert(s.Presses < 10, "the form has no field for the first candidate")
 			s.Press("tab")
@@ -332,7 +334,7 @@ func TestStrip_QuestionCoversNoCandidate(t *testing.T) {
 	for _, n := range []int{9, 13} {
 		// Missing ballot papers lengthen the question.
 		s := story.OpenMirrored(t, story.Counting(13, 13, n, "aa"+strings.Repeat("-", n-2)))
-		s.Press("5", "enter", "ctrl+r", "enter").WantStrip(text.DeclareQuestion[lang.Vietnamese])
+		s.Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter").WantStrip(text.DeclareQuestion[lang.Vietnamese])
 		for _, name := range story.MemberNames[:n] {
 			s.Assert(strings.Contains(ansi.Strip(s.View().Content), story.Truncate(name, 24)), "%s is covered", name)
 		}
@@ -343,7 +345,7 @@ func TestStrip_OffersInvalidPaperBesideLongAward(t *testing.T) {
 	bodies := story.WithSetup(story.Counting(5, 5, 3, "aa-"), func(setup *meeting.Setup) {
 		setup.Titles[0].Name = "Bằng khen của Bộ trưởng cho tập thể có thành tích xuất sắc trong phong trào thi đua"
 	})
-	s := story.OpenMirrored(t, bodies).Press("5", "enter")
+	s := story.OpenMirrored(t, bodies).Show(ui.VoteScreen).Press("enter")
 	for _, key := range []string{"1", "ctrl+l", "2"} {
 		s.Press(key).WantStrip("Enter", "Ctrl+X", "F4")
 	}

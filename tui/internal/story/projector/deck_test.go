@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -23,7 +24,7 @@ func during(bodies []meeting.Body, part meeting.Part, name string) []meeting.Bod
 
 func TestSlide_HoldsStillWhenStripGrows(t *testing.T) {
 	top := func(s *story.Story) []string { return strings.Split(s.Screen(), "\n")[:12] }
-	s := story.OpenMirrored(t, story.Counting(5, 5, 5, "aa---")).Press("5", "enter")
+	s := story.OpenMirrored(t, story.Counting(5, 5, 5, "aa---")).Show(ui.VoteScreen).Press("enter")
 	before := top(s)
 	s.Press("127", "enter", "4")
 	isCovered := len(s.App.Controls().Slide()) < s.App.Controls().SlideHeight()
@@ -32,7 +33,7 @@ func TestSlide_HoldsStillWhenStripGrows(t *testing.T) {
 	s = story.OpenMirrored(t, story.Begun(5, 5))
 	s.Find(text.WritingShow[lang.Vietnamese])
 	before = top(s)
-	s.Press("1", "space", "Ghi chép").Want("Ghi chép")
+	s.Show(ui.AgendaScreen).Press("space", "Ghi chép").Want("Ghi chép")
 	s.Assert(slices.Equal(top(s), before), "the editor has moved the slide")
 }
 
@@ -77,10 +78,10 @@ func TestSlide_ShowsWithdrawalUntilListCloses(t *testing.T) {
 
 func TestReport_IsOfferedAtItsItemAndShowsTable(t *testing.T) {
 	const table = "| Chỉ tiêu | Năm trước |\n|---|---|\n| Hồ sơ | 412 |\n| Sáng kiến | 57 |"
-	s := story.OpenMirrored(t, story.Begun(5, 4)).Press("1", "down", "space")
+	s := story.OpenMirrored(t, story.Begun(5, 4)).Show(ui.AgendaScreen).Press("down", "space")
 	s.Send(tea.PasteMsg{Content: table})
 	s.Press("esc", "enter").WantText(text.ShowReport)
-	s.Press("2", "end", "space").WantText(text.ShowReport) // a member arrives late
+	s.Show(ui.AttendanceScreen).Press("end", "space").WantText(text.ShowReport) // a member arrives late
 	s.Press("f2", "trinh bay", "enter", "tab", "Trần Thị Bình", "f4").WantText(text.ShowReport)
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.WantRoom("text", "Chỉ tiêu Năm trước", "Hồ sơ 412", "Sáng kiến 57")

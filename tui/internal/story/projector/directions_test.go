@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -39,7 +40,7 @@ func wantDirections(t *testing.T, m *meeting.Meeting, directions ...string) {
 
 func TestDirections_AreTypedOnceForEveryDocument(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, beforeAddress()).Press("6", "left")
+	s := story.OpenMirrored(t, beforeAddress()).Show(ui.DecisionsScreen).Press("left")
 	s.WantRoomOnTop("item", "Thứ trưởng Mai Văn Tý")
 	s.Press("f4", praise, "enter", direction)
 	s.WaitMinutes(3)
@@ -78,7 +79,7 @@ func TestDirections_AreFollowedUpUnlessUnmarked(t *testing.T) {
 func TestDirections_AreRecordedWhereverSheTypes(t *testing.T) {
 	t.Parallel()
 	for _, keys := range [][]string{
-		{"f4"}, {"f4", "esc", "3"}, {"f4", "esc", "3", "ctrl+n"}, {"f4", "esc", "6", "left"},
+		{"f4"}, {"f4", "esc", story.Show(ui.SpeakersScreen)}, {"f4", "esc", story.Show(ui.SpeakersScreen), "ctrl+n"}, {"f4", "esc", story.Show(ui.DecisionsScreen), "left"},
 	} {
 		s := story.Open(t, beforeAddress()).Press(keys...).Press("Đề nghị:", "enter", "- Một", "enter", "Hai", "f4")
 		s.Assert(slices.Equal(directionTexts(s), []string{"Một", "Hai"}), "%v recorded %q", keys, directionTexts(s))
@@ -95,7 +96,7 @@ func TestDirections_ExcludeTextBeforeAndAfterAddress(t *testing.T) {
 		{other, "ctrl+e", unmark, "enter", "esc", "f4", direction, "f4"},
 		{"f4", "f4", other, "esc"},
 	} {
-		s := story.Open(t, beforeAddress()).Press("1").Press(keys...)
+		s := story.Open(t, beforeAddress()).Show(ui.AgendaScreen).Press(keys...)
 		s.WantMinutes(other)
 		m := s.M()
 		s.Assert(!slices.Contains(directionTexts(s), other), "%v made an action", keys)
@@ -107,7 +108,7 @@ func TestDirections_ExcludeTextBeforeAndAfterAddress(t *testing.T) {
 
 func TestDirections_BeforeInvitationNameNobody(t *testing.T) {
 	t.Parallel()
-	m := story.Open(t, beforeAddress()).Press("1", praise, "esc", "f4", direction, "f4").M()
+	m := story.Open(t, beforeAddress()).Show(ui.AgendaScreen).Press(praise, "esc", "f4", direction, "f4").M()
 	storytest.WantDocument(t, paper.Conclusions(m), "Ý kiến chỉ đạo: "+praise, guestOfHonour+": "+direction)
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -31,7 +32,7 @@ func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
 		s.Assert(p.String() == strings.Join(append([]string{"Đề nghị tặng " + awardName}, lines...), "\n"),
 			"the room view shows\n%s", p)
 	}
-	s.Press("5", "enter", "ctrl+r", "enter", "enter", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter", "enter")
 	checkRoom(winner1, votes1)
 	s.Press("enter")
 	checkRoom(winner2, "✓ "+winner1, votes2)
@@ -52,7 +53,7 @@ func TestReadOut_ShowsWinnersOneByOne(t *testing.T) {
 }
 
 func TestReadOut_IsNoStepWithoutProjector(t *testing.T) {
-	s := story.Open(t, storytest.ThreeWinners()).Press("5", "enter", "ctrl+r", "enter", "enter")
+	s := story.Open(t, storytest.ThreeWinners()).Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter")
 	s.Assert(s.M().Rounds[0].State == meeting.Declared, "the result is not declared")
 	s.Assert(!strings.Contains(s.NextStepLine(), "Chiếu"), "the next step is %q", s.NextStepLine())
 }
@@ -60,14 +61,14 @@ func TestReadOut_IsNoStepWithoutProjector(t *testing.T) {
 // The reading survives the table and a restart, and leaving the screen.
 func TestReadOut_ResumesWhereItWas(t *testing.T) {
 	s := story.Open(t, storytest.ThreeWinners()).UseSecondScreen()
-	s.Press("5", "enter", "ctrl+r", "enter", "enter", "enter", "enter", "space")
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter", "enter", "enter", "space")
 	s.WantRoom("result")
 	s.Press("enter").WantRoom("winner", winner3)
 	s.Press("ctrl+z")
 	s.Restart()
 	s.WantRoom("winner", winner2)
 	s.Want("F4  " + text.Capitalise(text.ReadNext.In(lang.Vietnamese, 3)))
-	s.Press("1").WantRoom("winner", winner2)
+	s.Show(ui.AgendaScreen).WantRoom("winner", winner2)
 	s.Press("f4").WantRoom("winner", winner3)
 	s.Press("f4").WantRoom("winners", winner1, winner2, winner3)
 }
@@ -75,7 +76,7 @@ func TestReadOut_ResumesWhereItWas(t *testing.T) {
 func TestReadOut_WorksOnSingleScreen(t *testing.T) {
 	s := story.Open(t, storytest.ThreeWinners())
 	s.UseOneScreen()
-	s.Press("5", "enter", "ctrl+r", "enter", "enter").WantRoomOnTop("announcing", awardName)
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter").WantRoomOnTop("announcing", awardName)
 	s.WantNot(winner1)
 	s.Press("enter").WantRoomOnTop("winner", winner1) // as after a doubled key
 	s.Press("enter").WantRoomOnTop("winner", winner2)
@@ -91,7 +92,7 @@ func TestReadOut_LeadsToSettlingTie(t *testing.T) {
 		meeting.PaperSealed{Round: "r1", Marks: story.Marks("aaa-")},
 		meeting.PaperSealed{Round: "r1", Marks: story.Marks("aaa-")},
 		meeting.PaperSealed{Round: "r1", Marks: story.Marks("--aa")})
-	s := story.Open(t, bodies).Press("5", "enter", "ctrl+r", "enter", "enter", "enter")
+	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter", "enter")
 	s.WantRoom("winner", winner2)
 	s.Press("enter", "enter").WantRoom("tie",
 		"Bằng phiếu: "+awardName, "= "+winner3+" 3", "= Thanh tra Bộ 3", "Còn 1 chỉ tiêu")
@@ -105,12 +106,13 @@ func TestReadOut_LeadsToSettlingTie(t *testing.T) {
 
 func TestReadOut_ProposesNoAwardIfNobodyWon(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "a--", "a--", "-a-", "-a-", "--a"))
-	s.Press("5", "enter", "ctrl+r", "enter", "enter").WantRoom("result", "Kết quả: "+awardName, "Không đơn vị nào đạt")
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter").
+		WantRoom("result", "Kết quả: "+awardName, "Không đơn vị nào đạt")
 }
 
 func TestReadOut_ShowsSingleWinnerBeforeTie(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "a-a", "a-a", "-aa")).
-		Press("5", "enter", "ctrl+r", "enter", "enter", "enter")
+		Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter", "enter")
 	s.WantRoom("winner", winner2)
 	s.Press("f4").WantRoom("tie", "= "+winner1+" 3", "= "+winner3+" 3")
 }

@@ -14,6 +14,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/story/teadriver"
@@ -125,7 +126,7 @@ func openCountOf13(t testing.TB, papers int, options ...func(*tui.Options)) *sto
 	title.Rule.Marks, title.Rule.Quota = 4, 4
 	bodies := append(story.Nominated(13, 13, 13), meeting.TitleChanged{NewTitle: title},
 		meeting.RoundOpened{ID: "r1", Title: title.ID}, meeting.PapersIssued{Round: "r1", Issued: papers})
-	return story.OpenMirrored(t, bodies, options...).Press("5", "end", "up", "enter")
+	return story.OpenMirrored(t, bodies, options...).Show(ui.VoteScreen).Press("end", "up", "enter")
 }
 
 // markPaper returns the keys that put four marks on the ballot paper with the given

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -35,7 +36,7 @@ func TestTitleSlide_NeverRevealsConsole(t *testing.T) {
 }
 
 func TestTitleSlide_BlocksPaste(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("1", "space", "f12")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("space", "f12")
 	s.Paste("không được vào")
 	s.Press("f12")
 	s.WantNot("không được vào")
@@ -44,7 +45,7 @@ func TestTitleSlide_BlocksPaste(t *testing.T) {
 func TestTitleSlide_SurvivesFailedSave(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5))
 	s.HoldCommands()
-	s.Press("1", "enter")
+	s.Show(ui.AgendaScreen).Press("enter")
 	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
 	s.Press("f12")
 	s.ReleaseCommands()
@@ -57,7 +58,7 @@ func TestTitleSlide_SurvivesFailedSave(t *testing.T) {
 }
 
 func TestTitleSlide_HidesAndRestoresConsole(t *testing.T) {
-	s := story.Open(t, story.Begun(13, 12)).Press("1", "space", "Điều không phải cho phòng họp", "f12")
+	s := story.Open(t, story.Begun(13, 12)).Show(ui.AgendaScreen).Press("space", "Điều không phải cho phòng họp", "f12")
 	s.WantRoomOnTop("title", "HỘI NGHỊ", "Tổng kết thi đua năm 2020")
 	s.WantNot("Điều không phải", "F1", text.NoteHint[lang.Vietnamese])
 	s.Press("x", "enter", "esc") // no key does anything meanwhile
@@ -70,7 +71,7 @@ func TestTitleSlide_HidesAndRestoresConsole(t *testing.T) {
 func TestTitleSlide_AppearsDuringSave(t *testing.T) {
 	s := story.Open(t, story.Begun(13, 12))
 	s.HoldCommands()
-	s.Press("1", "enter", "f12")
+	s.Show(ui.AgendaScreen).Press("enter", "f12")
 	s.Want("Cụm thi đua số 1\n")
 	s.ReleaseCommands()
 	s.Want("Cụm thi đua số 1\n")
@@ -93,7 +94,7 @@ func TestTitleSlide_ReturnsAfterF9(t *testing.T) {
 }
 
 func TestTitleSlide_HasNoStripAndHintsAtRefusedKey(t *testing.T) {
-	s := story.Open(t, story.Begun(13, 12)).Press("4", "f9", "f12")
+	s := story.Open(t, story.Begun(13, 12)).Show(ui.NominationsScreen).Press("f9", "f12")
 	s.WantNot("F12", "F4")
 	s.Press("x")
 	s.WantText(text.RoomBehindSlide)
@@ -105,7 +106,7 @@ func TestRoomView_HidesMarksOfSealedPaper(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 1}))
-	s.Press("5", "enter", "f9")
+	s.Show(ui.VoteScreen).Press("enter", "f9")
 	s.WantStrip("phiếu 1/1")
 	s.Press("1", "2", "3") // one mark too many
 	s.WantStrip("phiếu 1/1", text.StripMarking[lang.Vietnamese])
@@ -122,7 +123,7 @@ func TestRoomView_SpeakerOverridesPinnedScene(t *testing.T) {
 	s.Find("phong xem gi")
 	s.Press("ky giao uoc", "enter")
 	s.WantText(text.RoomWouldSee, text.ScenePledge[lang.Vietnamese])
-	s.Press("5", "enter", "1", "2", "enter") // a paper
+	s.Show(ui.VoteScreen).Press("enter", "1", "2", "enter") // a paper
 	s.WantText(text.RoomWouldSee, text.ScenePledge[lang.Vietnamese])
 	s.Press("shift+tab", "shift+tab", "enter")
 	s.WantText(text.RoomWouldSee, text.SceneSpeaker[lang.Vietnamese])
@@ -132,7 +133,7 @@ func TestRoomView_SpeakerOverridesPinnedScene(t *testing.T) {
 }
 
 func TestRoomView_CoverSurvivesRestart(t *testing.T) {
-	s := story.Open(t, story.Begun(13, 12)).Press("3", "f9")
+	s := story.Open(t, story.Begun(13, 12)).Show(ui.SpeakersScreen).Press("f9")
 	s.WantNot("F1")
 	s.Restart()
 	s.WantNot("F1")
@@ -180,10 +181,10 @@ func TestRoomView_HidesFirstCountDuringSecond(t *testing.T) {
 }
 
 func TestVote_IsNotReadyWithoutTellers(t *testing.T) {
-	s := story.Open(t, story.Nominated(13, 12, 4)).Press("5")
+	s := story.Open(t, story.Nominated(13, 12, 4)).Show(ui.VoteScreen)
 	s.WantText(text.RoundReady, 4, 2)
 	bodies := story.WithSetup(story.Nominated(13, 12, 4), func(s *meeting.Setup) { s.Officers = nil })
-	s = story.Open(t, bodies).Press("5")
+	s = story.Open(t, bodies).Show(ui.VoteScreen)
 	s.WantNot(text.RoundReady.In(lang.Vietnamese, 4, 2))
 	s.WantText(text.RoundNotYet)
 }

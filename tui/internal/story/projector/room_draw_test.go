@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/widget"
 	"thuky/tui/internal/widget/theme"
@@ -46,7 +47,7 @@ func TestDraw_TurnsPages(t *testing.T) {
 
 	s = story.Open(t, story.Counting(13, 13, 13))
 	s.Resize(60, 18)
-	s.Press("5", "enter", "f9")
+	s.Show(ui.VoteScreen).Press("enter", "f9")
 	s.Resize(40, 10)
 	var seen []string
 	for range 6 {

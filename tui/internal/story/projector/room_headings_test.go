@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -14,7 +15,7 @@ func TestRoomView_HeadsCandidatesUnlikeWinners(t *testing.T) {
 	story.Open(t, story.Counting(5, 5, 3)).WantRoom("ballot", "Bỏ phiếu: "+awardName)
 	s := story.Open(t, storytest.ThreeWinners())
 	s.WantRoom("counting", "Đang kiểm phiếu: "+awardName)
-	s.Press("5", "enter", "ctrl+r", "enter", "enter", "enter", "enter", "enter", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter", "enter", "enter", "enter", "enter", "enter")
 	s.WantRoom("winners", "Đề nghị tặng "+awardName)
 }
 

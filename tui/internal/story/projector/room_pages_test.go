@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -34,7 +35,7 @@ func TestShowText_ItemBecomesPagesThatOneKeyTurns(t *testing.T) {
 	t.Parallel()
 	s, roomPicture := story.OpenWithRoom(t, story.Begun(5, 5))
 	const more = "\n- Một\n- Hai\n- Ba\n- Bốn" // short sections would share a page
-	s.Press("1").Paste(strings.Replace(reportText, "Vượt hai chỉ tiêu", "Vượt hai chỉ tiêu"+more, 1) + more)
+	s.Show(ui.AgendaScreen).Paste(strings.Replace(reportText, "Vượt hai chỉ tiêu", "Vượt hai chỉ tiêu"+more, 1) + more)
 	s.Press("esc", "pgdown").WantRoom("roll")
 	s.WantNoEvents(func() { showText(s) })
 	s.WantRoom("text", "Kết quả", "• Hoàn thành kế hoạch", "• Vượt hai chỉ tiêu")
@@ -50,7 +51,7 @@ func TestShowText_ItemBecomesPagesThatOneKeyTurns(t *testing.T) {
 
 func TestShowText_ItemIncludesItsSubItems(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.AgendaScreen)
 	s.Paste("Mở đầu\n## Kết quả\nVượt kế hoạch")
 	s.Press("esc").FindRow(text.ShowText[lang.Vietnamese])
 	s.Press("diem danh", "enter")
@@ -60,7 +61,8 @@ func TestShowText_ItemIncludesItsSubItems(t *testing.T) {
 
 func TestShowText_OmitsLaterWritingUntilChosenAgain(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "Đã chọn", "ctrl+e", "chieu doan", "enter")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.AgendaScreen).
+		Press("Đã chọn", "ctrl+e", "chieu doan", "enter")
 	s.WantRoomOnTop("text", "Đã chọn")
 	storytest.PressWatched(s, "enter zqx enter esc")
 	s.WantRoomOnTop("text", "Đã chọn")
@@ -73,7 +75,7 @@ func TestShowText_OmitsLaterWritingUntilChosenAgain(t *testing.T) {
 
 func TestShowText_DoesNotReturnAfterUndo(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "Đã chọn", "esc")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("Đã chọn", "esc")
 	showText(s)
 	s.WantRoomOnTop("text", "Đã chọn")
 	s.Press("f5", "Thông qua chương trình", "ctrl+s").WantRoomOnTop("motion")
@@ -84,7 +86,7 @@ func TestShowText_DoesNotReturnAfterUndo(t *testing.T) {
 
 func TestShowText_AnnexIsNamedOnlyOnceChosen(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "space")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("space")
 	s.Find(text.AnnexAdd[lang.Vietnamese])
 	s.Press("Báo cáo năm", "enter", "Mười việc lớn", "esc")
 	s.FindRow(text.ShowText[lang.Vietnamese])
@@ -118,7 +120,8 @@ func TestShowText_NeverShowsConfidentialText(t *testing.T) {
 
 func TestShowText_RefusesPrivateNote(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "space", "// zqx", "ctrl+e", "chieu doan", "enter")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.AgendaScreen).
+		Press("space", "// zqx", "ctrl+e", "chieu doan", "enter")
 	s.WantRoomOnTop("roll")
 	s.WantText(text.ShowTextNone)
 }
@@ -128,7 +131,7 @@ func TestShowText_LeavesPageKeysToCount(t *testing.T) {
 	s, roomPicture := story.OpenWithRoom(t, story.Counting(9, 9, 3, "aa-", "a-a"))
 	s.FindRow(text.ShowText[lang.Vietnamese])
 	s.Press("du thao", "enter", "pgdown").WantRoom("text")
-	s.Press("5", "enter")
+	s.Show(ui.VoteScreen).Press("enter")
 	page, screen := roomPicture().Page, s.Screen()
 	s.Press("pgup")
 	s.Assert(roomPicture().Page == page, "PgUp turned the audience's page")
@@ -141,7 +144,7 @@ func TestShowText_LeavesPageKeysToCount(t *testing.T) {
 
 func TestDirections_AppearAsTheyAreRecorded(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "Phân công: Việc đầu", "esc")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.AgendaScreen).Press("Phân công: Việc đầu", "esc")
 	s.WantNot("Việc đầu")
 	s.Find(text.ShowDirections[lang.Vietnamese])
 	s.Press("space", "enter")
@@ -170,7 +173,8 @@ func TestPledge_ShowsItsTermsPageByPage(t *testing.T) {
 
 func TestReading_JoinsShortItemsAndOmitsBlankClosingTime(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("1", "Ý đầu", "esc", "f4", "f4", "1", "Ý sau", "esc")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.AgendaScreen).
+		Press("Ý đầu", "esc", "f4", "f4", "1", "Ý sau", "esc")
 	s.FindRow(text.ShowText[lang.Vietnamese])
 	s.Press("du thao", "enter")
 	var last string

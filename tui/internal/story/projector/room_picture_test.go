@@ -14,6 +14,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 	"thuky/tui/internal/widget/dialog"
@@ -79,7 +80,7 @@ func TestSpeaker_ShowsRepresentativeButNoOvertime(t *testing.T) {
 	s := story.Open(t, story.WithSetup(story.SpeakersQueued(), func(s *meeting.Setup) {
 		s.Units = slices.Clone(s.Units)
 		s.Units[0].Representative = meeting.Person{Honorific: "bà", Name: "Lê Thị Thử"}
-	})).Press("3", "enter")
+	})).Show(ui.SpeakersScreen).Press("enter")
 	s.Wait(28)
 	s.WantRoom("member", "Lê Thị Thử", story.MemberNames[0], "còn 4:32")
 	s.WaitMinutes(20)
@@ -95,7 +96,7 @@ func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 		{"sealed", "Đang kiểm phiếu", "1/5 phiếu"},
 		{"unseen", "Đang kiểm phiếu"},
 	} {
-		s := story.Open(t, story.Nominated(5, 5, 3)).Press("5", "enter", "up").
+		s := story.Open(t, story.Nominated(5, 5, 3)).Show(ui.VoteScreen).Press("enter", "up").
 			Press(slices.Repeat([]string{"right"}, presses)...)
 		chosen := strings.TrimSpace(strings.Trim(s.LineWith(text.CountVisibilityLabel[lang.Vietnamese]), " │"))
 		s.Press("ctrl+s", "enter", "enter", "1", "enter")
@@ -107,7 +108,8 @@ func TestCountVisibility_ChosenWhenVoteOpens(t *testing.T) {
 		// The same visibility is offered for the next vote.
 		s.Press("delete", "in nhầm phiếu", "ctrl+s", "esc", "down", "enter", "up").Want(chosen)
 	}
-	s := story.Open(t, story.WithRule(func(r *meeting.Rule) { r.Sealed = true })).Press("5", "enter", "up")
+	s := story.Open(t, story.WithRule(func(r *meeting.Rule) { r.Sealed = true })).Show(ui.VoteScreen).
+		Press("enter", "up")
 	_, field := dialog.FormIn(s.App.Controls().Dialog()).Focused()
 	isLive := func(choice string) bool { return choice == text.CountVisibilities[""][lang.Vietnamese] }
 	s.Assert(len(field.Choices) == len(text.CountVisibilities)-1 && !slices.ContainsFunc(field.Choices, isLive),
@@ -171,7 +173,7 @@ func TestDescribe_HeadsAnnouncedInOldFormat(t *testing.T) {
 // After a run-off, the winners of both rounds appear together without a round
 // number, and the first round no longer shows an open tie.
 func TestResult_CombinesWinnersOfTwoRounds(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "a-a", "-aa")).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Press("enter", "enter").WantRoom("tie", "= "+story.MemberNames[1]+" 3")
 	s.Press("enter", "enter", "ctrl+s", "enter", "enter")

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -35,7 +36,7 @@ func TestRoomViewLabel_IsCorrectAroundRehearsal(t *testing.T) {
 	s.UseOneScreen()
 	s.Find("ve danh sach")
 	s.Press("enter") // reopen the real meeting
-	s.Press("3")
+	s.Show(ui.SpeakersScreen)
 	left := h.Views[len(h.Views)-2]
 	s.Assert(left.ForceSlide, "after leaving, the window received %+v", left)
 	s.WantText(text.RoomSees, text.SceneRoll[lang.Vietnamese])
@@ -46,7 +47,7 @@ func TestBreak_EndsWithNextPublicEvent(t *testing.T) {
 	s.Find("giai lao")
 	s.Press("ctrl+s")
 	s.WantText(text.RoomWouldSee, text.SceneBreak[lang.Vietnamese])
-	s.Press("1", "space")
+	s.Show(ui.AgendaScreen).Press("space")
 	s.Press("Ghi trong giờ nghỉ", "esc") // a note is not public
 	s.WantText(text.RoomWouldSee, text.SceneBreak[lang.Vietnamese])
 	s.Press("down", "enter")
@@ -61,7 +62,7 @@ func TestRoomViewLabel_UnpinsReplacedMessage(t *testing.T) {
 	s.FindRow("thong bao")
 	s.Press("Mời vào họp", "ctrl+s")
 	s.Want("■")
-	s.Press("1", "enter", "enter") // the first item ends, the next begins
+	s.Show(ui.AgendaScreen).Press("enter", "enter") // the first item ends, the next begins
 	s.WantText(text.RoomWouldSee, text.SceneItem[lang.Vietnamese])
 	s.WantNot("■")
 }
@@ -72,12 +73,12 @@ func TestRoomView_ShowsListBeingNominatedFor(t *testing.T) {
 	})
 	first, second := "Danh sách đã chốt: Cờ thi đua Ngành", "Danh sách đề cử: Cờ thi đua Chính phủ"
 	for _, opener := range [][]string{{"f4"}, {"+"}, {"x"}} {
-		s := story.OpenMirrored(t, bodies).Press("4", "f4", "f4")
+		s := story.OpenMirrored(t, bodies).Show(ui.NominationsScreen).Press("f4", "f4")
 		s.Assert(s.M().Titles[0].Closed, "the first list is still open")
 		s.WantRoomOnTop("nominees", first) // the chair may still be reading it
 		s.WantNoEvents(func() { s.Press(opener...).WantRoomOnTop("nominees", second) })
-		s.Press("esc", "1").SelectItem(4).Press("enter").WantRoomOnTop("item")
+		s.Press("esc").Show(ui.AgendaScreen).SelectItem(4).Press("enter").WantRoomOnTop("item")
 	}
 	// Without a projector, the header does not report that list as her choice.
-	story.Open(t, bodies).Press("4", "f4", "f4", "+", "esc").WantNot("F9")
+	story.Open(t, bodies).Show(ui.NominationsScreen).Press("f4", "f4").Sign("+").Press("esc").WantNot("F9")
 }

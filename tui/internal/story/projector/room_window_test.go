@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -71,7 +72,7 @@ func TestRoomWindow_FollowsConsole(t *testing.T) {
 func TestRoomWindow_ShowsRehearsal(t *testing.T) {
 	s, sees := story.OpenWithRoom(t, story.Begun(5, 5))
 	s.Find("dien tap")
-	s.Press("1", "down", "enter") // the report begins
+	s.Show(ui.AgendaScreen).Press("down", "enter") // the report begins
 	rehearsed := func(state string) bool {
 		return sees().State == state && sees().Footer.Notice == text.Rehearsal[lang.Vietnamese]
 	}

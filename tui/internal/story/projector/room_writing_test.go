@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -23,7 +24,7 @@ func TestProjectorQuestion_LetsRoomSeeWritingOnlyIfChosen(t *testing.T) {
 	s.WantRoomOnTop("title")
 	s.Assert(string(s.Backend.Settings["one-screen"]) == "on", "the projector is not saved as mirrored")
 	s.Restart()
-	s.Press("1", "Dòng sau").Want("Dòng sau")
+	s.Show(ui.AgendaScreen).Press("Dòng sau").Want("Dòng sau")
 	s.Find(text.WritingHide[lang.Vietnamese])
 	s.WantNot("Lời khai mạc", "Dòng sau")
 }
@@ -34,11 +35,11 @@ func TestOneScreen_AsksWhetherRoomMaySeeWriting(t *testing.T) {
 		s := story.Open(t, story.Begun(5, 5))
 		return s.Choose(text.ProjectorChoose).Press("down", "down")
 	}
-	s := ask().Press("enter", "1", "Lời khai mạc")
+	s := ask().Press("enter").Show(ui.AgendaScreen).Press("Lời khai mạc")
 	s.WantRoomOnTop("roll")
 	s.WantNot("Lời khai mạc")
 
-	s = ask().Press("down", "enter", "1", "Lời khai mạc")
+	s = ask().Press("down", "enter").Show(ui.AgendaScreen).Press("Lời khai mạc")
 	s.WantRoomOnTop("roll")
 	s.Want("Lời khai mạc")
 
@@ -49,7 +50,7 @@ func TestOneScreen_AsksWhetherRoomMaySeeWriting(t *testing.T) {
 func TestWriting_ShowsCurrentLine(t *testing.T) {
 	t.Parallel()
 	s := storytest.OpenShowingWriting(t, story.Begun(5, 5))
-	s.Press("1", "Một", "enter", "Hai", "enter", "Ba", "enter", "Bốn", "enter", "Năm", "enter", "Sáu")
+	s.Show(ui.AgendaScreen).Press("Một", "enter", "Hai", "enter", "Ba", "enter", "Bốn", "enter", "Năm", "enter", "Sáu")
 	s.WantStrip("Sáu")
 	s.WantNot("Một")
 	s.Assert(len(s.App.Controls().Slide()) == s.App.H-3, "the slide has %d rows", len(s.App.Controls().Slide()))
@@ -64,7 +65,7 @@ func TestWriting_ShowsCurrentLine(t *testing.T) {
 
 func TestWriting_NeverShowsPrivateNotes(t *testing.T) {
 	t.Parallel()
-	s := storytest.OpenShowingWriting(t, story.SpeakersQueued()).Press("1", "Công khai", "enter")
+	s := storytest.OpenShowingWriting(t, story.SpeakersQueued()).Show(ui.AgendaScreen).Press("Công khai", "enter")
 	for _, letter := range "// zqx" {
 		s.Type(string(letter))
 		s.WantNot("zq")
@@ -74,24 +75,24 @@ func TestWriting_NeverShowsPrivateNotes(t *testing.T) {
 	s.WantNot(storytest.SecretMarker)
 	s.Press("up").Want("Dán")
 
-	s.Press("esc", "3", "enter", "Ý kiến").Want("Ý kiến")
+	s.Press("esc").Show(ui.SpeakersScreen).Press("enter", "Ý kiến").Want("Ý kiến")
 	s.Press("enter", "// zqx").WantNot(storytest.SecretMarker)
 	s.Assert(s.App.Controls().Dialog() != nil, "the note of the speech is not open")
 }
 
 func TestWriting_NeverShowsConfidentialItem(t *testing.T) {
 	t.Parallel()
-	s := storytest.OpenShowingWriting(t, storytest.AfterClosedSession()).Press("1", "Công khai")
+	s := storytest.OpenShowingWriting(t, storytest.AfterClosedSession()).Show(ui.AgendaScreen).Press("Công khai")
 	s.Want("Công khai")
 	storytest.PressWatched(s, strings.Repeat("up ", 40)+strings.Repeat("down ", 60))
 
 	closed := append(storytest.ClosedSessionEvents(),
 		meeting.ConfidentialitySet{Item: story.ItemID(4), Confidential: true})
-	storytest.OpenShowingWriting(t, closed).Press("1", "Chuyện kín").WantNot("Chuyện kín")
+	storytest.OpenShowingWriting(t, closed).Show(ui.AgendaScreen).Press("Chuyện kín").WantNot("Chuyện kín")
 }
 
 func TestWriting_HidesGeneratedPassages(t *testing.T) {
 	t.Parallel()
 	s := storytest.OpenShowingWriting(t, story.Begun(5, 5))
-	s.Press("1", "Mở đầu", "ctrl+home", "down", "down", "down").WantText(text.WritingHiddenPassage)
+	s.Show(ui.AgendaScreen).Press("Mở đầu", "ctrl+home", "down", "down", "down").WantText(text.WritingHiddenPassage)
 }

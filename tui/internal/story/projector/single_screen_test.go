@@ -7,13 +7,17 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
 
 func TestSingleScreen_OnlyF9LeavesRoomView(t *testing.T) {
 	s := story.OpenMirrored(t, story.SpeakersQueued())
-	for _, key := range []string{"2", "3", "enter", "f4", "esc", "f4", "7", "f1", "esc", "f2", "esc", "f12", "f12"} {
+	for _, key := range []string{
+		story.Show(ui.AttendanceScreen), story.Show(ui.SpeakersScreen), "enter", "f4", "esc",
+		"f4", "7", "f1", "esc", "f2", "esc", "f12", "f12",
+	} {
 		s.Press(key).WantStrip()
 	}
 	s.Press("f9").Want("F1")
@@ -21,7 +25,7 @@ func TestSingleScreen_OnlyF9LeavesRoomView(t *testing.T) {
 }
 
 func TestSingleScreen_ReturnsAtNextSlide(t *testing.T) {
-	s := story.OpenMirrored(t, story.SpeakersQueued()).Press("f9", "3", "down", "up")
+	s := story.OpenMirrored(t, story.SpeakersQueued()).Press("f9").Show(ui.SpeakersScreen).Press("down", "up")
 	s.Want("F1") // the slide has not changed
 	s.Press("enter").WantRoomOnTop("member")
 	s.Press("f9", "f12", "f12").Want("F1")
@@ -31,7 +35,7 @@ func TestSingleScreen_ReturnsAtNextSlide(t *testing.T) {
 
 // F9 ends the title slide, so that it does not hide the rest of the meeting.
 func TestSingleScreen_F9EndsTitleSlide(t *testing.T) {
-	s := story.OpenMirrored(t, story.SpeakersQueued()).Press("f12", "f9", "3", "enter")
+	s := story.OpenMirrored(t, story.SpeakersQueued()).Press("f12", "f9").Show(ui.SpeakersScreen).Press("enter")
 	s.WantRoomOnTop("member")
 }
 
@@ -68,11 +72,11 @@ func TestSingleScreen_HidesDocumentsUntilF9(t *testing.T) {
 		s.WantNot("Điều chỉ", seen)
 		s.Press("f9").Want(seen)
 		s.Press("f9").WantNot(seen)
-		s.Press("esc", "1")
+		s.Press("esc").Show(ui.AgendaScreen)
 	}
 	for _, key := range []string{"f5", "ctrl+t", "f1", "f2", "ctrl+q"} { // dialogs over the draft minutes
-		s.Press("7", key).WantNot("BIÊN BẢN", "Điều chỉ")
-		s.Press("esc", "1")
+		s.Show(ui.MinutesScreen).Press(key).WantNot("BIÊN BẢN", "Điều chỉ")
+		s.Press("esc").Show(ui.AgendaScreen)
 	}
 	s.Press("f3", "enter").WantNot("Điều chỉ", "Nhật ký Hội nghị") // the details of an event
 }
@@ -81,7 +85,7 @@ func TestSingleScreen_StaysAfterClosing(t *testing.T) {
 	s := story.OpenMirrored(t, story.Begun(13, 12)).Press("f8", "enter")
 	s.WantRoomOnTop("closed")
 	s.WaitMinutes(20)
-	s.Press("1", "7").WantNot("BIÊN BẢN")
+	s.Show(ui.AgendaScreen).Show(ui.MinutesScreen).WantNot("BIÊN BẢN")
 	s.Press("f9").Want("F1", "BIÊN BẢN")
 }
 
@@ -98,7 +102,7 @@ func TestSingleScreen_ShowsChosenScene(t *testing.T) {
 // number.
 func TestSingleScreen_NeverShowsBallotPaper(t *testing.T) {
 	s := story.OpenMirrored(t, story.Nominated(5, 5, 3))
-	s.Press("5", "enter", "up").WantText(text.CountVisibilityLabel)
+	s.Show(ui.VoteScreen).Press("enter", "up").WantText(text.CountVisibilityLabel)
 	s.Press("left", "ctrl+s", "enter", "enter")
 	for _, key := range []string{
 		"1", "f4", "2", "enter", "f4", "f4", "tab", "f4", "f4", "3", "ctrl+x", "f4", "esc", "ctrl+q", "esc", "enter",

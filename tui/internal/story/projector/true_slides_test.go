@@ -10,16 +10,17 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
 )
 
 func TestSlide_MeetingOpensOnTitle(t *testing.T) {
-	s := story.OpenMirrored(t, story.Created(5)).Press("1", "enter")
+	s := story.OpenMirrored(t, story.Created(5)).Show(ui.AgendaScreen).Press("enter")
 	s.Assert(s.M().Phase() == meeting.Running, "the meeting has not opened")
 	s.WantRoomOnTop("title")
-	s.Press("2", "space").WantRoomOnTop("roll")
+	s.Show(ui.AttendanceScreen).Press("space").WantRoomOnTop("roll")
 }
 
 func TestSlide_OpenMotionReplacesResultOfAmendment(t *testing.T) {
@@ -34,14 +35,15 @@ func TestSlide_TellersTotalsWaitForDeclaration(t *testing.T) {
 	bodies := story.WithSetup(story.Counting(5, 5, 3), func(s *meeting.Setup) {
 		s.Titles[0].Rule.Method = meeting.SecretTotals
 	})
-	s := story.OpenMirrored(t, bodies).Press("5", "enter", "space", "enter", "enter", "enter", "4")
+	s := story.OpenMirrored(t, bodies).Show(ui.VoteScreen).Press("enter", "space", "enter", "enter", "enter", "4")
 	s.WantText(text.StripHidden, 1)
 	s.Press("enter", "2", "enter", "1", "f4").WantRoom("sealed")
 	s.Press("enter").WantRoom("winners", story.MemberNames[0], "04 phiếu · 80%")
 }
 
 func TestSlide_WinnerOfHiddenCountHasVotes(t *testing.T) {
-	s := story.OpenMirrored(t, story.Nominated(5, 5, 3)).Press("5", "enter", "up", "left", "ctrl+s", "enter", "enter")
+	s := story.OpenMirrored(t, story.Nominated(5, 5, 3)).Show(ui.VoteScreen).
+		Press("enter", "up", "left", "ctrl+s", "enter", "enter")
 	s.EnterPapers("1", "1", "1", "2", "2")
 	s.WantRoom("unseen")
 	s.Press("f4", "enter").WantRoom("winners", story.MemberNames[0], "03 phiếu · 60%")
@@ -68,7 +70,7 @@ func TestStrip_RestsWithOneHintThatNamesNobody(t *testing.T) {
 	wantOnly("Gõ để ghi vào mục 3  F4  Mời phát biểu")
 	s.Press("f4")
 	wantOnly("Gõ để ghi vào lời phát biểu  F4  Tiếp")
-	s.GoTo("1").Press("down").WantStrip("Bỏ phiếu", "F2")
+	s.GoTo(ui.AgendaScreen).Press("down").WantStrip("Bỏ phiếu", "F2")
 	s.WantNot("Kết thúc phát biểu")
 	s.WaitMinutes(1)
 	s.Resize(100, 30)

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -20,7 +21,7 @@ func OpenEditorIn(t *testing.T, l lang.Lang, more ...meeting.Body) *story.Story 
 	if l == lang.English {
 		bodies = story.InEnglish(t, bodies)
 	}
-	return story.OpenIn(t, l, append(bodies, more...)).Press("1", "space")
+	return story.OpenIn(t, l, append(bodies, more...)).Show(ui.AgendaScreen).Press("space")
 }
 
 // CreateMeeting creates a meeting of the default type for an organisation, and
@@ -133,7 +134,7 @@ func OpenBoardOfSix(t *testing.T, l meeting.Language) *story.Story {
 	})
 	s := story.Open(t, bodies)
 	s.WaitMinutes(5)
-	s.Press("1", "enter", "enter")
+	s.Show(ui.AgendaScreen).Press("enter", "enter")
 	s.WaitMinutes(5)
 	return s
 }
@@ -148,7 +149,7 @@ func OpenOfType(t *testing.T, l lang.Lang, key string, members ...string) *story
 		return meeting.ID(fmt.Sprint("t", last))
 	})
 	s := story.OpenIn(t, l, meeting.NewMeetingEvents(setup, meeting.ConciseMinutes, kind.InitialEvents()...))
-	s.Press("2")
+	s.Show(ui.AttendanceScreen)
 	s.Find(s.M().Info.Form.Say(l, text.MembersList))
 	s.Paste(strings.Join(members, "\n"))
 	s.Press("ctrl+s")

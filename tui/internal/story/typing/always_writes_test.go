@@ -29,14 +29,14 @@ func TestNextStep_StartsEveryItemInItsMinutes(t *testing.T) {
 
 func TestDigit_ShowsScreenAfterEsc(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, storytest.OpenNominations(0)).Press("f4", "esc", "esc", "6")
+	s := story.Open(t, storytest.OpenNominations(0)).Press("f4", "esc", "esc").Show(ui.DecisionsScreen)
 	s.Assert(s.App.Controls().Screen() == ui.DecisionsScreen, "the digit did not switch screens")
 }
 
 func TestList_WritesLettersAndFindsWithCtrlF(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(story.Begun(5, 5), meeting.DecisionMade{ID: "d1", Text: "Mua bàn"}))
-	s.Press("6").WantText(text.TypingWrites, "mục 1")
+	s.Show(ui.DecisionsScreen).WantText(text.TypingWrites, "mục 1")
 	s.Press("Bàn đã cũ", "esc")
 	s.Assert(s.ItemText(0) == "Bàn đã cũ", "the item has %q", s.ItemText(0))
 	s.Press("ctrl+f").Want(text.Capitalise(text.FindRow[lang.Vietnamese]))
@@ -44,7 +44,7 @@ func TestList_WritesLettersAndFindsWithCtrlF(t *testing.T) {
 
 func TestCount_GoesOnAfterSentence(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Press("5") // the first digit resumes the count
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Show(ui.VoteScreen) // the first digit resumes the count
 	s.Press("2 boats need repair.", "enter").EnterPapers("13")
 	s.Press("1", "The count went on", "enter", "Agreed.", "enter").EnterPapers("2")
 	s.WantNoEvents(func() { s.Press("enter") })
@@ -88,10 +88,11 @@ func TestAnswers_AreUndoneIfTheyOpenedSentence(t *testing.T) {
 	t.Parallel()
 	for _, method := range []meeting.Method{meeting.Poll, meeting.RollCallVote} {
 		for _, line := range []string{"3 boats need repair.", "3 boats sank", "- Agreed.", "- 3 boats", "1. The roof"} {
-			s := story.OpenIn(t, lang.English, storytest.OpenMotionBy(method)).Press("f4", "+", "-", line, "esc")
+			s := story.OpenIn(t, lang.English, storytest.OpenMotionBy(method)).Press("f4").Sign("+").Sign("-").
+				Press(line, "esc")
 			s.Assert(countAnswers(s.M()) == 2, "%s: after %q, %d have answered", method, line, countAnswers(s.M()))
 			s.Assert(s.ItemText(0) == line, "%s: %q wrote %q", method, line, s.ItemText(0))
-			r := s.Press("+").M().Rounds[0]
+			r := s.Sign("+").M().Rounds[0]
 			resumed := r.Answered(story.MemberID(3), 0)
 			if method == meeting.Poll {
 				_, resumed = r.CardVotes(0, r.Cards[2])
@@ -104,7 +105,8 @@ func TestAnswers_AreUndoneIfTheyOpenedSentence(t *testing.T) {
 func TestPoll_KeepsAnswersBeforeNameOrNewSentence(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]int{"5 van phong": 2, "5- The chair spoke.": 3, "5 6 boats need repair.": 2} {
-		s := story.OpenIn(t, lang.English, storytest.OpenMotionBy(meeting.Poll)).Press("f4", "+", typed, "esc")
+		s := story.OpenIn(t, lang.English, storytest.OpenMotionBy(meeting.Poll)).Press("f4").Sign("+").
+			Press(typed, "esc")
 		s.Assert(countAnswers(s.M()) == want, "after %q, %d cards have answered", typed, countAnswers(s.M()))
 	}
 }
@@ -156,7 +158,7 @@ func TestNomineePicker_TellsNameFromSentence(t *testing.T) {
 func TestNomineePicker_KeepsTextIfAskedFor(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.OpenNominations(0))
-	s.WantNoEvents(func() { s.Press("4", "+", "Hội nghị đã nghỉ.", "enter") })
+	s.WantNoEvents(func() { s.Show(ui.NominationsScreen).Sign("+").Press("Hội nghị đã nghỉ.", "enter") })
 	s.Assert(dialog.TakesName(s.App.Controls().Dialog()), "the picker closed")
 }
 

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -77,7 +78,7 @@ func TestEditor_WarnsOfAttendancePrintedTwice(t *testing.T) {
 	r.Press("enter", "end", ", Kim Fox", "esc", "esc")
 	r.Backend.Record(t, story.MeetingID, r.Clock, meeting.Closed{Draft: true})
 	r.restart()
-	r.Press("7", "f7")
+	r.Show(ui.MinutesScreen).Press("f7")
 	r.Want(warning)
 	r.Press("esc", "f8")
 	r.Want(warning)

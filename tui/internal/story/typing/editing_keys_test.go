@@ -9,6 +9,7 @@ import (
 	tea "charm.land/bubbletea/v2"
 
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -23,7 +24,7 @@ func inEditorAndForm(t *testing.T, input func(*story.Story), want string, option
 	s.Press("esc")
 	storytest.WantEntries(s, storytest.ReportItem, want)
 
-	s.Press("6", "+")
+	s.Show(ui.DecisionsScreen).Sign("+")
 	input(s)
 	s.Press("ctrl+s")
 	s.Assert(s.M().Decisions[0].Text == want, "the decision is %q, want %q", s.M().Decisions[0].Text, want)

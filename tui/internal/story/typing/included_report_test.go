@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -20,7 +21,7 @@ import (
 // chooseReport includes a file with the given content in the running item.
 func chooseReport(s *story.Story, content string) *story.Story {
 	s.Backend.Reports = map[string]string{"report.md": content}
-	return s.Press("1", "space", "ctrl+o", "report.md", "enter")
+	return s.Show(ui.AgendaScreen).Press("space", "ctrl+o", "report.md", "enter")
 }
 
 // moveIntoText is the keys that move the report at the cursor from its annex into the text.
@@ -195,7 +196,7 @@ func TestIncludedReport_GoesToSelectedItem(t *testing.T) {
 	t.Parallel()
 	hide := meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true}
 	for _, bodies := range [][]meeting.Body{story.Created(5), story.Begun(5, 5)} {
-		s := story.Open(t, append(bodies, hide)).GoTo("1").SelectItem(2)
+		s := story.Open(t, append(bodies, hide)).GoTo(ui.AgendaScreen).SelectItem(2)
 		s.Backend.Reports = map[string]string{"report.md": annualReport}
 		s.Choose(text.OpenFileName).ChooseRow("report.md")
 		s.Press("enter", "enter")

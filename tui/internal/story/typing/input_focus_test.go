@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -90,7 +91,7 @@ func TestOfficerForm_DoesNotProposeClerkAsChair(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.WithSetup(story.Committee(5)[:1], func(s *meeting.Setup) {
 		s.Officers, s.Units[0].Representative.Office = nil, "Recording clerk"
 	}))
-	s.Press("2", "left", "+")
+	s.Show(ui.AttendanceScreen).Press("left", "+")
 	s.WantRow(text.Role[lang.English], "Chair")
 	s.WantNot("Ruth Pemberton")
 	s.Press("esc")
@@ -102,7 +103,7 @@ func TestStatedWinners_NeedNoNominees(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Begun(5, 5))
 	winner := s.M().Units[1]
-	s.Press("4", "=", winner.Name, "f4", "enter")
+	s.Show(ui.NominationsScreen).Sign("=").Press(winner.Name, "f4", "enter")
 	m := s.M()
 	won := m.Winners(m.Titles[0])
 	s.Assert(len(won) == 1 && won[0].Unit == winner.ID, "the winners are %+v", won)
@@ -120,7 +121,8 @@ func TestUndo_OffersNoteThatWasJustSaved(t *testing.T) {
 
 func TestAgenda_PreviewShowsResolutions(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "=", "enter", "1")
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("f5", "To buy a shed", "f5", "=", "enter").
+		Show(ui.AgendaScreen)
 	s.Want("For the minutes", "buy a shed")
 }
 

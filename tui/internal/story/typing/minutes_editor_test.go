@@ -40,7 +40,7 @@ func TestEditor_LetterStartsTyping(t *testing.T) {
 	storytest.WantEntries(s, storytest.ReportItem, "Đã thu 120% kế hoạch?", "- 3 việc xong", "+ còn 1")
 
 	s.Type("Đoạn mới")
-	s.Press("ctrl+s", "space", " nữa", "esc", "2")
+	s.Press("ctrl+s", "space", " nữa", "esc").Show(ui.AttendanceScreen)
 	storytest.WantEntries(s, storytest.ReportItem, "Đã thu 120% kế hoạch?", "- 3 việc xong", "+ còn 1", "Đoạn mới nữa")
 	s.Want("5 / 5")
 }
@@ -97,7 +97,7 @@ func TestEditor_RecoversDraftsOfNotes(t *testing.T) {
 	t.Parallel()
 	speech := meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Khách mời"}}
 	s := story.Open(t, append(storytest.AtReport(), meeting.ItemNoted{Item: story.ItemID(2), Note: "Cũ"}, speech))
-	s.Press("3", "ctrl+n", "Lời phát biểu")
+	s.Show(ui.SpeakersScreen).Press("ctrl+n", "Lời phát biểu")
 	s.Backend.Drafts[story.MeetingID+"/"+ui.NoteDraftKey(story.ItemID(2))] = []byte("Cũ và mới")
 	s.Restart()
 	storytest.WantEntries(s, storytest.ReportItem, "Cũ và mới")
@@ -212,7 +212,7 @@ func TestEditor_WarnsAboutOwnWords(t *testing.T) {
 func TestEditor_RewordsTitleAndAttendance(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.AtReport())
-	s.Press("7", "ctrl+n", "ctrl+home")
+	s.Show(ui.MinutesScreen).Press("ctrl+n", "ctrl+home")
 	chooseInEntryMenu(s, text.EntryReword)
 	s.Press("ctrl+a", "TRÍCH BIÊN BẢN", "ctrl+f", "Có mặt", "esc")
 	chooseInEntryMenu(s, text.EntryReword)
@@ -225,7 +225,8 @@ func TestEditor_FindsAndReplaces(t *testing.T) {
 	s := story.Open(t, storytest.AtReport())
 	s.Type("Quỷ lớp, quỷ đội\nquỷ chung")
 	carryMotion(s, "Lập quỷ mới")
-	s.Press("esc", "7", "ctrl+f", "quỷ").Want("1 / 5") // the list of decisions repeats the motion
+	s.Press("esc").Show(ui.MinutesScreen).Press("ctrl+f", "quỷ").
+		Want("1 / 5") // the list of decisions repeats the motion
 	s.Press("ctrl+r", "Quỹ", "enter").Want("Quỹ lớp, quỷ đội", "1 / 4")
 	s.Press("ctrl+u", "quỹ", "ctrl+a")
 	s.WantText(text.Replaced, 4)
@@ -293,7 +294,7 @@ func TestEditor_IncludesReports(t *testing.T) {
 func TestEditor_WorksUntilSigning(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(storytest.AtReport(), meeting.Closed{Draft: true}))
-	s.Press("1", "home", "down", "Bổ sung", "f8", "ctrl+y")
+	s.Show(ui.AgendaScreen).Press("home", "down", "Bổ sung", "f8", "ctrl+y")
 	storytest.WantEntries(s, storytest.ReportItem, "Bổ sung")
 	s.Assert(!s.M().Signing.IsZero(), "the minutes are not signed")
 	s.WantRefused("a", text.ErrMinutesSigned)
@@ -329,7 +330,7 @@ func TestEditor_KeepsTextTypedWhileAnotherMachineSigns(t *testing.T) {
 	t.Parallel()
 	machines := storytest.StartMachines(t, append(storytest.AtReport(), meeting.Closed{Draft: true}), "a", "b")
 	a, b := machines[0], machines[1]
-	b.Press("1", "Ghi muộn")
+	b.Show(ui.AgendaScreen).Press("Ghi muộn")
 	a.Press("f8", "ctrl+y")
 	b.Press("f1")
 	b.Want(text.RefusedTextTitle[lang.Vietnamese], "Ghi muộn")
@@ -404,7 +405,8 @@ func TestEditor_AddsActionUnderItemWithCursor(t *testing.T) {
 		append(storytest.AtReport(), meeting.Closed{Draft: true}),
 	} {
 		s := story.Open(t, events)
-		s.Press("1").SelectItem(3).Press("space", "Trước", "enter", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Sau", "esc")
+		s.Show(ui.AgendaScreen).SelectItem(3).
+			Press("space", "Trước", "enter", "ctrl+d", "Gửi báo cáo", "ctrl+s", "Sau", "esc")
 		storytest.WantEntries(s, meeting.ItemSection(story.ItemID(4)), "Trước", "[action]", "Sau")
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -73,7 +74,7 @@ func TestEditor_ExternalEditorAsksBeforePublishing(t *testing.T) {
 		storytest.SecondItemHidden,
 		meeting.ItemBegun{Item: story.ItemID(3)})
 	s := story.Open(t, events, func(o *tui.Options) { o.ExternalEditor = true })
-	s.Press("1", "Số liệu", "f2", "$EDITOR", "enter").WantText(text.PublishAsk)
+	s.Show(ui.AgendaScreen).Press("Số liệu", "f2", "$EDITOR", "enter").WantText(text.PublishAsk)
 	s.Press("esc", "esc")
 	s.Assert(s.ItemText(2) == "Số liệu", "after a refusal, the item reads %q", s.ItemText(2))
 	s.Press("space", "f2", "$EDITOR", "enter", "ctrl+y")

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -184,7 +185,7 @@ func TestLabelledLine_StoredTextIsNotRead(t *testing.T) {
 
 func TestLabelledLine_StaysTextBeforeMeeting(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Created(5)).Press("7", "ctrl+n", tapLine, "enter", "esc")
+	s := story.Open(t, story.Created(5)).Show(ui.MinutesScreen).Press("ctrl+n", tapLine, "enter", "esc")
 	s.WantMinutes(tapLine)
 	wantFacts(s)
 }
@@ -373,11 +374,11 @@ func TestPrivateNote_LeavesNoteOfSpeech(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := story.Open(t, append(storytest.AtReport(), runningSpeech...)).Press("3", "ctrl+n")
+			s := story.Open(t, append(storytest.AtReport(), runningSpeech...)).Show(ui.SpeakersScreen).Press("ctrl+n")
 			leave(s.Press("Tán thành", "enter", "// ask his cousin"))
 			s.Assert(s.M().Speeches[0].Note == "Tán thành", "the note is %q", s.M().Speeches[0].Note)
 			s.Restart()
-			s.Press("1", "space").WantRow("// ask his cousin", text.TagPrivate.In(lang.Vietnamese))
+			s.Show(ui.AgendaScreen).Press("space").WantRow("// ask his cousin", text.TagPrivate.In(lang.Vietnamese))
 		})
 	}
 }
@@ -402,7 +403,7 @@ func TestPrivateNote_IsNotProjected(t *testing.T) {
 	s := story.OpenMirrored(t, storytest.AtReport()).Press("space", "// ask his cousin", "ctrl+r")
 	s.WantNot("cousin")
 	s = story.OpenMirrored(t, append(storytest.AtReport(), runningSpeech...))
-	s.Press("3", "ctrl+n", "Yes", "enter", "// cousin", "ctrl+r")
+	s.Show(ui.SpeakersScreen).Press("ctrl+n", "Yes", "enter", "// cousin", "ctrl+r")
 	s.WantStrip("//")
 	s.WantNot("cousin")
 }

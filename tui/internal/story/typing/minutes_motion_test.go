@@ -9,6 +9,7 @@ import (
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -62,13 +63,13 @@ func TestMotion_CorrectedTypoReachesEveryDocument(t *testing.T) {
 		s.Assert(placesWith(s, gone) == nil, "%q is still in %q", gone, placesWith(s, gone))
 	}
 
-	s.Press("6", "ctrl+e", "backspace", "backspace", "ọc", "ctrl+s")
+	s.Show(ui.DecisionsScreen).Press("ctrl+e", "backspace", "backspace", "ọc", "ctrl+s")
 	s.Want(corrected)
 	wantOnly(corrected, typo)
 	s.Press("ctrl+z")
 	wantOnly(typo, corrected)
 
-	s.Press("7", "ctrl+n", "ctrl+f", typo, "esc")
+	s.Show(ui.MinutesScreen).Press("ctrl+n", "ctrl+f", typo, "esc")
 	chooseInEntryMenu(s, text.CorrectThis)
 	s.Press("câu chữ", "enter", "backspace", "backspace", "ọc", "ctrl+s")
 	s.Want("học")
@@ -76,7 +77,7 @@ func TestMotion_CorrectedTypoReachesEveryDocument(t *testing.T) {
 	s.Press("esc", "f3", "enter", "enter")
 	s.Want(typo, corrected)
 
-	s.Press("esc", "esc", "f8", "ctrl+y", "6")
+	s.Press("esc", "esc", "f8", "ctrl+y").Show(ui.DecisionsScreen)
 	s.Assert(!s.M().Signing.IsZero(), "the minutes are not signed")
 	s.WantRefused("ctrl+e", meeting.ErrAdjourned)
 	events, _ := s.Backend.Events(story.MeetingID)

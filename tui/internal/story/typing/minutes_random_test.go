@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -64,7 +65,7 @@ func (t *typist) newWord() string {
 // without moving the cursor far.
 func (t *typist) showEditor() {
 	t.Resize(100, 160)
-	t.Press("1", "space", "ctrl+home")
+	t.Show(ui.AgendaScreen).Press("space", "ctrl+home")
 	for range t.random.IntN(40) {
 		t.Program.Press("down")
 	}

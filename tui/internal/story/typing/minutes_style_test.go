@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/phrase"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -34,7 +35,7 @@ func TestMinutesStyle_SwitchNamesRewordingAndPhrasesToCheck(t *testing.T) {
 	own := meeting.PhrasesSet{Phrases: phrase.Set{"minutes.came": "Đầu giờ có {số} đơn vị."}}
 	s := story.Open(t, append(storytest.AtReport(), own))
 	carryMotion(s, "Thông qua báo cáo")
-	s.GoTo("1").Press("space", "up")
+	s.GoTo(ui.AgendaScreen).Press("space", "up")
 	chooseInEntryMenu(s, text.EntryReword)
 	s.Press("ctrl+a", "Báo cáo được tán thành.", "esc")
 
@@ -49,7 +50,7 @@ func TestMinutesStyle_SwitchNamesRewordingAndPhrasesToCheck(t *testing.T) {
 func TestItemType_IsShownAndChangesUntilSigning(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(storytest.AtReport(), meeting.Closed{Draft: true}))
-	s.Press("1", "home", "down")
+	s.Show(ui.AgendaScreen).Press("home", "down")
 	s.Want("Loại mục: " + meeting.Report.Name()[lang.Vietnamese])
 	s.Press("ctrl+e", "shift+tab", "shift+tab", "right", "ctrl+s")
 	changed := s.M().Item(story.ItemID(2)).Part

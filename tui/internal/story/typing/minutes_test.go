@@ -9,12 +9,13 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
 
 func TestMinutes_ScrollAndStayUpToDate(t *testing.T) {
-	s := story.Open(t, story.Begun(13, 13)).Press("7")
+	s := story.Open(t, story.Begun(13, 13)).Show(ui.MinutesScreen)
 	s.Want("CỤM THI ĐUA SỐ 1", "BIÊN BẢN", text.MinutesDraft[lang.Vietnamese])
 	s.WantNot("THƯ KÝ")
 	s.Press("end")
@@ -27,13 +28,13 @@ func TestMinutes_ScrollAndStayUpToDate(t *testing.T) {
 	s.Press("home")
 	s.Want("BIÊN BẢN")
 
-	s.Press("1", "space", "Ghi sau cùng.", "ctrl+s")
+	s.Show(ui.AgendaScreen).Press("space", "Ghi sau cùng.", "ctrl+s")
 	s.WantMinutes("Ghi sau cùng.")
 }
 
 func TestPreview_ShowsEveryDocument(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Press("7")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Show(ui.MinutesScreen)
 	seen := map[string]bool{}
 	for range 40 {
 		for _, k := range paper.Kinds() {
@@ -65,7 +66,8 @@ func TestPreview_ShowsEveryDocument(t *testing.T) {
 }
 
 func TestPreview_SkipsEmptyScoreTable(t *testing.T) {
-	s := story.Open(t, story.InEnglish(t, story.Begun(5, 5)), func(o *tui.Options) { o.Lang = lang.English }).Press("7")
+	s := story.Open(t, story.InEnglish(t, story.Begun(5, 5)), func(o *tui.Options) { o.Lang = lang.English }).
+		Show(ui.MinutesScreen)
 	for range paper.Kinds() {
 		s.WantNot(paper.Title("scores")[lang.English])
 		s.Press("right")

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -54,7 +55,7 @@ func wantWords(s *story.Story, texts ...string) {
 // typeUntidyReport types a report in which the editor offers a bullet for a
 // line that is meant as a heading.
 func typeUntidyReport(s *story.Story) {
-	s.Press("1", "space")
+	s.Show(ui.AgendaScreen).Press("space")
 	for _, line := range []string{
 		"Kết quả đạt được:", "- Hoàn thành 100% nhiệm vụ trọng tâm", "có 24 sáng kiến", "Tồn tại:",
 	} {
@@ -66,7 +67,10 @@ func typeUntidyReport(s *story.Story) {
 
 func TestTidy_ShowsChangesAndUndoesThemAtOnce(t *testing.T) {
 	t.Parallel()
-	for name, leave := range map[string][]string{"editing": {"right"}, "agenda": {"esc"}, "elsewhere": {"esc", "2"}} {
+	for name, leave := range map[string][]string{
+		"editing": {"right"}, "agenda": {"esc"},
+		"elsewhere": {"esc", story.Show(ui.AttendanceScreen)},
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := story.Open(t, untidyConference())
@@ -109,7 +113,7 @@ func TestTidy_IsMentionedOnlyIfNeeded(t *testing.T) {
 
 func TestTidy_ReachesVietnameseListInLowerCase(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, append(storytest.AtReport(), storytest.ConciseStyle)).Press("1", "space")
+	s := story.Open(t, append(storytest.AtReport(), storytest.ConciseStyle)).Show(ui.AgendaScreen).Press("space")
 	s.Press("Tồn tại:", "enter", "- phong trào chưa đều", "enter", "thiếu điển hình", "esc")
 	s.Press("f2", "soat chu hoa", "enter", "enter")
 	wantWords(s, "- Phong trào chưa đều.\n- Thiếu điển hình.")
@@ -134,7 +138,7 @@ func TestPresenter_PrintsWithoutBeingAskedFor(t *testing.T) {
 	bodies := story.WithSetup(storytest.ReportByHead(),
 		func(s *meeting.Setup) { s.Items[1].Who = "Ông Nguyễn Văn Giáp" })
 	s := story.OpenMirrored(t, append(bodies, storytest.ConciseStyle))
-	s.Press("1", "space", "Kết quả tốt.", "f4")
+	s.Show(ui.AgendaScreen).Press("space", "Kết quả tốt.", "f4")
 	s.Assert(s.M().RunningItem().ID == story.ItemID(3), "F4 did not move on")
 	printed := storytest.PrintedMinutes(s)
 	s.Assert(strings.Contains(printed, "Người trình bày: Ông Nguyễn Văn Giáp."), "the minutes read %s", printed)

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -13,7 +14,7 @@ import (
 
 func TestEditor_RedoesEventThatFollowedUndoneTyping(t *testing.T) {
 	t.Parallel()
-	s := storytest.InCommittee(t).Press("1", "space", "Struck out.", "ctrl+z", "ctrl+z", "esc")
+	s := storytest.InCommittee(t).Show(ui.AgendaScreen).Press("space", "Struck out.", "ctrl+z", "ctrl+z", "esc")
 	s.Press("f4")
 	begun := s.M().RunningItem().ID
 	s.Press("ctrl+z")
@@ -37,7 +38,7 @@ func TestEditor_UndoesCommandThenTypingThenEvent(t *testing.T) {
 					{ID: "deputy", Name: "Cụm phó", Office: meeting.DeputyOffice, Rule: meeting.MotionRule()},
 				}
 			}))
-			s.Press("1", "space", "Tốt", "esc")
+			s.Show(ui.AgendaScreen).Press("space", "Tốt", "esc")
 			before := minutesWords(s)
 			s.Press("space")
 			command(s)

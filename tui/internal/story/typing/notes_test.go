@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -44,9 +45,10 @@ func TestTyping_DuringSpeechIsNoteOnIt(t *testing.T) {
 
 func TestTyping_DuringSpeechLeavesNamesWithinReach(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, duringSpeech()).Press("3")
+	s := story.Open(t, duringSpeech()).Show(ui.SpeakersScreen)
 	s.WantText(text.SpeechNoteHint)
-	s.Press("+", "thanh tra", "enter", "f4", "esc", "2", "cong nghe", "enter", "space", "enter")
+	s.Sign("+").Press("thanh tra", "enter", "f4", "esc").Show(ui.AttendanceScreen).
+		Press("cong nghe", "enter", "space", "enter")
 	m := s.M()
 	s.Assert(len(m.Speeches) == 2 && m.Present() == 4 && m.Speeches[0].Note == "", "a name became a note")
 }
@@ -64,9 +66,10 @@ func TestTyping_AfterMotionGoesIntoMinutes(t *testing.T) {
 
 func TestTyping_DuringRollCallRecordsNoAnswer(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, storytest.OpenMotionBy(meeting.RollCallVote)).Press("5", "end", "enter", "+")
+	s := story.OpenMirrored(t, storytest.OpenMotionBy(meeting.RollCallVote)).Show(ui.VoteScreen).Press("end", "enter").
+		Sign("+")
 	typeUnseen(s)
-	s.Press("esc", "-")
+	s.Press("esc").Sign("-")
 	r := s.M().Rounds[0]
 	for i, want := range []bool{true, true, false} {
 		s.Assert(r.Answered(story.MemberID(i+1), 0) == want, "member %d has answered: %t", i+1, !want)
@@ -90,7 +93,7 @@ func TestTyping_InPickerIsHiddenAndSurvivesEsc(t *testing.T) {
 func TestTyping_InPickerIsDiscardedOnlyOnPurpose(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, story.Committee(5))
-	s.WantNoEvents(func() { s.Press("2", sentence, "backspace", "esc", "esc") })
+	s.WantNoEvents(func() { s.Show(ui.AttendanceScreen).Press(sentence, "backspace", "esc", "esc") })
 	s.Assert(s.App.Controls().Dialog() == nil, "a second Esc does not close the picker")
 	s.Press("zqx", "esc")
 	s.Assert(s.App.Controls().Dialog() == nil, "a mistyped name needs a second Esc")
@@ -98,7 +101,7 @@ func TestTyping_InPickerIsDiscardedOnlyOnPurpose(t *testing.T) {
 
 func TestTyping_SpeechNoteIsSavedBeforeMotionOrCommand(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, duringSpeech()).Press("3", "Ý một.", "f5", "Mua ghế", "f5", "f4")
+	s := story.Open(t, duringSpeech()).Show(ui.SpeakersScreen).Press("Ý một.", "f5", "Mua ghế", "f5", "f4")
 	s.Press("Ý hai.", "f2").Want(text.Capitalise(text.MenuName[lang.Vietnamese]))
 	m := s.M()
 	s.Assert(m.Speeches[0].Note == "Ý một.\nÝ hai.", "the note is %q", m.Speeches[0].Note)
@@ -108,14 +111,14 @@ func TestTyping_SpeechNoteIsSavedBeforeMotionOrCommand(t *testing.T) {
 func TestTyping_GoesToRunningItemAfterRedo(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(story.Begun(5, 5), storytest.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)}))
-	s.Press("1", "ctrl+z", "ctrl+y", sentence, "esc")
+	s.Show(ui.AgendaScreen).Press("ctrl+z", "ctrl+y", sentence, "esc")
 	s.Assert(s.ItemText(1) == sentence, "the running item reads %q", s.ItemText(1))
 }
 
 func TestMenu_WritesUnderRunningItemFromOtherScreen(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, append(story.Begun(5, 5), storytest.SecondItemHidden, meeting.ItemBegun{Item: story.ItemID(2)}))
-	s.Press("1", "home", "2").Find(text.ItemNote[lang.Vietnamese])
+	s.Show(ui.AgendaScreen).Press("home").Show(ui.AttendanceScreen).Find(text.ItemNote[lang.Vietnamese])
 	s.Press(sentence, "esc")
 	s.Assert(s.ItemText(1) == sentence, "the running item reads %q", s.ItemText(1))
 }

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -32,7 +33,10 @@ func TestOpenFile_EveryAnswerLeadsSomewhere(t *testing.T) {
 		"start screen": {nil, []string{"Zed Quill", "Gutters", "no meeting yet", notes}},
 		"planned":      {story.Committee(5)[:1], []string{"Zed Quill", "Gutters", include, leave + ">" + notes}},
 		"running":      {story.Committee(5), []string{"Zed Quill", leave + ">Gutters", include, leave + ">" + notes}},
-		"closed":       {storytest.ClosedPage(), []string{leave + ">Zed Quill", leave + ">Gutters", "annex", leave + ">" + notes}},
+		"closed": {
+			storytest.ClosedPage(),
+			[]string{leave + ">Zed Quill", leave + ">Gutters", "annex", leave + ">" + notes},
+		},
 	} {
 		for i, answer := range answers {
 			t.Run(state+"/"+answer, func(t *testing.T) {
@@ -76,7 +80,7 @@ func TestOpenFile_IsOnEveryScreen(t *testing.T) {
 		s.Press(screen).Choose(text.OpenFileName).Want(text.OpenFilePick[lang.English])
 		s.Press("esc")
 	}
-	s.Press("7", "ctrl+o").Want(text.OpenFilePick[lang.English])
+	s.Show(ui.MinutesScreen).Press("ctrl+o").Want(text.OpenFilePick[lang.English])
 	s.Press("list.xlsx", "enter")
 	s.Assert(slices.Equal(s.Listed(), []string{"A list of members", "An agenda"}), "the answers are %q", s.Listed())
 }

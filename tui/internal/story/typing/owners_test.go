@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -27,7 +28,7 @@ func openOwnersMeeting(t *testing.T) *story.Story {
 		meeting.OfficerAdded{Officer: meeting.Officer{ID: "o2", Role: meeting.Secretary, Person: m.Units[3].Sent()}},
 		meeting.ItemBegun{Item: m.Items[0].ID})
 	s.Restart()
-	return s.Press("2", "ctrl+a")
+	return s.Show(ui.AttendanceScreen).Press("ctrl+a")
 }
 
 func TestOwners_NobodySignsAsTheirFlat(t *testing.T) {
@@ -70,8 +71,8 @@ func TestElection_NextStepPassesItemsOfPostponedElection(t *testing.T) {
 		s.Backend.Record(t, story.MeetingID, s.Clock, meeting.ItemBegun{Item: it.ID}, meeting.ItemFinished{Item: it.ID})
 	}
 	s.Restart()
-	s.Press("5").PostponeElection()
-	s.Press("ctrl+s", "1")
+	s.Show(ui.VoteScreen).PostponeElection()
+	s.Press("ctrl+s").Show(ui.AgendaScreen)
 	s.Assert(strings.Contains(s.NextStepLine(), "Any other business"), "F4 offers %q", s.NextStepLine())
 	s.WantMinutes("The election (Directors) was postponed.")
 	storytest.WantNotInMinutes(s, "Nominations")

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -155,7 +156,7 @@ func TestHeader_IsTheAttendance(t *testing.T) {
 }
 
 func TestHeader_GainsRemarkOnLaterChange(t *testing.T) {
-	s := typePage(t, "Present: Ann Reed, Dev Shah", "# Water", "").Press("esc", "2", "-")
+	s := typePage(t, "Present: Ann Reed, Dev Shah", "# Water", "").Press("esc").Show(ui.AttendanceScreen).Sign("-")
 	printed := printedPage(s)
 	s.Assert(strings.Count(printed, "Dev Shah") == 1 && strings.Contains(printed, "Shah\nAnn Reed: left"),
 		"%s", printed)

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -39,7 +40,7 @@ func TestPage_ReturnsOnEscOrClickFromEveryScreen(t *testing.T) {
 		s.Press("esc", screen, "esc")
 		wantTypingUnder(s, 1, screen+" came back")
 	}
-	storytest.ClickText(s.Press("esc", "2"), "Page")
+	storytest.ClickText(s.Press("esc").Show(ui.AttendanceScreen), "Page")
 	wantTypingUnder(s, 1, "2 clicks")
 }
 
@@ -93,7 +94,7 @@ func TestPage_ReportsMissingWordListOnce(t *testing.T) {
 	story.OpenIn(t, lang.English, nil, withWords(new("roof"))).Press("ctrl+n").WantNot(notice)
 	s := story.OpenIn(t, lang.English, nil, withWords(new(""))).Press("ctrl+n")
 	s.Want(notice)
-	s.Press("Roof", "esc", "2", "esc").WantNot(notice)
+	s.Press("Roof", "esc").Show(ui.AttendanceScreen).Press("esc").WantNot(notice)
 	s.Restart(withWords(new("")))
 	s.Want("Roof")
 	s.WantNot(notice)
@@ -110,7 +111,7 @@ func TestPage_HidesExamplesOnceLineIsWritten(t *testing.T) {
 func TestPage_SecondEscStaysOutOfText(t *testing.T) {
 	s := startRoofPage(t).Press("esc")
 	s.Want("a…z " + text.PaneLeave[lang.English])
-	s.WantNoEvents(func() { s.Press("esc", "2").WantTab("Members") })
+	s.WantNoEvents(func() { s.Press("esc").Show(ui.AttendanceScreen).WantTab("Members") })
 }
 
 func TestAgenda_PreviewsTypedLinesInOrder(t *testing.T) {

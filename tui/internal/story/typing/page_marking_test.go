@@ -14,6 +14,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/editor"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -195,7 +196,7 @@ func TestTickBox_IsActionAndItsStatus(t *testing.T) {
 
 func TestTickBox_FollowsListOfActions(t *testing.T) {
 	t.Parallel()
-	s := pastePage(t, "# Hall", "- [ ] Boris to order").Press("esc", "6", "right")
+	s := pastePage(t, "# Hall", "- [ ] Boris to order").Press("esc").Show(ui.DecisionsScreen).Press("right")
 	wantPageFacts(s.Press("space"), "Boris to order|Boris Quill||done")
 	wantParagraphs(s, "- [x] Boris to order")
 	wantParagraphs(s.Press("space"), "- [ ] Boris to order")

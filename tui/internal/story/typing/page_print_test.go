@@ -13,6 +13,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -231,7 +232,10 @@ func TestPage_WarnsThatHeadingHidesNothing(t *testing.T) {
 
 func TestConfidential_HidesItemOfSelectedDecisionOrAction(t *testing.T) {
 	t.Parallel()
-	for _, keys := range [][]string{{"esc", "6"}, {"esc", "6", "right"}} {
+	for _, keys := range [][]string{
+		{"esc", story.Show(ui.DecisionsScreen)},
+		{"esc", story.Show(ui.DecisionsScreen), "right"},
+	} {
 		s := pastePage(t, "# Roof", "It leaks.", "# Rent", "Agreed: to sue.", "Action: Dev to evict.", "# Fair", "Fun.")
 		s.Press(keys...).Find("item confidential")
 		s.Press("ctrl+s")

@@ -8,6 +8,7 @@ import (
 
 	"thuky/meeting/lang"
 	"thuky/tui/internal/editor"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -94,7 +95,8 @@ func TestAction_WarnsWhileLineAndListDiffer(t *testing.T) {
 	t.Parallel()
 	const warning = "The action list has another"
 	s := pastePage(t, "Action: Boris to call the bank by 6 April.")
-	s.Press("esc", "6", "right", "enter", "tab", "ctrl+u", "Dev Stone", "ctrl+s", "7", "ctrl+n")
+	s.Press("esc").Show(ui.DecisionsScreen).Press("right", "enter", "tab", "ctrl+u", "Dev Stone", "ctrl+s").
+		Show(ui.MinutesScreen).Press("ctrl+n")
 	goToText(s, "call the bank")
 	s.Want(warning)
 	s.Press("ctrl+e", "enter", "down", "More.", "f2", "esc").WantNot(warning)
@@ -107,7 +109,7 @@ func TestAction_WarnsWhileLineAndListDiffer(t *testing.T) {
 func TestAction_OwnerFollowsWordsInForm(t *testing.T) {
 	t.Parallel()
 	s := pastePage(t, "Action: Boris to call the bank by 6 April.")
-	s.Press("esc", "6", "right", "enter", "ctrl+u", "Dev to call by 9 April.", "ctrl+s")
+	s.Press("esc").Show(ui.DecisionsScreen).Press("right", "enter", "ctrl+u", "Dev to call by 9 April.", "ctrl+s")
 	wantOwners(s, "Dev Stone")
 	s.Assert(strings.HasSuffix(savedPage(s).Directives[0].Due, "04-09"), "the due date is the old one")
 }
@@ -126,7 +128,7 @@ func TestCorrectedName_InFormReachesMotionAndAction(t *testing.T) {
 	t.Parallel()
 	s := pastePage(t, "# Lawn", "Action: Boris to mow.")
 	s.Press("f5", "That we buy a mower", "tab", "Boris Quill", "ctrl+s").CountHands("3 1")
-	s.Press("esc", "2", "home", "down")
+	s.Press("esc").Show(ui.AttendanceScreen).Press("home", "down")
 	s.Find(text.UnitEdit[lang.English])
 	s.Press("ctrl+u", "Boris Quince", "ctrl+s").Want("still has “Boris Quill”")
 	wantOwners(s, "Boris Quince")
@@ -159,7 +161,7 @@ func TestCorrectedName_IsNotDoubledInCarriedAction(t *testing.T) {
 	s := storytest.TypeOnEmptyPage(t, lang.English, "Present: Peter Wrigth", "Action: Peter to order it.", "")
 	s.Press("f4", "enter", "Club", "enter")
 	storytest.CreateNext(s, lang.English, "")
-	s.Press("esc", "2", "ctrl+e", "ctrl+u", "Peter Wright", "ctrl+s")
+	s.Press("esc").Show(ui.AttendanceScreen).Press("ctrl+e", "ctrl+u", "Peter Wright", "ctrl+s")
 	d := storytest.LastMeeting(s).Directives[0]
 	s.Assert(d.Owner == "Peter Wright" && d.Mentions.Owner, "the action is %+v", d)
 }

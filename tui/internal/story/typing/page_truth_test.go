@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story/storytest"
 )
 
@@ -14,13 +15,13 @@ func TestPage_TypingReplacesProposedTitleAndDate(t *testing.T) {
 		s.Press("ctrl+home", key, "Hall Committee", "down", "home", key, "4 November 2019", "esc")
 		m := storytest.LastMeeting(s)
 		s.Assert(m.Info.Title == "Hall Committee" && m.Info.Year == 2019, "the details are %+v", m.Info)
-		s.Press("7").WantNot("December", "of the Meeting")
+		s.Show(ui.MinutesScreen).WantNot("December", "of the Meeting")
 	}
 }
 
 func TestPage_PrivateNoteOnTitleLeavesIt(t *testing.T) {
 	s := storytest.TypeOnEmptyPage(t, lang.English, "It leaks.")
-	s.Press("ctrl+home", "right", "// pelican", "enter", "esc", "7")
+	s.Press("ctrl+home", "right", "// pelican", "enter", "esc").Show(ui.MinutesScreen)
 	s.Want("Minutes of the Meeting")
 	s.WantNot("pelican")
 }
@@ -64,7 +65,7 @@ func TestPage_TypingAfterMarkingStartsParagraph(t *testing.T) {
 		{"We mend it.", "home", "ctrl+k"},
 	} {
 		s := storytest.TypeOnEmptyPage(t, lang.English).Press(keys...).Press("Costs rose.", "esc")
-		line := s.Press("7").LineWith("Costs")
+		line := s.Show(ui.MinutesScreen).LineWith("Costs")
 		s.Assert(strings.TrimSpace(line) == "Costs rose.", "after %q, the paragraph is %q", keys, line)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -48,7 +49,7 @@ func TestHeader_UndoKeepsDetailsFromForms(t *testing.T) {
 
 func TestLabelledText_IsPointedOut(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(5)[:1])
-	s.Press("7", "ctrl+n", "Actions:", "enter", "- Joan to ring")
+	s.Show(ui.MinutesScreen).Press("ctrl+n", "Actions:", "enter", "- Joan to ring")
 	s.Want(story.Truncate(text.LineTooEarly[lang.English], 30))
 	s.Press("esc")
 	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.ItemBegun{Item: story.ItemID(1)})
@@ -70,7 +71,7 @@ func TestPrivateNote_IsMaskedWhileRoomSeesEditor(t *testing.T) {
 	s = story.OpenMirrored(t, committeeInSession(
 		meeting.SpeechQueued{NewSpeech: meeting.NewSpeech{ID: "s1", Speaker: "Lan"}},
 		meeting.SpeechBegun{Speech: "s1"}))
-	s.Press("3", "ctrl+n", "Agrees.", "enter", "// cousin", "f9")
+	s.Show(ui.SpeakersScreen).Press("ctrl+n", "Agrees.", "enter", "// cousin", "f9")
 	s.Want("Agrees.", hidden)
 	s.WantNot("cousin")
 }

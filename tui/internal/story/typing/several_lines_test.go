@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -54,8 +55,11 @@ func TestMotion_ShowsItsLinesWithoutMarkup(t *testing.T) {
 	s.CountHands("5")
 	s.Press("f4")
 	s.CountHands("5")
-	for _, screen := range []string{"6", "f3"} {
-		s.GoTo(screen)
+	for _, screen := range []string{story.Show(ui.DecisionsScreen), "f3"} {
+		if s.App.Controls().TakesDigitsAsText() {
+			s.Press("esc")
+		}
+		s.Press(screen)
 		s.Want("That we approve: - the hedge")
 		s.WantNot("**")
 	}
@@ -63,11 +67,11 @@ func TestMotion_ShowsItsLinesWithoutMarkup(t *testing.T) {
 
 func TestDecisions_TakePastedListsAndTables(t *testing.T) {
 	const pasted, want = "**Pay**\n- lamps\n  - one\nLamp\t£31.20\n", "**Pay**\n- lamps\n+ one\n| Lamp | £31.20 |"
-	s := story.OpenIn(t, lang.English, story.Committee(5)).Press("6", "+")
+	s := story.OpenIn(t, lang.English, story.Committee(5)).Show(ui.DecisionsScreen).Sign("+")
 	s.Paste(pasted)
 	s.Press("ctrl+s")
 	s.Want("▌ + one", "Pay - lamps + one Lamp · £31.20")
-	s.Press("left", "+")
+	s.Press("left").Sign("+")
 	s.Paste(pasted)
 	s.Press("ctrl+s")
 	s.Want("▌ + one")
@@ -78,7 +82,7 @@ func TestDecisions_TakePastedListsAndTables(t *testing.T) {
 
 func TestMotion_SubmittedWithSeveralLines(t *testing.T) {
 	s := story.OpenIn(t, lang.English, story.Committee(5)).
-		Press("1", "ctrl+o", "That we:", "enter", "- *pay*", "ctrl+s")
+		Show(ui.AgendaScreen).Press("ctrl+o", "That we:", "enter", "- *pay*", "ctrl+s")
 	s.Want("F4  ", "That we: - pay")
 	s.Press("ctrl+o", "down", "enter", "enter", "- go", "ctrl+s")
 	submitted := s.M().Items[0].Submissions[0]

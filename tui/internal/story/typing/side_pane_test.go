@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -18,7 +19,7 @@ func openPane(t *testing.T, width, height int) *story.Story {
 	carried := storytest.CarriedActions("book the hall", "renew the insurance")
 	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
 	s.Resize(width, height)
-	return s.Press("1", "ctrl+n")
+	return s.Show(ui.AgendaScreen).Press("ctrl+n")
 }
 
 func TestPane_ListsAgendaActionsAndPeopleInWideWindow(t *testing.T) {
@@ -38,7 +39,7 @@ func TestPane_TicksAndJumpsAtAnyWidth(t *testing.T) {
 		s.Press("ctrl+z")
 		s.Want("Actions · 2 open")
 
-		s.Press("end", "space", "up", "-")
+		s.Press("end", "space", "up").Sign("-")
 		units := s.M().Units
 		s.Assert(units[4].Status == meeting.Present && units[3].Status == meeting.Excused, "the marks are missing")
 
@@ -64,7 +65,7 @@ func TestPane_KeepsSelectedRowOfLongListVisible(t *testing.T) {
 	}
 	s := story.OpenIn(t, lang.English, append(story.Committee(2), storytest.CarriedActions(texts...)))
 	s.Resize(120, 24)
-	s.Press("1", "ctrl+n", "ctrl+r", "tab")
+	s.Show(ui.AgendaScreen).Press("ctrl+n", "ctrl+r", "tab")
 	for _, words := range texts {
 		s.Want("▸ [ ] Priya Nair: "+words, "Agenda", "People")
 		s.WantNot("PgDn")
@@ -76,7 +77,7 @@ func TestPane_ShowsRoomNothingConfidentialOrPrivate(t *testing.T) {
 	events := append(storytest.AfterClosedSession(), storytest.CarriedActions("mua ghế"))
 	s := story.OpenMirrored(t, events)
 	s.Resize(160, 45)
-	s.Press("1", "ctrl+n", "f9")
+	s.Show(ui.AgendaScreen).Press("ctrl+n", "f9")
 	s.Press("ctrl+r", "ctrl+r") // the first lifts the notice that hides the console
 	s.Press("up").WantRow("▸", "4 ")
 	s.Press("home")
@@ -95,7 +96,7 @@ func TestNextStep_StopsAtOpenActions(t *testing.T) {
 	review := meeting.ItemInserted{NewItem: meeting.NewItem{ID: "r", Name: "Matters arising", Part: meeting.FollowUp}}
 	events := append(story.Committee(5), storytest.CarriedActions("book the hall"), review,
 		meeting.ItemBegun{Item: "r"})
-	for _, keys := range [][]string{{"1"}, {"1", "ctrl+n"}} {
+	for _, keys := range [][]string{{"1"}, {story.Show(ui.AgendaScreen), "ctrl+n"}} {
 		s := story.OpenIn(t, lang.English, events).Press(keys...)
 		s.Want("Review 1 open action")
 		s.Press("f4")
@@ -117,12 +118,12 @@ func TestPane_WrapsLongRows(t *testing.T) {
 	carried := storytest.CarriedActions("ask three builders to quote for the pavilion")
 	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
 	s.Resize(120, 33)
-	s.Press("1", "ctrl+n").Want("[ ] Priya Nair: ask three builders", "to quote for the pavilion")
+	s.Show(ui.AgendaScreen).Press("ctrl+n").Want("[ ] Priya Nair: ask three builders", "to quote for the pavilion")
 }
 
 func TestPane_ShowsLongRowInFullIfThereIsSpace(t *testing.T) {
 	carried := storytest.CarriedActions(strings.Repeat("ask the roofer for a quote and ", 5) + "report by Michaelmas")
 	s := story.OpenIn(t, lang.English, append(story.Committee(2), carried))
 	s.Resize(120, 45)
-	s.Press("1", "ctrl+n").Want("Actions · 1 open", "Michaelmas")
+	s.Show(ui.AgendaScreen).Press("ctrl+n").Want("Actions · 1 open", "Michaelmas")
 }

@@ -12,6 +12,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -103,7 +104,7 @@ func TestSpelling_ExportCountsWithoutBlocking(t *testing.T) {
 	s := story.Open(t, append(storytest.AtReport(), meeting.DecisionMade{ID: "d", Text: "Mua **thêm** gế"}))
 	s.Press("Về ngiệp vụ", "esc", "f7").WantText(text.SpellingOption, 3) // the conclusions repeat the decision
 	s.Press("enter").WantText(text.Exported)
-	s.Press("esc", "6", "f7", "soat loi go", "enter", "enter", "enter")
+	s.Press("esc").Show(ui.DecisionsScreen).Press("f7", "soat loi go", "enter", "enter", "enter")
 	s.WantMinutes("Về nghiệp vụ")
 	s.Assert(s.M().Decisions[0].Text == "Mua **thêm** ghế", "the decision is %q", s.M().Decisions[0].Text)
 	s.Press("f7").WantNot("từ lạ)")

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/widget/dialog"
@@ -283,7 +284,7 @@ func TestEditor_StoresAndPrintsWhatWasTyped(t *testing.T) {
 			bodies = story.InEnglish(t, bodies)
 		}
 		for range story.Repeats(15, 200) {
-			s := story.OpenIn(t, language, bodies).Press("1", "space")
+			s := story.OpenIn(t, language, bodies).Show(ui.AgendaScreen).Press("space")
 			// A pair of asterisks means italics.
 			e := entry{
 				text: strings.Replace(randomText(random, language), "*a* ", "*a ", 1), paste: random.IntN(2) == 0,
@@ -300,7 +301,7 @@ func TestEditor_StoresAndPrintsWhatWasTyped(t *testing.T) {
 // TestJoiners_SurviveTypingAndPasting types and pastes words in pieces, so that a joiner
 // arrives without the letter before it.
 func TestJoiners_SurviveTypingAndPasting(t *testing.T) {
-	for _, keys := range [][]string{{"1", "space"}, {"f5"}} { // the minutes editor and a form
+	for _, keys := range [][]string{{story.Show(ui.AgendaScreen), "space"}, {"f5"}} { // the minutes editor and a form
 		s := story.Open(t, storytest.AtReport()).Press(keys...)
 		s.Type("A\u200cb می\u200cروم کتاب")
 		s.Paste("\u200cها 👩")
@@ -321,7 +322,7 @@ func TestScoreGrid_RefusesText(t *testing.T) {
 		random := rand.New(rand.NewPCG(2, uint64(language)))
 		for cell := range int(story.Repeats(members*criteria, 20*members*criteria)) {
 			s := story.OpenIn(t, language, story.WithScores(story.Created(members)))
-			s.Press("8", "ctrl+e")
+			s.Show(ui.ScoresScreen).Press("ctrl+e")
 			grid, ok := s.App.Controls().Dialog().(*dialog.Grid)
 			s.Assert(ok, "the grid did not open")
 			s.Press(slices.Repeat([]string{"tab"}, cell%(members*criteria))...)

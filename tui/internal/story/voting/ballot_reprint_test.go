@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -78,21 +79,22 @@ func TestReprint_KeepsWarningIfExportFails(t *testing.T) {
 }
 
 func TestReprint_ComparesReopenedListAcrossRestart(t *testing.T) {
-	s := story.OpenIn(t, lang.English, twoClosedLists()).Press("4", "right", "space", "space")
+	s := story.OpenIn(t, lang.English, twoClosedLists()).Show(ui.NominationsScreen).Press("right", "space", "space")
 	s.WantNot(reprintWarning) // the list closed unchanged
 	s.Press("space", "home", "delete").WantNot(reprintWarning)
 	restartInEnglish(s)
-	s.Press("4", "right", "space").Want(reprintNotice)
+	s.Show(ui.NominationsScreen).Press("right", "space").Want(reprintNotice)
 }
 
 func TestReprint_WarnsIfPrintedDraftChanges(t *testing.T) {
 	bodies := twoClosedLists()
 	s := story.OpenIn(t, lang.English, bodies[:len(bodies)-2])
 	printBallotPapers(s)
-	s.Press("4", "right", "home", "delete", "space").Want(reprintNotice)
+	s.Show(ui.NominationsScreen).Press("right", "home", "delete", "space").Want(reprintNotice)
 }
 
 func TestReprint_NamesNoElectionToAudience(t *testing.T) {
-	s := story.OpenMirrored(t, story.Nominated(5, 5, 3)).Press("4", "space", "home", "delete", "space")
+	s := story.OpenMirrored(t, story.Nominated(5, 5, 3)).Show(ui.NominationsScreen).
+		Press("space", "home", "delete", "space")
 	s.Want("Mẫu phiếu đã đổi. Nếu đã in, nhấn F7 để xuất lại.")
 }

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -18,14 +19,14 @@ func TestCumulativeBallot_ElectsBoardAfterRunOff(t *testing.T) {
 	t.Parallel()
 	s := storytest.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
 	registerShareholders(s)
-	s.Press("1", "enter", "enter", "4", "+")
+	s.Show(ui.AgendaScreen).Press("enter", "enter").Show(ui.NominationsScreen).Sign("+")
 	for _, candidate := range strings.Fields("A B C D E F G") {
 		storytest.PickEach(s, "Ứng Viên "+candidate)
 		s.Press("ctrl+y", "enter") // not a shareholder, and no proposer
 	}
 	s.Press("esc")
 	s.Find("chot danh sach")
-	s.Press("5", "enter")
+	s.Show(ui.VoteScreen).Press("enter")
 	s.Press("ctrl+s", "enter")
 	s.Want("Có 13 thẻ, với 972.500 phiếu biểu quyết.", "11 trong 13")
 	s.Press("ctrl+s")
@@ -111,7 +112,7 @@ func TestWeightedBallot_CarriesSpecialMajority(t *testing.T) {
 	t.Parallel()
 	s := storytest.OpenOfType(t, lang.Vietnamese, "co-dong", shareholders()...)
 	registerShareholders(s)
-	s.Press("1", "enter", "enter", "f5", "Bổ sung ngành nghề kinh doanh", "tab", "bo phieu kin")
+	s.Show(ui.AgendaScreen).Press("enter", "enter", "f5", "Bổ sung ngành nghề kinh doanh", "tab", "bo phieu kin")
 	s.Answer(text.MajorityLabel, "65%").Press("ctrl+s", "ctrl+s")
 	for _, card := range strings.Fields("1 24 25 3") {
 		s.Press(card, "enter", "1", "enter")

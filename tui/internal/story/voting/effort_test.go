@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/widget/dialog"
@@ -107,7 +108,7 @@ func TestEverydayVotes_TakeFewKeysAndDialogs(t *testing.T) {
 		},
 		{"last minutes", lastMinutes, "", "f4 enter", printed("were approved")},
 		{"roll call", clubOfTwenty(), "", moveMotion + "enter right f4", func(s *story.Story) {
-			s.Assert(len(s.Press("+").M().Rounds[0].Votes) == 1, "the roll call has not started")
+			s.Assert(len(s.Sign("+").M().Rounds[0].Votes) == 1, "the roll call has not started")
 		}},
 		{"unopposed", clubOfTwenty("Chair"), "", "f4 {alma} enter f4 f4 enter", printed("unopposed")},
 		{
@@ -132,12 +133,15 @@ func TestEverydayVotes_TakeFewKeysAndDialogs(t *testing.T) {
 				s.Assert(len(s.M().Rounds[0].Papers) == 1, "the count has not started")
 			},
 		},
-		{"two-thirds", story.Begun(12, 12), "4", "ctrl+e tab {3} tab {2/3} tab right f4", func(s *story.Story) {
-			rule := s.M().Titles[0].Rule
-			s.Assert(rule.Quota == 3 && rule.Base == tally.Present && rule.Needed(12) == 8, "the rule is %+v", rule)
-		}},
 		{
-			"heads", story.Begun(12, 12), "6",
+			"two-thirds", story.Begun(12, 12), story.Show(ui.NominationsScreen), "ctrl+e tab {3} tab {2/3} tab right f4",
+			func(s *story.Story) {
+				rule := s.M().Titles[0].Rule
+				s.Assert(rule.Quota == 3 && rule.Base == tally.Present && rule.Needed(12) == 8, "the rule is %+v", rule)
+			},
+		},
+		{
+			"heads", story.Begun(12, 12), story.Show(ui.DecisionsScreen),
 			"ctrl+o {ông Lê Văn Na} enter {bà Vũ Thị Bo} enter enter {05/QĐ} enter {1/12/2020} enter {Bộ trưởng} f4",
 			printed("05/QĐ", "Lê Văn Na làm Trưởng Cụm"),
 		},

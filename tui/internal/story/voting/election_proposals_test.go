@@ -5,12 +5,13 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
 func TestElection_ProposesLastMethod(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, withElections()).Press("4", "ctrl+o", "Auditor", "ctrl+s")
+	s := story.Open(t, withElections()).Show(ui.NominationsScreen).Press("ctrl+o", "Auditor", "ctrl+s")
 	method := s.M().Titles[2].Rule.Method
 	s.Assert(method == meeting.ShowOfHands, "the new election is by %s", method)
 }

@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -25,13 +26,13 @@ func openWithEqualHeadings(t *testing.T, then ...meeting.Body) *story.Story {
 
 func TestUnderItem_TellsEqualHeadingsApart(t *testing.T) {
 	s := openWithEqualHeadings(t, append(storytest.AtThirdItem(nil), meeting.Closed{Draft: true})...)
-	s.Press("6", "+", "To mend the gate", "tab", "right", "right", "right", "ctrl+s")
+	s.Show(ui.DecisionsScreen).Press("+", "To mend the gate", "tab", "right", "right", "right", "ctrl+s")
 	storytest.WantPrintedUnder(s, meeting.DecisionKey(s.M().Decisions[0].ID), 3)
 }
 
 func TestInterest_TellsEqualHeadingsApart(t *testing.T) {
 	s := openWithEqualHeadings(t, meeting.ItemBegun{Item: story.ItemID(3)})
-	s.Press("2").Find("interest")
+	s.Show(ui.AttendanceScreen).Find("interest")
 	s.Press("enter", "ctrl+s")
 	s.Assert(s.M().Interest(story.ItemID(3), story.MemberID(1)) != nil, "the interest is not in the running item")
 }

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -59,7 +60,7 @@ func (g gathering) elect(t *testing.T, method meeting.Method, base tally.Base, s
 		g.more = append(g.more, meeting.PapersIssued{Round: "r1", Issued: 10})
 	}
 	s := g.open(t, meeting.NewTitle{ID: "post", Name: "Treasurer", Office: meeting.OtherOffice, Rule: rule})
-	return s.Press("5", "enter", "enter")
+	return s.Show(ui.VoteScreen).Press("enter", "enter")
 }
 
 // move opens the form for a new motion, at its result.
@@ -307,7 +308,7 @@ func TestShareholders_TotalsAboveThosePresentMarkLatecomer(t *testing.T) {
 func TestShareholders_NextMotionKeepsLastMethod(t *testing.T) {
 	s := openCompany(t)
 	storytest.PressNextUntil(s, "Biểu quyết: Thông qua mức")
-	s.Press("f4", "gọi tên", "f4", "enter", "+", "+", "+")
+	s.Press("f4", "gọi tên", "f4", "enter").Sign("+").Sign("+").Sign("+")
 	s.Assert(s.M().Rounds[0].ByName, "the first vote is %s", s.M().Rounds[0].Method)
 	s.Declare()
 	storytest.PressNextUntil(s, "Biểu quyết: Thông qua ngân")

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -51,7 +52,7 @@ func TestPoll_EnterAndTabMoveBetweenFigures(t *testing.T) {
 
 func TestPoll_RefusesInterestWithTrueReason(t *testing.T) {
 	t.Parallel()
-	s := atPoll(t).Press("9", "-")
+	s := atPoll(t).Press("9").Sign("-")
 	m := s.M()
 	err := m.Check(meeting.InterestDeclared{Unit: story.MemberID(10), Item: m.Rounds[0].Item}, s.Now())
 	reason := text.Explain(lang.English, err)
@@ -82,7 +83,8 @@ func TestBackspace_TakesBackLastMarkOnEveryPaper(t *testing.T) {
 		"cumulative":   {counting(cumulative), "space 1 enter 1 ctrl+s backspace", "space 1 ctrl+s"},
 	} {
 		enter := func(keys string) meeting.Paper {
-			s := story.Open(t, c.bodies).Press("5", "enter").Press(strings.Fields(keys)...).Press("enter")
+			s := story.Open(t, c.bodies).Show(ui.VoteScreen).Press("enter").Press(strings.Fields(keys)...).
+				Press("enter")
 			papers := s.M().Round("r1").Papers
 			s.Assert(len(papers) == 1, "%s: Enter does not record %s", name, keys)
 			return papers[0]
@@ -101,7 +103,7 @@ func TestBackspace_ErasesLowestMarkOfRecordedPaper(t *testing.T) {
 		"backspace backspace backspace 2": "dad",
 		"2 backspace 1":                   "add",
 	} {
-		s := story.OpenMirrored(t, story.Counting(5, 5, 3, "ada")).Press("5", "enter", "pgup")
+		s := story.OpenMirrored(t, story.Counting(5, 5, 3, "ada")).Show(ui.VoteScreen).Press("enter", "pgup")
 		s.WantNoEvents(func() { s.Press(strings.Fields(keys)...) })
 		got := s.Press("enter").M().Round("r1").Papers[0].Marks
 		s.Assert(slices.Equal(got, story.Marks(want)), "%s gives %v, want %s", keys, got, want)
@@ -110,7 +112,7 @@ func TestBackspace_ErasesLowestMarkOfRecordedPaper(t *testing.T) {
 
 func TestNomineePicker_FindsLastTwoWordsByInitials(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "qt", "enter")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Sign("+").Press("qt", "enter")
 	m := s.M()
 	nominees := m.Titles[0].Nominees
 	s.Assert(len(nominees) == 1 && m.NomineeName(nominees[0]) == "Vụ Hợp tác quốc tế", "the nominees are %v", nominees)
@@ -118,15 +120,16 @@ func TestNomineePicker_FindsLastTwoWordsByInitials(t *testing.T) {
 
 func TestNomineePicker_DoesNotCountWithdrawal(t *testing.T) {
 	t.Parallel()
-	s := story.OpenMirrored(t, story.Begun(5, 5)).Press("4", "+", "thanh tra", "enter", "hop tac", "enter")
-	s.Press("-", "nhường đơn vị khác", "enter", "+").WantText(text.NominatedSoFar, 1, "Thanh tra Bộ")
+	s := story.OpenMirrored(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Sign("+").
+		Press("thanh tra", "enter", "hop tac", "enter")
+	s.Sign("-").Press("nhường đơn vị khác", "enter").Sign("+").WantText(text.NominatedSoFar, 1, "Thanh tra Bộ")
 }
 
 func TestNomineePicker_HintedKeysApplyToItsElection(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "+", "=")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Sign("+").Sign("=")
 	s.WantText(text.StatedWinners)
 	s.WantRow("╭─", s.M().Titles[0].Name)
-	m := s.Press("esc", "+", "-").M()
+	m := s.Press("esc").Sign("+").Sign("-").M()
 	s.Assert(m.Vacancy(m.Titles[0]) != nil, "- does not record that nobody stood")
 }

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -102,7 +103,7 @@ func TestStated_MotionIsPostponedOrWithdrawn(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Committee(5)).Press("f5", "That we buy a kettle", "f5")
 	storytest.Choose(s, "Kết quả", "hoãn")
-	s.Press("ctrl+s", "f5", "That we buy a pot", "ctrl+s", "=")
+	s.Press("ctrl+s", "f5", "That we buy a pot", "ctrl+s").Sign("=")
 	storytest.Choose(s, "Kết quả", "rút")
 	s.Press("ctrl+s")
 	s.WantMinutes("Postponed.", "Withdrawn.")
@@ -111,7 +112,7 @@ func TestStated_MotionIsPostponedOrWithdrawn(t *testing.T) {
 
 func TestTitleForm_AsksElectionOrAward(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, ofPersons()).Press("4", "ctrl+o", "Kế toán")
+	s := story.Open(t, ofPersons()).Show(ui.NominationsScreen).Press("ctrl+o", "Kế toán")
 	storytest.Choose(s, "Loại", "chức danh khác")
 	s.Press("ctrl+s", "ctrl+o", "Phó ban", "ctrl+s", "ctrl+o", "Giấy khen", "ctrl+s")
 	titles := s.M().Titles

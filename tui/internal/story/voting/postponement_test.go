@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -79,7 +80,7 @@ func TestElection_UndoCancelsPostponement(t *testing.T) {
 func TestElection_PostponementIsCancelledByCommand(t *testing.T) {
 	t.Parallel()
 	both := meeting.ElectionsPostponed{ID: "p1", Titles: []meeting.ID{"chair", "treasurer"}, Item: story.ItemID(4)}
-	s := story.Open(t, append(withElections(), both)).Press("4")
+	s := story.Open(t, append(withElections(), both)).Show(ui.NominationsScreen)
 	s.Find("thoi hoan")
 	s.WantMinutes("The election (Treasurer) was postponed.")
 	s.Press("f8").Want("Convenor: chưa")
@@ -103,7 +104,7 @@ func TestElection_PostponedInClosedSessionStaysConfidential(t *testing.T) {
 	s := story.Open(t, append(withElections(),
 		meeting.ConfidentialitySet{Item: story.ItemID(2), Confidential: true},
 		meeting.ItemBegun{Item: story.ItemID(2)}))
-	s.Press("4").PostponeElection()
+	s.Show(ui.NominationsScreen).PostponeElection()
 	s.Fill(story.Keep, "a complaint")
 	for _, kind := range paper.Kinds() {
 		confidential := kind.Name == paper.ConfidentialKind
@@ -140,12 +141,12 @@ func TestElection_AllPostponedAtOnce(t *testing.T) {
 
 func TestNominations_SayThatElectionIsPostponed(t *testing.T) {
 	t.Parallel()
-	s := story.OpenIn(t, lang.English, withElections()).Press("4")
+	s := story.OpenIn(t, lang.English, withElections()).Show(ui.NominationsScreen)
 	s.Want("nominations open")
 	s.PostponeElection()
 	storytest.Choose(s, text.PostponedElection[lang.English], "all that")
 	s.Press("ctrl+s")
-	s.Press("4")
+	s.Show(ui.NominationsScreen)
 	for range s.M().Titles {
 		s.Want("election postponed")
 		s.WantNot("nominations open")
@@ -168,10 +169,10 @@ func TestClosing_OmitsElectionsOfSkippedItem(t *testing.T) {
 
 func TestAttendance_ReasonForAbsence(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 4)).Press("2", "end", "enter", "ghi ly do", "enter")
+	s := story.Open(t, story.Begun(5, 4)).Show(ui.AttendanceScreen).Press("end", "enter", "ghi ly do", "enter")
 	s.Fill("do ốm")
 	s.WantMinutes("Vắng có lý do │ Do ốm")
-	s.Press("2", "end", "space")
+	s.Show(ui.AttendanceScreen).Press("end", "space")
 	storytest.WantNotInMinutes(s, "ốm")
 	s.Press("ctrl+z", "ctrl+z")
 	s.Assert(s.M().Units[4].Status == meeting.Unmarked, "one undo does not remove both the mark and its reason")
@@ -185,7 +186,7 @@ func TestElection_PostponedBesideConfidentialElectionAreNamed(t *testing.T) {
 		meeting.ItemBegun{Item: story.ItemID(3)},
 		meeting.ConfidentialitySet{Item: story.ItemID(3), Confidential: true},
 		meeting.Nominated{Title: "clerk", NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}}))
-	s.Press("4", "right", "right", "=", "enter", "enter")
+	s.Show(ui.NominationsScreen).Press("right", "right").Sign("=").Press("enter", "enter")
 	s.Assert(len(s.M().Public().Titles) == 2, "the election of the clerk is public")
 	s.WantMinutes("The elections (Convenor and Treasurer) were postponed.")
 }

@@ -15,6 +15,7 @@ import (
 	"thuky/meeting/tally"
 	"thuky/tui"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -66,7 +67,7 @@ func TestCount_TicksNoMoreCandidatesThanSeats(t *testing.T) {
 		}
 		p, _ := s.App.RoomPicture()
 		good := slices.DeleteFunc(p.Rows, func(r roomview.Row) bool { return r.Tone != roomview.Good })
-		n := len(passMarkPattern.FindAllString(s.Press("5", "enter").Screen(), -1))
+		n := len(passMarkPattern.FindAllString(s.Show(ui.VoteScreen).Press("enter").Screen(), -1))
 		s.Assert(n == len(v.Elected) && len(good) == n && n <= 2,
 			"after %v %d names pass, in the room view %v; %v would be elected", papers, n, good, v.Elected)
 		ties += len(v.Tied)
@@ -82,7 +83,7 @@ func TestCount_ShowsNoThresholdForPlurality(t *testing.T) {
 	setup.Titles[0].Rule.Threshold, setup.Titles[0].Rule.Strict = tally.Fraction{Num: 0, Den: 1}, false
 	s := story.Open(t, bodies, func(o *tui.Options) { o.Lang = lang.English })
 	s.WantRoom("counting", "5 of 5 ballot papers counted")
-	s.Press("5", "enter")
+	s.Show(ui.VoteScreen).Press("enter")
 	s.Assert(strings.Count(s.Screen(), "✓") == 1 && !strings.Contains(s.Screen(), "needed"),
 		"the count shows a tick or a threshold")
 	s.Press("enter")

@@ -6,15 +6,16 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
 
 // Criteria are pasted as a list, each with its own maximum, and the scores typed down a column.
 func TestScores_TypedInGrid(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("8")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.ScoresScreen)
 	s.WantText(text.ScoresNone)
-	s.Press("right", "+")
+	s.Press("right").Sign("+")
 	s.Paste("1. Chuyên môn (tối đa 60 điểm)\n2\tĐoàn thể\t40\n")
 	s.Press("ctrl+s")
 	criteria := s.M().Criteria
@@ -54,11 +55,11 @@ func TestScores_ShownFiguresAddUpToTotal(t *testing.T) {
 		{Unit: story.MemberID(1), Criterion: "c3", Stage: meeting.CrossChecked, Points: points(200)},
 	}}))
 	s.Resize(80, 24)
-	s.Press("8")
+	s.Show(ui.ScoresScreen)
 	s.WantRow("Văn phòng Bộ", "94,25")
 	s.WantRow("Vi phạm", "58,25", "38", "−2")
 	s.WantNot("còn lại")
-	s.Press("right", "+")
+	s.Press("right").Sign("+")
 	s.Paste("Sáng kiến (tối đa 5 điểm)\nPhong trào (tối đa 5 điểm)")
 	s.Press("ctrl+s", "left", "enter", "end")
 	s.Type("3")
@@ -77,7 +78,7 @@ func TestScores_ImportedUnderExistingCriteria(t *testing.T) {
 	s.SetRosterFile("/nhà/a.xlsx",
 		story.Roster([]string{"Đơn vị", "Nhiệm vụ chính trị", "Điểm thưởng Sáng kiến", "Điểm trừ vi phạm", "Tổng điểm"},
 			[]string{"Văn phòng Bộ", "38,5", "2", "1", "39,5"}, []string{"Vụ Tổ chức cán bộ", "45", "", "", ""}))
-	s.Press("8")
+	s.Show(ui.ScoresScreen)
 	s.WantNoEvents(func() { s.Press("ctrl+o", "enter") })
 	s.WantText(text.RosterAdds, "Vi phạm (điểm trừ, không có mức tối đa)")
 	s.Want("2 dòng: 0 lấy, 1 cập nhật, 1 bỏ (có lỗi)", "45 điểm vượt mức tối đa 40")
@@ -94,7 +95,7 @@ func TestScores_ImportedUnderExistingCriteria(t *testing.T) {
 }
 
 func TestScoreGrid_PastesWholeBlockOrNothing(t *testing.T) {
-	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("8", "ctrl+e")
+	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Show(ui.ScoresScreen).Press("ctrl+e")
 	s.Paste("59\t38\n58,5\t37,5\n60\t99")
 	s.WantError(meeting.ErrScore, "Vụ Hợp tác quốc tế")
 	s.Press("enter")
@@ -109,9 +110,9 @@ func TestScoreGrid_PastesWholeBlockOrNothing(t *testing.T) {
 }
 
 func TestScoreGrid_DraftSurvivesRestart(t *testing.T) {
-	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("8", "enter", "57", "enter")
+	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Show(ui.ScoresScreen).Press("enter", "57", "enter")
 	s.Restart()
-	s.Press("8", "enter")
+	s.Show(ui.ScoresScreen).Press("enter")
 	s.Want("57")
 	s.Press("ctrl+s")
 	p, _ := s.M().Score(story.MemberID(1), "c1", meeting.CrossChecked)
@@ -122,7 +123,7 @@ func TestScoreGrid_DraftSurvivesRestart(t *testing.T) {
 
 // The strip shows one cell of a grid, and F9 shows all of it.
 func TestScoreGrid_WorksInStrip(t *testing.T) {
-	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("8", "f9", "enter")
+	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Show(ui.ScoresScreen).Press("f9", "enter")
 	s.WantStrip("Văn phòng Bộ", "1/5")
 	s.Type("57")
 	s.WantStrip("› 57")
@@ -137,13 +138,13 @@ func TestScoreGrid_WorksInStrip(t *testing.T) {
 func TestScoreGrid_DraftSurvivesFailedSave(t *testing.T) {
 	s := story.Open(t, story.WithScores(story.Begun(5, 5)))
 	const draftKey = story.MeetingID + "/scores/" + string(meeting.CrossChecked)
-	s.Press("8", "enter", "57", "enter")
+	s.Show(ui.ScoresScreen).Press("enter", "57", "enter")
 	s.Backend.Fail(story.Failure{Err: story.ErrDisk})
 	s.Press("ctrl+s")
 	s.WantText(text.SaveFailed)
 	s.Assert(len(s.Backend.Drafts[draftKey]) > 0, "the failed save deleted the draft: %q", s.Backend.Drafts)
 	s.Restart()
-	s.Press("8", "enter")
+	s.Show(ui.ScoresScreen).Press("enter")
 	s.WantRow("Văn phòng Bộ", "57")
 	s.Press("ctrl+s") // the save fails again
 	s.Backend.Fail()
@@ -156,9 +157,9 @@ func TestScoreGrid_DraftSurvivesFailedSave(t *testing.T) {
 }
 
 func TestScoreGrid_HalfTypedValueSurvivesRestart(t *testing.T) {
-	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("8", "enter", "57")
+	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Show(ui.ScoresScreen).Press("enter", "57")
 	s.Restart()
-	s.Press("8", "enter")
+	s.Show(ui.ScoresScreen).Press("enter")
 	s.WantRow("Văn phòng Bộ", "57")
 }
 
@@ -166,7 +167,7 @@ func TestScoreGrid_HalfTypedValueSurvivesRestart(t *testing.T) {
 // the last place on the list.
 func TestNominations_TopScorersIncludeTies(t *testing.T) {
 	s := story.Open(t, append(story.WithScores(story.Begun(5, 5)), meeting.RegistrationRuled{Registration: "g-2"})).
-		Press("4", "ctrl+n")
+		Show(ui.NominationsScreen).Press("ctrl+n")
 	s.Fill("2")
 	nominees := s.M().Title(story.MinistryAward).Nominees
 	s.Assert(len(nominees) == 3, "the nominees are %+v", nominees)
@@ -177,21 +178,21 @@ func TestNominations_TopScorersIncludeTies(t *testing.T) {
 	s.WantRow("Vụ Tổ chức cán bộ", "97", "1")
 	s.WantRow("Văn phòng Bộ", "97", "1")
 	s.WantMinutes("Văn phòng Bộ (đề cử: chủ trì căn cứ kết quả chấm điểm)")
-	s.Press("4", "ctrl+z")
+	s.Show(ui.NominationsScreen).Press("ctrl+z")
 	s.Assert(len(s.M().Title(story.MinistryAward).Nominees) == 0, "a single undo left some nominees")
-	s.Press("+")
+	s.Sign("+")
 	s.WantText(text.ScoreRank, "97,00", 1)
 }
 
 // A member who was struck out of the register is not among the top scorers.
 // Nominating that member by hand shows a warning.
 func TestNominations_TopScorersExcludeStruckOut(t *testing.T) {
-	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("4", "ctrl+n")
+	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Show(ui.NominationsScreen).Press("ctrl+n")
 	s.Fill("2")
 	nominees := s.M().Title(story.MinistryAward).Nominees
 	s.Assert(len(nominees) == 2 && nominees[0].Unit == story.MemberID(1) && nominees[1].Unit == story.MemberID(3),
 		"the nominees are %+v", nominees)
-	s.Press("+", "to chuc can bo")
+	s.Sign("+").Press("to chuc can bo")
 	s.WantRow("Vụ Tổ chức cán bộ", "bị loại khi đăng ký: chậm nộp")
 	s.Press("tab")
 	s.Fill("")
@@ -200,7 +201,7 @@ func TestNominations_TopScorersExcludeStruckOut(t *testing.T) {
 }
 
 func TestNominations_FromRegister(t *testing.T) {
-	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("4", "ctrl+d")
+	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Show(ui.NominationsScreen).Press("ctrl+d")
 	nominees := s.M().Title(story.MinistryAward).Nominees
 	s.Assert(len(nominees) == 2 && nominees[0].Unit == story.MemberID(1), "the nominees are %+v", nominees)
 	s.Assert(nominees[1].Name == "Phòng Tổng hợp, Thanh tra Bộ", "the nominees are %+v", nominees)
@@ -208,28 +209,28 @@ func TestNominations_FromRegister(t *testing.T) {
 }
 
 func TestRegister_AddStrikeOutAndRestore(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("8", "left", "ctrl+a")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.ScoresScreen).Press("left", "ctrl+a")
 	s.WantText(text.FunnelLine, 5, 0, 5)
 	s.Press("down", "enter")
 	s.Fill("chậm nộp báo cáo")
 	s.WantText(text.FunnelLine, 5, 1, 4)
 	s.Want("chậm nộp báo cáo\u00a0(1)")
-	s.Press("+", "Thanh tra Bộ", "tab")
+	s.Sign("+").Press("Thanh tra Bộ", "tab")
 	s.Paste("1. Phòng Tổng hợp\n2. Nguyễn Văn An")
 	s.Press("ctrl+s")
 	s.WantText(text.FunnelLine, 7, 1, 6)
 	s.Want("Nguyễn Văn An, Thanh tra Bộ")
 	s.Press("enter") // restore the second registration
 	s.WantText(text.FunnelLine, 7, 0, 7)
-	s.Press("+", "Cục Không Có", "ctrl+s")
+	s.Sign("+").Press("Cục Không Có", "ctrl+s")
 	s.WantError(text.ErrUnit, "Cục Không Có")
 }
 
 func TestRegister_HidesReasonsOnSharedScreen(t *testing.T) {
-	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("8", "left")
+	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Show(ui.ScoresScreen).Press("left")
 	s.Want("còn 2: chậm nộp báo cáo")
 	s.UseOneScreen()
-	s.Press("8")
+	s.Show(ui.ScoresScreen)
 	for range 3 {
 		s.WantNot("chậm nộp")
 		s.Press("down")
@@ -252,7 +253,7 @@ func TestTie_SettledByHigherScore(t *testing.T) {
 		},
 	}
 	settle := func(bodies []meeting.Body) *story.Story {
-		s := story.Open(t, bodies).Press("5", "enter")
+		s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter")
 		s.Declare()
 		return s.Press("enter")
 	}
@@ -286,8 +287,9 @@ func TestScores_GoInWithoutCriteria(t *testing.T) {
 		"table in the grid": paste("Đơn vị\tĐiểm\n"+second+"\t90,5\n"+first+"\t95", "enter", "enter"),
 		"headed figures":    paste("Điểm\n95\n90,5", "enter"),
 		"commas":            paste(first+",95\n"+second+",90.5", "enter"),
-		"Markdown":          paste("| Đơn vị | Bình xét |\n|--|--|\n| "+first+" | 95 |\n| "+second+" | 90,5 |", "enter"),
-		"title":             paste("Đơn vị Điểm\n"+first+" 95\n"+second+" 90,5", "enter"),
+		"Markdown": paste("| Đơn vị | Bình xét |\n|--|--|\n| "+first+" | 95 |\n| "+second+" | 90,5 |",
+			"enter"),
+		"title": paste("Đơn vị Điểm\n"+first+" 95\n"+second+" 90,5", "enter"),
 		"file": func(s *story.Story) {
 			s.SetRosterFile("/nhà/a.xlsx",
 				story.Roster([]string{"Đơn vị", "Điểm"}, []string{first, "95/100"}, []string{second, "90,5/100"}))
@@ -296,7 +298,7 @@ func TestScores_GoInWithoutCriteria(t *testing.T) {
 		},
 	} {
 		t.Run(way, func(t *testing.T) {
-			s := story.Open(t, story.Begun(2, 2)).Press("8")
+			s := story.Open(t, story.Begun(2, 2)).Show(ui.ScoresScreen)
 			enter(s)
 			s.WantRow(first, "95")
 			s.WantRow(second, "90,5")
@@ -308,7 +310,7 @@ func TestScores_GoInWithoutCriteria(t *testing.T) {
 }
 
 func TestScores_PointOutUnreviewedMember(t *testing.T) {
-	s := story.Open(t, story.Begun(2, 2)).Press("8")
+	s := story.Open(t, story.Begun(2, 2)).Show(ui.ScoresScreen)
 	s.Paste("Đơn vị\tTự chấm\tThẩm định\nVăn phòng Bộ\t99\t\nVụ Tổ chức cán bộ\t98\t95")
 	s.WantText(text.ScoresUnreviewedNames, "Văn phòng Bộ")
 	s.Press("enter").WantText(text.ScoresUnreviewed, 1)
@@ -316,10 +318,10 @@ func TestScores_PointOutUnreviewedMember(t *testing.T) {
 }
 
 func TestScoreGrid_RefusesMarkOnAnotherScale(t *testing.T) {
-	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Press("8", "enter", "9/10", "enter")
+	s := story.Open(t, story.WithScores(story.Begun(5, 5))).Show(ui.ScoresScreen).Press("enter", "9/10", "enter")
 	s.WantText(text.ScoreOffScale, "9/10", "60")
 
-	s = story.Open(t, story.Begun(2, 2)).Press("8")
+	s = story.Open(t, story.Begun(2, 2)).Show(ui.ScoresScreen)
 	s.Paste("95/100\n48/50")
 	s.WantNoEvents(func() { s.Press("ctrl+s") })
 	s.WantText(text.ScoreOffScale, "48/50", "100")

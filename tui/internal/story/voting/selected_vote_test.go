@@ -5,6 +5,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/lang"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -19,7 +20,7 @@ func openWithTwoMotions(t *testing.T) *story.Story {
 	s := storytest.InCommittee(t, carry("shed", "That a shed be bought"), carry("gate", "That the gate be painted"),
 		meeting.DecisionMade{ID: "tea", Text: "To serve tea"})
 	s.Resize(120, 40)
-	return s.Press("5", "end", "enter", "tab")
+	return s.Show(ui.VoteScreen).Press("end", "enter", "tab")
 }
 
 func wantOnlyVoid(s *story.Story, id meeting.ID) {
@@ -46,7 +47,7 @@ func TestVoid_TakesNoVoteForDecisionWithoutOne(t *testing.T) {
 }
 
 func TestVoid_ActsOnPassageAtCursor(t *testing.T) {
-	s := openWithTwoMotions(t).Press("1", "ctrl+f", "shed", "esc").Choose(voidAs)
+	s := openWithTwoMotions(t).Show(ui.AgendaScreen).Press("ctrl+f", "shed", "esc").Choose(voidAs)
 	s.Press("Miscounted", "enter")
 	wantOnlyVoid(s, "shed")
 }
@@ -64,7 +65,7 @@ func TestNameWinners_WorksFromEditorWhileBallotIsOpen(t *testing.T) {
 
 func TestNextStep_ExplainsRefusedDeclaration(t *testing.T) {
 	bodies := story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "a-a")
-	s := story.Open(t, bodies).Press("5", "enter", "1", "ctrl+y", "2", "enter")
+	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter", "1", "ctrl+y", "2", "enter")
 	s.Assert(len(s.M().Rounds[0].Papers) == 6, "the extra ballot paper is not recorded")
 	s.WantNoEvents(func() { s.Press("f4") })
 	s.Assert(s.App.Controls().Refusal() != "", "F4 gives no reason")

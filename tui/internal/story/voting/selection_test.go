@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -15,7 +16,10 @@ import (
 // chairCounted returns a story that shows the declared result of the given ballot papers for chair.
 func chairCounted(t *testing.T, papers ...string) *story.Story {
 	bodies := append(storytest.CommitteeElection(2), meeting.ItemBegun{Item: story.ItemID(3)},
-		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: len(papers)})
+		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{
+			Round:  "r1",
+			Issued: len(papers),
+		})
 	for _, p := range papers {
 		bodies = append(bodies, meeting.PaperSealed{Round: "r1", Marks: story.Marks(p)})
 	}
@@ -42,7 +46,7 @@ func TestPostpone_ChoosesNoNeighbourOfDecidedElection(t *testing.T) {
 }
 
 func TestPostpone_TakesElectionOfSelectedItem(t *testing.T) {
-	s := story.OpenIn(t, lang.English, storytest.CommitteeElection(2)).GoTo("1").SelectItem(3)
+	s := story.OpenIn(t, lang.English, storytest.CommitteeElection(2)).GoTo(ui.AgendaScreen).SelectItem(3)
 	s.PostponeElection()
 	s.Press("No time", "enter")
 	m := s.M()
@@ -55,7 +59,7 @@ func TestReconsider_ChoosesNoNeighbourOfUndecidedMotion(t *testing.T) {
 		meeting.RoundOpened{ID: "m2", Question: "That the roof be mended", Rule: story.HandsRule()},
 		meeting.MotionEnded{Round: "m2", State: meeting.NoDecision})
 	s.Restart(func(o *tui.Options) { o.Lang = lang.English })
-	s.GoTo("5").Press("end").Choose(text.ReverseName).Press("enter")
+	s.GoTo(ui.VoteScreen).Press("end").Choose(text.ReverseName).Press("enter")
 	s.WantNot(text.Reconsider[lang.English])
 	s.Press("down", "enter").Want(text.Reconsider[lang.English])
 }

@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -21,7 +22,7 @@ func TestStartForm_RemembersChoicesButNotPapersIssued(t *testing.T) {
 
 func TestStartForm_IsOneUndo(t *testing.T) {
 	s := story.Open(t, story.Nominated(5, 5, 3))
-	s.Press("1").Choose(text.RoundOpen)
+	s.Show(ui.AgendaScreen).Choose(text.RoundOpen)
 	perform(s, "left enter {5} enter")
 	s.Assert(*s.M().Rounds[0].Issued == 5, "the ballot papers were not issued")
 	m := s.Press("ctrl+z").M()
@@ -94,7 +95,7 @@ func TestVoteForms_TakeTelexWhenMirroredAndInWriteUp(t *testing.T) {
 		"mirrored": story.OpenMirrored(t, story.Nominated(6, 6, 3)),
 		"write-up": story.Open(t, storytest.AsWriteUp(story.Nominated(6, 6, 3))),
 	} {
-		s.Press("4").Choose(text.TitleEdit)
+		s.Show(ui.NominationsScreen).Choose(text.TitleEdit)
 		perform(s, "tab tab {tre} backspace {ên 2/3} f4")
 		s.Choose(text.RoundOpen)
 		if name == "mirrored" {

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -38,11 +39,11 @@ func wantOnSlide(s *story.Story, state, line string) {
 func TestElection_NobodyStood(t *testing.T) {
 	t.Parallel()
 	liveAndWrittenUp(t, withElections(), func(s *story.Story) {
-		s.Press("4").WantText(text.NobodyStoodTip)
-		s.Press("-").WantMinutes("Convenor: nobody stood.")
+		s.Show(ui.NominationsScreen).WantText(text.NobodyStoodTip)
+		s.Sign("-").WantMinutes("Convenor: nobody stood.")
 		wantInJSON(s, `"nobody_stood":true`)
 		wantOnSlide(s, "nominees", "Nobody stood")
-		s.Press("4", "-")
+		s.Show(ui.NominationsScreen).Sign("-")
 		storytest.WantNotInMinutes(s, "nobody stood")
 	})
 }
@@ -110,7 +111,7 @@ func rankedElection() []meeting.Body {
 func TestStated_RankedElectionHasOnlyWinners(t *testing.T) {
 	t.Parallel()
 	liveAndWrittenUp(t, rankedElection(), func(s *story.Story) {
-		s.Press("4", "=", "down", "space", "enter", "enter")
+		s.Show(ui.NominationsScreen).Sign("=").Press("down", "space", "enter", "enter")
 		s.WantMinutes("Birch was elected", "by a ranked ballot.")
 		wantInJSON(s, `"by":"ranked"`)
 	})
@@ -120,7 +121,7 @@ func TestStated_EndsOpenRankedBallot(t *testing.T) {
 	t.Parallel()
 	opened := append(rankedElection(), meeting.RoundOpened{ID: "r1", Title: "chair"},
 		meeting.PapersIssued{Round: "r1", Issued: 5})
-	s := story.Open(t, opened).Press("5", "enter")
+	s := story.Open(t, opened).Show(ui.VoteScreen).Press("enter")
 	s.Find(text.StateWinners[lang.Vietnamese])
 	s.Press("down", "space", "enter", "enter")
 	s.WantMinutes("Ballot papers issued: 5.", "Birch was elected", "by a ranked ballot.")
@@ -137,7 +138,8 @@ func TestShareholderMinutes_FollowArticle150(t *testing.T) {
 	s.WantMinutes("Mã số doanh nghiệp: ……")
 	s.Find("tru so")
 	s.Press("1 Phố Trăng", "tab", "0000000010", "ctrl+s")
-	s.Press("1", "enter", "enter", "f5", "Bổ sung ngành nghề", "tab", "bo phieu kin", "ctrl+s", "ctrl+s")
+	s.Show(ui.AgendaScreen).Press("enter", "enter", "f5", "Bổ sung ngành nghề", "tab", "bo phieu kin", "ctrl+s",
+		"ctrl+s")
 	for _, card := range strings.Fields("1 24 25 3") {
 		s.Press(card, "enter", "1", "enter")
 	}

@@ -7,6 +7,7 @@ import (
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -14,7 +15,7 @@ import (
 
 func TestStated_IsOfferedForOpenMotion(t *testing.T) {
 	t.Parallel()
-	for _, keys := range [][]string{{"="}, {"f4", "="}, {"esc", "="}} {
+	for _, keys := range [][]string{{"="}, {"f4", "="}, {"esc", story.Sign("=")}} {
 		s := story.Open(t, story.Begun(5, 5)).Press("f5", "Mua máy tính")
 
 		s.Press("ctrl+s").Press(keys...).Press("ctrl+s")
@@ -31,10 +32,10 @@ func TestStated_WriteUpProposesNoMethod(t *testing.T) {
 
 func TestStated_AwardWithVerbForAllMembers(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+o", "Hoàn thành tốt", "tab", "0")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+o", "Hoàn thành tốt", "tab", "0")
 	s.Press("shift+tab", "shift+tab", "đề nghị công nhận", "ctrl+s", "ctrl+a")
 	s.WantRefused("ctrl+a", meeting.ErrNoChange)
-	s.Press("=", "enter", "enter")
+	s.Sign("=").Press("enter", "enter")
 	s.WantMinutes("thống nhất đề nghị công nhận Hoàn thành tốt đối với 05 đơn vị")
 }
 
@@ -58,7 +59,7 @@ func TestStated_NextStepOfWriteUpAsksHowAwardWasDecided(t *testing.T) {
 
 func TestStated_TitleFormChangesOnlyVerb(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+e", "shift+tab", "xếp loại", "ctrl+s")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+e", "shift+tab", "xếp loại", "ctrl+s")
 	s.Assert(s.M().Titles[0].VerbForAwardResult() == "xếp loại", "the verb is %q", s.M().Titles[0].VerbForAwardResult())
 }
 
@@ -77,7 +78,8 @@ func TestStated_NextStepOfWriteUpAsksHowItemWasDecided(t *testing.T) {
 func TestStated_RoundAfterVoidBallotHasNoFiguresInTellersReport(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "aa-", "aa-")).Press("f4", "enter")
-	s.Press("delete", "Nhầm phiếu", "ctrl+s", "tab", "4", "=", "space", "enter", "enter")
+	s.Press("delete", "Nhầm phiếu", "ctrl+s", "tab").Show(ui.NominationsScreen).Sign("=").
+		Press("space", "enter", "enter")
 	s.Assert(len(s.M().Rounds) == 2 && s.M().Rounds[1].Stated != nil, "no winners were stated")
 	_, second, _ := strings.Cut(export.Text(paper.Counts(s.M())[0]), "Lần 2:")
 	s.Assert(strings.Contains(second, "không kiểm phiếu") && strings.Contains(second, s.M().Rounds[1].Winners()[0]),

@@ -10,6 +10,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -82,11 +83,11 @@ func TestUnion_AsksForMoreTellersUntilCancelled(t *testing.T) {
 
 func TestUnion_OffersOnlyUnionRules(t *testing.T) {
 	const source = "Điều lệ Công đoàn Việt Nam khóa XII, năm 2020"
-	s := story.Open(t, unionCongress(13)).Press("4", "right", "ctrl+r")
+	s := story.Open(t, unionCongress(13)).Show(ui.NominationsScreen).Press("right", "ctrl+r")
 	s.Want("Đại hội công đoàn")
 	s.WantNot("Hội đồng", "Kiểm sát")
-	s.Press("esc", "+", "An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "esc", "space", "5", "end", "enter",
-		"ctrl+s", "f4", "ctrl+s")
+	s.Press("esc").Sign("+").Press("An", "enter", "ctrl+s", "+", "Bình", "enter", "ctrl+s", "esc", "space").
+		Show(ui.VoteScreen).Press("end", "enter", "ctrl+s", "f4", "ctrl+s")
 	s.EnterPapers("1", "1", "1", "2", "2", "2")
 	s.Press("f4", "enter", "enter")
 	s.Want(text.Capitalise(text.Ways[meeting.LeaveOpen][0]))
@@ -97,7 +98,7 @@ func TestUnion_OffersOnlyUnionRules(t *testing.T) {
 }
 
 func TestRuleList_OmitsSupersededRules(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+r")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+r")
 	s.Want("Kiểm sát")
 	s.WantNot("Hội đồng Thi đua", "Đại hội công đoàn")
 	_, found := meeting.ProfileNamed("Tòa án", nil)
@@ -155,7 +156,7 @@ func TestVoteList_ShowsUnlimitedSeats(t *testing.T) {
 		s := story.OpenIn(t, l, append(bodies,
 			meeting.Nominated{Title: title.ID, NewNominee: meeting.NewNominee{ID: "n1", Unit: story.MemberID(1)}},
 			meeting.NominationsClosed{Title: title.ID}))
-		s.Press("5").Want(text.RoundReadyAll.In(l, 1))
+		s.Show(ui.VoteScreen).Want(text.RoundReadyAll.In(l, 1))
 	})
 }
 
@@ -172,7 +173,7 @@ func openUnionElection(t *testing.T) *story.Story {
 			NewNominee: meeting.NewNominee{ID: meeting.ID(fmt.Sprint("n", i)), Unit: story.MemberID(i)},
 		})
 	}
-	return story.Open(t, bodies).Press("4")
+	return story.Open(t, bodies).Show(ui.NominationsScreen)
 }
 
 // wantUnionDocuments fails the test unless documents contain each of texts. If
@@ -187,7 +188,7 @@ func wantUnionDocuments(s *story.Story, documents []paper.Document, texts ...str
 }
 
 func TestStrikeOutBallot_EnteredByStruckNames(t *testing.T) {
-	s := openUnionElection(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
+	s := openUnionElection(t).Press("space").Show(ui.VoteScreen).Press("enter", "ctrl+s", "f4", "ctrl+s")
 	ballots := paper.Ballots(s.M())[:1]
 	wantUnionDocuments(s, ballots, "gạch ngang cả họ và tên", "để lại quá 02 tên", "gạch hết các tên")
 	s.Assert(!strings.Contains(fmt.Sprint(ballots), "Đồng ý"), "the paper has boxes: %v", ballots)
@@ -217,7 +218,7 @@ func TestStrikeOutBallot_EnteredByStruckNames(t *testing.T) {
 
 func TestStrikeOutBallot_TotalsNeedOneNumberPerName(t *testing.T) {
 	s := openUnionElection(t).Press("f2", "so tong hop", "enter", "left", "ctrl+s")
-	s.Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s", "f4")
+	s.Press("space").Show(ui.VoteScreen).Press("enter", "ctrl+s", "f4", "ctrl+s", "f4")
 	s.WantNot("Phiếu trắng")
 	s.Press("6", "tab", "4 1", "tab", "2", "ctrl+s").Want("cộng lại là 5, phải bằng 6")
 	s.Want("▸ Vũ Thị Bình")
@@ -228,7 +229,7 @@ func TestStrikeOutBallot_TotalsNeedOneNumberPerName(t *testing.T) {
 }
 
 func TestStrikeOutBallot_RecountComparesStruckNames(t *testing.T) {
-	s := openUnionElection(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
+	s := openUnionElection(t).Press("space").Show(ui.VoteScreen).Press("enter", "ctrl+s", "f4", "ctrl+s")
 	s.EnterPapers("123", "3", "3", "3", "3", "3")
 	s.Press("pgup", "ctrl+x", "rach", "enter", "ctrl+k", "ctrl+s")
 	s.EnterPapers("12", "3", "3", "3", "3")
@@ -239,12 +240,13 @@ func TestStrikeOutBallot_RecountComparesStruckNames(t *testing.T) {
 
 func TestUnion_CanUseBallotWithBoxes(t *testing.T) {
 	s := openUnionElection(t).Press("f2", "cach ghi phieu", "enter", "left", "ctrl+s")
-	s.Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s").Want("Space đồng ý", "tên khác là không đồng ý")
+	s.Press("space").Show(ui.VoteScreen).Press("enter", "ctrl+s", "f4", "ctrl+s").
+		Want("Space đồng ý", "tên khác là không đồng ý")
 	wantUnionDocuments(s, paper.Ballots(s.M())[:1], "{Đồng ý ", "{Không đồng ý ")
 }
 
 func TestStrikeOutBallot_SpaceSeparatesNumbers(t *testing.T) {
-	s := openUnionElection(t).Press("space", "5", "enter", "ctrl+s", "f4", "ctrl+s")
+	s := openUnionElection(t).Press("space").Show(ui.VoteScreen).Press("enter", "ctrl+s", "f4", "ctrl+s")
 	s.Press("1", "space", "2", "space", "enter")
 	r := s.M().Rounds[0]
 	got := r.BallotType().Format(r.Papers[0].ForCounting())

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/markup"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -193,7 +194,7 @@ func TestJointVote_MinutedInVietnamese(t *testing.T) {
 	s.Want("Biểu quyết chung một lần cả 3 nội dung")
 	s.Press("down", "enter")
 	s.CountHands("5 0")
-	s.GoTo("1")
+	s.GoTo(ui.AgendaScreen)
 	s.Find("ghi san noi dung")
 	// Typing in the list of submitted motions starts another one.
 	s.Press("Mua máy", "ctrl+s", "ctrl+o", "Bán xe", "enter", "ctrl+s", "f8")

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -81,7 +82,7 @@ func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
 	s := story.OpenIn(t, lang.English, storytest.WithCandidates(story.Committee(5),
 		[]meeting.NewTitle{office("a", "Chair", 1), office("b", "Treasurer", 1), office("c", "Committee", 2)}, 2, 2, 3))
 	s.Want("Open the vote on Chair")
-	s.Press("4")
+	s.Show(ui.NominationsScreen)
 	s.Find("one ballot paper")
 	s.Press("enter")
 	storytest.WantOnceInDocument(t, paper.Ballots(s.M()), "7 Committee: Joan Whitby",
@@ -99,7 +100,7 @@ func TestCombinedPaper_TieGetsSeparateRunOff(t *testing.T) {
 	storytest.WantOnceInDocument(t, []paper.Document{paper.Minutes(m)},
 		"One ballot paper was used for 3 votes, each counted separately: Chair; Treasurer; Committee.",
 		"Papers issued 5, returned 5.", "Papers for this vote: valid 3, spoilt 2", "Ruth Pemberton (3 votes, 100%) was elected")
-	s.GoTo("5").Press("esc", "home", "down", "down", "enter", "ctrl+s")
+	s.GoTo(ui.VoteScreen).Press("esc", "home", "down", "down", "enter", "ctrl+s")
 	again := s.M().LastRound(m.Titles[1])
 	s.Assert(again.Number == 2 && again.Sheet == "" && len(again.Candidates) == 2, "%+v", again)
 }

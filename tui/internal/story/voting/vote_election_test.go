@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/tui/internal/roomview"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -103,7 +104,7 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 			"Ada Brook trúng cử nhưng xin không nhận nhiệm vụ. Dan Eyre có số phiếu cao liền kề, trúng cử thay.",
 			"Ada Brook declined to serve. The seat went to Dan Eyre, who was next in votes. In all, Ben Cole, Cora Dunn and",
 		}[l])
-		s.Press("ctrl+z", "4", "home", "-", "tab", "right", "right", "ctrl+s")
+		s.Press("ctrl+z").Show(ui.NominationsScreen).Press("home").Sign("-").Press("tab", "right", "right", "ctrl+s")
 		wantMinutesIn(s, l,
 			lang.Text{"không nhận nhiệm vụ. Vị trí này để trống.", "declined to serve. The seat was left vacant."}[l])
 
@@ -124,7 +125,8 @@ func TestDecline_SeatGoesToRunnerUpVacancyOrNewBallot(t *testing.T) {
 
 func TestDecline_OnlyCandidateReopensNominations(t *testing.T) {
 	s := openElection(t, lang.English, "", 1, 1)
-	s.Press("f4", "enter", "esc", "4", "-", "ctrl+s", "f4", "Ben", "enter", "ctrl+s", "esc", "f4", "f4", "enter")
+	s.Press("f4", "enter", "esc").Show(ui.NominationsScreen).Sign("-").
+		Press("ctrl+s", "f4", "Ben", "enter", "ctrl+s", "esc", "f4", "f4", "enter")
 	wantMinutesIn(s, lang.English, "Ben Cole was also nominated. Election of Committee, general consent, round 2",
 		"Standing: Ben Cole.", "Ben Cole was elected unopposed.")
 }
@@ -149,7 +151,10 @@ func TestReopenNominations_WinsNoSeat(t *testing.T) {
 		countNextBallot(s, "3", "3", "3", "3", "4", "1")
 		s.Press("f4", "enter")
 		wantMinutesIn(s, l,
-			lang.Text{"không còn ai nhiều phiếu hơn dòng “Đề cử lại”.", "had more votes than “Re-open nominations”."}[l],
+			lang.Text{
+				"không còn ai nhiều phiếu hơn dòng “Đề cử lại”.",
+				"had more votes than “Re-open nominations”.",
+			}[l],
 			lang.Text{"Mở lại danh sách.", "Nominations were reopened."}[l],
 			lang.Text{": Cora Dunn (04 phiếu", "Cora Dunn (4 votes, 66.67%) was elected"}[l])
 	})
@@ -170,9 +175,9 @@ func TestNoneOfThese_CanDefeatOnlyCandidate(t *testing.T) {
 func TestElection_WarnsOfSecondOffice(t *testing.T) {
 	inBothLanguages(t, func(t *testing.T, l lang.Lang) {
 		s := openElection(t, l, "", 1, 2, 0)
-		s.Press("5", "home", "enter", "ctrl+s", "f4", "ctrl+s")
+		s.Show(ui.VoteScreen).Press("home", "enter", "ctrl+s", "f4", "ctrl+s")
 		s.EnterPapers("1", "1", "1", "1", "2", "2")
-		s.Press("f4", "enter", "esc", "4", "right", "+", "Ada")
+		s.Press("f4", "enter", "esc").Show(ui.NominationsScreen).Press("right").Sign("+").Press("Ada")
 		warning := text.AlreadyElected.In(l, s.M().Titles[0].Name)
 		s.Want(warning)
 		s.Press("tab")
@@ -191,7 +196,7 @@ func TestElection_WarnsOfSecondOffice(t *testing.T) {
 func TestDecline_NoLongerShownAsElected(t *testing.T) {
 	s := openElection(t, lang.English, "", 1, 2)
 	countNextBallot(s, "1", "1", "1", "1", "2", "2")
-	s.Press("f4", "enter", "esc", "4", "home", "-", "tab", "right", "ctrl+s")
+	s.Press("f4", "enter", "esc").Show(ui.NominationsScreen).Press("home").Sign("-").Press("tab", "right", "ctrl+s")
 	s.WantNot(text.ElectedOffice.In(lang.English, "Ada Brook"))
 	storytest.WantOnceInDocument(t, paper.Logs(s.M()), "Ada Brook declined to serve.")
 	s.Press("f8")
@@ -200,7 +205,7 @@ func TestDecline_NoLongerShownAsElected(t *testing.T) {
 
 func TestNoneOfThese_NotCountedAsCandidate(t *testing.T) {
 	s := openElection(t, lang.Vietnamese, meeting.NoneOfThese, 1, 2)
-	s.Press("5")
+	s.Show(ui.VoteScreen)
 	s.WantText(text.RoundReady, 2, 1)
 	s.Press("f4")
 	s.Want("2 đề cử")

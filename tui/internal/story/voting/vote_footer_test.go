@@ -32,5 +32,5 @@ func TestFooter_OmitsAnswerThatCardHasGiven(t *testing.T) {
 	rule.Weighted = true
 	s := story.Open(t, append(story.Begun(3, 3), weighted, meeting.RoundOpened{ID: "r1", Question: "Mua", Rule: &rule}))
 	s.Assert(offersKey(s.Press("f4"), "-"), "a card cannot vote against")
-	s.Assert(!offersKey(s.Press("-", "home"), "-"), "the card's own answer is offered again")
+	s.Assert(!offersKey(s.Sign("-").Press("home"), "-"), "the card's own answer is offered again")
 }

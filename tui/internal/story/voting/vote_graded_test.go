@@ -12,6 +12,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
 	"thuky/meeting/tally/graded"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -34,7 +35,7 @@ func toRate(members int, title string, names ...string) []meeting.Body {
 
 // choosePreset applies the ready-made rule that the query finds.
 func choosePreset(s *story.Story, query string) {
-	s.Press("4", "ctrl+r").Type(query)
+	s.Show(ui.NominationsScreen).Press("ctrl+r").Type(query)
 	s.Press("enter", "enter")
 }
 
@@ -61,7 +62,7 @@ var electionWords = []string{"ề nghị tặng", "ĐỀ NGHỊ TẶNG", "đư�
 
 func TestGraded_PartyCell(t *testing.T) {
 	s := story.Open(t, toRate(9, "Xếp loại đảng viên", "An", "Bình", "Chi", "Dũng", "Hà"))
-	s.Press("4", "ctrl+r").Type("xep loai")
+	s.Show(ui.NominationsScreen).Press("ctrl+r").Type("xep loai")
 	s.Want("đề xuất")
 	s.Press("enter", "enter").Want("thể lệ đề xuất")
 	wantInDocuments(t, paper.Ballots(s.M()), "PHIẾU XẾP LOẠI ĐẢNG VIÊN", "Mỗi dòng chỉ đánh dấu X vào một ô.",
@@ -124,7 +125,7 @@ func TestGraded_MeetingChangesLevel(t *testing.T) {
 func TestGraded_MenuFindsCorrection(t *testing.T) {
 	for l, query := range map[lang.Lang]string{lang.Vietnamese: "sua phieu", lang.English: "correct ballot paper"} {
 		s := story.OpenIn(t, l, story.Counting(5, 5, 2, "a-"))
-		s.Press("5", "enter", "f2").Type(query)
+		s.Show(ui.VoteScreen).Press("enter", "f2").Type(query)
 		s.WantRow(text.Capitalise(text.PaperBack.In(l)), "PgUp")
 	}
 }
@@ -239,7 +240,7 @@ func useLevels(r *meeting.Rule) {
 
 func TestGraded_MirroredMode(t *testing.T) {
 	bodies := story.WithSetup(story.WithRule(useLevels), func(s *meeting.Setup) { s.Titles[1].From = "" })
-	s := story.OpenMirrored(t, append(bodies, issued(5)...)).Press("5", "enter")
+	s := story.OpenMirrored(t, append(bodies, issued(5)...)).Show(ui.VoteScreen).Press("enter")
 	s.WantStrip("Các mức", "gõ một chữ số cho mỗi tên")
 	s.Press("2", "1", "2").WantStrip("› 212", "hợp lệ, 3/3 tên có mức")
 	s.Press("enter").WantStrip("212 ✓")
@@ -304,9 +305,9 @@ func TestGraded_KeepsWinnerOfOfficeOnItsList(t *testing.T) {
 		{ID: "rated", Name: "Rating", Office: meeting.DeputyOffice, Rule: rated},
 		{ID: "chair", Name: "Convenor", Office: meeting.DeputyOffice, Rule: rule},
 	}, 3, 1))
-	s.Press("4", "right", "=", "enter", "enter")
+	s.Show(ui.NominationsScreen).Press("right").Sign("=").Press("enter", "enter")
 	s.Assert(len(s.M().Winners(s.M().Title("chair"))) == 1, "nobody was elected")
-	s.Press("4", "left")
+	s.Show(ui.NominationsScreen).Press("left")
 	s.Assert(!slices.Contains(s.App.Controls().Keys(), "ctrl+d"), "Ctrl+D offers to drop the winner")
 	s.Press("ctrl+d")
 	s.Assert(len(s.M().Candidates(s.M().Title("rated"))) == 3, "the winner is no longer rated")

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -83,7 +84,7 @@ func TestHands_NoThresholdShownIfUncounted(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Method, r.Base, r.Marks = meeting.ShowOfHands, tally.Cast, 0 }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
-	s.Press("5", "enter", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "enter")
 	s.Fill("4", "2 1", "0 5")
 	s.Press("ctrl+r")
 	s.WantText(text.OthersUncounted, 1)

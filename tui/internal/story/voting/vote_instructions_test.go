@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -160,7 +161,7 @@ func TestInstructions_AreCheckedHoweverTheVoteIsCounted(t *testing.T) {
 		t.Parallel()
 		s := story.OpenIn(t, lang.English,
 			storytest.OwnersWithWholeProxy(storytest.RoofMotion(meeting.ShowOfHands, false)))
-		s.Press("5", "enter").Find("result without")
+		s.Show(ui.VoteScreen).Press("enter").Find("result without")
 		s.WantNoEvents(func() { s.Press("=", "enter") })
 		wantInDialog(s, uncounted)
 		s.Press("enter")
@@ -201,7 +202,7 @@ func TestPile_WarnsOfCardWithOtherInstructions(t *testing.T) {
 	bodies := storytest.OwnersWithWholeProxy(storytest.RoofMotion(meeting.SecretPapers, true),
 		meeting.PapersIssued{Round: "r1", Issued: 3, Votes: 80})
 	s := story.OpenIn(t, lang.English, bodies)
-	s.Press("5", "enter", "ctrl+a", "ctrl+s")
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+a", "ctrl+s")
 	wantInDialog(s, "Card 1 (Owner 1) has other proxy instructions on “"+storytest.Roof+"”: 20 against.")
 	s.Press("esc", "ctrl+a", "1", "ctrl+s").Want("2 ballot papers")
 	s.Assert(!strings.Contains(s.Screen(), "nstruct"), "a needless warning:\n%s", s.Screen())

@@ -6,6 +6,7 @@ import (
 
 	"thuky/meeting"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -14,7 +15,7 @@ import (
 // hurry, in front of the room.
 
 func TestPaperEntry_CompleteCountOpensResult(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-", "--a")).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-", "--a")).Show(ui.VoteScreen).Press("enter")
 	s.WantNoEvents(func() { s.Press("enter") }) // Enter means "done", not a sixth, blank paper
 	s.Want("Đề nghị tặng: Văn phòng Bộ")
 	s.Press("ctrl+r") // back to entering papers
@@ -27,7 +28,8 @@ func TestPaperEntry_CompleteCountOpensResult(t *testing.T) {
 }
 
 func TestDeclare_RefusedWithHalfMarkedPaper(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-")).Press("5", "enter", "2", "ctrl+r")
+	s := story.Open(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-")).Show(ui.VoteScreen).
+		Press("enter", "2", "ctrl+r")
 	s.WantRefused("enter", text.ErrHalfMarked, 5)
 	s.Press("esc", "enter")
 	s.Declare()
@@ -38,7 +40,7 @@ func TestDeclare_RefusedWithHalfMarkedPaper(t *testing.T) {
 // not switch screens.
 func TestVote_EarlyDigitDoesNotSwitchScreen(t *testing.T) {
 	s := story.Open(t, story.Nominated(5, 5, 3))
-	s.Press("5", "enter", "f4", "4", "enter") // no Enter to open the form for the number issued
+	s.Show(ui.VoteScreen).Press("enter", "f4", "4", "enter") // no Enter to open the form for the number issued
 	s.Assert(*s.M().Rounds[0].Issued == 4, "%d papers were issued", *s.M().Rounds[0].Issued)
 	s.WantText(text.PaperNext, 1)
 
@@ -62,7 +64,7 @@ func TestVote_EarlyDigitDoesNotSwitchScreen(t *testing.T) {
 // A doubled Enter does not record a blank paper if more marks follow. Keys that
 // are typed blindly into a question do not answer it.
 func TestPaperEntry_FastTypingAnswersNoQuestion(t *testing.T) {
-	s := story.Open(t, story.Counting(3, 3, 3)).Press("5", "enter")
+	s := story.Open(t, story.Counting(3, 3, 3)).Show(ui.VoteScreen).Press("enter")
 	s.EnterPapers("1", "", "2", "", "13")
 	p := s.M().Rounds[0].Papers
 	s.Assert(len(p) == 3, "the papers are %+v", p)
@@ -82,15 +84,15 @@ func TestPaperEntry_FastTypingAnswersNoQuestion(t *testing.T) {
 func TestHeldKey_ActsOnce(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3)).WithTimers()
 	hold := func(key string) { s.Hold(key, 500) }
-	s.Press("5", "enter", "1")
+	s.Show(ui.VoteScreen).Press("enter", "1")
 	hold("enter")
 	s.Assert(len(s.M().Rounds[0].Papers) == 1, "there are %d papers", len(s.M().Rounds[0].Papers))
-	s.Press("tab", "1")
+	s.Press("tab").Show(ui.AgendaScreen)
 	running := s.M().RunningItem().ID
 	hold("enter")
 	s.Assert(s.M().Item(running).State() == meeting.ItemDone && s.M().RunningItem() == nil,
 		"the agenda is at %+v", s.M().RunningItem())
-	s.Press("+", "Phiếu số 2 bị rách.")
+	s.Sign("+").Press("Phiếu số 2 bị rách.")
 	hold("esc") // must not discard the typed text
 	s.WantText(text.FormLeave)
 }
@@ -122,7 +124,7 @@ func TestPaperEntry_UndoReturnsToCountFirst(t *testing.T) {
 // A command from another screen runs without leaving the count. After a motion,
 // Esc returns to the count.
 func TestPaperEntry_ResumesAfterOtherCommands(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Press("5", "enter", "2")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Show(ui.VoteScreen).Press("enter", "2")
 	s.Find("ghi dien bien")
 	s.Press("Tổ kiểm phiếu làm việc", "esc")
 	s.Assert(s.ItemText(3) != "", "there is no note")

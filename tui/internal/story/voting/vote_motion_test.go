@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -85,7 +86,7 @@ func TestMotion_ChairHasCastingVote(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 5)).Press("f5", "Đổi tên Cụm")
 	s.Answer(text.BaseLabel, "bày tỏ").Answer(text.TiesLabel, "chủ trì quyết").Press("ctrl+s", "2 2", "ctrl+s")
 	s.WantText(text.CastingWait)
-	s.Press("-", "+")
+	s.Sign("-").Sign("+")
 	s.WantText(text.CastingGiven)
 	s.Press("enter", "enter")
 	r := s.M().Rounds[0]
@@ -110,7 +111,7 @@ func TestBallot_WrittenVotesExceedAttendance(t *testing.T) {
 	bodies := story.Nominated(13, 9, 2)
 	title := story.Conference(13).Titles[0]
 	title.Rule.Threshold, title.Rule.Strict = tally.Fraction{Num: 9, Den: 10}, false
-	s := story.Open(t, append(bodies, meeting.TitleChanged{NewTitle: title})).Press("5", "enter")
+	s := story.Open(t, append(bodies, meeting.TitleChanged{NewTitle: title})).Show(ui.VoteScreen).Press("enter")
 	s.Answer(text.WrittenLabel, "3").Press("ctrl+s")
 	s.Press("enter", "enter")
 	for range 12 {
@@ -126,7 +127,7 @@ func TestBallot_WrittenVotesExceedAttendance(t *testing.T) {
 // The written votes that are given on opening a vote are stored as a holding, and
 // are undone with the opening.
 func TestBallot_RecordsWrittenVotesAsHolding(t *testing.T) {
-	s := story.OpenMirrored(t, story.Nominated(13, 9, 2)).Press("5", "enter")
+	s := story.OpenMirrored(t, story.Nominated(13, 9, 2)).Show(ui.VoteScreen).Press("enter")
 	s.Answer(text.WrittenLabel, "3").Press("ctrl+s")
 	m := s.M()
 	s.Assert(len(m.Holdings) == 1 && m.Rounds[0].Written == 3, "the vote is %+v", m.Rounds)
@@ -138,14 +139,14 @@ func TestBallot_RecordsWrittenVotesAsHolding(t *testing.T) {
 // The winner of an office is reported as elected, not as recommended for an
 // award. Here the program infers from the name that it is an office.
 func TestElection_WinnerReportedAsElected(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+o")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).Press("ctrl+o")
 	s.Fill("Ban Chấp hành")
 	for _, who := range []string{"van phong bo", "thanh tra"} {
-		s.Press("+")
+		s.Sign("+")
 		s.Type(who)
 		s.Press("enter", "enter")
 	}
-	s.Press("esc", "space", "5", "end", "enter")
+	s.Press("esc", "space").Show(ui.VoteScreen).Press("end", "enter")
 	s.Press("ctrl+s")
 	s.Press("enter", "enter")
 	s.EnterPapers("1", "1", "1", "1", "2")
@@ -153,7 +154,7 @@ func TestElection_WinnerReportedAsElected(t *testing.T) {
 	s.WantText(text.ElectedOffice, "Văn phòng Bộ")
 	s.WantMinutes("Hội nghị bầu Ban Chấp hành: Văn phòng Bộ")
 	s.Assert(s.M().NextHeads() == nil, "the committee was recorded as next year's heads: %+v", s.M().NextHeads())
-	s.Press("5")
+	s.Show(ui.VoteScreen)
 	s.WantRow("Ban Chấp hành   ", "1 trúng cử")
 }
 
@@ -200,7 +201,7 @@ func TestMotion_WarnsOfMisspeltOrAbsentMover(t *testing.T) {
 	r := s.M().Rounds[0]
 	s.Assert(r.Mover == "Peter Ashdown" && r.Seconder == "The Mayor",
 		"moved by %q, seconded by %q", r.Mover, r.Seconder)
-	s.Press("esc", "esc", "4", "+", "enter") // a nominator is checked in the same way
+	s.Press("esc", "esc").Show(ui.NominationsScreen).Sign("+").Press("enter") // a nominator is checked in the same way
 	s.Type("Prya Nair")
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.Want("→ Priya Nair")
@@ -219,7 +220,8 @@ func TestMotion_PostponedReturnsAtNextMeeting(t *testing.T) {
 		append(story.Committee(5), meeting.RoundOpened{ID: "m1", Question: moved, Rule: &rule},
 			meeting.MotionLeft{Round: "m1", State: meeting.PutOff}, meeting.Closed{}),
 		story.StartAtHome)
-	s.Press("f4", "ctrl+s", "2", "ctrl+a", "1", "enter", "enter", "down", "enter")
+	s.Press("f4", "ctrl+s").Show(ui.AttendanceScreen).Press("ctrl+a").Show(ui.AgendaScreen).
+		Press("enter", "enter", "down", "enter")
 	s.WantRow("▶  2", "Postponed motion")
 	s.Press("f5")
 	s.WantRow(moved, text.Question[0])
@@ -241,7 +243,7 @@ func TestMotion_MoverCorrectedAfterResult(t *testing.T) {
 	s.Assert(len(s.M().Amendments) == 0, "the change was recorded as a correction")
 	s.Press("ctrl+z")
 	s.WantMinutes("Proposed by Peter Ashdown")
-	s.Press("5", "esc", "ctrl+e") // this also works from the list of votes
+	s.Show(ui.VoteScreen).Press("esc", "ctrl+e") // this also works from the list of votes
 	s.Fill("Ruth", "")
 	s.Press("f3")
 	s.Want("Ashdown → Ruth Pemberton")
@@ -305,7 +307,8 @@ func TestMotion_TypeCanBeOverridden(t *testing.T) {
 }
 
 func TestAward_RecipientTypeSurvivesRenaming(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+o", "Chiến sĩ thi đua cơ sở", "tab", "tab", "left")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).
+		Press("ctrl+o", "Chiến sĩ thi đua cơ sở", "tab", "tab", "left")
 	s.Press("shift+tab", "shift+tab", "shift+tab", "shift+tab", "shift+tab", "shift+tab")
 	s.WantRow(text.RecipientsLabel[0], "cá nhân")
 	s.Press("ctrl+s", "ctrl+e", "Giải thưởng của Cụm", "ctrl+s")

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -46,7 +47,7 @@ func TestMotionRule_ShareholdersStartWithLegalMajority(t *testing.T) {
 func TestMotionRule_OtherMajorityDropsSource(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, shareholdersMeeting())
-	s.Press("5")
+	s.Show(ui.VoteScreen)
 	s.Find("the le bieu quyet cac noi dung")
 	s.Press("tab", "tab", "left", "left", "ctrl+s") // the majority of a block of flats
 	rule := s.M().MotionRule
@@ -62,7 +63,7 @@ func TestPoll_InWriteUp(t *testing.T) {
 	s := story.Open(t, shareholdersMeeting(meeting.EnteredAfterMeeting{From: from}))
 	s.Press("f5", "Chia cổ tức").Answer(text.CountByLabel, "đầu người").Press("ctrl+s", "1 2", "ctrl+s")
 	s.Declare()
-	s.Press("ctrl+o", "enter", "3", "-", "*")
+	s.Press("ctrl+o", "enter", "3").Sign("-").Sign("*")
 	s.Declare()
 	storytest.WantInBothMinutes(s, "được công bố là không thông qua (01 tán thành, 02 không tán thành)",
 		"7.000.000.000 phiếu tán thành (77,78%), 2.000.000.000 không tán thành (22,22%)")

@@ -17,6 +17,7 @@ import (
 	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -67,7 +68,8 @@ func (o *outputTour) collect(when string, keys ...string) {
 // declare declares the result of a vote, and looks at it before and afterwards.
 func (o *outputTour) declare(round meeting.ID) {
 	o.T.Helper()
-	o.look(string(round)+" counted", "tab", "5") // in the list of votes, a digit would go to the count
+	o.look(string(round)+" counted", "tab",
+		story.Show(ui.VoteScreen)) // in the list of votes, a digit would go to the count
 	for range o.M().Rounds {
 		if !strings.Contains(o.LineWith("▸"), "•") { // the cursor is not on the open vote
 			o.Press("down")

@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/seeded"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -63,7 +64,7 @@ func TestPaperDraft_RestartChangesNothing(t *testing.T) {
 		}
 		t.Run(name, func(t *testing.T) {
 			enter := func(restart bool) *meeting.Round {
-				s := story.Open(t, c.bodies).Press("5", "enter")
+				s := story.Open(t, c.bodies).Show(ui.VoteScreen).Press("enter")
 				for _, key := range c.keys {
 					press(s, key)
 					if restart {
@@ -91,11 +92,17 @@ func TestPaperDraft_KeepsTypedAmounts(t *testing.T) {
 		typedCount
 		amounts []meeting.Votes
 	}{
-		"one vote each": {typedCount{countsOfEveryType()["cumulative"].bodies, []string{"space"}}, []meeting.Votes{1, 0, 1}},
-		"weighted":      {typedCount{weightedElection(useCumulative), []string{"2", "enter"}}, []meeting.Votes{1, 0, 119}},
+		"one vote each": {
+			typedCount{countsOfEveryType()["cumulative"].bodies, []string{"space"}},
+			[]meeting.Votes{1, 0, 1},
+		},
+		"weighted": {
+			typedCount{weightedElection(useCumulative), []string{"2", "enter"}},
+			[]meeting.Votes{1, 0, 119},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := story.Open(t, c.bodies).Press("5", "enter").Press(c.keys...)
+			s := story.Open(t, c.bodies).Show(ui.VoteScreen).Press("enter").Press(c.keys...)
 			s.Restart()
 			s.WantText(text.AmountsUnfinished)
 			s.Press("enter", "1", "tab", "1 x", "tab", "*")
@@ -114,7 +121,7 @@ func TestPaperDraft_KeepsTypedAmounts(t *testing.T) {
 }
 
 func TestAmountsForm_CancelKeepsCardAndSavedAmounts(t *testing.T) {
-	s := story.Open(t, weightedElection(useCumulative)).Press("5", "enter", "2", "enter")
+	s := story.Open(t, weightedElection(useCumulative)).Show(ui.VoteScreen).Press("enter", "2", "enter")
 	s.Fill("100")
 	s.Press("space", "7", "esc", "esc")
 	s.Restart()
@@ -134,7 +141,7 @@ func TestPaperEntry_OfferedKeysWork(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			for typed := range len(c.keys) + 1 {
 				open := func() *story.Story {
-					s := story.OpenIn(t, lang.English, c.bodies).Press("5", "enter")
+					s := story.OpenIn(t, lang.English, c.bodies).Show(ui.VoteScreen).Press("enter")
 					for _, key := range c.keys[:typed] {
 						press(s, key)
 					}
@@ -164,7 +171,7 @@ func keysNamedIn(screen string) (keys []string) {
 
 func TestPaperEntry_RefusalDoesNotBlockNextPaper(t *testing.T) {
 	for _, refused := range []string{"ctrl+a", "-"} {
-		s := story.Open(t, weightedElection(useCumulative)).Press("5", "enter", refused)
+		s := story.Open(t, weightedElection(useCumulative)).Show(ui.VoteScreen).Press("enter", refused)
 		s.Want("! ")
 		s.Press("2", "enter", "100", "ctrl+s", "ctrl+s", "enter") // the second Ctrl+S is refused too
 		s.Assert(len(s.M().Round("r1").Papers) == 1, "the ballot paper was not recorded")

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -66,7 +67,7 @@ func weightedElection(change func(*meeting.Rule)) []meeting.Body {
 func useBoxes(*meeting.Rule) {}
 
 func TestTwoBoxPaper_UntypedNamesAreAgainst(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3)).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 3)).Show(ui.VoteScreen).Press("enter")
 	s.Want("tên khác là không đồng ý")
 	s.Press("1").Want("không đồng ý 2")
 	s.WantRow(story.MemberNames[1], "[–]")
@@ -98,7 +99,7 @@ func TestTwoBoxPaper_Keys(t *testing.T) {
 		"ctrl+a / 2":   "-a--",
 		"/ tab 5 2":    "-a--",
 	} {
-		s := story.Open(t, story.Counting(5, 5, 4)).Press("5", "enter").Press(strings.Fields(keys)...)
+		s := story.Open(t, story.Counting(5, 5, 4)).Show(ui.VoteScreen).Press("enter").Press(strings.Fields(keys)...)
 		s.WantNot("! ")
 		s.Press("enter")
 		wantPapers(s, s.M().Round("r1").Papers, marks)
@@ -106,7 +107,7 @@ func TestTwoBoxPaper_Keys(t *testing.T) {
 }
 
 func TestTwoBoxPaper_InCorrectionAndSecondCount(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "a--", "---")).Press("5", "enter", "pgup", "pgup")
+	s := story.Open(t, story.Counting(5, 5, 3, "a--", "---")).Show(ui.VoteScreen).Press("enter", "pgup", "pgup")
 	s.WantRow(story.MemberNames[1], "[ ]") // a stored blank stays blank
 	s.Press("12/", "enter", "pgup", "3", "enter")
 	wantPapers(s, s.M().Round("r1").Papers, "aa-", "dda")
@@ -116,14 +117,14 @@ func TestTwoBoxPaper_InCorrectionAndSecondCount(t *testing.T) {
 
 func TestTwoBoxPaper_MovingStoredMarkLeavesOthersBlank(t *testing.T) {
 	for _, keys := range []string{"space down space", "down space up space"} {
-		s := story.Open(t, story.Counting(5, 5, 3, "a--")).Press("5", "enter", "pgup")
+		s := story.Open(t, story.Counting(5, 5, 3, "a--")).Show(ui.VoteScreen).Press("enter", "pgup")
 		s.Press(strings.Fields(keys)...).Press("enter")
 		wantPapers(s, s.M().Round("r1").Papers, "-a-")
 	}
 }
 
 func TestTwoBoxPaper_OnDeviceAndStrip(t *testing.T) {
-	s := story.OpenMirrored(t, story.Counting(13, 13, 13)).Press("5", "enter", "1 12 3.")
+	s := story.OpenMirrored(t, story.Counting(13, 13, 13)).Show(ui.VoteScreen).Press("enter", "1 12 3.")
 	s.WantStrip("› 1 12 · – 2 4 5", "✓")
 	teller := openStation(s, meeting.CountSeat)
 	teller.Press("2 3.", "enter")
@@ -132,12 +133,12 @@ func TestTwoBoxPaper_OnDeviceAndStrip(t *testing.T) {
 
 func TestTwoBoxPaper_InPile(t *testing.T) {
 	for typed, marks := range map[string]string{"1 1 2": "aad", "1 3.": "ad-", "1/": "a--", "": "ddd"} {
-		s := story.Open(t, weightedElection(useBoxes)).Press("5", "enter", "ctrl+a")
+		s := story.Open(t, weightedElection(useBoxes)).Show(ui.VoteScreen).Press("enter", "ctrl+a")
 		s.Fill("1 2 3 4", typed)
 		s.Press("enter")
 		wantPapers(s, s.M().Round("r1").Papers, marks)
 	}
-	s := story.Open(t, weightedElection(useBoxes)).Press("5", "enter", "ctrl+a")
+	s := story.Open(t, weightedElection(useBoxes)).Show(ui.VoteScreen).Press("enter", "ctrl+a")
 	s.Fill("", "1-3")
 	s.WantError(meeting.ErrRange, "1-3")
 }
@@ -149,7 +150,7 @@ func TestCombinedPaper_FollowsPrintedBoxes(t *testing.T) {
 		"a--a": {tally.Valid, tally.Valid}, "adda": {tally.Valid, tally.Cast},
 	} {
 		bodies := story.InEnglish(t, shared(func(award int, r *meeting.Rule) { r.Base = bases[award] }))
-		s := story.OpenIn(t, lang.Vietnamese, bodies).Press("5", "enter", "14", "enter")
+		s := story.OpenIn(t, lang.Vietnamese, bodies).Show(ui.VoteScreen).Press("enter", "14", "enter")
 		m := s.M()
 		wantPapers(s, m.Pile(m.Round("r1")).Papers, marks)
 	}
@@ -167,7 +168,7 @@ func TestMotionPaper_AsksForVotesAgainst(t *testing.T) {
 
 func TestTotals_LoneNumberInventsNoZero(t *testing.T) {
 	bodies := append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }), issued(5)...)
-	s := story.Open(t, bodies).Press("5", "enter", "enter")
+	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter", "enter")
 	s.Fill(story.Keep, story.Keep, story.Keep, "1", "3", "4", "1 0")
 	s.Declare()
 	storytest.WantInDocument(t, paper.Counts(s.M())[0], `| Văn phòng Bộ | 3 | 1 (\*) | 60% |`,
@@ -177,7 +178,7 @@ func TestTotals_LoneNumberInventsNoZero(t *testing.T) {
 
 func TestWeightedTotals_MotionNeedsVotesAgainst(t *testing.T) {
 	s := story.Open(t, flatsBallot(meeting.SecretTotals, meeting.RoundDown))
-	s.Press("5", "enter", "enter", "ctrl+s", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "enter", "ctrl+s", "enter")
 	s.WantNoEvents(func() { s.Fill(append(slices.Repeat([]string{story.Keep}, 7), "1.500")...) })
 	s.WantText(text.UnexplainedQuestion)
 	s.Answer(text.UnexplainedWere, text.UnexplainedAgainst[lang.Vietnamese]).Press("enter")

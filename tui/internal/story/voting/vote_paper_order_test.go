@@ -10,6 +10,7 @@ import (
 	"thuky/data/export"
 	"thuky/meeting"
 	"thuky/meeting/paper"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -62,7 +63,7 @@ func TestPublishedPapers_HideWhichCardDiffers(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var stories []*story.Story
 			for _, odd := range []string{"1", "3", "5"} {
-				s := story.Open(t, weightedElection(useBoxes)).Press("5", "enter")
+				s := story.Open(t, weightedElection(useBoxes)).Show(ui.VoteScreen).Press("enter")
 				enter(s, odd)
 				s.Declare()
 				stories = append(stories, s)
@@ -79,7 +80,7 @@ func TestPublishedPapers_HideLatePaper(t *testing.T) {
 		late := []meeting.ID{story.MemberID(5)}
 		s := story.Open(t, append(story.Counting(5, 4, 3), meeting.UnitsMarked{Units: late, Status: meeting.Present},
 			meeting.PaperHanded{Round: "r1", Unit: late[0]}))
-		s.Press("5", "enter").EnterPapers(papers...)
+		s.Show(ui.VoteScreen).Press("enter").EnterPapers(papers...)
 		s.Declare()
 		stories = append(stories, s)
 	}
@@ -87,7 +88,7 @@ func TestPublishedPapers_HideLatePaper(t *testing.T) {
 }
 
 func TestPublishedPapers_KeepNumbersOfShuffledPile(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 2, "da", "ad", "da", "ad", "ad")).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 2, "da", "ad", "da", "ad", "ad")).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	wantPapers(s, s.M().PapersToPublish(s.M().Round("r1")).Papers, "da", "ad", "da", "ad", "ad")
 }
@@ -95,7 +96,8 @@ func TestPublishedPapers_KeepNumbersOfShuffledPile(t *testing.T) {
 func TestPublishedPapers_NumberCombinedPaperAlike(t *testing.T) {
 	bodies := slices.Insert(shared(func(_ int, r *meeting.Rule) { r.Weighted = true }), 1, fiveHoldings())
 	bodies[len(bodies)-1] = meeting.PapersIssued{Round: "r1", Issued: 5, Votes: 270}
-	s := story.Open(t, bodies).Press("5", "enter", "1", "enter", "23", "enter", "3", "enter", "14", "enter")
+	s := story.Open(t, bodies).Show(ui.VoteScreen).
+		Press("enter", "1", "enter", "23", "enter", "3", "enter", "14", "enter")
 	m := s.M()
 	wantPapers(s, m.PapersToPublish(m.Round("r1")).Papers, "ad", "da")
 	wantPapers(s, m.PapersToPublish(m.Round("r2")).Papers, "da", "ad")
@@ -104,7 +106,7 @@ func TestPublishedPapers_NumberCombinedPaperAlike(t *testing.T) {
 // The room may know that the pile is in favour, and so must not learn which cards are apart.
 func TestStrip_HidesCardOfBallotPaper(t *testing.T) {
 	s := story.OpenMirrored(t, flatsBallot(meeting.SecretPapers, meeting.RoundDown))
-	s.Press("5", "enter", "enter", "ctrl+s")
+	s.Show(ui.VoteScreen).Press("enter", "enter", "ctrl+s")
 	for _, key := range []string{"19", "enter", "-", "enter", "19", "enter", "enter", "="} {
 		s.Press(key).WantNot("19", "264")
 	}

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -31,7 +32,7 @@ func TestPercentage_LostResolutionStaysBelowMajority(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(twoHolders(storytest.Present(1, 2)),
 		meeting.RoundOpened{ID: "r1", Question: "That the articles be adopted", Rule: &rule},
 		meeting.PapersIssued{Round: "r1", Issued: 2, Votes: 9599}))
-	s.Press("5", "enter", "1", "enter", "1", "enter", "2", "enter", "-", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "1", "enter", "1", "enter", "2", "enter", "-", "enter")
 	s.Declare()
 	const figures = "7,199 votes for (74.99%), 2,400 against (25.01%)"
 	s.Want(figures)

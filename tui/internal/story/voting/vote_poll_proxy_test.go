@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -37,7 +38,7 @@ func TestPoll_ReportsDepartureFromInstructions(t *testing.T) {
 	} {
 		s := openOwners(t, c.language, c.instruction)
 		s.Press("f5", "That the roof be replaced").StartPlannedVote()
-		s.Press("1", "/", "28 4", "ctrl+s", "2", "enter", "3", "-")
+		s.Press("1").Sign("/").Press("28 4", "ctrl+s", "2", "enter", "3").Sign("-")
 		s.Press("ctrl+r", "enter").Want(c.want)
 		s.Press("enter")
 		storytest.WantInBothMinutes(s, c.want)
@@ -60,7 +61,7 @@ func TestPoll_MinutesSayThatInterestedMemberRaisedHand(t *testing.T) {
 		meeting.RoundOpened{ID: "r1", Question: "That the roof be replaced", Rule: &rule},
 		meeting.TotalsEntered{Round: "r1", Totals: hands}, meeting.PollDemanded{Round: "r1"},
 		meeting.InterestDeclared{Unit: story.MemberID(3), Item: story.ItemID(2)}))
-	s.Press("5", "enter", "*").Declare()
+	s.Show(ui.VoteScreen).Press("enter").Sign("*").Declare()
 	storytest.WantInBothMinutes(s, "Owner 3 declared an interest and took no part in the poll, "+
 		"but had been counted in the show of hands before it.")
 }
@@ -70,7 +71,7 @@ func TestPoll_MinutesSayThatInterestedMemberWasProxy(t *testing.T) {
 	s := story.OpenIn(t, lang.English, append(storytest.FiveOwners(meeting.Britain, tally.Disagree),
 		meeting.InterestDeclared{Unit: story.MemberID(1), Item: story.ItemID(2)}))
 	s.Press("f5", "That the roof be replaced").StartPlannedVote()
-	s.Press("1", "-", "2", "enter", "3", "enter").Declare()
+	s.Press("1").Sign("-").Press("2", "enter", "3", "enter").Declare()
 	storytest.WantInBothMinutes(s, "Owner 1 declared an interest and could then vote on this item only as a proxy.",
 		"12 against", "Not counted: Owner 1's own votes")
 }
@@ -80,7 +81,7 @@ func TestProxy_ForPartOfVotes(t *testing.T) {
 	s := openOwners(t, meeting.Britain, tally.Disagree)
 	storytest.WantInBothMinutes(s, "Present (3 of 5 members", "Not marked: Owner 5.",
 		"Owner 4 (Owner 1; 12 of 20 votes)")
-	s.Press("2", "ctrl+d").Want("12 of 20 votes by proxy")
+	s.Show(ui.AttendanceScreen).Press("ctrl+d").Want("12 of 20 votes by proxy")
 	storytest.WantInBothMinutes(openOwners(t, meeting.Vietnam, tally.Disagree), "Owner 1; 12 trong 20 phiếu)")
 }
 
@@ -91,7 +92,7 @@ func TestPoll_DemandedWhileHandsAreTyped(t *testing.T) {
 	s.Want("5 members, 4", "voting: 3 in person, 1 by proxy")
 	s.WantNoEvents(func() { s.Press("9 1 0", "ctrl+o").Want("The hands “9 1 0” do not account") })
 	s.Press("esc", "home", "delete", "2") // the figures are still there to correct
-	s.Press("ctrl+o", "enter", "*").Declare()
+	s.Press("ctrl+o", "enter").Sign("*").Declare()
 	storytest.WantInBothMinutes(s,
 		"A show of hands was taken (2 for, 1 against), but not declared. A poll was demanded.")
 }

@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -49,7 +50,7 @@ func pressOnCards(s *story.Story, key string, cards ...int) {
 func enterServiceCharge(s *story.Story, split string) {
 	s.T.Helper()
 	pressOnCards(s, "-", 9, 10, 11, 12, 33, 34, 35, 36, 37, 51, 52, 53)
-	s.Press("22", "space", "19", "/", split, "ctrl+s", "*")
+	s.Press("22", "space", "19").Sign("/").Press(split, "ctrl+s").Sign("*")
 }
 
 func TestPoll_BlockOfFlats(t *testing.T) {
@@ -110,7 +111,7 @@ func TestPoll_ReplacesShowOfHands(t *testing.T) {
 		s.Press("enter")
 	}
 	for range 22 {
-		s.Press("-")
+		s.Sign("-")
 	}
 	s.Press("space")
 	s.Press("enter", "enter", "enter")
@@ -132,9 +133,9 @@ func TestPoll_MistypedCardRecordsNothing(t *testing.T) {
 	s := story.Open(t, storytest.MeetingOfFlatOwners(meeting.RoundDown))
 	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote()
 	s.WantNoEvents(func() {
-		s.Press("40", "-") // card 4 is selected on the way, and flat 40 is absent
+		s.Press("40").Sign("-") // card 4 is selected on the way, and flat 40 is absent
 		s.WantError(meeting.ErrCardNotInPoll, 40)
-		s.Press("19", "/", "200 100", "ctrl+s")
+		s.Press("19").Sign("/").Press("200 100", "ctrl+s")
 		s.Want("Thẻ số 19 chỉ có 264 phiếu")
 		s.Press("esc")
 	})
@@ -145,7 +146,8 @@ func TestPoll_MistypedCardRecordsNothing(t *testing.T) {
 func TestPoll_RollCallNamesVoters(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.MeetingOfFlatOwners(meeting.RoundDown))
-	s.Press("f5", "Tăng phí dịch vụ", "tab", "right", "ctrl+s", "down", "enter", "-", "19", "/", "90 174", "ctrl+s")
+	s.Press("f5", "Tăng phí dịch vụ", "tab", "right", "ctrl+s", "down", "enter").Sign("-").Press("19").Sign("/").
+		Press("90 174", "ctrl+s")
 	s.Press("ctrl+r", "enter")
 	s.Want("Còn 25 thẻ chưa ghi")
 	s.Press("enter")
@@ -170,10 +172,10 @@ func TestPoll_CountsWithAndWithoutInterested(t *testing.T) {
 func TestPoll_OnMirroredScreen(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, storytest.MeetingOfFlatOwners(meeting.RoundDown))
-	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote().Press("9", "-", "19")
+	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote().Press("9").Sign("-").Press("19")
 	s.WantStrip("Chủ căn hộ 19", "264")
 	s.WantRoom("motion", "0 phiếu tán thành", "45 không tán thành", "đã ghi 1/28 thẻ")
-	s.Press("/", "90 174")
+	s.Sign("/").Press("90 174")
 	s.Press("ctrl+s")
 	s.WantRoom("motion", "90 phiếu tán thành", "219 không tán thành")
 }
@@ -190,7 +192,7 @@ func TestPoll_ElectsByVotes(t *testing.T) {
 		meeting.Nominated{Title: "head", NewNominee: meeting.NewNominee{ID: "n2", Unit: story.MemberID(4)}},
 		meeting.NominationsClosed{Title: "head"}, meeting.RoundOpened{ID: "r1", Title: "head"})
 	s := story.Open(t, bodies)
-	s.Press("5", "enter", "19", "-", "*")
+	s.Show(ui.VoteScreen).Press("enter", "19").Sign("-").Sign("*")
 	s.Press("enter", "19", "enter", "ctrl+a", "enter")
 	s.Press("enter", "enter")
 	s.Assert(slices.Equal(s.M().Rounds[0].Winners(), []string{"Chủ căn hộ 03"}), "%+v", s.M().Rounds[0].Verdict)
@@ -201,9 +203,10 @@ func TestPoll_ElectsByVotes(t *testing.T) {
 func TestPoll_TakesInLateCard(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, storytest.MeetingOfFlatOwners(meeting.RoundDown))
-	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote().Press("9", "-", "tab", "2", "end", "space")
+	s.Press("f5", "Tăng phí dịch vụ").StartPlannedVote().Press("9").Sign("-").Press("tab").Show(ui.AttendanceScreen).
+		Press("end", "space")
 	s.Want("nhấn F2")
-	s.Press("5").WantForSelection("Cập nhật thẻ")
+	s.Show(ui.VoteScreen).WantForSelection("Cập nhật thẻ")
 	s.WantForSelection("Nhập số tổng")
 	s.Press("ctrl+n")
 	s.Want("Thêm các thẻ số: 60.")
@@ -225,7 +228,7 @@ func TestPoll_SpecialMajorityOfSharesThatVote(t *testing.T) {
 		meeting.ItemBegun{Item: story.ItemID(2)},
 	})
 	s.Press("f5", "Bổ sung ngành nghề").Answer(text.MajorityLabel, "65%").Answer(text.BaseLabel, "thu về")
-	s.StartPlannedVote().Press("down", "enter", "-")
+	s.StartPlannedVote().Press("down", "enter").Sign("-")
 	s.Declare()
 	s.Assert(s.M().Rounds[0].Carried(), "the shares that did not vote were counted in the base")
 	storytest.WantInBothMinutes(s, "634.500 phiếu tán thành (65,24%)", "632.125 phiếu",
@@ -249,7 +252,7 @@ func TestAttendance_MarkingRestPresentKeepsProxies(t *testing.T) {
 		storytest.Proxy(2, meeting.Party{Unit: story.MemberID(1)}),
 		meeting.ItemBegun{Item: story.ItemID(2)},
 	})
-	m := s.Press("2", "ctrl+a").M()
+	m := s.Show(ui.AttendanceScreen).Press("ctrl+a").M()
 	if m.Present() != 3 || m.ProxyOrPostalVoteState(m.Holdings[0]) != meeting.HoldingInForce {
 		t.Errorf("%d members are present, and the proxy is %s", m.Present(), m.ProxyOrPostalVoteState(m.Holdings[0]))
 	}

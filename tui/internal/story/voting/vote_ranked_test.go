@@ -11,6 +11,7 @@ import (
 	"thuky/meeting/paper"
 	"thuky/meeting/tally/ranked"
 	"thuky/tui"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -70,7 +71,7 @@ func countExample(s *story.Story) {
 
 func TestRanked_ScottishSTVExample(t *testing.T) {
 	s := story.OpenIn(t, lang.English, election(t, 46, 3, exampleNames, func(r *meeting.Rule) { r.Paper = "" }))
-	s.Press("4").Find("single transferable vote")
+	s.Show(ui.NominationsScreen).Find("single transferable vote")
 	s.Press("left", "ctrl+s").Want("ranked ballot, counted by Scottish STV")
 	wantInDocuments(t, paper.Ballots(s.M())[:1], "Write 1 beside your first choice", "{Order ")
 
@@ -134,7 +135,7 @@ func useRanks(r *meeting.Rule) {
 }
 
 func TestRanked_MirroredMode(t *testing.T) {
-	s := story.OpenMirrored(t, append(story.WithRule(useRanks), issued(5)...)).Press("5", "enter")
+	s := story.OpenMirrored(t, append(story.WithRule(useRanks), issued(5)...)).Show(ui.VoteScreen).Press("enter")
 	s.Press("3", "space", "1").WantStrip("› 3 1", "hợp lệ, thứ tự 3 1")
 	typeRankings(s, "", "1", "1", "2", "2")
 	s.Press("enter").WantNot("vòng kiểm")
@@ -143,7 +144,7 @@ func TestRanked_MirroredMode(t *testing.T) {
 	wantInDocuments(t, paper.Ballots(s.M())[:1], "Ghi số 1 cho lựa chọn thứ nhất")
 	wantInDocuments(t, paper.Counts(s.M()), "kiểm theo cách loại dần (instant run-off)", "có 3 trong 5 phiếu")
 
-	s = story.OpenMirrored(t, append(story.WithRule(useRanks), issued(5)...)).Press("5", "enter")
+	s = story.OpenMirrored(t, append(story.WithRule(useRanks), issued(5)...)).Show(ui.VoteScreen).Press("enter")
 	typeRankings(s, "3", "3", "1 2", "2 1")
 	s.Press("enter", "enter", "enter") // a blank paper
 	s.WantStrip("cần bốc thăm")
@@ -218,7 +219,7 @@ func TestRanked_ReadyMadeRules(t *testing.T) {
 }
 
 func TestRanked_ProposalSaysThatVotesAreFirstChoices(t *testing.T) {
-	s := story.Open(t, append(story.WithRule(useRanks), issued(5)...)).Press("5", "enter")
+	s := story.Open(t, append(story.WithRule(useRanks), issued(5)...)).Show(ui.VoteScreen).Press("enter")
 	typeRankings(s, "1", "1", "2", "2", "3 1")
 	s.Declare()
 	row := paper.ProposedBy("id", s.M())[0]
@@ -293,7 +294,7 @@ func TestRanked_NumbersReplaceChoicesInCorrection(t *testing.T) {
 }
 
 func TestRanked_CorrectionAndSecondCount(t *testing.T) {
-	s := story.Open(t, append(story.WithRule(useRanks), issued(3)...)).Press("5", "enter")
+	s := story.Open(t, append(story.WithRule(useRanks), issued(3)...)).Show(ui.VoteScreen).Press("enter")
 	typeRankings(s, "1 2", "1 3", "2 1")
 	s.Press("pgup", "backspace", "3", "enter")
 	teller := openStation(s, meeting.TellerSeat)
@@ -315,7 +316,7 @@ func TestRanked_UndoForgetsHalfTypedNumber(t *testing.T) {
 
 func TestRanked_SealedCountHidesNamesInLot(t *testing.T) {
 	sealed := func(r *meeting.Rule) { useRanks(r); r.Sealed = true }
-	s := story.OpenMirrored(t, append(story.WithRule(sealed), issued(4)...)).Press("5", "enter")
+	s := story.OpenMirrored(t, append(story.WithRule(sealed), issued(4)...)).Show(ui.VoteScreen).Press("enter")
 	typeRankings(s, "3", "3", "1 2", "2 1")
 	s.Press("enter", "enter", "right")
 	s.WantNot(story.MemberNames[0])

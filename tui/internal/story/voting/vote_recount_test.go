@@ -7,6 +7,7 @@ import (
 
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -16,7 +17,7 @@ func TestRecount_UsesSameKeysAsFirstCount(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "a--"))
 	// Mark the first name for, the others against, then both boxes of the first.
 	paper := []string{"1", "ctrl+a", "*", "enter"}
-	s.Press("5", "enter")
+	s.Show(ui.VoteScreen).Press("enter")
 	s.Press(paper...)
 	s.Press("ctrl+k", "ctrl+s", "1", "enter")
 	s.Press(paper...)
@@ -33,7 +34,7 @@ func TestPaperEntry_SpaceSeparatesNumbers(t *testing.T) {
 		"1 down space":            "aadd",
 		"1 space down down space": "adad",
 	} {
-		s := story.Open(t, story.Counting(5, 5, 4, "a---")).Press("5", "enter")
+		s := story.Open(t, story.Counting(5, 5, 4, "a---")).Show(ui.VoteScreen).Press("enter")
 		s.Press(strings.Fields(keys)...).Press("enter")
 		got := s.M().Round("r1").Papers[1].Marks
 		s.Assert(slices.Equal(got, story.Marks(marks)), "%q marks %v", keys, got)
@@ -41,7 +42,7 @@ func TestPaperEntry_SpaceSeparatesNumbers(t *testing.T) {
 }
 
 func TestPaperEntry_SpaceKeepsMarksAfterRestart(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 4, "a---")).Press("5", "enter", "1", "space", "2")
+	s := story.Open(t, story.Counting(5, 5, 4, "a---")).Show(ui.VoteScreen).Press("enter", "1", "space", "2")
 	s.Restart()
 	s.Press("space", "3", "enter")
 	got := s.M().Round("r1").Papers[1].Marks
@@ -67,13 +68,13 @@ func TestPaperEntry_TwoDigitNumbers(t *testing.T) {
 		{"13-", "ddddddddddddd"},
 		{"2+", "daddddddddddd"},
 	} {
-		s := story.Open(t, story.Counting(13, 12, 13, "a------------")).Press("5", "enter")
+		s := story.Open(t, story.Counting(13, 12, 13, "a------------")).Show(ui.VoteScreen).Press("enter")
 		s.Type(c.keys)
 		s.Press("enter")
 		got := s.M().Round("r1").Papers[1].Marks
 		s.Assert(slices.Equal(got, story.Marks(c.marks)), "%q marks %v", c.keys, got)
 	}
-	s := story.Open(t, story.Counting(13, 12, 13, "a------------")).Press("5", "enter", "1")
+	s := story.Open(t, story.Counting(13, 12, 13, "a------------")).Show(ui.VoteScreen).Press("enter", "1")
 	s.Want("▸  1_ [✓] ")
 	s.Press("3")
 	s.Want("▸ 13_ [✓] ")
@@ -85,7 +86,8 @@ func TestPaperEntry_TwoDigitNumbers(t *testing.T) {
 // Once all issued papers are entered, a stray digit asks for confirmation
 // before it starts another.
 func TestPaperEntry_AsksBeforeExtraPaper(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-", "--a")).Press("5", "enter", "1")
+	s := story.Open(t, story.Counting(5, 5, 3, "a--", "a--", "a--", "-a-", "--a")).Show(ui.VoteScreen).
+		Press("enter", "1")
 	s.WantText(text.AskExtra, 5, 6)
 	s.Press("esc")
 	s.WantText(text.PaperAll, 5)
@@ -108,7 +110,7 @@ func TestPaperCorrection_InfersReplacementMark(t *testing.T) {
 		{"aaaa", "adaa", []string{"enter"}},
 		{"aad-", "a-d-", []string{"down", "enter"}},
 	} {
-		s := story.Open(t, story.Counting(5, 5, 4, c.paper)).Press("5", "enter", "pgup", "down", "space")
+		s := story.Open(t, story.Counting(5, 5, 4, c.paper)).Show(ui.VoteScreen).Press("enter", "pgup", "down", "space")
 		s.Press(c.keys...)
 		s.Press("enter")
 		got := s.M().Round("r1").Papers[0].Marks
@@ -127,12 +129,12 @@ func TestRecount_IgnoresOrderUnlessNumbered(t *testing.T) {
 		s.Press("enter")
 	}
 	pile := []string{"aadd", "daad", "addd", "adda"}
-	s := story.Open(t, story.Counting(5, 4, 4, pile...)).Press("5", "enter", "ctrl+k", "ctrl+s")
+	s := story.Open(t, story.Counting(5, 4, 4, pile...)).Show(ui.VoteScreen).Press("enter", "ctrl+k", "ctrl+s")
 	recount(s, "14", "1", "23", "12")
 	s.Press("ctrl+r")
 	s.WantText(text.RecountAgreed, 4)
 
-	s = story.Open(t, story.Counting(5, 4, 4, pile...)).Press("5", "enter", "ctrl+k", "ctrl+s")
+	s = story.Open(t, story.Counting(5, 4, 4, pile...)).Show(ui.VoteScreen).Press("enter", "ctrl+k", "ctrl+s")
 	recount(s, "14", "1", "23", "13") // one paper is read differently
 	s.WantRow("▸", "1 2", "1 3")
 	s.Press("enter", "enter")
@@ -144,7 +146,7 @@ func TestRecount_IgnoresOrderUnlessNumbered(t *testing.T) {
 		"lần thứ nhất đồng ý, lần thứ hai không đồng ý, thống nhất là đồng ý")
 
 	s = story.Open(t, story.Counting(5, 4, 4, pile...))
-	s.Press("5", "enter", "ctrl+k", "tab", "right", "ctrl+s") // the papers are numbered
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+k", "tab", "right", "ctrl+s") // the papers are numbered
 	recount(s, "14", "1", "23", "12")
 	s.WantText(text.DifferHead)
 	s.Assert(len(s.M().Round("r1").Differences()) == 4, "%d papers differ", len(s.M().Round("r1").Differences()))

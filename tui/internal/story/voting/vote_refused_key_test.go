@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 )
 
@@ -31,7 +32,7 @@ func TestPaperEntry_AsksAfterRefusedKey(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := story.OpenMirrored(t, c.bodies).Press("5", "enter").Press(c.keys...)
+			s := story.OpenMirrored(t, c.bodies).Show(ui.VoteScreen).Press("enter").Press(c.keys...)
 			s.WantNoEvents(func() { s.Press("enter", "1 3", "enter", "2", "enter") })
 			s.Want(refusedKeyWarning)
 		})
@@ -39,7 +40,7 @@ func TestPaperEntry_AsksAfterRefusedKey(t *testing.T) {
 }
 
 func TestPaperEntry_ContinuesAfterRefusedKey(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 5)).Press("5", "enter")
+	s := story.Open(t, story.Counting(5, 5, 5)).Show(ui.VoteScreen).Press("enter")
 	s.Press("1 2 7", "enter", "esc", " 4", "enter", "1 7", "enter", "enter", "7 3", "ctrl+z", "2", "enter")
 	papers := s.M().Round("r1").Papers
 	s.Assert(len(papers) == 3, "%d ballot papers were recorded", len(papers))
@@ -49,14 +50,14 @@ func TestPaperEntry_ContinuesAfterRefusedKey(t *testing.T) {
 }
 
 func TestPaperCorrection_SpaceMarksExceptAfterNumber(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 5, "aa---")).Press("5", "enter", "pgup")
+	s := story.Open(t, story.Counting(5, 5, 5, "aa---")).Show(ui.VoteScreen).Press("enter", "pgup")
 	s.Press("space", "4 5", "enter")
 	marks := s.M().Round("r1").Papers[0].Marks
 	s.Assert(slices.Equal(marks, story.Marks("-a-aa")), "the marks are %v", marks)
 }
 
 func TestPaperEntry_AsksAfterTenAmongTenNames(t *testing.T) {
-	s := story.Open(t, story.Counting(10, 10, 10)).Press("5", "enter")
+	s := story.Open(t, story.Counting(10, 10, 10)).Show(ui.VoteScreen).Press("enter")
 	s.WantNoEvents(func() { s.Press("10", "enter") })
 	s.Want("Gõ 10 là đánh dấu cả tên 1 và tên 10")
 	s.Press("esc", "ctrl+z", "0", "enter", "1 0", "enter", "10", "enter", "enter")

@@ -6,6 +6,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -14,7 +15,7 @@ func TestVoteList_SelectsVoteJustLeft(t *testing.T) {
 	s := story.Open(t,
 		append(story.Begun(5, 5),
 			meeting.RoundOpened{ID: "m1", Question: "Thông qua chương trình", Rule: story.HandsRule()}))
-	s.Press("5", "end", "enter", "esc")
+	s.Show(ui.VoteScreen).Press("end", "enter", "esc")
 	s.Want("▸  3 Thông qua chương trình")
 }
 
@@ -22,7 +23,7 @@ func TestRollCall_GoesCandidateByCandidate(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Method, r.Marks = meeting.RollCallVote, 0 }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
-	s.Press("5", "enter", "down", "enter", "enter", "enter", "enter", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "down", "enter", "enter", "enter", "enter", "enter")
 	s.WantText(text.RollProgress, 5, 5)
 	s.Press("right") // nobody has voted on the second candidate yet
 	s.WantText(text.RollProgress, 0, 5)
@@ -36,12 +37,12 @@ func TestRollCall_GoesCandidateByCandidate(t *testing.T) {
 
 func TestFurtherRound_PrintsHerReason(t *testing.T) {
 	bodies := append(story.Tied(t), meeting.ItemNoted{Item: story.ItemID(1), Note: "."})
-	s := story.Open(t, bodies).Press("5", "enter")
+	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Press("enter", "enter")
 	s.Fill(story.Keep, "Chủ trì kết luận bỏ phiếu lại")
 	s.WantMinutes("Lý do: Chủ trì kết luận bỏ phiếu lại.")
-	s.Press("5", "enter", "enter", "enter") // the declaration must name the second round
+	s.Show(ui.VoteScreen).Press("enter", "enter", "enter") // the declaration must name the second round
 	for range 5 {
 		s.Press("1", "enter")
 	}
@@ -54,7 +55,7 @@ func TestTotals_NeedCountedReasonsForInvalidPapers(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
-	s.Press("5", "enter", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "enter")
 	s.Fill("5", "2", "rách", "0", "3", "0", "0")
 	s.WantError(text.ErrReasons, "rách")
 	s.Press("esc", "esc", "enter")
@@ -67,7 +68,7 @@ func TestTotals_TypingStartsAtFirstCandidate(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.SecretTotals }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}, meeting.PapersIssued{Round: "r1", Issued: 5}))
-	s.Press("5", "enter", "3 2", "tab", "2 3", "tab", "0 5", "ctrl+s")
+	s.Show(ui.VoteScreen).Press("enter", "3 2", "tab", "2 3", "tab", "0 5", "ctrl+s")
 	got := s.M().Rounds[0].Totals
 	s.Assert(got != nil && got.Returned == 5 && got.Names[0].Agree == 3 && got.Names[2].Disagree == 5,
 		"the totals are %+v", got)
@@ -83,7 +84,7 @@ func TestCeiling_WarnsBeforeDeclaration(t *testing.T) {
 			meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")},
 			meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")}))
 	warning := text.CeilingWarning.In(lang.Vietnamese, 2, 5, "1/5", "hướng dẫn")
-	s.Press("5", "enter", "ctrl+r")
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+r")
 	s.Resize(160, 45)
 	s.Want(warning)
 	s.Press("enter")
@@ -103,7 +104,7 @@ func TestVoid_SealedVoteRevealsNoTotals(t *testing.T) {
 
 func TestVoid_BeforePapersIssuedShowsReason(t *testing.T) {
 	s := story.Open(t, append(story.Nominated(5, 5, 3), meeting.RoundOpened{ID: "r1", Title: story.MinistryAward})).
-		Press("5", "enter", "delete")
+		Show(ui.VoteScreen).Press("enter", "delete")
 	s.Fill("Nhầm danh sách")
 	s.WantText(text.VoidBecause, "Nhầm danh sách")
 	s.Want("Cờ thi đua Ngành")

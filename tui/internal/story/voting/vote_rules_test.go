@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -53,7 +54,7 @@ func TestTie_SettledByEachMethod(t *testing.T) {
 		meeting.LeaveOpen: {func(s *story.Story) { s.Fill("Để trống năm nay") }, "Để trống năm nay"},
 	} {
 		t.Run(string(way), func(t *testing.T) {
-			s := story.Open(t, story.Tied(t)).Press("5", "enter")
+			s := story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter")
 			s.Declare()
 			s.Press("enter")
 			s.Type(text.Ways[way][lang.Vietnamese])
@@ -74,7 +75,7 @@ func TestTie_SettledByEachMethod(t *testing.T) {
 func TestTie_OffersOnlyApplicableMethods(t *testing.T) {
 	s := story.Open(t,
 		story.WithSetup(story.AsCouncil(t, story.Tied(t)), func(s *meeting.Setup) { s.Info.Superior = "" })).
-		Press("5", "enter")
+		Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Press("enter")
 	s.Want("Bốc thăm", "Để trống chỉ tiêu còn lại")
@@ -104,7 +105,7 @@ func TestLot_WinnerAppearsInResultTable(t *testing.T) {
 // openLotForm declares a tied result and opens the form that settles it by lot.
 func openLotForm(t *testing.T) *story.Story {
 	t.Helper()
-	s := story.Open(t, story.Tied(t)).Press("5", "enter")
+	s := story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Press("enter", "boc tham", "enter")
 	return s
@@ -165,7 +166,7 @@ func TestRollCall_MemberChangesVote(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 4)).Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "down")
 	r := s.M().Rounds[0]
 	s.Assert(r.Method == meeting.RollCallVote && len(r.Electorate) == 4, "the round is %+v", r)
-	s.Press("enter", "enter", "enter", "-", "up", "-", "home", "-")
+	s.Press("enter", "enter", "enter").Sign("-").Press("up").Sign("-").Press("home").Sign("-")
 	v := s.M().Rounds[0]
 	s.Assert(len(v.Votes) == 4 && v.Votes[0].Changes == 1, "the votes are %+v", v.Votes)
 	s.Declare()
@@ -176,10 +177,10 @@ func TestRollCall_MemberChangesVote(t *testing.T) {
 // against to for.
 func TestRollCall_ExtraEnterKeepsLastAnswer(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 4)).
-		Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "down", "enter", "enter", "enter", "-")
+		Press("f5", "Thông qua chương trình", "tab", "right", "ctrl+s", "down", "enter", "enter", "enter").Sign("-")
 	s.WantNoEvents(func() { s.Press("enter") })
 	s.Want("Esc về nhập phiếu") // the result is showing
-	s.Press("esc", "end", "+")
+	s.Press("esc", "end").Sign("+")
 	v := s.M().Rounds[0].Votes[3]
 	s.Assert(v.Marks[0] == tally.Agree && v.Changes == 1, "the last member's vote is %+v", v)
 }
@@ -197,7 +198,8 @@ func TestConsensus_PassesWithoutCount(t *testing.T) {
 }
 
 func TestRuleProfile_AppliedAndSaved(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 5)).Press("4", "ctrl+r", "vien kiem sat", "esc", "ctrl+r", "kiem sat", "enter")
+	s := story.Open(t, story.Begun(5, 5)).Show(ui.NominationsScreen).
+		Press("ctrl+r", "vien kiem sat", "esc", "ctrl+r", "kiem sat", "enter")
 	rule := s.M().Titles[0].Rule
 	s.Assert(rule.Threshold == tally.Fraction{Num: 4, Den: 5} && !rule.Strict && rule.Quota == 2,
 		"the rule is %+v", rule)
@@ -208,7 +210,7 @@ func TestRuleProfile_AppliedAndSaved(t *testing.T) {
 	s.Fill("Thể lệ Cụm 1")
 	s.WantText(text.ProfileSaved)
 	s.Restart()
-	s.Press("4", "right", "ctrl+r")
+	s.Show(ui.NominationsScreen).Press("right", "ctrl+r")
 	s.Want("Thể lệ Cụm 1")
 }
 
@@ -224,7 +226,7 @@ func TestRuleProfile_AppliesEveryField(t *testing.T) {
 	s.Assert(err == nil, "%v", err)
 	s.Backend.Settings["profiles"] = profiles
 	s.Restart()
-	s.Press("4", "ctrl+r", "cum 1", "enter")
+	s.Show(ui.NominationsScreen).Press("ctrl+r", "cum 1", "enter")
 	title := s.M().Titles[0]
 	s.Assert(title.Rule.Quota == 3 && title.Rule.Marks == 4 && title.Ceiling.Source == "Quy chế",
 		"the award is %+v", title)
@@ -270,7 +272,7 @@ func TestElection_WinnerBecomesNextYearsHead(t *testing.T) {
 func TestBallot_CountsAbsenteeVoters(t *testing.T) {
 	bodies := story.Begun(6, 4)
 	bodies = append(bodies, story.Nominated(6, 4, 2)[len(bodies):]...)
-	s := story.Open(t, bodies).Press("5", "enter")
+	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter")
 	s.WantNoEvents(func() { s.Answer(text.WrittenLabel, "3").Press("ctrl+s") }) // only two are absent
 	s.Press("backspace", "2", "ctrl+s")
 	r := s.M().Rounds[0]
@@ -290,7 +292,7 @@ func TestMotion_SuggestedByItemName(t *testing.T) {
 		"Bầu Tổ kiểm phiếu":                                  "Nội dung Bầu Tổ kiểm phiếu",
 		"Báo cáo kết quả":                                    "Nội dung Báo cáo kết quả",
 	} {
-		s.Press("1", "ctrl+e")
+		s.Show(ui.AgendaScreen).Press("ctrl+e")
 		s.Fill(name)
 		s.Press("f5")
 		s.WantWrapped(want)

@@ -7,6 +7,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -60,7 +61,7 @@ func TestVote_BallotRecountRunOffAndRollCall(t *testing.T) {
 	s.Press("esc", "end", "enter")
 	s.Press("ctrl+s")
 	s.Press("down").WantRefused("enter", meeting.ErrRecused, "Văn phòng Bộ")
-	s.Press("enter", "enter", "enter", "enter", "-") // Enter has moved past the recused member
+	s.Press("enter", "enter", "enter", "enter").Sign("-") // Enter has moved past the recused member
 	s.Press("ctrl+r", "enter", "enter")
 	roll := s.M().Rounds[2].Verdict.Names[0]
 	s.Assert(roll.Recused == 1 && roll.Base == 5 && roll.Needed == 4, "the roll call's threshold is wrong: %+v", roll)
@@ -96,7 +97,7 @@ func TestTotals_EnteredForAward(t *testing.T) {
 	award := story.Conference(5).Titles[0]
 	award.Rule.Method = meeting.SecretTotals
 	bodies = append(bodies, meeting.TitleChanged{NewTitle: award})
-	s := story.Open(t, bodies).Press("5", "enter")
+	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter")
 	s.Press("ctrl+s")
 	s.WantText(text.DueIssue, "")
 	s.Press("enter")
@@ -144,7 +145,7 @@ func TestPaperEntry_MarksAndCountsPapers(t *testing.T) {
 }
 
 func TestPaperEntry_SpoiltPaper(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Press("5", "enter", "1", "ctrl+x", "rach")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-")).Show(ui.VoteScreen).Press("enter", "1", "ctrl+x", "rach")
 	s.Press("enter") // moves on to the next paper
 	s.WantText(text.PaperNext, 3)
 	s.WantRow("Văn phòng Bộ", "[ ]")
@@ -163,7 +164,8 @@ func TestPaperEntry_SpoiltPaper(t *testing.T) {
 }
 
 func TestPaperCorrection_NeedsNoReason(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 4, "aa--", "a-a-", "-aa-")).Press("5", "enter", "pgup", "pgup")
+	s := story.Open(t, story.Counting(5, 5, 4, "aa--", "a-a-", "-aa-")).Show(ui.VoteScreen).
+		Press("enter", "pgup", "pgup")
 	s.WantText(text.PaperAgain, 2)
 	s.WantRow("Vụ Hợp tác quốc tế", "[✓]", "2")
 	s.WantRefused("enter", meeting.ErrNoChange)
@@ -180,7 +182,8 @@ func TestPaperCorrection_NeedsNoReason(t *testing.T) {
 }
 
 func TestDeclare_AsksFirst(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a-a", "-aa")).Press("5", "enter", "ctrl+r")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-", "aa-", "a-a", "-aa")).Show(ui.VoteScreen).
+		Press("enter", "ctrl+r")
 	s.WantNoEvents(func() {
 		s.Press("enter")
 		s.WantText(text.DeclareQuestion)
@@ -199,7 +202,7 @@ func TestDeclare_AsksFirst(t *testing.T) {
 func TestDeclare_UnbalancedPapersNeedReason(t *testing.T) {
 	s := story.Open(t,
 		append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 6}))
-	s.Press("5", "enter", "ctrl+r")
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+r")
 	s.Want(text.FormatImbalances(lang.Vietnamese, []string{"issued>members"}))
 	s.Press("enter")
 	s.WantNoEvents(func() { s.Fill("") })
@@ -217,7 +220,7 @@ func TestDeclare_UnbalancedPapersNeedReason(t *testing.T) {
 func TestDeclare_RefusedWithMorePapersThanIssued(t *testing.T) {
 	s := story.Open(t,
 		append(story.Counting(5, 5, 3, "aa-", "aa-", "aa-"), meeting.PapersIssued{Round: "r1", Issued: 2}))
-	s.Press("5", "enter", "ctrl+r")
+	s.Show(ui.VoteScreen).Press("enter", "ctrl+r")
 	s.Want(text.FormatImbalances(lang.Vietnamese, []string{"returned>issued"}))
 	s.WantRefused("enter", meeting.ErrExtraPapers, 3, 2)
 	s.Press("esc", "ctrl+o")
@@ -228,7 +231,8 @@ func TestDeclare_RefusedWithMorePapersThanIssued(t *testing.T) {
 
 func TestTie_GoesToRunOff(t *testing.T) {
 	// One candidate wins a seat outright, and two tie for the other.
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "aa-", "a-a", "--a")).Press("5", "enter", "ctrl+o")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "a-a", "aa-", "aa-", "a-a", "--a")).Show(ui.VoteScreen).
+		Press("enter", "ctrl+o")
 	s.Fill("6")
 	s.Press("ctrl+y", "ctrl+r")
 	s.Want("= Vụ Tổ chức cán bộ", "= Vụ Hợp tác quốc tế", "✓ Văn phòng Bộ")
@@ -249,37 +253,38 @@ func TestTie_GoesToRunOff(t *testing.T) {
 }
 
 func TestVoid_ThenVoteAgain(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter", "delete")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Show(ui.VoteScreen).Press("enter", "delete")
 	s.WantNoEvents(func() { s.Fill("") })
 	s.WantError(meeting.ErrReason)
 	s.Fill("phát nhầm mẫu phiếu")
 	s.Assert(s.M().Rounds[0].State == meeting.Void, "the round is %s", s.M().Rounds[0].State)
 	s.WantText(text.VoidBecause, "phát nhầm mẫu phiếu")
 	s.WantMinutes("phát nhầm mẫu phiếu")
-	s.Press("4", "5", "down", "enter") // the award appears below the void vote, ready for another
+	s.Show(ui.NominationsScreen).Show(ui.VoteScreen).
+		Press("down", "enter") // the award appears below the void vote, ready for another
 	s.Press("ctrl+s")
 	s.Assert(len(s.M().Rounds) == 2 && s.M().Rounds[1].Number == 2, "there is no second round")
 }
 
 func TestVote_StaysOpenDuringAnotherItem(t *testing.T) {
 	s := story.Open(t, story.Counting(5, 5, 3, "aa-"))
-	s.Press("1", "home", "down", "enter") // begin the report while the tellers count
+	s.Show(ui.AgendaScreen).Press("home", "down", "enter") // begin the report while the tellers count
 	s.Assert(s.M().RunningItem().ID == story.ItemID(2) && len(s.M().OpenRounds()) == 1,
 		"want a running item and an open vote")
 	s.WantText(text.StatusRounds, 1)
 	s.WantRefused("f8", meeting.ErrRoundsOpen)
-	s.Press("5", "enter", "1", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "1", "enter")
 	s.Assert(len(s.M().Rounds[0].Papers) == 2 && s.M().Rounds[0].Item == story.ItemID(4), "the paper went elsewhere")
 }
 
 func TestVote_NeedsQuorumTellersAndClosedNominations(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 3)).Press("5")
+	s := story.Open(t, story.Begun(5, 3)).Show(ui.VoteScreen)
 	s.WantRefused("enter", meeting.ErrNoQuorum, 4, 5, 3)
 
-	s = story.Open(t, story.Begun(5, 4)).Press("5")
+	s = story.Open(t, story.Begun(5, 4)).Show(ui.VoteScreen)
 	s.WantRefused("enter", meeting.ErrNominationsOpen, "Cờ thi đua Ngành")
 
-	s = story.Open(t, append(story.Nominated(5, 4, 2), meeting.OfficerRemoved{Officer: "o2"})).Press("5")
+	s = story.Open(t, append(story.Nominated(5, 4, 2), meeting.OfficerRemoved{Officer: "o2"})).Show(ui.VoteScreen)
 	s.WantNoEvents(func() { s.Press("enter", "f4").WantText(text.TellerNeeded) })
 	s.Press("bà Đỗ Thị Dung", "f4")
 	tellers := s.M().With(meeting.HeadTeller)
@@ -289,7 +294,7 @@ func TestVote_NeedsQuorumTellersAndClosedNominations(t *testing.T) {
 // While papers are missing, the first key hint leads back to the count.
 // Declaring is still possible, but its label warns of the missing papers.
 func TestDeclare_WarnsOfMissingPapers(t *testing.T) {
-	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Press("5", "enter", "ctrl+r")
+	s := story.Open(t, story.Counting(5, 5, 3, "aa-", "aa-")).Show(ui.VoteScreen).Press("enter", "ctrl+r")
 	s.Want("Esc về nhập phiếu ", "Enter công bố dù còn thiếu")
 	s.Press("enter")
 	s.WantText(text.DeclareFewer, 2, 5)
@@ -299,7 +304,7 @@ func TestDeclare_WarnsOfMissingPapers(t *testing.T) {
 // of as many candidates as fit. It hides the votes if the totals are sealed.
 func TestDeclare_ConfirmationRepeatsResult(t *testing.T) {
 	s := story.Open(t, story.Counting(13, 13, 13, "aa-----------", "aa-----------")).
-		Press("5", "enter", "ctrl+r", "enter")
+		Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter")
 	s.Want("Cần trên 1/2 tổng số 13 đơn vị thành viên: 7 phiếu", "Vụ Tổ chức cán bộ: Được 2 (15,38%)",
 		text.DeclareQuestion[lang.Vietnamese], "[ Enter: ")
 	for _, n := range story.MemberNames[2:7] {
@@ -309,7 +314,7 @@ func TestDeclare_ConfirmationRepeatsResult(t *testing.T) {
 	sealed := append(story.WithRule(func(r *meeting.Rule) { r.Sealed = true }),
 		meeting.RoundOpened{ID: "r1", Title: story.MinistryAward},
 		meeting.PapersIssued{Round: "r1", Issued: 1}, meeting.PaperSealed{Round: "r1", Marks: story.Marks("aa-")})
-	s = story.Open(t, sealed).Press("5", "enter", "ctrl+r", "enter")
+	s = story.Open(t, sealed).Show(ui.VoteScreen).Press("enter", "ctrl+r", "enter")
 	s.Want(text.DeclareQuestion[lang.Vietnamese])
 	s.WantNot("Được 1")
 }

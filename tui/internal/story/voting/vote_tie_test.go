@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"thuky/meeting"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -17,22 +18,22 @@ func TestNextStep_SettlesTieOutsideAgendaOrder(t *testing.T) {
 			bodies[i] = meeting.ItemBegun{Item: story.ItemID(2)} // the report, not the item for voting
 		}
 	}
-	s := story.Open(t, bodies).Press("5", "enter")
+	s := story.Open(t, bodies).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	s.Assert(strings.Contains(s.NextStepLine(), "Xử lý chỉ tiêu còn lại"), "the next step is %q", s.NextStepLine())
 }
 
 func TestNextStep_AsksHowToSettleTieFromAnotherScreen(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Tied(t)).Press("5", "enter")
+	s := story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
-	s.Press("tab", "1", "Chủ trì hội ý").Want("Xử lý chỉ tiêu còn lại")
+	s.Press("tab").Show(ui.AgendaScreen).Press("Chủ trì hội ý").Want("Xử lý chỉ tiêu còn lại")
 	s.Press("f4", "boc tham", "enter").WantText(text.SettleWitness)
 }
 
 func TestLot_LeavesOutTiedCandidateWhoWithdrew(t *testing.T) {
 	t.Parallel()
-	s := story.Open(t, story.Tied(t)).Press("5", "enter")
+	s := story.Open(t, story.Tied(t)).Show(ui.VoteScreen).Press("enter")
 	s.Declare()
 	candidates := s.M().Rounds[0].Candidates
 	s.Backend.Record(t, story.MeetingID, s.Clock, meeting.CandidateWithdrew{Round: "r1", Candidate: candidates[0].ID})

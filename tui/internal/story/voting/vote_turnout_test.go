@@ -8,6 +8,7 @@ import (
 	"thuky/meeting"
 	"thuky/meeting/lang"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/text"
 )
@@ -31,12 +32,13 @@ func putMotion(s *story.Story, method meeting.Method) {
 // number as having left or, if absent, as present.
 func toggleAttendance(s *story.Story, member int) {
 	s.T.Helper()
-	s.Press("shift+tab", "2", "home") // leave the vote screen first, because it takes digits as input
+	s.Press("shift+tab").Show(ui.AttendanceScreen).
+		Press("home") // leave the vote screen first, because it takes digits as input
 	for range member - 1 {
 		s.Press("down")
 	}
 	if s.M().Units[member-1].Status == meeting.Present {
-		s.Press("-")
+		s.Sign("-")
 		return
 	}
 	s.Press("space")
@@ -53,12 +55,12 @@ func TestTurnout_HandsExcludeMemberWhoLeft(t *testing.T) {
 	s.Press("ctrl+y")
 	s.Want("cần 3/4")
 
-	s.Press("5", "end", "enter", "enter")
+	s.Show(ui.VoteScreen).Press("end", "enter", "enter")
 	s.Fill("* 2")
 	s.Want("5 đơn vị thành viên, 4 biểu quyết", "Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
 	toggleAttendance(s, 1)
 	s.Want("Văn phòng Bộ về: vẫn được tính; cần 3/4") // the hands were already counted
-	s.Press("5", "space", "ctrl+u")
+	s.Show(ui.VoteScreen).Press("space", "ctrl+u")
 	s.Fill("2 1") // count again, among the three who remain
 	s.Declare()
 	s.WantText(text.MotionCarried)
@@ -73,7 +75,7 @@ func TestTurnout_HandsIncludeLateArrival(t *testing.T) {
 	s.Press("esc", "esc", "ctrl+l")
 	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin arrived: 3 of 5 needed")
-	s.Press("5", "end", "enter", "enter")
+	s.Show(ui.VoteScreen).Press("end", "enter", "enter")
 	s.Fill("5 0")
 	s.Assert(s.M().Rounds[0].Totals.Names[0].Agree == 5, "the hands are %+v", s.M().Rounds[0].Totals)
 	s.Press("ctrl+l")
@@ -84,12 +86,12 @@ func TestTurnout_ConsensusFixedOnceAgreed(t *testing.T) {
 	putMotion(s, meeting.Consensus)
 	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin đến: 5 biểu quyết")
-	s.Press("5", "enter") // the room agrees
+	s.Show(ui.VoteScreen).Press("enter") // the room agrees
 	s.WantText(text.AskYes)
 	s.WantText(text.MotionCarried)
 	s.Want("5 biểu quyết")
 	toggleAttendance(s, 1)
-	s.Press("5", "enter") // the result is already showing
+	s.Show(ui.VoteScreen).Press("enter") // the result is already showing
 	s.WantText(text.DeclareQuestion)
 	s.Press("enter")
 	r := s.M().Rounds[0]
@@ -101,18 +103,18 @@ func TestTurnout_ConsensusFixedOnceAgreed(t *testing.T) {
 func TestTurnout_RollCallFollowsAttendance(t *testing.T) {
 	s := story.Open(t, story.Begun(5, 4))
 	putMotion(s, meeting.RollCallVote)
-	s.Press("enter", "-") // the first two members answer
+	s.Press("enter").Sign("-") // the first two members answer
 	toggleAttendance(s, 3)
 	s.Want("Vụ Hợp tác quốc tế về: cần 2/3")
 	toggleAttendance(s, 2)
 	s.Want("Vụ Tổ chức cán bộ về: vẫn được tính; cần 2/3") // this member has already answered
 	toggleAttendance(s, 5)
 	s.Want("Cục Công nghệ thông tin đến: gọi tên thì mới tính; cần 2/3")
-	s.Press("5")
+	s.Show(ui.VoteScreen)
 	s.WantRow("▸", "Thanh tra Bộ") // the first member who has not answered
 	s.WantNot("Vụ Hợp tác quốc tế")
 	s.WantText(text.RollProgress, 2, 3)
-	s.Press("enter", "-", "enter")
+	s.Press("enter").Sign("-").Press("enter")
 	s.Want("Cần trên 1/2 tổng số 4 đơn vị có mặt", "Không đồng ý 2, không ý kiến 0")
 	s.Press("enter", "enter")
 	s.WantMinutes("Đồng ý: 02; không đồng ý: 02; không ý kiến: 0", "Hội nghị không thông qua")
@@ -124,14 +126,14 @@ func TestTurnout_RollCallFollowsAttendance(t *testing.T) {
 func TestTurnout_LateArrivalCountsOnlyIfCalled(t *testing.T) {
 	s := story.Open(t, story.Begun(4, 3))
 	putMotion(s, meeting.RollCallVote)
-	s.Press("enter", "enter", "-")
+	s.Press("enter", "enter").Sign("-")
 	toggleAttendance(s, 4)
-	s.Press("5")
+	s.Show(ui.VoteScreen)
 	s.WantRow("Thanh tra Bộ", text.RollLate[lang.Vietnamese])
 	s.WantText(text.RollProgress, 3, 3)
 	s.Press("ctrl+r")
 	s.Want("Cần trên 1/2 tổng số 3 đơn vị có mặt", "Được 2 (66,67%)", "không ý kiến 0")
-	s.Press("esc", "-") // call the member after all
+	s.Press("esc").Sign("-") // call the member after all
 	s.Press("enter")
 	s.Want("Cần trên 1/2 tổng số 4 đơn vị có mặt", "Được 2 (50%)")
 	s.Press("ctrl+z", "enter", "enter")
@@ -172,11 +174,11 @@ func TestRollCall_KeepsCandidateWhenAttendanceChanges(t *testing.T) {
 	s := story.Open(t,
 		append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
 			meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
-	s.Press("5", "enter", "down", "enter", "enter", "enter", "enter", "-", "enter", "-")
+	s.Show(ui.VoteScreen).Press("enter", "down", "enter", "enter", "enter", "enter").Sign("-").Press("enter").Sign("-")
 	s.WantText(text.RollProgress, 1, 5)
 	toggleAttendance(s, 5)
 	toggleAttendance(s, 5)
-	s.Press("5")
+	s.Show(ui.VoteScreen)
 	s.WantText(text.RollProgress, 1, 5)
 	s.WantRow("▸", story.MemberNames[1])
 	s.Press("esc", "enter", "down")
@@ -195,7 +197,7 @@ func TestRoomView_KeepsOpenVoteWhenAttendanceChanges(t *testing.T) {
 // Keys that were meant for a form that refused to open must not act on the
 // screen underneath.
 func TestRefusedForm_SwallowsTypedAheadKeys(t *testing.T) {
-	s := story.Open(t, story.Begun(5, 2)).Press("2", "end")
+	s := story.Open(t, story.Begun(5, 2)).Show(ui.AttendanceScreen).Press("end")
 	s.WantNoEvents(func() {
 		s.Press("f5")
 		s.WantError(meeting.ErrNoQuorum, 4, 5, 2)
@@ -212,12 +214,12 @@ func TestRollCall_NextCandidateStartsAtFirstMember(t *testing.T) {
 		s := story.Open(t,
 			append(story.WithRule(func(r *meeting.Rule) { r.Method = meeting.RollCallVote }),
 				meeting.RoundOpened{ID: "r1", Title: story.MinistryAward}))
-		s.Press("5", "enter", "down", "enter", "enter", "enter", "enter", "-")
+		s.Show(ui.VoteScreen).Press("enter", "down", "enter", "enter", "enter", "enter").Sign("-")
 		s.WantText(text.RollProgress, 5, 5)
 		s.WantNoEvents(func() { s.Press(key) })
 		s.WantText(text.RollProgress, 0, 5)
 		s.Want("▸  1 Văn phòng Bộ")
-		s.Press("-")
+		s.Sign("-")
 		r := s.M().Rounds[0]
 		firstAgainst := r.Vote(story.MemberID(1)).Marks[1] == tally.Disagree
 		lastAgainst := r.Vote(story.MemberID(5)).Marks[0] == tally.Disagree
@@ -244,11 +246,11 @@ func TestRollCall_CursorReturnsAfterCorrection(t *testing.T) {
 		}
 		s.Assert(got.String() == want, "the answers are %s, not %s", got.String(), want)
 	}
-	s.Press("5", "enter", "down", "enter", "enter", "-")
+	s.Show(ui.VoteScreen).Press("enter", "down", "enter", "enter").Sign("-")
 	wantAnswers("++-..")
 	s.Press("ctrl+z", "space")
 	wantAnswers("++0..")
-	s.Press("-", "up", "up", "up", "-", "enter") // correct the second member's answer to "against"
+	s.Sign("-").Press("up", "up", "up").Sign("-").Press("enter") // correct the second member's answer to "against"
 	wantAnswers("+-0-+")
 }
 
@@ -265,7 +267,7 @@ func TestTurnout_LateArrivalIsOfferedBallotPaper(t *testing.T) {
 	s.Assert(*r.Issued == 5 && r.Present == 5, "the round is %+v", r)
 	s.WantNoEvents(func() { s.Press("ctrl+n") })
 
-	s.Press("5", "enter") // from the list of votes
+	s.Show(ui.VoteScreen).Press("enter") // from the list of votes
 	s.EnterPapers("12", "12", "12", "1")
 	s.Press("ctrl+r")
 	s.Want("5 đơn vị thành viên, 5 nhận phiếu", "Theo điểm danh, đã về trước khi có kết quả: Thanh tra Bộ.")

@@ -9,6 +9,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 	"thuky/tui/internal/text"
@@ -26,7 +27,7 @@ func flatsBallot(method meeting.Method, rounding meeting.Rounding) []meeting.Bod
 func TestWeightedBallot_CardsPileAndCorrection(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, flatsBallot(meeting.SecretPapers, meeting.RoundDown))
-	s.Press("5", "enter")
+	s.Show(ui.VoteScreen).Press("enter")
 	s.Want("2 trong 28 tờ")
 	s.Press("enter")
 	s.Press("ctrl+s", "19")
@@ -56,7 +57,7 @@ func TestWeightedBallot_CardsPileAndCorrection(t *testing.T) {
 func TestWeightedBallot_SecondCountPairsCards(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, flatsBallot(meeting.SecretPapers, meeting.Unrounded))
-	s.Press("5", "enter", "enter", "ctrl+s")
+	s.Show(ui.VoteScreen).Press("enter", "enter", "ctrl+s")
 	s.Press("19", "enter", "-", "enter", "ctrl+a", "enter", "enter")
 	s.Press("ctrl+k")
 	s.Press("ctrl+s")
@@ -71,7 +72,7 @@ func TestWeightedBallot_SecondCountPairsCards(t *testing.T) {
 func TestWeightedBallot_PaperWithVotesOnly(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, flatsBallot(meeting.SecretPapers, meeting.Unrounded))
-	s.Press("5", "enter", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "enter")
 	s.Fill("2")
 	s.Press("=", "2000", "enter", "1", "enter", "=", "7,84", "enter", "-", "enter", "enter")
 	s.Want("không khớp: số phiếu biểu quyết phát ra nhiều hơn")
@@ -83,7 +84,7 @@ func TestWeightedBallot_PaperWithVotesOnly(t *testing.T) {
 func TestWeightedBallot_TellersTotals(t *testing.T) {
 	t.Parallel()
 	s := story.Open(t, flatsBallot(meeting.SecretTotals, meeting.Unrounded))
-	s.Press("5", "enter", "enter", "ctrl+s", "enter")
+	s.Show(ui.VoteScreen).Press("enter", "enter", "ctrl+s", "enter")
 	k := story.Keep
 	s.Fill(k, k, "1", "58,9", k, k, k, "1.040,4 979,2")
 	s.Want("không khớp với 2.019,5 phiếu biểu quyết hợp lệ")
@@ -95,7 +96,7 @@ func TestWeightedBallot_TellersTotals(t *testing.T) {
 func TestWeightedBallot_RoomSeesNoHoldersVote(t *testing.T) {
 	t.Parallel()
 	s := story.OpenMirrored(t, flatsBallot(meeting.SecretPapers, meeting.RoundDown))
-	s.Press("5", "enter", "enter", "ctrl+s", "19")
+	s.Show(ui.VoteScreen).Press("enter", "enter", "ctrl+s", "19")
 	s.WantStrip("Số thẻ", "đang ẩn")
 	s.Press("ctrl+r").WantStrip("Số thẻ › 19")
 	s.Press("enter", "-")
@@ -136,7 +137,7 @@ func TestTitleForm_RefusesWeightedGradedBallot(t *testing.T) {
 	t.Parallel()
 	s := story.OpenIn(t, lang.English, storytest.MeetingOfFlatOwners(meeting.RoundDown))
 	graded := ballot.DefinitionNamed("graded").Presets(lang.Vietnamese)[0].Name
-	s.Press("4", "+", "Ban quản trị", "ctrl+r", graded, "enter")
+	s.Show(ui.NominationsScreen).Sign("+").Press("Ban quản trị", "ctrl+r", graded, "enter")
 	s.Press("ctrl+s")
 	s.Want("counts one vote per person")
 }

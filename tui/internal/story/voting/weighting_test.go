@@ -10,6 +10,7 @@ import (
 	"thuky/meeting/lang"
 	"thuky/meeting/paper"
 	"thuky/meeting/tally"
+	"thuky/tui/internal/screen/ui"
 	"thuky/tui/internal/story"
 	"thuky/tui/internal/story/storytest"
 )
@@ -83,13 +84,13 @@ func TestDoor_TakesProxiesForPartOfTheShares(t *testing.T) {
 	s.Want("thẻ số 25, 55.000 phiếu")
 	storytest.PickEach(s, "an phat")
 	s.Want("515.000/1.000.000 phiếu (51,5%) · ✓ đủ để họp")
-	s.Press("esc", "1", "enter", "enter")
+	s.Press("esc").Show(ui.AgendaScreen).Press("enter", "enter")
 	s.SelectItem(2).Press("enter")
 	s.WantMinutes("Mẫu Bảo Minh (ủy quyền cho Luật sư Thứ Nhất; 150.000 trong 205.000 phiếu)",
 		"Tham dự trực tiếp và theo ủy quyền: 02/23 cổ đông (8,7%), trong đó 01 cổ đông ủy quyền. "+
 			"Số cổ phần dự họp: 515.000 trên 1.000.000 cổ phần có quyền biểu quyết (51,5%).")
 
-	s.Press("2", "ctrl+d")
+	s.Show(ui.AttendanceScreen).Press("ctrl+d")
 	s.Type("bao minh")
 	s.Want("sẽ hết hiệu lực")
 	s.Press("enter")
@@ -103,7 +104,7 @@ func TestImport_CreatesMeetingWithStakes(t *testing.T) {
 	s.Press("+")
 	storytest.PickEach(s, "dong co dong")
 	s.Press("f4").Fill("Công ty Đèn Đom Đóm")
-	s.Press("esc", "2")
+	s.Press("esc").Show(ui.AttendanceScreen)
 	s.SetRosterFile("co-dong.xlsx", story.Roster(
 		[]string{"Tên cổ đông", "Số cổ phần"}, []string{"Công ty An Phát", "700"}, []string{"Lê Văn Mẫu", "300"}))
 	s.Press("ctrl+o")
@@ -112,7 +113,7 @@ func TestImport_CreatesMeetingWithStakes(t *testing.T) {
 	s.Press("enter")
 	rule := s.Backend.Replay(t, s.MeetingIDs()[0]).Titles[0].Rule
 	s.Assert(rule.Weighted && rule.Paper == tally.Cumulative && rule.Quota == 5, "the board's rule is %+v", rule)
-	s.Press("1", "enter", "enter", "2", "f4")
+	s.Show(ui.AgendaScreen).Press("enter", "enter").Show(ui.AttendanceScreen).Press("f4")
 	storytest.PickEach(s, "an phat")
 	s.Press("esc", "f9")
 	s.WantRoomOnTop("roll", "700/1.000 phiếu (70%)", "1/2 cổ đông")
@@ -147,7 +148,7 @@ func TestMemberForm_SetsStakeForThisMeetingAndTheNext(t *testing.T) {
 	s.Press("down", "ctrl+e")
 	s.Fill(story.Keep, story.Keep, story.Keep, "1,200.125")
 	s.WantRow("Boris Quill", "1,200.125")
-	s.Press("1", "enter", "enter")
+	s.Show(ui.AgendaScreen).Press("enter", "enter")
 	last := 0
 	bodies, err := meeting.After(s.M(), func() meeting.ID { last++; return meeting.ID(fmt.Sprint("n", last)) })
 	s.Assert(err == nil, "%v", err)
